@@ -54,6 +54,8 @@ func TestClientsBindAsGoDoes(t *testing.T) {
 				},
 				{`Reverse ? id ? ref ? date ? tag "floor?" ?`, name, nil, nil, nil, "date"},
 				{"Open ? owner ? kind ? floor ? ?", name, name, "asset", -5, "EUR"},
+				{"Price ? ? ? ? ref ?", "2026-01-31", "USD", "0.92", "EUR", name},
+				{"Assert ? ? ? on ? memo ?", name, -5, "EUR", "2026-01-31", memo},
 				{"SetAccount ? status ? floor 0 ceiling ?", name, "frozen", "none"},
 				{
 					"Group ref ? expect ? ? version ? expect unchanged since ? { CloseBooks ?; " +

@@ -109,6 +109,8 @@ var verbs = []verb{
 	{"Adjust ", `Adjust "r" for 7 days`, "change its amount or deadline"},
 	{"Void ", `Void "r"`, "release it"},
 	{"Tag ", `Tag "inv-17" "key" "value"`, "set a tag of an earlier entry"},
+	{"Price ", "Price 2026-01-31 USD 0.92 EUR", "set an exchange rate for reports"},
+	{"Assert ", `Assert "a" 5 USD on 2026-01-31`, "record a balance; refused if it is another"},
 	{"SetAccount ", `SetAccount "a" status frozen`, "also kind, floor, ceiling, currencies, tag"},
 	{"CloseBooks ", "CloseBooks 2026-01-31", "refuse entries dated on or before that day"},
 	{"SetQuota ", `SetQuota "eve" 500 MiB`, "limit the storage that a client uses"},

@@ -19,6 +19,8 @@ var journalClauses = map[string][]string{
 	"Adjust":     {"of", "ref", "memo", "amount", "debit", "credit", "until", "for"},
 	"Void":       {"of", "ref", "memo"},
 	"Tag":        {"of", "ref", "memo"},
+	"Price":      {"ref", "memo"},
+	"Assert":     {"on", "ref", "memo"},
 	"Group":      {"ref", "expect", "{"},
 }
 
@@ -27,7 +29,7 @@ var pendingClauses = []string{"until", "for", "then", "holder", "debit", "credit
 
 var journalStatements = []string{
 	"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Do",
-	"Capture", "Adjust", "Void", "Tag",
+	"Capture", "Adjust", "Void", "Tag", "Price", "Assert",
 }
 
 // journalValues say what follows a token, where that is no keyword of the verb; nil for free text.
@@ -40,10 +42,14 @@ var journalValues = map[string][]string{
 	"Open": nil, "Reverse": nil, "CloseBooks": nil, "SetQuota": nil, "SetScope": nil,
 	"Do": nil, "}": nil, "Capture": nil, "Adjust": nil, "Void": nil, "Tag": nil,
 	"of": nil, "holder": nil, "until": nil, "for": nil, "amount": nil, "then": {"capture"},
+	"Price": nil, "on": nil,
 }
 
 // beforeAccount are the tokens that the name of an existing account follows.
-var beforeAccount = []string{"debit", "credit", "SetAccount", "expect"}
+var beforeAccount = []string{"debit", "credit", "SetAccount", "Assert", "expect"}
+
+// beforeDate are the tokens that a date follows, and no currency after it.
+var beforeDate = []string{"date", "on"}
 
 // journalToken matches a quoted text, whose closing quote is its submatch, a delimiter, or a word.
 var journalToken = regexp.MustCompile(`(?s)"(?:[^"\\]|\\.?)*("?)|[,;{}]|[^\s",;{}]+`)
@@ -88,7 +94,8 @@ func (c *completer) journal(text string, skip int) completion {
 		return c.program(text[skip:])
 	case len(tokens) > 1 && tokens[len(tokens)-2] == "for":
 		candidates = []string{"seconds", "minutes", "hours", "days"}
-	case last[0] >= '0' && last[0] <= '9' && tokens[len(tokens)-2] != "date" || last[0] == '-':
+	case last[0] >= '0' && last[0] <= '9' && !slices.Contains(beforeDate, tokens[len(tokens)-2]) ||
+		last[0] == '-':
 		return choose(start-skip, word, c.names("SELECT code FROM currencies"))
 	case len(tokens) > 1 && slices.Contains([]string{"debit", "credit"}, tokens[len(tokens)-2]):
 	case verb == "Post" && slices.Contains(statement, "pending"):

@@ -2031,11 +2031,13 @@ ADMIN_VERB = re.compile(
 )
 JOURNAL_VERBS = (
     "Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag"
+    "|Price|Assert"
 )
 JOURNAL_VERB = re.compile(rf'({JOURNAL_VERBS})([ \t\r\n"{{]|\Z)')
 NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
 REFERENCE_FIRST = re.compile(
-    rf"[ \t\r\n]*(Post|Group|(Reverse|Capture|Adjust|Void){NEXT_TEXT}|Tag{NEXT_TEXT}{{3}})"
+    rf"[ \t\r\n]*(Post|Group|(Reverse|Capture|Adjust|Void){NEXT_TEXT}|Tag{NEXT_TEXT}{{3}}"
+    rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}} +on +[0-9-]+)"
     rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
@@ -2557,7 +2559,7 @@ class Template:
                 if value is None and words[-1] in OMITTED_BY_NONE:
                     del words[-1], shape[-1]
                     continue
-                words.append(field_text(" ".join(shape[-3:]), value))
+                words.append(field_text(" ".join(shape[-4:]), value))
             elif re.fullmatch(r'".*"|[{},;]|[A-Za-z0-9.%-]+', token, re.DOTALL):
                 words.append(f"run {self.program()}" if token == "run" else token)
             else:
@@ -2621,7 +2623,7 @@ def field_text(before: str, value: Any) -> str:
     def follows(pattern: str) -> bool:
         return bool(re.search(rf"(^| )({pattern})\Z", before))
 
-    if follows("date|CloseBooks"):
+    if follows("date|CloseBooks|Price|on"):
         return date_text(value)
     if follows("until"):
         return quote(until_text(value))
@@ -2630,6 +2632,10 @@ def field_text(before: str, value: Any) -> str:
         return bare_word(value, "|".join(choices), f"one of {choices}")
     if follows(r"floor|ceiling|batch|SetQuota \?") and value == "none":
         return "none"
+    if follows(r"Price [^ ]+ [^ ]+|Assert \?"):
+        return amount_text(value)
+    if follows(r"Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+"):
+        return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
     if follows(r"floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?"):
         return amount_text(value)
     if follows(r"(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,"):

@@ -48,7 +48,7 @@ func (c *datedStatement) rows() (_ []datedRow, err error) {
 	if err != nil {
 		return nil, err
 	}
-	sums, err := c.sums(dayBefore(c.from))
+	sums, err := c.sums(books.DayBefore(c.from))
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +142,7 @@ const lostMemo = "sum of postings whose entries are not retained"
 // lost returns those lines of the period: the debits and the credits of each date and balance.
 func (c *datedStatement) lost() (rows []datedRow, err error) {
 	sums, err := c.books.LostAfter(books.BalanceScan{
-		Keys: books.Keys{From: c.root, To: c.root + ";"}, Date: dayBefore(c.from),
+		Keys: books.Keys{From: c.root, To: c.root + ";"}, Date: books.DayBefore(c.from),
 	})
 	if err != nil {
 		return nil, err
@@ -243,12 +243,17 @@ func dateText(date journal.Date) string {
 	return date.String()
 }
 
-// bookBalance returns a stored balance with the sign of a kind of account, given by its name.
-func bookBalance(kind string, stored juno.Amount) juno.Amount {
-	for k := journal.Asset; k <= journal.Expense && kind != ""; k++ {
-		if k.String() == kind {
-			return k.Book(stored)
+// kindNamed returns the kind of account with a name, 0 for "".
+func kindNamed(name string) journal.Kind {
+	for k := journal.Asset; k <= journal.Expense; k++ {
+		if k.String() == name {
+			return k
 		}
 	}
-	return stored
+	return 0
+}
+
+// bookBalance returns a stored balance with the sign of a kind of account, given by its name.
+func bookBalance(kind string, stored juno.Amount) juno.Amount {
+	return kindNamed(kind).Book(stored)
 }

@@ -67,11 +67,3 @@ func (s *scan) period(function string, n int, optional bool) (from, to journal.D
 	}
 	return from, to, nil
 }
-
-// dayBefore returns the day before a date, 0 if there is none.
-func dayBefore(day journal.Date) journal.Date {
-	if before := journal.DateOfTime(day.Time().AddDate(0, 0, -1)); day != 0 && before.Valid() {
-		return before
-	}
-	return 0
-}

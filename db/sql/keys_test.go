@@ -17,7 +17,8 @@ func TestKeys(t *testing.T) {
 			continue
 		}
 		if strings.HasPrefix(table.Name, "journal") || table.Name == "entry_references" ||
-			strings.HasPrefix(table.Name, "pending_") {
+			strings.HasPrefix(table.Name, "pending_") || table.Name == "prices" ||
+			table.Name == "assertions" {
 			continue // only package db has them, and tests their keys
 		}
 		var filled []string

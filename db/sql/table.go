@@ -91,7 +91,7 @@ type scan struct {
 	request          juno.RequestID
 	entries          books.EntryScan
 	coversTo         juno.Index // 0: any
-	arguments        [3]argument
+	arguments        [argumentsMax]argument
 	none             bool // the conditions contradict each other
 	low, high        bool // a condition bounds the stretch of the log from below, from above
 	ofLog            bool // the rows are of entries of the log
@@ -99,6 +99,9 @@ type scan struct {
 	needs            needs
 	sorting          sorting
 }
+
+// argumentsMax is the most arguments that a table-valued function takes.
+const argumentsMax = 4
 
 // argument is one argument of a table-valued function.
 type argument struct {
@@ -137,7 +140,7 @@ type rows[R any] struct {
 	at     juno.Index
 	asOf   int // place of the column as_of among the fields
 	// given are the arguments of a table-valued function, whose columns stand there instead.
-	given *[3]argument
+	given *[argumentsMax]argument
 	args  int // how many such columns there are
 }
 
@@ -354,6 +357,8 @@ var filled = map[string]string{
 	"entry_references": "log_index digest",
 	"pending_entries":  "state scheduled committed_at",
 	"pending_postings": "state amount captured released",
+	"prices":           "rate",
+	"assertions":       "asserted actual holds",
 	"commands":         "committed_at",
 	"log":              "committed_at",
 	"operations":       "committed_at",
@@ -398,6 +403,6 @@ func ledgerTables() []*tableInfo {
 		diffsTable(),
 		trialTable(),
 		journalTable(), journalTagsTable(), referencesTable(), pendingEntriesTable(),
-		pendingPostingsTable(),
+		pendingPostingsTable(), pricesTable(), assertionsTable(),
 	}
 }

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"strings"
 
 	"juno"
@@ -38,9 +39,13 @@ func (r *report) balances(date journal.Date, prefix string) (all []books.Balance
 	if date == 0 {
 		return nil, nil
 	}
-	rows, err := r.books.Balances(books.BalanceScan{
+	return r.readBalances(books.BalanceScan{
 		Date: date, Keys: books.Keys{From: prefix, To: prefixEnd(prefix)},
 	})
+}
+
+func (r *report) readBalances(scan books.BalanceScan) (all []books.Balance, err error) {
+	rows, err := r.books.Balances(scan)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +107,7 @@ func streamTable[R any](
 		}
 		if err != nil {
 			c.close()
-			return nil, err
+			return nil, advised(err)
 		}
 		return &reportRows[R]{rows, c}, nil
 	})
@@ -115,7 +120,8 @@ func streamTable[R any](
 func balancesTable() *tableInfo {
 	type row = books.Balance
 	return streamTable(tableInfo{
-		name: "balances", usage: "balances(date)", args: [2]int{1, 1}, takes: []kind{kindDate},
+		name: "balances", usage: "balances(date [, currency])", args: [2]int{1, 2},
+		takes: []kind{kindDate, kindText},
 		doc:   "the balances that are not zero at the end of an accounting date",
 		order: []string{"account", "currency"},
 		// A condition on the account narrows the scan, so row numbers cannot identify the rows.
@@ -136,13 +142,28 @@ func balancesTable() *tableInfo {
 		if err != nil {
 			return nil, err
 		}
+		rates, err := r.rates(1)
+		if err != nil {
+			return nil, err
+		}
 		account := func(r *row) string { return r.Account }
 		return byPrefix(r.scan, account, func(from string) (Cursor[row], error) {
-			return r.books.Balances(books.BalanceScan{
-				Date: date, Keys: r.keysFrom(from), NoKind: r.omits(needKind),
-			})
+			scan := books.BalanceScan{Date: date, Keys: r.keysFrom(from), NoKind: r.omits(needKind)}
+			if rates != nil {
+				return r.converted(scan, rates)
+			}
+			return r.books.Balances(scan)
 		})
 	})
+}
+
+// converted returns the value of each account of a scan at the rates of its date.
+func (r *report) converted(s books.BalanceScan, rates *books.Rates) (Cursor[books.Balance], error) {
+	all, err := r.readBalances(s)
+	if err == nil {
+		all, err = rates.Convert(all, s.Date)
+	}
+	return &inMemory[books.Balance]{all}, advised(err)
 }
 
 const (
@@ -170,41 +191,45 @@ func lineFields() []field[books.Line] {
 
 func balanceSheetTable() *tableInfo {
 	return reportTable(tableInfo{
-		name: "balance_sheet", usage: "balance_sheet(date)", args: [2]int{1, 1},
-		takes: []kind{kindDate},
-		doc:   "assets, liabilities and equity at the end of an accounting date, with subtotals",
+		name: "balance_sheet", usage: "balance_sheet(date [, currency [, year_start]])",
+		args: [2]int{1, 3}, takes: []kind{kindDate, kindText, kindDate},
+		doc: "assets, liabilities and equity at the end of an accounting date, with subtotals",
 	}, lineFields(), func(r *report) ([]books.Line, error) {
-		date, err := r.dateArgument("balance_sheet", 0, false)
+		date, errDate := r.dateArgument("balance_sheet", 0, false)
+		start, err := r.dateArgument("balance_sheet", 2, true)
+		if err = cmp.Or(errDate, err); err != nil {
+			return nil, err
+		}
+		if start > date {
+			return nil, refuse("", "balance_sheet: the year of %s cannot start on %s", date, start)
+		}
+		reporter, err := r.reporter(books.Period{To: date}, 1)
 		if err != nil {
 			return nil, err
 		}
-		balances, err := r.balances(date, "")
-		if err != nil {
-			return nil, err
+		if start == 0 && reporter.Rates != nil {
+			start = books.YearTo(date).From
 		}
-		return books.BalanceSheet(balances)
+		return reporter.BalanceSheet(books.Period{From: start, To: date})
 	})
 }
 
 func incomeStatementTable() *tableInfo {
 	return reportTable(tableInfo{
-		name: "income_statement", usage: "income_statement(from, to)", args: [2]int{2, 2},
-		takes: []kind{kindDate, kindDate},
-		doc:   "income and expenses of the accounting dates from and to inclusive, with subtotals",
+		name: "income_statement", usage: "income_statement(from, to [, currency])",
+		args: [2]int{2, 3}, takes: []kind{kindDate, kindDate, kindText},
+		doc: "income and expenses of the accounting dates from and to inclusive, with subtotals",
 	}, lineFields(), func(r *report) ([]books.Line, error) {
 		from, to, err := r.period("income_statement", 0, false)
 		if err != nil {
 			return nil, err
 		}
-		before, err := r.balances(dayBefore(from), "")
+		p := books.Period{From: from, To: to}
+		reporter, err := r.reporter(p, 2)
 		if err != nil {
 			return nil, err
 		}
-		after, err := r.balances(to, "")
-		if err != nil {
-			return nil, err
-		}
-		return books.IncomeStatement(before, after)
+		return reporter.IncomeStatement(p)
 	})
 }
 
@@ -261,5 +286,6 @@ func accountStatementTable() *tableInfo {
 func bookTables() []*tableInfo {
 	return []*tableInfo{
 		balancesTable(), balanceSheetTable(), incomeStatementTable(), accountStatementTable(),
+		balanceSheetByTable(), incomeStatementByTable(), trialBalanceForTable(),
 	}
 }

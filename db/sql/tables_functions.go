@@ -58,7 +58,7 @@ func verifyTable(name string, k VerifyKind, args [2]int, usage, doc string) *tab
 }
 
 // verifyRequest turns arguments into a range: from the first to before the second, as everywhere.
-func verifyRequest(r *run, k VerifyKind, args [3]argument) (VerifyRequest, error) {
+func verifyRequest(r *run, k VerifyKind, args [argumentsMax]argument) (VerifyRequest, error) {
 	request := VerifyRequest{Kind: k, From: r.low, To: r.head.Index + 1}
 	if args[0].given {
 		at, err := r.heldIndex(args[0].value)

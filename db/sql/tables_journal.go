@@ -20,6 +20,10 @@ type bookView interface {
 	// LostAfter returns the sums of the postings with a later date whose entries are not held, in
 	// order of date, or an error if they are unknown.
 	LostAfter(scan books.BalanceScan) (Cursor[books.Sums], error)
+	// Prices returns the prices in order of currency, quote currency and date.
+	Prices() (Cursor[books.Price], error)
+	// Assertions returns those of a scan, in order of date, account and currency.
+	Assertions(scan books.AssertionScan) (Cursor[books.Assertion], error)
 }
 
 func booksOf(v View) (bookView, error) {

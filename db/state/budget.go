@@ -64,8 +64,8 @@ func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
 func (r *run) written() (bytes, created int) {
 	for i := range r.fx.Writes {
 		w := &r.fx.Writes[i]
-		if marksHolds(w) {
-			continue // it would tell a limited sender of other clients' pending entries
+		if onlyMarks(w) || r.hidesDaily(w.Key) {
+			continue // it would tell a limited sender of other clients' entries
 		}
 		if r.hidesBalance(w.Key) {
 			bytes += len(w.Key) + hiddenBalanceBytes

@@ -29,8 +29,13 @@
 //	l                            the day through which the books are closed
 //	l | b | client               the most commands of an atomic batch
 //	l | d                        the latest date that an entry named
+//	l | e | date | balance       an assertion of a balance (account | 0 | currency)
+//	l | n | balance | 0 | date   its net change on a day; without a date, what is in no such sum
+//	l | p | pair | 0 | date      a price
 //	l | q | client               a storage quota: limit, bytes used
 //	l | s | client               the account prefixes that a client is limited to
+//	l | t | account              the day since which it has daily sums
+//	l | u                        when the ledger left rules version 3
 //	m                            Mode: halted or not
 //	n | reference | 0 | client   what a client used a reference for
 //	n | 0xff | id                the entry and the statement that have an id

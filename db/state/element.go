@@ -220,13 +220,22 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 }
 
 func validBooksKey(key []byte) bool {
+	var err error
 	switch prefix := string(key[:min(len(key), len(journal.QuotaPrefix))]); prefix {
-	case journal.QuotaPrefix, journal.BatchQuotaPrefix, journal.ScopePrefix:
+	case journal.QuotaPrefix, journal.BatchQuotaPrefix, journal.ScopePrefix,
+		journal.DailySincePrefix:
 		return validName(key[len(prefix):])
-	case journal.ClosedKey, journal.LatestKey, journal.AheadKey:
+	case journal.ClosedKey, journal.LatestKey, journal.AheadKey, journal.RaisedKey:
 		return len(key) == len(prefix)
+	case journal.PricePrefix:
+		_, err = journal.ParsePriceKey(key)
+	case journal.AssertionPrefix:
+		_, err = journal.ParseAssertionKey(key)
+	case journal.DailyPrefix:
+		_, err = journal.ParseDailyKey(key)
+	default:
+		_, err = journal.ParseFutureKey(key)
 	}
-	_, err := journal.ParseFutureKey(key)
 	return err == nil
 }
 

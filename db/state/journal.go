@@ -129,6 +129,9 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 	if err := j.claimID(i, st.Entry.ID); err != nil {
 		return err
 	}
+	if j.dated = st.Entry.Date; j.dated != 0 && (j.dated == j.today() || !j.unified()) {
+		j.dated = 0
+	}
 	switch st.Verb {
 	case journal.Do:
 		return j.do(i, st)
@@ -137,7 +140,7 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 	case journal.SetAccount:
 		return j.setAccount(&st.Account)
 	case journal.CloseBooks:
-		return j.closeBooks(&st.Statement)
+		return j.closeBooks(i, &st.Statement)
 	case journal.SetQuota:
 		return j.setQuota(&st.Statement)
 	case journal.SetScope:

@@ -100,6 +100,13 @@ func (j *journalRun) setAccount(s *journal.Settings) error {
 	if err := j.checkFloorChange(a, s); err != nil {
 		return err
 	}
+	// Daily sums neither end nor seem older than they are when the kind changes.
+	if was := a.kind(); j.unified() && s.Kind != 0 && s.Kind != was &&
+		(was == journal.Asset || s.Kind == journal.Asset) {
+		if err := j.markDaily(s.Name, a); err != nil {
+			return err
+		}
+	}
 	if s.Status == journal.StatusClosed {
 		if err := j.checkEmpty(s.Name); err != nil {
 			return err

@@ -67,7 +67,7 @@ func (j *journalRun) checkAhead(day journal.Date) error {
 // that a statement can show that there was one.
 func (j *journalRun) sumFuture(day journal.Date, postings []journal.Posting) error {
 	for _, p := range postings {
-		of := journal.Future{Date: day, Account: p.Account, Currency: p.Currency}
+		of := journal.BalanceDay{Date: day, Account: p.Account, Currency: p.Currency}
 		key := journal.AppendFutureKey(j.m.key[:0], of)
 		before, err := j.view.Get(key)
 		if err != nil {
@@ -86,7 +86,7 @@ func (j *journalRun) sumFuture(day journal.Date, postings []journal.Posting) err
 	return nil
 }
 
-func (j *journalRun) closeBooks(st *journal.Statement) error {
+func (j *journalRun) closeBooks(i int, st *journal.Statement) error {
 	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
 		return err
 	} else if !ok {
@@ -106,6 +106,9 @@ func (j *journalRun) closeBooks(st *journal.Statement) error {
 			closed)
 	case through > closed:
 		j.m.staged.put(keyClosed, before, journal.AppendBooks(j.m.value[:0], through))
+		if j.unified() {
+			return j.warnOfClosing(i, closed, through)
+		}
 	}
 	return nil
 }

@@ -29,6 +29,10 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 		err = j.place(i, e)
 	case st.Verb == journal.Annotate:
 		err = j.annotate(st.Target, e.Tags[0])
+	case st.Verb == journal.SetPrice:
+		err = j.setPrice(st.Price)
+	case st.Verb == journal.Assert:
+		err = j.assert(st.Assertion)
 	case st.Target != nil:
 		err = j.settle(i, st)
 	default:
@@ -37,10 +41,13 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 	if err == nil && st.Pays() && j.isFuture(e.Date) {
 		err = j.sumFuture(e.Date, e.Postings)
 	}
+	if err == nil && e.Program == "" && j.unified() {
+		err = j.warnOfDate(i, e)
+	}
 	if err != nil || e.Reference == "" {
 		return err
 	}
-	ref := journal.Reference{Statement: i}
+	ref := journal.Reference{Statement: i, Date: j.dated}
 	if st.Pays() {
 		ref.Postings, ref.Contracted = e.Postings, j.unified() && isContracted(st)
 	}

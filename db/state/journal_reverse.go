@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"slices"
 
 	"juno"
@@ -159,8 +160,10 @@ func (j *journalRun) keepGroup() error {
 	if err != nil {
 		return err
 	}
+	var latest journal.Date
 	for _, e := range j.fx.movements.Of(j.fx.statements) {
 		ref.Contracted = ref.Contracted || isContracted(&j.fx.statements[e.Place])
+		latest = max(latest, cmp.Or(e.Date, j.today()))
 		if effects.RefundsWithin(j.fx.statements, e.Place) {
 			continue
 		}
@@ -171,6 +174,9 @@ func (j *journalRun) keepGroup() error {
 		for l := range e.Postings() {
 			ref.Left = append(ref.Left, l.Posting)
 		}
+	}
+	if latest != j.today() {
+		ref.Date = latest
 	}
 	// A group that is too large for this applies all the same, and its value still has room.
 	if len(journal.AppendReference(nil, ref))+len(j.value)+len(j.notice)+8 <= referenceBytesMax {

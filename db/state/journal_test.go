@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"os"
@@ -113,7 +114,7 @@ func (l *ledger) upgrade() {
 //	wait SECONDS
 //	step OPERATION, …            what a noop entry does
 //	rules N                      begins a new ledger; the first has the newest rules
-//	upgrade
+//	upgrade [N]                  to rules version 3, or N
 //	protect on|off
 //	enrol NAME [=> WANT]         ops enrols a client
 //	approve NAME                 administrators replace its key by that of the signer NAME2
@@ -145,7 +146,7 @@ func (l *ledger) scriptLine(line string) (got, want string) {
 	case "rules":
 		*l = *books(l.t, rest[0]-'0')
 	case "upgrade":
-		l.upgrade()
+		l.upgradeTo((rest + "3")[0] - '0')
 	case "protect", "enrol", "approve":
 		_, want, _ = strings.Cut(rest, " => ")
 		r := l.protectionStep(word, args[0])
@@ -168,7 +169,7 @@ func (l *ledger) scriptLine(line string) (got, want string) {
 			want = "applied."
 		}
 		if _, replayed := journal.Replayed(&r); r.Status == juno.StatusOK && !replayed {
-			return "applied. " + r.Value, want
+			return "applied. " + cmp.Or(r.Value, "without value"), want
 		}
 		return fmt.Sprint(r.Code, " ", r.Message, r.Value), want
 	}

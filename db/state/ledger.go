@@ -20,6 +20,7 @@ type slot struct {
 	public  bool
 	guard   *hopper.Guard // instead of owner and public, of accounts that a program made
 	terms   *journal.Terms
+	daily   bool // the account has daily sums
 
 	before  []byte      // value of the balance element before the statement
 	initial juno.Amount // its amount
@@ -90,6 +91,11 @@ func (r *run) writeSlots() error {
 			r.fx.write(AppendAccountKey(r.m.key[:0], s.name), nil,
 				AppendAccount(r.m.value[:0], &account))
 		}
+		if s.daily || r.dated != 0 {
+			if err := r.sumDaily(s.name, s.currency, s.before, s.balance.Amount); err != nil {
+				return err
+			}
+		}
 		key := AppendBalanceKey(r.m.key[:0], s.name, s.currency)
 		if !r.isStaged() {
 			s.balance.Changes++
@@ -134,6 +140,7 @@ func (r *run) slot(name, currency string) (int, error) {
 		}
 		s.exists, s.owner, s.floor, s.public = true, owner, account.Floor, account.Public
 		s.guard, s.terms = account.Guard, account.terms
+		s.daily = account.sumsDaily() && r.unified()
 		if s.before, err = r.view.Get(AppendBalanceKey(r.m.key[:0], name, currency)); err != nil {
 			return 0, err
 		}

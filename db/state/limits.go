@@ -95,6 +95,9 @@ func (r *run) checkFloor(c *balanceChange) error {
 		}
 		why = "; floor none was set by " + c.terms.Unlimited.Client + ", who may not issue " +
 			c.currency
+	} else if c.terms != nil && c.terms.Kind != 0 && r.unified() {
+		why = "; to book it all the same, an operator runs SetAccount " + journal.Quote(c.account) +
+			" floor none"
 	}
 	paid, _ := c.before.Sub(c.after)
 	return refuse(juno.CodeFunds, "%s holds %s %s%s, %s too little to pay %s%s", c.account,

@@ -152,6 +152,9 @@ type run struct {
 	protects  *bool // Mode.Protected, once it was read
 	// ceilings are the accounts whose ceilings are checked; see Rehearsal.Add.
 	ceilings scope.Scope
+	// dated is the accounting date of the running statement under juno.RulesAtomic, if that is not
+	// the commit day.
+	dated journal.Date
 
 	client       string // whose window changes; empty for none
 	windowBefore []byte

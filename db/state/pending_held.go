@@ -116,7 +116,7 @@ func (r *run) addHeld(p *journal.Posting, amount juno.Amount) error {
 	var before []byte
 	had, err := true, error(nil)
 	if amount.Sign() > 0 {
-		had, err = r.markHolds(p.Account)
+		had, err = r.mark(p.Account, accountHolds)
 	}
 	if had && err == nil {
 		before, err = r.view.Get(key)
@@ -136,15 +136,15 @@ func (r *run) addHeld(p *journal.Posting, amount juno.Amount) error {
 	return nil
 }
 
-// markHolds sets Account.holds, and reports whether it was set.
-func (r *run) markHolds(name string) (bool, error) {
+// mark sets the flag accountHolds or accountDaily of an account, and reports whether it was set.
+func (r *run) mark(name string, flag byte) (bool, error) {
 	key := AppendAccountKey(r.m.key[:0], name)
 	before, err := r.view.Get(key)
-	if err != nil || hasHolds(before) {
+	if err != nil || before[accountFlagsAt]&flag != 0 {
 		return true, err
 	}
 	after := append(r.m.value[:0], before...)
-	after[accountFlagsAt] |= accountHolds
+	after[accountFlagsAt] |= flag
 	r.m.staged.put(key, before, after)
 	return false, nil
 }
@@ -157,10 +157,13 @@ func hasHolds(account []byte) bool {
 	return len(account) > accountFlagsAt && account[accountFlagsAt]&accountHolds != 0
 }
 
-// marksHolds reports whether a write does nothing but set Account.holds.
-func marksHolds(w *Write) bool {
-	return KindOf(w.Key) == KindAccount && w.Before != nil && hasHolds(w.After) &&
-		w.Before[accountFlagsAt]^w.After[accountFlagsAt] == accountHolds &&
+// onlyMarks reports whether a write does nothing but what mark does.
+func onlyMarks(w *Write) bool {
+	if KindOf(w.Key) != KindAccount || w.Before == nil {
+		return false
+	}
+	changed := w.Before[accountFlagsAt] ^ w.After[accountFlagsAt]
+	return changed != 0 && changed&^(accountHolds|accountDaily) == 0 &&
 		bytes.Equal(w.Before[accountFlagsAt+1:], w.After[accountFlagsAt+1:])
 }
 

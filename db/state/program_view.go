@@ -143,7 +143,10 @@ func (r *run) writeItem(c *hopper.Change) error {
 		if err != nil {
 			return errAmount
 		}
-		return r.putBalance(key, before, amount)
+		if err := r.putBalance(key, before, amount); err != nil {
+			return err
+		}
+		return r.sumDailyItem(c.Item, before, amount)
 	default:
 		after = hopper.AppendValue(nil, v)
 	}

@@ -141,6 +141,19 @@ func (r *run) hidesBalance(key []byte) bool {
 	return is && !r.scope.Covers(account)
 }
 
+// hidesDaily reports whether an element is of the daily sums of an account outside the scope.
+func (r *run) hidesDaily(key []byte) bool {
+	if !r.scope.Limited() {
+		return false
+	}
+	rest, is := strings.CutPrefix(string(key), journal.DailyPrefix)
+	if !is {
+		rest, is = strings.CutPrefix(string(key), journal.DailySincePrefix)
+	}
+	account, _, _ := strings.Cut(rest, string(rune(separator)))
+	return is && !r.scope.Covers(account)
+}
+
 // hiddenBalanceBytes is what a balance outside the scope counts for in quotas and budgets. Its
 // length would tell how many digits it has.
 const hiddenBalanceBytes = 16

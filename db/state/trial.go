@@ -63,7 +63,7 @@ func (m *Machine) Try(
 		case kindBooks, kindReference, kindClaim, kindPending:
 			continue // no items of programs
 		}
-		if r.hidesBalance(w.Key) || marksHolds(w) {
+		if r.hidesBalance(w.Key) || onlyMarks(w) {
 			continue
 		}
 		change, err := ItemChange(key.item(), w.Before, w.After)

@@ -36,6 +36,9 @@ func (r *run) upgrade(version uint8) error {
 	claimed := r.progress.Journal()
 	r.progress.setRules(version, r.entry.Index)
 	if claimed {
+		if err := r.noteRaised(); err != nil {
+			return err
+		}
 		r.progress.claiming, err = r.hasContractedPayments()
 		return err
 	}

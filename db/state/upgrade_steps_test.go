@@ -124,7 +124,7 @@ func TestUpgradeFromJournalRulesReadsNothing(t *testing.T) {
 	}
 	l.upgradeTo(juno.RulesAtomic)
 	for _, w := range l.fx.Writes {
-		if !strings.Contains("mpx", string(w.Key[:1])) {
+		if !strings.Contains("mpx", string(w.Key[:1])) && string(w.Key) != string(keyRaised) {
 			t.Errorf("the upgrade wrote %q", w.Key)
 		}
 	}

@@ -32,6 +32,8 @@ type Account struct {
 	// holds is set from the account's first pending entry on. Payments of other accounts need not
 	// look for pending sums.
 	holds bool
+	// daily is set where the account has daily sums, unless it has always been an asset.
+	daily bool
 }
 
 // Terms returns the kind, status, limits and tags of the account, encoded as docs/FORMATS.md says;
@@ -49,12 +51,13 @@ const (
 	accountGuarded = 4
 	accountTerms   = 8
 	accountHolds   = 16
+	accountDaily   = 32
 )
 
 // AppendAccount appends the canonical bytes of a: version (1), flags (1: bit 0 floor, bit 1
-// public, bit 2 guarded, bit 3 terms, bit 4 has had a pending entry), created (uvarint), opened
-// (uvarint), owner (text); its terms if it has any (length-prefixed); if it is guarded vault (text)
-// and guard (hopper.AppendValue).
+// public, bit 2 guarded, bit 3 terms, bit 4 has had a pending entry, bit 5 has daily sums),
+// created (uvarint), opened (uvarint), owner (text); its terms if it has any (length-prefixed); if
+// it is guarded vault (text) and guard (hopper.AppendValue).
 func AppendAccount(b []byte, a *Account) []byte {
 	flags := byte(0)
 	if a.Floor {
@@ -71,6 +74,9 @@ func AppendAccount(b []byte, a *Account) []byte {
 	}
 	if a.holds {
 		flags |= accountHolds
+	}
+	if a.daily {
+		flags |= accountDaily
 	}
 	b = juno.AppendUvarint(append(b, valueVersion, flags), uint64(a.Created))
 	b = juno.AppendUvarint(b, uint64(a.Opened))
@@ -95,11 +101,11 @@ func decodeAccount(value []byte, known termsCache) (a Account, owner []byte, err
 	d := juno.NewDecoder(value)
 	d.Version(valueVersion, "account")
 	flags := d.U8()
-	if flags > accountFloor|accountPublic|accountGuarded|accountTerms|accountHolds {
+	if flags > accountFloor|accountPublic|accountGuarded|accountTerms|accountHolds|accountDaily {
 		d.Fail("account with flags %d", flags)
 	}
 	a.Floor, a.Public = flags&accountFloor != 0, flags&accountPublic != 0
-	a.holds = flags&accountHolds != 0
+	a.holds, a.daily = flags&accountHolds != 0, flags&accountDaily != 0
 	a.Created, a.Opened = juno.Index(d.Uvarint()), millis(d)
 	if owner = d.Bytes(juno.NameBytesMax); !utf8.Valid(owner) {
 		d.Fail("owner %q", owner)

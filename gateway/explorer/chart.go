@@ -128,43 +128,38 @@ func (v *visit) servePlot(w http.ResponseWriter) error {
 	return serveJSON(w, p)
 }
 
-// plot reads the balances at the end of each period. A chart with bars shows their changes.
+// plot reads the balances at the end of each period, or for a chart with bars its income statement.
 func (v *visit) plot(shown []measure, periods []period, c conditions, in string) (*plot, error) {
 	p := &plot{Labels: []string{}, Series: make([]series, len(shown))}
-	before := make([]juno.Amount, len(shown))
-	if shown[0].bars && len(periods) > 0 && periods[0].first.Year() > 1 {
-		var err error
-		if before, err = v.measure(shown, periods[0].first.AddDate(0, 0, -1), c); err != nil {
-			return nil, err
-		}
-	}
 	for _, period := range periods {
-		after, err := v.measure(shown, period.last, c)
+		amounts, err := v.measure(shown, period, c)
 		if err != nil {
 			return nil, err
 		}
 		p.Labels = append(p.Labels, period.label)
 		for i, m := range shown {
-			amount, errSub := after[i].Sub(before[i])
-			text, err := v.money(amount, in)
-			if err = cmp.Or(errSub, err); err != nil {
+			text, err := v.money(amounts[i], in)
+			if err != nil {
 				return nil, err
 			}
-			value, _ := amount.Rat().Float64()
+			value, _ := amounts[i].Rat().Float64()
 			s := &p.Series[i]
 			*s = series{m.label, m.bars, append(s.Values, value), append(s.Texts, text)}
-		}
-		if shown[0].bars {
-			before = after
 		}
 	}
 	return p, nil
 }
 
-// measure returns the value of each series at the end of a day.
-func (v *visit) measure(shown []measure, day time.Time, c conditions) ([]juno.Amount, error) {
+// measure returns the value of each series in a period.
+func (v *visit) measure(shown []measure, p period, c conditions) ([]juno.Amount, error) {
 	values := make([]juno.Amount, len(shown))
+	args := []juno.Value{juno.TextValue(p.last.Format(time.DateOnly))}
 	text := "SELECT kind, sum(net_debit) FROM balances(?)" + c.where() + " GROUP BY kind"
+	if shown[0].bars {
+		args = append(args, juno.TextValue(p.first.Format(time.DateOnly)))
+		text = "SELECT section, sum(iif(section = 'income', -amount, amount)) " +
+			"FROM income_statement(?2, ?1)" + c.where() + " GROUP BY section"
+	}
 	return values, v.scan(text, func(row []juno.Value) error {
 		debit, err := amountOf(&row[1])
 		for i := 0; i < len(shown) && err == nil; i++ {
@@ -177,7 +172,7 @@ func (v *visit) measure(shown []measure, day time.Time, c conditions) ([]juno.Am
 			}
 		}
 		return err
-	}, juno.TextValue(day.Format(time.DateOnly)))
+	}, args...)
 }
 
 // period is the days of one point of a chart, both included.

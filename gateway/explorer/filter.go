@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -23,6 +24,9 @@ const (
 	paramTag       = "tag" // key, or key=value
 	paramText      = "text"
 	paramSection   = "section"
+	paramConvert   = "convert" // the reporting currency
+	paramBy        = "by"      // the period of a column
+	paramOrder     = "order"
 )
 
 const (
@@ -39,6 +43,8 @@ const (
 // filterField is an input of a filter form.
 type filterField struct {
 	Name, Label, Type, Placeholder, Value string
+	// Choices are the values of a list besides the empty one, which Placeholder names.
+	Choices []string
 }
 
 var fields = map[string]filterField{
@@ -51,6 +57,12 @@ var fields = map[string]filterField{
 	paramReference: {Label: "Reference", Type: "search"},
 	paramTag:       {Label: "Tag", Type: "search", Placeholder: "key[=value]"},
 	paramText:      {Label: "Text", Type: "search"},
+	paramConvert:   {Label: "Convert to", Type: "search", Placeholder: "currency"},
+	paramBy: {
+		Label: "Columns", Placeholder: "one",
+		Choices: []string{"month", "quarter", "year", byPriorYear},
+	},
+	paramOrder: {Label: "Order", Placeholder: "as recorded", Choices: []string{"date"}},
 }
 
 // filter is the checked values of a form, by parameter. Statements have them as literals, so that
@@ -124,6 +136,9 @@ func checkFilter(f *filterField) (string, error) {
 		return "", wrong("%s: %d bytes, at most %d", f.Label, len(value), filterBytesMax)
 	case !utf8.ValidString(value) || strings.ContainsRune(value, 0):
 		return "", wrong("%s: %s is not valid text", f.Label, juno.Clean(value))
+	case f.Choices != nil && !slices.Contains(f.Choices, value):
+		return "", wrong("%s: %s is none of %s", f.Label, juno.Clean(value),
+			strings.Join(f.Choices, ", "))
 	case f.Type == "date":
 		if _, err := time.Parse(time.DateOnly, value); err != nil || value < firstDate {
 			return "", wrong("%s: %s is not a date such as 2026-01-31", f.Label, juno.Clean(value))

@@ -1,15 +1,17 @@
 package explorer
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 )
 
-// journalPage lists journal entries with their postings, the latest in the log first.
+// journalPage lists journal entries with their postings, the latest in the log or by date first.
 type journalPage struct {
 	report
 	Entries []*journalEntry
@@ -47,14 +49,14 @@ const (
 		"row_number() OVER (PARTITION BY p.log_index, p.entry ORDER BY p.op, p.side DESC) AS n " +
 		"FROM m JOIN postings p ON p.log_index = m.log_index AND p.entry = m.entry) r " +
 		"WHERE n <= ? ORDER BY n"
-	// journalSQL takes the FROM and WHERE clauses of the matching entries.
+	// journalSQL takes the FROM and WHERE clauses of the matching entries, and a first order.
 	journalSQL = "SELECT e.log_index, e.entry, e.date, e.reference, e.memo, e.tags, l.account,\n" +
 		"  iif(l.side = 'D', fixed(l.amount, l.currency), NULL) AS debit,\n" +
 		"  iif(l.side = 'C', fixed(l.amount, l.currency), NULL) AS credit, l.currency, e.actor\n" +
 		"FROM (SELECT DISTINCT %[1]s.log_index, %[1]s.entry %[2]s) m\n" +
 		"JOIN journal e ON e.log_index = m.log_index AND e.entry = m.entry\n" +
 		"LEFT JOIN postings l ON l.log_index = m.log_index AND l.entry = m.entry\n" +
-		"ORDER BY e.log_index DESC, e.entry DESC, l.op, l.side DESC"
+		"ORDER BY %[3]se.log_index DESC, e.entry DESC, l.op, l.side DESC"
 )
 
 func buildJournal(v *visit) (any, error) {
@@ -65,23 +67,32 @@ func buildJournal(v *visit) (any, error) {
 	p := &journalPage{}
 	params := []string{
 		paramAccount, paramFrom, paramTo, paramText, paramCurrency, paramMin, paramMax,
-		paramReference, paramTag,
+		paramReference, paramTag, paramOrder,
 	}
 	return p, p.run(v, params, func() error {
 		m, err := v.matching(p.filter)
 		if err != nil {
 			return err
 		}
+		order, find := "", m.places
+		if p.filter[paramOrder] != "" {
+			order, find = "e.date DESC, ", m.placesByDate
+		}
 		p.Export, err = v.export("journal",
-			juno.Query{Text: fmt.Sprintf(journalSQL, m.alias, m.from())})
+			juno.Query{Text: fmt.Sprintf(journalSQL, m.alias, m.from(), order)})
 		if err != nil {
 			return err
 		}
-		places, err := m.places(v, before, &p.Pager)
+		places, err := find(v, before, &p.Pager)
 		if err != nil || len(places) == 0 {
 			return err
 		}
-		return p.read(v, places)
+		if err = p.read(v, places); order != "" {
+			slices.SortStableFunc(p.Entries, func(a, b *journalEntry) int {
+				return strings.Compare(b.Date, a.Date)
+			})
+		}
+		return err
 	})
 }
 
@@ -169,6 +180,42 @@ func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 		pager.Older = v.here(paramBefore, all[listRows-1].String())
 	}
 	return all, err
+}
+
+// placesByDate is places in order of accounting date. It reads all matching entries.
+func (m *match) placesByDate(v *visit, before place, pager *Table) ([]place, error) {
+	date := m.alias + ".date"
+	if m.table == "journal_tags" {
+		date = "(SELECT date FROM journal d WHERE d.log_index = g.log_index AND d.entry = g.entry)"
+	}
+	day := lastDate
+	if before.index <= v.At {
+		row, err := v.one("SELECT date FROM journal WHERE log_index = ? AND entry = ?",
+			juno.IndexValue(before.index), juno.IntegerValue(before.number))
+		if row == nil {
+			return nil, cmp.Or(err, wrong("%s is not the place of a journal entry", before))
+		}
+		day, pager.Newer = row[0].Text, v.here()
+	}
+	rows, err := v.query(fmt.Sprintf("SELECT log_index, entry FROM (SELECT DISTINCT "+
+		"%[1]s.log_index, %[1]s.entry, %[2]s AS day %[3]s) m WHERE day < ?1 OR day = ?1 AND "+
+		"(log_index < ?2 OR log_index = ?2 AND entry < ?3) "+
+		"ORDER BY day DESC, log_index DESC, entry DESC LIMIT ?4", m.alias, date, m.from()),
+		juno.TextValue(day), juno.IndexValue(before.index), juno.IntegerValue(before.number),
+		juno.IntegerValue(listRows+1))
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	var all []place
+	for row, more := rows.Next(); more; row, more = rows.Next() {
+		all = append(all, placeOf(row))
+	}
+	if pager.Lacks = query.Wrap(rows).Lacks(); len(all) > listRows {
+		all = all[:listRows]
+		pager.Older = v.here(paramBefore, all[listRows-1].String())
+	}
+	return all, rows.Err()
 }
 
 func placeOf(row []juno.Value) place { return place{juno.Index(row[0].Integer), row[1].Integer} }

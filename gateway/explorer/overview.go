@@ -14,6 +14,7 @@ import (
 // overview is the first page: how the ledger is, and what happens in it.
 type overview struct {
 	Warnings []string
+	Books    *bookkeeping
 	Figures  []Figure
 	Nodes    Table
 	Supply   Table
@@ -39,6 +40,9 @@ func buildOverview(v *visit) (any, error) {
 	}
 	limited, err := v.limited()
 	if err != nil {
+		return nil, err
+	}
+	if o.Books, err = v.bookkeeping(); err != nil {
 		return nil, err
 	}
 	if limited {
@@ -73,12 +77,23 @@ func buildOverview(v *visit) (any, error) {
 			Figure{"Log", size(report.LogBytes), "on " + report.Node.String()},
 			Figure{"Free disk", size(report.DiskFreeBytes), "state " + size(report.StateBytes)})
 	}
-	most := juno.IntegerValue(overviewRows)
-	if _, err = v.table(&o.Supply, overviewRows, supplySQL, most); err != nil {
+	if err := o.readSupply(v); err != nil {
 		return nil, err
 	}
 	// Every start of an embedded ledger and every election adds a term-start.
 	return o, v.entries(&o.Entries, v.At+1, overviewRows, "term-start")
+}
+
+// readSupply shows the issued money. Books in which none was issued have no such table.
+func (o *overview) readSupply(v *visit) error {
+	if o.Books != nil {
+		if row, err := v.one("SELECT 1 FROM currencies WHERE supply <> 0 LIMIT 1"); row == nil {
+			o.Supply = Table{}
+			return err
+		}
+	}
+	_, err := v.table(&o.Supply, overviewRows, supplySQL, juno.IntegerValue(overviewRows))
+	return err
 }
 
 // limited reports whether the reader has a scope: its token's, or that of the gateway's key.

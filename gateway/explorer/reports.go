@@ -15,6 +15,8 @@ type treeReport struct {
 	params  []string
 	columns []string // of the amounts
 	charted bool
+	// turnover takes its place if the filter has a first date.
+	turnover *treeReport
 	// statement returns the SQL of the downloads and the receipt.
 	statement func(f filter) string
 	// read selects from that statement, which is called r: section, account, currency, amounts.
@@ -27,7 +29,10 @@ type treePage struct {
 	Chart    *chartPlace
 	Sections []shownTree
 	Results  []shownTree // sections without accounts, such as the net income
+	InOrder  []shownTree // both
 	Foldable bool
+	Wide     bool   // all sections are in one table
+	Unit     string // says there what all amounts are in
 }
 
 // Totals returns the sections whose totals stand above a report that has results.
@@ -54,6 +59,8 @@ var sections = [][2]string{
 	{"expense", "Expenses"},
 	{"unclassified", "Accounts without a kind"},
 	{"retained earnings", "Retained earnings"},
+	{"current year earnings", "Current year earnings"},
+	{"exchange difference", "Exchange difference"},
 	{"liabilities and equity", "Liabilities and equity"},
 	{"net income", "Net income"},
 }
@@ -69,7 +76,7 @@ var accountTree = treeReport{
 }
 
 var trialBalance = treeReport{
-	name: "trial-balance", params: []string{paramAccount, paramTo, paramCurrency},
+	name: "trial-balance", params: []string{paramAccount, paramFrom, paramTo, paramCurrency},
 	columns: []string{"Debit", "Credit"},
 	statement: func(f filter) string {
 		return "SELECT account, currency,\n" +
@@ -79,31 +86,63 @@ var trialBalance = treeReport{
 			f.ofTree("account", "''") + "\nORDER BY account, currency"
 	},
 	read: "SELECT '' AS section, account, currency, debit, credit FROM r",
+	turnover: &treeReport{
+		name: "trial-balance", columns: []string{"Opening", "Debits", "Credits", "Closing"},
+		statement: func(f filter) string {
+			return "SELECT account, currency, fixed(opening, currency) AS opening,\n" +
+				"  fixed(debits, currency) AS debits, fixed(credits, currency) AS credits,\n" +
+				"  fixed(closing, currency) AS closing\nFROM trial_balance_for(" +
+				quoted(f[paramFrom]) + ", " + quoted(cmp.Or(f[paramTo], lastDate)) + ")" +
+				f.ofTree("account", "''") + "\nORDER BY account, currency"
+		},
+		read: "SELECT '' AS section, account, currency, opening, debits, credits, closing FROM r",
+	},
 }
 
 const (
-	financialSQL = "SELECT section, account, currency, fixed(amount, currency) AS amount,\n" +
+	financialColumns = "section, account, currency, fixed(amount, currency) AS amount,\n" +
 		"  fixed(total, currency) AS total\nFROM "
-	// financialRead leaves out subtotals, which the tree computes for the rows that it shows.
-	financialRead = "SELECT section, account, currency, coalesce(amount, total) FROM r " +
-		"WHERE amount IS NOT NULL OR section IN ('liabilities and equity', 'net income')"
+	// financialRows leaves out subtotals, which the tree computes for the rows that it shows.
+	financialRows = " FROM r WHERE amount IS NOT NULL OR " +
+		"section IN ('liabilities and equity', 'net income')"
+	financialRead = "SELECT section, account, currency, coalesce(amount, total)" + financialRows
+	periodsRead   = "SELECT section, account, currency, coalesce(amount, total), period" +
+		financialRows
+
+	// keyYear is in the filter of a balance sheet: the first day of its current year.
+	keyYear = "year"
 )
 
+var financialParams = []string{
+	paramAccount, paramFrom, paramTo, paramCurrency, paramConvert, paramBy,
+}
+
 var balanceSheet = treeReport{
-	name: "balance-sheet", params: []string{paramAccount, paramTo, paramCurrency},
+	name: "balance-sheet", params: financialParams,
 	columns: []string{"Balance"}, charted: true, read: financialRead,
 	statement: func(f filter) string {
-		return financialSQL + "balance_sheet(" + quoted(cmp.Or(f[paramTo], lastDate)) + ")" +
+		if f[paramBy] != "" {
+			return f.byPeriods("balance_sheet")
+		}
+		args := quoted(cmp.Or(f[paramTo], lastDate))
+		if f[keyYear] != "" {
+			args += cmp.Or(f.converted(), ", NULL") + ", " + quoted(f[keyYear])
+		}
+		return "SELECT " + financialColumns + "balance_sheet(" + args + ")" +
 			f.ofTree("account", "section")
 	},
 }
 
 var incomeStatement = treeReport{
-	name: "income-statement", params: []string{paramAccount, paramFrom, paramTo, paramCurrency},
+	name: "income-statement", params: financialParams,
 	columns: []string{"Amount"}, charted: true, read: financialRead,
 	statement: func(f filter) string {
-		return financialSQL + "income_statement(" + quoted(cmp.Or(f[paramFrom], firstDate)) + ", " +
-			quoted(cmp.Or(f[paramTo], lastDate)) + ")" + f.ofTree("account", "section")
+		if f[paramBy] != "" {
+			return f.byPeriods("income_statement")
+		}
+		return "SELECT " + financialColumns + "income_statement(" +
+			quoted(cmp.Or(f[paramFrom], firstDate)) + ", " + quoted(cmp.Or(f[paramTo], lastDate)) +
+			f.converted() + ")" + f.ofTree("account", "section")
 	},
 }
 
@@ -117,60 +156,113 @@ func (f filter) ofTree(account, section string) string {
 }
 
 func (r *treeReport) build(v *visit) (any, error) {
-	p := &treePage{}
-	return p, p.run(v, r.params, func() error {
-		if slices.Contains(r.params, paramTo) {
-			p.Subtitle = p.filter.period()
-		}
+	p, params := &treePage{}, r.params
+	if r.name == "balance-sheet" && v.values.Get(paramBy) == "" { // which is of one day
+		params = slices.DeleteFunc(slices.Clone(params),
+			func(p string) bool { return p == paramFrom })
+	}
+	return p, p.run(v, params, func() error {
 		for _, s := range sections[1:] { // only the link to further accounts sets it
 			if s[0] == v.values.Get(paramSection) {
 				p.filter[paramSection], p.Filtered = s[0], true
 			}
 		}
-		text := r.statement(p.filter)
-		trees, err := r.sum(v, text, p.filter[paramAccount])
-		if err != nil {
-			return err
+		if r.turnover != nil && p.filter[paramFrom] != "" {
+			return r.turnover.fill(v, p)
 		}
-		if err := p.show(v, trees, r.columns); err != nil {
-			return err
-		}
-		if r.charted && len(p.Sections) > 0 {
-			p.Chart = v.chartOf(r.name, p.filter, usedCurrencies(trees))
-		}
-		p.Export, err = v.export(r.name, juno.Query{Text: text})
-		return err
+		return r.fill(v, p)
 	})
 }
 
+// layout completes the dates of a filter, and returns the columns.
+func (r *treeReport) layout(v *visit, f filter) (layout, error) {
+	if f[paramBy] != "" {
+		return v.periodLayout(f)
+	}
+	if f[paramConvert] != "" { // the closing rate is that of a day
+		f[paramTo] = cmp.Or(f[paramTo], max(v.today(), f[paramFrom]))
+	}
+	if r.name == "balance-sheet" {
+		f[keyYear] = yearStart(cmp.Or(f[paramTo], v.today()))
+	}
+	return layout{headings: r.columns}, nil
+}
+
+func (r *treeReport) fill(v *visit, p *treePage) error {
+	f := p.filter
+	l, err := r.layout(v, f)
+	if err != nil {
+		return err
+	}
+	if r.name != accountTree.name {
+		p.Subtitle = f.period()
+	}
+	trees, err := r.sum(v, f, l)
+	if err != nil && unlessRefused(err) == nil && f[keyYear] != "" && f[paramConvert] == "" {
+		delete(f, keyYear) // the ledger may lack the history of the year
+		trees, err = r.sum(v, f, l)
+	}
+	if err != nil {
+		return err
+	}
+	if err := p.show(v, trees, l); err != nil {
+		return err
+	}
+	if f[paramConvert] != "" {
+		p.Subtitle += ", converted to " + juno.Clean(f[paramConvert])
+	} else if r.charted && !p.Wide && len(p.Sections) > 0 {
+		p.Chart = v.chartOf(r.name, f, usedCurrencies(trees))
+	}
+	p.Export, err = v.export(r.name, juno.Query{Text: r.statement(f)})
+	return err
+}
+
 // sum returns the sections of a report by name.
-func (r *treeReport) sum(v *visit, text, root string) (map[string]*tree, error) {
-	trees := map[string]*tree{}
-	text = "WITH r AS (" + text + ") " + r.read + " ORDER BY " + treeOrder("account")
+func (r *treeReport) sum(v *visit, f filter, l layout) (map[string]*tree, error) {
+	trees, read := map[string]*tree{}, r.read
+	if l.periods != nil {
+		read = periodsRead
+	}
+	amounts := make([]juno.Amount, len(l.headings))
+	text := "WITH r AS (" + r.statement(f) + ") " + read + " ORDER BY " + treeOrder("account")
 	err := v.scan(text, func(row []juno.Value) (err error) {
 		t := trees[row[0].Text]
 		if t == nil {
-			t = &tree{section: row[0].Text, root: node{name: root}, after: v.values.Get(paramAfter)}
+			t = &tree{
+				section: row[0].Text, root: node{name: f[paramAccount]},
+				after: v.values.Get(paramAfter),
+			}
 			trees[t.section] = t
 		}
-		b := balance{account: row[1].Text, currency: row[2].Text}
-		for i := range r.columns {
-			if b.amounts[i], err = amountOf(&row[3+i]); err != nil {
-				return err
+		clear(amounts)
+		for i := 0; i < len(amounts) && err == nil; i++ {
+			if l.periods == nil {
+				amounts[i], err = amountOf(&row[3+i])
+			} else if l.periods[i] == row[4].Text {
+				amounts[i], err = amountOf(&row[3])
 			}
 		}
-		return t.add(&b)
+		return cmp.Or(err, t.add(&balance{row[1].Text, row[2].Text, amounts}))
 	})
 	return trees, err
 }
 
-func (p *treePage) show(v *visit, trees map[string]*tree, columns []string) error {
+func (p *treePage) show(v *visit, trees map[string]*tree, l layout) error {
+	columns, currencies := l.headings, usedCurrencies(trees)
+	p.Wide = l.periods != nil || len(columns) > 2
+	bare := (p.Wide || len(columns) > 1) && len(currencies) == 1
+	if bare && p.Wide {
+		p.Unit = "In " + juno.Clean(currencies[0])
+	} else if bare {
+		unit := " (" + juno.Clean(currencies[0]) + ")"
+		columns = []string{columns[0] + unit, columns[1] + unit}
+	}
 	for _, s := range sections {
 		t := trees[s[0]]
 		if t == nil {
 			continue
 		}
-		shown, err := v.showTree(t, s[1], columns)
+		shown, err := v.showTree(t, s[1], columns, bare)
 		switch {
 		case err != nil:
 			return err
@@ -179,7 +271,7 @@ func (p *treePage) show(v *visit, trees map[string]*tree, columns []string) erro
 		default:
 			p.Sections = append(p.Sections, shown)
 		}
-		p.Foldable = p.Foldable || t.levels[1] > 0
+		p.InOrder, p.Foldable = append(p.InOrder, shown), p.Foldable || t.levels[1] > 0
 	}
 	return nil
 }

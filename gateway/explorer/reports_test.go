@@ -98,7 +98,7 @@ func TestReports(t *testing.T) {
 		{"/trial-balance?currency=JPY", "sales 250,000 Total 250,000 250,000"},
 		{"/trial-balance?to=2025-02-28", "Total 9,007,199,254,742,183.01 9,007,199,254,742,183.01"},
 		{"/balance-sheet?currency=USD", "Retained earnings 87.50 USD " +
-			"Liabilities and equity 9,007,199,254,741,270.51 USD"},
+			"Current year earnings 0.00 USD Liabilities and equity 9,007,199,254,741,270.51 USD"},
 		{"/balance-sheet?to=2024-12-31", "No account with a balance matches"},
 		{"/income-statement", "Net income 250,000 JPY 87.50 USD"},
 		{"/income-statement?from=2025-03-01&to=2025-03-30", "Net income -912.50 USD"},

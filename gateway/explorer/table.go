@@ -76,9 +76,10 @@ type presentation struct {
 // badgeOf returns the class of a state: what is as it should be does not stand out.
 func badgeOf(state string) string {
 	switch {
-	case state == "applied":
+	case state == "applied" || state == "holds":
 		return "good"
-	case state == "refused" || strings.HasPrefix(state, "E-"):
+	case state == "refused" || strings.HasPrefix(state, "E-") ||
+		strings.HasSuffix(state, "changed"):
 		return "bad"
 	}
 	return "plain"
@@ -162,8 +163,8 @@ var presentations = map[string]presentation{
 	"owner_key":        {heading: "Key", class: classHash},
 	"may_spend":        {heading: "Who may spend"},
 	"name":             party("Account"),
-	"source":           party("From (debit)"),
-	"target":           party("To (credit)"),
+	"source":           party("Debited"),
+	"target":           party("Credited"),
 	"counterparties": {
 		heading: "Counterparty", class: classParty,
 		rewrite: func(v *visit, c *Cell, value *juno.Value) { *c = v.parties(value.Text) },
@@ -177,6 +178,7 @@ var presentations = map[string]presentation{
 	"actor":          {heading: "Signed by", class: classWide, href: toClient},
 	"body":           {heading: "Command", class: classCode},
 	"status":         {heading: "Status", badge: true},
+	"assertion":      {heading: "Assertion", badge: true},
 	"role":           {heading: "Role", badge: true},
 	"guard":          {heading: "Who may spend", class: classWide},
 

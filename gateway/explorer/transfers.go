@@ -40,6 +40,12 @@ func buildTransfers(v *visit) (any, error) {
 }
 
 func (p *transfersPage) read(v *visit, before place) (err error) {
+	if kinds, _, err := v.hasKinds(); err != nil {
+		return err
+	} else if kinds {
+		p.Subtitle = "A debit raises an asset or an expense: rent is debited to the expense, and " +
+			"credited to the bank."
+	}
 	var c conditions
 	if account := p.filter[paramAccount]; account != "" {
 		source, err := v.posts("t.source", account)

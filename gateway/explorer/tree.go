@@ -15,10 +15,10 @@ const (
 	currenciesMax = 6 // amounts in one cell
 )
 
-// sums are the amounts of a row by currency. A trial balance has two columns, other reports one.
-type sums map[string][2]juno.Amount
+// sums are the amounts of a row by currency, one for each column.
+type sums map[string][]juno.Amount
 
-func (s *sums) add(currency string, amounts [2]juno.Amount) (err error) {
+func (s *sums) add(currency string, amounts []juno.Amount) (err error) {
 	if currency == "" { // the account never held anything
 		return nil
 	}
@@ -26,6 +26,9 @@ func (s *sums) add(currency string, amounts [2]juno.Amount) (err error) {
 		*s = sums{}
 	}
 	sum := (*s)[currency]
+	if sum == nil {
+		sum = make([]juno.Amount, len(amounts))
+	}
 	for i := 0; i < len(sum) && err == nil; i++ {
 		sum[i], err = sum[i].Add(amounts[i])
 	}
@@ -58,7 +61,7 @@ type node struct {
 // balance is a row of a report: an account in one currency.
 type balance struct {
 	account, currency string
-	amounts           [2]juno.Amount
+	amounts           []juno.Amount
 }
 
 // tree sums the balances of one section. They arrive in tree order, so its memory does not depend
@@ -127,17 +130,13 @@ type treeWriter struct {
 	*visit
 	shownTree
 	section string
-	bare    bool // the headings name the currency
+	bare    bool // a heading names the currency
 	err     error
 }
 
-func (v *visit) showTree(t *tree, title string, columns []string) (shownTree, error) {
-	w := &treeWriter{visit: v, section: t.section}
+func (v *visit) showTree(t *tree, title string, columns []string, bare bool) (shownTree, error) {
+	w := &treeWriter{visit: v, section: t.section, bare: bare}
 	w.Title, w.Columns = title, columns
-	if w.bare = len(columns) > 1 && len(t.root.total) == 1; w.bare {
-		unit := " (" + juno.Clean(sortedKeys(t.root.total)[0]) + ")"
-		w.Columns = []string{columns[0] + unit, columns[1] + unit}
-	}
 	if t.earlier.count > 0 {
 		w.note(counted(t.earlier.count, "earlier account"), v.here(), 0, t.earlier.sums)
 	}
@@ -180,7 +179,7 @@ func (w *treeWriter) note(text, href string, depth int, s sums) {
 	})
 }
 
-// cells returns the amounts of a row. Of two columns, one that is zero stays empty.
+// cells returns the amounts of a row. Of several columns, one that is zero stays empty.
 func (w *treeWriter) cells(s sums) [][]moneyLine {
 	cells, currencies := make([][]moneyLine, len(w.Columns)), sortedKeys(s)
 	for i := range cells {

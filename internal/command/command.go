@@ -75,7 +75,7 @@ func (c Parsed) Needs() string {
 			return "giving a payment_id"
 		case st.Entry.Hold != nil:
 			return "a pending entry"
-		case st.Target != nil:
+		case st.Target != nil || st.Price != nil || st.Assertion != nil:
 			return st.Verb.String()
 		case st.Verb == journal.Reverse && st.Entry.HasPart():
 			return "reversing a part of an entry"

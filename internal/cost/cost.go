@@ -71,7 +71,9 @@ func isPrimitive(text string) bool {
 }
 
 // variableWords begin the parts of journal commands that run a program or scan the state.
-var variableWords = []string{"(", "Reverse", "SetQuota", "SetScope", "owner", "closed", "state"}
+var variableWords = []string{
+	"(", "Reverse", "SetQuota", "SetScope", "owner", "closed", "state", "Assert", "CloseBooks",
+}
 
 // variableJournal looks for one of them outside of strings, and at the text of each Do.
 func variableJournal(text string) bool {
@@ -87,7 +89,8 @@ func variableJournal(text string) bool {
 			if variableDo(text[len("Do"):]) {
 				return true
 			}
-		case c == '(' || c == 'R' || c == 'S' || c == 'o' || c == 'c' || c == 's':
+		case c == '(' || c == 'R' || c == 'S' || c == 'o' || c == 'c' || c == 's' || c == 'A' ||
+			c == 'C':
 			if slices.ContainsFunc(variableWords, begins) {
 				return true
 			}
@@ -120,8 +123,9 @@ func variableDo(text string) bool {
 	return c.Language == juno.LanguageJournal || strings.Contains(text, `\u{`) || Variable(&c)
 }
 
-// Amendments returns how many statements of a command are a Capture, an Adjust, a Void or a Tag.
-// They are not Variable: nearly all cost as little as a Post, and the largest is bounded.
+// Amendments returns how many statements of a command have a verb that rules version 4 adds.
+// But for Assert they are not Variable: nearly all cost as little as a Post, and the largest
+// is bounded.
 func Amendments(c *juno.Command) (n int) {
 	text := syntax.SkipBlanks(c.Text)
 	switch {

@@ -23,6 +23,8 @@ const (
 	opPending    hopper.OpKind = "pending"
 	opAdjust     hopper.OpKind = "adjust"
 	opVoid       hopper.OpKind = "void"
+	opPrice      hopper.OpKind = "price"
+	opAssert     hopper.OpKind = "assert"
 )
 
 // Applied is a statement that the ledger executed. If it is a Post, a Reverse or a Capture, its
@@ -156,6 +158,16 @@ func (a *Applied) Operations() []hopper.Op {
 		return []hopper.Op{{Kind: opSetQuota, Name: a.Client}}
 	case a.Verb == journal.SetScope:
 		return []hopper.Op{{Kind: opSetScope, Name: a.Client}}
+	case a.Verb == journal.SetPrice: // an Amount would say that money moved
+		p := a.Price
+		rate := hopper.Text(p.Currency + " " + p.Rate.String() + " " + p.Quote)
+		return []hopper.Op{{Kind: opPrice, Name: p.Date.String(), Value: rate}}
+	case a.Verb == journal.Assert:
+		of := a.Assertion
+		held := hopper.Text(of.Amount.String() + " " + of.Currency)
+		return []hopper.Op{{
+			Kind: opAssert, Account: of.Account, Name: of.Date.String(), Value: held,
+		}}
 	case a.Entry.Hold != nil:
 		return []hopper.Op{{Kind: opPending, Name: a.Entry.Reference}}
 	case a.Target != nil && a.Verb != journal.Capture:

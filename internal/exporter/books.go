@@ -65,6 +65,9 @@ func WriteLedger(
 	if err != nil {
 		return err
 	}
+	if err := writePrices(ctx, w, ledger, at); err != nil {
+		return err
+	}
 	details, err := ledger.Query(ctx, juno.Query{Text: detailsQuery, At: at})
 	if err != nil {
 		return err

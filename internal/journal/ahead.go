@@ -19,28 +19,33 @@ const (
 	FuturePrefix = string(BooksKind) + "f"
 )
 
-// Future names the sums of the postings to one balance that were committed before their date.
-type Future struct {
+// BalanceDay names one balance on an accounting date.
+type BalanceDay struct {
 	Date              Date
 	Account, Currency string
 }
 
-// AppendFutureKey appends the key of those sums. Keys sort by date, account and currency.
-func AppendFutureKey(b []byte, f Future) []byte {
-	return AppendPairKey(f.Date.appendText(append(b, FuturePrefix...)), "", f.Account, f.Currency)
-}
+// AppendFutureKey appends the key of the sums of the postings that were committed before their
+// date. Keys sort by date, account and currency.
+func AppendFutureKey(b []byte, of BalanceDay) []byte { return of.appendKey(b, FuturePrefix) }
 
 // ParseFutureKey reads what AppendFutureKey wrote.
-func ParseFutureKey(key []byte) (Future, error) {
-	rest, found := bytes.CutPrefix(key, []byte(FuturePrefix))
+func ParseFutureKey(key []byte) (BalanceDay, error) { return parseDayKey(key, FuturePrefix) }
+
+func (of BalanceDay) appendKey(b []byte, prefix string) []byte {
+	return AppendPairKey(of.Date.appendText(append(b, prefix...)), "", of.Account, of.Currency)
+}
+
+func parseDayKey(key []byte, prefix string) (BalanceDay, error) {
+	rest, found := bytes.CutPrefix(key, []byte(prefix))
 	if found && len(rest) > len(time.DateOnly) {
 		date, err := ParseDate(string(rest[:len(time.DateOnly)]))
 		account, currency, _ := bytes.Cut(rest[len(time.DateOnly):], []byte{0})
 		if err == nil && juno.CheckName(string(account)) == nil && juno.ValidCurrency(currency) {
-			return Future{date, string(account), string(currency)}, nil
+			return BalanceDay{date, string(account), string(currency)}, nil
 		}
 	}
-	return Future{}, fmt.Errorf("%w: key %.80q of sums by date", juno.ErrMalformed, key)
+	return BalanceDay{}, fmt.Errorf("%w: key %.80q of a balance by date", juno.ErrMalformed, key)
 }
 
 // DaysAfter returns how many days a date is after another.

@@ -8,15 +8,20 @@ import "strings"
 // IsDateColumn reports whether a column of a table or a table-valued function is an accounting
 // date. The tables of contracts, which have a point in their names, have none.
 func IsDateColumn(table, column string) bool {
-	return column == "date" && !strings.Contains(table, ".")
+	return (column == "date" || column == "first_day" || column == "last_day") &&
+		!strings.Contains(table, ".")
 }
 
 // IsDateArgument reports whether the n-th argument of a table-valued function, from 0, is an
 // accounting date.
 func IsDateArgument(function string, n int) bool {
 	switch function {
-	case "balances", "balance_sheet", "income_statement":
-		return true
+	case "balances", "balance_sheet":
+		return n != 1
+	case "income_statement", "trial_balance_for":
+		return n < 2
+	case "balance_sheet_by", "income_statement_by":
+		return n == 1 || n == 2
 	case "account_statement":
 		return n > 0
 	}

@@ -51,7 +51,7 @@ type Expectation struct {
 // Statement is one step of a command. Only the field of its verb is set.
 type Statement struct {
 	Verb    Verb
-	Entry   Entry       // Post, Reverse, and the verbs with a Target
+	Entry   Entry       // Post, Reverse, and the verbs with a reference
 	Target  *Target     // Capture, Adjust, Void, Annotate, Expire
 	Account Settings    // Open, SetAccount
 	Through Date        // CloseBooks; 0 if it is "ahead", with the days in Limit
@@ -60,6 +60,9 @@ type Statement struct {
 	Limit   uint64      // SetQuota: bytes, or with Batch the commands of an atomic batch
 	Batch   bool        // SetQuota
 	Text    string      // Do: a command that is no journal command
+
+	Price     *Price     // SetPrice; its Entry has a reference and a memo at most
+	Assertion *Assertion // Assert; likewise
 }
 
 // Verb says what a statement does.
@@ -78,13 +81,15 @@ const (
 	Adjust
 	Void
 	Annotate // written Tag
-	Do       // only in a group
-	Expire   // the ledger's own, in no command
+	SetPrice // written Price
+	Assert
+	Do     // only in a group
+	Expire // the ledger's own, in no command
 )
 
 var verbNames = []string{
 	"", "Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Capture",
-	"Adjust", "Void", "Tag", "Do", "Expire",
+	"Adjust", "Void", "Tag", "Price", "Assert", "Do", "Expire",
 }
 
 const groupWord = "Group"

@@ -18,6 +18,8 @@
 //	           | "Adjust" TEXT { header | "of" TEXT | part | deadline }
 //	           | "Void" TEXT { header | "of" TEXT }
 //	           | "Tag" TEXT TEXT TEXT { header | "of" TEXT }
+//	           | "Price" DATE CURRENCY amount { header }
+//	           | "Assert" TEXT amount "on" DATE { header }
 //	           | "CloseBooks" ( DATE | "ahead" ( "none" | DIGITS "days" ) )
 //	           | "SetQuota" TEXT ( "none" | DIGITS [ "KiB" | "MiB" | "GiB" | "TiB" ] )
 //	           | "SetQuota" TEXT "batch" ( "none" | DIGITS )
@@ -40,5 +42,5 @@
 //
 // What the parser accepts, and the code with which it refuses, is part of the rules. Version 4 adds
 // "id", "batch", "expect moves", "state", groups without members, holds, parts, "currencies",
-// "blocked", "ahead" and the verbs Capture, Adjust, Void and Tag.
+// "blocked", "ahead" and the verbs Capture, Adjust, Void, Tag, Price and Assert.
 package journal

@@ -72,6 +72,10 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 		return append(b, FormatLimit(st.Limit)...)
 	case SetScope:
 		return append(append(appendClause(b, " ", st.Client), ' '), formatScope(st.Scope)...)
+	case SetPrice:
+		b = st.Price.appendText(b)
+	case Assert:
+		b = st.Assertion.appendText(b)
 	}
 	e := &st.Entry
 	b = appendClause(b, " ", e.Reverses)

@@ -120,8 +120,8 @@ func (s *scanner) expectation() (e Expectation) {
 }
 
 func (s *scanner) statement(st *Statement, inGroup bool) {
-	const alone = "Open, Post, Reverse, Capture, Adjust, Void, Tag, SetAccount, CloseBooks, " +
-		"SetQuota or SetScope"
+	const alone = "Open, Post, Reverse, Capture, Adjust, Void, Tag, Price, Assert, " +
+		"SetAccount, CloseBooks, SetQuota or SetScope"
 	verbs, what := verbNames[:Do], alone
 	if inGroup {
 		verbs, what = verbNames[:Expire], "Do, "+alone
@@ -148,6 +148,10 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 		s.clauses(st, "ref, date, memo, tag, amount, debit or credit")
 	case Capture, Adjust, Void, Annotate:
 		s.target(st)
+	case SetPrice:
+		s.price(st)
+	case Assert:
+		s.assertion(st)
 	case CloseBooks:
 		s.period(st)
 	case SetQuota:

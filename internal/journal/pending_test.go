@@ -107,7 +107,7 @@ func TestPendingElementBytes(t *testing.T) {
 		"01 0172 0163",
 		"6f71 0000000000000001 0000000000000002 00000003",
 		"01 01 016b 0176 0163 07",
-		"02 09" + posting + "01016d 0000 07000000" + strings.Repeat("00", 20) + "000000",
+		"02 09" + posting + "01016d 0000 00 07000000" + strings.Repeat("00", 20) + "000000",
 		"0004 000000 000000 0103555344",
 	}
 	for i, got := range pendingElements() {

@@ -45,6 +45,8 @@ type Reference struct {
 	Notice string
 	// Contracted says that a contract keeps count of the refunds, so Reverse makes none.
 	Contracted bool
+	// Date is the accounting date, if that is not the day of Time; of a group, the latest.
+	Date Date
 }
 
 // Entry returns the entry of the log that has the postings.
@@ -62,7 +64,8 @@ func (r *Reference) Reversible() []Posting {
 }
 
 func (r *Reference) extended() bool {
-	return r.Posted != 0 || r.Contracted || len(r.Left)+len(r.Members)+len(r.Notice) > 0
+	return r.Posted != 0 || r.Contracted || r.Date != 0 ||
+		len(r.Left)+len(r.Members)+len(r.Notice) > 0
 }
 
 // ReferenceKind is the first byte of the key of a Reference in the state.
@@ -83,12 +86,13 @@ const codeBytesMax = 32
 // by (uvarint each), content (20), in a group (1; if set, its digest (20)), value (text), postings
 // (count, then account (text), debit (1), amount, currency (text)), and for a refusal its code
 // (text). Version 2, of a reference that has any of these, has after the version: posted (uvarint),
-// left (as the postings), members (count, then texts), notice (text) and contracted (1).
+// left (as the postings), members (count, then texts), notice (text), contracted (1) and date
+// (uvarint).
 func AppendReference(b []byte, r *Reference) []byte {
 	if r.extended() {
 		b = juno.AppendUvarint(append(b, referenceExtendedVersion), uint64(r.Posted))
 		b = juno.AppendText(encodeNames(encodePostings(b, r.Left), r.Members), r.Notice)
-		b = juno.AppendBool(b, r.Contracted)
+		b = juno.AppendUvarint(juno.AppendBool(b, r.Contracted), uint64(r.Date))
 	} else {
 		b = append(b, referenceVersion)
 	}
@@ -134,6 +138,7 @@ func ParseReference(value []byte) (r Reference, err error) {
 			r.Members = append(r.Members, d.Name())
 		}
 		r.Notice, r.Contracted = d.Text(juno.ResultTextBytesMax), d.Bool()
+		r.Date = optionalDate(d)
 		if !r.extended() {
 			d.Fail("version 2 without any of its fields")
 		}

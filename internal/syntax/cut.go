@@ -11,7 +11,7 @@ var verbs = append([]string{
 	"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Group",
 }, laterVerbs...)
 
-var laterVerbs = []string{"Capture", "Adjust", "Void", "Tag"}
+var laterVerbs = []string{"Capture", "Adjust", "Void", "Tag", "Price", "Assert"}
 
 // HasLaterVerb reports whether a text begins with a verb that rules version 4 adds. Earlier rules
 // read such a text in another language.

@@ -65,6 +65,7 @@ var refusedStates = map[juno.Code]string{
 	juno.CodeName: "42602", juno.CodeConflict: "40001", juno.CodeQuota: "53100",
 	juno.CodeBatch: "53400", juno.CodeID: "23505", juno.CodeExcess: "23514",
 	juno.CodeSettled: "55000", juno.CodeDeadline: "55000", juno.CodeNoEntry: "42704",
+	journal.CodeAssert: "23514", journal.CodeUndated: "55000",
 }
 
 // codeGas refuses a command that runs out of gas. gasUsedUp is its message if several writes have

@@ -71,7 +71,7 @@ class Template {
           shape.pop();
           continue;
         }
-        words.push(fieldText(shape.slice(-3).join(" "), value));
+        words.push(fieldText(shape.slice(-4).join(" "), value));
       } else if (/^(".*"|[{},;]|[A-Za-z0-9.%-]+)$/s.test(token)) {
         words.push(token === "run" ? `run ${this.program()}` : token);
       } else {
@@ -142,11 +142,15 @@ function numberText(value: Argument): string {
 function fieldText(before: string, value: Argument): string {
   const follows = (pattern: RegExp) => new RegExp(`(^| )(${pattern.source})$`).test(before);
   const text = value as string; // each of the functions checks that
-  if (follows(/date|CloseBooks/)) return dateText(text);
+  if (follows(/date|CloseBooks|Price|on/)) return dateText(text);
   if (follows(/until/)) return quote(untilText(text));
   if (follows(/kind/)) return bareWord(text, KINDS, `one of ${KINDS}`);
   if (follows(/status/)) return bareWord(text, STATUSES, `one of ${STATUSES}`);
   if (follows(/floor|ceiling|batch|SetQuota \?/) && value === "none") return value;
+  if (follows(/Price [^ ]+ [^ ]+|Assert \?/)) return numberText(value);
+  if (follows(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)) {
+    return bareWord(text, CURRENCY, "a currency such as USD");
+  }
   if (follows(/floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?/)) {
     return numberText(value);
   }

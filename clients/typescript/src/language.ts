@@ -4,7 +4,7 @@ const MARK = "##CODE";
 const ADMIN_VERB =
   /^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/;
 export const JOURNAL_VERB =
-  /^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag)([ \t\r\n"{]|$)/;
+  /^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)([ \t\r\n"{]|$)/;
 // A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 const PRIMITIVE = /"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;
 
@@ -21,7 +21,7 @@ export function languageOf(command: string): number {
 
 // The beginning of a program, which is the group, or of a journal command.
 const CODE_BEGINS =
-  /^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag)(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/;
+  /^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/;
 // A transfer, an AdjustAccount, or the beginning of a program, which is the group.
 const AFTER_MEMO =
   /^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
@@ -93,7 +93,7 @@ function marksAreText(text: string, program: boolean): boolean {
 }
 
 const REFERENCE_FIRST =
-  /^[ \t\r\n]*(Post|Group|(Reverse|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3})( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/;
+  /^[ \t\r\n]*(Post|Group|(Reverse|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2} +on +[0-9-]+)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/;
 
 /** Says whether a command's first clause, apart from id and of, is a reference or an idempotency
  * key. The ledger applies such a text once, under however many request numbers it is signed. */

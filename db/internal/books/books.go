@@ -92,7 +92,7 @@ func (k Keys) Prefix() string {
 // Sums are the debits and the credits of one balance with one date, of entries that were committed
 // before it.
 type Sums struct {
-	journal.Future
+	journal.BalanceDay
 	journal.Held
 }
 

@@ -27,39 +27,19 @@ type Line struct {
 
 // The sections that are not the kind of an account.
 const (
-	retainedEarnings  = "retained earnings"
-	unclassified      = "unclassified"
-	liabilitiesEquity = "liabilities and equity"
-	netIncome         = "net income"
+	retainedEarnings   = "retained earnings"
+	yearEarnings       = "current year earnings"
+	exchangeDifference = "exchange difference"
+	unclassified       = "unclassified"
+	liabilitiesEquity  = "liabilities and equity"
+	netIncome          = "net income"
 )
 
-// BalanceSheet returns assets, liabilities, equity, retained earnings (income less expenses),
-// accounts without a kind, and the sum of all but the assets, which equals the assets.
-func BalanceSheet(balances []Balance) ([]Line, error) {
-	r := report{balances: balances}
-	r.section(journal.Asset)
-	r.section(journal.Liability)
-	r.section(journal.Equity)
-	r.sum(retainedEarnings, true, journal.Income, journal.Expense)
-	r.section(0)
-	r.sum(liabilitiesEquity, false,
-		journal.Liability, journal.Equity, journal.Income, journal.Expense, 0)
-	return r.lines, r.err
-}
-
-// IncomeStatement returns the income and the expenses between two sets of balances, and their
-// difference.
-func IncomeStatement(before, after []Balance) ([]Line, error) {
-	r := report{balances: slices.Clone(after)}
-	for _, b := range before {
-		b.Stored = b.Stored.Neg()
-		r.balances = append(r.balances, b)
-	}
-	r.section(journal.Income)
-	r.section(journal.Expense)
-	r.sum(netIncome, false, journal.Income, journal.Expense)
-	return r.lines, r.err
-}
+// The kinds of balances that a report has computed, and that no account has.
+const (
+	kindYear = journal.Expense + 1 + iota
+	kindExchange
+)
 
 // report collects lines. It keeps the first error, which is a sum that is too large.
 type report struct {

@@ -197,7 +197,7 @@ func (l *limitedView) Balances(scan books.BalanceScan) (sql.Cursor[books.Balance
 func (l *limitedView) LostAfter(scan books.BalanceScan) (sql.Cursor[books.Sums], error) {
 	rows, err := l.v.LostAfter(scan)
 	return filtered(l, rows, err, func(s *books.Sums) (books.Sums, bool) {
-		return books.Sums{Future: s.Future, Held: s.Held}, l.scope.Covers(s.Account)
+		return books.Sums{BalanceDay: s.BalanceDay, Held: s.Held}, l.scope.Covers(s.Account)
 	})
 }
 

@@ -134,7 +134,7 @@ func (v *View) futureSums(scan *books.BalanceScan, at juno.Index) sql.Cursor[boo
 			if !more {
 				return nil, err
 			}
-			if row.Future, err = journal.ParseFutureKey(w.Key); err == nil {
+			if row.BalanceDay, err = journal.ParseFutureKey(w.Key); err == nil {
 				row.Held, err = journal.ParseHeld(w.Value)
 			}
 			switch {

@@ -113,6 +113,11 @@ func (r *resolver) tableFunction(s *parse.Source, sc *scope) (*tree.Source, *ite
 	if t.Flags&schema.Past != 0 {
 		most = 1
 	}
+	if t.Name == "trial_balance" && len(args) > 0 && (len(args) > 1 || isDateLike(args[0])) {
+		r.fail(stateMismatch, args[0].start(), "for accounting dates, write balances("+
+			r.written(args[0].src)+") or trial_balance_for(from, to)",
+			"trial_balance takes a log index, as AS OF does")
+	}
 	if len(args) < t.ArgsMin || len(args) > most {
 		r.fail(stateNoFunction, call.Name.End, "", "%s takes other arguments: %s", t.Name, t.Usage)
 	}
@@ -120,6 +125,11 @@ func (r *resolver) tableFunction(s *parse.Source, sc *scope) (*tree.Source, *ite
 		r.fail(stateWrongObject, s.AsOf.Start, "", "%s(…) takes no AS OF", t.Name)
 	}
 	return r.readTable(t, s, args, sc)
+}
+
+// isDateLike reports whether a value is one that logIndex takes for a time.
+func isDateLike(v value) bool {
+	return v.Type.Category() == 'D' || v.isLiteral() && !isInteger(v.Type)
 }
 
 // hasScalar reports whether a name is that of a function that returns no set.

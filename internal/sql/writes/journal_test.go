@@ -55,6 +55,8 @@ func TestCommandWithValues(t *testing.T) {
 			nil,
 		},
 		{"CloseBooks '2026-01-31'::date", "CloseBooks 2026-01-31", nil},
+		{"Price $1 $2 $3 EUR", "Price 2026-01-31 USD 0.92 EUR", []any{"2026-01-31", "USD", "0.92"}},
+		{"Assert $1 -5 'EUR' on $2", `Assert "a" -5 EUR on 2026-01-31`, []any{"a", "2026-01-31"}},
 		{"CloseBooks DATE '2026-01-31'", "CloseBooks 2026-01-31", nil},
 		{"SetQuota $1 $2 $3", `SetQuota "c" 2048`, []any{"c", 2, "KiB"}},
 		{"SetQuota $1 $2", `SetQuota "c" none`, []any{"c", "none"}},

@@ -1,0 +1,87 @@
+package books
+
+import (
+	"fmt"
+	"math/big"
+	"sort"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// Rates converts amounts to a reporting currency.
+type Rates struct {
+	currency string
+	unit     *big.Int // 10 to the power of its decimal places
+	// By the other currency, in order of date.
+	direct, inverse map[string][]journal.Price
+}
+
+// NewRates returns rates without prices, for a currency with some decimal places.
+func NewRates(currency string, places int) *Rates {
+	return &Rates{
+		currency: currency, unit: new(big.Int).Exp(big.NewInt(10), big.NewInt(int64(places)), nil),
+		direct: map[string][]journal.Price{}, inverse: map[string][]journal.Price{},
+	}
+}
+
+// Currency returns the reporting currency.
+func (r *Rates) Currency() string { return r.currency }
+
+// Add reports whether a price names the reporting currency, and then keeps it. Those of one pair
+// come in order of date.
+func (r *Rates) Add(p journal.Price) bool {
+	switch r.currency {
+	case p.Quote:
+		r.direct[p.Currency] = append(r.direct[p.Currency], p)
+	case p.Currency:
+		r.inverse[p.Quote] = append(r.inverse[p.Quote], p)
+	default:
+		return false
+	}
+	return true
+}
+
+// MissingRateError says that no price gives the value of a currency on a day.
+type MissingRateError struct {
+	Currency, Quote string
+	Date            journal.Date
+}
+
+// Error names the pair and the day.
+func (e *MissingRateError) Error() string {
+	return fmt.Sprintf("no price of %s in %s on or before %s", e.Currency, e.Quote, e.Date)
+}
+
+// value returns what an amount is worth on a day, exactly. As in hledger, the latest price in the
+// reporting currency counts, and only without any the inverse of the latest opposite one.
+func (r *Rates) value(amount *big.Rat, currency string, day journal.Date) (*big.Rat, error) {
+	if currency == r.currency || amount.Sign() == 0 {
+		return amount, nil
+	}
+	if rate := latest(r.direct[currency], day); rate != nil {
+		return rate.Mul(amount, rate), nil
+	}
+	if rate := latest(r.inverse[currency], day); rate != nil {
+		return rate.Quo(amount, rate), nil
+	}
+	return nil, &MissingRateError{currency, r.currency, day}
+}
+
+func latest(prices []journal.Price, day journal.Date) *big.Rat {
+	n := sort.Search(len(prices), func(i int) bool { return prices[i].Date > day })
+	if n == 0 {
+		return nil
+	}
+	return prices[n-1].Rate.Rat()
+}
+
+// round rounds a value to the places of the reporting currency, half to even.
+func (r *Rates) round(value *big.Rat) (juno.Amount, error) {
+	units, rest := new(big.Int).Mul(value.Num(), r.unit), new(big.Int)
+	units.DivMod(units, value.Denom(), rest)
+	if c := rest.Lsh(rest, 1).Cmp(value.Denom()); c > 0 || c == 0 && units.Bit(0) == 1 {
+		units.Add(units, big.NewInt(1))
+	}
+	return juno.AmountFromRat(new(big.Rat).SetFrac(units, r.unit))
+}

@@ -1,0 +1,125 @@
+package books
+
+import (
+	"cmp"
+	"slices"
+
+	"juno/internal/journal"
+)
+
+// ClosingTag is the key of the tag of an entry that moves income and expenses to equity.
+const ClosingTag = "closing"
+
+// Movement is what postings of one accounting date have added to a balance.
+type Movement struct {
+	Balance
+	Date journal.Date
+}
+
+// Ledger is what financial statements are computed from. Callers do not change what it returns.
+type Ledger interface {
+	// Balances returns those that are not zero at the end of a date, and none for the date 0.
+	Balances(date journal.Date) ([]Balance, error)
+	// Closing returns the postings of all closing entries and of their reversals.
+	Closing() ([]Movement, error)
+	// Foreign returns the postings of a period that are not in the reporting currency, in order of
+	// date.
+	Foreign(p Period) ([]Movement, error)
+}
+
+// Reporter computes financial statements.
+type Reporter struct {
+	Ledger Ledger
+	Rates  *Rates // nil: each currency has its own lines
+}
+
+// BalanceSheet returns assets, liabilities, equity, retained earnings (income less expenses),
+// accounts without a kind, and the sum of all but the assets, which equals the assets. It is of the
+// end of a part of a year. If that has a beginning, which it must with rates, its result has a line
+// apart from the retained earnings.
+func (r *Reporter) BalanceSheet(year Period) ([]Line, error) {
+	balances := r.sheet
+	if r.Rates != nil {
+		balances = r.convertedSheet
+	}
+	var t report
+	t.balances, t.err = balances(year)
+	t.section(journal.Asset)
+	t.section(journal.Liability)
+	t.section(journal.Equity)
+	t.sum(retainedEarnings, true, journal.Income, journal.Expense)
+	t.sum(yearEarnings, true, kindYear)
+	t.sum(exchangeDifference, true, kindExchange)
+	t.section(0)
+	t.sum(liabilitiesEquity, false, journal.Liability, journal.Equity, journal.Income,
+		journal.Expense, kindYear, kindExchange, 0)
+	return t.lines, t.err
+}
+
+// IncomeStatement returns the income and the expenses of a period without closing entries, and
+// their difference.
+func (r *Reporter) IncomeStatement(p Period) ([]Line, error) {
+	balances := r.income
+	if r.Rates != nil {
+		balances = r.convertedIncome
+	}
+	var t report
+	t.balances, t.err = balances(p)
+	t.section(journal.Income)
+	t.section(journal.Expense)
+	t.sum(exchangeDifference, true, kindExchange)
+	t.sum(netIncome, false, journal.Income, journal.Expense, kindExchange)
+	return t.lines, t.err
+}
+
+func (r *Reporter) sheet(year Period) ([]Balance, error) {
+	all, err := r.Ledger.Balances(year.To)
+	if year.From == 0 || err != nil {
+		return all, err
+	}
+	results, err := r.income(year)
+	all = slices.Clip(all)
+	for _, b := range results {
+		if isResult(b.Kind) {
+			all = append(all, Balance{"", b.Currency, kindYear, b.Stored},
+				Balance{"", b.Currency, journal.Income, b.Stored.Neg()})
+		}
+	}
+	return all, err
+}
+
+func (r *Reporter) income(p Period) ([]Balance, error) {
+	all, errChanges := r.changes(p)
+	closing, err := r.reopened(p)
+	for _, m := range closing {
+		all = append(all, m.Balance)
+	}
+	return all, cmp.Or(errChanges, err)
+}
+
+// changes returns amounts that add up to the change of each balance in a period.
+func (r *Reporter) changes(p Period) ([]Balance, error) {
+	before, err := r.Ledger.Balances(p.eve())
+	if err != nil {
+		return nil, err
+	}
+	after, err := r.Ledger.Balances(p.To)
+	all := slices.Clone(after)
+	for _, b := range before {
+		b.Stored = b.Stored.Neg()
+		all = append(all, b)
+	}
+	return all, err
+}
+
+// reopened returns the opposite of what the closing entries of a period did to income and expenses.
+func (r *Reporter) reopened(p Period) (all []Movement, _ error) {
+	closing, err := r.Ledger.Closing()
+	for _, m := range closing {
+		if isResult(m.Kind) && p.Covers(m.Date) {
+			m.Stored = m.Stored.Neg()
+			all = append(all, m)
+		}
+	}
+	return all, err
+}

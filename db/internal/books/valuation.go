@@ -1,0 +1,198 @@
+package books
+
+import (
+	"cmp"
+	"maps"
+	"math/big"
+	"slices"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// valuation sums values in the reporting currency by account, exactly. It keeps the first error.
+type valuation struct {
+	rates  *Rates
+	values map[string]*valued
+	err    error
+}
+
+type valued struct {
+	kind  journal.Kind
+	value big.Rat
+}
+
+func (r *Rates) valuation() *valuation { return &valuation{rates: r, values: map[string]*valued{}} }
+
+// add adds an amount of an account at the rate of a day.
+func (v *valuation) add(b Balance, day journal.Date) {
+	value, err := v.rates.value(b.Stored.Rat(), b.Currency, day)
+	if v.err = cmp.Or(v.err, err); err != nil {
+		return
+	}
+	sum := v.values[b.Account]
+	if sum == nil {
+		sum = &valued{kind: b.Kind}
+		v.values[b.Account] = sum
+	}
+	sum.value.Add(&sum.value, value)
+}
+
+func (v *valuation) total() *big.Rat {
+	total := new(big.Rat)
+	for _, sum := range v.values { // order: an exact sum
+		total.Add(total, &sum.value)
+	}
+	return total
+}
+
+// rounded returns the value of each account in order of name, without those that round to zero.
+func (v *valuation) rounded() (all []Balance, _ error) {
+	for _, account := range slices.Sorted(maps.Keys(v.values)) {
+		sum := v.values[account]
+		amount, err := v.rates.round(&sum.value)
+		if v.err = cmp.Or(v.err, err); amount.Sign() != 0 {
+			all = append(all, Balance{account, v.rates.currency, sum.kind, amount})
+		}
+	}
+	return all, v.err
+}
+
+// Convert returns the value of each account at the rates of a day.
+func (r *Rates) Convert(balances []Balance, day journal.Date) ([]Balance, error) {
+	v := r.valuation()
+	for _, b := range balances {
+		v.add(b, day)
+	}
+	return v.rounded()
+}
+
+// Assets, liabilities and accounts without a kind are valued at the closing rate, and all others at
+// the rate of each posting's day. So a conversion account of the kind equity is worth nothing after
+// an exchange at that rate.
+func atClosingRate(k journal.Kind) bool { return !isResult(k) && k != journal.Equity }
+
+func isResult(k journal.Kind) bool { return k == journal.Income || k == journal.Expense }
+
+func isEquity(k journal.Kind) bool { return k == journal.Equity }
+
+// flow values the postings of a period to some kinds of accounts, each at the rate of its day.
+func (r *Reporter) flow(p Period, of func(journal.Kind) bool) *valuation {
+	v := r.Rates.valuation()
+	changes, errChanges := r.changes(p)
+	foreign, err := r.Ledger.Foreign(p)
+	v.err = cmp.Or(errChanges, err)
+	for _, b := range changes {
+		if of(b.Kind) && b.Currency == r.Rates.currency {
+			v.add(b, 0)
+		}
+	}
+	for _, m := range foreign {
+		if of(m.Kind) {
+			v.add(m.Balance, m.Date)
+		}
+	}
+	return v
+}
+
+// result is flow for income and expenses, without closing entries.
+func (r *Reporter) result(p Period) *valuation {
+	v := r.flow(p, isResult)
+	closing, err := r.reopened(p)
+	v.err = cmp.Or(v.err, err)
+	for _, m := range closing {
+		v.add(m.Balance, m.Date)
+	}
+	return v
+}
+
+// revaluation returns what the accounts that are valued at the closing rate have gained in a period
+// by changes of the rates.
+func (r *Reporter) revaluation(p Period) (*big.Rat, error) {
+	before, errBefore := r.Ledger.Balances(p.eve())
+	after, errAfter := r.Ledger.Balances(p.To)
+	foreign, err := r.Ledger.Foreign(p)
+	if err = cmp.Or(errBefore, errAfter, err); err != nil {
+		return nil, err
+	}
+	// Netted first, so that a transfer between two such accounts needs no price.
+	net := map[journal.BalanceDay]*big.Rat{}
+	add := func(b Balance, day journal.Date, amount juno.Amount) {
+		if at := (journal.BalanceDay{Date: day, Currency: b.Currency}); atClosingRate(b.Kind) &&
+			b.Currency != r.Rates.currency {
+			sum := cmp.Or(net[at], new(big.Rat))
+			net[at] = sum.Add(sum, amount.Rat())
+		}
+	}
+	for _, b := range before {
+		add(b, p.eve(), b.Stored)
+	}
+	for _, m := range foreign {
+		add(m.Balance, m.Date, m.Stored)
+	}
+	for _, b := range after {
+		add(b, p.To, b.Stored.Neg())
+	}
+	gain := new(big.Rat)
+	for _, at := range slices.SortedFunc(maps.Keys(net), compareDays) {
+		value, err := r.Rates.value(net[at], at.Currency, at.Date)
+		if err != nil {
+			return nil, err
+		}
+		gain.Add(gain, value)
+	}
+	return gain, nil
+}
+
+func compareDays(a, b journal.BalanceDay) int {
+	return cmp.Or(cmp.Compare(a.Date, b.Date), cmp.Compare(a.Currency, b.Currency))
+}
+
+// convertedIncome returns the balances of an income statement in the reporting currency.
+func (r *Reporter) convertedIncome(p Period) ([]Balance, error) {
+	all, errResult := r.result(p).rounded()
+	gain, err := r.revaluation(p)
+	if err = cmp.Or(errResult, err); err != nil {
+		return nil, err
+	}
+	difference, err := r.Rates.round(gain)
+	return append(all, r.computed(kindExchange, difference)), err
+}
+
+// convertedSheet returns the balances of a balance sheet in the reporting currency, at the end of
+// the part of a year. The exchange difference takes what rounding leaves, so the sheet balances.
+func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
+	ever := Period{To: year.To}
+	accounts, earned, current := r.flow(ever, isEquity), r.flow(ever, isResult), r.result(year)
+	balances, errBalances := r.Ledger.Balances(year.To)
+	for _, b := range balances {
+		if atClosingRate(b.Kind) {
+			accounts.add(b, year.To)
+		}
+	}
+	all, errAccounts := accounts.rounded()
+	results, errResults := current.rounded()
+	earlier, errEarlier := r.revaluation(Period{To: year.eve()})
+	gain, err := r.revaluation(year)
+	err = cmp.Or(errBalances, earned.err, errResults, errAccounts, errEarlier, err)
+	if err != nil {
+		return nil, err
+	}
+	earlier.Add(earlier, earned.total())
+	total := gain.Add(gain.Add(gain, earlier), accounts.total()) // zero, but for a limited reader
+	retained, errRetained := r.Rates.round(earlier.Sub(earlier, current.total()))
+	difference, err := r.Rates.round(total)
+	all = append(all, r.computed(journal.Income, retained), r.computed(kindYear, juno.Amount{}))
+	for _, b := range results {
+		all = append(all, r.computed(kindYear, b.Stored))
+	}
+	for i := 0; i < len(all) && err == nil; i++ {
+		difference, err = difference.Sub(all[i].Stored)
+	}
+	return append(all, r.computed(kindExchange, difference)), cmp.Or(errRetained, err)
+}
+
+// computed returns an amount in the reporting currency that belongs to no account.
+func (r *Reporter) computed(kind journal.Kind, amount juno.Amount) Balance {
+	return Balance{Currency: r.Rates.currency, Kind: kind, Stored: amount}
+}

@@ -1,0 +1,220 @@
+package sql
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/internal/journal"
+)
+
+// reportLedger is the books.Ledger of one report. It reads nothing twice.
+type reportLedger struct {
+	*report
+	currency string       // the reporting currency
+	span     books.Period // of all postings that the report may ask for
+
+	byDate           map[journal.Date][]books.Balance
+	kinds            map[string]journal.Kind
+	closing, foreign *[]books.Movement // nil until they are read
+}
+
+func (r *report) ledger(span books.Period) *reportLedger {
+	return &reportLedger{
+		report: r, span: span, byDate: map[journal.Date][]books.Balance{},
+		kinds: map[string]journal.Kind{},
+	}
+}
+
+// reporter returns the reporter of some days, in the currency that the n-th argument names.
+func (r *report) reporter(span books.Period, n int) (*books.Reporter, error) {
+	rates, err := r.rates(n)
+	l := r.ledger(span)
+	if rates != nil {
+		l.currency = rates.Currency()
+	}
+	return &books.Reporter{Ledger: l, Rates: rates}, err
+}
+
+// forEach calls use for each row of a cursor that was opened with an error, and closes it.
+func forEach[R any](rows Cursor[R], err error, use func(*R) error) error {
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	for {
+		row, err := rows.Next()
+		if row == nil || err != nil {
+			return err
+		}
+		if err := use(row); err != nil {
+			return err
+		}
+	}
+}
+
+// rates returns the rates to the currency that the n-th argument names, nil if that is NULL.
+func (r *report) rates(n int) (rates *books.Rates, _ error) {
+	code := r.arguments[n].text
+	if !r.arguments[n].given {
+		return nil, nil
+	}
+	currencies, err := r.view.Currencies()
+	err = forEach(currencies, err, func(c *CurrencyRow) error {
+		if c.Name == code && c.Scale < 0 {
+			rates = books.NewRates(code, juno.MinorScaleMax)
+		} else if c.Name == code {
+			rates = books.NewRates(code, int(c.Scale))
+		}
+		return nil
+	})
+	if err != nil || rates == nil {
+		return nil, cmp.Or[error](err, refuseAs("22023", "SELECT name FROM currencies",
+			"no currency '%.40s' to report in", code))
+	}
+	prices, err := r.books.Prices()
+	return rates, forEach(prices, err, func(p *books.Price) error {
+		if rates.Add(p.Price) {
+			return r.keep(0)
+		}
+		return nil
+	})
+}
+
+// advised adds to the error of a missing rate the command that sets it.
+func advised(err error) error {
+	if e, missing := errors.AsType[*books.MissingRateError](err); missing {
+		return refuseAs("22023", fmt.Sprintf("an operator sets it with Price %s %s RATE %s", e.Date,
+			e.Currency, e.Quote), "%v", e)
+	}
+	return err
+}
+
+// Balances implements books.Ledger.
+func (l *reportLedger) Balances(date journal.Date) (_ []books.Balance, err error) {
+	if _, known := l.byDate[date]; !known {
+		all, err := l.balances(date, "")
+		if err != nil {
+			return nil, err
+		}
+		l.byDate[date] = all
+	}
+	return l.byDate[date], nil
+}
+
+// kindOf returns the kind of an account.
+func (l *reportLedger) kindOf(account string) (journal.Kind, error) {
+	if kind, known := l.kinds[account]; known {
+		return kind, nil
+	}
+	l.kinds[account] = 0
+	rows, err := l.view.Accounts(AccountScan{Name: account, NoOwner: true, NoUpdated: true})
+	err = forEach(rows, err, func(a *AccountRow) error {
+		l.kinds[account] = kindNamed(a.Kind)
+		return nil
+	})
+	return l.kinds[account], cmp.Or(err, l.keep(len(account)))
+}
+
+// movement returns what a posting adds to its balance.
+func (l *reportLedger) movement(p *PostingRow) (m books.Movement, err error) {
+	// Copies, which keep no part of the log in memory.
+	m.Account, m.Currency, m.Stored = strings.Clone(p.Account), strings.Clone(p.Currency), p.Amount
+	if p.Side == 'D' {
+		m.Stored = m.Stored.Neg()
+	}
+	if m.Date, err = journal.ParseDate(p.Date); err != nil {
+		return m, err
+	}
+	m.Kind, err = l.kindOf(m.Account)
+	return m, cmp.Or(err, l.keep(len(m.Account)))
+}
+
+// eachPosting calls use for the postings of the span to some accounts; "" stands for all. Sums come
+// in place of the postings whose entries are not held, whatever their accounts.
+func (l *reportLedger) eachPosting(accounts []string, use func(*PostingRow) error) error {
+	sums, err := l.books.LostAfter(books.BalanceScan{Date: books.DayBefore(l.span.From)})
+	err = forEach(sums, err, func(s *books.Sums) error {
+		if !l.span.Covers(s.Date) {
+			return nil
+		}
+		debit := PostingRow{Account: s.Account, Currency: s.Currency, Date: s.Date.String()}
+		credit := debit
+		debit.Side, debit.Amount, credit.Side, credit.Amount = 'D', s.Debits, 'C', s.Credits
+		return cmp.Or(use(&debit), use(&credit))
+	})
+	for i := 0; i < len(accounts) && err == nil; i++ {
+		postings, failed := l.view.Postings(PostingScan{
+			Range: Range{From: 1, To: l.at + 1}, NoBalance: true, Account: accounts[i],
+			DateFrom: dateText(l.span.From), DateTo: dateText(l.span.To),
+		})
+		err = forEach(postings, failed, use)
+	}
+	return err
+}
+
+// Foreign implements books.Ledger.
+func (l *reportLedger) Foreign(p books.Period) ([]books.Movement, error) {
+	if l.foreign == nil {
+		all, err := l.readForeign()
+		if err != nil {
+			return nil, err
+		}
+		l.foreign = &all
+	}
+	from := func(day journal.Date) int {
+		i, _ := slices.BinarySearchFunc(*l.foreign, day,
+			func(m books.Movement, d journal.Date) int { return cmp.Compare(m.Date, d) })
+		return i
+	}
+	return (*l.foreign)[from(p.From):from(p.To+1)], nil
+}
+
+// readForeign sums the postings of the span in other currencies by balance and date.
+func (l *reportLedger) readForeign() (all []books.Movement, _ error) {
+	accounts, err := l.foreignAccounts()
+	if len(accounts) == 0 || err != nil {
+		return nil, err
+	}
+	type key struct{ account, currency, date string }
+	places := map[key]int{}
+	err = l.eachPosting(accounts, func(p *PostingRow) (err error) {
+		if p.Currency == l.currency {
+			return nil
+		}
+		switch i, known := places[key{p.Account, p.Currency, p.Date}]; {
+		case !known:
+			m, err := l.movement(p)
+			places[key{m.Account, m.Currency, m.Date.String()}], all = len(all), append(all, m)
+			return err
+		case p.Side == 'D':
+			all[i].Stored, err = all[i].Stored.Sub(p.Amount)
+		default:
+			all[i].Stored, err = all[i].Stored.Add(p.Amount)
+		}
+		return err
+	})
+	slices.SortStableFunc(all, func(a, b books.Movement) int { return cmp.Compare(a.Date, b.Date) })
+	return all, err
+}
+
+// foreignAccounts returns the accounts that have had postings in other currencies, or "" if they
+// are many.
+func (l *reportLedger) foreignAccounts() (all []string, _ error) {
+	rows, err := l.view.Accounts(onlyBalances(AccountScan{NoEmpty: true}))
+	err = forEach(rows, err, func(a *AccountRow) error {
+		if a.Currency != "" && a.Currency != l.currency && len(all) <= accountScansMax &&
+			!slices.Contains(all, a.Name) {
+			all = append(all, strings.Clone(a.Name))
+		}
+		return nil
+	})
+	if len(all) > accountScansMax {
+		return []string{""}, err
+	}
+	return all, err
+}

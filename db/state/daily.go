@@ -1,0 +1,206 @@
+package state
+
+import (
+	"cmp"
+	"errors"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/cost"
+	"juno/internal/journal"
+)
+
+// An account has daily sums if it is an asset, and otherwise from its first Assert or its first
+// entry with another date than the commit day. Payments between all other accounts read and write
+// nothing for them (ADR 0056).
+
+var keyRaised = []byte(journal.RaisedKey)
+
+// sumsDaily reports whether the postings of the account are summed by date.
+func (a *Account) sumsDaily() bool {
+	return a.daily || a.terms != nil && a.terms.Kind == journal.Asset
+}
+
+func (r *run) today() journal.Date { return journal.DateOf(r.entry.Time) }
+
+// noteRaised writes the element Raised in an upgrade from juno.RulesJournal.
+func (r *run) noteRaised() error {
+	value, err := r.view.Get(keyLatest)
+	if err != nil {
+		return err
+	}
+	latest, err := journal.ParseBooks(value)
+	raised := journal.Raised{Index: r.entry.Index, Day: r.today(), Latest: latest}
+	r.fx.write(keyRaised, nil, journal.AppendRaised(r.m.value[:0], raised))
+	return err
+}
+
+func (r *run) raised() (journal.Raised, error) {
+	value, err := r.view.Get(keyRaised)
+	if err != nil {
+		return journal.Raised{}, err
+	}
+	return journal.ParseRaised(value)
+}
+
+func appendSinceKey(b []byte, account string) []byte {
+	return append(append(b, journal.DailySincePrefix...), account...)
+}
+
+// dailySince returns the day on which the daily sums of an account began, or would begin now.
+func (r *run) dailySince(name string, a *Account) (journal.Date, error) {
+	switch {
+	case a.daily:
+		value, err := r.view.Get(appendSinceKey(r.m.key[:0], name))
+		if err != nil {
+			return 0, err
+		}
+		return journal.ParseBooks(value)
+	case a.sumsDaily():
+		raised, err := r.raised()
+		return max(journal.DateOf(a.Opened), raised.Day), err
+	}
+	return r.today(), nil
+}
+
+// markDaily makes an account have daily sums from now on, whatever its kind becomes.
+func (r *run) markDaily(name string, a *Account) error {
+	if a.daily {
+		return nil
+	}
+	since, err := r.dailySince(name, a)
+	if err != nil {
+		return err
+	}
+	r.m.staged.put(appendSinceKey(r.m.key[:0], name), nil,
+		journal.AppendBooks(r.m.value[:0], since))
+	a.daily = true
+	_, err = r.mark(name, accountDaily)
+	return err
+}
+
+// undated returns the postings of a balance that are in no daily sum, and whether the state has
+// that element. If it has not, they are all those that made the balance element.
+func (r *run) undated(
+	of journal.BalanceDay, a *Account, element []byte,
+) (u journal.Undated, stored bool, err error) {
+	of.Date = 0
+	value, err := r.view.Get(journal.AppendDailyKey(r.m.key[:0], of))
+	switch {
+	case err != nil || value == nil && element == nil:
+		return u, false, err
+	case value != nil:
+		u, err = journal.ParseUndated(value)
+		return u, true, err
+	}
+	balance, errBalance := ParseBalance(element)
+	since, errSince := r.dailySince(of.Account, a)
+	raised, errRaised := r.raised()
+	u = journal.Undated{First: journal.DateOf(a.Opened), Last: since, Sum: balance.Amount}
+	if raised.HidesDates(a.Created) {
+		u.First, u.Last = 0, max(since, raised.Latest)
+	}
+	return u, false, cmp.Or(errBalance, errSince, errRaised)
+}
+
+// beginDaily prepares the daily sums of a balance, given its element before the first of them.
+func (r *run) beginDaily(of journal.BalanceDay, a *Account, element []byte) error {
+	if !a.sumsDaily() {
+		if err := r.markDaily(of.Account, a); err != nil {
+			return err
+		}
+	}
+	u, stored, err := r.undated(of, a, element)
+	if of.Date = 0; err == nil && !stored {
+		r.m.staged.put(journal.AppendDailyKey(r.m.key[:0], of), nil,
+			journal.AppendUndated(r.m.value[:0], u))
+	}
+	return err
+}
+
+// sumDaily adds a change of a balance, from an element to an amount, to the sum of the entry's
+// date. The caller has found that the account has daily sums, or that run.dated is set.
+func (r *run) sumDaily(account, currency string, element []byte, after juno.Amount) error {
+	r.stage()
+	of := journal.BalanceDay{Date: r.dated, Account: account, Currency: currency}
+	if of.Date == 0 {
+		of.Date = r.today()
+	}
+	value, err := r.view.Get(journal.AppendDailyKey(r.m.key[:0], of))
+	if value == nil && err == nil {
+		var a *Account
+		if a, err = r.account(account); a == nil || err != nil {
+			return err // the transit account has no element
+		}
+		err = r.beginDaily(of, a, element)
+	}
+	before, errBalance := balanceOf(element)
+	sum, errSum := journal.ParseDaily(value)
+	if err := cmp.Or(err, errBalance, errSum); err != nil {
+		return err
+	}
+	var s sums
+	sum = s.add(sum, s.sub(after, before.Amount))
+	r.m.staged.put(journal.AppendDailyKey(r.m.key[:0], of), value,
+		journal.AppendDaily(r.m.value[:0], sum))
+	return s.err()
+}
+
+// sumDailyItem is sumDaily for a balance that a program has changed.
+func (r *run) sumDailyItem(i hopper.Item, element []byte, after juno.Amount) error {
+	if !r.unified() {
+		return nil
+	}
+	if r.dated == 0 {
+		if a, err := r.account(i.Name); a == nil || err != nil || !a.sumsDaily() {
+			return err
+		}
+	}
+	return r.sumDaily(i.Name, i.Part, element, after)
+}
+
+// datedBalance is what the state tells of a balance on a day.
+type datedBalance struct {
+	element []byte // of the present balance
+	undated journal.Undated
+	stored  juno.Amount // at the end of the day; the present one if undated hides the day
+}
+
+// datedCost is what a balance on a day costs besides the daily sums that it scans.
+const datedCost = 500
+
+var refuseDatedGas = refuse(hopper.CodeGas, "the balances by date that the command reads need "+
+	"more than %d gas: assert fewer in one group", cost.Budget)
+
+// chargeDated accounts for reading balances by date, and refuses what exceeds the budget.
+func (r *run) chargeDated(n int64) error {
+	if r.cost += n; r.cost > cost.Budget {
+		return refuseDatedGas
+	}
+	return nil
+}
+
+// balanceOn returns a balance at the end of an accounting date.
+func (r *run) balanceOn(of journal.BalanceDay, a *Account) (b datedBalance, err error) {
+	if r.cost < cost.Scan { // only the first scan waits for the store
+		r.cost += cost.Scan
+	}
+	if err := r.chargeDated(datedCost); err != nil {
+		return b, err
+	}
+	b.element, err = r.view.Get(AppendBalanceKey(r.m.key[:0], of.Account, of.Currency))
+	if err != nil {
+		return b, err
+	}
+	present, errBalance := balanceOf(b.element)
+	b.undated, _, err = r.undated(of, a, b.element)
+	if b.stored = present.Amount; cmp.Or(err, errBalance) != nil || b.undated.Hides(of.Date) {
+		return b, cmp.Or(err, errBalance)
+	}
+	b.stored, err = b.undated.BalanceOn(of, present.Amount, r.view.Scan,
+		func() error { return r.chargeDated(scannedCost) })
+	if errors.Is(err, juno.ErrAmountRange) {
+		err = refuseSum
+	}
+	return b, err
+}

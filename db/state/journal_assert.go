@@ -1,0 +1,103 @@
+package state
+
+import (
+	"fmt"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/journal"
+)
+
+// assert executes the verb Assert. It replaces an assertion of the same balance and day.
+func (j *journalRun) assert(asserted *journal.Assertion) error {
+	of := asserted.BalanceDay
+	a, err := j.existing(of.Account)
+	if err != nil {
+		return err
+	}
+	if err := j.checkMayAssert(of.Account, a); err != nil {
+		return err
+	}
+	if _, err := j.readCurrency(of.Currency); err != nil {
+		return err
+	}
+	b, err := j.balanceOn(of, a)
+	switch {
+	case err != nil:
+		return err
+	case b.undated.Hides(of.Date):
+		return refuseUndated(of, &b.undated)
+	case !a.kind().Book(b.stored).Equal(asserted.Amount):
+		return refuseFalse(asserted, a.kind(), b.stored)
+	}
+	if err := j.beginDaily(of, a, b.element); err != nil {
+		return err
+	}
+	return j.putSigned(journal.AppendAssertionKey(j.m.key[:0], of), b.stored)
+}
+
+func (a *Account) kind() journal.Kind {
+	if a.terms == nil {
+		return 0
+	}
+	return a.terms.Kind
+}
+
+func (j *journalRun) checkMayAssert(name string, a *Account) error {
+	for _, g := range []*hopper.Guard{hopper.OperatorGuard(), a.DebitGuard()} {
+		if ok, err := j.authorized(g); ok || err != nil {
+			return err
+		}
+	}
+	return refuse(juno.CodeAuth, "only its owner or an operator may assert a balance of %s", name)
+}
+
+func refuseUndated(of journal.BalanceDay, u *journal.Undated) *Refusal {
+	why := "from before its first Assert, its first dated entry or the kind asset"
+	if u.First == 0 {
+		why = fmt.Sprint("from before rules version ", juno.RulesAtomic)
+	}
+	return refuse(journal.CodeUndated, "the balance of %s on %s cannot be asserted: the state "+
+		"lacks the dates of its postings %s; assert %s or a later day, or query balances('%s')",
+		of.Account, of.Date, why, u.Last, of.Date)
+}
+
+func refuseFalse(asserted *journal.Assertion, kind journal.Kind, stored juno.Amount) *Refusal {
+	actual, advice := kind.Book(stored), ""
+	if kind == 0 && actual.Neg().Equal(asserted.Amount) {
+		advice = "; an account without a kind shows credits less debits: SetAccount " +
+			journal.Quote(asserted.Account) + " kind asset"
+	} else if difference, err := actual.Sub(asserted.Amount); err == nil {
+		advice = ": " + difference.Abs().String() + " more"
+		if difference.Sign() < 0 {
+			advice = ": " + difference.Abs().String() + " less"
+		}
+	}
+	return refuse(journal.CodeAssert, "%s has %s %s on %s, not %s%s", asserted.Account, actual,
+		asserted.Currency, asserted.Date, asserted.Amount, advice)
+}
+
+// putSigned writes an amount that the sender states.
+func (j *journalRun) putSigned(key []byte, amount juno.Amount) error {
+	before, err := j.view.Get(key)
+	if err == nil {
+		stated := journal.Signed{Amount: amount, Signer: j.client, Index: j.entry.Index}
+		j.m.staged.put(key, before, journal.AppendSigned(j.m.value[:0], stated))
+	}
+	return err
+}
+
+// setPrice executes the verb Price. It replaces a price of the same pair and day.
+func (j *journalRun) setPrice(p *journal.Price) error {
+	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
+		return err
+	} else if !ok {
+		return refuse(juno.CodeAuth, "only an operator may set a price")
+	}
+	for _, code := range []string{p.Currency, p.Quote} {
+		if _, err := j.readCurrency(code); err != nil {
+			return err
+		}
+	}
+	return j.putSigned(journal.AppendPriceKey(j.m.key[:0], p), p.Rate)
+}

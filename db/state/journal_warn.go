@@ -1,0 +1,159 @@
+package state
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+
+	"juno/internal/journal"
+)
+
+// Under juno.RulesAtomic a statement that is applied, and is likely a mistake, has warnings as its
+// value. Their texts are part of the rules.
+
+const (
+	// warningsMax is how many warnings a statement spells out. It counts the others.
+	warningsMax = 10
+	// farYears is how far ahead a date is taken for a mistyped year.
+	farYears = 10
+)
+
+// warn makes some warnings the value of the i-th statement, while the result has room for them.
+func (j *journalRun) warn(i int, warnings ...string) error {
+	if len(warnings) == 0 || len(j.value)+len(j.notice) >= noticesBytesMax {
+		return nil
+	}
+	if more := len(warnings) - warningsMax; more > 0 {
+		warnings = append(warnings[:warningsMax], fmt.Sprint("and ", more, " more"))
+	}
+	const lead = journal.Warning + ": "
+	return j.answer(i, lead+strings.Join(warnings, "\n"+lead))
+}
+
+// warnOfDate questions the date of an entry that runs no program.
+func (j *journalRun) warnOfDate(i int, e *journal.Entry) error {
+	if j.dated == 0 && e.Reverses == "" {
+		return nil
+	}
+	date := cmp.Or(j.dated, j.today())
+	if e.Reverses != "" {
+		original, err := j.dateOfReference(e.Reverses)
+		if err != nil {
+			return err
+		}
+		if date < original {
+			return j.warn(i, fmt.Sprintf("the reversal is dated %s, before its entry of %s, so "+
+				"reports between these days show only the reversal; Reverse %s date %[2]s would "+
+				"have its date", date, original, journal.Quote(e.Reverses)))
+		}
+	} else if date > j.today()+farYears*1_00_00 {
+		return j.warn(i, fmt.Sprintf("the entry is dated %s, more than %d years ahead; CloseBooks "+
+			"ahead 31 days refuses such dates", date, farYears))
+	}
+	return nil
+}
+
+// dateOfReference returns the accounting date of the sender's entry, 0 if the state lacks it.
+func (j *journalRun) dateOfReference(name string) (journal.Date, error) {
+	ref, _, errReference := j.reference(name)
+	raised, err := j.raised()
+	if err = cmp.Or(errReference, err); err != nil || raised.HidesDates(ref.Index) {
+		return 0, err
+	}
+	return cmp.Or(ref.Date, journal.DateOf(ref.Time)), nil
+}
+
+// warnOfClosing warns of what is still wrong in the period after one day and through another, which
+// the i-th statement closes.
+func (j *journalRun) warnOfClosing(i int, after, through journal.Date) error {
+	warnings, err := j.suspended(through)
+	if err == nil {
+		var falsified []string
+		falsified, err = j.falsified(after, through)
+		warnings = append(warnings, falsified...)
+	}
+	if errors.Is(err, refuseDatedGas) {
+		warnings = append([]string{"not all balances were checked: see the table assertions"},
+			warnings...)
+	} else if err != nil {
+		return err
+	}
+	return j.warn(i, warnings...)
+}
+
+// gather scans elements while take, which may copy one, says that more can follow.
+func (j *journalRun) gather(
+	prefix, from []byte, take func(key, value []byte) (more bool, err error),
+) (failed error) {
+	err := j.view.Scan(prefix, from, func(key, value []byte) (more bool) {
+		if failed = j.chargeDated(datedCost); failed == nil {
+			more, failed = take(key, value)
+		}
+		return more && failed == nil
+	})
+	return cmp.Or(err, failed)
+}
+
+// bookBalanceOn is balanceOn for an account that exists, with its kind.
+func (j *journalRun) bookBalanceOn(of journal.BalanceDay) (datedBalance, journal.Kind, error) {
+	a, err := j.existing(of.Account)
+	if err != nil {
+		return datedBalance{}, 0, err
+	}
+	b, err := j.balanceOn(of, a)
+	return b, a.kind(), err
+}
+
+// suspended describes the balances of the account suspense, and of those below it, on a day.
+func (j *journalRun) suspended(day journal.Date) (warnings []string, err error) {
+	var all []journal.BalanceDay
+	prefix := append([]byte{byte(KindBalance)}, journal.Suspense...)
+	err = j.gather(prefix, nil, func(key, _ []byte) (bool, error) {
+		account, currency, _ := bytes.Cut(key[1:], []byte{separator})
+		of := journal.BalanceDay{Date: day, Account: string(account), Currency: string(currency)}
+		if next := key[len(prefix)]; (next == separator || next == ':') &&
+			j.scope.Covers(of.Account) {
+			all = append(all, of)
+		}
+		return true, nil
+	})
+	for i := 0; i < len(all) && err == nil; i++ {
+		b, kind, failed := j.bookBalanceOn(all[i])
+		when := "on " + day.String()
+		if b.undated.Hides(day) {
+			when = "now"
+		}
+		if err = failed; err == nil && b.stored.Sign() != 0 {
+			warnings = append(warnings, fmt.Sprintf("%s has %s %s %s", all[i].Account,
+				kind.Book(b.stored), all[i].Currency, when))
+		}
+	}
+	return warnings, err
+}
+
+// falsified describes the assertions of a period that later entries have made false. Those of
+// earlier periods cannot have changed since these were closed.
+func (j *journalRun) falsified(after, through journal.Date) (warnings []string, err error) {
+	var all []journal.Assertion // with stored balances
+	const afterNames = "\xff"   // no UTF-8 has this byte
+	from := journal.AppendAssertionKey(nil, journal.BalanceDay{Date: after, Account: afterNames})
+	err = j.gather([]byte(journal.AssertionPrefix), from, func(key, value []byte) (bool, error) {
+		of, errKey := journal.ParseAssertionKey(key)
+		stated, errValue := journal.ParseSigned(value)
+		if of.Date <= through && j.scope.Covers(of.Account) {
+			all = append(all, journal.Assertion{BalanceDay: of, Amount: stated.Amount})
+		}
+		return of.Date <= through, cmp.Or(errKey, errValue)
+	})
+	for i := 0; i < len(all) && err == nil; i++ {
+		a := &all[i]
+		b, kind, failed := j.bookBalanceOn(a.BalanceDay)
+		if err = failed; err == nil && !b.stored.Equal(a.Amount) {
+			warnings = append(warnings, fmt.Sprintf("%s has %s %s on %s, and %s was asserted",
+				a.Account, kind.Book(b.stored), a.Currency, a.Date, kind.Book(a.Amount)))
+		}
+	}
+	return warnings, err
+}

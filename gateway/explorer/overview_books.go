@@ -1,0 +1,129 @@
+package explorer
+
+import (
+	"errors"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// bookkeeping is the part of the overview for a ledger whose accounts have kinds.
+type bookkeeping struct {
+	Figures    []bookFigure
+	Reconciled Table
+}
+
+// bookFigure is a sum of balances in each currency.
+type bookFigure struct {
+	Name, Href, Note string
+	Lines            []moneyLine
+}
+
+const (
+	// overviewBalancesMax is up to how many balances the overview, which follows every entry, sums.
+	overviewBalancesMax = 5000
+
+	kindsSQL = "SELECT count(*), count(kind) FROM " +
+		"(SELECT kind FROM accounts WHERE name > '' LIMIT ?) a"
+	// cashSQL takes the assets whose names hledger takes for cash.
+	cashSQL = "SELECT currency, sum(book_balance) FROM balances(?1) WHERE kind = 'asset' AND " +
+		`regexp('(?i)(^|:)(cash|bank|checking|cheque|savings?|current)\b', account) ` +
+		"GROUP BY currency"
+	resultSQL = "SELECT currency, total FROM income_statement(?2, ?1) WHERE section = 'net income'"
+	// reconciledSQL has the newest assertion of each balance, and counts its false ones.
+	reconciledSQL = "SELECT account, date, fixed(asserted, currency) AS balance, currency, " +
+		"CASE WHEN NOT holds THEN 'changed' WHEN broken > 0 THEN 'earlier one changed' " +
+		"ELSE 'holds' END AS assertion FROM (SELECT account, date, asserted, currency, holds, " +
+		"count(*) FILTER (WHERE NOT holds) OVER (PARTITION BY account, currency) AS broken, " +
+		"row_number() OVER (PARTITION BY account, currency ORDER BY date DESC) AS n " +
+		"FROM assertions WHERE date >= ?) a WHERE n = 1 " +
+		"ORDER BY holds, account, currency LIMIT ?"
+)
+
+// hasKinds reports whether one of the first accounts has a kind, and whether those are all.
+func (v *visit) hasKinds() (kinds, few bool, _ error) {
+	row, err := v.one(kindsSQL, juno.IntegerValue(overviewBalancesMax+1))
+	if row == nil {
+		return false, false, unlessRefused(err)
+	}
+	return row[1].Integer > 0, row[0].Integer <= overviewBalancesMax, nil
+}
+
+// unlessRefused drops the error of a statement that the nodes' release or history cannot answer.
+func unlessRefused(err error) error {
+	if _, refused := errors.AsType[*juno.QueryError](err); refused {
+		return nil
+	}
+	return err
+}
+
+// bookkeeping returns nil for a ledger without kinds, or with too many accounts.
+func (v *visit) bookkeeping() (*bookkeeping, error) {
+	if kinds, few, err := v.hasKinds(); !kinds || !few {
+		return nil, err
+	}
+	b, today := &bookkeeping{}, v.today()
+	year := yearStart(today)
+	suspenseSQL := "SELECT currency, sum(net_debit) FROM balances(?1) WHERE " +
+		within("account", journal.Suspense) + " GROUP BY currency"
+	for _, f := range []struct {
+		bookFigure
+		text string
+		args []juno.Value
+	}{
+		{
+			bookFigure{"Cash", v.Link("/balance-sheet", paramTo, today), "on " + today, nil},
+			cashSQL,
+			[]juno.Value{juno.TextValue(today)},
+		},
+		{
+			bookFigure{
+				"Net income", v.Link("/income-statement", paramFrom, year, paramTo, today),
+				"since " + year, nil,
+			},
+			resultSQL,
+			[]juno.Value{juno.TextValue(today), juno.TextValue(year)},
+		},
+		{
+			bookFigure{
+				"Suspense", v.Link("/journal", paramAccount, journal.Suspense),
+				"debits less credits, to be assigned", nil,
+			},
+			suspenseSQL,
+			[]juno.Value{juno.TextValue(lastDate)},
+		},
+	} {
+		var err error
+		if f.Lines, err = v.moneyLines(f.text, f.args); err == nil {
+			b.Figures = append(b.Figures, f.bookFigure)
+		} else if unlessRefused(err) != nil {
+			return nil, err
+		}
+	}
+	since := (journal.DateOf(v.Time) - 1_00_00).String()
+	b.Reconciled = Table{
+		Caption: "Last reconciliation", Stack: true,
+		Empty: "No balance of this year or the last is asserted. Assert records a bank's balance.",
+	}
+	_, err := v.table(&b.Reconciled, overviewRows, reconciledSQL, juno.TextValue(yearStart(since)),
+		juno.IntegerValue(overviewRows))
+	return b, unlessRefused(err)
+}
+
+// moneyLines returns the amounts of a statement that selects a currency and an amount.
+func (v *visit) moneyLines(text string, args []juno.Value) ([]moneyLine, error) {
+	var all sums
+	err := v.scan(text, func(row []juno.Value) error {
+		amount, err := amountOf(&row[1])
+		if err != nil {
+			return err
+		}
+		return all.add(row[0].Text, []juno.Amount{amount})
+	}, args...)
+	if len(all) == 0 || err != nil {
+		return []moneyLine{{Amount: "0"}}, err
+	}
+	w := &treeWriter{visit: v, shownTree: shownTree{Columns: []string{""}}}
+	cells := w.cells(all)
+	return cells[0], w.err
+}

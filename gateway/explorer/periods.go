@@ -1,0 +1,76 @@
+package explorer
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"juno/internal/journal"
+)
+
+// periodColumnsMax bounds the columns of a report by period: three years of months.
+const periodColumnsMax = 36
+
+// byPriorYear is the value of paramBy that compares a period with the same days a year earlier.
+const byPriorYear = "prior year"
+
+// monthsOf are the other values of paramBy.
+var monthsOf = map[string]int{"month": 1, "quarter": 3, "year": 12}
+
+// layout is the columns of a report's amounts.
+type layout struct {
+	headings []string
+	// periods are the names that SQL has for the columns, if each is a period.
+	periods []string
+}
+
+// today returns the commit day of the entry that is shown.
+func (v *visit) today() string { return journal.DateOf(v.Time).String() }
+
+// yearStart returns the first day of the year of a date.
+func yearStart(date string) string { return date[:len("2026")] + "-01-01" }
+
+// periodLayout gives a filter with paramBy both its dates, and returns its columns. An open end is
+// that of the journal, and an open beginning that of the last year, unless the columns are years.
+func (v *visit) periodLayout(f filter) (l layout, _ error) {
+	row, err := v.one(datesSQL)
+	if err != nil || row == nil {
+		return l, err
+	}
+	f[paramTo] = cmp.Or(f[paramTo], max(cmp.Or(row[1].Text, v.today()), f[paramFrom]))
+	if f[paramBy] == "year" && f[paramFrom] == "" && row[0].Text != "" {
+		f[paramFrom] = yearStart(min(row[0].Text, f[paramTo]))
+	}
+	f[paramFrom] = cmp.Or(f[paramFrom], yearStart(f[paramTo]))
+	if f[paramBy] == byPriorYear {
+		return layout{[]string{"Prior year", "Current"}, []string{byPriorYear, "current"}}, nil
+	}
+	from, errFrom := time.Parse(time.DateOnly, f[paramFrom])
+	last, err := time.Parse(time.DateOnly, f[paramTo])
+	for err = cmp.Or(errFrom, err); err == nil && !last.Before(from); {
+		if len(l.periods) == periodColumnsMax {
+			return l, wrong("%s has more than %d %ss: choose a shorter period", f.period(),
+				periodColumnsMax, f[paramBy])
+		}
+		p := periodUpTo(last, monthsOf[f[paramBy]])
+		l.periods, last = append(l.periods, p.label), p.first.AddDate(0, 0, -1)
+	}
+	slices.Reverse(l.periods)
+	l.headings = l.periods
+	return l, err
+}
+
+// byPeriods returns the statement of a financial report with a column for each period.
+func (f filter) byPeriods(function string) string {
+	return "SELECT period, first_day, last_day, " + financialColumns + function + "_by(" +
+		quoted(f[paramBy]) + ", " + quoted(f[paramFrom]) + ", " + quoted(f[paramTo]) +
+		f.converted() + ")" + f.ofTree("account", "section")
+}
+
+// converted returns the last argument of a financial report, if it has a reporting currency.
+func (f filter) converted() string {
+	if f[paramConvert] == "" {
+		return ""
+	}
+	return ", " + quoted(f[paramConvert])
+}

@@ -1,0 +1,42 @@
+package journal
+
+import "juno"
+
+// The codes with which an Assert is refused.
+const (
+	CodeAssert  juno.Code = "E-ASSERT"  // the balance is another
+	CodeUndated juno.Code = "E-UNDATED" // the state does not tell the balance on that day
+)
+
+// AssertionPrefix begins the keys of assertions: YYYY-MM-DD, account, 0 and currency follow. The
+// value is a Signed with the stored balance, so a new kind does not change what was asserted.
+const AssertionPrefix = string(BooksKind) + "e"
+
+// Assertion says what an account holds in one currency at the end of an accounting date.
+type Assertion struct {
+	BalanceDay
+	Amount juno.Amount // as Kind.Book gives it
+}
+
+// assertion takes what follows the verb Assert.
+func (s *scanner) assertion(st *Statement) {
+	s.later(st.Verb.String())
+	a := new(Assertion)
+	a.Account = s.name("an account")
+	if a.Amount, a.Currency = s.amount(); !s.takeWord("on") {
+		s.want("on and a date")
+	}
+	a.Date, st.Assertion = s.date(), a
+	s.remarks(st)
+}
+
+func (a *Assertion) appendText(b []byte) []byte {
+	b = appendAmount(appendClause(b, " ", a.Account), a.Amount, a.Currency)
+	return a.Date.appendText(append(b, " on "...))
+}
+
+// AppendAssertionKey appends the key of an assertion. Keys sort by date, account and currency.
+func AppendAssertionKey(b []byte, of BalanceDay) []byte { return of.appendKey(b, AssertionPrefix) }
+
+// ParseAssertionKey reads what AppendAssertionKey wrote.
+func ParseAssertionKey(key []byte) (BalanceDay, error) { return parseDayKey(key, AssertionPrefix) }

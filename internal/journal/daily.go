@@ -1,0 +1,147 @@
+package journal
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+
+	"juno"
+)
+
+// Since juno.RulesAtomic the state has the net change of some balances on each accounting date, so
+// that it can tell what they were on a day (ADR 0056).
+const (
+	// DailyPrefix begins the keys of those sums: account, 0, currency, 0 and YYYY-MM-DD follow.
+	// The key without a date is that of the balance's Undated.
+	DailyPrefix = string(BooksKind) + "n"
+	// DailySincePrefix and an account are the key of the day since which the account has daily
+	// sums. The value is as AppendBooks writes it.
+	DailySincePrefix = string(BooksKind) + "t"
+	// RaisedKey is the key of Raised.
+	RaisedKey = string(BooksKind) + "u"
+)
+
+const dailyVersion = 1
+
+// AppendDailyKey appends the key of the sum of a day, or for the date 0 that of the Undated.
+func AppendDailyKey(b []byte, of BalanceDay) []byte {
+	if b = append(AppendPairKey(b, DailyPrefix, of.Account, of.Currency), 0); of.Date == 0 {
+		return b
+	}
+	return of.Date.appendText(b)
+}
+
+// ParseDailyKey reads what AppendDailyKey wrote.
+func ParseDailyKey(key []byte) (of BalanceDay, err error) {
+	rest, found := bytes.CutPrefix(key, []byte(DailyPrefix))
+	if parts := bytes.Split(rest, []byte{0}); found && len(parts) == 3 {
+		if of.Account, of.Currency = string(parts[0]), string(parts[1]); len(parts[2]) > 0 {
+			of.Date, err = ParseDate(string(parts[2]))
+		}
+		if err == nil && juno.CheckName(of.Account) == nil && juno.ValidCurrency(of.Currency) {
+			return of, nil
+		}
+	}
+	return of, fmt.Errorf("%w: key %.80q of a daily sum", juno.ErrMalformed, key)
+}
+
+// AppendDaily appends the canonical bytes of the sum of a day: version (1), credits less debits.
+func AppendDaily(b []byte, sum juno.Amount) []byte {
+	return juno.AppendAmount(append(b, dailyVersion), sum)
+}
+
+// ParseDaily reads what AppendDaily wrote. An absent element, nil, is zero.
+func ParseDaily(value []byte) (juno.Amount, error) {
+	if value == nil {
+		return juno.Amount{}, nil
+	}
+	d := juno.NewDecoder(value)
+	d.Version(dailyVersion, "daily sum")
+	sum := d.Amount()
+	return sum, named(d.Done(), "daily sum")
+}
+
+// Undated stands for the postings to a balance that are in no daily sum. The zero value is that of
+// a balance without any.
+type Undated struct {
+	First, Last Date // bounds of their dates; First is 0 if nothing bounds it
+	Sum         juno.Amount
+}
+
+// Hides reports whether the balance at the end of a day depends on the dates of these postings.
+func (u *Undated) Hides(day Date) bool { return u.First <= day && day < u.Last }
+
+// AppendUndated appends the canonical bytes of u: version (1), first, last (uvarint each), sum.
+func AppendUndated(b []byte, u Undated) []byte {
+	b = juno.AppendUvarint(append(b, dailyVersion), uint64(u.First))
+	return juno.AppendAmount(juno.AppendUvarint(b, uint64(u.Last)), u.Sum)
+}
+
+// ParseUndated reads what AppendUndated wrote.
+func ParseUndated(value []byte) (Undated, error) {
+	d := juno.NewDecoder(value)
+	d.Version(dailyVersion, "undated postings")
+	u := Undated{optionalDate(d), optionalDate(d), d.Amount()}
+	return u, named(d.Done(), "undated postings")
+}
+
+func optionalDate(d *juno.Decoder) Date {
+	day := Date(d.Count(9999_12_31))
+	if day != 0 && !day.Valid() {
+		d.Fail("date %d", day)
+	}
+	return day
+}
+
+// Scan is the method of that name of a view of the state.
+type Scan func(prefix, from []byte, yield func(key, value []byte) bool) error
+
+// BalanceOn returns the stored balance at the end of a day that u does not hide, given the present
+// one. It calls read for each later day with postings, and stops at its first error.
+func (u *Undated) BalanceOn(
+	of BalanceDay, present juno.Amount, scan Scan, read func() error,
+) (balance juno.Amount, failed error) {
+	if balance = present; of.Date < u.First {
+		if balance, failed = balance.Sub(u.Sum); failed != nil {
+			return balance, failed
+		}
+	}
+	prefix := AppendDailyKey(nil, BalanceDay{Account: of.Account, Currency: of.Currency})
+	err := scan(prefix, append(AppendDailyKey(nil, of), 0), func(_, value []byte) bool {
+		sum, err := ParseDaily(value)
+		if failed = cmp.Or(err, read()); failed == nil {
+			balance, failed = balance.Sub(sum)
+		}
+		return failed == nil
+	})
+	return balance, cmp.Or(err, failed)
+}
+
+// Raised says when a ledger went from juno.RulesJournal to later rules. Under that version entries
+// had dates of their own, and the state did not keep them.
+type Raised struct {
+	Index juno.Index
+	Day   Date
+	// Latest is the value of LatestKey at that time: 0 if no entry had named a date.
+	Latest Date
+}
+
+// HidesDates reports whether the entries up to an index may have dates that the state lacks.
+func (r *Raised) HidesDates(at juno.Index) bool { return r.Latest != 0 && at <= r.Index }
+
+// AppendRaised appends the canonical bytes of r: version (1), index, day, latest (uvarint each).
+func AppendRaised(b []byte, r Raised) []byte {
+	b = juno.AppendUvarint(append(b, dailyVersion), uint64(r.Index))
+	return juno.AppendUvarint(juno.AppendUvarint(b, uint64(r.Day)), uint64(r.Latest))
+}
+
+// ParseRaised reads what AppendRaised wrote. An absent element, nil, is the zero value.
+func ParseRaised(value []byte) (Raised, error) {
+	if value == nil {
+		return Raised{}, nil
+	}
+	d := juno.NewDecoder(value)
+	d.Version(dailyVersion, "upgrade")
+	r := Raised{juno.Index(d.Uvarint()), optionalDate(d), optionalDate(d)}
+	return r, named(d.Done(), "upgrade")
+}
