@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"math"
 	"math/rand/v2"
 	"path"
 	"slices"
@@ -74,7 +75,7 @@ func (w *World) strikeLog(n *node, rng *rand.Rand) {
 		return
 	}
 	b.strike(d.fs)
-	d.hurt, d.scrubbed, d.scrubNext = true, false, 0
+	d.noteBlow()
 	w.count(b.kind)
 	w.note(n, "rot", "%s: %s at %d; gaps %v", b.kind, b.file, b.offset, gaps)
 	if !n.up {
@@ -83,6 +84,11 @@ func (w *World) strikeLog(n *node, rng *rand.Rand) {
 	} else if rng.IntN(4) == 0 {
 		w.crashLater(n)
 	}
+}
+
+// noteBlow begins a pass of the scrubber over the segments that exist now.
+func (d *walDisk) noteBlow() {
+	d.hurt, d.scrubbed, d.scrubNext, d.scrubEnd = true, false, 0, uint64(len(d.segments()))
 }
 
 // blow is one damage to a file.
@@ -242,6 +248,9 @@ func (w *World) scrubLater(n *node, rng *rand.Rand) {
 			return
 		}
 		if !d.scrubbed {
+			if d.scrubNext > d.scrubEnd { // a busy log may grow faster than it is scrubbed
+				d.scrubNext = math.MaxUint64
+			}
 			var err error
 			d.scrubNext, err = d.log.Scrub(d.scrubNext, nil)
 			must(err)
@@ -264,17 +273,29 @@ func (w *World) loseTail(n *node) {
 	for _, b := range blows {
 		b.strike(d.fs)
 	}
-	d.hurt, d.scrubbed, d.scrubNext, d.doomed = true, false, 0, true
+	d.noteBlow()
+	d.doomed = true
 	n.disk = d.crash(w.rng, false)
 	w.count(tailsLost)
 	w.note(n, "lost", "the end of its log")
 }
 
-// whole reports whether all damage has been found and repaired.
+// wholeWithin is the time for finding and repairing all damage once the cluster is otherwise well.
+const wholeWithin = 8 * second
+
+// whole reports whether that has happened. It is asked only while the cluster is otherwise well.
 func (w *World) whole() bool {
-	return !w.plan.rots() || !slices.ContainsFunc(w.honest, func(n *node) bool {
-		return n.repairing || n.seen.Unread != 0 || n.disk.(*walDisk).hurt
+	if w.wellAt == 0 {
+		w.wellAt = w.now
+	}
+	at := slices.IndexFunc(w.honest, func(n *node) bool {
+		return w.plan.rots() && (n.repairing || n.seen.Unread != 0 || n.disk.(*walDisk).hurt)
 	})
+	if at >= 0 && w.now > w.wellAt+wholeWithin {
+		n := w.honest[at]
+		w.oracle.fail("I21", "%s is still damaged: %v", n.id, n.disk.(*walDisk).log.Damage())
+	}
+	return at < 0
 }
 
 // beyondRepair reports that a correct node has prepared an entry which was never committed, and of

@@ -31,7 +31,8 @@ type walDisk struct {
 	hurt      bool // it may be damaged
 	scrubbed  bool // since the last damage
 	scrubNext uint64
-	doomed    bool // it has lost its end on purpose
+	scrubEnd  uint64 // the newest segment that may be damaged
+	doomed    bool   // it has lost its end on purpose
 }
 
 // walSegmentBytes makes segments so small that a run has several.
@@ -151,7 +152,7 @@ func (d *walDisk) drop(juno.Index) {}
 // more entries: the plan has not allowed for that.
 func (d *walDisk) crash(rng *rand.Rand, power bool) disk {
 	after := *d
-	after.fs, after.scrubNext = d.fs.Clone(), 0
+	after.fs = d.fs.Clone()
 	if power {
 		after.fs, after.boots = d.fs.CrashClone(rng.Uint64()|1), d.boots+1
 	}

@@ -43,6 +43,7 @@ type World struct {
 	inFlight  int
 	healed    bool
 	copied    bool       // what the plan says of copied disks has happened
+	wellAt    Micros     // since when nothing but repairs is missing; 0 before
 	checkedAt Micros     // time of the last check by isWell
 	target    juno.Index // that every correct node has to commit after healing
 	history   []Operation
