@@ -58,6 +58,9 @@ type Patch struct {
 	// Records are history records that the caller has verified; the log cannot. Those outside
 	// every HistoryGap are ignored, and so are those with the kind and index of one that it has.
 	Records []juno.Record
+	// Known are positions that the caller is certain were on this log. They prove the beginning of
+	// a damaged range whose end no source has.
+	Known []juno.Pos
 }
 
 // Damage returns the damage that Open, reads and Scrub have found and that is not repaired, by

@@ -74,6 +74,11 @@ func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 	if r.retired {
 		return errReplaced
 	}
+	for _, known := range p.Known {
+		if r.lo < known.Index && known.Index <= live && r.slot(known.Index).hash == noHash {
+			r.slot(known.Index).hash = known.Hash
+		}
+	}
 	from, base := r.offerOf(p.Source), int64(0)
 	if r.spill != nil {
 		base = r.spill.end

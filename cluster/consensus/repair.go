@@ -114,7 +114,8 @@ func (c *Core) tickRepair() {
 // noteGaps looks at the log. If its gaps have changed, every peer is worth asking again.
 func (c *Core) noteGaps() {
 	r := &c.repair
-	gaps := slices.SortedFunc(slices.Values(r.port.Gaps()), func(a, b optional.Gap) int {
+	gaps := c.splitGaps(r.port.Gaps())
+	slices.SortStableFunc(gaps, func(a, b optional.Gap) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.First, b.First))
 	})
 	if slices.Equal(gaps, r.gaps) {
@@ -136,6 +137,32 @@ func (c *Core) noteGaps() {
 	}
 }
 
+// knownPositions returns the positions of the log that the node's records name. A gap may end in
+// entries that no other node has, and these prove the part of it that matters.
+func (c *Core) knownPositions() []juno.Pos {
+	if c.tailLost { // the log may be newer than HighQC
+		return []juno.Pos{c.commit}
+	}
+	return []juno.Pos{c.commit, c.highQC.Pos}
+}
+
+// splitGaps returns a copy of gaps in which none reaches across a known position.
+func (c *Core) splitGaps(gaps []optional.Gap) []optional.Gap {
+	gaps = slices.Clone(gaps)
+	for i := 0; i < len(gaps); i++ {
+		for _, p := range c.knownPositions() {
+			if g := gaps[i]; g.HasEntries() && g.First <= p.Index && p.Index < g.Proof.Index {
+				gaps[i].Last, gaps[i].Proof = min(g.Last, p.Index), p
+				if p.Index < g.Last {
+					g.First = p.Index + 1
+					gaps = append(gaps, g)
+				}
+			}
+		}
+	}
+	return gaps
+}
+
 // beginPasses lets the peers begin one after the other: one answer is usually enough.
 func (c *Core) beginPasses() {
 	n := uint64(len(c.epoch.peers))
@@ -148,7 +175,7 @@ func (c *Core) beginPasses() {
 
 // offerMemory offers the log what the core still has in memory.
 func (c *Core) offerMemory() {
-	own := optional.Patch{From: c.id}
+	own := optional.Patch{From: c.id, Known: c.knownPositions()}
 	for _, g := range c.repair.gaps {
 		lo, hi := max(g.First, c.log.first), min(g.Last, c.out.durable)+1
 		switch {
@@ -164,9 +191,7 @@ func (c *Core) offerMemory() {
 			}
 		}
 	}
-	if len(own.Entries)+len(own.Records) > 0 {
-		c.repair.port.RequestOffer(own)
-	}
+	c.repair.port.RequestOffer(own)
 }
 
 // lacksEpoch reports whether the record that ended the present epoch is lost.

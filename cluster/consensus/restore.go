@@ -176,6 +176,9 @@ func (c *Core) checkRestored() error {
 	c.log.finalized(0, c.commit.Index)
 	tip := c.log.tip().Index
 	c.out.handed, c.out.durable = tip, tip
+	if c.tail.exists() {
+		c.out.durable = c.wholeTo(tip) // execution must not stop where damage has cut a batch
+	}
 	return nil
 }
 

@@ -49,3 +49,19 @@ func TestRegressions(t *testing.T) {
 		}
 	}
 }
+
+// TestRegressionsOfDamage runs seeds again that found a bug when their logs were damaged.
+func TestRegressionsOfDamage(t *testing.T) {
+	for seed, bug := range map[uint64]string{
+		207: "a node with a damaged tail executed half an atomic batch",
+		285: "a gap of committed entries ended in entries that the others had dropped",
+		307: "a gap of committed entries ended in an entry that nobody else ever had",
+	} {
+		p := PlanOf(seed)
+		p.rotAlways()
+		result := Run(p, false)
+		if err := result.check(); err != nil {
+			t.Errorf("seed %d, once %s: %v", seed, bug, err)
+		}
+	}
+}

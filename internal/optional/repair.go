@@ -32,6 +32,8 @@ type Patch struct {
 	Committed bool
 	// Records are verified.
 	Records []juno.Record
+	// Known are positions of this log by its own records.
+	Known []juno.Pos
 }
 
 // RepairableLog is a cluster.Log that survives damage. Any goroutine may call its methods.

@@ -67,7 +67,9 @@ func Offer(log *wal.Log, p optional.Patch) (wrong []juno.NodeID, _ error) {
 	if !p.Committed {
 		source += ", uncommitted"
 	}
-	sources, err := log.Offer(wal.Patch{Source: source, Entries: p.Entries, Records: p.Records})
+	sources, err := log.Offer(wal.Patch{
+		Source: source, Entries: p.Entries, Records: p.Records, Known: p.Known,
+	})
 	for _, s := range sources {
 		number, ours := strings.CutPrefix(s, sourcePrefix)
 		if id, err := strconv.ParseUint(number, 10, 32); ours && err == nil {
