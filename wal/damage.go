@@ -141,7 +141,7 @@ func (l *Log) Repair() (repaired []Damage, err error) {
 
 // Scrub rereads one segment of a Tolerant log, from the device where the file system allows it, and
 // verifies every checksum and the hash chain; with the last segment also DURABLE and TIP. What it
-// finds goes to Damage and Options.OnDamage, and is no error.
+// finds goes to Damage and Options.Observer, and is no error.
 //
 // The segment is the first whose number is from or above. next is what to pass to go on, also after
 // a restart; it is 0 after the last segment, and 0 begins a pass. pace, unless nil, is called with

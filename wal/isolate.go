@@ -104,8 +104,8 @@ func (l *Log) found(v *view, cause Damage) error {
 
 func (l *Log) tell(news []Damage) {
 	for _, d := range news {
-		if l.options.OnDamage != nil {
-			l.options.OnDamage(d)
+		if l.options.Observer != nil {
+			l.options.Observer.Damaged(d)
 		}
 	}
 }

@@ -56,9 +56,10 @@ type Options struct {
 	// the batch has TruncateHash.
 	// A Tolerant writer keeps a second copy of its tip and state records in the file TIP.
 	Tolerant bool
-	// OnDamage, unless nil, is told of damage when it is found, by the goroutine that found it:
-	// in Open, a read, Scrub or Repair. It must not wait for, or call, Offer or Repair.
-	OnDamage func(Damage)
+	// Observer, unless nil, is told of damage when it is found, by the goroutine that found it:
+	// in Open, a read, Scrub or Repair. It must not wait for, or call, Offer or Repair. It is no
+	// function, so that Options can be compared.
+	Observer interface{ Damaged(Damage) }
 	// Boot tells one run of the operating system from another. A log that was written under the
 	// same one has seen no power failure, so its TIP is up to date. Empty stands for the boot id of
 	// Linux if FS is vfs.OS, and for "not known" otherwise. The simulator counts power failures.

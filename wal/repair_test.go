@@ -393,12 +393,16 @@ func flat(t *testing.T, entries, perBatch juno.Index) (*trial, []int64) {
 	return x, bits
 }
 
+type observer func(Damage)
+
+func (o observer) Damaged(d Damage) { o(d) }
+
 func TestOneBitCostsOneEntry(t *testing.T) {
 	x, bits := flat(t, 100, 1)
 	var told []string
-	x.options.OnDamage = func(d Damage) {
+	x.options.Observer = observer(func(d Damage) {
 		told = append(told, fmt.Sprint(d.First, d.Last, d.Proof.Index))
-	}
+	})
 	for _, i := range []int{10, 12, 100} {
 		must(t, vfs.FlipBit(x.disk, segmentPath(testDir, 1), bits[i]))
 	}
