@@ -806,8 +806,8 @@ func TestNodeReport(t *testing.T) {
 	if err := json.Unmarshal(text, &object); err != nil {
 		t.Fatal(err)
 	}
-	parts := reflect.TypeFor[InboundReport]().NumField() + reflect.TypeFor[WorkReport]().NumField() +
-		reflect.TypeFor[StorageReport]().NumField()
+	parts := reflect.TypeFor[InboundReport]().NumField() +
+		reflect.TypeFor[WorkReport]().NumField() + reflect.TypeFor[StorageReport]().NumField()
 	want := reflect.TypeFor[NodeReport]().NumField() - 3 + parts
 	if got := len(object); got != want {
 		t.Errorf("%d members in JSON, want %d: %s", got, want, text)

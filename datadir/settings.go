@@ -48,6 +48,8 @@ type Settings struct {
 	Archive string
 	// ArchiveCacheBytes is the disk space for entries that were read from Archive.
 	ArchiveCacheBytes int64
+	// ScrubPeriod is the time in which the node rereads all its files once; 0: only on request.
+	ScrubPeriod time.Duration
 }
 
 // Witness is somebody who watches that the ledger has one history, and where he is asked.
@@ -94,6 +96,7 @@ func DefaultSettings() Settings {
 		Engine:        OwnEngine,
 
 		ArchiveCacheBytes: 1 << 30,
+		ScrubPeriod:       24 * time.Hour,
 	}
 }
 
@@ -127,6 +130,9 @@ const settingsText = `# Settings of this Juno node: lines "name = value".
 
 # Disk space for entries that were read from there, in bytes.
 # archive_cache_bytes = 1073741824
+
+# The time in which the node rereads all its files, and repairs what is damaged. 0: never.
+# scrub_period = 24h
 
 # Where nodes are reached, if not where the membership says: node1=HOST:PORT, node2=HOST:PORT
 # addresses =
@@ -206,6 +212,7 @@ var settingNames = []string{
 	"memory_bytes",
 	"archive",
 	"archive_cache_bytes",
+	"scrub_period",
 }
 
 func (s *Settings) set(name, value string) (err error) {
@@ -240,6 +247,8 @@ func (s *Settings) set(name, value string) (err error) {
 		}
 	case "archive_cache_bytes":
 		s.ArchiveCacheBytes, err = byteCount(value, archiveCacheBytesMin, archiveCacheBytesMax)
+	case "scrub_period":
+		s.ScrubPeriod, err = parseScrubPeriod(value)
 	case "addresses":
 		s.Addresses, err = parseAddresses(value)
 	case "transport":
@@ -330,6 +339,14 @@ func parseWitnesses(text string) ([]Witness, error) {
 		return nil, nil
 	}
 	return all, w.Check()
+}
+
+func parseScrubPeriod(text string) (time.Duration, error) {
+	d, err := time.ParseDuration(text)
+	if err != nil || d != 0 && d < time.Second {
+		return 0, errors.New("want a duration of at least 1s, as 24h or 168h, or 0 for never")
+	}
+	return d, nil
 }
 
 func isNoteKey(text string) bool {

@@ -80,6 +80,27 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} waits {{ $value }} s for its disk."
+      - alert: JunoDamaged
+        expr: juno_damaged == 1
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }} has damage that it cannot repair; see juno status."
+      # Damage that is repaired at a start is counted before the first scrape.
+      - alert: JunoDamageRepaired
+        expr: |
+          juno_damage_repaired_total > 0
+          unless juno_damage_repaired_total == juno_damage_repaired_total offset 1h
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} has repaired damaged files; check its disk."
+      # Raise the threshold if scrub_period is longer than a day.
+      - alert: JunoScrubOld
+        expr: juno_scrub_age_seconds > 3 * 86400
+        for: 1h
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} has not completed a scrub for three days."
       # One measurement is reported for a minute, and may be of an entry that was delayed.
       - alert: JunoClockOffset
         expr: abs(juno_clock_offset_seconds) > 5

@@ -128,3 +128,31 @@ tests:
           - exp_labels: { severity: ticket, job: juno, instance: n2 }
             exp_annotations:
               summary: n2 has not been archived for over an hour.
+  - interval: 1m
+    input_series:
+      - { series: 'juno_damaged{job="juno",instance="n1"}', values: '1x120' }
+      - { series: 'juno_damaged{job="juno",instance="n2"}', values: '0x7 1 1 0x111' }
+      - { series: 'juno_damage_repaired_total{job="juno",instance="n1"}', values: '0x120' }
+      - { series: 'juno_damage_repaired_total{job="juno",instance="n2"}', values: '0x9 1x110' }
+      - { series: 'juno_scrub_age_seconds{job="juno",instance="n1"}', values: '300000+60x120' }
+      - { series: 'juno_scrub_age_seconds{job="juno",instance="n2"}', values: '-1x120' }
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: JunoDamaged
+        exp_alerts:
+          - exp_labels: { severity: page, job: juno, instance: n1 }
+            exp_annotations:
+              summary: n1 has damage that it cannot repair; see juno status.
+      - eval_time: 12m
+        alertname: JunoDamageRepaired
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: n2 }
+            exp_annotations:
+              summary: n2 has repaired damaged files; check its disk.
+      - { eval_time: 90m, alertname: JunoDamageRepaired, exp_alerts: [] }
+      - eval_time: 90m
+        alertname: JunoScrubOld
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: n1 }
+            exp_annotations:
+              summary: n1 has not completed a scrub for three days.

@@ -1,10 +1,6 @@
 package embedded
 
 import (
-	"context"
-	"errors"
-	"fmt"
-	"os"
 	"path/filepath"
 	"sync"
 
@@ -81,43 +77,4 @@ func (l *clusterLog) anchor(last juno.Index) {
 	if err := l.archive.Anchor(log.Start(), min(last, log.LastIndex()), log.Pos); err != nil {
 		l.warn(err.Error())
 	}
-}
-
-// archivedRange returns the entries after one committed position up to another from the archive at
-// an address, and their certificates and ends of epochs in the order of their indexes. The entries
-// are proven to lead from the one position to the other, so the log need not have them intact.
-func (l *Ledger) archivedRange(
-	ctx context.Context, address string, after, last juno.Pos,
-) (entries []juno.Entry, records []juno.Record, err error) {
-	if after.Index >= last.Index {
-		return nil, nil, fmt.Errorf("no entries after %s up to %s", after, last)
-	}
-	if err := l.fsys.MkdirAll(l.temporaryPath()); err != nil {
-		return nil, nil, err
-	}
-	// A tier of its own: the caller's positions must not become anchors of the node.
-	cacheDir, err := os.MkdirTemp(l.temporaryPath(), archiveCacheName)
-	if err != nil {
-		return nil, nil, err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(cacheDir)) }()
-	h := l.history(ctx)
-	h.archive = tier.New(l.tierOptions(address, cacheDir), after)
-	defer h.archive.Close()
-	from, to := after.Index+1, last.Index+1
-	err = h.archive.Below(ctx, last, 0).Scan(from, to, false, func(c *juno.Chained) bool {
-		entries = append(entries, c.Entry)
-		return true
-	})
-	if err != nil {
-		return nil, nil, err
-	}
-	for r, err := range mergeRecords(h.archivedRecords(juno.RecordProof, last, from, to),
-		h.archivedRecords(juno.RecordEpoch, last, from, to)) {
-		if err != nil {
-			return nil, nil, err
-		}
-		records = append(records, r)
-	}
-	return entries, records, nil
 }

@@ -20,6 +20,7 @@ import (
 	"juno/db/state"
 	"juno/internal/budget"
 	"juno/internal/logswap"
+	"juno/internal/scrub"
 	"juno/internal/tier"
 	"juno/verify"
 	"juno/vfs"
@@ -35,6 +36,12 @@ type Options struct {
 	Progress juno.Progress
 	// Warn, if not nil, is told what an operator should know and that stops nothing.
 	Warn func(text string)
+	// Damage, if not nil, is told instead of Warn when a file is found damaged, and when it has
+	// been repaired. Any goroutine may call it.
+	Damage func(text string, repaired bool)
+	// RepairFrom names archives, exports, backups and directories of other nodes. Damaged entries
+	// of the log are looked for there, besides the archive of the settings. None is trusted.
+	RepairFrom []string
 	// Transport connects the node to the other members; nil: it is alone, and where others vote
 	// it waits for them without end.
 	Transport cluster.Connector
@@ -114,6 +121,9 @@ type Ledger struct {
 	stopWatch func()           // ends watchLog; nil without a node
 	snapshots snapshotter
 	derived   derivedRepairs
+	damage    damageRecord
+	sources   logSources
+	scrubber  *scrub.Scrubber // nil for a reader
 	fresh     fresh
 	backfill  backfill
 	retired   retired
@@ -153,6 +163,7 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 	if err := l.readIdentity(); err != nil {
 		return nil, err
 	}
+	l.prepareSources(&o)
 	if err := l.openLog(); err != nil {
 		return nil, err
 	}
@@ -160,10 +171,18 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 		return nil, err
 	}
 	l.ready = true
-	if l.readOnly {
-		l.beginBackfill(o.Progress)
-		return l, nil
+	l.noteRebuilt()
+	if !l.readOnly {
+		l.startBackground()
 	}
+	l.beginBackfill(o.Progress)
+	l.watchSources()
+	l.scrubber = scrub.Start(l.scrubOptions())
+	return l, nil
+}
+
+// startBackground starts what runs beside a node.
+func (l *Ledger) startBackground() {
 	close(l.started)
 	if err := l.log.noteEpochs(); err != nil {
 		l.warn(fmt.Sprintf("note the membership: %v", err))
@@ -171,8 +190,6 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 	l.snapshots.start()
 	l.stopWatch = l.watchLog()
 	l.entered()
-	l.beginBackfill(o.Progress)
-	return l, nil
 }
 
 // start opens the computed state on the open log, and starts the node if there is one.
@@ -226,7 +243,7 @@ func readDirectory(path string, o *Options) (*Ledger, error) {
 		started: make(chan struct{}),
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
-	l.derived.damage = make(map[string]string)
+	l.damage.prepare(o)
 	l.derived.ctx, l.derived.cancel = context.WithCancel(context.Background())
 	if l.settings, err = dir.Settings(o.Lookup); err != nil {
 		return nil, err
@@ -294,7 +311,7 @@ func (l *Ledger) openLog() error {
 func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 	l.log = &clusterLog{
 		log: log, options: o, dir: l.dir, kept: l.settings.LogKept,
-		fatal: l.fatal, warn: l.warn,
+		fatal: l.fatal, warn: l.warn, damage: &l.damage,
 	}
 	l.witnessed = witness.NewLedger(l.fsys, l.dir.WitnessesPath(), l.cluster,
 		witnessedHistory{l})
@@ -454,6 +471,10 @@ func (l *Ledger) FirstEntry() juno.Index { return l.db().FirstEntry() }
 func (l *Ledger) Close() error {
 	l.closeOnce.Do(func() {
 		l.derived.cancel()
+		if l.scrubber != nil {
+			l.scrubber.Stop()
+		}
+		l.sources.watching.Wait()
 		if l.stopWatch != nil {
 			l.stopWatch()
 		}

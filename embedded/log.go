@@ -33,6 +33,7 @@ type clusterLog struct {
 	// fatal is told of a read that failed, if the engine cannot go on without the answer.
 	fatal       func(error)
 	warn        func(string)
+	damage      *damageRecord
 	lastFailure atomic.Value // the text of the newest failed read that was reported
 
 	noting sync.Mutex // held while the file of epochs is written

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	"juno"
@@ -42,7 +41,7 @@ func (l *clusterLog) Repair() error {
 	defer l.mu.RUnlock()
 	repaired, err := l.log.Repair()
 	for _, d := range repaired {
-		l.warn(fmt.Sprintf("repaired the log: %s", d))
+		l.damage.noteRepair("", fmt.Sprintf("repaired the log: %s", d))
 	}
 	return err
 }
@@ -111,15 +110,24 @@ type fresh struct{ first, count juno.Index }
 // tolerateDamage makes the options those of a log that Juno's own engine can repair.
 func (l *Ledger) tolerateDamage(o *wal.Options) {
 	o.Tolerant = l.settings.Engine == datadir.OwnEngine
-	o.OnDamage = func(d wal.Damage) { l.warn(fmt.Sprintf("the log is damaged: %s", d)) }
+	o.Observer = logObserver{l}
 }
 
-// startRepaired starts the ledger. While that needs what the log has lost, it waits for a repair by
-// the other members (X3).
+type logObserver struct{ *Ledger }
+
+// Damaged implements wal.Options.Observer.
+func (l logObserver) Damaged(d wal.Damage) {
+	l.damage.note("", fmt.Sprintf("the log is damaged: %s", d))
+	l.sources.wake()
+}
+
+// startRepaired starts the ledger. While that needs what the log has lost, it waits for a repair from
+// the sources, or else by the other members (X3).
 func (l *Ledger) startRepaired(o *Options) error {
 	if err := l.checkTail(o); err != nil {
 		return err
 	}
+	l.sources.peers = l.hasPeers(o)
 	for {
 		err := l.start(o)
 		damage := l.log.wal().Damage()
@@ -127,8 +135,14 @@ func (l *Ledger) startRepaired(o *Options) error {
 			!errors.Is(err, wal.ErrCorrupt) && !errors.Is(err, optional.ErrDamaged) {
 			return err
 		}
+		if failure := l.repairStart(o); failure != nil {
+			return errors.Join(err, failure)
+		}
+		if !slices.Equal(placesOf(damage), placesOf(l.log.wal().Damage())) {
+			continue
+		}
 		err = l.explainDamage(err, damage)
-		if !l.hasPeers(o) {
+		if !l.sources.peers {
 			return err
 		}
 		l.warn(fmt.Sprintf("the start waits for a repair by the other nodes: %v", err))
@@ -140,16 +154,8 @@ func (l *Ledger) startRepaired(o *Options) error {
 
 // explainDamage adds the damage, and the remedy, to the error of a start.
 func (l *Ledger) explainDamage(err error, damage []wal.Damage) error {
-	const shownMax = 8
-	var places []string
-	for _, d := range damage[:min(len(damage), shownMax)] {
-		places = append(places, d.String())
-	}
-	if more := len(damage) - shownMax; more > 0 {
-		places = append(places, fmt.Sprintf("%d more", more))
-	}
 	return &damageError{err, fmt.Sprintf("%v; damaged: %s; an archive, export or backup repairs "+
-		"it: juno scrub %s --from SOURCE", err, strings.Join(places, "; "), l.dir.Path)}
+		"it: juno scrub %s --from SOURCE", err, joinPlaces(placesOf(damage)), l.dir.Path)}
 }
 
 // damageError is a wal.ErrCorrupt, whichever part of the start has met the damage.
@@ -204,8 +210,8 @@ func (l *Ledger) checkTail(o *Options) error {
 	return l.advise(err, alone)
 }
 
-// awaitRepair closes what a start has opened, and returns when another one is worth trying.
-func (l *Ledger) awaitRepair(o *Options) error {
+// repairStart closes what a start has opened, and asks the sources for what the log has lost.
+func (l *Ledger) repairStart(o *Options) error {
 	if v := l.view.Swap(nil); v != nil {
 		if err := errors.Join(v.engine.Close(), v.state.Close()); err != nil {
 			return err
@@ -214,6 +220,11 @@ func (l *Ledger) awaitRepair(o *Options) error {
 	if err := l.log.wal().Mend(); err != nil {
 		return err
 	}
+	return l.repairFromSources(cmp.Or(o.Context, context.Background()))
+}
+
+// awaitRepair asks the other members, and returns when another start is worth trying.
+func (l *Ledger) awaitRepair(o *Options) error {
 	stored, err := l.log.Stored()
 	if err != nil {
 		return err

@@ -30,7 +30,12 @@ func (l *Ledger) rebuildState(o db.Options, cause error) (*db.Ledger, error) {
 		}
 		cause = fmt.Errorf("%w; it is kept as %s", cause, old)
 	}
-	l.warn(fmt.Sprintf("%v; computing the state again from the log", cause))
+	text := fmt.Sprintf("%v; computing the state again from the log", cause)
+	if errors.Is(cause, db.ErrDamaged) {
+		l.damage.note(l.wholePath(), text)
+	} else {
+		l.warn(text)
+	}
 	opened, err := db.Rebuild(o)
 	if err == nil && shortened && l.archive == nil {
 		l.warn(fmt.Sprintf("the log was shortened, so history now begins at index %d: earlier "+

@@ -50,7 +50,7 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 		r.Stalled = "the node has stopped: " + err.Error()
 	}
 	l.reportRounds(r)
-	l.derived.addTo(&r.Storage)
+	r.Storage = l.storageReport()
 	for _, p := range status.Peers {
 		r.Peers = append(r.Peers, juno.PeerReport{
 			Node: p.Node, HeardMillis: p.Heard, Committed: p.Committed, Refused: p.Refused,

@@ -124,9 +124,7 @@ func verifyStoredFile(path string, want juno.Hash, pace func(int64) error) error
 // need that very one to give its history. Otherwise it sets it aside and takes a new one. The
 // caller holds l.snapshots.mu.
 func (l *Ledger) repairSnapshot(ctx context.Context, s *snapshot.Listed, damage error) error {
-	text := fmt.Sprintf("snapshot %d is damaged: %v", s.Index, damage)
-	l.noteDerivedDamage(s.Path, text)
-	l.warn(text)
+	l.damage.note(s.Path, fmt.Sprintf("snapshot %d is damaged: %v", s.Index, damage))
 	if l.readOnly {
 		return nil
 	}
@@ -138,7 +136,7 @@ func (l *Ledger) repairSnapshot(ctx context.Context, s *snapshot.Listed, damage 
 		_, err := snapshot.Create(ctx, l.dir.SnapshotsPath(), *m, l.elementsAt(s.Index, nil),
 			l.signSnapshot)
 		if err == nil {
-			l.noteDerivedRepair(s.Path, fmt.Sprintf("snapshot %d was written again", s.Index))
+			l.damage.noteRepair(s.Path, fmt.Sprintf("snapshot %d was written again", s.Index))
 		}
 		return err
 	}
@@ -155,7 +153,7 @@ func (l *Ledger) repairSnapshot(ctx context.Context, s *snapshot.Listed, damage 
 	if _, err := l.writeSnapshot(ctx, point, nil); err != nil {
 		return err
 	}
-	l.noteDerivedRepair(s.Path, fmt.Sprintf("snapshot %d is set aside as %s, and replaced by "+
+	l.damage.noteRepair(s.Path, fmt.Sprintf("snapshot %d is set aside as %s, and replaced by "+
 		"snapshot %d", s.Index, s.Path+damagedSuffix, point.Pos.Index))
 	return nil
 }

@@ -1,14 +1,9 @@
 package embedded
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
-	"strings"
-	"sync"
 	"time"
 
 	"juno"
@@ -34,51 +29,13 @@ type derivedRepairs struct {
 	// resuming says that the state may stand elsewhere than execution. backfill.executing guards
 	// it.
 	resuming bool
-
-	mu              sync.Mutex
-	damage          map[string]string // what is not repaired yet, by its path
-	found, repaired uint64
-	newest          string
-}
-
-// noteDerivedDamage counts damage at a path, unless it is known.
-func (l *Ledger) noteDerivedDamage(path, text string) {
-	r := &l.derived
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if _, known := r.damage[path]; !known {
-		r.found++
-	}
-	r.damage[path] = text
-}
-
-// noteDerivedRepair reports that the damage at a path is gone.
-func (l *Ledger) noteDerivedRepair(path, text string) {
-	r := &l.derived
-	r.mu.Lock()
-	delete(r.damage, path)
-	r.repaired, r.newest = r.repaired+1, text
-	r.mu.Unlock()
-	l.warn(text)
 }
 
 // noteColumnDamage is db.Options.Rebuilding.
 func (l *Ledger) noteColumnDamage(file string) {
 	if l.reader == nil { // a reader's copy of a file that is being written is often cut short
-		text := file + " was damaged; its column blocks are rebuilt from the log"
-		l.noteDerivedDamage(file, text)
-		l.noteDerivedRepair(file, text)
-	}
-}
-
-// addTo adds the damage and the repairs to a report.
-func (r *derivedRepairs) addTo(s *juno.StorageReport) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	s.Found, s.Repaired = s.Found+r.found, s.Repaired+r.repaired
-	s.Repair = cmp.Or(s.Repair, r.newest)
-	for _, path := range slices.Sorted(maps.Keys(r.damage)) {
-		s.Damage = strings.TrimPrefix(s.Damage+"; "+r.damage[path], "; ")
+		l.damage.note(file, file+" is damaged")
+		l.damage.noteRepair(file, file+" was damaged; its column blocks are rebuilt from the log")
 	}
 }
 
@@ -127,7 +84,6 @@ func (l *Ledger) repairState(v *view) error {
 		return nil
 	}
 	cause := damageOf(v.state.Err())
-	l.noteDerivedDamage(l.wholePath(), cause.Error())
 	if err := l.replaceState(v, cause); err != nil {
 		v.repairFailed = fmt.Errorf("%w; computing the state again: %w", cause, err)
 		if l.derived.ctx.Err() == nil {
@@ -136,14 +92,21 @@ func (l *Ledger) repairState(v *view) error {
 		return v.repairFailed
 	}
 	l.derived.resuming = true
-	l.noteDerivedRepair(l.wholePath(), fmt.Sprintf("%s was damaged, and is rebuilt up to entry %d",
-		l.statePath(), l.db().Applied()))
+	l.noteRebuilt()
 	select {
 	case <-l.started:
 		l.startBackfill()
 	default: // Open will
 	}
 	return nil
+}
+
+// noteRebuilt reports the repair of the state, if it was damaged.
+func (l *Ledger) noteRebuilt() {
+	if l.damage.has(l.wholePath()) {
+		l.damage.noteRepair(l.wholePath(), fmt.Sprintf(
+			"%s was damaged, and is rebuilt up to entry %d", l.statePath(), l.db().Applied()))
+	}
 }
 
 // replaceState shows a new state when it has every entry that readers have seen in the old one.

@@ -47,7 +47,7 @@ func spoilFiles(t testing.TB, pattern, how string) string {
 }
 
 // scrubDerived runs a pass over the state and the snapshots.
-func scrubDerived(t testing.TB, l *Ledger) (report juno.StorageReport) {
+func scrubDerived(t testing.TB, l *Ledger) juno.StorageReport {
 	t.Helper()
 	for _, step := range []func(context.Context, []byte, func(int64) error) ([]byte, error){
 		l.scrubState, l.scrubSnapshot,
@@ -61,8 +61,7 @@ func scrubDerived(t testing.TB, l *Ledger) (report juno.StorageReport) {
 			}
 		}
 	}
-	l.derived.addTo(&report)
-	return report
+	return l.storageReport()
 }
 
 // ledgerWithTables returns a running ledger whose state is in tables, and not in its caches.
@@ -84,7 +83,7 @@ func TestRunningLedgerRebuildsItsState(t *testing.T) {
 		want := query(t, l, past)
 		table := spoilFiles(t, filepath.Join(l.statePath(), "*.sst"), how)
 		warned := ""
-		l.warn = func(text string) { warned += text + "\n" }
+		l.damage.tell = func(text string, _ bool) { warned += text + "\n" }
 		if r := scrubDerived(t, l); r.Found != 1 || r.Repaired != 1 || r.Damage != "" ||
 			!strings.Contains(warned, table) {
 			t.Errorf("%s: %+v, with the warnings\n%s", how, r, warned)

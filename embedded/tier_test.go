@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -388,28 +387,5 @@ func TestTierChecksTheStateHash(t *testing.T) {
 	done, err := l.tryPromote(t.Context(), other, log, 0)
 	if done || !errors.Is(err, errOtherState) {
 		t.Errorf("promoted: %t, %v", done, err)
-	}
-}
-
-func TestTierGivesRangesForRepair(t *testing.T) {
-	vault := newVault(t)
-	l, _, _ := shortened(t, vault)
-	from := l.Dropped() + 10
-	after, _ := l.Position(from - 1)
-	last, _ := l.Position(from + 200)
-	entries, records, err := l.archivedRange(t.Context(), vault, after, last)
-	if err != nil || len(entries) != 201 || len(records) == 0 {
-		t.Fatalf("%d entries, %d records, %v", len(entries), len(records), err)
-	}
-	for r := range l.log.wal().Records(juno.RecordProof, from, last.Index+1) {
-		if !slices.ContainsFunc(records, func(got juno.Record) bool {
-			return bytes.Equal(got.Bytes, r.Bytes)
-		}) {
-			t.Errorf("no certificate of entry %d", r.Index)
-		}
-	}
-	last.Hash[0]++
-	if _, _, err := l.archivedRange(t.Context(), vault, after, last); !sqlquery.Unavailable(err) {
-		t.Errorf("up to another hash: %v", err)
 	}
 }

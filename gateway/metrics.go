@@ -220,7 +220,8 @@ var (
 
 // Describe implements prometheus.Collector.
 func (c *nodeCollector) Describe(to chan<- *prometheus.Desc) {
-	for _, g := range slices.Concat(gauges, nodeGauges, voterGauges, witnessGauges, archiveGauges) {
+	for _, g := range slices.Concat(gauges, nodeGauges, voterGauges, storageGauges, witnessGauges,
+		archiveGauges) {
 		to <- prometheus.NewDesc(g.name, g.help, nil, nil)
 	}
 	for _, d := range []*prometheus.Desc{buildInfo, peerConnected, peerLag, peerHeard} {
@@ -242,7 +243,7 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 	}
 	figures := slices.Clone(gauges)
 	if r.Node != 0 {
-		figures = slices.Concat(figures, nodeGauges, voterGauges)
+		figures = slices.Concat(figures, nodeGauges, voterGauges, storageGauges)
 	}
 	if r.Witnesses > 0 {
 		figures = append(figures, witnessGauges...)

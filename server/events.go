@@ -46,6 +46,8 @@ const (
 	EventDiskAnswers Event = "disk_answers" // it has ended
 	EventDiskLow     Event = "disk_low"     // the node will stop if the disk fills up further
 	EventDiskEnough  Event = "disk_enough"
+	EventDamage      Event = "damage" // to a file of the directory
+	EventRepair      Event = "repair"
 
 	EventClock      Event = "clock" // this clock has leapt, or is far from the leader's
 	EventEvidence   Event = "evidence"
@@ -72,6 +74,15 @@ func (j journal) tell(level slog.Level, e Event, text string, fields ...any) {
 
 func (j journal) info(e Event, text string, fields ...any) {
 	j.tell(slog.LevelInfo, e, text, fields...)
+}
+
+// damaged is embedded.Options.Damage.
+func (j journal) damaged(text string, repaired bool) {
+	if repaired {
+		j.warn(EventRepair, juno.Clean(text))
+	} else {
+		j.error(EventDamage, juno.Clean(text))
+	}
 }
 
 // witnessed is told how a witness answers.

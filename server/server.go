@@ -94,6 +94,12 @@ func Open(path string, o Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
+	damage := func(text string, repaired bool) {
+		s.journal.damaged(text, repaired)
+		if o.Warn != nil {
+			o.Warn(text)
+		}
+	}
 	connections := &links{journal: s.journal}
 	s.net = &transport{
 		Listen: o.Listen, Software: o.Software, Serve: s.serve, ServeLegacy: s.serveLegacy,
@@ -107,7 +113,7 @@ func Open(path string, o Options) (*Server, error) {
 	ledger, err := embedded.Open(path, embedded.Options{
 		Warn: warn, Progress: o.Progress, Transport: connect, FS: o.FS, Clock: o.Clock,
 		ClientKeys: s.net.SetClients, Answer: s.executed, SegmentBytes: o.SegmentBytes,
-		Engine: o.Engine, Context: o.Context,
+		Engine: o.Engine, Context: o.Context, Damage: damage,
 	})
 	if err != nil {
 		return nil, err

@@ -143,6 +143,7 @@ func samples() []sample {
 		&Status{},
 		&Admin{Kind: juno.KindMode, Payload: []byte("signed")},
 		&Snapshots{},
+		&Scrub{},
 	} {
 		name := strings.TrimPrefix(fmt.Sprintf("%T", r), "*rpc.")
 		all = append(all, sample{"request " + name, AppendRequest(nil, h, r), requestAgain})

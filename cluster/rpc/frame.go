@@ -28,6 +28,7 @@ const (
 	KindSnapshots  RequestKind = 12
 	KindQuery      RequestKind = 13
 	KindPart       RequestKind = 14
+	KindScrub      RequestKind = 15
 )
 
 // ResponseKind is the kind of a response.
@@ -50,7 +51,7 @@ const (
 )
 
 // Request is what a client sends: *Hello, *Submit, *Ask, *Query, *Credit, *Cancel, *Position,
-// *Complete, *Receipt, *Status, *Admin, *Snapshots or *Part.
+// *Complete, *Receipt, *Status, *Admin, *Snapshots, *Part or *Scrub.
 type Request interface {
 	requestKind() RequestKind
 	appendTo(b []byte) []byte
@@ -159,6 +160,7 @@ var requestDecoders = map[RequestKind]func(*juno.Decoder) Request{
 	KindAdmin:      func(d *juno.Decoder) Request { return decodeAdmin(d) },
 	KindSnapshots:  func(*juno.Decoder) Request { return &Snapshots{} },
 	KindPart:       func(d *juno.Decoder) Request { return decodePart(d) },
+	KindScrub:      func(*juno.Decoder) Request { return &Scrub{} },
 }
 
 var responseDecoders = map[ResponseKind]func(*juno.Decoder) Response{

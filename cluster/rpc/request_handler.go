@@ -60,6 +60,8 @@ func (h *requestHandler) answer(r Request) error {
 			return err
 		}
 		return h.send(&Done{})
+	case *Scrub:
+		return h.scrub()
 	case *Snapshots:
 		all, err := ledger.Snapshots(h.ctx)
 		if err != nil {

@@ -76,7 +76,7 @@ func runScripts(t *testing.T, long bool) {
 			"copy": scriptCopy, "hold": scriptHold, "json": scriptJSON, "csv": scriptCSV,
 			"ports": scriptPorts, "serve": scriptServe, "keyid": scriptKeyID, "lock": scriptLock,
 			"unlink": scriptUnlink, "forgestate": scriptForgeState, "folder": scriptFolder,
-			"capture":   scriptCapture,
+			"capture": scriptCapture, "spoil": scriptSpoil,
 			"addresses": scriptAddresses, "await": scriptAwait, "monthends": scriptMonthEnds,
 		},
 	})
@@ -118,6 +118,19 @@ func scriptFlip(ts *testscript.TestScript, _ bool, args []string) {
 		b[at] ^= 1
 		return b
 	})
+}
+
+// scriptSpoil flips a bit of a text in a file, which a node may have open: spoil FILE TEXT.
+func scriptSpoil(ts *testscript.TestScript, _ bool, args []string) {
+	at := strings.Index(ts.ReadFile(args[0]), args[1])
+	if at < 0 {
+		ts.Fatalf("no %q in %s", args[1], args[0])
+	}
+	f, err := os.OpenFile(ts.MkAbs(args[0]), os.O_WRONLY, 0)
+	ts.Check(err)
+	_, err = f.WriteAt([]byte{args[1][0] ^ 1}, int64(at))
+	ts.Check(err)
+	ts.Check(f.Close())
 }
 
 // scriptPatch writes bytes over a file: patch FILE OFFSET HEX.

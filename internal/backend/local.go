@@ -148,6 +148,9 @@ func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
 	if r.Halted {
 		facts = append(facts, text("halted", "yes"))
 	}
+	if r.Storage.Damage != "" {
+		facts = append(facts, text("damage", r.Storage.Damage))
+	}
 	if r.WitnessProblem != "" {
 		facts = append(facts, text("witness problem", r.WitnessProblem))
 	}

@@ -1,6 +1,7 @@
 package backend
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -10,6 +11,7 @@ import (
 
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/salvage"
 	"juno/shell"
 )
 
@@ -32,6 +34,30 @@ func OpenLedger(o Options, path string) (*embedded.Ledger, error) {
 // leaves them as they are.
 func OpenReader(o Options, path string) (*embedded.Ledger, error) {
 	return openWith(o, path, embedded.OpenReader)
+}
+
+// OpenRepairing is OpenLedger with sources for what the log has lost. One that is no copy of this
+// ledger is an error, whether or not it would be needed.
+func OpenRepairing(
+	ctx context.Context, o Options, path string, sources []string,
+) (*embedded.Ledger, error) {
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	for _, address := range sources {
+		s, err := salvage.Open(ctx, address, dir.Genesis.ID(), func(string) {})
+		if err == nil {
+			err = s.Close()
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return openWith(o, path, func(path string, o embedded.Options) (*embedded.Ledger, error) {
+		o.RepairFrom, o.Context = sources, ctx
+		return embedded.Open(path, o)
+	})
 }
 
 func openWith(

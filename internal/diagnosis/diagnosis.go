@@ -90,6 +90,7 @@ func New(
 	for _, n := range s.answering() {
 		s.judgeAlarms(n)
 		s.judgeRounds(n)
+		s.judgeStorage(n)
 	}
 	slices.SortStableFunc(s.Problems, func(a, b Problem) int { return cmp.Compare(a.Code, b.Code) })
 	return s

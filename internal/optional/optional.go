@@ -46,6 +46,12 @@ type ScopedLedger interface {
 	AsReader(ctx context.Context, key juno.PublicKey) (context.Context, error)
 }
 
+// ScrubbedLedger is an rpc.Ledger that rereads its files on request.
+type ScrubbedLedger interface {
+	// StartScrub returns the count of scrubs that the report has when the pass is complete.
+	StartScrub(ctx context.Context) (uint64, error)
+}
+
 // LegacyChannel is a stream.Channel or a wire.Line that tells which protocol its peer speaks.
 type LegacyChannel interface {
 	// Legacy reports whether it is that of release 5d3b088.

@@ -31,6 +31,7 @@ var arrows = map[string]string{
 	"internal/inodes":          "",
 	"internal/sysfault":        "",
 	"internal/health":          ". vfs",
+	"internal/scrub":           ". vfs",
 	"internal/diagnosis":       ". client internal/cli internal/health",
 	"internal/cosign": ". client datadir internal/enrol internal/keyfile internal/signing " +
 		"internal/command verify vfs",
@@ -173,7 +174,7 @@ var arrows = map[string]string{
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
 		"internal/signing internal/scope internal/logswap internal/recovery internal/optional " +
-		"internal/walport",
+		"internal/walport internal/salvage internal/scrub",
 	"server": "internal/health " +
 		". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"internal/inodes " +
@@ -196,7 +197,7 @@ var arrows = map[string]string{
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
 		"internal/caller internal/command internal/query internal/scope " +
 		"internal/cost internal/reading internal/submit postgres shell verify verify/files " +
-		"internal/optional",
+		"internal/optional internal/salvage",
 	"internal/serve": ". internal/caller internal/rawconn internal/submit internal/transaction " +
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
 		"internal/scope server",

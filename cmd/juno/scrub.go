@@ -1,0 +1,115 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/backend"
+	"juno/internal/cli"
+	"juno/internal/diagnosis"
+	"juno/wal"
+)
+
+var scrubVerb = cli.Verb{
+	Name:    "scrub",
+	Summary: "reread a ledger's files now, and repair what is damaged",
+	Help: `  juno scrub books                          a directory that is not in use
+  juno scrub books --from books.archive     with a copy of the history
+  juno scrub --connect town                 every node of a running cluster
+
+It rereads the log, the state and the snapshots. Damaged entries are fetched from other nodes, the
+archive of the settings and each SOURCE, and are proven by the hash chain; the rest is rebuilt. The
+exit code is 0 if everything is intact or was repaired, and 3 if damage remains.
+`,
+	Args:  "[DIR]",
+	Setup: setupScrub,
+}
+
+func setupScrub(set *flag.FlagSet) cli.Action {
+	far := set.String("connect", "", "scrub all nodes of the cluster of this client `directory`")
+	name := readerFlag(set)
+	var sources []string
+	set.Func("from", "repair the log from this `source`: an archive, an export, a backup or "+
+		"another node's directory; may be repeated", func(s string) error {
+		sources = append(sources, s)
+		return nil
+	})
+	return func(ctx context.Context, c cli.Console, words []string) error {
+		path, _, err := place(words, *far, "")
+		if err == nil {
+			err = checkReader(set)
+		}
+		switch {
+		case err != nil:
+			return err
+		case *far == "" && !backend.IsClientDirectory(path):
+			return scrubDirectory(ctx, c, path, sources)
+		case len(sources) > 0:
+			return cli.Usagef("--from is for one directory: stop that node, and name it")
+		}
+		return scrubCluster(ctx, c, path, *name)
+	}
+}
+
+// scrubPoll is how often the progress of a scrub is asked for.
+const scrubPoll = 100 * time.Millisecond
+
+func awaitScrubPoll(ctx context.Context) error {
+	select {
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-time.After(scrubPoll):
+		return nil
+	}
+}
+
+func scrubDirectory(ctx context.Context, c cli.Console, path string, sources []string) (err error) {
+	ledger, err := backend.OpenRepairing(ctx, backendOptions(c), path, sources)
+	switch {
+	case errors.Is(err, datadir.ErrLocked):
+		return fmt.Errorf("%w; a running node is scrubbed with juno scrub --connect", err)
+	case errors.Is(err, wal.ErrCorrupt):
+		fmt.Fprintf(c.Out, "%s: DAMAGED: %v\n", path, err)
+		return cli.ExitVerify
+	case err != nil:
+		return err
+	}
+	defer func() { err = errors.Join(err, ledger.Close()) }()
+	wanted, err := ledger.StartScrub(ctx)
+	r := &juno.NodeReport{}
+	progress := startPhase(c, "scrubbing, KiB")
+	for err == nil && r.Storage.Scrubs < wanted {
+		progress.report(int(r.Storage.ScrubbedBytes>>10), int(r.Storage.ScrubBytes>>10))
+		if err = errors.Join(awaitScrubPoll(ctx), ledger.Err()); err == nil {
+			r, err = ledger.Report(ctx)
+		}
+	}
+	progress.stop()
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(c.Out, "%s: %s\n", path, scrubOutcome(&r.Storage, 0))
+	if r.Storage.Damage == "" {
+		return nil
+	}
+	fmt.Fprintln(c.Err, "hint: --from SOURCE names a copy of the damaged entries; a node of a "+
+		"cluster fetches them from the others when it runs")
+	return cli.ExitVerify
+}
+
+// scrubOutcome describes a node after a scrub, before which it had made some repairs.
+func scrubOutcome(s *juno.StorageReport, repairedBefore uint64) string {
+	switch {
+	case s.Damage != "":
+		return "DAMAGED: " + s.Damage
+	case s.Repaired > repairedBefore:
+		return fmt.Sprintf("repaired; repairs: %d, the last: %s", s.Repaired-repairedBefore,
+			s.Repair)
+	}
+	return fmt.Sprintf("intact, %s read", diagnosis.BytesText(s.ScrubBytes))
+}

@@ -1,0 +1,111 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/client"
+	"juno/internal/backend"
+	"juno/internal/cli"
+)
+
+// scrubPatience is how long a node may be silent, or repair nothing after its pass.
+const scrubPatience = 30 * time.Second
+
+// nodeScrub follows the scrub of one node.
+type nodeScrub struct {
+	id       juno.NodeID
+	wanted   uint64 // scrubs in its report when the pass is complete
+	repaired uint64 // before the pass
+	storage  juno.StorageReport
+	moved    time.Time // when it last answered during the pass, or repaired something after it
+	ended    bool
+	err      error
+}
+
+func scrubCluster(ctx context.Context, c cli.Console, path, name string) error {
+	k, err := connect(ctx, c, path, name)
+	if err != nil {
+		return err
+	}
+	defer k.Close()
+	_ = k.AwaitWithin(ctx, backend.StatusWithin) // each node that does not answer is named below
+	var nodes []*nodeScrub
+	for _, status := range k.Nodes(ctx) {
+		nodes = append(nodes, startNodeScrub(ctx, k, &status))
+	}
+	progress := startPhase(c, "scrubbing, KiB")
+	for running := true; running && err == nil; err = awaitScrubPoll(ctx) {
+		var done, total int64
+		running = false
+		for _, status := range k.Nodes(ctx) {
+			for _, n := range nodes {
+				if n.id == status.Node.ID {
+					n.follow(&status)
+					running = running || !n.ended
+					done, total = done+n.doneBytes(), total+n.storage.ScrubBytes
+				}
+			}
+		}
+		progress.report(int(done>>10), int(total>>10))
+	}
+	progress.stop()
+	if err != nil {
+		return err
+	}
+	return printScrubs(c, nodes)
+}
+
+func startNodeScrub(ctx context.Context, k *backend.Remote, s *client.NodeStatus) *nodeScrub {
+	n := &nodeScrub{id: s.Node.ID, repaired: s.Report.Storage.Repaired, err: s.Err}
+	if n.err == nil {
+		within, cancel := context.WithTimeout(ctx, backend.StatusWithin)
+		defer cancel()
+		n.wanted, n.err = k.Client.StartScrub(within, n.id)
+	}
+	n.moved, n.ended = time.Now(), n.err != nil
+	return n
+}
+
+// follow takes the newest status. Peers repair the log only after the pass has found the damage.
+func (n *nodeScrub) follow(s *client.NodeStatus) {
+	if n.ended {
+		return
+	}
+	if now := s.Report.Storage; s.Err == nil {
+		if n.storage.Scrubs < n.wanted || now.Damage != n.storage.Damage {
+			n.moved = time.Now()
+		}
+		n.storage, n.ended = now, now.Scrubs >= n.wanted && now.Damage == ""
+	}
+	if !n.ended && time.Since(n.moved) > scrubPatience {
+		n.ended, n.err = true, s.Err
+	}
+}
+
+func (n *nodeScrub) doneBytes() int64 {
+	if n.storage.Scrubs >= n.wanted {
+		return n.storage.ScrubBytes
+	}
+	return n.storage.ScrubbedBytes
+}
+
+func printScrubs(c cli.Console, nodes []*nodeScrub) error {
+	code := cli.ExitOK
+	for _, n := range nodes {
+		text := scrubOutcome(&n.storage, n.repaired)
+		switch {
+		case n.storage.Damage != "":
+			code = cli.ExitVerify
+		case errors.Is(n.err, context.DeadlineExceeded):
+			code, text = max(code, cli.ExitFailed), "not scrubbed: no answer"
+		case n.err != nil:
+			code, text = max(code, cli.ExitFailed), "not scrubbed: "+juno.Clean(n.err.Error())
+		}
+		fmt.Fprintf(c.Out, "%s: %s\n", n.id, text)
+	}
+	return cli.Exit(int(code))
+}

@@ -1,0 +1,94 @@
+package embedded
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"juno"
+	"juno/wal"
+)
+
+// damageShownMax bounds the places that one report or error names.
+const damageShownMax = 8
+
+// damageRecord counts and tells what was found damaged in the directory, and what was repaired.
+type damageRecord struct {
+	tell func(text string, repaired bool)
+
+	mu              sync.Mutex
+	open            map[string]string // by path; the log keeps a list of its own
+	found, repaired uint64
+	newest          string
+}
+
+func (r *damageRecord) prepare(o *Options) {
+	r.open, r.tell = make(map[string]string), o.Damage
+	if r.tell == nil {
+		r.tell = func(text string, _ bool) { o.Warn(text) }
+	}
+}
+
+// note records damage at a path, unless it is known. Damage to the log has no path.
+func (r *damageRecord) note(path, text string) {
+	r.mu.Lock()
+	_, known := r.open[path]
+	if !known {
+		r.found++
+	}
+	if path != "" {
+		r.open[path] = text
+	}
+	r.mu.Unlock()
+	if !known {
+		r.tell(text, false)
+	}
+}
+
+func (r *damageRecord) has(path string) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.open[path] != ""
+}
+
+// noteRepair records that the damage at a path is gone.
+func (r *damageRecord) noteRepair(path, text string) {
+	r.mu.Lock()
+	delete(r.open, path)
+	r.repaired, r.newest = r.repaired+1, text
+	r.mu.Unlock()
+	r.tell(text, true)
+}
+
+// storageReport returns the damage, the repairs and the progress of scrubbing.
+func (l *Ledger) storageReport() (s juno.StorageReport) {
+	open := placesOf(l.log.wal().Damage())
+	if problem := l.reportScrub(&s); problem != "" {
+		open = append(open, problem)
+	}
+	r := &l.damage
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s.Found, s.Repaired, s.Repair = r.found, r.repaired, r.newest
+	for _, path := range slices.Sorted(maps.Keys(r.open)) {
+		open = append(open, r.open[path])
+	}
+	s.Damage = joinPlaces(open)
+	return s
+}
+
+func placesOf(damage []wal.Damage) (places []string) {
+	for _, d := range damage {
+		places = append(places, d.String())
+	}
+	return places
+}
+
+func joinPlaces(places []string) string {
+	if more := len(places) - damageShownMax; more > 0 {
+		places = append(places[:damageShownMax:damageShownMax], fmt.Sprintf("%d more", more))
+	}
+	return strings.Join(places, "; ")
+}

@@ -1,0 +1,66 @@
+package embedded
+
+import (
+	"context"
+	"path/filepath"
+	"time"
+
+	"juno"
+	"juno/internal/scope"
+	"juno/internal/scrub"
+)
+
+const (
+	// scrubName is the file that records the progress of scrubbing.
+	scrubName = "scrub.round"
+	// scrubDelay keeps programs that open a ledger only briefly from beginning a pass.
+	scrubDelay = time.Minute
+)
+
+// StartScrub begins to reread the log, the state and the snapshots at full speed, and to repair
+// what is damaged. The pass is complete when Report has the returned number in Storage.Scrubs.
+// Without a call the ledger makes a slow pass in every scrub_period.
+func (l *Ledger) StartScrub(ctx context.Context) (uint64, error) {
+	if err := scope.Refuse(ctx, "a scrub"); err != nil {
+		return 0, err
+	}
+	if l.scrubber == nil {
+		return 0, l.notWritable()
+	}
+	return l.scrubber.Request(), nil
+}
+
+func (l *Ledger) scrubPath() string { return filepath.Join(l.dir.Path, scrubName) }
+
+// scrubOptions begins with the log, from which everything else is repaired.
+func (l *Ledger) scrubOptions() scrub.Options {
+	return scrub.Options{
+		FS: l.fsys, File: l.scrubPath(), Period: l.settings.ScrubPeriod, Warn: l.warn,
+		Delay: scrubDelay,
+		Parts: []scrub.Part{
+			{Name: "log", Bytes: l.logScrubBytes, Step: l.scrubLog},
+			{Name: "state", Bytes: l.stateScrubBytes, Step: l.scrubState},
+			{Name: "snapshots", Bytes: l.snapshotScrubBytes, Step: l.scrubSnapshot},
+		},
+	}
+}
+
+func (l *Ledger) logScrubBytes() int64 { return l.log.wal().ScrubBytes(0) }
+
+// scrubLog rereads one segment, and after the last asks the sources for what is damaged.
+func (l *Ledger) scrubLog(
+	ctx context.Context, cursor []byte, pace func(bytes int64) error,
+) ([]byte, error) {
+	next, err := l.log.wal().Scrub(juno.NewDecoder(cursor).U64(), pace)
+	if err != nil || next != 0 {
+		return juno.AppendU64(nil, next), err
+	}
+	return nil, l.repairFromSources(ctx)
+}
+
+func (l *Ledger) reportScrub(s *juno.StorageReport) (problem string) {
+	if l.scrubber == nil {
+		return scrub.Last(l.fsys, l.scrubPath(), s)
+	}
+	return l.scrubber.Report(s)
+}

@@ -1,0 +1,106 @@
+package scrub
+
+import (
+	"encoding/json"
+	"time"
+
+	"juno"
+	"juno/vfs"
+)
+
+// recordBytesMax bounds the file; problemBytesMax leaves space for a cursor and any escaping.
+const (
+	recordBytesMax  = 64 << 10
+	problemBytesMax = 1000
+)
+
+// record is the progress of a directory's passes. Its file is JSON and proves nothing; without
+// it a pass begins anew.
+type record struct {
+	Passes uint64 `json:"passes"`
+	// Wanted is the count of passes up to which they run at full speed.
+	Wanted uint64 `json:"wanted,omitempty"`
+	// Began, Ended and Problem are of the last complete pass.
+	Began   juno.Millis `json:"began_ms"`
+	Ended   juno.Millis `json:"ended_ms"`
+	Problem string      `json:"problem,omitempty"`
+	Pass    *pass       `json:"pass,omitempty"` // that is under way; never changed in place
+}
+
+type pass struct {
+	Began     juno.Millis `json:"began_ms"`
+	Requested bool        `json:"requested,omitempty"`
+	Part      int         `json:"part"`
+	Cursor    []byte      `json:"cursor,omitempty"`
+	Bytes     int64       `json:"bytes"`
+	Problem   string      `json:"problem,omitempty"`
+}
+
+func load(fsys vfs.FS, file string) (r record) {
+	b, err := vfs.ReadFile(fsys, file, recordBytesMax)
+	if err != nil || json.Unmarshal(b, &r) != nil {
+		return record{}
+	}
+	r.Wanted, r.Problem = min(r.Wanted, r.Passes+2), juno.Clean(r.Problem)
+	return r
+}
+
+// Last fills in what a directory's file says, for a reader of a ledger that another process runs.
+func Last(fsys vfs.FS, file string, to *juno.StorageReport) (problem string) {
+	r := load(fsys, file)
+	r.report(to)
+	return r.Problem
+}
+
+func (r *record) save(fsys vfs.FS, file string) error {
+	b, err := json.Marshal(r)
+	if err != nil {
+		return err
+	}
+	return vfs.WriteFile(fsys, file, append(b, '\n'))
+}
+
+func (r *record) report(to *juno.StorageReport) {
+	to.Scrubs, to.ScrubAgeMillis, to.ScrubbedBytes = r.Passes, -1, 0
+	if r.Passes > 0 {
+		to.ScrubAgeMillis = max(0, time.Since(r.Ended.Time()).Milliseconds())
+	}
+	if r.Pass != nil {
+		to.ScrubbedBytes = r.Pass.Bytes
+	}
+}
+
+// next returns the pass that is due, or else how long to wait before asking again.
+func (r *record) next(now, earliest time.Time, period time.Duration) (*pass, time.Duration) {
+	requested := r.Wanted > r.Passes
+	if !requested {
+		if period == 0 {
+			return nil, time.Hour
+		}
+		// A pass that began in the future is the work of a wrong clock, and delays nothing.
+		if began := r.Began.Time(); r.Pass == nil && !began.After(now) &&
+			began.Add(period).After(earliest) {
+			earliest = began.Add(period)
+		}
+		if wait := earliest.Sub(now); wait > 0 {
+			return nil, min(wait, time.Hour)
+		}
+	}
+	if r.Pass == nil || requested && !r.Pass.Requested {
+		r.Pass = &pass{Began: juno.Millis(now.UnixMilli()), Requested: requested}
+	}
+	return r.Pass, 0
+}
+
+// advance takes the progress of the pass that is under way.
+func (r *record) advance(p pass, complete bool, now time.Time) {
+	p.Problem = p.Problem[:min(len(p.Problem), problemBytesMax)]
+	r.Pass = &p
+	if !complete {
+		return
+	}
+	if p.Requested || r.Wanted <= r.Passes { // a request wants a pass that began after it
+		r.Passes++
+	}
+	r.Pass, r.Began, r.Ended, r.Problem = nil, p.Began, juno.Millis(now.UnixMilli()), p.Problem
+}
