@@ -26,6 +26,11 @@
 // Every round ends with an outage that no write survives. juno status, /readyz and the metric
 // juno_writable must report it, and must report health before it and after it.
 //
+// # Damage on all nodes
+//
+// TestRot flips, zeroes, misdirects and truncates blocks in the files of all correct nodes at once,
+// running and stopped, and leaves one intact copy of each entry. The nodes must end whole.
+//
 // # Exactly once
 //
 // TestExactlyOnce (make exactly-once) tests what applications are told. Sixteen workers pay with

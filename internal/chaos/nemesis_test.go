@@ -244,7 +244,7 @@ func (x *nemesis) fill(ctx context.Context, n *node) {
 	x.restart(n)
 }
 
-// ruin makes a node faulty for good.
+// ruin makes a node faulty: for good, unless it can repair the damage.
 func (x *nemesis) ruin(ctx context.Context, n *node, how breakage, rng *rand.Rand) {
 	pause(ctx, 2*time.Second) // so that there is something in the log
 	switch how {
@@ -257,30 +257,24 @@ func (x *nemesis) ruin(ctx context.Context, n *node, how breakage, rng *rand.Ran
 	}
 }
 
-// damage flips a bit of a killed node's log, where all was synced long ago. It has to refuse to
-// start, with file and offset. Its disk is gone for this round.
+// damage flips a bit of a killed node's log, where all was synced long ago. It has to name the
+// file and the offset when it starts; that it repairs them, the checks at the end of the round show.
 func (x *nemesis) damage(n *node, rng *rand.Rand) {
 	x.done(faultDamage, n.id)
 	if err := n.kill(); err != nil {
 		x.fail(err)
 		return
 	}
-	n.lost = true
 	file, at, err := flip(filepath.Join(n.path, "log"), rng)
 	if err != nil {
 		x.fail(err)
 		return
 	}
 	before := n.saidBytes()
-	err = n.start()
-	said := n.said(before)
-	if err == nil {
-		x.fail(fmt.Errorf("%s starts with a flipped bit at %s:%d", n.id, file, at))
-		return
-	}
-	if !strings.Contains(said, file+" at byte ") {
-		x.fail(fmt.Errorf("%s with a flipped bit at %s:%d does not say so: %q, %w", n.id, file, at,
-			said, err))
+	x.restart(n)
+	if said := n.said(before); !strings.Contains(said, file+" at byte ") {
+		x.fail(fmt.Errorf("%s with a flipped bit at %s:%d does not say so: %q", n.id, file, at,
+			said))
 	}
 }
 
