@@ -262,6 +262,9 @@ func (c *Core) checkProven(rank juno.Rank, pos juno.Pos, cert *juno.QuorumCertif
 	if pos == c.epoch.base && rank == c.epoch.baseRank {
 		return nil // proven by the end of the epoch before
 	}
+	if c.epoch.alone() && pos == c.highQC.Pos && rank == c.highQC.Rank {
+		return nil // proven by the node's own disk, on which damage may have taken the certificate
+	}
 	if cert == nil {
 		return fmt.Errorf("certificate of term %s at %s: it is missing", rank.Term, pos)
 	}

@@ -19,6 +19,7 @@ type repairing struct {
 	port    optional.RepairPort // nil if the log survives no damage
 	only    bool                // see Config.RepairOnly
 	genesis *juno.EpochConfig
+	entered uint32 // see enteredEpoch
 
 	gaps    []optional.Gap // by kind and index
 	changed uint64         // tick at which they became what they are
@@ -195,7 +196,21 @@ func (c *Core) offerMemory() {
 }
 
 // lacksEpoch reports whether the record that ended the present epoch is lost.
-func (c *Core) lacksEpoch() bool { return c.hard.Term.Epoch() > c.epoch.config.Epoch }
+func (c *Core) lacksEpoch() bool { return c.repair.entered > c.epoch.config.Epoch }
+
+// enteredEpoch returns the newest epoch that a log which ends at last is known to have entered. One
+// that the node was given has no hard state, but the genesis says where inherited epochs end.
+func (c *Core) enteredEpoch(last juno.Index) uint32 {
+	entered := max(c.hard.Term.Epoch(), c.accepted.Term.Epoch())
+	lost := func(g optional.Gap) bool { return g.Kind == juno.RecordEpoch }
+	if c.repair.port != nil && slices.ContainsFunc(c.repair.port.Gaps(), lost) {
+		for end := c.heritage.end(entered); end != nil && end.Entry.Index <= last; {
+			entered++
+			end = c.heritage.end(entered)
+		}
+	}
+	return entered
+}
 
 // fetches reports whether peers are asked for a gap. The next checkpoint replaces a lost one, and
 // evidence is not needed to go on.

@@ -41,14 +41,15 @@ func (c *Core) restore(st *Stored, store Log) error {
 		c.commit = c.hard.Committed
 	}
 	c.hard.Committed = c.commit
+	c.repair.entered = c.enteredEpoch(last.Index)
 	if c.repair.only {
 		c.log = &chain{first: last.Index + 1, prev: last.Hash, store: store}
 		c.delivered, c.out.handed, c.out.durable = last.Index, last.Index, last.Index
 		return nil
 	}
 	if c.lacksEpoch() {
-		return fmt.Errorf("%w: term %s in epoch %d", optional.ErrDamaged, c.hard.Term,
-			c.epoch.config.Epoch)
+		return fmt.Errorf("%w: term %s in epoch %d, whose end is missing", optional.ErrDamaged,
+			c.hard.Term, c.epoch.config.Epoch)
 	}
 	if err := c.restoreLog(store, start, last, st.Unread); err != nil {
 		return err

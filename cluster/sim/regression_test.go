@@ -56,6 +56,7 @@ func TestRegressionsOfDamage(t *testing.T) {
 		207: "a node with a damaged tail executed half an atomic batch",
 		285: "a gap of committed entries ended in entries that the others had dropped",
 		307: "a gap of committed entries ended in an entry that nobody else ever had",
+		496: "a single voter that had lost its newest certificate never led again",
 	} {
 		p := PlanOf(seed)
 		p.rotAlways()

@@ -133,9 +133,12 @@ func (d *walDisk) sync(int) {
 	d.epoch = d.entered()
 }
 
-// entered returns the epoch of the newest hard state.
+// entered returns the epoch of the newest hard state, or the one that a seeded log begins with.
 func (d *walDisk) entered() uint32 {
 	r, ok := d.log.Newest(juno.RecordHardState)
+	if !ok && d.tip().Index >= d.w.oracle.bases[d.w.founded].Index {
+		return uint32(d.w.founded)
+	}
 	if !ok {
 		return 0
 	}
