@@ -121,8 +121,8 @@ func (l logObserver) Damaged(d wal.Damage) {
 	l.sources.wake()
 }
 
-// startRepaired starts the ledger. While that needs what the log has lost, it waits for a repair from
-// the sources, or else by the other members (X3).
+// startRepaired starts the ledger. While that needs what the log has lost, it waits for a repair
+// from the sources, or else by the other members (X3).
 func (l *Ledger) startRepaired(o *Options) error {
 	if err := l.checkTail(o); err != nil {
 		return err

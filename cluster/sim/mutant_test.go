@@ -28,8 +28,8 @@ var killers = map[consensus.Mutant]uint64{
 	consensus.MutantClockAlone: 13, consensus.MutantTrustLog: 994,
 	consensus.MutantTrustOldKeys: 1, consensus.MutantAnyEnd: 79, consensus.MutantVoteInherited: 1,
 	consensus.MutantForgetMode: 11, consensus.MutantGoOn: 1,
-	consensus.MutantDamageDiffers: 1, consensus.MutantOnePeer: 1, consensus.MutantServeNothing: 1,
-	consensus.MutantTrustProof: 1, consensus.MutantForgetTail: 1, consensus.MutantTrustTail: 1,
+	consensus.MutantDamageDiffers: 28, consensus.MutantOnePeer: 1,
+	consensus.MutantTrustProof: 1, consensus.MutantForgetTail: 1, consensus.MutantTrustTail: 45,
 }
 
 // killersMax is how many seeds from there on may be needed: a change of the core or of the plans
@@ -55,6 +55,8 @@ var rare = map[consensus.Mutant]string{
 	// The tail would have to hold the only intact copy of an entry, or the only certificate.
 	consensus.MutantDropTail:        "x4_only_copy",
 	consensus.MutantInstallOverTail: "x4_state",
+	// It only costs liveness, and a run that shows that takes minutes.
+	consensus.MutantServeNothing: "x3_all_wait",
 }
 
 // TestMutants shows that the simulator notices broken rules, and that it is quiet about the same
