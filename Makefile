@@ -189,6 +189,7 @@ test-services lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME
 test-services: ## test against MinIO on loopback, and render the Helm chart
 	@.ci/setup services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./objects -services
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./embedded -test.run Tier -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run 'TestHelm' -helm
 
 # With -mod=mod a module that Juno gets new need not be written down there, too.
@@ -347,6 +348,7 @@ worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB
 
 chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS=100)
 	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./internal/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
+	go test -count=1 -timeout 0 -v -run 'TestRot$$' ./internal/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
 	go test -count=1 -timeout 0 -v -run 'TestLargeTransactions$$' ./internal/chaos -rows $(ROWS) -seed $(SEED) -transport "$(TRANSPORT)"
 
 exactly-once: setup ## pay through gateways and nodes that are killed, for ROUNDS rounds (make exactly-once ROUNDS=20)

@@ -89,7 +89,7 @@ type place struct{ segment, at int }
 
 // locate returns where the payload of an entry is, or that of the next that has a signature.
 func locate(log *wal.Log, segments []stretch, index juno.Index) (place, error) {
-	for e, err := range log.Entries(max(index, 1), log.LastIndex()+1) {
+	for e, err := range log.Entries(min(max(index, 1), log.LastIndex()), log.LastIndex()+1) {
 		if err != nil {
 			return place{}, err
 		}
