@@ -16,6 +16,7 @@ import (
 // the history of balances.
 var indirectSpaces = []byte{
 	spaceSpill, spaceChunk, history.SpaceLinks, history.SpacePages, history.SpaceUnsealed,
+	spaceLastChunk,
 }
 
 // Changes iterates over all changes in a store but those of balances, by key and then newest first.

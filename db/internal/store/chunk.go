@@ -12,50 +12,94 @@ import (
 )
 
 // Badger builds a table from values that do not fit one of its blocks in three times their memory,
-// and builds up to 26 tables at a time. A store with small memtables therefore cuts long values
-// into chunks,
+// and builds up to 26 tables at a time. A store therefore cuts long values into chunks,
 //
-//	V | version (8) | length of the value's key (uvarint) | that key | number of the chunk (4)
+//	~ | version, inverted (8) | length of the value's key (uvarint) | that key | number (4)
 //
-// at the value's own version. Under its key lies its length (uvarint), marked with chunkedMeta.
-// Every store reads both forms.
+// at the value's own version. Under its key lies its length (uvarint), marked with chunkedLastMeta.
+//
+// A compaction rewrites all that lies between the first and the last key of a table. Chunks are the
+// last keys, and the newest come first, so that no old chunk lies between the records of one write.
+//
+// Earlier releases know only chunks under V, whose version is not inverted and whose mark is
+// chunkedMeta. There a single table makes a compaction rewrite all older chunks of a level. A store
+// that those releases can open uses that form while it has few chunks. Every store reads all forms.
 const (
-	chunkBytes  = 1000
-	chunkedMeta = 1
+	chunkBytes                   = 1000
+	chunkedMeta, chunkedLastMeta = 1, 2
+	// wholeBytesMax is the longest value that a store with large memtables does not cut.
+	wholeBytesMax = 16 << 10
+	// innerChunksBytesMax is how much one process writes under V.
+	innerChunksBytesMax = 8 << 20
 )
 
 // chunkable reports whether a record is long. Pages of balances are made to fit a block. A record
 // has the same bytes whenever it is written, so chunks that a crash left fit it.
-func chunkable(r *Record) bool {
-	return len(r.Value) > chunkBytes && r.Key[0] != history.SpacePages
+func (s *Store) chunkable(r *Record) bool {
+	return len(r.Value) > chunkBytes && r.Key[0] != history.SpacePages &&
+		(s.memTable <= SmallMemTableBytes || len(r.Value) > wholeBytesMax)
 }
 
-func appendChunkPrefix(b, key []byte, version uint64) []byte {
-	return juno.AppendBytes(juno.AppendU64(append(b, spaceChunk), version), key)
+func isChunked(item *badger.Item) bool {
+	return item.UserMeta() == chunkedMeta || item.UserMeta() == chunkedLastMeta
+}
+
+func chunkPrefix(mark byte, key []byte, version uint64) []byte {
+	if mark == chunkedMeta {
+		return juno.AppendBytes(juno.AppendU64([]byte{spaceChunk}, version), key)
+	}
+	return juno.AppendBytes(juno.AppendU64([]byte{spaceLastChunk}, ^version), key)
+}
+
+// chunkMark returns the form in which records are cut. Before the first chunk that earlier releases
+// would miss, it makes them refuse the store.
+func (s *Store) chunkMark(records []Record) (byte, error) {
+	if s.chunksLast.Load() {
+		return chunkedLastMeta, nil
+	}
+	bytes := 0
+	for i := range records {
+		if s.chunkable(&records[i]) {
+			bytes += len(records[i].Value)
+		}
+	}
+	if bytes == 0 {
+		return chunkedMeta, nil
+	}
+	held, err := s.Identity()
+	if err != nil || held == nil || held.Version < IdentityVersion {
+		return chunkedMeta, err // creation and migration end by writing the identity
+	}
+	if held.Version < IdentityVersionFenced &&
+		s.innerChunks.Add(int64(bytes)) <= innerChunksBytesMax {
+		return chunkedMeta, nil
+	}
+	if err := s.Raise(held, IdentityVersionFenced); err != nil {
+		return 0, err
+	}
+	s.chunksLast.Store(true)
+	return chunkedLastMeta, nil
 }
 
 // writeChunks writes the chunks of those records that this store cuts, and returns all records as
 // they are to be written, with their marks; nil if none is marked.
-func (s *Store) writeChunks(records []Record) ([]Record, []byte, error) {
-	if s.memTable > SmallMemTableBytes {
-		return records, nil, nil
-	}
+func (s *Store) writeChunks(records []Record, mark byte) ([]Record, []byte, error) {
 	var chunks []Record
 	var marks []byte
 	for i := range records {
 		r := records[i]
-		if !chunkable(&r) {
+		if !s.chunkable(&r) {
 			continue
 		}
 		if marks == nil {
 			records, marks = slices.Clone(records), make([]byte, len(records))
 		}
-		prefix := slices.Clip(appendChunkPrefix(nil, r.Key, r.Version))
+		prefix := slices.Clip(chunkPrefix(mark, r.Key, r.Version))
 		for n := 0; n*chunkBytes < len(r.Value); n++ {
 			part := r.Value[n*chunkBytes : min((n+1)*chunkBytes, len(r.Value))]
 			chunks = append(chunks, Record{juno.AppendU32(prefix, uint32(n)), part, r.Version})
 		}
-		records[i].Value, marks[i] = juno.AppendUvarint(nil, uint64(len(r.Value))), chunkedMeta
+		records[i].Value, marks[i] = juno.AppendUvarint(nil, uint64(len(r.Value))), mark
 	}
 	if marks == nil {
 		return records, nil, nil
@@ -66,7 +110,7 @@ func (s *Store) writeChunks(records []Record) ([]Record, []byte, error) {
 // valueBytes returns the length of an item's value.
 func valueBytes(item *badger.Item) int64 {
 	n := uint64(item.ValueSize())
-	if item.UserMeta() == chunkedMeta {
+	if isChunked(item) {
 		_ = item.Value(func(length []byte) error { // Store.value reports an error
 			n, _ = binary.Uvarint(length)
 			return nil
@@ -77,11 +121,11 @@ func valueBytes(item *badger.Item) int64 {
 
 // value returns a copy of an item's value, in the memory of b if that is enough.
 func (s *Store) value(item *badger.Item, b []byte) ([]byte, error) {
-	if item.UserMeta() != chunkedMeta {
+	if !isChunked(item) {
 		return item.ValueCopy(b)
 	}
 	want := int(valueBytes(item))
-	prefix := appendChunkPrefix(nil, item.Key(), item.Version())
+	prefix := chunkPrefix(item.UserMeta(), item.Key(), item.Version())
 	it, err := s.iterate(item.Version(), badger.IteratorOptions{Prefix: prefix})
 	if err != nil {
 		return nil, err

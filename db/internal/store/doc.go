@@ -41,6 +41,7 @@
 //	T n(8)           times of the entries 256n to 256n+255: the first (uvarint), and of each other
 //	                 one the milliseconds since the one before (uvarint)
 //	V version key n  a part of a long value (chunk.go)
+//	~ version key n  the same with the version inverted, in a store of version 5
 //
 // A, D and G are written with the last entry of their block, and only if it has such entries. The
 // elements of references are the index by reference, and commit times that of all other dates.

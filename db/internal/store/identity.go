@@ -11,7 +11,8 @@ import (
 const (
 	identityVersionFirst = 1
 	IdentityVersion      = 4
-	// IdentityVersionFenced has the layout of version 4. See Ledger.fence.
+	// IdentityVersionFenced is version 4 that may have chunks under ~, or rules that earlier
+	// releases do not know. See Store.chunkMark and Ledger.fence.
 	IdentityVersionFenced = 5
 )
 

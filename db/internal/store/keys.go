@@ -28,6 +28,8 @@ const (
 
 	spaceElements    = 'a' // first byte of the first element
 	spaceElementsEnd = 'z' // after the first byte of the last one
+
+	spaceLastChunk = '~' // as V, with the version inverted; it must stay the last space
 )
 
 // The keys of the spaces that have only one.

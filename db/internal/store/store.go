@@ -59,6 +59,9 @@ type Store struct {
 	Balances *history.History
 	// writing is held by write and awaitCompaction.
 	writing sync.Mutex
+	// innerChunks counts the bytes that were cut into chunks under V, until chunksLast is set.
+	innerChunks atomic.Int64
+	chunksLast  atomic.Bool
 	// compacted is when the levels were last found in order.
 	compacted time.Time
 	// overlay, if set, answers the reads of views in the place of badger, which is nil.

@@ -36,6 +36,10 @@ func (s *Store) Write(records []Record) error {
 	if len(records) == 0 {
 		return nil
 	}
+	mark, err := s.chunkMark(records)
+	if err != nil {
+		return err
+	}
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	if err := cmp.Or(s.memTableError(), s.room()); err != nil {
@@ -44,7 +48,7 @@ func (s *Store) Write(records []Record) error {
 	if err := s.awaitDescriptor(); err != nil {
 		return err
 	}
-	records, marks, err := s.writeChunks(records)
+	records, marks, err := s.writeChunks(records, mark)
 	if err == nil {
 		err = s.send(records, marks)
 	}
