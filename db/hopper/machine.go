@@ -83,6 +83,7 @@ type machine struct {
 	limit    int64
 	memory   int64
 	loaded   int // bytes of modules
+	replaced int // bytes of the rows that were overwritten or deleted
 	calls    []Call
 	few      [8]entry        // the first items, which for most commands are all
 	seen     int             // how many items there are
@@ -116,7 +117,7 @@ func (m *machine) reset() {
 	clear(m.written)
 	clear(m.stack[:cap(m.stack)])
 	m.written, m.stack, m.calls, m.ops = m.written[:0], m.stack[:0], m.calls[:0], nil
-	m.gas, m.memory, m.loaded, m.seen = 0, 0, 0, 0
+	m.gas, m.memory, m.loaded, m.replaced, m.seen = 0, 0, 0, 0, 0
 }
 
 // stateError is an error of the state: no fault of the program, so no outcome either.

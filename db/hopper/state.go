@@ -170,8 +170,22 @@ func (m *machine) write(pos Pos, i Item, v Value, bytes int64) {
 	if !e.written {
 		e.written = true
 		m.written = append(m.written, e)
+		m.replace(pos, e.Before)
 	}
 	e.After = v
+}
+
+// replace counts a row that a write replaces, under juno.RulesAtomic. The effects contain it, and
+// nothing else stops a cheap loop from loading thousands of large rows before they are measured.
+func (m *machine) replace(pos Pos, before Value) {
+	row, ok := before.(*Record)
+	if !ok || m.payments == nil {
+		return
+	}
+	if m.replaced += len(AppendValue(nil, row)); m.replaced > EffectsBytesMax {
+		m.fail(pos, CodeWrites, "the rows that the command replaces have more than %d bytes: "+
+			"change less, or in several commands", EffectsBytesMax)
+	}
 }
 
 // diff returns what changed, sorted.

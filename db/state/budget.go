@@ -43,12 +43,11 @@ func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
 	if err != nil {
 		return result, err
 	}
+	r.limitKept(c, &result)
 	changed := len(r.fx.Writes) > 0
 	r.recordKey(&result)
 	if c.Batched {
-		bytes, created := r.written()
-		r.progress.spent += uint64(r.cost) + result.Gas +
-			uint64(len(c.Text)+len(result.Value)+bytes/writtenBytesPerUnit+created*createdCost)
+		r.progress.spent += r.costOf(c, &result)
 	}
 	if r.progress.quotas {
 		err = r.chargeStorage(&result)
@@ -59,6 +58,17 @@ func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
 	return result, err
 }
 
+// costOf returns what a command takes of the budget of its batch.
+func (r *run) costOf(c *juno.Command, result *juno.Result) uint64 {
+	bytes, created := r.written()
+	used := uint64(r.cost) + result.Gas +
+		uint64(len(c.Text)+len(result.Value)+bytes/writtenBytesPerUnit+created*createdCost)
+	if r.unified() {
+		return max(used, uint64(bytes+r.resultBytes(result))/keptBytesPerGas)
+	}
+	return used
+}
+
 // written returns the bytes of the elements that the command has written so far, and how many of
 // them are new.
 func (r *run) written() (bytes, created int) {
@@ -67,13 +77,20 @@ func (r *run) written() (bytes, created int) {
 		if onlyMarks(w) || r.hidesDaily(w.Key) {
 			continue // it would tell a limited sender of other clients' entries
 		}
-		if r.hidesBalance(w.Key) {
-			bytes += len(w.Key) + hiddenBalanceBytes
-		} else if bytes += len(w.Key) + len(w.After); w.Before == nil {
+		bytes += r.bytesOf(w)
+		if w.Before == nil && !r.hidesBalance(w.Key) {
 			created++
 		}
 	}
 	return bytes, created
+}
+
+// bytesOf returns the size of a write, which tells a limited sender nothing of a hidden balance.
+func (r *run) bytesOf(w *Write) int {
+	if r.hidesBalance(w.Key) {
+		return len(w.Key) + hiddenBalanceBytes
+	}
+	return len(w.Key) + len(w.After)
 }
 
 // passes reports whether signers satisfy a guard. All such tests of a command share its allowance.

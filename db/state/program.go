@@ -110,6 +110,7 @@ func (r *run) interpret(
 	}
 	env.Gas, env.Data = gas, memo
 	r.stage()
+	first := len(r.fx.Writes)
 	if language == juno.LanguageHoplite {
 		out, err = r.m.programs().ExecHoplite(r.programState(), env, text, DefaultCurrency)
 	} else {
@@ -127,6 +128,9 @@ func (r *run) interpret(
 	}
 	if refusal, ok := errors.AsType[*Refusal](err); ok {
 		out.Err, err = atStart(refusal.Code, refusal.Message), nil
+	}
+	if err == nil && out.Err == nil && r.unified() {
+		r.chargeKept(out, language, text, gas, first)
 	}
 	return out, err
 }

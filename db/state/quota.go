@@ -77,7 +77,7 @@ func (r *run) chargeStorage(result *juno.Result) error {
 	}
 	logged := uint64(len(r.entry.Payload))
 	written, _ := r.written()
-	need := logged + uint64(written+len(result.Value)+len(result.Program))
+	need := logged + uint64(written+r.resultBytes(result))
 	_, repeated := replay.First(result)
 	if exempt := repeated || r.setsQuota || r.aborts(); !exempt && q.Used+need > q.Limit {
 		r.fx.Reset()

@@ -22,8 +22,11 @@ func Setup() []string {
 		`(create-account! "zdeep" (any-of (guard-ref "z7") always))`,
 		`(create-account! "zwide" (any-of (guard-ref "z1") always))`,
 		`Post ref "zlong" `+postings(2000, func(int) string { return "zfree" }),
-		`(z.fill! "a" 500)`, `(z.fill! "b" 500)`, `(z.big! "a" "x")`, `(z.big! "b" "x")`,
+		`(z.fill! "a" 500)`, `(z.fill! "b" 500)`,
 	)
+	for i := range 12 {
+		texts = append(texts, fmt.Sprintf(`(z.one! "%c%d" "x" 13)`, 'a'+i/6, i%6))
+	}
 	for i := range accounts / 250 {
 		texts = append(texts, "Group {"+repeat(250, func(n int) string {
 			return fmt.Sprintf(`Open "z:%d";`, 250*i+n)
@@ -46,6 +49,7 @@ const module = `(module z always
   (defpub over! ((seed Text)) Unit
     (let ((v (long seed 13)))
       (fold (lambda (u i) (put! large (concat "a" (to-text i)) (new R (v v)))) unit (range 0 4))))
+  (defpub one! ((key Text) (seed Text) (n Nat)) Unit (put! large key (new R (v (long seed n)))))
   (defpub fill! ((key Text) (n Nat)) Unit
     (fold (lambda (u i) (put! small (concat key (to-text i)) (new R (v key)))) unit (range 0 n)))
   (defpub churn! ((key Text)) Unit
@@ -92,6 +96,9 @@ func Families() []Family {
 			`(fold (lambda (b k) (do (+ q q) b)) 0 (range 0 10000)))`),
 		keyed("large rows", `(z.big! "k%[1]d" "%[1]d")`, 1<<30),
 		keyed("overwritten rows", `(z.over! "%d")`, 1<<30),
+		// Under juno.RulesAtomic the two above need more than the default gas, and these do not.
+		keyed("large row", `(z.one! "k%[1]d" "%[1]d" 13)`, 1<<30),
+		keyed("overwritten row", `(z.one! "o" "%d" 12)`, 1<<30),
 		keyed("small rows", `(z.fill! "%d" 700)`, 1<<30),
 		keyed("deleted rows", `(z.churn! "%d")`, 8),
 		keyed("missing rows", `(z.misses "%d")`, 1<<30),

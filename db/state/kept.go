@@ -1,0 +1,94 @@
+package state
+
+import (
+	"fmt"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/cost"
+)
+
+// No version of an element and no result is ever removed, so overwriting takes as much storage as
+// creating. These prices of what a command keeps are part of juno.RulesAtomic (ADR 0027).
+//
+// Storage sets a minimum and is no surcharge: ordinary commands already use more gas than that.
+const (
+	keptBytesPerGas = 2
+	// keptPerTextByte is how many bytes a program keeps without gas for each byte of its text. A
+	// row that it overwrites is kept four times: as an element, as an operation, and as both sides
+	// of a change.
+	keptPerTextByte = 4
+	// keptBytesMax bounds one journal command, whose statements can rewrite large elements that
+	// its text only names.
+	keptBytesMax = keptBytesPerGas * cost.Budget
+)
+
+var refuseKept = refuse(hopper.CodeGas, "the command would store more than %d bytes: change "+
+	"fewer entries and accounts in one group", keptBytesMax)
+
+// resultBytes returns the bytes of a result on which the state may depend.
+func (r *run) resultBytes(result *juno.Result) int {
+	n := len(result.Value) + len(result.Program)
+	if r.unified() && result.Status == juno.StatusOK {
+		n += len(result.Message) // a notice
+	}
+	return n
+}
+
+// limitKept refuses a journal command that would keep too much.
+func (r *run) limitKept(c *juno.Command, result *juno.Result) {
+	if !r.unified() || c.Language != juno.LanguageJournal {
+		return
+	}
+	if written, _ := r.written(); written+r.resultBytes(result) > keptBytesMax {
+		r.fx.Reset()
+		r.cost += keptBytesMax / keptBytesPerGas // the work was done
+		*result = refuseKept.Result()
+	}
+}
+
+// chargeKept raises the gas of a program to the price of what it keeps, or fails the program if
+// that exceeds its gas limit. The writes from first on are those that it added to the command's.
+func (r *run) chargeKept(
+	out *hopper.Outcome, language juno.Language, text string, limit int64, first int,
+) {
+	if limit == 0 || language == juno.LanguageHoplite && limit < hopper.GasDefault {
+		limit = hopper.GasDefault
+	}
+	bytes := r.keptBy(out, first)
+	need := int64(bytes-keptPerTextByte*len(text)+keptBytesPerGas-1) / keptBytesPerGas
+	switch {
+	case need > limit:
+		out.Gas, out.Err = max(out.Gas, limit), atStart(hopper.CodeGas, fmt.Sprintf("the program "+
+			"would store %d bytes, which needs %d gas, and has %d: write less, or raise the gas "+
+			"limit", bytes, need, limit))
+	case language != juno.LanguageHoplite: // whose gas is the number of its steps
+		out.Gas = max(out.Gas, need)
+	}
+}
+
+// keptBy returns the bytes of the elements, the effects and the value of a program. It returns 0
+// if those do not fit a result, since no gas limit would avoid that refusal.
+func (r *run) keptBy(out *hopper.Outcome, first int) int {
+	r.concealDiff(out.Diff)
+	r.m.hashed = hopper.AppendEffects(r.m.hashed[:0], &hopper.Effects{Ops: out.Ops, Diff: out.Diff})
+	value, fits := "", true
+	if out.Value != (hopper.Unit{}) {
+		value, fits = hopper.FormatWithin(out.Value, juno.ResultTextBytesMax)
+	}
+	if !fits || len(r.m.hashed) > hopper.EffectsBytesMax {
+		return 0
+	}
+	bytes := len(r.m.hashed) + len(value)
+	for i := range out.Diff {
+		if w := r.m.staged.find(AppendItemKey(r.m.key[:0], out.Diff[i].Item)); w != nil {
+			bytes += r.bytesOf(w)
+		}
+	}
+	for i := first; i < len(r.fx.Writes); i++ {
+		if w := &r.fx.Writes[i]; KindOf(w.Key) == kindClaim {
+			bytes += r.bytesOf(w)
+		}
+	}
+	return bytes
+}
