@@ -86,9 +86,9 @@ func (l *Ledger) openBehind() (*db.Ledger, error) {
 	return db.Open(l.dbOptions())
 }
 
-// openCopy opens a reader's copy of the state, which may be older than the log, and brings it up to
-// the log through the archive. If that fails the copy is gone.
-func (l *Ledger) openCopy() (*db.Ledger, error) {
+// openUpToLog opens a state that may be older than the log, such as a reader's copy, and brings it
+// up to the log through the archive. If that fails the state is gone.
+func (l *Ledger) openUpToLog() (*db.Ledger, error) {
 	log := l.newBackfillLog(context.Background())
 	whole, err := l.openWhole(l.statePath(), log)
 	if start := l.Dropped(); err == nil && whole.Applied() < start {

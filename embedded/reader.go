@@ -27,7 +27,16 @@ import (
 //
 // The computed state is copied to the system's directory for temporary files, about 50 bytes for
 // each transfer, and brought forward there; where there is none, it is computed there from the log.
-func OpenReader(path string, o Options) (_ *Ledger, err error) {
+func OpenReader(path string, o Options) (*Ledger, error) {
+	// Only a strict attempt tells damage from the work of a writer.
+	l, err := openDirectoryReader(path, o, false)
+	if errors.Is(err, wal.ErrCorrupt) {
+		return openDirectoryReader(path, o, true)
+	}
+	return l, err
+}
+
+func openDirectoryReader(path string, o Options, damaged bool) (_ *Ledger, err error) {
 	l, err := readDirectory(path, &o)
 	if err != nil {
 		return nil, err
@@ -58,13 +67,19 @@ func OpenReader(path string, o Options) (_ *Ledger, err error) {
 		!errors.Is(err, fs.ErrNotExist) {
 		l.warn(fmt.Sprintf("%v; computing the state from the log", err))
 	}
-	if err := l.readLog(held); err != nil {
+	if err := l.readLog(held, damaged); err != nil {
 		return nil, err
 	}
-	if err := l.openState(); err != nil {
+	if err := l.checkTail(&o); err != nil {
 		return nil, err
 	}
-	return l, l.readFinal(o.Progress)
+	if err = l.openState(); err == nil {
+		err = l.readFinal(o.Progress)
+	}
+	if damage := l.log.wal().Damage(); errors.Is(err, wal.ErrCorrupt) && len(damage) > 0 {
+		err = l.explainDamage(err, damage)
+	}
+	return l, err
 }
 
 // reader is what belongs to a ledger that was opened for reading.
@@ -139,7 +154,7 @@ func (l *Ledger) snapshotsPath() string {
 }
 
 // readLog opens the log for reading. A crash may have left the one that counts under its next name.
-func (l *Ledger) readLog(held juno.Pos) error {
+func (l *Ledger) readLog(held juno.Pos, damaged bool) error {
 	path := l.dir.LogPath()
 	if _, err := l.fsys.Stat(path); errors.Is(err, fs.ErrNotExist) {
 		if _, err := l.fsys.Stat(path + logswap.OldSuffix); err == nil {
@@ -148,6 +163,9 @@ func (l *Ledger) readLog(held juno.Pos) error {
 	}
 	o := wal.Options{FS: l.fsys, Dir: path, Cluster: l.cluster, Held: held}
 	o.Origin = l.dir.Genesis.Origin()
+	if damaged {
+		l.tolerateDamage(&o)
+	}
 	log, err := wal.OpenReadOnly(o)
 	if missing := errors.Is(err, wal.ErrNoLog) || errors.Is(err, fs.ErrNotExist); missing &&
 		held == (juno.Pos{}) && l.mayBeginLog() == nil {

@@ -37,11 +37,24 @@ func (l *Ledger) rebuildState(o db.Options, cause error) (*db.Ledger, error) {
 		l.warn(text)
 	}
 	opened, err := db.Rebuild(o)
+	if errors.Is(err, db.ErrNoBase) && l.archive != nil {
+		return l.rebuildFromArchive()
+	}
 	if err == nil && shortened && l.archive == nil {
 		l.warn(fmt.Sprintf("the log was shortened, so history now begins at index %d: earlier "+
 			"states, and the entries up to it, can no longer be queried", opened.FirstEntry()-1))
 	}
 	return opened, err
+}
+
+// rebuildFromArchive executes the dropped entries, where no snapshot is left to serve meanwhile.
+func (l *Ledger) rebuildFromArchive() (*db.Ledger, error) {
+	if l.reader == nil {
+		if err := l.fsys.Remove(l.markerPath()); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, err
+		}
+	}
+	return l.openUpToLog()
 }
 
 // moveState durably renames a state directory, replacing the target.

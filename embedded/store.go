@@ -79,7 +79,7 @@ func (l *Ledger) openState() error {
 	l.temporary = newTemporaryFiles(l.fsys, l.temporaryPath())
 	tiered := l.archive != nil && l.dir.StatePath() == l.wholePath()
 	if tiered && l.reader != nil && l.Dropped() > 0 {
-		opened, err := l.openCopy()
+		opened, err := l.openUpToLog()
 		if err == nil {
 			return l.show(opened)
 		}

@@ -389,3 +389,14 @@ func TestTierChecksTheStateHash(t *testing.T) {
 		t.Errorf("promoted: %t, %v", done, err)
 	}
 }
+
+func TestTierReplacesStateAndSnapshots(t *testing.T) {
+	vault := newVault(t)
+	l, qs, _ := shortened(t, vault)
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	spoilFiles(t, filepath.Join(l.statePath(), "*.sst"), "zero")
+	spoilFiles(t, filepath.Join(l.dir.SnapshotsPath(), "*.state"), "zero")
+	qs.check(t, openWith(t, l.dir.Path, tiered(t, vault)))
+}

@@ -258,7 +258,7 @@ func (x *nemesis) ruin(ctx context.Context, n *node, how breakage, rng *rand.Ran
 }
 
 // damage flips a bit of a killed node's log, where all was synced long ago. It has to name the
-// file and the offset when it starts; that it repairs them, the checks at the end of the round show.
+// file and the offset when it starts, and to verify at the end of the round.
 func (x *nemesis) damage(n *node, rng *rand.Rand) {
 	x.done(faultDamage, n.id)
 	if err := n.kill(); err != nil {

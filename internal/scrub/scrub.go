@@ -1,7 +1,3 @@
-// Package scrub schedules the passes in which a node rereads its files: one in every period, at a
-// bounded rate, resumed after a restart, and at full speed on request.
-//
-// It knows nothing of what it reads. Each Part finds and repairs its own damage.
 package scrub
 
 import (
