@@ -51,6 +51,7 @@ func (c *Core) restore(st *Stored, store Log) error {
 		return fmt.Errorf("%w: term %s in epoch %d, whose end is missing", optional.ErrDamaged,
 			c.hard.Term, c.epoch.config.Epoch)
 	}
+	c.reenterEpoch()
 	if err := c.restoreLog(store, start, last, st.Unread); err != nil {
 		return err
 	}

@@ -68,6 +68,15 @@ func (c *Core) readTail() {
 	}
 }
 
+// reenterEpoch replaces promises that are older than the newest epoch record: the end of the log
+// was lost with those of the new epoch, and only the record has survived or been repaired (X5).
+func (c *Core) reenterEpoch() {
+	if c.tailLost && c.hard.Term.Epoch() < c.epoch.config.Epoch {
+		c.hard.Term, c.highQC = c.epoch.firstTerm(), c.epoch.baseQC()
+		c.out.dirtyHard, c.out.dirtyHighQC = true, true
+	}
+}
+
 // forgetKey is X5: a node that may have lost promises does not vote with the key that the
 // membership in force gives it. The record outlasts a log that a state transfer replaces.
 func (c *Core) forgetKey() {
