@@ -3,6 +3,7 @@ package wal
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/vfs"
@@ -28,6 +29,7 @@ func (l *Log) Append(b *Batch) error {
 	if err != nil {
 		return err
 	}
+	b = l.withoutOvertaken(v, b)
 	newest := l.newest
 	bytesMax, err := checkBatch(b, v.tip, &newest)
 	if err != nil {
@@ -55,6 +57,25 @@ func (l *Log) Append(b *Batch) error {
 	l.newest = newest
 	l.publish(b)
 	return nil
+}
+
+// withoutOvertaken leaves out the certificates that are older than one which the log has held, once
+// it has met damage. A writer that could not read the newer one reaches them again, and the indices
+// of records must not decrease: the summary of a damaged segment may still name it.
+func (l *Log) withoutOvertaken(v *view, b *Batch) *Batch {
+	overtaken := func(r juno.Record) bool {
+		if r.Kind != juno.RecordProof && r.Kind != juno.RecordCheckpoint {
+			return false
+		}
+		k := int(r.Kind - juno.RecordHistoryMin)
+		return r.Index < max(l.newest[k], v.newest(k)) // a repair may have brought a newer one
+	}
+	if v.edition == 0 || !slices.ContainsFunc(b.Records, overtaken) {
+		return b
+	}
+	rest := *b
+	rest.Records = slices.DeleteFunc(slices.Clone(b.Records), overtaken)
+	return &rest
 }
 
 // refuseTip says so if the caller expects another position after the batch.

@@ -53,7 +53,8 @@ type Options struct {
 	// read that needs what is damaged fails, with a *CorruptError for the first such entry. Records
 	// yields one for each HistoryGap in its range, and goes on if the caller does. Append refuses
 	// with one, and writes nothing, a truncation to an entry whose chain hash is not known, unless
-	// the batch has TruncateHash.
+	// the batch has TruncateHash. Once damage was found, Append leaves out a proof or checkpoint
+	// record that is older than one which the log has held.
 	// A Tolerant writer keeps a second copy of its tip and state records in the file TIP.
 	Tolerant bool
 	// Observer, unless nil, is told of damage when it is found, by the goroutine that found it:

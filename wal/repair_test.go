@@ -502,3 +502,35 @@ func TestRepairBesideWriterAndReaders(t *testing.T) {
 		x.heal()
 	}
 }
+
+// A writer that cannot read its newest certificate goes on from an older one.
+func TestOvertakenCertificateIsLeftOut(t *testing.T) {
+	for _, kind := range []juno.RecordKind{juno.RecordProof, juno.RecordCheckpoint} {
+		x, _ := flat(t, 10, 1)
+		x.reopen(x.disk)
+		write := func(i juno.Index) error {
+			r := juno.Record{Kind: kind, Index: i, Bytes: fmt.Appendf(nil, "<record %d>", i)}
+			return x.log.AppendSync(&Batch{Records: []juno.Record{r}})
+		}
+		must(t, errors.Join(write(2), write(8), x.log.MarkDurable()))
+		if err := write(5); !errors.Is(err, ErrBatch) {
+			t.Fatalf("%v in an intact log: got %v", kind, err)
+		}
+		path := x.segments()[len(x.segments())-1]
+		b, err := readTestFile(x.disk, path)
+		must(t, err)
+		must(t, vfs.FlipBit(x.disk, path, 8*int64(strings.Index(string(b), "<record 8>"))))
+		x.scrub()
+		must(t, errors.Join(write(5), write(9)))
+		_, err = x.log.Repair()
+		must(t, err)
+		var got []juno.Index
+		for r, err := range x.log.Records(kind, 0, 0) {
+			must(t, err)
+			got = append(got, r.Index)
+		}
+		if !slices.Equal(got, []juno.Index{2, 9}) {
+			t.Errorf("%v: got %v", kind, got)
+		}
+	}
+}

@@ -66,3 +66,16 @@ func TestRegressionsOfDamage(t *testing.T) {
 		}
 	}
 }
+
+// TestRegressionsOfPlannedDamage runs seeds again whose own plans damage logs, and found a bug.
+func TestRegressionsOfPlannedDamage(t *testing.T) {
+	for seed, bug := range map[uint64]string{
+		749: "a node whose hard state was older than a repaired epoch record did not start",
+		871: "a node that had lost its newest certificates wrote older ones, which the log refused",
+	} {
+		result := Run(PlanOf(seed), false)
+		if err := result.check(); err != nil {
+			t.Errorf("seed %d, once %s: %v", seed, bug, err)
+		}
+	}
+}
