@@ -139,7 +139,8 @@ func loseTable(t *testing.T, dir string, id uint64) (before []byte) {
 	}
 	writeFile(t, filepath.Join(dir, store.ManifestName), edited)
 	err := errors.Join(os.Remove(filepath.Join(dir, fmt.Sprintf("%06d.sst", id))),
-		os.Remove(filepath.Join(dir, store.AuditName)))
+		os.Remove(filepath.Join(dir, store.AuditName)),
+		os.Remove(filepath.Join(dir, store.FingerprintsName)))
 	if err != nil || before == nil {
 		t.Fatalf("table %d: %v, or the manifest does not name it", id, err)
 	}

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"hash/crc32"
@@ -138,15 +137,13 @@ func (s *Store) saveAudit(built int) {
 	}
 }
 
-// SettleDoubt checks a store with compactions that were not audited, before anything executes
-// against it. The state hash proves the newest version of every element. Nothing short of a replay
-// proves results and older versions, so a trace of a loss is enough if the log has all entries.
+// SettleDoubt checks a store with compactions that were not audited, or files without fingerprints,
+// before anything executes against it. The state hash proves the newest version of every element.
+// Nothing short of a replay proves results and older versions, so a trace of a loss is enough if
+// the log has all entries.
 func (s *Store) SettleDoubt(point *Point, wholeLog bool) error {
 	a := &s.audit
-	if !a.doubt.unaudited {
-		return nil
-	}
-	if err := s.CheckHash(context.Background(), point); err != nil {
+	if err := s.checkState(point); err != nil || !a.doubt.unaudited {
 		return err
 	}
 	if a.doubt.skippedTable {

@@ -51,10 +51,14 @@ func Copy(from, to string) error {
 	return fmt.Errorf("db: copy %s: %w", from, err)
 }
 
-// copyTables copies the list first: the tables that it names are complete, and one that has been
-// merged into others since is missed afterwards.
+// copyTables copies the list before the tables: those that it names are complete, and one that has
+// been merged into others since is missed afterwards.
 func copyTables(from, to string) (list []byte, err error) {
 	if err := checkFiles(from); err != nil {
+		return nil, err
+	}
+	err = CopyFile(filepath.Join(from, FingerprintsName), filepath.Join(to, FingerprintsName))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
 	if list, err = os.ReadFile(filepath.Join(from, ManifestName)); err != nil {

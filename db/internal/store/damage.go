@@ -76,6 +76,9 @@ func (s *Store) openTables() error {
 	if err := s.tables.follow(s.dir, now); err != nil {
 		return err
 	}
+	if err := s.checkFingerprints(); err != nil {
+		return err
+	}
 	size := s.TableBytes()
 	if _, err := os.Lstat(filepath.Join(s.dir, StartsName)); err != nil &&
 		size > verifiedAtOnce*s.memTable {

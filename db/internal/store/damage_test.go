@@ -38,15 +38,18 @@ func mustOpenStore(t *testing.T, dir string) *Store {
 	return s
 }
 
-// writeNumbered writes the numbered keys so that the tables overlap.
-func writeNumbered(t *testing.T, s *Store, version uint64) {
-	t.Helper()
-	var records []Record
+// numberedRecords returns the numbered keys in an order in which the tables overlap.
+func numberedRecords(version uint64) (records []Record) {
 	for i := range numberedKeys {
 		n := i * 7 % numberedKeys
 		records = append(records, Record{numberedKey(n), numberedValue(n), version})
 	}
-	if err := s.Write(records); err != nil {
+	return records
+}
+
+func writeNumbered(t *testing.T, s *Store, version uint64) {
+	t.Helper()
+	if err := s.Write(numberedRecords(version)); err != nil {
 		t.Fatal(err)
 	}
 }

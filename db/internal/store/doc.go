@@ -50,8 +50,9 @@
 //
 // A failed write, or any error that badger logs, fails the store for good, and the next [Open]
 // returns ErrDamaged. Every read verifies the parts of tables that decide its result (damage.go),
-// and none returns what it saw while a compaction had lost records (audit.go). The package changes
-// no variable of badger's, which the application may use too.
+// and none returns what it saw while a compaction had lost records (audit.go). A table that is not
+// the one that was written is damage too (fingerprints.go). The package changes no variable of
+// badger's, which the application may use too.
 //
 // # What it does not do
 //

@@ -113,6 +113,7 @@ func (l *storeLog) Debugf(format string, args ...any) {
 func (l *storeLog) ended(id int) {
 	if l.compactorOf(id) != dropCompactor {
 		l.s.compactionEnded(id)
+		l.s.noticeFiles()
 	}
 }
 

@@ -49,6 +49,7 @@ type Store struct {
 	verifier verifier
 	released atomic.Bool // badger is closed, and the mappings are gone
 	audit    compactionAudit
+	recorder recorder
 	// free returns how many bytes can still be written below a directory; nil does not ask.
 	free func(dir string) (int64, error)
 	// plenty is when there was last roomPlenty.
@@ -99,6 +100,7 @@ func Open(
 		return nil, err
 	}
 	s.audit.allowPins(true)
+	s.noticeFiles()
 	// Damaged tables that badger finds while opening it leaves out, and only logs that it did.
 	if err := errors.Join(s.log.err(), s.keepOwner()); err != nil {
 		_ = s.Close()
@@ -263,6 +265,9 @@ func (s *Store) closeBadger() error {
 	s.released.Store(true)
 	if s.verifier.err() == nil {
 		inputs.close()
+	}
+	if err == nil {
+		s.recordLastFiles()
 	}
 	s.tables.release()
 	if err == nil && s.verifier.err() == nil {

@@ -53,7 +53,8 @@ func (s *Store) syncFiles() error {
 	if err != nil {
 		return err
 	}
-	for _, name := range append(names, s.dir) {
+	s.noticeFiles()
+	for _, name := range append(names, filepath.Join(s.dir, FingerprintsName), s.dir) {
 		if err := syncFile(name); err != nil && !errors.Is(err, os.ErrNotExist) {
 			return err
 		}

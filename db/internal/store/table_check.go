@@ -33,9 +33,12 @@ type tableCheck struct {
 	id          uint64
 	level       uint32
 	size        int64
+	modified    uint64 // nanoseconds
 	records     uint64
 	first, last []byte      // keys, with versions
 	unlisted    atomic.Bool // a compaction has replaced it
+	// blocksSum is the checksum of the blocks' checksums, nil until it is known (tablePrint).
+	blocksSum atomic.Pointer[uint32]
 
 	data  []byte // nil where files are not mapped: all of it was verified when it was opened
 	unmap func() error
@@ -72,6 +75,7 @@ func openTableCheck(dir string, listed listedTable) (_ *tableCheck, err error) {
 	if err != nil {
 		return nil, err
 	}
+	t.modified = uint64(st.ModTime().UnixNano())
 	if t.size = st.Size(); t.size == 0 {
 		return nil, &tableDamage{t, errTableEnd}
 	}
@@ -236,11 +240,10 @@ func (t *tableCheck) excludes(hash uint32) (excluded bool, err error) {
 // tailPartBytes is how much of an index is read at a time.
 const tailPartBytes = 256 << 10
 
-// verifyAll verifies the whole table, whose bytes come from read in ascending order.
-func (t *tableCheck) verifyAll(read func(offset, length int64) ([]byte, error)) (err error) {
-	if t.data == nil {
-		return nil
-	}
+// eachBlock visits the blocks, whose bytes come from read.
+func (t *tableCheck) eachBlock(
+	read func(offset, length int64) ([]byte, error), visit func(i int, block []byte) error,
+) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer t.blame(&err)
 	for i := range t.entrySums {
@@ -252,10 +255,28 @@ func (t *tableCheck) verifyAll(read func(offset, length int64) ([]byte, error)) 
 		if err != nil {
 			return err
 		}
-		if err := t.verifyBytes(i, block); err != nil {
+		if err := visit(i, block); err != nil {
 			return err
 		}
 	}
+	return nil
+}
+
+// verifyAll verifies the whole table, whose bytes come from read in ascending order.
+func (t *tableCheck) verifyAll(read func(offset, length int64) ([]byte, error)) (err error) {
+	if t.data == nil {
+		return nil
+	}
+	blocksSum := uint32(0)
+	err = t.eachBlock(read, func(i int, block []byte) error {
+		blocksSum = t.addBlock(blocksSum, block)
+		return t.verifyBytes(i, block)
+	})
+	if err != nil {
+		return err
+	}
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer t.blame(&err)
 	sum := uint32(0)
 	for at := t.indexAt; at < t.size; at += tailPartBytes {
 		part, err := read(at, min(tailPartBytes, t.size-at))
@@ -267,7 +288,7 @@ func (t *tableCheck) verifyAll(read func(offset, length int64) ([]byte, error)) 
 	if sum != t.indexSum {
 		return errTableIndex
 	}
-	return nil
+	return t.noteBlocksSum(blocksSum)
 }
 
 // verifyMapped verifies the whole table as badger sees it.

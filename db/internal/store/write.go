@@ -40,6 +40,7 @@ func (s *Store) Write(records []Record) error {
 	if err != nil {
 		return err
 	}
+	defer s.noticeFiles()
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	if err := cmp.Or(s.memTableError(), s.room()); err != nil {
