@@ -7,8 +7,11 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"runtime/debug"
 	"slices"
+	"strings"
+	"unicode"
 
 	"juno/embedded"
 	"juno/internal/backend"
@@ -23,6 +26,7 @@ var importVerb = cli.Verb{
 	Help: `  juno import books statement.csv --account assets:bank --create --dry-run
   juno import books statement.csv --rules bank.rules
   juno import --connect cluster journal.xlsx --create --currency USD
+  juno import books --undo 3f9a1c07
 
 FILE is a table (CSV, TSV, xlsx), a bank's statement (OFX, QFX, camt.052, camt.053, MT940, QIF), or
 a journal of Ledger or hledger; - is standard input. A table is a journal (one row per posting), a
@@ -32,9 +36,11 @@ forms of dates and numbers are detected. If the file is ambiguous, the error nam
 The whole file is checked against the ledger first; if any entry fails, nothing is written. It is
 then applied as one atomic batch, or in atomic parts if it is past the limit of one. Each entry has
 a reference, so importing a file again, an overlapping download, or after a crash adds exactly what
-is missing. docs/IMPORT.md describes columns, rules files, references and limits.
+is missing. A statement's rows are matched with entries that the books already have, and its
+balances are compared with theirs. The table imports lists the ids that --undo takes.
+docs/IMPORT.md describes columns, rules files, matching, references and limits.
 `,
-	Args:  "[DIR] FILE",
+	Args:  "[DIR] [FILE]",
 	Setup: setupImportFile,
 }
 
@@ -57,13 +63,16 @@ var importOptions = [][2]string{
 	{"encoding", "the text's `encoding`, if it is not Unicode or Windows-1252"},
 	{"sheet", "the `name` of the workbook's sheet"},
 	{"bank-account", "the bank's `name` for the account to read, if the file has several"},
+	{"match", "link `all` rows that may be entries of the books, or none (default: the certain)"},
+	{"match-days", "how many `days` a row and its entry can be apart (default 5)"},
 }
 
 var importSwitches = [][2]string{
 	{"create", "create missing currencies and accounts"},
 	{"dry-run", "check the file, print how it is parsed, and write nothing"},
 	{"post-opening", "post a statement's opening balance"},
-	{"negate", "reverse the sign of every amount"},
+	{"strict", "refuse a statement whose balance differs from the books"},
+	{"recategorize", "move known rows to the accounts that the rules give now"},
 }
 
 // importCall are the flags of one call.
@@ -72,27 +81,46 @@ type importCall struct {
 	given          [][2]string // names and values
 }
 
-func setupImportFile(set *flag.FlagSet) cli.Action {
-	var i importCall
-	set.StringVar(&i.connect, "connect", "", "import into the cluster of this client `directory`")
+// keep returns the function that takes the value of a flag.
+func (i *importCall) keep(name string) func(string) error {
+	return func(value string) error {
+		if name == "match" && value != "all" && value != "none" {
+			return errors.New("want all or none; patterns belong in --rules")
+		}
+		i.given = append(i.given, [2]string{name, value})
+		return new(importer.Options).Set(name, value)
+	}
+}
+
+// declare declares the flags that say how a file is read and matched.
+func (i *importCall) declare(set *flag.FlagSet) {
+	set.StringVar(&i.connect, "connect", "", "use the cluster of this client `directory`")
 	set.StringVar(&i.rules, "rules", "", "read options and patterns from this `file`; flags "+
 		"take precedence")
-	keep := func(name string) func(string) error {
-		return func(value string) error {
-			i.given = append(i.given, [2]string{name, value})
-			return new(importer.Options).Set(name, value)
-		}
-	}
 	for _, f := range importOptions {
-		set.Func(f[0], f[1], keep(f[0]))
+		set.Func(f[0], f[1], i.keep(f[0]))
 	}
+	set.BoolFunc("negate", "reverse the sign of every amount", i.keep("negate"))
+}
+
+func setupImportFile(set *flag.FlagSet) cli.Action {
+	var i importCall
+	i.declare(set)
 	for _, f := range importSwitches {
-		set.BoolFunc(f[0], f[1], keep(f[0]))
+		set.BoolFunc(f[0], f[1], i.keep(f[0]))
 	}
+	undo := set.String("undo", "", "reverse the import with this `id`, instead of reading a FILE")
 	return func(ctx context.Context, c cli.Console, words []string) error {
-		path, file, err := place(words, i.connect, "FILE")
-		if err != nil {
+		word := "FILE"
+		if *undo != "" {
+			word = ""
+		}
+		path, file, err := place(words, i.connect, word)
+		switch {
+		case err != nil:
 			return err
+		case *undo != "":
+			return i.undo(ctx, c, path, *undo)
 		}
 		return i.run(ctx, c, path, file)
 	}
@@ -108,21 +136,76 @@ func (i *importCall) options() (o importer.Options, err error) {
 	return o, err
 }
 
-func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) (err error) {
-	o, err := i.options()
-	if err != nil {
-		return err
+// read returns a file, and the options for a ledger at a path.
+func (i *importCall) read(
+	ctx context.Context, c cli.Console, path, name string,
+) (file *bookfile.File, o importer.Options, err error) {
+	if o, err = i.options(); err != nil {
+		return nil, o, err
 	}
-	defer limitImportHeap()()
-	phase := startPhase(c, "reading "+name)
-	var file *bookfile.File
+	o.Name, o.Place = filepath.Base(name), path
+	if strings.ContainsAny(path, " \t\"\\$&;()*?") {
+		o.Place = "'" + path + "'"
+	}
+	if i.connect != "" {
+		o.Place = "--connect " + o.Place
+	}
+	defer startPhase(c, "reading "+name).stop()
 	if name == "-" {
 		file, err = bookfile.Read(ctx, c.In, o.File)
 	} else {
 		file, err = bookfile.Open(ctx, name, o.File)
 	}
-	if phase.stop(); err != nil {
-		return fmt.Errorf("%s: %w; nothing was written", name, err)
+	if err != nil {
+		err = fmt.Errorf("%s: %w; nothing was written", name, err)
+	}
+	return file, o, err
+}
+
+func (i *importCall) undo(ctx context.Context, c cli.Console, path, id string) (err error) {
+	o, err := i.options()
+	if err != nil {
+		return err
+	}
+	ledger, client, closeLedger, err := i.open(ctx, c, path, &o)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, closeLedger()) }()
+	u, err := importer.Undo(ctx, ledger, client, id, o.DryRun)
+	if err != nil {
+		return fmt.Errorf("undo %s: %w", id, err)
+	}
+	if u.Late > 0 {
+		u.Notes = append(u.Notes, "the books are closed for "+counted(u.Late, "entry", "entries")+
+			", whose reversal is dated the first open day")
+	}
+	for _, note := range u.Notes {
+		fmt.Fprintf(c.Out, "note: %s\n", printable(note))
+	}
+	format := "undone %s (%s): %d reversed, %d unlinked\n"
+	if o.DryRun {
+		format = "dry run: %s (%s): %d to reverse, %d to unlink; nothing was written\n"
+	}
+	fmt.Fprintf(c.Out, format, id, printable(u.File), u.Reversed, u.Unlinked)
+	return nil
+}
+
+// printable keeps a text from a file or a ledger on one line, and from controlling the terminal.
+func printable(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsGraphic(r) {
+			return r
+		}
+		return ' '
+	}, text)
+}
+
+func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) (err error) {
+	defer limitImportHeap()()
+	file, o, err := i.read(ctx, c, path, name)
+	if err != nil {
+		return err
 	}
 	defer file.Close()
 	ledger, client, closeLedger, err := i.open(ctx, c, path, &o)
@@ -130,8 +213,8 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 		return err
 	}
 	defer func() { err = errors.Join(err, closeLedger()) }()
-	phase = startPhase(c, "checking rows")
-	plan, err := importer.Check(ctx, ledger, file, client, o.Create, phase.report)
+	phase := startPhase(c, "checking rows")
+	plan, err := importer.Check(ctx, ledger, file, client, o, phase.report)
 	if phase.stop(); o.DryRun {
 		for _, fact := range file.Interpretation() {
 			fmt.Fprintf(c.Out, "%-11s %s\n", fact[0]+":", fact[1])
@@ -151,6 +234,9 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 	if result.InParts {
 		fmt.Fprintln(c.Out, "note: the file is past the limit of one atomic batch, and was "+
 			"applied in atomic parts")
+	}
+	for _, id := range result.IDs {
+		fmt.Fprintf(c.Out, "import id: %s\n", id)
 	}
 	fmt.Fprintf(c.Out, "%s: %d added, %d known, %d skipped; created %s and %s\n", name,
 		result.Added, plan.Known+result.Replayed, file.Skipped,
@@ -229,7 +315,7 @@ func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun boo
 	for _, note := range slices.Concat(file.Notes, plan.Notes) {
 		fmt.Fprintf(w, "note: %s\n", note)
 	}
-	if plan.Changed > 0 {
+	if plan.Changed > 0 && plan.Moved == 0 {
 		fmt.Fprintf(w, "note: the ledger has %s with another memo, tag or other account, and "+
 			"keeps its version\n", counted(plan.Changed, "entry", "entries"))
 	}
@@ -241,6 +327,16 @@ func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun boo
 	}
 	for _, c := range plan.Categories {
 		fmt.Fprintf(w, "%s: %s\n", counted(c.Rows, "row", "rows"), c.Rule)
+	}
+	if plan.Matched > 0 {
+		fmt.Fprintf(w, "%s: matched in the books\n", counted(plan.Matched, "row", "rows"))
+	}
+	if plan.Moved > 0 {
+		fmt.Fprintf(w, "%s: recategorized\n", counted(plan.Moved, "row", "rows"))
+	}
+	for _, b := range plan.Balances {
+		fmt.Fprintf(w, "%s: %s\n", map[bool]string{false: "balance", true: "warning"}[b.Differs],
+			b.Text)
 	}
 	if !dryRun {
 		return

@@ -134,7 +134,8 @@ func TestImportOutlivesTheLeader(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	plan, err := importer.Check(t.Context(), k, file, "bank", true, nil)
+	plan, err := importer.Check(t.Context(), k, file, "bank",
+		importer.Options{Create: true}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -155,6 +156,10 @@ func TestImportOutlivesTheLeader(t *testing.T) {
 	}
 	out = printed(t, "shell", "--connect", v.paths[0], "-c", fareQuery)
 	if !strings.Contains(out, " 9000 entries") {
+		t.Error(out)
+	}
+	out = printed(t, "import", "--connect", v.paths[0], "--as", "bank", "--undo", result.IDs[0])
+	if !strings.Contains(out, "9000 reversed") {
 		t.Error(out)
 	}
 }

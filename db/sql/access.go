@@ -24,7 +24,7 @@ var accessOf = declare(map[access]string{
 	accessFiltered: `accounts accounts_history currencies transfers postings commands log keys
 		nodes settings trial_balance modules functions operations events diffs trial journal
 		journal_tags entry_references statement balances balance_sheet income_statement
-		account_statement pending_entries pending_postings prices assertions
+		account_statement pending_entries pending_postings prices assertions imports import_links
 		balance_sheet_by income_statement_by trial_balance_for
 		balance balance_currency fixed hopper`,
 	accessPublic: `generate_series tables columns json_each json_tree

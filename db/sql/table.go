@@ -359,6 +359,8 @@ var filled = map[string]string{
 	"pending_postings": "state amount captured released",
 	"prices":           "rate",
 	"assertions":       "asserted actual holds",
+	"imports":          "id added matched known recategorized committed_at",
+	"import_links":     "import_id date amount currency log_index entry entry_date",
 	"commands":         "committed_at",
 	"log":              "committed_at",
 	"operations":       "committed_at",
@@ -403,6 +405,7 @@ func ledgerTables() []*tableInfo {
 		diffsTable(),
 		trialTable(),
 		journalTable(), journalTagsTable(), referencesTable(), pendingEntriesTable(),
-		pendingPostingsTable(), pricesTable(), assertionsTable(),
+		pendingPostingsTable(), pricesTable(), assertionsTable(), importsTable(),
+		importLinksTable(),
 	}
 }

@@ -1,6 +1,8 @@
 package sql
 
 import (
+	"encoding/json"
+
 	"juno"
 	"juno/db/internal/books"
 	"juno/internal/journal"
@@ -24,6 +26,10 @@ type bookView interface {
 	Prices() (Cursor[books.Price], error)
 	// Assertions returns those of a scan, in order of date, account and currency.
 	Assertions(scan books.AssertionScan) (Cursor[books.Assertion], error)
+	// ImportRecords returns the records of imports, those of one id together.
+	ImportRecords() (Cursor[books.ImportRecord], error)
+	// DatedAfter returns the last entry whose references lack their accounting dates.
+	DatedAfter() (juno.Index, error)
 }
 
 func booksOf(v View) (bookView, error) {
@@ -190,14 +196,63 @@ func referencesTable() *tableInfo {
 			func(o *result, r *row) { o.index(r.ReversedBy) }),
 		f("digest", kindText, pushNone, "hash of the content that a retry must repeat, hexadecimal",
 			func(o *result, r *row) { o.hex(r.Digest[:]) }),
+		hidden(needing(needDetails, f("date", kindDate, pushNone,
+			"accounting date of its entry; NULL: the state lacks it",
+			func(o *result, r *row) { o.text(dateText(r.Date)) }))),
+		hidden(f("postings", kindText, pushNone, "postings of its entry, as a JSON array",
+			func(o *result, r *row) { o.text(postingsJSON(r.Postings)) })),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		b, err := booksOf(v)
 		if err != nil {
 			return nil, err
 		}
+		var undated juno.Index
+		if !s.omits(needDetails) {
+			if undated, err = b.DatedAfter(); err != nil {
+				return nil, err
+			}
+		}
 		name := func(r *row) string { return r.Reference }
 		return byPrefix(s, name, func(from string) (Cursor[row], error) {
-			return b.References(s.keysFrom(from))
+			rows, err := b.References(s.keysFrom(from))
+			return &datedReferences{rows, undated}, err
 		})
 	})
+}
+
+// datedReferences leaves the date out of the references up to an entry.
+type datedReferences struct {
+	Cursor[books.Reference]
+	undated juno.Index
+}
+
+// Next implements Cursor.
+func (c *datedReferences) Next() (*books.Reference, error) {
+	r, err := c.Cursor.Next()
+	if r != nil && (r.LogIndex <= c.undated || len(r.Postings) == 0) {
+		r.Date = 0
+	}
+	return r, err
+}
+
+// postingsJSON returns an object for each posting, or "" for none.
+func postingsJSON(postings []journal.Posting) string {
+	type object struct {
+		Account  string `json:"account"`
+		Side     string `json:"side"`
+		Amount   string `json:"amount"`
+		Currency string `json:"currency"`
+	}
+	if len(postings) == 0 {
+		return ""
+	}
+	all := make([]object, len(postings))
+	for i, p := range postings {
+		all[i] = object{p.Account, "C", p.Amount.String(), p.Currency}
+		if p.Debit {
+			all[i].Side = "D"
+		}
+	}
+	text, _ := json.Marshal(all) // strings cannot fail
+	return string(text)
 }

@@ -152,12 +152,6 @@ func (f *File) tryReading(how reading) error {
 	}
 	f.order, f.checked = how.order, append(f.checked, "balances")
 	f.chains, f.owed = chains, how.owed
-	for _, c := range chains {
-		if c.known && c.opening.Sign() != 0 && !f.options.postOpening {
-			f.note("the balance before the first row is %s; it is not posted",
-				Money(c.opening, c.currency))
-		}
-	}
 	return nil
 }
 

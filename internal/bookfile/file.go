@@ -31,6 +31,8 @@ type File struct {
 	// Balances are those that a bank's own format states, by statement. They are checked against
 	// the rows, which have the running balance that follows from them.
 	Balances []StatedBalance
+	// Digest is the SHA-256 of the file's bytes, hexadecimal.
+	Digest string
 
 	options Options
 	source  *source
@@ -140,6 +142,7 @@ func read(ctx context.Context, data *io.SectionReader, options Options) (*File, 
 	f.accountKinds, f.repeatedIDs = map[string]string{}, map[string]bool{}
 	for _, step := range []func() error{
 		func() error { return f.decode(data) },
+		func() error { return f.hash(data) },
 		f.findLayout, f.findExport, f.findPaymentIDs, f.classifyRows, f.vetReading, f.surveyIDs,
 		f.listOtherWordings,
 	} {

@@ -32,6 +32,11 @@ func describe(t testing.TB, data []byte, options string) string {
 	for _, note := range f.Notes {
 		b.WriteString("note: " + note + "\n")
 	}
+	for _, c := range f.chains {
+		if c.known && c.opening.Sign() != 0 && !f.options.postOpening {
+			b.WriteString("opening: " + Money(c.opening, c.currency) + "\n")
+		}
+	}
 	return b.String()
 }
 

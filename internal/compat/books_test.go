@@ -40,6 +40,10 @@ func TestBooks(t *testing.T) {
 		if !strings.Contains(got.stdout+got.stderr, "0 added, 2 known") {
 			t.Errorf("the statement was imported again: %+v", got)
 		}
+		got = now.try(t, "import", dir, "--as", "bank", "--undo", "0")
+		if got.code != 1 || !strings.Contains(got.stderr, "--undo needs rules version 4") {
+			t.Errorf("an undo under the release's rules: %+v", got)
+		}
 		pay := exec.CommandContext(t.Context(), string(now), "shell", dir, "--as", "dora", "-c",
 			"transfer(dora->alice, 1 USD)")
 		pay.Env = append(os.Environ(), "JUNO_PASSPHRASE_FILE="+filepath.Join(dir, "passphrase"))

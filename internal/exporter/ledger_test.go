@@ -344,7 +344,8 @@ func (b books) importFile(path string) (added int) {
 		Ledger
 		*embedded.Client
 	}{b, client}
-	plan, err := importer.Check(ctx, ledger, file, "bank", true, quiet)
+	plan, err := importer.Check(ctx, ledger, file, "bank",
+		importer.Options{Create: true}, quiet)
 	if err != nil {
 		b.t.Fatal(err)
 	}

@@ -80,32 +80,39 @@ func TestConvertedReports(t *testing.T) {
 			"WHERE abs(gap) > 0.04"); len(left) > 0 {
 			t.Errorf("seed %d: the reports differ by %v", seed, left)
 		}
-		if !*clients {
-			continue
+		if *clients {
+			b.compareConverted("2025-09-30", "2025-10-01")
 		}
-		path := filepath.Join(t.TempDir(), "books.journal")
-		if err := os.WriteFile(path, []byte(b.export()), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		const lines = "SELECT account, iif(section IN ('asset', 'expense'), amount, -amount) FROM "
-		const own = " WHERE amount IS NOT NULL AND account IS NOT NULL"
-		for query, words := range map[string]string{
-			"SELECT account, net_debit FROM balances('2025-09-30', 'EUR')": "-X EUR",
+	}
+}
 
-			lines + sheet + own + " AND section <> 'equity'": "-X EUR ^asset ^liability",
-			lines + sheet + own + " AND section = 'equity'":  "--value=then,EUR ^equity",
-			lines + income + own: "--value=then,EUR -b 2025-01-01 " +
-				"^income ^expense not:tag:closing",
-		} {
-			want := balances{}
-			for _, row := range hledger(t, append([]string{
-				"-f", path, "balance", "-N", "--layout=bare", "-c", "1.00 EUR", "-e", "2025-10-01",
-			}, strings.Fields(words)...)...) {
-				want.add(t, row[0], row[1], row[2])
-			}
-			if got := b.amounts(query); len(want) == 0 || !maps.Equal(got, want) {
-				t.Errorf("seed %d: %s\n%v\nhledger has\n%v", seed, query, got, want)
-			}
+// compareConverted compares the reports of 2025 up to a day, in EUR, with those of hledger.
+func (b books) compareConverted(day, next string) {
+	t, sheet := b.t, "balance_sheet('"+day+"', 'EUR')"
+	income := "income_statement('2025-01-01', '" + day + "', 'EUR')"
+	path := filepath.Join(t.TempDir(), "books.journal")
+	if err := os.WriteFile(path, []byte(b.export()), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	const lines = "SELECT account, iif(section IN ('asset', 'expense'), amount, -amount) FROM "
+	const own = " WHERE amount IS NOT NULL AND account IS NOT NULL"
+	for query, words := range map[string]string{
+		"SELECT account, net_debit FROM balances('" + day + "', 'EUR')": "-X EUR",
+
+		lines + sheet + own + " AND section <> 'equity'": "-X EUR ^asset ^liability",
+		lines + sheet + own + " AND section = 'equity'":  "--value=then,EUR ^equity",
+		lines + income + own: "--value=then,EUR -b 2025-01-01 " +
+			"^income ^expense not:tag:closing",
+	} {
+		want := balances{}
+		for _, row := range hledger(t, append([]string{
+			"-f", path, "balance", "-N", "--layout=bare", "-c", "1.00 EUR", "-e", next,
+		}, strings.Fields(words)...)...) {
+			want.add(t, row[0], row[1], row[2])
+		}
+		if got := b.amounts(query); len(want) == 0 && !strings.Contains(words, "equity") ||
+			!maps.Equal(got, want) {
+			t.Errorf("%s\n%v\nhledger has\n%v", query, got, want)
 		}
 	}
 }

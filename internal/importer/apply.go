@@ -26,6 +26,8 @@ type Result struct {
 	Unknown int
 	// InParts says that the file was past the limit of one atomic batch.
 	InParts bool
+	// IDs has the id of the import if it wrote an atomic batch, and another for each new plan.
+	IDs []string
 }
 
 // chunk is a run of commands, with the entries of the file that they come from.
@@ -36,8 +38,23 @@ type chunk struct {
 	size    int
 }
 
-// creation stands for the entry of a command that creates a currency or an account.
-const creation = -1
+func (c *chunk) add(text string, entry int, date bookfile.Date) {
+	c.texts, c.entries = append(c.texts, text), append(c.entries, entry)
+	c.dates, c.size = append(c.dates, date), c.size+len(text)
+}
+
+func (c *chunk) join(next *chunk) {
+	c.texts, c.entries = append(c.texts, next.texts...), append(c.entries, next.entries...)
+	c.dates, c.size = append(c.dates, next.dates...), c.size+next.size
+}
+
+// What stands for the entry of a command that posts none of the file.
+const (
+	creation   = -1 - iota // of a currency or an account
+	move                   // of a known row to other accounts
+	annotation             // links or a tag
+	record                 // at the head of an atomic batch
+)
 
 func (p *Plan) creations() []string { return slices.Concat(p.Currencies, p.Accounts) }
 
@@ -95,7 +112,7 @@ func (p *Plan) eachChunk(ctx context.Context, send func(*chunk) error) (err erro
 // readChunks hands all commands of the plan to send, in order. The creations have chunks of their
 // own.
 func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
-	c, n := &chunk{}, -1
+	c := &chunk{}
 	flush := func() error {
 		full := c
 		if c = new(chunk); len(full.texts) == 0 || ctx.Err() != nil {
@@ -104,9 +121,8 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 		return send(full)
 	}
 	add := func(text string, entry int, date bookfile.Date) error {
-		c.texts, c.entries = append(c.texts, text), append(c.entries, entry)
-		c.dates = append(c.dates, date)
-		if c.size += len(text); len(c.texts) == chunkEntries || c.size > chunkBytes {
+		c.add(text, entry, date)
+		if len(c.texts) == chunkEntries || c.size > chunkBytes {
 			return flush()
 		}
 		return nil
@@ -116,12 +132,31 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 			return err
 		}
 	}
-	if err := flush(); err != nil || p.Known == p.Entries {
+	if err := flush(); err != nil {
 		return err
+	}
+	if err := p.eachMissing(add); err != nil {
+		return err
+	}
+	for i, texts := range [][]string{p.moves, p.links, p.tags} {
+		for _, text := range texts {
+			if err := add(text, [...]int{move, annotation, annotation}[i], 0); err != nil {
+				return err
+			}
+		}
+	}
+	return flush()
+}
+
+// eachMissing calls add with the command of each missing entry.
+func (p *Plan) eachMissing(add func(text string, entry int, date bookfile.Date) error) error {
+	if p.Known == p.Entries {
+		return nil
 	}
 	var st journal.Statement
 	var text []byte
-	err := p.file.Each(func(e *bookfile.Entry) error {
+	n := -1
+	return p.file.Each(func(e *bookfile.Entry) error {
 		if n++; p.known[n] {
 			return nil
 		}
@@ -132,10 +167,6 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 		text = st.AppendContent(text[:0])
 		return add(string(text), n, e.Date)
 	})
-	if err != nil {
-		return err
-	}
-	return flush()
 }
 
 // submit sends a chunk to a ledger without atomic batches, until it has every command.

@@ -17,25 +17,38 @@ import (
 var errTooLarge = errors.New("the file does not fit one atomic batch")
 
 // conflicts are the refusals that another import of the same rows causes.
-var conflicts = []juno.Code{juno.CodeReference, juno.CodeID, juno.CodeExists}
+var conflicts = []juno.Code{juno.CodeReference, juno.CodeID, juno.CodeExists, juno.CodeConflict}
+
+// guardedRoundsMax is how often an import is planned again only because its account has changed. A
+// busy account always has, and the import then goes without that condition.
+const guardedRoundsMax = 2
 
 // applyAtomic applies the plan in atomic batches. The ledger refuses one of which it has a part, so
 // the file is planned again for as long as another importer makes progress.
 func (p *Plan) applyAtomic(ctx context.Context, r *Result, progress func()) error {
-	for {
+	for stale := 0; ; {
+		if stale >= guardedRoundsMax {
+			p.guards, p.turn = nil, ""
+		}
 		before := *r
 		err := p.applyBatches(ctx, r, progress)
 		refused, ok := errors.AsType[*refusedError](err)
 		if !ok || !slices.Contains(conflicts, refused.code) {
 			return p.explain(err)
 		}
-		next, failed := Check(ctx, p.ledger, p.file, p.client, p.create, nil)
+		next, failed := Check(ctx, p.ledger, p.file, p.client, p.options, nil)
 		if failed != nil {
 			return failed
 		}
 		found := next.Known - p.Known - (r.Added + r.Replayed - before.Added - before.Replayed)
 		if found <= 0 && len(next.creations()) >= len(p.creations())-(r.Created-before.Created) {
-			return p.explain(err)
+			if refused.entry >= 0 || refused.entry == creation || stale == guardedRoundsMax {
+				return p.explain(err)
+			}
+			stale, found = stale+1, 0
+		}
+		if r.Unknown > 0 && next.id != p.id {
+			r.noteID(p.id)
 		}
 		if r.Unknown > 0 { // they are those of the attempt that had no outcome
 			r.Added += found
@@ -43,6 +56,12 @@ func (p *Plan) applyAtomic(ctx context.Context, r *Result, progress func()) erro
 			r.Replayed += found
 		}
 		p, r.Unknown = next, 0
+	}
+}
+
+func (r *Result) noteID(id string) {
+	if !slices.Contains(r.IDs, id) {
+		r.IDs = append(r.IDs, id)
 	}
 }
 
@@ -63,14 +82,14 @@ func (p *Plan) applyBatches(ctx context.Context, r *Result, progress func()) err
 // whole returns all commands of the plan, or errTooLarge.
 func (p *Plan) whole(ctx context.Context) (*chunk, error) {
 	all, days := &chunk{}, map[bookfile.Date]bool{}
-	count := len(p.Currencies) + len(p.Accounts) + p.Entries - p.Known
+	count := 1 + len(p.creations()) + p.Entries - p.Known
+	count += len(p.moves) + len(p.links) + len(p.tags)
 	err := p.readChunks(ctx, func(c *chunk) error {
-		all.texts, all.entries = append(all.texts, c.texts...), append(all.entries, c.entries...)
-		all.dates, all.size = append(all.dates, c.dates...), all.size+c.size
+		all.join(c)
 		for _, date := range c.dates {
 			days[date] = true
 		}
-		if submit.CheckAtomic(count, all.size+len(days)*idBytes) != nil {
+		if submit.CheckAtomic(count, headBytesMax+all.size+len(days)*idBytes) != nil {
 			return errTooLarge
 		}
 		return nil
@@ -80,7 +99,13 @@ func (p *Plan) whole(ctx context.Context) (*chunk, error) {
 
 // submitAtomic sends a chunk as an atomic batch until its outcome is known.
 func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress func()) error {
-	outcomes, err := p.decide(ctx, c, r)
+	sent := c
+	if p.id != "" {
+		sent = new(chunk)
+		sent.add(p.head(c), record, 0)
+		sent.join(c)
+	}
+	outcomes, err := p.decide(ctx, sent, r)
 	if err != nil {
 		return err
 	}
@@ -88,8 +113,12 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 	if culprit < 0 {
 		for i := range outcomes {
 			switch {
-			case c.entries[i] == creation:
+			case sent.entries[i] == creation:
 				r.Created++
+			case sent.entries[i] == record:
+				p.parts++
+				r.noteID(p.id)
+			case sent.entries[i] < 0:
 			case outcomes[i].Replayed && r.Unknown == 0:
 				r.Replayed++
 			default:
@@ -102,7 +131,7 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 	}
 	result := &outcomes[culprit].Result
 	if result.Code != juno.CodeBatch || len(c.texts) == 1 {
-		return c.refused(culprit, result)
+		return sent.refused(culprit, result)
 	}
 	// Only the ledger knows the gas and the memory that a batch takes.
 	r.InParts = true
@@ -161,7 +190,7 @@ func (p *Plan) Written(r Result) string {
 	case !p.atomic:
 	case r.Unknown > 0:
 		stopped += fmt.Sprintf(", and the next %d commands may be applied, all or none", r.Unknown)
-	case r.Added+r.Created == 0:
+	case r.Added+r.Created+len(r.IDs) == 0:
 		return "nothing was written"
 	default:
 		stopped += fmt.Sprintf(" and %d new accounts and currencies", r.Created)

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/bookfile"
+	"juno/internal/imports"
 	"juno/internal/journal"
 	"juno/internal/scope"
 )
@@ -36,6 +37,8 @@ type books struct {
 	references bool                   // the ledger has some
 	derived    bool                   // some of them may be derived from content
 	follows    map[bookfile.Date]bool // the answers of followsSnapshot
+	runs       []*run
+	batches    []batch // of the runs, in the order of the log
 }
 
 // each calls visit with every row of a query.
@@ -109,7 +112,7 @@ func (b *books) load() error {
 	if b.rules < juno.RulesJournal {
 		return errors.New("the ledger's rules have no journal entries: run juno upgrade first")
 	}
-	if err := b.nameStandIn(); err != nil {
+	if err := errors.Join(b.nameStandIn(), b.loadRuns()); err != nil {
 		return err
 	}
 	b.scales, b.follows = map[string]int{}, map[bookfile.Date]bool{}
@@ -121,7 +124,7 @@ func (b *books) load() error {
 		return err
 	}
 	const derived = "SELECT 1 FROM entry_references WHERE reference >= 'import:' AND " +
-		"reference < 'import;' LIMIT 1"
+		"reference < 'import;' AND NOT starts_with(reference, '" + imports.Prefix + "') LIMIT 1"
 	err = b.each(derived, func([]juno.Value) error {
 		b.derived = true
 		return nil

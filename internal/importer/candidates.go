@@ -11,9 +11,11 @@ import (
 
 // use is a client's use of a reference.
 type use struct {
-	own    bool // by the importing client
-	index  int64
-	digest string
+	own      bool // by the importing client
+	index    int64
+	digest   string
+	reversed bool
+	undone   bool // with its import
 }
 
 // candidate is an entry of the ledger under a reference that a row can have.
@@ -173,9 +175,20 @@ func (c *checker) countChanged(rows map[usedAt]*row) error {
 	return err
 }
 
-// useOf reads a row of reference, actor, log_index and digest.
+// usesWhere begins the query that useOf reads.
+const usesWhere = "SELECT reference, actor, log_index, digest, reversed_by FROM entry_references " +
+	"WHERE "
+
+// useOf reads a row of that query. A reversed entry is claimed at once, so it accounts for no row,
+// and its row gets the next reference of its series.
 func (c *checker) useOf(row []juno.Value) use {
-	return use{row[1].Text == c.books.client, row[2].Integer, row[3].Text}
+	u := use{own: row[1].Text == c.books.client, index: row[2].Integer, digest: row[3].Text}
+	u.reversed, u.undone = row[4].Kind != juno.Null, c.books.isUndone(u.index, row[1].Text)
+	if at := (usedAt{u.index, row[0].Text}); u.reversed && c.isVoid(u.index, row[1].Text) {
+		c.claim(at)
+		c.void[at] = true
+	}
+	return u
 }
 
 // usesOf returns the uses of those references that the ledger has.
@@ -183,8 +196,7 @@ func (c *checker) usesOf(references []string) (map[string][]use, error) {
 	uses := map[string][]use{}
 	slices.Sort(references)
 	references = slices.Compact(references)
-	const query = "SELECT reference, actor, log_index, digest FROM entry_references WHERE reference"
-	err := eachIn(c.books, query+inList, references, func(row []juno.Value) error {
+	err := eachIn(c.books, usesWhere+"reference"+inList, references, func(row []juno.Value) error {
 		uses[row[0].Text] = append(uses[row[0].Text], c.useOf(row))
 		return nil
 	})

@@ -40,6 +40,12 @@ type checker struct {
 	joinable      joinable
 	categories    categories
 	kindless      []string // the new accounts that get no kind
+
+	registers    map[flowKey]*register
+	registerList []*register
+	doubts       []doubt
+	suspended    map[string]suspended // by account
+	met          tally                // the rows that meet their transfer in suspense
 }
 
 // account is an account that a missing entry uses.
@@ -51,23 +57,48 @@ type account struct {
 
 // readEntries finds the missing entries, and checks what can be said of each alone.
 func (c *checker) readEntries(progress juno.Progress) error {
-	var st journal.Statement
-	if !c.books.references && !c.file.Exported && !c.hasPaymentIDs() {
-		return c.eachEntry(progress, func(e *bookfile.Entry) error {
-			c.known = append(c.known, false)
-			return c.add(e, false, &st)
-		})
+	last := progress
+	if c.mayKnow() { // both passes count half, so that the progress only grows
+		last = func(done, all int) { progress((all+done)/2, all) }
 	}
-	// Both passes count half, so that the progress only grows.
-	first := func(done, all int) { progress(done/2, all) }
-	second := func(done, all int) { progress((all+done)/2, all) }
-	if err := c.inChunks(first, c.findIdentical); err != nil {
+	err := c.findKnown(func(done, all int) { progress(done/2, all) })
+	if err = c.refuseRereading(err); err == nil {
+		err = c.matchRows(namedDaysMax)
+	}
+	if err != nil {
+		return err
+	}
+	if len(c.known) > 0 && !slices.Contains(c.known, false) {
+		c.Entries, c.Known = len(c.known), len(c.known)
+	} else if err := c.addAll(last); err != nil {
+		return err
+	}
+	c.noteTwins()
+	c.noteDoubts()
+	c.noteTransfers()
+	c.noteReversed()
+	if !c.mayKnow() {
+		return nil
+	}
+	return cmp.Or(c.refuseJoined(), c.noteWithdrawn())
+}
+
+// mayKnow reports whether the ledger can have an entry of the file under one of its identities.
+func (c *checker) mayKnow() bool {
+	return c.books.references || c.file.Exported || c.hasPaymentIDs()
+}
+
+// findKnown fills c.known, unless the ledger can have no entry of the file.
+func (c *checker) findKnown(progress juno.Progress) error {
+	if !c.mayKnow() {
+		return nil
+	}
+	if err := c.inChunks(progress, c.findIdentical); err != nil {
 		return err
 	}
 	c.noteByContent(c.roundable, "whose id an earlier release may have rounded from another")
 	if !slices.Contains(c.known, false) {
-		c.Entries, c.Known = len(c.known), len(c.known)
-		return c.noteWithdrawn()
+		return nil
 	}
 	if err := c.findEquals(); err != nil {
 		return err
@@ -75,16 +106,15 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	if err := c.claimAllSimilar(); err != nil {
 		return err
 	}
-	err := c.inChunks(second, func(chunk []bookfile.Entry) error {
-		known := c.known[c.Entries:][:len(chunk)]
-		err := c.findSimilar(chunk, c.Entries)
+	n := 0
+	err := c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
+		known := c.known[n:][:len(chunk)]
+		err := c.findSimilar(chunk, n)
 		if err == nil {
-			err = cmp.Or(c.findExported(chunk, known), c.findOtherWordings(chunk, known),
+			err = cmp.Or(c.findExported(chunk, known), c.findOtherWordings(chunk, n),
 				c.findOtherReadings(chunk, known), c.giveIDs(chunk, known))
 		}
-		for i := 0; err == nil && i < len(chunk); i++ {
-			err = c.add(&chunk[i], known[i], &st)
-		}
+		n += len(chunk)
 		return err
 	})
 	if err != nil {
@@ -93,8 +123,17 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	c.noteByContent(c.unnamed, "without that id")
 	c.noteByContent(c.idless, "with an id")
 	c.noteByContent(c.reworded, "with a description from other columns")
-	c.noteTwins()
-	return cmp.Or(c.refuseOtherReadings(), c.refuseRenoted(), c.refuseJoined(), c.noteWithdrawn())
+	return cmp.Or(c.refuseOtherReadings(), c.refuseRenoted())
+}
+
+func (c *checker) addAll(progress juno.Progress) error {
+	var st journal.Statement
+	return c.eachEntry(progress, func(e *bookfile.Entry) error {
+		if c.Entries == len(c.known) {
+			c.known = append(c.known, false)
+		}
+		return c.add(e, c.known[c.Entries], &st)
+	})
 }
 
 // eachEntry is File.Each, and counts the rows.
@@ -142,6 +181,9 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 			fmt.Sprintf("the books are closed through %s", c.books.closed)))
 	}
 	c.countCategory(e)
+	if err := c.redirect(e, c.Entries-1); err != nil {
+		return err
+	}
 	c.command(e, c.Entries-1, st)
 	if c.books.references {
 		c.joinable.add(e, st)
@@ -206,7 +248,7 @@ func (c *checker) checkPosting(p *bookfile.Posting) error {
 // planCurrency plans the creation of a posting's currency, and returns its scale.
 func (c *checker) planCurrency(p *bookfile.Posting) (_ int, err error) {
 	code := strings.Clone(p.Currency)
-	if !c.create {
+	if !c.options.Create {
 		return 0, c.file.Errorf(p.AmountCell, "%s", refusal(juno.CodeCurrency,
 			fmt.Sprintf("the ledger has no currency %s; --create makes it", code)))
 	}
@@ -262,7 +304,7 @@ func (c *checker) planAccounts() error {
 		if a.exists {
 			continue
 		}
-		if !c.create {
+		if !c.options.Create {
 			return c.file.Errorf(a.cell, "%s", refusal(juno.CodeAccount,
 				fmt.Sprintf("the ledger has no account %q; --create opens it", name)))
 		}

@@ -149,7 +149,7 @@ func (c *checker) findOtherReadings(chunk []bookfile.Entry, known []bool) error 
 	const query = "SELECT reference, log_index, reversed_by FROM entry_references WHERE reference"
 	references := slices.Sorted(maps.Keys(forms))
 	return eachIn(c.books, query+inList, references, func(row []juno.Value) error {
-		if o := forms[row[0].Text]; o.opposite || row[2].Kind == juno.Null {
+		if o := forms[row[0].Text]; row[2].Kind == juno.Null {
 			o.reference, o.index = row[0].Text, row[1].Integer
 			c.otherReadings = append(c.otherReadings, o)
 		}

@@ -140,8 +140,12 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 	}
 	for part := range slices.Chunk(all, chunkEntries) {
 		var indexes []int64
+		var references []string
 		for _, d := range part {
-			indexes = append(indexes, d.index)
+			indexes, references = append(indexes, d.index), append(references, d.reference)
+		}
+		if _, err := c.usesOf(references); err != nil { // which claims the reversed ones
+			return err
 		}
 		entries, err := c.books.heldAt(indexes)
 		if err != nil {
@@ -167,8 +171,7 @@ func (c *checker) findUnread(days []bookfile.Date, first int64) error {
 	if rows == 0 {
 		return nil
 	}
-	query := fmt.Sprintf("SELECT reference, actor, log_index, digest FROM entry_references "+
-		"WHERE starts_with(reference, ?) AND log_index < %d", first)
+	query := fmt.Sprintf("%sstarts_with(reference, ?) AND log_index < %d", usesWhere, first)
 	for _, prefix := range slices.Sorted(maps.Keys(q.prefixes)) {
 		err := c.books.each(query, func(row []juno.Value) error {
 			k := &candidate{use: c.useOf(row), reference: row[0].Text}

@@ -174,7 +174,7 @@ func (c *checker) extremes(key flowKey, way int) (steps []extreme, err error) {
 	var st journal.Statement
 	err = c.file.Each(func(e *bookfile.Entry) error {
 		if n++; !c.known[n] {
-			c.statement(e, &st)
+			c.command(e, n, &st)
 			again.follow(e, &st, func(f *flow, w int) {
 				if f.flowKey == key && w == way {
 					steps = append(steps, f.far[way])

@@ -17,14 +17,15 @@ import (
 // bench is a real ledger whose operator is bank.
 type bench struct {
 	*embedded.Ledger
-	t *testing.T
+	t    testing.TB
+	last string // the id of the last import
 	// singly imports as into a ledger without atomic batches.
 	singly bool
 	// send, if not nil, stands between the importer and the ledger.
 	send func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome
 }
 
-func newBench(t *testing.T) *bench {
+func newBench(t testing.TB) *bench {
 	path := filepath.Join(t.TempDir(), "books")
 	_, err := datadir.Create(path, datadir.Options{Clients: []string{"bank", "ann"}})
 	if err != nil {
@@ -78,28 +79,19 @@ func (b *bench) do(texts ...string) {
 // It fails the test if a refused check, or an import of known entries, wrote to the log.
 func (b *bench) run(text, options string) string {
 	b.t.Helper()
-	o := Options{As: "bank"}
-	for item := range strings.SplitSeq("currency USD; "+options, "; ") {
-		if name, value, _ := strings.Cut(item, " "); name != "" && o.Set(name, value) != nil {
-			b.t.Fatalf("option %q", item)
-		}
-	}
-	file, err := bookfile.Read(b.t.Context(), strings.NewReader(text), o.File)
-	if err != nil {
-		b.t.Fatal(err)
-	}
+	file, o := b.read(text, options)
 	defer file.Close()
 	const commands = "SELECT count(*) FROM commands"
 	before := b.cells(commands)
 	var r Result
-	plan, err := Check(b.t.Context(), signed{b, o.As}, file, o.As, o.Create, nil)
+	plan, err := Check(b.t.Context(), signed{b, o.As}, file, o.As, o, nil)
 	if err == nil {
 		plan.atomic = plan.atomic && !b.singly
 		r, err = plan.Apply(b.t.Context(), nil)
 		if err != nil {
 			err = fmt.Errorf("%s: %w", plan.Written(r), err)
 		}
-		if err != nil || plan.Known < plan.Entries {
+		if err != nil || plan.Known < plan.Entries || plan.Matched+plan.Moved > 0 {
 			before = b.cells(commands)
 		}
 	}
@@ -109,8 +101,10 @@ func (b *bench) run(text, options string) string {
 	if err != nil {
 		return err.Error()
 	}
-	return fmt.Sprintf("%d added, %d known, %d changed; %s", r.Added, plan.Known+r.Replayed,
-		plan.Changed, strings.Join(plan.Notes, "; "))
+	b.last = strings.Join(r.IDs, " ")
+	return fmt.Sprintf("%d added, %d known, %d changed; %s; %d matched, %d moved; %v", r.Added,
+		plan.Known+r.Replayed, plan.Changed, strings.Join(plan.Notes, "; "), plan.Matched,
+		plan.Moved, plan.Balances)
 }
 
 func (b *bench) want(text, options, want string) {
@@ -282,4 +276,20 @@ func TestApplyRetries(t *testing.T) {
 		return slices.Repeat([]juno.Outcome{{Err: juno.ErrUnknown}}, len(texts))
 	}
 	b.want(rows("-7"), "account a", juno.ErrUnknown.Error())
+}
+
+// read reads a text with options that are written as for run.
+func (b *bench) read(text, options string) (*bookfile.File, Options) {
+	b.t.Helper()
+	o := Options{As: "bank"}
+	for item := range strings.SplitSeq("currency USD; "+options, "; ") {
+		if name, value, _ := strings.Cut(item, " "); name != "" && o.Set(name, value) != nil {
+			b.t.Fatalf("option %q", item)
+		}
+	}
+	file, err := bookfile.Read(b.t.Context(), strings.NewReader(text), o.File)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return file, o
 }

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/bookfile"
+	"juno/internal/imports"
 	"juno/internal/journal"
 )
 
@@ -97,6 +98,7 @@ func (c *checker) refuseJoined() error {
 // its date. The ledger has no balances for the days before the last of those.
 func (c *checker) refuseBeforeSnapshot(date bookfile.Date) error {
 	const query = "SELECT 1 FROM entry_references WHERE reference LIKE ? AND " +
+		"reference NOT LIKE '" + imports.Prefix + "%' AND " +
 		"log_index < ifnull((SELECT log_index FROM postings ORDER BY log_index LIMIT 1), " +
 		"log_index + 1) LIMIT 1"
 	imported := "import:%"

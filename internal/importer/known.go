@@ -21,6 +21,11 @@ type matching struct {
 	// claimed has the hashes of the entries that account for a row, and says whether the row is
 	// just one of the entry's payments.
 	claimed map[uint64]bool
+	// void has those that are reversed, and reversedRows the rows of some of them.
+	void         map[usedAt]bool
+	reversedRows []rowAt
+	// entryOf has the entries of the known rows, if it is not nil.
+	entryOf map[int]usedAt
 	// open says, by row, that the ledger has something under one of its identities.
 	open []bool
 	// repeats counts the rows of a series that has several, by its first reference.
@@ -32,8 +37,8 @@ type matching struct {
 	unnamed, idless tally
 	// roundable counts those whose id is probably exact in the ledger, but not certainly.
 	roundable tally
-	// twins counts the rows that are posted although an equal entry has another id.
-	twins    tally
+	// twins has the rows that are posted although an equal entry has another id.
+	twins    []rowAt
 	firstDay bookfile.Date // of a bank's file, which is in the order of its dates
 	// reworded counts those that the ledger has with a description from other columns.
 	reworded tally
@@ -45,10 +50,17 @@ type matching struct {
 	users map[string][]*candidate
 }
 
+// rowAt is a row's place in its file, with one of its cells.
+type rowAt struct {
+	n    int
+	cell bookfile.Cell
+}
+
 func newMatching() matching {
 	return matching{
 		seed: maphash.MakeSeed(), claimed: map[uint64]bool{}, repeats: map[string]int{},
 		assigned: map[bookfile.Series]int{}, paymentIDs: map[uint64]bool{},
+		void: map[usedAt]bool{},
 		equals: equals{
 			days: map[bookfile.Date]int{}, texts: map[uint64]bool{}, prefixes: map[string]bool{},
 			byContent: map[uint64][]equal{},
@@ -68,6 +80,15 @@ func (m *matching) claim(at usedAt) bool {
 	}
 	m.claimed[maphash.Comparable(m.seed, at)] = false
 	return true
+}
+
+// claimFor makes the nth row known, if an entry is free.
+func (c *checker) claimFor(n int, at usedAt) bool {
+	c.known[n] = c.claim(at)
+	if c.known[n] && c.entryOf != nil {
+		c.entryOf[n] = at
+	}
+	return c.known[n]
 }
 
 // free returns the first entry of a series that fits and is not claimed, or nil.
@@ -102,7 +123,7 @@ func (c *checker) findIdentical(chunk []bookfile.Entry) error {
 	}
 	for _, r := range rows {
 		if k := c.identicalTo(r); k != nil {
-			c.known[r.n] = c.claim(k.at())
+			c.claimFor(r.n, k.at())
 		} else {
 			c.seekEqual(r)
 		}
@@ -134,18 +155,23 @@ func (c *checker) findByReference(chunk []bookfile.Entry) (others []*row, err er
 	}
 	var st journal.Statement
 	for i := range chunk {
-		e := &chunk[i]
+		e, n := &chunk[i], len(c.known)
+		c.known, c.open = append(c.known, false), append(c.open, false)
 		c.statement(e, &st)
 		known := slices.ContainsFunc(uses[e.Reference], func(u use) bool {
-			return sameDigest([]use{u}, &st) && c.claim(usedAt{u.index, e.Reference})
+			return sameDigest([]use{u}, &st) && c.claimFor(n, usedAt{u.index, e.Reference})
 		})
 		if !known {
-			others = append(others, c.rowOf(e, len(c.known)))
+			others = append(others, c.rowOf(e, n))
+		}
+		if slices.ContainsFunc(uses[e.Reference], func(u use) bool {
+			return u.reversed && !u.undone
+		}) {
+			c.reversedRows = append(c.reversedRows, rowAt{n, e.DateCell})
 		}
 		if e.Occurrence > 1 {
 			c.repeats[c.file.Identities(e).Own.Reference(1)] = e.Occurrence
 		}
-		c.known, c.open = append(c.known, known), append(c.open, false)
 	}
 	return others, nil
 }
@@ -188,7 +214,7 @@ func (c *checker) claimSimilar(chunk []bookfile.Entry, n int) (rows []*row, err 
 	}
 	for _, r := range rows {
 		if k := c.similarTo(r); k != nil {
-			c.known[r.n] = c.claim(k.at())
+			c.claimFor(r.n, k.at())
 			if !r.isSame(k) {
 				c.Changed++
 			}
@@ -228,7 +254,8 @@ func (c *checker) findSimilar(chunk []bookfile.Entry, n int) error {
 	for _, r := range rows {
 		at, err := c.equalTo(r)
 		if at != nil {
-			c.known[r.n], equal[*at] = c.claim(*at), r
+			c.claimFor(r.n, *at)
+			equal[*at] = r
 			c.idless.add(r.Entry)
 			continue
 		}
@@ -348,22 +375,28 @@ type tally struct {
 	first bookfile.Cell
 }
 
-func (t *tally) add(e *bookfile.Entry) {
+func (t *tally) add(e *bookfile.Entry) { t.addCell(e.DateCell) }
+
+func (t *tally) addCell(cell bookfile.Cell) {
 	if t.count == 0 {
-		t.first = e.DateCell
+		t.first = cell
 	}
 	t.count++
 }
 
 // noteByContent reports the rows that no id could show to be known.
 func (c *checker) noteByContent(t tally, entry string) {
+	c.noteTally(t, "is known by its content: the ledger has an equal entry "+entry, "")
+}
+
+// noteTally says of the first row of a tally what it is, and counts the others.
+func (c *checker) noteTally(t tally, what, advice string) {
 	if t.count == 0 {
 		return
 	}
-	note := fmt.Sprintf("line %d is known by its content: the ledger has an equal entry %s",
-		c.lineOf(t.first), entry)
+	note := fmt.Sprintf("line %d %s", c.lineOf(t.first), what)
 	if t.count > 1 {
 		note += fmt.Sprintf("; so are %d later ones", t.count-1)
 	}
-	c.Notes = append(c.Notes, note)
+	c.Notes = append(c.Notes, note+advice)
 }

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/internal/bookfile"
@@ -18,13 +19,13 @@ func (c *checker) planOpenings() error {
 }
 
 func (c *checker) planOpening(e *bookfile.Entry) error {
-	p, used := e.Postings[0], false
-	for _, query := range []string{
+	p, used, held := e.Postings[0], false, false
+	for i, query := range []string{
 		"SELECT 1 FROM accounts WHERE name = ? AND currency = ? AND balance <> 0",
 		"SELECT 1 FROM postings WHERE account = ? AND currency = ? LIMIT 1",
 	} {
 		err := c.books.each(query, func([]juno.Value) error {
-			used = true
+			used, held = true, held || i == 0
 			return nil
 		}, p.Account, p.Currency)
 		if err != nil {
@@ -34,8 +35,12 @@ func (c *checker) planOpening(e *bookfile.Entry) error {
 	uses, err := c.usesOf([]string{e.Reference})
 	var st journal.Statement
 	c.statement(e, &st)
-	switch found := uses[e.Reference]; {
-	case !used && len(found) == 0, sameDigest(found, &st):
+	found := uses[e.Reference]
+	// An account is new again if it has no balance, and all that opened it is reversed.
+	reopens := !held && !slices.ContainsFunc(found, func(u use) bool { return !u.reversed }) &&
+		(len(found) > 0 || c.books.wasUndone(p.Account))
+	switch {
+	case !used && len(found) == 0, reopens, sameDigest(found, &st):
 		c.file.Prepend(*e)
 	case len(found) == 0:
 		c.Notes = append(c.Notes, fmt.Sprintf("the balance before the first row is not posted, "+

@@ -30,8 +30,8 @@ func (p *Plan) explain(err error) error {
 	switch {
 	case !ok || refused.code == juno.CodeQuota: // no row is at fault
 		return err
-	case refused.entry == creation:
-		return fmt.Errorf("%s: %w", refused.text, err)
+	case refused.entry < 0:
+		return fmt.Errorf("%.300s: %w", refused.text, err)
 	}
 	cell, err := p.cellOf(refused.entry, refused.cell)
 	if err != nil {

@@ -170,7 +170,7 @@ func TestRowsThatWereMisread(t *testing.T) {
 		b.want(head+c[0], options, "1 added")
 		b.want(workbookOf(t, head+c[1]), options, c[2])
 		if c[2] == refused {
-			b.do("Reverse " + journal.Quote(b.cells("SELECT reference FROM entry_references")))
+			b.do("Reverse " + journal.Quote(b.cells("SELECT reference FROM journal")))
 			b.want(workbookOf(t, head+c[1]), options, "1 added")
 		}
 	}

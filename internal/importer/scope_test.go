@@ -32,7 +32,7 @@ func TestALimitedClientImportsItsBooks(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	plan, err := Check(ctx, signed{b, "ann"}, file, "ann", false, nil)
+	plan, err := Check(ctx, signed{b, "ann"}, file, "ann", Options{}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +58,7 @@ func TestAHiddenPaymentIDIsRefused(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer file.Close()
-		_, err = Check(ctx, signed{b, "ann"}, file, "ann", false, nil)
+		_, err = Check(ctx, signed{b, "ann"}, file, "ann", Options{}, nil)
 		if (err != nil) != refused || refused && !strings.Contains(err.Error(), "E-ID") {
 			t.Errorf("%s: %v", id, err)
 		}

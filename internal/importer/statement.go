@@ -50,6 +50,9 @@ func (p *Plan) statement(e *bookfile.Entry, st *journal.Statement) {
 func (p *Plan) command(e *bookfile.Entry, n int, st *journal.Statement) {
 	p.statement(e, st)
 	st.Entry.Reference = cmp.Or(p.renamed[n], e.Reference)
+	if p.toSuspense[n] {
+		st.Entry.Postings[1].Account = bookfile.DefaultCounterAccount
+	}
 	if n < len(p.withID) && p.withID[n] {
 		st.Entry.ID = e.PaymentID
 	}

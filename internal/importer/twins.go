@@ -1,8 +1,6 @@
 package importer
 
 import (
-	"fmt"
-
 	"juno"
 	"juno/internal/bookfile"
 )
@@ -26,7 +24,7 @@ func (c *checker) checkTwin(r *row) error {
 			switch {
 			case c.isClaimed(twin.usedAt):
 			case r.Date == c.firstDay:
-				c.twins.add(r.Entry)
+				c.twins = append(c.twins, rowAt{r.n, r.DateCell})
 				return nil
 			default:
 				return c.file.Errorf(r.ReferenceCell, "%s entry %d of the ledger (%s) is equal to "+
@@ -40,13 +38,7 @@ func (c *checker) checkTwin(r *row) error {
 }
 
 func (c *checker) noteTwins() {
-	if c.twins.count == 0 {
-		return
-	}
-	note := fmt.Sprintf("line %d is posted, although the ledger has an equal entry with another id",
-		c.lineOf(c.twins.first))
-	if c.twins.count > 1 {
-		note += fmt.Sprintf("; so are %d later ones", c.twins.count-1)
-	}
-	c.Notes = append(c.Notes, note+": if the bank changes its ids, import with --columns id=-")
+	c.noteTally(c.missingOf(c.twins),
+		"is posted, although the ledger has an equal entry with another id",
+		": if the bank changes its ids, import with --columns id=-")
 }

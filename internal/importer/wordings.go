@@ -4,10 +4,11 @@ import "juno/internal/bookfile"
 
 // findOtherWordings finds the missing rows that the ledger has with a description from other
 // columns, so that correcting --columns adds nothing.
-func (c *checker) findOtherWordings(chunk []bookfile.Entry, known []bool) error {
+func (c *checker) findOtherWordings(chunk []bookfile.Entry, n int) error {
 	if !c.books.derived {
 		return nil
 	}
+	known := c.known[n:]
 	series := map[int][]bookfile.Series{}
 	var all []bookfile.Series
 	for i := range chunk {
@@ -31,12 +32,12 @@ func (c *checker) findOtherWordings(chunk []bookfile.Entry, known []bool) error 
 			if known[i] || len(c.found[s]) == 0 {
 				continue
 			}
-			r := c.rowOf(&chunk[i], c.Entries+i)
+			r := c.rowOf(&chunk[i], n+i)
 			if k := c.free(s, func(k *candidate) bool {
 				other := k.id != "" && r.hasRealID() && k.id != r.ID
 				return !other && (k.own || c.sameMoney(k.held, r.Entry, &r.st))
 			}); k != nil {
-				known[i] = c.claim(k.at())
+				c.claimFor(n+i, k.at())
 				c.reworded.add(r.Entry)
 			}
 		}

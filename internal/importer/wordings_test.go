@@ -96,7 +96,8 @@ func TestRowsAreCountedByRule(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	plan, err := Check(t.Context(), signed{newBench(t), "bank"}, file, "bank", true, nil)
+	plan, err := Check(t.Context(), signed{newBench(t), "bank"}, file, "bank",
+		Options{Create: true}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -271,8 +271,8 @@ func (w *world) importOne(p *payment) verdict {
 		goClient
 	}{w.local, w.embedded}
 	// Also in an open ledger, only --create makes an account of a name in a file.
-	create := w.local.Genesis().Open && strings.Contains(p.source+p.target, "-no-pay")
-	plan, err := importer.Check(w.ctx, ledger, file, signer, create, nil)
+	o.Create = w.local.Genesis().Open && strings.Contains(p.source+p.target, "-no-pay")
+	plan, err := importer.Check(w.ctx, ledger, file, signer, o, nil)
 	if err != nil {
 		return verdictIn(err.Error())
 	}

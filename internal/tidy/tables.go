@@ -78,6 +78,7 @@ var arrows = map[string]string{
 	"internal/scope":       ".",
 	"internal/reading":     ". internal/query internal/scope",
 	"internal/journal":     ". internal/replay internal/syntax internal/scope",
+	"internal/imports":     ". internal/journal",
 	"internal/written":     "",
 	"internal/payment":     ". internal/syntax",
 	"internal/command":     ". internal/journal internal/syntax internal/written",
@@ -94,14 +95,14 @@ var arrows = map[string]string{
 	"internal/cpuid":          "",
 	"internal/sha":            "internal/cpuid",
 
-	"db/internal/books":   ". internal/journal",
+	"db/internal/books":   ". internal/imports internal/journal",
 	"db/internal/history": ".",
 	"db/internal/columns": ". internal/budget internal/effects internal/journal internal/stored " +
 		"vfs",
 	"db/internal/vector": ". db/internal/columns internal/budget internal/journal " +
 		"internal/sql/emit internal/sql/numbers internal/sql/tree internal/sql/types",
 	"db/sql": ". db/internal/books db/internal/columns db/internal/vector " +
-		"internal/budget internal/heap internal/journal internal/optional " +
+		"internal/budget internal/heap internal/imports internal/journal internal/optional " +
 		"internal/query internal/sql/builtin internal/sql/emit internal/sql/parse " +
 		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema " +
 		"internal/sql/times internal/sql/tree internal/sql/types internal/sql/writes " +
@@ -120,7 +121,7 @@ var arrows = map[string]string{
 		"internal/inodes internal/journal internal/owner internal/stored vfs",
 	"db/internal/views": ". db/hopper db/internal/books db/internal/columns db/internal/store " +
 		"db/sql db/state internal/budget internal/cost internal/effects internal/journal " +
-		"internal/query internal/replay internal/scope internal/syntax",
+		"internal/imports internal/query internal/replay internal/scope internal/syntax",
 	"db/internal/compare": ". db/internal/columns db/internal/history db/internal/store " +
 		"db/state vfs",
 	"cluster/consensus": ". internal/cost internal/optional",
@@ -188,7 +189,8 @@ var arrows = map[string]string{
 	"remote":         ". client cluster/client datadir",
 	"cluster/client": ". client cluster/rpc",
 	"cluster/raft":   ". cluster/consensus",
-	"internal/importer": ". internal/bookfile internal/iso4217 internal/journal " +
+	"internal/importer": ". internal/bookfile internal/imports internal/iso4217 " +
+		"internal/journal " +
 		"internal/lookalike internal/payment internal/scope internal/submit internal/syntax",
 	"internal/exporter": ". internal/query",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.

@@ -54,6 +54,7 @@ type Reference struct {
 	LogIndex, ReversedBy juno.Index
 	Digest               journal.Digest
 	Postings             []journal.Posting // of its entry; none for a group
+	Date                 journal.Date      // the commit day if it is not stored
 }
 
 // Balance is what an account held in one currency at the end of an accounting date.

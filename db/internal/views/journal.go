@@ -197,7 +197,10 @@ func (v *View) References(names books.Keys) (sql.Cursor[books.Reference], error)
 		row = books.Reference{
 			Actor: string(client), Reference: string(reference),
 			LogIndex: ref.Entry(), ReversedBy: ref.ReversedBy, Digest: ref.Content,
-			Postings: ref.Postings,
+			Postings: ref.Postings, Date: ref.Date,
+		}
+		if row.Date == 0 && ref.Posted == 0 {
+			row.Date = journal.DateOf(ref.Time)
 		}
 		return &row, nil
 	}

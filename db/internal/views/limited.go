@@ -224,11 +224,12 @@ func (l *limitedView) References(names books.Keys) (sql.Cursor[books.Reference],
 	}
 	all, err := l.v.References(names)
 	rows, err := filtered(l, all, err, func(r *books.Reference) (books.Reference, bool) {
-		inside := len(r.Postings) > 0 && !slices.ContainsFunc(r.Postings,
+		shown := slices.DeleteFunc(slices.Clone(r.Postings),
 			func(p journal.Posting) bool { return !l.scope.Covers(p.Account) })
+		inside := len(shown) > 0 && len(shown) == len(r.Postings)
 		return books.Reference{
 			Actor: l.client(r.Actor), Reference: r.Reference, LogIndex: r.LogIndex,
-			ReversedBy: r.ReversedBy, Digest: r.Digest,
+			ReversedBy: r.ReversedBy, Digest: r.Digest, Date: r.Date, Postings: shown,
 		}, inside || l.scope.Owns(r.Actor)
 	})
 	if err != nil {

@@ -1,0 +1,94 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+
+	"juno"
+	"juno/internal/bookfile"
+	"juno/internal/cli"
+	"juno/internal/importer"
+)
+
+var reconcileVerb = cli.Verb{
+	Name:    "reconcile",
+	Summary: "compare a bank statement with the books",
+	Help: `  juno reconcile books statement.csv --account assets:bank
+  juno reconcile --connect cluster statement.ofx --rules bank.rules
+
+Reads and matches FILE as juno import does, and writes nothing. Prints the balance at the bank and
+in the books, the rows that are only at the bank, and the postings that are only in the books. The
+exit code is 0 if these explain the difference, and 1 if not, or if the file has no balance.
+`,
+	Args: "[DIR] FILE",
+	Setup: func(set *flag.FlagSet) cli.Action {
+		var i importCall
+		i.declare(set)
+		return i.reconcile
+	},
+}
+
+func (i *importCall) reconcile(ctx context.Context, c cli.Console, words []string) (err error) {
+	path, name, err := place(words, i.connect, "FILE")
+	if err != nil {
+		return err
+	}
+	file, o, err := i.read(ctx, c, path, name)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	o.DryRun = true
+	ledger, client, closeLedger, err := i.open(ctx, c, path, &o)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, closeLedger()) }()
+	all, err := importer.Reconcile(ctx, ledger, file, client, o)
+	if err != nil {
+		return fmt.Errorf("%s: %w", name, err)
+	}
+	for _, r := range all {
+		if !printReconciliation(c.Out, &r) {
+			err = cli.Exit(1)
+		}
+	}
+	return err
+}
+
+// printReconciliation reports whether the open items explain the difference.
+func printReconciliation(w io.Writer, r *importer.Reconciliation) bool {
+	money := func(a juno.Amount) string { return bookfile.Money(a, r.Currency) }
+	const balance = "%-12s %16s"
+	fmt.Fprintf(w, "%s, %s to %s\n", r.Account, r.From, r.To)
+	if r.Bank != nil {
+		fmt.Fprintf(w, balance+"\n", "bank", money(*r.Bank))
+	}
+	fmt.Fprintf(w, balance+"\n", "books", money(r.Books))
+	for i, items := range [][]importer.OpenItem{r.OnlyAtBank, r.OnlyInBooks} {
+		if len(items) > 0 {
+			fmt.Fprintln(w, [...]string{"only at the bank:", "only in the books:"}[i])
+		}
+		for _, item := range items {
+			if item.Memo != "" {
+				item.Name += ": " + item.Memo
+			}
+			fmt.Fprintf(w, balance+"  %s\n", "  "+item.Date.String(),
+				money(item.Amount), printable(item.Name))
+		}
+	}
+	switch {
+	case r.Bank == nil:
+		fmt.Fprintln(w, "not reconciled: the file has no balance")
+	case r.Unexplained.Sign() != 0:
+		fmt.Fprintf(w, "not reconciled: %s are unexplained; %s\n", money(r.Unexplained.Abs()),
+			r.Cause)
+	default:
+		fmt.Fprintln(w, "reconciled")
+		return true
+	}
+	return false
+}

@@ -1,0 +1,110 @@
+package bookfile
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"io"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// What a statement says about the books, beside its entries.
+
+func (f *File) hash(data *io.SectionReader) error {
+	h := sha256.New()
+	_, err := io.Copy(h, io.NewSectionReader(data, 0, data.Size()))
+	f.Digest = hex.EncodeToString(h.Sum(nil))
+	return err
+}
+
+// Account returns the account that an option names as that of a statement, or "".
+func (f *File) Account() string {
+	if f.Shape != Statement {
+		return ""
+	}
+	return f.options.account
+}
+
+// Selection names the part of the file that options chose to read; it is empty if none did.
+func (f *File) Selection() string {
+	return strings.ToLower(f.options.sheet + f.options.bankAccount)
+}
+
+// Prepended returns how many entries precede those of the rows.
+func (f *File) Prepended() int { return len(f.prepended) }
+
+// Opening is the balance of an account before the rows of a statement.
+type Opening struct {
+	Account, Currency string
+	Amount            juno.Amount // a debit is positive
+	// From and Through are the days of the first and the last balance that the file dates, or 0.
+	From, Through Date
+}
+
+// Openings returns those that follow from the balances of a statement.
+func (f *File) Openings() (all []Opening, err error) {
+	for _, c := range f.chains {
+		if !c.known && len(f.chains) == 1 {
+			if err := f.openByClosing(&c); err != nil {
+				return nil, err
+			}
+		}
+		if f.owed {
+			c.opening = c.opening.Neg()
+		}
+		if c.known {
+			all = append(all, Opening{Account: c.account, Currency: c.currency, Amount: c.opening})
+		}
+	}
+	for _, b := range f.Balances {
+		if len(f.order)+len(all) == 0 && f.options.account != "" && !f.options.negate {
+			all = append(all, Opening{f.options.account, b.Currency, b.Amount, b.Date, b.Date})
+		}
+		for i := range all {
+			if all[i].Currency == b.Currency && !b.Opening {
+				all[i].Through = max(all[i].Through, b.Date)
+			}
+		}
+	}
+	return all, nil
+}
+
+// openByClosing takes the opening balance of a chain from the only closing balance of a file.
+func (f *File) openByClosing(c *chain) error {
+	i := slices.Index(f.kinds, closingRow)
+	if i < 0 || slices.Contains(f.kinds[i+1:], closingRow) {
+		return nil
+	}
+	var r row
+	if err := f.rows.read(i, &r); err != nil {
+		return err
+	}
+	stated := f.statedBalance(&r)
+	c.opening, c.known = minus(stated.Amount, c.moved), stated.present
+	return nil
+}
+
+// OtherAmounts returns the sizes of the amounts that the row of an entry has in ignored columns.
+func (f *File) OtherAmounts(e *Entry) (all []juno.Amount, err error) {
+	var r row
+	if err := f.rows.read(e.DateCell.row, &r); err != nil {
+		return nil, err
+	}
+	for i := range min(len(r.cells), len(f.columns)) {
+		if f.columns[i].role != roleNone {
+			continue
+		}
+		if a := f.ignoredAmount(&r, i); a.present && !a.Abs().Equal(e.Postings[0].Amount.Abs()) {
+			all = append(all, a.Abs())
+		}
+	}
+	return all, nil
+}
+
+// IsUncategorized reports whether neither a rule nor a cell chose the other side of a row.
+func (f *File) IsUncategorized(e *Entry) bool { return e.Category == len(f.options.rules)+1 }
+
+// IsOpening reports whether an entry is the opening balance of a statement.
+func (e *Entry) IsOpening() bool { return e.opening != "" }

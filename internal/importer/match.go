@@ -1,0 +1,512 @@
+package importer
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"unicode"
+
+	"juno"
+	"juno/internal/bookfile"
+	"juno/internal/journal"
+)
+
+// A missing row of a statement may be in the books all the same: as a payment that was booked by
+// hand, as the other side of a transfer, or from a file in another format. Rows and entries of one
+// amount are paired, and a pair becomes a match once something shows that it is one payment.
+
+// line is a missing row that has the amount of an item.
+type line struct {
+	n      int // its place in the file
+	cell   bookfile.Cell
+	date   journal.Date
+	amount juno.Amount
+	words  string // of its texts and its id
+	// text and id are the hashes that a link has.
+	text, id string
+	other    string // its other account; empty if nothing chose one
+
+	item    *item
+	certain bool
+	linked  bool // by an earlier import
+}
+
+// bucket has the items and the lines of one amount in a register, both in the order of their days.
+type bucket struct {
+	items []*item
+	lines []*line
+}
+
+func pair(l *line, it *item, certain bool) { l.item, it.line, l.certain = it, l, certain }
+
+func (l *line) unpair() { l.item.line, l.item = nil, nil }
+
+// matchRows compares a statement with the books. The rows that it matches become known.
+func (c *checker) matchRows(daysBefore int) error {
+	if c.file.Shape != bookfile.Statement {
+		return nil
+	}
+	if err := c.readRegisters(); err != nil {
+		return err
+	}
+	buckets, seeks := map[*register]map[string]*bucket{}, false
+	for _, g := range c.registerList {
+		if g.missing == 0 && g.opening == nil && daysBefore != outstandingDaysMax {
+			continue
+		}
+		if err := c.loadRegister(g, daysBefore); err != nil {
+			return err
+		}
+		buckets[g], seeks = g.buckets(), seeks || g.missing > 0 && len(g.items) > 0
+	}
+	if !seeks {
+		return nil
+	}
+	if err := c.findLines(buckets); err != nil {
+		return err
+	}
+	for _, g := range c.registerList {
+		if err := c.loadOthers(buckets[g]); err != nil {
+			return err
+		}
+		for _, b := range buckets[g] {
+			c.pairBucket(g, b)
+		}
+		if err := c.decidePairs(g); err != nil {
+			return err
+		}
+	}
+	return c.refuseOtherAmounts()
+}
+
+func (g *register) buckets() map[string]*bucket {
+	all := map[string]*bucket{}
+	for _, it := range g.items {
+		if it.void || it.amount.Sign() == 0 || it.stated && !g.spans(it.day) {
+			continue
+		}
+		key := it.amount.String()
+		if all[key] == nil {
+			all[key] = new(bucket)
+		}
+		all[key].items = append(all[key].items, it)
+	}
+	return all
+}
+
+func (g *register) spans(day journal.Date) bool { return g.first <= day && day <= g.last }
+
+// findLines puts the missing rows into the buckets of their amounts.
+func (c *checker) findLines(buckets map[*register]map[string]*bucket) error {
+	return c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
+		if c.known[n] || e.IsOpening() {
+			return nil
+		}
+		b := buckets[g][e.Postings[0].Amount.String()]
+		if b == nil {
+			return nil
+		}
+		l := &line{
+			n: n, cell: e.DateCell, date: journal.Date(e.Date), amount: e.Postings[0].Amount,
+			words: wordsOf(e.Memo + " " + e.ID), text: shortHash(wordsOf(e.Description())),
+		}
+		if e.ID != "" && !e.Counted {
+			l.id = shortHash(e.ID)
+		}
+		if !c.file.IsUncategorized(e) {
+			l.other = strings.Clone(e.Postings[len(e.Postings)-1].Account)
+		}
+		b.lines, g.lines = append(b.lines, l), append(g.lines, l)
+		return nil
+	})
+}
+
+// wordsOf returns the runs of letters and digits of a text in lower case, with a blank after each.
+func wordsOf(text string) string {
+	var b strings.Builder
+	for word := range strings.FieldsFuncSeq(strings.ToLower(text), func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r)
+	}) {
+		b.WriteString(word)
+		b.WriteByte(' ')
+	}
+	return b.String()
+}
+
+func shortHash(text string) string {
+	sum := sha256.Sum256([]byte(text))
+	return base64.RawURLEncoding.EncodeToString(sum[:6])
+}
+
+// pairBucket pairs lines and items, on the best evidence first. Each step takes linear time.
+func (c *checker) pairBucket(g *register, b *bucket) {
+	if len(b.lines) == 0 {
+		return
+	}
+	slices.SortStableFunc(b.lines, func(p, q *line) int { return cmp.Compare(p.date, q.date) })
+	b.pairLinked()
+	if c.options.Match == matchNone {
+		return
+	}
+	b.pairNamed(g.account, max(namedDaysMax, c.options.days()))
+	b.pairNear(b.lines, 0, func(it *item) bool { return it.stated })
+	near := func(lines []*line, fits func(*item) bool) {
+		for _, days := range []int{0, c.options.days()} {
+			b.pairNear(lines, days, func(it *item) bool { return !it.stated && fits(it) })
+		}
+	}
+	// Of rows with one amount, an entry takes that whose rule names the entry's other account.
+	byOther := b.linesByOther()
+	for _, other := range slices.Backward(slices.Sorted(maps.Keys(byOther))) {
+		near(byOther[other], func(it *item) bool {
+			return it.source != "" && (other == "" || covers(it.source, other)) ||
+				slices.Contains(it.accounts, other)
+		})
+	}
+	near(byOther[""], func(*item) bool { return true })
+	near(b.lines, func(*item) bool { return true })
+}
+
+func (b *bucket) linesByOther() map[string][]*line {
+	all := map[string][]*line{}
+	for _, l := range b.lines {
+		all[l.other] = append(all[l.other], l)
+	}
+	return all
+}
+
+// loadOthers reads the accounts of the entries for which rows of different categories compete.
+func (c *checker) loadOthers(buckets map[string]*bucket) error {
+	items := map[place]*item{}
+	var indexes []int64
+	for _, b := range buckets {
+		differs := func(l *line) bool { return l.other != b.lines[0].other }
+		if !slices.ContainsFunc(b.lines, differs) {
+			continue
+		}
+		for _, it := range b.items {
+			if !it.stated && it.source == "" {
+				items[it.place], indexes = it, append(indexes, it.index)
+			}
+		}
+	}
+	const query = "SELECT log_index, entry, reference, account FROM postings WHERE log_index"
+	return c.books.eachHeld(query, indexes, func(row []juno.Value) error {
+		if it := items[placeOf(row[0].Integer, row[1].Integer, row[2].Text)]; it != nil {
+			it.accounts = append(it.accounts, row[3].Text)
+		}
+		return nil
+	})
+}
+
+// queues has items under keys.
+type queues[K comparable] map[K][]*item
+
+// take returns the first item under a key that has no line and is not dated before a day.
+func (q queues[K]) take(key K, from journal.Date) *item {
+	all := q[key]
+	for len(all) > 0 && (all[0].line != nil || all[0].day < from) {
+		all = all[1:]
+		q[key] = all
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	return all[0]
+}
+
+// pairLinked finds the rows that an earlier import has linked: by their id if both have one, and
+// else by their description.
+func (b *bucket) pairLinked() {
+	type key struct {
+		date     journal.Date
+		text, id string
+	}
+	const noID = "-"
+	q := queues[key]{}
+	for _, it := range b.items {
+		for _, l := range it.links {
+			exact := key{l.date, l.text, noID}
+			if l.id != "" {
+				exact = key{date: l.date, id: l.id}
+			}
+			loose := key{date: l.date, text: l.text}
+			q[exact], q[loose] = append(q[exact], it), append(q[loose], it)
+		}
+	}
+	for step := 0; step < 2 && len(q) > 0; step++ {
+		for _, l := range b.lines {
+			keys := [...]key{{date: l.date, id: l.id}, {l.date, l.text, noID}}
+			if l.id == "" {
+				keys = [...]key{keys[1], {date: l.date, text: l.text}}
+			}
+			if it := q.take(keys[step], 0); it != nil && l.item == nil {
+				pair(l, it, true)
+				l.linked = true
+			}
+		}
+	}
+}
+
+// nameWordsMax bounds the words of a reference that a row's text is searched for.
+const nameWordsMax = 8
+
+// pairNamed finds the rows whose text has the reference of an entry. A reference without a digit,
+// or of fewer than three characters, may be there by chance.
+func (b *bucket) pairNamed(account string, days int) {
+	q, longest := queues[string]{}, 0
+	for _, it := range b.items {
+		name := wordsOf(strings.TrimPrefix(it.reference, account+"/"))
+		if len(name) > len("ab ") && strings.ContainsAny(name, "0123456789") {
+			q[name], longest = append(q[name], it), max(longest, strings.Count(name, " "))
+		}
+	}
+	for _, l := range b.lines {
+		from := addDays(l.date, -days)
+		for rest := l.words; rest != "" && len(q) > 0; _, rest, _ = strings.Cut(rest, " ") {
+			for end, n := 0, 0; l.item == nil && end < len(rest) &&
+				n < min(longest, nameWordsMax); n++ {
+				end += strings.IndexByte(rest[end:], ' ') + 1
+				it := q.take(rest[:end], from)
+				if it != nil && (it.day == l.date ||
+					!it.stated && daysBetween(l.date, it.day) <= days) {
+					pair(l, it, true)
+				}
+			}
+		}
+	}
+}
+
+// pairNear gives each free one of some lines the earliest free item that fits, at most some days
+// from it.
+func (b *bucket) pairNear(lines []*line, days int, fits func(*item) bool) {
+	rest := b.items
+	for _, l := range lines {
+		for l.item == nil && len(rest) > 0 {
+			it := rest[0]
+			if it.line == nil && fits(it) {
+				gap := daysBetween(l.date, it.day)
+				if gap > days {
+					break
+				}
+				if gap >= -days {
+					pair(l, it, false)
+				}
+			}
+			rest = rest[1:]
+		}
+	}
+}
+
+// decidePairs makes the certain pairs of a register matches, and reports the others.
+func (c *checker) decidePairs(g *register) error {
+	g.dropCleared()
+	if err := c.confirmTransfers(g); err != nil {
+		return err
+	}
+	g.confirmOverlap()
+	g.confirmByBalances()
+	for _, l := range g.lines {
+		switch {
+		case l.item == nil:
+		case !l.certain && c.options.Match != matchAll:
+			c.doubts = append(c.doubts, doubt{l.cell, l.item, g})
+			l.unpair()
+		default:
+			c.known[l.n], g.missing = true, g.missing-1
+			if !l.linked {
+				c.Matched++
+			}
+		}
+	}
+	return nil
+}
+
+// dropCleared parts the pairs whose entries the bank's opening balance includes.
+func (g *register) dropCleared() {
+	if g.opening == nil {
+		return
+	}
+	before := func(it *item) bool {
+		return (it.line == nil || !it.line.certain) &&
+			(it.day < g.first || it.stated && !it.void && it.day == g.first)
+	}
+	gap := plus(minus(g.start, *g.opening), g.settledBefore())
+	for _, it := range g.items {
+		if before(it) {
+			gap = plus(gap, it.amount)
+		}
+	}
+	for _, it := range g.items {
+		if gap.Sign() == 0 && it.line != nil && before(it) {
+			it.line.unpair()
+		}
+	}
+}
+
+// confirmTransfers confirms the pairs whose entry a statement of another account has posted, if the
+// row's rules name that account or none. The first posting of an entry tells that account if no
+// record does.
+func (c *checker) confirmTransfers(g *register) error {
+	var unrecorded []*line
+	var indexes []int64
+	for _, l := range g.lines {
+		switch it := l.item; {
+		case it == nil || l.certain || it.stated:
+		case it.source != "":
+			l.certain = l.other == "" || covers(it.source, l.other)
+		case l.other == "" || c.books.runAt(it.index, it.actor) != nil:
+		case strings.HasPrefix(it.reference, l.other+"/"):
+			l.certain = true
+		case strings.HasPrefix(it.reference, "import:") &&
+			slices.Contains([]string{"asset", "liability"}, bookfile.KindOf(l.other)):
+			unrecorded, indexes = append(unrecorded, l), append(indexes, it.index)
+		}
+	}
+	entries, err := c.books.heldAt(indexes)
+	for _, l := range unrecorded {
+		postings := entries[l.item.usedAt].postings
+		l.certain = len(postings) > 0 && postings[0].Account == l.other
+	}
+	return err
+}
+
+// confirmOverlap confirms the pairs with the entries of other statements, if these are the same
+// days in another format: the pairs have several days and amounts, and nothing lies between them
+// that only one side has.
+func (g *register) confirmOverlap() {
+	var pairs []*line
+	from, to, amounts, alone := lastDate, journal.Date(0), false, maps.Clone(g.missingOn)
+	for _, l := range g.lines {
+		if l.item == nil {
+			continue
+		}
+		alone[l.date]--
+		if l.item.stated && !l.linked {
+			pairs, from, to = append(pairs, l), min(from, l.date), max(to, l.date)
+			amounts = amounts || !l.amount.Equal(pairs[0].amount)
+		}
+	}
+	if !amounts || from == to || slices.ContainsFunc(g.items, func(it *item) bool {
+		return it.stated && !it.void && it.line == nil && g.first < it.day && it.day < g.last
+	}) {
+		return
+	}
+	for day, rows := range alone {
+		if from < day && day < to && rows > 0 {
+			return
+		}
+	}
+	for _, l := range pairs {
+		l.certain = true
+	}
+}
+
+// confirmByBalances confirms the pairs up to the last day on which the books agree with the file if
+// all pairs are matches. Without one of them they would differ by its amount.
+func (g *register) confirmByBalances() {
+	if g.opening == nil {
+		return
+	}
+	var agreed journal.Date
+	gaps := g.gaps()
+	for i, gap := range gaps {
+		switch {
+		case gap.amount.Sign() != 0:
+		case i+1 < len(gaps):
+			agreed = addDays(gaps[i+1].day, -1)
+		default:
+			agreed = g.last
+		}
+	}
+	for _, l := range g.lines {
+		l.certain = l.certain || l.item != nil && max(l.date, l.item.day) <= agreed
+	}
+}
+
+// doubt is a row that is posted, although an entry may be the same payment.
+type doubt struct {
+	cell     bookfile.Cell
+	item     *item
+	register *register
+}
+
+// doubtsMax is how many of them are named one by one.
+const doubtsMax = 10
+
+func (c *checker) noteDoubts() {
+	for _, d := range c.doubts[:min(len(c.doubts), doubtsMax)] {
+		c.Notes = append(c.Notes, fmt.Sprintf("line %d is posted, and may be %s: %s on %s",
+			c.lineOf(d.cell), d.item.name(), bookfile.Money(d.item.amount, d.register.currency),
+			d.item.day))
+	}
+	if more := len(c.doubts) - doubtsMax; more > 0 {
+		c.Notes = append(c.Notes, fmt.Sprintf("so are %d further rows", more))
+	}
+	if len(c.doubts) > 0 && c.atomic {
+		c.Notes[len(c.Notes)-1] += "; --match all links such rows, after --undo if they are posted"
+	}
+	if c.Matched > 0 && !c.atomic {
+		c.Notes = append(c.Notes, fmt.Sprintf("matched rows are not linked below rules version "+
+			"%d, so another statement can match their entries again", juno.RulesAtomic))
+	}
+}
+
+func (p place) name() string {
+	if p.reference == "" || bookfile.IsDerived(p.reference) {
+		return fmt.Sprintf("entry %d", p.index)
+	}
+	return fmt.Sprintf("entry %d (%s)", p.index, p.reference)
+}
+
+// refuseOtherAmounts refuses a file whose rows another statement has posted with the amounts of a
+// column that is now ignored. One such row among others may be chance.
+func (c *checker) refuseOtherAmounts() error {
+	type key struct {
+		*register
+		day  journal.Date
+		size string
+	}
+	items, missing := map[key]*item{}, 0
+	for _, g := range c.registerList {
+		missing += g.missing
+		for _, it := range g.items {
+			if it.stated && !it.void && it.line == nil && g.spans(it.day) {
+				items[key{g, it.day, it.amount.Abs().String()}] = it
+			}
+		}
+	}
+	if len(items) == 0 || missing == 0 || c.options.Match == matchNone {
+		return nil
+	}
+	var found tally
+	var first *item
+	err := c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
+		if c.known[n] {
+			return nil
+		}
+		sizes, err := c.file.OtherAmounts(e)
+		for _, size := range sizes {
+			if it := items[key{g, journal.Date(e.Date), size.String()}]; it != nil {
+				first = cmp.Or(first, it)
+				found.add(e)
+				break
+			}
+		}
+		return err
+	})
+	if err != nil || found.count < min(2, missing) {
+		return err
+	}
+	remedy := "reverse the entry if it is wrong"
+	if r := c.books.runAt(first.index, first.actor); r != nil {
+		remedy += ", or its import with " + c.undoLine(r)
+	}
+	return c.file.Errorf(found.first, "%s %s of the ledger has the day of this row, and the "+
+		"amount of a column that is ignored: %s; --match none posts the row all the same",
+		juno.CodeReference, first.name(), remedy)
+}

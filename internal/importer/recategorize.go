@@ -1,0 +1,138 @@
+package importer
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/bookfile"
+	"juno/internal/journal"
+)
+
+// An entry never changes, so a row gets another category by a move: an entry between its other
+// accounts, whose reference names the entry of the row. The row's own account is left alone.
+
+const movePrefix = "import:moved:"
+
+func isMove(reference string) bool { return strings.HasPrefix(reference, movePrefix) }
+
+// moveStem returns the references of the moves of an entry, without their numbers.
+func moveStem(of usedAt) string {
+	return fmt.Sprintf("%s%d:%s:", movePrefix, of.index, shortHash(of.reference))
+}
+
+// loadMoves returns all moves, by their stems.
+func (b *books) loadMoves() (map[string][]*stored, error) {
+	moves := map[string][]*stored{}
+	return moves, b.each(storedWhere+"starts_with(reference, ?)", readStored(func(s *stored) {
+		stem := s.reference[:strings.LastIndexByte(s.reference, ':')+1]
+		moves[stem] = append(moves[stem], s)
+	}), movePrefix)
+}
+
+// openDate returns a date, or the first open one if the books are closed on it.
+func (b *books) openDate(date journal.Date) journal.Date {
+	if date > b.closed || b.closed == 0 {
+		return date
+	}
+	return addDays(b.closed, 1)
+}
+
+// planMoves plans a move for each known row whose entry has other accounts than the rules give.
+func (c *checker) planMoves() error {
+	if !c.options.Recategorize {
+		return nil
+	}
+	if c.file.Shape != bookfile.Statement {
+		return errors.New("--recategorize applies the rules of a statement, and the file is none")
+	}
+	moves, errMoves := c.books.loadMoves()
+	linked, err := c.linkedElsewhere()
+	if err = errors.Join(errMoves, err); err != nil {
+		return err
+	}
+	n := 0
+	return c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
+		var references []string
+		for i := range chunk {
+			if at, ok := c.entryOf[n+i]; ok {
+				references = append(references, at.reference)
+			}
+		}
+		entries := map[usedAt]*stored{}
+		err := eachIn(c.books, storedWhere+"reference"+inList, references,
+			readStored(func(s *stored) { entries[s.usedAt] = s }))
+		for i := 0; err == nil && i < len(chunk); i++ {
+			s := entries[c.entryOf[n+i]]
+			if s == nil || !c.isEntryOfRow(s, &chunk[i]) {
+				continue
+			}
+			earlier := moves[moveStem(s.usedAt)]
+			// The statement of the other account has confirmed a transfer.
+			if !linked[s.index] &&
+				!slices.ContainsFunc(earlier, func(m *stored) bool { return linked[m.index] }) {
+				err = c.planMove(&chunk[i], s, earlier)
+			}
+		}
+		n += len(chunk)
+		return err
+	})
+}
+
+// isEntryOfRow reports whether an import, and not a person, chose the accounts of a row's entry.
+func (c *checker) isEntryOfRow(s *stored, e *bookfile.Entry) bool {
+	own := e.Postings[0].Account
+	return s.postings[0].Account == own && (strings.HasPrefix(s.reference, "import:") ||
+		strings.HasPrefix(s.reference, own+"/"))
+}
+
+// planMove plans what takes the entry of a row, with its earlier moves, to the row's accounts.
+func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) error {
+	if _, err := c.meetInSuspense(e); err != nil {
+		return err
+	}
+	row := e.Postings[0]
+	postings := slices.Clone(e.Postings)
+	for _, held := range append([]*stored{s}, earlier...) {
+		for _, p := range held.postings {
+			i := slices.IndexFunc(postings, func(q bookfile.Posting) bool {
+				return q.Account == p.Account && q.Currency == p.Currency
+			})
+			if i < 0 {
+				i, postings = len(postings), append(postings, row)
+				postings[i].Account, postings[i].Currency = p.Account, p.Currency
+				postings[i].Amount = juno.Amount{}
+			}
+			if held.reversedBy == 0 {
+				postings[i].Amount = plus(postings[i].Amount, p.Change())
+			}
+		}
+	}
+	if postings[0].Amount.Sign() != 0 { // the entry is not the row alone
+		return nil
+	}
+	postings = slices.DeleteFunc(postings, func(p bookfile.Posting) bool {
+		return p.Amount.Sign() == 0
+	})
+	if len(postings) == 0 {
+		return nil
+	}
+	m := &bookfile.Entry{
+		Reference: fmt.Sprint(moveStem(s.usedAt), len(earlier)+1), Memo: e.Memo, Postings: postings,
+		Date: bookfile.Date(c.books.openDate(journal.Date(e.Date))), DateCell: e.DateCell,
+	}
+	var st journal.Statement
+	c.statement(m, &st)
+	st.Entry.ID = m.Reference // so that two clients do not both move the row
+	for i := range postings {
+		if err := c.checkPosting(&postings[i]); err != nil {
+			return err
+		}
+	}
+	c.countCategory(e)
+	c.follow(m, &st, nil)
+	c.moves, c.Moved = append(c.moves, st.String()), c.Moved+1
+	return nil
+}

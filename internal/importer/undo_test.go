@@ -1,0 +1,173 @@
+package importer
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"juno"
+)
+
+func (b *bench) undo(id, want string) {
+	b.t.Helper()
+	u, err := Undo(b.t.Context(), signed{b, "bank"}, "bank", id, false)
+	got := fmt.Sprintf("%d reversed, %d unlinked, %d late; %v %v", u.Reversed, u.Unlinked, u.Late,
+		u.Notes, err)
+	if !strings.Contains(got, want) {
+		b.t.Errorf("undo %s: %s, want %s", id, got, want)
+	}
+}
+
+func TestAnotherReadingIsUndoneFirst(t *testing.T) {
+	for _, c := range [][4]string{
+		{"Date,ID,Amount\n03/04/2025,T1,-40\n", "date-order mdy", "date-order dmy", "2025-04-03"},
+		{"Date,Amount\n03/04/2025,-40\n", "date-order mdy", "date-order dmy", "2025-04-03"},
+		{"Date,Amount\n2025-04-03,40\n", "", "negate", "2025-04-03"},
+		{"Date,Amount\n2025-04-03,40\n", "", "unmarked out", "2025-04-03"},
+		{"Date,Amount\n2025-04-03,-40.000\n", "decimal ,", "decimal .", "2025-04-03"},
+		{"Date,Amount\n2025-04-03,-40\n", "currency EUR", "", "2025-04-03"},
+		{
+			"Date,Amount,Balance\n03/04/2025,-50,-40\n", "date-order mdy; post-opening",
+			"date-order dmy; post-opening", "2025-04-03",
+		},
+	} {
+		b := newShop(t)
+		b.want(c[0], ofBank+"; "+c[1], " added, 0 known")
+		id := b.last
+		b.want(c[0], ofBank+"; "+c[2], "juno import DIR --undo "+id)
+		for range 3 {
+			b.undo(id, "0 late; [] <nil>")
+			b.undo(id, "was undone before")
+			b.wantCells("SELECT count(*) FROM balances('2025-03-31')", "0")
+			b.wantBooks("")
+			b.want(c[0], ofBank+"; "+c[2], " added, 0 known")
+			id = b.last
+			b.want(c[0], ofBank+"; "+c[2], "0 added")
+			b.wantBooks("bank -40 suspense 40")
+		}
+		b.wantCells("SELECT DISTINCT date FROM journal WHERE reverses IS NULL AND "+
+			"reversed_by IS NULL", c[3])
+		b.wantCells("SELECT count(*), count(undone_by), count(DISTINCT digest) FROM imports",
+			"4 3 1")
+	}
+}
+
+func TestAReversedEntryIsNotKnown(t *testing.T) {
+	for _, file := range []string{
+		march("02,Tea,-2;02,Tea,-2"), "Date,ID,Amount\n2025-03-02,a,-2\n2025-03-02,b,-2\n",
+	} {
+		b := newShop(t)
+		b.want(file, ofBank, "2 added")
+		first := b.cells("SELECT reference FROM journal LIMIT 1")
+		b.do(fmt.Sprintf("Reverse %q date 2025-03-02", first))
+		b.want(file, ofBank, "1 added, 1 known…posted again")
+		b.want(file, ofBank, "0 added, 2 known")
+		b.wantBooks("bank -4 suspense 4")
+	}
+}
+
+func TestARefundedPaymentIsNotMadeAgain(t *testing.T) {
+	b, file := newWallets(t), list("payment_id", "5,p 6,q")
+	b.want(file, "", "2 added")
+	id := b.last
+	b.do(`Reverse "p"`)
+	b.want(file, "", "0 added, 2 known")
+	b.undo(id, "1 reversed")
+	b.want(file, "", "2 added")
+	b.want(file, "", "0 added")
+	b.wantCells(received, "11")
+}
+
+func TestUndoRemovesLinks(t *testing.T) {
+	const tags = `SELECT "key", value FROM journal_tags`
+	b, file := newShop(t), march("02,inv-1,50;03,To savings,-30")
+	b.do(booked(`ref "inv-1"`, "03-01", 50))
+	b.want(file, ofBank+"; match savings -> assets:savings", "1 added…1 matched")
+	id := b.last
+	b.wantCells(tags, "cleared assets:bank "+id)
+	b.wantCells("SELECT account, signer, added, matched, known FROM imports",
+		"assets:bank bank 1 1 0")
+	b.wantCells("SELECT date, amount, reference, entry_date FROM import_links",
+		"2025-03-02 50 inv-1 2025-03-01")
+	b.want(march("03,From,30"), ofSavings, "1 matched")
+	b.do("CloseBooks 2025-03-05")
+	b.undo("nothing", "no import")
+	if _, err := Undo(t.Context(), signed{b, "ann"}, "ann", id, false); err == nil ||
+		!strings.Contains(err.Error(), "--as bank") {
+		t.Error(err)
+	}
+	b.undo(id, "1 reversed, 1 unlinked, 1 late; [rows of")
+	b.wantCells(tags+" WHERE value = '"+id+"'", "")
+	b.wantCells("SELECT date FROM journal WHERE reverses IS NOT NULL", "2025-03-06")
+	b.want(march("06,inv-1,50"), ofBank, "1 matched")
+}
+
+func TestUndoWhoseOutcomeWasLost(t *testing.T) {
+	b := newShop(t)
+	b.want(march("02,Tea,-2"), ofBank, "1 added")
+	b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {
+		b.send = nil
+		outcomes := submit(texts)
+		outcomes[0].Err = juno.ErrUnknown
+		return outcomes
+	}
+	b.undo(b.last, "1 reversed, 0 unlinked, 0 late; [] <nil>")
+	b.wantBooks("")
+}
+
+func TestRecategorize(t *testing.T) {
+	const moving = ofBank + "; recategorize; "
+	b, file := newShop(t), march("02,Current interest,1;03,Rent,-119")
+	b.want(file, ofBank+"; match rent -> rent", "2 added")
+	first := b.last
+	b.want(file, moving+`match \brent -> rent`, "0 added, 2 known…1 moved")
+	b.want(file, moving+`match \brent -> rent`, "0 moved")
+	b.wantBooks("bank -118 rent 119 suspense -1")
+	b.want(file, moving+"when out -> vat = 19/119, rent; when in -> sales", "2 moved")
+	b.wantBooks("bank -118 rent 100 sales -1 vat 19")
+	b.undo(b.last, "2 reversed")
+	b.wantBooks("bank -118 rent 119 suspense -1")
+	b.want(file, moving+"match rent -> rent", "1 moved")
+	b.wantBooks("bank -118 rent 118")
+	b.undo(first, "4 reversed")
+	b.wantBooks("")
+}
+
+func TestALimitedClientMatchesAndUndoes(t *testing.T) {
+	b := newShop(t)
+	b.do(`SetScope "ann" "ann"`)
+	for _, name := range []string{`"ann:bank"`, `"ann:other"`} {
+		b.do(`(create-account! `+name+` (any-of (client-guard "ann") (client-guard "bank")))`,
+			`SetAccount `+name+` floor none`)
+	}
+	b.do(`Post ref "p" date 2025-03-01 debit "ann:bank" 5 USD, credit "sales" 5 USD`)
+	b.want(march("02,Secret,1"), ofBank, "1 added")
+	ann, _ := b.Client("ann")
+	ctx, err := b.AsReader(t.Context(), ann.KeyID())
+	if err != nil {
+		t.Fatal(err)
+	}
+	file, o := b.read(march("02,A,5,5;03,B,-2,3"),
+		"account ann:bank; counter-account ann:other; strict")
+	defer file.Close()
+	for range 2 {
+		plan, err := Check(ctx, signed{b, "ann"}, file, "ann", o, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := plan.Apply(ctx, nil)
+		if err != nil || r.Added != 1 || plan.Matched != 1 {
+			t.Fatalf("%+v, %d matched, %v", r, plan.Matched, err)
+		}
+		b.want(march("02,A,5;03,B,-2"), "account ann:bank; counter-account ann:other",
+			"0 added, 2 known")
+		u, err := Undo(ctx, signed{b, "ann"}, "ann", r.IDs[0], false)
+		if err != nil || u.Reversed != 1 || u.Unlinked != 1 {
+			t.Fatalf("%+v, %v", u, err)
+		}
+	}
+	seen := &books{ctx: ctx, ledger: signed{b, "ann"}, client: "ann"}
+	if err := seen.load(); err != nil || len(seen.runs) != 2 {
+		t.Errorf("ann sees %d imports, %v", len(seen.runs), err)
+	}
+}
