@@ -135,6 +135,9 @@ func (l *Ledger) startRepaired(o *Options) error {
 			!errors.Is(err, wal.ErrCorrupt) && !errors.Is(err, optional.ErrDamaged) {
 			return err
 		}
+		if len(l.sources.addresses) == 0 && !l.sources.peers {
+			return l.explainDamage(err, damage)
+		}
 		if failure := l.repairStart(o); failure != nil {
 			return errors.Join(err, failure)
 		}

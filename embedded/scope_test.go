@@ -41,7 +41,7 @@ func TestEveryReadHonoursAScope(t *testing.T) {
 		"Request": request, "ExportTo": errorOf(l.ExportTo(ctx, io.Discard, false)),
 		"ExportPart": l.ExportPart(ctx, io.Discard, 0, at), "ProjectedHash": projected,
 		"Receipt": errorOf(l.Receipt(ctx, at)), "Snapshot": errorOf(l.Snapshot(ctx, nil)),
-		"Verify": errorOf(l.Verify(ctx, 0, 0, nil)),
+		"Verify": errorOf(l.Verify(ctx, 0, 0, nil)), "StartScrub": errorOf(l.StartScrub(ctx)),
 	}
 	for name, err := range refused {
 		if !errors.Is(err, scope.ErrForbidden) {
