@@ -65,7 +65,7 @@ func (d *disk) read() (n int64) {
 
 // after lets virtual time pass, and returns the report and the problem.
 func after(s *Scrubber, d time.Duration) (r juno.StorageReport, problem string) {
-	time.Sleep(d)
+	<-time.After(d)
 	synctest.Wait()
 	problem = s.Report(&r)
 	return r, problem
