@@ -15,6 +15,7 @@ import (
 	"juno/db/state"
 	"juno/internal/optional"
 	sqlquery "juno/internal/query"
+	"juno/vfs"
 	"juno/wal"
 )
 
@@ -47,7 +48,9 @@ type backfill struct {
 	done    chan struct{}
 
 	reached atomic.Uint64 // the newest entry that it has executed
-	problem atomic.Pointer[error]
+	// problem is why the last attempt has failed, until one gets beyond failedAt.
+	problem  atomic.Pointer[error]
+	failedAt atomic.Uint64
 
 	mu          sync.Mutex
 	checkpoints []juno.Index
@@ -69,13 +72,12 @@ func (s interimSource) Rebuilding() error {
 	b := s.backfill
 	text := fmt.Sprintf("entries 1 to %d are not held here yet: the history is being rebuilt from "+
 		"the archive, and has reached entry %d", s.FirstEntry()-1, b.reached.Load())
+	hint := "try again later, or ask another node"
 	if problem := b.problem.Load(); problem != nil {
 		text += "; " + (*problem).Error()
+		hint = "check the archive with juno verify, or ask another node"
 	}
-	return &juno.QueryError{
-		Message: text, Hint: "try again later, or ask another node", Offset: -1,
-		Code: sqlquery.StateUnavailable,
-	}
+	return &juno.QueryError{Message: text, Hint: hint, Offset: -1, Code: sqlquery.StateUnavailable}
 }
 
 // rebuilding returns the error of a read that needs the result of an entry that the backfill has
@@ -102,6 +104,7 @@ func (b *backfill) noteCheckpoint(index juno.Index) {
 func (l *Ledger) beginBackfill(progress juno.Progress) {
 	l.backfill.control.Lock()
 	defer l.backfill.control.Unlock()
+	l.publishBackfill("") // that of an earlier run
 	if l.isInterim(l.db()) && (!l.networked || l.readOnly) {
 		l.noteBackfill(l.attemptBackfill(context.Background(), progress))
 	}
@@ -166,9 +169,42 @@ func (l *Ledger) noteBackfill(err error) {
 	if q, ok := errors.AsType[*juno.QueryError](err); ok {
 		err = errors.New(q.Message)
 	}
+	l.backfill.failedAt.Store(l.backfill.reached.Load())
 	if before := l.backfill.problem.Swap(&err); before == nil || (*before).Error() != err.Error() {
 		l.warn(fmt.Sprintf("rebuilding the history: %v", err))
+		l.publishBackfill(err.Error())
 	}
+}
+
+// backfillProblemBytes bounds the text in the marker of an interim state.
+const backfillProblemBytes = 4096
+
+// publishBackfill writes a problem, or none, into the marker, where readers find it.
+func (l *Ledger) publishBackfill(problem string) {
+	if l.reader != nil || l.statePath() != l.interimPath() {
+		return
+	}
+	text := []byte(problem[:min(len(problem), backfillProblemBytes)])
+	if err := vfs.WriteFile(l.fsys, l.markerPath(), text); err != nil {
+		l.warn(err.Error())
+	}
+}
+
+// recallBackfill gives a reader the problem that the writer has published.
+func (l *Ledger) recallBackfill() {
+	if text, err := vfs.ReadFile(l.fsys, l.markerPath(), backfillProblemBytes); err == nil &&
+		len(text) > 0 {
+		l.backfill.problem.Store(new(errors.New(juno.Clean(string(text)))))
+	}
+}
+
+// backfillDamage says why the history cannot be rebuilt, or is empty.
+func (l *Ledger) backfillDamage() string {
+	problem := l.backfill.problem.Load()
+	if problem == nil || !l.isInterim(l.db()) {
+		return ""
+	}
+	return fmt.Sprintf("the history cannot be rebuilt: %v", *problem)
 }
 
 // attemptBackfill executes the history into state/, and makes that the state that serves.
@@ -224,8 +260,11 @@ func (l *Ledger) replayWhole(
 			return nil
 		}
 		return whole.Replay(ctx, end, func(_, _ juno.Index) {
-			l.backfill.problem.Store(nil)
-			l.backfill.reached.Store(uint64(whole.Applied()))
+			b, at := &l.backfill, uint64(whole.Applied())
+			b.reached.Store(at)
+			if at > b.failedAt.Load() && b.problem.Swap(nil) != nil {
+				l.publishBackfill("")
+			}
 			if progress != nil {
 				progress(int(whole.Applied()), int(to))
 			}

@@ -68,6 +68,9 @@ func (l *Ledger) storageReport() (s juno.StorageReport) {
 	if problem := l.reportScrub(&s); problem != "" {
 		open = append(open, problem)
 	}
+	if problem := l.backfillDamage(); problem != "" {
+		open = append(open, problem)
+	}
 	r := &l.damage
 	r.mu.Lock()
 	defer r.mu.Unlock()

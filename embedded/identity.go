@@ -103,5 +103,5 @@ func (l *Ledger) mayBeginLog() error {
 	if l.readOnly {
 		return fmt.Errorf("%w; %w", err, l.notWritable())
 	}
-	return l.advise(err, "put it back from a backup")
+	return l.advise(err, l.tailRemedy()+"put it back from a backup")
 }

@@ -87,7 +87,7 @@ func (l *Ledger) openBehind() (*db.Ledger, error) {
 }
 
 // openUpToLog opens a state that may be older than the log, such as a reader's copy, and brings it
-// up to the log through the archive. If that fails the state is gone.
+// up to the log through the archive. If that fails a reader's copy is gone.
 func (l *Ledger) openUpToLog() (*db.Ledger, error) {
 	log := l.newBackfillLog(context.Background())
 	whole, err := l.openWhole(l.statePath(), log)
@@ -96,8 +96,11 @@ func (l *Ledger) openUpToLog() (*db.Ledger, error) {
 			_ = whole.Close() // it has failed, or is deleted
 		}
 	}
+	if err != nil && l.reader != nil {
+		err = errors.Join(err, os.RemoveAll(l.statePath()))
+	}
 	if err != nil {
-		return nil, errors.Join(err, os.RemoveAll(l.statePath()))
+		return nil, err
 	}
 	log.serve()
 	return whole, nil

@@ -41,6 +41,7 @@ type Options struct {
 	Damage func(text string, repaired bool)
 	// RepairFrom names archives, exports, backups and directories of other nodes. Damaged entries
 	// of the log are looked for there, besides the archive of the settings. None is trusted.
+	// The only voter of a ledger also appends the certified entries that they have after its log.
 	RepairFrom []string
 	// Transport connects the node to the other members; nil: it is alone, and where others vote
 	// it waits for them without end.
@@ -164,10 +165,7 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 		return nil, err
 	}
 	l.prepareSources(&o)
-	if err := l.openLog(); err != nil {
-		return nil, err
-	}
-	if err := l.startRepaired(&o); err != nil {
+	if err := l.startComplete(&o); err != nil {
 		return nil, err
 	}
 	l.ready = true
@@ -178,6 +176,9 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 	l.beginBackfill(o.Progress)
 	l.watchSources()
 	l.scrubber = scrub.Start(l.scrubOptions())
+	if l.derived.baseLost.Load() {
+		l.scrubber.Request() // which writes the snapshots again
+	}
 	return l, nil
 }
 
@@ -285,12 +286,7 @@ func (l *Ledger) openLog() error {
 	if err := logswap.Finish(l.fsys, l.dir.LogPath()); err != nil {
 		return err
 	}
-	o := wal.Options{
-		FS: l.fsys, Dir: l.dir.LogPath(), Cluster: l.cluster, Held: l.heldPosition(),
-		Origin: l.dir.Genesis.Origin(), SegmentBytes: l.segmentBytes,
-		Fenced: fencedFromStart(l.dir.Genesis),
-	}
-	l.tolerateDamage(&o)
+	o := l.logOptions()
 	log, err := wal.OpenUnmended(o)
 	if errors.Is(err, wal.ErrNoLog) && o.Held == (juno.Pos{}) {
 		if err := l.mayBeginLog(); err != nil {
@@ -306,6 +302,16 @@ func (l *Ledger) openLog() error {
 		l.warn("the log ended in a write that was cut off: never acknowledged, and dropped")
 	}
 	return nil
+}
+
+func (l *Ledger) logOptions() wal.Options {
+	o := wal.Options{
+		FS: l.fsys, Dir: l.dir.LogPath(), Cluster: l.cluster, Held: l.heldPosition(),
+		Origin: l.dir.Genesis.Origin(), SegmentBytes: l.segmentBytes,
+		Fenced: fencedFromStart(l.dir.Genesis),
+	}
+	l.tolerateDamage(&o)
+	return o
 }
 
 func (l *Ledger) useLog(log *wal.Log, o wal.Options) {

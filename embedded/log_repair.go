@@ -205,10 +205,11 @@ func (l *Ledger) checkTail(o *Options) error {
 	}
 	err := fmt.Errorf("%w: %s may have lost entries after %d", wal.ErrCorrupt, l.dir.LogPath(),
 		l.log.wal().LastIndex())
-	alone := "put the log back from a copy"
+	alone := l.tailRemedy() + "put the log back from a copy"
 	if damage := l.log.wal().Damage(); len(damage) > 0 {
 		err = l.explainDamage(err, damage)
-		alone = "or " + cmp.Or((&wal.CorruptError{Reason: damage[0].Reason}).Remedy(), alone)
+		alone = "or " + cmp.Or((&wal.CorruptError{Reason: damage[0].Reason}).Remedy(),
+			"put the log back from a copy")
 	}
 	return l.advise(err, alone)
 }

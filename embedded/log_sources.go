@@ -56,15 +56,25 @@ func (l *Ledger) watchSources() {
 	})
 }
 
-// repairFromSources gives the log what the sources have of its damaged parts. A source that cannot
-// be read is a warning, since another may serve.
-func (l *Ledger) repairFromSources(ctx context.Context) (err error) {
+// repairFromSources gives the log what the sources have of its damaged parts.
+func (l *Ledger) repairFromSources(ctx context.Context) error {
 	l.sources.asking.Lock()
 	defer l.sources.asking.Unlock()
 	log := l.log.wal()
 	if len(log.Damage()) == 0 {
 		return nil
 	}
+	return l.withSources(ctx, func(opened []*salvage.Source) error {
+		if err := salvage.Fill(ctx, l.dir, log, opened); err != nil || l.sources.peers {
+			return err
+		}
+		return l.log.Repair()
+	})
+}
+
+// withSources calls f with the open sources. One that cannot be opened is a warning, since another
+// may serve.
+func (l *Ledger) withSources(ctx context.Context, f func([]*salvage.Source) error) (err error) {
 	var opened []*salvage.Source
 	for _, address := range l.sources.addresses {
 		s, failure := salvage.Open(ctx, address, l.cluster, l.warn)
@@ -75,8 +85,5 @@ func (l *Ledger) repairFromSources(ctx context.Context) (err error) {
 		defer func() { err = errors.Join(err, s.Close()) }()
 		opened = append(opened, s)
 	}
-	if err := salvage.Fill(ctx, l.dir, log, opened); err != nil || l.sources.peers {
-		return err
-	}
-	return l.log.Repair()
+	return f(opened)
 }

@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"juno/db"
+	"juno/internal/salvage"
 )
 
 // oldStateSuffix names the directory beside state/ that holds the last one that was replaced while
@@ -38,7 +39,7 @@ func (l *Ledger) rebuildState(o db.Options, cause error) (*db.Ledger, error) {
 	}
 	opened, err := db.Rebuild(o)
 	if errors.Is(err, db.ErrNoBase) && l.archive != nil {
-		return l.rebuildFromArchive()
+		return l.rebuildFromArchive(err)
 	}
 	if err == nil && shortened && l.archive == nil {
 		l.warn(fmt.Sprintf("the log was shortened, so history now begins at index %d: earlier "+
@@ -48,13 +49,34 @@ func (l *Ledger) rebuildState(o db.Options, cause error) (*db.Ledger, error) {
 }
 
 // rebuildFromArchive executes the dropped entries, where no snapshot is left to serve meanwhile.
-func (l *Ledger) rebuildFromArchive() (*db.Ledger, error) {
+func (l *Ledger) rebuildFromArchive(cause error) (*db.Ledger, error) {
 	if l.reader == nil {
 		if err := l.fsys.Remove(l.markerPath()); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
 		}
 	}
-	return l.openUpToLog()
+	start := l.Dropped()
+	l.archive.Pin(start-min(start, db.LogBehind), start) // see attemptBackfill
+	opened, err := l.openUpToLog()
+	if err != nil {
+		return nil, fmt.Errorf("%w; the archive does not replace it: %w", cause, err)
+	}
+	l.derived.baseLost.Store(true)
+	return opened, nil
+}
+
+// borrowArchive uses the first archive among the named sources as if it were that of the settings,
+// and reports whether there is one. Nothing runs yet.
+func (l *Ledger) borrowArchive() bool {
+	for _, address := range l.sources.addresses {
+		s, err := salvage.Open(l.derived.ctx, address, l.cluster, l.warn)
+		if err == nil && s.Close() == nil && s.IsArchive() {
+			l.settings.Archive = address
+			l.openArchive()
+			return true
+		}
+	}
+	return false
 }
 
 // moveState durably renames a state directory, replacing the target.

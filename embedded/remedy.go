@@ -42,6 +42,15 @@ func (l *Ledger) advise(err error, alone string) error {
 		"juno node recover CLIENTS NEWDIR %d", err, ErrPromises, l.dir.Path, l.id)
 }
 
+// tailRemedy is what to try first for a log that ends too early, if there is anything.
+func (l *Ledger) tailRemedy() string {
+	if !l.mayComplete() {
+		return ""
+	}
+	return fmt.Sprintf("an archive, export or backup with the later entries repairs it: juno "+
+		"scrub %s --from SOURCE; otherwise ", l.dir.Path)
+}
+
 // explainLog adds the remedy to the error of a log that cannot be opened.
 func (l *Ledger) explainLog(err error, held juno.Pos) error {
 	switch {
@@ -49,8 +58,8 @@ func (l *Ledger) explainLog(err error, held juno.Pos) error {
 		file := filepath.Join(l.dir.Path, heldName)
 		err = fmt.Errorf("%w; %s remembers entry %d: this log is an older copy, or its end is "+
 			"missing", err, file, held.Index)
-		return l.advise(err, fmt.Sprintf("put the newer log back, or to give up on purpose what "+
-			"is not in this one delete %s and %s", file, l.dir.StatePath()))
+		return l.advise(err, fmt.Sprintf("%sput the newer log back, or to give up on purpose "+
+			"what is not in this one delete %s and %s", l.tailRemedy(), file, l.dir.StatePath()))
 	case errors.Is(err, wal.ErrCorrupt):
 		alone := "put the log back from a copy, and see which entries are lost with: juno verify " +
 			l.dir.Path
@@ -70,11 +79,15 @@ func (l *Ledger) explainLog(err error, held juno.Pos) error {
 
 // explainState adds the remedy to the error of a computed state that has seen another log.
 func (l *Ledger) explainState(err error) error {
+	if errors.Is(err, db.ErrNoBase) && l.archive == nil {
+		return fmt.Errorf("%w; an archive that begins with entry 1 replaces it: juno scrub %s "+
+			"--from ARCHIVE", err, l.dir.Path)
+	}
 	if !errors.Is(err, db.ErrDiverged) {
 		return err
 	}
-	return l.advise(err, fmt.Sprintf("if %s was put back from a backup on purpose, delete %s to "+
-		"compute the state again from it", l.dir.LogPath(), l.dir.StatePath()))
+	return l.advise(err, fmt.Sprintf("%sif %s was put back from a backup on purpose, delete %s "+
+		"to compute the state again from it", l.tailRemedy(), l.dir.LogPath(), l.dir.StatePath()))
 }
 
 // checkPromises looks for a log that is older than the directory, where nothing else remembers: a

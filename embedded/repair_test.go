@@ -249,6 +249,29 @@ func TestLostTailObserves(t *testing.T) {
 	w.healed()
 }
 
+// No source makes up for what a voter among several has promised.
+func TestOlderLogOfAVoterStays(t *testing.T) {
+	w := newTown(t, 4, datadir.Options{})
+	w.submit(1, 10, juno.Single)
+	w.settle()
+	w.close(4)
+	log, older := filepath.Join(w.places[3].Path, "log"), filepath.Join(t.TempDir(), "log")
+	if err := copySparse(log, older); err != nil {
+		t.Fatal(err)
+	}
+	w.open(4)
+	w.submit(1, 10, juno.Single)
+	w.settle()
+	w.closeAll()
+	if err := errors.Join(os.RemoveAll(log), copySparse(older, log)); err != nil {
+		t.Fatal(err)
+	}
+	_, err := Open(w.places[3].Path, Options{RepairFrom: []string{w.places[0].Path}})
+	if !errors.Is(err, ErrPromises) || strings.Contains(err.Error(), "juno scrub") {
+		t.Errorf("got %v, want only the advice to replace the node", err)
+	}
+}
+
 // A ledger without peers opens unless its start needs the damaged entry.
 func TestDamagedAlone(t *testing.T) {
 	path := newLedger(t, true, "alice")

@@ -37,8 +37,11 @@ func (l *Ledger) scrubSnapshot(
 	ctx context.Context, cursor []byte, pace func(bytes int64) error,
 ) ([]byte, error) {
 	s, err := l.snapshotFrom(juno.Index(juno.NewDecoder(cursor).U64()))
-	if s == nil {
+	if err != nil {
 		return nil, err
+	}
+	if s == nil {
+		return nil, l.replaceMissingBase(ctx)
 	}
 	next := juno.AppendU64(nil, uint64(s.Index)+1)
 	file, _ := os.Stat(s.Path) // nil if it is missing
@@ -61,6 +64,30 @@ func (l *Ledger) scrubSnapshot(
 		}
 	}
 	return next, l.repairSnapshot(ctx, now, damage)
+}
+
+// replaceMissingBase takes a snapshot if a shortened log has none that it continues.
+func (l *Ledger) replaceMissingBase(ctx context.Context) error {
+	l.snapshots.mu.Lock()
+	defer l.snapshots.mu.Unlock()
+	start, dir := l.Dropped(), l.dir.SnapshotsPath()
+	if s, err := l.snapshotFrom(start); start == 0 || s != nil || err != nil {
+		return err
+	}
+	missing := fmt.Sprintf("%s has no snapshot of entry %d or a later one", dir, start)
+	l.damage.note(dir, missing)
+	if l.readOnly {
+		return nil
+	}
+	point, err := l.db().Checkpoint(ctx)
+	if err != nil {
+		return err
+	}
+	if _, err := l.writeSnapshot(ctx, point, nil); err != nil {
+		return err
+	}
+	l.damage.noteRepair(dir, fmt.Sprintf("snapshot %d replaces the missing one", point.Pos.Index))
+	return nil
 }
 
 // snapshotFrom returns the first snapshot at or after an index, or nil.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"time"
 
 	"juno"
@@ -29,6 +30,8 @@ type derivedRepairs struct {
 	// resuming says that the state may stand elsewhere than execution. backfill.executing guards
 	// it.
 	resuming bool
+	// baseLost says that no snapshot could begin the state.
+	baseLost atomic.Bool
 }
 
 // noteColumnDamage is db.Options.Rebuilding.

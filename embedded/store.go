@@ -78,6 +78,9 @@ func (l *Ledger) migrationProgress() juno.Progress {
 func (l *Ledger) openState() error {
 	l.temporary = newTemporaryFiles(l.fsys, l.temporaryPath())
 	tiered := l.archive != nil && l.dir.StatePath() == l.wholePath()
+	if !tiered && l.reader != nil {
+		l.recallBackfill()
+	}
 	if tiered && l.reader != nil && l.Dropped() > 0 {
 		opened, err := l.openUpToLog()
 		if err == nil {
@@ -92,6 +95,11 @@ func (l *Ledger) openState() error {
 	if errors.Is(err, db.ErrDamaged) || errors.Is(err, db.ErrBehind) ||
 		errors.Is(err, db.ErrDiverged) && l.log.wal().TailLost() {
 		opened, err = l.rebuildState(l.dbOptions(), err)
+	} else if errors.Is(err, db.ErrNoBase) && l.archive != nil {
+		opened, err = l.rebuildFromArchive(err)
+	}
+	if errors.Is(err, db.ErrNoBase) && l.archive == nil && l.borrowArchive() {
+		opened, err = l.rebuildFromArchive(err)
 	}
 	if err == nil {
 		opened, err = l.setAside(opened)

@@ -89,6 +89,19 @@ func TestTierOutlivesAllNodes(t *testing.T) {
 	w.openWithout(4)
 	eventually(t, "the history", func() bool { return w.nodes[3].FirstEntry() == 1 })
 	qs.check(t, w.nodes[3])
+
+	// A voter that has lost its state and every snapshot writes them again.
+	w.close(3)
+	spoilFiles(t, filepath.Join(w.places[2].Path, "snapshots", "*.state"), "zero")
+	if err := os.RemoveAll(filepath.Join(w.places[2].Path, "state")); err != nil {
+		t.Fatal(err)
+	}
+	w.openWithout(3)
+	qs.check(t, w.nodes[2])
+	eventually(t, "the snapshots", func() bool {
+		s := w.nodes[2].storageReport()
+		return s.Scrubs > 0 && s.Repaired > 0 && s.Damage == ""
+	})
 }
 
 // A node that falls so far behind that it needs a state transfer continues the history that it has.

@@ -149,9 +149,9 @@ var restoreVerb = cli.Verb{
   juno restore s3://bucket/ledgers elsewhere --keys saved   writable
 
 The archive is verified as it is restored, as in juno snapshot import. An archive with a gap, a
-damaged file or conflicting histories is refused with exit code 3. --from takes what is missing or
-damaged from another archive, an export, a backup or a node's directory. --partial restores the
-entries before a gap, and skips damaged files whose entries other files have.
+damaged file or conflicting histories is refused with exit code 3. --from takes missing, damaged
+and newer entries from another archive, an export, a backup or a node's directory. --partial
+restores the entries before a gap, and skips damaged files whose entries other files have.
 `,
 	Args:  "PLACE DIR",
 	Setup: setupRestore,
@@ -161,7 +161,7 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 	partial := set.Bool("partial", false,
 		"restore the entries before a gap, and skip damaged files that are not needed")
 	var others texts
-	set.Var(&others, "from", "a `source` of what is damaged in the archive; may be repeated")
+	set.Var(&others, "from", "a `source` of what the archive lacks; may be repeated")
 	return importFlags(set, func(
 		ctx context.Context, c cli.Console, words []string, o embedded.ImportOptions,
 	) error {
@@ -194,26 +194,41 @@ type restoration struct {
 func (r *restoration) run(
 	ctx context.Context, path string, o embedded.ImportOptions,
 ) (embedded.ImportInfo, error) {
-	var damage error
-	info, err := embedded.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
-		damage = r.read(ctx, to, o.Progress)
-		return damage
-	})
-	if !errors.Is(damage, snapshot.ErrCorrupt) || errors.Is(damage, archive.ErrConflict) ||
-		len(r.sources) == 1 && !r.partial {
-		return info, err
-	}
+	var info embedded.ImportInfo
 	var all []*salvage.Source
 	for _, place := range r.sources {
 		s, err := salvage.Open(ctx, place, r.ledger, warnTo(r.console))
+		if errors.Is(err, verify.ErrPin) && len(r.sources) == 1 {
+			break // reading the archive says what it has instead
+		}
 		if err != nil {
-			return info, err
+			return info, errors.New(err.Error()) // a wrong name is no verdict on the archive
 		}
 		defer s.Close()
 		all = append(all, s)
 	}
+	var damage, err error
+	if len(r.sources) == 1 {
+		info, err = embedded.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
+			damage = r.read(ctx, to, o.Progress)
+			return damage
+		})
+		if !errors.Is(damage, snapshot.ErrCorrupt) || !r.partial || len(all) == 0 {
+			return info, err
+		}
+	} else { // only this finds conflicts within the archive
+		audit := files.NewExportAudit(files.Options{
+			Pinned: r.ledger, HashOnly: true, StateBytesMax: o.StateBytesMax,
+		})
+		damage = r.read(ctx, audit, o.Progress)
+		_, _ = audit.Verdict(damage) // the import gives its own
+		err = damage
+	}
+	if errors.Is(damage, archive.ErrConflict) {
+		return info, err
+	}
 	return embedded.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
-		gap, err := salvage.Splice(ctx, all, to)
+		gap, err := salvage.Longest(ctx, all, to)
 		if err != nil || gap == nil {
 			return err
 		}

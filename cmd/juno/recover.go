@@ -14,6 +14,7 @@ import (
 	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/cosign"
+	"juno/internal/salvage"
 	"juno/internal/successor"
 	"juno/verify"
 )
@@ -67,7 +68,7 @@ any administrator halt the old ledger permanently.
 			Help: `  juno recover seed node2 node
 
 At least one node must be seeded before its first start. The others fetch the history from it.
-Further sources supply what is damaged in the first.
+Further sources supply what the first lacks.
 `,
 			Setup: cli.NoFlags(seedNode),
 		},
@@ -137,7 +138,7 @@ func inspectSources(ctx context.Context, c cli.Console, words []string) error {
 			return err
 		}
 		printSources(c, current)
-		printHead(c, dir, best.Head)
+		printHead(c, dir, best.Head, current)
 	}
 	return lost
 }
@@ -159,11 +160,11 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		plan, err := planRecovery(ctx, c, dir.Genesis, from, members, *with)
+		plan, sources, err := planRecovery(ctx, c, dir.Genesis, from, members, *with)
 		if err != nil {
 			return err
 		}
-		printRecovery(c, dir, plan)
+		printRecovery(c, dir, plan, sources)
 		keys, err := cosign.AdminKeys(dir.Path, words(*by), plan.Head.Members)
 		if err != nil {
 			return err
@@ -183,21 +184,23 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 // planRecovery returns a new plan, or the one in a file if it is what the other arguments say.
 func planRecovery(
 	ctx context.Context, c cli.Console, g *juno.Genesis, from, members []string, with string,
-) (*successor.Plan, error) {
+) (plan *successor.Plan, sources []*successor.Source, err error) {
 	nodes, err := readRequests(members)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	sources, best, err := openSources(ctx, c, g, from)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	printSources(c, sources)
 	now := juno.Millis(time.Now().UnixMilli())
 	if with == "" {
-		return successor.NewPlan(g, best.Head, nodes, now)
+		plan, err = successor.NewPlan(g, best.Head, nodes, now)
+	} else {
+		plan, err = successor.ReadPlan(g, with, best, nodes, now)
 	}
-	return successor.ReadPlan(g, with, best, nodes, now)
+	return plan, sources, err
 }
 
 func setupAdopt(set *flag.FlagSet) cli.Action {
@@ -248,13 +251,35 @@ func openSuccessor(path string) (*datadir.Directory, error) {
 	return dir, err
 }
 
+// openSeed returns the first of some sources that reaches an entry, or else the last.
+func openSeed(
+	ctx context.Context, c cli.Console, g *juno.Genesis, head juno.Index, paths []string,
+) (from *successor.Source, err error) {
+	for _, path := range paths[1:] {
+		s, err := salvage.Open(ctx, path, g.ID(), warnTo(c))
+		if err == nil {
+			err = s.Close()
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	for _, path := range paths {
+		from, err = successor.OpenSource(ctx, g, path, warnTo(c), paths...)
+		if err != nil || from.Held >= head {
+			break
+		}
+	}
+	return from, err
+}
+
 func seedNode(ctx context.Context, c cli.Console, words []string) error {
 	dir, err := openSuccessor(words[0])
 	if err != nil {
 		return err
 	}
-	from, err := successor.OpenSource(ctx, dir.Genesis.Predecessor(), words[1], warnTo(c),
-		words[2:]...)
+	r := successor.Ends(dir.Genesis, dir.Genesis.Predecessor().ID())
+	from, err := openSeed(ctx, c, dir.Genesis.Predecessor(), r.Change.Head.Index, words[1:])
 	if err != nil {
 		return err
 	}
@@ -262,7 +287,6 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 		return err
 	}
 	inheritArchiveRound(c, dir, words[1])
-	r := successor.Ends(dir.Genesis, dir.Genesis.Predecessor().ID())
 	if from.Held > r.Change.Head.Index {
 		if err := printLost(ctx, c, r, from); err != nil {
 			warnTo(c)(err.Error())

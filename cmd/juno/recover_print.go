@@ -12,6 +12,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/enrol"
 	"juno/internal/recovery"
+	"juno/internal/salvage"
 	"juno/internal/successor"
 )
 
@@ -30,25 +31,41 @@ func printSources(c cli.Console, all []*successor.Source) {
 }
 
 // printHead says where a ledger would continue, and what may be lost.
-func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head) {
+func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*successor.Source) {
 	fmt.Fprintf(c.Out, "head: %d/%s", h.Pos.Index, h.Pos.Hash)
 	if h.Pos.Index > 0 {
 		fmt.Fprintf(c.Out, ", of %s", h.Time)
 	}
 	fmt.Fprintf(c.Out, ", from %s\n", h.Source)
-	fmt.Fprintf(c.Out, "may be lost: every entry after the head, including changes of keys and "+
-		"administrators.\nNo acknowledged entry is lost if the directories, not backups, of at "+
-		"least %d correct voters of the %d are among the parties' sources.\n", h.Survivors,
-		len(h.Members.Voters))
-	if known, err := dir.Epochs(); err == nil && len(known) > len(h.Epochs) {
+	fmt.Fprintln(c.Out, "may be lost: every entry after the head, including changes of keys and "+
+		"administrators.")
+	damaged, backups := juno.Index(0), ""
+	for _, s := range all {
+		damaged = max(damaged, s.Damaged)
+		if s.TailLost {
+			backups += fmt.Sprintf(" %s counts as a backup.", s.Source)
+		}
+	}
+	known, err := dir.Epochs()
+	switch {
+	case err == nil && len(known) > len(h.Epochs):
 		fmt.Fprintf(c.Err, "warning: entries are lost for certain: %s knows that entry %d, a "+
 			"membership change, was committed\n", dir.Path, known[len(known)-1].Entry.Index)
+	case damaged > h.Pos.Index:
+		fmt.Fprintf(c.Out, "DAMAGED: %s may have been acknowledged, and will be lost: look for "+
+			"another source.\n", salvage.Entries(h.Pos.Index+1, damaged))
+	default:
+		fmt.Fprintf(c.Out, "No acknowledged entry is lost if the directories, not backups, of at "+
+			"least %d correct voters of the %d are among the parties' sources.%s\n", h.Survivors,
+			len(h.Members.Voters), backups)
 	}
 }
 
 // printRecovery shows everything that an administrator approves.
-func printRecovery(c cli.Console, dir *datadir.Directory, p *successor.Plan) {
-	printHead(c, dir, p.Head)
+func printRecovery(
+	c cli.Console, dir *datadir.Directory, p *successor.Plan, sources []*successor.Source,
+) {
+	printHead(c, dir, p.Head, sources)
 	fmt.Fprintf(c.Out, "old ledger: %s\nnew ledger: %s\n", dir.Genesis.ID(), p.Genesis.ID())
 	for i, r := range p.Nodes {
 		fmt.Fprintf(c.Out, "  %s is %s at %s, %s\n", juno.NodeID(i+1), r.Name,

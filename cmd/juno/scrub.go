@@ -9,6 +9,8 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/db"
+	"juno/embedded"
 	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/diagnosis"
@@ -23,8 +25,9 @@ var scrubVerb = cli.Verb{
   juno scrub --connect town                 every node of a running cluster
 
 It rereads the log, the state and the snapshots. Damaged entries are fetched from other nodes, the
-archive of the settings and each SOURCE, and are proven by the hash chain; the rest is rebuilt. The
-exit code is 0 if everything is intact or was repaired, and 3 if damage remains.
+archive of the settings and each SOURCE, and are proven by the hash chain; the rest is rebuilt. A
+single node also appends the certified entries that a SOURCE has after the end of its log. The exit
+code is 0 if everything is intact or was repaired, and 3 if damage remains.
 `,
 	Args:  "[DIR]",
 	Setup: setupScrub,
@@ -73,7 +76,9 @@ func scrubDirectory(ctx context.Context, c cli.Console, path string, sources []s
 	switch {
 	case errors.Is(err, datadir.ErrLocked):
 		return fmt.Errorf("%w; a running node is scrubbed with juno scrub --connect", err)
-	case errors.Is(err, wal.ErrCorrupt):
+	case errors.Is(err, wal.ErrCorrupt), errors.Is(err, wal.ErrDiverged),
+		errors.Is(err, wal.ErrNoLog), errors.Is(err, embedded.ErrLogLost),
+		errors.Is(err, db.ErrDiverged), errors.Is(err, db.ErrNoBase):
 		fmt.Fprintf(c.Out, "%s: DAMAGED: %v\n", path, err)
 		return cli.ExitVerify
 	case err != nil:

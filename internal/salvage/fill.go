@@ -8,7 +8,6 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/snapshot"
 	"juno/verify"
 	"juno/wal"
 )
@@ -36,13 +35,13 @@ func Fill(ctx context.Context, dir *datadir.Directory, log *wal.Log, sources []*
 
 // filler is the receiver of Fill.
 type filler struct {
-	snapshot.Receiver // End does not come
-	log               *wal.Log
-	sources           []*Source
-	source            *Source // that is read
-	damage            []wal.Damage
-	records           []juno.Record // in gaps, and not verified yet
-	failed            error         // of the log
+	ignorer
+	log     *wal.Log
+	sources []*Source
+	source  *Source // that is read
+	damage  []wal.Damage
+	records []juno.Record // in gaps, and not verified yet
+	failed  error         // of the log
 }
 
 // wants asks for damaged entries and lost proofs. The ends of epochs come with any later entry.
@@ -55,18 +54,6 @@ func (f *filler) wants(first, last juno.Index) bool {
 			})
 	})
 }
-
-// Genesis implements snapshot.Receiver.
-func (*filler) Genesis(*juno.Genesis) error { return nil }
-
-// Manifest implements snapshot.Receiver.
-func (*filler) Manifest(*snapshot.Manifest) error { return nil }
-
-// Element implements snapshot.Receiver.
-func (*filler) Element(snapshot.Element) error { return nil }
-
-// ManifestEnd implements snapshot.Receiver.
-func (*filler) ManifestEnd() error { return nil }
 
 // Epoch implements snapshot.Receiver.
 func (f *filler) Epoch(e *juno.EpochChange) error { return f.Record(recordOf(e)) }

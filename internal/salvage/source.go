@@ -3,6 +3,7 @@
 // A [Source] is a node's directory or a backup, an export, or an archive. Any of them may be
 // damaged or lie. [Fill] gives a damaged log what it lacks, and the log's chain hashes prove it.
 // [Splice] makes one history of several sources, for a receiver that verifies it.
+// [Tail.Complete] continues a log that ends too early.
 package salvage
 
 import (
@@ -72,6 +73,9 @@ func NameOf(path string) string {
 	}
 	return path
 }
+
+// IsArchive reports whether the source is an archive.
+func (s *Source) IsArchive() bool { return s.claims > 0 }
 
 // Close lets go of the files.
 func (s *Source) Close() error {

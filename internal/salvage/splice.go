@@ -34,8 +34,17 @@ func Entries(first, last juno.Index) string {
 // damaged in it from the others. The history ends with a proof, and the receiver must verify it. At
 // a gap it ends early: the receiver has then been shown End, and the gap is returned.
 func Splice(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap, error) {
-	s := &splicer{to: to, epochs: map[juno.Index]juno.Record{}, barred: map[*Source]bool{}}
-	claims := sources[0].claims
+	s := newSplicer(to)
+	s.until = sources[0].claims
+	return s.run(ctx, sources, s.until)
+}
+
+func newSplicer(to snapshot.Receiver) *splicer {
+	return &splicer{to: to, epochs: map[juno.Index]juno.Record{}, barred: map[*Source]bool{}}
+}
+
+// run splices up to the entry claims, or if that is 0 as far as it can.
+func (s *splicer) run(ctx context.Context, sources []*Source, claims juno.Index) (*Gap, error) {
 	for progress := true; progress && (claims == 0 || s.shown.Index < claims); {
 		progress, s.resumes = false, 0
 		for _, source := range sources {
@@ -43,7 +52,7 @@ func Splice(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap,
 				continue
 			}
 			next, shown, barred := s.next(), s.shown.Index, len(s.barred)
-			s.source, s.until = source, claims
+			s.source = source
 			err := source.Read(ctx, s.wants, s)
 			if err != nil && !errors.Is(err, errEnough) {
 				return nil, err
@@ -54,6 +63,9 @@ func Splice(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap,
 			}
 			progress = s.next() != next || s.shown.Index != shown || len(s.barred) != barred
 		}
+	}
+	if err := s.compareRest(); err != nil {
+		return nil, err
 	}
 	gap := &Gap{s.shown.Index + 1, claims}
 	if s.resumes > 0 {
@@ -66,7 +78,7 @@ func Splice(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap,
 	if gap.First > gap.Last {
 		gap = nil
 	}
-	return gap, to.End()
+	return gap, s.to.End()
 }
 
 // errEnough ends the reading of a source where it does not continue the history.
@@ -79,6 +91,7 @@ type splicer struct {
 	to                snapshot.Receiver
 	source            *Source    // that is read
 	until             juno.Index // unless 0, nothing after its proof is needed
+	ends              []*end     // of the sources, if they must all be of one history
 
 	genesis *juno.Genesis
 	begun   bool // the genesis was handed on
@@ -200,6 +213,9 @@ func (s *splicer) Record(r juno.Record) error {
 	if err != nil || c.Pos != s.pending[n-1].Pos() {
 		s.bar()
 		return errEnough
+	}
+	if err := s.compare(s.pending[:n]); err != nil {
+		return err
 	}
 	if !s.begun {
 		s.begun = true

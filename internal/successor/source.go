@@ -26,6 +26,10 @@ type Source struct {
 	*recovery.Head
 	// Start is the entry after which it begins, and Held its last one, certified or not.
 	Start, Held juno.Index
+	// Damaged is the last entry that it had and cannot give, or prove, because of damage; 0 if
+	// there is none after the head. TailLost says that it may have had still later ones.
+	Damaged  juno.Index
+	TailLost bool
 	// read shows the history up to the head to a receiver.
 	read func(ctx context.Context, to snapshot.Receiver) error
 }
@@ -136,6 +140,7 @@ func (o *opening) stream(
 	}
 	o.warn(fmt.Sprintf("%s: %v; using what is intact", name, damage))
 	if gap != nil {
+		s.Damaged = gap.Last
 		o.warn(fmt.Sprintf("%s: %v; what follows is not used", name, gap))
 	}
 	return s, nil
@@ -164,7 +169,8 @@ func openStream(
 	if err != nil {
 		return nil, err
 	}
-	return &Source{head, verdict.Start.Index, verdict.Held.Index, read}, nil
+	s := &Source{Head: head, Start: verdict.Start.Index, Held: verdict.Held.Index, read: read}
+	return s, nil
 }
 
 // extend appends to the ends of epochs from epoch 0 on those of more that follow them.

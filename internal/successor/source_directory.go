@@ -88,6 +88,7 @@ func (o *opening) directory(ctx context.Context, dir *datadir.Directory) (*Sourc
 	}
 	s, err := o.stretch(ctx, dir, log, o.warn)
 	if err == nil && len(lost) > 0 {
+		s.Damaged = log.LastIndex()
 		o.warn(fmt.Sprintf("%s: its entries %d to %d are not used, and may have been "+
 			"acknowledged: look for another source", dir.Path, s.Pos.Index+1, log.LastIndex()))
 	}
@@ -105,7 +106,7 @@ func (o *opening) stretch(
 	if claim.Certificates, err = certificatesOf(dir.Path, log, warn); err != nil {
 		return nil, err
 	}
-	s := &Source{Start: log.after, Held: log.last}
+	s := &Source{Start: log.after, Held: log.last, TailLost: log.TailLost()}
 	if s.Head, err = recovery.Prove(o.g, claim); err != nil {
 		return nil, err
 	}

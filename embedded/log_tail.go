@@ -1,0 +1,165 @@
+package embedded
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/cluster/consensus"
+	"juno/datadir"
+	"juno/db"
+	"juno/internal/logswap"
+	"juno/internal/salvage"
+	"juno/wal"
+)
+
+// The only voter of a ledger has promised nothing but what it has certified, so the certificates in
+// a source make up for the end of its log. A voter among several may have promised more.
+
+// startComplete opens the log and starts the ledger. It appends what the sources have after the end
+// of the log: always if the caller has named some, and otherwise if the directory knows of more.
+func (l *Ledger) startComplete(o *Options) error {
+	start := func() error {
+		if err := l.openLog(); err != nil {
+			return err
+		}
+		return l.startRepaired(o)
+	}
+	if !l.mayComplete() || len(l.sources.addresses) == 0 {
+		return start()
+	}
+	if len(o.RepairFrom) == 0 {
+		err := start()
+		if l.view.Load() != nil || !errors.Is(err, wal.ErrDiverged) &&
+			!errors.Is(err, wal.ErrNoLog) && !errors.Is(err, db.ErrDiverged) {
+			return err
+		}
+		if l.log != nil {
+			l.archive.Close()
+			failure := l.log.wal().Close()
+			l.log, l.archive = nil, nil
+			if failure != nil {
+				return errors.Join(err, failure)
+			}
+		}
+	}
+	err := l.completeLog(cmp.Or(o.Context, context.Background()), len(o.RepairFrom) > 0)
+	if gap, ok := errors.AsType[*salvage.Gap](err); ok && gap.First > l.heldPosition().Index {
+		return &damageError{err, fmt.Sprintf("%s ends too early, and %v; name another source, or "+
+			"to give them up leave out the one that tells of them", l.dir.LogPath(), err)}
+	}
+	if err != nil {
+		l.warn(fmt.Sprintf("complete the log: %v", err))
+	}
+	return start()
+}
+
+// mayComplete reports whether this node is the only voter.
+func (l *Ledger) mayComplete() bool {
+	config, err := l.knownMembers()
+	return err == nil && l.settings.Engine == datadir.OwnEngine && len(config.Voters) == 1 &&
+		config.Voters[0].ID == l.id
+}
+
+// completeLog appends the certified entries that the sources have after the end of the log, which
+// is not open. named says that an operator has chosen the sources.
+func (l *Ledger) completeLog(ctx context.Context, named bool) (err error) {
+	if err := logswap.Finish(l.fsys, l.dir.LogPath()); err != nil {
+		return err
+	}
+	o := l.logOptions()
+	o.Observer = nil // the start reports the damage
+	t := salvage.Tail{Dir: l.dir, Tip: juno.Pos{Hash: o.Origin}, Held: o.Held}
+	log, err := wal.OpenUnmended(o)
+	o.Held = juno.Pos{}
+	if errors.Is(err, wal.ErrDiverged) {
+		log, err = wal.OpenUnmended(o)
+	}
+	if err != nil && !errors.Is(err, wal.ErrNoLog) {
+		return nil // the start reports it
+	}
+	defer func() {
+		if log != nil {
+			err = errors.Join(err, log.Close())
+		}
+	}()
+	if log != nil {
+		t.Tip = log.Tip()
+		for r, err := range salvage.Records(log, juno.RecordEpoch, 0, 0) {
+			if err != nil {
+				return err
+			}
+			t.Epochs = append(t.Epochs, r)
+		}
+	}
+	t.Append = func(b *wal.Batch, proof *juno.QuorumCertificate) (err error) {
+		if log == nil {
+			log, err = wal.Create(o, t.Tip)
+		}
+		if err != nil {
+			return err
+		}
+		return l.appendCertified(log, b, proof)
+	}
+	return l.withSources(ctx, func(sources []*salvage.Source) error {
+		if err := t.Complete(ctx, sources); err != nil || log == nil {
+			return err
+		}
+		if last := log.LastIndex(); last > t.Tip.Index {
+			lacked := fmt.Sprintf("%s lacked %s", o.Dir, salvage.Entries(t.Tip.Index+1, last))
+			l.damage.note("", lacked)
+			l.damage.noteRepair("", "repaired the log: "+lacked)
+		}
+		// Nothing proves where such a log ended, so only an operator may settle for the sources.
+		if named && log.TailLost() && t.Held.Index > 0 {
+			return l.settleTail(ctx, log, sources)
+		}
+		return nil
+	})
+}
+
+func (l *Ledger) appendCertified(log *wal.Log, b *wal.Batch, proof *juno.QuorumCertificate) error {
+	if err := log.Mend(); err != nil {
+		return err
+	}
+	if err := fenceBefore(log, l.dir.Genesis, b.Entries); err != nil {
+		return err
+	}
+	b.Records = append(b.Records, consensus.AloneRecords(proof)...)
+	return log.AppendSync(b)
+}
+
+// settleTail ends wal.Log.TailLost, if the sources have every entry and the proof of the last.
+func (l *Ledger) settleTail(ctx context.Context, log *wal.Log, sources []*salvage.Source) error {
+	if err := log.Mend(); err != nil {
+		return err
+	}
+	if err := salvage.Fill(ctx, l.dir, log, sources); err != nil {
+		return err
+	}
+	if _, err := log.Repair(); err != nil || len(log.Damage()) > 0 {
+		return err
+	}
+	last := log.LastIndex()
+	r, err := log.Find(juno.RecordProof, last)
+	if err != nil {
+		return fmt.Errorf("no source has a certificate for entry %d: %w", last, err)
+	}
+	proof, err := juno.ParseProof(r.Bytes)
+	if err != nil {
+		return err
+	}
+	if err := l.appendCertified(log, &wal.Batch{}, proof); err != nil {
+		return err
+	}
+	if err := log.AcceptTailLoss(); err != nil {
+		return err
+	}
+	lost := l.dir.LogPath() + " had lost its end"
+	l.damage.note("", lost)
+	l.damage.noteRepair("", fmt.Sprintf("repaired the log: %s, and now ends with entry %d, the "+
+		"newest that this directory and the sources know of", lost, last))
+	return nil
+}

@@ -1,0 +1,105 @@
+package salvage
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/snapshot"
+)
+
+// Longest is Splice up to the newest entry that any of the sources tells of. A source with another
+// history is an error that names it, and is a snapshot.ErrCorrupt.
+func Longest(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap, error) {
+	return newSplicer(to).longest(ctx, sources)
+}
+
+// end is the newest position that a source claims to be committed.
+type end struct {
+	ignorer
+	source *Source
+	pos    juno.Pos
+}
+
+// Manifest implements snapshot.Receiver.
+func (e *end) Manifest(m *snapshot.Manifest) error {
+	e.reach(m.Pos)
+	return nil
+}
+
+// Record implements snapshot.Receiver.
+func (e *end) Record(r juno.Record) error {
+	if r.Kind != juno.RecordProof {
+		return nil
+	}
+	if c, err := juno.ParseProof(r.Bytes); err == nil {
+		e.reach(c.Pos)
+	}
+	return nil
+}
+
+func (e *end) reach(p juno.Pos) {
+	if p.Index > e.pos.Index {
+		e.pos = p
+	}
+}
+
+func (s *splicer) longest(ctx context.Context, sources []*Source) (*Gap, error) {
+	claims := juno.Index(0)
+	for _, source := range sources {
+		e := &end{source: source}
+		newest := func(_, last juno.Index) bool { return last >= source.claims }
+		if err := source.Read(ctx, newest, e); err != nil {
+			return nil, err
+		}
+		s.ends, claims = append(s.ends, e), max(claims, source.claims, e.pos.Index)
+	}
+	return s.run(ctx, sources, claims)
+}
+
+// compare returns an error if a source ends at one of some proven entries, with another hash.
+func (s *splicer) compare(proven []juno.Chained) error {
+	for _, e := range s.ends {
+		if at := e.pos.Index; proven[0].Index <= at && at <= proven[len(proven)-1].Index &&
+			proven[at-proven[0].Index].Hash != e.pos.Hash {
+			return fmt.Errorf("%w: %s and %s have different histories at entry %d: leave out the "+
+				"wrong one", snapshot.ErrCorrupt, e.source.Name, s.source.Name, at)
+		}
+	}
+	return nil
+}
+
+// compareRest returns an error if a source goes on after the history, and not from it.
+func (s *splicer) compareRest() error {
+	for _, e := range s.ends {
+		if s.barred[e.source] && e.pos.Index > s.shown.Index {
+			return fmt.Errorf("%w: %s has a different history, which does not continue entry %d",
+				snapshot.ErrCorrupt, e.source.Name, s.shown.Index)
+		}
+	}
+	return nil
+}
+
+// ignorer is a receiver that wants nothing.
+type ignorer struct{}
+
+// Genesis implements snapshot.Receiver.
+func (ignorer) Genesis(*juno.Genesis) error { return nil }
+
+// Epoch implements snapshot.Receiver.
+func (ignorer) Epoch(*juno.EpochChange) error { return nil }
+
+// Manifest implements snapshot.Receiver.
+func (ignorer) Manifest(*snapshot.Manifest) error { return nil }
+
+// Element implements snapshot.Receiver.
+func (ignorer) Element(snapshot.Element) error { return nil }
+
+// ManifestEnd implements snapshot.Receiver.
+func (ignorer) ManifestEnd() error { return nil }
+
+// Entries implements snapshot.Receiver.
+func (ignorer) Entries([]juno.Entry) error { return nil }
+
+// End implements snapshot.Receiver.
+func (ignorer) End() error { return nil }
