@@ -325,6 +325,11 @@ func (w *World) resume() {
 	if w.plan.Faults.HaltEvery == 0 && w.admin.nonce == 0 {
 		return
 	}
+	if w.healed && !slices.ContainsFunc(w.honest, func(n *node) bool { return !n.repairing }) {
+		// No node takes a request while its start waits (X3), so the administrators try again.
+		w.queue.plan(w.now+100*millisecond, w.resume)
+		return
+	}
 	w.admin.nonce++
 	change := &juno.ModeChange{Nonce: w.admin.nonce}
 	change.Approve(secretKeyOf(holderAdmin, 0).private, w.book.cluster)

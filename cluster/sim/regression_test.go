@@ -53,10 +53,11 @@ func TestRegressions(t *testing.T) {
 // TestRegressionsOfDamage runs seeds again that found a bug when their logs were damaged.
 func TestRegressionsOfDamage(t *testing.T) {
 	for seed, bug := range map[uint64]string{
-		207: "a node with a damaged tail executed half an atomic batch",
-		285: "a gap of committed entries ended in entries that the others had dropped",
-		307: "a gap of committed entries ended in an entry that nobody else ever had",
-		496: "a single voter that had lost its newest certificate never led again",
+		207:  "a node with a damaged tail executed half an atomic batch",
+		285:  "a gap of committed entries ended in entries that the others had dropped",
+		307:  "a gap of committed entries ended in an entry that nobody else ever had",
+		496:  "a single voter that had lost its newest certificate never led again",
+		6029: "of the simulator: the only resume was sent while every node waited for a repair",
 	} {
 		p := PlanOf(seed)
 		p.rotAlways()
