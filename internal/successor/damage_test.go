@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -121,11 +122,16 @@ func (w *world) fillFrom(node string, paths ...string) {
 		defer s.Close()
 		sources = append(sources, s)
 	}
+	gaps := log.Damage()[0].History
+	lost := gaps[slices.IndexFunc(gaps, func(g wal.HistoryGap) bool {
+		return g.Kind == juno.RecordProof
+	})]
 	w.check(salvage.Fill(w.ctx, dir, log, sources))
 	must(log.Repair())
 	other := must(openLog(must(datadir.Open(paths[len(paths)-1]))))
 	defer other.Close()
-	got, want := must(log.Find(juno.RecordProof, 1)), must(other.Find(juno.RecordProof, 1))
+	// Which entries have a certificate of their own differs from node to node.
+	got, want := must(log.Find(lost.Kind, 1)), must(other.Find(lost.Kind, max(lost.First, 1)))
 	if len(log.Damage()) > 0 || got.Index > want.Index {
 		w.t.Errorf("left: %v; first proof at %d, want %d", log.Damage(), got.Index, want.Index)
 	}
