@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/held"
 	"juno/internal/keyfile"
 	"juno/vfs"
 	"juno/wal"
@@ -54,13 +55,18 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 	if err := d.copyAll(source, keysName); err != nil {
 		return 0, err
 	}
+	// Before the log, which a running node has written up to there.
+	known := held.Read(d.fsys, source.Path, d.Genesis.ID())
 	if _, err := d.fsys.Stat(source.LogPath()); errors.Is(err, fs.ErrNotExist) {
-		return 0, nil
+		return 0, checkReaches(0, known)
 	}
 	if err := d.copyAll(source, witnessesName); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return 0, err
 	}
 	start, tip, err := wal.Copy(d.fsys, source.LogPath(), d.LogPath(), d.Genesis.ID())
+	if err == nil {
+		err = checkReaches(tip.Index, known)
+	}
 	if err != nil {
 		return 0, err
 	}
@@ -71,6 +77,15 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 		}
 	}
 	return tip.Index, d.copyChangedKeys(source)
+}
+
+// checkReaches refuses an older log: its copy would not know that it lacks anything.
+func checkReaches(last juno.Index, known juno.Pos) error {
+	if last >= known.Index {
+		return nil
+	}
+	return fmt.Errorf("%w: the log ends with entry %d, and the file %s remembers entry %d; "+
+		"juno status says how to repair it", wal.ErrDiverged, last, held.Name, known.Index)
 }
 
 // copyChangedKeys copies the keys that have changed while the log was copied. Whether the log that

@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
+	"time"
 
 	"juno"
 	"juno/cluster/consensus"
@@ -12,6 +14,7 @@ import (
 	"juno/db"
 	"juno/internal/logswap"
 	"juno/internal/salvage"
+	"juno/snapshot"
 	"juno/wal"
 )
 
@@ -19,7 +22,8 @@ import (
 // a source make up for the end of its log. A voter among several may have promised more.
 
 // startComplete opens the log and starts the ledger. It appends what the sources have after the end
-// of the log: always if the caller has named some, and otherwise if the directory knows of more.
+// of the log: always if the caller has named some, and otherwise if the directory or the archive
+// knows of more.
 func (l *Ledger) startComplete(o *Options) error {
 	start := func() error {
 		if err := l.openLog(); err != nil {
@@ -30,8 +34,15 @@ func (l *Ledger) startComplete(o *Options) error {
 	if !l.mayComplete() || len(l.sources.addresses) == 0 {
 		return start()
 	}
+	ctx := cmp.Or(o.Context, context.Background())
 	if len(o.RepairFrom) == 0 {
-		err := start()
+		err := l.openLog()
+		if err == nil {
+			err = l.checkArchiveEnd(ctx)
+		}
+		if err == nil {
+			err = l.startRepaired(o)
+		}
 		if l.view.Load() != nil || !errors.Is(err, wal.ErrDiverged) &&
 			!errors.Is(err, wal.ErrNoLog) && !errors.Is(err, db.ErrDiverged) {
 			return err
@@ -45,15 +56,38 @@ func (l *Ledger) startComplete(o *Options) error {
 			}
 		}
 	}
-	err := l.completeLog(cmp.Or(o.Context, context.Background()), len(o.RepairFrom) > 0)
+	err := l.completeLog(ctx, len(o.RepairFrom) > 0)
 	if gap, ok := errors.AsType[*salvage.Gap](err); ok && gap.First > l.heldPosition().Index {
 		return &damageError{err, fmt.Sprintf("%s ends too early, and %v; name another source, or "+
 			"to give them up leave out the one that tells of them", l.dir.LogPath(), err)}
 	}
-	if err != nil {
+	if errors.Is(err, snapshot.ErrCorrupt) { // the ledger has forked, which needs a person
+		l.damage.note(l.dir.LogPath(), fmt.Sprintf("a source does not continue the log: %v", err))
+	} else if err != nil {
 		l.warn(fmt.Sprintf("complete the log: %v", err))
 	}
 	return start()
+}
+
+// archiveEndWithin bounds how long an archive that does not answer delays a start.
+const archiveEndWithin = 5 * time.Second
+
+// checkArchiveEnd returns wal.ErrDiverged if the archive goes on after the log. The directory is an
+// older copy then, and its first new entry would fork the ledger.
+func (l *Ledger) checkArchiveEnd(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, archiveEndWithin)
+	defer cancel()
+	s, err := salvage.Open(ctx, l.settings.Archive, l.cluster, l.warn)
+	if err != nil {
+		if !errors.As(err, new(salvage.NoSource)) && !errors.Is(err, fs.ErrNotExist) {
+			l.warn(fmt.Sprintf("compare the log with the archive: %v", err))
+		}
+		return nil
+	}
+	if s.Claims() > l.log.wal().LastIndex() {
+		err = wal.ErrDiverged
+	}
+	return errors.Join(err, s.Close())
 }
 
 // mayComplete reports whether this node is the only voter.

@@ -135,13 +135,22 @@ func (l *Ledger) replaceState(old *view, cause error) error {
 	return old.engine.Close()
 }
 
-// replayRebuilt executes the log up to an entry. In a cluster it waits for damaged entries.
+// replayRebuilt executes the log up to an entry. It waits for the repair of damaged entries, unless
+// there are no peers and the sources do not have them.
 func (l *Ledger) replayRebuilt(s *db.Ledger, to juno.Index) error {
+	var asked string // the failure for which the sources were asked
 	for ctx, next := l.derived.ctx, juno.Index(0); ; {
 		var err error
 		next, err = l.replayWhole(ctx, s, next, to, nil)
-		if !errors.Is(err, wal.ErrCorrupt) || s.Err() != nil || l.alone() {
+		if !errors.Is(err, wal.ErrCorrupt) || s.Err() != nil || err.Error() == asked {
 			return err
+		}
+		if l.alone() {
+			asked = err.Error()
+			if failure := l.repairFromSources(ctx); failure != nil {
+				return errors.Join(err, failure)
+			}
+			continue
 		}
 		select {
 		case <-time.After(logRepairPause):

@@ -400,3 +400,28 @@ func TestTierReplacesStateAndSnapshots(t *testing.T) {
 	spoilFiles(t, filepath.Join(l.dir.SnapshotsPath(), "*.state"), "zero")
 	qs.check(t, openWith(t, l.dir.Path, tiered(t, vault)))
 }
+
+func TestRebuildWaitsForEntriesFromTheArchive(t *testing.T) {
+	const past = "SELECT name, balance FROM accounts AS OF 40 ORDER BY name"
+	vault := newVault(t)
+	l, _ := ledgerWithTables(t)
+	l = reopen(t, l, tiered(t, vault))
+	archiveTo(t, l, vault)
+	want := query(t, l, past)
+	e, err := l.log.Entry(3)
+	if err != nil {
+		t.Fatal(err)
+	}
+	segment := filepath.Join(l.dir.LogPath(), "00000001.wal")
+	b, err := os.ReadFile(segment)
+	if err == nil {
+		err = vfs.FlipBit(vfs.OS{}, segment, 8*int64(bytes.Index(b, e.Payload)))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	spoilFiles(t, filepath.Join(l.statePath(), "*.sst"), "flip")
+	if r := scrubDerived(t, l); r.Damage != "" || query(t, l, past) != want {
+		t.Errorf("%+v", r)
+	}
+}

@@ -77,6 +77,9 @@ func NameOf(path string) string {
 // IsArchive reports whether the source is an archive.
 func (s *Source) IsArchive() bool { return s.claims > 0 }
 
+// Claims returns the last entry that the names of an archive's files tell of; 0 for other sources.
+func (s *Source) Claims() juno.Index { return s.claims }
+
 // Close lets go of the files.
 func (s *Source) Close() error {
 	if s.closer == nil {

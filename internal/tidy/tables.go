@@ -31,6 +31,7 @@ var arrows = map[string]string{
 	"internal/inodes":          "",
 	"internal/sysfault":        "",
 	"internal/health":          ". vfs",
+	"internal/held":            ". vfs",
 	"internal/scrub":           ". vfs",
 	"internal/diagnosis":       ". client internal/cli internal/health",
 	"internal/cosign": ". client datadir internal/enrol internal/keyfile internal/signing " +
@@ -53,7 +54,8 @@ var arrows = map[string]string{
 		"internal/scope internal/sql/writes internal/submit internal/syntax",
 	"wal":      ". vfs",
 	"snapshot": ". internal/owner vfs",
-	"datadir": ". internal/budget internal/owner internal/redact internal/textfile " +
+	"datadir": "internal/held " +
+		". internal/budget internal/owner internal/redact internal/textfile " +
 		"internal/keyfile internal/interim verify wal vfs",
 	"db/hopper":            ". db/hopper/hoplite internal/payment",
 	"db/hopper/hoplite":    ".",
@@ -175,7 +177,7 @@ var arrows = map[string]string{
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
 		"internal/signing internal/scope internal/logswap internal/recovery internal/optional " +
-		"internal/walport internal/salvage internal/scrub",
+		"internal/walport internal/salvage internal/scrub internal/held",
 	"server": "internal/health " +
 		". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"internal/inodes " +

@@ -1,0 +1,46 @@
+// Package held reads and writes the file "held" of a ledger's directory.
+//
+// The file remembers a position whose history was verified while the ledger was open. The next
+// start verifies only what came after it, and a log that lacks it is known to be an older copy. Its
+// bytes are version (1), cluster (32), position (40), SHA-256 of those under a tag (32); a file
+// that is not exactly that is not there. The full check is juno verify.
+package held
+
+import (
+	"path/filepath"
+
+	"juno"
+	"juno/vfs"
+)
+
+// Name is the name of the file.
+const Name = "held"
+
+const (
+	version   = 1
+	fileBytes = 1 + juno.HashBytes + 8 + juno.HashBytes + juno.HashBytes
+	tag       = "juno1/held"
+)
+
+// Read returns the position that a directory remembers of a ledger, or zero.
+func Read(fsys vfs.FS, dir string, ledger juno.ClusterID) juno.Pos {
+	b, err := vfs.ReadFile(fsys, filepath.Join(dir, Name), fileBytes)
+	body, ok := juno.CutSum(b, tag)
+	if err != nil || !ok {
+		return juno.Pos{}
+	}
+	d := juno.NewDecoder(body)
+	d.Version(version, "held position")
+	cluster, pos := d.Hash(), d.Pos()
+	if d.Done() != nil || cluster != ledger {
+		return juno.Pos{}
+	}
+	return pos
+}
+
+// Write replaces the file.
+func Write(fsys vfs.FS, dir string, ledger juno.ClusterID, pos juno.Pos) error {
+	b := append([]byte{version}, ledger[:]...)
+	b = juno.AppendSum(juno.AppendPos(b, pos), tag)
+	return vfs.WriteFile(fsys, filepath.Join(dir, Name), b)
+}
