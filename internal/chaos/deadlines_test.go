@@ -140,6 +140,9 @@ func placeHolds(ctx context.Context, t *testing.T, c *client.Client) []reservati
 func depose(ctx context.Context, t *testing.T, w *town, c *client.Client, clock time.Duration) {
 	leader := func(after *juno.Term) (found juno.NodeReport) {
 		noError(t, await(ctx, busy, func() error {
+			if after != nil && clock != 0 { // a slow clock shows only in the time of an entry
+				submitTimely(ctx, t, c, payment{read: true}.text())
+			}
 			within, cancel := context.WithTimeout(ctx, time.Second)
 			defer cancel()
 			for _, s := range c.Status(within) {
@@ -162,7 +165,6 @@ func depose(ctx context.Context, t *testing.T, w *town, c *client.Client, clock 
 	}
 	ill := fmt.Appendf(nil, `{"ClockMillis": %d}`, clock.Milliseconds())
 	noError(t, os.WriteFile(n.path+".ill", ill, 0o600))
-	submitTimely(ctx, t, c, payment{read: true}.text())
 	leader(&old.Term)
 	pause(ctx, time.Second) // it follows with that clock
 	noError(t, os.Remove(n.path+".ill"))
