@@ -161,6 +161,9 @@ func signedTexts(t *testing.T, dir string) (lines []string) {
 		check(t, err)
 		c, err := juno.ParseCommand(payload)
 		check(t, err)
+		if strings.HasPrefix(c.Text, `Group ref "import:run:`) {
+			continue // the record of an import, under rules version 4, is no payment
+		}
 		text := strings.ReplaceAll(nonce.ReplaceAllString(c.Text, `nonce "…"`), "\n", "⏎")
 		text = importID.ReplaceAllString(text, "Post")
 		lines = append(lines, fmt.Sprint(uint8(c.Language), " ", text))
