@@ -95,14 +95,6 @@ func (l *ledger) checkMovements(text string) {
 	}
 }
 
-func (l *ledger) upgrade() {
-	l.t.Helper()
-	change := juno.ModeChange{Rules: juno.RulesJournal, Nonce: uint64(l.last)}
-	if r := l.apply(juno.EntryMode, change.Payload()); r != accepted {
-		l.t.Fatalf("upgrade: %+v", r)
-	}
-}
-
 // TestJournalScripts runs testdata/journal. A line is one of:
 //
 //	alice+bob> TEXT              must be applied
