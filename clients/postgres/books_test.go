@@ -168,7 +168,8 @@ func createTable(name string, table *juno.TableInfo) string {
 			text.WriteString(", ")
 		}
 		typ := types[c.Kind]
-		if c.Name == "date" { // the protocol of Juno's own clients has no such kind
+		// The protocol of Juno's own clients has no such kind.
+		if c.Name == "date" || c.Name == "entry_date" {
 			typ = "date"
 		}
 		fmt.Fprintf(&text, "%q %s", c.Name, typ)
