@@ -8,8 +8,11 @@ import "strings"
 // IsDateColumn reports whether a column of a table or a table-valued function is an accounting
 // date. The tables of contracts, which have a point in their names, have none.
 func IsDateColumn(table, column string) bool {
-	return (column == "date" || column == "first_day" || column == "last_day") &&
-		!strings.Contains(table, ".")
+	switch column {
+	case "date", "entry_date", "first_day", "last_day":
+		return !strings.Contains(table, ".")
+	}
+	return false
 }
 
 // IsDateArgument reports whether the n-th argument of a table-valued function, from 0, is an
