@@ -102,7 +102,7 @@ func TestIncludes(t *testing.T) {
 	write("aliases.j", "alias a = c\n")
 	for link, target := range map[string]string{"out.j": outside, "up": "..", "in.j": "one.j"} {
 		if err := os.Symlink(target, filepath.Join(books, link)); err != nil {
-			t.Skip(err)
+			t.Fatal(err)
 		}
 	}
 	for text, want := range map[string]string{
