@@ -20,20 +20,17 @@ func (l *Ledger) openArchive() {
 	if l.settings.Archive == "" {
 		return
 	}
-	o := l.tierOptions(l.settings.Archive, filepath.Join(l.dir.Path, archiveCacheName))
-	o.AnchorsPath = filepath.Join(l.dir.Path, anchorsName)
+	o := tier.Options{
+		Address: l.settings.Archive, Genesis: l.dir.Genesis, Verify: l.certificateVerifier(),
+		Warn: l.warn, FS: l.fsys, AnchorsPath: filepath.Join(l.dir.Path, anchorsName),
+		CacheDir:   filepath.Join(l.dir.Path, archiveCacheName),
+		CacheBytes: l.settings.ArchiveCacheBytes,
+	}
 	if l.reader != nil {
 		o.CacheDir, o.ReadOnly = filepath.Join(l.reader.scratch, archiveCacheName), true
 	}
 	l.archive = tier.New(o, l.log.Start())
 	l.log.archive = l.archive
-}
-
-func (l *Ledger) tierOptions(address, cacheDir string) tier.Options {
-	return tier.Options{
-		Address: address, Genesis: l.dir.Genesis, Verify: l.certificateVerifier(), Warn: l.warn,
-		FS: l.fsys, CacheDir: cacheDir, CacheBytes: l.settings.ArchiveCacheBytes,
-	}
 }
 
 // certificateVerifier returns a function that verifies a commit certificate by the memberships that

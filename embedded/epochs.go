@@ -61,7 +61,7 @@ func (l *clusterLog) epochs() ([]juno.EpochChange, error) {
 // the file. That may be another node's, and know of changes that the log has not come to.
 func (l *clusterLog) readEpochs() ([]juno.EpochChange, error) {
 	var all []juno.EpochChange
-	for r, err := range walport.Records(l.wal(), juno.RecordEpoch, 0) {
+	for r, err := range walport.Records(l.wal(), juno.RecordEpoch, 0, 0) {
 		if err != nil {
 			return nil, err
 		}

@@ -126,7 +126,7 @@ func (l *clusterLog) Entries(lo, hi juno.Index, bytesMax int) []juno.Entry {
 func (l *clusterLog) Certificate(index juno.Index) (*juno.QuorumCertificate, bool) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
-	for r, err := range walport.Records(l.log, juno.RecordProof, index) {
+	for r, err := range walport.Records(l.log, juno.RecordProof, index, 0) {
 		if err != nil {
 			break
 		}
@@ -158,7 +158,7 @@ func (l *clusterLog) Stored() (*consensus.Stored, error) {
 			st.Records = append(st.Records, r)
 		}
 	}
-	for r, err := range walport.Records(l.wal(), juno.RecordEvidence, 0) {
+	for r, err := range walport.Records(l.wal(), juno.RecordEvidence, 0, 0) {
 		if err != nil {
 			return nil, err
 		}
@@ -187,7 +187,7 @@ func (l *clusterLog) newestHistory(k juno.RecordKind) (newest juno.Record, found
 		if reach < last {
 			from = last - reach
 		}
-		for r, err := range walport.Records(l.wal(), k, from) {
+		for r, err := range walport.Records(l.wal(), k, from, 0) {
 			if err != nil {
 				l.readFailed(err)
 				return juno.Record{}, false

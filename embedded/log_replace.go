@@ -70,7 +70,7 @@ func carriedRecords(log *wal.Log) ([]juno.Record, error) {
 		juno.RecordEpoch, juno.RecordCheckpoint,
 		juno.RecordEvidence,
 	} {
-		for r, err := range walport.Records(log, k, 0) {
+		for r, err := range walport.Records(log, k, 0, 0) {
 			if err != nil {
 				return nil, err
 			}

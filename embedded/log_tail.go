@@ -14,6 +14,7 @@ import (
 	"juno/db"
 	"juno/internal/logswap"
 	"juno/internal/salvage"
+	"juno/internal/walport"
 	"juno/snapshot"
 	"juno/wal"
 )
@@ -121,7 +122,7 @@ func (l *Ledger) completeLog(ctx context.Context, named bool) (err error) {
 	}()
 	if log != nil {
 		t.Tip = log.Tip()
-		for r, err := range salvage.Records(log, juno.RecordEpoch, 0, 0) {
+		for r, err := range walport.Records(log, juno.RecordEpoch, 0, 0) {
 			if err != nil {
 				return err
 			}

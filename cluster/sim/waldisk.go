@@ -116,7 +116,7 @@ func (d *walDisk) restart(start juno.Pos, first *wal.Batch) {
 	for _, k := range []juno.RecordKind{
 		juno.RecordProof, juno.RecordEpoch, juno.RecordCheckpoint, juno.RecordEvidence,
 	} {
-		for r, err := range walport.Records(d.log, k, 0) {
+		for r, err := range walport.Records(d.log, k, 0, 0) {
 			must(err)
 			carried = append(carried, r)
 		}
@@ -253,7 +253,7 @@ func (d *walDisk) excuses(err error) bool { return d.hurt && errors.Is(err, wal.
 
 // Certificate implements consensus.Log.
 func (d *walDisk) Certificate(index juno.Index) (*juno.QuorumCertificate, bool) {
-	for r, err := range walport.Records(d.log, juno.RecordProof, index) {
+	for r, err := range walport.Records(d.log, juno.RecordProof, index, 0) {
 		must(err)
 		c, err := juno.ParseProof(r.Bytes)
 		must(err)
@@ -266,7 +266,7 @@ func (d *walDisk) Certificate(index juno.Index) (*juno.QuorumCertificate, bool) 
 
 // epochEnds returns the records of the epochs, up to the first that is lost.
 func (d *walDisk) epochEnds() (all []juno.Record) {
-	for r, err := range walport.Records(d.log, juno.RecordEpoch, 0) {
+	for r, err := range walport.Records(d.log, juno.RecordEpoch, 0, 0) {
 		must(err)
 		e, err := juno.ParseEpochRecord(r.Bytes)
 		must(err)
@@ -294,7 +294,7 @@ func (d *walDisk) stored(genesis *juno.EpochConfig) *consensus.Stored {
 	}
 	for _, k := range []juno.RecordKind{juno.RecordProof, juno.RecordCheckpoint} {
 		newest, found := juno.Record{}, false
-		for r, err := range walport.Records(d.log, k, 0) {
+		for r, err := range walport.Records(d.log, k, 0, 0) {
 			must(err)
 			newest, found = r, true
 		}
@@ -303,7 +303,7 @@ func (d *walDisk) stored(genesis *juno.EpochConfig) *consensus.Stored {
 		}
 	}
 	st.Records = append(st.Records, d.epochEnds()...)
-	for r, err := range walport.Records(d.log, juno.RecordEvidence, 0) {
+	for r, err := range walport.Records(d.log, juno.RecordEvidence, 0, 0) {
 		must(err)
 		add(r)
 	}

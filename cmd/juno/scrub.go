@@ -36,12 +36,9 @@ code is 0 if everything is intact or was repaired, and 3 if damage remains.
 func setupScrub(set *flag.FlagSet) cli.Action {
 	far := set.String("connect", "", "scrub all nodes of the cluster of this client `directory`")
 	name := readerFlag(set)
-	var sources []string
-	set.Func("from", "repair the log from this `source`: an archive, an export, a backup or "+
-		"another node's directory; may be repeated", func(s string) error {
-		sources = append(sources, s)
-		return nil
-	})
+	var sources texts
+	set.Var(&sources, "from", "repair the log from this `source`: an archive, an export, a backup "+
+		"or another node's directory; may be repeated")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		path, _, err := place(words, *far, "")
 		if err == nil {

@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/walport"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/vfs"
@@ -98,7 +98,7 @@ func showLog(ctx context.Context, log *wal.Log, want Wanted, to snapshot.Receive
 }
 
 func showRecords(log *wal.Log, k juno.RecordKind, lo, hi juno.Index, to snapshot.Receiver) error {
-	for r, err := range Records(log, k, lo, hi) {
+	for r, err := range walport.Records(log, k, lo, hi) {
 		if err == nil {
 			err = to.Record(r)
 		}
@@ -107,15 +107,4 @@ func showRecords(log *wal.Log, k juno.RecordKind, lo, hi juno.Index, to snapshot
 		}
 	}
 	return nil
-}
-
-// Records is log.Records without the errors for records that are lost.
-func Records(log *wal.Log, k juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Record, error] {
-	return func(yield func(juno.Record, error) bool) {
-		for r, err := range log.Records(k, lo, hi) {
-			if !errors.Is(err, wal.ErrCorrupt) && !yield(r, err) {
-				return
-			}
-		}
-	}
 }

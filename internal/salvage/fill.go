@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/walport"
 	"juno/verify"
 	"juno/wal"
 )
@@ -103,7 +104,7 @@ func (f *filler) offerRecords(dir *datadir.Directory) error {
 	if err != nil {
 		return err
 	}
-	for r, err := range Records(f.log, juno.RecordEpoch, 0, 0) {
+	for r, err := range walport.Records(f.log, juno.RecordEpoch, 0, 0) {
 		if err != nil {
 			return err
 		}

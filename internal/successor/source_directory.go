@@ -13,6 +13,7 @@ import (
 	"juno/datadir"
 	"juno/internal/recovery"
 	"juno/internal/salvage"
+	"juno/internal/walport"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/wal"
@@ -141,7 +142,7 @@ func epochsOf(dir *datadir.Directory, log history) (all []juno.EpochChange, err 
 			return e.Entry.Index > log.after && (!held || hash != e.Certificate.Pos.Hash)
 		})
 	}
-	for r, err := range salvage.Records(log.Log, juno.RecordEpoch, 0, log.last+1) {
+	for r, err := range walport.Records(log.Log, juno.RecordEpoch, 0, log.last+1) {
 		if err != nil {
 			return nil, err
 		}
@@ -172,7 +173,7 @@ func certificatesOf(
 		}
 	}
 	var newest []byte
-	for r, err := range salvage.Records(log.Log, juno.RecordProof, 0, 0) {
+	for r, err := range walport.Records(log.Log, juno.RecordProof, 0, 0) {
 		if err != nil {
 			return nil, err
 		}
@@ -243,7 +244,7 @@ func readDirectory(
 		after = c.Snapshot.Manifest.Pos.Index
 	}
 	c.Entries = log.Entries(after+1, end)
-	c.Records = salvage.Records(log.Log, juno.RecordProof, after, end)
+	c.Records = walport.Records(log.Log, juno.RecordProof, after, end)
 	r, w := io.Pipe()
 	done := make(chan struct{})
 	go func() {

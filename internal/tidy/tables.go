@@ -41,11 +41,12 @@ var arrows = map[string]string{
 	"internal/recovery": ". verify",
 	"internal/logswap":  "vfs",
 	"internal/walport":  ". internal/optional wal",
-	"internal/successor": ". archive client cluster/consensus datadir embedded internal/cosign " +
+	"internal/successor": "internal/walport " +
+		". archive client cluster/consensus datadir embedded internal/cosign " +
 		"internal/enrol internal/logswap internal/recovery internal/salvage objects snapshot " +
 		"verify verify/files vfs wal",
 	"internal/salvage": ". datadir internal/partname internal/redact objects snapshot verify " +
-		"verify/files vfs wal",
+		"verify/files vfs wal internal/walport",
 	"internal/caller":   ". internal/scope",
 	"internal/logqueue": "",
 	"internal/submit": ". datadir internal/cost internal/syntax internal/keyfile " +

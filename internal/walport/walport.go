@@ -33,11 +33,11 @@ func Entries(log *wal.Log, lo, hi juno.Index, bytesMax int) (all []juno.Entry, _
 	return all, nil
 }
 
-// Records yields the intact records of a kind of history, from an index on. Its errors are not
-// those of damage.
-func Records(log *wal.Log, k juno.RecordKind, from juno.Index) iter.Seq2[juno.Record, error] {
+// Records yields the intact records of a kind of history about [lo, hi), as log.Records. Its
+// errors are not those of damage.
+func Records(log *wal.Log, k juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Record, error] {
 	return func(yield func(juno.Record, error) bool) {
-		for r, err := range log.Records(k, from, 0) {
+		for r, err := range log.Records(k, lo, hi) {
 			if !errors.Is(err, wal.ErrCorrupt) && !yield(r, err) {
 				return
 			}
