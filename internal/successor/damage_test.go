@@ -55,16 +55,17 @@ func TestDamagedSourcesAreCombined(t *testing.T) {
 	w.start(w.nodes...)
 	w.submit(w.home, "CreateAccount cash")
 	var paid []juno.Index
-	for range 3 {
+	for round := range 3 {
+		if round > 0 { // a start after the last round could commit an entry that is not archived
+			w.start(w.nodes...)
+		}
 		for range 4 {
 			paid = append(paid, w.pay(1))
 		}
 		w.await(paid[len(paid)-1], w.nodes...)
 		w.stop()
 		w.archive(w.nodes[0], w.path("vault"))
-		w.start(w.nodes...)
 	}
-	w.stop()
 	whole, archived := w.source(w.genesis(), w.nodes[0]), w.source(w.genesis(), w.path("vault"))
 	log := must(openLog(must(datadir.Open(w.nodes[0]))))
 	var hit []juno.Entry
