@@ -24,6 +24,7 @@
 //	epochs        proofs of all changes of the membership, if there were any
 //	witnesses/    what witnesses have cosigned (package witness)
 //	quarantine/   what was written down when others contradicted this node
+//	socket        where a gateway or server that holds the directory takes commands
 //	LOCK          held by the process that has the directory open
 //
 // A client's directory holds genesis, keys and epochs. The genesis is written last: a directory

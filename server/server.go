@@ -21,7 +21,6 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
-	"slices"
 	"sync"
 
 	"juno"
@@ -29,6 +28,7 @@ import (
 	"juno/cluster/rpc"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/nodeport"
 	"juno/vfs"
 )
 
@@ -123,12 +123,10 @@ func Open(path string, o Options) (*Server, error) {
 			"could use: %w", path, embedded.ErrReadOnly), ledger.Close())
 	}
 	s.Ledger = ledger
+	port := nodeport.New(ledger, s.Report, s.complain)
 	serving := rpc.NewServer(rpc.ServerConfig{
 		Cluster: ledger.Directory().Genesis.ID(), Node: ledger.NodeID(), Key: ledger.NodeKey,
-		Ledger: &port{ledger: ledger, server: s},
-		Admin: func(key juno.PublicKey) bool {
-			return slices.Contains(adminsOf(ledger.Membership()), key)
-		},
+		Ledger: port, Admin: port.IsAdmin,
 	})
 	s.mu.Lock()
 	s.rpc = serving

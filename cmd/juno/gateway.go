@@ -19,8 +19,8 @@ var gatewayVerb = cli.Verb{
   curl localhost:7180/v1/accounts
   juno gateway --connect town            a cluster; no single node is trusted
 
-The same address serves the web UI. The gateway holds a local ledger's lock while it runs, so other
-programs must go through it. A cluster node can serve its own copy with juno server --gateway.
+The same address serves the web UI. While it runs, juno shell and juno import on DIR write through
+the gateway. A cluster node can serve its own copy with juno server --gateway.
 
 On a loopback address, any local process may read and submit signed commands. On other addresses,
 callers must authenticate with a token. juno token creates one, and its line for the --tokens file.
@@ -52,6 +52,7 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 			return err
 		}
 		defer func() { err = errors.Join(err, ledger.Close()) }()
+		defer share(o.Log, ledger)()
 		defer keepWitnessed(ctx, c, ledger)()
 		node := backend.NewNode(backendOptions(c), ledger, ledger.Report)
 		defer node.Disconnect()

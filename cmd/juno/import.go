@@ -13,7 +13,6 @@ import (
 	"strings"
 	"unicode"
 
-	"juno/embedded"
 	"juno/internal/backend"
 	"juno/internal/bookfile"
 	"juno/internal/cli"
@@ -266,10 +265,10 @@ func limitImportHeap() (restore func()) {
 	}
 }
 
-// signedLedger is an embedded ledger with the client that writes to it.
-type signedLedger struct {
+// unsignedLedger is a ledger for a dry run, which submits nothing.
+type unsignedLedger struct {
 	backend.Queried
-	*embedded.Client
+	backend.Signer
 }
 
 // open returns the ledger, and the name of the client that signs.
@@ -290,22 +289,21 @@ func (i *importCall) open(
 		}
 		return k, k.As, func() error { k.Close(); return nil }, nil
 	}
-	open := openLedger
-	if o.DryRun {
-		open = openCurrent
+	if !o.DryRun {
+		w, err := backend.OpenWriter(backendOptions(c), path, o.As)
+		if err != nil {
+			return nil, "", nil, err
+		}
+		return w, w.Name(), w.Close, nil
 	}
-	ledger, err := open(c, path)
+	ledger, err := openCurrent(c, path)
 	if err != nil {
 		return nil, "", nil, err
 	}
-	signed := signedLedger{Queried: ledger}
-	if client, err = backend.SignerName(ledger.Directory(), o.As); err == nil && !o.DryRun {
-		signed.Client, err = ledger.Client(client)
-	}
-	if err != nil {
+	if client, err = backend.SignerName(ledger.Directory(), o.As); err != nil {
 		return nil, "", nil, errors.Join(err, ledger.Close())
 	}
-	return signed, client, ledger.Close, nil
+	return unsignedLedger{Queried: ledger}, client, ledger.Close, nil
 }
 
 func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun bool) {

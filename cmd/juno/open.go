@@ -4,11 +4,14 @@ import (
 	"context"
 	"errors"
 	"flag"
+	"fmt"
+	"log/slog"
 	"strings"
 
 	"juno/embedded"
 	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/server"
 )
 
 // backendOptions are how this program opens ledgers.
@@ -36,6 +39,18 @@ func openCurrent(c cli.Console, path string) (*embedded.Ledger, error) {
 		return nil, errors.Join(err, ledger.Close())
 	}
 	return ledger, nil
+}
+
+// share lets other programs write to the directory of a service, until stop is called. The service
+// runs also where that cannot be.
+func share(log *slog.Logger, ledger *embedded.Ledger) (stop func()) {
+	warn := func(err error) { log.Warn(err.Error(), "event", server.EventWarning) }
+	stop, err := backend.Share(ledger, warn)
+	if err != nil {
+		warn(fmt.Errorf("other programs cannot write to the directory meanwhile: %w", err))
+		return func() {}
+	}
+	return stop
 }
 
 // connect connects to the cluster of a client directory.

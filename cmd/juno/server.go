@@ -40,6 +40,7 @@ func setupServer(set *flag.FlagSet) cli.Action {
 			return err
 		}
 		defer func() { err = errors.Join(err, s.Close()) }()
+		defer share(o.Log, s.Ledger)()
 		supervisor := newSupervisor()
 		defer supervisor.tell("STOPPING=1")
 		watched, done := context.WithCancel(ctx)

@@ -11,11 +11,13 @@ import (
 // directory is the ledger of a session that opens it on demand. It is only read until the first
 // command, so that queries add nothing to the ledger, block nobody, and need only read access. The
 // first command starts the node, which holds the directory's lock until the session is closed.
-// Only a deadline that has passed makes a query write: see SettleDue.
+// Only a deadline that has passed makes a query write: see SettleDue. If another process has the
+// lock, the ledger stays a reader, and commands go to that process.
 type directory struct {
 	options Options
 	path    string
 	ledger  *embedded.Ledger // nil until it is needed
+	holder  *holder          // nil unless commands go to another process
 	started bool
 	stale   bool // deadlines have passed, and the directory cannot be written
 }
@@ -62,6 +64,9 @@ func (s *Session) reading() (Backend, error) {
 	if d == nil {
 		return s.backend, nil
 	}
+	if d.holder != nil {
+		d.holder.certify()
+	}
 	if d.ledger == nil {
 		ledger, err := OpenReader(d.options, d.path)
 		if err != nil {
@@ -70,6 +75,11 @@ func (s *Session) reading() (Backend, error) {
 		d.ledger, s.backend = ledger, NewLocal(ledger)
 	} else if err := d.ledger.Refresh(); err != nil {
 		return s.backend, err
+	}
+	if d.holder != nil {
+		if err := d.holder.catchUp(d.ledger); err != nil {
+			return s.backend, err
+		}
 	}
 	if d.stale {
 		return s.backend, nil
@@ -89,15 +99,43 @@ func (s *Session) writing() (Backend, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := s.Close(); err != nil { // the reader
+	if err := s.Close(); err != nil { // the reader, and the connection to the last holder
 		return nil, errors.Join(err, ledger.Close())
 	}
 	d.ledger, d.started, s.backend = ledger, true, NewLocal(ledger)
 	return s.backend, nil
 }
 
+// signer returns what submits the session's commands: the directory's node, or the process that
+// holds the directory.
+func (s *Session) signer() (Signer, error) {
+	if s.unsigned != nil {
+		return nil, s.unsigned
+	}
+	d := s.dir
+	if d != nil && d.holder != nil && d.holder.conn.Up() {
+		return d.holder, nil
+	}
+	b, err := s.writing()
+	switch {
+	case err == nil:
+		return b.Signer(s.name)
+	case !errors.Is(err, datadir.ErrLocked):
+		return nil, err
+	case d.holder == nil:
+		if d.holder, err = dialHolder(d.options, d.path, s.name, err); err != nil {
+			return nil, err
+		}
+	}
+	return d.holder, nil
+}
+
 // Close closes the directory that the session has opened, if any.
 func (s *Session) Close() error {
+	if s.dir != nil && s.dir.holder != nil {
+		s.dir.holder.client.Close()
+		s.dir.holder = nil
+	}
 	if s.dir == nil || s.dir.ledger == nil {
 		return nil
 	}

@@ -65,6 +65,9 @@ func (s *Session) Identity() shell.Identity { return s.identity }
 
 // Head implements shell.Ledger.
 func (s *Session) Head() juno.Head {
+	if s.dir != nil && s.dir.holder != nil && s.dir.holder.unread() {
+		_, _ = s.reading() // the next query reports what is wrong
+	}
 	if s.backend == nil {
 		return juno.Head{}
 	}
@@ -73,17 +76,6 @@ func (s *Session) Head() juno.Head {
 
 // Author implements cosign.Ledger.
 func (s *Session) Author() (cosign.Author, error) { return s.signer() }
-
-func (s *Session) signer() (Signer, error) {
-	if s.unsigned != nil {
-		return nil, s.unsigned
-	}
-	b, err := s.writing()
-	if err != nil {
-		return nil, err
-	}
-	return b.Signer(s.name)
-}
 
 // SetRequest implements shell.Numbered.
 func (s *Session) SetRequest(first juno.RequestID) { s.request = first }

@@ -182,8 +182,10 @@ var arrows = map[string]string{
 	"server": "internal/health " +
 		". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"internal/inodes " +
-		"datadir embedded verify vfs witness internal/scope internal/reading internal/query " +
-		"internal/optional",
+		"datadir embedded verify vfs witness internal/nodeport internal/optional",
+	"internal/nodeport": ". cluster cluster/rpc embedded internal/optional internal/query " +
+		"internal/reading internal/scope",
+	"internal/socket": ". cluster/rpc",
 	"internal/bookfile": ". internal/iso4217 internal/textfile internal/bookfile/bankfile " +
 		"internal/bookfile/plaintext",
 	"internal/bookfile/bankfile":  ".",
@@ -202,7 +204,7 @@ var arrows = map[string]string{
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
 		"internal/caller internal/command internal/query internal/scope " +
 		"internal/cost internal/reading internal/submit postgres shell verify verify/files " +
-		"internal/optional internal/salvage",
+		"internal/optional internal/salvage cluster/rpc internal/nodeport internal/socket vfs",
 	"internal/serve": ". internal/caller internal/rawconn internal/submit internal/transaction " +
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
 		"internal/scope server",

@@ -1,4 +1,9 @@
-package server
+// Package nodeport presents an open ledger to package rpc, which answers its clients.
+//
+// A node on the network and the socket of a directory use the same port, so a client is told the
+// same by both. It gives each session the scope of its key, and the node's errors their codes. It
+// opens no connection, and does not close the ledger.
+package nodeport
 
 import (
 	"context"
@@ -17,46 +22,56 @@ import (
 // proofTime bounds how long an answer waits for its certificate: it comes without one then.
 const proofTime = time.Second
 
-// port is the ledger as package rpc sees it.
-type port struct {
-	ledger *embedded.Ledger
-	server *Server
+// Port is the ledger as package rpc sees it.
+type Port struct {
+	ledger   *embedded.Ledger
+	describe func(context.Context) (*juno.NodeReport, error)
+	complain func(error)
 }
 
-var _ rpc.Ledger = (*port)(nil)
+// New returns the port of a ledger. describe gives the node's status, and complain is told what
+// cannot be read in its files.
+func New(
+	ledger *embedded.Ledger, describe func(context.Context) (*juno.NodeReport, error),
+	complain func(error),
+) *Port {
+	return &Port{ledger, describe, complain}
+}
+
+var _ rpc.Ledger = (*Port)(nil)
 
 // Genesis implements rpc.Ledger.
-func (p *port) Genesis() *juno.Genesis { return p.ledger.Directory().Genesis }
+func (p *Port) Genesis() *juno.Genesis { return p.ledger.Directory().Genesis }
 
 // Epochs implements rpc.Ledger.
-func (p *port) Epochs(from uint32) ([]juno.EpochChange, error) {
+func (p *Port) Epochs(from uint32) ([]juno.EpochChange, error) {
 	all, err := p.ledger.Epochs(from)
 	return all, p.report("read the ends of epochs", err)
 }
 
 // report tells the operator of what cannot be read in the node's own files. The client gets the
 // error, too, and goes to another node.
-func (p *port) report(what string, err error) error {
+func (p *Port) report(what string, err error) error {
 	if err == nil {
 		return nil
 	}
 	gone := errors.Is(err, context.Canceled) // the client has left
 	if err = codeOf(fmt.Errorf("%s: %w", what, err)); !gone && !errors.Is(err, rpc.ErrNoLeader) {
-		p.server.complain(err)
+		p.complain(err)
 	}
 	return err
 }
 
 // State implements rpc.Ledger.
-func (p *port) State() rpc.State {
+func (p *Port) State() rpc.State {
 	return rpc.State{Term: p.ledger.Status().Term, Head: p.ledger.Head()}
 }
 
 // Client implements rpc.Ledger.
-func (p *port) Client(key juno.KeyID) (string, juno.RequestID) { return p.ledger.ClientOf(key) }
+func (p *Port) Client(key juno.KeyID) (string, juno.RequestID) { return p.ledger.ClientOf(key) }
 
 // Submit implements rpc.Ledger.
-func (p *port) Submit(s rpc.Submission, done func([]juno.Outcome, error)) {
+func (p *Port) Submit(s rpc.Submission, done func([]juno.Outcome, error)) {
 	proposal, err := proposalOf(&s)
 	if err != nil {
 		done(nil, fmt.Errorf("%w: %w", juno.ErrRefused, err))
@@ -94,7 +109,7 @@ func codeOf(err error) error {
 }
 
 // Find implements rpc.Ledger.
-func (p *port) Find(ctx context.Context, key juno.KeyID, request juno.RequestID) (
+func (p *Port) Find(ctx context.Context, key juno.KeyID, request juno.RequestID) (
 	juno.Entry, juno.Result, error,
 ) {
 	e, r, found, err := p.ledger.Request(ctx, key, request)
@@ -105,7 +120,7 @@ func (p *port) Find(ctx context.Context, key juno.KeyID, request juno.RequestID)
 }
 
 // Query implements rpc.Ledger.
-func (p *port) Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Rows, error) {
+func (p *Port) Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Rows, error) {
 	if at > 0 {
 		if err := p.ledger.AwaitExecuted(ctx, at); err != nil {
 			return nil, err
@@ -121,7 +136,7 @@ func (p *port) Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Row
 }
 
 // Proof implements rpc.Ledger.
-func (p *port) Proof(ctx context.Context, index juno.Index) (*juno.QuorumCertificate, error) {
+func (p *Port) Proof(ctx context.Context, index juno.Index) (*juno.QuorumCertificate, error) {
 	within, cancel := context.WithTimeout(ctx, proofTime)
 	defer cancel()
 	c, err := p.ledger.Proof(within, index)
@@ -132,18 +147,18 @@ func (p *port) Proof(ctx context.Context, index juno.Index) (*juno.QuorumCertifi
 }
 
 // Position implements rpc.Ledger.
-func (p *port) Position(ctx context.Context) (juno.Pos, *juno.QuorumCertificate, error) {
+func (p *Port) Position(ctx context.Context) (juno.Pos, *juno.QuorumCertificate, error) {
 	committed, c, err := p.ledger.Standing(ctx)
 	return committed, c, p.report("read the highest certificate", err)
 }
 
 // Accounts implements rpc.Ledger.
-func (p *port) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
+func (p *Port) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
 	return p.ledger.Accounts(ctx, prefix, limit)
 }
 
 // Receipt implements rpc.Ledger.
-func (p *port) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
+func (p *Port) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
 	r, err := p.ledger.Receipt(ctx, index)
 	if err != nil {
 		return nil, err
@@ -152,8 +167,8 @@ func (p *port) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
 }
 
 // Status implements rpc.Ledger.
-func (p *port) Status(ctx context.Context) ([]juno.Fact, error) {
-	r, err := p.server.Report(ctx)
+func (p *Port) Status(ctx context.Context) ([]juno.Fact, error) {
+	r, err := p.describe(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -161,12 +176,12 @@ func (p *port) Status(ctx context.Context) ([]juno.Fact, error) {
 }
 
 // Admin implements rpc.Ledger.
-func (p *port) Admin(_ context.Context, kind juno.Kind, payload []byte) error {
+func (p *Port) Admin(_ context.Context, kind juno.Kind, payload []byte) error {
 	return codeOf(p.ledger.Admin(kind, payload))
 }
 
 // Snapshots implements rpc.Ledger.
-func (p *port) Snapshots(ctx context.Context) ([]juno.SnapshotInfo, error) {
+func (p *Port) Snapshots(ctx context.Context) ([]juno.SnapshotInfo, error) {
 	if err := scope.Refuse(ctx, "snapshots"); err != nil {
 		return nil, err
 	}

@@ -1,4 +1,4 @@
-package server
+package nodeport
 
 import (
 	"context"
@@ -9,8 +9,7 @@ import (
 func TestClientThatLeavesIsNoWarning(t *testing.T) {
 	t.Parallel()
 	var warnings []string
-	warn := func(text string) { warnings = append(warnings, text) }
-	p := &port{server: &Server{net: &transport{Warn: warn}}}
+	p := New(nil, nil, func(err error) { warnings = append(warnings, err.Error()) })
 	if err := p.report("read", context.Canceled); err == nil || len(warnings) != 0 {
 		t.Errorf("a cancelled request: error %v, warnings %q", err, warnings)
 	}

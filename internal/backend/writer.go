@@ -1,0 +1,45 @@
+package backend
+
+import (
+	"context"
+	"errors"
+
+	"juno"
+)
+
+// Writer is a directory that one client reads and writes, by itself or through its holder. Unlike
+// those of a Session, its queries may be nested: a reader moves on only after a write.
+type Writer struct {
+	Signer
+	session *Session
+}
+
+// OpenWriter opens a directory for the client of that name; empty: the only one with a key there.
+func OpenWriter(o Options, path, name string) (*Writer, error) {
+	if err := WantEntries(path); err != nil {
+		return nil, err
+	}
+	s, err := OpenSession(o, path, name)
+	if err != nil {
+		return nil, err
+	}
+	w := &Writer{session: s}
+	if w.Signer, err = s.signer(); err == nil {
+		err = s.Open()
+	}
+	if err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return w, nil
+}
+
+// Query starts one SQL statement, which sees every command that was acknowledged.
+func (w *Writer) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	if h := w.session.dir.holder; h != nil && h.unread() {
+		return w.session.Query(ctx, q)
+	}
+	return w.session.backend.Query(ctx, q)
+}
+
+// Close closes the directory.
+func (w *Writer) Close() error { return w.session.Close() }

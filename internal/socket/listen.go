@@ -1,0 +1,89 @@
+package socket
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"juno"
+)
+
+// Handler takes a frame of a client, as rpc.Server.Serve does.
+type Handler func(client juno.PublicKey, frame []byte, reply func([]byte))
+
+// Listen serves the socket of a directory until stop is called. The caller holds the directory's
+// lock, so a socket that is there was left by a crash or a copy, and is replaced.
+func Listen(dir string, handle Handler) (stop func(), err error) {
+	path := filepath.Join(dir, Name)
+	if info, err := os.Lstat(path); err == nil {
+		// A program that cannot copy a socket may leave an empty file in its place.
+		if info.Mode().Type() != fs.ModeSocket && (info.IsDir() || info.Size() > 0) {
+			return nil, fmt.Errorf("%s is not a socket: move it away", path)
+		}
+		if err := os.Remove(path); err != nil {
+			return nil, err
+		}
+	}
+	var l net.Listener
+	err = withAddress(dir, func(address string) (err error) {
+		l, err = (&net.ListenConfig{Control: makePrivate}).Listen(context.Background(), "unix",
+			address)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	l.(*net.UnixListener).SetUnlinkOnClose(false) // its address may lead elsewhere by then
+	own, err := os.Lstat(path)
+	ctx, cancel := context.WithCancel(context.Background())
+	var serving sync.WaitGroup
+	stop = func() {
+		// The path may be that of another directory by now, which another process holds.
+		if now, err := os.Lstat(path); err == nil && os.SameFile(own, now) {
+			_ = os.Remove(path) // or the next holder replaces it
+		}
+		cancel()
+		_ = l.Close()
+		serving.Wait()
+	}
+	if err = errors.Join(err, checkPrivate(path)); err != nil {
+		stop()
+		return nil, err
+	}
+	serving.Go(func() { accept(ctx, l, &serving, handle) })
+	return stop, nil
+}
+
+func accept(ctx context.Context, l net.Listener, serving *sync.WaitGroup, handle Handler) {
+	for ctx.Err() == nil {
+		c, err := l.Accept()
+		if err == nil {
+			serving.Go(func() { serve(ctx, c, handle) })
+			continue
+		}
+		select { // the process may be out of descriptors for a while
+		case <-time.After(retryPause):
+		case <-ctx.Done():
+		}
+	}
+}
+
+func serve(ctx context.Context, c net.Conn, handle Handler) {
+	defer c.Close()
+	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
+	var key juno.PublicKey
+	first, err := readFrame(c)
+	if err != nil || len(first) != len(key) {
+		return
+	}
+	copy(key[:], first)
+	out := newQueue()
+	reply := func(frame []byte) { out.put(frame) }
+	_ = exchange(c, out, func(frame []byte) { handle(key, frame, reply) }) // the client has left
+}

@@ -1,0 +1,10 @@
+//go:build !unix
+
+package socket
+
+import "syscall"
+
+// makePrivate does nothing: the socket gets the access rights of its directory, as the keys do.
+func makePrivate(string, string, syscall.RawConn) error { return nil }
+
+func checkPrivate(string) error { return nil }
