@@ -170,7 +170,9 @@ func (b books) importMonth(random *rand.Rand, text string, options ...string) {
 	ledger := importingClient{queried{b}, client}
 	options = append(options, "counter-account equity:suspense")
 	mistakes := [][]string{
-		{"negate", "columns Balance=-"}, {"match none"}, {"account asset:receivable"},
+		{"negate", "columns Balance=-", "balance-rows post"},
+		{"match none"},
+		{"account asset:receivable"},
 	}
 	if n := random.IntN(2 * len(mistakes)); n < len(mistakes) {
 		wrong := strings.ReplaceAll(text, " Q", " W")

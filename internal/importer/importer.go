@@ -46,7 +46,7 @@ type Options struct {
 	// those that certainly are.
 	Match        string
 	matchDays    *int
-	Strict       bool // a balance that differs is an error
+	Strict       bool // a balance that differs, or a doubt without one, is an error
 	Recategorize bool
 
 	// Name is that of the file, and Place the words that name the ledger in a command line.
@@ -168,7 +168,7 @@ func Check(
 	for _, step := range []func() error{
 		c.checkOptions, c.chooseDirection, c.planOpenings,
 		func() error { return c.readEntries(progress) },
-		c.compareBalances, c.planLinks, c.planMoves, c.planAccounts,
+		c.refuseDoubts, c.compareBalances, c.planLinks, c.planMoves, c.planAccounts,
 	} {
 		if err := step(); err != nil {
 			return nil, err

@@ -21,11 +21,12 @@ import (
 
 // line is a missing row that has the amount of an item.
 type line struct {
-	n      int // its place in the file
-	cell   bookfile.Cell
-	date   journal.Date
-	amount juno.Amount
-	words  string // of its texts and its id
+	n       int // its place in the file
+	cell    bookfile.Cell
+	date    journal.Date
+	ordinal int // of the date
+	amount  juno.Amount
+	words   string // of its texts and its id
 	// text and id are the hashes that a link has.
 	text, id string
 	other    string // its other account; empty if nothing chose one
@@ -70,15 +71,10 @@ func (c *checker) matchRows(daysBefore int) error {
 		return err
 	}
 	for _, g := range c.registerList {
-		if err := c.loadOthers(buckets[g]); err != nil {
+		if err := c.pairRegister(g, buckets[g]); err != nil {
 			return err
 		}
-		for _, b := range buckets[g] {
-			c.pairBucket(g, b)
-		}
-		if err := c.decidePairs(g); err != nil {
-			return err
-		}
+		c.decidePairs(g)
 	}
 	return c.refuseOtherAmounts()
 }
@@ -93,6 +89,7 @@ func (g *register) buckets() map[string]*bucket {
 		if all[key] == nil {
 			all[key] = new(bucket)
 		}
+		it.ordinal = ordinalOf(it.day)
 		all[key].items = append(all[key].items, it)
 	}
 	return all
@@ -114,6 +111,7 @@ func (c *checker) findLines(buckets map[*register]map[string]*bucket) error {
 			n: n, cell: e.DateCell, date: journal.Date(e.Date), amount: e.Postings[0].Amount,
 			words: wordsOf(e.Memo + " " + e.ID), text: shortHash(wordsOf(e.Description())),
 		}
+		l.ordinal = ordinalOf(l.date)
 		if e.ID != "" && !e.Counted {
 			l.id = shortHash(e.ID)
 		}
@@ -142,33 +140,78 @@ func shortHash(text string) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:6])
 }
 
-// pairBucket pairs lines and items, on the best evidence first. Each step takes linear time.
-func (c *checker) pairBucket(g *register, b *bucket) {
-	if len(b.lines) == 0 {
-		return
-	}
-	slices.SortStableFunc(b.lines, func(p, q *line) int { return cmp.Compare(p.date, q.date) })
-	b.pairLinked()
-	if c.options.Match == matchNone {
-		return
-	}
-	b.pairNamed(g.account, max(namedDaysMax, c.options.days()))
-	b.pairNear(b.lines, 0, func(it *item) bool { return it.stated })
-	near := func(lines []*line, fits func(*item) bool) {
-		for _, days := range []int{0, c.options.days()} {
-			b.pairNear(lines, days, func(it *item) bool { return !it.stated && fits(it) })
+// pairRegister pairs lines and items, on the best evidence first.
+func (c *checker) pairRegister(g *register, buckets map[string]*bucket) error {
+	maps.DeleteFunc(buckets, func(_ string, b *bucket) bool { return len(b.lines) == 0 })
+	days := c.options.days()
+	for _, b := range buckets {
+		slices.SortStableFunc(b.lines, func(p, q *line) int { return cmp.Compare(p.date, q.date) })
+		b.pairLinked()
+		if c.options.Match != matchNone {
+			b.pairNamed(g.account, max(namedDaysMax, days))
 		}
 	}
-	// Of rows with one amount, an entry takes that whose rule names the entry's other account.
+	if c.options.Match == matchNone {
+		return nil
+	}
+	if err := c.loadOthers(buckets); err != nil {
+		return err
+	}
+	// No balance can confirm an entry after the file, so no other pair makes way for it.
+	due := func(it *item) bool { return it.day <= g.last || c.options.Match == matchAll }
+	cleared := g.cleared()
+	for _, b := range buckets {
+		b.items = slices.DeleteFunc(b.items, cleared)
+		b.extend(b.lines, 0, func(it *item) bool { return it.stated })
+		b.items = slices.DeleteFunc(b.items, func(it *item) bool { return it.stated })
+		b.pairByRules(days, due)
+	}
+	if err := c.confirmTransfers(g); err != nil {
+		return err
+	}
+	for _, b := range buckets {
+		b.extend(b.lines, days, due)
+		free := slices.DeleteFunc(b.lines, func(l *line) bool { return l.item != nil })
+		b.extend(free, days, func(*item) bool { return true })
+	}
+	return c.confirmTransfers(g)
+}
+
+// pairByRules pairs the lines of each category among themselves. Of rows with one amount, an entry
+// takes that whose rule names the entry's other account, or else one that no rule fits.
+func (b *bucket) pairByRules(days int, due func(*item) bool) {
 	byOther := b.linesByOther()
-	for _, other := range slices.Backward(slices.Sorted(maps.Keys(byOther))) {
-		near(byOther[other], func(it *item) bool {
+	others := slices.Sorted(maps.Keys(byOther))
+	for _, other := range slices.Backward(others) {
+		b.extend(byOther[other], days, func(it *item) bool {
 			return it.source != "" && (other == "" || covers(it.source, other)) ||
 				slices.Contains(it.accounts, other)
 		})
 	}
-	near(byOther[""], func(*item) bool { return true })
-	near(b.lines, func(*item) bool { return true })
+	for _, other := range others {
+		b.extend(byOther[other], days, due)
+	}
+}
+
+// extend pairs as many of some lines as it can, with the free items that fit and with those that
+// the lines have. Certain pairs stay as they are, and so do those with another statement's row.
+func (b *bucket) extend(lines []*line, days int, fits func(*item) bool) {
+	held := map[*item]bool{}
+	var open []*line
+	for _, l := range lines {
+		switch {
+		case l.item == nil:
+			open = append(open, l)
+		case !l.certain && !l.item.stated:
+			open, held[l.item] = append(open, l), true
+		}
+	}
+	if len(open) == len(held) {
+		return
+	}
+	pairNear(open, slices.DeleteFunc(slices.Clone(b.items), func(it *item) bool {
+		return !held[it] && (it.line != nil || !fits(it))
+	}), days)
 }
 
 func (b *bucket) linesByOther() map[string][]*line {
@@ -281,33 +324,8 @@ func (b *bucket) pairNamed(account string, days int) {
 	}
 }
 
-// pairNear gives each free one of some lines the earliest free item that fits, at most some days
-// from it.
-func (b *bucket) pairNear(lines []*line, days int, fits func(*item) bool) {
-	rest := b.items
-	for _, l := range lines {
-		for l.item == nil && len(rest) > 0 {
-			it := rest[0]
-			if it.line == nil && fits(it) {
-				gap := daysBetween(l.date, it.day)
-				if gap > days {
-					break
-				}
-				if gap >= -days {
-					pair(l, it, false)
-				}
-			}
-			rest = rest[1:]
-		}
-	}
-}
-
 // decidePairs makes the certain pairs of a register matches, and reports the others.
-func (c *checker) decidePairs(g *register) error {
-	g.dropCleared()
-	if err := c.confirmTransfers(g); err != nil {
-		return err
-	}
+func (c *checker) decidePairs(g *register) {
 	g.confirmOverlap()
 	g.confirmByBalances()
 	for _, l := range g.lines {
@@ -323,29 +341,24 @@ func (c *checker) decidePairs(g *register) error {
 			}
 		}
 	}
-	return nil
 }
 
-// dropCleared parts the pairs whose entries the bank's opening balance includes.
-func (g *register) dropCleared() {
-	if g.opening == nil {
-		return
-	}
+// cleared returns a test for the free entries that the bank's opening balance includes.
+func (g *register) cleared() func(*item) bool {
 	before := func(it *item) bool {
-		return (it.line == nil || !it.line.certain) &&
-			(it.day < g.first || it.stated && !it.void && it.day == g.first)
+		return it.line == nil && (it.day < g.first || it.stated && !it.void && it.day == g.first)
 	}
-	gap := plus(minus(g.start, *g.opening), g.settledBefore())
-	for _, it := range g.items {
-		if before(it) {
-			gap = plus(gap, it.amount)
+	included := false
+	if g.opening != nil {
+		gap := plus(minus(g.start, *g.opening), g.settledBefore())
+		for _, it := range g.items {
+			if before(it) {
+				gap = plus(gap, it.amount)
+			}
 		}
+		included = gap.Sign() == 0
 	}
-	for _, it := range g.items {
-		if gap.Sign() == 0 && it.line != nil && before(it) {
-			it.line.unpair()
-		}
-	}
+	return func(it *item) bool { return included && before(it) }
 }
 
 // confirmTransfers confirms the pairs whose entry a statement of another account has posted, if the
@@ -425,34 +438,6 @@ func (g *register) confirmByBalances() {
 	}
 	for _, l := range g.lines {
 		l.certain = l.certain || l.item != nil && max(l.date, l.item.day) <= agreed
-	}
-}
-
-// doubt is a row that is posted, although an entry may be the same payment.
-type doubt struct {
-	cell     bookfile.Cell
-	item     *item
-	register *register
-}
-
-// doubtsMax is how many of them are named one by one.
-const doubtsMax = 10
-
-func (c *checker) noteDoubts() {
-	for _, d := range c.doubts[:min(len(c.doubts), doubtsMax)] {
-		c.Notes = append(c.Notes, fmt.Sprintf("line %d is posted, and may be %s: %s on %s",
-			c.lineOf(d.cell), d.item.name(), bookfile.Money(d.item.amount, d.register.currency),
-			d.item.day))
-	}
-	if more := len(c.doubts) - doubtsMax; more > 0 {
-		c.Notes = append(c.Notes, fmt.Sprintf("so are %d further rows", more))
-	}
-	if len(c.doubts) > 0 && c.atomic {
-		c.Notes[len(c.Notes)-1] += "; --match all links such rows, after --undo if they are posted"
-	}
-	if c.Matched > 0 && !c.atomic {
-		c.Notes = append(c.Notes, fmt.Sprintf("matched rows are not linked below rules version "+
-			"%d, so another statement can match their entries again", juno.RulesAtomic))
 	}
 }
 

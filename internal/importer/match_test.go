@@ -63,8 +63,10 @@ func TestMatching(t *testing.T) {
 		}, "bank 201 sales -100 suspense -101"},
 		"it may be a second payment": {[]step{
 			{booked(`ref "p"`, "03-08", 50)},
-			{"10,Ann,50", "", "1 added…line 2 is posted, and may be entry…(p)…--match all"},
-		}, "bank 100 sales -50 suspense -50"},
+			{"10,Ann,50", "strict", "line 2 may be entry…(p)…--match all…--match none"},
+			{"10,Ann,50", "", "1 added…line 2 is posted, and may be…(p)…--undo…--match all"},
+			{"11,Bob,50", "strict; match none", "1 added"},
+		}, "bank 150 sales -50 suspense -100"},
 		"all are linked, also without a reference, and stay so": {[]step{
 			{booked("", "03-08", 50)},
 			{"10,Ann,50;10,Ann,50", "match all", "1 added, 1 known…1 matched"},
@@ -80,6 +82,33 @@ func TestMatching(t *testing.T) {
 			{booked("", "03-09", 50)},
 			{"09,Gift,50,50;10,Sale,50,100", "match sale -> sales", "1 added…1 matched"},
 		}, "bank 100 sales -50 suspense -50"},
+		"the nearest entry is that of a later row": {[]step{
+			{booked("", "03-06", 50)},
+			{booked("", "03-10", 50)},
+			{"02,Fee,-1,-1;10,Ann,50,49;13,Bob,50,99", "strict", "1 added…2 matched…books agree"},
+		}, "bank 99 sales -100 suspense 1"},
+		"a pair of the rules makes way": {[]step{
+			{booked("", "03-08", 50)},
+			{booked("", "03-12", 50)},
+			{"04,Ann,50,50;08,Sale,50,100;20,Fee,-1,99", "match sale -> sales", "2 matched…agree"},
+		}, "bank 99 sales -100 suspense 1"},
+		"a transfer makes no way": {[]step{
+			{"10,To savings,-30", "match savings -> assets:savings", "1 added"},
+			{`Post date 2025-03-06 debit "assets:savings" 30 USD, credit "sales" 30 USD`},
+			{
+				"10,From,30;14,Gift,30", ofSavings + "; match from -> assets:bank",
+				"1 added…1 matched",
+			},
+		}, "bank -30 savings 90 sales -30 suspense -30"},
+		"the nearest of equal rows is the entry": {[]step{
+			{booked("", "03-08", 50)},
+			{"04,Ann,50;09,Bob,50", "", "2 added…line 3 is posted, and may be"},
+		}, "bank 150 sales -50 suspense -100"},
+		"a nearer entry is outstanding": {[]step{
+			{booked("", "03-04", 50)},
+			{booked("", "03-09", 50)},
+			{"02,Fee,-1,-1;08,Ann,50,49;10,Fee,-1,48", "", "2 added…1 matched…only in the books"},
+		}, "bank 98 sales -100 suspense 2"},
 		"the days are too many": {[]step{
 			{booked("", "03-04", 50)},
 			{"10,Ann,50,50", "strict", "50.00 USD more"},

@@ -55,7 +55,8 @@ type item struct {
 	amount juno.Amount
 	date   journal.Date
 	// day is the date of the row that the entry is linked with, or else date.
-	day journal.Date
+	day     journal.Date
+	ordinal int // of that day, in a bucket
 
 	void   bool // it is reversed, or it reverses one that is
 	stated bool // a row of another statement of the account has posted it, or is linked with it
@@ -88,10 +89,13 @@ func addDays(date journal.Date, days int) journal.Date {
 	return journal.DateOfTime(date.Time().AddDate(0, 0, days))
 }
 
-func daysBetween(from, to journal.Date) int {
+// ordinalOf returns the number of days from 1970 to a date.
+func ordinalOf(date journal.Date) int {
 	const daySeconds = 24 * 60 * 60
-	return int((to.Time().Unix() - from.Time().Unix()) / daySeconds)
+	return int(date.Time().Unix() / daySeconds)
 }
+
+func daysBetween(from, to journal.Date) int { return ordinalOf(to) - ordinalOf(from) }
 
 func minus(a, b juno.Amount) juno.Amount { return plus(a, b.Neg()) }
 

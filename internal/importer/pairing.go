@@ -1,0 +1,111 @@
+package importer
+
+import "slices"
+
+// The lines and items here have one amount, and are in the order of their days. A line that has an
+// item comes with that item, and the other way round.
+
+// pairNear extends the pairs of some lines and items to a maximum matching, in which no pair is
+// more than some days apart. What has a partner keeps one, and the nearest get theirs first. The
+// time is linear in the lines and items, times the days.
+func pairNear(lines []*line, items []*item, days int) {
+	free, open := slices.Clone(lines), slices.Clone(items)
+	for gap := 0; gap <= days; gap++ {
+		free = slices.DeleteFunc(free, func(l *line) bool { return l.item != nil })
+		open = slices.DeleteFunc(open, func(it *item) bool { return it.line != nil })
+		if len(free) == 0 || len(open) == 0 {
+			break
+		}
+		pairAt(free, open, -gap)
+		pairAt(free, open, gap)
+	}
+	if augment(lines, items, days) {
+		pairInOrder(lines, items)
+	}
+	preferEarlier(lines, items, days)
+}
+
+// pairAt gives each free line a free item that is some days after it.
+func pairAt(lines []*line, items []*item, offset int) {
+	for _, l := range lines {
+		if l.item != nil {
+			continue
+		}
+		items = skipBefore(items, l.ordinal+offset)
+		if len(items) > 0 && items[0].ordinal == l.ordinal+offset {
+			pair(l, items[0], false)
+		}
+	}
+}
+
+// skipBefore returns the items from the first free one that is not before a day.
+func skipBefore(items []*item, ordinal int) []*item {
+	for len(items) > 0 && (items[0].line != nil || items[0].ordinal < ordinal) {
+		items = items[1:]
+	}
+	return items
+}
+
+// augment makes the pairs as many as they can be, and reports whether they were fewer. Giving each
+// line the earliest item that is left is a maximum matching, as all lines reach equally far. Its
+// pairs and the present ones form disjoint paths, and each path with two free ends gains a pair.
+func augment(lines []*line, items []*item, days int) (grown bool) {
+	if !slices.ContainsFunc(lines, func(l *line) bool { return l.item == nil }) ||
+		!slices.ContainsFunc(items, func(it *item) bool { return it.line == nil }) {
+		return false
+	}
+	earliest := map[*line]*item{}
+	for _, l := range lines {
+		for len(items) > 0 && items[0].ordinal < l.ordinal-days {
+			items = items[1:]
+		}
+		if len(items) > 0 && items[0].ordinal <= l.ordinal+days {
+			earliest[l], items = items[0], items[1:]
+		}
+	}
+	for _, l := range lines {
+		if l.item != nil {
+			continue
+		}
+		end := earliest[l]
+		for end != nil && end.line != nil {
+			end = earliest[end.line]
+		}
+		for end != nil && l != nil {
+			next := earliest[l].line
+			pair(l, earliest[l], false)
+			l, grown = next, true
+		}
+	}
+	return grown
+}
+
+// pairInOrder pairs the lines and items that have partners anew, first with first. No other way has
+// a smaller sum of distances, or a smaller greatest one.
+func pairInOrder(lines []*line, items []*item) {
+	for _, l := range lines {
+		if l.item == nil {
+			continue
+		}
+		for items[0].line == nil {
+			items = items[1:]
+		}
+		pair(l, items[0], false)
+		items = items[1:]
+	}
+}
+
+// preferEarlier gives a line whose item is later a free earlier one. Left alone, that would keep
+// the balances apart on the day of the line, and nothing could confirm the pair.
+func preferEarlier(lines []*line, items []*item, days int) {
+	for _, l := range lines {
+		if l.item == nil || l.item.ordinal <= l.ordinal {
+			continue
+		}
+		items = skipBefore(items, l.ordinal-days)
+		if len(items) > 0 && items[0].ordinal <= l.ordinal {
+			l.unpair()
+			pair(l, items[0], false)
+		}
+	}
+}
