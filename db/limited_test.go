@@ -257,6 +257,7 @@ func TestLimitedReadersSeeAllThatIsInside(t *testing.T) {
 		"SELECT log_index, op, side, balance_after, memo FROM postings":         "account" + own,
 		"SELECT log_index, entry, reference, date, memo, tags FROM journal":     posted,
 		"SELECT log_index, entry, key, value, tagged_index FROM journal_tags":   posted,
+		"SELECT account, field, old_value, new_value FROM account_changes":      "account" + own,
 		"SELECT * FROM commands":                                                "client = 'bob'",
 		"SELECT * FROM entry_references":                                        "actor = 'bob'",
 		"SELECT * FROM mine.notes":                                              "true",

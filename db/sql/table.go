@@ -361,6 +361,7 @@ var filled = map[string]string{
 	"assertions":       "asserted actual holds",
 	"imports":          "id added matched known recategorized committed_at",
 	"import_links":     "import_id date amount currency log_index entry entry_date",
+	"account_changes":  "account committed_at",
 	"commands":         "committed_at",
 	"log":              "committed_at",
 	"operations":       "committed_at",
@@ -406,6 +407,6 @@ func ledgerTables() []*tableInfo {
 		trialTable(),
 		journalTable(), journalTagsTable(), referencesTable(), pendingEntriesTable(),
 		pendingPostingsTable(), pricesTable(), assertionsTable(), importsTable(),
-		importLinksTable(),
+		importLinksTable(), fieldChangesTable(),
 	}
 }

@@ -137,7 +137,7 @@ func accountChangesTable() *tableInfo {
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
 	)
 	return table(tableInfo{
-		name: "accounts_history", doc: "every change of every account, one row each",
+		name: "accounts_history", doc: "every change of every balance, one row each",
 		key: accountKeyColumn + ", log_index, as_of", order: []string{"log_index"},
 		backward: true, perEntry: 2, few: 100,
 	}, fields, func(v View, s *scan) (Cursor[row], error) {

@@ -28,6 +28,8 @@ type bookView interface {
 	Assertions(scan books.AssertionScan) (Cursor[books.Assertion], error)
 	// ImportRecords returns the records of imports, those of one id together.
 	ImportRecords() (Cursor[books.ImportRecord], error)
+	// FieldChanges returns the changes of the settings of an account, or of all, in order.
+	FieldChanges(r Range, account string) (Cursor[books.FieldChange], error)
 	// DatedAfter returns the last entry whose references lack their accounting dates.
 	DatedAfter() (juno.Index, error)
 }

@@ -178,7 +178,8 @@ func (p *Parser) startsAsOf() bool {
 func (p *Parser) asOf() *AsOf {
 	a := &AsOf{Start: p.Peek().Start, Time: p.Word("for", "system_time")}
 	if !p.Word("as", "of") {
-		Fail(SyntaxError, p.Peek().Start, "accounts_history has every change of every account",
+		Fail(SyntaxError, p.Peek().Start,
+			"accounts_history has every change of a balance, account_changes of a setting",
 			"FOR SYSTEM_TIME goes on with AS OF")
 	}
 	switch {

@@ -1,0 +1,13 @@
+package books
+
+import "juno"
+
+// FieldChange is one change of one setting of an account.
+type FieldChange struct {
+	Account, Field string
+	Old, New       string // empty: the field has no value
+	Actor          string
+	LogIndex       juno.Index
+	Step           uint32 // place among the changes of accounts that the command made
+	CommittedAt    juno.Millis
+}
