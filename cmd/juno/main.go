@@ -46,7 +46,8 @@ func program() *cli.Program {
 			upgradeVerb),
 		cli.Group("Back up", backupVerb, snapshotVerb, archiveVerb, scrubVerb, restoreVerb,
 			recoverVerb),
-		cli.Group("Import and export", importVerb, reconcileVerb, exportVerb, datasetVerb, logVerb),
+		cli.Group("Import and export", importVerb, reconcileVerb, exportVerb, auditVerb,
+			datasetVerb, logVerb),
 		cli.Group("Verify", verifyVerb, receiptVerb, witnessVerb),
 		cli.Group("Other", bench.Verb(version), p.CompletionVerb(), p.ManualVerb(), versionVerb),
 	)

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/handover"
 	"juno/shell"
 )
 
@@ -53,38 +54,35 @@ func (f *queryFlags) receipt(
 		return nil, cli.Usagef("%v", err)
 	}
 	var r *juno.QueryReceipt
-	if far != "" || backend.IsClientDirectory(path) {
-		r, err = queryReceiptOfCluster(ctx, c, path, as, q)
-	} else {
-		r, err = queryReceiptHere(ctx, c, path, q)
-	}
+	err = withProver(ctx, c, path, far != "", as, func(ledger handover.Ledger) (err error) {
+		r, err = ledger.QueryReceipt(ctx, q)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}
 	return juno.FormatQueryReceipt(r)
 }
 
-func queryReceiptHere(
-	ctx context.Context, c cli.Console, path string, q juno.Query,
-) (_ *juno.QueryReceipt, err error) {
-	d, err := backend.OpenSession(backendOptions(c), path, "")
-	if err != nil {
-		return nil, err
+// withProver calls use with what gives query receipts: a directory, or its cluster.
+func withProver(
+	ctx context.Context, c cli.Console, path string, far bool, as string,
+	use func(handover.Ledger) error,
+) error {
+	if !far && !backend.IsClientDirectory(path) {
+		d, err := backend.OpenSession(backendOptions(c), path, "")
+		if err != nil {
+			return err
+		}
+		return errors.Join(use(d), d.Close())
 	}
-	defer func() { err = errors.Join(err, d.Close()) }()
-	return d.QueryReceipt(ctx, q)
-}
-
-func queryReceiptOfCluster(
-	ctx context.Context, c cli.Console, path, as string, q juno.Query,
-) (*juno.QueryReceipt, error) {
 	k, err := connect(ctx, c, path, as)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer k.Close()
 	if err := k.AwaitQuorum(ctx); err != nil {
-		return nil, err
+		return err
 	}
-	return k.QueryReceipt(ctx, q)
+	return use(k)
 }

@@ -21,6 +21,7 @@ import (
 	"juno/db/audit"
 	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/handover"
 	"juno/objects"
 	"juno/shell"
 	"juno/snapshot"
@@ -40,6 +41,7 @@ var verifyVerb = cli.Verb{
   juno verify receipt.json --ledger 3fa0…   require this ledger
   juno verify old.json --genesis books      is this receipt's entry in the recovered ledger?
   juno verify books --known 812/77c1…       require the head from an earlier run
+  juno verify audit-2026            a folder that juno audit wrote
   juno verify s3://bucket/ledgers           an archive
   juno verify data --against books          a dataset, row by row; books is verified first
   juno verify receipt.json --witness KEY --witness KEY --least 1     see juno help witness
@@ -129,6 +131,9 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, path string) error 
 	}
 	if kind == kindDataset {
 		return v.verifyDataset(ctx, c, path, pinned)
+	}
+	if kind == kindAudit {
+		return v.verifyAudit(ctx, c, path, pinned, known, witnesses)
 	}
 	if kind == kindReceipt {
 		return v.verifyReceipt(c, path, pinned, witnesses)
@@ -232,6 +237,7 @@ const (
 	kindReceipt
 	kindDataset
 	kindArchive
+	kindAudit
 )
 
 // kindOf tells what a path is by looking at it, not by its name alone.
@@ -244,6 +250,9 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 		return 0, err
 	}
 	if info.IsDir() {
+		if handover.Is(path) { // a ledger that was put there must not vouch for its files
+			return kindAudit, nil
+		}
 		if hasLog(path) { // whatever else was put there
 			return kindDirectory, nil
 		}

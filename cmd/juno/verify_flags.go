@@ -14,17 +14,22 @@ func (k pathKind) String() string {
 	return [...]string{
 		kindDirectory: "a ledger's directory", kindCarrier: "an export", kindSnapshot: "a snapshot",
 		kindReceipt: "a receipt", kindDataset: "a dataset", kindArchive: "an archive",
+		kindAudit: "an audit package",
 	}[k]
+}
+
+var everyKind = []pathKind{
+	kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindDataset, kindAudit,
 }
 
 // verifyFlagKinds says which kinds of path each flag of juno verify applies to. With any other kind
 // the flag is an error: ignoring it would let exit code 0 stand for a check that never ran.
 var verifyFlagKinds = map[string][]pathKind{
-	"format":     {kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindDataset},
-	"ledger":     {kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindDataset},
-	"known":      {kindDirectory, kindCarrier, kindArchive, kindSnapshot},
-	"witness":    {kindDirectory, kindCarrier, kindArchive, kindReceipt},
-	"least":      {kindDirectory, kindCarrier, kindArchive, kindReceipt},
+	"format":     everyKind,
+	"ledger":     everyKind,
+	"known":      {kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindAudit},
+	"witness":    {kindDirectory, kindCarrier, kindArchive, kindReceipt, kindAudit},
+	"least":      {kindDirectory, kindCarrier, kindArchive, kindReceipt, kindAudit},
 	"checkpoint": {kindDirectory, kindCarrier, kindArchive},
 	"from":       {kindDirectory, kindCarrier, kindArchive},
 	"to":         {kindDirectory, kindCarrier, kindArchive},

@@ -9,13 +9,13 @@ import (
 // Every flag of juno verify with every kind of path.
 func TestVerifyFlagsByKind(t *testing.T) {
 	kinds := []pathKind{
-		kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindDataset,
+		kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindDataset, kindAudit,
 	}
 	applies := map[string]string{
-		"format": "xxxxxx", "ledger": "xxxxxx", "known": "xxxx--", "witness": "xxx-x-",
-		"least": "xxx-x-", "checkpoint": "xxx---", "from": "xxx---", "to": "xxx---",
-		"hash-only": "xxx---", "signatures": "xxx---", "replay": "xxx---", "memory": "xxx--x",
-		"state": "x-----", "against": "-----x", "genesis": "----x-",
+		"format": "xxxxxxx", "ledger": "xxxxxxx", "known": "xxxx--x", "witness": "xxx-x-x",
+		"least": "xxx-x-x", "checkpoint": "xxx----", "from": "xxx----", "to": "xxx----",
+		"hash-only": "xxx----", "signatures": "xxx----", "replay": "xxx----", "memory": "xxx--x-",
+		"state": "x------", "against": "-----x-", "genesis": "----x--",
 	}
 	all := flag.NewFlagSet("verify", flag.ContinueOnError)
 	setupVerify(all)

@@ -198,6 +198,8 @@ var arrows = map[string]string{
 		"internal/journal " +
 		"internal/lookalike internal/payment internal/scope internal/submit internal/syntax",
 	"internal/exporter": ". internal/query",
+	"internal/handover": ". internal/csvrow internal/journal internal/reading " +
+		"internal/spreadsheet verify vfs",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",
 	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded feed gateway " +
@@ -316,6 +318,7 @@ var testArrows = map[string]string{
 	// They read and write real ledgers.
 	"internal/importer":  "embedded",
 	"internal/successor": "server",
+	"internal/handover":  "datadir embedded",
 	"internal/exporter":  "datadir embedded internal/journal internal/bookfile internal/importer",
 	// Its pages are asked for as a browser does.
 	"gateway/explorer": "cluster contracts datadir embedded gateway verify wal",

@@ -1,0 +1,177 @@
+package handover
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"juno"
+)
+
+// ErrInvalid means that a folder is not a package as Write made it. Other errors of Verify mean
+// that it could not be read.
+var ErrInvalid = errors.New("not a valid audit package")
+
+// manifestBytesMax is far above the length of any manifest.
+const manifestBytesMax = 4 << 10
+
+// Is reports whether a folder looks like a package, also one that has lost its manifest.
+func Is(path string) bool {
+	has := func(name string) bool {
+		_, err := os.Lstat(filepath.Join(path, name))
+		return err == nil
+	}
+	return has(manifestName) || has(totalsFile.name) && has(receiptName(1))
+}
+
+// Verify checks a package, offline. pinned is the ledger that it must be of, or zero for any.
+func Verify(
+	ctx context.Context, path string, pinned juno.ClusterID, progress Progress,
+) (*Report, error) {
+	c := &checker{path: path, unread: map[string]bool{}}
+	if err := c.list("."); err != nil {
+		return nil, err
+	}
+	period, err := c.period()
+	if err != nil {
+		return nil, err
+	}
+	b := newBuilder(ctx, c, period, progress)
+	b.pinned = pinned
+	report, err := b.build()
+	if err == nil && len(c.unread) > 0 {
+		added := slices.Min(slices.Collect(maps.Keys(c.unread)))
+		return nil, c.wrong(fmt.Errorf("%q was added", added))
+	}
+	return report, err
+}
+
+// checker is the folder of a package that exists.
+type checker struct {
+	path   string
+	unread map[string]bool // the files that nothing has accounted for yet
+}
+
+func (*checker) wrong(err error) error { return fmt.Errorf("%w: %w", ErrInvalid, err) }
+
+// list notes the files of a folder. A link or a pipe could show the next reader something else.
+func (c *checker) list(folder string) error {
+	all, err := os.ReadDir(filepath.Join(c.path, folder))
+	for i := 0; i < len(all) && err == nil; i++ {
+		switch name := filepath.ToSlash(filepath.Join(folder, all[i].Name())); {
+		case name == receiptsName && all[i].IsDir():
+			err = c.list(name)
+		case all[i].Type().IsRegular():
+			c.unread[name] = true
+		default:
+			err = c.wrong(fmt.Errorf("%q is not a regular file", name))
+		}
+	}
+	return err
+}
+
+func (c *checker) open(name string) (*os.File, error) {
+	if !c.unread[name] {
+		return nil, c.wrong(fmt.Errorf("%s is missing", name))
+	}
+	return os.Open(filepath.Join(c.path, name))
+}
+
+// read returns a file, of which it reads at most one byte more than a limit.
+func (c *checker) read(name string, limit int64) ([]byte, error) {
+	f, err := c.open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	return io.ReadAll(io.LimitReader(f, limit+1))
+}
+
+// period returns what the manifest claims.
+func (c *checker) period() (p Period, _ error) {
+	text, err := c.read(manifestName, manifestBytesMax)
+	if err != nil {
+		return p, err
+	}
+	var m manifest
+	if err = json.Unmarshal(text, &m); err == nil && m.Format != format {
+		err = fmt.Errorf("format %.40q, this program knows %q", m.Format, format)
+	}
+	if err == nil {
+		p, err = ParsePeriod(m.From, m.To)
+	}
+	if err != nil {
+		return p, c.wrong(fmt.Errorf("%s: %w", manifestName, err))
+	}
+	return p, nil
+}
+
+func (c *checker) receipt(_ context.Context, name string, _ *question) (*juno.QueryReceipt, error) {
+	text, err := c.read(name, juno.ReceiptBytesMax)
+	if err != nil {
+		return nil, err
+	}
+	delete(c.unread, name)
+	r, err := juno.ParseQueryReceipt(text)
+	if err != nil {
+		return nil, c.wrong(fmt.Errorf("%s: %w", name, err))
+	}
+	return r, nil
+}
+
+func (c *checker) create(name string) (io.WriteCloser, error) {
+	f, err := c.open(name)
+	delete(c.unread, name)
+	return &comparison{checker: c, name: name, file: f}, err
+}
+
+// comparison takes what a file should hold, and fails where it holds something else.
+type comparison struct {
+	*checker
+	name  string
+	file  *os.File
+	lines int // that were equal
+	found []byte
+}
+
+// Write implements io.Writer.
+func (c *comparison) Write(want []byte) (int, error) {
+	c.found = slices.Grow(c.found[:0], len(want))[:len(want)]
+	n, err := io.ReadFull(c.file, c.found)
+	if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
+		return 0, err
+	}
+	same := 0
+	for same < n && c.found[same] == want[same] {
+		same++
+	}
+	if c.lines += bytes.Count(want[:same], []byte("\n")); same == len(want) {
+		return same, nil
+	}
+	start := max(bytes.LastIndexByte(want[:same], '\n')+1, same-100)
+	line := func(b []byte) []byte {
+		b, _, _ = bytes.Cut(b[start:], []byte("\n"))
+		return b
+	}
+	return same, c.wrong(fmt.Errorf("%s, line %d: found %.200q, the receipts give %.200q", c.name,
+		c.lines+1, line(c.found[:n]), line(want)))
+}
+
+// Close fails if the file goes on.
+func (c *comparison) Close() error {
+	n, err := c.file.Read(make([]byte, 1))
+	if n > 0 {
+		err = c.wrong(fmt.Errorf("%s, line %d: the receipts give no such line", c.name, c.lines+1))
+	} else if errors.Is(err, io.EOF) {
+		err = nil
+	}
+	return cmp.Or(err, c.file.Close())
+}

@@ -1,0 +1,148 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"juno"
+	"juno/vfs"
+)
+
+// Ledger proves queries. Calls are not concurrent.
+type Ledger interface {
+	// QueryReceipt returns the receipt of a whole result, which belongs to the caller.
+	QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
+}
+
+// Options say which package to write.
+type Options struct {
+	Period
+	At       juno.Index // 0: the newest entry
+	Progress Progress
+
+	pageRows int64 // for tests; 0: the constant
+}
+
+// Write makes a package in a folder that is empty or does not exist. It appears whole or not at
+// all.
+func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report, error) {
+	path, err := filepath.Abs(path)
+	if err != nil {
+		return nil, err
+	}
+	held, err := os.ReadDir(path)
+	if len(held) > 0 {
+		return nil, fmt.Errorf("%s is not empty; name a new folder", path)
+	} else if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	partial, err := os.MkdirTemp(filepath.Dir(path), filepath.Base(path)+".partial-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(partial)
+	receipts := filepath.Join(partial, receiptsName)
+	if err := os.Mkdir(receipts, 0o777); err != nil {
+		return nil, err
+	}
+	w := &writer{ledger: ledger, path: partial, at: o.At, rows: cmp.Or(o.pageRows, pageRows)}
+	report, err := newBuilder(ctx, w, o.Period, o.Progress).build()
+	if err != nil {
+		return nil, err
+	}
+	if err := errors.Join(syncFolder(receipts), syncFolder(partial)); err != nil {
+		return nil, err
+	}
+	// Rename replaces no folder, and Remove only an empty one.
+	if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	if err := os.Rename(partial, path); err != nil {
+		return nil, err
+	}
+	return report, syncFolder(filepath.Dir(path))
+}
+
+func newBuilder(ctx context.Context, f folder, p Period, progress Progress) *builder {
+	if progress == nil {
+		progress = func(string, int, int) {}
+	}
+	return &builder{ctx: ctx, folder: f, progress: progress, report: Report{Period: p}}
+}
+
+func syncFolder(path string) error { return vfs.OS{}.SyncDir(path) }
+
+// writer is the folder of a new package.
+type writer struct {
+	ledger Ledger
+	path   string
+	at     juno.Index
+	rows   int64
+}
+
+// stateTooLarge is the SQLSTATE of a result that does not fit a receipt.
+const stateTooLarge = "54000"
+
+// receipt asks for fewer rows while they are too long for a receipt, and for more while they all
+// have one key.
+func (w *writer) receipt(
+	ctx context.Context, name string, q *question,
+) (*juno.QueryReceipt, error) {
+	q.at = cmp.Or(q.at, w.at)
+	for rows, tooFew, tooMany := w.rows, int64(0), int64(0); ; {
+		var text []byte
+		r, err := w.ledger.QueryReceipt(ctx, q.query(rows))
+		if err == nil {
+			text, err = juno.FormatQueryReceipt(r)
+		}
+		if e, ok := errors.AsType[*juno.QueryError](err); ok && e.Code == stateTooLarge {
+			tooMany = rows
+		} else if err != nil {
+			return nil, err
+		} else if whole, more := wholeKeys(r.Rows, rows); more && len(whole) == 0 {
+			tooFew = rows
+		} else {
+			return r, w.save(name, text)
+		}
+		if rows *= 2; tooMany > 0 {
+			rows = (tooFew + tooMany) / 2
+		}
+		if rows == tooFew {
+			return nil, errors.Join(fmt.Errorf("the rows of one log entry or name do not fit a "+
+				"receipt (%s)", describeArgs(q.args)), err)
+		}
+	}
+}
+
+func (w *writer) save(name string, text []byte) error {
+	f, err := w.create(name)
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(text)
+	return cmp.Or(err, f.Close())
+}
+
+func (w *writer) create(name string) (io.WriteCloser, error) {
+	f, err := os.Create(filepath.Join(w.path, name))
+	return syncedFile{f}, err
+}
+
+func (*writer) wrong(err error) error {
+	if errors.Is(err, errScope) {
+		return errScope
+	}
+	return fmt.Errorf("the ledger's answers fail their check: %w", err)
+}
+
+// syncedFile is on the disk once it is closed.
+type syncedFile struct{ *os.File }
+
+// Close implements io.Closer.
+func (f syncedFile) Close() error { return cmp.Or(f.Sync(), f.File.Close()) }
