@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/jackc/pgx/v5/pgproto3"
 
@@ -282,9 +283,13 @@ func (s *session) travel(to settings, value string) (settings, error) {
 	return to, nil
 }
 
-// indexAt returns the last entry at or before a time, which is in the zone of the settings.
+// indexAt returns the last entry at or before a time, which is in the zone of the settings. A
+// date stands for the end of its day, as in AS OF DATE.
 func (s *session) indexAt(value string, in settings) (int64, error) {
 	q := juno.Query{Text: "SELECT index_at(?)", Args: juno.Args(juno.TextValue(value))}
+	if _, err := time.Parse(time.DateOnly, value); err == nil {
+		q.Text = "SELECT index_at(end_of_day(?))"
+	}
 	if in.zone != nil {
 		q.TimeZone = in.get("timezone")
 	}

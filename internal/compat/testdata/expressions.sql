@@ -1,16 +1,5 @@
 -- Expressions to which ddd072e and eb8a9c4 give different results. They read the ledger of names.sql.
 
--- A cast converts the text or number that it meets. A unary plus and nullif convert nothing.
-SELECT count(*) AS n FROM transfers WHERE CAST(log_index AS text) = 17;
-SELECT count(*) AS n FROM (SELECT CAST(log_index AS text) AS c FROM transfers) t WHERE c IN (17, 18);
--- The port refuses these comparisons, so the brackets keep them to the dialect juno.
-SELECT count(*) AS [n] FROM transfers WHERE CAST(log_index AS text) IN (SELECT 17);
-SELECT count(*) AS [n] FROM transfers WHERE (SELECT CAST(log_index AS text)) BETWEEN 17 AND 18;
-SELECT CASE CAST(lower('17') AS integer) WHEN lower('17') THEN 'same' ELSE 'other' END AS [c];
-SELECT CAST(lower('17') AS real) = lower('17') AS [same];
-SELECT count(*) AS [n] FROM transfers WHERE +log_index = lower('17');
-SELECT count(*) AS [n] FROM transfers WHERE log_index = 17 AND nullif(log_index, lower('17')) IS NULL;
-
 -- The width of a shift, and the direction in which a half is rounded.
 SELECT 1 << 40 AS a, 256 >> 34 AS b, 1 << log_index AS c FROM transfers WHERE log_index = 17;
 SELECT round(approx(2.5)) AS a, round(approx(-0.5) * 5) AS b;

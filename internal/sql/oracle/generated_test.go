@@ -40,7 +40,7 @@ func TestGenerated(t *testing.T) {
 	ledger, ours := serve(t, 90)
 	theirs := Start(t).conn
 	copyTables(t, ours, theirs)
-	g := readGrammar(t)
+	g := readGrammar(t, "grammar")
 	refusals := map[string]int{}
 	valid, answered, different := 0, 0, 0
 	for seed := *firstSeed; seed < *firstSeed+uint64(*queries) && different < 100; seed++ {

@@ -18,8 +18,8 @@ type grammar map[string][]production
 
 var symbol = regexp.MustCompile(`<([A-Za-z_]+[0-9]?)(#[0-9])?>`)
 
-func readGrammar(t *testing.T) grammar {
-	text, err := os.ReadFile("testdata/grammar")
+func readGrammar(t *testing.T, name string) grammar {
+	text, err := os.ReadFile("testdata/" + name)
 	check(t, err)
 	g := grammar{}
 	for line := range strings.Lines(string(text)) {

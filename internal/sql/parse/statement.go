@@ -49,6 +49,9 @@ func (p *Parser) ReadExplain() bool {
 			!p.IsWord(0, "false") && !p.IsWord(0, "off") {
 			Refuse(t.Start, "EXPLAIN alone", "EXPLAIN ANALYZE is not supported")
 		}
+		if options && p.IsWord(0, "format") && !strings.EqualFold(p.PeekAt(1).Text, "text") {
+			Refuse(p.Peek().Start, "EXPLAIN alone", "EXPLAIN has only the format TEXT")
+		}
 		if !options || p.Symbol(")") {
 			p.Word("verbose")
 			return true

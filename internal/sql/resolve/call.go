@@ -161,6 +161,7 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 			args = append(args, r.expr(t.Expr, sc))
 		}
 	}
+	r.prepareCall(name, args)
 	var s *types.Signature
 	switch {
 	case c.Variadic:

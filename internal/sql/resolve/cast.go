@@ -185,7 +185,7 @@ func (r *resolver) cast(e *parse.Expr, sc *scope) value {
 	}
 	index := v.index && v.Type == to && !r.LooseTypes
 	v = r.modify(r.force(v, to), m)
-	v.index, v.declared, v.affinity = index, 0, castAffinity
+	v.index, v.declared, v.cast = index, 0, true
 	return v
 }
 

@@ -178,6 +178,7 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 		}
 		return v, true
 	}
+	r.prepareExtremes(args)
 	v := r.merge(args, strings.ToUpper(name))
 	v.src, v.currency = e.Args[0], r.anyCurrency(args)
 	r.needSortable(v)
@@ -195,7 +196,15 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 func extremum(sign int) types.Scalar {
 	return func(c *types.Call, args []types.Value) (best types.Value, _ error) {
 		for _, v := range args {
-			if !v.IsNull() && (best.IsNull() || sign*c.Compare(c.Result, v, best) > 0) {
+			order := c.Compare(c.Result, v, best)
+			if c.Result == types.Dynamic && !v.IsNull() && !best.IsNull() {
+				byValue, err := orderOf(c, []types.Value{v, best, types.Boolean(false)})
+				if err != nil {
+					return best, err
+				}
+				order = int(byValue.Int)
+			}
+			if !v.IsNull() && (best.IsNull() || sign*order > 0) {
 				best = v
 			}
 		}
@@ -206,7 +215,6 @@ func extremum(sign int) types.Scalar {
 // nullIf resolves NULLIF. Its result is the first argument, as the operator = takes it.
 func (r *resolver) nullIf(at int, a, b value) value {
 	pair := []value{a, b}
-	pair[0].affinity, pair[1].affinity = noAffinity, noAffinity // as all arguments in SQLite
 	r.unifyCompared("=", at, pair)
 	t := pair[0].Type
 	switch {

@@ -132,6 +132,9 @@ func (r *resolver) compare(operator string, at int, a, b value) value {
 		return comparison(operator, at, a, null(a.Type, at))
 	}
 	pair := []value{a, b}
+	if v, ok := r.orderByValue(operator, at, pair); ok {
+		return v
+	}
 	r.adaptToTextColumn(operator, pair)
 	r.unifyCompared(operator, at, pair)
 	return comparison(operator, at, pair[0], pair[1])
@@ -147,7 +150,7 @@ func (r *resolver) unifyCompared(operator string, at int, values []value) {
 	}
 	if r.LooseTypes &&
 		!slices.ContainsFunc(values, func(v value) bool { return !isClassic(v.Type) }) {
-		r.unifyLoosely(values)
+		r.unifyLoosely(operator, values)
 		return
 	}
 	t := types.Unknown

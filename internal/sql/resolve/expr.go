@@ -205,7 +205,6 @@ func (r *resolver) unary(e *parse.Expr, sc *scope) value {
 	case e.Text == "NOT":
 		return not(r.condition(v, "NOT"))
 	case e.Text == "+" && r.LooseTypes:
-		v.affinity = noAffinity
 		return v
 	case e.Text == "~" && r.ExactNumbers && v.money:
 		r.fail(stateNoFunction, e.Start, "", "~ works on the bits of an integer, not on an amount")

@@ -68,18 +68,46 @@ func (r *resolver) adaptCompared(values []value) {
 	}
 }
 
+// isTextColumn reports whether a value is a text column of a table, or a cast to text.
+func isTextColumn(v value) bool {
+	return v.Type == types.Text && (isStored(v.Expr) || v.Op != tree.OpConst && v.cast)
+}
+
+// isStored reports whether an expression is a column of a table, also through subqueries.
+func isStored(e *tree.Expr) bool {
+	for e.Op == tree.OpCollate {
+		e = e.Args[0]
+	}
+	if e.Op != tree.OpColumn {
+		return false
+	}
+	q := e.Source.Query
+	if c := e.Source.CTE; c != nil && !c.Recursive {
+		q = c.Query
+	}
+	for q != nil && q.SetOp != nil {
+		q = q.SetOp.Left
+	}
+	return e.Source.Table != nil || q != nil && q.Select != nil &&
+		e.Index < len(q.Select.Results) && isStored(q.Select.Results[e.Index])
+}
+
 // adaptToTextColumn converts integers that are tested for equality with a text column or a cast to
 // text, as in reference = 1001. An order would be that of texts, and so stays an error.
 func (r *resolver) adaptToTextColumn(operator string, values []value) {
-	isTextColumn := func(v value) bool {
-		return v.Type == types.Text && (v.Op == tree.OpColumn && v.Source.Table != nil ||
-			v.Op != tree.OpConst && v.affinity == castAffinity)
+	if !r.LooseTypes && testsEquality(operator) {
+		r.printIntegers(values)
 	}
-	if r.LooseTypes || !testsEquality(operator) || !slices.ContainsFunc(values, isTextColumn) {
+}
+
+// printIntegers converts the fixed integers beside a text column, which so keeps its index.
+func (r *resolver) printIntegers(values []value) {
+	if !slices.ContainsFunc(values, isTextColumn) || isInteger(values[0].Type) && len(values) > 2 {
 		return
 	}
 	for i, v := range values {
-		if isInteger(v.Type) && (v.Op == tree.OpConst || v.Op == tree.OpParam) {
+		if isInteger(v.Type) &&
+			(v.Op == tree.OpConst || v.Op == tree.OpParam || r.LooseTypes && r.isFixed(v.Expr)) {
 			values[i] = r.force(v, types.Text)
 		}
 	}

@@ -57,8 +57,10 @@ func looseLiteralError(text string, t types.Type, err error) error {
 }
 
 // unifyLoosely is unifyCompared: where one value is an amount all become amounts, and where one is
-// a time all become times. Other values of different types are compared as SQLite does.
-func (r *resolver) unifyLoosely(values []value) {
+// a time all become times. Texts and numbers are compared by value.
+func (r *resolver) unifyLoosely(operator string, values []value) {
+	r.readFractions(values)
+	r.beginDays(values)
 	if hasType(values, types.Int8, types.Float8) {
 		for i, v := range values {
 			if v.contract {
@@ -78,17 +80,20 @@ func (r *resolver) unifyLoosely(values []value) {
 	case hasType(values, types.Date, types.Timestamptz):
 		t = r.comparedTimes(values)
 	default:
+		if testsEquality(operator) {
+			r.printIntegers(values)
+		}
 		t = r.comparedOthers(values)
 	}
 	if r.boundDates(values, t) || r.boundIndexes(values, t) {
 		return
 	}
 	if t == types.Dynamic {
-		r.restoreAffinities(values)
+		r.compareByValue(operator, values)
 	}
 	for i, v := range values {
 		if t == types.Timestamptz {
-			v = r.instant(v)
+			v = r.instant(r.inMillis(v))
 		}
 		values[i] = r.force(v, t)
 	}
@@ -194,6 +199,46 @@ func hasColumn(values []value) bool {
 	})
 }
 
+// isDateLiteral reports whether a value is written as DATE '…'.
+func isDateLiteral(v value) bool {
+	return v.Type == types.Date && v.src != nil && v.src.Op == parse.OpCast &&
+		v.src.Text == "literal"
+}
+
+// beginDays converts each DATE '…' to the start of its day in the statement's zone.
+func (r *resolver) beginDays(values []value) {
+	for i, v := range values {
+		if isDateLiteral(v) {
+			values[i] = r.force(v, types.Timestamptz)
+		}
+	}
+}
+
+// inMillis converts an integer that is compared with a time, and may count seconds.
+func (r *resolver) inMillis(v value) value {
+	if v.Type != types.Int8 && v.Type != types.Dynamic || v.index || v.null {
+		return v
+	}
+	call := r.fold(r.scalar(asMillisName, toMillis, 0, v.Type, v.Offset, v))
+	return v.with(call.Expr)
+}
+
+// toMillis takes a count that would end before March 1973 as milliseconds for seconds. One that
+// would do so as seconds too is more likely a year or a date, such as 2026 or 20260331.
+func toMillis(_ *types.Call, args []types.Value) (types.Value, error) {
+	const yearMin = 1000
+	switch n := args[0].Int; {
+	case args[0].Class != types.Integer, n < yearMin, n > secondsMax:
+		return args[0], nil
+	case n < secondsMax/1000:
+		err := types.Errorf("22008", "%d is not a time", n)
+		err.Hint = timeHint
+		return types.Value{}, err
+	default:
+		return types.Int(n * 1000), nil
+	}
+}
+
 // instant converts a value to a time. In Juno's dialect an integer counts milliseconds since 1970.
 func (r *resolver) instant(v value) value {
 	switch {
@@ -202,9 +247,12 @@ func (r *resolver) instant(v value) value {
 			v.Name,
 			r.kindOf(v.Index))
 	case isInteger(v.Type), v.Type == types.Bool:
-		label := ""
-		if v.Op == tree.OpParam {
-			label = "parameter " + v.Name + ": "
+		label, e := "", v.Expr
+		if isCallOf(e, asMillisName) {
+			e = e.Args[0]
+		}
+		if e.Op == tree.OpParam {
+			label = "parameter " + e.Name + ": "
 		}
 		return r.fold(r.scalar(label+"instant", fromMillis(label), 0, types.Timestamptz, v.Offset,
 			v))
@@ -239,6 +287,8 @@ func (r *resolver) looseCommonType(values []value) types.Type {
 		case amounts && own == types.Float8 && hasAmount(values):
 			r.fail(stateMismatch, v.start(), "approx(x) makes floating point of an amount",
 				"amounts and floating-point numbers in one column")
+		case isDateLiteral(v) && hasType(values, types.Timestamptz):
+			own = types.Timestamptz
 		case v.unknown(), own.Category() == 'S':
 			own = types.Text
 		}
@@ -274,7 +324,7 @@ func (r *resolver) looseType(e *parse.Expr) types.Type {
 		return slices.ContainsFunc(parts, func(s string) bool { return strings.Contains(name, s) })
 	}
 	switch t := types.Named(name); {
-	case e.Text == "literal" && (t == types.Date || t == types.Timestamp):
+	case e.Text == "literal" && t == types.Timestamp:
 		return types.Timestamptz
 	case t == types.Varchar, t == types.Bpchar:
 		return types.Text

@@ -174,10 +174,11 @@ func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
 		return
 	}
 	r.inferIndexes(args...)
+	if e.Text == "+" || e.Text == "-" {
+		r.readFractions(args)
+	}
 	for i, a := range args {
 		switch other := args[1-i]; {
-		case a.src.Op == parse.OpCast && a.src.Text == "literal" && a.src.Type.Name == "date":
-			args[i] = r.force(a, types.Date) // DATE '…' is a time only where it always was one
 		case r.isOpen(a) && (other.Type == types.Int8 || other.Type == types.Float8):
 			args[i] = r.read(a, other.Type)
 		case a.Op == tree.OpParam && a.unknown() && (e.Text == "+" || e.Text == "-") &&
@@ -201,6 +202,16 @@ func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
 // clockFunctions are those of SQLite that read a number as a time.
 var clockFunctions = []string{
 	"date", "time", "datetime", "strftime", "timediff", "julianday", "unixepoch",
+}
+
+// prepareCall converts arguments before the overload of a function is chosen.
+func (r *resolver) prepareCall(name string, args []value) {
+	switch {
+	case r.LooseTypes && slices.Contains(clockFunctions, name):
+		r.beginDays(args)
+	case (name == "min" || name == "max") && len(args) > 1:
+		r.prepareExtremes(args)
+	}
 }
 
 // inLocalTime returns the arguments with which one of SQLite's functions prints a timestamptz in

@@ -187,22 +187,38 @@ func (r *resolver) quantifiedQuery(e *parse.Expr, operator string, all bool, sc 
 	if len(values) > 1 && (all || operator != "=") {
 		r.unsupported(e.At, "use EXISTS", "%s ANY or ALL with a row", operator)
 	}
-	want := make([]value, len(values))
-	for i, o := range rel.outputs {
-		pair := []value{values[i], placeholder(o.value, o.Type, e.At)}
-		if o.null {
-			pair[1] = null(types.Unknown, e.At)
-		}
-		r.unifyCompared(operator, e.At, pair)
-		values[i], want[i] = pair[0], pair[1]
-	}
+	rel = r.unifyWithQuery(operator, e.At, values, rel)
 	op := tree.OpAny
 	if all {
 		op = tree.OpAll
 	}
-	v := r.queryNode(op, types.Bool, e, r.retype(rel, want), values...)
+	v := r.queryNode(op, types.Bool, e, rel, values...)
 	v.Name = operator
 	return notIf(negated, v)
+}
+
+// unifyWithQuery converts values, and returns the query that they are compared with, converted too.
+func (r *resolver) unifyWithQuery(op string, at int, values []value, rel *relation) *relation {
+	want, places := make([]value, len(values)), make([]*tree.Expr, len(values))
+	byValue := false
+	for i, o := range rel.outputs {
+		pair := []value{values[i], placeholder(o.value, o.Type, at)}
+		if places[i] = pair[1].Expr; o.null {
+			pair[1] = null(types.Unknown, at)
+		}
+		r.unifyCompared(op, at, pair)
+		values[i], want[i] = pair[0], pair[1]
+		byValue = byValue || r.contains(want[i].Expr, readsByValue)
+	}
+	if !byValue {
+		return r.retype(rel, want)
+	}
+	rel = r.wrap(r.settled(rel), at)
+	for i, o := range rel.outputs {
+		*places[i] = *o.Expr
+		rel.outputs[i].value = want[i]
+	}
+	return r.settled(rel)
 }
 
 // quantified resolves ANY and ALL with an array.

@@ -15,6 +15,14 @@ func (r *resolver) checkDirectives(s *types.Signature, args []value) {
 	layout := r.force(args[0], types.Text)
 	args[0] = layout.with(
 		r.fold(r.scalar("format", knownDirectives, 0, types.Text, layout.start(), layout)).Expr)
+	if !r.LooseTypes && hasType(args[1:], types.Numeric) {
+		operands := make([]value, len(args))
+		for i, a := range args {
+			operands[i] = r.again(r.typed(a))
+		}
+		args[0] = args[0].with(r.scalar("format amounts", printAmounts, types.TakesNull,
+			types.Text, layout.start(), operands...).Expr)
+	}
 }
 
 func knownDirectives(c *types.Call, args []types.Value) (types.Value, error) {

@@ -40,39 +40,6 @@ func (r *resolver) nameAsSQLite(e *parse.Expr, sc *scope) (value, string) {
 	return r.name(e, sc)
 }
 
-// affinity says whether SQLite converts a text and a number that it compares. The zero value leaves
-// that to the expression: only a column converts.
-type affinity uint8
-
-const (
-	castAffinity affinity = iota + 1 // as a column of its type
-	noAffinity                       // the operand of a unary plus
-)
-
-// castOperators are SQLite's casts, by the types that have an affinity.
-var castOperators = map[types.Type]string{
-	types.Text: "AS TEXT", types.Int8: "AS INTEGER", types.Float8: "AS REAL",
-}
-
-// restoreAffinities prepares values of different types for SQLite's comparison.
-func (r *resolver) restoreAffinities(values []value) {
-	for i, v := range values {
-		operator := castOperators[v.Type]
-		if v.affinity == 0 || operator == "" || !r.followsSQLite() {
-			continue
-		}
-		if v.affinity == noAffinity {
-			operator = "+"
-		}
-		s := r.signature(operator+v.Type.Name(), func() *types.Signature {
-			return &types.Signature{
-				Name: operator, Native: operator, Args: []types.Type{v.Type}, Result: v.Type,
-			}
-		})
-		values[i] = v.with(apply(s, v.Type, v.Offset, v).Expr)
-	}
-}
-
 // digitsFormat matches the formats of strftime that print a number. Only its end has a fraction.
 var digitsFormat = regexp.MustCompile(`^(%[dGgHIjMmSsUuVWwY])*%[dfGgHIJjMmSsUuVWwY]$`)
 

@@ -26,7 +26,7 @@ type facts struct {
 	null      bool           // a column that is always NULL, with Profile.LooseTypes
 	declared  uint32         // see tree.Column.Declared
 	fields    []types.Column // of a record, if they are known
-	affinity  affinity
+	cast      bool           // it is written as a cast
 	shape     shape
 	collation collation
 	currency  currency
@@ -82,7 +82,7 @@ func (v value) start() int {
 
 // with returns the value as another expression that has the same facts.
 func (v value) with(e *tree.Expr) value {
-	v.Expr, v.null, v.declared, v.affinity = e, false, 0, 0
+	v.Expr, v.null, v.declared, v.cast = e, false, 0, false
 	v.index = v.index && e.Type == types.Int8
 	v.contract = v.contract && e.Type == types.Dynamic
 	v.money = e.Type == types.Numeric || v.money && holdsText(e.Type)

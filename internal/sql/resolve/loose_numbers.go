@@ -1,0 +1,203 @@
+package resolve
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno/internal/sql/numbers"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// SQLite orders every number before every text, whatever their values. This file has the rules by
+// which Juno's dialect compares them by value instead.
+
+// The names of the conversions that do more than a cast.
+const (
+	asNumberName = "as number"
+	asTextName   = "as text"
+	asMillisName = "as milliseconds"
+)
+
+func readsByValue(e *tree.Expr) bool {
+	return isCallOf(e, asNumberName) || isCallOf(e, asTextName) || isCallOf(e, asMillisName)
+}
+
+func hasNumber(values []value) bool { return hasType(values, types.Int8, types.Bool, types.Float8) }
+
+// mayBeText reports whether a value is a text, or can be one in some rows.
+func (r *resolver) mayBeText(v value) bool {
+	return v.Type == types.Text || v.Type == types.Dynamic && !v.null ||
+		v.unknown() && !v.isNull() && !r.isOpen(v)
+}
+
+// compareByValue prepares values that are compared as Dynamic.
+func (r *resolver) compareByValue(operator string, values []value) {
+	if hasNumber(values) {
+		r.readNumbers(values, !testsEquality(operator))
+		return
+	}
+	mayMatch := func(v value) bool { return !v.isLiteral() || r.canRead(v, types.Numeric) }
+	if !testsEquality(operator) || !slices.ContainsFunc(values[1:], mayMatch) {
+		return
+	}
+	for i, v := range values {
+		if v.Type == types.Dynamic && !v.null && !hasColumn(values[i:i+1]) {
+			values[i] = v.with(r.scalar(asTextName, printNumber, 0, v.Type, v.Offset, v).Expr)
+		}
+	}
+}
+
+// printNumber returns equal numbers as one text, and other values as they are.
+func printNumber(_ *types.Call, args []types.Value) (types.Value, error) {
+	switch v := args[0]; v.Class {
+	case types.Integer:
+		return types.Str(strconv.FormatInt(v.Int, 10)), nil
+	case types.Float:
+		return types.Str(strconv.FormatFloat(v.Float, 'f', -1, 64)), nil
+	default:
+		return v, nil
+	}
+}
+
+// readNumbers converts the texts among numbers. One that is no number equals none, and is an error
+// if the values are ordered. So is a printed date, which could never be equal.
+func (r *resolver) readNumbers(values []value, ordered bool) {
+	floats, truths := hasType(values, types.Float8), hasType(values, types.Bool)
+	for i, v := range values {
+		if !r.mayBeText(v) {
+			continue
+		}
+		call := r.scalar(asNumberName, readNumber, 0, types.Dynamic, v.Offset, r.typed(v),
+			boolean(ordered || isClockText(v), -1), boolean(floats, -1), boolean(truths, -1))
+		values[i] = v.with(r.fold(call).Expr)
+	}
+}
+
+func readNumber(c *types.Call, args []types.Value) (types.Value, error) {
+	v, required, floats, truths := args[0], args[1].Int != 0, args[2].Int != 0, args[3].Int != 0
+	if v.Class != types.String {
+		return v, nil
+	}
+	d, ok := parseNumber(v.Text)
+	switch err := c.Work(len(v.Text)); {
+	case err != nil:
+		return v, err
+	case ok && floats:
+		return types.Real(d.Float64()), nil
+	case ok:
+		return amongIntegers(d), nil
+	case truths && (strings.EqualFold(v.Text, "true") || strings.EqualFold(v.Text, "false")):
+		return types.Boolean(strings.EqualFold(v.Text, "true")), nil
+	case required:
+		return v, notNumberError(v.Text)
+	}
+	return v, nil
+}
+
+func parseNumber(text string) (numbers.Decimal, bool) {
+	if !strings.ContainsAny(text, "0123456789") {
+		return numbers.Decimal{}, false
+	}
+	parse := numbers.ParseText
+	if strings.Contains(text, "%") {
+		parse = numbers.Parse
+	}
+	d, err := parse(text)
+	return d, err == nil
+}
+
+// amongIntegers returns an integer, or a float between the same two integers as the number.
+func amongIntegers(d numbers.Decimal) types.Value {
+	whole := d.Trunc(0)
+	n, fits := whole.Int64()
+	switch {
+	case !fits:
+		return types.Real(math.Copysign(math.MaxFloat64, float64(d.Sign())))
+	case whole.Cmp(d) == 0:
+		return types.Int(n)
+	}
+	if x := d.Float64(); x != math.Trunc(x) {
+		return types.Real(x)
+	}
+	return types.Real(float64(n) + float64(d.Sign())/2)
+}
+
+func notNumberError(text string) error {
+	err := types.Errorf("22P02", "cannot compare the text '%s' with a number", clip(text))
+	err.Hint = "quote the number to compare texts, or leave out such rows with CASE"
+	return err
+}
+
+// orderByValue returns a comparison by order in which only each row can tell whether texts or
+// numbers meet, and reports whether it is one.
+func (r *resolver) orderByValue(operator string, at int, pair []value) (_ value, ok bool) {
+	if !r.LooseTypes || testsEquality(operator) {
+		return value{}, false
+	}
+	column := slices.ContainsFunc(pair, isTextColumn) && hasType(pair, types.Int8)
+	open := hasType(pair, types.Dynamic) && r.mayBeText(pair[0]) && r.mayBeText(pair[1]) &&
+		pair[0].Op != tree.OpCollate && pair[1].Op != tree.OpCollate
+	if !open && (!column || pair[0].money || pair[1].money) {
+		return value{}, false
+	}
+	r.noteCompared(pair)
+	order := r.scalar("order", orderOf, 0, types.Int8, at, r.typed(pair[0]), r.typed(pair[1]),
+		boolean(column, at))
+	return comparison(operator, at, order, constant(types.Int8, types.Int(0), at)), true
+}
+
+// orderOf compares two values. If the third is true, a text that is no number is compared with the
+// digits of the number, so that account BETWEEN 1000 AND 1999 passes over accounts with names.
+func orderOf(c *types.Call, args []types.Value) (types.Value, error) {
+	pair := [2]types.Value{args[0], args[1]}
+	for i, v := range pair {
+		other := pair[1-i]
+		if v.Class != types.String || other.Class != types.Integer && other.Class != types.Float {
+			continue
+		}
+		n, err := readNumber(c, []types.Value{
+			v, types.Boolean(args[2].Int == 0), types.Boolean(other.Class == types.Float), {},
+		})
+		if err != nil {
+			return n, err
+		}
+		if pair[i] = n; n.Class == types.String {
+			pair[1-i] = types.Str(strconv.FormatInt(other.Int, 10))
+		}
+	}
+	a, b := pair[0], pair[1]
+	if a.Class != b.Class && max(a.Class, b.Class) == types.Float {
+		return types.Int(int64(cmp.Compare(float64(a.Int)+a.Float, float64(b.Int)+b.Float))), nil
+	}
+	return types.Int(int64(c.Compare(types.Dynamic, a, b))), nil
+}
+
+// prepareExtremes converts the texts among the numbers of greatest and the like.
+func (r *resolver) prepareExtremes(args []value) {
+	if r.LooseTypes && hasNumber(args) && !hasType(args, types.Numeric) {
+		r.readNumbers(args, true)
+	}
+}
+
+// readFractions reads 1%3 beside an amount as the fraction that Juno prints so, not as a remainder.
+func (r *resolver) readFractions(values []value) {
+	if !hasAmount(values) {
+		return
+	}
+	for i, v := range values {
+		e := v.src
+		if e == nil || e.Op != parse.OpBinary || e.Text != "%" || v.Type != types.Int8 {
+			continue
+		}
+		if text := r.in.Text[e.Start:e.End]; strings.Trim(text, "-0123456789") == "%" {
+			literal := constant(types.Unknown, types.Str(text), e.Start)
+			values[i] = r.read(literal, types.Numeric)
+			values[i].src = e
+		}
+	}
+}
