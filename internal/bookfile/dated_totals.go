@@ -215,6 +215,7 @@ func (f *File) vetLastRows() error {
 func (f *File) findSums() (totals []*row, sure bool, err error) {
 	order := slices.Sorted(slices.Values(f.order))
 	var in, out, all sideSum
+	var total juno.Amount // of the last one
 	amounts := make([]juno.Amount, 0, min(len(order), sampleCells))
 	for n, i := range order {
 		var r row
@@ -235,12 +236,14 @@ func (f *File) findSums() (totals []*row, sure bool, err error) {
 		} else if a.Equal(all.Amount) {
 			rows = all.rows
 		}
-		paired := len(totals) == 1 && f.textOf(&r) != "" && f.textOf(&r) == f.textOf(totals[0])
+		// Two totals with one name are of different sums, and two equal rows are two payments.
+		paired := len(totals) == 1 && f.textOf(&r) != "" && f.textOf(&r) == f.textOf(totals[0]) &&
+			!a.Equal(total)
 		if n >= len(order)-lastRowsMax && a.Sign() != 0 && rows > 0 &&
 			(paired || rows > 1 && !slices.ContainsFunc(amounts, a.Equal)) {
 			twoSided := !isBlank(r.raw(f.at[roleDebit])) && !isBlank(r.raw(f.at[roleCredit])) &&
 				in.rows > 0 && out.rows > 0 && f.hasBothSides(&r)
-			totals = append(totals, &r)
+			totals, total = append(totals, &r), a.Amount
 			sure = sure || paired || twoSided || rows > 2 && !a.HasScale(0)
 			continue
 		}

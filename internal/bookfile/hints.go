@@ -82,6 +82,7 @@ var (
 			keywords(`payment, sell, sold, sale, received, receive, receipt, deposit, incoming, in,
 				credit, topup, salary, verkauf, vente, venta, erhalten`),
 		},
+		{keywords(`lastschrift, wn, winien`), keywords(`gutschrift, ma`)},
 		{keywords(`payment, fee`), keywords(`deposit, receipt, salary`)},
 	}
 )

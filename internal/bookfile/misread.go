@@ -20,6 +20,26 @@ func (f *File) Misread(e *Entry) ([]string, error) {
 	return append(columns, cells...), err
 }
 
+// Exchanged returns the derived reference that a statement's entry has if its day and its month
+// were read the other way round, or "" if its date has no such reading.
+func (f *File) Exchanged(e *Entry) (string, error) {
+	if f.Shape != Statement || f.dates.order == ymd || e.Date%100 > 12 {
+		return "", nil
+	}
+	var r row
+	if err := f.rows.read(e.DateCell.row, &r); err != nil {
+		return "", err
+	}
+	d, _ := lexDate(r.raw(f.at[roleDate]))
+	other := d.readings[dmy+mdy-f.dates.order]
+	if other == 0 || other == d.readings[f.dates.order] {
+		return "", nil
+	}
+	b := builder{File: f, id: e.ID, description: e.Description()}
+	b.entry = Entry{Date: other, Postings: e.Postings[:1]}
+	return new(hasher).series(&b).Reference(1), nil
+}
+
 // misreadColumns returns those that a row of a statement has without the direction, the amount, the
 // fee, the currency or the subaccount that a flag chose or that its cells showed.
 func (f *File) misreadColumns(e *Entry) (references []string, err error) {

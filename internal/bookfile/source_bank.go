@@ -111,6 +111,9 @@ func (f *File) noteBalances(account *bankfile.Account) {
 	if n := len(f.Balances); n > 0 && !f.Balances[n-1].Opening {
 		b := f.Balances[n-1]
 		f.note("the file's closing balance is %s on %s", Money(b.Amount, b.Currency), b.Date)
+		if account.Late {
+			f.note("that balance may include later rows, so it is not compared with the books")
+		}
 	}
 }
 

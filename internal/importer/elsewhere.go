@@ -124,7 +124,8 @@ type otherReading struct {
 	reference string
 	index     int64
 	cell      bookfile.Cell
-	opposite  bool // it has the opposite sign; otherwise a release has misread a cell
+	// It has the opposite sign, or day and month exchanged. Otherwise a release has misread a cell.
+	opposite, exchanged bool
 }
 
 // findOtherReadings notes the missing entries that the ledger has in such a form.
@@ -138,6 +139,13 @@ func (c *checker) findOtherReadings(chunk []bookfile.Entry, known []bool) error 
 		misread, err := c.file.Misread(e)
 		if err != nil {
 			return err
+		}
+		exchanged, err := c.file.Exchanged(e)
+		if err != nil {
+			return err
+		}
+		if exchanged != "" {
+			forms[exchanged] = otherReading{cell: e.DateCell, exchanged: true}
 		}
 		for _, reference := range misread {
 			forms[reference] = otherReading{cell: e.DateCell}
@@ -158,6 +166,7 @@ func (c *checker) findOtherReadings(chunk []bookfile.Entry, known []bool) error 
 }
 
 // refuseOtherReadings refuses such a row, unless the file has both, as a purchase and its refund.
+// Exchanged dates only get a note, as rent may well be paid on 4 March and on 3 April.
 func (c *checker) refuseOtherReadings() error {
 	if len(c.otherReadings) == 0 {
 		return nil
@@ -173,9 +182,12 @@ func (c *checker) refuseOtherReadings() error {
 	slices.SortStableFunc(c.otherReadings, func(a, b otherReading) int {
 		return cmp.Compare(a.index, b.index)
 	})
+	var exchanged tally
 	for _, o := range c.otherReadings {
 		switch {
 		case err != nil || !alone[o.reference]:
+		case o.exchanged:
+			exchanged.addCell(o.cell)
 		case o.opposite:
 			return c.file.Errorf(o.cell, "entry %d of the ledger is this row with the opposite "+
 				"sign: say how the file's signs are meant with %s", o.index, c.file.SignFlags())
@@ -185,6 +197,8 @@ func (c *checker) refuseOtherReadings() error {
 				"reverse the entry if it is wrong, or "+together)
 		}
 	}
+	c.noteTally(exchanged, "is posted, and the ledger has it with day and month exchanged",
+		"; if an import had the wrong --date-order, undo it")
 	return err
 }
 

@@ -202,6 +202,16 @@ func TestAnotherDownloadWithACorrectedAmountIsRefused(t *testing.T) {
 	b.wantBooks("bank -357 suspense 357")
 }
 
+func TestAnotherDownloadInAnotherDateOrderIsReported(t *testing.T) {
+	const file = "Date,Text,Amount\n03/04/2025,Ink,-40\n"
+	b := newShop(t)
+	b.want(file, ofBank+"; date-order mdy", "1 added")
+	id := b.last
+	b.want(file+"13/04/2025,Pen,-5\n", ofBank, "2 added…line 2…day and month exchanged")
+	b.undo(id, "1 reversed")
+	b.wantBooks("bank -45 suspense 45")
+}
+
 // The second client plans before the first one writes.
 func TestTwoStatementsAtOnce(t *testing.T) {
 	for _, c := range [][6]string{

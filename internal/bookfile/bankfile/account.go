@@ -20,6 +20,8 @@ type Account struct {
 	Balances []Balance
 	// Proven says that opening and closing balances confirm that every row moved its money.
 	Proven bool
+	// Late says that the last balance is dated after the rows end, so that no row has it.
+	Late bool
 }
 
 const hintBalances = "; if the balances are wrong and the rows complete, give --columns balance=-"
@@ -184,9 +186,9 @@ func (a *Account) gather(all []*statement) {
 func (a *Account) addBalances(all []*statement) {
 	if !a.Proven {
 		s := all[len(all)-1]
-		for i := len(a.Rows) - 1; i >= 0 && s.closing != nil && !s.late; i-- {
+		for i := len(a.Rows) - 1; i >= 0 && s.closing != nil; i-- {
 			if r := &a.Rows[i]; !r.Pending && r.Currency == s.closing.Currency {
-				if r.Date <= s.closing.Date {
+				if a.Late = s.late; !s.late && r.Date <= s.closing.Date {
 					r.Balance = &s.closing.Amount
 				}
 				break
