@@ -217,3 +217,51 @@ func (c *checker) noteWithdrawn() error {
 		return nil
 	})
 }
+
+// refuseOtherAmounts refuses a file whose rows another statement has posted with the amounts of a
+// column that is now ignored. One such row among others may be chance.
+func (c *checker) refuseOtherAmounts() error {
+	type key struct {
+		*register
+		day  journal.Date
+		size string
+	}
+	items, missing := map[key]*item{}, 0
+	for _, g := range c.registerList {
+		missing += g.missing
+		for _, it := range g.items {
+			if it.stated && !it.void && it.line == nil && g.spans(it.day) {
+				items[key{g, it.day, it.amount.Abs().String()}] = it
+			}
+		}
+	}
+	if len(items) == 0 || missing == 0 || c.options.Match == matchNone {
+		return nil
+	}
+	var found tally
+	var first *item
+	err := c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
+		if c.known[n] {
+			return nil
+		}
+		sizes, err := c.file.OtherAmounts(e)
+		for _, size := range sizes {
+			if it := items[key{g, journal.Date(e.Date), size.String()}]; it != nil {
+				first = cmp.Or(first, it)
+				found.add(e)
+				break
+			}
+		}
+		return err
+	})
+	if err != nil || found.count < min(2, missing) {
+		return err
+	}
+	remedy := "reverse the entry if it is wrong"
+	if r := c.books.runAt(first.index, first.actor); r != nil {
+		remedy += ", or its import with " + c.undoLine(r)
+	}
+	return c.file.Errorf(found.first, "%s %s of the ledger has the day of this row, and the "+
+		"amount of a column that is ignored: %s; --match none posts the row all the same",
+		juno.CodeReference, first.name(), remedy)
+}

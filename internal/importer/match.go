@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -324,25 +323,6 @@ func (b *bucket) pairNamed(account string, days int) {
 	}
 }
 
-// decidePairs makes the certain pairs of a register matches, and reports the others.
-func (c *checker) decidePairs(g *register) {
-	g.confirmOverlap()
-	g.confirmByBalances()
-	for _, l := range g.lines {
-		switch {
-		case l.item == nil:
-		case !l.certain && c.options.Match != matchAll:
-			c.doubts = append(c.doubts, doubt{l.cell, l.item, g})
-			l.unpair()
-		default:
-			c.known[l.n], g.missing = true, g.missing-1
-			if !l.linked {
-				c.Matched++
-			}
-		}
-	}
-}
-
 // cleared returns a test for the free entries that the bank's opening balance includes.
 func (g *register) cleared() func(*item) bool {
 	before := func(it *item) bool {
@@ -359,139 +339,4 @@ func (g *register) cleared() func(*item) bool {
 		included = gap.Sign() == 0
 	}
 	return func(it *item) bool { return included && before(it) }
-}
-
-// confirmTransfers confirms the pairs whose entry a statement of another account has posted, if the
-// row's rules name that account or none. The first posting of an entry tells that account if no
-// record does.
-func (c *checker) confirmTransfers(g *register) error {
-	var unrecorded []*line
-	var indexes []int64
-	for _, l := range g.lines {
-		switch it := l.item; {
-		case it == nil || l.certain || it.stated:
-		case it.source != "":
-			l.certain = l.other == "" || covers(it.source, l.other)
-		case l.other == "" || c.books.runAt(it.index, it.actor) != nil:
-		case strings.HasPrefix(it.reference, l.other+"/"):
-			l.certain = true
-		case strings.HasPrefix(it.reference, "import:") &&
-			slices.Contains([]string{"asset", "liability"}, bookfile.KindOf(l.other)):
-			unrecorded, indexes = append(unrecorded, l), append(indexes, it.index)
-		}
-	}
-	entries, err := c.books.heldAt(indexes)
-	for _, l := range unrecorded {
-		postings := entries[l.item.usedAt].postings
-		l.certain = len(postings) > 0 && postings[0].Account == l.other
-	}
-	return err
-}
-
-// confirmOverlap confirms the pairs with the entries of other statements, if these are the same
-// days in another format: the pairs have several days and amounts, and nothing lies between them
-// that only one side has.
-func (g *register) confirmOverlap() {
-	var pairs []*line
-	from, to, amounts, alone := lastDate, journal.Date(0), false, maps.Clone(g.missingOn)
-	for _, l := range g.lines {
-		if l.item == nil {
-			continue
-		}
-		alone[l.date]--
-		if l.item.stated && !l.linked {
-			pairs, from, to = append(pairs, l), min(from, l.date), max(to, l.date)
-			amounts = amounts || !l.amount.Equal(pairs[0].amount)
-		}
-	}
-	if !amounts || from == to || slices.ContainsFunc(g.items, func(it *item) bool {
-		return it.stated && !it.void && it.line == nil && g.first < it.day && it.day < g.last
-	}) {
-		return
-	}
-	for day, rows := range alone {
-		if from < day && day < to && rows > 0 {
-			return
-		}
-	}
-	for _, l := range pairs {
-		l.certain = true
-	}
-}
-
-// confirmByBalances confirms the pairs up to the last day on which the books agree with the file if
-// all pairs are matches. Without one of them they would differ by its amount.
-func (g *register) confirmByBalances() {
-	if g.opening == nil {
-		return
-	}
-	var agreed journal.Date
-	gaps := g.gaps()
-	for i, gap := range gaps {
-		switch {
-		case gap.amount.Sign() != 0:
-		case i+1 < len(gaps):
-			agreed = addDays(gaps[i+1].day, -1)
-		default:
-			agreed = g.last
-		}
-	}
-	for _, l := range g.lines {
-		l.certain = l.certain || l.item != nil && max(l.date, l.item.day) <= agreed
-	}
-}
-
-func (p place) name() string {
-	if p.reference == "" || bookfile.IsDerived(p.reference) {
-		return fmt.Sprintf("entry %d", p.index)
-	}
-	return fmt.Sprintf("entry %d (%s)", p.index, p.reference)
-}
-
-// refuseOtherAmounts refuses a file whose rows another statement has posted with the amounts of a
-// column that is now ignored. One such row among others may be chance.
-func (c *checker) refuseOtherAmounts() error {
-	type key struct {
-		*register
-		day  journal.Date
-		size string
-	}
-	items, missing := map[key]*item{}, 0
-	for _, g := range c.registerList {
-		missing += g.missing
-		for _, it := range g.items {
-			if it.stated && !it.void && it.line == nil && g.spans(it.day) {
-				items[key{g, it.day, it.amount.Abs().String()}] = it
-			}
-		}
-	}
-	if len(items) == 0 || missing == 0 || c.options.Match == matchNone {
-		return nil
-	}
-	var found tally
-	var first *item
-	err := c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
-		if c.known[n] {
-			return nil
-		}
-		sizes, err := c.file.OtherAmounts(e)
-		for _, size := range sizes {
-			if it := items[key{g, journal.Date(e.Date), size.String()}]; it != nil {
-				first = cmp.Or(first, it)
-				found.add(e)
-				break
-			}
-		}
-		return err
-	})
-	if err != nil || found.count < min(2, missing) {
-		return err
-	}
-	remedy := "reverse the entry if it is wrong"
-	if r := c.books.runAt(first.index, first.actor); r != nil {
-		remedy += ", or its import with " + c.undoLine(r)
-	}
-	return c.file.Errorf(found.first, "%s %s of the ledger has the day of this row, and the "+
-		"amount of a column that is ignored: %s; --match none posts the row all the same",
-		juno.CodeReference, first.name(), remedy)
 }

@@ -48,6 +48,13 @@ func placeOf(index, entry int64, reference string) place {
 	return place{usedAt{index, reference}, entry}
 }
 
+func (p place) name() string {
+	if p.reference == "" || bookfile.IsDerived(p.reference) {
+		return fmt.Sprintf("entry %d", p.index)
+	}
+	return fmt.Sprintf("entry %d (%s)", p.index, p.reference)
+}
+
 // item is what an entry of the books does to a register.
 type item struct {
 	place

@@ -23,13 +23,6 @@ type run struct {
 	batches [][2]int64 // the first and the last log index of each
 }
 
-// has reports whether the command at an index is one of the import's.
-func (r *run) has(index int64) bool {
-	return slices.ContainsFunc(r.batches, func(b [2]int64) bool {
-		return b[0] <= index && index <= b[1]
-	})
-}
-
 // isOf reports whether the import is that of a statement of an account, or of one above it.
 func (r *run) isOf(account string) bool { return r.account != "" && covers(r.account, account) }
 
@@ -169,7 +162,7 @@ func (b *books) standing(r *run) (all []*stored, err error) {
 	query := fmt.Sprintf("%sreversed_by IS NULL AND log_index BETWEEN %d AND %d", storedWhere,
 		first, last)
 	err = b.each(query, readStored(func(s *stored) {
-		if s.actor == r.signer && r.has(s.index) {
+		if b.runAt(s.index, s.actor) == r {
 			all = append(all, s)
 		}
 	}))

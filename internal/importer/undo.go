@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -203,9 +204,4 @@ func (u *undoing) apply(ctx context.Context) error {
 }
 
 // signerOf returns the name of a client, which a scope may hide.
-func signerOf(name string) string {
-	if name == "" {
-		return "SIGNER"
-	}
-	return name
-}
+func signerOf(name string) string { return cmp.Or(name, "SIGNER") }
