@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"path/filepath"
 	"runtime"
+	"runtime/metrics"
 	"strings"
 	"testing"
 
@@ -15,7 +16,7 @@ import (
 var postings = flag.Int("postings", 100_000, "size of the ledger of BenchmarkPackage")
 
 // BenchmarkPackage writes and verifies a package of 1,000 accounts. It reports the most live heap
-// that either added to that of the open ledger, looking at every tenth page.
+// that a garbage collection found, beyond that of the open ledger.
 func BenchmarkPackage(b *testing.B) {
 	const accounts, perGroup, perBatch = 1000, 10, 500
 	l, texts := newLedger(b), []string{"CreateCurrency USD 2"}
@@ -38,13 +39,11 @@ func BenchmarkPackage(b *testing.B) {
 	var path string
 	measure := func(name string, run func(*testing.B, Progress) *Report) {
 		b.Run(name, func(b *testing.B) {
-			before, most, pages, lines := liveHeap(), 0.0, 0, int64(0)
+			runtime.GC()
+			before, most, lines := liveHeap(), 0.0, int64(0)
+			look := func(string, int, int) { most = max(most, liveHeap()-before) }
 			for b.Loop() {
-				lines += run(b, func(string, int, int) {
-					if pages++; pages%10 == 3 {
-						most = max(most, liveHeap()-before)
-					}
-				}).Lines
+				lines += run(b, look).Lines
 			}
 			b.ReportMetric(float64(lines)/b.Elapsed().Seconds(), "postings/s")
 			b.ReportMetric(most, "live-MB")
@@ -62,10 +61,9 @@ func BenchmarkPackage(b *testing.B) {
 }
 
 func liveHeap() float64 {
-	var m runtime.MemStats
-	runtime.GC()
-	runtime.ReadMemStats(&m)
-	return float64(m.HeapAlloc) / 1e6
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	metrics.Read(live)
+	return float64(live[0].Value.Uint64()) / 1e6
 }
 
 func folderMB(path string) (mb float64) {
