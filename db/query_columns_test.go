@@ -67,7 +67,7 @@ func TestQueriesOverBlocks(t *testing.T) {
 			"FROM postings AS OF 4200 GROUP BY 1, 2 ORDER BY 3 DESC",
 		"SELECT * FROM postings ORDER BY amount DESC LIMIT 25",
 		"SELECT date, kind, count(memo), count(DISTINCT actor), max(amount) FROM transfers " +
-			"WHERE amount < 30 GROUP BY 1, 2",
+			"WHERE amount < 30 GROUP BY 1, 2, currency",
 		"SELECT * FROM postings WHERE memo LIKE 'm%3'",
 		"SELECT side, count(reference), min(committed_at) FROM postings WHERE account = 'plain' " +
 			"GROUP BY side",

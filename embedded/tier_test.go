@@ -127,7 +127,8 @@ var historyQueries = []string{
 	"SELECT * FROM journal", "SELECT * FROM postings", "SELECT * FROM transfers",
 	"SELECT * FROM commands", "SELECT * FROM log", "SELECT * FROM accounts_history",
 	"SELECT * FROM accounts", "SELECT * FROM accounts AS OF 30",
-	"SELECT * FROM journal ORDER BY log_index DESC", "SELECT count(*), max(amount) FROM postings",
+	"SELECT * FROM journal ORDER BY log_index DESC",
+	"SELECT count(*), max(amount * 1) FROM postings",
 }
 
 // checkReceipt requires a receipt of an entry that verifies and has its result.

@@ -104,7 +104,7 @@ func (g generator) query() string {
 	}
 	group := rapid.SampledFrom([]func() string{g.integer, g.text, g.condition, g.time}).
 		Draw(g.t, "group")()
-	return fmt.Sprintf("SELECT %s AS g, count(*), sum(%s), max(%s) AS m, min(%s), "+
+	return fmt.Sprintf("SELECT %s AS g, count(*), sum(%s), max(%s) AS m, min((%s) * 1), "+
 		"count(DISTINCT %s), avg(%s) * 2 AS v, sum(%s) / 2 AS h, bool_or(%s) "+
 		"FROM accounts GROUP BY 1 HAVING count(%s) >= 0 ORDER BY m DESC, 1",
 		group, g.integer(), g.text(), g.number(), g.text(), g.integer(), g.integer(),

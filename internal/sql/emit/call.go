@@ -167,23 +167,29 @@ func (w *writer) aggregate(e *tree.Expr) string {
 	if e.Window != nil {
 		text += w.over(e)
 	}
-	if a.Currency != nil {
-		return w.helper(unmixed, text)
+	if a.Compares {
+		return w.helper(unmixedOrder, text)
+	} else if a.Currency != nil {
+		return w.helper(unmixedSum, text)
 	}
 	return text
 }
 
+var unmixedSum, unmixedOrder = unmixed("added up"), unmixed("compared")
+
 // unmixed refuses a sum of several currencies. The aggregate itself cannot, because SQLite also
 // computes it for the groups that HAVING or CASE leaves out.
-var unmixed = &types.Signature{
-	Name: "sum", Result: types.Dynamic,
-	Scalar: func(_ *types.Call, args []types.Value) (types.Value, error) {
-		if args[0].Class == types.Blob {
-			return types.Value{}, types.MixedCurrencyError(strings.Clone(args[0].Text),
-				"GROUP BY currency")
-		}
-		return args[0], nil
-	},
+func unmixed(done string) *types.Signature {
+	return &types.Signature{
+		Name: "sum", Result: types.Dynamic,
+		Scalar: func(_ *types.Call, args []types.Value) (types.Value, error) {
+			if args[0].Class == types.Blob {
+				return types.Value{}, types.MixedCurrencyError(strings.Clone(args[0].Text), done,
+					"GROUP BY currency")
+			}
+			return args[0], nil
+		},
+	}
 }
 
 func (w *writer) nativeAggregate(e *tree.Expr, a *tree.Aggregate) string {

@@ -56,7 +56,8 @@ func TestGenerated(t *testing.T) {
 		switch {
 		case got.code != "" && want.code != "":
 		case want.code == "22003" && isExtension(t, ledger, q):
-		case got.code == types.FeatureNotSupported:
+		case got.code == types.FeatureNotSupported,
+			strings.HasPrefix(got.message, "amounts in "): // PostgreSQL knows no currencies
 			refusals[got.message]++
 		case same(got, want, strings.HasSuffix(text, orderedMark)):
 			answered++

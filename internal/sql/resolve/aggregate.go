@@ -53,6 +53,10 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 			owner.extrema = append(owner.extrema, v.Expr)
 		}
 	}
+	call := v.Expr
+	if owner == sc {
+		call = r.noteRanking(call, args, sc)
+	}
 	if len(args) == 0 || args[0].currency == nil {
 		v.currency = nil
 		return v
@@ -61,7 +65,7 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 		sc.sums = append(sc.sums, sum{v.Expr, args[0].currency})
 	}
 	if v.currency != nil {
-		v.currency = r.aggregateCurrency(v.Expr, args[0], owner)
+		v.currency = r.aggregateCurrency(call, args[0], owner)
 	}
 	return v
 }

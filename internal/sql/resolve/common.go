@@ -180,7 +180,7 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 	}
 	r.prepareExtremes(args)
 	v := r.merge(args, strings.ToUpper(name))
-	v.src, v.currency = e.Args[0], r.anyCurrency(args)
+	v.src, v.currency = e.Args[0], r.extremeCurrency(args)
 	r.needSortable(v)
 	f, flags := extremum(1), types.TakesNull
 	if name == "least" || name == "min" {

@@ -51,7 +51,12 @@ func (r *resolver) compareWritten(operator string, at int, a, b *parse.Expr, sc 
 		x := left.values[0]
 		return r.compare(operator, at, x, r.listBeside(x, []*parse.Expr{b}, sc)[0])
 	}
-	return r.compareOperands(operator, at, left, r.operand(b, sc))
+	right := r.operand(b, sc)
+	if !left.row && !right.row {
+		r.compareSign(left.values[0], right.values[0], sc)
+		r.compareSign(right.values[0], left.values[0], sc)
+	}
+	return r.compareOperands(operator, at, left, right)
 }
 
 // compareOperands compares two values, or two rows field by field.
@@ -137,7 +142,7 @@ func (r *resolver) compare(operator string, at int, a, b value) value {
 	}
 	r.adaptToTextColumn(operator, pair)
 	r.unifyCompared(operator, at, pair)
-	return comparison(operator, at, pair[0], pair[1])
+	return r.noteAmounts(comparison(operator, at, pair[0], pair[1]), pair)
 }
 
 // unifyCompared converts values that are compared with each other to one type. It converts

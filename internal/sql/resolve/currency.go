@@ -194,8 +194,8 @@ func (r *resolver) subqueryCurrency(rel *relation, at int) currency {
 			rel = r.settled(r.wrap(rel, at))
 		}
 		s := rel.query.Select
-		if o := rel.outputs[0]; o.Aggregate != nil && o.Window == nil && s.Having == nil &&
-			rel.query.Order == nil {
+		if o := unchecked(rel.outputs[0].Expr); o.Aggregate != nil && o.Window == nil &&
+			s.Having == nil && rel.query.Order == nil {
 			rel.scope.bare = false // nothing reads the row of a min or max
 		}
 		if s.Grouped && s.GroupBy == nil && rel.scope.bare {

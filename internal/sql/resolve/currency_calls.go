@@ -27,6 +27,10 @@ func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 				return a.currency
 			}
 		}
+	case name == "min", name == "max":
+		return r.extremeCurrency(args)
+	case name == "%", name == "mod":
+		return args[0].currency
 	case name == "+", name == "-", name == "add", name == "sub":
 		if args[0].currency != nil && args[1].currency != nil {
 			return once(func() *tree.Expr { return r.additionCurrency(args) })
@@ -161,10 +165,12 @@ func (r *resolver) checkAdditions(rel *relation) {
 		return
 	}
 	for i, e := range s.Results {
-		if !isAddition(e) {
+		if !isAddition(e) && !isExtreme(e) {
 			continue
 		}
-		if of := r.resultCurrency(rel, i); isCallOf(of, bothName) {
+		if of := r.resultCurrency(rel, i); isCallOf(of, bothName) && isExtreme(e) {
+			s.Results[i] = r.refusingMixed(plain(e), of).Expr
+		} else if isCallOf(of, bothName) {
 			s.Results[i] = r.scalar("checked addition", refuseMixed, types.TakesNull, e.Type,
 				e.Offset, plain(e), plain(of)).Expr
 		}
@@ -175,7 +181,7 @@ func isAddition(e *tree.Expr) bool { return isCallOf(e, "+") || isCallOf(e, "-")
 
 func refuseMixed(_ *types.Call, args []types.Value) (types.Value, error) {
 	if of := args[1].Text; !args[0].IsNull() && types.IsMixedCurrency(of) {
-		return types.Value{}, types.MixedCurrencyError(strings.Clone(of),
+		return types.Value{}, types.MixedCurrencyError(strings.Clone(of), "added up",
 			"multiply by an exchange rate")
 	}
 	return args[0], nil

@@ -21,6 +21,7 @@ type grouping struct {
 	bare      bool         // results may be ungrouped
 	groupings []*tree.Expr // the calls of GROUPING
 	sums      []sum
+	rankings  []ranking
 }
 
 // The limits of PostgreSQL.

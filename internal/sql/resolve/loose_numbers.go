@@ -29,6 +29,9 @@ func readsByValue(e *tree.Expr) bool {
 
 func hasNumber(values []value) bool { return hasType(values, types.Int8, types.Bool, types.Float8) }
 
+// holdsAmounts reports whether a value has amounts as texts, which the executor compares by value.
+func holdsAmounts(v value) bool { return v.contract || v.money && v.Type == types.Dynamic }
+
 // mayBeText reports whether a value is a text, or can be one in some rows.
 func (r *resolver) mayBeText(v value) bool {
 	return v.Type == types.Text || v.Type == types.Dynamic && !v.null ||
@@ -42,7 +45,8 @@ func (r *resolver) compareByValue(operator string, values []value) {
 		return
 	}
 	mayMatch := func(v value) bool { return !v.isLiteral() || r.canRead(v, types.Numeric) }
-	if !testsEquality(operator) || !slices.ContainsFunc(values[1:], mayMatch) {
+	if !testsEquality(operator) || !slices.ContainsFunc(values[1:], mayMatch) ||
+		slices.ContainsFunc(values, holdsAmounts) {
 		return
 	}
 	for i, v := range values {
@@ -136,7 +140,7 @@ func notNumberError(text string) error {
 // orderByValue returns a comparison by order in which only each row can tell whether texts or
 // numbers meet, and reports whether it is one.
 func (r *resolver) orderByValue(operator string, at int, pair []value) (_ value, ok bool) {
-	if !r.LooseTypes || testsEquality(operator) {
+	if !r.LooseTypes || testsEquality(operator) || slices.ContainsFunc(pair, holdsAmounts) {
 		return value{}, false
 	}
 	column := slices.ContainsFunc(pair, isTextColumn) && hasType(pair, types.Int8)

@@ -78,13 +78,14 @@ func inRelease(
 		Profile: s.Profile, in: s, options: o, env: *env, budget: budget{meter: o.Meter},
 		out: out, release: release,
 		owners: map[*tree.Source]*scope{}, made: map[string]*types.Signature{},
-		arrayCasts: map[*types.Signature]bool{},
+		arrayCasts: map[*types.Signature]bool{}, compared: map[*tree.Expr][]value{},
 		subqueries: map[*tree.Query]string{}, outerAggregates: map[*tree.Expr]*scope{},
 	}
 	r.env.Budget = &r.budget
 	r.bindParameters()
 	result := r.settled(r.withNewer(r.query(s.Query, nil, nil, nil)))
 	r.checkAdditions(result)
+	r.checkComparisons(result)
 	r.finishParameters()
 	if r.out.Catalog && r.out.Ledger {
 		r.fail(types.FeatureNotSupported, -1, "ask for one after the other",
@@ -114,6 +115,7 @@ type resolver struct {
 	made       map[string]*types.Signature
 	subqueries map[*tree.Query]string    // the texts of those in expressions
 	arrayCasts map[*types.Signature]bool // those of made that convert arrays
+	compared   map[*tree.Expr][]value    // the operands of comparisons of amounts
 	unlike     unlike
 	asOfUses   int // references to a hidden column as_of
 }

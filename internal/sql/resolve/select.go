@@ -43,6 +43,7 @@ func (r *resolver) selection(
 	out.Grouped = len(s.GroupBy) > 0 || s.Having != nil || sc.calls.aggregates > 0
 	sc.grouped = out.Grouped
 	r.addCurrencies(sc)
+	r.checkRankings(sc)
 	out.Having = r.guardsFirst(out.Having)
 	r.checkGroups(rel)
 	return rel

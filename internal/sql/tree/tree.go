@@ -194,6 +194,8 @@ type Aggregate struct {
 	// Currency is a text, or nil. Using the result is an error if the rows whose first argument is
 	// neither NULL nor zero have two different currencies; a NULL currency matches all.
 	Currency *Expr
+	// Compares says that the call only checks the currencies for another, which compares amounts.
+	Compares bool
 }
 
 // Window is a complete window definition.

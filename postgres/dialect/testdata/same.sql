@@ -59,7 +59,7 @@ SELECT name FROM accounts UNION SELECT target FROM transfers
 SELECT name FROM accounts INTERSECT SELECT source FROM transfers
 (SELECT 1 AS a) UNION ALL (SELECT 2) EXCEPT SELECT 3
 SELECT 1 UNION SELECT 2 INTERSECT SELECT 2
-SELECT (SELECT max(balance) FROM accounts), (SELECT count(*) FROM transfers) AS n
+SELECT (SELECT max(balance) FROM accounts WHERE currency = 'USD'), (SELECT count(*) FROM transfers) AS n
 SELECT * FROM (SELECT 1 AS one, 'Bob' AS name) b JOIN accounts USING (name)
 SELECT n FROM generate_series(1, 3) AS n
 SELECT n * 2 FROM generate_series(1, 10, 3) n

@@ -1,0 +1,171 @@
+package resolve
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// Amounts in different currencies have no order. This file refuses their extremes and comparisons.
+
+// ranking is a call of an aggregate that compares amounts with each other.
+type ranking struct {
+	use, call *tree.Expr // use is in the tree, and call a copy that stays as it is
+	amount    value
+}
+
+const checkedRankingName = "checked ranking"
+
+var rankingNames = strings.Fields(`min max median percentile percentile_cont percentile_disc mode
+	stddev stddev_samp stddev_pop variance var_samp var_pop`)
+
+// noteRanking notes an aggregate if it compares amounts, and returns a call that will not change.
+func (r *resolver) noteRanking(call *tree.Expr, args []value, sc *scope) *tree.Expr {
+	s := call.Func
+	if !slices.Contains(rankingNames, s.Name) || len(args) <= s.Direct ||
+		args[s.Direct].currency == nil || args[s.Direct].Type != types.Numeric {
+		return call
+	}
+	kept := clone(call)
+	sc.rankings = append(sc.rankings, ranking{call, kept, args[s.Direct]})
+	return kept
+}
+
+// checkRankings adds a sum to each ranking whose groups may have several currencies. The sum does
+// the check, so that min and max still choose the row of other columns, and read column blocks.
+func (r *resolver) checkRankings(sc *scope) {
+	for _, k := range sc.rankings {
+		of, w := k.amount.currency(), k.call.Window
+		if of == nil || w == nil && !sc.hasSets && r.isGrouped(sc, of) ||
+			w != nil && (r.position(w.Partition, of) >= 0 || !r.isGrouped(sc, of)) {
+			continue
+		}
+		sums := builtin.Overloads(r.Profile, "sum", 1)
+		exact := slices.IndexFunc(sums,
+			func(s *types.Signature) bool { return s.Args[0] == types.Numeric })
+		check := apply(sums[exact], types.Numeric, k.call.Offset, k.amount)
+		check.Window = w
+		check.Aggregate = &tree.Aggregate{
+			Filter: k.call.Aggregate.Filter, Currency: of, Compares: true,
+		}
+		first := func(_ *types.Call, args []types.Value) (types.Value, error) {
+			return args[0], nil
+		}
+		*k.use = *r.scalar(checkedRankingName, first, types.TakesNull, k.call.Type, k.call.Offset,
+			plain(k.call), r.again(check)).Expr
+	}
+}
+
+// unchecked returns the aggregate that checkRankings has wrapped, or else the expression itself.
+func unchecked(e *tree.Expr) *tree.Expr {
+	if isCallOf(e, checkedRankingName) {
+		return e.Args[0]
+	}
+	return e
+}
+
+// compareSign lets an extreme that is compared with zero pass, as in min(balance) >= 0: it has the
+// same sign at any exchange rate.
+func (r *resolver) compareSign(a, b value, sc *scope) {
+	if signOf(b.Expr) != "0" {
+		return
+	}
+	sc.rankings = slices.DeleteFunc(sc.rankings, func(k ranking) bool {
+		return k.use == a.Expr && (k.call.Func.Name == "min" || k.call.Func.Name == "max")
+	})
+}
+
+// noteAmounts notes a comparison of two values that both have a currency.
+func (r *resolver) noteAmounts(comparison value, pair []value) value {
+	if hasCurrency(pair[0]) && hasCurrency(pair[1]) {
+		r.compared[comparison.Expr] = pair
+	}
+	return comparison
+}
+
+// mixedIn returns the currency of both sides of a comparison, or nil if they cannot differ.
+func (r *resolver) mixedIn(e *tree.Expr) *tree.Expr {
+	if pair := r.compared[e]; pair != nil {
+		if of := r.additionCurrency(pair); isCallOf(of, bothName) {
+			return r.repeat(of)
+		}
+	}
+	return nil
+}
+
+// checkComparisons makes a statement fail if its result has a comparison of different currencies,
+// or a row that passed one in WHERE or in an inner join. Other rows may yet be dropped by another
+// condition. Conditions that read both currencies are taken to mean what they say.
+func (r *resolver) checkComparisons(rel *relation) {
+	s := rel.query.Select
+	if s == nil || len(r.compared) == 0 {
+		return
+	}
+	for i, e := range s.Results {
+		if of := r.mixedIn(e); of != nil && !s.Distinct && r.isGrouped(rel.scope, of) {
+			s.Results[i] = r.refusingMixed(plain(e), r.keyed(rel.scope, of)).Expr
+		}
+	}
+	conditions := conjuncts(nil, s.Where)
+	for from := s.From; from != nil && from.Join != nil &&
+		from.Join.Kind != "RIGHT" && from.Join.Kind != "FULL"; from = from.Join.Left {
+		if from.Join.Kind != "LEFT" {
+			conditions = conjuncts(conditions, from.Join.On)
+		}
+	}
+	all := junction(tree.OpAnd, -1, conditions...)
+	unread := func(v value) bool {
+		of := v.currency()
+		return of.Op != tree.OpSubquery && // which has its own conditions, and would run again
+			!r.contains(all.Expr, func(e *tree.Expr) bool { return r.equal(e, of) })
+	}
+	for _, c := range conditions {
+		of := r.mixedIn(c.Expr)
+		if of == nil || !slices.ContainsFunc(r.compared[c.Expr], unread) {
+			continue
+		}
+		passed := r.refusingMixed(boolean(true, c.Offset), of)
+		guard := node(tree.OpCase, types.Bool, -1, r.again(all), passed, boolean(true, -1))
+		s.Where = junction(tree.OpAnd, -1, append(conjuncts(nil, s.Where), guard)...).Expr
+	}
+}
+
+func conjuncts(list []value, e *tree.Expr) []value {
+	if e == nil {
+		return list
+	} else if e.Op != tree.OpAnd {
+		return append(list, plain(e))
+	}
+	for _, a := range e.Args {
+		list = conjuncts(list, a)
+	}
+	return list
+}
+
+// refusingMixed returns a value that is an error where a currency is mixed.
+func (r *resolver) refusingMixed(v value, of *tree.Expr) value {
+	refuse := func(_ *types.Call, args []types.Value) (types.Value, error) {
+		if of := args[1].Text; !args[0].IsNull() && types.IsMixedCurrency(of) {
+			return types.Value{}, types.MixedCurrencyError(strings.Clone(of), "compared",
+				"compare the currencies too")
+		}
+		return args[0], nil
+	}
+	return r.scalar("checked comparison", refuse, types.TakesNull, v.Type, v.Offset, v, plain(of))
+}
+
+// extremeCurrency returns the currency of greatest or least, which is mixed if the arguments' are.
+func (r *resolver) extremeCurrency(args []value) currency {
+	if len(args) != 2 || !hasCurrency(args[0]) || !hasCurrency(args[1]) {
+		return r.anyCurrency(args)
+	}
+	return once(func() *tree.Expr { return r.additionCurrency(args) })
+}
+
+func isExtreme(e *tree.Expr) bool {
+	return e.Aggregate == nil && (isCallOf(e, "greatest") || isCallOf(e, "least") ||
+		isCallOf(e, "min") || isCallOf(e, "max"))
+}
