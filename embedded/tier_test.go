@@ -282,14 +282,25 @@ func TestTierWithoutItsArchive(t *testing.T) {
 	if got := query(t, l, asOf); got != "1000000\n" {
 		t.Errorf("without the archive: %s", got)
 	}
+	const opened = "SELECT name, opened_index, opened_at FROM accounts"
+	openedBefore := query(t, l, opened)
 	if err := errors.Join(l.Close(), os.RemoveAll(l.dir.StatePath())); err != nil {
 		t.Fatal(err)
 	}
 	l = openWith(t, l.dir.Path, tiered(t, vault))
 	refuses(sqlquery.StateUnavailable, "being rebuilt", asOf, "SELECT * FROM journal",
 		"SELECT count(*) FROM postings", "SELECT * FROM log ORDER BY log_index DESC",
-		"SELECT * FROM balances('2020-01-01')",
+		"SELECT * FROM balances('2020-01-01')", "SELECT max(updated_at) FROM accounts",
 		"SELECT * FROM accounts_history", "SELECT * FROM accounts AS OF TIMESTAMP '2001-01-01'")
+	if got := query(t, l, opened); got != openedBefore {
+		t.Errorf("while the history is rebuilt: %s, want %s", got, openedBefore)
+	}
+	for _, from := range []string{"accounts ORDER BY name", "verify_all()"} {
+		shown, err := ask(t, l, juno.Query{Text: "SELECT * FROM " + from, Whole: true})
+		if err != nil || !strings.Contains(shown, "without entries up to") {
+			t.Errorf("%s while the history is rebuilt: %s%v, want a note", from, shown, err)
+		}
+	}
 	// A statement that runs while the states change places finishes on the old one.
 	rows, err := l.Query(t.Context(), juno.Query{Text: "SELECT name FROM accounts"})
 	if err == nil {

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/caller"
+	"juno/internal/query"
 	"juno/internal/scope"
 	"juno/internal/transaction"
 	"juno/postgres/dialect"
@@ -142,7 +143,7 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 		r.Code, r.Message, r.Detail, r.Hint = f.state, f.message, f.detail, f.hint
 	case errors.As(err, &q):
 		r.Code, r.Message, r.Hint = stateOfQuery(q), q.Message, q.Hint
-		if r.Code == stateNotHeld {
+		if r.Code == stateNotHeld && !strings.HasPrefix(r.Message, query.ReportNeeds) {
 			r.Hint += partialHint
 		}
 		if errors.As(err, &d) {

@@ -252,7 +252,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 			return nil, fail("0A000", "cached plan must not change result type").
 				advise("Prepare the statement again: juno.dialect or a table has changed.")
 		}
-		return s.warnIfPartial(rows, q.Whole), nil
+		return s.warnIfPartial(rows), nil
 	}
 }
 

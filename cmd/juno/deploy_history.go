@@ -49,8 +49,8 @@ func foreignVersion(versions []moduleVersion, client string) string {
 	}
 	v := versions[i]
 	if v.client == "" {
-		return fmt.Sprintf("the ledger does not retain entry %d, which shows who deployed "+
-			"version %d", v.index, v.number)
+		return fmt.Sprintf("the ledger does not retain the entry that shows who deployed "+
+			"version %d", v.number)
 	}
 	return fmt.Sprintf("version %d was deployed by %s, who is no operator, in entry %d", v.number,
 		juno.Clean(v.client), v.index)

@@ -168,7 +168,7 @@ func TestDeployRace(t *testing.T) {
 
 func TestDeployOverUnknownHistory(t *testing.T) {
 	got := foreignVersion([]moduleVersion{{number: 1, index: 7}}, "bank")
-	if !strings.Contains(got, "does not retain entry 7") {
+	if !strings.Contains(got, "does not retain the entry") {
 		t.Errorf("a version without its entry: %q", got)
 	}
 }

@@ -65,6 +65,11 @@ func (a *answer) readDirect() error {
 		cell, start := &a.row[i], len(a.texts)
 		out.into = cell
 		a.conn.scanning.reader.column(column, out)
+		if out.unheld {
+			if err := a.run.lackCell(out); err != nil {
+				return err
+			}
+		}
 		if cell.Kind == juno.Text && a.columns[i].Kind == juno.Exact {
 			cell.Kind = juno.Exact
 			if !a.run.env.ExactQuotients && slices.Contains(a.texts[start:], '%') {

@@ -321,6 +321,7 @@ func (e *Engine) begin(
 	}
 	r.low, _ = e.source.Held()
 	r.rebuilding, _ = e.source.(optional.RebuildingSource)
+	r.usesChanges = p.usesChanges
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {
 		return nil, err
 	}

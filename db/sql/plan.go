@@ -30,6 +30,8 @@ type plan struct {
 	rules   uint8            // the rules version that it was made for
 	byRules bool             // under another one it may be wrong
 	takes   []juno.ValueKind // the kinds of the arguments
+	// usesChanges is what the function of that name says.
+	usesChanges bool
 	// contracts are those whose tables it reads; nil: none.
 	contracts *contractSet
 	tables    map[string]*tableInfo // those tables, by name
@@ -124,7 +126,7 @@ func makePlanWithin(
 	p := &plan{
 		text: text, shape: o.Args, explain: s.Explain, local: s.Local, takes: s.Kinds,
 		tables: named.tables, whole: vector.Whole(s), pending: pending,
-		rules: rules, byRules: s.ByRules,
+		rules: rules, byRules: s.ByRules, usesChanges: usesChanges(s.Query, true),
 	}
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {

@@ -26,6 +26,8 @@ type result struct {
 	// into gets the value instead of SQLite, and texts its text; nil: SQLite gets it.
 	into  *juno.Value
 	texts *[]byte
+	// unheld says that the value is NULL for want of history, unless all of it is held.
+	unheld bool
 }
 
 // resultBytes is the size of the buffer that values are written to; longer ones make it grow.

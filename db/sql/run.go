@@ -38,6 +38,8 @@ type run struct {
 	first   juno.Index  // first entry whose history is held
 	whole   bool        // an answer must not lack entries
 	lacking bool        // the answer lacks those before first
+	// usesChanges says that the statement computes with cells that may lack them, see unheld.go.
+	usesChanges bool
 	// rebuilding is set if those entries are yet to come. Then no answer may lack them.
 	rebuilding optional.RebuildingSource
 	views      []*openView

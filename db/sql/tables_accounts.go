@@ -35,9 +35,15 @@ func accountFields[R any](of func(*R) *AccountRow) []field[R] {
 		needing(needDetails, f("opened_at", kindInstant, pushNone, "when it was opened",
 			func(o *result, r *R) { o.time(of(r).OpenedAt) })),
 		needing(needUpdated, f("updated_index", kindIndex, pushNone, "log index of the last change",
-			func(o *result, r *R) { o.index(of(r).UpdatedIndex) })),
+			func(o *result, r *R) {
+				o.index(of(r).UpdatedIndex)
+				o.unheld = updateUnheld(of(r))
+			})),
 		needing(needUpdated, f("updated_at", kindInstant, pushNone, "when it last changed",
-			func(o *result, r *R) { o.time(of(r).UpdatedAt) })),
+			func(o *result, r *R) {
+				o.time(of(r).UpdatedAt)
+				o.unheld = updateUnheld(of(r))
+			})),
 		f("version", kindInteger, pushNone, "number of changes of the balance, as expect takes it",
 			func(o *result, r *R) { o.unsigned(of(r).Version) }),
 		needing(needDetails, f("kind", kindText, pushNone, kindDoc,
@@ -288,7 +294,10 @@ func settingsTable() *tableInfo {
 		f("value", kindText, pushNone, "its value",
 			func(o *result, r *row) { o.text(r.Value) }),
 		f("set_index", kindIndex, pushNone, "log index it was set at",
-			func(o *result, r *row) { o.index(r.SetIndex) }),
+			func(o *result, r *row) {
+				o.index(r.SetIndex)
+				o.unheld = settingUnheld(r)
+			}),
 	}, func(v View, s *scan) (Cursor[row], error) { return v.Settings() })
 }
 

@@ -27,12 +27,21 @@ func modulesTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.Uses) }),
 		f("source", kindText, pushNone, "its text", func(o *result, r *row) { o.text(r.Source) }),
 		f("deployed_by", kindText, pushNone, "who signed the command",
-			func(o *result, r *row) { o.text(r.DeployedBy) }),
+			func(o *result, r *row) {
+				o.text(r.DeployedBy)
+				o.unheld = r.DeployedAt == 0
+			}),
 		f("deployed_index", kindIndex, pushNone, "entry that deployed it",
-			func(o *result, r *row) { o.index(r.DeployedIndex) }),
+			func(o *result, r *row) { o.changeIndex(r.DeployedIndex) }),
 		f("deployed_at", kindInstant, pushNone, "commit time of the entry",
-			func(o *result, r *row) { o.time(r.DeployedAt) }),
-	}, func(v View, _ *scan) (Cursor[row], error) { return v.Modules() })
+			func(o *result, r *row) {
+				o.time(r.DeployedAt)
+				o.unheld = r.DeployedAt == 0
+			}),
+	}, func(v View, s *scan) (Cursor[row], error) {
+		modules, err := v.Modules()
+		return heldModules{modules, s.run}, err
+	})
 }
 
 func programFunctionsTable() *tableInfo {
@@ -62,7 +71,7 @@ func guardsTable() *tableInfo {
 		f("guard", kindText, pushNone, "whom it lets through",
 			func(o *result, r *row) { o.text(r.Guard) }),
 		f("set_index", kindIndex, pushNone, "entry that set it",
-			func(o *result, r *row) { o.index(r.SetIndex) }),
+			func(o *result, r *row) { o.changeIndex(r.SetIndex) }),
 	}, func(v View, _ *scan) (Cursor[row], error) { return v.Guards() })
 }
 
@@ -161,7 +170,7 @@ func contractTable(t *ContractTable, name string) *tableInfo {
 			}))
 	}
 	fields = append(fields, hidden(f("set_index", kindIndex, pushNone, "entry that wrote the row",
-		func(o *result, r *row) { o.index(r.SetIndex) })))
+		func(o *result, r *row) { o.changeIndex(r.SetIndex) })))
 	return table(tableInfo{
 		name: name, doc: "table " + t.Table + " of module " + t.Module,
 		key: `"key", as_of`, order: []string{"key"}, few: 1, perEntry: 0.1,

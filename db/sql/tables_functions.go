@@ -53,6 +53,12 @@ func verifyTable(name string, k VerifyKind, args [2]int, usage, doc string) *tab
 		if err != nil {
 			return nil, err
 		}
+		if k != VerifySnapshot && r.first > 1 && request.From < r.first {
+			if request.To <= r.first { // no finding would look like no fault
+				return nil, r.lacks()
+			}
+			r.lacking = true // no error, since each finding says where it begins
+		}
 		return r.source.Verify(r.ctx, request)
 	})
 }

@@ -335,13 +335,15 @@ func (r *run) stretch(from, to argument) (first, end juno.Index, err error) {
 		}
 	}
 	switch {
-	case first < r.first || !from.given && r.rebuilding != nil:
+	case first < r.first:
 		return 0, 0, r.lacks()
 	case end > limit || first > limit:
 		return 0, 0, refuse("the end is the index after the last entry",
 			"index %d does not exist yet: %s", max(first, end)-1, r.held())
 	case first > end:
 		return 0, 0, refuse("", "from %d to %d: the end is before the beginning", first, end)
+	case !from.given && r.first > 1:
+		return first, end, r.lack()
 	}
 	return first, end, nil
 }

@@ -272,6 +272,14 @@ func readColumn(_ *libc.TLS, p, context uintptr, column int32) int32 {
 	out := &cur.table.conn.out
 	out.context = context
 	cur.reader.column(int(column), out)
+	if !out.unheld {
+		return lite.SQLITE_OK
+	}
+	r := cur.table.conn.run
+	if err := r.lackCell(out); err != nil {
+		r.fail(err)
+		return lite.SQLITE_ERROR
+	}
 	return lite.SQLITE_OK
 }
 

@@ -101,6 +101,13 @@ func (d *Draft) Collect(rows juno.Rows) error {
 			return tooLarge(fmt.Sprintf("%d MiB", juno.ReceiptBytesMax>>20))
 		}
 	}
+	if last := query.Wrap(rows).Lacks(); last > 0 && rows.Err() == nil {
+		return &juno.QueryError{
+			Message: fmt.Sprintf("entries 1 to %d are not held here", last),
+			Hint:    "leave out the columns that name one of them, such as updated_index",
+			Offset:  -1, Code: query.StateNotHeld,
+		}
+	}
 	r.At, r.Index = d.Query.At, rows.Head().Index
 	return d.Explain(rows.Err())
 }

@@ -168,7 +168,7 @@ func (v *View) moduleRow(key []byte, c store.Change) (row sql.ModuleRow, err err
 	}
 	row = sql.ModuleRow{
 		Name: m.Name, Version: m.Version, Hash: m.Hash, Guard: m.Guard.String(),
-		Uses: strings.Join(uses, ", "), Source: m.Source, DeployedIndex: c.Index,
+		Uses: strings.Join(uses, ", "), Source: m.Source, DeployedIndex: v.held(c.Index),
 	}
 	if c.Index < v.l.FirstEntry() {
 		return row, nil // the entry is not held
@@ -209,7 +209,9 @@ func (v *View) Guards() (sql.Cursor[sql.GuardRow], error) {
 		if err != nil {
 			return nil, v.l.store.Damaged(fmt.Errorf("element %.80q: %w", w.Key, err))
 		}
-		row := sql.GuardRow{Name: string(w.Key[1:]), Guard: g.String(), SetIndex: w.Changed}
+		row := sql.GuardRow{
+			Name: string(w.Key[1:]), Guard: g.String(), SetIndex: v.held(w.Changed),
+		}
 		return []sql.GuardRow{row}, nil
 	}), nil
 }
@@ -228,7 +230,7 @@ func (v *View) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], error) {
 			if !ok {
 				return nil, err
 			}
-			row = sql.RecordRow{Key: string(w.rest()), SetIndex: w.Changed}
+			row = sql.RecordRow{Key: string(w.rest()), SetIndex: v.held(w.Changed)}
 			err = hold(&held, decodedFactor*int64(len(w.Value)))
 			if err = cmp.Or(err, v.ctx.Err()); err != nil {
 				return nil, err

@@ -54,12 +54,19 @@ func (v *View) scopeSettings() (rows []sql.SettingRow, err error) {
 		}
 		row := sql.SettingRow{
 			Name: "scope/" + string(key[len(prefix):]), Value: cmp.Or(s.Encode(), "none"),
-		}
-		if set > v.l.base {
-			row.SetIndex = set
+			SetIndex: v.held(set),
 		}
 		rows = append(rows, row)
 		return true
 	})
 	return rows, cmp.Or(err, failed)
+}
+
+// held returns the entry that last changed an element, or 0 if it is before the history that is
+// held. The store dates all that a snapshot brought at the snapshot's index.
+func (v *View) held(changed juno.Index) juno.Index {
+	if changed <= v.l.base {
+		return 0
+	}
+	return changed
 }

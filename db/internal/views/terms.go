@@ -177,9 +177,7 @@ func (v *View) aheadAt(at juno.Index) (row sql.SettingRow, err error) {
 	if bound.Limit != journal.NoQuota {
 		row.Value = journal.FormatLimit(bound.Limit)
 	}
-	if since > v.l.base {
-		row.SetIndex = since
-	}
+	row.SetIndex = v.held(since)
 	return row, nil
 }
 

@@ -1,0 +1,146 @@
+package sql
+
+import (
+	"slices"
+
+	"juno"
+	"juno/internal/sql/tree"
+)
+
+// The state says what a balance or a setting is, and only the history says which entry made it so.
+// A ledger that begins with a snapshot therefore has cells without a value. A statement that shows
+// one says what it lacks, and is not refused: it is how every client lists the accounts. One that
+// computes with such a cell is as incomplete as one that lacks rows.
+
+// changeColumns name the entry that last changed a row of the state. Those of modules are not among
+// them and never more than noted, since juno deploy of every release computes with them.
+var changeColumns = []string{"updated_index", "updated_at", "set_index"}
+
+// changeIndex shows the entry that last changed a row, which is 0 if it is not held.
+func (o *result) changeIndex(i juno.Index) {
+	o.index(i)
+	o.unheld = i == 0
+}
+
+// updateUnheld reports whether a balance has no entry. An account that never held money has none.
+func updateUnheld(r *AccountRow) bool { return r.UpdatedIndex == 0 && r.Currency != "" }
+
+// datedByState are the settings whose entry the state has, or that never have one.
+var datedByState = []string{
+	"cluster", "created_at", "halted", "open", "protect_clients", "upgrading",
+}
+
+func settingUnheld(r *SettingRow) bool {
+	return r.SetIndex == 0 && r.Value != "" && !slices.Contains(datedByState, r.Name)
+}
+
+// lackCell takes note of a cell that was read, and whose entry may not be held.
+func (r *run) lackCell(o *result) error {
+	o.unheld = false
+	if r.first <= 1 {
+		return nil // the row is of the genesis
+	}
+	r.lacking = true
+	if r.usesChanges {
+		return r.lack()
+	}
+	return nil
+}
+
+// usesChanges reports whether a query does more with one of changeColumns than to pass it on: to
+// the user, or under its own name to the query around it.
+func usesChanges(q *tree.Query, outermost bool) bool {
+	if q == nil {
+		return false
+	}
+	uses := computesWithChanges(q.Limit, q.Offset) || ordersByChanges(q, q.Order) ||
+		computesWithChanges(slices.Concat(q.Values...)...)
+	for _, c := range q.With {
+		uses = uses || usesChanges(c.Query, false)
+	}
+	if q.SetOp != nil {
+		return uses || readsChanges(q.SetOp.Left) || readsChanges(q.SetOp.Right)
+	}
+	s := q.Select
+	if uses || s == nil {
+		return uses
+	}
+	for i, e := range s.Results {
+		passed := isChange(e) && !s.Distinct &&
+			(outermost || slices.Contains(changeColumns, q.Columns[i].Name))
+		if !passed && computesWithChanges(e) {
+			return true
+		}
+	}
+	return computesWithChanges(slices.Concat(s.GroupBy, s.DistinctOn)...) ||
+		computesWithChanges(s.Where, s.Having) || sourceUsesChanges(s.From)
+}
+
+// readsChanges is usesChanges for a query whose results are computed with.
+func readsChanges(q *tree.Query) bool {
+	return usesChanges(q, false) ||
+		q != nil && q.Select != nil && computesWithChanges(q.Select.Results...)
+}
+
+func sourceUsesChanges(s *tree.Source) bool {
+	if s == nil {
+		return false
+	}
+	if j := s.Join; j != nil {
+		return computesWithChanges(j.On) || sourceUsesChanges(j.Left) || sourceUsesChanges(j.Right)
+	}
+	inner := s.Query
+	if s.CTE != nil {
+		inner = s.CTE.Query
+	}
+	for i, c := range s.Columns {
+		if inner != nil && i < len(inner.Columns) && c.Name != inner.Columns[i].Name &&
+			slices.Contains(changeColumns, inner.Columns[i].Name) {
+			return true // renamed by a list of aliases
+		}
+	}
+	return computesWithChanges(s.Args...) || computesWithChanges(s.AsOf, s.Call) ||
+		usesChanges(s.Query, false)
+}
+
+// ordersByChanges takes the query whose results the order may refer to, or nil.
+func ordersByChanges(q *tree.Query, order []tree.Order) bool {
+	return slices.ContainsFunc(order, func(o tree.Order) bool {
+		if o.Expr.Op == tree.OpOutput && q != nil && q.Select != nil {
+			return isChange(q.Select.Results[o.Expr.Index])
+		}
+		return computesWithChanges(o.Expr)
+	})
+}
+
+func computesWithChanges(list ...*tree.Expr) bool {
+	return slices.ContainsFunc(list, func(e *tree.Expr) bool {
+		if e == nil {
+			return false
+		}
+		a, w := e.Aggregate, e.Window
+		return isChange(e) || computesWithChanges(e.Args...) || readsChanges(e.Query) ||
+			a != nil && (computesWithChanges(a.Filter) || ordersByChanges(nil, a.Order)) ||
+			w != nil && (computesWithChanges(w.Partition...) || ordersByChanges(nil, w.Order))
+	})
+}
+
+func isChange(e *tree.Expr) bool {
+	return e.Op == tree.OpColumn && e.Index >= 0 && e.Index < len(e.Source.Columns) &&
+		slices.Contains(changeColumns, e.Source.Columns[e.Index].Name)
+}
+
+// heldModules notes that versions are missing: a snapshot has only the newest of each module.
+type heldModules struct {
+	Cursor[ModuleRow]
+	run *run
+}
+
+// Next implements Cursor.
+func (c heldModules) Next() (*ModuleRow, error) {
+	row, err := c.Cursor.Next()
+	if row != nil && row.DeployedIndex == 0 && row.Version > 1 {
+		c.run.lacking = true
+	}
+	return row, err
+}
