@@ -324,7 +324,7 @@ func (c *Client) agreed(m *members, all []said) *Proof {
 func (c *Client) fetchAgreed(
 	ctx context.Context, q rpc.Query, best *Proof, all []said,
 ) (*Rows, error) {
-	for _, node := range best.Disagree {
+	for _, node := range c.ofSameRelease(ctx, best) {
 		c.accuse(node, BadRows, nil, "%q at index %d: other rows than %d voters have", q.Text,
 			best.Head.Index, len(best.Nodes))
 	}

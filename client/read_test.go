@@ -140,6 +140,9 @@ func TestQueryFaults(t *testing.T) {
 		disagree bool
 	}{
 		{"other rows", func(n *fakeNode) { n.liesSQL, n.delay = true, 0 }, BadRows, true},
+		{"other release", func(n *fakeNode) {
+			n.liesSQL, n.delay, n.release = true, 0, "2.0"
+		}, "", true},
 		{"false position", func(n *fakeNode) { n.falseQC, n.delay = true, 0 }, BadProof, false},
 		{"dead", func(n *fakeNode) { n.dead = true }, "", false},
 		{"slow", func(n *fakeNode) { n.delay = 20 * time.Second }, "", false},

@@ -72,6 +72,7 @@ type fakeNode struct {
 	drops   int           // every so manieth of them is dropped; 0: none
 	lie     func(*juno.Entry, *juno.Result)
 	liesSQL bool
+	release string
 	slowSQL time.Duration // before the first row
 	// localSQL: it says that every statement is about itself.
 	localSQL bool
@@ -801,7 +802,10 @@ func (n *fakeNode) Receipt(context.Context, juno.Index) ([]byte, error) {
 
 // Status implements rpc.Ledger.
 func (n *fakeNode) Status(context.Context) ([]juno.Fact, error) {
-	return []juno.Fact{{Name: "node", Value: juno.Value{Kind: juno.Text, Text: n.id.String()}}}, nil
+	return []juno.Fact{
+		{Name: "node", Value: juno.TextValue(n.id.String())},
+		{Name: "version", Value: juno.TextValue(n.release)},
+	}, nil
 }
 
 // Admin implements rpc.Ledger.

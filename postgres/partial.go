@@ -17,7 +17,8 @@ const stateNotHeld = "55000"
 
 // notHeld matches the refusal of such a query by a node of ddd072e, and that of a report, which
 // have no SQLSTATE.
-var notHeld = regexp.MustCompile(`^(entries 1 to \d+|` + query.ReportNeeds + ` .*) are not held here`)
+var notHeld = regexp.MustCompile(
+	`^(entries 1 to \d+|` + query.ReportNeeds + ` .*) are not held here`)
 
 const partialHint = "; SET juno.partial = on accepts a result that lacks entries"
 

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/sql/restate"
 )
 
 // queryProver is a Ledger that makes query receipts.
@@ -51,7 +52,8 @@ func (s *session) receipt(ctx context.Context, args []string) error {
 	if !ok {
 		return errors.New("this ledger proves no queries")
 	}
-	r, err := prover.QueryReceipt(ctx, *s.provable.shown)
+	r, err := restate.WithZoneVersion(*s.provable.shown,
+		func(q juno.Query) (*juno.QueryReceipt, error) { return prover.QueryReceipt(ctx, q) })
 	if err != nil {
 		return err
 	}

@@ -151,6 +151,7 @@ type place struct {
 	chain   []juno.Hash // of the entry and the later ones that the receipt proves
 	// committedIn is the term of the certificate, or anyTerm.
 	committedIn juno.Term
+	known       juno.Index // the entry of chain that the caller knows, or 0
 }
 
 const anyTerm juno.Term = math.MaxUint64

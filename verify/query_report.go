@@ -21,7 +21,7 @@ const queryAssumption = "nobody has the keys of a third or more of the voters of
 const columnWidthMax = 40
 
 // String says what is proven, with the statement and a table of the rows. Lines with text from the
-// receipt are indented, and control characters are escaped.
+// receipt are indented, and control, invisible and look-alike characters are escaped.
 func (r *QueryReport) String() string {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
@@ -51,6 +51,9 @@ func (r *QueryReport) String() string {
 		line("has exactly these %d rows:", len(r.Rows))
 	}
 	r.describeRows(line)
+	for _, limit := range r.limits() {
+		line("%s", limit)
+	}
 	line("because %d of the %d voters of epoch %d signed that, and it takes %d: %s", len(r.Signers),
 		r.Voters, r.Epoch, r.Faulty+1, juno.NodeNames(r.Signers))
 	line("proven: the chain hash of entry %d is %s", r.Head.Index, r.Head.Hash)
@@ -61,6 +64,7 @@ func (r *QueryReport) String() string {
 	if r.witnessed != nil && len(r.Witnesses) == 0 {
 		line("not checked: which witnesses have seen that entry; name their keys with --witness")
 	}
+	r.place.describeKnown(line)
 	r.Inherited.describe(line, r.Head.Index)
 	b.WriteString(r.Recoveries.String())
 	describeFaulty(line, r.Voters, r.Faulty)
@@ -69,7 +73,7 @@ func (r *QueryReport) String() string {
 	if !r.Pinned {
 		line(notPinned)
 	}
-	return b.String()
+	return unmistakable(b.String())
 }
 
 func (r *QueryReport) describeSettings() string {
@@ -134,14 +138,15 @@ func shown(v juno.Value) string {
 // shownText quotes a text that could be taken for NULL, for several cells, or for another text.
 func shownText(s string) string {
 	if s == "" || s == "NULL" || s != strings.TrimSpace(s) || strings.ContainsAny(s, `|"\`) ||
-		s != juno.Clean(s) {
+		s != unmistakable(juno.Clean(s)) {
 		return quoted(s)
 	}
 	return s
 }
 
 func quoted(s string) string {
-	return `"` + juno.Clean(strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(s)) + `"`
+	s = strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(s)
+	return `"` + unmistakable(juno.Clean(s)) + `"`
 }
 
 // MarshalJSON returns the report for programs. Its fields query, columns and rows are those of the
@@ -167,6 +172,7 @@ func (r *QueryReport) MarshalJSON() ([]byte, error) {
 		Answered  []string        `json:"answered"`
 		Witnesses []SeenRecord    `json:"witnesses,omitempty"`
 		Assumed   string          `json:"assumed"`
+		Limits    []string        `json:"limits,omitempty"`
 
 		Recoveries  []RecoveryRecord   `json:"recoveries,omitempty"`
 		InheritedBy *InheritanceRecord `json:"inherited_by,omitempty"`
@@ -175,7 +181,7 @@ func (r *QueryReport) MarshalJSON() ([]byte, error) {
 	out.Verified, out.Ledger, out.Pinned = true, r.Cluster.String(), r.Pinned
 	out.Entry, out.Time, out.Epoch = posRecord(r.Head.Pos), r.Head.Time.String(), r.Epoch
 	out.Answered, out.Witnesses = names(r.Signers), seenRecords(r.Witnesses)
-	out.Assumed = queryAssumption
+	out.Assumed, out.Limits = queryAssumption, r.limits()
 	out.Recoveries, out.InheritedBy = r.Recoveries.Records(), r.Inherited.record()
 	var b strings.Builder
 	encoder := json.NewEncoder(&b)

@@ -28,6 +28,7 @@ func (r *Report) String() string {
 	r.describeSigner(line)
 	r.describeResult(line)
 	r.describeWitnesses(line)
+	r.place.describeKnown(line)
 	r.Inherited.describe(line, r.Pos.Index)
 	b.WriteString(r.Recoveries.String())
 	describeFaulty(line, r.Voters, r.Faulty)
@@ -35,7 +36,7 @@ func (r *Report) String() string {
 	if !r.Pinned {
 		line(notPinned)
 	}
-	return b.String()
+	return unmistakable(b.String())
 }
 
 const notPinned = "not proven: that this is the cluster you mean; compare its id with one you trust"

@@ -124,6 +124,31 @@ class Unknown(Exception):
         self.payload, self.idempotency_key = payload, idempotency_key
 
 
+# --- known ----------------------------------------------------------------------------------------
+# Compares a receipt with an entry that its reader knows.
+
+
+KNOWN_ENTRY = re.compile("[1-9][0-9]{0,19}/[0-9a-f]{64}")
+KNOWN_USAGE = "want the index of an entry, a slash and its whole hash"
+
+
+def check_known(place: Thing, known: str | None) -> list[str]:
+    """known is INDEX/HASH. An earlier entry is no proof: anything can be invented after it."""
+    if known is None:
+        return []
+    if not KNOWN_ENTRY.fullmatch(known):
+        raise ValueError(f"known: {KNOWN_USAGE}")
+    index, last = int(known[:-65]), place.index + len(place.chain) - 1
+    held = f"the receipt has the chain hashes of entries {place.index} to {last}"
+    want(place.index <= index <= last, f"{held}, and not of the known entry {index}")
+    same = place.chain[index - place.index].hex() == known[-64:]
+    want(same, f"a receipt of another history: its entry {index} is not the known one")
+    return [
+        f"proven: entry {place.index} is in the history that leads to the entry {index} "
+        "that you know"
+    ]
+
+
 # --- encoding -------------------------------------------------------------------------------------
 # A strict reader of bytes, and a few writers.
 
@@ -820,6 +845,81 @@ def cell_bytes(column: str, cell: Any) -> bytes:
     return typed_bytes(cell)
 
 
+# --- readable -------------------------------------------------------------------------------------
+# Keeps what a receipt says from being misread: look-alike characters, and what SQL hides.
+
+
+# ASCII, signs, accented Latin letters, kana, ideographs and Hangul look like nothing else.
+PLAIN_CHARACTERS = " -~£¥§°€À-ÖØ-öø-İĴ-ķĹ-ľŁ-ňŊ-žȘ-țぁ-ゖァ-ヺ一-鿿가-힣"
+# Of Greek and Cyrillic letters, only the distinct ones resemble no Latin one.
+TWIN_LETTERS = "ΆΈ-ΊΌΎ-ΡΣ-ώЀ-џҐґ"
+DISTINCT_LETTERS = "[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]"
+SQL_TOKEN = r"""(?sa)--[^\n]*|/\*.*?\*/|'[^']*'|"[^"]*"|\w+|[^ \t\r\n]"""
+NO_TABLES = "select values with lateral generate_series unnest json_each json_tree".split()
+
+
+def unmistakable(text: str) -> str:
+    """Escapes, as JSON does, the characters that could be overlooked or taken for others. A Greek
+    or Cyrillic word stays if it has no ASCII letter and cannot be read as a Latin one."""
+
+    def escape(found: re.Match[str]) -> str:
+        word = found[0]
+        if re.fullmatch(f"[{TWIN_LETTERS}]+", word) and re.search(DISTINCT_LETTERS, word):
+            return word
+        return json.dumps(word)[1:-1]
+
+    return re.sub(f"[A-Za-z{TWIN_LETTERS}]+|[^{PLAIN_CHARACTERS}]", escape, text)
+
+
+def own_tables(words: list[str]) -> list[str]:
+    """Returns the names that WITH defines: NAME [(COLUMNS)] AS [[NOT] MATERIALIZED] (."""
+    names, opened = [], 0
+    for i, word in enumerate(words[:-1]):
+        if word == "(":
+            opened = i
+        if word == "as" and i > 0 and words[i + 1] in ("(", "not", "materialized"):
+            name = opened - 1 if words[i - 1] == ")" else i - 1
+            if name > 0 and words[name - 1] in ("with", "recursive", ","):
+                names.append(words[name].strip("'"))
+    return names
+
+
+def names_table(words: list[str], own: list[str]) -> bool:
+    """Reports whether a table follows FROM, JOIN or TABLE, and is read."""
+    others, words = {*own, *NO_TABLES}, [word for word in words if word != "("]
+    return words[:1] != ["explain"] and any(
+        before in ("from", "join", "table") and word.strip("'") not in others
+        for before, word in zip(words, words[1:])
+    )
+
+
+def query_limits(sql: str, settings: dict[str, str]) -> list[str]:
+    """Returns sentences about what a reader could take for proven, and is not."""
+    tokens = (t for t in re.findall(SQL_TOKEN, sql) if not t.startswith(("--", "/*")))
+    words = [word for token in tokens if (word := token.strip('"`[]').lower())]
+    own, said = own_tables(words), []
+    if "scope" in settings:
+        scope = json.dumps(settings["scope"], ensure_ascii=False)
+        said.append(
+            f"not proven: anything about accounts outside the scope {scope}; "
+            "the statement was answered as if they did not exist"
+        )
+    if not names_table(words, own):
+        said.append(
+            "not proven: that the rows say anything about the ledger; "
+            "the statement reads none of its tables"
+        )
+    if own:
+        said.append(
+            "not proven: that these are tables of the ledger, since the statement defines them "
+            f"itself: {json.dumps(', '.join(own), ensure_ascii=False)}"
+        )
+    zone = settings.get("timezone", "UTC")
+    if zone != "UTC" and "@" not in zone:
+        said.append("not proven: which version of the time zone data the nodes used")
+    return said
+
+
 # --- witnesses ------------------------------------------------------------------------------------
 # Checkpoints that witnesses have cosigned.
 #
@@ -1203,13 +1303,9 @@ class ProvenQuery:
 
 
 def visible_json(value: object) -> str:
-    """Returns JSON in which control and invisible characters are escaped."""
-    hidden = (
-        "[\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb"
-        "\U000e0000-\U000e0fff]"
-    )
+    """Returns JSON in which control, invisible and look-alike characters are escaped."""
     text = json.dumps(value, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
-    return re.sub(hidden, lambda found: json.dumps(found[0])[1:-1], text)
+    return unmistakable(text)
 
 
 def is_query_receipt(text: bytes | str) -> bool:
@@ -1338,6 +1434,7 @@ def verify_query(
     witnesses: Sequence[str] = (),
     least: int | None = None,
     genesis: bytes | None = None,
+    known: str | None = None,
 ) -> ProvenQuery:
     """Returns what a query receipt proves, or raises Refused. The parameters are those of verify.
     Witnesses attest the position, and not the rows."""
@@ -1359,6 +1456,8 @@ def verify_query(
         f"because {len(signers)} of the {len(m.voters)} voters of epoch {m.epoch} signed that, and "
         f"it takes {m.faulty + 1}: {', '.join(f'node{node}' for node in signers)}",
         f"proven: the chain hash of entry {r.index} is {r.at[1].hex()}",
+        *query_limits(query["sql"], query["settings"]),
+        *check_known(place, known),
         *(f"{line}; witnesses check the entry, and not the rows" for line in seen),
         *lineage(place, successor, pinned),
         f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie",
@@ -1367,6 +1466,7 @@ def verify_query(
     ]
     if pinned is None:
         said.append("not proven: that this is the ledger you mean; name it with --ledger")
+    said = list(map(unmistakable, said))
     result = {"columns": r.words["columns"], "rows": r.words["rows"], "proven": said}
     position = {"index": r.index, "hash": r.at[1].hex(), "time": time}
     return ProvenQuery(ledger.hex(), **query, **position, **result)
@@ -1397,14 +1497,16 @@ def verify(
     witnesses: Sequence[str] = (),
     least: int | None = None,
     genesis: bytes | None = None,
+    known: str | None = None,
 ) -> list[str]:
     """Returns the sentences that a receipt proves, or raises Refused. pinned is the ledger that it
     must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many
     of them, or all, must have seen the entry. A result that too few voters signed raises
     UnprovenResult. Of a query receipt, the sentences include the statement and its rows.
-    With the genesis of a successor, the entry must be in that ledger too, which pinned may name."""
+    With the genesis of a successor, the entry must be in that ledger too, which pinned may name.
+    known, INDEX/HASH, is an entry that the receipt must lead to from its own."""
     if is_query_receipt(text):
-        return verify_query(text, pinned, witnesses, least, genesis).sentences()
+        return verify_query(text, pinned, witnesses, least, genesis, known).sentences()
     r = read_receipt(text)
     e, c, ledger = r.entry, r.certificate, r.genesis.ledger
     successor = read_successor(r.genesis, genesis, pinned)
@@ -1444,11 +1546,13 @@ def verify(
     said += check_seen(r, here, [read_witness(key) for key in witnesses], least)
     place = Thing(ledger=ledger, epochs=epochs, index=e.index, term=e.term, chain=chain)
     place.committed_in = c.term
+    said += check_known(place, known)
     said += lineage(place, successor, pinned)
     said.append(f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie")
     said.append(WITNESS_ASSUMPTION if witnesses else ASSUMPTION)
     if pinned is None:
         said.append("not proven: that this is the ledger you mean; name it with --ledger")
+    said = list(map(unmistakable, said))
     if problem:
         raise UnprovenResult(problem, said)
     return said
@@ -1548,6 +1652,12 @@ def verify_file(
         return verify(file.read(), pinned, genesis=successor, **witnesses)
 
 
+def known_entry(text: str) -> str:
+    if not KNOWN_ENTRY.fullmatch(text):
+        raise argparse.ArgumentTypeError(KNOWN_USAGE)
+    return text
+
+
 def main(check: Callable[..., list[str]] = verify_file) -> int:
     parser = argparse.ArgumentParser(description="Says what a file of a Juno ledger proves.")
     parser.add_argument("verb", choices=["verify"])
@@ -1561,6 +1671,7 @@ def main(check: Callable[..., list[str]] = verify_file) -> int:
             dest="witnesses",
             help="key of a witness that must have seen it; may be repeated",
         )
+        parser.add_argument("--known", type=known_entry, help="INDEX/HASH of an entry to require")
         parser.add_argument("--least", type=int, help="so many of the witnesses are enough")
         parser.add_argument("--genesis", help="file of a recovered ledger that must have the entry")
     asked = vars(parser.parse_args())

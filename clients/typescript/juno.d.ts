@@ -5,7 +5,8 @@ export type Hex = string;
 export declare class Refused extends Error {
 	constructor(message?: string, options?: ErrorOptions);
 }
-/** Writes control and invisible characters as the escapes of JSON. */
+/** Writes control, invisible and look-alike characters as the escapes of JSON. A Greek or Cyrillic
+ * word stays if it has no ASCII letter and cannot be read as a Latin one. */
 export declare function visible(text: string): string;
 interface Position {
 	index: bigint;
@@ -897,7 +898,7 @@ export interface ProvenQuery {
 export declare function isQueryReceipt(receipt: Uint8Array | string): boolean;
 /** Returns what a query receipt proves, or throws Refused. The parameters are those of verify.
  * Witnesses attest the position, and not the rows. */
-export declare function verifyQuery(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array): ProvenQuery;
+export declare function verifyQuery(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array, known?: string): ProvenQuery;
 /** The receipt proves its entry, but too few voters signed its result. */
 export declare class UnprovenResult extends Refused {
 	/** The sentences about the entry. */
@@ -908,8 +909,9 @@ export declare class UnprovenResult extends Refused {
  * that it must be of. All of it rests on ASSUMPTION, unless keys of witnesses are named: then so many
  * of them, or all, must have seen the entry. A result that too few voters signed throws
  * UnprovenResult. Of a query receipt, the sentences include the statement and its rows. With the
- * genesis of a successor, the entry must be in that ledger too, which ledger may name. */
-export declare function verify(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array): string[];
+ * genesis of a successor, the entry must be in that ledger too, which ledger may name. known,
+ * INDEX/HASH, is an entry that the receipt must lead to from its own. */
+export declare function verify(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array, known?: string): string[];
 
 declare namespace formats {
 	export { BatchHead, CONFIG, Certificate, Change, Command, Entry, Genesis, Header, KeyChange, Membership, Recovery, Result, TYPES, chainHash, readAnswer, readBatchHead, readCertificate, readChange, readCommand, readEntry, readGenesis, readHeader, readKeyChange, readMembership, readModeChange, readProof, readResult };

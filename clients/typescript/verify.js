@@ -1,11 +1,13 @@
-// node verify.js FILE [LEDGER] says what a receipt or an export proves.
+// node verify.js FILE [LEDGER] [--known INDEX/HASH] says what a receipt or an export proves.
 
 import { readFileSync } from "node:fs";
 import { Refused, UnprovenResult, verify, verifyExport } from "./juno.js";
 
-const [path, ledger, ...more] = process.argv.slice(2);
-if (!path || more.length) {
-  console.error("usage: node verify.js FILE [LEDGER]");
+const words = process.argv.slice(2);
+const [flag, known] = words.includes("--known") ? words.splice(words.indexOf("--known"), 2) : [];
+const [path, ledger, ...more] = words;
+if (!path || more.length || (flag && !known)) {
+  console.error("usage: node verify.js FILE [LEDGER] [--known INDEX/HASH]");
   process.exit(2);
 }
 // console.log would ignore a failed write, and exit with 0.
@@ -17,8 +19,9 @@ function failed(err) {
 process.stdout.on("error", failed);
 try {
   const file = readFileSync(path);
-  const check = file.subarray(0, 5).toString() === "juno " ? verifyExport : verify;
-  print(check(file, ledger));
+  const isExport = file.subarray(0, 5).toString() === "juno ";
+  if (isExport && known) failed(new Error("--known applies to receipts only"));
+  print(isExport ? verifyExport(file, ledger) : verify(file, ledger, [], 0, undefined, known));
 } catch (err) {
   if (err.syscall) failed(err);
   if (!(err instanceof Refused)) throw err;

@@ -9,6 +9,7 @@ import (
 	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/handover"
+	"juno/internal/sql/restate"
 	"juno/shell"
 )
 
@@ -55,7 +56,9 @@ func (f *queryFlags) receipt(
 	}
 	var r *juno.QueryReceipt
 	err = withProver(ctx, c, path, far != "", as, func(ledger handover.Ledger) (err error) {
-		r, err = ledger.QueryReceipt(ctx, q)
+		r, err = restate.WithZoneVersion(q, func(q juno.Query) (*juno.QueryReceipt, error) {
+			return ledger.QueryReceipt(ctx, q)
+		})
 		return err
 	})
 	if err != nil {

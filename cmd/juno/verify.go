@@ -136,7 +136,7 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, path string) error 
 		return v.verifyAudit(ctx, c, path, pinned, known, witnesses)
 	}
 	if kind == kindReceipt {
-		return v.verifyReceipt(c, path, pinned, witnesses)
+		return v.verifyReceipt(c, path, pinned, known, witnesses)
 	}
 	o := files.Options{
 		Pinned: pinned, Known: known, HashOnly: v.hashOnly, SkipSignatures: !v.signatures,

@@ -27,7 +27,7 @@ var everyKind = []pathKind{
 var verifyFlagKinds = map[string][]pathKind{
 	"format":     everyKind,
 	"ledger":     everyKind,
-	"known":      {kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindAudit},
+	"known":      {kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindAudit},
 	"witness":    {kindDirectory, kindCarrier, kindArchive, kindReceipt, kindAudit},
 	"least":      {kindDirectory, kindCarrier, kindArchive, kindReceipt, kindAudit},
 	"checkpoint": {kindDirectory, kindCarrier, kindArchive},

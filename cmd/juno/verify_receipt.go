@@ -17,11 +17,12 @@ import (
 // receiptReport is what both kinds of receipts prove.
 type receiptReport interface {
 	Witness(*verify.Witnesses) error
+	Known(juno.Pos) error
 	InheritedBy(*juno.Genesis, juno.ClusterID) error
 }
 
 func (v *verifyCall) verifyReceipt(
-	c cli.Console, path string, pinned juno.ClusterID, witnesses *verify.Witnesses,
+	c cli.Console, path string, pinned juno.ClusterID, known juno.Pos, witnesses *verify.Witnesses,
 ) error {
 	f, err := os.Open(path)
 	if err != nil {
@@ -46,6 +47,9 @@ func (v *verifyCall) verifyReceipt(
 		pinned, pinnedSuccessor = pinnedSuccessor, pinned
 	}
 	proven, err := proveReceipt(text, pinned)
+	if err == nil && known.Index != 0 {
+		err = proven.Known(known)
+	}
 	if err == nil && witnesses != nil {
 		err = proven.Witness(witnesses)
 	}

@@ -145,7 +145,7 @@ var arrows = map[string]string{
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state internal/recovery verify " +
 		"wal vfs cluster/internal/traffic internal/optional internal/walport",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
-		"internal/journal internal/query internal/sql/times postgres/dialect",
+		"internal/journal internal/query internal/sql/restate internal/sql/times postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
 		"internal/command internal/syntax " +
 		"internal/journal internal/submit internal/textfile internal/transaction " +
@@ -220,7 +220,7 @@ var arrows = map[string]string{
 	"internal/chaos/liar": ". cluster cluster/consensus server vfs",
 	// The SQL front end.
 	"internal/sql/restate": ". internal/sql/arrays internal/sql/parse internal/query " +
-		"internal/sql/types",
+		"internal/sql/times internal/sql/types",
 
 	"internal/sql/types": ".",
 

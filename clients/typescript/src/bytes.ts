@@ -15,13 +15,21 @@ export class Refused extends Error {
   }
 }
 
-const HIDDEN =
-  /[\0-\x1f\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\u{e0000}-\u{e0fff}]/gu;
+// ASCII, signs, accented Latin letters, kana, ideographs and Hangul look like nothing else.
+const PLAIN = " -~£¥§°€À-ÖØ-öø-İĴ-ķĹ-ľŁ-ňŊ-žȘ-țぁ-ゖァ-ヺ一-鿿가-힣";
+// Of Greek and Cyrillic letters, only the distinct ones resemble no Latin one.
+const TWINS = "ΆΈ-ΊΌΎ-ΡΣ-ώЀ-џҐґ";
+const DISTINCT = /[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/;
+const SUSPECT = new RegExp(`[A-Za-z${TWINS}]+|[^${PLAIN}]`, "g");
+const ONE_SCRIPT = new RegExp(`^[${TWINS}]+$`);
 
-/** Writes control and invisible characters as the escapes of JSON. */
+/** Writes control, invisible and look-alike characters as the escapes of JSON. A Greek or Cyrillic
+ * word stays if it has no ASCII letter and cannot be read as a Latin one. */
 export function visible(text: string): string {
   const escape = (unit: string) => "\\u" + unit.charCodeAt(0).toString(16).padStart(4, "0");
-  return text.replace(HIDDEN, (found) => found.split("").map(escape).join(""));
+  return text.replace(SUSPECT, (word) =>
+    ONE_SCRIPT.test(word) && DISTINCT.test(word) ? word : word.replace(/[^ -~]/g, escape),
+  );
 }
 
 export function want(condition: unknown, otherwise: string): asserts condition {

@@ -7,6 +7,8 @@ import { U64, type Hex, type Position, type Reader } from "./bytes.ts";
 import { chainHash, readCertificate, readEntry, readGenesis, readHeader } from "./formats.ts";
 import type { Genesis, Header, Membership } from "./formats.ts";
 import { canonical, parseJSON, type Value } from "./json.ts";
+import { checkKnown } from "./known.ts";
+import { queryLimits } from "./query_limits.ts";
 import { epochOf, inForce, type End } from "./proofs.ts";
 import { lineage, proveEpochs, readSuccessor } from "./recovery.ts";
 import { argumentBytes, cellBytes, textBytes, typeByte } from "./query_values.ts";
@@ -214,6 +216,7 @@ export function verifyQuery(
   witnesses: string[] = [],
   least: number = witnesses.length,
   genesis?: Uint8Array,
+  known?: string,
 ): ProvenQuery {
   const r = readQueryReceipt(typeof receipt === "string" ? utf8(receipt) : receipt);
   const { query, columns, rows, position } = r.words;
@@ -233,6 +236,8 @@ export function verifyQuery(
     `because ${signers.length} of the ${m.voters.size} voters of epoch ${m.epoch} signed that, ` +
       `and it takes ${m.faulty + 1}: ${signers.join(", ")}`,
     `proven: the chain hash of entry ${index} is ${hash}`,
+    ...queryLimits(query.sql, query.settings),
+    ...checkKnown(place, known),
     ...seen.map((line) => `${line}; witnesses check the entry, and not the rows`),
     ...lineage(place, successor, ledger),
     `assumed: at most ${m.faulty} of those ${m.voters.size} voters lie`,
@@ -240,7 +245,7 @@ export function verifyQuery(
     "not proven: that later entries have not changed the result",
   ];
   if (!ledger) proven.push("not proven: that this is the ledger you mean; compare its hash");
-  return { ledger: its, ...query, index, hash, time, columns, rows, proven };
+  return { ledger: its, ...query, index, hash, time, columns, rows, proven: proven.map(visible) };
 }
 
 /** Returns all that is proven, with the statement and the rows. */

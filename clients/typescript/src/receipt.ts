@@ -2,7 +2,7 @@
 // checked").
 
 import { fixed, Refused, same, sized, U64, unhex, utf8, uvarint } from "./bytes.ts";
-import { hash, join, want, whole, type Hex, type Position } from "./bytes.ts";
+import { hash, join, visible, want, whole, type Hex, type Position } from "./bytes.ts";
 import * as formats from "./formats.ts";
 import { chainHash, TYPES, type Membership } from "./formats.ts";
 import { canonical, parseJSON, type Fields } from "./json.ts";
@@ -11,6 +11,7 @@ import { idOf, lineage, proveEpochs, readSuccessor } from "./recovery.ts";
 import { checkSeen, readSeen, readWitness, WITNESS_ASSUMPTION } from "./witnesses.ts";
 import { BATCH, checkKey, checkSignature, COMMAND, keyID } from "./signatures.ts";
 import { RESULT } from "./signatures.ts";
+import { checkKnown } from "./known.ts";
 import { isQueryReceipt, querySentences, verifyQuery } from "./query_receipt.ts";
 import { termText, timeText } from "./texts.ts";
 
@@ -156,16 +157,18 @@ export function readReceipt(data: Uint8Array): Receipt {
  * that it must be of. All of it rests on ASSUMPTION, unless keys of witnesses are named: then so many
  * of them, or all, must have seen the entry. A result that too few voters signed throws
  * UnprovenResult. Of a query receipt, the sentences include the statement and its rows. With the
- * genesis of a successor, the entry must be in that ledger too, which ledger may name. */
+ * genesis of a successor, the entry must be in that ledger too, which ledger may name. known,
+ * INDEX/HASH, is an entry that the receipt must lead to from its own. */
 export function verify(
   receipt: Uint8Array | string,
   ledger?: Hex,
   witnesses: string[] = [],
   least = witnesses.length,
   genesis?: Uint8Array,
+  known?: string,
 ): string[] {
   if (isQueryReceipt(receipt)) {
-    return querySentences(verifyQuery(receipt, ledger, witnesses, least, genesis));
+    return querySentences(verifyQuery(receipt, ledger, witnesses, least, genesis, known));
   }
   const r = readReceipt(typeof receipt === "string" ? utf8(receipt) : receipt);
   const { entry: e, certificate: c, links } = r;
@@ -210,13 +213,14 @@ export function verify(
     ...signer,
     ...result,
     ...checkSeen(r.seen, its, here, witnesses.map(readWitness), least),
+    ...checkKnown(place, known),
     ...lineage(place, successor, ledger),
     `assumed: at most ${m.faulty} of those ${m.voters.size} voters lie`,
     witnesses.length ? WITNESS_ASSUMPTION : ASSUMPTION,
   ];
   if (!ledger) said.push("not proven: that this is the ledger you mean; compare its hash");
-  if (problem) throw new UnprovenResult(problem, said);
-  return said;
+  if (problem) throw new UnprovenResult(problem, said.map(visible));
+  return said.map(visible);
 }
 
 function owner(r: Receipt, key: Hex): string {

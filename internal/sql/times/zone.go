@@ -127,7 +127,11 @@ const (
 var posixZone = pattern(`^(` + posixName + `*)(` + posixOffset + `)` +
 	`(?:(<[^<>]+>|[A-Z]+)(` + posixOffset + `)?((?:` + posixDay + `){2})?)?$`)
 
+// posixOrNamedZone also reads NAME@VERSION, if that is the version of the embedded data.
 func posixOrNamedZone(name string) *time.Location {
+	if plain, versioned := strings.CutSuffix(name, "@"+ZoneVersion()); versioned {
+		return findZone(plain)
+	}
 	if f, ok := database().files[strings.ToLower(name)]; ok {
 		z, _ := time.LoadLocationFromTZData(f.name, f.data) // a test loads them all
 		return z

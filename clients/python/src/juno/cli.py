@@ -8,6 +8,7 @@ from collections.abc import Callable
 from typing import Any
 
 from .errors import Refused, UnprovenResult
+from .known import KNOWN_ENTRY, KNOWN_USAGE
 from .receipts import verify
 
 
@@ -17,6 +18,12 @@ def verify_file(
     successor = None if genesis is None else pathlib.Path(genesis).read_bytes()
     with open(path, "rb") as file:
         return verify(file.read(), pinned, genesis=successor, **witnesses)
+
+
+def known_entry(text: str) -> str:
+    if not KNOWN_ENTRY.fullmatch(text):
+        raise argparse.ArgumentTypeError(KNOWN_USAGE)
+    return text
 
 
 def main(check: Callable[..., list[str]] = verify_file) -> int:
@@ -32,6 +39,7 @@ def main(check: Callable[..., list[str]] = verify_file) -> int:
             dest="witnesses",
             help="key of a witness that must have seen it; may be repeated",
         )
+        parser.add_argument("--known", type=known_entry, help="INDEX/HASH of an entry to require")
         parser.add_argument("--least", type=int, help="so many of the witnesses are enough")
         parser.add_argument("--genesis", help="file of a recovered ledger that must have the entry")
     asked = vars(parser.parse_args())

@@ -20,8 +20,10 @@ from .formats import (
     term_text,
     time_text,
 )
+from .known import check_known
 from .proofs import in_force
 from .query_values import VALUE_TYPES, argument_bytes, cell_bytes
+from .readable import query_limits, unmistakable
 from .receipt_json import canonical, parse_json
 from .recovery import lineage, prove_epochs, read_successor
 from .signatures import check_signature, key_id
@@ -69,13 +71,9 @@ class ProvenQuery:
 
 
 def visible_json(value: object) -> str:
-    """Returns JSON in which control and invisible characters are escaped."""
-    hidden = (
-        "[\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb"
-        "\U000e0000-\U000e0fff]"
-    )
+    """Returns JSON in which control, invisible and look-alike characters are escaped."""
     text = json.dumps(value, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
-    return re.sub(hidden, lambda found: json.dumps(found[0])[1:-1], text)
+    return unmistakable(text)
 
 
 def is_query_receipt(text: bytes | str) -> bool:
@@ -204,6 +202,7 @@ def verify_query(
     witnesses: Sequence[str] = (),
     least: int | None = None,
     genesis: bytes | None = None,
+    known: str | None = None,
 ) -> ProvenQuery:
     """Returns what a query receipt proves, or raises Refused. The parameters are those of verify.
     Witnesses attest the position, and not the rows."""
@@ -225,6 +224,8 @@ def verify_query(
         f"because {len(signers)} of the {len(m.voters)} voters of epoch {m.epoch} signed that, and "
         f"it takes {m.faulty + 1}: {', '.join(f'node{node}' for node in signers)}",
         f"proven: the chain hash of entry {r.index} is {r.at[1].hex()}",
+        *query_limits(query["sql"], query["settings"]),
+        *check_known(place, known),
         *(f"{line}; witnesses check the entry, and not the rows" for line in seen),
         *lineage(place, successor, pinned),
         f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie",
@@ -233,6 +234,7 @@ def verify_query(
     ]
     if pinned is None:
         said.append("not proven: that this is the ledger you mean; name it with --ledger")
+    said = list(map(unmistakable, said))
     result = {"columns": r.words["columns"], "rows": r.words["rows"], "proven": said}
     position = {"index": r.index, "hash": r.at[1].hex(), "time": time}
     return ProvenQuery(ledger.hex(), **query, **position, **result)

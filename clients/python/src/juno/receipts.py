@@ -9,8 +9,10 @@ from types import SimpleNamespace as Thing
 from .encoding import Position, sha256
 from .errors import UnprovenResult, want
 from .formats import TYPES, chain_hash, time_text
+from .known import check_known
 from .proofs import check_final, check_order, in_force, merkle_root
 from .query_receipts import is_query_receipt, verify_query
+from .readable import unmistakable
 from .receipt_json import read_receipt
 from .recovery import id_of, lineage, prove_epochs, read_successor
 from .signatures import COMMAND, RESULT, check_key, check_signature, key_id
@@ -35,14 +37,16 @@ def verify(
     witnesses: Sequence[str] = (),
     least: int | None = None,
     genesis: bytes | None = None,
+    known: str | None = None,
 ) -> list[str]:
     """Returns the sentences that a receipt proves, or raises Refused. pinned is the ledger that it
     must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many
     of them, or all, must have seen the entry. A result that too few voters signed raises
     UnprovenResult. Of a query receipt, the sentences include the statement and its rows.
-    With the genesis of a successor, the entry must be in that ledger too, which pinned may name."""
+    With the genesis of a successor, the entry must be in that ledger too, which pinned may name.
+    known, INDEX/HASH, is an entry that the receipt must lead to from its own."""
     if is_query_receipt(text):
-        return verify_query(text, pinned, witnesses, least, genesis).sentences()
+        return verify_query(text, pinned, witnesses, least, genesis, known).sentences()
     r = read_receipt(text)
     e, c, ledger = r.entry, r.certificate, r.genesis.ledger
     successor = read_successor(r.genesis, genesis, pinned)
@@ -82,11 +86,13 @@ def verify(
     said += check_seen(r, here, [read_witness(key) for key in witnesses], least)
     place = Thing(ledger=ledger, epochs=epochs, index=e.index, term=e.term, chain=chain)
     place.committed_in = c.term
+    said += check_known(place, known)
     said += lineage(place, successor, pinned)
     said.append(f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie")
     said.append(WITNESS_ASSUMPTION if witnesses else ASSUMPTION)
     if pinned is None:
         said.append("not proven: that this is the ledger you mean; name it with --ledger")
+    said = list(map(unmistakable, said))
     if problem:
         raise UnprovenResult(problem, said)
     return said

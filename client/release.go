@@ -1,0 +1,40 @@
+package client
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"juno"
+)
+
+// releaseWithin is how long a node is waited for to name its release.
+const releaseWithin = time.Second
+
+// ofSameRelease returns the nodes that disagree with a result, without those that report another
+// release than all who signed it: a release may correct a result, or have other time zone data. A
+// liar gains no more than to be named only in Proof.Disagree.
+func (c *Client) ofSameRelease(ctx context.Context, p *Proof) []juno.NodeID {
+	if len(p.Disagree) == 0 {
+		return nil
+	}
+	var agreeing []string
+	for _, node := range p.Nodes {
+		agreeing = append(agreeing, c.releaseOf(ctx, node))
+	}
+	return slices.DeleteFunc(slices.Clone(p.Disagree), func(node juno.NodeID) bool {
+		release := c.releaseOf(ctx, node)
+		return release != "" && !slices.Contains(agreeing, release)
+	})
+}
+
+// releaseOf returns the version of a node's program, or "" if the node does not say.
+func (c *Client) releaseOf(ctx context.Context, node juno.NodeID) string {
+	ctx, cancel := context.WithTimeout(ctx, releaseWithin)
+	defer cancel()
+	s := NodeStatus{Node: Node{ID: node}}
+	if c.askStatus(ctx, &s) != nil {
+		return ""
+	}
+	return s.Report.Version
+}

@@ -1,0 +1,44 @@
+package restate
+
+import (
+	"cmp"
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/query"
+	"juno/internal/sql/times"
+)
+
+// namesZone matches AT TIME ZONE, timezone(…) and names such as Europe/Berlin.
+var namesZone = regexp.MustCompile(`(?i:zone)|[A-Za-z]/[A-Z]`)
+
+// WithZoneVersion gets the receipt of a query. If local times may matter, its time zone names the
+// version of the zone data, so that only nodes with that data sign. If the nodes refuse that, as
+// those of other releases do, the query is asked as it is.
+func WithZoneVersion(
+	q juno.Query, prove func(juno.Query) (*juno.QueryReceipt, error),
+) (*juno.QueryReceipt, error) {
+	r, err := query.Decode(q)
+	if err != nil || r.Writes != nil {
+		return prove(q)
+	}
+	s := r.Settings()
+	zone := cmp.Or(s.TimeZone, "UTC")
+	local := zone != "UTC" || namesZone.MatchString(r.Statement()) ||
+		slices.ContainsFunc(r.Args, func(a juno.Arg) bool {
+			return namesZone.MatchString(a.Value.Text)
+		})
+	if !local || strings.Contains(zone, "@") {
+		return prove(q)
+	}
+	s.TimeZone = zone + "@" + times.ZoneVersion()
+	r.Set(s)
+	receipt, err := prove(juno.Query{Text: r.Text, Args: r.Args, At: r.At, RowsMax: r.RowsMax})
+	if _, refused := errors.AsType[*juno.QueryError](err); refused {
+		return prove(q)
+	}
+	return receipt, err
+}

@@ -1,0 +1,40 @@
+package verify
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+// A statement about "vat" and an invisible character, or with a Cyrillic "a", proves nothing about
+// "vat". Reports therefore show only characters that are known to look like no others. They are
+// listed and not looked up, so that the three verifiers agree.
+const (
+	// plainCharacters are ASCII, signs, accented Latin letters, kana, ideographs and Hangul.
+	plainCharacters = `\n -~£¥§°€À-ÖØ-öø-İĴ-ķĹ-ľŁ-ňŊ-žȘ-țぁ-ゖァ-ヺ一-鿿가-힣`
+	// twinLetters are Greek and Cyrillic. Only distinctLetters resemble no Latin one.
+	twinLetters     = `ΆΈ-ΊΌΎ-ΡΣ-ώЀ-џҐґ`
+	distinctLetters = "ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя"
+)
+
+var (
+	suspect    = regexp.MustCompile(`[A-Za-z` + twinLetters + `]+|[^` + plainCharacters + `]`)
+	oneScript  = regexp.MustCompile(`^[` + twinLetters + `]+$`)
+	notInASCII = regexp.MustCompile(`[^ -~]`)
+)
+
+// unmistakable escapes the characters that could be overlooked or taken for others. A Greek or
+// Cyrillic word stays if it has no ASCII letter and cannot be read as a Latin one.
+func unmistakable(text string) string {
+	if !notInASCII.MatchString(text) {
+		return text
+	}
+	return suspect.ReplaceAllStringFunc(text, func(word string) string {
+		if oneScript.MatchString(word) && strings.ContainsAny(word, distinctLetters) {
+			return word
+		}
+		return notInASCII.ReplaceAllStringFunc(word, func(c string) string {
+			return strings.Trim(fmt.Sprintf("%+q", c), `"`)
+		})
+	})
+}
