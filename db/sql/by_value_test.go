@@ -27,7 +27,7 @@ func TestValuesAreNotMisread(t *testing.T) {
 		{query: own + "count(*) < 'many'", refusal: "with a number"},
 		{query: own + "trim('0.99999999999999999999') < 1, trim('1%3') > 0", want: "1|1"},
 		{query: own + `'{"a":10}'->>'a' = '10', '{"a":10}'->>'a' > '9'`, want: "1|1"},
-		{query: own + "greatest(trim('9'), 10), max(trim('9'), 10)", want: "10|10"},
+		{query: own + "greatest(trim('9'), 10), max(trim('9'), 10)", want: "=10|=10"},
 		{query: own + "trim('true') = true", want: "1"},
 		{query: own + noon + " > 1900000000, " + noon + " > 1700000000000", want: "0|1"},
 		{query: own + noon + " > 20260401", refusal: "20260401 is not a time"},

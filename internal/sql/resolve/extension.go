@@ -68,9 +68,11 @@ func (r *resolver) adaptCompared(values []value) {
 	}
 }
 
-// isTextColumn reports whether a value is a text column of a table, or a cast to text.
-func isTextColumn(v value) bool {
-	return v.Type == types.Text && (isStored(v.Expr) || v.Op != tree.OpConst && v.cast)
+// isTextColumn reports whether a value is a text column of a table. In PostgreSQL's dialect, which
+// reads no text as a number, a cast to text counts too.
+func (r *resolver) isTextColumn(v value) bool {
+	return v.Type == types.Text &&
+		(isStored(v.Expr) || !r.LooseTypes && v.Op != tree.OpConst && v.cast)
 }
 
 // isStored reports whether an expression is a column of a table, also through subqueries.
@@ -102,7 +104,8 @@ func (r *resolver) adaptToTextColumn(operator string, values []value) {
 
 // printIntegers converts the fixed integers beside a text column, which so keeps its index.
 func (r *resolver) printIntegers(values []value) {
-	if !slices.ContainsFunc(values, isTextColumn) || isInteger(values[0].Type) && len(values) > 2 {
+	if !slices.ContainsFunc(values, r.isTextColumn) ||
+		isInteger(values[0].Type) && len(values) > 2 {
 		return
 	}
 	for i, v := range values {

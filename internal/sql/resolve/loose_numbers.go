@@ -143,7 +143,7 @@ func (r *resolver) orderByValue(operator string, at int, pair []value) (_ value,
 	if !r.LooseTypes || testsEquality(operator) || slices.ContainsFunc(pair, holdsAmounts) {
 		return value{}, false
 	}
-	column := slices.ContainsFunc(pair, isTextColumn) && hasType(pair, types.Int8)
+	column := slices.ContainsFunc(pair, r.isTextColumn) && hasType(pair, types.Int8)
 	open := hasType(pair, types.Dynamic) && r.mayBeText(pair[0]) && r.mayBeText(pair[1]) &&
 		pair[0].Op != tree.OpCollate && pair[1].Op != tree.OpCollate
 	if !open && (!column || pair[0].money || pair[1].money) {
@@ -183,8 +183,17 @@ func orderOf(c *types.Call, args []types.Value) (types.Value, error) {
 
 // prepareExtremes converts the texts among the numbers of greatest and the like.
 func (r *resolver) prepareExtremes(args []value) {
-	if r.LooseTypes && hasNumber(args) && !hasType(args, types.Numeric) {
+	if !r.LooseTypes || !hasNumber(args) || hasType(args, types.Numeric) {
+		return
+	}
+	if hasType(args, types.Dynamic, types.Float8) { // each value keeps its class
 		r.readNumbers(args, true)
+		return
+	}
+	for i, v := range args {
+		if r.mayBeText(v) {
+			args[i] = r.force(v, types.Numeric)
+		}
 	}
 }
 
