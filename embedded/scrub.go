@@ -41,6 +41,7 @@ func (l *Ledger) scrubOptions() scrub.Options {
 			{Name: "log", Bytes: l.logScrubBytes, Step: l.scrubLog},
 			{Name: "state", Bytes: l.stateScrubBytes, Step: l.scrubState},
 			{Name: "snapshots", Bytes: l.snapshotScrubBytes, Step: l.scrubSnapshot},
+			{Name: "history", Bytes: func() int64 { return 0 }, Step: l.awaitHistory},
 		},
 	}
 }
@@ -56,6 +57,17 @@ func (l *Ledger) scrubLog(
 		return juno.AppendU64(nil, next), err
 	}
 	return nil, l.repairFromSources(ctx)
+}
+
+// awaitHistory ends a pass only when it is known whether the archive can restore the history.
+func (l *Ledger) awaitHistory(_ context.Context, _ []byte, pace scrub.Pace) ([]byte, error) {
+	poll := time.Tick(backfillPauseMin / 10)
+	for ; l.isInterim(l.db()) && l.backfill.problem.Load() == nil; <-poll {
+		if err := pace(0); err != nil {
+			return nil, err
+		}
+	}
+	return nil, nil
 }
 
 func (l *Ledger) reportScrub(s *juno.StorageReport) (problem string) {

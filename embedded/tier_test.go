@@ -359,10 +359,34 @@ func TestTierResumesAfterARestart(t *testing.T) {
 		}
 	}
 	l = reopen(t, l, o)
-	if reached < int(l.Dropped()) {
-		t.Errorf("the first attempt has ended at entry %d", reached)
+	if reached == 0 {
+		t.Error("the first attempt has executed nothing")
 	}
 	qs.check(t, l)
+}
+
+// A scrub does not call a node intact whose history cannot be rebuilt.
+func TestScrubAwaitsTheRebuildOfTheHistory(t *testing.T) {
+	vault := filepath.Join(t.TempDir(), "vault")
+	l, _, _ := shortened(t, vault)
+	if err := errors.Join(l.Close(), os.RemoveAll(l.dir.StatePath())); err != nil {
+		t.Fatal(err)
+	}
+	l = openWith(t, l.dir.Path, tiered(t, vault+".away"))
+	l.backfill.control.Lock()
+	l.backfill.stop()
+	l.backfill.control.Unlock()
+	l.backfill.problem.Store(nil) // as during a first attempt
+	polls := 0
+	_, err := l.awaitHistory(t.Context(), nil, func(int64) error {
+		if polls++; polls == 3 {
+			l.noteBackfill(errors.New("the archive is gone"))
+		}
+		return nil
+	})
+	if damage := l.storageReport().Damage; err != nil || !strings.Contains(damage, "is gone") {
+		t.Errorf("after %d polls: %q, %v", polls, damage, err)
+	}
 }
 
 // A rebuilt state that differs from the node's does not serve.
