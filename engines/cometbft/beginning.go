@@ -113,7 +113,7 @@ func newDocument(
 	for _, m := range members.Voters {
 		key := publicKey(m.Public)
 		doc.Validators = append(doc.Validators, types.GenesisValidator{
-			Address: key.Address(), PubKey: key, Power: 1, Name: m.ID.String(),
+			Address: key.Address(), PubKey: key, Power: firstPower, Name: m.ID.String(),
 		})
 	}
 	return doc

@@ -243,20 +243,3 @@ func (t *turns) give(set *types.ValidatorSet) error {
 	set.Proposer = set.Validators[t.proposer]
 	return nil
 }
-
-// votersWith returns the validators with a hash, if they are the voters in force after an entry, or
-// those of an epoch just before: CometBFT needs two blocks for a change. It is nil for others.
-func votersWith(members *verify.Memberships, at juno.Index, hash []byte) *types.ValidatorSet {
-	after := members.At(at + 1).Config().Epoch
-	for back := range min(turnAfter+1, after+1) {
-		all := members.Of(after - back).Config().Voters
-		list := make([]*types.Validator, len(all))
-		for i, m := range all {
-			list[i] = types.NewValidator(publicKey(m.Public), 1)
-		}
-		if set := types.NewValidatorSet(list); bytes.Equal(set.Hash(), hash) {
-			return set
-		}
-	}
-	return nil
-}

@@ -16,7 +16,7 @@
 // application hash in the header of the next block is the state hash. The result of a transaction
 // in CometBFT's sense is the Merkle root (RFC 6962) over index (8) and result hash of each entry.
 //
-// The validators are the voters of the membership, with their keys and one vote each. The ledger's
+// The validators are the voters of the membership, with their keys and equal power. The ledger's
 // genesis names the first ones, so whoever knows the name of the ledger can check every block.
 //
 // A ledger can begin with Juno's own consensus and move. Its *origin* is where it stood then: the

@@ -70,7 +70,7 @@ func (a *application) finalize(
 	}
 	a.finalized, a.large = r.Height, nil
 	response := &abci.ResponseFinalizeBlock{
-		AppHash: state[:], ValidatorUpdates: updates(b.before, a.prefix.Config()),
+		AppHash: state[:], ValidatorUpdates: b.updates(a.prefix.Config(), a.prefix.Rules()),
 	}
 	for _, t := range b.taken {
 		response.TxResults = append(response.TxResults, b.result(t))
@@ -209,28 +209,4 @@ func (b *block) result(t taken) *abci.ExecTxResult {
 func resultLeaf(index juno.Index, r *juno.Result) juno.Hash {
 	hash := r.Hash()
 	return juno.MerkleLeaf(append(juno.AppendU64(nil, uint64(index)), hash[:]...))
-}
-
-// updates returns how the validators change with a membership: each voter has one vote, under the
-// key that the membership names.
-func updates(before, after *juno.EpochConfig) []abci.ValidatorUpdate {
-	if before.Epoch == after.Epoch {
-		return nil
-	}
-	had, has := make(map[juno.PublicKey]bool), make(map[juno.PublicKey]bool)
-	for _, m := range before.Voters {
-		had[m.Public] = true
-	}
-	var all []abci.ValidatorUpdate
-	for _, m := range after.Voters {
-		if has[m.Public] = true; !had[m.Public] {
-			all = append(all, abci.Ed25519ValidatorUpdate(m.Public[:], 1))
-		}
-	}
-	for _, m := range before.Voters {
-		if !has[m.Public] {
-			all = append(all, abci.Ed25519ValidatorUpdate(m.Public[:], 0))
-		}
-	}
-	return all
 }
