@@ -251,7 +251,7 @@ func openSuccessor(path string) (*datadir.Directory, error) {
 	return dir, err
 }
 
-// openSeed returns the first of some sources that reaches an entry, or else the last.
+// openSeed returns the source with the longest history up to an entry, or else the last.
 func openSeed(
 	ctx context.Context, c cli.Console, g *juno.Genesis, head juno.Index, paths []string,
 ) (from *successor.Source, err error) {
@@ -265,12 +265,20 @@ func openSeed(
 		}
 	}
 	for _, path := range paths {
-		from, err = successor.OpenSource(ctx, g, path, warnTo(c), paths...)
-		if err != nil || from.Held >= head {
+		s, err := successor.OpenSource(ctx, g, path, warnTo(c), paths...)
+		switch usable := from != nil && from.Pos.Index >= head; {
+		case err != nil && !usable:
+			return nil, err
+		case err != nil:
+			warnTo(c)(err.Error())
+		case !usable || s.Pos.Index >= head && s.Start < from.Start:
+			from = s
+		}
+		if from.Pos.Index >= head && from.Start == 0 {
 			break
 		}
 	}
-	return from, err
+	return from, nil
 }
 
 func seedNode(ctx context.Context, c cli.Console, words []string) error {
@@ -287,6 +295,10 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 		return err
 	}
 	inheritArchiveRound(c, dir, words[1])
+	if from.Start > 0 {
+		warnTo(c)(fmt.Sprintf("%s lacks entries 1 to %d; with the setting archive the node reads "+
+			"them from an archive that has them", dir.Path, from.Start))
+	}
 	if from.Held > r.Change.Head.Index {
 		if err := printLost(ctx, c, r, from); err != nil {
 			warnTo(c)(err.Error())
