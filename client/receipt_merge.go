@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/cost"
 	"juno/verify"
 )
 
@@ -35,7 +36,7 @@ func (all *receipts) add(r *juno.Receipt) {
 // needNoResult reports whether the entry has no result to prove. A noop or term-start has one only
 // if it ended pending entries, which one node could conceal.
 func (all *receipts) needNoResult(report *verify.Report) bool {
-	if report.Type != juno.EntryNoop && report.Type != juno.EntryTermStart {
+	if !cost.IsStep(report.Type) {
 		return report.Type != juno.EntryCommand
 	}
 	without := 0

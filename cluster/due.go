@@ -32,10 +32,6 @@ type deadlines struct {
 	lateAfter juno.Index
 }
 
-func isStep(e *juno.Entry) bool {
-	return e.Type == juno.EntryNoop || e.Type == juno.EntryTermStart
-}
-
 // beginDeadlines follows the execution of the entries that were committed before the start.
 func (n *Node) beginDeadlines() error {
 	n.due.machine, _ = n.cfg.Machine.(optional.DueMachine)
@@ -52,14 +48,14 @@ func (n *Node) noteSteps(rd *consensus.Ready) {
 	d := &n.due
 	d.step = min(d.step, rd.Tip.Index)
 	for i := range rd.Append {
-		if e := &rd.Append[i]; isStep(e) {
+		if e := &rd.Append[i]; cost.IsStep(e.Type) {
 			d.step, d.stepTime = e.Index, e.Time
 		}
 	}
 	for _, c := range rd.Committed {
 		for i := range c.Entries {
 			d.time, d.timeTick = c.Entries[i].Time, n.ticks
-			if isStep(&c.Entries[i]) {
+			if cost.IsStep(c.Entries[i].Type) {
 				d.late, n.pool.stepsMissed = false, 0
 			}
 		}

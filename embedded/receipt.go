@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db"
+	"juno/internal/cost"
 	"juno/internal/reading"
 	"juno/internal/scope"
 	"juno/wal"
@@ -94,7 +95,7 @@ const stepClient = "~ledger"
 // hasAnswer reports whether the receipt of an entry states a result: that of a command, or of an
 // entry that ended pending entries. A limited reader gets those of its own commands only.
 func (l *Ledger) hasAnswer(ctx context.Context, e *juno.Entry) (bool, error) {
-	if e.Type != juno.EntryNoop && e.Type != juno.EntryTermStart {
+	if !cost.IsStep(e.Type) {
 		return e.Type == juno.EntryCommand, nil
 	}
 	result, err := l.db().Result(e.Index)

@@ -8,7 +8,7 @@ import (
 
 // annotate executes the verb Tag.
 func (j *journalRun) annotate(t *journal.Target, tag journal.Tag) error {
-	name := j.nameOf(t)
+	name := t.Name(j.client)
 	if name.Client != j.client {
 		if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
 			return err

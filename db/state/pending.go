@@ -91,7 +91,7 @@ func (j *journalRun) setDeadline(i int, p *pendingEntry, d journal.Deadline) err
 
 // settle executes a Capture, an Adjust or a Void, the i-th statement.
 func (j *journalRun) settle(i int, st *effects.Applied) error {
-	name := j.nameOf(st.Target)
+	name := st.Target.Name(j.client)
 	p, err := j.pendingEntry(name)
 	if err != nil {
 		return err
@@ -120,11 +120,6 @@ func (j *journalRun) settle(i int, st *effects.Applied) error {
 		j.putPending(p)
 	}
 	return err
-}
-
-// nameOf returns the reference that a statement is about, with its client.
-func (j *journalRun) nameOf(t *journal.Target) journal.Name {
-	return journal.Name{Reference: t.Reference, Client: cmp.Or(t.Client, j.client)}
 }
 
 // mayKnow reports whether the signers may learn that a pending entry exists.

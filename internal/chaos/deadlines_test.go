@@ -15,6 +15,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/embedded"
+	"juno/internal/cost"
 	"juno/internal/effects"
 	"juno/internal/journal"
 	"juno/internal/testenv"
@@ -200,7 +201,7 @@ func endsOf(t *testing.T, n *node, holds []reservation) (ends []juno.Index) {
 	for index := juno.Index(1); index <= l.Head().Index; index++ {
 		r, err := l.Receipt(t.Context(), index)
 		noError(t, err)
-		if !effects.TakesDue(r.Entry.Type) || r.Result == nil {
+		if !cost.IsStep(r.Entry.Type) || r.Result == nil {
 			continue
 		}
 		ended, err := effects.Due(r.Result)

@@ -192,3 +192,6 @@ const (
 	BatchBytesMax  = 4 << 20
 	AtomicBytesMax = juno.AtomicTextBytesMax + 36*juno.AtomicCommandsMax
 )
+
+// IsStep reports whether entries of a type end the pending entries that are due.
+func IsStep(t juno.EntryType) bool { return t == juno.EntryNoop || t == juno.EntryTermStart }

@@ -71,9 +71,6 @@ func (a *Applied) targetOp() hopper.Op {
 	return o
 }
 
-// TakesDue reports whether entries of a type end the pending entries that are due.
-func TakesDue(t juno.EntryType) bool { return t == juno.EntryNoop || t == juno.EntryTermStart }
-
 // Ended returns the statement of the ledger itself that ends a pending entry at its deadline: an
 // Expire, or a Capture, whose Entry the caller completes.
 func Ended(verb journal.Verb, q journal.Name) Applied {
@@ -99,7 +96,7 @@ func RecordDue(all []Applied) (ops []hopper.Op) {
 	return ops
 }
 
-// Due returns what an entry did for which TakesDue holds, given its result: nothing, one Capture,
+// Due returns what an entry did that is a step (cost.IsStep), given its result: nothing, one Capture,
 // or some Expires.
 func Due(r *juno.Result) (all []Applied, _ error) {
 	if r.Gas == 0 {

@@ -1,6 +1,10 @@
 package journal
 
-import "juno"
+import (
+	"cmp"
+
+	"juno"
+)
 
 // Hold is what makes a Post pending: it reserves the money of its postings, and moves none.
 type Hold struct {
@@ -16,6 +20,11 @@ type Target struct {
 	Client    string   // whose reference it is; empty for the sender
 	Keep      bool     // Capture: the rest stays pending
 	Deadline  Deadline // Adjust
+}
+
+// Name returns the name of the entry in a statement that a client has sent.
+func (t *Target) Name(sender string) Name {
+	return Name{Reference: t.Reference, Client: cmp.Or(t.Client, sender)}
 }
 
 // hold takes the clauses of a pending Post, between which those of the header may stand.

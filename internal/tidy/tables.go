@@ -178,7 +178,7 @@ var arrows = map[string]string{
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
 		"internal/signing internal/scope internal/logswap internal/recovery internal/optional " +
-		"internal/walport internal/salvage internal/scrub internal/held",
+		"internal/walport internal/salvage internal/scrub internal/held internal/cost",
 	"server": "internal/health " +
 		". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"internal/inodes " +

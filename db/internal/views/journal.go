@@ -66,7 +66,7 @@ func (v *View) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.E
 			ReversesReference: entry.Reverses, Original: entry.Tags,
 		}
 		if len(e.statements) > 0 && e.statements[m.Place].Verb == journal.Capture {
-			row.Captures = targetOf(&e.statements[m.Place].Statement, e.actor)
+			row.Captures = e.statements[m.Place].Target.Name(e.actor)
 		}
 		reversed, err := v.reference(entry.Reverses, e.actor)
 		if err != nil {

@@ -42,18 +42,13 @@ func (v *View) pendingEntry(q journal.Name, at juno.Index) (journal.Pending, boo
 	return store.Parsed(v.l.store, key, at, journal.ParsePending)
 }
 
-// targetOf returns the entry that a statement with a Target is about.
-func targetOf(st *journal.Statement, actor string) journal.Name {
-	return journal.Name{Reference: st.Target.Reference, Client: cmp.Or(st.Target.Client, actor)}
-}
-
 // pendingOf returns the pending entry that a statement places, adjusts or ends, if there is one.
 func pendingOf(st *journal.Statement, actor string) (journal.Name, bool) {
 	switch {
 	case st.Entry.Hold != nil:
 		return journal.Name{Reference: st.Entry.Reference, Client: actor}, true
 	case st.Target != nil && st.Verb != journal.Annotate:
-		return targetOf(st, actor), true
+		return st.Target.Name(actor), true
 	}
 	return journal.Name{}, false
 }

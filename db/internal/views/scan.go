@@ -12,6 +12,7 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/budget"
+	"juno/internal/cost"
 	"juno/internal/effects"
 	"juno/internal/journal"
 )
@@ -221,7 +222,7 @@ func (d *decoder) decode(e *decoded, results map[juno.Index]juno.Result, m *memo
 // decodeDue decodes an entry that ended pending entries at their deadlines. The actor of a
 // scheduled payment is the client that placed it.
 func (d *decoder) decodeDue(e *decoded, results map[juno.Index]juno.Result) (err error) {
-	if d.depth == depthEntry || !effects.TakesDue(e.Type) {
+	if d.depth == depthEntry || !cost.IsStep(e.Type) {
 		return nil
 	}
 	if d.depth < depthResult {

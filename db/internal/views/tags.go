@@ -89,7 +89,7 @@ func (v *View) addTargets(found, tags spans) (spans, error) {
 		}
 		for i := range e.statements {
 			if st := &e.statements[i].Statement; st.Verb == journal.Annotate {
-				if found, err = v.addReferenced(found, targetOf(st, e.actor)); err != nil {
+				if found, err = v.addReferenced(found, st.Target.Name(e.actor)); err != nil {
 					return nil, err
 				}
 			}
