@@ -172,6 +172,7 @@ test-other-clients: setup-clients clients/typescript/node_modules clients/datase
 	.ci/test one ./gateway/explorer -test.run 'TestBrowser' -browser
 	.ci/test one ./gateway -test.run 'TestClients' -clients
 	.ci/test one ./dataset -test.run 'TestClients' -clients
+	.ci/test one ./internal/handover -test.run 'TestClients' -clients
 	.ci/test one ./internal/exporter -test.run 'Test(RandomBooks|ConvertedReports)' -clients -seeds 20
 	.ci/test one ./internal/exporter -test.run 'TestAYearOfStatements' -clients
 	.ci/test one ./cmd/juno -test.run 'TestDemoShell' -clients
