@@ -211,8 +211,10 @@ func limited(t *testing.T) context.Context {
 
 // TestFormatIsFixed fails where packages that exist would no longer verify.
 func TestFormatIsFixed(t *testing.T) {
-	all := fmt.Sprint(readme, settings, pageEntries, closedStatement, balancesStatement,
-		journalStatement, accountsStatement, signersStatement, changesStatement)
+	all := fmt.Sprint([]any{
+		readme, settings, pageEntries, closedStatement, balancesStatement, journalStatement,
+		accountsStatement, signersStatement, changesStatement,
+	}...)
 	for _, f := range csvFiles {
 		all += fmt.Sprint(*f)
 	}
