@@ -177,7 +177,8 @@ func (i *importCall) undo(ctx context.Context, c cli.Console, path, id string) (
 	}
 	if u.Late > 0 {
 		u.Notes = append(u.Notes, "the books are closed for "+counted(u.Late, "entry", "entries")+
-			", whose reversal is dated the first open day")
+			", whose reversal is dated the first open day; rows of closed days cannot be "+
+			"imported again, so post what is right of them on an open day")
 	}
 	for _, note := range u.Notes {
 		fmt.Fprintf(c.Out, "note: %s\n", printable(note))

@@ -45,7 +45,7 @@ type checker struct {
 	registerList []*register
 	doubts       []doubt
 	suspended    map[string]suspended // by account
-	met          tally                // the rows that meet their transfer in suspense
+	transferNotes
 }
 
 // account is an account that a missing entry uses.
@@ -75,12 +75,11 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	}
 	c.noteTwins()
 	c.noteDoubts()
-	c.noteTransfers()
 	c.noteReversed()
-	if !c.mayKnow() {
-		return nil
+	if err := c.noteUncompared(); err != nil || !c.mayKnow() {
+		return err
 	}
-	return cmp.Or(c.refuseJoined(), c.noteWithdrawn())
+	return cmp.Or(c.refuseJoined(), c.refuseLoneMoves(), c.noteWithdrawn(), c.noteRebooked())
 }
 
 // mayKnow reports whether the ledger can have an entry of the file under one of its identities.

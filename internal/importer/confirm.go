@@ -17,12 +17,15 @@ func (c *checker) decidePairs(g *register) {
 		switch {
 		case l.item == nil:
 		case !l.certain && c.options.Match != matchAll:
-			c.doubts = append(c.doubts, doubt{l.cell, l.item, g})
+			c.doubts, l.item.doubted = append(c.doubts, doubt{l.cell, l.item, g}), true
 			l.unpair()
 		default:
 			c.known[l.n], g.missing = true, g.missing-1
 			if !l.linked {
 				c.Matched++
+			}
+			if !l.linked && l.other == "" && l.item.source != "" && !l.item.stated {
+				c.assumed.addCell(l.cell)
 			}
 		}
 	}

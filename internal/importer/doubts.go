@@ -1,7 +1,10 @@
 package importer
 
 import (
+	"errors"
 	"fmt"
+	"maps"
+	"slices"
 
 	"juno"
 	"juno/internal/bookfile"
@@ -54,4 +57,25 @@ func (c *checker) noteDoubts() {
 		c.Notes = append(c.Notes, fmt.Sprintf("matched rows are not linked below rules version "+
 			"%d, so another statement can match their entries again", juno.RulesAtomic))
 	}
+}
+
+// noteUncompared reports the missing rows for whose days the ledger lacks the log. An entry without
+// a reference may be such a row, and only a balance could show it.
+func (c *checker) noteUncompared() error {
+	for _, g := range c.registerList {
+		if !g.lost || g.missing == 0 || g.opening != nil || c.options.Match == matchNone {
+			continue
+		}
+		first := slices.Min(slices.Collect(maps.Keys(g.missingOn)))
+		if c.books.followsSnapshot(bookfile.Date(addDays(first, -c.options.days()))) {
+			continue
+		}
+		text := fmt.Sprintf("rows from %s on may be in the books already: the ledger begins with a "+
+			"snapshot, and its earlier entries without a reference cannot be compared", first)
+		if c.options.Strict {
+			return errors.New(text + "; --match none posts the rows")
+		}
+		c.Notes = append(c.Notes, text)
+	}
+	return nil
 }

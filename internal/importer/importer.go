@@ -174,6 +174,7 @@ func Check(
 			return nil, err
 		}
 	}
+	c.noteTransfers()
 	c.reportCategories()
 	c.noteKindless()
 	return c.Plan, c.tryFlows()

@@ -55,7 +55,8 @@ func (c *checker) matchRows(daysBefore int) error {
 	}
 	buckets, seeks := map[*register]map[string]*bucket{}, false
 	for _, g := range c.registerList {
-		if g.missing == 0 && g.opening == nil && daysBefore != outstandingDaysMax {
+		if g.missing == 0 && g.opening == nil && daysBefore != outstandingDaysMax &&
+			!c.options.Recategorize {
 			continue
 		}
 		if err := c.loadRegister(g, daysBefore); err != nil {
@@ -146,19 +147,21 @@ func (c *checker) pairRegister(g *register, buckets map[string]*bucket) error {
 	for _, b := range buckets {
 		slices.SortStableFunc(b.lines, func(p, q *line) int { return cmp.Compare(p.date, q.date) })
 		b.pairLinked()
-		if c.options.Match != matchNone {
-			b.pairNamed(g.account, max(namedDaysMax, days))
-		}
 	}
 	if c.options.Match == matchNone {
 		return nil
+	}
+	cleared, far := g.cleared(), max(namedDaysMax, days)
+	for _, b := range buckets {
+		b.items = slices.DeleteFunc(b.items, cleared)
+		b.pairNamed(g.account, days, far, true)
 	}
 	if err := c.loadOthers(buckets); err != nil {
 		return err
 	}
 	// No balance can confirm an entry after the file, so no other pair makes way for it.
 	due := func(it *item) bool { return it.day <= g.last || c.options.Match == matchAll }
-	cleared := g.cleared()
+	cleared = g.cleared()
 	for _, b := range buckets {
 		b.items = slices.DeleteFunc(b.items, cleared)
 		b.extend(b.lines, 0, func(it *item) bool { return it.stated })
@@ -170,10 +173,14 @@ func (c *checker) pairRegister(g *register, buckets map[string]*bucket) error {
 	}
 	for _, b := range buckets {
 		b.extend(b.lines, days, due)
-		free := slices.DeleteFunc(b.lines, func(l *line) bool { return l.item != nil })
-		b.extend(free, days, func(*item) bool { return true })
+		b.lines = slices.DeleteFunc(b.lines, func(l *line) bool { return l.item != nil })
+		b.extend(b.lines, days, func(*item) bool { return true })
 	}
-	return c.confirmTransfers(g)
+	err := c.confirmTransfers(g)
+	for _, b := range buckets {
+		b.pairNamed(g.account, far, far, false)
+	}
+	return err
 }
 
 // pairByRules pairs the lines of each category among themselves. Of rows with one amount, an entry
@@ -297,9 +304,10 @@ func (b *bucket) pairLinked() {
 // nameWordsMax bounds the words of a reference that a row's text is searched for.
 const nameWordsMax = 8
 
-// pairNamed finds the rows whose text has the reference of an entry. A reference without a digit,
-// or of fewer than three characters, may be there by chance.
-func (b *bucket) pairNamed(account string, days int) {
+// pairNamed finds the rows whose text has the reference of an entry that is at most far days away.
+// A reference without a digit, or of fewer than three characters, may be there by chance. So may
+// one that can be a part of a date or an address, which therefore counts only within near days.
+func (b *bucket) pairNamed(account string, near, far int, certain bool) {
 	q, longest := queues[string]{}, 0
 	for _, it := range b.items {
 		name := wordsOf(strings.TrimPrefix(it.reference, account+"/"))
@@ -308,19 +316,32 @@ func (b *bucket) pairNamed(account string, days int) {
 		}
 	}
 	for _, l := range b.lines {
-		from := addDays(l.date, -days)
 		for rest := l.words; rest != "" && len(q) > 0; _, rest, _ = strings.Cut(rest, " ") {
 			for end, n := 0, 0; l.item == nil && end < len(rest) &&
 				n < min(longest, nameWordsMax); n++ {
 				end += strings.IndexByte(rest[end:], ' ') + 1
-				it := q.take(rest[:end], from)
+				name, days := rest[:end], far
+				if q[name] == nil {
+					continue
+				}
+				if isShortNumbers(name) {
+					days = near
+				}
+				it := q.take(name, addDays(l.date, -days))
 				if it != nil && (it.day == l.date ||
 					!it.stated && daysBetween(l.date, it.day) <= days) {
-					pair(l, it, true)
+					pair(l, it, certain)
 				}
 			}
 		}
 	}
+}
+
+// isShortNumbers reports whether all words are numbers of at most four digits.
+func isShortNumbers(words string) bool {
+	return !slices.ContainsFunc(strings.Fields(words), func(word string) bool {
+		return len(word) > 4 || strings.Trim(word, "0123456789") != ""
+	})
 }
 
 // cleared returns a test for the free entries that the bank's opening balance includes.

@@ -61,6 +61,33 @@ func TestMatching(t *testing.T) {
 			{booked(`ref "INV-17"`, "02-10", 50)},
 			{"10,for inv 17.,50;10,INV-181,50;11,inv-18,51", "", "2 added…1 matched"},
 		}, "bank 201 sales -100 suspense -101"},
+		"a short number names only a near entry": {[]step{
+			{booked(`ref "2025-03"`, "03-01", -9)},
+			{booked(`ref "101"`, "02-01", -7)},
+			{booked(`ref "102"`, "03-20", -5)},
+			{"22,Check 102,-5;29,ATM 101 Main St,-7;30,Card 2025-03-28,-9", "", "2 added…" +
+				"line 3 is posted, and may be…(101)…line 4 is posted, and may be…1 matched"},
+		}, "bank -37 sales 21 suspense 16"},
+		"the opening balance has the named entry": {[]step{
+			{booked(`ref "inv-17"`, "02-01", 50)},
+			{"10,INV-17 again,50,100", "strict", "1 added…0 matched…books agree"},
+		}, "bank 100 sales -50 suspense -50"},
+		"a row without a rule is taken for a transfer": {[]step{
+			{"10,To savings,-30", "match savings -> assets:savings", "1 added"},
+			{"12,Deposit,30", ofSavings, "0 added…line 2 fits no rule, and is linked"},
+		}, "bank -30 savings 30"},
+		"a transfer is slow, or loses a fee": {[]step{
+			{"02,To savings,-30;20,To savings,-8", "match savings -> assets:savings", "2 added"},
+			{
+				"09,From,30;21,From,7", ofSavings + "; match from -> assets:bank",
+				"2 added…line 2 is posted, and may be a transfer…so are 1 later",
+			},
+		}, "bank -75 savings 75"},
+		"no row is moved onto a transfer": {[]step{
+			{"10,To savings,-30", "match savings -> sales", "1 added"},
+			{"12,From,30", ofSavings + "; match from -> assets:bank", "1 added…to a third one"},
+			{"10,To savings,-30", "match savings -> assets:savings; recategorize", "repeat…--undo"},
+		}, "bank -60 savings 30 sales 30"},
 		"it may be a second payment": {[]step{
 			{booked(`ref "p"`, "03-08", 50)},
 			{"10,Ann,50", "strict", "line 2 may be entry…(p)…--match all…--match none"},

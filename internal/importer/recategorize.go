@@ -3,6 +3,7 @@ package importer
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -90,6 +91,7 @@ func (c *checker) isEntryOfRow(s *stored, e *bookfile.Entry) bool {
 
 // planMove plans what takes the entry of a row, with its earlier moves, to the row's accounts.
 func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) error {
+	notes := c.transferNotes
 	if _, err := c.meetInSuspense(e); err != nil {
 		return err
 	}
@@ -110,14 +112,16 @@ func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) erro
 			}
 		}
 	}
-	if postings[0].Amount.Sign() != 0 { // the entry is not the row alone
-		return nil
-	}
+	alone := postings[0].Amount.Sign() == 0 // the entry is the row, and nothing else
 	postings = slices.DeleteFunc(postings, func(p bookfile.Posting) bool {
 		return p.Amount.Sign() == 0
 	})
-	if len(postings) == 0 {
+	if !alone || len(postings) == 0 {
+		c.transferNotes = notes
 		return nil
+	}
+	if err := c.refuseSecondTransfer(e, s); err != nil {
+		return err
 	}
 	m := &bookfile.Entry{
 		Reference: fmt.Sprint(moveStem(s.usedAt), len(earlier)+1), Memo: e.Memo, Postings: postings,
@@ -135,4 +139,36 @@ func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) erro
 	c.follow(m, &st, nil)
 	c.moves, c.Moved = append(c.moves, st.String()), c.Moved+1
 	return nil
+}
+
+// refuseSecondTransfer refuses to make a row the transfer that the other statement has posted.
+func (c *checker) refuseSecondTransfer(e *bookfile.Entry, s *stored) error {
+	it := c.takeTransfer(e)
+	if it == nil {
+		return nil
+	}
+	remedy := "reverse the row's entry"
+	if r := c.books.runAt(s.index, s.actor); r != nil {
+		remedy = "run " + c.undoLine(r)
+	}
+	return c.file.Errorf(e.DateCell, "the row would repeat the transfer in %s: %s, and import the "+
+		"file with these rules; --match none moves the row all the same", it.name(), remedy)
+}
+
+// refuseLoneMoves refuses to post a row again while a move of its reversed entry stands.
+func (c *checker) refuseLoneMoves() error {
+	if !c.atomic || c.missingOf(c.reversedRows).count == 0 {
+		return nil
+	}
+	moves, err := c.books.loadMoves()
+	for _, at := range slices.SortedFunc(maps.Keys(c.void), usedAt.compare) {
+		for _, m := range moves[moveStem(at)] {
+			if m.reversedBy == 0 {
+				return fmt.Errorf("entry %d is reversed, but not its recategorization: first run "+
+					"Reverse %s date %s", at.index, journal.Quote(m.reference),
+					c.books.openDate(m.date))
+			}
+		}
+	}
+	return err
 }

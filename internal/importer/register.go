@@ -28,6 +28,8 @@ type register struct {
 	settled map[journal.Date]juno.Amount
 	items   []*item // the other entries
 	lines   []*line // the missing rows that have the amount of one of those
+	// transfers has the free items that statements of other accounts have posted, once needed.
+	transfers queues[transferKey]
 
 	exists  bool
 	version uint64
@@ -72,6 +74,7 @@ type item struct {
 	accounts    []string // all of the entry, if they were needed
 	links       []link
 	outstanding bool // it precedes the file, and the bank's opening balance lacks it
+	doubted     bool // a note says that a row may be this entry
 	line        *line
 }
 

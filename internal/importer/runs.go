@@ -20,11 +20,18 @@ type run struct {
 	id, file, digest, account, signer, selection string
 
 	undone  bool
+	known   int64      // rows that it found in the ledger
 	batches [][2]int64 // the first and the last log index of each
 }
 
 // isOf reports whether the import is that of a statement of an account, or of one above it.
 func (r *run) isOf(account string) bool { return r.account != "" && covers(r.account, account) }
+
+// mayShareRows reports whether the import may have found its known rows in an earlier one.
+func (r *run) mayShareRows(earlier *run) bool {
+	return !r.undone && r.known > 0 && r.account == earlier.account && r.digest != earlier.digest &&
+		len(r.batches) > 0 && len(earlier.batches) > 0 && r.batches[0][0] > earlier.batches[0][0]
+}
 
 // covers reports whether an account is another one, or above it.
 func covers(above, account string) bool {
@@ -42,12 +49,13 @@ func (b *books) loadRuns() error {
 	if b.rules < juno.RulesAtomic {
 		return nil
 	}
-	const query = "SELECT id, file_name, digest, account, signer, selection, undone_by, batches " +
-		"FROM imports"
+	const query = "SELECT id, file_name, digest, account, signer, selection, undone_by, batches, " +
+		"known FROM imports"
 	err := b.each(query, func(row []juno.Value) error {
 		r := &run{
 			id: row[0].Text, file: row[1].Text, digest: row[2].Text, account: row[3].Text,
 			signer: row[4].Text, selection: row[5].Text, undone: row[6].Kind != juno.Null,
+			known: row[8].Integer,
 		}
 		err := json.Unmarshal([]byte(row[7].Text), &r.batches)
 		b.runs = append(b.runs, r)

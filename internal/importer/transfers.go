@@ -13,8 +13,21 @@ import (
 // A rule may send a row to another own account whose statement has the same transfer, and has left
 // it in suspense. The row then goes to suspense too, where the two cancel.
 
-// suspended is the rows of an account's statements that went to suspense, by currency and amount.
-type suspended map[[2]string][]journal.Date
+// suspended is the days of the rows of an account's statements.
+type suspended map[rowKind][]journal.Date
+
+type rowKind struct {
+	currency, amount string
+	categorized      bool // it went to another account than suspense
+}
+
+// transferNotes counts the rows that may be one side of a transfer.
+type transferNotes struct {
+	met     tally // they meet the other side in suspense
+	crossed tally // the other side went to a third account
+	assumed tally // they are linked with a transfer, although no rule says that they are one
+	lone    tally // they are posted, although the other side has posted a transfer that is free
+}
 
 // meetInSuspense sends a row to suspense if the other side of its transfer is there, and reports
 // whether it did.
@@ -35,9 +48,15 @@ func (c *checker) meetInSuspense(e *bookfile.Entry) (bool, error) {
 	if len(rows) == 0 {
 		return false, nil
 	}
-	days, date := rows[[...]string{other.Currency, other.Amount.String()}], journal.Date(e.Date)
-	i, _ := slices.BinarySearch(days, addDays(date, -c.options.days()))
-	if i == len(days) || daysBetween(date, days[i]) > c.options.days() {
+	has := func(categorized bool) bool {
+		days := rows[rowKind{other.Currency, other.Amount.String(), categorized}]
+		i, _ := slices.BinarySearch(days, addDays(journal.Date(e.Date), -c.options.days()))
+		return i < len(days) && daysBetween(journal.Date(e.Date), days[i]) <= c.options.days()
+	}
+	if !has(false) {
+		if has(true) {
+			c.crossed.add(e)
+		}
 		return false, nil
 	}
 	other.Account = bookfile.DefaultCounterAccount
@@ -60,8 +79,11 @@ func (c *checker) loadSuspended(account string, g *register) (suspended, error) 
 	err := c.books.each(query, readStored(func(s *stored) {
 		p := s.postings
 		if len(p) == 2 && p[0].Account == account && c.books.runAt(s.index, s.actor) != nil &&
-			p[1].Account == bookfile.DefaultCounterAccount {
-			key := [...]string{p[0].Currency, p[0].Change().Neg().String()}
+			p[1].Account != g.account && !isMove(s.reference) {
+			key := rowKind{
+				p[0].Currency, p[0].Change().Neg().String(),
+				p[1].Account != bookfile.DefaultCounterAccount,
+			}
 			rows[key] = append(rows[key], s.date)
 		}
 	}), addDays(first, -c.options.days()).String(), addDays(last, c.options.days()).String())
@@ -73,6 +95,9 @@ func (c *checker) loadSuspended(account string, g *register) (suspended, error) 
 
 // redirect applies meetInSuspense to the nth entry, which is missing.
 func (c *checker) redirect(e *bookfile.Entry, n int) error {
+	if c.takeTransfer(e) != nil {
+		c.lone.add(e)
+	}
 	met, err := c.meetInSuspense(e)
 	if met {
 		c.toSuspense[n] = true
@@ -81,9 +106,57 @@ func (c *checker) redirect(e *bookfile.Entry, n int) error {
 	return err
 }
 
+// transferKey is the other account of a transfer, and its direction.
+type transferKey struct {
+	source string
+	sign   int
+}
+
+// takeTransfer returns a transfer in the direction of a row that the statement of the row's other
+// account has posted, and that no row accounts for; or nil. Fees and slow banks keep such a transfer
+// from being matched, so its amount does not count.
+func (c *checker) takeTransfer(e *bookfile.Entry) *item {
+	own, date := e.Postings[0], journal.Date(e.Date)
+	g := c.registers[flowKey{own.Account, own.Currency}]
+	if g == nil || c.options.Match == matchNone {
+		return nil
+	}
+	if g.transfers == nil {
+		g.transfers = queues[transferKey]{}
+		for _, it := range g.items {
+			if it.source != "" && it.line == nil && !it.void && !it.stated && !it.doubted {
+				key := transferKey{it.source, it.amount.Sign()}
+				g.transfers[key] = append(g.transfers[key], it)
+			}
+		}
+	}
+	for source := e.Postings[len(e.Postings)-1].Account; len(g.transfers) > 0 && source != ""; {
+		key := transferKey{source, own.Amount.Sign()}
+		it := g.transfers.take(key, addDays(date, -transferDaysMax))
+		if it != nil && daysBetween(date, it.day) <= transferDaysMax {
+			g.transfers[key] = g.transfers[key][1:]
+			return it
+		}
+		source = source[:max(0, strings.LastIndexByte(source, ':'))]
+	}
+	return nil
+}
+
+// transferDaysMax is how long a transfer may take. Those of two months must stay apart.
+const transferDaysMax = 21
+
 func (c *checker) noteTransfers() {
+	const ifSame = "; if it is the same payment, "
 	c.noteTally(c.met, fmt.Sprintf("is posted to %s, where the statement of its other account "+
 		"has left the same transfer", bookfile.DefaultCounterAccount), "")
+	c.noteTally(c.crossed, "is posted as a transfer, and the statement of its other account has "+
+		"posted that amount to a third one", ifSame+"undo the import of that statement, and "+
+		"import it with a rule for this account")
+	c.noteTally(c.lone, "is posted, and may be a transfer that the statement of its other account "+
+		"has posted with another day or amount", ifSame+"it is booked twice: undo this import, "+
+		"and raise --match-days, or send both sides to a transit account")
+	c.noteTally(c.assumed, "fits no rule, and is linked with a transfer of the same amount from "+
+		"another statement", "; if it is another payment, undo this import and give the row a rule")
 }
 
 // linkedElsewhere returns the entries with which rows of other accounts are linked.

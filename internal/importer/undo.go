@@ -157,8 +157,12 @@ func (u *undoing) planUnlinking() error {
 		return err
 	}
 	for _, r := range u.books.runs {
-		if bereft[r.id] {
+		switch {
+		case bereft[r.id]:
 			u.Notes = append(u.Notes, fmt.Sprintf("rows of %s are linked with reversed entries: "+
+				"import that file again", r.file))
+		case len(u.entries) > 0 && r.mayShareRows(u.run):
+			u.Notes = append(u.Notes, fmt.Sprintf("%s may have had some of the reversed rows, too: "+
 				"import that file again", r.file))
 		}
 	}

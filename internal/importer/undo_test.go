@@ -171,3 +171,33 @@ func TestALimitedClientMatchesAndUndoes(t *testing.T) {
 		t.Errorf("ann sees %d imports, %v", len(seen.runs), err)
 	}
 }
+
+func TestUndoNamesAnOverlappingFile(t *testing.T) {
+	b := newShop(t)
+	b.want(march("02,Tea,-2;10,Rent,-9"), ofBank, "2 added")
+	id := b.last
+	b.want(march("10,Rent,-9;20,Pay,5"), ofBank, "1 added, 1 known")
+	b.undo(id, "may have had some of the reversed rows")
+}
+
+func TestAMoveIsReversedWithItsRow(t *testing.T) {
+	const file, rule = "Date,ID,Memo,Amount\n2025-03-02,T7,Shop,-20\n", "; match shop -> sales"
+	b := newShop(t)
+	b.want(file, ofBank, "1 added")
+	b.want(file, ofBank+rule+"; recategorize", "1 moved")
+	b.do(`Reverse "assets:bank/T7" date 2025-03-02`)
+	_, command, _ := strings.Cut(b.run(file, ofBank+rule), "first run ")
+	b.do(command)
+	b.want(file, ofBank+rule, "1 added")
+	b.wantBooks("bank -20 sales 20")
+}
+
+func TestAJournalEntryWithAnotherAccountIsReported(t *testing.T) {
+	const entry = "2025-03-0%d Shop\n  %s  20.00 USD\n  assets:bank\n"
+	b := newShop(t)
+	b.want(fmt.Sprintf(entry, 1, "sales"), "", "1 added")
+	b.want(fmt.Sprintf(entry+entry, 1, "sales", 1, "suspense"), "strict", "1 added, 1 known")
+	b.want(march("02,Shop,-20"), ofBank+"; match none", "1 added")
+	b.want(fmt.Sprintf(entry, 1, "assets:savings"), "strict", "line 1 may be entry")
+	b.want(fmt.Sprintf(entry, 2, "sales"), "", "1 added…line 1 is posted, and may be entry")
+}

@@ -1,0 +1,88 @@
+package importer
+
+import (
+	"cmp"
+	"fmt"
+	"hash/maphash"
+
+	"juno/internal/bookfile"
+	"juno/internal/journal"
+)
+
+// The reference of a journal's entry is derived from all its postings. With one account changed, or
+// after a statement with the same payment, it is therefore missing, and posted.
+
+// movement is what an entry does to an account.
+type movement struct {
+	date                      journal.Date
+	account, currency, amount string
+}
+
+// noteRebooked reports the missing entries of a journal that move an account on a day by the same
+// amount as an imported entry for which no entry of the file accounts.
+func (c *checker) noteRebooked() error {
+	if c.file.Shape != bookfile.Journal || !c.atomic || len(c.books.runs) == 0 && !c.books.derived ||
+		c.Known == c.Entries || c.options.Match == matchNone {
+		return nil
+	}
+	first, last := lastDate, journal.Date(0)
+	err := c.eachMissing(func(e *bookfile.Entry) {
+		first, last = min(first, journal.Date(e.Date)), max(last, journal.Date(e.Date))
+	})
+	if err != nil {
+		return err
+	}
+	free, err := c.freeMovements(first, last)
+	if err != nil || len(free) == 0 {
+		return err
+	}
+	var found tally
+	var other int64
+	err = c.eachMissing(func(e *bookfile.Entry) {
+		for _, p := range e.Postings {
+			m := movement{journal.Date(e.Date), p.Account, p.Currency, p.Amount.String()}
+			if index, ok := free[maphash.Comparable(c.seed, m)]; ok {
+				found.add(e)
+				other = cmp.Or(other, index)
+				return
+			}
+		}
+	})
+	switch {
+	case err != nil || found.count == 0:
+	case c.options.Strict:
+		return fmt.Errorf("line %d may be entry %d with another account: reverse that entry, or "+
+			"give --match none", c.lineOf(found.first), other)
+	default:
+		c.noteTally(found, fmt.Sprintf("is posted, and may be entry %d with another account", other),
+			"; if so, reverse the older entry")
+	}
+	return err
+}
+
+func (c *checker) eachMissing(visit func(*bookfile.Entry)) error {
+	n := -1
+	return c.file.Each(func(e *bookfile.Entry) error {
+		if n++; !c.known[n] {
+			visit(e)
+		}
+		return nil
+	})
+}
+
+// freeMovements returns the indexes of the imported entries of some days that no entry of the file
+// has claimed, by the hashes of their movements.
+func (c *checker) freeMovements(first, last journal.Date) (map[uint64]int64, error) {
+	free := map[uint64]int64{}
+	query := storedWhere + "reversed_by IS NULL AND date BETWEEN ? AND ?"
+	return free, c.books.each(query, readStored(func(s *stored) {
+		imported := bookfile.IsDerived(s.reference) || c.books.runAt(s.index, s.actor) != nil
+		if !imported || isMove(s.reference) || c.isClaimed(s.usedAt) {
+			return
+		}
+		for _, p := range s.postings {
+			m := movement{s.date, p.Account, p.Currency, p.Change().Neg().String()}
+			free[maphash.Comparable(c.seed, m)] = s.index
+		}
+	}), first.String(), last.String())
+}
