@@ -88,6 +88,11 @@ func TestMatching(t *testing.T) {
 			{"12,From,30", ofSavings + "; match from -> assets:bank", "1 added…to a third one"},
 			{"10,To savings,-30", "match savings -> assets:savings; recategorize", "repeat…--undo"},
 		}, "bank -60 savings 30 sales 30"},
+		"a row that has left suspense is not met there": {[]step{
+			{"10,To savings,-30", "", "1 added"},
+			{"10,To savings,-30", "match savings -> sales; recategorize", "1 moved"},
+			{"12,From,30", ofSavings + "; match from -> assets:bank", "1 added…to a third one"},
+		}, "bank -60 savings 30 sales 30"},
 		"it may be a second payment": {[]step{
 			{booked(`ref "p"`, "03-08", 50)},
 			{"10,Ann,50", "strict", "line 2 may be entry…(p)…--match all…--match none"},

@@ -172,3 +172,22 @@ func (c *checker) refuseLoneMoves() error {
 	}
 	return err
 }
+
+// otherAccount returns the account to which the entry of a row, with its moves, has posted; one of
+// them if the row is split.
+func otherAccount(s *stored, moves map[string][]*stored) string {
+	sums := map[string]juno.Amount{}
+	for _, m := range append([]*stored{{postings: s.postings[1:]}}, moves[moveStem(s.usedAt)]...) {
+		for _, p := range m.postings {
+			if m.reversedBy == 0 {
+				sums[p.Account] = plus(sums[p.Account], p.Change())
+			}
+		}
+	}
+	for _, account := range slices.Sorted(maps.Keys(sums)) {
+		if sums[account].Sign() != 0 {
+			return account
+		}
+	}
+	return ""
+}

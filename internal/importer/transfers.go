@@ -74,15 +74,21 @@ func (c *checker) loadSuspended(account string, g *register) (suspended, error) 
 	for _, g := range c.registerList {
 		first, last = min(first, g.first), max(last, g.last)
 	}
+	moves, err := c.books.loadMoves()
+	if err != nil {
+		return nil, err
+	}
 	rows := suspended{}
 	query := storedWhere + "reversed_by IS NULL AND date BETWEEN ? AND ?"
-	err := c.books.each(query, readStored(func(s *stored) {
-		p := s.postings
-		if len(p) == 2 && p[0].Account == account && c.books.runAt(s.index, s.actor) != nil &&
-			p[1].Account != g.account && !isMove(s.reference) {
+	err = c.books.each(query, readStored(func(s *stored) {
+		own := s.postings[0]
+		if len(s.postings) != 2 || own.Account != account || isMove(s.reference) ||
+			c.books.runAt(s.index, s.actor) == nil {
+			return
+		}
+		if other := otherAccount(s, moves); other != g.account {
 			key := rowKind{
-				p[0].Currency, p[0].Change().Neg().String(),
-				p[1].Account != bookfile.DefaultCounterAccount,
+				own.Currency, own.Change().Neg().String(), other != bookfile.DefaultCounterAccount,
 			}
 			rows[key] = append(rows[key], s.date)
 		}
