@@ -5,13 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
+	"path/filepath"
 	"time"
 
 	"juno"
 	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/db"
+	"juno/internal/held"
 	"juno/internal/logswap"
 	"juno/internal/salvage"
 	"juno/internal/walport"
@@ -59,8 +60,7 @@ func (l *Ledger) startComplete(o *Options) error {
 	}
 	err := l.completeLog(ctx, len(o.RepairFrom) > 0)
 	if gap, ok := errors.AsType[*salvage.Gap](err); ok && gap.First > l.heldPosition().Index {
-		return &damageError{err, fmt.Sprintf("%s ends too early, and %v; name another source, or "+
-			"to give them up leave out the one that tells of them", l.dir.LogPath(), err)}
+		return l.refuseEarlyEnd(gap, len(o.RepairFrom) > 0)
 	}
 	if errors.Is(err, snapshot.ErrCorrupt) { // the ledger has forked, which needs a person
 		l.damage.note(l.dir.LogPath(), fmt.Sprintf("a source does not continue the log: %v", err))
@@ -68,6 +68,20 @@ func (l *Ledger) startComplete(o *Options) error {
 		l.warn(fmt.Sprintf("complete the log: %v", err))
 	}
 	return start()
+}
+
+// refuseEarlyEnd returns the error of a log whose last entries no source can give. What a named
+// source has told is remembered, since the next start would otherwise append to the log.
+func (l *Ledger) refuseEarlyEnd(gap *salvage.Gap, named bool) error {
+	remedy := "remove the setting archive"
+	if named {
+		remedy = "delete " + filepath.Join(l.dir.Path, heldName)
+		if err := held.Write(l.fsys, l.dir.Path, l.cluster, juno.Pos{Index: gap.Last}); err != nil {
+			return errors.Join(gap, err)
+		}
+	}
+	return &damageError{gap, fmt.Sprintf("%s ends too early, and %v; name another source, or to "+
+		"give them up %s", l.dir.LogPath(), gap, remedy)}
 }
 
 // archiveEndWithin bounds how long an archive that does not answer delays a start.
@@ -80,8 +94,9 @@ func (l *Ledger) checkArchiveEnd(ctx context.Context) error {
 	defer cancel()
 	s, err := salvage.Open(ctx, l.settings.Archive, l.cluster, l.warn)
 	if err != nil {
-		if !errors.As(err, new(salvage.NoSource)) && !errors.Is(err, fs.ErrNotExist) {
-			l.warn(fmt.Sprintf("compare the log with the archive: %v", err))
+		if l.log.wal().LastIndex() > 0 {
+			l.warn(fmt.Sprintf("the archive cannot show whether %s is the newest copy of the "+
+				"ledger, and an older one would fork it: %v", l.dir.Path, err))
 		}
 		return nil
 	}
@@ -141,6 +156,11 @@ func (l *Ledger) completeLog(ctx context.Context, named bool) (err error) {
 	return l.withSources(ctx, func(sources []*salvage.Source) error {
 		if err := t.Complete(ctx, sources); err != nil || log == nil {
 			return err
+		}
+		if t.Held.Index > 0 && t.Held.Hash == (juno.Hash{}) { // see refuseEarlyEnd
+			if err := held.Write(l.fsys, l.dir.Path, l.cluster, log.Tip()); err != nil {
+				return err
+			}
 		}
 		if last := log.LastIndex(); last > t.Tip.Index {
 			lacked := fmt.Sprintf("%s lacked %s", o.Dir, salvage.Entries(t.Tip.Index+1, last))

@@ -3,7 +3,8 @@
 // The file remembers a position whose history was verified while the ledger was open. The next
 // start verifies only what came after it, and a log that lacks it is known to be an older copy. Its
 // bytes are version (1), cluster (32), position (40), SHA-256 of those under a tag (32); a file
-// that is not exactly that is not there. The full check is juno verify.
+// that is not exactly that is not there. The full check is juno verify. A hash of zeros
+// stands for an entry that a source has told of, and could not give.
 package held
 
 import (

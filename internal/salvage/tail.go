@@ -18,7 +18,8 @@ type Tail struct {
 	// Tip is where the log ends, and Epochs are its records of the ends of epochs.
 	Tip    juno.Pos
 	Epochs []juno.Record
-	// Held is a position that the history is known to have; it may be zero, or before Tip.
+	// Held is a position that the history is known to have; it may be zero, or before Tip,
+	// or lack its hash.
 	Held juno.Pos
 	// Append is given verified entries and their records, with the proof of the last entry.
 	Append func(*wal.Batch, *juno.QuorumCertificate) error
@@ -93,7 +94,7 @@ func (a *appender) Entries(all []juno.Entry) error {
 	for i := range all {
 		e := &all[i]
 		a.batch.Tip = juno.Pos{Index: e.Index, Hash: e.ChainHash(a.batch.Tip.Hash)}
-		if e.Index == a.Held.Index && a.batch.Tip != a.Held {
+		if e.Index == a.Held.Index && a.Held.Hash != (juno.Hash{}) && a.batch.Tip != a.Held {
 			return errors.New("it has a different history than this directory had")
 		}
 		a.size += juno.EntryBytes(e)
