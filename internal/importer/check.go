@@ -44,6 +44,7 @@ type checker struct {
 	registers    map[flowKey]*register
 	registerList []*register
 	doubts       []doubt
+	distant      tally                // the rows that a name links with a distant entry
 	suspended    map[string]suspended // by account
 	transferNotes
 }
@@ -76,7 +77,7 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	c.noteTwins()
 	c.noteDoubts()
 	c.noteReversed()
-	if err := c.noteUncompared(); err != nil || !c.mayKnow() {
+	if err := cmp.Or(c.noteUncompared(), c.noteSums()); err != nil || !c.mayKnow() {
 		return err
 	}
 	return cmp.Or(c.refuseJoined(), c.refuseLoneMoves(), c.noteWithdrawn(), c.noteRebooked())

@@ -24,6 +24,10 @@ func (c *checker) decidePairs(g *register) {
 			if !l.linked {
 				c.Matched++
 			}
+			if !l.linked && g.opening == nil && c.options.Match != matchAll &&
+				max(l.ordinal-l.item.ordinal, l.item.ordinal-l.ordinal) > c.options.days() {
+				c.distant.addCell(l.cell)
+			}
 			if !l.linked && l.other == "" && l.item.source != "" && !l.item.stated {
 				c.assumed.addCell(l.cell)
 			}

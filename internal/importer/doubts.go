@@ -53,6 +53,9 @@ func (c *checker) noteDoubts() {
 		}
 		c.Notes = append(c.Notes, "if such rows are already in the books, "+remedy)
 	}
+	c.noteTally(c.distant, fmt.Sprintf("is linked with an entry that its text names, more than %d "+
+		"days away", c.options.days()), "; if it is another payment, undo this import and give "+
+		"--match none")
 	if c.Matched > 0 && !c.atomic {
 		c.Notes = append(c.Notes, fmt.Sprintf("matched rows are not linked below rules version "+
 			"%d, so another statement can match their entries again", juno.RulesAtomic))
@@ -70,8 +73,8 @@ func (c *checker) noteUncompared() error {
 		if c.books.followsSnapshot(bookfile.Date(addDays(first, -c.options.days()))) {
 			continue
 		}
-		text := fmt.Sprintf("rows from %s on may be in the books already: the ledger begins with a "+
-			"snapshot, and its earlier entries without a reference cannot be compared", first)
+		text := fmt.Sprintf("rows from %s on may be in the books already: the ledger begins with "+
+			"a snapshot, and its earlier entries without a reference cannot be compared", first)
 		if c.options.Strict {
 			return errors.New(text + "; --match none posts the rows")
 		}

@@ -59,7 +59,7 @@ func TestMatching(t *testing.T) {
 		"the text names the entry": {[]step{
 			{booked(`ref "INV-18"`, "02-09", 50)},
 			{booked(`ref "INV-17"`, "02-10", 50)},
-			{"10,for inv 17.,50;10,INV-181,50;11,inv-18,51", "", "2 added…1 matched"},
+			{"10,for inv 17.,50;10,INV-181,50;11,inv-18,51", "", "2 added…days away…1 matched"},
 		}, "bank 201 sales -100 suspense -101"},
 		"a short number names only a near entry": {[]step{
 			{booked(`ref "2025-03"`, "03-01", -9)},
@@ -93,6 +93,12 @@ func TestMatching(t *testing.T) {
 			{"10,To savings,-30", "match savings -> sales; recategorize", "1 moved"},
 			{"12,From,30", ofSavings + "; match from -> assets:bank", "1 added…to a third one"},
 		}, "bank -60 savings 30 sales 30"},
+		"a batch is one row or several": {[]step{
+			{booked("", "03-08", -30)},
+			{"08,Fee,-1;08,Ann,-10;08,Bob,-20", "strict", "rows of 2025-03-08…--match none"},
+			{"09,Ann,-10;09,Bob,-20", "strict", "2 added"},
+			{"09,Payroll,-30", "match-days 0", "1 added…rows of 2025-03-09, from line 2…twice"},
+		}, "bank -90 sales 30 suspense 60"},
 		"it may be a second payment": {[]step{
 			{booked(`ref "p"`, "03-08", 50)},
 			{"10,Ann,50", "strict", "line 2 may be entry…(p)…--match all…--match none"},

@@ -21,8 +21,8 @@ type movement struct {
 // noteRebooked reports the missing entries of a journal that move an account on a day by the same
 // amount as an imported entry for which no entry of the file accounts.
 func (c *checker) noteRebooked() error {
-	if c.file.Shape != bookfile.Journal || !c.atomic || len(c.books.runs) == 0 && !c.books.derived ||
-		c.Known == c.Entries || c.options.Match == matchNone {
+	if c.file.Shape != bookfile.Journal || !c.atomic || c.Known == c.Entries ||
+		len(c.books.runs) == 0 && !c.books.derived || c.options.Match == matchNone {
 		return nil
 	}
 	first, last := lastDate, journal.Date(0)
@@ -54,8 +54,8 @@ func (c *checker) noteRebooked() error {
 		return fmt.Errorf("line %d may be entry %d with another account: reverse that entry, or "+
 			"give --match none", c.lineOf(found.first), other)
 	default:
-		c.noteTally(found, fmt.Sprintf("is posted, and may be entry %d with another account", other),
-			"; if so, reverse the older entry")
+		what := fmt.Sprintf("is posted, and may be entry %d with another account", other)
+		c.noteTally(found, what, "; if so, reverse the older entry")
 	}
 	return err
 }

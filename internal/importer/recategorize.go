@@ -28,9 +28,33 @@ func moveStem(of usedAt) string {
 func (b *books) loadMoves() (map[string][]*stored, error) {
 	moves := map[string][]*stored{}
 	return moves, b.each(storedWhere+"starts_with(reference, ?)", readStored(func(s *stored) {
-		stem := s.reference[:strings.LastIndexByte(s.reference, ':')+1]
+		stem := stemOf(s)
+		if r := b.runAt(s.index, s.actor); r != nil && r.account == "" {
+			// It came with a journal, and names the index that its entry had in another ledger.
+			_, hash, _ := strings.Cut(strings.TrimPrefix(stem, movePrefix), ":")
+			stem = movePrefix + "0:" + hash
+		}
 		moves[stem] = append(moves[stem], s)
 	}), movePrefix)
+}
+
+func stemOf(move *stored) string {
+	return move.reference[:strings.LastIndexByte(move.reference, ':')+1]
+}
+
+// movesOf returns the moves of an entry, also those that it had in another ledger.
+func movesOf(at usedAt, moves map[string][]*stored) []*stored {
+	return slices.Concat(moves[moveStem(usedAt{0, at.reference})], moves[moveStem(at)])
+}
+
+// laterMove returns the import of a standing move that builds on an entry, if that is a move too.
+func (b *books) laterMove(s *stored, moves map[string][]*stored) *run {
+	for _, m := range moves[stemOf(s)] {
+		if m.index > s.index && m.reversedBy == 0 {
+			return b.runAt(m.index, m.actor)
+		}
+	}
+	return nil
 }
 
 // openDate returns a date, or the first open one if the books are closed on it.
@@ -70,7 +94,7 @@ func (c *checker) planMoves() error {
 			if s == nil || !c.isEntryOfRow(s, &chunk[i]) {
 				continue
 			}
-			earlier := moves[moveStem(s.usedAt)]
+			earlier := movesOf(s.usedAt, moves)
 			// The statement of the other account has confirmed a transfer.
 			if !linked[s.index] &&
 				!slices.ContainsFunc(earlier, func(m *stored) bool { return linked[m.index] }) {
@@ -162,7 +186,7 @@ func (c *checker) refuseLoneMoves() error {
 	}
 	moves, err := c.books.loadMoves()
 	for _, at := range slices.SortedFunc(maps.Keys(c.void), usedAt.compare) {
-		for _, m := range moves[moveStem(at)] {
+		for _, m := range movesOf(at, moves) {
 			if m.reversedBy == 0 {
 				return fmt.Errorf("entry %d is reversed, but not its recategorization: first run "+
 					"Reverse %s date %s", at.index, journal.Quote(m.reference),
@@ -177,7 +201,7 @@ func (c *checker) refuseLoneMoves() error {
 // them if the row is split.
 func otherAccount(s *stored, moves map[string][]*stored) string {
 	sums := map[string]juno.Amount{}
-	for _, m := range append([]*stored{{postings: s.postings[1:]}}, moves[moveStem(s.usedAt)]...) {
+	for _, m := range append([]*stored{{postings: s.postings[1:]}}, movesOf(s.usedAt, moves)...) {
 		for _, p := range m.postings {
 			if m.reversedBy == 0 {
 				sums[p.Account] = plus(sums[p.Account], p.Change())

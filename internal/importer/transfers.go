@@ -119,8 +119,8 @@ type transferKey struct {
 }
 
 // takeTransfer returns a transfer in the direction of a row that the statement of the row's other
-// account has posted, and that no row accounts for; or nil. Fees and slow banks keep such a transfer
-// from being matched, so its amount does not count.
+// account has posted, and that no row accounts for; or nil. Fees and slow banks keep such a
+// transfer from being matched, so its amount does not count.
 func (c *checker) takeTransfer(e *bookfile.Entry) *item {
 	own, date := e.Postings[0], journal.Date(e.Date)
 	g := c.registers[flowKey{own.Account, own.Currency}]

@@ -103,6 +103,9 @@ func (u *undoing) planReversals() (err error) {
 		return err
 	}
 	for i := 0; len(moves) > 0 && i < len(u.entries); i++ {
+		if r := u.books.laterMove(u.entries[i], moves); r != nil && u.holds(u.entries[i]) {
+			return fmt.Errorf("import %s has recategorized its rows again: undo that first", r.id)
+		}
 		for _, m := range moves[moveStem(u.entries[i].usedAt)] {
 			r := u.books.runAt(m.index, m.actor)
 			switch {
@@ -128,6 +131,8 @@ func (u *undoing) planReversals() (err error) {
 	u.Reversed = len(u.entries)
 	return nil
 }
+
+func (u *undoing) holds(s *stored) bool { return u.books.runAt(s.index, s.actor) == u.run }
 
 // planUnlinking plans the removal of the import's tags, and names the imports whose rows lose the
 // entries that they are linked with.
@@ -162,7 +167,7 @@ func (u *undoing) planUnlinking() error {
 			u.Notes = append(u.Notes, fmt.Sprintf("rows of %s are linked with reversed entries: "+
 				"import that file again", r.file))
 		case len(u.entries) > 0 && r.mayShareRows(u.run):
-			u.Notes = append(u.Notes, fmt.Sprintf("%s may have had some of the reversed rows, too: "+
+			u.Notes = append(u.Notes, fmt.Sprintf("%s may have had some of the reversed rows: "+
 				"import that file again", r.file))
 		}
 	}

@@ -201,3 +201,16 @@ func TestAJournalEntryWithAnotherAccountIsReported(t *testing.T) {
 	b.want(fmt.Sprintf(entry, 1, "assets:savings"), "strict", "line 1 may be entry")
 	b.want(fmt.Sprintf(entry, 2, "sales"), "", "1 added…line 1 is posted, and may be entry")
 }
+
+func TestMovesAreUndoneNewestFirst(t *testing.T) {
+	file := march("02,Shop,-20")
+	b := newShop(t)
+	b.want(file, ofBank, "1 added")
+	b.want(file, ofBank+"; recategorize; match shop -> sales", "1 moved")
+	first := b.last
+	b.want(file, ofBank+"; recategorize; match shop -> assets:savings", "1 moved")
+	b.undo(first, "import "+b.last+" has recategorized its rows again")
+	b.undo(b.last, "1 reversed")
+	b.undo(first, "1 reversed")
+	b.wantBooks("bank -20 suspense 20")
+}
