@@ -81,7 +81,7 @@ func TestSQLiteFormsKeepHelpfulErrors(t *testing.T) {
 		{`'{"cc":10}'::json ->> 'cc' > 100`, "42883"},
 		{"source IN (SELECT log_index FROM log)", "42883"},
 		{"CASE lower(source) WHEN 1 THEN true END", "42883"},
-		{"max(memo, 3) IS NULL", "42"},
+		{"max(source, 3) IS NULL", "22P02"},
 		{"log_index < 'x'", "22P02"},
 		{"coalesce(memo, 0) > 5", "42804"},
 		{"memo", "42804"},

@@ -12,7 +12,7 @@ func TestVerifyFlagsByKind(t *testing.T) {
 		kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindDataset, kindAudit,
 	}
 	applies := map[string]string{
-		"format": "xxxxxxx", "ledger": "xxxxxxx", "known": "xxxx--x", "witness": "xxx-x-x",
+		"format": "xxxxxxx", "ledger": "xxxxxxx", "known": "xxxxx-x", "witness": "xxx-x-x",
 		"least": "xxx-x-x", "checkpoint": "xxx----", "from": "xxx----", "to": "xxx----",
 		"hash-only": "xxx----", "signatures": "xxx----", "replay": "xxx----", "memory": "xxx--x-",
 		"state": "x------", "against": "-----x-", "genesis": "----x--",

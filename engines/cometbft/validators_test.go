@@ -43,7 +43,7 @@ func TestBlockTimeIsThatOfACorrectValidator(t *testing.T) {
 				power += set.Validators[i].VotingPower
 			}
 			if got := cmttime.WeightedMedian(votes, power); !got.Equal(now) {
-				t.Errorf("block %d, %d validators: the time is %v behind", b.height, n, now.Sub(got))
+				t.Errorf("block %d, %d validators: %v behind", b.height, n, now.Sub(got))
 			}
 		}
 	}

@@ -96,7 +96,7 @@ func RecordDue(all []Applied) (ops []hopper.Op) {
 	return ops
 }
 
-// Due returns what an entry did that is a step (cost.IsStep), given its result: nothing, one Capture,
+// Due returns what a step (cost.IsStep) did, given its result: nothing, one Capture,
 // or some Expires.
 func Due(r *juno.Result) (all []Applied, _ error) {
 	if r.Gas == 0 {

@@ -462,7 +462,7 @@ var clockFuncs = strings.Fields(
 
 // floatFiles may mention floating point in a pure room, with the reason.
 var floatFiles = map[string]string{
-	"internal/sql/resolve/loose_numbers.go":  "it compares with float8 values, and adds only halves",
+	"internal/sql/resolve/loose_numbers.go":  "it compares float8 values, and adds halves",
 	"internal/sql/emit/expr.go":              "it copies the bits of a float8 constant",
 	"internal/sql/emit/pack.go":              "it copies the bits of a float8",
 	"internal/sql/emit/window.go":            "it compares and prints a frame offset",
