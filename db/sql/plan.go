@@ -126,7 +126,7 @@ func makePlanWithin(
 	p := &plan{
 		text: text, shape: o.Args, explain: s.Explain, local: s.Local, takes: s.Kinds,
 		tables: named.tables, whole: vector.Whole(s), pending: pending,
-		rules: rules, byRules: s.ByRules, usesChanges: usesChanges(s.Query, true),
+		rules: rules, byRules: s.ByRules, usesChanges: usesChanges(s.Query, theUser),
 	}
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {

@@ -47,19 +47,29 @@ func (r *run) lackCell(o *result) error {
 	return nil
 }
 
+// consumer is what takes the results of a query.
+type consumer int
+
+const (
+	theUser      consumer = iota
+	aQuery                // which reads them as a table
+	anExpression          // or a set operation, which compute with them
+)
+
 // usesChanges reports whether a query does more with one of changeColumns than to pass it on: to
 // the user, or under its own name to the query around it.
-func usesChanges(q *tree.Query, outermost bool) bool {
+func usesChanges(q *tree.Query, to consumer) bool {
 	if q == nil {
 		return false
 	}
 	uses := computesWithChanges(q.Limit, q.Offset) || ordersByChanges(q, q.Order) ||
 		computesWithChanges(slices.Concat(q.Values...)...)
 	for _, c := range q.With {
-		uses = uses || usesChanges(c.Query, false)
+		uses = uses || usesChanges(c.Query, aQuery)
 	}
 	if q.SetOp != nil {
-		return uses || readsChanges(q.SetOp.Left) || readsChanges(q.SetOp.Right)
+		return uses || usesChanges(q.SetOp.Left, anExpression) ||
+			usesChanges(q.SetOp.Right, anExpression)
 	}
 	s := q.Select
 	if uses || s == nil {
@@ -67,19 +77,13 @@ func usesChanges(q *tree.Query, outermost bool) bool {
 	}
 	for i, e := range s.Results {
 		passed := isChange(e) && !s.Distinct &&
-			(outermost || slices.Contains(changeColumns, q.Columns[i].Name))
+			(to == theUser || to == aQuery && slices.Contains(changeColumns, q.Columns[i].Name))
 		if !passed && computesWithChanges(e) {
 			return true
 		}
 	}
 	return computesWithChanges(slices.Concat(s.GroupBy, s.DistinctOn)...) ||
 		computesWithChanges(s.Where, s.Having) || sourceUsesChanges(s.From)
-}
-
-// readsChanges is usesChanges for a query whose results are computed with.
-func readsChanges(q *tree.Query) bool {
-	return usesChanges(q, false) ||
-		q != nil && q.Select != nil && computesWithChanges(q.Select.Results...)
 }
 
 func sourceUsesChanges(s *tree.Source) bool {
@@ -100,7 +104,7 @@ func sourceUsesChanges(s *tree.Source) bool {
 		}
 	}
 	return computesWithChanges(s.Args...) || computesWithChanges(s.AsOf, s.Call) ||
-		usesChanges(s.Query, false)
+		usesChanges(s.Query, aQuery)
 }
 
 // ordersByChanges takes the query whose results the order may refer to, or nil.
@@ -119,7 +123,8 @@ func computesWithChanges(list ...*tree.Expr) bool {
 			return false
 		}
 		a, w := e.Aggregate, e.Window
-		return isChange(e) || computesWithChanges(e.Args...) || readsChanges(e.Query) ||
+		return isChange(e) || computesWithChanges(e.Args...) ||
+			usesChanges(e.Query, anExpression) ||
 			a != nil && (computesWithChanges(a.Filter) || ordersByChanges(nil, a.Order)) ||
 			w != nil && (computesWithChanges(w.Partition...) || ordersByChanges(nil, w.Order))
 	})
