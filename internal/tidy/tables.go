@@ -131,7 +131,7 @@ var arrows = map[string]string{
 	"cluster": ". cluster/consensus internal/cost internal/sha internal/optional " +
 		"cluster/internal/traffic",
 	"cluster/wire":          ". internal/libzmq internal/signing internal/optional",
-	"cluster/wire/wiretest": ". cluster/wire",
+	"cluster/wire/wiretest": ". cluster/wire internal/ports",
 	"cluster/stream":        ". cluster/wire internal/rawconn internal/optional",
 	"cluster/zmq":           ". cluster/stream cluster/wire internal/libzmq internal/optional",
 	"cluster/tls":           ". cluster/stream cluster/wire",

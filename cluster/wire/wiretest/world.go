@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/cluster/wire"
+	"juno/internal/ports"
 )
 
 // patience bounds the wait for an event that must happen. A test that passes waits much less.
@@ -55,7 +56,7 @@ func newWorld(t testing.TB, tr Transport, n int, adapt func(*wire.Config)) *worl
 	t.Cleanup(w.close)
 	for i := range n {
 		id := juno.NodeID(i + 1)
-		e := w.open(id, "127.0.0.1:0")
+		e := w.open(id, freeAddress(t))
 		w.peers = append(w.peers, wire.Peer{
 			ID: id, Address: e.Address(), Key: testKey(i + 1).Public(),
 		})
@@ -66,6 +67,16 @@ func newWorld(t testing.TB, tr Transport, n int, adapt func(*wire.Config)) *worl
 		}
 	}
 	return w
+}
+
+// freeAddress is for a node that may close and listen again: a port that the system has chosen can
+// be given to a connection meanwhile.
+func freeAddress(t testing.TB) string {
+	address, err := ports.Free(1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return address
 }
 
 // open opens a node with the peers of the world.
