@@ -19,9 +19,12 @@ const repairsMax = 64
 type repairer struct {
 	consensus.Log
 	log   optional.RepairableLog
-	jobs  chan *optional.Patch // nil asks for Repair
+	jobs  chan repairJob
 	alarm func(text string)
 }
+
+// repairJob is a call of the log. It returns the peers that have sent wrong entries.
+type repairJob func() (wrong []juno.NodeID, err error)
 
 var _ optional.RepairPort = (*repairer)(nil)
 
@@ -31,26 +34,28 @@ func newRepairer(log Log, alarm func(string)) *repairer {
 	if !ok {
 		return nil
 	}
-	return &repairer{log, repairable, make(chan *optional.Patch, repairsMax), alarm}
+	return &repairer{log, repairable, make(chan repairJob, repairsMax), alarm}
 }
 
 // Gaps implements optional.RepairPort.
 func (r *repairer) Gaps() []optional.Gap { return r.log.Gaps() }
 
 // RequestOffer implements optional.RepairPort.
-func (r *repairer) RequestOffer(p optional.Patch) { r.put(&p) }
+func (r *repairer) RequestOffer(p optional.Patch) {
+	r.put(func() ([]juno.NodeID, error) { return r.log.Offer(p) })
+}
 
 // RequestRepair implements optional.RepairPort. It comes after every offer, or not at all: it gives
 // up the records that the log has not been offered.
-func (r *repairer) RequestRepair() {
+func (r *repairer) RequestRepair(keep []juno.Record) {
 	if len(r.jobs) < repairsMax/2 {
-		r.put(nil)
+		r.put(func() ([]juno.NodeID, error) { return nil, r.log.Repair(keep) })
 	}
 }
 
-func (r *repairer) put(p *optional.Patch) {
+func (r *repairer) put(job repairJob) {
 	select {
-	case r.jobs <- p:
+	case r.jobs <- job:
 	default:
 	}
 }
@@ -58,8 +63,8 @@ func (r *repairer) put(p *optional.Patch) {
 func (r *repairer) run(quit <-chan struct{}) {
 	for {
 		select {
-		case p := <-r.jobs:
-			r.do(p)
+		case job := <-r.jobs:
+			r.do(job)
 		case <-quit:
 			return
 		}
@@ -67,14 +72,8 @@ func (r *repairer) run(quit <-chan struct{}) {
 }
 
 // do reports errors and goes on: the core asks again, and a log that has failed stops its writer.
-func (r *repairer) do(p *optional.Patch) {
-	var wrong []juno.NodeID
-	var err error
-	if p == nil {
-		err = r.log.Repair()
-	} else {
-		wrong, err = r.log.Offer(*p)
-	}
+func (r *repairer) do(job repairJob) {
+	wrong, err := job()
 	for _, id := range wrong {
 		r.alarm(fmt.Sprintf("X2: %s sent wrong entries for the repair of the log", id))
 	}
@@ -111,8 +110,8 @@ func Repair(ctx context.Context, cfg Config, alarm func(text string)) (err error
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case p := <-n.repairer.jobs:
-			n.repairer.do(p)
+		case job := <-n.repairer.jobs:
+			n.repairer.do(job)
 		case <-ticker.C:
 			n.core.Tick(n.cfg.Clock())
 			n.stepSync(v, append(n.inbox.takeUrgent(), n.inbox.takeBulk()...))

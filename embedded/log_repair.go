@@ -33,13 +33,14 @@ func (l *clusterLog) Offer(p optional.Patch) ([]juno.NodeID, error) {
 }
 
 // Repair implements optional.RepairableLog. Unlike that of the wal, it gives up no epoch record.
-func (l *clusterLog) Repair() error {
-	if _, err := l.epochs(); err != nil {
+func (l *clusterLog) Repair(keep []juno.Record) error {
+	ends, err := l.epochs()
+	if err != nil {
 		return err
 	}
 	l.mu.RLock()
 	defer l.mu.RUnlock()
-	repaired, err := l.log.Repair()
+	repaired, err := l.log.Repair(slices.Concat(keep, epochRecords(ends))...)
 	for _, d := range repaired {
 		l.damage.noteRepair("", fmt.Sprintf("repaired the log: %s", d))
 	}
@@ -54,13 +55,16 @@ func (l *clusterLog) offerEpochs() error {
 	if err != nil || len(noted) == 0 {
 		return err
 	}
-	var p optional.Patch
-	for _, e := range noted {
-		r := juno.EpochRecord{Payload: e.Entry.Payload, Certificate: e.Certificate}
-		p.Records = append(p.Records, r.Record())
-	}
-	_, err = walport.Offer(l.wal(), p)
+	_, err = walport.Offer(l.wal(), optional.Patch{Records: epochRecords(noted)})
 	return err
+}
+
+func epochRecords(ends []juno.EpochChange) (all []juno.Record) {
+	for _, e := range ends {
+		r := juno.EpochRecord{Payload: e.Entry.Payload, Certificate: e.Certificate}
+		all = append(all, r.Record())
+	}
+	return all
 }
 
 // readFailed is told why a read of the node has failed. The core goes on without the answer; other

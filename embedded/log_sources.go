@@ -68,7 +68,7 @@ func (l *Ledger) repairFromSources(ctx context.Context) error {
 		if err := salvage.Fill(ctx, l.dir, log, opened); err != nil || l.sources.peers {
 			return err
 		}
-		return l.log.Repair()
+		return l.log.Repair(nil)
 	})
 }
 

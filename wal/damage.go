@@ -77,23 +77,29 @@ func (l *Log) Damage() []Damage { return l.view.Load().damage() }
 // Any goroutine may call it, beside the writer. An error leaves the log as it was.
 func (l *Log) Offer(p Patch) (wrong []string, err error) {
 	err = l.repair(func(v *view) error {
-		// Backward: what is proven of a region gives the hash at the end of the one before.
-		for _, r := range slices.Backward(v.regions()) {
-			part := p
-			part.Records = v.fitting(r, p.Records)
-			if err := r.take(l.spillFS(), &part, v.live(r)); err != nil {
-				return err
-			}
-			named, err := l.settle(v, r)
-			wrong = append(wrong, named...)
-			if err != nil {
-				return err
-			}
-		}
-		return nil
+		named, err := l.offer(v, p)
+		wrong = append(wrong, named...)
+		return err
 	})
 	slices.Sort(wrong)
 	return slices.Compact(wrong), err
+}
+
+func (l *Log) offer(v *view, p Patch) (wrong []string, _ error) {
+	// Backward: what is proven of a region gives the hash at the end of the one before.
+	for _, r := range slices.Backward(v.regions()) {
+		part := p
+		part.Records = v.fitting(r, p.Records)
+		if err := r.take(l.spillFS(), &part, v.live(r)); err != nil {
+			return wrong, err
+		}
+		named, err := l.settle(v, r)
+		wrong = append(wrong, named...)
+		if err != nil {
+			return wrong, err
+		}
+	}
+	return wrong, nil
 }
 
 // repair calls f under the rules of tolerate, while no other repair runs and the log stays open.
@@ -115,12 +121,14 @@ func (l *Log) repair(f func(*view) error) error {
 var errNotTolerant = fmt.Errorf("%w: the log was not opened as Tolerant", ErrOptions)
 
 // Repair rewrites every damaged file whose entries can all be read, and returns the damage that is
-// gone, with the ranges as they were found. History records that were not offered by then are given
-// up. A file with no entry missing needs no Offer. A crash leaves each file as it was, or repaired.
+// gone, with the ranges as they were found. Lost history records are given up, unless they were
+// offered or are among keep. Only keep is safe for a record that must stay, since Repair may itself
+// find the damage that has taken it. A file with no entry missing needs no Offer. A crash leaves
+// each file as it was, or repaired.
 //
 // Any goroutine may call it. The writer waits only while files are renamed. After an error that is
 // not ErrFailed the log goes on, and Repair can be called again.
-func (l *Log) Repair() (repaired []Damage, err error) {
+func (l *Log) Repair(keep ...juno.Record) (repaired []Damage, err error) {
 	if l.lock == nil {
 		return nil, ErrReadOnly
 	}
@@ -128,7 +136,7 @@ func (l *Log) Repair() (repaired []Damage, err error) {
 		err = l.repair(func(v *view) error {
 			found, err := l.repairSideFiles()
 			if err == nil && found == nil {
-				found, err = l.repairOne(v)
+				found, err = l.repairOne(v, keep)
 			}
 			if err == nil {
 				repaired, more = append(repaired, found...), found != nil

@@ -197,7 +197,8 @@ func (p *proof) blame(o *offer, from, to juno.Index) {
 	sent := false
 	for i := from + 1; i <= to; i++ {
 		_, ok := o.entries[i]
-		if !ok && p.slot(i).state != slotReadable && p.slot(i).state != slotRelative {
+		s := p.slot(i)
+		if sure := s.state == slotReadable || s.state == slotRelative && !s.doubted; !ok && !sure {
 			return
 		}
 		sent = sent || ok

@@ -58,6 +58,8 @@ type slot struct {
 	time  juno.Millis // of a relative one: since the entry before
 	cause int32       // why it cannot be read
 	state slotState
+	// doubted says of an entry in slotRelative what slotDoubted says of others.
+	doubted bool
 }
 
 // note is a history record of a region.

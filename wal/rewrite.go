@@ -114,11 +114,9 @@ func shareNotes(shares []share, notes []note) {
 
 // repairOne rewrites the first segments that can be, and returns their damage; nil if there are
 // none.
-func (l *Log) repairOne(v *view) (repaired []Damage, err error) {
-	for _, r := range slices.Backward(v.regions()) {
-		if _, err := l.settle(v, r); err != nil {
-			return nil, err
-		}
+func (l *Log) repairOne(v *view, keep []juno.Record) (repaired []Damage, err error) {
+	if _, err := l.offer(v, Patch{Records: keep}); err != nil {
+		return nil, err
 	}
 	shares := v.repairable(l.options.SegmentBytes)
 	if shares == nil {
@@ -129,7 +127,7 @@ func (l *Log) repairOne(v *view) (repaired []Damage, err error) {
 		if err := l.change(roll); err != nil {
 			return nil, err
 		}
-		return l.repairOne(l.view.Load())
+		return l.repairOne(l.view.Load(), keep)
 	}
 	var fresh []*segment
 	defer func() {

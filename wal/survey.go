@@ -283,7 +283,7 @@ func (s *survey) anchor(hash juno.Hash) {
 func (s *survey) doubt(after juno.Index) {
 	for i := max(after, s.lo) + 1; i <= s.hi; i++ {
 		at := s.slot(i)
-		at.hash = noHash
+		at.hash, at.doubted = noHash, at.state == slotRelative
 		if at.state == slotReadable {
 			at.state, at.cause = slotDoubted, s.lastCause()
 		}

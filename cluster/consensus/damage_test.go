@@ -48,6 +48,9 @@ func (d *disk) RequestOffer(p optional.Patch) {
 		}
 	}
 	for _, r := range p.Records {
+		if d.rot.proofs == nil && p.From == n.id {
+			continue // a log takes only what it lacks
+		}
 		c, err := juno.ParseProof(r.Bytes)
 		if err == nil {
 			err = c.Check(n.world.genesis, nil)
@@ -59,7 +62,7 @@ func (d *disk) RequestOffer(p optional.Patch) {
 	}
 }
 
-func (d *disk) RequestRepair() { d.rot.proofs = nil }
+func (d *disk) RequestRepair([]juno.Record) { d.rot.proofs = nil }
 
 // unread returns the first damaged entry above an index, 0 if there is none.
 func (d *disk) unread(above juno.Index) juno.Index {

@@ -107,7 +107,7 @@ func (c *Core) tickRepair() {
 	}
 	if c.ticks >= r.rewrite && c.recordsTried() {
 		r.rewrite = c.ticks + c.limits.ElectionTicks<<repairBackoffMax
-		r.port.RequestRepair()
+		r.port.RequestRepair(c.recordsInMemory())
 	}
 	c.reportLoss()
 }
@@ -176,23 +176,29 @@ func (c *Core) beginPasses() {
 
 // offerMemory offers the log what the core still has in memory.
 func (c *Core) offerMemory() {
-	own := optional.Patch{From: c.id, Known: c.knownPositions()}
+	own := optional.Patch{From: c.id, Known: c.knownPositions(), Records: c.recordsInMemory()}
 	for _, g := range c.repair.gaps {
 		lo, hi := max(g.First, c.log.first), min(g.Last, c.out.durable)+1
-		switch {
-		case g.HasEntries() && lo < hi:
+		if g.HasEntries() && lo < hi {
 			own.Entries = append(own.Entries, c.log.slice(lo, hi)...)
-		case g.Kind == juno.RecordProof && c.newestProof != nil:
-			own.Records = append(own.Records, c.newestProof.Record())
-		case g.Kind == juno.RecordCheckpoint && c.checkpoints.newest != nil:
-			own.Records = append(own.Records, c.checkpoints.newest.Record())
-		case g.Kind == juno.RecordEpoch:
-			for _, r := range c.past {
-				own.Records = append(own.Records, r.Record())
-			}
 		}
 	}
 	c.repair.port.RequestOffer(own)
+}
+
+// recordsInMemory returns the history records that the core has. They do not depend on the gaps:
+// the log may know of more damage by the time it gets them.
+func (c *Core) recordsInMemory() (all []juno.Record) {
+	if c.newestProof != nil {
+		all = append(all, c.newestProof.Record())
+	}
+	if c.checkpoints.newest != nil {
+		all = append(all, c.checkpoints.newest.Record())
+	}
+	for _, r := range c.past {
+		all = append(all, r.Record())
+	}
+	return all
 }
 
 // lacksEpoch reports whether the record that ended the present epoch is lost.

@@ -57,6 +57,9 @@ func TestRegressionsOfDamage(t *testing.T) {
 		285:  "a gap of committed entries ended in entries that the others had dropped",
 		307:  "a gap of committed entries ended in an entry that nobody else ever had",
 		496:  "a single voter that had lost its newest certificate never led again",
+		2404: "a correct peer was blamed for an entry that a lost truncate had replaced",
+		3677: "a rewrite found more damage by itself, and gave up the end of an epoch",
+		4983: "a rewrite gave up the end of an epoch that was offered before more damage was found",
 		6029: "of the simulator: the only resume was sent while every node waited for a repair",
 	} {
 		p := PlanOf(seed)

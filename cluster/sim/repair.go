@@ -45,8 +45,8 @@ func (d *walDisk) RequestOffer(p optional.Patch) {
 }
 
 // RequestRepair implements optional.RepairPort.
-func (d *walDisk) RequestRepair() {
-	repaired, err := d.log.Repair()
+func (d *walDisk) RequestRepair(keep []juno.Record) {
+	repaired, err := d.log.Repair(keep...)
 	must(err)
 	for _, damage := range repaired {
 		d.w.count(repairs)

@@ -44,8 +44,8 @@ type RepairableLog interface {
 	// of Committed patches, this one or earlier ones, that are now known to be wrong.
 	Offer(p Patch) (wrong []juno.NodeID, err error)
 	// Repair durably rewrites the damaged files that lack no entry, and gives up their lost
-	// records.
-	Repair() error
+	// records, but for those that were offered or are among keep.
+	Repair(keep []juno.Record) error
 }
 
 // RepairPort is a consensus.Log whose host passes requests on to a RepairableLog, in their order.
@@ -56,5 +56,5 @@ type RepairPort interface {
 	// RequestOffer asks for its Offer.
 	RequestOffer(p Patch)
 	// RequestRepair asks for its Repair.
-	RequestRepair()
+	RequestRepair(keep []juno.Record)
 }
