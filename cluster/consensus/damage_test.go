@@ -48,7 +48,7 @@ func (d *disk) RequestOffer(p optional.Patch) {
 		}
 	}
 	for _, r := range p.Records {
-		if d.rot.proofs == nil && p.From == n.id {
+		if d.rot.proofs == nil && int(p.From) == n.id {
 			continue // a log takes only what it lacks
 		}
 		c, err := juno.ParseProof(r.Bytes)
