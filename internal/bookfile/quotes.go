@@ -58,3 +58,24 @@ func (f *File) strayCells(r *row) (joined, split int) {
 	}
 	return joined, split
 }
+
+// checkJoinedRows refuses a cell whose lines complete its row and begin another with a date. Two
+// stray quotation marks have then made one valid row of two, and a payment would be lost.
+func (f *File) checkJoinedRows(r *row) error {
+	for column, cell := range r.cells {
+		first, rest, spans := strings.Cut(cell, "\n")
+		if !spans || f.workbook {
+			continue
+		}
+		separator := string(f.separator)
+		second, _, _ := strings.Cut(rest, "\n")
+		next := slices.Concat(strings.Split(second, separator), r.cells[column+1:])
+		if date := f.at[roleDate]; column+1+strings.Count(first, separator) >= len(r.cells) &&
+			strings.Count(second, separator) >= column && 0 <= date && date < len(next) &&
+			isWrittenDate(cleanCell(next[date])) && strings.Contains(first+second, separator) {
+			return f.fault(r, column, "the cell spans lines that are rows of their own: write a "+
+				`quotation mark inside a cell as ""`)
+		}
+	}
+	return nil
+}

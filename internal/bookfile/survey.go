@@ -39,7 +39,7 @@ func (f *File) survey() error {
 		kind, err := f.classify(&r)
 		if f.kinds[i] = kind; err == nil && kind == dataRow {
 			f.order = append(f.order, int32(i))
-			err = f.surveyData(&r)
+			err = cmp.Or(f.checkJoinedRows(&r), f.surveyData(&r))
 			keys.add(f, &r)
 		}
 		if err != nil {
