@@ -96,7 +96,7 @@ func (b *builder) begin(r *row) (err error) {
 		e.Memo = joined(joined(description, b.found), notes)
 	}
 	b.tag("type", kind)
-	b.tag("code", r.text(b.at[roleCode]))
+	b.tag(codeTag, r.text(b.at[roleCode]))
 	if b.Shape != Statement && b.has(roleID) {
 		e.label = r.text(b.at[roleReference])
 		b.tag(ReferenceTag, e.label)

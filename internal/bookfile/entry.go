@@ -85,6 +85,18 @@ func (e *Entry) Clone() Entry {
 // IDTag names the tag that keeps an id which is not unique, or which looks rounded and is not.
 const IDTag = "id"
 
+const codeTag = "code"
+
+// Code returns the cell of the column with the number of a check, or "".
+func (e *Entry) Code() string {
+	for _, t := range e.Tags {
+		if t.Name == codeTag {
+			return t.Value
+		}
+	}
+	return ""
+}
+
 // RowTag names the tag that keeps an id which may be only the number of a row.
 const RowTag = "row"
 

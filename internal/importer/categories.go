@@ -33,6 +33,8 @@ func (c *checker) countCategory(e *bookfile.Entry) {
 const idleRulesMax = 20
 
 func (c *checker) reportCategories() {
+	c.noteTally(c.unruled, "is moved back out of its category, since no rule fits it",
+		"; if the rules are incomplete, undo this import")
 	all := c.file.Categories()
 	for i, name := range all {
 		rows := c.categories.rows[i+1]

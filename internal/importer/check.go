@@ -45,6 +45,7 @@ type checker struct {
 	registerList []*register
 	doubts       []doubt
 	distant      tally                // the rows that a name links with a distant entry
+	unruled      tally                // the known rows that lose their category
 	suspended    map[string]suspended // by account
 	transferNotes
 }

@@ -25,7 +25,8 @@ type line struct {
 	date    journal.Date
 	ordinal int // of the date
 	amount  juno.Amount
-	words   string // of its texts and its id
+	words   string // of its texts, its id and its code
+	check   string // the number of its check
 	// text and id are the hashes that a link has.
 	text, id string
 	other    string // its other account; empty if nothing chose one
@@ -109,7 +110,8 @@ func (c *checker) findLines(buckets map[*register]map[string]*bucket) error {
 		}
 		l := &line{
 			n: n, cell: e.DateCell, date: journal.Date(e.Date), amount: e.Postings[0].Amount,
-			words: wordsOf(e.Memo + " " + e.ID), text: shortHash(wordsOf(e.Description())),
+			words: wordsOf(e.Memo + " " + e.ID + " " + e.Code()), check: checkNumber(e.Code()),
+			text: shortHash(wordsOf(e.Description())),
 		}
 		l.ordinal = ordinalOf(l.date)
 		if e.ID != "" && !e.Counted {
@@ -154,6 +156,7 @@ func (c *checker) pairRegister(g *register, buckets map[string]*bucket) error {
 	cleared, far := g.cleared(), max(namedDaysMax, days)
 	for _, b := range buckets {
 		b.items = slices.DeleteFunc(b.items, cleared)
+		b.pairChecks(far)
 		b.pairNamed(g.account, days, far, true)
 	}
 	if err := c.loadOthers(buckets); err != nil {
@@ -297,6 +300,33 @@ func (b *bucket) pairLinked() {
 				pair(l, it, true)
 				l.linked = true
 			}
+		}
+	}
+}
+
+// checkNumber returns the last number of a text without leading zeros, as in "CHK-001042"; it is
+// empty if that has fewer than three digits.
+func checkNumber(text string) string {
+	rest := strings.TrimRight(text, "0123456789")
+	if number := strings.TrimLeft(text[len(rest):], "0"); len(text)-len(rest) >= 3 {
+		return number
+	}
+	return ""
+}
+
+// pairChecks finds the rows whose check number ends the reference of an entry. Checks take weeks to
+// clear, and a column of their own leaves no doubt about what the number is.
+func (b *bucket) pairChecks(days int) {
+	q := queues[string]{}
+	for _, it := range b.items {
+		if number := checkNumber(it.reference); number != "" && !it.stated && it.source == "" {
+			q[number] = append(q[number], it)
+		}
+	}
+	for _, l := range b.lines {
+		it := q.take(l.check, addDays(l.date, -days))
+		if it != nil && l.item == nil && daysBetween(l.date, it.day) <= days {
+			pair(l, it, true)
 		}
 	}
 }

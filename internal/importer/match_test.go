@@ -313,3 +313,13 @@ func TestReconcile(t *testing.T) {
 		}
 	}
 }
+
+func TestACheckNumberNamesItsEntry(t *testing.T) {
+	b := newShop(t)
+	b.do(booked(`ref "1042"`, "02-03", -9), booked(`ref "CHK-1043"`, "02-04", -7),
+		booked(`ref "1044"`, "02-04", -5))
+	const file = "Date,Memo,Check number,Amount\n2025-03-14,CHECK,001042,-9\n" +
+		"2025-03-15,CHECK,1043,-7\n2025-03-16,CHECK,1045,-5\n"
+	b.want(file, ofBank, "1 added…2 matched")
+	b.wantBooks("bank -26 sales 21 suspense 5")
+}

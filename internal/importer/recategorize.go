@@ -160,6 +160,9 @@ func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) erro
 		}
 	}
 	c.countCategory(e)
+	if c.file.IsUncategorized(e) {
+		c.unruled.add(e)
+	}
 	c.follow(m, &st, nil)
 	c.moves, c.Moved = append(c.moves, st.String()), c.Moved+1
 	return nil

@@ -120,7 +120,7 @@ func TestRecategorize(t *testing.T) {
 	b, file := newShop(t), march("02,Current interest,1;03,Rent,-119")
 	b.want(file, ofBank+"; match rent -> rent", "2 added")
 	first := b.last
-	b.want(file, moving+`match \brent -> rent`, "0 added, 2 known…1 moved")
+	b.want(file, moving+`match \brent -> rent`, "0 added, 2 known…line 2 is moved back…1 moved")
 	b.want(file, moving+`match \brent -> rent`, "0 moved")
 	b.wantBooks("bank -118 rent 119 suspense -1")
 	b.want(file, moving+"when out -> vat = 19/119, rent; when in -> sales", "2 moved")
