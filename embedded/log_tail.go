@@ -96,7 +96,8 @@ func (l *Ledger) checkArchiveEnd(ctx context.Context) error {
 	if err != nil {
 		if l.log.wal().LastIndex() > 0 {
 			l.warn(fmt.Sprintf("the archive cannot show whether %s is the newest copy of the "+
-				"ledger, and an older one would fork it: %v", l.dir.Path, err))
+				"ledger; unless nothing was archived yet, an older one would fork it: %v",
+				l.dir.Path, err))
 		}
 		return nil
 	}

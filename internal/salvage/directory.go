@@ -36,7 +36,7 @@ func (s *Source) openDirectory(dir *datadir.Directory) error {
 	if err != nil {
 		return err
 	}
-	s.closer = log
+	s.closer, s.had = log, lastUnproven(log)
 	s.read = func(ctx context.Context, want Wanted, to snapshot.Receiver) error {
 		for _, d := range log.Damage() {
 			s.warnf("%s", d)
@@ -50,6 +50,20 @@ func (s *Source) openDirectory(dir *datadir.Directory) error {
 		return showLog(ctx, log, want, to)
 	}
 	return nil
+}
+
+// lastUnproven returns the last entry of a log whose bytes or whose certificate damage has taken.
+// It may have been acknowledged, so a history that ends before it is not whole.
+func lastUnproven(log *wal.Log) (last juno.Index) {
+	if log.TailLost() {
+		return log.LastIndex() + 1
+	}
+	for _, g := range walport.Gaps(log) {
+		if g.HasEntries() || g.Kind == juno.RecordProof {
+			last = max(last, g.Last)
+		}
+	}
+	return last
 }
 
 const (

@@ -52,7 +52,7 @@ func (s *splicer) longest(ctx context.Context, sources []*Source) (*Gap, error) 
 		if err := source.Read(ctx, newest, e); err != nil {
 			return nil, err
 		}
-		s.ends, claims = append(s.ends, e), max(claims, source.claims, e.pos.Index)
+		s.ends, claims = append(s.ends, e), max(claims, source.claims, source.had, e.pos.Index)
 	}
 	return s.run(ctx, sources, claims)
 }

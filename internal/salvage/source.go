@@ -38,6 +38,7 @@ type Source struct {
 	read   func(context.Context, Wanted, snapshot.Receiver) error
 	closer io.Closer  // may be nil
 	claims juno.Index // the last entry that the names of an archive's files tell of
+	had    juno.Index // the last entry that a directory may have acknowledged without a proof here
 }
 
 // Wanted reports whether any of the entries first to last, both included, is wanted.
