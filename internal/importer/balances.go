@@ -117,7 +117,7 @@ func (c *checker) compareBalances() error {
 		}
 		g.settleEdges()
 		text, differs := c.compare(g)
-		if differs && c.options.Strict {
+		if differs && (c.options.Strict || g.missing > 0 && g.beginsWithRepeats()) {
 			return errors.New(text)
 		}
 		c.Balances = append(c.Balances, Comparison{differs, text})
@@ -149,8 +149,20 @@ func (c *checker) compare(g *register) (text string, differs bool) {
 		c.likelyCause(g, gaps[since])), true
 }
 
+// beginsWithRepeats reports that the file's opening balance includes the entries which its first
+// rows were taken for. Those rows are then further payments, and must not be dropped.
+func (g *register) beginsWithRepeats() bool {
+	_, others := g.statedOn(g.first)
+	known := g.knownOn[g.first]
+	return known.Sign() != 0 && plus(plus(g.gaps()[0].amount, others), known).Sign() == 0
+}
+
 // likelyCause explains the first of the gaps that last until the end of the file.
 func (c *checker) likelyCause(g *register, first gap) string {
+	if g.beginsWithRepeats() {
+		return "the first rows equal entries that the file's balance includes already, so they " +
+			"are further payments: import a download that has all rows of that day"
+	}
 	for _, d := range c.doubts {
 		if d.register == g && max(d.item.day, addDays(g.first, -1)) == first.day {
 			return fmt.Sprintf("line %d may be booked twice, also as %s", c.lineOf(d.cell),

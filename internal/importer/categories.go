@@ -33,6 +33,8 @@ func (c *checker) countCategory(e *bookfile.Entry) {
 const idleRulesMax = 20
 
 func (c *checker) reportCategories() {
+	c.noteTally(c.corrected, "is not moved, since an entry that was posted by hand has taken its "+
+		"amount from its account", "; --match none moves such rows all the same")
 	c.noteTally(c.unruled, "is moved back out of its category, since no rule fits it",
 		"; if the rules are incomplete, undo this import")
 	all := c.file.Categories()

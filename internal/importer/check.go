@@ -44,8 +44,10 @@ type checker struct {
 	registers    map[flowKey]*register
 	registerList []*register
 	doubts       []doubt
-	distant      tally                // the rows that a name links with a distant entry
-	unruled      tally                // the known rows that lose their category
+	distant      tally // the rows that a name links with a distant entry
+	unruled      tally // the known rows that lose their category
+	corrected    tally // those that a person seems to have moved
+	corrections  corrections
 	suspended    map[string]suspended // by account
 	transferNotes
 }

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -13,6 +14,9 @@ import (
 func (c *checker) decidePairs(g *register) {
 	g.confirmOverlap()
 	g.confirmByBalances()
+	if c.options.Match != matchNone {
+		g.pairLeftovers(c.options.days())
+	}
 	for _, l := range g.lines {
 		switch {
 		case l.item == nil:
@@ -31,6 +35,40 @@ func (c *checker) decidePairs(g *register) {
 			if !l.linked && l.other == "" && l.item.source != "" && !l.item.stated {
 				c.assumed.addCell(l.cell)
 			}
+		}
+	}
+}
+
+// pairLeftovers pairs rows with entries that only the other evidence makes suspect, so that they
+// are reported: one of another download that this one lacks, as when the bank has changed its date,
+// and an earlier one that keeps the books from the bank's balance.
+func (g *register) pairLeftovers(days int) {
+	redated, late, cleared := queues[string]{}, queues[string]{}, g.cleared()
+	differs := false
+	if g.opening != nil {
+		gaps := g.gaps()
+		differs = gaps[len(gaps)-1].amount.Sign() != 0
+	}
+	for _, it := range g.items {
+		switch key := it.amount.String(); {
+		case it.void || it.line != nil:
+		case it.stated && g.first < it.day && it.day < g.last:
+			redated[key] = append(redated[key], it)
+		case !it.stated && differs && !cleared(it):
+			late[key] = append(late[key], it)
+		}
+	}
+	lines := slices.DeleteFunc(slices.Clone(g.lines), func(l *line) bool { return l.item != nil })
+	slices.SortStableFunc(lines, func(a, b *line) int { return cmp.Compare(a.date, b.date) })
+	for _, l := range lines {
+		key := l.amount.String()
+		near := redated.take(key, addDays(l.date, -days))
+		earlier := late.take(key, addDays(l.date, -namedDaysMax))
+		switch {
+		case near != nil && daysBetween(l.date, near.day) <= days:
+			pair(l, near, false)
+		case earlier != nil && earlier.day < l.date:
+			pair(l, earlier, false)
 		}
 	}
 }

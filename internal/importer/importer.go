@@ -195,7 +195,7 @@ func newChecker(
 		registers:  map[flowKey]*register{}, suspended: map[string]suspended{},
 	}
 	if o.Recategorize {
-		c.entryOf = map[int]usedAt{}
+		c.entryOf, c.corrections = map[int]usedAt{}, corrections{}
 	}
 	if err := c.books.load(); err != nil {
 		return nil, err

@@ -56,6 +56,21 @@ func TestMatching(t *testing.T) {
 			{"10,Ann,50,50", "", "0 added, 1 known…1 matched…books agree"},
 			{"10,Ann,50,50;11,Ann,50,100", "", "1 added, 1 known…0 matched…books agree"},
 		}, "bank 100 sales -50 suspense -50"},
+		"a row that the bank has given another date is reported": {[]step{
+			{"01,A,-1;02,Fuel,-20", "", "2 added"},
+			{"01,A,-1;04,Fuel,-20;05,B,-2", "; strict", "line 3 may be entry"},
+			{"01,A,-1;04,Fuel,-20;05,B,-2", "; match all", "1 added, 2 known…1 matched"},
+		}, "bank -23 suspense 23"},
+		"a payment that clears late is reported": {[]step{
+			{booked(`ref "p"`, "02-20", -5)},
+			{"01,Pay,20,20;02,Rent,-5,15", "", "line 3 may be booked twice"},
+		}, "bank 10 sales 5 suspense -15"},
+		"a payment that repeats the last one of a download is not dropped": {[]step{
+			{"01,Pay,100,100;02,ATM,-20,80", "", "2 added"},
+			{"02,ATM,-20,60;03,X,-5,55", "", "has all rows of that day"},
+			{"02,ATM,-20,80;02,ATM,-20,60;03,X,-5,55", "", "2 added…books agree"},
+			{"02,ATM,-20,60;03,X,-5,55", "", "0 added…books agree"},
+		}, "bank 55 suspense -55"},
 		"the text names the entry": {[]step{
 			{booked(`ref "INV-18"`, "02-09", 50)},
 			{booked(`ref "INV-17"`, "02-10", 50)},

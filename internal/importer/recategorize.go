@@ -144,6 +144,12 @@ func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) erro
 		c.transferNotes = notes
 		return nil
 	}
+	for i := range postings {
+		if it, err := c.takeCorrection(s, &postings[i]); it != nil || err != nil {
+			c.corrected.add(e)
+			return err
+		}
+	}
 	if err := c.refuseSecondTransfer(e, s); err != nil {
 		return err
 	}

@@ -21,6 +21,8 @@ type register struct {
 	lastStated  bool                 // the file dates its closing balance
 	missing     int                  // rows
 	missingOn   map[journal.Date]int // before any is matched
+	// knownOn has the sums of the known rows, by day.
+	knownOn map[journal.Date]juno.Amount
 
 	from  journal.Date // the first day that is read of the books
 	start juno.Amount  // their balance before it
@@ -124,6 +126,7 @@ func (c *checker) registerOf(account, currency string) *register {
 		g = &register{
 			flowKey: flowKey{strings.Clone(account), strings.Clone(currency)}, first: lastDate,
 			settled: map[journal.Date]juno.Amount{}, missingOn: map[journal.Date]int{},
+			knownOn: map[journal.Date]juno.Amount{},
 		}
 		c.registers[g.flowKey], c.registerList = g, append(c.registerList, g)
 	}
@@ -152,6 +155,7 @@ func (c *checker) readRegisters() error {
 		}
 		if c.known[n] {
 			g.settled[date] = minus(g.settled[date], amount)
+			g.knownOn[date] = plus(g.knownOn[date], amount)
 		} else {
 			g.missing++
 			g.missingOn[date]++

@@ -214,3 +214,22 @@ func TestMovesAreUndoneNewestFirst(t *testing.T) {
 	b.undo(first, "1 reversed")
 	b.wantBooks("bank -20 suspense 20")
 }
+
+func TestARowThatWasMovedByHandIsNotMovedAgain(t *testing.T) {
+	const byHand = `Post ref "%s" date 2025-03-09 debit "suspense" 20 USD, credit "sales" 20 USD`
+	b, file := newShop(t), march("02,Ann,20;03,Bob,20")
+	b.want(file, ofBank, "2 added")
+	b.do(fmt.Sprintf(byHand, "a"), fmt.Sprintf(byHand, "b"), `Reverse "b" date 2025-03-09`)
+	const moving = ofBank + "; recategorize; when in -> sales"
+	b.want(file, moving, "line 2 is not moved…1 moved")
+	b.want(file, moving, "0 moved")
+	b.wantBooks("bank 40 sales -40")
+}
+
+func TestAJournalEntryWithAnotherAmountIsReported(t *testing.T) {
+	const entry = "2025-03-01 %s\n  sales  %d.00 USD\n  assets:bank\n"
+	b := newShop(t)
+	b.want(fmt.Sprintf(entry, "Rent", 400), "", "1 added")
+	b.want(fmt.Sprintf(entry, "Rent", 410), "strict", "line 1 may be entry")
+	b.want(fmt.Sprintf(entry, "Tea", 3), "strict", "1 added")
+}
