@@ -4,7 +4,7 @@
 //
 //	c, err := client.Connect(ctx, "books", client.Options{})
 //	defer c.Close()
-//	outcomes, err := c.Submit(ctx, []string{"transfer(a->b, 1%1)"}, juno.Single, nil)
+//	outcome, err := c.Post(ctx, juno.JournalEntry{Reference: "order-17", Postings: postings})
 //	rows, err := c.Query(ctx, juno.Query{Text: "SELECT * FROM accounts"}, client.Quorum)
 //
 // [Connect] reads a client's directory (package datadir): the genesis of the ledger, which names it

@@ -4,8 +4,7 @@
 //	ledger, err := embedded.Open("books", embedded.Options{})
 //	defer ledger.Close()
 //	client, err := ledger.Client("operator")
-//	texts := []string{"transfer(a->b, 1%1)"}
-//	outcomes, err := client.Submit(ctx, texts, juno.Single, nil)
+//	outcome, err := client.Post(ctx, juno.JournalEntry{Reference: "order-17", Postings: postings})
 //	rows, err := ledger.Query(ctx, juno.Query{Text: "SELECT * FROM accounts AS OF 12"})
 //
 // The package connects the other packages, so a program that embeds Juno and the juno command run

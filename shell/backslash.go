@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"juno"
 )
@@ -151,7 +153,7 @@ func settings() []*backslashCommand {
 		},
 		{
 			name: "request", usage: "[N]", most: 1, run: (*session).setRequest,
-			help: "set the next request number, for idempotent retry",
+			help: "set the next request number; see docs/RETRIES.md",
 		},
 		{
 			name: "places", usage: "[on|off]", most: 1, argument: argumentWord, words: onOff,
@@ -267,10 +269,10 @@ func (s *session) help(context.Context, []string) error {
 	}
 	st := out.look.style
 	fmt.Fprintf(out, "%s\n", st.bold("Ledger commands, one per line"))
-	for _, v := range verbs {
-		fmt.Fprintf(out, "  %-*s  %s\n", helpColumns+4, v.example, v.help)
+	for _, v := range taughtVerbs {
+		helpLine(out, helpColumns+4, v.example, v.help)
 	}
-	fmt.Fprintln(out)
+	fmt.Fprint(out, "  docs/PROTOTYPE.md has the 2016 prototype's commands, and load tests.\n\n")
 	fmt.Fprintf(out, "%s\n%s\n", st.bold("SQL, on one or more lines, ending with a semicolon"),
 		helpSQL)
 	fmt.Fprintf(out, "%s\n", st.bold("Shell"))
@@ -278,21 +280,26 @@ func (s *session) help(context.Context, []string) error {
 		if !b.where.offers(s.ledger) {
 			continue
 		}
-		head := `\` + strings.TrimSpace(b.name+" "+b.usage)
-		if len(head) > helpColumns {
-			fmt.Fprintf(out, "  %s\n  %-*s  %s\n", head, helpColumns, "", b.help)
-			continue
-		}
-		fmt.Fprintf(out, "  %-*s  %s\n", helpColumns, head, b.help)
+		helpLine(out, helpColumns, `\`+strings.TrimSpace(b.name+" "+b.usage), b.help)
 	}
 	return errors.Join(out.Flush(), out.close())
+}
+
+// helpLine prints a head and its explanation, which goes below a head that is too wide.
+func helpLine(out io.Writer, width int, head, help string) {
+	if utf8.RuneCountInString(head) > width {
+		fmt.Fprintf(out, "  %s\n", head)
+		head = ""
+	}
+	fmt.Fprintf(out, "  %-*s  %s\n", width, head, help)
 }
 
 // helpColumns is where the explanations begin.
 const helpColumns = 28
 
 const helpSQL = `  SELECT name, balance FROM accounts;
-  INSERT INTO transfers (source, target, amount, currency) VALUES ('A', 'B', 12.50, 'USD');
+  INSERT INTO transfers (reference, source, target, amount, currency)
+    VALUES ('inv-17', 'A', 'B', 12.50, 'USD');
   BEGIN;   then commands and SQL, which apply together at COMMIT; or not at all after ROLLBACK;
   SELECT balance FROM accounts AS OF 1200 WHERE name = 'A';
   SELECT * FROM accounts AS OF TIMESTAMP '2026-03-31 23:59:59';

@@ -96,14 +96,18 @@ func (c completion) list(width int) string {
 // verb is a command of the ledger: how it begins, an example, and what it does.
 type verb struct{ begins, example, help string }
 
-// verbs are what \? shows, Tab completes, and a text is compared with that is no command.
-var verbs = []verb{
-	{"CreateAccount ", "CreateAccount alice", "create an account, owned by the signer"},
+// verbs are what Tab completes, and what a text is compared with that is no command.
+var verbs = slices.Concat(taughtVerbs, prototypeVerbs)
+
+// taughtVerbs are what \? shows.
+var taughtVerbs = []verb{
 	{"CreateCurrency ", "CreateCurrency USD 2", "create a currency with 2 decimal places"},
+	{"Open ", `Open "cash" kind asset`, "an account; also owner, floor, ceiling, tag"},
+	{
+		"Post ", `Post ref "inv-17" debit "a" 12.50 USD, credit "b" 12.50 USD`,
+		"pay; sent again with that ref, it is applied once",
+	},
 	{"AdjustAccount ", "AdjustAccount alice 100 USD", "issue money; -100 USD redeems it"},
-	{"transfer(", "transfer(alice->bob, 12.50 USD)", "move money; a->b->c is a route"},
-	{"Open ", `Open "bank" kind asset`, "also owner, floor, ceiling, currencies, tag"},
-	{"Post ", `Post debit "a" 5 USD, credit …`, "a journal entry; before it ref, date, memo, tag"},
 	{"Reverse ", `Reverse "inv-17"`, "undo an entry; with amount, a part of it"},
 	{"Capture ", `Capture "r" amount 5 USD`, "post all or part of a Post … pending"},
 	{"Adjust ", `Adjust "r" for 7 days`, "change its amount or deadline"},
@@ -117,10 +121,16 @@ var verbs = []verb{
 	{"SetScope ", `SetScope "bob" "bob" "shared"`, "limit a client to some accounts"},
 	{"Group ", `Group { Open "a"; Post … }`, "several journal commands, atomically"},
 	{"(", `(transfer! "bob" "eve" "USD" 5)`, "a Hopper program, on one or more lines"},
-	{"ObserveAccount ", "ObserveAccount alice", "read its balances, and log the read"},
-	{"ObserveAccounts", "ObserveAccounts", "the same for all accounts"},
-	{"batch test:", "batch test:8000 COMMAND", "send a command 8000 times, signed in batches"},
-	{"many test:", "many test:8000 COMMAND", "the same, each signed individually"},
+}
+
+// prototypeVerbs have no reference, so the help only names their page.
+var prototypeVerbs = []verb{
+	{begins: "CreateAccount ", example: "CreateAccount alice"},
+	{begins: "transfer(", example: "transfer(alice->bob, 12.50 USD)"},
+	{begins: "ObserveAccount ", example: "ObserveAccount alice"},
+	{begins: "ObserveAccounts", example: "ObserveAccounts"},
+	{begins: "batch test:", example: "batch test:8000 COMMAND"},
+	{begins: "many test:", example: "many test:8000 COMMAND"},
 }
 
 // keywords begin SQL or stand in it.

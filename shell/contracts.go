@@ -99,7 +99,7 @@ func (s *session) gas(ctx context.Context, args []string) error {
 	client := s.ledger.Identity().Client
 	switch {
 	case args[0] == "":
-		return errors.New(`usage: \gas command, as \gas transfer(alice->bob, 5 USD)`)
+		return errors.New(`usage: \gas command, as \gas Post debit "a" 5 USD, credit "b" 5 USD`)
 	case client == "":
 		return errors.New("this shell has no key; EXPLAIN CALL command AS client says for whom")
 	}

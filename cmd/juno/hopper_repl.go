@@ -197,7 +197,7 @@ func (r *repl) answer(ctx context.Context, text string) bool {
 	}
 	if r.pending == "" && forShell(text) {
 		r.refuse(errors.New("here are programs only, in parentheses: SQL, and commands such as " +
-			"transfer(a->b, 5 USD), are for juno shell"))
+			"Open and Post, are for juno shell"))
 		return true
 	}
 	text = strings.TrimPrefix(r.pending+"\n"+text, "\n")

@@ -21,7 +21,7 @@ var initVerb = cli.Verb{
 	Summary: "create a ledger or a cluster",
 	Args:    "DIR",
 	Help: `  juno init books --clients alice,bob
-  juno shell books
+  juno shell books --as alice
 
   juno init books --clients alice,bob --with hold,escrow
 
@@ -32,7 +32,7 @@ var initVerb = cli.Verb{
   juno init ledger --member ann.node.pub --member ann.admin.pub … --threshold 3
 
 The first client is an operator: it may issue money and create currencies. --open disables
-authorization checks: any client may debit any account, and a transfer creates missing accounts.
+authorization checks: any client may debit any account, and a payment creates missing accounts.
 
 With --nodes, books holds the genesis, the client and administrator keys, and one self-contained
 directory per node. Administrators change the membership and halt the ledger. --transport is written
@@ -122,9 +122,17 @@ func initAlone(
 			return err
 		}
 	}
-	fmt.Fprintf(c.Out, "next: juno shell %s\n", dir.Path)
+	fmt.Fprintf(c.Out, "next: juno shell %s --as %s\n%s", dir.Path, o.Clients[0], firstPayment)
 	return nil
 }
+
+// firstPayment is what the operator of a new ledger can type.
+const firstPayment = `a first payment there:
+  CreateCurrency USD 2
+  Open "cash" kind asset floor none
+  Open "sales" kind income
+  Post ref "sale-1" debit "cash" 12.50 USD, credit "sales" 12.50 USD
+`
 
 // sayKeys says what was made, and where its secrets are.
 func sayKeys(c cli.Console, dir *datadir.Directory) error {
@@ -177,7 +185,8 @@ func initCluster(c cli.Console, path string, n int, listen string, o datadir.Opt
 	for i, m := range g.Voters {
 		fmt.Fprintf(c.Out, "%s at %s: juno server %s\n", m.ID, m.Address, places[i].Path)
 	}
-	fmt.Fprintf(c.Out, "next: start them, then juno shell --connect %s\n", path)
+	fmt.Fprintf(c.Out, "next: start them, then juno shell --connect %s --as %s\n%s", path,
+		o.Clients[0], firstPayment)
 	return nil
 }
 

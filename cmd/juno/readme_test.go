@@ -41,6 +41,16 @@ func TestPendingSession(t *testing.T) {
 	typeHere(t, filepath.Join("..", "..", "docs", "PENDING.md"))
 }
 
+// TestRetriesSession does so with the page on retries.
+func TestRetriesSession(t *testing.T) {
+	typeHere(t, filepath.Join("..", "..", "docs", "RETRIES.md"))
+}
+
+// TestPrototypeSession does so with the commands of the prototype.
+func TestPrototypeSession(t *testing.T) {
+	typeHere(t, filepath.Join("..", "..", "docs", "PROTOTYPE.md"))
+}
+
 // TestPrivacySession does so with the page on limited readers.
 func TestPrivacySession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "PRIVACY.md"))

@@ -19,12 +19,15 @@ var shellVerb = cli.Verb{
 	Name:    "shell",
 	Summary: "run commands, SQL and \\ commands",
 	Help: `  juno shell books
-  juno shell books -c 'transfer(a->b, 1%1)' -c 'SELECT * FROM accounts'
+  juno shell books --as alice \
+      -c 'Post ref "rent-1" debit "alice" 12.50 USD, credit "bob" 12.50 USD'
   juno shell books --format json -f report.sql
   juno shell --connect books --as alice
   juno shell books --arg who=alice --arg at:index=6 \
       -c 'SELECT balance FROM accounts AS OF :at WHERE name = :who'
-  juno shell books --request 1001 -c 'transfer(a->b, 1%1)'
+
+Exit code 4 means that the outcome of a command is unknown. Send it again with the same reference
+(ref): it is applied once. See docs/RETRIES.md, which also explains --request.
 
 --arg binds a SQL parameter: NAME=VALUE for :name, 1=VALUE for the first ? or ?1. Values are text,
 unless NAME:KIND=VALUE gives another type: int, amount, bool, index, time, bytes, real or null.
@@ -35,9 +38,6 @@ COMMIT, they are discarded and the exit code is 1.
 --cosign bob adds bob's signature, for commands that need several. If his key is elsewhere, write
 the command to a file with --sign-only FILE. He signs it with --with FILE and the same text after
 -c, and the original sender submits it with --with FILE.
-
---request numbers the commands from the given number, which makes retries idempotent. A command that
-already executed under its number returns its first result and does not execute again.
 `,
 	Args:  "[DIR]",
 	Setup: setupShell,

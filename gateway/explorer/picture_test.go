@@ -57,7 +57,7 @@ func TestBrowserPicture(t *testing.T) {
 		}
 		s.pass(24 * time.Hour)
 	}
-	b.look(look{width: 1200, height: 1000, theme: "light"})
+	b.look(look{width: 1460, height: 1000, theme: "light"})
 	b.open(s.URL + "/income-statement?moment=2026-10-31")
 	b.await(`document.querySelector("canvas") !== null`)
 	picture, err := chromedp.Run(b.ctx, chromedp.CaptureScreenshot())
