@@ -1,0 +1,91 @@
+"""An example: a wallet service with authorization, capture, refund and a proven statement.
+
+    python3 wallet.py GATEWAY_URL OPERATOR_KEY_FILE LEDGER_HASH
+
+Every payment takes its reference from the caller. After juno.Unknown or a crash, the caller
+repeats the call, and the ledger applies it once. So the service keeps no state of its own.
+"""
+
+import sys
+from decimal import Decimal
+from fractions import Fraction
+
+import juno
+from juno import credit, debit
+
+USD = "USD"
+STATEMENT = "SELECT line, reference, debit, credit, book_balance FROM account_statement(?)"
+
+
+class Declined(Exception):
+    """The ledger refused, and nothing changed. The arguments are its code and message."""
+
+
+def applied(outcome: juno.Outcome) -> None:
+    if outcome["status"] != "applied":
+        raise Declined(outcome["code"], outcome["message"])
+
+
+class Wallets:
+    """Customers' money. Names and references are ids, because the ledger can erase nothing."""
+
+    def __init__(self, ledger: juno.Ledger) -> None:
+        self.ledger = ledger
+        applied(ledger.call("Group ref 'setup' { Open 'bank' kind asset floor none }"))
+
+    def open(self, wallet: str) -> None:
+        text = "Group ref ? { Open ? kind liability }"
+        applied(self.ledger.call(text, f"open:{wallet}", wallet))
+
+    def deposit(self, reference: str, wallet: str, amount: Decimal) -> None:
+        postings = [debit("bank", amount, USD), credit(wallet, amount, USD)]
+        applied(self.ledger.post(postings, reference=reference))
+
+    def authorize(self, reference: str, payer: str, payee: str, amount: Decimal) -> None:
+        """Reserves the amount. The ledger releases it after a week, unless it is captured."""
+        postings = [debit(payer, amount, USD), credit(payee, amount, USD)]
+        applied(self.ledger.post_pending(postings, reference=reference, duration="7 days"))
+
+    def capture(self, reference: str, authorization: str, amount: Decimal) -> None:
+        """Pays at most what was authorized, and releases the rest."""
+        applied(
+            self.ledger.capture(authorization, reference=reference, amount=amount, currency=USD)
+        )
+
+    def refund(self, reference: str, capture: str, amount: Decimal) -> None:
+        """Pays a part back. The refunds of a capture never exceed it."""
+        applied(self.ledger.refund(capture, reference=reference, amount=amount, currency=USD))
+
+    def available(self, wallet: str) -> Decimal | Fraction:
+        return next((b.available or Decimal(0) for b in self.ledger.balances(wallet)), Decimal(0))
+
+    def statement(self, wallet: str) -> bytes:
+        """Returns a receipt, which the customer verifies offline without trusting this service."""
+        return self.ledger.query_receipt(STATEMENT, wallet)
+
+
+def main(url: str, key: str, ledger_hash: str) -> None:
+    pinned = bytes.fromhex(ledger_hash)
+    wallets = Wallets(juno.Ledger(url, key=key, pinned=pinned))
+    customer, shop = "wallet:7f3a", "wallet:c901"
+    wallets.open(customer)
+    wallets.open(shop)
+
+    wallets.deposit("deposit-1", customer, Decimal("100"))
+    wallets.authorize("auth-1", customer, shop, Decimal("60"))
+    print("available:", wallets.available(customer))
+    wallets.capture("capture-1", "auth-1", Decimal("45.50"))
+    wallets.refund("refund-1", "capture-1", Decimal("10"))
+    try:
+        wallets.refund("refund-2", "capture-1", Decimal("40"))
+    except Declined as declined:
+        print("declined:", declined.args[0])
+
+    for row in juno.verify_query(wallets.statement(customer), pinned).rows:
+        print(*(cell or "-" for cell in row))
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 4:
+        sys.exit(__doc__)
+    main(*sys.argv[1:])
