@@ -51,7 +51,7 @@ func (p *Program) manual(w io.Writer) error {
 		{ExitFailed, "Failure, or a refused command."},
 		{ExitUsage, "Usage error."},
 		{ExitVerify, "Verification failed."},
-		{ExitUnknown, "The outcome of a command is unknown; send it again with the same reference."},
+		{ExitUnknown, "The outcome of a command is unknown; retry with the same reference."},
 		{ExitInterrupted, "Interrupted."},
 	} {
 		fmt.Fprintf(&b, ".TP\n.B %d\n%s\n", code.code, code.text)
