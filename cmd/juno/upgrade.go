@@ -170,7 +170,7 @@ func upgradeObstacle(n *client.NodeStatus, rules int) error {
 		return fmt.Errorf("%s does not answer (%w): start it with this release, or remove it",
 			n.Node.ID, n.Err)
 	case n.Report.RulesMax < rules:
-		return fmt.Errorf("%s runs juno %s, which cannot run rules version %d: install this "+
+		return fmt.Errorf("%s runs %s, which cannot run rules version %d: install this "+
 			"release there", n.Node.ID, juno.Clean(n.Report.Version), rules)
 	case n.Report.Halted:
 		return fmt.Errorf("%s is halted, and an upgrade would end that: run juno resume first",
