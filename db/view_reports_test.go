@@ -38,6 +38,17 @@ func engineOf(t *testing.T, w *writer, texts ...string) *sql.Engine {
 
 const sectionTotals = "SELECT section, total FROM "
 
+func TestTheLatestPriceCountsInEitherDirection(t *testing.T) {
+	e := engineOf(t, exporter(), "Price 2022-01-01 USD 0.9 EUR", "Price 2022-06-01 EUR 1.25 USD",
+		"Price 2022-07-01 USD 0.5 EUR", "Price 2022-07-01 EUR 4 USD")
+	const usd = "', 'EUR') WHERE account = 'usd'"
+	checkQueries(t, e, []queryCase{
+		{"SELECT net_debit FROM balances('2022-05-31" + usd, "1800"},
+		{"SELECT net_debit FROM balances('2022-06-30" + usd, "1600"},
+		{"SELECT net_debit FROM balances('2022-07-01" + usd, "1000"},
+	})
+}
+
 func TestReportingCurrency(t *testing.T) {
 	e := engineOf(t, exporter(), "Price 2021-12-03 USD 0.5 EUR", "Price 2021-12-03 USD 0.92 EUR",
 		"Price 2021-12-31 USD 0.90 EUR", "Price 2022-02-01 USD 0.91 EUR",

@@ -53,27 +53,28 @@ func (e *MissingRateError) Error() string {
 	return fmt.Sprintf("no price of %s in %s on or before %s", e.Currency, e.Quote, e.Date)
 }
 
-// value returns what an amount is worth on a day, exactly. As in hledger, the latest price in the
-// reporting currency counts, and only without any the inverse of the latest opposite one.
+// value returns what an amount is worth on a day, exactly. The latest price counts in whichever
+// direction it is quoted; of two on one day, that in the reporting currency.
 func (r *Rates) value(amount *big.Rat, currency string, day journal.Date) (*big.Rat, error) {
 	if currency == r.currency || amount.Sign() == 0 {
 		return amount, nil
 	}
-	if rate := latest(r.direct[currency], day); rate != nil {
-		return rate.Mul(amount, rate), nil
-	}
-	if rate := latest(r.inverse[currency], day); rate != nil {
-		return rate.Quo(amount, rate), nil
+	direct, inverse := latest(r.direct[currency], day), latest(r.inverse[currency], day)
+	switch {
+	case direct != nil && (inverse == nil || direct.Date >= inverse.Date):
+		return new(big.Rat).Mul(amount, direct.Rate.Rat()), nil
+	case inverse != nil:
+		return new(big.Rat).Quo(amount, inverse.Rate.Rat()), nil
 	}
 	return nil, &MissingRateError{currency, r.currency, day}
 }
 
-func latest(prices []journal.Price, day journal.Date) *big.Rat {
+func latest(prices []journal.Price, day journal.Date) *journal.Price {
 	n := sort.Search(len(prices), func(i int) bool { return prices[i].Date > day })
 	if n == 0 {
 		return nil
 	}
-	return prices[n-1].Rate.Rat()
+	return &prices[n-1]
 }
 
 // round rounds a value to the places of the reporting currency, half to even.
