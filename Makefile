@@ -175,7 +175,7 @@ test-other-clients: setup-clients clients/typescript/node_modules clients/datase
 	.ci/test one ./internal/handover -test.run 'TestClients' -clients
 	.ci/test one ./internal/exporter -test.run 'Test(RandomBooks|ConvertedReports)' -clients -seeds 20
 	.ci/test one ./internal/exporter -test.run 'TestAYearOfStatements' -clients
-	.ci/test one ./cmd/juno -test.run 'TestDemoShell' -clients
+	.ci/test one ./cmd/juno -test.run 'Test(DemoShell|ClientsWallet)' -clients
 	.ci/test one ./verify/forge -test.v -test.run 'TestOpinions' -opinions $(RECEIPTS)
 	.ci/test one ./cmd/juno -test.run 'TestScriptsLong/successor' -clients
 
