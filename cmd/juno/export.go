@@ -61,9 +61,9 @@ const sqlBatchRows = 200
 
 // exportCall are the flags of one call.
 type exportCall struct {
-	format, table, asOf string
-	raw                 bool
-	escaper             spreadsheet.Escaper
+	format, table, asOf, zone string
+	raw                       bool
+	escaper                   spreadsheet.Escaper
 }
 
 func setupExport(set *flag.FlagSet) cli.Action {
@@ -71,7 +71,8 @@ func setupExport(set *flag.FlagSet) cli.Action {
 	set.StringVar(&e.format, "format", "csv", "csv, json, sql, parquet, xlsx or ledger")
 	set.StringVar(&e.table, "table", "", "the `table`, as \\d shows it")
 	set.StringVar(&e.asOf, "as-of", "", "export the state after this `index`, at this time "+
-		"(2026-03-31 23:59:59, UTC), or at the end of this day (default: the current state)")
+		"(2026-03-31 23:59:59), or at the end of this day (default: the current state)")
+	set.StringVar(&e.zone, "timezone", "", "the time `zone` of --as-of (default: UTC)")
 	set.BoolVar(&e.raw, "raw", false, "in csv, write exact text, even if it looks like a formula")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		return e.run(ctx, c, words[0], words[1])
@@ -175,11 +176,16 @@ func (e *exportCall) at(ctx context.Context, ledger *embedded.Ledger) (juno.Inde
 	if e.asOf == "" || e.asOf == "0" {
 		return ledger.Head().Index, nil
 	}
-	return momentOf(ctx, ledger, e.asOf)
+	return momentIn(ctx, ledger, e.asOf, e.zone)
 }
 
 // momentOf reads an index, a time or a day, which stands for its end.
 func momentOf(ctx context.Context, ledger backend.Queried, text string) (juno.Index, error) {
+	return momentIn(ctx, ledger, text, "")
+}
+
+// momentIn is momentOf in a time zone.
+func momentIn(ctx context.Context, ledger backend.Queried, text, zone string) (juno.Index, error) {
 	index, err := strconv.ParseUint(text, 10, 64)
 	if err == nil && index > 0 {
 		return juno.Index(index), nil
@@ -189,7 +195,7 @@ func momentOf(ctx context.Context, ledger backend.Queried, text string) (juno.In
 		query = "SELECT index_at(end_of_day(?))"
 	}
 	at, err := backend.OneInteger(ctx, ledger,
-		juno.Query{Text: query, Args: juno.Args(juno.TextValue(text))})
+		juno.Query{Text: query, Args: juno.Args(juno.TextValue(text)), TimeZone: zone})
 	return juno.Index(at), err
 }
 
@@ -273,6 +279,9 @@ func writeSQL(w io.Writer, table string, rows juno.Rows) error {
 	}
 	if n > 0 && err == nil {
 		_, err = fmt.Fprintln(w, ";")
+	}
+	if lacks := query.Wrap(rows).Lacks(); lacks > 0 && err == nil {
+		_, err = fmt.Fprintln(w, "--", shell.LacksText(lacks))
 	}
 	return errors.Join(err, rows.Err())
 }

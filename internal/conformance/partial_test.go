@@ -104,6 +104,10 @@ func TestPartialHistoryIsNeverSilent(t *testing.T) {
 					t.Errorf("export of %s:\n%s%swant\n%s", table, got, notes, want)
 				}
 			}
+			script, _ := exported(t, part, "postings", "--format", "sql")
+			if !strings.Contains(script, "\n-- note: entries 1 to ") {
+				t.Errorf("the SQL export does not say what it lacks:\n%s", script)
+			}
 			wholes := embeddedFronts(t, func(*testing.T) string { return whole })
 			parts := embeddedFronts(t, func(*testing.T) string { return part })
 			for front := range wholes {
@@ -133,9 +137,10 @@ func compareAnswers(t *testing.T, name string, whole, part front, text string) {
 }
 
 // exported returns a table as juno export writes it, and its messages.
-func exported(t *testing.T, dir, table string) (rows, notes string) {
+func exported(t *testing.T, dir, table string, flags ...string) (rows, notes string) {
 	var errs bytes.Buffer
 	cmd := exec.CommandContext(t.Context(), testenv.Juno(t), "export", dir, "-", "--table", table)
+	cmd.Args = append(cmd.Args, flags...)
 	cmd.Stderr = &errs
 	out, err := cmd.Output()
 	if err != nil {
