@@ -67,9 +67,8 @@ const documentBytesMax = 16 << 20
 type sink interface {
 	begin(columns []juno.Column, head juno.Head) error
 	row(values []juno.Value) error
-	// end is told how many rows there were, and the last entry whose rows the answer lacks because
-	// the ledger does not hold them; 0: it is whole.
-	end(count int, lacks juno.Index) error
+	// end is told how many rows there were, and the answer, which now knows what it lacks.
+	end(count int, rows query.Rows) error
 }
 
 // answerRows runs a statement and writes its rows in the form that the caller accepts.
@@ -163,14 +162,21 @@ func copyRows(to sink, rows juno.Rows) error {
 	if err := rows.Err(); err != nil {
 		return err
 	}
-	return to.end(count, query.Wrap(rows).Lacks())
+	return to.end(count, query.Wrap(rows))
 }
 
 // appendEnd appends what ends an answer in JSON.
-func appendEnd(b []byte, count int, lacks juno.Index) []byte {
+func appendEnd(b []byte, count int, rows query.Rows) []byte {
 	b = appendInteger(append(b, `"count":`...), int64(count))
-	if lacks > 0 {
+	if lacks := rows.Lacks(); lacks > 0 {
 		b = appendInteger(append(b, `,"lacks":`...), int64(lacks))
+	}
+	if warnings := rows.Warnings(); len(warnings) > 0 {
+		b = append(b, `,"warnings":[`...)
+		for _, w := range warnings {
+			b = append(appendText(b, w), ',')
+		}
+		b[len(b)-1] = ']'
 	}
 	return append(b, '}', '\n')
 }
@@ -244,8 +250,8 @@ func (s *documentSink) row(values []juno.Value) error {
 	return nil
 }
 
-func (s *documentSink) end(count int, lacks juno.Index) error {
-	s.b = appendEnd(append(s.b, `],`...), count, lacks)
+func (s *documentSink) end(count int, rows query.Rows) error {
+	s.b = appendEnd(append(s.b, `],`...), count, rows)
 	_, err := s.out.Write(s.b)
 	return err
 }
@@ -273,8 +279,8 @@ func (s *lineSink) row(values []juno.Value) error {
 	return s.flush(flushBytes)
 }
 
-func (s *lineSink) end(count int, lacks juno.Index) error {
-	s.b = appendEnd(append(s.b, '{'), count, lacks)
+func (s *lineSink) end(count int, rows query.Rows) error {
+	s.b = appendEnd(append(s.b, '{'), count, rows)
 	return s.flush(0)
 }
 
@@ -329,4 +335,4 @@ func (s *csvSink) row(values []juno.Value) error {
 	return err
 }
 
-func (*csvSink) end(int, juno.Index) error { return nil }
+func (*csvSink) end(int, query.Rows) error { return nil }

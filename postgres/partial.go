@@ -40,5 +40,10 @@ func (r warnedRows) Next() ([]juno.Value, bool) {
 		r.session.notice("WARNING", "01000", fmt.Sprintf(
 			"entries 1 to %d are not held here; the result is without them", r.Lacks()), "")
 	}
+	if !ok && r.Err() == nil {
+		for _, warning := range r.Warnings() {
+			r.session.notice("WARNING", "01000", warning, "")
+		}
+	}
 	return row, ok
 }

@@ -110,6 +110,9 @@ func (s *session) show(rows juno.Rows, f Format, bar *ProgressBar, started time.
 	if lacks := query.Wrap(rows).Lacks(); err == nil && lacks > 0 {
 		s.note(LacksText(lacks))
 	}
+	for _, warning := range query.Wrap(rows).Warnings() {
+		s.note("warning: " + juno.Clean(warning))
+	}
 	return err
 }
 

@@ -63,6 +63,9 @@ func (a *answer) Lacks() juno.Index {
 	return a.run.first - 1
 }
 
+// Warnings implements query.Warned.
+func (a *answer) Warnings() []string { return a.run.doubts.Warnings() }
+
 // guard runs f and makes an error of a panic.
 func (a *answer) guard(f func() error) {
 	defer func() {

@@ -38,7 +38,7 @@ type boundSite struct {
 // beginSites gives a run the environment and the sites of its statement.
 func (r *run) beginSites(p *plan) {
 	r.env = *p.env
-	r.env.Budget, r.env.Now = r, r.time
+	r.env.Budget, r.env.Now, r.env.Doubts = r, r.time, &r.doubts
 	r.env.StatementTime = func() time.Time { return r.statementTime().Time() }
 	r.sites = make([]site, len(p.program.Sites))
 	for i := range r.sites {

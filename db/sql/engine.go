@@ -322,6 +322,9 @@ func (e *Engine) begin(
 	r.low, _ = e.source.Held()
 	r.rebuilding, _ = e.source.(optional.RebuildingSource)
 	r.usesChanges = p.usesChanges
+	for _, text := range p.warnings {
+		r.doubts.Warn(text)
+	}
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {
 		return nil, err
 	}

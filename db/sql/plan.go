@@ -20,16 +20,17 @@ import (
 // forms of the arguments, and not otherwise on their values.
 type plan struct {
 	executable
-	text    string
-	shape   []resolve.Argument
-	explain bool
-	direct  []int            // places of the columns in their table; nil: see direct.go
-	needs   needs            // by those columns
-	pending bool             // it reads uncommitted writes
-	local   bool             // each node has a result of its own
-	rules   uint8            // the rules version that it was made for
-	byRules bool             // under another one it may be wrong
-	takes   []juno.ValueKind // the kinds of the arguments
+	text     string
+	shape    []resolve.Argument
+	explain  bool
+	direct   []int            // places of the columns in their table; nil: see direct.go
+	needs    needs            // by those columns
+	pending  bool             // it reads uncommitted writes
+	local    bool             // each node has a result of its own
+	rules    uint8            // the rules version that it was made for
+	byRules  bool             // under another one it may be wrong
+	takes    []juno.ValueKind // the kinds of the arguments
+	warnings []string         // of every execution
 	// usesChanges is what the function of that name says.
 	usesChanges bool
 	// contracts are those whose tables it reads; nil: none.
@@ -127,6 +128,7 @@ func makePlanWithin(
 		text: text, shape: o.Args, explain: s.Explain, local: s.Local, takes: s.Kinds,
 		tables: named.tables, whole: vector.Whole(s), pending: pending,
 		rules: rules, byRules: s.ByRules, usesChanges: usesChanges(s.Query, theUser),
+		warnings: s.Warnings,
 	}
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {

@@ -112,6 +112,9 @@ func (k *keptRows) Err() error {
 	return k.Partial.Err()
 }
 
+// Warnings implements query.Warned.
+func (k *keptRows) Warnings() []string { return query.Wrap(k.Partial).Warnings() }
+
 // Close implements juno.Rows.
 func (k *keptRows) Close() error {
 	k.rows = nil

@@ -54,6 +54,7 @@ type run struct {
 	accounts accountReads
 
 	env        types.Env
+	doubts     types.Doubts
 	session    *pgcatalog.Session // of a statement of the catalog
 	sites      []site
 	groups     []*group // of aggregates

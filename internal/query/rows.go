@@ -10,6 +10,13 @@ type Partial interface {
 	Lacks() juno.Index
 }
 
+// Warned is an answer that may not mean what it seems to.
+type Warned interface {
+	juno.Rows
+	// Warnings returns one sentence for each doubt. It is complete after the last row.
+	Warnings() []string
+}
+
 // Vouched is an answer that says who stands behind it.
 type Vouched interface {
 	juno.Rows
@@ -21,7 +28,7 @@ type Vouched interface {
 // embedding juno.Rows would hide them.
 type Rows struct{ juno.Rows }
 
-var _, _ = Partial(Rows{}), Vouched(Rows{})
+var _, _, _ = Partial(Rows{}), Warned(Rows{}), Vouched(Rows{})
 
 // Lacks implements Partial.
 func (r Rows) Lacks() juno.Index {
@@ -29,6 +36,14 @@ func (r Rows) Lacks() juno.Index {
 		return p.Lacks()
 	}
 	return 0
+}
+
+// Warnings implements Warned.
+func (r Rows) Warnings() []string {
+	if w, ok := r.Rows.(Warned); ok {
+		return w.Warnings()
+	}
+	return nil
 }
 
 // Vouchers implements Vouched.

@@ -48,7 +48,8 @@ type Fragment struct {
 	conditions []*tree.Expr
 	keys       []*tree.Expr // of GROUP BY, DISTINCT or ORDER BY
 	aggregates []*tree.Expr
-	nodes      int // that were checked
+	nodes      int  // that were checked
+	watched    bool // see witnesses
 
 	output    *tree.Source // the result, as a table
 	rewritten tree.Query
@@ -219,6 +220,9 @@ func (f *Fragment) sorts(keys []*tree.Expr) bool {
 func (f *Fragment) planTop() bool {
 	q := f.query
 	f.Kind, f.keys = Top, f.orderKeys()
+	if len(f.keys) > 0 && isWatched(f.keys[0]) {
+		f.watched, f.keys[0] = true, f.keys[0].Args[0]
+	}
 	// SQLite also computes the results of rows that later ones displace.
 	if !f.supports(f.keys...) || !f.sorts(f.keys) || !f.isFixed(q.Limit) || !f.isFixed(q.Offset) ||
 		!all(f.keys, func(e *tree.Expr) bool { return isOrdered(e.Type) }) ||

@@ -27,12 +27,16 @@ type top struct {
 	size    int
 	best    []candidate
 	next    candidate
+	seen    witnesses
 }
 
 func (w *worker) newTop() *top {
 	t := &top{
 		w: w, order: w.query.Order, columns: uses(w.keys...), safe: all(w.keys, cannotFail),
 		next: candidate{keys: make([]datum, len(w.keys))},
+	}
+	if t.seen.wanted = w.watched; w.watched {
+		t.columns |= 1 << columns.Currency
 	}
 	for _, e := range w.keys {
 		t.keys = append(t.keys, w.newRanking(e))
@@ -103,7 +107,7 @@ func (t *top) Pop() any {
 }
 
 func (t *top) needs(s *columns.Summary) (columns.Set, bool) {
-	if !t.safe || !t.keys[0].counted || len(t.best) < t.size {
+	if !t.safe || !t.keys[0].counted || len(t.best) < t.size || t.seen.mayBeIn(s) {
 		return t.columns, false
 	}
 	// No row of the block comes before this one.
@@ -125,6 +129,7 @@ func (t *top) needs(s *columns.Summary) (columns.Set, bool) {
 
 func (t *top) add(rows []row) {
 	first := &t.keys[0]
+	t.seen.search(first, rows)
 	quick, ints, scale := t.safe && first.isCounted(), t.w.ints[first.column], first.scale()
 	flip := -int64(oneIf(t.order[0].Descending)) // which reverses the order of integers
 	for i := 0; i < len(rows); i++ {
@@ -168,6 +173,9 @@ func (t *top) set(to, from *candidate) {
 }
 
 func (t *top) merge(other sink) {
+	for _, w := range other.(*top).seen.rows {
+		t.seen.add(w)
+	}
 	for _, c := range other.(*top).best {
 		t.offer(&c)
 	}
@@ -183,6 +191,7 @@ func (t *top) result() Result {
 		positions[i] = t.best[i].position
 	}
 	positions = positions[:min(len(positions), t.size-1)]
+	positions = append(positions, t.seen.positions()...)
 	slices.Sort(positions)
 	reader := t.w.scan.NewReader()
 	defer reader.Close()

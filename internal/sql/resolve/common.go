@@ -105,7 +105,11 @@ func (r *resolver) caseExpr(e *parse.Expr, sc *scope) value {
 		branches[len(e.Thens)] = r.expr(e.Else, sc)
 	}
 	r.refuseSets(sc, before, e.Start, "CASE")
-	return r.choice(conditions, branches)
+	v := r.choice(conditions, branches)
+	if e.Base != nil && hasCurrency(conditions[0]) {
+		r.noteAmounts(v, conditions)
+	}
+	return v
 }
 
 // refuseSets refuses set-returning calls in a construct that may skip them.
@@ -161,7 +165,7 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 	args := r.list(e.Args, sc)
 	switch name {
 	case "nullif":
-		return r.nullIf(e.Start, args[0], args[1]), true
+		return r.noteAmounts(r.nullIf(e.Start, args[0], args[1]), args), true
 	case "iif", "if":
 		var conditions, branches []value
 		for ; len(args) > 1; args = args[2:] {
@@ -189,7 +193,8 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 	if name == "min" || name == "max" {
 		flags = 0
 	}
-	return v.with(r.scalar(name, f, flags, v.Type, e.Start, args...).Expr), true
+	v = v.with(r.scalar(name, f, flags, v.Type, e.Start, args...).Expr)
+	return r.noteAmounts(v, args), true
 }
 
 // extremum returns GREATEST for a positive sign, and LEAST for a negative one.

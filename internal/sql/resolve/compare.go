@@ -149,6 +149,7 @@ func (r *resolver) compare(operator string, at int, a, b value) value {
 // constants and parameters rather than columns, so that scans can use the comparison.
 func (r *resolver) unifyCompared(operator string, at int, values []value) {
 	r.inferIndexes(values...)
+	r.noteNamed(values...)
 	r.adaptCompared(values)
 	if r.LooseTypes {
 		r.noteCompared(values)

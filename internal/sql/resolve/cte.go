@@ -114,10 +114,9 @@ func (e *cte) assume(r *resolver, rel *relation) {
 	if rel.pending() {
 		r.unifyAll(rel)
 	}
-	e.assumed = &relation{query: &tree.Query{}, recursive: true}
+	e.assumed = &relation{query: &tree.Query{}, recursive: true, assumes: e}
 	for _, o := range rel.outputs {
 		o.value = r.typed(o.value)
-		o.currency = nil
 		e.assumed.outputs = append(e.assumed.outputs, o)
 	}
 	r.settled(e.assumed)

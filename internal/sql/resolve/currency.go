@@ -156,9 +156,10 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 			e := clone(call)
 			e.Type, e.Args[0], e.Args = types.Text, of, e.Args[:min(len(e.Args), 2)]
 			return r.repeat(e)
-		case call.Window == nil && sc.bare:
-			// another min or max would change the row of the columns
-			return nil
+		case call.Window == nil && sc.bare: // another min or max would change the row of columns
+			all := apply(groupCurrency, types.Text, -1, r.unlessZero(arg))
+			all.Aggregate = &tree.Aggregate{Filter: call.Aggregate.Filter}
+			return r.repeat(all.Expr)
 		}
 		extremum := func(name string) value {
 			v := r.invoke(name, -1, plain(of))
@@ -175,10 +176,28 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 	})
 }
 
-// resultCurrency returns the currency of a result of a SELECT as another result, or nil.
+// groupCurrency is the currency of a group, which may be types.MixedCurrency.
+var groupCurrency = &types.Signature{
+	Name: "currency of all", Args: []types.Type{types.Text}, Result: types.Text,
+	Aggregate: func() types.Aggregator { return new(allCurrencies) },
+}
+
+type allCurrencies struct{ so types.Value }
+
+// Step implements types.Aggregator.
+func (a *allCurrencies) Step(_ *types.Call, args []types.Value) error {
+	a.so = bothCurrencies(a.so, args[0])
+	return nil
+}
+
+// Result implements types.Aggregator.
+func (a *allCurrencies) Result(*types.Call) (types.Value, error) { return a.so, nil }
+
+// resultCurrency returns the currency of a result of a SELECT as another result, or nil. A key of
+// GROUP BY has that of some row of its group.
 func (r *resolver) resultCurrency(rel *relation, i int) *tree.Expr {
 	e := rel.outputs[i].currency.get()
-	if e == nil || !r.isGrouped(rel.scope, e) {
+	if e == nil || rel.scope.hasSets && !r.isGrouped(rel.scope, e) {
 		return nil
 	}
 	return r.keyed(rel.scope, r.repeat(e))
@@ -223,6 +242,8 @@ func (r *resolver) carry(rel *relation, i int) int {
 		len(rel.query.Columns) < ColumnsMax {
 		n = len(rel.query.Columns)
 		r.extend(rel, i)
+	} else if n < 0 {
+		r.dropped = append(r.dropped, dropped{rel, i})
 	}
 	if rel.carried == nil {
 		rel.carried = map[int]int{}

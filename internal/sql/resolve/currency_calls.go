@@ -19,6 +19,9 @@ func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 		return once(func() *tree.Expr {
 			return apply(balanceCurrency, types.Text, -1, args...).Expr
 		})
+	case (name == "min" || name == "max") && len(args) > 1:
+		r.noteAmounts(plain(call), args)
+		return r.extremeCurrency(args)
 	case len(args) != 2:
 	case name == "*", name == "mul", name == "/", name == "div":
 		for i, a := range args {
@@ -27,12 +30,11 @@ func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 				return a.currency
 			}
 		}
-	case name == "min", name == "max":
-		return r.extremeCurrency(args)
 	case name == "%", name == "mod":
 		return args[0].currency
 	case name == "+", name == "-", name == "add", name == "sub":
 		if args[0].currency != nil && args[1].currency != nil {
+			r.noteAmounts(plain(call), args)
 			return once(func() *tree.Expr { return r.additionCurrency(args) })
 		}
 	}
@@ -137,24 +139,37 @@ func (r *resolver) unlessZero(v value) value {
 	}, 0, types.Text, -1, v, plain(of))
 }
 
-// additionCurrency returns the currency of a + b or a - b, which may be types.MixedCurrency.
+// additionCurrency returns the currency of a sum of values, which may be types.MixedCurrency.
 func (r *resolver) additionCurrency(args []value) *tree.Expr {
 	only, several := r.onlyCurrency(args)
 	if !several {
 		return only
 	}
 	both := func(_ *types.Call, args []types.Value) (types.Value, error) {
-		switch a, b := args[0].Text, args[1].Text; {
-		case b == "", a == b, types.IsMixedCurrency(a):
-			return args[0], nil
-		case a == "", types.IsMixedCurrency(b):
-			return args[1], nil
-		default:
-			return types.Str(types.MixedCurrency(a, b)), nil
+		return bothCurrencies(args[0], args[1]), nil
+	}
+	var terms []value
+	for _, v := range args {
+		if v.currency.get() != nil {
+			terms = append(terms, r.unlessZero(v))
 		}
 	}
-	return r.scalar(bothName, both, types.TakesNull, types.Text, -1,
-		r.unlessZero(args[0]), r.unlessZero(args[1])).Expr
+	for ; len(terms) > 1; terms = terms[2:] { // pair by pair, so that the tree stays shallow
+		terms = append(terms,
+			r.scalar(bothName, both, types.TakesNull, types.Text, -1, terms[0], terms[1]))
+	}
+	return terms[0].Expr
+}
+
+func bothCurrencies(x, y types.Value) types.Value {
+	switch a, b := x.Text, y.Text; {
+	case b == "", a == b, types.IsMixedCurrency(a):
+		return x
+	case a == "", types.IsMixedCurrency(b):
+		return y
+	default:
+		return types.Str(types.MixedCurrency(a, b))
+	}
 }
 
 // checkAdditions makes the result columns of a statement fail if they add different currencies.
@@ -173,6 +188,9 @@ func (r *resolver) checkAdditions(rel *relation) {
 		} else if isCallOf(of, bothName) {
 			s.Results[i] = r.scalar("checked addition", refuseMixed, types.TakesNull, e.Type,
 				e.Offset, plain(e), plain(of)).Expr
+		}
+		if s.Results[i] != e {
+			delete(r.meetings, e)
 		}
 	}
 }

@@ -78,17 +78,9 @@ func (r *resolver) compareSign(a, b value, sc *scope) {
 	})
 }
 
-// noteAmounts notes a comparison of two values that both have a currency.
-func (r *resolver) noteAmounts(comparison value, pair []value) value {
-	if hasCurrency(pair[0]) && hasCurrency(pair[1]) {
-		r.compared[comparison.Expr] = pair
-	}
-	return comparison
-}
-
 // mixedIn returns the currency of both sides of a comparison, or nil if they cannot differ.
 func (r *resolver) mixedIn(e *tree.Expr) *tree.Expr {
-	if pair := r.compared[e]; pair != nil {
+	if pair := r.meetings[e].amounts; pair != nil && e.Op == tree.OpCompare {
 		if of := r.additionCurrency(pair); isCallOf(of, bothName) {
 			return r.repeat(of)
 		}
@@ -101,12 +93,13 @@ func (r *resolver) mixedIn(e *tree.Expr) *tree.Expr {
 // condition. Conditions that read both currencies are taken to mean what they say.
 func (r *resolver) checkComparisons(rel *relation) {
 	s := rel.query.Select
-	if s == nil || len(r.compared) == 0 {
+	if s == nil || len(r.meetings) == 0 {
 		return
 	}
 	for i, e := range s.Results {
 		if of := r.mixedIn(e); of != nil && !s.Distinct && r.isGrouped(rel.scope, of) {
 			s.Results[i] = r.refusingMixed(plain(e), r.keyed(rel.scope, of)).Expr
+			delete(r.meetings, e)
 		}
 	}
 	conditions := conjuncts(nil, s.Where)
@@ -124,9 +117,10 @@ func (r *resolver) checkComparisons(rel *relation) {
 	}
 	for _, c := range conditions {
 		of := r.mixedIn(c.Expr)
-		if of == nil || !slices.ContainsFunc(r.compared[c.Expr], unread) {
+		if of == nil || !slices.ContainsFunc(r.meetings[c.Expr].amounts, unread) {
 			continue
 		}
+		delete(r.meetings, c.Expr)
 		passed := r.refusingMixed(boolean(true, c.Offset), of)
 		guard := node(tree.OpCase, types.Bool, -1, r.again(all), passed, boolean(true, -1))
 		s.Where = junction(tree.OpAnd, -1, append(conjuncts(nil, s.Where), guard)...).Expr
@@ -159,8 +153,8 @@ func (r *resolver) refusingMixed(v value, of *tree.Expr) value {
 
 // extremeCurrency returns the currency of greatest or least, which is mixed if the arguments' are.
 func (r *resolver) extremeCurrency(args []value) currency {
-	if len(args) != 2 || !hasCurrency(args[0]) || !hasCurrency(args[1]) {
-		return r.anyCurrency(args)
+	if !slices.ContainsFunc(args, hasCurrency) {
+		return nil
 	}
 	return once(func() *tree.Expr { return r.additionCurrency(args) })
 }

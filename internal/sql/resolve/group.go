@@ -200,6 +200,18 @@ func (r *resolver) checkGroups(rel *relation) {
 	for i := range q.Select.DistinctOn {
 		r.checkGrouped(sc, &q.Select.DistinctOn[i], true)
 	}
+	sc.bare = !strict && (sc.bare || len(sc.extrema) > 0) && r.mayReadRow(rel)
+}
+
+// mayReadRow reports whether a grouped query may read a column of some row of each group.
+func (r *resolver) mayReadRow(rel *relation) bool {
+	reads := func(e *tree.Expr) bool {
+		return e != nil && (r.ungrouped(rel.scope, e) != nil ||
+			r.contains(e, func(e *tree.Expr) bool { return e.Query != nil || e.Window != nil }))
+	}
+	return reads(rel.query.Select.Having) ||
+		slices.ContainsFunc(rel.outputs, func(o output) bool { return reads(o.Expr) }) ||
+		slices.ContainsFunc(rel.query.Order, func(o tree.Order) bool { return reads(o.Expr) })
 }
 
 func (r *resolver) checkGrouped(sc *scope, e **tree.Expr, strict bool) {
@@ -305,6 +317,7 @@ func (r *resolver) keyed(sc *scope, e *tree.Expr) *tree.Expr {
 	})
 	r.visit(e.Offset, 1)
 	c := clone(e)
+	r.noteKeyed(e, c, sc)
 	operands(c, func(p **tree.Expr) { *p = r.keyed(sc, *p) })
 	return c
 }

@@ -152,7 +152,11 @@ func (r *resolver) among(at int, values []value) value {
 		return boolean(false, at)
 	}
 	r.unifyCompared("=", at, values)
-	return node(tree.OpIn, types.Bool, at, values...)
+	v := node(tree.OpIn, types.Bool, at, values...)
+	if !hasCurrency(values[0]) {
+		return v
+	}
+	return r.noteAmounts(v, values)
 }
 
 func isComparison(operator string) bool {
@@ -193,7 +197,8 @@ func (r *resolver) quantifiedQuery(e *parse.Expr, operator string, all bool, sc 
 		op = tree.OpAll
 	}
 	v := r.queryNode(op, types.Bool, e, rel, values...)
-	v.Name = operator
+	v.Name, rel.outer = operator, sc
+	r.meetings[v.Expr], r.relations[v.Query] = meeting{amounts: values}, rel
 	return notIf(negated, v)
 }
 

@@ -23,6 +23,10 @@ type relation struct {
 	recursive   bool
 	readers     []*tree.Source
 	carried     map[int]int // see carry
+	outer       *scope      // around the query
+	assumes     *cte        // whose recursive term reads this relation in its place
+	// choosesFirst says that it is written with DISTINCT ON.
+	choosesFirst bool
 }
 
 // output is a column of a relation.
@@ -61,6 +65,9 @@ func (r *resolver) query(q *parse.Query, outer *scope, ctes *cteScope, defining 
 		}
 	}
 	rel.query.With, rel.query.WithTies = with, q.Ties
+	if rel.outer = outer; len(q.Order) > 0 {
+		r.relations[rel.query] = rel
+	}
 	rel.query.Limit = r.rowCount(q.Limit, "LIMIT", outer, ctes)
 	rel.query.Offset = r.rowCount(q.Offset, "OFFSET", outer, ctes)
 	if q.Ties && len(q.Order) == 0 {

@@ -78,7 +78,7 @@ func inRelease(
 		Profile: s.Profile, in: s, options: o, env: *env, budget: budget{meter: o.Meter},
 		out: out, release: release,
 		owners: map[*tree.Source]*scope{}, made: map[string]*types.Signature{},
-		arrayCasts: map[*types.Signature]bool{}, compared: map[*tree.Expr][]value{},
+		arrayCasts: map[*types.Signature]bool{}, watches: newWatches(),
 		subqueries: map[*tree.Query]string{}, outerAggregates: map[*tree.Expr]*scope{},
 	}
 	r.env.Budget = &r.budget
@@ -86,6 +86,8 @@ func inRelease(
 	result := r.settled(r.withNewer(r.query(s.Query, nil, nil, nil)))
 	r.checkAdditions(result)
 	r.checkComparisons(result)
+	r.watchAmounts(result.query)
+	r.watchDynamicKeys(result.query)
 	r.finishParameters()
 	if r.out.Catalog && r.out.Ledger {
 		r.fail(types.FeatureNotSupported, -1, "ask for one after the other",
@@ -100,6 +102,7 @@ func inRelease(
 type resolver struct {
 	*types.Profile
 	budget
+	watches
 	in      *parse.Statement
 	out     *tree.Statement
 	options Options
@@ -115,7 +118,6 @@ type resolver struct {
 	made       map[string]*types.Signature
 	subqueries map[*tree.Query]string    // the texts of those in expressions
 	arrayCasts map[*types.Signature]bool // those of made that convert arrays
-	compared   map[*tree.Expr][]value    // the operands of comparisons of amounts
 	unlike     unlike
 	asOfUses   int // references to a hidden column as_of
 }

@@ -171,6 +171,7 @@ func (r *resolver) distinct(s *parse.Select, order []parse.OrderTerm, rel *relat
 	for _, e := range s.DistinctOn {
 		q.Select.DistinctOn = append(q.Select.DistinctOn, r.sortTerm(e, rel).Expr)
 	}
+	rel.choosesFirst = len(s.DistinctOn) > 0
 	r.checkDistinctSets(s, rel)
 	var leading []*tree.Expr
 	for _, o := range q.Order {

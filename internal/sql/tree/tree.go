@@ -30,6 +30,8 @@ type Statement struct {
 	// Unlike says that its result may rest on SQLite's order of types, in which every number is
 	// less than every text, on a text that is taken for a condition, or on any row of a group.
 	Unlike bool
+	// Warnings hold for every execution.
+	Warnings []string
 	// Moments are the times after AS OF that consist of constants and parameters, which the
 	// executor waits for before it reads.
 	Moments []*Expr

@@ -28,6 +28,13 @@ func MixedCurrencyError(mixed, done, remedy string) error {
 	return err
 }
 
+// MixedCurrencyWarning is the warning for amounts with a result of MixedCurrency.
+func MixedCurrencyWarning(mixed, done string) string {
+	a, b, _ := strings.Cut(mixed, currencySeparator)
+	return "amounts in " + MixedCurrency(min(a, b), max(a, b)) + " are " + done +
+		" without an exchange rate"
+}
+
 // IsZero reports whether a number is zero or NULL. Such an amount can be added to any currency.
 func IsZero(v *Value) bool {
 	for i := range len(v.Text) {

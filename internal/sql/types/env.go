@@ -22,6 +22,8 @@ type Env struct {
 	Codec func(Type) *Codec
 	// Budget may be nil.
 	Budget Budget
+	// Doubts is nil while literals are read for a plan.
+	Doubts *Doubts
 	// Session belongs to the functions that have the flag ReadsCatalog.
 	Session any
 }

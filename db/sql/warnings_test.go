@@ -1,0 +1,62 @@
+package sql
+
+import (
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/internal/query"
+)
+
+// TestWarnings has amounts of two currencies, and texts among numbers, where neither is an error.
+func TestWarnings(t *testing.T) {
+	l := newLedger()
+	fill(l, "bank A 100\nA B 7\nbank C 7 EUR\nC A 2 EUR\n")
+	e := l.engine(t, Options{})
+	const (
+		pairs = "SELECT 1 FROM transfers a, transfers b WHERE "
+		all   = "SELECT 1 FROM transfers "
+		mixed = "(SELECT '10' AS k UNION ALL SELECT 10)"
+	)
+	for text, want := range map[string]string{
+		all + "WHERE amount > 5 ORDER BY amount":                  "",
+		all + "ORDER BY amount LIMIT 1":                           "EUR and USD are ranked",
+		all + "WHERE source = 'C' ORDER BY amount LIMIT 1":        "",
+		all + "GROUP BY currency ORDER BY sum(amount) LIMIT 1":    "are ranked",
+		all + "WHERE amount IN (SELECT amount FROM postings)":     "are compared",
+		pairs + "a.amount = b.amount OR a.log_index = 9":          "are compared",
+		pairs + "a.amount = b.amount AND a.currency = b.currency": "",
+		pairs + "a.amount - b.amount = 93":                        "are added up",
+
+		"SELECT rank() OVER (ORDER BY amount) FROM transfers":                        "are ranked",
+		"SELECT rank() OVER (PARTITION BY log_index ORDER BY amount) FROM transfers": "",
+
+		"SELECT k FROM " + mixed + " ORDER BY k": "sorted before all texts",
+		"SELECT '010' UNION SELECT 10":           "kept apart",
+	} {
+		rows, err := e.Query(t.Context(), juno.Query{Text: text})
+		if err != nil {
+			t.Errorf("%s: %v", text, err)
+			continue
+		}
+		for _, ok := rows.Next(); ok; {
+			_, ok = rows.Next()
+		}
+		got := strings.Join(query.Wrap(rows).Warnings(), "; ")
+		if rows.Err() != nil || !strings.Contains(got, want) || want == "" && got != "" {
+			t.Errorf("%s: warnings %q, %v; want %q", text, got, rows.Err(), want)
+		}
+		rows.Close()
+	}
+	for _, text := range []string{
+		"SELECT count(*) FROM (SELECT '10' UNION SELECT 10)",
+		"SELECT count(*) FROM (SELECT 10 INTERSECT SELECT '10')",
+		"SELECT count(*) FROM (SELECT DISTINCT k FROM " + mixed + ")",
+		"SELECT count(*) FROM (SELECT k FROM " + mixed + " GROUP BY k)",
+		"SELECT count(DISTINCT k) FROM " + mixed,
+	} {
+		if got, err := ask(e, text); got != "1\n" || err != nil {
+			t.Errorf("%s: %q, %v; want 1", text, got, err)
+		}
+	}
+}

@@ -1,0 +1,386 @@
+package resolve
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// An error needs the certainty that a result is wrong. In most places there is none: a comparison
+// may be computed for a row that another condition drops, and the ten largest amounts of all
+// currencies may be what the user wants. There the resolver wraps the amounts in a function that
+// returns them, and warns if two currencies do meet. It does so last, when the tree is complete.
+
+// meeting is an expression in which amounts meet.
+type meeting struct {
+	amounts []value
+	sets    *scope // whose grouping sets the expression refers to, or nil
+}
+
+// watches is what the resolver notes for watchAmounts.
+type watches struct {
+	meetings  map[*tree.Expr]meeting // comparisons, additions, and with one amount sort keys
+	sortKeys  map[*tree.Expr]meeting
+	relations map[*tree.Query]*relation
+	// named has the columns that the statement compares, and pinned those that a WHERE equates with
+	// a fixed value.
+	named, pinned map[columnKey]bool
+	dropped       []dropped
+	places        int64
+	watchParts    int // that watching has added to the tree
+}
+
+type columnKey struct {
+	source *tree.Source
+	index  int
+}
+
+// dropped is a column of amounts whose currency was asked for, and cannot be passed on.
+type dropped struct {
+	rel    *relation
+	column int
+}
+
+// watchPartsMax bounds what watching adds to a tree. It repeats operands, so that nested ones would
+// grow exponentially.
+const watchPartsMax = 1 << 14
+
+const uncheckedWarning = "the statement is too large to check the currencies of all its amounts"
+
+func newWatches() watches {
+	return watches{
+		meetings: map[*tree.Expr]meeting{}, sortKeys: map[*tree.Expr]meeting{},
+		relations: map[*tree.Query]*relation{},
+		named:     map[columnKey]bool{}, pinned: map[columnKey]bool{},
+	}
+}
+
+// noteAmounts notes an expression if it compares or adds several values that have a currency.
+func (r *resolver) noteAmounts(v value, operands []value) value {
+	amounts := slices.DeleteFunc(slices.Clone(operands), func(v value) bool {
+		return !hasCurrency(v)
+	})
+	if len(amounts) > 1 {
+		r.meetings[v.Expr] = meeting{amounts: amounts}
+	}
+	return v
+}
+
+// noteNamed notes the columns among the operands of a comparison, as in lower(currency) = 'usd'.
+func (r *resolver) noteNamed(operands ...value) {
+	for _, v := range operands {
+		for _, e := range append([]*tree.Expr{v.Expr}, v.Args[:min(len(v.Args), 1)]...) {
+			if e.Op == tree.OpColumn && e.Type == types.Text {
+				r.named[columnKey{e.Source, e.Index}] = true
+			}
+		}
+	}
+}
+
+// noteKeyed gives the copy that keyed has made the notes of its original.
+func (r *resolver) noteKeyed(original, copied *tree.Expr, sc *scope) {
+	for _, notes := range []map[*tree.Expr]meeting{r.meetings, r.sortKeys} {
+		if m, ok := notes[original]; ok {
+			notes[copied] = meeting{m.amounts, sc}
+		}
+	}
+}
+
+// watchAmounts makes a statement warn wherever different currencies meet without an error.
+func (r *resolver) watchAmounts(root *tree.Query) {
+	all := r.partsOf(root)
+	for _, q := range all.queries {
+		r.notePinned(q.Select)
+	}
+	for _, e := range all.exprs {
+		r.passOn(e)
+	}
+	for _, e := range all.exprs {
+		switch m, ok := r.meetings[e]; {
+		case e.Window != nil && len(e.Window.Order) > 0:
+			r.watchOrder(e.Window.Order, e.Window.Partition)
+		case e.Op == tree.OpAny, e.Op == tree.OpAll:
+			r.watchQuantified(e, m)
+		case ok:
+			r.watchMeeting(e, m)
+		}
+	}
+	for _, q := range all.queries {
+		r.watchChoice(q)
+	}
+	for i := 0; i < len(r.dropped); i++ { // which may grow meanwhile
+		r.watchDropped(r.dropped[i])
+	}
+}
+
+func (r *resolver) notePinned(s *tree.Select) {
+	if s == nil {
+		return
+	}
+	isGiven := func(e *tree.Expr) bool { return e.Op == tree.OpConst || e.Op == tree.OpParam }
+	for _, c := range conjuncts(nil, s.Where) {
+		if c.Op == tree.OpCompare && c.Name == "=" && c.Args[0].Op == tree.OpColumn &&
+			isGiven(c.Args[1]) {
+			r.pinned[columnKey{c.Args[0].Source, c.Args[0].Index}] = true
+		}
+	}
+}
+
+// passOn leaves the check of an addition to the sum or addition that it is a term of.
+func (r *resolver) passOn(e *tree.Expr) {
+	if _, noted := r.meetings[e]; noted && isAddition(e) ||
+		e.Aggregate != nil && e.Aggregate.Currency != nil {
+		for _, term := range e.Args {
+			if isAddition(term) {
+				delete(r.meetings, term)
+			}
+		}
+	}
+}
+
+// affords reports whether there is room to repeat some values. If not, the statement says so.
+func (r *resolver) affords(values ...value) bool {
+	const copies = 4 // a currency may hold its amount several times
+	for _, v := range values {
+		r.walk(v.Expr, func(*tree.Expr) bool {
+			r.watchParts += copies
+			return r.watchParts <= watchPartsMax
+		})
+	}
+	if r.watchParts > watchPartsMax {
+		r.out.Warnings = []string{uncheckedWarning}
+	}
+	return r.watchParts <= watchPartsMax
+}
+
+// isFrom reports whether all columns that a currency can come from are in a set.
+func (r *resolver) isFrom(of *tree.Expr, set map[columnKey]bool) bool {
+	switch r.step(-1, 1); {
+	case of.Op == tree.OpColumn:
+		return set[columnKey{of.Source, of.Index}]
+	case of.Op == tree.OpSubquery:
+		return r.isFrom(of.Query.Select.Results[0], set)
+	case of.Func == balanceCurrency:
+		return false
+	}
+	return !slices.ContainsFunc(of.Args, func(a *tree.Expr) bool {
+		return a.Type == types.Text && !r.isFrom(a, set)
+	})
+}
+
+// inSets returns a currency as the expression of a meeting can read it, or nil.
+func (r *resolver) inSets(m meeting, of *tree.Expr) *tree.Expr {
+	switch {
+	case m.sets == nil || of == nil:
+		return of
+	case !r.isGrouped(m.sets, of):
+		return nil
+	}
+	return r.keyed(m.sets, of)
+}
+
+// watchMeeting watches a comparison or an addition. One whose currencies the statement compares
+// too is taken to mean what it says, unless it is an addition of two that are pinned.
+func (r *resolver) watchMeeting(e *tree.Expr, m meeting) {
+	if !r.affords(m.amounts...) {
+		return
+	}
+	of := r.additionCurrency(m.amounts)
+	if !isCallOf(of, bothName) || r.isFrom(of, r.named) && !r.isFrom(of, r.pinned) {
+		return
+	}
+	if of = r.inSets(m, of); of == nil {
+		return
+	}
+	v, done := plain(new(*e)), "compared"
+	if isAddition(e) {
+		done = "added up"
+	}
+	call := func(name string, matters func(*types.Value) bool) value {
+		warn := func(c *types.Call, args []types.Value) (types.Value, error) {
+			if types.IsMixedCurrency(args[1].Text) && matters(&args[0]) {
+				warnOfCurrencies(c, args[1].Text, done)
+			}
+			return args[0], nil
+		}
+		return r.scalar(name+done, warn, types.TakesNull, e.Type, e.Offset, v, plain(of))
+	}
+	// Amounts in different currencies are not equal, so only an answer that they are is in doubt.
+	switch equation := e.Op == tree.OpCompare && testsEquality(e.Name); {
+	case e.Op == tree.OpIn, equation && (e.Name == "=" || e.Name == "IS"):
+		// The equation stays a condition of its own, which a join can build an index for.
+		holds := func(v *types.Value) bool { return v.Int != 0 }
+		*e = *junction(tree.OpAnd, e.Offset, v, call("if true ", holds)).Expr
+	case equation:
+		*e = *call("if false ", types.IsZero).Expr
+	default:
+		*e = *call("always ", func(*types.Value) bool { return true }).Expr
+	}
+}
+
+func warnOfCurrencies(c *types.Call, mixed, done string) {
+	c.Doubts.Warn(types.MixedCurrencyWarning(mixed, done))
+}
+
+// watcher returns a function that wraps the amounts which meet in one place of the statement. Only
+// those with equal keys do.
+func (r *resolver) watcher(done string) func(v, of *tree.Expr, keys ...*tree.Expr) *tree.Expr {
+	r.places++
+	place := constant(types.Int8, types.Int(r.places), -1)
+	watch := func(c *types.Call, args []types.Value) (types.Value, error) {
+		of, keys := args[2], slices.Clone(args[3:])
+		if of.IsNull() || types.IsZero(&args[0]) {
+			return args[0], nil
+		}
+		for i, k := range keys {
+			if c.Args[3+i] == types.Numeric && strings.Contains(k.Text, ".") {
+				keys[i].Text = strings.TrimSuffix(strings.TrimRight(k.Text, "0"), ".")
+			}
+		}
+		first, ok := c.First(args[1].Int, of, keys...)
+		if !ok {
+			first, _ = c.First(args[1].Int, of)
+		}
+		if first.Text != of.Text || types.IsMixedCurrency(of.Text) {
+			warnOfCurrencies(c, types.MixedCurrency(of.Text, first.Text), done)
+		}
+		return args[0], nil
+	}
+	name := types.WatchedAmount
+	if done != ranked {
+		name += " " + done
+	}
+	return func(v, of *tree.Expr, keys ...*tree.Expr) *tree.Expr {
+		args := []value{plain(v), place, plain(of)}
+		for _, key := range keys[:min(len(keys), watchKeysMax)] {
+			args = append(args, plain(key))
+		}
+		return r.scalar(name, watch, types.TakesNull, v.Type, v.Offset, args...).Expr
+	}
+}
+
+const (
+	ranked       = "ranked"
+	watchKeysMax = 16
+)
+
+// watchOrder watches the term that orders the rows of each partition, if it is an amount.
+func (r *resolver) watchOrder(order []tree.Order, partition []*tree.Expr) {
+	i := slices.IndexFunc(order, func(o tree.Order) bool {
+		return r.position(partition, o.Expr) < 0
+	})
+	if i < 0 {
+		return
+	}
+	m, ok := r.sortKeys[order[i].Expr]
+	if !ok || !r.affords(m.amounts...) {
+		return
+	}
+	of := r.inSets(m, m.amounts[0].currency())
+	if of != nil && !r.isFrom(of, r.pinned) && r.position(partition, of) < 0 {
+		order[i].Expr = r.watcher(ranked)(order[i].Expr, of, partition...)
+	}
+}
+
+// watchChoice watches an ORDER BY that decides which rows a query has. Another only lists them.
+func (r *resolver) watchChoice(q *tree.Query) {
+	rel := r.relations[q]
+	if rel == nil || len(q.Order) == 0 {
+		return
+	}
+	var partition []*tree.Expr
+	if rel.choosesFirst {
+		partition = slices.Clone(q.Select.DistinctOn)
+	} else if q.Limit == nil && q.Offset == nil {
+		return
+	}
+	first := q.Order[0].Expr
+	if !slices.ContainsFunc(q.Order, func(o tree.Order) bool {
+		return r.sortKeys[o.Expr].amounts != nil
+	}) {
+		return
+	}
+	partition = append(partition, r.outerColumns(rel)...)
+	if first.Op == tree.OpOutput {
+		r.watchColumn(rel, first.Index, r.watcher(ranked), partition)
+	} else {
+		r.watchOrder(q.Order, partition)
+	}
+}
+
+// outerColumns returns the columns of enclosing queries that a query reads: it runs once for each
+// of their values.
+func (r *resolver) outerColumns(rel *relation) (columns []*tree.Expr) {
+	if rel.outer == nil || !r.affords(plain(&tree.Expr{Query: rel.query})) {
+		return nil
+	}
+	around := map[*scope]bool{}
+	for sc := rel.outer; sc != nil; sc = sc.outer {
+		around[sc] = true
+	}
+	r.walkQuery(rel.query, func(e *tree.Expr) bool {
+		if e.Op == tree.OpColumn && around[r.owners[e.Source]] && len(columns) < watchKeysMax &&
+			r.position(columns, e) < 0 {
+			columns = append(columns, e)
+		}
+		return e.Aggregate == nil || r.outerAggregates[e] == nil
+	})
+	return columns
+}
+
+// watchQuantified watches IN, ANY or ALL with a subquery. The meeting has the left operands.
+func (r *resolver) watchQuantified(e *tree.Expr, m meeting) {
+	rel := r.relations[e.Query]
+	for i, v := range m.amounts {
+		if !hasCurrency(v) || !hasCurrency(rel.outputs[i].value) || !r.affords(v) {
+			continue
+		}
+		of := r.inSets(m, v.currency())
+		if of == nil || r.isFrom(of, r.named) && !r.isFrom(of, r.pinned) {
+			continue
+		}
+		watch, keys := r.watcher("compared"), r.outerColumns(rel)
+		if e.Name == "=" && e.Op == tree.OpAny { // only equal amounts meet
+			wrap := watch
+			watch = func(v, of *tree.Expr, keys ...*tree.Expr) *tree.Expr {
+				return wrap(v, of, append([]*tree.Expr{v}, keys...)...)
+			}
+		}
+		e.Args[i] = watch(e.Args[i], of, keys...)
+		r.watchColumn(rel, i, watch, keys)
+	}
+}
+
+// watchDropped watches amounts on their way into a query that cannot say their currency.
+func (r *resolver) watchDropped(d dropped) {
+	if d.rel.assumes != nil {
+		if d.rel = d.rel.assumes.relation; r.shownCurrency(d.rel.left, d.column) >= 0 {
+			return // the recursion has the currency, and can keep them apart itself
+		}
+	}
+	r.watchColumn(d.rel, d.column, r.watcher("in one column"), nil)
+}
+
+// watchColumn wraps a result of each SELECT and VALUES that a relation consists of.
+func (r *resolver) watchColumn(
+	rel *relation, i int, watch func(v, of *tree.Expr, keys ...*tree.Expr) *tree.Expr,
+	keys []*tree.Expr,
+) {
+	switch q := rel.query; {
+	case rel.left != nil:
+		r.watchColumn(rel.left, i, watch, keys)
+		r.watchColumn(rel.right, i, watch, keys)
+	case q.Select == nil:
+		for n, v := range rel.columns[i] {
+			if hasCurrency(v) && r.affords(v) && v.currency() != nil {
+				q.Values[n][i] = watch(q.Values[n][i], v.currency(), keys...)
+			}
+		}
+	case hasCurrency(rel.outputs[i].value) && r.affords(rel.outputs[i].value):
+		if of := r.resultCurrency(rel, i); of != nil {
+			q.Select.Results[i] = watch(q.Select.Results[i], of, keys...)
+		}
+	}
+}

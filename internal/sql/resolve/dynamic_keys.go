@@ -1,0 +1,178 @@
+package resolve
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// SQLite keeps the number 10 and the text '10' apart wherever it groups or sorts, whereas = finds
+// them equal. So a Dynamic key takes the form in which its value came first, which changes no key
+// that has one form only. Texts and numbers have no common order, so sorting both gives a warning.
+
+const (
+	groupedByType = "texts and numbers with equal values may be kept apart: cast them to one type"
+	sortedByType  = "numbers are sorted before all texts: cast them to one type"
+	// spellingBytesMax bounds the texts that are taken for a printed number.
+	spellingBytesMax = 40
+)
+
+// keyWrapper wraps the values that meet in one place, if they are Dynamic.
+type keyWrapper func(*tree.Expr) *tree.Expr
+
+// watchDynamicKeys wraps all Dynamic keys of a statement.
+func (r *resolver) watchDynamicKeys(root *tree.Query) {
+	all := r.partsOf(root)
+	for _, e := range all.exprs {
+		if a := e.Aggregate; a != nil {
+			r.wrapOrder(a.Order)
+			if a.Distinct {
+				r.wrapKeys(e.Args, r.equating)
+			} else if isCallOf(e, "min") || isCallOf(e, "max") {
+				r.wrapKeys(e.Args, r.ordering)
+			}
+		}
+		if w := e.Window; w != nil {
+			r.wrapKeys(w.Partition, r.equating)
+			r.wrapOrder(w.Order)
+		}
+	}
+	joined := map[*tree.Query]bool{}
+	for _, q := range slices.Backward(all.queries) { // a set operation precedes its operands
+		if s := q.Select; s != nil {
+			r.wrapKeys(s.GroupBy, r.equating)
+			r.wrapKeys(s.DistinctOn, r.equating)
+			if s.Distinct {
+				r.wrapKeys(s.Results, r.equating)
+			}
+		}
+		op := q.SetOp
+		equates := op != nil && (!op.All || op.Op != "UNION")
+		for i, c := range q.Columns {
+			if equates && !joined[q] && c.Type == types.Dynamic {
+				r.wrapColumn(q, i, r.equating())
+			}
+		}
+		if op != nil && (equates || joined[q]) {
+			joined[op.Left], joined[op.Right] = true, true
+		}
+		r.wrapQueryOrder(q)
+	}
+}
+
+func (r *resolver) wrapQueryOrder(q *tree.Query) {
+	for i, o := range q.Order {
+		e := o.Expr
+		if e.Op == tree.OpCollate {
+			e = e.Args[0]
+		}
+		at := e.Index
+		if e.Op != tree.OpOutput && q.Select != nil {
+			at = slices.Index(q.Select.Results, o.Expr)
+		}
+		switch {
+		case e.Type != types.Dynamic:
+		case at < 0:
+			r.wrapOrder(q.Order[i : i+1])
+		case e.Op == tree.OpOutput:
+			r.wrapColumn(q, at, r.ordering())
+		default: // it stays one expression, which is computed once
+			r.wrapColumn(q, at, r.ordering())
+			q.Order[i].Expr = q.Select.Results[at]
+		}
+	}
+}
+
+func (r *resolver) wrapOrder(order []tree.Order) {
+	for i, o := range order {
+		if o.Expr.Type == types.Dynamic {
+			order[i].Expr = r.ordering()(o.Expr)
+		}
+	}
+}
+
+func (r *resolver) wrapKeys(keys []*tree.Expr, wrapper func() keyWrapper) {
+	for i, e := range keys {
+		if e.Type == types.Dynamic {
+			keys[i] = wrapper()(e)
+		}
+	}
+}
+
+// wrapColumn wraps a result of each SELECT that a query consists of.
+func (r *resolver) wrapColumn(q *tree.Query, i int, wrap keyWrapper) {
+	if r.step(-1, 1); q.SetOp != nil {
+		r.wrapColumn(q.SetOp.Left, i, wrap)
+		r.wrapColumn(q.SetOp.Right, i, wrap)
+		return
+	}
+	if q.Select == nil { // the rows stay constants, of which there may be many
+		rows := &tree.Source{Query: &tree.Query{Values: q.Values, Columns: q.Columns}}
+		rows.Columns = q.Columns
+		q.Values, q.Select = nil, &tree.Select{From: rows}
+		for n := range q.Columns {
+			q.Select.Results = append(q.Select.Results, columnOf(rows, n, -1))
+		}
+	}
+	q.Select.Results[i] = wrap(q.Select.Results[i])
+}
+
+func (r *resolver) equating() keyWrapper { return r.keyWrapper("first form", firstForm) }
+
+func (r *resolver) ordering() keyWrapper { return r.keyWrapper("sort key", sortKey) }
+
+func (r *resolver) keyWrapper(name string, f types.Scalar) keyWrapper {
+	r.places++
+	place := constant(types.Int8, types.Int(r.places), -1)
+	return func(e *tree.Expr) *tree.Expr {
+		if e.Type != types.Dynamic || isCallOf(e, name) ||
+			e.Op == tree.OpConst && e.Value.IsNull() {
+			return e
+		}
+		return r.scalar(name, f, 0, types.Dynamic, e.Offset, plain(e), place).Expr
+	}
+}
+
+// warnOfClasses warns once a place has had a text and a number.
+func warnOfClasses(c *types.Call, place int64, v types.Value, warning string) {
+	isText := types.Boolean(v.Class == types.String)
+	if first, _ := c.First(place, isText); first != isText {
+		c.Doubts.Warn(warning)
+	}
+}
+
+func sortKey(c *types.Call, args []types.Value) (types.Value, error) {
+	if args[0].Class != types.Blob {
+		warnOfClasses(c, args[1].Int, args[0], sortedByType)
+	}
+	return args[0], nil
+}
+
+// firstForm returns a number, or a text that spells one, as its value came first. Two texts such as
+// '010' and '10' stay two, and so the number 10 is in doubt beside them.
+func firstForm(c *types.Call, args []types.Value) (types.Value, error) {
+	v, place := args[0], args[1].Int
+	if v.Class == types.Blob || len(v.Text) > spellingBytesMax {
+		return v, nil
+	}
+	printed, _ := printNumber(c, args)
+	if v.Class != types.String {
+		warnOfClasses(c, -place, v, groupedByType)
+	} else if d, ok := parseNumber(v.Text); !ok {
+		return v, nil
+	} else if d.String() != v.Text ||
+		strings.Contains(v.Text, ".") && v.Text[len(v.Text)-1] == '0' {
+		warnOfClasses(c, -place, v, groupedByType)
+		return v, nil
+	}
+	first, ok := c.First(place, v, printed)
+	if !ok {
+		warnOfClasses(c, -place, v, groupedByType)
+	}
+	if (first.Class == types.String) == (v.Class == types.String) {
+		return v, nil
+	}
+	return first, nil
+}

@@ -1,0 +1,78 @@
+package types
+
+import (
+	"hash/maphash"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// WatchedAmount names the function of an amount, a place, a currency and any keys that returns the
+// amount, and warns once a place has had two currencies under the same keys.
+const WatchedAmount = "watched amount"
+
+const (
+	// WarningsMax bounds the warnings of one execution.
+	WarningsMax = 8
+	// rememberedMax bounds the values that an execution remembers under keys.
+	rememberedMax   = 1 << 14
+	rememberedBytes = 128
+)
+
+// Doubts holds the warnings of one execution, and the values that lead to them. It is safe for
+// concurrent use, and its zero value is ready.
+type Doubts struct {
+	mu       sync.Mutex
+	warnings []string
+	first    map[doubtKey]Value
+}
+
+type doubtKey struct {
+	place int64
+	keys  uint64
+}
+
+var doubtSeed = maphash.MakeSeed()
+
+// Warn adds a warning, unless it is there.
+func (d *Doubts) Warn(text string) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if len(d.warnings) < WarningsMax && !slices.Contains(d.warnings, text) {
+		d.warnings = append(d.warnings, text)
+	}
+}
+
+// Warnings returns the warnings so far, sorted.
+func (d *Doubts) Warnings() []string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return slices.Sorted(slices.Values(d.warnings))
+}
+
+// First returns the first value that a place in the statement has had under some keys, which is v
+// if there was none. It fails if there is no room for further keys. There always is for no keys.
+func (e *Env) First(place int64, v Value, keys ...Value) (_ Value, ok bool) {
+	key := doubtKey{place: place}
+	for _, k := range keys {
+		key.keys = maphash.Comparable(doubtSeed, struct {
+			before uint64
+			Value
+		}{key.keys, k})
+	}
+	d := e.Doubts
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if first, ok := d.first[key]; ok {
+		return first, true
+	}
+	if len(keys) > 0 && (len(d.first) >= rememberedMax || e.Keep(rememberedBytes) != nil) {
+		return v, false
+	}
+	if d.first == nil {
+		d.first = map[doubtKey]Value{}
+	}
+	v.Text = strings.Clone(v.Text)
+	d.first[key] = v
+	return v, true
+}
