@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"reflect"
+	"slices"
 	"strings"
 	"sync"
 
@@ -83,7 +84,7 @@ func (s *session) catalogFor(
 	ctx context.Context, of *dialect.Statement,
 ) (*openCatalog, *catalogs, error) {
 	version := "PostgreSQL " + s.settings.get("server_version")
-	if own := s.texts.ownSchema(); of.Public && own.Tables != nil {
+	if own := s.texts.ownSchema(); of.Public && own.Tables != nil && !s.scope.Limited() {
 		c, err := s.server.publicCatalogs.take(own, version)
 		if err != nil || c.Has(of.Objects) {
 			return c, &s.server.publicCatalogs, err
@@ -95,6 +96,11 @@ func (s *session) catalogFor(
 		return nil, nil, err
 	}
 	s.texts.know(schema)
+	if s.scope.Limited() { // tools read every table that is listed
+		schema.Tables = slices.DeleteFunc(slices.Clone(schema.Tables), func(t juno.TableInfo) bool {
+			return !s.scope.Reads(t.Name)
+		})
+	}
 	c, err := s.catalogs.take(schema, version)
 	return c, s.catalogs, err
 }
@@ -141,6 +147,25 @@ func (s *session) queryCatalog(ctx context.Context, p *portal, q catalog.Query) 
 		p.columns = catalogColumns(answer.Columns())
 	}
 	return answer, nil
+}
+
+// catalogSetting returns a setting that only pg_settings has.
+func (s *session) catalogSetting(name string) (value string, err error) {
+	ctx, of := s.context(), &dialect.Statement{Public: true}
+	err = s.askCatalog(ctx, of, func(c *openCatalog, who *catalog.Session) error {
+		answer, err := c.Query(ctx, who, catalog.Query{
+			Text: "SELECT current_setting($1, true)", Args: []juno.Value{juno.TextValue(name)},
+		})
+		if err != nil {
+			return err
+		}
+		row, _ := answer.Next()
+		if value = row[0].Text; row[0].Kind == juno.Null {
+			return unknownSetting(name)
+		}
+		return nil
+	})
+	return value, err
 }
 
 // describeCatalog finds out what a query of the catalog returns. A parameter whose type nobody

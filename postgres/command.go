@@ -337,7 +337,10 @@ func (s *session) show(p *portal) error {
 			return err
 		}
 	case !found && value == "":
-		return unknownSetting(name)
+		var err error
+		if value, err = s.catalogSetting(name); err != nil {
+			return err
+		}
 	}
 	err := s.showRow(p, value)
 	s.complete("SHOW", 0)

@@ -37,19 +37,21 @@ func (s *session) copyOut(p *portal) error {
 		p.close()
 		return err
 	}
-	write := format.appendLine
+	// Npgsql needs the signature in one message with the first row, as PostgreSQL sends it.
+	write, signature := format.appendLine, copySignature
 	if o.Format == "binary" {
 		head.OverallFormat = pgproto3.BinaryFormat
 		for i := range p.columns {
 			p.columns[i].binary = true
 			head.ColumnFormatCodes[i] = pgproto3.BinaryFormat
 		}
-		write = appendTuple
+		write = func(out []byte, columns []column, row []juno.Value) ([]byte, error) {
+			out, err := appendTuple(out, signature, columns, row)
+			signature = ""
+			return out, err
+		}
 	}
 	s.out.send(head)
-	if o.Format == "binary" {
-		s.out.send(&pgproto3.CopyData{Data: []byte(copySignature)})
-	}
 	s.out.out = append(s.out.out, header...)
 	count, _, err := s.stream(p, 0, write)
 	p.close()
@@ -57,7 +59,7 @@ func (s *session) copyOut(p *portal) error {
 		return p.of.place(err)
 	}
 	if o.Format == "binary" {
-		s.out.send(&pgproto3.CopyData{Data: []byte{0xff, 0xff}})
+		s.out.send(&pgproto3.CopyData{Data: []byte(signature + "\xff\xff")})
 	}
 	s.out.send(&pgproto3.CopyDone{})
 	s.complete("COPY", count)
@@ -71,10 +73,10 @@ func endData(out []byte, start int) {
 	binary.BigEndian.PutUint32(out[start+1:], uint32(len(out)-start-1))
 }
 
-// appendTuple appends a row of COPY BINARY.
-func appendTuple(out []byte, columns []column, row []juno.Value) ([]byte, error) {
+// appendTuple appends a row of COPY BINARY, after a prefix in the same message.
+func appendTuple(out []byte, prefix string, columns []column, row []juno.Value) ([]byte, error) {
 	start := len(out)
-	out = binary.BigEndian.AppendUint16(beginData(out), uint16(len(row)))
+	out = binary.BigEndian.AppendUint16(append(beginData(out), prefix...), uint16(len(row)))
 	out, err := appendCells(out, columns, row)
 	if err != nil {
 		return out[:start], err

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"juno/internal/scope"
+	"juno/internal/sql/emit"
 )
 
 // A reader with a scope gets the rows that its View leaves it (docs/PRIVACY.md). The engine only
@@ -29,8 +30,7 @@ var accessOf = declare(map[access]string{
 		balance balance_currency fixed hopper`,
 	accessPublic: `generate_series tables columns json_each json_tree
 		index_at last_index sha256 ed25519_verify regexp like like_case glob instr`,
-	accessRefused: `proofs snapshots evidence denied guards verify_chain verify_signatures
-		verify_proofs verify_balances verify_snapshot verify_all`,
+	accessRefused: scope.Refused,
 })
 
 func declare(names map[access]string) func(string) access {
@@ -46,6 +46,9 @@ func declare(names map[access]string) func(string) access {
 	return func(name string) access {
 		if isContractTable(name) {
 			return accessFiltered
+		}
+		if emit.IsSite(name) { // it computes its rows from its arguments
+			return accessPublic
 		}
 		return byName[name]
 	}

@@ -33,6 +33,7 @@ type attribute struct {
 func (b *builder) tables(schema juno.Schema) {
 	b.system()
 	b.types()
+	b.procedures()
 	relations := system.Relations()
 	for i := range relations {
 		r := relation{
@@ -239,6 +240,8 @@ func informationColumn(r *relation, place int, a attribute) row {
 		values["numeric_precision"], values["numeric_precision_radix"] = 24, 2
 	case Numeric:
 		values["numeric_precision_radix"] = 10
+	case Date:
+		values["datetime_precision"] = 0
 	case Timestamptz:
 		values["datetime_precision"] = 6
 	case Text, Varchar:

@@ -77,6 +77,10 @@ func (b *builder) system() {
 	b.insert("pg_user", row{"usesysid": ownerOID, "usename": user, "passwd": "********"})
 	b.insert("information_schema.enabled_roles", row{"role_name": user})
 	b.insert("information_schema.information_schema_catalog_name", row{})
+	b.insert("information_schema.character_sets", row{
+		"character_set_name": "UTF8", "character_repertoire": "UCS", "form_of_use": "UTF8",
+		"default_collate_catalog": pgcatalog.DatabaseCell,
+	})
 	b.insert("pg_am", row{
 		"oid": 2, "amname": "heap", "amhandler": "heap_tableam_handler", "amtype": "t",
 	})
@@ -124,5 +128,27 @@ func (b *builder) types() {
 			values[column] = t.Fields[i]
 		}
 		b.insert("pg_type", values)
+	}
+	for _, r := range [][2]string{
+		{"int4range", "int4"},
+		{"numrange", "numeric"},
+		{"tsrange", "timestamp"},
+		{"tstzrange", "timestamptz"},
+		{"daterange", "date"},
+		{"int8range", "int8"},
+	} {
+		b.insert("pg_range", row{"rngtypid": system.OIDOf(r[0]), "rngsubtype": system.OIDOf(r[1])})
+	}
+}
+
+// procedures adds those that pg_type names to pg_proc. Drivers join the two to recognize arrays.
+func (b *builder) procedures() {
+	for _, f := range pgcatalog.Procedures() {
+		b.insert("pg_proc", row{
+			"oid": f[0], "proname": f[1], "provolatile": f[2], "prorettype": f[3],
+			"proargtypes": strings.Join(f[4:], " "), "pronargs": len(f[4:]), "prosrc": f[1],
+			"pronamespace": catalogOID, "proowner": ownerOID, "prolang": 12, "procost": 1,
+			"prokind": "f", "proparallel": "s",
+		})
 	}
 }

@@ -29,17 +29,25 @@ var identifierTypes = []types.Type{
 	types.Regclass, types.Regtype, types.Regproc, types.Regnamespace, types.Regrole,
 }
 
-// The procedures that pg_type and pg_am name, one a line: oid and name, as a server has them.
+// The procedures that pg_type and pg_am name, one a line, as a server has them: oid, name,
+// volatility, and the oids of the types of the result and the arguments.
 //
 //go:embed procedures.txt
 var proceduresText string
 
+// Procedures returns the fields of each such line.
+func Procedures() (all [][]string) {
+	for line := range strings.Lines(proceduresText) {
+		all = append(all, strings.Fields(line))
+	}
+	return all
+}
+
 var procedures = sync.OnceValues(func() (map[string]int64, map[int64]string) {
 	oids, names := map[string]int64{}, map[int64]string{}
-	for line := range strings.Lines(proceduresText) {
-		digits, name, _ := strings.Cut(strings.TrimSpace(line), " ")
-		oid, _ := strconv.ParseInt(digits, 10, 64)
-		oids[name], names[oid] = oid, name
+	for _, fields := range Procedures() {
+		oid, _ := strconv.ParseInt(fields[0], 10, 64)
+		oids[fields[1]], names[oid] = oid, fields[1]
 	}
 	return oids, names
 })

@@ -2,6 +2,7 @@ package pgcatalog
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"sync"
 
@@ -124,6 +125,9 @@ func privilegeFunctions() (l list) {
 			return types.Str(fmt.Sprintf("unknown (OID=%d)", a[0].Int)), nil
 		})
 	l.reads("acldefault(char oid) _text", "the privileges that a new object has", 0, defaultACL)
+	l.rows("aclexplode(_text) record", "the privileges of an access control list",
+		columns("grantor oid grantee oid privilege_type text is_grantable bool"), explodeACL)
+	l[len(l)-1].Flags |= types.ReadsCatalog
 	return l
 }
 
@@ -152,4 +156,45 @@ func defaultACL(s *Session, _ *types.Call, a []value) (value, error) {
 		}
 	}
 	return types.ArrayOf(types.Text, items...), nil
+}
+
+// aclItem is grantee=letters/grantor. A star after a letter is the grant option.
+var aclItem = regexp.MustCompile(`^((?:"[^"]*")+|[^="]*)=((?:[arwdDxtXUCTcsA]\*?)*)/(.+)$`)
+
+// privilegeNames are in the order of their letters in PostgreSQL.
+var privilegeNames = strings.Split("aINSERT,rSELECT,wUPDATE,dDELETE,DTRUNCATE,xREFERENCES,"+
+	"tTRIGGER,XEXECUTE,UUSAGE,CCREATE,TTEMPORARY,cCONNECT,sSET,AALTER SYSTEM", ",")
+
+func explodeACL(c *types.Call, a []value) (rows [][]value, _ error) {
+	s, err := sessionOf(c.Env)
+	if err != nil {
+		return nil, err
+	}
+	role := func(name string) value { // 0 stands for the public
+		if strings.HasPrefix(name, `"`) {
+			name = strings.ReplaceAll(strings.TrimSuffix(name[1:], `"`), `""`, `"`)
+		}
+		return types.Int(s.first("pg_roles", "rolname", types.Str(name)).get("oid").Int)
+	}
+	array, err := types.ParseList(a[0].Text)
+	for _, item := range array.Items {
+		parts := aclItem.FindStringSubmatch(item.Value.Text)
+		if parts == nil {
+			return nil, types.Errorf("22P02", "invalid aclitem %.80q", item.Value.Text)
+		}
+		for _, p := range privilegeNames {
+			if !strings.Contains(parts[2], p[:1]) {
+				continue
+			}
+			const rowBytes = 256
+			if err := c.Keep(rowBytes); err != nil {
+				return nil, err
+			}
+			rows = append(rows, []value{
+				role(parts[3]), role(parts[1]), types.Str(p[1:]),
+				types.Boolean(strings.Contains(parts[2], p[:1]+"*")),
+			})
+		}
+	}
+	return rows, err
 }

@@ -140,6 +140,7 @@ func constantFunctions() (l list) {
 		pg_stat_get_live_tuples(oid) int8`)
 	all(types.Int(0), "", "age(xid) int4")
 	all(types.Str(""), "always empty", "pg_tablespace_location(oid) text")
+	all(types.Str(""), "does nothing: there are no advisory locks", "pg_advisory_unlock_all() void")
 	all(types.ArrayOf(types.Int4), "always empty", "pg_blocking_pids(int4) _int4")
 	all(types.Str("UTF8"), "always UTF8", "getdatabaseencoding() name, pg_client_encoding() name")
 	return l

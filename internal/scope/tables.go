@@ -1,0 +1,18 @@
+package scope
+
+import (
+	"slices"
+	"strings"
+)
+
+// Refused names the tables and table functions that cannot be filtered for a limited reader.
+const Refused = `proofs snapshots evidence denied guards verify_chain verify_signatures
+	verify_proofs verify_balances verify_snapshot verify_all`
+
+// Reads reports whether a reader with the scope may query one of the ledger's own tables.
+func (s Scope) Reads(table string) bool {
+	if table == "entry_references" { // they belong to clients
+		return !s.Limited() || s.client != ""
+	}
+	return !s.Limited() || !slices.Contains(strings.Fields(Refused), table)
+}
