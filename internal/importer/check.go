@@ -48,6 +48,7 @@ type checker struct {
 	unruled      tally // the known rows that lose their category
 	corrected    tally // those that a person seems to have moved
 	corrections  corrections
+	movedRows    []*stored
 	suspended    map[string]suspended // by account
 	transferNotes
 }

@@ -39,31 +39,42 @@ func (c *checker) decidePairs(g *register) {
 	}
 }
 
-// pairLeftovers pairs rows with entries that only the other evidence makes suspect, so that they
-// are reported: one of another download that this one lacks, as when the bank has changed its date,
-// and an earlier one that keeps the books from the bank's balance.
+// pairLeftovers pairs rows with entries that are only suspect, so that they are reported: one of
+// another download that this one lacks, as when the bank has changed its date, and an earlier one
+// that the bank may have been slow to clear.
 func (g *register) pairLeftovers(days int) {
-	redated, late, cleared := queues[string]{}, queues[string]{}, g.cleared()
-	differs := false
+	lateDays := transferDaysMax
 	if g.opening != nil {
 		gaps := g.gaps()
-		differs = gaps[len(gaps)-1].amount.Sign() != 0
+		if lateDays = namedDaysMax; gaps[len(gaps)-1].amount.Sign() == 0 {
+			lateDays = 0
+		}
 	}
+	// Beside the file's days, only a download in another format can have the same row.
+	type key struct {
+		amount string
+		withID bool
+	}
+	redated, late, cleared := queues[key]{}, queues[string]{}, g.cleared()
 	for _, it := range g.items {
-		switch key := it.amount.String(); {
-		case it.void || it.line != nil:
-		case it.stated && g.first < it.day && it.day < g.last:
-			redated[key] = append(redated[key], it)
-		case !it.stated && differs && !cleared(it):
-			late[key] = append(late[key], it)
+		amount, inside := it.amount.String(), g.first < it.day && it.day < g.last
+		switch {
+		case it.void || it.line != nil || it.source != "" && !it.stated || cleared(it):
+		case !it.stated:
+			late[amount] = append(late[amount], it)
+		default:
+			for _, k := range []key{{amount, false}, {amount, true}} {
+				if inside || len(it.links) == 0 && k.withID == bookfile.IsDerived(it.reference) {
+					redated[k] = append(redated[k], it)
+				}
+			}
 		}
 	}
 	lines := slices.DeleteFunc(slices.Clone(g.lines), func(l *line) bool { return l.item != nil })
 	slices.SortStableFunc(lines, func(a, b *line) int { return cmp.Compare(a.date, b.date) })
 	for _, l := range lines {
-		key := l.amount.String()
-		near := redated.take(key, addDays(l.date, -days))
-		earlier := late.take(key, addDays(l.date, -namedDaysMax))
+		near := redated.take(key{l.amount.String(), l.id != ""}, addDays(l.date, -days))
+		earlier := late.take(l.amount.String(), addDays(l.date, -lateDays))
 		switch {
 		case near != nil && daysBetween(l.date, near.day) <= days:
 			pair(l, near, false)

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -23,7 +24,7 @@ func (c *checker) takeCorrection(s *stored, p *bookfile.Posting) (*item, error) 
 		return nil, nil
 	}
 	if c.corrections[p.Account] == nil {
-		found, err := c.loadCorrections(p.Account)
+		found, err := c.books.loadCorrections(p.Account)
 		if err != nil {
 			return nil, err
 		}
@@ -36,8 +37,8 @@ func (c *checker) takeCorrection(s *stored, p *bookfile.Posting) (*item, error) 
 	return it, nil
 }
 
-func (c *checker) loadCorrections(account string) (queues[string], error) {
-	first, err := c.books.firstHeld()
+func (b *books) loadCorrections(account string) (queues[string], error) {
+	first, err := b.firstHeld()
 	if err != nil {
 		return nil, err
 	}
@@ -45,8 +46,8 @@ func (c *checker) loadCorrections(account string) (queues[string], error) {
 	var indexes []int64
 	query := fmt.Sprintf("SELECT log_index, entry, reference, actor, date, side, amount, currency "+
 		"FROM postings WHERE account = ? AND log_index >= %d ORDER BY date, log_index", first)
-	err = c.books.each(query, func(row []juno.Value) error {
-		if c.books.runAt(row[0].Integer, row[3].Text) != nil || bookfile.IsDerived(row[2].Text) {
+	err = b.each(query, func(row []juno.Value) error {
+		if b.runAt(row[0].Integer, row[3].Text) != nil || bookfile.IsDerived(row[2].Text) {
 			return nil
 		}
 		amount, _ := amountOf(row[6])
@@ -63,7 +64,7 @@ func (c *checker) loadCorrections(account string) (queues[string], error) {
 	}
 	query = "SELECT log_index, entry, reference FROM journal WHERE (reversed_by IS NOT NULL OR " +
 		"reverses IS NOT NULL) AND log_index"
-	err = c.books.eachHeld(query, indexes, func(row []juno.Value) error {
+	err = b.eachHeld(query, indexes, func(row []juno.Value) error {
 		void[placeOf(row[0].Integer, row[1].Integer, row[2].Text)] = true
 		return nil
 	})
@@ -72,3 +73,29 @@ func (c *checker) loadCorrections(account string) (queues[string], error) {
 	}
 	return found, err
 }
+
+// doubtCorrections returns a note if some entries were in suspense when a person posted to it. One
+// entry may have moved several rows, or parts of one. Those that were taken are accounted for.
+func doubtCorrections(suspense queues[string], entries []*stored) []string {
+	var since, first int64
+	for _, s := range entries {
+		if slices.ContainsFunc(s.postings, isSuspense) {
+			since = min(cmp.Or(since, s.index), s.index)
+		}
+	}
+	for _, all := range suspense {
+		for _, it := range all {
+			if it.line == nil && it.index > since {
+				first = min(cmp.Or(first, it.index), it.index)
+			}
+		}
+	}
+	if since == 0 || first == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("entry %d was posted to %s by hand after some of these rows; if "+
+		"it has moved them, reverse it, or they count twice", first,
+		bookfile.DefaultCounterAccount)}
+}
+
+func isSuspense(p journal.Posting) bool { return p.Account == bookfile.DefaultCounterAccount }

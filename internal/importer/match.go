@@ -83,7 +83,7 @@ func (c *checker) matchRows(daysBefore int) error {
 func (g *register) buckets() map[string]*bucket {
 	all := map[string]*bucket{}
 	for _, it := range g.items {
-		if it.void || it.amount.Sign() == 0 || it.stated && !g.spans(it.day) {
+		if it.void || it.amount.Sign() == 0 {
 			continue
 		}
 		key := it.amount.String()

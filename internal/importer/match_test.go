@@ -71,6 +71,15 @@ func TestMatching(t *testing.T) {
 			{"02,ATM,-20,80;02,ATM,-20,60;03,X,-5,55", "", "2 added…books agree"},
 			{"02,ATM,-20,60;03,X,-5,55", "", "0 added…books agree"},
 		}, "bank 55 suspense -55"},
+		"without balances, a payment that clears late is reported": {[]step{
+			{booked(`ref "p"`, "03-01", -9)},
+			{"09,Rent,-9", "; strict", "line 2 may be entry"},
+		}, "bank -9 sales 9"},
+		"a batch that the bank books later is reported": {[]step{
+			{booked(`ref "p"`, "03-01", -1)},
+			{booked(`ref "q"`, "03-01", -2)},
+			{"02,Wages,-3", "; strict", "as several for one"},
+		}, "bank -3 sales 3"},
 		"the text names the entry": {[]step{
 			{booked(`ref "INV-18"`, "02-09", 50)},
 			{booked(`ref "INV-17"`, "02-10", 50)},
@@ -111,8 +120,8 @@ func TestMatching(t *testing.T) {
 		"a batch is one row or several": {[]step{
 			{booked("", "03-08", -30)},
 			{"08,Fee,-1;08,Ann,-10;08,Bob,-20", "strict", "rows of 2025-03-08…--match none"},
-			{"09,Ann,-10;09,Bob,-20", "strict", "2 added"},
-			{"09,Payroll,-30", "match-days 0", "1 added…rows of 2025-03-09, from line 2…twice"},
+			{"30,Ann,-10;30,Bob,-20", "strict", "2 added"},
+			{"30,Payroll,-30", "match-days 0", "1 added…rows of 2025-03-30, from line 2…twice"},
 		}, "bank -90 sales 30 suspense 60"},
 		"it may be a second payment": {[]step{
 			{booked(`ref "p"`, "03-08", 50)},
@@ -337,4 +346,12 @@ func TestACheckNumberNamesItsEntry(t *testing.T) {
 		"2025-03-15,CHECK,1043,-7\n2025-03-16,CHECK,1045,-5\n"
 	b.want(file, ofBank, "1 added…2 matched")
 	b.wantBooks("bank -26 sales 21 suspense 5")
+}
+
+func TestARowOfAnotherFormatWithAnotherDateIsReported(t *testing.T) {
+	b := newShop(t)
+	b.want(march("02,Shop,-45"), ofBank, "1 added")
+	b.want("Date,ID,Memo,Amount\n2025-03-03,T7,Shop,-45\n", ofBank+"; strict", "may be entry")
+	b.want("2025-03-01 Shop\n  sales  45.00 USD\n  assets:bank\n", "strict", "may be entry")
+	b.want(march("03,Shop,-45"), ofBank+"; strict", "1 added")
 }

@@ -10,7 +10,7 @@ import (
 	"juno/internal/journal"
 )
 
-// The reference of a journal's entry is derived from all its postings. With an account or an amount
+// The reference of a journal's entry is derived from all its postings. With any part of it
 // changed, or after a statement with the same payment, it is therefore missing, and posted.
 
 // movement is what an entry does to an account.
@@ -32,14 +32,14 @@ func (c *checker) noteRebooked() error {
 		len(c.books.runs) == 0 && !c.books.derived || c.options.Match == matchNone {
 		return nil
 	}
-	first, last := lastDate, journal.Date(0)
+	first, last, days := lastDate, journal.Date(0), c.options.days()
 	err := c.eachMissing(func(e *bookfile.Entry) {
 		first, last = min(first, journal.Date(e.Date)), max(last, journal.Date(e.Date))
 	})
 	if err != nil {
 		return err
 	}
-	free, err := c.freeMovements(first, last)
+	free, err := c.freeMovements(addDays(first, -days), addDays(last, days))
 	if err != nil || len(free) == 0 {
 		return err
 	}
@@ -48,8 +48,11 @@ func (c *checker) noteRebooked() error {
 	err = c.eachMissing(func(e *bookfile.Entry) {
 		index := free[maphash.Comparable(c.seed, heading{journal.Date(e.Date), e.Memo})]
 		for _, p := range e.Postings {
-			m := movement{journal.Date(e.Date), p.Account, p.Currency, p.Amount.String()}
-			index = cmp.Or(index, free[maphash.Comparable(c.seed, m)])
+			m := movement{account: p.Account, currency: p.Currency, amount: p.Amount.String()}
+			for away := -days; index == 0 && away <= days; away++ {
+				m.date = addDays(journal.Date(e.Date), away)
+				index = free[maphash.Comparable(c.seed, m)]
+			}
 		}
 		if index != 0 {
 			found.add(e)
@@ -59,10 +62,11 @@ func (c *checker) noteRebooked() error {
 	switch {
 	case err != nil || found.count == 0:
 	case c.options.Strict:
-		return fmt.Errorf("line %d may be entry %d with another account or amount: reverse "+
-			"that entry, or give --match none", c.lineOf(found.first), other)
+		return fmt.Errorf("line %d may be entry %d with another date, account or amount: "+
+			"reverse that entry, or give --match none", c.lineOf(found.first), other)
 	default:
-		what := fmt.Sprintf("is posted, and may be entry %d with another account or amount", other)
+		what := fmt.Sprintf("is posted, and may be entry %d with another date, account or amount",
+			other)
 		c.noteTally(found, what, "; if so, reverse the older entry")
 	}
 	return err

@@ -79,7 +79,7 @@ func (c *checker) planMoves() error {
 		return err
 	}
 	n := 0
-	return c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
+	err = c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
 		var references []string
 		for i := range chunk {
 			if at, ok := c.entryOf[n+i]; ok {
@@ -104,6 +104,9 @@ func (c *checker) planMoves() error {
 		n += len(chunk)
 		return err
 	})
+	c.Notes = append(c.Notes,
+		doubtCorrections(c.corrections[bookfile.DefaultCounterAccount], c.movedRows)...)
+	return err
 }
 
 // isEntryOfRow reports whether an import, and not a person, chose the accounts of a row's entry.
@@ -170,6 +173,7 @@ func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) erro
 		c.unruled.add(e)
 	}
 	c.follow(m, &st, nil)
+	c.movedRows = append(c.movedRows, s)
 	c.moves, c.Moved = append(c.moves, st.String()), c.Moved+1
 	return nil
 }

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -16,36 +17,40 @@ import (
 // sumsWorkMax bounds the rows times the entries of a day among which parts are searched.
 const sumsWorkMax = 100_000
 
-// daySides has the missing rows and the free entries of one day of a register.
-type daySides struct {
-	first       bookfile.Cell
-	rows, items []juno.Amount
+// dayRows has the missing rows of one day of a register.
+type dayRows struct {
+	first   bookfile.Cell
+	amounts []juno.Amount
 }
 
-// noteSums reports the days on which successive missing rows add up to a free
-// entry, or successive free entries to a missing row.
+// noteSums reports the days on which successive missing rows add up to a free entry, or successive
+// free entries of one day to a missing row. The bank may be some days later than the books.
 func (c *checker) noteSums() error {
-	days := map[*register]map[journal.Date]*daySides{}
+	free := map[*register]map[journal.Date][]juno.Amount{}
+	days := map[*register]map[journal.Date]*dayRows{}
 	for _, g := range c.registerList {
-		if free := g.freeByDay(); len(free) > 0 && g.missing > 0 && c.options.Match != matchNone {
-			days[g] = free
+		if all := g.freeByDay(); len(all) > 0 && g.missing > 0 && c.options.Match != matchNone {
+			free[g], days[g] = all, map[journal.Date]*dayRows{}
 		}
 	}
 	if len(days) == 0 {
 		return nil
 	}
 	err := c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
-		if d := days[g][journal.Date(e.Date)]; d != nil && !c.known[n] {
-			if d.rows = append(d.rows, e.Postings[0].Amount); len(d.rows) == 1 {
-				d.first = e.DateCell
-			}
+		if day := journal.Date(e.Date); days[g] != nil && !c.known[n] {
+			d := cmp.Or(days[g][day], &dayRows{first: e.DateCell})
+			d.amounts, days[g][day] = append(d.amounts, e.Postings[0].Amount), d
 		}
 		return nil
 	})
 	for _, g := range c.registerList {
 		for _, day := range slices.Sorted(maps.Keys(days[g])) {
-			d := days[g][day]
-			if err != nil || !hasParts(d.items, d.rows) && !hasParts(d.rows, d.items) {
+			d, found := days[g][day], false
+			for back := range c.options.days() + 1 {
+				items := free[g][addDays(day, -back)]
+				found = found || hasParts(items, d.amounts) || hasParts(d.amounts, items)
+			}
+			if err != nil || !found {
 				continue
 			}
 			text := fmt.Sprintf("rows of %s, from line %d on, may be in the books as one entry "+
@@ -59,23 +64,21 @@ func (c *checker) noteSums() error {
 	return err
 }
 
-func (g *register) freeByDay() map[journal.Date]*daySides {
-	days := map[journal.Date]*daySides{}
+// freeByDay leaves out what earlier statements have posted before the file.
+func (g *register) freeByDay() map[journal.Date][]juno.Amount {
+	days, cleared := map[journal.Date][]juno.Amount{}, g.cleared()
 	for _, it := range g.items {
-		if it.line != nil || it.void || it.doubted || g.missingOn[it.day] == 0 {
-			continue
+		if it.line == nil && !it.void && !it.doubted && !cleared(it) &&
+			(!it.stated || g.missingOn[it.day] > 0) {
+			days[it.day] = append(days[it.day], it.amount)
 		}
-		if days[it.day] == nil {
-			days[it.day] = new(daySides)
-		}
-		days[it.day].items = append(days[it.day].items, it.amount)
 	}
 	return days
 }
 
 // hasParts reports whether one of the totals is the sum of several successive parts.
 func hasParts(totals, parts []juno.Amount) bool {
-	if len(totals)*len(parts) > sumsWorkMax {
+	if len(totals) == 0 || len(totals)*len(parts) > sumsWorkMax {
 		return false
 	}
 	before := map[string]bool{} // the sums up to each part but the last two

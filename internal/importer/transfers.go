@@ -48,13 +48,13 @@ func (c *checker) meetInSuspense(e *bookfile.Entry) (bool, error) {
 	if len(rows) == 0 {
 		return false, nil
 	}
-	has := func(categorized bool) bool {
+	has := func(categorized bool, apart int) bool {
 		days := rows[rowKind{other.Currency, other.Amount.String(), categorized}]
-		i, _ := slices.BinarySearch(days, addDays(journal.Date(e.Date), -c.options.days()))
-		return i < len(days) && daysBetween(journal.Date(e.Date), days[i]) <= c.options.days()
+		i, _ := slices.BinarySearch(days, addDays(journal.Date(e.Date), -apart))
+		return i < len(days) && daysBetween(journal.Date(e.Date), days[i]) <= apart
 	}
-	if !has(false) {
-		if has(true) {
+	if !has(false, c.transferDays()) {
+		if has(true, c.options.days()) {
 			c.crossed.add(e)
 		}
 		return false, nil
@@ -92,7 +92,7 @@ func (c *checker) loadSuspended(account string, g *register) (suspended, error) 
 			}
 			rows[key] = append(rows[key], s.date)
 		}
-	}), addDays(first, -c.options.days()).String(), addDays(last, c.options.days()).String())
+	}), addDays(first, -c.transferDays()).String(), addDays(last, c.transferDays()).String())
 	for _, days := range rows {
 		slices.Sort(days)
 	}
@@ -150,6 +150,8 @@ func (c *checker) takeTransfer(e *bookfile.Entry) *item {
 
 // transferDaysMax is how long a transfer may take. Those of two months must stay apart.
 const transferDaysMax = 21
+
+func (c *checker) transferDays() int { return max(transferDaysMax, c.options.days()) }
 
 func (c *checker) noteTransfers() {
 	const ifSame = "; if it is the same payment, "

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/bookfile"
 	"juno/internal/imports"
 	"juno/internal/journal"
 	"juno/internal/submit"
@@ -129,7 +130,9 @@ func (u *undoing) planReversals() (err error) {
 		u.texts = append(u.texts, st.String())
 	}
 	u.Reversed = len(u.entries)
-	return nil
+	suspense, err := u.books.loadCorrections(bookfile.DefaultCounterAccount)
+	u.Notes = append(u.Notes, doubtCorrections(suspense, u.entries)...)
+	return err
 }
 
 func (u *undoing) holds(s *stored) bool { return u.books.runAt(s.index, s.actor) == u.run }

@@ -233,3 +233,20 @@ func TestAJournalEntryWithAnotherAmountIsReported(t *testing.T) {
 	b.want(fmt.Sprintf(entry, "Rent", 410), "strict", "line 1 may be entry")
 	b.want(fmt.Sprintf(entry, "Tea", 3), "strict", "1 added")
 }
+
+func TestACorrectionOfSeveralRowsIsReported(t *testing.T) {
+	b, file := newShop(t), march("02,Ann,10;03,Bob,15")
+	b.want(file, ofBank, "2 added")
+	id := b.last
+	b.do(`Post date 2025-03-31 debit "suspense" 25 USD, credit "sales" 25 USD`)
+	b.want(file, ofBank+"; recategorize; when in -> sales", "by hand after some of these rows")
+	b.undo(id, "by hand after some of these rows")
+}
+
+func TestASlowTransferIsNotRecategorizedTwice(t *testing.T) {
+	b, file := newShop(t), march("02,To savings,-500")
+	b.want(file, ofBank, "1 added")
+	b.want(march("10,From checking,500"), ofSavings, "1 added")
+	b.want(file, ofBank+"; recategorize; match savings -> assets:savings", "0 moved")
+	b.wantBooks("bank -500 savings 500")
+}
