@@ -1891,6 +1891,8 @@ class Gateway:
         if answer.get("lacks"):
             lacks = f"the result lacks entries 1 to {answer['lacks']}, which are not held there"
             warnings.warn(lacks, stacklevel=2)
+        for text in answer.get("warnings", ()):
+            warnings.warn(text, stacklevel=2)
         return cast(list[list[Any]], answer["rows"])
 
     def ask_query(self, body: dict[str, Any], sql: str, args: tuple[object, ...]) -> Any:

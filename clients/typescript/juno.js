@@ -717,13 +717,13 @@ this.url=e;this.token=n}url;token;static{a(this,"Gateway")}async open(e,n={},r){
 application/json"};this.token&&(o.Authorization=`Bearer ${this.token}`),r&&(o["Idempotency-Key"]=r);
 let s=await fetch(this.url+e,{headers:o,...n});if(s.ok)return s;throw sc(s.status,await s.text())}send(e,n,r="\
 POST",o){let s=n?{method:r,body:JSON.stringify(n)}:{};return this.open(e,{...s,signal:AbortSignal.timeout(
-rc)},o)}async ask(e,n,r="POST",o){return(await this.send(e,n,r,o)).json()}async query(e,n){let{rows:r,
-lacks:o}=await this.ask("/v1/query",Dr(e,n));return o&&console.warn(`juno: the result lacks entries \
-1 to ${o}, which are not held there`),r}};function Dr(t,e){let n=e.map(o=>typeof o=="bigint"?oc(o):o),
-r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(Dr,"questionBody");var oc=a(t=>({
-type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");function sc(t,e){let n=[
-408,429].includes(t)||t>=500?$e:ne,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}
-return r}a(sc,"problemOf");function ic(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(ic,"debit");function ac(t,e,n){
+rc)},o)}async ask(e,n,r="POST",o){return(await this.send(e,n,r,o)).json()}async query(e,n){let r=await this.
+ask("/v1/query",Dr(e,n)),{rows:o,lacks:s}=r;for(let i of r.warnings??[])console.warn(`juno: ${i}`);return s&&
+console.warn(`juno: the result lacks entries 1 to ${s}, which are not held there`),o}};function Dr(t,e){
+let n=e.map(o=>typeof o=="bigint"?oc(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.
+limited,r}a(Dr,"questionBody");var oc=a(t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(
+t)}),"bigArgument");function sc(t,e){let n=[408,429].includes(t)||t>=500?$e:ne,r=new n(`${t}: ${e}`);
+r.status=t;try{r.details={...JSON.parse(e)}}catch{}return r}a(sc,"problemOf");function ic(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(ic,"debit");function ac(t,e,n){
 return{account:t,side:"credit",amount:e,currency:n}}a(ac,"credit");function ys(t){let e=t.postings.map(
 n=>{let r=typeof n.debit=="string"?"debit":"credit";return{account:n.account,side:r,amount:n[r],currency:n.
 currency}});return{...t,tags:t.tags??{},postings:e}}a(ys,"postedEntry");var cc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var ms=a((t,e)=>e?ms(e,t%e):t,"gcd");function He(t){if(typeof t!="string"&&typeof t!="bigint")throw new TypeError(

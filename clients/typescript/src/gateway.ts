@@ -83,8 +83,12 @@ export class Gateway {
   }
 
   async query(sql: string | Question, values: unknown[]): Promise<unknown[][]> {
-    type Answer = { rows: unknown[][]; lacks?: number };
-    const { rows, lacks } = await this.ask<Answer>("/v1/query", questionBody(sql, values));
+    type Answer = { rows: unknown[][]; lacks?: number; warnings?: string[] };
+    const answer = await this.ask<Answer>("/v1/query", questionBody(sql, values));
+    const { rows, lacks } = answer;
+    for (const text of answer.warnings ?? []) {
+      console.warn(`juno: ${text}`);
+    }
     if (lacks) {
       console.warn(`juno: the result lacks entries 1 to ${lacks}, which are not held there`);
     }
