@@ -152,23 +152,35 @@ func TestPreparedEntriesAreKept(t *testing.T) {
 	w.goesOn(4)
 }
 
+// stoppedAfterBatch returns a stopped cluster whose first node ends with an atomic batch.
+// The leader may change at any time, also while the nodes stop; then it takes another cluster.
+func stoppedAfterBatch(t *testing.T) (*world, *Source) {
+	for range 10 {
+		w := newWorld(t, 0, "")
+		w.start(w.nodes...)
+		c := must(client.Connect(w.ctx, w.home, client.Options{}))
+		texts := []string{"CreateAccount a", "CreateAccount b", "CreateAccount c"}
+		last := must(c.Submit(w.ctx, texts, juno.Atomic, nil))[2].Index
+		w.await(last, w.nodes...)
+		c.Close()
+		w.stop()
+		if s := w.source(w.genesis(), w.nodes[0]); s.Certificate.Pos.Index == last {
+			return w, s
+		}
+	}
+	t.Fatal("the leader changed after every batch")
+	return nil, nil
+}
+
 func TestAHeadInsideABatchIsRefused(t *testing.T) {
-	w := newWorld(t, 0, "")
-	w.start(w.nodes...)
-	c := must(client.Connect(w.ctx, w.home, client.Options{}))
-	defer c.Close()
-	texts := []string{"CreateAccount a", "CreateAccount b", "CreateAccount c"}
-	outcomes := must(c.Submit(w.ctx, texts, juno.Atomic, nil))
-	w.await(outcomes[2].Index, w.nodes...)
-	w.stop()
-	s := w.source(w.genesis(), w.nodes[0])
+	w, s := stoppedAfterBatch(t)
 	must(Best(w.ctx, []*Source{s}))
 
 	// The votes for the last entry, with its header, certify the one before.
 	log := must(openLog(must(datadir.Open(w.nodes[0]))))
 	defer log.Close()
 	inside := *s.Certificate
-	inside.Pos = must(log.Pos(outcomes[1].Index))
+	inside.Pos = must(log.Pos(inside.Pos.Index - 1))
 	inside.Detached, inside.Headers = false, nil
 	w.copyLog(log, w.path("forged"), must(inside.Detach(log)).Record())
 	_, err := Best(w.ctx, []*Source{w.source(w.genesis(), w.path("forged"))})
