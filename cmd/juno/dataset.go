@@ -152,7 +152,7 @@ func (d *datasetCall) run(
 ) error {
 	o.Ledger = from
 	for _, text := range d.moments {
-		at, err := momentOf(ctx, from, text)
+		at, err := momentOf(ctx, from, text, "")
 		if err != nil {
 			return err
 		}

@@ -176,16 +176,11 @@ func (e *exportCall) at(ctx context.Context, ledger *embedded.Ledger) (juno.Inde
 	if e.asOf == "" || e.asOf == "0" {
 		return ledger.Head().Index, nil
 	}
-	return momentIn(ctx, ledger, e.asOf, e.zone)
+	return momentOf(ctx, ledger, e.asOf, e.zone)
 }
 
-// momentOf reads an index, a time or a day, which stands for its end.
-func momentOf(ctx context.Context, ledger backend.Queried, text string) (juno.Index, error) {
-	return momentIn(ctx, ledger, text, "")
-}
-
-// momentIn is momentOf in a time zone.
-func momentIn(ctx context.Context, ledger backend.Queried, text, zone string) (juno.Index, error) {
+// momentOf reads an index, a time or a day, which stands for its end. An empty zone is UTC.
+func momentOf(ctx context.Context, ledger backend.Queried, text, zone string) (juno.Index, error) {
 	index, err := strconv.ParseUint(text, 10, 64)
 	if err == nil && index > 0 {
 		return juno.Index(index), nil

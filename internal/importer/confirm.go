@@ -43,12 +43,9 @@ func (c *checker) decidePairs(g *register) {
 // another download that this one lacks, as when the bank has changed its date, and an earlier one
 // that the bank may have been slow to clear.
 func (g *register) pairLeftovers(days int) {
-	lateDays := transferDaysMax
-	if g.opening != nil {
-		gaps := g.gaps()
-		if lateDays = namedDaysMax; gaps[len(gaps)-1].amount.Sign() == 0 {
-			lateDays = 0
-		}
+	lines := slices.DeleteFunc(slices.Clone(g.lines), func(l *line) bool { return l.item != nil })
+	if len(lines) == 0 {
+		return
 	}
 	// Beside the file's days, only a download in another format can have the same row.
 	type key struct {
@@ -70,7 +67,7 @@ func (g *register) pairLeftovers(days int) {
 			}
 		}
 	}
-	lines := slices.DeleteFunc(slices.Clone(g.lines), func(l *line) bool { return l.item != nil })
+	lateDays := g.lateDays()
 	slices.SortStableFunc(lines, func(a, b *line) int { return cmp.Compare(a.date, b.date) })
 	for _, l := range lines {
 		near := redated.take(key{l.amount.String(), l.id != ""}, addDays(l.date, -days))
@@ -82,6 +79,17 @@ func (g *register) pairLeftovers(days int) {
 			pair(l, earlier, false)
 		}
 	}
+}
+
+// lateDays returns how long before a row a free entry is suspect. Balances that agree clear it.
+func (g *register) lateDays() int {
+	if g.opening == nil {
+		return transferDaysMax
+	}
+	if gaps := g.gaps(); gaps[len(gaps)-1].amount.Sign() == 0 {
+		return 0
+	}
+	return namedDaysMax
 }
 
 // confirmTransfers confirms the pairs whose entry a statement of another account has posted, if the

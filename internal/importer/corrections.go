@@ -50,11 +50,8 @@ func (b *books) loadCorrections(account string) (queues[string], error) {
 		if b.runAt(row[0].Integer, row[3].Text) != nil || bookfile.IsDerived(row[2].Text) {
 			return nil
 		}
-		amount, _ := amountOf(row[6])
-		if row[5].Text != "D" {
-			amount = amount.Neg()
-		}
-		key, at := amount.String()+row[7].Text, placeOf(row[0].Integer, row[1].Integer, row[2].Text)
+		key := debitOf(row[5], row[6]).String() + row[7].Text
+		at := placeOf(row[0].Integer, row[1].Integer, row[2].Text)
 		found[key] = append(found[key], &item{place: at, day: dateOf(row[4])})
 		indexes = append(indexes, at.index)
 		return nil
@@ -79,7 +76,7 @@ func (b *books) loadCorrections(account string) (queues[string], error) {
 func doubtCorrections(suspense queues[string], entries []*stored) []string {
 	var since, first int64
 	for _, s := range entries {
-		if slices.ContainsFunc(s.postings, isSuspense) {
+		if s.hasSuspense() {
 			since = min(cmp.Or(since, s.index), s.index)
 		}
 	}
@@ -98,4 +95,8 @@ func doubtCorrections(suspense queues[string], entries []*stored) []string {
 		bookfile.DefaultCounterAccount)}
 }
 
-func isSuspense(p journal.Posting) bool { return p.Account == bookfile.DefaultCounterAccount }
+func (s *stored) hasSuspense() bool {
+	return slices.ContainsFunc(s.postings, func(p journal.Posting) bool {
+		return p.Account == bookfile.DefaultCounterAccount
+	})
+}

@@ -246,11 +246,7 @@ func (c *checker) loadHeld(
 			it = &item{place: at, actor: row[3].Text, date: dateOf(row[4])}
 			leads = row[5].Integer == 0
 		}
-		amount, _ := amountOf(row[7])
-		if row[6].Text != "D" {
-			amount = amount.Neg()
-		}
-		it.amount = plus(it.amount, amount)
+		it.amount = plus(it.amount, debitOf(row[6], row[7]))
 		return nil
 	}, g.account, g.currency, g.from.String(), to.String())
 	c.addItem(g, it, leads, links)
@@ -258,6 +254,15 @@ func (c *checker) loadHeld(
 		return err
 	}
 	return c.findVoid(g)
+}
+
+// debitOf reads the side and the amount of a posting. A credit is negative.
+func debitOf(side, size juno.Value) juno.Amount {
+	amount, _ := amountOf(size)
+	if side.Text != "D" {
+		return amount.Neg()
+	}
+	return amount
 }
 
 // addItem adds an entry, if it is not nil. leads says that its first posting is the register's, as

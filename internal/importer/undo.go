@@ -130,6 +130,9 @@ func (u *undoing) planReversals() (err error) {
 		u.texts = append(u.texts, st.String())
 	}
 	u.Reversed = len(u.entries)
+	if !slices.ContainsFunc(u.entries, (*stored).hasSuspense) {
+		return nil
+	}
 	suspense, err := u.books.loadCorrections(bookfile.DefaultCounterAccount)
 	u.Notes = append(u.Notes, doubtCorrections(suspense, u.entries)...)
 	return err
