@@ -25,8 +25,9 @@ const (
 	// The pending entries of TestDeadlines fall due over so many seconds, three in each: one is
 	// scheduled, one expires, and one is captured by a client at about its deadline.
 	deadlineSeconds = 20
-	// timeLagMax is how far an entry's time may be from the real one.
-	timeLagMax = 10_000
+	// timeLagMax is how far an entry's time may be from the real one. Voters allow 10 s by the
+	// clock of their last tick, which is late on a busy machine.
+	timeLagMax = 10_000 + 5_000
 )
 
 // reservation is a pending entry of 1 from the payer to an account of its own.
