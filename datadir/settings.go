@@ -100,51 +100,52 @@ func DefaultSettings() Settings {
 	}
 }
 
-// settingsText is the file that Create writes: every setting at its default, commented out.
+// settingsText is the file that Create writes: every setting at its default, commented out. The
+// table of settings in docs/REFERENCE.md is generated from it.
 const settingsText = `# Settings of this Juno node: lines "name = value".
 # A line that begins with # does nothing.
 # JUNO_SNAPSHOTS_KEPT and so on in the environment override the file, flags override both.
 
-# How many snapshots stay on disk.
+# The number of snapshots that are retained.
 # snapshots_kept = 3
 
-# How long one SQL statement may run.
+# The time limit of one SQL statement.
 # query_time = 5m
 
-# How many rows one SQL statement may return.
+# The row limit of one SQL result.
 # query_rows_max = 50000000
 
-# The memory of the node in bytes, which is divided among caches, buffers and queries. 0: the limit
-# of the cgroup or the machine.
+# The memory of the node, in bytes without a unit. 0 stands for the limit of the cgroup or the
+# machine.
 # memory_bytes = 0
 
-# Memory for accounts that were read lately, in bytes, if it is not to follow from memory_bytes.
+# The size of the account cache, in bytes. Unless it is set, it follows the node's memory.
 # cache_bytes = 201326592
 
-# all: keep the whole log. certified: drop what lies before the last but one snapshot that a quorum
-# has signed. archived: drop of that only what juno archive has found in an archive.
+# Log retention. "all" keeps every entry. "certified" drops those before the second-newest snapshot
+# that a quorum has signed. "archived" drops them only once they are in an archive.
 # log_kept = all
 
-# Where the node reads the entries that its log does not have: a directory or s3://BUCKET/PREFIX.
+# The directory or s3://BUCKET/PREFIX from which the node reads entries that its log does not have.
 # archive =
 
-# Disk space for entries that were read from there, in bytes.
+# The disk space for entries that were read from the archive, in bytes.
 # archive_cache_bytes = 1073741824
 
-# The time in which the node rereads all its files, and repairs what is damaged. 0: never.
+# The time in which the node rereads and repairs all its files: at least 1s, or 0 for only on
+# request.
 # scrub_period = 24h
 
-# Where nodes are reached, if not where the membership says: node1=HOST:PORT, node2=HOST:PORT
+# Addresses that override those in the membership: node1=HOST:PORT, node2=HOST:PORT
 # addresses =
 
-# How nodes and clients speak to each other: zmq or tls. All of a cluster must have the same.
+# "zmq" or "tls". All nodes and clients of a cluster must use the same transport.
 # transport = zmq
 
-# What the nodes agree by on the order of commands: juno, or cometbft, see juno-comet. That
-# program writes it; nobody else should.
+# The consensus engine. Only juno-comet changes it, to "cometbft".
 # engine = juno
 
-# Who is asked to cosign that the ledger has one history: KEY URL, KEY URL
+# The witnesses that are asked for cosignatures: KEY URL, KEY URL
 # witnesses =
 `
 

@@ -9,6 +9,8 @@
 // make test-long runs exactly those Test functions whose body calls Long or Size, which .ci/test
 // finds in the source, and leaves the largest of them to make test-campaigns. Both fail when they
 // are called from anywhere else, so that no test can be left out by all targets.
+//
+// [Table] keeps a generated table of the manual equal to the code.
 package testenv
 
 import (

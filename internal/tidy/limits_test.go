@@ -1,104 +1,155 @@
 package tidy
 
 import (
+	"flag"
+	"fmt"
 	"go/ast"
-	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
-var linkText = regexp.MustCompile(`\[([^\]]*)\]\([^)]*\)`)
+var _ = flag.Bool("rewrite", false, "write the Limits table of docs/REFERENCE.md anew")
 
-// limitRows returns the items of the Limits section without their links, and its number of tables.
-func limitRows(reference string) (items []string, tables int) {
-	_, section, _ := strings.Cut(reference, "\n## Limits\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	for line := range strings.Lines(section) {
-		row, ok := strings.CutPrefix(line, "|")
-		item, _, _ := strings.Cut(row, "|")
-		switch item = strings.TrimSpace(item); {
-		case !ok || item == "Item" || strings.HasPrefix(item, "**"):
-		case strings.HasPrefix(item, "---"):
-			tables++
-		default:
-			items = append(items, linkText.ReplaceAllString(item, "$1"))
+// placeholder is a constant in a limit's text: its package, its name, and optionally its unit.
+var placeholder = regexp.MustCompile(`\{(\S+) (\w+)(?: (bytes|time))?\}`)
+
+// limitRows turns the list in testdata/limits.txt into the rows of the table, with the values that
+// the constants have in the sources. It also reports what is wrong with the list.
+func limitRows(list string, sources []*Source) (rows [][]string, faults []string) {
+	exists, constants := testNames(sources), readConstants(sources)
+	expand := func(text string) string {
+		m := placeholder.FindStringSubmatch(text)
+		n, err := constants.value(m[1], m[2])
+		if err != nil {
+			faults = append(faults, err.Error())
 		}
+		return quantity(n, m[3])
 	}
-	return items, tables
-}
-
-// limitFaults compares the Limits section with the list of its tests. An existing test is named by
-// its package, a space and its name.
-func limitFaults(reference, list string, exists map[string]bool) (faults []string) {
-	tests, item := map[string]int{}, ""
+	rows = [][]string{{"Item", "Limit"}}
+	var items []string
+	tested := map[string]bool{}
 	for line := range strings.Lines(list) {
-		switch text := strings.TrimSpace(line); {
+		text, row := strings.TrimSpace(line), rows[len(rows)-1]
+		switch {
+		case strings.HasPrefix(text, "## "):
+			rows = append(rows, []string{"**" + text[3:] + "**", ""})
 		case text == "" || text[0] == '#':
 		case line[0] != '\t':
-			item, tests[text] = text, 0
+			item, limit, _ := strings.Cut(placeholder.ReplaceAllStringFunc(text, expand), " | ")
+			if slices.Contains(items, item) {
+				faults = append(faults, "two rows: "+item)
+			}
+			if limit == "" {
+				faults = append(faults, "a row without a limit: "+item)
+			}
+			items, rows = append(items, item), append(rows, []string{item, limit})
 		case exists[text]:
-			tests[item]++
+			tested[row[0]] = true
 		default:
 			faults = append(faults, "no such test: "+text)
 		}
 	}
-	items, tables := limitRows(reference)
-	if tables != 1 {
-		faults = append(faults, "the limits are not in one table")
-	}
-	for i, item := range items {
-		if slices.Contains(items[:i], item) {
-			faults = append(faults, "two rows: "+item)
-		} else if tests[item] == 0 {
+	for _, item := range items {
+		if !tested[item] {
 			faults = append(faults, "a row without a test: "+item)
 		}
-		delete(tests, item)
 	}
-	for _, item := range slices.Sorted(maps.Keys(tests)) {
-		faults = append(faults, "tests without a row: "+item)
-	}
-	return faults
+	return rows, faults
 }
 
-func TestEveryLimitHasATest(t *testing.T) {
+// testNames returns the tests of the sources, each as its package, a space and its name.
+func testNames(sources []*Source) map[string]bool {
+	names := map[string]bool{}
+	for _, s := range sources {
+		for _, decl := range s.AST.Decls {
+			f, ok := decl.(*ast.FuncDecl)
+			if ok && s.Test && f.Recv == nil && strings.HasPrefix(f.Name.Name, "Test") {
+				names[s.Room+" "+f.Name.Name] = true
+			}
+		}
+	}
+	return names
+}
+
+// units are the multiples in which a quantity may be written, the largest first.
+var units = map[string][]struct {
+	size      int64
+	one, many string
+}{
+	"": {{1, "", ""}},
+	"bytes": {
+		{1 << 30, " GiB", " GiB"},
+		{1 << 20, " MiB", " MiB"},
+		{1 << 10, " KiB", " KiB"},
+		{1, " byte", " bytes"},
+	},
+	"time": {
+		{durations["Hour"], " hour", " hours"},
+		{durations["Minute"], " minute", " minutes"},
+		{durations["Second"], " second", " seconds"},
+		{durations["Millisecond"], " ms", " ms"},
+		{1, " ns", " ns"},
+	},
+}
+
+// quantity writes a number in the largest unit that divides it, with thousands separators.
+func quantity(n int64, kind string) string {
+	candidates := units[kind]
+	for n%candidates[0].size != 0 {
+		candidates = candidates[1:]
+	}
+	unit := candidates[0]
+	digits := fmt.Sprint(n / unit.size)
+	for i := len(digits) - 3; i > 0; i -= 3 {
+		digits = digits[:i] + "," + digits[i:]
+	}
+	if n == unit.size {
+		return digits + unit.one
+	}
+	return digits + unit.many
+}
+
+// TestLimits checks that the manual has the values of the code, and that every limit has a test.
+func TestLimits(t *testing.T) {
 	list, err := os.ReadFile("testdata/limits.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
-	exists := map[string]bool{}
-	for _, s := range readHouse(t).sources {
-		for _, decl := range s.AST.Decls {
-			f, ok := decl.(*ast.FuncDecl)
-			if ok && s.Test && f.Recv == nil && strings.HasPrefix(f.Name.Name, "Test") {
-				exists[s.Room+" "+f.Name.Name] = true
-			}
-		}
+	rows, faults := limitRows(string(list), readHouse(t).sources)
+	if len(faults) > 0 {
+		t.Fatalf("internal/tidy/testdata/limits.txt:\n%s", strings.Join(faults, "\n"))
 	}
-	for _, fault := range limitFaults(page(t, "REFERENCE.md"), string(list), exists) {
-		t.Errorf("%s; edit docs/REFERENCE.md or internal/tidy/testdata/limits.txt", fault)
-	}
+	testenv.Table(t, filepath.Join(root, "docs", "REFERENCE.md"), "Limits", rows)
 }
 
-func TestLimitFaults(t *testing.T) {
-	const (
-		table = "\n## Limits\n| Item | Limit |\n|---|---|\n| **Group** | |\n| [A](a.md) b | 1 |\n"
-		list  = "# Group\nA b\n\tp TestA\n"
-	)
-	for _, c := range []struct{ reference, list, want string }{
-		{table + "\n## Next\n| C | 2 |\n", list, ""},
-		{table + "| C | 2 |\n", list, "a row without a test: C"},
-		{table + "| C | 2 |\n", list + "C\n", "a row without a test: C"},
-		{table + "| A b | 2 |\n", list, "two rows: A b"},
-		{table + "\n| Item | Limit |\n|---|---|\n", list, "the limits are not in one table"},
-		{table, list + "C\n\tp TestA\n", "tests without a row: C"},
-		{table, list + "\tq TestA\n", "no such test: q TestA"},
+func TestLimitRows(t *testing.T) {
+	sources := parseAll(t, map[string]string{
+		"a.go": "package juno\nconst Size, Wait = 3 << 20, 90 * time.Second",
+		"p/a.go": "package p\nimport \"juno\"\n" +
+			"const (\nhalf = (juno.Size + 2048) / 2\nodd = half - 1\nname = \"x\"\n)",
+		"p/a_test.go": "package p\nfunc TestA() {}",
+	})
+	const test = "\n\tp TestA\n"
+	for list, want := range map[string]string{
+		"# Note\n## Group\nA | {p odd}" + test:      "[[**Group** ] [A 1,573,887]] []",
+		"A | {p half bytes}, {. Size bytes}" + test: "[[A 1,537 KiB, 3 MiB]] []",
+		"A | {. Wait time}" + test:                  "[[A 90 seconds]] []",
+		"A | {p gone}" + test:                       "[[A 0]] [p has no constant gone]",
+		"A | {p name}" + test:                       "[[A 0]] [p: \"x\" is no whole number]",
+		"A" + test:                                  "[[A ]] [a row without a limit: A]",
+		"A | 1\n":                                   "[[A 1]] [a row without a test: A]",
+		"A | 1" + test + "A | 2\n":                  "[[A 1] [A 2]] [two rows: A]",
+		"A | 1" + test + "\tq TestA\n":              "[[A 1]] [no such test: q TestA]",
 	} {
-		faults := limitFaults(c.reference, c.list, map[string]bool{"p TestA": true})
-		if got := strings.Join(faults, "; "); got != c.want {
-			t.Errorf("got %q, want %q", got, c.want)
+		rows, faults := limitRows(list, sources)
+		if got := fmt.Sprint(rows[1:], faults); got != want {
+			t.Errorf("%q: got %s, want %s", list, got, want)
 		}
 	}
 }
