@@ -13,7 +13,6 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"time"
 
 	"juno"
 	"juno/internal/query"
@@ -56,7 +55,7 @@ type posting struct {
 }
 
 // WriteLedger writes the books as a journal for hledger and Ledger. postings is the result of
-// [PostingsQuery] at the index. warn is told of what one of the programs will reject.
+// [PostingsQuery] at the index. warn is told of what one of the programs will reject or misread.
 func WriteLedger(
 	ctx context.Context, w io.Writer, ledger Ledger, at juno.Index, postings juno.Rows,
 	warn func(string),
@@ -81,7 +80,7 @@ func WriteLedger(
 			return nil
 		}
 		opened = true
-		return writeOpening(ctx, w, ledger, lacks, scales)
+		return writeOpening(ctx, w, ledger, lacks, scales, warn)
 	}
 	err = eachEntry(postings, func(e *entry) error {
 		if err := open(); err != nil {
@@ -153,35 +152,6 @@ const ownTags = "tag actor\ntag exact\ntag log_index\ntag memo\ntag ref\ntag rev
 // ledgerFirstDay is the earliest date that Ledger reads.
 const ledgerFirstDay = "1400-01-01"
 
-// writeOpening writes the balances at the snapshot that a ledger was restored from, in place of the
-// entries up to it.
-func writeOpening(
-	ctx context.Context, w io.Writer, ledger Ledger, at juno.Index, scales map[string]int,
-) error {
-	const query = "SELECT name, currency, balance FROM accounts WHERE currency IS NOT NULL " +
-		"ORDER BY name, currency"
-	rows, err := ledger.Query(ctx, juno.Query{Text: query, At: at})
-	if err != nil {
-		return fmt.Errorf("opening balances at entry %d: %w", at, err)
-	}
-	defer rows.Close()
-	e := entry{index: int64(at), memo: fmt.Sprintf("Opening balances: entries 1 to %d", at)}
-	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		balance, err := juno.ParseAmount(row[2].Plain())
-		if err != nil {
-			return fmt.Errorf("opening balance of %s: %w", row[0].Text, err)
-		}
-		if balance.Sign() != 0 {
-			e.postings = append(e.postings, posting{row[0].Text, row[1].Text, balance.Neg()})
-		}
-	}
-	if err := rows.Err(); err != nil || len(e.postings) == 0 {
-		return err
-	}
-	e.date = time.UnixMilli(int64(rows.Head().Time)).UTC().Format(time.DateOnly)
-	return writeTransaction(w, &e, scales)
-}
-
 // place returns the place in its command of the entry that a key names.
 func place(key string) int {
 	n, _ := strconv.Atoi(key[strings.IndexByte(key, '.')+1:])
@@ -203,11 +173,7 @@ func eachEntry(rows juno.Rows, visit func(*entry) error) error {
 				index: row[8].Integer, actor: row[9].Text, postings: e.postings[:0],
 			}
 		}
-		text := row[3].Plain()
-		if row[3].Kind == juno.Null {
-			text = "-" + row[4].Plain()
-		}
-		amount, err := juno.ParseAmount(text)
+		amount, err := debitOf(row[3], row[4])
 		if err != nil {
 			return fmt.Errorf("entry %d: %w", e.index, err)
 		}
@@ -217,6 +183,14 @@ func eachEntry(rows juno.Rows, visit func(*entry) error) error {
 		return err
 	}
 	return visit(&e)
+}
+
+// debitOf reads the two columns of a posting, of which one is NULL. A credit is negative.
+func debitOf(debit, credit juno.Value) (juno.Amount, error) {
+	if debit.Kind == juno.Null {
+		return juno.ParseAmount("-" + credit.Plain())
+	}
+	return juno.ParseAmount(debit.Plain())
 }
 
 // each calls visit with every row of a query.
