@@ -164,15 +164,6 @@ func FromTime(t time.Time) (types.Value, error) {
 	return writeTimestamp(t.UnixMicro())
 }
 
-// DateFromTime returns the date of t in its own location.
-func DateFromTime(t time.Time) (types.Value, error) {
-	year, month, day := t.Date()
-	if year < 0 || year > 9999 {
-		return types.Value{}, errYear()
-	}
-	return writeDate(midnight(year, int(month), day))
-}
-
 // ToTime returns a date, timestamp or timestamptz in UTC. For "infinity" and "-infinity", infinite
 // is 1 and -1, and the time is zero.
 func ToTime(v types.Value) (_ time.Time, infinite int, err error) {
