@@ -380,6 +380,7 @@ var tenancies = []tenancy{
 	{room: "dataset", module: "github.com/klauspost/compress", file: "dataset/columns.go"},
 	{room: "shell", module: "github.com/chzyer/readline"},
 	{room: "shell", module: "golang.org/x/term"},
+	{room: "shell", module: "golang.org/x/text", file: "shell/width.go"},
 	{room: "cmd/juno", module: "golang.org/x/term", file: "cmd/juno/passphrase.go"},
 	{room: "db/sql", module: "modernc.org/sqlite"},
 	{room: "db/sql", module: "modernc.org/libc"},
