@@ -26,7 +26,7 @@
 //     protocol that a comment or a string cites is there, and so is what Markdown links lead to.
 //   - Toolchain (toolchain.go), decisions (decisions.go): README and containers name the Go of
 //     go.mod, and the index of decision records has every record.
-//   - Modules (modules.go): every third-party module that is imported has its paragraph in
+//   - Modules (modules.go): every third-party module that is imported has its row in
 //     docs/DEPENDENCIES.md.
 //
 // # What it does not do

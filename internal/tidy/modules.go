@@ -4,13 +4,16 @@ import (
 	"strings"
 )
 
-// Modules reports third-party modules that the code or its tests import and that have no
-// heading in docs/DEPENDENCIES.md, whose text is handed in.
+// Modules reports third-party modules that the code or its tests import and that are not in the
+// first cell of a row in docs/DEPENDENCIES.md, whose text is handed in.
 func Modules(sources []*Source, dependencies string) []Fault {
-	headings := make(map[string]bool)
-	for _, line := range strings.Split(dependencies, "\n") {
-		if title, ok := strings.CutPrefix(line, "### "); ok {
-			headings[strings.Trim(strings.TrimSpace(title), "`")] = true
+	modules := make(map[string]bool)
+	for _, line := range prose(dependencies) {
+		if row, ok := strings.CutPrefix(line, "| "); ok {
+			cell, _, _ := strings.Cut(row, "|")
+			for _, span := range codeSpan.FindAllString(cell, -1) {
+				modules[strings.Trim(span, "`")] = true
+			}
 		}
 	}
 	var faults []Fault
@@ -22,20 +25,20 @@ func Modules(sources []*Source, dependencies string) []Fault {
 				continue
 			}
 			seen[name] = true
-			if !headed(name, headings) {
+			if !listed(name, modules) {
 				faults = append(faults, s.fault(spec.Pos(),
-					"add \"### `module/path`\" with why, alternatives, licence and how it is kept",
-					"%s has no heading in docs/DEPENDENCIES.md", name))
+					"add \"| `module/path` | its purpose, and why this one | its licence |\"",
+					"%s has no row in docs/DEPENDENCIES.md", name))
 			}
 		}
 	}
 	return faults
 }
 
-// headed says whether a package belongs to a module that has a heading.
-func headed(name string, headings map[string]bool) bool {
+// listed says whether a package belongs to a module that has a row.
+func listed(name string, modules map[string]bool) bool {
 	for end := len(name); end > 0; end = strings.LastIndexByte(name[:end], '/') {
-		if headings[name[:end]] {
+		if modules[name[:end]] {
 			return true
 		}
 	}

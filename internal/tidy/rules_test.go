@@ -400,10 +400,11 @@ func TestModulesRule(t *testing.T) {
 		page string
 		want int
 	}{
-		{"### `github.com/dgraph-io/badger/v4`\n", 0},
-		{"### github.com/dgraph-io/badger/v4\n", 0},
+		{"| `github.com/dgraph-io/badger/v4` | Store | MIT |\n", 0},
+		{"| `x.org/a`, `github.com/dgraph-io/badger/v4` | Store | MIT |\n", 0},
+		{"| `x.org/a` | Unlike `github.com/dgraph-io/badger/v4` | MIT |\n", 1},
 		{"text about `github.com/dgraph-io/badger/v4`\n", 1},
-		{"### `github.com/dgraph-io/badger/v3`\n", 1},
+		{"| `github.com/dgraph-io/badger/v3` | Store | MIT |\n", 1},
 		{"", 1},
 	} {
 		if got := Modules(sources, test.page); len(got) != test.want {
