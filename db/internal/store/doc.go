@@ -22,6 +22,7 @@
 //	A n(8) part(8)   what the entries 256n to 256n+255 that are not dated by their commit day add
 //	                 to balances: groups of date, commit day (uvarints) and bytes, in which are
 //	                 account 0 currency (length, bytes) and amount, for each balance
+//	C index          the last entry of an atomic batch; the value is the index of its head
 //	D n(8)           for each of those entries its offset (1), its first date, and the last less
 //	                 the first (uvarints)
 //	G key 0 h(8) n(8) offsets (1 each) of the entries with a tag whose value has the hash h; the
