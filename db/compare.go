@@ -9,6 +9,7 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/internal/compare"
 	"juno/db/internal/store"
+	"juno/internal/optional"
 )
 
 // CheckTables is the name of the finding of CompareWithReplay.
@@ -42,7 +43,7 @@ func CompareWithReplay(
 	}
 	o.CacheBytes, o.PointEvery = compareCacheBytes, math.MaxInt
 	o.noColumns, o.compared = true, true
-	err = compare.Run(ctx, &compare.Options{
+	c := &compare.Options{
 		Dir: dir, Copies: copies, Replay: filepath.Join(scratch, "replay"), Head: head,
 		Shortened: o.Log.Start().Index > 0, LastIndex: o.Log.LastIndex,
 		Open: func(dir string) (compare.Ledger, error) {
@@ -53,7 +54,11 @@ func CompareWithReplay(
 			}
 			return comparedLedger{l}, nil
 		},
-	}, &f)
+	}
+	if w, ok := o.Log.(optional.WatchedLog); ok {
+		c.Stops, c.Reached = w.Stops(), func(p store.Point) { w.Reached(p.Pos, p.StateHash) }
+	}
+	err = compare.Run(ctx, c, &f)
 	return f, err
 }
 

@@ -83,6 +83,15 @@ type ArchivedLog interface {
 	Archived() bool
 }
 
+// WatchedLog is the db.Log of a db.CompareWithReplay whose caller wants state hashes of the replay,
+// so that it need not execute the log itself. A stop that is not reported was not reached.
+type WatchedLog interface {
+	// Stops returns the entries after which it wants them, ascending.
+	Stops() []juno.Index
+	// Reached is told the state hash at a position.
+	Reached(pos juno.Pos, state juno.Hash)
+}
+
 // RebuildingSource is a sql.Source that is yet to get the history before its first entry.
 type RebuildingSource interface {
 	// Rebuilding returns the error of a statement that needs that history.

@@ -116,7 +116,8 @@ var arrows = map[string]string{
 	"db/audit":           ". db/state verify",
 	"verify":             ". internal/reading",
 	"witness":            ". internal/redact internal/textfile verify vfs",
-	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
+	"verify/files": ". datadir db db/audit db/state internal/optional vfs snapshot verify " +
+		"wal",
 	"db": ". db/audit db/internal/columns db/internal/compare db/internal/history " +
 		"db/internal/store db/internal/views db/sql db/state internal/budget internal/effects " +
 		"internal/journal internal/optional internal/query internal/scope verify vfs",

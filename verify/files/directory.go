@@ -24,7 +24,10 @@ import (
 func Directory(ctx context.Context, path string, o Options) (*verify.Verdict, error) {
 	for n := 1; ; n++ {
 		before := filesOf(path)
-		v, err := look(ctx, path, o)
+		v, err := look(ctx, path, o, true)
+		if errors.Is(err, errUnconfirmed) {
+			v, err = look(ctx, path, o, false)
+		}
 		missing := errors.Is(err, fs.ErrNotExist) || errors.Is(err, wal.ErrOutOfRange) ||
 			err == nil && v.Problem() != ""
 		moved := errors.Is(err, errMoved) || missing && anyGone(before, filesOf(path))
@@ -70,8 +73,9 @@ func anyGone(before, now [2][]string) bool {
 	return false
 }
 
-// look verifies a directory once.
-func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err error) {
+// look verifies a directory once. With once it leaves the execution to the comparison of state/, if
+// there is one, and may return errUnconfirmed.
+func look(ctx context.Context, path string, o Options, once bool) (_ *verify.Verdict, err error) {
 	d, m, err := open(path, o.Pinned)
 	if err != nil {
 		return nil, err
@@ -99,7 +103,7 @@ func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err e
 	if err == nil && o.HashOnly {
 		err = r.hashOnly()
 	} else if err == nil {
-		err = r.whole()
+		err = r.whole(once)
 	}
 	if err != nil {
 		return nil, err
@@ -111,6 +115,9 @@ func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err e
 	}
 	if errors.Is(r.verdict.Missing, errMoved) {
 		return nil, errMoved
+	}
+	if err := r.execution.conclude(r.verdict); err != nil {
+		return nil, err
 	}
 	r.witnessed.judge(r.verdict)
 	return r.verdict, nil
@@ -142,6 +149,7 @@ type directory struct {
 	knows   bool          // if it is held
 
 	witnessed *witnessed
+	execution *execution // nil unless the comparison of state/ executes for the audit too
 }
 
 // begin reads where the log begins, and the ends of epochs that are in it.
@@ -287,7 +295,7 @@ func (d *directory) judgeEnds(ends []juno.Chained) {
 }
 
 // whole reads the log once, in order, into an auditor.
-func (d *directory) whole() error {
+func (d *directory) whole(once bool) error {
 	v, o := d.verdict, d.options
 	if err := d.snapshots(); err != nil {
 		return err
@@ -298,6 +306,9 @@ func (d *directory) whole() error {
 		StateBytesMax: o.roomFor(d.memory),
 	}
 	d.chooseBase(&options)
+	if once && options.Replay && o.From == 0 && o.To == 0 && o.CompareState && d.hasTables() {
+		d.execution, options.Replay = newExecution(&options), false
+	}
 	a, err := audit.New(options)
 	if err != nil {
 		return err
@@ -333,6 +344,7 @@ func (d *directory) whole() error {
 		return errMoved
 	}
 	v.Start, v.Held, v.Proven = r.Start, a.Head(), a.Proven()
+	d.execution.audited(findings, v.Held)
 	if seen.lie != nil {
 		v.Findings = append(v.Findings, *seen.lie)
 	}

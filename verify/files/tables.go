@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/db"
 	"juno/db/state"
+	"juno/internal/optional"
 	"juno/snapshot"
 	"juno/vfs"
 	"juno/wal"
@@ -25,6 +26,12 @@ var ErrNotCompared = errors.New("state/ could not be compared with the replay")
 // processes have left.
 const scratchPrefix = "juno-read-"
 
+// hasTables reports whether there is a state/ that is not known to be empty.
+func (d *directory) hasTables() bool {
+	names, err := os.ReadDir(d.dir.StatePath())
+	return slices.Contains(d.verdict.Skipped, skippedTables) && (err != nil || len(names) > 0)
+}
+
 // tables compares state/ with a replay of the log, which has been verified.
 func (d *directory) tables() error {
 	v := d.verdict
@@ -34,7 +41,7 @@ func (d *directory) tables() error {
 	if at < 0 || !d.options.CompareState || d.options.HashOnly || wrong || noBase {
 		return nil
 	}
-	if names, err := os.ReadDir(d.dir.StatePath()); err == nil && len(names) == 0 {
+	if !d.hasTables() {
 		v.Skipped = slices.Delete(v.Skipped, at, at+1)
 		return nil
 	}
@@ -90,7 +97,7 @@ func (d *directory) compare() (_ juno.Finding, err error) {
 			return db.Options{}, errMoved
 		}
 		return db.Options{
-			Genesis: d.dir.Genesis, Log: entryLog{log}, Base: d.replayBase,
+			Genesis: d.dir.Genesis, Log: entryLog{log, d.execution}, Base: d.replayBase,
 			FreeBytes: vfs.OS{}.FreeBytes,
 		}, nil
 	}
@@ -117,7 +124,12 @@ func (d *directory) replayBase() (*db.Base, error) {
 }
 
 // entryLog is the log of a replay, which stores nothing about certificates or the ends of epochs.
-type entryLog struct{ *wal.Log }
+type entryLog struct {
+	*wal.Log
+	*execution
+}
+
+var _ optional.WatchedLog = entryLog{}
 
 // Epochs implements db.Log.
 func (entryLog) Epochs() ([]juno.EpochChange, error) { return nil, nil }

@@ -60,6 +60,7 @@ func TestRandomLedgers(t *testing.T) {
 			b.checkDirectory("open", b.Directory().Path)
 			must(t, b.Close())
 			b.checkDirectory("closed", b.Directory().Path)
+			sameFindings(t, b.Directory().Path)
 		})
 	}
 }

@@ -6,7 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"runtime"
 	"slices"
+	"sync"
 
 	"juno"
 )
@@ -59,17 +61,23 @@ func (s *Store) Verify(ctx context.Context) error {
 	}
 	n, d := s.names.snapshot(), decoder{fsys: s.o.FS}
 	defer d.close()
-	for _, b := range s.blocks {
-		if b.from < first {
-			continue
+	read := slices.DeleteFunc(slices.Clone(s.blocks), func(b *block) bool { return b.from < first })
+	for blocks := range slices.Chunk(read, runtime.GOMAXPROCS(0)) {
+		good, errs := make([]*block, len(blocks)), make([]error, len(blocks))
+		var group sync.WaitGroup
+		for i, b := range blocks {
+			group.Go(func() { good[i], errs[i] = s.rederive(ctx, b, n) })
 		}
-		good, err := s.rederive(ctx, b, n)
-		if errors.Is(err, errUnknownName) || errors.Is(err, errTooLong) ||
-			err == nil && !s.trustsOnly(&d, b, good) {
-			return &Mismatch{b.file, b.from, b.to}
-		}
-		if err != nil {
-			return err
+		group.Wait()
+		for i, b := range blocks {
+			err := errs[i]
+			if errors.Is(err, errUnknownName) || errors.Is(err, errTooLong) ||
+				err == nil && !s.trustsOnly(&d, b, good[i]) {
+				return &Mismatch{b.file, b.from, b.to}
+			}
+			if err != nil {
+				return err
+			}
 		}
 	}
 	return nil

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"juno"
 	"juno/db/internal/columns"
@@ -51,13 +52,20 @@ type Options struct {
 	LastIndex func() juno.Index
 	// Open opens the ledger in a directory, or creates one.
 	Open func(dir string) (Ledger, error)
+	// Stops are entries, ascending, after which Reached is told where the replay stands. It goes on
+	// to the last of them also after a difference, if it has begun.
+	Stops   []juno.Index
+	Reached func(store.Point)
 }
 
 // Run compares, and fills in a finding that is OK so far.
 func Run(ctx context.Context, o *Options, f *juno.Finding) (err error) {
-	c := &comparison{ctx: ctx, to: o.Head}
+	c := &comparison{ctx: ctx, to: o.Head, stops: o.Stops, reached: o.Reached}
 	defer func() { err = errors.Join(err, c.close()) }()
 	err = c.run(o)
+	if c.replay != nil && (err == nil || errors.As(err, new(*difference))) {
+		err = cmp.Or(c.stopUpTo(o.LastIndex()), err)
+	}
 	f.From, f.To, f.Items = c.from, c.to+1, c.items
 	f.Detail = c.unconfirmed()
 	if d := (*difference)(nil); errors.As(err, &d) && ctx.Err() == nil {
@@ -133,10 +141,15 @@ type comparison struct {
 	items    uint64
 	reworded int      // refusals whose messages differ
 	damaged  []string // files of column blocks with wrong checksums
+
+	stops   []juno.Index // those of Options that are still to come
+	reached func(store.Point)
 }
 
 func (c *comparison) run(o *Options) (err error) {
+	var hidden error
 	for _, dir := range o.Copies {
+		errLookups := store.CheckLookups(c.ctx, dir) // before a compaction replaces the tables
 		l, err := o.Open(dir)
 		if errors.Is(err, store.ErrBehind) && dir != o.Copies[len(o.Copies)-1] {
 			continue // readers rebuild it; the writer has more
@@ -144,7 +157,7 @@ func (c *comparison) run(o *Options) (err error) {
 		if err != nil {
 			return unusable(err)
 		}
-		c.stored = append(c.stored, l)
+		c.stored, hidden = append(c.stored, l), cmp.Or(hidden, errLookups)
 		c.to = max(c.to, l.Applied(), l.Store().LastWritten())
 	}
 	blocks, err := c.listBlocks(c.stored[len(c.stored)-1], o.Dir)
@@ -160,7 +173,10 @@ func (c *comparison) run(o *Options) (err error) {
 	if wrongPoint != nil && !errors.As(wrongPoint, new(*difference)) {
 		return wrongPoint
 	}
-	if err := c.advance(c.replay, c.to); err != nil {
+	if err := c.stopUpTo(c.to); err != nil {
+		return err
+	}
+	if err := c.advance(c.replay, max(c.to, c.replay.Applied())); err != nil {
 		return err
 	}
 	c.to = c.replay.Applied() // a crash may have left a part of an atomic batch
@@ -169,15 +185,47 @@ func (c *comparison) run(o *Options) (err error) {
 		if err := c.advance(l, c.to); err != nil {
 			return unusable(err)
 		}
-		c.items, c.reworded = 0, 0
-		if err := cmp.Or(c.balances(l), c.records(l), c.sessions(l)); err != nil {
-			return unusable(err)
+	}
+	// The blocks rest on stored results, so a difference of those is reported first.
+	var wrongBlock error
+	var group sync.WaitGroup
+	group.Go(func() { wrongBlock = c.blocks(blocks) })
+	for i := 0; i < len(c.stored) && err == nil; i++ {
+		err = c.contents(c.stored[i])
+	}
+	group.Wait()
+	return cmp.Or(unusable(cmp.Or(err, hidden)), wrongPoint, wrongBlock)
+}
+
+// contents compares the balances of a stored ledger, and at the same time all else.
+func (c *comparison) contents(l Ledger) error {
+	beside := comparison{ctx: c.ctx, replay: c.replay, to: c.to}
+	var wrongBalance error
+	var group sync.WaitGroup
+	group.Go(func() { wrongBalance = beside.balances(l) })
+	c.items, c.reworded = 0, 0
+	err := cmp.Or(c.records(l), c.sessions(l))
+	group.Wait()
+	c.items += beside.items
+	return cmp.Or(wrongBalance, err)
+}
+
+// stopUpTo replays to each of the stops up to an entry.
+func (c *comparison) stopUpTo(to juno.Index) error {
+	for ; len(c.stops) > 0 && c.stops[0] <= to; c.stops = c.stops[1:] {
+		if c.stops[0] < c.replay.Applied() {
+			continue // before the base, or inside an atomic batch
 		}
+		if err := c.replay.Replay(c.ctx, c.stops[0], nil); err != nil {
+			return err
+		}
+		at, err := c.replay.Standing(c.ctx, c.replay.Applied())
+		if err != nil {
+			return err
+		}
+		c.reached(at)
 	}
-	if wrongPoint != nil {
-		return wrongPoint
-	}
-	return c.blocks(blocks)
+	return nil
 }
 
 func (c *comparison) advance(l Ledger, to juno.Index) error {
@@ -225,12 +273,18 @@ func (c *comparison) points() error {
 		if at < c.replay.Base() {
 			continue
 		}
-		if err := c.replay.Replay(c.ctx, at, nil); err != nil {
+		if err := c.stopUpTo(at); err != nil {
+			return err
+		}
+		if err := c.replay.Replay(c.ctx, max(at, c.replay.Applied()), nil); err != nil {
 			return err
 		}
 		want, err := c.replay.Standing(c.ctx, at)
 		if err != nil {
 			return err
+		}
+		if want.Pos.Index != at {
+			return &difference{at, "a sync point is inside an atomic batch", "none", "one"}
 		}
 		for _, l := range c.stored {
 			if err := c.point(l.Store(), &want); err != nil {

@@ -88,10 +88,6 @@ func (c *Changes) load(item *badger.Item) error {
 	}
 	if !bytes.Equal(item.Key(), c.Key) {
 		c.Key, c.newer = item.KeyCopy(nil), math.MaxUint64
-		// A point read goes through the tables' filters and indexes, which an iterator does not.
-		if _, at, err := c.s.Get(c.Key, item.Version()); err != nil || at != item.Version() {
-			return cmp.Or(err, c.s.Damaged(fmt.Errorf("record %.80q is hidden", c.Key)))
-		}
 	}
 	c.record = Change{IndexOf(item.Version()), value}
 	if c.record.Index >= c.newer { // written twice, around a crash

@@ -125,10 +125,7 @@ func (t *tableCheck) load(c options.CompressionType) (err error) {
 	if rest == nil || !hasChecksum(index, checksum) {
 		return errTableEnd
 	}
-	opened, err := table.OpenInMemoryTable(t.data, t.id, &table.Options{
-		Compression: c, BlockSize: badger.DefaultOptions("").BlockSize,
-		ChkMode: options.OnBlockRead,
-	})
+	opened, err := table.OpenInMemoryTable(t.data, t.id, readOptions(c))
 	if err != nil {
 		return err
 	}
@@ -141,6 +138,14 @@ func (t *tableCheck) load(c options.CompressionType) (err error) {
 		return opened.VerifyChecksum()
 	}
 	return errors.Join(t.verifyBlock(0), t.verifyBlock(len(t.entrySums)-1))
+}
+
+// readOptions are those of a table that is read beside badger.
+func readOptions(c options.CompressionType) *table.Options {
+	return &table.Options{
+		Compression: c, BlockSize: badger.DefaultOptions("").BlockSize,
+		ChkMode: options.OnBlockRead,
+	}
 }
 
 func (t *tableCheck) sumIndex(packed bool) {

@@ -1,0 +1,111 @@
+package store
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"runtime"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/dgraph-io/badger/v4/fb"
+	"github.com/dgraph-io/badger/v4/table"
+	"github.com/dgraph-io/badger/v4/y"
+)
+
+// CheckLookups checks, on all cores, that a lookup finds every record in the tables of a closed
+// store. A lookup goes through a table's filter and index, which an iterator does not, so a table
+// with sound checksums could hide a record from queries alone. That is an ErrDamaged.
+func CheckLookups(ctx context.Context, dir string) error {
+	m, err := readManifest(dir)
+	if err != nil {
+		return err
+	}
+	changes := m.changes(0)
+	listed := changes.remaining()
+	ids := slices.Sorted(maps.Keys(listed))
+	errs := make([]error, len(ids))
+	var next atomic.Int64
+	var group sync.WaitGroup
+	for range runtime.GOMAXPROCS(0) {
+		group.Go(func() {
+			for i := int(next.Add(1)) - 1; i < len(ids) && ctx.Err() == nil; {
+				errs[i] = checkLookupsIn(dir, listed[ids[i]])
+				i = int(next.Add(1)) - 1
+			}
+		})
+	}
+	group.Wait()
+	err = cmp.Or(ctx.Err(), cmp.Or(errs...))
+	if errors.As(err, new(*tableDamage)) || errors.Is(err, os.ErrNotExist) {
+		return Damaged(dir, err)
+	}
+	return err
+}
+
+func checkLookupsIn(dir string, listed listedTable) (err error) {
+	t := &tableCheck{file: table.NewFilename(listed.id, dir)}
+	data, err := os.ReadFile(t.file)
+	if err != nil {
+		return err
+	}
+	defer t.blame(&err)
+	rest, checksum := cutLast(data)
+	rest, index := cutLast(rest)
+	if rest == nil || !hasChecksum(index, checksum) {
+		return errTableEnd
+	}
+	t.index = fb.GetRootAsTableIndex(index, 0)
+	opened, err := table.OpenInMemoryTable(data, listed.id, readOptions(listed.compression))
+	if err != nil {
+		return err
+	}
+	return t.checkLookups(opened)
+}
+
+// checkLookups wants the records in order, and each in the filter. The index sends all records from
+// the first key of one block up to that of the next to the same place, so it is enough to look up
+// the first and the last of them.
+func (t *tableCheck) checkLookups(opened *table.Table) error {
+	all, lookup := opened.NewIterator(0), opened.NewIterator(0)
+	defer all.Close()
+	defer lookup.Close()
+	finds := func(key []byte) bool {
+		lookup.Seek(key)
+		return lookup.Valid() && bytes.Equal(lookup.Key(), key)
+	}
+	hidden := func(key []byte) error {
+		return fmt.Errorf("record %.80q is hidden", y.ParseKey(key))
+	}
+	var before []byte
+	block, blocks := 0, t.index.OffsetsLength()
+	first := t.uncheckedEntry(0).key // of that block
+	for all.Rewind(); all.Valid(); all.Next() {
+		key := all.Key()
+		begins := bytes.Equal(key, first)
+		switch {
+		case before == nil && !begins, before != nil && y.CompareKeys(before, key) >= 0,
+			opened.DoesNotHave(y.Hash(y.ParseKey(key))), begins && !finds(key):
+			return hidden(key)
+		case begins && before != nil && !finds(before):
+			return hidden(before)
+		}
+		if begins {
+			block++
+			first = t.uncheckedEntry(min(block, blocks-1)).key
+		}
+		before = append(before[:0], key...)
+	}
+	if block != blocks || !bytes.Equal(before, opened.Biggest()) {
+		return errors.New("its blocks are damaged, or are not those of its index")
+	}
+	if !finds(before) {
+		return hidden(before)
+	}
+	return nil
+}
