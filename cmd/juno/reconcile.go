@@ -76,6 +76,9 @@ func printReconciliation(w io.Writer, r *importer.Reconciliation) bool {
 			if item.Memo != "" {
 				item.Name += ": " + item.Memo
 			}
+			if item.Twin > 0 {
+				item.Name += fmt.Sprintf("; booked twice if it is line %d", item.Twin)
+			}
 			fmt.Fprintf(w, balance+"  %s\n", "  "+item.Date.String(),
 				money(item.Amount), printable(item.Name))
 		}

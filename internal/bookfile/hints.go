@@ -31,6 +31,8 @@ var (
 		beløb, kwota, částka, suma, summa, summe, sum, total, gesamt, totaal, gross, brutto, bruto,
 		brut, net, netto, neto, paid`))
 	netStems       = stems(keywords(`net, netto, neto, excl, exkl, ht`))
+	discountStems  = stems(keywords(`discount, rabatt, skonto, remise, descuento, korting`))
+	listStems      = stems(keywords(`gross, brutto, brut, bruto, subtotal, list, price`))
 	totalStems     = stems(keywords(`total, gesamt, totaal`))
 	directionStems = stems(keywords(`direction, sign, signe, signo, segno, vorzeichen, indicator,
 		dc, cd, drcr, crdr, dk, debit, debet, credit, kredit, flow, inflow, outflow, side, inout,

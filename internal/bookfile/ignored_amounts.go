@@ -85,9 +85,11 @@ func (f *File) vetAmounts() error {
 		v.trades = v.trades || tradeStems.in(c.name)
 		if f.isUndecided(i) && c.profile.holdsNumbers() &&
 			(c.name != "" || !f.options.positional()) {
-			v.all = append(v.all, &numbers{
-				column: i, bearing: bearingOf(c), refund: refundStems.in(c.name),
-			})
+			n := &numbers{column: i, bearing: bearingOf(c), refund: refundStems.in(c.name)}
+			if discountStems.in(c.name) && listStems.in(main.name) {
+				n.bearing = adjusting
+			}
+			v.all = append(v.all, n)
 		}
 	}
 	if !v.unsigned && !slices.ContainsFunc(v.all, func(n *numbers) bool {

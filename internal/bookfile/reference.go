@@ -125,7 +125,12 @@ func (f *File) IDHint() string {
 		return ""
 	}
 	if f.HasBankIDs() {
-		return "; if the bank uses its ids again, give --columns id=-"
+		const reused = "if the bank uses its ids again, give --columns id=-"
+		if strings.HasPrefix(f.format, "camt") {
+			return "; if one file has a batch's total and the other its payments, undo the " +
+				"import of that entry; only " + reused
+		}
+		return "; " + reused
 	}
 	flag := f.columns[f.idColumn()].name + "=memo"
 	if strings.ContainsAny(flag, " #()") {

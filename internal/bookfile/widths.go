@@ -3,10 +3,14 @@ package bookfile
 import (
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // splitNumber matches two cells that are one number with a comma in it.
 var splitNumber = regexp.MustCompile(`^\D{0,4}\d{1,3},(\d{3}(\.\d+)?|\d\d)\)?$`)
+
+// splitThousands is a splitNumber whose second cell nobody writes as a text.
+var splitThousands = regexp.MustCompile(`^\D{0,4}\d{1,3},\d{3}\.\d\d\)?$`)
 
 // checkWidths refuses a row of a text file that has more fields than the header and the other rows,
 // even if the last ones are empty: a separator in a cell has moved the cells after it.
@@ -45,5 +49,26 @@ func (f *File) checkWidths() error {
 			"the separator needs quotation marks", width, min(narrowest, header))
 	}
 	f.widths = nil
-	return nil
+	return f.checkThousands()
+}
+
+// checkThousands refuses an amount whose comma has moved its end into a text. The row has the usual
+// width if it also leaves out its last cell.
+func (f *File) checkThousands() error {
+	before := slices.DeleteFunc(slices.Clone(f.money), func(c int) bool {
+		return c+1 == len(f.columns) || f.columns[c+1].role < rolePayee || f.columns[c+1].given
+	})
+	if f.separator != ',' || len(before) == 0 {
+		return nil
+	}
+	return f.eachRow(func(r *row) error {
+		for _, c := range before {
+			cell, next := r.raw(c), r.raw(c+1)
+			if !strings.Contains(cell, ".") && splitThousands.MatchString(cell+","+next) {
+				return f.fault(r, c, "the next cell may be the end of this amount: put both in "+
+					"one pair of quotation marks, or give %s", f.roleFlag(c+1, f.columns[c+1].role))
+			}
+		}
+		return nil
+	})
 }

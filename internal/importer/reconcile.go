@@ -34,6 +34,8 @@ type OpenItem struct {
 	Date   journal.Date
 	Amount juno.Amount
 	Memo   string
+	// Twin is the line of a row that may be this entry, and that the books have besides; or 0.
+	Twin int
 }
 
 // Reconcile matches a statement with the books as [Check] does, and lists what is left of both.
@@ -65,7 +67,9 @@ func Reconcile(
 				"the ledger shows no account %q, or no currency %s", g.account, g.currency)))
 		}
 		r := g.reconciliation(rows[g])
-		r.OnlyInBooks, err = c.describeItems(g.onlyInBooks())
+		if r.OnlyInBooks, err = c.describeItems(g.onlyInBooks()); err == nil {
+			err = c.findTwins(g, r.OnlyInBooks)
+		}
 		all = append(all, r)
 	}
 	return all, err
@@ -82,8 +86,8 @@ func (c *checker) onlyAtBank() (map[*register][]OpenItem, error) {
 	return rows, c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
 		if !c.known[n] || later[n] {
 			rows[g] = append(rows[g], OpenItem{
-				fmt.Sprint("line ", c.lineOf(e.DateCell)), journal.Date(e.Date),
-				e.Postings[0].Amount, strings.Clone(e.Memo),
+				Name: fmt.Sprint("line ", c.lineOf(e.DateCell)), Date: journal.Date(e.Date),
+				Amount: e.Postings[0].Amount, Memo: strings.Clone(e.Memo),
 			})
 		}
 		return nil
@@ -141,8 +145,29 @@ func (c *checker) describeItems(items []*item) (all []OpenItem, err error) {
 		return nil
 	})
 	for _, it := range items {
-		all = append(all, OpenItem{it.name(), it.date, it.amount, memos[it.place]})
+		all = append(all, OpenItem{
+			Name: it.name(), Date: it.date, Amount: it.amount, Memo: memos[it.place],
+		})
 	}
 	slices.SortStableFunc(all, func(a, b OpenItem) int { return cmp.Compare(a.Date, b.Date) })
 	return all, err
+}
+
+// findTwins marks the entries, which are in order of date, that the bank may have cleared after
+// all: a later row has their amount, and another entry.
+func (c *checker) findTwins(g *register, entries []OpenItem) error {
+	byAmount := map[string][]*OpenItem{}
+	for i := range entries {
+		key := entries[i].Amount.String()
+		byAmount[key] = append(byAmount[key], &entries[i])
+	}
+	return c.eachRow(func(of *register, e *bookfile.Entry, n int) error {
+		key := e.Postings[0].Amount.String()
+		waiting := byAmount[key]
+		if of == g && c.known[n] && len(waiting) > 0 &&
+			daysBetween(journal.Date(e.Date), waiting[0].Date) <= c.options.days() {
+			waiting[0].Twin, byAmount[key] = c.lineOf(e.DateCell), waiting[1:]
+		}
+		return nil
+	})
 }
