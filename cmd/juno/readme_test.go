@@ -74,6 +74,12 @@ func TestRecoverySession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "RECOVERY.md"))
 }
 
+// TestRestoredVoterSession does what that page forbids: it starts a voter from a backup.
+func TestRestoredVoterSession(t *testing.T) {
+	testenv.Long(t)
+	typeSession(t, filepath.Join("testdata", "restored_voter.txt"))
+}
+
 // TestContractsSession does so with the session of the page on contracts.
 func TestContractsSession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "CONTRACTS.md"))
