@@ -13,6 +13,7 @@ import (
 	"juno/cluster"
 	"juno/datadir"
 	"juno/internal/optional"
+	"juno/internal/salvage"
 	"juno/internal/walport"
 	"juno/wal"
 )
@@ -61,8 +62,7 @@ func (l *clusterLog) offerEpochs() error {
 
 func epochRecords(ends []juno.EpochChange) (all []juno.Record) {
 	for _, e := range ends {
-		r := juno.EpochRecord{Payload: e.Entry.Payload, Certificate: e.Certificate}
-		all = append(all, r.Record())
+		all = append(all, salvage.RecordOf(&e))
 	}
 	return all
 }

@@ -138,8 +138,8 @@ func (c *checker) takeTransfer(e *bookfile.Entry) *item {
 	}
 	for source := e.Postings[len(e.Postings)-1].Account; len(g.transfers) > 0 && source != ""; {
 		key := transferKey{source, own.Amount.Sign()}
-		it := g.transfers.take(key, addDays(date, -transferDaysMax))
-		if it != nil && daysBetween(date, it.day) <= transferDaysMax {
+		it := g.transfers.take(key, addDays(date, -c.transferDays()))
+		if it != nil && daysBetween(date, it.day) <= c.transferDays() {
 			g.transfers[key] = g.transfers[key][1:]
 			return it
 		}

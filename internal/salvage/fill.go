@@ -57,9 +57,10 @@ func (f *filler) wants(first, last juno.Index) bool {
 }
 
 // Epoch implements snapshot.Receiver.
-func (f *filler) Epoch(e *juno.EpochChange) error { return f.Record(recordOf(e)) }
+func (f *filler) Epoch(e *juno.EpochChange) error { return f.Record(RecordOf(e)) }
 
-func recordOf(e *juno.EpochChange) juno.Record {
+// RecordOf returns the end of an epoch as the log keeps it.
+func RecordOf(e *juno.EpochChange) juno.Record {
 	r := juno.EpochRecord{Payload: e.Entry.Payload, Certificate: e.Certificate}
 	return r.Record()
 }

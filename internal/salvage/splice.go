@@ -122,7 +122,7 @@ func (s *splicer) Genesis(g *juno.Genesis) error {
 }
 
 // Epoch implements snapshot.Receiver.
-func (s *splicer) Epoch(e *juno.EpochChange) error { return s.Record(recordOf(e)) }
+func (s *splicer) Epoch(e *juno.EpochChange) error { return s.Record(RecordOf(e)) }
 
 // Manifest implements snapshot.Receiver. A state is used only if no entry was.
 func (s *splicer) Manifest(m *snapshot.Manifest) error {
