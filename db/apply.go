@@ -50,15 +50,16 @@ func (l *Ledger) applyWithin(entries []juno.Entry, bytesMax int) ([]juno.Result,
 		return nil, err
 	}
 	results := make([]juno.Result, 0, len(entries))
+	defer l.ahead.end()
 	for i := 0; i < len(entries) && (bytesMax > 0 || l.inAtomic()); i++ {
-		err := l.prefetchAt(entries, i)
+		c, err := l.ahead.command(l, entries, i)
 		if err == nil && entries[i].Type == juno.EntryBatchHead {
 			err = l.decide(entries[i:])
 		}
 		if err != nil {
 			return nil, l.fail(err)
 		}
-		r, err := l.apply(&entries[i])
+		r, err := l.apply(&entries[i], c)
 		if err != nil {
 			return nil, l.fail(err)
 		}
@@ -77,8 +78,8 @@ func (l *Ledger) applyWithin(entries []juno.Entry, bytesMax int) ([]juno.Result,
 }
 
 // apply executes one entry and notes its effects.
-func (l *Ledger) apply(e *juno.Entry) (juno.Result, error) {
-	l.scratch = l.scratch[:0]
+func (l *Ledger) apply(e *juno.Entry, c *prepared) (juno.Result, error) {
+	l.scratch, l.command = l.scratch[:0], c
 	fx := &l.effects
 	result, err := l.machine.Apply((*liveView)(l), e, fx)
 	if err != nil {
@@ -115,7 +116,7 @@ func (l *Ledger) apply(e *juno.Entry) (juno.Result, error) {
 		}
 	}
 	l.batch.entry(e, &result)
-	l.columns.executed(e, &result, fx.Ops)
+	l.noteMoves(e, &result, c)
 	l.executed = e.Index
 	l.batch.quiet, l.batch.partial = l.machine.BatchLeft() == 0, l.inAtomic()
 	return result, nil
@@ -233,7 +234,7 @@ func (l *Ledger) replay(
 }
 
 // replayEntries and replayBytes bound what Replay reads ahead.
-const replayEntries, replayBytes = 1024, 4 << 20
+const replayEntries, replayBytes = 8 * windowEntries, 4 << 20
 
 // liveView is the state right after the newest executed entry, as the machine reads it.
 type liveView Ledger
@@ -253,7 +254,6 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 		}
 		cache = v.references
 	}
-	v.prefetcher.anticipate(cache, key)
 	start := len(v.scratch)
 	b, ok := cache.get(v.scratch, key)
 	if ok && len(b) == start {

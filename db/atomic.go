@@ -40,11 +40,13 @@ func (l *Ledger) decide(entries []juno.Entry) error {
 func (l *Ledger) readAhead(
 	entries []juno.Entry, last juno.Index, yield func(*juno.Entry) bool,
 ) error {
+	defer l.trial.end()
 	for i := range entries {
-		if err := l.prefetchAt(entries, i); err != nil {
+		c, err := l.trial.command(l, entries, i)
+		if err != nil {
 			return err
 		}
-		l.scratch = l.scratch[:0]
+		l.scratch, l.command = l.scratch[:0], c
 		if !yield(&entries[i]) {
 			return nil
 		}

@@ -2,6 +2,7 @@ package db
 
 import (
 	"juno"
+	"juno/db/internal/decoded"
 	"juno/db/internal/store"
 	"juno/db/state"
 )
@@ -24,7 +25,7 @@ type batch struct {
 	time        juno.Millis // of the last entry
 	quiet       bool        // the last entry is not inside a client's batch
 	partial     bool        // the last entry is inside an atomic batch
-	bytes       int         // of the writes and results
+	bytes       int         // of the writes, results and moves
 	gas         uint64      // of the results
 
 	writes  []state.Write  // of elements that are no session elements, in order
@@ -32,7 +33,8 @@ type batch struct {
 	others  []store.Record // results, request anchors
 	times   []juno.Millis  // one per entry
 
-	annotated []uint64 // the blocks with entries for the indexes, ascending
+	annotated []uint64        // the blocks with entries for the indexes, ascending
+	moves     decoded.Records // for the indexes and the column blocks
 
 	touched  []*session      // while it is filled
 	sessions []state.Element // touched ones, with their values at the end of the batch
@@ -52,7 +54,7 @@ func (b *batch) reset() {
 	*b = batch{
 		writes: b.writes[:0], indexes: b.indexes[:0], others: b.others[:0], times: b.times[:0],
 		touched: b.touched[:0], sessions: b.sessions[:0], arena: b.arena[:0],
-		annotated: b.annotated[:0],
+		annotated: b.annotated[:0], moves: b.moves[:0],
 	}
 }
 

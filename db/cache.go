@@ -129,7 +129,11 @@ func (c *cache) grow() {
 
 // hash returns the hash of a key that its record holds, never 0, and its bucket.
 func (c *cache) hash(key []byte) (uint32, *bucket) {
-	h := maphash.Bytes(c.seed, key)
+	return c.place(maphash.Bytes(c.seed, key))
+}
+
+// place is hash, given the maphash of the key.
+func (c *cache) place(h uint64) (uint32, *bucket) {
 	return uint32(h) | 1, &c.buckets[(h>>32)*uint64(len(c.buckets))>>32]
 }
 
@@ -181,18 +185,26 @@ func (c *cache) get(b, key []byte) ([]byte, bool) {
 	return b, false
 }
 
-// touch brings the records of two keys into the processor's cache, so that the waits for memory
-// overlap. That pays only where the records are too many to be there already.
-func (c *cache) touch(key, other []byte) {
-	hash, b := c.hash(key)
-	otherHash, otherBucket := c.hash(other)
-	c.touched += byte(b.tags[0] + otherBucket.tags[0])
-	for _, at := range [...]uint32{b.first(hash), otherBucket.first(otherHash)} {
+// touch brings the records of some keys, given by their maphash, into the processor's cache. No
+// load of a loop depends on another of that loop, so they wait for the memory together. It
+// overwrites the hashes.
+func (c *cache) touch(hashes []uint64) {
+	var sum byte
+	for _, h := range hashes {
+		_, b := c.place(h)
+		sum += byte(b.tags[0])
+	}
+	for i, h := range hashes {
+		hash, b := c.place(h)
+		hashes[i] = uint64(b.first(hash))
+	}
+	for _, at := range hashes {
 		if at != 0 {
 			r := c.record(int(at-1) * recordUnitBytes)
-			c.touched += r[0] + r[min(3*recordUnitBytes, len(r))-1]
+			sum += r[0] + r[min(3*recordUnitBytes, len(r))-1]
 		}
 	}
+	c.touched += sum
 }
 
 // first returns the place of the first record that may have a hash, or 0.

@@ -2,81 +2,49 @@ package db
 
 import (
 	"context"
-	"encoding/binary"
 	"sync"
-	"unsafe"
 
 	"juno"
 	"juno/db/internal/columns"
+	"juno/db/internal/decoded"
 	"juno/db/internal/views"
-	"juno/db/state"
 	"juno/internal/effects"
+	"juno/internal/journal"
 )
 
 // feedBytesMax bounds what execution leaves for the blocks. If they fall further behind it is
 // dropped, and they read the log.
 const feedBytesMax = 4 << 20
 
-// moves are the movements of the entries [from, to), as execution parsed them. An entry that may
-// have moved money has a record: its index (8) and the number of its movements, which is 0 if they
-// are to be read from the log; then its time, actor and memo, and the movements.
+// moves are the journal entries of the entries [from, to), as they were decoded for execution.
 type moves struct {
 	from, to juno.Index
-	records  []byte
+	records  decoded.Records
 }
 
 // feed carries moves from execution to the blocks, which saves reading and parsing entries again.
 type feed struct {
-	staged []byte // owned by the goroutine that applies
 	mu     sync.Mutex
 	shared moves
 	// Owned by whoever adds to the open block: what it took, and the memory of that.
 	taken  moves
-	memory []byte
+	memory decoded.Records
 }
 
-// executed notes what an entry moved.
-func (c *columnBlocks) executed(e *juno.Entry, r *juno.Result, ops []state.Op) {
-	if c == nil || e.Type != juno.EntryCommand && r.Gas == 0 || r.Status != juno.StatusOK {
+// noteMoves notes what an entry moved.
+func (l *Ledger) noteMoves(e *juno.Entry, r *juno.Result, c *prepared) {
+	if e.Type != juno.EntryCommand && r.Gas == 0 || r.Status != juno.StatusOK {
 		return
 	}
-	command, err := juno.ParseCommandHead(e.Payload)
-	isVerb := err == nil && command.Language != juno.LanguageJournal && r.Gas == 0
-	if isVerb && len(ops) == 0 {
-		return
+	b := l.batch
+	before := len(b.moves)
+	if !c.Moved || r.Gas != 0 {
+		b.moves = b.moves.AppendUnknown(e.Index)
+	} else if _, replayed := journal.Replayed(r); len(c.Moves) > 0 && !replayed {
+		actor, _ := l.views.Signer(c.Command.Command.Key)
+		b.moves = b.moves.Append(e.Index, e.Time, actor, c.Moves)
 	}
-	start := binary.LittleEndian.AppendUint64(c.feed.staged, uint64(e.Index))
-	if isVerb && len(start) < feedBytesMax/2 { // a batch may have any number of long memos
-		b := binary.AppendUvarint(start, uint64(len(ops)))
-		b = binary.LittleEndian.AppendUint64(b, uint64(e.Time))
-		actor, _ := c.l.views.Signer(command.Key)
-		b = appendText(appendText(b, actor), ops[0].Memo)
-		if b, ok := appendOps(b, ops); ok {
-			c.feed.staged = b
-			return
-		}
-	}
-	c.feed.staged = append(start, 0)
-}
-
-func appendText(b []byte, text string) []byte {
-	return append(binary.AppendUvarint(b, uint64(len(text))), text...)
-}
-
-// appendOps reports false if an amount has more than 64 bits.
-func appendOps(b []byte, ops []state.Op) ([]byte, bool) {
-	for i := range ops {
-		op := &ops[i]
-		num, den, ok := op.Amount.Fraction()
-		if !ok {
-			return nil, false
-		}
-		b = binary.AppendUvarint(binary.AppendUvarint(b, uint64(op.Number)), uint64(op.Kind))
-		b = appendText(appendText(b, op.Source), op.Target)
-		b = appendText(appendText(b, op.Currency), op.Label)
-		b = binary.AppendUvarint(binary.AppendUvarint(b, uint64(num)), uint64(den))
-	}
-	return b, true
+	b.bytes += len(b.moves) - before
 }
 
 // publish hands over what was noted of a batch, before it is projected.
@@ -88,10 +56,10 @@ func (c *columnBlocks) publish(b *batch) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	s := &f.shared
-	if s.to != b.first || len(s.records)+len(f.staged) > feedBytesMax {
+	if s.to != b.first || len(s.records)+len(b.moves) > feedBytesMax {
 		s.from, s.records = b.first, s.records[:0]
 	}
-	s.to, s.records, f.staged = b.last+1, append(s.records, f.staged...), f.staged[:0]
+	s.to, s.records = b.last+1, append(s.records, b.moves...)
 }
 
 // take replaces f.taken by what was published since.
@@ -116,7 +84,7 @@ func (c *columnBlocks) Follow(ctx context.Context, b *columns.Builder, to juno.I
 		case b.Next() < m.from:
 			err = c.Read(ctx, b, min(to, m.from))
 		case !m.add(b, &s, min(to, m.to)):
-			// Where there is one journal entry or program there are mostly more.
+			// Where there is one reversal or program there are mostly more.
 			err = c.Read(ctx, b, min(to, b.Next()+views.ReadEntries))
 		}
 	}
@@ -126,65 +94,19 @@ func (c *columnBlocks) Follow(ctx context.Context, b *columns.Builder, to juno.I
 // add adds entries to a builder up to to or its limit. It reports false if it stops before one that
 // is to be read from the log. It overwrites s.
 func (m *moves) add(b *columns.Builder, s *effects.Entry, to juno.Index) bool {
-	for ; ; m.from = b.Next() {
+	for m.records = m.records.From(b.Next()); ; m.records = m.records.Rest() {
 		end := min(to, b.Limit())
-		r := movesReader(m.records)
-		if len(r) == 0 || juno.Index(binary.LittleEndian.Uint64(r)) >= end {
+		if !m.records.Before(end) {
 			b.Advance(end)
 			m.from = end
 			return true
 		}
-		index := juno.Index(r.fixed())
-		ops := r.number()
-		if index >= b.Next() {
-			if b.Advance(index); ops == 0 {
-				m.from = index
-				return false
-			}
+		m.from = m.records.Index()
+		b.Advance(m.from)
+		if !m.records.Known() {
+			return false
 		}
-		var time juno.Millis
-		var actor string
-		if ops > 0 {
-			time, actor = juno.Millis(r.fixed()), r.text()
-			r.entry(s, ops)
-		}
-		if m.records = r; index == b.Next() { // or it was read from the log
-			b.Add(time, actor, s)
-			b.Advance(index + 1)
-		}
-	}
-}
-
-// movesReader reads records of moves. Its strings are valid until the feed takes the next moves.
-type movesReader []byte
-
-func (r *movesReader) fixed() uint64 {
-	v := binary.LittleEndian.Uint64(*r)
-	*r = (*r)[8:]
-	return v
-}
-
-func (r *movesReader) number() uint64 {
-	v, n := binary.Uvarint(*r)
-	*r = (*r)[n:]
-	return v
-}
-
-func (r *movesReader) text() string {
-	n := r.number()
-	text := unsafe.String(unsafe.SliceData(*r), n)
-	*r = (*r)[n:]
-	return text
-}
-
-func (r *movesReader) entry(s *effects.Entry, ops uint64) {
-	s.Memo, s.Payments = r.text(), s.Payments[:0]
-	for range ops {
-		t := effects.Payment{
-			Op: int(r.number()), Kind: uint8(r.number()), Source: r.text(), Target: r.text(),
-			Currency: r.text(), Label: r.text(),
-		}
-		t.Amount, _ = juno.NewRatio(int64(r.number()), int64(r.number())) // it was an amount
-		s.Payments = append(s.Payments, t)
+		m.records.Read(s, func(time juno.Millis, actor string) { b.Add(time, actor, s) })
+		b.Advance(m.from + 1)
 	}
 }

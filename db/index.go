@@ -7,32 +7,52 @@ import (
 
 	"juno"
 	"juno/db/internal/store"
+	"juno/db/internal/views"
 )
 
 // index writes the indexes of the blocks that end in some batches, whose results are in the store.
 func (p *projector) index(batches []*batch) error {
 	for _, b := range batches {
 		p.unindexed = append(p.unindexed, b.annotated...)
+		p.moves.records = append(p.moves.records, b.moves...)
 	}
 	p.unindexed = slices.Compact(p.unindexed)
 	end := batches[len(batches)-1].last + 1
 	var records []store.Record
+	memory := p.moves.records[:0]
 	open := store.BlockOf(end)
 	for ; len(p.unindexed) > 0 && p.unindexed[0] < open; p.unindexed = p.unindexed[1:] {
-		more, err := p.l.views.IndexBlock(context.Background(), p.unindexed[0], end)
+		more, err := p.indexBlock(p.unindexed[0], end)
 		if err != nil {
 			return err
 		}
 		records = append(records, more...)
 	}
+	m := &p.moves
+	m.records = append(memory, m.records.From(store.BlockStart(open))...)
+	if len(m.records) > feedBytesMax {
+		*m = moves{from: end}
+	}
 	slices.SortFunc(records, func(a, b store.Record) int { return bytes.Compare(a.Key, b.Key) })
 	return p.l.store.Write(records)
+}
+
+// indexBlock returns the index records of a block that ends at end or before. It reads the log only
+// if execution has not left all journal entries of the block.
+func (p *projector) indexBlock(block uint64, end juno.Index) ([]store.Record, error) {
+	if from := store.BlockStart(block); max(from, 1) >= p.moves.from {
+		p.moves.records = p.moves.records.From(from)
+		if records, ok := views.IndexRecords(block, p.moves.records); ok {
+			return records, nil
+		}
+	}
+	return p.l.views.IndexBlock(context.Background(), block, end)
 }
 
 // loadIndexes brings the indexes up to a sync point. They are behind it only if a release without
 // them has written the store: then the log is read once from where they end.
 func (l *Ledger) loadIndexes(at juno.Index) error {
-	l.projector.unindexed = []uint64{store.BlockOf(at + 1)}
+	l.projector.unindexed, l.projector.moves.from = []uint64{store.BlockOf(at + 1)}, at+1
 	value, indexed, err := l.store.Get(store.KeyIndexed, store.Version(at))
 	if err != nil || at == l.base || indexed == store.Version(at) {
 		return err

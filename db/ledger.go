@@ -127,6 +127,10 @@ type Ledger struct {
 	queued     juno.Index // the newest entry that added a deadline
 	atomicEnd  juno.Index // the last entry of the newest atomic batch
 
+	ahead, trial lookahead // for execution, and for deciding an atomic batch
+	command      *prepared // of the entry that is executed
+	parsedUnder  uint8     // the rules version that the machine reads commands under
+
 	projector *projector
 	times     *store.Times
 	views     *views.Ledger

@@ -159,7 +159,7 @@ func newLedger(s *store.Store, o Options, held *store.Identity) *Ledger {
 		machine: state.NewMachine(), cache: newCache(o.CacheBytes),
 		references: newCache(o.CacheBytes / referencesShare),
 		sessions:   make(map[string]*session), batch: &batch{}, times: store.NewTimes(s),
-		stopped: make(chan struct{}), prefetcher: newPrefetcher(),
+		stopped: make(chan struct{}), prefetcher: newPrefetcher(), parsedUnder: juno.RulesVersion(),
 	}
 	l.projector = newProjector(l)
 	archived, ok := o.Log.(optional.ArchivedLog)

@@ -4,25 +4,24 @@ import (
 	"bytes"
 	"errors"
 	"runtime"
+	"slices"
 	"sync"
 
 	"juno"
 	"juno/db/state"
-	"juno/internal/journal"
 )
 
 // Execution is serial, and a read of the store costs more than a transfer. So while the cache
 // misses often, elements are read before they are needed, by batch and in key order. Nothing
 // here changes a result.
 const (
-	// prefetchEntries is how many entries are looked at together; fewer than prefetchEntriesMin are
-	// not worth a goroutine.
-	prefetchEntries, prefetchEntriesMin = 1024, 32
-	// prefetchEvery is how many entries may go by for each miss before prefetching stops: it parses
-	// the commands a second time.
+	// prefetchEntriesMin is how many entries are worth a goroutine.
+	prefetchEntriesMin = 32
+	// prefetchEvery is how many entries may go by for each miss before prefetching stops: it looks
+	// each element up a second time.
 	prefetchEvery = 8
-	// prefetchTextMax and prefetchBytesMax bound what one goroutine parses, and holds.
-	prefetchTextMax, prefetchBytesMax = 16 << 10, 256 << 10
+	// prefetchBytesMax bounds what one goroutine holds.
+	prefetchBytesMax = 256 << 10
 	// An element that is read in key order costs a fraction of a miss. After warmMisses misses,
 	// warmElements are read for each, until the cache has all accounts or is nearly full.
 	warmMisses, warmElements = 512, 16
@@ -34,43 +33,37 @@ type prefetcher struct {
 	cold            int // misses since the last slice of warm
 	// unread has the next key to warm of each kind; a kind that is done is removed.
 	unread [][]byte
-	// currency is what follows the account in the key of the last balance that was read.
-	currency, balance []byte
 }
 
 // touchedElements is from how many elements on the cache is larger than the processor's.
 const touchedElements = 16 << 10
 
-// anticipate is called before an element is read. After an account, execution mostly reads its
-// balance in the same currency as last time.
-func (p *prefetcher) anticipate(c *cache, key []byte) {
-	if c.held < touchedElements {
+// touch brings the elements of some commands into the processor's cache, so that the waits for
+// memory overlap. That pays only where they are too many to be there already.
+func (l *Ledger) touch(commands []prepared) {
+	if l.cache.held < touchedElements {
 		return
 	}
-	switch state.KindOf(key) {
-	case state.KindBalance:
-		p.currency = append(p.currency[:0], key[max(bytes.IndexByte(key, 0), 0):]...)
-	case state.KindAccount:
-		p.balance = append(append(p.balance[:0], byte(state.KindBalance)), key[1:]...)
-		p.balance = append(p.balance, p.currency...)
-		c.touch(key, p.balance)
+	var memory [4 * touchEntries]uint64
+	hashes := memory[:0]
+	for i := range commands {
+		for j := range commands[i].elements {
+			if len(hashes) == len(memory) {
+				l.cache.touch(hashes)
+				hashes = hashes[:0]
+			}
+			hashes = append(hashes, commands[i].elements[j].hash)
+		}
 	}
+	l.cache.touch(hashes)
 }
 
 func newPrefetcher() prefetcher {
 	return prefetcher{unread: [][]byte{{byte(state.KindAccount)}, {byte(state.KindBalance)}}}
 }
 
-// prefetchAt is called before the i-th of some entries is executed.
-func (l *Ledger) prefetchAt(entries []juno.Entry, i int) error {
-	if i%prefetchEntries != 0 {
-		return nil
-	}
-	return l.prefetch(entries[i:min(i+prefetchEntries, len(entries))])
-}
-
 // prefetch prepares the cache for the entries that are executed next.
-func (l *Ledger) prefetch(entries []juno.Entry) error {
+func (l *Ledger) prefetch(entries []prepared) error {
 	p := &l.prefetcher
 	missing := p.misses*prefetchEvery > p.entries
 	p.cold, p.misses, p.entries = p.cold+p.misses, 0, len(entries)
@@ -106,45 +99,13 @@ type prefetchReader struct {
 	err   error
 }
 
-func (r *prefetchReader) read(entries []juno.Entry) {
-	var command journal.Command
-	for i := range entries {
-		if entries[i].Type != juno.EntryCommand || len(entries[i].Payload) > prefetchTextMax {
-			continue
-		}
-		c, err := juno.ParseCommand(entries[i].Payload)
-		switch {
-		case err != nil:
-		case c.Language != juno.LanguageJournal:
-			r.readVerb(c.Language, c.Text)
-		case command.Parse(c.Text) == nil:
-			for j := range command.Statements {
-				r.readStatement(&command.Statements[j])
+func (r *prefetchReader) read(commands []prepared) {
+	for i := range commands {
+		for pair := range slices.Chunk(commands[i].elements, 2) {
+			if account, balance := pair[0], pair[1]; r.readElement(account.key) {
+				r.readElement(balance.key)
 			}
 		}
-	}
-}
-
-func (r *prefetchReader) readStatement(st *journal.Statement) {
-	if st.Verb == journal.Do {
-		r.readVerb(juno.CommandLanguage(st.Text), st.Text)
-	}
-	for _, p := range st.Entry.Postings {
-		r.readAccount(p.Account, p.Currency)
-	}
-}
-
-func (r *prefetchReader) readVerb(language juno.Language, text string) {
-	if st, refusal := state.Parse(language, text); refusal == nil {
-		for _, name := range st.Accounts {
-			r.readAccount(name, st.Currency)
-		}
-	}
-}
-
-func (r *prefetchReader) readAccount(name, currency string) {
-	if r.readElement(state.AppendAccountKey(nil, name)) {
-		r.readElement(state.AppendBalanceKey(nil, name, currency))
 	}
 }
 
@@ -167,7 +128,7 @@ func (l *Ledger) warm() error {
 	if p.cold < warmMisses || len(p.unread) == 0 {
 		return nil
 	}
-	from, left := p.unread[0], min(p.cold, 4*prefetchEntries)*warmElements
+	from, left := p.unread[0], min(p.cold, 8*windowEntries)*warmElements
 	p.cold, p.unread = 0, p.unread[1:]
 	at := l.executed
 	return l.store.ScanFrom(from[:1], from, at, func(key, value []byte) bool {

@@ -23,7 +23,7 @@ func reopenedAccounts(t *testing.T, accounts, cacheBytes int) (*writer, *Ledger)
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
-	for range 4 * prefetchEntries {
+	for range 8 * windowEntries {
 		w.transfer(name(rng.Intn(accounts)), name(rng.Intn(accounts+accounts/10)), 1+rng.Intn(60))
 	}
 	return w, mustOpen(t, o)
@@ -55,12 +55,13 @@ func TestPrefetchLeavesNoMiss(t *testing.T) {
 	w, l := reopenedAccounts(t, 3000, 4<<20)
 	entries := w.log.entries[l.Applied():][:200]
 	l.prefetcher.misses = 1
-	if err := l.prefetch(entries); err != nil || l.prefetcher.misses < 600 {
+	defer l.ahead.end()
+	if _, err := l.ahead.command(l, entries, 0); err != nil || l.prefetcher.misses < 600 {
 		t.Fatalf("%d elements were read, %v", l.prefetcher.misses, err)
 	}
 	l.prefetcher.misses = 0
 	for i := range entries {
-		if _, err := l.apply(&entries[i]); err != nil {
+		if _, err := l.apply(&entries[i], &l.ahead.now.commands[i]); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -87,6 +87,7 @@ type projector struct {
 	waiting  []request
 	// unindexed are the blocks whose indexes are still to be written, ascending.
 	unindexed []uint64
+	moves     moves // of the block that is not complete
 }
 
 func newProjector(l *Ledger) *projector {

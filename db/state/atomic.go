@@ -151,9 +151,8 @@ func (r *run) member(c *juno.Command) (juno.Result, error) {
 // first result, or it is used up by this refusal.
 func (r *run) abort(c *juno.Command) (juno.Result, error) {
 	v := &r.m.verdict
-	j := journalRun{run: r, parsed: &r.m.command}
-	rules := r.progress.knownRules()
-	if c.Language == juno.LanguageJournal && j.parsed.ParseUnder(rules, c.Text) == nil {
+	j := journalRun{run: r}
+	if c.Language == juno.LanguageJournal && j.parse(c) == nil {
 		first, err := j.repeatsKey()
 		if _, refused := errors.AsType[*Refusal](err); err != nil && !refused {
 			return juno.Result{}, err

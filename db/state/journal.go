@@ -2,6 +2,7 @@ package state
 
 import (
 	"errors"
+	"slices"
 
 	"juno"
 	"juno/db/hopper"
@@ -23,6 +24,8 @@ type journalRun struct {
 	did    hopper.Outcome  // of its programs and reversals
 	value  []byte          // of the result
 	notice string          // its message, if it is applied; see notify
+
+	digested bool // parsed is that of run.ahead
 }
 
 // errProgram ends a command whose program failed; journalRun.did says why.
@@ -31,10 +34,9 @@ var errProgram = errors.New("the program failed")
 // journal executes a command atomically, or refuses it and changes nothing.
 func (r *run) journal(c *juno.Command) (juno.Result, error) {
 	j := journalRun{
-		run: r, parsed: &r.m.command, gas: hopper.GasDefault,
-		did: hopper.Outcome{Value: hopper.Unit{}},
+		run: r, gas: hopper.GasDefault, did: hopper.Outcome{Value: hopper.Unit{}},
 	}
-	if err := j.parsed.ParseUnder(r.progress.knownRules(), c.Text); err != nil {
+	if err := j.parse(c); err != nil {
 		return refuse(err.Code, "%v", err).Result(), nil
 	}
 	if c.Gas != 0 {
@@ -64,7 +66,9 @@ func (j *journalRun) result(err error) (result juno.Result, _ error) {
 			return result, err
 		}
 	} else {
-		j.fx.Ops = appendJournalOps(j.fx.Ops, &j.fx.movements, j.fx.statements)
+		if !j.digested { // whoever decodes ahead has no use for them
+			j.fx.Ops = appendJournalOps(j.fx.Ops, &j.fx.movements, j.fx.statements)
+		}
 		if result = accepted; err != nil || len(j.did.Ops) > 0 {
 			result = j.outcome(&j.did)
 		}
@@ -110,8 +114,8 @@ func (j *journalRun) statements() error {
 		}
 	}
 	for i := range j.parsed.Statements {
-		st := effects.Applied{Statement: j.parsed.Statements[i]}
-		j.fx.statements = append(j.fx.statements, st)
+		j.fx.statements = slices.Grow(j.fx.statements, 1)[:i+1] // in place: a statement is large
+		j.fx.statements[i].Statement, j.fx.statements[i].Ops = j.parsed.Statements[i], nil
 		if err := j.step(i, &j.fx.statements[i]); err != nil {
 			return err
 		}

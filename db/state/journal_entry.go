@@ -51,7 +51,7 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 	if st.Pays() {
 		ref.Postings, ref.Contracted = e.Postings, j.unified() && isContracted(st)
 	}
-	ref.Content = j.digest(j.parsed.Statements[i].AppendContent)
+	ref.Content = j.content(i)
 	return j.putReference(e.Reference, &ref)
 }
 
@@ -104,8 +104,10 @@ func checkBalanced(postings []journal.Posting) error {
 
 // post applies balanced postings. Limits are checked after all of them.
 func (j *journalRun) post(postings []journal.Posting) error {
-	if err := checkBalanced(postings); err != nil {
-		return err
+	if !j.digested || !j.ahead.Moved { // or else they were paired
+		if err := checkBalanced(postings); err != nil {
+			return err
+		}
 	}
 	if j.unified() {
 		return j.payEntry(postings)

@@ -17,7 +17,7 @@ func (j *journalRun) repeatsKey() (*journal.Reference, error) {
 	if j.parsed.Key == "" {
 		return nil, nil
 	}
-	key := newKey{journal.KeyPrefix + j.parsed.Key, j.digest(j.parsed.AppendKeyContent)}
+	key := newKey{journal.KeyPrefix + j.parsed.Key, j.keyContent()}
 	first, _, err := j.reference(key.name)
 	switch {
 	case err != nil:

@@ -38,14 +38,14 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 		return nil, nil
 	}
 	if c.Group {
-		j.group = new(j.digest(c.AppendContent))
+		j.group = new(j.groupContent())
 	}
 	first, _, err := j.reference(name)
 	switch {
 	case first == nil || err != nil:
 		return nil, err
 	case c.Group && first.Group != nil && *first.Group == *j.group,
-		c.Sole() != nil && first.Content == j.digest(c.Sole().AppendContent):
+		c.Sole() != nil && first.Content == j.content(0):
 		return first, nil
 	case !j.unified():
 		return nil, refuseUsed(name, first)

@@ -97,7 +97,7 @@ func (r *run) writeSlots() error {
 			}
 		}
 		key := AppendBalanceKey(r.m.key[:0], s.name, s.currency)
-		if !r.isStaged() {
+		if !r.isStaged() || r.m.staged.find(key) == nil {
 			s.balance.Changes++
 			r.fx.write(key, s.before, AppendBalance(r.m.value[:0], s.balance))
 		} else if err := r.putBalance(key, s.before, s.balance.Amount); err != nil {

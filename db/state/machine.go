@@ -33,6 +33,7 @@ type Machine struct {
 	newest   *signer // of the entry before
 
 	staged  staged
+	decoded juno.Command
 	command journal.Command
 	changes []balanceChange
 	terms   termsCache
@@ -137,6 +138,7 @@ type run struct {
 	m        *Machine
 	view     View
 	entry    *juno.Entry
+	ahead    *decodedCommand // of the entry, if the view has it
 	fx       *Effects
 	progress Progress
 	signer   *juno.KeyRecord
@@ -239,7 +241,7 @@ func (m *Machine) signer(view View, id juno.KeyID) (*juno.KeyRecord, error) {
 }
 
 func (r *run) command() (juno.Result, error) {
-	c, err := juno.ParseCommand(r.entry.Payload)
+	c, err := r.decode()
 	if err != nil {
 		return refuse(juno.CodeSyntax, "%v", err).Result(), nil
 	}
@@ -257,14 +259,14 @@ func (r *run) command() (juno.Result, error) {
 			c.Request, c.Expires, r.entry.Index)
 	}
 	if refusal == nil && len(c.Cosigners) > 0 {
-		if refusal, err = r.cosigned(&c); err != nil {
+		if refusal, err = r.cosigned(c); err != nil {
 			return juno.Result{}, err
 		}
 	}
 	if refusal != nil {
 		return refusal.Result(), nil
 	}
-	return r.execute(&c)
+	return r.execute(c)
 }
 
 // execute runs a command whose signers are known, by the rules of the ledger.
@@ -300,7 +302,7 @@ func (r *run) statement(c *juno.Command) (juno.Result, error) {
 // read returns the statement of a command that is no journal command, or reports that it is a
 // program, or refuses it.
 func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
-	st, refusal := ParseInto(c.Language, c.Text, r.m.route)
+	st, refusal := r.parseVerb(c)
 	switch {
 	case refusal == nil && st.Memo == "" && st.Verb != VerbAdjust: // the same under all rules
 	case r.unified(): // checkLanguage has compared the languages
@@ -325,7 +327,6 @@ func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
 		err = r.other(c, refusal)
 		return st, err == nil, err
 	}
-	r.m.route = st.Accounts
 	return st, false, nil
 }
 

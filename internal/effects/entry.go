@@ -16,6 +16,7 @@ type Entry struct {
 	Place           int          // of its statement in the command
 	Date            journal.Date // 0 stands for the commit day
 	Reference, Memo string
+	Tags            []journal.Tag
 	Payments        []Payment
 	// Lines are the postings. None stands for the debit and the credit of each payment, so that a
 	// plain transfer needs no memory for them.

@@ -89,7 +89,7 @@ func (m *Movements) Of(statements []Applied) []Entry {
 		if a.Verb != journal.Do || len(m.lines) > lines {
 			m.entries = append(m.entries, Entry{
 				Place: i, Date: a.Entry.Date, Reference: a.Entry.Reference, Memo: a.Entry.Memo,
-				Payments: m.payments[payments:], Lines: m.lines[lines:],
+				Tags: a.Entry.Tags, Payments: m.payments[payments:], Lines: m.lines[lines:],
 			})
 		}
 	}

@@ -93,7 +93,8 @@ var arrows = map[string]string{
 		"internal/sql/tree internal/sql/types",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay internal/sha internal/syntax db/state/internal/lanes " +
-		"internal/command internal/payment internal/scope",
+		"internal/command internal/payment internal/scope db/internal/decoded",
+	"db/internal/decoded":     ". internal/effects internal/journal",
 	"db/state/internal/lanes": "internal/cpuid",
 	"internal/cpuid":          "",
 	"internal/sha":            "internal/cpuid",
@@ -120,12 +121,14 @@ var arrows = map[string]string{
 		"wal",
 	"db": ". db/audit db/internal/columns db/internal/compare db/internal/history " +
 		"db/internal/store db/internal/views db/sql db/state internal/budget internal/effects " +
-		"internal/journal internal/optional internal/query internal/scope verify vfs",
+		"internal/journal internal/optional internal/query internal/scope verify vfs " +
+		"db/internal/decoded",
 	"db/internal/store": ". db/hopper db/internal/history db/state internal/budget " +
 		"internal/inodes internal/journal internal/owner internal/stored vfs",
 	"db/internal/views": ". db/hopper db/internal/books db/internal/columns db/internal/store " +
 		"db/sql db/state internal/budget internal/cost internal/effects internal/journal " +
-		"internal/imports internal/query internal/replay internal/scope internal/syntax",
+		"internal/imports internal/query internal/replay internal/scope internal/syntax " +
+		"db/internal/decoded",
 	"db/internal/compare": ". db/internal/columns db/internal/history db/internal/store " +
 		"db/state vfs",
 	"cluster/consensus": ". internal/cost internal/optional",

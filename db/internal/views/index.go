@@ -9,9 +9,11 @@ import (
 	"strings"
 
 	"juno"
+	records "juno/db/internal/decoded"
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/internal/budget"
+	"juno/internal/effects"
 	"juno/internal/journal"
 )
 
@@ -68,6 +70,28 @@ type blockIndex struct {
 	newest map[shiftKey]int  // place in shifts
 	tags   map[string][]byte // offsets of entries, by the key of the record without its block
 	key    []byte
+	// first and last bound the dates of the current entry of the log; 0 if it has none.
+	first, last journal.Date
+}
+
+func newBlockIndex() *blockIndex {
+	return &blockIndex{newest: make(map[shiftKey]int), tags: make(map[string][]byte)}
+}
+
+// IndexRecords is IndexBlock for a whole block, of the records that execution has left of it and of
+// later entries. It reports false if one of its entries is to be read from the log.
+func IndexRecords(block uint64, all records.Records) ([]store.Record, bool) {
+	x := newBlockIndex()
+	var entry effects.Entry
+	for ; all.Before(store.BlockStart(block + 1)); all = all.Rest() {
+		if !all.Known() {
+			return nil, false
+		}
+		offset := byte(all.Index() % store.TimeBlock)
+		all.Read(&entry, func(time juno.Millis, _ string) { x.addEntry(offset, time, &entry) })
+		x.addDates(offset)
+	}
+	return x.records(block), true
 }
 
 // IndexBlock returns the index records of a block, of its entries before to.
@@ -85,7 +109,7 @@ func (l *Ledger) IndexBlock(
 	}
 	defer entries.close()
 	defer held.Release()
-	x := blockIndex{newest: make(map[shiftKey]int), tags: make(map[string][]byte)}
+	x := newBlockIndex()
 	for {
 		e, err := entries.next()
 		if err != nil {
@@ -106,35 +130,45 @@ const indexItemBytes = 320
 
 func (x *blockIndex) add(e *decoded) {
 	offset := byte(e.Index % store.TimeBlock)
-	committed := journal.DateOf(e.Time)
-	var first, last journal.Date
 	for i := range e.statements {
 		if st := &e.statements[i]; st.Verb == journal.Annotate {
 			x.tag(laterMark+st.Entry.Tags[0].Key, st.Entry.Tags[0].Value, offset)
 		}
 	}
 	for i := range e.moves {
-		entry := &e.moves[i]
-		for _, tag := range e.written(entry).Tags {
-			x.tag(tag.Key, tag.Value, offset)
+		x.addEntry(offset, e.Time, &e.moves[i])
+	}
+	x.addDates(offset)
+}
+
+// addEntry adds one journal entry of an entry of the log.
+func (x *blockIndex) addEntry(offset byte, time juno.Millis, entry *effects.Entry) {
+	for _, tag := range entry.Tags {
+		x.tag(tag.Key, tag.Value, offset)
+	}
+	for j := range entry.Payments {
+		if label := entry.Payments[j].Label; label != "" {
+			x.tag(labelKey, label, offset)
 		}
-		for j := range entry.Payments {
-			if label := entry.Payments[j].Label; label != "" {
-				x.tag(labelKey, label, offset)
-			}
-		}
-		if entry.Date == 0 || entry.Date == committed {
-			continue
-		}
-		first, last = min(cmp.Or(first, entry.Date), entry.Date), max(last, entry.Date)
+	}
+	if entry.Date == 0 {
+		return
+	}
+	if committed := journal.DateOf(time); entry.Date != committed {
+		x.first, x.last = min(cmp.Or(x.first, entry.Date), entry.Date), max(x.last, entry.Date)
 		for l := range entry.Postings() {
 			x.shift(shiftDays{entry.Date, committed}, &l.Posting)
 		}
 	}
-	if first != 0 {
-		x.dates = juno.AppendUvarint(append(x.dates, offset), uint64(first))
-		x.dates = juno.AppendUvarint(x.dates, uint64(last-first))
+}
+
+// addDates follows the journal entries of an entry of the log.
+func (x *blockIndex) addDates(offset byte) {
+	if x.first != 0 {
+		x.dates = juno.AppendUvarint(append(x.dates, offset), uint64(x.first))
+		x.dates = juno.AppendUvarint(x.dates, uint64(x.last-x.first))
 	}
+	x.first, x.last = 0, 0
 }
 
 func (x *blockIndex) tag(key, value string, offset byte) {

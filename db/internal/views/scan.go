@@ -181,15 +181,22 @@ type memory struct {
 // entryOf returns the movements of a verb as its one journal entry.
 func (m *memory) entryOf(ops []state.Op) []effects.Entry {
 	first := len(m.payments)
+	e := EntryOfVerb(m.payments, ops)
+	m.payments, e.Payments = e.Payments, e.Payments[first:]
+	m.entries = append(m.entries, e)
+	return m.entries[len(m.entries)-1:]
+}
+
+// EntryOfVerb returns the journal entry of a verb's movements, which it appends to payments.
+func EntryOfVerb(payments []effects.Payment, ops []state.Op) effects.Entry {
 	for i := range ops {
 		op := &ops[i]
-		m.payments = append(m.payments, effects.Payment{
+		payments = append(payments, effects.Payment{
 			Op: op.Number, Kind: uint8(op.Kind), Source: op.Source, Target: op.Target,
 			Amount: op.Amount, Currency: op.Currency, Label: op.Label,
 		})
 	}
-	m.entries = append(m.entries, effects.Entry{Memo: ops[0].Memo, Payments: m.payments[first:]})
-	return m.entries[len(m.entries)-1:]
+	return effects.Entry{Memo: ops[0].Memo, Payments: payments}
 }
 
 // decode fills in what the depth asks for.

@@ -1,0 +1,190 @@
+package db
+
+import (
+	"hash/maphash"
+
+	"juno"
+	"juno/db/internal/decoded"
+	"juno/db/internal/views"
+	"juno/db/state"
+	"juno/internal/effects"
+	"juno/internal/journal"
+)
+
+// prepared is the command of an entry, as it is decoded ahead of execution.
+type prepared struct {
+	decoded.Command[state.Statement]
+	route [2]string // memory for the accounts of a verb
+	// elements are the accounts that it names, each followed by its balance. Execution will
+	// probably read them.
+	elements []element
+}
+
+// element is a key, with its hash in the cache.
+type element struct {
+	key  []byte
+	hash uint64
+}
+
+// commandKeptBytes is the longest text whose memory a command keeps for the next one.
+const commandKeptBytes = 512
+
+// release lets go of the memory of a long command, which may be many times its text.
+func (c *prepared) release() {
+	if len(c.Text) > commandKeptBytes || cap(c.Journal.Statements) > 2 {
+		*c = prepared{}
+	}
+}
+
+// decoder decodes commands. They point into its memory until it is reset.
+type decoder struct {
+	rules uint8
+	seed  maphash.Seed // of the cache
+
+	moves, keys []byte
+	elements    []element
+
+	content    []byte
+	statements []effects.Applied
+	movements  effects.Movements
+	ops        []state.Op
+	verb       effects.Entry
+}
+
+func (d *decoder) reset() {
+	d.moves, d.keys, d.elements = d.moves[:0], d.keys[:0], d.elements[:0]
+}
+
+// decode fills c in. It reads nothing but the entry.
+func (d *decoder) decode(c *prepared, e *juno.Entry) {
+	c.Index, c.Parsed, c.Moved, c.Moves, c.elements = 0, false, false, nil, nil
+	if e.Type != juno.EntryCommand {
+		return
+	}
+	var err error
+	if c.Command.Command, err = juno.ParseCommand(e.Payload); err != nil {
+		return
+	}
+	c.Index = e.Index
+	moves, elements := len(d.moves), len(d.elements)
+	if c.Language == juno.LanguageJournal {
+		d.decodeJournal(c)
+	} else {
+		d.decodeVerb(c)
+	}
+	c.Moves, c.elements = d.moves[moves:], d.elements[elements:]
+}
+
+func (d *decoder) decodeVerb(c *prepared) {
+	var refusal *state.Refusal
+	if c.Verb, refusal = state.ParseInto(c.Language, c.Text, c.route[:]); refusal != nil {
+		return
+	}
+	c.Parsed, c.Moved = true, true
+	d.resolveVerb(&c.Verb)
+	if d.ops = c.Verb.AppendOps(d.ops[:0]); len(d.ops) > 0 {
+		d.verb = views.EntryOfVerb(d.verb.Payments[:0], d.ops)
+		d.moves = decoded.AppendEntry(d.moves, &d.verb)
+	}
+}
+
+func (d *decoder) decodeJournal(c *prepared) {
+	j := &c.Journal
+	if j.ParseUnder(d.rules, c.Text) != nil {
+		return
+	}
+	c.Parsed, c.Rules = true, d.rules
+	d.digest(c)
+	c.Moved = true
+	for i := range j.Statements {
+		d.resolveStatement(&j.Statements[i])
+		c.Moved = c.Moved && !needsLog(&j.Statements[i])
+	}
+	if !c.Moved {
+		return
+	}
+	d.statements = d.statements[:0]
+	for i := range j.Statements {
+		d.statements = append(d.statements, effects.Applied{Statement: j.Statements[i]})
+	}
+	entries := d.movements.Of(d.statements)
+	for i := range entries {
+		d.moves = decoded.AppendEntry(d.moves, &entries[i])
+	}
+	if len(j.Statements) > statementsKept {
+		d.statements, d.movements = nil, effects.Movements{}
+	}
+}
+
+// statementsKept is for how many statements a decoder keeps memory.
+const statementsKept = 1024
+
+// pairedPostingsMax bounds the postings of an entry that are paired before it is known to apply.
+// Pairing more can take much longer than reading them.
+const pairedPostingsMax = 64
+
+// needsLog reports whether the blocks and the indexes get a statement from the log, if it applies.
+func needsLog(st *journal.Statement) bool {
+	if !st.Pays() {
+		return st.Verb == journal.Annotate
+	}
+	e := &st.Entry
+	if st.Verb != journal.Post || e.Program != "" || len(e.Postings) > pairedPostingsMax {
+		return true
+	}
+	unbalanced, _, err := journal.Imbalance(e.Postings)
+	return unbalanced != "" || err != nil
+}
+
+// digest computes the digests that the references and the key of a command stand for.
+func (d *decoder) digest(c *prepared) {
+	of := func(appendContent func([]byte) []byte) journal.Digest {
+		d.content = appendContent(d.content[:0])
+		return journal.DigestOf(d.content)
+	}
+	j := &c.Journal
+	referenced := j.Reference != ""
+	c.Contents = c.Contents[:0]
+	for i := range j.Statements {
+		var content journal.Digest
+		if st := &j.Statements[i]; st.Entry.Reference != "" {
+			content, referenced = of(st.AppendContent), true
+		}
+		c.Contents = append(c.Contents, content)
+	}
+	if j.Group && referenced {
+		c.Group = of(j.AppendContent)
+	}
+	if j.Key != "" {
+		c.Key = of(j.AppendKeyContent)
+	}
+}
+
+func (d *decoder) resolveStatement(st *journal.Statement) {
+	if st.Verb == journal.Do {
+		verb, refusal := state.Parse(juno.CommandLanguage(st.Text), st.Text)
+		if refusal == nil {
+			d.resolveVerb(&verb)
+		}
+	}
+	for i := range st.Entry.Postings {
+		d.resolve(st.Entry.Postings[i].Account, st.Entry.Postings[i].Currency)
+	}
+}
+
+func (d *decoder) resolveVerb(st *state.Statement) {
+	for _, name := range st.Accounts {
+		d.resolve(name, st.Currency)
+	}
+}
+
+// resolve notes the elements of an account in a currency.
+func (d *decoder) resolve(name, currency string) {
+	account := len(d.keys)
+	d.keys = state.AppendAccountKey(d.keys, name)
+	balance := len(d.keys)
+	d.keys = state.AppendBalanceKey(d.keys, name, currency)
+	for _, key := range [...][]byte{d.keys[account:balance], d.keys[balance:]} {
+		d.elements = append(d.elements, element{key, maphash.Bytes(d.seed, key)})
+	}
+}

@@ -1,0 +1,146 @@
+package decoded
+
+import (
+	"encoding/binary"
+	"slices"
+	"unsafe"
+
+	"juno"
+	"juno/internal/effects"
+	"juno/internal/journal"
+)
+
+// Records are the journal entries of consecutive entries of the log, without pointers. They never
+// leave the memory. An entry that has moved no money has no record. The others have: index (8),
+// length of the rest (4), time (8), actor (text), and what AppendEntry wrote. An empty rest says
+// that the entry is to be read from the log.
+type Records []byte
+
+const recordHeadBytes = 8 + 4
+
+// Append appends the record of an entry whose journal entries are moves.
+func (r Records) Append(index juno.Index, time juno.Millis, actor string, moves []byte) Records {
+	b := r.AppendUnknown(index)
+	rest := len(b)
+	b = append(juno.AppendText(juno.AppendU64(b, uint64(time)), actor), moves...)
+	binary.LittleEndian.PutUint32(b[rest-4:], uint32(len(b)-rest))
+	return b
+}
+
+// AppendUnknown appends the record of an entry that is to be read from the log.
+func (r Records) AppendUnknown(index juno.Index) Records {
+	return append(binary.LittleEndian.AppendUint64(r, uint64(index)), 0, 0, 0, 0)
+}
+
+// Before reports whether there is a record of an entry before an index.
+func (r Records) Before(index juno.Index) bool { return len(r) > 0 && r.Index() < index }
+
+// Index returns the entry of the first record.
+func (r Records) Index() juno.Index { return juno.Index(binary.LittleEndian.Uint64(r)) }
+
+// Known reports whether the first record has the journal entries.
+func (r Records) Known() bool { return r.size() > recordHeadBytes }
+
+func (r Records) size() int { return recordHeadBytes + int(binary.LittleEndian.Uint32(r[8:])) }
+
+// Rest returns the records after the first.
+func (r Records) Rest() Records { return r[r.size():] }
+
+// From returns the records of the entries from an index on.
+func (r Records) From(index juno.Index) Records {
+	for r.Before(index) {
+		r = r.Rest()
+	}
+	return r
+}
+
+// Read calls add with each journal entry of the first record, which must be known. They overwrite
+// e, and their strings are valid as long as the records are.
+func (r Records) Read(e *effects.Entry, add func(time juno.Millis, actor string)) {
+	d := juno.NewDecoder(r[recordHeadBytes:r.size()])
+	time, actor := juno.Millis(d.U64()), text(d)
+	for d.Rest() > 0 && d.Err() == nil {
+		readEntry(d, e)
+		add(time, actor)
+	}
+	if err := d.Done(); err != nil {
+		panic("decoded: a record that was not written here: " + err.Error())
+	}
+}
+
+// AppendEntry appends a journal entry.
+func AppendEntry(b []byte, e *effects.Entry) []byte {
+	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(e.Place)), uint64(e.Date))
+	b = juno.AppendText(juno.AppendText(b, e.Reference), e.Memo)
+	b = juno.AppendUvarint(b, uint64(len(e.Tags)))
+	for _, t := range e.Tags {
+		b = juno.AppendText(juno.AppendText(b, t.Key), t.Value)
+	}
+	b = juno.AppendUvarint(b, uint64(len(e.Payments)))
+	for i := range e.Payments {
+		p := &e.Payments[i]
+		b = append(juno.AppendUvarint(b, uint64(p.Op)), p.Kind)
+		b = juno.AppendText(juno.AppendText(b, p.Source), p.Target)
+		b = juno.AppendText(juno.AppendAmount(b, p.Amount), p.Currency)
+		b = juno.AppendText(juno.AppendText(b, p.Label), p.ID)
+	}
+	if len(e.Payments) == 1 {
+		if pair := linesOf(&e.Payments[0]); slices.Equal(e.Lines, pair[:]) {
+			return juno.AppendBool(b, true)
+		}
+	}
+	b = juno.AppendUvarint(juno.AppendBool(b, false), uint64(len(e.Lines)))
+	for i := range e.Lines {
+		l := &e.Lines[i]
+		b = juno.AppendUvarint(b, uint64(l.Op))
+		b = juno.AppendUvarint(b, uint64(l.Payment-effects.NoPayment))
+		b = juno.AppendBool(juno.AppendText(b, l.Account), l.Debit)
+		b = juno.AppendText(juno.AppendAmount(b, l.Amount), l.Currency)
+	}
+	return b
+}
+
+// linesOf returns the postings of the most common entry, a debit and then a credit, which are not
+// written out.
+func linesOf(p *effects.Payment) [2]effects.Line {
+	debit := journal.Posting{Account: p.Source, Debit: true, Amount: p.Amount, Currency: p.Currency}
+	credit := journal.Posting{Account: p.Target, Amount: p.Amount, Currency: p.Currency}
+	return [2]effects.Line{
+		{Posting: debit, Op: p.Op, Payment: p.Op}, {Posting: credit, Op: p.Op + 1, Payment: p.Op},
+	}
+}
+
+func readEntry(d *juno.Decoder, e *effects.Entry) {
+	*e = effects.Entry{
+		Place: int(d.Uvarint()), Date: journal.Date(d.Uvarint()), Reference: text(d), Memo: text(d),
+		Tags: e.Tags[:0], Payments: e.Payments[:0], Lines: e.Lines[:0],
+	}
+	for range d.Uvarint() {
+		e.Tags = append(e.Tags, journal.Tag{Key: text(d), Value: text(d)})
+	}
+	for range d.Uvarint() {
+		e.Payments = append(e.Payments, effects.Payment{
+			Op: int(d.Uvarint()), Kind: d.U8(), Source: text(d), Target: text(d),
+			Amount: d.Amount(), Currency: text(d), Label: text(d), ID: text(d),
+		})
+	}
+	if d.Bool() {
+		pair := linesOf(&e.Payments[0])
+		e.Lines = append(e.Lines, pair[:]...)
+		return
+	}
+	for range d.Uvarint() {
+		e.Lines = append(e.Lines, effects.Line{
+			Op: int(d.Uvarint()), Payment: int(d.Uvarint()) + effects.NoPayment,
+			Posting: journal.Posting{
+				Account: text(d), Debit: d.Bool(), Amount: d.Amount(), Currency: text(d),
+			},
+		})
+	}
+}
+
+// text reads a text without copying it.
+func text(d *juno.Decoder) string {
+	b := d.Bytes(d.Rest())
+	return unsafe.String(unsafe.SliceData(b), len(b))
+}

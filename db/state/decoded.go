@@ -1,0 +1,85 @@
+package state
+
+import (
+	"juno"
+	"juno/db/internal/decoded"
+	"juno/internal/journal"
+)
+
+// A view may offer the command of an entry already decoded, parsed and digested. Each function here
+// gives the same with it and without it.
+type (
+	decodedCommand = decoded.Command[Statement]
+	decodedSource  = decoded.Source[Statement]
+)
+
+// Decoded implements decoded.Source, for the trial of an atomic batch.
+func (o *overlay) Decoded(index juno.Index, rules uint8) *decodedCommand {
+	if source, ok := o.base.(decodedSource); ok {
+		return source.Decoded(index, rules)
+	}
+	return nil
+}
+
+// decode returns the command of the entry.
+func (r *run) decode() (c *juno.Command, err error) {
+	if source, ok := r.view.(decodedSource); ok {
+		if r.ahead = source.Decoded(r.entry.Index, r.progress.knownRules()); r.ahead != nil {
+			return &r.ahead.Command, nil
+		}
+	}
+	r.m.decoded, err = juno.ParseCommand(r.entry.Payload)
+	return &r.m.decoded, err
+}
+
+// parsedAhead reports whether c is the command of the entry, and not that of a Do, and is parsed.
+func (r *run) parsedAhead(c *juno.Command) bool {
+	return r.ahead != nil && r.ahead.Parsed && c == &r.ahead.Command
+}
+
+// parseVerb is Parse of a command.
+func (r *run) parseVerb(c *juno.Command) (Statement, *Refusal) {
+	if r.parsedAhead(c) && c.Language != juno.LanguageJournal {
+		return r.ahead.Verb, nil
+	}
+	st, refusal := ParseInto(c.Language, c.Text, r.m.route)
+	if refusal == nil {
+		r.m.route = st.Accounts
+	}
+	return st, refusal
+}
+
+// parse parses a command of juno.LanguageJournal.
+func (j *journalRun) parse(c *juno.Command) *journal.Error {
+	rules := j.progress.knownRules()
+	if j.parsedAhead(c) && j.ahead.Rules == rules {
+		j.parsed, j.digested = &j.ahead.Journal, true
+		return nil
+	}
+	j.parsed = &j.m.command
+	return j.parsed.ParseUnder(rules, c.Text)
+}
+
+// content returns the digest of the i-th statement, which has a reference.
+func (j *journalRun) content(i int) journal.Digest {
+	if j.digested {
+		return j.ahead.Contents[i]
+	}
+	return j.digest(j.parsed.Statements[i].AppendContent)
+}
+
+// groupContent returns the digest of a group that has any reference.
+func (j *journalRun) groupContent() journal.Digest {
+	if j.digested {
+		return j.ahead.Group
+	}
+	return j.digest(j.parsed.AppendContent)
+}
+
+// keyContent returns the digest of a group that has an idempotency key.
+func (j *journalRun) keyContent() journal.Digest {
+	if j.digested {
+		return j.ahead.Key
+	}
+	return j.digest(j.parsed.AppendKeyContent)
+}
