@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/internal/sql/resolve"
 )
 
 // hostileTexts are values that would change a statement if they ever became a part of it.
@@ -217,7 +218,7 @@ func askKinds(e *Engine, text string, args ...juno.Arg) (string, []juno.ValueKin
 	if err != nil {
 		return "", nil, err
 	}
-	p, err := e.plan(context.Background(), text, shapeOf(args))
+	p, err := e.plan(context.Background(), text, resolve.Arguments(args))
 	if err != nil {
 		return "", nil, err
 	}

@@ -54,40 +54,6 @@ func (p *plan) bytes() int {
 // openKind is the kind of an argument that is not known yet. Only Describe uses it.
 const openKind juno.ValueKind = 255
 
-// shapeOf returns what a plan depends on of the arguments.
-func shapeOf(args []juno.Arg) []resolve.Argument {
-	if len(args) == 0 {
-		return nil
-	}
-	shape := make([]resolve.Argument, len(args))
-	for i, a := range args {
-		shape[i] = resolve.Argument{Name: a.Name, Kind: a.Value.Kind, Form: formOf(&a.Value)}
-	}
-	return shape
-}
-
-// formOf returns resolve.Argument.Form.
-func formOf(v *juno.Value) types.Type {
-	const date = len("2026-01-31")
-	switch s := v.Text; {
-	case v.Kind != juno.Text:
-		return 0
-	case isDecimal(s):
-		return types.Numeric
-	case len(s) < date || s[4] != '-' || s[7] != '-':
-		return 0
-	case len(s) == date:
-		return types.Date
-	}
-	return types.Timestamptz
-}
-
-// isDecimal reports whether a text is digits with an optional sign and point.
-func isDecimal(s string) bool {
-	digits := strings.Replace(strings.TrimPrefix(s, "-"), ".", "", 1)
-	return digits != "" && strings.Trim(digits, "0123456789") == ""
-}
-
 // shapeKey returns a text that is different for different shapes: names have no zero byte.
 func shapeKey(shape []resolve.Argument) string {
 	var b strings.Builder

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/sql/resolve"
 )
 
 // The names of a few statements mean other columns from rules version 3 on (package resolve). The
@@ -22,7 +23,7 @@ func (otherRules) Error() string { return "sql: the plan is for another rules ve
 func (e *Engine) planAndBegin(ctx context.Context, q *juno.Query, b basis) (*answer, error) {
 	b.rules = uint8(e.lastRules.Load())
 	for {
-		p, err := e.planWith(ctx, q.Text, shapeOf(q.Args), b)
+		p, err := e.planWith(ctx, q.Text, resolve.Arguments(q.Args), b)
 		if err != nil {
 			return nil, err
 		}

@@ -57,6 +57,9 @@ func balanceCurrencyFunc(c *conn, a *arguments, o *result) error {
 
 var errSeveralCurrencies = errors.New("name the currency as third argument")
 
+// currenciesNamedMax is how many currencies of an account an error names.
+const currenciesNamedMax = 20
+
 func showBalance(c *conn, a *arguments, o *result, show func(juno.Amount, string)) error {
 	for i := range a.count {
 		if a.isNull(i) {
@@ -100,8 +103,8 @@ func (r *run) balance(
 		return err
 	}
 	defer cursor.Close()
-	var found *juno.Amount
-	first := ""
+	var found juno.Amount
+	var held []string
 	for {
 		row, err := cursor.Next()
 		if err != nil {
@@ -113,17 +116,20 @@ func (r *run) balance(
 		if row.Name != name || currency != "" && row.Currency != currency {
 			continue
 		}
-		if found != nil {
-			return fmt.Errorf("account %.80q holds %s, %s: %w",
-				name, first, row.Currency, errSeveralCurrencies)
+		if len(held) == currenciesNamedMax {
+			held = append(held, "and more")
+			break
 		}
-		balance := row.Balance
-		found, first = &balance, row.Currency
+		found, held = row.Balance, append(held, strings.Clone(row.Currency))
 	}
-	if found == nil {
+	switch len(held) {
+	case 0:
 		o.null()
-	} else {
-		show(*found, first)
+	case 1:
+		show(found, held[0])
+	default:
+		return fmt.Errorf("account %.80q holds %s: %w", name, strings.Join(held, ", "),
+			errSeveralCurrencies)
 	}
 	return nil
 }

@@ -18,6 +18,9 @@ func TestWarnings(t *testing.T) {
 		all   = "SELECT 1 FROM transfers "
 		mixed = "(SELECT '10' AS k UNION ALL SELECT 10)"
 	)
+	tags := func(a, b string) string {
+		return ` FROM (SELECT '{"n":"` + a + `"}' AS t UNION ALL SELECT '{"n":"` + b + `"}') `
+	}
 	for text, want := range map[string]string{
 		all + "WHERE amount > 5 ORDER BY amount":                  "",
 		all + "ORDER BY amount LIMIT 1":                           "EUR and USD are ranked",
@@ -33,20 +36,16 @@ func TestWarnings(t *testing.T) {
 
 		"SELECT k FROM " + mixed + " ORDER BY k": "sorted before all texts",
 		"SELECT '010' UNION SELECT 10":           "kept apart",
+
+		"SELECT max(t->>'n')" + tags("9", "10"):                 "sorted as texts",
+		"SELECT t->>'n' AS n" + tags("-1", "-2") + "ORDER BY n": "sorted as texts",
+		"SELECT max(t->>'n')" + tags("09", "10.5"):              "",
+		"SELECT max((t->>'n')::numeric)" + tags("9", "10"):      "",
 	} {
-		rows, err := e.Query(t.Context(), juno.Query{Text: text})
-		if err != nil {
-			t.Errorf("%s: %v", text, err)
-			continue
+		_, got := askWarned(t, e, juno.Query{Text: text})
+		if !strings.Contains(got, want) || want == "" && got != "" {
+			t.Errorf("%s: warnings %q; want %q", text, got, want)
 		}
-		for _, ok := rows.Next(); ok; {
-			_, ok = rows.Next()
-		}
-		got := strings.Join(query.Wrap(rows).Warnings(), "; ")
-		if rows.Err() != nil || !strings.Contains(got, want) || want == "" && got != "" {
-			t.Errorf("%s: warnings %q, %v; want %q", text, got, rows.Err(), want)
-		}
-		rows.Close()
 	}
 	for _, text := range []string{
 		"SELECT count(*) FROM (SELECT '10' UNION SELECT 10)",
@@ -59,4 +58,34 @@ func TestWarnings(t *testing.T) {
 			t.Errorf("%s: %q, %v; want 1", text, got, err)
 		}
 	}
+}
+
+func TestBalanceNamesAllCurrencies(t *testing.T) {
+	l := newLedger()
+	fill(l, "bank A 1\nbank A 2 EUR\nbank A 3 JPY\n")
+	_, err := ask(l.engine(t, Options{}), "SELECT balance('A')")
+	if err == nil || !strings.Contains(err.Error(), "holds EUR, JPY, USD:") {
+		t.Errorf("got %v", err)
+	}
+}
+
+// askWarned returns the first column of a result, and its warnings.
+func askWarned(t *testing.T, e *Engine, q juno.Query) (column, warnings string) {
+	t.Helper()
+	rows, err := e.Query(t.Context(), q)
+	if err != nil {
+		t.Errorf("%s: %v", q.Text, err)
+		return "", ""
+	}
+	defer rows.Close()
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		if row[0].Kind == juno.Null {
+			column += "NULL"
+		}
+		column += row[0].Plain() + "\n"
+	}
+	if rows.Err() != nil {
+		t.Errorf("%s: %v", q.Text, rows.Err())
+	}
+	return column, strings.Join(query.Wrap(rows).Warnings(), "; ")
 }

@@ -172,35 +172,4 @@ func bothCurrencies(x, y types.Value) types.Value {
 	}
 }
 
-// checkAdditions makes the result columns of a statement fail if they add different currencies.
-// Elsewhere an addition may be computed for a row that a condition then drops.
-func (r *resolver) checkAdditions(rel *relation) {
-	s := rel.query.Select
-	if s == nil || s.Distinct {
-		return
-	}
-	for i, e := range s.Results {
-		if !isAddition(e) && !isExtreme(e) {
-			continue
-		}
-		if of := r.resultCurrency(rel, i); isCallOf(of, bothName) && isExtreme(e) {
-			s.Results[i] = r.refusingMixed(plain(e), of).Expr
-		} else if isCallOf(of, bothName) {
-			s.Results[i] = r.scalar("checked addition", refuseMixed, types.TakesNull, e.Type,
-				e.Offset, plain(e), plain(of)).Expr
-		}
-		if s.Results[i] != e {
-			delete(r.meetings, e)
-		}
-	}
-}
-
 func isAddition(e *tree.Expr) bool { return isCallOf(e, "+") || isCallOf(e, "-") }
-
-func refuseMixed(_ *types.Call, args []types.Value) (types.Value, error) {
-	if of := args[1].Text; !args[0].IsNull() && types.IsMixedCurrency(of) {
-		return types.Value{}, types.MixedCurrencyError(strings.Clone(of), "added up",
-			"multiply by an exchange rate")
-	}
-	return args[0], nil
-}

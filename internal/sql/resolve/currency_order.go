@@ -88,20 +88,39 @@ func (r *resolver) mixedIn(e *tree.Expr) *tree.Expr {
 	return nil
 }
 
-// checkComparisons makes a statement fail if its result has a comparison of different currencies,
-// or a row that passed one in WHERE or in an inner join. Other rows may yet be dropped by another
-// condition. Conditions that read both currencies are taken to mean what they say.
-func (r *resolver) checkComparisons(rel *relation) {
+// refuseMixed makes a statement fail where a meeting of different currencies certainly decides its
+// result. The other meetings are left to watchAmounts.
+func (r *resolver) refuseMixed(rel *relation) {
 	s := rel.query.Select
-	if s == nil || len(r.meetings) == 0 {
+	if s == nil {
 		return
 	}
 	for i, e := range s.Results {
-		if of := r.mixedIn(e); of != nil && !s.Distinct && r.isGrouped(rel.scope, of) {
-			s.Results[i] = r.refusingMixed(plain(e), r.keyed(rel.scope, of)).Expr
+		var of *tree.Expr
+		switch {
+		case s.Distinct:
+		case isAddition(e), isExtreme(e):
+			if of = r.resultCurrency(rel, i); !isCallOf(of, bothName) {
+				of = nil
+			}
+		default:
+			if mixed := r.mixedIn(e); mixed != nil && r.isGrouped(rel.scope, mixed) {
+				of = r.keyed(rel.scope, mixed)
+			}
+		}
+		if of != nil {
+			s.Results[i] = r.refusingMixed(plain(e), of).Expr
 			delete(r.meetings, e)
 		}
 	}
+	if len(r.meetings) > 0 {
+		r.refuseMixedRows(s)
+	}
+}
+
+// refuseMixedRows refuses a row that passed a comparison of different currencies in WHERE or in an
+// inner join. Conditions that read both currencies are taken to mean what they say.
+func (r *resolver) refuseMixedRows(s *tree.Select) {
 	conditions := conjuncts(nil, s.Where)
 	for from := s.From; from != nil && from.Join != nil &&
 		from.Join.Kind != "RIGHT" && from.Join.Kind != "FULL"; from = from.Join.Left {
@@ -141,14 +160,17 @@ func conjuncts(list []value, e *tree.Expr) []value {
 
 // refusingMixed returns a value that is an error where a currency is mixed.
 func (r *resolver) refusingMixed(v value, of *tree.Expr) value {
+	name, done, remedy := "checked comparison", "compared", "compare the currencies too"
+	if isAddition(v.Expr) {
+		name, done, remedy = "checked addition", "added up", "multiply by an exchange rate"
+	}
 	refuse := func(_ *types.Call, args []types.Value) (types.Value, error) {
 		if of := args[1].Text; !args[0].IsNull() && types.IsMixedCurrency(of) {
-			return types.Value{}, types.MixedCurrencyError(strings.Clone(of), "compared",
-				"compare the currencies too")
+			return types.Value{}, types.MixedCurrencyError(strings.Clone(of), done, remedy)
 		}
 		return args[0], nil
 	}
-	return r.scalar("checked comparison", refuse, types.TakesNull, v.Type, v.Offset, v, plain(of))
+	return r.scalar(name, refuse, types.TakesNull, v.Type, v.Offset, v, plain(of))
 }
 
 // extremeCurrency returns the currency of greatest or least, which is mixed if the arguments' are.

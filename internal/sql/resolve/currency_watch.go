@@ -89,8 +89,7 @@ func (r *resolver) noteKeyed(original, copied *tree.Expr, sc *scope) {
 }
 
 // watchAmounts makes a statement warn wherever different currencies meet without an error.
-func (r *resolver) watchAmounts(root *tree.Query) {
-	all := r.partsOf(root)
+func (r *resolver) watchAmounts(all *parts) {
 	for _, q := range all.queries {
 		r.notePinned(q.Select)
 	}
@@ -150,7 +149,7 @@ func (r *resolver) affords(values ...value) bool {
 		})
 	}
 	if r.watchParts > watchPartsMax {
-		r.out.Warnings = []string{uncheckedWarning}
+		r.warn(uncheckedWarning)
 	}
 	return r.watchParts <= watchPartsMax
 }

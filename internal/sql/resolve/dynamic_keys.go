@@ -11,27 +11,37 @@ import (
 // SQLite keeps the number 10 and the text '10' apart wherever it groups or sorts, whereas = finds
 // them equal. So a Dynamic key takes the form in which its value came first, which changes no key
 // that has one form only. Texts and numbers have no common order, so sorting both gives a warning.
+// So does sorting numbers that are kept as texts, as in tags, where that is not their order.
 
 const (
 	groupedByType = "texts and numbers with equal values may be kept apart: cast them to one type"
 	sortedByType  = "numbers are sorted before all texts: cast them to one type"
+	sortedAsTexts = "numbers are sorted as texts, '9' after '10': cast them to numeric"
+	spelledTag    = "a tag that is compared with the number 10 must be '10', not '010' or " +
+		"'10.0': quote the number, or cast the tag to numeric"
 	// spellingBytesMax bounds the texts that are taken for a printed number.
 	spellingBytesMax = 40
 )
 
-// keyWrapper wraps the values that meet in one place, if they are Dynamic.
+// keyWrapper wraps the values that meet in one place.
 type keyWrapper func(*tree.Expr) *tree.Expr
 
-// watchDynamicKeys wraps all Dynamic keys of a statement.
-func (r *resolver) watchDynamicKeys(root *tree.Query) {
-	all := r.partsOf(root)
+func isTagValue(e *tree.Expr) bool { return isStoredAs(e, "journal_tags", "value") }
+
+// mayBeNumber reports whether the order of a key may be meant as that of numbers.
+func (r *resolver) mayBeNumber(e *tree.Expr) bool {
+	return e.Type == types.Dynamic || r.LooseTypes && e.Type == types.Text && isTagValue(e)
+}
+
+// watchKeys wraps the keys of a statement whose values may be texts or numbers.
+func (r *resolver) watchKeys(all *parts) {
 	for _, e := range all.exprs {
 		if a := e.Aggregate; a != nil {
 			r.wrapOrder(a.Order)
 			if a.Distinct {
 				r.wrapKeys(e.Args, r.equating)
 			} else if isCallOf(e, "min") || isCallOf(e, "max") {
-				r.wrapKeys(e.Args, r.ordering)
+				r.wrapExtreme(e)
 			}
 		}
 		if w := e.Window; w != nil {
@@ -62,6 +72,13 @@ func (r *resolver) watchDynamicKeys(root *tree.Query) {
 	}
 }
 
+// wrapExtreme wraps the argument of min or max. max(reference) is asked for the last number used.
+func (r *resolver) wrapExtreme(e *tree.Expr) {
+	if a := e.Args[0]; r.mayBeNumber(a) || r.LooseTypes && isStoredAs(a, "", "reference") {
+		e.Args[0] = r.ordering()(a)
+	}
+}
+
 func (r *resolver) wrapQueryOrder(q *tree.Query) {
 	for i, o := range q.Order {
 		e := o.Expr
@@ -72,8 +89,12 @@ func (r *resolver) wrapQueryOrder(q *tree.Query) {
 		if e.Op != tree.OpOutput && q.Select != nil {
 			at = slices.Index(q.Select.Results, o.Expr)
 		}
+		if e.Op == tree.OpOutput && q.Select != nil && r.mayBeNumber(q.Select.Results[at]) {
+			r.wrapColumn(q, at, r.ordering())
+			continue
+		}
 		switch {
-		case e.Type != types.Dynamic:
+		case !r.mayBeNumber(e):
 		case at < 0:
 			r.wrapOrder(q.Order[i : i+1])
 		case e.Op == tree.OpOutput:
@@ -87,7 +108,7 @@ func (r *resolver) wrapQueryOrder(q *tree.Query) {
 
 func (r *resolver) wrapOrder(order []tree.Order) {
 	for i, o := range order {
-		if o.Expr.Type == types.Dynamic {
+		if r.mayBeNumber(o.Expr) {
 			order[i].Expr = r.ordering()(o.Expr)
 		}
 	}
@@ -119,7 +140,15 @@ func (r *resolver) wrapColumn(q *tree.Query, i int, wrap keyWrapper) {
 	q.Select.Results[i] = wrap(q.Select.Results[i])
 }
 
-func (r *resolver) equating() keyWrapper { return r.keyWrapper("first form", firstForm) }
+func (r *resolver) equating() keyWrapper {
+	wrap := r.keyWrapper("first form", firstForm)
+	return func(e *tree.Expr) *tree.Expr {
+		if e.Type != types.Dynamic {
+			return e
+		}
+		return wrap(e)
+	}
+}
 
 func (r *resolver) ordering() keyWrapper { return r.keyWrapper("sort key", sortKey) }
 
@@ -127,11 +156,11 @@ func (r *resolver) keyWrapper(name string, f types.Scalar) keyWrapper {
 	r.places++
 	place := constant(types.Int8, types.Int(r.places), -1)
 	return func(e *tree.Expr) *tree.Expr {
-		if e.Type != types.Dynamic || isCallOf(e, name) ||
+		if e.Type != types.Dynamic && e.Type != types.Text || isCallOf(e, name) ||
 			e.Op == tree.OpConst && e.Value.IsNull() {
 			return e
 		}
-		return r.scalar(name, f, 0, types.Dynamic, e.Offset, plain(e), place).Expr
+		return r.scalar(name, f, 0, e.Type, e.Offset, plain(e), place).Expr
 	}
 }
 
@@ -144,10 +173,23 @@ func warnOfClasses(c *types.Call, place int64, v types.Value, warning string) {
 }
 
 func sortKey(c *types.Call, args []types.Value) (types.Value, error) {
-	if args[0].Class != types.Blob {
-		warnOfClasses(c, args[1].Int, args[0], sortedByType)
+	v, place := args[0], args[1].Int
+	if v.Class != types.Blob {
+		warnOfClasses(c, place, v, sortedByType)
 	}
-	return args[0], nil
+	if v.Class != types.String || len(v.Text) > spellingBytesMax ||
+		!isDecimal(strings.TrimPrefix(v.Text, "-")) {
+		return v, nil
+	}
+	// Texts are in the order of their numbers if none is negative, and their points are aligned.
+	whole, _, _ := strings.Cut(v.Text, ".")
+	first, _ := c.First(-place, v)
+	firstWhole, _, _ := strings.Cut(first.Text, ".")
+	if first.Text != v.Text &&
+		(len(whole) != len(firstWhole) || v.Text[0] == '-' || first.Text[0] == '-') {
+		c.Doubts.Warn(sortedAsTexts)
+	}
+	return v, nil
 }
 
 // firstForm returns a number, or a text that spells one, as its value came first. Two texts such as

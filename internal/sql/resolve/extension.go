@@ -77,11 +77,24 @@ func (r *resolver) isTextColumn(v value) bool {
 
 // isStored reports whether an expression is a column of a table, also through subqueries.
 func isStored(e *tree.Expr) bool {
+	e = origin(e)
+	return e.Op == tree.OpColumn && e.Source.Table != nil
+}
+
+// isStoredAs reports whether an expression is a certain column. An empty table stands for any.
+func isStoredAs(e *tree.Expr, table, column string) bool {
+	e = origin(e)
+	return isStored(e) && e.Source.Columns[e.Index].Name == column &&
+		(table == "" || e.Source.Table.Name == table)
+}
+
+// origin returns the expression that subqueries pass on as a column, or else the expression itself.
+func origin(e *tree.Expr) *tree.Expr {
 	for e.Op == tree.OpCollate {
 		e = e.Args[0]
 	}
 	if e.Op != tree.OpColumn {
-		return false
+		return e
 	}
 	q := e.Source.Query
 	if c := e.Source.CTE; c != nil && !c.Recursive {
@@ -90,8 +103,10 @@ func isStored(e *tree.Expr) bool {
 	for q != nil && q.SetOp != nil {
 		q = q.SetOp.Left
 	}
-	return e.Source.Table != nil || q != nil && q.Select != nil &&
-		e.Index < len(q.Select.Results) && isStored(q.Select.Results[e.Index])
+	if q == nil || q.Select == nil || e.Index >= len(q.Select.Results) {
+		return e
+	}
+	return origin(q.Select.Results[e.Index])
 }
 
 // adaptToTextColumn converts integers that are tested for equality with a text column or a cast to
@@ -112,6 +127,9 @@ func (r *resolver) printIntegers(values []value) {
 		if isInteger(v.Type) &&
 			(v.Op == tree.OpConst || v.Op == tree.OpParam || r.LooseTypes && r.isFixed(v.Expr)) {
 			values[i] = r.force(v, types.Text)
+			if slices.ContainsFunc(values, func(v value) bool { return isTagValue(v.Expr) }) {
+				r.warn(spelledTag)
+			}
 		}
 	}
 }

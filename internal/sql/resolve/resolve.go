@@ -7,6 +7,7 @@
 package resolve
 
 import (
+	"slices"
 	"strings"
 
 	"juno"
@@ -84,10 +85,10 @@ func inRelease(
 	r.env.Budget = &r.budget
 	r.bindParameters()
 	result := r.settled(r.withNewer(r.query(s.Query, nil, nil, nil)))
-	r.checkAdditions(result)
-	r.checkComparisons(result)
-	r.watchAmounts(result.query)
-	r.watchDynamicKeys(result.query)
+	r.refuseMixed(result)
+	all := r.partsOf(result.query)
+	r.watchAmounts(all)
+	r.watchKeys(all)
 	r.finishParameters()
 	if r.out.Catalog && r.out.Ledger {
 		r.fail(types.FeatureNotSupported, -1, "ask for one after the other",
@@ -152,6 +153,13 @@ func (*budget) fail(code string, at int, hint, format string, args ...any) {
 // unsupported refuses what PostgreSQL answers.
 func (r *resolver) unsupported(at int, hint, format string, args ...any) {
 	r.fail(types.FeatureNotSupported, at, hint, format+" is not supported", args...)
+}
+
+// warn adds a warning to every execution of the statement.
+func (r *resolver) warn(text string) {
+	if !slices.Contains(r.out.Warnings, text) {
+		r.out.Warnings = append(r.out.Warnings, text)
+	}
 }
 
 // wording chooses between the messages that users of Juno's dialect and of PostgreSQL's know.

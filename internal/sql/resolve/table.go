@@ -260,8 +260,7 @@ func (r *resolver) asOf(t *schema.Table, a *parse.AsOf, sc *scope) *tree.Expr {
 		r.fail(stateMismatch, e.Start, "AS OF TIMESTAMP '2026-03-31 23:59:59'",
 			"AS OF TIMESTAMP wants a time")
 	}
-	// Drivers declare a parameter as a date, or as its midnight, as they see fit.
-	day := a.Day || !a.Time && v.Type == types.Date && e.Op != parse.OpParam
+	day := a.Day || !a.Time && v.Type == types.Date
 	if v = r.instant(v); day {
 		v = r.fold(r.scalar("end_of_day", endOfDay, 0, types.Timestamptz, e.Start, v))
 	}

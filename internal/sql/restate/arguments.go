@@ -22,7 +22,9 @@ func (e *editor) declare(names []string) {
 	given := slices.Clone(e.args)
 	(&parse.Walker{Source: func(s *parse.Source) {
 		if a := s.AsOf; a != nil && !a.Time && !a.Moment.Parens {
-			if i := e.argument(a.Moment); i >= 0 && isInstant(declared[i]) {
+			if i := e.argument(a.Moment); i >= 0 && declared[i] == types.Date {
+				e.insert(a.Moment.Start, " DATE ")
+			} else if i >= 0 && isInstant(declared[i]) {
 				e.insert(a.Moment.Start, " TIMESTAMP ")
 			}
 		}

@@ -280,7 +280,7 @@ func (w *writer) source(s *parse.Source) (text string) {
 func (w *writer) moment(a *parse.AsOf) string {
 	t := w.expr(a.Moment)
 	switch {
-	case a.Day:
+	case a.Day, !a.Time && t.typ == types.Date:
 		return "END OF DAY " + t.text
 	case t.text == "now()":
 		return t.text

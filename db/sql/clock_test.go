@@ -1,0 +1,93 @@
+package sql
+
+import (
+	"strings"
+	"testing"
+
+	"juno"
+)
+
+func TestTimeFunctionsSayWhatTheyCannotRead(t *testing.T) {
+	e := newLedger().engine(t, Options{})
+	for _, call := range []string{
+		"date('now', '-4 weeks')", "date('now', 'start of quarter')", "strftime('%b', 'now')",
+		"unixepoch('now', '1day')", "date(1767225600, 'utc', 'unixepoch')",
+	} {
+		if got, err := ask(e, "SELECT "+call); err == nil ||
+			!strings.Contains(err.Error(), "cannot read") {
+			t.Errorf("%s: got %q, %v; want an error", call, got, err)
+		}
+	}
+	for _, call := range []string{
+		"date('31.12.2026')", "date('2026-02-30')", "datetime(1767225600)", "date(20260331)",
+		"date('2026')", "date(1767225600000, 'unixepoch')", "time('25:00')",
+		"julianday('2026-2-1')", "timediff('now', 'soon')", "date('now', -4 || ' weeks')",
+	} {
+		got, warnings := askWarned(t, e, juno.Query{Text: "SELECT " + call})
+		if !strings.Contains(warnings, "cannot read") {
+			t.Errorf("%s: got %q without a warning", call, got)
+		}
+	}
+}
+
+// TestTimeFunctionsWarnOfNull holds the forms that the resolver knows against SQLite's own reading.
+func TestTimeFunctionsWarnOfNull(t *testing.T) {
+	e := newLedger().engine(t, Options{})
+	check := func(text string, texts ...string) {
+		q := juno.Query{Text: text}
+		for _, s := range texts {
+			q.Args = append(q.Args, juno.Arg{Value: juno.TextValue(s)})
+		}
+		got, warnings := askWarned(t, e, q)
+		// SQLite makes up a time for a number out of range that it is to convert to another zone.
+		madeUp := strings.HasPrefix(got, "-4713") || strings.HasPrefix(got, "2000-01-01") &&
+			texts[0] == "1767225600"
+		if (got == "NULL\n" || madeUp) != (warnings != "") {
+			t.Errorf("%s of %q: got %q with warnings %q", text, texts, got, warnings)
+		}
+	}
+	for modifier := range strings.SplitSeq("utc|-4 weeks|+1 day|1 DAYS|-1.5 hours|+-3 days|1day|"+
+		" 1 day|1 day |1e2 seconds|+01:30|-01:30:15.5|+1:30|+0001-02-03|+0001-12-03|0001-02-03|"+
+		"-0001-02-03 04:05|start of month|start of week|END OF YEAR|weekday 6|weekday 7|"+
+		"weekday -1|floor|subsec|unixepoch|julianday|auto|localtime||2 mon", "|") {
+		for moment := range strings.SplitSeq("2026-03-31|2026-03-31 12:00|2026-03-31T12:00:01.5Z|"+
+			"2026-03-31 12:00:00 +02:00|2026-03-31 12:00+02|2026-03-31 12|2026-3-31|2026-13-01|"+
+			"31.12.2026| 2026-03-31|2026-03-31 |12:00|24:00|9:00|now|today|2461000.5|1767225600|",
+			"|") {
+			check("SELECT datetime(?, ?)", moment, modifier)
+		}
+	}
+	for verb := 'A'; verb <= 'z'; verb++ {
+		check("SELECT strftime(?, '2026-03-31')", "%"+string(verb))
+	}
+}
+
+func TestPrintedTimesCompareAsTimes(t *testing.T) {
+	e := newLedger().engine(t, Options{})
+	const from = " FROM (SELECT x, date(x) AS day FROM (SELECT timestamptz '2026-03-05 09:00Z' x))"
+	for _, c := range []struct{ condition, want, warning string }{
+		{"date(x) > '2026-2-1'", "1", ""},
+		{"day BETWEEN '2026-3-1' AND '2026-3-9'", "1", ""},
+		{"max(day) < '04/01/2026'", "1", ""},
+		{"day IN ('2026-3-5', '2026-3-6')", "1", ""},
+		{"day >= '2026-03-05 00:00:00'", "1", ""},
+		{"day >= datetime(x, 'start of day')", "1", ""},
+		{"day >= '2026-03' AND day < '2027' AND day <= '2026-03-99'", "1", ""},
+		{"datetime(x) > '2026-03-05T08:00'", "1", ""},
+		{"datetime(x) = '2026-03-05 10:00+01'", "1", ""},
+		{"time(x) = '9:00'", "1", ""},
+		{"strftime('%m', x) = '3' AND strftime('%Y-%m', x) < '2026-10'", "1", ""},
+		{"strftime('%H', x) > '8'", "1", ""},
+		{"day = '2026-03'", "0", "compared with a text in another"},
+		{"day > '31.12.2025'", "0", "compared with a text in another"},
+		{"strftime('%d.%m.%Y', x) > '31.12.2025'", "0", "compared as texts"},
+		{"date(replace(day, '03-05', '02-30'))", "2026-03-02", "cannot read"},
+		{"date('2026-02-30', 'floor')", "2026-02-28", ""},
+	} {
+		got, warnings := askWarned(t, e, juno.Query{Text: "SELECT " + c.condition + from})
+		if got != c.want+"\n" || !strings.Contains(warnings, c.warning) ||
+			c.warning == "" && warnings != "" {
+			t.Errorf("%s: got %q with warnings %q; want %v", c.condition, got, warnings, c)
+		}
+	}
+}
