@@ -143,6 +143,12 @@ func TestQueryFaults(t *testing.T) {
 		{"other release", func(n *fakeNode) {
 			n.liesSQL, n.delay, n.release = true, 0, "2.0"
 		}, "", true},
+		{"unknown builds", func(n *fakeNode) {
+			n.liesSQL, n.delay = true, 0
+			for _, other := range n.w.nodes {
+				other.release = "unknown"
+			}
+		}, "", true},
 		{"false position", func(n *fakeNode) { n.falseQC, n.delay = true, 0 }, BadProof, false},
 		{"dead", func(n *fakeNode) { n.dead = true }, "", false},
 		{"slow", func(n *fakeNode) { n.delay = 20 * time.Second }, "", false},

@@ -11,6 +11,9 @@ import (
 // releaseWithin is how long a node is waited for to name its release.
 const releaseWithin = time.Second
 
+// unknownRelease is the version of a program that was built without one. Two such may differ.
+const unknownRelease = "unknown"
+
 // ofSameRelease returns the nodes that disagree with a result, without those that report another
 // release than all who signed it: a release may correct a result, or have other time zone data. A
 // liar gains no more than to be named only in Proof.Disagree.
@@ -24,7 +27,7 @@ func (c *Client) ofSameRelease(ctx context.Context, p *Proof) []juno.NodeID {
 	}
 	return slices.DeleteFunc(slices.Clone(p.Disagree), func(node juno.NodeID) bool {
 		release := c.releaseOf(ctx, node)
-		return release != "" && !slices.Contains(agreeing, release)
+		return release == unknownRelease || release != "" && !slices.Contains(agreeing, release)
 	})
 }
 

@@ -389,6 +389,25 @@ func TestLimitedReadersGetNoKindFromAMatch(t *testing.T) {
 	}
 }
 
+func TestReaderWithoutClientCannotTestNames(t *testing.T) {
+	w := newWorld(t, 0, 0)
+	for _, function := range []string{"account-exists?", "payable?"} {
+		ask := func(token bool, name string) error {
+			text := fmt.Sprintf(`SELECT hopper('(%s "%s")')`, function, name)
+			_, err := w.ask(w.reader(t, token), juno.Query{Text: text})
+			return err
+		}
+		for _, name := range []string{"ann", "nobody"} {
+			if err := ask(true, name); !errors.Is(err, scope.ErrForbidden) {
+				t.Errorf("%s of %s: got %v, want a refusal", function, name, err)
+			}
+		}
+		if err := errors.Join(ask(true, "bob"), ask(false, "ann")); err != nil {
+			t.Errorf("%s within the scope, or of a client: %v", function, err)
+		}
+	}
+}
+
 func TestLimitedReadersGetNoAdviceThatTheyCannotFollow(t *testing.T) {
 	w := newWorld(t, 0, 0)
 	for _, text := range []string{

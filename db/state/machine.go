@@ -149,6 +149,7 @@ type run struct {
 	cost      int64 // of the command, as far as its result and its writes do not show it
 	guardGas  int64 // left for the guards that the command tests outside of programs
 	setsQuota bool  // an operator's SetQuota was executed
+	anonymous bool  // it is the call of a reader that is no client
 	trying    bool  // nothing remains of the run, and progress has only the rules
 	key       newKey
 	protects  *bool // Mode.Protected, once it was read

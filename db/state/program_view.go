@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/scope"
 )
 
 // programView shows the state to a program. The elements of accounts, balances and currencies are
@@ -18,6 +19,10 @@ var valueGone = hopper.AppendValue(nil, hopper.Option{})
 
 // Get implements hopper.State.
 func (v *programView) Get(i hopper.Item) (hopper.Value, error) {
+	// A client may learn whether a payee exists, since it could try to pay it. A reader cannot.
+	if v.run.anonymous && i.Kind == hopper.ItemAccount && v.Hides(i) {
+		return nil, scope.Forbid("asking whether an account outside the scope exists")
+	}
 	value, err := v.run.view.Get(AppendItemKey(v.run.m.key[:0], i))
 	if err != nil {
 		return nil, err

@@ -135,6 +135,7 @@ func (m *Machine) Call(
 	if err != nil {
 		return juno.Value{}, err
 	}
+	r.anonymous = r.scope.Client() == ""
 	out, err := m.programs().Call(r.programState(), new(r.baseEnv()), function, args)
 	if err != nil {
 		return juno.Value{}, err
