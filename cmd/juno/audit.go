@@ -30,6 +30,7 @@ columns.csv describe them. The ledger must hold its whole history, and the clien
 func setupAudit(set *flag.FlagSet) cli.Action {
 	from := set.String("from", "", "first accounting `date` of the period")
 	to := set.String("to", "", "last accounting `date` of the period")
+	zone := set.String("timezone", "UTC", "time `zone` in which the period ends, for late entries")
 	out := set.String("o", "", "write to this new or empty `folder`")
 	at := set.Uint64("at", 0, "read the books at the entry with this `index` (default: the newest)")
 	far := set.String("connect", "", "read from the cluster of this client `directory`")
@@ -52,6 +53,7 @@ func setupAudit(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return cli.Usagef("%v", err)
 		}
+		period.Zone = *zone
 		return withProver(ctx, c, path, *far != "", *as, func(ledger handover.Ledger) error {
 			progress := fileProgress{c: c, verb: "writing"}
 			r, err := handover.Write(ctx, ledger, *out, handover.Options{

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"time"
 
 	"juno"
 	"juno/internal/journal"
@@ -15,7 +14,11 @@ import (
 )
 
 // Period is the accounting dates from From to To, inclusive.
-type Period struct{ From, To journal.Date }
+type Period struct {
+	From, To journal.Date
+	// Zone is the time zone in which the last day ends; empty: UTC.
+	Zone string
+}
 
 // ParsePeriod reads two dates of the form 2026-01-31.
 func ParsePeriod(from, to string) (p Period, err error) {
@@ -154,11 +157,25 @@ func (b *builder) each(
 
 func textArg(name, text string) juno.Arg { return juno.Named(name, juno.TextValue(text)) }
 
-// position reads the first receipt.
+// position reads the first receipts. The nodes say when the period ends, so that a verifier needs
+// no time zone data.
 func (b *builder) position() error {
+	r := &b.report
 	rows, _, err := b.page(&question{statement: closedStatement})
-	if len(rows) > 0 {
-		b.report.ClosedThrough = rows[0][1].Text
+	if err != nil {
+		return err
+	} else if len(rows) > 0 {
+		r.ClosedThrough = rows[0][1].Text
+	}
+	rows, _, err = b.page(&question{
+		statement: endStatement, args: []juno.Arg{textArg("to", r.To.String())},
+		at: r.Proof.Head.Index, zone: r.Zone,
+	})
+	if err == nil && len(rows) != 1 {
+		err = b.folder.wrong(errors.New("the period has no end"))
+	}
+	if err == nil {
+		r.End = rows[0][0].Text
 	}
 	return err
 }
@@ -214,9 +231,9 @@ func (b *builder) journal() error {
 	p := b.report.Period
 	return b.table(&journalFile, func(all *table) error {
 		return b.table(&lateFile, func(late *table) error {
-			j := journalLines{builder: b, all: all, late: late, lastDay: p.To.String()}
+			j := journalLines{builder: b, all: all, late: late}
 			return b.each(journalFile.name, journalStatement, j.add,
-				textArg("from", p.From.String()), textArg("to", j.lastDay))
+				textArg("from", p.From.String()), textArg("to", p.To.String()))
 		})
 	})
 }
@@ -225,7 +242,6 @@ func (b *builder) journal() error {
 type journalLines struct {
 	*builder
 	all, late *table
-	lastDay   string
 	previous  [2]int64 // log index and place of the entry of the line before
 }
 
@@ -233,7 +249,7 @@ func (j *journalLines) add(row []juno.Value) error {
 	index, place, date, account, currency, side := row[0], row[1], row[2], row[3], row[4], row[5]
 	amount, reference, memo, actor, committed := row[6], row[7], row[8], row[9], row[10]
 	r, isDebit := &j.report, side.Text == "D"
-	isLate := committed.Text[:min(len(committed.Text), len(time.DateOnly))] > j.lastDay
+	isLate := committed.Text > r.End
 	r.Lines++
 	if entry := [2]int64{index.Integer, place.Integer}; entry != j.previous {
 		j.previous = entry

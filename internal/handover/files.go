@@ -62,7 +62,7 @@ var (
 		"journal.csv", "every posting dated in the period, in the order of recording", lineColumns,
 	}
 	lateFile = file{
-		"late_entries.csv", "the lines of journal.csv recorded after the period's last day in UTC",
+		"late_entries.csv", "the lines of journal.csv recorded after the end of the period",
 		lineColumns,
 	}
 	openingFile = file{
@@ -133,6 +133,7 @@ type manifest struct {
 	Ledger   string `json:"ledger"`
 	From     string `json:"from"`
 	To       string `json:"to"`
+	Zone     string `json:"timezone"`
 	Position string `json:"position"`
 	Time     string `json:"time"`
 }
@@ -140,6 +141,7 @@ type manifest struct {
 const readme = `Audit package for the accounting dates %s to %s
 
 Ledger:   %s
+End:      %s, when the last day ends in the time zone %s
 Position: %s, recorded at %s
 Entries that were recorded after that position are not included.
 
@@ -164,7 +166,7 @@ func (b *builder) describe() error {
 	r := &b.report
 	m := manifest{
 		Format: format, Ledger: r.Proof.Cluster.String(), From: r.From.String(), To: r.To.String(),
-		Position: r.position(), Time: r.Proof.Head.Time.String(),
+		Zone: r.Zone, Position: r.position(), Time: r.Proof.Head.Time.String(),
 	}
 	var list strings.Builder
 	err := b.table(&columnsFile, func(t *table) (err error) {
@@ -179,7 +181,8 @@ func (b *builder) describe() error {
 	})
 	text, _ := json.MarshalIndent(m, "", "  ") // strings cannot fail
 	return cmp.Or(err, b.text(manifestName, string(text)+"\n"), b.text(readmeName,
-		fmt.Sprintf(readme, m.From, m.To, m.Ledger, m.Position, m.Time, &list, receiptsName+"/")))
+		fmt.Sprintf(readme, m.From, m.To, m.Ledger, r.End, m.Zone, m.Position, m.Time, &list,
+			receiptsName+"/")))
 }
 
 func (b *builder) text(name, text string) error {

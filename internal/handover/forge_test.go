@@ -139,7 +139,7 @@ func TestNoOtherReceiptVerifies(t *testing.T) {
 		try("earlier position", ctx, f, func(q *juno.Query) { q.At-- })
 		try("time zone", ctx, f, func(q *juno.Query) { q.TimeZone = "Europe/Berlin" })
 		try("statement", ctx, f, func(q *juno.Query) {
-			q.Text = strings.Replace(q.Text, "WHERE", "WHERE true AND", 1)
+			q.Text = strings.Replace(q.Text, " LIMIT", "  LIMIT", 1)
 		})
 		for i, a := range r.Args[:len(r.Args)-1] {
 			try(a.Name, ctx, f, func(q *juno.Query) {

@@ -212,14 +212,14 @@ func limited(t *testing.T) context.Context {
 // TestFormatIsFixed fails where packages that exist would no longer verify.
 func TestFormatIsFixed(t *testing.T) {
 	all := fmt.Sprint([]any{
-		readme, settings, pageEntries, closedStatement, balancesStatement, journalStatement,
-		accountsStatement, signersStatement, changesStatement,
+		readme, new(question).settings(), pageEntries, closedStatement, endStatement,
+		balancesStatement, journalStatement, accountsStatement, signersStatement, changesStatement,
 	}...)
 	for _, f := range csvFiles {
 		all += fmt.Sprint(*f)
 	}
 	sum := sha256.Sum256([]byte(all))
-	if got, want := fmt.Sprintf("%.8x", sum), "f8bc52d5d2c2a387"; got != want {
+	if got, want := fmt.Sprintf("%.8x", sum), "a248c2ad2a3c4125"; got != want {
 		t.Errorf("%s has the hash %s, want %s", format, got, want)
 	}
 	var b strings.Builder

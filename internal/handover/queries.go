@@ -1,6 +1,7 @@
 package handover
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -32,6 +33,7 @@ var (
 		text:    "SELECT name, value FROM settings WHERE name = 'closed_through' LIMIT :rows",
 		columns: 2,
 	}
+	endStatement      = statement{text: "SELECT end_of_day(:to) LIMIT :rows", columns: 1}
 	balancesStatement = statement{
 		text: "SELECT account, kind, currency, net_debit FROM balances(:day) " +
 			"WHERE account >= :first ORDER BY account, currency LIMIT :rows",
@@ -63,15 +65,18 @@ var (
 	}
 )
 
-// settings are the only ones that a receipt may have. Above all, it has no scope.
-var settings = map[string]string{"timezone": "UTC"}
-
 // question asks for one page. The number of rows is left to the writer, because only it can find
 // out how many fit a receipt; the files are the same for every number.
 type question struct {
 	statement
 	args []juno.Arg
 	at   juno.Index // 0 before the first answer: any
+	zone string     // empty: UTC
+}
+
+// settings are the only ones that a receipt may have. Above all, it has no scope.
+func (q *question) settings() map[string]string {
+	return map[string]string{"timezone": cmp.Or(q.zone, "UTC")}
 }
 
 // query returns the question for some rows, without the arguments that its text does not name.
@@ -80,7 +85,7 @@ func (q *question) query(rows int64) juno.Query {
 		func(a juno.Arg) bool { return !strings.Contains(q.text, ":"+a.Name) })
 	return juno.Query{
 		Text: q.text, Args: append(args, juno.Named("rows", juno.IntegerValue(rows))), At: q.at,
-		TimeZone: settings["timezone"],
+		TimeZone: q.settings()["timezone"],
 	}
 }
 
@@ -97,8 +102,8 @@ func (q *question) check(r *juno.QueryReceipt) (rows int64, _ error) {
 	switch {
 	case r.Settings["scope"] != "":
 		return 0, errScope
-	case !maps.Equal(r.Settings, settings):
-		return 0, fmt.Errorf("the settings are %.200q, want %q", r.Settings, settings)
+	case !maps.Equal(r.Settings, q.settings()):
+		return 0, fmt.Errorf("the settings are %.200q, want %q", r.Settings, q.settings())
 	case r.SQL != want.Text || len(r.Columns) != q.columns:
 		return 0, fmt.Errorf("the statement is %.300q, want %q", r.SQL, want.Text)
 	case rows < 1 ||

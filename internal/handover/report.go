@@ -15,6 +15,7 @@ type Report struct {
 	// Proof is that of the first receipt. All others have its ledger and position.
 	Proof                       *verify.QueryReport
 	ClosedThrough               string // the last day of the closed books at that position, or ""
+	End                         string // the period's last millisecond
 	Entries, Lines, LateEntries int64
 }
 
@@ -35,6 +36,8 @@ func (r *Report) String() string {
 	p := r.Proof
 	line("proven: the files are the books of ledger %s", p.Cluster)
 	line("    for %s", r.Summary())
+	line("    later is after %s, the end of the period in the time zone %s", r.End,
+		juno.Clean(r.Zone))
 	line("    at entry %s of %s", r.position(), p.Head.Time)
 	line("proven: nothing was changed, added or left out")
 	line("proven: debits equal credits, and opening balances plus journal give closing balances")
@@ -63,6 +66,7 @@ func (r *Report) MarshalJSON() ([]byte, error) {
 		"verified": true, "ledger": r.Proof.Cluster.String(), "pinned": r.Proof.Pinned,
 		"from": r.From.String(), "to": r.To.String(), "position": r.position(),
 		"time": r.Proof.Head.Time.String(), "closed_through": r.ClosedThrough,
+		"timezone": r.Zone, "end": r.End,
 		"entries": r.Entries, "lines": r.Lines, "late_entries": r.LateEntries,
 	})
 }

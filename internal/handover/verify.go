@@ -107,6 +107,7 @@ func (c *checker) period() (p Period, _ error) {
 	}
 	if err == nil {
 		p, err = ParsePeriod(m.From, m.To)
+		p.Zone = m.Zone
 	}
 	if err != nil {
 		return p, c.wrong(fmt.Errorf("%s: %w", manifestName, err))

@@ -9,8 +9,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"juno"
+	"juno/internal/query"
 	"juno/vfs"
 )
 
@@ -73,6 +75,7 @@ func newBuilder(ctx context.Context, f folder, p Period, progress Progress) *bui
 	if progress == nil {
 		progress = func(string, int, int) {}
 	}
+	p.Zone = cmp.Or(p.Zone, "UTC")
 	return &builder{ctx: ctx, folder: f, progress: progress, report: Report{Period: p}}
 }
 
@@ -89,6 +92,10 @@ type writer struct {
 // stateTooLarge is the SQLSTATE of a result that does not fit a receipt.
 const stateTooLarge = "54000"
 
+var errPartial = errors.New("this ledger begins with a snapshot, and an audit package needs " +
+	"every entry, since any may be dated in the period; use a node that holds or archives the " +
+	"whole log, or restore an export made with --whole")
+
 // receipt asks for fewer rows while they are too long for a receipt, and for more while they all
 // have one key.
 func (w *writer) receipt(
@@ -103,6 +110,9 @@ func (w *writer) receipt(
 		}
 		if e, ok := errors.AsType[*juno.QueryError](err); ok && e.Code == stateTooLarge {
 			tooMany = rows
+		} else if ok && (e.Code == query.StateNotHeld ||
+			strings.HasPrefix(e.Message, query.ReportNeeds)) {
+			return nil, fmt.Errorf("%w (%s)", errPartial, e.Message)
 		} else if err != nil {
 			return nil, err
 		} else if whole, more := wholeKeys(r.Rows, rows); more && len(whole) == 0 {

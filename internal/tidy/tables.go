@@ -202,7 +202,7 @@ var arrows = map[string]string{
 		"internal/journal " +
 		"internal/lookalike internal/payment internal/scope internal/submit internal/syntax",
 	"internal/exporter": ". internal/query",
-	"internal/handover": ". internal/csvrow internal/journal internal/reading " +
+	"internal/handover": ". internal/query internal/csvrow internal/journal internal/reading " +
 		"internal/spreadsheet verify vfs",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",
