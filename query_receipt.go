@@ -44,6 +44,9 @@ type QueryReceipt struct {
 
 	Readings  []Reading     // the signatures
 	Witnessed *WitnessProof // of entry Index; nil if the receipt has none
+
+	// Warnings are those of the statement when the receipt was made. They are not in its text.
+	Warnings []string
 }
 
 // Head returns the position and the time that the receipt states.

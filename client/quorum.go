@@ -168,6 +168,7 @@ func (c *Client) highestProven(m *members, told []position) juno.Index {
 type said struct {
 	proof   Proof
 	signed  juno.Reading
+	notes   *rpc.Notes
 	columns []juno.Column
 	frames  []*rpc.Rows // nil if only its end was asked for
 	err     error
@@ -257,7 +258,7 @@ func (s *stream) whole() said {
 	for {
 		f, err := s.next()
 		if err != nil || f == nil {
-			a.proof, a.signed, a.err = s.proof, s.signed, err
+			a.proof, a.signed, a.notes, a.err = s.proof, s.signed, s.notes, err
 			return a
 		}
 		if f.Place == 0 {
@@ -342,10 +343,16 @@ func (c *Client) fetchAgreed(
 				a = c.gatherAgain(ctx, a.link, q) // only its hash is here
 			}
 			if a.err == nil && a.frames != nil && a.proof.Hash == best.Hash {
-				return &Rows{
+				rows := &Rows{
 					client: c, columns: a.columns, frames: a.frames, proof: *best,
 					readings: readingsOf(best.Nodes, all),
-				}, nil
+				}
+				for _, signer := range all {
+					if slices.Contains(best.Nodes, signer.link.node.ID) {
+						rows.note(signer.notes)
+					}
+				}
+				return rows, nil
 			}
 		}
 	}

@@ -79,6 +79,7 @@ type Rows struct {
 	row     int // the next one in frames[0]
 	err     error
 	proof   Proof
+	notes   rpc.Notes
 	own     bool // see Proof.Own
 	request query.Request
 	limited bool // the reader has a scope, and gets no chain hash
@@ -112,6 +113,7 @@ func (r *Rows) Next() ([]juno.Value, bool) {
 		}
 		if f == nil {
 			r.proof = r.stream.proof
+			r.note(r.stream.notes)
 			r.end(nil)
 			return nil, false
 		}
@@ -293,9 +295,15 @@ type stream struct {
 	taken  bool // a frame was handed out and its credit not returned
 	proof  Proof
 	signed juno.Reading // set with proof
+	notes  *rpc.Notes   // likewise
 }
 
 func (c *Client) openStream(ctx context.Context, l *link, q rpc.Query) (*stream, error) {
+	q.Noted = !q.Plain
+	return c.openStreamAs(ctx, l, q)
+}
+
+func (c *Client) openStreamAs(ctx context.Context, l *link, q rpc.Query) (*stream, error) {
 	var timeout time.Duration
 	if d, ok := ctx.Deadline(); ok {
 		timeout = time.Until(d)
@@ -360,9 +368,25 @@ func (s *stream) next() (*rpc.Rows, error) {
 	case *rpc.End:
 		return nil, s.finish(r)
 	case *rpc.Error:
+		if r.Code == rpc.CodeMalformed && s.query.Noted && s.frames == 0 {
+			return s.askWithoutNotes()
+		}
 		return nil, r.AsQuery()
 	}
 	return nil, fmt.Errorf("%s: answers a query with %T", s.call.link.node.ID, r)
+}
+
+// askWithoutNotes is next for a node of an earlier release, which is asked again. The question
+// keeps its hash, so nodes of both releases can agree.
+func (s *stream) askWithoutNotes() (*rpc.Rows, error) {
+	s.query.Noted = false
+	again, err := s.client.openStreamAs(s.ctx, s.call.link, s.query)
+	if err != nil {
+		return nil, err
+	}
+	s.client.end(s.number)
+	s.call, s.number = again.call, again.number
+	return s.next()
 }
 
 // finish checks the end of the rows: that none are missing, and the node's signature.
@@ -385,7 +409,7 @@ func (s *stream) finish(e *rpc.End) error {
 		s.client.accuse(node, BadRows, [][]byte{frame}, "what it signs is not what it sent")
 		return fmt.Errorf("%s: what it signs is not what it sent", node)
 	}
-	s.signed = e.Reading
+	s.signed, s.notes = e.Reading, e.Notes
 	s.proof = Proof{
 		Nodes: []juno.NodeID{node}, Head: e.Head, Hash: e.Reading.Answer,
 		Certified: s.client.VerifyHead(e.Head.Pos, e.Certificate) == nil,

@@ -114,20 +114,29 @@ func describeRead(w http.ResponseWriter, rows juno.Rows) {
 	}
 }
 
-// answerFile sends rows in a format that has no place to say which entries they lack. The trailer
-// Juno-Lacks says it. Few clients show trailers, so it is a header too if it is known in time.
-func answerFile(p *patient, rows juno.Rows, write func(io.Writer) error) error {
-	tell := func(name string) {
-		if lacks := query.Wrap(rows).Lacks(); lacks > 0 {
-			p.w.Header().Set(name, strconv.FormatUint(uint64(lacks), 10))
-		}
+// warningHeader has one warning in each of its values.
+const warningHeader = "Juno-Warning"
+
+// setNotes puts the notes of an answer into headers, or with http.TrailerPrefix into trailers.
+func setNotes(h http.Header, prefix string, rows query.Rows) {
+	if lacks := rows.Lacks(); lacks > 0 {
+		h.Set(prefix+"Juno-Lacks", strconv.FormatUint(uint64(lacks), 10))
 	}
+	if warnings := rows.Warnings(); len(warnings) > 0 {
+		h[prefix+warningHeader] = warnings
+	}
+}
+
+// answerFile sends rows in a format that has no place for notes, so they are trailers. Few clients
+// show trailers, so they are headers too if they are known in time.
+func answerFile(p *patient, rows juno.Rows, write func(io.Writer) error) error {
+	tell := func(prefix string) { setNotes(p.w.Header(), prefix, query.Wrap(rows)) }
 	begun := false
 	out := bufio.NewWriterSize(writerFunc(func(b []byte) (int, error) {
 		if !begun {
 			begun = true
-			tell("Juno-Lacks")
-			tell(http.TrailerPrefix + "Juno-Lacks") // keeps a short response chunked
+			tell("")
+			tell(http.TrailerPrefix) // keeps a short response chunked
 		}
 		return p.Write(b)
 	}), flushBytes)
@@ -135,7 +144,7 @@ func answerFile(p *patient, rows juno.Rows, write func(io.Writer) error) error {
 		return err
 	}
 	err := out.Flush()
-	tell(http.TrailerPrefix + "Juno-Lacks")
+	tell(http.TrailerPrefix)
 	return err
 }
 

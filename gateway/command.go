@@ -41,6 +41,7 @@ type submission struct {
 	digest string
 	// rowsErr says why that query gave no command. parsed is then the empty command.
 	rowsErr error
+	notes   []string // of that query
 }
 
 // identity returns what all attempts with one key must have in common.
@@ -101,6 +102,7 @@ func (g *Gateway) commands(w http.ResponseWriter, r *http.Request) error {
 		if err := g.translate(r.Context(), &s); err != nil {
 			return err
 		}
+		w.Header()[warningHeader] = s.notes
 		return g.sign(w, r, &s)
 	case s.Text != "":
 		if s.parsed, err = command.Read(s.Text); err != nil {
@@ -164,7 +166,10 @@ func (g *Gateway) answerOutcome(w http.ResponseWriter, client string, o *juno.Ou
 
 func (g *Gateway) answerCommand(w http.ResponseWriter, a *outcome) error {
 	g.metrics.command(a.Status, string(a.Code))
-	return answerJSON(w, http.StatusOK, a)
+	return answerJSON(w, http.StatusOK, struct {
+		*outcome
+		Warnings []string `json:"warnings,omitempty"` // of the query of an INSERT … SELECT
+	}{a, w.Header()[warningHeader]})
 }
 
 func outcomeOf(client string, o *juno.Outcome) *outcome {

@@ -18,7 +18,7 @@ var downloadName = regexp.MustCompile(`^[a-z-]{1,40}$`)
 
 // download serves the web UI's CSV file for spreadsheets: that of GET /v1/query, with text escaped
 // that would be evaluated. A browser shows nothing of a download but its name, so the name says how
-// many cells were changed and whether entries are missing, and the query runs twice at the same
+// many cells were changed and whether the answer has notes, and the query runs twice at the same
 // entry and time: to count, and to write.
 func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 	q := queryOf(r.URL.Query())
@@ -40,6 +40,7 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 		sink := &csvSink{out: to, escaper: &spreadsheet.Escaper{}}
 		err = copyRows(sink, rows)
 		lacks = query.Wrap(rows).Lacks()
+		setNotes(w.Header(), "", query.Wrap(rows))
 		return sink.escaper.Count, err
 	}
 	escaped, err := write(io.Discard)
@@ -55,7 +56,9 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 	}
 	if lacks > 0 {
 		name += fmt.Sprintf("-without-entries-1-to-%d", lacks)
-		w.Header().Set("Juno-Lacks", fmt.Sprint(lacks))
+	}
+	if w.Header().Get(warningHeader) != "" {
+		name += "-with-warnings"
 	}
 	w.Header().Set("Content-Type", typeCSV)
 	w.Header().Set("Content-Disposition", `attachment; filename="`+name+`.csv"`)

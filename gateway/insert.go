@@ -199,6 +199,9 @@ func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write)
 			return err
 		}
 	}
+	for _, note := range query.Wrap(rows).Notes() {
+		s.notes = append(s.notes, note.Text)
+	}
 	return rows.Err()
 }
 

@@ -1,7 +1,6 @@
 package postgres
 
 import (
-	"fmt"
 	"regexp"
 
 	"juno"
@@ -22,7 +21,7 @@ var notHeld = regexp.MustCompile(
 
 const partialHint = "; SET juno.partial = on accepts a result that lacks entries"
 
-// warnedRows send a warning after the last row, if they lack entries.
+// warnedRows send their notes after the last row.
 type warnedRows struct {
 	query.Rows
 	session *session
@@ -36,14 +35,15 @@ func (s *session) warnIfPartial(rows juno.Rows) juno.Rows {
 // Next implements juno.Rows.
 func (r warnedRows) Next() ([]juno.Value, bool) {
 	row, ok := r.Rows.Next()
-	if !ok && r.Err() == nil && r.Lacks() > 0 {
-		r.session.notice("WARNING", "01000", fmt.Sprintf(
-			"entries 1 to %d are not held here; the result is without them", r.Lacks()), "")
-	}
 	if !ok && r.Err() == nil {
-		for _, warning := range r.Warnings() {
-			r.session.notice("WARNING", "01000", warning, "")
-		}
+		r.session.tell(r.Notes())
 	}
 	return row, ok
+}
+
+// tell sends each note as a warning.
+func (s *session) tell(notes []query.Note) {
+	for _, note := range notes {
+		s.notice("WARNING", "01000", note.Text, "")
+	}
 }

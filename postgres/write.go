@@ -155,6 +155,7 @@ func (s *session) submit(
 	} else {
 		s.deferred = nil
 	}
+	s.tell(r.Notes)
 	for _, warning := range r.Warnings[:min(len(r.Warnings), warningsMax)] {
 		s.notice("WARNING", "01000", warning, "Write the equal lines of an entry in one statement.")
 	}

@@ -107,19 +107,16 @@ func (s *session) show(rows juno.Rows, f Format, bar *ProgressBar, started time.
 		s.note(count(t.hidden, "column does", "columns do") +
 			` not fit the screen; \format vertical shows everything`)
 	}
-	if lacks := query.Wrap(rows).Lacks(); err == nil && lacks > 0 {
-		s.note(LacksText(lacks))
-	}
-	for _, warning := range query.Wrap(rows).Warnings() {
-		s.note("warning: " + juno.Clean(warning))
+	for _, note := range query.Wrap(rows).Notes() {
+		if err == nil {
+			s.note(note.String())
+		}
 	}
 	return err
 }
 
 // LacksText says what an answer lacks.
-func LacksText(last juno.Index) string {
-	return fmt.Sprintf("note: entries 1 to %d are not held here; the answer is without them", last)
-}
+func LacksText(last juno.Index) string { return query.LacksNote(last).String() }
 
 // separate puts an empty line between two answers of a script, for people.
 func (s *session) separate(out *output) {

@@ -52,7 +52,7 @@ func (s *session) receipt(ctx context.Context, args []string) error {
 	if !ok {
 		return errors.New("this ledger proves no queries")
 	}
-	r, err := restate.WithZoneVersion(*s.provable.shown,
+	r, err := restate.Receipt(*s.provable.shown,
 		func(q juno.Query) (*juno.QueryReceipt, error) { return prover.QueryReceipt(ctx, q) })
 	if err != nil {
 		return err

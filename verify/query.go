@@ -39,6 +39,7 @@ type QueryReport struct {
 	Recoveries Recoveries
 	Inherited  *Inheritance
 	place      place
+	reads      *bool // see ReadsLedger
 }
 
 // QueryReceipt checks a query receipt, offline. If the error is nil, all of it is proven. pinned is

@@ -15,6 +15,10 @@ var noTables = []string{
 	"select", "values", "with", "lateral", "generate_series", "unnest", "json_each", "json_tree",
 }
 
+// ReadsLedger tells the report whether its statement reads the ledger, for a caller that has
+// resolved it, as juno verify does. Otherwise the report judges by the statement's words.
+func (r *QueryReport) ReadsLedger(reads bool) { r.reads = &reads }
+
 // limits returns sentences about what a reader could take for proven, and is not.
 func (r *QueryReport) limits() (said []string) {
 	if scope := r.Settings["scope"]; scope != "" {
@@ -23,7 +27,7 @@ func (r *QueryReport) limits() (said []string) {
 	}
 	words := sqlWords(r.SQL)
 	own := ownTables(words)
-	if !namesTable(words, own) {
+	if r.reads != nil && !*r.reads || r.reads == nil && !namesTable(words, own) {
 		said = append(said, "not proven: that the rows say anything about the ledger; "+
 			"the statement reads none of its tables")
 	}

@@ -205,6 +205,12 @@ func laterSamples(h Header) []sample {
 		},
 		{"response Rows of all kinds", AppendResponse(nil, h, rows), responseAgain},
 		{"request Part", AppendRequest(nil, h, &Part{302, 300, []byte{1, 2}}), requestAgain},
+		{"request Query for notes", request(&Query{Text: "SELECT 1", Noted: true}), requestAgain},
+		{
+			"response End with notes",
+			AppendResponse(nil, h, &End{Reading: testReading(), Notes: &Notes{7, []string{"why"}}}),
+			responseAgain,
+		},
 	}
 }
 

@@ -29,6 +29,7 @@ const (
 	KindQuery      RequestKind = 13
 	KindPart       RequestKind = 14
 	KindScrub      RequestKind = 15
+	KindNotedQuery RequestKind = 16 // a client asks older nodes with KindQuery
 )
 
 // ResponseKind is the kind of a response.
@@ -48,6 +49,7 @@ const (
 	KindFacts        ResponseKind = 10
 	KindDone         ResponseKind = 11
 	KindSnapshotList ResponseKind = 12
+	KindNotedEnd     ResponseKind = 13 // only to a KindNotedQuery
 )
 
 // Request is what a client sends: *Hello, *Submit, *Ask, *Query, *Credit, *Cancel, *Position,
@@ -161,6 +163,7 @@ var requestDecoders = map[RequestKind]func(*juno.Decoder) Request{
 	KindSnapshots:  func(*juno.Decoder) Request { return &Snapshots{} },
 	KindPart:       func(d *juno.Decoder) Request { return decodePart(d) },
 	KindScrub:      func(*juno.Decoder) Request { return &Scrub{} },
+	KindNotedQuery: func(d *juno.Decoder) Request { return decodeNotedQuery(d) },
 }
 
 var responseDecoders = map[ResponseKind]func(*juno.Decoder) Response{
@@ -176,6 +179,7 @@ var responseDecoders = map[ResponseKind]func(*juno.Decoder) Response{
 	KindFacts:        func(d *juno.Decoder) Response { return decodeFacts(d) },
 	KindDone:         func(*juno.Decoder) Response { return &Done{} },
 	KindSnapshotList: func(d *juno.Decoder) Response { return decodeSnapshotList(d) },
+	KindNotedEnd:     func(d *juno.Decoder) Response { return decodeNotedEnd(d) },
 }
 
 // clip makes words fit a frame: valid UTF-8, and not too many of them.

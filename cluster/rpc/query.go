@@ -26,11 +26,15 @@ type Query struct {
 	// EndOnly asks for the End alone, to compare its hash with another node's.
 	EndOnly bool
 	Plain   bool
+	// Noted accepts an End with Notes, unless it is Plain. The body and the hash are the same.
+	Noted bool
 }
 
 func (q *Query) requestKind() RequestKind {
 	if q.Plain {
 		return KindPlainQuery
+	} else if q.Noted {
+		return KindNotedQuery
 	}
 	return KindQuery
 }
@@ -239,14 +243,24 @@ type End struct {
 	// Certificate proves that the head, or a later position, is final; nil where the node has
 	// none at hand.
 	Certificate *juno.QuorumCertificate
+	// Notes follow in a frame of KindNotedEnd; nil if there are none, or none were asked for.
+	Notes *Notes
 }
 
-func (*End) responseKind() ResponseKind { return KindEnd }
+func (e *End) responseKind() ResponseKind {
+	if e.Notes != nil {
+		return KindNotedEnd
+	}
+	return KindEnd
+}
 
 func (e *End) appendTo(b []byte) []byte {
 	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(e.Frames)), e.Rows)
 	b = juno.AppendReading(appendHead(b, e.Head), &e.Reading)
-	return appendCertificate(b, e.Certificate)
+	if b = appendCertificate(b, e.Certificate); e.Notes != nil {
+		return e.Notes.appendTo(b)
+	}
+	return b
 }
 
 func decodeEnd(d *juno.Decoder) *End {

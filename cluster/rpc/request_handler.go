@@ -211,12 +211,15 @@ func (h *requestHandler) query(q *Query) error {
 	if err := flush(); err != nil {
 		return err
 	}
-	return h.end(q, &End{Frames: frames, Rows: sum.Count(), Head: rows.Head()}, sum.Sum())
+	return h.end(q, &End{Frames: frames, Rows: sum.Count()}, rows, sum.Sum())
 }
 
 // end signs an answer. A limited one whose head has no hash comes without a certificate.
-func (h *requestHandler) end(q *Query, e *End, rows juno.Hash) (err error) {
-	if e.Reading, err = h.reading(q.Hash(), e.Head.Pos, rows); err != nil {
+func (h *requestHandler) end(q *Query, e *End, rows juno.Rows, sum juno.Hash) (err error) {
+	if e.Head = rows.Head(); q.Noted {
+		e.Notes = notesOf(rows)
+	}
+	if e.Reading, err = h.reading(q.Hash(), e.Head.Pos, sum); err != nil {
 		return err
 	}
 	if e.Head.Index > 0 && e.Head.Hash != (juno.Hash{}) {

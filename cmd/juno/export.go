@@ -140,8 +140,10 @@ func (e *exportCall) report(w io.Writer, file string, rows juno.Rows) {
 	fmt.Fprintf(w, "%s as of entry %d (%s) in %s\n", e.table, head.Index, head.Time, file)
 	if lacks := query.Wrap(rows).Lacks(); lacks > 0 && e.format == "ledger" {
 		fmt.Fprintf(w, "note: opening balances stand for entries 1 to %d\n", lacks)
-	} else if lacks > 0 {
-		fmt.Fprintln(w, shell.LacksText(lacks))
+	} else {
+		for _, note := range query.Wrap(rows).Notes() {
+			fmt.Fprintln(w, note)
+		}
 	}
 	if n := e.escaper.Count; n > 0 {
 		cells := "cells"
@@ -275,8 +277,10 @@ func writeSQL(w io.Writer, table string, rows juno.Rows) error {
 	if n > 0 && err == nil {
 		_, err = fmt.Fprintln(w, ";")
 	}
-	if lacks := query.Wrap(rows).Lacks(); lacks > 0 && err == nil {
-		_, err = fmt.Fprintln(w, "--", shell.LacksText(lacks))
+	for _, note := range query.Wrap(rows).Notes() {
+		if err == nil {
+			_, err = fmt.Fprintln(w, "--", note)
+		}
 	}
 	return errors.Join(err, rows.Err())
 }

@@ -56,7 +56,7 @@ func (f *queryFlags) receipt(
 	}
 	var r *juno.QueryReceipt
 	err = withProver(ctx, c, path, far != "", as, func(ledger handover.Ledger) (err error) {
-		r, err = restate.WithZoneVersion(q, func(q juno.Query) (*juno.QueryReceipt, error) {
+		r, err = restate.Receipt(q, func(q juno.Query) (*juno.QueryReceipt, error) {
 			return ledger.QueryReceipt(ctx, q)
 		})
 		return err
@@ -64,6 +64,7 @@ func (f *queryFlags) receipt(
 	if err != nil {
 		return nil, err
 	}
+	printWarnings(c, r.Warnings)
 	return juno.FormatQueryReceipt(r)
 }
 

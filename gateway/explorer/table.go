@@ -23,6 +23,8 @@ type Table struct {
 	Newer, Older string
 	// Lacks is the last entry whose rows are missing, because the ledger does not hold it; or 0.
 	Lacks juno.Index
+	// Warnings say why the rows may not mean what they seem to.
+	Warnings []string
 
 	last []juno.Value // the last row that is shown, as the ledger has it
 }
@@ -253,6 +255,7 @@ func (v *visit) read(
 		}
 		t.Rows, t.last = append(t.Rows, cells), append(t.last[:0], row...)
 	}
+	t.Warnings = query.Wrap(rows).Warnings()
 	if !more {
 		t.Lacks = query.Wrap(rows).Lacks()
 	}

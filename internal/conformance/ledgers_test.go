@@ -92,6 +92,8 @@ func newLedgerUnder(t *testing.T, rules uint8) string {
 var (
 	before = []string{
 		"-c", `Open "a"`, "-c", `Post ref "old" debit "bank" 100 USD, credit "a" 100 USD`,
+		"-c", `Open "idle" floor none`, "-c", `Open "rest"`,
+		"-c", `Post debit "idle" 1 USD, credit "rest" 1 USD`,
 	}
 	after = []string{"-c", `Post ref "new" debit "bank" 5 USD, credit "a" 5 USD`}
 )

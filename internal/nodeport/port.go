@@ -127,7 +127,7 @@ func (p *Port) Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Row
 		}
 		q.At, q.Shared = at, true
 	}
-	q.Whole = true // answers are compared, and a client is not told what one lacks
+	q.Whole = true // answers are compared, and earlier clients are not told what one lacks
 	rows, err := p.ledger.Query(ctx, q)
 	if err != nil {
 		return nil, err

@@ -108,7 +108,7 @@ func (d *Draft) Collect(rows juno.Rows) error {
 			Offset:  -1, Code: query.StateNotHeld,
 		}
 	}
-	r.At, r.Index = d.Query.At, rows.Head().Index
+	r.At, r.Index, r.Warnings = d.Query.At, rows.Head().Index, query.Wrap(rows).Warnings()
 	return d.Explain(rows.Err())
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/journal"
+	"juno/internal/query"
 )
 
 // Result is what became of the rows of a statement.
@@ -17,6 +18,8 @@ type Result struct {
 	Buffered bool
 	// Warnings are about rows that are applied, and may not be meant so.
 	Warnings []string
+	// Notes are those of the query of an INSERT … SELECT.
+	Notes []query.Note
 
 	write    *juno.Write
 	told     bool           // as in Statement

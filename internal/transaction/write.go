@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/journal"
+	"juno/internal/query"
 )
 
 // Statement is an INSERT, a COPY or a command, with the settings that it runs under.
@@ -42,7 +43,7 @@ const returnID = "Return payment_id or reference, which is generated if the row 
 
 // Write executes or buffers a statement. With an error, none of its rows is in the buffer, nor in
 // the ledger unless Committed names it. Otherwise Result.Err says whether it succeeded.
-func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
+func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error) {
 	if s.state == Failed {
 		return nil, ErrAborted
 	}
@@ -62,9 +63,15 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 		s.state, s.level = Open, Serializable // so that its query is recorded
 		s.clock = clock{began: wallClock()}
 	}
-	if err := s.fill(ctx, &st); err != nil {
+	notes, err := s.fill(ctx, &st)
+	if err != nil {
 		return nil, err
 	}
+	defer func() {
+		if r != nil {
+			r.Notes = notes
+		}
+	}()
 	switch {
 	case len(st.Texts) == 0:
 		return &Result{write: st.Write}, nil
@@ -73,7 +80,7 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 	case buffered:
 		return s.writeBuffered(ctx, &st)
 	}
-	r, err := s.writeAtOnce(ctx, &st)
+	r, err = s.writeAtOnce(ctx, &st)
 	if err == nil {
 		r.told = st.told
 		s.repeated.note(repetition{numbered: st.Request != 0}, r.outcomes...)
@@ -157,34 +164,34 @@ func (s *Session) CheckRows(w *juno.Write, mode Mode) error {
 	return checkBatch(s.buffer.count+len(w.Texts), 0)
 }
 
-// fill computes the rows of INSERT … SELECT.
-func (s *Session) fill(ctx context.Context, st *Statement) error {
+// fill computes the rows of INSERT … SELECT, and returns the notes of its query.
+func (s *Session) fill(ctx context.Context, st *Statement) ([]query.Note, error) {
 	if st.Rows == nil {
-		return nil
+		return nil, nil
 	}
 	ctx = s.Timed(ctx, *st.Rows, false)
 	q, err := s.Read(ctx, *st.Rows)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if st.Query == nil {
 		st.Query = s.ledger.Query
 	}
 	rows, err := st.Query(ctx, q)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	defer rows.Close()
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		if err := st.Add(row); err != nil {
-			return fail("22023", "row %d: column %v", len(st.Texts)+1, err).
+			return nil, fail("22023", "row %d: column %v", len(st.Texts)+1, err).
 				advise("Nothing of the statement was written.")
 		}
 		if err := s.CheckRows(st.Write, st.Mode); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	return rows.Err()
+	return query.Wrap(rows).Notes(), rows.Err()
 }
 
 // writeBuffered adds a statement to the block.

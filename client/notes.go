@@ -1,0 +1,35 @@
+package client
+
+import (
+	"slices"
+
+	"juno"
+	"juno/cluster/rpc"
+	"juno/internal/query"
+)
+
+var _, _ = query.Partial(&Rows{}), query.Warned(&Rows{})
+
+// Lacks returns the last entry that the answer is without, because the nodes' history begins after
+// it, or 0. Only cells are ever without entries: a query whose rows need them is refused. It is
+// complete when Next has returned false.
+func (r *Rows) Lacks() juno.Index { return r.notes.Lacks }
+
+// Warnings says why the answer may not mean what it seems to, such as that it ranks amounts of two
+// currencies. It is complete when Next has returned false. Nodes of earlier releases give none.
+func (r *Rows) Warnings() []string { return r.notes.Warnings }
+
+// note adds what one node says. One of f+1 nodes is correct, so a faulty one can add a warning, but
+// cannot hold one back.
+func (r *Rows) note(n *rpc.Notes) {
+	if n == nil {
+		return
+	}
+	r.notes.Lacks = max(r.notes.Lacks, n.Lacks)
+	for _, text := range n.Warnings {
+		if text = juno.Clean(text); !slices.Contains(r.notes.Warnings, text) {
+			r.notes.Warnings = append(r.notes.Warnings, text)
+		}
+	}
+	slices.Sort(r.notes.Warnings)
+}

@@ -1,0 +1,51 @@
+package rpc
+
+import (
+	"juno"
+	"juno/internal/query"
+)
+
+// warningsMax bounds the warnings of an answer.
+const warningsMax = 16
+
+// Notes say why an answer may mislead. They are the word of one node, and not signed: releases that
+// agree on the rows may differ in them.
+//
+// Body: last entry that is lacking (uvarint), warnings (count, then a text each).
+type Notes struct {
+	Lacks    juno.Index // the answer is without the entries up to this one; 0: it is whole
+	Warnings []string
+}
+
+// notesOf returns the notes of an answer that has ended, or nil if it has none.
+func notesOf(answer juno.Rows) *Notes {
+	rows := query.Wrap(answer)
+	warnings := rows.Warnings()
+	if rows.Lacks() == 0 && len(warnings) == 0 {
+		return nil
+	}
+	return &Notes{rows.Lacks(), warnings[:min(len(warnings), warningsMax)]}
+}
+
+func (n *Notes) appendTo(b []byte) []byte {
+	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(n.Lacks)), uint64(len(n.Warnings)))
+	for _, text := range n.Warnings {
+		b = juno.AppendText(b, clip(text))
+	}
+	return b
+}
+
+func decodeNotedEnd(d *juno.Decoder) *End {
+	e := decodeEnd(d)
+	e.Notes = &Notes{Lacks: juno.Index(d.Uvarint())}
+	for range d.Count(warningsMax) {
+		e.Notes.Warnings = append(e.Notes.Warnings, d.Text(textBytesMax))
+	}
+	return e
+}
+
+func decodeNotedQuery(d *juno.Decoder) *Query {
+	q := decodeQuery(d, false)
+	q.Noted = true
+	return q
+}

@@ -1,0 +1,41 @@
+package query
+
+import (
+	"fmt"
+
+	"juno"
+)
+
+// Note is a sentence that a front end must show beside an answer.
+type Note struct {
+	Text string
+	// Warning says that the answer may not mean what it seems to. Otherwise it lacks entries.
+	Warning bool
+}
+
+// String returns the note as a line for a terminal.
+func (n Note) String() string {
+	if n.Warning {
+		return "warning: " + n.Text
+	}
+	return "note: " + n.Text
+}
+
+// LacksNote says that an answer lacks the entries up to one.
+func LacksNote(last juno.Index) Note {
+	return Note{
+		Text: fmt.Sprintf("entries 1 to %d are not held here; the answer is without them", last),
+	}
+}
+
+// Notes returns all that there is to say of an answer. It is complete after the last row. Formats
+// for programs have Lacks and Warnings as fields instead.
+func (r Rows) Notes() (all []Note) {
+	if last := r.Lacks(); last > 0 {
+		all = append(all, LacksNote(last))
+	}
+	for _, text := range r.Warnings() {
+		all = append(all, Note{Text: juno.Clean(text), Warning: true})
+	}
+	return all
+}

@@ -1,0 +1,35 @@
+package restate
+
+import (
+	"strings"
+
+	"juno"
+	"juno/internal/query"
+)
+
+// Receipt gets the receipt of a query for people. If the query has warnings, it is asked again with
+// them as comments, so that the nodes sign them and verifiers of every release show them. Programs
+// get their statement back unchanged instead, because they compare it.
+func Receipt(
+	q juno.Query, prove func(juno.Query) (*juno.QueryReceipt, error),
+) (*juno.QueryReceipt, error) {
+	r, err := withZoneVersion(q, prove)
+	if err != nil {
+		return nil, err
+	}
+	comments := ""
+	for _, text := range r.Warnings {
+		if line := "-- warning: " + juno.Clean(text) + "\n"; !strings.Contains(q.Text, line) {
+			comments += line
+		}
+	}
+	if comments == "" {
+		return r, nil
+	}
+	if r.Settings["scope"] == "" { // a limited client cannot name another's entry
+		q.At = r.At
+	}
+	_, start, _ := query.Cut(q.Text) // it has been answered
+	q.Text = q.Text[:start] + comments + q.Text[start:]
+	return withZoneVersion(q, prove)
+}
