@@ -94,9 +94,8 @@ func (l *Ledger) apply(e *juno.Entry, c *prepared) (juno.Result, error) {
 			continue
 		}
 		l.batch.write(w, e.Index)
-		if isReference(w.Key) {
+		if store.IsReference(w.Key) {
 			l.references.put(w.Key, w.After, e.Index)
-			l.filter.add(w.Key)
 			continue
 		}
 		l.cache.put(w.Key, w.After, e.Index)
@@ -248,10 +247,7 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 		return nil, nil
 	}
 	cache := v.cache
-	if isReference(key) {
-		if absent, err := v.filter.excludes(v.store, key); absent || err != nil {
-			return nil, err
-		}
+	if store.IsReference(key) {
 		cache = v.references
 	}
 	start := len(v.scratch)

@@ -51,6 +51,8 @@ func create(
 	at := base.Pos.Index
 	hash := &state.SetHash{}
 	balances := s.FirstBalances(o.layout, base.Pos.Index)
+	references := s.NewReferenceWriter(o.referenceLayout, at, base.Pos)
+	defer references.Close()
 	var progress *state.Progress
 	var records []store.Record
 	var before []byte
@@ -68,30 +70,37 @@ func create(
 		}
 		before = append(before[:0], e.Key...)
 		hash.Add(e.Key, e.Value)
-		if store.IsBalance(e.Key) {
-			c := history.Change{Key: e.Key, Index: base.Pos.Index, Value: e.Value}
-			if err := balances.Add(c); err != nil {
-				return nil, store.Point{}, err
-			}
-			continue
+		switch {
+		case store.IsBalance(e.Key):
+			err = balances.Add(history.Change{Key: e.Key, Index: at, Value: e.Value})
+		case store.IsReference(e.Key):
+			err = references.Add(e.Key, store.Change{Index: at, Value: e.Value})
+		default:
+			r := store.RecordAt(slices.Clone(e.Key), slices.Clone(e.Value), at)
+			records, size = append(records, r), size+len(e.Value)
 		}
-		records = append(records, store.RecordAt(slices.Clone(e.Key), slices.Clone(e.Value), at))
-		if size += len(e.Value); len(records) == createRecords || size >= gatherBytes {
-			if err := s.Write(records); err != nil {
-				return nil, store.Point{}, err
-			}
+		if len(records) == createRecords || size >= gatherBytes {
+			err = s.Write(records)
 			clear(records)
 			records, size = records[:0], 0
+		}
+		if err != nil {
+			return nil, store.Point{}, err
 		}
 	}
 	if err := checkBase(base, progress, hash); err != nil {
 		return nil, store.Point{}, err
 	}
 	records = append(records, store.RecordAt(store.KeyLanes, hash.AppendBytes(nil), at))
-	if err := errors.Join(s.Write(records), balances.Finish()); err != nil {
+	referenced, err := references.Finish()
+	err = errors.Join(err, s.Write(append(records, referenced...)), balances.Finish())
+	if err != nil {
 		return nil, store.Point{}, err
 	}
 	id := &store.Identity{Version: store.IdentityVersion, Cluster: cluster, Base: base.Pos}
+	if referenced != nil {
+		id.Version = store.IdentityVersionReferences
+	}
 	return s.Settle(id, store.Point{Pos: base.Pos, Time: progress.Time, StateHash: hash.Hash()})
 }
 

@@ -8,6 +8,8 @@ import (
 	"os"
 	"os/exec"
 	"testing"
+
+	"juno"
 )
 
 // killedDir is the environment variable that makes the test binary the process that is killed.
@@ -16,9 +18,14 @@ const killedDir = "JUNO_DB_TEST_DIR"
 // killedWriter returns the log that both processes know.
 func killedWriter() *writer {
 	w := newWriter()
+	w.genesis.Contracts = juno.RulesJournal
+	w.log = newMemoryLog(juno.Pos{Hash: w.genesis.ID()})
+	w.text(`Open "x"`)
 	rng := rand.New(rand.NewSource(12))
-	for range 40_000 {
-		w.transfer(randomName(rng), randomName(rng), 1)
+	for range 30_000 {
+		if w.transfer(randomName(rng), randomName(rng), 1); rng.Intn(3) == 0 {
+			w.text(`Post ref "%d" debit "x" 0 XXX`, rng.Intn(5000))
+		}
 	}
 	return w
 }
@@ -68,6 +75,9 @@ func TestKill(t *testing.T) {
 		if err != nil || hash != want(pos.Index) {
 			t.Errorf("state hash at %s is %s, %v", pos, hash.Short(), err)
 		}
+		if err := l.Check(t.Context()); err != nil {
+			t.Error(err)
+		}
 		reached = max(reached, int(pos.Index))
 		if rng.Intn(3) == 0 { // not the first thing that the next process does
 			mustApply(t, l, w.log.entries[pos.Index:min(int(pos.Index)+300, len(w.log.entries))]...)
@@ -76,8 +86,8 @@ func TestKill(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if reached < 2000 {
-		t.Errorf("got no further than entry %d: nothing was tested", reached)
+	if reached < 2000 || len(baseNames(dir, referenceFiles)) == 0 {
+		t.Errorf("got only to entry %d, or to no reference: nothing was tested", reached)
 	}
 }
 

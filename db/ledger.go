@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/references"
 	"juno/db/internal/store"
 	"juno/db/internal/views"
 	"juno/db/sql"
@@ -64,8 +65,8 @@ type Options struct {
 	// Tables are those tables of SQL that other rooms know.
 	Tables Tables
 
-	// Migrating, if not nil, is called often while Open converts the balances of a store that an
-	// earlier release wrote, with how many are done.
+	// Migrating, if not nil, is called often while Open converts the balances or references of a
+	// store that an earlier release wrote, with how many are done.
 	Migrating juno.Progress
 	// Warn, if not nil, is told of faults of the store that did not stop it. Any goroutine may call
 	// it.
@@ -79,10 +80,11 @@ type Options struct {
 	compared bool
 
 	// Smaller in tests, so that tables are flushed and compacted, and balances sealed.
-	memTableBytes int64
-	layout        history.Layout
-	blockEntries  int  // of a column block; fewer in tests
-	noColumns     bool // no column block is built or read
+	memTableBytes   int64
+	layout          history.Layout
+	referenceLayout references.Layout
+	blockEntries    int  // of a column block; fewer in tests
+	noColumns       bool // no column block is built or read
 }
 
 // Defaults of Options.
@@ -118,7 +120,6 @@ type Ledger struct {
 	cache   *cache
 	// references has a cache of its own: most are never read again, and would evict the balances.
 	references *cache
-	filter     *referenceFilter
 	prefetcher prefetcher
 	sessions   map[string]*session
 	scratch    []byte     // what View.Get returned for this entry
@@ -247,6 +248,9 @@ func (l *Ledger) Check(ctx context.Context) error {
 		return err
 	}
 	if err := l.store.Balances.Check(ctx); err != nil {
+		return err
+	}
+	if err := l.store.CheckReferences(ctx); err != nil {
 		return err
 	}
 	point, err := l.LastPoint()

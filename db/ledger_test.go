@@ -8,11 +8,13 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/db/internal/references"
 	"juno/db/internal/store"
 	"juno/db/state"
 )
@@ -235,6 +237,9 @@ func copyFiles(t fataler, from, to string) {
 		t.Fatalf("%v", err)
 	}
 	for _, n := range names {
+		if strings.HasSuffix(n.Name(), references.Suffix) {
+			continue
+		}
 		b, err := os.ReadFile(filepath.Join(from, n.Name()))
 		if errors.Is(err, os.ErrNotExist) {
 			continue
@@ -245,6 +250,9 @@ func copyFiles(t fataler, from, to string) {
 		if err != nil {
 			t.Fatalf("%v", err)
 		}
+	}
+	if err := references.Copy(from, to); err != nil { // last, so that they reach the sync point
+		t.Fatalf("%v", err)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/references"
 )
 
 // memoryLog is a log in memory.
@@ -194,6 +195,9 @@ func (w *writer) options(dir string) Options {
 		memTableBytes: 512 << 10,
 		layout: history.Layout{
 			PageBytes: 200, BlockPages: 3, SealChanges: 24, BufferBytes: 32 << 10,
+		},
+		referenceLayout: references.Layout{
+			BlockBytes: 300, PartitionKeys: 40, BufferBytes: 8 << 10, FilterBytes: 16 << 10,
 		},
 	}
 }

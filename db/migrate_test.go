@@ -194,11 +194,15 @@ func TestMigrationRefusesAnIncompleteStore(t *testing.T) {
 
 // TestMigratingProcess migrates a store, and prints a line before each write to it.
 func TestMigratingProcess(t *testing.T) {
+	migrateInSteps(t, func(dir string) Options { return oldOptions(oldLog(), dir) })
+}
+
+func migrateInSteps(t *testing.T, options func(dir string) Options) {
 	dir := os.Getenv(killedDir)
 	if dir == "" {
-		t.Skip("is run by TestMigrationSurvivesKill")
+		t.Skip("is run by killMigration")
 	}
-	o, lines := oldOptions(oldLog(), dir), bufio.NewReader(os.Stdin)
+	o, lines := options(dir), bufio.NewReader(os.Stdin)
 	o.FreeBytes = func(string) (int64, error) {
 		fmt.Println("writing")
 		_, _ = lines.ReadString('\n')
@@ -220,8 +224,8 @@ func TestMigrationSurvivesKill(t *testing.T) {
 		o := oldOptions(w, t.TempDir())
 		o.Log = w.log.suffix(w.log.LastIndex() - store.TimeBlock)
 		copyFiles(t, old.Dir, o.Dir)
-		opened = killMigration(t, o.Dir, writes, false)
-		killMigration(t, o.Dir, max(1, writes-1), true)
+		opened = killMigration(t, "TestMigratingProcess", o.Dir, writes, false)
+		killMigration(t, "TestMigratingProcess", o.Dir, max(1, writes-1), true)
 		checkMigrated(t, o, m, 0)
 		if opened && writes < 5 {
 			t.Errorf("only %d writes", writes)
@@ -231,9 +235,9 @@ func TestMigrationSurvivesKill(t *testing.T) {
 
 // killMigration lets a process do some writes, and kills it before or during the next one. It
 // reports whether the store was open by then.
-func killMigration(t *testing.T, dir string, writes int, during bool) (opened bool) {
+func killMigration(t *testing.T, process, dir string, writes int, during bool) (opened bool) {
 	t.Helper()
-	c := exec.Command(os.Args[0], "-test.run=^TestMigratingProcess$")
+	c := exec.Command(os.Args[0], "-test.run=^"+process+"$")
 	c.Env, c.Stderr = append(os.Environ(), killedDir+"="+dir), os.Stderr
 	out, errOut := c.StdoutPipe()
 	in, errIn := c.StdinPipe()

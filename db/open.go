@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/internal/history"
+	"juno/db/internal/references"
 	"juno/db/internal/store"
 	"juno/db/internal/views"
 	"juno/db/state"
@@ -63,6 +64,9 @@ func withDefaults(o Options) Options {
 	if o.layout == (history.Layout{}) {
 		o.layout = history.LayoutFor(o.CacheBytes / historyShare)
 	}
+	if o.referenceLayout == (references.Layout{}) {
+		o.referenceLayout = references.LayoutFor(o.CacheBytes / referenceFilesShare)
+	}
 	if o.blockEntries == 0 {
 		o.blockEntries = columns.BlockEntries()
 	}
@@ -75,6 +79,9 @@ func withDefaults(o Options) Options {
 // historyShare is how many times smaller than Options.CacheBytes the memory of the history of
 // balances is: its buffers and its indexes.
 const historyShare = 2
+
+// referenceFilesShare is the same for the buffers and filters of references.
+const referenceFilesShare = 4
 
 // errEmpty says that a store holds no ledger, or one whose creation was interrupted.
 var errEmpty = errors.New("db: empty")
@@ -121,10 +128,17 @@ func begin(
 		return nil, err
 	}
 	l := newLedger(s, o, held)
-	balances := store.BalanceOptions{
-		Layout: o.layout, PointEvery: o.pointEvery, Migrating: o.Migrating, Stopped: l.stopped,
+	parts := store.PartOptions{
+		Balances: o.layout, References: o.referenceLayout, PointEvery: o.pointEvery,
+		Migrating: o.Migrating, Stopped: l.stopped,
+		Pos: func(index juno.Index) (juno.Pos, error) {
+			if index > o.Log.LastIndex() {
+				return juno.Pos{}, nil
+			}
+			return o.Log.Pos(index)
+		},
 	}
-	if err := s.OpenBalances(&balances, held, point); err != nil {
+	if err := s.OpenParts(&parts, held, point); err != nil {
 		return nil, err
 	}
 	if !o.compared {
@@ -220,7 +234,12 @@ func (l *Ledger) load(point *store.Point) error {
 	if err != nil {
 		return err
 	}
-	p.hash, p.point, p.head, p.handed, p.headTime = *hash, *point, at, at, point.Time
+	_, referenced, err := l.store.ReferencesAt(at)
+	if err != nil {
+		return err
+	}
+	p.hash, p.referenceHash = *store.Difference(hash, referenced), *referenced
+	p.point, p.head, p.handed, p.headTime = *point, at, at, point.Time
 	p.quiet, p.begun = true, at
 	_, atomicEnd, err := l.store.AtomicBatch(0, at)
 	if err != nil {
@@ -229,7 +248,6 @@ func (l *Ledger) load(point *store.Point) error {
 	l.executed = at
 	l.anyAtomic.Store(atomicEnd != 0)
 	l.cache.projected, l.references.projected = at, at
-	l.filter = newReferenceFilter(at, l.options.CacheBytes/filterShare)
 	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {
 		err := l.store.Scan([]byte{byte(kind)}, at, func(key, value []byte, _ juno.Index) bool {
 			s := &session{key: string(key), value: append([]byte(nil), value...)}

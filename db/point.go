@@ -1,6 +1,7 @@
 package db
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -26,30 +27,36 @@ type saved struct {
 // before has ended. Unless the head is inside a client's batch, it becomes a sync point.
 //
 // First the session elements and the lanes of the state hash are written at the version of the
-// head, then everything is synced, and only then the record that names the point is written. That
-// record is not synced itself. After a crash it is there or not; if it is, all that it stands for
-// is too, because that was on the disk before it was written. If it is not, the restart begins at
-// the point before. Versions above the point that the crash left behind are harmless: they are
-// what the same entries will write again, and nothing reads above what is applied.
+// head, then everything is synced, the references too, and only then the record that names the
+// point is written. That record is not synced itself. After a crash it is there or not; if it is,
+// all that it stands for is too, because that was on the disk before it was written. If it is not,
+// the restart begins at the point before. Versions above the point that the crash left behind are
+// harmless: they are what the same entries will write again, and nothing reads above what is
+// applied.
 func (p *projector) save() error {
 	if err := p.awaitSaved(); err != nil {
 		return err
 	}
 	var point *store.Point
 	var named []store.Record
+	awaitReferences := func() error { return nil }
 	if p.quiet {
-		at, err := p.beginPoint()
+		records, wait, err := p.l.store.SaveReferences(&p.referenceHash, p.head)
 		if err != nil {
 			return err
 		}
-		point = &at
+		at, err := p.beginPoint(records)
+		if err != nil {
+			return err
+		}
+		point, awaitReferences = &at, wait
 		name := store.RecordAt(store.KeyPoint, store.AppendPoint(nil, &at), p.head)
 		named = []store.Record{store.IndexedRecord(p.head), name}
 	}
 	saveAndSync, done := p.l.store.Balances.Save(p.head), make(chan saved, 1)
 	p.saving = done
 	p.savers.Go(func() {
-		err := saveAndSync()
+		err := cmp.Or(saveAndSync(), awaitReferences())
 		if err == nil {
 			err = p.l.store.Write(named)
 		}
@@ -58,20 +65,19 @@ func (p *projector) save() error {
 	return nil
 }
 
-// beginPoint writes what only a sync point has.
-func (p *projector) beginPoint() (store.Point, error) {
+// beginPoint writes what only a sync point has, given the records that account for its references.
+func (p *projector) beginPoint(records []store.Record) (store.Point, error) {
 	point, err := p.standing()
 	if err != nil {
 		return point, err
 	}
 	at := p.head
-	var records []store.Record
 	for _, key := range slices.Sorted(maps.Keys(p.unsynced)) {
 		records = append(records, store.RecordAt([]byte(key), p.sessions[key], at))
 	}
 	clear(p.unsynced)
 	p.begun, p.gas = p.head, 0
-	lanes := store.RecordAt(store.KeyLanes, p.hash.AppendBytes(nil), at)
+	lanes := store.RecordAt(store.KeyLanes, p.lanes().AppendBytes(nil), at)
 	return point, p.l.store.Write(append(records, lanes))
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/references"
 	"juno/db/internal/store"
 	"juno/db/state"
 )
@@ -19,25 +20,18 @@ func (p *projector) project(batches []*batch) error {
 	}
 	first := store.RecordAt(store.KeyReach, juno.AppendPos(nil, reach), last.last)
 	p.records = append(p.records[:0], first)
-	p.balances = p.balances[:0]
+	p.balances, p.references = p.balances[:0], p.references[:0]
 	p.spiller.BeginStretch()
 	for _, b := range batches {
-		for i := range b.writes {
-			w := &b.writes[i]
-			p.l.views.NoteProjecting(w.Key, b.indexes[i])
-			if store.IsBalance(w.Key) {
-				c := history.Change{Key: w.Key, Index: b.indexes[i], Value: w.After}
-				p.balances = append(p.balances, c)
-				continue
-			}
-			r, err := p.spiller.Record(p.l.store, w, b.indexes[i])
-			if err != nil {
-				return err
-			}
-			p.records = append(p.records, r)
+		if err := p.divide(b); err != nil {
+			return err
 		}
-		p.records = append(p.records, b.others...)
-		p.records = append(p.records, p.l.times.Add(b.first, b.times)...)
+	}
+	referenced := reach
+	if n := len(p.references); n > 0 && p.references[n-1].Index != reach.Index {
+		if referenced, err = p.l.options.Log.Pos(p.references[n-1].Index); err != nil {
+			return err
+		}
 	}
 	// Badger looks a place up for each record: what lies side by side is found in the processor's
 	// cache. How far the store reaches stays first, for what a crash leaves of the rest.
@@ -49,6 +43,9 @@ func (p *projector) project(batches []*batch) error {
 	go func() {
 		p.l.store.Balances.Add(p.balances)
 		err := p.l.store.Write(p.records)
+		if err == nil {
+			err = p.l.store.AddReferences(p.references, referenced)
+		}
 		if err == nil {
 			err = p.index(batches)
 		}
@@ -65,8 +62,35 @@ func (p *projector) project(batches []*batch) error {
 	}
 	clear(p.records)
 	clear(p.balances)
+	clear(p.references)
 	p.quiet, p.partial, p.headTime = last.quiet, last.partial, last.time
 	p.recycle(batches)
+	return nil
+}
+
+// divide adds what a batch did to the balances, the references and the other records.
+func (p *projector) divide(b *batch) error {
+	for i := range b.writes {
+		w := &b.writes[i]
+		p.l.views.NoteProjecting(w.Key, b.indexes[i])
+		if store.IsBalance(w.Key) {
+			c := history.Change{Key: w.Key, Index: b.indexes[i], Value: w.After}
+			p.balances = append(p.balances, c)
+			continue
+		}
+		if store.IsReference(w.Key) {
+			c := references.Record{Key: w.Key, Index: b.indexes[i], Value: w.After}
+			p.references = append(p.references, c)
+			continue
+		}
+		r, err := p.spiller.Record(p.l.store, w, b.indexes[i])
+		if err != nil {
+			return err
+		}
+		p.records = append(p.records, r)
+	}
+	p.records = append(p.records, b.others...)
+	p.records = append(p.records, p.l.times.Add(b.first, b.times)...)
 	return nil
 }
 
@@ -84,9 +108,12 @@ func (p *projector) advance(head juno.Index) {
 func (p *projector) fold(b *batch) {
 	from := 0
 	for i := range b.writes {
-		if w := &b.writes[i]; w.Before == nil && isReference(w.Key) { // it will hardly change
+		if w := &b.writes[i]; store.IsReference(w.Key) { // it will hardly change again
 			p.changes.Fold(&state.Effects{Writes: b.writes[from:i]})
-			p.hash.Add(w.Key, w.After)
+			if w.Before != nil {
+				p.referenceHash.Remove(w.Key, w.Before)
+			}
+			p.referenceHash.Add(w.Key, w.After)
 			from = i + 1
 		}
 	}

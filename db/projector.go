@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/references"
 	"juno/db/internal/store"
 	"juno/db/state"
 )
@@ -70,21 +71,23 @@ type projector struct {
 	ended   error // why the goroutine ended
 
 	// Owned by the goroutine.
-	hash     state.SetHash
-	changes  state.Changes     // not in hash yet
-	gas      uint64            // used since the newest sync point
-	sessions map[string][]byte // session elements as they are in hash and changes
-	unsynced map[string]bool   // those that changed since the newest sync point
-	point    store.Point       // newest sync point
-	begun    juno.Index        // of the newest sync point that is made or being made
-	saving   chan saved        // nil unless save has a goroutine running
-	quiet    bool              // the head is not inside a client's batch
-	partial  bool              // the head is inside an atomic batch
-	headTime juno.Millis
-	records  []store.Record
-	balances []history.Change
-	spiller  store.Spiller
-	waiting  []request
+	hash          state.SetHash // of the elements that are no references
+	referenceHash state.SetHash
+	changes       state.Changes     // not in hash yet
+	gas           uint64            // used since the newest sync point
+	sessions      map[string][]byte // session elements as they are in hash and changes
+	unsynced      map[string]bool   // those that changed since the newest sync point
+	point         store.Point       // newest sync point
+	begun         juno.Index        // of the newest sync point that is made or being made
+	saving        chan saved        // nil unless save has a goroutine running
+	quiet         bool              // the head is not inside a client's batch
+	partial       bool              // the head is inside an atomic batch
+	headTime      juno.Millis
+	records       []store.Record
+	balances      []history.Change
+	references    []references.Record
+	spiller       store.Spiller
+	waiting       []request
 	// unindexed are the blocks whose indexes are still to be written, ascending.
 	unindexed []uint64
 	moves     moves // of the block that is not complete
@@ -346,6 +349,11 @@ func (p *projector) standing() (store.Point, error) {
 	if err != nil {
 		return store.Point{}, err
 	}
+	return store.Point{Pos: pos, Time: p.headTime, StateHash: p.lanes().Hash()}, nil
+}
+
+// lanes returns the set hash of the whole state now.
+func (p *projector) lanes() *state.SetHash {
 	p.changes.Flush(&p.hash)
-	return store.Point{Pos: pos, Time: p.headTime, StateHash: p.hash.Hash()}, nil
+	return store.Union(&p.hash, &p.referenceHash)
 }

@@ -6,33 +6,36 @@ import (
 	"slices"
 
 	"juno"
+	"juno/db/internal/references"
 	"juno/db/internal/store"
 	"juno/db/state"
 )
 
-// The parts of a scrub, in order. A cursor is the part (1), what that part keeps, and a checksum: a
+// The parts of a scrub. A cursor is the part (1), what that part keeps, and a checksum: a
 // damaged cursor must not make a sound store look damaged.
 const (
-	scrubTables   = 1 + iota // numbers of the last table read and the last to read (8 each)
-	scrubElements            // sync point, next key and hash so far (length, bytes each)
-	scrubColumns             // the next entry (8)
+	scrubTables     = 1 + iota // numbers of the last table read and the last to read (8 each)
+	scrubElements              // sync point, next key and hash so far (length, bytes each)
+	scrubColumns               // the next entry (8)
+	scrubReferences            // the fields of a references.Place (8 each); it follows scrubTables
 
 	scrubTag = "juno1/scrub"
 )
 
 // ScrubBytes estimates how many bytes a whole scrub reports to its pace function.
 func (l *Ledger) ScrubBytes() int64 {
-	bytes := l.store.TableBytes() + l.store.ElementBytes()
+	bytes, _ := l.store.StoredReferences()
+	bytes += l.store.TableBytes() + l.store.ElementBytes()
 	if l.columns != nil {
 		bytes += l.columns.Bytes()
 	}
 	return bytes
 }
 
-// Scrub takes one step of a pass that rereads every table of the store and every column block from
-// the disk, and computes the state hash of a sync point again from its elements. A pass begins with
-// a nil cursor, and has ended when next is nil. A cursor stays valid across restarts; one that
-// cannot be used begins the pass, or its part, again.
+// Scrub takes one step of a pass that rereads every table of the store, its references and every
+// column block from the disk, and computes the state hash of a sync point again from its elements.
+// A pass begins with a nil cursor, and has ended when next is nil. A cursor stays valid across
+// restarts; one that cannot be used begins the pass, or its part, again.
 //
 // A step reads a few megabytes, beside everything else, and holds no table. It calls pace with what
 // it reads, and ends with its error. A damaged column block is rebuilt (Options.Rebuilding). Damage
@@ -51,6 +54,8 @@ func (l *Ledger) Scrub(
 	switch d.U8() {
 	case scrubTables:
 		next, err = l.scrubTable(d.U64(), d.U64(), pace)
+	case scrubReferences:
+		next, err = l.scrubReferences(d, pace)
 	case scrubElements:
 		next, err = l.scrubElements(d, pace)
 	case scrubColumns:
@@ -78,9 +83,27 @@ func columnsCursor(from juno.Index) []byte {
 func (l *Ledger) scrubTable(after, upto uint64, pace func(int64) error) ([]byte, error) {
 	read, err := l.store.ScrubTable(after, upto, pace)
 	if read == 0 {
-		return []byte{scrubElements}, err
+		_, last := l.store.StoredReferences()
+		return referencesCursor(&references.Place{Upto: last}), err
 	}
 	return tablesCursor(read, upto), err
+}
+
+func referencesCursor(p *references.Place) []byte {
+	b := juno.AppendU64(juno.AppendU64([]byte{scrubReferences}, uint64(p.Upto)), uint64(p.First))
+	return juno.AppendU64(juno.AppendU64(b, uint64(p.Last)), p.Partition)
+}
+
+func (l *Ledger) scrubReferences(d *juno.Decoder, pace func(int64) error) ([]byte, error) {
+	p := references.Place{
+		Upto: juno.Index(d.U64()), First: juno.Index(d.U64()), Last: juno.Index(d.U64()),
+		Partition: d.U64(),
+	}
+	read, err := l.store.ScrubReferences(&p)
+	if err != nil || read == 0 {
+		return []byte{scrubElements}, err
+	}
+	return referencesCursor(&p), pace(read)
 }
 
 func (l *Ledger) scrubElements(d *juno.Decoder, pace func(int64) error) ([]byte, error) {

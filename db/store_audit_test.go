@@ -15,6 +15,7 @@ import (
 
 	"juno"
 	"juno/db/internal/store"
+	"juno/db/state"
 	"juno/internal/journal"
 )
 
@@ -35,15 +36,16 @@ func newPayments() *payments {
 	p := &payments{writer: newBookWriter()}
 	p.text(`CreateCurrency USD 2`)
 	p.text(`Group { Open "bank" floor none; Open "shop" }`)
-	const pay = `Post ref %q debit "bank" 1 USD, credit "shop" 1 USD`
+	// The accounts give each table an element of the state.
+	const pay = `Group { Post ref %q debit "bank" 1 USD, credit "shop" 1 USD; Open "a%d" }`
 	p.first = p.log.LastIndex() + 1
 	for i := range paymentCount {
-		p.text(pay, paymentReference(i))
-		p.text(`Post debit "bank" 1 USD, credit "%s" 1 USD`, strings.Repeat("nobody", 20))
+		p.text(pay, paymentReference(i), i)
+		p.text(`Post debit "bank" 1 USD, credit "%s" 1 USD`, strings.Repeat("nobody", 40))
 	}
 	p.retried = p.log.LastIndex() + 1
 	for i := 0; i < paymentCount; i += 10 {
-		p.text(pay, paymentReference(i))
+		p.text(pay, paymentReference(i), i)
 	}
 	return p
 }
@@ -235,7 +237,7 @@ func TestElementsOfIncompleteStore(t *testing.T) {
 	mustApply(t, l, p.log.entries[:100]...)
 	point, err := l.Checkpoint(t.Context())
 	if err == nil {
-		err = l.store.DropPrefixes(referencePrefix)
+		err = l.store.DropPrefixes([]byte{byte(state.KindAccount)})
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -50,6 +50,7 @@ func (p *payments) runFaulty(t *testing.T, dir string) (err error) {
 	sysfault.Phase("flush")
 	if err = p.payUntil(t, l, store.LevelZeroTables); err == nil {
 		_, err = l.Checkpoint(t.Context()) // so that no sync point is being made meanwhile
+		l.store.AwaitReferences()
 	}
 	sysfault.Phase("compaction")
 	release()
@@ -167,6 +168,12 @@ func TestFaultMatrix(t *testing.T) {
 	for _, place := range []sysfault.Place{
 		{Phase: "start", Call: "mmap", File: "#.mem"},
 		{Phase: "flush", Call: "msync", File: "#.sst"},
+		{Phase: "start", Call: "open", File: "#-#.ref"},
+		{Phase: "flush", Call: "open", File: "#-#.ref.tmp"},
+		{Phase: "flush", Call: "write", File: "#-#.ref.tmp"},
+		{Phase: "flush", Call: "fsync", File: "#-#.ref.tmp"},
+		{Phase: "flush", Call: "rename", File: "#-#.ref.tmp"},
+		{Phase: "flush", Call: "unlink", File: "#-#.ref"},
 		{Phase: "compaction", Call: "open", File: "#.sst"},
 		{Phase: "compaction", Call: "truncate", File: "#.sst"},
 		{Phase: "compaction", Call: "mmap", File: "#.sst"},

@@ -79,6 +79,7 @@ func TestFilesOfOtherStores(t *testing.T) {
 	groups := [][]string{
 		{"000002.sst"},
 		{"*.mem"},
+		{referenceFiles},
 		{"*.vlog", store.AuditName},
 		{store.ManifestName},
 		{store.FingerprintsName},

@@ -67,7 +67,7 @@ func (l *Ledger) migrationProgress() juno.Progress {
 			return
 		}
 		shown = time.Now()
-		l.warn(fmt.Sprintf("migrating %s to the format of this release: %d of %d balances",
+		l.warn(fmt.Sprintf("migrating %s to the format of this release: %d of %d records",
 			what, done, total))
 	}
 }

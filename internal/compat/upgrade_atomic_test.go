@@ -42,7 +42,7 @@ func TestUpgradeDirectoryToAtomicRules(t *testing.T) {
 		}
 		if *withReleases && r == "eb8a9c4" {
 			pay := append([]string{"shell", "-c", "transfer(alice->bob, 1 USD)"}, at...)
-			r.program(t).refuses(t, "has version 5, this program knows", pay...)
+			r.program(t).refuses(t, "this program knows 1 to 4", pay...)
 			check(t, os.RemoveAll(filepath.Join(dir, "state")))
 			r.program(t).refuses(t, "this program knows", pay...)
 			if got := fmt.Sprint(now.shell(t, at, old)); got != before {

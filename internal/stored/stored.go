@@ -7,6 +7,9 @@ package stored
 
 import (
 	"errors"
+	"io"
+	"io/fs"
+	"syscall"
 
 	"juno/vfs"
 )
@@ -21,4 +24,10 @@ func ReadAt(f vfs.File, p []byte, offset int64) (int, error) {
 		}
 	}
 	return f.ReadAt(p, offset)
+}
+
+// ShowsDamage reports whether the error of a read is about the file, and not about the process.
+func ShowsDamage(err error) bool {
+	return errors.Is(err, io.EOF) || errors.Is(err, fs.ErrNotExist) ||
+		errors.Is(err, syscall.EIO) || errors.Is(err, syscall.EBADMSG)
 }

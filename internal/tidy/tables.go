@@ -99,8 +99,9 @@ var arrows = map[string]string{
 	"internal/cpuid":          "",
 	"internal/sha":            "internal/cpuid",
 
-	"db/internal/books":   ". internal/imports internal/journal",
-	"db/internal/history": ".",
+	"db/internal/books":      ". internal/imports internal/journal",
+	"db/internal/history":    ".",
+	"db/internal/references": ". internal/stored vfs",
 	"db/internal/columns": ". internal/budget internal/effects internal/journal internal/stored " +
 		"vfs",
 	"db/internal/vector": ". db/internal/columns internal/budget internal/journal " +
@@ -122,9 +123,10 @@ var arrows = map[string]string{
 	"db": ". db/audit db/internal/columns db/internal/compare db/internal/history " +
 		"db/internal/store db/internal/views db/sql db/state internal/budget internal/effects " +
 		"internal/journal internal/optional internal/query internal/scope verify vfs " +
-		"db/internal/decoded",
+		"db/internal/decoded db/internal/references",
 	"db/internal/store": ". db/hopper db/internal/history db/state internal/budget " +
-		"internal/inodes internal/journal internal/owner internal/stored vfs",
+		"db/internal/references internal/inodes internal/journal internal/owner " +
+		"internal/stored vfs",
 	"db/internal/views": ". db/hopper db/internal/books db/internal/columns db/internal/store " +
 		"db/sql db/state internal/budget internal/cost internal/effects internal/journal " +
 		"internal/imports internal/query internal/replay internal/scope internal/syntax " +

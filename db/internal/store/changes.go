@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/references"
 )
 
 // indirectSpaces are the first bytes of keys that are read only through other records, or through
@@ -32,10 +33,22 @@ type Changes struct {
 	later  spills     // those after the current record, which come before its own
 	record Change     // the current one; its value is nil once it is returned
 	newer  juno.Index // version of the record before
+
+	// references are returned when the iterator has passed the keys before theirs; nil after that.
+	references *references.Cursor
 }
 
 // NewChanges returns the changes of the keys with a prefix. They must be closed.
 func (s *Store) NewChanges(prefix []byte) *Changes {
+	c := s.newRecordChanges(prefix)
+	if s.references != nil && (len(prefix) == 0 || IsReference(prefix)) {
+		c.references = s.references.Changes(prefix)
+	}
+	return c
+}
+
+// newRecordChanges returns those that are in badger.
+func (s *Store) newRecordChanges(prefix []byte) *Changes {
 	c := &Changes{s: s}
 	c.later.s = s
 	all := badger.IteratorOptions{AllVersions: true, Prefix: prefix}
@@ -51,6 +64,9 @@ func (c *Changes) Close() {
 	if c.it != nil {
 		c.it.Close()
 	}
+	if c.references != nil {
+		c.references.Close()
+	}
 }
 
 // Next goes to the next change, and reports whether there is one.
@@ -58,6 +74,9 @@ func (c *Changes) Next() bool {
 	for c.record.Value == nil {
 		if c.Err == nil {
 			c.Err = c.it.err
+		}
+		if c.Err == nil && c.references != nil && c.nextReference() {
+			return true
 		}
 		if c.Err != nil || !c.it.Valid() {
 			c.Key = nil
@@ -76,6 +95,21 @@ func (c *Changes) Next() bool {
 	}
 	c.later.close()
 	c.Change, c.record = c.record, Change{}
+	return true
+}
+
+// nextReference goes to the next change of a reference, if it is their turn and there is one.
+func (c *Changes) nextReference() bool {
+	if c.it.Valid() && c.it.Item().Key()[0] < referencePrefix[0] {
+		return false
+	}
+	r, err := c.references.Next()
+	if c.Err = c.s.referenceError(err); c.Err != nil || r == nil {
+		c.references.Close()
+		c.references = nil
+		return false
+	}
+	c.Key, c.Change = bytes.Clone(r.Key), Change{r.Index, bytes.Clone(r.Value)}
 	return true
 }
 

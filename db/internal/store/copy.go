@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"juno/db/internal/references"
 	"juno/vfs"
 )
 
@@ -24,8 +25,24 @@ const (
 // so, and copying takes less than that unless the state is very large.
 const copiesMax = 5
 
-// Copy copies the tables of a store that may be open elsewhere to a new directory.
+// Copy copies the tables and the references of a store that may be open elsewhere to a new
+// directory.
 func Copy(from, to string) error {
+	if err := copyListedTables(from, to); err != nil {
+		return err
+	}
+	return copyReferences(from, to)
+}
+
+// copyReferences comes last, so that the files reach to every sync point that was copied.
+func copyReferences(from, to string) error {
+	if err := references.Copy(from, to); err != nil {
+		return fmt.Errorf("db: copy %s: %w", from, errors.Join(err, os.RemoveAll(to)))
+	}
+	return nil
+}
+
+func copyListedTables(from, to string) error {
 	var err error
 	for range copiesMax {
 		if err = os.Mkdir(to, 0o700); err != nil {
@@ -132,7 +149,7 @@ func CopyViews(dir, scratch string) ([]string, error) {
 // copyWithMemTables reports false if the list of tables changed meanwhile. Otherwise the copy is
 // what a killed process would have left.
 func copyWithMemTables(from, to string) (bool, error) {
-	if err := Copy(from, to); err != nil {
+	if err := copyListedTables(from, to); err != nil {
 		return false, err
 	}
 	paths, err := filesOf(vfs.OS{}, from, MemTableSuffix)
@@ -149,5 +166,8 @@ func copyWithMemTables(from, to string) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return sameList(from, list)
+	if same, err := sameList(from, list); !same || err != nil {
+		return false, err
+	}
+	return true, copyReferences(from, to)
 }

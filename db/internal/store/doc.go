@@ -7,6 +7,7 @@
 // version is ever removed, so the state at index i is what the store shows at version i+1. Before
 // the first entry that is version 1, because badger cannot read version 0 back. Balances change
 // with every transfer, and are the exception: package history packs their changes into pages.
+// References are another: package references keeps them in files beside badger's.
 //
 // A [Record] is one version of a key, as it is written, and a [Change] as it is read. An [Overlay]
 // puts the records of uncommitted entries on top of a store, in memory.
@@ -25,6 +26,7 @@
 //	C index          the last entry of an atomic batch; the value is the index of its head
 //	D n(8)           for each of those entries its offset (1), its first date, and the last less
 //	                 the first (uvarints)
+//	F                how far the files of references reach, at sync points (references.go)
 //	G key 0 h(8) n(8) offsets (1 each) of the entries with a tag whose value has the hash h; the
 //	                 labels of transfers have the empty key; that of a Tag follows the byte 1
 //	H key index      a change of an element that is overwritten often (spill.go)
@@ -42,7 +44,7 @@
 //	T n(8)           times of the entries 256n to 256n+255: the first (uvarint), and of each other
 //	                 one the milliseconds since the one before (uvarint)
 //	V version key n  a part of a long value (chunk.go)
-//	~ version key n  the same with the version inverted, in a store of version 5
+//	~ version key n  the same with the version inverted, in stores from version 5 on
 //
 // A, D and G are written with the last entry of their block, and only if it has such entries. The
 // elements of references are the index by reference, and commit times that of all other dates.

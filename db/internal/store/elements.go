@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/references"
 	"juno/db/state"
 )
 
@@ -21,6 +22,9 @@ func (s *Store) Element(key []byte, at juno.Index) (value []byte, changed juno.I
 	if IsBalance(key) {
 		c, err := s.Balances.Latest(key, at)
 		return c.Value, c.Index, err
+	}
+	if IsReference(key) {
+		return s.reference(key, at)
 	}
 	value, found, err := s.Get(key, Version(at))
 	if err != nil || value == nil {
@@ -46,8 +50,9 @@ type Walk struct {
 	it    *iterator
 	later spills
 	// At most one of these is set, in the place of it.
-	merge    *mergeWalk // where the store has an overlay
-	balances *balanceCursor
+	merge      *mergeWalk // where the store has an overlay
+	balances   *balanceCursor
+	references *references.Cursor
 	// refused is why there is no iterator.
 	refused error
 
@@ -65,6 +70,9 @@ func (s *Store) NewWalk(prefix []byte, at juno.Index) *Walk {
 	}
 	if IsBalance(prefix) {
 		return &Walk{s: s, at: at, balances: &balanceCursor{prefix: bytes.Clone(prefix)}}
+	}
+	if IsReference(prefix) {
+		return &Walk{s: s, at: at, references: s.references.State(prefix, at)}
 	}
 	return s.NewRecordWalk(prefix, at)
 }
@@ -93,6 +101,9 @@ func (w *Walk) Close() {
 	if w.it != nil {
 		w.it.Close()
 	}
+	if w.references != nil {
+		w.references.Close()
+	}
 }
 
 // Seek goes to the first key at or after key, and reports whether there is one.
@@ -103,6 +114,10 @@ func (w *Walk) Seek(key []byte) (bool, error) {
 	if b := w.balances; b != nil {
 		b.Cursor = w.s.Balances.State(b.prefix, key, w.at)
 		return w.nextBalance()
+	}
+	if w.references != nil {
+		w.references.Seek(key)
+		return w.nextReference()
 	}
 	if w.refused != nil {
 		return false, w.refused
@@ -118,6 +133,9 @@ func (w *Walk) Next() (bool, error) {
 	}
 	if w.balances != nil {
 		return w.nextBalance()
+	}
+	if w.references != nil {
+		return w.nextReference()
 	}
 	if w.Key == nil {
 		return w.Seek(nil)

@@ -3,7 +3,6 @@ package store
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"hash/crc32"
@@ -282,6 +281,16 @@ func (s *Store) writeFingerprints() (err error) {
 // unknownNamed is how many files without a fingerprint an error names.
 const unknownNamed = 8
 
+// nameUnknown adds to damage that is found while opening the files that may have caused it.
+func (s *Store) nameUnknown(err error) error {
+	unknown := s.recorder.unknown
+	if !errors.Is(err, ErrDamaged) || len(unknown) == 0 {
+		return err
+	}
+	return fmt.Errorf("%w; files without a matching fingerprint: %d, among them %s", err,
+		len(unknown), strings.Join(unknown[max(len(unknown)-unknownNamed, 0):], ", "))
+}
+
 // checkState returns an error if a store that is in doubt does not give the hash of its sync point.
 // Otherwise its files are recorded from now on.
 func (s *Store) checkState(point *Point) error {
@@ -289,14 +298,8 @@ func (s *Store) checkState(point *Point) error {
 	if len(r.unknown) == 0 && !s.Unaudited() {
 		return nil
 	}
-	err := s.CheckHash(context.Background(), point)
-	if errors.Is(err, ErrDamaged) && len(r.unknown) > 0 {
-		newest := r.unknown[max(len(r.unknown)-unknownNamed, 0):]
-		return fmt.Errorf("%w; files without a matching fingerprint: %d, among them %s", err,
-			len(r.unknown), strings.Join(newest, ", "))
-	}
-	if err != nil {
-		return err
+	if err := s.checkTableHash(point); err != nil {
+		return s.nameUnknown(err)
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -63,8 +63,9 @@ func (h *BalanceHistory) Next() (c Change, ok bool, err error) {
 	return c, true, nil
 }
 
-// Versions appends the wanted versions in [from, to) of an element that is no balance, newest
-// first. wanted becomes true at most once: what comes after the wanted ones is not read.
+// Versions appends the wanted versions in [from, to) of an element that is neither a balance nor a
+// reference, newest first. wanted becomes true at most once: what comes after the wanted ones is
+// not read.
 func (s *Store) Versions(
 	all []Change, key []byte, from, to juno.Index, wanted func(Change) bool,
 ) ([]Change, error) {
@@ -73,6 +74,9 @@ func (s *Store) Versions(
 	}
 	if s.overlay != nil {
 		return s.overlay.versions(all, key, from, to, wanted)
+	}
+	if IsReference(key) {
+		panic(fmt.Sprintf("store: Versions of the reference %.80q", key))
 	}
 	it, err := s.iterateKey(key, Version(to-1))
 	if err != nil {

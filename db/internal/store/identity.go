@@ -14,6 +14,9 @@ const (
 	// IdentityVersionFenced is version 4 that may have chunks under ~, or rules that earlier
 	// releases do not know. See Store.chunkMark and Ledger.fence.
 	IdentityVersionFenced = 5
+	// IdentityVersionReferences is version 5 with references, which are in files of their own. A
+	// program that looked for them in badger would take each for unused.
+	IdentityVersionReferences = 6
 )
 
 // Identity says what ledger a store is of. Bytes: version (1), cluster (32), base position (40).
@@ -36,9 +39,9 @@ func (s *Store) Identity() (*Identity, error) {
 	}
 	d := juno.NewDecoder(value)
 	id := &Identity{Version: d.U8()}
-	if id.Version > IdentityVersionFenced {
+	if id.Version > IdentityVersionReferences {
 		return nil, fmt.Errorf("%w: %s has version %d, this program knows %d to %d", ErrVersion,
-			s.dir, id.Version, identityVersionFirst, IdentityVersionFenced)
+			s.dir, id.Version, identityVersionFirst, IdentityVersionReferences)
 	}
 	id.Cluster, id.Base = d.Hash(), d.Pos()
 	if id.Version < identityVersionFirst {
@@ -58,8 +61,13 @@ func (s *Store) upgrade(held *Identity) error { return s.Raise(held, IdentityVer
 
 // Raise makes a newer version of the identity durable, so that older programs refuse the store.
 func (s *Store) Raise(held *Identity, version byte) error {
+	s.raising.Lock()
+	defer s.raising.Unlock()
 	if held.Version >= version {
 		return nil
+	}
+	if now, err := s.Identity(); err != nil || now != nil && now.Version >= version {
+		return err // by another goroutine, perhaps further
 	}
 	held.Version = version
 	if err := s.Write([]Record{{KeyIdentity, AppendIdentity(nil, held), 1}}); err != nil {

@@ -26,6 +26,8 @@ const (
 	SpaceTime     = 'T' // T | index / timeBlock (8): times of entries
 	spaceChunk    = 'V' // V | version (8) | key | number (4): a part of a long value
 
+	SpaceReferences = 'F' // F: how far the files of references reach, at sync points
+
 	spaceElements    = 'a' // first byte of the first element
 	spaceElementsEnd = 'z' // after the first byte of the last one
 
@@ -34,11 +36,12 @@ const (
 
 // The keys of the spaces that have only one.
 var (
-	KeyIndexed  = []byte{SpaceIndexed}
-	KeyLanes    = []byte{SpaceLanes}
-	KeyIdentity = []byte{SpaceIdentity}
-	KeyReach    = []byte{SpaceReach}
-	KeyPoint    = []byte{SpacePoint}
+	KeyIndexed    = []byte{SpaceIndexed}
+	KeyReferences = []byte{SpaceReferences}
+	KeyLanes      = []byte{SpaceLanes}
+	KeyIdentity   = []byte{SpaceIdentity}
+	KeyReach      = []byte{SpaceReach}
+	KeyPoint      = []byte{SpacePoint}
 )
 
 // Badger cannot read version 0 back, and the state before the first entry needs a version too:

@@ -11,7 +11,7 @@ import (
 // Badger builds each table in a buffer of twice the size of a table on the disk, enlarges that
 // buffer for a memtable that does not fit, keeps eight buffers and uses up to 26. The small
 // memtable fits the buffer, so that compactions take the same memory in a young and in an old
-// store. The large one has references rewritten about half as often.
+// store. The large one has tags rewritten about half as often.
 const (
 	SmallMemTableBytes = 3 << 20
 	LargeMemTableBytes = 16 << 20

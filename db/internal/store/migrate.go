@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/references"
 	"juno/db/state"
 )
 
@@ -34,26 +35,30 @@ func AppendBucketKey(b, balanceKey []byte, bucket uint64) []byte {
 	return binary.BigEndian.AppendUint32(b, uint32(bucket))
 }
 
-// BalanceOptions say how the history of balances is kept.
-type BalanceOptions struct {
-	Layout history.Layout
+// PartOptions say how balances and references are kept.
+type PartOptions struct {
+	Balances   history.Layout
+	References references.Layout
 	// PointEvery returns the entries between two sync points of a store with that many balances.
 	PointEvery func(balances int) int
-	// Migrating, if not nil, is called often while balances are converted.
+	// Pos returns the position of an entry; a zero one if the log ends before it.
+	Pos func(juno.Index) (juno.Pos, error)
+	// Migrating, if not nil, is called often while balances or references are converted.
 	Migrating juno.Progress
 	// Stopped ends the waiting of a write for a compaction.
 	Stopped <-chan struct{}
 }
 
-// OpenBalances opens the history of balances at a sync point. Those of an older store are converted
-// first, without the log. The old records are removed after the new ones are durable and have the
-// state hash of the sync point, so a crash at any time loses nothing: the next call begins again,
-// or goes on removing.
-func (s *Store) OpenBalances(o *BalanceOptions, held *Identity, point *Point) error {
+// OpenParts opens the balances and the references at a sync point. Those of an older store are
+// converted first, without the log. The old records are removed after the new ones are durable and
+// have the state hash of the sync point, so a crash at any time loses nothing: the next call begins
+// again, or goes on removing.
+func (s *Store) OpenParts(o *PartOptions, held *Identity, point *Point) (err error) {
+	defer func() { err = s.nameUnknown(err) }()
 	base, at := held.Base.Index, point.Pos.Index
 	p := &pages{s: s, stopped: o.Stopped}
 	converted, err := history.Exists(p, base)
-	old := [][]byte{{byte(state.KindBalance)}, {SpaceBucket}}
+	old := [][]byte{{byte(state.KindBalance)}, {SpaceBucket}, referencePrefix}
 	migrating := !converted || slices.ContainsFunc(old, s.Holds)
 	if err == nil && migrating {
 		err = s.Check() // badger would skip what is damaged
@@ -62,10 +67,16 @@ func (s *Store) OpenBalances(o *BalanceOptions, held *Identity, point *Point) er
 		err = s.convertBalances(o, held, at)
 	}
 	if err == nil {
-		s.Balances, err = history.Open(p, o.Layout, base, at)
+		s.Balances, err = history.Open(p, o.Balances, base, at)
 	}
 	if err == nil {
 		err = s.upgrade(held)
+	}
+	if err == nil && migrating {
+		err = s.convertReferences(o, held, point.Pos)
+	}
+	if err == nil {
+		err = s.openReferences(o, held, at)
 	}
 	if err != nil || !migrating {
 		return err
@@ -74,9 +85,65 @@ func (s *Store) OpenBalances(o *BalanceOptions, held *Identity, point *Point) er
 		return err
 	}
 	if err := s.DropPrefixes(old...); err != nil {
-		return fmt.Errorf("db: remove the converted balances of %s: %w", s.dir, err)
+		return fmt.Errorf("db: remove the converted records of %s: %w", s.dir, err)
 	}
 	return s.Sync()
+}
+
+// convertReferences writes the references that a store before version 6 has under their own keys to
+// a file, unless that was done. What a crash has left above the sync point is executed again.
+func (s *Store) convertReferences(o *PartOptions, held *Identity, point juno.Pos) error {
+	mark, _, err := s.ReferencesAt(point.Index)
+	if err != nil || mark.Index != 0 {
+		return err
+	}
+	done, total := 0, 0
+	if o.Migrating != nil {
+		err = s.eachOldReference(point.Index, func([]byte, Change) error { total++; return nil })
+	}
+	w := s.NewReferenceWriter(o.References, held.Base.Index, point)
+	defer w.Close()
+	if err == nil {
+		err = s.eachOldReference(point.Index, func(key []byte, c Change) error {
+			if done < total {
+				o.Migrating(done, total)
+			}
+			done++
+			return w.Add(key, c)
+		})
+	}
+	if err != nil {
+		return err
+	}
+	records, err := w.Finish()
+	if err != nil || records == nil {
+		return err
+	}
+	if err := s.Raise(held, IdentityVersionReferences); err != nil {
+		return err
+	}
+	if err := s.Write(records); err != nil {
+		return err
+	}
+	if total > 0 {
+		o.Migrating(total, total)
+	}
+	return s.Sync()
+}
+
+// eachOldReference visits the changes of references in badger up to an entry, in their order there.
+func (s *Store) eachOldReference(at juno.Index, visit func(key []byte, c Change) error) error {
+	all := s.newRecordChanges(referencePrefix)
+	defer all.Close()
+	for all.Next() && all.Err == nil {
+		if all.Index > at {
+			continue
+		}
+		if err := visit(all.Key, all.Change); err != nil {
+			return err
+		}
+	}
+	return all.Err
 }
 
 // Holds reports whether there may be a record with a prefix: also where a block is damaged.
@@ -87,13 +154,14 @@ func (s *Store) Holds(prefix []byte) bool {
 	return found || err != nil
 }
 
-func (s *Store) convertBalances(o *BalanceOptions, held *Identity, at juno.Index) error {
+func (s *Store) convertBalances(o *PartOptions, held *Identity, at juno.Index) error {
 	total := 0
 	err := s.eachOldBalance(at, func([]byte, []Change) error { total++; return nil })
 	if err != nil {
 		return err
 	}
-	b := history.NewBuilder(&pages{s: s}, o.Layout, held.Base.Index, at, o.PointEvery(total), total)
+	every := o.PointEvery(total)
+	b := history.NewBuilder(&pages{s: s}, o.Balances, held.Base.Index, at, every, total)
 	done := 0
 	err = s.eachOldBalance(at, func(key []byte, own []Change) error {
 		if o.Migrating != nil {

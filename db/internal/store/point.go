@@ -64,6 +64,11 @@ func (s *Store) LanesAt(p *Point) (*state.SetHash, error) {
 // Elements yields the elements at a sync point. If they do not give its state hash, the last thing
 // yielded is ErrDamaged, and the store fails.
 func (s *Store) Elements(at juno.Index) iter.Seq2[state.Element, error] {
+	return s.elements(at, nil)
+}
+
+// elements leaves out the references if it is given their set hash.
+func (s *Store) elements(at juno.Index, referenced *state.SetHash) iter.Seq2[state.Element, error] {
 	return func(yield func(state.Element, error) bool) {
 		point, found, err := s.PointAt(at, true)
 		if err == nil && !found {
@@ -72,6 +77,10 @@ func (s *Store) Elements(at juno.Index) iter.Seq2[state.Element, error] {
 		var hash state.SetHash
 		n, more := 0, true
 		for kind := byte(spaceElements); kind < spaceElementsEnd && more && err == nil; kind++ {
+			if referenced != nil && IsReference([]byte{kind}) {
+				hash = *Union(&hash, referenced)
+				continue
+			}
 			err = s.Scan([]byte{kind}, at, func(key, value []byte, _ juno.Index) bool {
 				n++
 				hash.Add(key, value)
@@ -91,8 +100,22 @@ func (s *Store) Elements(at juno.Index) iter.Seq2[state.Element, error] {
 
 // CheckHash computes the state hash of a sync point again from its elements.
 func (s *Store) CheckHash(ctx context.Context, point *Point) error {
+	return drain(ctx, s.Elements(point.Pos.Index))
+}
+
+// checkTableHash is CheckHash for the elements in badger's tables. Its time does not grow with the
+// references, whose files were identified when they were opened.
+func (s *Store) checkTableHash(point *Point) error {
+	_, referenced, err := s.ReferencesAt(point.Pos.Index)
+	if err != nil {
+		return err
+	}
+	return drain(context.Background(), s.elements(point.Pos.Index, referenced))
+}
+
+func drain(ctx context.Context, elements iter.Seq2[state.Element, error]) error {
 	n := 0
-	for _, err := range s.Elements(point.Pos.Index) {
+	for _, err := range elements {
 		if err != nil {
 			return err
 		}

@@ -28,6 +28,10 @@ func (s *Store) ExpireRoom() { s.plenty.Store(new(time.Time)) }
 // AwaitBackground waits for the end of the verification in the background.
 func (s *Store) AwaitBackground() { s.verifier.background.Wait() }
 
+// AwaitReferences waits until no file of references is being written. No entry may be projected
+// meanwhile.
+func (s *Store) AwaitReferences() { s.references.AwaitIdle() }
+
 // MemTableBytes returns the size of a table in memory.
 func (s *Store) MemTableBytes() int64 { return s.memTable }
 

@@ -91,4 +91,7 @@ func catch(read func()) (panicked error) {
 }
 
 // LastWritten returns the newest entry of which the store has any record.
-func (s *Store) LastWritten() juno.Index { return IndexOf(max(s.badger.MaxVersion(), 1)) }
+func (s *Store) LastWritten() juno.Index {
+	_, referenced := s.StoredReferences()
+	return max(IndexOf(max(s.badger.MaxVersion(), 1)), referenced)
+}

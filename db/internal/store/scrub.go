@@ -2,14 +2,12 @@ package store
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
-	"io"
-	"io/fs"
 	"path/filepath"
 	"slices"
-	"syscall"
 
+	"juno"
+	"juno/db/internal/references"
 	"juno/db/state"
 	"juno/internal/stored"
 	"juno/vfs"
@@ -34,7 +32,18 @@ func (s *Store) ElementBytes() (sum int64) {
 			sum += t.size
 		}
 	}
-	return sum + balanceBytes*int64(s.Balances.Keys())
+	referenceBytes, _ := s.StoredReferences()
+	return sum + balanceBytes*int64(s.Balances.Keys()) + referenceBytes
+}
+
+// StoredReferences returns the size of the files of references, and the last entry that they cover.
+func (s *Store) StoredReferences() (bytes int64, last juno.Index) { return s.references.Stored() }
+
+// ScrubReferences rereads the next part of those files from the disk, and returns its bytes; 0 at
+// the end. Damage fails the store.
+func (s *Store) ScrubReferences(p *references.Place) (int64, error) {
+	read, err := s.references.Scrub(p)
+	return read, s.referenceError(err)
 }
 
 // ScrubManifest rereads the manifest from the disk, and returns the number of the newest table.
@@ -50,7 +59,7 @@ func (s *Store) ScrubManifest() (newest uint64, err error) {
 	}
 	defer f.Close()
 	found := make([]byte, len(known))
-	if _, err := stored.ReadAt(f, found, 0); err != nil && !showsDamage(err) {
+	if _, err := stored.ReadAt(f, found, 0); err != nil && !stored.ShowsDamage(err) {
 		return 0, err
 	}
 	if err := s.followTables(); err != nil {
@@ -70,12 +79,6 @@ func (l *tableList) manifest() manifest {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.known
-}
-
-// showsDamage reports whether the error of a read is about the file, and not about the process.
-func showsDamage(err error) bool {
-	return errors.Is(err, io.EOF) || errors.Is(err, fs.ErrNotExist) ||
-		errors.Is(err, syscall.EIO) || errors.Is(err, syscall.EBADMSG)
 }
 
 // ScrubTable rereads from the disk the first table whose number is in (after, upto], and returns
@@ -116,7 +119,7 @@ func (r *tableReader) read(offset, length int64) ([]byte, error) {
 			return nil, r.stopped
 		}
 		if err := r.fill(); err != nil {
-			if !showsDamage(err) {
+			if !stored.ShowsDamage(err) {
 				r.stopped = err
 			}
 			return nil, fmt.Errorf("%w: %w", errTableRead, err)

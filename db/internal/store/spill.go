@@ -40,7 +40,7 @@ const (
 func spillable(key []byte) bool {
 	switch state.KindOf(key) {
 	case state.KindAccount, state.KindGuard, state.KindModule, state.KindRow, journal.BooksKind,
-		journal.ReferenceKind, journal.PendingKind:
+		journal.PendingKind, journal.ReferenceKind: // the last in stores before version 6
 		return true
 	}
 	return false

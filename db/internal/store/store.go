@@ -15,6 +15,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/internal/history"
+	"juno/db/internal/references"
 	"juno/internal/budget"
 	"juno/vfs"
 )
@@ -23,7 +24,7 @@ import (
 const (
 	// memTables is how many full tables in memory may wait to be written.
 	memTables = 2
-	// References are spread over all keys, so each compaction rewrites a whole level. With more
+	// Tags are spread over all keys, so each compaction rewrites a whole level. With more
 	// tables at a time and fewer levels than badger's defaults, each is rewritten less often.
 	LevelZeroTables = 12
 	baseLevelTables = 8
@@ -58,6 +59,12 @@ type Store struct {
 	warning func(string)
 	// Balances are not among the elements that badger has under their own keys.
 	Balances *history.History
+	// references are not among them either.
+	references *references.Set
+	// referencesFenced says that the identity is known to have IdentityVersionReferences.
+	referencesFenced bool
+	// raising is held by Raise.
+	raising sync.Mutex
 	// writing is held by write and awaitCompaction.
 	writing sync.Mutex
 	// innerChunks counts the bytes that were cut into chunks under V, until chunksLast is set.
@@ -241,6 +248,9 @@ const (
 // alone, and its files are as a crash leaves them.
 func (s *Store) Close() error {
 	s.verifier.stop()
+	if s.references != nil {
+		s.references.Close()
+	}
 	if err := s.CheckPath(); err != nil {
 		return fmt.Errorf("db: close %s: %w", s.dir, err)
 	}

@@ -1,0 +1,183 @@
+package references
+
+import (
+	"bytes"
+	"cmp"
+	"hash/maphash"
+	"slices"
+	"sync"
+
+	"juno"
+)
+
+// buffer has the records that are in no run yet. It has no pointer for each, so it costs the
+// garbage collector nothing. Set.mu guards it.
+type buffer struct {
+	contents
+	older []uint32 // for each record the number of the one before it with its key, from 1; or 0
+	// slots is a hash table with linear probing, at most half full: the upper half of a key's hash,
+	// and the number of its newest record, from 1.
+	slots []uint64
+
+	sorting sync.Mutex
+	sorted  contents // the first records, with their starts in order
+}
+
+// contents are records as a file has them, and where each starts. A copy stays valid while the
+// buffer grows.
+type contents struct {
+	records []byte
+	starts  []uint32
+}
+
+func (c *contents) at(start uint32) (r Record) {
+	r.cut(c.records[start:])
+	return r
+}
+
+const slotsMin = 64
+
+var slotSeed = maphash.MakeSeed()
+
+// newBuffer returns a buffer with room for what the one before it had.
+func newBuffer(before *contents) *buffer {
+	n, size := len(before.starts)*9/8, len(before.records)*9/8
+	slots := slotsMin
+	for slots < 2*len(before.starts) {
+		slots *= 2
+	}
+	return &buffer{
+		contents: contents{make([]byte, 0, size), make([]uint32, 0, n)},
+		older:    make([]uint32, 0, n), slots: make([]uint64, slots),
+	}
+}
+
+func slotHash(key []byte) uint32 { return uint32(maphash.Bytes(slotSeed, key) >> 32) }
+
+// slot returns the slot of a key, or the free one that it would get.
+func (b *buffer) slot(key []byte, hash uint32) *uint64 {
+	for i := hash; ; i++ {
+		s := &b.slots[i&uint32(len(b.slots)-1)]
+		if *s == 0 || uint32(*s>>32) == hash && bytes.Equal(b.at(b.starts[uint32(*s)-1]).Key, key) {
+			return s
+		}
+	}
+}
+
+// add copies a record, which replaces one of the same key and entry.
+func (b *buffer) add(r *Record) {
+	if 2*len(b.starts) >= len(b.slots) {
+		b.grow()
+	}
+	hash, start := slotHash(r.Key), uint32(len(b.records))
+	s := b.slot(r.Key, hash)
+	b.records = appendRecord(b.records, r)
+	newest := uint32(*s)
+	if newest != 0 && b.at(b.starts[newest-1]).Index == r.Index {
+		b.starts[newest-1] = start
+		return
+	}
+	b.starts, b.older = append(b.starts, start), append(b.older, newest)
+	*s = uint64(hash)<<32 | uint64(len(b.starts))
+}
+
+func (b *buffer) grow() {
+	before := b.slots
+	b.slots = make([]uint64, 2*len(before))
+	mask := uint64(len(b.slots) - 1)
+	for _, s := range before {
+		i := s >> 32 & mask
+		for s != 0 && b.slots[i] != 0 {
+			i = (i + 1) & mask
+		}
+		b.slots[i] |= s
+	}
+}
+
+// latest returns the newest change of a key up to an entry; its value is nil if there is none.
+func (b *buffer) latest(key []byte, hash uint32, at juno.Index) Record {
+	for n := uint32(*b.slot(key, hash)); n != 0; n = b.older[n-1] {
+		if r := b.at(b.starts[n-1]); r.Index <= at {
+			return Record{key, bytes.Clone(r.Value), r.Index}
+		}
+	}
+	return Record{}
+}
+
+// inOrder returns at least the records of a copy of the contents, sorted. It sorts only those that
+// no earlier call has, and needs no other lock.
+func (b *buffer) inOrder(now contents) contents {
+	b.sorting.Lock()
+	defer b.sorting.Unlock()
+	old := b.sorted.starts
+	if len(old) >= len(now.starts) {
+		return b.sorted
+	}
+	all := make([]uint32, 0, len(now.starts))
+	for _, added := range now.sort(now.starts[len(old):]) {
+		if len(old) > 0 {
+			r := now.at(added.start)
+			n := now.search(old, r.Key, r.Index)
+			all, old = append(all, old[:n]...), old[n:]
+		}
+		all = append(all, added.start)
+	}
+	b.sorted = contents{now.records, append(all, old...)}
+	return b.sorted
+}
+
+// sortKey stands for a record while it is sorted: most comparisons need only its head.
+type sortKey struct {
+	head  uint64
+	start uint32
+}
+
+func (c *contents) sort(starts []uint32) []sortKey {
+	prefix := c.at(starts[0]).Key
+	for _, start := range starts {
+		prefix = commonPrefix(prefix, c.at(start).Key)
+	}
+	keys := make([]sortKey, len(starts))
+	for i, start := range starts {
+		keys[i] = sortKey{head(c.at(start).Key[len(prefix):]), start}
+	}
+	slices.SortFunc(keys, func(a, b sortKey) int {
+		if a.head != b.head {
+			return cmp.Compare(a.head, b.head)
+		}
+		first, second := c.at(a.start), c.at(b.start)
+		return first.compare(second.Key, second.Index)
+	})
+	return keys
+}
+
+// search returns how many of some sorted records come before a key and an index.
+func (c *contents) search(sorted []uint32, key []byte, index juno.Index) int {
+	n, _ := slices.BinarySearchFunc(sorted, key, func(start uint32, key []byte) int {
+		r := c.at(start)
+		return r.compare(key, index)
+	})
+	return n
+}
+
+// bufferCursor reads sorted contents.
+type bufferCursor struct {
+	contents
+	rest []uint32
+}
+
+// seek implements source.
+func (c *bufferCursor) seek(key []byte, index juno.Index, r *Record) (bool, error) {
+	c.rest = c.starts[c.search(c.starts, key, index):]
+	return c.next(r)
+}
+
+// next implements source.
+func (c *bufferCursor) next(r *Record) (bool, error) {
+	if len(c.rest) == 0 {
+		return false, nil
+	}
+	r.cut(c.records[c.rest[0]:])
+	c.rest = c.rest[1:]
+	return true, nil
+}

@@ -1,0 +1,148 @@
+package references
+
+import (
+	"bytes"
+	"math"
+	"slices"
+
+	"juno"
+)
+
+// source is a run or a buffer, read in order by one goroutine. Each method sets r, whose bytes stay
+// until the next call, and reports whether there is a record; false comes with every error.
+type source interface {
+	// seek goes to the first record at or after a key and an index.
+	seek(key []byte, index juno.Index, r *Record) (bool, error)
+	// next goes to the record after that, if there was one.
+	next(r *Record) (bool, error)
+}
+
+// input is a source with the record that it stands on.
+type input struct {
+	source
+	Record
+}
+
+// Cursor returns records in order, from all runs and buffers as they were when it was made. It must
+// be closed.
+type Cursor struct {
+	runs   []*run // released by Close
+	inputs []*input
+	prefix []byte
+	// With newest, only the newest record up to the entry at is returned of each key.
+	newest bool
+	at     juno.Index
+
+	sought  bool
+	pending []*input // those that are not at their end, ascending
+	taken   bool     // the record of the first was looked at
+	last    []byte   // key of the record that was returned, with newest
+	err     error
+}
+
+// State returns the keys with a prefix as they were right after an entry.
+func (s *Set) State(prefix []byte, at juno.Index) *Cursor {
+	return s.cursor(&Cursor{prefix: bytes.Clone(prefix), newest: true, at: at})
+}
+
+// Changes returns all records with a prefix. It also checks that lookups would find them.
+func (s *Set) Changes(prefix []byte) *Cursor {
+	return s.cursor(&Cursor{prefix: bytes.Clone(prefix), at: math.MaxUint64})
+}
+
+func (s *Set) cursor(c *Cursor) *Cursor {
+	s.mu.RLock()
+	if s.closed {
+		c.err = ErrClosed
+	}
+	for _, r := range s.runs {
+		if r.after.Index < c.at {
+			c.addRun(r, !c.newest)
+		}
+	}
+	buffers, now := s.buffers, make([]contents, len(s.buffers))
+	for i, b := range buffers {
+		now[i] = b.contents
+	}
+	s.mu.RUnlock()
+	for i, b := range buffers {
+		c.addBuffer(b.inOrder(now[i]))
+	}
+	return c
+}
+
+func (c *Cursor) addRun(r *run, audited bool) {
+	r.users.Add(1)
+	from := &runCursor{run: r}
+	if audited {
+		from.audited = new(audit)
+	}
+	c.runs, c.inputs = append(c.runs, r), append(c.inputs, &input{source: from})
+}
+
+func (c *Cursor) addBuffer(sorted contents) {
+	c.inputs = append(c.inputs, &input{source: &bufferCursor{contents: sorted}})
+}
+
+// Close releases the runs.
+func (c *Cursor) Close() {
+	for _, r := range c.runs {
+		r.release()
+	}
+	c.runs, c.err = nil, ErrClosed
+}
+
+// Seek makes Next go on with the first key at or after key.
+func (c *Cursor) Seek(key []byte) {
+	if bytes.Compare(key, c.prefix) < 0 {
+		key = c.prefix
+	}
+	key = bytes.Clone(key) // it may be that of a record, whose bytes are about to be replaced
+	c.sought, c.taken, c.pending, c.last = true, false, c.pending[:0], c.last[:0]
+	for i := 0; i < len(c.inputs) && c.err == nil; i++ {
+		in, ok := c.inputs[i], false
+		if ok, c.err = in.seek(key, math.MaxUint64, &in.Record); ok {
+			c.pending = append(c.pending, in)
+		}
+	}
+	slices.SortFunc(c.pending, func(a, b *input) int { return a.compare(b.Key, b.Index) })
+}
+
+// Next returns the next record, which stays until the cursor moves, or nil at the end.
+func (c *Cursor) Next() (*Record, error) {
+	if !c.sought {
+		c.Seek(nil)
+	}
+	for {
+		if c.taken && c.err == nil {
+			c.advance()
+		}
+		if c.taken = c.err == nil && len(c.pending) > 0 &&
+			bytes.HasPrefix(c.pending[0].Key, c.prefix); !c.taken {
+			return nil, c.err
+		}
+		r := &c.pending[0].Record
+		if !c.newest {
+			return r, nil
+		}
+		if r.Index <= c.at && !bytes.Equal(r.Key, c.last) {
+			c.last = append(c.last[:0], r.Key...)
+			return r, nil
+		}
+	}
+}
+
+// advance moves the first input on, and to its place among the others. They are few.
+func (c *Cursor) advance() {
+	all, ok := c.pending, false
+	in := all[0]
+	if ok, c.err = in.next(&in.Record); !ok {
+		c.pending = slices.Delete(all, 0, 1)
+		return
+	}
+	i := 0
+	for ; i+1 < len(all) && all[i+1].compare(in.Key, in.Index) < 0; i++ {
+		all[i] = all[i+1]
+	}
+	all[i] = in
+}

@@ -1,0 +1,42 @@
+// Package references keeps every change of every reference, in sorted files that are written once.
+// Nearly every command with a reference asks for one that is unused, and adds it for ever.
+//
+// # Concepts
+//
+// A [Record] is the value that one log entry gave to one key. Keys and values are opaque, and not
+// empty. Records are ordered by key, and then newest first.
+//
+// New records collect in a buffer in memory. At a sync point, or when it is full, the buffer
+// becomes a run: a file with the records of consecutive entries. Runs of similar size are merged in
+// the background, so their number grows with the logarithm of the records. A run is cut into
+// partitions, each with a Bloom filter that excludes most unused keys without a read.
+//
+// # Format
+//
+// A run is the file FIRST-LAST.ref, named for its entries with 20 digits each. Numbers are
+// big-endian, "bytes" is a uvarint length and that many bytes, and checksums are CRC-32C.
+//
+//	run        partitions, root, footer
+//	partition  blocks, index, filter
+//	block      records
+//	record     key (bytes), entry (uvarint), value (bytes)
+//	index      for each block its last record, whose value is the block's length and checksum
+//	           (4 each)
+//	filter     64 lines of eight little-endian words (8 each); see probeFor
+//	root       for each partition its last record, whose value is the length of its blocks, the
+//	           length and checksum of its index, and the checksum of its filter (4 each)
+//	footer     version (1), base of the store (8), position at which the run before ends (40;
+//	           zeros if there is none), position of the last entry (40), length and checksum of
+//	           the root, checksum of the footer (4 each)
+//
+// # Guarantees
+//
+// The content of a run is a function of the base and of the log up to its last position, which has
+// the chain hash. The owner keeps the mark that [Set.Save] returns. [Open] refuses runs that do not
+// lead without a gap from the beginning to that mark, so it finds a file that is missing, cut
+// short, or of another history. Every read verifies the checksums from the footer down to the bytes
+// that decide its result.
+//
+// A run gets its name when its bytes are durable, and the inputs of a merge are removed when that
+// name is. Where runs end is no function of the log: after a crash, any chain of them will do.
+package references

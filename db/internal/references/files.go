@@ -1,0 +1,143 @@
+package references
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"juno/vfs"
+)
+
+// Suffix ends the name of a run, and unfinishedSuffix follows it while the run is written.
+const Suffix, unfinishedSuffix = ".ref", ".tmp"
+
+// namePrefix returns how the names of the runs begin that follow s.after.
+func (s *span) namePrefix() string { return fmt.Sprintf("%020d-", uint64(s.after.Index)+1) }
+
+func (s *span) name() string {
+	return fmt.Sprintf("%s%020d%s", s.namePrefix(), uint64(s.last.Index), Suffix)
+}
+
+// openRuns opens the chain of runs up to the mark, given the sorted names in the directory. A crash
+// can leave the inputs of a merge beside its output, which is then the last name with its
+// beginning.
+func (s *Set) openRuns(names []string) error {
+	for s.end.Index < s.mark.Index {
+		want, found := span{base: s.o.Base, after: s.end}, ""
+		for _, name := range names {
+			if strings.HasPrefix(name, want.namePrefix()) && strings.HasSuffix(name, Suffix) {
+				found = name
+			}
+		}
+		if found == "" {
+			return fmt.Errorf("%w: the file %s is missing", ErrCorrupt,
+				filepath.Join(s.o.Dir, want.namePrefix()+"*"+Suffix))
+		}
+		r, err := openRun(s.o.FS, filepath.Join(s.o.Dir, found))
+		if err != nil {
+			return err
+		}
+		s.runs, want.last = append(s.runs, r), r.last
+		if r.span != want || r.name() != found || r.last.Index <= r.after.Index {
+			return s.foreign()
+		}
+		s.end = r.last
+	}
+	if s.end == s.mark {
+		return nil
+	}
+	if s.end.Index > s.mark.Index {
+		if pos, err := s.o.Pos(s.end.Index); err != nil || pos == s.end {
+			return err
+		}
+	}
+	return s.foreign()
+}
+
+// foreign returns the error for a newest run that does not fit. The one before may be at fault.
+func (s *Set) foreign() error {
+	var paths []string
+	for _, r := range s.runs[max(len(s.runs)-2, 0):] {
+		paths = append(paths, r.path)
+	}
+	return fmt.Errorf("%w: %s is not the file that was written under this name", ErrCorrupt,
+		strings.Join(paths, " or "))
+}
+
+// removeOthers removes the files that a crash has left beside the runs.
+func (s *Set) removeOthers(names []string) error {
+	others := slices.DeleteFunc(names, func(name string) bool {
+		return !strings.HasSuffix(strings.TrimSuffix(name, unfinishedSuffix), Suffix) ||
+			slices.ContainsFunc(s.runs, func(r *run) bool { return r.name() == name })
+	})
+	if len(others) == 0 && len(s.runs) == 0 {
+		return nil
+	}
+	// The process before may have been killed between the renaming of a run and its sync.
+	if err := s.o.FS.SyncDir(s.o.Dir); err != nil || len(others) == 0 {
+		return err
+	}
+	for _, name := range others {
+		if err := s.o.FS.Remove(filepath.Join(s.o.Dir, name)); err != nil {
+			return err
+		}
+	}
+	return s.o.FS.SyncDir(s.o.Dir) // they must not come back beside runs that end elsewhere
+}
+
+// listingsMax bounds how often Copy begins again. Opening the files takes a millisecond.
+const listingsMax = 20
+
+// Copy copies the runs in a directory that may be open elsewhere. They reach to every mark that was
+// there before the call.
+func Copy(from, to string) error {
+	for range listingsMax {
+		if done, err := copyListed(from, to); done || err != nil {
+			return err
+		}
+	}
+	return errors.New("its references are written faster than they can be listed")
+}
+
+// copyListed opens all runs before it copies one, so that merges cannot take them away. It reports
+// false if they changed meanwhile.
+func copyListed(from, to string) (done bool, err error) {
+	names, err := runNames(from)
+	if err != nil {
+		return false, err
+	}
+	files := make([]*os.File, len(names))
+	for i, name := range names {
+		if files[i], err = os.Open(filepath.Join(from, name)); errors.Is(err, fs.ErrNotExist) {
+			return false, nil
+		} else if err != nil {
+			return false, err
+		}
+		defer files[i].Close()
+	}
+	if again, err := runNames(from); err != nil || !slices.Equal(again, names) {
+		return false, err
+	}
+	for i, name := range names {
+		out, err := os.OpenFile(filepath.Join(to, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if err != nil {
+			return false, err
+		}
+		_, err = io.Copy(out, files[i])
+		if err := errors.Join(err, out.Close()); err != nil {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+func runNames(dir string) ([]string, error) {
+	names, err := vfs.OS{}.List(dir)
+	other := func(name string) bool { return !strings.HasSuffix(name, Suffix) }
+	return slices.DeleteFunc(names, other), err
+}

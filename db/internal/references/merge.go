@@ -1,0 +1,99 @@
+package references
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno/vfs"
+)
+
+const (
+	// A merge has at least mergedRuns inputs, and its output is at least mergeGrowth times as large
+	// as any of them. So a record is rewritten a logarithmic number of times.
+	mergedRuns, mergeGrowth = 4, 3
+	// closingBytes is what a merge may still write when the set is closed: a fraction of a second.
+	closingBytes = 64 << 20
+	// With more than runsTolerated runs Close waits for all merges, since processes that end soon
+	// would never finish one.
+	runsTolerated = 32
+)
+
+var errGivenUp = errors.New("the merge was given up")
+
+// startMerges begins those that are due. Small runs are merged beside large ones, which take long.
+func (s *Set) startMerges() {
+	spare := s.o.SpareBytes()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for {
+		inputs, size := dueRuns(s.runs, spare)
+		if inputs == nil {
+			return
+		}
+		for _, r := range inputs {
+			r.merging = true
+		}
+		spare -= size
+		s.workers.Go(func() {
+			switch err := s.merge(inputs, size); {
+			case err == nil:
+				s.startMerges()
+			case errors.Is(err, errGivenUp), errors.Is(err, vfs.ErrNoSpace): // until the next run
+			default:
+				s.o.Failed(fmt.Errorf("db: merge references: %w", err))
+			}
+		})
+	}
+}
+
+// dueRuns returns the most consecutive runs that are worth a merge and fit the disk, and their
+// size.
+func dueRuns(runs []*run, spare int64) (inputs []*run, size int64) {
+	for from := range runs {
+		var sum, largest int64
+		for to := from; to < len(runs) && !runs[to].merging; to++ {
+			sum, largest = sum+runs[to].size, max(largest, runs[to].size)
+			if n := to + 1 - from; n >= mergedRuns && n > len(inputs) &&
+				sum >= mergeGrowth*largest && sum <= spare {
+				inputs, size = runs[from:to+1], sum
+			}
+		}
+	}
+	return slices.Clone(inputs), size
+}
+
+// merge replaces runs by one.
+func (s *Set) merge(inputs []*run, size int64) error {
+	records := &Cursor{}
+	for _, r := range inputs {
+		records.addRun(r, false)
+	}
+	covered := span{s.o.Base, inputs[0].after, inputs[len(inputs)-1].last}
+	merged, err := writeRun(&s.o, covered, records, func(written int64) error {
+		if size-written > s.patience.Load() {
+			return errGivenUp
+		}
+		return nil
+	})
+	records.Close()
+	s.mu.Lock()
+	for _, r := range inputs {
+		r.merging = false
+	}
+	if err == nil {
+		from := slices.Index(s.runs, inputs[0])
+		s.setRuns(slices.Replace(s.runs, from, from+len(inputs), merged))
+	}
+	s.mu.Unlock()
+	if err != nil {
+		return err
+	}
+	for _, r := range inputs {
+		r.release()
+		if s.o.CheckDir() == nil {
+			_ = s.o.FS.Remove(r.path) // or else the next Open does
+		}
+	}
+	return nil
+}

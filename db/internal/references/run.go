@@ -1,0 +1,248 @@
+package references
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+	"sort"
+	"sync"
+	"sync/atomic"
+
+	"juno"
+	"juno/internal/stored"
+	"juno/vfs"
+)
+
+// ErrCorrupt says that a file is missing, unreadable, or not what was written.
+var ErrCorrupt = errors.New("corrupt references")
+
+// run is an open file of records.
+type run struct {
+	span
+	path       string
+	file       vfs.File
+	size       int64
+	tail       extent // the root and the footer
+	partitions []partition
+	// heads has the head of each partition's last key after prefix, which they all begin with.
+	// They are searched first, because they lie side by side.
+	prefix []byte
+	heads  []uint64
+	// filters has those that were read, of the first cached partitions.
+	filters []atomic.Pointer[filter]
+	users   atomic.Int32 // the set, and cursors
+
+	// Guarded by Set.mu.
+	cached  int
+	merging bool
+}
+
+// partition is a record of the root.
+type partition struct {
+	last          Record
+	offset        int64 // of the first block
+	index, filter extent
+}
+
+const partitionValueBytes = 4 + extentBytes + 4
+
+// openRun opens a file, and reads its footer and root.
+func openRun(fsys vfs.FS, path string) (r *run, err error) {
+	r = &run{path: path}
+	if r.file, err = fsys.Open(path); err != nil {
+		return nil, r.readError(err)
+	}
+	r.users.Store(1)
+	if err := r.load(); err != nil {
+		r.release()
+		return nil, err
+	}
+	return r, nil
+}
+
+func (r *run) load() (err error) {
+	if r.size, err = r.file.Size(); err != nil {
+		return r.readError(err)
+	}
+	footer, footerAt := make([]byte, footerBytes), max(r.size-footerBytes, 0)
+	if err := r.readAt(footer, footerAt); err != nil {
+		return err
+	}
+	var e extent
+	if r.span, e, err = parseFooter(footer, footerAt); err != nil {
+		return r.corrupt(footerAt, err.Error())
+	}
+	root := make([]byte, 0, int(e.length)+footerBytes)
+	if root, err = r.read(root, e); err != nil {
+		return err
+	}
+	r.tail = extent{e.offset, e.length + footerBytes, checksum(append(root, footer...))}
+	end := int64(0)
+	for len(root) > 0 {
+		p, ok := partition{offset: end}, false
+		if root, ok = p.last.cut(root); !ok || len(p.last.Value) != partitionValueBytes {
+			return r.corrupt(e.offset, "malformed root")
+		}
+		value := p.last.Value
+		p.index = parseExtent(value[4:], end+int64(binary.BigEndian.Uint32(value)))
+		p.filter = extent{p.index.end(), filterBytes, binary.BigEndian.Uint32(value[12:])}
+		if n := len(r.partitions); n > 0 &&
+			r.partitions[n-1].last.compare(p.last.Key, p.last.Index) >= 0 {
+			return r.corrupt(e.offset, "root out of order")
+		}
+		r.partitions, end = append(r.partitions, p), p.filter.end()
+	}
+	if end != e.offset {
+		return r.corrupt(e.offset, fmt.Sprintf("the partitions end at %d", end))
+	}
+	r.prefix = commonPrefix(r.partitions[0].last.Key, r.partitions[len(r.partitions)-1].last.Key)
+	for i := range r.partitions {
+		r.heads = append(r.heads, head(r.partitions[i].last.Key[len(r.prefix):]))
+	}
+	r.filters = make([]atomic.Pointer[filter], len(r.partitions))
+	return nil
+}
+
+func commonPrefix(a, b []byte) []byte {
+	n := 0
+	for n < len(a) && n < len(b) && a[n] == b[n] {
+		n++
+	}
+	return a[:n]
+}
+
+// head returns the first eight bytes of a key as a number, so that a lesser head is of a lesser
+// key.
+func head(key []byte) uint64 {
+	if len(key) >= 8 {
+		return binary.BigEndian.Uint64(key)
+	}
+	var padded [8]byte
+	copy(padded[:], key)
+	return binary.BigEndian.Uint64(padded[:])
+}
+
+// release ends one use of the run.
+func (r *run) release() {
+	if r.users.Add(-1) == 0 {
+		_ = r.file.Close() // it was only read
+	}
+}
+
+func (r *run) corrupt(offset int64, what string) error {
+	return fmt.Errorf("%w: %s at offset %d: %s", ErrCorrupt, r.path, offset, what)
+}
+
+func (r *run) readError(err error) error {
+	if stored.ShowsDamage(err) {
+		return fmt.Errorf("%w: %s: %w", ErrCorrupt, r.path, err)
+	}
+	return fmt.Errorf("db: read %s: %w", r.path, err)
+}
+
+func (r *run) readAt(b []byte, offset int64) error {
+	if n, err := r.file.ReadAt(b, offset); n < len(b) {
+		return r.readError(err)
+	}
+	return nil
+}
+
+// read returns the verified bytes of an extent, in the memory of b if that is enough.
+func (r *run) read(b []byte, e extent) ([]byte, error) {
+	b = slices.Grow(b[:0], int(e.length))[:e.length]
+	if err := r.readAt(b, e.offset); err != nil {
+		return nil, err
+	}
+	return b, r.verify(b, e)
+}
+
+func (r *run) verify(b []byte, e extent) error {
+	if checksum(b) != e.sum {
+		return r.corrupt(e.offset, "wrong checksum")
+	}
+	return nil
+}
+
+// search returns the partition with the first record at or after a key and an index, or the number
+// of partitions.
+func (r *run) search(key []byte, index juno.Index) int {
+	rest, ok := bytes.CutPrefix(key, r.prefix)
+	if !ok && bytes.Compare(key, r.prefix) < 0 {
+		return 0
+	} else if !ok {
+		return len(r.heads)
+	}
+	h := head(rest)
+	from, tied := slices.BinarySearch(r.heads, h)
+	if !tied {
+		return from
+	}
+	return from + sort.Search(len(r.heads)-from, func(i int) bool {
+		return r.heads[from+i] > h || r.partitions[from+i].last.compare(key, index) >= 0
+	})
+}
+
+// block is a record of an index.
+type block struct {
+	last Record
+	extent
+}
+
+// cutBlock reads the first record of a partition's index, given where its block begins.
+func (r *run) cutBlock(p *partition, index []byte, offset int64) (b block, rest []byte, err error) {
+	rest, ok := b.last.cut(index)
+	if ok = ok && len(b.last.Value) == extentBytes; ok {
+		b.extent = parseExtent(b.last.Value, offset)
+	}
+	if !ok || b.length == 0 || b.end() > p.index.offset {
+		return b, nil, r.corrupt(p.index.offset, "malformed index")
+	}
+	return b, rest, nil
+}
+
+// scratch is memory for one read.
+var scratch = sync.Pool{New: func() any { return new([]byte) }}
+
+// passes asks the filter of a partition. Set.mu is held for reading.
+func (r *run) passes(i int, p probe) (bool, error) {
+	if f := r.filters[i].Load(); f != nil {
+		return f.passes(p), nil
+	}
+	if i < r.cached {
+		f := new(filter)
+		if _, err := r.read(f[:], r.partitions[i].filter); err != nil {
+			return false, err
+		}
+		r.filters[i].Store(f)
+		return f.passes(p), nil
+	}
+	b := scratch.Get().(*[]byte)
+	defer scratch.Put(b)
+	var err error
+	*b, err = r.read(*b, r.partitions[i].filter)
+	return err == nil && (*filter)(*b).passes(p), err
+}
+
+// latest returns the newest change of a key up to an entry; its value is nil if there is none.
+func (r *run) latest(key []byte, at juno.Index, p probe) (Record, error) {
+	i := r.search(key, at)
+	if i == len(r.partitions) {
+		return Record{}, nil
+	}
+	if passes, err := r.passes(i, p); !passes {
+		return Record{}, err
+	}
+	c := lookups.Get().(*runCursor)
+	defer lookups.Put(c)
+	*c = runCursor{run: r, indexBytes: c.indexBytes[:0], window: c.window[:0]}
+	defer func() { c.run = nil }()
+	var found Record
+	if ok, err := c.seek(key, at, &found); !ok || !bytes.Equal(found.Key, key) {
+		return Record{}, err
+	}
+	return Record{key, bytes.Clone(found.Value), found.Index}, nil
+}
+
+var lookups = sync.Pool{New: func() any { return new(runCursor) }}

@@ -1,0 +1,130 @@
+package references
+
+import (
+	"context"
+	"slices"
+
+	"juno"
+	"juno/internal/stored"
+)
+
+const (
+	// scrubBytes is about how much one step of a scrub reads.
+	scrubBytes = 1 << 20
+	// recordsPerLook is how many records are read between two looks at the context.
+	recordsPerLook = 1024
+)
+
+// Check reads every record, and verifies that a lookup would find it.
+func (s *Set) Check(ctx context.Context) error {
+	all := s.Changes(nil)
+	defer all.Close()
+	for n := 0; n%recordsPerLook != 0 || ctx.Err() == nil; n++ {
+		if r, err := all.Next(); r == nil {
+			return err
+		}
+	}
+	return ctx.Err()
+}
+
+// Place is how far a scrub has come. It stays valid across merges and restarts.
+type Place struct {
+	Upto        juno.Index // runs that begin after this entry are left out, so that a pass ends
+	First, Last juno.Index // entries of the run that is being read; zero at the beginning
+	Partition   uint64     // the next one of that run
+}
+
+// Scrub rereads the next partitions from the disk, and returns their bytes; 0 at the end of a pass.
+// It skips the rest of a run that was merged, which has verified it.
+func (s *Set) Scrub(p *Place) (read int64, err error) {
+	r := s.runAt(p)
+	if r == nil {
+		return 0, nil
+	}
+	from := int(p.Partition)
+	to := from + 1
+	for to < len(r.partitions) && r.partitions[to].offset-r.partitions[from].offset < scrubBytes {
+		to++
+	}
+	if p.Partition = uint64(to); to == len(r.partitions) {
+		p.First, p.Last, p.Partition = r.last.Index+1, 0, 0
+	}
+	read, err = s.scrubPartitions(r, from, to)
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	switch {
+	case s.closed:
+		return 0, ErrClosed
+	case !slices.Contains(s.runs, r): // a merge has removed the file
+		return read, nil
+	}
+	return read, err
+}
+
+// runAt returns the run that a scrub goes on with, and moves the place there.
+func (s *Set) runAt(p *Place) *run {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	for _, r := range s.runs {
+		first := r.after.Index + 1
+		if first < p.First || first > p.Upto {
+			continue
+		}
+		if first != p.First || r.last.Index != p.Last || p.Partition >= uint64(len(r.partitions)) {
+			if first == p.First && p.Last != 0 {
+				continue
+			}
+			p.First, p.Last, p.Partition = first, r.last.Index, 0
+		}
+		return r
+	}
+	return nil
+}
+
+// scrubPartitions opens the file by its name, since the next start will. With the last partition it
+// reads the root and the footer.
+func (s *Set) scrubPartitions(r *run, from, to int) (read int64, err error) {
+	start, end := r.partitions[from].offset, r.size
+	if to < len(r.partitions) {
+		end = r.partitions[to].offset
+	}
+	b := make([]byte, end-start)
+	if err := s.readStored(r, b, start); err != nil {
+		return end - start, err
+	}
+	verify := func(e extent) error { return r.verify(b[e.offset-start:][:e.length], e) }
+	for i := from; i < to && err == nil; i++ {
+		p := &r.partitions[i]
+		if err = verify(p.filter); err == nil {
+			err = verify(p.index)
+		}
+		index, next := b[p.index.offset-start:][:p.index.length], block{}
+		for next.offset = p.offset; err == nil && len(index) > 0; {
+			if next, index, err = r.cutBlock(p, index, next.end()); err == nil {
+				err = verify(next.extent)
+			}
+		}
+	}
+	if err == nil && end == r.size {
+		err = verify(r.tail)
+	}
+	return end - start, err
+}
+
+func (s *Set) readStored(r *run, b []byte, offset int64) error {
+	if err := s.o.CheckDir(); err != nil {
+		return err
+	}
+	f, err := s.o.FS.Open(r.path)
+	if err != nil {
+		return r.readError(err)
+	}
+	defer f.Close()
+	if size, err := f.Size(); err == nil && size != r.size {
+		return r.corrupt(min(size, r.size), "the file has another length")
+	}
+	if n, err := stored.ReadAt(f, b, offset); n < len(b) {
+		return r.readError(err)
+	}
+	return nil
+}

@@ -1,0 +1,229 @@
+package references
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"juno"
+	"juno/vfs"
+)
+
+// ErrClosed is the error of a read after Close.
+var ErrClosed = errors.New("db: the references are closed")
+
+// Layout has the sizes of a set. Files of any layout can be read.
+type Layout struct {
+	BlockBytes    int // from which on a block ends
+	PartitionKeys int // records in a partition
+	BufferBytes   int // from which on a buffer becomes a run; there are up to two
+	FilterBytes   int // of the filters in memory; the others are read for each lookup
+}
+
+// LayoutFor returns the layout for about that many bytes of memory. 48 MiB hold the filters of 20
+// million references.
+func LayoutFor(memory int) Layout {
+	return Layout{
+		BlockBytes: 4 << 10, PartitionKeys: filterKeys,
+		BufferBytes: min(max(memory/6, 256<<10), 64<<20), FilterBytes: memory / 3 * 2,
+	}
+}
+
+// Options say where a set is, and of which log. Any goroutine may call the functions.
+type Options struct {
+	Layout
+	FS   vfs.FS
+	Dir  string     // may have other files too
+	Base juno.Index // the entry whose state the history begins with
+	// Pos returns the position of an entry after the mark; a zero one if the log ends before it.
+	Pos func(juno.Index) (juno.Pos, error)
+	// CheckDir returns an error if Dir is no longer the directory that was opened.
+	CheckDir func() error
+	// SpareBytes returns how much of the disk a merge may take.
+	SpareBytes func() int64
+	// Failed is told why a run could not be written. The files are whole unless it is ErrCorrupt.
+	Failed func(error)
+}
+
+// Set is the references of a store. One goroutine at a time calls Add and Save, and any number read
+// beside it.
+type Set struct {
+	o Options
+
+	mu      sync.RWMutex
+	runs    []*run    // oldest first
+	buffers []*buffer // oldest first; all but the last are being written
+	closed  bool
+
+	workers sync.WaitGroup
+	// patience is how many bytes a merge may have left to write, or else it is given up.
+	patience atomic.Int64
+
+	// Owned by the goroutine that adds.
+	end     juno.Pos // of the newest run, which may not be written yet
+	mark    juno.Pos // of the newest entry that has changed a reference
+	flushed func() error
+}
+
+// Open opens the runs up to a mark, which is zero if there are none, and removes all others. The
+// newest may reach further: then Add ignores what it has already.
+func Open(o *Options, mark juno.Pos) (*Set, error) {
+	s := &Set{
+		o: *o, buffers: []*buffer{newBuffer(&contents{})}, mark: mark,
+		flushed: func() error { return nil },
+	}
+	s.patience.Store(math.MaxInt64)
+	names, err := o.FS.List(o.Dir)
+	if err == nil {
+		err = s.openRuns(names)
+	}
+	if err == nil {
+		err = s.removeOthers(names)
+	}
+	if err != nil {
+		s.Close()
+		return nil, err
+	}
+	s.setRuns(s.runs)
+	return s, nil
+}
+
+// setRuns replaces the runs, and divides the memory for filters. The newest runs come first: they
+// are the smallest, and a lookup asks each run once. s.mu is held.
+func (s *Set) setRuns(runs []*run) {
+	s.runs = runs
+	left := s.o.FilterBytes / filterBytes
+	for _, r := range slices.Backward(runs) {
+		cached := min(len(r.filters), left)
+		for i := cached; i < r.cached; i++ {
+			r.filters[i].Store(nil)
+		}
+		r.cached, left = cached, left-cached
+	}
+}
+
+// Latest returns the newest change of a key up to an entry; its value is nil if there is none. The
+// value is the caller's.
+func (s *Set) Latest(key []byte, at juno.Index) (Record, error) {
+	hash, p := slotHash(key), probeFor(key)
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	if s.closed {
+		return Record{}, ErrClosed
+	}
+	for _, b := range slices.Backward(s.buffers) {
+		if found := b.latest(key, hash, at); found.Value != nil {
+			return found, nil
+		}
+	}
+	for _, r := range slices.Backward(s.runs) {
+		if r.after.Index >= at {
+			continue
+		}
+		if found, err := r.latest(key, at, p); found.Value != nil || err != nil {
+			return found, err
+		}
+	}
+	return Record{}, nil
+}
+
+// Add copies the changes of whole entries, which ascend and follow those added before, given the
+// position of the last change. It waits while both buffers are full.
+func (s *Set) Add(changes []Record, last juno.Pos) error {
+	s.mark = last
+	s.mu.Lock()
+	live := s.buffers[len(s.buffers)-1]
+	for i := range changes {
+		if changes[i].Index > s.end.Index {
+			live.add(&changes[i])
+		}
+	}
+	s.mu.Unlock()
+	if len(live.records) < s.o.BufferBytes {
+		return nil
+	}
+	return s.seal()
+}
+
+// Save begins to make durable what was added. Once wait, which any goroutine may call, has returned
+// nil, Open accepts the mark. That is the position of the newest change, and so a function of the
+// log.
+func (s *Set) Save() (mark juno.Pos, wait func() error, err error) {
+	err = s.seal()
+	return s.mark, s.flushed, err
+}
+
+// seal begins to write the newest buffer, if it has records.
+func (s *Set) seal() error {
+	if s.mark.Index <= s.end.Index {
+		return nil
+	}
+	if err := s.flushed(); err != nil {
+		return err
+	}
+	full := s.buffers[0] // no other goroutine changes the buffers now
+	next := newBuffer(&full.contents)
+	s.mu.Lock()
+	s.buffers = []*buffer{full, next}
+	s.mu.Unlock()
+	covered, done := span{s.o.Base, s.end, s.mark}, make(chan error, 1)
+	s.end, s.flushed = s.mark, sync.OnceValue(func() error { return <-done })
+	s.workers.Go(func() {
+		err := s.flush(full, covered)
+		if err != nil {
+			err = fmt.Errorf("db: write references: %w", err)
+			s.o.Failed(err)
+		}
+		done <- err
+	})
+	return nil
+}
+
+// flush replaces the oldest buffer by a run.
+func (s *Set) flush(b *buffer, covered span) error {
+	records := &Cursor{}
+	records.addBuffer(b.inOrder(b.contents))
+	r, err := writeRun(&s.o, covered, records, nil)
+	if err != nil {
+		return err
+	}
+	s.mu.Lock()
+	s.buffers = []*buffer{s.buffers[1]}
+	s.setRuns(append(s.runs, r))
+	s.mu.Unlock()
+	s.startMerges()
+	return nil
+}
+
+// Stored returns the size of all runs, and the last entry that they cover.
+func (s *Set) Stored() (bytes int64, last juno.Index) {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	for _, r := range s.runs {
+		bytes, last = bytes+r.size, r.last.Index
+	}
+	return bytes, last
+}
+
+// AwaitIdle waits until no run is being written. Add and Save must not run meanwhile.
+func (s *Set) AwaitIdle() { s.workers.Wait() }
+
+// Close lets short merges end, gives up the others, and closes the files. What was not saved is
+// lost. Add and Save must not run meanwhile; Close may be called again.
+func (s *Set) Close() {
+	s.mu.Lock()
+	if len(s.runs) <= runsTolerated {
+		s.patience.Store(closingBytes)
+	}
+	s.mu.Unlock()
+	s.AwaitIdle()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, r := range s.runs {
+		r.release()
+	}
+	s.runs, s.closed = nil, true
+}
