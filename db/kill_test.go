@@ -32,7 +32,7 @@ func killedWriter() *writer {
 
 func killedOptions(w *writer, dir string) Options {
 	o := w.options(dir)
-	o.PointEvery = 700
+	o.PointEvery, o.layout.SmallImage = 700, 1
 	return o
 }
 

@@ -138,7 +138,7 @@ func TestRestartsAndBatchesChangeNothing(t *testing.T) {
 			t.Fatal(err)
 		}
 		o := w.options(dir)
-		o.PointEvery = draw(50) + 1
+		o.PointEvery, o.layout.SmallImage = draw(50)+1, draw(2)
 		var l *Ledger
 		next := juno.Index(1)
 		for last := w.log.LastIndex(); next <= last; {

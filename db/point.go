@@ -98,5 +98,38 @@ func (p *projector) noteSaved(s saved) error {
 	if p.saving = nil; s.err == nil && s.point != nil {
 		p.point = *s.point
 	}
+	if s.err == nil {
+		p.beginImage()
+	}
 	return s.err
+}
+
+// beginImage begins to write a large image of the balances, if one is due and none is on its way.
+// It is no part of a sync point, because execution waits for that at each checkpoint.
+func (p *projector) beginImage() {
+	select {
+	case p.imaging <- struct{}{}:
+	default:
+		return
+	}
+	write := p.l.store.LargeImage(p.l.stopped)
+	if write == nil {
+		<-p.imaging
+		return
+	}
+	p.savers.Go(func() {
+		if err := write(); err != nil {
+			_ = p.l.fail(err)
+		}
+		<-p.imaging
+	})
+}
+
+// awaitImage waits until no image is being written, and lets none begin.
+func (p *projector) awaitImage() error {
+	select {
+	case p.imaging <- struct{}{}:
+	case <-p.l.stopped: // it may be stuck in badger for ever
+	}
+	return p.l.Err()
 }

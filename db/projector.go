@@ -59,6 +59,7 @@ type projector struct {
 	requests chan request
 	nudge    chan struct{} // somebody waits; capacity 1
 	done     chan struct{} // closed when the goroutine has ended
+	imaging  chan struct{} // full while an image of the balances is written; capacity 1
 	savers   sync.WaitGroup
 
 	mu      sync.Mutex
@@ -97,6 +98,7 @@ func newProjector(l *Ledger) *projector {
 	p := &projector{
 		l: l, queue: make(chan *batch, queueBatches), requests: make(chan request),
 		nudge: make(chan struct{}, 1), done: make(chan struct{}),
+		imaging:  make(chan struct{}, 1),
 		sessions: make(map[string][]byte), unsynced: make(map[string]bool),
 	}
 	p.cond = sync.NewCond(&p.mu)
@@ -242,7 +244,7 @@ func (p *projector) stop() error {
 // run is the goroutine.
 func (p *projector) run() {
 	defer close(p.done)
-	if err := cmp.Or(p.loop(), p.awaitSaved()); err != nil {
+	if err := cmp.Or(p.loop(), p.awaitSaved(), p.awaitImage()); err != nil {
 		p.ended = p.l.fail(err)
 	}
 }

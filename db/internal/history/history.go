@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+	"sync"
 	"sync/atomic"
 
 	"juno"
@@ -46,12 +47,15 @@ type Layout struct {
 	BufferBytes int
 	// IndexBytes is the memory for cached indexes.
 	IndexBytes int
+	// SmallImage is from how many changes to read on an image is left to LargeImage.
+	SmallImage int
 }
 
 const (
 	pageBytes   = 1920 // two fit a block of badger's
 	blockPages  = 64
 	sealChanges = 16 << 10
+	smallImage  = 128 << 10 // about a tenth of a second
 	// bufferBytesMax keeps offsets within 32 bits, and a seal short.
 	bufferBytesMin, bufferBytesMax = 2 << 20, 256 << 20
 	indexBytesMin                  = 1 << 20
@@ -75,17 +79,19 @@ func (l Layout) withDefaults() *Layout {
 	return &Layout{
 		cmp.Or(l.PageBytes, pageBytes), cmp.Or(l.BlockPages, blockPages),
 		cmp.Or(l.SealChanges, sealChanges), cmp.Or(l.BufferBytes, bufferBytesMin),
-		cmp.Or(l.IndexBytes, indexBytesMin),
+		cmp.Or(l.IndexBytes, indexBytesMin), cmp.Or(l.SmallImage, smallImage),
 	}
 }
 
-// History is the changes from a base on. One goroutine calls Add, Full and Save; all other methods
-// are safe for concurrent use, and show what was added before they were called.
+// History is the changes from a base on. One goroutine calls Add, Full, Save and LargeImage; all
+// other methods are safe for concurrent use, and show what was added before they were called.
 type History struct {
 	store   Store
 	layout  *Layout
 	layers  atomic.Pointer[layers]
 	indexes indexCache
+	// changing is held while the layers are replaced.
+	changing sync.Mutex
 
 	live  *buffer
 	saved int // bytes of the changes of live that are in the store

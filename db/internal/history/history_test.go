@@ -235,7 +235,18 @@ func TestReadsAgreeWithTheLog(t *testing.T) {
 		}
 		m.left = 0
 		h, point := mustOpen(t, m, base, head), head
+		var image func() error // goes on beside later changes and segments
 		for ; int(head-base)+1 < len(l); head++ {
+			if seed%2 == 1 {
+				h.layout.SmallImage = 1
+			}
+			if image != nil && rng.Intn(10) == 0 {
+				if m.left = rng.Intn(60); image() != nil {
+					m.crash(rng)
+					h, head = mustOpen(t, m, base, point), point
+				}
+				m.left, image = 0, nil
+			}
 			if rng.Intn(20) == 0 {
 				checkReads(t, rng, h, l, base, head)
 			}
@@ -244,10 +255,12 @@ func TestReadsAgreeWithTheLog(t *testing.T) {
 				save := h.Save(head)
 				checkReads(t, rng, h, l, base, head)
 				if err := save(); err == nil && rng.Intn(4) > 0 {
-					point = head
+					if point = head; image == nil {
+						image = h.LargeImage(m)
+					}
 				} else if err != nil || rng.Intn(2) == 0 {
 					m.crash(rng)
-					h, head = mustOpen(t, m, base, point), point
+					h, head, image = mustOpen(t, m, base, point), point, nil
 				}
 				m.left = 0
 			}
@@ -273,6 +286,25 @@ func filled(t testing.TB, m *memory, l log, every int) *History {
 		}
 	}
 	return h
+}
+
+func TestSaveLeavesLargeImagesOut(t *testing.T) {
+	m := newMemory(t)
+	l := randomLog(rand.New(rand.NewSource(1)), 0, 300)
+	if err := build(m, l, 0, 0); err != nil {
+		t.Fatal(err)
+	}
+	h := mustOpen(t, m, 0, 0)
+	h.layout.SmallImage = 1
+	h.Add(slices.Concat(l[1:]...))
+	last := juno.Index(len(l) - 1)
+	if err := h.Save(last)(); err != nil || h.layers.Load().imageAt(last).last != 0 {
+		t.Fatalf("Save has written an image, or failed: %v", err)
+	}
+	if err := h.LargeImage(m)(); err != nil || h.LargeImage(m) != nil ||
+		mustOpen(t, m, 0, last).layers.Load().imageAt(last).last != last {
+		t.Errorf("the image is missing or still due: %v", err)
+	}
 }
 
 // The buffer has more keys than a scan looks at one by one, and a key with more than one chunk.

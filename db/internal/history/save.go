@@ -21,32 +21,31 @@ func (h *History) Save(last juno.Index) func() error {
 		return func() error { return h.saveUnsealed(b, &unsaved, from) }
 	}
 	h.live, h.saved = newBuffer(last+1, b), 0
-	l := *h.layers.Load()
-	l.sources = append(slices.Clip(l.sources), h.live)
-	h.layers.Store(&l)
+	h.change(func(l *layers) { l.sources = append(slices.Clip(l.sources), h.live) })
 	return func() error { return h.seal(b, last) }
 }
 
-// seal replaces a buffer by a segment, and adds an image if one is due.
-func (h *History) seal(b *buffer, last juno.Index) error {
+// change replaces the layers by an edited copy.
+func (h *History) change(edit func(*layers)) {
+	h.changing.Lock()
+	defer h.changing.Unlock()
 	l := *h.layers.Load()
-	image, changes := l.imageAt(last), uint64(b.count)
-	for _, s := range l.between(image.last+1, b.first-1) {
-		changes += s.(*table).count
-	}
+	edit(&l)
+	h.layers.Store(&l)
+}
+
+// seal replaces a buffer by a segment, and adds an image if a small one is due.
+func (h *History) seal(b *buffer, last juno.Index) (err error) {
+	l := h.layers.Load()
 	segment := &writer{span: span{b.first, last}, layout: h.layout, put: h.store.Put}
 	written := []*writer{segment}
-	var err error
-	if changes >= imageChanges*image.count {
-		next := &writer{span: span{0, last}, layout: h.layout, put: h.store.Put}
-		written, err = append(written, next), next.copy(l.state(image, nil, nil, last))
-		l.images = append(slices.Clip(l.images), &table{span: next.span, h: h, count: next.count})
+	var image *writer
+	if read, due := l.imageDue(b.first-1, b.count); due && read < uint64(h.layout.SmallImage) {
+		image, err = h.writeImage(h.store, l, last)
+		written = append(written, image)
 	}
 	if err == nil {
-		err = segment.copy(b.cursor(&scan{upto: last}))
-	}
-	if errors.Is(err, errOrder) {
-		return h.store.Damaged(err)
+		err = h.judge(segment.copy(b.cursor(&scan{upto: last})))
 	}
 	if err == nil {
 		err = link(h.store, written...)
@@ -54,13 +53,67 @@ func (h *History) seal(b *buffer, last juno.Index) error {
 	if err != nil {
 		return err
 	}
-	l.sources = slices.Clone(l.sources)
-	l.sources[len(l.sources)-2] = &table{span: segment.span, h: h, count: segment.count}
-	h.layers.Store(&l)
-	if l.imageAt(last) != image {
-		h.indexes.clear() // the present no longer needs any of them
+	h.change(func(l *layers) {
+		l.sources = slices.Clone(l.sources)
+		l.sources[len(l.sources)-2] = &table{span: segment.span, h: h, count: segment.count}
+	})
+	if image != nil {
+		h.addImage(image)
 	}
 	return nil
+}
+
+// imageDue reports whether an image is due after the segments up to an entry and some more changes,
+// and how many changes writing it reads.
+func (l *layers) imageDue(upto juno.Index, more int) (read uint64, due bool) {
+	image, changes := l.imageAt(upto), uint64(more)
+	for _, s := range l.between(image.last+1, upto) {
+		changes += s.(*table).count
+	}
+	return image.count + changes, changes > 0 && changes >= imageChanges*image.count
+}
+
+// LargeImage returns the work that writes an image which Save has left out, or nil if none is due.
+// It takes seconds for a million keys, and no sync point needs it. So another goroutine may do it
+// beside Add and Save, with a Store of its own on the same records.
+//
+// It is called when the work of Save has succeeded, and that of the call before has too.
+func (h *History) LargeImage(own Store) func() error {
+	l, last := h.layers.Load(), h.live.first-1
+	if read, due := l.imageDue(last, 0); !due || read < uint64(h.layout.SmallImage) {
+		return nil
+	}
+	return func() error {
+		image, err := h.writeImage(own, l, last)
+		if err == nil {
+			err = link(own, image)
+		}
+		if err == nil {
+			h.addImage(image)
+		}
+		return err
+	}
+}
+
+// writeImage writes the state at the end of a segment, without its link.
+func (h *History) writeImage(to Store, l *layers, last juno.Index) (*writer, error) {
+	w := &writer{span: span{0, last}, layout: h.layout, put: to.Put}
+	return w, h.judge(w.copy(l.state(l.imageAt(last), nil, nil, last)))
+}
+
+func (h *History) addImage(w *writer) {
+	h.change(func(l *layers) {
+		l.images = append(slices.Clip(l.images), &table{span: w.span, h: h, count: w.count})
+	})
+	h.indexes.clear() // the present no longer needs any of them
+}
+
+// judge makes damage of changes that a writer has found out of order.
+func (h *History) judge(err error) error {
+	if errors.Is(err, errOrder) {
+		return h.store.Damaged(err)
+	}
+	return err
 }
 
 // link makes finished tables durable, and then the records that say so.

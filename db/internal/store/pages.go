@@ -21,6 +21,11 @@ func (s *Store) FirstBalances(layout history.Layout, base juno.Index) *history.B
 	return history.NewBuilder(&pages{s: s}, layout, base, base, 0, 0)
 }
 
+// LargeImage is History.LargeImage of the balances. stopped ends its waiting for compactions.
+func (s *Store) LargeImage(stopped <-chan struct{}) func() error {
+	return s.Balances.LargeImage(&pages{s: s, stopped: stopped})
+}
+
 // Get implements history.Store.
 func (p *pages) Get(key []byte, at juno.Index) ([]byte, error) {
 	value, _, err := p.s.Get(key, Version(at))
