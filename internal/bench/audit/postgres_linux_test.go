@@ -1,0 +1,256 @@
+package audit
+
+import (
+	"flag"
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+	"golang.org/x/sys/unix"
+
+	"juno"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/pgserver"
+	"juno/internal/query"
+)
+
+var (
+	seed    = flag.Uint64("seed", 1, "seed of the queries")
+	count   = flag.Int("queries", 90, "number of queries")
+	entries = flag.Int("entries", 200_000, "journal entries of the books")
+	keep    = flag.String("dir", "", "directory that keeps both databases for the next run")
+	only    = flag.String("only", "", "regular expression for the numbers and shapes of queries")
+)
+
+const (
+	// rounds is how often a query runs, unless it is slow. The least time counts.
+	rounds = 3
+	slow   = time.Second
+	// noticeable is the time of Juno from which a ratio can be the worst.
+	noticeable = 10 * time.Millisecond
+)
+
+// tables are those that queries read, with the indexes that Juno has.
+var tables = []struct{ name, columns, indexes string }{
+	{"accounts", "name text, currency text, kind text, balance numeric, tags text", "name"},
+	{"commands", "log_index bigint, client text, status text", "log_index"},
+	{
+		"journal", "log_index bigint, entry int, actor text, reference text, date date, " +
+			"memo text, tags text, reversed_by bigint, committed_at timestamptz",
+		"log_index,entry reference date",
+	},
+	{
+		"journal_tags", "log_index bigint, entry int, key text, value text",
+		"log_index,entry key,value",
+	},
+	{
+		"postings", "log_index bigint, op int, entry int, account text, currency text, " +
+			"side text, amount numeric, actor text, date date, reference text, memo text",
+		"log_index,op account reference date",
+	},
+}
+
+// BenchmarkAgainstPostgres reports Juno's CPU time over that of PostgreSQL on one core, with equal
+// rows on both sides: the geometric mean, and the worst. A query that Juno does not finish within
+// its time limit counts with that time. Run it with -benchtime 1x -v.
+func BenchmarkAgainstPostgres(b *testing.B) {
+	dir := *keep
+	if dir == "" {
+		var err error
+		dir, err = os.MkdirTemp("", "audit") // which the user of PostgreSQL can reach
+		must(b, err)
+		b.Cleanup(func() { os.RemoveAll(dir) })
+	}
+	must(b, os.MkdirAll(filepath.Join(dir, "postgres"), 0o700))
+	must(b, os.Chmod(dir, 0o755))
+	books := Books{Seed: 1, Entries: *entries}
+	ledger := openLedger(b, filepath.Join(dir, "juno"), books)
+	peer := openPostgres(b, filepath.Join(dir, "postgres"), ledger)
+	var logs, worst, n float64
+	for i, q := range books.Queries(*seed, *count) {
+		name := fmt.Sprint(i, " ", q.Shape)
+		if !regexp.MustCompile(*only).MatchString(name) {
+			continue
+		}
+		theirs, want, err := measure(peer, q.Text)
+		must(b, err)
+		ours, got, err := measure(ledger, q.Text)
+		if err != nil || !slices.Equal(got, want) {
+			b.Errorf("%s: %v\n got %.300s\nwant %.300s", name, err, strings.Join(got, " "),
+				strings.Join(want, " "))
+		}
+		ratio := float64(ours) / float64(theirs)
+		if logs, n = logs+math.Log(ratio), n+1; ours >= noticeable {
+			worst = max(worst, ratio)
+		}
+		fmt.Printf("%-14s %9.1f ms %9.1f ms %8.2f  %s\n", name, ours.Seconds()*1e3,
+			theirs.Seconds()*1e3, ratio, q.Text)
+	}
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(math.Exp(logs/n), "mean-ratio")
+	b.ReportMetric(worst, "worst-ratio")
+}
+
+func must(b *testing.B, err error) {
+	if b.Helper(); err != nil {
+		b.Fatal(err)
+	}
+}
+
+// engine is one side of the comparison. NULL is the empty text, which no table has.
+type engine interface {
+	rows(text string) ([][]string, error)
+	cpuTime() time.Duration
+}
+
+var decimalZeros = regexp.MustCompile(`(\.\d*[1-9])0+$|\.0+$`)
+
+// measure returns the CPU time of a query, and its sorted rows.
+func measure(e engine, text string) (least time.Duration, lines []string, err error) {
+	var rows [][]string
+	for round := 0; round < rounds && least < slow && err == nil; round++ {
+		before := e.cpuTime()
+		rows, err = e.rows(text)
+		if took := e.cpuTime() - before; round == 0 || took < least {
+			least = took
+		}
+	}
+	for _, row := range rows {
+		for i := range row {
+			row[i] = decimalZeros.ReplaceAllString(row[i], "$1")
+		}
+		lines = append(lines, strings.Join(row, "|"))
+	}
+	slices.Sort(lines)
+	return least, lines, err
+}
+
+type ledger struct {
+	*embedded.Ledger
+	b *testing.B
+}
+
+func openLedger(b *testing.B, dir string, books Books) ledger {
+	_, missing := os.Stat(dir)
+	if missing != nil {
+		_, err := datadir.Create(dir, datadir.Options{Clients: []string{"operator"}})
+		must(b, err)
+	}
+	l, err := embedded.Open(dir, embedded.Options{})
+	must(b, err)
+	b.Cleanup(func() { must(b, l.Close()) })
+	if missing == nil {
+		return ledger{l, b}
+	}
+	client, err := l.Client("operator")
+	must(b, err)
+	for texts := range slices.Chunk(books.Commands(), 2000) {
+		outcomes, err := client.Submit(b.Context(), texts, juno.Batch, nil)
+		must(b, err)
+		for i, o := range outcomes {
+			if o.Err != nil || o.Result.Status != juno.StatusOK {
+				b.Fatalf("%s: %v, %s", texts[i], o.Err, o.Result.Message)
+			}
+		}
+	}
+	return ledger{l, b}
+}
+
+func (l ledger) rows(text string) (all [][]string, _ error) {
+	prefix := query.Settings{Dialect: juno.DialectPostgres}.Prefix()
+	rows, err := l.Query(l.b.Context(), juno.Query{Text: prefix + text})
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	for row, more := rows.Next(); more; row, more = rows.Next() {
+		texts := make([]string, len(row))
+		for i, v := range row {
+			switch texts[i] = v.Text; {
+			case v.Kind != juno.Integer:
+			case rows.Columns()[i].Kind == juno.Boolean:
+				texts[i] = "ft"[v.Integer:][:1]
+			default:
+				texts[i] = fmt.Sprint(v.Integer)
+			}
+		}
+		all = append(all, texts)
+	}
+	return all, rows.Err()
+}
+
+func (l ledger) cpuTime() time.Duration {
+	var u syscall.Rusage
+	must(l.b, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
+	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+}
+
+type postgres struct {
+	*pgconn.PgConn
+	b *testing.B
+}
+
+func openPostgres(b *testing.B, dir string, from ledger) postgres {
+	server, err := pgserver.Start(dir, "shared_buffers=1GB", "work_mem=64MB", "jit=off",
+		"max_parallel_workers_per_gather=0", "random_page_cost=1.1")
+	must(b, err)
+	b.Cleanup(func() { must(b, server.Stop()) })
+	conn, err := pgconn.Connect(b.Context(), server.URL("postgres"))
+	must(b, err)
+	p := postgres{conn, b}
+	for _, t := range tables {
+		if _, missing := p.rows("SELECT FROM " + t.name + " LIMIT 0"); missing == nil {
+			continue
+		}
+		p.run("CREATE TABLE %s (%s)", t.name, t.columns)
+		names := regexp.MustCompile(` \w+(,|$)`).ReplaceAllString(t.columns, "$1")
+		rows, err := from.rows("SELECT " + names + " FROM " + t.name)
+		must(b, err)
+		var data strings.Builder
+		for _, row := range rows {
+			data.WriteString(strings.Join(row, "\t") + "\n")
+		}
+		_, err = p.CopyFrom(b.Context(), strings.NewReader(data.String()),
+			"COPY "+t.name+" FROM STDIN NULL ''")
+		must(b, err)
+		for columns := range strings.FieldsSeq(t.indexes) {
+			p.run("CREATE INDEX ON %s (%s)", t.name, columns)
+		}
+		p.run("VACUUM ANALYZE %s", t.name)
+	}
+	p.run("CHECKPOINT")
+	return p
+}
+
+func (p postgres) run(format string, args ...any) {
+	_, err := p.rows(fmt.Sprintf(format, args...))
+	must(p.b, err)
+}
+
+func (p postgres) rows(text string) (all [][]string, _ error) {
+	result := p.ExecParams(p.b.Context(), text, nil, nil, nil, nil).Read()
+	for _, row := range result.Rows {
+		texts := make([]string, len(row))
+		for i, cell := range row {
+			texts[i] = string(cell)
+		}
+		all = append(all, texts)
+	}
+	return all, result.Err
+}
+
+// cpuTime returns that of the connection's process, from its clock as clock_getcpuclockid names it.
+func (p postgres) cpuTime() time.Duration {
+	var t unix.Timespec
+	must(p.b, unix.ClockGettime(^int32(p.PID())<<3|2, &t))
+	return time.Duration(t.Nano())
+}
