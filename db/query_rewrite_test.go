@@ -196,58 +196,6 @@ func TestPrefixesNarrowScans(t *testing.T) {
 	}
 }
 
-func TestJoinsWithCommandsAreRemoved(t *testing.T) {
-	d := randomBooks(2, 120)
-	d.client = testKey(3)
-	d.text("CreateCurrency EUR 2") // refused
-	d.text(`Open "b" floor 0 USD`)
-	d.text(`Post debit "b" 0 USD, credit "plain" 0 USD`)
-	_, e, _ := countedLedger(t, d.writer)
-	const on = " c.log_index = t.log_index"
-	for _, c := range []struct {
-		removed bool
-		text    string
-	}{
-		{true, "SELECT c.client, count(*), max(t.date) FROM @ t JOIN # c ON" + on + " GROUP BY 1"},
-		{true, "SELECT c.status, c.committed_at, t.date FROM # c JOIN @ t USING (log_index)"},
-		{true, "SELECT status, count(*) FROM @ t, # c WHERE" + on + " GROUP BY 1 ORDER BY status"},
-		{true, "SELECT c.log_index FROM @ t JOIN # c ON" + on + " AND c.client = 'alice'"},
-		{true, "SELECT c.client FROM @ AS OF 50 t LEFT JOIN # c ON" + on + " WHERE t.entry = 0"},
-		{true, "SELECT (SELECT c.client || t.date) FROM @ t JOIN # c ON" + on},
-		{true, "SELECT c.client, g.key FROM @ t LEFT JOIN journal_tags g USING (log_index) " +
-			"JOIN # c ON" + on},
-		{true, "SELECT b.client, c.client FROM @ t JOIN # b USING (log_index) JOIN # c " +
-			"ON c.log_index = b.log_index"},
-		{false, "SELECT c.client, c.request_id FROM @ t JOIN # c ON" + on},
-		{false, "SELECT c.client, t.date FROM # c LEFT JOIN @ t ON" + on},
-		{false, "SELECT c.client, t.date FROM @ t FULL JOIN # c ON" + on},
-		{false, "SELECT c.client FROM @ t LEFT JOIN # c ON" + on + " AND t.entry = 1"},
-		{false, "SELECT c.client FROM @ t LEFT JOIN # c ON t.entry = 1 WHERE" + on},
-		{false, "SELECT c.client FROM @ t JOIN # c ON" + on + " + 1"},
-		{false, "SELECT c.client FROM @ t JOIN # c ON" + on + " OR c.log_index = 1"},
-		{false, "SELECT c.client FROM log l LEFT JOIN @ t USING (log_index) JOIN # c ON" + on},
-		{false, "SELECT c.client FROM log l LEFT JOIN (@ t JOIN # c ON" + on +
-			" AND t.entry = 1) ON l.log_index = t.log_index"},
-	} {
-		for _, table := range []string{"transfers", "postings", "journal"} {
-			text := strings.ReplaceAll(c.text, "@", table)
-			direct := strings.ReplaceAll(text, "#", "commands")
-			got := query(t, e, direct)
-			want := query(t, e, strings.ReplaceAll(text, "#", "(SELECT * FROM commands)"))
-			slices.Sort(got)
-			if slices.Sort(want); !slices.Equal(got, want) || len(got) == 0 {
-				t.Errorf("%s\n got %q\nwant %q", direct, got, want)
-			}
-			plan := strings.Join(query(t, e, "EXPLAIN "+direct), "\n")
-			if strings.Contains(plan, "SCAN c") == c.removed {
-				t.Errorf("%s has the plan\n%s", direct, plan)
-			}
-		}
-	}
-	checkSame(t, e, "SELECT count(*) FROM transfers t JOIN commands AS OF 50 c ON"+on,
-		"SELECT count(*) FROM transfers AS OF 50")
-}
-
 // The transfers of a transaction have no row in commands yet, whatever was planned before.
 func TestJoinWithCommandsInATransaction(t *testing.T) {
 	d := randomBooks(2, 20)
@@ -261,8 +209,7 @@ func TestJoinWithCommandsInATransaction(t *testing.T) {
 	}
 }
 
-// Without the join, the statement is computed over column blocks.
-func TestRemovedJoinUsesColumns(t *testing.T) {
+func TestJoinUsesColumns(t *testing.T) {
 	w := newWriter()
 	for range 5000 {
 		w.transfer("a", "b", 1)

@@ -21,6 +21,7 @@ import (
 // executable is what the execution of a statement needs of its tree.
 type executable struct {
 	program *emit.Program
+	hints   []hint
 	env     *types.Env
 	params  []types.Type
 	times   []*tree.Expr // tree.Statement.Moments
@@ -36,8 +37,10 @@ func compile(s *tree.Statement, direct bool) (executable, error) {
 	if direct {
 		written = withoutResults(s)
 	}
+	hints, remove := addHints(written)
 	program, err := emit.Statement(written)
-	x := executable{program: program, env: s.Env, params: s.Params, times: s.Moments}
+	remove()
+	x := executable{program: program, hints: hints, env: s.Env, params: s.Params, times: s.Moments}
 	columns := s.Query.Columns
 	if s.Explain {
 		number := tree.Column{Type: types.Int8, Kind: juno.Integer}
@@ -61,6 +64,9 @@ func (x *executable) size() int {
 	names := 0
 	for _, c := range x.results {
 		names += len(c.Name)
+	}
+	for i := range x.hints {
+		names += x.hints[i].bytes()
 	}
 	return len(x.program.Text) + x.program.DataBytes + names +
 		siteBytes*(len(x.program.Sites)+len(x.times)) + itemBytes*(len(x.results)+len(x.params))
@@ -155,8 +161,16 @@ func (x *executable) latestMoment(args []juno.Arg) (latest juno.Millis) {
 
 // startProgram prepares the statement, binds its arguments and runs it to its first row.
 func (a *answer) startProgram(args []juno.Arg) error {
-	x, c := &a.plan.executable, a.conn
-	a.run.beginSites(a.plan)
+	results := a.plan.results
+	a.columns = append(make([]juno.Column, 0, len(results)), results...)
+	a.row, a.ends = make([]juno.Value, len(a.columns)), make([]int, len(a.columns))
+	return a.runProgram(a.plan, args)
+}
+
+// runProgram makes a.stmt the program of a plan, and runs it to its first row.
+func (a *answer) runProgram(plan *plan, args []juno.Arg) error {
+	x, c := &plan.executable, a.conn
+	a.run.beginSites(plan)
 	if err := c.provide(x.program); err != nil {
 		return err
 	}
@@ -167,12 +181,13 @@ func (a *answer) startProgram(args []juno.Arg) error {
 	if err != nil {
 		return a.unprepared(err)
 	}
-	a.stmt, a.columns = p, append(make([]juno.Column, 0, len(x.results)), x.results...)
-	a.row, a.ends = make([]juno.Value, len(a.columns)), make([]int, len(a.columns))
+	a.stmt = p
 	values, err := x.arguments(&a.run.env, args)
 	if a.run.giveBack(); err != nil {
 		return err
 	}
+	a.run.closeHashes()
+	a.run.programUse = programUse{plan: plan, params: values}
 	for i := range min(len(values), len(x.program.Params)) {
 		if err := c.bindTyped(p, int32(i+1), &values[i]); err != nil {
 			return err

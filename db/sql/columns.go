@@ -11,27 +11,14 @@ import (
 	"juno/internal/budget"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
+
+	lite "modernc.org/sqlite/lib"
 )
 
 // Every statement begins by reading rows, since only the indexes know whether an account has five
-// postings or a million. If it opens a long scan of transfers or postings, or has read many of
-// their rows, before it has returned any, it begins again with the parts that package vector
+// postings or a million. If it opens a long scan of a table that has columns, or has read many of
+// its rows, before it has returned any, it begins again with the parts that package vector
 // computes from column blocks. So a look-up pays nothing for them, not even planning.
-
-// columnLimits say when column blocks are used.
-type columnLimits struct {
-	// entriesMin is the shortest stretch of the log for which they are.
-	entriesMin juno.Index
-	// Look-ups may read rowsMin rows, or one for every entriesPerRow entries if that is more. That
-	// takes about as long as a scan of columns.
-	rowsMin, entriesPerRow int
-	// entriesPerLookup is how many entries a scan of rows reads in the time of one look-up.
-	entriesPerLookup int
-}
-
-var defaultColumnLimits = columnLimits{
-	entriesMin: 4096, rowsMin: 512, entriesPerRow: 1024, entriesPerLookup: 16,
-}
 
 // errUseColumns ends the first attempt of a statement.
 var errUseColumns = errors.New("sql: the statement begins again with columns")
@@ -50,7 +37,7 @@ type columnUse struct {
 
 // rowsBeforeColumns returns how many rows a statement reads before it turns to columns.
 func (e *Engine) rowsBeforeColumns(r *run) int {
-	return max(e.columnLimits.rowsMin, int(r.head.Index)/e.columnLimits.entriesPerRow)
+	return max(e.limits.RowsMin, int(r.head.Index)/e.limits.EntriesPerRow)
 }
 
 // startAdaptively runs a statement to its first row.
@@ -82,6 +69,7 @@ func (a *answer) abandonAttempt() {
 		a.conn.reset(a.stmt)
 	}
 	a.stmt, a.run.err, a.run.closing = nil, nil, false
+	a.run.closeHashes()
 }
 
 func lacksMemory(err error) bool {
@@ -104,7 +92,7 @@ func (r *run) closeColumns() {
 // returns errUseColumns if the statement should begin again.
 func (r *run) watch(cur *cursor, opening bool) error {
 	a, s := r.watcher, &cur.scan
-	if a == nil || s.To < s.From+a.engine.columnLimits.entriesMin ||
+	if a == nil || s.To < s.From+a.engine.limits.EntriesMin ||
 		!vector.HasColumns(cur.table.name) {
 		return nil
 	}
@@ -124,8 +112,9 @@ func (r *run) watch(cur *cursor, opening bool) error {
 // looksUp reports whether a scan uses an index.
 func (s *scan) looksUp() bool {
 	return s.source != "" || s.target != "" || s.account != "" || s.transfer != "" ||
-		s.payment != "" || s.entries.Reference != "" ||
-		s.entries.DateFrom != "" && s.entries.DateTo != ""
+		s.payment != "" || s.entries.Reference != "" || s.entries.Captures != "" ||
+		s.entries.TagKey != "" || s.request != 0 || s.references.isBounded() ||
+		s.accounts.isBounded() || s.entries.DateFrom != "" && s.entries.DateTo != ""
 }
 
 // findFragments reports whether column blocks can compute a part of the statement.
@@ -149,8 +138,8 @@ func (a *answer) findFragments() bool {
 	a.plan.rowsOnly.Store(found.Fragments == nil)
 	for _, f := range found.Fragments {
 		// A scan of rows refuses or reports entries that are not held. It must have had its say.
-		if r.first <= 1 || a.plan.explain || found.Scans == 1 && !f.Reorders ||
-			r.lacking && !f.Narrows {
+		if r.first <= 1 || a.plan.explain ||
+			!f.Joins() && (found.Scans == 1 && !f.Reorders || r.lacking && !f.Narrows) {
 			r.fragments = append(r.fragments, f)
 		}
 	}
@@ -160,24 +149,16 @@ func (a *answer) findFragments() bool {
 // computeFragments gives the answer a plan that reads the results of the fragments that succeed.
 func (a *answer) computeFragments(args []juno.Arg) error {
 	r := a.run
-	params, err := a.plan.arguments(&r.env, args)
-	if r.giveBack(); err != nil {
-		return err
+	host := r.host(a.conn)
+	host.LookupsMax = int(r.head.Index) / a.engine.limits.EntriesPerLookup
+	host.Select = func(q *tree.Query, each func([]types.Value) error) error {
+		return a.selectPart(q, args, each)
 	}
-	natives := &nativeCalls{conn: a.conn}
-	host := vector.Host{
-		Context: r.ctx, Env: r.env, Params: params, Native: natives.function, Memory: r.memory,
-		BytesMax:   r.options.statementBytes() / 4 * 3, // the rest is for SQLite
-		Workers:    1,
-		LookupsMax: int(r.head.Index) / a.engine.columnLimits.entriesPerLookup,
-	}
-	host.Env.Now, host.Env.StatementTime = natives.locked(r.env.Now),
-		natives.locked(r.env.StatementTime)
 	for ; host.Workers < runtime.GOMAXPROCS(0) && a.lane.tryEnter(); host.Workers++ {
 		defer a.lane.leave()
 	}
 	for _, f := range r.fragments {
-		result, err := r.compute(f, &host)
+		result, err := r.compute(f, host)
 		if r.err = nil; err != nil { // the scan of rows will meet it again, if it matters
 			continue
 		}
@@ -198,6 +179,44 @@ func (a *answer) computeFragments(args []juno.Arg) error {
 	x.results = a.plan.results
 	a.plan = &plan{executable: x}
 	return r.take(int64(x.size()))
+}
+
+// host returns what package vector needs of the running program, for one goroutine.
+func (r *run) host(c *conn) *vector.Host {
+	natives := &nativeCalls{conn: c}
+	h := &vector.Host{
+		Context: r.ctx, Env: r.env, Params: r.params, Native: natives.function, Memory: r.memory,
+		BytesMax: r.options.statementBytes() / 4 * 3, // the rest is for SQLite
+		Workers:  1,
+	}
+	h.Env.Now, h.Env.StatementTime = natives.locked(r.env.Now), natives.locked(r.env.StatementTime)
+	return h
+}
+
+// selectPart implements vector.Host.Select.
+func (a *answer) selectPart(
+	q *tree.Query, args []juno.Arg, each func([]types.Value) error,
+) error {
+	part := *a.run.statement
+	part.Query = q
+	x, err := compile(&part, false)
+	if err != nil {
+		return err
+	}
+	defer a.abandonAttempt()
+	c, row := a.conn, make([]types.Value, len(q.Columns))
+	for err = a.runProgram(&plan{executable: x}, args); a.more && err == nil; {
+		for i := range row {
+			cell := lite.Xsqlite3_column_value(c.tls, a.stmt.handle, int32(i))
+			if !readValue(c.tls, cell, &row[i]) {
+				return c.account.Refusal()
+			}
+		}
+		if err = each(row); err == nil {
+			a.more, err = c.step(a.stmt)
+		}
+	}
+	return err
 }
 
 var errNoColumns = errors.New("sql: the source has no columns")
@@ -238,7 +257,7 @@ func (r *run) compute(f *vector.Fragment, host *vector.Host) (none vector.Result
 // columnSteps returns the lines that EXPLAIN adds for the parts that column blocks compute.
 func (a *answer) columnSteps() (steps []string) {
 	r := a.run
-	if r.head.Index < a.engine.columnLimits.entriesMin || !a.findFragments() {
+	if r.head.Index < a.engine.limits.EntriesMin || !a.findFragments() {
 		return nil
 	}
 	for _, f := range r.fragments {

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"juno/db/internal/vector"
 	"juno/internal/sql/emit"
 	"juno/internal/sql/types"
 
@@ -12,7 +13,7 @@ import (
 )
 
 // nativeCalls lets the workers of a fragment call SQLite's functions, one at a time, on the
-// connection of their statement, which is idle meanwhile.
+// connection of their statement, which is idle or waits for a row meanwhile.
 type nativeCalls struct {
 	mu   sync.Mutex
 	conn *conn
@@ -32,6 +33,14 @@ func (n *nativeCalls) function(name string, args int) types.Scalar {
 	if op, ok := likeOperators[name]; ok && args == 2 {
 		return op.scalar(&run{ctx: n.conn.run.ctx})
 	}
+	switch {
+	case name == vector.Hint:
+		return func(*types.Call, []types.Value) (types.Value, error) {
+			return types.Boolean(true), nil
+		}
+	case name == "regexp" && args == 2:
+		return regexpScalar()
+	}
 	text := emit.NativeQuery(name, args)
 	return func(_ *types.Call, args []types.Value) (types.Value, error) {
 		n.mu.Lock()
@@ -42,6 +51,7 @@ func (n *nativeCalls) function(name string, args int) types.Scalar {
 
 // selectValue runs a statement that returns one value.
 func (c *conn) selectValue(text string, args []types.Value) (v types.Value, _ error) {
+	c.prepared.get(c.run.plan.program.Text) // it may be running, and must not be evicted
 	p, _, err := c.prepare(text)
 	if err != nil {
 		return v, err
@@ -60,6 +70,34 @@ func (c *conn) selectValue(text string, args []types.Value) (v types.Value, _ er
 	}
 	v.Text = strings.Clone(v.Text)
 	return v, nil
+}
+
+// regexpScalar returns regexp as a function that needs no connection. It leaves long texts to
+// regexpFunc, which can be interrupted.
+func regexpScalar() types.Scalar {
+	var p patterns
+	charged := 0
+	return func(c *types.Call, args []types.Value) (none types.Value, _ error) {
+		pattern, text := &args[0], &args[1]
+		if text.IsNull() || pattern.IsNull() {
+			return none, nil
+		}
+		if p.expression == nil || p.expression.String() != pattern.Text {
+			n := expressionBytes(pattern.Text)
+			if err := c.Keep(n - charged); err != nil {
+				return none, err
+			}
+			charged = n
+			if err := p.compile(strings.Clone(pattern.Text)); err != nil {
+				return none, err
+			}
+		}
+		steps := len(text.Text) * p.instructions
+		if text.Class != types.String || pattern.Class != types.String || steps > 16*stepsPerLook {
+			return none, errNoColumns
+		}
+		return types.Boolean(p.expression.MatchString(text.Text)), c.Work(steps)
+	}
 }
 
 // likeOperator is LIKE or ILIKE, or without want their negation.

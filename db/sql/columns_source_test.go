@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/db/internal/columns"
+	"juno/db/internal/vector"
 	"juno/internal/journal"
 )
 
@@ -82,8 +83,9 @@ func randomBlockAmount(rng *rand.Rand, wild bool) juno.Amount {
 func (l *blockLedger) engines(t testing.TB, o Options) (on, off *Engine) {
 	on, off = l.engine(t, o), l.engine(t, o)
 	on.source, off.source = l, l
-	on.columnLimits = columnLimits{rowsMin: 1, entriesPerRow: 1 << 30, entriesPerLookup: 1}
-	off.columnLimits.entriesMin = 1 << 40
+	on.limits = vector.Limits{RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1}
+	on.limits.HashCostMin, on.limits.WindowEntries, on.limits.WindowScans = 1, 16, 2
+	off.limits.EntriesMin, off.limits.HashCostMin = 1<<40, 0
 	t.Cleanup(func() {
 		if n := l.open.Load(); n != 0 {
 			t.Errorf("%d scans and readers left open", n)
@@ -111,6 +113,9 @@ func (v *blockView) Postings(s PostingScan) (Cursor[PostingRow], error) {
 }
 
 func (v *blockView) Columns(table columns.Table, from, to juno.Index) (columns.Scan, error) {
+	if table > columns.Postings {
+		return nil, nil
+	}
 	l := v.blocks
 	rows := l.transfers
 	if table == columns.Postings {

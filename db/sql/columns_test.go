@@ -9,14 +9,15 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/vector"
 	"juno/internal/budget"
 )
 
 func TestWhenColumnsAreUsed(t *testing.T) {
 	l := newBlockLedger(2, 400)
 	on, off := l.engines(t, Options{})
-	on.columnLimits = columnLimits{
-		entriesMin: 50, rowsMin: 100, entriesPerRow: 9, entriesPerLookup: 8,
+	on.limits = vector.Limits{
+		EntriesMin: 50, RowsMin: 100, EntriesPerRow: 9, EntriesPerLookup: 8,
 	}
 	for _, c := range []struct {
 		columns bool

@@ -103,8 +103,10 @@
 //
 // # Column blocks
 //
-// A statement that meets a long scan of transfers or postings begins again, with the parts that
-// package vector computes from column blocks (columns.go).
+// A statement that meets a long scan of a table with column blocks begins again, with the parts
+// that package vector computes from them (columns.go). Where SQLite reads rows, a scan of blocks
+// drops those that the table's conditions exclude (hints.go), and a scan that is repeated is
+// answered from a hash table (hash_join.go).
 //
 // # Memory and disk
 //

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/db/internal/vector"
 	"juno/internal/budget"
 	"juno/internal/heap"
 	"juno/internal/optional"
@@ -104,8 +105,8 @@ type Engine struct {
 	slots   chan struct{} // one for each row that may be computed
 	quick   chan struct{} // one for each statement that may be tried beside them, see quick.go
 
-	columnLimits columnLimits
-	lastRules    atomic.Uint32 // the rules version that a statement found last
+	limits    vector.Limits
+	lastRules atomic.Uint32 // the rules version that a statement found last
 
 	mu      sync.Mutex // guards what follows
 	idle    []*conn
@@ -139,7 +140,7 @@ func New(source Source, options Options) (*Engine, error) {
 			Message: fmt.Sprintf("the statement ran longer than %s", o.Timeout),
 			Hint:    "narrow it with a condition on log_index, or with LIMIT",
 		},
-		quick: make(chan struct{}, runtime.GOMAXPROCS(0)), columnLimits: defaultColumnLimits,
+		quick: make(chan struct{}, runtime.GOMAXPROCS(0)), limits: vector.CurrentLimits(),
 		idle: []*conn{c}, plans: newLRU[planKey, *plan](plansMax), running: map[*answer]struct{}{},
 	}
 	e.lastRules.Store(uint32(juno.RulesVersion()))
@@ -317,7 +318,7 @@ func (e *Engine) begin(
 		source: b.source, options: &e.options, head: b.head, pinned: q.At != 0, whole: q.Whole,
 		first: e.source.FirstEntry(), contracts: b.contracts, pending: b.pending,
 		limited: scope.From(ctx).Limited(), shared: q.Shared, fromLog: b.fromLog,
-		transit: b.transit,
+		transit: b.transit, limits: &e.limits,
 	}
 	r.low, _ = e.source.Held()
 	r.rebuilding, _ = e.source.(optional.RebuildingSource)

@@ -288,18 +288,23 @@ func (c *conn) abandon() {
 }
 
 // idleBytesMax is the memory that a connection may keep between statements, mostly in prepared
-// ones, and learnedMax the tables of contracts.
+// ones, learnedMax the tables of contracts, and scanPlansMax the plans of scans.
 const (
 	idleBytesMax = 2 << 20
 	learnedMax   = 64
+	scanPlansMax = 4096
 )
 
 // reusable forgets what belonged to the last statement, and reports whether the rest is small
 // enough to keep.
 func (c *conn) reusable() bool {
 	c.patterns = patterns{}
-	return c.account.Bytes() <= idleBytesMax && len(c.learned) <= learnedMax &&
-		len(c.provided) <= siteNamesMax
+	plans := 0
+	for _, t := range c.tables {
+		plans += len(t.plans)
+	}
+	return c.account.Bytes() <= idleBytesMax && plans <= scanPlansMax &&
+		len(c.learned) <= learnedMax && len(c.provided) <= siteNamesMax
 }
 
 // preparedMax is how many prepared statements a connection keeps for repetition.

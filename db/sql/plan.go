@@ -82,7 +82,7 @@ func makePlanWithin(
 		}
 		o.Args = append(o.Args, a)
 	}
-	s, err := resolveText(text, o, named, pending, named.scope.Limited())
+	s, err := resolveText(text, o, named, pending)
 	if err != nil {
 		return nil, err
 	}
@@ -109,17 +109,17 @@ func (p *plan) resolveAgain(ctx context.Context) (*tree.Statement, error) {
 	defer m.close()
 	named := &namedContracts{get: func() *contractSet { return p.contracts }}
 	o := resolve.Options{Meter: m, Args: p.shape, Rules: p.rules}
-	return resolveText(p.text, o, named, p.pending, scope.From(ctx).Limited())
+	return resolveText(p.text, o, named, p.pending)
 }
 
 // resolveText returns the rewritten tree of a statement.
 func resolveText(
-	text string, o resolve.Options, named *namedContracts, pending, limited bool,
+	text string, o resolve.Options, named *namedContracts, pending bool,
 ) (*tree.Statement, error) {
 	o.Contracts = named
 	s, err := resolve.Text(explainCall(text), o)
 	if err == nil {
-		rewrite(s, named.tables, pending, limited)
+		rewrite(s, named.tables, pending)
 	}
 	return s, err
 }

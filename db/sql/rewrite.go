@@ -5,9 +5,8 @@ import "juno/internal/sql/tree"
 // A resolved statement is rewritten into one with the same rows that reads less, before anything
 // else looks at it.
 
-// rewrite changes a statement in place. With uncommitted writes, and for a limited reader, a
-// posting may have no row in commands.
-func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending, limited bool) {
+// rewrite changes a statement in place.
+func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending bool) {
 	if !s.Ledger {
 		return
 	}
@@ -23,8 +22,6 @@ func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending, limite
 	}
 	prefixes := prefixRewriter{contracts: contracts, done: map[*tree.Expr]*tree.Expr{}}
 	for _, selection := range p.selects {
-		for !pending && !limited && p.removeJoin(selection, &selection.From) {
-		}
 		selection.Where = prefixes.condition(selection.Where)
 		prefixes.joins(selection.From)
 	}

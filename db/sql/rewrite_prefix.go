@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"juno/db/internal/vector"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -16,7 +17,8 @@ import (
 
 // prefixHint is the function match.
 var prefixHint = &types.Signature{
-	Name: "match", Native: "match", Result: types.Bool, Args: []types.Type{types.Text, types.Text},
+	Name: vector.Hint, Native: vector.Hint, Result: types.Bool,
+	Args: []types.Type{types.Text, types.Text},
 }
 
 func prefixHintFunc(_ *conn, _ *arguments, o *result) error {
@@ -101,6 +103,9 @@ func patternPrefix(f folding, escape rune) *types.Signature {
 type prefixRewriter struct {
 	contracts map[string]*tableInfo
 	done      map[*tree.Expr]*tree.Expr
+	// alternatives counts the enclosing ORs. A table of the log gets no hint there, or SQLite would
+	// read it once for each operand.
+	alternatives int
 }
 
 func (r *prefixRewriter) joins(s *tree.Source) {
@@ -123,6 +128,10 @@ func (r *prefixRewriter) condition(e *tree.Expr) *tree.Expr {
 		if r.done[e] == nil {
 			c := *e
 			c.Args = make([]*tree.Expr, len(e.Args))
+			if e.Op == tree.OpOr {
+				r.alternatives++
+				defer func() { r.alternatives-- }()
+			}
 			for i, operand := range e.Args {
 				c.Args[i] = r.condition(operand)
 			}
@@ -164,6 +173,17 @@ func (r *prefixRewriter) hint(e *tree.Expr) *tree.Expr {
 	}
 }
 
+// conjunction returns the AND of some conditions, nil for none.
+func conjunction(all []*tree.Expr) *tree.Expr {
+	switch len(all) {
+	case 0:
+		return nil
+	case 1:
+		return all[0]
+	}
+	return &tree.Expr{Op: tree.OpAnd, Type: types.Bool, Offset: all[0].Offset, Args: all}
+}
+
 // unlabelled returns an expression without what only changes its type or collation.
 func unlabelled(e *tree.Expr) *tree.Expr {
 	for e.Op == tree.OpRelabel || e.Op == tree.OpCollate {
@@ -172,8 +192,8 @@ func unlabelled(e *tree.Expr) *tree.Expr {
 	return e
 }
 
-// isOrderedKey reports whether an expression is the text by which a table is ordered and can be
-// narrowed, also through subqueries, which SQLite may merge into their parents.
+// isOrderedKey reports whether an expression is a text whose prefix narrows the scan of a
+// table, also through subqueries, which SQLite may merge into their parents.
 func (r *prefixRewriter) isOrderedKey(e *tree.Expr) bool {
 	if e.Op != tree.OpColumn {
 		return false
@@ -181,7 +201,8 @@ func (r *prefixRewriter) isOrderedKey(e *tree.Expr) bool {
 	s := e.Source
 	if s.Table != nil {
 		t := cmp.Or(r.contracts[s.Table.Name], findTable(s.Table.Name))
-		return t != nil && !s.Table.Catalog && t.isOrderedKey(e.Index)
+		return t != nil && !s.Table.Catalog &&
+			(t.isOrderedKey(e.Index) || r.alternatives == 0 && t.takesPrefix(e.Index))
 	}
 	q := s.Query
 	if s.CTE != nil && !s.CTE.Recursive {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/internal/vector"
 	"juno/internal/optional"
 	"juno/internal/query"
 	"juno/internal/sql/pgcatalog"
@@ -24,6 +25,7 @@ type run struct {
 	ctx     context.Context
 	source  Source
 	options *Options
+	limits  *vector.Limits
 	head    juno.Head   // the last committed entry that the statement sees
 	pending bool        // uncommitted ones follow it, see pending.go
 	limited bool        // its reader has a scope, see access.go
@@ -46,6 +48,7 @@ type run struct {
 	shown      needs // by the columns that are read directly
 	allowance
 	columnUse
+	programUse
 	err    error
 	scales map[string]int8 // of the currencies, once they were asked for
 	// contracts returns the tables of contracts.
@@ -174,6 +177,7 @@ func (r *run) release(v *openView) { v.uses-- }
 // close closes all views. SQLite has closed all cursors before.
 func (r *run) close() {
 	r.closeColumns()
+	r.closeHashes()
 	for _, v := range r.views {
 		v.Close()
 	}

@@ -19,6 +19,10 @@ type scanPlan struct {
 	sorting    sorting
 	// onlyRange says that two scans at one moment differ in nothing but their Range.
 	onlyRange bool
+	// used has the bits of the columns that SQLite reads, as columnBit gives them.
+	used uint64
+	// hashes says that repeated scans may be answered from a hash table (hash_join.go).
+	hashes bool
 }
 
 // condition is one condition whose right side SQLite passes to the scan.
@@ -26,7 +30,8 @@ type condition struct {
 	push   push
 	op     byte  // '=', '<', '>', and 'l' and 'g' for <= and >=
 	number int   // which argument, for pushArg
-	takes  class // what that is
+	takes  class // what that is, or the column of an equality
+	column int   // of an equality
 }
 
 // opLimit is a condition that is none: the LIMIT of the statement, as a hint.
@@ -56,6 +61,9 @@ type planner struct {
 	high  bool
 	// covers says that only stretches are wanted that begin before some entry.
 	covers bool
+	// keys are the columns that the hint says are join keys, and keyed that one has no index.
+	keys  uint64
+	keyed bool
 }
 
 // bestIndex is SQLite's question which conditions a scan can use, and what it then costs.
@@ -63,6 +71,7 @@ func bestIndex(tls *libc.TLS, table, words uintptr) int32 {
 	bound := at[boundTable](at[liteTable](table).bound)
 	p := planner{bound: bound, info: at[lite.Sqlite3_index_info](words), equal: map[string]bool{}}
 	all := true
+	p.takeHint(tls, words)
 	for i := range int(p.info.FnConstraint) {
 		used, possible := p.consider(tls, words, i)
 		if !possible {
@@ -95,11 +104,11 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 	}
 	column := &p.bound.columns[c.FiColumn]
 	if op == opPrefix {
-		if used = c.Fusable != 0 && p.bound.isOrderedKey(int(c.FiColumn)); used {
-			p.take(i, condition{push: pushName, op: op}, column.name, true)
+		if used = c.Fusable != 0 && p.bound.takesPrefix(int(c.FiColumn)); used {
+			p.take(i, condition{push: column.push, op: op}, column.name, true)
 			p.low, p.high = true, true
 		}
-		return used, true
+		return used || column.push == pushAsOf, true
 	}
 	if c.Fop == lite.SQLITE_INDEX_CONSTRAINT_ISNULL && c.Fusable != 0 && p.bound.pending &&
 		(column.push == pushIndex || column.push == pushTime) {
@@ -109,6 +118,7 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 	}
 	switch column.push {
 	case pushNone:
+		p.considerKey(tls, words, i)
 		return false, true
 	case pushAsOf, pushArg:
 		if op != '=' {
@@ -126,7 +136,7 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 		}, column.name, true)
 		return true, true
 	}
-	if c.Fusable == 0 || op == 0 || !column.takes(op) {
+	if c.Fusable == 0 || op == 0 || !column.takes(op) && !p.bound.takesPrefix(int(c.FiColumn)) {
 		return false, true
 	}
 	// An equality under another collation holds for other texts too.
@@ -134,7 +144,9 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 	if column.kind.class != classInteger && !strings.EqualFold(collation, "BINARY") {
 		return false, true
 	}
-	p.take(i, condition{push: column.push, op: op}, column.name, false)
+	p.take(i, condition{
+		push: column.push, op: op, takes: column.kind.class, column: int(c.FiColumn),
+	}, column.name, false)
 	switch {
 	case column.push == pushCovers:
 		p.covers = true
@@ -165,6 +177,9 @@ func (p *planner) take(i int, c condition, name string, omit bool) {
 	use.FargvIndex = int32(len(p.plan.conditions))
 	if omit {
 		use.Fomit = 1
+	}
+	if c.push == pushHint {
+		return
 	}
 	if p.text.Len() > 0 {
 		p.text.WriteByte(' ')
@@ -271,7 +286,11 @@ func (p *planner) estimate() {
 		rows = math.Max(2, rows/3)
 	}
 	p.info.FestimatedRows = int64(rows)
-	p.info.FestimatedCost = rows + 1
+	if p.info.FestimatedCost = rows + 1; p.keyed {
+		// Just enough less that SQLite passes the key. It chooses the order of a join as before,
+		// for the table may not fit into memory.
+		p.info.FestimatedCost *= 0.8
+	}
 }
 
 func (p *planner) isUnique() bool {
@@ -302,7 +321,8 @@ func (p *planner) hasLookup() bool {
 // finish stores the plan under a number that comes back in the scan.
 func (p *planner) finish(tls *libc.TLS) int32 {
 	text := p.text.String()
-	name := text + string(rune(p.plan.needs))
+	p.plan.used = p.info.FcolUsed
+	name := fmt.Sprint(text, p.plan.used, len(p.plan.conditions))
 	if !p.plan.sorting.isNatural() {
 		name += fmt.Sprint(p.plan.sorting)
 	}
@@ -311,8 +331,10 @@ func (p *planner) finish(tls *libc.TLS) int32 {
 		number = len(p.bound.plans)
 		plan := p.plan
 		plan.onlyRange = !slices.ContainsFunc(plan.conditions, func(c condition) bool {
-			return !slices.Contains([]push{pushNone, pushIndex, pushTime, pushAsOf}, c.push)
+			return c.push != pushHint &&
+				!slices.Contains([]push{pushNone, pushIndex, pushTime, pushAsOf}, c.push)
 		})
+		plan.hashes = p.bound.canHash(&plan)
 		p.bound.plans = append(p.bound.plans, &plan)
 		p.bound.byName[name] = number
 	}

@@ -9,8 +9,9 @@ import (
 	lite "modernc.org/sqlite/lib"
 )
 
-// fill makes a scan of the conditions' values.
-func (plan *scanPlan) fill(r *run, s *scan, args *arguments, t *tableInfo) error {
+// fill makes a scan of the conditions' values, except for those whose bits are in skip. Then it is
+// of the entries that are held.
+func (plan *scanPlan) fill(r *run, s *scan, args *arguments, t *tableInfo, skip uint64) error {
 	*s = scan{run: r, at: r.presentOf(t), ofLog: t.ofLog()}
 	for i, c := range plan.conditions {
 		if c.push == pushAsOf {
@@ -22,7 +23,9 @@ func (plan *scanPlan) fill(r *run, s *scan, args *arguments, t *tableInfo) error
 	s.From, s.To, s.Descending = 1, s.at+1, plan.backward
 	s.needs, s.sorting = plan.needs|r.shown, plan.sorting
 	for i, c := range plan.conditions {
-		if err := s.narrow(r, c, args, i); err != nil {
+		if skip>>i&1 != 0 {
+			s.From = max(s.From, r.first)
+		} else if err := s.narrow(r, c, args, i); err != nil {
 			return err
 		}
 	}
@@ -85,6 +88,8 @@ func (s *scan) narrow(r *run, c condition, args *arguments, i int) error {
 			s.RowsHint = int(min(n, math.MaxInt32))
 		}
 		return nil
+	case c.push == pushHint:
+		s.hint = r.hintOf(args.integer(i))
 	case c.push == pushArg:
 		return s.setArgument(c, args, i)
 	case c.push == pushTime:
@@ -218,12 +223,19 @@ func (s *scan) narrowTime(r *run, op byte, args *arguments, i int) error {
 
 // narrowText sets an equality, or a bound on the name.
 func (s *scan) narrowText(c condition, text string) {
-	if c.push == pushName && c.op != '=' {
-		s.narrowName(c.op, text)
-		return
-	}
-	if c.push == pushDate {
+	switch {
+	case c.push == pushDate:
 		s.narrowDate(c.op, text)
+		return
+	case c.op == '=':
+	case c.push == pushReference:
+		s.references.narrowName(c.op, text)
+		return
+	case c.push == pushAccount:
+		s.accounts.narrowName(c.op, text)
+		return
+	default:
+		s.narrowName(c.op, text)
 		return
 	}
 	var place *string
@@ -261,7 +273,7 @@ func (s *scan) narrowText(c condition, text string) {
 	*place = text
 }
 
-func (s *scan) narrowName(op byte, text string) {
+func (s *keyRange) narrowName(op byte, text string) {
 	switch op {
 	case '>', 'g':
 		s.nameFrom = max(s.nameFrom, text)

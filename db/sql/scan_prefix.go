@@ -16,6 +16,12 @@ type keyPrefix struct {
 	text    string // folded, and valid UTF-8
 }
 
+// keyRange bounds a key: [nameFrom, nameTo). An empty text is no bound.
+type keyRange struct {
+	nameFrom, nameTo string
+	prefix           keyPrefix // if it has several spellings
+}
+
 func (p keyPrefix) encode() string { return string('0'+rune(p.folding)) + p.text }
 
 func decodeKeyPrefix(s string) keyPrefix {
@@ -29,6 +35,14 @@ func decodeKeyPrefix(s string) keyPrefix {
 func (t *tableInfo) isOrderedKey(column int) bool {
 	c := &t.columns[column]
 	return c.push == pushName && len(t.order) > 0 && t.order[0] == c.name
+}
+
+// takesPrefix reports whether a prefix or a range of a column narrows a scan. The reference of a
+// transfer may be a label, and those have no order.
+func (t *tableInfo) takesPrefix(column int) bool {
+	push := t.columns[column].push
+	return t.isOrderedKey(column) || push == pushAccount && t.name == "postings" ||
+		push == pushReference && t.name != "transfers"
 }
 
 // appendSpellings appends the runes that fold to r, ascending.
@@ -105,7 +119,7 @@ func prefixEnd(prefix string) string {
 }
 
 // narrowPrefix bounds the ordered key by the spellings of a prefix.
-func (s *scan) narrowPrefix(p keyPrefix) {
+func (s *keyRange) narrowPrefix(p keyPrefix) {
 	if p.text == "" {
 		return
 	}

@@ -74,30 +74,32 @@ const (
 	pushCovers // bounds the first entry of what is attested, from above
 	pushAsOf   // which moment is read
 	pushArg    // argument of a table-valued function
+	pushHint   // the number of a hint
 )
 
 // scan is what a statement's conditions leave of a table. The port's scans are cut from it.
 type scan struct {
 	Range
-	run              *run
-	at               juno.Index // the moment that is read
-	name, currency   string
-	nameFrom, nameTo string
-	prefix           keyPrefix // of the name, if it has several spellings
-	transfer         string
-	payment          string
-	source, target   string
-	account, client  string
-	request          juno.RequestID
-	entries          books.EntryScan
-	coversTo         juno.Index // 0: any
-	arguments        [argumentsMax]argument
-	none             bool // the conditions contradict each other
-	low, high        bool // a condition bounds the stretch of the log from below, from above
-	ofLog            bool // the rows are of entries of the log
-	cut              bool // entries that are asked for are not held
-	needs            needs
-	sorting          sorting
+	run                  *run
+	at                   juno.Index // the moment that is read
+	name, currency       string
+	keyRange             // of the name
+	transfer             string
+	payment              string
+	source, target       string
+	account, client      string
+	request              juno.RequestID
+	entries              books.EntryScan
+	references, accounts keyRange   // of a table of the log
+	hint                 *hint      // of its source in the statement; may be nil
+	coversTo             juno.Index // 0: any
+	arguments            [argumentsMax]argument
+	none                 bool // the conditions contradict each other
+	low, high            bool // a condition bounds the stretch of the log from below, from above
+	ofLog                bool // the rows are of entries of the log
+	cut                  bool // entries that are asked for are not held
+	needs                needs
+	sorting              sorting
 }
 
 // argumentsMax is the most arguments that a table-valued function takes.
@@ -225,6 +227,8 @@ func (r *viewRows[R]) restart(s *scan) bool {
 	c, ok := r.cursor.(restartable)
 	return ok && s.at == r.at && c.Restart(s.Range)
 }
+
+func (r *viewRows[R]) inner() any { return r.cursor }
 
 func (r *viewRows[R]) close() {
 	r.rows.close()

@@ -275,7 +275,7 @@ func postingsTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.Memo) }),
 		entryField(func(r *row) uint32 { return r.Entry }),
 	}, func(v View, s *scan) (Cursor[row], error) {
-		return v.Postings(PostingScan{
+		return s.postings(v, PostingScan{
 			Range: s.Range, TransferID: s.transfer, Account: s.account,
 			NoBalance: s.omits(needCostly), Reference: s.entries.Reference, Entry: s.entries.Entry,
 			DateFrom: s.entries.DateFrom, DateTo: s.entries.DateTo,

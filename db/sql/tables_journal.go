@@ -46,6 +46,9 @@ func openJournal(v View, s *scan) (Cursor[books.Entry], error) {
 	if err != nil {
 		return nil, err
 	}
+	if s.entries.Among, err = s.among(v); err != nil {
+		return nil, err
+	}
 	return b.Journal(s.Range, s.entries)
 }
 
@@ -110,8 +113,9 @@ func journalTable() *tableInfo {
 					o.amount(*r.Refunded)
 				}
 			})),
-		hidden(f("original_tags", kindText, pushNone, "the tags that it was posted with",
-			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Original))) })),
+		hidden(needing(needTags, f("original_tags", kindText, pushNone,
+			"the tags that it was posted with",
+			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Original))) }))),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		s.entries.NoReversedBy, s.entries.NoTags = s.omits(needCostly), s.omits(needTags)
 		return openJournal(v, s)
@@ -154,6 +158,8 @@ func (c *tagRows) Next() (*tagRow, error) {
 	return &c.row, nil
 }
 
+func (c *tagRows) inner() any { return c.Cursor }
+
 func journalTagsTable() *tableInfo {
 	type row = tagRow
 	return table(tableInfo{
@@ -175,7 +181,7 @@ func journalTagsTable() *tableInfo {
 		f("tagged_at", kindInstant, pushNone, "its commit time",
 			func(o *result, r *row) { o.time(r.tagging().Time) }),
 	}, func(v View, s *scan) (Cursor[row], error) {
-		s.entries.Tagged, s.entries.NoReversedBy = true, true
+		s.entries.Tagged, s.entries.OnlyTags, s.entries.NoReversedBy = true, true, true
 		entries, err := openJournal(v, s)
 		return &tagRows{Cursor: entries}, err
 	})

@@ -39,6 +39,10 @@ type cursor struct {
 	end    bool
 	row    int64 // how many rows were read
 	scan   scan
+	// probed is told what the scan costs, rowCost for each row; it may be nil.
+	probed  *probed
+	rowCost int
+	matches matches // a reader that is used again
 }
 
 // cursorBytes is about what an open scan takes in Go, apart from what its source counts.
@@ -173,7 +177,7 @@ func closeCursor(tls *libc.TLS, p uintptr) int32 {
 	cur := at[cursor](at[liteCursor](p).bound)
 	cur.closeReader()
 	c := cur.table.conn
-	cur.table = nil
+	cur.table, cur.probed, cur.scan = nil, nil, scan{}
 	c.account.Add(-cursorBytes)
 	c.cursors = append(c.cursors, cur)
 	lite.Xsqlite3_free(tls, p)
@@ -205,13 +209,17 @@ func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
 	if err := r.admit(cur.table.name); err != nil {
 		return err
 	}
-	if err := plan.fill(r, &cur.scan, args, cur.table.tableInfo); err != nil {
+	if err := plan.fill(r, &cur.scan, args, cur.table.tableInfo, 0); err != nil {
 		return err
 	}
 	if cur.end = cur.scan.none; cur.end {
 		return nil
 	}
-	if !cur.restart(plan) {
+	hashed, err := cur.probe(r, plan, args)
+	if err != nil {
+		return err
+	}
+	if !hashed && !cur.restart(plan) {
 		cur.closeReader()
 		if err := r.watch(cur, true); err != nil {
 			return err
@@ -221,6 +229,9 @@ func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
 			return err
 		}
 		cur.reader, cur.plan = reader, plan
+		var opening int
+		opening, cur.rowCost = r.sift(cur.table, reader, plan, &cur.scan)
+		cur.probed.spend(opening)
 	}
 	cur.row = 0
 	return cur.advance(r)
@@ -242,6 +253,7 @@ func (cur *cursor) advance(r *run) error {
 	more, err := cur.reader.next()
 	cur.end = !more
 	cur.row++
+	cur.probed.spend(cur.rowCost)
 	if cur.end && cur.scan.cut && err == nil {
 		return r.lack()
 	}

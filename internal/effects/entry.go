@@ -16,8 +16,10 @@ type Entry struct {
 	Place           int          // of its statement in the command
 	Date            journal.Date // 0 stands for the commit day
 	Reference, Memo string
-	Tags            []journal.Tag
-	Payments        []Payment
+	Tags            []journal.Tag // as it was posted
+	// Reverses and Captures are the references of the entries that it reverses and captures.
+	Reverses, Captures string
+	Payments           []Payment
 	// Lines are the postings. None stands for the debit and the credit of each payment, so that a
 	// plain transfer needs no memory for them.
 	Lines []Line

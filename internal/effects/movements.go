@@ -89,11 +89,19 @@ func (m *Movements) Of(statements []Applied) []Entry {
 		if a.Verb != journal.Do || len(m.lines) > lines {
 			m.entries = append(m.entries, Entry{
 				Place: i, Date: a.Entry.Date, Reference: a.Entry.Reference, Memo: a.Entry.Memo,
-				Tags: a.Entry.Tags, Payments: m.payments[payments:], Lines: m.lines[lines:],
+				Tags: a.Entry.Tags, Reverses: a.Entry.Reverses, Captures: a.captures(),
+				Payments: m.payments[payments:], Lines: m.lines[lines:],
 			})
 		}
 	}
 	return m.entries
+}
+
+func (a *Applied) captures() string {
+	if a.Verb != journal.Capture {
+		return ""
+	}
+	return a.Target.Reference
 }
 
 // add appends a line and returns its place.

@@ -1,6 +1,9 @@
 package journal
 
-import "fmt"
+import (
+	"fmt"
+	"strconv"
+)
 
 // AppendTagsJSON appends tags as a JSON object in their order, or nothing if there are none. It
 // escapes only what JSON requires.
@@ -14,6 +17,38 @@ func AppendTagsJSON(b []byte, tags []Tag) []byte {
 		b, before = appendJSONText(b, t.Value), ','
 	}
 	return append(b, '}')
+}
+
+// CutTagJSON returns the first tag of what AppendTagsJSON wrote, and the rest, which it takes
+// likewise. ok is false at the end. Key and value are parts of b unless they have an escape.
+func CutTagJSON(b []byte) (key, value, rest []byte, ok bool) {
+	if key, rest, ok = cutJSONText(b); ok {
+		value, rest, ok = cutJSONText(rest)
+	}
+	return key, value, rest, ok
+}
+
+// cutJSONText reads a punctuation mark and what appendJSONText wrote.
+func cutJSONText(b []byte) (text, rest []byte, ok bool) {
+	const unicodeEscape = len(`\u0000`)
+	start := len(`{"`)
+	for i := start; i < len(b); i++ {
+		switch {
+		case b[i] == '"' && text == nil:
+			return b[start:i], b[i+1:], true
+		case b[i] == '"':
+			return append(text, b[start:i]...), b[i+1:], true
+		case b[i] != '\\':
+		case i+unicodeEscape <= len(b) && b[i+1] == 'u':
+			c, _ := strconv.ParseUint(string(b[i+2:i+unicodeEscape]), 16, 8)
+			text = append(append(text, b[start:i]...), byte(c))
+			start, i = i+unicodeEscape, i+unicodeEscape-1
+		default:
+			text = append(text, b[start:i]...)
+			start, i = i+1, i+1
+		}
+	}
+	return nil, nil, false
 }
 
 func appendJSONText(b []byte, s string) []byte {

@@ -221,9 +221,10 @@ var arrows = map[string]string{
 		"vfs shell",
 	"internal/bench": ". client datadir db/state embedded internal/cli " +
 		"internal/launch internal/ports server verify/files vfs",
-	"cmd/juno":            everything,
-	"internal/chaos":      everything,
-	"internal/chaos/liar": ". cluster cluster/consensus server vfs",
+	"cmd/juno":             everything,
+	"internal/chaos":       everything,
+	"internal/bench/audit": "",
+	"internal/chaos/liar":  ". cluster cluster/consensus server vfs",
 	// The SQL front end.
 	"internal/sql/restate": ". internal/sql/arrays internal/sql/parse internal/query " +
 		"internal/sql/times internal/sql/types",
@@ -303,7 +304,7 @@ var testArrows = map[string]string{
 	"cluster/zmq":   "cluster/wire/wiretest",
 	"contracts":     "db/hopper db/hopper/script",
 	"db/state":      "contracts internal/worstcase",
-	"db":            "internal/worstcase internal/sysfault",
+	"db":            "internal/worstcase internal/sysfault internal/bench/audit",
 	"embedded":      "internal/worstcase internal/sysfault archive internal/awstest",
 	"internal/tier": "datadir",
 	"db/sql":        "internal/sql/oracle internal/worstcase",
@@ -317,8 +318,9 @@ var testArrows = map[string]string{
 	"postgres/catalog": "postgres/dialect postgres/reference",
 	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference",
 	// They are tested with the whole list of signatures.
-	"internal/sql/emit":   "internal/sql/builtin",
-	"internal/sql/native": "internal/sql/builtin",
+	"internal/sql/emit":    "internal/sql/builtin",
+	"internal/sql/native":  "internal/sql/builtin",
+	"internal/bench/audit": ". datadir embedded internal/pgserver internal/query",
 	// Its remote backend reads from a real node.
 	"internal/backend": "server",
 	// They read and write real ledgers.
@@ -390,6 +392,8 @@ var tenancies = []tenancy{
 	{room: "cmd/juno", module: "golang.org/x/term", file: "cmd/juno/passphrase.go"},
 	{room: "db/sql", module: "modernc.org/sqlite"},
 	{room: "db/sql", module: "modernc.org/libc"},
+	{room: "internal/bench/audit", module: "github.com/jackc/pgx/v5"},
+	{room: "internal/bench/audit", module: "golang.org/x/sys/unix"},
 	{room: "internal/sql/oracle", module: "github.com/jackc/pgx/v5"},
 	{room: "internal/heap", module: "modernc.org/sqlite"},
 	{room: "internal/heap", module: "modernc.org/libc"},

@@ -13,12 +13,24 @@ type EntryScan struct {
 	TagKey, TagValue string
 	// Tagged asks for entries with tags only.
 	Tagged bool
+	// OnlyTags says that nobody reads more than the tags asked for, and who set them when.
+	OnlyTags bool
 	// Entry is 1 more than the place of the entry in its command.
 	Entry int
 	// NoReversedBy says that nobody reads Entry.ReversedBy and Entry.Refunded.
 	NoReversedBy bool
 	// NoTags says that nobody reads Entry.Tags.
 	NoTags bool
+	// Among, if not nil, has all that is wanted.
+	Among *Among
+}
+
+// Among is what a range of references or of accounts comes to, where that is little.
+type Among struct {
+	// Entries are log indexes in any order, and Accounts names of which a posting must have one.
+	// Each narrows unless it is nil.
+	Entries  []juno.Index
+	Accounts []string
 }
 
 // Entry is one journal entry.

@@ -7,8 +7,8 @@ import (
 )
 
 // A block stores three lists. A statement is a journal entry, or a command of another language,
-// that moved money; it has what its transfers and postings share. The postings of a statement are
-// stored only if they are not the two sides of each of its transfers.
+// that moved money; it is a row of journal, and has what its transfers and postings share. Its
+// postings are stored only if they are not the two sides of each of its transfers.
 
 // section is a stored column. It has a checksum of its own.
 type section uint8
@@ -38,6 +38,9 @@ const (
 	statementMemo
 	transferLabel // its reference, if its statement has none
 	transferID
+	statementTags // as journal.AppendTagsJSON writes them
+	statementReverses
+	statementCaptures
 	sections
 )
 
@@ -69,7 +72,7 @@ type block struct {
 
 	statements, transfers, storedPostings, postings uint32
 
-	// The bounds are those of both tables.
+	// The bounds are those of all tables.
 	currency             uint32
 	oneCurrency          bool
 	scale                uint8
@@ -182,8 +185,11 @@ func locate(header []byte, s section) place {
 }
 
 func (b *block) rows(t Table) int {
-	if t == Postings {
+	switch t {
+	case Postings:
 		return int(b.postings)
+	case Journal:
+		return int(b.statements)
 	}
 	return int(b.transfers)
 }

@@ -116,7 +116,7 @@ func TestGoldenBytes(t *testing.T) {
 		},
 		"segment": {
 			string(segment[:]),
-			"a88e2fa47a9f05e62c6355aee6453af2210e767af8b8db585302d35f45b7b902",
+			"74220fdea7125ee28875cee31beab39da05921decd7cde429495a1af9cee588e",
 		},
 	} {
 		if got := hex.EncodeToString([]byte(c.got)); got != c.want {

@@ -12,7 +12,7 @@ import (
 
 const (
 	// BlockEntriesMax bounds the entries of a block. A block also ends with the entry with which it
-	// reaches that many transfers, twice as many postings, or blockTextBytesMax.
+	// reaches that many statements or transfers, twice as many postings, or blockTextBytesMax.
 	BlockEntriesMax   = 8192
 	blockTextBytesMax = 512 << 10
 )
@@ -37,7 +37,8 @@ type Builder struct {
 
 	ints                           [transferAmount][]int64
 	transferAmounts, storedAmounts amountList
-	references, memos, labels, ids textList
+	texts                          [sections - statementReference]textList
+	tags                           []byte // memory for those of a statement
 	postings                       int
 
 	// The accounts whose codes are still to be put, and their sections.
@@ -62,10 +63,9 @@ func (b *Builder) reset() {
 	}
 	b.transferAmounts.reset()
 	b.storedAmounts.reset()
-	b.references.reset()
-	b.memos.reset()
-	b.labels.reset()
-	b.ids.reset()
+	for i := range b.texts {
+		b.texts[i].reset()
+	}
 	b.from, b.postings = b.next, 0
 }
 
@@ -74,10 +74,12 @@ func (b *Builder) Next() juno.Index { return b.next }
 
 // Limit returns the entry before which the block ends at the latest. It is Next if it is full.
 func (b *Builder) Limit() juno.Index {
-	bytes := len(b.references.bytes) + len(b.memos.bytes) + len(b.labels.bytes) + len(b.ids.bytes) +
-		exactBytes*(len(b.transferAmounts.others)+len(b.storedAmounts.others))
-	if len(b.ints[transferOp]) >= b.entriesMax || b.postings >= 2*b.entriesMax ||
-		bytes >= blockTextBytesMax {
+	bytes := exactBytes * (len(b.transferAmounts.others) + len(b.storedAmounts.others))
+	for i := range b.texts {
+		bytes += len(b.texts[i].bytes)
+	}
+	if max(len(b.ints[statementIndex]), len(b.ints[transferOp])) >= b.entriesMax ||
+		b.postings >= 2*b.entriesMax || bytes >= blockTextBytesMax {
 		return b.next
 	}
 	return b.from + juno.Index(b.entriesMax)
@@ -87,12 +89,8 @@ func (b *Builder) Limit() juno.Index {
 // the last of them.
 func (b *Builder) Advance(next juno.Index) { b.next = next }
 
-// Add adds a journal entry of the log entry Next as a statement. One that moved no money is left
-// out.
+// Add adds a journal entry of the log entry Next as a statement.
 func (b *Builder) Add(time juno.Millis, actor string, s *effects.Entry) {
-	if s.PostingCount() == 0 {
-		return
-	}
 	stored := s.Lines
 	if twoSided(s) {
 		stored = nil
@@ -105,8 +103,12 @@ func (b *Builder) Add(time juno.Millis, actor string, s *effects.Entry) {
 	b.put(statementActor, b.recentCode(actorNames, actor))
 	b.put(statementTransfers, int64(len(s.Payments)))
 	b.put(statementPostings, int64(len(stored)))
-	b.references.add(s.Reference)
-	b.memos.add(s.Memo)
+	b.putText(statementReference, s.Reference)
+	b.putText(statementMemo, s.Memo)
+	b.tags = journal.AppendTagsJSON(b.tags[:0], s.Tags)
+	b.putText(statementTags, stringOf(b.tags))
+	b.putText(statementReverses, s.Reverses)
+	b.putText(statementCaptures, s.Captures)
 	for i := range s.Payments {
 		t, step := &s.Payments[i], 0
 		if len(stored) < len(s.Lines) {
@@ -119,8 +121,8 @@ func (b *Builder) Add(time juno.Millis, actor string, s *effects.Entry) {
 		b.put(transferKind, int64(t.Kind))
 		b.put(transferCurrency, b.recentCode(currencyNames, t.Currency))
 		b.transferAmounts.add(t.Amount)
-		b.labels.add(t.Label)
-		b.ids.add(t.ID)
+		b.putText(transferLabel, t.Label)
+		b.putText(transferID, t.ID)
 	}
 	for i := range stored {
 		p, side := &stored[i], int64(1)
@@ -156,6 +158,8 @@ func twoSided(s *effects.Entry) bool {
 }
 
 func (b *Builder) put(s section, v int64) { b.ints[s] = append(b.ints[s], v) }
+
+func (b *Builder) putText(s section, text string) { b.texts[s-statementReference].add(text) }
 
 // putAccount puts the code of an account, at the latest with the next putAccounts.
 func (b *Builder) putAccount(s section, name string) {
@@ -228,20 +232,13 @@ func (b *Builder) encode(buffer []byte, mark namesMark, c *chain) (*block, error
 }
 
 func (b *Builder) appendSection(data []byte, s section) []byte {
-	texts := &b.labels
-	switch s {
-	case transferAmount, postingAmount:
-		return b.intEncoder.appendAmounts(data, &b.amounts[s-transferAmount])
-	case statementReference:
-		texts = &b.references
-	case statementMemo:
-		texts = &b.memos
-	case transferID:
-		texts = &b.ids
-	case transferLabel:
-	default:
+	switch {
+	case s < transferAmount:
 		return b.intEncoder.append(data, b.ints[s])
+	case s < statementReference:
+		return b.intEncoder.appendAmounts(data, &b.amounts[s-transferAmount])
 	}
+	texts := &b.texts[s-statementReference]
 	return append(b.intEncoder.append(data, texts.marks), texts.bytes...)
 }
 

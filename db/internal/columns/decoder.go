@@ -27,7 +27,7 @@ type decoder struct {
 	counts, transfers, stored []uint32
 
 	headerBuffer []byte
-	buffers      [5][]byte // of any section, and of the four with texts
+	buffers      [sections - postingAmount][]byte // of any section, and of each with texts
 	runs         []int64
 	ints         [3][]int64
 	codes        [3][]uint32
@@ -141,7 +141,10 @@ func (d *decoder) count() {
 		return
 	}
 	b, each := d.block, 1+int(d.table)
-	d.counted, d.each = true, 0
+	if d.counted, d.each = true, 0; d.table == Journal {
+		d.each = 1
+		return
+	}
 	transfers := d.section(statementTransfers)
 	if v, ok := constant(transfers); ok && v == 1 && b.transfers == b.statements &&
 		(d.table == Transfers || b.storedPostings == 0 && b.postings == 2*b.transfers) {
@@ -258,10 +261,13 @@ func (d *decoder) column(c Column) {
 	case Memo:
 		d.statementTexts(&d.batch.Texts[c], statementMemo)
 	default:
-		if d.table == Transfers {
+		switch d.table {
+		case Transfers:
 			d.transferColumn(c, ints, codes)
-		} else {
+		case Postings:
 			d.postingColumn(c, ints, codes)
+		default:
+			d.journalColumn(c)
 		}
 	}
 	if names := d.names.dictionary(c); names != nil && !below(*codes, names.Len()) {
@@ -345,6 +351,19 @@ func (d *decoder) postingColumn(c Column, ints *[]int64, codes *[]uint32) {
 		d.postingAmounts()
 	case Reference:
 		d.statementTexts(&d.batch.Texts[c], statementReference)
+	}
+}
+
+func (d *decoder) journalColumn(c Column) {
+	switch t := &d.batch.Texts[c]; c {
+	case Reference:
+		d.statementTexts(t, statementReference)
+	case TagsJSON:
+		d.statementTexts(t, statementTags)
+	case Reverses:
+		d.statementTexts(t, statementReverses)
+	case Captures:
+		d.statementTexts(t, statementCaptures)
 	}
 }
 

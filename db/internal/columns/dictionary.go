@@ -28,6 +28,20 @@ func newDictionary(texts ...string) *dictionary {
 	return d
 }
 
+// Names is a Dictionary that grows. Any number of goroutines may read it while none adds.
+type Names struct{ dictionary }
+
+// Add returns the code of a text, which it copies if it is new.
+func (n *Names) Add(text string) uint32 {
+	if code, ok := n.Code(text); ok {
+		return code
+	}
+	return n.add(text)
+}
+
+// Bytes returns the memory of the dictionary.
+func (n *Names) Bytes() int { return cap(n.bytes) + 4*(cap(n.ends)+cap(n.slots)) }
+
 // The dictionaries that are the same for all ledgers. The codes of kinds are those of state.OpKind.
 var kinds, sides = newDictionary("transfer", "issue", "redeem"), newDictionary("D", "C")
 

@@ -164,7 +164,7 @@ func (r *reader) Read(i int, columns Set) (*Batch, error) {
 			b.Texts[c] = Texts{t.Bytes, t.Starts[lo:hi], t.Ends[lo:hi]}
 		}
 	}
-	if a := &all.Amounts; columns.Has(Amount) {
+	if a := &all.Amounts; columns.Has(Amount) && r.scan.table != Journal {
 		first, _ := slices.BinarySearch(a.ExactRows, uint32(lo))
 		end, _ := slices.BinarySearch(a.ExactRows, uint32(hi))
 		b.Amounts = Amounts{a.Scale, a.Units[lo:hi], a.ExactRows[first:end], a.Exact[first:end]}

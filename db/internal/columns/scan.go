@@ -1,4 +1,4 @@
-// Package columns stores the rows of transfers and postings by column, for scans.
+// Package columns stores the rows of transfers, postings and journal by column, for scans.
 //
 // A block holds the rows of consecutive log entries. It is immutable and checksummed, derived from
 // the log, and rebuilt if it is lost. Package db fills blocks and implements [Source]; package
@@ -14,10 +14,13 @@ import "juno"
 // Table is a table that has columns.
 type Table uint8
 
-// The tables.
+// The tables. A Store has the first three, and a Source derives the others.
 const (
 	Transfers Table = iota
 	Postings
+	Journal
+	Tags
+	Commands
 )
 
 // Column is a column of a table. The comments say in which field of a Batch it is.
@@ -41,12 +44,22 @@ const (
 	Reference                 // Texts
 	Memo                      // Texts
 	ID                        // Texts, of Transfers: empty if its statement has none
+	TagsJSON                  // Texts, of Journal
+	Reverses                  // Texts, of Journal: the reference of the entry that it reverses
+	Captures                  // Texts, of Journal: that of the pending entry that it captures
+	TagKey                    // Texts, of Tags
+	TagValue                  // Texts, of Tags
+	Status                    // Codes, of Commands
+	ErrorCode                 // Texts, of Commands
 	Amount                    // Amounts
 	Count                     // the number of columns
 )
 
 // Set is a set of columns: bit c stands for Column c.
-type Set uint32
+type Set uint64
+
+// All is the set of all columns.
+const All Set = 1<<Count - 1
 
 // Has reports whether c is in the set.
 func (s Set) Has(c Column) bool { return s&(1<<c) != 0 }
@@ -86,7 +99,9 @@ type Dictionary interface {
 
 // Summary describes the rows that Read returns of a block.
 type Summary struct {
-	Rows int // exact
+	// Rows is exact, unless Estimated is set. Then only Read tells how many there are.
+	Rows      int
+	Estimated bool
 	// Min and Max bound each column in Ints. They need not be attained.
 	Min, Max [Count]int64
 	// AmountMin and AmountMax bound the amounts likewise.
@@ -102,6 +117,22 @@ type Reader interface {
 	Read(block int, columns Set) (*Batch, error)
 	// Close releases the memory of the reader.
 	Close()
+}
+
+// Sieve drops rows for which the conditions of a statement are certain not to hold.
+type Sieve interface {
+	// Rows returns the rows of a block that remain, ascending. They are valid until the next call.
+	// If ok is false it cannot tell, and all remain.
+	Rows(r Reader, block int) (rows []uint32, ok bool)
+	// Close releases the memory of the sieve.
+	Close()
+}
+
+// Cursor is what a cursor of a table implements if it reads blocks.
+type Cursor interface {
+	// Narrow is called before the first row, at most once. It says that only some columns are read,
+	// and only of the rows that a sieve leaves. sieve may be nil, and may return nil.
+	Narrow(read Set, sieve func(Scan) Sieve)
 }
 
 // Batch holds the rows of a block, in the order of their table.
@@ -121,6 +152,16 @@ type Texts struct {
 
 // At returns the text of a row.
 func (t *Texts) At(row int) []byte { return t.Bytes[t.Starts[row]:t.Ends[row]] }
+
+// Reset removes all rows, of texts that Add has made.
+func (t *Texts) Reset() { *t = Texts{t.Bytes[:0], t.Starts[:0], t.Ends[:0]} }
+
+// Add adds a row.
+func (t *Texts) Add(text []byte) {
+	t.Starts = append(t.Starts, uint32(len(t.Bytes)))
+	t.Bytes = append(t.Bytes, text...)
+	t.Ends = append(t.Ends, uint32(len(t.Bytes)))
+}
 
 // Amounts is a column of amounts: that of row i is Units[i] / 10^Scale, unless i is in ExactRows.
 type Amounts struct {

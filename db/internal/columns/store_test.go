@@ -61,7 +61,9 @@ func (l *testLog) Read(_ context.Context, b *Builder, to juno.Index) error {
 			l.read.Add(1)
 			s = mixedStatement(int(b.Next()), l.variantAt(b.Next()))
 		}
-		b.Add(s.Time, s.Actor, &s.Entry)
+		if s.PostingCount() > 0 {
+			b.Add(s.Time, s.Actor, &s.Entry)
+		}
 		b.Advance(b.Next() + 1)
 	}
 	return nil
@@ -88,6 +90,7 @@ func mixedStatement(i int, variant byte) Statement {
 		return Statement{}
 	case 1:
 		s.Payments[0].Label = "label"
+		s.Tags, s.Reverses, s.Captures = []journal.Tag{{Key: "k", Value: "v"}}, "paid", "held"
 	case 2:
 		s.Reference, s.Date, s.Place = "ref", 2024_02_29, 1
 		s.Lines = []effects.Line{{}, {Op: 1, Payment: effects.NoPayment}}
@@ -117,7 +120,10 @@ func built(t testing.TB, fsys vfs.FS, log *testLog, entries int) *Store {
 // appendRows appends the rows of a batch as texts.
 func appendRows(rows []string, b *Batch, names func(Column) Dictionary) []string {
 	for i := range b.Rows {
-		row := []any{b.Amounts.At(i)}
+		var row []any
+		if b.Amounts.Units != nil {
+			row = append(row, b.Amounts.At(i))
+		}
 		for c := range Count {
 			switch {
 			case len(b.Ints[c]) > 0:
@@ -136,7 +142,7 @@ func appendRows(rows []string, b *Batch, names func(Column) Dictionary) []string
 // rowsOf returns the rows of both tables before an entry, nil if the store makes no scan.
 func rowsOf(t testing.TB, s *Store, to juno.Index) (rows []string) {
 	t.Helper()
-	for _, table := range []Table{Transfers, Postings} {
+	for _, table := range []Table{Transfers, Postings, Journal} {
 		scan, err := s.Scan(t.Context(), table, 1, to, math.MaxInt)
 		if scan == nil {
 			if err != nil {

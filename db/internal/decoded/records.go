@@ -72,6 +72,7 @@ func (r Records) Read(e *effects.Entry, add func(time juno.Millis, actor string)
 func AppendEntry(b []byte, e *effects.Entry) []byte {
 	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(e.Place)), uint64(e.Date))
 	b = juno.AppendText(juno.AppendText(b, e.Reference), e.Memo)
+	b = juno.AppendText(juno.AppendText(b, e.Reverses), e.Captures)
 	b = juno.AppendUvarint(b, uint64(len(e.Tags)))
 	for _, t := range e.Tags {
 		b = juno.AppendText(juno.AppendText(b, t.Key), t.Value)
@@ -113,6 +114,7 @@ func linesOf(p *effects.Payment) [2]effects.Line {
 func readEntry(d *juno.Decoder, e *effects.Entry) {
 	*e = effects.Entry{
 		Place: int(d.Uvarint()), Date: journal.Date(d.Uvarint()), Reference: text(d), Memo: text(d),
+		Reverses: text(d), Captures: text(d),
 		Tags: e.Tags[:0], Payments: e.Payments[:0], Lines: e.Lines[:0],
 	}
 	for range d.Uvarint() {

@@ -1,6 +1,8 @@
 package vector
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -12,21 +14,59 @@ import (
 // nodesMax bounds the operations of a fragment, since each worker compiles them.
 const nodesMax = 512
 
-var columnsByName = map[string]columns.Column{
-	"log_index": columns.LogIndex, "op": columns.Op, "entry": columns.Entry,
-	"committed_at": columns.CommittedAt, "date": columns.Date, "source": columns.SourceName,
-	"target": columns.TargetName, "kind": columns.Kind, "account": columns.Account,
-	"side": columns.Side, "currency": columns.Currency, "actor": columns.Actor,
-	"reference": columns.Reference, "memo": columns.Memo, "amount": columns.Amount,
+// tables has the columns that blocks have of each table, by their names.
+var tables = map[string]table{
+	"transfers": {columns.Transfers, named(`log_index op entry committed_at date source target kind
+		currency actor reference memo amount`)},
+	"postings": {columns.Postings, named(`log_index op entry committed_at date account side currency
+		actor reference memo amount`)},
+	"journal": {columns.Journal, named(`log_index entry committed_at date actor reference memo tags
+		reverses_reference captures_reference`)},
+	"journal_tags": {columns.Tags, named("log_index entry key value")},
+	"commands":     {columns.Commands, named("log_index committed_at client status error_code")},
+}
+
+type table struct {
+	columns.Table
+	byName map[string]columns.Column
+}
+
+func named(list string) map[string]columns.Column {
+	all := map[string]columns.Column{
+		"log_index": columns.LogIndex, "op": columns.Op, "entry": columns.Entry,
+		"committed_at": columns.CommittedAt, "date": columns.Date, "source": columns.SourceName,
+		"target": columns.TargetName, "kind": columns.Kind, "account": columns.Account,
+		"side": columns.Side, "currency": columns.Currency, "actor": columns.Actor,
+		"reference": columns.Reference, "memo": columns.Memo, "amount": columns.Amount,
+		"tags": columns.TagsJSON, "reverses_reference": columns.Reverses,
+		"captures_reference": columns.Captures, "key": columns.TagKey, "value": columns.TagValue,
+		"client": columns.Actor, "status": columns.Status, "error_code": columns.ErrorCode,
+	}
+	own := words(list)
+	maps.DeleteFunc(all, func(name string, _ columns.Column) bool { return !own[name] })
+	return all
+}
+
+// ColumnOf returns the column of blocks that has the values of one of a table, if there is one.
+func ColumnOf(table, name string) (columns.Column, bool) {
+	c, ok := tables[table].byName[name]
+	return c, ok
 }
 
 // The columns by their representation in a chunk.
 const (
 	coded columns.Set = 1<<columns.SourceName | 1<<columns.TargetName | 1<<columns.Kind |
-		1<<columns.Account | 1<<columns.Side | 1<<columns.Currency | 1<<columns.Actor
-	textual columns.Set = 1<<columns.Reference | 1<<columns.Memo
-	counted             = ^(coded | textual) // integers that are ordered as their values are
+		1<<columns.Account | 1<<columns.Side | 1<<columns.Currency | 1<<columns.Actor |
+		1<<columns.Status
+	textual columns.Set = 1<<columns.Reference | 1<<columns.Memo | 1<<columns.TagsJSON |
+		1<<columns.Reverses | 1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue |
+		1<<columns.ErrorCode
+	joined  = ^columns.All                // of other tables; codes of values (join.go)
+	counted = ^(coded | textual | joined) // integers that are ordered as their values are
 )
+
+// columnsMax is how many columns a set has room for.
+const columnsMax = 64
 
 func words(list string) map[string]bool {
 	set := map[string]bool{}
@@ -40,12 +80,17 @@ var (
 	// pureNatives are functions of the executor that depend on the values of their arguments alone.
 	pureNatives = words("substr substring instr || concat concat_ws printf format unicode glob " +
 		"regexp like like_case is_like is_not_like is_ilike is_not_ilike date time datetime " +
-		"strftime julianday unixepoch")
+		"strftime julianday unixepoch " + Hint)
 	// momentNatives read the ledger, so they are called only once, with fixed arguments.
 	momentNatives = words("index_at last_index")
 	// totalFunctions fail for all values of a column in their first argument, or for none.
 	totalFunctions = words("lower upper length left right date strftime date_trunc date_part " +
 		"extract to_char text timestamp abs round substr substring")
+	// matchers fail for some patterns, whatever the text. The number is the place of the pattern.
+	matchers = map[string]int{
+		"~~": 1, "~~*": 1, "!~~": 1, "!~~*": 1, "starts_with": 1, "^@": 1, "is_like": 1,
+		"is_not_like": 1, "is_ilike": 1, "is_not_ilike": 1, "glob": 0, "regexp": 0, Hint: 0,
+	}
 )
 
 // columnOf returns the column that an expression is.
@@ -53,11 +98,14 @@ func columnOf(e *tree.Expr) (columns.Column, bool) {
 	for e.Op == tree.OpRelabel && e.Type.Category() == e.Args[0].Type.Category() {
 		e = e.Args[0]
 	}
-	if e.Op != tree.OpColumn {
+	if e.Op != tree.OpColumn || e.Source.Table == nil {
 		return 0, false
 	}
-	c, ok := columnsByName[e.Source.Columns[e.Index].Name]
-	return c, ok
+	name := e.Source.Columns[e.Index].Name
+	if len(name) == 2 && name[0] == joinedMark {
+		return columns.Column(name[1]), true
+	}
+	return ColumnOf(e.Source.Table.Name, name)
 }
 
 func is(e *tree.Expr, want columns.Column) bool {
@@ -170,13 +218,25 @@ func cannotFail(e *tree.Expr) bool {
 	case e.Op == tree.OpCall && readsRow(e):
 		operator := e.Func.Native == "||" || e.Func.Name == "||" ||
 			e.Func.Name == "-" && len(e.Args) == 1 && e.Type == types.Numeric
-		if !operator && !isTotalCall(e) {
+		if !operator && !isTotalCall(e) && !isFixedMatch(e) {
 			return false
 		}
 	case e.Op == tree.OpCall && e.Func.Rows != nil:
 		return false
 	}
 	return all(e.Args, cannotFail)
+}
+
+// isFixedMatch reports whether a call matches a text against a pattern that is the same for all
+// rows. A backslash at its end fails only for the texts that match up to there.
+func isFixedMatch(e *tree.Expr) bool {
+	at, ok := matchers[cmp.Or(e.Func.Native, e.Func.Name)]
+	if !ok || len(e.Args) != 2 {
+		return false
+	}
+	pattern := e.Args[at]
+	return !readsRow(pattern) && (e.Func.Native != "" ||
+		pattern.Op == tree.OpConst && !strings.HasSuffix(pattern.Value.Text, `\`))
 }
 
 // isTotalCall reports whether a call is one of totalFunctions on a value that it need not parse.

@@ -9,7 +9,7 @@ import (
 // inlineDepthMax is how many derived tables may lie between a fragment and its table.
 const inlineDepthMax = 4
 
-// inlined returns a SELECT over transfers or postings that means the same as q, or nil. Reporting
+// inlined returns a SELECT over a table with columns that means the same as q, or nil. Reporting
 // tools wrap a table in subqueries that only filter and rename it, and those are merged into q.
 func inlined(q *tree.Query, depth int) *tree.Query {
 	s := q.Select

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync"
 	"time"
+	"unsafe"
 
 	"juno/db/internal/columns"
 	"juno/internal/sql/tree"
@@ -20,14 +21,15 @@ const memoEntriesMax = 1 << 17
 
 // onlyColumn returns the column of an expression that reads exactly one.
 func onlyColumn(e *tree.Expr) (columns.Column, bool) {
-	set := uint32(uses(e))
-	return columns.Column(bits.TrailingZeros32(set)), bits.OnesCount32(set) == 1
+	set := uint64(uses(e))
+	return columns.Column(bits.TrailingZeros64(set)), bits.OnesCount64(set) == 1
 }
 
 // hasFewValues reports whether an expression is worth keeping all values of.
 func (w *worker) hasFewValues(e *tree.Expr) bool {
 	c, ok := onlyColumn(e)
-	return ok && (coded.Has(c) || c == columns.Date || c == columns.CommittedAt && w.grain(e) > 1)
+	return ok && ((coded | joined).Has(c) || c == columns.Date ||
+		c == columns.CommittedAt && w.grain(e) > 1)
 }
 
 // repeats reports whether memoized saves computations of an expression.
@@ -40,13 +42,15 @@ func repeats(e *tree.Expr) bool {
 // called again for a row that is known to have the value of an earlier one.
 func (w *worker) memoized(e *tree.Expr, compute func(row) uint32) numbering {
 	switch c, _ := onlyColumn(e); {
+	case !repeats(e) && bits.OnesCount64(uint64(uses(e))) == 1:
+		return w.byText(c, compute)
 	case !repeats(e):
 		return func(rows []row, out *ids) {
 			for _, r := range rows {
 				out[r] = compute(r)
 			}
 		}
-	case coded.Has(c):
+	case (coded | joined).Has(c):
 		return w.byCode(c, compute)
 	case c == columns.CommittedAt:
 		return w.byPeriod(c, w.grain(e), compute)
@@ -58,7 +62,7 @@ func (w *worker) memoized(e *tree.Expr, compute func(row) uint32) numbering {
 }
 
 func (w *worker) byCode(c columns.Column, compute func(row) uint32) numbering {
-	known := grown[uint32](w, nil, w.scan.Dictionary(c).Len()) // the numbers plus one
+	known := grown[uint32](w, nil, w.dictionary(c).Len()) // the numbers plus one
 	return func(rows []row, out *ids) {
 		codes := w.codes[c]
 		for _, r := range rows {
@@ -68,6 +72,35 @@ func (w *worker) byCode(c columns.Column, compute func(row) uint32) numbering {
 				known[codes[r]] = n
 			}
 			out[r] = n - 1
+		}
+	}
+}
+
+// recentTexts is how many texts of a column an operation remembers, of up to recentTextBytes.
+const recentTexts, recentTextBytes = 64, 23
+
+// byText remembers recent texts, as the postings of an entry share theirs and tags have few.
+func (w *worker) byText(c columns.Column, compute func(row) uint32) numbering {
+	var recent [recentTexts]struct {
+		text   [recentTextBytes]byte
+		length uint8 // plus one
+		number uint32
+	}
+	w.take(int(unsafe.Sizeof(recent)))
+	return func(rows []row, out *ids) {
+		for _, r := range rows {
+			text, slot := w.text(c, r), 0
+			if len(text) > recentTextBytes {
+				out[r] = compute(r)
+				continue
+			} else if text != "" {
+				slot = len(text) + int(text[len(text)-1]) + 5*int(text[len(text)/2])
+			}
+			known := &recent[slot%recentTexts]
+			if int(known.length) != len(text)+1 || string(known.text[:len(text)]) != text {
+				known.number, known.length = compute(r), uint8(copy(known.text[:], text)+1)
+			}
+			out[r] = known.number
 		}
 	}
 }

@@ -31,6 +31,19 @@ func (p *pairs) number(w *worker, left, right uint32) uint32 {
 	return p.find(w, left, right)
 }
 
+// known returns the number of a pair plus one, or 0 if it has none.
+func (p *pairs) known(left, right uint32) uint32 {
+	switch {
+	case left >= uint32(len(p.near)) || p.near[left].number == 0:
+		return 0
+	case p.near[left].right == right:
+		return p.near[left].number
+	case len(p.far) == 0:
+		return 0
+	}
+	return p.slot(left, right).number
+}
+
 func (p *pairs) find(w *worker, left, right uint32) uint32 {
 	if p.near = grown(w, p.near, int(left)+1); p.near[left].number == 0 {
 		p.count++

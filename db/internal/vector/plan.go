@@ -1,8 +1,9 @@
-// Package vector filters, groups and ranks the column blocks of transfers and postings.
+// Package vector filters, groups and ranks the column blocks of the ledger's tables.
 //
-// Find looks for fragments in a resolved statement: SELECTs over one of the two tables that it can
-// compute. Run computes one on several cores. Replace then makes the SELECT read that result as a
-// table, and SQLite does the rest: HAVING, projection, ORDER BY, LIMIT and joins.
+// Find looks for fragments in a resolved statement: SELECTs over one such table that it can
+// compute, and groups over its joins with others. Run computes one on several cores. Replace then
+// makes the SELECT read that result as a table, and SQLite does the rest: HAVING, projection,
+// ORDER BY and LIMIT. Where SQLite reads rows, a sieve drops those that its conditions would.
 //
 // A statement must return the same rows in the same order with and without this package. So it
 // calls the functions that SQLite would call, on at least the rows that SQLite would call them on,
@@ -48,8 +49,14 @@ type Fragment struct {
 	conditions []*tree.Expr
 	keys       []*tree.Expr // of GROUP BY, DISTINCT or ORDER BY
 	aggregates []*tree.Expr
-	nodes      int  // that were checked
-	watched    bool // see witnesses
+	// joins follow conditions, and are followed by crossed, which also read their columns.
+	joins   []*join
+	crossed []*tree.Expr
+	// scalars are subqueries of the conditions. Their values are the parameters from params on.
+	scalars []*tree.Query
+	params  int
+	nodes   int  // that were checked
+	watched bool // see witnesses
 
 	output    *tree.Source // the result, as a table
 	rewritten tree.Query
@@ -58,11 +65,9 @@ type Fragment struct {
 // Plan is what Find found.
 type Plan struct {
 	Fragments []*Fragment
-	// Scans counts the SELECTs' uses of transfers and postings.
+	// Scans counts the SELECTs' uses of the tables that have columns.
 	Scans int
 }
-
-var tables = map[string]columns.Table{"transfers": columns.Transfers, "postings": columns.Postings}
 
 // HasColumns reports whether a table is stored by column too.
 func HasColumns(table string) bool {
@@ -76,7 +81,7 @@ func Whole(s *tree.Statement) bool {
 	return f != nil && (f.Kind != Distinct || s.Query.Limit == nil || s.Query.Order != nil)
 }
 
-// Find returns the fragments of a statement.
+// Find returns the fragments of a statement, each after those in its subqueries.
 func Find(s *tree.Statement) Plan {
 	w := walker{seen: map[*tree.Query]bool{}}
 	w.query(s.Query)
@@ -86,7 +91,11 @@ func Find(s *tree.Statement) Plan {
 		if q.Select != nil && q.Select.Where != nil {
 			at.filtered = w.filters > 1
 		}
-		if f := fragmentOf(q, at); f != nil {
+		f := fragmentOf(q, at)
+		if f == nil {
+			f = joinedFragment(q, len(s.Params))
+		}
+		if f != nil {
 			p.Fragments = append(p.Fragments, f)
 		}
 	}
@@ -108,8 +117,8 @@ func fragmentOf(written *tree.Query, at place) *Fragment {
 	}
 	s := q.Select
 	f := &Fragment{
-		Source: s.From, Table: tables[s.From.Table.Name], written: written, query: q, sets: s.Sets,
-		conditions: conjuncts(nil, s.Where),
+		Source: s.From, Table: tables[s.From.Table.Name].Table, written: written, query: q,
+		sets: s.Sets, conditions: conjuncts(nil, s.Where),
 	}
 	if !f.supports(f.conditions...) || !f.isFixed(s.From.AsOf) {
 		return nil
@@ -143,8 +152,9 @@ func readsCTE(q *tree.Query) bool {
 	return from.CTE != nil || from.Query != nil && readsCTE(from.Query)
 }
 
+// conjuncts appends the operands of AND, without hints.
 func conjuncts(list []*tree.Expr, e *tree.Expr) []*tree.Expr {
-	if e == nil {
+	if e == nil || e.Op == tree.OpCall && e.Func.Native == Hint {
 		return list
 	}
 	if e.Op != tree.OpAnd {
@@ -159,7 +169,7 @@ func conjuncts(list []*tree.Expr, e *tree.Expr) []*tree.Expr {
 // indexed are the columns whose comparisons narrow a scan of rows.
 const indexed columns.Set = 1<<columns.LogIndex | 1<<columns.CommittedAt | 1<<columns.Date |
 	1<<columns.Entry | 1<<columns.SourceName | 1<<columns.TargetName | 1<<columns.Account |
-	1<<columns.Reference
+	1<<columns.Reference | 1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue
 
 // narrows reports whether a scan of rows may use a condition.
 func narrows(e *tree.Expr) bool {
@@ -170,10 +180,18 @@ func narrows(e *tree.Expr) bool {
 		return e.Name != "<>" && e.Name != "IS NOT" &&
 			slices.ContainsFunc(e.Args, func(a *tree.Expr) bool {
 				c, ok := columnOf(a)
-				return ok && indexed.Has(c)
+				return ok && (indexed.Has(c) || c == columns.Actor && isCommands(a))
 			})
 	}
 	return false
+}
+
+// isCommands reports whether a column is of commands.
+func isCommands(e *tree.Expr) bool {
+	if e.Op == tree.OpRelabel {
+		return isCommands(e.Args[0])
+	}
+	return e.Source.Table.Name == "commands"
 }
 
 func (f *Fragment) planGroups(kind Kind, keys []*tree.Expr) bool {
@@ -211,7 +229,8 @@ func (f *Fragment) sorts(keys []*tree.Expr) bool {
 				(e.Name == "=" || e.Name == "IS") && (is(e.Args[0], c) || is(e.Args[1], c))
 		}
 		if uses(key) != 0 && (!bare || !slices.ContainsFunc(f.conditions, equated)) {
-			return !bare || c != columns.LogIndex && c != columns.Op
+			return !bare || c != columns.LogIndex && c != columns.Op &&
+				(c != columns.Entry || f.Table < columns.Journal)
 		}
 	}
 	return false
@@ -241,8 +260,18 @@ func (f *Fragment) planFilter() bool {
 		backward && !f.sorts(keys) || slices.ContainsFunc(q.Select.Results, hasWindow) {
 		return false
 	}
+	// A sieve is faster, but a scan that carries balances cannot use one.
+	if !slices.ContainsFunc(f.conditions, callsExecutor) && q == f.written &&
+		!slices.ContainsFunc(q.Select.Results, readsBalance) {
+		return false
+	}
 	f.rewriteAsLookup()
 	return true
+}
+
+func readsBalance(e *tree.Expr) bool {
+	return e.Op == tree.OpColumn && e.Source.Columns[e.Index].Name == "balance_after" ||
+		slices.ContainsFunc(e.Args, readsBalance)
 }
 
 func hasWindow(e *tree.Expr) bool {
@@ -252,6 +281,9 @@ func hasWindow(e *tree.Expr) bool {
 func all(list []*tree.Expr, holds func(*tree.Expr) bool) bool {
 	return !slices.ContainsFunc(list, func(e *tree.Expr) bool { return !holds(e) })
 }
+
+// Joins reports whether the fragment reads more than its table, by Host.Select.
+func (f *Fragment) Joins() bool { return f.joins != nil || f.scalars != nil }
 
 // Width returns the number of columns of the result.
 func (f *Fragment) Width() int { return len(f.output.Columns) }

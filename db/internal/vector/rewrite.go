@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 
-	"juno/db/internal/columns"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -87,7 +86,7 @@ func (f *Fragment) outputOf(e *tree.Expr, aggregatesAt int) (_ *tree.Expr, ok bo
 		return f.addOutput(e.Type), f.supportsAggregate(e)
 	}
 	// A native function gets a fraction as it is only from the column itself.
-	isAmount := func(a *tree.Expr) bool { return a.Source == f.Source && is(a, columns.Amount) }
+	isAmount := func(a *tree.Expr) bool { return a.Source == f.Source && a.Type == types.Numeric }
 	return nil, e.Func == nil || e.Func.Native == "" || e.Window != nil ||
 		!slices.ContainsFunc(e.Args, isAmount)
 }

@@ -22,6 +22,9 @@ type Host struct {
 	Params []types.Value
 	// Native returns a function of the executor, for use by one goroutine.
 	Native func(name string, args int) types.Scalar
+	// Select has the executor run a query of the statement, and calls each for its rows, whose
+	// texts are valid until it returns.
+	Select func(q *tree.Query, each func([]types.Value) error) error
 	// Memory is charged up to BytesMax.
 	Memory   *budget.Account
 	BytesMax int64
@@ -63,6 +66,7 @@ type execution struct {
 	*Fragment
 	host  *Host
 	scan  columns.Scan
+	built *built       // of the joins; may be nil
 	next  atomic.Int64 // how many blocks were handed out
 	bytes atomic.Int64
 	found atomic.Int64 // rows of a Filter
@@ -80,6 +84,11 @@ type sink interface {
 	needs(s *columns.Summary) (set columns.Set, skip bool)
 	// add takes some rows of the worker's chunk.
 	add(rows []row)
+}
+
+// resultSink is the sink of a fragment.
+type resultSink interface {
+	sink
 	// merge takes over what another worker has.
 	merge(other sink)
 	result() Result
@@ -96,16 +105,30 @@ func (f *Fragment) Moment(h *Host) (v types.Value, err error) {
 // Run computes the fragment. After an error the statement must read rows instead. A panic of a
 // worker is raised again in the caller's goroutine.
 func (f *Fragment) Run(h *Host, scan columns.Scan) (Result, error) {
+	var b *built
+	if f.Joins() {
+		var err error
+		if b, err = f.build(h, scan); err != nil {
+			return Result{}, err
+		}
+		h = b.host
+	}
 	workers := max(1, min(h.Workers, scan.Blocks()))
-	r, err := f.run(h, scan, workers)
+	r, err := f.run(h, scan, b, workers)
 	if errors.Is(err, errMemory) && workers > 1 { // each has had most of the groups
-		return f.run(h, scan, 1)
+		r, err = f.run(h, scan, b, 1)
+	}
+	if b != nil && err == nil {
+		r.Bytes += b.taken // the groups refer to its values
+	} else if b != nil {
+		b.release()
 	}
 	return r, err
 }
 
-func (f *Fragment) run(h *Host, scan columns.Scan, n int) (r Result, _ error) {
-	x := &execution{Fragment: f, host: h, scan: scan, domains: map[*tree.Expr]*domain{}}
+func (f *Fragment) run(h *Host, scan columns.Scan, b *built, n int) (r Result, _ error) {
+	x := f.newExecution(h, scan)
+	x.built = b
 	workers := make([]*worker, n)
 	work := func(i int) {
 		x.guard(func() {
@@ -121,11 +144,12 @@ func (f *Fragment) run(h *Host, scan columns.Scan, n int) (r Result, _ error) {
 	group.Wait()
 	if !x.ended.Load() {
 		x.guard(func() {
+			all := workers[0].sink.(resultSink)
 			for _, w := range workers[1:] {
-				workers[0].sink.merge(w.sink)
+				all.merge(w.sink)
 				w.release()
 			}
-			r = workers[0].sink.result()
+			r = all.result()
 		})
 	}
 	if r.Bytes = x.bytes.Load(); x.ended.Load() {
@@ -133,6 +157,10 @@ func (f *Fragment) run(h *Host, scan columns.Scan, n int) (r Result, _ error) {
 		return Result{}, x.outcome()
 	}
 	return r, nil
+}
+
+func (f *Fragment) newExecution(h *Host, scan columns.Scan) *execution {
+	return &execution{Fragment: f, host: h, scan: scan, domains: map[*tree.Expr]*domain{}}
 }
 
 // guard runs f, and ends the execution if it gives up or panics.
@@ -179,6 +207,7 @@ func (w *worker) scanBlocks() {
 	case Filter:
 		w.sink = &matches{w: w}
 	}
+	w.compileJoins()
 	reader := w.scan.NewReader()
 	defer reader.Close()
 	for blocks := w.scan.Blocks(); !w.ended.Load(); {
@@ -197,6 +226,12 @@ func (w *worker) scanBlock(reader columns.Reader, block int, conditions []condit
 	check(w.Work(stepsPerLook))
 	summary := w.scan.Summary(block)
 	set, skip := w.sink.needs(summary)
+	for _, p := range w.probes {
+		set |= p.columns
+	}
+	if w.crossed != nil {
+		set |= uses(w.Fragment.crossed...)
+	}
 	w.active = w.active[:0]
 	safe := true // no condition so far can fail
 	for i := range conditions {
@@ -213,7 +248,7 @@ func (w *worker) scanBlock(reader columns.Reader, block int, conditions []condit
 		return
 	}
 	batch := &columns.Batch{Rows: summary.Rows}
-	if set != 0 {
+	if set &= columns.All; set != 0 || summary.Estimated {
 		var err error
 		batch, err = reader.Read(block, set)
 		check(err)
@@ -224,8 +259,6 @@ func (w *worker) scanBlock(reader columns.Reader, block int, conditions []condit
 		for _, keep := range w.active {
 			rows = keep(rows)
 		}
-		if len(rows) > 0 {
-			w.sink.add(rows)
-		}
+		w.join(0, rows)
 	}
 }

@@ -46,6 +46,11 @@ func (w *worker) column(c columns.Column) scalar {
 	case coded.Has(c):
 		d := w.scan.Dictionary(c)
 		return func(r row) types.Value { return textOf(d.Text(w.codes[c][r])) }
+	case joined.Has(c):
+		d := w.dictionary(c)
+		return func(r row) types.Value { return decodeValue(d.Text(w.codes[c][r])) }
+	case c == columns.TagValue: // which is never NULL
+		return func(r row) types.Value { return types.Str(w.text(c, r)) }
 	case textual.Has(c):
 		return func(r row) types.Value { return textOf(w.text(c, r)) }
 	}

@@ -1,17 +1,50 @@
 package vector
 
-import "juno/internal/sql/tree"
+import (
+	"slices"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
 
 // walker visits the queries of a statement.
 type walker struct {
 	seen    map[*tree.Query]bool
-	queries []*tree.Query
+	queries []*tree.Query // each after those in it
 	scans   int
 	joins   bool
 	filters int // SELECTs with a condition
 	// found says that a column of sought was met.
 	sought *tree.Source
 	found  bool
+
+	sources []*tree.Source // that were declared
+	columns []*tree.Expr
+	// unstable says that there is a volatile call or a collation.
+	unstable bool
+	// With follows, the WITH queries that are read are visited too. needed are those of them that
+	// are not defined, each after those that it reads.
+	follows         bool
+	defined, needed []*tree.CTE
+}
+
+func newWalker() *walker { return &walker{seen: map[*tree.Query]bool{}, follows: true} }
+
+func (w *walker) follow(c *tree.CTE) {
+	if !w.seen[c.Query] && !slices.Contains(w.defined, c) {
+		w.query(c.Query)
+		w.needed = append(w.needed, c)
+	}
+}
+
+// outer returns the sources of the visited columns that were not declared, each once.
+func (w *walker) outer() (list []*tree.Source) {
+	for _, e := range w.columns {
+		if !slices.Contains(list, e.Source) && !slices.Contains(w.sources, e.Source) {
+			list = append(list, e.Source)
+		}
+	}
+	return list
 }
 
 // reads reports whether a subquery refers to a source.
@@ -25,7 +58,9 @@ func (w *walker) query(q *tree.Query) {
 	if q == nil || w.seen[q] {
 		return
 	}
-	w.seen[q], w.queries = true, append(w.queries, q)
+	w.seen[q] = true
+	defer func() { w.queries = append(w.queries, q) }()
+	w.defined = append(w.defined, q.With...)
 	for _, c := range q.With {
 		w.query(c.Query)
 	}
@@ -63,6 +98,9 @@ func (w *walker) source(s *tree.Source) {
 	if s.Table != nil && HasColumns(s.Table.Name) {
 		w.scans++
 	}
+	if w.sources = append(w.sources, s); s.CTE != nil && w.follows {
+		w.follow(s.CTE)
+	}
 	w.query(s.Query)
 	w.exprs(s.Args...)
 	w.exprs(s.AsOf, s.Call)
@@ -80,6 +118,11 @@ func (w *walker) exprs(list ...*tree.Expr) {
 			continue
 		}
 		w.found = w.found || e.Op == tree.OpColumn && e.Source == w.sought
+		if e.Op == tree.OpColumn && w.follows {
+			w.columns = append(w.columns, e)
+		}
+		w.unstable = w.unstable || e.Op == tree.OpCollate ||
+			e.Func != nil && e.Func.Flags&types.Volatile != 0
 		w.exprs(e.Args...)
 		w.query(e.Query)
 		if a := e.Aggregate; a != nil {

@@ -28,9 +28,9 @@ var everyRowOfChunk = func() (rows [chunkRows]row) {
 
 // chunk is a part of a batch.
 type chunk struct {
-	position uint64                 // of its first row: the block, and the row in the low 32 bits
-	ints     [columns.Count][]int64 // also the units of Amount
-	codes    [columns.Count][]uint32
+	position uint64              // of its first row: the block, and the row in the low 32 bits
+	ints     [columnsMax][]int64 // also the units of Amount
+	codes    [columnsMax][]uint32
 	texts    [columns.Count]columns.Texts
 	scale    int
 	exact    []*juno.Amount // by row, of the amounts that have no units; empty if there is none
@@ -42,10 +42,12 @@ func (c *chunk) isExact(r row) bool { return len(c.exact) > 0 && c.exact[r] != n
 type worker struct {
 	*execution
 	chunk
-	env    types.Env
-	sink   sink
-	active []filter // the conditions that the summary of the block leaves open
-	steps  int
+	env     types.Env
+	probes  []*probe // of the joins
+	crossed []filter
+	sink    sink
+	active  []filter // the conditions that the summary of the block leaves open
+	steps   int
 	// used is the memory that it has, and taken what it has charged for that.
 	used, taken int64
 }
@@ -60,7 +62,7 @@ func (x *execution) newWorker() *worker {
 func (w *worker) load(b *columns.Batch, set columns.Set, block, start int) []row {
 	end := min(b.Rows, start+chunkRows)
 	w.position = uint64(block)<<32 | uint64(start)
-	for c := columns.Column(0); set>>c != 0; c++ {
+	for c := range columns.Count {
 		switch {
 		case !set.Has(c):
 		case c == columns.Amount:

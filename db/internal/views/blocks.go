@@ -4,33 +4,31 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/sql"
-	"juno/db/state"
 	"juno/internal/journal"
 )
 
-// The cursors of transfers and postings read column blocks where they want much of a long range.
+// The cursors of transfers, postings and journal read column blocks where they want much of a long
+// range.
 
 const (
 	// blockShareMin is the part of a block, 1/n, whose entries cost as much to read from the log.
 	blockShareMin = 16
 	// blockPointCost is how many entries of a block cost as much as one that is looked up.
 	blockPointCost = 128
-	// blockDensityMin is the part of a range, 1/n, that the candidates of an index must be.
-	blockDensityMin = 4
 )
 
 // blocksOf returns the rows of a plan in blocks, or nil if the log is to be read.
 func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
-	if v.l.columns == nil || p.found.count() <= 1 {
+	if v.l.columns == nil || p.found.count() <= 1 || p.q.Tagged && table != columns.Tags {
 		return nil, nil
 	}
 	size, entries := uint64(v.l.blockEntries), uint64(p.r.To-p.r.From)
 	wanted := p.found.count()
-	if p.r.RowsHint > 0 {
+	if p.r.RowsHint > 0 && !p.q.hasDates() && !p.commonTag { // whose indexes are read whole
 		wanted = min(wanted, uint64(p.r.RowsHint))
 	}
-	if wanted*blockShareMin < size || p.found.count()*blockDensityMin < entries ||
-		p.account != nil && p.account.count*blockPointCost < entries+size || !v.memory.Spare() {
+	if wanted*blockShareMin < size || p.candidates()*blockPointCost < entries+size ||
+		!v.memory.Spare() {
 		return nil, nil
 	}
 	// The reader may stop after any row, so it does not wait for many missing blocks.
@@ -38,27 +36,60 @@ func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 	if scan == nil {
 		return nil, err
 	}
-	b := &blockRows{scan: scan, reader: scan.NewReader(), descending: p.r.Descending}
+	b := &blockRows{
+		scan: scan, reader: scan.NewReader(), descending: p.r.Descending, plan: p,
+		wanted: columns.All,
+	}
+	b.from, b.to, err = p.q.dates()
 	for c := range columns.Count {
 		b.names[c] = scan.Dictionary(c)
+	}
+	if err != nil {
+		b.close()
+		return nil, err
 	}
 	return b, nil
 }
 
-// blockRows steps through the rows of blocks, all or those with some account.
+// blockRows steps through the rows of blocks that a plan asks for.
 type blockRows struct {
 	scan       columns.Scan
 	reader     columns.Reader
 	names      [columns.Count]columns.Dictionary
 	descending bool
 	read       int // blocks
+
+	plan     *opPlan
+	from, to journal.Date  // its dates, both inclusive
+	sieve    columns.Sieve // may be nil
 	// Rows are wanted if they have the code account in a column of accountIn, unless that is empty.
 	accountIn columns.Set
 	account   uint32
+	// carries says that no other row may be left out, as a balance is carried over them.
+	carries bool
 
+	wanted          columns.Set // the columns of batch; the others read as zero
 	batch           *columns.Batch
-	all, left       []uint32 // the wanted rows of batch, and those that are still to come
-	reference, memo string   // of the row before, which most rows share
+	all, left       []uint32     // the wanted rows of batch, and those that are still to come
+	reference, memo string       // of the row before, which most rows share
+	dates           [251]dayText // recent ones
+}
+
+// blockCursor is a cursor over blockRows. It implements columns.Cursor.
+type blockCursor[Row any] struct {
+	cursor[Row]
+	rows *blockRows
+	// always are the columns that the cursor reads for itself.
+	always columns.Set
+}
+
+// Narrow implements columns.Cursor.
+func (c *blockCursor[Row]) Narrow(read columns.Set, sieve func(columns.Scan) columns.Sieve) {
+	if b := c.rows; !b.carries {
+		if b.wanted = read | c.always; sieve != nil {
+			b.sieve = sieve(b.scan)
+		}
+	}
 }
 
 // only narrows the rows to those with an account in one of some columns.
@@ -91,15 +122,54 @@ func (b *blockRows) next() (int, error) {
 	return int(row), nil
 }
 
-// load reads the next block: first the accounts, and the rest if any row is wanted.
+// load reads the next block: first what decides which rows are wanted, and the rest if any is.
 func (b *blockRows) load() (err error) {
 	block := b.read
 	if b.read++; b.descending {
 		block = b.scan.Blocks() - b.read
 	}
-	if b.batch, err = b.reader.Read(block, b.accountIn); err != nil {
+	q, found, deciding := b.plan.q, b.plan.found, b.accountIn
+	if !b.carries {
+		s := b.scan.Summary(block)
+		if s.Max[columns.Date] < int64(b.from) || s.Min[columns.Date] > int64(b.to) {
+			return nil
+		}
+		deciding |= when(q.hasDates(), columns.Date) | when(len(found) > 1, columns.LogIndex) |
+			when(q.TagKey != "", columns.TagKey) | when(q.TagValue != "", columns.TagValue)
+	}
+	sifted := false
+	if b.all = b.all[:0]; b.sieve != nil {
+		var rows []uint32
+		if rows, sifted = b.sieve.Rows(b.reader, block); sifted && len(rows) == 0 {
+			return nil
+		}
+		b.all = append(b.all, rows...)
+	}
+	if b.batch, err = b.reader.Read(block, deciding); err != nil {
 		return err
 	}
+	for row := 0; !sifted && row < b.batch.Rows; row++ {
+		b.all = append(b.all, uint32(row))
+	}
+	if b.decide(deciding); len(b.all) > 0 {
+		b.batch, err = b.reader.Read(block, b.wanted)
+	}
+	if err == nil {
+		b.left = b.all
+	}
+	return err
+}
+
+// when returns the set of a column if a condition holds, and otherwise the empty set.
+func when(condition bool, c columns.Column) columns.Set {
+	if condition {
+		return 1 << c
+	}
+	return 0
+}
+
+// decide removes from b.all the rows that the plan does not want, by some columns of the batch.
+func (b *blockRows) decide(by columns.Set) {
 	var first, second []uint32
 	for c := range columns.Count {
 		if b.accountIn.Has(c) {
@@ -108,36 +178,73 @@ func (b *blockRows) load() (err error) {
 			}
 		}
 	}
-	b.all = b.all[:0]
-	for row := 0; first == nil && row < b.batch.Rows; row++ {
-		b.all = append(b.all, uint32(row))
+	if first != nil {
+		b.keep(func(row uint32) bool { return first[row] == b.account || second[row] == b.account })
 	}
-	for row, code := range first {
-		if code == b.account || second[row] == b.account {
-			b.all = append(b.all, uint32(row))
+	if dates := b.batch.Ints[columns.Date]; by.Has(columns.Date) {
+		b.keep(func(row uint32) bool {
+			return dates[row] >= int64(b.from) && dates[row] <= int64(b.to)
+		})
+	}
+	if by.Has(columns.LogIndex) {
+		b.keep(func(row uint32) bool { return b.plan.found.has(b.index(int(row))) })
+	}
+	for i, want := range []string{b.plan.q.TagKey, b.plan.q.TagValue} {
+		if c := columns.TagKey + columns.Column(i); by.Has(c) {
+			b.keep(func(row uint32) bool { return string(b.batch.Texts[c].At(int(row))) == want })
 		}
 	}
-	if len(b.all) > 0 {
-		b.batch, err = b.reader.Read(block, 1<<columns.Count-1)
+}
+
+func (b *blockRows) keep(wanted func(row uint32) bool) {
+	n := 0
+	for _, row := range b.all {
+		if b.all[n] = row; wanted(row) {
+			n++
+		}
 	}
-	if err == nil {
-		b.left = b.all
-	}
-	return err
+	b.all = b.all[:n]
 }
 
 func (b *blockRows) close() {
+	if b.sieve != nil {
+		b.sieve.Close()
+	}
 	b.reader.Close()
 	b.scan.Close()
 }
 
 func (b *blockRows) name(c columns.Column, row int) string {
+	if !b.wanted.Has(c) {
+		return ""
+	}
 	return b.names[c].Text(b.batch.Codes[c][row])
+}
+
+func (b *blockRows) integer(c columns.Column, row int) int64 {
+	if !b.wanted.Has(c) {
+		return 0
+	}
+	return b.batch.Ints[c][row]
+}
+
+func (b *blockRows) bytes(c columns.Column, row int) []byte {
+	if !b.wanted.Has(c) {
+		return nil
+	}
+	return b.batch.Texts[c].At(row)
+}
+
+func (b *blockRows) amount(row int) (none juno.Amount) {
+	if !b.wanted.Has(columns.Amount) {
+		return none
+	}
+	return b.batch.Amounts.At(row)
 }
 
 // text returns a text of a row, which it keeps in last.
 func (b *blockRows) text(last *string, c columns.Column, row int) string {
-	if text := b.batch.Texts[c].At(row); string(text) != *last {
+	if text := b.bytes(c, row); string(text) != *last {
 		*last = string(text)
 	}
 	return *last
@@ -147,8 +254,16 @@ func (b *blockRows) index(row int) juno.Index {
 	return juno.Index(b.batch.Ints[columns.LogIndex][row])
 }
 
-func (b *blockRows) date(v *View, row int) string {
-	return v.dateOf(journal.Date(b.batch.Ints[columns.Date][row]), 0)
+func (b *blockRows) date(row int) string {
+	if !b.wanted.Has(columns.Date) {
+		return ""
+	}
+	date := journal.Date(b.batch.Ints[columns.Date][row])
+	known := &b.dates[int(date)%len(b.dates)]
+	if known.day != date {
+		known.day, known.text = date, date.String()
+	}
+	return known.text
 }
 
 // blockTransfers returns the transfers of blocks that a scan asks for.
@@ -163,10 +278,9 @@ func (v *View) blockTransfers(b *blockRows, scan *sql.TransferScan) sql.Cursor[s
 			if i < 0 {
 				return nil, err
 			}
-			ints := &b.batch.Ints
 			r.Source, r.Target = b.name(columns.SourceName, i), b.name(columns.TargetName, i)
 			r.Reference = b.text(&b.reference, columns.Reference, i)
-			r.Entry = uint32(ints[columns.Entry][i])
+			r.Entry = uint32(b.integer(columns.Entry, i))
 			if !wantsTransfer(scan, r.Source, r.Target, r.Reference, int(r.Entry)) {
 				continue
 			}
@@ -174,15 +288,16 @@ func (v *View) blockTransfers(b *blockRows, scan *sql.TransferScan) sql.Cursor[s
 				r.Currency = currency
 				r.Scale, err = v.scale(currency)
 			}
-			r.LogIndex, r.Op = b.index(i), uint32(ints[columns.Op][i])
-			r.Amount, r.ID = b.batch.Amounts.At(i), string(b.batch.Texts[columns.ID].At(i))
-			r.Kind = state.OpKind(b.batch.Codes[columns.Kind][i]).String()
+			r.LogIndex, r.Op = b.index(i), uint32(b.integer(columns.Op, i))
+			r.Amount, r.ID = b.amount(i), string(b.bytes(columns.ID, i))
+			r.Kind = b.name(columns.Kind, i)
 			r.Memo, r.Actor = b.text(&b.memo, columns.Memo, i), b.name(columns.Actor, i)
-			r.CommittedAt, r.Date = juno.Millis(ints[columns.CommittedAt][i]), b.date(v, i)
+			r.CommittedAt, r.Date = juno.Millis(b.integer(columns.CommittedAt, i)), b.date(i)
 			return &r, err
 		}
 	}
-	return &cursor[sql.TransferRow]{ctx: v.ctx, next: next, end: b.close}
+	rows := cursor[sql.TransferRow]{ctx: v.ctx, next: next, end: b.close}
+	return &blockCursor[sql.TransferRow]{rows, b, 1 << columns.LogIndex}
 }
 
 // blockPostings returns the postings of blocks that a scan asks for.
@@ -190,6 +305,7 @@ func (v *View) blockPostings(
 	b *blockRows, scan *sql.PostingScan, q *lookup, balances *carried,
 ) sql.Cursor[sql.PostingRow] {
 	b.only(scan.Account, 1<<columns.Account)
+	b.carries = !scan.NoBalance
 	var r sql.PostingRow
 	next := func() (*sql.PostingRow, error) {
 		for {
@@ -197,33 +313,33 @@ func (v *View) blockPostings(
 			if i < 0 {
 				return nil, err
 			}
-			ints := &b.batch.Ints
 			if index := b.index(i); index != r.LogIndex && !scan.NoBalance {
 				balances.begin()
 			}
-			r.LogIndex, r.Entry = b.index(i), uint32(ints[columns.Entry][i])
+			r.LogIndex, r.Entry = b.index(i), uint32(b.integer(columns.Entry, i))
 			r.Account, r.Currency = b.name(columns.Account, i), b.name(columns.Currency, i)
-			r.Side, r.Amount = b.name(columns.Side, i)[0], b.batch.Amounts.At(i)
+			r.Side, r.Amount = b.name(columns.Side, i)[0], b.amount(i)
 			if !scan.NoBalance {
 				if err := carryOver(balances, &r, b.descending); err != nil {
 					return nil, err
 				}
 			}
-			r.Reference, r.Date = b.text(&b.reference, columns.Reference, i), b.date(v, i)
+			r.Reference, r.Date = b.text(&b.reference, columns.Reference, i), b.date(i)
 			if q.Reference != "" && q.Reference != r.Reference || !q.admits(int(r.Entry), r.Date) {
 				continue
 			}
-			op, transfer := ints[columns.Op][i], ints[columns.TransferOp][i]
+			op, transfer := b.integer(columns.Op, i), b.integer(columns.TransferOp, i)
 			r.Op, r.TransferShift, r.NoTransfer = uint32(op), int32(transfer-op), transfer < 0
 			r.Memo, r.Actor = b.text(&b.memo, columns.Memo, i), b.name(columns.Actor, i)
-			r.CommittedAt = juno.Millis(ints[columns.CommittedAt][i])
+			r.CommittedAt = juno.Millis(b.integer(columns.CommittedAt, i))
 			return &r, nil
 		}
 	}
-	return &cursor[sql.PostingRow]{ctx: v.ctx, next: next, end: func() {
+	rows := cursor[sql.PostingRow]{ctx: v.ctx, next: next, end: func() {
 		b.close()
 		balances.held.Release()
 	}}
+	return &blockCursor[sql.PostingRow]{rows, b, 1<<columns.LogIndex | 1<<columns.Side}
 }
 
 // carryOver sets the balance after a posting, and carries it over that posting in the direction of

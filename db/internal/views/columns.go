@@ -23,5 +23,13 @@ func (v *View) columns(
 	if c == nil || v.fromLog {
 		return nil, nil
 	}
-	return c.Scan(v.ctx, table, from, to, extra+2*columns.BlockEntriesMax)
+	scan, err := c.Scan(v.ctx, min(table, columns.Journal), from, to,
+		extra+2*columns.BlockEntriesMax)
+	switch {
+	case scan == nil || table < columns.Journal:
+		return scan, err
+	case table == columns.Commands:
+		return v.newCommandScan(scan, from, to), nil
+	}
+	return v.newTagScan(scan, table, to-min(from, to))
 }

@@ -81,7 +81,11 @@ func (v *View) Transfers(scan sql.TransferScan) (_ sql.Cursor[sql.TransferRow], 
 	} else if blocks != nil {
 		return v.blockTransfers(blocks, &scan), nil
 	}
-	return rowsOfEntries(v, v.entriesOf(&plan), scan.Descending, rows), nil
+	entries, err := v.entriesOf(&plan)
+	if err != nil {
+		return nil, err
+	}
+	return rowsOfEntries(v, entries, scan.Descending, rows), nil
 }
 
 // wantsTransfer reports whether a scan asks for a movement of the journal entry at a place.
@@ -121,70 +125,6 @@ func (v *View) transferRows(
 		}
 	}
 	return rows, nil
-}
-
-// opPlan says which entries can hold the movements that a scan asks for.
-type opPlan struct {
-	r     sql.Range
-	found spans // the candidates in r
-	// account, if not nil, has the entries in r of the least active account that is asked for.
-	account *indexMerge
-}
-
-// opScan returns the entries that can hold the movements asked for.
-func (v *View) opScan(r sql.Range, id string, q *lookup, accounts ...string) (entryScan, error) {
-	p, err := v.planOps(r, id, q, accounts...)
-	if err != nil {
-		return nil, err
-	}
-	return v.entriesOf(&p), nil
-}
-
-func (v *View) planOps(
-	r sql.Range, id string, q *lookup, accounts ...string,
-) (p opPlan, err error) {
-	if p.r = r; id != "" {
-		index, ok := parseTransferID(id)
-		if !ok {
-			return p, nil
-		}
-		p.r.From, p.r.To = max(r.From, index), min(r.To, index+1)
-	}
-	if p.found, err = v.candidates(p.r, q); err != nil || p.found.count() <= 1 {
-		return p, err
-	}
-	p.r.From, p.r.To = p.found[0].from, p.found[len(p.found)-1].to
-	for _, account := range accounts {
-		if account == "" || account == state.TransitAccount { // which has no history
-			continue
-		}
-		m, err := v.accountIndexes(account, p.r)
-		if err != nil {
-			return p, err
-		}
-		if p.account == nil || m.count < p.account.count {
-			p.account = m
-		}
-	}
-	return p, nil
-}
-
-// entriesOf reads the entries of a plan from the log.
-func (v *View) entriesOf(p *opPlan) entryScan {
-	// Reading an entry by its index costs about as much as reading pointCost in a row. Of the
-	// account's entries only the candidates are read, but all of them are stepped over.
-	account, found := p.account, p.found
-	if account == nil || account.count*PointCost > uint64(p.r.To-p.r.From) ||
-		account.count > found.count()*PointCost {
-		return &spanScan{v: v, r: p.r, rest: found}
-	}
-	return v.entriesAt(depthOps, func() (juno.Index, bool, error) {
-		for {
-			if index, ok, err := account.next(); !ok || err != nil || found.has(index) {
-				return index, ok, err
-			}
-		}
-	})
 }
 
 // PointCost is how many entries in a row cost as much as one that is looked up.
@@ -274,17 +214,19 @@ func (v *View) Commands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow], error
 	return rowsOfEntries(v, entries, scan.Descending, commandRows), nil
 }
 
+const statusApplied, statusRefused = "applied", "refused"
+
 func commandRows(rows []sql.CommandRow, e *decoded) ([]sql.CommandRow, error) {
 	if !e.isCommand {
 		return rows, nil
 	}
 	row := sql.CommandRow{
 		LogIndex: e.Index, Client: e.actor, KeyID: e.command.Key, RequestID: e.command.Request,
-		Kind: e.verb, Body: e.command.Text, Status: "applied", Result: e.result.Value,
+		Kind: e.verb, Body: e.command.Text, Status: statusApplied, Result: e.result.Value,
 		Cost: e.result.Gas, CommittedAt: e.Time,
 	}
 	if e.result.Status != juno.StatusOK {
-		row.Status, row.ErrorCode = "refused", string(e.result.Code)
+		row.Status, row.ErrorCode = statusRefused, string(e.result.Code)
 		row.Result = e.result.Message
 	}
 	return append(rows, row), nil

@@ -76,8 +76,10 @@ type lookup struct {
 
 // narrows reports whether an index helps.
 func (q *lookup) narrows() bool {
-	return q.Reference != "" || q.DateFrom != "" || q.DateTo != "" || q.Tagged || q.Captures != ""
+	return q.Reference != "" || q.hasDates() || q.Tagged || q.Captures != "" || q.Among != nil
 }
+
+func (q *lookup) hasDates() bool { return q.DateFrom != "" || q.DateTo != "" }
 
 // admits reports whether an entry has the place and the date that are asked for.
 func (q *lookup) admits(place int, date string) bool {
@@ -85,33 +87,10 @@ func (q *lookup) admits(place int, date string) bool {
 		(q.DateTo == "" || date <= q.DateTo)
 }
 
-// candidates returns the entries of a range that can match. Some of them may not.
-func (v *View) candidates(r sql.Range, q *lookup) (spans, error) {
-	all := spans{{v.firstEntry(r.From), r.To}}.normalize()
-	for _, index := range []struct {
-		used bool
-		find func(*lookup) (spans, error)
-	}{
-		{q.Reference != "", v.byReference},
-		{q.Captures != "", v.byCaptured},
-		{q.Tagged, v.byTag},
-		{q.DateFrom != "" || q.DateTo != "", v.byDate},
-	} {
-		if !index.used || all.count() <= PointCost { // so few are read faster than an index
-			continue
-		}
-		found, err := index.find(q)
-		if err != nil {
-			return nil, err
-		}
-		all = all.intersect(found.normalize())
-	}
-	return all, nil
-}
-
 func (v *View) byReference(q *lookup) (found spans, err error) {
 	if q.labels {
-		if found, err = v.tagged(AppendTagValuePrefix(nil, labelKey, q.Reference)); err != nil {
+		found, err = v.tagged(AppendTagValuePrefix(nil, labelKey, q.Reference), anyNumber)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -129,9 +108,13 @@ func (v *View) byReference(q *lookup) (found spans, err error) {
 	}
 }
 
-// tagged returns the entries of the records of tags under a prefix.
-func (v *View) tagged(prefix []byte) (found spans, err error) {
+// tagged returns the entries of the records of tags under a prefix, or errTooMany if they are more
+// than limit.
+func (v *View) tagged(prefix []byte, limit int) (found spans, err error) {
 	err = v.scanIndex(prefix, func(key, offsets []byte) error {
+		if limit -= len(offsets); limit < 0 {
+			return errTooMany
+		}
 		for _, offset := range offsets {
 			found = found.add(blockOfKey(key) + juno.Index(offset))
 		}
@@ -147,9 +130,8 @@ func blockOfKey(key []byte) juno.Index {
 
 // byDate returns the entries that were committed on the dates, and those that are dated so.
 func (v *View) byDate(q *lookup) (spans, error) {
-	from, errFrom := journal.ParseDate(cmp.Or(q.DateFrom, "0001-01-01"))
-	to, errTo := journal.ParseDate(cmp.Or(q.DateTo, "9999-12-31"))
-	if err := cmp.Or(errFrom, errTo); err != nil {
+	from, to, err := q.dates()
+	if err != nil {
 		return nil, err
 	}
 	before, errFrom := v.committedBy(juno.Millis(from.Time().UnixMilli()) - 1)
@@ -158,7 +140,7 @@ func (v *View) byDate(q *lookup) (spans, error) {
 		return nil, err
 	}
 	var found spans
-	err := v.scanIndex([]byte{store.SpaceDate}, func(key, value []byte) error {
+	err = v.scanIndex([]byte{store.SpaceDate}, func(key, value []byte) error {
 		d := juno.NewDecoder(value)
 		for d.Rest() > 0 && d.Err() == nil {
 			offset, first := d.U8(), journal.Date(d.Uvarint())
@@ -183,12 +165,13 @@ func (v *View) committedBy(t juno.Millis) (juno.Index, error) {
 }
 
 // scanIndex calls each for the records of an index under a prefix: those of the complete blocks,
-// and then those of the entries after them. An error of each means that a record is damaged.
+// and then those of the entries after them. An error of each, but for errTooMany, means that a
+// record is damaged.
 func (v *View) scanIndex(prefix []byte, each func(key, value []byte) error) error {
 	var failed error
 	visit := func(key, value []byte, _ juno.Index) bool {
-		if err := each(key, value); err != nil {
-			failed = v.l.store.Damaged(fmt.Errorf("index record %.80q: %w", key, err))
+		if failed = each(key, value); failed != nil && failed != errTooMany {
+			failed = v.l.store.Damaged(fmt.Errorf("index record %.80q: %w", key, failed))
 		}
 		failed = cmp.Or(failed, v.ctx.Err())
 		return failed == nil

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
+	"juno/db/internal/columns"
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/internal/effects"
@@ -45,7 +46,20 @@ func (v *View) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[books.Entr
 	if isSingle(r) {
 		return rowsOfSingle(v, r, rows), nil
 	}
-	entries, err := v.opScan(r, "", q)
+	plan, err := v.planOps(r, "", q)
+	if err != nil {
+		return nil, err
+	}
+	table := columns.Journal
+	if q.OnlyTags {
+		table = columns.Tags
+	}
+	if blocks, err := v.blocksOf(table, &plan); err != nil {
+		return nil, err
+	} else if blocks != nil {
+		return v.blockJournal(blocks, q), nil
+	}
+	entries, err := v.entriesOf(&plan)
 	if err != nil {
 		return nil, err
 	}
@@ -59,22 +73,21 @@ func (v *View) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.E
 		if q.Entry != 0 && q.Entry != m.Place+1 || q.Reference != "" && q.Reference != m.Reference {
 			continue
 		}
-		entry := e.written(m)
 		row := books.Entry{
 			LogIndex: e.Index, Entry: uint32(m.Place), Actor: e.actor, CommittedAt: e.Time,
 			Date: v.dateOf(m.Date, e.Time), Reference: m.Reference, Memo: m.Memo,
-			ReversesReference: entry.Reverses, Original: entry.Tags,
+			ReversesReference: m.Reverses, Original: m.Tags,
 		}
-		if len(e.statements) > 0 && e.statements[m.Place].Verb == journal.Capture {
+		if m.Captures != "" {
 			row.Captures = e.statements[m.Place].Target.Name(e.actor)
 		}
-		reversed, err := v.reference(entry.Reverses, e.actor)
+		reversed, err := v.reference(m.Reverses, e.actor)
 		if err != nil {
 			return nil, err
 		}
 		row.Reverses = reversed.Entry()
 		if !q.NoTags {
-			row.Tags, row.Taggings, err = v.tagsOf(m.Reference, e.actor, entry.Tags)
+			row.Tags, row.Taggings, err = v.tagsOf(m.Reference, e.actor, m.Tags)
 		}
 		if !q.NoReversedBy && err == nil {
 			err = v.fillReversed(&row, m, &group, e)
@@ -151,17 +164,6 @@ func refunded(ref *journal.Reference) *juno.Amount {
 	}
 	return &sum
 }
-
-// written returns the statement of a journal entry, for what its movements do not say. That of a
-// verb is empty.
-func (e *decoded) written(m *effects.Entry) *journal.Entry {
-	if len(e.statements) == 0 {
-		return &unwritten
-	}
-	return &e.statements[m.Place].Entry
-}
-
-var unwritten journal.Entry
 
 // reference returns what a client used a reference for; nothing if the reference is empty.
 func (v *View) reference(name, client string) (journal.Reference, error) {

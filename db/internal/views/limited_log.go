@@ -50,7 +50,8 @@ func (l *limitedView) movements(
 	if err != nil {
 		return nil, err
 	}
-	return &maskedScan{entryScan: l.v.entriesOf(&plan), l: l}, nil
+	entries, err := l.v.entriesOf(&plan)
+	return &maskedScan{entryScan: entries, l: l}, err
 }
 
 // ownHistories returns the entries that changed a balance in the scope; nil if it is too large.

@@ -11,8 +11,16 @@ import (
 // Postings returns the postings of journal entries as they were written, and the two sides of every
 // other movement, the debit first.
 func (v *View) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error) {
+	return v.PostingsAmong(scan, nil)
+}
+
+// PostingsAmong is Postings for a reader that knows more of what it wants; among may be nil.
+func (v *View) PostingsAmong(
+	scan sql.PostingScan, among *books.Among,
+) (sql.Cursor[sql.PostingRow], error) {
 	q := &lookup{EntryScan: books.EntryScan{
 		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
+		Among: among,
 	}}
 	if isSingle(scan.Range) && scan.TransferID == "" {
 		p := &postings{v: v, scan: &scan, q: q, carried: newCarried(v, false)}
@@ -27,7 +35,10 @@ func (v *View) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error
 	} else if blocks != nil {
 		return v.blockPostings(blocks, &scan, q, newCarried(v, true)), nil
 	}
-	entries := v.entriesOf(&plan)
+	entries, err := v.entriesOf(&plan)
+	if err != nil {
+		return nil, err
+	}
 	ordered := !scan.Descending && scan.TransferID == "" && !q.narrows()
 	p := &postings{v: v, scan: &scan, q: q, carried: newCarried(v, ordered)}
 	return rowsOfEntries(v, p.carried.along(entries), scan.Descending, p.ofEntry), nil

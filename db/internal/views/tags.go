@@ -55,9 +55,10 @@ func (q *lookup) tagPrefix(mark string) []byte {
 	return AppendTagValuePrefix(nil, mark+q.TagKey, q.TagValue)
 }
 
-// byTag returns the entries that have had a tag at some time.
-func (v *View) byTag(q *lookup) (spans, error) {
-	found, err := v.tagged(q.tagPrefix(""))
+// byTag returns the entries that have had a tag at some time, or errTooMany for more than about
+// limit.
+func (v *View) byTag(q *lookup, limit int) (spans, error) {
+	found, err := v.tagged(q.tagPrefix(""), limit)
 	if err != nil || !v.l.features.annotations.Load() {
 		return found, err
 	}
@@ -70,7 +71,7 @@ func (v *View) byTag(q *lookup) (spans, error) {
 			return nil, err
 		}
 	}
-	later, err := v.tagged(q.tagPrefix(laterMark))
+	later, err := v.tagged(q.tagPrefix(laterMark), limit)
 	if err != nil {
 		return nil, err
 	}

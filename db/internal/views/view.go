@@ -40,6 +40,7 @@ type View struct {
 	// attested is the stretch that the last certificate read covers.
 	attested sql.Range
 
+	later     laterTags
 	day       dayText
 	windows   windows
 	tail      []store.Record // of the indexes, for the entries after the last complete block
@@ -56,6 +57,7 @@ func (v *View) Close() {
 	v.keysHeld.Release()
 	v.windows.keep(0)
 	v.tailHeld.Release()
+	v.later.held.Release()
 	v.programsHeld.Release()
 }
 

@@ -67,7 +67,7 @@ func (w *writer) with(ctes []*tree.CTE) string {
 	for i, c := range ctes {
 		volatiles := w.volatiles
 		text, as := w.query(c.Query), " AS ("
-		if w.volatiles > volatiles && !c.Recursive {
+		if (w.volatiles > volatiles || c.Materialized) && !c.Recursive {
 			as = " AS MATERIALIZED ("
 		}
 		texts[i] = w.ctes[c] + as + text + ")"

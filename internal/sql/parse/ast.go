@@ -166,11 +166,13 @@ type Query struct {
 	Ties       bool // FETCH FIRST n ROWS WITH TIES
 }
 
-// CTE is one common table expression. [NOT] MATERIALIZED changes no result and is dropped.
+// CTE is one common table expression.
 type CTE struct {
 	Name    Ident
 	Columns []Ident
 	Query   *Query
+	// Materialized is MATERIALIZED. NOT MATERIALIZED is the default.
+	Materialized bool
 }
 
 // Body has exactly one of Select, Values, Query and SetOp.

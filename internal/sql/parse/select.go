@@ -62,7 +62,7 @@ func (p *Parser) cte() *CTE {
 	if p.Word("not") {
 		p.WantWord("materialized")
 	} else {
-		p.Word("materialized")
+		c.Materialized = p.Word("materialized")
 	}
 	p.WantSymbol("(")
 	c.Query = p.closedQuery()

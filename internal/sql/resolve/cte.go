@@ -40,7 +40,9 @@ func (r *resolver) with(q *parse.Query, outer *scope, ctes *cteScope) *cteScope 
 					"WITH query name %.80q specified more than once", def.Name.Text)
 			}
 		}
-		w.entries = append(w.entries, &cte{def: def, in: w, tree: &tree.CTE{}})
+		w.entries = append(w.entries, &cte{
+			def: def, in: w, tree: &tree.CTE{Materialized: def.Materialized},
+		})
 	}
 	for _, e := range w.entries {
 		r.define(e)

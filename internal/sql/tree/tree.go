@@ -75,6 +75,8 @@ type Column struct {
 type CTE struct {
 	Query     *Query
 	Recursive bool
+	// Materialized says that it is computed once, and not merged into the queries that read it.
+	Materialized bool
 }
 
 // SetOp combines two queries whose columns have the same types.

@@ -1,0 +1,42 @@
+package vector
+
+import (
+	"cmp"
+	"sync/atomic"
+
+	"juno"
+)
+
+// Limits say when a statement leaves the plain reading of rows. They change no result.
+type Limits struct {
+	// EntriesMin is the shortest stretch of the log for which fragments are computed.
+	EntriesMin juno.Index
+	// Look-ups may read RowsMin rows, or one for every EntriesPerRow entries if that is more. That
+	// takes about as long as a scan of columns.
+	RowsMin, EntriesPerRow int
+	// EntriesPerLookup is how many entries a scan of rows reads in the time of one look-up.
+	EntriesPerLookup int
+	// HashCostMin is what the scans of a table cost before it is read into a hash table; 0: never.
+	HashCostMin int
+	// One of WindowEntries is read for WindowScans in it, or in the one before.
+	WindowEntries juno.Index
+	WindowScans   int
+	// AmongMin is how many references or accounts a prefix may always stand for; 0: none ever.
+	AmongMin int
+}
+
+var limitsOfTest atomic.Pointer[Limits]
+
+// CurrentLimits returns those of an engine that is made now.
+func CurrentLimits() Limits {
+	return *cmp.Or(limitsOfTest.Load(), &Limits{
+		EntriesMin: 4096, RowsMin: 512, EntriesPerRow: 1024, EntriesPerLookup: 16,
+		HashCostMin: 1024, WindowEntries: 1 << 14, WindowScans: 512, AmongMin: 16,
+	})
+}
+
+// SetLimits sets those of the engines that are made until restore. It is for tests.
+func SetLimits(l Limits) (restore func()) {
+	before := limitsOfTest.Swap(&l)
+	return func() { limitsOfTest.Store(before) }
+}

@@ -1,0 +1,150 @@
+package views
+
+import (
+	"cmp"
+	"slices"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/columns"
+	"juno/db/sql"
+	"juno/internal/journal"
+)
+
+// blockEntries makes the rows of journal from blocks. For what blocks lack of an entry that
+// reverses, captures or was reversed, it reads the log.
+type blockEntries struct {
+	*blockRows
+	v       *View
+	q       *lookup
+	row     books.Entry
+	fromLog []books.Entry
+	key     []byte
+}
+
+// blockJournal returns the journal entries of blocks that a lookup asks for. If that is for tags,
+// the blocks are of columns.Tags, and an entry has only the tags that they leave.
+func (v *View) blockJournal(b *blockRows, q *lookup) sql.Cursor[books.Entry] {
+	e := &blockEntries{blockRows: b, v: v, q: q}
+	c := &blockCursor[books.Entry]{
+		cursor[books.Entry]{ctx: v.ctx, next: e.nextEntry, end: b.close},
+		b,
+		1<<columns.LogIndex | 1<<columns.Entry,
+	}
+	if q.OnlyTags {
+		c.next, c.always = e.nextTagged, c.always|1<<columns.TagKey
+	} else if !q.NoReversedBy {
+		c.always = columns.All
+	}
+	return c
+}
+
+// start fills in what all rows of an entry share.
+func (e *blockEntries) start(i int) {
+	e.row = books.Entry{
+		LogIndex: e.index(i), Entry: uint32(e.integer(columns.Entry, i)),
+		Actor: e.name(columns.Actor, i), Reference: e.text(&e.reference, columns.Reference, i),
+		CommittedAt: juno.Millis(e.integer(columns.CommittedAt, i)), Tags: e.row.Tags[:0],
+	}
+}
+
+func (e *blockEntries) nextEntry() (*books.Entry, error) {
+	i, err := e.next()
+	if i < 0 {
+		return nil, err
+	}
+	e.start(i)
+	r := &e.row
+	if len(e.bytes(columns.Reverses, i))+len(e.bytes(columns.Captures, i)) > 0 ||
+		!e.q.NoTags && e.isRetagged() {
+		return e.readLog()
+	}
+	if !e.q.NoReversedBy {
+		own, err := e.v.reference(r.Reference, r.Actor)
+		if err != nil {
+			return nil, err
+		}
+		// One without a reference is reversed with its group, and the state has not every entry's
+		// postings.
+		if len(own.Postings) == 0 {
+			return e.readLog()
+		}
+		r.ReversedBy, r.Refunded = own.ReversedBy, refunded(&own)
+	}
+	r.Date, r.Memo = e.date(i), e.text(&e.memo, columns.Memo, i)
+	if !e.q.NoTags {
+		r.Tags = appendTags(r.Tags, e.bytes(columns.TagsJSON, i))
+		r.Original = r.Tags
+	}
+	return r, nil
+}
+
+// isRetagged reports whether the verb Tag has changed the entry. Without the columns that tell,
+// nobody reads more than its tags as they are now.
+func (e *blockEntries) isRetagged() bool {
+	e.key = appendTagged(e.key[:0], []byte(e.row.Reference), e.row.Actor)
+	return e.v.later.byEntry[string(e.key)] != nil
+}
+
+func (e *blockEntries) readLog() (*books.Entry, error) {
+	entry, err := e.v.entryAt(depthOps, e.row.LogIndex)
+	if err != nil {
+		return nil, err
+	}
+	q := lookup{EntryScan: books.EntryScan{
+		Entry: int(e.row.Entry) + 1, NoTags: e.q.NoTags, NoReversedBy: e.q.NoReversedBy,
+	}}
+	if e.fromLog, err = e.v.journalRows(e.fromLog[:0], entry, &q); len(e.fromLog) == 0 {
+		return nil, cmp.Or[error](err, &columns.Mismatch{
+			File: "state", From: entry.Index, To: entry.Index + 1,
+		})
+	}
+	return &e.fromLog[0], nil
+}
+
+func (e *blockEntries) nextTagged() (*books.Entry, error) {
+	i, err := e.next()
+	if i < 0 {
+		return nil, err
+	}
+	e.start(i)
+	r := &e.row
+	for {
+		r.Tags = append(r.Tags, journal.Tag{
+			Key: e.text(&e.memo, columns.TagKey, i), Value: string(e.bytes(columns.TagValue, i)),
+		})
+		if i = e.peek(); i < 0 || e.index(i) != r.LogIndex ||
+			uint32(e.integer(columns.Entry, i)) != r.Entry {
+			break
+		}
+		_, _ = e.next() // which is in the same block
+	}
+	if e.descending {
+		slices.Reverse(r.Tags)
+	}
+	if e.isRetagged() {
+		_, r.Taggings, err = e.v.tagsOf(r.Reference, r.Actor, nil)
+	}
+	return r, err
+}
+
+// peek returns the row that next will return if that is of the same block, and otherwise -1.
+func (b *blockRows) peek() int {
+	switch {
+	case len(b.left) == 0:
+		return -1
+	case b.descending:
+		return int(b.left[len(b.left)-1])
+	}
+	return int(b.left[0])
+}
+
+func appendTags(tags []journal.Tag, text []byte) []journal.Tag {
+	for {
+		key, value, rest, ok := journal.CutTagJSON(text)
+		if !ok {
+			return tags
+		}
+		tags, text = append(tags, journal.Tag{Key: string(key), Value: string(value)}), rest
+	}
+}

@@ -1,0 +1,197 @@
+package views
+
+import (
+	"errors"
+	"maps"
+	"math"
+	"slices"
+
+	"juno"
+	"juno/db/internal/columns"
+	"juno/db/sql"
+	"juno/internal/budget"
+)
+
+// A log entry with a journal entry holds a command that was applied, unless it captures a pending
+// entry, which the ledger also does by itself. So the blocks of journal say most of commands, and
+// only the other entries are read from the log.
+
+// commandScan is a scan of columns.Commands.
+type commandScan struct {
+	v       *View
+	journal columns.Scan
+	blocks  []commandBlock
+	clients columns.Names
+}
+
+// commandBlock is a range of entries, and the block of journal that has all their rows, or -1.
+type commandBlock struct {
+	span
+	journal int
+}
+
+// statuses has the texts of columns.Status.
+var statuses = func() *columns.Names {
+	var n columns.Names
+	n.Add(statusApplied)
+	n.Add(statusRefused)
+	return &n
+}()
+
+// newCommandScan takes over a scan of the journal entries in [from, to).
+func (v *View) newCommandScan(journal columns.Scan, from, to juno.Index) *commandScan {
+	s := &commandScan{v: v, journal: journal}
+	s.clients.Add("")
+	for _, client := range slices.Sorted(maps.Values(*v.l.signers.Load())) {
+		s.clients.Add(client)
+	}
+	skipTo := func(end juno.Index) {
+		for ; from < end; from = min(from+columns.BlockEntriesMax, end) {
+			s.blocks = append(s.blocks,
+				commandBlock{span{from, min(from+columns.BlockEntriesMax, end)}, -1})
+		}
+	}
+	for block := range journal.Blocks() {
+		summary := journal.Summary(block)
+		skipTo(juno.Index(summary.Min[columns.LogIndex]))
+		end := juno.Index(summary.Max[columns.LogIndex]) + 1
+		s.blocks, from = append(s.blocks, commandBlock{span{from, end}, block}), end
+	}
+	skipTo(to)
+	return s
+}
+
+// Blocks implements columns.Scan.
+func (s *commandScan) Blocks() int { return len(s.blocks) }
+
+// Summary implements columns.Scan.
+func (s *commandScan) Summary(block int) *columns.Summary {
+	b := s.blocks[block]
+	summary := &columns.Summary{Rows: int(b.to - b.from), Estimated: true}
+	summary.Min[columns.LogIndex], summary.Max[columns.LogIndex] = int64(b.from), int64(b.to-1)
+	summary.Max[columns.CommittedAt] = math.MaxInt64
+	return summary
+}
+
+// Dictionary implements columns.Scan.
+func (s *commandScan) Dictionary(c columns.Column) columns.Dictionary {
+	switch c {
+	case columns.Actor:
+		return &s.clients
+	case columns.Status:
+		return statuses
+	}
+	return nil
+}
+
+// NewReader implements columns.Scan.
+func (s *commandScan) NewReader() columns.Reader {
+	return &commandReader{
+		commandScan: s, stored: s.journal.NewReader(), held: s.v.buffer(),
+		log: rangeScan{ctx: s.v.ctx, decoder: s.v.newDecoder(depthResult), held: s.v.buffer()},
+	}
+}
+
+// Close implements columns.Scan.
+func (s *commandScan) Close() { s.journal.Close() }
+
+type commandReader struct {
+	*commandScan
+	stored columns.Reader
+	log    rangeScan
+	batch  columns.Batch
+	rows   []sql.CommandRow
+	held   budget.Buffer
+}
+
+// commandBytes is the memory of a row of a batch.
+const commandBytes = 64
+
+var errUnknownClient = errors.New("db: a command has a client without a key")
+
+// Read implements columns.Reader. It reads all columns.
+func (r *commandReader) Read(block int, _ columns.Set) (_ *columns.Batch, err error) {
+	out, of := &r.batch, r.blocks[block]
+	for _, c := range []columns.Column{columns.LogIndex, columns.CommittedAt} {
+		out.Ints[c] = out.Ints[c][:0]
+	}
+	for _, c := range []columns.Column{columns.Actor, columns.Status} {
+		out.Codes[c] = out.Codes[c][:0]
+	}
+	out.Texts[columns.ErrorCode].Reset()
+	out.Rows = 0
+	b := &columns.Batch{}
+	if of.journal >= 0 {
+		b, err = r.stored.Read(of.journal,
+			1<<columns.LogIndex|1<<columns.CommittedAt|1<<columns.Actor|1<<columns.Captures)
+	}
+	actors, actor, client := r.journal.Dictionary(columns.Actor), uint32(math.MaxUint32), uint32(0)
+	for row := 0; err == nil && row < b.Rows; row++ {
+		index := juno.Index(b.Ints[columns.LogIndex][row])
+		if index < of.from || len(b.Texts[columns.Captures].At(row)) > 0 {
+			continue
+		}
+		if index > of.from {
+			err = r.readLog(of.from, index)
+		}
+		if code := b.Codes[columns.Actor][row]; code != actor && err == nil {
+			actor = code
+			client, err = r.client(actors.Text(code))
+		}
+		r.add(index, b.Ints[columns.CommittedAt][row], client, "", false)
+		of.from = index + 1
+	}
+	if err == nil {
+		err = r.readLog(of.from, of.to)
+	}
+	return out, errors.Join(err, r.held.Grow(int64(commandBytes*out.Rows)))
+}
+
+func (r *commandReader) client(name string) (uint32, error) {
+	code, ok := r.clients.Code(name)
+	if !ok {
+		return 0, errUnknownClient
+	}
+	return code, nil
+}
+
+// readLog adds the commands among the entries [from, to).
+func (r *commandReader) readLog(from, to juno.Index) error {
+	r.log.From, r.log.To, r.log.size = from, to, stretchEntries
+	for {
+		e, err := r.log.next()
+		if e == nil || err != nil {
+			return err
+		}
+		r.rows, _ = commandRows(r.rows[:0], e)
+		for i := range r.rows {
+			row := &r.rows[i]
+			client, err := r.client(row.Client)
+			if err != nil {
+				return err
+			}
+			r.add(row.LogIndex, int64(row.CommittedAt), client, row.ErrorCode,
+				row.Status == statusRefused)
+		}
+	}
+}
+
+func (r *commandReader) add(index juno.Index, t int64, client uint32, code string, refused bool) {
+	b, status := &r.batch, uint32(0)
+	if refused {
+		status = 1
+	}
+	b.Ints[columns.LogIndex] = append(b.Ints[columns.LogIndex], int64(index))
+	b.Ints[columns.CommittedAt] = append(b.Ints[columns.CommittedAt], t)
+	b.Codes[columns.Actor] = append(b.Codes[columns.Actor], client)
+	b.Codes[columns.Status] = append(b.Codes[columns.Status], status)
+	b.Texts[columns.ErrorCode].Add([]byte(code))
+	b.Rows++
+}
+
+// Close implements columns.Reader.
+func (r *commandReader) Close() {
+	r.stored.Close()
+	r.log.close()
+	r.held.Release()
+}

@@ -1,0 +1,207 @@
+package views
+
+import (
+	"cmp"
+	"fmt"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/columns"
+	"juno/internal/budget"
+	"juno/internal/journal"
+)
+
+// Blocks have the tags that an entry was posted with. A scan adds those that the verb Tag has set
+// by the time of its view, and for journal_tags makes a row of each.
+
+// laterTags are the tags that the verb Tag has set, of all entries.
+type laterTags struct {
+	byEntry map[string][]journal.Tag // by appendTagged; nil until all are read
+	atLeast juno.Index               // how many entries have any, as far as is known
+	held    budget.Buffer
+}
+
+// laterTagBytes is about what such a tag takes beyond its texts.
+const laterTagBytes = 128
+
+// appendTagged appends the end of the key of an entry's annotations.
+func appendTagged(b, reference []byte, client string) []byte {
+	return append(append(append(b, reference...), 0), client...)
+}
+
+// readLaterTags fills v.later, unless more than limit entries have such tags or memory is scarce.
+func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
+	t := &v.later
+	if t.byEntry != nil || !v.l.features.annotations.Load() {
+		return true, nil
+	}
+	if t.atLeast > limit {
+		return false, nil
+	}
+	w := v.walkKeys([]byte(journal.AnnotationsPrefix), books.Keys{}, v.at)
+	defer w.Close()
+	all, bytes := map[string][]journal.Tag{}, 0
+	t.held.Account = v.memory
+	for {
+		more, err := w.advance()
+		if err = cmp.Or(err, v.ctx.Err()); err != nil {
+			return false, err
+		}
+		if !more {
+			t.byEntry = all
+			return true, nil
+		}
+		later, err := journal.ParseAnnotations(w.Value)
+		if err != nil {
+			return false, v.l.store.Damaged(fmt.Errorf("annotations %.80q: %w", w.Key, err))
+		}
+		tags := make([]journal.Tag, len(later))
+		for i := range later {
+			tags[i] = later[i].Tag
+		}
+		all[string(w.rest())] = tags
+		bytes += len(w.Key) + len(w.Value) + len(tags)*laterTagBytes
+		if !v.memory.Spare() || hold(&t.held, int64(bytes)) != nil {
+			limit = v.at
+		} else if juno.Index(len(all)) <= limit {
+			continue
+		}
+		t.atLeast = limit + 1
+		t.held.Release()
+		return false, nil
+	}
+}
+
+// tagScan is a scan of Journal or Tags, over one of the stored Journal.
+type tagScan struct {
+	columns.Scan
+	table  columns.Table
+	later  map[string][]journal.Tag
+	memory *budget.Account
+}
+
+// newTagScan takes over a scan of some entries. It returns nil if the log is faster to read.
+func (v *View) newTagScan(
+	stored columns.Scan, table columns.Table, entries juno.Index,
+) (columns.Scan, error) {
+	if ok, err := v.readLaterTags(entries * PointCost); !ok {
+		stored.Close()
+		return nil, err
+	}
+	return &tagScan{stored, table, v.later.byEntry, v.memory}, nil
+}
+
+// Summary implements columns.Scan.
+func (s *tagScan) Summary(block int) *columns.Summary {
+	summary := s.Scan.Summary(block)
+	summary.Estimated = s.table == columns.Tags
+	return summary
+}
+
+// NewReader implements columns.Scan.
+func (s *tagScan) NewReader() columns.Reader {
+	return &tagReader{Reader: s.Scan.NewReader(), scan: s, held: budget.Buffer{Account: s.memory}}
+}
+
+type tagReader struct {
+	columns.Reader
+	scan *tagScan
+	held budget.Buffer
+
+	batch     columns.Batch
+	retagged  columns.Texts
+	key, text []byte
+	tags      []journal.Tag
+	// The tags of the block cut-1, and the row of journal that each belongs to.
+	cut          int
+	keys, values columns.Texts
+	entries      []uint32
+}
+
+// Read implements columns.Reader.
+func (r *tagReader) Read(block int, set columns.Set) (*columns.Batch, error) {
+	if r.scan.table == columns.Journal {
+		return r.readJournal(block, set)
+	}
+	stored := set &^ (1<<columns.TagsJSON | 1<<columns.Reverses | 1<<columns.Captures)
+	b, err := r.readJournal(block, stored|when(r.cut != block+1, columns.TagsJSON))
+	if err != nil {
+		return nil, err
+	}
+	if r.cut != block+1 {
+		r.cut = block + 1
+		r.cutTags(b)
+	}
+	out, bytes := &r.batch, cap(r.keys.Bytes)+cap(r.values.Bytes)+20*cap(r.entries)
+	out.Rows = len(r.entries)
+	out.Texts[columns.TagKey], out.Texts[columns.TagValue] = r.keys, r.values
+	for c := range columns.TagsJSON {
+		if set.Has(c) {
+			from, to := &b.Texts[c], &out.Texts[c]
+			out.Ints[c] = gather(out.Ints[c], b.Ints[c], r.entries)
+			out.Codes[c] = gather(out.Codes[c], b.Codes[c], r.entries)
+			to.Bytes, to.Starts = from.Bytes, gather(to.Starts, from.Starts, r.entries)
+			to.Ends = gather(to.Ends, from.Ends, r.entries)
+		}
+		bytes += 8*cap(out.Ints[c]) + 4*cap(out.Codes[c]) + 8*cap(out.Texts[c].Ends)
+	}
+	return out, r.held.Grow(int64(bytes + cap(r.retagged.Bytes)))
+}
+
+// gather returns the values of some rows in the memory of out, or nil for no column.
+func gather[T any](out, column []T, rows []uint32) []T {
+	if column == nil {
+		return nil
+	}
+	out = out[:0]
+	for _, row := range rows {
+		out = append(out, column[row])
+	}
+	return out
+}
+
+func (r *tagReader) cutTags(b *columns.Batch) {
+	r.keys.Reset()
+	r.values.Reset()
+	r.entries = r.entries[:0]
+	for row := range b.Rows {
+		key, value, rest, ok := journal.CutTagJSON(b.Texts[columns.TagsJSON].At(row))
+		for ; ok; key, value, rest, ok = journal.CutTagJSON(rest) {
+			r.keys.Add(key)
+			r.values.Add(value)
+			r.entries = append(r.entries, uint32(row))
+		}
+	}
+}
+
+// readJournal reads a block of Journal with the tags as they are at the view.
+func (r *tagReader) readJournal(block int, set columns.Set) (*columns.Batch, error) {
+	if !set.Has(columns.TagsJSON) || len(r.scan.later) == 0 {
+		return r.Reader.Read(block, set)
+	}
+	stored, err := r.Reader.Read(block, set|1<<columns.Reference|1<<columns.Actor)
+	if err != nil {
+		return nil, err
+	}
+	b, actors := *stored, r.scan.Dictionary(columns.Actor)
+	r.retagged.Reset()
+	for row := range b.Rows {
+		text := b.Texts[columns.TagsJSON].At(row)
+		r.key = appendTagged(r.key[:0], b.Texts[columns.Reference].At(row),
+			actors.Text(b.Codes[columns.Actor][row]))
+		if later := r.scan.later[string(r.key)]; later != nil {
+			r.tags = appendTags(r.tags[:0], text)
+			r.text = journal.AppendTagsJSON(r.text[:0], journal.MergeTags(r.tags, later))
+			text = r.text
+		}
+		r.retagged.Add(text)
+	}
+	b.Texts[columns.TagsJSON] = r.retagged
+	return &b, r.held.Grow(int64(cap(r.retagged.Bytes) + 8*b.Rows))
+}
+
+// Close implements columns.Reader.
+func (r *tagReader) Close() {
+	r.Reader.Close()
+	r.held.Release()
+}

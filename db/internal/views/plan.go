@@ -1,0 +1,182 @@
+package views
+
+import (
+	"cmp"
+	"errors"
+	"math"
+
+	"juno"
+	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/journal"
+)
+
+// A scan of movements asks the indexes in the order of their cost, and stops when few entries are
+// left. The index of dates, and that of a common tag, cost more than a scan of column blocks. So
+// they are read only by a scan of the log that the others leave long.
+
+// opPlan says which entries can hold the movements that a scan asks for.
+type opPlan struct {
+	r     sql.Range
+	q     *lookup
+	found spans // the candidates in r
+	// account, if not nil, has the entries in r of the least active account that is asked for.
+	account *indexMerge
+	// commonTag says that the index of tags has too many entries to have narrowed found.
+	commonTag bool
+}
+
+// errTooMany ends the reading of an index that narrows too little.
+var errTooMany = errors.New("db: an index has too many entries")
+
+const (
+	// anyNumber is no limit.
+	anyNumber = math.MaxInt
+	// indexCost is of how many entries an index is read in the time of one that is looked up.
+	indexCost = 256
+)
+
+// candidates returns the most entries that the plan reads from the log.
+func (p *opPlan) candidates() uint64 {
+	if p.account != nil {
+		return min(p.account.count, p.found.count())
+	}
+	return p.found.count()
+}
+
+// narrow keeps the candidates that an index has, unless they are few.
+func (p *opPlan) narrow(index func(*lookup) (spans, error)) error {
+	if p.candidates() <= PointCost { // so few are read faster than an index
+		return nil
+	}
+	found, err := index(p.q)
+	if err != nil {
+		return err
+	}
+	if p.found = p.found.intersect(found.normalize()); len(p.found) > 0 {
+		p.r.From, p.r.To = p.found[0].from, p.found[len(p.found)-1].to
+	}
+	return nil
+}
+
+func (v *View) planOps(
+	r sql.Range, id string, q *lookup, accounts ...string,
+) (p opPlan, err error) {
+	if p.r, p.q = r, q; id != "" {
+		index, ok := parseTransferID(id)
+		if !ok {
+			return p, nil
+		}
+		p.r.From, p.r.To = max(r.From, index), min(r.To, index+1)
+	}
+	p.r.From = v.firstEntry(p.r.From)
+	p.found = spans{{p.r.From, p.r.To}}.normalize()
+	few := func() int { return int(p.candidates()/blockPointCost) + PointCost }
+	for _, index := range []struct {
+		used bool
+		find func(*lookup) (spans, error)
+	}{
+		{q.Reference != "", v.byReference},
+		{q.Captures != "", v.byCaptured},
+		{q.Among != nil && q.Among.Entries != nil, amongEntries},
+		{q.Among != nil && q.Among.Accounts != nil, func(q *lookup) (spans, error) {
+			return v.byAccounts(q.Among.Accounts, p.r, few())
+		}},
+	} {
+		if !index.used {
+			continue
+		}
+		if err := p.narrow(index.find); err != nil && err != errTooMany {
+			return p, err
+		}
+	}
+	if q.Tagged {
+		err = p.narrow(func(q *lookup) (spans, error) { return v.byTag(q, few()) })
+		if p.commonTag = err == errTooMany; err != nil && !p.commonTag {
+			return p, err
+		}
+	}
+	return p, v.chooseAccount(&p, accounts)
+}
+
+// chooseAccount sets p.account.
+func (v *View) chooseAccount(p *opPlan, accounts []string) error {
+	for _, account := range accounts {
+		// The transit account has no history.
+		if account == "" || account == state.TransitAccount || p.found.count() <= 1 {
+			continue
+		}
+		m, err := v.accountIndexes(account, p.r)
+		if err != nil {
+			return err
+		}
+		if p.account == nil || m.count < p.account.count {
+			p.account = m
+		}
+	}
+	return nil
+}
+
+func amongEntries(q *lookup) (found spans, _ error) {
+	for _, index := range q.Among.Entries {
+		found = found.add(index)
+	}
+	return found, nil
+}
+
+// byAccounts returns the entries of a range that changed some accounts, or errTooMany if they are
+// more than limit.
+func (v *View) byAccounts(accounts []string, r sql.Range, limit int) (found spans, _ error) {
+	for _, account := range accounts {
+		m, err := v.accountIndexes(account, r)
+		if err != nil {
+			return nil, err
+		}
+		if limit -= int(m.count); limit < 0 {
+			return nil, errTooMany
+		}
+		for index, more := juno.Index(0), true; more; {
+			if index, more, err = m.next(); err != nil {
+				return nil, err
+			} else if more {
+				found = found.add(index)
+			}
+		}
+	}
+	return found, nil
+}
+
+// dates returns the first and the last date that are asked for.
+func (q *lookup) dates() (from, to journal.Date, _ error) {
+	from, errFrom := journal.ParseDate(cmp.Or(q.DateFrom, "0001-01-01"))
+	to, errTo := journal.ParseDate(cmp.Or(q.DateTo, "9999-12-31"))
+	return from, to, cmp.Or(errFrom, errTo)
+}
+
+// entriesOf reads the entries of a plan from the log.
+func (v *View) entriesOf(p *opPlan) (_ entryScan, err error) {
+	pays := func() bool { return p.candidates()*indexCost > uint64(v.at) }
+	if p.commonTag && pays() {
+		err = p.narrow(func(q *lookup) (spans, error) { return v.byTag(q, anyNumber) })
+	}
+	if p.q.hasDates() && pays() && err == nil {
+		err = p.narrow(v.byDate)
+	}
+	if err != nil {
+		return nil, err
+	}
+	// Reading an entry by its index costs about as much as reading pointCost in a row. Of the
+	// account's entries only the candidates are read, but all of them are stepped over.
+	account, found := p.account, p.found
+	if account == nil || account.count*PointCost > uint64(p.r.To-p.r.From) ||
+		account.count > found.count()*PointCost {
+		return &spanScan{v: v, r: p.r, rest: found}, nil
+	}
+	return v.entriesAt(depthOps, func() (juno.Index, bool, error) {
+		for {
+			if index, ok, err := account.next(); !ok || err != nil || found.has(index) {
+				return index, ok, err
+			}
+		}
+	}), nil
+}

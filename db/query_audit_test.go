@@ -1,0 +1,177 @@
+package db
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"math/rand"
+	"regexp"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/db/internal/columns"
+	"juno/db/internal/vector"
+	"juno/db/sql"
+	"juno/internal/bench/audit"
+	sqlquery "juno/internal/query"
+	"juno/internal/scope"
+)
+
+var auditLedgers = flag.Int("audit-ledgers", 2, "ledgers of TestFastPathsKeepRows")
+
+// eager takes every fast path at the first chance.
+var eager = vector.Limits{
+	RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1, HashCostMin: 1, WindowEntries: 32,
+	WindowScans: 2, AmongMin: 16,
+}
+
+// comparedEngines are one with the fast paths, and one that only looks up rows in the log.
+type comparedEngines struct{ fast, plain *sql.Engine }
+
+func newComparedEngines(t *testing.T, l *Ledger, limits vector.Limits) (e comparedEngines) {
+	defer vector.SetLimits(limits)()
+	e.fast = mustEngine(t, l)
+	vector.SetLimits(vector.Limits{EntriesMin: 1 << 40, EntriesPerRow: 1})
+	e.plain = mustEngine(t, l)
+	return e
+}
+
+// outcome returns all that a client sees of a statement.
+func outcome(ctx context.Context, e *sql.Engine, q juno.Query) (string, error) {
+	rows, err := e.Query(ctx, q)
+	if err != nil {
+		return err.Error(), err
+	}
+	defer rows.Close()
+	var b strings.Builder
+	for row, more := rows.Next(); more; row, more = rows.Next() {
+		for _, v := range row {
+			fmt.Fprint(&b, v.Kind, ":", v.Integer, v.Text, "|")
+		}
+		b.WriteByte('\n')
+	}
+	more := sqlquery.Wrap(rows)
+	return fmt.Sprint(&b, more.Lacks(), more.Warnings(), rows.Err()), rows.Err()
+}
+
+// check compares the rows, their order and the error of a statement, which it returns. With writes
+// it is a statement of a transaction.
+func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes string) error {
+	t.Helper()
+	fast := juno.Query{Text: text}
+	plain := sqlquery.Request{Query: fast, FromLog: true}.Encode()
+	if writes != "" {
+		fast = sqlquery.Attach(fast, "alice", writes)
+		plain = sqlquery.Attach(plain, "alice", writes)
+	}
+	got, _ := outcome(ctx, e.fast, fast)
+	want, err := outcome(ctx, e.plain, plain)
+	if got != want {
+		t.Errorf("%s\nwrites %q, scope %v\n got %.700s\nwant %.700s", text, writes, scope.From(ctx),
+			got, want)
+	}
+	return err
+}
+
+var aliasedTable = regexp.MustCompile(`\b(postings|journal|journal_tags|accounts|commands) (\w)\b`)
+
+func TestFastPathsKeepRows(t *testing.T) {
+	prefix := sqlquery.Settings{Dialect: juno.DialectPostgres}.Prefix()
+	assets, _ := scope.New([]string{"assets"})
+	for seed := range *auditLedgers {
+		books, w := audit.Books{Seed: uint64(seed), Entries: 300}, newBookWriter()
+		for _, text := range books.Commands() {
+			w.text("%s", text)
+		}
+		w.text(`Tag "inv-0000000" "cc" "a \"b\""`)
+		l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{40, 7, 150}[seed%3]))
+		mustApply(t, l, w.log.entries...)
+		limits, rng := eager, rand.New(rand.NewSource(int64(seed)))
+		engines := []comparedEngines{newComparedEngines(t, l, limits)}
+		limits.EntriesMin = 1 << 40 // which leaves more to sieves and hash tables
+		engines = append(engines, newComparedEngines(t, l, limits))
+		for _, q := range books.Queries(uint64(seed), 90) {
+			ctx, text, writes := t.Context(), prefix+q.Text, ""
+			switch rng.Intn(8) {
+			case 0, 1:
+				text = aliasedTable.ReplaceAllStringFunc(text, func(table string) string {
+					moment := fmt.Sprintf(" AS OF %d ", 200+rng.Intn(150))
+					return strings.Replace(table, " ", moment, 1)
+				})
+			case 2:
+				ctx = scope.With(ctx, assets)
+			case 3:
+				writes = `Post ref "inv-0000100x" date 2022-05-01 tag "cc" "cc3" ` +
+					`debit "expenses:e07" 500 USD, credit "assets:bank:1" 500 USD`
+			}
+			if err := engines[rng.Intn(2)].check(ctx, t, text, writes); err != nil {
+				t.Errorf("%s: %v", text, err)
+			}
+		}
+	}
+}
+
+// oddQueries are for ledgers with every kind of entry and amount.
+var oddQueries = []string{
+	"SELECT *, original_tags FROM journal",
+	"SELECT * FROM journal WHERE memo LIKE 'm%' OR reverses IS NOT NULL ORDER BY log_index DESC",
+	"SELECT log_index, reverses_reference, captures_reference, tags FROM journal WHERE entry < 2",
+	"SELECT reference, reversed_by FROM journal",
+	"SELECT * FROM journal_tags",
+	"SELECT log_index, key, value FROM journal_tags WHERE value > '1' ORDER BY log_index DESC",
+	"SELECT tags, reverses_reference, captures_reference, count(*) FROM journal GROUP BY 1, 2, 3",
+	"SELECT key, value, count(*), max(entry) FROM journal_tags GROUP BY 1, 2",
+	"SELECT client, status, error_code, count(*), max(committed_at), sum(log_index) " +
+		"FROM commands GROUP BY 1, 2, 3",
+	"SELECT * FROM journal WHERE reference > 'p' AND reference < 'r5'",
+	"SELECT * FROM postings WHERE account GLOB 'a*' AND reference LIKE 'R1%'",
+	"SELECT * FROM postings WHERE account >= 'sys:' AND account < 't'",
+	"SELECT op, memo FROM transfers WHERE substr(source, 1, 1) = 'a' AND memo REGEXP '[1-4]'",
+	"SELECT op FROM postings WHERE 10 / (amount - 1) > 1 AND memo = 'none'",
+	"SELECT op FROM postings WHERE 10 / (balance_after - balance_after) > 1 AND memo = 'none'",
+	"SELECT p.op, t.op FROM postings p JOIN transfers t ON t.amount = p.amount * 1.0 " +
+		"AND t.currency = p.currency WHERE p.side = 'D' AND p.account = 'plain'",
+	"SELECT p.op, (SELECT q.amount FROM postings q WHERE q.account = p.account AND " +
+		"q.log_index < p.log_index ORDER BY q.log_index DESC LIMIT 1) FROM postings p",
+	"SELECT j.entry, g.* FROM journal j LEFT JOIN journal_tags g ON g.log_index = j.log_index " +
+		"AND g.entry = j.entry AND g.value <> '1' WHERE g.key IS NULL OR j.entry = 0",
+	"SELECT j.entry, p.op FROM journal j FULL JOIN postings p ON p.reference = j.reference",
+	"SELECT a.name, p.op FROM accounts a LEFT JOIN postings p ON p.memo = a.name OR p.op = 7",
+	"SELECT a.kind, a.currency, count(*), count(a.name), min(a.balance) FROM transfers t " +
+		"LEFT JOIN accounts a ON a.name = t.target AND a.balance > 0 GROUP BY 1, 2",
+	"SELECT c.client, c.kind, t.currency, count(*) FROM transfers t JOIN commands c " +
+		"USING (log_index) GROUP BY ROLLUP (1, 2, 3)",
+	"SELECT p.currency, count(*), sum(q.amount) FROM postings p JOIN postings q " +
+		"ON q.amount = p.amount AND q.currency = p.currency AND q.log_index > p.log_index " +
+		"GROUP BY 1",
+	"SELECT count(*) FROM postings WHERE (log_index, entry) IN (SELECT log_index, entry " +
+		"FROM journal_tags) AND amount >= " +
+		"(SELECT min(amount) FROM transfers WHERE currency = 'USD')",
+}
+
+func TestFastPathsKeepOddRows(t *testing.T) {
+	defer columns.SetBlockEntries(9)()
+	check := func(l *Ledger) {
+		e, failed := newComparedEngines(t, l, eager), 0
+		for _, text := range oddQueries {
+			if err := e.check(t.Context(), t, text, ""); err != nil {
+				t.Log(text, err)
+				failed++
+			}
+		}
+		if failed > 3 { // two divide by zero, and one may ask for what is not held
+			t.Errorf("%d statements failed", failed)
+		}
+	}
+	writers := []*writer{pendingBooks()}
+	for seed := range int64(*auditLedgers) {
+		writers = append(writers, randomMovements(seed+1, 150))
+	}
+	for _, w := range writers {
+		l := mustOpen(t, w.options(t.TempDir()))
+		mustApply(t, l, w.log.entries...)
+		check(l)
+	}
+	check(restored(t, writers[1], 41)) // which lacks the entries up to there
+}

@@ -1,0 +1,267 @@
+package sql
+
+import (
+	"slices"
+
+	"juno/db/internal/columns"
+	"juno/db/internal/vector"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+
+	"modernc.org/libc"
+	lite "modernc.org/sqlite/lib"
+)
+
+// SQLite shows a scan only the plain comparisons of its columns, and not which of them join. So a
+// table with more to know gets the condition match(number, as_of) beside its others, which is
+// always true. The number names a hint, and has a bit for each column that is a join key. A hint
+// changes neither the rows nor their order, and every node writes the same ones.
+
+// hint is what the statement says of one of its tables.
+type hint struct {
+	keys  uint64           // bits of the columns that are equated with those of other tables
+	sieve *vector.Fragment // of its own conditions; may be nil
+}
+
+// hintsMax bounds the hints of a statement, and hintConditionsMax the conditions searched for them.
+const hintsMax, hintConditionsMax = 64, 256
+
+// bytes returns about how much memory a hint takes.
+func (h *hint) bytes() int {
+	const sourceBytes, nodeBytes = 2 << 10, 512
+	if h.sieve == nil {
+		return 0
+	}
+	return sourceBytes + nodeBytes*h.sieve.Nodes()
+}
+
+// programUse is the state of a run that belongs to the program that SQLite runs.
+type programUse struct {
+	plan   *plan
+	params []types.Value
+	hashUse
+}
+
+func (r *run) hintOf(number int64) *hint {
+	if n := int(uint64(number) % hintsMax); n < len(r.plan.hints) {
+		return &r.plan.hints[n]
+	}
+	return nil
+}
+
+// hinter finds the hints of a statement.
+type hinter struct {
+	sources []*tree.Source
+	places  []**tree.Expr // the condition that each source may get its hint in
+	hints   []hint
+	// equated are the columns of the equalities that join.
+	equated []*tree.Expr
+	left    int // conditions
+}
+
+// addHints adds the hints to a statement, until remove is called.
+func addHints(s *tree.Statement) (hints []hint, remove func()) {
+	if !s.Ledger {
+		return nil, func() {}
+	}
+	p := treeParts{seen: map[any]bool{}, columns: map[*tree.Source][]*tree.Expr{}}
+	p.query(s.Query)
+	h := hinter{left: hintConditionsMax}
+	for _, selection := range p.selects {
+		conditions := []*tree.Expr{selection.Where}
+		if selection.From != nil && innerConditions(selection.From, &conditions) {
+			h.source(selection.From, &selection.Where, h.conjuncts(conditions...))
+		}
+	}
+	for _, e := range h.equated {
+		h.noteKey(e)
+	}
+	var changed []**tree.Expr
+	var before []*tree.Expr
+	for i, place := range h.places {
+		if h.hints[i] == (hint{}) || len(hints) == hintsMax {
+			continue
+		}
+		number := types.Int(int64(h.hints[i].keys*hintsMax) + int64(len(hints)))
+		hints = append(hints, h.hints[i])
+		changed, before = append(changed, place), append(before, *place)
+		*place = conjunction(slices.DeleteFunc([]*tree.Expr{*place, hintCall(h.sources[i], number)},
+			func(e *tree.Expr) bool { return e == nil }))
+	}
+	return hints, func() {
+		for i, place := range slices.Backward(changed) {
+			*place = before[i]
+		}
+	}
+}
+
+func hintCall(s *tree.Source, number types.Value) *tree.Expr {
+	asOf := &tree.Expr{Op: tree.OpColumn, Type: types.Int8, Source: s, Index: asOfIndex(s)}
+	return &tree.Expr{
+		Op: tree.OpCall, Type: types.Bool, Func: prefixHint,
+		Args: []*tree.Expr{{Type: types.Int8, Value: number}, asOf},
+	}
+}
+
+func asOfIndex(s *tree.Source) int {
+	return slices.IndexFunc(s.Columns, func(c tree.Column) bool { return c.Name == asOfColumn })
+}
+
+// innerConditions appends those of the inner joins that no outer join fills with NULL. It reports
+// false for a RIGHT or FULL JOIN.
+func innerConditions(s *tree.Source, list *[]*tree.Expr) bool {
+	j := s.Join
+	switch {
+	case j == nil:
+		return true
+	case j.Kind == "LEFT":
+		return innerConditions(j.Left, list) && innerConditions(j.Right, new([]*tree.Expr))
+	case j.Kind != "INNER" && j.Kind != "CROSS":
+		return false
+	}
+	ok := innerConditions(j.Left, list) && innerConditions(j.Right, list)
+	*list = append(*list, j.On)
+	return ok
+}
+
+// conjuncts returns the operands of some conditions, and notes their equalities.
+func (h *hinter) conjuncts(conditions ...*tree.Expr) []*tree.Expr {
+	list := vector.Conjuncts(conditions...)
+	list = list[:min(len(list), h.left)]
+	h.left -= len(list)
+	for _, e := range list {
+		if e.Op != tree.OpCompare || e.Name != "=" {
+			continue
+		}
+		for i, side := range e.Args {
+			side = unlabelled(side)
+			if side.Op == tree.OpColumn && readsOther(e.Args[1-i], side.Source) {
+				h.equated = append(h.equated, side)
+			}
+		}
+	}
+	return list
+}
+
+// readsOther reports whether an expression has a column of another source than one.
+func readsOther(e *tree.Expr, s *tree.Source) bool {
+	return e.Op == tree.OpColumn && e.Source != s ||
+		slices.ContainsFunc(e.Args, func(a *tree.Expr) bool { return readsOther(a, s) })
+}
+
+// source notes the tables of an item of FROM, whose rows matter only if some conditions hold.
+func (h *hinter) source(s *tree.Source, place **tree.Expr, conditions []*tree.Expr) {
+	switch j := s.Join; {
+	case j != nil:
+		if h.source(j.Left, place, conditions); j.Kind != "LEFT" {
+			h.source(j.Right, place, conditions)
+		} else if j.Right.Join == nil {
+			h.source(j.Right, &j.On, h.conjuncts(j.On))
+		}
+	case s.Table != nil && !s.Table.Catalog && isHashable(s.Table.Name) && asOfIndex(s) >= 0:
+		h.sources, h.places = append(h.sources, s), append(h.places, place)
+		h.hints = append(h.hints, hint{sieve: vector.Sifting(s, conditions)})
+	}
+}
+
+// noteKey marks a column as a join key, also through subqueries, which SQLite may merge into their
+// parents. One with an index needs no mark.
+func (h *hinter) noteKey(e *tree.Expr) {
+	s := e.Source
+	if i := slices.Index(h.sources, s); i >= 0 {
+		t := findTable(s.Table.Name)
+		if e.Index < keyColumnsMax && (t == nil || t.columns[e.Index].push == pushNone) {
+			h.hints[i].keys |= 1 << e.Index
+		}
+		return
+	}
+	q := s.Query
+	if s.CTE != nil && !s.CTE.Recursive {
+		q = s.CTE.Query
+	}
+	if q != nil && q.Select != nil && e.Index < len(q.Select.Results) {
+		if inner := unlabelled(q.Select.Results[e.Index]); inner.Op == tree.OpColumn {
+			h.noteKey(inner)
+		}
+	}
+}
+
+// keyColumnsMax is how many columns the number of a hint has bits for.
+const keyColumnsMax = 56
+
+// takeHint takes the hint of the table, if it has one.
+func (p *planner) takeHint(tls *libc.TLS, words uintptr) {
+	for i := range int(p.info.FnConstraint) {
+		c := element[lite.Tsqlite3_index_constraint](p.info.FaConstraint, i)
+		if conditionOps[c.Fop] != opPrefix || c.Fusable == 0 || c.FiColumn < 0 ||
+			p.bound.columns[c.FiColumn].push != pushAsOf {
+			continue
+		}
+		if value := constantOf(tls, words, i); value != 0 {
+			p.keys = uint64(lite.Xsqlite3_value_int64(tls, value)) / hintsMax
+			p.take(i, condition{push: pushHint, op: opPrefix}, "", true)
+			return
+		}
+	}
+}
+
+// constantOf returns the right side of the i-th condition if that is a constant, and otherwise 0.
+func constantOf(tls *libc.TLS, words uintptr, i int) uintptr {
+	const wordBytes = 8
+	out := tls.Alloc(wordBytes)
+	defer tls.Free(wordBytes)
+	if lite.Xsqlite3_vtab_rhs_value(tls, words, int32(i), out) != lite.SQLITE_OK {
+		return 0
+	}
+	return *at[uintptr](out)
+}
+
+// sift tells a reader that has returned no row which columns and rows matter, if it reads column
+// blocks. It returns what opening it has cost, and what each row will, as hash_join.go counts.
+func (r *run) sift(t *boundTable, rows reader, plan *scanPlan, s *scan) (opening, row int) {
+	var cursor any = rows
+	for {
+		wrapper, ok := cursor.(interface{ inner() any })
+		if !ok {
+			break
+		}
+		cursor = wrapper.inner()
+	}
+	blocks, ok := cursor.(columns.Cursor)
+	if !ok {
+		return 0, storedRowCost
+	}
+	var read columns.Set
+	for i := range t.columns {
+		switch c, ok := vector.ColumnOf(t.name, t.columns[i].name); {
+		case plan.used&columnBit(i) == 0 && !slices.Contains(r.plan.direct, i),
+			t.columns[i].push == pushAsOf:
+		case ok:
+			read |= 1 << c
+		default:
+			read = columns.All
+		}
+	}
+	var sieve func(columns.Scan) columns.Sieve
+	if h := s.hint; h != nil && h.sieve != nil {
+		sieve = func(scan columns.Scan) columns.Sieve {
+			return &quietSieve{h.sieve.Sieve(r.host(t.conn), scan), r}
+		}
+		defer func(err error) { r.err = err }(r.err)
+	}
+	blocks.Narrow(read, sieve)
+	return int(s.To-s.From) / entriesPerCost, 1
+}
+
+// quietSieve keeps the error of a native function from ending the statement. SQLite meets it again
+// if it reads that row.
+type quietSieve struct {
+	columns.Sieve
+	run *run
+}
+
+// Rows implements columns.Sieve.
+func (s *quietSieve) Rows(r columns.Reader, block int) ([]uint32, bool) {
+	defer func(err error) { s.run.err = err }(s.run.err)
+	return s.Sieve.Rows(r, block)
+}

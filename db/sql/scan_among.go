@@ -1,0 +1,91 @@
+package sql
+
+import (
+	"juno"
+	"juno/db/internal/books"
+	"juno/internal/journal"
+)
+
+// The log has no index in the order of references or accounts, but the state has. A scan with a
+// range or a prefix of either lists it from there, unless it turns out to be long.
+
+// amongView is a View that shows all references and accounts, and can be told a list of them.
+type amongView interface {
+	bookView
+	PostingsAmong(PostingScan, *books.Among) (Cursor[PostingRow], error)
+}
+
+// Beyond Limits.AmongMin, a list may have one item for so many entries of the scan.
+const entriesPerReference, entriesPerAccount = 128, 1024
+
+func (k *keyRange) isBounded() bool { return k.nameFrom != "" && k.nameTo != "" }
+
+// among returns what the ranges of a scan come to, nil if they do not narrow it.
+func (s *scan) among(v View) (_ *books.Among, err error) {
+	own, ok := v.(amongView)
+	entries, amongMin := int(s.To-s.From), s.run.limits.AmongMin
+	if !ok || amongMin == 0 || entries <= amongMin {
+		return nil, nil
+	}
+	var a books.Among
+	if s.references != (keyRange{}) && s.entries.Reference == "" {
+		keys := &scan{run: s.run, keyRange: s.references}
+		rows, err := byPrefix(keys, func(r *books.Reference) string { return r.Reference },
+			func(from string) (Cursor[books.Reference], error) {
+				return own.References(keys.keysFrom(from))
+			})
+		a.Entries, err = shortList(rows, err, amongMin+entries/entriesPerReference,
+			func(r *books.Reference) juno.Index { return r.LogIndex })
+		if err != nil {
+			return nil, err
+		}
+	}
+	names := books.Keys{From: s.accounts.nameFrom, To: s.accounts.nameTo}
+	// The transit account has postings, but no history.
+	if s.accounts != (keyRange{}) && s.account == "" && !names.Covers(journal.Transit) {
+		rows, err := accountsByPrefix(v, &scan{run: s.run, keyRange: s.accounts},
+			onlyBalances(AccountScan{NameTo: names.To}))
+		a.Accounts, err = shortList(rows, err, amongMin+entries/entriesPerAccount,
+			func(r *AccountRow) string { return r.Name })
+		if err != nil {
+			return nil, err
+		}
+	}
+	if a.Entries == nil && a.Accounts == nil {
+		return nil, nil
+	}
+	return &a, nil
+}
+
+// shortList returns an item of each row, without immediate repetitions, or nil if there are more
+// than limit.
+func shortList[R any, T comparable](
+	rows Cursor[R], err error, limit int, item func(*R) T,
+) ([]T, error) {
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	for list := []T{}; len(list) <= limit; {
+		row, err := rows.Next()
+		if row == nil || err != nil {
+			return list, err
+		}
+		if next := item(row); len(list) == 0 || list[len(list)-1] != next {
+			list = append(list, next)
+		}
+	}
+	return nil, nil
+}
+
+// postings opens the scan of postings.
+func (s *scan) postings(v View, postings PostingScan) (Cursor[PostingRow], error) {
+	among, err := s.among(v)
+	switch {
+	case err != nil:
+		return nil, err
+	case among != nil:
+		return v.(amongView).PostingsAmong(postings, among)
+	}
+	return v.Postings(postings)
+}
