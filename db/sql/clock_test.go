@@ -82,6 +82,10 @@ func TestPrintedTimesCompareAsTimes(t *testing.T) {
 		{"day > '31.12.2025'", "0", "compared with a text in another"},
 		{"strftime('%d.%m.%Y', x) > '31.12.2025'", "0", "compared as texts"},
 		{"date(replace(day, '03-05', '02-30'))", "2026-03-02", "cannot read"},
+		{"date(x, '+26 days', '-1 month')", "2026-03-03", "carried into the next month"},
+		{"date('2024-02-29', '+1 year')", "2025-03-01", "carried into the next month"},
+		{"date(x, '+26 days', '-1 month', 'floor')", "2026-02-28", ""},
+		{"date(x, '-1 month')", "2026-02-05", ""},
 		{"date('2026-02-30', 'floor')", "2026-02-28", ""},
 	} {
 		got, warnings := askWarned(t, e, juno.Query{Text: "SELECT " + c.condition + from})

@@ -3,6 +3,7 @@ package resolve
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -120,6 +121,40 @@ func (r *resolver) checkClockArguments(s *types.Signature, args []value) {
 		}
 		args[i] = r.checkedClock(s, kind, a, modifier)
 	}
+	written := slices.Clone(args)
+	for i := 1; i < len(args) && s.Native != "timediff"; i++ {
+		args[i] = r.checkedMonths(written, i)
+	}
+}
+
+var monthsForm = regexp.MustCompile(`^(?i)([+-]?\d{1,6})\s+(month|year)s?$`)
+
+// checkedMonths returns a modifier. One that adds months warns where the month lacks the day, which
+// SQLite carries into the next one, unless the call says what it wants.
+func (r *resolver) checkedMonths(args []value, i int) value {
+	text := func(i int) string { return strings.ToLower(args[min(i, len(args)-1)].Value.Text) }
+	m := monthsForm.FindStringSubmatch(text(i))
+	if m == nil || text(i+1) == "floor" || text(i+1) == "ceiling" ||
+		text(i-1) == "start of month" || text(i-1) == "start of year" {
+		return args[i]
+	}
+	months, _ := strconv.Atoi(m[1]) // the form has only digits
+	if m[2] == "year" {
+		months *= 12
+	}
+	at := args[i].Offset
+	before := apply(r.overloads("datetime", i)[0], types.Text, at, args[:i]...)
+	return r.scalar("checked months", checkMonths, types.TakesNull, types.Text, at, args[i],
+		r.again(before), constant(types.Int8, types.Int(int64(months)), at))
+}
+
+func checkMonths(c *types.Call, args []types.Value) (types.Value, error) {
+	t, err := time.Parse(time.DateTime, args[1].Text)
+	if err == nil && t.AddDate(0, int(args[2].Int), 0).Day() != t.Day() {
+		c.Doubts.Warn("a day that a month lacks was carried into the next month: " +
+			"add the modifier 'floor' for its last day, or 'ceiling' to accept that")
+	}
+	return args[0], nil
 }
 
 func (r *resolver) checkedClock(s *types.Signature, kind *clockArgument, v, modifier value) value {
