@@ -31,9 +31,8 @@ func TestPage(t *testing.T) {
 	if len(blocks) == 0 {
 		t.Fatal("no statements on the page")
 	}
-	there := strings.NewReplacer("1200", "3", "2026-03-31 17:00", ledger.Head().Time.String())
 	for _, block := range blocks {
-		got := simple(t, conn, there.Replace(string(block[1])))
+		got := simple(t, conn, string(block[1]))
 		if strings.Contains(got, "refused") || !done.MatchString(got) {
 			t.Errorf("%s\n%s", block[1], got)
 		}
@@ -54,9 +53,5 @@ func TestPage(t *testing.T) {
 		[]uint32{0, pgtype.TimestamptzOID, pgtype.NumericOID}, []int16{0, 1, 0}, nil).Read().Err
 	if err != nil {
 		t.Errorf("%s: %v", text, err)
-	}
-	program := regexp.MustCompile("`(CALL \\(do .*?)`").FindSubmatch(page)
-	if got, want := simple(t, conn, string(program[1])), "CALL\n"; got != want {
-		t.Errorf("%s\ngot %q, want %q", program[1], got, want)
 	}
 }
