@@ -55,8 +55,6 @@ ROUNDS ?= 20
 # How many rows each SQL transaction of `make chaos` has.
 ROWS ?= 100000
 
-# How many voters `make bench-engines` gives a ledger, one size after the other, in at most 25 minutes.
-VOTERS ?= 4,8,16,20,32
 # How many faults the validators of `make test-engines` have to survive.
 FAULTS ?= 4
 
@@ -84,13 +82,12 @@ FORGERIES ?= 1000000
 # The go command for programs that remember the signatures that they made and checked: half of the
 # time of a forgery.
 REMEMBER = go run ./internal/mutate -edits verify/forge/testdata/remember.edits
-# How many transfers the ledger of `make bench-datasets` has.
-TRANSFERS ?= 10000000
-# What `make bench-scale` compares with: a commit of Juno, and the path of a TigerBeetle binary.
-# Either may be empty. SCALEFLAGS are further flags of bench/scale, such as `-only queries`.
+# What `make bench` compares with: a commit of Juno, and the path of a TigerBeetle binary. Either may
+# be empty. PARTS chooses sections of the page, and BENCHFLAGS are further flags of bench/report.
 BASELINE ?= ddd072e
 TIGERBEETLE ?=
-SCALEFLAGS ?=
+PARTS ?=
+BENCHFLAGS ?=
 
 # How many receipts `make test-clients` shows to the verifiers in other languages.
 RECEIPTS ?= 500
@@ -106,8 +103,8 @@ ASMGEN = go -C internal/asmgen run ./$${package\#\#*/}
 ASMFILE = $$package/$${package\#\#*/}_amd64.s
 
 .PHONY: generate help build install build-engines build-libzmq demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
-	fuzz peers sim rules prices forge chaos exactly-once worst-case heal upgrade packages static bench bench-cluster bench-gateway \
-	bench-scale bench-comet bench-postgres bench-writes bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
+	fuzz peers sim rules forge chaos exactly-once worst-case heal upgrade packages static bench \
+	clean picture test-devices setup setup-cc setup-clients \
 	test-long test-mutants test-libzmq lint-scripts setup-check sql-differential \
 	check-all check-build check-static check-processes build-tests build-race build-libzmq-tests \
 	build-engines-tests compat-source compat-processes test-campaigns test-sql-clients test-other-clients
@@ -310,6 +307,8 @@ fuzz: setup ## fuzz every decoder for FUZZTIME each (make fuzz FUZZTIME=10m)
 peers: setup
 	go -C bench vet ./...
 	go -C bench test ./...
+	go -C bench/report vet -mod=mod .
+	go -C bench/report test -mod=mod .
 	go -C bench/scale vet -mod=mod .
 	go -C bench/scale test -mod=mod .
 	go -C bench/languages vet -mod=mod .
@@ -322,11 +321,6 @@ sim: setup ## run SEEDS seeds of the simulator (make sim SEEDS=10000)
 rules: setup ## remove every rule of what is proven, and of contracts, and want it noticed
 	go run ./internal/mutate test -count=1 -v -run 'TestRules$$' ./verify/forge ./db/hopper/soundness \
 	./witness ./archive ./dataset
-
-prices: build ## measure what contracts take, write docs/BENCHMARKS.contracts.md
-	go -C bench/languages run -mod=mod . -juno ../../bin/juno > bin/languages.md
-	go test -count=1 -timeout 0 -v -run 'TestPrices$$' ./db/hopper/soundness \
-		-prices $(CURDIR)/docs/BENCHMARKS.contracts.md -beside $(CURDIR)/bin/languages.md
 
 forge: setup ## show FORGERIES forged ledgers and receipts to the verifier (make forge FORGERIES=20000)
 	$(REMEMBER) test -count=1 -run 'RFC8032|TestEdgeCases|BatchAnswers|BatchFindsBad|KeyCheck' .
@@ -366,45 +360,9 @@ static: setup ## make programs for Linux, macOS and Windows in dist/
 	deploy/package "$(VERSION)" static
 	go test -count=1 -v -run 'TestStatic$$' ./cmd/juno -package $(CURDIR)/dist
 
-bench: build ## measure Juno and its peers in one run, write docs/BENCHMARKS.md
-	go -C bench run ./report -juno ../bin/juno -out ../docs/BENCHMARKS.md
-
-bench-cluster: build ## measure clusters of Juno and its peers, write docs/BENCHMARKS.cluster.md
-	go -C bench run ./report -cluster -juno ../bin/juno -out ../docs/BENCHMARKS.cluster.md
-
-bench-scale: setup-clients clients/dataset/node_modules ## measure 1M accounts, 20M transfers and queries, write docs/BENCHMARKS.scale.md
-	go -C bench/scale run -mod=mod . -out ../../docs/BENCHMARKS.scale.md -baseline '$(BASELINE)' \
-		-tigerbeetle '$(abspath $(TIGERBEETLE))' $(SCALEFLAGS)
-
-bench-comet: build ## measure only four nodes in turns with CometBFT, for docs/BENCHMARKS.cluster.md
-	go -C bench run ./report -cluster -paired -juno ../bin/juno -out ../docs/BENCHMARKS.cluster.md
-
-bench-gateway: build ## measure callers over HTTP, write docs/BENCHMARKS.gateway.md
-	go -C bench run ./report -gateway -juno ../bin/juno -out ../docs/BENCHMARKS.gateway.md
-
-bench-postgres: build setup-clients ## measure Juno beside PostgreSQL, write docs/BENCHMARKS.postgres.md
-	go test -count=1 -timeout 0 -v -run 'TestSpeed$$' ./clients/postgres \
-		-speed $(CURDIR)/docs/BENCHMARKS.postgres.md
-	$(BENCH_PAYMENTS)
-
-BENCH_PAYMENTS = go test -count=1 -timeout 0 -v -run 'TestSpeed(Payments|Transactions)$$' \
-	./clients/postgres -speed $(CURDIR)/docs/BENCHMARKS.postgres.md
-
-bench-writes: build setup-clients ## measure only the writes of bench-gateway and bench-postgres
-	go -C bench run ./report -gateway -writes -juno ../bin/juno -out ../docs/BENCHMARKS.gateway.md
-	$(BENCH_PAYMENTS)
-
-bench-datasets: setup-clients clients/dataset/node_modules ## measure datasets of TRANSFERS transfers, write docs/BENCHMARKS.datasets.md
-	go test -count=1 -timeout 0 -v -run 'TestSpeed$$' ./dataset -transfers $(TRANSFERS) \
-		-speed $(CURDIR)/docs/BENCHMARKS.datasets.md
-
-bench-import: build setup-clients ## measure juno import beside hledger, write docs/BENCHMARKS.import.md
-	go test -count=1 -timeout 0 -v -run 'TestSpeed$$' ./internal/importer -juno $(CURDIR)/bin/juno \
-		-speed $(CURDIR)/docs/BENCHMARKS.import.md
-
-bench-engines: setup ## measure Juno's consensus and CometBFT in turns, write docs/BENCHMARKS.engines.md
-	go -C engines/cometbft test -mod=mod -count=1 -timeout 0 -v -run 'TestSpeed$$' ./juno-comet \
-		-speed $(CURDIR)/docs/BENCHMARKS.engines.md -sizes $(VOTERS)
+bench: build setup-clients clients/dataset/node_modules ## measure Juno and its peers, write docs/BENCHMARKS.md (make bench PARTS=payments)
+	go -C bench/report run -mod=mod . -only '$(PARTS)' -baseline '$(BASELINE)' \
+		-tigerbeetle '$(abspath $(TIGERBEETLE))' $(BENCHFLAGS)
 
 clean: ## remove what was built
 	rm -rf bin dist

@@ -5,7 +5,6 @@ go 1.26.0
 require (
 	github.com/codenotary/immudb v1.10.0
 	github.com/dgraph-io/badger/v4 v4.9.6
-	github.com/google/pprof v0.0.0-20261016150608-1facf8f91b50
 	go.etcd.io/bbolt v1.5.0
 	modernc.org/sqlite v1.61.1
 )

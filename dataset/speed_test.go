@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +12,7 @@ import (
 
 	"juno"
 	"juno/embedded"
+	"juno/internal/stats"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -22,11 +22,8 @@ var (
 	transfers = flag.Int("transfers", 10_000_000, "how many the ledger has that is measured")
 )
 
-const speedHead = `# Dataset benchmarks
-
-Written by "make bench-datasets"; do not edit. A single-node ledger with %d transfers between a
-thousand accounts, on the same machine as the readers. %d cores, %s/%s, %s,
-	%s. Load average at the start: %s.
+const speedHead = `A single-node ledger with %d transfers between a thousand accounts, on the same
+machine as the readers.
 
 | what | result |
 |---|---:|
@@ -48,10 +45,6 @@ func TestSpeed(t *testing.T) {
 	if *speed == "" {
 		t.Skip("-speed FILE")
 	}
-	load, err := os.ReadFile("/proc/loadavg")
-	if err != nil {
-		t.Fatal(err)
-	}
 	b, directory := openBooks(t), t.TempDir()
 	b.transfer(*transfers)
 	to, err := objects.Open(filepath.Join(directory, "data"), vfs.OS{})
@@ -59,9 +52,7 @@ func TestSpeed(t *testing.T) {
 		t.Fatal(err)
 	}
 	var page strings.Builder
-	fmt.Fprintf(&page, speedHead, *transfers, runtime.NumCPU(), runtime.GOOS, runtime.GOARCH,
-		runtime.Version(), time.Now().UTC().Format(time.DateOnly),
-		strings.Join(strings.Fields(string(load))[:3], ", "))
+	fmt.Fprintf(&page, speedHead, *transfers)
 	o := b.options(to)
 	o.EntriesPerFile = 0
 	took := timed(t, func() error { _, err := Update(t.Context(), o); return err })
@@ -145,7 +136,7 @@ func inDuckDB(t *testing.T, directory, question string) time.Duration {
 	for _, a := range ask(t, "duckdb.js", directory, questions...) {
 		all = append(all, time.Duration(a.Milliseconds*float64(time.Millisecond)))
 	}
-	return slices.Sorted(slices.Values(all))[len(all)/2]
+	return stats.Median(all)
 }
 
 func inJuno(t *testing.T, ledger *embedded.Ledger, question string) time.Duration {
@@ -164,7 +155,7 @@ func inJuno(t *testing.T, ledger *embedded.Ledger, question string) time.Duratio
 			return rows.Err()
 		}))
 	}
-	return slices.Sorted(slices.Values(all))[len(all)/2]
+	return stats.Median(all)
 }
 
 // round leaves three digits.

@@ -1,12 +1,10 @@
 package measure
 
 import (
-	"bytes"
 	"errors"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 )
@@ -37,28 +35,6 @@ func TestPairsStayInRange(t *testing.T) {
 	}
 }
 
-func TestMedianAndSpread(t *testing.T) {
-	for _, test := range []struct {
-		samples        []float64
-		median, spread float64
-	}{
-		{nil, 0, 0},
-		{[]float64{4}, 4, 0},
-		{[]float64{3, 1, 2}, 2, 1},
-		{[]float64{4, 1, 3, 2}, 2.5, 1.2},
-		{[]float64{0, 0}, 0, 0},
-	} {
-		r := Result{Samples: slices.Clone(test.samples)}
-		if r.Median() != test.median || r.Spread() != test.spread {
-			t.Errorf("%v: got %v and %v, want %v and %v",
-				test.samples, r.Median(), r.Spread(), test.median, test.spread)
-		}
-		if !slices.Equal(r.Samples, test.samples) {
-			t.Errorf("samples were reordered: %v, want %v", r.Samples, test.samples)
-		}
-	}
-}
-
 func TestPercentile(t *testing.T) {
 	var latencies []time.Duration
 	for i := 100; i > 0; i-- {
@@ -71,45 +47,6 @@ func TestPercentile(t *testing.T) {
 	}
 	if got := Percentile(nil, 0.5); got != 0 {
 		t.Errorf("no latencies: got %v, want 0", got)
-	}
-}
-
-func TestWriteAndRead(t *testing.T) {
-	want := []Result{
-		{
-			Name: "juno/transfer", Unit: "transfers/s", Clients: 16,
-			Samples: []float64{1, 2.5}, P50: 3,
-		},
-		{Name: "juno/bytes", Unit: "bytes", Samples: []float64{312}, Note: "a \"quoted\" note"},
-		{Name: "juno/size", Samples: []float64{}, Failure: "out of memory"},
-	}
-	var b bytes.Buffer
-	if err := Write(&b, want); err != nil {
-		t.Fatal(err)
-	}
-	got, err := Read(&b)
-	if err != nil {
-		t.Fatal(err)
-	}
-	equal := func(a, b Result) bool {
-		return a.Name == b.Name && a.Unit == b.Unit && a.Clients == b.Clients && a.P50 == b.P50 &&
-			a.P99 == b.P99 && a.Note == b.Note && a.Failure == b.Failure &&
-			slices.Equal(a.Samples, b.Samples)
-	}
-	if !slices.EqualFunc(got, want, equal) {
-		t.Errorf("got %v, want %v", got, want)
-	}
-}
-
-func TestReadRefuses(t *testing.T) {
-	for _, text := range []string{
-		``, `{}`, `[{"name":"juno","unit":"s","samples":[1]}]`, `[{"name":"juno/x","unit":"s"}]`,
-		`[{"name":"juno/x","samples":[1]}]`, `[{"name":"/x","unit":"s","samples":[1]}]`,
-		`[{"name":"juno/x","unit":"s","samples":[1],"p50":3}]`,
-	} {
-		if got, err := Read(strings.NewReader(text)); err == nil {
-			t.Errorf("%s: got %v, want an error", text, got)
-		}
 	}
 }
 

@@ -30,7 +30,7 @@ import (
 	"time"
 )
 
-// Result is one measure of one system.
+// Result is one measure of one system, as package juno/internal/stats reads it.
 type Result struct {
 	Name    string    `json:"name"`             // "system/measure"
 	Unit    string    `json:"unit"`             // of a sample, such as "transfers/s"
@@ -45,40 +45,6 @@ type Result struct {
 	Note string             `json:"note"` // what a reader needs in order to judge it
 	// Failure is what happened where there are no samples.
 	Failure string `json:"failure,omitempty"`
-}
-
-// System is the part of the name before the slash.
-func (r Result) System() string {
-	system, _, _ := strings.Cut(r.Name, "/")
-	return system
-}
-
-// Measure is the part of the name after the slash.
-func (r Result) Measure() string {
-	_, measure, _ := strings.Cut(r.Name, "/")
-	return measure
-}
-
-// Median is the middle sample, 0 without samples.
-func (r Result) Median() float64 {
-	if len(r.Samples) == 0 {
-		return 0
-	}
-	sorted := slices.Sorted(slices.Values(r.Samples))
-	middle := len(sorted) / 2
-	if len(sorted)%2 == 1 {
-		return sorted[middle]
-	}
-	return (sorted[middle-1] + sorted[middle]) / 2
-}
-
-// Spread is the distance between the largest and the smallest sample as a share of the median.
-func (r Result) Spread() float64 {
-	median := r.Median()
-	if median == 0 {
-		return 0
-	}
-	return (slices.Max(r.Samples) - slices.Min(r.Samples)) / median
 }
 
 // Write prints the results as one JSON array, one result to a line.
@@ -99,29 +65,6 @@ func Write(w io.Writer, results []Result) error {
 	b.WriteString("\n]\n")
 	_, err := io.WriteString(w, b.String())
 	return err
-}
-
-// Read parses what Write prints and refuses results that cannot be compared.
-func Read(r io.Reader) ([]Result, error) {
-	decoder := json.NewDecoder(r)
-	decoder.DisallowUnknownFields()
-	var results []Result
-	if err := decoder.Decode(&results); err != nil {
-		return nil, fmt.Errorf("measure: decode results: %w", err)
-	}
-	for _, result := range results {
-		if result.System() == "" || result.Measure() == "" {
-			return nil, fmt.Errorf("measure: name %q, want system/measure", result.Name)
-		}
-		if result.Failure != "" && len(result.Samples) == 0 {
-			continue
-		}
-		if result.Unit == "" || len(result.Samples) == 0 {
-			return nil, fmt.Errorf("measure: %s has unit %q and %d samples, want both",
-				result.Name, result.Unit, len(result.Samples))
-		}
-	}
-	return results, nil
 }
 
 // Percentile returns the smallest latency that at least the given share of all latencies do not

@@ -22,7 +22,7 @@ func TestPeers(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if results[0].Name != p.name+"/"+l.measure || results[0].Median() <= 0 {
+				if results[0].Name != p.name+"/"+l.measure || results[0].Samples[0] <= 0 {
 					t.Errorf("got %+v, want a rate of %s", results[0], l.measure)
 				}
 			})

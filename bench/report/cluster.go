@@ -3,6 +3,8 @@ package main
 import (
 	"fmt"
 	"strings"
+
+	"juno/internal/stats"
 )
 
 // clusterChapters are in the order of the page.
@@ -26,7 +28,7 @@ var clusterChapters = []chapter{
 		"one kill. The load continues throughout."},
 	{"cluster-memory", "Memory", "Resident memory of the largest node after the runs."},
 	{"cluster-soak", "Memory under sustained load", "Resident memory of the largest node; each " +
-		"run is the peak in one tenth of the time, listed in order in BENCHMARKS.cluster.json."},
+		"run is the peak in one tenth of the time, listed in order in BENCHMARKS.json."},
 	{"cluster-crypto", "Signing once and verifying at every node", "No network, no disk: the " +
 		"upper bound for individually signed commands, on the cores that all nodes share."},
 }
@@ -57,20 +59,17 @@ default.
 
 `
 
-// ClusterMarkdown renders the page about clusters; plot is the name of its picture.
+// ClusterMarkdown renders the section about clusters; plot is the name of its picture.
 func (p Page) ClusterMarkdown(plot string) string {
 	var b strings.Builder
-	b.WriteString("# Cluster benchmarks\n\nWritten by `make bench-cluster`; do not edit. " +
-		"Single node: BENCHMARKS.md.\n\n" + fewAccounts +
-		" Bursts and failovers use two accounts.\n\n## Machine and commands\n\n")
-	p.provenance(&b)
+	b.WriteString(fewAccounts + " Bursts and failovers use two accounts.\n")
 	fmt.Fprintf(&b, "\nEach figure is the median of its runs (%d unless a row says otherwise); "+
 		"the spread is the range of the runs divided by the median. "+
 		"Parentheses give the slowest and the fastest run. p50 and p99 are latencies of one "+
 		"acknowledged operation.\n\n", p.Samples)
 	p.failures(&b)
 	b.WriteString(fairness)
-	b.WriteString("## Goals\n\n| what | goal | measured | reached | why |\n|---|---|---|---|---|\n")
+	b.WriteString("| what | goal | measured | reached | why |\n|---|---|---|---|---|\n")
 	for _, g := range clusterGoals {
 		b.WriteString(g.whyRow(p.Results))
 	}
@@ -114,7 +113,7 @@ func (p Page) failures(b *strings.Builder) {
 // cell prints the median of the prototype's load at one cluster size.
 func (p Page) cell(name string, nodes int) string {
 	if value, ok := burst(name, nodes)(p.Results); ok {
-		return number(value)
+		return stats.Figure(value)
 	}
 	for _, r := range p.Results {
 		if r.Failure != "" && r.Nodes == nodes {

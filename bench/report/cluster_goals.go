@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"juno/bench/measure"
+	"juno/internal/stats"
 )
 
 // clusterGoals are the promises about a cluster.
@@ -94,7 +94,7 @@ func cometGoal(name string, clients int) goal {
 			for _, name := range []string{juno, comet} {
 				if r, ok := find(all, name, 4, clients); ok {
 					texts = append(texts, fmt.Sprintf("%s: %s/s at %s", r.System(),
-						number(r.Median()), latency(r.P50)))
+						stats.Figure(r.Median()), latency(r.P50)))
 				}
 			}
 			return strings.Join(texts, "; ")
@@ -160,7 +160,7 @@ func worstSize(name string) func(results) string {
 			}
 			if ratio := value / row.best(); ok && (text == "" || ratio < least) {
 				text, least = fmt.Sprintf("%d nodes: %s/s against %.0f/s", row.nodes,
-					number(value), row.best()), ratio
+					stats.Figure(value), row.best()), ratio
 			}
 		}
 		return missing + text
@@ -180,13 +180,13 @@ func (g goal) whyRow(all results) string {
 const burstClients = 8000
 
 // find returns the result of a measure with samples.
-func find(all results, name string, nodes, clients int) (measure.Result, bool) {
+func find(all results, name string, nodes, clients int) (stats.Result, bool) {
 	for _, r := range all {
 		if r.Name == name && r.Nodes == nodes && r.Clients == clients && len(r.Samples) > 0 {
 			return r, true
 		}
 	}
-	return measure.Result{}, false
+	return stats.Result{}, false
 }
 
 // burst returns the median of the prototype's load at one cluster size.

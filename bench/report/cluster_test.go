@@ -7,13 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"juno/bench/measure"
+	"juno/internal/stats"
 )
 
 func clusterSample(
 	name string, nodes, clients int, p50, perSecond float64,
-) measure.Result {
-	return measure.Result{
+) stats.Result {
+	return stats.Result{
 		Name: name, Unit: "commands/s", Nodes: nodes, Clients: clients, P50: p50,
 		Samples: []float64{perSecond},
 	}

@@ -43,13 +43,11 @@ var gatewayChapters = []chapter{
 	{"gateway-idle", "Idle gateway", ""},
 }
 
-// GatewayMarkdown renders the page about callers over HTTP.
+// GatewayMarkdown renders the section about callers over HTTP.
 func (p Page) GatewayMarkdown() string {
 	var b strings.Builder
-	b.WriteString("# HTTP gateway benchmarks\n\nWritten by `make bench-gateway`; do not edit. " +
-		"The ledger has 1M entries.\n\n" + fewAccounts + "\n\n## Machine and commands\n\n")
-	p.provenance(&b)
-	b.WriteString("\n## Goals\n\n| what | goal | measured | reached |\n|---|---|---|---|\n")
+	b.WriteString("The ledger has 1M entries. " + fewAccounts + "\n")
+	b.WriteString("\n| what | goal | measured | reached |\n|---|---|---|---|\n")
 	for _, g := range gatewayGoals {
 		b.WriteString(g.row(p.Results))
 	}

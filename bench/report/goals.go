@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"juno/bench/measure"
+	"juno/internal/stats"
 )
 
 // goal is one promise about speed or size, and how to see from the results whether it is kept.
@@ -81,7 +81,7 @@ var goals = []goal{
 }
 
 // results are looked up by name.
-type results []measure.Result
+type results []stats.Result
 
 // best returns the largest median of a measure over all numbers of clients.
 func best(name string) func(results) (float64, bool) {
@@ -142,14 +142,11 @@ func (g goal) row(all results) string {
 	if !ok {
 		return fmt.Sprintf("| %s | %s | not measured | |\n", g.text, want)
 	}
-	reached := "**no**"
-	if g.most && value <= g.limit || !g.most && value >= g.limit {
-		reached = "yes"
-	}
+	reached := stats.Reached(g.most && value <= g.limit || !g.most && value >= g.limit)
 	measured := quantity(value, g.unit)
 	if g.runs != nil {
 		runs := g.runs(all)
-		measured += fmt.Sprintf(" (%s–%s)", number(slices.Min(runs)), number(slices.Max(runs)))
+		measured += fmt.Sprintf(" (%s–%s)", stats.Figure(slices.Min(runs)), stats.Figure(slices.Max(runs)))
 	}
 	return fmt.Sprintf("| %s | %s | %s | %s |\n", g.text, want, measured, reached)
 }
@@ -160,9 +157,9 @@ func quantity(value float64, unit string) string {
 	case "share":
 		return fmt.Sprintf("%.0f %%", 100*value)
 	case "×":
-		return number(value) + " ×"
+		return stats.Figure(value) + " ×"
 	case "/s":
-		return number(value) + "/s"
+		return stats.Figure(value) + "/s"
 	}
-	return number(value) + " " + unit
+	return stats.Figure(value) + " " + unit
 }

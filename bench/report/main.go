@@ -1,43 +1,36 @@
-// Command report measures Juno and its peers in one run and writes docs/BENCHMARKS.md.
+// Command report runs the benchmarks of Juno and its peers, and writes docs/BENCHMARKS.md.
 //
-//	make bench            one node, and embedded stores
-//	make bench-cluster    clusters, with -cluster: docs/BENCHMARKS.cluster.md and a plot
-//	make bench-comet      only its section in turns with CometBFT, with -cluster -paired
-//	make bench-gateway    callers over HTTP, with -gateway: docs/BENCHMARKS.gateway.md
-//	make bench-writes     only its section on writes to a cluster, with -gateway -writes
+//	make bench                        all parts
+//	make bench PARTS=payments,comet   these parts; the page keeps the sections of the others
+//	make bench BENCHFLAGS=-trial      tiny sizes, to check the benchmarks themselves
 //
-// It runs `juno bench all --json` and the peers one after the other on an otherwise idle
-// machine, with their ledgers on the same file system, and renders what both print. The raw
-// results are kept beside the page, with the ending .json, so that later runs can be compared.
+// The parts run one after the other, with their ledgers on the same file system, and want an
+// otherwise idle machine. The samples are kept beside the page, with the ending .json.
 package main
 
 import (
-	"bytes"
 	"cmp"
-	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strconv"
+	"slices"
 	"strings"
 	"time"
 
-	"juno/bench/measure"
+	"juno/internal/stats"
 )
 
 // settings are the flags.
 type settings struct {
-	juno    string
-	page    string
-	dir     string
+	juno, page, dir string
+	trial           bool
+
+	tigerBeetle, baseline string
+
 	samples int
 	length  time.Duration
-	cluster bool
-	gateway bool
-	writes  bool
-	paired  bool
 	nodes   string
 	kills   int
 	soak    time.Duration
@@ -45,172 +38,115 @@ type settings struct {
 
 func main() {
 	var s settings
-	flag.StringVar(&s.juno, "juno", "", "the juno binary; empty: the peers alone")
-	flag.StringVar(&s.page, "out", "BENCHMARKS.md", "the page to write")
+	var names []string
+	for _, p := range parts {
+		names = append(names, p.name)
+	}
+	only := flag.String("only", "", "the parts to measure; default: "+strings.Join(names, ","))
+	flag.StringVar(&s.juno, "juno", "bin/juno", "the juno binary")
+	flag.StringVar(&s.page, "out", "",
+		"the page to write; default: BENCHMARKS.md in docs, or of a trial in bin")
 	flag.StringVar(&s.dir, "dir", "", "where ledgers are made; default: where temporary files are")
-	flag.IntVar(&s.samples, "samples", 0, "runs of every measure; 0: 5, or with -cluster 3")
-	flag.DurationVar(&s.length, "length", 0,
-		"length of one run of a peer, or of a cluster; 0: 2s, or with -cluster 3s")
-	flag.BoolVar(&s.cluster, "cluster", false, "measure clusters instead of one node")
-	flag.BoolVar(&s.gateway, "gateway", false, "measure callers over HTTP instead")
-	flag.BoolVar(&s.writes, "writes", false, "replace only the section on writes of that page")
-	flag.BoolVar(&s.paired, "paired", false,
-		"replace only the section in turns with CometBFT of the page about clusters")
+	flag.BoolVar(&s.trial, "trial", false, "run at tiny sizes; the figures mean nothing")
+	flag.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
+	flag.StringVar(&s.baseline, "baseline", "", "a commit of Juno to compare plain transfers with")
 	flag.StringVar(&s.nodes, "nodes", "1,4,8,12,16,20", "sizes of Juno's clusters")
 	flag.IntVar(&s.kills, "kills", 20, "leaders of Juno's cluster that are killed")
 	flag.DurationVar(&s.soak, "soak", 10*time.Minute,
 		"how long Juno's cluster is kept under load for its memory")
 	flag.Parse()
-	if flag.NArg() > 0 {
+	wanted := names
+	if *only != "" {
+		wanted = strings.Split(*only, ",")
+	}
+	unknown := func(name string) bool { return !slices.Contains(names, name) }
+	if flag.NArg() > 0 || slices.ContainsFunc(wanted, unknown) {
 		flag.Usage()
 		os.Exit(2)
 	}
-	samples, length := 5, 2*time.Second
-	if s.cluster {
-		samples, length = 3, 3*time.Second
+	if s.trial {
+		s.nodes, s.kills, s.soak = "4", 1, 0
+		s.page = cmp.Or(s.page, "bin/BENCHMARKS.md")
 	}
-	s.samples, s.length = cmp.Or(s.samples, samples), cmp.Or(s.length, length)
-	if err := s.run(); err != nil {
+	s.page = cmp.Or(s.page, "docs/BENCHMARKS.md")
+	if err := s.run(wanted); err != nil {
 		fmt.Fprintln(os.Stderr, "report:", err)
 		os.Exit(1)
 	}
 }
 
-func (s settings) run() error {
+// run measures some parts. It writes the page after each, and goes on after one that fails.
+func (s settings) run(wanted []string) (failed error) {
+	// Paths and commands are those of the repository.
+	if err := os.Chdir("../.."); err != nil {
+		return err
+	}
+	var err error
+	if s.juno, err = filepath.Abs(s.juno); err != nil {
+		return err
+	}
+	page, err := readPage(s.page)
+	if err != nil {
+		return err
+	}
+	for _, p := range parts {
+		if !slices.Contains(wanted, p.name) {
+			continue
+		}
+		section, err := s.measurePart(p)
+		if err != nil {
+			failed = errors.Join(failed, fmt.Errorf("%s: %w", p.name, err))
+			continue
+		}
+		page[p.name] = section
+		if err := page.write(s.page); err != nil {
+			return err
+		}
+	}
+	return failed
+}
+
+// measurePart returns the section of a part, which ends with where and how it was measured.
+func (s settings) measurePart(p part) (section, error) {
 	dir, err := os.MkdirTemp(s.dir, "bench")
 	if err != nil {
-		return err
+		return section{}, err
 	}
 	defer os.RemoveAll(dir)
-	if s.writes {
-		return s.measureWrites(dir)
+	if err := os.Chmod(dir, 0o755); err != nil { // PostgreSQL may run as another user
+		return section{}, err
 	}
-	if s.paired {
-		return s.measurePaired(dir)
+	s.samples, s.length = p.samples, p.length
+	if s.trial {
+		s.samples, s.length = 1, 200*time.Millisecond
 	}
-	page := Page{Machine: measure.ThisMachine(dir), Samples: s.samples}
-	switch {
-	case s.cluster:
-		err = s.measureClusters(dir, &page)
-	case s.gateway:
-		err = s.measureJuno(dir, &page, "gateway")
-	default:
-		err = s.measureAll(dir, &page)
-	}
+	machine, measured := stats.ThisMachine(dir), &Page{Samples: s.samples}
+	out, err := p.measure(s, dir, measured)
 	if err != nil {
-		return err
+		return section{}, err
 	}
-	var raw bytes.Buffer
-	if err := measure.Write(&raw, page.Results); err != nil {
-		return err
+	text := strings.TrimSpace(strings.ReplaceAll("\n"+out.text, "\n## ", "\n### "))
+	if s.trial {
+		text = "**A trial at tiny sizes: the figures mean nothing.**\n\n" + text
 	}
-	base := strings.TrimSuffix(s.page, ".md")
-	text := page.Markdown
-	if s.gateway {
-		text = page.GatewayMarkdown
+	text += fmt.Sprintf("\n\n`make bench PARTS=%s` measured this at commit %s:\n\n%s", p.name,
+		commit(dir), machine)
+	for _, run := range measured.Runs {
+		text += fmt.Sprintf("- `%s`: %s\n", run.Command, run.Took.Round(time.Second))
 	}
-	if s.cluster {
-		text = func() string { return page.ClusterMarkdown(filepath.Base(base) + ".svg") }
-		if err := os.WriteFile(base+".svg", []byte(page.Plot()), 0o644); err != nil {
-			return err
-		}
-	}
-	if err := os.WriteFile(base+".json", raw.Bytes(), 0o644); err != nil {
-		return err
-	}
-	if err := os.WriteFile(s.page, []byte(text()), 0o644); err != nil {
-		return err
-	}
-	if s.cluster && s.juno != "" {
-		return s.measurePaired(dir)
-	}
-	if !s.gateway {
-		return nil
-	}
-	return s.measureWrites(dir)
+	out.text = text
+	return out, nil
 }
 
-// measureAll runs Juno, then the peers.
-func (s settings) measureAll(dir string, page *Page) (err error) {
-	if s.juno != "" {
-		if err := s.measureJuno(dir, page, "all"); err != nil {
-			return err
-		}
-		if err := s.measureOneCore(dir, page); err != nil {
-			return err
-		}
-	}
-	return page.measure(dir, noDeadline, "go", "run", "./peers", "-samples",
-		strconv.Itoa(s.samples), "-length", s.length.String())
-}
-
-// measureJuno runs one measure of Juno.
-func (s settings) measureJuno(dir string, page *Page, word string) (err error) {
-	if page.Juno, err = output(dir, noDeadline, s.juno, "version"); err != nil {
-		return err
-	}
-	return page.measure(dir, noDeadline, s.juno, "bench", word, "--json")
-}
-
-// oneCore ends the names of measures that had one core.
-const oneCore = "-one-core"
-
-// measureOneCore measures once more what should take half the time with two cores. Without taskset
-// of util-linux it does nothing.
-func (s settings) measureOneCore(dir string, page *Page) error {
-	taskset, err := exec.LookPath("taskset")
+// commit names the code that is measured. The page that a run writes does not count as a change.
+func commit(dir string) string {
+	name, err := output(dir, noDeadline, "git", "rev-parse", "--short", "HEAD")
 	if err != nil {
-		return nil
+		return "unknown"
 	}
-	for _, word := range []string{"many", "batch"} {
-		before := len(page.Results)
-		err := page.measure(dir, noDeadline, taskset, "-c", "0", s.juno, "bench", word, "--json")
-		if err != nil {
-			return err
-		}
-		for i := range page.Results[before:] {
-			page.Results[before+i].Name += oneCore
-		}
-	}
-	return nil
-}
-
-// measure runs a program and adds the results that it prints.
-func (p *Page) measure(dir string, within time.Duration, program string, args ...string) error {
-	command := strings.Join(append([]string{filepath.Base(program)}, args...), " ")
-	fmt.Fprintln(os.Stderr, "report:", command)
-	start := time.Now()
-	text, err := output(dir, within, program, args...)
+	_, err = output(dir, noDeadline, "git", "diff", "--quiet", "HEAD", "--", "*.go", "*.s")
 	if err != nil {
-		return err
+		return name + " with changes"
 	}
-	results, err := measure.Read(strings.NewReader(text))
-	if err != nil {
-		return fmt.Errorf("%s: %w", command, err)
-	}
-	p.Results = append(p.Results, results...)
-	p.Runs = append(p.Runs, Run{Command: command, Took: time.Since(start)})
-	return nil
-}
-
-// noDeadline is longer than anything takes.
-const noDeadline = 24 * time.Hour
-
-// output runs a program whose temporary files go below dir and returns what it prints. It is
-// killed when its time is over.
-func output(dir string, within time.Duration, program string, args ...string) (string, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), within)
-	defer cancel()
-	cmd := exec.CommandContext(ctx, program, args...)
-	cmd.Env = append(os.Environ(), "TMPDIR="+dir)
-	cmd.Stderr = os.Stderr
-	cmd.WaitDelay = time.Second // for children that hold its output open
-	out, err := cmd.Output()
-	if ctx.Err() != nil {
-		err = fmt.Errorf("killed after %v", within)
-	}
-	if err != nil {
-		return "", fmt.Errorf("%s: %w", strings.Join(cmd.Args, " "), err)
-	}
-	return strings.TrimSpace(string(out)), nil
+	return name
 }

@@ -7,11 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"juno/bench/measure"
+	"juno/internal/stats"
 )
-
-// pairedHeading begins the last section of the page about clusters.
-const pairedHeading = "\n## In turns with CometBFT\n"
 
 const (
 	pairedMeasure  = "cluster-paired"
@@ -27,13 +24,11 @@ var pairedGoals = []goal{
 	cometGoal(pairedMeasure, 2000),
 }
 
-// PairedMarkdown renders that section.
+// PairedMarkdown renders the section of the turns.
 func (p Page) PairedMarkdown() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s\nThe closed loops of individually signed commands, with Juno and CometBFT "+
-		"in %d turns each, so that changes in the machine's speed affect both. "+
-		"`make bench-comet` measures this section.\n\n", pairedHeading, pairedTurns)
-	p.provenance(&b)
+	fmt.Fprintf(&b, "The closed loops of individually signed commands, with Juno and CometBFT "+
+		"in %d turns each, so that changes in the machine's speed affect both.\n", pairedTurns)
 	b.WriteString("\n| what | goal | measured | reached | why |\n|---|---|---|---|---|\n")
 	for _, g := range pairedGoals {
 		b.WriteString(g.whyRow(p.Results))
@@ -44,15 +39,11 @@ func (p Page) PairedMarkdown() string {
 	return b.String()
 }
 
-// measurePaired replaces the section in the page about clusters, and its raw results.
-func (s settings) measurePaired(dir string) (err error) {
+// measurePaired runs four nodes of Juno and of CometBFT in turns.
+func (s settings) measurePaired(dir string, page *Page) (err error) {
 	comet := filepath.Join(dir, "comet")
-	_, err = output(dir, noDeadline, "go", "-C", "comet", "build", "-o", comet, ".")
+	_, err = output(dir, noDeadline, "go", "-C", "bench/comet", "build", "-o", comet, ".")
 	if err != nil {
-		return err
-	}
-	page := Page{Machine: measure.ThisMachine(dir)}
-	if page.Juno, err = output(dir, noDeadline, s.juno, "version"); err != nil {
 		return err
 	}
 	load := []string{
@@ -72,20 +63,18 @@ func (s settings) measurePaired(dir string) (err error) {
 		slices.Reverse(commands)
 	}
 	page.Runs = page.Runs[:len(commands)] // those of one turn
-	if page.Results, err = joinTurns(page.Results); err != nil {
-		return err
-	}
-	return s.replaceSection(pairedHeading, page.PairedMarkdown(), page.Results)
+	page.Results, err = joinTurns(page.Results)
+	return err
 }
 
 // joinTurns makes one result of those that the turns gave for the same system and load.
-func joinTurns(turns []measure.Result) (all []measure.Result, err error) {
+func joinTurns(turns []stats.Result) (all []stats.Result, err error) {
 	for _, r := range turns {
 		if r.Failure != "" {
 			return nil, fmt.Errorf("%s: %s", r.Name, r.Failure)
 		}
 		r.Name, r.Uses = r.System()+"/"+pairedMeasure, nil
-		i := slices.IndexFunc(all, func(o measure.Result) bool {
+		i := slices.IndexFunc(all, func(o stats.Result) bool {
 			return o.Name == r.Name && o.Clients == r.Clients
 		})
 		if i < 0 {

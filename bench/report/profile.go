@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/pprof/profile"
 
-	"juno/bench/measure"
+	"juno/internal/stats"
 )
 
 // profileClass is a kind of work. A sample belongs to the first class of which any frame of its
@@ -54,7 +54,7 @@ func profileName(load string) string { return "juno/cluster-cpu-" + load }
 
 // readProfiles sums the CPU profiles of all nodes in a directory, and returns the share of each
 // class of work under each load.
-func readProfiles(dir string) (all []measure.Result, err error) {
+func readProfiles(dir string) (all []stats.Result, err error) {
 	for _, load := range profileLoads {
 		names, err := fs.Glob(os.DirFS(dir), load+"-*.prof")
 		if err != nil {
@@ -108,7 +108,7 @@ func (c profileClass) has(function string) bool {
 }
 
 // shares makes results, in the order of the classes.
-func shares(load string, nodes int, sums map[string]int64) (all []measure.Result) {
+func shares(load string, nodes int, sums map[string]int64) (all []stats.Result) {
 	total := int64(0)
 	for _, v := range sums {
 		total += v
@@ -117,7 +117,7 @@ func shares(load string, nodes int, sums map[string]int64) (all []measure.Result
 		return nil
 	}
 	for _, c := range append(slices.Clone(profileClasses), profileClass{name: classRest}) {
-		all = append(all, measure.Result{
+		all = append(all, stats.Result{
 			Name: profileName(load), Unit: "share", Nodes: nodes, Note: c.name,
 			Samples: []float64{float64(sums[c.name]) / float64(total)},
 		})
@@ -140,13 +140,13 @@ func share(load, class string) func(results) (float64, bool) {
 // largestClasses tells what took most of the time under a load.
 func largestClasses(load string, n int) func(results) string {
 	return func(all results) string {
-		var found []measure.Result
+		var found []stats.Result
 		for _, r := range all {
 			if r.Name == profileName(load) {
 				found = append(found, r)
 			}
 		}
-		slices.SortStableFunc(found, func(a, b measure.Result) int {
+		slices.SortStableFunc(found, func(a, b stats.Result) int {
 			return cmp.Compare(b.Median(), a.Median())
 		})
 		var texts []string

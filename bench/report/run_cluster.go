@@ -24,31 +24,26 @@ const (
 )
 
 // measureClusters runs Juno, then the peers. What fails is told on the page, and the rest goes on.
-func (s settings) measureClusters(dir string, page *Page) (err error) {
+func (s settings) measureClusters(dir string, page *Page) error {
 	load := []string{"-samples", strconv.Itoa(s.samples), "-length", s.length.String()}
 	peers := []string{"comet", "etcd"}
 	for _, peer := range peers { // before the clock starts
-		_, err := output(dir, noDeadline, "go", "-C", peer, "build", "-o",
+		_, err := output(dir, noDeadline, "go", "-C", "bench/"+peer, "build", "-o",
 			filepath.Join(dir, peer), ".")
 		page.note(dir, err)
 	}
-	if s.juno != "" {
-		if page.Juno, err = output(dir, noDeadline, s.juno, "version"); err != nil {
-			return err
-		}
-		profiles := filepath.Join(dir, "profiles")
-		args := append([]string{
-			"bench", "cluster", "--json", "--nodes", s.nodes, "--kills", strconv.Itoa(s.kills),
-			"--within", clustersMax.String(), "--profiles", profiles,
-		}, load...)
-		page.note(dir, page.measure(dir, clustersMax+clustersGrace, s.juno, args...))
-		shares, err := readProfiles(profiles)
-		page.note(dir, err)
-		page.Results = append(page.Results, shares...)
-		for _, args := range [][]string{{"alone", "--transport", "tls"}, {"rest"}} {
-			args = slices.Concat([]string{"bench", "--json"}, load, args)
-			page.note(dir, page.measure(dir, leanMax, s.juno, args...))
-		}
+	profiles := filepath.Join(dir, "profiles")
+	args := append([]string{
+		"bench", "cluster", "--json", "--nodes", s.nodes, "--kills", strconv.Itoa(s.kills),
+		"--within", clustersMax.String(), "--profiles", profiles,
+	}, load...)
+	page.note(dir, page.measure(dir, clustersMax+clustersGrace, s.juno, args...))
+	shares, err := readProfiles(profiles)
+	page.note(dir, err)
+	page.Results = append(page.Results, shares...)
+	for _, args := range [][]string{{"alone", "--transport", "tls"}, {"rest"}} {
+		args = slices.Concat([]string{"bench", "--json"}, load, args)
+		page.note(dir, page.measure(dir, leanMax, s.juno, args...))
 	}
 	for _, peer := range peers {
 		program := filepath.Join(dir, peer)
@@ -56,16 +51,13 @@ func (s settings) measureClusters(dir string, page *Page) (err error) {
 			page.note(dir, page.measure(dir, peerMax, program, load...))
 		}
 	}
-	if s.juno != "" && s.soak > 0 { // last, as it is the longest and needs no quiet machine
+	if s.soak > 0 { // last, as it is the longest and needs no quiet machine
 		page.note(dir, page.measure(dir, s.soak+soakGrace, s.juno, "bench", "cluster", "--json",
 			"--nodes", "", "--soak", s.soak.String()))
 	}
 	for i := range page.Results {
 		r := &page.Results[i]
 		r.Failure = strings.ReplaceAll(r.Failure, dir, "DIR")
-	}
-	for i := range page.Runs {
-		page.Runs[i].Command = strings.ReplaceAll(page.Runs[i].Command, dir, "DIR")
 	}
 	return nil
 }

@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"juno/internal/stats"
 )
 
 // usesChapter says what Juno's clusters have used for one command, beside time; nothing if none of
@@ -32,7 +34,7 @@ func (p Page) usesChapter(b *strings.Builder) {
 		fmt.Fprintf(b, "| %s | %d | %d |", r.Measure(), r.Nodes, r.Clients)
 		for _, name := range columns {
 			if value, ok := r.Uses[name]; ok {
-				fmt.Fprintf(b, " %s |", number(value))
+				fmt.Fprintf(b, " %s |", stats.Figure(value))
 			} else {
 				b.WriteString(" |")
 			}

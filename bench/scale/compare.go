@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"juno/internal/stats"
 )
 
 const (
@@ -135,7 +137,7 @@ func (s *settings) compare(q query, systems []system, r *results) error {
 	}
 	line := fmt.Sprintf("query %s, %d rows, CPU ms:", q.id, len(want))
 	for _, system := range systems {
-		line += " " + system.name + " " + figure(median(r.Series[q.id+"/"+system.name+"/cpu"]))
+		line += " " + system.name + " " + stats.Figure(stats.Median(r.Series[q.id+"/"+system.name+"/cpu"]))
 	}
 	say("%s", line)
 	return nil

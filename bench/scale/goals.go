@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
+
+	"juno/internal/stats"
 )
 
 // Bytes per transfer without snapshots, measured with the workload of this program at a commit
@@ -31,7 +33,32 @@ const (
 	below   = "below"
 )
 
-var goals = []goal{
+var goals = slices.Concat(paymentGoals(), otherGoals)
+
+// paymentGoals are the same at each size, except that TigerBeetle gains most from time-ordered ids
+// with few accounts.
+func paymentGoals() (all []goal) {
+	for _, size := range paymentSizes {
+		at := fmt.Sprintf(", %s accounts", stats.Figure(float64(size.accounts)))
+		random, ordered := size.id+"-random", size.id+"-ordered"
+		all = append(all, goal{
+			"payments", "rate over TigerBeetle's with random ids" + at, overTigerBeetle(random),
+			atLeast, 1.2,
+		}, goal{
+			"payments", "rate over TigerBeetle's with time-ordered ids" + at,
+			overTigerBeetle(ordered), atLeast, size.orderedGoal,
+		}, goal{
+			"payments", "CPU with a random reference over none" + at,
+			over(random+"/cpu", size.id+"-none/cpu"), atMost, 1.4,
+		})
+	}
+	return append(all, goal{
+		"payments", "time of `juno verify` over `--state=false`",
+		over("verify/true", "verify/false"), atMost, 2,
+	})
+}
+
+var otherGoals = []goal{
 	{"writes", "CPU per transfer, 1M accounts over 1,000", over("1m/cpu", "1k/cpu"), atMost, 2.5},
 	{
 		"writes", "CPU per transfer at 1,000 accounts, over the baseline commit's",
@@ -96,11 +123,7 @@ func worstScan(sample func(string) float64) float64 {
 }
 
 func meanScan(sample func(string) float64) float64 {
-	logs := scanRatios(sample, "duckdb")
-	for i := range logs {
-		logs[i] = math.Log(logs[i])
-	}
-	return math.Exp(mean(logs))
+	return stats.GeometricMean(scanRatios(sample, "duckdb"))
 }
 
 // rounds evaluates a formula for every round that has all its samples.
@@ -123,7 +146,7 @@ func (r *results) rounds(f formula) (values []float64) {
 // overall evaluates a formula for all rounds together. Unlike a median, this counts work that
 // happens in only one of them.
 func (r *results) overall(f formula) float64 {
-	return f(func(name string) float64 { return mean(r.Series[name]) })
+	return f(func(name string) float64 { return stats.Mean(r.Series[name]) })
 }
 
 func (g goal) holds(value float64) bool {
@@ -141,11 +164,9 @@ func (g goal) row(r *results) []string {
 	cells := []string{g.text, fmt.Sprint(g.bound, " ", g.limit)}
 	values := r.rounds(g.value)
 	if len(values) == 0 {
-		return append(cells, missing, missing, "not measured")
+		return append(cells, stats.Missing, stats.Missing, "not measured")
 	}
-	overall, reached := r.overall(g.value), "no"
-	if g.holds(median(values)) && g.holds(overall) {
-		reached = "yes"
-	}
-	return append(cells, interval(values), figure(overall), reached)
+	overall := r.overall(g.value)
+	reached := stats.Reached(g.holds(stats.Median(values)) && g.holds(overall))
+	return append(cells, stats.Interval(values), stats.Figure(overall), reached)
 }

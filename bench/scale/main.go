@@ -1,16 +1,15 @@
-// Command scale measures one node with many accounts and a long history, and writes
-// docs/BENCHMARKS.scale.md. It needs Linux.
+// Command scale measures one node with many accounts and a long history. It prints one section of
+// docs/BENCHMARKS.md, for bench/report. It needs Linux.
 //
-//	make bench-scale
-//	go -C bench/scale run -mod=mod . -only writes -match '^1m$' -data /tmp/d -cpuprofile /tmp/p
+//	go -C bench/scale run -mod=mod . -part payments -match '^1m-random$' -cpuprofile /tmp/p
 //
 // Every ledger runs in a worker, a process of its own, whose CPU time and memory are therefore
-// the ledger's and its client's alone. The raw results are kept beside the page, with the ending
-// .json; a run of some parts keeps the results of the others.
+// the ledger's and its client's alone.
 package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -21,15 +20,14 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"juno/bench/measure"
 )
 
 // settings are the flags.
 type settings struct {
-	only        []string
+	part        part
 	match       *regexp.Regexp
-	page        string
+	page, raw   string
+	juno        string
 	data        string
 	profiles    string
 	tigerBeetle string
@@ -44,12 +42,14 @@ type settings struct {
 type part struct {
 	name    string
 	measure func(s *settings, r *results) error
+	tables  func(*results) []string
 }
 
 var parts = []part{
-	{"writes", measureWrites},
-	{"growth", measureGrowth},
-	{"queries", measureQueries},
+	{"payments", measurePayments, paymentsTables},
+	{"writes", measureWrites, writesTables},
+	{"growth", measureGrowth, growthTables},
+	{"queries", measureQueries, queryTables},
 }
 
 func main() {
@@ -73,11 +73,13 @@ func say(format string, args ...any) { fmt.Fprintf(os.Stderr, "scale: "+format+"
 func runFlags(args []string) (err error) {
 	var s settings
 	f := flag.NewFlagSet("scale", flag.ExitOnError)
-	only := f.String("only", "writes,growth,queries", "the parts to measure")
+	name := f.String("part", "payments", "what to measure: payments, writes, growth or queries")
 	match := f.String("match", "", "only the workloads and queries whose id matches this regexp")
 	peers := f.String("peers", "postgres,sqlite,duckdb", "the databases that run the queries too")
-	f.StringVar(&s.page, "out", "", "the page to write; default: standard output")
-	f.StringVar(&s.data, "data", "", "keep the databases in this directory, and reuse those in it")
+	f.StringVar(&s.page, "out", "", "the file for the section; default: standard output")
+	f.StringVar(&s.raw, "raw", "", "a file for the samples, as JSON")
+	f.StringVar(&s.juno, "juno", "", "the juno binary whose verify is timed")
+	f.StringVar(&s.data, "data", "", "keep the databases of the queries here, and reuse them")
 	f.StringVar(&s.profiles, "cpuprofile", "", "write Juno's CPU and heap profiles here")
 	f.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
 	f.StringVar(&s.baseline, "baseline", "", "a commit of Juno to compare with at 1,000 accounts")
@@ -95,12 +97,12 @@ func runFlags(args []string) (err error) {
 		return err
 	}
 	comma := func(r rune) bool { return r == ',' }
-	s.only, s.peers = strings.FieldsFunc(*only, comma), strings.FieldsFunc(*peers, comma)
-	for _, name := range s.only {
-		if !slices.ContainsFunc(parts, func(p part) bool { return p.name == name }) {
-			return fmt.Errorf("-only: there is no part %q", name)
-		}
+	s.peers = strings.FieldsFunc(*peers, comma)
+	i := slices.IndexFunc(parts, func(p part) bool { return p.name == *name })
+	if i < 0 {
+		return fmt.Errorf("there is no part %q", *name)
 	}
+	s.part = parts[i]
 	if s.data == "" {
 		if s.data, err = os.MkdirTemp("", "juno-scale"); err != nil {
 			return err
@@ -113,7 +115,6 @@ func runFlags(args []string) (err error) {
 	return s.run()
 }
 
-// run measures the parts. It writes the page after each, so that a failure loses only one.
 func (s *settings) run() (err error) {
 	s.data, err = filepath.Abs(filepath.Join(s.data, fmt.Sprint("scale-", s.scale)))
 	if err != nil {
@@ -122,33 +123,24 @@ func (s *settings) run() (err error) {
 	if err := os.MkdirAll(s.data, 0o755); err != nil {
 		return err
 	}
-	all, err := readReport(s.page)
+	r := &results{Series: map[string][]float64{}, Versions: map[string]string{}}
+	if err := s.part.measure(s, r); err != nil {
+		return fmt.Errorf("%s: %w", s.part.name, err)
+	}
+	if s.raw != "" {
+		raw, err := json.Marshal(r)
+		if err := errors.Join(err, os.WriteFile(s.raw, raw, 0o644)); err != nil {
+			return err
+		}
+	}
+	text, err := s.part.markdown(r)
 	if err != nil {
 		return err
 	}
-	for _, p := range parts {
-		if !slices.Contains(s.only, p.name) {
-			continue
-		}
-		r := &results{
-			Commit: commit(), Machine: measure.ThisMachine(s.data), Scale: s.scale,
-			Series: map[string][]float64{}, Versions: map[string]string{},
-		}
-		if err := p.measure(s, r); err != nil {
-			return fmt.Errorf("%s: %w", p.name, err)
-		}
-		r.Seconds = time.Since(r.Machine.Date).Seconds()
-		all[p.name] = r
-		if s.page != "" {
-			if err := all.write(s.page); err != nil {
-				return err
-			}
-		}
-	}
 	if s.page != "" {
-		return all.write(s.page) // also without a part
+		return os.WriteFile(s.page, []byte(text), 0o644)
 	}
-	_, err = fmt.Print(all.markdown())
+	_, err = fmt.Print(text)
 	return err
 }
 

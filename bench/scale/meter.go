@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"juno/bench/measure"
+	"juno/internal/stats"
 )
 
 const (
@@ -74,7 +74,7 @@ func watchMemory() func() float64 {
 		peak := 0.0
 		for {
 			var kib float64
-			_, _ = fmt.Sscan(measure.Field("/proc/self/status", "RssAnon"), &kib) // 0: unknown
+			_, _ = fmt.Sscan(stats.Field("/proc/self/status", "RssAnon"), &kib) // 0: unknown
 			peak = max(peak, kib/1024)
 			select {
 			case <-stop:

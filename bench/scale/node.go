@@ -152,11 +152,11 @@ func (n *node) load(q request) (err error) {
 	var callers sync.WaitGroup
 	for c := range w.Callers {
 		callers.Go(func() {
-			r := rand.New(rand.NewPCG(uint64(c), seed))
+			r, ids := rand.New(rand.NewPCG(uint64(c), seed)), &uuids{}
 			for left := (q.Transfers + c) / w.Callers; left > 0 && errs[c] == nil; left -= size {
 				texts := make([]string, min(left, size))
 				for i := range texts {
-					texts[i] = w.command(r)
+					texts[i] = w.command(r, ids)
 				}
 				_, errs[c] = submit(clients[c%w.Keys], mode, texts)
 			}

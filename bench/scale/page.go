@@ -1,71 +1,67 @@
 package main
 
 import (
-	_ "embed"
+	"embed"
 	"fmt"
 	"maps"
-	"math"
 	"slices"
-	"strconv"
 	"strings"
 
-	"juno/bench/measure"
+	"juno/internal/stats"
 )
 
-// pageText is the page, in which a line {name} stands for a table.
+// methods has the text of each part, in which a line {goals} or {tables} stands for those.
 //
-//go:embed page.txt
-var pageText string
+//go:embed *.txt
+var methods embed.FS
 
-const missing = "–"
+// results are the measurements of one part.
+type results struct {
+	Versions map[string]string    // of the other programs
+	Series   map[string][]float64 // one sample per round, in order
+}
 
-func (all report) markdown() string {
-	writes, growth, queries := all["writes"], all["growth"], all["queries"]
+func (r *results) add(name string, sample float64) {
+	r.Series[name] = append(r.Series[name], sample)
+}
+
+// markdown renders the section of a part.
+func (p part) markdown(r *results) (string, error) {
 	var goalRows [][]string
 	for _, g := range goals {
-		goalRows = append(goalRows, g.row(all[g.part]))
+		if g.part == p.name {
+			goalRows = append(goalRows, g.row(r))
+		}
 	}
+	tables := p.tables(r)
+	for _, name := range slices.Sorted(maps.Keys(r.Versions)) {
+		tables = append(tables, fmt.Sprintf("- %s: %s", name, r.Versions[name]))
+	}
+	text, err := methods.ReadFile(p.name + ".txt")
 	return strings.NewReplacer(
 		"{goals}", table("ratio|goal|median (min–max)|all rounds|reached", goalRows),
-		"{writes}", section(writes, writesTables),
-		"{growth}", section(growth, growthTables),
-		"{queries}", section(queries, queryTables),
-		"{statements}", statementTable(),
-	).Replace(pageText)
+		"{tables}", strings.Join(tables, "\n\n"), "{statements}", statementTable(),
+	).Replace(string(text)), err
 }
 
-// section returns the tables of a part, and when and where it was measured.
-func section(r *results, tables func(*results) []string) string {
-	if r == nil {
-		return "Not measured."
-	}
-	text := r.Machine.String() +
-		fmt.Sprintf("- commit %s; the run took %.0f s", r.Commit, r.Seconds)
-	for _, name := range slices.Sorted(maps.Keys(r.Versions)) {
-		text += fmt.Sprintf("\n- %s: %s", name, r.Versions[name])
-	}
-	if r.Scale != 1 {
-		text += fmt.Sprintf("\n- **A trial run: accounts, keys and transfers are 1/%d of the "+
-			"numbers stated.**", r.Scale)
-	}
-	return strings.Join(append(tables(r), text), "\n\n")
-}
+func paymentsTables(r *results) []string { return shapesTables(payments, r) }
+func writesTables(r *results) []string   { return shapesTables(transfers, r) }
 
-func writesTables(r *results) []string {
+func shapesTables(shapes []shape, r *results) []string {
 	var rows [][]string
 	for _, s := range shapes {
 		if len(r.Series[s.id+"/cpu"]) == 0 {
 			continue
 		}
 		rows = append(rows, []string{
-			s.text, figure(float64(s.Accounts)), figure(float64(s.transfers)),
-			interval(r.rates(s.id + "/wall")), figure(median(r.rates(s.id + "/acknowledged"))),
-			interval(r.Series[s.id+"/cpu"]), figure(slices.Max(r.Series[s.id+"/memory"])),
-			interval(r.Series[s.id+"/disk"]), interval(r.rates(s.id + "/tigerbeetle")),
+			s.text, stats.Figure(float64(s.Accounts)), stats.Figure(float64(s.transfers)),
+			stats.Interval(r.rates(s.id + "/wall")), stats.Interval(r.rates(s.id + "/tigerbeetle")),
+			stats.Figure(stats.Median(r.rates(s.id + "/acknowledged"))), stats.Interval(r.Series[s.id+"/cpu"]),
+			stats.Figure(slices.Max(r.Series[s.id+"/memory"])), stats.Interval(r.Series[s.id+"/disk"]),
 		})
 	}
-	return []string{table("workload|accounts|transfers per round|transfers/s|acknowledged/s|"+
-		"CPU per transfer, µs|memory, MiB|bytes per transfer|TigerBeetle, transfers/s", rows)}
+	return []string{table("workload|accounts|per round|Juno/s|TigerBeetle/s|acknowledged/s|"+
+		"CPU each, µs|memory, MiB|bytes each", rows)}
 }
 
 // rates turns µs per transfer into transfers per second.
@@ -78,18 +74,18 @@ func growthTables(r *results) []string {
 	for i, rate := range r.rates("stretch/wall") {
 		stretchRows = append(stretchRows, []string{
 			fmt.Sprintf("%d–%dM", i*stretchTransfers/1e6, (i+1)*stretchTransfers/1e6),
-			figure(rate), figure(r.Series["stretch/cpu"][i]), figure(r.Series["stretch/memory"][i]),
+			stats.Figure(rate), stats.Figure(r.Series["stretch/cpu"][i]), stats.Figure(r.Series["stretch/memory"][i]),
 		})
 	}
 	for _, l := range [][2]string{{"short", "2M"}, {"long", "20M"}} {
 		restarts = append(restarts, []string{
-			l[1], interval(r.Series[l[0]+"/clean"]), interval(r.Series[l[0]+"/crash"]),
-			interval(r.Series[l[0]+"/disk"]),
+			l[1], stats.Interval(r.Series[l[0]+"/clean"]), stats.Interval(r.Series[l[0]+"/crash"]),
+			stats.Interval(r.Series[l[0]+"/disk"]),
 		})
 	}
 	for _, l := range [][2]string{{"sum/fresh", "none"}, {"sum/grown", "10M"}} {
 		sums = append(sums,
-			[]string{l[1], interval(r.Series[l[0]+"/cpu"]), interval(r.Series[l[0]+"/wall"])})
+			[]string{l[1], stats.Interval(r.Series[l[0]+"/cpu"]), stats.Interval(r.Series[l[0]+"/wall"])})
 	}
 	return []string{
 		table("transfers|transfers/s|CPU per transfer, µs|memory, MiB", stretchRows),
@@ -102,9 +98,9 @@ func queryTables(r *results) (tables []string) {
 	for _, clock := range [][2]string{{"cpu", "CPU ms"}, {"wall", "wall ms"}} {
 		var rows [][]string
 		for _, q := range queries {
-			row := []string{q.id + " " + q.text, fmt.Sprintf("%.0f", mean(r.Series[q.id+"/rows"]))}
+			row := []string{q.id + " " + q.text, fmt.Sprintf("%.0f", stats.Mean(r.Series[q.id+"/rows"]))}
 			for _, system := range []string{"juno", "postgres", "sqlite", "duckdb"} {
-				row = append(row, interval(r.Series[q.id+"/"+system+"/"+clock[0]]))
+				row = append(row, stats.Interval(r.Series[q.id+"/"+system+"/"+clock[0]]))
 			}
 			if len(r.Series[q.id+"/rows"]) > 0 {
 				rows = append(rows, row)
@@ -137,37 +133,4 @@ func table(headings string, rows [][]string) string {
 		lines = append(lines, "| "+strings.Join(row, " | ")+" |")
 	}
 	return strings.Join(lines, "\n")
-}
-
-func median(samples []float64) float64 { return measure.Result{Samples: samples}.Median() }
-
-// mean is NaN without samples.
-func mean(samples []float64) float64 {
-	sum := 0.0
-	for _, sample := range samples {
-		sum += sample
-	}
-	return sum / float64(len(samples))
-}
-
-// interval prints the median, the minimum and the maximum.
-func interval(samples []float64) string {
-	switch len(samples) {
-	case 0:
-		return missing
-	case 1:
-		return figure(samples[0])
-	}
-	return fmt.Sprintf("%s (%s–%s)", figure(median(samples)), figure(slices.Min(samples)),
-		figure(slices.Max(samples)))
-}
-
-// figure prints three significant digits, with commas between thousands.
-func figure(x float64) string {
-	x, _ = strconv.ParseFloat(strconv.FormatFloat(x, 'g', 3, 64), 64) // reads what was printed
-	text := strconv.FormatFloat(x, 'f', -1, 64)
-	for at := len(text) - 3; x >= 1000 && !math.IsInf(x, 0) && at > 0; at -= 3 {
-		text = text[:at] + "," + text[at:]
-	}
-	return text
 }

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // root is the repository, seen from this module's directory, in which the program runs.
@@ -24,18 +25,6 @@ func output(dir, program string, args ...string) (string, error) {
 		return "", fmt.Errorf("%s: %w: %s", cmd, err, &complaints)
 	}
 	return strings.TrimSpace(string(out)), nil
-}
-
-// commit names the code that is measured. The pages that a run writes do not count as changes.
-func commit() string {
-	name, err := output(root, "git", "rev-parse", "--short", "HEAD")
-	if err != nil {
-		return "unknown"
-	}
-	if _, err := output(root, "git", "diff", "--quiet", "HEAD", "--", "*.go", "*.s"); err != nil {
-		return name + " with changes"
-	}
-	return name
 }
 
 // buildBaseline builds this program with the Juno of an earlier commit.
@@ -58,7 +47,8 @@ func (s *settings) buildBaseline() (program, name string, err error) {
 		return "", "", err
 	}
 	return program, name, runAll([][]string{
-		{"cp", "-r", root + "/internal/pgserver", tree + "/internal"}, // which it may lack
+		// It may lack these packages.
+		{"cp", "-r", root + "/internal/pgserver", root + "/internal/stats", tree + "/internal"},
 		{"cp", "go.mod", modules},
 		{"cp", "go.sum", filepath.Join(tree, "scale.sum")},
 		{"go", "mod", "edit", "-replace", "juno=" + tree, modules},
@@ -78,7 +68,8 @@ func runAll(commands [][]string) error {
 var tigerBeetleRate = regexp.MustCompile(`load accepted = ([1-9]\d*) tx/s`)
 
 // runTigerBeetle runs one round with TigerBeetle's own load generator, which formats a data file
-// in its working directory and starts one replica on a loopback port.
+// in its working directory and starts one replica on a loopback port. Its ids are time-ordered by
+// default.
 func (s *settings) runTigerBeetle(shape shape, r *results) (err error) {
 	if r.Versions["tigerbeetle"], err = output("", s.tigerBeetle, "version"); err != nil {
 		return err
@@ -89,6 +80,9 @@ func (s *settings) runTigerBeetle(shape shape, r *results) (err error) {
 		fmt.Sprint("--transfer-count=", shape.transfers),
 		fmt.Sprint("--transfer-batch-count=", batchSize),
 		fmt.Sprint("--clients=", shape.Callers),
+	}
+	if shape.References == randomReferences {
+		args = append(args, "--id-order=random")
 	}
 	if shape.Skewed {
 		args = append(args, "--account-count-hot=1",
@@ -106,4 +100,16 @@ func (s *settings) runTigerBeetle(shape shape, r *results) (err error) {
 	say("%s: TigerBeetle %.0f/s", shape.id, rate)
 	r.add(shape.id+"/tigerbeetle", 1e6/rate)
 	return err
+}
+
+// timeVerify times juno verify on a closed ledger, with and without state/.
+func (s *settings) timeVerify(dir string, r *results, round int) error {
+	for _, state := range inTurns([]string{"true", "false"}, round) {
+		start := time.Now()
+		if _, err := output("", s.juno, "verify", "--state="+state, dir); err != nil {
+			return err
+		}
+		r.add("verify/"+state, time.Since(start).Seconds())
+	}
+	return nil
 }

@@ -1,12 +1,15 @@
 package main
 
 import (
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
-	"strings"
 	"testing"
+
+	"juno/internal/stats"
 )
 
 func TestMain(m *testing.M) {
@@ -17,16 +20,18 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// Each part runs alone, and the page keeps the results of the earlier ones.
 func TestSmallRun(t *testing.T) {
-	page, peers := filepath.Join(t.TempDir(), "page.md"), "sqlite"
+	page, peers := filepath.Join(t.TempDir(), "section.md"), "sqlite"
 	if _, err := exec.LookPath("sqlite3"); err != nil {
 		peers = ""
 	}
-	for i, p := range parts {
+	for name, measured := range map[string]string{
+		"payments": "over none, 100,000 accounts", "writes": "at 1M accounts",
+		"growth": "restart at 20M", "queries": "GROUP BY, over SQLite",
+	} {
 		err := runFlags([]string{
-			"-only", p.name, "-out", page, "-peers", peers,
-			"-match", `^(1m|ref.*|many.*|\d+[ab]?)$`,
+			"-part", name, "-out", page, "-peers", peers,
+			"-match", `^(1m|100k-.*|many.*|\d+[ab]?)$`,
 			"-scale", "5000", "-rounds", "1", "-quiet", "0",
 		})
 		if err != nil {
@@ -36,18 +41,27 @@ func TestSmallRun(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := strings.Count(string(text), "A trial run"); got != i+1 {
-			t.Fatalf("after %s the page has %d parts:\n%s", p.name, got, text)
+		row := regexp.MustCompile(measured + `.*\| (yes|\*\*no\*\*) \|\n`)
+		if !row.Match(text) && (name != "queries" || peers != "") {
+			t.Errorf("%s has no judged goal %q:\n%s", name, measured, text)
 		}
 	}
-	all, err := readReport(page)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, g := range goals {
-		alone := g.part == "growth" || strings.Contains(g.text, "at 1M accounts")
-		if alone && len(all[g.part].rounds(g.value)) == 0 {
-			t.Errorf("%s: not measured", g.text)
+}
+
+func TestReferencesAreUUIDs(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 2))
+	for kind, version := range map[references]string{randomReferences: "4", orderedReferences: "7"} {
+		form := regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f]{4}-` + version +
+			`[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$`)
+		var ids uuids
+		all := make([]string, 10_000)
+		for i := range all {
+			if all[i] = string(ids.append(nil, kind, r)); !form.MatchString(all[i]) {
+				t.Fatalf("%s is no UUID of version %s", all[i], version)
+			}
+		}
+		if got := slices.IsSorted(all); got != (kind == orderedReferences) {
+			t.Errorf("version %s: sorted is %v", version, got)
 		}
 	}
 }
@@ -58,10 +72,22 @@ func TestGoalRows(t *testing.T) {
 		a, b []float64
 		want []string
 	}{
-		{[]float64{1, 4, 6}, []float64{1, 2, 4}, []string{"1.5 (1–2)", "1.57", "yes"}},
-		{[]float64{1, 1, 7000}, []float64{1, 1, 1}, []string{"1 (1–7,000)", "2,330", "no"}},
-		{[]float64{3, 3, 1}, []float64{1, 1, 9}, []string{"3 (0.111–3)", "0.636", "no"}},
-		{[]float64{1}, nil, []string{missing, missing, "not measured"}},
+		{
+			[]float64{1, 4, 6},
+			[]float64{1, 2, 4},
+			[]string{"1.50 (1.00–2.00)", "1.57", "yes"},
+		},
+		{
+			[]float64{1, 1, 7000},
+			[]float64{1, 1, 1},
+			[]string{"1.00 (1.00–7,000)", "2,330", stats.Missed},
+		},
+		{
+			[]float64{3, 3, 1},
+			[]float64{1, 1, 9},
+			[]string{"3.00 (0.111–3.00)", "0.636", stats.Missed},
+		},
+		{[]float64{1}, nil, []string{stats.Missing, stats.Missing, "not measured"}},
 	} {
 		got := g.row(&results{Series: map[string][]float64{"a": c.a, "b": c.b}})[2:]
 		if !slices.Equal(got, c.want) {

@@ -1,8 +1,11 @@
 package main
 
 import (
+	"encoding/binary"
+	"encoding/hex"
 	"math/rand/v2"
 	"strconv"
+	"time"
 )
 
 const (
@@ -22,7 +25,44 @@ type workload struct {
 	Callers    int  // concurrent; they share the keys
 	Single     bool // one signed command at a time, instead of signed batches
 	Skewed     bool
-	References bool
+	Post       bool // journal entries, instead of plain transfers
+	References references
+}
+
+// references says which references the journal entries have.
+type references int
+
+const (
+	noReferences      references = iota
+	randomReferences             // UUIDs of version 4
+	orderedReferences            // UUIDs of version 7
+)
+
+// uuids makes the references of one caller.
+type uuids struct {
+	millis  int64
+	counter uint64 // within that millisecond
+}
+
+// append appends a UUID. A time-ordered one has the millisecond and a counter before its random
+// bits (RFC 9562, section 6.2, method 1).
+func (u *uuids) append(b []byte, kind references, r *rand.Rand) []byte {
+	high, low := r.Uint64()&^0xf000|0x4000, r.Uint64()>>2|1<<63
+	if kind == orderedReferences {
+		u.counter++
+		if now := time.Now().UnixMilli(); now > u.millis || u.counter > 0xfff {
+			u.millis, u.counter = max(now, u.millis+1), 0
+		}
+		high = uint64(u.millis)<<16 | 0x7000 | u.counter
+	}
+	var id [16]byte
+	binary.BigEndian.PutUint64(id[:], high)
+	binary.BigEndian.PutUint64(id[8:], low)
+	b = hex.AppendEncode(b, id[:4])
+	for _, group := range [...][]byte{id[4:6], id[6:8], id[8:10], id[10:]} {
+		b = hex.AppendEncode(append(b, '-'), group)
+	}
+	return b
 }
 
 // batches is the workload that all others vary.
@@ -49,15 +89,17 @@ func (w workload) draw(r *rand.Rand) transfer {
 	return t
 }
 
-// command draws the text of a command. References are random, as UUIDs are.
-func (w workload) command(r *rand.Rand) string {
+// command draws the text of a command.
+func (w workload) command(r *rand.Rand, ids *uuids) string {
 	t := w.draw(r)
-	if !w.References {
+	if !w.Post {
 		return t.command()
 	}
-	b := append(make([]byte, 0, 160), `Post ref "`...)
-	b = strconv.AppendUint(b, r.Uint64()|1<<63, 16)
-	b = t.appendMemo(append(b, `" memo "`...))
+	b := append(make([]byte, 0, 160), "Post"...)
+	if w.References != noReferences {
+		b = append(ids.append(append(b, ` ref "`...), w.References, r), '"')
+	}
+	b = t.appendMemo(append(b, ` memo "`...))
 	b = appendAccount(append(b, `" debit "`...), t.source)
 	b = appendAmount(append(b, `" `...), t.cents)
 	b = appendAccount(append(b, ` USD, credit "`...), t.target)

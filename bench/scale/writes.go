@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 )
 
@@ -16,7 +17,36 @@ type shape struct {
 // baselineID is the shape that the commit of -baseline runs.
 const baselineID = "1k-baseline"
 
-var shapes = []shape{
+// paymentSizes are the numbers of accounts of the headline, each with its goal for time-ordered ids.
+var paymentSizes = []struct {
+	id          string
+	accounts    int
+	orderedGoal float64
+}{{"100k", 100_000, 0.8}, {"1m", 1_000_000, 1}, {"5m", 5_000_000, 1}}
+
+// paymentsPerRound is long enough for several snapshots, and for both stores to compact.
+const paymentsPerRound = 3_000_000
+
+// verifiedID is the shape whose ledger is verified.
+const verifiedID = "100k-random"
+
+// payments are the shapes of the headline: journal entries.
+var payments = func() (all []shape) {
+	for _, size := range paymentSizes {
+		add := func(id, text string, kind references) {
+			w := batches(size.accounts)
+			w.Post, w.References = true, kind
+			all = append(all, shape{size.id + id, text, w, paymentsPerRound, kind != noReferences})
+		}
+		add("-random", "random reference", randomReferences)
+		add("-ordered", "time-ordered reference", orderedReferences)
+		add("-none", "no reference", noReferences)
+	}
+	return all
+}()
+
+// transfers are the shapes of plain transfers.
+var transfers = []shape{
 	{baselineID, "uniform, at the baseline commit", batches(1000), 1_000_000, false},
 	{"1k", "uniform", batches(1000), 1_000_000, true},
 	{"1m", "uniform", batches(1_000_000), 1_400_000, true},
@@ -25,11 +55,6 @@ var shapes = []shape{
 		"skewed", "skewed",
 		workload{Accounts: 100_000, Keys: batchClients, Callers: batchClients, Skewed: true},
 		600_000, true,
-	},
-	{
-		"references", "a reference per transfer",
-		workload{Accounts: 100_000, Keys: batchClients, Callers: batchClients, References: true},
-		400_000, false,
 	},
 	{
 		"one-key", "single commands of 1,000 callers, one key",
@@ -43,83 +68,71 @@ var shapes = []shape{
 	},
 }
 
-// writer is a shape, at the scale of the run, with its open ledger.
-type writer struct {
-	shape
-	*worker
-	dir    string
-	before float64 // bytes on disk
-}
+func measurePayments(s *settings, r *results) error { return s.measureShapes(payments, r) }
+func measureWrites(s *settings, r *results) error   { return s.measureShapes(transfers, r) }
 
-func measureWrites(s *settings, r *results) error {
-	var writers []*writer
-	for _, shape := range shapes {
-		if !s.match.MatchString(shape.id) || shape.id == baselineID && s.baseline == "" {
-			continue
-		}
-		w, err := s.startWriter(shape, r)
-		if err != nil {
-			return err
-		}
-		defer w.kill()
-		writers = append(writers, w)
-	}
+func (s *settings) measureShapes(shapes []shape, r *results) error {
 	for round := range s.rounds {
-		for _, w := range inTurns(writers, round) {
-			turns := []func() error{func() error { return w.round(s, r, round) }}
-			if w.tigerBeetle && s.tigerBeetle != "" {
-				turns = append(turns, func() error { return s.runTigerBeetle(w.shape, r) })
+		for _, shape := range inTurns(shapes, round) {
+			if !s.match.MatchString(shape.id) || shape.id == baselineID && s.baseline == "" {
+				continue
+			}
+			shape.Accounts, shape.transfers = s.scaled(shape.Accounts), s.scaled(shape.transfers)
+			shape.Callers = s.scaled(shape.Callers)
+			shape.Keys = min(shape.Keys, shape.Callers)
+			turns := []func() error{func() error { return s.runJuno(shape, r, round) }}
+			if shape.tigerBeetle && s.tigerBeetle != "" {
+				turns = append(turns, func() error { return s.runTigerBeetle(shape, r) })
 			}
 			for _, turn := range inTurns(turns, round) {
 				if err := turn(); err != nil {
-					return fmt.Errorf("%s: %w", w.id, err)
+					return fmt.Errorf("%s: %w", shape.id, err)
 				}
 			}
 		}
 	}
-	for _, w := range writers {
-		if _, err := w.close(); err != nil {
-			return err
-		}
-		after, err := ledgerBytes(w.dir)
-		if err != nil {
-			return err
-		}
-		r.add(w.id+"/disk", (after-w.before)/float64(s.rounds*w.transfers))
-	}
 	return nil
 }
 
-func (s *settings) startWriter(shape shape, r *results) (w *writer, err error) {
-	shape.Accounts, shape.transfers = s.scaled(shape.Accounts), s.scaled(shape.transfers)
-	shape.Callers = s.scaled(shape.Callers)
-	shape.Keys = min(shape.Keys, shape.Callers)
-	w = &writer{shape: shape, dir: filepath.Join(s.data, "writes-"+shape.id)}
-	program := ""
+// runJuno runs one round on a new ledger, which therefore has the history of TigerBeetle's.
+func (s *settings) runJuno(shape shape, r *results, round int) (err error) {
+	program, dir := "", filepath.Join(s.data, "writes")
 	if shape.id == baselineID {
 		if program, r.Versions["baseline"], err = s.buildBaseline(); err != nil {
-			return nil, err
+			return err
 		}
-		w.dir += "-" + r.Versions["baseline"]
 	}
-	err = once(w.dir, func() error { return s.create(program, w.dir, w.workload) })
+	if err := os.RemoveAll(dir); err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	if err := s.create(program, dir, shape.workload); err != nil {
+		return err
+	}
+	before, err := ledgerBytes(dir)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if w.before, err = ledgerBytes(w.dir); err != nil {
-		return nil, err
+	w, err := s.open(program, dir)
+	if err != nil {
+		return err
 	}
-	w.worker, err = s.open(program, w.dir)
-	return w, err
-}
-
-func (w *writer) round(s *settings, r *results, round int) error {
+	defer w.kill()
 	got, err := w.ask(request{
-		Do: "load", Workload: w.workload, Transfers: w.transfers, Quiet: s.quiet,
-		Profile: s.profile(w.id, round),
+		Do: "load", Workload: shape.workload, Transfers: shape.transfers, Quiet: s.quiet,
+		Profile: s.profile(shape.id, round),
 	})
-	if err == nil {
-		r.addLoad(w.id, w.transfers, got)
+	if err != nil {
+		return err
+	}
+	r.addLoad(shape.id, shape.transfers, got)
+	if _, err := w.close(); err != nil {
+		return err
+	}
+	after, err := ledgerBytes(dir)
+	r.add(shape.id+"/disk", (after-before)/float64(shape.transfers))
+	if err == nil && shape.id == verifiedID && s.juno != "" {
+		err = s.timeVerify(dir, r, round)
 	}
 	return err
 }

@@ -7,20 +7,15 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"juno/internal/stats"
 )
 
-const speedHead = `# Benchmarks against PostgreSQL
-
-Written by "make bench-postgres"; do not edit. One Juno node and one PostgreSQL server run
-alternately on one machine, with the same tables and %d transfers between 1,000 accounts.
-The client runs there too.
-
-%s
+const speedHead = `One Juno node and one PostgreSQL server (%s) run alternately on one machine,
+with the same tables and %d transfers between 1,000 accounts. The client runs there too.
 
 Each figure is the median of %d runs; the spread is the range of the runs divided by the median.
 CPU is the server's CPU time per query or row, in µs, which other load on the machine affects less
@@ -35,16 +30,9 @@ const speedColumns = `
 
 // speedPage returns the page for what was measured: PostgreSQL's numbers, then Juno's.
 func speedPage(all [][2][]sample, rows int) string {
-	return fmt.Sprintf(speedHead, rows, machine(), *runsFlag) + speedTable(measures, all)
-}
-
-// machine says where and when it was measured.
-func machine() string {
 	version, _ := exec.Command("psql", "--version").Output()
-	return fmt.Sprintf("%s, %d cores, %s/%s, %s, %s, %s. Load average at the start: %s.",
-		textOf("/proc/cpuinfo", "model name"), runtime.NumCPU(), runtime.GOOS, runtime.GOARCH,
-		runtime.Version(), strings.TrimSpace(string(version)),
-		time.Now().UTC().Format("2006-01-02"), strings.TrimSpace(load))
+	return fmt.Sprintf(speedHead, strings.TrimSpace(string(version)), rows, *runsFlag) +
+		speedTable(measures, all)
 }
 
 func speedTable(measures []measure, all [][2][]sample) string {
@@ -53,11 +41,12 @@ func speedTable(measures []measure, all [][2][]sample) string {
 	for i, m := range measures {
 		there, used := columnsOf(all[i][0])
 		here, uses := columnsOf(all[i][1])
-		theirs, ours := median(there), median(here)
+		theirs, ours := stats.Median(there), stats.Median(here)
 		goal, reached := m.judge(theirs, ours)
 		fmt.Fprintf(&text, "| %s | %s | %s | %s | %s | %s | %s | %s | %.2f | %s | %s |\n",
-			m.name, m.unit, digits(theirs), spread(there), digits(median(used)), digits(ours),
-			spread(here), digits(median(uses)), ours/theirs, goal, reached)
+			m.name, m.unit, stats.Figure(theirs), spread(there), stats.Figure(stats.Median(used)),
+			stats.Figure(ours), spread(here), stats.Figure(stats.Median(uses)), ours/theirs, goal,
+			reached)
 	}
 	return text.String()
 }
@@ -75,44 +64,15 @@ func (m *measure) judge(theirs, ours float64) (goal, reached string) {
 	default:
 		goal, yes = fmt.Sprintf("at least %.0f/s", m.limit), ours >= m.limit
 	}
-	if yes {
-		return goal, "yes"
-	}
-	return goal, "**no**"
+	return goal, stats.Reached(yes)
 }
-
-// load is what it was before anything ran.
-var load = func() string {
-	text, _ := os.ReadFile("/proc/loadavg")
-	return strings.Join(strings.Fields(string(text))[:3], ", ")
-}()
-
-func median(runs []float64) float64 { return slices.Sorted(slices.Values(runs))[len(runs)/2] }
 
 // spread returns a share in words; there is none of a number that is too small to be measured.
 func spread(runs []float64) string {
-	if median(runs) <= 0 {
-		return "–"
+	if stats.Median(runs) <= 0 {
+		return stats.Missing
 	}
-	return fmt.Sprintf("%.0f %%", 100*(slices.Max(runs)-slices.Min(runs))/median(runs))
-}
-
-// digits prints three significant ones.
-func digits(x float64) string {
-	text := strconv.FormatFloat(x, 'g', 3, 64)
-	exact, _ := strconv.ParseFloat(text, 64)
-	return strconv.FormatFloat(exact, 'f', -1, 64)
-}
-
-// textOf returns the value behind "name:" in a file of such lines.
-func textOf(file, name string) string {
-	text, _ := os.ReadFile(file)
-	for line := range strings.Lines(string(text)) {
-		if key, value, _ := strings.Cut(line, ":"); strings.TrimSpace(key) == name {
-			return strings.TrimSpace(value)
-		}
-	}
-	return "unknown"
+	return fmt.Sprintf("%.0f %%", 100*stats.Spread(runs))
 }
 
 func columnsOf(samples []sample) (values, processor []float64) {
@@ -164,7 +124,7 @@ const ticksPerSecond = 100
 func (s *speedServer) memory() (bytes float64, err error) {
 	all, err := s.processes()
 	for id := range all {
-		value := textOf("/proc/"+id+"/smaps_rollup", "Pss")
+		value := stats.Field("/proc/"+id+"/smaps_rollup", "Pss")
 		kilobytes, err := strconv.Atoi(strings.TrimSuffix(value, " kB"))
 		if err != nil {
 			return 0, fmt.Errorf("process %s: %w", id, err)

@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -25,15 +24,12 @@ const (
 	paymentAccounts    = 100_000         // so many that PostgreSQL seldom waits for a row lock
 	paymentTime        = 3 * time.Second // of one run
 
-	// paymentsHeading begins a section of the page that can be measured by itself.
-	paymentsHeading = "\n## Concurrent payments\n"
-	paymentsText    = `
+	paymentsText = `## Concurrent payments
+
 %d connections each make one durable payment at a time between %d accounts, with prepared
 statements. Juno runs one INSERT, which the gateway signs. PostgreSQL runs two UPDATEs of
 balances with a CHECK constraint and the same INSERT: between BEGIN and COMMIT, and as a single
-statement. "make bench-writes" measures this section.
-
-%s
+statement.
 
 `
 
@@ -48,10 +44,10 @@ statement. "make bench-writes" measures this section.
 // payment moves 0.25 between two accounts.
 type payment func(ctx context.Context, conn *pgx.Conn, from, to string) error
 
-// TestSpeedPayments measures Juno and PostgreSQL in turns, and replaces its section of the page.
+// TestSpeedPayments measures Juno and PostgreSQL in turns, and writes its section of the page.
 func TestSpeedPayments(t *testing.T) {
 	if *speedFlag == "" {
-		t.Skip("only with -speed: make bench-writes")
+		t.Skip("only with -speed: make bench PARTS=postgres")
 	}
 	program, dir := testenv.Juno(t), filepath.Join(t.TempDir(), "books")
 	fillSpeed(t, dir, paymentAccounts, 0)
@@ -78,25 +74,16 @@ func TestSpeedPayments(t *testing.T) {
 			}
 		}
 	}
-	replaceSection(t, paymentsHeading,
-		fmt.Sprintf(paymentsText, paymentConnections, paymentAccounts, machine())+
+	writeSection(t,
+		fmt.Sprintf(paymentsText, paymentConnections, paymentAccounts)+
 			speedTable([]measure{
 				{name: "against a plain transaction", unit: "payments/s", least: 2},
 				{name: "against a single statement", unit: "payments/s", least: 2},
 			}, [][2][]sample{{samples[0], samples[2]}, {samples[1], samples[2]}}))
 }
 
-// replaceSection writes a section of the page, or adds it at the end.
-func replaceSection(t *testing.T, heading, text string) {
-	page, err := os.ReadFile(*speedFlag)
-	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		t.Fatal(err)
-	}
-	before, rest, _ := strings.Cut(string(page), heading)
-	if _, after, found := strings.Cut(rest, "\n## "); found {
-		text += "\n## " + after
-	}
-	if err := os.WriteFile(*speedFlag, []byte(before+heading+text), 0o644); err != nil {
+func writeSection(t *testing.T, text string) {
+	if err := os.WriteFile(*speedFlag, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
 }

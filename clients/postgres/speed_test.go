@@ -93,7 +93,7 @@ var measures = []measure{
 // TestSpeed measures Juno and PostgreSQL in turns, on one machine, and writes a page.
 func TestSpeed(t *testing.T) {
 	if *speedFlag == "" {
-		t.Skip("only with -speed: make bench-postgres")
+		t.Skip("only with -speed: make bench PARTS=postgres")
 	}
 	program, dir := testenv.Juno(t), filepath.Join(t.TempDir(), "books")
 	half := fillSpeed(t, dir, speedAccounts, *rowsFlag)
@@ -107,7 +107,7 @@ func TestSpeed(t *testing.T) {
 			ALTER log_index SET DEFAULT nextval('names'), ALTER op SET DEFAULT 0,
 			ALTER kind SET DEFAULT 'transfer', ALTER actor SET DEFAULT 'operator',
 			ALTER committed_at SET DEFAULT now(), ALTER date SET DEFAULT current_date,
-			ALTER entry SET DEFAULT 0;
+			ALTER entry SET DEFAULT 0, ALTER payment_id SET DEFAULT 'p' || currval('names');
 		GRANT ALL ON ALL TABLES IN SCHEMA public TO auditor`)
 	must(t, conn, "VACUUM ANALYZE")
 	both := [2]*speedServer{

@@ -17,13 +17,11 @@ import (
 )
 
 const (
-	transactionsHeading = "\n## Transactions\n"
-	transactionsText    = `
+	transactionsText = `## Transactions
+
 One connection pays between %d accounts, with random references and a prepared INSERT. In
 PostgreSQL the reference is unique, both accounts are indexed, and a row trigger updates two
-balances with a CHECK constraint. "make bench-writes" measures this section.
-
-%s
+balances with a CHECK constraint.
 
 `
 	transactionInsert = "INSERT INTO transfers (source, target, amount, currency, reference) " +
@@ -58,7 +56,7 @@ var transactionMeasures = []measure{
 // TestSpeedTransactions measures Juno and PostgreSQL in turns, and writes its section of the page.
 func TestSpeedTransactions(t *testing.T) {
 	if *speedFlag == "" {
-		t.Skip("only with -speed: make bench-writes")
+		t.Skip("only with -speed: make bench PARTS=postgres")
 	}
 	program, dir := testenv.Juno(t), filepath.Join(t.TempDir(), "books")
 	fillSpeed(t, dir, paymentAccounts, 0)
@@ -84,8 +82,8 @@ func TestSpeedTransactions(t *testing.T) {
 			}
 		}
 	}
-	replaceSection(t, transactionsHeading,
-		fmt.Sprintf(transactionsText, paymentAccounts, machine())+
+	writeSection(t,
+		fmt.Sprintf(transactionsText, paymentAccounts)+
 			speedTable(transactionMeasures, all))
 }
 

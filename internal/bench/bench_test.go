@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"juno/internal/cli"
 	"juno/internal/testenv"
@@ -119,22 +118,6 @@ func TestPairsAreThoseOfThePeers(t *testing.T) {
 		from, to := draw.next(loadAccounts)
 		if got := [2]uint64{from, to}; got != want {
 			t.Errorf("pair %d: got %v, want %v", i, got, want)
-		}
-	}
-}
-
-func TestMedianAndPercentile(t *testing.T) {
-	r := result{Samples: []float64{4, 1, 3, 2}}
-	if got, want := r.median(), 2.5; got != want {
-		t.Errorf("median: got %v, want %v", got, want)
-	}
-	if got, want := r.spread(), 1.2; got != want {
-		t.Errorf("spread: got %v, want %v", got, want)
-	}
-	latencies := []time.Duration{3 * time.Microsecond, time.Microsecond, 2 * time.Microsecond}
-	for share, want := range map[float64]float64{0: 1, 0.5: 2, 0.99: 3, 1: 3} {
-		if got := percentile(latencies, share); got != want {
-			t.Errorf("percentile %v: got %v, want %v", share, got, want)
 		}
 	}
 }

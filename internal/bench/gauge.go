@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"sync"
 	"time"
+
+	"juno/internal/stats"
 )
 
 // gauge is one measure that is taken sample by sample.
@@ -55,14 +57,14 @@ func (b *bench) rounds(gauges ...*gauge) error {
 		if len(g.Samples) == 0 {
 			continue
 		}
-		g.P50, g.P99 = percentile(g.latencies, 0.50), percentile(g.latencies, 0.99)
+		g.P50, g.P99 = stats.Percentile(g.latencies, 0.50), stats.Percentile(g.latencies, 0.99)
 		if g.units > 0 && !g.noCPU {
 			g.CPU = float64(g.cpu.Nanoseconds()) / 1e3 / g.units
 		}
 		if g.units > 0 && g.used != nil {
 			g.Uses = g.used.of(g.units)
 		}
-		b.say("%-24s %10s %-14s p50 %s, cpu %s", g.Name, figures(g.median()), g.Unit, micros(g.P50),
+		b.say("%-24s %10s %-14s p50 %s, cpu %s", g.Name, figures(g.Median()), g.Unit, micros(g.P50),
 			micros(g.CPU))
 		b.results = append(b.results, g.result)
 	}

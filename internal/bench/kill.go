@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/stats"
 )
 
 const (
@@ -54,7 +55,7 @@ func (b *bench) failover() error {
 			r.Samples = append(r.Samples, t.Seconds())
 		}
 		kills := len(took)
-		r.P50, r.P99 = percentile(took, 0.50), percentile(took, 0.99)
+		r.P50, r.P99 = stats.Percentile(took, 0.50), stats.Percentile(took, 0.99)
 		b.say("%-24s p50 %s of %d kills", r.Name, micros(r.P50), kills)
 		b.results = append(b.results, r)
 	}

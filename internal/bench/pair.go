@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"juno/internal/cli"
+	"juno/internal/stats"
 )
 
 const (
@@ -93,7 +94,7 @@ func (p *pairing) compare(word string, pairs int, asJSON bool) error {
 		p.all[i].judge()
 	}
 	p.say("processors busy before the runs: median %.0f %%, at most %.0f %%",
-		100*(&result{Samples: p.busy}).median(), 100*slices.Max(p.busy))
+		100*stats.Median(p.busy), 100*slices.Max(p.busy))
 	if asJSON {
 		return json.NewEncoder(p.Out).Encode(p.all)
 	}
@@ -160,11 +161,11 @@ func (p *pairing) add(this, with []result) {
 			continue
 		}
 		b := &with[same]
-		p.note(a, a.Unit, a.median(), b.median())
+		p.note(a, a.Unit, a.Median(), b.Median())
 		p.note(a, "p50", a.P50, b.P50)
 		p.note(a, "p99", a.P99, b.P99)
 		p.note(a, "cpu", a.CPU, b.CPU)
-		for _, name := range a.Uses.names() {
+		for _, name := range usage(a.Uses).names() {
 			p.note(a, name, a.Uses[name], b.Uses[name])
 		}
 	}
@@ -197,7 +198,7 @@ func (c *comparison) judge() {
 	}
 	slices.Sort(ratios)
 	cut := outside(len(ratios))
-	c.Ratio = (&result{Samples: ratios}).median()
+	c.Ratio = stats.Median(ratios)
 	c.Low, c.High = ratios[cut], ratios[len(ratios)-1-cut]
 }
 
@@ -244,7 +245,7 @@ func writeComparisons(w io.Writer, all []comparison) error {
 func (c *comparison) print(r *result) string {
 	switch c.Figure {
 	case "p50", "p99", "cpu", nodesCPU, clientCPU:
-		return micros(r.median())
+		return micros(r.Median())
 	}
-	return figures(r.median())
+	return figures(r.Median())
 }

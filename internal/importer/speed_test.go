@@ -12,7 +12,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"syscall"
@@ -30,10 +29,7 @@ var (
 	rounds  = flag.Int("rounds", 3, "paired runs")
 )
 
-const speedHead = `# Import speed
-
-Written by ` + "`make bench-import`" + ` on %s: %d CPUs, %s/%s, %s, %s, load %s at the start.
-
+const speedHead = `The peer is %s.
 The file is a seeded bank statement in CSV with a date, a description, an amount and a running
 balance. juno imports it into a new single-node ledger, which syncs it to disk, and then queries the
 balances. hledger reads the same file and prints the balances. Both must give the same balance.
@@ -129,11 +125,8 @@ func TestSpeed(t *testing.T) {
 	if *speed == "" {
 		t.Skip("-speed FILE")
 	}
-	load, _ := os.ReadFile("/proc/loadavg")
-	page := fmt.Sprintf(speedHead, time.Now().UTC().Format(time.DateOnly), runtime.NumCPU(),
-		runtime.GOOS, runtime.GOARCH, runtime.Version(),
-		strings.Split(new(cost).measure(t, "hledger", "--version"), ",")[0],
-		strings.Split(string(load), " ")[0], *rounds)
+	version := strings.Split(new(cost).measure(t, "hledger", "--version"), ",")[0]
+	page := fmt.Sprintf(speedHead, version, *rounds)
 	path := filepath.Join(t.TempDir(), "statement.csv")
 	balance := writeStatement(t, path, *paired)
 	ours, theirs := make([]cost, *rounds), make([]cost, *rounds)

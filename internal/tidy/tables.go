@@ -220,11 +220,12 @@ var arrows = map[string]string{
 		"internal/backend internal/launch internal/ports internal/serve internal/transaction " +
 		"vfs shell",
 	"internal/bench": ". client datadir db/state embedded internal/cli " +
-		"internal/launch internal/ports server verify/files vfs",
+		"internal/launch internal/ports internal/stats server verify/files vfs",
+	"internal/stats":       "",
 	"cmd/juno":             everything,
 	"internal/chaos":       everything,
-	"internal/bench/audit": "",
 	"internal/chaos/liar":  ". cluster cluster/consensus server vfs",
+	"internal/bench/audit": "",
 	// The SQL front end.
 	"internal/sql/restate": ". internal/sql/arrays internal/sql/parse internal/query " +
 		"internal/sql/times internal/sql/types",
@@ -308,7 +309,7 @@ var testArrows = map[string]string{
 	"embedded":      "internal/worstcase internal/sysfault archive internal/awstest",
 	"internal/tier": "datadir",
 	"db/sql":        "internal/sql/oracle internal/worstcase",
-	"dataset":       "datadir embedded internal/mutate/rules wal",
+	"dataset":       "datadir embedded internal/mutate/rules internal/stats wal",
 	"archive":       "datadir embedded internal/mutate/rules verify verify/files",
 	"witness":       "internal/mutate/rules",
 	"objects":       "internal/awstest",

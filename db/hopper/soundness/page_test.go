@@ -1,16 +1,7 @@
 package soundness
 
-import (
-	"os"
-	"strings"
-)
-
-// pricesPage is the head of the page that TestPrices writes.
-const pricesPage = `# Contract benchmarks
-
-Written by "make prices"; do not edit. Times are CPU time, including garbage collection.
-
-%s %s/%s, %s. Load average during the run: %s.
+// pricesPage is the head of the section that TestPrices writes.
+const pricesPage = `Times are CPU time, including garbage collection.
 
 ## Commands
 
@@ -31,20 +22,3 @@ The test fails if an operation takes more than ten times the median.
 | ns per gas | operation | size |
 |---|---|---|
 `
-
-// processor returns the name of the machine's processor.
-func processor() string {
-	info, _ := os.ReadFile("/proc/cpuinfo")
-	_, rest, found := strings.Cut(string(info), "model name")
-	if !found {
-		return "an unknown processor"
-	}
-	name, _, _ := strings.Cut(rest, "\n")
-	return strings.Trim(name, " \t:")
-}
-
-// load returns how many programs wanted to run: in the last minute, five, and fifteen.
-func load() string {
-	b, _ := os.ReadFile("/proc/loadavg")
-	return strings.Join(strings.Fields(string(b))[:3], ", ")
-}

@@ -7,7 +7,6 @@ import (
 	"math/big"
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -240,8 +239,7 @@ func TestPrices(t *testing.T) {
 			all[0].size, all[0].what, all[0].cost, worstPrice, median)
 	}
 	var text strings.Builder
-	fmt.Fprintf(&text, pricesPage, runtime.Version(), runtime.GOOS, runtime.GOARCH, processor(),
-		load(), speeds, len(all), median, all[0].cost/median)
+	fmt.Fprintf(&text, pricesPage, speeds, len(all), median, all[0].cost/median)
 	for _, r := range all {
 		what := r.what
 		if len(what) > 70 {

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -20,6 +19,7 @@ import (
 	"juno/datadir"
 	"juno/engines/cometbft"
 	"juno/internal/cli"
+	"juno/internal/stats"
 	"juno/server"
 )
 
@@ -56,11 +56,7 @@ type measured struct{ perSecond, p50, p99 []float64 }
 // Every node is a process of its own, and clients come by the network.
 func TestSpeed(t *testing.T) {
 	if *speedPage == "" {
-		t.Skip("only with -speed: make bench-engines")
-	}
-	busy := "not known"
-	if b, err := os.ReadFile("/proc/loadavg"); err == nil {
-		busy, _, _ = strings.Cut(string(b), " ")
+		t.Skip("only with -speed: make bench PARTS=engines")
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), *most)
 	defer cancel()
@@ -72,8 +68,7 @@ func TestSpeed(t *testing.T) {
 		}
 		page.WriteString(compareSpeed(ctx, t, n))
 	}
-	text := fmt.Sprintf(speedText, time.Now().UTC().Format(time.DateOnly), runtime.GOOS,
-		runtime.GOARCH, runtime.NumCPU(), busy, *samples, *large, *length, *most, page.String())
+	text := fmt.Sprintf(speedText, *samples, *large, *length, *most, page.String())
 	if err := os.WriteFile(*speedPage, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -106,23 +101,18 @@ func compareSpeed(ctx context.Context, t *testing.T, n int) string {
 		for _, engine := range engines {
 			m := results[engine][clients]
 			fmt.Fprintf(&rows, "| %d | %d | %s | %s | %s | %s |\n", n, clients, engine,
-				spread(m.perSecond, "%.1f"), spread(m.p50, "%.1f"), spread(m.p99, "%.1f"))
+				stats.Interval(m.perSecond), stats.Interval(m.p50), stats.Interval(m.p99))
 		}
 	}
 	return rows.String()
 }
 
-const speedText = `# Consensus engine benchmarks
-
-Written by ` + "`make bench-engines`" + ` on %s; do not edit. See [ENGINES](ENGINES.md).
-
-One machine (%s/%s, %d cores, load average %s at the start) runs the clients and all voters.
+const speedText = `One machine runs the clients and all voters of both [engines](ENGINES.md).
 Each voter is a process with its own log, on the same disk. The state machine, signatures, log and
 client protocol are the same; only the engine differs. Other load on the machine affects the
 figures, so compare only those of one run. Each client has one account and pays into a shared one.
-It sends an individually signed payment, waits
-until f+1 voters have signed its result, and sends the next. The engines alternate, %d times,
-	or twice
+It sends an individually signed payment, waits until f+1 voters have signed its result, and sends
+the next. The engines alternate, %d times, or twice
 with %d voters and more, %s for each number of clients. Each figure is the median, with the minimum
 and maximum; – means that no payment committed, or that the %s allowed for all runs had elapsed.
 
@@ -132,17 +122,6 @@ and maximum; – means that no payment committed, or that the %s allowed for all
 The voters share the cores, so larger clusters are slower on both engines. Voters on separate
 machines, with a network between them, were not measured.
 `
-
-// spread prints the median with the lowest and the highest.
-func spread(all []float64, format string) string {
-	if len(all) == 0 {
-		return "–"
-	}
-	slices.Sort(all)
-	median := (all[(len(all)-1)/2] + all[len(all)/2]) / 2
-	f := func(v float64) string { return fmt.Sprintf(format, v) }
-	return fmt.Sprintf("%s (%s–%s)", f(median), f(all[0]), f(all[len(all)-1]))
-}
 
 // measure starts a new ledger and puts it under every load.
 func measure(

@@ -1,0 +1,100 @@
+package stats
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"time"
+)
+
+// Median returns the middle sample, or the mean of the two in the middle; 0 without samples.
+func Median[T ~float64 | ~int64](samples []T) T {
+	n := len(samples)
+	if n == 0 {
+		return 0
+	}
+	sorted := slices.Sorted(slices.Values(samples))
+	return (sorted[(n-1)/2] + sorted[n/2]) / 2
+}
+
+// Mean is NaN without samples.
+func Mean(samples []float64) float64 {
+	sum := 0.0
+	for _, sample := range samples {
+		sum += sample
+	}
+	return sum / float64(len(samples))
+}
+
+// GeometricMean is NaN without samples.
+func GeometricMean(samples []float64) float64 {
+	logs := make([]float64, len(samples))
+	for i, sample := range samples {
+		logs[i] = math.Log(sample)
+	}
+	return math.Exp(Mean(logs))
+}
+
+// Spread returns the range of the samples as a share of their median; 0 if that is.
+func Spread(samples []float64) float64 {
+	median := Median(samples)
+	if median == 0 {
+		return 0
+	}
+	return (slices.Max(samples) - slices.Min(samples)) / median
+}
+
+// Percentile returns the smallest latency that at least that share of all does not exceed, in µs; 0
+// without latencies. It sorts its argument.
+func Percentile(latencies []time.Duration, share float64) float64 {
+	if len(latencies) == 0 {
+		return 0
+	}
+	slices.Sort(latencies)
+	at := min(int(share*float64(len(latencies))), len(latencies)-1)
+	return float64(latencies[at].Nanoseconds()) / 1e3
+}
+
+// Missing stands for a figure that was not measured.
+const Missing = "–"
+
+// Interval prints the median, and in parentheses the least and the greatest of several samples.
+func Interval(samples []float64) string {
+	switch len(samples) {
+	case 0:
+		return Missing
+	case 1:
+		return Figure(samples[0])
+	}
+	return fmt.Sprintf("%s (%s–%s)", Figure(Median(samples)), Figure(slices.Min(samples)),
+		Figure(slices.Max(samples)))
+}
+
+// Figure prints three significant digits, with commas between thousands.
+func Figure(x float64) string {
+	if x == 0 || math.IsNaN(x) || math.IsInf(x, 0) {
+		return fmt.Sprint(x)
+	}
+	digits := 2 - int(math.Floor(math.Log10(math.Abs(x))))
+	if digits > 0 {
+		return fmt.Sprintf("%.*f", digits, x)
+	}
+	scale := math.Pow(10, float64(-digits))
+	text := fmt.Sprintf("%.0f", math.Round(x/scale)*scale)
+	for i := len(text) - 3; i > 0 && text[i-1] != '-'; i -= 3 {
+		text = text[:i] + "," + text[i:]
+	}
+	return text
+}
+
+// Missed is the cell of a table of goals for one that is not reached. The page lists all rows that
+// have it.
+const Missed = "**no**"
+
+// Reached returns the cell that says whether a goal is reached.
+func Reached(yes bool) string {
+	if yes {
+		return "yes"
+	}
+	return Missed
+}
