@@ -52,12 +52,12 @@ new Uint32Array(8),Math.sqrt,-1516613119);var nr=Uint32Array.from([1779033703,40
 1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var mo=er(new Int32Array(64),Math.cbrt,-366505483),Yt=new Int32Array(new ArrayBuffer(64)),rr=!1;function bo(t,e,n){
 t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a(bo,"setBig32");var Ni=new Int32Array(8);function vo(t,e){
 let n=t[0],r=t[1],o=t[2],s=t[3],i=t[4],c=t[5],u=t[6],f=t[7],d=0,p=0;for(let l=0;l<64;l+=2){let g=l&15,
-w=e[g];if(l>=16){let R=e[g+1&15],m=e[g+14&15];w=(w+((R>>>7|R<<25)^(R>>>18|R<<14)^R>>>3)|0)+(e[g+9&15]+
-((m>>>17|m<<15)^(m>>>19|m<<13)^m>>>10)|0)|0,e[g]=w}d=((f+mo[l]|0)+w|0)+(u^i&(c^u))|0,d=d+((i>>>6|i<<
+x=e[g];if(l>=16){let R=e[g+1&15],m=e[g+14&15];x=(x+((R>>>7|R<<25)^(R>>>18|R<<14)^R>>>3)|0)+(e[g+9&15]+
+((m>>>17|m<<15)^(m>>>19|m<<13)^m>>>10)|0)|0,e[g]=x}d=((f+mo[l]|0)+x|0)+(u^i&(c^u))|0,d=d+((i>>>6|i<<
 26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,p=((n>>>2|n<<30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,
-f=u,u=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+p|0;let y=l+1&15,x=e[y];if(l>=16){let R=e[y+1&15],m=e[y+14&15];x=
-(x+((R>>>7|R<<25)^(R>>>18|R<<14)^R>>>3)|0)+(e[y+9&15]+((m>>>17|m<<15)^(m>>>19|m<<13)^m>>>10)|0)|0,e[y]=
-x}d=((f+mo[l+1]|0)+x|0)+(u^i&(c^u))|0,d=d+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,p=((n>>>2|n<<
+f=u,u=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+p|0;let y=l+1&15,w=e[y];if(l>=16){let R=e[y+1&15],m=e[y+14&15];w=
+(w+((R>>>7|R<<25)^(R>>>18|R<<14)^R>>>3)|0)+(e[y+9&15]+((m>>>17|m<<15)^(m>>>19|m<<13)^m>>>10)|0)|0,e[y]=
+w}d=((f+mo[l+1]|0)+w|0)+(u^i&(c^u))|0,d=d+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,p=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,f=u,u=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+p|0}t[0]=n+t[0]|
 0,t[1]=r+t[1]|0,t[2]=o+t[2]|0,t[3]=s+t[3]|0,t[4]=i+t[4]|0,t[5]=c+t[5]|0,t[6]=u+t[6]|0,t[7]=f+t[7]|0}
 a(vo,"sha256Compress");function Pi(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
@@ -76,18 +76,18 @@ super(32,tr)}};var wo=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=e(s)<<e(192),f=e(Math.ceil(Math.cbrt(s)*2**40))<<e(24),d;
 do d=f,f=(n*d+u/(d*d))/r;while(f<d);t[i++]=Number(d/o),t[i++]=Number(d%o)}return t})(),Xt=new Uint32Array(
 16),Qt=new Uint32Array(16),Ui=new Int32Array(16),or=!1;function Eo(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
-0,i=t[3]|0,c=t[4]|0,u=t[5]|0,f=t[6]|0,d=t[7]|0,p=t[8]|0,l=t[9]|0,g=t[10]|0,w=t[11]|0,y=t[12]|0,x=t[13]|
+0,i=t[3]|0,c=t[4]|0,u=t[5]|0,f=t[6]|0,d=t[7]|0,p=t[8]|0,l=t[9]|0,g=t[10]|0,x=t[11]|0,y=t[12]|0,w=t[13]|
 0,R=t[14]|0,m=t[15]|0;for(let E=0;E<80;E++){let O=E&15;if(E>=16){let A=e[O+1&15],k=n[O+1&15],H=e[O+14&
 15],j=n[O+14&15],J=A>>>1^k<<31^A>>>8^k<<24^A>>>7,oe=A<<31^k>>>1^A<<24^k>>>8^A<<25^k>>>7,ae=H>>>19^j<<
 13^H<<3^j>>>29^H>>>6,he=H<<13^j>>>19^H>>>29^j<<3^H<<26^j>>>6,de=n[O+9&15]+n[O]+(oe>>>0)+(he>>>0);e[O]=
 e[O+9&15]+e[O]+J+ae+(de/2**32|0),n[O]=de}let b=p>>>14^l<<18^p>>>18^l<<14^p<<23^l>>>9,S=p<<18^l>>>14^
-p<<14^l>>>18^p>>>9^l<<23,U=(m>>>0)+wo[2*E+1]+n[O]+((x^l&(w^x))>>>0)+(S>>>0),q=R+wo[2*E]+e[O]+(y^p&(g^
+p<<14^l>>>18^p>>>9^l<<23,U=(m>>>0)+wo[2*E+1]+n[O]+((w^l&(x^w))>>>0)+(S>>>0),q=R+wo[2*E]+e[O]+(y^p&(g^
 y))+b,I=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,N=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,F=r&s^c&(r^s),L=o&
-i^u&(o^i);R=y,m=x,y=g,x=w,g=p,w=l;let $=(d>>>0)+U;p=f+q+($/2**32|0)|0,l=$|0,f=c,d=u,c=s,u=i,s=r,i=o;
+i^u&(o^i);R=y,m=w,y=g,w=x,g=p,x=l;let $=(d>>>0)+U;p=f+q+($/2**32|0)|0,l=$|0,f=c,d=u,c=s,u=i,s=r,i=o;
 let T=U+(N>>>0)+(L>>>0);r=q+I+F+(T/2**32|0)|0,o=T|0}let v=(t[1]>>>0)+(o>>>0);t[0]+=r+(v/2**32|0),t[1]=
 v,v=(t[3]>>>0)+(i>>>0),t[2]+=s+(v/2**32|0),t[3]=v,v=(t[5]>>>0)+(u>>>0),t[4]+=c+(v/2**32|0),t[5]=v,v=
 (t[7]>>>0)+(d>>>0),t[6]+=f+(v/2**32|0),t[7]=v,v=(t[9]>>>0)+(l>>>0),t[8]+=p+(v/2**32|0),t[9]=v,v=(t[11]>>>
-0)+(w>>>0),t[10]+=g+(v/2**32|0),t[11]=v,v=(t[13]>>>0)+(x>>>0),t[12]+=y+(v/2**32|0),t[13]=v,v=(t[15]>>>
+0)+(x>>>0),t[10]+=g+(v/2**32|0),t[11]=v,v=(t[13]>>>0)+(w>>>0),t[12]+=y+(v/2**32|0),t[13]=v,v=(t[15]>>>
 0)+(m>>>0),t[14]+=R+(v/2**32|0),t[15]=v}a(Eo,"sha512Compress");function xo(t,e,n){if(n+4<=e)return t[n]<<
 24|t[n+1]<<16|t[n+2]<<8|t[n+3];let r=0;for(let o=0;o<4&&n+o<=e;o++)r|=(n+o<e?t[n+o]:128)<<24-8*o;return r}
 a(xo,"sha512PaddedWord");function ji(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256;for(let f=0;f<c;f+=
@@ -137,21 +137,21 @@ if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,G),!n)throw r;ret
 for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),Yi=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
 2]<<16|t[e+3]<<24)>>>0},"b4"),Xi=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
 var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&G(0);var u=6-o,f=i==3?4:i,d=Ao(t,u,f);u+=f;var p=c?1<<
-c:o,l=Ao(t,u,p)+(c==1&&256),g=l;if(!o){var w=1<<10+(t[5]>>3);g=w+(w>>3)*(t[5]&7)}g>2145386496&&G(1);
+c:o,l=Ao(t,u,p)+(c==1&&256),g=l;if(!o){var x=1<<10+(t[5]>>3);g=x+(x>>3)*(t[5]&7)}g>2145386496&&G(1);
 var y=new W((e==1?l||g:e?0:g)+12);return y[0]=1,y[4]=4,y[8]=8,{b:u+p,y:0,l:0,d,w:e&&e!=1?e:y.subarray(
 12),e:g,o:new tn(y.buffer,0,3),u:l,c:s,m:Math.min(131072,g)}}else if((n>>4|t[3]<<20)==25481893)return Yi(
 t,4)+8;G(0)},"rzfh"),Je=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),bt=a(function(t,e,n){
 var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&G(3);for(var s=1<<o,i=s,c=-1,u=-1,f=-1,d=s,p=new Gi(512+(s<<2)),l=new Vi(
-p,0,256),g=new en(p,0,256),w=new en(p,512,s),y=512+(s<<1),x=new W(p,y,s),R=new W(p,y+s);c<255&&i>0;){
+p,0,256),g=new en(p,0,256),x=new en(p,512,s),y=512+(s<<1),w=new W(p,y,s),R=new W(p,y+s);c<255&&i>0;){
 var m=Je(i+1),v=r>>3,E=(1<<m+1)-1,O=(t[v]|t[v+1]<<8|t[v+2]<<16)>>(r&7)&E,b=(1<<m)-1,S=E-i-1,U=O&b;if(U<
-S?(r+=m,O=U):(r+=m+1,O>b&&(O-=S)),l[++c]=--O,O==-1?(i+=O,x[--d]=c):i-=O,!O)do{var q=r>>3;u=(t[q]|t[q+
+S?(r+=m,O=U):(r+=m+1,O>b&&(O-=S)),l[++c]=--O,O==-1?(i+=O,w[--d]=c):i-=O,!O)do{var q=r>>3;u=(t[q]|t[q+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&G(0);for(var I=0,N=(s>>1)+(s>>3)+3,F=s-1,L=0;L<=c;++L){
-var $=l[L];if($<1){g[L]=-$;continue}for(f=0;f<$;++f){x[I]=L;do I=I+N&F;while(I>=d)}}for(I&&G(0),f=0;f<
-s;++f){var T=g[x[f]]++,A=R[f]=o-Je(T);w[f]=(T<<A)-s}return[r+7>>3,{b:o,s:x,n:R,t:w}]},"rfse"),Qi=a(function(t,e){
+var $=l[L];if($<1){g[L]=-$;continue}for(f=0;f<$;++f){w[I]=L;do I=I+N&F;while(I>=d)}}for(I&&G(0),f=0;f<
+s;++f){var T=g[w[f]]++,A=R[f]=o-Je(T);x[f]=(T<<A)-s}return[r+7>>3,{b:o,s:w,n:R,t:x}]},"rfse"),Qi=a(function(t,e){
 var n=0,r=-1,o=new W(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new en(o.buffer,268);if(s<
-128){var f=bt(t,e+1,6),d=f[0],p=f[1];e+=s;var l=d<<3,g=t[e];g||G(0);for(var w=0,y=0,x=p.b,R=x,m=(++e<<
-3)-8+Je(g);m-=x,!(m<l);){var v=m>>3;if(w+=(t[v]|t[v+1]<<8)>>(m&7)&(1<<x)-1,i[++r]=p.s[w],m-=R,m<l)break;
-v=m>>3,y+=(t[v]|t[v+1]<<8)>>(m&7)&(1<<R)-1,i[++r]=p.s[y],x=p.n[w],w=p.t[w],R=p.n[y],y=p.t[y]}++r>255&&
+128){var f=bt(t,e+1,6),d=f[0],p=f[1];e+=s;var l=d<<3,g=t[e];g||G(0);for(var x=0,y=0,w=p.b,R=w,m=(++e<<
+3)-8+Je(g);m-=w,!(m<l);){var v=m>>3;if(x+=(t[v]|t[v+1]<<8)>>(m&7)&(1<<w)-1,i[++r]=p.s[x],m-=R,m<l)break;
+v=m>>3,y+=(t[v]|t[v+1]<<8)>>(m&7)&(1<<R)-1,i[++r]=p.s[y],w=p.n[x],x=p.t[x],R=p.n[y],y=p.t[y]}++r>255&&
 G(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var O=0;for(n=0;n<r;++n){var b=i[n];
 b>11&&G(0),O+=b&&1<<b-1}var S=Je(O)+1,U=1<<S,q=U-O;for(q&q-1&&G(0),i[r++]=Je(q)+1,n=0;n<r;++n){var b=i[n];
 ++c[i[n]=b&&S+1-b]}var I=new W(U<<1),N=I.subarray(0,U),F=I.subarray(U);for(u[S]=0,n=S;n>0;--n){var L=u[n];
@@ -170,11 +170,11 @@ s,i),n),wt(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),wt(t.subarray(r),e.s
 sa=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
 if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(xt(n,t[o],e.y,e.y+=c),n):xt(new W(c),t[o]));if(!(u>t.length)){
 if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):hr(t,o,u);if(i==2){var f=t[o],d=f&3,p=f>>
-2&3,l=f>>4,g=0,w=0;d<2?p&1?l|=t[++o]<<4|(p&2&&t[++o]<<12):l=f>>3:(w=p,p<2?(l|=(t[++o]&63)<<4,g=t[o]>>
+2&3,l=f>>4,g=0,x=0;d<2?p&1?l|=t[++o]<<4|(p&2&&t[++o]<<12):l=f>>3:(x=p,p<2?(l|=(t[++o]&63)<<4,g=t[o]>>
 6|t[++o]<<2):p==2?(l|=t[++o]<<4|(t[++o]&3)<<12,g=t[o]>>2|t[++o]<<6):(l|=t[++o]<<4|(t[++o]&63)<<12,g=
-t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var y=n?n.subarray(e.y,e.y+e.m):new W(e.m),x=y.length-l;if(d==0)y.
-set(t.subarray(o,o+=l),x);else if(d==1)xt(y,t[o++],x);else{var R=e.h;if(d==2){var m=Qi(t,o);g+=o-(o=
-m[0]),e.h=R=m[1]}else R||G(0);(w?oa:wt)(t.subarray(o,o+=g),y.subarray(x),R)}var v=t[o++];if(v){v==255?
+t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var y=n?n.subarray(e.y,e.y+e.m):new W(e.m),w=y.length-l;if(d==0)y.
+set(t.subarray(o,o+=l),w);else if(d==1)xt(y,t[o++],w);else{var R=e.h;if(d==2){var m=Qi(t,o);g+=o-(o=
+m[0]),e.h=R=m[1]}else R||G(0);(x?oa:wt)(t.subarray(o,o+=g),y.subarray(w),R)}var v=t[o++];if(v){v==255?
 v=(t[o++]|t[o++]<<8)+32512:v>127&&(v=v-128<<8|t[o++]);var E=t[o++];E&3&&G(0);for(var O=[ea,ta,Ji],b=2;b>
 -1;--b){var S=E>>(b<<1)+2&3;if(S==1){var U=new W([0,0,t[o++]]);O[b]={s:U.subarray(2,3),n:U.subarray(
 0,1),t:new en(U.buffer,0,1),b:0}}else S==2?(r=bt(t,o,9-(b&1)),o=r[0],O[b]=r[1]):S==3&&(e.t||G(0),O[b]=
@@ -187,10 +187,10 @@ t[T+1]<<8|t[T+2]<<16)>>($&7)&(1<<dr[J])-1);if(T=($-=oe)>>3,k=F.t[k]+((t[T]|t[T+1
 1),T=($-=he)>>3,j=I.t[j]+((t[T]|t[T+1]<<8)>>($&7)&(1<<he)-1),T=($-=Ie)>>3,H=N.t[H]+((t[T]|t[T+1]<<8)>>
 ($&7)&(1<<Ie)-1),pe>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=pe-=3;else{var at=pe-(Qe!=0);at?(pe=at==3?e.
 o[0]-1:e.o[at],at>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=pe):pe=e.o[0]}for(var b=0;b<Qe;++b)y[A+b]=
-y[x+b];A+=Qe,x+=Qe;var ct=A-pe;if(ct<0){var ut=-ct,Si=e.e+ct;ut>Ue&&(ut=Ue);for(var b=0;b<ut;++b)y[A+
-b]=e.w[Si+b];A+=ut,Ue-=ut,ct=0}for(var b=0;b<Ue;++b)y[A+b]=y[ct+b];A+=Ue}if(A!=x)for(;x<y.length;)y[A++]=
-y[x++];else A=y.length;n?e.y+=A:y=hr(y,0,A)}else if(n){if(e.y+=l,x)for(var b=0;b<l;++b)y[b]=y[x+b]}else
-x&&(y=hr(y,x));return e.b=u,y}G(2)}},"rzb"),Ro=a(function(t,e){if(t.length==1)return t[0];for(var n=new W(
+y[w+b];A+=Qe,w+=Qe;var ct=A-pe;if(ct<0){var ut=-ct,Si=e.e+ct;ut>Ue&&(ut=Ue);for(var b=0;b<ut;++b)y[A+
+b]=e.w[Si+b];A+=ut,Ue-=ut,ct=0}for(var b=0;b<Ue;++b)y[A+b]=y[ct+b];A+=Ue}if(A!=w)for(;w<y.length;)y[A++]=
+y[w++];else A=y.length;n?e.y+=A:y=hr(y,0,A)}else if(n){if(e.y+=l,w)for(var b=0;b<l;++b)y[b]=y[w+b]}else
+w&&(y=hr(y,w));return e.b=u,y}G(2)}},"rzb"),Ro=a(function(t,e){if(t.length==1)return t[0];for(var n=new W(
 e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var So=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
 t.prototype.push=function(e,n){if(typeof this.s=="number"){var r=Math.min(e.length,this.s);e=e.subarray(
 r),this.s-=r}var o=e.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new W(0),!0);return}s<5&&
@@ -251,16 +251,16 @@ Er,"aoddModulus");function Do(t,e){let n=t,r=(n.ORDER+V)/br,o=n.pow(e,r);return 
 rt3mod4");function pa(t,e){let n=t,r=(n.ORDER-jo)/Mo,o=n.mul(e,tt),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
 n.mul(i,tt),s),u=n.mul(i,n.sub(c,n.ONE));return vr(n,u,e),u}a(pa,"sqrt5mod8");function la(t){let e=cn(
 t),n=Lo(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+ca)/qo;return((c,u)=>{let f=c,d=f.pow(u,
-i),p=f.mul(d,r),l=f.mul(d,o),g=f.mul(d,s),w=f.eql(f.sqr(p),u),y=f.eql(f.sqr(l),u);d=f.cmov(d,p,w),p=
-f.cmov(g,l,y);let x=f.eql(f.sqr(p),u),R=f.cmov(d,p,x);return vr(f,R,u),R})}a(la,"sqrt9mod16");function Lo(t){
+i),p=f.mul(d,r),l=f.mul(d,o),g=f.mul(d,s),x=f.eql(f.sqr(p),u),y=f.eql(f.sqr(l),u);d=f.cmov(d,p,x),p=
+f.cmov(g,l,y);let w=f.eql(f.sqr(p),u),R=f.cmov(d,p,w);return vr(f,R,u),R})}a(la,"sqrt9mod16");function Lo(t){
 if(t<Uo)throw new Error("sqrt is not defined for small field");Er(t,"tonelliShanks");let e=t-V,n=0;for(;e%
 tt===te;)e/=tt,n++;let r=tt,o=cn(t);for(;Ot(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
  root: probably non-prime P");if(n===1)return Do;let s=o.pow(r,e),i=(e+V)/tt;return a(function(u,f){
 let d=u;if(d.is0(f))return f;if(Ot(d,f)!==1)throw new Error("Cannot find square root");let p=n,l=d.mul(
-d.ONE,s),g=d.pow(f,e),w=d.pow(f,i);for(;!d.eql(g,d.ONE);){if(d.is0(g))throw new Error("Cannot find s\
-quare root: probably non-prime P");let y=1,x=d.sqr(g);for(;!d.eql(x,d.ONE);)if(y++,x=d.sqr(x),y===p)
+d.ONE,s),g=d.pow(f,e),x=d.pow(f,i);for(;!d.eql(g,d.ONE);){if(d.is0(g))throw new Error("Cannot find s\
+quare root: probably non-prime P");let y=1,w=d.sqr(g);for(;!d.eql(w,d.ONE);)if(y++,w=d.sqr(w),y===p)
 throw new Error("Cannot find square root");let R=V<<BigInt(p-y-1),m=d.pow(l,R);p=y,l=d.sqr(m),g=d.mul(
-g,l),w=d.mul(w,m)}return w},"tonelliSlow")}a(Lo,"tonelliShanks");function ga(t){return Er(t,"Fp.sqrt"),
+g,l),x=d.mul(x,m)}return x},"tonelliSlow")}a(Lo,"tonelliShanks");function ga(t){return Er(t,"Fp.sqrt"),
 t%br===Uo?Do:t%Mo===jo?pa:t%qo===ua?la(t):Lo(t)}a(ga,"FpSqrt");var Fo=a((t,e)=>(Q(t,e)&V)===V,"isNeg\
 ativeLE"),ya=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
 "addN","subN","mulN","sqrN"];function dt(t){if(qe(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
@@ -323,8 +323,8 @@ Rt(e),this.randomBytes=Ea(n,Or),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,t
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=e;for(let u=0;u<o;u++){let f=c;for(let d=0;d<s;d++)i.push(f),
 f=f.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(e,n){let{W:r,windows:o,
 comp:s}=e,i=2**(r-1),c=Ta(n,r,o),u=this.ZERO,f=this.BASE;for(let d=0;d<o;d++){let p=c[d],l=d*i,g=Math.
-abs(p)-1,w=s[l];for(let x=1;x<i;x++)w=x===g?s[l+x]:w;let y=w.negate();p===0?f=f.add(s[l]):u=u.add(p<
-0?y:w)}return{p:u,f}}getWnafPrecomputes(e,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.W===
+abs(p)-1,x=s[l];for(let w=1;w<i;w++)x=w===g?s[l+w]:x;let y=x.negate();p===0?f=f.add(s[l]):u=u.add(p<
+0?y:x)}return{p:u,f}}getWnafPrecomputes(e,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.W===
 e&&c.bits===r);return i||(i=this.buildWnafTable(n,e,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
 s||(s=[],this.wnafPrecomputes.set(n,s)),s.push(i)),i}assertPoint(e){if(!(e instanceof this.Point))throw new TypeError(
 '"point" expected Point instance, got type='+typeof e)}validateMulInput(e,n){if(this.assertPoint(e),
@@ -367,34 +367,34 @@ re top bit for the sign of x, use wider Fp");function p(v){if(!o.isOdd)throw new
 ot have .isOdd()");return o.isOdd(v)}a(p,"isOdd");let l=f===void 0?(v,E)=>{try{return{isValid:!0,value:o.
 sqrt(o.div(v,E))}}catch{return{isValid:!1,value:fn}}}:f;if(!$a(o,i,i.Gx,i.Gy))throw new Error("bad c\
 urve params: generator point");let g=o.eql(i.a,o.neg(o.ONE))?v=>o.neg(v):o.eql(i.a,o.ONE)?v=>v:v=>o.
-mul(i.a,v);function w(v,E,O=!1){let b=O?Tt:fn;return wr("coordinate "+v,E,b,o.ORDER),E}a(w,"acoord");
-function y(v){if(!(v instanceof x))throw new Error("EdwardsPoint expected")}a(y,"aedpoint");class x{static{
-a(this,"Point")}static BASE=new x(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new x(o.ZERO,o.ONE,o.
-ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,O,b,S){this.X=w("x",E),this.Y=w("y",O),this.
-Z=w("z",b,!0),this.T=w("t",S),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
-x)throw new Error("extended point not allowed");let{x:O,y:b}=E||{};return w("x",O),w("y",b),new x(O,
+mul(i.a,v);function x(v,E,O=!1){let b=O?Tt:fn;return wr("coordinate "+v,E,b,o.ORDER),E}a(x,"acoord");
+function y(v){if(!(v instanceof w))throw new Error("EdwardsPoint expected")}a(y,"aedpoint");class w{static{
+a(this,"Point")}static BASE=new w(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new w(o.ZERO,o.ONE,o.
+ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,O,b,S){this.X=x("x",E),this.Y=x("y",O),this.
+Z=x("z",b,!0),this.T=x("t",S),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
+w)throw new Error("extended point not allowed");let{x:O,y:b}=E||{};return x("x",O),x("y",b),new w(O,
 b,o.ONE,o.mul(O,b))}static fromBytes(E,O=!1){let b=o.BYTES,{a:S,d:U}=i;E=Le(se(E,b,"point")),we(O,"z\
 ip215");let q=Le(E),I=E[b-1];q[b-1]=I&-129;let N=ht(q),F=O?d:o.ORDER;wr("point.y",N,fn,F);let L=o.sqr(
 N),$=o.sub(L,o.ONE),T=o.sub(o.mulN(U,L),S),{isValid:A,value:k}=l($,T);if(!A)throw new RangeError("ba\
 d point: invalid y coordinate");let H=p(k),j=(I&128)!==0;if(!O&&o.is0(k)&&j)throw new RangeError("ba\
-d point: x=0 and x_0=1");return j!==H&&(k=o.neg(k)),x.fromAffine({x:k,y:O?o.create(N):N})}static fromHex(E,O=!1){
-return x.fromBytes(_o(E),O)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,O=!0){
+d point: x=0 and x_0=1");return j!==H&&(k=o.neg(k)),w.fromAffine({x:k,y:O?o.create(N):N})}static fromHex(E,O=!1){
+return w.fromBytes(_o(E),O)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,O=!0){
 return we(O,"isLazy"),m.setWindowSize(this,E),O||this.multiply(hn),this}assertValidity(){let E=this,
 {a:O,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:S,Y:U,Z:q,T:I}=E,N=o.sqr(S),F=o.
 sqr(U),L=o.sqr(q),$=o.sqr(L),T=o.mul(N,O),A=o.mul(o.add(T,F),L),k=o.add($,o.mul(b,o.mul(N,F)));if(!o.
 eql(A,k))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(S,U),j=o.mul(q,I);
 if(!o.eql(H,j))throw new RangeError("bad point: equation left != right (2)")}equals(E){y(E);let{X:O,
 Y:b,Z:S}=this,{X:U,Y:q,Z:I}=E,N=o.mul(O,I),F=o.mul(U,S),L=o.mul(b,I),$=o.mul(q,S);return o.eql(N,F)&&
-o.eql(L,$)}is0(){return this.equals(x.ZERO)}negate(){return new x(o.neg(this.X),this.Y,this.Z,o.neg(
+o.eql(L,$)}is0(){return this.equals(w.ZERO)}negate(){return new w(o.neg(this.X),this.Y,this.Z,o.neg(
 this.T))}double(){let{X:E,Y:O,Z:b}=this,S=o.sqr(E),U=o.sqr(O),q=o.mul(o.sqr(b),hn),I=g(S),N=o.addN(E,
 O),F=o.sub(o.subN(o.sqr(N),S),U),L=o.addN(I,U),$=o.subN(L,q),T=o.subN(I,U),A=o.mul(F,$),k=o.mul(L,T),
-H=o.mul(F,T),j=o.mul($,L);return new x(A,k,j,H)}add(E){y(E);let{d:O}=i,{X:b,Y:S,Z:U,T:q}=this,{X:I,Y:N,
+H=o.mul(F,T),j=o.mul($,L);return new w(A,k,j,H)}add(E){y(E);let{d:O}=i,{X:b,Y:S,Z:U,T:q}=this,{X:I,Y:N,
 Z:F,T:L}=E,$=o.mul(b,I),T=o.mul(S,N),A=o.mul(o.mulN(q,O),L),k=o.mul(U,F),H=o.sub(o.subN(o.mulN(o.addN(
 b,S),o.addN(I,N)),$),T),j=o.subN(k,A),J=o.addN(k,A),oe=o.sub(T,g($)),ae=o.mul(H,j),he=o.mul(J,oe),de=o.
-mul(H,oe),Ie=o.mul(j,J);return new x(ae,he,Ie,de)}subtract(E){return y(E),this.add(E.negate())}multiply(E){
+mul(H,oe),Ie=o.mul(j,J);return new w(ae,he,Ie,de)}subtract(E){return y(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:O,f:b}=m.
 mulSecret(this,E,c,R);return R([O,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
-valid scalar: expected 0 <= sc < curve.n");return E===fn?x.ZERO:this.is0()||E===Tt?this:m.mulUnsafe(
+valid scalar: expected 0 <= sc < curve.n");return E===fn?w.ZERO:this.is0()||E===Tt?this:m.mulUnsafe(
 this,E,R)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return m.mulUnsafe(this,i.
 n).is0()}toAffine(E){let O=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
 expected bigint, got type='+typeof b);let{X:S,Y:U,Z:q}=O,I=O.is0();b==null&&(b=I?o.create(Qo):o.inv(
@@ -402,15 +402,15 @@ q));let N=o.mul(S,b),F=o.mul(U,b),L=o.mul(q,b);if(I)return{x:o.ZERO,y:o.ONE};if(
 "invZ was invalid");return{x:N,y:F}}clearCofactor(){return c===Tt?this:c===hn?this.double():c===Ba?this.
 double().double():c===Qo?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:O}=this.
 toAffine(),b=o.toBytes(O);return b[b.length-1]|=p(E)?128:0,b}toHex(){return $o(this.toBytes())}toString(){
-return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let R=a(v=>Vo(x,v),"normalize"),m=new un(x,u);return m.
-bits>=6&&x.BASE.precompute(6),Object.freeze(x.prototype),Object.freeze(x),x}a(Jo,"edwards");function es(t,e,n={}){if(Rt(t),typeof e!="function")throw new Error('"hash" function param is requir\
+return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let R=a(v=>Vo(w,v),"normalize"),m=new un(w,u);return m.
+bits>=6&&w.BASE.precompute(6),Object.freeze(w.prototype),Object.freeze(w),w}a(Jo,"edwards");function es(t,e,n={}){if(Rt(t),typeof e!="function")throw new Error('"hash" function param is requir\
 ed');let r=e,o=n;Te(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=K(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
 ttle-endian");let f=r.outputLen,d=2*c.BYTES;if(f!==void 0&&(Et(f,"hash.outputLen"),f!==d))throw new Error(
 `hash.outputLen must be ${d}, got ${f}`);let p=K(o,"randomBytes")??gr,l=K(o,"toMontgomery"),g=K(o,"t\
-oMontgomerySecret"),w=K(o,"adjustScalarBytes"),y=w===void 0?A=>A:w,x=K(o,"domain"),R=x===void 0?(A,k,H)=>{
-if(we(H,"phflag"),k.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:x;function m(A){
+oMontgomerySecret"),x=K(o,"adjustScalarBytes"),y=x===void 0?A=>A:x,w=K(o,"domain"),R=w===void 0?(A,k,H)=>{
+if(we(H,"phflag"),k.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:w;function m(A){
 return u.create(ht(A))}a(m,"modN_LE");function v(A){let k=N.secretKey;se(A,N.secretKey,"secretKey");
 let H=se(r(A),2*k,"hashedSecretKey"),j=y(H.slice(0,k)),J=H.slice(k,2*k),oe=m(j);return{head:j,prefix:J,
 scalar:oe}}a(v,"getPrivateScalar");function E(A){let{head:k,prefix:H,scalar:j}=v(A),J=i.multiply(j),
@@ -441,7 +441,7 @@ b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3c
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
 666666666666658")};function Pa(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=Sr,c=t*t%
 s*t%s,u=ve(c,ts,s)*c%s,f=ve(u,Tr,s)*t%s,d=ve(f,_a,s)*f%s,p=ve(d,e,s)*d%s,l=ve(p,n,s)*p%s,g=ve(l,r,s)*
-l%s,w=ve(g,o,s)*g%s,y=ve(w,o,s)*g%s,x=ve(y,e,s)*d%s;return{pow_p_5_8:ve(x,ts,s)*t%s,b2:c}}a(Pa,"ed25\
+l%s,x=ve(g,o,s)*g%s,y=ve(x,o,s)*g%s,w=ve(y,e,s)*d%s;return{pow_p_5_8:ve(w,ts,s)*t%s,b2:c}}a(Pa,"ed25\
 519_pow_2_252_3");function os(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(os,"adjustScalarBytes");var ns=BigInt(
 "19681161376707505956807079304988542015446066515923890162744021073123829784752");function Ha(t,e){let n=Sr,
 r=Q(e*e*e,n),o=Q(r*r*e,n),s=Pa(t*o).pow_p_5_8,i=Q(t*r*s,n),c=Q(e*i*i,n),u=i,f=Q(i*ns,n),d=c===t,p=c===
@@ -476,28 +476,28 @@ l=[...o,...s].map(m=>m.node);for(let m of[o,s]){let v=m.every((E,O)=>O===0||m[O-
 "nodes that are not in order")}h(Jt(i.map(m=>m.name)),"administrators that are not in order"),h(!l.includes(
 0)&&new Set(l).size===l.length,"a node twice, or node 0"),h(d.size===f.length&&!d.has(ln),"a key tha\
 t is there twice"),h(c<=i.length,"more approvals wanted than there are administrators"),h(p.has(u),"\
-a first leader who does not vote");let g=new Map(i.map(m=>[Z(m.key),m.key])),w=new Map(i.map(m=>[Z(m.
-key),m.name])),y=Math.floor((o.length-1)/3),x=Math.ceil((o.length+y+1)/2),R=D("juno1/config",t.since(
-e));return{epoch:n,voters:p,admins:g,names:w,keys:d,threshold:c,faulty:y,quorum:x,hash:R}}a(wn,"read\
+a first leader who does not vote");let g=new Map(i.map(m=>[Z(m.key),m.key])),x=new Map(i.map(m=>[Z(m.
+key),m.name])),y=Math.floor((o.length-1)/3),w=Math.ceil((o.length+y+1)/2),R=D("juno1/config",t.since(
+e));return{epoch:n,voters:p,admins:g,names:x,keys:d,threshold:c,faulty:y,quorum:w,hash:R}}a(wn,"read\
 Membership");function Oe(t){let e=t.byte(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):e;t.u64(mt);
 let o=t.bytes(32),s=t.byte(0,1)===1,i=wn(t),c=a(v=>({name:v.name(),role:v.byte(1,2),key:v.hex(32)}),
 "client"),u=t.list(1e4,c),f=r===2?t.byte(1,2):0,d=a((v,E)=>String.fromCharCode(...o.subarray(v,E)),"\
 tag"),p=f===2&&d(0,11)==="juno1/rules"&&o[11]>=3,l=p?o[11]:0,g=p&&d(12,20)==="/protect";h(!g||i.threshold,
 "client protection without administrators"),h(i.epoch===0,"a genesis of a later epoch"),h(new Set(u.
-map(v=>v.name)).size===u.length,"a client twice");let w=new Set(u.map(v=>Z(v.key)));h(w.size===u.length&&
-!w.has(ln),"a client's key that is there twice");for(let v of[...i.keys.values(),...u.map(E=>E.key)])
-xe(v);let y=D("juno1/genesis",t.since(n)),x=e===3?t.list(64,qa):[];h(e!==3||x.length,"a recovered le\
-dger without a recovery");let[R,m]=[y,0];for(let{ends:v,predecessor:E,term:O,next:b,at:S}of x)m+=v.length+
+map(v=>v.name)).size===u.length,"a client twice");let x=new Set(u.map(v=>Z(v.key)));h(x.size===u.length&&
+!x.has(ln),"a client's key that is there twice");for(let v of[...i.keys.values(),...u.map(E=>E.key)])
+xe(v);let y=D("juno1/genesis",t.since(n)),w=e===3?t.list(64,qa):[];h(e!==3||w.length,"a recovered le\
+dger without a recovery");let[R,m]=[y,0];for(let{ends:v,predecessor:E,term:O,next:b,at:S}of w)m+=v.length+
 1,h(E===R,"a recovery of another ledger"),h(Number(O>>32n)+1===m&&b.epoch===m,"a recovery of another\
  epoch"),R=S.hash;return{ledger:R,open:s,membership:i,clients:u,upgraded:p,rules:l,protects:g,origin:y,
-recoveries:x}}a(Oe,"readGenesis");function qa(t){let e=a(m=>({before:m.hex(32),entry:ke(m),certificate:$r(
+recoveries:w}}a(Oe,"readGenesis");function qa(t){let e=a(m=>({before:m.hex(32),entry:ke(m),certificate:$r(
 m)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(mt),t.sized(524288)],i=t.byte(0,1)?$r(t):void 0,
 [c,u]=[pt(t,100),pt(t,100)],f=B(s,m=>{m.byte(2);let[v,E]=[m.hex(32),wn(m)];return{previous:v,next:E,
 predecessor:m.hex(32),head:m.position()}}),{head:d,next:p}=f;h(d.index<2n**63n-1n,"a recovery after \
-too many entries");for(let m of p.keys.values())xe(m);let[l,g]=[d.index+1n,D("",s)],w={index:l,hash:X(
-d.hash,l,{term:r,time:o,type:Ee,payloadHash:g})},y=a(m=>M(z(m,8)),"u64"),x=`${y(r)}${y(o)}04${g}`,R=`\
-010201${y(r)}${y(l)}${w.hash}00${d.hash}${x}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,
-halts:u,...f,at:w,end:R}}a(qa,"readRecovery");function Da(t){let e=t.at;t.byte(1);let[n,r,o]=[t.u64(),
+too many entries");for(let m of p.keys.values())xe(m);let[l,g]=[d.index+1n,D("",s)],x={index:l,hash:X(
+d.hash,l,{term:r,time:o,type:Ee,payloadHash:g})},y=a(m=>M(z(m,8)),"u64"),w=`${y(r)}${y(o)}04${g}`,R=`\
+010201${y(r)}${y(l)}${x.hash}00${d.hash}${w}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,
+halts:u,...f,at:x,end:R}}a(qa,"readRecovery");function Da(t){let e=t.at;t.byte(1);let[n,r,o]=[t.u64(),
 t.u32(),t.byte(0,1,2,3)],s=o&1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a v\
 ote of node 0");let u=t.since(e);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:u,key:t.
 hex(8),signature:t.bytes(64)}}a(Da,"readVote");function Pe(t){let e=xn(t);return h(e.before&&e.first,
@@ -513,7 +513,7 @@ t)}}a(Bt,"readChange");function _r(t){let e=t.byte(1,2,3),n=e===2,r=n?t.byte(3,4
 0,1)===1,t.uvarint()],[i,c]=e===3?[!1,o]:[o,void 0];t.text(1024);let u=t.since(0);return{upgrade:n,rules:r,
 halted:i,protects:c,nonce:s,body:u,approvals:pt(t,100)}}a(_r,"readModeChange");function fe(t){t.byte(
 1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.uvarint()],[s,i]=[t.bytes(1)[0],t.text(65536)],
-c=e===2?t.uvarint():0n,u=e===2?t.list(63,w=>w.hex(8)):[];h(e!==2||c||u.length,"a long form without a\
+c=e===2?t.uvarint():0n,u=e===2?t.list(63,x=>x.hex(8)):[];h(e!==2||c||u.length,"a long form without a\
  reason"),h(Jt(u)&&!u.includes(n),"cosigners that are not in order"),h(r,"request 0");let f=t.since(
 0),d=e===1?new Uint8Array:t.bytes(64),p=u.map(()=>t.bytes(64)),l=P(f,...p);return{kind:ie,...{form:e,
 key:n,request:r,expires:o,language:s,text:i,gas:c,cosigners:u},cosigned:f,cosignatures:p,body:l,signature:d}}
@@ -522,11 +522,11 @@ a(fe,"readCommand");function Fe(t){let e=t.byte(1,2)===2,[n,r,o]=[t.hex(8),t.uva
 kind:nt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.bytes(64)}}a(Fe,"readBatchHead");function $t(t){
 let e=t.byte(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),t.hex(8),t.uvarint()],s=t.at,[i,c,u]=[t.name(),t.byte(
 1,2),t.hex(32)],f=P(C("juno1/request"),t.since(s),z(0,1)),d=t.hex(8),p=P(C("juno1/key-approval"),z(n,
-1),t.since(s)),l=t.since(0),g=t.bytes(64),w=e===2?pt(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==
+1),t.since(s)),l=t.since(0),g=t.bytes(64),x=e===2?pt(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==
 3),"with or without a new key"),h(g.some(Boolean)===(n!==3),"with or without a proof of possession"),
 h(d!==ln==(n!==1),"with or without a key that ends");let y=t.since(0);return{kind:as,key:r,request:o,
 ...{action:n,client:i,role:c,fresh:u,ends:d,unsigned:l,possessed:g},...{version:e,requested:f,approved:p,
-approvals:w},body:y,signature:t.bytes(64)}}a($t,"readKeyChange");function bn(t){let e=t.at,[n,r,o,s]=[
+approvals:x},body:y,signature:t.bytes(64)}}a($t,"readKeyChange");function bn(t){let e=t.at,[n,r,o,s]=[
 t.byte(1,2),t.byte(1,2),t.text(32),t.text(65536)];n===2&&(h(t.uvarint(),"a program that cost nothing"),
 t.text(128),t.bytes(32));let i=D("juno1/result",t.since(e)),c=t.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).
 test(o),`status ${r}, code ${o}`),{code:o,value:s,message:c,hash:i}}a(bn,"readResult");function Ir(t){
@@ -577,15 +577,15 @@ u.first,"a certificate that does not stand alone");let f={before:i,entry:c,certi
 before,first:u.first}};n.push(It(s.predecessor,n.at(-1),f)),o.push(r(f))}n.push(La(n,s)),o.push(s.at.
 hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(It(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an e\
 nd of an epoch that is not the genesis's")}),n}a(st,"proveEpochs");function La(t,e){let[{members:n,begin:r,
-time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(n.epoch)<<32n,o];if(s){let{before:g,first:w}=s;
-h(g&&w,"a certificate that does not stand alone"),Ke(t,s.term,s.at),On(e.predecessor,n,{...s,before:g,
-first:w}),i=w.type===Ee?{index:s.at.index-1n,hash:g}:s.at,[c,u]=[s.term,w.time>u?w.time:u]}h(ce(e.head,
+time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(n.epoch)<<32n,o];if(s){let{before:g,first:x}=s;
+h(g&&x,"a certificate that does not stand alone"),Ke(t,s.term,s.at),On(e.predecessor,n,{...s,before:g,
+first:x}),i=x.type===Ee?{index:s.at.index-1n,hash:g}:s.at,[c,u]=[s.term,x.time>u?x.time:u]}h(ce(e.head,
 i),"a recovery after another entry than the certified one"),h(e.term===c&&e.time>=u,"a recovery of a\
 nother term, or before its head"),h(e.previous===n.hash,"a recovery of other members"),ze(e.predecessor,
 n,gn,_("02"+e.at.hash),e.approvals);let f=P(_("0101"),re(ue),le(C(`superseded by ledger ${e.at.hash}`)));
 ze(e.predecessor,n,kt,f,e.halts);let d=i.index;if(s?.prepare){let g=s.votes.map(y=>y.committed.index).
-sort((y,x)=>y>x?-1:+(y<x)),w=g[n.faulty]>r.index?g[n.faulty]:r.index;w<d&&(d=w)}let p=[...n.names].filter(
-([g])=>e.approvals.some(w=>w.id===g)),l={...e,committed:d,names:p.map(([,g])=>g)};return{members:e.next,
+sort((y,w)=>y>w?-1:+(y<w)),x=g[n.faulty]>r.index?g[n.faulty]:r.index;x<d&&(d=x)}let p=[...n.names].filter(
+([g])=>e.approvals.some(x=>x.id===g)),l={...e,committed:d,names:p.map(([,g])=>g)};return{members:e.next,
 begin:e.at,time:e.time,recovery:l}}a(La,"recoveredEpoch");var fs=a(t=>t.flatMap(e=>e.recovery??[]),"\
 recoveriesOf");function Tn(t){let e=fs(t).map(r=>`proven: ledger ${r.at.hash} continues ledger ${r.predecessor}\
  after entry ${r.head.index}/${r.head.hash}, by a recovery dated ${Be(r.time)} that these administra\
@@ -617,8 +617,8 @@ t),o=e?[Bn,hs,Pr,Cr]:[Bn,Pr,Hr,Cr],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,
 "it begins with a state: only whole ledgers are checked here");let f=new Me(r.bytes(r.u32()));r.bytes(
 4);let d=o.indexOf(e&&u===Hr?Pr:u),p=d>i||d===i&&u!==Bn;if(h(f.data.length&&p,`a frame of type ${u} \
 in the wrong place`),i=d,u===Bn){let l=B(f.data,Oe);h((n??l.ledger)===l.ledger,`it is of ledger ${l.
-ledger}`),s=new jr(l);continue}if(h(s,"an export without a genesis"),u===Cr){let[l,g,w]=[f.u64(),f.u64(),
-f.hex(32)],y=!l&&g===s.tip.index&&f.at===f.data.length;return h(y&&w===D("",t.subarray(0,c)),"an exp\
+ledger}`),s=new jr(l);continue}if(h(s,"an export without a genesis"),u===Cr){let[l,g,x]=[f.u64(),f.u64(),
+f.hex(32)],y=!l&&g===s.tip.index&&f.at===f.data.length;return h(y&&x===D("",t.subarray(0,c)),"an exp\
 ort that was changed"),h(r.at===t.length,"something behind the end"),s}if(u===hs)s.end(B(f.data,Wa));else if(u===
 Hr)s.record(f,e);else for(;f.at<f.data.length;)s.append(ke(f))}}a(Va,"readFrames");function Wa(t){let[
 e,n]=[t.hex(32),ke(t)];return{before:e,entry:n,certificate:Pe(t)}}a(Wa,"readEnd");var Ur=2,ds=4096n,
@@ -860,8 +860,8 @@ if(t){h(t.origin==="juno/"+e,"a checkpoint of another ledger"),h(n.index<=t.size
 esses have not seen");let c=Rn(D("\0",n.hash),n.index-1n,t.size,t.path);h(c===t.root,"an entry that \
 is not the one that witnesses have seen")}if(!r.length)return h(!o,`${o} of 0 witnesses: name their \
 keys`),t?["not checked: which witnesses have seen it; name their keys"]:[];h(t,"a receipt that says \
-nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let f=r.find(w=>w.name===
-c&&w.id===M(u.subarray(0,4)));if(!f||s.has(f.key))continue;let d=BigInt("0x"+M(u.subarray(4,12)).padStart(
+nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let f=r.find(x=>x.name===
+c&&x.id===M(u.subarray(0,4)));if(!f||s.has(f.key))continue;let d=BigInt("0x"+M(u.subarray(4,12)).padStart(
 1,"0")),p=C(`cosignature/v1
 time ${d}
 ${t.text}`),l=u.length===76&&d<=253402300799n;h(l&&pn(f.key,p,u.subarray(12)),`${c} did not sign tha\
@@ -952,15 +952,15 @@ etting, argument or index`),h(ce(o.at,t.at),`${s} signed another position`),h(o.
  signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+1} voter signatures`;
 return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(jc,"checkReadings");function Ft(t,e,n=[],r=n.
 length,o,s){let i=Uc(typeof t=="string"?C(t):t),{query:c,columns:u,rows:f,position:d}=i.words,[p,{index:l,
-hash:g}]=[i.genesis.ledger,i.at],w=Sn(i.genesis,o,e),y=st(i.genesis,i.ends);h(l>=c.at,"a position be\
-fore the entry that was asked for");let x=l>1n||d.previous_hash===i.genesis.origin;h(x,"a first entr\
+hash:g}]=[i.genesis.ledger,i.at],x=Sn(i.genesis,o,e),y=st(i.genesis,i.ends);h(l>=c.at,"a position be\
+fore the entry that was asked for");let w=l>1n||d.previous_hash===i.genesis.origin;h(w,"a first entr\
 y that follows no genesis"),h(i.header.time>=Ke(y,i.header.term,i.at).time,"an entry older than its \
 epoch");let[R,m]=[y.at(-1).members,Be(i.header.time)],v=jc(i,R),E=Dn(i.seen,p,i.at,n.map(qn),r),O={ledger:p,
 epochs:y,index:l,term:i.header.term,chain:[g],committedIn:ue},b=[`proven: that is the result at entr\
 y ${l} of ${m} in ledger ${p}`,`because ${v.length} of the ${R.voters.size} voters of epoch ${R.epoch}\
  signed that, and it takes ${R.faulty+1}: ${v.join(", ")}`,`proven: the chain hash of entry ${l} is ${g}`,
 ...Fs(c.sql,c.settings),...Ln(O,s),...E.map(S=>`${S}; witnesses check the entry, and not the rows`),
-...kn(O,w,e),`assumed: at most ${R.faulty} of those ${R.voters.size} voters lie`,_c,"not proven: tha\
+...kn(O,x,e),`assumed: at most ${R.faulty} of those ${R.voters.size} voters lie`,_c,"not proven: tha\
 t later entries have not changed the result"];return e||b.push("not proven: that this is the ledger \
 you mean; compare its hash"),{ledger:p,...c,index:l,hash:g,time:m,columns:u,rows:f,proven:b.map(Re)}}
 a(Ft,"verifyQuery");function Zs(t){let e=a(r=>Re(ee(r)),"json"),n={dialect:"juno",timezone:"UTC",...t.
@@ -982,30 +982,30 @@ answers:n.map(c=>B(_(c.bytes),Ir)),links:r.map(c=>B(_(c),rt)),certificate:B(_(o.
 map(i),genesis:B(_(t.genesis),Oe),seen:t.witnessed===void 0?void 0:Mn(t.witnessed)}}a(Dc,"readParts");
 function zt(t){return _(t,32),t}a(zt,"hex32");var Ys=a(t=>t.length?t:void 0,"unlessEmpty");function Lc(t,e){
 let{entry:n,certificate:r,signed:o,head:s}=t,i;if(o?.kind===ie){let{key:d,request:p,expires:l,language:g,
-text:w}=o;i={key:d,request:p,expires:l,language:g,text:w},i={...i,gas:o.gas||void 0,cosigners:Ys(o.cosigners)}}
+text:x}=o;i={key:d,request:p,expires:l,language:g,text:x},i={...i,gas:o.gas||void 0,cosigners:Ys(o.cosigners)}}
 let c=s&&o?.kind===ie?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.
 path},f=r.votes.map(d=>`node${d.node}`);return{format:t.seen?"juno receipt 2":"juno receipt 1",cluster:t.
 genesis.ledger,entry:{index:n.index,hash:X(t.before,n.index,n),term:ot(n.term),time:Be(n.time),type:Se[n.
 type],command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:Ys(
 t.cosigners),batch:u,result:t.result?.words,answers:t.answers.map((d,p)=>({node:`node${d.node}`,bytes:e.
 answers[p].bytes})),links:e.links,certificate:{index:r.at.index,term:ot(r.term),nodes:f,bytes:e.certificate.
-bytes},epochs:t.ends.map(({entry:d},p)=>{let{previous_hash:l,entry:g,certificate:w}=e.epochs[p];return{
-index:d.index,previous_hash:l,entry:g,certificate:w}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.
+bytes},epochs:t.ends.map(({entry:d},p)=>{let{previous_hash:l,entry:g,certificate:x}=e.epochs[p];return{
+index:d.index,previous_hash:l,entry:g,certificate:x}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.
 witnessed.checkpoint,path:e.witnessed.path}}}a(Lc,"inWords");function Qr(t){h(t.length<=32<<20,"a re\
 ceipt of more than 32 MiB");try{let e=Dt(t),n=Dc(e);return h(ee(e)===ee(Lc(n,e)),"words that are not\
  those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no receipt: ${e}`)}}a(Qr,"rea\
 dReceipt");function Ze(t,e,n=[],r=n.length,o,s){if(Xr(t))return Zs(Ft(t,e,n,r,o,s));let i=Qr(typeof t==
 "string"?C(t):t),{entry:c,certificate:u,links:f}=i,d=i.genesis.ledger,p=Sn(i.genesis,o,e),l=st(i.genesis,
-i.ends),{members:g,voted:w}=An(Nt(i.genesis,u.term),l,u);h(c.index>1n||i.before===i.genesis.origin,"\
+i.ends),{members:g,voted:x}=An(Nt(i.genesis,u.term),l,u);h(c.index>1n||i.before===i.genesis.origin,"\
 a first entry that follows no genesis");let y={index:c.index,hash:X(i.before,c.index,c)};Ke(l,c.term,
-y);let x=[y.hash];if(ce(y,u.at))h(!f.length,"links that lead nowhere");else{let S=y;for(let q of f){
-let I=S.index+1n;S={index:I,hash:X(S.hash,I,q)},Ke(l,q.term,S),x.push(S.hash)}let U=S.index+1n===u.at.
-index&&S.hash===u.before;h(U,"a chain that does not lead to the certificate"),_t([c,...f,u.first]),x.
+y);let w=[y.hash];if(ce(y,u.at))h(!f.length,"links that lead nowhere");else{let S=y;for(let q of f){
+let I=S.index+1n;S={index:I,hash:X(S.hash,I,q)},Ke(l,q.term,S),w.push(S.hash)}let U=S.index+1n===u.at.
+index&&S.hash===u.before;h(U,"a chain that does not lead to the certificate"),_t([c,...f,u.first]),w.
 push(u.at.hash)}let R=`entry ${c.index} (${Se[c.type]}) of ${Be(c.time)}`,m=Fc(i),{result:v,problem:E}=zc(
-i,y,l.at(-1).members),O={ledger:d,epochs:l,index:c.index,term:c.term,chain:x,committedIn:u.term},b=[
+i,y,l.at(-1).members),O={ledger:d,epochs:l,index:c.index,term:c.term,chain:w,committedIn:u.term},b=[
 `proven: ${R} is in ledger ${d}`,`proven: its chain hash is ${y.hash}, and with it everything before\
- it`,w.length?`because ${w.length} of the ${g.voters.size} voters of epoch ${g.epoch} signed that en\
-try ${u.at.index} is final: ${w.map(S=>`node${S}`).join(", ")}`:`because the chain leads to the reco\
+ it`,x.length?`because ${x.length} of the ${g.voters.size} voters of epoch ${g.epoch} signed that en\
+try ${u.at.index} is final: ${x.map(S=>`node${S}`).join(", ")}`:`because the chain leads to the reco\
 very at index ${u.at.index}, which the ledger's id covers; no voter attests that entry`,...m,...v,...Dn(
 i.seen,d,y,n.map(qn),r),...Ln(O,s),...kn(O,p,e),`assumed: at most ${g.faulty} of those ${g.voters.size}\
  voters lie`,n.length?qs:En];if(e||b.push("not proven: that this is the ledger you mean; compare its\
@@ -1027,16 +1027,16 @@ result:o,answers:s}=t;if(!o)return h(!s.length,"answers without a result"),{resu
 what came of it"+(r.kind===ie?"; the receipt holds no result, and the command may have been refused":
 "")]:[]};let i=["noop","term-start"].includes(Se[t.entry.type]??"")&&o.words.gas;h(i||r&&r.kind!==nt,
 "a result of an entry that has none");let c=r&&r.kind!==nt?r.request:t.entry.index,u=t.genesis.clients.
-find(y=>y.key===t.signer)?.name??s[0]?.client,f=new Set;for(let y of s){let[x,R]=[`node${y.node}`,n.
+find(y=>y.key===t.signer)?.name??s[0]?.client,f=new Set;for(let y of s){let[w,R]=[`node${y.node}`,n.
 voters.get(y.node)],m=y.client===u&&y.request===c&&ce(y.at,e);h(m&&y.command===t.entry.payloadHash,"\
 an answer about something else"),h(y.result.hash===o.hash,"an answer with another result"),h(R&&!f.has(
-y.node),`an answer of ${x}, who is no voter or answered twice`),h(y.key===Z(R),`an answer under a ke\
-y that is not that of ${x}`),ge(R,is,t.genesis.ledger,y.body,y.signature,x),f.add(y.node)}let d=s.some(
+y.node),`an answer of ${w}, who is no voter or answered twice`),h(y.key===Z(R),`an answer under a ke\
+y that is not that of ${w}`),ge(R,is,t.genesis.ledger,y.body,y.signature,w),f.add(y.node)}let d=s.some(
 y=>y.result.message===o.message);if(h(d||!s.length,"a message that is not that of any answer"),f.size<=
 n.faulty){let y=`it has ${f.size} of the ${n.faulty+1} voter signatures that it needs`;return{result:[],
 problem:`the result is not proven: ${y}; the entry itself is proven`}}let p=o.value&&JSON.stringify(
-o.value),l=[o.status,o.code,p].filter(Boolean).join(" "),g=`${f.size}, it takes ${n.faulty+1}`,w=`vo\
-ters of epoch ${n.epoch} who signed that`;return{result:[`proven: its result is ${l}; ${w}: ${g}`]}}
+o.value),l=[o.status,o.code,p].filter(Boolean).join(" "),g=`${f.size}, it takes ${n.faulty+1}`,x=`vo\
+ters of epoch ${n.epoch} who signed that`;return{result:[`proven: its result is ${l}; ${x}: ${g}`]}}
 a(zc,"checkResult");var Jr=2n**52n,Kt=a(()=>BigInt("0x"+M(Br(8))),"random64"),Gn=a(()=>Jr+Kt()%Jr,"newCallTag"),eo=a(()=>M(
 Br(16)),"newIdempotencyKey");function Gt(t){try{let{expires:e,request:n}=B(t,fe);return e/Jr===1n?n:
 void 0}catch(e){if(e instanceof Y)return;throw e}}a(Gt,"taggedRequest");async function Vn(t,e,n){let r="\
@@ -1127,7 +1127,7 @@ side:i,account:""}));return io(r,s,"side","currency")}if(!n.length)return!0;if(t
 r,n,"account","side","currency");let o=r.map(s=>({...s,amount:He(s.amount)}));return ee(o)===ee(n)}a(
 ou,"postingsMatch");function io(t,e,...n){let r=new Map;for(let[o,s]of[...t,...e].entries()){let i=JSON.
 stringify(n.map(y=>s[y])),[c,u]=r.get(i)??[0n,1n],[f="",d="1"]=He(s.amount).split("%"),[p="",l=""]=f.
-split("."),[g,w]=[BigInt(p+l),BigInt(d)*10n**BigInt(l.length)];r.set(i,[c*w+(o<t.length?g:-g)*u,u*w])}
+split("."),[g,x]=[BigInt(p+l),BigInt(d)*10n**BigInt(l.length)];r.set(i,[c*x+(o<t.length?g:-g)*u,u*x])}
 return[...r.values()].every(([o])=>o===0n)}a(io,"sameTotals");function hi(t,e,n){return{verb:t,target:e,
 of:n,header:{},tags:[],postings:[]}}a(hi,"newStatement");function*di(t,e){let n=t.matchAll(ni),r=a(()=>n.
 next().value?.[0]??"","next");for(let o=r();o;o=r()){if(!ru.includes(o))continue;let s=o==="Do"||o===
@@ -1166,13 +1166,14 @@ if(t.type!==e.type||n===void 0||r===void 0)return!1;if(t.type==="real")return Nu
 if(t.type==="bytes")return n.toLowerCase()===r;if(!["integer","index","amount"].includes(t.type))return n===
 r;let[o,s]=[gi(n),gi(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(fu,"sameArgument");async function yi(t,e,n,r){
 if(Yr.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
-ent");let o=await(await t.send("/v1/query/receipt",n)).text(),s=Ft(o,e),i=a(w=>w.replace(/^[ \t\r\n]+/,
-""),"trimmed");h(i(s.sql)===i(n.sql),"the receipt is of another statement");let{dialect:c="juno",timezone:u="",
-scope:f,...d}=s.settings;h(r||!f,"the receipt is limited to some accounts; pass limited: true to acc\
-ept that");let p=c===(n.dialect||"juno")&&u===(n.timezone??"");h(p&&!Object.keys(d).length,"the rece\
-ipt has other settings"),h(!n.at||s.at===BigInt(n.at),`the receipt was asked at entry ${s.at}`);let l=JSON.
-parse(JSON.stringify(n.args)).map(uu),g=l.length===s.args.length&&s.args.every((w,y)=>w.name===void 0&&
-fu(l[y],w));return h(g,"the receipt has other arguments"),o}a(yi,"fetchQueryReceipt");var mi=4;async function wi(t,e){let n=[];try{n=await t.query("SELECT value FROM settings WHERE name \
+ent");let o=await t.send("/v1/query/receipt",n),s=await o.text(),i=o.headers.get("Juno-Warning");i&&
+console.warn(`juno: ${i}`);let c=Ft(s,e),u=a(w=>w.replace(/^[ \t\r\n]+/,""),"trimmed");h(u(c.sql)===
+u(n.sql),"the receipt is of another statement");let{dialect:f="juno",timezone:d="",scope:p,...l}=c.settings;
+h(r||!p,"the receipt is limited to some accounts; pass limited: true to accept that");let g=f===(n.dialect||
+"juno")&&d===(n.timezone??"");h(g&&!Object.keys(l).length,"the receipt has other settings"),h(!n.at||
+c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let x=JSON.parse(JSON.stringify(n.args)).
+map(uu),y=x.length===c.args.length&&c.args.every((w,R)=>w.name===void 0&&fu(x[R],w));return h(y,"the\
+ receipt has other arguments"),s}a(yi,"fetchQueryReceipt");var mi=4;async function wi(t,e){let n=[];try{n=await t.query("SELECT value FROM settings WHERE name \
 = 'rules_version'",[])}catch(s){if(!(s instanceof ne)||s.status!==400)return!1}if(Number(n[0]?.[0])>=
 mi)return!0;let r=`${e} needs rules version ${mi}: run juno upgrade`,o={title:r,code:"E-LANG"};throw Object.
 assign(new ne(`422: ${r}`),{status:422,details:o})}a(wi,"requireAtomic");var ao=2,vi=1025,xi=1n<<22n,Ei=a(t=>t+xi+Kt()%xi,"farAhead");function Oi(t,e){let n=D("juno1/client-\

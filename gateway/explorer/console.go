@@ -47,8 +47,10 @@ type schemaColumn struct{ Name, Kind, Doc string }
 
 var examples = [][2]string{
 	{
-		"The richest accounts", "SELECT name, currency, balance\nFROM accounts\n" +
-			"WHERE name NOT LIKE 'sys:%'\nORDER BY balance DESC LIMIT 20",
+		"The richest accounts", "SELECT * FROM (\n  SELECT currency, name, balance,\n" +
+			"    row_number() OVER (PARTITION BY currency ORDER BY balance DESC) AS place\n" +
+			"  FROM accounts WHERE name NOT LIKE 'sys:%')\n" +
+			"WHERE place <= 10 ORDER BY currency, place",
 	},
 	{
 		"What was refused, and why", "SELECT log_index, client, error_code, result, body\n" +

@@ -155,8 +155,36 @@ func (f httpFront) tell(t *testing.T, text string, prove bool) map[string]string
 	}
 	if prove {
 		shown["receipt"] = send(http.MethodPost, "/v1/query/receipt", "application/json")
+		f.tellLibraries(t, text, shown)
 	}
 	return shown
+}
+
+// tellLibraries adds what the client libraries print, of those whose language is installed.
+func (f httpFront) tellLibraries(t *testing.T, text string, shown map[string]string) {
+	const (
+		python = "import sys; sys.path.insert(0, '../../clients/python'); import juno; " +
+			"juno.Ledger(sys.argv[1]).%s(sys.argv[2])"
+		script = "import { Ledger } from '../../clients/typescript/juno.js'; " +
+			"await (await Ledger.open(process.argv[1])).%s(process.argv[2])"
+	)
+	for name, program := range map[string][]string{
+		"python query":         {"python3", "-B", "-c", fmt.Sprintf(python, "query")},
+		"python query_receipt": {"python3", "-B", "-c", fmt.Sprintf(python, "query_receipt")},
+		"node query":           {"node", "--input-type=module", "-e", fmt.Sprintf(script, "query")},
+		"node queryReceipt": {
+			"node", "--input-type=module", "-e", fmt.Sprintf(script, "queryReceipt"),
+		},
+	} {
+		if _, err := exec.LookPath(program[0]); err != nil {
+			continue
+		}
+		out, err := exec.CommandContext(t.Context(), program[0],
+			append(program[1:], string(f), text)...).CombinedOutput()
+		if shown[name] = string(out); err != nil {
+			t.Errorf("%s: %v: %s", name, err, out)
+		}
+	}
 }
 
 func (f postgresFront) tell(t *testing.T, text string, _ bool) map[string]string {

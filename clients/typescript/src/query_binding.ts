@@ -44,7 +44,10 @@ export async function fetchQueryReceipt(
   if (HAS_SETTINGS.test(question.sql)) {
     throw new RangeError("pass settings as dialect and timezone, and not in the statement");
   }
-  const text = await (await gateway.send("/v1/query/receipt", question)).text();
+  const response = await gateway.send("/v1/query/receipt", question);
+  const text = await response.text();
+  const warning = response.headers.get("Juno-Warning");
+  if (warning) console.warn(`juno: ${warning}`);
   const q = verifyQuery(text, ledger);
   const trimmed = (sql: string): string => sql.replace(/^[ \t\r\n]+/, "");
   want(trimmed(q.sql) === trimmed(question.sql), "the receipt is of another statement");

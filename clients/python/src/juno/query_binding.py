@@ -1,8 +1,9 @@
 """Checks that a query receipt is for the statement that was sent."""
 
 import re
+import warnings
 from fractions import Fraction
-from typing import Any
+from typing import Any, cast
 
 from .errors import want
 from .gateway import Gateway
@@ -36,6 +37,8 @@ def fetch_query_receipt(
         raise ValueError("pass settings as dialect and timezone, and not in the statement")
     with gateway.open("/v1/query/receipt", body) as response:
         text = response.read()
+        for warning in cast(Any, response).headers.get_all("Juno-Warning", ()):
+            warnings.warn(warning, stacklevel=3)
     q = verify_query(text, ledger)
     settings = {name: body[name] for name in ("dialect", "timezone") if name in body}
     if settings.get("dialect") == "juno":
