@@ -62,6 +62,14 @@ func TestTimeFunctionsWarnOfNull(t *testing.T) {
 	}
 }
 
+func TestNullIfKeepsItsText(t *testing.T) {
+	const text = "SET STATEMENT dialect = 'postgres' FOR " +
+		"SELECT nullif('31 Mar 2026'::text, strftime('%Y-%m-%d', date '2024-02-29'))"
+	if got, err := ask(newLedger().engine(t, Options{}), text); got != "31 Mar 2026\n" {
+		t.Errorf("got %q, %v", got, err)
+	}
+}
+
 func TestPrintedTimesCompareAsTimes(t *testing.T) {
 	e := newLedger().engine(t, Options{})
 	const from = " FROM (SELECT x, date(x) AS day FROM (SELECT timestamptz '2026-03-05 09:00Z' x))"
@@ -70,6 +78,10 @@ func TestPrintedTimesCompareAsTimes(t *testing.T) {
 		{"day BETWEEN '2026-3-1' AND '2026-3-9'", "1", ""},
 		{"max(day) < '04/01/2026'", "1", ""},
 		{"day IN ('2026-3-5', '2026-3-6')", "1", ""},
+		{"day IN (SELECT '2026-3-5')", "1", ""},
+		{"day > ALL (SELECT '2026-2-1')", "1", ""},
+		{"'2026-3-5' IN (SELECT day)", "1", ""},
+		{"day IN (SELECT date(x))", "1", ""},
 		{"day >= '2026-03-05 00:00:00'", "1", ""},
 		{"day >= datetime(x, 'start of day')", "1", ""},
 		{"day >= '2026-03' AND day < '2027' AND day <= '2026-03-99'", "1", ""},

@@ -104,7 +104,7 @@ func (r *resolver) printedLayout(e *tree.Expr) layout {
 }
 
 // printAlike converts the texts that are compared with a printed time. Equality with a value from a
-// row is left alone, which so keeps its index.
+// row is left alone, which so keeps its index; the column of an IN needs none.
 func (r *resolver) printAlike(operator string, values []value) {
 	var l layout
 	for _, v := range values {
@@ -122,15 +122,22 @@ func (r *resolver) printAlike(operator string, values []value) {
 		r.warn("times in the layout '" + string(l) + "' are compared as texts: compare the times")
 	}
 	for i, v := range values {
-		own := r.printedLayout(v.Expr)
-		if v.isNull() || own == l || !ordered && own == "" && !r.isFixed(v.Expr) {
-			continue
+		if ordered || r.printedLayout(v.Expr) != "" || v.Op == tree.OpOutput || r.isFixed(v.Expr) {
+			values[i] = r.printIn(l, ordered, v)
 		}
-		v = r.typed(v)
-		call := r.scalar(inLayoutName, inLayout, 0, v.Type, v.Offset, v,
-			constant(types.Text, types.Str(string(l)), -1), boolean(ordered, -1))
-		values[i] = v.with(r.fold(call).Expr)
 	}
+}
+
+// printIn brings a value into a layout, if it is a text in another.
+func (r *resolver) printIn(l layout, ordered bool, v value) value {
+	if l == "" || v.isNull() || r.printedLayout(v.Expr) == l ||
+		!v.unknown() && v.Type != types.Text && v.Type != types.Dynamic {
+		return v
+	}
+	v = r.typed(v)
+	call := r.scalar(inLayoutName, inLayout, 0, v.Type, v.Offset, v,
+		constant(types.Text, types.Str(string(l)), -1), boolean(ordered, -1))
+	return v.with(r.fold(call).Expr)
 }
 
 // inLayout returns a text in a layout. In an order it may be a bound such as '2026-03'.

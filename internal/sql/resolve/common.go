@@ -220,11 +220,12 @@ func extremum(sign int) types.Scalar {
 // nullIf resolves NULLIF. Its result is the first argument, as the operator = takes it.
 func (r *resolver) nullIf(at int, a, b value) value {
 	pair := []value{a, b}
+	printed := r.printedLayout(b.Expr) != "" // a may be brought into that layout to be compared
 	r.unifyCompared("=", at, pair)
 	t := pair[0].Type
 	switch {
-	case r.LooseTypes && t != types.Numeric, isInteger(a.Type) &&
-		isInteger(b.Type), isFloat(a.Type),
+	case printed && t == types.Text, r.LooseTypes && t != types.Numeric,
+		isInteger(a.Type) && isInteger(b.Type), isFloat(a.Type),
 		a.Type.Category() == 'D' && b.Type != types.Interval, a.Type == types.Name:
 		a = r.typed(a)
 	case t == types.Dynamic: // see boundIndexes

@@ -24,7 +24,8 @@ const (
 )
 
 func readsByValue(e *tree.Expr) bool {
-	return isCallOf(e, asNumberName) || isCallOf(e, asTextName) || isCallOf(e, asMillisName)
+	return isCallOf(e, asNumberName) || isCallOf(e, asTextName) || isCallOf(e, asMillisName) ||
+		isCallOf(e, inLayoutName)
 }
 
 func hasNumber(values []value) bool { return hasType(values, types.Int8, types.Bool, types.Float8) }

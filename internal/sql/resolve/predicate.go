@@ -211,6 +211,9 @@ func (r *resolver) unifyWithQuery(op string, at int, values []value, rel *relati
 		if places[i] = pair[1].Expr; o.null {
 			pair[1] = null(types.Unknown, at)
 		}
+		if !testsEquality(op) || r.isFixed(pair[0].Expr) {
+			pair[0] = r.printIn(r.printedLayout(o.Expr), !testsEquality(op), pair[0])
+		}
 		r.unifyCompared(op, at, pair)
 		values[i], want[i] = pair[0], pair[1]
 		byValue = byValue || r.contains(want[i].Expr, readsByValue)
