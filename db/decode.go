@@ -7,6 +7,7 @@ import (
 	"juno/db/internal/decoded"
 	"juno/db/internal/views"
 	"juno/db/state"
+	"juno/internal/command"
 	"juno/internal/effects"
 	"juno/internal/journal"
 )
@@ -66,6 +67,7 @@ func (d *decoder) decode(c *prepared, e *juno.Entry) {
 		return
 	}
 	c.Index = e.Index
+	c.Written, c.Misread = command.SignedLanguage(c.Text)
 	moves, elements := len(d.moves), len(d.elements)
 	if c.Language == juno.LanguageJournal {
 		d.decodeJournal(c)

@@ -48,6 +48,9 @@ func decodedBooks(rules uint8, static bool) *bookDraw {
 			d.text("%s", labelled("plain", "income", fmt.Sprint("r", n)))
 		case 6:
 			d.text(`memo %d##CODEtransfer(plain->income->expense, %[1]d USD)`, n)
+		case 9: // a text with two readings, and one that is signed with another language
+			d.text(`a##CODEtransfer(plain->income, 1 USD)##CODEtransfer(plain->income, 2 USD)`)
+			d.writer.command(juno.LanguageHoplite, post())
 		case 7:
 			d.text("%s", d.posted[d.Intn(len(d.posted))])
 		case 8:
@@ -114,6 +117,46 @@ func checkDecodedBooks(t *testing.T, d *bookDraw, static bool) {
 	if got := indexRecords(t, l); len(want) < 100 || !maps.Equal(got, want) {
 		t.Errorf("%d index records, which are not the %d of the log", len(got), len(want))
 	}
+}
+
+// An atomic batch is decoded for its trial, and again for its execution.
+func TestDecodingAheadOfAtomicBatches(t *testing.T) {
+	const commands = 2*windowEntries + 7
+	w := atomicWriter()
+	w.request += 3000
+	w.text(`Open "source" floor none`)
+	for batch := range 2 {
+		all := make([]juno.Command, commands)
+		for i := range all {
+			const text = `Post ref "r%d" memo "%d" debit "source" 1 XXX, credit "payee%[1]d" 1 XXX`
+			all[i].Language = juno.LanguageJournal
+			all[i].Text = fmt.Sprintf(text, i, batch)
+		}
+		if batch == 0 { // which is refused
+			all[commands-1].Text = `Post debit "source" 2 XXX, credit "a" 1 XXX`
+		}
+		head, payloads := juno.SignAtomicBatch(w.client, w.genesis.ID(), w.request+1, all)
+		w.request += commands
+		e := w.entry(juno.EntryBatchHead, head.Payload())
+		w.log.append(e)
+		for _, e.Payload = range payloads {
+			e.Index, e.Type = e.Index+1, juno.EntryCommand
+			w.log.append(e)
+		}
+	}
+	l := mustOpen(t, w.smallBlocks(t.TempDir(), 1000))
+	mustApply(t, l, w.log.entries...)
+	if _, err := l.Checkpoint(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	checkQueries(t, mustEngine(t, l), []queryCase{
+		{
+			"SELECT memo, count(DISTINCT target) FROM transfers WHERE source = 'source' GROUP BY 1",
+			fmt.Sprint("1|", commands),
+		},
+		{"SELECT count(*) FROM commands WHERE status = 'refused'", fmt.Sprint(commands)},
+		{"SELECT min(ok) FROM verify_all() WHERE \"check\" IN ('state', 'balances')", "1"},
+	})
 }
 
 // A plain transfer allocates its text, and nothing else.

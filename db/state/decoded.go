@@ -3,6 +3,7 @@ package state
 import (
 	"juno"
 	"juno/db/internal/decoded"
+	"juno/internal/command"
 	"juno/internal/journal"
 )
 
@@ -32,9 +33,17 @@ func (r *run) decode() (c *juno.Command, err error) {
 	return &r.m.decoded, err
 }
 
-// parsedAhead reports whether c is the command of the entry, and not that of a Do, and is parsed.
-func (r *run) parsedAhead(c *juno.Command) bool {
-	return r.ahead != nil && r.ahead.Parsed && c == &r.ahead.Command
+// isAhead reports whether c was decoded ahead, which the command of a Do is not.
+func (r *run) isAhead(c *juno.Command) bool { return r.ahead != nil && c == &r.ahead.Command }
+
+func (r *run) parsedAhead(c *juno.Command) bool { return r.isAhead(c) && r.ahead.Parsed }
+
+// signedLanguage is command.SignedLanguage of a command.
+func (r *run) signedLanguage(c *juno.Command) (juno.Language, error) {
+	if r.isAhead(c) {
+		return r.ahead.Written, r.ahead.Misread
+	}
+	return command.SignedLanguage(c.Text)
 }
 
 // parseVerb is Parse of a command.

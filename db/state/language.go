@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/command"
 	"juno/internal/syntax"
 )
 
@@ -17,7 +16,7 @@ func (r *run) checkLanguage(c *juno.Command) error {
 	if !r.unified() {
 		return nil
 	}
-	language, err := command.SignedLanguage(c.Text)
+	language, err := r.signedLanguage(c)
 	if e, ok := errors.AsType[*juno.RefusalError](err); ok {
 		return refusalOf(e)
 	}

@@ -122,6 +122,7 @@ var arrows = map[string]string{
 		"wal",
 	"db": ". db/audit db/internal/columns db/internal/compare db/internal/history " +
 		"db/internal/store db/internal/views db/sql db/state internal/budget internal/effects " +
+		"internal/command " +
 		"internal/journal internal/optional internal/query internal/scope verify vfs " +
 		"db/internal/decoded db/internal/references",
 	"db/internal/store": ". db/hopper db/internal/history db/state internal/budget " +

@@ -16,6 +16,9 @@ type Command[Verb any] struct {
 	juno.Command
 	// Index is that of its entry; 0 if the entry holds no well-formed command.
 	Index juno.Index
+	// Written and Misread are what command.SignedLanguage says of its text.
+	Written juno.Language
+	Misread error
 	// Parsed says that its text was accepted: as Journal, under Rules, if it is of
 	// juno.LanguageJournal, and otherwise as Verb. Refusals are left to the state machine.
 	Parsed  bool
