@@ -34,7 +34,7 @@ func (c *datedStatement) covers(account string) bool {
 	return ok && (rest == "" || strings.HasPrefix(rest, books.Separator))
 }
 
-func (c *datedStatement) rows() (_ []datedRow, err error) {
+func (c *datedStatement) open() (_ Cursor[datedRow], err error) {
 	if c.root = c.arguments[0].text; c.root == "" {
 		return nil, refuse("", "account_statement wants the name of an account")
 	}
@@ -44,39 +44,22 @@ func (c *datedStatement) rows() (_ []datedRow, err error) {
 	if err := c.findAccounts(); err != nil {
 		return nil, err
 	}
-	lost, err := c.lost()
-	if err != nil {
+	lines := &statementLines{datedStatement: c}
+	if lines.lostLines, err = c.lost(); err != nil {
 		return nil, err
 	}
-	sums, err := c.sums(books.DayBefore(c.from))
-	if err != nil {
+	if lines.running, err = c.sums(books.DayBefore(c.from)); err != nil {
 		return nil, err
 	}
 	closing, err := c.sums(cmp.Or(c.to, lastDate))
 	if err != nil {
 		return nil, err
 	}
-	postings, err := c.postings(lost)
+	ending, err := lines.survey()
 	if err != nil {
 		return nil, err
 	}
-	for i := range postings {
-		currency := postings[i].Currency
-		sums[currency] = cmp.Or(sums[currency], new(juno.Amount))
-	}
-	rows := c.totals(nil, statementOpening, c.from, sums)
-	for _, row := range postings {
-		sum, change := sums[row.Currency], row.Amount
-		if row.Side == 'D' {
-			change = change.Neg()
-		}
-		if *sum, err = sum.Add(change); err != nil {
-			return nil, err
-		}
-		row.balance = bookBalance(c.kind, *sum)
-		rows = append(rows, row)
-	}
-	return c.totals(rows, statementClosing, c.to, sums), c.check(sums, closing)
+	return lines, c.check(ending, closing)
 }
 
 // check compares what the postings lead to with the closing balances.
@@ -173,54 +156,26 @@ func (c *datedStatement) lost() (rows []datedRow, err error) {
 	}
 }
 
-// postings adds the postings of the period to some lines. It sorts all by date, and within a date
-// in the order of the log.
-func (c *datedStatement) postings(rows []datedRow) (_ []datedRow, err error) {
-	scan := PostingScan{
-		Range: Range{From: 1, To: c.at + 1}, NoBalance: true,
-		DateFrom: dateText(c.from), DateTo: dateText(c.to),
-	}
+// eachPosting calls use for the postings of some entries and dates, account by account.
+func (c *datedStatement) eachPosting(r Range, from, to string, use func(*PostingRow) error) error {
+	scan := PostingScan{Range: r, NoBalance: true, DateFrom: from, DateTo: to}
 	accounts := c.accounts
 	if len(accounts) > accountScansMax {
 		accounts = []string{""}
 	}
 	for _, scan.Account = range accounts {
-		if rows, err = c.appendPostings(rows, scan); err != nil {
-			return nil, err
+		postings, err := c.view.Postings(scan)
+		err = forEach(postings, err, func(p *PostingRow) error {
+			if !c.covers(p.Account) {
+				return nil
+			}
+			return use(p)
+		})
+		if err != nil {
+			return err
 		}
 	}
-	slices.SortStableFunc(rows, func(a, b datedRow) int {
-		return cmp.Or(strings.Compare(a.Date, b.Date), cmp.Compare(a.LogIndex, b.LogIndex),
-			cmp.Compare(a.Op, b.Op), cmp.Compare(b.Side, a.Side))
-	})
-	return rows, nil
-}
-
-func (c *datedStatement) appendPostings(rows []datedRow, scan PostingScan) ([]datedRow, error) {
-	postings, err := c.view.Postings(scan)
-	if err != nil {
-		return nil, err
-	}
-	defer postings.Close()
-	for {
-		p, err := postings.Next()
-		if p == nil || err != nil {
-			return rows, err
-		}
-		if !c.covers(p.Account) {
-			continue
-		}
-		row := datedRow{PostingRow: *p, line: statementPosting}
-		// Copies, which keep no stretch of the log in memory.
-		for _, text := range []*string{&row.Account, &row.Currency, &row.Reference, &row.Memo} {
-			*text = strings.Clone(*text)
-		}
-		texts := len(p.Account) + len(p.Reference) + len(p.Memo)
-		if err := c.keep(reportRowBytes + texts); err != nil {
-			return nil, err
-		}
-		rows = append(rows, row)
-	}
+	return nil
 }
 
 // totals appends a balance for each currency.

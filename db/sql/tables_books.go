@@ -9,8 +9,8 @@ import (
 	"juno/internal/journal"
 )
 
-// The reports by accounting date. They are functions that take AS OF. All but balances are
-// computed in memory, within the budget of the statement.
+// The reports by accounting date. They are functions that take AS OF. All but balances and
+// account_statement are computed in memory, within the budget of the statement.
 
 // reportRowBytes is about what a row of a report takes in memory, without its texts.
 const reportRowBytes = 256
@@ -244,7 +244,7 @@ const statementPosting = "posting"
 
 func accountStatementTable() *tableInfo {
 	type row = datedRow
-	return reportTable(tableInfo{
+	return streamTable(tableInfo{
 		name: "account_statement", usage: "account_statement(account [, from [, to]])",
 		args: [2]int{1, 3}, takes: []kind{kindText, kindDate, kindDate},
 		doc: "an account and those below it by accounting date, from and to inclusive",
@@ -277,8 +277,8 @@ func accountStatementTable() *tableInfo {
 					o.integer(int64(r.Entry))
 				}
 			}),
-	}, func(r *report) ([]row, error) {
-		return (&datedStatement{report: r}).rows()
+	}, func(r *report) (Cursor[row], error) {
+		return (&datedStatement{report: r}).open()
 	})
 }
 

@@ -125,7 +125,7 @@ func (v *visit) matching(f filter) (*match, error) {
 	}
 	if text := f[paramText]; text != "" {
 		entries.conditions = append(entries.conditions, "("+contains("j.memo", text)+
-			" OR j.tags IS NOT NULL AND EXISTS (SELECT 1 FROM journal_tags t\n    WHERE "+
+			" OR "+mayBeTagged(text)+" AND EXISTS (SELECT 1 FROM journal_tags t\n    WHERE "+
 			"t.log_index = j.log_index AND t.entry = j.entry AND "+contains("t.value", text)+"))")
 	}
 	scanned, dated := entries, entries
@@ -145,6 +145,17 @@ func (v *visit) matching(f filter) (*match, error) {
 		}
 	}
 	return scanned, nil
+}
+
+// mayBeTagged returns a condition on the JSON of an entry's tags that holds if a value contains a
+// text, so that few entries are looked up. JSON writes some characters in another way.
+func mayBeTagged(text string) string {
+	parts := strings.FieldsFunc(text, func(r rune) bool { return r < ' ' || r == '"' || r == '\\' })
+	if len(parts) == 0 {
+		return "j.tags IS NOT NULL"
+	}
+	longest := slices.MaxFunc(parts, func(a, b string) int { return len(a) - len(b) })
+	return contains("j.tags", longest)
 }
 
 // from returns the FROM and WHERE clauses, with further conditions.
