@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -119,6 +120,7 @@ var oddQueries = []string{
 	"SELECT log_index, reverses_reference, captures_reference, tags FROM journal WHERE entry < 2",
 	"SELECT reference, reversed_by FROM journal",
 	"SELECT * FROM journal_tags",
+	"SELECT * FROM journal_tags WHERE key = 'k1' AND value >= 'v1' ORDER BY log_index DESC",
 	"SELECT log_index, key, value FROM journal_tags WHERE value > '1' ORDER BY log_index DESC",
 	"SELECT tags, reverses_reference, captures_reference, count(*) FROM journal GROUP BY 1, 2, 3",
 	"SELECT key, value, count(*), max(entry) FROM journal_tags GROUP BY 1, 2",
@@ -174,4 +176,74 @@ func TestFastPathsKeepOddRows(t *testing.T) {
 		check(l)
 	}
 	check(restored(t, writers[1], 41)) // which lacks the entries up to there
+}
+
+// Whatever a query joins and filters, it parses few commands.
+func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
+	defer columns.SetBlockEntries(512)()
+	w := newBookWriter()
+	for _, text := range (audit.Books{Entries: 4500}).Commands() {
+		w.text("%s", text)
+	}
+	l, _, log := countedLedger(t, w)
+	limits := vector.CurrentLimits()
+	limits.RowsMin, limits.WindowScans = 32, 32
+	e := newComparedEngines(t, l, limits)
+	query(t, e.fast, "SELECT count(*) FROM postings") // which waits for the blocks
+	for _, c := range []struct {
+		text    string
+		fromLog bool // only indexes help
+	}{
+		{"SELECT memo FROM journal WHERE reference LIKE 'INV-00012%'", true},
+		{"SELECT op FROM postings WHERE reference BETWEEN 'exp-0001' AND 'exp-00011'", true},
+		{"SELECT op FROM postings WHERE account GLOB 'assets:receivable:c000011*'", true},
+		{"SELECT date FROM journal WHERE memo REGEXP '(?i)travel 1' OR tags LIKE '%p2%'", false},
+		{"SELECT reference FROM journal WHERE reversed_by IS NOT NULL", false},
+		{"SELECT value, count(*) FROM journal_tags WHERE key = 'cc' GROUP BY 1", false},
+		{"SELECT status, count(*) FROM commands GROUP BY 1", false},
+		{"SELECT j.memo, p.op FROM journal j JOIN postings p USING (log_index, entry)", false},
+		{"SELECT p.op FROM postings p JOIN postings q ON q.amount = p.amount AND q.op = 1 " +
+			"AND q.currency = p.currency WHERE p.account = 'expenses:e07'", false},
+	} {
+		if n := entriesRead(t, e.fast, &log.readLog, c.text, c.fromLog); n > 600 {
+			t.Errorf("%s reads %d entries", c.text, n)
+		}
+	}
+}
+
+func TestLongStatementIsReadInParts(t *testing.T) {
+	w := newBookWriter()
+	for _, text := range (audit.Books{Entries: 4500}).Commands() {
+		w.text("%s", text)
+	}
+	for range 2000 { // more than a part, on one date
+		w.text(`Post date 2021-06-01 debit "assets:bank:0" 1 USD, credit "assets:bank:1" 1 USD`)
+	}
+	l, roomy, _ := countedLedger(t, w)
+	tight, err := sql.New(l, sql.Options{MemoryBytesMax: 8 << 20})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer tight.Close()
+	for _, arguments := range []string{"'assets'", "'assets:bank', '2021-03-01', '2022-11-30'"} {
+		text := "SELECT * FROM account_statement(" + arguments + ")"
+		if got, want := query(t, tight, text), query(t, roomy, text); !slices.Equal(got, want) {
+			t.Errorf("%s: %d lines differ from %d", text, len(got), len(want))
+		}
+	}
+}
+
+// Nodes prepare a statement at different lengths of the log, and must join in one order.
+func TestPlansDoNotDependOnEarlierRuns(t *testing.T) {
+	w := randomBooks(1, 600).writer
+	l := mustOpen(t, w.options(t.TempDir()))
+	const text = "EXPLAIN SELECT 1 FROM settings s, commands c WHERE c.result || '' > s.name"
+	mustApply(t, l, w.log.entries[:8]...)
+	early := mustEngine(t, l)
+	first := query(t, early, text)
+	mustApply(t, l, w.log.entries[8:]...)
+	got, want := query(t, early, text), query(t, mustEngine(t, l), text)
+	if !slices.Equal(got, want) || slices.Equal(first, want) {
+		t.Errorf("%q at first, then %q; a new engine has %q", first, got, want)
+	}
 }

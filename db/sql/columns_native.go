@@ -51,7 +51,8 @@ func (n *nativeCalls) function(name string, args int) types.Scalar {
 
 // selectValue runs a statement that returns one value.
 func (c *conn) selectValue(text string, args []types.Value) (v types.Value, _ error) {
-	c.prepared.get(c.run.plan.program.Text) // it may be running, and must not be evicted
+	// The program may be running, and must not be evicted.
+	c.prepared.get(preparedKey{c.run.plan.program.Text, c.magnitude()})
 	p, _, err := c.prepare(text)
 	if err != nil {
 		return v, err

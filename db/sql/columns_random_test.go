@@ -72,7 +72,8 @@ var columnGrammar = map[string]string{
 		SELECT count(*) FROM <table> WHERE amount > (SELECT avg(amount) FROM <from>)`,
 	"agg": `count(*) ¦ <sum> ¦ <sum> ¦ avg(<number>) ¦ min(<sort>) ¦ max(<sort>) ¦ count(<key>)
 		count(DISTINCT <key>) ¦ count(*) FILTER (WHERE <cond>) ¦ total(amount) ¦ bool_or(<cond>)
-		max(amount) FILTER (WHERE <cond>) ¦ every(<cond>) ¦ round(avg(amount), 2)`,
+		max(amount) FILTER (WHERE <cond>) ¦ every(<cond>) ¦ round(avg(amount), 2)
+		percentile_disc(0.3) WITHIN GROUP (ORDER BY <sort> <dir>)`,
 	"sum": `sum(amount) ¦ sum(amount) ¦ sum(<number>) ¦ sum(amount) FILTER (WHERE <cond>)`,
 	"number": `amount ¦ -amount ¦ op ¦ amount * 1.10 ¦ round(amount, 1) ¦ amount / 3 ¦ length(memo)
 		CASE WHEN <cond> THEN amount ELSE -amount END ¦ CASE WHEN <cond> THEN 1 ELSE 0 END

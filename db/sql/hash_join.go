@@ -14,11 +14,11 @@ import (
 )
 
 // SQLite joins by starting a scan of the inner table for each outer row, and runs a correlated
-// subquery likewise. A run adds up what such scans cost. When that would have paid for reading the
-// table once, without the conditions that have varied, it does so, and answers the further scans
-// from a hash table. That gives the same rows in the same order, so it may depend on anything: the
-// data, the blocks and the memory that a node has. A table that turns out larger than was paid for
-// is dropped, and tried again after four times the cost.
+// subquery likewise. A run adds up what such scans cost, and spends as much again on reading the
+// table once, without the conditions that have varied. If it gets to the end, it answers the
+// further scans from a hash table. So it takes at most about twice the time of the better way,
+// whatever the size of the table. Both give the same rows in the same order, so the choice may
+// depend on anything: the data, the blocks and the memory that a node has.
 //
 // Scans by log_index mostly follow the log. Their hash table has only a window of it.
 
@@ -82,7 +82,8 @@ type probed struct {
 	varied uint64        // bits of those that had others since
 	never  bool          // it gets no hash table
 	table  *hashTable    // may be nil
-	// spent is what its scans have cost, and due the cost at which a table is tried.
+	whole  *tableRead    // that is in progress; may be nil
+	// spent is what its scans have cost, and due the cost at which whole begins.
 	spent, due int
 	// window is where the last scans by log_index were, and near how many.
 	window    juno.Index
@@ -97,15 +98,25 @@ func (p *probed) spend(cost int) {
 }
 
 func (r *run) closeHashes() {
-	r.drop(r.hashBytes)
+	for _, p := range r.probed { // order: each by itself
+		r.dropTables(p)
+	}
 	r.hashUse = hashUse{}
 }
 
-func (r *run) dropTable(p *probed) {
-	if p.table != nil {
-		r.drop(p.table.bytes)
-		r.hashBytes, p.table = r.hashBytes-p.table.bytes, nil
+func (r *run) dropTable(t *hashTable) {
+	if t != nil {
+		r.drop(t.bytes)
+		r.hashBytes -= t.bytes
 	}
+}
+
+func (r *run) dropTables(p *probed) {
+	if r.dropTable(p.table); p.whole != nil {
+		p.whole.rows.close()
+		r.dropTable(p.whole.table)
+	}
+	p.table, p.whole = nil, nil
 }
 
 // probe starts the cursor's scan in a hash table, and reports whether there is one for it.
@@ -159,7 +170,7 @@ func (p *probed) compare(r *run, plan *scanPlan, args *arguments) bool {
 				continue
 			}
 			p.varied |= 1 << i
-			r.dropTable(p)
+			r.dropTables(p)
 			// A hash table finds a range of the log, and dates have no better index.
 			p.never = p.never ||
 				!c.isKey() && c.push != pushIndex && c.push != pushTime && c.push != pushDate
@@ -171,76 +182,121 @@ func (p *probed) compare(r *run, plan *scanPlan, args *arguments) bool {
 
 func (s *scan) isOfOneEntry() bool { return s.ofLog && s.To == s.From+1 }
 
-// prepareTable reads a hash table for the cursor's scan if it is time to.
-func (cur *cursor) prepareTable(r *run, plan *scanPlan, args *arguments) (err error) {
+// never is a cost that no scans reach.
+const never = 1 << 62
+
+// prepareTable reads a hash table for the cursor's scan, as far as that is paid for.
+func (cur *cursor) prepareTable(r *run, plan *scanPlan, args *arguments) error {
 	p, s := cur.probed, &cur.scan
-	windowEntries, windowScans := r.limits.WindowEntries, r.limits.WindowScans
-	if s.isOfOneEntry() && !p.noWindows && (p.table == nil || !p.table.whole) {
-		window := s.From / windowEntries
-		follows := p.near >= windowScans && (window == p.window+1 || window+1 == p.window)
-		if window != p.window {
-			p.window, p.near = window, 0
-		}
-		if p.near++; (follows || p.near == windowScans) && (p.table == nil || !p.table.has(s)) {
-			r.dropTable(p)
-			p.table, err = cur.readTable(r, plan, args, window*windowEntries, 0)
-			p.noWindows = p.table == nil
-			return err
-		}
-	}
-	if p.spent < p.due || p.table != nil && p.table.has(s) {
+	if p.table != nil && p.table.whole {
 		return nil
 	}
-	r.dropTable(p)
-	p.due = 4 * p.spent
-	p.table, err = cur.readTable(r, plan, args, 0, 2*p.spent)
-	return err
+	if s.isOfOneEntry() && !p.noWindows && p.entersWindow(s.From, r.limits) &&
+		(p.table == nil || !p.table.has(s)) {
+		r.dropTables(p)
+		from := p.window * r.limits.WindowEntries
+		if read := cur.beginRead(r, plan, args, from, from+r.limits.WindowEntries); read != nil {
+			p.table, _ = read.resume(r, &cur.table.conn.out, never)
+		}
+		p.noWindows = p.table == nil
+		return r.tick()
+	}
+	// Scans that may yet earn a window need not pay for all.
+	if p.spent < p.due || p.table != nil && p.table.has(s) ||
+		!p.noWindows && 2*p.near*lookupCost > p.spent {
+		return nil
+	}
+	if p.whole == nil {
+		if p.whole = cur.beginRead(r, plan, args, 0, 0); p.whole == nil {
+			p.due = never
+			return r.tick()
+		}
+	}
+	if t, over := p.whole.resume(r, &cur.table.conn.out, p.spent); over {
+		if p.whole = nil; t == nil {
+			p.due = never
+		} else {
+			r.dropTables(p)
+			p.table = t
+		}
+	}
+	return r.tick()
 }
 
-// readTable returns the hash table of all rows, or nil if that costs more than allowed. With none
-// allowed it is that of the window from an entry on.
-func (cur *cursor) readTable(
-	r *run, plan *scanPlan, args *arguments, from juno.Index, allowed int,
-) (*hashTable, error) {
-	p, s := cur.probed, new(scan)
-	if plan.fill(r, s, args, cur.table.tableInfo, p.varied) != nil || s.none {
-		return nil, r.tick()
+// entersWindow notes the scan of an entry, and reports whether its window is worth reading now.
+func (p *probed) entersWindow(index juno.Index, l *vector.Limits) bool {
+	window := index / l.WindowEntries
+	follows := p.near >= l.WindowScans && (window == p.window+1 || window+1 == p.window)
+	if window != p.window {
+		p.window, p.near = window, 0
 	}
-	t := newHashTable(cur.table, plan, p.varied)
-	if s.RowsHint, t.whole = 0, allowed > 0; !t.whole {
-		s.From, s.To = max(s.From, from), min(s.To, from+r.limits.WindowEntries)
+	p.near++
+	return follows || p.near%l.WindowScans == 0
+}
+
+// tableRead is the reading of a hash table.
+type tableRead struct {
+	table         *hashTable
+	scan          scan
+	rows          reader
+	cost, rowCost int
+}
+
+// beginRead opens the rows of the entries [from, to), or all if to is 0. It returns nil if they
+// cannot be read, which the scans will find too if it matters, or if that would not pay.
+func (cur *cursor) beginRead(
+	r *run, plan *scanPlan, args *arguments, from, to juno.Index,
+) *tableRead {
+	read := &tableRead{table: newHashTable(cur.table, plan, cur.probed.varied)}
+	s, t := &read.scan, read.table
+	if plan.fill(r, s, args, cur.table.tableInfo, cur.probed.varied) != nil || s.none {
+		return nil
+	}
+	if s.RowsHint, t.whole = 0, to == 0; !t.whole {
+		s.From, s.To = max(s.From, from), min(s.To, to)
 	}
 	t.from, t.to = s.From, s.To
-	rows, err := cur.table.open(r, s)
-	if err != nil { // the scans will meet it again, if it matters
-		return nil, r.tick()
+	var err error
+	if read.rows, err = cur.table.open(r, s); err != nil {
+		return nil
 	}
-	defer rows.close()
-	cost, rowCost := r.sift(cur.table, rows, plan, s)
 	// The log is read as fast for scans of one entry each as for one of all.
-	pays := rowCost < storedRowCost || !cur.scan.isOfOneEntry()
-	for pays && (cost <= allowed || !t.whole) {
-		more, err := rows.next()
-		if err != nil || r.stopped() {
-			break
+	read.cost, read.rowCost = r.sift(cur.table, read.rows, plan, s)
+	if read.rowCost == storedRowCost && cur.scan.isOfOneEntry() {
+		read.rows.close()
+		return nil
+	}
+	return read
+}
+
+// resume reads rows until they have cost what is allowed. If it is over, the reader is closed, and
+// the table is nil if the rows could not be read or kept.
+func (read *tableRead) resume(r *run, out *result, allowed int) (_ *hashTable, over bool) {
+	for t := read.table; read.cost <= allowed; read.cost += read.rowCost {
+		more, err := read.rows.next()
+		if err != nil || r.stopped() || more && !t.add(read.rows, out) || !r.holdTable(t) {
+			read.rows.close()
+			r.dropTable(t)
+			return nil, true
 		}
 		if !more {
+			read.rows.close()
 			t.index()
-		} else if cost += rowCost; !t.add(rows, &cur.table.conn.out) {
-			p.never = true
-			break
-		}
-		if n := t.size() - t.bytes; n > 0 {
-			if r.hashBytes+n > r.options.statementBytes()/hashShare || r.take(n) != nil {
-				p.due = 1 << 62
-				break
-			}
-			t.bytes, r.hashBytes = t.bytes+n, r.hashBytes+n
-		}
-		if !more {
-			return t, nil
+			return t, true
 		}
 	}
-	r.dropTable(&probed{table: t})
-	return nil, r.tick()
+	return nil, false
+}
+
+// holdTable takes the memory by which a table has grown, and reports whether there is enough.
+func (r *run) holdTable(t *hashTable) bool {
+	n := t.size() - t.bytes
+	if n == 0 {
+		return true
+	}
+	if r.hashBytes+n > r.options.statementBytes()/hashShare || r.take(n) != nil {
+		return false
+	}
+	t.bytes, r.hashBytes = t.bytes+n, r.hashBytes+n
+	return true
 }

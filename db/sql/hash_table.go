@@ -76,6 +76,9 @@ func (t *hashTable) add(rows reader, out *result) bool {
 	out.into, out.texts = &v, &t.texts
 	defer func() { out.into, out.texts, out.unheld = nil, nil, false }()
 	row := hashRow{start: uint32(len(t.cells))}
+	if n := len(t.cells); cap(t.cells)-n < smallBytes/256 { // append would copy more often
+		t.cells = slices.Grow(t.cells, n/2+smallBytes/16)
+	}
 	for _, column := range t.columns {
 		t.texts = t.texts[:0]
 		switch rows.column(column, out); {

@@ -64,8 +64,7 @@ func addHints(s *tree.Statement) (hints []hint, remove func()) {
 	if !s.Ledger {
 		return nil, func() {}
 	}
-	p := treeParts{seen: map[any]bool{}, columns: map[*tree.Source][]*tree.Expr{}}
-	p.query(s.Query)
+	p := partsOf(s.Query)
 	h := hinter{left: hintConditionsMax}
 	for _, selection := range p.selects {
 		conditions := []*tree.Expr{selection.Where}

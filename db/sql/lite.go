@@ -72,7 +72,7 @@ type conn struct {
 	cursors   []*cursor // those not in use
 	files     []*temporaryFile
 	scanning  *cursor // that was opened last
-	prepared  *lru[string, *prepared]
+	prepared  *lru[preparedKey, *prepared]
 	out       result
 	arguments arguments
 	patterns  patterns // the last ones
@@ -87,7 +87,7 @@ type conn struct {
 // openConn opens a hardened connection with all tables and functions on it.
 func openConn(pending bool) (*conn, error) {
 	c := &conn{
-		tls: libc.NewTLS(), prepared: newLRU[string, *prepared](preparedMax),
+		tls: libc.NewTLS(), prepared: newLRU[preparedKey, *prepared](preparedMax),
 		provided: map[string]bool{}, pending: pending,
 	}
 	c.pins.Pin(c)
@@ -310,6 +310,12 @@ func (c *conn) reusable() bool {
 // preparedMax is how many prepared statements a connection keeps for repetition.
 const preparedMax = 32
 
+// preparedKey is all that SQLite's plan depends on.
+type preparedKey struct {
+	text      string
+	magnitude uint64
+}
+
 // prepared is a statement that SQLite has compiled.
 type prepared struct {
 	handle  uintptr
@@ -321,7 +327,8 @@ type prepared struct {
 // prepare compiles a text, or finds it compiled. offset is where in the text an error lies, -1 if
 // there is no single place.
 func (c *conn) prepare(text string) (p *prepared, offset int, err error) {
-	if p, ok := c.prepared.get(text); ok {
+	key := preparedKey{text, c.magnitude()}
+	if p, ok := c.prepared.get(key); ok {
 		return p, 0, nil
 	}
 	z, err := libc.CString(text)
@@ -344,7 +351,7 @@ func (c *conn) prepare(text string) (p *prepared, offset int, err error) {
 		p.names = append(p.names, libc.GoString(
 			lite.Xsqlite3_column_name(c.tls, p.handle, int32(i))))
 	}
-	if old, evicted := c.prepared.put(text, p); evicted {
+	if old, evicted := c.prepared.put(key, p); evicted {
 		lite.Xsqlite3_finalize(c.tls, old.handle)
 		c.account.Add(-old.bytes)
 	}

@@ -1,6 +1,10 @@
 package sql
 
-import "juno/internal/sql/tree"
+import (
+	"slices"
+
+	"juno/internal/sql/tree"
+)
 
 // A resolved statement is rewritten into one with the same rows that reads less, before anything
 // else looks at it.
@@ -10,8 +14,7 @@ func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending bool) {
 	if !s.Ledger {
 		return
 	}
-	p := treeParts{seen: map[any]bool{}, columns: map[*tree.Source][]*tree.Expr{}}
-	p.query(s.Query)
+	p := partsOf(s.Query)
 	for source := range p.columns { // order: each by itself
 		if pending && source != nil {
 			allowPending(source)
@@ -20,6 +23,7 @@ func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending bool) {
 	if pending {
 		p.sortPendingLast()
 	}
+	p.pruneColumns()
 	prefixes := prefixRewriter{contracts: contracts, done: map[*tree.Expr]*tree.Expr{}}
 	for _, selection := range p.selects {
 		selection.Where = prefixes.condition(selection.Where)
@@ -27,10 +31,43 @@ func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending bool) {
 	}
 }
 
+// pruneColumns puts NULL for the plain columns of WITH queries that nobody reads. SQLite computes
+// all those of one that it materializes, and some are costly.
+func (p *treeParts) pruneColumns() {
+	for _, cte := range p.ctes {
+		q := cte.Query
+		s := q.Select
+		if cte.Recursive || s == nil || s.Distinct || s.DistinctOn != nil || s.Grouped ||
+			q.Order != nil {
+			continue
+		}
+		read := make([]bool, len(s.Results))
+		for _, source := range p.readers[cte] {
+			for _, e := range p.columns[source] {
+				read[e.Index] = true
+			}
+		}
+		s.Results = slices.Clone(s.Results)
+		for i, e := range s.Results {
+			if !read[i] && e.Op == tree.OpColumn {
+				s.Results[i] = &tree.Expr{Type: e.Type}
+			}
+		}
+	}
+}
+
+func partsOf(q *tree.Query) *treeParts {
+	p := &treeParts{seen: map[any]bool{}, columns: map[*tree.Source][]*tree.Expr{}}
+	p.query(q)
+	return p
+}
+
 // treeParts are the SELECTs of a statement, and the references to the columns of each source.
 type treeParts struct {
 	selects []*tree.Select
 	orders  []orderTerm
+	ctes    []*tree.CTE
+	readers map[*tree.CTE][]*tree.Source
 	columns map[*tree.Source][]*tree.Expr
 	seen    map[any]bool // expressions and queries, which may be shared
 }
@@ -39,7 +76,7 @@ func (p *treeParts) query(q *tree.Query) {
 	if q == nil || p.seen[q] {
 		return
 	}
-	p.seen[q] = true
+	p.seen[q], p.ctes = true, append(p.ctes, q.With...)
 	for _, cte := range q.With {
 		p.query(cte.Query)
 	}
@@ -70,6 +107,12 @@ func (p *treeParts) source(s *tree.Source) {
 		p.source(s.Join.Left)
 		p.source(s.Join.Right)
 		p.exprs(s.Join.On)
+	}
+	if s.CTE != nil {
+		if p.readers == nil {
+			p.readers = map[*tree.CTE][]*tree.Source{}
+		}
+		p.readers[s.CTE] = append(p.readers[s.CTE], s)
 	}
 	p.exprs(s.Args...)
 	p.exprs(s.AsOf, s.Call)

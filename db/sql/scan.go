@@ -3,6 +3,7 @@ package sql
 import (
 	"fmt"
 	"math"
+	"math/bits"
 	"slices"
 	"strings"
 
@@ -260,11 +261,7 @@ func (p *planner) orders() {
 func (p *planner) estimate() {
 	rows := 100.0
 	if p.bound.perEntry > 0 {
-		entries := 1.0
-		if r := p.bound.conn.run; r != nil {
-			entries += float64(r.head.Index)
-		}
-		rows = math.Max(10, entries*p.bound.perEntry)
+		rows = math.Max(10, float64(p.bound.conn.magnitude())*p.bound.perEntry)
 	}
 	switch {
 	case p.isUnique():
@@ -291,6 +288,15 @@ func (p *planner) estimate() {
 		// for the table may not fit into memory.
 		p.info.FestimatedCost *= 0.8
 	}
+}
+
+// magnitude returns about how many entries the running statement sees. Estimates depend on nothing
+// else of the ledger, so nodes join in one order, whenever each has prepared the statement.
+func (c *conn) magnitude() uint64 {
+	if c.run == nil {
+		return 1
+	}
+	return 1 << bits.Len64(uint64(c.run.head.Index))
 }
 
 func (p *planner) isUnique() bool {

@@ -16,7 +16,7 @@ type amongView interface {
 }
 
 // Beyond Limits.AmongMin, a list may have one item for so many entries of the scan.
-const entriesPerReference, entriesPerAccount = 128, 1024
+const entriesPerReference, entriesPerAccount = 128, 16384
 
 func (k *keyRange) isBounded() bool { return k.nameFrom != "" && k.nameTo != "" }
 
@@ -45,7 +45,7 @@ func (s *scan) among(v View) (_ *books.Among, err error) {
 	if s.accounts != (keyRange{}) && s.account == "" && !names.Covers(journal.Transit) {
 		rows, err := accountsByPrefix(v, &scan{run: s.run, keyRange: s.accounts},
 			onlyBalances(AccountScan{NameTo: names.To}))
-		a.Accounts, err = shortList(rows, err, amongMin+entries/entriesPerAccount,
+		a.Accounts, err = shortList(rows, err, amongMin/2+entries/entriesPerAccount,
 			func(r *AccountRow) string { return r.Name })
 		if err != nil {
 			return nil, err

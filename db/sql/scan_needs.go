@@ -5,7 +5,7 @@ type needs uint8
 
 const (
 	needCostly  needs = 1 << iota // the column tableInfo.costly
-	needDetails                   // of an account: what is not stored with its balance
+	needDetails                   // of an account: what its balance lacks; of an entry: refunded
 	needUpdated                   // the time of an account's last change
 	needKind                      // of a command, or of the account of a dated balance
 	needBody                      // of a command

@@ -104,7 +104,7 @@ func journalTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.Captures.Reference) }),
 		f("captures_actor", kindText, pushNone, "client that placed that pending entry",
 			func(o *result, r *row) { o.text(r.Captures.Client) }),
-		needing(needCostly, f("refunded", kindExact, pushNone,
+		needing(needCostly|needDetails, f("refunded", kindExact, pushNone,
 			"what reversals have taken back; NULL: it has no reference, or several currencies",
 			func(o *result, r *row) {
 				if r.Refunded == nil {
@@ -118,6 +118,7 @@ func journalTable() *tableInfo {
 			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Original))) }))),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		s.entries.NoReversedBy, s.entries.NoTags = s.omits(needCostly), s.omits(needTags)
+		s.entries.NoRefunded = s.omits(needDetails)
 		return openJournal(v, s)
 	})
 }

@@ -19,6 +19,8 @@ type EntryScan struct {
 	Entry int
 	// NoReversedBy says that nobody reads Entry.ReversedBy and Entry.Refunded.
 	NoReversedBy bool
+	// NoRefunded says that nobody reads Entry.Refunded.
+	NoRefunded bool
 	// NoTags says that nobody reads Entry.Tags.
 	NoTags bool
 	// Among, if not nil, has all that is wanted.

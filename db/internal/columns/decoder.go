@@ -17,6 +17,7 @@ type decoder struct {
 	err   error
 
 	block    *block
+	decoded  Set // its columns that batch has
 	header   []byte
 	file     vfs.File
 	fileName string
@@ -72,16 +73,17 @@ func (d *decoder) decode(b *block, columns Set) error {
 	}
 	d.batch.Rows = b.rows(d.table)
 	for c := Column(0); c < Count && d.err == nil; c++ {
-		if columns.Has(c) {
+		if (columns &^ d.decoded).Has(c) {
 			d.column(c)
 		}
 	}
+	d.decoded |= columns &^ (1 << Amount) // whose exact rows a reader renumbers
 	return d.err
 }
 
 // begin reads the header of a block.
 func (d *decoder) begin(b *block) {
-	d.block, d.err, d.counted = b, nil, false
+	d.block, d.err, d.counted, d.decoded = b, nil, false, 0
 	if b.data == nil && b.file != d.fileName {
 		d.close()
 		if d.file, d.err = d.fsys.Open(b.file); d.err != nil {

@@ -13,6 +13,9 @@ func (w *worker) newState(e, currency *tree.Expr) state {
 	if d := direction(e); d != 0 {
 		return w.newExtremes(e.Args[0], d)
 	}
+	if e.Func.Name == "percentile_disc" {
+		return w.newPercentiles(e)
+	}
 	if e.Func.Name != "count" {
 		return w.newSums(e, currency)
 	}

@@ -186,6 +186,8 @@ func (f *Fragment) supportsAggregate(e *tree.Expr) bool {
 	a := e.Aggregate
 	f.nodes++
 	switch {
+	case e.Func.Name == "percentile_disc":
+		return f.nodes <= nodesMax && f.supportsPercentile(e)
 	case f.nodes > nodesMax, len(e.Args) > 1, a.Order != nil, !f.supports(e.Args...),
 		!f.supports(a.Filter, a.Currency):
 		return false

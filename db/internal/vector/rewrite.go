@@ -117,6 +117,8 @@ func equal(a, b *tree.Expr) bool {
 	if x == nil || y == nil {
 		return x == y
 	}
-	return x.Distinct == y.Distinct && len(x.Order) == len(y.Order) && equal(x.Filter, y.Filter) &&
-		equal(x.Currency, y.Currency)
+	return x.Distinct == y.Distinct && equal(x.Filter, y.Filter) && equal(x.Currency, y.Currency) &&
+		slices.EqualFunc(x.Order, y.Order, func(a, b tree.Order) bool {
+			return a.Descending == b.Descending && equal(a.Expr, b.Expr)
+		})
 }

@@ -14,7 +14,7 @@ const (
 	// blockShareMin is the part of a block, 1/n, whose entries cost as much to read from the log.
 	blockShareMin = 16
 	// blockPointCost is how many entries of a block cost as much as one that is looked up.
-	blockPointCost = 128
+	blockPointCost = 256
 )
 
 // blocksOf returns the rows of a plan in blocks, or nil if the log is to be read.
@@ -28,13 +28,16 @@ func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 		wanted = min(wanted, uint64(p.r.RowsHint))
 	}
 	if wanted*blockShareMin < size || p.candidates()*blockPointCost < entries+size ||
-		!v.memory.Spare() {
+		!v.hasRoomForBlocks() {
 		return nil, nil
 	}
 	// The reader may stop after any row, so it does not wait for many missing blocks.
 	scan, err := v.columns(table, p.r.From, p.r.To, 0)
 	if scan == nil {
 		return nil, err
+	}
+	if table == columns.Tags && p.q.TagKey != "" {
+		scan.(*tagScan).only(p.q.TagKey, p.q.TagValue)
 	}
 	b := &blockRows{
 		scan: scan, reader: scan.NewReader(), descending: p.r.Descending, plan: p,
@@ -49,6 +52,20 @@ func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 		return nil, err
 	}
 	return b, nil
+}
+
+// hasRoomForBlocks reports whether memory is plentiful, or several readers of blocks would still
+// fit beside the statement's hash tables.
+func (v *View) hasRoomForBlocks() bool {
+	const roomBytes = 16 << 20
+	if v.memory.Spare() {
+		return true
+	}
+	if v.memory.Take(roomBytes) != nil {
+		return false
+	}
+	v.memory.Drop(roomBytes)
+	return true
 }
 
 // blockRows steps through the rows of blocks that a plan asks for.

@@ -59,7 +59,11 @@ func (e *blockEntries) nextEntry() (*books.Entry, error) {
 		!e.q.NoTags && e.isRetagged() {
 		return e.readLog()
 	}
-	if !e.q.NoReversedBy {
+	mayBe, err := e.mayBeReversed()
+	if err != nil {
+		return nil, err
+	}
+	if mayBe {
 		own, err := e.v.reference(r.Reference, r.Actor)
 		if err != nil {
 			return nil, err
@@ -79,9 +83,20 @@ func (e *blockEntries) nextEntry() (*books.Entry, error) {
 	return r, nil
 }
 
+// mayBeReversed reports whether the state must be asked what reversals have done to the entry.
+func (e *blockEntries) mayBeReversed() (bool, error) {
+	if e.q.NoReversedBy || !e.q.NoRefunded {
+		return !e.q.NoReversedBy, nil
+	}
+	return e.v.mayBeReversed(e.row.LogIndex)
+}
+
 // isRetagged reports whether the verb Tag has changed the entry. Without the columns that tell,
 // nobody reads more than its tags as they are now.
 func (e *blockEntries) isRetagged() bool {
+	if !e.v.later.mayHave(e.row.Reference) {
+		return false
+	}
 	e.key = appendTagged(e.key[:0], []byte(e.row.Reference), e.row.Actor)
 	return e.v.later.byEntry[string(e.key)] != nil
 }

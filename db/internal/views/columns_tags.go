@@ -1,8 +1,13 @@
 package views
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
+	"hash/maphash"
+	"math/bits"
+	"strings"
+	"unsafe"
 
 	"juno"
 	"juno/db/internal/books"
@@ -17,12 +22,31 @@ import (
 // laterTags are the tags that the verb Tag has set, of all entries.
 type laterTags struct {
 	byEntry map[string][]journal.Tag // by appendTagged; nil until all are read
-	atLeast juno.Index               // how many entries have any, as far as is known
+	// filter has a bit for the hash of each of their references.
+	filter  []uint64
+	atLeast juno.Index // how many entries have any, as far as is known
 	held    budget.Buffer
 }
 
 // laterTagBytes is about what such a tag takes beyond its texts.
 const laterTagBytes = 128
+
+var laterSeed = maphash.MakeSeed()
+
+func (t *laterTags) bit(reference string) (word *uint64, bit uint64) {
+	hash := maphash.String(laterSeed, reference)
+	at, _ := bits.Mul64(hash, uint64(len(t.filter)))
+	return &t.filter[at], 1 << (hash % 64)
+}
+
+// mayHave is false only if no entry with a reference has later tags.
+func (t *laterTags) mayHave(reference string) bool {
+	if len(t.byEntry) == 0 {
+		return false
+	}
+	word, bit := t.bit(reference)
+	return *word&bit != 0
+}
 
 // appendTagged appends the end of the key of an entry's annotations.
 func appendTagged(b, reference []byte, client string) []byte {
@@ -40,7 +64,7 @@ func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 	}
 	w := v.walkKeys([]byte(journal.AnnotationsPrefix), books.Keys{}, v.at)
 	defer w.Close()
-	all, bytes := map[string][]journal.Tag{}, 0
+	all, size := map[string][]journal.Tag{}, 0
 	t.held.Account = v.memory
 	for {
 		more, err := w.advance()
@@ -48,7 +72,12 @@ func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 			return false, err
 		}
 		if !more {
-			t.byEntry = all
+			t.byEntry, t.filter = all, make([]uint64, len(all))
+			for key := range all { // order: bits commute
+				reference, _, _ := strings.Cut(key, "\x00")
+				word, bit := t.bit(reference)
+				*word |= bit
+			}
 			return true, nil
 		}
 		later, err := journal.ParseAnnotations(w.Value)
@@ -60,8 +89,8 @@ func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 			tags[i] = later[i].Tag
 		}
 		all[string(w.rest())] = tags
-		bytes += len(w.Key) + len(w.Value) + len(tags)*laterTagBytes
-		if !v.memory.Spare() || hold(&t.held, int64(bytes)) != nil {
+		size += len(w.Key) + len(w.Value) + len(tags)*laterTagBytes
+		if !v.memory.Spare() || hold(&t.held, int64(size)) != nil {
 			limit = v.at
 		} else if juno.Index(len(all)) <= limit {
 			continue
@@ -76,8 +105,10 @@ func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 type tagScan struct {
 	columns.Scan
 	table  columns.Table
-	later  map[string][]journal.Tag
+	later  *laterTags
 	memory *budget.Account
+	// needle is in the JSON of every entry whose tags are wanted.
+	needle []byte
 }
 
 // newTagScan takes over a scan of some entries. It returns nil if the log is faster to read.
@@ -88,7 +119,15 @@ func (v *View) newTagScan(
 		stored.Close()
 		return nil, err
 	}
-	return &tagScan{stored, table, v.later.byEntry, v.memory}, nil
+	return &tagScan{Scan: stored, table: table, later: &v.later, memory: v.memory}, nil
+}
+
+// only lets a scan of Tags leave out the entries without a key, and a value unless that is empty.
+func (s *tagScan) only(key, value string) {
+	text := journal.AppendTagsJSON(nil, []journal.Tag{{Key: key, Value: value}})
+	if s.needle = text[len(`{"`) : len(text)-len("}")]; value == "" {
+		s.needle = s.needle[:len(s.needle)-len(`"`)]
+	}
 }
 
 // Summary implements columns.Scan.
@@ -108,10 +147,10 @@ type tagReader struct {
 	scan *tagScan
 	held budget.Buffer
 
-	batch     columns.Batch
-	retagged  columns.Texts
-	key, text []byte
-	tags      []journal.Tag
+	batch    columns.Batch
+	retagged columns.Texts
+	key      []byte
+	tags     []journal.Tag
 	// The tags of the block cut-1, and the row of journal that each belongs to.
 	cut          int
 	keys, values columns.Texts
@@ -132,7 +171,7 @@ func (r *tagReader) Read(block int, set columns.Set) (*columns.Batch, error) {
 		r.cut = block + 1
 		r.cutTags(b)
 	}
-	out, bytes := &r.batch, cap(r.keys.Bytes)+cap(r.values.Bytes)+20*cap(r.entries)
+	out, size := &r.batch, cap(r.keys.Bytes)+cap(r.values.Bytes)+20*cap(r.entries)
 	out.Rows = len(r.entries)
 	out.Texts[columns.TagKey], out.Texts[columns.TagValue] = r.keys, r.values
 	for c := range columns.TagsJSON {
@@ -143,9 +182,9 @@ func (r *tagReader) Read(block int, set columns.Set) (*columns.Batch, error) {
 			to.Bytes, to.Starts = from.Bytes, gather(to.Starts, from.Starts, r.entries)
 			to.Ends = gather(to.Ends, from.Ends, r.entries)
 		}
-		bytes += 8*cap(out.Ints[c]) + 4*cap(out.Codes[c]) + 8*cap(out.Texts[c].Ends)
+		size += 8*cap(out.Ints[c]) + 4*cap(out.Codes[c]) + 8*cap(out.Texts[c].Ends)
 	}
-	return out, r.held.Grow(int64(bytes + cap(r.retagged.Bytes)))
+	return out, r.held.Grow(int64(size + cap(r.retagged.Bytes)))
 }
 
 // gather returns the values of some rows in the memory of out, or nil for no column.
@@ -165,7 +204,11 @@ func (r *tagReader) cutTags(b *columns.Batch) {
 	r.values.Reset()
 	r.entries = r.entries[:0]
 	for row := range b.Rows {
-		key, value, rest, ok := journal.CutTagJSON(b.Texts[columns.TagsJSON].At(row))
+		text := b.Texts[columns.TagsJSON].At(row)
+		if !bytes.Contains(text, r.scan.needle) {
+			continue
+		}
+		key, value, rest, ok := journal.CutTagJSON(text)
 		for ; ok; key, value, rest, ok = journal.CutTagJSON(rest) {
 			r.keys.Add(key)
 			r.values.Add(value)
@@ -176,7 +219,7 @@ func (r *tagReader) cutTags(b *columns.Batch) {
 
 // readJournal reads a block of Journal with the tags as they are at the view.
 func (r *tagReader) readJournal(block int, set columns.Set) (*columns.Batch, error) {
-	if !set.Has(columns.TagsJSON) || len(r.scan.later) == 0 {
+	if !set.Has(columns.TagsJSON) || len(r.scan.later.byEntry) == 0 {
 		return r.Reader.Read(block, set)
 	}
 	stored, err := r.Reader.Read(block, set|1<<columns.Reference|1<<columns.Actor)
@@ -184,17 +227,20 @@ func (r *tagReader) readJournal(block int, set columns.Set) (*columns.Batch, err
 		return nil, err
 	}
 	b, actors := *stored, r.scan.Dictionary(columns.Actor)
-	r.retagged.Reset()
+	old, all := &stored.Texts[columns.TagsJSON], &r.retagged
+	all.Bytes = append(all.Bytes[:0], old.Bytes...)
+	all.Starts, all.Ends = append(all.Starts[:0], old.Starts...), append(all.Ends[:0], old.Ends...)
 	for row := range b.Rows {
-		text := b.Texts[columns.TagsJSON].At(row)
-		r.key = appendTagged(r.key[:0], b.Texts[columns.Reference].At(row),
-			actors.Text(b.Codes[columns.Actor][row]))
-		if later := r.scan.later[string(r.key)]; later != nil {
-			r.tags = appendTags(r.tags[:0], text)
-			r.text = journal.AppendTagsJSON(r.text[:0], journal.MergeTags(r.tags, later))
-			text = r.text
+		reference := b.Texts[columns.Reference].At(row)
+		if !r.scan.later.mayHave(unsafe.String(unsafe.SliceData(reference), len(reference))) {
+			continue
 		}
-		r.retagged.Add(text)
+		r.key = appendTagged(r.key[:0], reference, actors.Text(b.Codes[columns.Actor][row]))
+		if later := r.scan.later.byEntry[string(r.key)]; later != nil {
+			r.tags, all.Starts[row] = appendTags(r.tags[:0], old.At(row)), uint32(len(all.Bytes))
+			all.Bytes = journal.AppendTagsJSON(all.Bytes, journal.MergeTags(r.tags, later))
+			all.Ends[row] = uint32(len(all.Bytes))
+		}
 	}
 	b.Texts[columns.TagsJSON] = r.retagged
 	return &b, r.held.Grow(int64(cap(r.retagged.Bytes) + 8*b.Rows))

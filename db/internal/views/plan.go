@@ -33,7 +33,7 @@ const (
 	// anyNumber is no limit.
 	anyNumber = math.MaxInt
 	// indexCost is of how many entries an index is read in the time of one that is looked up.
-	indexCost = 256
+	indexCost = 64
 )
 
 // candidates returns the most entries that the plan reads from the log.

@@ -71,7 +71,8 @@ func (v *View) byTag(q *lookup, limit int) (spans, error) {
 			return nil, err
 		}
 	}
-	later, err := v.tagged(q.tagPrefix(laterMark), limit)
+	// Each of these costs the Tag, its reference, the entry and its tags.
+	later, err := v.tagged(q.tagPrefix(laterMark), limit/4)
 	if err != nil {
 		return nil, err
 	}

@@ -41,6 +41,7 @@ type View struct {
 	attested sql.Range
 
 	later     laterTags
+	reversed  reversedEntries
 	day       dayText
 	windows   windows
 	tail      []store.Record // of the indexes, for the entries after the last complete block
@@ -58,6 +59,7 @@ func (v *View) Close() {
 	v.windows.keep(0)
 	v.tailHeld.Release()
 	v.later.held.Release()
+	v.reversed.held.Release()
 	v.programsHeld.Release()
 }
 

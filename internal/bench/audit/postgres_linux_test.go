@@ -28,13 +28,12 @@ var (
 	count   = flag.Int("queries", 90, "number of queries")
 	entries = flag.Int("entries", 200_000, "journal entries of the books")
 	keep    = flag.String("dir", "", "directory that keeps both databases for the next run")
+	rounds  = flag.Int("rounds", 3, "runs of a query that is not slow, of which the fastest counts")
 	only    = flag.String("only", "", "regular expression for the numbers and shapes of queries")
 )
 
 const (
-	// rounds is how often a query runs, unless it is slow. The least time counts.
-	rounds = 3
-	slow   = time.Second
+	slow = time.Second
 	// noticeable is the time of Juno from which a ratio can be the worst.
 	noticeable = 10 * time.Millisecond
 )
@@ -117,7 +116,7 @@ var decimalZeros = regexp.MustCompile(`(\.\d*[1-9])0+$|\.0+$`)
 // measure returns the CPU time of a query, and its sorted rows.
 func measure(e engine, text string) (least time.Duration, lines []string, err error) {
 	var rows [][]string
-	for round := 0; round < rounds && least < slow && err == nil; round++ {
+	for round := 0; round < *rounds && least < slow && err == nil; round++ {
 		before := e.cpuTime()
 		rows, err = e.rows(text)
 		if took := e.cpuTime() - before; round == 0 || took < least {

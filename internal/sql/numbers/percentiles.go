@@ -37,7 +37,12 @@ func orderedSets() []*types.Signature {
 type picker func(c *types.Call, sorted []types.Value, fraction float64) (types.Value, error)
 
 func discrete(_ *types.Call, sorted []types.Value, fraction float64) (types.Value, error) {
-	return sorted[max(int(math.Ceil(fraction*float64(len(sorted)))), 1)-1], nil
+	return sorted[DiscreteRank(fraction, len(sorted))], nil
+}
+
+// DiscreteRank returns which of n sorted values is their percentile_disc, from 0.
+func DiscreteRank(fraction float64, n int) int {
+	return max(int(math.Ceil(fraction*float64(n))), 1) - 1
 }
 
 func continuous(c *types.Call, sorted []types.Value, fraction float64) (types.Value, error) {

@@ -1,0 +1,114 @@
+package vector
+
+import (
+	"slices"
+
+	"juno/db/internal/columns"
+	"juno/internal/sql/numbers"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// supportsPercentile reports whether a call of percentile_disc has one fraction, and ranks a column
+// of integers.
+func (f *Fragment) supportsPercentile(e *tree.Expr) bool {
+	a := e.Aggregate
+	if len(e.Args) != 2 || len(a.Order) != 1 || a.Distinct || a.Currency != nil {
+		return false
+	}
+	c, bare := columnOf(e.Args[1])
+	return bare && counted.Has(c) && is(a.Order[0].Expr, c) && e.Args[0].Type == types.Float8 &&
+		f.isFixed(e.Args[0]) && f.supports(e.Args[1], a.Order[0].Expr, a.Filter)
+}
+
+// percentiles is the state of percentile_disc. It keeps an integer for each row.
+type percentiles struct {
+	w          *worker
+	column     columns.Column
+	fraction   float64
+	descending bool
+	scale      int // of amounts
+	values     [][]int64
+}
+
+func (w *worker) newPercentiles(e *tree.Expr) *percentiles {
+	fraction := w.fixed(e.Args[0])
+	if fraction.Class != types.Float || numbers.CheckFraction(fraction) != nil {
+		check(errClass)
+	}
+	c, _ := columnOf(e.Args[1])
+	return &percentiles{
+		w: w, column: c, fraction: fraction.Float, descending: e.Aggregate.Order[0].Descending,
+	}
+}
+
+func (p *percentiles) grow(n int) { p.values = grown(p.w, p.values, n) }
+
+// factorTo returns what brings amounts of a scale to that of the state, which it raises if need be.
+func (p *percentiles) factorTo(scale int) int64 {
+	if scale > p.scale {
+		for _, values := range p.values {
+			for i := range values {
+				values[i] = times(values[i], powersOfTen[scale-p.scale])
+			}
+		}
+		p.scale = scale
+	}
+	return powersOfTen[p.scale-scale]
+}
+
+// times returns a product with a power of ten, and gives up if that overflows.
+func times(n, factor int64) int64 {
+	if factor > 1 && n*factor/factor != n {
+		check(errClass)
+	}
+	return n * factor
+}
+
+func (p *percentiles) put(group uint32, n int64) {
+	values := &p.values[group]
+	*values = grown(p.w, *values, len(*values)+1)
+	(*values)[len(*values)-1] = n
+}
+
+func (p *percentiles) add(rows []row, groups *ids) {
+	isAmount, factor := p.column == columns.Amount, int64(1)
+	if isAmount {
+		factor = p.factorTo(p.w.scale)
+	}
+	for _, r := range rows {
+		if isAmount && p.w.isExact(r) {
+			check(errClass)
+		}
+		p.put(groups[r], times(p.w.ints[p.column][r], factor))
+	}
+}
+
+func (p *percentiles) merge(state state, to []uint32) {
+	other := state.(*percentiles)
+	factor := p.factorTo(other.scale)
+	for i, values := range other.values {
+		for _, n := range values {
+			p.put(to[i], times(n, factor))
+		}
+	}
+}
+
+func (p *percentiles) finish() {
+	for _, values := range p.values {
+		slices.Sort(values)
+		check(p.w.Work(len(values)))
+	}
+}
+
+func (p *percentiles) result(group uint32) (types.Value, error) {
+	values := p.values[group]
+	if len(values) == 0 {
+		return types.Value{}, nil
+	}
+	at := numbers.DiscreteRank(p.fraction, len(values))
+	if p.descending {
+		at = len(values) - 1 - at
+	}
+	return valueOf(p.column, values[at], p.scale), nil
+}
