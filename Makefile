@@ -15,7 +15,7 @@ export PATH := $(PATH):/usr/local/go/bin
 # compilation serves all targets.
 export GOFLAGS := $(strip -timeout=30m $(GOFLAGS) -buildvcs=false -trimpath)
 export CGO_ENABLED := 0
-# A test fails if a program that it needs is missing (go doc juno/internal/testenv).
+# A test fails if a program that it needs is missing (go doc juno/internal/test/testenv).
 export TEST_MODE := strict
 # The first seed of property tests and campaigns. Only `make check-all` draws one at random.
 SEED ?= 1
@@ -58,9 +58,9 @@ ROWS ?= 100000
 # How many faults the validators of `make test-engines` have to survive.
 FAULTS ?= 4
 
-# The rooms with goroutines in them; the pure rooms may have none (internal/tidy), and the
+# The rooms with goroutines in them; the pure rooms may have none (internal/test/tidy), and the
 # simulator is one goroutine by design. `make test-libzmq` covers cluster/zmq.
-RACE = cluster cluster/stream cluster/wire cluster/rpc internal/submit server db/internal/columns \
+RACE = cluster cluster/stream cluster/wire cluster/rpc internal/command/submit server db/internal/columns \
 	shell feed postgres $(RACE_$(RACE_MODE))
 # The tests of these mostly compute, ten times slower under the race detector. The mode quick runs
 # only those that use them from several goroutines.
@@ -75,13 +75,13 @@ RACEFLAGS = -race $(foreach package,$(UNRACED),-gcflags=$(package)=-race=false)
 RACE_MODE ?= quick
 
 # The packages that have files with the build tag libzmq.
-LIBZMQ = ./cluster/zmq ./internal/libzmq
+LIBZMQ = ./cluster/zmq ./internal/sys/libzmq
 
 # How many forgeries `make forge` shows to the verifier.
 FORGERIES ?= 1000000
 # The go command for programs that remember the signatures that they made and checked: half of the
 # time of a forgery.
-REMEMBER = go run ./internal/mutate -edits verify/forge/testdata/remember.edits
+REMEMBER = go run ./internal/test/mutate -edits verify/forge/testdata/remember.edits
 # What `make bench` compares with: a commit of Juno, and the path of a TigerBeetle binary. Either may
 # be empty. PARTS chooses sections of the page, and BENCHFLAGS are further flags of bench/report.
 BASELINE ?= ddd072e
@@ -93,13 +93,13 @@ BENCHFLAGS ?=
 RECEIPTS ?= 500
 
 # The rooms whose tests break the rules of the protocol, and of what is proven, one at a time
-# (internal/mutate).
+# (internal/test/mutate).
 MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness \
 	./witness ./archive ./dataset
 
 # The packages with generated assembly, and for one of them its generator and its file.
-ASSEMBLY = db/state/internal/lanes internal/cpuid internal/sha
-ASMGEN = go -C internal/asmgen run ./$${package\#\#*/}
+ASSEMBLY = db/state/internal/lanes internal/sys/cpuid internal/sys/sha
+ASMGEN = go -C internal/sys/asmgen run ./$${package\#\#*/}
 ASMFILE = $$package/$${package\#\#*/}_amd64.s
 
 .PHONY: generate help build install build-engines build-libzmq demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
@@ -143,17 +143,17 @@ build-tests: setup
 	.ci/test build
 
 test-mutants: setup ## break each rule of the protocol and of verification, and require a test to fail
-	go run ./internal/mutate test -run 'Test(Mutants|Rules)$$' $(MUTATED)
+	go run ./internal/test/mutate test -run 'Test(Mutants|Rules)$$' $(MUTATED)
 
 build-libzmq-tests: build-libzmq
 	CGO_ENABLED=1 go vet -tags libzmq $(LIBZMQ)
 	CGO_ENABLED=1 go test -tags libzmq $(RACEFLAGS) -c -o bin/zmq.test ./cluster/zmq
-	.ci/test build ./internal/compat
+	.ci/test build ./internal/test/compat
 
 # These tests mostly wait for timeouts, so they run in four processes at once.
 test-libzmq: build-libzmq-tests ## test both ZeroMQ implementations under the race detector, and a cluster of both
 	trap wait EXIT; \
-	.ci/test one ./internal/compat -test.run TestLibzmqMixedCluster -libzmq $(CURDIR)/bin/juno-libzmq & \
+	.ci/test one ./internal/test/compat -test.run TestLibzmqMixedCluster -libzmq $(CURDIR)/bin/juno-libzmq & \
 	cd cluster/zmq; printf -- '-test.%s\n' run=TestConformance run=LibzmqConformance skip=Conformance | \
 		xargs -n 1 -P 3 ../../bin/zmq.test -test.timeout=30m -test.parallel=8; \
 	wait $$!
@@ -169,9 +169,9 @@ test-other-clients: setup-clients clients/typescript/node_modules clients/datase
 	.ci/test one ./gateway/explorer -test.run 'TestBrowser' -browser
 	.ci/test one ./gateway -test.run 'TestClients' -clients
 	.ci/test one ./dataset -test.run 'TestClients' -clients
-	.ci/test one ./internal/handover -test.run 'TestClients' -clients
-	.ci/test one ./internal/exporter -test.run 'Test(RandomBooks|ConvertedReports)' -clients -seeds 20
-	.ci/test one ./internal/exporter -test.run 'TestAYearOfStatements' -clients
+	.ci/test one ./internal/books/handover -test.run 'TestClients' -clients
+	.ci/test one ./internal/books/exporter -test.run 'Test(RandomBooks|ConvertedReports)' -clients -seeds 20
+	.ci/test one ./internal/books/exporter -test.run 'TestAYearOfStatements' -clients
 	.ci/test one ./cmd/juno -test.run 'Test(DemoShell|ClientsWallet)' -clients
 	.ci/test one ./verify/forge -test.v -test.run 'TestOpinions' -opinions $(RECEIPTS)
 	.ci/test one ./cmd/juno -test.run 'TestScriptsLong/successor' -clients
@@ -206,11 +206,11 @@ compat: compat-source compat-processes ## test against the releases: data, Go AP
 # These tests compile, and build the releases from the Git history; 5d3b088 links libzmq.
 COMPILING = ^Test(API|GoPrograms|ReleasedPrograms)$$
 compat-source: setup-cc
-	CGO_ENABLED=1 .ci/test one ./internal/compat -releases -test.run '$(COMPILING)'
+	CGO_ENABLED=1 .ci/test one ./internal/test/compat -releases -test.run '$(COMPILING)'
 
 compat-processes: compat-source build-libzmq
 	@.ci/setup python
-	CGO_ENABLED=1 .ci/test one ./internal/compat -releases -libzmq $(CURDIR)/bin/juno-libzmq \
+	CGO_ENABLED=1 .ci/test one ./internal/test/compat -releases -libzmq $(CURDIR)/bin/juno-libzmq \
 		-test.skip '$(COMPILING)|TestLibzmqMixedCluster'
 
 # The phases run one after the other, so that no node with real timeouts competes with a compiler or
@@ -267,7 +267,7 @@ picture: setup-clients ## make the README's picture of the pages anew
 fmt: setup ## format the code
 	go tool gofumpt -l -w .
 
-generate: setup ## write the assembly that internal/asmgen describes
+generate: setup ## write the assembly that internal/sys/asmgen describes
 	for package in $(ASSEMBLY); do $(ASMGEN) > $(ASMFILE); done
 
 fmt-check: setup
@@ -278,7 +278,7 @@ fmt-check: setup
 
 vet: setup
 	go vet ./...
-	go run ./internal/mutate vet $(MUTATED)
+	go run ./internal/test/mutate vet $(MUTATED)
 	go test -tags purego $(addprefix ./,$(ASSEMBLY))
 	for package in $(ASSEMBLY); do $(ASMGEN) | diff - $(ASMFILE); done
 
@@ -315,11 +315,11 @@ peers: setup
 	go -C bench/languages test -mod=mod .
 
 sim: setup ## run SEEDS seeds of the simulator (make sim SEEDS=10000)
-	go run ./internal/mutate test -count=1 -timeout 0 -v -run 'TestCampaign$$' ./cluster/sim \
+	go run ./internal/test/mutate test -count=1 -timeout 0 -v -run 'TestCampaign$$' ./cluster/sim \
 		-seeds $(SEEDS) -from $(SEED)
 
 rules: setup ## remove every rule of what is proven, and of contracts, and want it noticed
-	go run ./internal/mutate test -count=1 -v -run 'TestRules$$' ./verify/forge ./db/hopper/soundness \
+	go run ./internal/test/mutate test -count=1 -v -run 'TestRules$$' ./verify/forge ./db/hopper/soundness \
 	./witness ./archive ./dataset
 
 forge: setup ## show FORGERIES forged ledgers and receipts to the verifier (make forge FORGERIES=20000)
@@ -331,24 +331,24 @@ upgrade: setup-cc ## upgrade a cluster under load, node by node, from commit FRO
 	old=$$(mktemp -d); trap 'rm -rf "$$old"' EXIT; \
 	git archive $(FROM) | tar -x -C "$$old"; \
 	CGO_ENABLED=1 go -C "$$old" build -o before ./cmd/juno; \
-	go test -count=1 -v -run 'TestRollingUpgrade$$' ./internal/chaos -before "$$old/before"
+	go test -count=1 -v -run 'TestRollingUpgrade$$' ./internal/test/chaos -before "$$old/before"
 
 heal: setup ## measure what it costs clients that a node was away for AWAY (make heal AWAY=5m)
-	go test -count=1 -timeout 0 -v -run 'TestHeal$$' ./internal/chaos -how kill -away $(AWAY)
+	go test -count=1 -timeout 0 -v -run 'TestHeal$$' ./internal/test/chaos -how kill -away $(AWAY)
 
 sql-differential: setup-clients ## compare QUERIES generated statements with PostgreSQL (make sql-differential QUERIES=200000)
 	go test -count=1 -timeout 0 -v -run 'TestGenerated$$' ./internal/sql/oracle -queries $(QUERIES) -seed $(SEED)
 
 worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB for LASTS (make worst-case LASTS=1m)
-	go test -count=1 -timeout 0 -v -run 'TestWorstCase$$' ./internal/chaos -worst $(LASTS)
+	go test -count=1 -timeout 0 -v -run 'TestWorstCase$$' ./internal/test/chaos -worst $(LASTS)
 
 chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS=100)
-	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./internal/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
-	go test -count=1 -timeout 0 -v -run 'TestRot$$' ./internal/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
-	go test -count=1 -timeout 0 -v -run 'TestLargeTransactions$$' ./internal/chaos -rows $(ROWS) -seed $(SEED) -transport "$(TRANSPORT)"
+	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./internal/test/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
+	go test -count=1 -timeout 0 -v -run 'TestRot$$' ./internal/test/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
+	go test -count=1 -timeout 0 -v -run 'TestLargeTransactions$$' ./internal/test/chaos -rows $(ROWS) -seed $(SEED) -transport "$(TRANSPORT)"
 
 exactly-once: setup ## pay through gateways and nodes that are killed, for ROUNDS rounds (make exactly-once ROUNDS=20)
-	go test -count=1 -timeout 0 -v -run 'TestExactlyOnce$$' ./internal/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
+	go test -count=1 -timeout 0 -v -run 'TestExactlyOnce$$' ./internal/test/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
 
 packages: build setup-clients ## make a deb, an rpm, a list of their modules and checksums in dist/, and look into them
 	$(if $(filter libzmq,$(ZMQ)),$(error packages contain the static program: omit ZMQ=libzmq))

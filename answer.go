@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"juno/internal/sha"
+	"juno/internal/sys/sha"
 )
 
 // Answer is a node's signed word on a command (CMDR): what it gave and where it stands in the

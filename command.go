@@ -8,8 +8,8 @@ import (
 	"slices"
 	"unicode/utf8"
 
-	"juno/internal/calltag"
-	"juno/internal/sha"
+	"juno/internal/command/calltag"
+	"juno/internal/sys/sha"
 )
 
 // Language says how the text of a command is read. It is chosen where the command is made and is

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"juno/internal/sha"
+	"juno/internal/sys/sha"
 )
 
 // EntryType says what the payload of an entry is.

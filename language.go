@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"juno/internal/syntax"
+	"juno/internal/command/syntax"
 )
 
 // CodeMark stands between the data of a command and its program: "data##CODEprogram".

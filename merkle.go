@@ -3,7 +3,7 @@ package juno
 import (
 	"crypto/sha256"
 
-	"juno/internal/sha"
+	"juno/internal/sys/sha"
 )
 
 // What the hashed bytes of leaves and of inner nodes begin with, RFC 6962 §2.1.

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"juno/internal/syntax"
-	"juno/internal/written"
+	"juno/internal/command/syntax"
+	"juno/internal/command/written"
 )
 
 // Write is a statement of SQL that changes the ledger: an INSERT, or a CALL of a contract. Each of
@@ -363,7 +363,7 @@ func (v *Value) amount() (Amount, error) {
 }
 
 // An INSERT that names one of journalColumns becomes a Post or an Open, in the canonical text of
-// internal/journal. The values that may be NULL are left out of the command then.
+// internal/command/journal. The values that may be NULL are left out of the command then.
 
 var journalColumns = []string{
 	"payment_id", "reference", "date", "kind", "owner", "floor", "ceiling", "tags", "currencies",

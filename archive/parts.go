@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/partname"
+	"juno/internal/storage/partname"
 	"juno/objects"
 )
 

@@ -9,7 +9,7 @@ import (
 	"io/fs"
 
 	"juno"
-	"juno/internal/partname"
+	"juno/internal/storage/partname"
 	"juno/snapshot"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/scope"
-	"juno/internal/typed"
+	"juno/internal/access/scope"
+	"juno/internal/command/typed"
 )
 
 // ask sends a request to one node and waits for its one answer.

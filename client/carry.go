@@ -8,8 +8,8 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/replay"
-	"juno/internal/submit"
+	"juno/internal/command/replay"
+	"juno/internal/command/submit"
 )
 
 // Carry hands on a command that some client of the ledger has signed, whoever that is, and waits

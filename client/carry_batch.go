@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/submit"
+	"juno/internal/command/submit"
 )
 
 // A node answers whoever carries a batch only when it comes a second time, and has no room for two

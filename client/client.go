@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"juno/datadir"
-	"juno/internal/submit"
-	"juno/internal/typed"
+	"juno/internal/command/submit"
+	"juno/internal/command/typed"
 	"juno/verify"
 
 	"juno"

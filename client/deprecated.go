@@ -2,7 +2,7 @@ package client
 
 import (
 	"juno"
-	"juno/internal/submit"
+	"juno/internal/command/submit"
 )
 
 // Names of release 5d3b088. See docs/UPGRADING.md.

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/typed"
+	"juno/internal/command/typed"
 )
 
 // Post posts a journal entry and waits for its outcome.

@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/submit"
+	"juno/internal/command/submit"
 )
 
 // KeyStep is a moment of a change of keys at which a crash would leave two keys.

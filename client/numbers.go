@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/submit"
+	"juno/internal/command/submit"
 )
 
 // A number stands for one command of a client. Programs of one directory take their numbers from

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/replay"
+	"juno/internal/command/replay"
 )
 
 // command is a request that an outcome is wanted for, or that had one lately.

@@ -9,8 +9,8 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/reading"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/query/reading"
 	"juno/verify"
 )
 

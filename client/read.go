@@ -9,8 +9,8 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/access/scope"
 	"juno/internal/query"
-	"juno/internal/scope"
 )
 
 // Consistency says how much an answer to a query is worth (docs/SPECIFICATION.md §3.9).

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/cost"
+	"juno/internal/command/cost"
 	"juno/verify"
 )
 

@@ -11,7 +11,7 @@ import (
 // TestMergeReceipts: the first node that answers does not decide the result, and a result that too
 // few voters signed is left out.
 func TestMergeReceipts(t *testing.T) {
-	text, err := os.ReadFile("../internal/compat/testdata/ddd072e/cluster-receipt.json")
+	text, err := os.ReadFile("../internal/test/compat/testdata/ddd072e/cluster-receipt.json")
 	if err != nil {
 		t.Fatal(err)
 	}

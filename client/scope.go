@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/reading"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/query/reading"
 )
 
 // The scope of a context is a setting of each statement, so nodes sign it, and nodes that do not

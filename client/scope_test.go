@@ -11,7 +11,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 	"juno/server"
 	"juno/verify"
 )

@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // StartScrub asks one node to reread its files now. The pass is complete when the node's report

@@ -10,11 +10,11 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/calltag"
-	"juno/internal/cost"
-	"juno/internal/scope"
-	"juno/internal/signing"
-	"juno/internal/submit"
+	"juno/internal/access/scope"
+	"juno/internal/command/calltag"
+	"juno/internal/command/cost"
+	"juno/internal/command/submit"
+	"juno/internal/keys/signing"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 func adds(n int) []string {

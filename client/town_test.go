@@ -13,7 +13,7 @@ import (
 	"juno/client"
 	"juno/cluster"
 	"juno/datadir"
-	"juno/internal/ports"
+	"juno/internal/sys/ports"
 	"juno/server"
 )
 

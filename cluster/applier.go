@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // applier executes final entries, outside the loop, and completes the tickets with their outcomes.

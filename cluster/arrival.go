@@ -2,7 +2,7 @@ package cluster
 
 import (
 	"juno"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // incompleteBytes returns how much has come of a peer's next frame on the lanes of entries and

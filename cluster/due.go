@@ -6,8 +6,8 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/cost"
-	"juno/internal/optional"
+	"juno/internal/command/cost"
+	"juno/internal/sys/optional"
 )
 
 // Deadlines pass without a caller, so the leader appends noop entries for them: the steps of rule

@@ -5,8 +5,8 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/cost"
-	"juno/internal/optional"
+	"juno/internal/command/cost"
+	"juno/internal/sys/optional"
 )
 
 // Entries are executed in log order, so execution is shared when they get their place: the

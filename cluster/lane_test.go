@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/cost"
+	"juno/internal/command/cost"
 )
 
 // gatedMachine executes one entry for each token, and one at a time.

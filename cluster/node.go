@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 const (

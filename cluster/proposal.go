@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/cost"
+	"juno/internal/command/cost"
 )
 
 // ErrStopped: the node is shutting down and accepted nothing.

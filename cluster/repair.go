@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // repairsMax bounds the patches that wait for the log. Each peer has one request outstanding.

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/sha"
+	"juno/internal/sys/sha"
 )
 
 // seenMax bounds each of the two generations of seen: the signatures of a whole window of entries

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // signatureValidator is the Validator that the core sees: it refuses entries whose client signature

@@ -17,7 +17,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/rules2"
+	"juno/internal/command/rules2"
 )
 
 //go:embed *.hop

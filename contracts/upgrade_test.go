@@ -12,7 +12,7 @@ import (
 
 	"juno/db/hopper"
 	"juno/db/hopper/script"
-	"juno/internal/rules2"
+	"juno/internal/command/rules2"
 )
 
 // TestUpgrade starts the example of each contract on the text of release ddd072e, and upgrades it

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/held"
-	"juno/internal/keyfile"
+	"juno/internal/keys/keyfile"
+	"juno/internal/storage/held"
 	"juno/vfs"
 	"juno/wal"
 )

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/keyfile"
+	"juno/internal/keys/keyfile"
 )
 
 // clientNameBytesMax bounds the name of a client or administrator: it is a file's name, too.

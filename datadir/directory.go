@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/internal/interim"
+	"juno/internal/storage/interim"
 	"juno/vfs"
 )
 

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/internal/keyfile"
+	"juno/internal/keys/keyfile"
 	"juno/vfs"
 )
 

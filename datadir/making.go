@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"juno/internal/owner"
+	"juno/internal/sys/owner"
 	"juno/vfs"
 )
 

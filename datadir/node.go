@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/textfile"
+	"juno/internal/text/textfile"
 	"juno/vfs"
 )
 

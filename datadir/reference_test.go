@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/budget"
-	"juno/internal/testenv"
+	"juno/internal/sys/budget"
+	"juno/internal/test/testenv"
 )
 
 var _ = flag.Bool("rewrite", false, "write the Settings table of docs/REFERENCE.md anew")

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/budget"
-	"juno/internal/redact"
-	"juno/internal/textfile"
+	"juno/internal/sys/budget"
+	"juno/internal/text/redact"
+	"juno/internal/text/textfile"
 	"juno/verify"
 	"juno/vfs"
 )

@@ -12,7 +12,7 @@ import (
 
 	"juno"
 	"juno/embedded"
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 	"juno/objects"
 	"juno/vfs"
 )

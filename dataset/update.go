@@ -13,7 +13,7 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/signing"
+	"juno/internal/keys/signing"
 	"juno/objects"
 )
 

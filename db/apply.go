@@ -12,7 +12,7 @@ import (
 	"juno"
 	"juno/db/internal/store"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // session is a session element: its newest value lives here, and in the store only at sync points.

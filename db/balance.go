@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/db/state"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // Balance returns what an account held of a currency right after the entry at index, zero if it

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"juno/db/state"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // fillWithAccounts puts copies of a real account and its balance into a cache, and returns how many

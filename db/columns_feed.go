@@ -8,8 +8,8 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/internal/decoded"
 	"juno/db/internal/views"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // feedBytesMax bounds what execution leaves for the blocks. If they fall further behind it is

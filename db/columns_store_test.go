@@ -14,7 +14,7 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/internal/store"
 	"juno/db/sql"
-	"juno/internal/effects"
+	"juno/internal/command/effects"
 	sqlquery "juno/internal/query"
 	"juno/vfs"
 )

@@ -11,7 +11,7 @@ import (
 	"juno/db/internal/views"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // oddAmounts fit one scale, only another, or none.

@@ -9,7 +9,7 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/internal/compare"
 	"juno/db/internal/store"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // CheckTables is the name of the finding of CompareWithReplay.

@@ -8,8 +8,8 @@ import (
 	"juno/db/internal/views"
 	"juno/db/state"
 	"juno/internal/command"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // prepared is the command of an entry, as it is decoded ahead of execution.

@@ -5,7 +5,7 @@ import (
 
 	"juno"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Due returns a time before which no pending entry ends by itself, as of the newest applied entry,

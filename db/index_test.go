@@ -14,8 +14,8 @@ import (
 	"juno"
 	"juno/db/internal/store"
 	"juno/db/sql"
-	"juno/internal/journal"
-	"juno/internal/testenv"
+	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 var bookAccounts = []string{"assets:a", "assets:a:b", "assets-x", "income", "expense", "plain"}

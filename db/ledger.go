@@ -16,9 +16,9 @@ import (
 	"juno/db/internal/views"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/budget"
+	"juno/internal/access/scope"
 	sqlquery "juno/internal/query"
-	"juno/internal/scope"
+	"juno/internal/sys/budget"
 )
 
 // Log is the committed log, as the ledger reads it. All methods may be called from many

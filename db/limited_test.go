@@ -12,9 +12,9 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/access/scope"
 	sqlquery "juno/internal/query"
-	"juno/internal/scope"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // world is a ledger whose inside, the accounts of the limited client bob, depends on one seed, and

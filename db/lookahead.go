@@ -7,7 +7,7 @@ import (
 	"juno"
 	"juno/db/internal/decoded"
 	"juno/db/state"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // Execution is serial, so all that needs no state is done before it, on the other cores: while one

@@ -13,7 +13,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/internal/views"
 	"juno/db/state"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // Open opens the ledger in a directory, at its newest sync point; the caller brings it forward

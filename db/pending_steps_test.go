@@ -10,12 +10,12 @@ import (
 
 	"juno"
 	"juno/db/sql"
-	"juno/internal/budget"
-	"juno/internal/journal"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
+	"juno/internal/command/replay"
 	sqlquery "juno/internal/query"
-	"juno/internal/replay"
-	"juno/internal/scope"
-	"juno/internal/testenv"
+	"juno/internal/sys/budget"
+	"juno/internal/test/testenv"
 )
 
 // stepBooks is a ledger under juno.RulesAtomic, to which alice writes.

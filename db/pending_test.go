@@ -13,9 +13,9 @@ import (
 	"juno/db/internal/store"
 	"juno/db/internal/views"
 	"juno/db/sql"
-	"juno/internal/budget"
 	sqlquery "juno/internal/query"
-	"juno/internal/testenv"
+	"juno/internal/sys/budget"
+	"juno/internal/test/testenv"
 )
 
 // answerOf returns the rows of a query, or its error, and the index that it was read at.

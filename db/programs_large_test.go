@@ -10,7 +10,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/internal/store"
-	"juno/internal/worstcase"
+	"juno/internal/test/worstcase"
 )
 
 // TestLargeEffects: what a command does is kept, so a command that does too much is refused. It

@@ -14,9 +14,9 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/internal/vector"
 	"juno/db/sql"
+	"juno/internal/access/scope"
 	"juno/internal/bench/audit"
 	sqlquery "juno/internal/query"
-	"juno/internal/scope"
 )
 
 var auditLedgers = flag.Int("audit-ledgers", 2, "ledgers of TestFastPathsKeepRows")

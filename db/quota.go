@@ -4,7 +4,7 @@ import (
 	"bytes"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // OverQuota reports whether a client had exhausted its storage quota at the newest executed entry.

@@ -13,7 +13,7 @@ import (
 	"juno"
 	"juno/db/internal/references"
 	"juno/db/internal/store"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 var referencePrefix = []byte{journal.ReferenceKind}

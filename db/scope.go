@@ -5,8 +5,8 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/journal"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
 )
 
 // AsReader returns a context whose reads are limited to the scope that the client of a key has

@@ -6,8 +6,8 @@ import (
 
 	"juno"
 	"juno/db/sql"
-	"juno/internal/optional"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/sys/optional"
 )
 
 // Head returns the newest applied entry; a view of it waits until it is projected. Its Hash is

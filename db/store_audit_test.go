@@ -16,7 +16,7 @@ import (
 	"juno"
 	"juno/db/internal/store"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // payments is a log of payments with references. Refusals between them fill tables with results.

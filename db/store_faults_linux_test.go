@@ -12,8 +12,8 @@ import (
 
 	"juno"
 	"juno/db/internal/store"
-	"juno/internal/sysfault"
-	"juno/internal/testenv"
+	"juno/internal/test/sysfault"
+	"juno/internal/test/testenv"
 )
 
 // wrongMark begins a line with which the process reports a wrong result.

@@ -14,7 +14,7 @@ import (
 	"juno/db/internal/views"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 	"juno/verify"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"juno/db/audit"
 	"juno/db/internal/views"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // auditing has an element while an audit for a client runs outside the budget of its statement.

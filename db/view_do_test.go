@@ -11,7 +11,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/internal/command"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 const counterModule = `(module counter (client-guard "alice")

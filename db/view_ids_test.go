@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // paymentsWithIDs returns a ledger with every way to name a payment, each that many times. hidden

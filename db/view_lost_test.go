@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // newestBookWriter is newBookWriter under the newest rules, with USD and the bookAccounts.

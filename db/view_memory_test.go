@@ -10,7 +10,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/sql"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // largeResults returns a ledger whose entries 2 to n+1 have 720 KB of effects each.

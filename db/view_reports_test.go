@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // exporter returns the books of a company in EUR with a sale in USD. Its day is in November 2023.

@@ -11,7 +11,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/db/internal/views"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // correctionsOf returns the corrections that are not zero, with so much of the index.

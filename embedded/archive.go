@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/tier"
+	"juno/internal/storage/tier"
 	"juno/verify"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/submit"
+	"juno/internal/command/submit"
 )
 
 // payroll returns n payments of 1 from a to b with references.

@@ -13,8 +13,8 @@ import (
 	"juno"
 	"juno/db"
 	"juno/db/state"
-	"juno/internal/optional"
 	sqlquery "juno/internal/query"
+	"juno/internal/sys/optional"
 	"juno/vfs"
 	"juno/wal"
 )

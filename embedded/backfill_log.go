@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/db"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // backfillLog is the log of the state that is being rebuilt. Until that serves, it begins with the

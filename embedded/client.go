@@ -10,11 +10,11 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
-	"juno/internal/calltag"
-	"juno/internal/replay"
-	"juno/internal/signing"
-	"juno/internal/submit"
-	"juno/internal/typed"
+	"juno/internal/command/calltag"
+	"juno/internal/command/replay"
+	"juno/internal/command/submit"
+	"juno/internal/command/typed"
+	"juno/internal/keys/signing"
 )
 
 // underWayMax is how many commands one call keeps in flight.

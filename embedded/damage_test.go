@@ -17,7 +17,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
 

@@ -10,7 +10,8 @@ import (
 	"juno/vfs"
 )
 
-// internal/compat runs whole programs of release 5d3b088. These are the cases that they cannot.
+// internal/test/compat runs whole programs of release 5d3b088. These are the cases that they
+// cannot.
 
 func TestDeprecatedCreateRefusesOtherFileSystems(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "ledger")
@@ -41,7 +42,7 @@ func TestDeprecatedReadSettings(t *testing.T) {
 }
 
 func TestDeprecatedVerdictOfUnprovenStateIsNotOK(t *testing.T) {
-	const export = "../internal/compat/testdata/5d3b088/cluster-tail.juno"
+	const export = "../internal/test/compat/testdata/5d3b088/cluster-tail.juno"
 	v, err := VerifyCarrier(t.Context(), export, VerifyOptions{})
 	if err != nil {
 		t.Fatal(err)

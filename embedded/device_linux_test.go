@@ -16,7 +16,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 	"juno/wal"
 )

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 	"juno/vfs"
 )

@@ -11,7 +11,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 	"juno/verify"
 )
 

@@ -9,8 +9,8 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
-	"juno/internal/optional"
-	"juno/internal/walport"
+	"juno/internal/storage/walport"
+	"juno/internal/sys/optional"
 )
 
 // Epochs returns the proofs of the ends of all epochs from one on, in order.

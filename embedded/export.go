@@ -13,7 +13,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 	"juno/snapshot"
 	"juno/vfs"
 )

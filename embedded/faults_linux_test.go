@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/sysfault"
-	"juno/internal/testenv"
+	"juno/internal/test/sysfault"
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
 

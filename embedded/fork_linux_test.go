@@ -5,7 +5,7 @@ import (
 	"sync"
 	"testing"
 
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // A child that another goroutine has forked does not keep a closed ledger locked.

@@ -10,9 +10,9 @@ import (
 
 	"juno"
 	"juno/db"
-	"juno/internal/optional"
 	sqlquery "juno/internal/query"
-	"juno/internal/tier"
+	"juno/internal/storage/tier"
+	"juno/internal/sys/optional"
 	"juno/wal"
 )
 

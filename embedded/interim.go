@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"juno/db"
-	"juno/internal/interim"
+	"juno/internal/storage/interim"
 	"juno/vfs"
 )
 

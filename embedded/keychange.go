@@ -7,8 +7,8 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/replay"
-	"juno/internal/submit"
+	"juno/internal/command/replay"
+	"juno/internal/command/submit"
 )
 
 // Register makes a new client with a key of its own, which is kept in the directory. Only an

@@ -10,9 +10,9 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
-	"juno/internal/optional"
-	"juno/internal/tier"
-	"juno/internal/walport"
+	"juno/internal/storage/tier"
+	"juno/internal/storage/walport"
+	"juno/internal/sys/optional"
 	"juno/wal"
 )
 

@@ -12,9 +12,9 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
-	"juno/internal/optional"
-	"juno/internal/salvage"
-	"juno/internal/walport"
+	"juno/internal/recovery/salvage"
+	"juno/internal/storage/walport"
+	"juno/internal/sys/optional"
 	"juno/wal"
 )
 

@@ -4,8 +4,8 @@ import (
 	"errors"
 
 	"juno"
-	"juno/internal/logswap"
-	"juno/internal/walport"
+	"juno/internal/recovery/logswap"
+	"juno/internal/storage/walport"
 	"juno/wal"
 )
 

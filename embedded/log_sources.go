@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"juno/internal/salvage"
+	"juno/internal/recovery/salvage"
 )
 
 // sourcesRetry is how often the sources are asked again for damage that remains.

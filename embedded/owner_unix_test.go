@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"juno/datadir"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 const serviceUser, serviceGroup = 4711, 4712

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // moments are answers to one question about many moments. Whoever asks again must hear the same.

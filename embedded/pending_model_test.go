@@ -11,7 +11,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // holdModel is pending entries in whole dollars, written from the manual. It shares no code with

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/held"
+	"juno/internal/storage/held"
 )
 
 const heldName = held.Name

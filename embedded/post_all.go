@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/typed"
+	"juno/internal/command/typed"
 )
 
 // PostAll posts up to juno.AtomicCommandsMax journal entries in order, all or none. It needs

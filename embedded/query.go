@@ -5,7 +5,7 @@ import (
 
 	"juno/db/hopper"
 	"juno/db/state"
-	"juno/internal/typed"
+	"juno/internal/command/typed"
 )
 
 // Contracts returns the state as programs see it, of a ledger that [OpenReader] opened, up to its

@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/reading"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/query/reading"
 	"juno/verify"
 )
 

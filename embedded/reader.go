@@ -14,7 +14,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db"
-	"juno/internal/logswap"
+	"juno/internal/recovery/logswap"
 	"juno/vfs"
 	"juno/wal"
 )

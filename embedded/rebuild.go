@@ -7,7 +7,7 @@ import (
 	"os"
 
 	"juno/db"
-	"juno/internal/salvage"
+	"juno/internal/recovery/salvage"
 )
 
 // oldStateSuffix names the directory beside state/ that holds the last one that was replaced while

@@ -8,9 +8,9 @@ import (
 
 	"juno"
 	"juno/db"
-	"juno/internal/cost"
-	"juno/internal/reading"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/command/cost"
+	"juno/internal/query/reading"
 	"juno/wal"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/launch"
+	"juno/internal/sys/launch"
 	"juno/vfs"
 	"juno/wal"
 )

@@ -8,9 +8,9 @@ import (
 
 	"juno"
 	"juno/db"
+	"juno/internal/access/scope"
 	"juno/internal/health"
-	"juno/internal/inodes"
-	"juno/internal/scope"
+	"juno/internal/sys/inodes"
 )
 
 // Report returns what an operator wants to know of this ledger and its node. What concerns the

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/interim"
+	"juno/internal/storage/interim"
 	"juno/vfs"
 	"juno/wal"
 )

@@ -12,7 +12,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 	"juno/verify"
 )
 

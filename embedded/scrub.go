@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/scope"
-	"juno/internal/scrub"
+	"juno/internal/access/scope"
+	"juno/internal/storage/scrub"
 )
 
 const (

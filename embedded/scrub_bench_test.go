@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/scrub"
+	"juno/internal/storage/scrub"
 )
 
 var scrubFill = flag.Int("scrub.entries", 1_000_000, "entries before BenchmarkScrub measures")

@@ -7,8 +7,8 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/scope"
-	"juno/internal/submit"
+	"juno/internal/access/scope"
+	"juno/internal/command/submit"
 )
 
 // NodeID returns which member of the cluster this ledger is.

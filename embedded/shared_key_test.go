@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/submit"
+	"juno/internal/command/submit"
 )
 
 // A program with the same key hands in the same text under the number that a call has just taken.

@@ -15,7 +15,7 @@ import (
 	"juno"
 	"juno/db"
 	"juno/db/state"
-	"juno/internal/stored"
+	"juno/internal/storage/stored"
 	"juno/snapshot"
 	"juno/vfs"
 )

@@ -17,7 +17,7 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/db/state"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 	"juno/snapshot"
 	"juno/verify/files"
 	"juno/vfs"

@@ -16,8 +16,8 @@ import (
 	"juno/db"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/budget"
-	"juno/internal/optional"
+	"juno/internal/sys/budget"
+	"juno/internal/sys/optional"
 )
 
 // view is the computed state, and the engine that asks it.

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/cost"
-	"juno/internal/worstcase"
+	"juno/internal/command/cost"
+	"juno/internal/test/worstcase"
 )
 
 func cpuTime(b *testing.B) time.Duration {

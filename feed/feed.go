@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/redact"
+	"juno/internal/text/redact"
 	"juno/vfs"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"juno/internal/redact"
+	"juno/internal/text/redact"
 )
 
 // natsStream sends messages to a subject that a stream of JetStream takes in. The stream drops one

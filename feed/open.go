@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"net/url"
 
-	"juno/internal/redact"
+	"juno/internal/text/redact"
 )
 
 // Access is what a receiver requires of the sender; all of it may be empty.

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/redact"
+	"juno/internal/text/redact"
 )
 
 // Source is a gateway that the entries are read from.

@@ -12,7 +12,7 @@ import (
 
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
-	"juno/internal/redact"
+	"juno/internal/text/redact"
 )
 
 // Webhook sends messages by POST. A status of 200 to 299 confirms one, and 410 ends the feed.

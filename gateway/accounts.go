@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/typed"
+	"juno/internal/command/typed"
 )
 
 // settingsJSON is what opening an account and changing one have in common.

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/csvrow"
 	"juno/internal/query"
-	"juno/internal/spreadsheet"
+	"juno/internal/text/csvrow"
+	"juno/internal/text/spreadsheet"
 )
 
 // The forms of an answer.

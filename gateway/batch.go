@@ -10,8 +10,8 @@ import (
 
 	"juno"
 	"juno/internal/command"
-	"juno/internal/journal"
-	"juno/internal/submit"
+	"juno/internal/command/journal"
+	"juno/internal/command/submit"
 )
 
 // An Idempotency-Key is signed with the first command of an atomic batch, together with a digest of

@@ -9,8 +9,8 @@ import (
 	"net/http"
 	"time"
 
-	"juno/internal/submit"
-	"juno/internal/typed"
+	"juno/internal/command/submit"
+	"juno/internal/command/typed"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/submit"
+	"juno/internal/command/submit"
 )
 
 // signedBatch returns an atomic batch under a key, from request 100 on.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // entryOf returns the JSON of a payment from alice to bob. more are further fields with a comma.

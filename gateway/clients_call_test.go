@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/journal"
-	"juno/internal/typed"
+	"juno/internal/command/journal"
+	"juno/internal/command/typed"
 )
 
 func typedArgument(kind, value string) map[string]string {

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/journal"
-	"juno/internal/typed"
+	"juno/internal/command/journal"
+	"juno/internal/command/typed"
 )
 
 // usd returns options with an amount in USD.

@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/embedded"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // hostileText returns a text of characters that mean something in a command. A name has no control

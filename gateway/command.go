@@ -10,10 +10,10 @@ import (
 	"strconv"
 
 	"juno"
-	"juno/internal/caller"
+	"juno/internal/access/caller"
 	"juno/internal/command"
+	"juno/internal/command/replay"
 	"juno/internal/query"
-	"juno/internal/replay"
 )
 
 // submission is the body of POST /v1/commands: a command or a text.

@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
-	"juno/internal/spreadsheet"
+	"juno/internal/text/spreadsheet"
 )
 
 // downloadName is what the parameter name may call a download.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // entriesDefault and entriesMax are how many entries one answer has that does not follow the log.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/journal"
-	"juno/internal/syntax"
+	"juno/internal/command/journal"
+	"juno/internal/command/syntax"
 )
 
 // What is read here never changes once an entry is committed, so that a line of the feed has the

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/caller"
-	methods "juno/internal/optional"
-	"juno/internal/typed"
+	"juno/internal/access/caller"
+	"juno/internal/command/typed"
+	methods "juno/internal/sys/optional"
 )
 
 // Options are how a gateway serves. The zero value serves programs on this machine, without tokens.

@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/caller"
+	"juno/internal/access/caller"
 	"juno/internal/command"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // idempotencyKeyBytesMax is more than any kind of random identifier has.

@@ -12,9 +12,9 @@ import (
 
 	"juno"
 	"juno/internal/command"
+	"juno/internal/command/submit"
+	"juno/internal/command/transaction"
 	"juno/internal/query"
-	"juno/internal/submit"
-	"juno/internal/transaction"
 )
 
 // translate makes commands of the SQL in a submission, which apply all or not at all. An argument

@@ -7,7 +7,7 @@ import (
 	"net/http"
 
 	"juno"
-	"juno/internal/typed"
+	"juno/internal/command/typed"
 )
 
 // headerJSON is what entries and reversals have in common.

@@ -7,8 +7,8 @@ import (
 
 	"juno"
 	"juno/gateway/explorer"
-	"juno/internal/caller"
-	"juno/internal/scope"
+	"juno/internal/access/caller"
+	"juno/internal/access/scope"
 )
 
 // forLimited are the routes that a token with a scope may use; it is refused all others. They reach

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/caller"
-	"juno/internal/scope"
+	"juno/internal/access/caller"
+	"juno/internal/access/scope"
 )
 
 var hashOfSecret = fmt.Sprintf("%x", sha256.Sum256([]byte("secret")))

@@ -9,7 +9,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // TestRoutesTable generates the table of routes in docs/HTTP.md from the router and the OpenAPI

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/typed"
+	"juno/internal/command/typed"
 )
 
 // Pending entries and refunds have routes of their own. As fields of the routes for entries and

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/caller"
+	"juno/internal/access/caller"
+	"juno/internal/access/scope"
 	"juno/internal/query"
-	"juno/internal/scope"
 )
 
 // problem is what went wrong, as RFC 9457 has it. It is an error, too.

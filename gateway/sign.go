@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/command"
-	"juno/internal/submit"
+	"juno/internal/command/submit"
 )
 
 // sign signs a text with the key that the gateway keeps. Whoever sends a text again names the

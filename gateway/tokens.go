@@ -14,9 +14,9 @@ import (
 	"strings"
 	"sync"
 
-	"juno/internal/caller"
-	"juno/internal/scope"
-	"juno/internal/textfile"
+	"juno/internal/access/caller"
+	"juno/internal/access/scope"
+	"juno/internal/text/textfile"
 )
 
 // Role is what a token allows. Each role includes those before it.

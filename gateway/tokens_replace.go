@@ -6,8 +6,8 @@ import (
 	"errors"
 	"net/http"
 
-	"juno/internal/caller"
-	"juno/internal/scope"
+	"juno/internal/access/caller"
+	"juno/internal/access/scope"
 )
 
 // running is a request that a token has admitted, and that has not ended.

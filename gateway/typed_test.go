@@ -12,8 +12,8 @@ import (
 
 	"juno"
 	"juno/embedded"
-	"juno/internal/journal"
-	"juno/internal/typed"
+	"juno/internal/command/journal"
+	"juno/internal/command/typed"
 )
 
 func signingSite(t *testing.T) *site { return newSite(t, Options{Sign: &embedded.Client{}}) }

@@ -18,7 +18,7 @@ import (
 	"github.com/aws/smithy-go/logging"
 	"github.com/minio/minio-go/v7/pkg/credentials"
 
-	"juno/internal/redact"
+	"juno/internal/text/redact"
 )
 
 const (

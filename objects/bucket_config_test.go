@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/awstest"
+	"juno/internal/test/awstest"
 	"juno/vfs"
 )
 

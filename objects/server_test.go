@@ -15,7 +15,7 @@ import (
 	"github.com/johannesboyne/gofakes3/backend/s3mem"
 	"github.com/minio/minio-go/v7"
 
-	"juno/internal/awstest"
+	"juno/internal/test/awstest"
 )
 
 var services = flag.Bool("services", false, "use the MinIO server in PATH (make test-services)")

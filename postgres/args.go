@@ -10,9 +10,9 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/command/syntax"
 	"juno/internal/sql/schema"
 	"juno/internal/sql/types"
-	"juno/internal/syntax"
 	"juno/postgres/catalog"
 )
 

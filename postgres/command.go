@@ -12,8 +12,8 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/command/transaction"
 	"juno/internal/sql/parse"
-	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
 

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/traditionalchinese"
 
-	"juno/internal/textfile"
+	"juno/internal/text/textfile"
 	"juno/postgres/dialect"
 )
 

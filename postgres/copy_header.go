@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"juno/internal/syntax"
+	"juno/internal/command/syntax"
 	"juno/postgres/dialect"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
 )

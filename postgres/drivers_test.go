@@ -9,7 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // guarded is a ledger that accepts limited logins.

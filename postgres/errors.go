@@ -11,10 +11,10 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
-	"juno/internal/caller"
+	"juno/internal/access/caller"
+	"juno/internal/access/scope"
+	"juno/internal/command/transaction"
 	"juno/internal/query"
-	"juno/internal/scope"
-	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
 

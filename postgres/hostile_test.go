@@ -17,7 +17,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
-	"juno/internal/launch"
+	"juno/internal/sys/launch"
 	"juno/postgres/catalog"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
 )
 
 // implicit is the statements of one simple query, or those before one Sync, outside a block.

@@ -13,8 +13,8 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"juno"
-	"juno/internal/testenv"
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
+	"juno/internal/test/testenv"
 	"juno/postgres/reference"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
 )
 
 // lockers are sessions of one server.

@@ -18,7 +18,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 	"github.com/xdg-go/scram"
 
-	"juno/internal/caller"
+	"juno/internal/access/caller"
 )
 
 // Login is somebody who may connect. Either is enough; with both, SCRAM is used.

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"slices"
 
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
 )
 
 // A driver's batch is many INSERTs before one Sync. The client reads no answer before then, so they

@@ -8,8 +8,8 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/command/transaction"
 	"juno/internal/query"
-	"juno/internal/transaction"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
 )

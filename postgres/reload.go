@@ -7,8 +7,8 @@ import (
 
 	"github.com/xdg-go/scram"
 
-	"juno/internal/caller"
-	"juno/internal/scope"
+	"juno/internal/access/caller"
+	"juno/internal/access/scope"
 )
 
 // errRevoked ends a session whose login has changed. Pools reconnect after this SQLSTATE.

@@ -13,8 +13,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"juno/internal/transaction"
-	"juno/internal/typed"
+	"juno/internal/command/transaction"
+	"juno/internal/command/typed"
 )
 
 // Server serves one ledger to any number of connections.

@@ -9,9 +9,9 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
-	"juno/internal/caller"
-	"juno/internal/scope"
-	"juno/internal/transaction"
+	"juno/internal/access/caller"
+	"juno/internal/access/scope"
+	"juno/internal/command/transaction"
 )
 
 // secretBytes is how long the secret is that a client cancels its statements with.

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/command/transaction"
 	"juno/internal/sql/times"
 	"juno/internal/sql/types"
-	"juno/internal/transaction"
 )
 
 // setting is one that clients can see, and perhaps change.

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/transaction"
 	"juno/internal/query"
-	"juno/internal/transaction"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
 	"juno/postgres/dialect"
 )
 

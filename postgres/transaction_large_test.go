@@ -13,7 +13,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 var transactionRows = flag.Int("rows", 3000, "rows of TestLargeTransaction")

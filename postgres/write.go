@@ -7,9 +7,9 @@ import (
 	"strconv"
 
 	"juno"
-	"juno/internal/caller"
+	"juno/internal/access/caller"
+	"juno/internal/command/transaction"
 	"juno/internal/query"
-	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
 

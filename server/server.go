@@ -28,7 +28,7 @@ import (
 	"juno/cluster/rpc"
 	"juno/datadir"
 	"juno/embedded"
-	"juno/internal/nodeport"
+	"juno/internal/serve/nodeport"
 	"juno/vfs"
 )
 

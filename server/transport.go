@@ -14,7 +14,7 @@ import (
 	"juno/cluster/tls"
 	"juno/cluster/wire"
 	"juno/cluster/zmq"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // transport connects a node to the other members, and to clients: it makes the transport that

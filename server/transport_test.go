@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/ports"
+	"juno/internal/sys/ports"
 )
 
 // patience is how long a test waits for what must happen.

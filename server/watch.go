@@ -10,7 +10,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/internal/health"
-	"juno/internal/inodes"
+	"juno/internal/sys/inodes"
 )
 
 // Times and distances of what is told.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
 )
 
 // bulkAtOnce is how many commands are handed over at once, so that ten million outcomes are never

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/journal"
-	"juno/internal/transaction"
+	"juno/internal/command/journal"
+	"juno/internal/command/transaction"
 )
 
 // command sends one ledger command and prints what became of it.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/syntax"
+	"juno/internal/command/syntax"
 )
 
 // journalClauses are the keywords of each verb.

@@ -4,7 +4,7 @@ import (
 	"io"
 
 	"juno"
-	"juno/internal/csvrow"
+	"juno/internal/text/csvrow"
 )
 
 // AppendCSVHeader appends the record of the columns' names to b, as RFC 4180 with LF at its end.

@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"juno/internal/syntax"
+	"juno/internal/command/syntax"
 )
 
 // A command such as Capture "r" is complete, and moves all the money. So before it is sent, the

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"juno"
-	"juno/internal/textfile"
+	"juno/internal/text/textfile"
 )
 
 // lines reads the lines of a file or a pipe.

@@ -8,8 +8,8 @@ import (
 	"os"
 	"time"
 
+	"juno/internal/command/transaction"
 	"juno/internal/query"
-	"juno/internal/transaction"
 )
 
 // Options say what a shell works on and what it is to do.

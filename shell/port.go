@@ -8,8 +8,8 @@ import (
 )
 
 // Ledger is the ledger as the shell sees it: embedded in this process, or a cluster far away.
-// internal/backend implements it over both. One goroutine calls it at a time, except that Accounts
-// and Head may be called by the line editor while nothing else runs.
+// internal/serve/backend implements it over both. One goroutine calls it at a time, except that
+// Accounts and Head may be called by the line editor while nothing else runs.
 //
 // A method that takes a context returns soon after the context is done, with an error for which
 // errors.Is(err, ctx.Err()) holds. Only Submit may leave something behind that went on without

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
 )
 
 // The exit codes of Run. They are the contract of the command line; 2, wrong usage, is for an

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/command/transaction"
 	"juno/internal/query"
-	"juno/internal/transaction"
 )
 
 // session is one run of the shell: its settings, and what it writes to.

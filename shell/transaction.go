@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/transaction"
 	"juno/internal/query"
-	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"juno"
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
 )
 
 // refusalsShown is how many refused rows of one statement are explained.

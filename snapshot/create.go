@@ -12,7 +12,7 @@ import (
 	"path/filepath"
 
 	"juno"
-	"juno/internal/owner"
+	"juno/internal/sys/owner"
 	"juno/vfs"
 )
 

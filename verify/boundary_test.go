@@ -10,7 +10,7 @@ import (
 )
 
 func TestReceiptSizeBoundary(t *testing.T) {
-	text, err := os.ReadFile("../internal/compat/testdata/ddd072e/cluster-receipt.json")
+	text, err := os.ReadFile("../internal/test/compat/testdata/ddd072e/cluster-receipt.json")
 	if err != nil {
 		t.Fatal(err)
 	}

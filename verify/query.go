@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/reading"
+	"juno/internal/query/reading"
 )
 
 // QueryReport is what a query receipt proves: the statement, with these settings and arguments, has

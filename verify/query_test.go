@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/reading"
+	"juno/internal/query/reading"
 )
 
 // FuzzQueryReceipt: what is parsed has one canonical text, and only the signed values verify.

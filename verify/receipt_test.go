@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the golden texts anew")

@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 

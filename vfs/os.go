@@ -12,7 +12,7 @@ import (
 	"strings"
 	"syscall"
 
-	"juno/internal/owner"
+	"juno/internal/sys/owner"
 )
 
 // OS is the file system of the machine.

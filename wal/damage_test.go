@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 

@@ -12,7 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/redact"
+	"juno/internal/text/redact"
 	"juno/verify"
 	"juno/vfs"
 )

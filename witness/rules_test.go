@@ -5,7 +5,7 @@ package witness
 import (
 	"testing"
 
-	"juno/internal/mutate/rules"
+	"juno/internal/test/mutate/rules"
 )
 
 // TestRules removes each rule in turn, and wants another test to fail.

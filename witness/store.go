@@ -13,7 +13,7 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/textfile"
+	"juno/internal/text/textfile"
 	"juno/verify"
 	"juno/vfs"
 )

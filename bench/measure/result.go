@@ -30,7 +30,7 @@ import (
 	"time"
 )
 
-// Result is one measure of one system, as package juno/internal/stats reads it.
+// Result is one measure of one system, as package juno/internal/bench/stats reads it.
 type Result struct {
 	Name    string    `json:"name"`             // "system/measure"
 	Unit    string    `json:"unit"`             // of a sample, such as "transfers/s"

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // auditRounds is how many sets of queries run, each from a new seed.
@@ -39,7 +39,8 @@ func audit(s settings, dir string, page *Page) (out section, err error) {
 	samples := make(map[string][]float64)
 	for range rounds {
 		text, err := page.run(dir, noDeadline, "go", strings.Fields(fmt.Sprintf("test -timeout 0 "+
-			"-run ^$ -bench AgainstPostgres -benchtime 1x ./internal/bench/audit -entries %d -seed %d",
+			"-run ^$ -bench AgainstPostgres -benchtime 1x ./internal/bench/audit -entries %d "+
+			"-seed %d",
 			entries, rand.Uint32()))...)
 		if err != nil {
 			return out, err

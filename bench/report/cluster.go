@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // clusterChapters are in the order of the page.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // clusterGoals are the promises about a cluster.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 func clusterSample(

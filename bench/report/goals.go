@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // goal is one promise about speed or size, and how to see from the results whether it is kept.

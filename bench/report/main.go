@@ -19,7 +19,7 @@ import (
 	"strings"
 	"time"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // settings are the flags.

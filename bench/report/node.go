@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // fewAccounts says which of the benchmarks these are.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 func TestLatency(t *testing.T) {

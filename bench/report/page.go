@@ -10,7 +10,7 @@ import (
 	"os"
 	"strings"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 const pageHead = `# Benchmarks

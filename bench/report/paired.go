@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 const (

@@ -47,7 +47,7 @@ var parts = []part{
 	})},
 	{name: "contracts", title: "Contracts", measure: contracts},
 	{name: "import", title: "Import", measure: written(step{
-		goTest + "-run TestSpeed$ ./internal/importer -juno JUNO -speed OUT",
+		goTest + "-run TestSpeed$ ./internal/books/importer -juno JUNO -speed OUT",
 		"-paired 200 -largest 400 -rounds 1",
 	})},
 	{name: "datasets", title: "Datasets", measure: written(step{

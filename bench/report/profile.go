@@ -11,7 +11,7 @@ import (
 
 	"github.com/google/pprof/profile"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // profileClass is a kind of work. A sample belongs to the first class of which any frame of its

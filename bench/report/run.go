@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // measureNode runs Juno, then the peers.

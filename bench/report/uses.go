@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // usesChapter says what Juno's clusters have used for one command, beside time; nothing if none of

@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // Bytes per transfer without snapshots, measured with the workload of this program at a commit

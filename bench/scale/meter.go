@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // methods has the text of each part, in which a line {goals} or {tables} stands for those.

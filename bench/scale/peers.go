@@ -15,7 +15,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"juno/internal/pgserver"
+	"juno/internal/test/pgserver"
 )
 
 // The statements that load a peer. {dir} is the directory of the CSV files.

@@ -48,7 +48,9 @@ func (s *settings) buildBaseline() (program, name string, err error) {
 	}
 	return program, name, runAll([][]string{
 		// It may lack these packages.
-		{"cp", "-r", root + "/internal/pgserver", root + "/internal/stats", tree + "/internal"},
+		{"mkdir", "-p", tree + "/internal/test", tree + "/internal/bench"},
+		{"cp", "-r", root + "/internal/test/pgserver", tree + "/internal/test"},
+		{"cp", "-r", root + "/internal/bench/stats", tree + "/internal/bench"},
 		{"cp", "go.mod", modules},
 		{"cp", "go.sum", filepath.Join(tree, "scale.sum")},
 		{"go", "mod", "edit", "-replace", "juno=" + tree, modules},

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"testing"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 func TestMain(m *testing.M) {

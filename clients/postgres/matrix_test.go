@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 var clientsFlag = flag.Bool("clients", false, "run real clients, beside a PostgreSQL server")

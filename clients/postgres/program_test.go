@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // program is a running program of the directory programs. It reads the name of a scenario from

@@ -19,8 +19,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"juno/internal/ports"
-	"juno/internal/testenv"
+	"juno/internal/sys/ports"
+	"juno/internal/test/testenv"
 )
 
 // server is what clients connect to.

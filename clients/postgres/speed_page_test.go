@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 const speedHead = `One Juno node and one PostgreSQL server (%s) run alternately on one machine,

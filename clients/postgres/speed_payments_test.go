@@ -16,7 +16,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 const (

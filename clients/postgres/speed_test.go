@@ -21,7 +21,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 var (

@@ -14,7 +14,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // scenario is something that every program does with alice's 100 USD.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/cost"
+	"juno/internal/command/cost"
 )
 
 // accept accepts the entries if they continue the node's chain (N3 to N6).

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // Ports are what the core needs from its host.

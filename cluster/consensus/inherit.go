@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // A recovered ledger inherits the epochs of its predecessors (D1). A node whose log ends in one of

@@ -13,7 +13,8 @@ import (
 // Mutant breaks one rule of the protocol on purpose, so that a test can show that the rule is
 // needed, and that breaking it is noticed (docs/SPECIFICATION.md §4.2). The production files do not
 // mention mutants. This file exists only in builds with the tag mutant, and what it defines has an
-// effect only if internal/mutate puts the edits of testdata/mutants.edits into the source as well.
+// effect only if internal/test/mutate puts the edits of testdata/mutants.edits into the source as
+// well.
 type Mutant uint8
 
 // The mutants.

@@ -89,8 +89,8 @@ var killers = map[consensus.Mutant]struct{ scenario, fault string }{
 }
 
 // TestMutants shows that a broken rule is noticed, and for its own reason. Its log is the table of
-// mutants and scenarios (go run ./internal/mutate test -v -run TestMutants ./cluster/consensus).
-// That the scenarios are quiet otherwise TestScenarios shows.
+// mutants and scenarios (go run ./internal/test/mutate test -v -run TestMutants
+// ./cluster/consensus). That the scenarios are quiet otherwise TestScenarios shows.
 func TestMutants(t *testing.T) {
 	for _, m := range consensus.Mutants() {
 		if *mutantOnly != "" && m.String() != *mutantOnly {

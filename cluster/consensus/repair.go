@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // A node fetches what its log has lost from the other members (X2). The log proves the entries by

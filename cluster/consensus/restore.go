@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // restore rebuilds the durable state from the log. A node that restarts is merely slow: everything

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // Code says why a request failed.

@@ -5,7 +5,7 @@ import (
 	"math"
 
 	"juno"
-	"juno/internal/reading"
+	"juno/internal/query/reading"
 )
 
 // Position asks how far the node's log is known to be agreed on, for a read that misses nothing

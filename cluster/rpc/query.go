@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/reading"
+	"juno/internal/query/reading"
 )
 
 // Query asks for the rows of one SQL statement. They come as a stream of Rows with an End.

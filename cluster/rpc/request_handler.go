@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // requestHandler answers one request.

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/calltag"
+	"juno/internal/command/calltag"
 )
 
 const (

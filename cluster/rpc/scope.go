@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/optional"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/sys/optional"
 )
 
 // asReader returns a context with the current scope of a session. If the Ledger cannot tell it, the

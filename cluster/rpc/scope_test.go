@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 
 	"juno"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // limiting is a ledger that limits its clients from some moment on.

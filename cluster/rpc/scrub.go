@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // Scrub asks the node to reread its files now. It has no body. The answer is Facts with the one

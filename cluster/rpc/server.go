@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // requestTimeout is how long a request may take that brings no timeout of its own.

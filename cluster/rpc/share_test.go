@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 
 	"juno"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // sharing is a ledger that reports whose budget each request draws on.

@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // slots counts requests that are being answered, in all and for each key.

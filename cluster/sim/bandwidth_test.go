@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // slowLink is a node that misses a part of the log, and fetches it with the limits of production.

@@ -12,7 +12,7 @@ import (
 	"testing"
 	"time"
 
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 var (

@@ -32,9 +32,9 @@
 // adversary makes moves: it leads terms with several elections at a time, votes for every fork,
 // sends stale or under-claimed certificates, makes up commits, states, evidence and leave messages,
 // answers sync requests with the wrong chain, goes on after the end of an epoch, replays, and
-// sends noise. Cores with a broken rule exist only in the build of internal/mutate; otherwise these
-// nodes run correct cores. The adversary of a successor also has everything that the predecessor
-// certified, and the keys of all its nodes.
+// sends noise. Cores with a broken rule exist only in the build of internal/test/mutate; otherwise
+// these nodes run correct cores. The adversary of a successor also has everything that the
+// predecessor certified, and the keys of all its nodes.
 //
 // # Invariants
 //

@@ -8,7 +8,7 @@ import (
 )
 
 // testCommand runs the tests of this build.
-const testCommand = "go run ./internal/mutate test"
+const testCommand = "go run ./internal/test/mutate test"
 
 // Mutant is a rule of the core that is broken on purpose.
 type Mutant struct{ consensus.Mutant }

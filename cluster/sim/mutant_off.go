@@ -13,7 +13,7 @@ import (
 const testCommand = "go test"
 
 // Mutant is a rule of the core that is broken on purpose. In this build there is none: see
-// internal/mutate.
+// internal/test/mutate.
 type Mutant struct{}
 
 // NoMutant breaks no rule.
@@ -25,7 +25,7 @@ func (Mutant) String() string { return "none" }
 // parseMutant reads the name of a mutant.
 func parseMutant(name string) (Mutant, error) {
 	return NoMutant, fmt.Errorf("mutant %.40q: this build has none; run %s",
-		name, "go run ./internal/mutate test")
+		name, "go run ./internal/test/mutate test")
 }
 
 func newCore(_ Mutant, cfg consensus.Config, st *consensus.Stored, ports consensus.Ports,

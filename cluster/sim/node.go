@@ -8,8 +8,8 @@ import (
 	"juno"
 	"juno/cluster/consensus"
 	"juno/db/state"
-	"juno/internal/optional"
 	"juno/internal/recovery"
+	"juno/internal/sys/optional"
 )
 
 // party is an identity: a node of the cluster, correct or not. A correct party is one process; one

@@ -5,8 +5,8 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/optional"
-	"juno/internal/walport"
+	"juno/internal/storage/walport"
+	"juno/internal/sys/optional"
 )
 
 // This file is the host's part of a repair, as in package cluster, and the adversary's.

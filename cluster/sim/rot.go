@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/optional"
-	"juno/internal/walport"
+	"juno/internal/storage/walport"
+	"juno/internal/sys/optional"
 	"juno/vfs"
 	"juno/wal"
 )

@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/internal/walport"
+	"juno/internal/storage/walport"
 	"juno/vfs"
 	"juno/wal"
 )

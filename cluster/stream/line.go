@@ -4,7 +4,7 @@ import (
 	"sync"
 
 	"juno/cluster/wire"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // answersMax is how many answers to hellos may wait: a connection says one hello, unless that is

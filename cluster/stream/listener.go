@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"juno/cluster/wire"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"juno/cluster/wire"
-	"juno/internal/rawconn"
+	"juno/internal/sys/rawconn"
 )
 
 // socket is a TCP connection. Until it is live, all has to happen within HandshakeTimeout. Then a

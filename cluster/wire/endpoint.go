@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 
 	"juno"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // Transport is what an endpoint, or a client's connection, needs of a transport.

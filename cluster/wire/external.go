@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/signing"
+	"juno/internal/keys/signing"
 )
 
 // An external signer reveals no seed, so its key cannot take part in a CURVE handshake. Such a

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/libzmq"
+	"juno/internal/sys/libzmq"
 )
 
 // addressBits6 is how much of an IPv6 address counts: one customer has 2^64 addresses at least.

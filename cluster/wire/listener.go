@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/libzmq"
-	"juno/internal/optional"
+	"juno/internal/sys/libzmq"
+	"juno/internal/sys/optional"
 )
 
 // lastAnswers is how long a client whose key has ended stays connected: it may have ended the key

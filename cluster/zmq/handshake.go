@@ -16,7 +16,7 @@ import (
 	"juno"
 	"juno/cluster/stream"
 	"juno/cluster/wire"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 var protocol = &stream.Protocol{

@@ -13,8 +13,8 @@ import (
 	"juno"
 	"juno/cluster/stream"
 	"juno/cluster/wire"
-	"juno/internal/libzmq"
-	"juno/internal/optional"
+	"juno/internal/sys/libzmq"
+	"juno/internal/sys/optional"
 )
 
 // implementation runs the handshakes and channels of Listen and Dial; builtin.go has the other one.

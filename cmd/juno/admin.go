@@ -9,8 +9,8 @@ import (
 
 	"juno"
 	"juno/internal/cli"
-	"juno/internal/cosign"
-	"juno/internal/enrol"
+	"juno/internal/keys/cosign"
+	"juno/internal/keys/enrol"
 )
 
 var adminVerb = cli.Verb{

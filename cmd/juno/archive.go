@@ -18,7 +18,7 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/recovery"
-	"juno/internal/salvage"
+	"juno/internal/recovery/salvage"
 	"juno/objects"
 	"juno/shell"
 	"juno/snapshot"

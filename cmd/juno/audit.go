@@ -7,8 +7,8 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/books/handover"
 	"juno/internal/cli"
-	"juno/internal/handover"
 	"juno/verify"
 )
 

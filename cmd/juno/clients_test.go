@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/typist"
+	"juno/internal/test/typist"
 )
 
 var clientsFlag = flag.Bool("clients", false,

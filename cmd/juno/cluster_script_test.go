@@ -11,8 +11,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"juno/datadir"
-	"juno/internal/launch"
-	"juno/internal/ports"
+	"juno/internal/sys/launch"
+	"juno/internal/sys/ports"
 )
 
 // scriptPorts sets LISTEN to a loopback address with so many free ports from there on, and NEXT

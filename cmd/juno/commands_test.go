@@ -12,7 +12,7 @@ import (
 
 	"juno/db/sql"
 	"juno/internal/cli"
-	"juno/internal/typist"
+	"juno/internal/test/typist"
 )
 
 // The references of the command language and of SQL.

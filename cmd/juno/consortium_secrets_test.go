@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/keyfile"
+	"juno/internal/keys/keyfile"
 	"juno/vfs"
 )
 

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/testenv"
-	"juno/internal/typist"
+	"juno/internal/test/testenv"
+	"juno/internal/test/typist"
 )
 
 // TestConsortiumGuide follows docs/CONSORTIUM.md as four Unix users.

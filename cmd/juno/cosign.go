@@ -9,10 +9,10 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/cosign"
-	"juno/internal/cost"
+	"juno/internal/command/cost"
+	"juno/internal/keys/cosign"
+	"juno/internal/serve/backend"
 )
 
 // terms are the flags that give a command cosigners or a gas limit.

@@ -17,7 +17,7 @@ import (
 	"github.com/creack/pty"
 
 	"juno/internal/cli"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // demoNodes is how many nodes the demo has.

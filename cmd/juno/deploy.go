@@ -12,9 +12,9 @@ import (
 	"juno"
 	"juno/contracts"
 	"juno/db/hopper"
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/rules2"
+	"juno/internal/command/rules2"
+	"juno/internal/serve/backend"
 	"juno/shell"
 )
 

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/serve/backend"
 	"juno/shell"
 )
 
@@ -30,7 +30,8 @@ type releasedBooks struct {
 func newReleasedBooks(t *testing.T) releasedBooks {
 	t.Helper()
 	dir := t.TempDir()
-	out, err := exec.Command("tar", "-xzf", "../../internal/compat/testdata/ddd072e/single.tar.gz",
+	out, err := exec.Command("tar", "-xzf",
+		"../../internal/test/compat/testdata/ddd072e/single.tar.gz",
 		"-C", dir).CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v: %s", err, out)

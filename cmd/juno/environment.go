@@ -10,7 +10,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/cli"
-	"juno/internal/keyfile"
+	"juno/internal/keys/keyfile"
 )
 
 // injectedVariable matches what Kubernetes and Docker links define for a service whose name begins

@@ -15,11 +15,11 @@ import (
 	"juno/dataset"
 	"juno/db/sql"
 	"juno/embedded"
-	"juno/internal/backend"
+	"juno/internal/books/exporter"
 	"juno/internal/cli"
-	"juno/internal/exporter"
 	"juno/internal/query"
-	"juno/internal/spreadsheet"
+	"juno/internal/serve/backend"
+	"juno/internal/text/spreadsheet"
 	"juno/shell"
 )
 

@@ -11,9 +11,9 @@ import (
 
 	"juno"
 	"juno/feed"
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/textfile"
+	"juno/internal/serve/backend"
+	"juno/internal/text/textfile"
 )
 
 var feedVerb = cli.Verb{

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/cosign"
+	"juno/internal/keys/cosign"
+	"juno/internal/serve/backend"
 )
 
 var freezeVerb = cli.Verb{

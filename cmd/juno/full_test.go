@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // fullScript runs in a mount namespace of its own, on a disk of 131 MiB. The computed state wants

@@ -7,9 +7,9 @@ import (
 	"flag"
 	"fmt"
 
-	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/serve"
+	"juno/internal/serve/backend"
 )
 
 var gatewayVerb = cli.Verb{

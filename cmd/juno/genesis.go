@@ -8,7 +8,7 @@ import (
 	"os"
 
 	"juno/internal/cli"
-	"juno/internal/enrol"
+	"juno/internal/keys/enrol"
 )
 
 var genesisVerb = cli.Verb{

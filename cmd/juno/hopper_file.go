@@ -5,7 +5,7 @@ import (
 	"os"
 	"strings"
 
-	"juno/internal/textfile"
+	"juno/internal/text/textfile"
 )
 
 // readHopperFile returns the source text in a file. LF, CRLF and the contents of strings stay as

@@ -9,7 +9,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/hopper/script"
-	"juno/internal/backend"
+	"juno/internal/serve/backend"
 )
 
 // try runs what was typed.

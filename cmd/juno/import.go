@@ -13,10 +13,10 @@ import (
 	"strings"
 	"unicode"
 
-	"juno/internal/backend"
-	"juno/internal/bookfile"
+	"juno/internal/books/bookfile"
+	"juno/internal/books/importer"
 	"juno/internal/cli"
-	"juno/internal/importer"
+	"juno/internal/serve/backend"
 )
 
 var importVerb = cli.Verb{

@@ -17,10 +17,10 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"juno"
-	"juno/internal/bookfile"
+	"juno/internal/books/bookfile"
+	"juno/internal/books/importer"
 	"juno/internal/cli"
-	"juno/internal/importer"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // scriptMonthEnds compares balances(date) with a file of month ends: monthends DIR FILE.

@@ -13,7 +13,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
-	"juno/internal/enrol"
+	"juno/internal/keys/enrol"
 )
 
 var initVerb = cli.Verb{

@@ -5,7 +5,7 @@ import (
 
 	"juno"
 	"juno/internal/cli"
-	"juno/internal/enrol"
+	"juno/internal/keys/enrol"
 )
 
 // initMembers makes a genesis from request files. given are the flags of the command line.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/typist"
+	"juno/internal/test/typist"
 )
 
 // checkout returns the root of the repository. Tests that build from it run with make packages.

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/cli"
-	"juno/internal/enrol"
+	"juno/internal/keys/enrol"
 )
 
 var joinVerb = cli.Verb{

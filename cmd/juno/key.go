@@ -8,8 +8,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/serve/backend"
 )
 
 var keyVerb = cli.Verb{

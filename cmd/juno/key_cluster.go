@@ -8,8 +8,8 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/serve/backend"
 )
 
 // keyStep is told of the steps of a change of keys. Tests crash there.

@@ -8,11 +8,11 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/cosign"
-	"juno/internal/enrol"
-	"juno/internal/submit"
+	"juno/internal/command/submit"
+	"juno/internal/keys/cosign"
+	"juno/internal/keys/enrol"
+	"juno/internal/serve/backend"
 )
 
 var enrolVerb = cli.Verb{

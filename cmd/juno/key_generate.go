@@ -7,8 +7,8 @@ import (
 
 	"juno"
 	"juno/internal/cli"
-	"juno/internal/enrol"
-	"juno/internal/keyfile"
+	"juno/internal/keys/enrol"
+	"juno/internal/keys/keyfile"
 	"juno/vfs"
 )
 

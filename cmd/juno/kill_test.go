@@ -20,7 +20,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/cli"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
 

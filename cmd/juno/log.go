@@ -14,8 +14,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/serve/backend"
 	"juno/vfs"
 	"juno/wal"
 )

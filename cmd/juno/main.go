@@ -14,7 +14,7 @@ import (
 	"juno/internal/bench"
 	"juno/internal/cli"
 	"juno/internal/demo"
-	"juno/internal/libzmq"
+	"juno/internal/sys/libzmq"
 )
 
 // version is set by the linker, see the Makefile. main adds the version of libzmq, if it is linked.

@@ -9,10 +9,10 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/cosign"
-	"juno/internal/enrol"
+	"juno/internal/keys/cosign"
+	"juno/internal/keys/enrol"
+	"juno/internal/serve/backend"
 )
 
 // membershipCall is one call of a subcommand that changes the membership.

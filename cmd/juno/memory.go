@@ -7,7 +7,7 @@ import (
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
 
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // garbagePercent is how much garbage may lie beside what is in use before it is collected. Most

@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/cli"
-	"juno/internal/cosign"
+	"juno/internal/keys/cosign"
 )
 
 // cosigningHelp ends the help of the subcommands that change the membership.

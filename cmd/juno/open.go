@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"juno/embedded"
-	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/serve/backend"
 	"juno/server"
 )
 

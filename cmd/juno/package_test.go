@@ -13,9 +13,9 @@ import (
 	"testing"
 
 	"juno/datadir"
-	"juno/internal/launch"
-	"juno/internal/ports"
-	"juno/internal/testenv"
+	"juno/internal/sys/launch"
+	"juno/internal/sys/ports"
+	"juno/internal/test/testenv"
 )
 
 var packageFlag = flag.String("package", "", "`directory` with what deploy/package has made")

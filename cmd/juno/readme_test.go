@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/testenv"
-	"juno/internal/typist"
+	"juno/internal/test/testenv"
+	"juno/internal/test/typist"
 )
 
 // readme is the page that everybody begins with.

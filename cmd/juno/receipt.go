@@ -9,8 +9,8 @@ import (
 	"strconv"
 
 	"juno"
-	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/serve/backend"
 )
 
 var receiptVerb = cli.Verb{

@@ -6,9 +6,9 @@ import (
 	"flag"
 
 	"juno"
-	"juno/internal/backend"
+	"juno/internal/books/handover"
 	"juno/internal/cli"
-	"juno/internal/handover"
+	"juno/internal/serve/backend"
 	"juno/internal/sql/restate"
 	"juno/shell"
 )

@@ -8,9 +8,9 @@ import (
 	"io"
 
 	"juno"
-	"juno/internal/bookfile"
+	"juno/internal/books/bookfile"
+	"juno/internal/books/importer"
 	"juno/internal/cli"
-	"juno/internal/importer"
 )
 
 var reconcileVerb = cli.Verb{

@@ -11,11 +11,11 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/cosign"
-	"juno/internal/salvage"
-	"juno/internal/successor"
+	"juno/internal/keys/cosign"
+	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/successor"
+	"juno/internal/serve/backend"
 	"juno/verify"
 )
 

@@ -10,10 +10,10 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
-	"juno/internal/enrol"
+	"juno/internal/keys/enrol"
 	"juno/internal/recovery"
-	"juno/internal/salvage"
-	"juno/internal/successor"
+	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/successor"
 )
 
 func printSources(c cli.Console, all []*successor.Source) {

@@ -18,8 +18,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"juno/embedded"
-	"juno/internal/awstest"
-	"juno/internal/testenv"
+	"juno/internal/test/awstest"
+	"juno/internal/test/testenv"
 )
 
 // TestMain makes the test binary be juno, too: scripts and tests start it as a process.
@@ -61,7 +61,7 @@ func runScripts(t *testing.T, long bool) {
 			e.Setenv("HOME", e.WorkDir)
 			e.Setenv("TMPDIR", e.WorkDir)
 			root, err := filepath.Abs("../..")
-			e.Setenv("SAMPLES", filepath.Join(root, "internal/bookfile/testdata/samples"))
+			e.Setenv("SAMPLES", filepath.Join(root, "internal/books/bookfile/testdata/samples"))
 			e.Setenv("CLIENTS", filepath.Join(root, "clients"))
 			return err
 		},

@@ -11,9 +11,9 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/embedded"
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/diagnosis"
+	"juno/internal/health/diagnosis"
+	"juno/internal/serve/backend"
 	"juno/wal"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/serve/backend"
 )
 
 // scrubPatience is how long a node may be silent, or repair nothing after its pass.

@@ -14,7 +14,7 @@ import (
 
 	"juno"
 	"juno/internal/cli"
-	"juno/internal/logqueue"
+	"juno/internal/cli/logqueue"
 )
 
 // services are the subcommands that run until they are stopped.

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"juno/datadir"
-	"juno/internal/ports"
+	"juno/internal/sys/ports"
 )
 
 // TestStandardErrorStopsNoNode runs a node that logs to a full pipe, and to one without a reader.

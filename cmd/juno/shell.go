@@ -9,9 +9,9 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
+	"juno/internal/serve/backend"
 	"juno/shell"
 )
 

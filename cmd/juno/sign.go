@@ -8,10 +8,10 @@ import (
 	"regexp"
 	"strings"
 
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/cosign"
-	"juno/internal/enrol"
+	"juno/internal/keys/cosign"
+	"juno/internal/keys/enrol"
+	"juno/internal/serve/backend"
 	"juno/vfs"
 )
 

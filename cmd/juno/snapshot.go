@@ -12,7 +12,7 @@ import (
 	"juno/db/audit"
 	"juno/embedded"
 	"juno/internal/cli"
-	"juno/internal/cosign"
+	"juno/internal/keys/cosign"
 	"juno/shell"
 	"juno/verify"
 )

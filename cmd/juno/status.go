@@ -5,8 +5,8 @@ import (
 	"errors"
 	"flag"
 
-	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/serve/backend"
 	"juno/shell"
 )
 

@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/diagnosis"
+	"juno/internal/health/diagnosis"
+	"juno/internal/serve/backend"
 )
 
 // askAgain is how soon nodes are asked again that were not well.

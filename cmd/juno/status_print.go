@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/cli"
-	"juno/internal/diagnosis"
+	"juno/internal/health/diagnosis"
 )
 
 // statusFormats print how a cluster is.

@@ -18,8 +18,8 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/cli"
-	"juno/internal/diagnosis"
-	"juno/internal/testenv"
+	"juno/internal/health/diagnosis"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 

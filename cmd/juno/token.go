@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/caller"
+	"juno/internal/access/caller"
+	"juno/internal/access/scope"
 	"juno/internal/cli"
-	"juno/internal/scope"
 	"juno/postgres"
 )
 

@@ -10,9 +10,9 @@ import (
 	"juno"
 	"juno/client"
 	"juno/embedded"
-	"juno/internal/backend"
 	"juno/internal/cli"
-	"juno/internal/cosign"
+	"juno/internal/keys/cosign"
+	"juno/internal/serve/backend"
 )
 
 var upgradeVerb = cli.Verb{

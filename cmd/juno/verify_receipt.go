@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/cli"
-	"juno/internal/enrol"
+	"juno/internal/keys/enrol"
 	"juno/internal/query"
 	"juno/internal/sql/resolve"
 	"juno/verify"

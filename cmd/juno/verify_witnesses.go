@@ -7,7 +7,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/cli"
-	"juno/internal/textfile"
+	"juno/internal/text/textfile"
 	"juno/verify"
 	"juno/verify/files"
 	"juno/vfs"

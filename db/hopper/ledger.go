@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/payment"
+	"juno/internal/command/payment"
 )
 
 // Issuance is the account that owes all money of a currency: its balance is the supply, negative.

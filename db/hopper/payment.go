@@ -2,7 +2,7 @@ package hopper
 
 import (
 	"juno"
-	"juno/internal/payment"
+	"juno/internal/command/payment"
 )
 
 // paymentRules is what the State of a ledger under juno.RulesAtomic implements besides. With it a

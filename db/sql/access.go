@@ -3,7 +3,7 @@ package sql
 import (
 	"strings"
 
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 	"juno/internal/sql/emit"
 )
 

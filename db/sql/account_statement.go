@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // datedStatement computes account_statement. It reads the balances before and after the period and

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // The postings of a statement come in the order of the log, and are shown in that of their dates.

@@ -8,7 +8,7 @@ import (
 	"unsafe"
 
 	"juno"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 
 	lite "modernc.org/sqlite/lib"
 )

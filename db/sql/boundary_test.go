@@ -9,11 +9,11 @@ import (
 	"modernc.org/libc"
 
 	"juno"
-	"juno/internal/budget"
-	"juno/internal/heap"
 	"juno/internal/sql/emit"
+	"juno/internal/sql/heap"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/resolve"
+	"juno/internal/sys/budget"
 )
 
 func TestExponentBoundary(t *testing.T) {

@@ -3,7 +3,7 @@ package sql
 import (
 	"context"
 
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // allowance is what one statement may use of time and memory. Whatever works for a statement draws

@@ -13,7 +13,7 @@ import (
 	"juno"
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/types"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // processorTime is what this process has used. Other processes on the machine do not change it.

@@ -8,9 +8,9 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/internal/vector"
-	"juno/internal/budget"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
+	"juno/internal/sys/budget"
 
 	lite "modernc.org/sqlite/lib"
 )

@@ -11,7 +11,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/internal/vector"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // blockLedger is a ledger whose views have column blocks of random sizes and scales.

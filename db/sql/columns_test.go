@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/db/internal/vector"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 func TestWhenColumnsAreUsed(t *testing.T) {

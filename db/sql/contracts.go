@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // contractSet are the tables of contracts as statements see them, from one change of a module to

@@ -1,7 +1,7 @@
 package sql
 
 import (
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // An accounting date is a text of one form, 2026-01-31, so that byte order is calendar order. What

@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/budget"
-	"juno/internal/heap"
+	"juno/internal/sql/heap"
+	"juno/internal/sys/budget"
 
 	"modernc.org/libc"
 )

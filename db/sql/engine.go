@@ -12,12 +12,12 @@ import (
 
 	"juno"
 	"juno/db/internal/vector"
-	"juno/internal/budget"
-	"juno/internal/heap"
-	"juno/internal/optional"
+	"juno/internal/access/scope"
 	"juno/internal/query"
-	"juno/internal/scope"
+	"juno/internal/sql/heap"
 	"juno/internal/sql/resolve"
+	"juno/internal/sys/budget"
+	"juno/internal/sys/optional"
 )
 
 // Options are the limits of an engine. Zero fields take the default.

@@ -3,7 +3,7 @@ package sql
 import (
 	"context"
 
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // lane bounds how many statements compute at once. A statement takes a slot of its client first and

@@ -8,12 +8,12 @@ import (
 	"unsafe"
 
 	"juno"
-	"juno/internal/budget"
-	"juno/internal/heap"
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/emit"
+	"juno/internal/sql/heap"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/resolve"
+	"juno/internal/sys/budget"
 
 	"modernc.org/libc"
 	lite "modernc.org/sqlite/lib"

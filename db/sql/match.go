@@ -11,7 +11,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // LIKE, ILIKE, GLOB and REGEXP. The time of each grows with the pattern times the text, so each

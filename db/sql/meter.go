@@ -3,7 +3,7 @@ package sql
 import (
 	"context"
 
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // meter counts the memory of planning one statement, and ends that when the memory is refused or

@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/budget"
+	"juno/internal/access/scope"
 	"juno/internal/query"
-	"juno/internal/scope"
+	"juno/internal/sys/budget"
 )
 
 // reportCellBytes is what a cell of a query.Report takes besides its text.

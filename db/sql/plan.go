@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/db/internal/vector"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/resolve"
 	"juno/internal/sql/schema"

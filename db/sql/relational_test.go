@@ -12,7 +12,7 @@ import (
 	"juno"
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/oracle"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // In testdata/relational each query is followed by an indented line with PostgreSQL's answer. The

@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // closingEntry is a journal entry with the tag closing, or one that reverses such an entry.

@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // reportLedger is the books.Ledger of one report. It reads nothing twice.

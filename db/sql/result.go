@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"juno"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 
 	"modernc.org/libc"
 	lite "modernc.org/sqlite/lib"

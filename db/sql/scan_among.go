@@ -3,7 +3,7 @@ package sql
 import (
 	"juno"
 	"juno/db/internal/books"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // The log has no index in the order of references or accounts, but the state has. A scan with a

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // The reports by accounting date. They are functions that take AS OF. All but balances and

@@ -4,7 +4,7 @@ import (
 	"math"
 
 	"juno"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // functionTables returns the table-valued functions and the tables about tables.

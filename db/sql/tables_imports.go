@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
-	"juno/internal/imports"
+	"juno/internal/books/imports"
 )
 
 // importRun is the records of one import, in the order of the log.

@@ -5,7 +5,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 	"juno/internal/query"
 )
 

@@ -3,7 +3,7 @@ package sql
 import (
 	"juno"
 	"juno/db/internal/books"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // pendingKey tells pending entries apart also where their actors are hidden: an entry of the log

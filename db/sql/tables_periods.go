@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // periodLine is a line of a financial statement in one of several periods.

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/syntax"
 	"juno/internal/query"
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/types"
-	"juno/internal/syntax"
 
 	lite "modernc.org/sqlite/lib"
 )

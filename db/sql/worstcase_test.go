@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/budget"
 	"juno/internal/sql/parse"
-	"juno/internal/worstcase"
+	"juno/internal/sys/budget"
+	"juno/internal/test/worstcase"
 
 	lite "modernc.org/sqlite/lib"
 )

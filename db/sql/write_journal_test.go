@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // The root package writes these commands without the parser: they have to be its canonical texts.

@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // closed returns a ledger that is not open, with accounts, money and currencies:

@@ -6,8 +6,8 @@ import (
 	"iter"
 
 	"juno"
-	"juno/internal/cost"
-	"juno/internal/replay"
+	"juno/internal/command/cost"
+	"juno/internal/command/replay"
 )
 
 // atomicBytesMax bounds the memory that the writes and results of an atomic batch take while it is

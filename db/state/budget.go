@@ -3,8 +3,8 @@ package state
 import (
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/cost"
-	"juno/internal/journal"
+	"juno/internal/command/cost"
+	"juno/internal/command/journal"
 )
 
 // What a command costs besides its gas and one unit for each byte of its text and its value. All

@@ -8,9 +8,9 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/cost"
-	"juno/internal/journal"
-	"juno/internal/worstcase"
+	"juno/internal/command/cost"
+	"juno/internal/command/journal"
+	"juno/internal/test/worstcase"
 )
 
 const burner = `(fold (lambda (n i) (+ n (len (range 0 10000)))) 0 (range 0 10000))`

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/lookalike"
+	"juno/internal/command/lookalike"
 )
 
 // The classes of claims, the second byte of their keys. A claim records who has a right to a name

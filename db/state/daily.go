@@ -6,8 +6,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/cost"
-	"juno/internal/journal"
+	"juno/internal/command/cost"
+	"juno/internal/command/journal"
 )
 
 // An account has daily sums if it is an asset, and otherwise from its first Assert or its first

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Whatever the spelling of the payments and whenever the daily sums begin, an Assert is applied

@@ -4,7 +4,7 @@ import (
 	"juno"
 	"juno/db/internal/decoded"
 	"juno/internal/command"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // A view may offer the command of an entry already decoded, parsed and digested. Each function here

@@ -61,8 +61,8 @@
 //	(#transfer "A" "B" (% n d) "LABEL")           one hop, with a label
 //
 // AMOUNT is n%d in the default currency, or a number and a currency: 12.50 USD, 1%3 GOLD. Other
-// texts in Hoplite and Hopper are programs. Package internal/journal has the syntax of the commands
-// that juno.RulesJournal adds.
+// texts in Hoplite and Hopper are programs. Package internal/command/journal has the syntax of the
+// commands that juno.RulesJournal adds.
 //
 // In an open ledger, which has the rules of the prototype, an account is created when a payment
 // names it, anyone may debit it without limit, and anyone may adjust balances and create

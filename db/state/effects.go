@@ -1,6 +1,6 @@
 package state
 
-import "juno/internal/effects"
+import "juno/internal/command/effects"
 
 // View is the state right before an entry: the elements that all earlier entries left behind.
 type View interface {

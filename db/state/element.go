@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Kind is the first byte of an element's key and says what its value is.

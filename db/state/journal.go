@@ -6,8 +6,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // journalOpsMax bounds the operations of the programs and reversals of one command: as many as the

@@ -7,8 +7,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/cost"
-	"juno/internal/journal"
+	"juno/internal/command/cost"
+	"juno/internal/command/journal"
 )
 
 // existing returns an account, or refuses its name.

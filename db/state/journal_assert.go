@@ -5,7 +5,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // assert executes the verb Assert. It replaces an assertion of the same balance and day.

@@ -7,8 +7,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // refundingModule is the bundled contract that limits refunds by its own rows. Reverse would not

@@ -3,7 +3,7 @@ package state
 import (
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 var (

@@ -3,8 +3,8 @@ package state
 import (
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // do executes a Do, the i-th statement of a group, as statement executes its text alone.

@@ -6,8 +6,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/cost"
-	"juno/internal/journal"
+	"juno/internal/command/cost"
+	"juno/internal/command/journal"
 )
 
 func groupOf(texts ...string) string {

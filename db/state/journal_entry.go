@@ -3,8 +3,8 @@ package state
 import (
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // book executes the i-th statement of the command, which may have a reference, and completes its

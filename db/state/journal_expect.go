@@ -4,7 +4,7 @@ import (
 	"encoding/hex"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // checkExpectations refuses a group whose preconditions on the state before it do not hold.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // tryAsOperator tries a text as the entry after at.

@@ -2,7 +2,7 @@ package state
 
 import (
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // claimID records the id of the i-th statement, if it has one, and refuses one that is in use.

@@ -2,7 +2,7 @@ package state
 
 import (
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // newKey is an idempotency key that the running command is the first to use.

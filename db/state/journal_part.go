@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // partOf returns the postings of an entry, which has one for each side, with the amounts that a

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/effects"
-	"juno/internal/journal"
-	"juno/internal/payment"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
+	"juno/internal/command/payment"
 )
 
 // reverse executes a Reverse, the i-th statement.

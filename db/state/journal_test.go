@@ -14,7 +14,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // books returns a ledger of a rules version, with USD and EUR. Its day is 2023-11-14.

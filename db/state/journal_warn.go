@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"strings"
 
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Under juno.RulesAtomic a statement that is applied, and is likely a mistake, has warnings as its

@@ -5,7 +5,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/cost"
+	"juno/internal/command/cost"
 )
 
 // No version of an element and no result is ever removed, so overwriting takes as much storage as

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/cost"
+	"juno/internal/command/cost"
 )
 
 const keeper = `(module k always (defrecord R (v Text)) (deftable t R)

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/syntax"
+	"juno/internal/command/syntax"
 )
 
 // checkLanguage refuses, under juno.RulesAtomic, a text that could be executed as something that

@@ -5,8 +5,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
-	"juno/internal/payment"
+	"juno/internal/command/journal"
+	"juno/internal/command/payment"
 )
 
 // slot is one account in one currency, while a statement moves its money.

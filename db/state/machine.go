@@ -8,9 +8,9 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
-	"juno/internal/scope"
-	"juno/internal/sha"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
+	"juno/internal/sys/sha"
 )
 
 // signersMax bounds the decoded keys that a machine keeps; beyond it, it starts over.

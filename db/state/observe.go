@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/cost"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/command/cost"
 )
 
 // Limits of what an observing command answers; it is kept with the command for ever. Everything

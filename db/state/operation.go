@@ -6,8 +6,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // OpKind says what a movement of money is.

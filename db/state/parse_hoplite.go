@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/syntax"
+	"juno/internal/command/syntax"
 )
 
 // parseHoplite reads the two forms of Hoplite that are executed: transfer(…), and the one

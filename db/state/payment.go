@@ -5,8 +5,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
-	"juno/internal/payment"
+	"juno/internal/command/journal"
+	"juno/internal/command/payment"
 )
 
 // Under juno.RulesAtomic every command but a program pays through pay and checkPayments, in the

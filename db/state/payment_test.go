@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // spellings returns the ways to write one payment. The amount is a ratio.

@@ -6,8 +6,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // pendingEntry is a pending entry with its name, and the element that it was read from.

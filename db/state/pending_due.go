@@ -8,8 +8,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // Pending entries end at their deadlines in steps, each of which is an entry without a command. A

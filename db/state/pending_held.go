@@ -5,8 +5,8 @@ import (
 	"cmp"
 
 	"juno"
-	"juno/internal/cost"
-	"juno/internal/journal"
+	"juno/internal/command/cost"
+	"juno/internal/command/journal"
 )
 
 // The pending sums of an account count against its limits in every payment, so that the money and

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // pendingLine executes the lines of a script that are about pending entries.

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/effects"
+	"juno/internal/command/effects"
 )
 
 // ParamContracts is the parameter that says since when a ledger runs programs, and in which version

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/iso4217"
+	"juno/internal/command/iso4217"
 )
 
 // bundledModules are the contracts that ship with Juno. Users trust these names, so only operators

@@ -7,8 +7,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
 )
 
 // The bundled contracts keep money for an account that cannot receive it in the vault ~unclaimed,

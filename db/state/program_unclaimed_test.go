@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/contracts"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // contractBooks returns a ledger that was upgraded after its contracts were deployed. Alice pays

@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // programView shows the state to a program. The elements of accounts, balances and currencies are

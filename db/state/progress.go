@@ -2,7 +2,7 @@ package state
 
 import (
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Progress says how far the log is folded into the state.

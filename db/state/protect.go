@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // This file has every rule that client protection adds to commands (docs/CONCEPTS.md): an operator

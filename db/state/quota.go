@@ -3,8 +3,8 @@ package state
 import (
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
-	"juno/internal/replay"
+	"juno/internal/command/journal"
+	"juno/internal/command/replay"
 )
 
 // refusalBytes stands for the message of a refusal, on whose wording no state may depend.

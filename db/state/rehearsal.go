@@ -5,8 +5,8 @@ import (
 	"cmp"
 
 	"juno"
-	"juno/internal/cost"
-	"juno/internal/replay"
+	"juno/internal/command/cost"
+	"juno/internal/command/replay"
 )
 
 // Rehearsal executes the commands of one sender one after the other, as an atomic batch would.

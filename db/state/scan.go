@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/syntax"
+	"juno/internal/command/syntax"
 )
 
 // scanner reads a command from left to right. Its methods report success; a refusal is made by

@@ -8,9 +8,9 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
-	"juno/internal/payment"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
+	"juno/internal/command/payment"
 )
 
 // A command of a limited sender may credit any account. All else that it does with an account or a

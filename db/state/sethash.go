@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/db/state/internal/lanes"
-	"juno/internal/sha"
+	"juno/internal/sys/sha"
 )
 
 // SetHashBytes is the length of a SetHash: 1024 lanes of 16 bits.

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // Trial is what a command would do.

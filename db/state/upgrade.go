@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/lookalike"
+	"juno/internal/command/lookalike"
 )
 
 // checkRules stops a program that would compute other balances than the ledger has.

@@ -8,8 +8,8 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
-	"juno/internal/lookalike"
+	"juno/internal/command/journal"
+	"juno/internal/command/lookalike"
 )
 
 // An upgrade to juno.RulesAtomic makes its claims in steps, so that no command waits for a scan of

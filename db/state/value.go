@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Values of elements. Each has one encoding; a parser accepts nothing else. All but Balance begin

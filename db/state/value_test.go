@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // goldenValues fix the bytes of every value.

@@ -6,7 +6,7 @@ import (
 	"math/bits"
 
 	"juno"
-	"juno/internal/cost"
+	"juno/internal/command/cost"
 )
 
 // WindowRequests is how far back a client's request ids are remembered one by one: ids at or below

@@ -11,8 +11,8 @@ import (
 	"github.com/cometbft/cometbft/types"
 
 	"juno"
-	"juno/internal/cost"
-	"juno/internal/optional"
+	"juno/internal/command/cost"
+	"juno/internal/sys/optional"
 )
 
 // A proposer begins its block with a transaction of noop entries, the steps, if pending entries are

@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/cost"
+	"juno/internal/command/cost"
 )
 
 // Without empty blocks, only the deadline can make CometBFT propose.

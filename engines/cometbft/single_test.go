@@ -14,7 +14,7 @@ import (
 	"juno/cluster"
 	"juno/datadir"
 	"juno/embedded"
-	"juno/internal/ports"
+	"juno/internal/sys/ports"
 )
 
 // runAlone starts CometBFT for one node of a ledger. settings are lines of its config.toml, and

@@ -20,7 +20,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/embedded"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 )
 
 // Name is what the setting "engine" of a ledger on CometBFT says.

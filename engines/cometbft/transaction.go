@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/cost"
+	"juno/internal/command/cost"
 )
 
 const (

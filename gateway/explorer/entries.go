@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"juno"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // listRows is how many rows a list shows at once.

@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // Ledger is what the pages ask. Its methods may be called from many goroutines at once.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // overview is the first page: how the ledger is, and what happens in it.

@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // bookkeeping is the part of the overview for a ledger whose accounts have kinds.

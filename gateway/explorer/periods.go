@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // periodColumnsMax bounds the columns of a report by period: three years of months.

@@ -14,7 +14,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/gateway"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 	"juno/vfs"
 	"juno/wal"
 )

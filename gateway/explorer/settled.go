@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // settled is a pending entry that a log entry placed, changed or ended.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // statementPage is the postings of an account and its subaccounts in a period, by accounting date.

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 	"juno/internal/query"
 )
 

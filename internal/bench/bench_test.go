@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"juno/internal/cli"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // runVerb runs a command line that has the one verb bench.

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/ports"
+	"juno/internal/sys/ports"
 )
 
 // feedFollowers is how many callers follow the log at once.

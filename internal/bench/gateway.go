@@ -13,8 +13,8 @@ import (
 	"strings"
 	"time"
 
-	"juno/internal/launch"
-	"juno/internal/ports"
+	"juno/internal/sys/launch"
+	"juno/internal/sys/ports"
 )
 
 const (

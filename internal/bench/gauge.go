@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 // gauge is one measure that is taken sample by sample.

@@ -12,7 +12,7 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 const (

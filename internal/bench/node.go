@@ -13,8 +13,8 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/cli"
-	"juno/internal/launch"
-	"juno/internal/ports"
+	"juno/internal/sys/launch"
+	"juno/internal/sys/ports"
 )
 
 const (

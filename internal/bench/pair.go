@@ -14,8 +14,8 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"juno/internal/bench/stats"
 	"juno/internal/cli"
-	"juno/internal/stats"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"juno/internal/stats"
+	"juno/internal/bench/stats"
 )
 
 type result = stats.Result

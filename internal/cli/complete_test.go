@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // TestComplete: after every beginning of a call come exactly the words that may stand there.

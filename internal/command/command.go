@@ -11,7 +11,7 @@ import (
 	"errors"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // ErrKeyed refuses a key in a text that a front end is to sign for its callers: with it, one caller

@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 func TestMembers(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/syntax"
+	"juno/internal/command/syntax"
 )
 
 // errTwoReadings is the same for every text, so that it can be the result of a command.

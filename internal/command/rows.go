@@ -2,8 +2,8 @@ package command
 
 import (
 	"juno"
-	"juno/internal/journal"
-	"juno/internal/written"
+	"juno/internal/command/journal"
+	"juno/internal/command/written"
 )
 
 // Row is a row of an INSERT.

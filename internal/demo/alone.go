@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/embedded"
-	"juno/internal/backend"
+	"juno/internal/serve/backend"
 )
 
 const (

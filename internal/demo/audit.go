@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"juno/internal/backend"
+	"juno/internal/serve/backend"
 )
 
 // audit asks about the past, and proves an entry to somebody who has nothing but the ledger's id.

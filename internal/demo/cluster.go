@@ -15,8 +15,8 @@ import (
 	"juno"
 	"juno/client"
 	"juno/cluster/consensus"
-	"juno/internal/backend"
-	"juno/internal/ports"
+	"juno/internal/serve/backend"
+	"juno/internal/sys/ports"
 	"juno/shell"
 )
 

@@ -12,10 +12,10 @@ import (
 	"syscall"
 	"time"
 
-	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/command/transaction"
 	"juno/internal/serve"
-	"juno/internal/transaction"
+	"juno/internal/serve/backend"
 	"juno/shell"
 )
 

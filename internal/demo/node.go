@@ -6,8 +6,8 @@ import (
 	"os/exec"
 
 	"juno"
-	"juno/internal/launch"
-	"juno/internal/ports"
+	"juno/internal/sys/launch"
+	"juno/internal/sys/ports"
 )
 
 // node is a node of the demo and its process, juno server.

@@ -12,7 +12,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // Request is a query with its options decoded. Errors of its methods are *juno.QueryError.

@@ -15,7 +15,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno"
-	"juno/internal/backend"
+	"juno/internal/serve/backend"
 )
 
 const createA = "INSERT INTO accounts (name) VALUES ('a')"

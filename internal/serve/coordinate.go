@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
 	"juno/postgres"
 )
 

@@ -3,7 +3,7 @@ package serve
 import (
 	"flag"
 
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
 )
 
 // Flags are the settings that every program that serves a ledger takes.

@@ -15,7 +15,7 @@ import (
 	"juno/dataset"
 	"juno/db/sql"
 	"juno/gateway"
-	"juno/internal/backend"
+	"juno/internal/serve/backend"
 )
 
 // httpClosesWithin is how long running requests have to end. Feed streams are cut off, and their

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 
-	"juno/internal/backend"
+	"juno/internal/serve/backend"
 	"juno/server"
 )
 

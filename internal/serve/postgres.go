@@ -4,8 +4,8 @@ import (
 	"crypto/tls"
 	"fmt"
 
-	"juno/internal/backend"
-	"juno/internal/rawconn"
+	"juno/internal/serve/backend"
+	"juno/internal/sys/rawconn"
 	"juno/postgres"
 )
 

@@ -19,9 +19,9 @@ import (
 	"juno"
 	"juno/feed"
 	"juno/gateway/explorer"
-	"juno/internal/backend"
-	"juno/internal/submit"
-	"juno/internal/testenv"
+	"juno/internal/command/submit"
+	"juno/internal/serve/backend"
+	"juno/internal/test/testenv"
 )
 
 // want checks that a response has all parts, and no secret.

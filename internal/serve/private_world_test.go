@@ -19,8 +19,8 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
-	"juno/internal/backend"
-	"juno/internal/ports"
+	"juno/internal/serve/backend"
+	"juno/internal/sys/ports"
 	"juno/server"
 )
 

@@ -11,10 +11,10 @@ import (
 	"sync/atomic"
 
 	"juno/client"
-	"juno/internal/backend"
+	"juno/internal/access/scope"
 	"juno/internal/cli"
-	"juno/internal/scope"
-	"juno/internal/transaction"
+	"juno/internal/command/transaction"
+	"juno/internal/serve/backend"
 	"juno/postgres"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"juno/internal/ports"
+	"juno/internal/sys/ports"
 )
 
 func TestFailedListenerEndsWait(t *testing.T) {

@@ -29,7 +29,7 @@ import (
 
 	"juno/datadir"
 	"juno/embedded"
-	"juno/internal/backend"
+	"juno/internal/serve/backend"
 	"juno/postgres"
 )
 

@@ -9,11 +9,11 @@ import (
 
 	"juno"
 	"juno/gateway"
-	"juno/internal/backend"
-	"juno/internal/caller"
-	"juno/internal/scope"
-	"juno/internal/submit"
-	"juno/internal/transaction"
+	"juno/internal/access/caller"
+	"juno/internal/access/scope"
+	"juno/internal/command/submit"
+	"juno/internal/command/transaction"
+	"juno/internal/serve/backend"
 	"juno/postgres"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"juno"
 	"juno/internal/sql/texts"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 	"juno/postgres/dialect"
 	"juno/postgres/reference"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 	"juno/postgres/system"
 )
 

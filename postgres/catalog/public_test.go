@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"juno"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 	"juno/postgres/dialect"
 	"juno/postgres/system"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/worstcase"
+	"juno/internal/test/worstcase"
 )
 
 func repeated(part string, n int) string { return strings.Repeat(part+", ", n-1) + part }

@@ -17,7 +17,7 @@ import (
 	"juno/db/sql"
 	"juno/embedded"
 	"juno/internal/sql/parse"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 	"juno/postgres/reference"
 	"juno/postgres/system"
 )

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/pgserver"
-	"juno/internal/testenv"
+	"juno/internal/test/pgserver"
+	"juno/internal/test/testenv"
 )
 
 // Server is a PostgreSQL server with a database juno, and psql to ask it.

@@ -13,7 +13,7 @@ import (
 	"juno/datadir"
 	"juno/db/audit"
 	"juno/db/state"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/verify/files"
 	"juno/vfs"

@@ -10,7 +10,7 @@ import (
 	"juno"
 	"juno/db"
 	"juno/db/state"
-	"juno/internal/optional"
+	"juno/internal/sys/optional"
 	"juno/snapshot"
 	"juno/vfs"
 	"juno/wal"

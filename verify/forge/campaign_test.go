@@ -9,7 +9,7 @@ import (
 	"sync"
 	"testing"
 
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 var (

@@ -14,8 +14,8 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/reading"
-	"juno/internal/testenv"
+	"juno/internal/query/reading"
+	"juno/internal/test/testenv"
 	"juno/verify"
 )
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/mutate/rules"
+	"juno/internal/test/mutate/rules"
 )
 
 var huntFlag = flag.Uint64("hunt", 0, "have TestHuntRules look for rules among so many forgeries")

@@ -11,7 +11,7 @@ import (
 
 	"juno"
 	"juno/cluster/wire"
-	"juno/internal/ports"
+	"juno/internal/sys/ports"
 )
 
 // patience bounds the wait for an event that must happen. A test that passes waits much less.

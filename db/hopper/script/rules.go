@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/iso4217"
+	"juno/internal/command/iso4217"
 )
 
 // accountTerms and policy are what package hopper looks for in a state under rules version 3.

@@ -10,7 +10,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/hopper/script"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // running are the codes that a program ends with while it runs, limits aside. What the checker

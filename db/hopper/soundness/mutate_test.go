@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"juno/db/hopper"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // tokens returns the pieces of a program: parentheses, texts, names and what is between them.

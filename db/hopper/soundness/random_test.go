@@ -12,7 +12,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/hopper/script"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // bank is a ledger on which random programs run.

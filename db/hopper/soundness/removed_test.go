@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"juno/db/hopper"
-	"juno/internal/mutate/rules"
+	"juno/internal/test/mutate/rules"
 )
 
 // TestRules removes each rule of the language, and wants the program that it is there for to get

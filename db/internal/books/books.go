@@ -2,7 +2,7 @@ package books
 
 import (
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // EntryScan narrows journal entries. Zero fields do not narrow.

@@ -2,7 +2,7 @@ package books
 
 import (
 	"juno"
-	"juno/internal/imports"
+	"juno/internal/books/imports"
 )
 
 // ImportRecord is a record that juno import has left in the state.

@@ -2,7 +2,7 @@ package books
 
 import (
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // PendingScan asks for the pending entries of a range of references.

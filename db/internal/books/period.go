@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Period is the accounting dates From to To, both included. From is 0 if it has no beginning.

@@ -6,7 +6,7 @@ import (
 	"sort"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Rates converts amounts to a reporting currency.

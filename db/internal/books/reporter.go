@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // ClosingTag is the key of the tag of an entry that moves income and expenses to equity.

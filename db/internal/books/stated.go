@@ -2,7 +2,7 @@ package books
 
 import (
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Price is the newest price of a pair and a day.

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // valuation sums values in the reporting currency by account, exactly. It keeps the first error.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/effects"
+	"juno/internal/command/effects"
 	"juno/vfs"
 )
 

@@ -6,8 +6,8 @@ import (
 	"sync/atomic"
 
 	"juno"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 const (

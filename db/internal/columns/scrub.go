@@ -7,7 +7,7 @@ import (
 	"sort"
 
 	"juno"
-	"juno/internal/stored"
+	"juno/internal/storage/stored"
 	"juno/vfs"
 )
 

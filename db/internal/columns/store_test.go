@@ -12,9 +12,9 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/budget"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
+	"juno/internal/sys/budget"
 	"juno/vfs"
 )
 

@@ -7,7 +7,7 @@ package decoded
 
 import (
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Command is a command of the log, decoded. Verb is state.Statement, whose package imports this

@@ -6,8 +6,8 @@ import (
 	"unsafe"
 
 	"juno"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // Records are the journal entries of consecutive entries of the log, without pointers. They never

@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 
 	"juno"
-	"juno/internal/stored"
+	"juno/internal/storage/stored"
 	"juno/vfs"
 )
 

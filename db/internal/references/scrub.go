@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/stored"
+	"juno/internal/storage/stored"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"os"
 	"slices"
 
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 	"juno/vfs"
 )
 

@@ -11,7 +11,7 @@ import (
 	"juno"
 	"juno/db/internal/references"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 	"juno/vfs"
 )
 

@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"juno/internal/inodes"
+	"juno/internal/sys/inodes"
 	"juno/vfs"
 )
 

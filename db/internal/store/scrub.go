@@ -9,7 +9,7 @@ import (
 	"juno"
 	"juno/db/internal/references"
 	"juno/db/state"
-	"juno/internal/stored"
+	"juno/internal/storage/stored"
 	"juno/vfs"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"juno"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Badger keeps all versions of a key in one table, and builds a table in memory. So the changes of

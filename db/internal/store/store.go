@@ -16,7 +16,7 @@ import (
 	"juno/db/hopper"
 	"juno/db/internal/history"
 	"juno/db/internal/references"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 	"juno/vfs"
 )
 

@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"juno/internal/owner"
+	"juno/internal/sys/owner"
 	"juno/vfs"
 )
 

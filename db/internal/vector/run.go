@@ -9,9 +9,9 @@ import (
 	"sync/atomic"
 
 	"juno/db/internal/columns"
-	"juno/internal/budget"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
+	"juno/internal/sys/budget"
 )
 
 // Host is what a fragment needs of its statement.

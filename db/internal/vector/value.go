@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/db/internal/columns"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"

@@ -10,7 +10,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Accounts returns the accounts in byte order of name and currency. An account that never held

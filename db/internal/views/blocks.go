@@ -4,7 +4,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/sql"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // The cursors of transfers, postings and journal read column blocks where they want much of a long

@@ -8,7 +8,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/columns"
 	"juno/db/sql"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // blockEntries makes the rows of journal from blocks. For what blocks lack of an entry that

@@ -6,7 +6,7 @@ import (
 	"juno"
 	"juno/db/internal/store"
 	"juno/db/state"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 type balanceOf struct{ account, currency string }

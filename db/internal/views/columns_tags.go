@@ -12,8 +12,8 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/internal/columns"
-	"juno/internal/budget"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
+	"juno/internal/sys/budget"
 )
 
 // Blocks have the tags that an entry was posted with. A scan adds those that the verb Tag has set

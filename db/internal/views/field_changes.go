@@ -12,7 +12,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // FieldChanges returns the changes of the settings of one account, or of all if name is empty.

@@ -12,7 +12,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // features says which optional elements the state has, so that a ledger without them never looks

@@ -10,7 +10,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // AccountChanges returns one row per change of a balance, and one for the opening of an account

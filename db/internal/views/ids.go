@@ -4,8 +4,8 @@ import (
 	"juno"
 	"juno/db/internal/store"
 	"juno/db/sql"
-	"juno/internal/journal"
-	"juno/internal/syntax"
+	"juno/internal/command/journal"
+	"juno/internal/command/syntax"
 )
 
 // RangeOfPayment returns the part of a range that can hold the payment with an id: one entry or

@@ -8,8 +8,8 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/db/sql"
-	"juno/internal/imports"
-	"juno/internal/journal"
+	"juno/internal/books/imports"
+	"juno/internal/command/journal"
 )
 
 // ImportRecords returns the records of imports, those of one id together.

@@ -12,7 +12,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/db/sql"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // span is the entries [from, to).

@@ -10,8 +10,8 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/internal/store"
 	"juno/db/sql"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
 )
 
 // dayText is the text of the last date that was asked for: most rows share it.

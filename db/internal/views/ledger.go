@@ -12,7 +12,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // Log is the committed log. The methods are those of db.Log.

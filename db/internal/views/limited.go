@@ -10,9 +10,9 @@ import (
 	"juno/db/hopper"
 	"juno/db/internal/books"
 	"juno/db/sql"
-	"juno/internal/journal"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
 	sqlquery "juno/internal/query"
-	"juno/internal/scope"
 )
 
 // limitedView is the one filter between the ledger and a reader with a scope (docs/PRIVACY.md).

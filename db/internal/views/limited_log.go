@@ -8,7 +8,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/effects"
+	"juno/internal/command/effects"
 )
 
 // The tables that a limited reader gets from the log. Entries are masked before rows are made of

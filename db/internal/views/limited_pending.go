@@ -6,7 +6,7 @@ import (
 
 	"juno/db/internal/books"
 	"juno/db/sql"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // PendingEntries returns the pending entries that the reader's client placed or holds, and those

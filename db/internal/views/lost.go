@@ -7,7 +7,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/db/sql"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 	"juno/internal/query"
 )
 

@@ -10,8 +10,8 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/journal"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
 )
 
 // epochsAt returns the memberships that are known at the view, oldest first.

@@ -10,7 +10,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/db/sql"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // PendingEntries returns the pending entries of a range of references, also those that have ended,

@@ -7,10 +7,10 @@ import (
 	"juno"
 	"juno/db/internal/store"
 	"juno/db/state"
-	"juno/internal/budget"
-	"juno/internal/cost"
+	"juno/internal/command/cost"
+	"juno/internal/command/replay"
 	sqlquery "juno/internal/query"
-	"juno/internal/replay"
+	"juno/internal/sys/budget"
 )
 
 // PlainCommandBytes is what a command may use while it runs, unless it is cost.Variable.

@@ -8,7 +8,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // A scan of movements asks the indexes in the order of their cost, and stops when few entries are

@@ -5,7 +5,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/columns"
 	"juno/db/sql"
-	"juno/internal/effects"
+	"juno/internal/command/effects"
 )
 
 // Postings returns the postings of journal entries as they were written, and the two sides of every

@@ -3,8 +3,8 @@ package views
 import (
 	"juno"
 	"juno/db/internal/columns"
-	"juno/internal/budget"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
+	"juno/internal/sys/budget"
 )
 
 // Few entries are reversed, and only a Reverse does it. So a view that is asked for many finds the

@@ -11,10 +11,10 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/budget"
-	"juno/internal/cost"
-	"juno/internal/effects"
-	"juno/internal/journal"
+	"juno/internal/command/cost"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
+	"juno/internal/sys/budget"
 )
 
 // depth says how far entries are decoded.

@@ -5,7 +5,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // A join starts a scan of its inner table for each outer row, and mostly asks for an entry next to

@@ -6,8 +6,8 @@ import (
 
 	"juno"
 	"juno/db/sql"
-	"juno/internal/journal"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
 )
 
 // quotaSettings returns the rows of the table settings for the clients that have had a quota.

@@ -10,8 +10,8 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/internal/store"
-	"juno/internal/budget"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
+	"juno/internal/sys/budget"
 )
 
 // correction is what must be added to a balance by commit day to get that by accounting date.

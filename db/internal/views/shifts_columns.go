@@ -10,7 +10,7 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/internal/columns"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // shiftsByColumn returns the corrections that the entries from an index on make to the balances

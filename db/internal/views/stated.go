@@ -8,8 +8,8 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/journal"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
 )
 
 // Prices and assertions are read from the state alone, so a ledger without its history has them.

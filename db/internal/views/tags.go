@@ -8,7 +8,7 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/internal/store"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // The verb Tag changes the tags of an earlier entry. The state has the newest value of each key.

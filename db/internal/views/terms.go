@@ -11,7 +11,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 )
 
 // noTerms are those of an account that neither Open nor SetAccount has touched.

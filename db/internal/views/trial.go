@@ -9,7 +9,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/scope"
+	"juno/internal/access/scope"
 )
 
 // Try returns what a command would do right after the view, line by line.

@@ -10,7 +10,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/budget"
+	"juno/internal/sys/budget"
 )
 
 // NewView returns a view with all rows, whoever the reader of ctx is.

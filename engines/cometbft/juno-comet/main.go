@@ -10,8 +10,8 @@ import (
 	"syscall"
 
 	"juno"
-	"juno/internal/budget"
 	"juno/internal/cli"
+	"juno/internal/sys/budget"
 )
 
 // version is set by the linker, see the Makefile.

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"juno/internal/testenv"
-	"juno/internal/typist"
+	"juno/internal/test/testenv"
+	"juno/internal/test/typist"
 )
 
 // TestPage types what docs/ENGINES.md tells operators to do.

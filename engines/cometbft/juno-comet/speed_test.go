@@ -18,8 +18,8 @@ import (
 	"juno/client"
 	"juno/datadir"
 	"juno/engines/cometbft"
+	"juno/internal/bench/stats"
 	"juno/internal/cli"
-	"juno/internal/stats"
 	"juno/server"
 )
 

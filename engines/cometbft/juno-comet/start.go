@@ -10,7 +10,7 @@ import (
 	"juno/datadir"
 	"juno/engines/cometbft"
 	"juno/internal/cli"
-	"juno/internal/logqueue"
+	"juno/internal/cli/logqueue"
 	"juno/internal/serve"
 	"juno/server"
 )

@@ -21,7 +21,7 @@ import (
 	"juno/embedded"
 	"juno/engines/cometbft"
 	"juno/internal/cli"
-	"juno/internal/ports"
+	"juno/internal/sys/ports"
 	"juno/verify/files"
 )
 

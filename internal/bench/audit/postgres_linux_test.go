@@ -19,8 +19,8 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
-	"juno/internal/pgserver"
 	"juno/internal/query"
+	"juno/internal/test/pgserver"
 )
 
 var (

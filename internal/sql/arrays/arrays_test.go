@@ -10,7 +10,7 @@ import (
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/oracle"
 	"juno/internal/sql/types"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 const null = oracle.Null

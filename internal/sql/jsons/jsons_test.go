@@ -12,7 +12,7 @@ import (
 	"juno/internal/sql/jsons"
 	"juno/internal/sql/oracle"
 	"juno/internal/sql/types"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/oracle"
 	"juno/internal/sql/types"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 var edges = map[types.Type]string{

@@ -9,7 +9,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno/internal/sql/types"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // TestCorners runs the rare cases of testdata/corners.txt on the PostgreSQL port.

@@ -15,7 +15,7 @@ import (
 	"juno"
 	"juno/embedded"
 	"juno/internal/sql/types"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 	"juno/postgres/dialect"
 )
 

@@ -13,7 +13,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
-	"juno/internal/backend"
+	"juno/internal/serve/backend"
 	"juno/postgres"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
+	"juno/internal/command/syntax"
 	"juno/internal/sql/types"
-	"juno/internal/syntax"
 )
 
 // Kind says what a token is.

@@ -3,7 +3,7 @@ package parse
 import (
 	"strings"
 
-	"juno/internal/syntax"
+	"juno/internal/command/syntax"
 )
 
 // A journal command after CALL is one TokenCommand, unless it has values of SQL:

@@ -6,7 +6,7 @@ import (
 	"juno/internal/sql/oracle"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/types"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 // TestAgainstPostgreSQL compares what needs no relations. The tests of postgres/catalog compare the

@@ -10,7 +10,7 @@ import (
 	"juno/internal/sql/oracle"
 	"juno/internal/sql/texts"
 	"juno/internal/sql/types"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 var scale = flag.Int("scale", 1, "multiplies the number of calls that are compared with PostgreSQL")

@@ -12,7 +12,7 @@ import (
 	"juno/internal/sql/oracle"
 	"juno/internal/sql/times"
 	"juno/internal/sql/types"
-	"juno/internal/testenv"
+	"juno/internal/test/testenv"
 )
 
 var combinations = flag.Int("combinations", 8, "of samples, for each function in each zone")

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/written"
 	"juno/internal/sql/parse"
-	"juno/internal/written"
 )
 
 // The clauses of an INSERT that ORMs write: DEFAULT, ON CONFLICT, and RETURNING of columns that the

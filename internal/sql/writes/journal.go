@@ -8,11 +8,11 @@ import (
 
 	"juno"
 	"juno/internal/command"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
+	"juno/internal/command/syntax"
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/types"
-	"juno/internal/syntax"
 )
 
 // template is a journal command with values of SQL. They are bound as its fields:

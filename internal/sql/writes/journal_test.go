@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command/journal"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/types"
 )

@@ -5,7 +5,7 @@ package lanes
 import (
 	"crypto/aes"
 
-	"juno/internal/cpuid"
+	"juno/internal/sys/cpuid"
 )
 
 func detect() variant {

@@ -1,0 +1,120 @@
+package caller
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"strings"
+	"unicode"
+
+	"juno"
+	"juno/internal/access/scope"
+)
+
+// The words of a token file that limit a token begin with these.
+const (
+	AccountsMark = "accounts="
+	ClientMark   = "client="
+)
+
+// FormatLimit returns the words that stand for a scope in a token file: its prefixes, separated by
+// commas, and its client if it has one. It is empty if the scope is unlimited.
+func FormatLimit(s scope.Scope) string {
+	if !s.Limited() {
+		return ""
+	}
+	prefixes := s.Prefixes()
+	for i := range prefixes {
+		prefixes[i] = escape(prefixes[i])
+	}
+	words := AccountsMark + strings.Join(prefixes, ",")
+	if s.Client() != "" {
+		words += " " + ClientMark + escape(s.Client())
+	}
+	return words
+}
+
+// escape percent-encodes commas, percent signs and what is blank or invisible.
+func escape(name string) string {
+	var word strings.Builder
+	for _, r := range name {
+		if r == ',' || r == '%' || r == ' ' || !unicode.IsPrint(r) {
+			word.WriteString(url.PathEscape(string(r)))
+		} else {
+			word.WriteRune(r)
+		}
+	}
+	return word.String()
+}
+
+func unescape(word string) (string, error) {
+	name, err := url.PathUnescape(word)
+	if err != nil {
+		return "", fmt.Errorf("%w: a percent sign is written %%25", err)
+	}
+	return name, nil
+}
+
+// ParseLimit reads what FormatLimit wrote.
+func ParseLimit(text string) (s scope.Scope, err error) {
+	if text == "" {
+		return s, nil
+	}
+	first, second, two := strings.Cut(text, " ")
+	accounts, hasAccounts := strings.CutPrefix(first, AccountsMark)
+	client, hasClient := strings.CutPrefix(second, ClientMark)
+	if !hasAccounts || two && (!hasClient || strings.Contains(client, " ")) {
+		return s, errors.New("want accounts=PREFIX,… and then at most client=NAME before the " +
+			"role; a space in a name is written %20")
+	}
+	prefixes := strings.Split(accounts, ",")
+	for i := range prefixes {
+		if prefixes[i], err = unescape(prefixes[i]); err != nil {
+			return s, err
+		}
+	}
+	if s, err = scope.New(prefixes); err != nil || !two {
+		return s, err
+	}
+	if client, err = unescape(client); err == nil {
+		err = juno.CheckName(client)
+	}
+	return s.For(client), err
+}
+
+// Within reports whether outer shows everything that inner shows.
+func Within(inner, outer scope.Scope) bool { return inner.Intersect(outer) == inner }
+
+// Guarded is a ledger that confines each call to the scope of its context. The ports admit limited
+// tokens to no other, and no other module can implement it.
+type Guarded interface {
+	// Guards does nothing.
+	Guards(scope.Scope)
+}
+
+// ErrUnguarded refuses a limited token at a ledger that is not [Guarded].
+var ErrUnguarded = scope.Forbid("a server that another program has set up")
+
+// CheckClient refuses a limited caller any client but that of its token. The ledger's scope of that
+// client is checked where the command is submitted.
+func CheckClient(ctx context.Context, client string) error {
+	s := scope.From(ctx)
+	if s.Owns(client) {
+		return nil
+	}
+	message := "the token is limited to some accounts, and names no client"
+	if s.Client() != "" {
+		message = fmt.Sprintf("the token is limited to the commands of client %q", s.Client())
+	}
+	return Refusal(message, "A limited token acts as one client: juno token NAME submit "+
+		"--accounts PREFIX --client CLIENT. Sign with that client's key, or start the server "+
+		"with --sign-as CLIENT.")
+}
+
+// Refusal returns an error that wraps scope.ErrForbidden, with a hint.
+func Refusal(message, hint string) error {
+	return scope.Forbidden(&juno.QueryError{
+		Message: message, Hint: hint, Offset: -1, Code: scope.StateForbidden,
+	})
+}

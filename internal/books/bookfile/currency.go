@@ -1,0 +1,135 @@
+package bookfile
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command/iso4217"
+)
+
+// symbols lists the currencies that a symbol can mean. A leading "" says that none is the default.
+var symbols = func() map[string][]string {
+	all := map[string][]string{}
+	for item := range strings.SplitSeq(`€ EUR; EURO EUR; EUROS EUR; £ GBP EGP GIP FKP SHP;
+		$ ? USD CAD AUD NZD MXN SGD HKD TWD ARS CLP COP UYU BRL DOP JMD TTD BSD BBD BZD XCD FJD NAD;
+		¥ ? JPY CNY; KR ? SEK NOK DKK ISK; FR ? CHF XOF XAF XPF; RS ? INR PKR LKR NPR; R ? ZAR;
+		US$ USD; $US USD; C$ CAD; CA$ CAD; A$ AUD; AU$ AUD; NZ$ NZD; HK$ HKD; S$ SGD; MX$ MXN;
+		R$ BRL; ₹ INR; ₩ KRW; ₽ RUB; ₺ TRY; ₪ ILS; ₴ UAH; ₦ NGN; ₱ PHP; ₫ VND; ฿ THB; ZŁ PLN;
+		KČ CZK; FT HUF; SFR CHF; 円 JPY; 元 CNY; ₿ BTC`, ";") {
+		codes := strings.Fields(item)
+		if codes[1] == "?" {
+			codes[1] = ""
+		}
+		all[codes[0]] = codes[1:]
+	}
+	return all
+}()
+
+// unitKey is the form in which symbols and codes are compared. GnuCash writes CURRENCY::USD.
+func unitKey(unit string) string {
+	key := strings.ToUpper(strings.TrimSuffix(plain(unit), "."))
+	return strings.TrimPrefix(key, "CURRENCY::")
+}
+
+// isKnownUnit reports whether a word is a currency's symbol or its ISO 4217 code.
+func isKnownUnit(word string) bool {
+	key := unitKey(word)
+	if symbols[key] != nil {
+		return true
+	}
+	_, ok := iso4217.Places(key)
+	return ok
+}
+
+// isUnit reports whether a word beside a number can be its currency.
+func isUnit(word string) bool {
+	return len(word) >= 3 && juno.ValidCurrency(word) || isKnownUnit(word)
+}
+
+// resolved is the currency that a unit means, or why it means none.
+type resolved struct {
+	code, cause string
+	family      []string // of a symbol
+}
+
+func (f *File) resolveUnit(unit string) resolved {
+	key, given := unitKey(unit), f.options.currency
+	if code := f.options.symbols[key]; code != "" {
+		return resolved{code: code}
+	}
+	family := symbols[key]
+	if given == "" {
+		given = f.titleCurrency
+	}
+	switch {
+	case family == nil && juno.ValidCurrency(key):
+		return resolved{code: key}
+	case family == nil:
+		return resolved{cause: "not a currency code; a line \"symbol SYMBOL CODE\" in --rules " +
+			"gives a symbol its currency"}
+	case given != "" && slices.Contains(family, given):
+		return resolved{code: given, family: family}
+	case family[0] != "":
+		return resolved{code: family[0], family: family}
+	case given == "":
+		return resolved{family: family, cause: fmt.Sprintf("the symbol %s does not say which "+
+			"currency it is: give --currency, such as --currency %s", unit, family[1])}
+	case hasSymbol(given) || f.namedSymbol != "" && f.namedSymbol != key:
+		return resolved{family: family, cause: fmt.Sprintf("the symbol %s is not that of %s: "+
+			"correct --currency, or add a line \"symbol %s CODE\" to --rules", unit, given, unit)}
+	}
+	f.namedSymbol = key
+	return resolved{code: given, family: family}
+}
+
+func hasSymbol(code string) bool {
+	for _, family := range symbols {
+		if slices.Contains(family, code) {
+			return true
+		}
+	}
+	return false
+}
+
+// currency returns the currency of an amount: from a column, the cell, the header or the option.
+func (f *File) currency(r *row, a amount, from role) (string, error) {
+	column, unit := f.at[from], r.text(f.at[from])
+	if unit == "" {
+		if column, unit = a.column, a.unit; unit == "" && column != noColumn {
+			unit = f.columns[column].unit
+		}
+	}
+	if unit == "" {
+		switch {
+		case f.entryCurrency != "" && r.raw(f.at[roleDate]) == "":
+			return f.entryCurrency, nil
+		case f.options.currency != "":
+			return f.options.currency, nil
+		case f.at[from] != noColumn:
+			return "", f.fault(r, f.at[from], "the currency is missing: fill it in, or give "+
+				"--currency")
+		case f.titleCurrency != "":
+			return f.titleCurrency, nil
+		}
+		return "", f.fault(r, a.column, "the file names no currency: give --currency")
+	}
+	got := f.units.get(unit, f.resolveUnit)
+	if got.cause != "" {
+		return "", f.fault(r, column, "%s", got.cause)
+	}
+	return got.code, f.sameCurrency(r, a, got.code)
+}
+
+// sameCurrency refuses an amount whose own unit contradicts the currency of its row.
+func (f *File) sameCurrency(r *row, a amount, code string) error {
+	if a.unit == "" {
+		return nil
+	}
+	if own := f.units.get(a.unit, f.resolveUnit); own.code != code &&
+		!slices.Contains(own.family, code) {
+		return f.fault(r, a.column, "the amount is not in %s, the currency of its row", code)
+	}
+	return nil
+}

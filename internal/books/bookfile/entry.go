@@ -1,0 +1,219 @@
+package bookfile
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command/iso4217"
+)
+
+// Shape says what a row of a file is.
+type Shape string
+
+// The shapes of a file.
+const (
+	Journal   Shape = "journal"      // a row is a posting
+	Payments  Shape = "payment list" // a row is a payment from a source to a target
+	Statement Shape = "statement"    // a row is a movement of one account
+)
+
+// Entry is one transaction of a file. Its postings sum to zero in each currency.
+type Entry struct {
+	// Reference identifies the entry in this file and in every other download of the same books.
+	Reference string
+	// ID is the id that the file gives the entry, if any.
+	ID string
+	// Derived says that Reference was computed from the content, and is not an id of the file.
+	Derived bool
+	// Alias is the reference that the entry has in a download in which the id column is unique
+	// if here it is not, or the reverse. It is empty if the entry has no id.
+	Alias string
+	// Occurrence numbers the entries with the same id, or with the same content if Derived, from 1.
+	Occurrence int
+	// Counted says that ID may be only the number of the row.
+	Counted bool
+	// PaymentID is the cell of a column that is named payment_id.
+	PaymentID string
+	Origin    Origin
+	// Rounded has the references that the entry has if its long numbers are rounded.
+	Rounded []Rounded
+	// Joinable is the number of rows, which give the first postings, of a journal's entry whose
+	// number may be that of another when it is rounded. Otherwise it is 0.
+	Joinable int
+
+	// Released is the entry as release eb8a9c4 posts it, if that has the same reference but other
+	// texts or another other side.
+	Released *Entry
+	// Category is the place among [File.Categories] of what chose the other side, or 0.
+	Category int
+	// InsideWord is a word in whose middle alone the pattern of that rule matches.
+	InsideWord string
+
+	Date     Date
+	Memo     string
+	Tags     []Tag
+	Postings []Posting
+
+	DateCell, ReferenceCell, PaymentIDCell Cell
+
+	described int    // bytes of Memo before the notes
+	opening   string // the id of an opening balance
+	label     string // the reference column, if another one gives ID
+}
+
+// Clone returns a copy that shares no memory with the file.
+func (e *Entry) Clone() Entry {
+	c := *e
+	c.Reference, c.Alias = strings.Clone(e.Reference), strings.Clone(e.Alias)
+	c.ID, c.Memo = strings.Clone(e.ID), strings.Clone(e.Memo)
+	c.PaymentID, c.label = strings.Clone(e.PaymentID), strings.Clone(e.label)
+	c.InsideWord = strings.Clone(e.InsideWord)
+	c.Origin.Entry = strings.Clone(e.Origin.Entry)
+	c.Origin.Reference = strings.Clone(e.Origin.Reference)
+	c.Tags, c.Postings = slices.Clone(e.Tags), slices.Clone(e.Postings)
+	for i := range c.Tags {
+		c.Tags[i].Value = strings.Clone(c.Tags[i].Value)
+	}
+	for i := range c.Postings {
+		c.Postings[i].Account = strings.Clone(c.Postings[i].Account)
+	}
+	return c
+}
+
+// IDTag names the tag that keeps an id which is not unique, or which looks rounded and is not.
+const IDTag = "id"
+
+const codeTag = "code"
+
+// Code returns the cell of the column with the number of a check, or "".
+func (e *Entry) Code() string {
+	for _, t := range e.Tags {
+		if t.Name == codeTag {
+			return t.Value
+		}
+	}
+	return ""
+}
+
+// RowTag names the tag that keeps an id which may be only the number of a row.
+const RowTag = "row"
+
+// ReferenceTag names the tag that keeps the reference column of a file with an id column.
+const ReferenceTag = "reference"
+
+// Tag is a named text of an entry.
+type Tag struct{ Name, Value string }
+
+// Posting moves an amount of one account. A positive amount is a debit.
+type Posting struct {
+	Account  string
+	Amount   juno.Amount
+	Currency string
+
+	AccountCell, AmountCell Cell
+}
+
+// Cell is the origin of a value, for [File.Errorf].
+type Cell struct{ row, column int }
+
+// noColumn is the column of a role that the file lacks, and of a value that an option gave.
+const noColumn = -1
+
+// Error is a fault of a file.
+type Error struct {
+	Line   int    // from 1; in a workbook, the row
+	Column int    // from 1; 0 if the fault is not in one cell
+	Name   string // of the column, if the file has a header
+	Value  string // of the cell
+	Cause  string
+	Within string // follows the line, in a file that is no table
+}
+
+// Error returns the position, the value and the cause.
+func (e *Error) Error() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "line %d%s", e.Line, e.Within)
+	if e.Column == 0 && e.Name != "" {
+		fmt.Fprintf(&b, ", %s %.60q", e.Name, e.Value)
+	}
+	if e.Column > 0 {
+		fmt.Fprintf(&b, ", column %d", e.Column)
+		if e.Name != "" {
+			fmt.Fprintf(&b, " (%s)", strings.Trim(fmt.Sprintf("%.40q", e.Name), `"`))
+		}
+		fmt.Fprintf(&b, ", value %.60q", e.Value)
+	}
+	return b.String() + ": " + e.Cause
+}
+
+// Errorf returns an [*Error] that names the line, the column and the value of a cell.
+func (f *File) Errorf(at Cell, format string, args ...any) error {
+	var r row
+	if err := f.rows.read(at.row, &r); err != nil {
+		return err
+	}
+	return f.fault(&r, at.column, format, args...)
+}
+
+// fault is Errorf for a row that is at hand.
+func (f *File) fault(r *row, column int, format string, args ...any) error {
+	e := &Error{Line: r.line, Column: column + 1, Cause: fmt.Sprintf(format, args...)}
+	e.Value = strings.Clone(r.text(column))
+	if column >= 0 && column < len(f.columns) {
+		e.Name = f.columns[column].name
+	}
+	if f.source != nil {
+		f.source.locate(e, f.source.records[r.index])
+	}
+	return e
+}
+
+// sums holds an amount for each currency, in the order of first use.
+type sums []sum
+
+type sum struct {
+	currency string
+	amount   juno.Amount
+}
+
+func (s *sums) add(currency string, a juno.Amount) {
+	for i := range *s {
+		if at := &(*s)[i]; at.currency == currency {
+			at.amount = plus(at.amount, a)
+			return
+		}
+	}
+	*s = append(*s, sum{currency, a})
+}
+
+// open returns the sums that are not zero.
+func (s sums) open() (rest sums) {
+	for _, x := range s {
+		if x.amount.Sign() != 0 {
+			rest = append(rest, x)
+		}
+	}
+	return rest
+}
+
+// plus adds amounts of a file. They are movable, so that their sums are in range.
+func plus(a, b juno.Amount) juno.Amount {
+	c, err := a.Add(b)
+	if err != nil {
+		panic(fmt.Sprintf("bookfile: %s + %s: %v", a, b, err))
+	}
+	return c
+}
+
+func minus(a, b juno.Amount) juno.Amount { return plus(a, b.Neg()) }
+
+// Money prints an amount with at least the decimal places that its currency usually has.
+func Money(a juno.Amount, currency string) string {
+	text := a.String()
+	if places, _ := iso4217.Places(currency); places > 0 && a.HasScale(uint8(places)) {
+		text = a.Rat().FloatString(places)
+	}
+	return strings.TrimSpace(text + " " + currency)
+}

@@ -1,0 +1,234 @@
+package bookfile
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+
+	"juno/internal/books/bookfile/bankfile"
+	"juno/internal/books/bookfile/plaintext"
+)
+
+// A file that is no table, such as an OFX statement or a Ledger journal, becomes one whose columns
+// have their roles already. From there on it is checked and posted as any other.
+
+const (
+	// sourceBytesMax bounds such a file with those that it includes, as it is held in memory.
+	sourceBytesMax = 64 << 20
+	// sniffBytes is the beginning of a file that decides its format.
+	sniffBytes = 64 << 10
+)
+
+// source is what such a file says beyond the cells of its table. It is nil for a table.
+type source struct {
+	fields  []field
+	records []record // of each row
+
+	bank     bool
+	proven   bool // balances confirm that every row moved its money
+	exported bool
+	scales   map[string]string
+}
+
+// field is a column that a format can have.
+type field struct {
+	name string
+	role role
+}
+
+// record is what a row has beside its cells.
+type record struct {
+	number int    // of a bank's transaction
+	file   string // that a journal includes
+	tags   []Tag
+	parts  [][]string // the cells of the other sides of a split row
+}
+
+// readSource fills the spool from a file that is no table, and reports whether it is one.
+func (f *File) readSource(data *io.SectionReader) (bool, error) {
+	// A beginning that is cut within a character has no encoding, but still shows its format.
+	start, _ := detectText(io.NewSectionReader(data, 0, min(data.Size(), sniffBytes)),
+		f.options.encoding)
+	if start == nil || isZip(data) {
+		return false, nil
+	}
+	sniffed, err := io.ReadAll(start.open())
+	head := string(sniffed)
+	if end := strings.LastIndexByte(head, '\n'); data.Size() > sniffBytes && end > sniffBytes/2 {
+		head = head[:end]
+	}
+	format, isBank := bankfile.Detect(head)
+	if err != nil || !isBank && (f.options.positional() || !plaintext.Detect(head)) {
+		return false, err
+	}
+	left := int64(sourceBytesMax)
+	text, encoding, err := f.loadText(data, bankfile.DeclaredEncoding(head), &left)
+	if f.source = new(source); err != nil {
+		return true, err
+	}
+	if isBank {
+		f.format = format.Name + " in " + encoding
+		return true, f.readBank(format, text)
+	}
+	f.format = "journal of Ledger or hledger in " + encoding
+	return true, f.readJournal(text, &left)
+}
+
+// isZip reports whether a file is an archive, such as a workbook, whose parts can look like a text.
+func isZip(data *io.SectionReader) bool {
+	var mark [4]byte
+	_, _ = data.ReadAt(mark[:], 0)
+	return string(mark[:]) == "PK\x03\x04"
+}
+
+// defaultEncoding matches what programs declare when they do not know.
+var defaultEncoding = regexp.MustCompile(`(?i)utf|ascii`)
+
+// loadText decodes a file, and takes its size from what is left of the limit. Banks declare one
+// encoding and write UTF-8, so the declared one counts only for a text that is not Unicode.
+func (f *File) loadText(
+	data *io.SectionReader, declared string, left *int64,
+) (text, encoding string, err error) {
+	if *left -= data.Size(); *left < 0 {
+		return "", "", fmt.Errorf("a file in this format has at most %d MiB, with those that it "+
+			"includes: split it, or import it as CSV", sourceBytesMax>>20)
+	}
+	t, err := detectText(data, f.options.encoding)
+	_, unknown := namedEncoding(declared)
+	if t != nil && !strings.HasPrefix(t.name, "UTF") && f.options.encoding == "" &&
+		unknown == nil && !defaultEncoding.MatchString(declared) {
+		t, err = detectText(data, declared)
+	}
+	if err != nil {
+		return "", "", err
+	}
+	var b strings.Builder
+	b.Grow(int(data.Size()))
+	_, err = io.Copy(&b, t.open())
+	return b.String(), t.name, cmp.Or(err, f.rows.ctx.Err())
+}
+
+// sourceTable collects the rows of a source.
+type sourceTable struct {
+	*File
+	used []int // of the fields, those that are columns
+}
+
+// newTable applies --columns to some fields, and makes columns of those that have values and roles.
+func (f *File) newTable(fields []field, filled func(i int) bool) (*sourceTable, error) {
+	t := &sourceTable{File: f}
+	var names []string
+	for _, c := range fields {
+		names = append(names, c.name)
+	}
+	fields = slices.Clone(fields)
+	for _, o := range f.options.columns {
+		at := slices.IndexFunc(names, func(name string) bool { return sameName(o.name, name) })
+		if at < 0 {
+			return nil, fmt.Errorf("in this format --columns takes NAME=ROLE, with the names %s",
+				strings.Join(names, ", "))
+		}
+		fields[at].role = o.role
+	}
+	names = nil
+	for i, c := range fields {
+		if c.role != roleNone && filled(i) {
+			t.used, names = append(t.used, i), append(names, c.name)
+			f.source.fields = append(f.source.fields, c)
+		}
+	}
+	f.source.records, f.widths = []record{{}}, []uint16{uint16(len(names))}
+	return t, f.rows.add(1, names)
+}
+
+// ignores reports whether --columns takes the role from a field.
+func (o *Options) ignores(name string) bool {
+	return slices.ContainsFunc(o.columns, func(c columnOption) bool {
+		return c.role == roleNone && sameName(c.name, name)
+	})
+}
+
+// cells returns the values of the fields that are columns.
+func (t *sourceTable) cells(values []string) []string {
+	cells := make([]string, len(t.used))
+	for i, at := range t.used {
+		cells[i] = values[at]
+	}
+	return cells
+}
+
+func (t *sourceTable) add(line int, values []string, r record) error {
+	n := t.rows.count()
+	err := t.rows.add(line, t.cells(values))
+	if fault, ok := errors.AsType[*Error](err); ok {
+		t.source.locate(fault, r)
+	}
+	if t.rows.count() > n {
+		t.source.records, t.widths = append(t.source.records, r), append(t.widths, t.widths[0])
+	}
+	return err
+}
+
+// placeSource is findLayout for a source.
+func (f *File) placeSource() error {
+	var header row
+	if err := f.rows.read(0, &header); err != nil {
+		return err
+	}
+	f.first, f.header = 1, slices.Clone(header.cells)
+	for i, c := range f.source.fields {
+		given := column{meaning: meaning{c.role, i}, name: c.name, given: true}
+		f.columns = append(f.columns, given)
+	}
+	return f.assignRoles(&header)
+}
+
+// locate names the place of a fault as the file has it, which has no columns.
+func (s *source) locate(e *Error, r record) {
+	if e.Column > 0 && e.Column <= len(s.fields) {
+		e.Name = s.fields[e.Column-1].name
+	}
+	switch e.Column = 0; {
+	case r.file != "":
+		e.Within = " of " + r.file
+	case r.number > 0:
+		e.Within = fmt.Sprintf(", transaction %d", r.number)
+	}
+}
+
+// withRecord makes add, which takes a row of a source, take the row's record too.
+func (b *builder) withRecord(add func(*row) error) func(*row) error {
+	visit := b.visit
+	b.visit = func(b *builder) error {
+		for _, tag := range b.source.records[b.indexes[0]].tags {
+			named := func(t Tag) bool { return t.Name == tag.Name }
+			b.entry.Tags = append(slices.DeleteFunc(b.entry.Tags, named), tag)
+		}
+		return visit(b)
+	}
+	return func(r *row) error {
+		if parts := b.source.records[r.index].parts; len(parts) > 0 {
+			return b.addSplit(r, parts)
+		}
+		return add(r)
+	}
+}
+
+// isProven reports whether no row can be a balance.
+func (s *source) isProven() bool { return s != nil && s.proven }
+
+// HasBankIDs reports whether the ids are those of a bank's own format, which lists every row of
+// the days that it covers.
+func (f *File) HasBankIDs() bool { return f.source != nil && f.source.bank && f.uniqueIDs }
+
+// Scale returns what an export says of a currency: its decimal places, "any", or "".
+func (f *File) Scale(currency string) string {
+	if f.source == nil {
+		return ""
+	}
+	return f.source.scales[currency]
+}

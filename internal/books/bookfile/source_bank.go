@@ -1,0 +1,189 @@
+package bookfile
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile/bankfile"
+)
+
+// StatedBalance is a booked balance that a bank's file states with its date.
+type StatedBalance struct {
+	Line     int
+	Date     Date
+	Amount   juno.Amount
+	Currency string
+	// Opening says that it precedes the rows of its statement, even those of its day. Any other
+	// balance follows the rows of its day.
+	Opening bool
+}
+
+var bankFields = []field{
+	{"date", roleDate},
+	{"amount", roleAmount},
+	{"fee", roleFee},
+	{"balance", roleBalance},
+	{"currency", roleCurrency},
+	{"status", roleStatus},
+	{"id", roleID},
+	{"type", roleType},
+	{"code", roleCode},
+	{"category", roleNone},
+	{"payee", rolePayee},
+	{"memo", roleMemo},
+	{"note", roleNote},
+	{"reference", roleReference},
+}
+
+// bankValues returns the values of bankFields.
+func bankValues(r *bankfile.Row, loose bool) []string {
+	amount, fee, balance, status := r.Written, "", "", ""
+	if !loose {
+		amount = exactCell(r.Amount)
+	}
+	if r.Fee.Sign() != 0 {
+		fee = exactCell(r.Fee)
+	}
+	if r.Balance != nil {
+		balance = exactCell(*r.Balance)
+	}
+	if r.Pending {
+		status = "pending"
+	}
+	return []string{
+		r.Date, amount, fee, balance, r.Currency, status, r.ID, r.Type, r.Code, r.Category, r.Payee,
+		r.Memo, r.Note, r.Reference,
+	}
+}
+
+// exactCell returns the cell of an amount that no option reads in another way.
+func exactCell(a juno.Amount) string { return typedMark + a.String() }
+
+func (f *File) readBank(format bankfile.Format, text string) error {
+	o := &f.options
+	options := bankfile.Options{
+		Decimal: o.decimal, Unmarked: o.unmarked,
+		IgnoreBalances: o.ignores("balance"), IgnoreCurrency: o.ignores("currency"),
+	}
+	if o.negate {
+		options.Unmarked = cmp.Or(o.unmarked, "in")
+	}
+	file, err := format.Read(text, options)
+	var account *bankfile.Account
+	if err == nil {
+		account, err = file.Select(o.bankAccount)
+	}
+	if fault, ok := errors.AsType[*bankfile.Error](err); ok {
+		return &Error{Line: fault.Line, Cause: fault.Cause}
+	}
+	if err != nil {
+		return err
+	}
+	if !file.Loose { // the reader has given every amount its sign
+		o.unmarked = "in"
+	}
+	if account.Name != "" {
+		f.format += ", of the account " + strconv.Quote(account.Name)
+	}
+	f.Notes, f.source.bank, f.source.proven = file.Notes, true, account.Proven
+	f.noteBalances(account)
+	return f.addBankRows(account.Rows, file.Loose)
+}
+
+// noteBalances keeps the stated balances. With --negate, a balance that no rows confirm can have
+// either sign.
+func (f *File) noteBalances(account *bankfile.Account) {
+	if f.options.negate && !account.Proven {
+		for i := range account.Rows {
+			account.Rows[i].Balance = nil
+		}
+		return
+	}
+	for _, b := range account.Balances {
+		date, _ := strconv.Atoi(strings.ReplaceAll(b.Date, "-", ""))
+		f.Balances = append(f.Balances,
+			StatedBalance{b.Line, Date(date), b.Amount, b.Currency, b.Opening})
+	}
+	if n := len(f.Balances); n > 0 && !f.Balances[n-1].Opening {
+		b := f.Balances[n-1]
+		f.note("the file's closing balance is %s on %s", Money(b.Amount, b.Currency), b.Date)
+		if account.Late {
+			f.note("that balance may include later rows, so it is not compared with the books")
+		}
+	}
+}
+
+func (f *File) addBankRows(rows []bankfile.Row, loose bool) error {
+	fields, filled := slices.Clone(bankFields), make([]bool, len(bankFields))
+	filled[0], filled[1] = true, true
+	for _, r := range rows {
+		if r.Fee.Sign() != 0 {
+			fields[1].role = roleNet
+		}
+		for _, part := range append([]bankfile.Row{r}, r.Parts...) {
+			for i, value := range bankValues(&part, loose) {
+				filled[i] = filled[i] || value != ""
+			}
+		}
+	}
+	t, err := f.newTable(fields, func(i int) bool { return filled[i] })
+	for i := 0; err == nil && i < len(rows); i++ {
+		r := &rows[i]
+		err = t.add(r.Line, bankValues(r, loose), t.recordOf(r))
+	}
+	return err
+}
+
+func (t *sourceTable) recordOf(r *bankfile.Row) record {
+	all := record{number: r.Number}
+	for _, tag := range r.Tags {
+		all.tags = append(all.tags, Tag{tag[0], strings.Clone(tag[1])})
+	}
+	var texts []string
+	for _, part := range r.Parts {
+		part.Date, part.Currency, part.Payee = r.Date, r.Currency, r.Payee
+		texts = append(texts, strings.Join(strings.Fields(part.Written+" "+part.Type+" "+part.Memo),
+			" "))
+		part.Memo = cmp.Or(part.Memo, r.Memo)
+		all.parts = append(all.parts, cleanRow(t.cells(bankValues(&part, true))))
+	}
+	if len(texts) > 0 {
+		all.tags = append(all.tags, Tag{"split", strings.Join(texts, "\n")})
+	}
+	return all
+}
+
+// addSplit makes one entry of a row, as the bank has it, with the other side of each of its parts.
+func (b *builder) addSplit(r *row, parts [][]string) (err error) {
+	var others []Posting
+	var total juno.Amount
+	visit := b.visit
+	b.visit = func(b *builder) error {
+		others, total = append(others, b.entry.Postings[1:]...), plus(total, b.moved.net())
+		return nil
+	}
+	for i := 0; err == nil && i < len(parts); i++ {
+		err = b.addMovement(&row{index: r.index, line: r.line, cells: parts[i], rounded: r.rounded})
+	}
+	if b.visit = visit; err != nil {
+		return err
+	}
+	own, category := b.entry.Postings[0], b.entry.Category
+	if err = b.begin(r); err == nil {
+		b.moved, err = b.movement(r)
+	}
+	if err != nil {
+		return err
+	}
+	if own.Amount = b.moved.net(); !own.Amount.Equal(total) {
+		return b.fault(r, b.moved.gross.column, "the parts of the split add up to %s",
+			Money(total, own.Currency))
+	}
+	b.entry.Category = category
+	b.entry.Postings = append(append(b.entry.Postings, own), others...)
+	return visit(b)
+}

@@ -1,0 +1,231 @@
+package bookfile
+
+import (
+	"encoding/hex"
+	"errors"
+	"io"
+	"io/fs"
+	"maps"
+	"math/big"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile/plaintext"
+)
+
+// journalFields are the columns of hledger print -O csv, so that a journal and that table have the
+// same references, and the reference of an export.
+var journalFields = []field{
+	{"entry", roleEntry},
+	{"date", roleDate},
+	{"account", roleAccount},
+	{"amount", roleAmount},
+	{"commodity", roleCurrency},
+	{"code", roleCode},
+	{"description", roleMemo},
+	{"comment", roleNote},
+	{"posting-comment", roleNote},
+	{"ref", roleReference},
+}
+
+func (f *File) readJournal(text string, left *int64) error {
+	if f.options.account != "" {
+		return errors.New("the file is a journal, which names its accounts: leave out --account")
+	}
+	options := plaintext.Options{Decimal: f.options.decimal, Name: filepath.Base(f.options.path)}
+	if f.options.path != "" {
+		// A root refuses the paths and the symbolic links that lead out of it.
+		root, err := os.OpenRoot(filepath.Dir(f.options.path))
+		if err != nil {
+			return err
+		}
+		defer root.Close()
+		options.Folder = root.FS()
+		options.Load = func(name string) (string, error) { return f.loadIncluded(root, name, left) }
+	}
+	j, err := plaintext.Read(text, options)
+	if err != nil {
+		return err
+	}
+	if f.Notes = j.Notes; j.Assertions > 0 {
+		f.checked = append(f.checked, "balance assertions")
+	}
+	exported := slices.ContainsFunc(j.Transactions, isExported)
+	if exported {
+		f.adoptCurrencies(j)
+	}
+	// An entry's reference is the last field, which only an export has.
+	t, err := f.newTable(journalFields, func(i int) bool {
+		return exported || i < len(journalFields)-1
+	})
+	if f.source.exported = exported; err != nil {
+		return err
+	}
+	places := map[string]int{}
+	for i := range j.Transactions {
+		if err := t.addTransaction(j, i, places); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (f *File) loadIncluded(root *os.Root, name string, left *int64) (string, error) {
+	// Opening a named pipe would wait for its writer.
+	info, err := root.Stat(name)
+	if err == nil && !info.Mode().IsRegular() {
+		return "", errors.New("it is no regular file")
+	}
+	var file *os.File
+	if err == nil {
+		file, err = root.Open(name)
+	}
+	if fault, ok := errors.AsType[*fs.PathError](err); ok {
+		return "", errors.New(fault.Err.Error() + "; it must be in the journal's folder")
+	}
+	if err != nil {
+		return "", err
+	}
+	defer file.Close()
+	text, _, err := f.loadText(io.NewSectionReader(file, 0, info.Size()), "", left)
+	return text, err
+}
+
+// adoptCurrencies keeps the codes of an export, such as KR, from being taken for symbols.
+func (f *File) adoptCurrencies(j *plaintext.Journal) {
+	codes := map[string]string{}
+	for symbol := range symbols {
+		if juno.ValidCurrency(symbol) {
+			codes[symbol] = symbol
+		}
+	}
+	maps.Copy(codes, f.options.symbols)
+	f.options.symbols, f.source.scales = codes, j.Scales
+}
+
+// addTransaction adds the rows of the nth transaction. places counts the entries of each log index.
+func (t *sourceTable) addTransaction(j *plaintext.Journal, n int, places map[string]int) error {
+	x := &j.Transactions[n]
+	if x.Exchange && t.options.conversionAccount == "" {
+		return &plaintext.Error{Place: x.Place, Cause: "the transaction exchanges commodities: " +
+			"give --conversion-account, such as equity:conversion"}
+	}
+	label, reference, r := strconv.Itoa(n+1), "", record{file: x.File}
+	exported := isExported(*x)
+	if exported {
+		var index string
+		index, reference, r.tags = decodeExported(x)
+		label = index + "." + strconv.Itoa(places[index])
+		places[index]++
+	} else if t.source.exported { // a number would be taken for a log index
+		label = x.Place.String()
+	}
+	comment := strings.Join(x.Comments, "\n")
+	for i, p := range x.Postings {
+		t.noteKind(j.Types, p.Account, exported)
+		if exported {
+			decodeExportedPosting(&p)
+		}
+		line := p.Line
+		if i > 0 { // the first row stands for the transaction
+			r.tags, comment = nil, ""
+		} else {
+			line = x.Line
+		}
+		// One pair of brackets is that of a virtual posting, which the reader has taken off.
+		if strings.HasPrefix(p.Account, "[") && strings.HasSuffix(p.Account, "]") {
+			p.Account = "[" + p.Account + "]"
+		}
+		if err := t.add(line, []string{
+			label, x.Date, p.Account, exactCell(p.Quantity), p.Commodity, x.Code, x.Description,
+			comment, p.Comment, reference,
+		}, r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// accountTypes are the kinds of account by hledger's names for them.
+var accountTypes = map[string]string{
+	"a": "asset", "asset": "asset", "c": "asset", "cash": "asset", "l": "liability",
+	"liability": "liability", "e": "equity", "equity": "equity", "v": "equity",
+	"conversion": "equity", "r": "income", "revenue": "income", "g": "income", "gain": "income",
+	"x": "expense", "expense": "expense",
+}
+
+// noteKind keeps the declared type of an account, which it inherits unless it is exported.
+func (f *File) noteKind(types map[string]string, account string, exported bool) {
+	kind := types[account]
+	for end := len(account); kind == "" && end > 0 && !exported; {
+		kind, end = types[account[:end]], strings.LastIndex(account[:end], ":")
+	}
+	if exported {
+		account = unescape(account)
+	}
+	if kind = accountTypes[strings.ToLower(kind)]; kind != "" {
+		f.accountKinds[strings.Clone(accountName(cleanCell(account)))] = kind
+	}
+}
+
+// isExported reports whether juno export wrote a transaction.
+func isExported(x plaintext.Transaction) bool {
+	return slices.ContainsFunc(x.Comments, func(line string) bool {
+		index, found := strings.CutPrefix(line, "log_index: ")
+		return found && allDigits(index)
+	})
+}
+
+// decodeExported restores the memo of a transaction, and takes the tags out of its comments.
+func decodeExported(x *plaintext.Transaction) (index, reference string, tags []Tag) {
+	memo := []string{x.Description}
+	x.Comments = slices.DeleteFunc(x.Comments, func(line string) bool {
+		key, value, found := strings.Cut(line, ":")
+		if !found || key == "" || strings.Contains(key, " ") {
+			return false
+		}
+		switch value = strings.TrimSpace(value); key {
+		case "memo":
+			memo = append(memo, value)
+		case "log_index":
+			index = value
+		case "ref":
+			reference = unescape(value)
+		default:
+			tags = append(tags, Tag{strings.Clone(unescape(key)), strings.Clone(unescape(value))})
+		}
+		return true
+	})
+	x.Description = unescape(strings.Join(memo, ""))
+	// The client that imports signs the entry.
+	return index, reference, slices.DeleteFunc(tags, func(t Tag) bool { return t.Name == "actor" })
+}
+
+func decodeExportedPosting(p *plaintext.Posting) {
+	p.Account = unescape(p.Account)
+	if ratio, found := strings.CutPrefix(p.Comment, "exact: "); found {
+		// The decimal was rounded to 18 places. If it is further off, somebody has changed it.
+		exact, err := juno.ParseAmount(strings.Replace(ratio, "/", "%", 1))
+		off := new(big.Rat).Sub(exact.Rat(), p.Quantity.Rat())
+		if err == nil && off.Abs(off).Cmp(big.NewRat(1, 1e17)) < 0 {
+			p.Quantity, p.Comment = exact, ""
+		}
+	}
+}
+
+var escaped = regexp.MustCompile(`%[[:xdigit:]]{2}`)
+
+func unescape(text string) string {
+	if !strings.Contains(text, "%") {
+		return text
+	}
+	return escaped.ReplaceAllStringFunc(text, func(code string) string {
+		b, _ := hex.DecodeString(code[1:])
+		return string(b)
+	})
+}

@@ -1,0 +1,289 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/verify"
+)
+
+// Period is the accounting dates from From to To, inclusive.
+type Period struct {
+	From, To journal.Date
+	// Zone is the time zone in which the last day ends; empty: UTC.
+	Zone string
+}
+
+// ParsePeriod reads two dates of the form 2026-01-31.
+func ParsePeriod(from, to string) (p Period, err error) {
+	var errTo error
+	p.From, err = journal.ParseDate(from)
+	p.To, errTo = journal.ParseDate(to)
+	switch err = cmp.Or(err, errTo); {
+	case err != nil:
+		return p, err
+	case p.From > p.To:
+		return p, fmt.Errorf("the period ends on %s, before it begins on %s", to, from)
+	case !p.dayBefore().Valid():
+		return p, fmt.Errorf("no day precedes %s, so it has no opening balances", from)
+	}
+	return p, nil
+}
+
+func (p Period) dayBefore() journal.Date {
+	return journal.DateOfTime(p.From.Time().AddDate(0, 0, -1))
+}
+
+// Progress is told before each page which file it is for, and for a file that is read from the log,
+// how many of its entries are done. Otherwise total is 0.
+type Progress func(file string, done, total int)
+
+// folder is where a builder gets answers from, and puts files. It is not used concurrently.
+type folder interface {
+	// receipt returns the one with that name, which should answer q.
+	receipt(ctx context.Context, name string, q *question) (*juno.QueryReceipt, error)
+	// create returns the writer of a file, which must be closed.
+	create(name string) (io.WriteCloser, error)
+	// wrong returns the error for a receipt or a sum that fails its check.
+	wrong(err error) error
+}
+
+// builder makes the files of one package.
+type builder struct {
+	ctx      context.Context
+	folder   folder
+	progress Progress
+	pinned   juno.ClusterID
+	receipts int
+	books    books
+	report   Report
+}
+
+// build is the format: the order of the queries, and what becomes of their rows.
+func (b *builder) build() (*Report, error) {
+	p := b.report.Period
+	b.books = newBooks()
+	for _, part := range []func() error{
+		b.position,
+		func() error { return b.balances(&openingFile, p.dayBefore(), b.books.open) },
+		b.journal,
+		func() error { return b.balances(&closingFile, p.To, b.books.close) },
+		b.totals,
+		func() error { return b.copyRows(&accountsFile, accountsStatement) },
+		func() error { return b.copyRows(&signersFile, signersStatement) },
+		func() error { return b.copyRows(&changesFile, changesStatement) },
+		b.describe,
+	} {
+		if err := part(); err != nil {
+			return nil, err
+		}
+	}
+	return &b.report, nil
+}
+
+func receiptName(n int) string { return fmt.Sprintf("%s/%06d.json", receiptsName, n) }
+
+// page returns the proven rows of the next receipt, and the key that the next page begins with, if
+// this one is full. The first receipt fixes the ledger and the position for all others.
+func (b *builder) page(q *question) (rows [][]juno.Value, next *juno.Value, _ error) {
+	b.receipts++
+	name := receiptName(b.receipts)
+	r, err := b.folder.receipt(b.ctx, name, q)
+	if err != nil {
+		return nil, nil, err
+	}
+	var asked int64
+	proof, err := verify.QueryReceipt(r, b.pinned)
+	if err == nil {
+		asked, err = q.check(r)
+	}
+	if err != nil {
+		return nil, nil, b.folder.wrong(fmt.Errorf("%s: %w", name, err))
+	}
+	if b.report.Proof == nil {
+		b.report.Proof, b.pinned = proof, proof.Cluster
+	}
+	rows, more := wholeKeys(proof.Rows, asked)
+	switch want := b.report.Proof.Head; {
+	case proof.Head != want:
+		return nil, nil, b.folder.wrong(fmt.Errorf("%s: entry %d has the hash %s, want %s", name,
+			want.Index, proof.Head.Hash, want.Hash))
+	case more && len(rows) == 0:
+		return nil, nil, b.folder.wrong(fmt.Errorf("%s: it ends within its first key", name))
+	case more:
+		next = &proof.Rows[len(rows)][0]
+	}
+	return rows, next, nil
+}
+
+// each calls use for every row of a statement, once and in order.
+func (b *builder) each(
+	file string, s statement, use func(row []juno.Value) error, args ...juno.Arg,
+) error {
+	head := b.report.Proof.Head.Index
+	for index, name := juno.Index(1), ""; ; {
+		end := min(index+pageEntries, head+1)
+		q := question{statement: s, at: head}
+		if s.ofLog {
+			b.progress(file, int(index-1), int(head))
+			q.args = append(slices.Clip(args), juno.Named("first", juno.IndexValue(index)),
+				juno.Named("end", juno.IndexValue(end)))
+		} else {
+			b.progress(file, 0, 0)
+			q.args = append(slices.Clip(args), textArg("first", name))
+		}
+		rows, next, err := b.page(&q)
+		for i := 0; i < len(rows) && err == nil; i++ {
+			err = use(rows[i])
+		}
+		switch err = cmp.Or(err, b.ctx.Err()); {
+		case err != nil:
+			return err
+		case next != nil:
+			index, name = juno.Index(next.Integer), next.Text
+		case s.ofLog && end <= head:
+			index = end
+		default:
+			return nil
+		}
+	}
+}
+
+func textArg(name, text string) juno.Arg { return juno.Named(name, juno.TextValue(text)) }
+
+// position reads the first receipts. The nodes say when the period ends, so that a verifier needs
+// no time zone data.
+func (b *builder) position() error {
+	r := &b.report
+	rows, _, err := b.page(&question{statement: closedStatement})
+	if err != nil {
+		return err
+	} else if len(rows) > 0 {
+		r.ClosedThrough = rows[0][1].Text
+	}
+	rows, _, err = b.page(&question{
+		statement: endStatement, args: []juno.Arg{textArg("to", r.To.String())},
+		at: r.Proof.Head.Index, zone: r.Zone,
+	})
+	if err == nil && len(rows) != 1 {
+		err = b.folder.wrong(errors.New("the period has no end"))
+	}
+	if err == nil {
+		r.End = rows[0][0].Text
+	}
+	return err
+}
+
+// table makes a CSV file with the rows that fill adds.
+func (b *builder) table(f *file, fill func(*table) error) error {
+	w, err := b.folder.create(f.name)
+	if err != nil {
+		return err
+	}
+	t := newTable(w, f)
+	if err = fill(t); err == nil {
+		err = t.flush()
+	}
+	return cmp.Or(err, w.Close())
+}
+
+func (b *builder) copyRows(f *file, s statement) error {
+	return b.table(f, func(t *table) error {
+		return b.each(f.name, s, func(row []juno.Value) error { return t.add(row...) })
+	})
+}
+
+// balances makes a trial balance, and tells note of each of its rows.
+func (b *builder) balances(
+	f *file, day journal.Date, note func(balance, juno.Amount) error,
+) error {
+	return b.table(f, func(t *table) error {
+		return b.each(f.name, balancesStatement, func(row []juno.Value) error {
+			account, kind, currency := row[0], row[1], row[2]
+			net, err := juno.ParseAmount(row[3].Plain())
+			if err == nil {
+				err = note(balance{account.Text, currency.Text}, net)
+			}
+			if err != nil {
+				return b.folder.wrong(fmt.Errorf("%s: %w", f.name, err))
+			}
+			debit, credit := sides(net.Sign() > 0, juno.AmountValue(net.Abs()))
+			return t.add(account, kind, currency, debit, credit)
+		}, textArg("day", day.String()))
+	})
+}
+
+func sides(isDebit bool, amount juno.Value) (debit, credit juno.Value) {
+	if isDebit {
+		return amount, credit
+	}
+	return debit, amount
+}
+
+// journal makes the file of all lines, and that of the late ones.
+func (b *builder) journal() error {
+	p := b.report.Period
+	return b.table(&journalFile, func(all *table) error {
+		return b.table(&lateFile, func(late *table) error {
+			j := journalLines{builder: b, all: all, late: late}
+			return b.each(journalFile.name, journalStatement, j.add,
+				textArg("from", p.From.String()), textArg("to", p.To.String()))
+		})
+	})
+}
+
+// journalLines numbers the rows of journalStatement.
+type journalLines struct {
+	*builder
+	all, late *table
+	previous  [2]int64 // log index and place of the entry of the line before
+}
+
+func (j *journalLines) add(row []juno.Value) error {
+	index, place, date, account, currency, side := row[0], row[1], row[2], row[3], row[4], row[5]
+	amount, reference, memo, actor, committed := row[6], row[7], row[8], row[9], row[10]
+	r, isDebit := &j.report, side.Text == "D"
+	isLate := committed.Text > r.End
+	r.Lines++
+	if entry := [2]int64{index.Integer, place.Integer}; entry != j.previous {
+		j.previous = entry
+		if r.Entries++; isLate {
+			r.LateEntries++
+		}
+	}
+	n, err := juno.ParseAmount(amount.Plain())
+	if err == nil {
+		err = j.books.post(balance{account.Text, currency.Text}, r.Entries, isDebit, n)
+	}
+	if err != nil {
+		return j.folder.wrong(fmt.Errorf("%s, line_number %d: %w", journalFile.name, r.Lines, err))
+	}
+	debit, credit := sides(isDebit, amount)
+	line := []juno.Value{
+		juno.IntegerValue(r.Lines), juno.IntegerValue(r.Entries), date, account, currency, debit,
+		credit, reference, memo, actor, committed, index, place,
+	}
+	if err := j.all.add(line...); err != nil || !isLate {
+		return err
+	}
+	return j.late.add(line...)
+}
+
+func (b *builder) totals() error {
+	rows, err := b.books.totals()
+	if err != nil {
+		return b.folder.wrong(err)
+	}
+	return b.table(&totalsFile, func(t *table) error {
+		for _, row := range rows {
+			err = errors.Join(err, t.add(row...))
+		}
+		return err
+	})
+}

@@ -1,0 +1,247 @@
+package importer
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// idleRoundsMax is how often commands are submitted again without one of them getting through. A
+// round lasts as long as the client waits for a quorum.
+const idleRoundsMax = 3
+
+// Result counts what an import did, also if it ended early.
+type Result struct {
+	Added int
+	// Replayed counts the entries that reached the ledger between the check and their submission.
+	Replayed int
+	// Created counts the currencies and accounts that atomic batches created.
+	Created int
+	// Unknown counts the commands of an atomic batch that may have been applied besides.
+	Unknown int
+	// InParts says that the file was past the limit of one atomic batch.
+	InParts bool
+	// IDs has the id of the import if it wrote an atomic batch, and another for each new plan.
+	IDs []string
+}
+
+// chunk is a run of commands, with the entries of the file that they come from.
+type chunk struct {
+	texts   []string
+	entries []int
+	dates   []bookfile.Date // of the entries; 0 for a creation
+	size    int
+}
+
+func (c *chunk) add(text string, entry int, date bookfile.Date) {
+	c.texts, c.entries = append(c.texts, text), append(c.entries, entry)
+	c.dates, c.size = append(c.dates, date), c.size+len(text)
+}
+
+func (c *chunk) join(next *chunk) {
+	c.texts, c.entries = append(c.texts, next.texts...), append(c.entries, next.entries...)
+	c.dates, c.size = append(c.dates, next.dates...), c.size+next.size
+}
+
+// What stands for the entry of a command that posts none of the file.
+const (
+	creation   = -1 - iota // of a currency or an account
+	move                   // of a known row to other accounts
+	annotation             // links or a tag
+	record                 // at the head of an atomic batch
+)
+
+func (p *Plan) creations() []string { return slices.Concat(p.Currencies, p.Accounts) }
+
+// Apply creates the missing currencies and accounts and posts the missing entries. progress, which
+// may be nil, counts those entries.
+func (p *Plan) Apply(ctx context.Context, progress juno.Progress) (r Result, err error) {
+	report := func() {
+		if progress != nil {
+			progress(r.Added+r.Replayed, p.Entries-p.Known)
+		}
+	}
+	if p.atomic {
+		report() // the next report may be the last
+		err = p.applyAtomic(ctx, &r, report)
+		return r, err
+	}
+	err = p.eachChunk(ctx, func(c *chunk) error {
+		if c.entries[0] == creation {
+			return p.submit(ctx, c, &Result{})
+		}
+		defer report()
+		return p.submit(ctx, c, &r)
+	})
+	return r, p.explain(err)
+}
+
+// eachChunk is readChunks, but prepares the next chunk while the ledger works on the last one.
+func (p *Plan) eachChunk(ctx context.Context, send func(*chunk) error) (err error) {
+	chunks := make(chan *chunk)
+	reading, stop := context.WithCancel(ctx)
+	defer stop()
+	var readErr error
+	go func() {
+		defer close(chunks)
+		readErr = p.readChunks(reading, func(c *chunk) error {
+			select {
+			case chunks <- c:
+				return nil
+			case <-reading.Done():
+				return reading.Err()
+			}
+		})
+	}()
+	for c := range chunks {
+		if err != nil {
+			continue
+		}
+		if err = send(c); err != nil {
+			stop()
+		}
+	}
+	return cmp.Or(err, readErr)
+}
+
+// readChunks hands all commands of the plan to send, in order. The creations have chunks of their
+// own.
+func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
+	c := &chunk{}
+	flush := func() error {
+		full := c
+		if c = new(chunk); len(full.texts) == 0 || ctx.Err() != nil {
+			return ctx.Err()
+		}
+		return send(full)
+	}
+	add := func(text string, entry int, date bookfile.Date) error {
+		c.add(text, entry, date)
+		if len(c.texts) == chunkEntries || c.size > chunkBytes {
+			return flush()
+		}
+		return nil
+	}
+	for _, text := range p.creations() {
+		if err := add(text, creation, 0); err != nil {
+			return err
+		}
+	}
+	if err := flush(); err != nil {
+		return err
+	}
+	if err := p.eachMissing(add); err != nil {
+		return err
+	}
+	for i, texts := range [][]string{p.moves, p.links, p.tags} {
+		for _, text := range texts {
+			if err := add(text, [...]int{move, annotation, annotation}[i], 0); err != nil {
+				return err
+			}
+		}
+	}
+	return flush()
+}
+
+// eachMissing calls add with the command of each missing entry.
+func (p *Plan) eachMissing(add func(text string, entry int, date bookfile.Date) error) error {
+	if p.Known == p.Entries {
+		return nil
+	}
+	var st journal.Statement
+	var text []byte
+	n := -1
+	return p.file.Each(func(e *bookfile.Entry) error {
+		if n++; p.known[n] {
+			return nil
+		}
+		p.command(e, n, &st)
+		if st.Entry.ID != "" { // the content leaves the id out
+			return add(st.String(), n, e.Date)
+		}
+		text = st.AppendContent(text[:0])
+		return add(string(text), n, e.Date)
+	})
+}
+
+// submit sends a chunk to a ledger without atomic batches, until it has every command.
+func (p *Plan) submit(ctx context.Context, c *chunk, r *Result) error {
+	places := make([]int, len(c.texts))
+	for i := range places {
+		places[i] = i
+	}
+	texts, unknown := c.texts, map[int]bool{}
+	for idle := 0; len(texts) > 0; {
+		outcomes, err := p.ledger.Submit(ctx, texts, juno.Batch, nil)
+		again := places
+		if err == nil {
+			again, err = c.count(outcomes, places, unknown, r)
+		}
+		if idle++; len(again) < len(places) {
+			idle = 0
+		}
+		switch {
+		case len(again) == 0:
+			return nil
+		case ctx.Err() != nil:
+			return ctx.Err()
+		case !mayPass(err, idle) || idle == idleRoundsMax:
+			return err
+		}
+		places, texts = again, make([]string, len(again))
+		for i, place := range again {
+			texts[i] = c.texts[place]
+		}
+	}
+	return nil
+}
+
+// mayPass reports whether a failure can end by submitting again. Commands that a client sends
+// twice can change their order, so that one is refused for money which the next one brings; that
+// is worth another round as long as others get through.
+func mayPass(err error, idle int) bool {
+	if _, refused := errors.AsType[*refusedError](err); refused {
+		return idle == 0
+	}
+	return slices.ContainsFunc([]error{
+		juno.ErrUnknown, juno.ErrBusy, juno.ErrNoQuorum, juno.ErrReused, juno.ErrTooOld,
+		juno.ErrMissing, context.DeadlineExceeded,
+	}, func(passing error) bool { return errors.Is(err, passing) })
+}
+
+// count adds outcomes to a result. It returns the places of the commands that are not in the
+// ledger, and why: an error of the connection rather than a refusal, which may follow from it.
+func (c *chunk) count(
+	outcomes []juno.Outcome, places []int, unknown map[int]bool, r *Result,
+) (again []int, err error) {
+	var refused error
+	for i := range outcomes {
+		o, place := &outcomes[i], places[i]
+		switch {
+		case o.Err != nil:
+			if unknown[place] = true; err == nil {
+				err = o.Err
+			}
+		case o.Result.Status == juno.StatusOK && o.Replayed && !unknown[place]:
+			r.Replayed++
+			continue
+		case o.Result.Status == juno.StatusOK:
+			r.Added++
+			continue
+		case c.entries[place] == creation && o.Result.Code == juno.CodeExists:
+			continue // an earlier attempt created it
+		case refused == nil:
+			refused = c.refused(place, &o.Result)
+		}
+		again = append(again, place)
+	}
+	if err == nil {
+		err = refused
+	}
+	return again, err
+}

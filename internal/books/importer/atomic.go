@@ -1,0 +1,202 @@
+package importer
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/submit"
+)
+
+// errTooLarge ends the reading of a file that does not fit one atomic batch.
+var errTooLarge = errors.New("the file does not fit one atomic batch")
+
+// conflicts are the refusals that another import of the same rows causes.
+var conflicts = []juno.Code{juno.CodeReference, juno.CodeID, juno.CodeExists, juno.CodeConflict}
+
+// guardedRoundsMax is how often an import is planned again only because its account has changed. A
+// busy account always has, and the import then goes without that condition.
+const guardedRoundsMax = 2
+
+// applyAtomic applies the plan in atomic batches. The ledger refuses one of which it has a part, so
+// the file is planned again for as long as another importer makes progress.
+func (p *Plan) applyAtomic(ctx context.Context, r *Result, progress func()) error {
+	for stale := 0; ; {
+		if stale >= guardedRoundsMax {
+			p.guards, p.turn = nil, ""
+		}
+		before := *r
+		err := p.applyBatches(ctx, r, progress)
+		refused, ok := errors.AsType[*refusedError](err)
+		if !ok || !slices.Contains(conflicts, refused.code) {
+			return p.explain(err)
+		}
+		next, failed := Check(ctx, p.ledger, p.file, p.client, p.options, nil)
+		if failed != nil {
+			return failed
+		}
+		found := next.Known - p.Known - (r.Added + r.Replayed - before.Added - before.Replayed)
+		if found <= 0 && len(next.creations()) >= len(p.creations())-(r.Created-before.Created) {
+			if refused.entry >= 0 || refused.entry == creation || stale == guardedRoundsMax {
+				return p.explain(err)
+			}
+			stale, found = stale+1, 0
+		}
+		if r.Unknown > 0 && next.id != p.id {
+			r.noteID(p.id)
+		}
+		if r.Unknown > 0 { // they are those of the attempt that had no outcome
+			r.Added += found
+		} else {
+			r.Replayed += found
+		}
+		p, r.Unknown = next, 0
+	}
+}
+
+func (r *Result) noteID(id string) {
+	if !slices.Contains(r.IDs, id) {
+		r.IDs = append(r.IDs, id)
+	}
+}
+
+// applyBatches submits everything as one batch if it fits, and else chunk by chunk.
+func (p *Plan) applyBatches(ctx context.Context, r *Result, progress func()) error {
+	send := func(c *chunk) error { return p.submitAtomic(ctx, c, r, progress) }
+	whole, err := p.whole(ctx)
+	switch {
+	case errors.Is(err, errTooLarge):
+		r.InParts = true
+		return p.eachChunk(ctx, send)
+	case err != nil || len(whole.texts) == 0:
+		return err
+	}
+	return send(whole)
+}
+
+// whole returns all commands of the plan, or errTooLarge.
+func (p *Plan) whole(ctx context.Context) (*chunk, error) {
+	all, days := &chunk{}, map[bookfile.Date]bool{}
+	count := 1 + len(p.creations()) + p.Entries - p.Known
+	count += len(p.moves) + len(p.links) + len(p.tags)
+	err := p.readChunks(ctx, func(c *chunk) error {
+		all.join(c)
+		for _, date := range c.dates {
+			days[date] = true
+		}
+		if submit.CheckAtomic(count, headBytesMax+all.size+len(days)*idBytes) != nil {
+			return errTooLarge
+		}
+		return nil
+	})
+	return all, err
+}
+
+// submitAtomic sends a chunk as an atomic batch until its outcome is known.
+func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress func()) error {
+	sent := c
+	if p.id != "" {
+		sent = new(chunk)
+		sent.add(p.head(c), record, 0)
+		sent.join(c)
+	}
+	outcomes, err := p.decide(ctx, sent, r)
+	if err != nil {
+		return err
+	}
+	culprit := submit.Culprit(outcomes)
+	if culprit < 0 {
+		for i := range outcomes {
+			switch {
+			case sent.entries[i] == creation:
+				r.Created++
+			case sent.entries[i] == record:
+				p.parts++
+				r.noteID(p.id)
+			case sent.entries[i] < 0:
+			case outcomes[i].Replayed && r.Unknown == 0:
+				r.Replayed++
+			default:
+				r.Added++
+			}
+		}
+		r.Unknown = 0
+		progress()
+		return nil
+	}
+	result := &outcomes[culprit].Result
+	if result.Code != juno.CodeBatch || len(c.texts) == 1 {
+		return sent.refused(culprit, result)
+	}
+	// Only the ledger knows the gas and the memory that a batch takes.
+	r.InParts = true
+	half := len(c.texts) / 2
+	first := &chunk{texts: c.texts[:half], entries: c.entries[:half], dates: c.dates[:half]}
+	if err := p.submitAtomic(ctx, first, r, progress); err != nil {
+		return err
+	}
+	rest := &chunk{texts: c.texts[half:], entries: c.entries[half:], dates: c.dates[half:]}
+	return p.submitAtomic(ctx, rest, r, progress)
+}
+
+// idBytes is what guarded adds to a command.
+const idBytes = len(`id "import:" `) + 24
+
+// guarded returns the commands with a payment id for the first entry of each day, unless it has
+// one. References are those of one client, and ids of the whole ledger. So if another client
+// imports the same rows meanwhile, the batch is refused, and planned again.
+func (c *chunk) guarded() []string {
+	texts, seen := slices.Clone(c.texts), map[bookfile.Date]bool{0: true}
+	for i, date := range c.dates {
+		rest, _ := strings.CutPrefix(texts[i], "Post ")
+		if !seen[date] && !strings.HasPrefix(rest, "id ") &&
+			len(texts[i])+idBytes <= juno.CommandTextBytesMax {
+			sum := sha256.Sum256([]byte(rest))
+			texts[i] = fmt.Sprintf(`Post id "import:%x" %s`, sum[:12], rest)
+		}
+		seen[date] = true
+	}
+	return texts
+}
+
+// decide returns the outcomes of a chunk as an atomic batch, none of which has an error.
+func (p *Plan) decide(ctx context.Context, c *chunk, r *Result) ([]juno.Outcome, error) {
+	texts := c.guarded()
+	for round := 1; ; round++ {
+		outcomes, err := p.ledger.Submit(ctx, texts, juno.Atomic, nil)
+		i := slices.IndexFunc(outcomes, func(o juno.Outcome) bool { return o.Err != nil })
+		if i >= 0 {
+			err = outcomes[i].Err
+		}
+		if errors.Is(err, juno.ErrUnknown) {
+			r.Unknown = len(c.texts)
+		}
+		if err == nil || ctx.Err() != nil || !mayPass(err, round) || round == idleRoundsMax {
+			return outcomes, err
+		}
+	}
+}
+
+// Written says what an import that failed has left in the ledger.
+func (p *Plan) Written(r Result) string {
+	done, all := r.Added+r.Replayed, p.Entries-p.Known
+	stopped := fmt.Sprintf("stopped after %d of %d entries", done, all)
+	switch {
+	case !p.atomic:
+	case r.Unknown > 0:
+		stopped += fmt.Sprintf(", and the next %d commands may be applied, all or none", r.Unknown)
+	case r.Added+r.Created+len(r.IDs) == 0:
+		return "nothing was written"
+	default:
+		stopped += fmt.Sprintf(" and %d new accounts and currencies", r.Created)
+		if line := p.lineOfMissing(done); line > 0 {
+			stopped += fmt.Sprintf(", before the entry of line %d", line)
+		}
+	}
+	return stopped + "; the same command adds the rest"
+}

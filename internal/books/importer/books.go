@@ -1,0 +1,173 @@
+package importer
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strconv"
+
+	"juno"
+	"juno/internal/access/scope"
+	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
+	"juno/internal/command/journal"
+)
+
+// listBytesMax bounds a list of names, or a command, in a query: a request has at most 64 KiB.
+const listBytesMax = 40 << 10
+
+// anyScale is the scale of a currency that takes every amount.
+const anyScale = -1
+
+// books reads a ledger at one index, so that commands which commit meanwhile, such as those of a
+// killed import, are counted once.
+type books struct {
+	ctx    context.Context
+	ledger Ledger
+	client string
+	at     juno.Index
+
+	limit      scope.Scope // of the client; only trials can tell about accounts outside it
+	rules      int
+	closed     journal.Date
+	scales     map[string]int         // by currency
+	standIn    string                 // a missing account that the client may open
+	references bool                   // the ledger has some
+	derived    bool                   // some of them may be derived from content
+	follows    map[bookfile.Date]bool // the answers of followsSnapshot
+	runs       []*run
+	batches    []batch // of the runs, in the order of the log
+}
+
+// each calls visit with every row of a query.
+func (b *books) each(query string, visit func([]juno.Value) error, args ...string) error {
+	values := make([]juno.Value, len(args))
+	for i, arg := range args {
+		values[i] = juno.TextValue(arg)
+	}
+	q := juno.Query{Text: query, Args: juno.Args(values...), At: b.at}
+	rows, err := b.ledger.Query(b.ctx, q)
+	if err != nil {
+		return fmt.Errorf("read the ledger: %w", err)
+	}
+	defer rows.Close()
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		if err := visit(row); err != nil {
+			return err
+		}
+	}
+	if err := rows.Err(); err != nil {
+		return fmt.Errorf("read the ledger: %w", err)
+	}
+	b.at = rows.Head().Index
+	return nil
+}
+
+// inList is the condition on a column that eachIn gives its values.
+const inList = " IN (SELECT value FROM json_each(?))"
+
+// eachIn runs a query that ends in inList for all values, a part at a time. before are the
+// arguments that precede the list.
+func eachIn[T any](
+	b *books, query string, values []T, visit func([]juno.Value) error, before ...string,
+) error {
+	for len(values) > 0 {
+		list := []byte{'['}
+		for ; len(values) > 0 && len(list) < listBytesMax; values = values[1:] {
+			item, err := json.Marshal(values[0])
+			if err != nil {
+				return err
+			}
+			list = append(append(list, item...), ',')
+		}
+		list[len(list)-1] = ']'
+		if err := b.each(query, visit, append(before, string(list))...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (b *books) load() error {
+	err := b.each("SELECT name, value FROM settings", func(row []juno.Value) (err error) {
+		switch value := row[1].Plain(); row[0].Text {
+		case "rules_version":
+			b.rules, err = strconv.Atoi(value)
+		case "closed_through":
+			b.closed, _ = journal.ParseDate(value) // none if the books were never closed
+		case "scope/" + b.client:
+			b.limit, _ = scope.Decode(value) // unlimited if it is none
+		case "halted":
+			if value == "true" {
+				err = juno.ErrHalted
+			}
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	if b.rules < juno.RulesJournal {
+		return errors.New("the ledger's rules have no journal entries: run juno upgrade first")
+	}
+	if err := errors.Join(b.nameStandIn(), b.loadRuns()); err != nil {
+		return err
+	}
+	b.scales, b.follows = map[string]int{}, map[bookfile.Date]bool{}
+	err = b.each("SELECT name, ifnull(scale, -1) FROM currencies", func(row []juno.Value) error {
+		b.scales[row[0].Text] = int(row[1].Integer)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	const derived = "SELECT 1 FROM entry_references WHERE reference >= 'import:' AND " +
+		"reference < 'import;' AND NOT starts_with(reference, '" + imports.Prefix + "') LIMIT 1"
+	err = b.each(derived, func([]juno.Value) error {
+		b.derived = true
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return b.each("SELECT 1 FROM entry_references LIMIT 1", func([]juno.Value) error {
+		b.references = true
+		return nil
+	})
+}
+
+// nameStandIn chooses the other account of trials, within the scope of the client.
+func (b *books) nameStandIn() error {
+	name := "import-" + rand.Text()
+	b.standIn = name
+	for _, prefix := range b.limit.Prefixes() {
+		b.standIn = prefix + ":" + name
+		if code, _, err := b.try("Open " + journal.Quote(b.standIn)); code == "" {
+			return err
+		}
+	}
+	return nil
+}
+
+// try returns the result that a command would have. The ledger keeps nothing of it.
+func (b *books) try(command string) (code juno.Code, message string, err error) {
+	const query = "SELECT what, item FROM trial WHERE command = ? AND signers = ? " +
+		"AND what IN ('code', 'message')"
+	err = b.each(query, func(row []juno.Value) error {
+		if row[0].Text == "code" {
+			code = juno.Code(row[1].Text)
+		} else if message == "" {
+			message = row[1].Text
+		}
+		return nil
+	}, command, b.client)
+	return code, message, err
+}
+
+// amountOf reads a cell of an amount column; it is false for NULL.
+func amountOf(v juno.Value) (juno.Amount, bool) {
+	a, err := juno.ParseAmount(v.Plain())
+	return a, v.Kind != juno.Null && err == nil
+}

@@ -1,0 +1,204 @@
+package importer
+
+import (
+	"encoding/json"
+	"slices"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// use is a client's use of a reference.
+type use struct {
+	own      bool // by the importing client
+	index    int64
+	digest   string
+	reversed bool
+	undone   bool // with its import
+}
+
+// candidate is an entry of the ledger under a reference that a row can have.
+type candidate struct {
+	use
+	reference string
+
+	// The rest is empty for an entry before the ledger's snapshot.
+	held    held
+	tags    []journal.Tag // those that identify it
+	key, id string        // the one of them with its id
+}
+
+func (k *candidate) readable() bool { return k.held.date != "" }
+
+func (k *candidate) at() usedAt { return usedAt{k.index, k.reference} }
+
+// row is an entry of the file that is compared with candidates.
+type row struct {
+	*bookfile.Entry
+	bookfile.Identities
+	n  int // its place in the file
+	st journal.Statement
+	// released is the row as release eb8a9c4 posts it, if that differs.
+	released *row
+}
+
+func (c *checker) rowOf(e *bookfile.Entry, n int) *row {
+	r := &row{Entry: e, Identities: c.file.Identities(e), n: n}
+	c.statement(e, &r.st)
+	if e.Released != nil {
+		r.released = &row{Entry: e.Released}
+		c.statement(e.Released, &r.released.st)
+	}
+	return r
+}
+
+func (r *row) series() []bookfile.Series {
+	all := []bookfile.Series{r.Plain}
+	for _, name := range r.Names {
+		all = append(all, name.Given, name.Derived)
+	}
+	return all
+}
+
+// siblingsMin is how many references of an id are read once the ledger has one of them. Releases
+// left a gap there for each row that they knew by its content.
+const siblingsMin = 32
+
+// candidatesOf returns what the ledger has under the identities of some rows. A series is read past
+// the rows of the file, and until its second half is empty.
+func (c *checker) candidatesOf(rows []*row) (map[bookfile.Series][]*candidate, error) {
+	var series []bookfile.Series
+	for _, r := range rows {
+		series = append(series, r.series()...)
+	}
+	return c.candidatesIn(series)
+}
+
+func (c *checker) candidatesIn(series []bookfile.Series) (map[bookfile.Series][]*candidate, error) {
+	type span struct{ from, to int }
+	spans := map[bookfile.Series]span{}
+	for _, s := range series {
+		if !s.Derived || c.books.derived {
+			spans[s] = span{1, max(2, c.repeats[s.Reference(1)]+1)}
+		}
+	}
+	found := map[bookfile.Series][]*candidate{}
+	var all []*candidate
+	for len(spans) > 0 {
+		var references []string
+		for s, span := range spans {
+			for n := span.from; n <= span.to; n++ {
+				references = append(references, s.Reference(n))
+			}
+		}
+		uses, err := c.usesOf(references)
+		if err != nil {
+			return nil, err
+		}
+		next := map[bookfile.Series]span{}
+		for s, asked := range spans {
+			for n := asked.from; n <= asked.to && len(uses) > 0; n++ {
+				reference := s.Reference(n)
+				for _, u := range uses[reference] {
+					k := &candidate{use: u, reference: reference}
+					found[s], all = append(found[s], k), append(all, k)
+					if !s.Derived && asked.to < siblingsMin {
+						next[s] = span{asked.to + 1, siblingsMin}
+					} else if 2*n > asked.to {
+						next[s] = span{asked.to + 1, 2 * asked.to}
+					}
+				}
+			}
+		}
+		spans = next
+	}
+	return found, c.books.describe(all)
+}
+
+// describe reads the postings and the tags of candidates.
+func (b *books) describe(all []*candidate) error {
+	var indexes []int64
+	for _, k := range all {
+		indexes = append(indexes, k.index)
+	}
+	entries, err := b.heldAt(indexes)
+	if err != nil {
+		return err
+	}
+	tags := map[usedAt]map[string]string{}
+	const query = "SELECT log_index, reference, tags FROM journal WHERE tags IS NOT NULL AND " +
+		"log_index"
+	err = b.eachHeld(query, indexes, func(row []juno.Value) error {
+		var of map[string]string
+		err := json.Unmarshal([]byte(row[2].Text), &of)
+		tags[usedAt{row[0].Integer, row[1].Text}] = of
+		return err
+	})
+	for _, k := range all {
+		k.held = entries[k.at()]
+		for _, key := range [...]string{bookfile.IDTag, bookfile.RowTag, bookfile.ReferenceTag} {
+			value := tags[k.at()][key]
+			k.tags = append(k.tags, journal.Tag{Key: key, Value: value})
+			if value != "" && key != bookfile.ReferenceTag {
+				k.key, k.id = key, value
+			}
+		}
+	}
+	return err
+}
+
+// countChanged counts the rows that differ from the entries which were found to account for them.
+func (c *checker) countChanged(rows map[usedAt]*row) error {
+	var references []string
+	for at := range rows {
+		references = append(references, at.reference)
+	}
+	uses, err := c.usesOf(references)
+	if err != nil {
+		return err
+	}
+	var all []*candidate
+	for reference, found := range uses {
+		for _, u := range found {
+			if k := (&candidate{use: u, reference: reference}); rows[k.at()] != nil {
+				all = append(all, k)
+			}
+		}
+	}
+	err = c.books.describe(all)
+	for _, k := range all {
+		if !rows[k.at()].isSame(k) {
+			c.Changed++
+		}
+	}
+	return err
+}
+
+// usesWhere begins the query that useOf reads.
+const usesWhere = "SELECT reference, actor, log_index, digest, reversed_by FROM entry_references " +
+	"WHERE "
+
+// useOf reads a row of that query. A reversed entry is claimed at once, so it accounts for no row,
+// and its row gets the next reference of its series.
+func (c *checker) useOf(row []juno.Value) use {
+	u := use{own: row[1].Text == c.books.client, index: row[2].Integer, digest: row[3].Text}
+	u.reversed, u.undone = row[4].Kind != juno.Null, c.books.isUndone(u.index, row[1].Text)
+	if at := (usedAt{u.index, row[0].Text}); u.reversed && c.isVoid(u.index, row[1].Text) {
+		c.claim(at)
+		c.void[at] = true
+	}
+	return u
+}
+
+// usesOf returns the uses of those references that the ledger has.
+func (c *checker) usesOf(references []string) (map[string][]use, error) {
+	uses := map[string][]use{}
+	slices.Sort(references)
+	references = slices.Compact(references)
+	err := eachIn(c.books, usesWhere+"reference"+inList, references, func(row []juno.Value) error {
+		uses[row[0].Text] = append(uses[row[0].Text], c.useOf(row))
+		return nil
+	})
+	return uses, err
+}

@@ -1,0 +1,51 @@
+package importer
+
+import (
+	"fmt"
+
+	"juno/internal/books/bookfile"
+)
+
+// Category is a rule, or the lack of one, with the number of missing rows that it takes.
+type Category struct {
+	Rule string
+	Rows int
+}
+
+// categories counts the missing rows of a statement by the rule that chose their other side.
+type categories struct {
+	rows   map[int]int
+	inside map[int]string // what to say of the rules that match inside a word
+}
+
+func (c *checker) countCategory(e *bookfile.Entry) {
+	if e.Category == 0 {
+		return
+	}
+	c.categories.rows[e.Category]++
+	if e.InsideWord != "" && c.categories.inside[e.Category] == "" {
+		c.categories.inside[e.Category] = fmt.Sprintf("line %d matches only inside the word %q",
+			c.lineOf(e.DateCell), e.InsideWord)
+	}
+}
+
+// idleRulesMax is the most rules of which those without a row are listed too.
+const idleRulesMax = 20
+
+func (c *checker) reportCategories() {
+	c.noteTally(c.corrected, "is not moved, since an entry that was posted by hand has taken its "+
+		"amount from its account", "; --match none moves such rows all the same")
+	c.noteTally(c.unruled, "is moved back out of its category, since no rule fits it",
+		"; if the rules are incomplete, undo this import")
+	all := c.file.Categories()
+	for i, name := range all {
+		rows := c.categories.rows[i+1]
+		if len(c.categories.rows) > 0 && (rows > 0 || len(all) <= idleRulesMax) {
+			c.Categories = append(c.Categories, Category{name, rows})
+		}
+		if inside := c.categories.inside[i+1]; inside != "" {
+			c.Notes = append(c.Notes, fmt.Sprintf(
+				`%s: %s; \b before a pattern makes it begin a word`, name, inside))
+		}
+	}
+}

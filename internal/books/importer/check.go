@@ -1,0 +1,348 @@
+package importer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/iso4217"
+	"juno/internal/command/journal"
+	"juno/internal/command/lookalike"
+	payments "juno/internal/command/payment"
+)
+
+// chunkEntries is how many entries have their references looked up, or are submitted, together. The
+// ledger idles between two chunks, while the first batch of the next is signed and synced.
+const chunkEntries = 8192
+
+// chunkBytes bounds a chunk of large entries.
+const chunkBytes = 4 << 20
+
+// checker is the state of a check.
+type checker struct {
+	*Plan
+	books *books
+	matching
+
+	accounts   map[string]*account
+	names      []string // of the accounts, in the order of first use
+	flows      map[flowKey]*flow
+	flowList   []*flow
+	currencies []string // that are created
+
+	touched       []*flow
+	otherReadings []otherReading
+	joinable      joinable
+	categories    categories
+	kindless      []string // the new accounts that get no kind
+
+	registers    map[flowKey]*register
+	registerList []*register
+	doubts       []doubt
+	distant      tally // the rows that a name links with a distant entry
+	unruled      tally // the known rows that lose their category
+	corrected    tally // those that a person seems to have moved
+	corrections  corrections
+	movedRows    []*stored
+	suspended    map[string]suspended // by account
+	transferNotes
+}
+
+// account is an account that a missing entry uses.
+type account struct {
+	cell    bookfile.Cell // of its first use
+	exists  bool
+	standIn juno.Amount // its balance in standInCurrency
+}
+
+// readEntries finds the missing entries, and checks what can be said of each alone.
+func (c *checker) readEntries(progress juno.Progress) error {
+	last := progress
+	if c.mayKnow() { // both passes count half, so that the progress only grows
+		last = func(done, all int) { progress((all+done)/2, all) }
+	}
+	err := c.findKnown(func(done, all int) { progress(done/2, all) })
+	if err = c.refuseRereading(err); err == nil {
+		err = c.matchRows(namedDaysMax)
+	}
+	if err != nil {
+		return err
+	}
+	if len(c.known) > 0 && !slices.Contains(c.known, false) {
+		c.Entries, c.Known = len(c.known), len(c.known)
+	} else if err := c.addAll(last); err != nil {
+		return err
+	}
+	c.noteTwins()
+	c.noteDoubts()
+	c.noteReversed()
+	if err := cmp.Or(c.noteUncompared(), c.noteSums()); err != nil || !c.mayKnow() {
+		return err
+	}
+	return cmp.Or(c.refuseJoined(), c.refuseLoneMoves(), c.noteWithdrawn(), c.noteRebooked())
+}
+
+// mayKnow reports whether the ledger can have an entry of the file under one of its identities.
+func (c *checker) mayKnow() bool {
+	return c.books.references || c.file.Exported || c.hasPaymentIDs()
+}
+
+// findKnown fills c.known, unless the ledger can have no entry of the file.
+func (c *checker) findKnown(progress juno.Progress) error {
+	if !c.mayKnow() {
+		return nil
+	}
+	if err := c.inChunks(progress, c.findIdentical); err != nil {
+		return err
+	}
+	c.noteByContent(c.roundable, "whose id an earlier release may have rounded from another")
+	if !slices.Contains(c.known, false) {
+		return nil
+	}
+	if err := c.findEquals(); err != nil {
+		return err
+	}
+	if err := c.claimAllSimilar(); err != nil {
+		return err
+	}
+	n := 0
+	err := c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
+		known := c.known[n:][:len(chunk)]
+		err := c.findSimilar(chunk, n)
+		if err == nil {
+			err = cmp.Or(c.findExported(chunk, known), c.findOtherWordings(chunk, n),
+				c.findOtherReadings(chunk, known), c.giveIDs(chunk, known))
+		}
+		n += len(chunk)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	c.noteByContent(c.unnamed, "without that id")
+	c.noteByContent(c.idless, "with an id")
+	c.noteByContent(c.reworded, "with a description from other columns")
+	return cmp.Or(c.refuseOtherReadings(), c.refuseRenoted())
+}
+
+func (c *checker) addAll(progress juno.Progress) error {
+	var st journal.Statement
+	return c.eachEntry(progress, func(e *bookfile.Entry) error {
+		if c.Entries == len(c.known) {
+			c.known = append(c.known, false)
+		}
+		return c.add(e, c.known[c.Entries], &st)
+	})
+}
+
+// eachEntry is File.Each, and counts the rows.
+func (c *checker) eachEntry(progress juno.Progress, visit func(*bookfile.Entry) error) error {
+	rows := 0
+	return c.file.Each(func(e *bookfile.Entry) error {
+		if rows++; c.file.Shape == bookfile.Journal {
+			rows += len(e.Postings) - 1
+		}
+		progress(min(rows, c.file.Rows()), c.file.Rows())
+		return visit(e)
+	})
+}
+
+// inChunks is eachEntry for as many entries as are looked up together.
+func (c *checker) inChunks(progress juno.Progress, visit func([]bookfile.Entry) error) error {
+	var chunk []bookfile.Entry
+	size := 0
+	err := c.eachEntry(progress, func(e *bookfile.Entry) error {
+		chunk, size = append(chunk, e.Clone()), size+len(e.Memo)+256*len(e.Postings)
+		for _, tag := range e.Tags {
+			size += len(tag.Value)
+		}
+		if len(chunk) < chunkEntries && size <= chunkBytes {
+			return nil
+		}
+		full := chunk
+		chunk, size = chunk[:0], 0
+		return visit(full)
+	})
+	if err != nil {
+		return err
+	}
+	return visit(chunk)
+}
+
+// add counts an entry, and checks it if it is missing.
+func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) error {
+	if c.Entries++; known {
+		c.Known++
+		return nil
+	}
+	if journal.Date(e.Date) <= c.books.closed {
+		return c.file.Errorf(e.DateCell, "%s", refusal(juno.CodePeriod,
+			fmt.Sprintf("the books are closed through %s", c.books.closed)))
+	}
+	c.countCategory(e)
+	if err := c.redirect(e, c.Entries-1); err != nil {
+		return err
+	}
+	c.command(e, c.Entries-1, st)
+	if c.books.references {
+		c.joinable.add(e, st)
+	}
+	for i := range e.Postings {
+		if err := c.checkPosting(&e.Postings[i]); err != nil {
+			return err
+		}
+	}
+	if len(c.First) < firstEntries {
+		c.First = append(c.First, st.String())
+	}
+	c.follow(e, st, nil)
+	if isOrdinary(&st.Entry) {
+		return nil
+	}
+	text := st.String()
+	if len(text) > juno.CommandTextBytesMax {
+		return c.file.Errorf(e.DateCell, "the entry takes %d bytes as a command, at most %d",
+			len(text), juno.CommandTextBytesMax)
+	}
+	if _, err := journal.Parse(text); err != nil {
+		return c.file.Errorf(e.DateCell, "%s", refusal(err.Code, err.Cause))
+	}
+	return nil
+}
+
+// isOrdinary reports whether an entry is far from every limit of a command, so that it need not be
+// printed and parsed to be checked. Its names, date and amounts are valid already.
+func isOrdinary(e *journal.Entry) bool {
+	plain := func(s string) bool {
+		return len(s) <= journal.TagValueBytesMax && utf8.ValidString(s) &&
+			strings.IndexByte(s, 0) < 0
+	}
+	return len(e.Postings) <= 8 && len(e.Tags) <= 4 && plain(e.Memo) &&
+		!slices.ContainsFunc(e.Tags, func(t journal.Tag) bool { return !plain(t.Value) })
+}
+
+func (c *checker) checkPosting(p *bookfile.Posting) error {
+	if c.accounts[p.Account] == nil {
+		if err := juno.CheckName(p.Account); err != nil {
+			return c.file.Errorf(p.AccountCell, "%v", err)
+		}
+		name := strings.Clone(p.Account)
+		c.accounts[name], c.names = &account{cell: p.AccountCell}, append(c.names, name)
+	}
+	scale, ok := c.books.scales[p.Currency]
+	if !ok {
+		var err error
+		if scale, err = c.planCurrency(p); err != nil {
+			return err
+		}
+	}
+	if scale != anyScale && !p.Amount.HasScale(uint8(scale)) {
+		return c.file.Errorf(p.AmountCell, "%s", refusal(juno.CodeScale,
+			fmt.Sprintf("%s has %d decimal places, %s is finer", p.Currency, scale,
+				p.Amount.Abs())))
+	}
+	return nil
+}
+
+// planCurrency plans the creation of a posting's currency, and returns its scale.
+func (c *checker) planCurrency(p *bookfile.Posting) (_ int, err error) {
+	code := strings.Clone(p.Currency)
+	if !c.options.Create {
+		return 0, c.file.Errorf(p.AmountCell, "%s", refusal(juno.CodeCurrency,
+			fmt.Sprintf("the ledger has no currency %s; --create makes it", code)))
+	}
+	scale, command := anyScale, juno.VerbCreateCurrency+" "+code+" any"
+	if places, ok := iso4217.Places(code); ok && places != iso4217.NoMinorUnit {
+		scale, command = places, fmt.Sprintf("%s %s %d", juno.VerbCreateCurrency, code, places)
+	}
+	if stated := c.file.Scale(code); stated != "" {
+		command = juno.VerbCreateCurrency + " " + code + " " + stated
+		if scale, err = strconv.Atoi(stated); err != nil {
+			scale = anyScale
+		}
+	}
+	refused, message, err := c.books.try(command)
+	if err != nil {
+		return 0, err
+	}
+	if refused != "" {
+		return 0, c.file.Errorf(p.AmountCell, "currency %s cannot be created: %s", code,
+			refusal(refused, message))
+	}
+	c.books.scales[code] = scale
+	c.currencies, c.Currencies = append(c.currencies, code), append(c.Currencies, command)
+	return scale, nil
+}
+
+// planAccounts looks the accounts up, and plans the creation of the missing ones.
+func (c *checker) planAccounts() error {
+	const query = "SELECT name, currency, balance, floor, ceiling FROM accounts WHERE name"
+	err := eachIn(c.books, query+inList, c.names, func(row []juno.Value) error {
+		a := c.accounts[row[0].Text]
+		if a == nil {
+			return fmt.Errorf("read the ledger: got the account %q without asking", row[0].Text)
+		}
+		a.exists = true
+		balance, _ := amountOf(row[2])
+		if row[1].Text == standInCurrency {
+			a.standIn = balance
+		}
+		if f := c.flows[flowKey{row[0].Text, row[1].Text}]; f != nil {
+			return c.checkBeyondLimit(f, balance, row[3], row[4])
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	skeletons := map[string]string{}
+	for _, name := range c.names {
+		a := c.accounts[name]
+		// A trial judges the names that no import can open.
+		a.exists = a.exists || !c.books.limit.Covers(name) || payments.IsReserved(name)
+		if a.exists {
+			continue
+		}
+		if !c.options.Create {
+			return c.file.Errorf(a.cell, "%s", refusal(juno.CodeAccount,
+				fmt.Sprintf("the ledger has no account %q; --create opens it", name)))
+		}
+		if err := juno.CheckNewName(name); err != nil {
+			return c.file.Errorf(a.cell, "%v", err)
+		}
+		// The trials see only a part of the new accounts at a time.
+		skeleton := lookalike.Skeleton(name)
+		if other, ok := skeletons[skeleton]; !ok {
+			skeletons[skeleton] = name
+		} else if !lookalike.ASCII(name) || !lookalike.ASCII(other) {
+			return c.file.Errorf(a.cell, "%s", refusal(juno.CodeName,
+				fmt.Sprintf("name %+q looks like that of the account %+q", name, other)))
+		}
+		st := c.openStatement(name)
+		c.Accounts = append(c.Accounts, st.String())
+		if st.Account.Kind == 0 && !c.Wallets && name != bookfile.DefaultCounterAccount {
+			c.kindless = append(c.kindless, name)
+		}
+	}
+	return nil
+}
+
+// noteKindless reports the new accounts that the balance sheet and the income statement cannot
+// place.
+func (c *checker) noteKindless() {
+	if len(c.kindless) == 0 || c.file.Exported {
+		return
+	}
+	others := ""
+	if len(c.kindless) > 1 {
+		others = fmt.Sprintf(", nor do those of %d more", len(c.kindless)-1)
+	}
+	c.Notes = append(c.Notes, fmt.Sprintf("the name of the new account %q implies no kind%s: give "+
+		"it one, such as SetAccount %s kind asset", c.kindless[0], others,
+		journal.Quote(c.kindless[0])))
+}

@@ -1,0 +1,235 @@
+package importer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"sort"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// standInCurrency takes the place, in a trial, of a currency that is not created yet. Every ledger
+// has it, and operators issue it as they do what CreateCurrency makes.
+const standInCurrency = "XXX"
+
+// The directions in which a stored balance moves.
+const (
+	down = iota
+	up
+)
+
+type flowKey struct{ account, currency string }
+
+// flow is what the missing entries do to one balance, relative to its value in the ledger.
+//
+// The ledger accepts all of them if it accepts one entry that takes each balance to its lowest
+// point, and one that takes it to its highest. So a few trials check a file of any length, by the
+// ledger's own rules of authority, status and limits.
+type flow struct {
+	flowKey
+	sum, before juno.Amount // after and before the current entry
+	inEntry     bool
+	moved       [2]bool    // by a whole entry
+	far         [2]extreme // after such a move
+	own         extreme    // the lowest point within a payment to itself, if below zero
+	first       bookfile.Cell
+	firstDebit  *bookfile.Cell
+}
+
+// extreme is a sum, and the amount that led to it.
+type extreme struct {
+	sum  juno.Amount
+	cell bookfile.Cell
+}
+
+// plus adds amounts that can be moved, whose sums are in range.
+func plus(a, b juno.Amount) juno.Amount {
+	c, err := a.Add(b)
+	if err != nil {
+		panic(fmt.Sprintf("importer: %s + %s: %v", a, b, err))
+	}
+	return c
+}
+
+// follow adds an entry to the flows. reached, if not nil, is told of each new extreme.
+func (c *checker) follow(e *bookfile.Entry, st *journal.Statement, reached func(*flow, int)) {
+	c.touched = c.touched[:0]
+	repeats := false
+	for i := range st.Entry.Postings {
+		p := &st.Entry.Postings[i]
+		f := c.flows[flowKey{p.Account, p.Currency}]
+		if f == nil {
+			key := flowKey{strings.Clone(p.Account), strings.Clone(p.Currency)}
+			f = &flow{flowKey: key, first: e.Postings[i].AccountCell}
+			c.flows[key], c.flowList = f, append(c.flowList, f)
+		}
+		if p.Debit && f.firstDebit == nil {
+			f.firstDebit = new(e.Postings[i].AccountCell)
+		}
+		repeats = repeats || f.inEntry
+		if !f.inEntry {
+			f.inEntry, f.before = true, f.sum
+		}
+		f.sum, c.touched = plus(f.sum, p.Change()), append(c.touched, f)
+	}
+	if repeats {
+		c.noteSelfPayments(e, st.Entry.Postings)
+	}
+	for i, f := range c.touched {
+		change := f.sum.Cmp(f.before)
+		if way := (change + 1) / 2; f.inEntry && change != 0 &&
+			(!f.moved[way] || f.sum.Cmp(f.far[way].sum) == change) {
+			f.moved[way], f.far[way] = true, extreme{f.sum, e.Postings[i].AmountCell}
+			if reached != nil {
+				reached(f, way)
+			}
+		}
+		f.inEntry = false
+	}
+}
+
+// checkBeyondLimit covers what the trials cannot: a balance that is beyond its limit already may
+// come nearer to it, but may not turn back before it is within.
+func (c *checker) checkBeyondLimit(f *flow, balance juno.Amount, floor, ceiling juno.Value) error {
+	for way, cell := range [...]juno.Value{down: floor, up: ceiling} {
+		limit, limited := amountOf(cell)
+		after, outward := plus(balance, f.far[way].sum), 2*way-1
+		if limited && f.moved[way] && balance.Cmp(limit) == outward && after.Cmp(limit) == outward {
+			return c.file.Errorf(f.far[way].cell, "%s %s would hold %s %s, %s of %s",
+				[...]juno.Code{juno.CodeFunds, juno.CodeCeiling}[way], f.account, after,
+				f.currency, [...]string{"below its floor", "above its ceiling"}[way], limit)
+		}
+	}
+	return nil
+}
+
+// probe is one posting of a trial: it takes a flow to a sum.
+type probe struct {
+	*flow
+	to juno.Amount
+}
+
+// tryFlows asks the ledger whether it would accept the lowest and the highest point of each flow.
+func (c *checker) tryFlows() error {
+	for _, way := range [...]int{up, down} {
+		var probes []probe
+		size := 0
+		for i, f := range c.flowList {
+			if way == up || f.firstDebit != nil {
+				probes = append(probes, probe{f, f.far[way].sum})
+				size += 4*len(f.account) + 2*len(f.currency) + 250
+			}
+			if size < listBytesMax && i < len(c.flowList)-1 {
+				continue
+			}
+			if err := c.tryProbes(probes, way); err != nil {
+				return err
+			}
+			probes, size = probes[:0], 0
+		}
+	}
+	return c.trySelfPayments()
+}
+
+// tryProbes returns the fault of the first probe that the ledger refuses.
+func (c *checker) tryProbes(probes []probe, way int) error {
+	whole, err := c.trial(probes, way)
+	if err != nil || whole == "" {
+		return err
+	}
+	refused := func(probes ...probe) bool {
+		cause, failed := c.trial(probes, way)
+		if err = cmp.Or(err, failed); cause != "" {
+			whole = cause
+		}
+		return cause != ""
+	}
+	first := sort.Search(len(probes)-1, func(n int) bool { return refused(probes[:n+1]...) })
+	f := probes[first].flow
+	at := f.first
+	if refused(probe{flow: f}) { // whatever the amount
+		if way == down {
+			at = *f.firstDebit
+		}
+	} else {
+		// The first entry beyond the limit is the one to name, not the farthest.
+		steps, failed := c.extremes(f.flowKey, way)
+		if err = cmp.Or(err, failed); len(steps) > 0 {
+			n := sort.Search(len(steps)-1, func(n int) bool {
+				return refused(probe{f, steps[n].sum})
+			})
+			at, _ = steps[n].cell, refused(probe{f, steps[n].sum})
+		}
+	}
+	return cmp.Or(err, c.file.Errorf(at, "%s", whole))
+}
+
+// extremes returns the successive lowest, or highest, points of a flow.
+func (c *checker) extremes(key flowKey, way int) (steps []extreme, err error) {
+	again, n := &checker{flows: map[flowKey]*flow{}}, -1
+	var st journal.Statement
+	err = c.file.Each(func(e *bookfile.Entry) error {
+		if n++; !c.known[n] {
+			c.command(e, n, &st)
+			again.follow(e, &st, func(f *flow, w int) {
+				if f.flowKey == key && w == way {
+					steps = append(steps, f.far[way])
+				}
+			})
+		}
+		return nil
+	})
+	return steps, err
+}
+
+// trial tries one entry that moves balances against an account which exists only in the trial. It
+// returns why the ledger would refuse it, or "".
+func (c *checker) trial(probes []probe, way int) (cause string, err error) {
+	if len(probes) == 0 {
+		return "", nil
+	}
+	other := journal.Settings{Name: c.books.standIn, FloorZero: true}
+	group := journal.Command{Group: true}
+	group.Statements = []journal.Statement{{Verb: journal.Open, Account: other}}
+	opened := map[string]bool{}
+	var postings, counter []journal.Posting
+	standsFor := standInCurrency
+	for _, p := range probes {
+		a := c.accounts[p.account]
+		if !a.exists && !opened[p.account] {
+			opened[p.account] = true
+			group.Statements = append(group.Statements, c.openStatement(p.account))
+		}
+		posting := journal.Posting{Account: p.account, Debit: way == down, Currency: p.currency}
+		if p.to.Sign() == 2*way-1 {
+			posting.Amount = p.to.Abs()
+		}
+		if slices.Contains(c.currencies, p.currency) {
+			// A new currency has no balance and no limits: only a fall below zero can be refused.
+			if posting.Currency, standsFor = standInCurrency, p.currency; way == up {
+				posting.Amount = juno.Amount{}
+			} else if posting.Amount.Sign() > 0 && a.standIn.Sign() > 0 {
+				posting.Amount = plus(posting.Amount, a.standIn)
+			}
+		}
+		postings = append(postings, posting)
+		posting.Account, posting.Debit = other.Name, !posting.Debit
+		counter = append(counter, posting)
+	}
+	group.Statements = append(group.Statements, journal.Statement{
+		Verb: journal.Post, Entry: journal.Entry{Postings: append(postings, counter...)},
+	})
+	code, message, err := c.books.try(group.String())
+	// Limits are checked in the order of the postings, so the other account's floor comes last.
+	if err != nil || code == "" || code == juno.CodeFunds && way == up {
+		return "", err
+	}
+	if _, rest, ok := strings.Cut(message, " of the group: "); ok {
+		message = rest
+	}
+	return refusal(code, strings.ReplaceAll(message, " "+standInCurrency, " "+standsFor)), nil
+}

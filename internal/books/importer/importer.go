@@ -1,0 +1,218 @@
+// Package importer posts the entries of a file to a ledger. docs/IMPORT.md is its manual.
+//
+// [Check] reads the ledger at one index and decides which entries are missing and whether the
+// ledger would accept all of them. It writes nothing. [Plan.Apply] then creates what is needed and
+// submits the missing entries in order.
+//
+// Every entry has a reference, so that submitting it twice is harmless. That is the whole of crash
+// recovery: the importer keeps no state outside the ledger, and a second run finds what the first
+// one posted.
+//
+// A statement is also evidence. Its missing rows are matched with entries of the books, and its
+// balances compared with theirs; [Reconcile] does only that. [Undo] takes an import back.
+//
+// An import is one atomic batch, or several if it is past the limit of one. If another client
+// changes a balance, a status or the closed period after the check, the ledger may refuse a batch;
+// the import stops there and can be run again. Below juno.RulesAtomic each entry applies by itself.
+package importer
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// Ledger is a ledger as one client sees it, embedded or remote.
+type Ledger interface {
+	// Query must see every command that was acknowledged before it.
+	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
+	// Submit returns an outcome for each text, or an error if it sent none.
+	Submit(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
+		[]juno.Outcome, error)
+}
+
+// Options are the flags of an import, which a rules file can hold too.
+type Options struct {
+	File   bookfile.Options
+	As     string // the client that signs
+	Create bool   // missing currencies and accounts
+	DryRun bool
+
+	// Match is "all" to link every row that may be an entry, "none" to link none, and empty to link
+	// those that certainly are.
+	Match        string
+	matchDays    *int
+	Strict       bool // a balance that differs, or a doubt without one, is an error
+	Recategorize bool
+
+	// Name is that of the file, and Place the words that name the ledger in a command line.
+	Name, Place string
+}
+
+// The values of Options.Match.
+const (
+	matchAll  = "all"
+	matchNone = "none"
+)
+
+// How many days a row and its entry can be apart.
+const (
+	matchDaysDefault = 5
+	matchDaysMax     = 366
+)
+
+func (o *Options) days() int {
+	if o.matchDays == nil {
+		return matchDaysDefault
+	}
+	return *o.matchDays
+}
+
+// Set sets the option that a flag or a line of a rules file names.
+func (o *Options) Set(name, value string) (err error) {
+	switch name {
+	case "as":
+		o.As = value
+	case "create":
+		o.Create, err = bookfile.Switch(value)
+	case "dry-run":
+		o.DryRun, err = bookfile.Switch(value)
+	case "strict":
+		o.Strict, err = bookfile.Switch(value)
+	case "recategorize":
+		o.Recategorize, err = bookfile.Switch(value)
+	case "match-days":
+		days, failed := strconv.Atoi(value)
+		if failed != nil || days < 0 || days > matchDaysMax {
+			return fmt.Errorf("want a number of days from 0 to %d", matchDaysMax)
+		}
+		o.matchDays = &days
+	case "match":
+		if value != matchAll && value != matchNone {
+			return o.File.Set(name, value) // a rule, which has an arrow
+		}
+		o.Match = value
+	default:
+		err = o.File.Set(name, value)
+	}
+	return err
+}
+
+// Plan is an import that passed the check.
+type Plan struct {
+	Entries int // of the file
+	Known   int // entries that the ledger has
+	// Matched counts those of them that this import matches with entries of the books.
+	Matched int
+	// Moved counts the known rows that get other accounts.
+	Moved int
+	// Balances compares those of a statement with the books.
+	Balances []Comparison
+	// Changed counts the known entries whose memo, tags or other account differ in the ledger.
+	Changed int
+	// Wallets says that a payment list lowers the stored balance of each source, as a transfer
+	// does. Otherwise it credits the source, as a payment from an asset does.
+	Wallets bool
+	// Currencies and Accounts are the commands that create the missing ones.
+	Currencies, Accounts []string
+	// First holds the commands of the first missing entries.
+	First []string
+	// Notes say what the counts do not, such as which skipped rows the ledger holds.
+	Notes []string
+	// Categories count the missing rows of a statement by rule.
+	Categories []Category
+
+	ledger  Ledger
+	file    *bookfile.File
+	client  string
+	options Options
+	atomic  bool   // the ledger has atomic batches
+	known   []bool // by entry
+	// renamed has the references of those missing entries whose place among equal rows, or among
+	// those of an id, is another in the ledger than in the file.
+	renamed map[int]string
+	// withID says, by entry, that it is posted with its payment id. It is empty if none can be.
+	withID []bool
+	// toSuspense has the missing rows that go to suspense against their rules.
+	toSuspense map[int]bool
+
+	id, account string // of the import, and of a statement
+	parts       int    // the atomic batches that are applied
+	// moves, links and tags are the commands that follow the entries.
+	moves, links, tags []string
+	// The first batch has the conditions guards, and the payment id turn.
+	guards []journal.Expectation
+	turn   string
+}
+
+// firstEntries is the length of Plan.First.
+const firstEntries = 5
+
+// Check plans the import of a file as a client. A fault of the file is a [*bookfile.Error].
+// progress, which may be nil, counts rows.
+func Check(
+	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options,
+	progress juno.Progress,
+) (*Plan, error) {
+	if progress == nil {
+		progress = func(int, int) {}
+	}
+	c, err := newChecker(ctx, ledger, file, client, o)
+	if err != nil {
+		return nil, err
+	}
+	for _, step := range []func() error{
+		c.checkOptions, c.chooseDirection, c.planOpenings,
+		func() error { return c.readEntries(progress) },
+		c.refuseDoubts, c.compareBalances, c.planLinks, c.planMoves, c.planAccounts,
+	} {
+		if err := step(); err != nil {
+			return nil, err
+		}
+	}
+	c.noteTransfers()
+	c.reportCategories()
+	c.noteKindless()
+	return c.Plan, c.tryFlows()
+}
+
+func newChecker(
+	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options,
+) (*checker, error) {
+	c := &checker{
+		Plan: &Plan{
+			ledger: ledger, file: file, client: client, options: o, renamed: map[int]string{},
+			toSuspense: map[int]bool{},
+		},
+		matching: newMatching(),
+		books:    &books{ctx: ctx, ledger: ledger, client: client},
+		accounts: map[string]*account{}, flows: map[flowKey]*flow{},
+		categories: categories{map[int]int{}, map[int]string{}},
+		registers:  map[flowKey]*register{}, suspended: map[string]suspended{},
+	}
+	if o.Recategorize {
+		c.entryOf, c.corrections = map[int]usedAt{}, corrections{}
+	}
+	if err := c.books.load(); err != nil {
+		return nil, err
+	}
+	c.atomic = c.books.rules >= juno.RulesAtomic
+	return c, c.nameRun()
+}
+
+func (c *checker) checkOptions() error {
+	switch {
+	case c.options.Recategorize:
+		return c.books.needRules("--recategorize", "earlier ones keep no record of imports")
+	case c.options.Match == matchAll:
+		return c.books.needRules("--match all", "earlier ones cannot link a row with an entry")
+	}
+	return nil
+}
+
+// refusal describes a result that is not OK.
+func refusal(code juno.Code, message string) string { return fmt.Sprintf("%s %s", code, message) }

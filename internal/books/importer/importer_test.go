@@ -1,0 +1,295 @@
+package importer
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/books/bookfile"
+)
+
+// bench is a real ledger whose operator is bank.
+type bench struct {
+	*embedded.Ledger
+	t    testing.TB
+	last string // the id of the last import
+	// singly imports as into a ledger without atomic batches.
+	singly bool
+	// send, if not nil, stands between the importer and the ledger.
+	send func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome
+}
+
+func newBench(t testing.TB) *bench {
+	path := filepath.Join(t.TempDir(), "books")
+	_, err := datadir.Create(path, datadir.Options{Clients: []string{"bank", "ann"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ledger, err := embedded.Open(path, embedded.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = ledger.Close() })
+	return &bench{Ledger: ledger, t: t}
+}
+
+type signed struct {
+	*bench
+	name string
+}
+
+func (s signed) Submit(
+	_ context.Context, texts []string, mode juno.Mode, _ juno.Progress,
+) ([]juno.Outcome, error) {
+	submit := func(texts []string) []juno.Outcome { return s.submit(s.name, texts, mode) }
+	if s.send != nil {
+		return s.send(texts, submit), nil
+	}
+	return submit(texts), nil
+}
+
+func (b *bench) submit(name string, texts []string, mode juno.Mode) []juno.Outcome {
+	client, err := b.Client(name)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	outcomes, err := client.Submit(b.t.Context(), texts, mode, nil)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return outcomes
+}
+
+func (b *bench) do(texts ...string) {
+	b.t.Helper()
+	for i, o := range b.submit("bank", texts, juno.Batch) {
+		if o.Err != nil || o.Result.Status != juno.StatusOK {
+			b.t.Fatalf("%s: %+v", texts[i], o)
+		}
+	}
+}
+
+// run imports a text with options that are written "name value; name value", and says how it went.
+// It fails the test if a refused check, or an import of known entries, wrote to the log.
+func (b *bench) run(text, options string) string {
+	b.t.Helper()
+	file, o := b.read(text, options)
+	defer file.Close()
+	const commands = "SELECT count(*) FROM commands"
+	before := b.cells(commands)
+	var r Result
+	plan, err := Check(b.t.Context(), signed{b, o.As}, file, o.As, o, nil)
+	if err == nil {
+		plan.atomic = plan.atomic && !b.singly
+		r, err = plan.Apply(b.t.Context(), nil)
+		if err != nil {
+			err = fmt.Errorf("%s: %w", plan.Written(r), err)
+		}
+		if err != nil || plan.Known < plan.Entries || plan.Matched+plan.Moved > 0 {
+			before = b.cells(commands)
+		}
+	}
+	if after := b.cells(commands); after != before {
+		b.t.Errorf("the log had %s commands, and has %s", before, after)
+	}
+	if err != nil {
+		return err.Error()
+	}
+	b.last = strings.Join(r.IDs, " ")
+	return fmt.Sprintf("%d added, %d known, %d changed; %s; %d matched, %d moved; %v", r.Added,
+		plan.Known+r.Replayed, plan.Changed, strings.Join(plan.Notes, "; "), plan.Matched,
+		plan.Moved, plan.Balances)
+}
+
+func (b *bench) want(text, options, want string) {
+	b.t.Helper()
+	got := b.run(text, options)
+	for part := range strings.SplitSeq(want, "…") {
+		if !strings.Contains(got, part) {
+			b.t.Errorf("%.200q, %s:\n got %s\nwant %s", text, options, got, want)
+			return
+		}
+	}
+}
+
+func (b *bench) cells(query string) string {
+	b.t.Helper()
+	var all []string
+	err := (&books{ctx: b.t.Context(), ledger: signed{bench: b}}).each(query,
+		func(row []juno.Value) error {
+			for _, v := range row {
+				all = append(all, v.Plain())
+			}
+			return nil
+		})
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return strings.Join(all, " ")
+}
+
+// rows returns a statement with one row for each amount, on the days from 2 March 2025.
+func rows(amounts ...string) string {
+	text := "date,amount\n"
+	for i, amount := range amounts {
+		text += fmt.Sprintf("2025-03-%02d,%s\n", i+2, amount)
+	}
+	return text
+}
+
+func TestCheckRefusesAndWritesNothing(t *testing.T) {
+	b := newBench(t)
+	b.want(rows("1"), "account a", "line 2, column 2…E-CURRENCY…--create")
+	b.want(rows("1"), "account a; create; as ann", "line 2…USD cannot be created: E-AUTH")
+	b.want(rows("1", "0.001"), "account a; create", `line 3, column 2…"0.001": E-SCALE`)
+	b.do("CreateCurrency USD 2", `Open "suspense" floor none`, `Open "plain"`,
+		`Open "wallet" owner "ann" floor -10 USD ceiling 20 USD`, `Open "ann" owner "ann"`,
+		`Open "frozen" floor none`, `SetAccount "frozen" status frozen`, `Open "low" floor 5 USD`,
+		"AdjustAccount low 1 USD", `CloseBooks 2025-01-31`)
+	for _, c := range [][3]string{
+		{rows("1"), "account new", `line 2: E-NOACCT…"new"; --create`},
+		{rows("1") + "2025-01-31,1\n", "account suspense", `line 3, column 1…E-PERIOD`},
+		{rows("-1"), "account frozen", "line 2: E-STATUS account frozen is frozen"},
+		{rows("-1", "1"), "account wallet", "line 3: E-AUTH"},
+		{rows("-5", "3", "3", "4", "-9"), "account plain", "line 4, column 2…E-FUNDS plain"},
+		{rows("-15", "-6", "-1"), "account wallet", "line 3, column 2…E-CEILING…21 USD"},
+		{rows("6", "5"), "account wallet; counter-account ann; as ann", "line 3…E-FUNDS…-11 USD"},
+		{rows("-3", "1", "-9"), "account low", "line 3, column 2…E-FUNDS"},
+		{rows("1"), "account mine; counter-account ann; create; as ann", "E-FUNDS…may not issue"},
+		{rows("1"), "account plain; create; currency EUR", "line 2…E-FUNDS plain holds 0 EUR"},
+		{rows("-1"), "account plain:x; counter-account ann; create; as ann", "E-AUTH…reserved"},
+		{rows("1"), "account sys:x; create", "E-RESERVED"},
+		{rows("1"), "account pl\u0430in; create", "E-NAME"},
+		{rows("1"), "account a\u200bb; create", "U+200B"},
+		{
+			"date,amount,memo\n2025-03-02,1," + strings.Repeat("\x1b", 20_000), "account suspense",
+			"line 2…bytes as a command",
+		},
+	} {
+		b.want(c[0], c[1], c[2])
+	}
+	// A limit binds after each entry: what comes in first can go out later.
+	b.want(rows("-5", "3", "2"), "account plain", "3 added")
+	b.want(rows("-3", "-9", "7"), "account low", "3 added")
+	// Known entries are not checked again.
+	b.do(`CloseBooks 2025-03-31`, `SetAccount "plain" status frozen`)
+	b.want(rows("-5", "3", "2"), "account plain", "0 added, 3 known")
+}
+
+func TestCheckSpansTrials(t *testing.T) {
+	b := newBench(t)
+	b.do("CreateCurrency USD 2", `Open "last"`)
+	text := "date,debit account,credit account,amount\n"
+	for i := range 400 {
+		text += fmt.Sprintf("2025-03-02,d%d,c%[1]d,1\n", i)
+	}
+	b.want(text+"2025-03-02,last,c1,1\n", "create", "line 402, column 4…E-FUNDS last")
+	b.want(text, "create", "400 added")
+}
+
+func TestKnownEntries(t *testing.T) {
+	b := newBench(t)
+	const first = "id,date,memo,amount\nt1,2025-03-02,Rent,-5\n"
+	b.want(first, "account a; create", "1 added")
+	b.want(first, "account b; create", "1 added")
+	b.want(first, "account a; as ann", "0 added, 1 known, 0 changed")
+	b.want(first+"t2,2025-03-02,Rent,-5\n", "account a; create; match rent -> rent",
+		"1 added, 1 known, 1 changed")
+	b.want(strings.Replace(first, "-5", "-6", 1), "account a", `column 1 (id)…E-REFERENCE`)
+	b.want(strings.Replace(first, "-02", "-03", 1), "account a", "E-REFERENCE")
+	// The id column is not unique in the next download, and is again in the last.
+	const reused = "t1,2025-04-02,Fee,-1\n"
+	b.want(first+reused, "account a", "1 added, 1 known")
+	b.want("id,date,memo,amount\n"+reused, "account a", "0 added, 1 known")
+	if got := b.cells("SELECT balance FROM accounts WHERE name = 'a'"); got != "11" {
+		t.Errorf("balance %s", got)
+	}
+}
+
+func TestPaymentsBetweenWalletsAreTransfers(t *testing.T) {
+	b := newBench(t)
+	b.do("CreateCurrency USD 2", `Open "ann" owner "ann"`, "CreateAccount bob",
+		"AdjustAccount ann 10 USD")
+	const list = "date,source,target,amount\n2025-03-02,ann,bob,4\n"
+	b.want(list, "", "E-AUTH")
+	b.want(list, "as ann", "1 added")
+	got := b.cells("SELECT balance FROM accounts WHERE name IN ('ann', 'bob') ORDER BY name")
+	if got != "6 4" {
+		t.Errorf("balances %s", got)
+	}
+}
+
+func TestLongCommentContinues(t *testing.T) {
+	b := newBench(t)
+	comment := strings.Repeat("é", 700)
+	b.want("entry,date,account,amount,comment\n1,2025-03-02,a,1,x"+comment+"\n1,,b,-1\n", "create",
+		"1 added")
+	got := b.cells(`SELECT (tags ->> 'comment') || (tags ->> '$."comment 2"') FROM journal`)
+	if got != "x"+comment {
+		t.Errorf("comment %q", got)
+	}
+}
+
+func TestSelfPaymentsAreChecked(t *testing.T) {
+	b := newBench(t)
+	b.do("CreateCurrency USD 2", `Open "bank" floor none`, `Open "a" floor 1 USD`)
+	const funded = "date,source,target,amount\n2025-03-02,bank,a,5\n"
+	b.want(funded+"2025-03-03,a,a,6\n", "", "line 3…E-FUNDS a would hold -1 USD")
+	b.want(funded+"2025-03-03,a,a,5\n", "", "2 added")
+	const journal = "entry,date,account,amount\n1,2025-03-04,a,%d\n1,,a,-%d\n1,,bank,2\n"
+	b.want(fmt.Sprintf(journal, 8, 10), "", "line 2…E-FUNDS")
+	b.want(fmt.Sprintf(journal, 7, 9), "", "1 added")
+}
+
+func TestApplyRetries(t *testing.T) {
+	b := newBench(t)
+	b.singly = true
+	b.do("CreateCurrency USD 2", `Open "suspense" floor none`, `Open "a"`)
+	// The first round arrives in reverse order, and the outcome of its first entry is lost.
+	b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {
+		b.send, texts = nil, slices.Clone(texts)
+		slices.Reverse(texts)
+		outcomes := submit(texts)
+		slices.Reverse(outcomes)
+		outcomes[0] = juno.Outcome{Err: juno.ErrUnknown}
+		return outcomes
+	}
+	b.want(rows("-5", "2", "3"), "account a", "3 added, 0 known")
+	if got := b.cells("SELECT count(*) FROM journal"); got != "3" {
+		t.Errorf("%s entries", got)
+	}
+
+	b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {
+		b.do(`SetAccount "a" status frozen`)
+		return submit(texts)
+	}
+	b.want(rows("-7"), "account a", "line 2…changed after the check…E-STATUS")
+
+	b.do(`SetAccount "a" status open`)
+	b.send = func(texts []string, _ func([]string) []juno.Outcome) []juno.Outcome {
+		return slices.Repeat([]juno.Outcome{{Err: juno.ErrUnknown}}, len(texts))
+	}
+	b.want(rows("-7"), "account a", juno.ErrUnknown.Error())
+}
+
+// read reads a text with options that are written as for run.
+func (b *bench) read(text, options string) (*bookfile.File, Options) {
+	b.t.Helper()
+	o := Options{As: "bank"}
+	for item := range strings.SplitSeq("currency USD; "+options, "; ") {
+		if name, value, _ := strings.Cut(item, " "); name != "" && o.Set(name, value) != nil {
+			b.t.Fatalf("option %q", item)
+		}
+	}
+	file, err := bookfile.Read(b.t.Context(), strings.NewReader(text), o.File)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return file, o
+}

@@ -1,0 +1,402 @@
+package importer
+
+import (
+	"cmp"
+	"fmt"
+	"hash/maphash"
+	"slices"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// The reference that a row gets depends on the rest of its file, so the ledger may have the row
+// under any of its [bookfile.Identities]. An entry accounts for at most one row. Rows first claim
+// the entries that have their id and their content, and only then those that merely resemble them.
+
+// matching is the state of that search.
+type matching struct {
+	seed maphash.Seed
+	// claimed has the hashes of the entries that account for a row, and says whether the row is
+	// just one of the entry's payments.
+	claimed map[uint64]bool
+	// void has those that are reversed, and reversedRows the rows of some of them.
+	void         map[usedAt]bool
+	reversedRows []rowAt
+	// entryOf has the entries of the known rows, if it is not nil.
+	entryOf map[int]usedAt
+	// open says, by row, that the ledger has something under one of its identities.
+	open []bool
+	// repeats counts the rows of a series that has several, by its first reference.
+	repeats map[string]int
+	// assigned is the last number of a series that a missing row got.
+	assigned map[bookfile.Series]int
+	// unnamed counts the rows that are known although the ledger does not have their id, and
+	// idless those that are known although they do not have that of the ledger.
+	unnamed, idless tally
+	// roundable counts those whose id is probably exact in the ledger, but not certainly.
+	roundable tally
+	// twins has the rows that are posted although an equal entry has another id.
+	twins    []rowAt
+	firstDay bookfile.Date // of a bank's file, which is in the order of its dates
+	// reworded counts those that the ledger has with a description from other columns.
+	reworded tally
+	equals   equals
+	// paymentIDs has the hashes of the payment ids of known rows, and of those given to others.
+	paymentIDs map[uint64]bool
+	// found is the candidates of the current chunk; users has them by reference, claimed or not.
+	found map[bookfile.Series][]*candidate
+	users map[string][]*candidate
+}
+
+// rowAt is a row's place in its file, with one of its cells.
+type rowAt struct {
+	n    int
+	cell bookfile.Cell
+}
+
+func newMatching() matching {
+	return matching{
+		seed: maphash.MakeSeed(), claimed: map[uint64]bool{}, repeats: map[string]int{},
+		assigned: map[bookfile.Series]int{}, paymentIDs: map[uint64]bool{},
+		void: map[usedAt]bool{},
+		equals: equals{
+			days: map[bookfile.Date]int{}, texts: map[uint64]bool{}, prefixes: map[string]bool{},
+			byContent: map[uint64][]equal{},
+		},
+	}
+}
+
+func (m *matching) isClaimed(at usedAt) bool {
+	_, claimed := m.claimed[maphash.Comparable(m.seed, at)]
+	return claimed
+}
+
+// claim reports whether an entry was free.
+func (m *matching) claim(at usedAt) bool {
+	if m.isClaimed(at) {
+		return false
+	}
+	m.claimed[maphash.Comparable(m.seed, at)] = false
+	return true
+}
+
+// claimFor makes the nth row known, if an entry is free.
+func (c *checker) claimFor(n int, at usedAt) bool {
+	c.known[n] = c.claim(at)
+	if c.known[n] && c.entryOf != nil {
+		c.entryOf[n] = at
+	}
+	return c.known[n]
+}
+
+// free returns the first entry of a series that fits and is not claimed, or nil.
+func (m *matching) free(s bookfile.Series, fits func(*candidate) bool) *candidate {
+	all := m.found[s]
+	for len(all) > 0 && m.isClaimed(all[0].at()) { // many equal rows would take quadratic time
+		all = all[1:]
+		m.found[s] = all
+	}
+	for _, k := range all {
+		if !m.isClaimed(k.at()) && fits(k) {
+			return k
+		}
+	}
+	return nil
+}
+
+// findIdentical is the first pass: it extends c.known by the rows of a chunk.
+func (c *checker) findIdentical(chunk []bookfile.Entry) error {
+	if len(c.known) == 0 && len(chunk) > 0 {
+		c.firstDay = chunk[0].Date
+	}
+	rows, err := c.findByReference(chunk)
+	if err == nil {
+		rows, err = c.findPayments(rows)
+	}
+	if err == nil {
+		c.found, err = c.candidatesOf(rows)
+	}
+	if err != nil {
+		return err
+	}
+	for _, r := range rows {
+		if k := c.identicalTo(r); k != nil {
+			c.claimFor(r.n, k.at())
+		} else {
+			c.seekEqual(r)
+		}
+	}
+	c.notePaymentIDs(chunk, c.known[len(c.known)-len(chunk):])
+	return nil
+}
+
+// findByReference finds the rows that the ledger has just as this file would post them, which takes
+// one look-up for each. It returns the others.
+func (c *checker) findByReference(chunk []bookfile.Entry) (others []*row, err error) {
+	var references []string
+	for i := range chunk {
+		e := &chunk[i]
+		references = append(references, e.Reference)
+		if len(e.Rounded) > 0 && e.Alias != "" {
+			references = append(references, e.Alias)
+		}
+		for _, rounded := range e.Rounded {
+			references = append(references, rounded.Reference)
+		}
+	}
+	uses, err := c.usesOf(references)
+	if err == nil {
+		err = c.refuseRounded(chunk, uses)
+	}
+	if err != nil {
+		return nil, err
+	}
+	var st journal.Statement
+	for i := range chunk {
+		e, n := &chunk[i], len(c.known)
+		c.known, c.open = append(c.known, false), append(c.open, false)
+		c.statement(e, &st)
+		known := slices.ContainsFunc(uses[e.Reference], func(u use) bool {
+			return sameDigest([]use{u}, &st) && c.claimFor(n, usedAt{u.index, e.Reference})
+		})
+		if !known {
+			others = append(others, c.rowOf(e, n))
+		}
+		if slices.ContainsFunc(uses[e.Reference], func(u use) bool {
+			return u.reversed && !u.undone
+		}) {
+			c.reversedRows = append(c.reversedRows, rowAt{n, e.DateCell})
+		}
+		if e.Occurrence > 1 {
+			c.repeats[c.file.Identities(e).Own.Reference(1)] = e.Occurrence
+		}
+	}
+	return others, nil
+}
+
+// identicalTo returns a free entry that has the id and the content of a row, whichever client
+// posted it.
+func (c *checker) identicalTo(r *row) *candidate {
+	c.open[r.n] = slices.ContainsFunc(r.series(), func(s bookfile.Series) bool {
+		_, used := c.found[s]
+		return used
+	})
+	if !r.Named {
+		return c.free(r.Plain, func(k *candidate) bool { return r.isTagged(k, "", "") })
+	}
+	name := r.Names[0]
+	if k := c.free(name.Given, r.isSame); k != nil {
+		return k
+	}
+	return c.free(name.Derived, func(k *candidate) bool { return r.hasID(k, name.ID) })
+}
+
+// claimSimilar finds the rows of a chunk, which begins with the nth row, that the ledger has under
+// one of their identities. It returns the others that need more than to be posted as they are.
+func (c *checker) claimSimilar(chunk []bookfile.Entry, n int) (rows []*row, err error) {
+	for i := range chunk {
+		e := &chunk[i]
+		if !c.known[n+i] && (c.open[n+i] || e.Occurrence > 1 || c.repeats[e.Reference] > 0 ||
+			c.equals.hasAny() && c.mayHaveEqual(e)) {
+			rows = append(rows, c.rowOf(e, n+i))
+		}
+	}
+	if c.found, err = c.candidatesOf(rows); err != nil {
+		return nil, err
+	}
+	c.users = map[string][]*candidate{}
+	for _, all := range c.found {
+		for _, k := range all {
+			c.users[k.reference] = append(c.users[k.reference], k)
+		}
+	}
+	for _, r := range rows {
+		if k := c.similarTo(r); k != nil {
+			c.claimFor(r.n, k.at())
+			if !r.isSame(k) {
+				c.Changed++
+			}
+		}
+	}
+	return slices.DeleteFunc(rows, func(r *row) bool { return c.known[r.n] }), nil
+}
+
+// claimAllSimilar is claimSimilar for the whole file, so that a row without an id does not take the
+// entry that a row of a later chunk names.
+func (c *checker) claimAllSimilar() error {
+	if !c.equals.hasAny() || !slices.Contains(c.open, true) {
+		return nil
+	}
+	n := 0
+	return c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
+		_, err := c.claimSimilar(chunk, n)
+		n += len(chunk)
+		return err
+	})
+}
+
+// findSimilar is the second pass, for a chunk that begins with the nth row. Each row that is left
+// is known, or refused, or gets a reference that is free.
+func (c *checker) findSimilar(chunk []bookfile.Entry, n int) error {
+	rows, err := c.claimSimilar(chunk, n)
+	if err != nil {
+		return err
+	}
+	// Other clients' references count as taken once a row has claimed them.
+	taken := func(reference string) bool {
+		return slices.ContainsFunc(c.users[reference], func(k *candidate) bool {
+			return k.own || c.isClaimed(k.at())
+		})
+	}
+	equal := map[usedAt]*row{}
+	for _, r := range rows {
+		at, err := c.equalTo(r)
+		if at != nil {
+			c.claimFor(r.n, *at)
+			equal[*at] = r
+			c.idless.add(r.Entry)
+			continue
+		}
+		if err = cmp.Or(err, c.refuseUndecided(r, taken(r.Reference))); err != nil {
+			return err
+		}
+		if err := c.checkTwin(r); err != nil {
+			return err
+		}
+		c.assign(r, taken)
+	}
+	return c.countChanged(equal)
+}
+
+// similarTo returns the free entry that is a row under another name or in another version. Banks
+// revise memos, and people revise rules: neither makes another entry.
+func (c *checker) similarTo(r *row) *candidate {
+	for i, name := range r.Names {
+		k := c.free(name.Given, func(k *candidate) bool {
+			return r.isSame(k) || k.own && c.sameMoney(k.held, r.Entry, &r.st)
+		})
+		if k == nil {
+			k = c.free(name.Derived, func(k *candidate) bool {
+				// The hash covers an id that is no number.
+				named := name.Derived != r.Plain || k.id == name.ID
+				return named && k.own || r.hasID(k, name.ID)
+			})
+		}
+		if k != nil {
+			c.countUnnamed(r, i > 0)
+			return k
+		}
+	}
+	k := c.free(r.Plain, func(k *candidate) bool {
+		switch {
+		case !r.hasRealID():
+		case !k.readable():
+			return r.isTagged(k, "", "")
+		case k.key == bookfile.IDTag, k.key == bookfile.RowTag && r.Names[0].Derived == r.Plain:
+			return false
+		}
+		return k.own || r.isSame(k)
+	})
+	c.countUnnamed(r, k != nil)
+	return k
+}
+
+// hasRealID reports whether a row's id tells it from equal rows.
+func (r *row) hasRealID() bool { return r.Named && !r.Counted }
+
+const (
+	undecided = "%s entry %d of the ledger (%s) may be this row or another, as it %s: " +
+		"remove the row if the ledger has it, or else %s"
+	together = "import it in one file with that entry's row"
+)
+
+// refuseUndecided refuses a row that a free entry may or may not be, or whose id the ledger has for
+// other money. taken says that the row cannot get its reference.
+func (c *checker) refuseUndecided(r *row, taken bool) error {
+	own := c.free(r.Own, func(k *candidate) bool { return taken && !r.Derived && k.own })
+	if own != nil {
+		cause := "for another date or other amounts"
+		if !own.readable() {
+			cause = "for other content; it precedes the snapshot and cannot be compared"
+		}
+		return c.file.Errorf(r.ReferenceCell, "%s reference %q was used by entry %d of the "+
+			"ledger %s%s", juno.CodeReference, own.reference, own.index, cause, c.file.IDHint())
+	}
+	numbered := c.free(r.Plain, func(k *candidate) bool {
+		return k.key == bookfile.RowTag && (k.own || r.isSame(k))
+	})
+	if numbered != nil {
+		return c.file.Errorf(r.ReferenceCell, undecided, juno.CodeReference, numbered.index,
+			numbered.reference, "is equal, and its id "+numbered.id+" may have been a row number",
+			together)
+	}
+	unread := c.free(r.Plain, func(k *candidate) bool { return !k.readable() })
+	change := "description"
+	for _, name := range r.Names {
+		if unread != nil {
+			break
+		}
+		change = "id or reference"
+		unread = c.free(name.Given, func(k *candidate) bool {
+			return k.own && !k.readable() && !c.books.followsSnapshot(r.Date)
+		})
+	}
+	if unread == nil {
+		return nil
+	}
+	return c.file.Errorf(r.ReferenceCell, undecided, juno.CodeReference, unread.index,
+		unread.reference, "precedes the snapshot and cannot be compared",
+		together+", or change its "+change)
+}
+
+// assign gives a missing row the first free reference of its series, so that later files find it.
+func (c *checker) assign(r *row, taken func(reference string) bool) {
+	n := c.assigned[r.Own] + 1
+	for taken(r.Own.Reference(n)) {
+		n++
+	}
+	c.assigned[r.Own] = n
+	if reference := r.Own.Reference(n); reference != r.Reference {
+		r.Reference, c.renamed[r.n] = reference, reference
+	}
+}
+
+func (c *checker) countUnnamed(r *row, unnamed bool) {
+	if unnamed && r.hasRealID() {
+		c.unnamed.add(r.Entry)
+	}
+}
+
+// tally counts rows, and keeps a cell of the first.
+type tally struct {
+	count int
+	first bookfile.Cell
+}
+
+func (t *tally) add(e *bookfile.Entry) { t.addCell(e.DateCell) }
+
+func (t *tally) addCell(cell bookfile.Cell) {
+	if t.count == 0 {
+		t.first = cell
+	}
+	t.count++
+}
+
+// noteByContent reports the rows that no id could show to be known.
+func (c *checker) noteByContent(t tally, entry string) {
+	c.noteTally(t, "is known by its content: the ledger has an equal entry "+entry, "")
+}
+
+// noteTally says of the first row of a tally what it is, and counts the others.
+func (c *checker) noteTally(t tally, what, advice string) {
+	if t.count == 0 {
+		return
+	}
+	note := fmt.Sprintf("line %d %s", c.lineOf(t.first), what)
+	if t.count > 1 {
+		note += fmt.Sprintf("; so are %d later ones", t.count-1)
+	}
+	c.Notes = append(c.Notes, note+advice)
+}

@@ -1,0 +1,50 @@
+package importer
+
+import (
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// planOpenings posts the opening balance that a running balance implies, if the account is new.
+func (c *checker) planOpenings() error {
+	all, err := c.file.ImpliedOpenings()
+	for i := 0; err == nil && i < len(all); i++ {
+		err = c.planOpening(&all[i])
+	}
+	return err
+}
+
+func (c *checker) planOpening(e *bookfile.Entry) error {
+	p, used, held := e.Postings[0], false, false
+	for i, query := range []string{
+		"SELECT 1 FROM accounts WHERE name = ? AND currency = ? AND balance <> 0",
+		"SELECT 1 FROM postings WHERE account = ? AND currency = ? LIMIT 1",
+	} {
+		err := c.books.each(query, func([]juno.Value) error {
+			used, held = true, held || i == 0
+			return nil
+		}, p.Account, p.Currency)
+		if err != nil {
+			return err
+		}
+	}
+	uses, err := c.usesOf([]string{e.Reference})
+	var st journal.Statement
+	c.statement(e, &st)
+	found := uses[e.Reference]
+	// An account is new again if it has no balance, and all that opened it is reversed.
+	reopens := !held && !slices.ContainsFunc(found, func(u use) bool { return !u.reversed }) &&
+		(len(found) > 0 || c.books.wasUndone(p.Account))
+	switch {
+	case !used && len(found) == 0, reopens, sameDigest(found, &st):
+		c.file.Prepend(*e)
+	case len(found) == 0:
+		c.Notes = append(c.Notes, fmt.Sprintf("the balance before the first row is not posted, "+
+			"because %s has entries; if they lack it: %s", p.Account, st.String()))
+	}
+	return err
+}

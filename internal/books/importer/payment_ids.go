@@ -1,0 +1,193 @@
+package importer
+
+import (
+	"hash/maphash"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+	"juno/internal/command/syntax"
+)
+
+// transfer is a payment of the ledger.
+type transfer struct {
+	held
+	index     int64
+	statement string // as statementsAt names it
+}
+
+func (c *checker) hasPaymentIDs() bool { return c.atomic && c.file.HasPaymentIDs() }
+
+// findPayments finds the rows whose payment id the ledger has with their date and amounts, as one
+// payment or as a whole entry. It returns the others.
+func (c *checker) findPayments(rows []*row) ([]*row, error) {
+	if !c.hasPaymentIDs() {
+		return rows, nil
+	}
+	var ids []string
+	for _, r := range rows {
+		if r.PaymentID != "" {
+			ids = append(ids, r.PaymentID)
+		}
+	}
+	transfers := map[string]transfer{}
+	var indexes []int64
+	const query = "SELECT payment_id, log_index, log_index || '.' || entry, reference, date, " +
+		"source, target, amount, currency FROM transfers WHERE payment_id"
+	err := eachIn(c.books, query+inList, ids, func(row []juno.Value) error {
+		amount, _ := amountOf(row[7])
+		transfers[row[0].Text] = transfer{held{row[4].Plain(), row[3].Text, []journal.Posting{
+			{Account: row[5].Text, Debit: true, Amount: amount, Currency: row[8].Text},
+			{Account: row[6].Text, Amount: amount, Currency: row[8].Text},
+		}}, row[1].Integer, row[2].Text}
+		indexes = append(indexes, row[1].Integer)
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	statements, err := c.books.statementsAt(indexes)
+	if err != nil {
+		return nil, err
+	}
+	whole := map[usedAt]*row{}
+	rows = slices.DeleteFunc(rows, func(r *row) bool {
+		t, found := transfers[r.PaymentID]
+		if !found {
+			return false
+		}
+		// No reference begins with a NUL.
+		entry := usedAt{t.index, t.reference}
+		if t.reference == "" {
+			entry.reference = "\x00" + t.statement
+		}
+		key := maphash.Comparable(c.seed, entry)
+		inParts, claimed := c.claimed[key]
+		if c.sameMoney(statements[t.statement], r.Entry, &r.st) {
+			c.known[r.n] = c.claim(entry)
+			if c.known[r.n] && t.reference != "" {
+				whole[entry] = r
+			}
+		} else if (inParts || !claimed) && c.sameMoney(t.held, r.Entry, &r.st) {
+			c.known[r.n] = c.claim(usedAt{0, r.PaymentID})
+			c.claimed[key] = true
+		}
+		return c.known[r.n]
+	})
+	return rows, c.countChanged(whole)
+}
+
+// notePaymentIDs keeps the payment ids of the known rows of a chunk from being given to others.
+func (c *checker) notePaymentIDs(chunk []bookfile.Entry, known []bool) {
+	for i := range chunk {
+		if id := chunk[i].PaymentID; known[i] && id != "" {
+			c.paymentIDs[maphash.String(c.seed, id)] = true
+		}
+	}
+}
+
+// giveIDs decides which missing rows of a chunk are posted with their payment ids: the first with
+// each id that is valid and free. Files may repeat an id, so a row whose id another row or another
+// import has is posted without it. One whose id any other payment has is refused.
+func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
+	if !c.hasPaymentIDs() {
+		return nil
+	}
+	if err := c.refuseUnreadPositions(chunk, known); err != nil {
+		return err
+	}
+	c.notePaymentIDs(chunk, known)
+	ids := make([]string, len(chunk))
+	for i := range chunk {
+		id := syntax.StatementID(chunk[i].PaymentID)
+		if !known[i] && id != "" && journal.CheckID(id) == nil &&
+			!c.paymentIDs[maphash.String(c.seed, id)] {
+			ids[i] = id
+		}
+	}
+	used, err := c.usedIDs(ids)
+	if err != nil {
+		return err
+	}
+	for i, id := range ids {
+		e, key := &chunk[i], maphash.String(c.seed, id)
+		reference, isUsed := used[id]
+		if isUsed && !mayBeImported(e, id, reference) {
+			return c.file.Errorf(e.PaymentIDCell, "%s the ledger has this payment id for another "+
+				"date or other amounts, or for a payment that precedes its snapshot or is hidden: "+
+				"remove the row if the ledger has it; a new payment needs another id", juno.CodeID)
+		}
+		give := id != "" && id == e.PaymentID && !isUsed && !c.paymentIDs[key]
+		if give {
+			c.paymentIDs[key] = true
+		}
+		c.withID = append(c.withID, give)
+	}
+	return nil
+}
+
+// mayBeImported reports whether a file with the columns of an entry can have given a reference to a
+// payment with an id.
+func mayBeImported(e *bookfile.Entry, id, reference string) bool {
+	named := bookfile.IDOf(reference)
+	return reference != "" &&
+		(e.ID != e.PaymentID || named == "" || named == id || strings.HasSuffix(named, "/"+id))
+}
+
+// usedIDs returns those ids that are in use, each with its payment's reference if that can be read.
+// Only a trial finds a payment before the snapshot, or outside the client's scope.
+func (c *checker) usedIDs(ids []string) (map[string]string, error) {
+	nothing := journal.Posting{Account: c.books.standIn, Currency: standInCurrency}
+	postings := []journal.Posting{nothing, nothing}
+	postings[0].Debit = true
+	tried, used := map[string]string{}, map[string]string{}
+	for _, id := range ids {
+		if id != "" {
+			st := journal.Statement{
+				Verb: journal.Post, Entry: journal.Entry{ID: id, Postings: postings},
+			}
+			tried[st.String()] = id
+		}
+	}
+	query := "SELECT command FROM trial WHERE what = 'code' AND item = '" + string(juno.CodeID) +
+		"' AND signers = ? AND command"
+	commands := slices.Sorted(maps.Keys(tried))
+	err := eachIn(c.books, query+inList, commands, func(row []juno.Value) error {
+		used[tried[row[0].Text]] = ""
+		return nil
+	}, c.client)
+	if err != nil {
+		return nil, err
+	}
+	query = "SELECT payment_id, reference FROM transfers WHERE payment_id"
+	ids = slices.Sorted(maps.Keys(used))
+	return used, eachIn(c.books, query+inList, ids, func(row []juno.Value) error {
+		used[row[0].Text] = row[1].Text
+		return nil
+	})
+}
+
+// refuseUnreadPositions refuses a missing row whose payment id is a position before the snapshot.
+func (c *checker) refuseUnreadPositions(chunk []bookfile.Entry, known []bool) error {
+	oldest, lowest := -1, int64(c.books.at)+1
+	for i := range chunk {
+		id := chunk[i].PaymentID
+		text, _, _ := strings.Cut(id, ".")
+		index, err := strconv.ParseInt(text, 10, 64)
+		if !known[i] && err == nil && syntax.CheckID(id) != nil && index > 0 && index < lowest {
+			oldest, lowest = i, index
+		}
+	}
+	if oldest < 0 {
+		return nil
+	}
+	if _, err := c.books.statementsAt([]int64{lowest}); err != nil {
+		return c.file.Errorf(chunk[oldest].PaymentIDCell, "%s the payment may be of this ledger: "+
+			"%v; remove the row if it is; a new payment needs another id", juno.CodeID, err)
+	}
+	return nil
+}

@@ -1,0 +1,230 @@
+package importer
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// An entry never changes, so a row gets another category by a move: an entry between its other
+// accounts, whose reference names the entry of the row. The row's own account is left alone.
+
+const movePrefix = "import:moved:"
+
+func isMove(reference string) bool { return strings.HasPrefix(reference, movePrefix) }
+
+// moveStem returns the references of the moves of an entry, without their numbers.
+func moveStem(of usedAt) string {
+	return fmt.Sprintf("%s%d:%s:", movePrefix, of.index, shortHash(of.reference))
+}
+
+// loadMoves returns all moves, by their stems.
+func (b *books) loadMoves() (map[string][]*stored, error) {
+	moves := map[string][]*stored{}
+	return moves, b.each(storedWhere+"starts_with(reference, ?)", readStored(func(s *stored) {
+		stem := stemOf(s)
+		if r := b.runAt(s.index, s.actor); r != nil && r.account == "" {
+			// It came with a journal, and names the index that its entry had in another ledger.
+			_, hash, _ := strings.Cut(strings.TrimPrefix(stem, movePrefix), ":")
+			stem = movePrefix + "0:" + hash
+		}
+		moves[stem] = append(moves[stem], s)
+	}), movePrefix)
+}
+
+func stemOf(move *stored) string {
+	return move.reference[:strings.LastIndexByte(move.reference, ':')+1]
+}
+
+// movesOf returns the moves of an entry, also those that it had in another ledger.
+func movesOf(at usedAt, moves map[string][]*stored) []*stored {
+	return slices.Concat(moves[moveStem(usedAt{0, at.reference})], moves[moveStem(at)])
+}
+
+// laterMove returns the import of a standing move that builds on an entry, if that is a move too.
+func (b *books) laterMove(s *stored, moves map[string][]*stored) *run {
+	for _, m := range moves[stemOf(s)] {
+		if m.index > s.index && m.reversedBy == 0 {
+			return b.runAt(m.index, m.actor)
+		}
+	}
+	return nil
+}
+
+// openDate returns a date, or the first open one if the books are closed on it.
+func (b *books) openDate(date journal.Date) journal.Date {
+	if date > b.closed || b.closed == 0 {
+		return date
+	}
+	return addDays(b.closed, 1)
+}
+
+// planMoves plans a move for each known row whose entry has other accounts than the rules give.
+func (c *checker) planMoves() error {
+	if !c.options.Recategorize {
+		return nil
+	}
+	if c.file.Shape != bookfile.Statement {
+		return errors.New("--recategorize applies the rules of a statement, and the file is none")
+	}
+	moves, errMoves := c.books.loadMoves()
+	linked, err := c.linkedElsewhere()
+	if err = errors.Join(errMoves, err); err != nil {
+		return err
+	}
+	n := 0
+	err = c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
+		var references []string
+		for i := range chunk {
+			if at, ok := c.entryOf[n+i]; ok {
+				references = append(references, at.reference)
+			}
+		}
+		entries := map[usedAt]*stored{}
+		err := eachIn(c.books, storedWhere+"reference"+inList, references,
+			readStored(func(s *stored) { entries[s.usedAt] = s }))
+		for i := 0; err == nil && i < len(chunk); i++ {
+			s := entries[c.entryOf[n+i]]
+			if s == nil || !c.isEntryOfRow(s, &chunk[i]) {
+				continue
+			}
+			earlier := movesOf(s.usedAt, moves)
+			// The statement of the other account has confirmed a transfer.
+			if !linked[s.index] &&
+				!slices.ContainsFunc(earlier, func(m *stored) bool { return linked[m.index] }) {
+				err = c.planMove(&chunk[i], s, earlier)
+			}
+		}
+		n += len(chunk)
+		return err
+	})
+	c.Notes = append(c.Notes,
+		doubtCorrections(c.corrections[bookfile.DefaultCounterAccount], c.movedRows)...)
+	return err
+}
+
+// isEntryOfRow reports whether an import, and not a person, chose the accounts of a row's entry.
+func (c *checker) isEntryOfRow(s *stored, e *bookfile.Entry) bool {
+	own := e.Postings[0].Account
+	return s.postings[0].Account == own && (strings.HasPrefix(s.reference, "import:") ||
+		strings.HasPrefix(s.reference, own+"/"))
+}
+
+// planMove plans what takes the entry of a row, with its earlier moves, to the row's accounts.
+func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) error {
+	notes := c.transferNotes
+	if _, err := c.meetInSuspense(e); err != nil {
+		return err
+	}
+	row := e.Postings[0]
+	postings := slices.Clone(e.Postings)
+	for _, held := range append([]*stored{s}, earlier...) {
+		for _, p := range held.postings {
+			i := slices.IndexFunc(postings, func(q bookfile.Posting) bool {
+				return q.Account == p.Account && q.Currency == p.Currency
+			})
+			if i < 0 {
+				i, postings = len(postings), append(postings, row)
+				postings[i].Account, postings[i].Currency = p.Account, p.Currency
+				postings[i].Amount = juno.Amount{}
+			}
+			if held.reversedBy == 0 {
+				postings[i].Amount = plus(postings[i].Amount, p.Change())
+			}
+		}
+	}
+	alone := postings[0].Amount.Sign() == 0 // the entry is the row, and nothing else
+	postings = slices.DeleteFunc(postings, func(p bookfile.Posting) bool {
+		return p.Amount.Sign() == 0
+	})
+	if !alone || len(postings) == 0 {
+		c.transferNotes = notes
+		return nil
+	}
+	for i := range postings {
+		if it, err := c.takeCorrection(s, &postings[i]); it != nil || err != nil {
+			c.corrected.add(e)
+			return err
+		}
+	}
+	if err := c.refuseSecondTransfer(e, s); err != nil {
+		return err
+	}
+	m := &bookfile.Entry{
+		Reference: fmt.Sprint(moveStem(s.usedAt), len(earlier)+1), Memo: e.Memo, Postings: postings,
+		Date: bookfile.Date(c.books.openDate(journal.Date(e.Date))), DateCell: e.DateCell,
+	}
+	var st journal.Statement
+	c.statement(m, &st)
+	st.Entry.ID = m.Reference // so that two clients do not both move the row
+	for i := range postings {
+		if err := c.checkPosting(&postings[i]); err != nil {
+			return err
+		}
+	}
+	c.countCategory(e)
+	if c.file.IsUncategorized(e) {
+		c.unruled.add(e)
+	}
+	c.follow(m, &st, nil)
+	c.movedRows = append(c.movedRows, s)
+	c.moves, c.Moved = append(c.moves, st.String()), c.Moved+1
+	return nil
+}
+
+// refuseSecondTransfer refuses to make a row the transfer that the other statement has posted.
+func (c *checker) refuseSecondTransfer(e *bookfile.Entry, s *stored) error {
+	it := c.takeTransfer(e)
+	if it == nil {
+		return nil
+	}
+	remedy := "reverse the row's entry"
+	if r := c.books.runAt(s.index, s.actor); r != nil {
+		remedy = "run " + c.undoLine(r)
+	}
+	return c.file.Errorf(e.DateCell, "the row would repeat the transfer in %s: %s, and import the "+
+		"file with these rules; --match none moves the row all the same", it.name(), remedy)
+}
+
+// refuseLoneMoves refuses to post a row again while a move of its reversed entry stands.
+func (c *checker) refuseLoneMoves() error {
+	if !c.atomic || c.missingOf(c.reversedRows).count == 0 {
+		return nil
+	}
+	moves, err := c.books.loadMoves()
+	for _, at := range slices.SortedFunc(maps.Keys(c.void), usedAt.compare) {
+		for _, m := range movesOf(at, moves) {
+			if m.reversedBy == 0 {
+				return fmt.Errorf("entry %d is reversed, but not its recategorization: first run "+
+					"Reverse %s date %s", at.index, journal.Quote(m.reference),
+					c.books.openDate(m.date))
+			}
+		}
+	}
+	return err
+}
+
+// otherAccount returns the account to which the entry of a row, with its moves, has posted; one of
+// them if the row is split.
+func otherAccount(s *stored, moves map[string][]*stored) string {
+	sums := map[string]juno.Amount{}
+	for _, m := range append([]*stored{{postings: s.postings[1:]}}, movesOf(s.usedAt, moves)...) {
+		for _, p := range m.postings {
+			if m.reversedBy == 0 {
+				sums[p.Account] = plus(sums[p.Account], p.Change())
+			}
+		}
+	}
+	for _, account := range slices.Sorted(maps.Keys(sums)) {
+		if sums[account].Sign() != 0 {
+			return account
+		}
+	}
+	return ""
+}

@@ -1,0 +1,109 @@
+package importer
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile"
+)
+
+// refusedError is a command of a chunk that the ledger refused.
+type refusedError struct {
+	entry   int // of the file, or creation
+	text    string
+	code    juno.Code
+	message string
+}
+
+// Error returns the refusal.
+func (e *refusedError) Error() string { return refusal(e.code, e.message) }
+
+func (c *chunk) refused(place int, r *juno.Result) error {
+	return &refusedError{c.entries[place], c.texts[place], r.Code, r.Message}
+}
+
+// explain turns a refusal into a fault of the cell that it is about. Other errors stay.
+func (p *Plan) explain(err error) error {
+	refused, ok := errors.AsType[*refusedError](err)
+	switch {
+	case !ok || refused.code == juno.CodeQuota: // no row is at fault
+		return err
+	case refused.entry < 0:
+		return fmt.Errorf("%.300s: %w", refused.text, err)
+	}
+	cell, err := p.cellOf(refused.entry, refused.cell)
+	if err != nil {
+		return errors.Join(refused, err)
+	}
+	return p.file.Errorf(cell, "the ledger changed after the check, and refused the entry: %v",
+		refused)
+}
+
+// cell returns the cell of an entry that the refusal is about.
+func (e *refusedError) cell(entry *bookfile.Entry) bookfile.Cell {
+	named, length := &entry.Postings[0], 0
+	for i := range entry.Postings {
+		// The longest name counts, since one may be a part of another.
+		p := &entry.Postings[i]
+		if len(p.Account) > length && hasWord(e.message, p.Account) {
+			named, length = p, len(p.Account)
+		}
+	}
+	switch e.code {
+	case juno.CodePeriod:
+		return entry.DateCell
+	case juno.CodeReference:
+		return entry.ReferenceCell
+	case juno.CodeID:
+		return entry.PaymentIDCell
+	case juno.CodeAccount, juno.CodeStatus, juno.CodeAuth:
+		return named.AccountCell
+	}
+	return named.AmountCell
+}
+
+// hasWord reports whether a message has a name, between blanks or quotes.
+func hasWord(message, name string) bool {
+	return strings.Contains(" "+strings.ReplaceAll(message, `"`, " ")+" ", " "+name+" ")
+}
+
+// cellOf returns a cell of the n-th entry of the file, from 0.
+func (p *Plan) cellOf(n int, pick func(*bookfile.Entry) bookfile.Cell) (bookfile.Cell, error) {
+	var cell bookfile.Cell
+	err := p.file.Each(func(e *bookfile.Entry) error {
+		if n == 0 {
+			cell = pick(e)
+		}
+		n--
+		return nil
+	})
+	return cell, err
+}
+
+// lineOfMissing returns the line of the missing entry that follows so many others; 0 for none.
+func (p *Plan) lineOfMissing(after int) int {
+	for n, known := range p.known {
+		if known {
+			continue
+		}
+		if after--; after >= 0 {
+			continue
+		}
+		cell, err := p.cellOf(n, func(e *bookfile.Entry) bookfile.Cell { return e.DateCell })
+		if err == nil {
+			return p.lineOf(cell)
+		}
+		break
+	}
+	return 0
+}
+
+// lineOf returns the line of a cell; 0 if the file cannot be read.
+func (p *Plan) lineOf(cell bookfile.Cell) int {
+	if fault, ok := errors.AsType[*bookfile.Error](p.file.Errorf(cell, "")); ok {
+		return fault.Line
+	}
+	return 0
+}

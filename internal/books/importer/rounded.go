@@ -1,0 +1,138 @@
+package importer
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// neighborsMax is how far from an entry others of its import are looked for.
+const neighborsMax = 8
+
+// suspect is an entry of the ledger that may be a row, or stand in its place, by rounding.
+type suspect struct {
+	bookfile.Rounded
+	index int64
+	entry *bookfile.Entry
+}
+
+// refuseRounded refuses a row that release eb8a9c4 may have posted with numbers that it rounded to
+// 15 digits, or whose id it may have made of another by rounding. The content cannot decide that:
+// two payments can be equal, and one can be revised.
+func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) error {
+	var suspects []suspect
+	var indexes []int64
+	inFile := map[string]bool{}
+	for i := range chunk {
+		e := &chunk[i]
+		if len(e.Rounded) > 0 {
+			inFile[e.Reference] = true
+		}
+		for _, form := range e.Rounded {
+			for _, u := range uses[form.Reference] {
+				if !c.hasExactly(e, form, uses) {
+					suspects = append(suspects, suspect{form, u.index, e})
+					indexes = append(indexes, u.index)
+				}
+			}
+		}
+	}
+	if len(suspects) == 0 {
+		return nil
+	}
+	tagged, fromTexts, err := c.books.findExactIDs(indexes)
+	if err != nil {
+		return err
+	}
+	entries, err := c.books.heldAt(indexes)
+	if err != nil {
+		return err
+	}
+	var st journal.Statement
+	for _, s := range suspects {
+		at := usedAt{s.index, s.Reference}
+		c.statement(s.entry, &st)
+		same := c.sameMoney(entries[at], s.entry, &st)
+		memo, probablyExact := fromTexts[at]
+		// A column can mix texts and numbers, so the entry may be a revision of a row like it.
+		alike := same || !inFile[s.Reference] && memo == s.entry.Memo && memo != "" &&
+			(entries[at].date == s.entry.Date.String() ||
+				sameChanges(entries[at].postings, st.Entry.Postings, ""))
+		switch {
+		case !s.Derived && tagged[at]:
+		case !s.Derived && probablyExact && s.Unchanged && same:
+			c.roundable.add(s.entry)
+		case !s.Derived && probablyExact && (s.Unchanged || !alike):
+		default:
+			return c.file.Errorf(s.entry.ReferenceCell, "%s entry %d of the ledger (%s) may be "+
+				"this row or another, as an earlier release rounded numbers to 15 digits: remove "+
+				"the row if the ledger has it, or else put a letter before its id, or before its "+
+				"description if it has no id", juno.CodeReference, s.index, s.Reference)
+		}
+	}
+	return nil
+}
+
+// hasExactly reports whether the ledger has an entry with all its digits.
+func (c *checker) hasExactly(e *bookfile.Entry, form bookfile.Rounded, uses map[string][]use) bool {
+	var st journal.Statement
+	c.statement(e, &st)
+	found := uses[e.Reference]
+	if form.Unchanged { // only the tag, which the digest covers, tells it from a rounded id
+		return sameDigest(found, &st)
+	}
+	// A reference that is derived from the content leaves out a numeric id, but its tag has it.
+	if (!e.Derived || e.ID == "") && slices.ContainsFunc(found, isOwn) || sameContent(found, st) {
+		return true
+	}
+	other := *e
+	other.Reference = e.Alias
+	isID := func(t bookfile.Tag) bool { return t.Name == bookfile.IDTag }
+	if !slices.ContainsFunc(e.Tags, isID) {
+		other.Tags = append(slices.Clip(e.Tags), bookfile.Tag{Name: bookfile.IDTag, Value: e.ID})
+	}
+	c.statement(&other, &st)
+	return sameContent(uses[e.Alias], st)
+}
+
+// findExactIDs looks at the entries at some indexes for signs that their ids were not rounded: the
+// tag [bookfile.IDTag], or an id with all its digits that was committed with them, so that the
+// file had texts. fromTexts has their memos. Entries before the snapshot cannot be read.
+func (b *books) findExactIDs(indexes []int64) (
+	tagged map[usedAt]bool, fromTexts map[usedAt]string, err error,
+) {
+	type batch struct{ actor, time string }
+	var near []int64
+	for _, index := range indexes {
+		for n := index - neighborsMax; n <= min(index+neighborsMax, int64(b.at)); n++ {
+			near = append(near, n)
+		}
+	}
+	tagged, fromTexts = map[usedAt]bool{}, map[usedAt]string{}
+	batches, exact := map[usedAt]batch{}, map[batch]bool{}
+	const query = "SELECT log_index, reference, tags, actor, committed_at, memo FROM journal " +
+		"WHERE log_index"
+	err = b.eachHeld(query, near, func(row []juno.Value) error {
+		at, in := usedAt{row[0].Integer, row[1].Text}, batch{row[3].Text, row[4].Plain()}
+		id := at.reference[strings.LastIndexByte(at.reference, '/')+1:]
+		batches[at], exact[in] = in, exact[in] || bookfile.Round(id) != id
+		fromTexts[at] = row[5].Text
+		if row[2].Kind == juno.Null {
+			return nil
+		}
+		var tags map[string]string
+		err := json.Unmarshal([]byte(row[2].Text), &tags)
+		tagged[at] = tags[bookfile.IDTag] != ""
+		return err
+	})
+	for at, in := range batches {
+		if !exact[in] {
+			delete(fromTexts, at)
+		}
+	}
+	return tagged, fromTexts, err
+}

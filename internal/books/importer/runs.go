@@ -1,0 +1,261 @@
+package importer
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"sort"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// run is a row of the table imports.
+type run struct {
+	id, file, digest, account, signer, selection string
+
+	undone  bool
+	known   int64      // rows that it found in the ledger
+	batches [][2]int64 // the first and the last log index of each
+}
+
+// isOf reports whether the import is that of a statement of an account, or of one above it.
+func (r *run) isOf(account string) bool { return r.account != "" && covers(r.account, account) }
+
+// mayShareRows reports whether the import may have found its known rows in an earlier one.
+func (r *run) mayShareRows(earlier *run) bool {
+	return !r.undone && r.known > 0 && r.account == earlier.account && r.digest != earlier.digest &&
+		len(r.batches) > 0 && len(earlier.batches) > 0 && r.batches[0][0] > earlier.batches[0][0]
+}
+
+// covers reports whether an account is another one, or above it.
+func covers(above, account string) bool {
+	return account == above || strings.HasPrefix(account, above+":")
+}
+
+// batch is a stretch of the log that an import wrote.
+type batch struct {
+	first, last int64
+	run         *run
+}
+
+// loadRuns reads the earlier imports.
+func (b *books) loadRuns() error {
+	if b.rules < juno.RulesAtomic {
+		return nil
+	}
+	const query = "SELECT id, file_name, digest, account, signer, selection, undone_by, batches, " +
+		"known FROM imports"
+	err := b.each(query, func(row []juno.Value) error {
+		r := &run{
+			id: row[0].Text, file: row[1].Text, digest: row[2].Text, account: row[3].Text,
+			signer: row[4].Text, selection: row[5].Text, undone: row[6].Kind != juno.Null,
+			known: row[8].Integer,
+		}
+		err := json.Unmarshal([]byte(row[7].Text), &r.batches)
+		b.runs = append(b.runs, r)
+		for _, span := range r.batches {
+			b.batches = append(b.batches, batch{span[0], span[1], r})
+		}
+		return err
+	})
+	slices.SortFunc(b.batches, func(p, q batch) int { return cmp.Compare(p.first, q.first) })
+	return err
+}
+
+// runAt returns the import that wrote a client's command at an index, or nil.
+func (b *books) runAt(index int64, actor string) *run {
+	n := sort.Search(len(b.batches), func(i int) bool { return b.batches[i].first > index })
+	if n == 0 || b.batches[n-1].last < index || b.batches[n-1].run.signer != actor {
+		return nil
+	}
+	return b.batches[n-1].run
+}
+
+// needRules returns an error if the ledger's rules are too old for an option.
+func (b *books) needRules(option, because string) error {
+	if b.rules >= juno.RulesAtomic {
+		return nil
+	}
+	return fmt.Errorf("%s needs rules version %d, as %s: run juno upgrade first", option,
+		juno.RulesAtomic, because)
+}
+
+// errFirst ends the reading of a file after its first entry.
+var errFirst = errors.New("the first entry was read")
+
+// nameRun finds the account of a statement, and chooses the id of the import. Two runs of one
+// command get the same id, so that the ledger takes one for a retry of the other.
+func (c *checker) nameRun() error {
+	c.account = c.file.Account()
+	if c.account == "" && c.file.Shape == bookfile.Statement {
+		err := c.file.Each(func(e *bookfile.Entry) error {
+			c.account = strings.Clone(e.Postings[0].Account)
+			return errFirst
+		})
+		if err != nil && err != errFirst {
+			return err
+		}
+	}
+	used := map[string]bool{"": true}
+	for _, r := range c.books.runs {
+		used[r.id] = true
+	}
+	for n := 0; used[c.id]; n++ {
+		sum := sha256.Sum256(fmt.Appendf(nil, "%s %q %q %d", c.file.Digest, c.account, c.client, n))
+		c.id = fmt.Sprintf("%x", sum[:4])
+	}
+	return nil
+}
+
+// stored is an entry with a reference, as the state has it.
+type stored struct {
+	usedAt
+	actor      string
+	reversedBy int64
+	date       journal.Date // 0 if the state lacks it
+	postings   []journal.Posting
+}
+
+// storedWhere begins the query that readStored reads.
+const storedWhere = "SELECT log_index, reference, actor, reversed_by, date, postings " +
+	"FROM entry_references WHERE postings IS NOT NULL AND "
+
+// readStored returns a visitor of rows that hands their entries to visit.
+func readStored(visit func(*stored)) func([]juno.Value) error {
+	return func(row []juno.Value) error {
+		s := &stored{
+			usedAt: usedAt{row[0].Integer, row[1].Text}, actor: row[2].Text,
+			reversedBy: row[3].Integer, date: dateOf(row[4]),
+		}
+		var postings []struct{ Account, Side, Amount, Currency string }
+		if err := json.Unmarshal([]byte(row[5].Text), &postings); err != nil {
+			return fmt.Errorf("read the postings of %q: %w", s.reference, err)
+		}
+		for _, p := range postings {
+			amount, err := juno.ParseAmount(p.Amount)
+			if err != nil {
+				return fmt.Errorf("read the postings of %q: %w", s.reference, err)
+			}
+			s.postings = append(s.postings, journal.Posting{
+				Account: p.Account, Debit: p.Side == "D", Amount: amount, Currency: p.Currency,
+			})
+		}
+		visit(s)
+		return nil
+	}
+}
+
+// dateOf reads a cell of a date column; it is 0 for NULL.
+func dateOf(v juno.Value) journal.Date {
+	date, _ := journal.ParseDate(v.Plain())
+	return date
+}
+
+// standing returns the entries of an import that are not reversed, oldest first. It reads the
+// state, so it also finds those before a snapshot.
+func (b *books) standing(r *run) (all []*stored, err error) {
+	if len(r.batches) == 0 {
+		return nil, nil
+	}
+	first, last := r.batches[0][0], r.batches[0][1]
+	for _, span := range r.batches {
+		first, last = min(first, span[0]), max(last, span[1])
+	}
+	query := fmt.Sprintf("%sreversed_by IS NULL AND log_index BETWEEN %d AND %d", storedWhere,
+		first, last)
+	err = b.each(query, readStored(func(s *stored) {
+		if b.runAt(s.index, s.actor) == r {
+			all = append(all, s)
+		}
+	}))
+	slices.SortFunc(all, func(p, q *stored) int { return p.compare(q.usedAt) })
+	return all, err
+}
+
+// undoLine returns the command that undoes an import.
+func (c *checker) undoLine(r *run) string {
+	line := "juno import " + cmp.Or(c.options.Place, "DIR") + " --undo " + r.id
+	if r.signer != c.client {
+		line += " --as " + signerOf(r.signer)
+	}
+	return line
+}
+
+// refuseRereading refuses a file that has missing rows, or the fault of the search for them, if an
+// import of the same bytes posted entries that no row accounts for now.
+func (c *checker) refuseRereading(fault error) error {
+	_, ofFile := errors.AsType[*bookfile.Error](fault)
+	if fault != nil && !ofFile || fault == nil && !slices.Contains(c.known, false) {
+		return fault
+	}
+	for _, r := range c.books.runs {
+		if r.undone || r.digest != c.file.Digest || r.selection != c.file.Selection() {
+			continue
+		}
+		entries, err := c.books.standing(r)
+		if err != nil {
+			return cmp.Or(fault, err)
+		}
+		entries = slices.DeleteFunc(entries, func(s *stored) bool {
+			// Another client's record counts only for entries that move the account.
+			foreign := r.signer != c.client && !r.isOf(s.postings[0].Account)
+			return foreign || c.isClaimed(s.usedAt) || isMove(s.reference) ||
+				strings.Contains(s.reference, "/opening ")
+		})
+		const otherwise = "import %s read the same file in another way: undo it first, with %s"
+		switch {
+		case len(entries) == 0:
+		case r.account != c.account:
+			c.Notes = append(c.Notes, fmt.Sprintf("import %s posted the same file to %s; if that "+
+				"was wrong: %s", r.id, cmp.Or(r.account, "other accounts"), c.undoLine(r)))
+		case fault != nil:
+			return fmt.Errorf(otherwise+" (%w)", r.id, c.undoLine(r), fault)
+		default:
+			return fmt.Errorf(otherwise, r.id, c.undoLine(r))
+		}
+	}
+	return fault
+}
+
+// isVoid reports whether a reversed entry leaves its row missing. A payment between wallets that
+// was refunded has been made, and is not made again unless its import was undone.
+func (c *checker) isVoid(index int64, actor string) bool {
+	return !c.Wallets || c.books.isUndone(index, actor)
+}
+
+func (b *books) isUndone(index int64, actor string) bool {
+	r := b.runAt(index, actor)
+	return r != nil && r.undone
+}
+
+// noteReversed reports the missing rows whose entries were reversed one by one.
+func (c *checker) noteReversed() {
+	c.noteTally(c.missingOf(c.reversedRows), "is posted again, as its entry was reversed", "")
+}
+
+// missingOf counts those of some rows that are missing.
+func (c *checker) missingOf(rows []rowAt) (t tally) {
+	for _, r := range rows {
+		if !c.known[r.n] {
+			t.addCell(r.cell)
+		}
+	}
+	return t
+}
+
+// wasUndone reports whether statements of an account were imported, and all of them undone.
+func (b *books) wasUndone(account string) (undone bool) {
+	for _, r := range b.runs {
+		if r.isOf(account) && !r.undone {
+			return false
+		}
+		undone = undone || r.isOf(account)
+	}
+	return undone
+}

@@ -1,0 +1,56 @@
+package importer
+
+import (
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// An account on both sides of an entry must cover what it pays to itself, and the balances after
+// the entry do not show that amount. The check assumes that the entry's other payers have funds.
+
+// noteSelfPayments lowers flow.own for the entry whose flows are c.touched.
+func (c *checker) noteSelfPayments(e *bookfile.Entry, postings []journal.Posting) {
+	debits, totals := map[*flow]juno.Amount{}, map[string]juno.Amount{}
+	for i, p := range postings {
+		if f := c.touched[i]; p.Debit {
+			debits[f] = plus(debits[f], p.Amount)
+			totals[p.Currency] = plus(totals[p.Currency], p.Amount)
+		}
+	}
+	for i, f := range c.touched {
+		if !postings[i].Debit {
+			continue
+		}
+		others := plus(totals[f.currency], debits[f].Neg())
+		credits := plus(plus(f.sum, f.before.Neg()), debits[f])
+		own := plus(credits, others.Neg())
+		lowest := plus(plus(f.before, others), own.Neg())
+		if own.Sign() > 0 && lowest.Cmp(f.own.sum) < 0 {
+			f.own = extreme{lowest, e.Postings[i].AmountCell}
+		}
+	}
+}
+
+// trySelfPayments asks the ledger whether each account covers its lowest point of that kind.
+func (c *checker) trySelfPayments() error {
+	for _, f := range c.flowList {
+		if f.own.sum.Sign() == 0 {
+			continue
+		}
+		credit := journal.Posting{Account: f.account, Amount: f.own.sum.Neg(), Currency: f.currency}
+		debit := credit
+		debit.Debit = true
+		st := journal.Statement{
+			Verb: journal.Post, Entry: journal.Entry{Postings: []journal.Posting{debit, credit}},
+		}
+		code, message, err := c.books.try(st.String())
+		if err != nil {
+			return err
+		}
+		if code == juno.CodeFunds { // tryFlows has checked everything else
+			return c.file.Errorf(f.own.cell, "%s", refusal(code, message))
+		}
+	}
+	return nil
+}

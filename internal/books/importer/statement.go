@@ -1,0 +1,77 @@
+package importer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// statement fills st with the command that posts an entry, reusing its memory.
+func (p *Plan) statement(e *bookfile.Entry, st *journal.Statement) {
+	tags, postings := st.Entry.Tags[:0], st.Entry.Postings[:0]
+	for _, tag := range e.Tags {
+		// A text that is too long for one tag continues in "comment 2", "comment 3" and so on.
+		for n, key, rest := 2, tag.Name, tag.Value; rest != ""; n++ {
+			end := min(len(rest), journal.TagValueBytesMax)
+			for end < len(rest) && end > 1 && !utf8.RuneStart(rest[end]) {
+				end--
+			}
+			tags = append(tags, journal.Tag{Key: key, Value: rest[:end]})
+			if rest = rest[end:]; rest != "" {
+				key = fmt.Sprintf("%s %d", tag.Name, n)
+			}
+		}
+	}
+	slices.SortFunc(tags, func(a, b journal.Tag) int { return strings.Compare(a.Key, b.Key) })
+	for _, posting := range e.Postings {
+		// Zero is a credit, which needs no authority.
+		debit := posting.Amount.Sign() > 0
+		if p.Wallets {
+			debit = posting.Amount.Sign() < 0
+		}
+		postings = append(postings, journal.Posting{
+			Account: posting.Account, Debit: debit, Amount: posting.Amount.Abs(),
+			Currency: posting.Currency,
+		})
+	}
+	st.Verb = journal.Post
+	st.Entry = journal.Entry{
+		Reference: e.Reference, Date: journal.Date(e.Date), Memo: e.Memo, Tags: tags,
+		Postings: postings,
+	}
+}
+
+// command is statement for the nth entry of the file, which is missing, as it is submitted.
+func (p *Plan) command(e *bookfile.Entry, n int, st *journal.Statement) {
+	p.statement(e, st)
+	st.Entry.Reference = cmp.Or(p.renamed[n], e.Reference)
+	if p.toSuspense[n] {
+		st.Entry.Postings[1].Account = bookfile.DefaultCounterAccount
+	}
+	if n < len(p.withID) && p.withID[n] {
+		st.Entry.ID = e.PaymentID
+	}
+}
+
+// openStatement returns the command that creates an account.
+func (p *Plan) openStatement(name string) journal.Statement {
+	st := journal.Statement{Verb: journal.Open}
+	st.Account = journal.Settings{Name: name, FloorNone: true}
+	kind := p.file.KindOf(name)
+	if kind == "" && p.file.Transfers && !p.Wallets {
+		// With this kind the book balance of a source falls, and the next import finds the same
+		// direction.
+		kind = journal.Asset.String()
+	}
+	for k := journal.Asset; k <= journal.Expense; k++ {
+		if k.String() == kind {
+			st.Account.Kind = k
+		}
+	}
+	return st
+}

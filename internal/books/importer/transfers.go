@@ -1,0 +1,178 @@
+package importer
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
+)
+
+// A rule may send a row to another own account whose statement has the same transfer, and has left
+// it in suspense. The row then goes to suspense too, where the two cancel.
+
+// suspended is the days of the rows of an account's statements.
+type suspended map[rowKind][]journal.Date
+
+type rowKind struct {
+	currency, amount string
+	categorized      bool // it went to another account than suspense
+}
+
+// transferNotes counts the rows that may be one side of a transfer.
+type transferNotes struct {
+	met     tally // they meet the other side in suspense
+	crossed tally // the other side went to a third account
+	assumed tally // they are linked with a transfer, although no rule says that they are one
+	lone    tally // they are posted, although the other side has posted a transfer that is free
+}
+
+// meetInSuspense sends a row to suspense if the other side of its transfer is there, and reports
+// whether it did.
+func (c *checker) meetInSuspense(e *bookfile.Entry) (bool, error) {
+	if c.account == "" || len(e.Postings) != 2 || c.options.Match == matchNone {
+		return false, nil
+	}
+	own, other := &e.Postings[0], &e.Postings[1]
+	rows, read := c.suspended[other.Account]
+	if !read {
+		var err error
+		g := c.registers[flowKey{own.Account, own.Currency}]
+		if rows, err = c.loadSuspended(other.Account, g); err != nil {
+			return false, err
+		}
+		c.suspended[strings.Clone(other.Account)] = rows
+	}
+	if len(rows) == 0 {
+		return false, nil
+	}
+	has := func(categorized bool, apart int) bool {
+		days := rows[rowKind{other.Currency, other.Amount.String(), categorized}]
+		i, _ := slices.BinarySearch(days, addDays(journal.Date(e.Date), -apart))
+		return i < len(days) && daysBetween(journal.Date(e.Date), days[i]) <= apart
+	}
+	if !has(false, c.transferDays()) {
+		if has(true, c.options.days()) {
+			c.crossed.add(e)
+		}
+		return false, nil
+	}
+	other.Account = bookfile.DefaultCounterAccount
+	return true, nil
+}
+
+func (c *checker) loadSuspended(account string, g *register) (suspended, error) {
+	if account == g.account || account == bookfile.DefaultCounterAccount ||
+		!slices.ContainsFunc(c.books.runs, func(r *run) bool {
+			return !r.undone && r.isOf(account)
+		}) {
+		return nil, nil
+	}
+	first, last := g.first, g.last
+	for _, g := range c.registerList {
+		first, last = min(first, g.first), max(last, g.last)
+	}
+	moves, err := c.books.loadMoves()
+	if err != nil {
+		return nil, err
+	}
+	rows := suspended{}
+	query := storedWhere + "reversed_by IS NULL AND date BETWEEN ? AND ?"
+	err = c.books.each(query, readStored(func(s *stored) {
+		own := s.postings[0]
+		if len(s.postings) != 2 || own.Account != account || isMove(s.reference) ||
+			c.books.runAt(s.index, s.actor) == nil {
+			return
+		}
+		if other := otherAccount(s, moves); other != g.account {
+			key := rowKind{
+				own.Currency, own.Change().Neg().String(), other != bookfile.DefaultCounterAccount,
+			}
+			rows[key] = append(rows[key], s.date)
+		}
+	}), addDays(first, -c.transferDays()).String(), addDays(last, c.transferDays()).String())
+	for _, days := range rows {
+		slices.Sort(days)
+	}
+	return rows, err
+}
+
+// redirect applies meetInSuspense to the nth entry, which is missing.
+func (c *checker) redirect(e *bookfile.Entry, n int) error {
+	if c.takeTransfer(e) != nil {
+		c.lone.add(e)
+	}
+	met, err := c.meetInSuspense(e)
+	if met {
+		c.toSuspense[n] = true
+		c.met.add(e)
+	}
+	return err
+}
+
+// transferKey is the other account of a transfer, and its direction.
+type transferKey struct {
+	source string
+	sign   int
+}
+
+// takeTransfer returns a transfer in the direction of a row that the statement of the row's other
+// account has posted, and that no row accounts for; or nil. Fees and slow banks keep such a
+// transfer from being matched, so its amount does not count.
+func (c *checker) takeTransfer(e *bookfile.Entry) *item {
+	own, date := e.Postings[0], journal.Date(e.Date)
+	g := c.registers[flowKey{own.Account, own.Currency}]
+	if g == nil || c.options.Match == matchNone {
+		return nil
+	}
+	if g.transfers == nil {
+		g.transfers = queues[transferKey]{}
+		for _, it := range g.items {
+			if it.source != "" && it.line == nil && !it.void && !it.stated && !it.doubted {
+				key := transferKey{it.source, it.amount.Sign()}
+				g.transfers[key] = append(g.transfers[key], it)
+			}
+		}
+	}
+	for source := e.Postings[len(e.Postings)-1].Account; len(g.transfers) > 0 && source != ""; {
+		key := transferKey{source, own.Amount.Sign()}
+		it := g.transfers.take(key, addDays(date, -c.transferDays()))
+		if it != nil && daysBetween(date, it.day) <= c.transferDays() {
+			g.transfers[key] = g.transfers[key][1:]
+			return it
+		}
+		source = source[:max(0, strings.LastIndexByte(source, ':'))]
+	}
+	return nil
+}
+
+// transferDaysMax is how long a transfer may take. Those of two months must stay apart.
+const transferDaysMax = 21
+
+func (c *checker) transferDays() int { return max(transferDaysMax, c.options.days()) }
+
+func (c *checker) noteTransfers() {
+	const ifSame = "; if it is the same payment, "
+	c.noteTally(c.met, fmt.Sprintf("is posted to %s, where the statement of its other account "+
+		"has left the same transfer", bookfile.DefaultCounterAccount), "")
+	c.noteTally(c.crossed, "is posted as a transfer, and the statement of its other account has "+
+		"posted that amount to a third one", ifSame+"undo the import of that statement, and "+
+		"import it with a rule for this account")
+	c.noteTally(c.lone, "is posted, and may be a transfer that the statement of its other account "+
+		"has posted with another day or amount", ifSame+"it is booked twice: undo this import, "+
+		"and raise --match-days, or send both sides to a transit account")
+	c.noteTally(c.assumed, "fits no rule, and is linked with a transfer of the same amount from "+
+		"another statement", "; if it is another payment, undo this import and give the row a rule")
+}
+
+// linkedElsewhere returns the entries with which rows of other accounts are linked.
+func (c *checker) linkedElsewhere() (map[int64]bool, error) {
+	linked := map[int64]bool{}
+	const query = "SELECT log_index FROM import_links WHERE account <> ?"
+	return linked, c.books.each(query, func(row []juno.Value) error {
+		linked[row[0].Integer] = true
+		return nil
+	}, c.account)
+}

@@ -1,0 +1,222 @@
+package importer
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
+	"juno/internal/command/journal"
+	"juno/internal/command/submit"
+)
+
+// Undone is what [Undo] did, or would do in a dry run.
+type Undone struct {
+	File               string
+	Reversed, Unlinked int
+	// Late counts the reversals that have the first open day, as their entries' period is closed.
+	Late  int
+	Notes []string
+}
+
+// undoing is the plan of an undo.
+type undoing struct {
+	Undone
+	books   *books
+	run     *run
+	entries []*stored // in the order of their reversal
+	texts   []string
+}
+
+// Undo reverses the entries of an import and removes its links, in one atomic batch if they fit.
+// The record that says so comes last, so a second call completes one that was interrupted.
+func Undo(ctx context.Context, ledger Ledger, client, id string, dryRun bool) (Undone, error) {
+	var first *undoing
+	for round := 1; ; round++ {
+		u := &undoing{books: &books{ctx: ctx, ledger: ledger, client: client}}
+		if err := u.plan(id); err != nil {
+			return Undone{}, err
+		}
+		if first == nil {
+			first = u
+		}
+		if dryRun || u.run.undone {
+			return first.Undone, nil
+		}
+		err := u.apply(ctx)
+		refused, ok := errors.AsType[*refusedError](err)
+		// Another undo, or an attempt whose outcome was lost, has done a part of it.
+		again := ok && slices.Contains([]juno.Code{juno.CodeReversed, juno.CodeReference},
+			refused.code)
+		if !again || round == idleRoundsMax {
+			return first.Undone, err
+		}
+	}
+}
+
+func (u *undoing) plan(id string) error {
+	b := u.books
+	if err := b.load(); err != nil {
+		return err
+	}
+	if err := b.needRules("--undo", "earlier ones keep no record of imports"); err != nil {
+		return err
+	}
+	for _, r := range b.runs {
+		if r.id == id && (u.run == nil || r.signer == b.client) {
+			u.run = r
+		}
+	}
+	switch {
+	case u.run == nil:
+		return fmt.Errorf("the ledger has no import %q: SELECT * FROM imports lists them", id)
+	case u.run.signer != b.client:
+		return fmt.Errorf("only the signer of import %s can reverse its entries: give --as %s", id,
+			signerOf(u.run.signer))
+	}
+	u.File = u.run.file
+	if u.run.undone {
+		u.Notes = append(u.Notes, "import "+id+" was undone before")
+		return nil
+	}
+	if err := errors.Join(u.planReversals(), u.planUnlinking()); err != nil {
+		return err
+	}
+	record := imports.Record{ID: id, Part: imports.UndoPart, Account: u.run.account}
+	command := record.Command()
+	u.texts = append(u.texts, command.String())
+	return nil
+}
+
+// planReversals plans those of the import's entries and of their moves, newest first, so that each
+// balance goes back the way it came.
+func (u *undoing) planReversals() (err error) {
+	if u.entries, err = u.books.standing(u.run); err != nil {
+		return err
+	}
+	moves, err := u.books.loadMoves()
+	if err != nil {
+		return err
+	}
+	for i := 0; len(moves) > 0 && i < len(u.entries); i++ {
+		if r := u.books.laterMove(u.entries[i], moves); r != nil && u.holds(u.entries[i]) {
+			return fmt.Errorf("import %s has recategorized its rows again: undo that first", r.id)
+		}
+		for _, m := range moves[moveStem(u.entries[i].usedAt)] {
+			r := u.books.runAt(m.index, m.actor)
+			switch {
+			case m.reversedBy != 0 || r == nil:
+			case m.actor != u.books.client:
+				return fmt.Errorf("import %s has recategorized its rows: undo that first, with "+
+					"--as %s", r.id, signerOf(m.actor))
+			default:
+				u.entries = append(u.entries, m)
+			}
+		}
+	}
+	slices.SortFunc(u.entries, func(p, q *stored) int { return q.compare(p.usedAt) })
+	for _, s := range u.entries {
+		st := journal.Statement{Verb: journal.Reverse, Entry: journal.Entry{
+			Reverses: s.reference, Date: u.books.openDate(s.date), Memo: "Undo import " + u.run.id,
+		}}
+		if st.Entry.Date != s.date {
+			u.Late++
+		}
+		u.texts = append(u.texts, st.String())
+	}
+	u.Reversed = len(u.entries)
+	if !slices.ContainsFunc(u.entries, (*stored).hasSuspense) {
+		return nil
+	}
+	suspense, err := u.books.loadCorrections(bookfile.DefaultCounterAccount)
+	u.Notes = append(u.Notes, doubtCorrections(suspense, u.entries)...)
+	return err
+}
+
+func (u *undoing) holds(s *stored) bool { return u.books.runAt(s.index, s.actor) == u.run }
+
+// planUnlinking plans the removal of the import's tags, and names the imports whose rows lose the
+// entries that they are linked with.
+func (u *undoing) planUnlinking() error {
+	reversed, bereft := map[int64]bool{}, map[string]bool{}
+	for _, s := range u.entries {
+		reversed[s.index] = true
+	}
+	keys := map[usedAt][]string{}
+	var references []string
+	const query = "SELECT import_id, signer, account, log_index, reference, tagged " +
+		"FROM import_links"
+	err := u.books.each(query, func(row []juno.Value) error {
+		at := usedAt{row[3].Integer, row[4].Text}
+		if row[0].Text != u.run.id || row[1].Text != u.run.signer {
+			bereft[row[0].Text] = bereft[row[0].Text] || reversed[at.index]
+			return nil
+		}
+		u.Unlinked++
+		if row[5].Integer != 0 {
+			keys[at] = append(keys[at], clearedKey(row[2].Text))
+			references = append(references, at.reference)
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	for _, r := range u.books.runs {
+		switch {
+		case bereft[r.id]:
+			u.Notes = append(u.Notes, fmt.Sprintf("rows of %s are linked with reversed entries: "+
+				"import that file again", r.file))
+		case len(u.entries) > 0 && r.mayShareRows(u.run):
+			u.Notes = append(u.Notes, fmt.Sprintf("%s may have had some of the reversed rows: "+
+				"import that file again", r.file))
+		}
+	}
+	actors := map[usedAt]string{}
+	const uses = "SELECT log_index, reference, actor FROM entry_references WHERE reference"
+	err = eachIn(u.books, uses+inList, references, func(row []juno.Value) error {
+		if at := (usedAt{row[0].Integer, row[1].Text}); keys[at] != nil && row[2].Text != "" {
+			actors[at] = row[2].Text
+		}
+		return nil
+	})
+	for _, at := range slices.SortedFunc(maps.Keys(actors), usedAt.compare) {
+		for _, key := range keys[at] {
+			u.texts = append(u.texts, tagCommand(at.reference, actors[at], u.books.client, key, ""))
+		}
+	}
+	return err
+}
+
+// apply submits the commands in as few atomic batches as they fit.
+func (u *undoing) apply(ctx context.Context) error {
+	p := &Plan{ledger: u.books.ledger}
+	var r Result
+	for rest := u.texts; len(rest) > 0; {
+		c := new(chunk)
+		for len(rest) > 0 && submit.CheckAtomic(len(c.texts)+1, c.size+len(rest[0])) == nil {
+			c.add(rest[0], creation, 0)
+			rest = rest[1:]
+		}
+		err := p.submitAtomic(ctx, c, &r, func() {})
+		if refused, ok := errors.AsType[*refusedError](err); ok {
+			err = fmt.Errorf("%s: %w", refused.text, err)
+		}
+		switch {
+		case err == nil:
+		case r.Created+r.Unknown == 0:
+			return fmt.Errorf("%w; nothing was written", err)
+		default:
+			return fmt.Errorf("%w; the same command undoes the rest", err)
+		}
+	}
+	return nil
+}
+
+// signerOf returns the name of a client, which a scope may hide.
+func signerOf(name string) string { return cmp.Or(name, "SIGNER") }

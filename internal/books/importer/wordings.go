@@ -1,0 +1,46 @@
+package importer
+
+import "juno/internal/books/bookfile"
+
+// findOtherWordings finds the missing rows that the ledger has with a description from other
+// columns, so that correcting --columns adds nothing.
+func (c *checker) findOtherWordings(chunk []bookfile.Entry, n int) error {
+	if !c.books.derived {
+		return nil
+	}
+	known := c.known[n:]
+	series := map[int][]bookfile.Series{}
+	var all []bookfile.Series
+	for i := range chunk {
+		if known[i] {
+			continue
+		}
+		others, err := c.file.OtherWordings(&chunk[i])
+		if err != nil {
+			return err
+		}
+		if len(others) > 0 {
+			series[i], all = others, append(all, others...)
+		}
+	}
+	var err error
+	if c.found, err = c.candidatesIn(all); err != nil || len(c.found) == 0 {
+		return err
+	}
+	for i := range chunk {
+		for _, s := range series[i] {
+			if known[i] || len(c.found[s]) == 0 {
+				continue
+			}
+			r := c.rowOf(&chunk[i], n+i)
+			if k := c.free(s, func(k *candidate) bool {
+				other := k.id != "" && r.hasRealID() && k.id != r.ID
+				return !other && (k.own || c.sameMoney(k.held, r.Entry, &r.st))
+			}); k != nil {
+				c.claimFor(n+i, k.at())
+				c.reworded.add(r.Entry)
+			}
+		}
+	}
+	return nil
+}

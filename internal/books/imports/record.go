@@ -1,0 +1,161 @@
+// Package imports defines the records that juno import leaves in a ledger. The tables imports and
+// import_links are made of them (ADR 0057).
+//
+// A record is the value of a command with a reference. The state keeps such a value so that a retry
+// can repeat it, and so a ledger that was restored from a snapshot has every record. Any client can
+// write one: a record says what its signer did, and proves nothing.
+//
+// The value is a Hopper string of words that blanks separate: the fields as the query of a URL, and
+// then the links.
+package imports
+
+import (
+	"net/url"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// Prefix begins the reference of a record. The id and the part follow, with a colon between them.
+const Prefix = "import:run:"
+
+// UndoPart is the part of the record that marks an import as undone.
+const UndoPart = "undo"
+
+// Record is a part of what is known of one import.
+type Record struct {
+	ID, Part string
+	Account  string // that the statement, or the links, are of
+	File     string
+	Digest   string // of the file: SHA-256, hexadecimal
+	// Selection names the sheet or the bank account that was read, if an option chose one.
+	Selection string
+	// Commands counts those that follow the record in its atomic batch.
+	Commands int
+	// Added and Recategorized count entries among those. Known counts rows of the whole file.
+	Added, Recategorized, Known int
+	Links                       []Link
+}
+
+// Link says that an entry of the books accounts for a row of a statement.
+type Link struct {
+	Date     journal.Date // of the row
+	Amount   juno.Amount  // positive if it comes in
+	Currency string
+	// Text and ID are hashes of the row's description and of its id, if it has one.
+	Text, ID string
+
+	LogIndex  int64
+	Entry     int64
+	Reference string
+	EntryDate journal.Date
+	Tagged    bool // the import has set a tag of the entry
+}
+
+func (r *Record) texts() map[string]*string {
+	return map[string]*string{
+		"account": &r.Account, "file": &r.File, "digest": &r.Digest, "selection": &r.Selection,
+	}
+}
+
+func (r *Record) counts() map[string]*int {
+	return map[string]*int{
+		"commands": &r.Commands, "added": &r.Added, "recategorized": &r.Recategorized,
+		"known": &r.Known,
+	}
+}
+
+// Command returns the command that stores the record.
+func (r *Record) Command() journal.Command {
+	fields := url.Values{}
+	for name, text := range r.texts() {
+		if *text != "" {
+			fields.Set(name, *text)
+		}
+	}
+	for name, count := range r.counts() {
+		if *count != 0 {
+			fields.Set(name, strconv.Itoa(*count))
+		}
+	}
+	words := []string{fields.Encode()}
+	for i := range r.Links {
+		words = append(words, r.Links[i].String())
+	}
+	return journal.Command{
+		Group: true, Reference: Prefix + r.ID + ":" + r.Part,
+		Statements: []journal.Statement{
+			{Verb: journal.Do, Text: `(do "` + strings.Join(words, " ") + `")`},
+		},
+	}
+}
+
+// Parse reads the record with a reference and a value. It reports false if they are none.
+func Parse(reference, value string) (r Record, ok bool) {
+	name, isRecord := strings.CutPrefix(reference, Prefix)
+	text, opens := strings.CutPrefix(value, `"`)
+	text, closes := strings.CutSuffix(text, `"`)
+	query, links, _ := strings.Cut(text, " ")
+	fields, err := url.ParseQuery(query)
+	r.ID, r.Part, ok = strings.Cut(name, ":")
+	if !isRecord || !opens || !closes || !ok || r.ID == "" || err != nil {
+		return r, false
+	}
+	for name, text := range r.texts() {
+		*text = strings.ToValidUTF8(fields.Get(name), "\ufffd")
+	}
+	for name, count := range r.counts() {
+		n, err := strconv.ParseUint(fields.Get(name), 10, 31)
+		if err != nil && fields.Has(name) {
+			return r, false
+		}
+		*count = int(n)
+	}
+	for word := range strings.FieldsSeq(links) {
+		l, ok := parseLink(word)
+		if !ok {
+			return r, false
+		}
+		r.Links = append(r.Links, l)
+	}
+	return r, true
+}
+
+// String returns the link as a record has it.
+func (l *Link) String() string {
+	tagged := ""
+	if l.Tagged {
+		tagged = "t"
+	}
+	return strings.Join([]string{
+		l.Date.String(), l.Amount.String(), l.Currency, l.Text, l.ID,
+		strconv.FormatInt(l.LogIndex, 10), strconv.FormatInt(l.Entry, 10),
+		url.QueryEscape(l.Reference), l.EntryDate.String(), tagged,
+	}, ",")
+}
+
+func parseLink(word string) (l Link, ok bool) {
+	const fields = 10
+	f := strings.Split(word, ",")
+	if len(f) != fields {
+		return l, false
+	}
+	l.Currency, l.Text, l.ID, l.Tagged = f[2], f[3], f[4], f[9] != ""
+	var errs [6]error
+	l.Date, errs[0] = journal.ParseDate(f[0])
+	l.Amount, errs[1] = juno.ParseAmount(f[1])
+	l.LogIndex, errs[2] = strconv.ParseInt(f[5], 10, 64)
+	l.Entry, errs[3] = strconv.ParseInt(f[6], 10, 64)
+	l.Reference, errs[4] = url.QueryUnescape(f[7])
+	l.EntryDate, errs[5] = journal.ParseDate(f[8])
+	for _, err := range errs {
+		if err != nil {
+			return l, false
+		}
+	}
+	refused, _ := l.Amount.Abs().Movable()
+	return l, refused == "" && juno.ValidCurrency(l.Currency) &&
+		(l.Reference == "" || juno.CheckName(l.Reference) == nil)
+}

@@ -1,0 +1,197 @@
+// Package cost is the unit in which the execution of commands is budgeted, and its estimates.
+//
+// One unit is one unit of gas, or work that takes about as long. The state machine measures what
+// each command of a batch costs, and refuses the rest of a batch that has used up [Budget]. A node
+// cannot measure before it executes, so it schedules by [Estimate]: what one client has in the log
+// and not yet executed stays within the same budget. Together they bound how long one client can
+// delay another. Clients use the estimates to cut batches that the ledger will not refuse.
+//
+// The package is pure. Budget is part of juno.RulesJournal; the estimates are not.
+package cost
+
+import (
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command/syntax"
+)
+
+const (
+	// Budget is what one batch may cost before the rest of it is refused: 20 programs that each
+	// use all of their gas.
+	Budget = 2_000_000
+	// Program and ProgramMax are the default and the highest gas limit of a command.
+	Program, ProgramMax = 100_000, 5_000_000
+	// Scan is the cost of starting to read a range of the state.
+	Scan = 1_000
+
+	// GuardsFirst and GuardsPerByte give the gas that the guards of one command may use outside of
+	// programs: the first, and the second for each byte of its text.
+	GuardsFirst, GuardsPerByte = 4_000, 16
+	// guardSpeed is how many times faster than the slowest gas that of guards is spent.
+	guardSpeed = 4
+	// densePerByte is the cost of a byte of text in a list of statements, postings or accounts. The
+	// first shortBytes of a command are covered by the allowance of its guards, or by likelyFirst.
+	densePerByte, shortBytes, likelyFirst = 8, 128, 150
+	// signature is the cost of verifying a cosigner.
+	signature = 1_000
+	// A Capture, an Adjust, a Void or a Tag rewrites an entry that its text only names. amendLikely
+	// is the cost for one of a few postings, and amendMax that for the largest.
+	amendLikely, amendMax = 600, 32_000
+)
+
+// AtomicBudget returns what an atomic batch of n commands may cost. It grows with n, so that a
+// limit on n bounds how long other clients wait. It is part of juno.RulesAtomic.
+func AtomicBudget(n int) uint64 { return uint64(min(Budget+2_000*n, 40*Budget)) }
+
+// Variable reports whether the cost of a command depends on the state more than on the length of
+// its text: it runs a program, reverses an entry or scans the state. It errs towards true.
+func Variable(c *juno.Command) bool {
+	text := syntax.SkipBlanks(c.Text)
+	switch c.Language {
+	case juno.LanguageAdmin:
+		return strings.HasPrefix(text, juno.VerbObserve)
+	case juno.LanguageHoplite:
+		if _, code, found := strings.Cut(text, juno.CodeMark); found {
+			text = syntax.SkipBlanks(code)
+		}
+		return !strings.HasPrefix(text, juno.VerbTransfer) &&
+			!strings.HasPrefix(text, juno.VerbAdjust) && !isPrimitive(text)
+	case juno.LanguageJournal:
+		return variableJournal(text)
+	}
+	return true
+}
+
+// isPrimitive reports whether a text is one #transfer with a literal amount, which has no room for
+// a lambda and its application.
+func isPrimitive(text string) bool {
+	return strings.HasPrefix(text, "(#transfer ") && strings.Count(text, "(") <= 2
+}
+
+// variableWords begin the parts of journal commands that run a program or scan the state.
+var variableWords = []string{
+	"(", "Reverse", "SetQuota", "SetScope", "owner", "closed", "state", "Assert", "CloseBooks",
+}
+
+// variableJournal looks for one of them outside of strings, and at the text of each Do.
+func variableJournal(text string) bool {
+	begins := func(word string) bool { return strings.HasPrefix(text, word) }
+	for quoted := false; text != ""; text = text[1:] {
+		switch c := text[0]; {
+		case quoted && c == '\\' && len(text) > 1:
+			text = text[1:]
+		case c == '"':
+			quoted = !quoted
+		case quoted:
+		case c == 'D' && begins("Do"):
+			if variableDo(text[len("Do"):]) {
+				return true
+			}
+		case c == '(' || c == 'R' || c == 'S' || c == 'o' || c == 'c' || c == 's' || c == 'A' ||
+			c == 'C':
+			if slices.ContainsFunc(variableWords, begins) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// unquoter undoes the escapes that a canonical text has for printable characters and line ends.
+var unquoter = strings.NewReplacer(`\\`, `\`, `\"`, `"`, `\n`, "\n", `\r`, "\r", `\t`, "\t",
+	`\u{23}`, "#")
+
+// variableDo is Variable for the quoted command that a text begins with. It is false if no quote
+// comes next: then "Do" was part of another word, or the command does not parse.
+func variableDo(text string) bool {
+	text, quoted := strings.CutPrefix(strings.TrimLeft(text, juno.Blanks), `"`)
+	if !quoted {
+		return false
+	}
+	end := 0
+	for ; end < len(text) && text[end] != '"'; end++ {
+		if text[end] == '\\' {
+			end++
+		}
+	}
+	if text = text[:min(end, len(text))]; strings.Contains(text, `\`) {
+		text = unquoter.Replace(text)
+	}
+	c := juno.Command{Language: juno.CommandLanguage(text), Text: text}
+	return c.Language == juno.LanguageJournal || strings.Contains(text, `\u{`) || Variable(&c)
+}
+
+// Amendments returns how many statements of a command have a verb that rules version 4 adds.
+// But for Assert they are not Variable: nearly all cost as little as a Post, and the largest
+// is bounded.
+func Amendments(c *juno.Command) (n int) {
+	text := syntax.SkipBlanks(c.Text)
+	switch {
+	case c.Language != juno.LanguageJournal || strings.HasPrefix(text, "Post"):
+		return 0
+	case syntax.HasLaterVerb(text):
+		return 1
+	}
+	quoted := false
+	for i := 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case quoted && c == '\\':
+			i++
+		case c == '"':
+			quoted = !quoted
+		case !quoted && (c == '{' || c == ';') && syntax.HasLaterVerb(text[i+1:]):
+			n++
+		}
+	}
+	return n
+}
+
+// Likely returns what a command that is not Variable costs at most, unless it tests large guards,
+// creates an element with every few bytes, or amends a large entry.
+func Likely(c *juno.Command) int {
+	return likelyFirst + densePerByte*len(c.Text) + amendLikely*Amendments(c)
+}
+
+// Estimate sums up the most that the commands under one signature can cost. The zero value is
+// that of no command.
+type Estimate struct{ variable, text, guards int64 }
+
+// Add adds a command.
+func (e *Estimate) Add(c *juno.Command) {
+	e.text += int64(len(c.Text) + signature*len(c.Cosigners) + amendMax*Amendments(c))
+	e.guards += int64(GuardsFirst + GuardsPerByte*len(c.Text))
+	if c.Language == juno.LanguageJournal || strings.Count(c.Text, "->") > 1 {
+		e.text += int64((densePerByte - 1) * max(len(c.Text)-shortBytes, 0))
+	}
+	switch {
+	case !Variable(c):
+	case c.Gas == 0 || c.Language != juno.LanguageHopper && c.Gas < Program:
+		e.variable += Program // elsewhere gas does not limit everything
+	default:
+		e.variable += int64(min(c.Gas, ProgramMax))
+	}
+}
+
+// Variable reports whether one of the commands is.
+func (e Estimate) Variable() bool { return e.variable > 0 }
+
+// Total returns the estimate, at most Budget: whatever costs that much is scheduled alone.
+func (e Estimate) Total() int64 {
+	return min(e.variable+e.text+min(e.guards, Budget)/guardSpeed, Budget)
+}
+
+// WindowRequests is how many of a client's newest request numbers a ledger remembers one by one.
+// It is part of the rules (docs/SPECIFICATION.md, C1), and clients must stay within it.
+const WindowRequests = 4096
+
+// The most payload of a batch with its head, which is never split between two appends
+// (docs/SPECIFICATION.md §3.2). A command without cosigners has under 36 bytes besides its text.
+const (
+	BatchBytesMax  = 4 << 20
+	AtomicBytesMax = juno.AtomicTextBytesMax + 36*juno.AtomicCommandsMax
+)
+
+// IsStep reports whether entries of a type end the pending entries that are due.
+func IsStep(t juno.EntryType) bool { return t == juno.EntryNoop || t == juno.EntryTermStart }

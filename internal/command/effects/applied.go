@@ -1,0 +1,192 @@
+package effects
+
+import (
+	"fmt"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/command/journal"
+	"juno/internal/command/syntax"
+)
+
+// OpStatement precedes the operations of a Reverse, a Capture or a program in the effects of a
+// result. Its Version is the place of the statement in the command. The postings of other
+// statements follow from the text, and a command that has only such statements has no effects.
+const OpStatement hopper.OpKind = "statement"
+
+// Operations that only Applied.Operations gives.
+const (
+	opSetAccount hopper.OpKind = "set"
+	opCloseBooks hopper.OpKind = "close"
+	opSetQuota   hopper.OpKind = "quota"
+	opSetScope   hopper.OpKind = "scope"
+	opPending    hopper.OpKind = "pending"
+	opAdjust     hopper.OpKind = "adjust"
+	opVoid       hopper.OpKind = "void"
+	opPrice      hopper.OpKind = "price"
+	opAssert     hopper.OpKind = "assert"
+)
+
+// Applied is a statement that the ledger executed. If it is a Post, a Reverse or a Capture, its
+// Entry has the postings, whichever way the text gave them. The date is as written: 0 stands for
+// the commit day. The Entry of a Do has only its memo.
+type Applied struct {
+	journal.Statement
+	Ops []hopper.Op // of Entry.Program, or of a Do
+}
+
+// VerbReader returns the memo and the operations of a command that was applied and is neither a
+// journal command nor a program. Package db/state knows those languages.
+type VerbReader func(text string) (memo string, ops []hopper.Op)
+
+// Executed returns what a command of juno.LanguageJournal did, given its result as it is stored,
+// with its effects: nothing if it was refused or replayed.
+func Executed(text string, r *juno.Result, read VerbReader) ([]Applied, error) {
+	if _, replayed := journal.Replayed(r); replayed || r.Status != juno.StatusOK {
+		return nil, nil
+	}
+	c, failed := journal.Parse(text)
+	if failed != nil {
+		return nil, failed
+	}
+	all := make([]Applied, len(c.Statements))
+	for i := range all {
+		all[i].Statement = c.Statements[i]
+	}
+	if r.Gas != 0 {
+		if err := distribute(all, r.Program); err != nil {
+			return nil, err
+		}
+	}
+	for i := range all {
+		if a := &all[i]; a.Verb == journal.Do && a.Ops == nil {
+			a.Entry.Memo, a.Ops = read(a.Text)
+		}
+	}
+	return all, nil
+}
+
+// distribute gives the operations in the effects of a result to their statements. The Ops of a Do
+// that is a program are not nil afterwards.
+func distribute(all []Applied, effects string) error {
+	did, err := hopper.ParseEffects([]byte(effects))
+	if err != nil {
+		return err
+	}
+	var current *Applied
+	for _, o := range did.Ops {
+		switch {
+		case o.Kind == OpStatement && o.Version < len(all):
+			if current = &all[o.Version]; current.Verb == journal.Do {
+				current.Ops = []hopper.Op{}
+				current.Entry.Memo = memoOf(LanguageOfDo(current.Text), current.Text)
+			} else {
+				current.Entry.Postings = nil // the text may give a part, in another order
+			}
+			if current.Verb == journal.Capture {
+				current.Entry.Tags = nil
+			}
+		case o.Kind == OpStatement || current == nil:
+			return fmt.Errorf("%w: operation %s of no statement", juno.ErrMalformed, o)
+		case current.Verb == journal.Do:
+			current.Ops = append(current.Ops, o)
+		case current.Verb == journal.Capture:
+			current.takeCaptured(&o)
+		default:
+			if current.Entry.Program != "" {
+				current.Ops = append(current.Ops, o)
+			}
+			current.Entry.Postings = AppendPostings(current.Entry.Postings, &o)
+		}
+	}
+	return nil
+}
+
+// RefundsWithin reports whether a statement takes back money of an earlier one of its group. It has
+// lowered what is left of that one, so a reversal of the group leaves it out. The reversal of such
+// a refund counts again.
+func RefundsWithin(all []Applied, place int) (refunds bool) {
+	name := all[place].Entry.Reverses
+	for i := place - 1; i >= 0 && name != ""; i-- {
+		if e := &all[i].Entry; e.Reference == name {
+			refunds, name = !refunds, e.Reverses
+		}
+	}
+	return refunds
+}
+
+// LanguageOfDo returns the language of a Do that was applied. That is never juno.LanguageJournal,
+// but under earlier rules its text may begin with a word that is a verb since.
+func LanguageOfDo(text string) juno.Language {
+	if syntax.HasLaterVerb(text) {
+		return juno.DetectLanguage(text)
+	}
+	return juno.CommandLanguage(text)
+}
+
+// AppendPostings appends the postings of one operation of a program. Those of all its operations
+// balance. Issuing debits hopper.Issuance, and redeeming credits it.
+func AppendPostings(all []journal.Posting, o *hopper.Op) []journal.Posting {
+	if !o.MovesMoney() {
+		return all
+	}
+	p := journal.Posting{Account: o.Account, Currency: o.Currency}
+	p.Amount, _ = o.Amount.Amount() // it moved, so a balance could hold it
+	switch {
+	case o.Target != "":
+		debit := p
+		debit.Debit, p.Account = true, o.Target
+		all = append(all, debit)
+	case o.Kind == hopper.OpDebit:
+		p.Debit = true
+	case o.Kind == hopper.OpMint || o.Kind == hopper.OpBurn:
+		p.Account, p.Debit = hopper.Issuance, o.Kind == hopper.OpMint
+	}
+	return append(all, p)
+}
+
+// Operations returns what the statement did, as the operations of a program.
+func (a *Applied) Operations() []hopper.Op {
+	switch {
+	case a.Verb == journal.Open:
+		return []hopper.Op{{Kind: hopper.OpAccount, Account: a.Account.Name}}
+	case a.Verb == journal.SetAccount:
+		return []hopper.Op{{Kind: opSetAccount, Account: a.Account.Name}}
+	case a.Verb == journal.CloseBooks:
+		return []hopper.Op{{Kind: opCloseBooks, Name: a.Period()}}
+	case a.Verb == journal.SetQuota:
+		return []hopper.Op{{Kind: opSetQuota, Name: a.Client}}
+	case a.Verb == journal.SetScope:
+		return []hopper.Op{{Kind: opSetScope, Name: a.Client}}
+	case a.Verb == journal.SetPrice: // an Amount would say that money moved
+		p := a.Price
+		rate := hopper.Text(p.Currency + " " + p.Rate.String() + " " + p.Quote)
+		return []hopper.Op{{Kind: opPrice, Name: p.Date.String(), Value: rate}}
+	case a.Verb == journal.Assert:
+		of := a.Assertion
+		held := hopper.Text(of.Amount.String() + " " + of.Currency + " on " + of.Date.String())
+		return []hopper.Op{{Kind: opAssert, Account: of.Account, Value: held}}
+	case a.Entry.Hold != nil:
+		return []hopper.Op{{Kind: opPending, Name: a.Entry.Reference}}
+	case a.Target != nil && a.Verb != journal.Capture:
+		return []hopper.Op{a.targetOp()}
+	case a.Verb == journal.Do || a.Entry.Program != "":
+		return a.Ops
+	}
+	ops := make([]hopper.Op, len(a.Entry.Postings))
+	for i := range ops {
+		ops[i] = opOf(&a.Entry.Postings[i])
+	}
+	return ops
+}
+
+func opOf(p *journal.Posting) hopper.Op {
+	o := hopper.Op{
+		Kind: hopper.OpCredit, Account: p.Account, Currency: p.Currency,
+		Amount: hopper.RatOfAmount(p.Amount),
+	}
+	if p.Debit {
+		o.Kind = hopper.OpDebit
+	}
+	return o
+}

@@ -1,0 +1,130 @@
+package effects
+
+import (
+	"iter"
+	"slices"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/command/journal"
+)
+
+// Entry is a journal entry with the money that it moved: a Post that is not pending, a Reverse, a
+// Capture, or a command or a Do of another language that moved money. Its payments and postings are
+// numbered by the operations of the command (Applied.Operations), and ascend by that number.
+type Entry struct {
+	Place           int          // of its statement in the command
+	Date            journal.Date // 0 stands for the commit day
+	Reference, Memo string
+	Tags            []journal.Tag // as it was posted
+	// Reverses and Captures are the references of the entries that it reverses and captures.
+	Reverses, Captures string
+	Payments           []Payment
+	// Lines are the postings. None stands for the debit and the credit of each payment, so that a
+	// plain transfer needs no memory for them.
+	Lines []Line
+}
+
+// Postings yields the postings in order.
+func (e *Entry) Postings() iter.Seq[Line] {
+	return func(yield func(Line) bool) {
+		for i := range e.PostingCount() {
+			if !yield(e.posting(i)) {
+				return
+			}
+		}
+	}
+}
+
+// PostingCount returns the number of postings.
+func (e *Entry) PostingCount() int {
+	if len(e.Lines) > 0 {
+		return len(e.Lines)
+	}
+	return 2 * len(e.Payments)
+}
+
+func (e *Entry) posting(i int) Line {
+	if len(e.Lines) > 0 {
+		return e.Lines[i]
+	}
+	p := &e.Payments[i/2]
+	l := Line{Op: p.Op, Payment: p.Op}
+	l.Account, l.Debit, l.Amount, l.Currency = p.Target, i%2 == 0, p.Amount, p.Currency
+	if l.Debit {
+		l.Account = p.Source
+	}
+	return l
+}
+
+// Clone returns entries with memory of their own.
+func Clone(entries []Entry) []Entry {
+	entries = slices.Clone(entries)
+	for i := range entries {
+		e := &entries[i]
+		e.Payments, e.Lines = slices.Clone(e.Payments), slices.Clone(e.Lines)
+	}
+	return entries
+}
+
+// Line is a posting with its place in the command.
+type Line struct {
+	journal.Posting
+	Op int
+	// Payment is the Op of the payment that the posting belongs to, or NoPayment.
+	Payment int
+}
+
+// NoPayment is the Payment of a posting that is split over several payments, or is part of none.
+const NoPayment = -1
+
+// Payment is money that one account paid to another.
+type Payment struct {
+	Op             int
+	Kind           uint8 // a state.OpKind
+	Source, Target string
+	Amount         juno.Amount
+	Currency       string
+	Label          string // of a transfer of the prototype; the reference if its entry has none
+	ID             string // empty if its statement has none
+
+	matched bool // several accounts paid several others, and their order chose these two
+}
+
+// kindOf returns 0 for a transfer, 1 if the payment issues money, and 2 if it redeems money.
+func kindOf(source, target string) uint8 {
+	switch {
+	case source == target: // what a program mints and burns again changes no supply
+	case source == hopper.Issuance:
+		return 1
+	case target == hopper.Issuance:
+		return 2
+	}
+	return 0
+}
+
+// AsPayment returns a posting as one payment without a counterparty. It is an issue or a redemption
+// if all payments are that the entry makes on that side of the account. Matched payments do not
+// count: their kind would tell the order and the amounts of other postings.
+func (e *Entry) AsPayment(l *Line) Payment {
+	one := Payment{Op: l.Op, Target: l.Account, Amount: l.Amount, Currency: l.Currency}
+	if l.Debit {
+		one.Source, one.Target = one.Target, ""
+	}
+	for i := range e.Payments {
+		p := &e.Payments[i]
+		if p.Currency != l.Currency ||
+			l.Debit && p.Source != l.Account || !l.Debit && p.Target != l.Account {
+			continue
+		}
+		one.Kind = p.Kind
+		if p.matched || p.Kind == 0 {
+			one.Kind = 0
+			break
+		}
+	}
+	if one.Kind == 0 {
+		one.Kind = kindOf(one.Source, one.Target)
+	}
+	return one
+}

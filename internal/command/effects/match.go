@@ -1,0 +1,86 @@
+package effects
+
+import (
+	"cmp"
+	"slices"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// share is a part of a debit that pays a part of a credit. They are places in Movements.lines.
+type share struct {
+	debit, credit int
+	completes     int // the one that is used up with it; the debit if both are
+	amount        juno.Amount
+}
+
+// match replaces the payments to and from journal.Transit at some places by payments between the
+// accounts (ADR 0044). In each currency the debits pay the credits, both in their order. A payment
+// has the number of the posting that it completes, which no other payment does.
+func (m *Movements) match(places []int) {
+	var debits, credits []int
+	for _, at := range places {
+		if m.made[at].Target == journal.Transit {
+			debits = append(debits, at)
+		} else if m.made[at].Source == journal.Transit {
+			credits = append(credits, at)
+		}
+	}
+	for _, s := range m.shares(debits, credits) {
+		debit, credit, op := &m.lines[s.debit], &m.lines[s.credit], m.lines[s.completes].Op
+		m.made[s.debit], m.made[s.credit] = Payment{}, Payment{}
+		m.made[s.completes] = Payment{
+			Op: op, Source: debit.Account, Target: credit.Account, Amount: s.amount,
+			Currency: debit.Currency, matched: true,
+		}
+		for _, l := range [...]*Line{debit, credit} {
+			l.Payment = NoPayment
+			if l.Amount.Equal(s.amount) {
+				l.Payment = op
+			}
+		}
+	}
+}
+
+// shares divides debits among credits. It returns none if a remainder is a fraction that no amount
+// can hold, so that those postings stay payments to and from journal.Transit.
+func (m *Movements) shares(debits, credits []int) (all []share) {
+	if len(debits) == 0 {
+		return nil
+	}
+	byCurrency := func(a, b int) int {
+		return cmp.Compare(m.lines[a].Currency, m.lines[b].Currency)
+	}
+	slices.SortStableFunc(debits, byCurrency)
+	slices.SortStableFunc(credits, byCurrency)
+	// Every currency balances, so both lists reach the next one together.
+	var left, due juno.Amount // of the first debit and the first credit; 0: they are not begun
+	for len(debits) > 0 && len(credits) > 0 {
+		s := share{debit: debits[0], credit: credits[0], completes: debits[0]}
+		if left.Sign() == 0 {
+			left = m.lines[s.debit].Amount
+		}
+		if due.Sign() == 0 {
+			due = m.lines[s.credit].Amount
+		}
+		s.amount = left
+		if due.Cmp(left) < 0 {
+			s.amount, s.completes = due, s.credit
+		}
+		var errLeft, errDue error
+		left, errLeft = left.Sub(s.amount)
+		due, errDue = due.Sub(s.amount)
+		if errLeft != nil || errDue != nil {
+			return nil
+		}
+		if left.Sign() == 0 {
+			debits = debits[1:]
+		}
+		if due.Sign() == 0 {
+			credits = credits[1:]
+		}
+		all = append(all, s)
+	}
+	return all
+}

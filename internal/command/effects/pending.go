@@ -1,0 +1,123 @@
+package effects
+
+import (
+	"fmt"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/command/journal"
+)
+
+// Operations in the effects of a result that say what no text does.
+const (
+	// opMemo and opTag give the memo and each tag of a Capture, which come from its pending entry
+	// too: Name is the memo or the key, and Value the value.
+	opMemo hopper.OpKind = "memo"
+	opTag  hopper.OpKind = "tag"
+	// opExpire and opDue name a pending entry that ended at its deadline: Name is its reference,
+	// and Value its client. The operations of a Capture follow opDue.
+	opExpire hopper.OpKind = "expire"
+	opDue    hopper.OpKind = "due"
+)
+
+// Recorded returns the operations from which a reader of a result completes a Reverse or a Capture.
+func (a *Applied) Recorded() (ops []hopper.Op) {
+	if a.Verb == journal.Capture {
+		if a.Entry.Memo != "" {
+			ops = append(ops, hopper.Op{Kind: opMemo, Name: a.Entry.Memo})
+		}
+		for _, t := range a.Entry.Tags {
+			ops = append(ops, hopper.Op{Kind: opTag, Name: t.Key, Value: hopper.Text(t.Value)})
+		}
+	}
+	return append(ops, a.Operations()...)
+}
+
+// takeCaptured reads one operation that Recorded returned for a Capture.
+func (a *Applied) takeCaptured(o *hopper.Op) {
+	switch e := &a.Entry; o.Kind {
+	case opMemo:
+		e.Memo = o.Name
+	case opTag:
+		value, _ := o.Value.(hopper.Text)
+		e.Tags = journal.MergeTags(e.Tags, []journal.Tag{{Key: o.Name, Value: string(value)}})
+	default:
+		e.Postings = AppendPostings(e.Postings, o)
+	}
+}
+
+// targetOp returns the operation of a statement about another entry that moves no money. Its Name
+// is the reference of that entry. Its Value is the client of the reference if the statement names
+// one, after the key and the value of a tag.
+func (a *Applied) targetOp() hopper.Op {
+	o := hopper.Op{Name: a.Target.Reference}
+	if a.Target.Client != "" {
+		o.Value = hopper.Text(a.Target.Client)
+	}
+	switch a.Verb {
+	case journal.Adjust:
+		o.Kind = opAdjust
+	case journal.Void:
+		o.Kind = opVoid
+	case journal.Expire:
+		o.Kind = opExpire
+	default:
+		values := hopper.List{hopper.Text(a.Entry.Tags[0].Key), hopper.Text(a.Entry.Tags[0].Value)}
+		if o.Value != nil {
+			values = append(values, o.Value)
+		}
+		o.Kind, o.Value = opTag, values
+	}
+	return o
+}
+
+// Ended returns the statement of the ledger itself that ends a pending entry at its deadline: an
+// Expire, or a Capture, whose Entry the caller completes.
+func Ended(verb journal.Verb, q journal.Name) Applied {
+	a := Applied{Statement: journal.Statement{
+		Verb: verb, Target: &journal.Target{Reference: q.Reference, Client: q.Client},
+	}}
+	if verb == journal.Capture {
+		a.Entry.Reference = q.Reference
+	}
+	return a
+}
+
+// RecordDue returns the operations from which Due reads statements of Ended.
+func RecordDue(all []Applied) (ops []hopper.Op) {
+	for i := range all {
+		a := &all[i]
+		if a.Verb == journal.Capture {
+			client := hopper.Text(a.Target.Client)
+			ops = append(ops, hopper.Op{Kind: opDue, Name: a.Target.Reference, Value: client})
+		}
+		ops = append(ops, a.Recorded()...)
+	}
+	return ops
+}
+
+// Due returns what a step (cost.IsStep) did, given its result: nothing, one Capture,
+// or some Expires.
+func Due(r *juno.Result) (all []Applied, _ error) {
+	if r.Gas == 0 {
+		return nil, nil
+	}
+	did, err := hopper.ParseEffects([]byte(r.Program))
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range did.Ops {
+		client, _ := o.Value.(hopper.Text)
+		switch q := (journal.Name{Reference: o.Name, Client: string(client)}); {
+		case o.Kind == opExpire:
+			all = append(all, Ended(journal.Expire, q))
+		case o.Kind == opDue:
+			all = append(all, Ended(journal.Capture, q))
+		case len(all) == 0:
+			return nil, fmt.Errorf("%w: operation %s of no statement", juno.ErrMalformed, o)
+		default:
+			all[len(all)-1].takeCaptured(&o)
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,227 @@
+package journal
+
+import (
+	"juno"
+	"juno/internal/access/scope"
+)
+
+// Limits of a command, besides juno.CommandTextBytesMax.
+const (
+	// TagsMax bounds the tags of an entry or an account.
+	TagsMax = 32
+	// TagValueBytesMax bounds the value of a tag. Its key and a reference are names
+	// (juno.CheckName).
+	TagValueBytesMax = 1024
+	// LimitsMax bounds the currencies in which an account has a floor or a ceiling.
+	LimitsMax = 64
+)
+
+// Command is the text of a command, parsed. Its strings may be parts of that text.
+type Command struct {
+	// Statements apply in order and atomically. There is exactly one unless Group is set. A group
+	// with a precondition may have none.
+	Statements []Statement
+	Group      bool
+	Reference  string // of a group; optional
+	Nonce      string // of a group; see Entry.Nonce
+	// Key is the idempotency key of a group; optional. It differs from a reference in that no table
+	// shows it, and that a refusal uses it too.
+	Key string
+	// Digest, which needs a Key, identifies the request that the statements were computed from. A
+	// later use of the key then repeats the first one if it has the same digest, whatever its
+	// statements.
+	Digest string
+	Expect []Expectation
+	// Moves is the precondition that the payments of the group have this digest, which a trial
+	// gives; optional. Like a nonce, it is not part of the group's content.
+	Moves string
+}
+
+// Expectation is a precondition of a group. With an Account, its balance in Currency has changed
+// exactly Version times, or State is set and is the digest of the account and all its balances.
+// Without an Account, no command has changed anything after the entry Since.
+type Expectation struct {
+	Account  string
+	Currency string
+	Version  uint64
+	Since    juno.Index
+	State    string
+}
+
+// Statement is one step of a command. Only the field of its verb is set.
+type Statement struct {
+	Verb    Verb
+	Entry   Entry       // Post, Reverse, and the verbs with a reference
+	Target  *Target     // Capture, Adjust, Void, Annotate, Expire
+	Account Settings    // Open, SetAccount
+	Through Date        // CloseBooks; 0 if it is "ahead", with the days in Limit
+	Client  string      // SetQuota, SetScope
+	Scope   scope.Scope // SetScope
+	Limit   uint64      // SetQuota: bytes, or with Batch the commands of an atomic batch
+	Batch   bool        // SetQuota
+	Text    string      // Do: a command that is no journal command
+
+	Price     *Price     // SetPrice; its Entry has a reference and a memo at most
+	Assertion *Assertion // Assert; likewise
+}
+
+// Verb says what a statement does.
+type Verb uint8
+
+// The verbs.
+const (
+	Open Verb = iota + 1
+	Post
+	Reverse
+	SetAccount
+	CloseBooks
+	SetQuota
+	SetScope
+	Capture
+	Adjust
+	Void
+	Annotate // written Tag
+	SetPrice // written Price
+	Assert
+	Do     // only in a group
+	Expire // the ledger's own, in no command
+)
+
+var verbNames = []string{
+	"", "Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Capture",
+	"Adjust", "Void", "Tag", "Price", "Assert", "Do", "Expire",
+}
+
+const groupWord = "Group"
+
+// String returns the verb as it is written.
+func (v Verb) String() string { return verbNames[v] }
+
+// Pays reports whether the statement can move money, and so is a journal entry.
+func (st *Statement) Pays() bool {
+	return st.Verb == Post && st.Entry.Hold == nil || st.Verb == Reverse || st.Verb == Capture ||
+		st.Verb == Do
+}
+
+// Verb returns the first word of the command.
+func (c *Command) Verb() string {
+	if c.Group {
+		return groupWord
+	}
+	return c.Statements[0].Verb.String()
+}
+
+// Entry is a journal entry: postings that sum to zero in each currency.
+type Entry struct {
+	// ID names the payments of the statement, which may also be a Do; optional. It is unique in the
+	// ledger, permanently, and not part of the entry's content. See CheckID.
+	ID string
+
+	Reference string // unique per client, permanently; optional
+	Date      Date   // 0 stands for the commit day
+	Memo      string
+	Tags      []Tag // sorted by key, each key once
+	// Nonce makes the texts of equal entries differ. It is not part of the entry's content.
+	Nonce string
+
+	// One of these three gives the postings.
+	Postings []Posting
+	Program  string // Hopper
+	Reverses string // reference of an earlier entry of the same client
+
+	Hold *Hold // makes a Post pending
+	// Amount, or else Postings, is the part of another entry that a Reverse or a Capture posts, or
+	// what an Adjust leaves pending; optional.
+	Amount *Limit
+}
+
+// Posting is one line of an entry. A debit lowers the stored balance, a credit raises it.
+type Posting struct {
+	Account  string
+	Debit    bool
+	Amount   juno.Amount // never negative
+	Currency string
+}
+
+// Change returns what the posting adds to the stored balance.
+func (p *Posting) Change() juno.Amount {
+	if p.Debit {
+		return p.Amount.Neg()
+	}
+	return p.Amount
+}
+
+// Tag is a key with a value.
+type Tag struct{ Key, Value string }
+
+// Settings is what Open or SetAccount says about an account. Zero fields say nothing.
+type Settings struct {
+	Name   string
+	Owner  string // Open only
+	Status Status // SetAccount only
+	Kind   Kind
+	// FloorNone ("floor none") and FloorZero ("floor 0") replace all floors, and CeilingNone
+	// removes all ceilings. Floors and Ceilings apply after them.
+	FloorNone, FloorZero, CeilingNone bool
+	Floors, Ceilings                  []Limit // sorted by currency, each once
+	Tags                              []Tag   // as in Entry; an empty value removes the tag
+	// Currencies, sorted, replace those that the account takes. AnyCurrency removes the list.
+	Currencies  []string
+	AnyCurrency bool
+}
+
+// ChangesLimits reports whether the settings say anything about floors, ceilings or currencies.
+func (s *Settings) ChangesLimits() bool {
+	return s.FloorNone || s.FloorZero || s.CeilingNone || s.AnyCurrency ||
+		len(s.Floors)+len(s.Ceilings)+len(s.Currencies) > 0
+}
+
+// Limit is an amount in a currency, such as a floor or a ceiling of the stored balance.
+type Limit struct {
+	Currency string
+	Amount   juno.Amount
+}
+
+// Kind is the class of an account in reports. The numbers are part of the format; 0 is none.
+type Kind uint8
+
+// The kinds of accounts.
+const (
+	Asset Kind = iota + 1
+	Liability
+	Equity
+	Income
+	Expense
+)
+
+var kindNames = []string{"", "asset", "liability", "equity", "income", "expense"}
+
+// String returns the kind as it is written, "" for none.
+func (k Kind) String() string { return kindNames[k] }
+
+// Book returns a stored balance as reports show it: debits raise assets and expenses.
+func (k Kind) Book(stored juno.Amount) juno.Amount {
+	if k == Asset || k == Expense {
+		return stored.Neg()
+	}
+	return stored
+}
+
+// Status says whether an account takes postings. The numbers are part of the format.
+type Status uint8
+
+// The statuses of accounts.
+const (
+	StatusOpen Status = iota + 1
+	StatusFrozen
+	StatusClosed
+	StatusBlocked // receives, and does not pay
+)
+
+var statusNames = []string{"", "open", "frozen", "closed", "blocked"}
+
+// Allows reports whether an account with the status may pay, or else receive.
+func (s Status) Allows(pays bool) bool { return s == StatusOpen || s == StatusBlocked && !pays }
+
+// String returns the status as it is written.
+func (s Status) String() string { return statusNames[s] }

@@ -1,0 +1,191 @@
+package journal
+
+import (
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/command/syntax"
+)
+
+// String returns the canonical text of the command. Texts are quoted, so no value is read as
+// syntax; currencies and programs are written as they are. Parse reports values that are invalid.
+func (c *Command) String() string { return string(c.appendText(nil, true)) }
+
+// String returns the canonical text of the statement, which is a command unless it is a Do.
+func (st *Statement) String() string { return string(st.appendText(nil, true)) }
+
+// AppendContent appends what a reference of the group stands for: its text without key, ids,
+// nonces and "expect moves".
+func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false) }
+
+// AppendContent appends what a reference of the entry stands for: its text without id and nonce.
+func (st *Statement) AppendContent(b []byte) []byte { return st.appendText(b, false) }
+
+func (c *Command) appendText(b []byte, nonces bool) []byte {
+	if !c.Group {
+		return c.Statements[0].appendText(b, nonces)
+	}
+	b = appendClause(append(b, groupWord...), " ref ", c.Reference)
+	if nonces {
+		b = appendClause(appendClause(b, " key ", c.Key), " digest ", c.Digest)
+		b = appendClause(appendClause(b, " nonce ", c.Nonce), " expect moves ", c.Moves)
+	}
+	for _, e := range c.Expect {
+		if e.Account == "" {
+			b = strconv.AppendUint(append(b, " expect unchanged since "...), uint64(e.Since), 10)
+			continue
+		}
+		if e.State != "" {
+			b = appendClause(appendClause(b, " expect ", e.Account), " state ", e.State)
+			continue
+		}
+		b = append(appendClause(b, " expect ", e.Account), " "+e.Currency+" version "...)
+		b = strconv.AppendUint(b, e.Version, 10)
+	}
+	b = append(b, " {"...)
+	separator := " "
+	for i := range c.Statements {
+		b = c.Statements[i].appendText(append(b, separator...), nonces)
+		separator = "; "
+	}
+	return append(b, " }"...)
+}
+
+func (st *Statement) appendText(b []byte, nonces bool) []byte {
+	b = append(b, st.Verb.String()...)
+	switch st.Verb {
+	case Open, SetAccount:
+		return st.Account.appendText(b)
+	case Do:
+		if nonces {
+			b = appendClause(b, " id ", st.Entry.ID)
+		}
+		return syntax.AppendQuoted(append(b, ' '), st.Text)
+	case CloseBooks:
+		return append(append(b, ' '), st.Period()...)
+	case SetQuota:
+		b = append(appendClause(b, " ", st.Client), ' ')
+		if st.Batch {
+			b = append(b, "batch "...)
+		}
+		return append(b, FormatLimit(st.Limit)...)
+	case SetScope:
+		return append(append(appendClause(b, " ", st.Client), ' '), formatScope(st.Scope)...)
+	case SetPrice:
+		b = st.Price.appendText(b)
+	case Assert:
+		b = st.Assertion.appendText(b)
+	}
+	e := &st.Entry
+	b = appendClause(b, " ", e.Reverses)
+	tags := e.Tags
+	if t := st.Target; t != nil {
+		b = appendClause(b, " ", t.Reference)
+		if st.Verb == Annotate {
+			b, tags = appendTag(append(b, ' '), tags[0]), nil
+		}
+		b = appendClause(b, " of ", t.Client)
+	}
+	if nonces {
+		b = appendClause(b, " id ", e.ID)
+	}
+	b = appendClause(b, " ref ", e.Reference)
+	if e.Date != 0 {
+		b = e.Date.appendText(append(b, " date "...))
+	}
+	if b = appendTags(appendClause(b, " memo ", e.Memo), tags); nonces {
+		b = appendClause(b, " nonce ", e.Nonce)
+	}
+	if e.Program != "" {
+		return append(append(b, " run "...), e.Program...)
+	}
+	if e.Hold != nil {
+		b = e.Hold.appendText(b)
+	}
+	if e.Amount != nil {
+		b = appendAmount(append(b, " amount"...), e.Amount.Amount, e.Amount.Currency)
+	}
+	// The content of a plain Post has the order of its text under all rules.
+	if postings := e.Postings; nonces || st.Verb == Post && e.Hold == nil {
+		b = appendPostingsText(b, postings)
+	} else {
+		b = appendPostingsText(b, Sorted(postings))
+	}
+	if st.Target != nil {
+		b = st.Target.appendText(b)
+	}
+	return b
+}
+
+func appendPostingsText(b []byte, postings []Posting) []byte {
+	for i := range postings {
+		p := &postings[i]
+		if i > 0 {
+			b = append(b, ',')
+		}
+		side := " credit "
+		if p.Debit {
+			side = " debit "
+		}
+		b = appendAmount(syntax.AppendQuoted(append(b, side...), p.Account), p.Amount, p.Currency)
+	}
+	return b
+}
+
+func (s *Settings) appendText(b []byte) []byte {
+	b = appendClause(syntax.AppendQuoted(append(b, ' '), s.Name), " owner ", s.Owner)
+	if s.Status != 0 {
+		b = append(b, " status "+s.Status.String()...)
+	}
+	if s.Kind != 0 {
+		b = append(b, " kind "+s.Kind.String()...)
+	}
+	if s.FloorNone {
+		b = append(b, " floor none"...)
+	}
+	if s.FloorZero {
+		b = append(b, " floor 0"...)
+	}
+	for _, l := range s.Floors {
+		b = appendAmount(append(b, " floor"...), l.Amount, l.Currency)
+	}
+	if s.CeilingNone {
+		b = append(b, " ceiling none"...)
+	}
+	for _, l := range s.Ceilings {
+		b = appendAmount(append(b, " ceiling"...), l.Amount, l.Currency)
+	}
+	if s.AnyCurrency {
+		b = append(b, " currencies any"...)
+	} else if len(s.Currencies) > 0 {
+		b = append(b, " currencies "+strings.Join(s.Currencies, ", ")...)
+	}
+	return appendTags(b, s.Tags)
+}
+
+// appendClause appends a keyword and its text, unless the text is empty.
+func appendClause(b []byte, keyword, text string) []byte {
+	if text == "" {
+		return b
+	}
+	return syntax.AppendQuoted(append(b, keyword...), text)
+}
+
+func appendTags(b []byte, tags []Tag) []byte {
+	for _, t := range tags {
+		b = appendTag(append(b, " tag "...), t)
+	}
+	return b
+}
+
+func appendTag(b []byte, t Tag) []byte {
+	return syntax.AppendQuoted(append(syntax.AppendQuoted(b, t.Key), ' '), t.Value)
+}
+
+func appendAmount(b []byte, a juno.Amount, currency string) []byte {
+	return append(append(append(append(b, ' '), a.String()...), ' '), currency...)
+}
+
+// Quote returns a text as commands take it: on one line, and without juno.CodeMark.
+func Quote(text string) string { return syntax.Quote(text) }

@@ -1,0 +1,253 @@
+package transaction
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/internal/command"
+	"juno/internal/command/journal"
+	"juno/internal/command/submit"
+	"juno/internal/command/written"
+)
+
+// buffer is the commands of a block, in order. Items keep their places, so that adding a statement
+// and returning to a savepoint cost only as much as the items concerned.
+type buffer struct {
+	items []*item
+	mark
+	count, bytes int // of the live items
+
+	request juno.RequestID // that the application chose for the commit
+	logged  string         // the command that the log has under that number
+
+	// entries are those that rows of postings can join, by reference; nil: to be found again.
+	entries map[string]*item
+	summary summary
+	// independent says that the application has not made one transaction of the items, so each of
+	// them may be a replay; see reference.go.
+	independent bool
+}
+
+// mark is what a savepoint keeps of a buffer.
+type mark struct {
+	length     int // of the items
+	tried      int // how many of them were
+	identified int // how many of them have their ids
+
+	statements int  // how many were added
+	generated  int  // how many references were
+	untried    bool // an item has cosigners or a gas limit; see Statement.Untried
+
+	// seen is the entry at which the programs were tried last, below juno.RulesAtomic.
+	seen juno.Index
+}
+
+// restore discards what was added after a mark.
+func (b *buffer) restore(m mark) {
+	for _, it := range slices.Backward(b.items[m.length:]) {
+		b.drop(it)
+		if old := it.replaces; old != nil {
+			old.dropped, b.summary = 0, summary{}
+			b.account(old, 1)
+		}
+		if it.postings {
+			b.entries = nil
+		}
+	}
+	if b.summary.upto > m.tried {
+		b.summary = summary{}
+	}
+	clear(b.items[m.length:])
+	b.items, b.mark = b.items[:m.length], m
+}
+
+// account adds an item to the size of the buffer, or with the sign -1 takes it out.
+func (b *buffer) account(it *item, sign int) {
+	b.count += sign
+	b.bytes += sign * len(it.Text)
+	if !it.plain {
+		b.bytes += sign * pinBytes
+	}
+}
+
+// pinBytes is about what "expect moves" adds to a command.
+const pinBytes = 128
+
+// drop takes an item out of the transaction.
+func (b *buffer) drop(it *item) {
+	if it.dropped != 0 {
+		return
+	}
+	it.dropped = b.statements
+	b.account(it, -1)
+}
+
+// add adds the rows of a statement. After an error the caller restores a mark.
+func (b *buffer) add(w *juno.Write, d defaults) error {
+	b.statements++
+	var added []*item
+	for row := range w.Texts {
+		it, err := newItem(w, row, b.statements)
+		if err == nil && it.postings {
+			it, err = b.join(it)
+		}
+		if err != nil {
+			b.entries = nil
+			return err
+		}
+		if it != nil {
+			added = append(added, it)
+		}
+	}
+	if i := slices.IndexFunc(added, (*item).isAmbiguous); i >= 0 {
+		b.entries = nil
+		return fail("23505", "reference %q has a balanced entry already",
+			added[i].entry.Reference).advise("Send a duplicate in a transaction of its own. " +
+			"If they are lines of one entry, leave ON CONFLICT out.")
+	}
+	if i := slices.IndexFunc(added, (*item).repeatsEntry); i >= 0 && b.independent {
+		b.entries = nil
+		return fail("23505", "reference %q has these postings already",
+			added[i].entry.Reference).advise("Write the equal lines of an entry in one statement.")
+	}
+	for _, it := range added {
+		it.finish(d)
+		b.account(it, 1)
+		// An entry applies after everything that precedes its last posting.
+		if old := it.replaces; old != nil {
+			b.drop(old)
+			if !old.incomplete() {
+				b.summary = summary{}
+			}
+		}
+	}
+	b.items = append(b.items, added...)
+	b.length = len(b.items)
+	return nil
+}
+
+// join puts a row of postings into its entry. It returns the entry if that is a new item.
+func (b *buffer) join(row *item) (*item, error) {
+	if b.entries == nil {
+		b.entries = make(map[string]*item)
+		for _, it := range b.items {
+			if it.postings && it.dropped == 0 {
+				b.entries[it.joinedBy()] = it
+			}
+		}
+	}
+	to := b.entries[row.joinedBy()]
+	if to == nil || to.dropped != 0 ||
+		to.unnamed && to.statement != row.statement && !to.incomplete() {
+		b.entries[row.joinedBy()] = row
+		return row, nil
+	}
+	joined, err := join(to, row)
+	if err != nil || joined == to {
+		return nil, err
+	}
+	b.entries[row.joinedBy()] = joined
+	return joined, nil
+}
+
+// joinedBy returns the reference by which further postings join an entry.
+func (it *item) joinedBy() string {
+	if it.unnamed {
+		return ""
+	}
+	return it.entry.Reference
+}
+
+// addStatement is add with the defaults that the statement asks for.
+func (b *buffer) addStatement(st *Statement, date journal.Date) error {
+	var d defaults
+	if returns(st.Write, "date") {
+		d.date = date
+	}
+	if returns(st.Write, "reference") {
+		d.reference = randomName
+	}
+	if d.reference != nil && b.request != 0 { // sent again, it has to be the same command
+		d.reference = func() string {
+			b.generated++
+			return fmt.Sprintf("request-%d-%d", b.request, b.generated)
+		}
+	}
+	err := b.add(st.Write, d)
+	*written.Of(st.Write) = nil // the items have the fields now, and there may be 100,000
+	return err
+}
+
+// live returns the items that were not dropped.
+func (b *buffer) live() []*item { return liveOf(b.items) }
+
+func liveOf(items []*item) []*item {
+	return slices.DeleteFunc(slices.Clone(items), func(it *item) bool { return it.dropped != 0 })
+}
+
+// complete returns the items that can be executed as they are.
+func complete(items []*item) []*item {
+	return slices.DeleteFunc(liveOf(items), (*item).incomplete)
+}
+
+// checkBatch refuses that many commands and bytes if they leave no room for a precondition in an
+// atomic batch.
+func checkBatch(count, bytes int) error {
+	if submit.CheckAtomic(count+1, bytes+pinBytes) == nil {
+		return nil
+	}
+	return fail("54000", "a transaction holds at most %d writes and %d MiB of commands",
+		juno.AtomicCommandsMax-1, juno.AtomicTextBytesMax>>20).advise("Commit more often.")
+}
+
+// identify gives an id to every payment that has none, before the application can see one. Ids are
+// given no earlier, because the ledger keeps each for ever. A block that is sent again takes them
+// from its first commit.
+func (b *buffer) identify() {
+	var logged []journal.Statement
+	if first, err := journal.Parse(b.logged); b.logged != "" && err == nil {
+		before, _, _ := group(liveOf(b.items[:b.identified]))
+		if before != nil && len(before.Statements) <= len(first.Statements) {
+			logged = first.Statements[len(before.Statements):]
+		}
+	}
+	next := func() string {
+		if b.logged == "" {
+			return randomName()
+		}
+		if len(logged) == 0 {
+			return ""
+		}
+		id := logged[0].Entry.ID
+		logged = logged[1:]
+		return id
+	}
+	for _, it := range liveOf(b.items[b.identified:]) {
+		b.account(it, -1)
+		it.identify(next)
+		b.account(it, 1)
+	}
+	b.identified = len(b.items)
+}
+
+// identify calls next for each statement of the item, and uses the id where one is missing.
+func (it *item) identify(next func() string) {
+	if it.entry != nil {
+		it.entry.ID = cmp.Or(it.entry.ID, next())
+		it.finish(defaults{})
+		return
+	}
+	c := it.Fields()
+	c.Statements = slices.Clone(c.Statements)
+	for i := range c.Statements {
+		st, id := &c.Statements[i], next()
+		if st.Pays() && it.opens == "" && st.Entry.ID == "" && id != "" && it.Invalid == nil {
+			st.Entry.ID, it.id = id, cmp.Or(it.id, id)
+		}
+	}
+	if it.id != "" {
+		it.Parsed = command.Format(c)
+	}
+}

@@ -1,0 +1,247 @@
+package transaction
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"juno"
+	"juno/internal/command/cost"
+	"juno/internal/command/journal"
+	"juno/internal/command/submit"
+)
+
+const (
+	// attemptsMax is how often a commit is sent while other writes defeat its preconditions.
+	attemptsMax = 20
+	// expectationsAtOnce is how many preconditions one command of an atomic batch has.
+	expectationsAtOnce = 150
+)
+
+// Commit ends a block, and sends its buffered writes so that all apply or none. The outcome is that
+// of their last command, and zero if there are none. After an error they are not in the ledger,
+// unless it is a juno.ErrUnknown. A block that has failed is rolled back.
+func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
+	if s.state == Failed {
+		return o, s.Rollback()
+	}
+	defer s.end()
+	b := &s.buffer
+	if b.count == 0 {
+		return o, nil
+	}
+	v, err := s.commit(ctx, b, false)
+	s.repeated.note(repetition{numbered: b.request != 0}, v.Outcome)
+	switch o = v.Outcome; {
+	case err != nil:
+	case errors.Is(o.Err, juno.ErrUnknown) && v.each != nil:
+		err = &UnknownError{Err: o.Err, First: o.Request}
+	case errors.Is(o.Err, juno.ErrUnknown):
+		err = &UnknownError{Err: o.Err, First: o.Request, Count: 1}
+	case o.Err != nil:
+		err = o.Err
+	case v.isRace():
+		// The application was told that the row is new, and may have acted on that.
+		err = insertedRowConflict()
+	case isRefused(o):
+		err = refusedItem(v.culprit, o)
+	case o.Replayed && b.request == 0 && !b.independent && s.hasSeveralWrites(b):
+		err = repeatedAmongWrites(o.Index)
+	}
+	return o, WithCommitted(err, describe(s.applied))
+}
+
+// verdict is what became of items that were sent together.
+type verdict struct {
+	// Outcome is the refusal that ended them, or else that of their last command.
+	juno.Outcome
+	items   []*item
+	culprit *item          // that a refusal is about; nil if it is about none
+	each    []juno.Outcome // of the items, if each was a command of an atomic batch
+}
+
+// isRace reports whether another writer has taken a name that ON CONFLICT found unused.
+func (v *verdict) isRace() bool {
+	return isDuplicate(v.Outcome) && slices.ContainsFunc(v.items, func(it *item) bool {
+		return it.skips(v.Outcome, false) && (v.culprit == nil || v.culprit == it)
+	})
+}
+
+// commit sends the items of a buffer. separate says that each has a request number of its own.
+func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdict, err error) {
+	items := b.live()
+	if b.logged != "" && !separate {
+		if !sameWrites(b.logged, items) {
+			return v, s.errReused(b)
+		}
+		v.Outcome, err = s.send(ctx, b.request, b.logged, false)
+		return v.located(items), err
+	}
+	d, seen := s.dependence(items), s.hasSeen(b, items)
+	d.whole = d.whole || seen
+	defer s.unlock(len(s.locker.held))
+	if err := s.lockWritten(ctx, changedAccounts(items), d.accounts, lockWrite); err != nil {
+		return v, err
+	}
+	if s.depends() || seen {
+		v, err = s.sendChecked(ctx, b, items, &d)
+	} else if release, refused := s.coordinator.Admit(ctx); refused != nil {
+		err = refused
+	} else {
+		v, err = s.sendItems(ctx, b, items, nil, separate)
+		release()
+	}
+	if i := slices.IndexFunc(items, func(it *item) bool { return it.unique }); i >= 0 &&
+		v.Replayed && !isRefused(v.Outcome) &&
+		(b.request == 0 || !s.isRequest(ctx, v.outcomeOf(i))) {
+		v.Outcome, v.culprit = duplicate(items[i], v.outcomeOf(i)), items[i]
+	}
+	return v, err
+}
+
+// outcomeOf returns the outcome of the i-th item.
+func (v *verdict) outcomeOf(i int) juno.Outcome {
+	if v.each != nil {
+		return v.each[i]
+	}
+	return v.Outcome
+}
+
+// located returns the verdict on items that were sent as one command, with its culprit.
+func (v verdict) located(items []*item) verdict {
+	v.items = items
+	if len(items) == 1 && (items[0].Journal == nil || !items[0].Journal.Group) {
+		v.culprit = items[0]
+	} else if _, owners, err := group(items); err == nil && isRefused(v.Outcome) {
+		v.culprit = locate(&v.Result, owners)
+	}
+	return v
+}
+
+// sendChecked sends items under the preconditions of a dependence.
+func (s *Session) sendChecked(
+	ctx context.Context, b *buffer, items []*item, d *dependence,
+) (v verdict, err error) {
+	admit := s.coordinator.Admit
+	if d.whole {
+		// This finds most conflicts, and computes the digests, before other writers have to wait.
+		if _, err := s.validate(ctx); err != nil {
+			return v, err
+		}
+		admit = s.coordinator.exclusive
+	}
+	release, err := admit(ctx)
+	if err != nil {
+		return v, err
+	}
+	defer release()
+	for range attemptsMax {
+		expect, err := s.preconditions(ctx, d)
+		if err == nil && d.whole {
+			err = s.checkSeen(ctx, b, items, expect[0].Since)
+		}
+		if err == nil {
+			v, err = s.sendItems(ctx, b, items, expect, false)
+		}
+		if err != nil || v.Result.Code != juno.CodeConflict || v.each != nil && v.culprit != nil {
+			return v, err
+		}
+		// A chosen number is used up now, and under another one a resend could pay twice.
+		if b.request != 0 || s.reads.dropped {
+			break
+		}
+		if len(items) == 1 && items[0].moves != "" { // a group of several is tried by pinGroup
+			if err := s.checkPin(ctx, items[0]); err != nil {
+				return v, err
+			}
+		}
+	}
+	return v, serializationFailure("other writes were committed while its reads were checked")
+}
+
+// checkPin returns the refusal that an item would get now.
+func (s *Session) checkPin(ctx context.Context, it *item) error {
+	found, _, err := s.trySteps(ctx, nil, []*item{it}, 0)
+	if err == nil && len(found) > 0 && isRefused(found[0].Outcome) {
+		return Refused(found[0].Outcome)
+	}
+	return err
+}
+
+// sendItems sends items under preconditions: as one command if they fit, because that can be sent
+// again under one request number, and otherwise as an atomic batch.
+func (s *Session) sendItems(
+	ctx context.Context, b *buffer, items []*item, expect []journal.Expectation, separate bool,
+) (v verdict, err error) {
+	if len(items) == 1 && len(expect) == 0 {
+		v.Outcome, err = s.send(ctx, b.request, items[0].text(), false)
+		v.items, v.culprit = items, items[0]
+		return v, err
+	}
+	oneCommand := !separate && (s.rules < juno.RulesAtomic || b.request != 0 || b.untried)
+	if !oneCommand && (separate || !fitsGroup(b, items, expect)) {
+		return s.sendBatch(ctx, b.request, items, expect)
+	}
+	if err := checkGroup(items); err != nil {
+		return v, err
+	}
+	c, _, err := group(items)
+	if err == nil {
+		err = s.pinGroup(ctx, c, items)
+	}
+	if err != nil {
+		return v, err
+	}
+	c.Nonce, c.Expect = randomName(), expect
+	v.Outcome, err = s.send(ctx, b.request, c.String(), true)
+	return v.located(items), err
+}
+
+// fitsGroup reports whether items can share the size and the gas of one command.
+func fitsGroup(b *buffer, items []*item, expect []journal.Expectation) bool {
+	if b.bytes > bytesMax {
+		return false
+	}
+	c, _, err := group(items)
+	if err != nil {
+		return false
+	}
+	gas, values := uint64(0), 0
+	for _, it := range items {
+		gas, values = gas+it.gas, values+len(it.value)
+	}
+	c.Expect = expect
+	return len(c.String()) <= bytesMax-pinBytes && gas <= cost.Program/2 &&
+		values <= journal.ValueBytesMax/4
+}
+
+// sendBatch sends items as an atomic batch that begins with the preconditions.
+func (s *Session) sendBatch(
+	ctx context.Context, first juno.RequestID, items []*item, expect []journal.Expectation,
+) (v verdict, err error) {
+	var texts []string
+	for part := range slices.Chunk(expect, expectationsAtOnce) {
+		texts = append(texts, (&journal.Command{Group: true, Expect: part}).String())
+	}
+	guards := len(texts)
+	for _, it := range items {
+		texts = append(texts, it.text())
+	}
+	if err := submit.CheckMode(texts, juno.Atomic); err != nil {
+		return v, fail("54000", "%s", err.(*juno.RefusalError).Message).advise("Commit more often.")
+	}
+	outcomes, err := s.ledger.Submit(ctx, first, texts, juno.Atomic)
+	if err != nil {
+		return v, err
+	}
+	v = verdict{Outcome: outcomes[len(outcomes)-1], items: items, each: outcomes[guards:]}
+	if err := juno.Unanswered(outcomes); err != nil {
+		v.Outcome = juno.Outcome{Err: err, Request: outcomes[0].Request}
+	} else if i := submit.Culprit(outcomes); i >= 0 {
+		v.Outcome = outcomes[i]
+		if i >= guards {
+			v.culprit = items[i-guards]
+		}
+	}
+	return v, nil
+}

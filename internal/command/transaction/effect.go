@@ -1,0 +1,130 @@
+package transaction
+
+import (
+	"slices"
+
+	"juno"
+	"juno/db/state"
+	"juno/internal/command/journal"
+	"juno/internal/query"
+)
+
+// effect is what is known of what an item does.
+type effect struct {
+	// plain says that the text tells all of it: the item changes balances, or opens one account.
+	plain bool
+	opens string
+	// changes come from the text of a plain item, and from the trial of any other.
+	changes []query.Change
+
+	// The rest comes from its trial.
+	value string
+	gas   uint64
+	moves string // the digest of what its programs moved
+}
+
+// effectOf returns what the text of an item tells.
+func effectOf(it *item) effect {
+	switch j := it.Journal; {
+	case it.entry != nil:
+		return effect{plain: true} // eachChange reads the entry
+	case j != nil && !j.Group:
+		return effectOfStatement(&j.Statements[0])
+	case it.Language == juno.LanguageJournal || it.Language == juno.LanguageHopper:
+		return effect{}
+	}
+	st, refusal := state.Parse(it.Language, it.Text)
+	switch {
+	case refusal != nil:
+	case st.Verb == state.VerbCreateAccount:
+		return effect{plain: true, opens: st.Accounts[0]}
+	case st.Verb == state.VerbTransfer:
+		return effect{plain: true, changes: changesOfRoute(&st)}
+	case st.Verb == state.VerbPrimitive || st.Verb == state.VerbAdjust:
+		return effect{changes: changesOfRoute(&st)}
+	}
+	return effect{}
+}
+
+func effectOfStatement(st *journal.Statement) (e effect) {
+	switch {
+	case st.Verb == journal.Open:
+		e.plain, e.opens = true, st.Account.Name
+	case st.Verb == journal.Post && st.Entry.Program == "" && st.Entry.Hold == nil:
+		e.plain = true
+		for i := range st.Entry.Postings {
+			e.changes = append(e.changes, changeOf(&st.Entry.Postings[i]))
+		}
+	}
+	return e
+}
+
+func changeOf(p *journal.Posting) query.Change {
+	return query.Change{Account: p.Account, Currency: p.Currency, Amount: p.Change()}
+}
+
+func changesOfRoute(st *state.Statement) (all []query.Change) {
+	change := func(account string, a juno.Amount) query.Change {
+		return query.Change{Account: account, Currency: st.Currency, Amount: a}
+	}
+	if st.Verb == state.VerbAdjust {
+		return append(all, change(st.Accounts[0], st.Amount))
+	}
+	for i := range len(st.Accounts) - 1 {
+		all = append(all, change(st.Accounts[i], st.Amount.Neg()),
+			change(st.Accounts[i+1], st.Amount))
+	}
+	return all
+}
+
+// eachChange yields the known changes of balances.
+func (it *item) eachChange(yield func(query.Change) bool) {
+	if it.entry == nil {
+		slices.Values(it.changes)(yield)
+		return
+	}
+	for i := range it.entry.Postings {
+		if !yield(changeOf(&it.entry.Postings[i])) {
+			return
+		}
+	}
+}
+
+// uniqueName is a reference or a payment id.
+type uniqueName struct {
+	name string
+	id   bool
+}
+
+// names returns the references and ids that an item uses up.
+func (it *item) names() (all []uniqueName) {
+	add := func(e *journal.Entry) {
+		if e.Reference != "" {
+			all = append(all, uniqueName{name: e.Reference})
+		}
+		if e.ID != "" {
+			all = append(all, uniqueName{name: e.ID, id: true})
+		}
+	}
+	if it.entry != nil {
+		add(it.entry)
+	} else if j := it.Journal; j != nil {
+		add(&journal.Entry{Reference: j.Reference})
+		for i := range j.Statements {
+			add(&j.Statements[i].Entry)
+		}
+	}
+	return all
+}
+
+// changedAccounts returns the accounts whose balances items are known to change, in order.
+func changedAccounts(items []*item) []string {
+	var all []string
+	for _, it := range items {
+		for c := range it.eachChange {
+			all = append(all, c.Account)
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}

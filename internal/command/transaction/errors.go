@@ -1,0 +1,176 @@
+package transaction
+
+import (
+	"cmp"
+	"fmt"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/internal/query"
+)
+
+// Error is a failed statement, with the fields of a PostgreSQL error.
+type Error struct {
+	State   string // SQLSTATE
+	Message string
+	Detail  string
+	Hint    string
+	// Refusal is the ledger's refusal, if that is the cause. Its Index is 0 if it is not logged.
+	Refusal *juno.Outcome
+	// Write is the number of the buffered statement that was refused, from 1, or 0. It may be an
+	// earlier one than the statement that has failed: see Statement.Deferred.
+	Write int
+}
+
+// Error implements error.
+func (e *Error) Error() string { return e.Message }
+
+func fail(state, format string, args ...any) *Error {
+	return &Error{State: state, Message: fmt.Sprintf(format, args...)}
+}
+
+func (e *Error) advise(hint string) *Error {
+	e.Hint = hint
+	return e
+}
+
+// ErrAborted refuses a statement in a block that has failed.
+var ErrAborted = fail("25P02",
+	"current transaction is aborted, commands ignored until end of transaction block")
+
+// UnknownError is a submission that may or may not be in the log. It is a juno.ErrUnknown.
+type UnknownError struct {
+	Err error
+	// First is the first of Count request numbers. Sent again under them, it is executed once.
+	// Count is 0 for a transaction that is an atomic batch: it cannot be sent again.
+	First juno.RequestID
+	Count int
+}
+
+// Error implements error.
+func (e *UnknownError) Error() string { return e.Err.Error() }
+
+// Unwrap returns Err.
+func (e *UnknownError) Unwrap() error { return e.Err }
+
+// refusedStates are the SQLSTATEs of refusals; all others are 23000.
+var refusedStates = map[juno.Code]string{
+	juno.CodeFunds: "23514", juno.CodeAmount: "23514", juno.CodeScale: "22003",
+	juno.CodeRange: "22003", juno.CodeNumSize: "22003", juno.CodeLiteral: "22P02",
+	juno.CodeAccount: "23503", juno.CodeCurrency: "23503", juno.CodeExists: "23505",
+	juno.CodeReserved: "42939", juno.CodeAuth: "42501", juno.CodeKey: "28000",
+	juno.CodeSyntax: "42601", juno.CodeLanguage: "0A000", juno.CodeSize: "54000",
+	juno.CodeBalance: "23514", juno.CodeCeiling: "23514", juno.CodePeriod: "23514",
+	juno.CodeReference: "23505", juno.CodeReversed: "23505", juno.CodeStatus: "55000",
+	juno.CodeName: "42602", juno.CodeConflict: "40001", juno.CodeQuota: "53100",
+	juno.CodeBatch: "53400", juno.CodeID: "23505", juno.CodeExcess: "23514",
+	juno.CodeSettled: "55000", juno.CodeDeadline: "55000", juno.CodeNoEntry: "42704",
+	journal.CodeAssert: "23514", journal.CodeUndated: "55000",
+}
+
+// codeGas refuses a command that runs out of gas. gasUsedUp is its message if several writes have
+// shared the gas.
+const (
+	codeGas   = juno.Code("E-GAS")
+	gasUsedUp = "the transaction's gas is used up: its writes share the gas of one command"
+)
+
+// Refused returns the refusal of a command as an error.
+func Refused(o juno.Outcome) *Error {
+	e := fail(cmp.Or(refusedStates[o.Result.Code], "23000"), "%s", o.Result.Message)
+	e.Detail, e.Refusal = string(o.Result.Code)+".", &o
+	if o.Result.Code == codeGas && o.Result.Message == gasUsedUp {
+		e.State, e.Hint = "54000", "Call fewer programs in each transaction."
+	}
+	if o.Index != 0 {
+		e.Detail = fmt.Sprintf("%s, entry %d.", o.Result.Code, o.Index)
+	}
+	return e
+}
+
+// Explain returns the refusal behind the error of a query whose buffered writes no longer apply,
+// and any other error as it is.
+func Explain(err error) error {
+	code, message, ok := query.Refused(err)
+	if !ok {
+		return err
+	}
+	_, message, _ = journal.Refused(message)
+	return refusedEarlier(refusal(code, "%s", message))
+}
+
+// refusedEarlier returns the refusal of a write that has passed its trial before.
+func refusedEarlier(o juno.Outcome) *Error {
+	e := Refused(o)
+	e.Message, e.Refusal = "an earlier write of the transaction is refused now: "+e.Message, nil
+	return e
+}
+
+// refusedItem returns the refusal of an item, which may be nil, with its row.
+func refusedItem(it *item, o juno.Outcome) *Error {
+	e := Refused(o)
+	if it == nil {
+		return e
+	}
+	if e.Write = it.statement; it.several {
+		e.Message = fmt.Sprintf("row %d was refused: %s", it.rows[0]+1, e.Message)
+	}
+	return e
+}
+
+// refusal returns the outcome of a command that is refused without being sent.
+func refusal(code juno.Code, format string, args ...any) juno.Outcome {
+	return juno.Outcome{Result: juno.Result{
+		Status: juno.StatusRefused, Code: code, Message: fmt.Sprintf(format, args...),
+	}}
+}
+
+func isRefused(o juno.Outcome) bool { return o.Err == nil && o.Result.Status != juno.StatusOK }
+
+// isDuplicate reports whether a command was refused because its reference or name is taken.
+func isDuplicate(o juno.Outcome) bool {
+	return o.Result.Code == juno.CodeReference || o.Result.Code == juno.CodeExists ||
+		o.Result.Code == juno.CodeID
+}
+
+func insertedRowConflict() *Error {
+	return serializationFailure("a concurrent write conflicts with an inserted row")
+}
+
+func serializationFailure(cause string) *Error {
+	return fail("40001", "could not serialize access: %s", cause).
+		advise("The transaction might succeed if retried.")
+}
+
+// WithCommitted adds to an error the entries that stay in the ledger although an application would
+// take them for rolled back. It returns err itself if there are none.
+func WithCommitted(err error, entries string) error {
+	if err == nil || entries == "" {
+		return err
+	}
+	return &CommittedError{Err: err, Entries: entries}
+}
+
+// CommittedError is an error after writes that stay.
+type CommittedError struct {
+	Err     error
+	Entries string
+	// Rows, if not 0, says that the entries are of the statement itself: those that begin in so
+	// many of its first rows.
+	Rows int
+}
+
+// Error implements error.
+func (e *CommittedError) Error() string { return e.Err.Error() + e.Note() }
+
+// Note returns what follows the message of Err.
+func (e *CommittedError) Note() string {
+	if e.Rows > 0 {
+		return fmt.Sprintf(" (the statement is too large to be atomic: rows 1 to %d stay "+
+			"committed, %s)", e.Rows, e.Entries)
+	}
+	return " (earlier statements stay committed: " + e.Entries + ")"
+}
+
+// Unwrap returns Err.
+func (e *CommittedError) Unwrap() error { return e.Err }

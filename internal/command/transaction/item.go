@@ -1,0 +1,233 @@
+package transaction
+
+import (
+	"cmp"
+	"crypto/rand"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command"
+	"juno/internal/command/journal"
+	"juno/internal/command/written"
+)
+
+// item is one command: that of a CALL, of a row, or of the postings of one entry.
+type item struct {
+	// Parsed has no Journal if there is an entry, because a block can have 100,000 items.
+	command.Parsed
+	// entry is set if the item comes from an INSERT and is a Post. finish makes the command of it.
+	entry *journal.Entry
+	// postings says that further rows of postings may join the entry, and unnamed that they do so
+	// without giving a reference.
+	postings, unnamed bool
+	// unique says that a repeated reference is a duplicate, even with the same content.
+	unique bool
+	// optional is ON CONFLICT DO NOTHING, and conflict the column that it names, if any.
+	optional bool
+	conflict string
+	// statement is the number of the statement that wrote it last, and rows are its rows there.
+	statement int
+	rows      []int
+	several   bool // that statement has more than one row
+
+	// dropped is the number of the statement that skipped or replaced the item; 0: it is live.
+	dropped  int
+	replaces *item  // the entry that it continues
+	id       string // of its first payment; see identify
+	effect
+}
+
+// incomplete reports whether the item is postings that do not balance yet.
+func (it *item) incomplete() bool {
+	if !it.postings {
+		return false
+	}
+	currency, _, _ := journal.Imbalance(it.entry.Postings)
+	return currency != ""
+}
+
+// isAmbiguous reports whether the item is postings under ON CONFLICT that add a balanced entry to
+// another one, or repeat it. They may be a duplicate, which must not be paid, or further lines,
+// which must not be skipped.
+func (it *item) isAmbiguous() bool {
+	if !it.postings || !it.optional || it.unnamed || it.incomplete() {
+		return false
+	}
+	return it.replaces != nil && !it.replaces.incomplete() || it.isPeriodic()
+}
+
+// isPeriodic reports whether the postings of a reference are a balanced entry several times over.
+func (it *item) isPeriodic() bool {
+	if !it.postings || it.unnamed || it.incomplete() {
+		return false
+	}
+	all := it.entry.Postings
+	for n := 2; 2*n <= len(all); n++ {
+		if len(all)%n == 0 && slices.EqualFunc(all[n:], all[:len(all)-n], samePosting) {
+			return true
+		}
+	}
+	return false
+}
+
+// repeatsEntry reports whether the last statement has added just the postings that the balanced
+// entry had before, in any order.
+func (it *item) repeatsEntry() bool {
+	old := it.replaces
+	if old == nil || old.incomplete() || len(it.rows) != len(old.entry.Postings) {
+		return false
+	}
+	rest := slices.Clone(old.entry.Postings)
+	for _, p := range it.entry.Postings[len(rest):] {
+		i := slices.IndexFunc(rest, func(q journal.Posting) bool { return samePosting(p, q) })
+		if i < 0 {
+			return false
+		}
+		rest = slices.Delete(rest, i, i+1)
+	}
+	return true
+}
+
+func samePosting(p, q journal.Posting) bool {
+	return p.Account == q.Account && p.Currency == q.Currency && p.Change().Equal(q.Change())
+}
+
+// continued reports whether the item has postings of an earlier statement.
+func (it *item) continued() bool { return it.postings && len(it.rows) < len(it.entry.Postings) }
+
+// defaults are the values of columns that RETURNING names and a row leaves out.
+type defaults struct {
+	reference func() string // nil: none
+	date      journal.Date
+}
+
+func newItem(w *juno.Write, row, statement int) (*item, error) {
+	c, entry, err := command.At(w, row)
+	it := &item{
+		Parsed: c, entry: entry, optional: w.SkipConflicts, statement: statement, rows: []int{row},
+		several: len(w.Texts) > 1, conflict: *written.Conflict(w),
+	}
+	if entry == nil {
+		return it, err
+	}
+	it.postings = w.Into == "postings"
+	it.unnamed = it.entry.Reference == ""
+	it.unique = !it.unnamed && (it.optional || !returns(w, "replayed"))
+	return it, nil
+}
+
+// join returns an entry with the posting of a row. An entry of the same statement is not shared
+// with a savepoint yet, and is extended in place.
+func join(to, row *item) (*item, error) {
+	if to.statement != row.statement {
+		entry, copied := *to.entry, *to
+		entry.Postings = slices.Clone(entry.Postings)
+		copied.entry, copied.statement, copied.rows = &entry, row.statement, nil
+		copied.several, copied.optional, copied.replaces = row.several, row.optional, to
+		to = &copied
+	}
+	e, p := to.entry, row.entry
+	e.Date, e.Memo = cmp.Or(e.Date, p.Date), cmp.Or(e.Memo, p.Memo)
+	if p.Date != 0 && p.Date != e.Date || p.Memo != "" && p.Memo != e.Memo {
+		return nil, fail("22023", "row %d: the postings of one entry have one date and one memo",
+			row.rows[0]+1).advise("Give each entry a reference of its own.")
+	}
+	e.Postings, to.rows = append(e.Postings, p.Postings...), append(to.rows, row.rows...)
+	return to, nil
+}
+
+// finish fills in the defaults of a new item, and makes its command.
+func (it *item) finish(d defaults) {
+	if e := it.entry; e != nil {
+		if e.Reference == "" && d.reference != nil {
+			e.Reference = d.reference()
+		}
+		e.Date, it.id = cmp.Or(e.Date, d.date), e.ID
+		it.Parsed = command.Of(journal.Statement{Verb: journal.Post, Entry: *e})
+		it.Journal = nil
+	}
+	it.effect = effectOf(it)
+}
+
+// command returns the item with its fields.
+func (it *item) command() command.Parsed {
+	c := it.Parsed
+	if it.entry != nil {
+		c.Journal = &journal.Command{
+			Statements: []journal.Statement{{Verb: journal.Post, Entry: *it.entry}},
+		}
+	}
+	return c
+}
+
+// text returns the item as a command of its own. A program applies only if it moves what its trial
+// moved.
+func (it *item) text() string {
+	if it.moves == "" {
+		return it.Text
+	}
+	c := it.command().Fields()
+	c.Group, c.Moves = true, cmp.Or(c.Moves, it.moves)
+	return c.String()
+}
+
+// group returns items as one command, and the item of each of its statements.
+func group(items []*item) (c *journal.Command, owners []*item, err error) {
+	c = &journal.Command{Group: true}
+	for _, it := range items {
+		members, err := it.command().Members()
+		if err != nil {
+			return nil, nil, fail("0A000", "the command cannot be part of a transaction: %v", err)
+		}
+		c.Statements = append(c.Statements, members...)
+		owners = append(owners, slices.Repeat([]*item{it}, len(members))...)
+	}
+	return c, owners, nil
+}
+
+// bytesMax bounds the writes of a transaction as the text of a group. The rest of a command is for
+// the nonce and the precondition.
+const bytesMax = juno.CommandTextBytesMax - 128
+
+// checkGroup refuses items that do not fit in one command.
+func checkGroup(items []*item) error {
+	c, err := together(items)
+	if err == nil && (len(c.Text) > juno.CommandTextBytesMax ||
+		len(items) > 1 && len(c.Text) > bytesMax) {
+		return tooLarge(len(c.Text))
+	}
+	return err
+}
+
+func tooLarge(size int) error {
+	return fail("54000", "the writes of the transaction take %d bytes, at most %d", size, bytesMax).
+		advise("That is the limit of one command. A transaction can be larger from rules " +
+			"version 4 on (juno upgrade), if it has no request number and no cosigners.")
+}
+
+// randomName returns 100 random bits as a nonce or a reference.
+func randomName() string { return strings.ToLower(rand.Text()[:20]) }
+
+// Whole returns a statement whose Texts are complete as one command, and how many it is made of:
+// one for each row, or for each entry if the rows are postings. Several are a group.
+func Whole(w *juno.Write) (c command.Parsed, n int, err error) {
+	var b buffer
+	if err := b.add(w, defaults{}); err != nil || b.count == 0 {
+		return c, 0, err
+	}
+	c, err = together(b.live())
+	return c, b.count, err
+}
+
+// together returns the command of one item, or the group of several.
+func together(items []*item) (command.Parsed, error) {
+	if len(items) == 1 {
+		return items[0].command(), nil
+	}
+	c, _, err := group(items)
+	if err != nil {
+		return command.Parsed{}, err
+	}
+	return command.Format(*c), nil
+}

@@ -1,0 +1,109 @@
+package transaction
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// A command that repeats a reference is replayed only as the one write of its block. Otherwise a
+// block that is run twice would skip that command and apply the other writes again. In a driver's
+// batch it is also replayed beside payments that have a reference or an id of their own.
+
+// repetition is a write that the ledger had already, so the writes that were sent with it may be
+// repetitions too. Like the access mode, it outlasts a block that the application has not begun.
+type repetition struct {
+	entry juno.Index // 0: there was none
+	// inBlock says that a write of the open block has repeated a reference, and numbered that a
+	// write with a request number was repeated.
+	inBlock, numbered bool
+}
+
+// Resent returns the entry that the last transaction has repeated under a request number, or 0.
+func (s *Session) Resent() juno.Index {
+	if s.repeated.numbered {
+		return s.repeated.entry
+	}
+	return 0
+}
+
+// note adds the replays among outcomes, which are of some kind.
+func (r *repetition) note(kind repetition, outcomes ...juno.Outcome) {
+	for _, o := range outcomes {
+		if o.Err == nil && o.Replayed && o.Index != 0 {
+			r.entry = cmp.Or(r.entry, o.Index)
+			r.inBlock, r.numbered = r.inBlock || kind.inBlock, r.numbered || kind.numbered
+		}
+	}
+}
+
+// checkRepeated refuses items that nothing keeps from paying twice, after a repetition. A request
+// number covers only the command that it is given to.
+func (s *Session) checkRepeated(st *Statement, b *buffer, items []*item) error {
+	entry := cmp.Or(s.repeated.entry, st.Resent)
+	if entry == 0 || b.request != 0 || !slices.ContainsFunc(items, (*item).paysUnnamed) {
+		return nil
+	}
+	return fail("23505", "a write repeated entry %d, so the others may be repetitions too",
+		entry).advise("Give each payment a reference, a payment_id or a request number.")
+}
+
+// paysUnnamed reports whether the item would pay again if it were sent again.
+func (it *item) paysUnnamed() bool {
+	pays := it.entry != nil || len(it.changes) > 0
+	if !pays && it.moves == "" { // no trial has listed its changes
+		pays = it.runsProgram() || it.Journal != nil &&
+			slices.ContainsFunc(it.Journal.Statements, func(st journal.Statement) bool {
+				return st.Verb == journal.Post || st.Verb == journal.Do ||
+					st.Verb == journal.Capture || st.Verb == journal.Reverse && st.Entry.HasPart()
+			})
+	}
+	return pays && it.dropped == 0 && len(it.names()) == 0
+}
+
+// hasSeveralWrites reports whether the block, with a buffer, has more than one write.
+func (s *Session) hasSeveralWrites(b *buffer) bool { return b.count+len(s.applied) > 1 }
+
+// mayReplay reports whether an item that repeats an entry is skipped, with the first outcome.
+func (s *Session) mayReplay(b *buffer, it *item) bool {
+	return it != nil && !it.unique && (b.independent || !s.hasSeveralWrites(b))
+}
+
+// duplicate returns the refusal of a row that repeats the entry of an earlier outcome.
+func duplicate(it *item, first juno.Outcome) juno.Outcome {
+	if it.entry == nil {
+		return repeatedCommand(first.Index)
+	}
+	return refusal(juno.CodeReference, "reference %q was used by entry %d for the same content",
+		it.entry.Reference, first.Index)
+}
+
+// repeatedCommand returns the refusal of a command that repeats an entry.
+func repeatedCommand(first juno.Index) juno.Outcome {
+	return refusal(juno.CodeReference, "a reference of the transaction was used by entry %d for "+
+		"the same content, so its other writes may be a repetition too", first)
+}
+
+func repeatedAmongWrites(first juno.Index) error {
+	return Refused(repeatedCommand(first)).
+		advise("To skip a used reference and go on, use INSERT with ON CONFLICT DO NOTHING.")
+}
+
+// checkSent applies the rule to a statement of a block that was sent at once. others says that
+// earlier statements have written.
+func (s *Session) checkSent(ctx context.Context, st *Statement, r *Result, others bool) error {
+	for i := range r.Rows {
+		o := r.Rows[i].Outcome
+		switch {
+		case !o.Replayed || isRefused(o) || st.Request != 0 && s.isRequest(ctx, o):
+		case others:
+			return repeatedAmongWrites(o.Index)
+		default:
+			s.repeated.note(repetition{inBlock: true}, o)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,201 @@
+package transaction
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/internal/query"
+)
+
+// Result is what became of the rows of a statement.
+type Result struct {
+	// Rows has one element for each row, except those that ON CONFLICT left out.
+	Rows []Row
+	// Buffered says that the rows wait for COMMIT. Their outcomes are those of a trial.
+	Buffered bool
+	// Warnings are about rows that are applied, and may not be meant so.
+	Warnings []string
+	// Notes are those of the query of an INSERT … SELECT.
+	Notes []query.Note
+
+	write    *juno.Write
+	told     bool           // as in Statement
+	outcomes []juno.Outcome // of the commands that were sent
+}
+
+// Row is one row of a statement.
+type Row struct {
+	Number int // in the statement, from 1
+	juno.Outcome
+	Values []juno.Value // of RETURNING
+
+	reference string // of its entry
+}
+
+// Refused reports whether the ledger refused the row.
+func (r *Row) Refused() bool { return isRefused(r.Outcome) }
+
+// Notices returns what the ledger says of an applied row besides its value.
+func (r *Row) Notices() []string { return journal.Notices(&r.Result) }
+
+// Applied returns how many rows were applied, or will be at COMMIT.
+func (r *Result) Applied() (n int) {
+	for i := range r.Rows {
+		if r.Rows[i].Err == nil && !r.Rows[i].Refused() {
+			n++
+		}
+	}
+	return n
+}
+
+// Committed names the entries that the statement added to the ledger, "" if there are none.
+func (r *Result) Committed() string {
+	if p, ok := spanOf(r.outcomes); ok {
+		return describe([]span{p})
+	}
+	return ""
+}
+
+// Unanswered returns why some rows have no outcome, nil if all have one. It is an *UnknownError if
+// any may be in the log.
+func (r *Result) Unanswered() error { return unanswered(r.outcomes) }
+
+func unanswered(outcomes []juno.Outcome) error {
+	err := juno.Unanswered(outcomes)
+	if errors.Is(err, juno.ErrUnknown) {
+		return &UnknownError{Err: err, First: outcomes[0].Request, Count: len(outcomes)}
+	}
+	return err
+}
+
+// Err returns the error of the statement. A refusal is one wherever the result would pass for
+// success: if no row was applied, or if RETURNING would show the refused row like the others. A
+// statement that returns status or error_code has asked to be told.
+func (r *Result) Err() error {
+	if err := r.Unanswered(); err != nil {
+		return err
+	}
+	applied := r.Applied()
+	if applied == len(r.Rows) || r.told || applied > 0 && len(r.write.Returning) == 0 {
+		return nil
+	}
+	first := r.Rows[slices.IndexFunc(r.Rows, func(row Row) bool { return row.Refused() })]
+	e := Refused(first.Outcome)
+	if len(r.write.Texts) == 1 {
+		return e
+	}
+	e.Message = fmt.Sprintf("row %d was refused: %s", first.Number, e.Message)
+	e.Detail += fmt.Sprintf(" Rows applied: %d of %d.", applied, len(r.Rows))
+	if applied > 0 {
+		// In the message, which every driver shows: whoever repeats the statement pays twice.
+		e.Message += fmt.Sprintf(" (%d of %d rows were applied and stay in the ledger)", applied,
+			len(r.Rows))
+		e.Hint = "Send only the refused rows again. RETURNING status tells the outcome of each row."
+	}
+	return e
+}
+
+// add adds the rows of an item. op is its place among the operations of its command.
+func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
+	var reference string
+	if it.entry != nil {
+		reference = it.entry.Reference
+	}
+	for _, row := range it.rows {
+		values := r.write.Row(row, &o)
+		for i, c := range r.write.Returning {
+			unknown := r.Buffered && (c.Of == "status" || c.Of == "replayed")
+			if unknown || c.Of == "request" && o.Request == 0 {
+				values[i] = juno.Value{}
+			} else if values[i].Kind == juno.Null {
+				if text := generated(c.Of, it, &o, op, client); text != "" {
+					values[i] = juno.TextValue(text)
+				}
+			}
+		}
+		r.Rows = append(r.Rows, Row{
+			Number: row + 1, Outcome: o, Values: values, reference: reference,
+		})
+	}
+}
+
+// addAll adds the rows of items that were sent together.
+func (r *Result) addAll(v *verdict, client string) {
+	if v.each == nil {
+		r.outcomes = append(r.outcomes, v.Outcome)
+	} else if r.outcomes == nil {
+		r.outcomes = v.each
+	} else {
+		r.outcomes = append(r.outcomes, v.each...)
+	}
+	r.Rows = slices.Grow(r.Rows, len(v.items))
+	op := 0
+	for i, it := range v.items {
+		r.add(it, v.outcomeOf(i), op, client)
+		switch {
+		case v.each != nil:
+		case it.entry != nil:
+			op += len(it.entry.Postings)
+		default:
+			op++
+		}
+	}
+}
+
+// sorted returns the result with its rows in the order of the statement.
+func (r *Result) sorted() *Result {
+	slices.SortFunc(r.Rows, func(a, b Row) int { return a.Number - b.Number })
+	return r
+}
+
+// generated returns the value of a column that a row did not give, "" for NULL.
+func generated(column string, it *item, o *juno.Outcome, op int, client string) string {
+	switch {
+	case o.Err != nil || isRefused(*o):
+	case column == "actor":
+		return client
+	case column == "payment_id" && it.id != "" && (!o.Replayed || it.entry == nil || it.unnamed):
+		return it.id
+	case (column == "transfer_id" || column == "payment_id") && o.Index != 0 &&
+		(!o.Replayed || it.entry == nil || it.unnamed):
+		return fmt.Sprintf("%d.%d", o.Index, op) // the first use of a reference may be anywhere
+	case it.entry == nil:
+	case column == "reference":
+		return it.entry.Reference
+	case column == "memo":
+		return it.entry.Memo
+	case column == "date" && it.entry.Date != 0:
+		return it.entry.Date.String()
+	case column == "date":
+		return journal.DateOf(o.Time).String()
+	}
+	return ""
+}
+
+// returns reports whether RETURNING names one of the columns.
+func returns(w *juno.Write, columns ...string) bool {
+	return slices.ContainsFunc(w.Returning, func(r juno.Returned) bool {
+		return slices.Contains(columns, r.Of)
+	})
+}
+
+// returnsAll reports whether a statement has RETURNING *.
+func returnsAll(w *juno.Write) bool {
+	return !slices.ContainsFunc(juno.ReturnedColumns, func(c juno.ColumnInfo) bool {
+		return !returns(w, c.Name)
+	})
+}
+
+// needsCommit returns a column of RETURNING that only a commit knows, "" if there is none.
+func needsCommit(w *juno.Write) string {
+	for _, r := range w.Returning {
+		if r.Of == "transfer_id" || slices.ContainsFunc(juno.ReturnedColumns,
+			func(c juno.ColumnInfo) bool { return c.Name == r.Of }) {
+			return r.Of
+		}
+	}
+	return ""
+}

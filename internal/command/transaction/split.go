@@ -1,0 +1,39 @@
+package transaction
+
+import (
+	"juno"
+	"juno/internal/command"
+	"juno/internal/command/submit"
+)
+
+// Commands is a statement as the commands of an atomic batch.
+type Commands struct {
+	Texts []string
+	First command.Parsed // Texts[0] with its fields
+	Rows  []int          // the first row of each command, from 0
+}
+
+// Split returns the commands of which Whole makes a group.
+func Split(w *juno.Write) (c Commands, err error) {
+	var b buffer
+	if err := b.add(w, defaults{}); err != nil || b.count == 0 {
+		return c, err
+	}
+	if err := checkEach(b.items); err != nil {
+		return c, err
+	}
+	c.First = b.items[0].command()
+	for _, it := range b.items {
+		c.Texts, c.Rows = append(c.Texts, it.Text), append(c.Rows, it.rows[0])
+	}
+	return c, nil
+}
+
+// CheckGrowing refuses a statement that cannot become one atomic batch, before all of its rows are
+// in memory. textBytes is the size of its Texts.
+func CheckGrowing(w *juno.Write, textBytes int) error {
+	if w.Into == "postings" { // the rows of an entry repeat its reference and its memo
+		return submit.CheckAtomic(0, max(16*len(w.Texts), textBytes/4))
+	}
+	return submit.CheckAtomic(len(w.Texts), textBytes)
+}

@@ -1,0 +1,114 @@
+package transaction
+
+import (
+	"slices"
+
+	"juno/internal/command/lookalike"
+	"juno/internal/query"
+)
+
+// summary stands for the tried items of a buffer in the trial of further ones. A payment depends on
+// earlier payments only through the balances of its accounts, so a trial gets their net changes and
+// costs the same however long the transaction is. The zero value is that of no item.
+type summary struct {
+	upto int // how many items it is of
+	// exact is the place after the last item that is not plain. Those up to there are executed.
+	exact int
+	used  map[uniqueName]*item
+	// Of the items from exact on:
+	changes map[string][]query.Change // by account
+	opened  map[string]*item          // by the skeleton of the name
+}
+
+// summarize brings the summary up to the tried items.
+func (b *buffer) summarize() *summary {
+	m := &b.summary
+	if m.used == nil {
+		m.used = make(map[uniqueName]*item)
+		m.changes, m.opened = make(map[string][]query.Change), make(map[string]*item)
+	}
+	for ; m.upto < b.tried; m.upto++ {
+		it := b.items[m.upto]
+		if it.dropped != 0 || it.incomplete() {
+			continue
+		}
+		for _, name := range it.names() {
+			m.used[name] = it
+		}
+		if !it.plain || !m.add(it) {
+			m.exact = m.upto + 1
+			clear(m.changes)
+			clear(m.opened)
+		}
+	}
+	return m
+}
+
+// add adds a plain item, and reports whether the sums are amounts still.
+func (m *summary) add(it *item) bool {
+	if it.opens != "" {
+		m.opened[lookalike.Skeleton(it.opens)] = it
+	}
+	for c := range it.eachChange {
+		all := m.changes[c.Account]
+		i := slices.IndexFunc(all, func(d query.Change) bool { return d.Currency == c.Currency })
+		if i < 0 {
+			m.changes[c.Account] = append(all, c)
+			continue
+		}
+		var err error
+		if all[i].Amount, err = all[i].Amount.Add(c.Amount); err != nil {
+			return false
+		}
+	}
+	return true
+}
+
+// stepsBefore returns the steps that stand for the tried items in the trial of some new ones.
+func (b *buffer) stepsBefore(items []*item) []query.Step {
+	var accounts []string
+	for _, it := range items {
+		if !it.plain {
+			return stepsOf(complete(b.items[:b.tried])) // a program may read anything
+		}
+		if it.opens != "" {
+			accounts = append(accounts, it.opens)
+		}
+		for c := range it.eachChange {
+			accounts = append(accounts, c.Account)
+		}
+	}
+	return b.stepsFor(accounts)
+}
+
+// stepsFor returns steps that leave some accounts as the tried items do, except for their versions.
+func (b *buffer) stepsFor(accounts []string) []query.Step {
+	m := b.summarize()
+	steps := stepsOf(complete(b.items[:m.exact]))
+	var changes []query.Change
+	seen, opened := make(map[string]bool), make(map[*item]bool)
+	for _, account := range accounts {
+		if seen[account] {
+			continue
+		}
+		seen[account], changes = true, append(changes, m.changes[account]...)
+		if len(m.opened) == 0 {
+			continue
+		}
+		if it := m.opened[lookalike.Skeleton(account)]; it != nil && !opened[it] {
+			opened[it], steps = true, append(steps, query.Step{Command: it.Text})
+		}
+	}
+	if len(changes) > 0 {
+		steps = append(steps, query.Step{Changes: changes})
+	}
+	return steps
+}
+
+func stepsOf(items []*item) []query.Step {
+	steps := make([]query.Step, len(items))
+	for i, it := range items {
+		steps[i].Command = it.text()
+	}
+	return steps
+}

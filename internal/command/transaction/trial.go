@@ -1,0 +1,266 @@
+package transaction
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/internal/command/replay"
+	"juno/internal/query"
+)
+
+// One trial takes so many new items, and so many bytes of them, at most.
+const trialItemsMax, trialBytesMax = 10_000, 1 << 20
+
+// report is what the next items of a buffer would do.
+type report struct {
+	at       juno.Head
+	upto     int       // the place after the last item that it is about
+	findings []finding // in order; an item without one applies as its text says
+}
+
+// finding is the outcome that a trial gives to an item.
+type finding struct {
+	juno.Outcome
+	item    *item // nil if a refusal names none
+	earlier bool  // the item has passed a trial before
+	repeats bool  // it has the reference and the content of an entry or a step
+	moves   string
+	changes []query.Change
+
+	payments []string // of all items that were tried together
+}
+
+// admit tries the items that were not tried yet, and drops those that are to be skipped. It returns
+// the replays among them.
+func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err error) {
+	for b.tried < len(b.items) {
+		at, err := s.trialEntry(ctx, b)
+		if err != nil {
+			return nil, err
+		}
+		r, err := s.try(ctx, b, at)
+		if err != nil {
+			return nil, err
+		}
+		if s.rules < juno.RulesAtomic {
+			if err := s.checkSeen(ctx, b, complete(b.items[:b.tried]), r.at.Index); err != nil {
+				return nil, err
+			}
+			b.seen = r.at.Index
+		}
+		earlier := slices.ContainsFunc(r.findings, func(f finding) bool {
+			return isRefused(f.Outcome) && (f.earlier || f.item == nil)
+		})
+		if s.moves(b) && !earlier {
+			s.snapshot = max(s.snapshot, r.at.Index)
+		}
+		for _, f := range r.findings {
+			if f.Replayed && !isRefused(f.Outcome) && s.mayReplay(b, f.item) {
+				b.drop(f.item)
+				replays = append(replays, f)
+			} else if err := s.take(ctx, b, f, r.at.Index); err != nil {
+				return nil, err
+			}
+		}
+		b.tried = r.upto
+	}
+	return replays, nil
+}
+
+// take keeps what a trial has found of an item, skips the item, or returns why it fails.
+func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index) error {
+	it := f.item
+	if f.Replayed && !isRefused(f.Outcome) && it != nil {
+		f.Outcome = duplicate(it, f.Outcome)
+	}
+	switch {
+	case !isRefused(f.Outcome):
+		if it != nil && !it.plain && !f.earlier {
+			it.value, it.gas, it.moves = f.Result.Value, f.Result.Gas, f.moves
+			it.changes = append(it.changes, f.changes...)
+		}
+	case f.earlier:
+		return refusedEarlier(f.Outcome)
+	case !it.skips(f.Outcome, f.repeats):
+		if it != nil && it.incomplete() && f.Result.Code == juno.CodeReference {
+			f.Outcome = refusal(juno.CodeReference, "reference %q is already used",
+				it.entry.Reference)
+		}
+		return s.refuse(ctx, b, f, at)
+	case it.continued():
+		return insertedRowConflict()
+	default:
+		b.drop(it)
+	}
+	return nil
+}
+
+// trialEntry returns the entry after which a buffer is tried, 0 for the newest.
+func (s *Session) trialEntry(ctx context.Context, b *buffer) (juno.Index, error) {
+	if s.moves(b) {
+		return 0, nil
+	}
+	if s.state == Idle || b.logged != "" {
+		return s.snapshot, nil
+	}
+	return s.Snapshot(ctx)
+}
+
+// moves reports whether each statement takes a new snapshot.
+func (s *Session) moves(b *buffer) bool {
+	return s.state != Idle && !s.level.fixed() && b.logged == ""
+}
+
+// refuse returns the error of a refused trial. What only a fixed snapshot refuses is a
+// serialization failure: the next attempt can succeed.
+func (s *Session) refuse(ctx context.Context, b *buffer, f finding, at juno.Index) error {
+	if !s.moves(b) && s.state != Idle && b.logged == "" {
+		now, err := s.try(ctx, b, 0)
+		if err != nil {
+			return err
+		}
+		refused := func(f finding) bool { return isRefused(f.Outcome) || f.Replayed }
+		if now.at.Index > at && !slices.ContainsFunc(now.findings, refused) {
+			return serializationFailure("the write depends on a change after the snapshot")
+		}
+	}
+	e := refusedItem(f.item, f.Outcome)
+	if b.logged != "" {
+		e.Message += fmt.Sprintf(" (as it was before entry %d, which has used request number %d)",
+			at+1, b.request)
+	}
+	return e
+}
+
+// try asks what the next items of a buffer would do after an entry, 0 for the newest.
+func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (r report, err error) {
+	if s.rules < juno.RulesAtomic {
+		return s.tryGroup(ctx, b, at)
+	}
+	copies := copies{}
+	var items []*item
+	size := 0
+	for r.upto = b.tried; r.upto < len(b.items) && len(items) < trialItemsMax &&
+		size < trialBytesMax; r.upto++ {
+		it := b.items[r.upto]
+		if o, twice := b.usedTwice(it); twice && it.dropped == 0 {
+			r.findings = append(r.findings, finding{Outcome: o, item: it})
+		} else if copies.add(it) {
+			r.findings = append(r.findings, finding{Outcome: idUsedTwice(it.id), item: it})
+		} else {
+			items, size = append(items, it), size+len(it.Text)
+		}
+	}
+	items = probing(items)
+	found, head, err := s.trySteps(ctx, b.stepsBefore(items), items, at)
+	for _, f := range found {
+		f.item = f.item.probed()
+		r.findings = append(r.findings, f)
+	}
+	r.at = head
+	return r, err
+}
+
+// trySteps tries items after some steps that have passed before.
+func (s *Session) trySteps(
+	ctx context.Context, before []query.Step, items []*item, at juno.Index,
+) (found []finding, head juno.Head, err error) {
+	w := query.Writes{
+		Client: s.ledger.Client(), Time: s.time, Steps: append(before, stepsOf(items)...),
+	}
+	if len(items) == 0 {
+		_, head, err = s.ask(ctx, juno.Query{Text: "SELECT 1", At: at})
+		return nil, head, err
+	}
+	rows, head, err := s.ask(ctx, w.Try(len(before), at))
+	if err != nil {
+		return nil, head, err
+	}
+	all, err := query.ReadTried(rows)
+	for _, t := range all {
+		f := finding{earlier: t.Step < len(before), moves: t.Moves, changes: t.Changes}
+		f.Result = t.Result
+		replay.Resolve(&f.Outcome)
+		f.repeats = f.Replayed
+		if !f.earlier {
+			f.item = items[t.Step-len(before)]
+		}
+		if f.Replayed && f.Index > head.Index { // of a step, and not of an entry
+			f.Outcome = refusal(juno.CodeReference,
+				"the reference is used twice in the transaction")
+		}
+		found = append(found, f)
+	}
+	return found, head, err
+}
+
+// usedTwice returns the outcome of an item that has a name of an earlier one: a replay without an
+// entry if it may be one, and otherwise a refusal.
+func (b *buffer) usedTwice(it *item) (juno.Outcome, bool) {
+	used, names := b.summarize().used, it.names()
+	if it.conflict == idColumn { // its conflict counts, whatever else is used
+		slices.Reverse(names)
+	}
+	for _, n := range names {
+		switch first := used[n]; {
+		case first == nil:
+		case n.id:
+			return idUsedTwice(n.name), true
+		case b.independent && !it.unique && first.Text == it.Text:
+			result := juno.Result{Status: juno.StatusOK, Value: first.value}
+			return juno.Outcome{Result: result, Replayed: true}, true
+		default:
+			return refusal(juno.CodeReference, "reference %q is used twice in the transaction",
+				n.name), true
+		}
+	}
+	return juno.Outcome{}, false
+}
+
+// probing returns the items that a trial executes for some new ones. Postings that do not balance
+// yet cannot be tried, so an entry with their reference and no effect is.
+func probing(items []*item) (all []*item) {
+	for _, it := range items {
+		switch {
+		case it.dropped != 0:
+		case !it.incomplete():
+			all = append(all, it)
+		case !it.unnamed && !it.continued():
+			probe := &item{entry: &journal.Entry{Reference: it.entry.Reference, Program: "(now)"}}
+			probe.finish(defaults{})
+			probe.replaces = it
+			all = append(all, probe)
+		}
+	}
+	return all
+}
+
+// probed returns the item that a probe stands for, and any other item as it is.
+func (it *item) probed() *item {
+	if it != nil && it.statement == 0 {
+		return it.replaces
+	}
+	return it
+}
+
+// ask returns a short answer, and where it was read.
+func (s *Session) ask(ctx context.Context, q juno.Query) ([][]juno.Value, juno.Head, error) {
+	rows, err := s.ledger.Query(ctx, q)
+	if err != nil {
+		return nil, juno.Head{}, err
+	}
+	defer rows.Close()
+	var all [][]juno.Value
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		row = slices.Clone(row)
+		for i := range row {
+			row[i].Text = strings.Clone(row[i].Text)
+		}
+		all = append(all, row)
+	}
+	return all, rows.Head(), rows.Err()
+}

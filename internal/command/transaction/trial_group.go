@@ -1,0 +1,146 @@
+package transaction
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/internal/command/replay"
+	"juno/internal/query"
+)
+
+// Below juno.RulesAtomic a transaction is one group, and the table trial executes all of it.
+
+// tryGroup is try for such a ledger. It reports on one item at most.
+func (s *Session) tryGroup(ctx context.Context, b *buffer, at juno.Index) (r report, err error) {
+	before, size := complete(b.items[:b.tried]), 0
+	for r.upto = b.tried; r.upto < len(b.items) && size <= bytesMax; r.upto++ {
+		size += len(b.items[r.upto].Text)
+	}
+	var items []*item
+	for { // as many as fit: ON CONFLICT may still drop some
+		items = slices.Concat(before, probing(b.items[b.tried:r.upto]))
+		if len(items) == 0 || checkGroup(items) == nil {
+			break
+		}
+		if r.upto = b.tried + (r.upto-b.tried)*3/4; r.upto == b.tried {
+			return r, cmp.Or(checkGroup(b.live()), checkGroup(items))
+		}
+	}
+	f, err := s.tryTogether(ctx, items, at, &r.at)
+	if err != nil || len(items) == 0 {
+		return r, err
+	}
+	if f.Result.Code == juno.CodeReference && f.item != nil && f.item.entry == nil {
+		alone, err := s.tryTogether(ctx, []*item{f.item}, r.at.Index, new(juno.Head))
+		if err != nil {
+			return r, err
+		}
+		if alone.Replayed { // the group's refusal would speak of other content
+			f = alone
+		}
+	}
+	if !isRefused(f.Outcome) && !f.Replayed {
+		f.item = items[len(items)-1]
+	}
+	f.item = f.item.probed()
+	i := slices.Index(b.items[b.tried:r.upto], f.item)
+	if i >= 0 {
+		r.upto = b.tried + i + 1 // the group has ended there
+	}
+	f.earlier = i < 0 && f.item != nil
+	r.findings = []finding{f}
+	return r, nil
+}
+
+// readsClock reports whether what an item does may depend on the commit time.
+func readsClock(it *item) bool { return !it.plain }
+
+// tryTogether asks what items would do as one command after an entry, 0 for the newest.
+func (s *Session) tryTogether(
+	ctx context.Context, items []*item, at juno.Index, head *juno.Head,
+) (f finding, err error) {
+	if len(items) == 0 {
+		_, *head, err = s.ask(ctx, juno.Query{Text: "SELECT 1", At: at})
+		return f, err
+	}
+	text, owners := items[0].Text, items
+	if len(items) > 1 {
+		c, all, err := group(items)
+		if err != nil {
+			return f, err
+		}
+		c.Reference = randomName() // never a replay, so that a used reference is located
+		text, owners = c.String(), all
+	}
+	wanted := "'status', 'code', 'message', 'value', 'gas'"
+	if slices.ContainsFunc(items, (*item).runsProgram) {
+		wanted += ", 'operation'"
+	}
+	q := juno.Query{
+		Text: "SELECT what, item FROM trial WHERE command = ? AND signers = ? " +
+			"AND what IN (" + wanted + ")",
+		Args: juno.Args(juno.TextValue(text), juno.TextValue(s.ledger.Client())), At: at,
+	}
+	if slices.ContainsFunc(items, readsClock) {
+		// A trial has the time of the entry before it, which is old on an idle ledger.
+		q = query.Writes{Client: s.ledger.Client(), Command: "(now)", Time: s.time}.Attach(q)
+	}
+	rows, read, err := s.ask(ctx, q)
+	if err != nil {
+		return f, err
+	}
+	*head, f.Result, f.payments = read, resultOf(rows), paymentsOf(rows)
+	replay.Resolve(&f.Outcome)
+	if f.item = items[0]; len(items) > 1 {
+		f.item = locate(&f.Result, owners)
+		f.Result.Value = valueOf(f.Result.Value, len(owners))
+	}
+	return f, nil
+}
+
+// valueOf returns the value of the n-th statement, from 1, of the value of a group.
+func valueOf(group string, n int) string {
+	for _, v := range journal.Values(group) {
+		if v.Statement == n-1 {
+			return v.Value
+		}
+	}
+	return ""
+}
+
+// resultOf reads rows of the table trial.
+func resultOf(rows [][]juno.Value) (r juno.Result) {
+	lines := make(map[string][]string)
+	for _, row := range rows {
+		lines[row[0].Text] = append(lines[row[0].Text], row[1].Text)
+	}
+	field := func(what string) string { return strings.Join(lines[what], "\n") }
+	if r.Status = juno.StatusRefused; field("status") == "applied" {
+		r.Status = juno.StatusOK
+	}
+	r.Code, r.Message, r.Value = juno.Code(field("code")), field("message"), field("value")
+	r.Gas, _ = strconv.ParseUint(field("gas"), 10, 64) // 0 if there is none
+	return r
+}
+
+// locate returns the item that the refusal of a group is about, and takes the place out of its
+// message: the application has not written a group.
+func locate(r *juno.Result, owners []*item) *item {
+	i, own, located := journal.Refused(r.Message)
+	if r.Code == codeGas && len(owners) > 1 && owners[0] != owners[len(owners)-1] {
+		r.Message, own = gasUsedUp, gasUsedUp // the statement's own names only what was left
+	}
+	switch {
+	case located && i < len(owners):
+		r.Message = own
+		return owners[i]
+	case len(owners) == 1:
+		return owners[0]
+	}
+	return nil
+}

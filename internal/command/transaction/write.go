@@ -1,0 +1,338 @@
+package transaction
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/internal/query"
+)
+
+// Statement is an INSERT, a COPY or a command, with the settings that it runs under.
+type Statement struct {
+	*juno.Write
+	Mode Mode
+	// Request is the number that the application chose for the first command; 0: none. Numbers is
+	// for how many commands it holds; 0: any.
+	Request juno.RequestID
+	Numbers int
+	// Resent is Session.Resent of an earlier transaction that was sent with the statement.
+	Resent juno.Index
+	// Isolation is the level of a statement outside a block.
+	Isolation Isolation
+	// Locking says that the query of the rows has FOR UPDATE.
+	Locking bool
+	// Untried says that the commands have cosigners or a gas limit. A trial knows neither, so only
+	// the commit judges them.
+	Untried bool
+	// Implicit says that the application has not opened the block that the statement is in.
+	Implicit bool
+	// Deferred allows Write to leave the trial of a buffered INSERT to Settle or Commit, because
+	// the application does not see the result before then.
+	Deferred bool
+	// Query reads the rows of INSERT … SELECT, at quorum or better; nil: Ledger.Query.
+	Query func(context.Context, juno.Query) (juno.Rows, error)
+
+	told bool // the application asks for the status of each row, so a refusal is no error
+}
+
+const returnID = "Return payment_id or reference, which is generated if the row has none."
+
+// Write executes or buffers a statement. With an error, none of its rows is in the buffer, nor in
+// the ledger unless Committed names it. Otherwise Result.Err says whether it succeeded.
+func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error) {
+	if s.state == Failed {
+		return nil, ErrAborted
+	}
+	if err := s.CheckWrite("a write"); err != nil {
+		return nil, err
+	}
+	s.NoteQuery()
+	s.begun = s.state == Open
+	buffered, err := s.chooseMode(ctx, &st)
+	if err != nil {
+		return nil, err
+	}
+	if s.state == Idle {
+		defer s.end()
+	}
+	if s.state == Idle && st.Rows != nil && (st.Locking || st.Isolation == Serializable) {
+		s.state, s.level = Open, Serializable // so that its query is recorded
+		s.clock = clock{began: wallClock()}
+	}
+	notes, err := s.fill(ctx, &st)
+	if err != nil {
+		return nil, err
+	}
+	defer func() {
+		if r != nil {
+			r.Notes = notes
+		}
+	}()
+	switch {
+	case len(st.Texts) == 0:
+		return &Result{write: st.Write}, nil
+	case s.repeated.inBlock && !(st.Implicit && st.Mode == Atomic):
+		return nil, repeatedAmongWrites(s.repeated.entry)
+	case buffered:
+		return s.writeBuffered(ctx, &st)
+	}
+	r, err = s.writeAtOnce(ctx, &st)
+	if err == nil {
+		r.told = st.told
+		s.repeated.note(repetition{numbered: st.Request != 0}, r.outcomes...)
+		err = s.nameReplays(ctx, r)
+	}
+	if err == nil && s.state == Open {
+		others := len(s.applied) > 0
+		if s.noteApplied(r.outcomes); !st.Implicit {
+			err = s.checkSent(ctx, &st, r, others)
+		}
+	}
+	return r, err
+}
+
+// chooseMode puts the mode that is in force into a statement, and reports whether it is buffered.
+func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool, err error) {
+	// One row outside a block is the same in all modes, so it does not wait for a query.
+	if s.state == Open || st.Rows != nil || len(st.Texts) > 1 || returnsAll(st.Write) {
+		if st.Mode, err = s.Mode(ctx, st.Mode); err != nil {
+			return false, err
+		}
+	}
+	// Drivers add RETURNING * by themselves, and do not look at the status.
+	st.told = returns(st.Write, "status", "error_code") &&
+		(s.rules < juno.RulesAtomic || !returnsAll(st.Write))
+	column := needsCommit(st.Write)
+	if st.Mode == Strict && !st.Implicit && returnsAll(st.Write) {
+		column = "" // it names none, and gets NULL
+	}
+	hint := returnID
+	if s.rules < juno.RulesAtomic && returns(st.Write, idColumn) { // it is a position there
+		column, hint = idColumn, "Return reference, or have an administrator run juno upgrade."
+	}
+	switch {
+	case s.state == Idle:
+	case column != "" && st.Mode == Strict && !st.Implicit:
+		return false, fail("0A000", "RETURNING %s is not known before COMMIT", column).
+			advise(hint)
+	case column != "" && s.Buffered() > 0:
+		return false, fail("0A000", "RETURNING %s is not known before COMMIT, and earlier "+
+			"writes wait for it", column).advise(hint)
+	case st.Mode == Immediate && s.Buffered() > 0:
+		return false, fail("25001", "%s is immediate, and earlier writes wait for COMMIT",
+			ModeSetting)
+	}
+	return s.state == Open && st.Mode != Immediate && column == "", nil
+}
+
+// Joins reports whether a statement of the mode Atomic can be part of a transaction that the
+// application has not opened. One that cannot begins the next one, or else commits by itself.
+func (s *Session) Joins(st *Statement) bool {
+	b := &s.buffer
+	bytes := b.bytes
+	for _, text := range st.Texts {
+		bytes += len(text)
+	}
+	switch count := b.count + len(st.Texts); {
+	case st.Mode != Atomic || needsCommit(st.Write) != "":
+		return false
+	case st.Request != 0: // each of several rows has a number of its own
+		return b.statements == 0 && len(st.Texts) == 1 && st.Rows == nil
+	case b.request != 0: // a group quotes its members
+		return 2*bytes+16*count <= bytesMax
+	default:
+		return checkBatch(count, bytes) == nil
+	}
+}
+
+// rowsBetweenChecks is after how many rows of a growing statement CheckRows looks at its size.
+const rowsBetweenChecks = 1024
+
+// CheckRows is called after each row that is added to a statement. It refuses one that has to be
+// atomic and is too large, before all of it is in memory.
+func (s *Session) CheckRows(w *juno.Write, mode Mode) error {
+	switch {
+	case len(w.Texts)%rowsBetweenChecks != 0, mode == Immediate, mode == Atomic && s.state == Idle:
+		return nil
+	case w.Into == "postings": // several rows are one command, and each takes 16 bytes of it
+		return checkBatch(0, s.buffer.bytes+16*len(w.Texts))
+	}
+	return checkBatch(s.buffer.count+len(w.Texts), 0)
+}
+
+// fill computes the rows of INSERT … SELECT, and returns the notes of its query.
+func (s *Session) fill(ctx context.Context, st *Statement) ([]query.Note, error) {
+	if st.Rows == nil {
+		return nil, nil
+	}
+	ctx = s.Timed(ctx, *st.Rows, false)
+	q, err := s.Read(ctx, *st.Rows)
+	if err != nil {
+		return nil, err
+	}
+	if st.Query == nil {
+		st.Query = s.ledger.Query
+	}
+	rows, err := st.Query(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		if err := st.Add(row); err != nil {
+			return nil, fail("22023", "row %d: column %v", len(st.Texts)+1, err).
+				advise("Nothing of the statement was written.")
+		}
+		if err := s.CheckRows(st.Write, st.Mode); err != nil {
+			return nil, err
+		}
+	}
+	return query.Wrap(rows).Notes(), rows.Err()
+}
+
+// writeBuffered adds a statement to the block.
+func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, err error) {
+	deferred := st.Deferred && st.Into != "" && !st.SkipConflicts && st.Request == 0 &&
+		s.rules >= juno.RulesAtomic
+	if !deferred {
+		if err := s.Settle(ctx); err != nil {
+			return nil, err
+		}
+	}
+	b := &s.buffer
+	before := b.mark
+	defer func() {
+		if err != nil {
+			b.restore(before)
+		}
+	}()
+	b.independent = st.Implicit && st.Mode == Atomic
+	if err := s.addToBlock(ctx, st); err != nil {
+		return nil, err
+	}
+	r = &Result{write: st.Write, Buffered: true}
+	if st.Untried {
+		b.untried, b.tried = true, len(b.items)
+	} else if !deferred {
+		err = s.admitStatement(ctx, st, r)
+	}
+	if err == nil {
+		err = cmp.Or(s.checkRepeated(st, b, b.items[before.length:]), s.checkSize(b))
+	}
+	if err != nil {
+		return nil, err
+	}
+	added := liveOf(b.items[before.length:])
+	r.Rows = slices.Grow(r.Rows, len(added))
+	for _, it := range added {
+		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.value}}
+		r.add(it, o, 0, s.ledger.Client())
+		if it.repeatsEntry() || it.replaces != nil && it.isPeriodic() {
+			r.Warnings = append(r.Warnings, fmt.Sprintf("the postings of reference %q repeat "+
+				"those of an earlier statement, and are added to its entry", it.entry.Reference))
+		}
+	}
+	return r.sorted(), nil
+}
+
+// addToBlock puts the rows of a statement into the buffer.
+func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
+	b := &s.buffer
+	first := len(b.items)
+	s.time = wallClock()
+	if err := s.Number(ctx, st.Request); err != nil {
+		return err
+	}
+	if err := b.addStatement(st, journal.DateOf(s.time)); err != nil {
+		return err
+	}
+	if err := s.checkWords(ctx, b.items[first:]); err != nil {
+		return err
+	}
+	if s.rules >= juno.RulesAtomic && (returns(st.Write, "payment_id") || b.logged != "") {
+		b.identify()
+	}
+	if err := checkEach(b.items[first:]); err != nil {
+		return err
+	}
+	if s.rules >= juno.RulesAtomic && !st.SkipConflicts { // before the trial of so many
+		if err := checkBatch(b.count, b.bytes); err != nil {
+			return err
+		}
+	}
+	if s.level != RepeatableRead {
+		return nil
+	}
+	// Any other write of these accounts before COMMIT would fail the transaction.
+	if err := s.lockWritten(ctx, changedAccounts(b.items[first:]), nil, lockExclusive); err != nil {
+		return err
+	}
+	_, err := s.Snapshot(ctx)
+	return err
+}
+
+// admitStatement tries the statement that was added last. A replay becomes its result.
+func (s *Session) admitStatement(ctx context.Context, st *Statement, r *Result) error {
+	b, checked := &s.buffer, s.repeated.entry != 0
+	replays, err := s.admit(ctx, b)
+	if err != nil || len(replays) == 0 {
+		return err
+	}
+	r.Rows, r.Buffered = []Row{{Number: 1, Outcome: replays[0].Outcome}}, false
+	s.repeated.note(repetition{inBlock: true}, replays[0].Outcome)
+	if checked { // the earlier items were at the first replay, or when they were added
+		return nil
+	}
+	return s.checkRepeated(st, b, b.items)
+}
+
+// Settle tries the writes that were deferred. An error that is about one of them has its number.
+func (s *Session) Settle(ctx context.Context) error {
+	_, err := s.admit(ctx, &s.buffer)
+	return err
+}
+
+// Unsettled reports whether a write was deferred, and is not tried yet.
+func (s *Session) Unsettled() bool { return s.buffer.tried < len(s.buffer.items) }
+
+// checkSize refuses a buffer that cannot be committed whole.
+func (s *Session) checkSize(b *buffer) error {
+	if s.rules >= juno.RulesAtomic && b.request == 0 && !b.untried {
+		return checkBatch(b.count, b.bytes)
+	}
+	if b.count == 0 {
+		return nil
+	}
+	return checkGroup(b.live())
+}
+
+// checkEach refuses an entry that is longer than a command can be.
+func checkEach(items []*item) error {
+	for _, it := range items {
+		if len(it.Text) > juno.CommandTextBytesMax && it.entry != nil {
+			return fail("54000", "the entry of row %d takes %d bytes, at most %d",
+				it.rows[0]+1, len(it.Text), juno.CommandTextBytesMax)
+		}
+	}
+	return nil
+}
+
+// noteApplied remembers a statement of a block that was sent at once, and lets reads see it.
+func (s *Session) noteApplied(outcomes []juno.Outcome) {
+	p, ok := spanOf(outcomes)
+	if ok {
+		s.applied = append(s.applied, p)
+	}
+	for _, o := range outcomes {
+		if o.Err == nil && (!o.Replayed || s.snapshot != 0) { // a replay names an earlier entry
+			s.snapshot = max(s.snapshot, o.Index)
+		}
+	}
+	if p.last != 0 {
+		s.reads.rebase(p.last)
+	}
+}

@@ -1,0 +1,78 @@
+package typed
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/internal/command/submit"
+)
+
+// Batch collects writes that apply all or not at all. The zero value is empty.
+type Batch struct {
+	Texts []string
+
+	size   int
+	unique bool
+}
+
+// Add appends a write, unless it is invalid or the batch is full.
+func (b *Batch) Add(w Write) error {
+	if w.err != nil {
+		return AtEntry(len(b.Texts), w.err)
+	}
+	text := w.command.Text
+	if !b.unique { // one nonce makes the whole batch differ from its twin
+		text = w.Unique().Text
+		b.unique = text != w.command.Text
+	}
+	if err := checkSize(text); err != nil {
+		return AtEntry(len(b.Texts), err)
+	}
+	b.Texts, b.size = append(b.Texts, text), b.size+len(text)
+	return submit.CheckAtomic(len(b.Texts), b.size)
+}
+
+// Size returns the bytes of all texts.
+func (b *Batch) Size() int { return b.size }
+
+// AtEntry adds to a *juno.RefusalError which entry of a batch it is about, from 0.
+func AtEntry(i int, err error) error {
+	if refusal, ok := errors.AsType[*juno.RefusalError](err); ok {
+		return &juno.RefusalError{
+			Code: refusal.Code, Message: fmt.Sprintf("entries[%d]: %s", i, refusal.Message),
+		}
+	}
+	return err
+}
+
+// PostAll submits entries as one atomic batch and waits for their outcomes. The error is nil only
+// if all were applied, now or under their references before.
+func PostAll(
+	ctx context.Context, entries []juno.JournalEntry, to Submitter, query Query, rules *Rules,
+) ([]juno.Outcome, error) {
+	var b Batch
+	for i := range entries {
+		if err := b.Add(Post(entries[i])); err != nil {
+			return nil, err
+		}
+	}
+	if err := rules.RequireAtomic(ctx, query); err != nil || len(entries) == 0 {
+		return nil, err
+	}
+	outcomes, err := to.Submit(ctx, b.Texts, juno.Atomic, nil)
+	if err != nil {
+		return nil, err
+	}
+	for i := range outcomes {
+		if outcomes[i].Err != nil {
+			return outcomes, outcomes[i].Err
+		}
+	}
+	if i := submit.Culprit(outcomes); i >= 0 {
+		r := &outcomes[i].Result
+		return outcomes, AtEntry(i, &juno.RefusalError{Code: r.Code, Message: r.Message})
+	}
+	return outcomes, nil
+}

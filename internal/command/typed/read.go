@@ -1,0 +1,238 @@
+package typed
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
+	"juno/internal/command/syntax"
+)
+
+// Query starts a SQL statement on a ledger.
+type Query func(ctx context.Context, q juno.Query) (juno.Rows, error)
+
+// all returns the rows of a statement, and the index at which they were read.
+func (query Query) all(ctx context.Context, at juno.Index, text string, args ...juno.Value) (
+	all [][]juno.Value, read juno.Index, err error,
+) {
+	rows, err := query(ctx, juno.Query{Text: text, Args: juno.Args(args...), At: at, Whole: true})
+	if err != nil {
+		return nil, 0, err
+	}
+	defer rows.Close()
+	for row, more := rows.Next(); more; row, more = rows.Next() {
+		all = append(all, slices.Clone(row))
+	}
+	return all, rows.Head().Index, rows.Err()
+}
+
+func invalid(field string, err error) error {
+	return &juno.QueryError{Message: field + ": " + err.Error(), Offset: -1}
+}
+
+// PageBalances is the number of balances in a page, apart from the rest of its last account.
+const PageBalances = 1000
+
+// Balances returns a page of balances.
+func Balances(ctx context.Context, query Query, q juno.BalanceQuery) (juno.BalancePage, error) {
+	page, _, err := balances(ctx, query, q, "")
+	return page, err
+}
+
+// balances also returns the row of each balance. Without a date it ends with more columns.
+func balances(ctx context.Context, query Query, q juno.BalanceQuery, more string) (
+	page juno.BalancePage, rows [][]juno.Value, err error,
+) {
+	text := "SELECT name AS account, kind, currency, balance, book_balance" + more +
+		" FROM accounts WHERE currency IS NOT NULL AND name > ?"
+	if q.Date != "" {
+		date, err := journal.ParseDate(q.Date)
+		if err != nil {
+			return page, nil, invalid("date", err)
+		}
+		text = "SELECT account, kind, currency, -net_debit, book_balance FROM balances('" +
+			date.String() + "') WHERE account > ?"
+	}
+	const order = " ORDER BY account, currency"
+	after := juno.TextValue(q.After)
+	one := func(at juno.Index, account string) ([][]juno.Value, juno.Index, error) {
+		return query.all(ctx, at, text+" AND account = ?"+order, after, juno.TextValue(account))
+	}
+	if q.Account != "" {
+		rows, page.Index, err = one(q.At, q.Account)
+	} else {
+		rows, page.Index, err = query.all(ctx, q.At,
+			fmt.Sprint(text, order, " LIMIT ", PageBalances+1), after)
+	}
+	if err == nil && q.Account == "" && len(rows) > PageBalances {
+		page.Next = rows[PageBalances-1][0].Text
+		split := rows[PageBalances][0].Text == page.Next
+		if rows = rows[:PageBalances]; split {
+			var last [][]juno.Value
+			last, _, err = one(page.Index, page.Next)
+			first := slices.IndexFunc(rows, func(r []juno.Value) bool {
+				return r[0].Text == page.Next
+			})
+			rows = append(rows[:first], last...)
+		}
+	}
+	for _, row := range rows {
+		page.Balances = append(page.Balances, juno.Balance{
+			Account: row[0].Text, Kind: row[1].Text, Currency: row[2].Text,
+			Balance: amountOf(row[3], &err), BookBalance: amountOf(row[4], &err),
+		})
+	}
+	if err != nil {
+		return juno.BalancePage{}, nil, err
+	}
+	return page, rows, nil
+}
+
+// amountOf reads a cell, and adds a failure to err.
+func amountOf(v juno.Value, err *error) juno.Amount {
+	a, failed := juno.ParseAmount(v.Plain())
+	if failed != nil {
+		*err = errors.Join(*err, failed)
+	}
+	return a
+}
+
+// Lookup returns the entries with a reference in the order of the log, and the index at which they
+// were read. Without a client it returns those of all clients. The reference of a group stands for
+// all its entries. The error is juno.ErrPending if only a pending entry has the reference.
+func Lookup(ctx context.Context, query Query, reference, client string, at juno.Index) (
+	found []juno.PostedEntry, read juno.Index, err error,
+) {
+	if err := juno.CheckName(reference); err != nil {
+		return nil, 0, invalid("reference", err)
+	}
+	uses, read, err := usesOf(ctx, query, at, juno.TextValue(reference), juno.TextValue(client))
+	if err != nil {
+		return nil, 0, err
+	}
+	pending := false
+	for _, use := range uses {
+		index := juno.Index(use[0].Integer)
+		entries, err := entriesAt(ctx, query, index, read)
+		if refused := (*juno.QueryError)(nil); errors.As(err, &refused) {
+			err = invalid(fmt.Sprintf("entry %d has the reference", use[0].Integer),
+				errors.New(refused.Message))
+		}
+		if err != nil {
+			return nil, 0, err
+		}
+		entries, holds, err := namedBy(ctx, query, reference, index, read, entries)
+		if err != nil {
+			return nil, 0, err
+		}
+		found, pending = append(found, entries...), pending || holds
+	}
+	if len(found) == 0 && !pending {
+		pending, err = seesPending(ctx, query, reference, client, read)
+	}
+	if len(found) == 0 && pending {
+		err = fmt.Errorf("%q: %w", reference, juno.ErrPending)
+	}
+	return found, read, err
+}
+
+// byReference selects a reference of one client, or of all if that is empty.
+const byReference = " WHERE reference = ?1 AND ?2 IN ('', actor)"
+
+// usesOf returns the log indexes at which a reference was used. A limited reader has the references
+// of its own client, if it has one, and those of the entries that post to its accounts.
+func usesOf(ctx context.Context, query Query, at juno.Index, args ...juno.Value) (
+	[][]juno.Value, juno.Index, error,
+) {
+	const (
+		// This table is complete even where the log is not, so a used reference is never missed.
+		used   = "SELECT log_index FROM entry_references" + byReference
+		posted = "SELECT DISTINCT log_index FROM journal" + byReference
+		order  = " ORDER BY log_index"
+	)
+	if !scope.From(ctx).Limited() {
+		return query.all(ctx, at, used+order, args...)
+	}
+	uses, read, err := query.all(ctx, at, used+" UNION "+posted+order, args...)
+	if errors.Is(err, scope.ErrForbidden) {
+		return query.all(ctx, at, posted+order, args...)
+	}
+	return uses, read, err
+}
+
+// entriesAt returns the journal entries of one command.
+func entriesAt(ctx context.Context, query Query, index, at juno.Index) ([]juno.PostedEntry, error) {
+	heads, _, err := query.all(ctx, at, "SELECT entry, actor, reference, date, memo, tags, "+
+		"reverses_reference, reversed_by, committed_at FROM journal WHERE log_index = ? "+
+		"ORDER BY entry", juno.IndexValue(index))
+	if err != nil {
+		return nil, err
+	}
+	lines, _, err := query.all(ctx, at, "SELECT entry, account, side, amount, currency "+
+		"FROM postings WHERE log_index = ? ORDER BY op", juno.IndexValue(index))
+	postings := make(map[int64][]juno.Posting)
+	for _, row := range lines {
+		p := juno.Posting{
+			Account: row[1].Text, Side: juno.Credit, Amount: amountOf(row[3], &err),
+			Currency: row[4].Text,
+		}
+		if row[2].Text == "D" {
+			p.Side = juno.Debit
+		}
+		postings[row[0].Integer] = append(postings[row[0].Integer], p)
+	}
+	ids, failed := idsAt(ctx, query, index, at)
+	err = errors.Join(err, failed)
+	entries := make([]juno.PostedEntry, len(heads))
+	for i, row := range heads {
+		committed, failed := time.Parse(time.RFC3339, row[8].Text)
+		entries[i] = juno.PostedEntry{
+			JournalEntry: juno.JournalEntry{
+				Reference: row[2].Text, Date: row[3].Text, Memo: row[4].Text,
+				Postings: postings[row[0].Integer], ID: ids[row[0].Integer],
+			},
+			Index: index, Client: row[1].Text, Reverses: row[6].Text,
+			ReversedBy: juno.Index(row[7].Integer), CommittedAt: juno.Millis(committed.UnixMilli()),
+		}
+		if err = errors.Join(err, failed); row[5].Kind != juno.Null {
+			err = errors.Join(err, json.Unmarshal([]byte(row[5].Text), &entries[i].Tags))
+		}
+	}
+	return entries, err
+}
+
+// idsAt returns the ids of the journal entries of one command, by the column entry. The command has
+// them all. A reader from whom it is hidden gets those of the payments that it sees.
+func idsAt(ctx context.Context, query Query, index, at juno.Index) (map[int64]string, error) {
+	ids := make(map[int64]string)
+	rows, _, err := query.all(ctx, at, "SELECT body FROM commands WHERE log_index = ?",
+		juno.IndexValue(index))
+	if err != nil && !errors.Is(err, scope.ErrForbidden) {
+		return nil, err
+	}
+	if len(rows) > 0 {
+		if c, invalid := journal.Parse(rows[0][0].Text); invalid == nil {
+			for i := range c.Statements {
+				ids[int64(i)] = c.Statements[i].Entry.ID
+			}
+			return ids, nil
+		}
+	}
+	rows, _, err = query.all(ctx, at, "SELECT entry, payment_id FROM transfers "+
+		"WHERE log_index = ? AND payment_id <> transfer_id", juno.IndexValue(index))
+	if refused, ok := errors.AsType[*juno.QueryError](err); ok &&
+		strings.Contains(refused.Message, "payment_id") {
+		return nil, nil // nodes of earlier releases have neither the column nor ids
+	}
+	for _, row := range rows {
+		ids[row[0].Integer] = syntax.StatementID(row[1].Text)
+	}
+	return ids, err
+}

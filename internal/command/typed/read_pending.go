@@ -1,0 +1,159 @@
+package typed
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"juno"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
+)
+
+// LookupPending returns the pending entries with a reference, in any state and in the order of the
+// log, and the index at which they were read. Without a client it returns those of all clients.
+func (r *Rules) LookupPending(
+	ctx context.Context, query Query, reference, client string, at juno.Index,
+) (found []juno.PendingEntry, read juno.Index, err error) {
+	if err := juno.CheckName(reference); err != nil {
+		return nil, 0, invalid("reference", err)
+	}
+	if err := r.requireAtomic(ctx, query, "a pending entry"); err != nil {
+		return nil, 0, err
+	}
+	args := []juno.Value{juno.TextValue(reference), juno.TextValue(client)}
+	heads, read, err := query.all(ctx, at, "SELECT actor, holder, state, scheduled, expires_at, "+
+		"memo, tags, log_index, committed_at, ended_index, error_code FROM pending_entries"+
+		byReference+" ORDER BY log_index", args...)
+	if err != nil || len(heads) == 0 {
+		return nil, read, err
+	}
+	lines, _, err := query.all(ctx, read, "SELECT actor, account, side, currency, amount, "+
+		"captured, released FROM pending_postings"+byReference, args...)
+	for _, row := range heads {
+		e := juno.PendingEntry{
+			Reference: reference, Client: row[0].Text, Holder: row[1].Text, State: row[2].Text,
+			Scheduled: row[3].Integer != 0, ExpiresAt: timeOf(row[4], &err), Memo: row[5].Text,
+			Index: juno.Index(row[7].Integer), CommittedAt: timeOf(row[8], &err),
+			EndedIndex: juno.Index(row[9].Integer), Code: juno.Code(row[10].Text),
+		}
+		if row[6].Kind != juno.Null {
+			err = errors.Join(err, json.Unmarshal([]byte(row[6].Text), &e.Tags))
+		}
+		for _, line := range lines {
+			if line[0].Text == e.Client {
+				e.Postings = append(e.Postings, pendingPosting(line[1:], &err))
+			}
+		}
+		found = append(found, e)
+	}
+	if err != nil {
+		return nil, 0, err
+	}
+	return found, read, nil
+}
+
+func pendingPosting(row []juno.Value, err *error) juno.PendingPosting {
+	p := juno.PendingPosting{Captured: amountOf(row[4], err), Released: amountOf(row[5], err)}
+	p.Account, p.Side, p.Currency = row[0].Text, juno.Credit, row[2].Text
+	if row[1].Text == "D" {
+		p.Side = juno.Debit
+	}
+	p.Amount = amountOf(row[3], err)
+	return p
+}
+
+// timeOf reads a cell, which is 0 if it is NULL, and adds a failure to err.
+func timeOf(v juno.Value, err *error) juno.Millis {
+	if v.Kind == juno.Null {
+		return 0
+	}
+	t, failed := time.Parse(time.RFC3339, v.Text)
+	*err = errors.Join(*err, failed)
+	return juno.Millis(t.UnixMilli())
+}
+
+// namedBy returns the entries of the command at an index that a reference stands for, and whether
+// it stands for a pending entry. Only the command tells the reference of a group from that of a
+// statement without a journal entry.
+func namedBy(
+	ctx context.Context, query Query, reference string, index, at juno.Index,
+	entries []juno.PostedEntry,
+) (named []juno.PostedEntry, pending bool, _ error) {
+	for i := range entries {
+		if entries[i].Reference == reference {
+			return entries[i : i+1], false, nil
+		}
+	}
+	rows, _, err := query.all(ctx, at, "SELECT body FROM commands WHERE log_index = ?",
+		juno.IndexValue(index))
+	if err != nil || len(rows) == 0 {
+		return nil, false, err
+	}
+	c, invalid := journal.Parse(rows[0][0].Text)
+	if invalid != nil {
+		return nil, false, fmt.Errorf("entry %d: %w", index, invalid)
+	}
+	for i := range c.Statements {
+		if e := &c.Statements[i].Entry; e.Reference == reference {
+			return nil, e.Hold != nil, nil
+		}
+	}
+	holds := func(st journal.Statement) bool { return st.Entry.Hold != nil }
+	return entries, slices.ContainsFunc(c.Statements, holds), nil
+}
+
+// seesPending reports whether a limited reader sees a pending entry with a reference. It has no
+// other way to find those of other clients.
+func seesPending(
+	ctx context.Context, query Query, reference, client string, at juno.Index,
+) (bool, error) {
+	if !scope.From(ctx).Limited() {
+		return false, nil
+	}
+	var rules Rules
+	if has, err := rules.reach(ctx, query, juno.RulesAtomic); err != nil || !has {
+		return false, err
+	}
+	found, _, err := rules.LookupPending(ctx, query, reference, client, at)
+	return len(found) > 0, err
+}
+
+// FundsOf returns the funds of an account in each currency.
+func (r *Rules) FundsOf(ctx context.Context, query Query, account string) ([]juno.Funds, error) {
+	if err := juno.CheckName(account); err != nil {
+		return nil, invalid("account", err)
+	}
+	_, funds, err := r.Funds(ctx, query, juno.BalanceQuery{Account: account})
+	return funds, err
+}
+
+// Funds is Balances, and also returns the funds of each balance unless the query has a date.
+func (r *Rules) Funds(ctx context.Context, query Query, q juno.BalanceQuery) (
+	page juno.BalancePage, funds []juno.Funds, err error,
+) {
+	if q.Date != "" {
+		page, err = Balances(ctx, query, q)
+		return page, nil, err
+	}
+	has, err := r.reach(ctx, query, juno.RulesAtomic)
+	if err != nil {
+		return page, nil, err
+	}
+	columns := ", pending_debits, pending_credits, available"
+	if !has { // nothing is pending, and some nodes may lack the columns
+		columns = ", 0, 0, balance"
+	}
+	page, rows, err := balances(ctx, query, q, columns)
+	for i, row := range rows {
+		funds = append(funds, juno.Funds{
+			Currency: page.Balances[i].Currency, Balance: page.Balances[i].Balance,
+			PendingDebits: amountOf(row[5], &err), PendingCredits: amountOf(row[6], &err),
+			Available: amountOf(row[7], &err),
+		})
+	}
+	return page, funds, err
+}

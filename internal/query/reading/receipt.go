@@ -1,0 +1,136 @@
+package reading
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"unicode/utf8"
+
+	"juno"
+	"juno/internal/access/scope"
+	"juno/internal/query"
+)
+
+// The errors of statements and ledgers that cannot give a receipt. Each is a *juno.QueryError.
+var (
+	// ErrOneNode means that the signature of this node is not enough.
+	ErrOneNode = unprovable("one node of a cluster cannot prove a query",
+		"ask the cluster: use --connect with a client directory")
+	// ErrNoKey means that a directory lacks the key of a voter.
+	ErrNoKey = unprovable("the directory has no key of a voter to sign the result with",
+		"use the directory of the ledger's node, or --connect for a cluster")
+	// ErrEmpty means that there is no position to read at.
+	ErrEmpty = unprovable("the ledger has no entries yet, so there is nothing to prove", "")
+	// ErrPending means that a result depends on writes that are not committed.
+	ErrPending = unprovable("a result that includes uncommitted writes cannot be proven",
+		"commit the transaction, and run the query again")
+
+	errClock = unprovable("a result at a time of the caller's choice cannot be proven",
+		"leave out the setting: now() is then the time of the entry")
+	errLocal = unprovable("a result that differs from node to node cannot be proven",
+		"leave out random() and the tables and functions that describe one node, such as nodes")
+)
+
+func unprovable(message, hint string) error {
+	return &juno.QueryError{Message: message, Hint: hint, Offset: -1, Code: "0A000"}
+}
+
+// Draft is a query receipt that is being made.
+type Draft struct {
+	Receipt *juno.QueryReceipt
+	// Query is what to run: its text has the canonical prefix, which verifiers rebuild.
+	Query   juno.Query
+	request query.Request
+}
+
+// NewDraft begins the receipt of a query within a scope, which becomes one of its settings.
+func NewDraft(q juno.Query, limit scope.Scope) (*Draft, error) {
+	r, err := query.Decode(q)
+	if err != nil {
+		return nil, err
+	}
+	if r.Writes != nil {
+		return nil, ErrPending
+	}
+	if err := r.Narrow(limit); err != nil {
+		return nil, err
+	}
+	s := r.Settings()
+	if s.HasClock() {
+		return nil, errClock
+	}
+	if !utf8.ValidString(r.Text) {
+		return nil, &juno.QueryError{Message: "the query is not UTF-8", Offset: -1}
+	}
+	r.Set(s)
+	receipt := &juno.QueryReceipt{SQL: r.Statement(), Settings: s.Map(), Args: slices.Clone(r.Args)}
+	run := juno.Query{Text: r.Text, Args: r.Args, At: r.At, Whole: true, Shared: true}
+	return &Draft{Receipt: receipt, Query: run, request: r}, nil
+}
+
+// Explain returns an error of running d.Query as one of the caller's query.
+func (d *Draft) Explain(err error) error {
+	if errors.Is(err, juno.ErrLocal) {
+		return errLocal
+	}
+	return d.request.Locate(err)
+}
+
+// Collect reads the answer to d.Query into the receipt, and closes it. A part of an answer is an
+// error.
+func (d *Draft) Collect(rows juno.Rows) error {
+	defer rows.Close()
+	r := d.Receipt
+	if r.Columns = slices.Clone(rows.Columns()); len(r.Columns) == 0 {
+		return unprovable("a result without columns cannot be proven", "")
+	}
+	rowsMax, size := juno.QueryReceiptCellsMax/len(r.Columns), 0
+	if d.request.RowsMax > 0 {
+		rowsMax = min(rowsMax, d.request.RowsMax)
+	}
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		kept := make([]juno.Value, len(row))
+		for i := range row {
+			kept[i] = Signed(row[i])
+			size += len(row[i].Text) + 2*len(row[i].Blob)
+		}
+		switch r.Rows = append(r.Rows, kept); {
+		case len(r.Rows) > rowsMax:
+			return tooLarge(fmt.Sprintf("%d rows", rowsMax))
+		case size > juno.ReceiptBytesMax:
+			return tooLarge(fmt.Sprintf("%d MiB", juno.ReceiptBytesMax>>20))
+		}
+	}
+	if last := query.Wrap(rows).Lacks(); last > 0 && rows.Err() == nil {
+		return &juno.QueryError{
+			Message: fmt.Sprintf("entries 1 to %d are not held here", last),
+			Hint:    "leave out the columns that name one of them, such as updated_index",
+			Offset:  -1, Code: query.StateNotHeld,
+		}
+	}
+	r.At, r.Index, r.Warnings = d.Query.At, rows.Head().Index, query.Wrap(rows).Warnings()
+	return d.Explain(rows.Err())
+}
+
+func tooLarge(limit string) error {
+	return &juno.QueryError{
+		Message: "the result has more than " + limit + ", and a receipt proves only a whole result",
+		Hint:    "narrow the query with WHERE or LIMIT", Offset: -1, Code: "54000",
+	}
+}
+
+// Of returns the reading that a node signs for a receipt, without the node, its term and its
+// signature.
+func Of(r *juno.QueryReceipt) (juno.Reading, error) {
+	s, err := query.FromMap(r.Settings)
+	if err != nil {
+		return juno.Reading{}, err
+	}
+	sum := NewRowsHash(r.Columns)
+	for _, row := range r.Rows {
+		sum.Add(row)
+	}
+	return juno.Reading{
+		Asked: Asked(s.Prefix()+r.SQL, 0, r.At, r.Args), At: r.Head().Pos, Answer: sum.Sum(),
+	}, nil
+}

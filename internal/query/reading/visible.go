@@ -1,0 +1,39 @@
+package reading
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/internal/access/scope"
+)
+
+// CheckEntry returns an error that wraps scope.ErrForbidden if the reader of ctx may not see all of
+// an entry, as its receipt shows it. The table log decides.
+func CheckEntry(
+	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error),
+	index juno.Index,
+) error {
+	if !scope.From(ctx).Limited() {
+		return nil
+	}
+	rows, err := query(ctx, juno.Query{
+		Text: "SELECT bytes FROM log WHERE log_index = ?", Args: juno.Args(juno.IndexValue(index)),
+		Whole: true,
+	})
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	switch row, found := rows.Next(); {
+	case rows.Err() != nil:
+		return rows.Err()
+	case !found:
+		return &juno.QueryError{
+			Message: fmt.Sprintf("entry %d does not exist yet", index), Offset: -1,
+		}
+	case row[0].Kind == juno.Null:
+		return scope.Forbid(fmt.Sprintf("entry %d, which another client has signed", index))
+	}
+	return nil
+}

@@ -1,0 +1,160 @@
+package salvage
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/storage/walport"
+	"juno/verify"
+	"juno/wal"
+)
+
+// Fill offers the damaged log of a directory what sources have of the entries, proofs and ends of
+// epochs that it lacks. A source that is wrong or cannot be read is named in a warning, and the
+// next is asked. Log.Damage then says what no source has, and Log.Repair makes the rest durable.
+func Fill(ctx context.Context, dir *datadir.Directory, log *wal.Log, sources []*Source) error {
+	f := &filler{log: log, sources: sources}
+	for _, s := range sources {
+		f.source, f.damage = s, log.Damage()
+		if len(f.damage) == 0 {
+			return nil
+		}
+		err := s.read(ctx, f.wants, f)
+		if failed := cmp.Or(ctx.Err(), f.failed); failed != nil {
+			return failed
+		}
+		if err != nil {
+			s.warnf("%v", err)
+		}
+	}
+	return f.offerRecords(dir)
+}
+
+// filler is the receiver of Fill.
+type filler struct {
+	ignorer
+	log     *wal.Log
+	sources []*Source
+	source  *Source // that is read
+	damage  []wal.Damage
+	records []juno.Record // in gaps, and not verified yet
+	failed  error         // of the log
+}
+
+// wants asks for damaged entries and lost proofs. The ends of epochs come with any later entry.
+func (f *filler) wants(first, last juno.Index) bool {
+	return slices.ContainsFunc(f.damage, func(d wal.Damage) bool {
+		return d.First <= last && first <= d.Last ||
+			slices.ContainsFunc(d.History, func(g wal.HistoryGap) bool {
+				return g.Kind == juno.RecordProof && g.First <= last && first <= g.Last ||
+					g.Kind == juno.RecordEpoch && first <= g.Last && g.Last <= last
+			})
+	})
+}
+
+// Epoch implements snapshot.Receiver.
+func (f *filler) Epoch(e *juno.EpochChange) error { return f.Record(RecordOf(e)) }
+
+// RecordOf returns the end of an epoch as the log keeps it.
+func RecordOf(e *juno.EpochChange) juno.Record {
+	r := juno.EpochRecord{Payload: e.Entry.Payload, Certificate: e.Certificate}
+	return r.Record()
+}
+
+// Entries implements snapshot.Receiver.
+func (f *filler) Entries(all []juno.Entry) error {
+	if !f.wants(all[0].Index, all[len(all)-1].Index) {
+		return nil
+	}
+	wrong, err := f.log.Offer(wal.Patch{Source: f.source.Name, Entries: all})
+	for _, s := range f.sources {
+		if slices.Contains(wrong, s.Name) {
+			s.warnf("it has other entries than the damaged log had; they are not used")
+		}
+	}
+	if !errors.Is(err, wal.ErrBatch) { // which is the source's fault
+		f.failed = err
+	}
+	return err
+}
+
+// Record implements snapshot.Receiver.
+func (f *filler) Record(r juno.Record) error {
+	lost := func(g wal.HistoryGap) bool {
+		return g.Kind == r.Kind && g.First <= r.Index && r.Index <= g.Last
+	}
+	for _, d := range f.damage {
+		if slices.ContainsFunc(d.History, lost) {
+			f.records = append(f.records, r)
+			break
+		}
+	}
+	return nil
+}
+
+// offerRecords offers the records that the members of their epoch have signed for this log.
+func (f *filler) offerRecords(dir *datadir.Directory) error {
+	if len(f.records) == 0 {
+		return nil
+	}
+	members, err := dir.Memberships(juno.ClusterID{})
+	if err != nil {
+		return err
+	}
+	for r, err := range walport.Records(f.log, juno.RecordEpoch, 0, 0) {
+		if err != nil {
+			return err
+		}
+		f.records = append(f.records, r)
+	}
+	slices.SortStableFunc(f.records, func(a, b juno.Record) int {
+		return cmp.Or(cmp.Compare(a.Index, b.Index), cmp.Compare(a.Kind, b.Kind))
+	})
+	var good []juno.Record
+	for _, r := range f.records {
+		n := len(good) - 1
+		if (n < 0 || good[n].Index != r.Index || good[n].Kind != r.Kind) && f.proves(members, r) {
+			good = append(good, r)
+		}
+	}
+	_, err = f.log.Offer(wal.Patch{Records: good})
+	return err
+}
+
+func (f *filler) proves(members *verify.Memberships, r juno.Record) bool {
+	var c *juno.QuorumCertificate
+	switch r.Kind {
+	case juno.RecordProof:
+		c, _ = juno.ParseProof(r.Bytes)
+	case juno.RecordEpoch:
+		e, err := juno.ParseEpochRecord(r.Bytes)
+		if err == nil && members.ExtendAll([]juno.EpochChange{e.Change()}) == nil {
+			c = e.Certificate
+		}
+	}
+	if c == nil || c.Pos.Index != r.Index {
+		return false
+	}
+	_, err := members.Position(c, History{f.log})
+	at, unknown := f.log.Pos(r.Index)
+	return err == nil && unknown == nil && at == c.Pos
+}
+
+// History is a log as certificates see it. An entry that cannot be read is not held.
+type History struct{ *wal.Log }
+
+// HashAt implements juno.History.
+func (h History) HashAt(index juno.Index) (juno.Hash, bool) {
+	p, err := h.Pos(index)
+	return p.Hash, err == nil
+}
+
+// HeaderAt implements juno.History.
+func (h History) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
+	e, err := h.Entry(index)
+	return e.Header(), err == nil
+}

@@ -1,0 +1,136 @@
+package successor
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"juno"
+	"juno/internal/keys/enrol"
+	"juno/internal/recovery"
+)
+
+// clockSkewMax is how far the time of a recovery may be ahead of a cosigner's clock. No later entry
+// can have an earlier time.
+const clockSkewMax = 10 * time.Minute
+
+// Plan is the genesis of a successor, with the approvals so far.
+type Plan struct {
+	Genesis *juno.Genesis
+	Head    *recovery.Head
+	// Nodes are the requests of its voters, in the order of their ids.
+	Nodes []*juno.KeyRequest
+}
+
+// NewPlan continues a ledger after a head, with the nodes of some requests as its voters. They are
+// numbered in that order.
+func NewPlan(
+	g *juno.Genesis, head *recovery.Head, nodes []*juno.KeyRequest, now juno.Millis,
+) (*Plan, error) {
+	if err := enrol.CheckDistinct(nodes); err != nil {
+		return nil, err
+	}
+	voters := make([]juno.Member, len(nodes))
+	for i, r := range nodes {
+		if r.Role != juno.RoleNode {
+			return nil, fmt.Errorf("the request of %s has role %s, want node: a recovery keeps "+
+				"the administrators and clients", r.Name, r.Role)
+		}
+		voters[i] = juno.Member{ID: juno.NodeID(i + 1), Address: r.Address, Public: r.Public}
+	}
+	successor, err := recovery.Draft(g, head, voters, now)
+	return &Plan{Genesis: successor, Head: head, Nodes: nodes}, err
+}
+
+// ReadPlan returns the plan that another administrator began in a file, if it is the one that
+// NewPlan makes of these nodes, and if own, which may be nil, has nothing that it would lose.
+func ReadPlan(
+	g *juno.Genesis, file string, own *Source, nodes []*juno.KeyRequest, now juno.Millis,
+) (*Plan, error) {
+	l, err := enrol.ReadLedger(file)
+	if err != nil {
+		return nil, err
+	}
+	begun := l.Genesis
+	if p := begun.Predecessor(); p == nil || p.ID() != g.ID() {
+		return nil, fmt.Errorf("%s is not a recovery of ledger %s", file, g.ID())
+	}
+	head, err := recovery.Recovered(file, begun)
+	if err != nil {
+		return nil, err
+	}
+	if own != nil && own.Pos != head.Pos {
+		if own.Above(head) {
+			return nil, fmt.Errorf("%s continues entry %d, but %s has a higher certified "+
+				"position, entry %d: begin a new recovery from it, without --with", file,
+				head.Pos.Index, own.Source, own.Pos.Index)
+		}
+		if err := head.Contradicts(own.Head); err != nil {
+			return nil, err
+		}
+	}
+	theirs := &begun.Recoveries[len(g.Recoveries)]
+	if theirs.Time > max(now+juno.Millis(clockSkewMax.Milliseconds()), head.Time) {
+		return nil, fmt.Errorf("%s is dated %s, in the future: check the clocks", file, theirs.Time)
+	}
+	// The first administrator has numbered the nodes. One that it has not named goes last.
+	voters := theirs.Change.Next.Voters
+	place := func(r *juno.KeyRequest) uint {
+		has := func(m juno.Member) bool { return m.Public == r.Public }
+		return uint(slices.IndexFunc(voters, has))
+	}
+	nodes = slices.SortedStableFunc(slices.Values(nodes), func(a, b *juno.KeyRequest) int {
+		return cmp.Compare(place(a), place(b))
+	})
+	p, err := NewPlan(g, head, nodes, theirs.Time)
+	if err != nil {
+		return nil, err
+	}
+	if p.Genesis.ID() != begun.ID() {
+		return nil, fmt.Errorf("%s is not the recovery that was asked for: compared with the "+
+			"requests of --member, %s", file, cmp.Or(
+			p.Recovery().Change.Next.Differences(&theirs.Change.Next), "its parameters differ"))
+	}
+	p.Recovery().Approvals, p.Recovery().Halts = theirs.Approvals, theirs.Halts
+	return p, nil
+}
+
+// Recovery returns the recovery that the plan is about.
+func (p *Plan) Recovery() *juno.Recovery {
+	return &p.Genesis.Recoveries[len(p.Genesis.Recoveries)-1]
+}
+
+// Approve signs the plan with administrators' keys, and returns the names of those who have
+// approved it so far.
+func (p *Plan) Approve(keys []juno.PrivateKey) (names []string, err error) {
+	r := p.Recovery()
+	for _, key := range keys {
+		if err := key.Try(r.Approve); err != nil {
+			return nil, err
+		}
+	}
+	// As if those who have signed were enough: a bad signature shows now, not at the last one.
+	sofar := *p.Head.Members
+	sofar.AdminThreshold = len(r.Approvals)
+	if err := r.CheckApprovals(&sofar); err != nil {
+		return nil, fmt.Errorf("an earlier approval is invalid: %w", err)
+	}
+	for _, a := range sofar.Admins {
+		signed := func(by juno.Approval) bool { return by.Key == a.Public.ID() }
+		if slices.ContainsFunc(r.Approvals, signed) {
+			names = append(names, a.Name)
+		}
+	}
+	return names, nil
+}
+
+// Write writes the plan for the other parties to read, unless they could not.
+func (p *Plan) Write(file string) error {
+	b := juno.AppendGenesis(nil, p.Genesis)
+	if len(b) > enrol.GenesisBytesMax {
+		return fmt.Errorf("the genesis would take %d bytes, at most %d", len(b),
+			enrol.GenesisBytesMax)
+	}
+	return enrol.WritePublic(file, b)
+}

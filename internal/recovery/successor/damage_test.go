@@ -1,0 +1,141 @@
+package successor
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/archive"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/recovery/salvage"
+	"juno/objects"
+	"juno/vfs"
+	"juno/wal"
+)
+
+// flipEntry flips a bit in an entry of a stopped node.
+func (w *world) flipEntry(node string, e juno.Entry) {
+	w.t.Helper()
+	for _, path := range must(filepath.Glob(filepath.Join(node, "log", "*.wal"))) {
+		if at := bytes.Index(must(os.ReadFile(path)), e.Payload); at >= 0 {
+			w.check(vfs.FlipBit(vfs.OS{}, path, 8*int64(at)))
+			return
+		}
+	}
+	w.t.Fatalf("%s lacks entry %d", node, e.Index)
+}
+
+// combined opens a source with others beside it, and returns the warnings too.
+func (w *world) combined(path string, others ...string) (*Source, string) {
+	w.t.Helper()
+	var warnings strings.Builder
+	warn := func(text string) { fmt.Fprintln(&warnings, text) }
+	s, err := OpenSource(w.ctx, w.genesis(), path, warn, others...)
+	w.check(err)
+	must(Best(w.ctx, []*Source{s}))
+	return s, warnings.String()
+}
+
+// archive adds to an archive what a stopped node has.
+func (w *world) archive(node, to string) {
+	l := must(embedded.OpenReader(node, embedded.Options{}))
+	defer l.Close()
+	store := must(objects.Open(to, vfs.OS{}))
+	must(archive.Update(w.ctx, &archive.Options{Ledger: l, ID: w.genesis().ID(), To: store}))
+}
+
+func TestDamagedSourcesAreCombined(t *testing.T) {
+	w := newWorld(t, 0, "")
+	w.start(w.nodes...)
+	w.submit(w.home, "CreateAccount cash")
+	var paid []juno.Index
+	for round := range 3 {
+		if round > 0 { // a start after the last round could commit an entry that is not archived
+			w.start(w.nodes...)
+		}
+		for range 4 {
+			paid = append(paid, w.pay(1))
+		}
+		w.await(paid[len(paid)-1], w.nodes...)
+		w.stop()
+		w.archive(w.nodes[0], w.path("vault"))
+	}
+	whole, archived := w.source(w.genesis(), w.nodes[0]), w.source(w.genesis(), w.path("vault"))
+	log := must(openLog(must(datadir.Open(w.nodes[0]))))
+	var hit []juno.Entry
+	for n := range w.nodes {
+		hit = append(hit, must(log.Entry(paid[2+n])))
+	}
+	w.check(log.Close())
+	for n, node := range w.nodes {
+		w.flipEntry(node, hit[n])
+	}
+
+	s, warnings := w.combined(w.nodes[0])
+	if want := fmt.Sprintf("no source has entry %d\n", hit[0].Index); s.Pos.Index >= hit[0].Index ||
+		!strings.Contains(warnings, want) {
+		t.Errorf("alone it reaches %v, with the warnings %q", s.Pos, warnings)
+	}
+	s, warnings = w.combined(w.nodes[0], w.nodes...)
+	if want := fmt.Sprintf("(entry %d)", hit[0].Index); s.Pos != whole.Pos ||
+		!strings.Contains(warnings, want) || strings.Contains(warnings, "no source has") {
+		t.Errorf("combined it reaches %v, want %v, with %q", s.Pos, whole.Pos, warnings)
+	}
+
+	// The middle of the archive is damaged, and each directory lacks one of its entries.
+	parts := must(filepath.Glob(w.path("vault/*/*.juno")))
+	w.check(os.Truncate(parts[1], 100))
+	cut, warnings := w.combined(w.path("vault"))
+	if cut.Pos.Index >= paid[4] || !strings.Contains(warnings, "no source has an intact") {
+		t.Errorf("the archive alone reaches %v, with the warnings %q", cut.Pos, warnings)
+	}
+	if got, _ := w.combined(w.path("vault"), w.nodes[2:]...); got.Pos != archived.Pos {
+		t.Errorf("the archive with directories reaches %v, want %v", got.Pos, archived.Pos)
+	}
+
+	// A backup has no TIP, and this one lacks its last 300 bytes.
+	w.check(os.RemoveAll(filepath.Join(w.nodes[1], "log", "TIP")))
+	segments := must(filepath.Glob(filepath.Join(w.nodes[1], "log", "*.wal")))
+	last := segments[len(segments)-1]
+	w.check(os.Truncate(last, must(os.Stat(last)).Size()-300))
+	if got, warnings := w.combined(w.nodes[1], w.nodes...); got.Pos.Index < paid[8] ||
+		!strings.Contains(warnings, "has lost the end of its log") {
+		t.Errorf("it reaches %v, with the warnings %q", got.Pos, warnings)
+	}
+
+	w.fillFrom(w.nodes[2], w.path("vault"), w.nodes[3])
+}
+
+// fillFrom removes a segment of a node, and repairs its log from sources, with its proofs.
+func (w *world) fillFrom(node string, paths ...string) {
+	dir := must(datadir.Open(node))
+	w.check(os.Remove(filepath.Join(dir.LogPath(), "00000001.wal")))
+	log := must(wal.Open(wal.Options{FS: vfs.OS{}, Dir: dir.LogPath(), Tolerant: true}))
+	var sources []*salvage.Source
+	for _, path := range paths {
+		s := must(salvage.Open(w.ctx, path, dir.Genesis.ID(), func(string) {}))
+		defer s.Close()
+		sources = append(sources, s)
+	}
+	gaps := log.Damage()[0].History
+	lost := gaps[slices.IndexFunc(gaps, func(g wal.HistoryGap) bool {
+		return g.Kind == juno.RecordProof
+	})]
+	w.check(salvage.Fill(w.ctx, dir, log, sources))
+	must(log.Repair())
+	other := must(openLog(must(datadir.Open(paths[len(paths)-1]))))
+	defer other.Close()
+	// Which entries have a certificate of their own differs from node to node.
+	got, want := must(log.Find(lost.Kind, 1)), must(other.Find(lost.Kind, max(lost.First, 1)))
+	if len(log.Damage()) > 0 || got.Index > want.Index {
+		w.t.Errorf("left: %v; first proof at %d, want %d", log.Damage(), got.Index, want.Index)
+	}
+	w.check(log.Close())
+	must(wal.Verify(wal.VerifyOptions{FS: vfs.OS{}, Dir: dir.LogPath()}))
+}

@@ -1,0 +1,260 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"juno"
+	"juno/internal/command/cost"
+	"juno/internal/command/submit"
+)
+
+const (
+	// flightsMax is how many signatures are under way before further writes wait for a batch.
+	// One gives the largest batches, and the fewest syncs.
+	flightsMax = 1
+	// coalesceWait bounds that wait, which matters where a commit takes long.
+	coalesceWait = 2 * time.Millisecond
+	// coalesceCostMax bounds the worst-case cost of a batch, well below what the ledger refuses.
+	// With the allowance of each command's guards, that is at most 240 commands.
+	coalesceCostMax = cost.Budget / 2
+)
+
+// Coalesce returns a signer that signs concurrent single commands with automatic numbers as one
+// batch: a signature costs a node more than a transfer does. A lone command is sent at once. Each
+// caller keeps its own outcome and context. Commands of variable cost, such as programs, are always
+// signed alone, so that they cannot use up the budget of others.
+func Coalesce(s Signer) Signer { return &coalescer{Signer: s, wait: coalesceWait} }
+
+type coalescer struct {
+	Signer
+	wait time.Duration
+
+	mu      sync.Mutex
+	flights int         // lone commands and batches under way
+	next    *batch      // collects writes; nil if none waits
+	timer   *time.Timer // sends next
+	sent    []*batch    // under way
+}
+
+// batch is writes under one signature. The coalescer's mu guards its fields and theirs.
+type batch struct {
+	writes  []*write
+	cost    int
+	waiting int                // callers
+	cancel  context.CancelFunc // nil until it is sent
+	done    chan struct{}      // closed when the writes have their outcomes
+}
+
+// write is one caller's command.
+type write struct {
+	ctx     context.Context
+	text    string
+	request juno.RequestID // 0 until it is numbered; from then on it may reach the log
+	left    bool           // the caller has stopped waiting
+	outcome juno.Outcome
+	err     error
+}
+
+// errCallerLeft stops a batch before it is sent, because it holds a command that was reported as
+// not sent.
+var errCallerLeft = errors.New("a caller has left the batch")
+
+// Submit implements Signer.
+func (c *coalescer) Submit(
+	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
+) ([]juno.Outcome, error) {
+	worst, ok := coalescible(texts, mode)
+	if !ok || progress != nil || ctx.Err() != nil {
+		return c.Signer.Submit(ctx, texts, mode, progress)
+	}
+	w := &write{ctx: ctx, text: texts[0]}
+	b := c.join(w, worst)
+	if b == nil {
+		defer c.landed(nil)
+		return c.Signer.Submit(ctx, texts, mode, nil)
+	}
+	select {
+	case <-b.done:
+	case <-ctx.Done():
+		return []juno.Outcome{c.leave(b, w)}, nil
+	}
+	if w.err != nil {
+		return nil, w.err
+	}
+	// It was not executed, and never will be, for a reason that lies in the batch.
+	if o := &w.outcome; o.Result.Code == juno.CodeBatch || errors.Is(o.Err, errCallerLeft) ||
+		submit.NumberUnusable(o.Err) {
+		return c.Signer.Submit(ctx, texts, mode, nil)
+	}
+	return []juno.Outcome{w.outcome}, nil
+}
+
+// coalescible reports whether a call can share a batch, and the most that it is likely to cost.
+func coalescible(texts []string, mode juno.Mode) (worst int, ok bool) {
+	if len(texts) != 1 || mode != juno.Single {
+		return 0, false
+	}
+	commands, err := submit.Commands(texts)
+	if err != nil || cost.Variable(&commands[0]) {
+		return 0, false
+	}
+	worst = cost.Likely(&commands[0]) + cost.GuardsFirst + cost.GuardsPerByte*len(texts[0])
+	return worst, worst <= coalesceCostMax
+}
+
+// join adds a write to the next batch. It returns nil if the caller is to send it at once instead.
+func (c *coalescer) join(w *write, worst int) *batch {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.next != nil && c.next.cost+worst > coalesceCostMax {
+		c.launch()
+	}
+	if c.next == nil {
+		if c.flights < flightsMax {
+			c.flights++
+			return nil
+		}
+		b := &batch{done: make(chan struct{})}
+		c.next, c.timer = b, time.AfterFunc(c.wait, func() {
+			c.mu.Lock()
+			defer c.mu.Unlock()
+			if c.next == b {
+				c.launch()
+			}
+		})
+	}
+	b := c.next
+	b.writes, b.cost, b.waiting = append(b.writes, w), b.cost+worst, b.waiting+1
+	return b
+}
+
+// leave ends a caller's wait, and returns what is known of its write.
+func (c *coalescer) leave(b *batch, w *write) juno.Outcome {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	w.left = true
+	if b.waiting--; b.waiting == 0 && b.cancel != nil {
+		b.cancel()
+	}
+	switch {
+	case w.outcome.Index != 0 && w.outcome.Err == nil && w.outcome.Result.Code != juno.CodeBatch:
+		return w.outcome // both at once: the outcome wins
+	case w.request == 0:
+		return juno.Outcome{Err: fmt.Errorf("not sent: %w", w.ctx.Err())}
+	}
+	return unknown(w.request, w.ctx.Err())
+}
+
+func unknown(request juno.RequestID, why error) juno.Outcome {
+	return juno.Outcome{
+		Request: request, Err: fmt.Errorf("request %d: %w (%w)", request, juno.ErrUnknown, why),
+	}
+}
+
+// launch sends the next batch. It is waited for as long as one of its callers waits. The caller
+// holds mu.
+func (c *coalescer) launch() {
+	b := c.next
+	c.next = nil
+	c.timer.Stop()
+	if b.writes = slices.DeleteFunc(b.writes, hasLeft); len(b.writes) == 0 {
+		return
+	}
+	var ctx context.Context
+	if last, ok := lastDeadline(b.writes); ok {
+		ctx, b.cancel = context.WithDeadline(context.Background(), last)
+	} else {
+		ctx, b.cancel = context.WithCancel(context.Background())
+	}
+	c.flights, c.sent = c.flights+1, append(c.sent, b)
+	go c.send(ctx, b)
+}
+
+func hasLeft(w *write) bool { return w.left }
+
+// lastDeadline returns the latest deadline of the writes, if each has one.
+func lastDeadline(writes []*write) (last time.Time, ok bool) {
+	for _, w := range writes {
+		deadline, ok := w.ctx.Deadline()
+		if !ok {
+			return last, false
+		}
+		if deadline.After(last) {
+			last = deadline
+		}
+	}
+	return last, true
+}
+
+// send submits a batch, and gives each write its outcome.
+func (c *coalescer) send(ctx context.Context, b *batch) {
+	defer b.cancel()
+	texts, mode := make([]string, len(b.writes)), juno.Batch
+	for i, w := range b.writes {
+		texts[i] = w.text
+	}
+	if len(texts) == 1 {
+		mode = juno.Single
+	}
+	ctx = submit.WithNumbered(ctx, func(at int, first juno.RequestID, n int) error {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if slices.ContainsFunc(b.writes[at:at+n], hasLeft) {
+			return errCallerLeft
+		}
+		for i, w := range b.writes[at : at+n] {
+			w.request = first + juno.RequestID(i)
+		}
+		return nil
+	})
+	outcomes, err := c.Signer.Submit(ctx, texts, mode, nil)
+	c.mu.Lock()
+	for i, w := range b.writes {
+		if w.err = err; err == nil {
+			w.outcome = outcomes[i]
+		}
+	}
+	c.mu.Unlock()
+	c.landed(b)
+	close(b.done)
+}
+
+// landed ends the flight of a batch, or of a lone command if b is nil, and starts the next.
+func (c *coalescer) landed(b *batch) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.sent = slices.DeleteFunc(c.sent, func(x *batch) bool { return x == b })
+	if c.flights--; c.next != nil && c.flights < flightsMax {
+		c.launch()
+	}
+}
+
+// SubmitAt implements Signer. A retry waits for the batch that holds its number: if it reached the
+// log first, the batch never could, and the other callers' outcomes would stay unknown.
+func (c *coalescer) SubmitAt(
+	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
+	progress juno.Progress,
+) ([]juno.Outcome, error) {
+	holds := func(w *write) bool { return w.request != 0 && w.request == first }
+	var done chan struct{}
+	c.mu.Lock()
+	for _, b := range c.sent {
+		if len(texts) == 1 && slices.ContainsFunc(b.writes, holds) {
+			done = b.done
+		}
+	}
+	c.mu.Unlock()
+	if done != nil {
+		select {
+		case <-done:
+		case <-ctx.Done():
+			return []juno.Outcome{unknown(first, ctx.Err())}, nil
+		}
+	}
+	return c.Signer.SubmitAt(ctx, first, texts, mode, progress)
+}

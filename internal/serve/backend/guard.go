@@ -1,0 +1,296 @@
+package backend
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/internal/access/caller"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
+	"juno/internal/command/submit"
+)
+
+// guard is the backend of the HTTP and PostgreSQL ports, whose callers may have a scope. It does
+// not embed the backend, so a new method does not compile without a decision here.
+//
+// The ledger filters reads by the scope of the context. It executes a command in the scope of the
+// client that signs, so a limited caller acts only as the client that its token names, and only
+// while the ledger limits that client to accounts of the token.
+type guard struct{ backend Backend }
+
+var (
+	_ Backend        = guard{}
+	_ caller.Guarded = guard{}
+)
+
+// Guard returns a backend that confines each call to the scope of its context.
+func Guard(b Backend) Backend { return guard{b} }
+
+// Guards implements caller.Guarded.
+func (guard) Guards(scope.Scope) {}
+
+// Genesis implements Backend. Every caller needs it to verify anything.
+func (g guard) Genesis() *juno.Genesis { return g.backend.Genesis() }
+
+// Epochs implements Backend. Every caller needs them to verify anything.
+func (g guard) Epochs(from uint32) ([]juno.EpochChange, error) { return g.backend.Epochs(from) }
+
+// Head implements Backend. The ports hide its hash from limited callers.
+func (g guard) Head() juno.Head { return g.backend.Head() }
+
+// AwaitExecuted implements Backend. Positions in the log are not private.
+func (g guard) AwaitExecuted(ctx context.Context, index juno.Index) error {
+	return g.backend.AwaitExecuted(scope.Lift(ctx), index)
+}
+
+// Certified implements Backend. Positions in the log are not private.
+func (g guard) Certified(ctx context.Context) (juno.Index, error) {
+	return g.backend.Certified(scope.Lift(ctx))
+}
+
+// Failed implements Backend.
+func (g guard) Failed() <-chan struct{} { return g.backend.Failed() }
+
+// Err implements Backend.
+func (g guard) Err() error { return g.backend.Err() }
+
+// Query implements Backend.
+func (g guard) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	ctx, err := g.reader(ctx)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := g.backend.Query(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	if err := g.checkRows(ctx, rows); err != nil {
+		rows.Close()
+		return nil, err
+	}
+	return rows, nil
+}
+
+// QueryReceipt implements Backend.
+func (g guard) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
+	ctx, err := g.reader(ctx)
+	if err == nil {
+		err = g.checkKey(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return g.backend.QueryReceipt(ctx, q)
+}
+
+// Receipt implements Backend.
+func (g guard) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
+	ctx, err := g.reader(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return g.backend.Receipt(ctx, index)
+}
+
+// Schema implements Backend.
+func (g guard) Schema(ctx context.Context) (juno.Schema, error) { return g.backend.Schema(ctx) }
+
+// Describe implements Backend.
+func (g guard) Describe(ctx context.Context, text string, given []juno.ValueKind) (
+	[]juno.ValueKind, []juno.Column, error,
+) {
+	return g.backend.Describe(ctx, text, given)
+}
+
+// Accounts implements Backend.
+func (g guard) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
+	if err := g.checkKey(ctx); err != nil {
+		return nil, err
+	}
+	return g.backend.Accounts(ctx, prefix, limit)
+}
+
+// ClientOf implements Backend. A limited caller cannot tell another client's key from an unknown
+// one.
+func (g guard) ClientOf(ctx context.Context, key juno.KeyID) (string, error) {
+	name, err := g.backend.ClientOf(scope.Lift(ctx), key)
+	if err == nil {
+		err = caller.CheckClient(ctx, name)
+	}
+	if err == nil && name == "" {
+		err = g.checkKey(ctx)
+	}
+	if err != nil {
+		return "", err
+	}
+	return name, nil
+}
+
+// NextRequest implements Backend. The numbers are cached for all callers.
+func (g guard) NextRequest(ctx context.Context, key juno.KeyID) (juno.RequestID, error) {
+	if scope.From(ctx).Limited() {
+		if _, err := g.ClientOf(ctx, key); err != nil {
+			return 0, err
+		}
+	}
+	return g.backend.NextRequest(scope.Lift(ctx), key)
+}
+
+// Carry implements Backend.
+func (g guard) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
+	if scope.From(ctx).Limited() {
+		key, _, err := submit.SignerOf(payload)
+		if err != nil {
+			return juno.Outcome{}, err
+		}
+		client, err := g.ClientOf(ctx, key)
+		if err == nil {
+			err = g.mayWrite(ctx, client)
+		}
+		if err != nil {
+			return juno.Outcome{}, err
+		}
+	}
+	return g.backend.Carry(scope.Lift(ctx), payload)
+}
+
+// Signer implements Backend. Its callers share it, so their commands are coalesced, after each has
+// been checked.
+func (g guard) Signer(name string) (Signer, error) {
+	s, err := g.backend.Signer(name)
+	if err != nil {
+		return nil, err
+	}
+	return guardedSigner{g, Coalesce(s)}, nil
+}
+
+// Verify implements Backend.
+func (g guard) Verify(
+	ctx context.Context, from, to juno.Index, progress juno.Progress,
+) ([]juno.Finding, error) {
+	if err := scope.Refuse(ctx, "a verification"); err != nil {
+		return nil, err
+	}
+	return g.backend.Verify(ctx, from, to, progress)
+}
+
+// Snapshot implements Backend.
+func (g guard) Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error) {
+	if err := scope.Refuse(ctx, "a snapshot"); err != nil {
+		return juno.SnapshotInfo{}, err
+	}
+	return g.backend.Snapshot(ctx, progress)
+}
+
+// Report implements Backend. It has state hashes, sizes and alarms.
+func (g guard) Report(ctx context.Context) (*juno.NodeReport, error) {
+	if err := scope.Refuse(ctx, "the status of a node"); err != nil {
+		return nil, err
+	}
+	return g.backend.Report(ctx)
+}
+
+// Status implements Backend.
+func (g guard) Status(ctx context.Context) ([]juno.Fact, error) {
+	if err := scope.Refuse(ctx, "the status of a node"); err != nil {
+		return nil, err
+	}
+	return g.backend.Status(ctx)
+}
+
+// reader returns the context of a read. It loses its client unless that is confined: its commands
+// could be about any account.
+func (g guard) reader(ctx context.Context) (context.Context, error) {
+	s := scope.From(ctx)
+	if s.Client() == "" {
+		return ctx, nil
+	}
+	limit, err := scopeOf(ctx, unordered(g.backend), s.Client())
+	if !caller.Within(limit, s) {
+		ctx = scope.With(ctx, s.For(""))
+	}
+	return ctx, err
+}
+
+// mayWrite refuses a limited caller the commands of a client, unless the ledger confines them.
+func (g guard) mayWrite(ctx context.Context, client string) error {
+	s := scope.From(ctx)
+	if err := caller.CheckClient(ctx, client); err != nil || !s.Limited() {
+		return err
+	}
+	limit, err := scopeOf(ctx, unordered(g.backend), client)
+	if err != nil || caller.Within(limit, s) {
+		return err
+	}
+	return caller.Refusal(
+		fmt.Sprintf("client %q is not limited to the accounts of the token", client),
+		fmt.Sprintf("An operator limits it with the command SetScope %s %s.",
+			journal.Quote(client), s.For("").Encode()))
+}
+
+// scopeOf returns what the ledger limits a client to.
+func scopeOf(ctx context.Context, ledger Queried, client string) (scope.Scope, error) {
+	rows, err := ledger.Query(ctx, juno.Query{
+		Text: "SELECT value FROM settings WHERE name = ? AND value <> 'none'",
+		Args: juno.Args(juno.TextValue("scope/" + client)),
+	})
+	if err != nil {
+		return scope.Scope{}, err
+	}
+	defer rows.Close()
+	row, found := rows.Next()
+	if !found {
+		return scope.Scope{}, rows.Err()
+	}
+	limit, err := scope.Decode(row[0].Text)
+	return limit.For(client), err
+}
+
+// guardedSigner signs for the callers that may act as its client.
+type guardedSigner struct {
+	guard  guard
+	signer Signer
+}
+
+// Name implements Signer.
+func (s guardedSigner) Name() string { return s.signer.Name() }
+
+// Submit implements Signer.
+func (s guardedSigner) Submit(
+	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
+) ([]juno.Outcome, error) {
+	if err := s.guard.mayWrite(ctx, s.Name()); err != nil {
+		return nil, err
+	}
+	return s.signer.Submit(scope.Lift(ctx), texts, mode, progress)
+}
+
+// SubmitAt implements Signer.
+func (s guardedSigner) SubmitAt(
+	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
+	progress juno.Progress,
+) ([]juno.Outcome, error) {
+	if err := s.guard.mayWrite(ctx, s.Name()); err != nil {
+		return nil, err
+	}
+	return s.signer.SubmitAt(scope.Lift(ctx), first, texts, mode, progress)
+}
+
+// Reserve implements Signer.
+func (s guardedSigner) Reserve(ctx context.Context, count int) (juno.RequestID, error) {
+	if err := s.guard.mayWrite(ctx, s.Name()); err != nil {
+		return 0, err
+	}
+	return s.signer.Reserve(scope.Lift(ctx), count)
+}
+
+// SubmitSigned implements Signer.
+func (s guardedSigner) SubmitSigned(
+	ctx context.Context, kind juno.EntryType, payload []byte,
+) (juno.Outcome, error) {
+	if err := scope.Refuse(ctx, "a signed entry"); err != nil {
+		return juno.Outcome{}, err
+	}
+	return s.signer.SubmitSigned(ctx, kind, payload)
+}

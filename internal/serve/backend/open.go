@@ -1,0 +1,112 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/recovery/salvage"
+	"juno/shell"
+)
+
+// Options are what a backend needs of the program that uses it.
+type Options struct {
+	// Version is that of the program.
+	Version string
+	// Err takes warnings, and the progress of a long start.
+	Err io.Writer
+}
+
+func (o Options) software() string { return "juno " + o.Version }
+
+// OpenLedger opens a directory for a verb: warnings and the progress of a long start go to err.
+func OpenLedger(o Options, path string) (*embedded.Ledger, error) {
+	return openWith(o, path, embedded.Open)
+}
+
+// OpenReader is OpenLedger for verbs that only read: it needs nothing but to read the files, and
+// leaves them as they are.
+func OpenReader(o Options, path string) (*embedded.Ledger, error) {
+	return openWith(o, path, embedded.OpenReader)
+}
+
+// OpenRepairing is OpenLedger with sources for what the log has lost. One that is no copy of this
+// ledger is an error, whether or not it would be needed.
+func OpenRepairing(
+	ctx context.Context, o Options, path string, sources []string,
+) (*embedded.Ledger, error) {
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	for _, address := range sources {
+		s, err := salvage.Open(ctx, address, dir.Genesis.ID(), func(string) {})
+		if err == nil {
+			err = s.Close()
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return openWith(o, path, func(path string, o embedded.Options) (*embedded.Ledger, error) {
+		o.RepairFrom, o.Context = sources, ctx
+		return embedded.Open(path, o)
+	})
+}
+
+func openWith(
+	o Options, path string, open func(string, embedded.Options) (*embedded.Ledger, error),
+) (*embedded.Ledger, error) {
+	if err := WantEntries(path); err != nil {
+		return nil, err
+	}
+	bar := shell.NewProgressBar(o.Err, "replaying the log")
+	ledger, err := open(path, embedded.Options{
+		Warn:     func(text string) { fmt.Fprintf(o.Err, "warning: %s\n", text) },
+		Progress: bar.Report,
+	})
+	bar.Stop()
+	return ledger, err
+}
+
+// SignerName returns the client that a verb signs for: the named one, or the only one whose key is
+// in the directory.
+func SignerName(dir *datadir.Directory, name string) (string, error) {
+	if name != "" {
+		return name, nil
+	}
+	name, err := dir.Signer()
+	if errors.Is(err, datadir.ErrManyClientKeys) {
+		err = fmt.Errorf("%w: --as NAME", err)
+	}
+	return name, err
+}
+
+// IsClientDirectory reports whether a path is the clients' directory of a cluster: it has keys, and
+// neither a node nor entries. What was imported from a node has entries, and is read where it is.
+func IsClientDirectory(path string) bool {
+	dir, err := datadir.Open(path)
+	if err != nil || len(dir.Genesis.FirstConfig().Voters) < 2 {
+		return false
+	}
+	if _, err := os.Stat(dir.LogPath()); !errors.Is(err, fs.ErrNotExist) {
+		return false
+	}
+	_, err = dir.NodePublic()
+	return errors.Is(err, datadir.ErrNoKey)
+}
+
+// WantEntries refuses the clients' directory of a cluster for a verb that reads a ledger's files.
+func WantEntries(path string) error {
+	if !IsClientDirectory(path) {
+		return nil
+	}
+	return fmt.Errorf("%s has the keys of a cluster's clients, and no entries: name the directory "+
+		"of a node, such as %s, or what was imported from one", path, filepath.Join(path, "node1"))
+}

@@ -1,0 +1,67 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/internal/access/scope"
+	"juno/internal/query/reading"
+)
+
+// QueryReceipt implements Backend. A node whose own signature is not enough asks the cluster.
+func (l *Local) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
+	r, err := l.Ledger.QueryReceipt(ctx, q)
+	if l.peers == nil || !errors.Is(err, reading.ErrOneNode) && !errors.Is(err, reading.ErrNoKey) {
+		return r, err
+	}
+	within, cancel := context.WithTimeout(ctx, peerReceiptWithin)
+	defer cancel()
+	peers := l.peers.connect(within)
+	if peers == nil {
+		return nil, err
+	}
+	if err := peers.Await(within); err != nil {
+		return nil, fmt.Errorf("%w: %w", juno.ErrNoQuorum, err)
+	}
+	if limit, err := scopeOf(scope.Lift(ctx), l, peers.Name()); err != nil {
+		return nil, err
+	} else if limit.Limited() { // the nodes would sign only the rows of that client
+		return nil, fmt.Errorf("%w: this node has only the key of %s to ask the others, and that "+
+			"client is limited to some accounts", juno.ErrLocal, peers.Name())
+	}
+	if head := l.Head().Index; q.At > head {
+		return nil, notThereYet(q.At, head)
+	}
+	return peers.QueryReceipt(ctx, q)
+}
+
+// QueryReceipt implements Backend. Nodes would wait for an entry that does not exist.
+func (k *Remote) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
+	if q.At != 0 {
+		head, err := k.Newest(ctx)
+		if err != nil {
+			return nil, err
+		}
+		if q.At > head.Index {
+			return nil, notThereYet(q.At, head.Index)
+		}
+	}
+	return k.Client.QueryReceipt(ctx, q)
+}
+
+func notThereYet(at, newest juno.Index) error {
+	return &juno.QueryError{
+		Message: fmt.Sprintf("entry %d is not there yet; the newest is %d", at, newest), Offset: -1,
+	}
+}
+
+// QueryReceipt returns the proof of a statement's result.
+func (s *Session) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
+	b, err := s.reading()
+	if err != nil {
+		return nil, err
+	}
+	return b.QueryReceipt(ctx, q)
+}

@@ -1,0 +1,191 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"juno"
+	"juno/client"
+	"juno/datadir"
+	"juno/internal/command/submit"
+	"juno/internal/keys/cosign"
+)
+
+const (
+	// ConnectWithin is how long a verb looks for a quorum before it says that there is none: a few
+	// handshakes with nodes that are busy.
+	ConnectWithin = 20 * time.Second
+	// StatusWithin is how long nodes have to say how they are.
+	StatusWithin = 3 * time.Second
+)
+
+// Remote is a cluster, reached with the key of one client or administrator.
+type Remote struct {
+	*client.Client
+	Path string // of the client directory
+	As   string // the client whose key is used
+
+	version string
+	genesis *juno.Genesis
+	how     client.Consistency
+	tracker *tracker // nil unless Track was called
+	schemas *schemas
+	owners  *sync.Map // juno.KeyID to client name: a key never changes hands
+	numbers *usedNumbers
+}
+
+var _ Backend = (*Remote)(nil)
+
+// ClientOptions are how this program connects as the client of that name.
+func ClientOptions(o Options, name string) client.Options {
+	return client.Options{
+		Name: name, Software: o.software(),
+		OnEvidence: func(e client.Evidence) { fmt.Fprintf(o.Err, "warning: %s\n", e) },
+	}
+}
+
+// Connect connects to the cluster of a client directory as the client of that name; empty: the
+// directory's default client, or without any its administrator. It does not wait for the nodes.
+func Connect(ctx context.Context, o Options, path, name string) (*Remote, error) {
+	return dial(ctx, o, path, ClientOptions(o, name))
+}
+
+// ConnectAdmin connects with the key of an administrator who signs here: clients cannot use up what
+// administrators have of a node.
+func ConnectAdmin(
+	ctx context.Context, o Options, path string, key juno.PrivateKey,
+) (*Remote, error) {
+	admin := ClientOptions(o, "")
+	admin.Key = &key
+	return dial(ctx, o, path, admin)
+}
+
+func dial(ctx context.Context, o Options, path string, as client.Options) (*Remote, error) {
+	dir, err := datadir.Open(path)
+	if err == nil && as.Name == "" && as.Key == nil {
+		as.Name, err = dir.DefaultClient()
+	}
+	if errors.Is(err, datadir.ErrNoClientKey) { // an administrator may read, too
+		if party, bad := cosign.Open(path, nil); bad == nil && party.CanConnect() {
+			as.Key = new(juno.PrivateKey)
+			*as.Key, err = party.ConnectionKey()
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	c, err := client.Connect(ctx, path, as)
+	if err != nil {
+		return nil, err
+	}
+	return &Remote{
+		Client: c, Path: path, As: as.Name, version: o.Version, genesis: dir.Genesis,
+		schemas: &schemas{}, owners: &sync.Map{}, numbers: &usedNumbers{},
+	}, nil
+}
+
+// Close disconnects, also the copies that Reading has returned.
+func (k *Remote) Close() {
+	if k.tracker != nil {
+		k.tracker.stop()
+		k.tracker.wait.Wait()
+	}
+	k.Client.Close()
+}
+
+// Genesis implements Backend.
+func (k *Remote) Genesis() *juno.Genesis { return k.genesis }
+
+// Epochs implements Backend.
+func (k *Remote) Epochs(from uint32) ([]juno.EpochChange, error) {
+	return k.Client.Epochs(from), nil
+}
+
+// Failed implements Backend: a connection does not fail for good.
+func (*Remote) Failed() <-chan struct{} { return nil }
+
+// Err implements Backend.
+func (*Remote) Err() error { return nil }
+
+// AwaitQuorum waits until a quorum answers; the error says what is wrong with each of the others.
+func (k *Remote) AwaitQuorum(ctx context.Context) error {
+	return k.AwaitWithin(ctx, ConnectWithin)
+}
+
+// AwaitAny waits until one node answers.
+func (k *Remote) AwaitAny(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, ConnectWithin)
+	defer cancel()
+	return ExplainReach(k.Client.AwaitOne(ctx), k.Path, k.As)
+}
+
+// AwaitWithin is AwaitQuorum with another time limit.
+func (k *Remote) AwaitWithin(ctx context.Context, within time.Duration) error {
+	ctx, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
+	return ExplainReach(k.Client.Await(ctx), k.Path, k.As)
+}
+
+// ExplainReach adds to why too few nodes answer what to do in the client's directory.
+func ExplainReach(err error, path, name string) error {
+	var e *client.ReachError
+	if !errors.As(err, &e) {
+		return err
+	}
+	if e.KeyRefused && e.KeyPending && !e.MembersChanged {
+		return fmt.Errorf("%s: %w: juno key rotate --connect %s --as %s finishes that", path, err,
+			path, name)
+	}
+	if dir, bad := datadir.Open(path); e.KeyRefused && bad == nil {
+		if hint := lostInRecovery(dir, name); hint != "" {
+			return fmt.Errorf("%s: %w; %s", path, err, hint)
+		}
+	}
+	return fmt.Errorf("%s: %w", path, err)
+}
+
+// lostInRecovery says what to do about a client's key that a recovered ledger refuses.
+func lostInRecovery(dir *datadir.Directory, name string) string {
+	if name == "" {
+		name, _ = dir.DefaultClient()
+	}
+	if name == "" || dir.Genesis.Predecessor() == nil {
+		return ""
+	}
+	if len(submit.ReplacedKeys(dir, name)) > 0 {
+		return fmt.Sprintf("if the recovery has lost a rotation of this key, repeat it: juno key "+
+			"rotate --connect %s --as %s", dir.Path, name)
+	}
+	return "if the recovery has lost the enrolment of this key, an operator must repeat it"
+}
+
+// Signs reports why commands are not signed, if they are not: name is the client that a person
+// named, if any, and the nodes know whose the key is.
+func (k *Remote) Signs(name string) error {
+	dir, err := datadir.Open(k.Path)
+	if err != nil {
+		return err
+	}
+	if name, err = SignerName(dir, name); err != nil {
+		return err
+	}
+	if owner := k.Name(); owner != "" {
+		return datadir.CheckOwner(name, owner)
+	}
+	return nil // the key is too new for the nodes that answered
+}
+
+// Snapshot implements Backend.
+func (k *Remote) Snapshot(context.Context, juno.Progress) (juno.SnapshotInfo, error) {
+	return juno.SnapshotInfo{}, errors.New("the nodes of a cluster take their snapshots " +
+		"together, by themselves; see the column snapshot of \\status")
+}
+
+// Certified implements Backend.
+func (k *Remote) Certified(ctx context.Context) (juno.Index, error) {
+	head, err := k.Newest(ctx)
+	return head.Index, err
+}

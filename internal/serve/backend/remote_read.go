@@ -1,0 +1,165 @@
+package backend
+
+import (
+	"context"
+	"regexp"
+
+	"juno"
+	"juno/client"
+	"juno/db/sql"
+	"juno/internal/access/scope"
+	"juno/internal/query"
+)
+
+// Reading returns the same connection with another read consistency. The default is quorum.
+func (k *Remote) Reading(how client.Consistency) *Remote {
+	view := *k
+	view.how = how
+	return &view
+}
+
+// Query implements Backend.
+func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	t := k.tracker
+	pinned := t != nil && k.how == client.Local
+	var head juno.Head
+	switch {
+	case t != nil && q.At != 0:
+		head = t.reach(ctx, q.At)
+		if _, exists := t.known(); q.At > exists {
+			return nil, notThereYet(q.At, exists)
+		}
+	case pinned: // one node supplies the rows, but it does not choose the index
+		_, exists := t.known()
+		head = t.current(ctx)
+		q.At = max(head.Index, exists)
+	}
+	pinned = pinned && q.At <= head.Index // else the quorum was lost right after a write
+	rows, err := k.Client.Query(ctx, q, k.how)
+	if err != nil {
+		return nil, err
+	}
+	if t != nil && q.At == 0 && k.how != client.Local && !rows.Proof().Own &&
+		rows.Head().Hash != (juno.Hash{}) { // which a limited answer lacks, and other callers need
+		t.confirmed(rows.Head())
+	}
+	if pinned {
+		if scope.From(ctx).Limited() {
+			head.Hash = juno.Hash{}
+		}
+		return pinnedRows{vouchedRows{rows}, head}, nil
+	}
+	return vouchedRows{rows}, nil
+}
+
+// vouchedRows are rows that say who stands behind them.
+type vouchedRows struct{ *client.Rows }
+
+var _ query.Vouched = vouchedRows{}
+
+// Vouchers implements query.Vouched.
+func (r vouchedRows) Vouchers() string {
+	p := r.Proof()
+	text := juno.NodeNames(p.Nodes)
+	switch {
+	case len(p.Nodes) > 1:
+		text += " agree"
+	case p.Own:
+		text += " says so of itself"
+	case len(p.Nodes) == 1:
+		text += " says so"
+	}
+	if len(p.Disagree) > 0 {
+		text += "; DISAGREEING: " + juno.NodeNames(p.Disagree)
+	}
+	return text
+}
+
+// pinnedRows are rows that are still coming in: only their end names the head.
+type pinnedRows struct {
+	vouchedRows
+	head juno.Head
+}
+
+// Head implements juno.Rows.
+func (r pinnedRows) Head() juno.Head { return r.head }
+
+// Schema implements Backend.
+func (k *Remote) Schema(ctx context.Context) (juno.Schema, error) {
+	return k.schemas.get(ctx, unordered(k).Query)
+}
+
+// unordered returns a backend whose queries add no entry to the log.
+func unordered(b Backend) Backend {
+	if k, remote := b.(*Remote); remote && k.how == client.Ordered {
+		return k.Reading(client.Quorum)
+	}
+	return b
+}
+
+// Describe implements Backend.
+func (k *Remote) Describe(ctx context.Context, text string, given []juno.ValueKind) (
+	[]juno.ValueKind, []juno.Column, error,
+) {
+	args, columns, err := sql.Describe(text, given, nil)
+	if err != nil {
+		schema, unknown := k.Schema(ctx)
+		if unknown != nil {
+			return nil, nil, err
+		}
+		args, columns, err = sql.Describe(text, given, schema.Tables)
+	}
+	if err != nil || !selectsAll.MatchString(text) || !k.lacksColumns(ctx) {
+		return args, columns, err
+	}
+	// Only the nodes know what * stands for in their release.
+	q := juno.Query{Text: text, Args: make([]juno.Arg, len(args))}
+	if rows, err := unordered(k).Query(ctx, q); err == nil {
+		columns = rows.Columns()
+		_ = rows.Close() // it was only read
+	}
+	return args, columns, nil
+}
+
+// selectsAll matches a query that may have * among its results.
+var selectsAll = regexp.MustCompile(`(?i)\*\s*(,|from\b)|\btable\b`)
+
+// lacksColumns reports whether the nodes run a release whose tables have fewer columns. Nodes are
+// never downgraded, so they are asked only until they have them.
+func (k *Remote) lacksColumns(ctx context.Context) bool {
+	if k.schemas.complete.Load() {
+		return false
+	}
+	v, err := k.value(ctx,
+		"SELECT count(*) FROM columns WHERE table_name = 'accounts' AND name = 'available'")
+	k.schemas.complete.Store(err == nil && v.Integer > 0)
+	return err == nil && v.Integer == 0
+}
+
+// ClientOf implements Backend.
+func (k *Remote) ClientOf(ctx context.Context, key juno.KeyID) (string, error) {
+	if name, known := k.owners.Load(key); known {
+		return name.(string), nil
+	}
+	v, err := k.value(ctx, "SELECT subject FROM keys WHERE key_id = ? "+
+		"AND role IN ('client', 'operator')", juno.TextValue(key.String()))
+	if err != nil || v.Text == "" {
+		return "", err
+	}
+	k.owners.Store(key, v.Text)
+	return v.Text, nil
+}
+
+// value returns the first cell of an answer of a quorum; NULL if there is none.
+func (k *Remote) value(ctx context.Context, text string, args ...juno.Value) (juno.Value, error) {
+	q := juno.Query{Text: text, Args: juno.Args(args...)}
+	rows, err := k.Client.Query(ctx, q, client.Quorum)
+	if err != nil {
+		return juno.Value{}, err
+	}
+	defer rows.Close()
+	if row, ok := rows.Next(); ok {
+		return row[0], nil
+	}
+	return juno.Value{}, rows.Err()
+}

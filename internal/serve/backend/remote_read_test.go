@@ -1,0 +1,54 @@
+package backend
+
+import (
+	"path/filepath"
+	"testing"
+
+	"juno"
+	"juno/client"
+	"juno/datadir"
+	"juno/internal/sys/ports"
+	"juno/server"
+)
+
+// A transaction reads at the entry of an earlier answer. That entry exists, even if the tracker has
+// not heard of it and the voters cannot agree on the end of the log, as during an election.
+func TestReadAtTheEntryOfAnAnswer(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "node")
+	address, err := ports.Free(1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = datadir.CreateCluster([]datadir.Place{{Path: path, Address: address}},
+		datadir.Options{Clients: []string{"bank"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	node, err := server.Open(path, server.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer node.Close()
+	c, err := client.Connect(t.Context(), path, client.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	o, err := c.Submit(t.Context(), []string{"CreateAccount a"}, juno.Single, nil)
+	if err != nil || o[0].Err != nil {
+		t.Fatal(o, err)
+	}
+	k := &Remote{Client: c, how: client.Quorum, tracker: newTracker(&quietCluster{})}
+	defer k.tracker.stop()
+	q := juno.Query{Text: "SELECT 1"}
+	for range 2 {
+		rows, err := k.Query(t.Context(), q)
+		if err != nil {
+			t.Fatalf("at entry %d: %v", q.At, err)
+		}
+		if q.At = rows.Head().Index; q.At < o[0].Index {
+			t.Errorf("read at entry %d, after a write at %d", q.At, o[0].Index)
+		}
+		rows.Close()
+	}
+}

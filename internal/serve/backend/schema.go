@@ -1,0 +1,74 @@
+package backend
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"juno"
+	"juno/internal/access/scope"
+)
+
+// schemas keeps the schema of a ledger for a moment: a client that draws a tree of tables asks for
+// it many times.
+type schemas struct {
+	mu      sync.Mutex
+	byScope map[scope.Scope]askedSchema // a limited reader has the tables of its own modules
+	// complete says that the nodes have been seen to have the columns of this release.
+	complete atomic.Bool
+}
+
+type askedSchema struct {
+	asked time.Time
+	known juno.Schema
+}
+
+// schemaLasts is how long a new table of a contract may be missing.
+const schemaLasts = time.Second
+
+// get returns the tables of the ledger, those of contracts among them.
+func (s *schemas) get(
+	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error),
+) (juno.Schema, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if kept := s.byScope[scope.From(ctx)]; time.Since(kept.asked) < schemaLasts {
+		return kept.known, nil
+	}
+	schema := Languages{}.Schema()
+	rows, err := query(ctx, juno.Query{
+		Text: "SELECT table_name, name, type, doc FROM columns WHERE table_name LIKE '%.%'",
+	})
+	if err != nil {
+		return schema, err
+	}
+	defer rows.Close()
+	tables := slices.Clone(schema.Tables)
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		kind, err := juno.ParseValueKind(row[2].Text)
+		if err != nil {
+			return schema, err
+		}
+		column := juno.ColumnInfo{Name: row[1].Text, Kind: kind, Doc: row[3].Text}
+		if last := &tables[len(tables)-1]; last.Name == row[0].Text {
+			last.Columns = append(last.Columns, column)
+			continue
+		}
+		column.NotNull = true
+		tables = append(tables, juno.TableInfo{
+			Name: row[0].Text, Columns: []juno.ColumnInfo{column}, Key: []string{column.Name},
+		})
+	}
+	schema.Tables = tables
+	if s.byScope == nil {
+		s.byScope = make(map[scope.Scope]askedSchema)
+	}
+	maps.DeleteFunc(s.byScope, func(_ scope.Scope, kept askedSchema) bool {
+		return time.Since(kept.asked) >= schemaLasts
+	})
+	s.byScope[scope.From(ctx)] = askedSchema{time.Now(), schema}
+	return schema, rows.Err()
+}

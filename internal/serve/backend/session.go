@@ -1,0 +1,172 @@
+package backend
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"path/filepath"
+
+	"juno"
+	"juno/embedded"
+	"juno/internal/keys/cosign"
+	"juno/shell"
+)
+
+// Session is one client's use of a backend: who signs, under which request numbers and with which
+// cosigners. One goroutine uses it at a time.
+type Session struct {
+	Languages
+	// Cosign gives the commands cosigners or a gas limit; nil: none.
+	Cosign *cosign.Sender
+
+	backend  Backend    // nil until a directory is first used
+	dir      *directory // nil: the caller has opened the backend
+	identity shell.Identity
+	name     string         // of the client that signs
+	unsigned error          // if not nil, why no client signs
+	request  juno.RequestID // of the next command; 0: the signer counts
+}
+
+var _ shell.Numbered = (*Session)(nil)
+
+// Session returns a session of the client of that name; empty: for reading only.
+func (l *Local) Session(name string) (*Session, error) {
+	s := &Session{backend: l, name: name}
+	s.identity.Ledger = filepath.Base(l.Directory().Path)
+	if name == "" {
+		s.unsigned = embedded.ErrReadOnly
+		return s, nil
+	}
+	c, err := l.Client(name)
+	if err != nil {
+		return nil, err
+	}
+	s.identity.Client, s.identity.Key = name, c.KeyID()
+	return s, nil
+}
+
+// Session returns a session of the connection's client, once nodes have answered. name is the
+// client that the user named: it is an error if that client cannot sign. If the user named none and
+// it is not clear who signs, the session only reads.
+func (k *Remote) Session(name string) (*Session, error) {
+	s := &Session{backend: k, name: k.As, unsigned: k.Signs(name)}
+	if s.unsigned != nil && name != "" {
+		return nil, s.unsigned
+	}
+	s.identity = shell.Identity{Ledger: filepath.Base(k.Path), Remote: true}
+	if s.unsigned == nil {
+		s.identity.Client, s.identity.Key = cmp.Or(k.Name(), k.As), k.KeyID()
+	}
+	return s, nil
+}
+
+// Identity implements shell.Ledger.
+func (s *Session) Identity() shell.Identity { return s.identity }
+
+// Head implements shell.Ledger.
+func (s *Session) Head() juno.Head {
+	if s.dir != nil && s.dir.holder != nil && s.dir.holder.unread() {
+		_, _ = s.reading() // the next query reports what is wrong
+	}
+	if s.backend == nil {
+		return juno.Head{}
+	}
+	return s.backend.Head()
+}
+
+// Author implements cosign.Ledger.
+func (s *Session) Author() (cosign.Author, error) { return s.signer() }
+
+// SetRequest implements shell.Numbered.
+func (s *Session) SetRequest(first juno.RequestID) { s.request = first }
+
+// NextRequest returns the number of the next command, 0 if the signer counts.
+func (s *Session) NextRequest() juno.RequestID { return s.request }
+
+// Cosigned reports whether commands have cosigners or a gas limit.
+func (s *Session) Cosigned() bool { return s.Cosign.Needed() }
+
+// Submit implements shell.Ledger.
+func (s *Session) Submit(
+	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
+) ([]juno.Outcome, error) {
+	signer, err := s.signer()
+	if err != nil {
+		return nil, err
+	}
+	first := s.request
+	if first != 0 {
+		s.request += juno.RequestID(len(texts))
+	}
+	switch {
+	case s.Cosign.Needed():
+		return s.Cosign.Submit(ctx, s, first, texts)
+	case first == 0:
+		return signer.Submit(ctx, texts, mode, progress)
+	}
+	return signer.SubmitAt(ctx, first, texts, mode, progress)
+}
+
+// Query implements shell.Ledger.
+func (s *Session) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	b, err := s.reading()
+	if err != nil {
+		return nil, err
+	}
+	return b.Query(ctx, q)
+}
+
+// Accounts implements shell.Ledger.
+func (s *Session) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
+	b, err := s.reading()
+	if err != nil {
+		return nil, err
+	}
+	return b.Accounts(ctx, prefix, limit)
+}
+
+// Receipt implements shell.Ledger. The certificate of an entry is written when the ledger is idle
+// or closed: after a crash the node has to start, so that it is.
+func (s *Session) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
+	b, err := s.reading()
+	if err != nil {
+		return nil, err
+	}
+	text, err := b.Receipt(ctx, index)
+	if !errors.Is(err, embedded.ErrNotFinal) || s.dir == nil || s.dir.started {
+		return text, err
+	}
+	if b, errStart := s.writing(); errStart == nil {
+		return b.Receipt(ctx, index)
+	}
+	return nil, err
+}
+
+// Verify implements shell.Ledger.
+func (s *Session) Verify(
+	ctx context.Context, from, to juno.Index, progress juno.Progress,
+) ([]juno.Finding, error) {
+	b, err := s.reading()
+	if err != nil {
+		return nil, err
+	}
+	return b.Verify(ctx, from, to, progress)
+}
+
+// Snapshot implements shell.Ledger.
+func (s *Session) Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error) {
+	b, err := s.writing()
+	if err != nil {
+		return juno.SnapshotInfo{}, err
+	}
+	return b.Snapshot(ctx, progress)
+}
+
+// Status implements shell.Ledger.
+func (s *Session) Status(ctx context.Context) ([]juno.Fact, error) {
+	b, err := s.reading()
+	if err != nil {
+		return nil, err
+	}
+	return b.Status(ctx)
+}

@@ -1,0 +1,190 @@
+// Package nodeport presents an open ledger to package rpc, which answers its clients.
+//
+// A node on the network and the socket of a directory use the same port, so a client is told the
+// same by both. It gives each session the scope of its key, and the node's errors their codes. It
+// opens no connection, and does not close the ledger.
+package nodeport
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"juno"
+	"juno/cluster"
+	"juno/cluster/rpc"
+	"juno/embedded"
+	"juno/internal/access/scope"
+)
+
+// proofTime bounds how long an answer waits for its certificate: it comes without one then.
+const proofTime = time.Second
+
+// Port is the ledger as package rpc sees it.
+type Port struct {
+	ledger   *embedded.Ledger
+	describe func(context.Context) (*juno.NodeReport, error)
+	complain func(error)
+}
+
+// New returns the port of a ledger. describe gives the node's status, and complain is told what
+// cannot be read in its files.
+func New(
+	ledger *embedded.Ledger, describe func(context.Context) (*juno.NodeReport, error),
+	complain func(error),
+) *Port {
+	return &Port{ledger, describe, complain}
+}
+
+var _ rpc.Ledger = (*Port)(nil)
+
+// Genesis implements rpc.Ledger.
+func (p *Port) Genesis() *juno.Genesis { return p.ledger.Directory().Genesis }
+
+// Epochs implements rpc.Ledger.
+func (p *Port) Epochs(from uint32) ([]juno.EpochChange, error) {
+	all, err := p.ledger.Epochs(from)
+	return all, p.report("read the ends of epochs", err)
+}
+
+// report tells the operator of what cannot be read in the node's own files. The client gets the
+// error, too, and goes to another node.
+func (p *Port) report(what string, err error) error {
+	if err == nil {
+		return nil
+	}
+	gone := errors.Is(err, context.Canceled) // the client has left
+	if err = codeOf(fmt.Errorf("%s: %w", what, err)); !gone && !errors.Is(err, rpc.ErrNoLeader) {
+		p.complain(err)
+	}
+	return err
+}
+
+// State implements rpc.Ledger.
+func (p *Port) State() rpc.State {
+	return rpc.State{Term: p.ledger.Status().Term, Head: p.ledger.Head()}
+}
+
+// Client implements rpc.Ledger.
+func (p *Port) Client(key juno.KeyID) (string, juno.RequestID) { return p.ledger.ClientOf(key) }
+
+// Submit implements rpc.Ledger.
+func (p *Port) Submit(s rpc.Submission, done func([]juno.Outcome, error)) {
+	proposal, err := proposalOf(&s)
+	if err != nil {
+		done(nil, fmt.Errorf("%w: %w", juno.ErrRefused, err))
+		return
+	}
+	ticket, err := p.ledger.SubmitProposal(proposal)
+	if err != nil {
+		done(nil, codeOf(err))
+		return
+	}
+	go func() { // it ends with the node at the latest
+		outcomes, err := ticket.Wait(context.Background())
+		if err != nil {
+			done(nil, codeOf(err))
+			return
+		}
+		done(outcomes, nil)
+	}()
+}
+
+func proposalOf(s *rpc.Submission) (*cluster.Proposal, error) {
+	if s.Type == juno.EntryBatchHead {
+		return cluster.NewBatchProposal(s.Payload, s.Commands)
+	}
+	return cluster.NewProposal(s.Type, s.Payload)
+}
+
+// codeOf tells a client of a node that is stopping to go to another one. The other errors of a node
+// have codes of their own.
+func codeOf(err error) error {
+	if errors.Is(err, cluster.ErrStopped) {
+		return fmt.Errorf("%w: %w", rpc.ErrNoLeader, err)
+	}
+	return err
+}
+
+// Find implements rpc.Ledger.
+func (p *Port) Find(ctx context.Context, key juno.KeyID, request juno.RequestID) (
+	juno.Entry, juno.Result, error,
+) {
+	e, r, found, err := p.ledger.Request(ctx, key, request)
+	if err == nil && !found {
+		err = juno.ErrMissing
+	}
+	return e, r, err
+}
+
+// Query implements rpc.Ledger.
+func (p *Port) Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Rows, error) {
+	if at > 0 {
+		if err := p.ledger.AwaitExecuted(ctx, at); err != nil {
+			return nil, err
+		}
+		q.At, q.Shared = at, true
+	}
+	q.Whole = true // answers are compared, and earlier clients are not told what one lacks
+	rows, err := p.ledger.Query(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	return p.withHead(ctx, q, rows), nil
+}
+
+// Proof implements rpc.Ledger.
+func (p *Port) Proof(ctx context.Context, index juno.Index) (*juno.QuorumCertificate, error) {
+	within, cancel := context.WithTimeout(ctx, proofTime)
+	defer cancel()
+	c, err := p.ledger.Proof(within, index)
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
+		return nil, nil // an answer without a proof is an answer
+	}
+	return c, p.report("read the proof of an answer", err)
+}
+
+// Position implements rpc.Ledger.
+func (p *Port) Position(ctx context.Context) (juno.Pos, *juno.QuorumCertificate, error) {
+	committed, c, err := p.ledger.Standing(ctx)
+	return committed, c, p.report("read the highest certificate", err)
+}
+
+// Accounts implements rpc.Ledger.
+func (p *Port) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
+	return p.ledger.Accounts(ctx, prefix, limit)
+}
+
+// Receipt implements rpc.Ledger.
+func (p *Port) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
+	r, err := p.ledger.Receipt(ctx, index)
+	if err != nil {
+		return nil, err
+	}
+	return juno.FormatReceipt(r)
+}
+
+// Status implements rpc.Ledger.
+func (p *Port) Status(ctx context.Context) ([]juno.Fact, error) {
+	r, err := p.describe(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return scope.From(ctx).Report(r).Facts(), nil
+}
+
+// Admin implements rpc.Ledger.
+func (p *Port) Admin(_ context.Context, kind juno.Kind, payload []byte) error {
+	return codeOf(p.ledger.Admin(kind, payload))
+}
+
+// Snapshots implements rpc.Ledger.
+func (p *Port) Snapshots(ctx context.Context) ([]juno.SnapshotInfo, error) {
+	if err := scope.Refuse(ctx, "snapshots"); err != nil {
+		return nil, err
+	}
+	all, err := embedded.Snapshots(p.ledger.Directory())
+	return slices.DeleteFunc(all, func(s juno.SnapshotInfo) bool { return s.Err != nil }), err
+}

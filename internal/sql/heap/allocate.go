@@ -1,0 +1,180 @@
+package heap
+
+import (
+	"math/bits"
+	"sync"
+	"sync/atomic"
+	"unsafe"
+
+	"juno/internal/sys/budget"
+
+	"modernc.org/libc"
+	lite "modernc.org/sqlite/lib"
+)
+
+const (
+	// longBlockBytes is from where on a block counts for a connection without an account.
+	longBlockBytes = 32 << 10
+	// othersBytesMax is what all such connections may have together.
+	othersBytesMax = 64 << 20
+	blockHeadBytes = 8
+)
+
+// blockHead precedes each block. It names the owner because SQLite's page cache lets one connection
+// free the block of another.
+type blockHead struct {
+	bytes int32
+	owner int32 // the ID of a thread with an account, or 0
+}
+
+// accounts leads from the ID of a connection's thread to its account.
+var accounts = struct {
+	sync.RWMutex
+	byID map[int32]*budget.Account
+}{byID: map[int32]*budget.Account{}}
+
+// others is what connections without an account have of long blocks.
+var others atomic.Int64
+
+// Open makes an account count for the connection of a thread, until Close.
+func Open(tls *libc.TLS, a *budget.Account) {
+	accounts.Lock()
+	defer accounts.Unlock()
+	accounts.byID[tls.ID] = a
+}
+
+// Close ends and empties the account of a thread, and forgets it.
+func Close(tls *libc.TLS) {
+	accounts.Lock()
+	defer accounts.Unlock()
+	if a := accounts.byID[tls.ID]; a != nil {
+		a.End()
+		a.Add(-a.Bytes())
+	}
+	delete(accounts.byID, tls.ID)
+}
+
+// cost returns what a block takes: libc rounds a short one up to a power of two, and maps whole
+// pages of 64 KiB for any other.
+func cost(n int32) int64 {
+	const page = 64 << 10
+	if n += blockHeadBytes; n <= page/4 {
+		return 1 << bits.Len32(uint32(n-1))
+	}
+	return (int64(n) + page - 1) / page * page
+}
+
+// charge counts a block for the connection of a thread, in place of one that it had, and returns
+// its head.
+func charge(tls *libc.TLS, n int32, old blockHead) (head blockHead, ok bool) {
+	accounts.RLock()
+	a := accounts.byID[tls.ID]
+	accounts.RUnlock()
+	if a != nil {
+		head = blockHead{n, tls.ID}
+		if old.owner == tls.ID {
+			grown := cost(n) - cost(old.bytes)
+			if grown > 0 {
+				return head, a.Grant(grown)
+			}
+			a.Add(grown)
+			return head, true
+		}
+		if ok = a.Grant(cost(n)); ok {
+			refund(old)
+		}
+		return head, ok
+	}
+	if n >= longBlockBytes && others.Add(int64(n))-int64(old.bytes) > othersBytesMax {
+		others.Add(-int64(n))
+		return head, false
+	}
+	refund(old)
+	return blockHead{bytes: n}, true
+}
+
+// refund stops counting a block.
+func refund(head blockHead) {
+	if head.owner == 0 {
+		if head.bytes >= longBlockBytes {
+			others.Add(-int64(head.bytes))
+		}
+		return
+	}
+	accounts.RLock()
+	defer accounts.RUnlock()
+	if a := accounts.byID[head.owner]; a != nil {
+		a.Add(-cost(head.bytes))
+	}
+}
+
+// configureBlocks makes SQLite ask the functions below, before it starts.
+func configureBlocks(tls *libc.TLS) int32 {
+	p := libc.Xcalloc(tls, 1, libc.Tsize_t(unsafe.Sizeof(lite.Tsqlite3_mem_methods{})))
+	if p == 0 {
+		return lite.SQLITE_NOMEM
+	}
+	defer libc.Xfree(tls, p) // SQLite copies it
+	*at[lite.Tsqlite3_mem_methods](p) = lite.Tsqlite3_mem_methods{
+		FxMalloc: funcWord(allocateBlock), FxFree: funcWord(freeBlock),
+		FxRealloc: funcWord(resizeBlock), FxSize: funcWord(blockBytes),
+		FxRoundup: funcWord(roundBlock), FxInit: funcWord(startBlocks),
+		FxShutdown: funcWord(stopBlocks),
+	}
+	args := libc.NewVaList(p)
+	defer libc.Xfree(tls, args)
+	return lite.Xsqlite3_config(tls, lite.SQLITE_CONFIG_MALLOC, args)
+}
+
+func allocateBlock(tls *libc.TLS, n int32) uintptr {
+	head, ok := charge(tls, n, blockHead{})
+	if !ok {
+		return 0
+	}
+	p := libc.Xmalloc(tls, libc.Tsize_t(n)+blockHeadBytes)
+	if p == 0 {
+		refund(head)
+		return 0
+	}
+	*at[blockHead](p) = head
+	return p + blockHeadBytes
+}
+
+func freeBlock(tls *libc.TLS, p uintptr) {
+	if p != 0 {
+		refund(*at[blockHead](p - blockHeadBytes))
+		libc.Xfree(tls, p-blockHeadBytes)
+	}
+}
+
+func resizeBlock(tls *libc.TLS, p uintptr, n int32) uintptr {
+	old := at[blockHead](p - blockHeadBytes)
+	head, ok := charge(tls, n, *old)
+	if !ok {
+		return 0
+	}
+	q := libc.Xrealloc(tls, p-blockHeadBytes, libc.Tsize_t(n)+blockHeadBytes)
+	if q == 0 { // the old block stays, and SQLite frees it soon
+		refund(head)
+		old.owner = noOwner
+		return 0
+	}
+	*at[blockHead](q) = head
+	return q + blockHeadBytes
+}
+
+// noOwner marks a block that counts for nobody.
+const noOwner = -1
+
+func blockBytes(_ *libc.TLS, p uintptr) int32 {
+	if p == 0 {
+		return 0
+	}
+	return at[blockHead](p - blockHeadBytes).bytes
+}
+
+func roundBlock(_ *libc.TLS, n int32) int32 { return (n + 7) &^ 7 }
+
+func startBlocks(*libc.TLS, uintptr) int32 { return lite.SQLITE_OK }
+
+func stopBlocks(*libc.TLS, uintptr) {}

@@ -1,0 +1,158 @@
+package tier
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"iter"
+	"slices"
+
+	"juno"
+	"juno/internal/storage/partname"
+	"juno/objects"
+	"juno/snapshot"
+)
+
+// frameProofBytesMax bounds the certificates that follow one frame of entries: a frame has at most
+// some thousand entries, and a certificate some kilobytes.
+const frameProofBytesMax = 64 << 20
+
+// file is a part, with the entries [From, To) that it is believed to have of this ledger.
+type file struct {
+	partname.Part
+	// cut says that it is a predecessor's, and goes on with entries that the recovery has lost.
+	cut bool
+}
+
+// frame is some entries, and the certificates of them in ascending order.
+type frame struct {
+	entries []juno.Entry
+	proofs  []juno.Record
+}
+
+// cursor decodes a file. It stays open between fetches, because a file can only be read from its
+// beginning, and a scan asks for one chunk after the other.
+type cursor struct {
+	*file
+	frame            // what is left of the last one
+	next  juno.Index // the first entry that is left
+	pull  func() (frame, error, bool)
+	close func()
+}
+
+func openCursor(ctx context.Context, store objects.Store, f *file) (*cursor, error) {
+	r, err := store.Open(ctx, f.Name, partname.BytesMax)
+	if errors.Is(err, fs.ErrNotExist) || errors.As(err, new(interface{ TooLong() })) {
+		return nil, &fileError{f.Name, err}
+	}
+	if err != nil {
+		return nil, unreachableError{err}
+	}
+	_, named, _ := partname.Parse(f.Name)
+	pull, stop := iter.Pull2(func(yield func(frame, error) bool) {
+		if err := decode(ctx, r, named.From-1, yield); err != nil && !errors.Is(err, errStopped) {
+			yield(frame{}, err)
+		}
+	})
+	return &cursor{file: f, next: f.From, pull: pull, close: func() { stop(); _ = r.Close() }}, nil
+}
+
+func decode(
+	ctx context.Context, r objects.Reader, after juno.Index, yield func(frame, error) bool,
+) error {
+	size, err := r.Size()
+	if err != nil {
+		return err
+	}
+	in := bufio.NewReaderSize(io.NewSectionReader(r, 0, size), int(min(size, 256<<10)))
+	return snapshot.Continue(ctx, in, after, &framer{yield: yield}, nil)
+}
+
+// advance skips to an entry. It reports false if the file begins with a snapshot after that entry.
+func (c *cursor) advance(index juno.Index) (bool, error) {
+	for len(c.entries) == 0 || c.entries[len(c.entries)-1].Index < index {
+		f, err, more := c.pull()
+		switch {
+		case err != nil:
+			return false, &fileError{c.Name, err}
+		case !more && c.State:
+			c.From = c.To // it has nothing but the snapshot
+			return false, nil
+		case !more:
+			return false, &fileError{c.Name, fmt.Errorf("it ends before entry %d", index)}
+		}
+		c.frame = f
+	}
+	first := c.entries[0].Index
+	if first > index {
+		if !c.State {
+			return false, &fileError{c.Name, fmt.Errorf("it begins with entry %d", first)}
+		}
+		c.From = first
+		return false, nil
+	}
+	c.entries, c.next = c.entries[index-first:], index
+	for len(c.proofs) > 0 && c.proofs[0].Index < index {
+		c.proofs = c.proofs[1:]
+	}
+	return true, nil
+}
+
+var errStopped = errors.New("the cursor is closed")
+
+// framer collects frames. One is complete when the next begins.
+type framer struct {
+	frame
+	bytes int // of proofs
+	yield func(frame, error) bool
+}
+
+// Genesis implements snapshot.Receiver. The chain decides whether the entries are this ledger's.
+func (*framer) Genesis(*juno.Genesis) error { return nil }
+
+// Epoch implements snapshot.Receiver.
+func (*framer) Epoch(*juno.EpochChange) error { return nil }
+
+// Manifest implements snapshot.Receiver.
+func (*framer) Manifest(*snapshot.Manifest) error { return nil }
+
+// Element implements snapshot.Receiver.
+func (*framer) Element(snapshot.Element) error { return nil }
+
+// ManifestEnd implements snapshot.Receiver.
+func (*framer) ManifestEnd() error { return nil }
+
+// Entries implements snapshot.Receiver.
+func (f *framer) Entries(all []juno.Entry) error {
+	err := f.End()
+	f.frame, f.bytes = frame{entries: all}, 0
+	return err
+}
+
+// Record implements snapshot.Receiver.
+func (f *framer) Record(r juno.Record) error {
+	if r.Kind != juno.RecordProof || len(f.entries) == 0 {
+		return nil
+	}
+	const recordBytes = 64
+	if f.bytes += recordBytes + len(r.Bytes); f.bytes > frameProofBytesMax {
+		return fmt.Errorf("more than %d bytes of certificates in a row", frameProofBytesMax)
+	}
+	f.proofs = append(f.proofs, r)
+	return nil
+}
+
+// End implements snapshot.Receiver.
+func (f *framer) End() error {
+	if len(f.entries) == 0 {
+		return nil
+	}
+	slices.SortStableFunc(f.proofs, compareRecords)
+	if !f.yield(f.frame, nil) {
+		return errStopped
+	}
+	return nil
+}

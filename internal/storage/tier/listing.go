@@ -1,0 +1,112 @@
+package tier
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sort"
+
+	"juno"
+	"juno/internal/storage/partname"
+	"juno/objects"
+	"juno/vfs"
+)
+
+// listing is the files of an archive.
+type listing struct {
+	files []*file // ascending by the first entry in their names
+	// firsts has those entries, and ends the highest To of the files up to each.
+	firsts, ends []juno.Index
+}
+
+// folderLister is a store that can list one folder, as those of package objects can.
+type folderLister interface {
+	ListAfter(ctx context.Context, folder, after string) ([]string, error)
+}
+
+// list reads the names of the ledger's files, and those of its predecessors: a recovered ledger
+// continues their chain.
+func (f *fetcher) list() (err error) {
+	if f.store == nil {
+		if f.store, err = objects.Open(f.o.Address, vfs.OS{}); err != nil {
+			f.store = nil
+			return unreachableError{err}
+		}
+	}
+	l, g := listing{}, f.o.Genesis
+	for _, r := range g.Recoveries {
+		if err := f.listLedger(&l, r.Change.Predecessor, r.Change.Head.Index+1); err != nil {
+			return err
+		}
+	}
+	if err := f.listLedger(&l, g.ID(), 0); err != nil {
+		return err
+	}
+	slices.SortStableFunc(l.files, func(a, b *file) int { return cmp.Compare(a.From, b.From) })
+	end := juno.Index(0)
+	for _, p := range l.files {
+		end = max(end, p.To)
+		l.firsts, l.ends = append(l.firsts, p.From), append(l.ends, end)
+	}
+	f.listing, f.listed = l, true
+	return nil
+}
+
+// listLedger adds the files of one ledger, with their entries before end unless that is 0.
+func (f *fetcher) listLedger(l *listing, ledger juno.ClusterID, end juno.Index) (err error) {
+	var names []string
+	if s, ok := f.store.(folderLister); ok {
+		names, err = s.ListAfter(f.ctx, ledger.String(), "")
+	} else {
+		names, err = f.store.List(f.ctx)
+	}
+	if err != nil {
+		return unreachableError{err}
+	}
+	for _, name := range names {
+		if of, p, ok := partname.Parse(name); ok && of == ledger {
+			cut := end > 0 && p.To > end
+			if cut {
+				p.To = end
+			}
+			l.files = append(l.files, &file{p, cut})
+		}
+	}
+	return nil
+}
+
+// having returns the files that have an entry, those that begin last first.
+func (l *listing) having(index juno.Index) (all []*file) {
+	i := sort.Search(len(l.files), func(i int) bool { return l.firsts[i] > index })
+	for i--; i >= 0 && l.ends[i] > index; i-- {
+		if f := l.files[i]; f.From <= index && index < f.To {
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+// gap describes the missing entries from one on, up to the next file or else to last.
+func (l *listing) gap(index, last juno.Index) error {
+	if len(l.files) == 0 {
+		return errors.New("it has no file of this ledger: check the setting archive, and that " +
+			"the storage is mounted")
+	}
+	var next *file
+	for _, f := range l.files {
+		if f.From > index && (next == nil || f.From < next.From) {
+			next = f
+		}
+	}
+	if next != nil && next.State {
+		return fmt.Errorf("it begins with a snapshot, and lacks entries %d to %d", index,
+			next.From-1)
+	}
+	if next != nil {
+		last = next.From - 1
+	}
+	return fmt.Errorf("it lacks entries %d to %d: run juno archive on a node that has them", index,
+		last)
+}

@@ -1,0 +1,144 @@
+// Command sha writes the assembly of package internal/sys/sha: SHA-256 (FIPS 180-4) of padded
+// messages with the SHA extensions, one at a time and two side by side.
+package main
+
+import (
+	"math/big"
+
+	. "github.com/mmcloughlin/avo/build"
+	. "github.com/mmcloughlin/avo/operand"
+	. "github.com/mmcloughlin/avo/reg"
+)
+
+const (
+	blockBytes  = 64
+	vectorBytes = 16
+	steps       = 16 // of four rounds
+)
+
+// tables are the constants in memory.
+type tables struct{ rounds, initial, swapWords, reverse Mem }
+
+// lane is one message. The instructions want the eight words of its state in two registers.
+type lane struct {
+	block      Register
+	abef, cdgh VecVirtual
+	words      [4]VecVirtual // the newest 16 of the message schedule
+	saved      Mem           // the state before the block
+}
+
+func main() {
+	ConstraintExpr("!purego")
+	t := writeTables()
+	TEXT("sumOne", NOSPLIT, "func(digest *[32]byte, message *[256]byte, blocks int)")
+	sum(t, "")
+	TEXT("sumTwo", NOSPLIT,
+		"func(digestA, digestB *[32]byte, messageA, messageB *[256]byte, blocks int)")
+	sum(t, "A", "B")
+	Generate()
+}
+
+func writeTables() (t tables) {
+	t.rounds = GLOBL("roundConstants", RODATA|NOPTR)
+	for i, k := range rootsOfPrimes(3, 4*steps) {
+		DATA(4*i, U32(k))
+	}
+	t.initial = GLOBL("initialState", RODATA|NOPTR)
+	initial := rootsOfPrimes(2, 8)
+	for i, word := range "FEBAHGDC" {
+		DATA(4*i, U32(initial[word-'A']))
+	}
+	t.swapWords = GLOBL("swapWords", RODATA|NOPTR)
+	DATA(0, U64(0x0405060700010203))
+	DATA(8, U64(0x0c0d0e0f08090a0b))
+	t.reverse = GLOBL("reverseBytes", RODATA|NOPTR)
+	DATA(0, U64(0x08090a0b0c0d0e0f))
+	DATA(8, U64(0x0001020304050607))
+	return t
+}
+
+// rootsOfPrimes returns the first 32 bits of the fractions of roots of the first primes.
+func rootsOfPrimes(degree, count int64) (all []uint32) {
+	for p := int64(2); int64(len(all)) < count; p++ {
+		if !big.NewInt(p).ProbablyPrime(0) {
+			continue
+		}
+		scaled, root := new(big.Int).Lsh(big.NewInt(p), uint(32*degree)), int64(0)
+		for bit := int64(1) << 40; bit > 0; bit >>= 1 {
+			if new(big.Int).Exp(big.NewInt(root|bit), big.NewInt(degree), nil).Cmp(scaled) <= 0 {
+				root |= bit
+			}
+		}
+		all = append(all, uint32(root))
+	}
+	return all
+}
+
+// sum writes a function body. Each round waits for the one before, so a second lane is nearly free.
+func sum(t tables, names ...string) {
+	lanes := make([]lane, len(names))
+	for i, name := range names {
+		l := lane{
+			block: Load(Param("message"+name), GP64()), abef: XMM(), cdgh: XMM(),
+			words: [4]VecVirtual{XMM(), XMM(), XMM(), XMM()}, saved: AllocLocal(2 * vectorBytes),
+		}
+		MOVOU(t.initial, l.abef)
+		MOVOU(t.initial.Offset(vectorBytes), l.cdgh)
+		lanes[i] = l
+	}
+	left, mask := Load(Param("blocks"), GP64()), XMM()
+	MOVOU(t.swapWords, mask)
+	Label("next")
+	for _, l := range lanes {
+		MOVOU(l.abef, l.saved)
+		MOVOU(l.cdgh, l.saved.Offset(vectorBytes))
+		for i, w := range l.words {
+			MOVOU(Mem{Base: l.block, Disp: i * vectorBytes}, w)
+			PSHUFB(mask, w)
+		}
+	}
+	for step := range steps {
+		Commentf("Rounds %d to %d", 4*step, 4*step+3)
+		for _, l := range lanes {
+			l.fourRounds(step, t.rounds.Offset(step*vectorBytes))
+		}
+	}
+	for _, l := range lanes {
+		MOVOU(l.saved, X0)
+		PADDD(X0, l.abef)
+		MOVOU(l.saved.Offset(vectorBytes), X0)
+		PADDD(X0, l.cdgh)
+		ADDQ(Imm(blockBytes), l.block)
+	}
+	DECQ(left)
+	JNZ(LabelRef("next"))
+	MOVOU(t.reverse, mask)
+	for i, l := range lanes {
+		digest := Mem{Base: Load(Param("digest"+names[i]), GP64())}
+		for half, unpack := range []func(Op, Op){PUNPCKHQDQ, PUNPCKLQDQ} {
+			MOVO(l.cdgh, X0)
+			unpack(l.abef, X0)
+			PSHUFB(mask, X0)
+			MOVOU(X0, digest.Offset(half*vectorBytes))
+		}
+	}
+	RET()
+}
+
+// fourRounds also replaces the four words that it uses by those of 16 rounds later.
+func (l lane) fourRounds(step int, constants Mem) {
+	word := func(i int) VecVirtual { return l.words[(step+i)%4] }
+	MOVOU(constants, X0)
+	PADDD(word(0), X0)
+	SHA256RNDS2(X0, l.abef, l.cdgh)
+	PSHUFD(Imm(0x0e), X0, X0)
+	SHA256RNDS2(X0, l.cdgh, l.abef)
+	if step+4 < steps {
+		middle := XMM()
+		SHA256MSG1(word(1), word(0))
+		MOVO(word(3), middle)
+		PALIGNR(Imm(4), word(2), middle)
+		PADDD(middle, word(0))
+		SHA256MSG2(word(3), word(0))
+	}
+}

@@ -1,0 +1,32 @@
+package sha
+
+import (
+	"crypto/sha256"
+
+	"juno/internal/sys/cpuid"
+)
+
+// useAssembly says that the processor has the SHA extensions and executes them correctly. Emulators
+// report instructions that they execute wrongly, and a node would then compute other chain hashes.
+var useAssembly = cpuid.Has.SHA && agrees(sumOne, sumTwo)
+
+// agrees reports whether the routines give the digests of crypto/sha256, for each number of blocks.
+func agrees(one func(*Digest, *padded, int), two func(_, _ *Digest, _, _ *padded, _ int)) bool {
+	var data [shortMax + 1]byte
+	for i := range data {
+		data[i] = byte(37*i + 11)
+	}
+	for n := shortMax; n > 0; n -= sha256.BlockSize {
+		a, b := data[:n], data[1:n+1]
+		var messageA, messageB padded
+		blocks := pad(&messageA, nil, a)
+		pad(&messageB, nil, b)
+		var got [3]Digest
+		one(&got[0], &messageA, blocks)
+		two(&got[1], &got[2], &messageA, &messageB, blocks)
+		if got != [3]Digest{sha256.Sum256(a), sha256.Sum256(a), sha256.Sum256(b)} {
+			return false
+		}
+	}
+	return true
+}

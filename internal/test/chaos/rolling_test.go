@@ -1,0 +1,87 @@
+//go:build linux
+
+package chaos
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"syscall"
+	"testing"
+	"time"
+
+	"juno"
+	"juno/internal/test/testenv"
+)
+
+var before = flag.String("before", "", "TestRollingUpgrade: program that nodes run at first, as "+
+	"one of an older commit; empty: the same source with another version")
+
+// TestRollingUpgrade restarts one node after the other with another program, while clients pay.
+// They notice nothing: no command fails, and none has to be asked for again.
+func TestRollingUpgrade(t *testing.T) {
+	testenv.Long(t)
+	b := build(t)
+	old := binaries{honest: *before}
+	if old.honest == "" {
+		old.honest = testenv.Program(t, "juno/cmd/juno", "before")
+	}
+	besieged(t, old, 0, func(ctx context.Context, w *town, l *load) {
+		for _, n := range w.nodes {
+			n.binary = b.honest
+			if err := n.signal(syscall.SIGTERM); err != nil {
+				t.Fatal(err)
+			}
+			if err := n.wait(); err != nil {
+				t.Fatal(err)
+			}
+			if err := n.start(); err != nil {
+				t.Fatal(err)
+			}
+			if err := w.well(ctx, l); err != nil {
+				t.Fatalf("after the restart of %s: %v", n.id, err)
+			}
+		}
+		for _, s := range l.handles[0].Status(ctx) {
+			if want := "juno " + testenv.Version; s.Report.Version != want {
+				t.Errorf("%s runs %q after the upgrade, want %q", s.Node.ID, s.Report.Version, want)
+			}
+		}
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		if l.unknowns > 0 {
+			t.Errorf("%d outcomes were unknown at first, want 0", l.unknowns)
+		}
+	})
+}
+
+// nearHead is how many entries a node may be behind and count as caught up: clients go on.
+const nearHead = 200
+
+// well waits until every node answers and is where the others are, and commands are taken, as an
+// operator does with juno status before the next node is restarted.
+func (w *town) well(ctx context.Context, l *load) error {
+	before := l.count()
+	return await(ctx, busy, func() error {
+		within, cancel := context.WithTimeout(ctx, 5*time.Second)
+		defer cancel()
+		head, all := juno.Index(0), l.handles[0].Status(within)
+		for _, s := range all {
+			if s.Err != nil {
+				return fmt.Errorf("%s: %w", s.Node.ID, s.Err)
+			}
+			head = max(head, s.Report.Committed)
+		}
+		for _, s := range all {
+			if s.Report.Executed+nearHead < head || !s.Report.Reachable {
+				return fmt.Errorf("%s is at %d of %d, reachable: %t", s.Node.ID, s.Report.Executed,
+					head, s.Report.Reachable)
+			}
+		}
+		if l.count() == before {
+			return errors.New("no command is answered")
+		}
+		return nil
+	})
+}

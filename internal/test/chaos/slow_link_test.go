@@ -1,0 +1,210 @@
+//go:build linux
+
+package chaos
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"juno/internal/sys/launch"
+	"juno/internal/test/testenv"
+)
+
+// farTown is a cluster with three nodes at the near site of a wan, and node 4 at the far one.
+type farTown struct {
+	*wan
+	juno, home string
+	running    []*launch.Process // the near nodes
+}
+
+// newFarTown starts the near nodes, and opens the accounts a and b. Node 4 has never run.
+func newFarTown(t testing.TB, settings string) *farTown {
+	w := &farTown{wan: newWAN(t), juno: testenv.Juno(t), home: filepath.Join(t.TempDir(), "books")}
+	listen := fmt.Sprintf("%s:7001,%[1]s:7002,%[1]s:7003,%s:7004", nearHost, farHost)
+	words := []string{
+		"init", w.home, "--nodes", "4", "--clients", "bank", "--checkpoint-every", "500",
+		"--listen", listen,
+	}
+	if *over != "" {
+		words = append(words, "--transport", *over)
+	}
+	w.must(output(exec.Command(w.juno, words...)))
+	for id := 1; id <= 4; id++ {
+		conf := filepath.Join(w.path(id), "juno.conf")
+		w.must(nil, os.WriteFile(conf, append(w.must(os.ReadFile(conf)), settings...), 0o600))
+	}
+	w.startNear()
+	w.write("CreateCurrency USD 2", `Open "a" kind asset floor none`,
+		`Open "b" kind asset floor none`)
+	return w
+}
+
+func (w *farTown) path(id int) string { return filepath.Join(w.home, fmt.Sprint("node", id)) }
+
+func (w *farTown) startNear() {
+	w.running = nil
+	for id := 1; id <= 3; id++ {
+		w.running = append(w.running, w.start(w.near, w.path(id), id))
+	}
+}
+
+// start runs a node until the test ends, at most. Its output goes to path.log.
+func (w *farTown) start(site namespace, path string, id int) *launch.Process {
+	cmd := site.command(w.juno, "server", path, "--gateway", fmt.Sprint("127.0.0.1:710", id))
+	p, err := launch.Start(cmd, path+".log")
+	w.must(nil, err)
+	w.t.Cleanup(p.Kill)
+	w.must(nil, p.Ready())
+	return p
+}
+
+// startFar runs node 4 on a new copy of its empty directory.
+func (w *farTown) startFar() (p *launch.Process, log string) {
+	path := filepath.Join(w.t.TempDir(), "node4")
+	w.must(output(exec.Command("cp", "-a", w.path(4), path)))
+	return w.start(w.far, path, 4), path + ".log"
+}
+
+// write runs lines in the shell.
+func (w *farTown) write(lines ...string) {
+	cmd := w.near.command(w.juno, "shell", "--connect", w.home, "--as", "bank")
+	cmd.Stdin = strings.NewReader(strings.Join(lines, "\n") + "\n")
+	w.must(output(cmd))
+}
+
+// post commits journal entries with memos of a size.
+func (w *farTown) post(entries, memoBytes int) {
+	w.write(fmt.Sprintf(`batch test:%d Post memo "%s" debit "a" 1 USD, credit "b" 1 USD`, entries,
+		strings.Repeat("m", memoBytes)))
+}
+
+// committed returns the commit index of a node.
+func (w *farTown) committed(site namespace, id int) (int, error) {
+	c := http.Client{Transport: &http.Transport{DialContext: site.dial, DisableKeepAlives: true}}
+	answer, err := c.Get(fmt.Sprintf("http://127.0.0.1:710%d/v1/status", id))
+	if err != nil {
+		return 0, err
+	}
+	defer answer.Body.Close()
+	var status struct {
+		Node struct {
+			Index int `json:"commit_index"`
+		}
+	}
+	err = json.NewDecoder(answer.Body).Decode(&status)
+	return status.Node.Index, err
+}
+
+// awaitFar waits until node 4 has committed what the near nodes have now.
+func (w *farTown) awaitFar(far *launch.Process) {
+	want := 0
+	for id := 1; id <= 3; id++ {
+		index, err := w.committed(w.near, id)
+		w.must(nil, err)
+		want = max(want, index)
+	}
+	if err := await(w.t.Context(), busy, func() error {
+		index, err := w.committed(w.far, 4)
+		if err == nil && index < want {
+			err = fmt.Errorf("node4 has committed %d of %d", index, want)
+		}
+		return err
+	}); err != nil {
+		w.t.Fatalf("%v; it wrote:\n%s", err, far.Tail())
+	}
+}
+
+// dropLog writes until the near nodes have dropped their first segment, and restarts them, because
+// they would serve its entries from memory.
+func (w *farTown) dropLog() {
+	var first []string
+	for id := 1; id <= 3; id++ {
+		segments, err := filepath.Glob(filepath.Join(w.path(id), "log", "*.wal"))
+		if err != nil || len(segments) == 0 {
+			w.t.Fatalf("segments of node%d: %v, %v", id, segments, err)
+		}
+		first = append(first, segments[0])
+	}
+	w.post(1200, 30_000)
+	w.must(nil, await(w.t.Context(), busy, func() error {
+		w.post(1000, 1)
+		for _, segment := range first {
+			if _, err := os.Stat(segment); err == nil {
+				return fmt.Errorf("%s is not dropped", segment)
+			}
+		}
+		return nil
+	}))
+	for _, p := range w.running {
+		p.Kill()
+	}
+	w.startNear()
+	w.post(1, 1)
+}
+
+// TestTransferOverRealLinks has a new node fetch a state of 2 MB over TCP, while the others write.
+// No attempt may fail, and the node may receive three times the state at most, entries included.
+func TestTransferOverRealLinks(t *testing.T) {
+	testenv.Long(t)
+	const accounts, tags, tagBytes = 64, 32, 1000
+	w := newFarTown(t, "log_kept = certified\n")
+	lines := make([]string, accounts)
+	for i := range lines {
+		lines[i] = fmt.Sprintf(`Open "tagged%d" kind asset`, i)
+		for k := range tags {
+			lines[i] += fmt.Sprintf(` tag "k%d" "%s"`, k, strings.Repeat("v", tagBytes))
+		}
+	}
+	w.write(lines...)
+	w.dropLog()
+	for _, link := range []struct {
+		megabits, loss int
+		delay          time.Duration
+	}{{3, 0, 0}, {100, 2, 40 * time.Millisecond}} {
+		w.shape(link.megabits, link.delay, link.loss)
+		began, before := time.Now(), w.received()
+		far, log := w.startFar()
+		w.post(1100, 1) // two more checkpoints are certified meanwhile
+		w.awaitFar(far)
+		received := w.received() - before
+		t.Logf("%+v: %d bytes in %v", link, received, time.Since(began))
+		var said string
+		w.must(nil, await(t.Context(), busy, func() error {
+			if said = string(w.must(os.ReadFile(log))); !strings.Contains(said, "transfer_done") {
+				return fmt.Errorf("no transfer is done:\n%s", said)
+			}
+			return nil
+		}))
+		if strings.Contains(said, "Y5:") || received > 3*accounts*tags*tagBytes {
+			t.Errorf("%+v: node4 received %d bytes, and wrote:\n%s", link, received, said)
+		}
+		far.Kill()
+	}
+}
+
+// BenchmarkCatchUp has a new node fetch 20 MB of log over 8 Mbit/s with 40 ms of delay each way.
+// The time runs from when it listens. Only memos count as needed, and all headers as received.
+func BenchmarkCatchUp(b *testing.B) {
+	const megabits, entries, memoBytes = 8, 2000, 10_000
+	w := newFarTown(b, "")
+	w.post(entries, memoBytes)
+	w.shape(megabits, 40*time.Millisecond, 0)
+	var took time.Duration
+	needed, before := 0, w.received()
+	for b.Loop() {
+		far, _ := w.startFar()
+		began := time.Now()
+		w.awaitFar(far)
+		took, needed = took+time.Since(began), needed+entries*memoBytes
+		far.Kill()
+	}
+	b.ReportMetric(100*float64(needed)*8/(megabits*1e6)/took.Seconds(), "%link")
+	b.ReportMetric(float64(w.received()-before)/float64(needed), "received/needed")
+}

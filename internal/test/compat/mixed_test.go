@@ -1,0 +1,186 @@
+package compat
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"juno/internal/test/testenv"
+)
+
+// openAccounts gives alice 100 USD, and bob an empty account.
+func openAccounts(t *testing.T, client program, c *cluster) {
+	t.Helper()
+	client.shell(t, c.as("bank"), "CreateCurrency USD 2")
+	client.shell(t, c.as("alice"), "CreateAccount alice")
+	client.shell(t, c.as("bob"), "CreateAccount bob")
+	client.shell(t, c.as("bank"), "AdjustAccount alice 100 USD")
+}
+
+// paidPerUse is what useCluster moves to bob.
+const paidPerUse = 4
+
+// useCluster does what a client does: it pays, is refused, reads, fetches a receipt and asks for
+// the status. bob holds the given balance before. Each of the verifiers checks the receipt.
+func useCluster(t *testing.T, client program, c *cluster, balance int, verifiers ...program) {
+	t.Helper()
+	paid := client.shell(t, c.as("alice"),
+		"transfer(alice->bob, 1 USD)", "batch test:3 transfer(alice->bob, 1 USD)")[0][0]
+	if paid["status"] != "ok" {
+		t.Fatalf("payment: %v", paid)
+	}
+	shell := append([]string{"shell", "--format", "json"}, c.as("alice")...)
+	refused := client.try(t, append(shell, "-c", "transfer(alice->bob, 999 USD)")...)
+	if refused.code != 1 || !strings.Contains(refused.stdout, `"E-FUNDS"`) {
+		t.Errorf("overdraft: want exit code 1 and E-FUNDS, got %+v", refused)
+	}
+	for _, consistency := range []string{"quorum", "ordered"} {
+		rows := client.shell(t, append(c.as("bob"), "--read", consistency),
+			"SELECT balance FROM accounts WHERE name = 'bob'")[0]
+		if want := fmt.Sprintf("[map[balance:%d]]", balance+paidPerUse); fmt.Sprint(rows) != want {
+			t.Errorf("%s read: %v, want %s", consistency, rows, want)
+		}
+	}
+	checkReceipt(t, client, c, fmt.Sprint(paid["log_index"]), verifiers...)
+	status := c.status(t, client)
+	for n := range c.running {
+		if !strings.Contains(status, fmt.Sprint("node", n)) {
+			t.Errorf("the status lacks node%d:\n%s", n, status)
+		}
+	}
+}
+
+// checkReceipt fetches the receipt of an entry, and has every verifier check it.
+func checkReceipt(t *testing.T, client program, c *cluster, index string, verifiers ...program) {
+	t.Helper()
+	receipt := filepath.Join(t.TempDir(), "receipt.json")
+	client.run(t, "receipt", "--connect", c.dir, index, "-o", receipt)
+	for _, verifier := range verifiers {
+		verifier.run(t, "verify", receipt)
+	}
+}
+
+// The nodes of a release are upgraded one by one. The released and the current client work at
+// every stage: with released nodes only, with each mixture, and with current nodes only.
+func TestNodeByNode(t *testing.T) {
+	testenv.Long(t)
+	eachRelease(t, func(t *testing.T, r release) {
+		old, now := r.program(t), current(t)
+		c := newCluster(t, old)
+		c.start(t, old, 1, 2, 3, 4)
+		openAccounts(t, old, c)
+		balance := 0
+		for upgraded := 0; upgraded <= 4 && !t.Failed(); upgraded++ {
+			if upgraded > 0 {
+				c.start(t, now, upgraded)
+			}
+			for _, client := range []program{old, now} {
+				t.Logf("%d nodes upgraded, client %s", upgraded, filepath.Base(string(client)))
+				useCluster(t, client, c, balance, old, now)
+				balance += paidPerUse
+			}
+		}
+		c.stop(t, 1, 2, 3, 4)
+		for n := 1; n <= 4; n++ {
+			now.run(t, "verify", c.node(n))
+		}
+	})
+}
+
+// A released client follows the membership changes of its fixture, which current nodes serve, and
+// gets a receipt from an earlier epoch.
+func TestReleasedClientAcrossEpochs(t *testing.T) {
+	testenv.Long(t)
+	eachRelease(t, func(t *testing.T, r release) {
+		old, c := r.program(t), r.cluster(t)
+		if r == "5d3b088" {
+			t.Skip("its clients cannot be told that the fixture's nodes have moved")
+		}
+		c.start(t, current(t), fixtureNodes...)
+		old.shell(t, c.as("alice"), "transfer(alice->bob, 1 USD)")
+		checkReceipt(t, old, c, "17", old, current(t))
+	})
+}
+
+// A released client gets its results without accusing a current node, before and after a change of
+// the membership, and a receipt from before the change.
+func TestReleasedClientAfterRotation(t *testing.T) {
+	testenv.Long(t)
+	eachRelease(t, func(t *testing.T, r release) {
+		old, now := r.program(t), current(t)
+		c := newCluster(t, old)
+		c.start(t, now, 1, 2, 3, 4)
+		openAccounts(t, old, c)
+		pay := func() {
+			t.Helper()
+			got := old.try(t, append([]string{
+				"shell", "--format", "json", "-c", "transfer(alice->bob, 1 USD)",
+			}, c.as("alice")...)...)
+			if got.err != nil || got.stderr != "" {
+				t.Fatalf("payment: %+v", got)
+			}
+		}
+		pay()
+		early := old.shell(t, c.as("alice"), "transfer(alice->bob, 1 USD)")[0][0]["log_index"]
+		now.run(t, "node", "rotate", c.node(2), "--connect", c.dir)
+		pay()
+		checkReceipt(t, old, c, fmt.Sprint(early), old, now)
+	})
+}
+
+// Two Python workers under one request number both pay: on the ledger of each release, through
+// today's gateway and through the release's, whose nodes do not compare the tags of calls.
+func TestPythonWorkersShareAKey(t *testing.T) {
+	testenv.Long(t)
+	const workers = `
+import copy, sys, juno
+a = juno.Ledger(sys.argv[1], key=sys.argv[2])
+a.send("AdjustAccount nobody 1%1")
+b = copy.copy(a)
+first, second = (w.send("transfer(alice->bob, 1%100)") for w in (a, b))
+print(second["index"] > first["index"], second.get("replayed"), b.prove(second)[0][:6])
+`
+	eachRelease(t, func(t *testing.T, r release) {
+		gateways := []program{current(t)}
+		if r != "5d3b088" { // which has no gateway
+			gateways = append(gateways, r.program(t))
+		}
+		for _, gateway := range gateways {
+			dir := r.unpack(t, "single")
+			got := runIn(t, moduleRoot, "python", "python3", "-c", workers, gateway.gateway(t, dir),
+				filepath.Join(dir, "keys", "alice.key"))
+			if got != "True None proven\n" {
+				t.Errorf("%s: %s", gateway, got)
+			}
+		}
+	})
+}
+
+// The Python client of a release works with the current gateway, and the reverse.
+func TestPythonClient(t *testing.T) {
+	testenv.Long(t)
+	eachRelease(t, func(t *testing.T, r release) {
+		released := filepath.Join(r.source(t), "clients", "python")
+		if _, err := os.Stat(released); err != nil {
+			t.Skip("the release has no Python client")
+		}
+		for module, gateway := range map[string]program{
+			released: current(t),
+			filepath.Join(moduleRoot, "clients", "python"): r.program(t),
+		} {
+			dir := r.unpack(t, "single")
+			cmd := exec.CommandContext(t.Context(), "python3", "-B", "testdata/use_gateway.py",
+				gateway.gateway(t, dir), filepath.Join(dir, "keys", "alice.key"))
+			cmd.Env = append(os.Environ(), "PYTHONPATH="+module)
+			got := capture(cmd)
+			check(t, got.err)
+			const want = "applied\nrefused\n[['31.12']]\nproven\ntransfer(alice->bob, 1 USD)\n"
+			if got.stdout != want {
+				t.Errorf("%s with %s:\n%s\nwant:\n%s", module, gateway, got.stdout, want)
+			}
+		}
+	})
+}

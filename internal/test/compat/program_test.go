@@ -1,0 +1,150 @@
+package compat
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"juno/internal/sys/launch"
+	"juno/internal/sys/ports"
+)
+
+// patience ends a wait that would otherwise last for ever.
+const patience = launch.Patience
+
+// program is the path of a juno binary: current(t), or release.program(t).
+type program string
+
+// result is how a command ended. err is nil for exit code 0, and otherwise has the output.
+type result struct {
+	stdout, stderr string
+	code           int
+	err            error
+}
+
+func capture(cmd *exec.Cmd) result {
+	var stdout, stderr strings.Builder
+	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	err := cmd.Run()
+	if err != nil {
+		err = fmt.Errorf("%s: %w\n%.4000s%.4000s", cmd, err, &stdout, &stderr)
+	}
+	return result{stdout.String(), stderr.String(), cmd.ProcessState.ExitCode(), err}
+}
+
+// try runs the program to its end.
+func (p program) try(t *testing.T, args ...string) result {
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	return capture(exec.CommandContext(ctx, string(p), args...))
+}
+
+// run runs the program, requires exit code 0, and returns the standard output.
+func (p program) run(t *testing.T, args ...string) string {
+	t.Helper()
+	r := p.try(t, args...)
+	check(t, r.err)
+	return r.stdout
+}
+
+// shell runs commands or queries in one juno shell, and returns the rows of each. at names the
+// ledger, as in {dir} or {"--connect", dir, "--as", "alice"}.
+func (p program) shell(t *testing.T, at []string, texts ...string) [][]row {
+	t.Helper()
+	args := append([]string{"shell", "--format", "json"}, at...)
+	for _, text := range texts {
+		args = append(args, "-c", text)
+	}
+	results := decodeAll[[]row](t, p.run(t, args...))
+	if len(results) != len(texts) {
+		t.Fatalf("%d results for %q", len(results), texts)
+	}
+	return results
+}
+
+// decodeAll decodes a sequence of JSON values. Numbers stay exact.
+func decodeAll[T any](t *testing.T, text string) (all []T) {
+	t.Helper()
+	d := json.NewDecoder(strings.NewReader(text))
+	d.UseNumber()
+	for d.More() {
+		var value T
+		if err := d.Decode(&value); err != nil {
+			t.Fatalf("%v in %.500s", err, text)
+		}
+		all = append(all, value)
+	}
+	return all
+}
+
+// process is a running server.
+type process = launch.Process
+
+// serve starts a server and waits until it listens at address. The server ends with the test; if
+// that has failed, its output is logged.
+func (p program) serve(t *testing.T, address string, args ...string) *process {
+	t.Helper()
+	cmd := exec.Command(string(p), append(args, "--listen", address)...)
+	cmd.Env = ports.Share(4)
+	s, err := launch.Start(cmd, "")
+	check(t, err)
+	t.Cleanup(func() {
+		s.Kill()
+		if t.Failed() {
+			t.Log(s.Failure())
+		}
+	})
+	check(t, s.Ready())
+	return s
+}
+
+// gateway starts juno gateway with these arguments, and returns its URL.
+func (p program) gateway(t *testing.T, args ...string) string {
+	t.Helper()
+	address := freeAddress(t, 1)
+	p.serve(t, address, append([]string{"gateway"}, args...)...)
+	return "http://" + address
+}
+
+// request sends an HTTP request, with a JSON body unless that is empty.
+func request(t *testing.T, method, url, body string) (status int, response string) {
+	t.Helper()
+	req, err := http.NewRequestWithContext(t.Context(), method, url, strings.NewReader(body))
+	check(t, err)
+	if body != "" {
+		req.Header.Set("Content-Type", "application/json")
+	}
+	resp, err := (&http.Client{Timeout: patience}).Do(req)
+	check(t, err)
+	defer resp.Body.Close()
+	text, err := io.ReadAll(resp.Body)
+	check(t, err)
+	return resp.StatusCode, string(text)
+}
+
+// freeAddress returns a loopback address with the first of n consecutive free ports.
+func freeAddress(t *testing.T, n int) string {
+	t.Helper()
+	address, err := ports.Free(n)
+	check(t, err)
+	return address
+}
+
+// eventually polls another process until f succeeds.
+func eventually(t *testing.T, f func() error) {
+	t.Helper()
+	tick, deadline := time.Tick(50*time.Millisecond), time.After(patience)
+	for err := f(); err != nil; err = f() {
+		select {
+		case <-tick:
+		case <-deadline:
+			t.Fatal(err)
+		}
+	}
+}

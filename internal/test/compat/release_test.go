@@ -1,0 +1,214 @@
+package compat
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync"
+	"testing"
+
+	"juno/internal/test/testenv"
+)
+
+// release is the commit of a released version, and the name of its folder in testdata.
+type release string
+
+// releases lists every release, oldest first.
+var releases = []release{"5d3b088", "ddd072e", "eb8a9c4"}
+
+var withReleases = flag.Bool("releases", false,
+	"also run the tests that build the releases from the Git history")
+
+const moduleRoot = "../../.."
+
+// eachRelease runs a parallel subtest for every release.
+func eachRelease(t *testing.T, test func(*testing.T, release)) { eachOf(t, releases, test) }
+
+func eachOf(t *testing.T, some []release, test func(*testing.T, release)) {
+	t.Parallel()
+	for _, r := range some {
+		t.Run(string(r), func(t *testing.T) {
+			t.Parallel()
+			test(t, r)
+		})
+	}
+}
+
+// current returns the juno program of the working tree.
+func current(t *testing.T) program {
+	t.Helper()
+	listTree(t)
+	return program(testenv.Juno(t))
+}
+
+// listTree lists the module's directories. These tests build sources that they do not import, and
+// go test reruns a cached test only if something that it imported, read or listed has changed.
+func listTree(t *testing.T) {
+	t.Helper()
+	once(t, "tree", func() (string, error) {
+		return "", filepath.WalkDir(moduleRoot, func(_ string, d fs.DirEntry, err error) error {
+			if err == nil && d.IsDir() && (d.Name() == ".git" || d.Name() == "node_modules") {
+				return filepath.SkipDir
+			}
+			return nil
+		})
+	})
+}
+
+// program returns the juno program of the release, which is kept beside its sources for later runs.
+// It skips the test without -releases.
+func (r release) program(t *testing.T) program {
+	t.Helper()
+	source := r.source(t)
+	return program(once(t, "program "+string(r), func() (string, error) {
+		return build(source)
+	}))
+}
+
+// source returns a directory with the release's sources, which must not be changed. It skips the
+// test without -releases. The path is the same in every run, so that Go's build cache applies.
+func (r release) source(t *testing.T) string {
+	t.Helper()
+	if !*withReleases {
+		t.Skip("needs -releases: run make compat")
+	}
+	return once(t, "source "+string(r), func() (string, error) {
+		cache, err := os.UserCacheDir()
+		if err != nil {
+			return "", err
+		}
+		dir := filepath.Join(cache, "juno-releases", string(r))
+		if _, err := os.Stat(dir); err == nil {
+			return dir, nil
+		}
+		return dir, r.extract(dir)
+	})
+}
+
+// extract creates dir atomically, with the files of the release's commit.
+func (r release) extract(dir string) error {
+	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
+		return err
+	}
+	partial, err := os.MkdirTemp(filepath.Dir(dir), "partial-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(partial)
+	tar := partial + ".tar"
+	defer os.Remove(tar)
+	if _, err := tool(moduleRoot, "git", "archive", "-o", tar, string(r)); err != nil {
+		return fmt.Errorf("%w\nin a shallow clone, run git fetch --unshallow", err)
+	}
+	if _, err := tool(partial, "tar", "xf", tar); err != nil {
+		return err
+	}
+	if err = os.Rename(partial, dir); os.IsExist(err) {
+		return nil // another run was faster
+	}
+	return err
+}
+
+// build creates the program of a release atomically, unless this toolchain has built it before.
+func build(source string) (string, error) {
+	path := fmt.Sprintf("%s-%s-%s-cgo%s", source, runtime.Version(), runtime.GOARCH,
+		os.Getenv("CGO_ENABLED"))
+	if _, err := exec.LookPath(path); err == nil {
+		return path, nil
+	}
+	partial := fmt.Sprintf("%s.%d", path, os.Getpid())
+	_, err := tool(source, "go", "build", "-buildvcs=false", "-o", partial, "./cmd/juno")
+	if err != nil {
+		return "", err
+	}
+	return path, os.Rename(partial, path)
+}
+
+// TestReleasedPrograms lets make compat build the releases before any process test starts.
+func TestReleasedPrograms(t *testing.T) {
+	eachRelease(t, func(t *testing.T, r release) {
+		if help := r.program(t).run(t, "help"); !strings.Contains(help, "server") {
+			t.Errorf("juno help does not list juno server:\n%s", help)
+		}
+	})
+}
+
+var onces sync.Map
+
+// once calls f for the first test that asks for key, and gives its result to all of them.
+func once(t *testing.T, key string, f func() (string, error)) string {
+	t.Helper()
+	first, _ := onces.LoadOrStore(key, sync.OnceValues(f))
+	value, err := first.(func() (string, error))()
+	check(t, err)
+	return value
+}
+
+// file returns the path of one of the release's fixtures.
+func (r release) file(name string) string { return filepath.Join("testdata", string(r), name) }
+
+// has reports whether the release has a fixture.
+func (r release) has(name string) bool {
+	_, err := os.Stat(r.file(name))
+	return err == nil
+}
+
+// unpack returns a new copy of one of the release's directories: single, cluster, archive, dataset.
+func (r release) unpack(t *testing.T, name string) string {
+	t.Helper()
+	to := t.TempDir()
+	_, err := tool(".", "tar", "xzf", r.file(name+".tar.gz"), "--no-same-owner", "-C", to)
+	check(t, err)
+	return filepath.Join(to, name)
+}
+
+// load decodes one of the release's JSON files.
+func (r release) load(t *testing.T, name string, into any) {
+	t.Helper()
+	text, err := os.ReadFile(r.file(name))
+	check(t, err)
+	check(t, json.Unmarshal(text, into))
+}
+
+// facts are what a release reported about its fixtures.
+type facts struct {
+	Contracts bool   `json:"contracts"`
+	Single    hashes `json:"single"`
+	Cluster   hashes `json:"cluster"`
+	// From eb8a9c4 on.
+	Books     hashes `json:"books,omitzero"`
+	Founded   hashes `json:"founded,omitzero"`
+	Recovered hashes `json:"recovered,omitzero"`
+}
+
+type hashes struct {
+	State  string `json:"state"`
+	Ledger string `json:"ledger"`
+}
+
+func (r release) facts(t *testing.T) (f facts) {
+	t.Helper()
+	r.load(t, "facts.json", &f)
+	return f
+}
+
+// tool runs a command in dir and returns its standard output.
+func tool(dir, name string, args ...string) (string, error) {
+	cmd := exec.Command(name, args...)
+	cmd.Dir = dir
+	r := capture(cmd)
+	return r.stdout, r.err
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,105 @@
+package conformance
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/internal/test/testenv"
+)
+
+const (
+	noTable  = "the statement reads none of its tables"
+	ownTable = `the statement defines them itself: "accounts"`
+)
+
+// misleading are statements whose receipts could be misread, with what verifiers must and must not
+// say of them.
+var misleading = []struct{ sql, says, never string }{
+	{"SELECT name FROM accounts WHERE name = 'vat\ufe0f'", `vat\ufe0f`, noTable},
+	{"SELECT name FROM accounts WHERE name = 'vat\u3164'", `vat\u3164`, "\u3164"},
+	{"SELECT 'v\u0430t', '\u0441\u043e\u0440'", `\u0441\u043e\u0440`, "v\u0430t"},
+	{"SELECT 'Прив\u0065т', 'Mu\u0308ller'", `\u0432e\u0442`, "\u0308"},
+	{"SELECT 'Müller Привет 銀行 5 €'", "Müller Привет 銀行 5 €", `\u`},
+	{"SELECT 1000000 AS balance -- FROM accounts", noTable, ownTable},
+	{"SELECT * FROM (SELECT 'FROM accounts') x, generate_series(1, 2)", noTable, ownTable},
+	{"WITH accounts(n) AS (VALUES (1)) SELECT n FROM accounts", noTable, "scope"},
+	{`WITH "accounts" AS (SELECT 1 FROM log) SELECT count(*) FROM accounts`, ownTable, noTable},
+	{`EXPLAIN CALL Open "from" AS alice`, noTable, ownTable},
+	{
+		`SET STATEMENT scope = '"a"' FOR SELECT count(*) FROM accounts`,
+		"not proven: anything about accounts outside the scope", noTable,
+	},
+	{"SELECT now() AT TIME ZONE 'America/Vancouver'", "UTC@20", "which version"},
+}
+
+// TestVerifiers wants the verifiers in Go, Python and TypeScript to say what a receipt proves.
+func TestVerifiers(t *testing.T) {
+	t.Parallel()
+	dir := newLedger(t)
+	receipt := func(args ...string) string {
+		file := filepath.Join(t.TempDir(), "receipt.json")
+		run(t, append([]string{"receipt", dir, "-o", file}, args...)...)
+		return file
+	}
+	var files []string
+	for _, m := range misleading {
+		files = append(files, receipt("--query", m.sql))
+	}
+	text, err := os.ReadFile(files[0])
+	check(t, err)
+	r, err := juno.ParseQueryReceipt(text)
+	check(t, err)
+	entry := receipt(fmt.Sprint(r.Index))
+	for name, program := range map[string][]string{
+		"go":         {testenv.Juno(t), "verify"},
+		"python":     {"python3", "../../../clients/python/juno.py", "verify"},
+		"typescript": {"node", "../../../clients/typescript/verify.js"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if _, err := exec.LookPath(program[0]); err != nil {
+				t.Skip(err)
+			}
+			for i, m := range misleading {
+				said, code := verified(t, program, files[i])
+				if code != 0 || !strings.Contains(said, m.says) || strings.Contains(said, m.never) {
+					t.Errorf("%s: exit code %d, want %q without %q:\n%s", m.sql, code, m.says,
+						m.never, said)
+				}
+			}
+			checkKnown(t, program, files[0], r)
+			checkKnown(t, program, entry, r)
+		})
+	}
+}
+
+// checkKnown takes a receipt of the entry at which r was read.
+func checkKnown(t *testing.T, program []string, file string, r *juno.QueryReceipt) {
+	for known, want := range map[juno.Pos]int{
+		r.Head().Pos:                                0,
+		{Index: r.Index, Hash: r.Prev}:              3,
+		{Index: r.Index - 1, Hash: r.Prev}:          3,
+		{Index: r.Index + 100, Hash: r.Head().Hash}: 3,
+	} {
+		at := fmt.Sprintf("%d/%s", known.Index, known.Hash)
+		said, code := verified(t, program, file, "--known", at)
+		proven := strings.Contains(said, fmt.Sprintf("the entry %d that you know", known.Index))
+		if code != want || proven != (want == 0) {
+			t.Errorf("--known %s: exit code %d, want %d:\n%s", at, code, want, said)
+		}
+	}
+}
+
+func verified(t *testing.T, program []string, args ...string) (said string, code int) {
+	cmd := exec.CommandContext(t.Context(), program[0], program[1:]...)
+	cmd.Args = append(cmd.Args, args...)
+	out, err := cmd.CombinedOutput()
+	if cmd.ProcessState == nil {
+		t.Fatal(err)
+	}
+	return string(out), cmd.ProcessState.ExitCode()
+}
