@@ -499,7 +499,7 @@ var floatFiles = map[string]string{
 	"internal/sql/resolve/compare.go":        "one addition, which all machines round alike",
 	"internal/sql/resolve/currency_calls.go": "it compares a constant with 1 and -1",
 	"postgres/dialect/spread.go":             "it writes the floats in an argument",
-	"query_receipt_value.go":                 "nothing is computed with the cells of a receipt",
+	"query_receipt.go":                       "nothing is computed with the cells of a receipt",
 	"value.go":                               "a cell may come from an inexact SQL function",
 }
 
