@@ -21,7 +21,7 @@
 //     exported identifier.
 //   - Public (public.go): no type of an internal package in what a package offers to programs.
 //   - Banned words (words.go): unfinished work, sleeping tests, paths of one machine.
-//   - Rooms (rooms.go): every room has its row in docs/ARCHITECTURE.md.
+//   - Rooms (rooms.go): every package, or its group, has a row in docs/ARCHITECTURE.md.
 //   - References (references.go, pages.go): a Markdown file, section, anchor, lemma or rule of the
 //     protocol that a comment or a string cites is there, and so is what Markdown links lead to.
 //   - Toolchain (toolchain.go), decisions (decisions.go): README and containers name the Go of

@@ -16,11 +16,11 @@ var (
 	pureComment = regexp.MustCompile(`\b(is|is\s+a)\s+pure\b|\bPure\b`)
 )
 
-// PureRooms returns the rooms that their row in docs/ARCHITECTURE.md, whose text is handed in, or
-// their package comment calls pure: the same inputs give the same bytes on every node, in every
-// run, on every machine. There is no other list, so no such claim goes unchecked.
+// PureRooms returns the packages of pureRooms, and those that their package comment or their row in
+// docs/ARCHITECTURE.md, whose text is handed in, calls pure, so that no such claim goes unchecked.
+// Pure means that the same inputs give the same bytes on every node, in every run.
 func PureRooms(architecture string, sources []*Source) []string {
-	var rooms []string
+	rooms := slices.Clone(pureRooms)
 	for _, line := range prose(architecture) {
 		if m := roomRow.FindStringSubmatch(line); m != nil && pureRow.MatchString(line) {
 			rooms = append(rooms, unquoted(m[1]))

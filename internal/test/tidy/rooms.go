@@ -111,36 +111,41 @@ func StaleTenancies(sources []*Source) []Fault {
 // roomRow is a row of the package table in docs/ARCHITECTURE.md: name and purpose.
 var roomRow = regexp.MustCompile("^\\| (`[^`|]+`|root) \\|[^|]+\\|$")
 
-// Rooms reports differences between the import table and the package table in
-// docs/ARCHITECTURE.md, whose text is handed in: every package has exactly one row there.
+// Rooms reports differences between the import table and the tables of folders in
+// docs/ARCHITECTURE.md, whose text is handed in. A row covers a folder and all packages below it;
+// the root's row covers only the root, and internal cannot have one, so that each group needs its
+// own. Every package is covered, and every row covers a package.
 func Rooms(architecture string) []Fault {
 	const page = "docs/ARCHITECTURE.md"
 	var faults []Fault
-	rows := make(map[string]bool)
+	var rows []string
+	rooms := slices.Sorted(maps.Keys(arrows))
 	for i, line := range prose(architecture) {
 		m := roomRow.FindStringSubmatch(line)
 		if m == nil {
 			continue
 		}
-		room := unquoted(m[1])
+		folder := unquoted(m[1])
 		fault := Fault{File: page, Line: i + 1}
-		switch _, known := arrows[room]; {
-		case rows[room]:
-			fault.What, fault.Fix = "second row of room "+room, "take one of them out"
-		case !known:
-			fault.What = "row of room " + room + ", which has no line in the table of arrows"
+		switch {
+		case slices.Contains(rows, folder):
+			fault.What, fault.Fix = "second row of "+folder, "take one of them out"
+		case folder == "internal":
+			fault.What, fault.Fix = "row of internal", "give each of its groups a row"
+		case !slices.ContainsFunc(rooms, func(room string) bool { return under(room, folder) }):
+			fault.What = "row of " + folder + ", which has no package in the table of arrows"
 			fault.Fix = "take the row out, or add the line in " + tableFile
+		default:
+			rows = append(rows, folder)
+			continue
 		}
-		rows[room] = true
-		if fault.What != "" {
-			faults = append(faults, fault)
-		}
+		faults = append(faults, fault)
 	}
-	for _, room := range slices.Sorted(maps.Keys(arrows)) {
-		if !rows[room] {
+	for _, room := range rooms {
+		if !slices.ContainsFunc(rows, func(folder string) bool { return under(room, folder) }) {
 			faults = append(faults, Fault{
-				File: page, What: "room " + room + " has no row in the table of rooms",
-				Fix: "add \"| " + quoted(room) + " | its purpose |\" (two columns)",
+				File: page, What: "package " + room + " has no row, and is in no folder with one",
+				Fix: "move it into a group, or add \"| " + quoted(room) + " | its purpose |\"",
 			})
 		}
 	}

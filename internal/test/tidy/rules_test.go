@@ -134,13 +134,14 @@ func attic(t *testing.T) []*Source {
 }
 
 func TestPureRooms(t *testing.T) {
+	restore(t, &pureRooms, []string{"yard"})
 	const table = "| root | Types, pure. |\n| `attic` | Pure: boxes. |\n| `porch` | Impure. |\n"
 	got := PureRooms(table, []*Source{
 		parse(t, "attic/a.go", "// Package attic is pure.\npackage attic\n"),
 		parse(t, "hall/a.go", "// Package hall has doors. It is\n// pure.\npackage hall\n"),
 		parse(t, "cellar/a.go", "// Package cellar caches pure functions.\npackage cellar\n"),
 	})
-	if want := []string{".", "attic", "hall"}; !slices.Equal(got, want) {
+	if want := []string{".", "attic", "hall", "yard"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -414,17 +415,21 @@ func TestModulesRule(t *testing.T) {
 }
 
 func TestRoomsRule(t *testing.T) {
-	restore(t, &arrows, map[string]string{".": "", "db": ". db/sql", "wal": everything})
-	const fine = "| Package | Purpose |\n|---|---|\n| root | Words. |\n" +
-		"| `db` | Tables. |\n| `wal` | The log. |\n"
+	restore(t, &arrows, map[string]string{
+		".": "", "db": ". db/sql", "db/sql": "", "dbx": "", "internal/keys/file": everything,
+	})
+	const fine = "| Folder | Purpose |\n|---|---|\n| root | Words. |\n| `db` | Tables. |\n" +
+		"| `db/sql` | Queries. |\n| `dbx` | More. |\n| `internal/keys` | Keys. |\n"
 	expect(t, fine, Rooms(fine))
-	text := fine + "| `wal` | want `second row of room wal` |\n" +
-		"| `attic` | want `row of room attic` |\n"
+	text := fine + "| `db` | want `second row of db` |\n" +
+		"| `attic` | want `row of attic` |\n| `internal` | want `row of internal` |\n"
 	expect(t, text, Rooms(text))
-	for _, room := range []string{"root", "`db`", "`wal`"} {
-		text := strings.Replace(fine, "| "+room+" |", "|  |", 1)
-		if got := Rooms(text); len(got) != 1 || !strings.Contains(got[0].What, "has no row") {
-			t.Errorf("without %s: got %v, want one fault", room, got)
+	for row, want := range map[string]int{
+		"root": 1, "`db`": 1, "`db/sql`": 0, "`dbx`": 1, "`internal/keys`": 1,
+	} {
+		text := strings.Replace(fine, "| "+row+" |", "|  |", 1)
+		if got := Rooms(text); len(got) != want {
+			t.Errorf("without %s: got %v, want %d faults", row, got, want)
 		}
 	}
 }

@@ -10,8 +10,8 @@ const everything = "*"
 
 // arrows says, for every package, which of our packages it imports. Arrows point down only. The
 // table matches the tree both ways: a package without a line fails the test, and so does a line
-// without a package, and an arrow that no file needs. docs/ARCHITECTURE.md says what each
-// package is.
+// without a package, and an arrow that no file needs. docs/ARCHITECTURE.md explains the
+// groups.
 var arrows = map[string]string{
 	".": "internal/command/calltag internal/sys/sha internal/command/syntax " +
 		"internal/command/written",
@@ -462,6 +462,17 @@ var testModules = strings.Fields(`
 	github.com/anishathalye/porcupine
 	github.com/chromedp/chromedp
 	github.com/chromedp/cdproto`)
+
+// pureRooms are the packages whose results depend only on their inputs.
+var pureRooms = strings.Fields(`
+	. cluster/consensus db/hopper db/hopper/hoplite db/internal/books db/internal/decoded db/state
+	db/state/internal/lanes internal/command internal/command/calltag internal/command/cost
+	internal/command/effects internal/command/iso4217 internal/command/journal
+	internal/command/lookalike internal/command/payment internal/command/replay
+	internal/command/syntax internal/command/written internal/recovery internal/sql/arrays
+	internal/sql/emit internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
+	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow
+	internal/text/spreadsheet postgres/dialect postgres/system verify`)
 
 // impure is what a pure room may not import, packages below it included.
 // time is not here: formatting and parsing an instant is pure, see clockFuncs.
