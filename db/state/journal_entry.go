@@ -104,10 +104,8 @@ func checkBalanced(postings []journal.Posting) error {
 
 // post applies balanced postings. Limits are checked after all of them.
 func (j *journalRun) post(postings []journal.Posting) error {
-	if !j.digested || !j.ahead.Moved { // or else they were paired
-		if err := checkBalanced(postings); err != nil {
-			return err
-		}
+	if err := checkBalanced(postings); err != nil {
+		return err
 	}
 	if j.unified() {
 		return j.payEntry(postings)
