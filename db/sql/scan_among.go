@@ -18,7 +18,7 @@ type amongView interface {
 // Beyond Limits.AmongMin, a list may have one item for so many entries of the scan.
 const entriesPerReference, entriesPerAccount = 128, 16384
 
-func (k *keyRange) isBounded() bool { return k.nameFrom != "" && k.nameTo != "" }
+func (s *keyRange) isBounded() bool { return s.nameFrom != "" && s.nameTo != "" }
 
 // among returns what the ranges of a scan come to, nil if they do not narrow it.
 func (s *scan) among(v View) (_ *books.Among, err error) {

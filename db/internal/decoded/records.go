@@ -3,7 +3,6 @@ package decoded
 import (
 	"encoding/binary"
 	"slices"
-	"unsafe"
 
 	"juno"
 	"juno/internal/command/effects"
@@ -141,8 +140,4 @@ func readEntry(d *juno.Decoder, e *effects.Entry) {
 	}
 }
 
-// text reads a text without copying it.
-func text(d *juno.Decoder) string {
-	b := d.Bytes(d.Rest())
-	return unsafe.String(unsafe.SliceData(b), len(b))
-}
+func text(d *juno.Decoder) string { return string(d.Bytes(d.Rest())) }

@@ -503,15 +503,16 @@ var clockFuncs = strings.Fields(
 
 // floatFiles may mention floating point in a pure room, with the reason.
 var floatFiles = map[string]string{
-	"internal/sql/resolve/loose_numbers.go":  "it compares float8 values, and adds halves",
-	"internal/sql/emit/expr.go":              "it copies the bits of a float8 constant",
-	"internal/sql/emit/pack.go":              "it copies the bits of a float8",
-	"internal/sql/emit/window.go":            "it compares and prints a frame offset",
-	"internal/sql/resolve/compare.go":        "one addition, which all machines round alike",
-	"internal/sql/resolve/currency_calls.go": "it compares a constant with 1 and -1",
-	"postgres/dialect/spread.go":             "it writes the floats in an argument",
-	"query_receipt.go":                       "nothing is computed with the cells of a receipt",
-	"value.go":                               "a cell may come from an inexact SQL function",
+	"internal/sql/resolve/clock_arguments.go": "it compares a constant with the range of times",
+	"internal/sql/resolve/loose_numbers.go":   "it compares float8 values, and adds halves",
+	"internal/sql/emit/expr.go":               "it copies the bits of a float8 constant",
+	"internal/sql/emit/pack.go":               "it copies the bits of a float8",
+	"internal/sql/emit/window.go":             "it compares and prints a frame offset",
+	"internal/sql/resolve/compare.go":         "one addition, which all machines round alike",
+	"internal/sql/resolve/currency_calls.go":  "it compares a constant with 1 and -1",
+	"postgres/dialect/spread.go":              "it writes the floats in an argument",
+	"query_receipt.go":                        "nothing is computed with the cells of a receipt",
+	"value.go":                                "a cell may come from an inexact SQL function",
 }
 
 // Limits of shape.
