@@ -61,7 +61,9 @@ func openMixed(t *testing.T, p *payments, dir, from string, names ...string) err
 		t.Fatalf("with %v: %v", names, err)
 	}
 	i, err := p.forgotten(l, l.Applied())
-	if err := errors.Join(err, l.Close()); err != nil || i >= 0 || l.Applied() == 0 {
+	// A manifest from before the first table leaves an empty store, which executes the log again.
+	emptied := l.Applied() == 0 && !slices.Contains(names, store.ManifestName)
+	if err := errors.Join(err, l.Close()); err != nil || i >= 0 || emptied {
 		t.Errorf("with %v: at entry %d, payment %d is forgotten: %v", names, l.Applied(), i, err)
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
+	"path/filepath"
 	"testing"
 
 	"juno"
@@ -119,6 +120,24 @@ type roomy struct{ *vfs.Fault }
 // FreeBytes implements vfs.FS.
 func (roomy) FreeBytes(string) (int64, error) { return 1 << 40, nil }
 
+// failOnce makes the nth operation fail. Work in the background may have passed that already, or
+// take it for a file that the ledger can do without: then the log's next operation fails.
+func failOnce(t *testing.T, disk *vfs.Fault, n int) {
+	disk.FailAt(n)
+	met := false
+	disk.Before(func(op vfs.Op) error {
+		if met || op.N < n || filepath.Base(filepath.Dir(op.Name)) != "log" {
+			return nil
+		}
+		met = true
+		t.Logf("operation %d is to fail: %+v", n, op)
+		if op.N == n {
+			return nil
+		}
+		return vfs.ErrInjected
+	})
+}
+
 // A write, a sync or another operation of the log fails once, and is not tried again.
 func TestTheLogMeetsAFailingDisk(t *testing.T) {
 	rounds := testenv.Size(t, 3, 12)
@@ -132,7 +151,7 @@ func TestTheLogMeetsAFailingDisk(t *testing.T) {
 		}
 		disk := vfs.NewFault(vfs.OS{})
 		l = openOn(t, path, disk)
-		disk.FailAt(disk.Count() + 1 + random.IntN(30))
+		failOnce(t, disk, disk.Count()+1+random.IntN(30))
 		acknowledged, err := payUntilFailure(t, l)
 		l = afterFailure(t, l, path, acknowledged, err, vfs.ErrInjected)
 	}

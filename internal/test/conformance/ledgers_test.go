@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 
@@ -140,10 +141,18 @@ func newPartialCluster(t *testing.T) string {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	for _, node := range nodesOf(dir) { // an export has the whole log until a quorum signs a state
-		for out := []byte{}; !bytes.Contains(out, []byte("holds the state at")); {
+		for try := 1; ; try++ {
+			out, _ := exec.CommandContext(ctx, testenv.Juno(t), "snapshot", "export", node,
+				filepath.Join(t.TempDir(), "trial.juno")).CombinedOutput()
+			if bytes.Contains(out, []byte("holds the state at")) {
+				break
+			}
 			check(t, ctx.Err())
-			out, _ = exec.CommandContext(ctx, testenv.Juno(t), "snapshot", "export", node,
-				filepath.Join(t.TempDir(), "trial.juno")).Output()
+			if try%20 == 0 { // a node that has missed one checkpoint gets the next
+				t.Logf("%s after %d exports: %s", node, try, out)
+				reads := slices.Repeat([]string{"-c", "ObserveAccount bank"}, every)
+				run(t, append([]string{"shell", "--connect", dir}, reads...)...)
+			}
 		}
 	}
 	for _, stop := range stops {
