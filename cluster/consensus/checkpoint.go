@@ -43,6 +43,7 @@ type checkpointState struct {
 	newest *juno.CheckpointCertificate
 	mine   []*Checkpoint // the newest of this node, at most checkpointsKept
 	votes  []*Checkpoint // of all voters, at most checkpointsKept of each
+	late   []juno.NodeID // voters that have sent the newest checkpoint once since it was certified
 }
 
 // checkpointsKept is how many of a voter's checkpoints wait for a quorum. The nodes execute at
@@ -104,6 +105,7 @@ func (c *Core) stepCheckpoint(p *Checkpoint) error {
 			c.epoch.config.Epoch)
 	}
 	if c.checkpoints.newest != nil && p.Index <= c.checkpoints.newest.Index {
+		c.answerLate(p)
 		return fmt.Errorf("checkpoint of %s at %d: %d is certified", p.Node, p.Index,
 			c.checkpoints.newest.Index)
 	}
@@ -111,6 +113,25 @@ func (c *Core) stepCheckpoint(p *Checkpoint) error {
 	c.certify(p)
 	c.compareStates()
 	return nil
+}
+
+// answerLate sends this node's signature again to a voter that repeats a certified checkpoint,
+// because that voter has missed it. Only every second message is answered: the first is usually the
+// slowest voter's, and two nodes that have the certificate must not answer each other for ever.
+func (c *Core) answerLate(p *Checkpoint) {
+	k := &c.checkpoints
+	mine := slices.IndexFunc(k.mine, p.agrees)
+	if mine < 0 || p.Node == c.id || !c.mayVote() {
+		return
+	}
+	seen := slices.Index(k.late, p.Node)
+	if seen < 0 {
+		k.late = append(k.late, p.Node)
+		return
+	}
+	k.late = slices.Delete(k.late, seen, seen+1)
+	own := *k.mine[mine] // the host signs it
+	c.sendAfter([]juno.NodeID{p.Node}, &own, false)
 }
 
 // keepCheckpoint keeps the newest checkpoints of each voter.
@@ -149,7 +170,7 @@ func (c *Core) certify(p *Checkpoint) {
 		return
 	}
 	k.Votes = k.Votes[:c.epoch.quorum]
-	c.checkpoints.newest = k
+	c.checkpoints.newest, c.checkpoints.late = k, nil
 	c.checkpoints.votes = slices.DeleteFunc(c.checkpoints.votes, func(o *Checkpoint) bool {
 		return o.Index <= p.Index
 	})

@@ -128,7 +128,7 @@ func (c *Core) startEpoch(e *epoch) {
 	c.prepared = nil
 	// Which states can be trusted depends on who may vote, so the checkpoints of the epoch before
 	// are of no use.
-	c.checkpoints.mine, c.checkpoints.votes = nil, nil
+	c.checkpoints = checkpointState{newest: c.checkpoints.newest}
 	clear(c.accused)
 	c.leading = leading{}
 	c.resetPeers()
