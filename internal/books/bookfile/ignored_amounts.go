@@ -21,12 +21,27 @@ const (
 	unexplained                // only its cells look like money
 )
 
-func bearingOf(c *column) bearing {
+// namesIdentifier reports the name of a column of ids, dates or rates. A whole word for money
+// outweighs a stem that hides in another word, as "count" does in "Account fee".
+func namesIdentifier(name string) bool {
+	money := []stems{adjustmentStems, discountStems, taxStems, feeStems, amountStems}
+	return identifierStems.hasWordOf(name) || identifierStems.in(name) &&
+		!slices.ContainsFunc(money, func(s stems) bool { return s.hasWordOf(name) })
+}
+
+// mainColumn returns the column whose name says what kind of amounts the rows have.
+func (f *File) mainColumn() *column {
+	return &f.columns[max(f.at[f.mainAmount()], f.at[roleDebit], f.at[roleCredit])]
+}
+
+func (f *File) bearingOf(c *column) bearing {
 	switch {
-	case identifierStems.in(c.name):
+	case namesIdentifier(c.name):
 		return unrelated
-	case adjustmentStems.in(c.name):
+	case adjustmentStems.in(c.name), discountStems.in(c.name) && listStems.in(f.mainColumn().name):
 		return adjusting
+	case foreignStems.in(c.name) && feeStems.hasWordOf(c.name) && !f.has(roleFee):
+		return charged // beside another fee, it is that fee in another currency
 	case foreignStems.in(c.name), measureStems.in(c.name), c.named.role == roleBalance:
 		return unrelated
 	case taxStems.in(c.name):
@@ -73,7 +88,7 @@ func (f *File) vetAmounts() error {
 	if f.isBalanced() {
 		return nil
 	}
-	main := &f.columns[max(f.at[f.mainAmount()], f.at[roleDebit], f.at[roleCredit])]
+	main := f.mainColumn()
 	v := amountVetting{
 		File: f, currencies: f.ignoredCurrencies(), chosen: main.given,
 		beforeTax: netStems.in(main.name) && !f.has(roleFee),
@@ -85,11 +100,9 @@ func (f *File) vetAmounts() error {
 		v.trades = v.trades || tradeStems.in(c.name)
 		if f.isUndecided(i) && c.profile.holdsNumbers() &&
 			(c.name != "" || !f.options.positional()) {
-			n := &numbers{column: i, bearing: bearingOf(c), refund: refundStems.in(c.name)}
-			if discountStems.in(c.name) && listStems.in(main.name) {
-				n.bearing = adjusting
-			}
-			v.all = append(v.all, n)
+			v.all = append(v.all, &numbers{
+				column: i, bearing: f.bearingOf(c), refund: refundStems.in(c.name),
+			})
 		}
 	}
 	if !v.unsigned && !slices.ContainsFunc(v.all, func(n *numbers) bool {

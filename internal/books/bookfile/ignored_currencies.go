@@ -57,7 +57,7 @@ func (f *File) vetCurrency(column int) error {
 	var amounts []int // that the column may belong to
 	for i := range f.columns {
 		if c := &f.columns[i]; c.role == roleNone && c.profile.holdsNumbers() &&
-			(c.profile.cents || amountStems.in(c.name)) && !identifierStems.in(c.name) {
+			(c.profile.cents || amountStems.in(c.name)) && !namesIdentifier(c.name) {
 			amounts = append(amounts, i)
 		}
 	}
@@ -73,7 +73,7 @@ func (f *File) vetCurrency(column int) error {
 		paired := slices.ContainsFunc(amounts, func(i int) bool {
 			a := f.ignoredAmount(r, i)
 			return a.Sign() != 0 && (f.Shape == Journal || means(unit, f.options.currency) ||
-				!a.Abs().Equal(m.gross.Abs()) && bearingOf(&f.columns[i]) != taxed)
+				!a.Abs().Equal(m.gross.Abs()) && f.bearingOf(&f.columns[i]) != taxed)
 		})
 		switch {
 		case ofFee && m.fee.Sign() != 0:

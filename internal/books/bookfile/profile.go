@@ -135,9 +135,13 @@ func (p *profile) holdsCurrencies() bool { return p.codes > 0 && p.codes == p.sa
 // word; a long one can be part of a compound, as in Transaktionsbeschreibung.
 type stems map[string]bool
 
+func (s stems) hasWordOf(name string) bool {
+	return slices.ContainsFunc(words(name), func(w string) bool { return s[fold(w)] })
+}
+
 func (s stems) in(name string) bool {
 	const compoundMin = 5
-	if slices.ContainsFunc(words(name), func(w string) bool { return s[fold(w)] }) {
+	if s.hasWordOf(name) {
 		return true
 	}
 	whole := fold(name)

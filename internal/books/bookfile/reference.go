@@ -126,7 +126,7 @@ func (f *File) IDHint() string {
 	}
 	if f.HasBankIDs() {
 		const reused = "if the bank uses its ids again, give --columns id=-"
-		if strings.HasPrefix(f.format, "camt") {
+		if f.source.batches {
 			return "; if one file has a batch's total and the other its payments, undo the " +
 				"import of that entry; only " + reused
 		}

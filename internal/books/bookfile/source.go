@@ -30,6 +30,7 @@ type source struct {
 
 	bank     bool
 	proven   bool // balances confirm that every row moved its money
+	batches  bool // see bankfile.File.Batches
 	exported bool
 	scales   map[string]string
 }

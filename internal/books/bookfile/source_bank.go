@@ -90,6 +90,7 @@ func (f *File) readBank(format bankfile.Format, text string) error {
 		f.format += ", of the account " + strconv.Quote(account.Name)
 	}
 	f.Notes, f.source.bank, f.source.proven = file.Notes, true, account.Proven
+	f.source.batches = file.Batches
 	f.noteBalances(account)
 	return f.addBankRows(account.Rows, file.Loose)
 }

@@ -19,6 +19,7 @@ type camtReader struct {
 
 func readCamt(f *File, text string) error {
 	c := &camtReader{File: f}
+	f.Batches = true
 	return eachElement(text, func(e, parent *element) (drop bool, err error) {
 		switch {
 		case e.name == "Ntfctn" || parent.name == "Ntfctn":

@@ -50,6 +50,8 @@ type File struct {
 	Notes []string
 	// Loose says that dates and amounts are as written, and that the caller decides their form.
 	Loose bool
+	// Batches says that one id can stand for a batch's total, or for its first payment.
+	Batches bool
 
 	options    Options
 	statements []*statement
