@@ -19,7 +19,10 @@ import (
 	sqlquery "juno/internal/query"
 )
 
-var auditLedgers = flag.Int("audit-ledgers", 2, "ledgers of TestFastPathsKeepRows")
+var (
+	auditLedgers = flag.Int("audit-ledgers", 2, "ledgers of the tests of the fast paths")
+	auditSeed    = flag.Int64("audit-seed", 0, "seed of the first of them")
+)
 
 // eager takes every fast path at the first chance.
 var eager = vector.Limits{
@@ -30,12 +33,19 @@ var eager = vector.Limits{
 // comparedEngines are one with the fast paths, and one that only looks up rows in the log.
 type comparedEngines struct{ fast, plain *sql.Engine }
 
-func newComparedEngines(t *testing.T, l *Ledger, limits vector.Limits) (e comparedEngines) {
-	defer vector.SetLimits(limits)()
-	e.fast = mustEngine(t, l)
-	vector.SetLimits(vector.Limits{EntriesMin: 1 << 40, EntriesPerRow: 1})
-	e.plain = mustEngine(t, l)
-	return e
+// tunedLedger gives its engines other limits.
+type tunedLedger struct {
+	*Ledger
+	limits vector.Limits
+}
+
+func (l tunedLedger) Limits() vector.Limits { return l.limits }
+
+func newComparedEngines(t *testing.T, l *Ledger, limits vector.Limits) comparedEngines {
+	never := vector.Limits{EntriesMin: 1 << 40, EntriesPerRow: 1}
+	return comparedEngines{
+		mustEngine(t, tunedLedger{l, limits}), mustEngine(t, tunedLedger{l, never}),
+	}
 }
 
 // outcome returns all that a client sees of a statement.
@@ -77,38 +87,93 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 
 var aliasedTable = regexp.MustCompile(`\b(postings|journal|journal_tags|accounts|commands) (\w)\b`)
 
-func TestFastPathsKeepRows(t *testing.T) {
+// eagerEngines returns those that take all fast paths, and those that compute no fragments, which
+// leaves more to sieves and hash tables.
+func eagerEngines(t *testing.T, l *Ledger) []comparedEngines {
+	rows := eager
+	rows.EntriesMin = 1 << 40
+	return []comparedEngines{newComparedEngines(t, l, eager), newComparedEngines(t, l, rows)}
+}
+
+func auditBooks(seed int64, entries int) *writer {
+	w := newBookWriter()
+	for _, text := range (audit.Books{Seed: uint64(seed), Entries: entries}).Commands() {
+		w.text("%s", text)
+	}
+	w.text(`Tag "inv-0000000" "cc" "a \"b\""`)
+	return w
+}
+
+// checkAudit compares audit queries with and without the fast paths, over books of 300 entries.
+func checkAudit(t *testing.T, l *Ledger, seed int64, n int) {
+	t.Helper()
 	prefix := sqlquery.Settings{Dialect: juno.DialectPostgres}.Prefix()
 	assets, _ := scope.New([]string{"assets"})
-	for seed := range *auditLedgers {
-		books, w := audit.Books{Seed: uint64(seed), Entries: 300}, newBookWriter()
-		for _, text := range books.Commands() {
-			w.text("%s", text)
+	engines, rng := eagerEngines(t, l), rand.New(rand.NewSource(seed))
+	for _, q := range (audit.Books{Entries: 300}).Queries(uint64(seed), n) {
+		ctx, text, writes := t.Context(), prefix+q.Text, ""
+		switch rng.Intn(8) {
+		case 0, 1:
+			text = aliasedTable.ReplaceAllStringFunc(text, func(table string) string {
+				moment := fmt.Sprintf(" AS OF %d ", 200+rng.Intn(150))
+				return strings.Replace(table, " ", moment, 1)
+			})
+		case 2:
+			ctx = scope.With(ctx, assets)
+		case 3:
+			writes = `Post ref "inv-0000100x" date 2022-05-01 tag "cc" "cc3" ` +
+				`debit "expenses:e07" 500 USD, credit "assets:bank:1" 500 USD`
 		}
-		w.text(`Tag "inv-0000000" "cc" "a \"b\""`)
+		err := engines[rng.Intn(2)].check(ctx, t, text, writes)
+		if err != nil && l.views.FirstEntry() == 1 {
+			t.Errorf("%s: %v", text, err)
+		}
+	}
+}
+
+func TestFastPathsKeepRows(t *testing.T) {
+	for seed := *auditSeed; seed < *auditSeed+int64(*auditLedgers); seed++ {
+		w := auditBooks(seed, 300)
 		l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{40, 7, 150}[seed%3]))
 		mustApply(t, l, w.log.entries...)
-		limits, rng := eager, rand.New(rand.NewSource(int64(seed)))
-		engines := []comparedEngines{newComparedEngines(t, l, limits)}
-		limits.EntriesMin = 1 << 40 // which leaves more to sieves and hash tables
-		engines = append(engines, newComparedEngines(t, l, limits))
-		for _, q := range books.Queries(uint64(seed), 90) {
-			ctx, text, writes := t.Context(), prefix+q.Text, ""
-			switch rng.Intn(8) {
-			case 0, 1:
-				text = aliasedTable.ReplaceAllStringFunc(text, func(table string) string {
-					moment := fmt.Sprintf(" AS OF %d ", 200+rng.Intn(150))
-					return strings.Replace(table, " ", moment, 1)
-				})
-			case 2:
-				ctx = scope.With(ctx, assets)
-			case 3:
-				writes = `Post ref "inv-0000100x" date 2022-05-01 tag "cc" "cc3" ` +
-					`debit "expenses:e07" 500 USD, credit "assets:bank:1" 500 USD`
+		checkAudit(t, l, seed, 90)
+	}
+}
+
+// archivedLog has dropped its first entries, and reads them as from an archive.
+type archivedLog struct {
+	*memoryLog
+	start juno.Pos
+}
+
+func (p archivedLog) Start() juno.Pos { return p.start }
+func (p archivedLog) Archived() bool  { return true }
+
+func TestFastPathsKeepRowsOfShortenedLogs(t *testing.T) {
+	defer columns.SetBlockEntries(40)()
+	const dropped = 90
+	for seed := *auditSeed; seed < *auditSeed+int64(*auditLedgers); seed++ {
+		w := auditBooks(seed, 300)
+		o := w.options(t.TempDir())
+		l := mustOpen(t, o)
+		mustApply(t, l, w.log.entries...)
+		if _, err := l.Checkpoint(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		for _, log := range []Log{
+			archivedLog{w.log, w.log.suffix(dropped).Start()}, w.log.suffix(dropped), nil,
+		} {
+			if err := l.Close(); err != nil {
+				t.Fatal(err)
 			}
-			if err := engines[rng.Intn(2)].check(ctx, t, text, writes); err != nil {
-				t.Errorf("%s: %v", text, err)
+			if log == nil {
+				l = restored(t, w, dropped)
+			} else {
+				o.Log = log
+				l = mustOpen(t, o)
 			}
+			checkAudit(t, l, seed, 27)
+			checkJoins(t, l, seed, 20)
 		}
 	}
 }
@@ -181,12 +246,9 @@ func TestFastPathsKeepOddRows(t *testing.T) {
 // Whatever a query joins and filters, it parses few commands.
 func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
 	defer columns.SetBlockEntries(512)()
-	w := newBookWriter()
-	for _, text := range (audit.Books{Entries: 4500}).Commands() {
-		w.text("%s", text)
-	}
+	w := auditBooks(0, 4500)
 	l, _, log := countedLedger(t, w)
-	limits := vector.CurrentLimits()
+	limits := vector.LimitsOf(l)
 	limits.RowsMin, limits.WindowScans = 32, 32
 	e := newComparedEngines(t, l, limits)
 	query(t, e.fast, "SELECT count(*) FROM postings") // which waits for the blocks
@@ -211,20 +273,22 @@ func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
 	}
 }
 
-func TestLongStatementIsReadInParts(t *testing.T) {
-	w := newBookWriter()
-	for _, text := range (audit.Books{Entries: 4500}).Commands() {
-		w.text("%s", text)
+func tightEngine(t *testing.T, l *Ledger) *sql.Engine {
+	e, err := sql.New(l, sql.Options{MemoryBytesMax: 8 << 20})
+	if err != nil {
+		t.Fatal(err)
 	}
+	t.Cleanup(func() { e.Close() })
+	return e
+}
+
+func TestLongStatementIsReadInParts(t *testing.T) {
+	w := auditBooks(0, 4500)
 	for range 2000 { // more than a part, on one date
 		w.text(`Post date 2021-06-01 debit "assets:bank:0" 1 USD, credit "assets:bank:1" 1 USD`)
 	}
 	l, roomy, _ := countedLedger(t, w)
-	tight, err := sql.New(l, sql.Options{MemoryBytesMax: 8 << 20})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer tight.Close()
+	tight := tightEngine(t, l)
 	for _, arguments := range []string{"'assets'", "'assets:bank', '2021-03-01', '2022-11-30'"} {
 		text := "SELECT * FROM account_statement(" + arguments + ")"
 		if got, want := query(t, tight, text), query(t, roomy, text); !slices.Equal(got, want) {

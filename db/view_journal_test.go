@@ -26,7 +26,7 @@ func (w *writer) text(format string, args ...any) juno.Entry {
 	return w.command(juno.CommandLanguage(text), text)
 }
 
-func mustEngine(t testing.TB, l *Ledger) *sql.Engine {
+func mustEngine(t testing.TB, l sql.Source) *sql.Engine {
 	t.Helper()
 	engine, err := sql.New(l, sql.Options{})
 	if err != nil {

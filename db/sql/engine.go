@@ -140,7 +140,7 @@ func New(source Source, options Options) (*Engine, error) {
 			Message: fmt.Sprintf("the statement ran longer than %s", o.Timeout),
 			Hint:    "narrow it with a condition on log_index, or with LIMIT",
 		},
-		quick: make(chan struct{}, runtime.GOMAXPROCS(0)), limits: vector.CurrentLimits(),
+		quick: make(chan struct{}, runtime.GOMAXPROCS(0)), limits: vector.LimitsOf(source),
 		idle: []*conn{c}, plans: newLRU[planKey, *plan](plansMax), running: map[*answer]struct{}{},
 	}
 	e.lastRules.Store(uint32(juno.RulesVersion()))

@@ -20,6 +20,8 @@ import (
 // whatever the size of the table. Both give the same rows in the same order, so the choice may
 // depend on anything: the data, the blocks and the memory that a node has.
 //
+// The hash table is that of package vector, whose own joins serve only groups over blocks.
+//
 // Scans by log_index mostly follow the log. Their hash table has only a window of it.
 
 // Costs count the time of a row from column blocks.
@@ -81,7 +83,7 @@ type probed struct {
 	first  []types.Value // the values of the conditions in the first scan
 	varied uint64        // bits of those that had others since
 	never  bool          // it gets no hash table
-	table  *hashTable    // may be nil
+	table  *hashedRows   // may be nil
 	whole  *tableRead    // that is in progress; may be nil
 	// spent is what its scans have cost, and due the cost at which whole begins.
 	spent, due int
@@ -104,15 +106,16 @@ func (r *run) closeHashes() {
 	r.hashUse = hashUse{}
 }
 
-func (r *run) dropTable(t *hashTable) {
+func (r *run) dropTable(t *hashedRows) {
 	if t != nil {
-		r.drop(t.bytes)
-		r.hashBytes -= t.bytes
+		r.drop(t.held)
+		r.hashBytes -= t.held
 	}
 }
 
 func (r *run) dropTables(p *probed) {
-	if r.dropTable(p.table); p.whole != nil {
+	r.dropTable(p.table)
+	if p.whole != nil {
 		p.whole.rows.close()
 		r.dropTable(p.whole.table)
 	}
@@ -121,21 +124,23 @@ func (r *run) dropTables(p *probed) {
 
 // probe starts the cursor's scan in a hash table, and reports whether there is one for it.
 func (cur *cursor) probe(r *run, plan *scanPlan, args *arguments) (bool, error) {
+	r.started++
 	// Cells that are read directly are not known to the plan, and one scan needs no table.
-	if r.started++; !plan.hashes || r.plan.direct != nil || r.started == 1 ||
-		r.limits.HashCostMin == 0 {
+	if !plan.hashes || r.plan.direct != nil || r.started == 1 || r.limits.HashCostMin == 0 {
 		cur.probed = nil
 		return false, nil
 	}
 	key := probedKey{plan, cur.scan.hint}
 	p := r.probed[key]
 	if p == nil {
-		if p = (&probed{due: r.limits.HashCostMin}); r.probed == nil {
+		p = &probed{due: r.limits.HashCostMin}
+		if r.probed == nil {
 			r.probed = map[probedKey]*probed{}
 		}
 		r.probed[key] = p
 	}
-	if cur.probed = p; p.never || !p.compare(r, plan, args) {
+	cur.probed = p
+	if p.never || !p.compare(r, plan, args) {
 		return false, nil
 	}
 	if err := cur.prepareTable(r, plan, args); err != nil {
@@ -213,7 +218,8 @@ func (cur *cursor) prepareTable(r *run, plan *scanPlan, args *arguments) error {
 		}
 	}
 	if t, over := p.whole.resume(r, &cur.table.conn.out, p.spent); over {
-		if p.whole = nil; t == nil {
+		p.whole = nil
+		if t == nil {
 			p.due = never
 		} else {
 			r.dropTables(p)
@@ -236,7 +242,7 @@ func (p *probed) entersWindow(index juno.Index, l *vector.Limits) bool {
 
 // tableRead is the reading of a hash table.
 type tableRead struct {
-	table         *hashTable
+	table         *hashedRows
 	scan          scan
 	rows          reader
 	cost, rowCost int
@@ -247,15 +253,17 @@ type tableRead struct {
 func (cur *cursor) beginRead(
 	r *run, plan *scanPlan, args *arguments, from, to juno.Index,
 ) *tableRead {
-	read := &tableRead{table: newHashTable(cur.table, plan, cur.probed.varied)}
-	s, t := &read.scan, read.table
+	read := &tableRead{}
+	s := &read.scan
 	if plan.fill(r, s, args, cur.table.tableInfo, cur.probed.varied) != nil || s.none {
 		return nil
 	}
-	if s.RowsHint, t.whole = 0, to == 0; !t.whole {
+	s.RowsHint = 0
+	if to != 0 {
 		s.From, s.To = max(s.From, from), min(s.To, to)
 	}
-	t.from, t.to = s.From, s.To
+	read.table = newHashedRows(cur.table, plan, cur.probed.varied, s)
+	read.table.whole = to == 0
 	var err error
 	if read.rows, err = cur.table.open(r, s); err != nil {
 		return nil
@@ -271,7 +279,7 @@ func (cur *cursor) beginRead(
 
 // resume reads rows until they have cost what is allowed. If it is over, the reader is closed, and
 // the table is nil if the rows could not be read or kept.
-func (read *tableRead) resume(r *run, out *result, allowed int) (_ *hashTable, over bool) {
+func (read *tableRead) resume(r *run, out *result, allowed int) (_ *hashedRows, over bool) {
 	for t := read.table; read.cost <= allowed; read.cost += read.rowCost {
 		more, err := read.rows.next()
 		if err != nil || r.stopped() || more && !t.add(read.rows, out) || !r.holdTable(t) {
@@ -281,22 +289,24 @@ func (read *tableRead) resume(r *run, out *result, allowed int) (_ *hashTable, o
 		}
 		if !more {
 			read.rows.close()
-			t.index()
+			t.Seal()
 			return t, true
 		}
 	}
 	return nil, false
 }
 
+func (r *run) hashBytesMax() int64 { return r.options.statementBytes() / hashShare }
+
 // holdTable takes the memory by which a table has grown, and reports whether there is enough.
-func (r *run) holdTable(t *hashTable) bool {
-	n := t.size() - t.bytes
-	if n == 0 {
+func (r *run) holdTable(t *hashedRows) bool {
+	n := t.Bytes() - t.held
+	if n <= 0 {
 		return true
 	}
-	if r.hashBytes+n > r.options.statementBytes()/hashShare || r.take(n) != nil {
+	if r.hashBytes+n > r.hashBytesMax() || r.take(n) != nil {
 		return false
 	}
-	t.bytes, r.hashBytes = t.bytes+n, r.hashBytes+n
+	t.held, r.hashBytes = t.held+n, r.hashBytes+n
 	return true
 }

@@ -148,7 +148,8 @@ func (p *joinPlanner) plan() bool {
 	p.open = slices.DeleteFunc(p.open, p.addSemiJoin)
 	for _, e := range p.open {
 		own := sourcesOf(e) == nil || readsOnly(e, p.Source)
-		if e = p.withoutScalars(e); own {
+		e = p.withoutScalars(e)
+		if own {
 			p.conditions = append(p.conditions, e)
 		} else {
 			p.crossed = append(p.crossed, e)
@@ -229,7 +230,8 @@ func (p *joinPlanner) addJoin(l leaf) bool {
 	if k.built == nil || l.left && others != nil {
 		return false
 	}
-	if p.ready = append(p.ready, l.source); !l.left {
+	p.ready = append(p.ready, l.source)
+	if !l.left {
 		p.open = others
 	}
 	p.joins = append(p.joins, &join{
@@ -261,7 +263,8 @@ func (p *joinPlanner) addSemiJoin(e *tree.Expr) bool {
 			func(e *tree.Expr) bool { return k.add(e, inner.sources, p.ready) })
 		j.query = selection(q.Select.From, own, k.built)
 	}
-	if j.probes = k.probes; j.probes != nil {
+	j.probes = k.probes
+	if j.probes != nil {
 		p.joins = append(p.joins, j)
 	}
 	return j.probes != nil

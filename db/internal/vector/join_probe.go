@@ -3,33 +3,33 @@ package vector
 import (
 	"juno/db/internal/columns"
 	"juno/internal/sql/tree"
-	"juno/internal/sql/types"
 )
 
 // probe is a join of one worker.
 type probe struct {
 	*join
-	table   *hashTable
+	table   *HashTable
 	columns columns.Set // that the keys read
 	parts   []numbering // the number of each key's value plus one, or 0
 	numbers *ids
 	matches *ids // the row of the table that each row of the chunk has now
+	ends    *ids // of the rows with its key
 	rows    []row
 }
 
-// dictionary returns the texts of a coded or joined column.
-func (w *worker) dictionary(c columns.Column) columns.Dictionary {
+// codeCount returns how many codes a coded or joined column has.
+func (w *worker) codeCount(c columns.Column) int {
 	if joined.Has(c) {
-		return w.built.values[c]
+		return len(w.built.values[c].ends)
 	}
-	return w.scan.Dictionary(c)
+	return w.scan.Dictionary(c).Len()
 }
 
 func (w *worker) compileJoins() {
 	for i, j := range w.joins {
 		p := &probe{
 			join: j, table: w.built.tables[i], columns: uses(j.probes...), numbers: w.newIDs(),
-			matches: w.newIDs(), rows: w.newRows(),
+			matches: w.newIDs(), ends: w.newIDs(), rows: w.newRows(),
 		}
 		for k, e := range j.probes {
 			p.parts = append(p.parts, w.keyNumbers(&p.table.parts[k], e))
@@ -43,14 +43,11 @@ func (w *worker) compileJoins() {
 }
 
 func (w *worker) keyNumbers(part *keyPart, e *tree.Expr) numbering {
-	if part.indexes > 0 {
-		if part.class > types.Integer {
-			check(errClass)
-		}
+	if part.to != 0 {
 		return func(rows []row, out *ids) {
 			indexes := w.ints[columns.LogIndex]
 			for _, r := range rows {
-				out[r] = uint32(indexes[r]) + 1
+				out[r] = uint32(indexes[r]-part.from) + 1
 			}
 		}
 	}
@@ -58,14 +55,12 @@ func (w *worker) keyNumbers(part *keyPart, e *tree.Expr) numbering {
 	var buffer []byte
 	return w.memoized(e, func(r row) uint32 {
 		v := value(r)
-		if v.IsNull() || part.class == types.Null {
-			return 0
+		part.refuseFraction(v)
+		n, known, ok := part.number(&buffer, v, nil)
+		if !ok {
+			check(errClass)
 		}
-		if v.Class != part.class {
-			check(errClass) // SQLite would convert one
-		}
-		code, ok := part.names.Code(keyText(&buffer, part.t, v))
-		return (code + 1) * uint32(oneIf(ok))
+		return (n + 1) * uint32(oneIf(known))
 	})
 }
 
@@ -80,11 +75,7 @@ func (p *probe) find(rows []row) {
 		}
 	}
 	for _, r := range rows {
-		if key := keys[r] - 1; key < uint32(len(t.first)) {
-			keys[r] = t.first[key]
-		} else {
-			keys[r] = 0
-		}
+		p.matches[r], p.ends[r] = t.rowsOf(keys[r] - 1)
 	}
 }
 
@@ -101,22 +92,25 @@ func (w *worker) join(i int, rows []row) {
 		return
 	}
 	p := w.probes[i]
-	if p.find(rows); p.kind != leftJoin {
+	p.find(rows)
+	if p.kind != leftJoin {
 		rows = p.matched(rows, p.kind != antiJoin)
 	}
 	for len(rows) > 0 {
 		check(w.Work(chunkRows))
 		for k, c := range p.join.columns {
-			codes, out := p.table.codes[k], w.codes[c]
+			codes, out := p.table.columns[k].codes, w.codes[c]
 			for _, r := range rows {
 				out[r] = codes[p.matches[r]]
 			}
 		}
-		if w.join(i+1, rows); p.kind >= semiJoin {
+		w.join(i+1, rows)
+		if p.kind >= semiJoin {
 			return
 		}
 		for _, r := range rows {
-			p.matches[r] = p.table.next[p.matches[r]]
+			next := p.matches[r] + 1
+			p.matches[r] = next * uint32(oneIf(next < p.ends[r]))
 		}
 		rows = p.matched(rows, true)
 	}

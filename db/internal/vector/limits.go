@@ -1,11 +1,6 @@
 package vector
 
-import (
-	"cmp"
-	"sync/atomic"
-
-	"juno"
-)
+import "juno"
 
 // Limits say when a statement leaves the plain reading of rows. They change no result.
 type Limits struct {
@@ -25,18 +20,14 @@ type Limits struct {
 	AmongMin int
 }
 
-var limitsOfTest atomic.Pointer[Limits]
-
-// CurrentLimits returns those of an engine that is made now.
-func CurrentLimits() Limits {
-	return *cmp.Or(limitsOfTest.Load(), &Limits{
+// LimitsOf returns the limits of an engine over a source. A source may have its own, as those of
+// tests do. They are not among the options of an engine, which applications see.
+func LimitsOf(source any) Limits {
+	if own, ok := source.(interface{ Limits() Limits }); ok {
+		return own.Limits()
+	}
+	return Limits{
 		EntriesMin: 4096, RowsMin: 512, EntriesPerRow: 1024, EntriesPerLookup: 16,
 		HashCostMin: 1024, WindowEntries: 1 << 14, WindowScans: 512, AmongMin: 16,
-	})
-}
-
-// SetLimits sets those of the engines that are made until restore. It is for tests.
-func SetLimits(l Limits) (restore func()) {
-	before := limitsOfTest.Swap(&l)
-	return func() { limitsOfTest.Store(before) }
+	}
 }

@@ -3,7 +3,6 @@ package vector
 import (
 	"math"
 	"math/bits"
-	"strings"
 	"sync"
 	"time"
 	"unsafe"
@@ -62,7 +61,7 @@ func (w *worker) memoized(e *tree.Expr, compute func(row) uint32) numbering {
 }
 
 func (w *worker) byCode(c columns.Column, compute func(row) uint32) numbering {
-	known := grown[uint32](w, nil, w.dictionary(c).Len()) // the numbers plus one
+	known := grown[uint32](w, nil, w.codeCount(c)) // the numbers plus one
 	return func(rows []row, out *ids) {
 		codes := w.codes[c]
 		for _, r := range rows {
@@ -198,8 +197,8 @@ func (d *domain) number(w *worker, t types.Type, v types.Value) uint32 {
 		check(errClass)
 	}
 	key := v
-	if t == types.Numeric && strings.Contains(v.Text, ".") {
-		key.Text = strings.TrimSuffix(strings.TrimRight(v.Text, "0"), ".")
+	if t == types.Numeric {
+		key.Text = withoutZeros(v.Text)
 	}
 	n, ok := d.numbers[key]
 	if !ok {

@@ -3,7 +3,6 @@ package vector
 import (
 	"cmp"
 	"strings"
-	"unsafe"
 
 	"juno"
 	"juno/db/internal/columns"
@@ -36,8 +35,7 @@ func textOf(s string) types.Value {
 
 // text returns a text of the chunk, which is valid until the next block is read.
 func (w *worker) text(c columns.Column, r row) string {
-	b := w.texts[c].At(int(r))
-	return unsafe.String(unsafe.SliceData(b), len(b))
+	return stringOf(w.texts[c].At(int(r)))
 }
 
 // column compiles the reading of a column.
@@ -47,8 +45,8 @@ func (w *worker) column(c columns.Column) scalar {
 		d := w.scan.Dictionary(c)
 		return func(r row) types.Value { return textOf(d.Text(w.codes[c][r])) }
 	case joined.Has(c):
-		d := w.dictionary(c)
-		return func(r row) types.Value { return decodeValue(d.Text(w.codes[c][r])) }
+		values := w.built.values[c]
+		return func(r row) types.Value { return values.value(w.codes[c][r]) }
 	case c == columns.TagValue: // which is never NULL
 		return func(r row) types.Value { return types.Str(w.text(c, r)) }
 	case textual.Has(c):

@@ -147,8 +147,18 @@ func (w *worker) release() {
 	w.sink, w.active, w.used, w.taken = nil, nil, 0, 0
 }
 
+// payer is charged for memory.
+type payer interface{ take(bytes int) }
+
+// appended is append that charges a payer.
+func appended[T any](w payer, s []T, item T) []T {
+	s = grown(w, s, len(s)+1)
+	s[len(s)-1] = item
+	return s
+}
+
 // grown returns a slice with at least n elements.
-func grown[T any](w *worker, s []T, n int) []T {
+func grown[T any](w payer, s []T, n int) []T {
 	if n <= cap(s) {
 		return s[:max(n, len(s))]
 	}

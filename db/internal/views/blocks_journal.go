@@ -19,7 +19,6 @@ type blockEntries struct {
 	q       *lookup
 	row     books.Entry
 	fromLog []books.Entry
-	key     []byte
 }
 
 // blockJournal returns the journal entries of blocks that a lookup asks for. If that is for tags,
@@ -94,11 +93,7 @@ func (e *blockEntries) mayBeReversed() (bool, error) {
 // isRetagged reports whether the verb Tag has changed the entry. Without the columns that tell,
 // nobody reads more than its tags as they are now.
 func (e *blockEntries) isRetagged() bool {
-	if !e.v.later.mayHave(e.row.Reference) {
-		return false
-	}
-	e.key = appendTagged(e.key[:0], []byte(e.row.Reference), e.row.Actor)
-	return e.v.later.byEntry[string(e.key)] != nil
+	return e.v.later.of(journal.Name{Reference: e.row.Reference, Client: e.row.Actor}) != nil
 }
 
 func (e *blockEntries) readLog() (*books.Entry, error) {

@@ -2,15 +2,9 @@ package views
 
 import (
 	"bytes"
-	"cmp"
-	"fmt"
-	"hash/maphash"
-	"math/bits"
-	"strings"
 	"unsafe"
 
 	"juno"
-	"juno/db/internal/books"
 	"juno/db/internal/columns"
 	"juno/internal/command/journal"
 	"juno/internal/sys/budget"
@@ -18,88 +12,6 @@ import (
 
 // Blocks have the tags that an entry was posted with. A scan adds those that the verb Tag has set
 // by the time of its view, and for journal_tags makes a row of each.
-
-// laterTags are the tags that the verb Tag has set, of all entries.
-type laterTags struct {
-	byEntry map[string][]journal.Tag // by appendTagged; nil until all are read
-	// filter has a bit for the hash of each of their references.
-	filter  []uint64
-	atLeast juno.Index // how many entries have any, as far as is known
-	held    budget.Buffer
-}
-
-// laterTagBytes is about what such a tag takes beyond its texts.
-const laterTagBytes = 128
-
-var laterSeed = maphash.MakeSeed()
-
-func (t *laterTags) bit(reference string) (word *uint64, bit uint64) {
-	hash := maphash.String(laterSeed, reference)
-	at, _ := bits.Mul64(hash, uint64(len(t.filter)))
-	return &t.filter[at], 1 << (hash % 64)
-}
-
-// mayHave is false only if no entry with a reference has later tags.
-func (t *laterTags) mayHave(reference string) bool {
-	if len(t.byEntry) == 0 {
-		return false
-	}
-	word, bit := t.bit(reference)
-	return *word&bit != 0
-}
-
-// appendTagged appends the end of the key of an entry's annotations.
-func appendTagged(b, reference []byte, client string) []byte {
-	return append(append(append(b, reference...), 0), client...)
-}
-
-// readLaterTags fills v.later, unless more than limit entries have such tags or memory is scarce.
-func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
-	t := &v.later
-	if t.byEntry != nil || !v.l.features.annotations.Load() {
-		return true, nil
-	}
-	if t.atLeast > limit {
-		return false, nil
-	}
-	w := v.walkKeys([]byte(journal.AnnotationsPrefix), books.Keys{}, v.at)
-	defer w.Close()
-	all, size := map[string][]journal.Tag{}, 0
-	t.held.Account = v.memory
-	for {
-		more, err := w.advance()
-		if err = cmp.Or(err, v.ctx.Err()); err != nil {
-			return false, err
-		}
-		if !more {
-			t.byEntry, t.filter = all, make([]uint64, len(all))
-			for key := range all { // order: bits commute
-				reference, _, _ := strings.Cut(key, "\x00")
-				word, bit := t.bit(reference)
-				*word |= bit
-			}
-			return true, nil
-		}
-		later, err := journal.ParseAnnotations(w.Value)
-		if err != nil {
-			return false, v.l.store.Damaged(fmt.Errorf("annotations %.80q: %w", w.Key, err))
-		}
-		tags := make([]journal.Tag, len(later))
-		for i := range later {
-			tags[i] = later[i].Tag
-		}
-		all[string(w.rest())] = tags
-		size += len(w.Key) + len(w.Value) + len(tags)*laterTagBytes
-		if !v.memory.Spare() || hold(&t.held, int64(size)) != nil {
-			limit = v.at
-		} else if juno.Index(len(all)) <= limit {
-			continue
-		}
-		t.atLeast = limit + 1
-		t.held.Release()
-		return false, nil
-	}
-}
 
 // tagScan is a scan of Journal or Tags, over one of the stored Journal.
 type tagScan struct {
@@ -125,7 +37,8 @@ func (v *View) newTagScan(
 // only lets a scan of Tags leave out the entries without a key, and a value unless that is empty.
 func (s *tagScan) only(key, value string) {
 	text := journal.AppendTagsJSON(nil, []journal.Tag{{Key: key, Value: value}})
-	if s.needle = text[len(`{"`) : len(text)-len("}")]; value == "" {
+	s.needle = text[len(`{"`) : len(text)-len("}")]
+	if value == "" {
 		s.needle = s.needle[:len(s.needle)-len(`"`)]
 	}
 }
@@ -149,7 +62,6 @@ type tagReader struct {
 
 	batch    columns.Batch
 	retagged columns.Texts
-	key      []byte
 	tags     []journal.Tag
 	// The tags of the block cut-1, and the row of journal that each belongs to.
 	cut          int
@@ -232,13 +144,13 @@ func (r *tagReader) readJournal(block int, set columns.Set) (*columns.Batch, err
 	all.Starts, all.Ends = append(all.Starts[:0], old.Starts...), append(all.Ends[:0], old.Ends...)
 	for row := range b.Rows {
 		reference := b.Texts[columns.Reference].At(row)
-		if !r.scan.later.mayHave(unsafe.String(unsafe.SliceData(reference), len(reference))) {
-			continue
-		}
-		r.key = appendTagged(r.key[:0], reference, actors.Text(b.Codes[columns.Actor][row]))
-		if later := r.scan.later.byEntry[string(r.key)]; later != nil {
+		later := r.scan.later.of(journal.Name{
+			Reference: unsafe.String(unsafe.SliceData(reference), len(reference)),
+			Client:    actors.Text(b.Codes[columns.Actor][row]),
+		})
+		if later != nil {
 			r.tags, all.Starts[row] = appendTags(r.tags[:0], old.At(row)), uint32(len(all.Bytes))
-			all.Bytes = journal.AppendTagsJSON(all.Bytes, journal.MergeTags(r.tags, later))
+			all.Bytes = journal.AppendTagsJSON(all.Bytes, retagged(r.tags, later))
 			all.Ends[row] = uint32(len(all.Bytes))
 		}
 	}

@@ -11,38 +11,11 @@ import (
 	"juno/internal/command/journal"
 )
 
-// The verb Tag changes the tags of an earlier entry. The state has the newest value of each key.
-// The index of tags has the Tag itself, under laterMark and the key, and a reader goes from there
+// The index of tags has each Tag itself, under laterMark and the key, and a reader goes from there
 // to the entry that it is about.
 
 // laterMark precedes the key of a Tag in the index. No name has it.
 const laterMark = "\x01"
-
-// tagsOf returns the tags that an entry has at the view, given those that it was written with, and
-// who set the others.
-func (v *View) tagsOf(
-	reference, client string, written []journal.Tag,
-) ([]journal.Tag, []books.Tagging, error) {
-	if reference == "" || !v.l.features.annotations.Load() {
-		return written, nil, nil
-	}
-	key := journal.AppendPairKey(nil, journal.AnnotationsPrefix, reference, client)
-	all, found, err := store.Parsed(v.l.store, key, v.at, journal.ParseAnnotations)
-	if !found {
-		return written, nil, err
-	}
-	later, by := make([]journal.Tag, len(all)), make([]books.Tagging, len(all))
-	for i, a := range all {
-		later[i], by[i] = a.Tag, books.Tagging{Key: a.Key, Actor: a.Signer, LogIndex: a.Index}
-		if a.Index <= v.l.base {
-			continue // its time is not held
-		}
-		if by[i].Time, err = v.l.times.At(a.Index); err != nil {
-			return nil, nil, err
-		}
-	}
-	return journal.MergeTags(written, later), by, nil
-}
 
 // tagPrefix returns the prefix of the index records of the tags that a lookup asks for.
 func (q *lookup) tagPrefix(mark string) []byte {

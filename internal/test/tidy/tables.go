@@ -322,7 +322,8 @@ var testArrows = map[string]string{
 	"db/state":    "contracts internal/test/worstcase",
 	"db":          "internal/test/worstcase internal/test/sysfault internal/bench/audit",
 
-	"embedded": "internal/test/worstcase internal/test/sysfault archive internal/test/awstest",
+	"embedded": "internal/test/worstcase internal/test/sysfault archive internal/test/awstest " +
+		"internal/bench/audit",
 
 	"internal/storage/tier": "datadir",
 	"db/sql":                "internal/sql/oracle internal/test/worstcase",

@@ -1,0 +1,135 @@
+package views
+
+import (
+	"cmp"
+	"fmt"
+	"hash/maphash"
+	"math/bits"
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/internal/command/journal"
+	"juno/internal/sys/budget"
+)
+
+// The verb Tag changes the tags of an earlier entry. The state has the newest value of each key.
+
+// retagged returns the tags of an entry, given those that it was written with and its later ones.
+func retagged(written []journal.Tag, later []journal.Annotation) []journal.Tag {
+	tags := make([]journal.Tag, len(later))
+	for i := range later {
+		tags[i] = later[i].Tag
+	}
+	return journal.MergeTags(written, tags)
+}
+
+// tagsOf returns the tags that an entry has at the view, given those that it was written with, and
+// who set the others.
+func (v *View) tagsOf(
+	reference, client string, written []journal.Tag,
+) ([]journal.Tag, []books.Tagging, error) {
+	if reference == "" || !v.l.features.annotations.Load() {
+		return written, nil, nil
+	}
+	later, err := v.laterTagsOf(journal.Name{Reference: reference, Client: client})
+	if later == nil {
+		return written, nil, err
+	}
+	by := make([]books.Tagging, len(later))
+	for i, a := range later {
+		by[i] = books.Tagging{Key: a.Key, Actor: a.Signer, LogIndex: a.Index}
+		if a.Index <= v.l.base {
+			continue // its time is not held
+		}
+		if by[i].Time, err = v.l.times.At(a.Index); err != nil {
+			return nil, nil, err
+		}
+	}
+	return retagged(written, later), by, nil
+}
+
+func (v *View) laterTagsOf(name journal.Name) ([]journal.Annotation, error) {
+	if v.later.byEntry != nil {
+		return v.later.of(name), nil
+	}
+	key := journal.AppendPairKey(nil, journal.AnnotationsPrefix, name.Reference, name.Client)
+	later, _, err := store.Parsed(v.l.store, key, v.at, journal.ParseAnnotations)
+	return later, err
+}
+
+// laterTags are the tags that the verb Tag has set, of all entries.
+type laterTags struct {
+	byEntry map[journal.Name][]journal.Annotation // nil until all are read
+	// filter has a bit for the hash of each of their references.
+	filter  []uint64
+	atLeast juno.Index // how many entries have any, as far as is known
+	held    budget.Buffer
+}
+
+// laterTagBytes is about what such a tag takes beyond its texts.
+const laterTagBytes = 128
+
+var laterSeed = maphash.MakeSeed()
+
+func (t *laterTags) bit(reference string) (word *uint64, bit uint64) {
+	hash := maphash.String(laterSeed, reference)
+	at, _ := bits.Mul64(hash, uint64(len(t.filter)))
+	return &t.filter[at], 1 << (hash % 64)
+}
+
+// of returns the later tags of an entry. Any goroutine may call it.
+func (t *laterTags) of(name journal.Name) []journal.Annotation {
+	if len(t.byEntry) == 0 {
+		return nil
+	}
+	if word, bit := t.bit(name.Reference); *word&bit == 0 {
+		return nil
+	}
+	return t.byEntry[name]
+}
+
+// readLaterTags fills v.later, unless more than limit entries have such tags or memory is scarce.
+func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
+	t := &v.later
+	if t.byEntry != nil || !v.l.features.annotations.Load() {
+		return true, nil
+	}
+	if t.atLeast > limit {
+		return false, nil
+	}
+	w := v.walkKeys([]byte(journal.AnnotationsPrefix), books.Keys{}, v.at)
+	defer w.Close()
+	all, size := map[journal.Name][]journal.Annotation{}, 0
+	t.held.Account = v.memory
+	for {
+		more, err := w.advance()
+		if err = cmp.Or(err, v.ctx.Err()); err != nil {
+			return false, err
+		}
+		if !more {
+			t.byEntry, t.filter = all, make([]uint64, len(all))
+			for name := range all { // order: bits commute
+				word, bit := t.bit(name.Reference)
+				*word |= bit
+			}
+			return true, nil
+		}
+		later, err := journal.ParseAnnotations(w.Value)
+		if err != nil {
+			return false, v.l.store.Damaged(fmt.Errorf("annotations %.80q: %w", w.Key, err))
+		}
+		reference, client, _ := strings.Cut(string(w.rest()), "\x00")
+		all[journal.Name{Reference: reference, Client: client}] = later
+		size += len(w.Key) + len(w.Value) + len(later)*laterTagBytes
+		if !v.memory.Spare() || hold(&t.held, int64(size)) != nil {
+			limit = v.at
+		} else if juno.Index(len(all)) <= limit {
+			continue
+		}
+		t.atLeast = limit + 1
+		t.held.Release()
+		return false, nil
+	}
+}
