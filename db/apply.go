@@ -95,7 +95,7 @@ func (l *Ledger) apply(e *juno.Entry, c *prepared) (juno.Result, error) {
 		}
 		l.batch.write(w, e.Index)
 		if store.IsReference(w.Key) {
-			l.references.put(w.Key, w.After, e.Index)
+			l.references.Put(w.Key, w.After, e.Index)
 			continue
 		}
 		l.cache.put(w.Key, w.After, e.Index)
@@ -179,7 +179,7 @@ func (l *Ledger) hand() error {
 		return err
 	}
 	l.cache.projected = l.projector.projected()
-	l.references.projected = l.cache.projected
+	l.references.Forget(l.cache.projected)
 	return nil
 }
 
@@ -246,12 +246,11 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 		}
 		return nil, nil
 	}
-	cache := v.cache
 	if store.IsReference(key) {
-		cache = v.references
+		return v.reference(key)
 	}
 	start := len(v.scratch)
-	b, ok := cache.get(v.scratch, key)
+	b, ok := v.cache.get(v.scratch, key)
 	if ok && len(b) == start {
 		return nil, nil // no element is empty
 	}
@@ -261,15 +260,25 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 	}
 	// What is not in the cache is projected. The store may hold later versions, of before a crash.
 	value, _, err := v.store.Element(key, v.executed)
-	if value != nil && cache == v.cache {
+	if value != nil {
 		v.prefetcher.misses++
 	}
 	// Every dated entry asks for the closed period, which many ledgers never have, and every
 	// payment of an account with pending entries for its sums.
 	if err == nil && (value != nil || state.KindOf(key) == journal.BooksKind ||
 		bytes.HasPrefix(key, []byte(journal.HeldPrefix))) {
-		cache.put(key, value, 0)
+		v.cache.put(key, value, 0)
 	}
+	return value, err
+}
+
+// reference is Get for references, which stay out of the cache: most are never read again, and
+// would evict the balances.
+func (v *liveView) reference(key []byte) ([]byte, error) {
+	if value := v.references.Get(key); value != nil {
+		return value, nil
+	}
+	value, _, err := v.store.Element(key, v.executed)
 	return value, err
 }
 

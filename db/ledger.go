@@ -115,11 +115,10 @@ type Ledger struct {
 	base    juno.Index // oldest index whose state is held
 
 	// Owned by the goroutine that applies.
-	machine *state.Machine
-	effects state.Effects
-	cache   *cache
-	// references has a cache of its own: most are never read again, and would evict the balances.
-	references *cache
+	machine    *state.Machine
+	effects    state.Effects
+	cache      *cache
+	references *references.Recent
 	prefetcher prefetcher
 	sessions   map[string]*session
 	scratch    []byte     // what View.Get returned for this entry

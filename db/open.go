@@ -65,7 +65,7 @@ func withDefaults(o Options) Options {
 		o.layout = history.LayoutFor(o.CacheBytes / historyShare)
 	}
 	if o.referenceLayout == (references.Layout{}) {
-		o.referenceLayout = references.LayoutFor(o.CacheBytes / referenceFilesShare)
+		o.referenceLayout = references.LayoutFor(o.CacheBytes / referencesShare)
 	}
 	if o.blockEntries == 0 {
 		o.blockEntries = columns.BlockEntries()
@@ -80,8 +80,8 @@ func withDefaults(o Options) Options {
 // balances is: its buffers and its indexes.
 const historyShare = 2
 
-// referenceFilesShare is the same for the buffers and filters of references.
-const referenceFilesShare = 4
+// referencesShare is the same for the buffers and filters of references.
+const referencesShare = 3
 
 // errEmpty says that a store holds no ledger, or one whose creation was interrupted.
 var errEmpty = errors.New("db: empty")
@@ -163,15 +163,11 @@ func begin(
 	return l, nil
 }
 
-// referencesShare is how many times smaller than Options.CacheBytes the cache of references is. By
-// default it holds those of the entries that the projection may lag by.
-const referencesShare = 16
-
 func newLedger(s *store.Store, o Options, held *store.Identity) *Ledger {
 	l := &Ledger{
 		options: o, store: s, cluster: held.Cluster, base: held.Base.Index,
 		machine: state.NewMachine(), cache: newCache(o.CacheBytes),
-		references: newCache(o.CacheBytes / referencesShare),
+		references: references.NewRecent(),
 		sessions:   make(map[string]*session), batch: &batch{}, times: store.NewTimes(s),
 		stopped: make(chan struct{}), prefetcher: newPrefetcher(), parsedUnder: juno.RulesVersion(),
 	}
@@ -247,7 +243,7 @@ func (l *Ledger) load(point *store.Point) error {
 	}
 	l.executed = at
 	l.anyAtomic.Store(atomicEnd != 0)
-	l.cache.projected, l.references.projected = at, at
+	l.cache.projected = at
 	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {
 		err := l.store.Scan([]byte{byte(kind)}, at, func(key, value []byte, _ juno.Index) bool {
 			s := &session{key: string(key), value: append([]byte(nil), value...)}

@@ -17,7 +17,8 @@ type buffer struct {
 	older []uint32 // for each record the number of the one before it with its key, from 1; or 0
 	// slots is a hash table with linear probing, at most half full: the upper half of a key's hash,
 	// and the number of its newest record, from 1.
-	slots []uint64
+	slots   []uint64
+	touched uint64 // keeps the loads of touch
 
 	sorting sync.Mutex
 	sorted  contents // the first records, with their starts in order
@@ -79,6 +80,20 @@ func (b *buffer) add(r *Record) {
 	}
 	b.starts, b.older = append(b.starts, start), append(b.older, newest)
 	*s = uint64(hash)<<32 | uint64(len(b.starts))
+}
+
+// overlapped is how many waits for memory the processor is given at once.
+const overlapped = 32
+
+// touch brings the slots of up to that many records into the processor's cache.
+func (b *buffer) touch(some []Record) {
+	var hashes [overlapped]uint32
+	for i := range some {
+		hashes[i] = slotHash(some[i].Key)
+	}
+	for _, hash := range hashes[:len(some)] {
+		b.touched += b.slots[hash&uint32(len(b.slots)-1)]
+	}
 }
 
 func (b *buffer) grow() {
@@ -163,7 +178,8 @@ func (c *contents) search(sorted []uint32, key []byte, index juno.Index) int {
 // bufferCursor reads sorted contents.
 type bufferCursor struct {
 	contents
-	rest []uint32
+	rest    []uint32
+	touched byte // keeps the loads that bring the next records into the processor's cache
 }
 
 // seek implements source.
@@ -176,6 +192,11 @@ func (c *bufferCursor) seek(key []byte, index juno.Index, r *Record) (bool, erro
 func (c *bufferCursor) next(r *Record) (bool, error) {
 	if len(c.rest) == 0 {
 		return false, nil
+	}
+	if len(c.rest)%overlapped == 0 {
+		for _, start := range c.rest[:overlapped] {
+			c.touched += c.records[start] + c.records[min(int(start)+lineBytes, len(c.records)-1)]
+		}
 	}
 	r.cut(c.records[c.rest[0]:])
 	c.rest = c.rest[1:]

@@ -217,6 +217,21 @@ func TestCheckFindsForgeries(t *testing.T) {
 	}
 }
 
+// A record is accepted only in the form that appendRecord gives it.
+func FuzzRecord(f *testing.F) {
+	f.Add(appendRecord(nil, &Record{[]byte("na"), []byte{1}, 300}))
+	f.Add(appendRecord(nil, &Record{make([]byte, 128), make([]byte, 127), 0}))
+	f.Add([]byte{1, 'n', 0x81, 0, 1, 1})
+	f.Add([]byte{1, 'n', 1, 2, 1})
+	f.Fuzz(func(t *testing.T, b []byte) {
+		var r Record
+		if rest, ok := r.cut(b); ok && (len(r.Key) == 0 || len(r.Value) == 0 ||
+			!bytes.Equal(append(appendRecord(nil, &r), rest...), b)) {
+			t.Errorf("%x is read as %v", b, r)
+		}
+	})
+}
+
 // FuzzRun makes the checksums right, or else the fuzzer would not get past them. If a run passes
 // Check, lookups find all of its records.
 func FuzzRun(f *testing.F) {

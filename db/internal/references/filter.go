@@ -7,8 +7,8 @@ const (
 	lineBytes, lineWords = 64, 8
 	filterLines          = 64
 	filterBytes          = filterLines * lineBytes
-	// filterKeys is how many keys a filter takes: 0.4 % of the others pass it then.
-	filterKeys = 40 * filterLines
+	// filterKeys is how many keys a filter takes: 0.1 % of the others pass it then.
+	filterKeys = 32 * filterLines
 )
 
 // filter is the Bloom filter of a partition.
@@ -26,6 +26,9 @@ func probeFor(key []byte) probe {
 	h = (h ^ h>>27) * 0x94d049bb133111eb
 	return probe(h ^ h>>31)
 }
+
+// first returns the byte of a filter that has the first bit, and that bit.
+func (p probe) first() (place int, bit byte) { return int(p>>58*lineBytes + p>>3&7), 1 << (p & 7) }
 
 func (f *filter) line(p probe) *[lineBytes]byte {
 	return (*[lineBytes]byte)(f[p>>58*lineBytes:])

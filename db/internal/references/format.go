@@ -30,6 +30,17 @@ func appendRecord(b []byte, r *Record) []byte {
 
 // cut reads the record at the beginning of b, and returns the rest; false if there is none.
 func (r *Record) cut(b []byte) (rest []byte, ok bool) {
+	// Most keys and values have a length of one byte, and merges are mostly this.
+	if len(b) > 0 && b[0]-1 < 0x7f && int(b[0]) < len(b) {
+		keyEnd := 1 + int(b[0])
+		index, n := binary.Uvarint(b[keyEnd:])
+		if at := keyEnd + n; n > 0 && b[at-1] != 0 && at < len(b) && b[at]-1 < 0x7f &&
+			at+int(b[at]) < len(b) {
+			end := at + 1 + int(b[at])
+			r.Key, r.Index, r.Value = b[1:keyEnd:keyEnd], juno.Index(index), b[at+1:end:end]
+			return b[end:], true
+		}
+	}
 	d := juno.NewDecoder(b)
 	r.Key, r.Index, r.Value = d.Bytes(len(b)), juno.Index(d.Uvarint()), d.Bytes(len(b))
 	return b[d.Offset():], d.Err() == nil && len(r.Key) > 0 && len(r.Value) > 0

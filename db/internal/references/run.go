@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 	"sort"
-	"sync"
 	"sync/atomic"
 
 	"juno"
@@ -201,48 +200,3 @@ func (r *run) cutBlock(p *partition, index []byte, offset int64) (b block, rest 
 	}
 	return b, rest, nil
 }
-
-// scratch is memory for one read.
-var scratch = sync.Pool{New: func() any { return new([]byte) }}
-
-// passes asks the filter of a partition. Set.mu is held for reading.
-func (r *run) passes(i int, p probe) (bool, error) {
-	if f := r.filters[i].Load(); f != nil {
-		return f.passes(p), nil
-	}
-	if i < r.cached {
-		f := new(filter)
-		if _, err := r.read(f[:], r.partitions[i].filter); err != nil {
-			return false, err
-		}
-		r.filters[i].Store(f)
-		return f.passes(p), nil
-	}
-	b := scratch.Get().(*[]byte)
-	defer scratch.Put(b)
-	var err error
-	*b, err = r.read(*b, r.partitions[i].filter)
-	return err == nil && (*filter)(*b).passes(p), err
-}
-
-// latest returns the newest change of a key up to an entry; its value is nil if there is none.
-func (r *run) latest(key []byte, at juno.Index, p probe) (Record, error) {
-	i := r.search(key, at)
-	if i == len(r.partitions) {
-		return Record{}, nil
-	}
-	if passes, err := r.passes(i, p); !passes {
-		return Record{}, err
-	}
-	c := lookups.Get().(*runCursor)
-	defer lookups.Put(c)
-	*c = runCursor{run: r, indexBytes: c.indexBytes[:0], window: c.window[:0]}
-	defer func() { c.run = nil }()
-	var found Record
-	if ok, err := c.seek(key, at, &found); !ok || !bytes.Equal(found.Key, key) {
-		return Record{}, err
-	}
-	return Record{key, bytes.Clone(found.Value), found.Index}, nil
-}
-
-var lookups = sync.Pool{New: func() any { return new(runCursor) }}

@@ -23,7 +23,7 @@ type Layout struct {
 	FilterBytes   int // of the filters in memory; the others are read for each lookup
 }
 
-// LayoutFor returns the layout for about that many bytes of memory. 48 MiB hold the filters of 20
+// LayoutFor returns the layout for about that many bytes of memory. 64 MiB hold the filters of 20
 // million references.
 func LayoutFor(memory int) Layout {
 	return Layout{
@@ -105,40 +105,18 @@ func (s *Set) setRuns(runs []*run) {
 	}
 }
 
-// Latest returns the newest change of a key up to an entry; its value is nil if there is none. The
-// value is the caller's.
-func (s *Set) Latest(key []byte, at juno.Index) (Record, error) {
-	hash, p := slotHash(key), probeFor(key)
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	if s.closed {
-		return Record{}, ErrClosed
-	}
-	for _, b := range slices.Backward(s.buffers) {
-		if found := b.latest(key, hash, at); found.Value != nil {
-			return found, nil
-		}
-	}
-	for _, r := range slices.Backward(s.runs) {
-		if r.after.Index >= at {
-			continue
-		}
-		if found, err := r.latest(key, at, p); found.Value != nil || err != nil {
-			return found, err
-		}
-	}
-	return Record{}, nil
-}
-
 // Add copies the changes of whole entries, which ascend and follow those added before, given the
 // position of the last change. It waits while both buffers are full.
 func (s *Set) Add(changes []Record, last juno.Pos) error {
 	s.mark = last
 	s.mu.Lock()
 	live := s.buffers[len(s.buffers)-1]
-	for i := range changes {
-		if changes[i].Index > s.end.Index {
-			live.add(&changes[i])
+	for some := range slices.Chunk(changes, overlapped) {
+		live.touch(some)
+		for i := range some {
+			if some[i].Index > s.end.Index {
+				live.add(&some[i])
+			}
 		}
 	}
 	s.mu.Unlock()

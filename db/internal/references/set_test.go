@@ -354,7 +354,7 @@ func TestFilterExcludes(t *testing.T) {
 			t.Fatalf("key %d is lost", i)
 		}
 	}
-	if passed -= filterKeys; passed > others/150 {
+	if passed -= filterKeys; passed > others/500 {
 		t.Errorf("%d of %d other keys pass", passed, others)
 	}
 }

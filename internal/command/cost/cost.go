@@ -77,20 +77,21 @@ var variableWords = []string{
 
 // variableJournal looks for one of them outside of strings, and at the text of each Do.
 func variableJournal(text string) bool {
-	begins := func(word string) bool { return strings.HasPrefix(text, word) }
-	for quoted := false; text != ""; text = text[1:] {
-		switch c := text[0]; {
-		case quoted && c == '\\' && len(text) > 1:
-			text = text[1:]
+	for i := 0; i < len(text); i++ {
+		switch c, rest := text[i], text[i:]; {
 		case c == '"':
-			quoted = !quoted
-		case quoted:
-		case c == 'D' && begins("Do"):
-			if variableDo(text[len("Do"):]) {
+			for i++; i < len(text) && text[i] != '"'; i++ {
+				if text[i] == '\\' {
+					i++
+				}
+			}
+		case c == 'D' && strings.HasPrefix(rest, "Do"):
+			if variableDo(rest[len("Do"):]) {
 				return true
 			}
 		case c == '(' || c == 'R' || c == 'S' || c == 'o' || c == 'c' || c == 's' || c == 'A' ||
 			c == 'C':
+			begins := func(word string) bool { return strings.HasPrefix(rest, word) }
 			if slices.ContainsFunc(variableWords, begins) {
 				return true
 			}

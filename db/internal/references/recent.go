@@ -1,0 +1,48 @@
+package references
+
+import "juno"
+
+// generationBytes is from which size on the newer generation of a Recent may become the older one.
+const generationBytes = 128 << 10
+
+// Recent has the changes that were executed and may not be in the Set yet. It drops them a
+// generation at a time, and so stays small enough for the processor's cache. One goroutine uses it.
+type Recent struct {
+	older, newer *buffer
+	// olderEnd and newerEnd are the entries of their last changes.
+	olderEnd, newerEnd juno.Index
+}
+
+// NewRecent returns an empty Recent.
+func NewRecent() *Recent {
+	return &Recent{older: newBuffer(&contents{}), newer: newBuffer(&contents{})}
+}
+
+// Put copies a change. Entries must not descend.
+func (r *Recent) Put(key, value []byte, index juno.Index) {
+	r.newer.add(&Record{key, value, index})
+	r.newerEnd = index
+}
+
+// Get returns a copy of the newest value of a key, or nil.
+func (r *Recent) Get(key []byte) []byte {
+	hash := slotHash(key)
+	if found := r.newer.latest(key, hash, r.newerEnd); found.Value != nil {
+		return found.Value
+	}
+	return r.older.latest(key, hash, r.olderEnd).Value
+}
+
+// Forget may drop changes up to an entry.
+func (r *Recent) Forget(upto juno.Index) {
+	if r.olderEnd > upto || len(r.newer.records) < generationBytes {
+		return
+	}
+	free := r.older
+	if cap(free.records) > 4*len(r.newer.records) { // a burst is over
+		free = newBuffer(&r.newer.contents)
+	}
+	clear(free.slots)
+	free.records, free.starts, free.older = free.records[:0], free.starts[:0], free.older[:0]
+	r.older, r.newer, r.olderEnd = r.newer, free, r.newerEnd
+}
