@@ -14,19 +14,28 @@ func atomicWriter() *writer {
 	w.genesis.Contracts = juno.RulesAtomic
 	w.log = newMemoryLog(juno.Pos{Hash: w.genesis.ID()})
 	w.transfer("a", "b", 1)
-	commands := make([]juno.Command, 3000)
-	for i := range commands {
-		text := fmt.Sprintf("transfer(a->payee%d, 1%%1)", i)
-		commands[i] = juno.Command{Language: juno.LanguageHoplite, Text: text}
+	texts := make([]string, 3000)
+	for i := range texts {
+		texts[i] = fmt.Sprintf("transfer(a->payee%d, 1%%1)", i)
+	}
+	w.atomic(texts)
+	return w
+}
+
+// atomic appends an atomic batch.
+func (w *writer) atomic(texts []string) {
+	commands := make([]juno.Command, len(texts))
+	for i, text := range texts {
+		commands[i] = juno.Command{Language: juno.CommandLanguage(text), Text: text}
 	}
 	head, payloads := juno.SignAtomicBatch(w.client, w.genesis.ID(), w.request+1, commands)
+	w.request += juno.RequestID(len(texts))
 	e := w.entry(juno.EntryBatchHead, head.Payload())
 	w.log.append(e)
 	for _, e.Payload = range payloads {
 		e.Index, e.Type = e.Index+1, juno.EntryCommand
 		w.log.append(e)
 	}
-	return w
 }
 
 // What was stored of a batch is left behind each time, as a crash would.

@@ -123,26 +123,17 @@ func checkDecodedBooks(t *testing.T, d *bookDraw, static bool) {
 func TestDecodingAheadOfAtomicBatches(t *testing.T) {
 	const commands = 2*windowEntries + 7
 	w := atomicWriter()
-	w.request += 3000
 	w.text(`Open "source" floor none`)
 	for batch := range 2 {
-		all := make([]juno.Command, commands)
+		all := make([]string, commands)
 		for i := range all {
 			const text = `Post ref "r%d" memo "%d" debit "source" 1 XXX, credit "payee%[1]d" 1 XXX`
-			all[i].Language = juno.LanguageJournal
-			all[i].Text = fmt.Sprintf(text, i, batch)
+			all[i] = fmt.Sprintf(text, i, batch)
 		}
 		if batch == 0 { // which is refused
-			all[commands-1].Text = `Post debit "source" 2 XXX, credit "a" 1 XXX`
+			all[commands-1] = `Post debit "source" 2 XXX, credit "a" 1 XXX`
 		}
-		head, payloads := juno.SignAtomicBatch(w.client, w.genesis.ID(), w.request+1, all)
-		w.request += commands
-		e := w.entry(juno.EntryBatchHead, head.Payload())
-		w.log.append(e)
-		for _, e.Payload = range payloads {
-			e.Index, e.Type = e.Index+1, juno.EntryCommand
-			w.log.append(e)
-		}
+		w.atomic(all)
 	}
 	l := mustOpen(t, w.smallBlocks(t.TempDir(), 1000))
 	mustApply(t, l, w.log.entries...)
