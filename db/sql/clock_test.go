@@ -72,7 +72,8 @@ func TestNullIfKeepsItsText(t *testing.T) {
 
 func TestPrintedTimesCompareAsTimes(t *testing.T) {
 	e := newLedger().engine(t, Options{})
-	const from = " FROM (SELECT x, date(x) AS day FROM (SELECT timestamptz '2026-03-05 09:00Z' x))"
+	const from = " FROM (SELECT x, date(x) AS day, '2026-3-5' AS other " +
+		"FROM (SELECT timestamptz '2026-03-05 09:00Z' x))"
 	for _, c := range []struct{ condition, want, warning string }{
 		{"date(x) > '2026-2-1'", "1", ""},
 		{"day BETWEEN '2026-3-1' AND '2026-3-9'", "1", ""},
@@ -90,6 +91,15 @@ func TestPrintedTimesCompareAsTimes(t *testing.T) {
 		{"time(x) = '9:00'", "1", ""},
 		{"strftime('%m', x) = '3' AND strftime('%Y-%m', x) < '2026-10'", "1", ""},
 		{"strftime('%H', x) > '8'", "1", ""},
+		{"day = other AND day IN (other, NULL) AND day = ANY (ARRAY[other])", "1", ""},
+		{"day < ALL ('{2026-3-10,2026-10-1}') AND other = ANY (ARRAY[day])", "1", ""},
+		{"coalesce(nullif(day, day), other) = '2026-03-05'", "1", ""},
+		{"iif(x IS NULL, day, 'never') = 'never'", "1", ""},
+		{"x::date = other AND x::date < datetime(x)", "1", ""},
+		{"(SELECT d FROM unnest(ARRAY[day]) d) = other", "1", ""},
+		{"max(day, '2026-2-1')", "2026-2-1", "compared with a text in another"},
+		{"max(day, datetime(x))", "2026-03-05 09:00:00", ""},
+		{"EXISTS (SELECT day EXCEPT SELECT other)", "1", "compared with a text in another"},
 		{"day = '2026-03'", "0", "compared with a text in another"},
 		{"day > '31.12.2025'", "0", "compared with a text in another"},
 		{"strftime('%d.%m.%Y', x) > '31.12.2025'", "0", "compared as texts"},
@@ -97,6 +107,10 @@ func TestPrintedTimesCompareAsTimes(t *testing.T) {
 		{"date(x, '+26 days', '-1 month')", "2026-03-03", "carried into the next month"},
 		{"date('2024-02-29', '+1 year')", "2025-03-01", "carried into the next month"},
 		{"date(x, '+26 days', '-1 month', 'floor')", "2026-02-28", ""},
+		{"date('2026-01-31', 1 || ' month')", "2026-03-03", "carried into the next month"},
+		{"date(x::date + 26, '-0000-01-00')", "2026-03-03", "carried into the next month"},
+		{"date('2026-01-31', 1 || ' month', 'fl' || 'oor')", "2026-02-28", ""},
+		{"date('2026-01-31', 2 || ' months')", "2026-03-31", ""},
 		{"date(x, '-1 month')", "2026-02-05", ""},
 		{"date('2026-02-30', 'floor')", "2026-02-28", ""},
 	} {

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/embedded"
+	"juno/internal/query"
 )
 
 var dialectQueries = flag.Int("dialect-queries", 1000, "how many statements TestDialects compares")
@@ -27,19 +28,20 @@ func spell(text, side string) string {
 // TestGenerated ties the dialect postgres to PostgreSQL.
 func TestDialects(t *testing.T) {
 	ledger, _ := serve(t, 90)
+	addTags(t, ledger)
 	g := readGrammar(t, "dialects")
 	g["outermost"] = g["any"]
 	equal, different := 0, 0
 	for seed := *firstSeed; seed < *firstSeed+uint64(*dialectQueries) && different < 100; seed++ {
 		text, zone := g.query(seed), zones[seed%uint64(len(zones))]
 		own := juno.Query{Text: spell(text, "$1"), TimeZone: zone}
-		got := cells(t, ledger, own)
-		want := cells(t, ledger,
+		got, warned := cells(t, ledger, own)
+		want, _ := cells(t, ledger,
 			juno.Query{Text: spell(text, "$2"), TimeZone: zone, Dialect: juno.DialectPostgres})
 		switch {
 		case got.code != "" || want.code != "":
 			t.Logf("seed %d is refused: %q, %q", seed, got.message, want.message)
-		case same(got, want, false):
+		case same(got, want, false), warned && strings.Contains(text, "may warn"):
 			equal++
 		default:
 			different++
@@ -53,12 +55,30 @@ func TestDialects(t *testing.T) {
 	}
 }
 
+// addTags posts entries whose tags spell dates and numbers in several ways.
+func addTags(t *testing.T, ledger *embedded.Ledger) {
+	client, err := ledger.Client("operator")
+	check(t, err)
+	const moves = ` debit "left" 1 JPY, credit "right" 1 JPY`
+	outcomes, err := client.Submit(t.Context(), []string{
+		`Open "left" kind asset floor none`, `Open "right" kind asset floor none`,
+		`Post tag "due" "2026-3-29" tag "cc" "010"` + moves,
+		`Post tag "due" "2026-03-31" tag "cc" "9.0"` + moves,
+	}, juno.Batch, nil)
+	check(t, err)
+	for _, o := range outcomes {
+		if o.Err != nil || o.Result.Status != juno.StatusOK {
+			t.Fatal(o)
+		}
+	}
+}
+
 // cells returns the outcome of a query without column names and trailing zeros, in which the
 // dialects differ.
-func cells(t *testing.T, ledger *embedded.Ledger, q juno.Query) (o outcome) {
+func cells(t *testing.T, ledger *embedded.Ledger, q juno.Query) (o outcome, warned bool) {
 	rows, err := ledger.Query(t.Context(), q)
 	if err != nil {
-		return outcome{code: "error", message: err.Error()}
+		return outcome{code: "error", message: err.Error()}, false
 	}
 	defer rows.Close()
 	for values, ok := rows.Next(); ok; values, ok = rows.Next() {
@@ -74,7 +94,7 @@ func cells(t *testing.T, ledger *embedded.Ledger, q juno.Query) (o outcome) {
 		o.rows = append(o.rows, row)
 	}
 	if err := rows.Err(); err != nil {
-		return outcome{code: "error", message: err.Error()}
+		return outcome{code: "error", message: err.Error()}, false
 	}
-	return o
+	return o, len(query.Wrap(rows).Warnings()) > 0
 }

@@ -69,6 +69,7 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	if known.shape.hash != 0 && comparesElements(s) {
 		r.checkRecords(elements, at)
 	}
+	known.printed = callPrinting(s, args)
 	r.checkClockArguments(s, converted)
 	s = r.readingPaths(r.collated(s, known.collation), converted)
 	if s.Result == types.Name {

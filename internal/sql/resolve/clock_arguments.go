@@ -67,7 +67,23 @@ func isUnitModifier(text string) bool {
 	return slices.Contains([]string{"unixepoch", "julianday", "auto"}, strings.ToLower(text))
 }
 
+// isUsualTime reports whether a text is a time as Juno and SQLite print them. It spares most rows
+// the regular expression.
+func isUsualTime(text string) bool {
+	var printed [32]byte
+	for _, form := range []string{time.DateOnly, time.DateTime, "2006-01-02T15:04:05.000Z"} {
+		if len(form) == len(text) {
+			t, err := time.Parse(form, text)
+			return err == nil && string(t.AppendFormat(printed[:0], form)) == text
+		}
+	}
+	return false
+}
+
 func isClockTime(v types.Value, modifier string) bool {
+	if isUsualTime(v.Text) {
+		return modifier != "unixepoch" && modifier != "julianday"
+	}
 	n := float64(v.Int) + v.Float
 	if v.Class == types.String || v.Class == types.Blob {
 		d, isNumber := parseNumber(v.Text)
@@ -109,6 +125,7 @@ func (r *resolver) checkClockArguments(s *types.Signature, args []value) {
 	if s.Native == "strftime" {
 		args[0], args = r.checkedClock(s, clockLayout, args[0], none), args[1:]
 	}
+	written := slices.Clone(args)
 	for i, a := range args {
 		kind, modifier := laterModifier, none
 		switch {
@@ -120,37 +137,67 @@ func (r *resolver) checkClockArguments(s *types.Signature, args []value) {
 			kind = firstModifier
 		}
 		args[i] = r.checkedClock(s, kind, a, modifier)
-	}
-	written := slices.Clone(args)
-	for i := 1; i < len(args) && s.Native != "timediff"; i++ {
-		args[i] = r.checkedMonths(written, i)
+		if kind != clockTime {
+			args[i] = r.checkedMonths(args[i], written[:i], written[i+1:])
+		}
 	}
 }
 
-var monthsForm = regexp.MustCompile(`^(?i)([+-]?\d{1,6})\s+(month|year)s?$`)
+var monthsForm = regexp.MustCompile(
+	`^(?:([+-]?` + decimalForm + `)\s+(month|year)s?|([+-]\d{4,5})-(\d\d)-.*)$`)
 
-// checkedMonths returns a modifier. One that adds months warns where the month lacks the day, which
-// SQLite carries into the next one, unless the call says what it wants.
-func (r *resolver) checkedMonths(args []value, i int) value {
-	text := func(i int) string { return strings.ToLower(args[min(i, len(args)-1)].Value.Text) }
-	m := monthsForm.FindStringSubmatch(text(i))
-	if m == nil || text(i+1) == "floor" || text(i+1) == "ceiling" ||
-		text(i-1) == "start of month" || text(i-1) == "start of year" {
-		return args[i]
+// monthsOf returns how many whole months a modifier adds.
+func monthsOf(modifier string) int {
+	m := monthsForm.FindStringSubmatch(strings.ToLower(modifier))
+	number := func(text string) int {
+		n, _ := strconv.ParseFloat(text, 64) // the form has only numbers
+		return int(max(-1e6, min(n, 1e6)))
 	}
-	months, _ := strconv.Atoi(m[1]) // the form has only digits
-	if m[2] == "year" {
-		months *= 12
+	switch {
+	case m == nil:
+		return 0
+	case m[4] == "month":
+		return number(m[1])
+	case m[4] == "year":
+		return 12 * number(m[1])
 	}
-	at := args[i].Offset
-	before := apply(r.overloads("datetime", i)[0], types.Text, at, args[:i]...)
-	return r.scalar("checked months", checkMonths, types.TakesNull, types.Text, at, args[i],
-		r.again(before), constant(types.Int8, types.Int(int64(months)), at))
+	return 12*number(m[5]) + number(m[5][:1]+m[6])
+}
+
+// checkedMonths returns a modifier, given the arguments around it. One that adds months warns where
+// the month lacks the day, which SQLite carries into the next one, unless the call chooses a day.
+func (r *resolver) checkedMonths(modifier value, before, after []value) value {
+	at, next := modifier.Offset, constant(types.Text, types.Str(""), -1)
+	if len(after) > 0 {
+		next = after[0]
+	}
+	previous := strings.ToLower(before[len(before)-1].Value.Text)
+	if modifier.Op == tree.OpConst && monthsOf(modifier.Value.Text) == 0 ||
+		choosesDay(next.Value.Text) || previous == "start of month" || previous == "start of year" {
+		return modifier
+	}
+	day := before[0]
+	if len(before) > 1 || !isKnownTime(day) {
+		day = apply(r.overloads("date", len(before))[0], types.Text, at, before...)
+	}
+	return r.scalar("checked months", checkMonths, types.TakesNull, modifier.Type, at, modifier,
+		r.again(day), r.again(next))
+}
+
+func choosesDay(modifier string) bool {
+	return strings.EqualFold(modifier, "floor") || strings.EqualFold(modifier, "ceiling")
+}
+
+// isKnownTime reports whether each text of a value is a time that begins with its day.
+func isKnownTime(v value) bool {
+	return v.Type.Category() == 'D' || v.printed.layout.isTime() && !v.printed.mixed
 }
 
 func checkMonths(c *types.Call, args []types.Value) (types.Value, error) {
-	t, err := time.Parse(time.DateTime, args[1].Text)
-	if err == nil && t.AddDate(0, int(args[2].Int), 0).Day() != t.Day() {
+	day := args[1].Text[:min(len(args[1].Text), len(time.DateOnly))]
+	t, err := time.Parse(time.DateOnly, day)
+	if err == nil && t.Day() > 28 && !choosesDay(args[2].Text) &&
+		t.AddDate(0, monthsOf(args[0].Text), 0).Day() != t.Day() {
 		c.Doubts.Warn("a day that a month lacks was carried into the next month: " +
 			"add the modifier 'floor' for its last day, or 'ceiling' to accept that")
 	}
@@ -158,8 +205,7 @@ func checkMonths(c *types.Call, args []types.Value) (types.Value, error) {
 }
 
 func (r *resolver) checkedClock(s *types.Signature, kind *clockArgument, v, modifier value) value {
-	if v.isNull() || kind == clockTime && !isUnitModifier(modifier.Value.Text) &&
-		(v.Type.Category() == 'D' || r.printedLayout(v.Expr).isTime()) {
+	if v.isNull() || kind == clockTime && !isUnitModifier(modifier.Value.Text) && isKnownTime(v) {
 		return v
 	}
 	warning := s.Name + " was given a " + kind.what + " that it cannot read, and returned NULL " +

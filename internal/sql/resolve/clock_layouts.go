@@ -1,6 +1,7 @@
 package resolve
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,6 +14,12 @@ import (
 
 // date(x) and its like return texts, whose order is that of the times only beside texts in the same
 // layout. This file brings what they are compared with into that layout, or warns.
+
+// printing says that a text, or each text of an array, is a time in a layout.
+type printing struct {
+	layout layout
+	mixed  bool // only some are, as in coalesce(date(x), memo)
+}
 
 // layout is one of strftime that has only fields with a fixed number of digits. "" is none.
 type layout string
@@ -45,16 +52,17 @@ func (l layout) isOrdered() bool {
 // pad returns a text with the leading zeros of the layout, and how much of the layout it lacks. It
 // fails unless the text has the first fields of the layout.
 func (l layout) pad(text string) (padded string, lacking int, ok bool) {
+	b := make([]byte, 0, 32)
 	for rest := string(l); ; {
 		switch {
 		case text == "":
-			return padded, len(rest), true
+			return string(b), len(rest), true
 		case rest == "":
 			return "", 0, false
 		case rest[0] != '%' && rest[0] != text[0]:
 			return "", 0, false
 		case rest[0] != '%':
-			padded, rest, text = padded+text[:1], rest[1:], text[1:]
+			b, rest, text = append(b, text[0]), rest[1:], text[1:]
 			continue
 		}
 		width := 2
@@ -70,80 +78,143 @@ func (l layout) pad(text string) (padded string, lacking int, ok bool) {
 		if n == 0 || width == 4 && n < width {
 			return "", 0, false
 		}
-		padded, rest, text = padded+strings.Repeat("0", width-n)+text[:n], rest[2:], text[n:]
+		b, rest, text = append(append(b, "00"[:width-n]...), text[:n]...), rest[2:], text[n:]
 	}
 }
 
-// printedLayout returns the layout in which an expression prints times.
-func (r *resolver) printedLayout(e *tree.Expr) layout {
-	if r.step(e.Offset, 1); e.Type != types.Text {
-		return ""
-	}
-	switch e = origin(e); {
-	case e.Op == tree.OpSubquery && e.Query.Select != nil:
-		return r.printedLayout(e.Query.Select.Results[0])
-	case e.Op != tree.OpCall:
-		return ""
-	case isCallOf(e, inLayoutName):
-		return layout(e.Args[1].Value.Text)
-	case isCallOf(e, "min"), isCallOf(e, "max"):
-		return r.printedLayout(e.Args[0])
-	case e.Func.Native == "strftime":
-		if l := shorthands.Replace(e.Args[0].Value.Text); fieldsForm.MatchString(l) {
-			return layout(l)
+// callPrinting returns the printing of a call.
+func callPrinting(s *types.Signature, args []value) printing {
+	switch {
+	case s.Name == "min", s.Name == "max":
+		return commonPrinting(args)
+	case isPolymorphic(s.Result):
+		var passed []value
+		for i, a := range args {
+			if isPolymorphic(parameterType(s, i)) {
+				passed = append(passed, a)
+			}
 		}
-		return ""
-	case slices.ContainsFunc(e.Args, func(a *tree.Expr) bool {
+		return commonPrinting(passed)
+	case s.Native == "strftime":
+		if l := shorthands.Replace(args[0].Value.Text); fieldsForm.MatchString(l) {
+			return printing{layout: layout(l)}
+		}
+		return printing{}
+	}
+	l := map[string]layout{"date": dateLayout, "time": timeLayout, "datetime": datetimeLayout}
+	if l[s.Native] == "" || slices.ContainsFunc(args, func(a value) bool {
 		return strings.HasPrefix(strings.ToLower(a.Value.Text), "subsec")
-	}):
-		return ""
+	}) {
+		return printing{}
 	}
-	return map[string]layout{
-		"date": dateLayout, "time": timeLayout, "datetime": datetimeLayout,
-	}[e.Func.Native]
+	return printing{layout: l[s.Native]}
 }
 
-// printAlike converts the texts that are compared with a printed time. Equality with a value from a
-// row is left alone, which so keeps its index; the column of an IN needs none.
-func (r *resolver) printAlike(operator string, values []value) {
-	var l layout
+// commonPrinting returns the printing of alternatives. Among texts a date is one too.
+func commonPrinting(values []value) (p printing) {
 	for _, v := range values {
-		if !v.unknown() && v.Type != types.Text && v.Type != types.Dynamic {
-			return
+		if v.Type == types.Date {
+			p.layout = dateLayout
 		}
-		if l == "" {
-			l = r.printedLayout(v.Expr)
+		p.layout = cmp.Or(p.layout, v.printed.layout)
+	}
+	p.mixed = p.layout != "" &&
+		slices.ContainsFunc(values, func(v value) bool { return !v.isIn(p.layout) })
+	return p
+}
+
+// isIn reports whether a value is known to have no text in another layout.
+func (v value) isIn(l layout) bool {
+	if v.Op == tree.OpConst && v.Value.Class == types.String {
+		if padded, lacking, fits := l.pad(v.Value.Text); fits && lacking == 0 {
+			return padded == v.Value.Text
 		}
 	}
-	ordered := !testsEquality(operator)
+	return v.isNull() || v.null || v.Type == types.Date || v.printed == printing{layout: l}
+}
+
+// comparedPrinting returns the printing of values that are compared, if they are so as texts.
+func (r *resolver) comparedPrinting(values []value) printing {
+	texts := false
+	for _, v := range values {
+		switch {
+		case v.Type == types.Text, v.Type == types.Dynamic:
+			texts = texts || !r.adapts(v) || v.printed.layout != ""
+		case v.unknown(), v.Type == types.Date && r.LooseTypes && !isDateLiteral(v):
+		default:
+			return printing{}
+		}
+	}
+	if !texts && hasType(values, types.Date) {
+		return printing{}
+	}
+	return commonPrinting(values)
+}
+
+// printAlike converts the texts that are compared with a printed time.
+func (r *resolver) printAlike(operator string, values []value) {
+	l, ordered := r.comparedPrinting(values).layout, !testsEquality(operator)
 	if l == "" {
 		return
-	} else if ordered && !l.isOrdered() {
+	}
+	if ordered && !l.isOrdered() {
 		r.warn("times in the layout '" + string(l) + "' are compared as texts: compare the times")
 	}
+	mixed := slices.ContainsFunc(values, func(v value) bool { return v.printed.mixed })
 	for i, v := range values {
-		if ordered || r.printedLayout(v.Expr) != "" || v.Op == tree.OpOutput || r.isFixed(v.Expr) {
-			values[i] = r.printIn(l, ordered, v)
+		if !v.isIn(l) {
+			words := !ordered && (mixed || !r.isFixed(v.Expr))
+			values[i] = r.printIn(inLayoutName, inLayout, l, ordered, words, v)
+			values[i].printed = printing{layout: l}
 		}
 	}
 }
 
-// printIn brings a value into a layout, if it is a text in another.
-func (r *resolver) printIn(l layout, ordered bool, v value) value {
-	if l == "" || v.isNull() || r.printedLayout(v.Expr) == l ||
-		!v.unknown() && v.Type != types.Text && v.Type != types.Dynamic {
+// watchPrinted is printAlike for a value that is a result too, and so stays as it is.
+func (r *resolver) watchPrinted(p printing, ordered bool, v value) value {
+	if !p.mixed || v.isIn(p.layout) || !r.mayBeText(v) {
 		return v
 	}
+	return r.printIn("checked layout", checkLayout, p.layout, ordered, !ordered, v)
+}
+
+// printIn applies inLayout or its like. words says that a text without digits is no mistake.
+func (r *resolver) printIn(
+	name string, f types.Scalar, l layout, ordered, words bool, v value,
+) value {
 	v = r.typed(v)
-	call := r.scalar(inLayoutName, inLayout, 0, v.Type, v.Offset, v,
-		constant(types.Text, types.Str(string(l)), -1), boolean(ordered, -1))
+	call := r.scalar(name, f, 0, v.Type, v.Offset, v,
+		constant(types.Text, types.Str(string(l)), -1), boolean(ordered, -1), boolean(words, -1))
 	return v.with(r.fold(call).Expr)
+}
+
+// printElements converts the elements of an array as printAlike has converted their placeholder.
+func (r *resolver) printElements(array, element value) value {
+	r.walk(element.Expr, func(e *tree.Expr) bool {
+		if isCallOf(e, inLayoutName) && array.Type.Element() == types.Text {
+			array = array.with(r.fold(r.scalar("all in layout", allInLayout, 0, array.Type,
+				array.Offset, array, plain(e.Args[1]), plain(e.Args[2]), plain(e.Args[3]))).Expr)
+		}
+		return true
+	})
+	return array
+}
+
+func allInLayout(c *types.Call, args []types.Value) (types.Value, error) {
+	list, err := c.List(args[0])
+	each := slices.Clone(args)
+	for i := 0; i < len(list.Items) && err == nil; i++ {
+		each[0] = list.Items[i].Value
+		list.Items[i].Value, err = inLayout(c, each)
+	}
+	return list.Value(), err
 }
 
 // inLayout returns a text in a layout. In an order it may be a bound such as '2026-03'.
 func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
-	v, l, ordered := args[0], layout(args[1].Text), args[2].Int != 0
-	if v.Class != types.String || v.Text == "" {
+	v, l, ordered, words := args[0], layout(args[1].Text), args[2].Int != 0, args[3].Int != 0
+	if v.Class != types.String || v.Text == "" ||
+		words && !strings.ContainsAny(v.Text, "0123456789") {
 		return v, nil
 	}
 	padded, lacking, fits := l.pad(v.Text)
@@ -154,9 +225,13 @@ func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
 		at, err := c.Input(types.Timestamptz, v.Text)
 		if err == types.ErrNeedsClock {
 			return v, err
-		} else if err == nil && l == dateLayout {
-			return times.DateBound(c.Zone, at)
-		} else if t, err := time.Parse(time.RFC3339Nano, at.Text); err == nil {
+		}
+		if err == nil && l == dateLayout {
+			if day, err := times.DateBound(c.Zone, at); !strings.HasSuffix(day.Text, "T") {
+				return day, err
+			}
+		}
+		if t, err := time.Parse(time.RFC3339Nano, at.Text); err == nil {
 			return types.Str(t.In(c.Zone).Format(time.DateTime + ".999999")), nil
 		}
 	}
@@ -165,9 +240,25 @@ func inLayout(c *types.Call, args []types.Value) (types.Value, error) {
 		return types.Str(padded + "00:00:00"[len(padded):]), nil
 	case fits && ordered:
 		return types.Str(padded), nil
-	case c.Doubts == nil:
-		return v, types.ErrNeedsClock // only an execution can warn
+	}
+	return v, warnOfLayout(c, l)
+}
+
+// checkLayout returns a text, and warns if it would compare otherwise in a layout.
+func checkLayout(c *types.Call, args []types.Value) (types.Value, error) {
+	v, ordered := args[0], args[2].Int != 0
+	alike, err := inLayout(c, args)
+	beginsAlike := strings.HasPrefix(alike.Text, v.Text) || strings.HasPrefix(v.Text, alike.Text)
+	if err != nil || alike == v || ordered && beginsAlike {
+		return v, err
+	}
+	return v, warnOfLayout(c, layout(args[1].Text))
+}
+
+func warnOfLayout(c *types.Call, l layout) error {
+	if c.Doubts == nil {
+		return types.ErrNeedsClock // only an execution can warn
 	}
 	c.Doubts.Warn("times in the layout '" + string(l) + "' are compared with a text in another")
-	return v, nil
+	return nil
 }

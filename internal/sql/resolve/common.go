@@ -53,6 +53,9 @@ func (r *resolver) common(values []value, construct string) value {
 	}
 	result := node(tree.OpConst, t, values[0].Offset)
 	result.index, result.null = t == types.Int8, r.LooseTypes
+	if t == types.Text || t == types.Dynamic || t.Element() == types.Text {
+		result.printed = commonPrinting(values)
+	}
 	first := true
 	for _, v := range values {
 		if v.isNull() {
@@ -220,7 +223,7 @@ func extremum(sign int) types.Scalar {
 // nullIf resolves NULLIF. Its result is the first argument, as the operator = takes it.
 func (r *resolver) nullIf(at int, a, b value) value {
 	pair := []value{a, b}
-	printed := r.printedLayout(b.Expr) != "" // a may be brought into that layout to be compared
+	printed := r.comparedPrinting(pair).layout != "" // a may be brought into it to be compared
 	r.unifyCompared("=", at, pair)
 	t := pair[0].Type
 	switch {

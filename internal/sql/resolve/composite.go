@@ -122,7 +122,7 @@ func (r *resolver) array(e *parse.Expr, sc *scope, element types.Type) value {
 	r.checkRefused(s, e.Start)
 	v := apply(s, s.Result, e.Start, items...)
 	v.money, v.fields = common.money, common.fields
-	v.shape, v.collation = common.shape, common.collation
+	v.shape, v.collation, v.printed = common.shape, common.collation, common.printed
 	return v
 }
 

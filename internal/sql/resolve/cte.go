@@ -89,7 +89,8 @@ func (r *resolver) define(e *cte) {
 		changed := slices.IndexFunc(rel.outputs, func(o output) bool {
 			a := e.assumed.outputs[o.Index]
 			return a.Type != o.Type || a.null != o.null ||
-				r.LooseTypes && (a.money != o.money || a.index != o.index)
+				r.LooseTypes && (a.money != o.money || a.index != o.index ||
+					a.printed.layout == "" && o.printed.layout != "")
 		})
 		switch {
 		case changed < 0:

@@ -17,8 +17,6 @@ const (
 	groupedByType = "texts and numbers with equal values may be kept apart: cast them to one type"
 	sortedByType  = "numbers are sorted before all texts: cast them to one type"
 	sortedAsTexts = "numbers are sorted as texts, '9' after '10': cast them to numeric"
-	spelledTag    = "a tag that is compared with the number 10 must be '10', not '010' or " +
-		"'10.0': quote the number, or cast the tag to numeric"
 	// spellingBytesMax bounds the texts that are taken for a printed number.
 	spellingBytesMax = 40
 )

@@ -112,26 +112,43 @@ func origin(e *tree.Expr) *tree.Expr {
 // adaptToTextColumn converts integers that are tested for equality with a text column or a cast to
 // text, as in reference = 1001. An order would be that of texts, and so stays an error.
 func (r *resolver) adaptToTextColumn(operator string, values []value) {
-	if !r.LooseTypes && testsEquality(operator) {
-		r.printIntegers(values)
+	if r.LooseTypes || !testsEquality(operator) {
+		return
+	}
+	r.printIntegers(values)
+	if slices.ContainsFunc(values, holdsValues) && slices.ContainsFunc(values, r.isFixedInteger) {
+		r.readNumbers(values, false)
+		for i, v := range values {
+			if r.isFixedInteger(v) {
+				values[i] = relabel(v, types.Dynamic)
+			}
+		}
 	}
 }
 
-// printIntegers converts the fixed integers beside a text column, which so keeps its index.
+// printIntegers converts the fixed integers beside a column of names, which so keeps its index.
 func (r *resolver) printIntegers(values []value) {
-	if !slices.ContainsFunc(values, r.isTextColumn) ||
+	if !slices.ContainsFunc(values, r.isTextColumn) || slices.ContainsFunc(values, holdsValues) ||
 		isInteger(values[0].Type) && len(values) > 2 {
 		return
 	}
 	for i, v := range values {
-		if isInteger(v.Type) &&
-			(v.Op == tree.OpConst || v.Op == tree.OpParam || r.LooseTypes && r.isFixed(v.Expr)) {
+		if r.isFixedInteger(v) {
 			values[i] = r.force(v, types.Text)
-			if slices.ContainsFunc(values, func(v value) bool { return isTagValue(v.Expr) }) {
-				r.warn(spelledTag)
-			}
 		}
 	}
+}
+
+func (r *resolver) isFixedInteger(v value) bool {
+	return isInteger(v.Type) &&
+		(v.Op == tree.OpConst || v.Op == tree.OpParam || r.LooseTypes && r.isFixed(v.Expr))
+}
+
+// holdsValues reports whether a value is a text column of tags or settings. There '010' is the
+// number 10, whereas as a name it differs from '10'.
+func holdsValues(v value) bool {
+	return v.Type == types.Text && (isStoredAs(v.Expr, "", "value") ||
+		isStoredAs(v.Expr, "", "old_value") || isStoredAs(v.Expr, "", "new_value"))
 }
 
 func isNumeric(t types.Type) bool { return isInteger(t) || isFloat(t) || t == types.Numeric }

@@ -183,6 +183,7 @@ func (r *resolver) function(s *parse.Source, sc *scope) (*tree.Source, *item) {
 	it.name, it.scalar = name, single
 	if scalar {
 		it.columns[0].money, it.columns[0].collation = call.money, call.collation.ofColumn()
+		it.columns[0].printed = call.printed
 	}
 	return source, it
 }

@@ -182,8 +182,13 @@ func orderOf(c *types.Call, args []types.Value) (types.Value, error) {
 	return types.Int(int64(c.Compare(types.Dynamic, a, b))), nil
 }
 
-// prepareExtremes converts the texts among the numbers of greatest and the like.
+// prepareExtremes converts the texts among the numbers of greatest and the like, and watches those
+// among printed times.
 func (r *resolver) prepareExtremes(args []value) {
+	p := r.comparedPrinting(args)
+	for i, v := range args {
+		args[i] = r.watchPrinted(p, true, v)
+	}
 	if !r.LooseTypes || !hasNumber(args) || hasType(args, types.Numeric) {
 		return
 	}

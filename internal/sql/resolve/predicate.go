@@ -211,9 +211,6 @@ func (r *resolver) unifyWithQuery(op string, at int, values []value, rel *relati
 		if places[i] = pair[1].Expr; o.null {
 			pair[1] = null(types.Unknown, at)
 		}
-		if !testsEquality(op) || r.isFixed(pair[0].Expr) {
-			pair[0] = r.printIn(r.printedLayout(o.Expr), !testsEquality(op), pair[0])
-		}
 		r.unifyCompared(op, at, pair)
 		values[i], want[i] = pair[0], pair[1]
 		byValue = byValue || r.contains(want[i].Expr, readsByValue)
@@ -236,6 +233,9 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 	if array.unknown() || r.isTextParameter(array) && element.Type != 0 && isComparison(e.Text) &&
 		x.Type != types.Dynamic && comparedType(x.Type, element.Type) == 0 {
 		element = null(types.Unknown, e.At)
+		if x.printed.layout != "" { // a NULL would need no conversion
+			element = placeholder(value{}, types.Text, e.At)
+		}
 	} else if element.Type == 0 {
 		r.fail(stateWrongObject, e.At, "", "op ANY/ALL (array) requires array on right side")
 	}
@@ -257,6 +257,7 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 	if array.Type.Element() != element.Type {
 		array = r.force(array, r.arrayType(element.Type, e.At))
 	}
+	array = r.printElements(array, element)
 	if e.Text == "=" && !all || e.Text == "<>" && all {
 		if v, ok := r.membership(x, array, e.At); ok {
 			return notIf(all, v)

@@ -1,6 +1,8 @@
 package resolve
 
 import (
+	"slices"
+
 	"juno/internal/sql/parse"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -71,6 +73,9 @@ func (r *resolver) unify(rel *relation, want []value) *relation {
 	}
 	op := rel.query.SetOp
 	rel.left, rel.right = r.unify(rel.left, want), r.unify(rel.right, want)
+	if op.Op != "UNION" {
+		rel.left, rel.right = r.watchedOperand(rel.left, want), r.watchedOperand(rel.right, want)
+	}
 	op.Left, op.Right = rel.left.query, rel.right.query
 	rel.outputs = make([]output, len(want))
 	for i, v := range want {
@@ -83,6 +88,18 @@ func (r *resolver) unify(rel *relation, want []value) *relation {
 			v.currency = right.currency // only says that there is one: see carry
 		}
 		rel.outputs[i] = output{name: left.name, defined: left.defined, value: v}
+	}
+	return r.settled(rel)
+}
+
+// watchedOperand returns an operand of INTERSECT or EXCEPT that warns of times in another layout.
+func (r *resolver) watchedOperand(rel *relation, want []value) *relation {
+	if !slices.ContainsFunc(want, func(v value) bool { return v.printed.mixed }) {
+		return rel
+	}
+	rel = r.wrap(rel, -1)
+	for i, v := range want {
+		rel.outputs[i].value = r.watchPrinted(v.printed, false, rel.outputs[i].value)
 	}
 	return r.settled(rel)
 }

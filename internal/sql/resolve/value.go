@@ -27,6 +27,7 @@ type facts struct {
 	declared  uint32         // see tree.Column.Declared
 	fields    []types.Column // of a record, if they are known
 	cast      bool           // it is written as a cast
+	printed   printing
 	shape     shape
 	collation collation
 	currency  currency
@@ -86,6 +87,9 @@ func (v value) with(e *tree.Expr) value {
 	v.index = v.index && e.Type == types.Int8
 	v.contract = v.contract && e.Type == types.Dynamic
 	v.money = e.Type == types.Numeric || v.money && holdsText(e.Type)
+	if e.Type != types.Text && e.Type != types.Dynamic && e.Type.Element() != types.Text {
+		v.printed = printing{}
+	}
 	if !holdsRecords(e.Type) {
 		v.shape = shape{}
 	}
