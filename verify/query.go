@@ -39,7 +39,6 @@ type QueryReport struct {
 	Recoveries Recoveries
 	Inherited  *Inheritance
 	place      place
-	reads      *bool // see ReadsLedger
 }
 
 // QueryReceipt checks a query receipt, offline. If the error is nil, all of it is proven. pinned is

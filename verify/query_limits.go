@@ -6,18 +6,23 @@ import (
 	"strings"
 )
 
-// sqlToken matches a comment, a string, a quoted name, a word, or any other character. Verifiers
-// have no parser of SQL: they point out what is easily overlooked, and the reader judges the rest.
-var sqlToken = regexp.MustCompile(`(?s)--[^\n]*|/\*.*?\*/|'[^']*'|"[^"]*"|\w+|[^ \t\r\n]`)
+// Verifiers have no parser of SQL: they point out what is easily overlooked, and the reader judges
+// the rest. The libraries in Python and TypeScript have the same rules.
+var (
+	// sqlToken matches a comment, a string, a quoted name, a word, or any other character.
+	sqlToken = regexp.MustCompile(`(?s)--[^\n]*|/\*.*?(?:\*/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|` +
+		`\$\d+\b|[\w\x{80}-\x{10ffff}]+|[^ \t\r\n]`)
+	// unclearToken matches the tokens after which the dialects disagree on what is quoted.
+	unclearToken = regexp.MustCompile("(?s)^(?:[`[$]$|[eE]'|[uU]&|/\\*.*/\\*|--.*\\r.)")
+)
 
-// noTables may follow FROM, and are no tables of the ledger.
-var noTables = []string{
-	"select", "values", "with", "lateral", "generate_series", "unnest", "json_each", "json_tree",
-}
-
-// ReadsLedger tells the report whether its statement reads the ledger, for a caller that has
-// resolved it, as juno verify does. Otherwise the report judges by the statement's words.
-func (r *QueryReport) ReadsLedger(reads bool) { r.reads = &reads }
+// ledgerTables are the tables and functions that read the ledger.
+var ledgerTables = strings.Fields(`
+	account_changes account_statement accounts accounts_history assertions balance balance_sheet
+	balance_sheet_by balances commands currencies diffs entry_references events guards import_links
+	imports income_statement income_statement_by journal journal_tags keys log modules operations
+	pending_entries pending_postings postings prices proofs settings statement transfers
+	trial_balance trial_balance_for`)
 
 // limits returns sentences about what a reader could take for proven, and is not.
 func (r *QueryReport) limits() (said []string) {
@@ -25,11 +30,11 @@ func (r *QueryReport) limits() (said []string) {
 		said = append(said, "not proven: anything about accounts outside the scope "+
 			quoted(scope)+"; the statement was answered as if they did not exist")
 	}
-	words := sqlWords(r.SQL)
-	own := ownTables(words)
-	if r.reads != nil && !*r.reads || r.reads == nil && !namesTable(words, own) {
+	words, unclear := sqlWords(r.SQL)
+	own, used := outline(words)
+	if unclear || !readsLedger(own, used) {
 		said = append(said, "not proven: that the rows say anything about the ledger; "+
-			"the statement reads none of its tables")
+			"the statement does not plainly read one of its tables")
 	}
 	if len(own) > 0 {
 		said = append(said, "not proven: that these are tables of the ledger, since the statement "+
@@ -41,55 +46,74 @@ func (r *QueryReport) limits() (said []string) {
 	return said
 }
 
-// sqlWords returns the tokens but comments, in lower case and without double quotes.
-func sqlWords(sql string) (words []string) {
+// sqlWords returns the tokens but comments, in lower case, and whether one is unclear.
+func sqlWords(sql string) (words []string, unclear bool) {
 	for _, token := range sqlToken.FindAllString(sql, -1) {
-		if !strings.HasPrefix(token, "--") && !strings.HasPrefix(token, "/*") {
-			words = append(words, strings.ToLower(strings.Trim(token, `"`+"`[]")))
+		unclear = unclear || unclearToken.MatchString(token)
+		if !strings.HasPrefix(token, "--") && !strings.HasPrefix(token, "/*") &&
+			!strings.Contains("`[]", token) {
+			words = append(words, strings.ToLower(token))
 		}
 	}
-	return slices.DeleteFunc(words, func(w string) bool { return w == "" })
+	return words, unclear || len(words) > 0 && words[0] == "explain"
 }
 
-// ownTables returns the names that WITH defines: NAME [(COLUMNS)] AS [[NOT] MATERIALIZED] (.
-func ownTables(words []string) (names []string) {
-	opened := 0 // the last opening parenthesis
-	for i, word := range words {
-		if word == "(" {
-			opened = i
+// outline returns the names that WITH defines, and those that the statement reads, also through
+// them. The name of a function ends with a parenthesis.
+func outline(words []string) (own []string, used map[string]bool) {
+	at := func(i int) string {
+		if i < 0 || i >= len(words) {
+			return ""
 		}
-		if word != "as" || i+1 == len(words) ||
-			!slices.Contains([]string{"(", "not", "materialized"}, words[i+1]) {
-			continue
-		}
-		name := i - 1
-		if name > 0 && words[name] == ")" {
-			name = opened - 1
-		}
-		if name > 0 && slices.Contains([]string{"with", "recursive", ","}, words[name-1]) {
-			names = append(names, strings.Trim(words[name], "'"))
-		}
+		return words[i]
 	}
-	return names
-}
-
-// namesTable reports whether a table follows FROM, JOIN or TABLE, and is read.
-func namesTable(words, own []string) bool {
-	others := map[string]bool{}
-	for _, name := range slices.Concat(own, noTables) {
-		others[name] = true
+	type level struct {
+		owner   string // the WITH query that it is a part of
+		selects bool   // FROM begins a clause here, unlike in extract(year FROM x)
 	}
-	wanted := false
+	levels, opened, defined := []level{{}}, 0, 0
+	var mentions [][2]string // an owner, and what it reads
 	for i, word := range words {
+		top, before := &levels[len(levels)-1], at(i-1)
 		switch {
-		case i == 0 && word == "explain":
-			return false
+		case slices.Contains([]string{".", ":", "@", "#"}, before) && word != "(" && word != ")":
+		case word == "as" && before == ")":
+			defined = opened - 1
+		case word == "as":
+			defined = i - 1
+		case word == "(" && (before == "as" || before == "materialized"):
+			levels = append(levels, level{owner: at(defined)})
+			if slices.Contains([]string{"with", "recursive", ","}, at(defined-1)) {
+				own = append(own, strings.Trim(at(defined), `"'`))
+			}
 		case word == "(":
-		case wanted && !others[strings.Trim(word, "'")]:
-			return true
-		default:
-			wanted = word == "from" || word == "join" || word == "table"
+			levels, opened = append(levels, level{owner: top.owner}), i
+		case word == ")":
+			levels = levels[:max(1, len(levels)-1)]
+		case word == "select":
+			top.selects = true
+		case word == "balance" && at(i+1) == "(" && (before == "select" || before == ","):
+			mentions = append(mentions, [2]string{top.owner, "balance("})
+		case word == "from" && top.selects && before != "distinct", word == "join", word == "table":
+			name := at(i + 1)
+			if at(i+2) == "(" {
+				name += "("
+			}
+			mentions = append(mentions, [2]string{top.owner, name})
 		}
 	}
-	return false
+	used = map[string]bool{"": true}
+	for _, m := range slices.Backward(mentions) { // a WITH query precedes its uses
+		used[m[1]] = used[m[1]] || used[m[0]]
+	}
+	return own, used
+}
+
+// readsLedger reports whether a table of the ledger is used, and no name has two meanings.
+func readsLedger(own []string, used map[string]bool) bool {
+	return len(slices.Compact(slices.Sorted(slices.Values(own)))) == len(own) &&
+		slices.ContainsFunc(ledgerTables, func(name string) bool {
+			return (used[name] || used[name+"("] || used[`"`+name+`"`]) &&
+				!slices.Contains(own, name)
+		})
 }

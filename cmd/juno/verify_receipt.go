@@ -11,8 +11,6 @@ import (
 	"juno"
 	"juno/internal/cli"
 	"juno/internal/keys/enrol"
-	"juno/internal/query"
-	"juno/internal/sql/resolve"
 	"juno/verify"
 )
 
@@ -73,26 +71,13 @@ func proveReceipt(text []byte, pinned juno.ClusterID) (receiptReport, error) {
 		if err != nil {
 			return nil, err
 		}
-		proven, err := verify.QueryReceipt(r, pinned)
-		if err == nil {
-			resolveStatement(proven)
-		}
-		return proven, err
+		return verify.QueryReceipt(r, pinned)
 	}
 	r, err := juno.ParseReceipt(text)
 	if err != nil {
 		return nil, err
 	}
 	return verify.Receipt(r, pinned)
-}
-
-// resolveStatement tells a report whether its statement reads the ledger. One that needs the ledger
-// to be resolved, as for a table of a contract, is left to the report's reading of its words.
-func resolveStatement(r *verify.QueryReport) {
-	settings, _ := query.FromMap(r.Settings) // the receipt is verified
-	if reads, err := resolve.ReadsBooks(settings.Prefix()+r.SQL, r.Args); err == nil {
-		r.ReadsLedger(reads)
-	}
 }
 
 func printReceiptReport(c cli.Console, proven receiptReport, format string) (err error) {

@@ -1,41 +1,72 @@
 // What the reader of a query receipt easily overlooks. Verifiers have no parser of SQL.
 
-const TOKEN = /--[^\n]*|\/\*.*?\*\/|'[^']*'|"[^"]*"|\w+|[^ \t\r\n]/gsu;
-const NO_TABLES = "select values with lateral generate_series unnest json_each json_tree".split(" ");
+const TOKEN =
+  /--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu;
+// After these tokens the dialects disagree on what is quoted.
+const UNCLEAR_TOKEN = /^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s;
+const LEDGER_TABLES = `
+  account_changes account_statement accounts accounts_history assertions balance
+  balance_sheet balance_sheet_by balances commands currencies diffs entry_references events
+  guards import_links imports income_statement income_statement_by journal journal_tags keys
+  log modules operations pending_entries pending_postings postings prices proofs settings
+  statement transfers trial_balance trial_balance_for`.match(/\w+/g)!;
 
-const unquoted = (word: string): string => word.replace(/^'|'$/g, "");
-
-/** Returns the names that WITH defines: NAME [(COLUMNS)] AS [[NOT] MATERIALIZED] (. */
-function ownTables(words: string[]): string[] {
-  const names: string[] = [];
-  let opened = 0;
+/**
+ * Returns the names that WITH defines, and those that the statement reads, also through them. The
+ * name of a function ends with a parenthesis.
+ */
+function outline(words: string[]): { own: string[]; used: Set<string> } {
+  const at = (i: number): string => words[i] ?? "";
+  const own: string[] = [];
+  const mentions: [owner: string, name: string][] = [];
+  // Each has its WITH query, and whether FROM begins a clause, unlike in extract(year FROM x).
+  const levels = [{ owner: "", selects: false }];
+  let [opened, defined] = [0, 0];
   words.forEach((word, i) => {
-    if (word === "(") opened = i;
-    if (word !== "as" || !["(", "not", "materialized"].includes(words[i + 1] ?? "")) return;
-    const name = words[i - 1] === ")" ? opened - 1 : i - 1;
-    const defined = ["with", "recursive", ","].includes(words[name - 1] ?? "");
-    if (defined) names.push(unquoted(words[name]!));
+    const [top, before] = [levels.at(-1)!, at(i - 1)];
+    if ([".", ":", "@", "#"].includes(before) && word !== "(" && word !== ")") return;
+    const isClause = word === "from" && top.selects && before !== "distinct";
+    if (word === "as") {
+      defined = before === ")" ? opened - 1 : i - 1;
+    } else if (word === "(" && ["as", "materialized"].includes(before)) {
+      levels.push({ owner: at(defined), selects: false });
+      const name = at(defined).replace(/^["']+|["']+$/g, "");
+      if (["with", "recursive", ","].includes(at(defined - 1))) own.push(name);
+    } else if (word === "(") {
+      levels.push({ owner: top.owner, selects: false });
+      opened = i;
+    } else if (word === ")" && levels.length > 1) {
+      levels.pop();
+    } else if (word === "select") {
+      top.selects = true;
+    } else if (word === "balance" && at(i + 1) === "(" && ["select", ","].includes(before)) {
+      mentions.push([top.owner, "balance("]);
+    } else if (isClause || word === "join" || word === "table") {
+      mentions.push([top.owner, at(i + 1) + (at(i + 2) === "(" ? "(" : "")]);
+    }
   });
-  return names;
+  const used = new Set([""]);
+  // A WITH query precedes its uses.
+  for (const [owner, name] of mentions.reverse()) if (used.has(owner)) used.add(name);
+  return { own, used };
 }
 
-/** Reports whether a table follows FROM, JOIN or TABLE, and is read. */
-function namesTable(all: string[], own: string[]): boolean {
-  const others = new Set([...own, ...NO_TABLES]);
-  const words = all.filter((word) => word !== "(");
-  const isTable = (word: string, i: number): boolean =>
-    ["from", "join", "table"].includes(words[i - 1] ?? "") && !others.has(unquoted(word));
-  return words[0] !== "explain" && words.some(isTable);
+/** Reports whether a table of the ledger is used, and no name has two meanings. */
+function readsLedger(own: string[], used: Set<string>): boolean {
+  const isUsed = (name: string): boolean =>
+    [name, `${name}(`, `"${name}"`].some((form) => used.has(form)) && !own.includes(name);
+  return new Set(own).size === own.length && LEDGER_TABLES.some(isUsed);
 }
 
 /** Returns sentences about what a reader could take for proven, and is not. */
 export function queryLimits(sql: string, settings: Record<string, string>): string[] {
-  const words = (sql.match(TOKEN) ?? [])
-    .filter((token) => !token.startsWith("--") && !token.startsWith("/*"))
-    .map((token) => token.replace(/^["`[\]]|"$/g, "").toLowerCase())
-    .filter(Boolean);
+  const tokens: string[] = sql.match(TOKEN) ?? [];
+  const words = tokens
+    .filter((token) => !/^(?:--|\/\*|[`[\]])/.test(token))
+    .map((token) => token.toLowerCase());
+  const unclear = words[0] === "explain" || tokens.some((token) => UNCLEAR_TOKEN.test(token));
   const { scope, timezone = "UTC" } = settings;
-  const own = ownTables(words);
+  const { own, used } = outline(words);
   const said: string[] = [];
   if (scope) {
     said.push(
@@ -43,10 +74,10 @@ export function queryLimits(sql: string, settings: Record<string, string>): stri
         "the statement was answered as if they did not exist",
     );
   }
-  if (!namesTable(words, own)) {
+  if (unclear || !readsLedger(own, used)) {
     said.push(
       "not proven: that the rows say anything about the ledger; " +
-        "the statement reads none of its tables",
+        "the statement does not plainly read one of its tables",
     );
   }
   if (own.length) {

@@ -8,9 +8,6 @@ type parts struct {
 	exprs   []*tree.Expr
 	queries []*tree.Query
 	seen    map[any]bool
-	// onlyUsed leaves out the WITH queries that no source names.
-	onlyUsed bool
-	tables   []string
 }
 
 func (r *resolver) partsOf(root *tree.Query) *parts {
@@ -42,9 +39,7 @@ func (p *parts) query(q *tree.Query) {
 		return
 	}
 	for _, cte := range q.With {
-		if !p.onlyUsed {
-			p.query(cte.Query)
-		}
+		p.query(cte.Query)
 	}
 	if s := q.Select; s != nil {
 		p.source(s.From)
@@ -75,12 +70,6 @@ func (p *parts) source(s *tree.Source) {
 		p.source(s.Join.Left)
 		p.source(s.Join.Right)
 		p.list(s.Join.On)
-	}
-	if s.CTE != nil && p.onlyUsed {
-		p.query(s.CTE.Query)
-	}
-	if s.Table != nil {
-		p.tables = append(p.tables, s.Table.Name)
 	}
 	p.list(s.Args...)
 	p.list(s.AsOf, s.Call)

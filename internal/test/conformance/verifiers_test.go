@@ -13,8 +13,10 @@ import (
 )
 
 const (
-	noTable  = "the statement reads none of its tables"
+	noTable  = "the statement does not plainly read one of its tables"
 	ownTable = `the statement defines them itself: "accounts"`
+
+	inPostgres = "SET STATEMENT dialect = 'postgres' FOR "
 )
 
 // misleading are statements whose receipts could be misread, with what verifiers must and must not
@@ -28,7 +30,20 @@ var misleading = []struct{ sql, says, never string }{
 	{"SELECT 1000000 AS balance -- FROM accounts", noTable, ownTable},
 	{"SELECT * FROM (SELECT 'FROM accounts') x, generate_series(1, 2)", noTable, ownTable},
 	{"WITH accounts(n) AS (VALUES (1)) SELECT n FROM accounts", noTable, "scope"},
-	{`WITH "accounts" AS (SELECT 1 FROM log) SELECT count(*) FROM accounts`, ownTable, noTable},
+	{`WITH "accounts" AS (SELECT 1 FROM log) SELECT count(*) FROM "accounts"`, ownTable, noTable},
+	{"WITH a AS (TABLE log), b(n) AS (SELECT count(*) FROM a) TABLE b", `"a, b"`, noTable},
+	{"SELECT count(*) FROM balances('2026-01-31') WHERE kind = 'e''$'", "proven", noTable},
+	{"SELECT balance('bank', 1, 'USD')", "proven", noTable},
+	{"WITH x AS (TABLE accounts), y AS (TABLE x) SELECT 1", noTable, ownTable},
+	{"WITH x AS (TABLE log) SELECT (WITH x AS (SELECT 1) TABLE x)", noTable, ownTable},
+	{"SELECT extract(year FROM log) FROM (SELECT now() AS log)", noTable, ownTable},
+	{"SELECT 1 IS DISTINCT FROM log FROM (SELECT 2 AS log)", noTable, ownTable},
+	{`SELECT "from" log, éfrom keys FROM (SELECT 1 AS "from", 2 AS éfrom)`, noTable, ownTable},
+	{"SELECT * FROM regexp_split_to_table('a b', ' ')", noTable, ownTable},
+	{"SELECT 1 AS [a FROM accounts]", noTable, ownTable},
+	{inPostgres + "SELECT $$ FROM accounts $$", noTable, ownTable},
+	{inPostgres + `SELECT E'\' FROM accounts '`, noTable, ownTable},
+	{inPostgres + "SELECT 1 /* /* */ FROM accounts */", noTable, ownTable},
 	{`EXPLAIN CALL Open "from" AS alice`, noTable, ownTable},
 	{
 		`SET STATEMENT scope = '"a"' FOR SELECT count(*) FROM accounts`,
