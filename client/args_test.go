@@ -118,3 +118,26 @@ func TestQueryOlder(t *testing.T) {
 		}
 	}
 }
+
+func TestNodeWithoutNotesIsAskedForThemOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w, c, ctx := queryWorld(t)
+		all := []juno.NodeID{1, 2, 3, 4}
+		for _, id := range all {
+			w.change(id, func(n *fakeNode) { n.noNotes = true })
+		}
+		for range 8 {
+			r, err := c.Query(ctx, juno.Query{Text: "SELECT 7"}, Quorum)
+			if err != nil || sum(t, r, 7) != 5 {
+				t.Fatal(err)
+			}
+		}
+		for _, id := range all {
+			w.change(id, func(n *fakeNode) {
+				if n.refused > 1 {
+					t.Errorf("%s was asked for notes %d times", id, n.refused)
+				}
+			})
+		}
+	})
+}

@@ -33,6 +33,8 @@ type link struct {
 	// problem is why there is no connection; nil while it is up, and before a first try has ended.
 	problem error
 	up      bool // the transport has reported a connection, and no problem since
+	// noNotes says that the node is of a release without notes. One that reconnects may be newer.
+	noNotes bool
 	// down is when the link was opened, or when its connection last broke.
 	down time.Time
 }
@@ -145,7 +147,7 @@ func (l *link) onChange(problem error) {
 	l.client.mu.Lock()
 	defer l.client.mu.Unlock()
 	if l.up && problem != nil {
-		l.down = time.Now()
+		l.down, l.noNotes = time.Now(), false
 	}
 	l.problem = problem
 	l.client.breakCalls(l, problem)

@@ -299,7 +299,9 @@ type stream struct {
 }
 
 func (c *Client) openStream(ctx context.Context, l *link, q rpc.Query) (*stream, error) {
-	q.Noted = !q.Plain
+	c.mu.Lock()
+	q.Noted = !q.Plain && !l.noNotes
+	c.mu.Unlock()
 	return c.openStreamAs(ctx, l, q)
 }
 
@@ -386,7 +388,13 @@ func (s *stream) askWithoutNotes() (*rpc.Rows, error) {
 	}
 	s.client.end(s.number)
 	s.call, s.number = again.call, again.number
-	return s.next()
+	rows, err := s.next()
+	if err == nil { // so it was not the question that was malformed
+		s.client.mu.Lock()
+		s.call.link.noNotes = true
+		s.client.mu.Unlock()
+	}
+	return rows, err
 }
 
 // finish checks the end of the rows: that none are missing, and the node's signature.

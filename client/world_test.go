@@ -63,6 +63,8 @@ type fakeNode struct {
 	dead    bool
 	stuck   bool          // it answers requests, and executes nothing
 	queued  bool          // it has another command in its queue for every number
+	noNotes bool          // it is of the release before them
+	refused int           // queries that it did not know
 	ran     int           // statements other than probes
 	delay   time.Duration // of its network
 	busy    int           // submissions to be turned away
@@ -305,13 +307,14 @@ func (w *world) dial(to Node, receive func([]byte), changed func(error)) (Conn, 
 // serve hands a frame to the node, as the node is.
 func (n *fakeNode) serve(server *rpc.Server, frame []byte, reply func([]byte)) {
 	n.w.mu.Lock()
-	bends, older := n.bends, n.older
+	bends, older, noNotes := n.bends, n.older, n.noNotes
 	n.w.mu.Unlock()
 	h, r, err := rpc.ParseRequest(frame)
 	q, ok := r.(*rpc.Query)
 	switch {
 	case err != nil || !ok:
-	case older && !q.Plain:
+	case older && !q.Plain, noNotes && q.Noted:
+		n.w.change(n.id, func(n *fakeNode) { n.refused++ })
 		e := &rpc.Error{Code: rpc.CodeMalformed, Text: "unknown kind of request", Offset: -1}
 		reply(rpc.AppendResponse(nil, h, e))
 		return

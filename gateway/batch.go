@@ -74,7 +74,7 @@ func (g *Gateway) signBatch(w http.ResponseWriter, r *http.Request, s *submissio
 	if err != nil {
 		return unanswered(err, g.options.Sign.Name(), outcomes[0].Request, againByReference)
 	}
-	return g.answerAll(w, r, g.options.Sign.Name(), s.batch, outcomes)
+	return g.answerAll(w, r, g.options.Sign.Name(), s, outcomes)
 }
 
 // relayBatch submits a batch that its client has signed.
@@ -87,7 +87,7 @@ func (g *Gateway) relayBatch(w http.ResponseWriter, r *http.Request, payload []b
 	if err != nil {
 		return err
 	}
-	return g.answerAll(w, r, client, &batch{}, []juno.Outcome{o})
+	return g.answerAll(w, r, client, &submission{batch: &batch{}}, []juno.Outcome{o})
 }
 
 // submitAtomic returns at least one outcome, which has the first request number if there is one.
@@ -121,7 +121,7 @@ func (g *Gateway) submitKeyedBatch(
 // that was refused, or else of the first. If the first is a replay, the others do not count.
 // They may also be left out.
 func (g *Gateway) answerAll(
-	w http.ResponseWriter, r *http.Request, client string, b *batch, outcomes []juno.Outcome,
+	w http.ResponseWriter, r *http.Request, client string, s *submission, outcomes []juno.Outcome,
 ) error {
 	at := 0
 	if !outcomes[0].Replayed {
@@ -134,10 +134,10 @@ func (g *Gateway) answerAll(
 	g.completeReplay(r, &o)
 	a := outcomeOf(client, &o)
 	ofAll := a.Code == juno.CodeAtomic || a.Code == journal.CodeKeyReused
-	if b != nil && a.Status == statusRefused && !ofAll {
-		b.name(a, at)
+	if s.batch != nil && a.Status == statusRefused && !ofAll {
+		s.batch.name(a, at)
 	}
-	return g.answerCommand(w, a)
+	return g.answerCommand(w, a, s.notes)
 }
 
 // findCulprit replaces the outcome of the first command of a batch by that of the command that was

@@ -102,7 +102,6 @@ func (g *Gateway) commands(w http.ResponseWriter, r *http.Request) error {
 		if err := g.translate(r.Context(), &s); err != nil {
 			return err
 		}
-		w.Header()[warningHeader] = s.notes
 		return g.sign(w, r, &s)
 	case s.Text != "":
 		if s.parsed, err = command.Read(s.Text); err != nil {
@@ -131,7 +130,7 @@ func (g *Gateway) commands(w http.ResponseWriter, r *http.Request) error {
 		g.completeReplay(r, &o) // for the first message, which names the refused statement
 		o.Request = c.Request
 	}
-	return g.answerOutcome(w, client, &o)
+	return g.answerCommand(w, outcomeOf(client, &o), nil)
 }
 
 // relay submits what a key has signed under a request number, and returns whose key that is.
@@ -160,16 +159,12 @@ func (g *Gateway) relay(r *http.Request, payload []byte, key juno.KeyID, request
 	return client, o, nil
 }
 
-func (g *Gateway) answerOutcome(w http.ResponseWriter, client string, o *juno.Outcome) error {
-	return g.answerCommand(w, outcomeOf(client, o))
-}
-
-func (g *Gateway) answerCommand(w http.ResponseWriter, a *outcome) error {
+func (g *Gateway) answerCommand(w http.ResponseWriter, a *outcome, notes []string) error {
 	g.metrics.command(a.Status, string(a.Code))
 	return answerJSON(w, http.StatusOK, struct {
 		*outcome
 		Warnings []string `json:"warnings,omitempty"` // of the query of an INSERT … SELECT
-	}{a, w.Header()[warningHeader]})
+	}{a, notes})
 }
 
 func outcomeOf(client string, o *juno.Outcome) *outcome {

@@ -263,7 +263,7 @@ func (g *Gateway) signKeyed(
 	if s.digest != "" && o.Result.Code == juno.CodeSyntax && (o.Replayed || s.rowsErr != nil) {
 		return withoutRows(s, o.Index)
 	}
-	return g.answerAll(w, r, g.options.Sign.Name(), s.batch, outcomes)
+	return g.answerAll(w, r, g.options.Sign.Name(), s, outcomes)
 }
 
 // submitKeyed submits a group with a key. Without an error the ledger has read the key.

@@ -40,7 +40,7 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 	if err != nil {
 		return unanswered(err, signer.Name(), o.Request, againByNumber(o.Request))
 	}
-	return g.answerOutcome(w, signer.Name(), &o)
+	return g.answerCommand(w, outcomeOf(signer.Name(), &o), s.notes)
 }
 
 // checkText refuses what a signer would refuse before it signs, with the status of a caller's

@@ -257,7 +257,8 @@ func (e *End) responseKind() ResponseKind {
 func (e *End) appendTo(b []byte) []byte {
 	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(e.Frames)), e.Rows)
 	b = juno.AppendReading(appendHead(b, e.Head), &e.Reading)
-	if b = appendCertificate(b, e.Certificate); e.Notes != nil {
+	b = appendCertificate(b, e.Certificate)
+	if e.Notes != nil {
 		return e.Notes.appendTo(b)
 	}
 	return b

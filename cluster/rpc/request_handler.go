@@ -216,7 +216,8 @@ func (h *requestHandler) query(q *Query) error {
 
 // end signs an answer. A limited one whose head has no hash comes without a certificate.
 func (h *requestHandler) end(q *Query, e *End, rows juno.Rows, sum juno.Hash) (err error) {
-	if e.Head = rows.Head(); q.Noted {
+	e.Head = rows.Head()
+	if q.Noted {
 		e.Notes = notesOf(rows)
 	}
 	if e.Reading, err = h.reading(q.Hash(), e.Head.Pos, sum); err != nil {

@@ -35,7 +35,7 @@ func (r Rows) Notes() (all []Note) {
 		all = append(all, LacksNote(last))
 	}
 	for _, text := range r.Warnings() {
-		all = append(all, Note{Text: juno.Clean(text), Warning: true})
+		all = append(all, Note{Text: text, Warning: true})
 	}
 	return all
 }

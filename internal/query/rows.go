@@ -40,10 +40,13 @@ func (r Rows) Lacks() juno.Index {
 
 // Warnings implements Warned.
 func (r Rows) Warnings() []string {
+	var clean []string
 	if w, ok := r.Rows.(Warned); ok {
-		return w.Warnings()
+		for _, text := range w.Warnings() {
+			clean = append(clean, juno.Clean(text))
+		}
 	}
-	return nil
+	return clean
 }
 
 // Vouchers implements Vouched.
