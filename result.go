@@ -195,9 +195,9 @@ func (r *Result) Hash() Hash {
 var (
 	// ErrBusy: too much is waiting already. Nothing was accepted.
 	ErrBusy = errors.New("busy: too much is waiting; try again in a moment")
-	// ErrUnknown: the submission may be in the log, or get there later. Asking again with the same
-	// request number gives its outcome and executes nothing twice.
-	ErrUnknown = errors.New("outcome unknown: ask again with the same request number")
+	// ErrUnknown: the submission may be in the log, or get there later. Sending it again with the
+	// same reference applies it once.
+	ErrUnknown = errors.New("outcome unknown: send it again with the same reference")
 	// ErrReused: the log holds another command under this request number.
 	ErrReused = errors.New("request number was used for another command")
 	// ErrTooOld: nothing is in the log under the request number, and it is too far below the newest
