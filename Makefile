@@ -82,9 +82,8 @@ FORGERIES ?= 1000000
 # The go command for programs that remember the signatures that they made and checked: half of the
 # time of a forgery.
 REMEMBER = go run ./internal/test/mutate -edits verify/forge/testdata/remember.edits
-# What `make bench` compares with: a commit of Juno, and the path of a TigerBeetle binary. Either may
-# be empty. PARTS chooses sections of the page, and BENCHFLAGS are further flags of bench/report.
-BASELINE ?= ddd072e
+# The path of the TigerBeetle binary that `make bench` compares with, if any. PARTS chooses what it
+# measures (docs/BENCHMARKS.md), and BENCHFLAGS are further flags of bench/report.
 TIGERBEETLE ?=
 PARTS ?=
 BENCHFLAGS ?=
@@ -360,9 +359,10 @@ static: setup ## make programs for Linux, macOS and Windows in dist/
 	deploy/package "$(VERSION)" static
 	go test -count=1 -v -run 'TestStatic$$' ./cmd/juno -package $(CURDIR)/dist
 
-bench: build setup-clients clients/dataset/node_modules ## measure Juno and its peers, write docs/BENCHMARKS.md (make bench PARTS=payments)
-	go -C bench/report run -mod=mod . -only '$(PARTS)' -baseline '$(BASELINE)' \
-		-tigerbeetle '$(abspath $(TIGERBEETLE))' $(BENCHFLAGS)
+# Only these two parts need DuckDB.
+bench: $(if $(findstring fixed-queries,$(PARTS))$(findstring datasets,$(PARTS)),clients/dataset/node_modules)
+bench: build setup-clients ## measure Juno and its peers, write docs/BENCHMARKS.md (make bench PARTS=payments)
+	go -C bench/report run -mod=mod . -only '$(PARTS)' -tigerbeetle '$(abspath $(TIGERBEETLE))' $(BENCHFLAGS)
 
 clean: ## remove what was built
 	rm -rf bin dist

@@ -7,159 +7,109 @@ import (
 	"juno/internal/bench/stats"
 )
 
-// goal is one promise about speed or size, and how to see from the results whether it is kept.
+// goal is a limit for the samples of a result, or for their ratios to those of another.
 type goal struct {
-	text string
-	// value returns what was measured; ok is false where a result is missing.
-	value func(results) (value float64, ok bool)
-	most  bool    // the limit is the most that is allowed; otherwise the least
-	limit float64 // in the unit of format
-	unit  string
-	// runs returns what each run measured, for the slowest and the fastest; nil: they are not told.
-	runs func(results) []float64
-	// why says, of the results, what the value depends on; nil: there is nothing to be said.
-	why func(results) string
+	text       string
+	part       string
+	of, over   string // keys of results; over may be empty
+	bound      string
+	limit      float64
+	summarized func([]float64) float64 // nil: by the median
 }
+
+const atLeast, atMost = "at least", "at most"
 
 var goals = []goal{
+	overTigerBeetle("Payments/s over TigerBeetle's, random ids, 100,000 accounts", "100k-random", 1.2),
+	overTigerBeetle("The same, 1M accounts", "1m-random", 1.2),
+	overTigerBeetle("The same, 5M accounts", "5m-random", 1.2),
+	overTigerBeetle("With time-ordered ids, 100,000 accounts", "100k-ordered", 0.8),
+	overTigerBeetle("The same, 1M accounts", "1m-ordered", 1),
+	overTigerBeetle("The same, 5M accounts", "5m-ordered", 1),
 	{
-		text:  "many, individually signed, as a share of signing and verifying alone",
-		value: ratio(best("juno/many"), best("juno/crypto")),
-		limit: 0.5, unit: "share",
+		"CPU time with a reference over without", "payments",
+		"juno/100k-random/cpu", "juno/100k-none/cpu", atMost, 1.4, nil,
 	},
-	{text: "many, individually signed", value: best("juno/many"), limit: 48_000, unit: "/s"},
-	{text: "transfers in signed batches", value: best("juno/batch"), limit: 250_000, unit: "/s"},
+	{"The applier's share of a node's CPU time, %", "payments", "juno/applier", "", atMost, 15, nil},
 	{
-		text: "single client, p50", value: p50("juno/transfer", 1),
-		limit: 300, most: true, unit: "µs",
+		"Generated queries over PostgreSQL's CPU time, geometric mean", "queries",
+		"juno/mean", "", atMost, 0.7, stats.GeometricMean,
 	},
+	{"The worst of those above 10 ms", "queries", "juno/worst", "", atMost, 5, greatest},
+	{"Generated queries that fail", "queries", "juno/failed", "", atMost, 0, sum},
 	{
-		text:  "single client, p50 in fsyncs",
-		value: ratio(p50("juno/transfer", 1), p50("disk/fsync", 1)),
-		limit: 3, most: true, unit: "×",
+		"Slowest page of the web UI over PostgreSQL's time for its query", "pages",
+		"juno/1", "postgres/1", atMost, 5, nil,
 	},
+	{"Pages that fail", "pages", "juno/failed", "", atMost, 0, sum},
 	{
-		text:  "many, from one core to two",
-		value: ratio(best("juno/many"), best("juno/many"+oneCore)),
-		limit: 1.85, unit: "×",
+		"Time of `verify` over `verify --state=false`", "verify",
+		"juno/true", "juno/false", atMost, 2, nil,
 	},
+	overComet("Commands/s of four nodes over CometBFT's, 512 in flight", 512),
+	overComet("The same, 2,000 in flight", 2000),
 	{
-		text:  "batches of 16 clients, from one core to two",
-		value: ratio(rate("juno/batch", 0, 16), rate("juno/batch"+oneCore, 0, 16)),
-		limit: 1.8, unit: "×",
-	},
-	{
-		text: "balance AS OF, in the store, p50", value: p50("juno/asof", 1),
-		limit: 50, most: true, unit: "µs",
-	},
-	{
-		text: "balance AS OF, in SQL, p50", value: p50("juno/asof-sql", 1),
-		limit: 1000, most: true, unit: "µs",
+		"Peak memory up to 20M references over `memory_bytes`", "growth",
+		"juno/stretch/memory", "juno/setting", atMost, 1, greatest,
 	},
 	{
-		text: "last ten rows of the log, in SQL", value: median("juno/log-tail-sql"),
-		limit: 0.005, most: true, unit: "s",
-	},
-	{text: "verify, hashes only, entries", value: best("juno/verify-hash"), limit: 1e6, unit: "/s"},
-	{
-		text:  "verify with signatures, as a share of batch verification alone",
-		value: ratio(best("juno/verify-signatures"), best("juno/crypto-verify")),
-		limit: 0.8, unit: "share",
+		"Restart time at 20M references over 2M", "growth",
+		"juno/long-clean", "juno/short-clean", atMost, restartGrowth, nil,
 	},
 	{
-		text: "restart of 1M entries", value: median("juno/restart"),
-		limit: 2, most: true, unit: "s",
-	},
-	{
-		text: "bytes on disk for a transfer", value: median("juno/bytes"),
-		limit: 400, most: true, unit: "bytes",
-	},
-	{
-		text: "resident memory at 1M accounts", value: median("juno/memory"),
-		limit: 512 << 20, most: true, unit: "bytes",
+		"The same after `kill -9`", "growth",
+		"juno/long-crash", "juno/short-crash", atMost, restartGrowth, nil,
 	},
 }
 
-// results are looked up by name.
-type results []stats.Result
+// restartGrowth is no growth, within the difference between two runs.
+const restartGrowth = 1.25
 
-// best returns the largest median of a measure over all numbers of clients.
-func best(name string) func(results) (float64, bool) {
-	return func(all results) (value float64, ok bool) {
-		for _, r := range all {
-			if r.Name == name {
-				value, ok = max(value, r.Median()), true
-			}
+func overTigerBeetle(text, id string, limit float64) goal {
+	return goal{text, "payments", "juno/" + id, "tigerbeetle/" + id, atLeast, limit, nil}
+}
+
+func overComet(text string, inFlight int) goal {
+	load := fmt.Sprint("/cluster-many 4×", inFlight)
+	return goal{text, "comet", "juno" + load, "cometbft" + load, atLeast, 2, nil}
+}
+
+func greatest(samples []float64) float64 { return slices.Max(samples) }
+
+func sum(samples []float64) (total float64) {
+	for _, sample := range samples {
+		total += sample
+	}
+	return total
+}
+
+// row renders the goal as a row of the table.
+func (g goal) row(p page) string {
+	samples := p[g.part].Find(g.of).Samples
+	if g.over != "" {
+		samples = ratios(samples, p[g.part].Find(g.over).Samples)
+	}
+	measured, reached := stats.Missing, "not measured"
+	if len(samples) > 0 {
+		value := stats.Median(samples)
+		if g.summarized != nil {
+			value = g.summarized(samples)
 		}
-		return value, ok
-	}
-}
-
-// median returns the median of the first result of a measure.
-func median(name string) func(results) (float64, bool) {
-	return func(all results) (float64, bool) {
-		for _, r := range all {
-			if r.Name == name {
-				return r.Median(), true
-			}
+		measured, reached = stats.Within(value, samples), "**missed**"
+		if g.limit == 0 { // a count has no interval
+			measured = fmt.Sprint(value)
 		}
-		return 0, false
-	}
-}
-
-// p50 returns the median latency of a measure with a number of clients, in microseconds.
-func p50(name string, clients int) func(results) (float64, bool) {
-	return func(all results) (float64, bool) {
-		for _, r := range all {
-			if r.Name == name && r.Clients == clients {
-				return r.P50, r.P50 > 0
-			}
+		if g.bound == atLeast && value >= g.limit || g.bound == atMost && value <= g.limit {
+			reached = "reached"
 		}
-		return 0, false
 	}
+	return fmt.Sprintf("| %s | %s | %s %v | %s |", g.text, measured, g.bound, g.limit, reached)
 }
 
-// ratio divides two measured values.
-func ratio(a, b func(results) (float64, bool)) func(results) (float64, bool) {
-	return func(all results) (float64, bool) {
-		x, ok := a(all)
-		y, also := b(all)
-		if !ok || !also || y == 0 {
-			return 0, false
-		}
-		return x / y, true
+// ratios divides the samples of the rounds that both sides have finished.
+func ratios(a, b []float64) (all []float64) {
+	for i := range min(len(a), len(b)) {
+		all = append(all, a[i]/b[i])
 	}
-}
-
-// row renders the goal as a row of a table.
-func (g goal) row(all results) string {
-	bound := "at least "
-	if g.most {
-		bound = "at most "
-	}
-	want := bound + quantity(g.limit, g.unit)
-	value, ok := g.value(all)
-	if !ok {
-		return fmt.Sprintf("| %s | %s | not measured | |\n", g.text, want)
-	}
-	reached := stats.Reached(g.most && value <= g.limit || !g.most && value >= g.limit)
-	measured := quantity(value, g.unit)
-	if g.runs != nil {
-		runs := g.runs(all)
-		measured += fmt.Sprintf(" (%s–%s)", stats.Figure(slices.Min(runs)), stats.Figure(slices.Max(runs)))
-	}
-	return fmt.Sprintf("| %s | %s | %s | %s |\n", g.text, want, measured, reached)
-}
-
-// quantity prints a number with its unit, with three figures that mean something.
-func quantity(value float64, unit string) string {
-	switch unit {
-	case "share":
-		return fmt.Sprintf("%.0f %%", 100*value)
-	case "×":
-		return stats.Figure(value) + " ×"
-	case "/s":
-		return stats.Figure(value) + "/s"
-	}
-	return stats.Figure(value) + " " + unit
+	return all
 }

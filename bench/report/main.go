@@ -1,22 +1,27 @@
 // Command report runs the benchmarks of Juno and its peers, and writes docs/BENCHMARKS.md.
 //
-//	make bench                        all parts
-//	make bench PARTS=payments,comet   these parts; the page keeps the sections of the others
+//	make bench TIGERBEETLE=PATH       all parts of the page
+//	make bench PARTS=payments,comet   these parts; the page keeps the results of the others
+//	make bench PARTS=none             only the page, from the results that are kept
 //	make bench BENCHFLAGS=-trial      tiny sizes, to check the benchmarks themselves
 //
-// The parts run one after the other, with their ledgers on the same file system, and want an
-// otherwise idle machine. The samples are kept beside the page, with the ending .json.
+// The parts run one after the other, and want an otherwise idle Linux machine. Their samples are
+// kept beside the page. Logs, profiles and the parts that are not on the page go to bin/bench.
 package main
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"os"
+	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"juno/internal/bench/stats"
@@ -24,129 +29,136 @@ import (
 
 // settings are the flags.
 type settings struct {
-	juno, page, dir string
-	trial           bool
-
-	tigerBeetle, baseline string
-
-	samples int
-	length  time.Duration
-	nodes   string
-	kills   int
-	soak    time.Duration
+	juno, tigerBeetle string
+	page, files, dir  string
+	trial             bool
+	seed              uint
 }
 
 func main() {
 	var s settings
-	var names []string
-	for _, p := range parts {
-		names = append(names, p.name)
-	}
-	only := flag.String("only", "", "the parts to measure; default: "+strings.Join(names, ","))
+	only := flag.String("only", "", "the parts to measure, of "+
+		strings.Join(names(slices.Concat(parts, further)), ",")+"; default: those of the page")
 	flag.StringVar(&s.juno, "juno", "bin/juno", "the juno binary")
-	flag.StringVar(&s.page, "out", "",
-		"the page to write; default: BENCHMARKS.md in docs, or of a trial in bin")
-	flag.StringVar(&s.dir, "dir", "", "where ledgers are made; default: where temporary files are")
-	flag.BoolVar(&s.trial, "trial", false, "run at tiny sizes; the figures mean nothing")
 	flag.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
-	flag.StringVar(&s.baseline, "baseline", "", "a commit of Juno to compare plain transfers with")
-	flag.StringVar(&s.nodes, "nodes", "1,4,8,12,16,20", "sizes of Juno's clusters")
-	flag.IntVar(&s.kills, "kills", 20, "leaders of Juno's cluster that are killed")
-	flag.DurationVar(&s.soak, "soak", 10*time.Minute,
-		"how long Juno's cluster is kept under load for its memory")
+	flag.StringVar(&s.dir, "dir", "", "where ledgers are made; default: where temporary files are")
+	flag.BoolVar(&s.trial, "trial", false, "run at tiny sizes, and write only to bin/bench/trial")
+	flag.UintVar(&s.seed, "seed", uint(time.Now().Unix()), "seed of the generated queries")
 	flag.Parse()
-	wanted := names
-	if *only != "" {
-		wanted = strings.Split(*only, ",")
-	}
-	unknown := func(name string) bool { return !slices.Contains(names, name) }
-	if flag.NArg() > 0 || slices.ContainsFunc(wanted, unknown) {
+	wanted, err := choose(*only)
+	if err != nil || flag.NArg() > 0 {
+		say("%v", cmp.Or(err, errors.New("want no arguments")))
 		flag.Usage()
 		os.Exit(2)
 	}
-	if s.trial {
-		s.nodes, s.kills, s.soak = "4", 1, 0
-		s.page = cmp.Or(s.page, "bin/BENCHMARKS.md")
-	}
-	s.page = cmp.Or(s.page, "docs/BENCHMARKS.md")
-	if err := s.run(wanted); err != nil {
-		fmt.Fprintln(os.Stderr, "report:", err)
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	err = s.run(ctx, wanted)
+	if stop(); err != nil {
+		say("%v", err)
 		os.Exit(1)
 	}
 }
 
-// run measures some parts. It writes the page after each, and goes on after one that fails.
-func (s settings) run(wanted []string) (failed error) {
+func say(format string, args ...any) { fmt.Fprintf(os.Stderr, "report: "+format+"\n", args...) }
+
+func names(of []part) (all []string) {
+	for _, p := range of {
+		all = append(all, p.Name)
+	}
+	return all
+}
+
+// choose returns the parts in a list of names.
+func choose(list string) (wanted []part, _ error) {
+	switch list {
+	case "":
+		return parts, nil
+	case "none":
+		return nil, nil
+	}
+	all := slices.Concat(parts, further)
+	for name := range strings.SplitSeq(list, ",") {
+		i := slices.Index(names(all), name)
+		if i < 0 {
+			return nil, fmt.Errorf("there is no part %q", name)
+		}
+		wanted = append(wanted, all[i])
+	}
+	return wanted, nil
+}
+
+// run prepares the directories, and measures.
+func (s settings) run(ctx context.Context, wanted []part) (err error) {
 	// Paths and commands are those of the repository.
 	if err := os.Chdir("../.."); err != nil {
 		return err
 	}
-	var err error
-	if s.juno, err = filepath.Abs(s.juno); err != nil {
+	s.page, s.files = "docs/BENCHMARKS.md", "bin/bench"
+	if s.trial {
+		s.page, s.files = "bin/bench/trial/BENCHMARKS.md", "bin/bench/trial"
+	}
+	if s.dir, err = os.MkdirTemp(s.dir, "bench"); err != nil {
 		return err
 	}
+	defer os.RemoveAll(s.dir)
+	if stats.ThisMachine(s.dir).Files == "tmpfs" && !s.trial && len(wanted) > 0 {
+		return fmt.Errorf("%s is in memory, where a sync costs nothing: choose a disk with "+
+			"BENCHFLAGS=-dir=DIR", filepath.Dir(s.dir))
+	}
+	for _, path := range []*string{&s.juno, &s.files, &s.dir} {
+		if *path, err = filepath.Abs(*path); err != nil {
+			return err
+		}
+	}
+	// PostgreSQL may run as another user.
+	if err := errors.Join(os.MkdirAll(s.files, 0o755), os.Chmod(s.dir, 0o755)); err != nil {
+		return err
+	}
+	return s.measure(ctx, wanted)
+}
+
+// measure writes the page after each part, and goes on after one that fails.
+func (s settings) measure(ctx context.Context, wanted []part) (failed error) {
 	page, err := readPage(s.page)
 	if err != nil {
 		return err
 	}
-	for _, p := range parts {
-		if !slices.Contains(wanted, p.name) {
-			continue
+	if len(wanted) == 0 {
+		return page.write(s.page)
+	}
+	// The load average of a later part would be that of the one before.
+	start := record{Commit: commit(), Machine: stats.ThisMachine(s.dir), Trial: s.trial}
+	books := new(sharedBooks)
+	for _, p := range wanted {
+		j := &job{settings: s, record: start, books: books}
+		err := j.measure(ctx, p)
+		if ctx.Err() != nil { // the page keeps what the part has measured before
+			return errors.Join(failed, context.Cause(ctx))
 		}
-		section, err := s.measurePart(p)
+		say("%s took %.1f minutes", p.Name, j.Minutes)
 		if err != nil {
-			failed = errors.Join(failed, fmt.Errorf("%s: %w", p.name, err))
-			continue
+			j.Failed, failed = true, errors.Join(failed, fmt.Errorf("%s: %w", p.Name, err))
 		}
-		page[p.name] = section
-		if err := page.write(s.page); err != nil {
-			return err
+		if slices.Contains(names(parts), p.Name) {
+			page[p.Name] = j.record
+			err = page.write(s.page)
+		} else {
+			err = j.writeFurther(p)
 		}
+		failed = errors.Join(failed, err)
 	}
 	return failed
 }
 
-// measurePart returns the section of a part, which ends with where and how it was measured.
-func (s settings) measurePart(p part) (section, error) {
-	dir, err := os.MkdirTemp(s.dir, "bench")
-	if err != nil {
-		return section{}, err
-	}
-	defer os.RemoveAll(dir)
-	if err := os.Chmod(dir, 0o755); err != nil { // PostgreSQL may run as another user
-		return section{}, err
-	}
-	s.samples, s.length = p.samples, p.length
-	if s.trial {
-		s.samples, s.length = 1, 200*time.Millisecond
-	}
-	machine, measured := stats.ThisMachine(dir), &Page{Samples: s.samples}
-	out, err := p.measure(s, dir, measured)
-	if err != nil {
-		return section{}, err
-	}
-	text := strings.TrimSpace(strings.ReplaceAll("\n"+out.text, "\n## ", "\n### "))
-	if s.trial {
-		text = "**A trial at tiny sizes: the figures mean nothing.**\n\n" + text
-	}
-	text += fmt.Sprintf("\n\n`make bench PARTS=%s` measured this at commit %s:\n\n%s", p.name,
-		commit(dir), machine)
-	for _, run := range measured.Runs {
-		text += fmt.Sprintf("- `%s`: %s\n", run.Command, run.Took.Round(time.Second))
-	}
-	out.text = text
-	return out, nil
-}
-
 // commit names the code that is measured. The page that a run writes does not count as a change.
-func commit(dir string) string {
-	name, err := output(dir, noDeadline, "git", "rev-parse", "--short", "HEAD")
+func commit() string {
+	name, err := exec.Command("git", "rev-parse", "--short", "HEAD").Output()
 	if err != nil {
 		return "unknown"
 	}
-	_, err = output(dir, noDeadline, "git", "diff", "--quiet", "HEAD", "--", "*.go", "*.s")
-	if err != nil {
-		return name + " with changes"
+	text := strings.TrimSpace(string(name))
+	if exec.Command("git", "diff", "--quiet", "HEAD", "--", "*.go", "*.s").Run() != nil {
+		text += " with changes"
 	}
-	return name
+	return text
 }

@@ -3,112 +3,171 @@ package main
 import (
 	"bytes"
 	"cmp"
+	"embed"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
+	"slices"
 	"strings"
+	"text/template"
 
 	"juno/internal/bench/stats"
 )
 
-const pageHead = `# Benchmarks
-
-Written by ` + "`make bench`" + `; do not edit. Each section ends with its commit, machine and commands. A figure is the median
-of its runs, and parentheses give the least and the greatest.
-`
-
-const pageEnd = `
-## Growing past one cluster
-
-This is on paper: it is neither built nor measured. Every node repeats all work, so only several ledgers add throughput. Give each
-its own account prefixes. A payment between two debits the payer into a clearing account. The other ledger checks the
-[receipt](RECEIPTS.md) of that entry and credits the payee, under a reference that names the first ledger and the entry, and
-therefore once. With S ledgers and a share x of such payments, the capacity is that of S/(1+x) ledgers. Such a payment is not
-atomic, and the ledgers have no common ` + "`AS OF`" + `.
-`
-
-const notMeasured = "Not measured.\n"
-
-// section is the text of a part below its heading, and its samples as JSON, if it keeps any.
-type section struct {
-	text string
-	raw  json.RawMessage
+// record is what one part has measured, and how.
+type record struct {
+	Commit   string
+	Machine  stats.Machine
+	Trial    bool `json:",omitempty"`
+	Failed   bool `json:",omitempty"`
+	Minutes  float64
+	Commands []string
+	Results  stats.Results
 }
 
-// document is the page: the sections by the names of their parts.
-type document map[string]section
-
-func rawPath(page string) string { return strings.TrimSuffix(page, ".md") + ".json" }
-
-// readPage returns the sections that an earlier run wrote.
-func readPage(path string) (document, error) {
-	d := document{}
-	text, err := os.ReadFile(path)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && !bytes.Contains(text, []byte(missedHeading)) {
-		return d, nil
+// key names a result within its part, as in "juno/cluster-many 4×512" with nodes and clients.
+func key(r stats.Result) string {
+	if r.Nodes == 0 && r.Clients == 0 {
+		return r.Name
 	}
-	raw, errRaw := os.ReadFile(rawPath(path))
-	if err := cmp.Or(err, errRaw); err != nil {
-		return nil, err
-	}
-	var samples map[string]json.RawMessage
-	if err := json.Unmarshal(raw, &samples); err != nil {
-		return nil, fmt.Errorf("%s: %w", rawPath(path), err)
-	}
-	for _, p := range parts {
-		if _, rest, found := strings.Cut(string(text), p.heading()); found {
-			body, _, _ := strings.Cut(rest, "\n## ")
-			d[p.name] = section{body, samples[p.name]}
-		}
-	}
-	return d, nil
+	return fmt.Sprintf("%s %d×%d", r.Name, max(r.Nodes, 1), r.Clients)
 }
 
-func (p part) heading() string { return "\n## " + p.title + "\n\n" }
-
-// write writes the page, and beside it the samples, a part to a line.
-func (d document) write(path string) error {
-	var samples []string
-	for _, p := range parts {
-		if raw := d[p.name].raw; raw != nil {
-			samples = append(samples, fmt.Sprintf("%q: %s", p.name, raw))
-		}
+// Find returns the result with a key, or one without samples.
+func (r record) Find(wanted string) stats.Result {
+	i := slices.IndexFunc(r.Results, func(r stats.Result) bool { return key(r) == wanted })
+	if i < 0 {
+		return stats.Result{}
 	}
-	raw := "{\n" + strings.Join(samples, ",\n") + "\n}\n"
-	return errors.Join(os.WriteFile(rawPath(path), []byte(raw), 0o644),
-		os.WriteFile(path, []byte(d.markdown()), 0o644))
+	return r.Results[i]
 }
 
-// markdown renders the headline, the goals that are missed, and then the other sections.
-func (d document) markdown() string {
-	var b strings.Builder
-	b.WriteString(pageHead)
-	for i, p := range parts {
-		b.WriteString(p.heading() + cmp.Or(d[p.name].text, notMeasured))
-		if i == 0 {
-			b.WriteString(missedHeading + cmp.Or(d.missed(), "None of those that were measured.\n"))
-		}
-	}
-	return b.String() + pageEnd
+// Interval prints the samples of a result.
+func (r record) Interval(key string) string { return stats.Interval(r.Find(key).Samples) }
+
+// Median prints the median of a result, divided by a unit.
+func (r record) Median(key string, unit float64) string { return figure(r.Find(key).Median() / unit) }
+
+// Note prints the note of a result.
+func (r record) Note(key string) string { return cmp.Or(r.Find(key).Note, stats.Missing) }
+
+// Loop prints the cells of a closed loop: its rate, and p50 and p99 in ms.
+func (r record) Loop(key string) string {
+	found := r.Find(key)
+	return r.Interval(key) + " | " + figure(found.P50/1e3) + " | " + figure(found.P99/1e3)
 }
 
-const missedHeading = "\n## Missed goals\n\n"
+// Origin says at which commit, when and where the part was measured.
+func (r record) Origin() string {
+	load, _, _ := strings.Cut(r.Machine.Load, " ")
+	return fmt.Sprintf("commit %s, on %s: %s, load average %s at the start", r.Commit,
+		r.Machine.Date.Format("2006-01-02"), r.Machine, load)
+}
 
-// missed lists the rows of all tables that say so, by their first cells.
-func (d document) missed() (list string) {
-	for _, p := range parts {
-		var goals []string
-		for row := range strings.Lines(d[p.name].text) {
-			if strings.Contains(row, "| "+stats.Missed+" |") {
-				goals = append(goals, strings.TrimSpace(strings.Split(row, "|")[1]))
+// Unlike says what differs from the origin of another record.
+func (r record) Unlike(other record) (text string) {
+	if r.Commit != other.Commit {
+		text = ", at commit " + r.Commit
+	}
+	if r.Machine.String() != other.Machine.String() {
+		text += ", on " + r.Machine.String()
+	}
+	return text
+}
+
+func figure(x float64) string {
+	if x == 0 {
+		return stats.Missing
+	}
+	return stats.Figure(x)
+}
+
+// page has the records by the names of their parts. Its text is made from them alone.
+type page map[string]record
+
+func samplesPath(path string) string { return strings.TrimSuffix(path, ".md") + ".samples.json" }
+
+// readPage returns what earlier runs have measured.
+func readPage(path string) (page, error) {
+	p := page{}
+	text, err := os.ReadFile(samplesPath(path))
+	if errors.Is(err, fs.ErrNotExist) {
+		return p, nil
+	}
+	if err == nil {
+		err = json.Unmarshal(text, &p)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", samplesPath(path), err)
+	}
+	return p, nil
+}
+
+// write writes the samples, a part to a line, and then the page.
+func (p page) write(path string) error {
+	var lines []string
+	for _, name := range names(parts) {
+		if r, measured := p[name]; measured {
+			line, err := json.Marshal(r)
+			if err != nil {
+				return fmt.Errorf("%s: %w", name, err)
 			}
-		}
-		if len(goals) > 0 {
-			anchor := strings.ReplaceAll(strings.ToLower(p.title), " ", "-")
-			list += fmt.Sprintf("- [%s](#%s): %s\n", p.title, anchor, strings.Join(goals, "; "))
+			lines = append(lines, fmt.Sprintf("%q: %s", name, line))
 		}
 	}
-	return list
+	samples := "{\n" + strings.Join(lines, ",\n") + "\n}\n"
+	if err := os.WriteFile(samplesPath(path), []byte(samples), 0o644); err != nil {
+		return err
+	}
+	return render(path, "page.tmpl", p)
+}
+
+// Part returns the record of a part, which is empty if that was never measured.
+func (p page) Part(name string) record { return p[name] }
+
+// First returns the record whose origin the page states for all that have the same.
+func (p page) First() record {
+	for _, name := range names(parts) {
+		if r, measured := p[name]; measured {
+			return r
+		}
+	}
+	return record{}
+}
+
+// Goals returns the rows of the table of goals.
+func (p page) Goals() (rows []string) {
+	for _, g := range goals {
+		rows = append(rows, g.row(p))
+	}
+	return rows
+}
+
+// writeFurther writes the results of a part that is not on the page.
+func (j *job) writeFurther(p part) error {
+	path := filepath.Join(j.files, p.Name+".md")
+	say("%s: see %s", p.Name, path)
+	return render(path, "further.tmpl", map[string]any{"Part": p, "Run": j.record, "Text": j.text})
+}
+
+//go:embed *.tmpl
+var texts embed.FS
+
+var templates = template.Must(template.New("").Funcs(template.FuncMap{
+	"parts":   func() []part { return parts },
+	"further": func() []part { return further },
+	"key":     key,
+	"list":    func(items ...any) []any { return items },
+	"figure":  figure,
+}).ParseFS(texts, "*.tmpl"))
+
+func render(path, name string, data any) error {
+	var b bytes.Buffer
+	if err := templates.ExecuteTemplate(&b, name, data); err != nil {
+		return err
+	}
+	return os.WriteFile(path, b.Bytes(), 0o644)
 }

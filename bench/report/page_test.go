@@ -1,41 +1,85 @@
 package main
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/google/pprof/profile"
+
+	"juno/internal/bench/stats"
 )
 
-// A run of one part keeps the sections and the samples of the others.
-func TestPageKeepsOtherParts(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "page.md")
-	for _, run := range []struct{ name, text, raw string }{
-		{"payments", "| slow | 1 | **no** |\n| fast | 2 | yes |\n", "[1]"},
-		{"node", "| old | 1 | **no** |\n", "[2]"},
-		{"node", "### Restart\n\n| restart | 1 | **no** | why |\n", "[3]"},
+// A run keeps the results of the other parts, and what a part has measured before it fails.
+func TestPartsAreKept(t *testing.T) {
+	dir := t.TempDir()
+	s := settings{page: filepath.Join(dir, "page.md"), files: dir, dir: dir}
+	giving := func(name string, err error, result string, samples ...float64) part {
+		return part{Name: name, measure: func(j *job) error {
+			j.add(stats.Result{Name: result, Samples: samples})
+			return err
+		}}
+	}
+	refused := errors.New("refused")
+	first := []part{giving("payments", nil, "juno/applier", 9), giving("pages", nil, "juno/failed", 7)}
+	if err := s.measure(t.Context(), first); err != nil {
+		t.Fatal(err)
+	}
+	err := s.measure(t.Context(), []part{
+		giving("queries", refused, "juno/worst", 1, 6, 2), giving("pages", nil, "juno/failed", 0),
+		giving("soak", nil, "juno/cluster-soak", 3),
+	})
+	if !errors.Is(err, refused) {
+		t.Errorf("got %v, want the error of the part", err)
+	}
+	for file, wanted := range map[string][]string{
+		"page.md": {
+			"CPU time, % | 9.00 | at most 15 | reached |",
+			"above 10 ms | 6.00 (1.00–6.00) | at most 5 | **missed** |",
+			"Pages that fail | 0 | at most 0 | reached |",
+			"100,000 accounts | – | at least 1.2 | not measured |",
+			"PARTS=queries` | 0.0, **with a failure**", "PARTS=verify` | not measured |",
+		},
+		"soak.md": {"| juno/cluster-soak |  | 3.00 |"},
 	} {
-		page, err := readPage(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		page[run.name] = section{run.text, []byte(run.raw)}
-		if err := page.write(path); err != nil {
-			t.Fatal(err)
+		text, _ := os.ReadFile(filepath.Join(dir, file))
+		for _, want := range wanted {
+			if !strings.Contains(string(text), want) {
+				t.Errorf("no %q in\n%s", want, text)
+			}
 		}
 	}
-	text, _ := os.ReadFile(path)
-	for _, want := range []string{
-		"## Payments\n\n| slow | 1 | **no** |\n| fast | 2 | yes |\n\n## Missed goals\n\n" +
-			"- [Payments](#payments): slow\n- [One node](#one-node): restart\n\n## ",
-		"## One node\n\n### Restart\n", "## Clusters\n\nNot measured.\n\n## ",
-	} {
-		if !strings.Contains(string(text), want) {
-			t.Errorf("no %q in\n%s", want, text)
-		}
+}
+
+// Each round gives one ratio, and a round that only one side has finished gives none.
+func TestRatiosOfRounds(t *testing.T) {
+	var r record
+	for _, turn := range []struct {
+		system string
+		rate   float64
+	}{{"juno", 2}, {"cometbft", 2}, {"cometbft", 1}, {"juno", 6}, {"juno", 100}} {
+		r.add(stats.Result{
+			Name: turn.system + "/cluster-many", Nodes: 4, Clients: 512, Samples: []float64{turn.rate},
+		})
 	}
-	raw, _ := os.ReadFile(rawPath(path))
-	if got, want := string(raw), "{\n\"payments\": [1],\n\"node\": [3]\n}\n"; got != want {
-		t.Errorf("samples %q, want %q", got, want)
+	got := overComet("x", 512).row(page{"comet": r})
+	if want := "| x | 3.50 (1.00–6.00) | at least 2 | reached |"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestApplierShareLeavesOutClients(t *testing.T) {
+	var p profile.Profile
+	for function, count := range map[string]int64{
+		applierFunction: 1, clientFunction + ".func1": 6, "runtime.gcBgMarkWorker": 3,
+	} {
+		at := &profile.Location{Line: []profile.Line{{Function: &profile.Function{Name: function}}}}
+		p.Sample = append(p.Sample,
+			&profile.Sample{Location: []*profile.Location{at}, Value: []int64{count}})
+	}
+	if got := applierShare(&p); got != 0.25 {
+		t.Errorf("got %v, want 0.25", got)
 	}
 }

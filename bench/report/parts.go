@@ -1,165 +1,235 @@
 package main
 
 import (
-	"encoding/json"
+	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 )
 
-// part is a set of measurements that can run alone, and one section of the page.
+// part is a set of measurements that can run alone.
 type part struct {
-	name, title string
-	measure     measurer
-	// samples and length are the runs of each measure of juno bench and the peers' programs.
-	samples int
-	length  time.Duration
+	Name    string
+	Minutes float64 // about how long it takes on two cores
+	measure func(*job) error
+	Method  string // of a further part
 }
 
-// measurer runs the programs of a part, with their files in dir, and notes them in the page.
-type measurer func(s settings, dir string, page *Page) (section, error)
-
-// parts are in the order of the page. The first is the headline.
+// parts are those of the page. The goals come first.
 var parts = []part{
-	{name: "payments", title: "Payments", measure: scale("payments")},
-	{name: "audit", title: "Generated queries", measure: audit},
-	{name: "queries", title: "Fixed queries", measure: scale("queries")},
-	{name: "writes", title: "Plain transfers", measure: scale("writes")},
-	{name: "growth", title: "Growth", measure: scale("growth")},
-	{"node", "One node", rendered(settings.measureNode, Page.Markdown), 5, 2 * time.Second},
-	{"cluster", "Clusters", clusters, 3, 3 * time.Second},
-	{
-		"comet", "In turns with CometBFT", rendered(settings.measurePaired, Page.PairedMarkdown),
-		pairedSamples, 3 * time.Second,
-	},
-	{"gateway", "HTTP gateway", ofJuno("gateway", Page.GatewayMarkdown), 5, 2 * time.Second},
-	{"relay", "Writes through a gateway", ofJuno("writes", Page.WritesMarkdown), 5, 2 * time.Second},
-	{name: "postgres", title: "Against PostgreSQL", measure: written(
-		step{goTest + "-run TestSpeed$ ./clients/postgres -speed OUT", "-rows 2000 -runs 1"},
-		step{goTest + "-run TestSpeedPayments$ ./clients/postgres -speed OUT", "-runs 1"},
-		step{goTest + "-run TestSpeedTransactions$ ./clients/postgres -speed OUT", "-runs 1"},
-	)},
-	{name: "engines", title: "Consensus engines", measure: written(step{
-		"go -C engines/cometbft test -mod=mod -count=1 -timeout 0 -run TestSpeed$ ./juno-comet " +
-			"-speed OUT -sizes 4,8,16,20,32", "-sizes 4 -samples 1 -length 1s",
+	{Name: "payments", Minutes: 19, measure: payments},
+	{Name: "queries", Minutes: 6, measure: queries},
+	{Name: "pages", Minutes: 1.5, measure: pages},
+	{Name: "verify", Minutes: 3, measure: verify},
+	{Name: "comet", Minutes: 1.5, measure: comet},
+	{Name: "growth", Minutes: 6, measure: results(ofScale("growth"))},
+	{Name: "latency", Minutes: 0.5, measure: results(ofJuno("many" + briefly))},
+	{Name: "cluster", Minutes: 1.5, measure: results(step{
+		"JUNO bench cluster --json --nodes 4,8,16,20 --kills 3" + briefly,
+		"--nodes 4 --kills 1 " + tiny,
 	})},
-	{name: "contracts", title: "Contracts", measure: contracts},
-	{name: "import", title: "Import", measure: written(step{
+	{Name: "gateway", Minutes: 0.5, measure: results(ofJuno("writes" + briefly))},
+	{Name: "postgres", Minutes: 1.5, measure: results(step{
+		goTest + "-run TestSpeedPayments$ ./clients/postgres -speed OUT", "-runs 1",
+	}, step{goTest + "-run TestSpeedTransactions$ ./clients/postgres -speed OUT", "-runs 1"})},
+	{Name: "import", Minutes: 0.5, measure: results(step{
 		goTest + "-run TestSpeed$ ./internal/books/importer -juno JUNO -speed OUT",
 		"-paired 200 -largest 400 -rounds 1",
 	})},
-	{name: "datasets", title: "Datasets", measure: written(step{
-		goTest + "-run TestSpeed$ ./dataset -speed OUT", "-transfers 2000",
-	})},
 }
 
-const goTest = "go test -count=1 -timeout 0 "
-
-// rendered is a part whose programs print results, which this one renders.
-func rendered(measure func(settings, string, *Page) error, render func(Page) string) measurer {
-	return func(s settings, dir string, page *Page) (section, error) {
-		if err := measure(s, dir, page); err != nil {
-			return section{}, err
-		}
-		raw, err := json.Marshal(page.Results)
-		return section{render(*page), raw}, err
-	}
+// further are the parts that run only by name.
+var further = []part{
+	{
+		"transfers", 6, results(ofScale("transfers")),
+		"Plain transfers beside TigerBeetle, as under [Payments](#payments): uniform, with a hot " +
+			"account, and signed one by one.",
+	},
+	{
+		"fixed-queries", 4, results(ofScale("queries")),
+		"Sixteen fixed queries over 2M transfers beside PostgreSQL, SQLite and DuckDB, whose " +
+			"tables are computed from the commands and must give the same rows.",
+	},
+	{
+		"node", 12, results(ofJuno("all"), step{"go -C bench run ./peers", tiny}),
+		"`juno bench all`, then the same closed loops of durable transfers on immudb, SQLite, " +
+			"bbolt and Badger, which verify no signatures.",
+	},
+	{
+		"cluster-peers", 10, results(
+			step{"JUNO bench cluster --json", "--nodes 1 " + tiny},
+			ofJuno("alone --transport zmq,tls"), ofJuno("rest"),
+			step{"go -C bench/comet run . -length 3s", "-in-flight 1 " + tiny},
+			step{"go -C bench/etcd run .", tiny}),
+		"One to 20 nodes, both transports and an idle cluster, beside CometBFT and three " +
+			"members of etcd, which tolerates only crashes.",
+	},
+	{
+		"soak", 11, results(step{"JUNO bench cluster --json --nodes= --soak 10m", "--soak 2s"}),
+		"The resident memory of four nodes in each tenth of ten minutes under load.",
+	},
+	{
+		"http", 5, results(ofJuno("gateway")),
+		"A result of 1M rows, `/metrics`, an idle gateway, and writes beside ten change feed " +
+			"consumers.",
+	},
+	{
+		"postgres-reads", 3, results(step{
+			goTest + "-run TestSpeed$ ./clients/postgres -speed OUT", "-rows 2000 -runs 1",
+		}),
+		"Point reads, `COPY`, bulk `INSERT` and idle connections, alternating with PostgreSQL " +
+			"on the same 1M transfers.",
+	},
+	{
+		"engines", 22, markdown(step{
+			"go -C engines/cometbft test -mod=mod -vet=off -count=1 -timeout 0 " +
+				"-run TestSpeed$ ./juno-comet -speed OUT -sizes 4,8,16,20,32",
+			"-sizes 4 -samples 1 -length 1s",
+		}),
+		"Both [consensus engines](ENGINES.md) under the same state machine, log and clients, " +
+			"with 4 to 32 voters.",
+	},
+	{
+		"contracts", 5, markdown(
+			step{command: "go -C bench/languages run -mod=mod . -juno JUNO"},
+			step{command: goTest + "-run TestPrices$ ./db/hopper/soundness -prices OUT"}),
+		"A transfer in Hopper, Starlark and WebAssembly, and the CPU time per unit of gas of " +
+			"every operation, which must stay within ten times the median.",
+	},
+	{
+		"datasets", 8, markdown(step{
+			goTest + "-run TestSpeed$ ./dataset -speed OUT", "-transfers 2000",
+		}),
+		"Time and size of a dataset of 10M transfers, and DuckDB's queries on its files.",
+	},
 }
 
-// ofJuno is one measure of juno bench.
-func ofJuno(word string, render func(Page) string) measurer {
-	return rendered(func(s settings, dir string, page *Page) error {
-		return s.measureJuno(dir, page, word)
-	}, render)
-}
+const (
+	goTest = "go test -vet=off -count=1 -timeout 0 "
+	// briefly and tiny are flags of juno bench and of the peers' programs.
+	briefly = " -samples 3 -length 1s"
+	tiny    = "-samples 1 -length 200ms -warmup 100ms"
+)
 
-func clusters(s settings, dir string, page *Page) (section, error) {
-	plot := strings.TrimSuffix(s.page, ".md") + ".cluster.svg"
-	out, err := rendered(settings.measureClusters, func(p Page) string {
-		return p.ClusterMarkdown(filepath.Base(plot))
-	})(s, dir, page)
-	if err != nil {
-		return out, err
-	}
-	return out, os.WriteFile(plot, []byte(page.Plot()), 0o644)
-}
-
-// step is a command that writes Markdown to the file OUT, and the flags that make it a trial. JUNO
-// stands for the binary.
+// step is a command, and the flags that make it a trial.
 type step struct{ command, trial string }
 
-// written is a part whose programs write its text themselves.
-func written(steps ...step) measurer {
-	return func(s settings, dir string, page *Page) (out section, err error) {
+func ofJuno(words string) step {
+	return step{"JUNO bench --json " + words, "--entries 50000 --accounts 2000 " + tiny}
+}
+
+func ofScale(name string) step {
+	return step{
+		"go -C bench/scale run -mod=mod . -tigerbeetle=TIGERBEETLE -part " + name,
+		"-scale 1000 -rounds 1",
+	}
+}
+
+// results is a part whose commands give results.
+func results(steps ...step) func(*job) error {
+	return func(j *job) (err error) {
 		for _, step := range steps {
-			text, err := s.runStep(dir, page, step)
-			if err != nil {
-				return out, err
+			err = errors.Join(err, j.collect(step.command, step.trial))
+		}
+		return err
+	}
+}
+
+// markdown is a further part whose commands give tables of their own.
+func markdown(steps ...step) func(*job) error {
+	return func(j *job) (err error) {
+		for _, step := range steps {
+			text, errStep := j.read(step.command, step.trial)
+			j.text, err = j.text+"\n"+string(text), errors.Join(err, errStep)
+		}
+		return err
+	}
+}
+
+// payments profiles every workload, so that all pay alike for it.
+func payments(j *job) error {
+	profiles := filepath.Join(j.files, "profiles")
+	if err := os.RemoveAll(profiles); err != nil {
+		return err
+	}
+	err := results(ofScale("payments -cpuprofile FILES/profiles"))(j)
+	return errors.Join(err, j.addApplierShares(profiles, "100k-random"))
+}
+
+// sharedBooks is the ledger of internal/bench/audit and its copy in PostgreSQL, which the first
+// part that needs them makes.
+type sharedBooks struct {
+	made bool
+	err  error
+}
+
+// ofBooks returns the step of one benchmark of internal/bench/audit.
+func ofBooks(words string) step {
+	return step{
+		"go -C internal/bench/audit test -vet=off -timeout 0 -run ^$ -benchtime 1x " +
+			"-dir BOOKS -entries 2000000 -bench " + words, "-entries 2000",
+	}
+}
+
+func (j *job) makeBooks() error {
+	if load := ofBooks("Load"); !j.books.made {
+		_, err := j.output(load.command, load.trial)
+		*j.books = sharedBooks{true, err}
+	}
+	return j.books.err
+}
+
+func queries(j *job) error {
+	if err := j.makeBooks(); err != nil {
+		return err
+	}
+	flags := fmt.Sprint("-queries 81 -sets 3 -seed ", j.seed)
+	return results(ofBooks("AgainstPostgres -out OUT " + flags))(j)
+}
+
+func pages(j *job) error {
+	if err := j.makeBooks(); err != nil {
+		return err
+	}
+	return results(ofBooks("Pages -out OUT -juno JUNO"))(j)
+}
+
+// alternate runs two sides in turns, every other time in reverse order.
+func (j *job) alternate(turns int, sides []string, run func(side string) error) error {
+	for range turns {
+		for _, side := range sides {
+			if err := run(side); err != nil {
+				return err
 			}
-			out.text += text + "\n"
 		}
-		return out, nil
+		slices.Reverse(sides)
 	}
+	return nil
 }
 
-// runStep returns the text of a step, which gets further arguments.
-func (s settings) runStep(dir string, page *Page, step step, more ...string) (string, error) {
-	file := filepath.Join(dir, "section.md")
-	words := slices.Concat(strings.Fields(step.command), more)
-	if s.trial {
-		words = append(words, strings.Fields(step.trial)...)
+func verify(j *job) error {
+	if err := j.makeBooks(); err != nil {
+		return err
 	}
-	for i, word := range words {
-		if path, ok := map[string]string{"OUT": file, "JUNO": s.juno}[word]; ok {
-			words[i] = path
+	return j.alternate(2, []string{"false", "true"}, func(state string) error {
+		start := time.Now()
+		_, err := j.output("JUNO verify --state="+state+" BOOKS/juno", "")
+		if err == nil {
+			j.Results.Add("juno/"+state, "s", time.Since(start).Seconds())
 		}
-	}
-	if _, err := page.run(dir, noDeadline, words[0], words[1:]...); err != nil {
-		return "", err
-	}
-	text, err := os.ReadFile(file)
-	if err != nil { // a test that lacks another program is skipped
-		return "", err
-	}
-	return string(text), os.Remove(file)
+		return err
+	})
 }
 
-// scale is a part of bench/scale.
-func scale(name string) measurer {
-	return func(s settings, dir string, page *Page) (out section, err error) {
-		raw := filepath.Join(dir, "samples.json")
-		more := []string{"-part", name, "-raw", raw}
-		if s.tigerBeetle != "" {
-			more = append(more, "-tigerbeetle", s.tigerBeetle)
-		}
-		if s.baseline != "" {
-			more = append(more, "-baseline", s.baseline)
-		}
-		out.text, err = s.runStep(dir, page, step{
-			"go -C bench/scale run -mod=mod . -juno JUNO -out OUT", "-scale 1000 -rounds 1",
-		}, more...)
-		if err != nil {
-			return out, err
-		}
-		out.raw, err = os.ReadFile(raw)
-		return out, err
+// comet gives each system a new cluster in each turn.
+func comet(j *job) error {
+	if _, err := j.output("go -C bench/comet build -o TEMP/comet .", ""); err != nil {
+		return err
 	}
-}
-
-func contracts(s settings, dir string, page *Page) (out section, err error) {
-	text, err := page.run(dir, noDeadline, "go", "-C", "bench/languages", "run", "-mod=mod", ".",
-		"-juno", s.juno)
-	if err != nil {
-		return out, err
-	}
-	languages := filepath.Join(dir, "languages.md")
-	if err := os.WriteFile(languages, []byte(text+"\n"), 0o644); err != nil {
-		return out, err
-	}
-	out.text, err = s.runStep(dir, page,
-		step{command: goTest + "-run TestPrices$ ./db/hopper/soundness -prices OUT"},
-		"-beside", languages)
-	return out, err
+	sides := []string{"JUNO bench cluster --json --nodes 4", "TEMP/comet"}
+	return j.alternate(4, sides, func(side string) error {
+		return j.collect(side+" -in-flight 512,2000 -samples 1 -length 3s -warmup 1s", tiny)
+	})
 }

@@ -1,116 +1,133 @@
 package main
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
+	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"juno/internal/bench/stats"
 )
 
-// measureNode runs Juno, then the peers.
-func (s settings) measureNode(dir string, page *Page) error {
-	if err := s.measureJuno(dir, page, "all"); err != nil {
-		return err
-	}
-	if err := s.measureOneCore(dir, page); err != nil {
-		return err
-	}
-	return page.measure(dir, noDeadline, "go", "-C", "bench", "run", "./peers", "-samples",
-		strconv.Itoa(s.samples), "-length", s.length.String())
+// job is one run of a part.
+type job struct {
+	settings
+	record
+	ctx   context.Context
+	temp  string // for the files of this part alone
+	log   *os.File
+	books *sharedBooks
+	text  string // of programs that write Markdown
 }
 
-// measureJuno runs one measure of Juno.
-func (s settings) measureJuno(dir string, page *Page, word string) error {
-	args := []string{
-		"bench", word, "--json", "--samples", strconv.Itoa(s.samples), "--length", s.length.String(),
-	}
-	if s.trial {
-		args = append(args, "--entries", "50000", "--accounts", "2000")
-	}
-	return page.measure(dir, noDeadline, s.juno, args...)
-}
+const (
+	// overtime is how many times its estimate a part may take, and compiling comes on top. A part
+	// that hangs must not hold up the others.
+	overtime  = 4
+	compiling = 10 * time.Minute
+	// grace is how long an interrupted program may take to end.
+	grace = 30 * time.Second
+)
 
-// oneCore ends the names of measures that had one core.
-const oneCore = "-one-core"
-
-// measureOneCore measures once more what should take half the time with two cores. Without taskset
-// of util-linux it does nothing.
-func (s settings) measureOneCore(dir string, page *Page) error {
-	taskset, err := exec.LookPath("taskset")
-	if err != nil {
-		return nil
-	}
-	for _, word := range []string{"many", "batch"} {
-		before := len(page.Results)
-		err := page.measure(dir, noDeadline, taskset, "-c", "0", s.juno, "bench", word, "--json",
-			"--samples", strconv.Itoa(s.samples), "--length", s.length.String())
-		if err != nil {
-			return err
-		}
-		for i := range page.Results[before:] {
-			page.Results[before+i].Name += oneCore
-		}
-	}
-	return nil
-}
-
-// measure runs a program and adds the results that it prints.
-func (p *Page) measure(dir string, within time.Duration, program string, args ...string) error {
-	text, err := p.run(dir, within, program, args...)
+func (j *job) measure(ctx context.Context, p part) error {
+	log, err := os.Create(filepath.Join(j.files, p.Name+".log"))
 	if err != nil {
 		return err
 	}
-	results, err := stats.Read(strings.NewReader(text))
-	if err != nil {
-		return fmt.Errorf("%s: %w", program, err)
+	defer log.Close()
+	say("%s: about %v minutes; its log is %s", p.Name, p.Minutes, log.Name())
+	j.log, j.temp = log, filepath.Join(j.dir, p.Name)
+	if err := os.Mkdir(j.temp, 0o755); err != nil {
+		return err
 	}
-	p.Results = append(p.Results, results...)
-	return nil
-}
-
-// run is output, and notes the command for the page.
-func (p *Page) run(
-	dir string, within time.Duration, program string, args ...string,
-) (string, error) {
-	words := []string{filepath.Base(program)}
-	for _, word := range args {
-		if filepath.IsAbs(word) { // which is of this machine
-			word = filepath.Base(word)
-		}
-		words = append(words, word)
-	}
-	command := strings.Join(words, " ")
-	fmt.Fprintln(os.Stderr, "report:", command)
-	start := time.Now()
-	text, err := output(dir, within, program, args...)
-	p.Runs = append(p.Runs, Run{Command: command, Took: time.Since(start)})
-	return text, err
-}
-
-// noDeadline is longer than anything takes.
-const noDeadline = 24 * time.Hour
-
-// output runs a program whose temporary files go below dir and returns what it prints. It is
-// killed when its time is over.
-func output(dir string, within time.Duration, program string, args ...string) (string, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), within)
+	defer os.RemoveAll(j.temp)
+	start, limit := time.Now(), time.Duration(p.Minutes*overtime*float64(time.Minute))+compiling
+	var cancel func()
+	j.ctx, cancel = context.WithTimeout(ctx, limit)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, program, args...)
-	cmd.Env = append(os.Environ(), "TMPDIR="+dir)
-	cmd.Stderr = os.Stderr
-	cmd.WaitDelay = time.Second // for children that hold its output open
-	out, err := cmd.Output()
-	if ctx.Err() != nil {
-		err = fmt.Errorf("killed after %v", within)
+	err = p.measure(j)
+	j.Minutes = time.Since(start).Minutes()
+	return errors.Join(err, j.ctx.Err())
+}
+
+// output runs a command, with further flags in a trial, and returns what it prints. Words in
+// capitals stand for what differs between machines.
+func (j *job) output(command, trial string) ([]byte, error) {
+	if j.trial {
+		command = strings.TrimSpace(command + " " + trial)
 	}
-	if err != nil {
-		return "", fmt.Errorf("%s: %w %s", strings.Join(cmd.Args, " "), err, out)
+	if !slices.Contains(j.Commands, command) {
+		j.Commands = append(j.Commands, command)
 	}
-	return strings.TrimSpace(string(out)), nil
+	fmt.Fprintln(j.log, "report:", command)
+	paths := strings.NewReplacer("JUNO", j.juno, "TIGERBEETLE", j.tigerBeetle, "OUT", j.out(),
+		"TEMP", j.temp, "BOOKS", filepath.Join(j.dir, "books"), "FILES", j.files)
+	words := strings.Fields(command)
+	for i := range words {
+		words[i] = paths.Replace(words[i])
+	}
+	var out bytes.Buffer
+	cmd := exec.CommandContext(j.ctx, words[0], words[1:]...)
+	cmd.Env = append(os.Environ(), "TMPDIR="+j.temp)
+	cmd.Stdout, cmd.Stderr = io.MultiWriter(&out, j.log), j.log
+	// The go command passes no signal on, so the whole group gets it.
+	cmd.SysProcAttr, cmd.WaitDelay = &syscall.SysProcAttr{Setpgid: true}, grace
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGINT) }
+	if err := cmd.Run(); err != nil {
+		return out.Bytes(), fmt.Errorf("%s: %w", command, err)
+	}
+	return out.Bytes(), nil
+}
+
+func (j *job) out() string { return filepath.Join(j.temp, "out") }
+
+// read is output, but returns the file OUT of a command that names it. A test that lacks another
+// program is skipped, and then writes none.
+func (j *job) read(command, trial string) ([]byte, error) {
+	text, err := j.output(command, trial)
+	if !strings.Contains(command, "OUT") {
+		return text, err
+	}
+	defer os.Remove(j.out())
+	text, errRead := os.ReadFile(j.out())
+	return text, errors.Join(err, errRead)
+}
+
+// collect adds the results of a command, even if it fails.
+func (j *job) collect(command, trial string) error {
+	text, err := j.read(command, trial)
+	if err != nil && len(text) == 0 {
+		return err
+	}
+	results, errRead := stats.Read(bytes.NewReader(text))
+	for _, r := range results {
+		if r.Failure != "" {
+			err = errors.Join(err, fmt.Errorf("%s: %s", key(r), r.Failure))
+			continue
+		}
+		j.add(r)
+	}
+	return errors.Join(err, errRead)
+}
+
+// add appends a result, or its samples to those of an earlier turn. Latencies are then the means of
+// the turns.
+func (r *record) add(next stats.Result) {
+	i := slices.IndexFunc(r.Results, func(o stats.Result) bool { return key(o) == key(next) })
+	if i < 0 {
+		r.Results = append(r.Results, next)
+		return
+	}
+	o := &r.Results[i]
+	o.Samples = append(o.Samples, next.Samples...)
+	share := float64(len(next.Samples)) / float64(len(o.Samples))
+	o.P50, o.P99 = o.P50+share*(next.P50-o.P50), o.P99+share*(next.P99-o.P99)
 }

@@ -10,8 +10,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"juno/internal/bench/stats"
 )
 
 const (
@@ -25,9 +23,9 @@ type database interface {
 	stop() error
 }
 
-// system is a database with its name.
+// system is a database with its name and version.
 type system struct {
-	name string
+	name, version string
 	database
 }
 
@@ -40,25 +38,25 @@ func (d junoDatabase) stop() error {
 	return err
 }
 
-func measureQueries(s *settings, r *results) (err error) {
+func (s *settings) measureQueries() (err error) {
 	dir, load := filepath.Join(s.data, "queries"), batches(s.scaled(queryAccounts))
 	load.Skewed = true
 	err = once(dir, func() error {
 		if err := os.Mkdir(dir, 0o755); err != nil {
 			return err
 		}
-		return s.work("", request{
+		return s.work(request{
 			Do: "history", Dir: dir, Workload: load, Transfers: s.scaled(queryTransfers),
 		})
 	})
 	if err != nil {
 		return err
 	}
-	w, err := s.open("", filepath.Join(dir, "juno"))
+	w, err := s.open(filepath.Join(dir, "juno"))
 	if err != nil {
 		return err
 	}
-	systems := []system{{"juno", junoDatabase{w}}}
+	systems := []system{{"juno", "", junoDatabase{w}}}
 	defer func() {
 		for _, system := range systems {
 			err = errors.Join(err, system.stop())
@@ -69,13 +67,13 @@ func measureQueries(s *settings, r *results) (err error) {
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
-		systems, r.Versions[name] = append(systems, system{name, d}), version
+		systems = append(systems, system{name, version, d})
 	}
 	for _, q := range queries {
 		if !s.match.MatchString(q.id) {
 			continue
 		}
-		if err := s.compare(q, systems, r); err != nil {
+		if err := s.compare(q, systems); err != nil {
 			return err
 		}
 	}
@@ -104,7 +102,7 @@ func (q query) textFor(system string, scale int) string {
 
 // compare runs a query once on every system, which warms it and must give the same rows, and then
 // times it in turns.
-func (s *settings) compare(q query, systems []system, r *results) error {
+func (s *settings) compare(q query, systems []system) error {
 	var want []string
 	for i, system := range systems {
 		text := q.textFor(system.name, s.scale)
@@ -121,7 +119,6 @@ func (s *settings) compare(q query, systems []system, r *results) error {
 				err)
 		}
 	}
-	r.add(q.id+"/rows", float64(len(want)))
 	for round := range s.rounds {
 		for _, system := range inTurns(systems, round) {
 			got, err := system.run(request{
@@ -131,15 +128,12 @@ func (s *settings) compare(q query, systems []system, r *results) error {
 			if err != nil {
 				return fmt.Errorf("query %s, %s: %w", q.id, system.name, err)
 			}
-			r.add(q.id+"/"+system.name+"/cpu", got.CPU*1e3)
-			r.add(q.id+"/"+system.name+"/wall", got.Wall*1e3)
+			name := system.name + "/" + q.id + " " + q.text
+			s.results.Add(name, "ms of CPU", got.CPU*1e3).Note = system.version
+			s.results.Add(name+", elapsed", "ms", got.Wall*1e3)
 		}
 	}
-	line := fmt.Sprintf("query %s, %d rows, CPU ms:", q.id, len(want))
-	for _, system := range systems {
-		line += " " + system.name + " " + stats.Figure(stats.Median(r.Series[q.id+"/"+system.name+"/cpu"]))
-	}
-	say("%s", line)
+	say("query %s: %d rows", q.id, len(want))
 	return nil
 }
 

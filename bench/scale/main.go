@@ -1,5 +1,5 @@
-// Command scale measures one node with many accounts and a long history. It prints one section of
-// docs/BENCHMARKS.md, for bench/report. It needs Linux.
+// Command scale measures one node with many accounts and a long history. It prints one JSON array
+// of results, for bench/report. It needs Linux.
 //
 //	go -C bench/scale run -mod=mod . -part payments -match '^1m-random$' -cpuprofile /tmp/p
 //
@@ -9,10 +9,10 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -20,46 +20,44 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"juno/internal/bench/stats"
 )
 
-// settings are the flags.
+// settings are the flags, and what has been measured with them.
 type settings struct {
-	part        part
 	match       *regexp.Regexp
-	page, raw   string
-	juno        string
 	data        string
 	profiles    string
 	tigerBeetle string
-	baseline    string
 	peers       []string
 	scale       int
 	rounds      int
 	quiet       time.Duration
+
+	results stats.Results
 }
 
-// part is a set of measurements that can run alone.
-type part struct {
-	name    string
-	measure func(s *settings, r *results) error
-	tables  func(*results) []string
+// parts are the sets of measurements that can run alone.
+var parts = map[string]func(*settings) error{
+	"payments":  func(s *settings) error { return s.measureShapes(payments) },
+	"transfers": func(s *settings) error { return s.measureShapes(transfers) },
+	"growth":    (*settings).measureGrowth,
+	"queries":   (*settings).measureQueries,
 }
 
-var parts = []part{
-	{"payments", measurePayments, paymentsTables},
-	{"writes", measureWrites, writesTables},
-	{"growth", measureGrowth, growthTables},
-	{"queries", measureQueries, queryTables},
-}
+// interrupted ends at Ctrl-C.
+var interrupted = context.Background()
 
 func main() {
-	run := func() error { return runFlags(os.Args[1:]) }
+	run := func() error { return runFlags(os.Args[1:], os.Stdout) }
 	if os.Getenv(workerVariable) != "" {
 		run = serve
 	} else {
 		// Ctrl-C ends the workers, so the run fails, stops PostgreSQL and removes its files.
 		// A second one ends it at once.
-		interrupted, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+		var stop func()
+		interrupted, stop = signal.NotifyContext(context.Background(), os.Interrupt)
 		context.AfterFunc(interrupted, stop)
 	}
 	if err := run(); err != nil {
@@ -70,19 +68,16 @@ func main() {
 
 func say(format string, args ...any) { fmt.Fprintf(os.Stderr, "scale: "+format+"\n", args...) }
 
-func runFlags(args []string) (err error) {
+// runFlags prints the results even after an error, since they may have taken long.
+func runFlags(args []string, out io.Writer) (err error) {
 	var s settings
 	f := flag.NewFlagSet("scale", flag.ExitOnError)
-	name := f.String("part", "payments", "what to measure: payments, writes, growth or queries")
+	name := f.String("part", "payments", "what to measure: payments, transfers, growth or queries")
 	match := f.String("match", "", "only the workloads and queries whose id matches this regexp")
 	peers := f.String("peers", "postgres,sqlite,duckdb", "the databases that run the queries too")
-	f.StringVar(&s.page, "out", "", "the file for the section; default: standard output")
-	f.StringVar(&s.raw, "raw", "", "a file for the samples, as JSON")
-	f.StringVar(&s.juno, "juno", "", "the juno binary whose verify is timed")
 	f.StringVar(&s.data, "data", "", "keep the databases of the queries here, and reuse them")
 	f.StringVar(&s.profiles, "cpuprofile", "", "write Juno's CPU and heap profiles here")
 	f.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
-	f.StringVar(&s.baseline, "baseline", "", "a commit of Juno to compare with at 1,000 accounts")
 	f.IntVar(&s.scale, "scale", 1, "divide the numbers of accounts, keys and transfers by this")
 	f.IntVar(&s.rounds, "rounds", 3, "rounds of every measurement")
 	f.DurationVar(&s.quiet, "quiet", 200*time.Millisecond,
@@ -98,11 +93,10 @@ func runFlags(args []string) (err error) {
 	}
 	comma := func(r rune) bool { return r == ',' }
 	s.peers = strings.FieldsFunc(*peers, comma)
-	i := slices.IndexFunc(parts, func(p part) bool { return p.name == *name })
-	if i < 0 {
+	measure, ok := parts[*name]
+	if !ok {
 		return fmt.Errorf("there is no part %q", *name)
 	}
-	s.part = parts[i]
 	if s.data == "" {
 		if s.data, err = os.MkdirTemp("", "juno-scale"); err != nil {
 			return err
@@ -112,10 +106,6 @@ func runFlags(args []string) (err error) {
 			return err
 		}
 	}
-	return s.run()
-}
-
-func (s *settings) run() (err error) {
 	s.data, err = filepath.Abs(filepath.Join(s.data, fmt.Sprint("scale-", s.scale)))
 	if err != nil {
 		return err
@@ -123,25 +113,8 @@ func (s *settings) run() (err error) {
 	if err := os.MkdirAll(s.data, 0o755); err != nil {
 		return err
 	}
-	r := &results{Series: map[string][]float64{}, Versions: map[string]string{}}
-	if err := s.part.measure(s, r); err != nil {
-		return fmt.Errorf("%s: %w", s.part.name, err)
-	}
-	if s.raw != "" {
-		raw, err := json.Marshal(r)
-		if err := errors.Join(err, os.WriteFile(s.raw, raw, 0o644)); err != nil {
-			return err
-		}
-	}
-	text, err := s.part.markdown(r)
-	if err != nil {
-		return err
-	}
-	if s.page != "" {
-		return os.WriteFile(s.page, []byte(text), 0o644)
-	}
-	_, err = fmt.Print(text)
-	return err
+	err = measure(&s)
+	return errors.Join(err, stats.Write(out, s.results))
 }
 
 // scaled returns a count at the scale of this run. Two is the least that a transfer needs.

@@ -15,8 +15,8 @@ import (
 const (
 	// sampleEvery is the time between two readings of memory, and of CPU time while draining.
 	sampleEvery = 20 * time.Millisecond
-	// idleMax is the most CPU time that an idle node uses between two readings.
-	idleMax = sampleEvery / 5
+	// An idle node, which may be scrubbing, uses at most one in idleShare of a core.
+	idleShare = 5
 	// drainMax is how long background work may go on after a request.
 	drainMax = 5 * time.Minute
 )
@@ -46,12 +46,11 @@ func metered(q request, work func() error) (r reply, err error) {
 
 // drain waits until the process has been idle for some time, and returns when that began.
 func drain(quiet time.Duration) (time.Time, error) {
-	since := time.Now()
+	since, before := time.Now(), cpuTime()
 	for deadline := since.Add(drainMax); time.Since(since) < quiet; {
-		before := cpuTime()
 		time.Sleep(sampleEvery)
-		if cpuTime()-before > idleMax {
-			since = time.Now()
+		if now := cpuTime(); now-before > quiet/idleShare {
+			since, before = time.Now(), now
 		}
 		if since.After(deadline) {
 			return since, errors.New("the node does not become idle")

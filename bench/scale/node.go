@@ -19,8 +19,7 @@ import (
 // garbagePercent is the setting of Go's collector in the juno command.
 const garbagePercent = 50
 
-// node is the inside of a worker. It uses only released interfaces, so that it builds with the
-// commit of -baseline too.
+// node is the inside of a worker.
 type node struct {
 	ledger *embedded.Ledger
 	clock  func() juno.Millis // nil: the machine's

@@ -4,7 +4,6 @@ package main
 // {index} and {date} stand for constants of the ledger, and {999} for that amount.
 type query struct {
 	id, text string
-	scan     bool // counts as a full scan
 	ordered  bool
 	// columns has a letter for each column of Juno's answer: t for text, a for an amount, m for a
 	// month, and - for one that the peers do not store.
@@ -24,26 +23,26 @@ const (
 )
 
 var queries = []query{
-	{id: "1", text: "count", scan: true, columns: "t", sql: "SELECT count(*) FROM transfers"},
+	{id: "1", text: "count", columns: "t", sql: "SELECT count(*) FROM transfers"},
 	{
-		id: "2", text: "GROUP BY account", scan: true, columns: "tta",
+		id: "2", text: "GROUP BY account", columns: "tta",
 		sql: "SELECT source, count(*), sum(amount) FROM transfers GROUP BY source",
 	},
 	{
-		id: "3", text: "top ten", scan: true, ordered: true, columns: "ttta",
+		id: "3", text: "top ten", ordered: true, columns: "ttta",
 		sql: "SELECT log_index, source, target, amount FROM transfers " +
 			"ORDER BY amount DESC, log_index LIMIT 10",
 	},
 	{
-		id: "4", text: "amount filter", scan: true, columns: "ta",
+		id: "4", text: "amount filter", columns: "ta",
 		sql: "SELECT count(*), sum(amount) FROM transfers WHERE amount > {999}",
 	},
 	{
-		id: "5", text: "memo filter", scan: true, columns: "t",
+		id: "5", text: "memo filter", columns: "t",
 		sql: "SELECT count(*) FROM transfers WHERE memo LIKE '%12345%'",
 	},
 	{
-		id: "6", text: "monthly sums", scan: true, ordered: true, columns: "ma",
+		id: "6", text: "monthly sums", ordered: true, columns: "ma",
 		sql: "SELECT date_trunc('month', committed_at) AS month, sum(amount) FROM transfers " +
 			"GROUP BY 1 ORDER BY 1",
 		sqlite: "SELECT substr(committed_at, 1, 7), sum(amount) FROM transfers " +
@@ -63,11 +62,11 @@ var queries = []query{
 		sql: statement + "'{hot}' ORDER BY log_index",
 	},
 	{
-		id: "10", text: "sums of the hot account", scan: true, columns: "ta",
+		id: "10", text: "sums of the hot account", columns: "ta",
 		sql: "SELECT side, sum(amount) FROM postings WHERE account = '{hot}' GROUP BY side",
 	},
 	{
-		id: "11a", text: "trial balance AS OF an index", scan: true, columns: "ta",
+		id: "11a", text: "trial balance AS OF an index", columns: "ta",
 		sql: "SELECT name, balance FROM accounts AS OF {index}",
 		peers: "SELECT name, (SELECT balance_after FROM postings WHERE account = name AND " +
 			"log_index <= {index} ORDER BY log_index DESC LIMIT 1) FROM accounts",
@@ -75,7 +74,7 @@ var queries = []query{
 			"WHERE log_index <= {index} GROUP BY account",
 	},
 	{
-		id: "11b", text: "trial balance at a date", scan: true, columns: "ta",
+		id: "11b", text: "trial balance at a date", columns: "ta",
 		sql: "SELECT account, net_debit FROM balances('{date}')",
 		peers: "SELECT * FROM (SELECT account, sum(CASE side WHEN 'D' THEN amount " +
 			"ELSE -amount END) AS net FROM postings WHERE date <= '{date}' GROUP BY account) b " +

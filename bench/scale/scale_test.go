@@ -1,10 +1,10 @@
 package main
 
 import (
+	"bytes"
 	"math/rand/v2"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"testing"
@@ -21,29 +21,25 @@ func TestMain(m *testing.M) {
 }
 
 func TestSmallRun(t *testing.T) {
-	page, peers := filepath.Join(t.TempDir(), "section.md"), "sqlite"
+	peers, peer := "sqlite", "sqlite"
 	if _, err := exec.LookPath("sqlite3"); err != nil {
-		peers = ""
+		peers, peer = "", "juno"
 	}
-	for name, measured := range map[string]string{
-		"payments": "over none, 100,000 accounts", "writes": "at 1M accounts",
-		"growth": "restart at 20M", "queries": "GROUP BY, over SQLite",
+	for name, want := range map[string]string{
+		"payments": "juno/100k-random/cpu", "transfers": "juno/1m/disk",
+		"growth": "juno/long-crash", "queries": peer + "/3 top ten",
 	} {
+		var out bytes.Buffer
 		err := runFlags([]string{
-			"-part", name, "-out", page, "-peers", peers,
-			"-match", `^(1m|100k-.*|many.*|\d+[ab]?)$`,
+			"-part", name, "-peers", peers, "-match", `^(1m|100k-[nro].*|.*many.*|\d+[ab]?)$`,
 			"-scale", "5000", "-rounds", "1", "-quiet", "0",
-		})
+		}, &out)
 		if err != nil {
 			t.Fatal(err)
 		}
-		text, err := os.ReadFile(page)
-		if err != nil {
-			t.Fatal(err)
-		}
-		row := regexp.MustCompile(measured + `.*\| (yes|\*\*no\*\*) \|\n`)
-		if !row.Match(text) && (name != "queries" || peers != "") {
-			t.Errorf("%s has no judged goal %q:\n%s", name, measured, text)
+		results, err := stats.Read(&out)
+		if !slices.ContainsFunc(results, func(r stats.Result) bool { return r.Name == want }) {
+			t.Errorf("%s has no result %s: %v, %v", name, want, results, err)
 		}
 	}
 }
@@ -66,39 +62,9 @@ func TestReferencesAreUUIDs(t *testing.T) {
 	}
 }
 
-func TestGoalRows(t *testing.T) {
-	g := goal{"", "a over b", over("a", "b"), atMost, 2}
-	for _, c := range []struct {
-		a, b []float64
-		want []string
-	}{
-		{
-			[]float64{1, 4, 6},
-			[]float64{1, 2, 4},
-			[]string{"1.50 (1.00–2.00)", "1.57", "yes"},
-		},
-		{
-			[]float64{1, 1, 7000},
-			[]float64{1, 1, 1},
-			[]string{"1.00 (1.00–7,000)", "2,330", stats.Missed},
-		},
-		{
-			[]float64{3, 3, 1},
-			[]float64{1, 1, 9},
-			[]string{"3.00 (0.111–3.00)", "0.636", stats.Missed},
-		},
-		{[]float64{1}, nil, []string{stats.Missing, stats.Missing, "not measured"}},
-	} {
-		got := g.row(&results{Series: map[string][]float64{"a": c.a, "b": c.b}})[2:]
-		if !slices.Equal(got, c.want) {
-			t.Errorf("%v over %v: got %q, want %q", c.a, c.b, got, c.want)
-		}
-	}
-}
-
 func TestAnswersAreCompared(t *testing.T) {
 	q := query{columns: "t-a"}
-	want := q.canonical(system{"juno", junoDatabase{}},
+	want := q.canonical(system{"juno", "", junoDatabase{}},
 		[][]string{{"b", "x", "1.5"}, {"a", "y", "2"}})
 	for _, c := range []struct {
 		peer string

@@ -44,12 +44,11 @@ type worker struct {
 	out     *json.Decoder
 }
 
-// startWorker starts a program as a worker, "" being this one, and gives it its first request.
-func startWorker(program string, first request) (w *worker, r reply, err error) {
-	if program == "" {
-		if program, err = os.Executable(); err != nil {
-			return nil, r, err
-		}
+// startWorker starts this program as a worker, and gives it its first request.
+func startWorker(first request) (w *worker, r reply, err error) {
+	program, err := os.Executable()
+	if err != nil {
+		return nil, r, err
 	}
 	w = &worker{process: exec.Command(program)}
 	w.process.Env, w.process.Stderr = append(os.Environ(), workerVariable+"=1"), os.Stderr
@@ -94,20 +93,20 @@ func (w *worker) kill() {
 }
 
 // open starts a worker on a ledger, and waits until it is idle.
-func (s *settings) open(program, dir string) (*worker, error) {
-	w, _, err := startWorker(program, request{Do: "open", Dir: dir, Quiet: s.quiet})
+func (s *settings) open(dir string) (*worker, error) {
+	w, _, err := startWorker(request{Do: "open", Dir: dir, Quiet: s.quiet})
 	return w, err
 }
 
 // create makes a closed ledger with the accounts of a workload.
-func (s *settings) create(program, dir string, l workload) error {
-	return s.work(program, request{Do: "create", Dir: dir, Workload: l})
+func (s *settings) create(dir string, l workload) error {
+	return s.work(request{Do: "create", Dir: dir, Workload: l})
 }
 
 // work gives one request to a new worker, and closes its ledger when it is idle.
-func (s *settings) work(program string, q request) error {
+func (s *settings) work(q request) error {
 	q.Quiet = s.quiet
-	w, _, err := startWorker(program, q)
+	w, _, err := startWorker(q)
 	if err == nil {
 		_, err = w.close()
 	}

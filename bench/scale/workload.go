@@ -70,6 +70,13 @@ func batches(accounts int) workload {
 	return workload{Accounts: accounts, Keys: batchClients, Callers: batchClients}
 }
 
+// posts is batches with journal entries.
+func posts(accounts int, kind references) workload {
+	w := batches(accounts)
+	w.Post, w.References = true, kind
+	return w
+}
+
 // transfer is one payment. The source -1 is the bank, whose payments have no memo.
 type transfer struct {
 	source, target, cents, invoice int

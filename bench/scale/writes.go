@@ -1,123 +1,150 @@
 package main
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"juno/internal/bench/stats"
 )
 
 // shape is a workload with a name, at full scale.
 type shape struct {
-	id, text string
+	id string
 	workload
 	transfers   int  // in one round
 	tigerBeetle bool // TigerBeetle runs it too
 }
 
-// baselineID is the shape that the commit of -baseline runs.
-const baselineID = "1k-baseline"
+// paymentsPerRound is long enough for both stores to compact.
+const paymentsPerRound = 1_500_000
 
-// paymentSizes are the numbers of accounts of the headline, each with its goal for time-ordered ids.
-var paymentSizes = []struct {
-	id          string
-	accounts    int
-	orderedGoal float64
-}{{"100k", 100_000, 0.8}, {"1m", 1_000_000, 1}, {"5m", 5_000_000, 1}}
-
-// paymentsPerRound is long enough for several snapshots, and for both stores to compact.
-const paymentsPerRound = 3_000_000
-
-// verifiedID is the shape whose ledger is verified.
-const verifiedID = "100k-random"
+// Shapes with largeAccounts get only largeRounds, since TigerBeetle creates them anew in each.
+const largeAccounts, largeRounds = 5_000_000, 2
 
 // payments are the shapes of the headline: journal entries.
-var payments = func() (all []shape) {
-	for _, size := range paymentSizes {
-		add := func(id, text string, kind references) {
-			w := batches(size.accounts)
-			w.Post, w.References = true, kind
-			all = append(all, shape{size.id + id, text, w, paymentsPerRound, kind != noReferences})
-		}
-		add("-random", "random reference", randomReferences)
-		add("-ordered", "time-ordered reference", orderedReferences)
-		add("-none", "no reference", noReferences)
-	}
-	return all
-}()
+var payments = []shape{
+	{"100k-none", posts(100_000, noReferences), paymentsPerRound, false},
+	{"100k-random", posts(100_000, randomReferences), paymentsPerRound, true},
+	{"100k-ordered", posts(100_000, orderedReferences), paymentsPerRound, true},
+	{"1m-random", posts(1_000_000, randomReferences), paymentsPerRound, true},
+	{"1m-ordered", posts(1_000_000, orderedReferences), paymentsPerRound, true},
+	{"5m-random", posts(largeAccounts, randomReferences), paymentsPerRound, true},
+	{"5m-ordered", posts(largeAccounts, orderedReferences), paymentsPerRound, true},
+}
 
 // transfers are the shapes of plain transfers.
 var transfers = []shape{
-	{baselineID, "uniform, at the baseline commit", batches(1000), 1_000_000, false},
-	{"1k", "uniform", batches(1000), 1_000_000, true},
-	{"1m", "uniform", batches(1_000_000), 1_400_000, true},
-	{"100k", "uniform", batches(100_000), 1_000_000, true},
+	{"1k", batches(1000), 1_000_000, true},
+	{"1m", batches(1_000_000), 1_400_000, true},
+	{"100k", batches(100_000), 1_000_000, true},
 	{
-		"skewed", "skewed",
+		"100k-skewed",
 		workload{Accounts: 100_000, Keys: batchClients, Callers: batchClients, Skewed: true},
 		600_000, true,
 	},
 	{
-		"one-key", "single commands of 1,000 callers, one key",
+		"100k-single-one-key",
 		workload{Accounts: 100_000, Keys: 1, Callers: 1000, Single: true},
 		100_000, false,
 	},
 	{
-		"many-keys", "single commands of 1,000 callers, 1,000 keys",
+		"100k-single-many-keys",
 		workload{Accounts: 100_000, Keys: 1000, Callers: 1000, Single: true},
 		100_000, false,
 	},
 }
 
-func measurePayments(s *settings, r *results) error { return s.measureShapes(payments, r) }
-func measureWrites(s *settings, r *results) error   { return s.measureShapes(transfers, r) }
-
-func (s *settings) measureShapes(shapes []shape, r *results) error {
+// measureShapes drops a shape that fails, and goes on with the others.
+func (s *settings) measureShapes(shapes []shape) error {
+	var errs []error
+	failed := map[string]bool{}
 	for round := range s.rounds {
 		for _, shape := range inTurns(shapes, round) {
-			if !s.match.MatchString(shape.id) || shape.id == baselineID && s.baseline == "" {
+			done := failed[shape.id] || shape.Accounts == largeAccounts && round >= largeRounds
+			if done || !s.match.MatchString(shape.id) {
 				continue
 			}
-			shape.Accounts, shape.transfers = s.scaled(shape.Accounts), s.scaled(shape.transfers)
-			shape.Callers = s.scaled(shape.Callers)
-			shape.Keys = min(shape.Keys, shape.Callers)
-			turns := []func() error{func() error { return s.runJuno(shape, r, round) }}
-			if shape.tigerBeetle && s.tigerBeetle != "" {
-				turns = append(turns, func() error { return s.runTigerBeetle(shape, r) })
+			if err := s.runShape(shape, round); err != nil {
+				errs, failed[shape.id] = append(errs, fmt.Errorf("%s: %w", shape.id, err)), true
 			}
-			for _, turn := range inTurns(turns, round) {
-				if err := turn(); err != nil {
-					return fmt.Errorf("%s: %w", shape.id, err)
-				}
+			if interrupted.Err() != nil {
+				return errors.Join(append(errs, context.Cause(interrupted))...)
 			}
+		}
+	}
+	return errors.Join(errs...)
+}
+
+func (s *settings) runShape(shape shape, round int) error {
+	shape.Accounts, shape.transfers = s.scaled(shape.Accounts), s.scaled(shape.transfers)
+	shape.Callers = s.scaled(shape.Callers)
+	shape.Keys = min(shape.Keys, shape.Callers)
+	turns := []func() error{func() error { return s.runJuno(shape, round) }}
+	if shape.tigerBeetle && s.tigerBeetle != "" {
+		turns = append(turns, func() error { return s.runTigerBeetle(shape) })
+	}
+	for _, turn := range inTurns(turns, round) {
+		if err := turn(); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-// runJuno runs one round on a new ledger, which therefore has the history of TigerBeetle's.
-func (s *settings) runJuno(shape shape, r *results, round int) (err error) {
-	program, dir := "", filepath.Join(s.data, "writes")
-	if shape.id == baselineID {
-		if program, r.Versions["baseline"], err = s.buildBaseline(); err != nil {
-			return err
-		}
-	}
-	if err := os.RemoveAll(dir); err != nil {
+// copyFunded makes a closed ledger that has only the accounts of a workload. Millions of them take
+// long to create, so it copies the ledger.
+func (s *settings) copyFunded(l workload, dir string) error {
+	funded := filepath.Join(s.data, fmt.Sprintf("funded-%d-%d", l.Accounts, l.Keys))
+	if err := once(funded, func() error { return s.create(funded, l) }); err != nil {
 		return err
 	}
+	return copyLedger(funded, dir)
+}
+
+// copyLedger waits for the disk, which would otherwise write the copy during a measurement.
+func copyLedger(from, to string) error {
+	if err := os.RemoveAll(to); err != nil {
+		return err
+	}
+	_, err := output("", "cp", "-a", from, to)
+	if err == nil {
+		_, err = output("", "sync", "--file-system", to)
+	}
+	return err
+}
+
+// runJuno runs one round on a new ledger, which therefore has the history of TigerBeetle's.
+func (s *settings) runJuno(shape shape, round int) error {
+	dir := filepath.Join(s.data, "writes")
 	defer os.RemoveAll(dir)
-	if err := s.create(program, dir, shape.workload); err != nil {
+	if err := s.copyFunded(shape.workload, dir); err != nil {
 		return err
 	}
 	before, err := ledgerBytes(dir)
 	if err != nil {
 		return err
 	}
-	w, err := s.open(program, dir)
+	w, err := s.open(dir)
 	if err != nil {
 		return err
 	}
 	defer w.kill()
+	if err := s.load(w, shape, round); err != nil {
+		return err
+	}
+	if _, err := w.close(); err != nil {
+		return err
+	}
+	after, err := ledgerBytes(dir)
+	s.results.Add("juno/"+shape.id+"/disk", "bytes each", (after-before)/float64(shape.transfers))
+	return err
+}
+
+// load commits the transfers of a shape, and records what they took.
+func (s *settings) load(w *worker, shape shape, round int) error {
 	got, err := w.ask(request{
 		Do: "load", Workload: shape.workload, Transfers: shape.transfers, Quiet: s.quiet,
 		Profile: s.profile(shape.id, round),
@@ -125,26 +152,12 @@ func (s *settings) runJuno(shape shape, r *results, round int) (err error) {
 	if err != nil {
 		return err
 	}
-	r.addLoad(shape.id, shape.transfers, got)
-	if _, err := w.close(); err != nil {
-		return err
-	}
-	after, err := ledgerBytes(dir)
-	r.add(shape.id+"/disk", (after-before)/float64(shape.transfers))
-	if err == nil && shape.id == verifiedID && s.juno != "" {
-		err = s.timeVerify(dir, r, round)
-	}
-	return err
-}
-
-// addLoad records a load. Times are in µs per transfer, so that their mean is that of all rounds.
-func (r *results) addLoad(id string, transfers int, got reply) {
-	each := 1e6 / float64(transfers)
-	r.add(id+"/cpu", got.CPU*each)
-	r.add(id+"/wall", got.Wall*each)
-	r.add(id+"/acknowledged", got.Acknowledged*each)
-	r.add(id+"/memory", got.Anonymous)
-	say("%s: %.1f µs of CPU per transfer, %.0f/s (%.0f/s until acknowledged), %.0f MiB", id,
-		got.CPU*each, float64(transfers)/got.Wall, float64(transfers)/got.Acknowledged,
-		got.Anonymous)
+	name, n := "juno/"+shape.id, float64(shape.transfers)
+	s.results.Add(name, "payments/s", n/got.Wall).Note = stats.Figure(n) + " payments"
+	s.results.Add(name+"/acknowledged", "payments/s", n/got.Acknowledged)
+	s.results.Add(name+"/cpu", "µs each", got.CPU*1e6/n)
+	s.results.Add(name+"/memory", "MiB", got.Anonymous)
+	say("%s: %.1f µs of CPU each, %.0f/s (%.0f/s until acknowledged), %.0f MiB", shape.id,
+		got.CPU*1e6/n, n/got.Wall, n/got.Acknowledged, got.Anonymous)
+	return nil
 }

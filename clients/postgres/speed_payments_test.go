@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"path/filepath"
 	"strconv"
 	"sync"
@@ -22,16 +21,7 @@ import (
 const (
 	paymentConnections = 32
 	paymentAccounts    = 100_000         // so many that PostgreSQL seldom waits for a row lock
-	paymentTime        = 3 * time.Second // of one run
-
-	paymentsText = `## Concurrent payments
-
-%d connections each make one durable payment at a time between %d accounts, with prepared
-statements. Juno runs one INSERT, which the gateway signs. PostgreSQL runs two UPDATEs of
-balances with a CHECK constraint and the same INSERT: between BEGIN and COMMIT, and as a single
-statement.
-
-`
+	paymentTime        = 2 * time.Second // of one run
 
 	paymentInsert = "INSERT INTO transfers (source, target, amount, currency) " +
 		"VALUES ($1, $2, 0.25, 'XXX')"
@@ -44,7 +34,7 @@ statement.
 // payment moves 0.25 between two accounts.
 type payment func(ctx context.Context, conn *pgx.Conn, from, to string) error
 
-// TestSpeedPayments measures Juno and PostgreSQL in turns, and writes its section of the page.
+// TestSpeedPayments measures Juno and PostgreSQL in turns, each with many connections.
 func TestSpeedPayments(t *testing.T) {
 	if *speedFlag == "" {
 		t.Skip("only with -speed: make bench PARTS=postgres")
@@ -59,43 +49,19 @@ func TestSpeedPayments(t *testing.T) {
 		INSERT INTO accounts SELECT 'a' || i, 1000000 FROM generate_series(0, %d) i;
 		ANALYZE`, paymentAccounts-1))
 	ours := &speedServer{server: startJuno(t, program, dir, "--sign-as", "operator"), t: t}
-	servers := []*speedServer{theirs, theirs, ours}
-	samples := make([][]sample, len(servers))
-	for run := range *runsFlag + 1 { // the first one warms up
-		for i, pay := range []payment{payPlain, payWith(paymentWhole), payWith(paymentInsert)} {
-			one, err := servers[i].payments(pay)
-			if err != nil {
-				t.Fatalf("%s: %v", servers[i].name, err)
-			}
-			t.Logf("%d %-10s %.5g payments/s, processor %.3g µs", run, servers[i].name, one.value,
-				one.processor)
-			if run > 0 {
-				samples[i] = append(samples[i], one)
-			}
+	alternate(t, trial{theirs, payments("plain", payPlain)},
+		trial{theirs, payments("single", payWith(paymentWhole))},
+		trial{ours, payments("single", payWith(paymentInsert))})
+}
+
+// payments is a measure of all connections.
+func payments(name string, pay payment) measure {
+	return measure{name, "payments/s", func(s *speedServer) (float64, int, error) {
+		conns := make([]*pgx.Conn, paymentConnections)
+		for i := range conns {
+			conns[i] = s.connect(s.t, "books")
+			defer conns[i].Close(context.Background())
 		}
-	}
-	writeSection(t,
-		fmt.Sprintf(paymentsText, paymentConnections, paymentAccounts)+
-			speedTable([]measure{
-				{name: "against a plain transaction", unit: "payments/s", least: 2},
-				{name: "against a single statement", unit: "payments/s", least: 2},
-			}, [][2][]sample{{samples[0], samples[2]}, {samples[1], samples[2]}}))
-}
-
-func writeSection(t *testing.T, text string) {
-	if err := os.WriteFile(*speedFlag, []byte(text), 0o644); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// payments measures one run of all connections.
-func (s *speedServer) payments(pay payment) (sample, error) {
-	conns := make([]*pgx.Conn, paymentConnections)
-	for i := range conns {
-		conns[i] = s.connect(s.t, "books")
-		defer conns[i].Close(context.Background())
-	}
-	return s.sample(&measure{run: func(*speedServer) (float64, int, error) {
 		counts, errs := make([]int, len(conns)), make([]error, len(conns))
 		var all sync.WaitGroup
 		start := time.Now()
@@ -116,7 +82,7 @@ func (s *speedServer) payments(pay payment) (sample, error) {
 			total += n
 		}
 		return float64(total) / time.Since(start).Seconds(), total, errors.Join(errs...)
-	}})
+	}}
 }
 
 // payWith pays with one statement.

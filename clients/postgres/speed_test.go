@@ -21,11 +21,12 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/bench/stats"
 	"juno/internal/test/testenv"
 )
 
 var (
-	speedFlag = flag.String("speed", "", "measure both servers, and write this `page`")
+	speedFlag = flag.String("speed", "", "measure both servers, and write this `file`")
 	rowsFlag  = flag.Int("rows", 1_000_000, "how many transfers there are to measure")
 	runsFlag  = flag.Int("runs", 3, "how often everything is measured")
 	onlyFlag  = flag.String("only", "", "measure what has this `text` in its name alone")
@@ -42,17 +43,9 @@ const (
 type measure struct {
 	name string
 	unit string
-	most float64 // the goal: at most so many times PostgreSQL's number; 0: none
-	// least is the goal where more is better.
-	least float64
-	// limit is the goal for Juno's number itself; the least, or the most if less is better.
-	limit float64
 	// run also says how many rows or queries there were.
 	run func(s *speedServer) (value float64, units int, err error)
 }
-
-// sample is one run of a measure, with the time of processors that the server took for each unit.
-type sample struct{ value, processor float64 }
 
 // speedServer is a server that is measured, with a connection.
 type speedServer struct {
@@ -65,35 +58,34 @@ type speedServer struct {
 
 var measures = []measure{
 	{
-		name: "prepared query for a balance by name, one connection, p50", unit: "µs", most: 1.5,
+		name: "prepared query for a balance by name, one connection, p50", unit: "µs",
 		run: func(s *speedServer) (float64, int, error) { return s.point(s.table) },
 	},
 	{
 		name: "the same AS OF an old entry, against a current read in PostgreSQL, p50", unit: "µs",
-		most: 2,
-		run:  func(s *speedServer) (float64, int, error) { return s.point(s.past) },
+		run: func(s *speedServer) (float64, int, error) { return s.point(s.past) },
 	},
 	{
-		name: "COPY of all transfers to standard output, text", unit: "rows/s", least: 1,
+		name: "COPY of all transfers to standard output, text", unit: "rows/s",
 		run: (*speedServer).copyOut,
 	},
 	{
-		name: "200,000 transfers to psycopg 3, binary", unit: "rows/s", least: 1 / 1.3,
+		name: "200,000 transfers to psycopg 3, binary", unit: "rows/s",
 		run: (*speedServer).psycopg,
 	},
 	{
-		name: "INSERT of 1,000 transfers in one statement, durable", unit: "rows/s", limit: 20_000,
+		name: "INSERT of 1,000 transfers in one statement, durable", unit: "rows/s",
 		run: (*speedServer).insert,
 	},
 	{
-		name: "memory of 200 idle connections", unit: "MB", limit: 20, run: (*speedServer).idle,
+		name: "memory of 200 idle connections", unit: "MB", run: (*speedServer).idle,
 	},
 }
 
-// TestSpeed measures Juno and PostgreSQL in turns, on one machine, and writes a page.
+// TestSpeed measures Juno and PostgreSQL in turns, on one machine.
 func TestSpeed(t *testing.T) {
 	if *speedFlag == "" {
-		t.Skip("only with -speed: make bench PARTS=postgres")
+		t.Skip("only with -speed: make bench PARTS=postgres-reads")
 	}
 	program, dir := testenv.Juno(t), filepath.Join(t.TempDir(), "books")
 	half := fillSpeed(t, dir, speedAccounts, *rowsFlag)
@@ -118,29 +110,40 @@ func TestSpeed(t *testing.T) {
 		},
 	}
 	both[1].conn = both[1].connect(t, "books")
-	all := make([][2][]sample, len(measures))
-	for run := range *runsFlag + 1 { // the first one warms up
-		for i, m := range measures {
-			for which, s := range both {
-				if !strings.Contains(m.name, *onlyFlag) {
-					continue
-				}
-				one, err := s.sample(&m)
-				if err != nil {
-					t.Fatalf("%s, %s: %v", s.name, m.name, err)
-				}
-				t.Logf("%d %-10s %.4g %s, processor %.3g µs: %s", run, s.name, one.value, m.unit,
-					one.processor, m.name)
-				if run > 0 {
-					all[i][which] = append(all[i][which], one)
-				}
+	var trials []trial
+	for _, m := range measures {
+		if strings.Contains(m.name, *onlyFlag) {
+			trials = append(trials, trial{both[0], m}, trial{both[1], m})
+		}
+	}
+	alternate(t, trials...)
+}
+
+// trial is a measure of one server.
+type trial struct {
+	on *speedServer
+	measure
+}
+
+// alternate runs the trials in turns, and writes their results with the servers' CPU time.
+func alternate(t *testing.T, trials ...trial) {
+	var results stats.Results
+	for run := range *runsFlag + 1 {
+		for _, trial := range trials {
+			name := strings.ToLower(trial.on.name) + "/" + trial.name
+			value, processor, err := trial.on.sample(&trial.measure)
+			if err != nil {
+				t.Fatalf("%s: %v", name, err)
+			}
+			t.Logf("%d %s: %.5g %s, processor %.3g µs", run, name, value, trial.unit, processor)
+			if run > 0 { // the first one warms up
+				results.Add(name, trial.unit, value)
+				results.Add(name+"/cpu", "µs each", processor)
 			}
 		}
 	}
-	if *onlyFlag == "" {
-		if err := os.WriteFile(*speedFlag, []byte(speedPage(all, *rowsFlag)), 0o644); err != nil {
-			t.Fatal(err)
-		}
+	if err := results.WriteFile(*speedFlag); err != nil {
+		t.Fatal(err)
 	}
 }
 
@@ -190,17 +193,18 @@ func fillSpeed(t *testing.T, dir string, accounts, rows int) juno.Index {
 	}
 }
 
-func (s *speedServer) sample(m *measure) (one sample, err error) {
+// sample is one run of a measure, with the server's CPU time for each unit, in µs.
+func (s *speedServer) sample(m *measure) (value, processor float64, err error) {
 	before, err := s.processor()
 	if err != nil {
-		return one, err
+		return 0, 0, err
 	}
 	value, units, err := m.run(s)
 	if err != nil {
-		return one, err
+		return 0, 0, err
 	}
 	after, err := s.processor()
-	return sample{value, float64((after - before).Microseconds()) / float64(max(units, 1))}, err
+	return value, float64((after - before).Microseconds()) / float64(max(units, 1)), err
 }
 
 // point returns the median latency of a query that is prepared once.

@@ -17,13 +17,6 @@ import (
 )
 
 const (
-	transactionsText = `## Transactions
-
-One connection pays between %d accounts, with random references and a prepared INSERT. In
-PostgreSQL the reference is unique, both accounts are indexed, and a row trigger updates two
-balances with a CHECK constraint.
-
-`
 	transactionInsert = "INSERT INTO transfers (source, target, amount, currency, reference) " +
 		"VALUES ($1, $2, 0.25, 'XXX', $3)"
 	transactionSchema = `
@@ -44,16 +37,16 @@ balances with a CHECK constraint.
 
 var transactionMeasures = []measure{
 	{
-		name: "transaction of 100 INSERTs", unit: "payments/s", least: 0.6,
+		name: "transaction", unit: "payments/s",
 		run: func(s *speedServer) (float64, int, error) { return s.repeat(insertInTransaction) },
 	},
 	{
-		name: "driver's batch of 100 INSERTs", unit: "payments/s", least: 1,
+		name: "batch", unit: "payments/s",
 		run: func(s *speedServer) (float64, int, error) { return s.repeat(insertInBatch) },
 	},
 }
 
-// TestSpeedTransactions measures Juno and PostgreSQL in turns, and writes its section of the page.
+// TestSpeedTransactions measures Juno and PostgreSQL in turns, each with one connection.
 func TestSpeedTransactions(t *testing.T) {
 	if *speedFlag == "" {
 		t.Skip("only with -speed: make bench PARTS=postgres")
@@ -68,23 +61,11 @@ func TestSpeedTransactions(t *testing.T) {
 		s.conn = s.connect(t, "books")
 	}
 	must(t, servers[0].conn, fmt.Sprintf(transactionSchema, paymentAccounts-1))
-	all := make([][2][]sample, len(transactionMeasures))
-	for run := range *runsFlag + 1 { // the first one warms up
-		for m := range transactionMeasures {
-			for i, s := range servers {
-				one, err := s.sample(&transactionMeasures[m])
-				if err != nil {
-					t.Fatalf("%s: %v", s.name, err)
-				}
-				if run > 0 {
-					all[m][i] = append(all[m][i], one)
-				}
-			}
-		}
+	var trials []trial
+	for _, m := range transactionMeasures {
+		trials = append(trials, trial{servers[0], m}, trial{servers[1], m})
 	}
-	writeSection(t,
-		fmt.Sprintf(transactionsText, paymentAccounts)+
-			speedTable(transactionMeasures, all))
+	alternate(t, trials...)
 }
 
 // repeat measures one run of a function that makes insertsAtOnce payments.

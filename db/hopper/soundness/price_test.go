@@ -15,10 +15,7 @@ import (
 	"juno/db/hopper"
 )
 
-var (
-	pricesFlag = flag.String("prices", "", "have TestPrices measure, and write its table to a file")
-	besideFlag = flag.String("beside", "", "a file with what bench/languages has measured")
-)
+var pricesFlag = flag.String("prices", "", "have TestPrices measure, and write its table to a file")
 
 // priced is something that a program can do again and again. With are the bindings that it needs,
 // What is written into a loop many times over.
@@ -211,13 +208,6 @@ func TestPrices(t *testing.T) {
 	b.sign("abo")
 	b.must(fmt.Sprintf(pricesModule, strings.Repeat("s", 1000), strings.Repeat("s", 30_000)))
 	speeds := b.speeds(t)
-	if *besideFlag != "" {
-		beside, err := os.ReadFile(*besideFlag)
-		if err != nil {
-			t.Fatal(err)
-		}
-		speeds += "\n" + string(beside)
-	}
 	b.env.Gas = hopper.GasMax / 5
 	type row struct {
 		priced

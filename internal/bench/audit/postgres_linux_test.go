@@ -1,9 +1,10 @@
 package audit
 
 import (
+	"context"
+	"errors"
 	"flag"
 	"fmt"
-	"math"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -19,6 +20,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/bench/stats"
 	"juno/internal/query"
 	"juno/internal/test/pgserver"
 )
@@ -26,6 +28,8 @@ import (
 var (
 	seed    = flag.Uint64("seed", 1, "seed of the queries")
 	count   = flag.Int("queries", 90, "number of queries")
+	sets    = flag.Int("sets", 1, "equal parts of the queries, each of which gives one sample")
+	out     = flag.String("out", "", "file for the results, as bench/report reads them")
 	entries = flag.Int("entries", 200_000, "journal entries of the books")
 	keep    = flag.String("dir", "", "directory that keeps both databases for the next run")
 	rounds  = flag.Int("rounds", 3, "runs of a query that is not slow, of which the fastest counts")
@@ -33,7 +37,9 @@ var (
 )
 
 const (
-	slow = time.Second
+	slow = 300 * time.Millisecond
+	// limit is how long either engine may take for a query.
+	limit = 30 * time.Second
 	// noticeable is the time of Juno from which a ratio can be the worst.
 	noticeable = 10 * time.Millisecond
 )
@@ -59,9 +65,68 @@ var tables = []struct{ name, columns, indexes string }{
 }
 
 // BenchmarkAgainstPostgres reports Juno's CPU time over that of PostgreSQL on one core, with equal
-// rows on both sides: the geometric mean, and the worst. A query that Juno does not finish within
-// its time limit counts with that time. Run it with -benchtime 1x -v.
+// rows on both sides: the geometric mean, and the worst. A query that an engine does not finish
+// counts with the time that it took. Run it with -benchtime 1x -v.
 func BenchmarkAgainstPostgres(b *testing.B) {
+	ledger, peer := openBoth(b)
+	var results stats.Results
+	queries := slices.Collect(slices.Chunk(books().Queries(*seed, *count), *count / *sets))
+	for i, set := range queries {
+		compare(b, ledger, peer, set, i*len(queries[0]), &results)
+	}
+	b.ReportMetric(0, "ns/op")
+	b.ReportMetric(stats.GeometricMean(results[0].Samples), "mean-ratio")
+	b.ReportMetric(slices.Max(results[1].Samples), "worst-ratio")
+	save(b, results, peer)
+}
+
+// compare runs a set of queries, the first of which has a number, and adds its mean and its worst.
+func compare(b *testing.B, ledger, peer engine, set []Query, first int, results *stats.Results) {
+	var ratios []float64
+	var worst, failed float64
+	for i, q := range set {
+		name := fmt.Sprint(first+i, " ", q.Shape)
+		if !regexp.MustCompile(*only).MatchString(name) {
+			continue
+		}
+		theirs, want, errPeer := measure(peer, q.Text)
+		if !timedOut(errPeer) {
+			must(b, errPeer)
+		}
+		ours, got, err := measure(ledger, q.Text)
+		if err != nil || errPeer == nil && !slices.Equal(got, want) {
+			failed++
+			b.Errorf("%s: %v\n got %.300s\nwant %.300s", name, err, strings.Join(got, " "),
+				strings.Join(want, " "))
+		}
+		ratio := float64(ours) / float64(theirs)
+		ratios = append(ratios, ratio)
+		if ours >= noticeable {
+			worst = max(worst, ratio)
+		}
+		fmt.Printf("%-14s %9.1f ms %9.1f ms %8.2f  %s\n", name, ours.Seconds()*1e3,
+			theirs.Seconds()*1e3, ratio, q.Text)
+	}
+	if len(ratios) > 0 {
+		results.Add("juno/mean", "×", stats.GeometricMean(ratios)).Note = fmt.Sprint(*seed)
+		results.Add("juno/worst", "×", worst)
+		results.Add("juno/failed", "queries", failed)
+	}
+}
+
+// timedOut reports whether PostgreSQL has ended a statement at the limit.
+func timedOut(err error) bool {
+	refusal, ok := errors.AsType[*pgconn.PgError](err)
+	return ok && refusal.Code == "57014"
+}
+
+// BenchmarkLoad only fills -dir, so that no other benchmark shares its process with that garbage.
+func BenchmarkLoad(b *testing.B) { openBoth(b) }
+
+func books() Books { return Books{Seed: 1, Entries: *entries} }
+
+// openBoth opens both databases, and fills those that are new.
+func openBoth(b *testing.B) (ledger, postgres) {
 	dir := *keep
 	if dir == "" {
 		var err error
@@ -71,32 +136,19 @@ func BenchmarkAgainstPostgres(b *testing.B) {
 	}
 	must(b, os.MkdirAll(filepath.Join(dir, "postgres"), 0o700))
 	must(b, os.Chmod(dir, 0o755))
-	books := Books{Seed: 1, Entries: *entries}
-	ledger := openLedger(b, filepath.Join(dir, "juno"), books)
-	peer := openPostgres(b, filepath.Join(dir, "postgres"), ledger)
-	var logs, worst, n float64
-	for i, q := range books.Queries(*seed, *count) {
-		name := fmt.Sprint(i, " ", q.Shape)
-		if !regexp.MustCompile(*only).MatchString(name) {
-			continue
-		}
-		theirs, want, err := measure(peer, q.Text)
-		must(b, err)
-		ours, got, err := measure(ledger, q.Text)
-		if err != nil || !slices.Equal(got, want) {
-			b.Errorf("%s: %v\n got %.300s\nwant %.300s", name, err, strings.Join(got, " "),
-				strings.Join(want, " "))
-		}
-		ratio := float64(ours) / float64(theirs)
-		if logs, n = logs+math.Log(ratio), n+1; ours >= noticeable {
-			worst = max(worst, ratio)
-		}
-		fmt.Printf("%-14s %9.1f ms %9.1f ms %8.2f  %s\n", name, ours.Seconds()*1e3,
-			theirs.Seconds()*1e3, ratio, q.Text)
+	l := openLedger(b, filepath.Join(dir, "juno"), books())
+	peer := openPostgres(b, filepath.Join(dir, "postgres"), l)
+	l.awaitIdle()
+	return l, peer
+}
+
+// save writes the results to -out, with the size of the books and the version of PostgreSQL.
+func save(b *testing.B, results stats.Results, peer postgres) {
+	if *out != "" {
+		version, _, _ := strings.Cut(peer.ParameterStatus("server_version"), " ")
+		results.Add("postgres/entries", "entries", float64(*entries)).Note = version
+		must(b, results.WriteFile(*out))
 	}
-	b.ReportMetric(0, "ns/op")
-	b.ReportMetric(math.Exp(logs/n), "mean-ratio")
-	b.ReportMetric(worst, "worst-ratio")
 }
 
 func must(b *testing.B, err error) {
@@ -164,9 +216,25 @@ func openLedger(b *testing.B, dir string, books Books) ledger {
 	return ledger{l, b}
 }
 
-func (l ledger) rows(text string) (all [][]string, _ error) {
+// awaitIdle waits for the ledger's background work, which would count as that of a query.
+func (l ledger) awaitIdle() {
+	const interval = 200 * time.Millisecond
+	for used := interval; used > interval/10; {
+		before := l.cpuTime()
+		<-time.After(interval)
+		used = l.cpuTime() - before
+	}
+}
+
+func (l ledger) rows(text string) ([][]string, error) {
+	ctx, cancel := context.WithTimeout(l.b.Context(), limit)
+	defer cancel()
+	return l.read(ctx, text)
+}
+
+func (l ledger) read(ctx context.Context, text string) (all [][]string, _ error) {
 	prefix := query.Settings{Dialect: juno.DialectPostgres}.Prefix()
-	rows, err := l.Query(l.b.Context(), juno.Query{Text: prefix + text})
+	rows, err := l.Query(ctx, juno.Query{Text: prefix + text})
 	if err != nil {
 		return nil, err
 	}
@@ -200,7 +268,8 @@ type postgres struct {
 
 func openPostgres(b *testing.B, dir string, from ledger) postgres {
 	server, err := pgserver.Start(dir, "shared_buffers=1GB", "work_mem=64MB", "jit=off",
-		"max_parallel_workers_per_gather=0", "random_page_cost=1.1")
+		"max_parallel_workers_per_gather=0", "random_page_cost=1.1", "autovacuum=off",
+		"maintenance_work_mem=512MB", "wal_level=minimal", "max_wal_senders=0")
 	must(b, err)
 	b.Cleanup(func() { must(b, server.Stop()) })
 	conn, err := pgconn.Connect(b.Context(), server.URL("postgres"))
@@ -210,9 +279,11 @@ func openPostgres(b *testing.B, dir string, from ledger) postgres {
 		if _, missing := p.rows("SELECT FROM " + t.name + " LIMIT 0"); missing == nil {
 			continue
 		}
-		p.run("CREATE TABLE %s (%s)", t.name, t.columns)
+		// Under any other collation, PostgreSQL cannot find a prefix in an index.
+		p.run("CREATE TABLE %s (%s)", t.name,
+			strings.ReplaceAll(t.columns, " text", ` text COLLATE "C"`))
 		names := regexp.MustCompile(` \w+(,|$)`).ReplaceAllString(t.columns, "$1")
-		rows, err := from.rows("SELECT " + names + " FROM " + t.name)
+		rows, err := from.read(b.Context(), "SELECT "+names+" FROM "+t.name)
 		must(b, err)
 		var data strings.Builder
 		for _, row := range rows {
@@ -227,6 +298,7 @@ func openPostgres(b *testing.B, dir string, from ledger) postgres {
 		p.run("VACUUM ANALYZE %s", t.name)
 	}
 	p.run("CHECKPOINT")
+	p.run("SET statement_timeout = %d", limit.Milliseconds())
 	return p
 }
 

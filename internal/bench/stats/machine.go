@@ -85,12 +85,8 @@ func fileSystem(mounts, dir string) string {
 	return kind
 }
 
-// String prints the machine as a list.
+// String describes the machine in a phrase.
 func (m Machine) String() string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "- %s, %d cores, memory %s\n", m.Processor, m.Cores, m.Memory)
-	fmt.Fprintf(&b, "- %s, %s, %s\n", m.Kernel, m.Files, m.Go)
-	fmt.Fprintf(&b, "- %s UTC, load average before the run: %s\n",
-		m.Date.Format("2006-01-02 15:04"), m.Load)
-	return b.String()
+	return fmt.Sprintf("%s, %d cores, memory %s, %s, %s, %s", m.Processor, m.Cores, m.Memory,
+		m.Kernel, m.Files, m.Go)
 }

@@ -1,9 +1,12 @@
 package stats
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"io"
+	"os"
+	"slices"
 	"strings"
 )
 
@@ -42,6 +45,29 @@ func (r Result) Median() float64 { return Median(r.Samples) }
 
 // Spread is that of the samples.
 func (r Result) Spread() float64 { return Spread(r.Samples) }
+
+// Results are those of one program, in the order of their first samples.
+type Results []Result
+
+// Add appends a sample to the result with a name, and returns that result.
+func (all *Results) Add(name, unit string, sample float64) *Result {
+	i := slices.IndexFunc(*all, func(r Result) bool { return r.Name == name })
+	if i < 0 {
+		i, *all = len(*all), append(*all, Result{Name: name, Unit: unit})
+	}
+	r := &(*all)[i]
+	r.Samples = append(r.Samples, sample)
+	return r
+}
+
+// WriteFile writes the results to a file, as Write prints them.
+func (all Results) WriteFile(path string) error {
+	var b bytes.Buffer
+	if err := Write(&b, all); err != nil {
+		return err
+	}
+	return os.WriteFile(path, b.Bytes(), 0o644)
+}
 
 // Write prints the results as one JSON array, one result to a line.
 func Write(w io.Writer, results []Result) error {

@@ -59,14 +59,17 @@ func Percentile(latencies []time.Duration, share float64) float64 {
 const Missing = "–"
 
 // Interval prints the median, and in parentheses the least and the greatest of several samples.
-func Interval(samples []float64) string {
+func Interval(samples []float64) string { return Within(Median(samples), samples) }
+
+// Within is Interval with another figure in the place of the median.
+func Within(value float64, samples []float64) string {
 	switch len(samples) {
 	case 0:
 		return Missing
 	case 1:
 		return Figure(samples[0])
 	}
-	return fmt.Sprintf("%s (%s–%s)", Figure(Median(samples)), Figure(slices.Min(samples)),
+	return fmt.Sprintf("%s (%s–%s)", Figure(value), Figure(slices.Min(samples)),
 		Figure(slices.Max(samples)))
 }
 
@@ -85,16 +88,4 @@ func Figure(x float64) string {
 		text = text[:i] + "," + text[i:]
 	}
 	return text
-}
-
-// Missed is the cell of a table of goals for one that is not reached. The page lists all rows that
-// have it.
-const Missed = "**no**"
-
-// Reached returns the cell that says whether a goal is reached.
-func Reached(yes bool) string {
-	if yes {
-		return "yes"
-	}
-	return Missed
 }

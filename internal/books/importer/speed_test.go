@@ -12,32 +12,22 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
 
 	"juno"
+	"juno/internal/bench/stats"
 )
 
 var (
 	speed   = flag.String("speed", "", "measure imports, and write the results to this file")
 	program = flag.String("juno", "juno", "the program that -speed measures")
-	paired  = flag.Int("paired", 100_000, "transactions that juno and hledger both read")
-	largest = flag.Int("largest", 1_000_000, "transactions that juno alone reads")
+	paired  = flag.Int("paired", 20_000, "transactions that juno and hledger both read")
+	largest = flag.Int("largest", 500_000, "transactions that juno alone reads")
 	rounds  = flag.Int("rounds", 3, "paired runs")
 )
-
-const speedHead = `The peer is %s.
-The file is a seeded bank statement in CSV with a date, a description, an amount and a running
-balance. juno imports it into a new single-node ledger, which syncs it to disk, and then queries the
-balances. hledger reads the same file and prints the balances. Both must give the same balance.
-The paired runs alternate; the table has the median of %d.
-
-| Program | Transactions | Time | CPU time | Peak memory | Transactions/s |
-|---|--:|--:|--:|--:|--:|
-`
 
 // cost is what processes used.
 type cost struct {
@@ -60,9 +50,11 @@ func (c *cost) measure(t *testing.T, name string, words ...string) string {
 	return string(out)
 }
 
-func (c cost) row(name string, n int) string {
-	return fmt.Sprintf("| %s | %d | %.1f s | %.1f s | %d MB | %.0f |\n", name, n, c.wall.Seconds(),
-		c.cpu.Seconds(), c.peakKiB*1024/1e6, float64(n)/c.wall.Seconds())
+func (c cost) record(results *stats.Results, name string, n int) {
+	r := results.Add(name, "transactions/s", float64(n)/c.wall.Seconds())
+	r.Note = stats.Figure(float64(n)) + " transactions"
+	results.Add(name+"/cpu", "µs each", float64(c.cpu.Microseconds())/float64(n))
+	results.Add(name+"/memory", "MiB", float64(c.peakKiB)/1024)
 }
 
 // writeStatement writes a statement with hledger's rules beside it, and returns its last balance.
@@ -125,29 +117,20 @@ func TestSpeed(t *testing.T) {
 	if *speed == "" {
 		t.Skip("-speed FILE")
 	}
-	version := strings.Split(new(cost).measure(t, "hledger", "--version"), ",")[0]
-	page := fmt.Sprintf(speedHead, version, *rounds)
+	var results stats.Results
 	path := filepath.Join(t.TempDir(), "statement.csv")
 	balance := writeStatement(t, path, *paired)
-	ours, theirs := make([]cost, *rounds), make([]cost, *rounds)
-	for i := range *rounds {
-		ours[i], _ = importTwice(t, path, balance)
-		wantBalance(t, theirs[i].measure(t, "hledger", "-f", path, "balance", "-O", "csv"), balance)
+	for range *rounds {
+		ours, _ := importTwice(t, path, balance)
+		ours.record(&results, "juno/paired", *paired)
+		var theirs cost
+		wantBalance(t, theirs.measure(t, "hledger", "-f", path, "balance", "-O", "csv"), balance)
+		theirs.record(&results, "hledger/paired", *paired)
 	}
-	median := func(all []cost) cost {
-		slices.SortFunc(all, func(a, b cost) int { return int(a.wall - b.wall) })
-		return all[len(all)/2]
-	}
-	small, peer := median(ours), median(theirs)
 	large, again := importTwice(t, path, writeStatement(t, path, *largest))
-	page += peer.row("hledger", *paired) + small.row("juno", *paired) +
-		large.row("juno", *largest) + again.row("juno, the same file again", *largest)
-	page += fmt.Sprintf("\njuno is %.1f times as fast as hledger. A transaction of the large file "+
-		"takes %.2f times as long\nas one of the small file.\n",
-		float64(peer.wall)/float64(small.wall),
-		float64(large.wall)/float64(*largest)/(float64(small.wall)/float64(*paired)))
-	t.Log("\n" + page)
-	if err := os.WriteFile(*speed, []byte(page), 0o644); err != nil {
+	large.record(&results, "juno/large", *largest)
+	again.record(&results, "juno/again", *largest)
+	if err := results.WriteFile(*speed); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -339,11 +339,12 @@ var testArrows = map[string]string{
 	// They are tested with the whole list of signatures.
 	"internal/sql/emit":    "internal/sql/builtin",
 	"internal/sql/native":  "internal/sql/builtin",
-	"internal/bench/audit": ". datadir embedded internal/test/pgserver internal/query",
+	"internal/bench/audit": ". datadir embedded internal/test/pgserver internal/query " +
+		"internal/bench/stats internal/sys/launch internal/sys/ports",
 	// Its remote backend reads from a real node.
 	"internal/serve/backend": "server",
 	// They read and write real ledgers.
-	"internal/books/importer":     "embedded",
+	"internal/books/importer":     "embedded internal/bench/stats",
 	"internal/recovery/successor": "server",
 	"internal/books/handover":     "datadir embedded",
 	"internal/books/exporter": "datadir embedded internal/command/journal " +
