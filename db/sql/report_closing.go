@@ -31,7 +31,10 @@ func isClosing(e *books.Entry) bool {
 }
 
 // Closing implements books.Ledger.
-func (l *reportLedger) Closing() ([]books.Movement, error) {
+func (l *reportLedger) Closing(p books.Period) ([]books.Movement, error) {
+	if err := l.checkLostClosing(p); err != nil {
+		return nil, err
+	}
 	if l.closing != nil {
 		return *l.closing, nil
 	}

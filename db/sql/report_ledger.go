@@ -21,6 +21,7 @@ type reportLedger struct {
 	byDate           map[journal.Date][]books.Balance
 	kinds            map[string]journal.Kind
 	closing, foreign *[]books.Movement // nil until they are read
+	lostClosing      *books.LostTag    // likewise
 }
 
 func (r *report) ledger(span books.Period) *reportLedger {

@@ -22,6 +22,8 @@ type bookView interface {
 	// LostAfter returns the sums of the postings with a later date whose entries are not held, in
 	// order of date, or an error if they are unknown.
 	LostAfter(scan books.BalanceScan) (Cursor[books.Sums], error)
+	// LostTag says what the entries that are not held may have to do with the key of a tag.
+	LostTag(key string) (books.LostTag, error)
 	// Prices returns the prices in order of currency, quote currency and date.
 	Prices() (Cursor[books.Price], error)
 	// Assertions returns those of a scan, in order of date, account and currency.

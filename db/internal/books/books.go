@@ -111,6 +111,12 @@ type Sums struct {
 	journal.Held
 }
 
+// LostTag is what an index can rule out about a tag of the entries that are not held.
+type LostTag struct {
+	MayHave       bool // one of them may have the tag
+	MayBeReversed bool // and a held entry may reverse one of them
+}
+
 // BalanceScan asks for the balances of a range of accounts at the end of an accounting date.
 type BalanceScan struct {
 	Keys

@@ -20,8 +20,9 @@ type Movement struct {
 type Ledger interface {
 	// Balances returns those that are not zero at the end of a date, and none for the date 0.
 	Balances(date journal.Date) ([]Balance, error)
-	// Closing returns the postings of all closing entries and of their reversals.
-	Closing() ([]Movement, error)
+	// Closing returns the postings of closing entries and of their reversals: at least those of a
+	// period.
+	Closing(p Period) ([]Movement, error)
 	// Foreign returns the postings of a period that are not in the reporting currency, in order of
 	// date.
 	Foreign(p Period) ([]Movement, error)
@@ -80,7 +81,7 @@ func (r *Reporter) sheet(year Period) ([]Balance, error) {
 	results, err := r.income(year)
 	all = slices.Clip(all)
 	for _, b := range results {
-		if isResult(b.Kind) {
+		if IsResult(b.Kind) {
 			all = append(all, Balance{"", b.Currency, kindYear, b.Stored},
 				Balance{"", b.Currency, journal.Income, b.Stored.Neg()})
 		}
@@ -114,9 +115,9 @@ func (r *Reporter) changes(p Period) ([]Balance, error) {
 
 // reopened returns the opposite of what the closing entries of a period did to income and expenses.
 func (r *Reporter) reopened(p Period) (all []Movement, _ error) {
-	closing, err := r.Ledger.Closing()
+	closing, err := r.Ledger.Closing(p)
 	for _, m := range closing {
-		if isResult(m.Kind) && p.Covers(m.Date) {
+		if IsResult(m.Kind) && p.Covers(m.Date) {
 			m.Stored = m.Stored.Neg()
 			all = append(all, m)
 		}

@@ -70,9 +70,10 @@ func (r *Rates) Convert(balances []Balance, day journal.Date) ([]Balance, error)
 // Assets, liabilities and accounts without a kind are valued at the closing rate, and all others at
 // the rate of each posting's day. So a conversion account of the kind equity is worth nothing after
 // an exchange at that rate.
-func atClosingRate(k journal.Kind) bool { return !isResult(k) && k != journal.Equity }
+func atClosingRate(k journal.Kind) bool { return !IsResult(k) && k != journal.Equity }
 
-func isResult(k journal.Kind) bool { return k == journal.Income || k == journal.Expense }
+// IsResult reports whether a kind is income or expense.
+func IsResult(k journal.Kind) bool { return k == journal.Income || k == journal.Expense }
 
 func isEquity(k journal.Kind) bool { return k == journal.Equity }
 
@@ -97,7 +98,7 @@ func (r *Reporter) flow(p Period, of func(journal.Kind) bool) *valuation {
 
 // result is flow for income and expenses, without closing entries.
 func (r *Reporter) result(p Period) *valuation {
-	v := r.flow(p, isResult)
+	v := r.flow(p, IsResult)
 	closing, err := r.reopened(p)
 	v.err = cmp.Or(v.err, err)
 	for _, m := range closing {
@@ -163,7 +164,7 @@ func (r *Reporter) convertedIncome(p Period) ([]Balance, error) {
 // the part of a year. The exchange difference takes what rounding leaves, so the sheet balances.
 func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	ever := Period{To: year.To}
-	accounts, earned, current := r.flow(ever, isEquity), r.flow(ever, isResult), r.result(year)
+	accounts, earned, current := r.flow(ever, isEquity), r.flow(ever, IsResult), r.result(year)
 	balances, errBalances := r.Ledger.Balances(year.To)
 	for _, b := range balances {
 		if atClosingRate(b.Kind) {

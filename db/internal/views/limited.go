@@ -201,6 +201,9 @@ func (l *limitedView) LostAfter(scan books.BalanceScan) (sql.Cursor[books.Sums],
 	})
 }
 
+// LostTag only spares a report the search among the entries of the scope.
+func (l *limitedView) LostTag(key string) (books.LostTag, error) { return l.v.LostTag(key) }
+
 // Currencies returns all currencies. Their supply is the balance of the issuance account.
 func (l *limitedView) Currencies() (sql.Cursor[sql.CurrencyRow], error) {
 	rows, err := l.v.Currencies()

@@ -1,6 +1,7 @@
 package views
 
 import (
+	"cmp"
 	"fmt"
 
 	"juno"
@@ -86,6 +87,31 @@ func (v *View) LostAfter(scan books.BalanceScan) (sql.Cursor[books.Sums], error)
 		return nil, err
 	}
 	return v.futureSums(&scan, lost), nil
+}
+
+// LostTag says what the entries that are not held may have to do with the key of a tag. The state
+// does not have the tags that an entry was posted with, so only the index can rule them out.
+func (v *View) LostTag(key string) (books.LostTag, error) {
+	const searchedMax = 1 << 16
+	first := v.l.FirstEntry()
+	if _, lost := v.unindexed(); lost == 0 {
+		q := &lookup{EntryScan: books.EntryScan{TagKey: key}}
+		found, errFound := v.byTag(q, searchedMax)
+		tags, err := v.tagged(q.tagPrefix(laterMark), searchedMax)
+		if err = cmp.Or(errFound, err); err != nil && err != errTooMany {
+			return books.LostTag{}, err
+		}
+		if err == nil && len(append(found, tags...).normalize().intersect(spans{{1, first}})) == 0 {
+			return books.LostTag{}, nil
+		}
+	}
+	v.reversed.held.Account = v.memory
+	reversed, err := v.findReversed(searchedMax)
+	some := reversed == nil
+	for index := range reversed { // order: any one will do
+		some = some || index < first
+	}
+	return books.LostTag{MayHave: true, MayBeReversed: some}, err
 }
 
 // shiftLost takes the postings with a later date than the scan's out of its balances, if their

@@ -1,0 +1,106 @@
+package sql
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/internal/query"
+)
+
+// Only the log has the tags that an entry was posted with. So any entry that is not held may be a
+// closing entry. That matters to a period in which it is dated or reversed.
+
+// checkLostClosing notes that entries are lacking, if the result of a period depends on their tags.
+func (l *reportLedger) checkLostClosing(p books.Period) error {
+	if l.run.first <= 1 {
+		return nil
+	}
+	if l.lostClosing == nil {
+		lost, err := l.books.LostTag(books.ClosingTag)
+		if err != nil {
+			return err
+		}
+		l.lostClosing = &lost
+	}
+	if !l.lostClosing.MayHave {
+		return nil
+	}
+	found, err := l.hasLostResults(p)
+	if !found && err == nil && l.lostClosing.MayBeReversed {
+		found, err = l.reversesLostResults(p)
+	}
+	if !found || err != nil {
+		return err
+	}
+	l.lostClosing.MayHave = false // it is said once for all periods
+	return l.run.lack()
+}
+
+// hasLostResults reports whether entries that are not held may have income or expenses in a period.
+func (l *reportLedger) hasLostResults(p books.Period) (found bool, _ error) {
+	sums, err := l.books.LostAfter(books.BalanceScan{Date: books.DayBefore(p.From)})
+	if e, ok := errors.AsType[*juno.QueryError](err); ok &&
+		strings.HasPrefix(e.Message, query.ReportNeeds) {
+		return true, nil // the balances of the period come from the index
+	}
+	err = forEach(sums, err, func(s *books.Sums) error {
+		if found || !p.Covers(s.Date) {
+			return nil
+		}
+		kind, err := l.kindOf(strings.Clone(s.Account))
+		found = books.IsResult(kind)
+		return err
+	})
+	return found, err
+}
+
+// reversesLostResults reports whether a period has income or expenses from the reversal of an entry
+// that is not held.
+func (l *reportLedger) reversesLostResults(p books.Period) (found bool, _ error) {
+	if l.at < l.run.first {
+		return false, nil
+	}
+	entries, err := l.books.Journal(Range{From: l.run.first, To: l.at + 1}, books.EntryScan{
+		DateFrom: dateText(p.From), DateTo: dateText(p.To), NoReversedBy: true, NoTags: true,
+	})
+	err = forEach(entries, err, func(e *books.Entry) error {
+		if found || e.Reverses == 0 {
+			return nil
+		}
+		if lost, err := l.leadsToLost(e.Reverses); !lost || err != nil {
+			return err
+		}
+		all, err := l.appendMovements(nil, closingEntryOf(e))
+		found = slices.ContainsFunc(all,
+			func(m books.Movement) bool { return books.IsResult(m.Kind) && p.Covers(m.Date) })
+		return err
+	})
+	return found, err
+}
+
+// leadsToLost reports whether a log entry is not held, or a chain of reversals leads from it to one
+// that is not.
+func (l *reportLedger) leadsToLost(index juno.Index) (bool, error) {
+	seen := map[juno.Index]bool{0: true, index: true}
+	for rest := []juno.Index{index}; len(rest) > 0; rest = rest[1:] {
+		if rest[0] < l.run.first {
+			return true, nil
+		}
+		entries, err := l.books.Journal(Range{From: rest[0], To: rest[0] + 1},
+			books.EntryScan{NoReversedBy: true, NoTags: true})
+		err = forEach(entries, err, func(e *books.Entry) error {
+			if !seen[e.Reverses] {
+				seen[e.Reverses], rest = true, append(rest, e.Reverses)
+			}
+			return nil
+		})
+		if err = cmp.Or(err, l.run.ctx.Err()); err != nil {
+			return false, err
+		}
+	}
+	return false, nil
+}
