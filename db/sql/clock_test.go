@@ -77,7 +77,7 @@ func TestPrintedTimesCompareAsTimes(t *testing.T) {
 	for _, c := range []struct{ condition, want, warning string }{
 		{"date(x) > '2026-2-1'", "1", ""},
 		{"day BETWEEN '2026-3-1' AND '2026-3-9'", "1", ""},
-		{"max(day) < '04/01/2026'", "1", ""},
+		{"max(day) < '04/01/2026'", "1", "read month first"},
 		{"day IN ('2026-3-5', '2026-3-6')", "1", ""},
 		{"day IN (SELECT '2026-3-5')", "1", ""},
 		{"day > ALL (SELECT '2026-2-1')", "1", ""},

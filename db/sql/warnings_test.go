@@ -60,6 +60,30 @@ func TestWarnings(t *testing.T) {
 	}
 }
 
+// TestDatesWithTwoReadings wants a warning in both dialects.
+func TestDatesWithTwoReadings(t *testing.T) {
+	l := newLedger()
+	fill(l, "bank A 100\n")
+	e := l.engine(t, Options{})
+	for text, want := range map[string]string{
+		"SELECT '01.03.2026'::date": "'01.03.2026' was read month first, as 2026-01-03: " +
+			"write that, or '2026-03-01'",
+		"SELECT 1 FROM transfers WHERE date BETWEEN '1/3/26' AND '2026-04-01'": "as 2026-01-03",
+		"SELECT 1 FROM transfers WHERE committed_at > '01-03-2026 12:00'":      "as 2026-01-03",
+		"SELECT (log_index || '.12.2026')::date FROM transfers":                "month first",
+
+		"SELECT '03.03.2026'::date, '12/31/2026'::date, '2026.01.03'::date":  "",
+		"SELECT '1 March 2026'::date, 'March 1, 2026'::date, '260301'::date": "",
+	} {
+		for _, prefix := range []string{"", inPostgres} {
+			_, got := askWarned(t, e, juno.Query{Text: prefix + text})
+			if !strings.Contains(got, want) || want == "" && got != "" {
+				t.Errorf("%s%s: warnings %q; want %q", prefix, text, got, want)
+			}
+		}
+	}
+}
+
 func TestBalanceNamesAllCurrencies(t *testing.T) {
 	l := newLedger()
 	fill(l, "bank A 1\nbank A 2 EUR\nbank A 3 JPY\n")

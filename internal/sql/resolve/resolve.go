@@ -82,7 +82,7 @@ func inRelease(
 		arrayCasts: map[*types.Signature]bool{}, watches: newWatches(),
 		subqueries: map[*tree.Query]string{}, outerAggregates: map[*tree.Expr]*scope{},
 	}
-	r.env.Budget = &r.budget
+	r.env.Budget, r.env.Doubts = &r.budget, new(types.Doubts)
 	r.bindParameters()
 	result := r.settled(r.withNewer(r.query(s.Query, nil, nil, nil)))
 	r.refuseMixed(result)
@@ -90,6 +90,9 @@ func inRelease(
 	r.watchAmounts(all)
 	r.watchKeys(all)
 	r.finishParameters()
+	for _, text := range r.env.Doubts.Warnings() { // of literals
+		r.warn(text)
+	}
 	if r.out.Catalog && r.out.Ledger {
 		r.fail(types.FeatureNotSupported, -1, "ask for one after the other",
 			"one query cannot read both the catalog and the ledger")

@@ -2,6 +2,7 @@ package times
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"strconv"
 	"strings"
@@ -19,6 +20,9 @@ type literal struct {
 	parts            [3]string
 	count            int
 	year, month, day int
+	// separated says that the date was written in parts, and monthFirst that its first was taken
+	// for the number of the month.
+	separated, monthFirst bool
 
 	micros   int64 // since midnight
 	hasClock bool
@@ -60,6 +64,7 @@ func parseInstant(e *types.Env, t types.Type, text string) (int64, problem) {
 	if !l.hasDate() {
 		return 0, malformed
 	}
+	l.warnOfOrder(text)
 	at := midnight(l.year, l.month, l.day)
 	switch {
 	case t == types.Date:
@@ -72,6 +77,19 @@ func parseInstant(e *types.Env, t types.Type, text string) (int64, problem) {
 		return fromLocal(l.zone, at+l.micros), none
 	}
 	return fromLocal(e.Zone, at+l.micros), none
+}
+
+// warnOfOrder warns of the first date of a statement that is another one with the day first.
+func (l *literal) warnOfOrder(text string) {
+	const place = math.MinInt64 // which the resolver gives to no other doubt
+	if !l.monthFirst || l.day > 12 || l.day == l.month || l.env.Doubts == nil {
+		return
+	}
+	if first, _ := l.env.First(place, types.Str(text)); first.Text == text {
+		l.env.Doubts.Warn(fmt.Sprintf("'%.40s' was read month first, as %04d-%02d-%02d: "+
+			"write that, or '%04[2]d-%02[4]d-%02[3]d' for the day first",
+			text, l.year, l.month, l.day))
+	}
 }
 
 func parseNow(e *types.Env, t types.Type) (int64, problem) {
@@ -181,6 +199,8 @@ func (l *literal) finish() problem {
 		year, month, day = l.parts[0], l.parts[1], l.parts[2]
 	case named(1):
 		month, day = day, month
+	default:
+		l.monthFirst = l.separated && !named(0)
 	}
 	if l.month = monthOf(month); l.month == 0 {
 		l.month = digits(month)
@@ -222,7 +242,7 @@ func (l *literal) addPart(part string) problem {
 	if l.hasDate() || l.timeOnly || digits(part) < 0 && monthOf(part) == 0 {
 		return unrecognized
 	}
-	l.parts[l.count] = part
+	l.parts[l.count], l.separated = part, true
 	l.count++
 	return none
 }

@@ -22,7 +22,7 @@ type Env struct {
 	Codec func(Type) *Codec
 	// Budget may be nil.
 	Budget Budget
-	// Doubts is nil while literals are read for a plan.
+	// Doubts is nil where nobody takes warnings.
 	Doubts *Doubts
 	// Session belongs to the functions that have the flag ReadsCatalog.
 	Session any

@@ -177,6 +177,7 @@ func (c *constants) instant(
 	text string, t types.Type, m types.Modifier, at int,
 ) (juno.Value, bool) {
 	env := builtin.NewEnv(c.Profile)
+	env.Doubts = new(types.Doubts)
 	zone, err := times.LoadZone(c.Settings.TimeZone)
 	if err != nil {
 		parse.Abort(err)
@@ -190,8 +191,8 @@ func (c *constants) instant(
 			v, err = env.Input(types.Timestamptz, text)
 		}
 	}
-	if err == types.ErrNeedsClock {
-		return juno.Value{}, false
+	if err == types.ErrNeedsClock || err == nil && env.Doubts.Warnings() != nil {
+		return juno.Value{}, false // only a query has a clock, and can warn
 	}
 	when, infinite, invalid := times.ToTime(v)
 	if err != nil || invalid != nil || infinite != 0 {
