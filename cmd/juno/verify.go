@@ -180,7 +180,10 @@ func parsePin(text string) (pinned juno.ClusterID, err error) {
 	if text == "" {
 		return pinned, nil
 	}
-	if pinned, err = juno.ParseHash(text); err != nil || pinned == (juno.ClusterID{}) {
+	if pinned, err = juno.ParseHash(text); err == nil && pinned == (juno.ClusterID{}) {
+		err = errors.New("no ledger's hash is all zeros")
+	}
+	if err != nil {
 		return pinned, cli.Usagef("--ledger %q: want the hash that juno status shows (%v)", text,
 			err)
 	}

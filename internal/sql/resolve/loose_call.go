@@ -176,6 +176,7 @@ func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
 	r.inferIndexes(args...)
 	if e.Text == "+" || e.Text == "-" {
 		r.readFractions(args)
+		r.preparePrintedTimes(args)
 	}
 	for i, a := range args {
 		switch other := args[1-i]; {
@@ -195,6 +196,24 @@ func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
 			(args[1-i].Type.Category() == 'N' || hasType(args, types.Bool, types.Dynamic)) {
 			r.fail(stateNoFunction, a.start(), "add an interval, such as interval '1 day'",
 				"cannot calculate with a time")
+		}
+	}
+}
+
+// preparePrintedTimes prepares to add or subtract what date(x) and its like return. Only the other
+// operand can make a time of that text, and as a number it could never be read.
+func (r *resolver) preparePrintedTimes(args []value) {
+	printers := []string{"date", "time", "datetime"}
+	for i, a := range args {
+		e, other := origin(a.Expr), args[1-i].Type
+		switch {
+		case !isClockText(plain(e)), !slices.Contains(printers, e.Func.Name):
+		case e.Func.Name == "date" && (other == types.Date || other == types.Interval):
+			args[i] = r.force(a, types.Date)
+		case other.Category() != 'D' && other != types.Interval:
+			r.fail(stateNoFunction, a.start(), "x::date - y::date is a number of days, and "+
+				"x::date + 1 the next day; add an interval, such as interval '1 hour', to a time",
+				"cannot calculate with the text that %s() returns", e.Func.Name)
 		}
 	}
 }
