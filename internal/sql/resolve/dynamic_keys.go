@@ -17,6 +17,7 @@ const (
 	groupedByType = "texts and numbers with equal values may be kept apart: cast them to one type"
 	sortedByType  = "numbers are sorted before all texts: cast them to one type"
 	sortedAsTexts = "numbers are sorted as texts, '9' after '10': cast them to numeric"
+	sortKeyName   = "sort key"
 	// spellingBytesMax bounds the texts that are taken for a printed number.
 	spellingBytesMax = 40
 )
@@ -24,16 +25,15 @@ const (
 // keyWrapper wraps the values that meet in one place.
 type keyWrapper func(*tree.Expr) *tree.Expr
 
-func isTagValue(e *tree.Expr) bool { return isStoredAs(e, "journal_tags", "value") }
-
 // mayBeNumber reports whether the order of a key may be meant as that of numbers.
 func (r *resolver) mayBeNumber(e *tree.Expr) bool {
-	return e.Type == types.Dynamic || r.LooseTypes && e.Type == types.Text && isTagValue(e)
+	return e.Type == types.Dynamic || r.mayHoldNumbers(e)
 }
 
 // watchKeys wraps the keys of a statement whose values may be texts or numbers.
 func (r *resolver) watchKeys(all *parts) {
 	for _, e := range all.exprs {
+		r.watchNumberTexts(e)
 		if a := e.Aggregate; a != nil {
 			r.wrapOrder(a.Order)
 			if a.Distinct {
@@ -72,7 +72,7 @@ func (r *resolver) watchKeys(all *parts) {
 
 // wrapExtreme wraps the argument of min or max. max(reference) is asked for the last number used.
 func (r *resolver) wrapExtreme(e *tree.Expr) {
-	if a := e.Args[0]; r.mayBeNumber(a) || r.LooseTypes && isStoredAs(a, "", "reference") {
+	if a := e.Args[0]; r.mayBeNumber(a) || isStoredAs(a, "", "reference") {
 		e.Args[0] = r.ordering()(a)
 	}
 }
@@ -148,7 +148,7 @@ func (r *resolver) equating() keyWrapper {
 	}
 }
 
-func (r *resolver) ordering() keyWrapper { return r.keyWrapper("sort key", sortKey) }
+func (r *resolver) ordering() keyWrapper { return r.keyWrapper(sortKeyName, sortKey) }
 
 func (r *resolver) keyWrapper(name string, f types.Scalar) keyWrapper {
 	r.places++
@@ -175,8 +175,7 @@ func sortKey(c *types.Call, args []types.Value) (types.Value, error) {
 	if v.Class != types.Blob {
 		warnOfClasses(c, place, v, sortedByType)
 	}
-	if v.Class != types.String || len(v.Text) > spellingBytesMax ||
-		!isDecimal(strings.TrimPrefix(v.Text, "-")) {
+	if !spellsNumber(v) {
 		return v, nil
 	}
 	// Texts are in the order of their numbers if none is negative, and their points are aligned.

@@ -176,6 +176,7 @@ func orderOf(c *types.Call, args []types.Value) (types.Value, error) {
 		}
 	}
 	a, b := pair[0], pair[1]
+	warnOfTextOrder(c, a, b)
 	if a.Class != b.Class && max(a.Class, b.Class) == types.Float {
 		return types.Int(int64(cmp.Compare(float64(a.Int)+a.Float, float64(b.Int)+b.Float))), nil
 	}

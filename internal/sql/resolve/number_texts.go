@@ -1,0 +1,73 @@
+package resolve
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// Some text columns of the ledger hold values of any type. As texts '9' comes after '10', so their
+// order gives a warning where numbers are in it. dynamic_keys.go watches the keys of sorts.
+
+const comparedAsTexts = "numbers are compared as texts, '9' after '10': cast them to numeric"
+
+// valueColumns are the text columns whose numbers are quantities. Those of names are labels.
+var valueColumns = []string{"value", "old_value", "new_value", "before", "after", "result"}
+
+// mayHoldNumbers reports whether a text is a value of the ledger that may spell a number.
+func (r *resolver) mayHoldNumbers(e *tree.Expr) bool {
+	if r.step(e.Offset, 1); e.Type != types.Text || !r.out.Ledger {
+		return false
+	}
+	switch e = origin(e); {
+	case isStored(e):
+		return slices.Contains(valueColumns, e.Source.Columns[e.Index].Name)
+	case isCallOf(e, "->>"), isCallOf(e, "#>>"):
+		return true
+	case e.Op == tree.OpSubquery && e.Query.Select != nil:
+		return r.mayHoldNumbers(e.Query.Select.Results[0])
+	case e.Op == tree.OpCoalesce, e.Op == tree.OpRelabel,
+		e.Op == tree.OpCall && (e.Window != nil || e.Aggregate != nil || isExtreme(e)),
+		isCallOf(e, sortKeyName):
+		return slices.ContainsFunc(e.Args, r.mayHoldNumbers)
+	}
+	return false
+}
+
+// watchNumberTexts makes a comparison by order, greatest or least warn if it has two such texts.
+func (r *resolver) watchNumberTexts(e *tree.Expr) {
+	if len(e.Args) != 2 || !isExtreme(e) && (e.Op != tree.OpCompare || testsEquality(e.Name)) ||
+		!slices.ContainsFunc(e.Args, r.mayHoldNumbers) {
+		return
+	}
+	for _, a := range e.Args {
+		if a.Type != types.Text || a.Op == tree.OpConst && !spellsNumber(a.Value) {
+			return // it stays a comparison that column blocks can answer
+		}
+	}
+	watch := func(c *types.Call, args []types.Value) (types.Value, error) {
+		warnOfTextOrder(c, args[1], args[2])
+		return args[0], nil
+	}
+	*e = *r.scalar("watched texts", watch, types.TakesNull, e.Type, e.Offset, plain(new(*e)),
+		r.again(plain(e.Args[0])), r.again(plain(e.Args[1]))).Expr
+}
+
+func spellsNumber(v types.Value) bool {
+	return v.Class == types.String && len(v.Text) <= spellingBytesMax &&
+		isDecimal(strings.TrimPrefix(v.Text, "-"))
+}
+
+// warnOfTextOrder warns if two texts are numbers, which have another order.
+func warnOfTextOrder(c *types.Call, a, b types.Value) {
+	if !spellsNumber(a) || !spellsNumber(b) {
+		return
+	}
+	x, okX := parseNumber(a.Text)
+	y, okY := parseNumber(b.Text)
+	if okX && okY && x.Cmp(y) != strings.Compare(a.Text, b.Text) {
+		c.Doubts.Warn(comparedAsTexts)
+	}
+}
