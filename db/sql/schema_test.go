@@ -40,7 +40,6 @@ func describeTable(t *tableInfo) *schema.Table {
 	for flag, set := range map[schema.Flags]bool{
 		schema.Past: t.timeTravel, schema.PastArgs: t.pastArgs, schema.Local: t.local,
 		schema.Foreign: t.foreign,
-		schema.Amounts: t.column("currency") >= 0 || t.name == "currencies",
 	} {
 		if set {
 			d.Flags |= flag
@@ -55,6 +54,9 @@ func describeTable(t *tableInfo) *schema.Table {
 			return i.Name == c.name && i.NotNull
 		})
 		d.Columns = append(d.Columns, column)
+	}
+	if d.CurrencyColumn() >= 0 {
+		d.Flags |= schema.Amounts
 	}
 	for i := 0; i < t.args[1] && !t.timeTravel; i++ {
 		takes := map[kind]schema.Argument{

@@ -118,6 +118,8 @@ func journalTable() *tableInfo {
 		hidden(needing(needTags, f("original_tags", kindText, pushNone,
 			"the tags that it was posted with",
 			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Original))) }))),
+		hidden(needing(needCostly|needDetails, f("refunded_currency", kindText, pushNone,
+			"what refunded is in", func(o *result, r *row) { o.text(r.RefundedCurrency) }))),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		s.entries.NoReversedBy, s.entries.NoTags = s.omits(needCostly), s.omits(needTags)
 		s.entries.NoRefunded = s.omits(needDetails)

@@ -53,6 +53,8 @@ type Entry struct {
 	Taggings []Tagging     // of the keys that the verb Tag has set
 	Captures journal.Name  // the pending entry that it settles
 	Refunded *juno.Amount  // what reversals have taken back; nil: unknown
+	// RefundedCurrency is the currency of Refunded.
+	RefundedCurrency string
 }
 
 // Tagging says who gave a tag its value, and when.

@@ -72,7 +72,8 @@ func (e *blockEntries) nextEntry() (*books.Entry, error) {
 		if len(own.Postings) == 0 {
 			return e.readLog()
 		}
-		r.ReversedBy, r.Refunded = own.ReversedBy, refunded(&own)
+		r.ReversedBy = own.ReversedBy
+		r.Refunded, r.RefundedCurrency = refunded(&own)
 	}
 	r.Date, r.Memo = e.date(i), e.text(&e.memo, columns.Memo, i)
 	if !e.q.NoTags {

@@ -110,7 +110,7 @@ func (v *View) fillReversed(
 		row.ReversedBy = own.ReversedBy
 		// Of more than two postings, the sum would tell a limited reader of the hidden ones.
 		if len(own.Postings) == 2 || len(own.Postings) == m.PostingCount() {
-			row.Refunded = refunded(&own)
+			row.Refunded, row.RefundedCurrency = refunded(&own)
 		}
 		return err
 	}
@@ -142,27 +142,28 @@ func (e *decoded) groupReference() string {
 	return c.Reference
 }
 
-// refunded returns the debits of an entry that reversals have taken back. It returns nil if the
-// entry is in several currencies, or no amount can hold the sum.
-func refunded(ref *journal.Reference) *juno.Amount {
+// refunded returns the debits of an entry that reversals have taken back, and their currency. It
+// returns nil if the entry is in several currencies, or no amount can hold the sum.
+func refunded(ref *journal.Reference) (_ *juno.Amount, currency string) {
 	var sum juno.Amount
 	for i, postings := range [][]journal.Posting{ref.Postings, ref.Reversible()} {
 		for _, p := range postings {
 			var err error
+			currency = p.Currency
 			switch {
 			case p.Currency != ref.Postings[0].Currency:
-				return nil
+				return nil, ""
 			case p.Debit && i == 0:
 				sum, err = sum.Add(p.Amount)
 			case p.Debit:
 				sum, err = sum.Sub(p.Amount)
 			}
 			if err != nil {
-				return nil
+				return nil, ""
 			}
 		}
 	}
-	return &sum
+	return &sum, currency
 }
 
 // reference returns what a client used a reference for; nothing if the reference is empty.

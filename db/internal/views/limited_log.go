@@ -254,7 +254,7 @@ func (l *limitedView) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[boo
 			Date: r.Date, Memo: r.Memo, Tags: r.Tags, Reverses: r.Reverses,
 			ReversesReference: r.ReversesReference, ReversedBy: r.ReversedBy,
 			CommittedAt: r.CommittedAt, Captures: r.Captures, Refunded: r.Refunded,
-			Original: r.Original,
+			Original: r.Original, RefundedCurrency: r.RefundedCurrency,
 		}
 		if shown.Actor == "" { // its sender has named that client
 			shown.Captures.Client = l.client(r.Captures.Client)

@@ -15,8 +15,8 @@ const placesMax = 100
 
 func (l *list) numbers() {
 	l.scalar("exact", exact, numeric, anything) // it drops the currency, so that any can be added
-	l.scalar("approx", approx, float, anything)
-	l.scalar("to_integer", toInteger, integer, anything)
+	l.scalar("approx", approx, float, anything).flags(types.KeepsCurrency)
+	l.scalar("to_integer", toInteger, integer, anything).flags(types.KeepsCurrency)
 	for _, t := range []types.Type{integer, numeric} {
 		l.add(l.find("+", t, t)).named("add")
 		l.add(l.find("-", t, t)).named("sub")

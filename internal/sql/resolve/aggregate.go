@@ -1,6 +1,8 @@
 package resolve
 
 import (
+	"slices"
+
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/tree"
@@ -53,7 +55,20 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 			owner.extrema = append(owner.extrema, v.Expr)
 		}
 	}
-	call := v.Expr
+	return r.withCurrency(v, args, sc, owner)
+}
+
+// withCurrency has the currencies of an aggregate checked, and gives its result one.
+func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
+	s, call := v.Func, v.Expr
+	if len(args) > s.Direct && args[s.Direct].scaled != nil {
+		args = slices.Clone(args)
+		a := &args[s.Direct]
+		a.currency, a.scaled, v.currency = a.scaled, nil, v.scaled
+		v = r.withCurrency(v, args, sc, owner)
+		v.currency, v.scaled = nil, v.currency
+		return v
+	}
 	if owner == sc {
 		call = r.noteRanking(call, args, sc)
 	}

@@ -231,6 +231,26 @@ func (r *resolver) subqueryCurrency(rel *relation, at int) currency {
 	})
 }
 
+// deriveCurrency gives a column the currency of result i of the relation that it reads.
+func (r *resolver) deriveCurrency(c *column, rel *relation, i int) {
+	scaled, source := c.scaled, c.source
+	if c.currency == nil && scaled == nil {
+		return
+	}
+	c.currency = once(func() *tree.Expr {
+		if scaled != nil {
+			rel.outputs[i].currency = scaled
+		}
+		if n := r.carry(rel, i); n >= 0 {
+			return columnOf(source, n, -1)
+		}
+		return nil
+	})
+	if scaled != nil {
+		c.currency, c.scaled = nil, c.currency
+	}
+}
+
 // carry returns the column of a relation that has the currency of column i, or -1. It adds a hidden
 // one if that leaves the rows the same.
 func (r *resolver) carry(rel *relation, i int) int {

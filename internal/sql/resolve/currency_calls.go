@@ -44,6 +44,32 @@ func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 	return nil
 }
 
+// scaledCurrency returns the currency of an amount that a constant has scaled. The constant may be
+// a rate, as in a branch of a CASE, so the result goes with any other amount. But one rate cannot
+// suit two currencies, so aggregates still check the rows among each other.
+func (r *resolver) scaledCurrency(call *tree.Expr, args []value) currency {
+	name := call.Func.Name
+	product := name == "*" || name == "mul"
+	if len(args) == 2 && (product || name == "/" || name == "div") {
+		for i, a := range args {
+			switch factor := args[1-i].Expr; {
+			case a.currency == nil && a.scaled == nil, i > 0 && !product, signOf(factor) == "1":
+			case r.isSign(factor):
+				return a.scaled
+			case r.isFixed(factor) && a.scaled != nil:
+				return a.scaled
+			case r.isFixed(factor):
+				return a.currency
+			}
+		}
+	}
+	if call.Func.Flags&types.KeepsCurrency == 0 || args[0].scaled == nil ||
+		slices.ContainsFunc(args[1:], func(v value) bool { return !r.isFixed(v.Expr) }) {
+		return nil
+	}
+	return args[0].scaled
+}
+
 var balanceCurrency = &types.Signature{
 	Name: "balance", Native: "balance_currency", Args: []types.Type{types.Text, types.Int8},
 	Result: types.Text, Flags: types.ReadsLedger,

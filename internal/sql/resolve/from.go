@@ -111,14 +111,8 @@ func (r *resolver) derive(rel *relation, source *tree.Source, sc *scope, at int)
 	it.columns = it.columns[:len(rel.outputs)]
 	for i, c := range it.columns {
 		c.facts, c.release = rel.outputs[i].facts, rel.outputs[i].release
-		if c.collation = c.collation.ofColumn(); c.currency != nil {
-			c.currency = once(func() *tree.Expr {
-				if n := r.carry(rel, i); n >= 0 {
-					return columnOf(source, n, -1)
-				}
-				return nil
-			})
-		}
+		c.collation = c.collation.ofColumn()
+		r.deriveCurrency(c, rel, i)
 	}
 	if r.LooseNames {
 		r.numberDuplicates(it.columns, at)

@@ -253,7 +253,7 @@ func (r *resolver) scalarQuery(e *parse.Expr, sc *scope) (value, string) {
 	}
 	v := r.queryNode(tree.OpSubquery, o.Type, e, rel)
 	v.facts = o.facts
-	v.null, v.currency = false, r.subqueryCurrency(rel, v.Offset)
+	v.null, v.scaled, v.currency = false, nil, r.subqueryCurrency(rel, v.Offset)
 	return v, o.name
 }
 

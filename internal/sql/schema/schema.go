@@ -78,11 +78,13 @@ func (t *Table) Column(name string) int {
 	return slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == name })
 }
 
-// CurrencyColumn returns the position of the column that names the currency of a row, for a table
-// with the flag Amounts.
+// CurrencyColumn returns the position of the column that names the currency of a row, or -1.
 func (t *Table) CurrencyColumn() int {
-	if t.Name == "currencies" {
+	switch t.Name {
+	case "currencies":
 		return t.Column("name")
+	case "journal":
+		return t.Column("refunded_currency")
 	}
 	return t.Column("currency")
 }

@@ -1,0 +1,111 @@
+package db
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/db/sql"
+	notes "juno/internal/query"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/types"
+)
+
+// doubtOf returns the error or the warnings of a query.
+func doubtOf(t *testing.T, e *sql.Engine, text string) string {
+	rows, err := e.Query(t.Context(), juno.Query{Text: text})
+	if err != nil {
+		return err.Error()
+	}
+	defer rows.Close()
+	for _, more := rows.Next(); more; _, more = rows.Next() {
+		continue
+	}
+	if rows.Err() != nil {
+		return rows.Err().Error()
+	}
+	return strings.Join(notes.Wrap(rows).Warnings(), "; ")
+}
+
+func TestMisleadingResultsSaySo(t *testing.T) {
+	w := newestBookWriter()
+	w.text("CreateCurrency JPY 0")
+	w.text(`Open "s" ceiling 90000 USD`)
+	w.text(`SetAccount "s" ceiling 100000 USD`)
+	w.text(`Post ref "9" tag "n" "9" debit "plain" 40 USD, credit "s" 40 USD`)
+	w.text(`Post ref "12" tag "n" "12" debit "plain" 5000 JPY, credit "income" 5000 JPY`)
+	w.text(`Reverse "9"`)
+	w.text(`Reverse "12"`)
+	l := mustOpen(t, w.options(t.TempDir()))
+	mustApply(t, l, w.log.entries...)
+	e := mustEngine(t, l)
+	const (
+		added, sorted, compared = "cannot be added up", "sorted as texts", "compared as texts"
+
+		ceilings = " FROM account_changes WHERE field = 'ceiling/USD'"
+		yen      = "amount / 100 AS k FROM transfers WHERE currency = 'JPY'"
+	)
+	for _, c := range [][2]string{
+		{"sum(refunded) FROM journal", added},
+		{"max(refunded) FROM journal", "cannot be compared"},
+		{"sum(refunded) FROM journal GROUP BY refunded_currency", ""},
+		{"sum(amount / 1000) FROM transfers", added},
+		{"sum(-round(0.2 * amount / 3, 2)) OVER () FROM transfers", added},
+		{"max(amount * 100) FROM transfers", "cannot be compared"},
+		{"sum(approx(amount)) FROM transfers", added},
+		{"sum(k) FROM (SELECT amount / 1000 AS k FROM transfers) t", added},
+		{"sum(k) FROM (SELECT sum(amount / 10) AS k FROM transfers GROUP BY currency) t", added},
+		{"sum(amount / 1000) FROM transfers GROUP BY currency", ""},
+		{"sum(amount * 1), sum(amount * op), sum(amount / 2 * op) FROM transfers", ""},
+		{"sum(CASE currency WHEN 'JPY' THEN amount / 100 ELSE amount END) FROM transfers", ""},
+		{"sum(k) FROM (SELECT " + yen + " UNION ALL SELECT floor FROM accounts) t", ""},
+		{"sum(k + amount) FROM (SELECT " + yen + ") t, transfers WHERE currency = 'USD'", ""},
+
+		{"max(new_value)" + ceilings, sorted},
+		{"new_value" + ceilings + " ORDER BY 1", sorted},
+		{"1" + ceilings + " AND new_value > old_value", compared},
+		{"1" + ceilings + " AND coalesce(new_value, '0') BETWEEN '2' AND '999999'", compared},
+		{"greatest(old_value, new_value)" + ceilings, compared},
+		{"1" + ceilings + " AND new_value > '1'", ""},
+		{"1" + ceilings + " AND new_value <> old_value", ""},
+		{"1" + ceilings + " AND new_value::numeric > old_value::numeric", ""},
+		{"max(value) FROM journal_tags", sorted},
+		{"max(reference) FROM journal", sorted},
+		{"1 FROM journal WHERE tags::jsonb->>'n' > '5'", compared},
+
+		{"date - date(date), date(date) - date, date(date) + interval '1 day' FROM journal", ""},
+		{"1 FROM balances('01.03.2026')", "read month first, as 2026-01-03"},
+		{"1 FROM journal WHERE committed_at - date > 30", "interval > "},
+	} {
+		for _, dialect := range []string{"juno", "postgres"} {
+			text := fmt.Sprintf("SET STATEMENT dialect = '%s' FOR SELECT %s", dialect, c[0])
+			if got := doubtOf(t, e, text); !strings.Contains(got, c[1]) || c[1] == "" && got != "" {
+				t.Errorf("%s: %q, want %q", text, got, c[1])
+			}
+		}
+	}
+	for _, value := range []string{"date(date) + 1", "date(date) - date(now())"} {
+		got := doubtOf(t, e, "SELECT "+value+" FROM journal")
+		if !strings.Contains(got, "cannot calculate with the text that date() returns") {
+			t.Errorf("%s: %q", value, got)
+		}
+	}
+}
+
+// TestEveryAmountHasACurrency keeps a new column from escaping the check of sums.
+func TestEveryAmountHasACurrency(t *testing.T) {
+	notMoney := []string{"prices.rate"}
+	for _, info := range sql.Tables() {
+		table := schema.Ledger(info.Name)
+		for _, c := range table.Columns {
+			if c.Type != types.Numeric || slices.Contains(notMoney, table.Name+"."+c.Name) {
+				continue
+			}
+			if table.Flags&schema.Amounts == 0 || table.CurrencyColumn() < 0 {
+				t.Errorf("%s.%s has no currency: see schema.CurrencyColumn", table.Name, c.Name)
+			}
+		}
+	}
+}
