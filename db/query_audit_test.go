@@ -95,8 +95,13 @@ func eagerEngines(t *testing.T, l *Ledger) []comparedEngines {
 	return []comparedEngines{newComparedEngines(t, l, eager), newComparedEngines(t, l, rows)}
 }
 
+// auditBooks returns books under the newest rules if the seed is odd.
 func auditBooks(seed int64, entries int) *writer {
 	w := newBookWriter()
+	if seed%2 == 1 {
+		w.genesis.Contracts = juno.RulesVersion()
+		w.log = newMemoryLog(juno.Pos{Hash: w.genesis.ID()})
+	}
 	for _, text := range (audit.Books{Seed: uint64(seed), Entries: entries}).Commands() {
 		w.text("%s", text)
 	}
@@ -137,6 +142,37 @@ func TestFastPathsKeepRows(t *testing.T) {
 		l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{40, 7, 150}[seed%3]))
 		mustApply(t, l, w.log.entries...)
 		checkAudit(t, l, seed, 90)
+	}
+}
+
+// The ledger keeps the reversed entries from one statement to the next.
+func TestFastPathsKeepReversedRows(t *testing.T) {
+	w := auditBooks(1, 300)
+	const postings = `debit "expenses:e01" 1 USD, credit "assets:bank:0" 1 USD`
+	w.text(`Post ref "exp" %s`, postings)
+	for i := range 12 {
+		w.text(`Group ref "g%d" { Post ref "m%[1]d" %s; Post %[2]s }`, i, postings)
+		w.text(`Reverse "%c%d"`, "gm"[i%2], i)
+	}
+	l := mustOpen(t, w.smallBlocks(t.TempDir(), 40))
+	e := newComparedEngines(t, l, eager)
+	for entries := range slices.Chunk(w.log.entries, 23) {
+		mustApply(t, l, entries...)
+		for _, text := range []string{
+			"SELECT log_index, entry, reversed_by FROM journal WHERE reversed_by IS NOT NULL",
+			fmt.Sprint("SELECT reversed_by FROM journal AS OF ", l.Head().Index-9),
+		} {
+			if err := e.check(t.Context(), t, text, ""); err != nil {
+				t.Errorf("%s: %v", text, err)
+			}
+		}
+	}
+	const text = "SELECT reference, entry FROM journal WHERE reversed_by IS NOT NULL"
+	if err := e.check(t.Context(), t, text, `Reverse "exp"`); err != nil {
+		t.Error(err)
+	}
+	if got := query(t, e.fast, text); len(got) < 18 {
+		t.Errorf("reversed are only %q", got)
 	}
 }
 
@@ -184,6 +220,10 @@ var oddQueries = []string{
 	"SELECT * FROM journal WHERE memo LIKE 'm%' OR reverses IS NOT NULL ORDER BY log_index DESC",
 	"SELECT log_index, reverses_reference, captures_reference, tags FROM journal WHERE entry < 2",
 	"SELECT reference, reversed_by FROM journal",
+	"SELECT log_index, entry, reversed_by FROM journal WHERE reversed_by IS NOT NULL",
+	"SELECT op FROM transfers WHERE memo REGEXP '(?i)ME' OR memo REGEXP '(?i)ſ'",
+	"SELECT a.kind, count(*), count(DISTINCT a.version) FROM postings p JOIN accounts a " +
+		"ON a.name = p.account AND a.as_of = p.log_index GROUP BY 1",
 	"SELECT * FROM journal_tags",
 	"SELECT * FROM journal_tags WHERE key = 'k1' AND value >= 'v1' ORDER BY log_index DESC",
 	"SELECT log_index, key, value FROM journal_tags WHERE value > '1' ORDER BY log_index DESC",
@@ -273,7 +313,7 @@ func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
 	}
 }
 
-func tightEngine(t *testing.T, l *Ledger) *sql.Engine {
+func tightEngine(t *testing.T, l sql.Source) *sql.Engine {
 	e, err := sql.New(l, sql.Options{MemoryBytesMax: 8 << 20})
 	if err != nil {
 		t.Fatal(err)
@@ -291,6 +331,29 @@ func TestLongStatementIsReadInParts(t *testing.T) {
 	tight := tightEngine(t, l)
 	for _, arguments := range []string{"'assets'", "'assets:bank', '2021-03-01', '2022-11-30'"} {
 		text := "SELECT * FROM account_statement(" + arguments + ")"
+		if got, want := query(t, tight, text), query(t, roomy, text); !slices.Equal(got, want) {
+			t.Errorf("%s: %d lines differ from %d", text, len(got), len(want))
+		}
+	}
+}
+
+func TestReportsOfManyAccountsNeedLittleMemory(t *testing.T) {
+	w := newBookWriter()
+	w.text("CreateCurrency USD 2")
+	w.text(`Open "income" kind income floor none`)
+	for i := range 3500 {
+		w.text(`Open "assets:c:%d" kind asset floor none`, i)
+		w.text(`Post date 2020-%02d-01 debit "assets:c:%d" 1 USD, credit "income" 1 USD`,
+			1+i/3000*(i%12), i)
+	}
+	l, roomy, _ := countedLedger(t, w)
+	tight := tightEngine(t, l)
+	for _, report := range []string{
+		"income_statement_by('month', '2020-01-01', '2020-12-31')",
+		"balance_sheet_by('quarter', '2020-01-01', '2020-12-31')",
+		"trial_balance_for('2020-03-01', '2020-12-31')",
+	} {
+		text := "SELECT * FROM " + report
 		if got, want := query(t, tight, text), query(t, roomy, text); !slices.Equal(got, want) {
 			t.Errorf("%s: %d lines differ from %d", text, len(got), len(want))
 		}

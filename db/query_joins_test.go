@@ -1,6 +1,7 @@
 package db
 
 import (
+	"context"
 	"fmt"
 	"math/rand"
 	"slices"
@@ -8,6 +9,10 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/columns"
+	"juno/db/internal/vector"
+	"juno/db/internal/views"
+	"juno/db/sql"
 	sqlquery "juno/internal/query"
 )
 
@@ -98,7 +103,8 @@ func (s joinSide) own(text string) string { return strings.ReplaceAll(text, "@",
 // side returns a table, its item of FROM, and some conditions of its own.
 func (d joinDraw) side(alias string) (s joinSide, item string, conditions []string) {
 	s = joinSide{&joinedTables[d.Intn(len(joinedTables))], alias}
-	item = s.name + d.pick("", "", "", "", "", " AS OF 120") + " " + alias
+	item = s.name + d.pick("", "", "", "", "", "", " AS OF 120",
+		" AS OF (SELECT max(log_index) FROM postings WHERE amount < 40)") + " " + alias
 	for n := d.Intn(3); n > 0; n-- {
 		c := s.own(d.pick(s.conditions...))
 		if d.dialect == juno.DialectPostgres {
@@ -126,6 +132,9 @@ func (d joinDraw) equalities(a, b joinSide) (list []string) {
 	}
 	if a.keys["index"] != "" && b.keys["index"] != "" && d.Intn(5) == 0 {
 		list = append(list, a.alias+".log_index < "+b.alias+".log_index")
+	}
+	if a.keys["index"] != "" && b.name == "accounts" && d.Intn(2) == 0 {
+		list = append(list, b.alias+".as_of = "+a.alias+".log_index")
 	}
 	return list
 }
@@ -195,6 +204,70 @@ func TestFastPathsKeepJoinedRows(t *testing.T) {
 			mustApply(t, l, w.log.entries...)
 			checkJoins(t, l, seed, 60)
 		}
+	}
+}
+
+// countedViews counts the rows of accounts that statements read, and the scans of postings.
+type countedViews struct {
+	*Ledger
+	accounts, scans int
+}
+
+type countedView struct {
+	*views.View
+	counts *countedViews
+}
+
+type countedAccounts struct {
+	sql.Cursor[sql.AccountRow]
+	counts *countedViews
+}
+
+func (c *countedViews) Limits() vector.Limits { return eager }
+
+func (c *countedViews) View(ctx context.Context, at juno.Index) (sql.View, error) {
+	v, err := c.Ledger.View(ctx, at)
+	if err != nil {
+		return nil, err
+	}
+	return countedView{v.(*views.View), c}, nil
+}
+
+func (v countedView) Postings(s sql.PostingScan) (sql.Cursor[sql.PostingRow], error) {
+	v.counts.scans++
+	return v.View.Postings(s)
+}
+
+func (v countedView) Accounts(s sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
+	rows, err := v.View.Accounts(s)
+	return countedAccounts{rows, v.counts}, err
+}
+
+func (c countedAccounts) Next() (*sql.AccountRow, error) {
+	c.counts.accounts++
+	return c.Cursor.Next()
+}
+
+func TestJoinsReadWhatCanMatch(t *testing.T) {
+	defer columns.SetBlockEntries(512)()
+	w := auditBooks(0, 4500)
+	for i := range 3000 { // too much for a hash table in little memory
+		w.text(`Post memo "%01000d" debit "assets:bank:0" 1 USD, credit "assets:bank:1" 1 USD`, i)
+	}
+	l, _, _ := countedLedger(t, w)
+	counts := &countedViews{Ledger: l}
+	e := tightEngine(t, counts)
+	query(t, e, "SELECT count(*) FROM postings") // which waits for the blocks
+	query(t, e, "SELECT a.kind, count(*) FROM postings p JOIN accounts a ON a.name = p.account "+
+		"WHERE p.account LIKE '%bank%' GROUP BY 1")
+	if counts.accounts > 50 {
+		t.Errorf("%d rows of accounts are read for three", counts.accounts)
+	}
+	counts.scans = 0
+	rows := query(t, e, "SELECT q.memo FROM postings p CROSS JOIN postings q "+
+		"WHERE q.memo = p.memo AND p.account = 'expenses:e07'")
+	if counts.scans > len(rows)/4 {
+		t.Errorf("%d scans for %d rows", counts.scans, len(rows))
 	}
 }
 

@@ -33,6 +33,7 @@ type columnUse struct {
 	fragments []*vector.Fragment
 	results   []vector.Result
 	scans     []columns.Scan // that the results refer to
+	part      *vector.Part   // that SQLite is running for a fragment, or nil
 }
 
 // rowsBeforeColumns returns how many rows a statement reads before it turns to columns.
@@ -151,19 +152,20 @@ func (a *answer) computeFragments(args []juno.Arg) error {
 	r := a.run
 	host := r.host(a.conn)
 	host.LookupsMax = int(r.head.Index) / a.engine.limits.EntriesPerLookup
-	host.Select = func(q *tree.Query, each func([]types.Value) error) error {
-		return a.selectPart(q, args, each)
+	host.Select = func(p *vector.Part, each func([]types.Value) error) error {
+		return a.selectPart(p, args, each)
 	}
 	for ; host.Workers < runtime.GOMAXPROCS(0) && a.lane.tryEnter(); host.Workers++ {
 		defer a.lane.leave()
 	}
 	for _, f := range r.fragments {
+		f = r.largest(f, host)
 		result, err := r.compute(f, host)
 		if r.err = nil; err != nil { // the scan of rows will meet it again, if it matters
 			continue
 		}
 		r.results, host.BytesMax = append(r.results, result), host.BytesMax-result.Bytes
-		t := resultTable(f)
+		t := resultTable(f.Width(), f.Kind == vector.Groups)
 		if err := a.conn.provideTable(t); err != nil {
 			return err
 		}
@@ -195,9 +197,20 @@ func (r *run) host(c *conn) *vector.Host {
 
 // selectPart implements vector.Host.Select.
 func (a *answer) selectPart(
-	q *tree.Query, args []juno.Arg, each func([]types.Value) error,
+	p *vector.Part, args []juno.Arg, each func([]types.Value) error,
 ) error {
-	part := *a.run.statement
+	r, q := a.run, p.Query
+	defer func(results []vector.Result) { r.results, r.part = results, nil }(r.results)
+	r.part = p
+	if p.Keys != nil {
+		t := resultTable(1, false)
+		if err := a.conn.provideTable(t); err != nil {
+			return err
+		}
+		p.Bind(t.name, len(r.results))
+		r.results = append(r.results, *p.Keys)
+	}
+	part := *r.statement
 	part.Query = q
 	x, err := compile(&part, false)
 	if err != nil {
@@ -221,29 +234,68 @@ func (a *answer) selectPart(
 
 var errNoColumns = errors.New("sql: the source has no columns")
 
-// compute runs a fragment.
-func (r *run) compute(f *vector.Fragment, host *vector.Host) (none vector.Result, err error) {
+// largest returns the plan of a join that scans the table with the most rows, so that the smaller
+// ones go into hash tables. Groups come in the order of their keys, whichever it is.
+func (r *run) largest(f *vector.Fragment, host *vector.Host) *vector.Fragment {
+	if len(f.Others) == 0 {
+		return f
+	}
+	estimate := func(f *vector.Fragment) (rows int) {
+		r.withColumns(f, host, func(scan columns.Scan) { rows = f.Estimate(host, scan) })
+		return rows
+	}
+	// Joined columns are slower to compute with, and estimates are rough.
+	best, most := f, 2*estimate(f)
+	for _, other := range f.Others {
+		if rows := estimate(other); rows > most {
+			best, most = other, rows
+		}
+	}
+	return best
+}
+
+// columnsOf opens the table of a fragment. The caller releases the view after the scan.
+func (r *run) columnsOf(f *vector.Fragment, host *vector.Host) (columns.Scan, *openView, error) {
 	at := r.present().Index
 	if f.Source.AsOf != nil {
 		moment, err := f.Moment(host)
 		if err != nil || moment.Class != types.Integer {
-			return none, errNoColumns
+			return nil, nil, errNoColumns
 		}
 		if at, err = r.heldIndex(moment.Int); err != nil {
-			return none, err
+			return nil, nil, err
 		}
 	}
-	v, err := r.view(at) // it stays open for the scan
+	v, err := r.view(at)
+	if err != nil {
+		return nil, nil, err
+	}
+	if source, ok := v.View.(columns.Source); ok {
+		scan, err := source.Columns(f.Table, min(max(r.first, 1), at+1), at+1)
+		if scan != nil && err == nil {
+			f.Narrow(scan)
+			return scan, v, nil
+		}
+	}
+	r.release(v)
+	return nil, nil, errNoColumns
+}
+
+// withColumns calls use with the table of a fragment, if it can be scanned.
+func (r *run) withColumns(f *vector.Fragment, host *vector.Host, use func(columns.Scan)) {
+	defer func(err error) { r.err = err }(r.err)
+	if scan, v, err := r.columnsOf(f, host); err == nil {
+		defer r.release(v)
+		defer scan.Close()
+		use(scan)
+	}
+}
+
+// compute runs a fragment.
+func (r *run) compute(f *vector.Fragment, host *vector.Host) (none vector.Result, _ error) {
+	scan, _, err := r.columnsOf(f, host) // the view stays open for the result
 	if err != nil {
 		return none, err
-	}
-	source, ok := v.View.(columns.Source)
-	if !ok {
-		return none, errNoColumns
-	}
-	scan, err := source.Columns(f.Table, min(max(r.first, 1), at+1), at+1)
-	if scan == nil || err != nil {
-		return none, errNoColumns
 	}
 	r.scans = append(r.scans, scan)
 	result, err := f.Run(host, scan)

@@ -97,7 +97,7 @@ func regexpScalar() types.Scalar {
 		if text.Class != types.String || pattern.Class != types.String || steps > 16*stepsPerLook {
 			return none, errNoColumns
 		}
-		return types.Boolean(p.expression.MatchString(text.Text)), c.Work(steps)
+		return types.Boolean(p.matches(text.Text)), c.Work(steps)
 	}
 }
 

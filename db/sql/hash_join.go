@@ -27,8 +27,10 @@ import (
 // Costs count the time of a row from column blocks.
 const (
 	lookupCost     = 32 // of starting a scan
-	storedRowCost  = 8  // of a row from the log or the state
-	entriesPerCost = 32 // whose columns are searched
+	logRowCost     = 8  // of a row from the log
+	stateRowCost   = 16
+	entriesPerCost = 8 // whose columns are searched
+	surveyCost     = 2 // how many times as long the survey of a partner takes (sieve.go)
 	// hashShare is the part of a statement's memory that its hash tables may take.
 	hashShare = 2
 )
@@ -125,8 +127,10 @@ func (r *run) dropTables(p *probed) {
 // probe starts the cursor's scan in a hash table, and reports whether there is one for it.
 func (cur *cursor) probe(r *run, plan *scanPlan, args *arguments) (bool, error) {
 	r.started++
-	// Cells that are read directly are not known to the plan, and one scan needs no table.
-	if !plan.hashes || r.plan.direct != nil || r.started == 1 || r.limits.HashCostMin == 0 {
+	// Cells that are read directly are not known to the plan, and one scan needs no table. Nor do
+	// keys that were counted to be few.
+	if !plan.hashes || r.plan.direct != nil || r.started == 1 || r.limits.HashCostMin == 0 ||
+		r.part != nil && r.part.Keys != nil {
 		cur.probed = nil
 		return false, nil
 	}
@@ -269,8 +273,8 @@ func (cur *cursor) beginRead(
 		return nil
 	}
 	// The log is read as fast for scans of one entry each as for one of all.
-	read.cost, read.rowCost = r.sift(cur.table, read.rows, plan, s)
-	if read.rowCost == storedRowCost && cur.scan.isOfOneEntry() {
+	read.cost, read.rowCost = r.sift(cur.table, read.rows, plan, s, to == 0)
+	if read.rowCost == logRowCost && cur.scan.isOfOneEntry() {
 		read.rows.close()
 		return nil
 	}

@@ -3,7 +3,6 @@ package sql
 import (
 	"slices"
 
-	"juno/db/internal/columns"
 	"juno/db/internal/vector"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -21,18 +20,23 @@ import (
 type hint struct {
 	keys  uint64           // bits of the columns that are equated with those of other tables
 	sieve *vector.Fragment // of its own conditions; may be nil
+	// partner has keys that its rows must match; it may be nil.
+	partner *vector.Partner
 }
 
 // hintsMax bounds the hints of a statement, and hintConditionsMax the conditions searched for them.
 const hintsMax, hintConditionsMax = 64, 256
 
 // bytes returns about how much memory a hint takes.
-func (h *hint) bytes() int {
+func (h *hint) bytes() (n int) {
 	const sourceBytes, nodeBytes = 2 << 10, 512
-	if h.sieve == nil {
-		return 0
+	if h.sieve != nil {
+		n += sourceBytes + nodeBytes*h.sieve.Nodes()
 	}
-	return sourceBytes + nodeBytes*h.sieve.Nodes()
+	if h.partner != nil {
+		n += sourceBytes + nodeBytes*h.partner.Nodes()
+	}
+	return n
 }
 
 // programUse is the state of a run that belongs to the program that SQLite runs.
@@ -52,7 +56,8 @@ func (r *run) hintOf(number int64) *hint {
 // hinter finds the hints of a statement.
 type hinter struct {
 	sources []*tree.Source
-	places  []**tree.Expr // the condition that each source may get its hint in
+	places  []**tree.Expr  // the condition that each source may get its hint in
+	holding [][]*tree.Expr // the conditions of each source
 	hints   []hint
 	// equated are the columns of the equalities that join.
 	equated []*tree.Expr
@@ -74,6 +79,9 @@ func addHints(s *tree.Statement) (hints []hint, remove func()) {
 	}
 	for _, e := range h.equated {
 		h.noteKey(e)
+	}
+	if h.equated != nil && len(h.sources) <= hintsMax && !vector.ReadsArgument(s.Query) {
+		h.findPartners()
 	}
 	var changed []**tree.Expr
 	var before []*tree.Expr
@@ -159,7 +167,17 @@ func (h *hinter) source(s *tree.Source, place **tree.Expr, conditions []*tree.Ex
 		}
 	case s.Table != nil && !s.Table.Catalog && isHashable(s.Table.Name) && asOfIndex(s) >= 0:
 		h.sources, h.places = append(h.sources, s), append(h.places, place)
+		h.holding = append(h.holding, conditions)
 		h.hints = append(h.hints, hint{sieve: vector.Sifting(s, conditions)})
+	}
+}
+
+// findPartners gives each table the first that it is joined with and that has conditions.
+func (h *hinter) findPartners() {
+	for i, s := range h.sources {
+		for k := 0; k < len(h.sources) && h.hints[i].partner == nil; k++ {
+			h.hints[i].partner = vector.PartnerOf(s, h.sources[k], h.holding[i], h.holding[k])
+		}
 	}
 }
 
@@ -213,54 +231,4 @@ func constantOf(tls *libc.TLS, words uintptr, i int) uintptr {
 		return 0
 	}
 	return *at[uintptr](out)
-}
-
-// sift tells a reader that has returned no row which columns and rows matter, if it reads column
-// blocks. It returns what opening it has cost, and what each row will, as hash_join.go counts.
-func (r *run) sift(t *boundTable, rows reader, plan *scanPlan, s *scan) (opening, row int) {
-	var cursor any = rows
-	for {
-		wrapper, ok := cursor.(interface{ inner() any })
-		if !ok {
-			break
-		}
-		cursor = wrapper.inner()
-	}
-	blocks, ok := cursor.(columns.Cursor)
-	if !ok {
-		return 0, storedRowCost
-	}
-	var read columns.Set
-	for i := range t.columns {
-		switch c, ok := vector.ColumnOf(t.name, t.columns[i].name); {
-		case plan.used&columnBit(i) == 0 && !slices.Contains(r.plan.direct, i),
-			t.columns[i].push == pushAsOf:
-		case ok:
-			read |= 1 << c
-		default:
-			read = columns.All
-		}
-	}
-	var sieve func(columns.Scan) columns.Sieve
-	if h := s.hint; h != nil && h.sieve != nil {
-		sieve = func(scan columns.Scan) columns.Sieve {
-			return &quietSieve{h.sieve.Sieve(r.host(t.conn), scan), r}
-		}
-		defer func(err error) { r.err = err }(r.err)
-	}
-	blocks.Narrow(read, sieve)
-	return int(s.To-s.From) / entriesPerCost, 1
-}
-
-// quietSieve keeps the error of a native function from ending the statement. SQLite meets it again
-// if it reads that row.
-type quietSieve struct {
-	columns.Sieve
-	run *run
-}
-
-// Rows implements columns.Sieve.
-func (s *quietSieve) Rows(r columns.Reader, block int) ([]uint32, bool) {
-	defer func(err error) { s.run.err = err }(s.run.err)
-	return s.Sieve.Rows(r, block)
 }

@@ -11,6 +11,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"juno/db/internal/vector"
 	"juno/internal/sys/budget"
 )
 
@@ -22,7 +23,9 @@ type patterns struct {
 	expression *regexp.Regexp
 	// instructions is what a rune of a text costs at most.
 	instructions int
-	wildcards    *wildcards
+	// literal is an ASCII text that every match has in upper or lower case; it may be empty.
+	literal   string
+	wildcards *wildcards
 	// What the two take of the statement's memory.
 	expressionBytes, wildcardBytes budget.Buffer
 }
@@ -49,7 +52,7 @@ func regexpFunc(c *conn, a *arguments, o *result) error {
 	}
 	text := a.text(1)
 	if int64(len(text))*int64(p.instructions) <= stepsPerLook {
-		o.bool(p.expression.MatchString(text)) // which is faster, and no longer than a look away
+		o.bool(p.matches(text)) // which is faster, and no longer than a look away
 		return nil
 	}
 	r := &watchedText{run: c.run, text: text, cost: p.instructions}
@@ -93,9 +96,27 @@ func (p *patterns) compile(pattern string) error {
 	}
 	compiled, err := regexp.Compile(pattern)
 	if err == nil {
-		p.expression, p.instructions = compiled, n
+		p.expression, p.instructions, p.literal = compiled, n, foldedLiteral(parsed)
 	}
 	return err
+}
+
+// matches is faster than the expression for a text that lacks its literal: Go's search has no quick
+// way to the beginning of a match that ignores case.
+func (p *patterns) matches(text string) bool {
+	return (p.literal == "" || vector.MayContain(text, p.literal)) && p.expression.MatchString(text)
+}
+
+// foldedLiteral returns the ASCII beginning of an expression that is a literal in any case.
+func foldedLiteral(re *syntax.Regexp) string {
+	if re.Op != syntax.OpLiteral || re.Flags&syntax.FoldCase == 0 {
+		return ""
+	}
+	end := slices.IndexFunc(re.Rune, func(r rune) bool { return r >= utf8.RuneSelf })
+	if end < 0 {
+		end = len(re.Rune)
+	}
+	return string(re.Rune[:end])
 }
 
 // instructions returns about how many instructions an expression compiles to; beyond

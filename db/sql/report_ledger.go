@@ -12,21 +12,28 @@ import (
 	"juno/internal/command/journal"
 )
 
-// reportLedger is the books.Ledger of one report. It reads nothing twice.
+// reportLedger is the books.Ledger of one report. It reads nothing twice, unless it is told to
+// forget.
 type reportLedger struct {
 	*report
 	currency string       // the reporting currency
 	span     books.Period // of all postings that the report may ask for
 
-	byDate           map[journal.Date][]books.Balance
+	byDate           map[balancesKey][]books.Balance
+	byDateBytes      int64
 	kinds            map[string]journal.Kind
 	closing, foreign *[]books.Movement // nil until they are read
 	lostClosing      *books.LostTag    // likewise
 }
 
+type balancesKey struct {
+	date        journal.Date
+	onlyResults bool
+}
+
 func (r *report) ledger(span books.Period) *reportLedger {
 	return &reportLedger{
-		report: r, span: span, byDate: map[journal.Date][]books.Balance{},
+		report: r, span: span, byDate: map[balancesKey][]books.Balance{},
 		kinds: map[string]journal.Kind{},
 	}
 }
@@ -96,15 +103,43 @@ func advised(err error) error {
 }
 
 // Balances implements books.Ledger.
-func (l *reportLedger) Balances(date journal.Date) (_ []books.Balance, err error) {
-	if _, known := l.byDate[date]; !known {
-		all, err := l.balances(date, "")
+func (l *reportLedger) Balances(date journal.Date) ([]books.Balance, error) {
+	return l.remembered(balancesKey{date, false}, anyKind)
+}
+
+// Results implements books.Ledger.
+func (l *reportLedger) Results(date journal.Date) (results []books.Balance, _ error) {
+	all, known := l.byDate[balancesKey{date, false}]
+	if !known {
+		return l.remembered(balancesKey{date, true}, books.IsResult)
+	}
+	for _, b := range all {
+		if books.IsResult(b.Kind) {
+			results = append(results, b)
+		}
+	}
+	return results, nil
+}
+
+func (l *reportLedger) remembered(
+	key balancesKey, wanted func(journal.Kind) bool,
+) ([]books.Balance, error) {
+	if _, known := l.byDate[key]; !known {
+		before := l.taken
+		all, err := l.readBalances(books.BalanceScan{Date: key.date}, wanted)
 		if err != nil {
 			return nil, err
 		}
-		l.byDate[date] = all
+		l.byDate[key], l.byDateBytes = all, l.byDateBytes+l.taken-before
 	}
-	return l.byDate[date], nil
+	return l.byDate[key], nil
+}
+
+// forget gives back the memory of the balances.
+func (l *reportLedger) forget() {
+	clear(l.byDate)
+	l.giveBack(l.byDateBytes)
+	l.byDateBytes = 0
 }
 
 // kindOf returns the kind of an account.

@@ -41,6 +41,9 @@ const opLimit = 'L'
 // opNull is IS NULL on a position, which only uncommitted entries meet.
 const opNull = 'N'
 
+// opReversed is reversed_by IS NOT NULL, which few entries of the journal meet.
+const opReversed = 'R'
+
 // opPrefix is the hint that a pattern gives (rewrite_prefix.go).
 const opPrefix = '^'
 
@@ -111,11 +114,8 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 		}
 		return used || column.push == pushAsOf, true
 	}
-	if c.Fop == lite.SQLITE_INDEX_CONSTRAINT_ISNULL && c.Fusable != 0 && p.bound.pending &&
-		(column.push == pushIndex || column.push == pushTime) {
-		p.take(i, condition{push: pushIndex, op: opNull}, column.name, false)
-		p.low, p.high = true, true
-		return true, true
+	if c.Fusable != 0 && p.takeNullTest(i, c.Fop, column) {
+		return c.Fop == lite.SQLITE_INDEX_CONSTRAINT_ISNULL, true
 	}
 	switch column.push {
 	case pushNone:
@@ -161,6 +161,22 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 	return true, true
 }
 
+// takeNullTest takes the i-th condition if it is IS NULL or IS NOT NULL, and narrows a scan.
+func (p *planner) takeNullTest(i int, op uint8, column *columnInfo) bool {
+	switch {
+	case op == lite.SQLITE_INDEX_CONSTRAINT_ISNULL && p.bound.pending &&
+		(column.push == pushIndex || column.push == pushTime):
+		p.take(i, condition{push: pushIndex, op: opNull}, column.name, false)
+		p.low, p.high = true, true
+	case op == lite.SQLITE_INDEX_CONSTRAINT_ISNOTNULL && p.bound.name == "journal" &&
+		column.name == "reversed_by":
+		p.take(i, condition{push: pushReference, op: opReversed}, column.name, false)
+	default:
+		return false
+	}
+	return true
+}
+
 // takes reports whether a scan can use the operator on the column.
 func (c *columnInfo) takes(op byte) bool {
 	switch c.push {
@@ -195,6 +211,8 @@ func (p *planner) take(i int, c condition, name string, omit bool) {
 		p.text.WriteString("^@")
 	case opNull:
 		p.text.WriteString(" IS NULL")
+	case opReversed:
+		p.text.WriteString(" IS NOT NULL")
 	case opLimit:
 	default:
 		p.text.WriteByte(c.op)

@@ -27,7 +27,7 @@ func (s *scan) among(v View) (_ *books.Among, err error) {
 	if !ok || amongMin == 0 || entries <= amongMin {
 		return nil, nil
 	}
-	var a books.Among
+	a := books.Among{Reversed: s.reversed}
 	if s.references != (keyRange{}) && s.entries.Reference == "" {
 		keys := &scan{run: s.run, keyRange: s.references}
 		rows, err := byPrefix(keys, func(r *books.Reference) string { return r.Reference },
@@ -51,7 +51,7 @@ func (s *scan) among(v View) (_ *books.Among, err error) {
 			return nil, err
 		}
 	}
-	if a.Entries == nil && a.Accounts == nil {
+	if a.Entries == nil && a.Accounts == nil && !a.Reversed {
 		return nil, nil
 	}
 	return &a, nil

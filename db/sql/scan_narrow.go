@@ -75,6 +75,10 @@ func (s *scan) narrow(r *run, c condition, args *arguments, i int) error {
 		s.From = max(s.From, r.head.Index+1)
 		return nil
 	}
+	if c.op == opReversed {
+		s.reversed = true
+		return nil
+	}
 	storage := args.storage(i)
 	if storage == lite.SQLITE_NULL && c.op != 0 && c.push != pushArg && c.op != opLimit {
 		s.none = true // nothing is equal to NULL, or less, or more

@@ -36,31 +36,38 @@ func (r *report) keep(text int) error {
 // balances returns the balances at the end of a date, none for the date 0. Each may make lines for
 // its parents, too.
 func (r *report) balances(date journal.Date, prefix string) (all []books.Balance, err error) {
-	if date == 0 {
-		return nil, nil
-	}
 	return r.readBalances(books.BalanceScan{
 		Date: date, Keys: books.Keys{From: prefix, To: prefixEnd(prefix)},
-	})
+	}, anyKind)
 }
 
-func (r *report) readBalances(scan books.BalanceScan) (all []books.Balance, err error) {
-	rows, err := r.books.Balances(scan)
-	if err != nil {
-		return nil, err
-	}
-	defer rows.Close()
-	for {
-		b, err := rows.Next()
-		if b == nil || err != nil {
-			return all, err
+func anyKind(journal.Kind) bool { return true }
+
+func (r *report) readBalances(
+	scan books.BalanceScan, wanted func(journal.Kind) bool,
+) (all []books.Balance, _ error) {
+	err := r.eachBalance(scan, func(b *books.Balance) error {
+		if !wanted(b.Kind) {
+			return nil
 		}
 		all = append(all, *b)
-		parents := strings.Count(b.Account, books.Separator)
-		if err := r.keep(len(b.Account) + parents*reportRowBytes/2); err != nil {
-			return nil, err
-		}
+		return r.keep(len(b.Account) + strings.Count(b.Account, books.Separator)*reportRowBytes/2)
+	})
+	return all, err
+}
+
+func (r *report) eachBalance(scan books.BalanceScan, use func(*books.Balance) error) error {
+	if scan.Date == 0 {
+		return nil
 	}
+	rows, err := r.books.Balances(scan)
+	return forEach(rows, err, use)
+}
+
+// giveBack returns memory that keep has taken.
+func (r *report) giveBack(n int64) {
+	r.run.drop(n)
+	r.taken -= n
 }
 
 // reportRows holds the view and the memory of a report until its rows are read.
@@ -159,7 +166,7 @@ func balancesTable() *tableInfo {
 
 // converted returns the value of each account of a scan at the rates of its date.
 func (r *report) converted(s books.BalanceScan, rates *books.Rates) (Cursor[books.Balance], error) {
-	all, err := r.readBalances(s)
+	all, err := r.readBalances(s, anyKind)
 	if err == nil {
 		all, err = rates.Convert(all, s.Date)
 	}

@@ -35,10 +35,10 @@ func periodsTable(
 		fields = append(fields,
 			field[row]{of.columnInfo, func(o *result, r *row) { of.get(o, &r.Line) }})
 	}
-	return reportTable(tableInfo{
+	return streamTable(tableInfo{
 		name: name, usage: name + "(unit, from, to [, currency])", args: [2]int{3, 4},
 		takes: []kind{kindText, kindDate, kindDate, kindText}, doc: doc,
-	}, fields, func(r *report) (rows []row, _ error) {
+	}, fields, func(r *report) (Cursor[row], error) {
 		columns, err := r.columns(name)
 		if err != nil {
 			return nil, err
@@ -48,17 +48,59 @@ func periodsTable(
 			span.From = 0
 		}
 		reporter, err := r.reporter(span, 3)
-		for i := 0; i < len(columns) && err == nil; i++ {
-			var all []books.Line
-			all, err = lines(reporter, columns[i].Period)
-			for _, l := range all {
-				rows = append(rows, row{l, &columns[i]})
-			}
-			err = cmp.Or(err, r.run.ctx.Err(), r.keep(len(all)*reportRowBytes))
-		}
-		return rows, err
+		return &periodLines{report: r, reporter: reporter, lines: lines, left: columns}, err
 	})
 }
+
+// periodLines computes as many periods at a time as a part of the statement's memory holds.
+type periodLines struct {
+	*report
+	reporter *books.Reporter
+	lines    func(*books.Reporter, books.Period) ([]books.Line, error)
+	left     []books.Column
+	rows     []periodLine
+	rowBytes int64
+}
+
+// Next implements Cursor.
+func (c *periodLines) Next() (*periodLine, error) {
+	for len(c.rows) == 0 && len(c.left) > 0 {
+		if err := c.compute(); err != nil {
+			return nil, advised(err)
+		}
+	}
+	if len(c.rows) == 0 {
+		return nil, nil
+	}
+	row := &c.rows[0]
+	c.rows = c.rows[1:]
+	return row, nil
+}
+
+func (c *periodLines) compute() error {
+	ledger := c.reporter.Ledger.(*reportLedger)
+	bytesMax := c.run.options.statementBytes() / statementPartShare
+	c.giveBack(c.rowBytes)
+	c.rows, c.rowBytes = nil, 0
+	for ; len(c.left) > 0 && c.rowBytes <= bytesMax; c.left = c.left[1:] {
+		all, err := c.lines(c.reporter, c.left[0].Period)
+		if ledger.byDateBytes > bytesMax {
+			ledger.forget()
+		}
+		before := c.taken
+		if err = cmp.Or(err, c.run.ctx.Err(), c.keep(len(all)*reportRowBytes)); err != nil {
+			return err
+		}
+		c.rowBytes += c.taken - before
+		for _, l := range all {
+			c.rows = append(c.rows, periodLine{l, &c.left[0]})
+		}
+	}
+	return nil
+}
+
+// Close implements Cursor.
+func (c *periodLines) Close() {}
 
 // columns returns the periods that the first three arguments of a function name.
 func (r *report) columns(function string) ([]books.Column, error) {
@@ -126,30 +168,38 @@ func trialBalanceForTable() *tableInfo {
 
 // turnovers returns the balances that have an amount or a posting in the span, in order.
 func (l *reportLedger) turnovers() (rows []turnover, _ error) {
-	before, errBefore := l.Balances(books.DayBefore(l.span.From))
-	after, err := l.Balances(l.span.To)
-	if err = cmp.Or(errBefore, err); err != nil {
-		return nil, err
-	}
 	all := map[[2]string]*turnover{}
-	of := func(b books.Balance) *turnover {
+	of := func(b *books.Balance) (*turnover, error) {
 		at := [2]string{b.Account, b.Currency}
-		if all[at] == nil {
-			all[at] = &turnover{account: b.Account, currency: b.Currency, kind: b.Kind}
+		if all[at] != nil {
+			return all[at], nil
 		}
-		return all[at]
+		all[at] = &turnover{account: b.Account, currency: b.Currency, kind: b.Kind}
+		return all[at], l.keep(len(b.Account))
 	}
-	for _, b := range before {
-		of(b).opening = b.Stored.Neg()
+	for i, date := range []journal.Date{books.DayBefore(l.span.From), l.span.To} {
+		err := l.eachBalance(books.BalanceScan{Date: date}, func(b *books.Balance) error {
+			t, err := of(b)
+			if i == 0 {
+				t.opening = b.Stored.Neg()
+			} else {
+				t.closing = b.Stored.Neg()
+			}
+			return err
+		})
+		if err != nil {
+			return nil, err
+		}
 	}
-	for _, b := range after {
-		of(b).closing = b.Stored.Neg()
-	}
-	err = l.eachPosting([]string{""}, func(p *PostingRow) (err error) {
+	err := l.eachPosting([]string{""}, func(p *PostingRow) (err error) {
 		t := all[[2]string{p.Account, p.Currency}]
 		if t == nil {
-			m, err := l.movement(p)
-			if t = of(m.Balance); err != nil {
+			var b books.Balance // with copies, which keep no part of the log in memory
+			b.Account, b.Currency = strings.Clone(p.Account), strings.Clone(p.Currency)
+			if b.Kind, err = l.kindOf(b.Account); err != nil {
+				return err
+			}
+			if t, err = of(&b); err != nil {
 				return err
 			}
 		}

@@ -230,7 +230,7 @@ func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
 		}
 		cur.reader, cur.plan = reader, plan
 		var opening int
-		opening, cur.rowCost = r.sift(cur.table, reader, plan, &cur.scan)
+		opening, cur.rowCost = r.sift(cur.table, reader, plan, &cur.scan, false)
 		cur.probed.spend(opening)
 	}
 	cur.row = 0

@@ -33,6 +33,8 @@ type Among struct {
 	// Each narrows unless it is nil.
 	Entries  []juno.Index
 	Accounts []string
+	// Reversed asks only for entries that another reverses.
+	Reversed bool
 }
 
 // Entry is one journal entry.

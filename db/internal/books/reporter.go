@@ -20,6 +20,8 @@ type Movement struct {
 type Ledger interface {
 	// Balances returns those that are not zero at the end of a date, and none for the date 0.
 	Balances(date journal.Date) ([]Balance, error)
+	// Results is Balances of the accounts of income and expenses, which are far fewer.
+	Results(date journal.Date) ([]Balance, error)
 	// Closing returns the postings of closing entries and of their reversals: at least those of a
 	// period.
 	Closing(p Period) ([]Movement, error)
@@ -81,16 +83,14 @@ func (r *Reporter) sheet(year Period) ([]Balance, error) {
 	results, err := r.income(year)
 	all = slices.Clip(all)
 	for _, b := range results {
-		if IsResult(b.Kind) {
-			all = append(all, Balance{"", b.Currency, kindYear, b.Stored},
-				Balance{"", b.Currency, journal.Income, b.Stored.Neg()})
-		}
+		all = append(all, Balance{"", b.Currency, kindYear, b.Stored},
+			Balance{"", b.Currency, journal.Income, b.Stored.Neg()})
 	}
 	return all, err
 }
 
 func (r *Reporter) income(p Period) ([]Balance, error) {
-	all, errChanges := r.changes(p)
+	all, errChanges := changes(p, r.Ledger.Results)
 	closing, err := r.reopened(p)
 	for _, m := range closing {
 		all = append(all, m.Balance)
@@ -99,12 +99,12 @@ func (r *Reporter) income(p Period) ([]Balance, error) {
 }
 
 // changes returns amounts that add up to the change of each balance in a period.
-func (r *Reporter) changes(p Period) ([]Balance, error) {
-	before, err := r.Ledger.Balances(p.eve())
+func changes(p Period, balances func(journal.Date) ([]Balance, error)) ([]Balance, error) {
+	before, err := balances(p.eve())
 	if err != nil {
 		return nil, err
 	}
-	after, err := r.Ledger.Balances(p.To)
+	after, err := balances(p.To)
 	all := slices.Clone(after)
 	for _, b := range before {
 		b.Stored = b.Stored.Neg()

@@ -80,10 +80,10 @@ func isEquity(k journal.Kind) bool { return k == journal.Equity }
 // flow values the postings of a period to some kinds of accounts, each at the rate of its day.
 func (r *Reporter) flow(p Period, of func(journal.Kind) bool) *valuation {
 	v := r.Rates.valuation()
-	changes, errChanges := r.changes(p)
+	changed, errChanges := changes(p, r.Ledger.Balances)
 	foreign, err := r.Ledger.Foreign(p)
 	v.err = cmp.Or(errChanges, err)
-	for _, b := range changes {
+	for _, b := range changed {
 		if of(b.Kind) && b.Currency == r.Rates.currency {
 			v.add(b, 0)
 		}

@@ -26,6 +26,10 @@ type decoder struct {
 	counted                   bool
 	each                      int
 	counts, transfers, stored []uint32
+	// statements has the statement of each row, and sources its place among the values that merge
+	// takes. With those no column needs a branch for each statement, which would be mispredicted.
+	// Each is empty until it is needed.
+	statements, sources []uint32
 
 	headerBuffer []byte
 	buffers      [sections - postingAmount][]byte // of any section, and of each with texts
@@ -34,6 +38,8 @@ type decoder struct {
 	codes        [3][]uint32
 	texts        [3]Texts
 	amounts      [2]Amounts
+	mergedInts   []int64
+	mergedCodes  []uint32
 	references   []byte // where labels are mixed with them
 }
 
@@ -54,6 +60,7 @@ func (d *decoder) close() {
 func (d *decoder) memory() int {
 	n := 4*(cap(d.counts)+cap(d.transfers)+cap(d.stored)) + 8*cap(d.runs) + cap(d.references) +
 		d.batch.Amounts.memory() + d.amounts[0].memory() + d.amounts[1].memory()
+	n += 4*(cap(d.statements)+cap(d.sources)+cap(d.mergedCodes)) + 8*cap(d.mergedInts)
 	for c := range Count {
 		n += 8*cap(d.batch.Ints[c]) + 4*cap(d.batch.Codes[c]) + d.batch.Texts[c].memory()
 	}
@@ -84,6 +91,7 @@ func (d *decoder) decode(b *block, columns Set) error {
 // begin reads the header of a block.
 func (d *decoder) begin(b *block) {
 	d.block, d.err, d.counted, d.decoded = b, nil, false, 0
+	d.statements, d.sources = d.statements[:0], d.sources[:0]
 	if b.data == nil && b.file != d.fileName {
 		d.close()
 		if d.file, d.err = d.fsys.Open(b.file); d.err != nil {
@@ -159,8 +167,9 @@ func (d *decoder) count() {
 	var allTransfers, allStored, allRows uint64
 	for i, n := range d.transfers {
 		rows := uint64(each) * uint64(n)
-		if d.table == Postings && d.stored[i] > 0 {
-			rows = uint64(d.stored[i])
+		own := uint64(each-1) * uint64(d.stored[i]) // 0 for Transfers, which saves a branch
+		if own > 0 {
+			rows = own
 		}
 		d.counts[i] = uint32(rows)
 		allTransfers, allStored = allTransfers+uint64(n), allStored+uint64(d.stored[i])
@@ -182,13 +191,57 @@ func spread[T integer](d *decoder, dst *[]T, values []T) {
 	case d.each == 2:
 		interleave(rows, values, values)
 	default:
-		at := 0
-		for i, n := range d.counts {
-			for end := at + int(n); at < end; at++ {
-				rows[at] = values[i]
-			}
-		}
+		gather(rows, values, d.statementOfRows())
 	}
+}
+
+func gather[T integer](dst, values []T, places []uint32) {
+	dst = dst[:len(places)]
+	for i, place := range places {
+		dst[i] = values[place]
+	}
+}
+
+func (d *decoder) statementOfRows() []uint32 {
+	if len(d.statements) == 0 {
+		ends := resize(d.statements, d.batch.Rows+1) // how many statements end before each row
+		clear(ends)
+		var at, ended uint32
+		for _, n := range d.counts {
+			at += n
+			ends[at]++
+		}
+		for row, n := range ends {
+			ended += n
+			ends[row] = ended
+		}
+		d.statements = ends[:d.batch.Rows]
+	}
+	return d.statements
+}
+
+// sourceOfRows returns the place of each posting among the pairs of the transfers, which the stored
+// postings follow.
+func (d *decoder) sourceOfRows() []uint32 {
+	if len(d.sources) == 0 {
+		rows := d.batch.Rows
+		all := resize(d.sources, rows+len(d.counts))
+		sources, shifts := all[:rows], all[rows:]
+		row, pair, posting := uint32(0), uint32(0), 2*d.block.transfers
+		for i, n := range d.stored {
+			from := posting
+			if n == 0 {
+				from = pair
+			}
+			shifts[i] = from - row
+			row, pair, posting = row+d.counts[i], pair+2*d.transfers[i], posting+n
+		}
+		for row, statement := range d.statementOfRows() {
+			sources[row] = uint32(row) + shifts[statement]
+		}
+		d.sources = sources
+	}
+	return d.sources
 }
 
 func interleave[T integer](dst, even, odd []T) {
@@ -212,7 +265,7 @@ func ofStatements[T integer](d *decoder, dst *[]T, scratch *[3][]T, s section) {
 
 // merge makes a column of postings from the values of the two sides of each transfer, and those of
 // the stored postings.
-func merge[T integer](d *decoder, dst *[]T, debits, credits, stored []T) {
+func merge[T integer](d *decoder, dst, scratch *[]T, debits, credits, stored []T) {
 	d.count()
 	*dst = resize(*dst, d.batch.Rows)
 	rows := *dst
@@ -223,16 +276,10 @@ func merge[T integer](d *decoder, dst *[]T, debits, credits, stored []T) {
 		interleave(rows, debits, credits)
 		return
 	}
-	at, transfer, posting := 0, 0, 0
-	for i, n := range d.stored {
-		end := transfer + int(d.transfers[i])
-		for ; n == 0 && transfer < end; transfer, at = transfer+1, at+2 {
-			rows[at], rows[at+1] = debits[transfer], credits[transfer]
-		}
-		for transfer = end; n > 0; n, posting, at = n-1, posting+1, at+1 {
-			rows[at] = stored[posting]
-		}
-	}
+	*scratch = resize(*scratch, 2*len(debits)+len(stored))
+	interleave(*scratch, debits, credits)
+	copy((*scratch)[2*len(debits):], stored)
+	gather(rows, *scratch, d.sourceOfRows())
 }
 
 func ofTransfers[T integer](d *decoder, dst *[]T, s section) []T {
@@ -333,22 +380,24 @@ func (d *decoder) postingColumn(c Column, ints *[]int64, codes *[]uint32) {
 		for i, op := range debits {
 			credits[i] += op
 		}
-		merge(d, ints, debits, credits, ofStored(d, &d.ints[2], postingOp))
+		merge(d, ints, &d.mergedInts, debits, credits, ofStored(d, &d.ints[2], postingOp))
 	case TransferOp:
 		ops := ofTransfers(d, &d.ints[0], transferOp)
-		merge(d, ints, ops, ops, ofStored(d, &d.ints[2], postingTransferOp))
+		merge(d, ints, &d.mergedInts, ops, ops, ofStored(d, &d.ints[2], postingTransferOp))
 	case Account:
-		merge(d, codes, ofTransfers(d, &d.codes[0], transferSource),
+		merge(d, codes, &d.mergedCodes, ofTransfers(d, &d.codes[0], transferSource),
 			ofTransfers(d, &d.codes[1], transferTarget), ofStored(d, &d.codes[2], postingAccount))
 	case Side:
 		for side := range uint32(2) {
 			d.codes[side] = resize(d.codes[side], int(d.block.transfers))
 			fill(d.codes[side], side)
 		}
-		merge(d, codes, d.codes[0], d.codes[1], ofStored(d, &d.codes[2], postingSide))
+		merge(d, codes, &d.mergedCodes, d.codes[0], d.codes[1],
+			ofStored(d, &d.codes[2], postingSide))
 	case Currency:
 		currencies := ofTransfers(d, &d.codes[0], transferCurrency)
-		merge(d, codes, currencies, currencies, ofStored(d, &d.codes[2], postingCurrency))
+		merge(d, codes, &d.mergedCodes, currencies, currencies,
+			ofStored(d, &d.codes[2], postingCurrency))
 	case Amount:
 		d.postingAmounts()
 	case Reference:
@@ -390,7 +439,7 @@ func (d *decoder) postingAmounts() {
 	d.amountList(moved, transferAmount, d.block.transfers)
 	d.amountList(stored, postingAmount, d.block.storedPostings)
 	a.Scale, a.ExactRows, a.Exact = moved.Scale, a.ExactRows[:0], a.Exact[:0]
-	merge(d, &a.Units, moved.Units, moved.Units, stored.Units)
+	merge(d, &a.Units, &d.mergedInts, moved.Units, moved.Units, stored.Units)
 	if d.err != nil || len(moved.Exact)+len(stored.Exact) == 0 {
 		return
 	}
@@ -405,7 +454,7 @@ func (d *decoder) postingAmounts() {
 		}
 	}
 	moved.Exact = append(moved.Exact, stored.Exact...)
-	merge(d, &d.codes[2], d.codes[0], d.codes[0], d.codes[1])
+	merge(d, &d.codes[2], &d.mergedCodes, d.codes[0], d.codes[0], d.codes[1])
 	for row, number := range d.codes[2] {
 		if number > 0 {
 			a.ExactRows = append(a.ExactRows, uint32(row))

@@ -87,6 +87,13 @@ type Scan interface {
 	Close()
 }
 
+// TagScan is a Scan of Tags.
+type TagScan interface {
+	// Only is called before the first read. It leaves out the tags with another key, and may leave
+	// out those with another value unless that is empty.
+	Only(key, value string)
+}
+
 // Dictionary numbers distinct texts from 0, in no particular order.
 type Dictionary interface {
 	// Len returns the number of texts.

@@ -33,12 +33,13 @@ type condition struct {
 	boundsLog bool // a scan of rows would not read the entries for which it is false
 }
 
+func cannotJudge(*columns.Summary) verdict { return someRows }
+
 func (w *worker) compileConditions() []condition {
 	list := make([]condition, len(w.conditions))
 	for i, e := range w.conditions {
 		c := condition{
-			keep: w.filter(e), judge: func(*columns.Summary) verdict { return someRows },
-			columns: uses(e), safe: cannotFail(e),
+			keep: w.filter(e), judge: cannotJudge, columns: uses(e), safe: cannotFail(e),
 		}
 		if b := w.boundOf(e); b != nil && counted.Has(b.column) {
 			c.judge = b.judge
@@ -292,7 +293,7 @@ func (w *worker) likeCandidates(e *tree.Expr) filter {
 	if literal == "" || strings.Contains(pattern, `\`) || len(pattern) > chunkRows {
 		return nil
 	}
-	contains, out := mayContain, w.newRows()
+	contains, out := MayContain, w.newRows()
 	if strings.ToLower(literal) == strings.ToUpper(literal) {
 		contains = strings.Contains
 	}
@@ -306,8 +307,8 @@ func (w *worker) likeCandidates(e *tree.Expr) filter {
 	}
 }
 
-// mayContain is false only if a text is ASCII and lacks an ASCII literal in any case.
-func mayContain(text, literal string) bool {
+// MayContain is false only if a text is ASCII and lacks an ASCII literal in any case.
+func MayContain(text, literal string) bool {
 	const lower = 'a' - 'A'
 	first := literal[0] | lower
 	for i := range len(text) {

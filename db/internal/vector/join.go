@@ -63,9 +63,11 @@ func joinedFragment(q *tree.Query, params int) *Fragment {
 		return nil
 	}
 	all := joinPlanner{open: conjuncts(nil, s.Where)}
-	if !all.flatten(s.From) || len(all.leaves) > joinsMax || len(all.open) > joinConditionsMax {
+	if !all.flatten(s.From) || len(all.leaves) > joinsMax || len(all.open) > joinConditionsMax ||
+		ReadsArgument(q) {
 		return nil
 	}
+	var plans []*Fragment
 	for _, scanned := range all.candidates() {
 		p := joinPlanner{
 			Fragment: &Fragment{
@@ -75,10 +77,14 @@ func joinedFragment(q *tree.Query, params int) *Fragment {
 			leaves: slices.Clone(all.leaves), open: slices.Clone(all.open),
 		}
 		if p.plan() {
-			return p.Fragment
+			plans = append(plans, p.Fragment)
 		}
 	}
-	return nil
+	if plans == nil {
+		return nil
+	}
+	plans[0].Others = plans[1:]
+	return plans[0]
 }
 
 // flatten collects the leaves and the conditions of inner joins.
@@ -107,7 +113,7 @@ func (p *joinPlanner) flatten(s *tree.Source) bool {
 // rows.
 func (p *joinPlanner) candidates() (list []*tree.Source) {
 	for _, l := range p.leaves {
-		if t := l.source.Table; t != nil && !t.Catalog && HasColumns(t.Name) && !l.left {
+		if isColumnar(l.source) && !l.left {
 			list = append(list, l.source)
 		}
 	}
@@ -184,10 +190,16 @@ func (k *keys) add(e *tree.Expr, own, ready []*tree.Source) bool {
 	return false
 }
 
+// isKeyPair reports whether two values are equal only if a hash table takes them for one key.
+func isKeyPair(built, probe *tree.Expr) bool {
+	t := probe.Type
+	return (t == built.Type || t.Category() == 'S' && built.Type.Category() == 'S') &&
+		(isExact(t) || t == types.Text || t == types.Varchar || t == types.Date)
+}
+
 // addPair puts a log index first, since it needs no hash table then.
 func (k *keys) addPair(built, probe *tree.Expr) bool {
-	if t := probe.Type; t != built.Type && (t.Category() != 'S' || built.Type.Category() != 'S') ||
-		!isExact(t) && t != types.Text && t != types.Varchar && t != types.Date {
+	if !isKeyPair(built, probe) {
 		return false
 	}
 	at := len(k.built)
@@ -248,14 +260,14 @@ func (p *joinPlanner) addSemiJoin(e *tree.Expr) bool {
 	}
 	switch q := e.Query; {
 	case e.Op == tree.OpAny && e.Name == "=":
-		from := &tree.Source{Query: q, Columns: q.Columns}
+		s := asSelection(q)
 		for i, probe := range e.Args {
-			key := &tree.Expr{Op: tree.OpColumn, Type: q.Columns[i].Type, Source: from, Index: i}
-			if !k.addPair(key, probe) {
+			if !k.addPair(s.Results[i], probe) {
 				return false
 			}
 		}
-		j.query = selection(from, nil, k.built)
+		j.query = selection(s.From, nil, k.built)
+		j.query.Select.Where = s.Where
 	case e.Op == tree.OpExists && onlyFilters(q) && all(q.Select.Results, cannotFail):
 		inner := newWalker()
 		inner.source(q.Select.From)
@@ -268,6 +280,19 @@ func (p *joinPlanner) addSemiJoin(e *tree.Expr) bool {
 		p.joins = append(p.joins, j)
 	}
 	return j.probes != nil
+}
+
+// asSelection returns a SELECT that only filters, and has the rows of a query.
+func asSelection(q *tree.Query) *tree.Select {
+	if onlyFilters(q) && q.Select.From != nil && all(q.Select.Results, cannotFail) {
+		return q.Select
+	}
+	s := &tree.Select{From: &tree.Source{Query: q, Columns: q.Columns}}
+	for i, c := range q.Columns {
+		s.Results = append(s.Results,
+			&tree.Expr{Op: tree.OpColumn, Type: c.Type, Source: s.From, Index: i})
+	}
+	return s
 }
 
 // withoutScalars returns a condition with parameters in place of the subqueries that stand alone.

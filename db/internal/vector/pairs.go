@@ -69,9 +69,11 @@ func (p *pairs) find(w payer, left, right uint32) uint32 {
 	return slot.number - 1
 }
 
+// golden spreads the bits of a number that is multiplied by it.
+const golden = 0x9e3779b97f4a7c15
+
 // slot returns where a pair is in far, or else where it belongs.
 func (p *pairs) slot(left, right uint32) *pair {
-	const golden = 0x9e3779b97f4a7c15
 	hash := (uint64(left)<<32 | uint64(right)) * golden
 	i, _ := bits.Mul64((hash^hash>>32)*golden, uint64(len(p.far)))
 	for {

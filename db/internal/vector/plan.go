@@ -42,6 +42,8 @@ type Fragment struct {
 	Reorders bool
 	// Narrows says that a condition may let SQLite read only a part of the table.
 	Narrows bool
+	// Others have the same result, and scan another table of the join.
+	Others []*Fragment
 
 	written    *tree.Query // in the statement
 	query      *tree.Query // the same, inlined
@@ -73,6 +75,10 @@ type Plan struct {
 func HasColumns(table string) bool {
 	_, ok := tables[table]
 	return ok
+}
+
+func isColumnar(s *tree.Source) bool {
+	return s.Table != nil && !s.Table.Catalog && HasColumns(s.Table.Name)
 }
 
 // Whole reports whether a statement is one fragment that needs every row that it selects.
@@ -285,14 +291,32 @@ func all(list []*tree.Expr, holds func(*tree.Expr) bool) bool {
 // Joins reports whether the fragment reads more than its table, by Host.Select.
 func (f *Fragment) Joins() bool { return f.joins != nil || f.scalars != nil }
 
+// Narrow tells a scan of tags which key the conditions ask for, if they name one.
+func (f *Fragment) Narrow(scan columns.Scan) {
+	tags, ok := scan.(columns.TagScan)
+	if !ok || !all(f.conditions, cannotFail) {
+		return
+	}
+	for _, e := range f.conditions {
+		if e.Op == tree.OpCompare && e.Name == "=" && is(e.Args[0], columns.TagKey) &&
+			e.Args[1].Op == tree.OpConst && e.Args[1].Value.Text != "" {
+			tags.Only(e.Args[1].Value.Text, "")
+		}
+	}
+}
+
 // Width returns the number of columns of the result.
 func (f *Fragment) Width() int { return len(f.output.Columns) }
 
 // Replace changes the statement so that it reads the result of the fragment from table(number),
 // whose columns are c1, c2 and so on.
 func (f *Fragment) Replace(table string, number int) {
-	// Like those of the catalog, its columns declare no collation.
-	f.output.Table = &tree.Table{Name: table, ArgsMax: 1, Catalog: true}
-	f.output.Args = []*tree.Expr{integer(types.Int8, number)}
+	bind(f.output, table, number)
 	*f.written = f.rewritten
+}
+
+func bind(result *tree.Source, table string, number int) {
+	// Like those of the catalog, its columns declare no collation.
+	result.Table = &tree.Table{Name: table, ArgsMax: 1, Catalog: true}
+	result.Args = []*tree.Expr{integer(types.Int8, number)}
 }

@@ -23,20 +23,25 @@ func (f *Fragment) outputAt(i int) *tree.Expr {
 // log, so all their columns are there.
 func (f *Fragment) rewriteAsLookup() {
 	f.output = &tree.Source{Alias: "columns"}
-	found := &tree.Select{From: f.output, Results: []*tree.Expr{f.addOutput(types.Int8)}}
 	index := &tree.Expr{
 		Op: tree.OpColumn, Type: types.Int8, Source: f.Source,
 		Index: slices.IndexFunc(f.Source.Columns,
 			func(c tree.Column) bool { return c.Name == "log_index" }),
 	}
-	among := &tree.Expr{
-		Op: tree.OpAny, Type: types.Bool, Name: "=", Args: []*tree.Expr{index},
-		Query: &tree.Query{Select: found, Columns: f.output.Columns},
-	}
 	s := *f.query.Select
-	s.Where = conjunctionOf(append(slices.Clone(f.conditions), among))
+	s.Where = conjunctionOf(append(slices.Clone(f.conditions), among(index, f.output)))
 	f.rewritten = *f.query
 	f.rewritten.Select = &s
+}
+
+// among returns the condition that a value is in a result, and gives that its only column.
+func among(e *tree.Expr, result *tree.Source) *tree.Expr {
+	result.Columns = []tree.Column{{Name: "c1", Type: e.Type}}
+	found := []*tree.Expr{{Op: tree.OpColumn, Type: e.Type, Source: result}}
+	return &tree.Expr{
+		Op: tree.OpAny, Type: types.Bool, Name: "=", Args: []*tree.Expr{e},
+		Query: selection(result, nil, found),
+	}
 }
 
 // rewriteGroups makes the SELECT read keys and aggregates from the result. It keeps its GROUP BY or

@@ -22,9 +22,9 @@ type Host struct {
 	Params []types.Value
 	// Native returns a function of the executor, for use by one goroutine.
 	Native func(name string, args int) types.Scalar
-	// Select has the executor run a query of the statement, and calls each for its rows, whose
+	// Select has the executor run a part of the statement, and calls each for its rows, whose
 	// texts are valid until it returns.
-	Select func(q *tree.Query, each func([]types.Value) error) error
+	Select func(p *Part, each func([]types.Value) error) error
 	// Memory is charged up to BytesMax.
 	Memory   *budget.Account
 	BytesMax int64

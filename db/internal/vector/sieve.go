@@ -1,6 +1,7 @@
 package vector
 
 import (
+	"cmp"
 	"slices"
 
 	"juno/db/internal/columns"
@@ -19,13 +20,21 @@ func Conjuncts(conditions ...*tree.Expr) (list []*tree.Expr) {
 	return list
 }
 
-// Sifting returns the fragment for Sieve of a table, or nil if that would drop no more than its
+// Sifting returns the fragment for NewSieve of a table, or nil if that would drop no more than its
 // indexes. The conditions all hold for the rows that matter, and SQLite computes them in their
 // order. None is taken that follows one that can fail and is left to SQLite, which must fail too.
 func Sifting(source *tree.Source, conditions []*tree.Expr) *Fragment {
-	if source.Table.Catalog || !HasColumns(source.Table.Name) {
+	if !isColumnar(source) {
 		return nil
 	}
+	f := filtering(source, conditions)
+	if all(f.conditions, func(e *tree.Expr) bool { return narrows(e) && e.Name == "=" }) {
+		return nil
+	}
+	return f
+}
+
+func filtering(source *tree.Source, conditions []*tree.Expr) *Fragment {
 	f := &Fragment{Kind: Filter, Source: source, Table: tables[source.Table.Name].Table}
 	for _, e := range conditions {
 		if !readsSource(e, source) {
@@ -38,9 +47,6 @@ func Sifting(source *tree.Source, conditions []*tree.Expr) *Fragment {
 		if implied != nil {
 			f.conditions = append(f.conditions, implied)
 		}
-	}
-	if all(f.conditions, func(e *tree.Expr) bool { return narrows(e) && e.Name == "=" }) {
-		return nil
 	}
 	return f
 }
@@ -101,11 +107,17 @@ type sieve struct {
 	rows       []uint32
 }
 
-// Sieve returns the sieve of a fragment of Sifting. After an error it keeps all rows.
-func (f *Fragment) Sieve(h *Host, scan columns.Scan) columns.Sieve {
-	s := &sieve{worker: f.newExecution(h, scan).newWorker()}
+// NewSieve returns the sieve of a fragment of Sifting and a filter, either of which may be nil.
+// After an error it keeps all rows.
+func NewSieve(h *Host, scan columns.Scan, f *Fragment, keys *KeyFilter) columns.Sieve {
+	s := &sieve{worker: cmp.Or(f, &Fragment{}).newExecution(h, scan).newWorker()}
 	s.sink = s
-	s.guard(func() { s.conditions = s.compileConditions() })
+	s.guard(func() {
+		s.conditions = s.compileConditions()
+		if keys != nil && keys.sifted != nil {
+			s.conditions = append(s.conditions, keys.condition(s.worker))
+		}
+	})
 	return s
 }
 

@@ -2,6 +2,7 @@ package vector
 
 import (
 	"slices"
+	"strings"
 
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -45,6 +46,17 @@ func (w *walker) outer() (list []*tree.Source) {
 		}
 	}
 	return list
+}
+
+// ReadsArgument reports whether a query reads as_of, or the argument of a table-valued function. A
+// condition on those chooses which rows a table has, so the table cannot be read by itself.
+func ReadsArgument(q *tree.Query) bool {
+	w := newWalker()
+	w.query(q)
+	return slices.ContainsFunc(w.columns, func(e *tree.Expr) bool {
+		name := e.Source.Columns[e.Index].Name
+		return name == "as_of" || e.Source.Table != nil && strings.HasPrefix(name, "argument")
+	})
 }
 
 // reads reports whether a subquery refers to a source.

@@ -37,7 +37,7 @@ func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 		return nil, err
 	}
 	if table == columns.Tags && p.q.TagKey != "" {
-		scan.(*tagScan).only(p.q.TagKey, p.q.TagValue)
+		scan.(*tagScan).Only(p.q.TagKey, p.q.TagValue)
 	}
 	b := &blockRows{
 		scan: scan, reader: scan.NewReader(), descending: p.r.Descending, plan: p,
@@ -204,7 +204,14 @@ func (b *blockRows) decide(by columns.Set) {
 		})
 	}
 	if by.Has(columns.LogIndex) {
-		b.keep(func(row uint32) bool { return b.plan.found.has(b.index(int(row))) })
+		rest := b.plan.found
+		b.keep(func(row uint32) bool {
+			index := b.index(int(row))
+			if len(rest) > 0 && rest[0].to <= index {
+				rest = rest.after(index)
+			}
+			return len(rest) > 0 && rest[0].from <= index
+		})
 	}
 	for i, want := range []string{b.plan.q.TagKey, b.plan.q.TagValue} {
 		if c := columns.TagKey + columns.Column(i); by.Has(c) {

@@ -19,7 +19,8 @@ type tagScan struct {
 	table  columns.Table
 	later  *laterTags
 	memory *budget.Account
-	// needle is in the JSON of every entry whose tags are wanted.
+	// key is that of the tags that are wanted, or empty. needle is in the JSON of their entries.
+	key    string
 	needle []byte
 }
 
@@ -34,10 +35,10 @@ func (v *View) newTagScan(
 	return &tagScan{Scan: stored, table: table, later: &v.later, memory: v.memory}, nil
 }
 
-// only lets a scan of Tags leave out the entries without a key, and a value unless that is empty.
-func (s *tagScan) only(key, value string) {
+// Only implements columns.TagScan.
+func (s *tagScan) Only(key, value string) {
 	text := journal.AppendTagsJSON(nil, []journal.Tag{{Key: key, Value: value}})
-	s.needle = text[len(`{"`) : len(text)-len("}")]
+	s.key, s.needle = key, text[len(`{"`):len(text)-len("}")]
 	if value == "" {
 		s.needle = s.needle[:len(s.needle)-len(`"`)]
 	}
@@ -122,6 +123,9 @@ func (r *tagReader) cutTags(b *columns.Batch) {
 		}
 		key, value, rest, ok := journal.CutTagJSON(text)
 		for ; ok; key, value, rest, ok = journal.CutTagJSON(rest) {
+			if r.scan.key != "" && string(key) != r.scan.key {
+				continue
+			}
 			r.keys.Add(key)
 			r.values.Add(value)
 			r.entries = append(r.entries, uint32(row))
@@ -131,7 +135,8 @@ func (r *tagReader) cutTags(b *columns.Batch) {
 
 // readJournal reads a block of Journal with the tags as they are at the view.
 func (r *tagReader) readJournal(block int, set columns.Set) (*columns.Batch, error) {
-	if !set.Has(columns.TagsJSON) || len(r.scan.later.byEntry) == 0 {
+	if s := r.scan; !set.Has(columns.TagsJSON) || len(s.later.keys) == 0 ||
+		s.key != "" && !s.later.keys[s.key] {
 		return r.Reader.Read(block, set)
 	}
 	stored, err := r.Reader.Read(block, set|1<<columns.Reference|1<<columns.Actor)

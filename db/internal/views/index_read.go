@@ -56,9 +56,14 @@ func (s spans) intersect(other spans) (both spans) {
 	return both
 }
 
+// after returns those that end after an index.
+func (s spans) after(index juno.Index) spans {
+	return s[sort.Search(len(s), func(i int) bool { return s[i].to > index }):]
+}
+
 func (s spans) has(index juno.Index) bool {
-	i := sort.Search(len(s), func(i int) bool { return s[i].to > index })
-	return i < len(s) && s[i].from <= index
+	s = s.after(index)
+	return len(s) > 0 && s[0].from <= index
 }
 
 func (s spans) count() (n uint64) {

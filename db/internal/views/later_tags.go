@@ -64,7 +64,8 @@ type laterTags struct {
 	byEntry map[journal.Name][]journal.Annotation // nil until all are read
 	// filter has a bit for the hash of each of their references.
 	filter  []uint64
-	atLeast juno.Index // how many entries have any, as far as is known
+	keys    map[string]bool // that any of them has
+	atLeast juno.Index      // how many entries have any, as far as is known
 	held    budget.Buffer
 }
 
@@ -90,6 +91,17 @@ func (t *laterTags) of(name journal.Name) []journal.Annotation {
 	return t.byEntry[name]
 }
 
+func (t *laterTags) set(all map[journal.Name][]journal.Annotation) {
+	t.byEntry, t.filter, t.keys = all, make([]uint64, len(all)), map[string]bool{}
+	for name, later := range all { // order: sets
+		word, bit := t.bit(name.Reference)
+		*word |= bit
+		for i := range later {
+			t.keys[later[i].Key] = true
+		}
+	}
+}
+
 // readLaterTags fills v.later, unless more than limit entries have such tags or memory is scarce.
 func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 	t := &v.later
@@ -109,11 +121,7 @@ func (v *View) readLaterTags(limit juno.Index) (ok bool, _ error) {
 			return false, err
 		}
 		if !more {
-			t.byEntry, t.filter = all, make([]uint64, len(all))
-			for name := range all { // order: bits commute
-				word, bit := t.bit(name.Reference)
-				*word |= bit
-			}
+			t.set(all)
 			return true, nil
 		}
 		later, err := journal.ParseAnnotations(w.Value)

@@ -82,7 +82,8 @@ type Ledger struct {
 	columns      Blocks
 	blockEntries juno.Index // of a column block
 
-	earlyTags  atomic.Pointer[earlyTags]  // nil until a lookup needs them
+	earlyTags  atomic.Pointer[earlyTags] // nil until a lookup needs them
+	reversed   atomic.Pointer[reversedEntries]
 	clientKeys atomic.Pointer[clientKeys] // nil until a trial needs them
 	readings   readings
 	modules    moduleTables

@@ -3,6 +3,7 @@ package views
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/db/internal/books"
@@ -105,12 +106,8 @@ func (v *View) LostTag(key string) (books.LostTag, error) {
 			return books.LostTag{}, nil
 		}
 	}
-	v.reversed.held.Account = v.memory
-	reversed, err := v.findReversed(searchedMax)
-	some := reversed == nil
-	for index := range reversed { // order: any one will do
-		some = some || index < first
-	}
+	reversed, known, err := v.reversedFrom(1, searchedMax)
+	some := !known || len(reversed) > 0 && slices.Min(reversed) < first
 	return books.LostTag{MayHave: true, MayBeReversed: some}, err
 }
 

@@ -82,6 +82,9 @@ func (v *View) planOps(
 		{q.Among != nil && q.Among.Accounts != nil, func(q *lookup) (spans, error) {
 			return v.byAccounts(q.Among.Accounts, p.r, few())
 		}},
+		{q.Among != nil && q.Among.Reversed, func(*lookup) (spans, error) {
+			return v.byReversed(int(p.candidates() / PointCost))
+		}},
 	} {
 		if !index.used {
 			continue

@@ -1,55 +1,113 @@
 package views
 
 import (
+	"cmp"
+	"slices"
+
 	"juno"
 	"juno/db/internal/columns"
 	"juno/internal/command/journal"
-	"juno/internal/sys/budget"
 )
 
 // Few entries are reversed, and only a Reverse does it. So a view that is asked for many finds the
-// reversals in the blocks, and looks up only the entries that they name.
+// reversals in the blocks, and looks up only the entries that they name. An entry stays reversed,
+// so the ledger keeps what was found, and later views go on from there.
 
-// reversedEntries are the entries of the log of which any part was reversed.
+// reversedEntries are the entries of the log of which any part was reversed. It does not change.
 type reversedEntries struct {
-	indexes map[juno.Index]bool // nil until they are known
-	// asked is for how many entries it was asked, and due at which number it searches.
-	asked, due int
-	held       budget.Buffer
+	through juno.Index   // the last entry whose reversals it has
+	indexes []juno.Index // ascending
+}
+
+// reversedMax bounds the entries that a ledger keeps so.
+const reversedMax = 1 << 20
+
+// reversalSearch is the state of a view concerning those.
+type reversalSearch struct {
+	// asked is for how many entries it was asked, and tried the greatest limit that was too low.
+	asked, tried int
+}
+
+func (v *View) knownReversed() *reversedEntries {
+	if v.l.reversed.Load() == nil {
+		v.l.reversed.CompareAndSwap(nil, &reversedEntries{})
+	}
+	return v.l.reversed.Load()
 }
 
 // mayBeReversed is false only if no reversal up to the view names an entry or its group.
-func (v *View) mayBeReversed(index juno.Index) (bool, error) {
-	r := &v.reversed
-	if r.indexes != nil {
-		return r.indexes[index], nil
+func (v *View) mayBeReversed(index juno.Index) (_ bool, err error) {
+	known, s := v.knownReversed(), &v.reversals
+	if known.through >= v.at {
+		_, found := slices.BinarySearch(known.indexes, index)
+		return found, nil
 	}
-	if r.asked++; r.asked < max(r.due, int(v.at)/stretchEntries) {
-		return true, nil
-	}
-	r.due, r.held.Account = 4*r.asked, v.memory
-	var err error
-	if r.indexes, err = v.findReversed(4 * r.asked); r.indexes == nil {
-		r.held.Release()
+	s.asked++
+	if s.asked >= max(s.tried, int(v.at-known.through)/stretchEntries) {
+		err = v.findReversed(known, 4*s.asked)
 	}
 	return true, err
 }
 
-// findReversed returns the reversed entries, or nil if there are more reversals than limit.
-func (v *View) findReversed(limit int) (map[juno.Index]bool, error) {
-	const itemBytes = 32
-	scan, err := v.columns(columns.Journal, v.firstEntry(1), v.at+1, 0)
+// byReversed returns the entries that may be reversed, or errTooMany for more than limit.
+func (v *View) byReversed(limit int) (found spans, err error) {
+	if v.fromLog {
+		return nil, errTooMany
+	}
+	if known := v.knownReversed(); known.through < v.at && limit > v.reversals.tried {
+		err = v.findReversed(known, limit)
+	}
+	known := v.knownReversed()
+	if known.through < v.at || len(known.indexes) > limit {
+		return nil, cmp.Or(err, errTooMany)
+	}
+	for _, index := range known.indexes {
+		found = found.add(index)
+	}
+	return found, nil
+}
+
+// findReversed extends what the ledger knows to the view, unless that takes more look-ups than
+// limit.
+func (v *View) findReversed(known *reversedEntries, limit int) error {
+	v.reversals.tried = limit
+	found, ok, err := v.reversedFrom(known.through+1, min(limit, reversedMax-len(known.indexes)))
+	if ok {
+		found = append(found, known.indexes...)
+		slices.Sort(found)
+		v.l.reversed.CompareAndSwap(known, &reversedEntries{v.at, slices.Compact(found)})
+	}
+	return err
+}
+
+// reversedFrom returns the entries that those from one on reverse, if it can tell within limit.
+func (v *View) reversedFrom(from juno.Index, limit int) (found []juno.Index, ok bool, _ error) {
+	names, ok, err := v.reversedNames(from, limit)
+	for _, name := range names {
+		ref, err := v.reference(name.Reference, name.Client)
+		if err != nil {
+			return nil, false, err
+		}
+		found = append(found, ref.Index, ref.Entry())
+	}
+	return found, ok, err
+}
+
+// reversedNames returns what the entries from one on reverse, if that is no more than limit.
+func (v *View) reversedNames(from juno.Index, limit int) (names []journal.Name, ok bool, _ error) {
+	const nameBytes = 128
+	scan, err := v.columns(columns.Journal, v.firstEntry(from), v.at+1, 0)
 	if scan == nil {
-		return nil, err
+		return nil, false, err
 	}
 	defer scan.Close()
-	reader, actors := scan.NewReader(), scan.Dictionary(columns.Actor)
+	reader, actors, held := scan.NewReader(), scan.Dictionary(columns.Actor), v.buffer()
 	defer reader.Close()
-	var names []journal.Name
+	defer held.Release()
 	for block := range scan.Blocks() {
 		b, err := reader.Read(block, 1<<columns.Reverses|1<<columns.Actor)
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
 		for row := range b.Rows {
 			if name := b.Texts[columns.Reverses].At(row); len(name) > 0 {
@@ -57,17 +115,9 @@ func (v *View) findReversed(limit int) (map[juno.Index]bool, error) {
 				names = append(names, journal.Name{Reference: string(name), Client: client})
 			}
 		}
-		if len(names) > limit || hold(&v.reversed.held, 4*itemBytes*int64(len(names))) != nil {
-			return nil, nil
+		if len(names) > limit || hold(&held, nameBytes*int64(len(names))) != nil {
+			return nil, false, nil
 		}
 	}
-	found := map[juno.Index]bool{}
-	for _, name := range names {
-		ref, err := v.reference(name.Reference, name.Client)
-		if err != nil {
-			return nil, err
-		}
-		found[ref.Index], found[ref.Entry()] = true, true
-	}
-	return found, nil
+	return names, true, nil
 }

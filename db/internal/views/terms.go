@@ -17,14 +17,26 @@ import (
 // noTerms are those of an account that neither Open nor SetAccount has touched.
 var noTerms = &journal.Terms{Status: journal.StatusOpen}
 
+// Most accounts share their terms with others, so a view keeps some that are short.
+const termsKept, termsKeptBytes = 32, 256
+
 func (v *View) termsOf(a *state.Account) (*journal.Terms, error) {
 	b := a.Terms()
 	if b == nil {
 		return noTerms, nil
 	}
+	if terms := v.terms[string(b)]; terms != nil {
+		return terms, nil
+	}
 	terms, err := journal.ParseTerms(b)
 	if err != nil {
 		return nil, v.l.store.Damaged(fmt.Errorf("terms of an account: %w", err))
+	}
+	if v.terms == nil || len(v.terms) == termsKept {
+		v.terms = map[string]*journal.Terms{}
+	}
+	if len(b) <= termsKeptBytes {
+		v.terms[string(b)] = terms
 	}
 	return terms, nil
 }

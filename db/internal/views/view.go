@@ -10,6 +10,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/command/journal"
 	"juno/internal/sys/budget"
 )
 
@@ -36,12 +37,13 @@ type View struct {
 	machine *state.Machine // of trials and calls
 	loaded  map[string]int // the modules that it has read, and their lengths
 	scales  map[string]int8
+	terms   map[string]*journal.Terms   // by their encoding
 	keys    map[string][]juno.KeyRecord // of clients, by name
 	// attested is the stretch that the last certificate read covers.
 	attested sql.Range
 
 	later     laterTags
-	reversed  reversedEntries
+	reversals reversalSearch
 	day       dayText
 	windows   windows
 	tail      []store.Record // of the indexes, for the entries after the last complete block
@@ -59,7 +61,6 @@ func (v *View) Close() {
 	v.windows.keep(0)
 	v.tailHeld.Release()
 	v.later.held.Release()
-	v.reversed.held.Release()
 	v.programsHeld.Release()
 }
 
