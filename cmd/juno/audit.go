@@ -22,7 +22,8 @@ var auditVerb = cli.Verb{
 
 The folder has the journal, the opening and closing trial balance, the entries recorded after the
 period, control totals, the chart of accounts, its changes, and the signers. README.txt and
-columns.csv describe them. The ledger must hold its whole history, and the client have no scope.
+columns.csv describe them. The ledger must hold the entries of the period, and the client have no
+scope.
 `,
 	Setup: setupAudit,
 }
@@ -61,6 +62,9 @@ func setupAudit(set *flag.FlagSet) cli.Action {
 			})
 			if progress.stop(); err != nil {
 				return err
+			}
+			if r.First > 1 {
+				fmt.Fprintln(c.Err, "note: the package lacks", r.Omission())
 			}
 			_, err = fmt.Fprintf(c.Out, "%s: %s\nto check it: juno verify %[1]s --ledger %[3]s\n",
 				*out, r.Summary(), r.Proof.Cluster)

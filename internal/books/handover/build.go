@@ -71,8 +71,10 @@ func (b *builder) build() (*Report, error) {
 	b.books = newBooks()
 	for _, part := range []func() error{
 		b.position,
+		b.checkBegin,
 		func() error { return b.balances(&openingFile, p.dayBefore(), b.books.open) },
 		b.journal,
+		b.checkDebits,
 		func() error { return b.balances(&closingFile, p.To, b.books.close) },
 		b.totals,
 		func() error { return b.copyRows(&accountsFile, accountsStatement) },
@@ -127,7 +129,7 @@ func (b *builder) each(
 	file string, s statement, use func(row []juno.Value) error, args ...juno.Arg,
 ) error {
 	head := b.report.Proof.Head.Index
-	for index, name := juno.Index(1), ""; ; {
+	for index, name := b.report.First, ""; ; {
 		end := min(index+pageEntries, head+1)
 		q := question{statement: s, at: head}
 		if s.ofLog {

@@ -136,6 +136,8 @@ type manifest struct {
 	Zone     string `json:"timezone"`
 	Position string `json:"position"`
 	Time     string `json:"time"`
+	// Skipped is the number of entries before the first that is read.
+	Skipped juno.Index `json:"skipped_entries,omitempty"`
 }
 
 const readme = `Audit package for the accounting dates %s to %s
@@ -144,7 +146,7 @@ Ledger:   %s
 End:      %s, when the last day ends in the time zone %s
 Position: %s, recorded at %s
 Entries that were recorded after that position are not included.
-
+%s
 %s%-22sthe signed query results that all other files are computed from
 
 The CSV files are UTF-8 with a header, as in RFC 4180; lines end with LF.
@@ -167,6 +169,11 @@ func (b *builder) describe() error {
 	m := manifest{
 		Format: format, Ledger: r.Proof.Cluster.String(), From: r.From.String(), To: r.To.String(),
 		Zone: r.Zone, Position: r.position(), Time: r.Proof.Head.Time.String(),
+		Skipped: r.First - 1,
+	}
+	partial := ""
+	if r.First > 1 {
+		partial = fmt.Sprintf(partialReadme, r.First)
 	}
 	var list strings.Builder
 	err := b.table(&columnsFile, func(t *table) (err error) {
@@ -181,8 +188,8 @@ func (b *builder) describe() error {
 	})
 	text, _ := json.MarshalIndent(m, "", "  ") // strings cannot fail
 	return cmp.Or(err, b.text(manifestName, string(text)+"\n"), b.text(readmeName,
-		fmt.Sprintf(readme, m.From, m.To, m.Ledger, r.End, m.Zone, m.Position, m.Time, &list,
-			receiptsName+"/")))
+		fmt.Sprintf(readme, m.From, m.To, m.Ledger, r.End, m.Zone, m.Position, m.Time, partial,
+			&list, receiptsName+"/")))
 }
 
 func (b *builder) text(name, text string) error {

@@ -184,3 +184,47 @@ func TestNoConsistentForgeryVerifies(t *testing.T) {
 	_, twin := written(t, newSample(t, 4), Options{Period: year})
 	f.refused("another ledger", twin)
 }
+
+// careless is the folder of a forger, who has removed the checks of the writer.
+type careless struct{ *writer }
+
+func (careless) wrong(error) error { return nil }
+
+// TestNoSkippedEntryVerifies leaves out the first entries of a ledger that has them all.
+func TestNoSkippedEntryVerifies(t *testing.T) {
+	l := newLedger(t)
+	const there, back = `debit "a" 5 USD, credit "b" 5 USD`, `debit "b" 5 USD, credit "a" 5 USD`
+	submit(t, l, "CreateCurrency USD 2", `Open "a" floor none`, `Open "b" floor none`)
+	unneeded := l.Head().Index
+	submit(t, l, "Post date 9000-02-01 "+there, "Post date 9000-03-01 "+back)
+	cancelled := l.Head().Index
+	submit(t, l, "Post date 9000-04-01 "+there)
+	future := Period{From: 9000_01_01, To: 9000_12_31}
+	for _, c := range []struct {
+		period  Period
+		skipped juno.Index
+		want    error
+	}{
+		{future, unneeded, nil},
+		{future, cancelled, errPartial},
+		{Period{From: 9001_01_01, To: 9001_12_31}, l.Head().Index + 1, errPartial},
+	} {
+		path := t.TempDir()
+		must(0, os.Mkdir(filepath.Join(path, receiptsName), 0o777))
+		folder := careless{&writer{ledger: l, path: path, rows: pageRows}}
+		must(newBuilder(t.Context(), folder, Report{Period: c.period, First: c.skipped + 1}, nil).
+			build())
+		if _, err := Verify(t.Context(), path, juno.ClusterID{}, nil); !errors.Is(err, c.want) {
+			t.Errorf("without %d entries: got %v, want %v", c.skipped, err, c.want)
+		}
+		if c.want != nil {
+			continue
+		}
+		name := filepath.Join(path, manifestName)
+		text := string(must(os.ReadFile(name)))
+		must(0, os.WriteFile(name, []byte(strings.Replace(text, "skipped_", "", 1)), 0o666))
+		if _, err := Verify(t.Context(), path, juno.ClusterID{}, nil); !errors.Is(err, ErrInvalid) {
+			t.Errorf("a partial package as a whole one: %v", err)
+		}
+	}
+}

@@ -214,12 +214,13 @@ func TestFormatIsFixed(t *testing.T) {
 	all := fmt.Sprint([]any{
 		readme, new(question).settings(), pageEntries, closedStatement, endStatement,
 		balancesStatement, journalStatement, accountsStatement, signersStatement, changesStatement,
+		beginStatement, debitsStatement, partialReadme,
 	}...)
 	for _, f := range csvFiles {
 		all += fmt.Sprint(*f)
 	}
 	sum := sha256.Sum256([]byte(all))
-	if got, want := fmt.Sprintf("%.8x", sum), "a248c2ad2a3c4125"; got != want {
+	if got, want := fmt.Sprintf("%.8x", sum), "ded9d14e40eadff7"; got != want {
 		t.Errorf("%s has the hash %s, want %s", format, got, want)
 	}
 	var b strings.Builder

@@ -12,6 +12,7 @@ import (
 // Report is what a package proves.
 type Report struct {
 	Period
+	First juno.Index // the log is read from this entry on
 	// Proof is that of the first receipt. All others have its ledger and position.
 	Proof                       *verify.QueryReport
 	ClosedThrough               string // the last day of the closed books at that position, or ""
@@ -29,6 +30,12 @@ func (r *Report) Summary() string {
 		r.From, r.To, r.Entries, r.Lines, r.LateEntries)
 }
 
+// Omission says what a package lacks whose First is above 1.
+func (r *Report) Omission() string {
+	return fmt.Sprintf("the changes of accounts and the postings of zero in entries 1 to %d, "+
+		"which were recorded before the period", r.First-1)
+}
+
 // String says what is proven, and what is not.
 func (r *Report) String() string {
 	var b strings.Builder
@@ -39,7 +46,12 @@ func (r *Report) String() string {
 	line("    later is after %s, the end of the period in the time zone %s", r.End,
 		juno.Clean(r.Zone))
 	line("    at entry %s of %s", r.position(), p.Head.Time)
-	line("proven: nothing was changed, added or left out")
+	if r.First > 1 {
+		line("proven: nothing was changed or added, and no amount of the period left out")
+		line("not proven: %s", r.Omission())
+	} else {
+		line("proven: nothing was changed, added or left out")
+	}
 	line("proven: debits equal credits, and opening balances plus journal give closing balances")
 	line("because %d of the %d voters of epoch %d signed that, and it takes %d: %s", len(p.Signers),
 		p.Voters, p.Epoch, p.Faulty+1, juno.NodeNames(p.Signers))
@@ -66,7 +78,7 @@ func (r *Report) MarshalJSON() ([]byte, error) {
 		"verified": true, "ledger": r.Proof.Cluster.String(), "pinned": r.Proof.Pinned,
 		"from": r.From.String(), "to": r.To.String(), "position": r.position(),
 		"time": r.Proof.Head.Time.String(), "closed_through": r.ClosedThrough,
-		"timezone": r.Zone, "end": r.End,
+		"timezone": r.Zone, "end": r.End, "skipped_entries": r.First - 1,
 		"entries": r.Entries, "lines": r.Lines, "late_entries": r.LateEntries,
 	})
 }

@@ -40,11 +40,11 @@ func Verify(
 	if err := c.list("."); err != nil {
 		return nil, err
 	}
-	period, err := c.period()
+	claim, err := c.claim()
 	if err != nil {
 		return nil, err
 	}
-	b := newBuilder(ctx, c, period, progress)
+	b := newBuilder(ctx, c, claim, progress)
 	b.pinned = pinned
 	report, err := b.build()
 	if err == nil && len(c.unread) > 0 {
@@ -95,8 +95,8 @@ func (c *checker) read(name string, limit int64) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, limit+1))
 }
 
-// period returns what the manifest claims.
-func (c *checker) period() (p Period, _ error) {
+// claim returns the period and the first entry that the manifest names.
+func (c *checker) claim() (p Report, _ error) {
 	text, err := c.read(manifestName, manifestBytesMax)
 	if err != nil {
 		return p, err
@@ -106,8 +106,8 @@ func (c *checker) period() (p Period, _ error) {
 		err = fmt.Errorf("format %.40q, this program knows %q", m.Format, format)
 	}
 	if err == nil {
-		p, err = ParsePeriod(m.From, m.To)
-		p.Zone = m.Zone
+		p.Period, err = ParsePeriod(m.From, m.To)
+		p.Zone, p.First = m.Zone, max(m.Skipped+1, 1) // the sum may overflow
 	}
 	if err != nil {
 		return p, c.wrong(fmt.Errorf("%s: %w", manifestName, err))

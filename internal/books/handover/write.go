@@ -9,10 +9,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"juno"
-	"juno/internal/query"
 	"juno/vfs"
 )
 
@@ -54,9 +52,10 @@ func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report,
 		return nil, err
 	}
 	w := &writer{ledger: ledger, path: partial, at: o.At, rows: cmp.Or(o.pageRows, pageRows)}
-	report, err := newBuilder(ctx, w, o.Period, o.Progress).build()
+	first := firstHeld(ctx, ledger)
+	report, err := newBuilder(ctx, w, Report{Period: o.Period, First: first}, o.Progress).build()
 	if err != nil {
-		return nil, err
+		return nil, explainLack(err, first)
 	}
 	if err := errors.Join(syncFolder(receipts), syncFolder(partial)); err != nil {
 		return nil, err
@@ -71,12 +70,12 @@ func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report,
 	return report, syncFolder(filepath.Dir(path))
 }
 
-func newBuilder(ctx context.Context, f folder, p Period, progress Progress) *builder {
+func newBuilder(ctx context.Context, f folder, r Report, progress Progress) *builder {
 	if progress == nil {
 		progress = func(string, int, int) {}
 	}
-	p.Zone = cmp.Or(p.Zone, "UTC")
-	return &builder{ctx: ctx, folder: f, progress: progress, report: Report{Period: p}}
+	r.Zone = cmp.Or(r.Zone, "UTC")
+	return &builder{ctx: ctx, folder: f, progress: progress, report: r}
 }
 
 func syncFolder(path string) error { return vfs.OS{}.SyncDir(path) }
@@ -92,10 +91,6 @@ type writer struct {
 // stateTooLarge is the SQLSTATE of a result that does not fit a receipt.
 const stateTooLarge = "54000"
 
-var errPartial = errors.New("this ledger begins with a snapshot, and an audit package needs " +
-	"every entry, since any may be dated in the period; use a node that holds or archives the " +
-	"whole log, or restore an export made with --whole")
-
 // receipt asks for fewer rows while they are too long for a receipt, and for more while they all
 // have one key.
 func (w *writer) receipt(
@@ -110,9 +105,6 @@ func (w *writer) receipt(
 		}
 		if e, ok := errors.AsType[*juno.QueryError](err); ok && e.Code == stateTooLarge {
 			tooMany = rows
-		} else if ok && (e.Code == query.StateNotHeld ||
-			strings.HasPrefix(e.Message, query.ReportNeeds)) {
-			return nil, fmt.Errorf("%w (%s)", errPartial, e.Message)
 		} else if err != nil {
 			return nil, err
 		} else if whole, more := wholeKeys(r.Rows, rows); more && len(whole) == 0 {
@@ -147,6 +139,8 @@ func (w *writer) create(name string) (io.WriteCloser, error) {
 func (*writer) wrong(err error) error {
 	if errors.Is(err, errScope) {
 		return errScope
+	} else if errors.Is(err, errPartial) {
+		return err
 	}
 	return fmt.Errorf("the ledger's answers fail their check: %w", err)
 }

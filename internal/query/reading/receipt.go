@@ -18,7 +18,7 @@ var (
 		"ask the cluster: use --connect with a client directory")
 	// ErrNoKey means that a directory lacks the key of a voter.
 	ErrNoKey = unprovable("the directory has no key of a voter to sign the result with",
-		"use the directory of the ledger's node, or --connect for a cluster")
+		"use the directory of the ledger's node, a restore with --keys, or --connect for a cluster")
 	// ErrEmpty means that there is no position to read at.
 	ErrEmpty = unprovable("the ledger has no entries yet, so there is nothing to prove", "")
 	// ErrPending means that a result depends on writes that are not committed.

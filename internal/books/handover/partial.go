@@ -1,0 +1,104 @@
+package handover
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"juno"
+	"juno/internal/query"
+)
+
+// A ledger that begins with a snapshot gives a package of the log from its first entry on. The
+// writer chooses that entry, so two further statements prove that the period needs no earlier one.
+
+var (
+	// beginStatement gives the last entry that was recorded before the period.
+	beginStatement = statement{
+		text: "SELECT CASE WHEN t < now() THEN index_at(t) ELSE last_index() END " +
+			"FROM (SELECT end_of_day(:day) AS t) LIMIT :rows",
+		columns: 1,
+	}
+	// debitsStatement counts postings that cancel each other too, unlike the closing balances.
+	debitsStatement = statement{
+		text: "SELECT currency, sum(debits) FROM trial_balance_for(:from, :to) " +
+			"WHERE currency >= :first GROUP BY 1 ORDER BY 1 LIMIT :rows",
+		columns: 2,
+	}
+)
+
+const partialReadme = `
+The package is made from the log's entries from %d on. Earlier ones were
+recorded before the period, and have no amount that is dated in it. Their
+changes of accounts are not in account_changes.csv.
+`
+
+var errPartial = errors.New("the period needs the early entries")
+
+// firstHeld returns the first entry that a ledger holds. If the ledger fails for another reason,
+// the next query says so.
+func firstHeld(ctx context.Context, ledger Ledger) juno.Index {
+	var lacking juno.Index
+	_, err := ledger.QueryReceipt(ctx, juno.Query{Text: "SELECT 1 FROM log WHERE log_index = 1"})
+	if e, ok := errors.AsType[*juno.QueryError](err); ok && e.Code == query.StateNotHeld {
+		_, _ = fmt.Sscanf(e.Message, "entries 1 to %d", &lacking) // another message leaves 0
+	}
+	return lacking + 1
+}
+
+// explainLack adds the remedy to an error that is due to entries which are not held.
+func explainLack(err error, first juno.Index) error {
+	switch e, ok := errors.AsType[*juno.QueryError](err); {
+	case ok && strings.HasPrefix(e.Message, "a receipt needs entry"):
+		return fmt.Errorf("%w; if no entry follows the snapshot yet, submit any command", err)
+	case ok && (e.Code == query.StateNotHeld || strings.HasPrefix(e.Message, query.ReportNeeds)):
+		err = errors.New(e.Message) // its hint is for those who write the statement
+	case errors.Is(err, errPartial):
+		err = fmt.Errorf("entries 1 to %d are not held here, and %w", first-1, err)
+	default:
+		return err
+	}
+	return fmt.Errorf("%w; choose a later period, or use a ledger with the whole log: one that "+
+		"has the setting archive, or is made by juno restore or from an export with --whole", err)
+}
+
+// checkBegin requires the entries that are left out to be recorded before the period.
+func (b *builder) checkBegin() error {
+	r := &b.report
+	if r.First == 1 {
+		return nil
+	}
+	rows, _, err := b.page(&question{
+		statement: beginStatement, args: []juno.Arg{textArg("day", r.dayBefore().String())},
+		at: r.Proof.Head.Index, zone: r.Zone,
+	})
+	if e, ok := errors.AsType[*juno.QueryError](err); ok &&
+		strings.HasPrefix(e.Message, "there is no state at") {
+		return fmt.Errorf("%w: %s", errPartial, e.Message)
+	}
+	if err == nil && (len(rows) != 1 || juno.Index(rows[0][0].Integer) < r.First-1) {
+		return b.folder.wrong(fmt.Errorf("%w: entry %d was not recorded before it", errPartial,
+			r.First-1))
+	}
+	return err
+}
+
+// checkDebits requires the entries that are left out to have no amount that is dated in the period.
+func (b *builder) checkDebits() error {
+	r := &b.report
+	if r.First == 1 {
+		return nil
+	}
+	return b.each(totalsFile.name, debitsStatement, func(row []juno.Value) error {
+		var found juno.Amount
+		if t := b.books.currencies[row[0].Text]; t != nil {
+			found = t.journal.debits
+		}
+		if want, err := juno.ParseAmount(row[1].Plain()); err != nil || !want.Equal(found) {
+			return b.folder.wrong(fmt.Errorf("%w: its debits are %s %s, and those from entry %d "+
+				"on %s", errPartial, row[1].Plain(), row[0].Text, r.First, found))
+		}
+		return nil
+	}, textArg("from", r.From.String()), textArg("to", r.To.String()))
+}
