@@ -50,7 +50,7 @@ func (l *Ledger) applyWithin(entries []juno.Entry, bytesMax int) ([]juno.Result,
 		return nil, err
 	}
 	results := make([]juno.Result, 0, len(entries))
-	defer l.ahead.end()
+	defer l.ahead.end(l)
 	for i := 0; i < len(entries) && (bytesMax > 0 || l.inAtomic()); i++ {
 		c, err := l.ahead.command(l, entries, i)
 		if err == nil && entries[i].Type == juno.EntryBatchHead {
@@ -277,6 +277,10 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 func (v *liveView) reference(key []byte) ([]byte, error) {
 	if value := v.references.Get(key); value != nil {
 		return value, nil
+	}
+	// What was looked up ahead holds if any change since then would have been found above.
+	if c := v.command; c != nil && v.references.Covers(c.unused.upto) && c.unused.has(key) {
+		return nil, nil
 	}
 	value, _, err := v.store.Element(key, v.executed)
 	return value, err

@@ -40,7 +40,7 @@ func (l *Ledger) decide(entries []juno.Entry) error {
 func (l *Ledger) readAhead(
 	entries []juno.Entry, last juno.Index, yield func(*juno.Entry) bool,
 ) error {
-	defer l.trial.end()
+	defer l.trial.end(l)
 	for i := range entries {
 		c, err := l.trial.command(l, entries, i)
 		if err != nil {

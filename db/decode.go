@@ -19,6 +19,7 @@ type prepared struct {
 	// elements are the accounts that it names, each followed by its balance. Execution will
 	// probably read them.
 	elements []element
+	unused   unusedReferences
 }
 
 // element is a key, with its hash in the cache.

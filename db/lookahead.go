@@ -10,8 +10,9 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// Execution is serial, so all that needs no state is done before it, on the other cores: while one
-// window of entries is executed, the next one is decoded. Nothing here changes a result.
+// Execution is serial, so all that can be is done before it, on the other cores: while one window
+// of entries is executed, the next one is decoded, and its references are looked up. Nothing here
+// changes a result.
 const (
 	// windowEntries and windowBytes bound a window, which ends with the entry that reaches either.
 	// A parsed command may take seventy times its text, so less is read where memory is scarce.
@@ -39,6 +40,7 @@ type window struct {
 // part is what one goroutine decodes of a window.
 type part struct {
 	decoder
+	finder   finder
 	entries  []juno.Entry
 	commands []prepared
 	start    func() // decodes and tells the window; made once, so that starting allocates nothing
@@ -69,8 +71,9 @@ func (a *lookahead) command(l *Ledger, entries []juno.Entry, i int) (*prepared, 
 	return &commands[0], nil
 }
 
-// end waits until no goroutine reads the entries.
-func (a *lookahead) end() {
+// end waits until no goroutine reads the entries, and takes the last command from the ledger.
+func (a *lookahead) end(l *Ledger) {
+	l.command = nil
 	if a.now != nil {
 		a.now.end()
 		a.next.end()
@@ -99,6 +102,7 @@ func (w *window) begin(l *Ledger, entries []juno.Entry, from int) {
 	for i := range parts {
 		p, lo, hi := w.part(i), i*n/parts, (i+1)*n/parts
 		p.rules, p.seed = l.parsedUnder, l.cache.seed
+		p.finder.begin(l)
 		p.entries, p.commands = w.entries[lo:hi], w.commands[lo:hi]
 		if bytes < partBytes {
 			p.run()
@@ -125,6 +129,9 @@ func (p *part) run() {
 	p.reset()
 	for i := range p.entries {
 		p.decode(&p.commands[i], &p.entries[i])
+	}
+	for i := range p.commands {
+		p.finder.find(&p.commands[i])
 	}
 	p.entries = nil
 }

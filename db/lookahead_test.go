@@ -161,7 +161,7 @@ func TestDecodingAheadAllocatesOnlyTheText(t *testing.T) {
 	o.noColumns = true
 	l, rest := mustOpen(t, o), w.log.entries
 	n := testing.AllocsPerRun(runs, func() {
-		defer l.ahead.end()
+		defer l.ahead.end(l)
 		for i := range entries {
 			if c, err := l.ahead.command(l, rest[:entries], i); err != nil || len(c.Moves) == 0 {
 				t.Fatal(c, err)

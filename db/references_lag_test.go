@@ -123,3 +123,35 @@ func TestAReferencePaysOnceUnderAnyLag(t *testing.T) {
 		"SELECT count(*) FROM transfers WHERE source = 'source'", fmt.Sprint(r.paid),
 	}})
 }
+
+// What was looked up ahead is not believed once the changes since then are no longer in memory.
+func TestAnOldLookupOfAReferenceIsRepeated(t *testing.T) {
+	t.Parallel()
+	w := atomicWriter()
+	w.text(`Open "source" floor none`)
+	l := mustOpen(t, w.options(t.TempDir()))
+	mustApply(t, l, w.log.entries...)
+	var c prepared
+	var f finder
+	first := w.text("%s", retriedPayment(0))
+	(&decoder{rules: juno.RulesAtomic, seed: l.cache.seed}).decode(&c, &first)
+	f.begin(l)
+	f.find(&c)
+	key := journal.AppendReferenceKey(nil, fmt.Sprintf("%036d", 0), "alice")
+	if !c.unused.has(key) {
+		t.Fatalf("%q are unused", c.unused.keys)
+	}
+	for n := 1; n == 1 || l.references.Get(key) != nil; {
+		for end := n + 1000; n < end; n++ {
+			w.text("%s", retriedPayment(n))
+		}
+		mustApply(t, l, w.log.entries[l.Applied():]...)
+		if err := l.Flush(t.Context()); err != nil || n > 20_000 {
+			t.Fatal(n, err)
+		}
+	}
+	l.command = &c
+	if value, err := l.State().Get(key); value == nil {
+		t.Errorf("the reference is unused: %v", err)
+	}
+}

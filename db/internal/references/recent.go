@@ -11,6 +11,7 @@ type Recent struct {
 	older, newer *buffer
 	// olderEnd and newerEnd are the entries of their last changes.
 	olderEnd, newerEnd juno.Index
+	dropped            juno.Index // the entry of the last change that was dropped
 }
 
 // NewRecent returns an empty Recent.
@@ -33,6 +34,9 @@ func (r *Recent) Get(key []byte) []byte {
 	return r.older.latest(key, hash, r.olderEnd).Value
 }
 
+// Covers reports whether it still has all changes that it was given of the entries after one.
+func (r *Recent) Covers(after juno.Index) bool { return r.dropped <= after }
+
 // Forget may drop changes up to an entry.
 func (r *Recent) Forget(upto juno.Index) {
 	if r.olderEnd > upto || len(r.newer.records) < generationBytes {
@@ -44,5 +48,5 @@ func (r *Recent) Forget(upto juno.Index) {
 	}
 	clear(free.slots)
 	free.records, free.starts, free.older = free.records[:0], free.starts[:0], free.older[:0]
-	r.older, r.newer, r.olderEnd = r.newer, free, r.newerEnd
+	r.older, r.newer, r.dropped, r.olderEnd = r.newer, free, r.olderEnd, r.newerEnd
 }

@@ -17,7 +17,7 @@ func TestRecent(t *testing.T) {
 	for index := juno.Index(1); index < 10_000; index++ {
 		key := fmt.Append(nil, "n", rng.IntN(2000))
 		got, want := r.Get(key), newest[string(key)]
-		if got == nil && want.Value != nil && want.Index <= forgotten {
+		if got == nil && want.Value != nil && want.Index <= forgotten && !r.Covers(want.Index-1) {
 			dropped++
 		} else if !bytes.Equal(got, want.Value) {
 			t.Fatalf("entry %d: %q is %.10q, want %.10q", index, key, got, want.Value)
@@ -28,6 +28,9 @@ func TestRecent(t *testing.T) {
 		forgotten = max(forgotten, index-min(index, juno.Index(rng.IntN(50*lagMax))),
 			index-min(index, lagMax))
 		r.Forget(forgotten)
+		if !r.Covers(forgotten) {
+			t.Fatalf("entry %d: the changes after %d are not covered", index, forgotten)
+		}
 		if held := len(r.older.records) + len(r.newer.records); held > 2*lagMax*valueBytes {
 			t.Fatalf("entry %d: %d bytes are held", index, held)
 		}
