@@ -33,9 +33,8 @@ var errProgram = errors.New("the program failed")
 
 // journal executes a command atomically, or refuses it and changes nothing.
 func (r *run) journal(c *juno.Command) (juno.Result, error) {
-	j := journalRun{
-		run: r, gas: hopper.GasDefault, did: hopper.Outcome{Value: hopper.Unit{}},
-	}
+	j := &r.m.journal
+	*j = journalRun{run: r, gas: hopper.GasDefault, did: hopper.Outcome{Value: hopper.Unit{}}}
 	if err := j.parse(c); err != nil {
 		return refuse(err.Code, "%v", err).Result(), nil
 	}

@@ -22,6 +22,7 @@ const signersMax = 4096
 type Machine struct {
 	signers map[juno.KeyID]*signer
 	run     run
+	journal journalRun
 	route   []string
 	slots   []slot
 	key     []byte // each key is used up before the next one is made
