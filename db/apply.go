@@ -260,9 +260,7 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 	}
 	// What is not in the cache is projected. The store may hold later versions, of before a crash.
 	value, _, err := v.store.Element(key, v.executed)
-	if value != nil {
-		v.prefetcher.misses++
-	}
+	v.prefetcher.note(key, value != nil)
 	// Every dated entry asks for the closed period, which many ledgers never have, and every
 	// payment of an account with pending entries for its sums.
 	if err == nil && (value != nil || state.KindOf(key) == journal.BooksKind ||

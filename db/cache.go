@@ -215,13 +215,21 @@ func (b *bucket) first(hash uint32) uint32 {
 	return 0
 }
 
-// has reports whether the cache has an element. It changes nothing, so several goroutines may call
-// it at once while no other method runs.
-func (c *cache) has(key []byte) bool {
+// peek returns the cache's own bytes of a value, and whether it has the element. It changes
+// nothing, so several goroutines may call it at once while no other method runs.
+func (c *cache) peek(key []byte) ([]byte, bool) {
 	hash, bucket := c.hash(key)
-	at, _ := c.find(key, hash, bucket)
-	_, aside := c.aside[string(key)]
-	return at >= 0 || aside
+	if at, _ := c.find(key, hash, bucket); at >= 0 {
+		return recordValue(c.record(at)), true
+	}
+	a, ok := c.aside[string(key)]
+	return a.value, ok
+}
+
+// has reports whether the cache has an element.
+func (c *cache) has(key []byte) bool {
+	_, ok := c.peek(key)
+	return ok
 }
 
 // nearlyFull reports whether new elements will soon evict others.

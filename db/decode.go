@@ -26,6 +26,7 @@ type prepared struct {
 type element struct {
 	key  []byte
 	hash uint64
+	date journal.Date // of the posting; 0 for the commit day
 }
 
 // commandKeptBytes is the longest text whose memory a command keeps for the next one.
@@ -171,23 +172,23 @@ func (d *decoder) resolveStatement(st *journal.Statement) {
 		}
 	}
 	for i := range st.Entry.Postings {
-		d.resolve(st.Entry.Postings[i].Account, st.Entry.Postings[i].Currency)
+		d.resolve(st.Entry.Postings[i].Account, st.Entry.Postings[i].Currency, st.Entry.Date)
 	}
 }
 
 func (d *decoder) resolveVerb(st *state.Statement) {
 	for _, name := range st.Accounts {
-		d.resolve(name, st.Currency)
+		d.resolve(name, st.Currency, 0)
 	}
 }
 
 // resolve notes the elements of an account in a currency.
-func (d *decoder) resolve(name, currency string) {
+func (d *decoder) resolve(name, currency string, date journal.Date) {
 	account := len(d.keys)
 	d.keys = state.AppendAccountKey(d.keys, name)
 	balance := len(d.keys)
 	d.keys = state.AppendBalanceKey(d.keys, name, currency)
 	for _, key := range [...][]byte{d.keys[account:balance], d.keys[balance:]} {
-		d.elements = append(d.elements, element{key, maphash.Bytes(d.seed, key)})
+		d.elements = append(d.elements, element{key, maphash.Bytes(d.seed, key), date})
 	}
 }

@@ -2,6 +2,7 @@ package db
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"runtime"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	"juno"
 	"juno/db/state"
+	"juno/internal/command/journal"
 )
 
 // Execution is serial, and a read of the store costs more than a transfer. So while the cache
@@ -30,6 +32,7 @@ const (
 // prefetcher is what the applying goroutine knows of its misses.
 type prefetcher struct {
 	misses, entries int // since the last call of prefetch
+	sumMisses       int // likewise, of daily sums
 	cold            int // misses since the last slice of warm
 	// unread has the next key to warm of each kind; a kind that is done is removed.
 	unread [][]byte
@@ -62,18 +65,32 @@ func newPrefetcher() prefetcher {
 	return prefetcher{unread: [][]byte{{byte(state.KindAccount)}, {byte(state.KindBalance)}}}
 }
 
-// prefetch prepares the cache for the entries that are executed next.
-func (l *Ledger) prefetch(entries []prepared) error {
+// note counts a read of the store. That of a daily sum always counts, since most are new.
+func (p *prefetcher) note(key []byte, counts bool) {
+	switch {
+	case bytes.HasPrefix(key, []byte(journal.DailyPrefix)):
+		if key[len(key)-1] != 0 { // it has a date
+			p.sumMisses++
+		}
+	case counts:
+		p.misses++
+	}
+}
+
+// prefetch prepares the cache for the entries that are executed next, at about that time.
+func (l *Ledger) prefetch(entries []prepared, now juno.Millis) error {
 	p := &l.prefetcher
-	missing := p.misses*prefetchEvery > p.entries
-	p.cold, p.misses, p.entries = p.cold+p.misses, 0, len(entries)
-	if err := l.warm(); err != nil || !missing || len(entries) < prefetchEntriesMin {
+	missing, sums := p.misses*prefetchEvery > p.entries, p.sumMisses*prefetchEvery > p.entries
+	p.cold, p.misses, p.sumMisses, p.entries = p.cold+p.misses, 0, 0, len(entries)
+	if err := l.warm(); err != nil || !missing && !sums || len(entries) < prefetchEntriesMin {
 		return err
 	}
 	readers := make([]prefetchReader, min(runtime.GOMAXPROCS(0), len(entries)/prefetchEntriesMin))
 	var group sync.WaitGroup
 	for i := range readers {
-		readers[i] = prefetchReader{l: l, at: l.executed}
+		readers[i] = prefetchReader{
+			l: l, sums: sums, today: journal.DateOf(now), found: make(map[string][]byte),
+		}
 		group.Go(func() {
 			readers[i].read(entries[i*len(entries)/len(readers) : (i+1)*len(entries)/len(readers)])
 		})
@@ -81,10 +98,11 @@ func (l *Ledger) prefetch(entries []prepared) error {
 	group.Wait()
 	var err error
 	for i := range readers {
-		for _, e := range readers[i].found {
-			l.cache.put(e.Key, e.Value, 0)
+		for key, value := range readers[i].found {
+			l.cache.put([]byte(key), value, 0)
+			p.note([]byte(key), true)
 		}
-		p.misses, err = p.misses+len(readers[i].found), errors.Join(err, readers[i].err)
+		err = errors.Join(err, readers[i].err)
 	}
 	return err
 }
@@ -93,8 +111,9 @@ func (l *Ledger) prefetch(entries []prepared) error {
 // change meanwhile, and what it lacks is projected.
 type prefetchReader struct {
 	l     *Ledger
-	at    juno.Index
-	found []state.Element
+	sums  bool // daily sums are read too
+	today journal.Date
+	found map[string][]byte
 	bytes int
 	err   error
 }
@@ -102,24 +121,42 @@ type prefetchReader struct {
 func (r *prefetchReader) read(commands []prepared) {
 	for i := range commands {
 		for pair := range slices.Chunk(commands[i].elements, 2) {
-			if account, balance := pair[0], pair[1]; r.readElement(account.key) {
-				r.readElement(balance.key)
+			if account, balance := &pair[0], &pair[1]; r.exists(account.key) {
+				r.exists(balance.key)
+				if r.sums {
+					r.readSums(balance)
+				}
 			}
 		}
 	}
 }
 
-// readElement reports whether the element may exist.
-func (r *prefetchReader) readElement(key []byte) bool {
-	if r.err != nil || r.bytes > prefetchBytesMax || r.l.cache.has(key) {
-		return true
+// readSums reads the daily sum that a posting changes, if the balance has or will get such sums.
+func (r *prefetchReader) readSums(balance *element) {
+	k, err := state.ParseKey(balance.key)
+	if err != nil {
+		return // execution refuses the name
 	}
-	value, _, err := r.l.store.Element(key, r.at)
-	if r.err = err; err == nil {
-		r.found = append(r.found, state.Element{Key: key, Value: value})
-		r.bytes += len(key) + len(value)
+	of := journal.BalanceDay{Account: k.Name, Currency: k.Currency}
+	begun := r.exists(journal.AppendDailyKey(nil, of))
+	if of.Date = cmp.Or(balance.date, r.today); begun || of.Date != r.today {
+		r.exists(journal.AppendDailyKey(nil, of))
 	}
-	return value != nil
+}
+
+// exists reads an element if need be, and reports whether it is known to exist.
+func (r *prefetchReader) exists(key []byte) bool {
+	value, ok := r.l.cache.peek(key)
+	if !ok {
+		value, ok = r.found[string(key)]
+	}
+	if !ok && r.err == nil && r.bytes <= prefetchBytesMax {
+		if value, _, r.err = r.l.store.Element(key, r.l.executed); r.err == nil {
+			r.found[string(key)] = value
+			r.bytes += len(key) + len(value)
+		}
+	}
+	return len(value) > 0
 }
 
 // warm reads the next accounts and balances into the cache, if misses have made that worthwhile.
