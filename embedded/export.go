@@ -7,10 +7,8 @@ import (
 	"fmt"
 	"io"
 	"iter"
-	"math"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"juno"
 	"juno/internal/access/scope"
@@ -48,8 +46,8 @@ func (l *Ledger) ExportTo(ctx context.Context, w io.Writer, whole bool) (ExportI
 }
 
 // ExportPart writes the entries after one that an earlier part ended with, up to another, as a
-// carrier that continues the one before. The first part, after 0, begins with entry 1 or with a
-// snapshot whose state is proven. The last entry is to be at most what Certified returned.
+// carrier that continues the one before. The first part, after 0, begins with entry 1 or with the
+// oldest snapshot whose state is proven. The last entry is to be at most what Certified returned.
 func (l *Ledger) ExportPart(ctx context.Context, w io.Writer, after, to juno.Index) (err error) {
 	if err := scope.Refuse(ctx, "an export"); err != nil {
 		return err
@@ -65,7 +63,7 @@ func (l *Ledger) ExportPart(ctx context.Context, w io.Writer, after, to juno.Ind
 	if start := h.Start().Index; after > 0 && after+1 < h.first() {
 		return fmt.Errorf("export: entries %d to %d are not held here any more", after+1, start)
 	} else if after == 0 && start > 0 {
-		if c.Snapshot, err = l.provenSnapshot(ctx); err != nil {
+		if c.Snapshot, err = l.oldestSnapshot(ctx); err != nil {
 			return err
 		}
 		defer func() { err = errors.Join(err, c.Snapshot.Close()) }()
@@ -149,56 +147,6 @@ func (l *Ledger) proven() juno.Index {
 	return proof.Index
 }
 
-// provenSnapshot opens a snapshot whose state others can prove; nil if there is none yet, and all
-// history is held. It passes over one from which today's reports cannot be computed, if the log
-// allows that.
-func (l *Ledger) provenSnapshot(ctx context.Context) (*snapshot.Snapshot, error) {
-	alone := len(l.Membership().Voters) == 1
-	dir, proven := l.dir.SnapshotsPath(), juno.Index(math.MaxInt64)
-	if l.node == nil {
-		proven = l.proven() // a state after it could not be proven
-	}
-	if alone && l.signs() && l.Head().Index <= proven {
-		if _, _, err := l.secret(); err != nil {
-			return nil, err
-		}
-		if _, err := l.takeSnapshot(ctx, nil); err != nil {
-			return nil, err
-		}
-		dir = l.snapshotsPath()
-	}
-	ring, err := l.nodeKeys()
-	if err != nil {
-		return nil, err
-	}
-	all, err := snapshot.List(dir, ring)
-	if err != nil {
-		return nil, err
-	}
-	start := l.log.Start().Index
-	blocked := -1 // the newest that would hide reports
-	for i, s := range slices.Backward(all) {
-		if s.Err != nil || s.Index < start || s.Index > proven ||
-			!alone && len(s.Manifest.Checkpoint) == 0 || l.continues(s.Manifest.Pos) != nil {
-			continue
-		}
-		if ok, err := l.reportsWithout(ctx, s.Index); err != nil {
-			return nil, err
-		} else if ok {
-			return snapshot.Open(ctx, s, nil)
-		}
-		blocked = max(blocked, i)
-	}
-	if start > 0 && blocked >= 0 {
-		return snapshot.Open(ctx, all[blocked], nil)
-	}
-	if start > 0 {
-		return nil, fmt.Errorf("export: entries before %d are not held here, and there is no "+
-			"snapshot of a later one whose state is proven", start+1)
-	}
-	return nil, nil
-}
-
 // proofs yields the records of [from, to) that prove entries, in the order of their indexes.
 func (h history) proofs(from, to juno.Index) iter.Seq2[juno.Record, error] {
 	return mergeRecords(h.Records(juno.RecordProof, from, to),
@@ -261,26 +209,4 @@ func writeCarrier(
 	}
 	info, err := fsys.Stat(path)
 	return info.Bytes, errors.Join(err, fsys.SyncDir(filepath.Dir(path)))
-}
-
-// reportsWithout reports whether today's reports need no entry up to an index. They need one that
-// is dated after today and was applied before rules version 4.
-func (l *Ledger) reportsWithout(ctx context.Context, last juno.Index) (bool, error) {
-	store := l.db()
-	lo, _ := store.Held()
-	head := store.Head()
-	if head.Index < lo {
-		return true, nil
-	}
-	v, err := store.View(ctx, min(max(last, lo), head.Index))
-	if err != nil {
-		return false, err
-	}
-	defer v.Close()
-	return v.(reporter).ReportsAt(head.Time)
-}
-
-// reporter is a view of package db for a reader without a scope.
-type reporter interface {
-	ReportsAt(t juno.Millis) (bool, error)
 }

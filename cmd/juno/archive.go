@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,6 +20,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/recovery"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/partname"
 	"juno/objects"
 	"juno/shell"
 	"juno/snapshot"
@@ -91,6 +93,9 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 			last, err := archive.Update(ctx, &o)
 			bar.Stop()
 			record(last, err)
+			if err == nil && shown == 0 && ledger.Dropped() > 0 {
+				err = noteSnapshotStart(ctx, c, &o)
+			}
 			if err == nil && last != shown {
 				shown = last
 				fmt.Fprintf(c.Out, "%s has ledger %s up to entry %d\n", o.To, o.ID, last)
@@ -105,6 +110,19 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 			return errors.Join(err, noted)
 		})
 	}
+}
+
+// noteSnapshotStart says if no part of an archive has the first entries of the ledger.
+func noteSnapshotStart(ctx context.Context, c cli.Console, o *archive.Options) error {
+	names, err := o.To.List(ctx)
+	whole := slices.ContainsFunc(names, func(name string) bool {
+		ledger, part, ok := partname.Parse(name)
+		return ok && ledger == o.ID && part.From == 1 && !part.State
+	})
+	if err == nil && !whole {
+		fmt.Fprintf(c.Err, "note: %s begins with a snapshot, and lacks the entries up to that\n", o.To)
+	}
+	return err
 }
 
 // refuseRetired fails for a node whose ledger was recovered. Its rounds would succeed for ever,
