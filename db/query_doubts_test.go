@@ -36,6 +36,8 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 	w.text(`SetAccount "s" ceiling 100000 USD`)
 	w.text(`Post ref "9" tag "n" "9" debit "plain" 40 USD, credit "s" 40 USD`)
 	w.text(`Post ref "12" tag "n" "12" debit "plain" 5000 JPY, credit "income" 5000 JPY`)
+	w.text(`Post ref "INV-9" tag "k" "a" debit "plain" 900 USD, credit "s" 900 USD`)
+	w.text(`Post ref "INV-10" debit "plain" 1000 USD, credit "s" 1000 USD`)
 	w.text(`Reverse "9"`)
 	w.text(`Reverse "12"`)
 	l := mustOpen(t, w.options(t.TempDir()))
@@ -45,6 +47,7 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 		added, sorted, compared = "cannot be added up", "sorted as texts", "compared as texts"
 
 		ceilings = " FROM account_changes WHERE field = 'ceiling/USD'"
+		invoices = " FROM journal WHERE reference LIKE 'INV-%'"
 		yen      = "amount / 100 AS k FROM transfers WHERE currency = 'JPY'"
 	)
 	for _, c := range [][2]string{
@@ -57,6 +60,9 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 		{"sum(approx(amount)) FROM transfers", added},
 		{"sum(k) FROM (SELECT amount / 1000 AS k FROM transfers) t", added},
 		{"sum(k) FROM (SELECT sum(amount / 10) AS k FROM transfers GROUP BY currency) t", added},
+		{"sum(amount * (2 * (side = 'D')::int - 1)) FROM postings WHERE account = 'plain'", added},
+		{"sum(fixed(amount, currency)::numeric) FROM transfers", added},
+		{"string_agg(fixed(amount, currency), ', ') FROM transfers", ""},
 		{"sum(amount / 1000) FROM transfers GROUP BY currency", ""},
 		{"sum(amount * 1), sum(amount * op), sum(amount / 2 * op) FROM transfers", ""},
 		{"sum(CASE currency WHEN 'JPY' THEN amount / 100 ELSE amount END) FROM transfers", ""},
@@ -74,6 +80,19 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 		{"max(value) FROM journal_tags", sorted},
 		{"max(reference) FROM journal", sorted},
 		{"1 FROM journal WHERE tags::jsonb->>'n' > '5'", compared},
+		{"max(reference)" + invoices, sorted},
+		{"max(substr(reference, 5))" + invoices, sorted},
+		{"max(substr(reference, 1, 3))" + invoices, ""},
+		{"max(trim(tags::jsonb->>'n')) FROM journal", sorted},
+		{"max(fixed(amount, currency)) FROM transfers WHERE currency = 'USD'", sorted},
+		{"1 FROM transfers WHERE currency = 'USD' AND fixed(amount, currency) > '900'", compared},
+
+		{"max(strftime('%d.%m.%Y', date)) FROM journal", compared},
+		{"to_char(date, 'Mon YYYY') FROM journal GROUP BY 1 ORDER BY 1", compared},
+		{"1 FROM journal WHERE to_char(date, 'DD.MM.YYYY') > '15.03.2026'", compared},
+		{"1 FROM journal WHERE to_char(committed_at, 'HH24:MI') > '7:00'", compared},
+		{"1 FROM journal WHERE to_char(committed_at, 'HH24:MI') > '07:00'", ""},
+		{"to_char(date, 'YYYY-MM'), strftime('%w', date) FROM journal ORDER BY 1, 2", ""},
 
 		{"date - date(date), date(date) - date, date(date) + interval '1 day' FROM journal", ""},
 		{"1 FROM balances('01.03.2026')", "read month first, as 2026-01-03"},

@@ -111,6 +111,6 @@ func (l *list) ledger() {
 	l.native("balance", numeric, text, integer, text).flags(types.ReadsLedger)
 	l.native("index_at", integer, instant).flags(types.ReadsLedger)
 	l.native("last_index", integer).flags(types.ReadsLedger)
-	l.untyped("fixed", text, 2, 2).flags(types.ReadsLedger)
+	l.untyped("fixed", text, 2, 2).flags(types.ReadsLedger | types.KeepsCurrency)
 	l.untyped("hopper", dynamic, 1, many).flags(types.ReadsLedger)
 }

@@ -158,7 +158,7 @@ func (r *resolver) printAlike(operator string, values []value) {
 		return
 	}
 	if ordered && !l.isOrdered() {
-		r.warn("times in the layout '" + string(l) + "' are compared as texts: compare the times")
+		r.warnOfTimeOrder(string(l))
 	}
 	mixed := slices.ContainsFunc(values, func(v value) bool { return v.printed.mixed })
 	for i, v := range values {

@@ -56,9 +56,9 @@ func (r *resolver) scaledCurrency(call *tree.Expr, args []value) currency {
 			case a.currency == nil && a.scaled == nil, i > 0 && !product, signOf(factor) == "1":
 			case r.isSign(factor):
 				return a.scaled
-			case r.isFixed(factor) && a.scaled != nil:
+			case r.isScale(factor) && a.scaled != nil:
 				return a.scaled
-			case r.isFixed(factor):
+			case r.isScale(factor):
 				return a.currency
 			}
 		}
@@ -68,6 +68,13 @@ func (r *resolver) scaledCurrency(call *tree.Expr, args []value) currency {
 		return nil
 	}
 	return args[0].scaled
+}
+
+// isScale reports whether a factor depends on nothing but the side of a posting.
+func (r *resolver) isScale(factor *tree.Expr) bool {
+	return !r.contains(factor, func(part *tree.Expr) bool {
+		return variesByRow(part) && !isStoredAs(part, "", "side")
+	})
 }
 
 var balanceCurrency = &types.Signature{

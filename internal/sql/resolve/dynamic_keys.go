@@ -33,6 +33,7 @@ func (r *resolver) mayBeNumber(e *tree.Expr) bool {
 // watchKeys wraps the keys of a statement whose values may be texts or numbers.
 func (r *resolver) watchKeys(all *parts) {
 	for _, e := range all.exprs {
+		r.watchTimeBound(e)
 		r.watchNumberTexts(e)
 		if a := e.Aggregate; a != nil {
 			r.wrapOrder(a.Order)
@@ -72,6 +73,7 @@ func (r *resolver) watchKeys(all *parts) {
 
 // wrapExtreme wraps the argument of min or max. max(reference) is asked for the last number used.
 func (r *resolver) wrapExtreme(e *tree.Expr) {
+	r.watchTimeOrder(e.Args[0])
 	if a := e.Args[0]; r.mayBeNumber(a) || isStoredAs(a, "", "reference") {
 		e.Args[0] = r.ordering()(a)
 	}
@@ -87,12 +89,13 @@ func (r *resolver) wrapQueryOrder(q *tree.Query) {
 		if e.Op != tree.OpOutput && q.Select != nil {
 			at = slices.Index(q.Select.Results, o.Expr)
 		}
-		if e.Op == tree.OpOutput && q.Select != nil && r.mayBeNumber(q.Select.Results[at]) {
-			r.wrapColumn(q, at, r.ordering())
-			continue
+		key := e
+		if e.Op == tree.OpOutput && q.Select != nil {
+			key = q.Select.Results[at]
 		}
+		r.watchTimeOrder(key)
 		switch {
-		case !r.mayBeNumber(e):
+		case !r.mayBeNumber(key) && !r.mayBeNumber(e):
 		case at < 0:
 			r.wrapOrder(q.Order[i : i+1])
 		case e.Op == tree.OpOutput:
@@ -106,6 +109,7 @@ func (r *resolver) wrapQueryOrder(q *tree.Query) {
 
 func (r *resolver) wrapOrder(order []tree.Order) {
 	for i, o := range order {
+		r.watchTimeOrder(o.Expr)
 		if r.mayBeNumber(o.Expr) {
 			order[i].Expr = r.ordering()(o.Expr)
 		}
@@ -176,6 +180,7 @@ func sortKey(c *types.Call, args []types.Value) (types.Value, error) {
 		warnOfClasses(c, place, v, sortedByType)
 	}
 	if !spellsNumber(v) {
+		warnOfSerials(c, place, v)
 		return v, nil
 	}
 	// Texts are in the order of their numbers if none is negative, and their points are aligned.

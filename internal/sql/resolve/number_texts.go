@@ -1,6 +1,7 @@
 package resolve
 
 import (
+	"hash/crc32"
 	"slices"
 	"strings"
 
@@ -16,6 +17,12 @@ const comparedAsTexts = "numbers are compared as texts, '9' after '10': cast the
 // valueColumns are the text columns whose numbers are quantities. Those of names are labels.
 var valueColumns = []string{"value", "old_value", "new_value", "before", "after", "result"}
 
+// cuttingFunctions take a number out of their first argument.
+var cuttingFunctions = []string{
+	"substr", "substring", "left", "right", "split_part", "replace", "regexp_replace", "trim",
+	"btrim", "ltrim", "rtrim",
+}
+
 // mayHoldNumbers reports whether a text is a value of the ledger that may spell a number.
 func (r *resolver) mayHoldNumbers(e *tree.Expr) bool {
 	if r.step(e.Offset, 1); e.Type != types.Text || !r.out.Ledger {
@@ -24,8 +31,12 @@ func (r *resolver) mayHoldNumbers(e *tree.Expr) bool {
 	switch e = origin(e); {
 	case isStored(e):
 		return slices.Contains(valueColumns, e.Source.Columns[e.Index].Name)
-	case isCallOf(e, "->>"), isCallOf(e, "#>>"):
+	case isCallOf(e, "->>"), isCallOf(e, "#>>"), isCallOf(e, "fixed"):
 		return true
+	case e.Op == tree.OpCall && slices.Contains(cuttingFunctions, e.Func.Name):
+		whole := e.Args[0]
+		return isStoredAs(whole, "", "reference") || isStoredAs(whole, "", "memo") ||
+			r.mayHoldNumbers(whole)
 	case e.Op == tree.OpSubquery && e.Query.Select != nil:
 		return r.mayHoldNumbers(e.Query.Select.Results[0])
 	case e.Op == tree.OpCoalesce, e.Op == tree.OpRelabel,
@@ -69,5 +80,22 @@ func warnOfTextOrder(c *types.Call, a, b types.Value) {
 	y, okY := parseNumber(b.Text)
 	if okX && okY && x.Cmp(y) != strings.Compare(a.Text, b.Text) {
 		c.Doubts.Warn(comparedAsTexts)
+	}
+}
+
+// serialPlaces bounds the prefixes that one key remembers.
+const serialPlaces = 256
+
+// warnOfSerials warns once a key has had two texts such as 'INV-9' and 'INV-10'.
+func warnOfSerials(c *types.Call, place int64, v types.Value) {
+	prefixOf := func(v types.Value) string { return strings.TrimRight(v.Text, "0123456789") }
+	prefix := prefixOf(v)
+	if v.Class != types.String || prefix == v.Text || len(v.Text) > spellingBytesMax {
+		return
+	}
+	slot := int64(crc32.ChecksumIEEE([]byte(prefix))%serialPlaces) + 1
+	first, _ := c.First(-place-slot<<32, v)
+	if prefixOf(first) == prefix && len(first.Text) != len(v.Text) {
+		c.Doubts.Warn(sortedAsTexts)
 	}
 }

@@ -121,10 +121,11 @@ func (r *resolver) contains(e *tree.Expr, f func(*tree.Expr) bool) (found bool) 
 
 // isFixed reports whether an expression is the same in all rows.
 func (r *resolver) isFixed(e *tree.Expr) bool {
-	return !r.contains(e, func(part *tree.Expr) bool {
-		return part.Op == tree.OpColumn || part.Op == tree.OpOutput || part.Aggregate != nil ||
-			part.Window != nil
-	})
+	return !r.contains(e, variesByRow)
+}
+
+func variesByRow(e *tree.Expr) bool {
+	return e.Op == tree.OpColumn || e.Op == tree.OpOutput || e.Aggregate != nil || e.Window != nil
 }
 
 // equal reports whether two expressions mean the same.
