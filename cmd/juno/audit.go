@@ -5,6 +5,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"strings"
 
 	"juno"
 	"juno/internal/books/handover"
@@ -53,6 +54,10 @@ func setupAudit(set *flag.FlagSet) cli.Action {
 		period, err := handover.ParsePeriod(*from, *to)
 		if err != nil {
 			return cli.Usagef("%v", err)
+		}
+		// SQL counts an offset westward, as PostgreSQL does, and hardly anybody means that.
+		if !strings.Contains(*zone, "/") && strings.ContainsAny(*zone, "0123456789") {
+			return cli.Usagef("--timezone %s: want a name, such as Europe/Berlin", *zone)
 		}
 		period.Zone = *zone
 		return withProver(ctx, c, path, *far != "", *as, func(ledger handover.Ledger) error {
