@@ -27,10 +27,9 @@ import (
 // Costs count the time of a row from column blocks.
 const (
 	lookupCost     = 32 // of starting a scan
-	logRowCost     = 8  // of a row from the log
-	stateRowCost   = 16
-	entriesPerCost = 8 // whose columns are searched
-	surveyCost     = 2 // how many times as long the survey of a partner takes (sieve.go)
+	storedRowCost  = 8  // of a row from the log or the state
+	entriesPerCost = 8  // whose columns are searched
+	surveyCost     = 2  // how many times as long the survey of a partner takes (sieve.go)
 	// hashShare is the part of a statement's memory that its hash tables may take.
 	hashShare = 2
 )
@@ -274,7 +273,7 @@ func (cur *cursor) beginRead(
 	}
 	// The log is read as fast for scans of one entry each as for one of all.
 	read.cost, read.rowCost = r.sift(cur.table, read.rows, plan, s, to == 0)
-	if read.rowCost == logRowCost && cur.scan.isOfOneEntry() {
+	if read.rowCost == storedRowCost && cur.scan.isOfOneEntry() {
 		read.rows.close()
 		return nil
 	}

@@ -22,11 +22,8 @@ func (r *run) sift(
 		cursor = wrapper.inner()
 	}
 	blocks, ok := cursor.(columns.Cursor)
-	switch {
-	case !s.ofLog:
-		return 0, stateRowCost
-	case !ok:
-		return 0, logRowCost
+	if !ok {
+		return 0, storedRowCost
 	}
 	var read columns.Set
 	for i := range t.columns {
