@@ -52,6 +52,10 @@ func TestContractsInSQL(t *testing.T) {
 				"11|applied|NULL",
 		},
 		{"SELECT * FROM hold.holds", "h2|B|USD|2|2026-03-01T00:00:00.000Z|NULL"},
+		{
+			"SELECT field FROM account_changes WHERE account = 'v:hold/h1' ORDER BY 1",
+			"floor;guard;status",
+		},
 		{"SELECT key, amt FROM hold.holds AS OF 8", "h1|12.5;h2|2"},
 		{"SELECT key FROM hold.holds AS OF 8 WHERE key = 'h1'", "h1"},
 		{"SELECT key FROM hold.holds WHERE key = 'h'", ""},

@@ -48,6 +48,7 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 
 		ceilings = " FROM account_changes WHERE field = 'ceiling/USD'"
 		invoices = " FROM journal WHERE reference LIKE 'INV-%'"
+		dollars  = " FROM transfers WHERE currency = 'USD'"
 		yen      = "amount / 100 AS k FROM transfers WHERE currency = 'JPY'"
 	)
 	for _, c := range [][2]string{
@@ -69,6 +70,20 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 		{"sum(k) FROM (SELECT " + yen + " UNION ALL SELECT floor FROM accounts) t", ""},
 		{"sum(k + amount) FROM (SELECT " + yen + ") t, transfers WHERE currency = 'USD'", ""},
 
+		{"sum(amount / (SELECT count(*) FROM journal)) FROM transfers", added},
+		{"sum(amount * (SELECT count(*) FROM journal j WHERE j.log_index = t.log_index)) " +
+			"FROM transfers t", ""},
+		{"1 FROM transfers WHERE amount > 10 * (SELECT avg(amount)" + dollars + ")", "JPY"},
+		{"1" + dollars + " AND amount > 10 * (SELECT avg(amount)" + dollars + ")", ""},
+		{"op FROM transfers ORDER BY amount * 1.19 DESC LIMIT 1", "JPY"},
+		{"amount * 1.19 AS gross FROM transfers ORDER BY gross DESC LIMIT 1", "JPY"},
+		{"(array_agg(op ORDER BY amount DESC))[1] FROM transfers", "JPY"},
+		{"(array_agg(op ORDER BY amount DESC))[1] FROM transfers GROUP BY currency", ""},
+
+		{"log_index" + invoices + " ORDER BY reference DESC LIMIT 1", sorted},
+		{"reference" + invoices + " ORDER BY 1 DESC LIMIT 1", sorted},
+		{"reference" + invoices + " ORDER BY 1", ""},
+		{"1 FROM journal WHERE reference BETWEEN '9' AND '12'", compared},
 		{"max(new_value)" + ceilings, sorted},
 		{"new_value" + ceilings + " ORDER BY 1", sorted},
 		{"1" + ceilings + " AND new_value > old_value", compared},
@@ -92,6 +107,9 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 		{"1 FROM journal WHERE to_char(date, 'DD.MM.YYYY') > '15.03.2026'", compared},
 		{"1 FROM journal WHERE to_char(committed_at, 'HH24:MI') > '7:00'", compared},
 		{"1 FROM journal WHERE to_char(committed_at, 'HH24:MI') > '07:00'", ""},
+		{"1 FROM journal WHERE to_char(date, 'YYYY-MM') >= '2026-01-01'", compared},
+		{"1 FROM journal WHERE substr(committed_at, 1, 16) >= '2026-12-28 09:00'", compared},
+		{"1 FROM journal WHERE substr(committed_at, 1, 10) >= '2026-12-28'", ""},
 		{"to_char(date, 'YYYY-MM'), strftime('%w', date) FROM journal ORDER BY 1, 2", ""},
 
 		{"date - date(date), date(date) - date, date(date) + interval '1 day' FROM journal", ""},
@@ -103,6 +121,16 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 			if got := doubtOf(t, e, text); !strings.Contains(got, c[1]) || c[1] == "" && got != "" {
 				t.Errorf("%s: %q, want %q", text, got, c[1])
 			}
+		}
+	}
+	for text, want := range map[string]string{
+		"1 FROM journal WHERE committed_at::text >= current_date || ' 09:00'": compared,
+		"reference, max(amount), min(amount)" + dollars:                       "any one row",
+		"reference, max(amount)" + dollars:                                    "",
+	} {
+		got := doubtOf(t, e, "SELECT "+text)
+		if !strings.Contains(got, want) || want == "" && got != "" {
+			t.Errorf("%s: %q, want %q", text, got, want)
 		}
 	}
 	for _, value := range []string{"date(date) + 1", "date(date) - date(now())"} {

@@ -189,6 +189,9 @@ func (v *View) settingsAt(name string, at juno.Index) (*accountSettings, error) 
 	if err != nil || !found {
 		return nil, err
 	}
+	if strings.HasPrefix(name, "v:") { // a vault is its module's, whoever had it created
+		a.Owner = ""
+	}
 	terms, err := v.termsOf(&a)
 	return &accountSettings{owner: a.Owner, guard: a.Guard, floor: a.Floor, terms: terms}, err
 }

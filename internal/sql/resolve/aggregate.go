@@ -63,8 +63,7 @@ func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
 	s, call := v.Func, v.Expr
 	if len(args) > s.Direct && args[s.Direct].scaled != nil {
 		args = slices.Clone(args)
-		a := &args[s.Direct]
-		a.currency, a.scaled, v.currency = a.scaled, nil, v.scaled
+		args[s.Direct], v.currency = args[s.Direct].unscaled(), v.scaled
 		v = r.withCurrency(v, args, sc, owner)
 		v.currency, v.scaled = nil, v.currency
 		return v
@@ -115,6 +114,9 @@ func (r *resolver) aggregateClauses(e *parse.Expr, v value, sc *scope) *tree.Agg
 				"in an aggregate with DISTINCT, ORDER BY expressions must appear in argument list")
 		}
 		a.Order = append(a.Order, r.direction(t, key))
+	}
+	if s.Name == "array_agg" && !c.Distinct {
+		r.arrays = append(r.arrays, sortedArray{a, sc})
 	}
 	if c.Filter != nil {
 		defer sc.enter(clause{name: "FILTER"})()

@@ -70,11 +70,18 @@ func (r *resolver) scaledCurrency(call *tree.Expr, args []value) currency {
 	return args[0].scaled
 }
 
-// isScale reports whether a factor depends on nothing but the side of a posting.
+// isScale reports whether a factor depends on nothing of its row but the side of a posting.
 func (r *resolver) isScale(factor *tree.Expr) bool {
-	return !r.contains(factor, func(part *tree.Expr) bool {
-		return variesByRow(part) && !isStoredAs(part, "", "side")
+	scale := true
+	r.walk(factor, func(part *tree.Expr) bool {
+		if rel := r.relations[part.Query]; part.Op == tree.OpSubquery && rel != nil {
+			scale = scale && r.outerColumns(rel) == nil
+			return false
+		}
+		scale = scale && (!variesByRow(part) || isStoredAs(part, "", "side"))
+		return scale
 	})
+	return scale
 }
 
 var balanceCurrency = &types.Signature{

@@ -28,6 +28,7 @@ type watches struct {
 	// a fixed value.
 	named, pinned map[columnKey]bool
 	dropped       []dropped
+	arrays        []sortedArray
 	places        int64
 	watchParts    int // that watching has added to the tree
 }
@@ -41,6 +42,12 @@ type columnKey struct {
 type dropped struct {
 	rel    *relation
 	column int
+}
+
+// sortedArray is an array_agg, whose first element is a way to choose a row.
+type sortedArray struct {
+	call  *tree.Aggregate
+	scope *scope
 }
 
 // watchPartsMax bounds what watching adds to a tree. It repeats operands, so that nested ones would
@@ -57,11 +64,23 @@ func newWatches() watches {
 	}
 }
 
+// unscaled gives a scaled amount its currency back. The factor may be a rate, so beside another
+// amount that is good for a warning only.
+func (v value) unscaled() value {
+	if v.scaled != nil {
+		v.currency, v.scaled = v.scaled, nil
+	}
+	return v
+}
+
 // noteAmounts notes an expression if it compares or adds several values that have a currency.
 func (r *resolver) noteAmounts(v value, operands []value) value {
-	amounts := slices.DeleteFunc(slices.Clone(operands), func(v value) bool {
-		return !hasCurrency(v)
-	})
+	var amounts []value
+	for _, operand := range operands {
+		if a := operand.unscaled(); hasCurrency(a) {
+			amounts = append(amounts, a)
+		}
+	}
 	if len(amounts) > 1 {
 		r.meetings[v.Expr] = meeting{amounts: amounts}
 	}
@@ -108,6 +127,9 @@ func (r *resolver) watchAmounts(all *parts) {
 	}
 	for _, q := range all.queries {
 		r.watchChoice(q)
+	}
+	for _, a := range r.arrays {
+		r.watchOrder(a.call.Order, a.scope.keys)
 	}
 	for i := 0; i < len(r.dropped); i++ { // which may grow meanwhile
 		r.watchDropped(r.dropped[i])
@@ -303,6 +325,7 @@ func (r *resolver) watchChoice(q *tree.Query) {
 	}
 	partition = append(partition, r.outerColumns(rel)...)
 	if first.Op == tree.OpOutput {
+		rel.outputs[first.Index].value = rel.outputs[first.Index].unscaled()
 		r.watchColumn(rel, first.Index, r.watcher(ranked), partition)
 	} else {
 		r.watchOrder(q.Order, partition)

@@ -94,8 +94,11 @@ func (r *resolver) wrapQueryOrder(q *tree.Query) {
 			key = q.Select.Results[at]
 		}
 		r.watchTimeOrder(key)
+		chooses := i == 0 && q.Limit != nil
 		switch {
-		case !r.mayBeNumber(key) && !r.mayBeNumber(e):
+		case !r.mayBeNumber(key) && !r.mayBeNumber(e) && !(chooses && isSerial(key)):
+		case at < 0 && e == o.Expr:
+			q.Order[i].Expr = r.ordering()(e)
 		case at < 0:
 			r.wrapOrder(q.Order[i : i+1])
 		case e.Op == tree.OpOutput:

@@ -47,10 +47,23 @@ func (r *resolver) mayHoldNumbers(e *tree.Expr) bool {
 	return false
 }
 
+// isSerial reports whether a text is a reference, which is often a serial number. The table
+// entry_references is left out, because it is read in the order of the texts, page by page.
+func isSerial(e *tree.Expr) bool {
+	return isStoredAs(e, "", "reference") && !isStoredAs(e, "entry_references", "reference")
+}
+
+// isReferenceBound reports whether a reference is compared with a constant. Two references are
+// compared to list each pair once, in any order.
+func isReferenceBound(pair []*tree.Expr) bool {
+	return slices.ContainsFunc(pair, isSerial) &&
+		slices.ContainsFunc(pair, func(e *tree.Expr) bool { return e.Op == tree.OpConst })
+}
+
 // watchNumberTexts makes a comparison by order, greatest or least warn if it has two such texts.
 func (r *resolver) watchNumberTexts(e *tree.Expr) {
 	if len(e.Args) != 2 || !isExtreme(e) && (e.Op != tree.OpCompare || testsEquality(e.Name)) ||
-		!slices.ContainsFunc(e.Args, r.mayHoldNumbers) {
+		!slices.ContainsFunc(e.Args, r.mayHoldNumbers) && !isReferenceBound(e.Args) {
 		return
 	}
 	for _, a := range e.Args {

@@ -117,8 +117,8 @@ func (r *resolver) findOutput(e *parse.Expr, rel *relation, clause string) int {
 // direction returns the term that sorts by a value.
 func (r *resolver) direction(t parse.OrderTerm, v value) tree.Order {
 	r.needSortable(v)
-	if hasCurrency(v) {
-		r.sortKeys[v.Expr] = meeting{amounts: []value{v}}
+	if amount := v.unscaled(); hasCurrency(amount) {
+		r.sortKeys[v.Expr] = meeting{amounts: []value{amount}}
 	}
 	first := t.Desc != r.NullsFirst
 	if t.Nulls != "" {

@@ -65,9 +65,7 @@ func (r *resolver) query(q *parse.Query, outer *scope, ctes *cteScope, defining 
 		}
 	}
 	rel.query.With, rel.query.WithTies = with, q.Ties
-	if rel.outer = outer; len(q.Order) > 0 {
-		r.relations[rel.query] = rel
-	}
+	rel.outer, r.relations[rel.query] = outer, rel
 	rel.query.Limit = r.rowCount(q.Limit, "LIMIT", outer, ctes)
 	rel.query.Offset = r.rowCount(q.Offset, "OFFSET", outer, ctes)
 	if q.Ties && len(q.Order) == 0 {

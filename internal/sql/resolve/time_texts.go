@@ -2,6 +2,7 @@ package resolve
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 
 	"juno/internal/sql/tree"
@@ -14,6 +15,7 @@ import (
 var (
 	templateFields = strings.NewReplacer("YYYY", "%Y", "YY", "%Y", "MM", "%m", "DD", "%d",
 		"HH24", "%H", "MI", "%M", "SS", "%S")
+	prefixFunctions = []string{"substr", "substring", "left"}
 	// namedFields are those of to_char that print words.
 	namedFields = regexp.MustCompile(`MON|DAY|DY`)
 )
@@ -45,25 +47,49 @@ func (r *resolver) warnOfTimeOrder(format string) {
 	r.warn("times in the layout '" + format + "' are compared as texts: compare the times")
 }
 
-// watchTimeBound warns where the result of to_char is compared by order, and either its layout or
-// that of the constant beside it misleads. printAlike does so for strftime.
+// watchTimeBound warns where a printed time is compared by order, and either its layout or that of
+// the constant beside it misleads. printAlike does so for strftime.
 func (r *resolver) watchTimeBound(e *tree.Expr) {
 	if e.Op != tree.OpCompare || len(e.Args) != 2 || testsEquality(e.Name) || !r.out.Ledger {
 		return
 	}
 	for i, a := range e.Args {
+		bound := e.Args[1-i]
+		if a.Type == types.Text && r.isCastInstant(a) && r.hasSpace(bound) {
+			r.warnOfTimeOrder("%Y-%m-%dT%H:%M:%fZ")
+		}
 		if !isCallOf(origin(a), "to_char") {
 			continue
 		}
 		r.watchTimeOrder(a)
 		format, l := printedAs(a)
-		bound := e.Args[1-i]
 		if bound.Op != tree.OpConst || bound.Value.Class != types.String ||
 			!fieldsForm.MatchString(string(l)) {
 			continue
 		}
-		if padded, _, fits := l.pad(bound.Value.Text); fits && padded != bound.Value.Text {
+		if padded, _, fits := l.pad(bound.Value.Text); !fits || padded != bound.Value.Text {
 			r.warnOfTimeOrder(format)
 		}
 	}
+}
+
+// isCastInstant reports whether a text is an instant as Juno prints it, with a T, or a part of one.
+// PostgreSQL's cast prints a space.
+func (r *resolver) isCastInstant(e *tree.Expr) bool {
+	r.step(e.Offset, 1)
+	e = origin(e)
+	switch {
+	case e.Op == tree.OpRelabel, isCallOf(e, types.Dynamic.Name()),
+		isCallOf(e, "text") && (r.LooseTypes || e.Args[0].Type == types.Dynamic),
+		e.Op == tree.OpCall && slices.Contains(prefixFunctions, e.Func.Name):
+		return r.isCastInstant(e.Args[0])
+	}
+	return e.Type == types.Timestamptz
+}
+
+// hasSpace reports whether a bound is built from a constant with a space, as '2026-03-31 17:00'.
+func (r *resolver) hasSpace(bound *tree.Expr) bool {
+	return r.contains(bound, func(e *tree.Expr) bool {
+		return e.Op == tree.OpConst && strings.Contains(e.Value.Text, " ")
+	})
 }

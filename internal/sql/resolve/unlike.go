@@ -52,8 +52,11 @@ func (r *resolver) noteCompared(values []value) {
 // noteAnyRow notes results and conditions of a grouped query that read some row of a group.
 func (r *resolver) noteAnyRow(rel *relation) {
 	reads := func(e *tree.Expr) bool { return e != nil && r.ungrouped(rel.scope, e) != nil }
-	r.unlike.certain = r.unlike.certain || reads(rel.query.Select.Having) ||
-		slices.ContainsFunc(rel.outputs, func(o output) bool { return reads(o.Expr) })
+	if reads(rel.query.Select.Having) ||
+		slices.ContainsFunc(rel.outputs, func(o output) bool { return reads(o.Expr) }) {
+		r.unlike.certain = true
+		r.warn("a column is read from any one row of its group: group by it, or aggregate it")
+	}
 }
 
 // hasOneExtremum reports whether a min or max decides which row of a group is read.
