@@ -120,7 +120,7 @@ func noteSnapshotStart(ctx context.Context, c cli.Console, o *archive.Options) e
 		return ok && ledger == o.ID && part.From == 1 && !part.State
 	})
 	if err == nil && !whole {
-		fmt.Fprintf(c.Err, "note: %s begins with a snapshot, and lacks the entries up to that\n", o.To)
+		fmt.Fprintf(c.Err, "note: %s begins with a snapshot, and lacks the entries before\n", o.To)
 	}
 	return err
 }
