@@ -38,7 +38,7 @@ type Group struct {
 	Reset    *juno.Pos   // begin anew after this position; nil goes on
 	Truncate *juno.Index // last index to keep; nil keeps all
 	Entries  []juno.Entry
-	Tip      juno.Pos // end of the chain after them
+	Tip      juno.Pos // end of the chain after them; zero: not stated
 	Records  []juno.Record
 	// TruncateHash is the chain hash at Truncate, which a damaged log may not know.
 	TruncateHash juno.Hash

@@ -21,7 +21,8 @@ type Ready struct {
 	TruncateHash juno.Hash
 	// Append are the entries that follow.
 	Append []juno.Entry
-	// Tip is the end of the chain after Truncate and Append.
+	// Tip is the end of the chain after Truncate and Append. It is zero while the log on disk goes
+	// on in a damaged tail (X4), when there is neither.
 	Tip juno.Pos
 	// Records are hard state and certificates, to be written after the entries.
 	Records []juno.Record
@@ -233,7 +234,10 @@ func (c *Core) Ready() (Ready, bool) {
 	o := &c.out
 	r := o.ready
 	tip := c.log.tip()
-	r.Truncate, r.Tip = o.truncate, tip
+	r.Truncate = o.truncate
+	if !c.tail.exists() {
+		r.Tip = tip
+	}
 	if o.truncate != nil {
 		r.TruncateHash = o.truncateHash
 	}

@@ -80,12 +80,9 @@ func must(err error) {
 }
 
 func (d *walDisk) write(rd *consensus.Ready) {
-	b := wal.Batch{Entries: rd.Append}
+	b := wal.Batch{Entries: rd.Append, Tip: rd.Tip}
 	if rd.Truncate != nil {
 		b.Truncate, b.TruncateTo, b.TruncateHash = true, *rd.Truncate, rd.TruncateHash
-	}
-	if b.Truncate || len(b.Entries) > 0 {
-		b.Tip = rd.Tip
 	}
 	for i := range rd.Records {
 		r := &rd.Records[i]
