@@ -3,6 +3,7 @@ package archive
 import (
 	"errors"
 	"math/rand/v2"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -259,6 +260,14 @@ func TestHeldAfterState(t *testing.T) {
 		t.Fatal(err)
 	}
 	later.pay(5)
+	// With the snapshot that it began with, its archive would have all its entries.
+	snapshots, err := embedded.Snapshots(later.Directory())
+	for _, s := range snapshots {
+		err = errors.Join(err, os.Remove(s.Path))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
 	later.update(to)
 	for _, l := range []*books{b, later} {
 		if got := l.held(l.options(to)); got != 0 {
