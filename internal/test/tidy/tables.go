@@ -337,8 +337,8 @@ var testArrows = map[string]string{
 	"postgres/catalog": "postgres/dialect postgres/reference",
 	"postgres/dialect": "datadir db/sql embedded internal/test/worstcase postgres/reference",
 	// They are tested with the whole list of signatures.
-	"internal/sql/emit":    "internal/sql/builtin",
-	"internal/sql/native":  "internal/sql/builtin",
+	"internal/sql/emit":   "internal/sql/builtin",
+	"internal/sql/native": "internal/sql/builtin",
 	"internal/bench/audit": ". datadir embedded internal/test/pgserver internal/query " +
 		"internal/bench/stats internal/sys/launch internal/sys/ports",
 	// Its remote backend reads from a real node.
