@@ -178,7 +178,7 @@ func (r *resolver) checkedMonths(modifier value, before, after []value) value {
 	}
 	day := before[0]
 	if len(before) > 1 || !isKnownTime(day) {
-		day = apply(r.overloads("date", len(before))[0], types.Text, at, before...)
+		day = apply(r.overloads("datetime", len(before))[0], types.Text, at, before...)
 	}
 	return r.scalar("checked months", checkMonths, types.TakesNull, modifier.Type, at, modifier,
 		r.again(day), r.again(next))
