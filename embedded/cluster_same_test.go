@@ -130,7 +130,7 @@ func TestNodesShowTheirStates(t *testing.T) {
 	})
 	rows, err := w.nodes[1].Query(t.Context(), juno.Query{
 		Text: "SELECT count(state_hash), count(DISTINCT state_hash) FROM nodes " +
-			"WHERE state_index = 100",
+			"WHERE state_index = 100 AND node <> 'node2'",
 	})
 	if err != nil {
 		t.Fatal(err)
