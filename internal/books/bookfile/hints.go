@@ -37,7 +37,9 @@ var (
 	directionStems = stems(keywords(`direction, sign, signe, signo, segno, vorzeichen, indicator,
 		dc, cd, drcr, crdr, dk, debit, debet, credit, kredit, flow, inflow, outflow, side, inout,
 		outgoing, incoming, expense, kierunek, směr, reversal, storno, out, withdrawal, deposit,
-		refund`))
+		refund, ind, dir, flag, kz, income, received`))
+	// A code may be a direction, although it is an identifier by its name.
+	codeStems = stems(keywords(`code, kennzeichen, schlüssel`))
 	// How a customer's card is funded says nothing about the payment.
 	fundingStems = stems(keywords(`funding`))
 	placeStems   = stems(keywords(`country, land, länder, pays, país, state, province, region,

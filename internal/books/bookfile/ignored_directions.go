@@ -222,7 +222,16 @@ func hasKeyword(text string, keywords map[string]bool) bool {
 }
 
 // mark matches a value that is too short to be a word.
-var mark = regexp.MustCompile(`^(\p{Lu}{1,2}|-1|[+<>])$`)
+var mark = regexp.MustCompile(`^(\p{Lu}{1,2}|\p{Ll}|-1|[+<>])$`)
+
+// digitMark matches a number that banks use as a direction.
+var digitMark = regexp.MustCompile(`^[0-2]$`)
+
+// isMark reports a value that may stand for a direction in a column.
+func (c *column) isMark(v value) bool {
+	return mark.MatchString(v.text) || digitMark.MatchString(v.text) && !measureStems.in(c.name) &&
+		(!identifierStems.in(c.name) || codeStems.in(c.name))
+}
 
 // unknownMark returns a value of a column that has two marks, or two values and the name of a
 // direction, or else -1.
@@ -249,7 +258,7 @@ func (f *File) unknownMark(c *column) int {
 		answerWords[fold(values[1].text)] {
 		return -1
 	}
-	marks := mark.MatchString(values[0].text) && mark.MatchString(values[1].text)
+	marks := c.isMark(values[0]) && c.isMark(values[1])
 	return slices.IndexFunc(values, func(v value) bool { return marks || v.text == "-1" })
 }
 
