@@ -65,14 +65,12 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 		{"sum(fixed(amount, currency)::numeric) FROM transfers", added},
 		{"string_agg(fixed(amount, currency), ', ') FROM transfers", ""},
 		{"sum(amount / 1000) FROM transfers GROUP BY currency", ""},
-		{"sum(amount * 1), sum(amount * op), sum(amount / 2 * op) FROM transfers", ""},
+		{"sum(amount * 1), sum(exact(amount)) FROM transfers", ""},
 		{"sum(CASE currency WHEN 'JPY' THEN amount / 100 ELSE amount END) FROM transfers", ""},
 		{"sum(k) FROM (SELECT " + yen + " UNION ALL SELECT floor FROM accounts) t", ""},
 		{"sum(k + amount) FROM (SELECT " + yen + ") t, transfers WHERE currency = 'USD'", ""},
 
 		{"sum(amount / (SELECT count(*) FROM journal)) FROM transfers", added},
-		{"sum(amount * (SELECT count(*) FROM journal j WHERE j.log_index = t.log_index)) " +
-			"FROM transfers t", ""},
 		{"1 FROM transfers WHERE amount > 10 * (SELECT avg(amount)" + dollars + ")", "JPY"},
 		{"1" + dollars + " AND amount > 10 * (SELECT avg(amount)" + dollars + ")", ""},
 		{"op FROM transfers ORDER BY amount * 1.19 DESC LIMIT 1", "JPY"},

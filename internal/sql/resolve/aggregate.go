@@ -1,8 +1,6 @@
 package resolve
 
 import (
-	"slices"
-
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/tree"
@@ -60,26 +58,35 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 
 // withCurrency has the currencies of an aggregate checked, and gives its result one.
 func (r *resolver) withCurrency(v value, args []value, sc, owner *scope) value {
-	s, call := v.Func, v.Expr
-	if len(args) > s.Direct && args[s.Direct].scaled != nil {
-		args = slices.Clone(args)
-		args[s.Direct], v.currency = args[s.Direct].unscaled(), v.scaled
-		v = r.withCurrency(v, args, sc, owner)
-		v.currency, v.scaled = nil, v.currency
+	s, keeps := v.Func, v.Func.Flags&types.KeepsCurrency != 0
+	if v.currency, v.former = nil, (former{}); len(args) <= s.Direct {
 		return v
 	}
-	if owner == sc {
-		call = r.noteRanking(call, args, sc)
+	arg, call := args[s.Direct], clone(v.Expr) // which stays as it is when a check wraps v
+	if !keeps && either(arg) == nil {
+		arg = args[len(args)-1] // the value of json_object_agg
 	}
-	if len(args) == 0 || args[0].currency == nil {
-		v.currency = nil
+	adds, ranks := s.Flags&types.OneCurrency != 0, isRanking(s, arg)
+	sure, amount := ofKey(arg) != nil, arg.in(either)
+	switch {
+	case !hasCurrency(amount):
 		return v
+	case sure && adds:
+		sc.sums = append(sc.sums, sum{v.Expr, amount.currency})
+	case owner != sc:
+	case sure && ranks:
+		sc.rankings = append(sc.rankings, ranking{v.Expr, call, amount})
+	case adds, ranks, sure && v.Aggregate != nil && v.Aggregate.Distinct:
+		r.aggregates[v.Expr] = meeting{amounts: []value{amount}, scope: sc}
 	}
-	if s.Flags&types.OneCurrency != 0 {
-		sc.sums = append(sc.sums, sum{v.Expr, args[0].currency})
-	}
-	if v.currency != nil {
-		v.currency = r.aggregateCurrency(call, args[0], owner)
+	switch {
+	case s.Direct > 0:
+	case keeps && hasCurrency(arg):
+		v.currency = r.aggregateCurrency(call, amount, owner)
+	case keeps:
+		v.former = former{r.aggregateCurrency(call, amount, owner), arg.former.scaled}
+	case holdsText(v.Type) && owner == sc:
+		v.former.of = once(func() *tree.Expr { return r.currencyOfAll(call, amount, sc) })
 	}
 	return v
 }

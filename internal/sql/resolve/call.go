@@ -92,7 +92,7 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	if s.Name == "min" || s.Name == "max" {
 		r.needSortable(value{Expr: v.Expr, facts: v.facts, src: args[0].src})
 	}
-	v.currency, v.scaled = r.callCurrency(v.Expr, converted), r.scaledCurrency(v.Expr, converted)
+	r.traceCurrency(&v, converted)
 	if len(s.Columns) > 0 && t == types.Record {
 		v.fields = r.resultColumns(v)
 	}

@@ -126,6 +126,7 @@ func (r *resolver) refuseSets(sc *scope, before calls, at int, construct string)
 // choice returns a CASE. The last branch is the ELSE. If there are as many conditions, the first is
 // the operand.
 func (r *resolver) choice(conditions, branches []value) value {
+	r.noteConsulted(conditions...)
 	last := len(branches) - 1
 	// PostgreSQL begins with the ELSE
 	ordered := append([]value{branches[last]}, branches[:last]...)
@@ -142,7 +143,8 @@ func (r *resolver) choice(conditions, branches []value) value {
 		}
 		v.Args = append(v.Args, branches[i].Expr)
 	}
-	v.currency = r.caseCurrency(v.Expr, branches)
+	ofCase := func(branches []value) currency { return r.caseCurrency(v.Expr, branches) }
+	v.currency, v.former = ofCase(branches), r.commonFormer(branches, ofCase)
 	return v
 }
 
@@ -180,14 +182,17 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 	case "coalesce", "ifnull":
 		r.refuseSets(sc, before, e.Start, "COALESCE")
 		v := r.merge(args, "COALESCE")
-		if v.Op, v.Args, v.currency = tree.OpCoalesce, exprs(args), r.anyCurrency(args); n == 1 {
+		if n == 1 {
 			return args[0], true
 		}
+		v.Op, v.Args = tree.OpCoalesce, exprs(args)
+		v.currency, v.former = r.anyCurrency(args), r.commonFormer(args, r.anyCurrency)
 		return v, true
 	}
 	r.prepareExtremes(args)
 	v := r.merge(args, strings.ToUpper(name))
 	v.src, v.currency = e.Args[0], r.extremeCurrency(args)
+	v.former = r.commonFormer(args, r.extremeCurrency)
 	r.needSortable(v)
 	f, flags := extremum(1), types.TakesNull
 	if name == "least" || name == "min" {

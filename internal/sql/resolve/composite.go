@@ -44,7 +44,7 @@ func (r *resolver) record(fields []output, at int) value {
 	v := apply(r.signature(fmt.Sprintf("row%q", names), func() *types.Signature {
 		return arrays.Row(names)
 	}), types.Record, at, args...)
-	v.fields, v.shape = columns, shapeOf(args)
+	v.fields, v.shape, v.former = columns, shapeOf(args), r.packed(args)
 	return v
 }
 
@@ -79,6 +79,9 @@ func (r *resolver) fieldAt(v value, i int) value {
 	field := apply(r.signature(fmt.Sprint("field ", i, t), func() *types.Signature {
 		return arrays.Field(i, t)
 	}), t, v.Offset, v)
+	if !isInteger(t) {
+		field.former = v.former
+	}
 	if parts := v.shape.parts; i < len(parts) {
 		field.shape, field.collation = parts[i].shape, parts[i].collation
 		field.shape.mixed = v.shape.mixed && holdsRecords(t)
@@ -121,7 +124,7 @@ func (r *resolver) array(e *parse.Expr, sc *scope, element types.Type) value {
 	})
 	r.checkRefused(s, e.Start)
 	v := apply(s, s.Result, e.Start, items...)
-	v.money, v.fields = common.money, common.fields
+	v.money, v.fields, v.former = common.money, common.fields, r.packed(items)
 	v.shape, v.collation, v.printed = common.shape, common.collation, common.printed
 	return v
 }
@@ -135,10 +138,12 @@ func (r *resolver) arrayOfQuery(e *parse.Expr, rel *relation) value {
 	o := &outer.outputs[0]
 	all := r.invoke("array_agg", e.Start, o.value)
 	all.Aggregate = &tree.Aggregate{}
+	all = r.withCurrency(all, []value{o.value}, outer.scope, outer.scope)
 	empty := constant(all.Type, types.ArrayOf(all.Type.Element()), e.Start)
 	o.value = all.with(node(tree.OpCoalesce, all.Type, e.Start, all, empty).Expr)
 	outer.query.Select.Grouped = true
-	return o.with(r.queryNode(tree.OpSubquery, all.Type, e, r.settled(outer)).Expr)
+	v := o.with(r.queryNode(tree.OpSubquery, all.Type, e, r.settled(outer)).Expr)
+	return r.withResultCurrency(v, outer)
 }
 
 // element resolves a subscript or a slice.

@@ -72,6 +72,7 @@ func (r *resolver) caseCurrency(choice *tree.Expr, branches []value) currency {
 	if !slices.ContainsFunc(branches, hasCurrency) {
 		return nil
 	}
+	choice = new(*choice) // watchMeeting may wrap it before anyone asks
 	return once(func() *tree.Expr {
 		e := clone(choice)
 		e.Type = types.Text
@@ -156,24 +157,37 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 			e := clone(call)
 			e.Type, e.Args[0], e.Args = types.Text, of, e.Args[:min(len(e.Args), 2)]
 			return r.repeat(e)
-		case call.Window == nil && sc.bare: // another min or max would change the row of columns
-			all := apply(groupCurrency, types.Text, -1, r.unlessZero(arg))
-			all.Aggregate = &tree.Aggregate{Filter: call.Aggregate.Filter}
-			return r.repeat(all.Expr)
+		case call.Window == nil && sc.bare:
+			return r.currencyOfAll(call, arg, sc)
+		case call.Func.Flags&types.OneCurrency != 0: // its amounts have one, or it fails or warns
+			return r.extremeOver("min", call, r.unlessZero(arg)).Expr
 		}
-		extremum := func(name string) value {
-			v := r.invoke(name, -1, plain(of))
-			v.Aggregate, v.Window = &tree.Aggregate{Filter: call.Aggregate.Filter}, call.Window
-			return r.again(v)
-		}
-		if call.Func.Flags&types.OneCurrency != 0 { // its amounts have one, or it fails
-			of = r.unlessZero(arg).Expr
-			return extremum("min").Expr
-		}
-		return node(tree.OpCase, types.Text, -1,
-			comparison("=", -1, extremum("min"), extremum("max")),
-			extremum("min"), null(types.Text, -1)).Expr
+		least := func() value { return r.extremeOver("min", call, plain(of)) }
+		same := comparison("=", -1, least(), r.extremeOver("max", call, plain(of)))
+		return node(tree.OpCase, types.Text, -1, same, least(), null(types.Text, -1)).Expr
 	})
+}
+
+// extremeOver returns the min or max of a currency over the rows that an aggregate reads.
+func (r *resolver) extremeOver(name string, call *tree.Expr, of value) value {
+	v := r.invoke(name, -1, of)
+	v.Aggregate, v.Window = &tree.Aggregate{Filter: call.Aggregate.Filter}, call.Window
+	return r.again(v)
+}
+
+// currencyOfAll returns the currency of the amounts that an aggregate reads, or nil. It may be
+// types.MixedCurrency.
+func (r *resolver) currencyOfAll(call *tree.Expr, amount value, sc *scope) *tree.Expr {
+	if amount.currency() == nil {
+		return nil
+	}
+	of := r.unlessZero(amount)
+	if call.Window != nil || !sc.bare {
+		return r.both(r.extremeOver("min", call, of), r.extremeOver("max", call, of)).Expr
+	}
+	all := apply(groupCurrency, types.Text, -1, of) // another min would change the row of columns
+	all.Aggregate = &tree.Aggregate{Filter: call.Aggregate.Filter}
+	return r.repeat(all.Expr)
 }
 
 // groupCurrency is the currency of a group, which may be types.MixedCurrency.
@@ -195,8 +209,8 @@ func (a *allCurrencies) Result(*types.Call) (types.Value, error) { return a.so, 
 
 // resultCurrency returns the currency of a result of a SELECT as another result, or nil. A key of
 // GROUP BY has that of some row of its group.
-func (r *resolver) resultCurrency(rel *relation, i int) *tree.Expr {
-	e := rel.outputs[i].currency.get()
+func (r *resolver) resultCurrency(rel *relation, i int, p pick) *tree.Expr {
+	e := p(rel.outputs[i].value).get()
 	if e == nil || rel.scope.hasSets && !r.isGrouped(rel.scope, e) {
 		return nil
 	}
@@ -204,8 +218,8 @@ func (r *resolver) resultCurrency(rel *relation, i int) *tree.Expr {
 }
 
 // subqueryCurrency returns the currency of a scalar subquery: the same query with another result.
-func (r *resolver) subqueryCurrency(rel *relation, at int) currency {
-	if rel.outputs[0].currency == nil {
+func (r *resolver) subqueryCurrency(rel *relation, at int, p pick) currency {
+	if p(rel.outputs[0].value) == nil {
 		return nil
 	}
 	return once(func() *tree.Expr {
@@ -220,7 +234,7 @@ func (r *resolver) subqueryCurrency(rel *relation, at int) currency {
 		if s.Grouped && s.GroupBy == nil && rel.scope.bare {
 			return nil
 		}
-		e := r.resultCurrency(rel, 0)
+		e := r.resultCurrency(rel, 0, p)
 		if e == nil {
 			return nil
 		}
@@ -233,37 +247,47 @@ func (r *resolver) subqueryCurrency(rel *relation, at int) currency {
 
 // deriveCurrency gives a column the currency of result i of the relation that it reads.
 func (r *resolver) deriveCurrency(c *column, rel *relation, i int) {
-	scaled, source := c.scaled, c.source
-	if c.currency == nil && scaled == nil {
-		return
+	derived := func(p pick) currency {
+		if p(rel.outputs[i].value) == nil {
+			return nil
+		}
+		source := c.source
+		return once(func() *tree.Expr {
+			if n := r.carry(rel, i, p); n >= 0 {
+				return columnOf(source, n, -1)
+			}
+			return nil
+		})
 	}
-	c.currency = once(func() *tree.Expr {
-		if scaled != nil {
-			rel.outputs[i].currency = scaled
+	c.currency, c.former.of = derived(certain), derived(probable)
+}
+
+// markCurrency notes in the column of a set operation or of VALUES that some of its operands have
+// a currency. carry finds out which.
+func (r *resolver) markCurrency(column *value, operands ...*value) {
+	for _, v := range operands {
+		switch v.former = r.asAlternative(v.former); {
+		case v.currency != nil:
+			column.currency, column.former = v.currency, former{}
+		case v.former.of != nil && column.currency == nil:
+			column.former = v.former
 		}
-		if n := r.carry(rel, i); n >= 0 {
-			return columnOf(source, n, -1)
-		}
-		return nil
-	})
-	if scaled != nil {
-		c.currency, c.scaled = nil, c.currency
 	}
 }
 
 // carry returns the column of a relation that has the currency of column i, or -1. It adds a hidden
 // one if that leaves the rows the same.
-func (r *resolver) carry(rel *relation, i int) int {
+func (r *resolver) carry(rel *relation, i int, p pick) int {
 	n, known := rel.carried[i]
 	if known {
 		return n
 	}
-	if n = r.shownCurrency(rel, i); n < 0 && isExtensible(rel) &&
+	if n = r.shownCurrency(rel, i, p); n < 0 && isExtensible(rel) &&
 		len(rel.query.Columns) < ColumnsMax {
 		n = len(rel.query.Columns)
-		r.extend(rel, i)
+		r.extend(rel, i, p)
 	} else if n < 0 {
-		r.dropped = append(r.dropped, dropped{rel, i})
+		r.dropped = append(r.dropped, dropped{rel, i, p})
 	}
 	if rel.carried == nil {
 		rel.carried = map[int]int{}
@@ -273,15 +297,15 @@ func (r *resolver) carry(rel *relation, i int) int {
 }
 
 // shownCurrency returns the result of a relation that is the currency of result i, or -1.
-func (r *resolver) shownCurrency(rel *relation, i int) int {
+func (r *resolver) shownCurrency(rel *relation, i int, p pick) int {
 	switch r.step(-1, 1); {
 	case rel.query.Select != nil:
-		if e := r.resultCurrency(rel, i); e != nil {
+		if e := r.resultCurrency(rel, i, p); e != nil {
 			return r.position(rel.query.Select.Results[:len(rel.outputs)], e)
 		}
 	case rel.left != nil:
-		left := r.shownCurrency(rel.left, i)
-		if rel.query.SetOp.Op != "UNION" || left == r.shownCurrency(rel.right, i) {
+		left := r.shownCurrency(rel.left, i, p)
+		if rel.query.SetOp.Op != "UNION" || left == r.shownCurrency(rel.right, i, p) {
 			return left
 		}
 	}
@@ -317,7 +341,7 @@ func (r *resolver) groupOperands(rel *relation) {
 	}
 	all := &relation{left: marked(rel.left, 0), right: marked(rel.right, 1)}
 	for i := range n {
-		all.right.outputs[i].currency = nil
+		all.right.outputs[i].currency, all.right.outputs[i].former = nil, former{}
 	}
 	all.outputs = append(slices.Clone(rel.outputs), all.left.outputs[n])
 	all.query = &tree.Query{
@@ -339,13 +363,20 @@ func (r *resolver) groupOperands(rel *relation) {
 	s.Having = junction(tree.OpAnd, -1,
 		comparison("=", -1, extremum("min", side), constant(types.Int8, types.Int(0), -1)),
 		comparison("=", -1, extremum("max", side), constant(types.Int8, types.Int(last), -1))).Expr
-	for i, o := range outer.outputs {
-		outer.outputs[i].currency = once(func() *tree.Expr {
-			if e := o.currency.get(); e != nil {
+	ofGroup := func(of currency) currency {
+		if of == nil {
+			return nil
+		}
+		return once(func() *tree.Expr {
+			if e := of(); e != nil {
 				return extremum("min", e).Expr
 			}
 			return nil
 		})
+	}
+	for i := range outer.outputs {
+		o := &outer.outputs[i]
+		o.currency, o.former.of = ofGroup(o.currency), ofGroup(o.former.of)
 	}
 	q.SetOp, q.Select = nil, s
 	rel.scope, rel.outputs, rel.left, rel.right = outer.scope, outer.outputs, nil, nil
@@ -374,7 +405,7 @@ func (r *resolver) distinctOnResults(rel *relation) {
 }
 
 // extend adds a hidden column with the currency of column i, which is NULL where none is known.
-func (r *resolver) extend(rel *relation, i int) {
+func (r *resolver) extend(rel *relation, i int, p pick) {
 	r.visit(-1, 1+len(rel.readers))
 	q, unknown := rel.query, null(types.Text, -1).Expr
 	if q.SetOp != nil && q.SetOp.Op != "UNION" {
@@ -382,11 +413,11 @@ func (r *resolver) extend(rel *relation, i int) {
 	}
 	switch r.distinctOnResults(rel); {
 	case q.Select != nil:
-		e := cmp.Or(r.resultCurrency(rel, i), unknown)
+		e := cmp.Or(r.resultCurrency(rel, i, p), unknown)
 		q.Select.Results = append(q.Select.Results, e)
 	case q.Values != nil:
 		for n, v := range rel.columns[i] {
-			e := r.repeat(cmp.Or(v.currency.get(), unknown))
+			e := r.repeat(cmp.Or(p(v).get(), unknown))
 			q.Values[n] = append(q.Values[n], e)
 		}
 	default:
@@ -394,7 +425,7 @@ func (r *resolver) extend(rel *relation, i int) {
 			if !isExtensible(*side) {
 				*side = r.settled(r.wrap(*side, -1))
 			}
-			r.extend(*side, i)
+			r.extend(*side, i, p)
 		}
 		q.SetOp.Left, q.SetOp.Right = rel.left.query, rel.right.query
 	}

@@ -44,46 +44,6 @@ func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 	return nil
 }
 
-// scaledCurrency returns the currency of an amount that a constant has scaled. The constant may be
-// a rate, as in a branch of a CASE, so the result goes with any other amount. But one rate cannot
-// suit two currencies, so aggregates still check the rows among each other.
-func (r *resolver) scaledCurrency(call *tree.Expr, args []value) currency {
-	name := call.Func.Name
-	product := name == "*" || name == "mul"
-	if len(args) == 2 && (product || name == "/" || name == "div") {
-		for i, a := range args {
-			switch factor := args[1-i].Expr; {
-			case a.currency == nil && a.scaled == nil, i > 0 && !product, signOf(factor) == "1":
-			case r.isSign(factor):
-				return a.scaled
-			case r.isScale(factor) && a.scaled != nil:
-				return a.scaled
-			case r.isScale(factor):
-				return a.currency
-			}
-		}
-	}
-	if call.Func.Flags&types.KeepsCurrency == 0 || args[0].scaled == nil ||
-		slices.ContainsFunc(args[1:], func(v value) bool { return !r.isFixed(v.Expr) }) {
-		return nil
-	}
-	return args[0].scaled
-}
-
-// isScale reports whether a factor depends on nothing of its row but the side of a posting.
-func (r *resolver) isScale(factor *tree.Expr) bool {
-	scale := true
-	r.walk(factor, func(part *tree.Expr) bool {
-		if rel := r.relations[part.Query]; part.Op == tree.OpSubquery && rel != nil {
-			scale = scale && r.outerColumns(rel) == nil
-			return false
-		}
-		scale = scale && (!variesByRow(part) || isStoredAs(part, "", "side"))
-		return scale
-	})
-	return scale
-}
-
 var balanceCurrency = &types.Signature{
 	Name: "balance", Native: "balance_currency", Args: []types.Type{types.Text, types.Int8},
 	Result: types.Text, Flags: types.ReadsLedger,
@@ -185,9 +145,6 @@ func (r *resolver) additionCurrency(args []value) *tree.Expr {
 	if !several {
 		return only
 	}
-	both := func(_ *types.Call, args []types.Value) (types.Value, error) {
-		return bothCurrencies(args[0], args[1]), nil
-	}
 	var terms []value
 	for _, v := range args {
 		if v.currency.get() != nil {
@@ -195,10 +152,16 @@ func (r *resolver) additionCurrency(args []value) *tree.Expr {
 		}
 	}
 	for ; len(terms) > 1; terms = terms[2:] { // pair by pair, so that the tree stays shallow
-		terms = append(terms,
-			r.scalar(bothName, both, types.TakesNull, types.Text, -1, terms[0], terms[1]))
+		terms = append(terms, r.both(terms[0], terms[1]))
 	}
 	return terms[0].Expr
+}
+
+// both returns the currency of a sum of amounts in two currencies.
+func (r *resolver) both(a, b value) value {
+	return r.scalar(bothName, func(_ *types.Call, args []types.Value) (types.Value, error) {
+		return bothCurrencies(args[0], args[1]), nil
+	}, types.TakesNull, types.Text, -1, a, b)
 }
 
 func bothCurrencies(x, y types.Value) types.Value {

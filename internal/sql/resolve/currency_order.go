@@ -22,16 +22,9 @@ const checkedRankingName = "checked ranking"
 var rankingNames = strings.Fields(`min max median percentile percentile_cont percentile_disc mode
 	stddev stddev_samp stddev_pop variance var_samp var_pop`)
 
-// noteRanking notes an aggregate if it compares amounts, and returns a call that will not change.
-func (r *resolver) noteRanking(call *tree.Expr, args []value, sc *scope) *tree.Expr {
-	s := call.Func
-	if !slices.Contains(rankingNames, s.Name) || len(args) <= s.Direct ||
-		args[s.Direct].currency == nil || args[s.Direct].Type != types.Numeric {
-		return call
-	}
-	kept := clone(call)
-	sc.rankings = append(sc.rankings, ranking{call, kept, args[s.Direct]})
-	return kept
+// isRanking reports whether an aggregate compares the numbers of an argument with each other.
+func isRanking(s *types.Signature, arg value) bool {
+	return arg.Type == types.Numeric && slices.Contains(rankingNames, s.Name)
 }
 
 // checkRankings adds a sum to each ranking whose groups may have several currencies. The sum does
@@ -73,15 +66,17 @@ func (r *resolver) compareSign(a, b value, sc *scope) {
 	if signOf(b.Expr) != "0" {
 		return
 	}
-	sc.rankings = slices.DeleteFunc(sc.rankings, func(k ranking) bool {
-		return k.use == a.Expr && (k.call.Func.Name == "min" || k.call.Func.Name == "max")
-	})
+	if isCallOf(a.Expr, "min") || isCallOf(a.Expr, "max") {
+		isOwn := func(k ranking) bool { return k.use == a.Expr }
+		sc.rankings = slices.DeleteFunc(sc.rankings, isOwn)
+		delete(r.aggregates, a.Expr)
+	}
 }
 
 // mixedIn returns the currency of both sides of a comparison, or nil if they cannot differ.
 func (r *resolver) mixedIn(e *tree.Expr) *tree.Expr {
-	if pair := r.meetings[e].amounts; pair != nil && e.Op == tree.OpCompare {
-		if of := r.additionCurrency(pair); isCallOf(of, bothName) {
+	if m := r.meetings[e]; m.certain && e.Op == tree.OpCompare {
+		if of := r.additionCurrency(m.amounts); isCallOf(of, bothName) {
 			return r.repeat(of)
 		}
 	}
@@ -100,7 +95,7 @@ func (r *resolver) refuseMixed(rel *relation) {
 		switch {
 		case s.Distinct:
 		case isAddition(e), isExtreme(e):
-			if of = r.resultCurrency(rel, i); !isCallOf(of, bothName) {
+			if of = r.resultCurrency(rel, i, certain); !isCallOf(of, bothName) {
 				of = nil
 			}
 		default:

@@ -16,21 +16,27 @@ import (
 // meeting is an expression in which amounts meet.
 type meeting struct {
 	amounts []value
+	certain bool   // none of their currencies is a former one
+	scope   *scope // of a key or an aggregate
 	sets    *scope // whose grouping sets the expression refers to, or nil
 }
 
 // watches is what the resolver notes for watchAmounts.
 type watches struct {
-	meetings  map[*tree.Expr]meeting // comparisons, additions, and with one amount sort keys
-	sortKeys  map[*tree.Expr]meeting
-	relations map[*tree.Query]*relation
+	meetings   map[*tree.Expr]meeting // comparisons and additions
+	sortKeys   map[*tree.Expr]meeting
+	equalKeys  map[*tree.Expr]meeting
+	aggregates map[*tree.Expr]meeting // that do not refuse different currencies
+	relations  map[*tree.Query]*relation
 	// named has the columns that the statement compares, and pinned those that a WHERE equates with
-	// a fixed value.
-	named, pinned map[columnKey]bool
-	dropped       []dropped
-	arrays        []sortedArray
-	places        int64
-	watchParts    int // that watching has added to the tree
+	// a fixed value. A rate may depend on those that are consulted. currencies are the tables'.
+	named, pinned, consulted, currencies columnSet
+
+	merges     []merge
+	dropped    []dropped
+	arrays     []sortedArray
+	places     int64
+	watchParts int // that watching has added to the tree
 }
 
 type columnKey struct {
@@ -38,10 +44,19 @@ type columnKey struct {
 	index  int
 }
 
+type columnSet map[columnKey]bool
+
+func (s columnSet) add(c *tree.Expr) { s[columnKey{c.Source, c.Index}] = true }
+
+func (s columnSet) has(e *tree.Expr) bool {
+	return e.Op == tree.OpColumn && s[columnKey{e.Source, e.Index}]
+}
+
 // dropped is a column of amounts whose currency was asked for, and cannot be passed on.
 type dropped struct {
 	rel    *relation
 	column int
+	pick   pick
 }
 
 // sortedArray is an array_agg, whose first element is a way to choose a row.
@@ -59,30 +74,22 @@ const uncheckedWarning = "the statement is too large to check the currencies of 
 func newWatches() watches {
 	return watches{
 		meetings: map[*tree.Expr]meeting{}, sortKeys: map[*tree.Expr]meeting{},
-		relations: map[*tree.Query]*relation{},
-		named:     map[columnKey]bool{}, pinned: map[columnKey]bool{},
+		equalKeys: map[*tree.Expr]meeting{}, aggregates: map[*tree.Expr]meeting{},
+		relations: map[*tree.Query]*relation{}, named: columnSet{},
+		pinned: columnSet{}, consulted: columnSet{}, currencies: columnSet{},
 	}
-}
-
-// unscaled gives a scaled amount its currency back. The factor may be a rate, so beside another
-// amount that is good for a warning only.
-func (v value) unscaled() value {
-	if v.scaled != nil {
-		v.currency, v.scaled = v.scaled, nil
-	}
-	return v
 }
 
 // noteAmounts notes an expression if it compares or adds several values that have a currency.
 func (r *resolver) noteAmounts(v value, operands []value) value {
-	var amounts []value
+	m := meeting{certain: true}
 	for _, operand := range operands {
-		if a := operand.unscaled(); hasCurrency(a) {
-			amounts = append(amounts, a)
+		if a := operand.in(ofNumber); hasCurrency(a) {
+			m.amounts, m.certain = append(m.amounts, a), m.certain && hasCurrency(operand)
 		}
 	}
-	if len(amounts) > 1 {
-		r.meetings[v.Expr] = meeting{amounts: amounts}
+	if len(m.amounts) > 1 {
+		r.meetings[v.Expr] = m
 	}
 	return v
 }
@@ -92,17 +99,21 @@ func (r *resolver) noteNamed(operands ...value) {
 	for _, v := range operands {
 		for _, e := range append([]*tree.Expr{v.Expr}, v.Args[:min(len(v.Args), 1)]...) {
 			if e.Op == tree.OpColumn && e.Type == types.Text {
-				r.named[columnKey{e.Source, e.Index}] = true
+				r.named.add(e)
 			}
 		}
 	}
+	r.noteJoined(operands)
 }
 
 // noteKeyed gives the copy that keyed has made the notes of its original.
 func (r *resolver) noteKeyed(original, copied *tree.Expr, sc *scope) {
-	for _, notes := range []map[*tree.Expr]meeting{r.meetings, r.sortKeys} {
+	for _, notes := range []map[*tree.Expr]meeting{
+		r.meetings, r.sortKeys, r.equalKeys, r.aggregates,
+	} {
 		if m, ok := notes[original]; ok {
-			notes[copied] = meeting{m.amounts, sc}
+			m.sets = sc
+			notes[copied] = m
 		}
 	}
 }
@@ -117,17 +128,25 @@ func (r *resolver) watchAmounts(all *parts) {
 	}
 	for _, e := range all.exprs {
 		switch m, ok := r.meetings[e]; {
-		case e.Window != nil && len(e.Window.Order) > 0:
+		case e.Window != nil:
 			r.watchOrder(e.Window.Order, e.Window.Partition)
+			r.watchEqual(e.Window.Partition)
 		case e.Op == tree.OpAny, e.Op == tree.OpAll:
 			r.watchQuantified(e, m)
 		case ok:
 			r.watchMeeting(e, m)
 		}
+		if m, ok := r.aggregates[e]; ok {
+			r.watchAggregate(e, m)
+		}
 	}
 	for _, q := range all.queries {
-		r.watchChoice(q)
+		if r.watchChoice(q); q.Select != nil {
+			r.watchEqual(q.Select.DistinctOn)
+			r.watchGroups(q.Select)
+		}
 	}
+	r.watchMerges()
 	for _, a := range r.arrays {
 		r.watchOrder(a.call.Order, a.scope.keys)
 	}
@@ -144,7 +163,7 @@ func (r *resolver) notePinned(s *tree.Select) {
 	for _, c := range conjuncts(nil, s.Where) {
 		if c.Op == tree.OpCompare && c.Name == "=" && c.Args[0].Op == tree.OpColumn &&
 			isGiven(c.Args[1]) {
-			r.pinned[columnKey{c.Args[0].Source, c.Args[0].Index}] = true
+			r.pinned.add(c.Args[0])
 		}
 	}
 }
@@ -177,10 +196,10 @@ func (r *resolver) affords(values ...value) bool {
 }
 
 // isFrom reports whether all columns that a currency can come from are in a set.
-func (r *resolver) isFrom(of *tree.Expr, set map[columnKey]bool) bool {
+func (r *resolver) isFrom(of *tree.Expr, set func(column *tree.Expr) bool) bool {
 	switch r.step(-1, 1); {
 	case of.Op == tree.OpColumn:
-		return set[columnKey{of.Source, of.Index}]
+		return set(of)
 	case of.Op == tree.OpSubquery:
 		return r.isFrom(of.Query.Select.Results[0], set)
 	case of.Func == balanceCurrency:
@@ -209,7 +228,7 @@ func (r *resolver) watchMeeting(e *tree.Expr, m meeting) {
 		return
 	}
 	of := r.additionCurrency(m.amounts)
-	if !isCallOf(of, bothName) || r.isFrom(of, r.named) && !r.isFrom(of, r.pinned) {
+	if !isCallOf(of, bothName) || r.isFrom(of, r.named.has) && !r.isFrom(of, r.pinned.has) {
 		return
 	}
 	if of = r.inSets(m, of); of == nil {
@@ -237,7 +256,7 @@ func (r *resolver) watchMeeting(e *tree.Expr, m meeting) {
 	case equation:
 		*e = *call("if false ", types.IsZero).Expr
 	default:
-		*e = *call("always ", func(*types.Value) bool { return true }).Expr
+		*e = *r.warningOfMixed(v, of, done).Expr
 	}
 }
 
@@ -245,9 +264,17 @@ func warnOfCurrencies(c *types.Call, mixed, done string) {
 	c.Doubts.Warn(types.MixedCurrencyWarning(mixed, done))
 }
 
-// watcher returns a function that wraps the amounts which meet in one place of the statement. Only
-// those with equal keys do.
-func (r *resolver) watcher(done string) func(v, of *tree.Expr, keys ...*tree.Expr) *tree.Expr {
+// watcher wraps the amounts which meet in one place of a statement. Only those with equal keys do.
+type watcher func(v, of *tree.Expr, keys ...*tree.Expr) *tree.Expr
+
+// rowWatcher returns what replaces the amount in a row of results.
+type rowWatcher func(row []*tree.Expr, of *tree.Expr) *tree.Expr
+
+func (w watcher) at(i int, keys []*tree.Expr) rowWatcher {
+	return func(row []*tree.Expr, of *tree.Expr) *tree.Expr { return w(row[i], of, keys...) }
+}
+
+func (r *resolver) watcher(done string) watcher {
 	r.places++
 	place := constant(types.Int8, types.Int(r.places), -1)
 	watch := func(c *types.Call, args []types.Value) (types.Value, error) {
@@ -300,7 +327,7 @@ func (r *resolver) watchOrder(order []tree.Order, partition []*tree.Expr) {
 		return
 	}
 	of := r.inSets(m, m.amounts[0].currency())
-	if of != nil && !r.isFrom(of, r.pinned) && r.position(partition, of) < 0 {
+	if of != nil && !r.isFrom(of, r.pinned.has) && r.position(partition, of) < 0 {
 		order[i].Expr = r.watcher(ranked)(order[i].Expr, of, partition...)
 	}
 }
@@ -325,8 +352,7 @@ func (r *resolver) watchChoice(q *tree.Query) {
 	}
 	partition = append(partition, r.outerColumns(rel)...)
 	if first.Op == tree.OpOutput {
-		rel.outputs[first.Index].value = rel.outputs[first.Index].unscaled()
-		r.watchColumn(rel, first.Index, r.watcher(ranked), partition)
+		r.watchColumn(rel, first.Index, ofNumber, r.watcher(ranked).at(first.Index, partition))
 	} else {
 		r.watchOrder(q.Order, partition)
 	}
@@ -356,11 +382,11 @@ func (r *resolver) outerColumns(rel *relation) (columns []*tree.Expr) {
 func (r *resolver) watchQuantified(e *tree.Expr, m meeting) {
 	rel := r.relations[e.Query]
 	for i, v := range m.amounts {
-		if !hasCurrency(v) || !hasCurrency(rel.outputs[i].value) || !r.affords(v) {
+		if !hasCurrency(v) || ofNumber(rel.outputs[i].value) == nil || !r.affords(v) {
 			continue
 		}
 		of := r.inSets(m, v.currency())
-		if of == nil || r.isFrom(of, r.named) && !r.isFrom(of, r.pinned) {
+		if of == nil || r.isFrom(of, r.named.has) && !r.isFrom(of, r.pinned.has) {
 			continue
 		}
 		watch, keys := r.watcher("compared"), r.outerColumns(rel)
@@ -371,38 +397,35 @@ func (r *resolver) watchQuantified(e *tree.Expr, m meeting) {
 			}
 		}
 		e.Args[i] = watch(e.Args[i], of, keys...)
-		r.watchColumn(rel, i, watch, keys)
+		r.watchColumn(rel, i, ofNumber, watch.at(i, keys))
 	}
 }
 
 // watchDropped watches amounts on their way into a query that cannot say their currency.
 func (r *resolver) watchDropped(d dropped) {
 	if d.rel.assumes != nil {
-		if d.rel = d.rel.assumes.relation; r.shownCurrency(d.rel.left, d.column) >= 0 {
+		if d.rel = d.rel.assumes.relation; r.shownCurrency(d.rel.left, d.column, d.pick) >= 0 {
 			return // the recursion has the currency, and can keep them apart itself
 		}
 	}
-	r.watchColumn(d.rel, d.column, r.watcher("in one column"), nil)
+	r.watchColumn(d.rel, d.column, d.pick, r.watcher("in one column").at(d.column, nil))
 }
 
 // watchColumn wraps a result of each SELECT and VALUES that a relation consists of.
-func (r *resolver) watchColumn(
-	rel *relation, i int, watch func(v, of *tree.Expr, keys ...*tree.Expr) *tree.Expr,
-	keys []*tree.Expr,
-) {
+func (r *resolver) watchColumn(rel *relation, i int, p pick, watch rowWatcher) {
 	switch q := rel.query; {
 	case rel.left != nil:
-		r.watchColumn(rel.left, i, watch, keys)
-		r.watchColumn(rel.right, i, watch, keys)
+		r.watchColumn(rel.left, i, p, watch)
+		r.watchColumn(rel.right, i, p, watch)
 	case q.Select == nil:
 		for n, v := range rel.columns[i] {
-			if hasCurrency(v) && r.affords(v) && v.currency() != nil {
-				q.Values[n][i] = watch(q.Values[n][i], v.currency(), keys...)
+			if of := p(v); of != nil && r.affords(v) && of() != nil {
+				q.Values[n][i] = watch(q.Values[n], of())
 			}
 		}
-	case hasCurrency(rel.outputs[i].value) && r.affords(rel.outputs[i].value):
-		if of := r.resultCurrency(rel, i); of != nil {
-			q.Select.Results[i] = watch(q.Select.Results[i], of, keys...)
+	case p(rel.outputs[i].value) != nil && r.affords(rel.outputs[i].value):
+		if of := r.resultCurrency(rel, i, p); of != nil {
+			q.Select.Results[i] = watch(q.Select.Results, of)
 		}
 	}
 }

@@ -149,7 +149,9 @@ func (r *resolver) function(s *parse.Source, sc *scope) (*tree.Source, *item) {
 		r.fail(stateWrongObject, s.AsOf.Start, "", "%.80s(…) takes no AS OF", name)
 	}
 	if e.Op == parse.OpCall && r.folded(name) == "unnest" && len(e.Args) > 1 {
-		call = r.zip(r.list(e.Args, sc), e.Start)
+		arrays := r.list(e.Args, sc)
+		call = r.zip(arrays, e.Start)
+		call.former = r.packed(arrays)
 	} else {
 		call = r.typed(r.expr(e, sc))
 	}
@@ -175,6 +177,7 @@ func (r *resolver) function(s *parse.Source, sc *scope) (*tree.Source, *item) {
 	}
 	it := r.newItem(source, sc, s.Start)
 	it.name, it.scalar = name, single
+	r.holdFormer(it, call)
 	if scalar {
 		it.columns[0].money, it.columns[0].collation = call.money, call.collation.ofColumn()
 		it.columns[0].printed = call.printed

@@ -140,6 +140,7 @@ func (r *resolver) groupKeys(e *parse.Expr, rel *relation) (keys []int) {
 		r.needOrder(v, "an equality")
 	}
 	if i = r.position(sc.keys, v.Expr); i < 0 {
+		r.noteKey(v, sc)
 		i, sc.keys = len(sc.keys), append(sc.keys, v.Expr)
 	}
 	return []int{i}

@@ -117,7 +117,7 @@ func (r *resolver) findOutput(e *parse.Expr, rel *relation, clause string) int {
 // direction returns the term that sorts by a value.
 func (r *resolver) direction(t parse.OrderTerm, v value) tree.Order {
 	r.needSortable(v)
-	if amount := v.unscaled(); hasCurrency(amount) {
+	if amount := v.in(ofNumber); hasCurrency(amount) {
 		r.sortKeys[v.Expr] = meeting{amounts: []value{amount}}
 	}
 	first := t.Desc != r.NullsFirst

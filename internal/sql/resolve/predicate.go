@@ -153,7 +153,7 @@ func (r *resolver) among(at int, values []value) value {
 	}
 	r.unifyCompared("=", at, values)
 	v := node(tree.OpIn, types.Bool, at, values...)
-	if !hasCurrency(values[0]) {
+	if ofNumber(values[0]) == nil {
 		return v
 	}
 	return r.noteAmounts(v, values)
@@ -165,7 +165,7 @@ func isComparison(operator string) bool {
 
 // placeholder stands for the values of a column or an array while types are found.
 func placeholder(of value, t types.Type, at int) value {
-	of.Expr = &tree.Expr{Op: tree.OpOutput, Type: t, Offset: at}
+	of.Expr, of.former = &tree.Expr{Op: tree.OpOutput, Type: t, Offset: at}, former{}
 	of.money = of.money && holdsText(t) || t == types.Numeric
 	return of
 }
@@ -198,7 +198,7 @@ func (r *resolver) quantifiedQuery(e *parse.Expr, operator string, all bool, sc 
 	}
 	v := r.queryNode(op, types.Bool, e, rel, values...)
 	v.Name, rel.outer = operator, sc
-	r.meetings[v.Expr], r.relations[v.Query] = meeting{amounts: values}, rel
+	r.meetings[v.Expr], r.relations[v.Query] = meeting{amounts: allIn(values, ofNumber)}, rel
 	return notIf(negated, v)
 }
 
@@ -258,7 +258,9 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 		array = r.force(array, r.arrayType(element.Type, e.At))
 	}
 	array = r.printElements(array, element)
-	if e.Text == "=" && !all || e.Text == "<>" && all {
+	amounts := []value{x, array.in(either)}
+	meets := isFraction(element.Type) && ofNumber(x) != nil && hasCurrency(amounts[1])
+	if !meets && (e.Text == "=" && !all || e.Text == "<>" && all) {
 		if v, ok := r.membership(x, array, e.At); ok {
 			return notIf(all, v)
 		}
@@ -269,7 +271,11 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 	}
 	s := r.signature(key, func() *types.Signature { return arrays.Quantified(all, test) })
 	r.checkRefused(s, e.At)
-	return apply(s, types.Bool, e.At, x, array)
+	v := apply(s, types.Bool, e.At, x, array)
+	if meets {
+		r.noteAmounts(v, amounts)
+	}
+	return v
 }
 
 // membership returns x = ANY (array) in a form that a scan can use, if there is one.

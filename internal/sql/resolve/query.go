@@ -129,9 +129,7 @@ func (r *resolver) values(b *parse.Body, sc *scope) *relation {
 		common := r.merge(column, "VALUES")
 		for n, v := range column {
 			rel.query.Values[n][i] = v.Expr
-		}
-		if n := slices.IndexFunc(column, hasCurrency); n >= 0 {
-			common.currency = column[n].currency // only says that there is one: see carry
+			r.markCurrency(&common, &column[n])
 		}
 		common.Op, common.Index = tree.OpOutput, i
 		rel.outputs = append(rel.outputs, output{name: "column" + strconv.Itoa(i+1), value: common})
@@ -251,8 +249,15 @@ func (r *resolver) scalarQuery(e *parse.Expr, sc *scope) (value, string) {
 	}
 	v := r.queryNode(tree.OpSubquery, o.Type, e, rel)
 	v.facts = o.facts
-	v.null, v.scaled, v.currency = false, nil, r.subqueryCurrency(rel, v.Offset)
-	return v, o.name
+	v.null = false
+	return r.withResultCurrency(v, rel), o.name
+}
+
+// withResultCurrency gives a scalar subquery the currencies of its result.
+func (r *resolver) withResultCurrency(v value, rel *relation) value {
+	v.currency = r.subqueryCurrency(rel, v.Offset, certain)
+	v.former = r.asAlternative(former{r.subqueryCurrency(rel, v.Offset, probable), v.former.scaled})
+	return v
 }
 
 // repeatsOuterAggregate reports whether the result of a subquery is an aggregate of an outer query

@@ -156,6 +156,7 @@ func (r *resolver) admit(sc *scope, c calls, at int, name string) {
 func (r *resolver) distinct(s *parse.Select, order []parse.OrderTerm, rel *relation) {
 	q := rel.query
 	if s.Distinct {
+		r.merges = append(r.merges, merge{rel, []*relation{rel}})
 		var results []*tree.Expr
 		for i := range rel.outputs {
 			results = append(results, r.sortable(rel, i, "an equality").Expr)
@@ -169,7 +170,9 @@ func (r *resolver) distinct(s *parse.Select, order []parse.OrderTerm, rel *relat
 	}
 	rel.scope.clause = clause{name: "DISTINCT ON", aggregates: true, windows: true, sets: true}
 	for _, e := range s.DistinctOn {
-		q.Select.DistinctOn = append(q.Select.DistinctOn, r.sortTerm(e, rel).Expr)
+		key := r.sortTerm(e, rel)
+		r.noteKey(key, rel.scope)
+		q.Select.DistinctOn = append(q.Select.DistinctOn, key.Expr)
 	}
 	rel.choosesFirst = len(s.DistinctOn) > 0
 	r.checkDistinctSets(s, rel)

@@ -77,16 +77,18 @@ func (r *resolver) unify(rel *relation, want []value) *relation {
 		rel.left, rel.right = r.watchedOperand(rel.left, want), r.watchedOperand(rel.right, want)
 	}
 	op.Left, op.Right = rel.left.query, rel.right.query
+	merges := !op.All || op.Op != "UNION"
+	if merges {
+		r.merges = append(r.merges, merge{rel, []*relation{rel.left, rel.right}})
+	}
 	rel.outputs = make([]output, len(want))
 	for i, v := range want {
-		if !op.All || op.Op != "UNION" {
+		if merges {
 			r.needOrder(v, "an equality")
 		}
 		r.unlike.compares = r.unlike.compares || op.Op != "UNION" && v.Type == types.Dynamic
-		left, right := rel.left.outputs[i], rel.right.outputs[i]
-		if v.currency = left.currency; v.currency == nil {
-			v.currency = right.currency // only says that there is one: see carry
-		}
+		left, right := &rel.left.outputs[i], &rel.right.outputs[i]
+		r.markCurrency(&v, &left.value, &right.value)
 		rel.outputs[i] = output{name: left.name, defined: left.defined, value: v}
 	}
 	return r.settled(rel)

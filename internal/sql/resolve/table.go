@@ -170,21 +170,34 @@ func (r *resolver) readTable(
 	it := r.newItem(source, sc, s.Start)
 	it.name, it.table = t.Name[strings.IndexByte(t.Name, '.')+1:], t
 	it.scalar = t.Name == "generate_series"
-	var ofRow currency
-	if t.Flags&schema.Amounts != 0 {
-		ofRow = func() *tree.Expr { return columnOf(source, t.CurrencyColumn(), -1) }
-	}
+	r.giveCurrencies(it, source, args)
 	for i, c := range it.columns {
-		c.release = t.Columns[i].Release
-		if c.index = t.Columns[i].Kind == juno.LogIndex; c.money {
-			c.currency = ofRow
-		}
+		c.release, c.index = t.Columns[i].Release, t.Columns[i].Kind == juno.LogIndex
 		c.money = c.money || money && t.Flags&schema.Foreign != 0 && holdsText(t.Columns[i].Type)
 	}
 	if catalog {
 		it.columns = append(it.columns, systemColumn("tableoid", t.OID), systemColumn("xmin", 1))
 	}
 	return source, it
+}
+
+// giveCurrencies gives the amounts of a table the currency of their row.
+func (r *resolver) giveCurrencies(it *item, source *tree.Source, args []value) {
+	t := it.table
+	at := func(i int) currency { return func() *tree.Expr { return columnOf(source, i, -1) } }
+	if t.Flags&schema.Foreign != 0 {
+		r.holdFormer(it, args...)
+	}
+	for _, c := range it.columns {
+		switch {
+		case !c.money:
+		case t.Flags&schema.Amounts != 0:
+			c.currency = at(t.CurrencyColumn())
+			r.currencies.add(c.currency())
+		case strings.Contains(t.Name, ".") && contractCurrency(t, c.name) >= 0:
+			c.former.of = at(contractCurrency(t, c.name))
+		}
+	}
 }
 
 // systemColumn returns a hidden column that every relation of the catalog has.

@@ -31,7 +31,7 @@ type facts struct {
 	shape     shape
 	collation collation
 	currency  currency
-	scaled    currency // in its place, if a constant has scaled the amount: see scaledCurrency
+	former    former
 }
 
 // collation says which characters have cases and classes; the order is always that of the bytes. Of

@@ -63,6 +63,7 @@ func (r *resolver) window(d *parse.Window, sc *scope) *tree.Window {
 	}
 	for _, v := range r.typedList(d.Partition, sc) {
 		r.needOrder(v, "an equality")
+		r.noteKey(v, sc)
 		w.Partition = append(w.Partition, v.Expr)
 	}
 	for _, t := range d.Order {
