@@ -73,7 +73,7 @@ func TestADeadlineEndsInUnknown(t *testing.T) {
 	}()
 	o := ask(waiting{soon, sync.OnceFunc(func() { close(sent) })})
 	disk.gate.Unlock()
-	want := "request 100 of operator: outcome unknown: send it again with the same reference"
+	want := "request 100 of operator: " + juno.ErrUnknown.Error()
 	if !errors.Is(o.Err, juno.ErrUnknown) || !strings.Contains(o.Err.Error(), want) {
 		t.Errorf("not answered in time: %v, want %s", o.Err, want)
 	}

@@ -66,7 +66,7 @@ var states = []struct {
 	{juno.ErrSigner, "58000", "Nothing was sent. Try again when the key is available."},
 	{scope.ErrForbidden, scope.StateForbidden, ""},
 	{juno.ErrBusy, "53400", "Try again in a moment."},
-	{juno.ErrUnknown, "08007", "Send it again with the same reference: it is applied once."},
+	{juno.ErrUnknown, "08007", "It may have been applied, or be applied later."},
 	{juno.ErrReused, "23505", "SHOW juno.request says which number is next."},
 	{juno.ErrHalted, "57P03", ""},
 	{juno.ErrReadOnly, "25006", "Ask a server that has the key of its node."},

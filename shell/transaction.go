@@ -298,7 +298,7 @@ func resendHint(err error, what string) error {
 			return fmt.Errorf("%w: the table commands has the %s from request_id %d on, once it "+
 				"is in the log", err, what, u.First)
 		}
-		return fmt.Errorf("%w; without one, use \\request %d, or --request %d, and the same %s",
+		return fmt.Errorf("%w: use \\request %d, or --request %d, and the same %s",
 			err, u.First, u.First, what)
 	}
 	return err

@@ -37,7 +37,7 @@ const (
 var codeTexts = [...]string{
 	CodeBusy:        "busy: too much is waiting; try again in a moment",
 	CodeNoLeader:    "no leader just now; try again in a moment",
-	CodeUnknown:     "outcome unknown: send it again with the same reference",
+	CodeUnknown:     "outcome unknown: resend it only with the same reference or request number",
 	CodeRefused:     "refused",
 	CodeReused:      "request number was used for another command",
 	CodeTooOld:      "request number is too old to be used",
