@@ -45,8 +45,8 @@ func typeNames(oids []uint32) string {
 	return strings.TrimRight(strings.Join(names, ","), ",")
 }
 
-// read reads the value of an argument, nil for NULL.
-func (p *parameter) read(data []byte, format int16) (v juno.Value, err error) {
+// read reads the value of an argument, nil for NULL. A date with two readings adds a doubt.
+func (p *parameter) read(data []byte, format int16, d *types.Doubts) (v juno.Value, err error) {
 	t, text := types.Type(p.oid), ""
 	switch {
 	case data == nil:
@@ -72,21 +72,33 @@ func (p *parameter) read(data []byte, format int16) (v juno.Value, err error) {
 			return juno.TimeValue(juno.Millis(day.UnixMilli())), nil
 		}
 	case t == types.Bytea, p.written && (t == types.Date || t.Category() == 'N' || t == types.Bool):
-		return readValue(t, text)
+		return readValue(t, text, d)
 	}
 	return juno.TextValue(text), nil
 }
 
 // readValue reads the text form of a type as a value of its kind.
-func readValue(t types.Type, text string) (juno.Value, error) {
+func readValue(t types.Type, text string, d *types.Doubts) (juno.Value, error) {
 	if catalog.IsObject(uint32(t)) {
 		return juno.TextValue(text), nil
 	}
-	v, err := utc.Input(t, text)
+	env := utc
+	if t == types.Date {
+		env = new(*utc)
+		env.Doubts = d
+	}
+	v, err := env.Input(t, text)
 	if t == types.Bytea {
 		return juno.BytesValue([]byte(v.Text)), err
 	}
 	return juno.Value{Kind: schema.KindOf(t), Integer: v.Int, Float: v.Float, Text: v.Text}, err
+}
+
+// tellDoubts sends the warnings that the reading of values has given.
+func (s *session) tellDoubts(d *types.Doubts) {
+	for _, text := range d.Warnings() {
+		s.notice("WARNING", "01000", text, "")
+	}
 }
 
 // readAmount reads a number in the forms of PostgreSQL's numeric, or a ratio such as 1%3.

@@ -171,7 +171,7 @@ func addCopied(w *juno.Write, row [][]byte, format int16) error {
 	for i, field := range row {
 		column := parameter{oid: catalog.TypeOf(w.Parameters[i]), written: true}
 		var err error
-		if values[i], err = column.read(field, format); err != nil {
+		if values[i], err = column.read(field, format, nil); err != nil {
 			return fmt.Errorf("%s: %w", w.Columns[i], err)
 		}
 	}

@@ -51,7 +51,7 @@ func (s *session) executeNamed(p *portal) error {
 	}
 	inner := &portal{of: of, columns: p.columns, wrote: p.wrote}
 	defer func() { p.wrote = inner.wrote }()
-	if err := inner.readArgs(m); err != nil {
+	if err := s.readArgs(inner, m); err != nil {
 		return err
 	}
 	defer inner.close()

@@ -6,6 +6,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgtype"
 )
 
 // warned returns a connection to a shop, and what takes the warnings that it has got.
@@ -86,4 +87,22 @@ func TestNumberEndsWithAFailedWrite(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantAnswer(t, conn, "SET juno.request = 900; PAY <1> RETURNING replayed", "SET\nt\n…")
+}
+
+func TestWrittenDateWithTwoReadingsWarns(t *testing.T) {
+	conn, warnings := warned(t)
+	const insert = "INSERT INTO transfers (source, target, amount, currency, date) " +
+		"VALUES ('alice', 'bob', 1, 'USD', $1)"
+	for date, want := range map[string]string{
+		"01.03.2020": "read month first, as 2020-01-03", "01/31/2020": "", "2020-03-01": "",
+	} {
+		inserted := conn.PgConn().ExecParams(t.Context(), insert, [][]byte{[]byte(date)},
+			[]uint32{pgtype.DateOID}, nil, nil).Read()
+		if inserted.Err != nil {
+			t.Fatal(date, inserted.Err)
+		}
+		if got := warnings(); !strings.Contains(got, want) || want == "" && got != "" {
+			t.Errorf("%s: warnings %q, want %q", date, got, want)
+		}
+	}
 }

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/internal/command/transaction"
 	"juno/internal/query"
+	"juno/internal/sql/types"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
 )
@@ -86,7 +87,7 @@ func (s *session) bind(m *pgproto3.Bind) error {
 	if err := s.checkBytes(p); err != nil {
 		return err
 	}
-	if err := p.readArgs(m); err != nil {
+	if err := s.readArgs(p, m); err != nil {
 		return err
 	}
 	if n := len(m.ResultFormatCodes); n > 1 && n != len(p.columns) {
@@ -123,7 +124,7 @@ func noStatement(name string) error {
 }
 
 // readArgs reads the values of a Bind.
-func (p *portal) readArgs(m *pgproto3.Bind) error {
+func (s *session) readArgs(p *portal, m *pgproto3.Bind) error {
 	parameters := p.of.parameters
 	if len(m.Parameters) != len(parameters) {
 		return fail("08P01", "bind message supplies %d parameters, but prepared statement %q "+
@@ -133,13 +134,15 @@ func (p *portal) readArgs(m *pgproto3.Bind) error {
 		return fail("08P01", "%d formats for %d parameters", n, len(parameters))
 	}
 	p.args = make([]juno.Value, len(parameters))
+	var doubts types.Doubts
 	for i, data := range m.Parameters {
 		var err error
-		p.args[i], err = parameters[i].read(data, formatAt(m.ParameterFormatCodes, i))
+		p.args[i], err = parameters[i].read(data, formatAt(m.ParameterFormatCodes, i), &doubts)
 		if err != nil {
 			return err
 		}
 	}
+	s.tellDoubts(&doubts)
 	return nil
 }
 
