@@ -41,7 +41,7 @@ var (
 		currencyColumn,
 		{"debit", "amount", "amount debited; empty for a credit"},
 		{"credit", "amount", "amount credited; empty for a debit"},
-		{"reference", "text", "the signer's reference for the entry, such as an invoice number"},
+		{"reference", "text", "the entry's reference, such as an invoice number; not its group's"},
 		{"memo", "text", "the signer's remark"},
 		actorColumn,
 		committedColumn,

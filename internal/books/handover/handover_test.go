@@ -220,7 +220,7 @@ func TestFormatIsFixed(t *testing.T) {
 		all += fmt.Sprint(*f)
 	}
 	sum := sha256.Sum256([]byte(all))
-	if got, want := fmt.Sprintf("%.8x", sum), "ded9d14e40eadff7"; got != want {
+	if got, want := fmt.Sprintf("%.8x", sum), "ecce0face5942706"; got != want {
 		t.Errorf("%s has the hash %s, want %s", format, got, want)
 	}
 	var b strings.Builder
