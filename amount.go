@@ -467,6 +467,9 @@ func ParseAmount(s string) (Amount, error) {
 
 // parseParts reads whole.rest, whole%rest, or whole where kind is 0. All are digits.
 func parseParts(whole, rest string, kind byte) (Amount, error) {
+	if kind != '%' && len(whole)+len(rest) <= MinorScaleMax {
+		return lowestTerms(appendDigits(appendDigits(0, whole), rest), powersOfTen[len(rest)]), nil
+	}
 	den := "1"
 	switch kind {
 	case '%':
@@ -491,6 +494,14 @@ func parseParts(whole, rest string, kind byte) (Amount, error) {
 		return Amount{}, ErrDivideByZero
 	}
 	return fromRat(new(big.Rat).SetFrac(num, d))
+}
+
+// appendDigits returns the number that is written as n and then some digits. It must fit.
+func appendDigits(n int64, digits string) int64 {
+	for i := range len(digits) {
+		n = 10*n + int64(digits[i]-'0')
+	}
+	return n
 }
 
 func allDigits(s string) bool {

@@ -54,10 +54,11 @@ func (r Records) From(index juno.Index) Records {
 }
 
 // Read calls add with each journal entry of the first record, which must be known. They overwrite
-// e, and their strings are valid as long as the records are.
+// e.
 func (r Records) Read(e *effects.Entry, add func(time juno.Millis, actor string)) {
-	d := juno.NewDecoder(r[recordHeadBytes:r.size()])
-	time, actor := juno.Millis(d.U64()), text(d)
+	body := r[recordHeadBytes:r.size()]
+	d := reader{juno.NewDecoder(body), string(body)}
+	time, actor := juno.Millis(d.U64()), d.text()
 	for d.Rest() > 0 && d.Err() == nil {
 		readEntry(d, e)
 		add(time, actor)
@@ -110,19 +111,19 @@ func linesOf(p *effects.Payment) [2]effects.Line {
 	}
 }
 
-func readEntry(d *juno.Decoder, e *effects.Entry) {
+func readEntry(d reader, e *effects.Entry) {
 	*e = effects.Entry{
-		Place: int(d.Uvarint()), Date: journal.Date(d.Uvarint()), Reference: text(d), Memo: text(d),
-		Reverses: text(d), Captures: text(d),
+		Place: int(d.Uvarint()), Date: journal.Date(d.Uvarint()), Reference: d.text(),
+		Memo: d.text(), Reverses: d.text(), Captures: d.text(),
 		Tags: e.Tags[:0], Payments: e.Payments[:0], Lines: e.Lines[:0],
 	}
 	for range d.Uvarint() {
-		e.Tags = append(e.Tags, journal.Tag{Key: text(d), Value: text(d)})
+		e.Tags = append(e.Tags, journal.Tag{Key: d.text(), Value: d.text()})
 	}
 	for range d.Uvarint() {
 		e.Payments = append(e.Payments, effects.Payment{
-			Op: int(d.Uvarint()), Kind: d.U8(), Source: text(d), Target: text(d),
-			Amount: d.Amount(), Currency: text(d), Label: text(d), ID: text(d),
+			Op: int(d.Uvarint()), Kind: d.U8(), Source: d.text(), Target: d.text(),
+			Amount: d.Amount(), Currency: d.text(), Label: d.text(), ID: d.text(),
 		})
 	}
 	if d.Bool() {
@@ -134,10 +135,20 @@ func readEntry(d *juno.Decoder, e *effects.Entry) {
 		e.Lines = append(e.Lines, effects.Line{
 			Op: int(d.Uvarint()), Payment: int(d.Uvarint()) + effects.NoPayment,
 			Posting: journal.Posting{
-				Account: text(d), Debit: d.Bool(), Amount: d.Amount(), Currency: text(d),
+				Account: d.text(), Debit: d.Bool(), Amount: d.Amount(), Currency: d.text(),
 			},
 		})
 	}
 }
 
-func text(d *juno.Decoder) string { return string(d.Bytes(d.Rest())) }
+// reader reads a record whose texts share one copy of it.
+type reader struct {
+	*juno.Decoder
+	record string
+}
+
+func (d reader) text() string {
+	n := len(d.Bytes(d.Rest()))
+	end := len(d.record) - d.Rest()
+	return d.record[end-n : end]
+}

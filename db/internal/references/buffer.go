@@ -72,6 +72,9 @@ func (b *buffer) add(r *Record) {
 	}
 	hash, start := slotHash(r.Key), uint32(len(b.records))
 	s := b.slot(r.Key, hash)
+	if need := len(r.Key) + len(r.Value) + lineBytes; cap(b.records)-len(b.records) < need {
+		b.records = slices.Grow(b.records, need+len(b.records)) // append would add only a quarter
+	}
 	b.records = appendRecord(b.records, r)
 	newest := uint32(*s)
 	if newest != 0 && b.at(b.starts[newest-1]).Index == r.Index {

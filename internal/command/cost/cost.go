@@ -10,7 +10,6 @@
 package cost
 
 import (
-	"slices"
 	"strings"
 
 	"juno"
@@ -78,26 +77,49 @@ var variableWords = []string{
 // variableJournal looks for one of them outside of strings, and at the text of each Do.
 func variableJournal(text string) bool {
 	for i := 0; i < len(text); i++ {
-		switch c, rest := text[i], text[i:]; {
+		switch c := text[i]; {
+		case !mayBegin[c]:
 		case c == '"':
-			for i++; i < len(text) && text[i] != '"'; i++ {
-				if text[i] == '\\' {
-					i++
+			i += 1 + stringEnd(text[i+1:])
+		case c == 'D':
+			if rest, ok := strings.CutPrefix(text[i:], "Do"); ok && variableDo(rest) {
+				return true
+			}
+		default:
+			for _, word := range variableWords {
+				if word[0] == c && strings.HasPrefix(text[i:], word) {
+					return true
 				}
-			}
-		case c == 'D' && strings.HasPrefix(rest, "Do"):
-			if variableDo(rest[len("Do"):]) {
-				return true
-			}
-		case c == '(' || c == 'R' || c == 'S' || c == 'o' || c == 'c' || c == 's' || c == 'A' ||
-			c == 'C':
-			begins := func(word string) bool { return strings.HasPrefix(rest, word) }
-			if slices.ContainsFunc(variableWords, begins) {
-				return true
 			}
 		}
 	}
 	return false
+}
+
+// mayBegin has the first bytes of strings, of Do and of variableWords.
+var mayBegin = func() (set [256]bool) {
+	for _, word := range append([]string{`"`, "Do"}, variableWords...) {
+		set[word[0]] = true
+	}
+	return set
+}()
+
+// stringEnd returns the position of the first quote that is not escaped, or the length of the text.
+func stringEnd(text string) int {
+	for end := 0; ; end++ {
+		n := strings.IndexByte(text[end:], '"')
+		if n < 0 {
+			return len(text)
+		}
+		end += n
+		first := end
+		for first > 0 && text[first-1] == '\\' {
+			first--
+		}
+		if (end-first)%2 == 0 {
+			return end
+		}
+	}
 }
 
 // unquoter undoes the escapes that a canonical text has for printable characters and line ends.
@@ -111,13 +133,7 @@ func variableDo(text string) bool {
 	if !quoted {
 		return false
 	}
-	end := 0
-	for ; end < len(text) && text[end] != '"'; end++ {
-		if text[end] == '\\' {
-			end++
-		}
-	}
-	if text = text[:min(end, len(text))]; strings.Contains(text, `\`) {
+	if text = text[:stringEnd(text)]; strings.Contains(text, `\`) {
 		text = unquoter.Replace(text)
 	}
 	c := juno.Command{Language: juno.CommandLanguage(text), Text: text}
