@@ -184,8 +184,9 @@ func parsePin(text string) (pinned juno.ClusterID, err error) {
 		err = errors.New("no ledger's hash is all zeros")
 	}
 	if err != nil {
-		return pinned, cli.Usagef("--ledger %q: want the hash that juno status shows (%v)", text,
-			err)
+		return pinned, cli.Usagef(
+			"--ledger %q: want the whole hash, which juno status --format json shows (%v)",
+			text, err)
 	}
 	return pinned, nil
 }
