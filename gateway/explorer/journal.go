@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/query"
 )
 
 // journalPage lists journal entries with their postings, the latest in the log or by date first.
@@ -74,16 +73,16 @@ func buildJournal(v *visit) (any, error) {
 		if err != nil {
 			return err
 		}
-		order, find := "", m.places
-		if p.filter[paramOrder] != "" {
-			order, find = "e.date DESC, ", m.placesByDate
+		order := ""
+		if m.date != "" {
+			order = "e.date DESC, "
 		}
 		p.Export, err = v.export("journal",
 			juno.Query{Text: fmt.Sprintf(journalSQL, m.alias, m.from(), order)})
 		if err != nil {
 			return err
 		}
-		places, err := find(v, before, &p.Pager)
+		places, err := m.places(v, before, &p.Pager)
 		if err != nil || len(places) == 0 {
 			return err
 		}
@@ -100,6 +99,8 @@ func buildJournal(v *visit) (any, error) {
 type match struct {
 	table, alias string
 	conditions   conditions
+	join         string // of the table that has the date
+	date         string // the accounting date, if the entries are listed in its order
 }
 
 // matching returns the entries that a filter selects. One posting must satisfy the account, the
@@ -144,7 +145,17 @@ func (v *visit) matching(f filter) (*match, error) {
 				scanned.alias))+")")
 		}
 	}
+	if f[paramOrder] != "" {
+		scanned.orderByDate()
+	}
 	return scanned, nil
+}
+
+func (m *match) orderByDate() {
+	m.date = m.alias + ".date"
+	if m.table == "journal_tags" {
+		m.join, m.date = " JOIN journal d ON d.log_index = g.log_index AND d.entry = g.entry", "d.date"
+	}
 }
 
 // mayBeTagged returns a condition on the JSON of an entry's tags that holds if a value contains a
@@ -160,32 +171,44 @@ func mayBeTagged(text string) string {
 
 // from returns the FROM and WHERE clauses, with further conditions.
 func (m *match) from(further ...string) string {
-	return "FROM " + m.table + " " + m.alias + slices.Concat(m.conditions, further).where()
+	return "FROM " + m.table + " " + m.alias + m.join + slices.Concat(m.conditions, further).where()
 }
 
-// places returns one page of the entries before a place, and sets the links of the pager. The
-// tables are ordered by log index only, so it first finds how far back the page can reach.
+// places returns one page of the entries before a place, and sets the links of the pager. No table
+// is kept in the whole order, so it first finds how far back the order's first key can reach.
 func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 	index, entry := m.alias+".log_index", m.alias+".entry"
-	earlier := index + " <= ?1 AND (" + index + " < ?1 OR " + entry + " < ?2)"
-	args := []juno.Value{
-		juno.IndexValue(before.index), juno.IntegerValue(before.number),
-		juno.IntegerValue(listRows + 1),
+	keys, order := index+", "+entry, index+" DESC, "+entry+" DESC"
+	first, start := index, juno.IndexValue(before.index)
+	if m.date != "" {
+		day, err := v.dateOf(before)
+		if err != nil {
+			return nil, err
+		}
+		first, start = m.date, juno.TextValue(day)
+		keys, order = keys+", "+first, first+" DESC, "+order
 	}
+	// The value at which the page starts may have no entries left.
+	const values = listRows + 2
 	var reach Table
-	_, err := v.table(&reach, listRows+1,
-		"SELECT DISTINCT "+index+" "+m.from(earlier)+" ORDER BY "+index+" DESC LIMIT ?3", args...)
+	_, err := v.table(&reach, values, "SELECT DISTINCT "+first+" "+m.from(first+" <= ?1")+
+		" ORDER BY "+first+" DESC LIMIT ?2", start, juno.IntegerValue(values))
 	if pager.Lacks = reach.Lacks; before.index <= v.At {
 		pager.Newer = v.here()
 	}
 	if err != nil || len(reach.Rows) == 0 {
 		return nil, err
 	}
+	if m.table == "postings" { // only they repeat an entry, and DISTINCT has to keep every row
+		keys = "DISTINCT " + keys
+	}
+	from := m.from(fmt.Sprintf("%[1]s <= ?1 AND %[1]s >= ?2 AND "+
+		"(%[1]s < ?1 OR %[2]s < ?3 OR %[2]s = ?3 AND %[3]s < ?4)", first, index, entry))
 	var all []place
-	err = v.each("SELECT DISTINCT "+index+", "+entry+" "+m.from(earlier, index+" >= ?4")+
-		" ORDER BY "+index+" DESC, "+entry+" DESC LIMIT ?3", func(row []juno.Value) {
+	err = v.each("SELECT "+keys+" "+from+" ORDER BY "+order+" LIMIT ?5", func(row []juno.Value) {
 		all = append(all, placeOf(row))
-	}, append(args, reach.last[0])...)
+	}, start, reach.last[0], juno.IndexValue(before.index), juno.IntegerValue(before.number),
+		juno.IntegerValue(listRows+1))
 	if len(all) > listRows {
 		all = all[:listRows]
 		pager.Older = v.here(paramBefore, all[listRows-1].String())
@@ -193,40 +216,18 @@ func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
 	return all, err
 }
 
-// placesByDate is places in order of accounting date. It reads all matching entries.
-func (m *match) placesByDate(v *visit, before place, pager *Table) ([]place, error) {
-	date := m.alias + ".date"
-	if m.table == "journal_tags" {
-		date = "(SELECT date FROM journal d WHERE d.log_index = g.log_index AND d.entry = g.entry)"
+// dateOf returns the accounting date of the entry at a place, and the last of all dates for a place
+// after the end of the log.
+func (v *visit) dateOf(at place) (string, error) {
+	if at.index > v.At {
+		return lastDate, nil
 	}
-	day := lastDate
-	if before.index <= v.At {
-		row, err := v.one("SELECT date FROM journal WHERE log_index = ? AND entry = ?",
-			juno.IndexValue(before.index), juno.IntegerValue(before.number))
-		if row == nil {
-			return nil, cmp.Or(err, wrong("%s is not the place of a journal entry", before))
-		}
-		day, pager.Newer = row[0].Text, v.here()
+	row, err := v.one("SELECT date FROM journal WHERE log_index = ? AND entry = ?",
+		juno.IndexValue(at.index), juno.IntegerValue(at.number))
+	if row == nil {
+		return "", cmp.Or(err, wrong("%s is not the place of a journal entry", at))
 	}
-	rows, err := v.query(fmt.Sprintf("SELECT log_index, entry FROM (SELECT DISTINCT "+
-		"%[1]s.log_index, %[1]s.entry, %[2]s AS day %[3]s) m WHERE day < ?1 OR day = ?1 AND "+
-		"(log_index < ?2 OR log_index = ?2 AND entry < ?3) "+
-		"ORDER BY day DESC, log_index DESC, entry DESC LIMIT ?4", m.alias, date, m.from()),
-		juno.TextValue(day), juno.IndexValue(before.index), juno.IntegerValue(before.number),
-		juno.IntegerValue(listRows+1))
-	if err != nil {
-		return nil, err
-	}
-	defer rows.Close()
-	var all []place
-	for row, more := rows.Next(); more; row, more = rows.Next() {
-		all = append(all, placeOf(row))
-	}
-	if pager.Lacks = query.Wrap(rows).Lacks(); len(all) > listRows {
-		all = all[:listRows]
-		pager.Older = v.here(paramBefore, all[listRows-1].String())
-	}
-	return all, rows.Err()
+	return row[0].Text, nil
 }
 
 func placeOf(row []juno.Value) place { return place{juno.Index(row[0].Integer), row[1].Integer} }

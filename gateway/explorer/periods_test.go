@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"juno/gateway"
 )
@@ -68,6 +69,24 @@ func TestJournalByDate(t *testing.T) {
 	next := r.link("/journal?order=date", "More")
 	if r.reads(next, "m48.…m45.…m51.…m50."); strings.Contains(r.text(next), "m49.") {
 		t.Errorf("%s repeats an entry", next)
+	}
+}
+
+// A page that ends with the only entry of its day must not shorten the next one.
+func TestJournalPagesOfOneEntryADay(t *testing.T) {
+	r := serveBooks(t)
+	const page = 50
+	for day := range 2*page + 1 {
+		r.site.submit(t, "bank", fmt.Sprintf(`Post date %s memo "m%d." tag "daily" "yes" `+
+			`debit "assets:bank" 7777 USD, credit "income:sales" 7777 USD`,
+			time.Date(2024, 1, 1+day, 0, 0, 0, 0, time.UTC).Format(time.DateOnly), day))
+	}
+	for _, filter := range []string{"tag=daily", "min=7777&max=7777", "to=2024-12-31"} {
+		for _, order := range []string{"", "&order=date"} {
+			second := r.link("/journal?"+filter+order, "More")
+			r.reads(second, fmt.Sprintf("m%d.…m1.", page))
+			r.reads(r.link(second, "More"), "m0.")
+		}
 	}
 }
 
