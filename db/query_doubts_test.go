@@ -154,3 +154,15 @@ func TestEveryAmountHasACurrency(t *testing.T) {
 		}
 	}
 }
+
+func TestLeadingZerosOfANameWarn(t *testing.T) {
+	const warning = "010 is compared as the text '10': write '010'"
+	wantDoubts(t, twoCurrencies(t), "juno postgres", [][2]string{
+		{"name FROM accounts WHERE name = 010", warning},
+		{"name FROM accounts WHERE 010 <> name", warning},
+		{"account FROM postings WHERE account IN (1200, 010)", warning},
+		{"name FROM accounts WHERE name IN (0, 10)", ""},
+		{"name FROM accounts WHERE name = '010'", ""},
+		{"account FROM postings WHERE log_index = 010", ""},
+	})
+}

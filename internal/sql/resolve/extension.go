@@ -1,6 +1,7 @@
 package resolve
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -134,8 +135,18 @@ func (r *resolver) printIntegers(values []value) {
 	}
 	for i, v := range values {
 		if r.isFixedInteger(v) {
+			r.watchLeadingZeros(v)
 			values[i] = r.force(v, types.Text)
 		}
+	}
+}
+
+// watchLeadingZeros warns of an integer whose text is not the one that was written.
+func (r *resolver) watchLeadingZeros(v value) {
+	written := r.written(v.src)
+	if len(written) > 1 && written[0] == '0' && strings.Trim(written, "0123456789") == "" {
+		printed := cmp.Or(strings.TrimLeft(written, "0"), "0")
+		r.warn(written + " is compared as the text '" + printed + "': write '" + written + "'")
 	}
 }
 
