@@ -154,7 +154,8 @@ func (v *visit) matching(f filter) (*match, error) {
 func (m *match) orderByDate() {
 	m.date = m.alias + ".date"
 	if m.table == "journal_tags" {
-		m.join, m.date = " JOIN journal d ON d.log_index = g.log_index AND d.entry = g.entry", "d.date"
+		m.join = " JOIN journal d ON d.log_index = g.log_index AND d.entry = g.entry"
+		m.date = "d.date"
 	}
 }
 
