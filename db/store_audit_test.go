@@ -194,11 +194,16 @@ func TestLostTableAtStart(t *testing.T) {
 	if err := os.Remove(filepath.Join(o.Dir, store.AuditName)); err != nil {
 		t.Fatal(err)
 	}
+	var warned string
+	o.Warn = func(text string) { warned += text }
 	if err := mustOpen(t, o).Close(); err != nil {
 		t.Fatal(err)
 	}
 	if l := mustOpen(t, o); l.Applied() == 0 {
 		t.Error("a whole store of an earlier release was emptied")
+	}
+	if strings.Count(warned, "run juno verify") != 1 {
+		t.Errorf("two starts warn %q, want one word of what is not proven", warned)
 	}
 	if _, err := os.Stat(filepath.Join(o.Dir, store.AuditName)); err != nil {
 		t.Errorf("it will be checked at every start: %v", err)

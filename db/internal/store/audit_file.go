@@ -56,6 +56,7 @@ func parseAuditRecord(b []byte) (auditRecord, error) {
 // releases are not.
 type doubt struct {
 	unaudited    bool
+	unrecorded   bool // there is no record of any audit
 	skippedTable bool // see manifest.skipsTable
 }
 
@@ -87,7 +88,9 @@ func (s *Store) loadAudit() error {
 			return err
 		}
 	case changes.compactions > 0 || r.length == 0 && len(changes.merged) > 0:
-		a.doubt = doubt{unaudited: true, skippedTable: now.skipsTable(int(r.length))}
+		a.doubt = doubt{
+			unaudited: true, unrecorded: b == nil, skippedTable: now.skipsTable(int(r.length)),
+		}
 	}
 	s.audit.audited = now[:changes.end]
 	if r.built > 0 {
@@ -154,6 +157,9 @@ func (s *Store) SettleDoubt(point *Point, wholeLog bool) error {
 		s.warn(fmt.Sprintf("db: %s: %s; the current state is complete, but past results and "+
 			"states may not be, and the log is too short to rebuild them: compare them with "+
 			"another node or an archive", s.dir, trace))
+	} else if a.doubt.unrecorded {
+		s.warn(fmt.Sprintf("db: %s: the current state is complete, but a compaction of an earlier "+
+			"release may have lost past results or states: run juno verify once", s.dir))
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
