@@ -99,6 +99,7 @@ func (l *Ledger) apply(e *juno.Entry, c *prepared) (juno.Result, error) {
 			continue
 		}
 		l.cache.put(w.Key, w.After, e.Index)
+		l.sums.add(w.Key)
 		if err := l.notice(w, e.Index); err != nil {
 			return result, err
 		}
@@ -257,6 +258,9 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 	if ok {
 		v.scratch = b
 		return b[start:len(b):len(b)], nil
+	}
+	if v.sums.lacks(key) {
+		return nil, nil
 	}
 	// What is not in the cache is projected. The store may hold later versions, of before a crash.
 	value, _, err := v.store.Element(key, v.executed)

@@ -9,13 +9,15 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/internal/compare"
 	"juno/db/internal/store"
+	"juno/internal/sys/budget"
 	"juno/internal/sys/optional"
 )
 
 // CheckTables is the name of the finding of CompareWithReplay.
 const CheckTables = "tables"
 
-// compareCacheBytes is the cache of each ledger of a comparison.
+// compareCacheBytes is the cache of the stored ledgers of a comparison, which execute little. The
+// replay gets that of a node, unless memory is scarce.
 const compareCacheBytes = 32 << 20
 
 // CompareWithReplay compares the store in a directory with one that it rebuilds from the log: every
@@ -41,13 +43,16 @@ func CompareWithReplay(
 	if err != nil {
 		return f, err
 	}
-	o.CacheBytes, o.PointEvery = compareCacheBytes, math.MaxInt
-	o.noColumns, o.compared = true, true
+	o.PointEvery, o.noColumns, o.compared = math.MaxInt, true, true
+	replay := filepath.Join(scratch, "replay")
 	c := &compare.Options{
-		Dir: dir, Copies: copies, Replay: filepath.Join(scratch, "replay"), Head: head,
+		Dir: dir, Copies: copies, Replay: replay, Head: head,
 		Shortened: o.Log.Start().Index > 0, LastIndex: o.Log.LastIndex,
 		Open: func(dir string) (compare.Ledger, error) {
-			o.Dir = dir
+			o.Dir, o.CacheBytes = dir, compareCacheBytes
+			if dir == replay && !budget.Scarce() {
+				o.CacheBytes = cacheBytesDefault
+			}
 			l, err := Open(o)
 			if err != nil {
 				return nil, err

@@ -120,6 +120,7 @@ type Ledger struct {
 	cache      *cache
 	references *references.Recent
 	prefetcher prefetcher
+	sums       writtenSums
 	sessions   map[string]*session
 	scratch    []byte     // what View.Get returned for this entry
 	batch      *batch     // what was applied and not handed to the projector yet

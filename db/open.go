@@ -242,6 +242,9 @@ func (l *Ledger) load(point *store.Point) error {
 		return err
 	}
 	l.executed = at
+	if at == 0 {
+		l.sums = newWrittenSums(l.options.CacheBytes)
+	}
 	l.anyAtomic.Store(atomicEnd != 0)
 	l.cache.projected = at
 	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {

@@ -150,7 +150,7 @@ func (r *prefetchReader) exists(key []byte) bool {
 	if !ok {
 		value, ok = r.found[string(key)]
 	}
-	if !ok && r.err == nil && r.bytes <= prefetchBytesMax {
+	if !ok && r.err == nil && r.bytes <= prefetchBytesMax && !r.l.sums.lacks(key) {
 		if value, _, r.err = r.l.store.Element(key, r.l.executed); r.err == nil {
 			r.found[string(key)] = value
 			r.bytes += len(key) + len(value)

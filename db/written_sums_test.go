@@ -1,0 +1,35 @@
+package db
+
+import (
+	"fmt"
+	"testing"
+
+	"juno/internal/command/journal"
+)
+
+func TestWrittenSumsLackOnlyWhatWasNotWritten(t *testing.T) {
+	const sums = 10_000
+	key := func(n int) []byte {
+		return journal.AppendDailyKey(nil,
+			journal.BalanceDay{Account: fmt.Sprint("a", n), Currency: "USD", Date: 2026_01_31})
+	}
+	w := newWrittenSums(1 << 20)
+	if new(writtenSums).lacks(key(0)) || w.lacks([]byte(journal.LatestKey)) || !w.lacks(key(0)) {
+		t.Error("a filter must rule out sums alone, and only if it has seen every entry")
+	}
+	for n := range sums {
+		w.add(key(n))
+	}
+	passed := 0
+	for n := range sums {
+		if w.lacks(key(n)) {
+			t.Fatalf("sum %d is lost", n)
+		}
+		if !w.lacks(key(sums + n)) {
+			passed++
+		}
+	}
+	if passed > sums/50 {
+		t.Errorf("%d of %d other keys pass", passed, sums)
+	}
+}
