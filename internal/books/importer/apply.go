@@ -34,18 +34,17 @@ type Result struct {
 type chunk struct {
 	texts   []string
 	entries []int
-	dates   []bookfile.Date // of the entries; 0 for a creation
 	size    int
 }
 
-func (c *chunk) add(text string, entry int, date bookfile.Date) {
+func (c *chunk) add(text string, entry int) {
 	c.texts, c.entries = append(c.texts, text), append(c.entries, entry)
-	c.dates, c.size = append(c.dates, date), c.size+len(text)
+	c.size += len(text)
 }
 
 func (c *chunk) join(next *chunk) {
 	c.texts, c.entries = append(c.texts, next.texts...), append(c.entries, next.entries...)
-	c.dates, c.size = append(c.dates, next.dates...), c.size+next.size
+	c.size += next.size
 }
 
 // What stands for the entry of a command that posts none of the file.
@@ -120,15 +119,15 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 		}
 		return send(full)
 	}
-	add := func(text string, entry int, date bookfile.Date) error {
-		c.add(text, entry, date)
+	add := func(text string, entry int) error {
+		c.add(text, entry)
 		if len(c.texts) == chunkEntries || c.size > chunkBytes {
 			return flush()
 		}
 		return nil
 	}
 	for _, text := range p.creations() {
-		if err := add(text, creation, 0); err != nil {
+		if err := add(text, creation); err != nil {
 			return err
 		}
 	}
@@ -140,7 +139,7 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 	}
 	for i, texts := range [][]string{p.moves, p.links, p.tags} {
 		for _, text := range texts {
-			if err := add(text, [...]int{move, annotation, annotation}[i], 0); err != nil {
+			if err := add(text, [...]int{move, annotation, annotation}[i]); err != nil {
 				return err
 			}
 		}
@@ -149,7 +148,7 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 }
 
 // eachMissing calls add with the command of each missing entry.
-func (p *Plan) eachMissing(add func(text string, entry int, date bookfile.Date) error) error {
+func (p *Plan) eachMissing(add func(text string, entry int) error) error {
 	if p.Known == p.Entries {
 		return nil
 	}
@@ -162,10 +161,10 @@ func (p *Plan) eachMissing(add func(text string, entry int, date bookfile.Date) 
 		}
 		p.command(e, n, &st)
 		if st.Entry.ID != "" { // the content leaves the id out
-			return add(st.String(), n, e.Date)
+			return add(st.String(), n)
 		}
 		text = st.AppendContent(text[:0])
-		return add(string(text), n, e.Date)
+		return add(string(text), n)
 	})
 }
 

@@ -2,14 +2,11 @@ package importer
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"juno"
-	"juno/internal/books/bookfile"
 	"juno/internal/command/submit"
 )
 
@@ -23,12 +20,12 @@ var conflicts = []juno.Code{juno.CodeReference, juno.CodeID, juno.CodeExists, ju
 // busy account always has, and the import then goes without that condition.
 const guardedRoundsMax = 2
 
-// applyAtomic applies the plan in atomic batches. The ledger refuses one of which it has a part, so
-// the file is planned again for as long as another importer makes progress.
+// applyAtomic applies the plan in atomic batches. The ledger refuses one that is out of turn, or of
+// which it has a part, so the file is planned again for as long as another writer makes progress.
 func (p *Plan) applyAtomic(ctx context.Context, r *Result, progress func()) error {
 	for stale := 0; ; {
 		if stale >= guardedRoundsMax {
-			p.guards, p.turn = nil, ""
+			p.guards = nil
 		}
 		before := *r
 		err := p.applyBatches(ctx, r, progress)
@@ -41,11 +38,13 @@ func (p *Plan) applyAtomic(ctx context.Context, r *Result, progress func()) erro
 			return failed
 		}
 		found := next.Known - p.Known - (r.Added + r.Replayed - before.Added - before.Replayed)
-		if found <= 0 && len(next.creations()) >= len(p.creations())-(r.Created-before.Created) {
+		found = max(found, 0)
+		if found == 0 && next.turn <= p.nextTurn() &&
+			len(next.creations()) >= len(p.creations())-(r.Created-before.Created) {
 			if refused.entry >= 0 || refused.entry == creation || stale == guardedRoundsMax {
 				return p.explain(err)
 			}
-			stale, found = stale+1, 0
+			stale++
 		}
 		if r.Unknown > 0 && next.id != p.id {
 			r.noteID(p.id)
@@ -81,15 +80,12 @@ func (p *Plan) applyBatches(ctx context.Context, r *Result, progress func()) err
 
 // whole returns all commands of the plan, or errTooLarge.
 func (p *Plan) whole(ctx context.Context) (*chunk, error) {
-	all, days := &chunk{}, map[bookfile.Date]bool{}
+	all := &chunk{}
 	count := 1 + len(p.creations()) + p.Entries - p.Known
 	count += len(p.moves) + len(p.links) + len(p.tags)
 	err := p.readChunks(ctx, func(c *chunk) error {
 		all.join(c)
-		for _, date := range c.dates {
-			days[date] = true
-		}
-		if submit.CheckAtomic(count, headBytesMax+all.size+len(days)*idBytes) != nil {
+		if submit.CheckAtomic(count, headBytesMax+all.size) != nil {
 			return errTooLarge
 		}
 		return nil
@@ -101,8 +97,11 @@ func (p *Plan) whole(ctx context.Context) (*chunk, error) {
 func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress func()) error {
 	sent := c
 	if p.id != "" {
+		if err := p.checkTurn(ctx); err != nil {
+			return err
+		}
 		sent = new(chunk)
-		sent.add(p.head(c), record, 0)
+		sent.add(p.head(c), record)
 		sent.join(c)
 	}
 	outcomes, err := p.decide(ctx, sent, r)
@@ -136,39 +135,18 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 	// Only the ledger knows the gas and the memory that a batch takes.
 	r.InParts = true
 	half := len(c.texts) / 2
-	first := &chunk{texts: c.texts[:half], entries: c.entries[:half], dates: c.dates[:half]}
+	first := &chunk{texts: c.texts[:half], entries: c.entries[:half]}
 	if err := p.submitAtomic(ctx, first, r, progress); err != nil {
 		return err
 	}
-	rest := &chunk{texts: c.texts[half:], entries: c.entries[half:], dates: c.dates[half:]}
+	rest := &chunk{texts: c.texts[half:], entries: c.entries[half:]}
 	return p.submitAtomic(ctx, rest, r, progress)
-}
-
-// idBytes is what guarded adds to a command.
-const idBytes = len(`id "import:" `) + 24
-
-// guarded returns the commands with a payment id for the first entry of each day, unless it has
-// one. References are those of one client, and ids of the whole ledger. So if another client
-// imports the same rows meanwhile, the batch is refused, and planned again.
-func (c *chunk) guarded() []string {
-	texts, seen := slices.Clone(c.texts), map[bookfile.Date]bool{0: true}
-	for i, date := range c.dates {
-		rest, _ := strings.CutPrefix(texts[i], "Post ")
-		if !seen[date] && !strings.HasPrefix(rest, "id ") &&
-			len(texts[i])+idBytes <= juno.CommandTextBytesMax {
-			sum := sha256.Sum256([]byte(rest))
-			texts[i] = fmt.Sprintf(`Post id "import:%x" %s`, sum[:12], rest)
-		}
-		seen[date] = true
-	}
-	return texts
 }
 
 // decide returns the outcomes of a chunk as an atomic batch, none of which has an error.
 func (p *Plan) decide(ctx context.Context, c *chunk, r *Result) ([]juno.Outcome, error) {
-	texts := c.guarded()
 	for round := 1; ; round++ {
-		outcomes, err := p.ledger.Submit(ctx, texts, juno.Atomic, nil)
+		outcomes, err := p.ledger.Submit(ctx, c.texts, juno.Atomic, nil)
 		i := slices.IndexFunc(outcomes, func(o juno.Outcome) bool { return o.Err != nil })
 		if i >= 0 {
 			err = outcomes[i].Err

@@ -123,6 +123,8 @@ func TestTwoClientsImportAtOnce(t *testing.T) {
 		list("memo", "1, 2,") + day: "0 added, 3 known",
 		list("memo", "1,"):          "2 added, 1 known",
 		list("memo", "") + day:      "2 added, 1 known",
+		list("memo", "2,"):          "2 added, 1 known",
+		list("id", "1,k 2,l"):       "1 added, 2 known",
 	} {
 		b := newBench(t)
 		b.do("CreateCurrency USD 2", "CreateAccount b")
@@ -136,6 +138,19 @@ func TestTwoClientsImportAtOnce(t *testing.T) {
 		b.want(list("memo", "1, 2,")+day, "", want)
 		b.wantCells(received, "6")
 	}
+}
+
+func TestImportWaitsForAnyNumberOfOthers(t *testing.T) {
+	b, others := newWallets(t), 0
+	b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {
+		if others++; others <= 9 {
+			other := bench{Ledger: b.Ledger, t: t}
+			other.want(list("id", fmt.Sprintf("%d,k%[1]d", others)), "", "1 added")
+		}
+		return submit(texts)
+	}
+	b.want(list("memo", "100, 9,"), "", "1 added, 1 known")
+	b.wantCells(received, "145")
 }
 
 func (b *bench) keyOf(client string) string {

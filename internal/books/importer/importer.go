@@ -144,9 +144,9 @@ type Plan struct {
 	parts       int    // the atomic batches that are applied
 	// moves, links and tags are the commands that follow the entries.
 	moves, links, tags []string
-	// The first batch has the conditions guards, and the payment id turn.
+	// The first batch has the conditions guards, and takes this turn.
 	guards []journal.Expectation
-	turn   string
+	turn   int
 }
 
 // firstEntries is the length of Plan.First.
@@ -168,7 +168,7 @@ func Check(
 	for _, step := range []func() error{
 		c.checkOptions, c.chooseDirection, c.planOpenings,
 		func() error { return c.readEntries(progress) },
-		c.refuseDoubts, c.compareBalances, c.planLinks, c.planMoves, c.planAccounts,
+		c.refuseDoubts, c.compareBalances, c.planLinks, c.planMoves, c.planAccounts, c.planTurn,
 	} {
 		if err := step(); err != nil {
 			return nil, err

@@ -1,7 +1,6 @@
 package importer
 
 import (
-	"crypto/sha256"
 	"fmt"
 	"strconv"
 
@@ -71,17 +70,6 @@ func (c *checker) planLinks() error {
 		}
 		c.recordLinks(g.account, links)
 	}
-	earlier := 0
-	for _, r := range c.books.runs {
-		if r.account == c.account {
-			earlier++
-		}
-	}
-	// Links change no balance, so a payment id keeps two imports from linking one entry at once.
-	if c.Matched > 0 {
-		sum := sha256.Sum256(fmt.Append(nil, earlier, " ", c.account))
-		c.turn = fmt.Sprintf("import:%x", sum[:12])
-	}
 	return nil
 }
 
@@ -140,8 +128,9 @@ func (p *Plan) head(c *chunk) string {
 		}
 	}
 	command := r.Command()
+	command.Statements[0].Entry.ID = p.turnID(p.nextTurn())
 	if p.parts == 0 {
-		command.Expect, command.Statements[0].Entry.ID = p.guards, p.turn
+		command.Expect = p.guards
 	}
 	return command.String()
 }

@@ -200,7 +200,7 @@ func (u *undoing) apply(ctx context.Context) error {
 	for rest := u.texts; len(rest) > 0; {
 		c := new(chunk)
 		for len(rest) > 0 && submit.CheckAtomic(len(c.texts)+1, c.size+len(rest[0])) == nil {
-			c.add(rest[0], creation, 0)
+			c.add(rest[0], creation)
 			rest = rest[1:]
 		}
 		err := p.submitAtomic(ctx, c, &r, func() {})

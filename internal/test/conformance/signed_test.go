@@ -147,9 +147,6 @@ func numbered(block string) string {
 // A text with a nonce is never signed twice, so its precondition may differ between rules versions.
 var nonce = regexp.MustCompile(`nonce "\w+"( expect (moves "\w+"|unchanged since \d+))?`)
 
-// Under rules version 4 an import adds ids. A retry finds the reference, whose digest has no id.
-var importID = regexp.MustCompile(`^Post id "import:[0-9a-f]{24}"`)
-
 // signedTexts returns the language and the text of each command in the log, without its nonce.
 func signedTexts(t *testing.T, dir string) (lines []string) {
 	out, err := exec.CommandContext(t.Context(), testenv.Juno(t), "shell", dir, "--format", "csv",
@@ -165,7 +162,6 @@ func signedTexts(t *testing.T, dir string) (lines []string) {
 			continue // the record of an import, under rules version 4, is no payment
 		}
 		text := strings.ReplaceAll(nonce.ReplaceAllString(c.Text, `nonce "…"`), "\n", "⏎")
-		text = importID.ReplaceAllString(text, "Post")
 		lines = append(lines, fmt.Sprint(uint8(c.Language), " ", text))
 	}
 	return lines

@@ -1,0 +1,63 @@
+package importer
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"sort"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// A plan holds only until another import posts or links the same rows. References cannot enforce
+// that: they are those of one client, and depend on the columns of a file. So imports take turns.
+// The record of each batch has the next payment id of a sequence, which the ledger accepts once.
+// The statements of each account have a sequence, and all other files share one.
+
+// turnID returns the payment id of a turn.
+func (p *Plan) turnID(turn int) string {
+	sum := sha256.Sum256(fmt.Appendf(nil, "turn %d %s", turn, p.account))
+	return fmt.Sprintf("import:%x", sum[:12])
+}
+
+// nextTurn returns the turn of the batch that is sent next.
+func (p *Plan) nextTurn() int { return p.turn + p.parts }
+
+// isTaken asks by a trial, which also finds the turns of clients that this one cannot see.
+func (p *Plan) isTaken(b *books, turn int) (bool, error) {
+	st := journal.Statement{Verb: journal.Do, Text: `(do "")`}
+	st.Entry.ID = p.turnID(turn)
+	probe := journal.Command{Group: true, Statements: []journal.Statement{st}}
+	code, _, err := b.try(probe.String())
+	return code == juno.CodeID, err
+}
+
+// planTurn finds the first turn that is free at the index of the check.
+func (c *checker) planTurn() (err error) {
+	if !c.atomic {
+		return nil
+	}
+	isFree := func(turn int) bool {
+		taken := false
+		if err == nil {
+			taken, err = c.isTaken(c.books, turn)
+		}
+		return !taken
+	}
+	free := 0
+	for !isFree(free) {
+		free = 2*free + 1
+	}
+	c.turn = sort.Search(free, isFree)
+	return err
+}
+
+// checkTurn returns the refusal of a batch whose turn is gone, which keeps it out of the log.
+func (p *Plan) checkTurn(ctx context.Context) error {
+	newest := &books{ctx: ctx, ledger: p.ledger, client: p.client}
+	if taken, _ := p.isTaken(newest, p.nextTurn()); !taken { // after an error the ledger decides
+		return nil
+	}
+	return &refusedError{record, "import " + p.id, juno.CodeID, "another import came first"}
+}
