@@ -10,7 +10,6 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
-	"juno/internal/books/bookfile"
 	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
@@ -32,11 +31,11 @@ type books struct {
 	limit      scope.Scope // of the client; only trials can tell about accounts outside it
 	rules      int
 	closed     journal.Date
-	scales     map[string]int         // by currency
-	standIn    string                 // a missing account that the client may open
-	references bool                   // the ledger has some
-	derived    bool                   // some of them may be derived from content
-	follows    map[bookfile.Date]bool // the answers of followsSnapshot
+	scales     map[string]int // by currency
+	standIn    string         // a missing account that the client may open
+	references bool           // the ledger has some
+	derived    bool           // some of them may be derived from content
+	lost       lostDays
 	runs       []*run
 	batches    []batch // of the runs, in the order of the log
 }
@@ -115,7 +114,7 @@ func (b *books) load() error {
 	if err := errors.Join(b.nameStandIn(), b.loadRuns()); err != nil {
 		return err
 	}
-	b.scales, b.follows = map[string]int{}, map[bookfile.Date]bool{}
+	b.scales = map[string]int{}
 	err = b.each("SELECT name, ifnull(scale, -1) FROM currencies", func(row []juno.Value) error {
 		b.scales[row[0].Text] = int(row[1].Integer)
 		return nil

@@ -44,9 +44,11 @@ func (b *books) eachHeld(query string, indexes []int64, visit func([]juno.Value)
 }
 
 // firstHeld returns the index of the first entry that can be read, or else the next index.
-func (b *books) firstHeld() (int64, error) {
+func (b *books) firstHeld() (int64, error) { return b.firstIn("postings") }
+
+func (b *books) firstIn(table string) (int64, error) {
 	first := int64(b.at) + 1
-	err := b.each("SELECT log_index FROM postings ORDER BY log_index LIMIT 1",
+	err := b.each("SELECT log_index FROM "+table+" ORDER BY log_index LIMIT 1",
 		func(row []juno.Value) error {
 			first = row[0].Integer
 			return nil

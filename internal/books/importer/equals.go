@@ -35,8 +35,8 @@ type equals struct {
 	// unread has the free entries before the snapshot, unless they are too many.
 	unread  []*candidate
 	tooMany bool
-	// renoted has the rows that none of them is, unless their notes have changed.
-	renoted []renoted
+	// renoted has the rows that none of them is, unless their notes or ids have changed.
+	renoted map[datedMoney]renoted
 }
 
 // equal is an entry of the ledger that has an id.
@@ -172,6 +172,10 @@ func (c *checker) findUnread(days []bookfile.Date, first int64) error {
 		return nil
 	}
 	query := fmt.Sprintf("%sstarts_with(reference, ?) AND log_index < %d", usesWhere, first)
+	if c.atomic {
+		query += fmt.Sprintf(" AND (date IS NULL OR date BETWEEN '%s' AND '%s')", days[0],
+			days[len(days)-1])
+	}
 	for _, prefix := range slices.Sorted(maps.Keys(q.prefixes)) {
 		err := c.books.each(query, func(row []juno.Value) error {
 			k := &candidate{use: c.useOf(row), reference: row[0].Text}
@@ -231,8 +235,6 @@ func (c *checker) freeEqual(r *row) (*equal, error) {
 			}
 		}
 	}
-	if c.file.HasNotes() {
-		q.renoted = append(q.renoted, renoted{r.DateCell, r.st.Entry.Postings})
-	}
+	c.seekByMoney(r)
 	return nil, nil
 }

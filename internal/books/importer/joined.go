@@ -119,17 +119,6 @@ func (c *checker) refuseBeforeSnapshot(date bookfile.Date) error {
 	return c.joinedError(c.joinable.dates[date], "an entry before the ledger's snapshot")
 }
 
-// followsSnapshot reports whether no entry before the ledger's snapshot can have a date.
-func (b *books) followsSnapshot(date bookfile.Date) bool {
-	follows, asked := b.follows[date]
-	if !asked {
-		ignore := func([]juno.Value) error { return nil }
-		follows = b.each("SELECT 1 FROM balances(?) LIMIT 1", ignore, dayBefore(date)) == nil
-		b.follows[date] = follows
-	}
-	return follows
-}
-
 func dayBefore(date bookfile.Date) string {
 	return timeOf(date).AddDate(0, 0, -1).Format(time.DateOnly)
 }

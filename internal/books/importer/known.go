@@ -63,7 +63,7 @@ func newMatching() matching {
 		void: map[usedAt]bool{},
 		equals: equals{
 			days: map[bookfile.Date]int{}, texts: map[uint64]bool{}, prefixes: map[string]bool{},
-			byContent: map[uint64][]equal{},
+			byContent: map[uint64][]equal{}, renoted: map[datedMoney]renoted{},
 		},
 	}
 }

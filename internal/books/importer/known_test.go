@@ -127,6 +127,15 @@ func TestRowIsKnownUnderEveryIdentity(t *testing.T) {
 		"a payment id that no import gave": {
 			{pay(`id "p" ref "r"`, 5)}, {"payment_id", "6,p", "E-ID"},
 		},
+		"a release has ignored the payment id beside an id": {
+			{pay(`ref "k"`, 5)}, {"payment_id", "6,q 5,p", "2 added…line 3…with another id"},
+		},
+		"a row without an id is corrected": {
+			{"memo", "5,tram", "1 added"},
+			{"memo", "6,tram", "1 added…line 2 is posted, and may be entry"},
+			{"memo", "5,tram 6,bus", "1 added…line 3 is posted, and may be entry"},
+			{"memo", "7,taxi", "1 added, 0 known, 0 changed; ;"},
+		},
 		"the id column is removed": {
 			{"id,memo", "5,k,tram 5,l,tram 6,m,bus", "3 added"},
 			{"memo", "5,tram 5,tram 6,bus", "0 added, 3 known, 0 changed"},

@@ -191,7 +191,7 @@ func (c *checker) loadRegister(g *register, daysBefore int) error {
 		return nil
 	}, addDays(g.from, -1).String(), g.account, g.currency)
 	// Without the log of those days, the balance follows from the present one.
-	if err != nil {
+	if err != nil || !c.books.followsSnapshot(bookfile.Date(g.from)) {
 		g.lost, g.start, to = true, present.Neg(), lastDate
 	}
 	first, err := c.books.firstHeld()

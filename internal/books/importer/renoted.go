@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -11,13 +12,19 @@ import (
 )
 
 // The digest of an entry before the snapshot covers its notes, so a row without an id does not
-// match it once they have changed. The state still has its postings, which the trial of a reversal
-// shows. Its date is lost, so a row with the same money is refused.
+// match it once they were changed or removed. The state still has its postings, and its date if it
+// was applied under juno.RulesAtomic. So a row with the same money is refused.
 
 // renoted is a missing row that may be such an entry.
 type renoted struct {
-	cell     bookfile.Cell
-	postings []journal.Posting
+	rowAt
+	hasID bool // so the entry is at most its twin
+}
+
+// datedMoney is what the state knows of such an entry. The date may be 0.
+type datedMoney struct {
+	date  journal.Date
+	money uint64
 }
 
 // notedForms returns a row, and the row as it was before it got notes.
@@ -33,89 +40,48 @@ func (c *checker) notedForms(r *row) []*row {
 	return []*row{r, &bare}
 }
 
-// reversal is what the trial of one tells of an entry.
-type reversal struct {
-	of       *candidate
-	postings []journal.Posting // of the entry
-	code     juno.Code
-	message  string
+// seekByMoney notes a row for refuseRenoted. Of equal rows it keeps the first that can be refused.
+func (c *checker) seekByMoney(r *row) {
+	dates := []journal.Date{0}
+	if c.file.Shape != bookfile.Statement || c.file.HasNotes() { // or else matching compares them
+		dates = append(dates, journal.Date(r.Date))
+	}
+	sought := renoted{rowAt{r.n, r.DateCell}, !c.lacksID(r.Entry)}
+	for _, date := range dates {
+		key := datedMoney{date, c.contentHash(0, r.st.Entry.Postings)}
+		if first, found := c.equals.renoted[key]; !found || first.hasID && !sought.hasID {
+			c.equals.renoted[key] = sought
+		}
+	}
 }
 
 // refuseRenoted refuses a row that has the money of a free entry before the snapshot.
-func (c *checker) refuseRenoted() error {
+func (c *checker) refuseRenoted() (refusal error) {
 	if len(c.equals.renoted) == 0 {
 		return nil
 	}
-	all, err := c.tryReversals()
+	first, err := c.books.firstHeld()
 	if err != nil {
 		return err
 	}
-	byMoney := map[uint64]*renoted{}
-	for i := range slices.Backward(c.equals.renoted) {
-		r := &c.equals.renoted[i]
-		byMoney[c.contentHash(0, r.postings)] = r
-	}
-	for _, v := range all {
-		var r *renoted
-		if v.code == "" {
-			r = byMoney[c.contentHash(0, v.postings)]
-		} else if i := slices.IndexFunc(c.equals.renoted, v.mayBeRefusalOf); i >= 0 {
-			r = &c.equals.renoted[i]
-		}
-		if r != nil {
-			return c.file.Errorf(r.cell, undecided, juno.CodeReference, v.of.index, v.of.reference,
+	query := fmt.Sprintf("%sreversed_by IS NULL AND starts_with(reference, ?) AND log_index < %d",
+		storedWhere, first)
+	visit := readStored(func(s *stored) {
+		key := datedMoney{s.date, c.contentHash(0, s.postings)}
+		switch r, found := c.equals.renoted[key]; {
+		case !found, refusal != nil, bookfile.IsDerived(s.reference), c.isClaimed(s.usedAt):
+		case r.hasID:
+			c.twins = append(c.twins, r.rowAt)
+			delete(c.equals.renoted, key)
+		default:
+			refusal = c.file.Errorf(r.cell, undecided, juno.CodeReference, s.index, s.reference,
 				"precedes the snapshot and may differ only in its notes", "give the row an id")
 		}
-	}
-	return nil
-}
-
-// mayBeRefusalOf reports whether the reversal of a row could be refused so.
-func (v *reversal) mayBeRefusalOf(r renoted) bool {
-	return v.code != juno.CodeReversed && slices.ContainsFunc(r.postings,
-		func(p journal.Posting) bool {
-			return hasWord(v.message, p.Account) &&
-				(v.code != juno.CodeFunds || strings.HasSuffix(v.message, " "+p.Amount.String()))
-		})
-}
-
-// tryReversals tries those of the client's free entries before the snapshot.
-func (c *checker) tryReversals() (all []*reversal, err error) {
-	byCommand := map[string]*reversal{}
-	for _, k := range c.equals.unread {
-		if k.own && !c.isClaimed(k.at()) {
-			v := &reversal{of: k}
-			all, byCommand["Reverse "+journal.Quote(k.reference)] = append(all, v), v
+	})
+	for _, prefix := range slices.Sorted(maps.Keys(c.equals.prefixes)) {
+		if err := c.books.each(query, visit, prefix); err != nil {
+			return err
 		}
 	}
-	const query = "SELECT command, what, item FROM trial " +
-		"WHERE what IN ('code', 'message', 'operation') AND signers = ? AND command"
-	commands := slices.Sorted(maps.Keys(byCommand))
-	return all, eachIn(c.books, query+inList, commands, func(row []juno.Value) error {
-		switch v, item := byCommand[row[0].Text], strings.Clone(row[2].Text); row[1].Text {
-		case "code":
-			v.code = juno.Code(item)
-		case "message":
-			v.message += item
-		default:
-			if p, ok := reversed(item); ok {
-				v.postings = append(v.postings, p)
-			}
-		}
-		return nil
-	}, c.client)
-}
-
-// reversed returns the posting that an operation such as "credit a 1.0 USD" takes back.
-func reversed(operation string) (p journal.Posting, ok bool) {
-	words := strings.Split(operation, " ")
-	n := len(words)
-	if n < 4 {
-		return p, false
-	}
-	amount, err := juno.ParseAmount(words[n-2])
-	return journal.Posting{
-		Account: strings.Join(words[1:n-2], " "), Debit: words[0] == "credit", Amount: amount,
-		Currency: words[n-1],
-	}, err == nil
+	return refusal
 }

@@ -164,6 +164,7 @@ func TestRowsThatWereMisread(t *testing.T) {
 		{"10,,ann,", "10,2,ann,rent", refused},
 		{"1,,ann,rent", "10,,ann,rent", refused},
 		{"10,,ann,", "10,,ann,rent\n2025-03-01,10,,ann,", "1 added, 1 known"},
+		{"7,,ann,rent", "10,,ann,rent", "1 added…line 2 is posted, and may be entry"},
 		{"10,,ann,gas", "10,,ann,rent", "1 added"},
 	} {
 		b := newBench(t)

@@ -5,25 +5,32 @@ import (
 	"juno/internal/books/bookfile"
 )
 
-// Some banks give a row another id in each download, or in each of their formats. Such a row is new
-// by its id, and has a twin: an equal entry of the ledger that no row of the file accounts for.
+// Some banks give a row another id in each download, or in each of their formats, and an entry from
+// before payment ids has none. Such a row is new by its id, and has a twin: an equal entry of the
+// ledger that no row of the file accounts for.
+
+// mayHaveTwin reports whether the ledger may have an entry of the file under another id.
+func (c *checker) mayHaveTwin(e *bookfile.Entry) bool {
+	return c.file.HasBankIDs() || e.PaymentID != "" && !c.lacksID(e)
+}
 
 // mayHaveEqual reports whether the ledger may have an entry of the file under an unknown id.
 func (c *checker) mayHaveEqual(e *bookfile.Entry) bool {
-	return c.lacksID(e) || c.file.HasBankIDs()
+	return c.lacksID(e) || c.mayHaveTwin(e)
 }
 
-// checkTwin refuses a new row that has a twin, as the file would list both if they were two
-// payments. Only on its first day can it begin between them; such a row is posted, and reported.
+// checkTwin refuses a bank's new row that has a twin, as the file would list both if they were two
+// payments. Only on its first day can it begin between them. Such a row, and that of any other
+// file, is posted and reported.
 func (c *checker) checkTwin(r *row) error {
-	if !c.file.HasBankIDs() {
+	if !c.mayHaveTwin(r.Entry) {
 		return nil
 	}
 	for _, text := range c.textsOf(r) {
 		for _, twin := range c.equals.byContent[c.contentHash(text, r.st.Entry.Postings)] {
 			switch {
 			case c.isClaimed(twin.usedAt):
-			case r.Date == c.firstDay:
+			case r.Date == c.firstDay, !c.file.HasBankIDs():
 				c.twins = append(c.twins, rowAt{r.n, r.DateCell})
 				return nil
 			default:
@@ -34,11 +41,17 @@ func (c *checker) checkTwin(r *row) error {
 			}
 		}
 	}
+	if !c.file.HasBankIDs() && len(c.equals.unread) > 0 && !c.books.followsSnapshot(r.Date) {
+		c.seekByMoney(r)
+	}
 	return nil
 }
 
 func (c *checker) noteTwins() {
+	advice := ": if it is the same payment, reverse one of them"
+	if c.file.HasBankIDs() {
+		advice = ": if the bank changes its ids, import with --columns id=-"
+	}
 	c.noteTally(c.missingOf(c.twins),
-		"is posted, although the ledger has an equal entry with another id",
-		": if the bank changes its ids, import with --columns id=-")
+		"is posted, although the ledger has an equal entry with another id", advice)
 }

@@ -216,7 +216,7 @@ var arrows = map[string]string{
 	"internal/books/importer": ". internal/books/bookfile internal/books/imports " +
 		"internal/command/iso4217 internal/command/journal internal/command/lookalike " +
 		"internal/command/payment internal/access/scope internal/command/submit " +
-		"internal/command/syntax",
+		"internal/command/syntax internal/query",
 	"internal/books/exporter": ". internal/query",
 	"internal/books/handover": ". internal/query internal/text/csvrow internal/command/journal " +
 		"internal/query/reading internal/text/spreadsheet verify vfs",

@@ -1,0 +1,58 @@
+package importer
+
+import (
+	"fmt"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/query"
+)
+
+// lostDays is what is known of the dates of the entries that cannot be read, because the ledger
+// begins with a snapshot or its log was shortened. They may be later than the snapshot.
+type lostDays struct {
+	through bookfile.Date // some may have this date or a later one
+	before  bookfile.Date // all are earlier; 0 if no such date is known
+}
+
+// followsSnapshot reports whether all entries from a date on can be read.
+func (b *books) followsSnapshot(date bookfile.Date) bool {
+	switch {
+	case date <= b.lost.through:
+	case b.lost.before != 0 && date >= b.lost.before:
+	case b.mayLack(date):
+		b.lost.through = date
+	default:
+		b.lost.before = date
+	}
+	return date > b.lost.through
+}
+
+// mayLack asks for the postings from a date on, as they were before the first entry that can be
+// read. The ledger refuses that report, or has the sums of entries that were dated ahead.
+func (b *books) mayLack(date bookfile.Date) (found bool) {
+	first, err := b.firstIn("log")
+	if err != nil || first == 1 {
+		return err != nil
+	}
+	note := func([]juno.Value) error {
+		found = true
+		return nil
+	}
+	then := books{ctx: b.ctx, ledger: b.ledger, at: juno.Index(first - 1)}
+	err = then.each("SELECT 1 FROM trial_balance_for(?, '9999-12-31') "+
+		"WHERE debits <> 0 OR credits <> 0 LIMIT 1", note, date.String())
+	if err == nil || strings.Contains(err.Error(), query.ReportNeeds) {
+		return found || err != nil
+	}
+	// The balances do not fit a report, or the nodes are of an earlier release. These queries
+	// stream, but the second reads every reference.
+	ignore := func([]juno.Value) error { return nil }
+	err = b.each("SELECT 1 FROM balances(?) LIMIT 1", ignore, dayBefore(date))
+	if err == nil && b.rules >= juno.RulesAtomic {
+		err = b.each(fmt.Sprintf("SELECT 1 FROM entry_references WHERE date >= ? AND "+
+			"log_index < %d LIMIT 1", first), note, date.String())
+	}
+	return found || err != nil
+}
