@@ -1,7 +1,7 @@
 // Command languages measures the same transfer in Hopper, the language of Juno's contracts, in
 // Starlark and in WebAssembly, and how many transfers a ledger executes as verbs and as programs.
 //
-//	go run . -juno ../../bin/juno     prints a part of docs/BENCHMARKS.md
+//	go run . -juno ../../bin/juno     prints tables of make bench PARTS=contracts
 //	go test -bench .
 //
 // It is a module of its own, because it depends on Juno.

@@ -19,14 +19,14 @@ type part struct {
 
 // parts are those of the page. The goals come first.
 var parts = []part{
-	{Name: "payments", Minutes: 19, measure: payments},
-	{Name: "queries", Minutes: 6, measure: queries},
-	{Name: "pages", Minutes: 1.5, measure: pages},
-	{Name: "verify", Minutes: 3, measure: verify},
-	{Name: "comet", Minutes: 1.5, measure: comet},
-	{Name: "growth", Minutes: 6, measure: results(ofScale("growth"))},
+	{Name: "payments", Minutes: 60, measure: payments},
+	{Name: "queries", Minutes: 12, measure: queries},
+	{Name: "pages", Minutes: 5, measure: pages},
+	{Name: "verify", Minutes: 10, measure: verify},
+	{Name: "comet", Minutes: 4, measure: comet},
+	{Name: "growth", Minutes: 15, measure: results(ofScale("growth"))},
 	{Name: "latency", Minutes: 0.5, measure: results(ofJuno("many" + briefly))},
-	{Name: "cluster", Minutes: 1.5, measure: results(step{
+	{Name: "cluster", Minutes: 2.5, measure: results(step{
 		"JUNO bench cluster --json --nodes 4,8,16,20 --kills 3" + briefly,
 		"--nodes 4 --kills 1 " + tiny,
 	})},
@@ -34,7 +34,7 @@ var parts = []part{
 	{Name: "postgres", Minutes: 1.5, measure: results(step{
 		goTest + "-run TestSpeedPayments$ ./clients/postgres -speed OUT", "-runs 1",
 	}, step{goTest + "-run TestSpeedTransactions$ ./clients/postgres -speed OUT", "-runs 1"})},
-	{Name: "import", Minutes: 0.5, measure: results(step{
+	{Name: "import", Minutes: 2.5, measure: results(step{
 		goTest + "-run TestSpeed$ ./internal/books/importer -juno JUNO -speed OUT",
 		"-paired 200 -largest 400 -rounds 1",
 	})},

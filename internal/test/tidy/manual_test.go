@@ -22,7 +22,7 @@ func TestSearchTerms(t *testing.T) {
 		"backup":            "RECOVERY.md#backup",
 		"disaster recovery": "RECOVERY.md#disaster-recovery",
 		"upgrade":           "OPERATIONS.md#restart-and-upgrade",
-		"p99":               "BENCHMARKS.md#durable-transfers-throughput-p50-and-p99-latency",
+		"p99":               "BENCHMARKS.md#p50-and-p99-latency",
 	} {
 		got := ""
 		for _, line := range index {
