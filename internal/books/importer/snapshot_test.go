@@ -1,12 +1,17 @@
 package importer
 
 import (
+	"context"
+	"errors"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
+	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/books/bookfile"
 )
 
 // Such a node still has the balances of every date, so they do not show that entries are missing.
@@ -39,4 +44,44 @@ func TestRowsWhoseEntriesTheLogHasDropped(t *testing.T) {
 	b.want(list("memo", "5,tram 6,bus"), "", "1 added, 1 known")
 	b.wantCells(received, "11")
 	b.want("date,amount,memo\n2026-01-09,5,Fare\n", "account a; match all", "0 added…1 matched")
+}
+
+// withoutReports is a ledger that has too many balances for a report.
+type withoutReports struct{ Ledger }
+
+func (w withoutReports) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	if strings.Contains(q.Text, "trial_balance_for") {
+		return nil, errors.New("too many balances")
+	}
+	return w.Ledger.Query(ctx, q)
+}
+
+func TestDaysThatARestoredLedgerLacks(t *testing.T) {
+	b := newWallets(t)
+	b.do(`Post ref "ahead" date 2999-01-09 debit "a" 5 USD, credit "b" 5 USD`)
+	export, path := filepath.Join(t.TempDir(), "books.juno"), filepath.Join(t.TempDir(), "copy")
+	if _, err := b.Export(t.Context(), export, false); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := embedded.Import(t.Context(), export, path, embedded.ImportOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	restored, err := embedded.Open(path, embedded.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = restored.Close() }()
+	reporting := signed{bench: &bench{Ledger: restored, t: t}}
+	for _, ledger := range []Ledger{reporting, withoutReports{reporting}} {
+		read := &books{
+			ctx: t.Context(), ledger: ledger, at: restored.Head().Index, rules: juno.RulesAtomic,
+		}
+		for date, want := range map[bookfile.Date]bool{
+			20200101: true, 29990109: true, 29990110: false,
+		} {
+			if got := read.mayLack(date); got != want {
+				t.Errorf("%T may lack entries from %s on: %t, want %t", ledger, date, got, want)
+			}
+		}
+	}
 }
