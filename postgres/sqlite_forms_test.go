@@ -31,6 +31,9 @@ func TestSQLiteForms(t *testing.T) {
 		{"SELECT 1 < 2 = true", "t"},
 		{"WITH RECURSIVE c(n) AS (SELECT 1 UNION SELECT n + 1 FROM c LIMIT 2) TABLE c", "1 2"},
 		{"SELECT count(*)" + usd + " AND amount > '1%3'", "1"},
+		{"SELECT amount IN ('25%2', 5), amount IN ('1%3', 5)" + usd, "t|f"},
+		{"SELECT log_index BETWEEN '1%3' AND 1000" + usd, "t"},
+		{"SELECT CAST(amount > 9 AS real) / 4, CAST(amount > 99 AS numeric)" + usd, "0.25|0"},
 		// The rest of such a query keeps its meaning.
 		{"SELECT X'00', 2.7::int, 'A' LIKE 'a', substr('hello', -1, 4)", `\x00|3|f|he`},
 		{"SELECT x FROM (VALUES (NULL), (X'00')) v(x) ORDER BY x LIMIT 1", `\x00`},

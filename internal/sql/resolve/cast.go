@@ -100,6 +100,8 @@ func (r *resolver) force(v value, to types.Type) value {
 		return v.with(r.scalar("read", throughText(v.Type, to), 0, to, v.Offset, v).Expr)
 	case context == 0 && r.LooseTypes && v.Type == types.Bool:
 		return r.force(relabel(v, types.Int8), to)
+	case context == 0 && v.Type == types.Bool && isNumeric(to):
+		return r.force(r.force(v, types.Int4), to)
 	case context == 0 && r.LooseTypes && v.Type == types.Int8 && to == types.Timestamptz:
 		return r.instant(v)
 	case context == 0:

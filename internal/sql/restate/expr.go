@@ -227,10 +227,22 @@ func (w *writer) elements(array *parse.Expr) (all []*parse.Expr) {
 
 var (
 	isNumber = regexp.MustCompile(`^-?\d+(\.\d+)?$`).MatchString
+	isRatio  = regexp.MustCompile(`^-?\d+%\d+$`).MatchString
 	isDay    = regexp.MustCompile(`^\d{4}-\d\d-\d\d$`).MatchString
 )
 
 func isQuotedNumber(x *parse.Expr) bool { return x.Op == parse.OpString && isNumber(x.Text) }
+
+// quotedNumber writes a quoted literal that meets a number.
+func (w *writer) quotedNumber(x *parse.Expr) string {
+	if isRatio(x.Text) {
+		return "exact(" + quote(x.Text) + ")"
+	}
+	if !isNumber(x.Text) {
+		w.refuseForm(x)
+	}
+	return "(" + x.Text + ")"
+}
 
 // compared writes the operands of a comparison. A quoted literal takes the type of the others.
 func (w *writer) compared(args []*parse.Expr) []term {
@@ -240,10 +252,7 @@ func (w *writer) compared(args []*parse.Expr) []term {
 		switch {
 		case x.Op != parse.OpString:
 		case slices.ContainsFunc(of, isInteger) || slices.Contains(of, types.Numeric):
-			if !isNumber(x.Text) {
-				w.refuseForm(x)
-			}
-			terms[i].text = "(" + x.Text + ")"
+			terms[i].text = w.quotedNumber(x)
 		case slices.Contains(of, types.Date):
 			terms[i] = w.convert(x, types.Date)
 		case slices.Contains(of, types.Bool):
