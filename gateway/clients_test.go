@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"juno"
@@ -175,6 +176,37 @@ func TestClientsLostAnswer(t *testing.T) {
 			})
 		}
 	}
+}
+
+// The gateway goes away after a query, before the client has asked for a request number.
+func TestClientsFirstWriteInAnOutage(t *testing.T) {
+	if !*clientsFlag {
+		t.Skip("only with -clients: make test-clients")
+	}
+	s := newSite(t, Options{})
+	var cuts atomic.Int32
+	away := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if cuts.Add(-1) >= 0 {
+			panic(http.ErrAbortHandler)
+		}
+		if r.URL.Path == "/v1/query" {
+			cuts.Store(3)
+		}
+		s.ServeHTTP(w, r)
+	})
+	got := runClient(t, "python", clients[0].run, serveBooks(s, away).Replace(`
+import juno
+ledger = juno.Ledger("http://127.0.0.1:7180", key="books/keys/alice.key")
+ledger.query("SELECT 1")
+try:
+    ledger.send("transfer(alice->bob, 1 USD)", tries=2)
+except juno.Unknown as err:
+    print(ledger.submit(err.payload)["status"])
+`))
+	if got != "applied\n" {
+		t.Errorf("it prints %q", got)
+	}
+	s.wantOnce()
 }
 
 // wantOnce wants the command of the clients to be in the log once.

@@ -112,15 +112,16 @@ class PendingReference(Problem):
 
 
 class Unknown(Exception):
-    """Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
-    other one: submit(err.payload) sends the same bytes again, which are executed once. If the
+    """Nobody said what became of a command: it may be in the ledger, or get there later. Call again
+    with the same reference. Without one, submit(err.payload) sends the same bytes again. If the
     gateway signs, there is no payload: repeat the call with idempotency_key=err.idempotency_key."""
 
     def __init__(self, payload: bytes, idempotency_key: str | None = None) -> None:
         again = "submit the same payload again"
         if idempotency_key:
             again = f"repeat the call with the idempotency key {idempotency_key!r}"
-        super().__init__(f"the command may be in the ledger: {again}")
+        advice = f"call again with the same reference, or if it has none, {again}"
+        super().__init__(f"the command may be in the ledger: {advice}")
         self.payload, self.idempotency_key = payload, idempotency_key
 
 
@@ -3387,6 +3388,11 @@ class Ledger(Gateway):
         genesis = base64.b64decode(self.ask("/v1/genesis")["genesis"])
         self.hash: bytes = whole(genesis, read_genesis).ledger
         want(pinned in (None, self.hash), f"{url} serves ledger {self.hash.hex()}")
+        self._free_at_open = 0  # the number of a first write that cannot reach the gateway
+        if self.key:
+            with contextlib.suppress(Problem, *LOST):  # the key may be enrolled later
+                self._skip_used_numbers(self.key[1])
+            self._free_at_open, self._next = self._next, 0
 
     @property
     def next(self) -> int:
@@ -3446,9 +3452,11 @@ class Ledger(Gateway):
         """Repeats an attempt, which signs and submits what begins with text, as send describes."""
         lag, signed = NUMBERS_LAG_MAX, 0
         while True:
-            if self.key and self._next and not self._explicit:
+            if self.key and not self._explicit:
                 with contextlib.suppress(Problem, *LOST):  # submit retries, and reports failures
                     self._skip_used_numbers(self.key[1], lag)
+                with self._numbering:
+                    self._next = self._next or self._free_at_open
             lag, signed = 0, signed + 1
             try:
                 return attempt()

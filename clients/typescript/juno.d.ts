@@ -614,8 +614,8 @@ export declare class NumberTooOld extends Problem {
 export declare class PendingReference extends Problem {
 	status: number;
 }
-/** Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
- * other one: submit(err.payload) sends the same bytes again, which are executed once. If the
+/** Nobody said what became of a command: it may be in the ledger, or get there later. Call again
+ * with the same reference. Without one, submit(err.payload) sends the same bytes again. If the
  * gateway signs, the payload is empty: repeat the call with err.idempotencyKey. */
 export declare class Unknown extends Error {
 	readonly payload: Uint8Array;

@@ -29,8 +29,8 @@ export class PendingReference extends Problem {
   override status = 409;
 }
 
-/** Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
- * other one: submit(err.payload) sends the same bytes again, which are executed once. If the
+/** Nobody said what became of a command: it may be in the ledger, or get there later. Call again
+ * with the same reference. Without one, submit(err.payload) sends the same bytes again. If the
  * gateway signs, the payload is empty: repeat the call with err.idempotencyKey. */
 export class Unknown extends Error {
   constructor(
@@ -41,7 +41,8 @@ export class Unknown extends Error {
     const again = idempotencyKey
       ? `repeat the call with the idempotency key ${JSON.stringify(idempotencyKey)}`
       : "submit the same payload again";
-    super(`the command may be in the ledger: ${again}`, { cause });
+    const advice = `call again with the same reference, or if it has none, ${again}`;
+    super(`the command may be in the ledger: ${advice}`, { cause });
   }
 }
 

@@ -708,22 +708,23 @@ eText");var tc=/^[ \t\r\n]*(Post|Group|(Reverse|Capture|Adjust|Void) +"([^"\\]|\
 gs=a(t=>tc.test(t)&&qr(t)===3,"isIdempotent");var ne=class extends Error{static{a(this,"Problem")}status=0;details={}},$e=class extends ne{static{
 a(this,"Unavailable")}},Ge=class extends ne{static{a(this,"NumberUsed")}status=409},_e=class extends ne{static{
 a(this,"NumberTooOld")}status=409},Ht=class extends ne{static{a(this,"PendingReference")}status=409},
-pt=class extends Error{constructor(n,r,o){let s=o?`repeat the call with the idempotency key ${JSON.stringify(
-o)}`:"submit the same payload again";super(`the command may be in the ledger: ${s}`,{cause:r});this.
-payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{a(this,"Unknown")}},_n=a(t=>new Promise(
-e=>setTimeout(e,t)),"pause"),Ct=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase6\
-4"),Ut=a(t=>Uint8Array.from(atob(t),e=>e.charCodeAt(0)),"fromBase64"),nc=6e4,$n=class{constructor(e,n){
-this.url=e;this.token=n}url;token;static{a(this,"Gateway")}async open(e,n={},r){let o={"Content-Type":"\
-application/json"};this.token&&(o.Authorization=`Bearer ${this.token}`),r&&(o["Idempotency-Key"]=r);
-let s=await fetch(this.url+e,{headers:o,...n});if(s.ok)return s;throw oc(s.status,await s.text())}send(e,n,r="\
-POST",o){let s=n?{method:r,body:JSON.stringify(n)}:{};return this.open(e,{...s,signal:AbortSignal.timeout(
-nc)},o)}async ask(e,n,r="POST",o){return(await this.send(e,n,r,o)).json()}async query(e,n){let r=await this.
-ask("/v1/query",Dr(e,n)),{rows:o,lacks:s}=r;for(let i of r.warnings??[])console.warn(`juno: ${i}`);return s&&
-console.warn(`juno: the result lacks entries 1 to ${s}, which are not held there`),o}};function Dr(t,e){
-let n=e.map(o=>typeof o=="bigint"?rc(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.
-limited,r}a(Dr,"questionBody");var rc=a(t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(
-t)}),"bigArgument");function oc(t,e){let n=[408,429].includes(t)||t>=500?$e:ne,r=new n(`${t}: ${e}`);
-r.status=t;try{r.details={...JSON.parse(e)}}catch{}return r}a(oc,"problemOf");function sc(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(sc,"debit");function ic(t,e,n){
+pt=class extends Error{constructor(n,r,o){let i=`call again with the same reference, or if it has no\
+ne, ${o?`repeat the call with the idempotency key ${JSON.stringify(o)}`:"submit the same payload aga\
+in"}`;super(`the command may be in the ledger: ${i}`,{cause:r});this.payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{
+a(this,"Unknown")}},_n=a(t=>new Promise(e=>setTimeout(e,t)),"pause"),Ct=a(t=>btoa(Array.from(t,e=>String.
+fromCharCode(e)).join("")),"toBase64"),Ut=a(t=>Uint8Array.from(atob(t),e=>e.charCodeAt(0)),"fromBase\
+64"),nc=6e4,$n=class{constructor(e,n){this.url=e;this.token=n}url;token;static{a(this,"Gateway")}async open(e,n={},r){
+let o={"Content-Type":"application/json"};this.token&&(o.Authorization=`Bearer ${this.token}`),r&&(o["\
+Idempotency-Key"]=r);let s=await fetch(this.url+e,{headers:o,...n});if(s.ok)return s;throw oc(s.status,
+await s.text())}send(e,n,r="POST",o){let s=n?{method:r,body:JSON.stringify(n)}:{};return this.open(e,
+{...s,signal:AbortSignal.timeout(nc)},o)}async ask(e,n,r="POST",o){return(await this.send(e,n,r,o)).
+json()}async query(e,n){let r=await this.ask("/v1/query",Dr(e,n)),{rows:o,lacks:s}=r;for(let i of r.
+warnings??[])console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks entries 1 to ${s}\
+, which are not held there`),o}};function Dr(t,e){let n=e.map(o=>typeof o=="bigint"?rc(o):o),r={...typeof t==
+"string"?{sql:t}:t,args:n};return delete r.limited,r}a(Dr,"questionBody");var rc=a(t=>({type:BigInt.
+asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");function oc(t,e){let n=[408,429].
+includes(t)||t>=500?$e:ne,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}return r}
+a(oc,"problemOf");function sc(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(sc,"debit");function ic(t,e,n){
 return{account:t,side:"credit",amount:e,currency:n}}a(ic,"credit");function ys(t){let e=t.postings.map(
 n=>{let r=typeof n.debit=="string"?"debit":"credit";return{account:n.account,side:r,amount:n[r],currency:n.
 currency}});return{...t,tags:t.tags??{},postings:e}}a(ys,"postedEntry");var ac=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var ms=a((t,e)=>e?ms(e,t%e):t,"gcd");function He(t){if(typeof t!="string"&&typeof t!="bigint")throw new TypeError(

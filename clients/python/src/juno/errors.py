@@ -55,13 +55,14 @@ class PendingReference(Problem):
 
 
 class Unknown(Exception):
-    """Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
-    other one: submit(err.payload) sends the same bytes again, which are executed once. If the
+    """Nobody said what became of a command: it may be in the ledger, or get there later. Call again
+    with the same reference. Without one, submit(err.payload) sends the same bytes again. If the
     gateway signs, there is no payload: repeat the call with idempotency_key=err.idempotency_key."""
 
     def __init__(self, payload: bytes, idempotency_key: str | None = None) -> None:
         again = "submit the same payload again"
         if idempotency_key:
             again = f"repeat the call with the idempotency key {idempotency_key!r}"
-        super().__init__(f"the command may be in the ledger: {again}")
+        advice = f"call again with the same reference, or if it has none, {again}"
+        super().__init__(f"the command may be in the ledger: {advice}")
         self.payload, self.idempotency_key = payload, idempotency_key

@@ -105,6 +105,11 @@ class Ledger(Gateway):
         genesis = base64.b64decode(self.ask("/v1/genesis")["genesis"])
         self.hash: bytes = whole(genesis, read_genesis).ledger
         want(pinned in (None, self.hash), f"{url} serves ledger {self.hash.hex()}")
+        self._free_at_open = 0  # the number of a first write that cannot reach the gateway
+        if self.key:
+            with contextlib.suppress(Problem, *LOST):  # the key may be enrolled later
+                self._skip_used_numbers(self.key[1])
+            self._free_at_open, self._next = self._next, 0
 
     @property
     def next(self) -> int:
@@ -164,9 +169,11 @@ class Ledger(Gateway):
         """Repeats an attempt, which signs and submits what begins with text, as send describes."""
         lag, signed = NUMBERS_LAG_MAX, 0
         while True:
-            if self.key and self._next and not self._explicit:
+            if self.key and not self._explicit:
                 with contextlib.suppress(Problem, *LOST):  # submit retries, and reports failures
                     self._skip_used_numbers(self.key[1], lag)
+                with self._numbering:
+                    self._next = self._next or self._free_at_open
             lag, signed = 0, signed + 1
             try:
                 return attempt()
