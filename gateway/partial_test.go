@@ -22,10 +22,11 @@ func partialLedger(t *testing.T) *embedded.Ledger {
 		t.Fatal(err)
 	}
 	path := filepath.Join(t.TempDir(), "part")
-	if _, err := embedded.Import(t.Context(), carrier, path, embedded.ImportOptions{}); err != nil {
+	writable := embedded.ImportOptions{Keys: s.ledger.Directory().Path}
+	if _, err := embedded.Import(t.Context(), carrier, path, writable); err != nil {
 		t.Fatal(err)
 	}
-	part, err := embedded.OpenReader(path, embedded.Options{})
+	part, err := embedded.Open(path, embedded.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,6 +54,35 @@ for (const table of ["accounts", "transfers"]) {
 		got := runClient(t, c.name, c.run, strings.ReplaceAll(program, "URL", server.URL))
 		if !strings.HasPrefix(got, "accounts\ntransfers\n") ||
 			!strings.Contains(got, "lacks entries 1 to") {
+			t.Errorf("%s prints %q", c.name, got)
+		}
+	}
+}
+
+// A retry finds its own command by a query, which needs no earlier entry.
+func TestClientsRetryQuietlyOnPartialHistory(t *testing.T) {
+	needClients(t)
+	part := partialLedger(t)
+	server := httptest.NewServer(New(books{part}, Options{}))
+	defer server.Close()
+	key := filepath.Join(part.Directory().Path, "keys", "alice.key")
+	places := strings.NewReplacer("URL", server.URL, "KEY", key)
+	for i, program := range []string{`
+import juno, warnings
+warnings.showwarning = lambda message, *rest: print(message)
+ledger = juno.Ledger("URL", key="KEY")
+payload = ledger.sign("transfer(alice->bob, 1 USD)")
+ledger.submit(payload)
+print(ledger.submit(payload)["status"])`, `
+import { readFileSync } from "node:fs";
+import { Ledger, readKey } from "./juno.js";
+console.warn = console.log;
+const ledger = await Ledger.open("URL", { key: readKey(readFileSync("KEY", "utf8")) });
+const payload = ledger.sign("transfer(alice->bob, 1 USD)");
+await ledger.submit(payload);
+console.log((await ledger.submit(payload)).status);`} {
+		c := clients[i]
+		if got := runClient(t, c.name, c.run, places.Replace(program)); got != "applied\n" {
 			t.Errorf("%s prints %q", c.name, got)
 		}
 	}

@@ -1,17 +1,17 @@
 // Built of src by: npm run build
-var uo=Object.defineProperty;var a=(t,e)=>uo(t,"name",{value:e,configurable:!0});var Si=(t,e)=>{for(var n in e)uo(t,n,{get:e[n],enumerable:!0})};var ki=a(t=>t/2**32|0,"fromNumH"),Bi=a(t=>t>>>0,"fromNumL");function fo(t,e,n,r){let o=ki(n),s=Bi(n);
-t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(fo,"setU64FromNum");function Vt(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
-ay"&&"BYTES_PER_ELEMENT"in t&&t.BYTES_PER_ELEMENT===1}a(Vt,"isBytes");var Zt=a(t=>t?`"${t}" `:"","at\
-itle");function Ne(t,e=""){if(typeof t!="number")throw new TypeError(Zt(e)+"expected number, got "+typeof t);
-if(!Number.isSafeInteger(t)||t<0)throw new RangeError(Zt(e)+"expected integer >= 0, got "+t);return t}
-a(Ne,"anumber");function lo(t,e=""){if(typeof t!="boolean")throw new TypeError(Zt(e)+"expected boolean, got type="+typeof t);
-return t}a(lo,"abool");function Ae(t,e,n=""){if(Vt(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
-Ne(e,"length");let r=Vt(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
-i=Zt(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(Ae,"abytes");function Wn(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
+var uo=Object.defineProperty;var a=(t,e)=>uo(t,"name",{value:e,configurable:!0});var ki=(t,e)=>{for(var n in e)uo(t,n,{get:e[n],enumerable:!0})};var Si=a(t=>t/2**32|0,"fromNumH"),Bi=a(t=>t>>>0,"fromNumL");function fo(t,e,n,r){let o=Si(n),s=Bi(n);
+t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(fo,"setU64FromNum");function Zt(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
+ay"&&"BYTES_PER_ELEMENT"in t&&t.BYTES_PER_ELEMENT===1}a(Zt,"isBytes");var Wt=a(t=>t?`"${t}" `:"","at\
+itle");function Ne(t,e=""){if(typeof t!="number")throw new TypeError(Wt(e)+"expected number, got "+typeof t);
+if(!Number.isSafeInteger(t)||t<0)throw new RangeError(Wt(e)+"expected integer >= 0, got "+t);return t}
+a(Ne,"anumber");function lo(t,e=""){if(typeof t!="boolean")throw new TypeError(Wt(e)+"expected boolean, got type="+typeof t);
+return t}a(lo,"abool");function Ae(t,e,n=""){if(Zt(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
+Ne(e,"length");let r=Zt(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
+i=Wt(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(Ae,"abytes");function Yn(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
 e='+typeof e);if(t.destroyed)throw new Error("hash was destroyed");if(e&&t.finished)throw new Error(
-"digest() was already called")}a(Wn,"aexists");function po(t,e){Ae(t,void 0,"output");let n=e.outputLen;
-if(!(t.length>=n))throw new RangeError('"output" expected length >= '+n)}a(po,"aoutput");function Wt(...t){for(let e=0;e<t.length;e++)t[e].fill(0)}a(Wt,"clean");function Yn(t){return new DataView(
-t.buffer,t.byteOffset,t.byteLength)}a(Yn,"createView");var go=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",$i=Array.
+"digest() was already called")}a(Yn,"aexists");function po(t,e){Ae(t,void 0,"output");let n=e.outputLen;
+if(!(t.length>=n))throw new RangeError('"output" expected length >= '+n)}a(po,"aoutput");function Yt(...t){for(let e=0;e<t.length;e++)t[e].fill(0)}a(Yt,"clean");function Xn(t){return new DataView(
+t.buffer,t.byteOffset,t.byteLength)}a(Xn,"createView");var go=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",$i=Array.
 from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function M(t){if(Ae(t),go)return t.toHex();
 let e=[],n="";for(let r of t)e.push($i[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
 "")}a(M,"bytesToHex");function ho(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
@@ -21,35 +21,35 @@ o.message):o}let e=t.length,n=e/2;if(e%2)throw new RangeError("hex string expect
  of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=ho(t.charCodeAt(s)),c=ho(
 t.charCodeAt(s+1));if(i===void 0||c===void 0){let u=t[s]+t[s+1];throw new RangeError('hex string exp\
 ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(je,"hexToBytes");function P(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Ae(o),e+=o.length}let n=new Uint8Array(
-e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(P,"concatBytes");function Xn(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
+e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(P,"concatBytes");function Qn(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
 prototype.hasOwnProperty,u=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((d,l)=>r&&l!==void 0||!i(d)||s(d)!==o||u.call(d)!=="Uint8Array"||c.call(d,"le\
 ngth")||c.call(d,"buffer")||c.call(d,"byteOffset")||c.call(d,"byteLength")||d.length>e?t(d,l):n(d,d.
-length),"oneShot"),t))}a(Xn,"_wrapShortHash");function _i(t,e,n){let r=e(void 0);return t.outputLen=
+length),"oneShot"),t))}a(Qn,"_wrapShortHash");function _i(t,e,n){let r=e(void 0);return t.outputLen=
 r.outputLen,t.blockLen=r.blockLen,t.canXOF=r.canXOF,t.create=o=>e(o),n&&Object.assign(t,n),Object.freeze(
-t)}a(_i,"_initHasher");function Qn(t,e){return _i(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
-throw s.destroy(),i}},"hashC"),t,e)}a(Qn,"_createHasher");function yo(t=32){Ne(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
+t)}a(_i,"_initHasher");function Jn(t,e){return _i(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
+throw s.destroy(),i}},"hashC"),t,e)}a(Jn,"_createHasher");function yo(t=32){Ne(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
 getRandomValues!="function")throw new Error("crypto.getRandomValues must be defined");if(t>65536)throw new RangeError(
 `"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(yo,"rando\
-mBytes");var Jn=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var gt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
+mBytes");var er=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var gt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
 Ne(e,"blockLen"),Ne(n,"outputLen"),Ne(r,"padOffset"),lo(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
-padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=Yn(this.buffer)}update(e){Wn(this),Ae(
+padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=Xn(this.buffer)}update(e){Yn(this),Ae(
 e);let{view:n,buffer:r,blockLen:o}=this,s=e.length,i=!1;for(let c=0;c<s;){let u=Math.min(o-this.pos,
 s-c);if(u===o){if(s-c<2*o&&e.byteLength-c>=o){r.set(s===o?e:e.subarray(c,c+o)),this.process(n,0),r.fill(
-0),c+=o,i=!0;continue}let f=Yn(e);for(;o<=s-c;c+=o)this.process(f,c);i=!0;continue}r.set(c===0&&u===
+0),c+=o,i=!0;continue}let f=Xn(e);for(;o<=s-c;c+=o)this.process(f,c);i=!0;continue}r.set(c===0&&u===
 s?e:e.subarray(c,c+u),this.pos),this.pos+=u,c+=u,this.pos===o&&(this.process(n,0),this.pos=0,i=!0)}return this.
-length+=e.length,i&&this.roundClean(),this}digestInto(e){Wn(this),po(e,this),this.finished=!0;let{buffer:n,
+length+=e.length,i&&this.roundClean(),this}digestInto(e){Yn(this),po(e,this),this.finished=!0;let{buffer:n,
 view:r,blockLen:o,isLE:s}=this,{pos:i}=this;n[i++]=128,n.fill(0,i),this.padOffset>o-i&&(this.process(
 r,0),n.fill(0)),fo(r,o-8,this.length*8,s),this.process(r,0),this.roundClean();let c=this.outputLen,u=c/
 4,f=this.get();if(c%4||u>f.length)throw new Error("invalid outputLen");for(let d=0,l=0;d<u;d++,l+=4){
 let p=f[d];s?(e[l]=p,e[l+1]=p>>>8,e[l+2]=p>>>16,e[l+3]=p>>>24):(e[l]=p>>>24,e[l+1]=p>>>16,e[l+2]=p>>>
 8,e[l+3]=p)}}digest(){let{buffer:e,outputLen:n}=this;this.digestInto(e);let r=e.slice(0,n);return this.
 destroy(),r}_cloneIntoMeta(e){let{buffer:n,length:r,finished:o,destroyed:s,pos:i}=this;return e.destroyed=
-s,e.finished=o,e.length=r,e.pos=i,i&&e.buffer.set(n),e}clone(){return this._cloneInto()}};function er(t,e,n){
+s,e.finished=o,e.length=r,e.pos=i,i&&e.buffer.set(n),e}clone(){return this._cloneInto()}};function tr(t,e,n){
 let r=0;for(let o=2,s=0;s<t.length;o++){let i=2;for(;o%i;)i++;if(i===o){let c=e(o)%1*4294967296|0;t[s++]=
-c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(er,"_primeRoots");var tr=er(
-new Uint32Array(8),Math.sqrt,-1516613119);var nr=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
-1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var mo=er(new Int32Array(64),Math.cbrt,-366505483),Yt=new Int32Array(new ArrayBuffer(64)),rr=!1;function bo(t,e,n){
+c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(tr,"_primeRoots");var nr=tr(
+new Uint32Array(8),Math.sqrt,-1516613119);var rr=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
+1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var mo=tr(new Int32Array(64),Math.cbrt,-366505483),Xt=new Int32Array(new ArrayBuffer(64)),or=!1;function bo(t,e,n){
 t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a(bo,"setBig32");var Ii=new Int32Array(8);function vo(t,e){
 let n=t[0],r=t[1],o=t[2],s=t[3],i=t[4],c=t[5],u=t[6],f=t[7],d=0,l=0;for(let p=0;p<64;p+=2){let g=p&15,
 x=e[g];if(p>=16){let R=e[g+1&15],m=e[g+14&15];x=(x+((R>>>7|R<<25)^(R>>>18|R<<14)^R>>>3)|0)+(e[g+9&15]+
@@ -64,24 +64,24 @@ a(vo,"sha256Compress");function Ni(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let
 max(0,e-c)),f=0;for(;f+4<=u;f+=4){let g=c+f;o[f>>>2]=t[g]<<24|t[g+1]<<16|t[g+2]<<8|t[g+3]}for(let g=f>>>
 2;g<16;g++)o[g]=0;let d=0,l=24;for(;f<u;f++,l-=8)d|=t[c+f]<<l;e>=c&&u<64&&(o[f>>>2]=d|128<<l);let p=e-
 c<56;if(p&&(o[15]=e*8),vo(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)bo(i,c,s[c>>>2]);
-return i}a(Ni,"sha256OneShotCore");function Pi(t,e,n,r){let o=!rr,s=o?Yt:new Int32Array(16),i=o?Ii:new Int32Array(
-8);o&&(rr=!0);try{return Ni(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
-0;o&&(rr=!1)}}a(Pi,"sha256HashOneShot");function Hi(t,e){let n=t.outputLen;return Xn(t,119,(r,o)=>Pi(
-r,o,e,n))}a(Hi,"sha256Wrap");var sr=class extends gt{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
+return i}a(Ni,"sha256OneShotCore");function Pi(t,e,n,r){let o=!or,s=o?Xt:new Int32Array(16),i=o?Ii:new Int32Array(
+8);o&&(or=!0);try{return Ni(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
+0;o&&(or=!1)}}a(Pi,"sha256HashOneShot");function Hi(t,e){let n=t.outputLen;return Qn(t,119,(r,o)=>Pi(
+r,o,e,n))}a(Hi,"sha256Wrap");var ir=class extends gt{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
 64,e,8,!1);let r=new Int32Array(8);r.set(n),this.S=r}get(){return this.S}_cloneInto(e){return(e||=new this.
-constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)Yt[r]=e.getInt32(
-n,!1);vo(this.S,Yt)}roundClean(){for(let e=0;e<16;e++)Yt[e]=0}destroy(){this.destroyed=!0,this.buffer.
-fill(0);for(let e=0;e<8;e++)this.S[e]=0}},ir=class extends sr{static{a(this,"_SHA256")}constructor(){
-super(32,tr)}};var wo=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
+constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)Xt[r]=e.getInt32(
+n,!1);vo(this.S,Xt)}roundClean(){for(let e=0;e<16;e++)Xt[e]=0}destroy(){this.destroyed=!0,this.buffer.
+fill(0);for(let e=0;e<8;e++)this.S[e]=0}},ar=class extends ir{static{a(this,"_SHA256")}constructor(){
+super(32,nr)}};var wo=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=e(s)<<e(192),f=e(Math.ceil(Math.cbrt(s)*2**40))<<e(24),d;
-do d=f,f=(n*d+u/(d*d))/r;while(f<d);t[i++]=Number(d/o),t[i++]=Number(d%o)}return t})(),Xt=new Uint32Array(
-16),Qt=new Uint32Array(16),Ci=new Int32Array(16),or=!1;function Eo(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
+do d=f,f=(n*d+u/(d*d))/r;while(f<d);t[i++]=Number(d/o),t[i++]=Number(d%o)}return t})(),Qt=new Uint32Array(
+16),Jt=new Uint32Array(16),Ci=new Int32Array(16),sr=!1;function Eo(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
 0,i=t[3]|0,c=t[4]|0,u=t[5]|0,f=t[6]|0,d=t[7]|0,l=t[8]|0,p=t[9]|0,g=t[10]|0,x=t[11]|0,y=t[12]|0,w=t[13]|
-0,R=t[14]|0,m=t[15]|0;for(let E=0;E<80;E++){let O=E&15;if(E>=16){let A=e[O+1&15],k=n[O+1&15],H=e[O+14&
-15],j=n[O+14&15],J=A>>>1^k<<31^A>>>8^k<<24^A>>>7,oe=A<<31^k>>>1^A<<24^k>>>8^A<<25^k>>>7,ae=H>>>19^j<<
+0,R=t[14]|0,m=t[15]|0;for(let E=0;E<80;E++){let O=E&15;if(E>=16){let A=e[O+1&15],S=n[O+1&15],H=e[O+14&
+15],j=n[O+14&15],J=A>>>1^S<<31^A>>>8^S<<24^A>>>7,oe=A<<31^S>>>1^A<<24^S>>>8^A<<25^S>>>7,ae=H>>>19^j<<
 13^H<<3^j>>>29^H>>>6,he=H<<13^j>>>19^H>>>29^j<<3^H<<26^j>>>6,de=n[O+9&15]+n[O]+(oe>>>0)+(he>>>0);e[O]=
-e[O+9&15]+e[O]+J+ae+(de/2**32|0),n[O]=de}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,S=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,U=(m>>>0)+wo[2*E+1]+n[O]+((w^p&(x^w))>>>0)+(S>>>0),q=R+wo[2*E]+e[O]+(y^l&(g^
+e[O+9&15]+e[O]+J+ae+(de/2**32|0),n[O]=de}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,k=l<<18^p>>>14^
+l<<14^p>>>18^l>>>9^p<<23,U=(m>>>0)+wo[2*E+1]+n[O]+((w^p&(x^w))>>>0)+(k>>>0),q=R+wo[2*E]+e[O]+(y^l&(g^
 y))+b,I=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,N=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,F=r&s^c&(r^s),L=o&
 i^u&(o^i);R=y,m=w,y=g,w=x,g=l,x=p;let $=(d>>>0)+U;l=f+q+($/2**32|0)|0,p=$|0,f=c,d=u,c=s,u=i,s=r,i=o;
 let T=U+(N>>>0)+(L>>>0);r=q+I+F+(T/2**32|0)|0,o=T|0}let v=(t[1]>>>0)+(o>>>0);t[0]+=r+(v/2**32|0),t[1]=
@@ -92,15 +92,15 @@ v,v=(t[3]>>>0)+(i>>>0),t[2]+=s+(v/2**32|0),t[3]=v,v=(t[5]>>>0)+(u>>>0),t[4]+=c+(
 24|t[n+1]<<16|t[n+2]<<8|t[n+3];let r=0;for(let o=0;o<4&&n+o<=e;o++)r|=(n+o<e?t[n+o]:128)<<24-8*o;return r}
 a(xo,"sha512PaddedWord");function Ui(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256;for(let f=0;f<c;f+=
 128){for(let d=0;d<16;d++)s[d]=xo(t,e,f+d*8),i[d]=xo(t,e,f+d*8+4);f+128===c&&(i[15]=e*8),Eo(o,s,i)}let u=new Uint8Array(
-r);for(let f=0;f<r;f+=4)bo(u,f,o[f>>>2]);return u}a(Ui,"sha512OneShotCore");function ji(t,e,n,r){let o=!or,
-s=o?Ci:new Int32Array(16),i=o?Xt:new Uint32Array(16),c=o?Qt:new Uint32Array(16);o&&(or=!0);try{return Ui(
-t,e,n,r,s,i,c)}finally{Wt(s,i,c),o&&(or=!1)}}a(ji,"sha512HashOneShot");function Mi(t,e){let n=t.outputLen;
-return Xn(t,239,(r,o)=>ji(r,o,e,n))}a(Mi,"sha512Wrap");var ar=class extends gt{static{a(this,"SHA2_6\
+r);for(let f=0;f<r;f+=4)bo(u,f,o[f>>>2]);return u}a(Ui,"sha512OneShotCore");function ji(t,e,n,r){let o=!sr,
+s=o?Ci:new Int32Array(16),i=o?Qt:new Uint32Array(16),c=o?Jt:new Uint32Array(16);o&&(sr=!0);try{return Ui(
+t,e,n,r,s,i,c)}finally{Yt(s,i,c),o&&(sr=!1)}}a(ji,"sha512HashOneShot");function Mi(t,e){let n=t.outputLen;
+return Qn(t,239,(r,o)=>ji(r,o,e,n))}a(Mi,"sha512Wrap");var cr=class extends gt{static{a(this,"SHA2_6\
 4B")}S;constructor(e,n){super(128,e,16,!1),this.S=new Int32Array(n)}get(){return this.S}_cloneInto(e){
 return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,
-n+=8)Xt[r]=e.getUint32(n),Qt[r]=e.getUint32(n+4);Eo(this.S,Xt,Qt)}roundClean(){Wt(Xt,Qt)}destroy(){this.
-destroyed=!0,Wt(this.buffer,this.S)}},cr=class extends ar{static{a(this,"_SHA512")}constructor(){super(
-64,nr)}};var yt=Hi(Qn(()=>new ir,Jn(1)),tr);var ur=Mi(Qn(()=>new cr,Jn(3)),nr);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Re(e),n)}},qi=" -~\xA3\xA5\xA7\xB0\u20AC\
+n+=8)Qt[r]=e.getUint32(n),Jt[r]=e.getUint32(n+4);Eo(this.S,Qt,Jt)}roundClean(){Yt(Qt,Jt)}destroy(){this.
+destroyed=!0,Yt(this.buffer,this.S)}},ur=class extends cr{static{a(this,"_SHA512")}constructor(){super(
+64,rr)}};var yt=Hi(Jn(()=>new ar,er(1)),nr);var fr=Mi(Jn(()=>new ur,er(3)),rr);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Re(e),n)}},qi=" -~\xA3\xA5\xA7\xB0\u20AC\
 \xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
 Oo="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",Di=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
 Li=new RegExp(`[A-Za-z${Oo}]+|[^${qi}]`,"g"),Fi=new RegExp(`^[${Oo}]+$`);function Re(t){let e=a(n=>"\
@@ -108,8 +108,8 @@ Li=new RegExp(`[A-Za-z${Oo}]+|[^${qi}]`,"g"),Fi=new RegExp(`^[${Oo}]+$`);functio
 n)?n:n.replace(/[^ -~]/g,e))}a(Re,"visible");function h(t,e){if(!t)throw new Y(e)}a(h,"want");function _(t,e){
 let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return h(n&&(e??t.length/2)*2===t.length,
 "bad hexadecimal digits"),je(t)}a(_,"unhex");var C=a(t=>new TextEncoder().encode(t),"utf8"),zi=new TextDecoder(
-"utf-8",{fatal:!0,ignoreBOM:!0});function fr(t){try{return zi.decode(t)}catch{throw new Y("a text th\
-at is not UTF-8")}}a(fr,"fromUTF8");function D(t,...e){let n=e.map(r=>typeof r=="string"?je(r):r);return M(
+"utf-8",{fatal:!0,ignoreBOM:!0});function hr(t){try{return zi.decode(t)}catch{throw new Y("a text th\
+at is not UTF-8")}}a(hr,"fromUTF8");function D(t,...e){let n=e.map(r=>typeof r=="string"?je(r):r);return M(
 yt(P(C(t),...n)))}a(D,"hash");function z(t,e){return je(BigInt(t).toString(16).padStart(2*e,"0"))}a(
 z,"fixed");function re(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
 from([...e,Number(n)])}a(re,"uvarint");var pe=a(t=>P(re(t.length),t),"sized"),ue=2n**64n-1n,mt=2n**63n-
@@ -121,12 +121,12 @@ this.hex(4),16)}byte(...e){let n=this.bytes(1)[0];return h(e.includes(n),`${n} a
 rogram knows ${e}`),n}uvarint(e=ue){let n=0n;for(let r=0n;;r+=7n){h(r<70n,"a number that never ends");
 let o=this.bytes(1)[0];if(n|=BigInt(o&127)<<r,!(o>127))return h(n<=e,`${n} at ${this.at}, at most ${e}`),
 h(o>0||r===0n,"a number that is longer than it has to be"),n}}sized(e){return this.bytes(Number(this.
-uvarint(BigInt(e))))}text(e){return fr(this.sized(e))}line(){let e=this.text(256);return h(!/[\0-\x1f\x7f-\x9f]/.
+uvarint(BigInt(e))))}text(e){return hr(this.sized(e))}line(){let e=this.text(256);return h(!/[\0-\x1f\x7f-\x9f]/.
 test(e),"a name with control characters"),e}name(){let e=this.line();return h(e,"an empty name"),e}position(){
 return{index:this.u64(),hash:this.hex(32)}}list(e,n){let r=[];for(let o=this.uvarint(BigInt(e));o>0n;o--)
 r.push(n(this));return r}since(e){return this.data.subarray(e,this.at)}};function B(t,e){let n=new Me(
-t),r=e(n);return h(n.at===t.length,`${t.length-n.at} bytes left over`),r}a(B,"whole");function Jt(t){
-let e=t.map(n=>M(C(n)));return e.every((n,r)=>r===0||e[r-1]<n)}a(Jt,"ascend");var Ki=ArrayBuffer,Z=Uint8Array,en=Uint16Array,Gi=Int16Array;var tn=Int32Array,hr=a(function(t,e,n){if(Z.prototype.slice)return Z.prototype.slice.call(t,e,n);(e==
+t),r=e(n);return h(n.at===t.length,`${t.length-n.at} bytes left over`),r}a(B,"whole");function en(t){
+let e=t.map(n=>M(C(n)));return e.every((n,r)=>r===0||e[r-1]<n)}a(en,"ascend");var Ki=ArrayBuffer,Z=Uint8Array,tn=Uint16Array,Gi=Int16Array;var nn=Int32Array,dr=a(function(t,e,n){if(Z.prototype.slice)return Z.prototype.slice.call(t,e,n);(e==
 null||e<0)&&(e=0),(n==null||n>t.length)&&(n=t.length);var r=new Z(n-e);return r.set(t.subarray(e,n)),
 r},"slc"),xt=a(function(t,e,n,r){if(Z.prototype.fill)return Z.prototype.fill.call(t,e,n,r);for((n==null||
 n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),Vi=a(function(t,e,n,r){
@@ -139,29 +139,29 @@ for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),Wi=a(function(t,e){ret
 var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&G(0);var u=6-o,f=i==3?4:i,d=Ao(t,u,f);u+=f;var l=c?1<<
 c:o,p=Ao(t,u,l)+(c==1&&256),g=p;if(!o){var x=1<<10+(t[5]>>3);g=x+(x>>3)*(t[5]&7)}g>2145386496&&G(1);
 var y=new Z((e==1?p||g:e?0:g)+12);return y[0]=1,y[4]=4,y[8]=8,{b:u+l,y:0,l:0,d,w:e&&e!=1?e:y.subarray(
-12),e:g,o:new tn(y.buffer,0,3),u:p,c:s,m:Math.min(131072,g)}}else if((n>>4|t[3]<<20)==25481893)return Wi(
+12),e:g,o:new nn(y.buffer,0,3),u:p,c:s,m:Math.min(131072,g)}}else if((n>>4|t[3]<<20)==25481893)return Wi(
 t,4)+8;G(0)},"rzfh"),Je=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),bt=a(function(t,e,n){
 var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&G(3);for(var s=1<<o,i=s,c=-1,u=-1,f=-1,d=s,l=new Ki(512+(s<<2)),p=new Gi(
-l,0,256),g=new en(l,0,256),x=new en(l,512,s),y=512+(s<<1),w=new Z(l,y,s),R=new Z(l,y+s);c<255&&i>0;){
-var m=Je(i+1),v=r>>3,E=(1<<m+1)-1,O=(t[v]|t[v+1]<<8|t[v+2]<<16)>>(r&7)&E,b=(1<<m)-1,S=E-i-1,U=O&b;if(U<
-S?(r+=m,O=U):(r+=m+1,O>b&&(O-=S)),p[++c]=--O,O==-1?(i+=O,w[--d]=c):i-=O,!O)do{var q=r>>3;u=(t[q]|t[q+
+l,0,256),g=new tn(l,0,256),x=new tn(l,512,s),y=512+(s<<1),w=new Z(l,y,s),R=new Z(l,y+s);c<255&&i>0;){
+var m=Je(i+1),v=r>>3,E=(1<<m+1)-1,O=(t[v]|t[v+1]<<8|t[v+2]<<16)>>(r&7)&E,b=(1<<m)-1,k=E-i-1,U=O&b;if(U<
+k?(r+=m,O=U):(r+=m+1,O>b&&(O-=k)),p[++c]=--O,O==-1?(i+=O,w[--d]=c):i-=O,!O)do{var q=r>>3;u=(t[q]|t[q+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&G(0);for(var I=0,N=(s>>1)+(s>>3)+3,F=s-1,L=0;L<=c;++L){
 var $=p[L];if($<1){g[L]=-$;continue}for(f=0;f<$;++f){w[I]=L;do I=I+N&F;while(I>=d)}}for(I&&G(0),f=0;f<
 s;++f){var T=g[w[f]]++,A=R[f]=o-Je(T);x[f]=(T<<A)-s}return[r+7>>3,{b:o,s:w,n:R,t:x}]},"rfse"),Xi=a(function(t,e){
-var n=0,r=-1,o=new Z(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new en(o.buffer,268);if(s<
+var n=0,r=-1,o=new Z(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new tn(o.buffer,268);if(s<
 128){var f=bt(t,e+1,6),d=f[0],l=f[1];e+=s;var p=d<<3,g=t[e];g||G(0);for(var x=0,y=0,w=l.b,R=w,m=(++e<<
 3)-8+Je(g);m-=w,!(m<p);){var v=m>>3;if(x+=(t[v]|t[v+1]<<8)>>(m&7)&(1<<w)-1,i[++r]=l.s[x],m-=R,m<p)break;
 v=m>>3,y+=(t[v]|t[v+1]<<8)>>(m&7)&(1<<R)-1,i[++r]=l.s[y],w=l.n[x],x=l.t[x],R=l.n[y],y=l.t[y]}++r>255&&
 G(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var O=0;for(n=0;n<r;++n){var b=i[n];
-b>11&&G(0),O+=b&&1<<b-1}var S=Je(O)+1,U=1<<S,q=U-O;for(q&q-1&&G(0),i[r++]=Je(q)+1,n=0;n<r;++n){var b=i[n];
-++c[i[n]=b&&S+1-b]}var I=new Z(U<<1),N=I.subarray(0,U),F=I.subarray(U);for(u[S]=0,n=S;n>0;--n){var L=u[n];
-xt(F,n,L,u[n-1]=L+c[n]*(1<<S-n))}for(u[0]!=U&&G(0),n=0;n<r;++n){var $=i[n];if($){var T=u[$];xt(N,n,T,
-u[$]=T+(1<<S-$))}}return[e,{n:F,b:S,s:N}]},"rhu"),Qi=bt(new Z([81,16,99,140,49,198,24,99,12,33,196,24,
+b>11&&G(0),O+=b&&1<<b-1}var k=Je(O)+1,U=1<<k,q=U-O;for(q&q-1&&G(0),i[r++]=Je(q)+1,n=0;n<r;++n){var b=i[n];
+++c[i[n]=b&&k+1-b]}var I=new Z(U<<1),N=I.subarray(0,U),F=I.subarray(U);for(u[k]=0,n=k;n>0;--n){var L=u[n];
+xt(F,n,L,u[n-1]=L+c[n]*(1<<k-n))}for(u[0]!=U&&G(0),n=0;n<r;++n){var $=i[n];if($){var T=u[$];xt(N,n,T,
+u[$]=T+(1<<k-$))}}return[e,{n:F,b:k,s:N}]},"rhu"),Qi=bt(new Z([81,16,99,140,49,198,24,99,12,33,196,24,
 99,102,102,134,70,146,4]),0,6)[1],Ji=bt(new Z([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
 68,68,68,68,68,68,68,68,36,9]),0,6)[1],ea=bt(new Z([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
-To=a(function(t,e){for(var n=t.length,r=new tn(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),dr=new Z(
-new tn([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),ta=To(dr,0),lr=new Z(
-new tn([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),na=To(lr,3),
+To=a(function(t,e){for(var n=t.length,r=new nn(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),lr=new Z(
+new nn([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),ta=To(lr,0),pr=new Z(
+new nn([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),na=To(pr,3),
 wt=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||G(0);for(var u=0,f=n.
 b,d=(r<<3)-8+Je(s)-f,l=-1;d>c&&l<o;){var p=d>>3,g=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(d&7);u=(u<<f|g)&i,e[++l]=
 n.s[u],d-=f=n.n[u]}(d!=c||l+1!=o)&&G(0)},"dhu"),ra=a(function(t,e,n){var r=6,o=e.length,s=o+3>>2,i=s<<
@@ -169,29 +169,29 @@ n.s[u],d-=f=n.n[u]}(d!=c||l+1!=o)&&G(0)},"dhu"),ra=a(function(t,e,n){var r=6,o=e
 s,i),n),wt(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),wt(t.subarray(r),e.subarray(c),n)},"dhu4"),
 oa=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
 if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(xt(n,t[o],e.y,e.y+=c),n):xt(new Z(c),t[o]));if(!(u>t.length)){
-if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):hr(t,o,u);if(i==2){var f=t[o],d=f&3,l=f>>
+if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):dr(t,o,u);if(i==2){var f=t[o],d=f&3,l=f>>
 2&3,p=f>>4,g=0,x=0;d<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=f>>3:(x=l,l<2?(p|=(t[++o]&63)<<4,g=t[o]>>
 6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,g=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&63)<<12,g=
 t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var y=n?n.subarray(e.y,e.y+e.m):new Z(e.m),w=y.length-p;if(d==0)y.
 set(t.subarray(o,o+=p),w);else if(d==1)xt(y,t[o++],w);else{var R=e.h;if(d==2){var m=Xi(t,o);g+=o-(o=
 m[0]),e.h=R=m[1]}else R||G(0);(x?ra:wt)(t.subarray(o,o+=g),y.subarray(w),R)}var v=t[o++];if(v){v==255?
 v=(t[o++]|t[o++]<<8)+32512:v>127&&(v=v-128<<8|t[o++]);var E=t[o++];E&3&&G(0);for(var O=[Ji,ea,Qi],b=2;b>
--1;--b){var S=E>>(b<<1)+2&3;if(S==1){var U=new Z([0,0,t[o++]]);O[b]={s:U.subarray(2,3),n:U.subarray(
-0,1),t:new en(U.buffer,0,1),b:0}}else S==2?(r=bt(t,o,9-(b&1)),o=r[0],O[b]=r[1]):S==3&&(e.t||G(0),O[b]=
-e.t[b])}var q=e.t=O,I=q[0],N=q[1],F=q[2],L=t[u-1];L||G(0);var $=(u<<3)-8+Je(L)-F.b,T=$>>3,A=0,k=(t[T]|
+-1;--b){var k=E>>(b<<1)+2&3;if(k==1){var U=new Z([0,0,t[o++]]);O[b]={s:U.subarray(2,3),n:U.subarray(
+0,1),t:new tn(U.buffer,0,1),b:0}}else k==2?(r=bt(t,o,9-(b&1)),o=r[0],O[b]=r[1]):k==3&&(e.t||G(0),O[b]=
+e.t[b])}var q=e.t=O,I=q[0],N=q[1],F=q[2],L=t[u-1];L||G(0);var $=(u<<3)-8+Je(L)-F.b,T=$>>3,A=0,S=(t[T]|
 t[T+1]<<8)>>($&7)&(1<<F.b)-1;T=($-=N.b)>>3;var H=(t[T]|t[T+1]<<8)>>($&7)&(1<<N.b)-1;T=($-=I.b)>>3;var j=(t[T]|
-t[T+1]<<8)>>($&7)&(1<<I.b)-1;for(++v;--v;){var J=F.s[k],oe=F.n[k],ae=I.s[j],he=I.n[j],de=N.s[H],Ie=N.
-n[H];T=($-=de)>>3;var Xe=1<<de,le=Xe+((t[T]|t[T+1]<<8|t[T+2]<<16|t[T+3]<<24)>>>($&7)&Xe-1);T=($-=lr[ae])>>
-3;var Ue=na[ae]+((t[T]|t[T+1]<<8|t[T+2]<<16)>>($&7)&(1<<lr[ae])-1);T=($-=dr[J])>>3;var Qe=ta[J]+((t[T]|
-t[T+1]<<8|t[T+2]<<16)>>($&7)&(1<<dr[J])-1);if(T=($-=oe)>>3,k=F.t[k]+((t[T]|t[T+1]<<8)>>($&7)&(1<<oe)-
+t[T+1]<<8)>>($&7)&(1<<I.b)-1;for(++v;--v;){var J=F.s[S],oe=F.n[S],ae=I.s[j],he=I.n[j],de=N.s[H],Ie=N.
+n[H];T=($-=de)>>3;var Xe=1<<de,le=Xe+((t[T]|t[T+1]<<8|t[T+2]<<16|t[T+3]<<24)>>>($&7)&Xe-1);T=($-=pr[ae])>>
+3;var Ue=na[ae]+((t[T]|t[T+1]<<8|t[T+2]<<16)>>($&7)&(1<<pr[ae])-1);T=($-=lr[J])>>3;var Qe=ta[J]+((t[T]|
+t[T+1]<<8|t[T+2]<<16)>>($&7)&(1<<lr[J])-1);if(T=($-=oe)>>3,S=F.t[S]+((t[T]|t[T+1]<<8)>>($&7)&(1<<oe)-
 1),T=($-=he)>>3,j=I.t[j]+((t[T]|t[T+1]<<8)>>($&7)&(1<<he)-1),T=($-=Ie)>>3,H=N.t[H]+((t[T]|t[T+1]<<8)>>
 ($&7)&(1<<Ie)-1),le>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=le-=3;else{var at=le-(Qe!=0);at?(le=at==3?e.
 o[0]-1:e.o[at],at>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=le):le=e.o[0]}for(var b=0;b<Qe;++b)y[A+b]=
 y[w+b];A+=Qe,w+=Qe;var ct=A-le;if(ct<0){var ut=-ct,Ti=e.e+ct;ut>Ue&&(ut=Ue);for(var b=0;b<ut;++b)y[A+
 b]=e.w[Ti+b];A+=ut,Ue-=ut,ct=0}for(var b=0;b<Ue;++b)y[A+b]=y[ct+b];A+=Ue}if(A!=w)for(;w<y.length;)y[A++]=
-y[w++];else A=y.length;n?e.y+=A:y=hr(y,0,A)}else if(n){if(e.y+=p,w)for(var b=0;b<p;++b)y[b]=y[w+b]}else
-w&&(y=hr(y,w));return e.b=u,y}G(2)}},"rzb"),Ro=a(function(t,e){if(t.length==1)return t[0];for(var n=new Z(
-e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var So=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
+y[w++];else A=y.length;n?e.y+=A:y=dr(y,0,A)}else if(n){if(e.y+=p,w)for(var b=0;b<p;++b)y[b]=y[w+b]}else
+w&&(y=dr(y,w));return e.b=u,y}G(2)}},"rzb"),Ro=a(function(t,e){if(t.length==1)return t[0];for(var n=new Z(
+e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var ko=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
 t.prototype.push=function(e,n){if(typeof this.s=="number"){var r=Math.min(e.length,this.s);e=e.subarray(
 r),this.s-=r}var o=e.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new Z(0),!0);return}s<5&&
 G(5)}else if(s<18){this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=Ro(this.c,s),this.c=[],
@@ -201,81 +201,81 @@ l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[thi
 5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=oa(e,this.s);if(i)this.ondata(i,!1),Vi(
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&G(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
-s.c*4,this.push(u,n);return}}}else n&&G(5)},t})();var vn={};Si(vn,{CONFIG:()=>Ee,TYPES:()=>Se,chainHash:()=>X,readAnswer:()=>Ir,readBatchHead:()=>Fe,readCertificate:()=>Pe,
-readChange:()=>Bt,readCommand:()=>fe,readEntry:()=>ke,readGenesis:()=>Oe,readHeader:()=>rt,readKeyChange:()=>$t,
-readMembership:()=>wn,readModeChange:()=>_r,readProof:()=>xn,readResult:()=>bn});function rn(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
-for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(rn,"aarray");var se=a((t,e,n)=>Ae(t,e,n),
+s.c*4,this.push(u,n);return}}}else n&&G(5)},t})();var En={};ki(En,{CONFIG:()=>Ee,TYPES:()=>ke,chainHash:()=>X,readAnswer:()=>Nr,readBatchHead:()=>Fe,readCertificate:()=>Pe,
+readChange:()=>Bt,readCommand:()=>fe,readEntry:()=>Se,readGenesis:()=>Oe,readHeader:()=>rt,readKeyChange:()=>$t,
+readMembership:()=>xn,readModeChange:()=>Ir,readProof:()=>bn,readResult:()=>vn});function on(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
+for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(on,"aarray");var se=a((t,e,n)=>Ae(t,e,n),
 "abytes"),ft=Ne;function qe(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
-id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(qe,"aobject");var ko=a(
-(t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function K(t,e){let n=t;if(ko(n,e))return t[e];
-if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(ko(r,e)){if(r===
+id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(qe,"aobject");var So=a(
+(t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function K(t,e){let n=t;if(So(n,e))return t[e];
+if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(So(r,e)){if(r===
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(K,"_getOwnOption");function et(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
-: expected function, got ${typeof t}`);return t}a(et,"afunction");var $o=M,pr=a((...t)=>P(...t),"con\
-catBytes"),_o=a(t=>je(t),"hexToBytes"),vt=Vt,gr=a(t=>yo(t),"randomBytes"),nn=BigInt(0),Bo=BigInt(1),
+: expected function, got ${typeof t}`);return t}a(et,"afunction");var $o=M,gr=a((...t)=>P(...t),"con\
+catBytes"),_o=a(t=>je(t),"hexToBytes"),vt=Zt,yr=a(t=>yo(t),"randomBytes"),rn=BigInt(0),Bo=BigInt(1),
 sa=a(t=>t?`"${t}" `:"","atitle");function we(t,e=""){if(typeof t!="boolean")throw new TypeError(sa(e)+
 "expected boolean, got type="+typeof t);return t}a(we,"abool");function ia(t){if(typeof t=="bigint"){
 if(!De(t))throw new RangeError("positive bigint expected, got "+t)}else ft(t);return t}a(ia,"abignum\
 ber");function Et(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(Et,"asafenumber");function Io(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
-""?nn:BigInt("0x"+t)}a(Io,"hexToNumber");function on(t){return Io(M(t))}a(on,"bytesToNumberBE");function ht(t){
-return Io(M(Le(Ae(t)).reverse()))}a(ht,"bytesToNumberLE");function yr(t,e){if(Ne(e),e===0)throw new Error(
+""?rn:BigInt("0x"+t)}a(Io,"hexToNumber");function sn(t){return Io(M(t))}a(sn,"bytesToNumberBE");function ht(t){
+return Io(M(Le(Ae(t)).reverse()))}a(ht,"bytesToNumberLE");function mr(t,e){if(Ne(e),e===0)throw new Error(
 "zero output length is invalid");t=ia(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
-"number is too large");return je(r.padStart(n,"0"))}a(yr,"numberToBytesBE");function No(t,e){return yr(
-t,e).reverse()}a(No,"numberToBytesLE");function Le(t){return Uint8Array.from(se(t))}a(Le,"copyBytes");function De(t){return typeof t=="bigint"&&nn<=t}a(De,"isPosBig");function mr(t,e,n){return De(t)&&De(
-e)&&De(n)&&e<=t&&t<n}a(mr,"inRange");function wr(t,e,n,r){if(!mr(e,n,r))throw new RangeError("expect\
-ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(wr,"aInRange");function xr(t){if(t<nn)throw new Error(
-"expected non-negative bigint, got "+t);return t===nn?0:t.toString(2).length}a(xr,"bitLen");var Po=a(t=>(ft(t,"n"),(Bo<<BigInt(t))-Bo),"bitMask");function Te(t,e={},n={},r="object"){qe(t,r),qe(e,"fields"),qe(n,"optFields");function o(i,c,u){let f=r===
+"number is too large");return je(r.padStart(n,"0"))}a(mr,"numberToBytesBE");function No(t,e){return mr(
+t,e).reverse()}a(No,"numberToBytesLE");function Le(t){return Uint8Array.from(se(t))}a(Le,"copyBytes");function De(t){return typeof t=="bigint"&&rn<=t}a(De,"isPosBig");function wr(t,e,n){return De(t)&&De(
+e)&&De(n)&&e<=t&&t<n}a(wr,"inRange");function xr(t,e,n,r){if(!wr(e,n,r))throw new RangeError("expect\
+ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(xr,"aInRange");function br(t){if(t<rn)throw new Error(
+"expected non-negative bigint, got "+t);return t===rn?0:t.toString(2).length}a(br,"bitLen");var Po=a(t=>(ft(t,"n"),(Bo<<BigInt(t))-Bo),"bitMask");function Te(t,e={},n={},r="object"){qe(t,r),qe(e,"fields"),qe(n,"optFields");function o(i,c,u){let f=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,d;if(!u&&c==="function")d=t[i];else try{d=K(t,
 i)}catch{throw new TypeError(`${f} is invalid: expected own property`)}if(u&&d===void 0)return;let l=typeof d;
 if(l!==c||d===null)throw new TypeError(`${f} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
 let s=a((i,c)=>Object.entries(i).forEach(([u,f])=>o(u,f,c)),"iter");s(e,!1),s(n,!0)}a(Te,"validateOb\
-ject");var te=BigInt(0),V=BigInt(1),tt=BigInt(2),Uo=BigInt(3),br=BigInt(4),jo=BigInt(5),aa=BigInt(7),Mo=BigInt(
+ject");var te=BigInt(0),V=BigInt(1),tt=BigInt(2),Uo=BigInt(3),vr=BigInt(4),jo=BigInt(5),aa=BigInt(7),Mo=BigInt(
 8),ca=BigInt(9),ua=BigInt(15),qo=BigInt(16),fa=BigInt("0x10000000000000000");function Q(t,e){if(e<=te)
 throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=te?n:e+n}a(Q,"mod");function ha(t,e,n){
 if(n<=V)throw new Error("pow: expected modulus > 1, got "+n);if(typeof e!="bigint")throw new TypeError(
 "invalid exponent: expected bigint, got "+typeof e);if(e<te)throw new Error("invalid exponent, negat\
 ives unsupported");if(e===te)return V;if(e===V)return t;let r=t%n;if(r<te&&(r+=n),e<fa){let c=V;for(;e>
-te;)e&V&&(c=c*r%n),r=r*r%n,e>>=V;return c}let o=[];for(;e>te;)o.push(Number(e&ua)),e>>=br;let s=new Array(
+te;)e&V&&(c=c*r%n),r=r*r%n,e>>=V;return c}let o=[];for(;e>te;)o.push(Number(e&ua)),e>>=vr;let s=new Array(
 16);s[0]=V,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];for(let c=o.length-2;c>=
 0;c--){i=i*i%n,i=i*i%n,i=i*i%n,i=i*i%n;let u=o[c];u!==0&&(i=i*s[u]%n)}return i}a(ha,"pow");function ve(t,e,n){
 if(n<=V)throw new Error("pow2: expected modulus > 1, got "+n);if(e<te)throw new Error("pow2: expecte\
 d non-negative exponent, got "+e);let r=t;for(;e-- >te;)r*=r,r%=n;return r}a(ve,"pow2");function Ho(t,e){
 if(t===te)throw new Error("invert: expected non-zero number");if(e<=V)throw new Error("invert: expec\
 ted modulus > 1, got "+e);let n=Q(t,e),r=e,o=te,s=V;for(;n!==te;){let c=r/n,u=r-n*c,f=o-s*c;r=n,n=u,
-o=s,s=f}if(r!==V)throw new Error("invert: does not exist");return Q(o,e)}a(Ho,"invert");function vr(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(vr,"as\
-sertIsSquare");function Er(t,e){if((t&V)===te)throw new Error(e+": expected odd modulus, got "+t)}a(
-Er,"aoddModulus");function Do(t,e){let n=t,r=(n.ORDER+V)/br,o=n.pow(e,r);return vr(n,o,e),o}a(Do,"sq\
+o=s,s=f}if(r!==V)throw new Error("invert: does not exist");return Q(o,e)}a(Ho,"invert");function Er(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(Er,"as\
+sertIsSquare");function Or(t,e){if((t&V)===te)throw new Error(e+": expected odd modulus, got "+t)}a(
+Or,"aoddModulus");function Do(t,e){let n=t,r=(n.ORDER+V)/vr,o=n.pow(e,r);return Er(n,o,e),o}a(Do,"sq\
 rt3mod4");function da(t,e){let n=t,r=(n.ORDER-jo)/Mo,o=n.mul(e,tt),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
-n.mul(i,tt),s),u=n.mul(i,n.sub(c,n.ONE));return vr(n,u,e),u}a(da,"sqrt5mod8");function la(t){let e=cn(
+n.mul(i,tt),s),u=n.mul(i,n.sub(c,n.ONE));return Er(n,u,e),u}a(da,"sqrt5mod8");function la(t){let e=un(
 t),n=Lo(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+aa)/qo;return((c,u)=>{let f=c,d=f.pow(u,
 i),l=f.mul(d,r),p=f.mul(d,o),g=f.mul(d,s),x=f.eql(f.sqr(l),u),y=f.eql(f.sqr(p),u);d=f.cmov(d,l,x),l=
-f.cmov(g,p,y);let w=f.eql(f.sqr(l),u),R=f.cmov(d,l,w);return vr(f,R,u),R})}a(la,"sqrt9mod16");function Lo(t){
-if(t<Uo)throw new Error("sqrt is not defined for small field");Er(t,"tonelliShanks");let e=t-V,n=0;for(;e%
-tt===te;)e/=tt,n++;let r=tt,o=cn(t);for(;Ot(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
+f.cmov(g,p,y);let w=f.eql(f.sqr(l),u),R=f.cmov(d,l,w);return Er(f,R,u),R})}a(la,"sqrt9mod16");function Lo(t){
+if(t<Uo)throw new Error("sqrt is not defined for small field");Or(t,"tonelliShanks");let e=t-V,n=0;for(;e%
+tt===te;)e/=tt,n++;let r=tt,o=un(t);for(;Ot(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
  root: probably non-prime P");if(n===1)return Do;let s=o.pow(r,e),i=(e+V)/tt;return a(function(u,f){
 let d=u;if(d.is0(f))return f;if(Ot(d,f)!==1)throw new Error("Cannot find square root");let l=n,p=d.mul(
 d.ONE,s),g=d.pow(f,e),x=d.pow(f,i);for(;!d.eql(g,d.ONE);){if(d.is0(g))throw new Error("Cannot find s\
 quare root: probably non-prime P");let y=1,w=d.sqr(g);for(;!d.eql(w,d.ONE);)if(y++,w=d.sqr(w),y===l)
 throw new Error("Cannot find square root");let R=V<<BigInt(l-y-1),m=d.pow(p,R);l=y,p=d.sqr(m),g=d.mul(
-g,p),x=d.mul(x,m)}return x},"tonelliSlow")}a(Lo,"tonelliShanks");function pa(t){return Er(t,"Fp.sqrt"),
-t%br===Uo?Do:t%Mo===jo?da:t%qo===ca?la(t):Lo(t)}a(pa,"FpSqrt");var Fo=a((t,e)=>(Q(t,e)&V)===V,"isNeg\
+g,p),x=d.mul(x,m)}return x},"tonelliSlow")}a(Lo,"tonelliShanks");function pa(t){return Or(t,"Fp.sqrt"),
+t%vr===Uo?Do:t%Mo===jo?da:t%qo===ca?la(t):Lo(t)}a(pa,"FpSqrt");var Fo=a((t,e)=>(Q(t,e)&V)===V,"isNeg\
 ativeLE"),ga=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
 "addN","subN","mulN","sqrN"];function dt(t){if(qe(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
 'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);Et(t.BYTES,"BYTES"),Et(t.BITS,"BIT\
 S");for(let e of ga)et(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(t.ORDER<=V)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
-return t}a(dt,"validateField");function an(t,e,n=!1){dt(t),rn(e,"nums"),we(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
+return t}a(dt,"validateField");function cn(t,e,n=!1){dt(t),on(e,"nums"),we(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
 void 0),s=e.reduce((c,u,f)=>r.is0(u)?c:(o[f]=c,r.mul(c,u)),r.ONE),i=r.inv(s);return e.reduceRight((c,u,f)=>r.
-is0(u)?c:(o[f]=r.mul(c,o[f]),r.mul(c,u)),i),o}a(an,"FpInvertBatch");function Ot(t,e){dt(t);let n=t;Er(n.ORDER,"FpLegendre");let r=(n.ORDER-V)/tt,o=n.pow(e,r),s=n.eql(o,
+is0(u)?c:(o[f]=r.mul(c,o[f]),r.mul(c,u)),i),o}a(cn,"FpInvertBatch");function Ot(t,e){dt(t);let n=t;Or(n.ORDER,"FpLegendre");let r=(n.ORDER-V)/tt,o=n.pow(e,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
 bol result");return s?1:i?0:-1}a(Ot,"FpLegendre");function ya(t,e){if(e!==void 0&&ft(e),t<=te)throw new Error("invalid n length: expected positive n, \
 got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive bit length, got "+e);
-let n=xr(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
+let n=br(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
 en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(ya,"nLengt\
-h");var Co=new WeakMap,sn=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=te;ONE=V;_lengths;_mod;constructor(e,n={}){
+h");var Co=new WeakMap,an=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=te;ONE=V;_lengths;_mod;constructor(e,n={}){
 if(e<=V)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,Te(n,{},{BITS:"\
 number",sqrt:"function",isLE:"boolean",allowedLengths:"object",modFromBytes:"boolean"});let o=K(n,"B\
 ITS"),s=K(n,"sqrt"),i=K(n,"isLE"),c=K(n,"allowedLengths"),u=K(n,"modFromBytes");typeof o=="number"&&
@@ -290,36 +290,36 @@ return Q(e*e,this.ORDER)}add(e,n){return Q(e+n,this.ORDER)}sub(e,n){return Q(e-n
 return Q(e*n,this.ORDER)}pow(e,n){return ha(e,n,this.ORDER)}div(e,n){return Q(e*Ho(n,this.ORDER),this.
 ORDER)}sqrN(e){return e*e}addN(e,n){return e+n}subN(e,n){return e-n}mulN(e,n){return e*n}inv(e){return Ho(
 e,this.ORDER)}sqrt(e){let n=Co.get(this);return n||Co.set(this,n=pa(this.ORDER)),n(this,e)}toBytes(e){
-return this.isLE?No(e,this.BYTES):yr(e,this.BYTES)}fromBytes(e,n=!1){se(e),we(n,"skipValidation");let{
+return this.isLE?No(e,this.BYTES):mr(e,this.BYTES)}fromBytes(e,n=!1){se(e),we(n,"skipValidation");let{
 _lengths:r,BYTES:o,isLE:s,ORDER:i,_mod:c}=this;if(r){if(e.length<1||!r.includes(e.length)||e.length>
 o)throw new Error("Field.fromBytes: expected "+r+" bytes, got "+e.length);let f=new Uint8Array(o);f.
 set(e,s?0:f.length-e.length),e=f}if(e.length!==o)throw new Error("Field.fromBytes: expected "+o+" by\
-tes, got "+e.length);let u=s?ht(e):on(e);if(c&&(u=Q(u,i)),!n&&!this.isValid(u))throw new Error("inva\
-lid field element: outside of range 0..ORDER");return u}invertBatch(e){return an(this,e,!0)}cmov(e,n,r){
-return we(r,"condition"),r?n:e}};function cn(t,e={}){return Object.freeze(sn.prototype),new sn(t,e)}
-a(cn,"Field");var Rr=BigInt(0),At=BigInt(1),ma=BigInt(4),Or=16,zo=128,wa=5,Ko=2**31;function Rt(t){let e=t;if(typeof e!=
+tes, got "+e.length);let u=s?ht(e):sn(e);if(c&&(u=Q(u,i)),!n&&!this.isValid(u))throw new Error("inva\
+lid field element: outside of range 0..ORDER");return u}invertBatch(e){return cn(this,e,!0)}cmov(e,n,r){
+return we(r,"condition"),r?n:e}};function un(t,e={}){return Object.freeze(an.prototype),new an(t,e)}
+a(un,"Field");var Tr=BigInt(0),At=BigInt(1),ma=BigInt(4),Ar=16,zo=128,wa=5,Ko=2**31;function Rt(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);et(e.fromAffine,"\
 Point.fromAffine"),et(e.fromBytes,"Point.fromBytes"),et(e.fromHex,"Point.fromHex"),qe(e.BASE,"Point.\
 BASE"),qe(e.ZERO,"Point.ZERO"),dt(e.Fp),dt(e.Fn)}a(Rt,"validatePointCons");function Vo(t,e){Rt(t),Zo(
-e,t);let n=an(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(Vo,"normaliz\
+e,t);let n=cn(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(Vo,"normaliz\
 eZ");function xa(t,e,n=1){if(ft(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
 expected ["+n+".."+e+"], got W="+t)}a(xa,"validateW");function ba(t,e){let n=t*(4*e+128);if(n>Ko)throw new RangeError(
 "invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+Ko/2**20+" MiB")}a(ba,"val\
 idateTableBytes");function va(t,e){if(t!==void 0){et(t,"randomBytes");try{let n=t(e);if(!vt(n)||n.length!==
-e)return}catch{return}return t}}a(va,"probeRandomBytes");function Zo(t,e){rn(t,"points"),t.forEach((n,r)=>{
+e)return}catch{return}return t}}a(va,"probeRandomBytes");function Zo(t,e){on(t,"points"),t.forEach((n,r)=>{
 if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(Zo,"validateMSMPoints");function Ea(t,e,n){
 if(!Array.isArray(t))throw new Error("array of scalars expected");t.forEach((r,o)=>{if(!(n===void 0?
 e.isValid(r):De(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(Ea,"validateMSMScalars");
-var Wo=new WeakMap;function Ar(t){return Wo.get(t)||1}a(Ar,"getWindowSize");function Oa(t,e){let n=t.
+var Wo=new WeakMap;function Rr(t){return Wo.get(t)||1}a(Rr,"getWindowSize");function Oa(t,e){let n=t.
 double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(Oa,"oddMultiples");function Aa(t,e){
-let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>Rr;){let i=0;t&At&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
+let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>Tr;){let i=0;t&At&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
 i)),s.push(i),t>>=At}return s}a(Aa,"wnafDigits");function Ra(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
-e),c=[];for(let u=0;u<n;u++){let f=Number(t&s);t>>=i,f>o&&(f-=r,t+=At),c.push(f)}if(t!==Rr)throw new Error(
+e),c=[];for(let u=0;u<n;u++){let f=Number(t&s);t>>=i,f>o&&(f-=r,t+=At),c.push(f)}if(t!==Tr)throw new Error(
 "invalid wnaf");return c}a(Ra,"signedWindowDigits");function Ta(t,e,n){let r=0;for(let s of n)r=Math.
 max(r,s.length);let o=t;for(let s=r-1;s>=0;s--){s!==r-1&&(o=o.double());for(let i=0;i<n.length;i++){
 let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(Ta,"wnafWalk");
-var un=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
-Rt(e),this.randomBytes=va(n,Or),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
+var fn=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
+Rt(e),this.randomBytes=va(n,Ar),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=e;for(let u=0;u<o;u++){let f=c;for(let d=0;d<s;d++)i.push(f),
 f=f.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(e,n){let{W:r,windows:o,
 comp:s}=e,i=2**(r-1),c=Ra(n,r,o),u=this.ZERO,f=this.BASE;for(let d=0;d<o;d++){let l=c[d],p=d*i,g=Math.
@@ -328,171 +328,171 @@ abs(l)-1,x=s[p];for(let w=1;w<i;w++)x=w===g?s[p+w]:x;let y=x.negate();l===0?f=f.
 e&&c.bits===r);return i||(i=this.buildWnafTable(n,e,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
 s||(s=[],this.wnafPrecomputes.set(n,s)),s.push(i)),i}assertPoint(e){if(!(e instanceof this.Point))throw new TypeError(
 '"point" expected Point instance, got type='+typeof e)}validateMulInput(e,n){if(this.assertPoint(e),
-!mr(n,At,this.Point.Fn.ORDER))throw new Error("invalid scalar")}runCT(e,n,r,o){let s=Ar(e);return s===
+!wr(n,At,this.Point.Fn.ORDER))throw new Error("invalid scalar")}runCT(e,n,r,o){let s=Rr(e);return s===
 1?this.fixedWindowCT(e,n,r):this.wnafCachedCT(this.getWnafPrecomputes(s,e,r,o),n)}mulCT(e,n,r){return this.
 validateMulInput(e,n),this.runCT(e,n,this.bits,r)}mulCTBlinded(e,n,r){if(this.validateMulInput(e,n),
 this.randomBytes===void 0)throw new Error("randomBytes is required for scalar blinding");let o=this.
-Point.Fn.BITS+zo,s=this.randomBytes(Or);if(!vt(s)||s.length!==Or)throw new Error("randomBytes return\
-ed invalid byte array");s[0]=s[0]&63|128;let i=n+on(s)*this.Point.Fn.ORDER;return this.runCT(e,i,o,r)}fixedWindowCT(e,n,r){
+Point.Fn.BITS+zo,s=this.randomBytes(Ar);if(!vt(s)||s.length!==Ar)throw new Error("randomBytes return\
+ed invalid byte array");s[0]=s[0]&63|128;let i=n+sn(s)*this.Point.Fn.ORDER;return this.runCT(e,i,o,r)}fixedWindowCT(e,n,r){
 let o=wa,s=1<<o,i=Po(o),c=new Array(s);c[0]=this.ZERO;for(let d=1;d<s;d++)c[d]=c[d-1].add(e);let u=Math.
 ceil(r/o),f=this.ZERO;for(let d=u-1;d>=0;d--){if(d!==u-1)for(let g=0;g<o;g++)f=f.double();let l=Number(
 n>>BigInt(d*o)&i),p=c[0];for(let g=1;g<s;g++)p=g===l?c[g]:p;f=f.add(p)}return{p:f,f}}shouldBlind(e,n){
 return this.randomBytes===void 0?!1:n===At?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
 baseCanBeBlinded=this.mulUnsafe(this.BASE,this.Point.Fn.ORDER).is0()),this.baseCanBeBlinded)}mulSecret(e,n,r,o){
 return this.shouldBlind(e,r)?this.mulCTBlinded(e,n,o):this.mulCT(e,n,o)}mulUnsafe(e,n,r){if(this.assertPoint(
-e),!De(n))throw new Error("invalid scalar");let o=Ar(e);if(o===1||n>=this.Point.Fn.ORDER)return Sa(this.
+e),!De(n))throw new Error("invalid scalar");let o=Rr(e);if(o===1||n>=this.Point.Fn.ORDER)return ka(this.
 Point,[e],[n],!0);let s=this.getWnafPrecomputes(o,e,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(e,n){
 this.assertPoint(e),xa(n,this.bits);let r=Math.ceil((this.bits+zo)/n)+1;ba(r*2**(n-1),this.Point.Fp.
-BYTES),Wo.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Ar(e)!==1}};function Sa(t,e,n,r=!1){
+BYTES),Wo.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Rr(e)!==1}};function ka(t,e,n,r=!1){
 if(Rt(t),Zo(e,t),we(r,"allowOversized"),Ea(n,t.Fn,r?t.Fn.ORDER**ma:void 0),e.length!==n.length)throw new Error(
 "arrays of points and scalars must have equal length");let o=e.map(i=>Oa(i,4)),s=n.map(i=>Aa(i,4));return Ta(
-t.ZERO,o,s)}a(Sa,"mulAddUnsafe");function Go(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
-= n");return dt(e),e}else return cn(t,{isLE:n})}a(Go,"createField");function Yo(t,e,n={},r){if(t!=="\
+t.ZERO,o,s)}a(ka,"mulAddUnsafe");function Go(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
+= n");return dt(e),e}else return un(t,{isLE:n})}a(Go,"createField");function Yo(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
 Te(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let f=K(e,u);f!==
-void 0&&(s[u]=f)}for(let u of["p","n","h"]){let f=s[u];if(!(De(f)&&f!==Rr))throw new Error(`CURVE.${u}\
+void 0&&(s[u]=f)}for(let u of["p","n","h"]){let f=s[u];if(!(De(f)&&f!==Tr))throw new Error(`CURVE.${u}\
  must be positive bigint`)}let i=Go(s.p,K(n,"Fp"),r),c=Go(s.n,K(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
 Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(Yo,"createCurveFields");function Xo(t,e){return a(function(r){
-let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(Xo,"createKeygen");var fn=BigInt(0),Tt=BigInt(1),hn=BigInt(2),ka=BigInt(4),Qo=BigInt(8);function Ba(t,e,n,r){let o=t.sqr(
+let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(Xo,"createKeygen");var hn=BigInt(0),Tt=BigInt(1),dn=BigInt(2),Sa=BigInt(4),Qo=BigInt(8);function Ba(t,e,n,r){let o=t.sqr(
 n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(Ba,"i\
 sEdValidXY");function Jo(t,e={}){Te(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=Yo("edwards",t,n,
 K(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(Ot(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
 st be a square in Fp for complete addition formulas");if(Ot(o,i.d)!==-1)throw new Error("edwards: CU\
 RVE.d must be a non-square in Fp for complete addition formulas");Te(n,{},{uvRatio:"function",randomBytes:"\
-function"});let u=K(n,"randomBytes")??gr,f=K(n,"uvRatio"),d=hn<<BigInt(o.BYTES*8)-Tt;if(!o.isLE)throw new RangeError(
+function"});let u=K(n,"randomBytes")??yr,f=K(n,"uvRatio"),d=dn<<BigInt(o.BYTES*8)-Tt;if(!o.isLE)throw new RangeError(
 "edwards: Fp must be little-endian");if(o.ORDER>=d>>Tt)throw new RangeError("edwards: Fp needs a spa\
 re top bit for the sign of x, use wider Fp");function l(v){if(!o.isOdd)throw new Error("Field does n\
 ot have .isOdd()");return o.isOdd(v)}a(l,"isOdd");let p=f===void 0?(v,E)=>{try{return{isValid:!0,value:o.
-sqrt(o.div(v,E))}}catch{return{isValid:!1,value:fn}}}:f;if(!Ba(o,i,i.Gx,i.Gy))throw new Error("bad c\
+sqrt(o.div(v,E))}}catch{return{isValid:!1,value:hn}}}:f;if(!Ba(o,i,i.Gx,i.Gy))throw new Error("bad c\
 urve params: generator point");let g=o.eql(i.a,o.neg(o.ONE))?v=>o.neg(v):o.eql(i.a,o.ONE)?v=>v:v=>o.
-mul(i.a,v);function x(v,E,O=!1){let b=O?Tt:fn;return wr("coordinate "+v,E,b,o.ORDER),E}a(x,"acoord");
+mul(i.a,v);function x(v,E,O=!1){let b=O?Tt:hn;return xr("coordinate "+v,E,b,o.ORDER),E}a(x,"acoord");
 function y(v){if(!(v instanceof w))throw new Error("EdwardsPoint expected")}a(y,"aedpoint");class w{static{
 a(this,"Point")}static BASE=new w(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new w(o.ZERO,o.ONE,o.
-ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,O,b,S){this.X=x("x",E),this.Y=x("y",O),this.
-Z=x("z",b,!0),this.T=x("t",S),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
+ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,O,b,k){this.X=x("x",E),this.Y=x("y",O),this.
+Z=x("z",b,!0),this.T=x("t",k),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 w)throw new Error("extended point not allowed");let{x:O,y:b}=E||{};return x("x",O),x("y",b),new w(O,
-b,o.ONE,o.mul(O,b))}static fromBytes(E,O=!1){let b=o.BYTES,{a:S,d:U}=i;E=Le(se(E,b,"point")),we(O,"z\
-ip215");let q=Le(E),I=E[b-1];q[b-1]=I&-129;let N=ht(q),F=O?d:o.ORDER;wr("point.y",N,fn,F);let L=o.sqr(
-N),$=o.sub(L,o.ONE),T=o.sub(o.mulN(U,L),S),{isValid:A,value:k}=p($,T);if(!A)throw new RangeError("ba\
-d point: invalid y coordinate");let H=l(k),j=(I&128)!==0;if(!O&&o.is0(k)&&j)throw new RangeError("ba\
-d point: x=0 and x_0=1");return j!==H&&(k=o.neg(k)),w.fromAffine({x:k,y:O?o.create(N):N})}static fromHex(E,O=!1){
+b,o.ONE,o.mul(O,b))}static fromBytes(E,O=!1){let b=o.BYTES,{a:k,d:U}=i;E=Le(se(E,b,"point")),we(O,"z\
+ip215");let q=Le(E),I=E[b-1];q[b-1]=I&-129;let N=ht(q),F=O?d:o.ORDER;xr("point.y",N,hn,F);let L=o.sqr(
+N),$=o.sub(L,o.ONE),T=o.sub(o.mulN(U,L),k),{isValid:A,value:S}=p($,T);if(!A)throw new RangeError("ba\
+d point: invalid y coordinate");let H=l(S),j=(I&128)!==0;if(!O&&o.is0(S)&&j)throw new RangeError("ba\
+d point: x=0 and x_0=1");return j!==H&&(S=o.neg(S)),w.fromAffine({x:S,y:O?o.create(N):N})}static fromHex(E,O=!1){
 return w.fromBytes(_o(E),O)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,O=!0){
-return we(O,"isLazy"),m.setWindowSize(this,E),O||this.multiply(hn),this}assertValidity(){let E=this,
-{a:O,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:S,Y:U,Z:q,T:I}=E,N=o.sqr(S),F=o.
-sqr(U),L=o.sqr(q),$=o.sqr(L),T=o.mul(N,O),A=o.mul(o.add(T,F),L),k=o.add($,o.mul(b,o.mul(N,F)));if(!o.
-eql(A,k))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(S,U),j=o.mul(q,I);
+return we(O,"isLazy"),m.setWindowSize(this,E),O||this.multiply(dn),this}assertValidity(){let E=this,
+{a:O,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:k,Y:U,Z:q,T:I}=E,N=o.sqr(k),F=o.
+sqr(U),L=o.sqr(q),$=o.sqr(L),T=o.mul(N,O),A=o.mul(o.add(T,F),L),S=o.add($,o.mul(b,o.mul(N,F)));if(!o.
+eql(A,S))throw new RangeError("bad point: equation left != right (1)");let H=o.mul(k,U),j=o.mul(q,I);
 if(!o.eql(H,j))throw new RangeError("bad point: equation left != right (2)")}equals(E){y(E);let{X:O,
-Y:b,Z:S}=this,{X:U,Y:q,Z:I}=E,N=o.mul(O,I),F=o.mul(U,S),L=o.mul(b,I),$=o.mul(q,S);return o.eql(N,F)&&
+Y:b,Z:k}=this,{X:U,Y:q,Z:I}=E,N=o.mul(O,I),F=o.mul(U,k),L=o.mul(b,I),$=o.mul(q,k);return o.eql(N,F)&&
 o.eql(L,$)}is0(){return this.equals(w.ZERO)}negate(){return new w(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:E,Y:O,Z:b}=this,S=o.sqr(E),U=o.sqr(O),q=o.mul(o.sqr(b),hn),I=g(S),N=o.addN(E,
-O),F=o.sub(o.subN(o.sqr(N),S),U),L=o.addN(I,U),$=o.subN(L,q),T=o.subN(I,U),A=o.mul(F,$),k=o.mul(L,T),
-H=o.mul(F,T),j=o.mul($,L);return new w(A,k,j,H)}add(E){y(E);let{d:O}=i,{X:b,Y:S,Z:U,T:q}=this,{X:I,Y:N,
-Z:F,T:L}=E,$=o.mul(b,I),T=o.mul(S,N),A=o.mul(o.mulN(q,O),L),k=o.mul(U,F),H=o.sub(o.subN(o.mulN(o.addN(
-b,S),o.addN(I,N)),$),T),j=o.subN(k,A),J=o.addN(k,A),oe=o.sub(T,g($)),ae=o.mul(H,j),he=o.mul(J,oe),de=o.
+this.T))}double(){let{X:E,Y:O,Z:b}=this,k=o.sqr(E),U=o.sqr(O),q=o.mul(o.sqr(b),dn),I=g(k),N=o.addN(E,
+O),F=o.sub(o.subN(o.sqr(N),k),U),L=o.addN(I,U),$=o.subN(L,q),T=o.subN(I,U),A=o.mul(F,$),S=o.mul(L,T),
+H=o.mul(F,T),j=o.mul($,L);return new w(A,S,j,H)}add(E){y(E);let{d:O}=i,{X:b,Y:k,Z:U,T:q}=this,{X:I,Y:N,
+Z:F,T:L}=E,$=o.mul(b,I),T=o.mul(k,N),A=o.mul(o.mulN(q,O),L),S=o.mul(U,F),H=o.sub(o.subN(o.mulN(o.addN(
+b,k),o.addN(I,N)),$),T),j=o.subN(S,A),J=o.addN(S,A),oe=o.sub(T,g($)),ae=o.mul(H,j),he=o.mul(J,oe),de=o.
 mul(H,oe),Ie=o.mul(j,J);return new w(ae,he,Ie,de)}subtract(E){return y(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:O,f:b}=m.
 mulSecret(this,E,c,R);return R([O,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
-valid scalar: expected 0 <= sc < curve.n");return E===fn?w.ZERO:this.is0()||E===Tt?this:m.mulUnsafe(
+valid scalar: expected 0 <= sc < curve.n");return E===hn?w.ZERO:this.is0()||E===Tt?this:m.mulUnsafe(
 this,E,R)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return m.mulUnsafe(this,i.
 n).is0()}toAffine(E){let O=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
-expected bigint, got type='+typeof b);let{X:S,Y:U,Z:q}=O,I=O.is0();b==null&&(b=I?o.create(Qo):o.inv(
-q));let N=o.mul(S,b),F=o.mul(U,b),L=o.mul(q,b);if(I)return{x:o.ZERO,y:o.ONE};if(!o.eql(L,o.ONE))throw new Error(
-"invZ was invalid");return{x:N,y:F}}clearCofactor(){return c===Tt?this:c===hn?this.double():c===ka?this.
+expected bigint, got type='+typeof b);let{X:k,Y:U,Z:q}=O,I=O.is0();b==null&&(b=I?o.create(Qo):o.inv(
+q));let N=o.mul(k,b),F=o.mul(U,b),L=o.mul(q,b);if(I)return{x:o.ZERO,y:o.ONE};if(!o.eql(L,o.ONE))throw new Error(
+"invZ was invalid");return{x:N,y:F}}clearCofactor(){return c===Tt?this:c===dn?this.double():c===Sa?this.
 double().double():c===Qo?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:O}=this.
 toAffine(),b=o.toBytes(O);return b[b.length-1]|=l(E)?128:0,b}toHex(){return $o(this.toBytes())}toString(){
-return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let R=a(v=>Vo(w,v),"normalize"),m=new un(w,u);return m.
+return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let R=a(v=>Vo(w,v),"normalize"),m=new fn(w,u);return m.
 bits>=6&&w.BASE.precompute(6),Object.freeze(w.prototype),Object.freeze(w),w}a(Jo,"edwards");function es(t,e,n={}){if(Rt(t),typeof e!="function")throw new Error('"hash" function param is requir\
 ed');let r=e,o=n;Te(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=K(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
 ttle-endian");let f=r.outputLen,d=2*c.BYTES;if(f!==void 0&&(Et(f,"hash.outputLen"),f!==d))throw new Error(
-`hash.outputLen must be ${d}, got ${f}`);let l=K(o,"randomBytes")??gr,p=K(o,"toMontgomery"),g=K(o,"t\
-oMontgomerySecret"),x=K(o,"adjustScalarBytes"),y=x===void 0?A=>A:x,w=K(o,"domain"),R=w===void 0?(A,k,H)=>{
-if(we(H,"phflag"),k.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:w;function m(A){
-return u.create(ht(A))}a(m,"modN_LE");function v(A){let k=N.secretKey;se(A,N.secretKey,"secretKey");
-let H=se(r(A),2*k,"hashedSecretKey"),j=y(H.slice(0,k)),J=H.slice(k,2*k),oe=m(j);return{head:j,prefix:J,
-scalar:oe}}a(v,"getPrivateScalar");function E(A){let{head:k,prefix:H,scalar:j}=v(A),J=i.multiply(j),
-oe=J.toBytes();return{head:k,prefix:H,scalar:j,point:J,pointBytes:oe}}a(E,"getExtendedPublicKey");function O(A){
-return E(A).pointBytes}a(O,"getPublicKey");function b(A=Uint8Array.of(),...k){let H=pr(...k);return m(
-r(R(H,se(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function S(A,k,H={}){Te(H,{},{},"optio\
+`hash.outputLen must be ${d}, got ${f}`);let l=K(o,"randomBytes")??yr,p=K(o,"toMontgomery"),g=K(o,"t\
+oMontgomerySecret"),x=K(o,"adjustScalarBytes"),y=x===void 0?A=>A:x,w=K(o,"domain"),R=w===void 0?(A,S,H)=>{
+if(we(H,"phflag"),S.length||H)throw new Error("Contexts/pre-hash are not supported");return A}:w;function m(A){
+return u.create(ht(A))}a(m,"modN_LE");function v(A){let S=N.secretKey;se(A,N.secretKey,"secretKey");
+let H=se(r(A),2*S,"hashedSecretKey"),j=y(H.slice(0,S)),J=H.slice(S,2*S),oe=m(j);return{head:j,prefix:J,
+scalar:oe}}a(v,"getPrivateScalar");function E(A){let{head:S,prefix:H,scalar:j}=v(A),J=i.multiply(j),
+oe=J.toBytes();return{head:S,prefix:H,scalar:j,point:J,pointBytes:oe}}a(E,"getExtendedPublicKey");function O(A){
+return E(A).pointBytes}a(O,"getPublicKey");function b(A=Uint8Array.of(),...S){let H=gr(...S);return m(
+r(R(H,se(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function k(A,S,H={}){Te(H,{},{},"optio\
 ns"),A=Le(se(A,void 0,"message"));let j=K(H,"context");j!==void 0&&(j=Le(se(j,void 0,"context"))),s&&
-(A=s(A));let{prefix:J,scalar:oe,pointBytes:ae}=E(k),he=b(j,J,A),de=i.multiply(he).toBytes(),Ie=b(j,de,
-ae,A),Xe=u.create(he+Ie*oe);if(!u.isValid(Xe))throw new Error("sign failed: invalid s");let le=pr(de,
-u.toBytes(Xe));return se(le,N.signature,"result")}a(S,"sign");let U={zip215:K(o,"zip215")};function q(A,k,H,j=U){
+(A=s(A));let{prefix:J,scalar:oe,pointBytes:ae}=E(S),he=b(j,J,A),de=i.multiply(he).toBytes(),Ie=b(j,de,
+ae,A),Xe=u.create(he+Ie*oe);if(!u.isValid(Xe))throw new Error("sign failed: invalid s");let le=gr(de,
+u.toBytes(Xe));return se(le,N.signature,"result")}a(k,"sign");let U={zip215:K(o,"zip215")};function q(A,S,H,j=U){
 Te(j);let J=K(j,"context"),oe=K(j,"zip215"),ae=oe===void 0?!!U.zip215:oe,he=N.signature;A=Le(se(A,he,
-"signature")),k=se(k,void 0,"message"),H=Le(se(H,N.publicKey,"publicKey")),ae!==void 0&&we(ae,"zip21\
-5"),R(Uint8Array.of(),J===void 0?Uint8Array.of():se(J,void 0,"context"),!!s),s&&(k=s(k));let de=he/2,
+"signature")),S=se(S,void 0,"message"),H=Le(se(H,N.publicKey,"publicKey")),ae!==void 0&&we(ae,"zip21\
+5"),R(Uint8Array.of(),J===void 0?Uint8Array.of():se(J,void 0,"context"),!!s),s&&(S=s(S));let de=he/2,
 Ie=A.subarray(0,de),Xe=ht(A.subarray(de,he)),le,Ue,Qe;try{le=t.fromBytes(H,ae),Ue=t.fromBytes(Ie,ae),
-Qe=i.multiplyUnsafe(Xe)}catch{return!1}if(!ae&&le.isSmallOrder())return!1;let at=b(J,Ie,H,k);return Ue.
+Qe=i.multiplyUnsafe(Xe)}catch{return!1}if(!ae&&le.isSmallOrder())return!1;let at=b(J,Ie,H,S);return Ue.
 add(le.multiplyUnsafe(at)).subtract(Qe).clearCofactor().is0()}a(q,"verify");let I=c.BYTES,N={secretKey:I,
 publicKey:I,signature:2*I,seed:I};function F(A){return A=A===void 0?l(N.seed):A,se(A,N.seed,"seed")}
-a(F,"randomSecretKey");function L(A){return vt(A)&&A.length===N.secretKey}a(L,"isValidSecretKey");function $(A,k){
-k!==void 0&&we(k,"zip215");try{return!!t.fromBytes(A,k===void 0?U.zip215:k)}catch{return!1}}a($,"isV\
+a(F,"randomSecretKey");function L(A){return vt(A)&&A.length===N.secretKey}a(L,"isValidSecretKey");function $(A,S){
+S!==void 0&&we(S,"zip215");try{return!!t.fromBytes(A,S===void 0?U.zip215:S)}catch{return!1}}a($,"isV\
 alidPublicKey");let T={getExtendedPublicKey:E,randomSecretKey:F,isValidSecretKey:L,isValidPublicKey:$,
 toMontgomery(A){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(t.fromBytes(A))},toMontgomerySecret(A){if(g===void 0)throw new Error("Montgomery conversion\
  is not supported for this curve");return g(A)}};return Object.freeze(N),Object.freeze(T),Object.freeze(
-{keygen:Xo(F,O),getPublicKey:O,sign:S,verify:q,utils:T,Point:t,lengths:N})}a(es,"eddsa");var Tr=BigInt(1),ts=BigInt(2);var $a=BigInt(5),_a=BigInt(8),Sr=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+{keygen:Xo(F,O),getPublicKey:O,sign:k,verify:q,utils:T,Point:t,lengths:N})}a(es,"eddsa");var kr=BigInt(1),ts=BigInt(2);var $a=BigInt(5),_a=BigInt(8),Sr=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
 fffffed"),Ia={p:Sr,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:_a,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
 666666666666658")};function Na(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=Sr,c=t*t%
-s*t%s,u=ve(c,ts,s)*c%s,f=ve(u,Tr,s)*t%s,d=ve(f,$a,s)*f%s,l=ve(d,e,s)*d%s,p=ve(l,n,s)*l%s,g=ve(p,r,s)*
+s*t%s,u=ve(c,ts,s)*c%s,f=ve(u,kr,s)*t%s,d=ve(f,$a,s)*f%s,l=ve(d,e,s)*d%s,p=ve(l,n,s)*l%s,g=ve(p,r,s)*
 p%s,x=ve(g,o,s)*g%s,y=ve(x,o,s)*g%s,w=ve(y,e,s)*d%s;return{pow_p_5_8:ve(w,ts,s)*t%s,b2:c}}a(Na,"ed25\
 519_pow_2_252_3");function os(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(os,"adjustScalarBytes");var ns=BigInt(
 "19681161376707505956807079304988542015446066515923890162744021073123829784752");function Pa(t,e){let n=Sr,
 r=Q(e*e*e,n),o=Q(r*r*e,n),s=Na(t*o).pow_p_5_8,i=Q(t*r*s,n),c=Q(e*i*i,n),u=i,f=Q(i*ns,n),d=c===t,l=c===
 Q(-t,n),p=c===Q(-t*ns,n);return d&&(i=u),(l||p)&&(i=f),Fo(i,n)&&(i=Q(-i,n)),{isValid:d||l,value:i}}a(
-Pa,"uvRatio");var kr=Jo(Ia,{uvRatio:Pa}),rs=kr.Fp;function Ha(t){let{y:e}=t;return rs.toBytes(rs.div(
-Tr+e,Tr-e))}a(Ha,"toMontgomery");function Ca(t){let e=kr.Fp.BYTES;return Ae(t,e),os(ur(t.subarray(0,
-e))).slice(0,e)}a(Ca,"toMontgomerySecret");function Ua(t){return es(kr,ur,Object.assign({adjustScalarBytes:os,toMontgomery:Ha,toMontgomerySecret:Ca,
-zip215:!0},t))}a(Ua,"ed");var St=Ua({});var dn=globalThis.process?.versions?.node?await import("node:crypto"):void 0,Br=a(t=>dn?.randomBytes(
-t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function ln(t,e,n){if(dn){let o={kty:"O\
-KP",crv:"Ed25519",x:Buffer.from(t,"hex").toString("base64url")};try{let s=dn.createPublicKey({key:o,
-format:"jwk"});if(dn.verify(null,e,s,n))return!0}catch{}}return St.verify(n,e,_(t,32),{zip215:!0})}a(
-ln,"goodSignature");function xe(t){let e=!1;try{e=!St.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,
-`${t} is no public key, or a weak one`)}a(xe,"checkKey");var W=a(t=>D("",t).slice(0,16),"keyID"),pn="\
-0".repeat(16),ie=1,nt=2,ss=3,is=7,gn=9,as=10,kt=11,yn=15;function cs(t,e,n){return P(C("juno1"),z(t,
-1),_(e),n)}a(cs,"toBeSigned");function ge(t,e,n,r,o,s){let i=ln(t,cs(e,n,r),o);h(i,`the signature of\
+Pa,"uvRatio");var Br=Jo(Ia,{uvRatio:Pa}),rs=Br.Fp;function Ha(t){let{y:e}=t;return rs.toBytes(rs.div(
+kr+e,kr-e))}a(Ha,"toMontgomery");function Ca(t){let e=Br.Fp.BYTES;return Ae(t,e),os(fr(t.subarray(0,
+e))).slice(0,e)}a(Ca,"toMontgomerySecret");function Ua(t){return es(Br,fr,Object.assign({adjustScalarBytes:os,toMontgomery:Ha,toMontgomerySecret:Ca,
+zip215:!0},t))}a(Ua,"ed");var kt=Ua({});var ln=globalThis.process?.versions?.node?await import("node:crypto"):void 0,$r=a(t=>ln?.randomBytes(
+t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function pn(t,e,n){if(ln){let o={kty:"O\
+KP",crv:"Ed25519",x:Buffer.from(t,"hex").toString("base64url")};try{let s=ln.createPublicKey({key:o,
+format:"jwk"});if(ln.verify(null,e,s,n))return!0}catch{}}return kt.verify(n,e,_(t,32),{zip215:!0})}a(
+pn,"goodSignature");function xe(t){let e=!1;try{e=!kt.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,
+`${t} is no public key, or a weak one`)}a(xe,"checkKey");var W=a(t=>D("",t).slice(0,16),"keyID"),gn="\
+0".repeat(16),ie=1,nt=2,ss=3,is=7,yn=9,as=10,St=11,mn=15;function cs(t,e,n){return P(C("juno1"),z(t,
+1),_(e),n)}a(cs,"toBeSigned");function ge(t,e,n,r,o,s){let i=pn(t,cs(e,n,r),o);h(i,`the signature of\
  ${s} is not one of key ${W(t)}`)}a(ge,"checkSignature");function ja(t){let e="this client reads pla\
 in key files only";h(!t.includes("BEGIN OPENSSH PRIVATE KEY"),`this is an encrypted or OpenSSH key; ${e}\
 : see juno key decrypt`),h(!t.includes("signer ssh-agent"),`this file names a key in an SSH agent; ${e}`);
 let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.exec(t);h(n,"this is no key fil\
-e");let r=_(n[2]),o=M(St.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
-of the secret"),{secret:r,id:W(o)}}a(ja,"readKey");function mn(t,e,n,r){return St.sign(cs(e,n,r),t.secret)}
-a(mn,"sign");var Se=["","term-start","command","batch","config","key","mode","noop"],Ee=4;function rt(t){let[e,n,
+e");let r=_(n[2]),o=M(kt.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
+of the secret"),{secret:r,id:W(o)}}a(ja,"readKey");function wn(t,e,n,r){return kt.sign(cs(e,n,r),t.secret)}
+a(wn,"sign");var ke=["","term-start","command","batch","config","key","mode","noop"],Ee=4;function rt(t){let[e,n,
 r]=[t.u64(),t.u64(mt),t.byte(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(rt,
-"readHeader");function ke(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(mt)],[o,s]=[t.byte(1,2,3,4,5,6,7),t.sized(
-524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:D("",s)}}a(ke,"re\
+"readHeader");function Se(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(mt)],[o,s]=[t.byte(1,2,3,4,5,6,7),t.sized(
+524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:D("",s)}}a(Se,"re\
 adEntry");function X(t,e,n){let r=P(z(e,8),z(n.term,8),z(n.time,8),z(n.type,1));return D("juno1/entr\
-y",t,r,n.payloadHash)}a(X,"chainHash");function wn(t){let e=t.at;t.byte(1);let n=t.u32(),r=a(m=>({node:m.
+y",t,r,n.payloadHash)}a(X,"chainHash");function xn(t){let e=t.at;t.byte(1);let n=t.u32(),r=a(m=>({node:m.
 u32(),address:m.line(),key:m.hex(32)}),"member"),[o,s]=[t.list(100,r),t.list(1e3,r)],i=t.list(100,m=>({
 name:m.name(),key:m.hex(32)})),[c,u]=[Number(t.uvarint(100n)),t.u32()];h(t.uvarint(),"no checkpoints");
 let f=[...o,...s,...i].map(m=>m.key),d=new Map(f.map(m=>[W(m),m])),l=new Map(o.map(m=>[m.node,m.key])),
 p=[...o,...s].map(m=>m.node);for(let m of[o,s]){let v=m.every((E,O)=>O===0||m[O-1].node<E.node);h(v,
-"nodes that are not in order")}h(Jt(i.map(m=>m.name)),"administrators that are not in order"),h(!p.includes(
-0)&&new Set(p).size===p.length,"a node twice, or node 0"),h(d.size===f.length&&!d.has(pn),"a key tha\
+"nodes that are not in order")}h(en(i.map(m=>m.name)),"administrators that are not in order"),h(!p.includes(
+0)&&new Set(p).size===p.length,"a node twice, or node 0"),h(d.size===f.length&&!d.has(gn),"a key tha\
 t is there twice"),h(c<=i.length,"more approvals wanted than there are administrators"),h(l.has(u),"\
 a first leader who does not vote");let g=new Map(i.map(m=>[W(m.key),m.key])),x=new Map(i.map(m=>[W(m.
 key),m.name])),y=Math.floor((o.length-1)/3),w=Math.ceil((o.length+y+1)/2),R=D("juno1/config",t.since(
-e));return{epoch:n,voters:l,admins:g,names:x,keys:d,threshold:c,faulty:y,quorum:w,hash:R}}a(wn,"read\
+e));return{epoch:n,voters:l,admins:g,names:x,keys:d,threshold:c,faulty:y,quorum:w,hash:R}}a(xn,"read\
 Membership");function Oe(t){let e=t.byte(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):e;t.u64(mt);
-let o=t.bytes(32),s=t.byte(0,1)===1,i=wn(t),c=a(v=>({name:v.name(),role:v.byte(1,2),key:v.hex(32)}),
+let o=t.bytes(32),s=t.byte(0,1)===1,i=xn(t),c=a(v=>({name:v.name(),role:v.byte(1,2),key:v.hex(32)}),
 "client"),u=t.list(1e4,c),f=r===2?t.byte(1,2):0,d=a((v,E)=>String.fromCharCode(...o.subarray(v,E)),"\
 tag"),l=f===2&&d(0,11)==="juno1/rules"&&o[11]>=3,p=l?o[11]:0,g=l&&d(12,20)==="/protect";h(!g||i.threshold,
 "client protection without administrators"),h(i.epoch===0,"a genesis of a later epoch"),h(new Set(u.
 map(v=>v.name)).size===u.length,"a client twice");let x=new Set(u.map(v=>W(v.key)));h(x.size===u.length&&
-!x.has(pn),"a client's key that is there twice");for(let v of[...i.keys.values(),...u.map(E=>E.key)])
+!x.has(gn),"a client's key that is there twice");for(let v of[...i.keys.values(),...u.map(E=>E.key)])
 xe(v);let y=D("juno1/genesis",t.since(n)),w=e===3?t.list(64,Ma):[];h(e!==3||w.length,"a recovered le\
-dger without a recovery");let[R,m]=[y,0];for(let{ends:v,predecessor:E,term:O,next:b,at:S}of w)m+=v.length+
+dger without a recovery");let[R,m]=[y,0];for(let{ends:v,predecessor:E,term:O,next:b,at:k}of w)m+=v.length+
 1,h(E===R,"a recovery of another ledger"),h(Number(O>>32n)+1===m&&b.epoch===m,"a recovery of another\
- epoch"),R=S.hash;return{ledger:R,open:s,membership:i,clients:u,upgraded:l,rules:p,protects:g,origin:y,
-recoveries:w}}a(Oe,"readGenesis");function Ma(t){let e=a(m=>({before:m.hex(32),entry:ke(m),certificate:$r(
-m)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(mt),t.sized(524288)],i=t.byte(0,1)?$r(t):void 0,
-[c,u]=[lt(t,100),lt(t,100)],f=B(s,m=>{m.byte(2);let[v,E]=[m.hex(32),wn(m)];return{previous:v,next:E,
+ epoch"),R=k.hash;return{ledger:R,open:s,membership:i,clients:u,upgraded:l,rules:p,protects:g,origin:y,
+recoveries:w}}a(Oe,"readGenesis");function Ma(t){let e=a(m=>({before:m.hex(32),entry:Se(m),certificate:_r(
+m)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(mt),t.sized(524288)],i=t.byte(0,1)?_r(t):void 0,
+[c,u]=[lt(t,100),lt(t,100)],f=B(s,m=>{m.byte(2);let[v,E]=[m.hex(32),xn(m)];return{previous:v,next:E,
 predecessor:m.hex(32),head:m.position()}}),{head:d,next:l}=f;h(d.index<2n**63n-1n,"a recovery after \
 too many entries");for(let m of l.keys.values())xe(m);let[p,g]=[d.index+1n,D("",s)],x={index:p,hash:X(
 d.hash,p,{term:r,time:o,type:Ee,payloadHash:g})},y=a(m=>M(z(m,8)),"u64"),w=`${y(r)}${y(o)}04${g}`,R=`\
@@ -500,21 +500,21 @@ d.hash,p,{term:r,time:o,type:Ee,payloadHash:g})},y=a(m=>M(z(m,8)),"u64"),w=`${y(
 halts:u,...f,at:x,end:R}}a(Ma,"readRecovery");function qa(t){let e=t.at;t.byte(1);let[n,r,o]=[t.u64(),
 t.u32(),t.byte(0,1,2,3)],s=o&1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a v\
 ote of node 0");let u=t.since(e);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:u,key:t.
-hex(8),signature:t.bytes(64)}}a(qa,"readVote");function Pe(t){let e=xn(t);return h(e.before&&e.first,
+hex(8),signature:t.bytes(64)}}a(qa,"readVote");function Pe(t){let e=bn(t);return h(e.before&&e.first,
 "a certificate that does not stand alone"),{...e,before:e.before,first:e.first}}a(Pe,"readCertificat\
-e");function xn(t){let e=$r(t);return h(!e.prepare,"no commit certificate"),e}a(xn,"readProof");function $r(t){
+e");function bn(t){let e=_r(t);return h(!e.prepare,"no commit certificate"),e}a(bn,"readProof");function _r(t){
 let e=t.at;t.byte(1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,
 qa)];if(!r)return{term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),rt(
 t)],f=[u,...t.list(65536,rt)];return{term:o,at:s,votes:i,before:c,first:u,headers:f,prepare:n,bytes:t.
-since(e)}}a($r,"readAny");function lt(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));
-return h(Jt(n.map(r=>r.id)),"approvals that are not in order"),n}a(lt,"readApprovals");function Bt(t){
-t.byte(1);let[e,n]=[t.hex(32),wn(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:lt(t),approvals:lt(
-t)}}a(Bt,"readChange");function _r(t){let e=t.byte(1,2,3),n=e===2,r=n?t.byte(3,4):0,[o,s]=[!n&&t.byte(
+since(e)}}a(_r,"readAny");function lt(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));
+return h(en(n.map(r=>r.id)),"approvals that are not in order"),n}a(lt,"readApprovals");function Bt(t){
+t.byte(1);let[e,n]=[t.hex(32),xn(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:lt(t),approvals:lt(
+t)}}a(Bt,"readChange");function Ir(t){let e=t.byte(1,2,3),n=e===2,r=n?t.byte(3,4):0,[o,s]=[!n&&t.byte(
 0,1)===1,t.uvarint()],[i,c]=e===3?[!1,o]:[o,void 0];t.text(1024);let u=t.since(0);return{upgrade:n,rules:r,
-halted:i,protects:c,nonce:s,body:u,approvals:lt(t,100)}}a(_r,"readModeChange");function fe(t){t.byte(
+halted:i,protects:c,nonce:s,body:u,approvals:lt(t,100)}}a(Ir,"readModeChange");function fe(t){t.byte(
 1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.uvarint()],[s,i]=[t.bytes(1)[0],t.text(65536)],
 c=e===2?t.uvarint():0n,u=e===2?t.list(63,x=>x.hex(8)):[];h(e!==2||c||u.length,"a long form without a\
- reason"),h(Jt(u)&&!u.includes(n),"cosigners that are not in order"),h(r,"request 0");let f=t.since(
+ reason"),h(en(u)&&!u.includes(n),"cosigners that are not in order"),h(r,"request 0");let f=t.since(
 0),d=e===1?new Uint8Array:t.bytes(64),l=u.map(()=>t.bytes(64)),p=P(f,...l);return{kind:ie,...{form:e,
 key:n,request:r,expires:o,language:s,text:i,gas:c,cosigners:u},cosigned:f,cosignatures:l,body:p,signature:d}}
 a(fe,"readCommand");function Fe(t){let e=t.byte(1,2)===2,[n,r,o]=[t.hex(8),t.uvarint(),t.uvarint(e?110000n:
@@ -524,19 +524,19 @@ let e=t.byte(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),t.hex(8),t.uvarint()],s=t.at,[i
 1,2),t.hex(32)],f=P(C("juno1/request"),t.since(s),z(0,1)),d=t.hex(8),l=P(C("juno1/key-approval"),z(n,
 1),t.since(s)),p=t.since(0),g=t.bytes(64),x=e===2?lt(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==
 3),"with or without a new key"),h(g.some(Boolean)===(n!==3),"with or without a proof of possession"),
-h(d!==pn==(n!==1),"with or without a key that ends");let y=t.since(0);return{kind:as,key:r,request:o,
+h(d!==gn==(n!==1),"with or without a key that ends");let y=t.since(0);return{kind:as,key:r,request:o,
 ...{action:n,client:i,role:c,fresh:u,ends:d,unsigned:p,possessed:g},...{version:e,requested:f,approved:l,
-approvals:x},body:y,signature:t.bytes(64)}}a($t,"readKeyChange");function bn(t){let e=t.at,[n,r,o,s]=[
+approvals:x},body:y,signature:t.bytes(64)}}a($t,"readKeyChange");function vn(t){let e=t.at,[n,r,o,s]=[
 t.byte(1,2),t.byte(1,2),t.text(32),t.text(65536)];n===2&&(h(t.uvarint(),"a program that cost nothing"),
 t.text(128),t.bytes(32));let i=D("juno1/result",t.since(e)),c=t.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).
-test(o),`status ${r}, code ${o}`),{code:o,value:s,message:c,hash:i}}a(bn,"readResult");function Ir(t){
+test(o),`status ${r}, code ${o}`),{code:o,value:s,message:c,hash:i}}a(vn,"readResult");function Nr(t){
 t.byte(1);let[e,n,r,o]=[t.u32(),t.name(),t.u64(),t.hex(32)],s=t.position();h(e&&r&&s.index,"an answe\
-r of nobody or to nothing");let i=t.since(0),c=bn(t),u={node:e,client:n,request:r,command:o,at:s,result:c},
-f=P(i,_(c.hash));return{...u,body:f,key:t.hex(8),signature:t.bytes(64)}}a(Ir,"readAnswer");var En="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
+r of nobody or to nothing");let i=t.since(0),c=vn(t),u={node:e,client:n,request:r,command:o,at:s,result:c},
+f=P(i,_(c.hash));return{...u,body:f,key:t.hex(8),signature:t.bytes(64)}}a(Nr,"readAnswer");var On="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
 ever has can write another history from there on, and only an entry that you know shows it",ye=a(t=>Number(
 t>>32n),"epochOf");function _t(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=ye(r.term)+(r.type===Ee?1:
 0);h(ye(e.term)===o,"an entry of another epoch"),h(e.term>=r.term&&e.time>=r.time,"a term or a time \
-that goes back")})}a(_t,"checkOrder");function On(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
+that goes back")})}a(_t,"checkOrder");function An(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
 index+BigInt(r.length);if(c>>64n)break;r.push(X(r.at(-1)??n.before,c,i))}h(n.at.index&&r[0]===n.at.hash,
 "a certificate of another entry than it brings"),_t(n.headers);let o=n.first.type===Ee&&ye(n.first.term)===
 ye(n.term);h(n.first.term===n.term||o,"a certificate of another term than its entry"),h(ye(n.term)===
@@ -545,30 +545,30 @@ e.voters.get(i.node)],f=u&&!s.includes(i.node)&&i.term===n.term;h(f,`a vote of $
 unt`),s.push(i.node);let d=a(l=>l&&r[Number(l.index-n.at.index)]===l.hash,"on");h(d(i.prepared)||n.prepare&&
 d(i.accepted),`a vote of ${c} for something else`),h(i.key===W(u),`a vote under a key that is not th\
 at of ${c}`),ge(u,ss,t,i.body,i.signature,c)}return h(s.length>=e.quorum,`${s.length} votes, ${e.quorum}\
- are a quorum`),s}a(On,"checkCertificate");function us(t){return{members:t.membership,begin:{index:0n,
+ are a quorum`),s}a(An,"checkCertificate");function us(t){return{members:t.membership,begin:{index:0n,
 hash:t.origin},time:0n}}a(us,"firstEpoch");function It(t,e,n){let{entry:r,before:o,certificate:s}=n,
 i=e.members,c={index:r.index,hash:X(o,r.index,r)};h(r.type===Ee&&ce(c,s.at),"an epoch that ends with\
  another entry");let u=r.index>e.begin.index&&r.time>=e.time;h(u,"an epoch that ends too early"),h(r.
 index>1n||o===e.begin.hash,"a first entry that follows no genesis"),h(!s.prepare,"an epoch whose end\
- is not committed"),On(t,i,s);let f=B(r.payload,Bt);return Nr(t,i,f),{members:f.next,begin:c,time:r.
-time}}a(It,"nextEpoch");function Nr(t,e,n){let{next:r,approvals:o,possessed:s,body:i}=n;h(n.previous===
+ is not committed"),An(t,i,s);let f=B(r.payload,Bt);return Pr(t,i,f),{members:f.next,begin:c,time:r.
+time}}a(It,"nextEpoch");function Pr(t,e,n){let{next:r,approvals:o,possessed:s,body:i}=n;h(n.previous===
 e.hash,"a change of other members"),h(r.epoch===e.epoch+1,"an epoch that is not the next one"),ze(t,
-e,gn,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));h(c.length===s.length,"not one proof of\
+e,yn,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));h(c.length===s.length,"not one proof of\
  possession for each new key");for(let{id:u,signature:f}of s){let d=r.keys.get(u);h(d&&c.includes(u),
-"a proof of possession of a key that is not new"),xe(d),ge(d,yn,t,i,f,"a proof of possession")}}a(Nr,
+"a proof of possession of a key that is not new"),xe(d),ge(d,mn,t,i,f,"a proof of possession")}}a(Pr,
 "checkChange");function ze(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;h(s,"a change that \
 too few approved");for(let{id:i,signature:c}of o){let u=e.admins.get(i);h(u,`an approval by ${i}, wh\
-o is no administrator`),ge(u,n,t,r,c,"an approval")}}a(ze,"checkApprovals");function An(t,e,n){let r=Ke(
+o is no administrator`),ge(u,n,t,r,c,"an approval")}}a(ze,"checkApprovals");function Rn(t,e,n){let r=Ke(
 e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(M(n.bytes)===o.recovery.end)return{members:r.
 members,voted:[]};h(n.term<=o.recovery.term,"a certificate of a later term than the ledger was recov\
-ered from")}let s=On(t,r.members,n),i=!o||n.first.type!==Ee||ce(n.at,o.begin);return h(i,"an epoch w\
+ered from")}let s=An(t,r.members,n),i=!o||n.first.type!==Ee||ce(n.at,o.begin);return h(i,"an epoch w\
 ith two ends"),h(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,voted:s}}a(
-An,"checkFinal");function Ke(t,e,n){let r=ye(e),[o,s]=[t[r],t[r+1]];h(o,`epoch ${r}, whose members a\
+Rn,"checkFinal");function Ke(t,e,n){let r=ye(e),[o,s]=[t[r],t[r+1]];h(o,`epoch ${r}, whose members a\
 re not proven`),h(n.index>o.begin.index,`an entry of epoch ${r} before it began`);let i=!s||n.index<
-s.begin.index||ce(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(Ke,"inForce");function Rn(t,e,n,r){
+s.begin.index||ce(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(Ke,"inForce");function Tn(t,e,n,r){
 let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];h(i!==void 0,"a path \
 that is too short"),o=e%2n===0n?D("",o,i):D("",i,o)}return h(s===r.length,"a path that is too long"),
-o}a(Rn,"merkleRoot");function Be(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
+o}a(Tn,"merkleRoot");function Be(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
 4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Be,"timeText");var ot=a(t=>`${t>>32n}.${t&0xffffffffn}`,
 "termText");function Nt(t,e){return t.recoveries.find(r=>ye(e)<=ye(r.term))?.predecessor??t.ledger}a(Nt,"idOf");
 function st(t,e=[]){let n=[us(t)],r=a(s=>X(s.before,s.entry.index,s.entry)+M(s.certificate.bytes),"n\
@@ -578,26 +578,26 @@ before,first:u.first}};n.push(It(s.predecessor,n.at(-1),f)),o.push(r(f))}n.push(
 hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(It(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an e\
 nd of an epoch that is not the genesis's")}),n}a(st,"proveEpochs");function Da(t,e){let[{members:n,begin:r,
 time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(n.epoch)<<32n,o];if(s){let{before:g,first:x}=s;
-h(g&&x,"a certificate that does not stand alone"),Ke(t,s.term,s.at),On(e.predecessor,n,{...s,before:g,
+h(g&&x,"a certificate that does not stand alone"),Ke(t,s.term,s.at),An(e.predecessor,n,{...s,before:g,
 first:x}),i=x.type===Ee?{index:s.at.index-1n,hash:g}:s.at,[c,u]=[s.term,x.time>u?x.time:u]}h(ce(e.head,
 i),"a recovery after another entry than the certified one"),h(e.term===c&&e.time>=u,"a recovery of a\
 nother term, or before its head"),h(e.previous===n.hash,"a recovery of other members"),ze(e.predecessor,
-n,gn,_("02"+e.at.hash),e.approvals);let f=P(_("0101"),re(ue),pe(C(`superseded by ledger ${e.at.hash}`)));
-ze(e.predecessor,n,kt,f,e.halts);let d=i.index;if(s?.prepare){let g=s.votes.map(y=>y.committed.index).
+n,yn,_("02"+e.at.hash),e.approvals);let f=P(_("0101"),re(ue),pe(C(`superseded by ledger ${e.at.hash}`)));
+ze(e.predecessor,n,St,f,e.halts);let d=i.index;if(s?.prepare){let g=s.votes.map(y=>y.committed.index).
 sort((y,w)=>y>w?-1:+(y<w)),x=g[n.faulty]>r.index?g[n.faulty]:r.index;x<d&&(d=x)}let l=[...n.names].filter(
 ([g])=>e.approvals.some(x=>x.id===g)),p={...e,committed:d,names:l.map(([,g])=>g)};return{members:e.next,
 begin:e.at,time:e.time,recovery:p}}a(Da,"recoveredEpoch");var fs=a(t=>t.flatMap(e=>e.recovery??[]),"\
-recoveriesOf");function Tn(t){let e=fs(t).map(r=>`proven: ledger ${r.at.hash} continues ledger ${r.predecessor}\
+recoveriesOf");function kn(t){let e=fs(t).map(r=>`proven: ledger ${r.at.hash} continues ledger ${r.predecessor}\
  after entry ${r.head.index}/${r.head.hash}, by a recovery dated ${Be(r.time)} that these administra\
 tors of epoch ${ye(r.term)} approved: ${Re(r.names.join(", "))}`);return e.length?[...e,"not proven:\
- that a recovery lost no entries, or that no other ledger continues the same one"]:[]}a(Tn,"recovery\
+ that a recovery lost no entries, or that no other ledger continues the same one"]:[]}a(kn,"recovery\
 Sentences");function Sn(t,e,n){let r=e&&B(e,Oe),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,
-`it is of ledger ${t.ledger}`),r}a(Sn,"readSuccessor");function kn(t,e,n){if(!e)return Tn(t.epochs);
+`it is of ledger ${t.ledger}`),r}a(Sn,"readSuccessor");function Bn(t,e,n){if(!e)return kn(t.epochs);
 let r=st(e);if(e.ledger!==t.ledger){let s=fs(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledg\
 er ${t.ledger}, which the successor does not continue`);let c=t.epochs.slice(0,ye(s.term)+1).every((u,f)=>ce(
 u.begin,r[f].begin));h(c,"two histories: an epoch with two ends"),La(t,s)}let o=[`proven: entry ${t.
 index} is in the history of ledger ${e.ledger}`];return n!==e.ledger&&o.push("not proven: that this \
-is the successor you mean; compare its hash"),[...o,...Tn(r)]}a(kn,"lineage");function La(t,e){let n=t.
+is the successor you mean; compare its hash"),[...o,...kn(r)]}a(Bn,"lineage");function La(t,e){let n=t.
 chain[Number(e.head.index-t.index)];n!==e.head.hash&&(h(t.index<e.head.index&&t.term<=e.term,`lost i\
 n the recovery: the receipt proves entry ${t.index} of ledger ${t.ledger}, and ledger ${e.at.hash} d\
 oes not have it: that one continues after entry ${e.head.index}/${e.head.hash}`),h(t.index<=e.committed||
@@ -608,21 +608,21 @@ h(n,"this is no export");let r=Ga(Ka(t.subarray(16)),n[1]!=="1",e),{ledger:o,tip
 ce(r.proven,s),`nothing proves the entries behind ${r.proven.index}`);let i=[`proven: entries 1 to ${s.
 index} are in ledger ${o}, and none is missing`,`proven: the chain hash of the last one is ${s.hash}`,
 `proven: clients signed ${r.signed} commands and changes of keys, each there once`,"not checked: wha\
-t came of them; juno verify executes them again",...Tn(r.epochs),En];return e||i.push("not proven: t\
+t came of them; juno verify executes them again",...kn(r.epochs),On];return e||i.push("not proven: t\
 hat this is the ledger you mean; compare its hash"),i}a(Fa,"verifyExport");var za=1<<29;function Ka(t){
-let e=[],n=0,r=new So(o=>{n+=o.length,h(n<=za,"more than 512 MiB of contents, which juno verify can \
+let e=[],n=0,r=new ko(o=>{n+=o.length,h(n<=za,"more than 512 MiB of contents, which juno verify can \
 check"),e.push(o)});try{return r.push(t,!0),P(...e)}catch(o){throw o instanceof Y?o:new Y(`this expo\
-rt is damaged: ${o}`)}}a(Ka,"unpack");var[Bn,Pr,Hr,Cr,hs]=[1,4,5,6,7];function Ga(t,e,n){let r=new Me(
-t),o=e?[Bn,hs,Pr,Cr]:[Bn,Pr,Hr,Cr],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,
+rt is damaged: ${o}`)}}a(Ka,"unpack");var[$n,Hr,Cr,Ur,hs]=[1,4,5,6,7];function Ga(t,e,n){let r=new Me(
+t),o=e?[$n,hs,Hr,Ur]:[$n,Hr,Cr,Ur],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,
 "it begins with a state: only whole ledgers are checked here");let f=new Me(r.bytes(r.u32()));r.bytes(
-4);let d=o.indexOf(e&&u===Hr?Pr:u),l=d>i||d===i&&u!==Bn;if(h(f.data.length&&l,`a frame of type ${u} \
-in the wrong place`),i=d,u===Bn){let p=B(f.data,Oe);h((n??p.ledger)===p.ledger,`it is of ledger ${p.
-ledger}`),s=new jr(p);continue}if(h(s,"an export without a genesis"),u===Cr){let[p,g,x]=[f.u64(),f.u64(),
+4);let d=o.indexOf(e&&u===Cr?Hr:u),l=d>i||d===i&&u!==$n;if(h(f.data.length&&l,`a frame of type ${u} \
+in the wrong place`),i=d,u===$n){let p=B(f.data,Oe);h((n??p.ledger)===p.ledger,`it is of ledger ${p.
+ledger}`),s=new Mr(p);continue}if(h(s,"an export without a genesis"),u===Ur){let[p,g,x]=[f.u64(),f.u64(),
 f.hex(32)],y=!p&&g===s.tip.index&&f.at===f.data.length;return h(y&&x===D("",t.subarray(0,c)),"an exp\
 ort that was changed"),h(r.at===t.length,"something behind the end"),s}if(u===hs)s.end(B(f.data,Va));else if(u===
-Hr)s.record(f,e);else for(;f.at<f.data.length;)s.append(ke(f))}}a(Ga,"readFrames");function Va(t){let[
-e,n]=[t.hex(32),ke(t)];return{before:e,entry:n,certificate:Pe(t)}}a(Va,"readEnd");var Ur=2,ds=4096n,
-jr=class{constructor(e){this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=st(e),
+Cr)s.record(f,e);else for(;f.at<f.data.length;)s.append(Se(f))}}a(Ga,"readFrames");function Va(t){let[
+e,n]=[t.hex(32),Se(t)];return{before:e,entry:n,certificate:Pe(t)}}a(Va,"readEnd");var jr=2,ds=4096n,
+Mr=class{constructor(e){this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=st(e),
 this.tip=this.proven={index:0n,hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.
 upgraded=e.upgraded,this.rules=e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,
 key:o}of e.clients)this.keys.set(W(o),{client:n,role:r,key:o}),this.lines.set(n,[W(o)])}genesis;static{
@@ -631,7 +631,7 @@ halted:!1,nonce:0n};upgraded;rules;protection;lines=new Map;batch;signing;end(e)
 term>>32n),r=this.epochs[n+1];if(!r){this.epochs.push(It(this.ledger,this.epochs.at(-1),e));return}let{
 index:o}=e.entry,s={index:o,hash:X(e.before,o,e.entry)};h(ce(r.begin,s),`epoch ${n} with two ends`)}record(e,n){
 let[r,o]=[e.bytes(1)[0],e.u64()],s=e.bytes(e.data.length-e.at);if(h(!n||o<=this.tip.index,"a record \
-before its entry"),r===32){let i=B(s,xn);h(i.at.index===o,"a record that speaks of another entry"),this.
+before its entry"),r===32){let i=B(s,bn);h(i.at.index===o,"a record that speaks of another entry"),this.
 waiting.push(i),this.settle(!1)}else if(r===33){let[i,c]=B(s,l=>(l.byte(1),[l.sized(524288),Pe(l)])),
 {first:u,before:f}=c,d=u.type===Ee&&u.payloadHash===D("",i);h(d&&c.at.index===o,"a record that speak\
 s of another entry"),this.end({before:f,certificate:c,entry:{index:o,payload:i,...u}})}}settle(e){for(;this.
@@ -639,7 +639,7 @@ waiting.length;){let n=this.waiting[0],o=n.votes.map(l=>l.prepared?.index??0n).r
 n.at.index);if(!(o<=this.tip.index&&Number(n.term>>32n)<this.epochs.length)&&!e)return;this.waiting.
 shift();let i=Number(n.at.index);h(this.hashes[i]===n.at.hash&&i,`a certificate of an entry ${i} tha\
 t is not there`);let c=n.before??this.hashes[i-1],u=n.first??this.headers[i],f=this.headers.slice(i,
-Number(o)+1),d=n.first?n.headers:f;An(Nt(this.genesis,n.term),this.epochs,{...n,before:c,first:u,headers:d}),
+Number(o)+1),d=n.first?n.headers:f;Rn(Nt(this.genesis,n.term),this.epochs,{...n,before:c,first:u,headers:d}),
 n.at.index>this.proven.index&&(this.proven=n.at)}if(e){h(!this.batch?.head.atomic,"an atomic batch t\
 hat is not complete");for(let{begin:n}of this.epochs){let r=this.hashes[Number(n.index)];h((r??n.hash)===
 n.hash,"an epoch that ended with another entry")}}}append(e){h(e.index===this.tip.index+1n,`entry ${e.
@@ -648,17 +648,17 @@ find(i=>i.at.index===e.index);r?this.recover(e,r):this.judge(e);let{payload:o,..
 s),this.tip={index:e.index,hash:X(this.tip.hash,e.index,e)},this.hashes.push(this.tip.hash)}recover(e,n){
 h(!this.batch,"a batch that is not complete"),h(X(this.tip.hash,e.index,e)===n.at.hash,"another entr\
 y than the recovery"),[this.signing,this.members]=[n.at.hash,n.next],this.mode.nonce===ue&&(this.mode=
-{halted:!1,nonce:0n})}judge(e){let n=Se[e.type];if(n==="command")return this.command(e);if(h(!this.batch,
+{halted:!1,nonce:0n})}judge(e){let n=ke[e.type];if(n==="command")return this.command(e);if(h(!this.batch,
 "a batch that is not complete"),n==="batch"){let r=B(e.payload,Fe);h(!this.mode.halted,"a batch whil\
 e the ledger is halted"),h(this.rules>=4||!r.atomic,"an atomic batch before rules version 4"),this.check(
 this.signer(r.key,e),r),this.batch={head:r,leaves:[]}}else if(n==="key")this.changeKey(e);else if(n===
-"config"){let r=B(e.payload,Bt);Nr(this.signing,this.members,r),this.members=r.next}else if(n==="mod\
-e"){let r=B(e.payload,_r);if(r.protects!==void 0){h(this.upgraded,"client protection before rules ve\
+"config"){let r=B(e.payload,Bt);Pr(this.signing,this.members,r),this.members=r.next}else if(n==="mod\
+e"){let r=B(e.payload,Ir);if(r.protects!==void 0){h(this.upgraded,"client protection before rules ve\
 rsion 3"),h(r.nonce>this.protection.nonce,"a change of protection that was there before"),ze(this.signing,
-this.members,kt,r.body,r.approvals),this.protection={on:r.protects,nonce:r.nonce};return}h(r.nonce>this.
+this.members,St,r.body,r.approvals),this.protection={on:r.protects,nonce:r.nonce};return}h(r.nonce>this.
 mode.nonce,"a halt or resume that was there before");let o=this.members;if(r.upgrade&&!o.threshold){
 let s=new Map([...o.voters.values()].map(i=>[W(i),i]));o={...o,admins:s,threshold:s.size}}ze(this.signing,
-o,kt,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.rules=Math.max(this.rules,r.rules)}else
+o,St,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.rules=Math.max(this.rules,r.rules)}else
 h(e.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(e){let n=B(e.payload,fe);
 h(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,e);if(h(!n.expires||
 n.expires>=e.index,"a command that came too late"),this.use(r.client,n.request),h(n.form===1==!!this.
@@ -677,51 +677,51 @@ n.client)??[],s=this.keys.get(o.at(-1)??""),i=s&&s.until===void 0;if(n.action===
 n.action===4),"a key that has ended, or is another's")}if(this.checkAuthority(n,r,s),this.use(r.client,
 n.request),i&&(s.until=e.index),n.action===3)return;let c=W(n.fresh);xe(n.fresh),h(!this.keys.has(c),
 "a new key that is not new");let[u,f]=n.version===1?[this.signing,n.unsigned]:["00".repeat(32),n.requested];
-ge(n.fresh,yn,u,f,n.possessed,"a new key"),this.keys.set(c,{client:n.client,role:n.role,key:n.fresh}),
+ge(n.fresh,mn,u,f,n.possessed,"a new key"),this.keys.set(c,{client:n.client,role:n.role,key:n.fresh}),
 n.action===2?o.push(c):this.lines.set(n.client,[c])}checkAuthority(e,n,r){let o=n.client===e.client;
 if(h(!(o&&e.action===4),"a key that its own client replaced"),e.approvals.length)ze(this.signing,this.
 members,e.kind,e.approved,e.approvals);else if(e.action===2)h(o&&n.role===e.role,"a key that somebod\
-y else rotated");else if(!(o&&e.action===3)){h(n.role===Ur,"a key that a client changed for another");
-let s=e.action===3?r?.role===Ur:r||e.role===Ur;h(!(this.protection.on&&s),"a key change that adminis\
+y else rotated");else if(!(o&&e.action===3)){h(n.role===jr,"a key that a client changed for another");
+let s=e.action===3?r?.role===jr:r||e.role===jr;h(!(this.protection.on&&s),"a key change that adminis\
 trators must approve")}}};function Za(t){for(;t.length>1;){let e=[];for(let n=0;n<t.length;n+=2){let[
 r,o]=[t[n],t[n+1]];e.push(o===void 0?r:D("",r,o))}t=e}return t[0]}a(Za,"rootOf");var it="##CODE",Wa=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
 Pt=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)([ \t\r\n"{]|$)/,
-Ya=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function qr(t){let e=t.replace(/^[ \t\r\n]+/,""),
+Ya=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function Dr(t){let e=t.replace(/^[ \t\r\n]+/,""),
 n=e.includes(it);if(Pt.test(e)&&(!n||ls(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&ls(e,!0))return 2;if(Wa.
 test(e))return 0;let r=[...e.matchAll(Ya)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
-a(qr,"languageOf");var Xa=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
+a(Dr,"languageOf");var Xa=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
 Qa=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
-function ps(t){let e=qr(t),[n,r]=[t.indexOf(it),t.lastIndexOf(it)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
+function ps(t){let e=Dr(t),[n,r]=[t.indexOf(it),t.lastIndexOf(it)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
 test(t.slice(n+it.length));if(e===1&&!o&&Ja(t.slice(0,n))||(e!==1||r>n)&&ec(t.slice(r+it.length)))throw new TypeError(
 `the text has two readings: ${it} may end a memo, or be part of a comment or a string; write such a \
 memo with post()`);return e}a(ps,"onlyLanguageOf");function Ja(t){let e=Xa.exec(t);if(!e)return!1;let{
-quoted:n,comment:r,loose:o}=Mr(t,e[1]?-1/0:1);return e[1]&&o?!1:n||r&&!Mr(t,1/0).closed}a(Ja,"opensC\
-ode");function ec(t){let e=Qa.exec(t);return e!==null&&(!e[1]||Mr(t,-1/0).closed)}a(ec,"isWhole");function Mr(t,e){
+quoted:n,comment:r,loose:o}=qr(t,e[1]?-1/0:1);return e[1]&&o?!1:n||r&&!qr(t,1/0).closed}a(Ja,"opensC\
+ode");function ec(t){let e=Qa.exec(t);return e!==null&&(!e[1]||qr(t,-1/0).closed)}a(ec,"isWhole");function qr(t,e){
 let[n,r,o,s]=[0,!1,!1,!1];for(let i=0;i<t.length;i++){let c=t[i];o?o=c!==`
 `:r&&c==="\\"?i++:r?r=c!=='"':c===";"?o=n>=e:c==="("?n++:c===")"?n--:` 	\r
-`.includes(c)||([r,s]=[c==='"',s||n<=0])}return{closed:n===0&&!r,quoted:r,comment:o,loose:s}}a(Mr,"o\
+`.includes(c)||([r,s]=[c==='"',s||n<=0])}return{closed:n===0&&!r,quoted:r,comment:o,loose:s}}a(qr,"o\
 penAtEnd");function ls(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let i=t[s];if(o)o=i!==`\
 
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
 n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(it,s))return!1}}return!r&&n===0}a(ls,"marksAr\
 eText");var tc=/^[ \t\r\n]*(Post|Group|(Reverse|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2} +on +[0-9-]+)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
-gs=a(t=>tc.test(t)&&qr(t)===3,"isIdempotent");var ne=class extends Error{static{a(this,"Problem")}status=0;details={}},$e=class extends ne{static{
+gs=a(t=>tc.test(t)&&Dr(t)===3,"isIdempotent");var ne=class extends Error{static{a(this,"Problem")}status=0;details={}},$e=class extends ne{static{
 a(this,"Unavailable")}},Ge=class extends ne{static{a(this,"NumberUsed")}status=409},_e=class extends ne{static{
 a(this,"NumberTooOld")}status=409},Ht=class extends ne{static{a(this,"PendingReference")}status=409},
 pt=class extends Error{constructor(n,r,o){let i=`call again with the same reference, or if it has no\
 ne, ${o?`repeat the call with the idempotency key ${JSON.stringify(o)}`:"submit the same payload aga\
 in"}`;super(`the command may be in the ledger: ${i}`,{cause:r});this.payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{
-a(this,"Unknown")}},_n=a(t=>new Promise(e=>setTimeout(e,t)),"pause"),Ct=a(t=>btoa(Array.from(t,e=>String.
+a(this,"Unknown")}},In=a(t=>new Promise(e=>setTimeout(e,t)),"pause"),Ct=a(t=>btoa(Array.from(t,e=>String.
 fromCharCode(e)).join("")),"toBase64"),Ut=a(t=>Uint8Array.from(atob(t),e=>e.charCodeAt(0)),"fromBase\
-64"),nc=6e4,$n=class{constructor(e,n){this.url=e;this.token=n}url;token;static{a(this,"Gateway")}async open(e,n={},r){
+64"),nc=6e4,_n=class{constructor(e,n){this.url=e;this.token=n}url;token;static{a(this,"Gateway")}async open(e,n={},r){
 let o={"Content-Type":"application/json"};this.token&&(o.Authorization=`Bearer ${this.token}`),r&&(o["\
 Idempotency-Key"]=r);let s=await fetch(this.url+e,{headers:o,...n});if(s.ok)return s;throw oc(s.status,
 await s.text())}send(e,n,r="POST",o){let s=n?{method:r,body:JSON.stringify(n)}:{};return this.open(e,
 {...s,signal:AbortSignal.timeout(nc)},o)}async ask(e,n,r="POST",o){return(await this.send(e,n,r,o)).
-json()}async query(e,n){let r=await this.ask("/v1/query",Dr(e,n)),{rows:o,lacks:s}=r;for(let i of r.
+json()}async query(e,n){let r=await this.ask("/v1/query",jt(e,n)),{rows:o,lacks:s}=r;for(let i of r.
 warnings??[])console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks entries 1 to ${s}\
-, which are not held there`),o}};function Dr(t,e){let n=e.map(o=>typeof o=="bigint"?rc(o):o),r={...typeof t==
-"string"?{sql:t}:t,args:n};return delete r.limited,r}a(Dr,"questionBody");var rc=a(t=>({type:BigInt.
+, which are not held there`),o}};function jt(t,e){let n=e.map(o=>typeof o=="bigint"?rc(o):o),r={...typeof t==
+"string"?{sql:t}:t,args:n};return delete r.limited,r}a(jt,"questionBody");var rc=a(t=>({type:BigInt.
 asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");function oc(t,e){let n=[408,429].
 includes(t)||t>=500?$e:ne,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}return r}
 a(oc,"problemOf");function sc(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(sc,"debit");function ic(t,e,n){
@@ -736,47 +736,47 @@ i*l/c).padStart(d+1,"0");return u+(d?`${p.slice(0,-d)}.${p.slice(-d)}`:p)}return
 "amountText");var cc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var Lr={day:86400,hour:3600,minute:60,second:1};function uc(t){let[,e,n,r="",o="+00",s="00"]=cc.exec(
 t)??[];if(!e||!new Date(e).toJSON()?.startsWith(e))throw new RangeError(`"${t.slice(0,80)}" is no ti\
 me with its zone: want 2027-01-08T12:00:00Z`);let i=Number(r.padEnd(9,"0"));return Date.parse(`${e}T${n}${o}\
-:${s}`)+Math.ceil(i/1e6)}a(uc,"parseTime");function In(t){if(typeof t!="string"&&!(t instanceof Date))
+:${s}`)+Math.ceil(i/1e6)}a(uc,"parseTime");function Nn(t){if(typeof t!="string"&&!(t instanceof Date))
 throw new TypeError(`a deadline is a Date or a string, not ${t}`);let e=typeof t=="string"?uc(t):t.getTime();
 if(e>0&&e<=0xe677d21fdbff)return new Date(e).toISOString().replace(/\.?0*Z/,"Z");throw new RangeError(
-`${t} is not in the years 1970 to 9999`)}a(In,"untilText");function ws(t){let e=typeof t=="string"&&
+`${t} is not in the years 1970 to 9999`)}a(Nn,"untilText");function ws(t){let e=typeof t=="string"&&
 /^(\d+) +(day|hour|minute|second)s?$/.exec(t);if(!e)throw new RangeError(`"${String(t).slice(0,80)}"\
  is not a duration such as "7 days"`);let n=Number(e[1])*Lr[e[2]];if(n===0||n>36500*Lr.day)throw new RangeError(
 `${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(Lr).find(([,s])=>n%s===
-0);return`${n/o} ${r}s`}a(ws,"durationText");var jt="[A-Z][A-Z0-9]{0,31}",Pn="asset|liability|equity|income|expense",Hn="open|blocked|frozen|clos\
+0);return`${n/o} ${r}s`}a(ws,"durationText");var Mt="[A-Z][A-Z0-9]{0,31}",Hn="asset|liability|equity|income|expense",Cn="open|blocked|frozen|clos\
 ed",fc={'"':'\\"',"\\":"\\\\","\n":"\\n"};function be(t){if(typeof t!="string")throw new TypeError(`\
 want a string, not ${t}`);if(/\p{Surrogate}/u.test(t))throw new RangeError("a text has an unpaired s\
 urrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>fc[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${t.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
 e)}"`}a(be,"quote");function vs(t,e){let n=`Group key ${be(e)}`;return Pt.test(t)?t.startsWith("Grou\
-p")?n+t.slice(5):`${n} { ${t} }`:`${n} { Do ${be(t)} }`}a(vs,"withKey");function Cn(t,e){for(let n of Object.
-keys(t))if(n!=="idempotencyKey"&&!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(Cn,
-"checkOptions");var xs=256;function Nn(t,e){let n=be(t);if(t==="")throw new RangeError(`${e} is empt\
+p")?n+t.slice(5):`${n} { ${t} }`:`${n} { Do ${be(t)} }`}a(vs,"withKey");function Un(t,e){for(let n of Object.
+keys(t))if(n!=="idempotencyKey"&&!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(Un,
+"checkOptions");var xs=256;function Pn(t,e){let n=be(t);if(t==="")throw new RangeError(`${e} is empt\
 y`);if(C(t).length>xs)throw new RangeError(`${e} has more than ${xs} bytes`);if(/\p{Cc}/u.test(t))throw new RangeError(
-`${e} has a control character`);return n}a(Nn,"quoteName");function me(t,e,n){if(typeof t=="string"&&
+`${e} has a control character`);return n}a(Pn,"quoteName");function me(t,e,n){if(typeof t=="string"&&
 new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(0,80)}" is not ${n}`)}
 a(me,"bareWord");function Fr(t){t!==void 0&&me(t,"[!-~]{1,200}","an idempotency key: 1 to 200 visibl\
-e ASCII characters")}a(Fr,"checkIdempotencyKey");function Mt(t){if(me(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d",
+e ASCII characters")}a(Fr,"checkIdempotencyKey");function qt(t){if(me(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d",
 "a date such as 2026-01-31"),new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`ther\
-e is no day ${t}`)}a(Mt,"dateText");function bs(t){if(Object.prototype.toString.call(t)!=="[object O\
+e is no day ${t}`)}a(qt,"dateText");function bs(t){if(Object.prototype.toString.call(t)!=="[object O\
 bject]")throw new TypeError(`want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>M(
 C(e))<M(C(n))?-1:1)}a(bs,"sorted");var Ve=class{static{a(this,"Clauses")}words;body={};needs;constructor(e,n,r){
-this.words=[e],Cn(n,r)}write(e,n){return{text:this.words.join(" "),method:e,path:n,body:this.body,needs:this.
-needs}}name(e,n,r){this.words.push(`${e} ${Nn(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&
+this.words=[e],Un(n,r)}write(e,n){return{text:this.words.join(" "),method:e,path:n,body:this.body,needs:this.
+needs}}name(e,n,r){this.words.push(`${e} ${Pn(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&
 (this.words.push(e,me(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=He(e);return this.words.push(
-r,me(n,jt,"a currency such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.choice(
+r,me(n,Mt,"a currency such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.choice(
 e,n,r);let o={};for(let[s,i]of bs(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){
-for(let[n,r]of bs(e))this.words.push("tag",Nn(n,"the key of a tag"),be(r)),this.body.tags={...e}}header({
+for(let[n,r]of bs(e))this.words.push("tag",Pn(n,"the key of a tag"),be(r)),this.body.tags={...e}}header({
 id:e,reference:n,date:r,memo:o,tags:s}){e!==void 0&&this.name("id","id",e),n!==void 0&&this.name("re\
-f","reference",n),r!==void 0&&this.words.push("date",this.body.date=Mt(r)),o!==void 0&&o!==""&&this.
+f","reference",n),r!==void 0&&this.words.push("date",this.body.date=qt(r)),o!==void 0&&o!==""&&this.
 words.push("memo",be(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("\
 an entry has no postings");this.body.postings=e.map(({account:n,side:r,amount:o,currency:s},i)=>{i&&
 this.words.push(`${this.words.pop()},`),this.words.push(me(r,"debit|credit","debit or credit")),this.
-words.push(Nn(n,"account"));let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};throw new RangeError(
+words.push(Pn(n,"account"));let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};throw new RangeError(
 `${c}: a posting has no sign; swap debit and credit instead`)})}word(e){this.words.push(e)}flag(e,n,r=!1){
 if(typeof r!="boolean")throw new TypeError(`${n} is true or false, not ${r}`);r&&(this.words.push(e),
 this.body[n]=!0)}deadline({until:e,duration:n}){if(e!==void 0&&n!==void 0)throw new RangeError("want\
- until or duration, not both");return e!==void 0&&this.name("until","until",In(e)),n!==void 0&&this.
+ until or duration, not both");return e!==void 0&&this.name("until","until",Nn(e)),n!==void 0&&this.
 words.push("for",this.body.for=ws(n)),e!==void 0||n!==void 0}amendment(e){e.of!==void 0&&this.name("\
 of","of",e.of),this.header(e)}part({amount:e,currency:n,postings:r}){if(e===void 0&&n===void 0)return r!==
 void 0&&this.postings(r),r!==void 0;if(e===void 0||n===void 0||r!==void 0)throw new RangeError("want\
@@ -784,40 +784,40 @@ void 0&&this.postings(r),r!==void 0;if(e===void 0||n===void 0||r!==void 0)throw 
 "-")throw new RangeError(`${o}: the amount has no sign`);return Object.assign(this.body,{amount:o,currency:n}),
 !0}currencies(e){if(e===void 0)return;if(this.needs="the setting currencies",e==="any")return this.choice(
 "currencies",e,"any");if(!Array.isArray(e)||!e.length||new Set(e).size<e.length)throw new RangeError(
-'currencies: want "any", or a list of one or more different currencies');let n=e.map(r=>me(r,jt,"a c\
+'currencies: want "any", or a list of one or more different currencies');let n=e.map(r=>me(r,Mt,"a c\
 urrency such as USD")).sort();this.words.push("currencies",n.join(", ")),this.body.currencies=n}settings({
-kind:e,floor:n,ceiling:r,currencies:o,tags:s}){this.choice("kind",e,Pn),this.limit("floor",n,"none|0"),
-this.limit("ceiling",r,"none"),this.currencies(o),this.tags(s)}},Un=["id","reference","date","memo",
+kind:e,floor:n,ceiling:r,currencies:o,tags:s}){this.choice("kind",e,Hn),this.limit("floor",n,"none|0"),
+this.limit("ceiling",r,"none"),this.currencies(o),this.tags(s)}},jn=["id","reference","date","memo",
 "tags"],Es=["kind","floor","ceiling","currencies","tags"],zr=["of","reference","memo"],Kr=["amount",
-"currency","postings"],Os=["until","duration"];function jn(t,e){let n=new Ve("Post",e,Un);return n.header(
-e),n.postings(t),n.write("POST","/v1/journal")}a(jn,"post");function As(t,e){let n=new Ve("Reverse",
-e,Un);return n.name("","reverses",t),n.header(e),n.write("POST","/v1/journal/reversals")}a(As,"rever\
-se");function qt(t,e,n,r){if(typeof n!="object")throw new TypeError(`want an object of options, not ${n}`);
-let o=new Ve(t,n,r);return o.name("","entry",e),o.needs=t,o}a(qt,"about");function Rs(t,e){let n=qt(
-"Reverse",t,e,[...Un,...Kr]);if(n.needs="reversing a part of an entry",n.header(e),!n.part(e))throw new RangeError(
+"currency","postings"],Os=["until","duration"];function Mn(t,e){let n=new Ve("Post",e,jn);return n.header(
+e),n.postings(t),n.write("POST","/v1/journal")}a(Mn,"post");function As(t,e){let n=new Ve("Reverse",
+e,jn);return n.name("","reverses",t),n.header(e),n.write("POST","/v1/journal/reversals")}a(As,"rever\
+se");function Dt(t,e,n,r){if(typeof n!="object")throw new TypeError(`want an object of options, not ${n}`);
+let o=new Ve(t,n,r);return o.name("","entry",e),o.needs=t,o}a(Dt,"about");function Rs(t,e){let n=Dt(
+"Reverse",t,e,[...jn,...Kr]);if(n.needs="reversing a part of an entry",n.header(e),!n.part(e))throw new RangeError(
 "a refund has an amount or postings; reverse takes back all");return n.write("POST","/v1/journal/ref\
-unds")}a(Rs,"refund");function Ts(t,e,n,r){let o=qt("Tag",t,r,zr);return o.name("","key",e),o.word(be(
-o.body.value=n)),o.amendment(r),o.write("POST","/v1/journal/tags")}a(Ts,"tag");function Ss(t,e){if(e?.
+unds")}a(Rs,"refund");function Ts(t,e,n,r){let o=Dt("Tag",t,r,zr);return o.name("","key",e),o.word(be(
+o.body.value=n)),o.amendment(r),o.write("POST","/v1/journal/tags")}a(Ts,"tag");function ks(t,e){if(e?.
 reference===void 0)throw new RangeError("a pending entry needs a reference");let n=["reference","mem\
 o","tags",...Os,"holder","scheduled"],r=new Ve("Post",e,n);if(r.needs="a pending entry",r.header(e),
 r.word("pending"),!r.deadline(e)&&e.scheduled)throw new RangeError("a scheduled payment needs until \
 or duration");return e.holder!==void 0&&r.name("holder","holder",e.holder),r.flag("then capture","sc\
-heduled",e.scheduled),r.postings(t),r.write("POST","/v1/pending")}a(Ss,"postPending");function ks(t,e){
-let n=qt("Capture",t,e,[...Un,...Kr,"of","keep"]);if(n.amendment(e),!n.part(e)&&e.keep)throw new RangeError(
+heduled",e.scheduled),r.postings(t),r.write("POST","/v1/pending")}a(ks,"postPending");function Ss(t,e){
+let n=Dt("Capture",t,e,[...jn,...Kr,"of","keep"]);if(n.amendment(e),!n.part(e)&&e.keep)throw new RangeError(
 "keep needs an amount or postings: without them nothing is left");return n.flag("keep","keep",e.keep),
-n.write("POST","/v1/pending/captures")}a(ks,"capture");function Bs(t,e){let n=qt("Adjust",t,e,[...zr,
+n.write("POST","/v1/pending/captures")}a(Ss,"capture");function Bs(t,e){let n=Dt("Adjust",t,e,[...zr,
 ...Kr,...Os]);n.amendment(e);let r=n.part(e);if(!n.deadline(e)&&!r)throw new RangeError("adjust need\
 s an amount, postings or a deadline");return n.write("POST","/v1/pending/adjustments")}a(Bs,"adjust");
-function $s(t,e){let n=qt("Void",t,e,zr);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(
+function $s(t,e){let n=Dt("Void",t,e,zr);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(
 $s,"voidEntry");function _s(t,e){let n=new Ve("Open",e,[...Es,"owner"]);return n.name("","name",t),e.
 owner!==void 0&&n.name("owner","owner",e.owner),n.settings(e),n.write("POST","/v1/accounts")}a(_s,"o\
-penAccount");function Is(t,e){let n=`SetAccount ${Nn(t,"name")}`,r=new Ve(n,e,[...Es,"status"]);if(r.
-choice("status",e.status,Hn),e.status==="blocked"&&(r.needs="the status blocked"),r.settings(e),!Object.
+penAccount");function Is(t,e){let n=`SetAccount ${Pn(t,"name")}`,r=new Ve(n,e,[...Es,"status"]);if(r.
+choice("status",e.status,Cn),e.status==="blocked"&&(r.needs="the status blocked"),r.settings(e),!Object.
 keys(r.body).length)throw new RangeError("no setting to change");let o=r.write("PATCH",`/v1/accounts\
 /${encodeURIComponent(t)}`);return t!=="."&&t!==".."?o:{...o,method:"POST",path:"/v1/commands",body:{
 text:o.text}}}a(Is,"setAccount");var Ns=11e4,dc=15<<20,lc=65e3;function pc(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
 "want an object with postings");if("idempotencyKey"in r)throw new TypeError("only the batch has an i\
-dempotencyKey");return jn(n,r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.message}`),
+dempotencyKey");return Mn(n,r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.message}`),
 n}}a(pc,"entryWrite");function Ps(t){let e=[],n=0;for(let[r,o]of t.entries()){let s=pc(o,r);if(n+=C(
 s.text).length,r===Ns||n>dc)throw new RangeError(`a batch holds at most ${Ns} entries, 15 MiB of tex\
 t`);e.push(s)}if(!e.length)throw new RangeError("a batch has no entries");return e}a(Ps,"entryWrites");
@@ -826,23 +826,23 @@ let e={entries:t.map(n=>n.body)};return{text:`Group { ${Hs(t)} }`,method:"POST",
 a(Us,"batchWrite");function js(t,e){let{status:n,message:r=""}=t,[o="",s=1]=/^statement (\d+) of the group: /.
 exec(r)??[];if(n!=="refused"||!o&&e>1)return t;let i=Number(s)-1;return{...t,entry:i,message:`entrie\
 s[${i}]: ${r.slice(o.length)}`}}a(js,"nameRefusedEntry");var Ms=4,gc=100,yc=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function mc(t){let e=t[0]===255&&
-t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?fr(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
+t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?hr(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
 16le":"utf-16be",{fatal:!0}).decode(t)}a(mc,"decode");function wc(t){h(t.length<=gc,"a number of mor\
 e than 100 characters");let e=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(t);h(e,`${t}, which no receipt has`);
 let[,n="",r="",o]=e,s=(n+r).replace(/0+$/,"");if(s===""||s==="-")return 0n;let i=Number(o)+n.length-
 s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return h(c>=0n&&c<=ue,`${t} is not an integer from\
- 0 to 2^64-1`),c}a(wc,"exactInteger");function Dt(t,e=!1){let n=mc(t);JSON.parse(n);let r=n.matchAll(
+ 0 to 2^64-1`),c}a(wc,"exactInteger");function Lt(t,e=!1){let n=mc(t);JSON.parse(n);let r=n.matchAll(
 yc),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let f=JSON.parse(i);return h(!/\p{Surrogate}/u.
 test(f),"an unpaired surrogate"),f}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return wc(i);if(h(
 c<Ms,`nested more than ${Ms} levels deep`),i==="["){let f=[];for(;(i=o())!=="]";)f.push(s(i,c+1));return f}
 let u=Object.create(null);for(;(i=o())!=="}";){let f=s(i,c);h(!(f in u),`duplicate key ${JSON.stringify(
-f.slice(0,40))}`),u[f]=s(o(),c+1)}return u}return a(s,"read"),s(o(),0)}a(Dt,"parseJSON");function ee(t){
+f.slice(0,40))}`),u[f]=s(o(),c+1)}return u}return a(s,"read"),s(o(),0)}a(Lt,"parseJSON");function ee(t){
 return typeof t=="string"?JSON.stringify(t):typeof t!="object"||t===null?String(t):Array.isArray(t)?
 `[${t.map(ee)}]`:`{${Object.keys(t).filter(n=>t[n]!==void 0).sort().map(n=>`${ee(n)}:${ee(t[n])}`)}}`}
 a(ee,"canonical");var qs="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
 f all of them can show another history",Ds=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
 function Gr(t){let e="";try{e=atob(t??"")}catch{}return h(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
-e,n=>n.charCodeAt(0))}a(Gr,"unbase64");function Mn({checkpoint:t,path:e}){h(C(t).length<=65536,"a ch\
+e,n=>n.charCodeAt(0))}a(Gr,"unbase64");function qn({checkpoint:t,path:e}){h(C(t).length<=65536,"a ch\
 eckpoint of more than 64 KiB"),h(!/[\0-\x09\x0b-\x1f]/.test(t),"a checkpoint with control characters"),
 h(e.length<=64,"a path that is too long"),e.forEach(f=>_(f,32));let n=t.lastIndexOf(`
 
@@ -853,28 +853,28 @@ h(e.length<=64,"a path that is too long"),e.forEach(f=>_(f,32));let n=t.lastInde
 no number");let[s,i]=[BigInt(r[1]),Gr(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
 t be");let c=o.map(f=>{let[d,l,...p]=f.split(" ");h(d==="\u2014"&&l&&!Ds.test(l),"a signature of nob\
 ody");let g=Gr(p.join(" "));return h(g.length>=5,"a signature that is none"),{name:l,data:g}});return{
-text:t.slice(0,n+1),origin:r[0],size:s,root:M(i),signatures:c,path:e}}a(Mn,"readSeen");function qn(t){
+text:t.slice(0,n+1),origin:r[0],size:s,root:M(i),signatures:c,path:e}}a(qn,"readSeen");function Dn(t){
 let[e,n,...r]=t.split("+"),o=Gr(r.join("+"));h(e&&!Ds.test(e)&&o.length===33&&o[0]===4,"no key of a \
 witness");let s=M(o.subarray(1));return xe(s),h(D(e+`
-`,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(qn,"readWitness");function Dn(t,e,n,r,o){
+`,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(Dn,"readWitness");function Ln(t,e,n,r,o){
 if(t){h(t.origin==="juno/"+e,"a checkpoint of another ledger"),h(n.index<=t.size,"an entry that witn\
-esses have not seen");let c=Rn(D("\0",n.hash),n.index-1n,t.size,t.path);h(c===t.root,"an entry that \
+esses have not seen");let c=Tn(D("\0",n.hash),n.index-1n,t.size,t.path);h(c===t.root,"an entry that \
 is not the one that witnesses have seen")}if(!r.length)return h(!o,`${o} of 0 witnesses: name their \
 keys`),t?["not checked: which witnesses have seen it; name their keys"]:[];h(t,"a receipt that says \
 nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let f=r.find(x=>x.name===
 c&&x.id===M(u.subarray(0,4)));if(!f||s.has(f.key))continue;let d=BigInt("0x"+M(u.subarray(4,12)).padStart(
 1,"0")),l=C(`cosignature/v1
 time ${d}
-${t.text}`),p=u.length===76&&d<=253402300799n;h(p&&ln(f.key,l,u.subarray(12)),`${c} did not sign tha\
+${t.text}`),p=u.length===76&&d<=253402300799n;h(p&&pn(f.key,l,u.subarray(12)),`${c} did not sign tha\
 t`);let g=new Date(Number(d)*1e3).toISOString();s.set(f.key,`${c} has seen it in the one history tha\
 t it knows, at ${g} or before`)}let i=new Set(r.map(c=>c.key)).size===r.length;return h(i,"two witne\
 sses with the same key"),h(o>=1&&o<=r.length,`${o} of ${r.length} witnesses`),h(s.size>=o,`${s.size}\
- witnesses have cosigned, want ${o}`),[...s.values()].map(c=>`proven: ${c}`)}a(Dn,"checkSeen");function Ln(t,e){if(e===void 0)return[];let n=/^[1-9]\d{0,19}\/[0-9a-f]{64}$/.test(e);h(n,"known: wa\
+ witnesses have cosigned, want ${o}`),[...s.values()].map(c=>`proven: ${c}`)}a(Ln,"checkSeen");function Fn(t,e){if(e===void 0)return[];let n=/^[1-9]\d{0,19}\/[0-9a-f]{64}$/.test(e);h(n,"known: wa\
 nt the index of an entry, a slash and its whole hash");let r=BigInt(e.slice(0,-65)),o=t.index+BigInt(
 t.chain.length-1),s=`the receipt has the chain hashes of entries ${t.index} to ${o}`;h(t.index<=r&&r<=
 o,`${s}, and not of the known entry ${r}`);let i=t.chain[Number(r-t.index)]===e.slice(-64);return h(
 i,`a receipt of another history: its entry ${r} is not the known one`),[`proven: entry ${t.index} is\
- in the history that leads to the entry ${r} that you know`]}a(Ln,"checkKnown");var xc=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
+ in the history that leads to the entry ${r} that you know`]}a(Fn,"checkKnown");var xc=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
 bc=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,vc=`
   account_changes account_statement accounts accounts_history assertions balance
   balance_sheet balance_sheet_by balances commands currencies diffs entry_references events
@@ -898,62 +898,62 @@ en: that the rows say anything about the ledger; the statement does not plainly 
 es"),c.length&&f.push(`not proven: that these are tables of the ledger, since the statement defines \
 them itself: ${JSON.stringify(c.join(", "))}`),i!=="UTC"&&!i.includes("@")&&f.push("not proven: whic\
 h version of the time zone data the nodes used"),f}a(Ls,"queryLimits");var Vr=["any","integer","text","amount","real","bytes","boolean","index","time"],Ac=Vr.slice(1,6),Rc={
-any:"text",index:"integer",time:"text"};function Fn(t){return h(Vr.includes(t),"an unknown type"),Uint8Array.
-of(Vr.indexOf(t))}a(Fn,"typeByte");function Lt(t){return h(typeof t=="string","a text that is not a \
-string"),pe(C(t))}a(Lt,"textBytes");function Tc(t){if(!Number.isFinite(t))return String(t);if(t===0)
+any:"text",index:"integer",time:"text"};function zn(t){return h(Vr.includes(t),"an unknown type"),Uint8Array.
+of(Vr.indexOf(t))}a(zn,"typeByte");function Ft(t){return h(typeof t=="string","a text that is not a \
+string"),pe(C(t))}a(Ft,"textBytes");function Tc(t){if(!Number.isFinite(t))return String(t);if(t===0)
 return Object.is(t,-0)?"-0.0":"0.0";let e=Math.abs(t);return e<1e-4||e>=1e16?t.toExponential().replace(
-/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Tc,"realText");function Sc(t){let e=new Uint8Array(
+/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Tc,"realText");function kc(t){let e=new Uint8Array(
 8),n=new DataView(e.buffer);return t.startsWith("NaN:")?(e.set(_(t.slice(4),8)),h(Number.isNaN(n.getFloat64(
 0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),h(t!=="NaN"&&Tc(Number(t))===t,"a value th\
-at is not of type real")),e}a(Sc,"realBytes");function kc(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
+at is not of type real")),e}a(kc,"realBytes");function Sc(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
 Date.parse(e):NaN,o=!Number.isNaN(r)&&new Date(r).toISOString()===e;return h(o,"a value that is not \
 of type time"),BigInt(r)}let n=/^(0|-?[1-9]\d{0,18})$/.test(e)&&BigInt.asIntN(64,BigInt(e))===BigInt(
-e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(kc,"integerOf");function Fs(t){return h(
+e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(Sc,"integerOf");function Fs(t){return h(
 t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(Fs,"truth");function Zr(t,e){
-h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");let n=Fn(t);return t===
-"text"||t==="amount"?P(n,Lt(e)):t==="bytes"?P(n,pe(_(e))):t==="real"?P(n,Sc(e)):t==="boolean"?P(n,z(
-Fs(e),1)):P(n,z(BigInt.asUintN(64,kc(t,e)),8))}a(Zr,"valueBytes");var Wr=a(t=>JSON.stringify(Object.
+h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");let n=zn(t);return t===
+"text"||t==="amount"?P(n,Ft(e)):t==="bytes"?P(n,pe(_(e))):t==="real"?P(n,kc(e)):t==="boolean"?P(n,z(
+Fs(e),1)):P(n,z(BigInt.asUintN(64,Sc(t,e)),8))}a(Zr,"valueBytes");var Wr=a(t=>JSON.stringify(Object.
 keys(t).sort()),"fieldsOf");function zs(t){if(Wr(t)==='["type","value"]')return Zr(t.type,t.value);h(
 Wr(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=_(t.hex),n=new TextDecoder(
-"utf-8",{ignoreBOM:!0}).decode(e);return h(M(C(n))!==t.hex,"UTF-8 in hexadecimal digits"),P(Fn(t.type),
+"utf-8",{ignoreBOM:!0}).decode(e);return h(M(C(n))!==t.hex,"UTF-8 in hexadecimal digits"),P(zn(t.type),
 pe(e))}a(zs,"typedBytes");function Ks({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
 test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&Wr(e)==='["type"\
-]';return P(Lt(t??""),r?Uint8Array.of(0):zs(e))}a(Ks,"argumentBytes");function Gs(t,e){let n=Rc[t]??
+]';return P(Ft(t??""),r?Uint8Array.of(0):zs(e))}a(Ks,"argumentBytes");function Gs(t,e){let n=Rc[t]??
 t;if(e===null)return Uint8Array.of(0);if(typeof e=="string")return n==="boolean"?Zr("integer",String(
 Fs(e))):Zr(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
 void 0;return h(Ac.includes(e.type)&&!o,"a cell with a type that it cannot have"),zs(e)}a(Gs,"cellBy\
-tes");var zn="juno query receipt 1",Bc=18,$c=1e6,Vs=["dialect","timezone","quotients","parameters","user",
+tes");var Kn="juno query receipt 1",Bc=18,$c=1e6,Vs=["dialect","timezone","quotients","parameters","user",
 "database","scope"],Yr=/^[ \t\r\n]*set/i,_c="assumed: nobody has the keys of a third or more of the \
 voters of any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an inv\
-ented one";function Xr(t){try{let e=typeof t=="string"?C(t):t;return e.length>32<<20?!1:Dt(e,!0).format.
-startsWith(zn.slice(0,-1))}catch{return!1}}a(Xr,"isQueryReceipt");function Ic(t){let e=t.at;t.byte(1);
+ented one";function Xr(t){try{let e=typeof t=="string"?C(t):t;return e.length>32<<20?!1:Lt(e,!0).format.
+startsWith(Kn.slice(0,-1))}catch{return!1}}a(Xr,"isQueryReceipt");function Ic(t){let e=t.at;t.byte(1);
 let n={node:t.u32(),term:t.u64(),asked:t.hex(32),at:t.position()};return h(n.node,"a reading of no n\
 ode"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(Ic,"readReading");
 function Nc({sql:t,settings:e,args:n,at:r}){let o=a(([u,f])=>Vs.includes(u)&&f!=="","known"),s=typeof e==
 "object"&&!Array.isArray(e);h(s&&Object.entries(e).every(o),"a bad setting"),h(typeof t=="string"&&!Yr.
 test(t),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
 t asked at an entry");let i=Vs.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
-", "),c=yt.create().update(C("juno1/typed-query"));return c.update(Lt(i?`SET STATEMENT ${i} FOR ${t}`:
+", "),c=yt.create().update(C("juno1/typed-query"));return c.update(Ft(i?`SET STATEMENT ${i} FOR ${t}`:
 t)),c.update(re(0)).update(z(r,8)).update(re(n.length)),n.forEach(u=>c.update(Ks(u))),M(c.digest())}
 a(Nc,"questionHash");function Pc({columns:t,rows:e}){h(t.length&&e.length*t.length<=$c,"no columns, \
 or too many cells");let n=yt.create().update(C("juno1/rows")).update(re(t.length));return t.forEach(
-({name:r,type:o})=>n.update(Lt(r)).update(Fn(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,
+({name:r,type:o})=>n.update(Ft(r)).update(zn(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,
 "a row of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(Gs(t[s].type,o)))}),M(
 n.update(Uint8Array.of(0)).update(z(e.length,8)).digest())}a(Pc,"rowsHash");function Hc(t){h(t.format===
-zn,`this program knows the format "${zn}"`),h(t.epochs.length<=4096&&t.readings.length<=100,"too man\
+Kn,`this program knows the format "${Kn}"`),h(t.epochs.length<=4096&&t.readings.length<=100,"too man\
 y epochs or readings");let{index:e,previous_hash:n}=t.position;h(typeof e=="bigint","an index that i\
 s no number");let r=B(_(t.position.header),rt);return{words:t,genesis:B(_(t.genesis),Oe),ends:t.epochs.
-map(o=>({before:M(_(o.previous_hash,32)),entry:B(_(o.entry),ke),certificate:B(_(o.certificate),Pe)})),
+map(o=>({before:M(_(o.previous_hash,32)),entry:B(_(o.entry),Se),certificate:B(_(o.certificate),Pe)})),
 header:r,asked:Nc(t.query),at:{index:e,hash:X(M(_(n,32)),e,r)},answer:Pc(t),readings:t.readings.map(
-o=>B(_(o.bytes),Ic)),seen:t.witnessed===void 0?void 0:Mn(t.witnessed)}}a(Hc,"readParts");function Cc(t){
+o=>B(_(o.bytes),Ic)),seen:t.witnessed===void 0?void 0:qn(t.witnessed)}}a(Hc,"readParts");function Cc(t){
 let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.position,[u,f]=[ot(
-t.header.term),Be(t.header.time)];return{format:zn,cluster:t.genesis.ledger,query:{sql:n,settings:r,
+t.header.term),Be(t.header.time)];return{format:Kn,cluster:t.genesis.ledger,query:{sql:n,settings:r,
 args:o,at:s},columns:e.columns.map(({name:d,type:l})=>({name:d,type:l})),rows:e.rows,position:{...t.
 at,term:u,time:f,previous_hash:i,header:c},readings:t.readings.map((d,l)=>({node:`node${d.node}`,bytes:e.
 readings[l].bytes})),epochs:e.epochs.map(({previous_hash:d,entry:l,certificate:p},g)=>({index:t.ends[g].
 entry.index,previous_hash:d,entry:l,certificate:p})),genesis:e.genesis,witnessed:e.witnessed&&{checkpoint:e.
 witnessed.checkpoint,path:e.witnessed.path}}}a(Cc,"inWords");function Uc(t){h(t.length<=32<<20,"a re\
-ceipt of more than 32 MiB");try{let e=Dt(t,!0),n=Hc(e);return h(ee(e)===ee(Cc(n)),"words that are no\
+ceipt of more than 32 MiB");try{let e=Lt(t,!0),n=Hc(e);return h(ee(e)===ee(Cc(n)),"words that are no\
 t those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no query receipt: ${e}`)}}a(
 Uc,"readQueryReceipt");function jc(t,e){let n=[];for(let o of t.readings){let[s,i]=[`node${o.node}`,
 e.voters.get(o.node)];h(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),h(ye(o.term)===
@@ -961,72 +961,72 @@ e.epoch,`${s} signed in another epoch`),h(o.key===W(i),`a signature under a key 
 ge(i,Bc,t.genesis.ledger,o.body,o.signature,s),h(o.asked===t.asked,`${s} signed another statement, s\
 etting, argument or index`),h(ce(o.at,t.at),`${s} signed another position`),h(o.answer===t.answer,`${s}\
  signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+1} voter signatures`;
-return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(jc,"checkReadings");function Ft(t,e,n=[],r=n.
+return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(jc,"checkReadings");function zt(t,e,n=[],r=n.
 length,o,s){let i=Uc(typeof t=="string"?C(t):t),{query:c,columns:u,rows:f,position:d}=i.words,[l,{index:p,
 hash:g}]=[i.genesis.ledger,i.at],x=Sn(i.genesis,o,e),y=st(i.genesis,i.ends);h(p>=c.at,"a position be\
 fore the entry that was asked for");let w=p>1n||d.previous_hash===i.genesis.origin;h(w,"a first entr\
 y that follows no genesis"),h(i.header.time>=Ke(y,i.header.term,i.at).time,"an entry older than its \
-epoch");let[R,m]=[y.at(-1).members,Be(i.header.time)],v=jc(i,R),E=Dn(i.seen,l,i.at,n.map(qn),r),O={ledger:l,
+epoch");let[R,m]=[y.at(-1).members,Be(i.header.time)],v=jc(i,R),E=Ln(i.seen,l,i.at,n.map(Dn),r),O={ledger:l,
 epochs:y,index:p,term:i.header.term,chain:[g],committedIn:ue},b=[`proven: that is the result at entr\
 y ${p} of ${m} in ledger ${l}`,`because ${v.length} of the ${R.voters.size} voters of epoch ${R.epoch}\
  signed that, and it takes ${R.faulty+1}: ${v.join(", ")}`,`proven: the chain hash of entry ${p} is ${g}`,
-...Ls(c.sql,c.settings),...Ln(O,s),...E.map(S=>`${S}; witnesses check the entry, and not the rows`),
-...kn(O,x,e),`assumed: at most ${R.faulty} of those ${R.voters.size} voters lie`,_c,"not proven: tha\
+...Ls(c.sql,c.settings),...Fn(O,s),...E.map(k=>`${k}; witnesses check the entry, and not the rows`),
+...Bn(O,x,e),`assumed: at most ${R.faulty} of those ${R.voters.size} voters lie`,_c,"not proven: tha\
 t later entries have not changed the result"];return e||b.push("not proven: that this is the ledger \
 you mean; compare its hash"),{ledger:l,...c,index:p,hash:g,time:m,columns:u,rows:f,proven:b.map(Re)}}
-a(Ft,"verifyQuery");function Zs(t){let e=a(r=>Re(ee(r)),"json"),n={dialect:"juno",timezone:"UTC",...t.
+a(zt,"verifyQuery");function Zs(t){let e=a(r=>Re(ee(r)),"json"),n={dialect:"juno",timezone:"UTC",...t.
 settings};return[`proven: the statement ${e(t.sql)}`,`with settings ${e(n)} and arguments ${e(t.args)}`,
 `has the columns ${e(t.columns)}`,`and exactly ${t.rows.length} ${t.rows.length===1?"row":"rows"}:`,
 ...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Zs,"querySentences");var Ze=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
-n}};function Mc(t){let{status:e,code:n,value:r,message:o}=t,s=P(z(["ok","refused"].indexOf(e)+1,1),Kn(
-n),Kn(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=ue,"gas tha\
-t is no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=P(s,re(c),Kn(t.at??""),_(t.effects,
-32))),s=P(z(c?2:1,1),s,Kn(o)),{...B(s,bn),status:e,words:i}}a(Mc,"readClaimed");function Kn(t){return h(
-typeof t=="string","a field of the result that is not a string"),pe(C(t))}a(Kn,"text");function qc(t,e){
-switch(Se[t]){case"command":return B(e,fe);case"batch":return B(e,Fe);case"key":return B(e,$t)}}a(qc,
-"readSigned");function Dc(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=B(_(t.entry.bytes),ke),
-i=a(c=>({before:zt(c.previous_hash),entry:B(_(c.entry),ke),certificate:B(_(c.certificate),Pe)}),"rea\
-dEnd");return h(r.length<=131072&&t.epochs.length<=4096,"too many links or epochs"),{entry:s,before:zt(
-t.entry.previous_hash),signed:qc(s.type,s.payload),signer:t.signer===void 0?void 0:zt(t.signer),cosigners:(t.
-cosigners??[]).map(zt),head:e&&B(_(e.head),Fe),path:(e?.path??[]).map(zt),result:t.result&&Mc(t.result),
-answers:n.map(c=>B(_(c.bytes),Ir)),links:r.map(c=>B(_(c),rt)),certificate:B(_(o.bytes),Pe),ends:t.epochs.
-map(i),genesis:B(_(t.genesis),Oe),seen:t.witnessed===void 0?void 0:Mn(t.witnessed)}}a(Dc,"readParts");
-function zt(t){return _(t,32),t}a(zt,"hex32");var Ws=a(t=>t.length?t:void 0,"unlessEmpty");function Lc(t,e){
+n}};function Mc(t){let{status:e,code:n,value:r,message:o}=t,s=P(z(["ok","refused"].indexOf(e)+1,1),Gn(
+n),Gn(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=ue,"gas tha\
+t is no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=P(s,re(c),Gn(t.at??""),_(t.effects,
+32))),s=P(z(c?2:1,1),s,Gn(o)),{...B(s,vn),status:e,words:i}}a(Mc,"readClaimed");function Gn(t){return h(
+typeof t=="string","a field of the result that is not a string"),pe(C(t))}a(Gn,"text");function qc(t,e){
+switch(ke[t]){case"command":return B(e,fe);case"batch":return B(e,Fe);case"key":return B(e,$t)}}a(qc,
+"readSigned");function Dc(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=B(_(t.entry.bytes),Se),
+i=a(c=>({before:Kt(c.previous_hash),entry:B(_(c.entry),Se),certificate:B(_(c.certificate),Pe)}),"rea\
+dEnd");return h(r.length<=131072&&t.epochs.length<=4096,"too many links or epochs"),{entry:s,before:Kt(
+t.entry.previous_hash),signed:qc(s.type,s.payload),signer:t.signer===void 0?void 0:Kt(t.signer),cosigners:(t.
+cosigners??[]).map(Kt),head:e&&B(_(e.head),Fe),path:(e?.path??[]).map(Kt),result:t.result&&Mc(t.result),
+answers:n.map(c=>B(_(c.bytes),Nr)),links:r.map(c=>B(_(c),rt)),certificate:B(_(o.bytes),Pe),ends:t.epochs.
+map(i),genesis:B(_(t.genesis),Oe),seen:t.witnessed===void 0?void 0:qn(t.witnessed)}}a(Dc,"readParts");
+function Kt(t){return _(t,32),t}a(Kt,"hex32");var Ws=a(t=>t.length?t:void 0,"unlessEmpty");function Lc(t,e){
 let{entry:n,certificate:r,signed:o,head:s}=t,i;if(o?.kind===ie){let{key:d,request:l,expires:p,language:g,
 text:x}=o;i={key:d,request:l,expires:p,language:g,text:x},i={...i,gas:o.gas||void 0,cosigners:Ws(o.cosigners)}}
 let c=s&&o?.kind===ie?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.
 path},f=r.votes.map(d=>`node${d.node}`);return{format:t.seen?"juno receipt 2":"juno receipt 1",cluster:t.
-genesis.ledger,entry:{index:n.index,hash:X(t.before,n.index,n),term:ot(n.term),time:Be(n.time),type:Se[n.
+genesis.ledger,entry:{index:n.index,hash:X(t.before,n.index,n),term:ot(n.term),time:Be(n.time),type:ke[n.
 type],command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:Ws(
 t.cosigners),batch:u,result:t.result?.words,answers:t.answers.map((d,l)=>({node:`node${d.node}`,bytes:e.
 answers[l].bytes})),links:e.links,certificate:{index:r.at.index,term:ot(r.term),nodes:f,bytes:e.certificate.
 bytes},epochs:t.ends.map(({entry:d},l)=>{let{previous_hash:p,entry:g,certificate:x}=e.epochs[l];return{
 index:d.index,previous_hash:p,entry:g,certificate:x}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.
 witnessed.checkpoint,path:e.witnessed.path}}}a(Lc,"inWords");function Qr(t){h(t.length<=32<<20,"a re\
-ceipt of more than 32 MiB");try{let e=Dt(t),n=Dc(e);return h(ee(e)===ee(Lc(n,e)),"words that are not\
+ceipt of more than 32 MiB");try{let e=Lt(t),n=Dc(e);return h(ee(e)===ee(Lc(n,e)),"words that are not\
  those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no receipt: ${e}`)}}a(Qr,"rea\
-dReceipt");function We(t,e,n=[],r=n.length,o,s){if(Xr(t))return Zs(Ft(t,e,n,r,o,s));let i=Qr(typeof t==
+dReceipt");function We(t,e,n=[],r=n.length,o,s){if(Xr(t))return Zs(zt(t,e,n,r,o,s));let i=Qr(typeof t==
 "string"?C(t):t),{entry:c,certificate:u,links:f}=i,d=i.genesis.ledger,l=Sn(i.genesis,o,e),p=st(i.genesis,
-i.ends),{members:g,voted:x}=An(Nt(i.genesis,u.term),p,u);h(c.index>1n||i.before===i.genesis.origin,"\
+i.ends),{members:g,voted:x}=Rn(Nt(i.genesis,u.term),p,u);h(c.index>1n||i.before===i.genesis.origin,"\
 a first entry that follows no genesis");let y={index:c.index,hash:X(i.before,c.index,c)};Ke(p,c.term,
-y);let w=[y.hash];if(ce(y,u.at))h(!f.length,"links that lead nowhere");else{let S=y;for(let q of f){
-let I=S.index+1n;S={index:I,hash:X(S.hash,I,q)},Ke(p,q.term,S),w.push(S.hash)}let U=S.index+1n===u.at.
-index&&S.hash===u.before;h(U,"a chain that does not lead to the certificate"),_t([c,...f,u.first]),w.
-push(u.at.hash)}let R=`entry ${c.index} (${Se[c.type]}) of ${Be(c.time)}`,m=Fc(i),{result:v,problem:E}=zc(
+y);let w=[y.hash];if(ce(y,u.at))h(!f.length,"links that lead nowhere");else{let k=y;for(let q of f){
+let I=k.index+1n;k={index:I,hash:X(k.hash,I,q)},Ke(p,q.term,k),w.push(k.hash)}let U=k.index+1n===u.at.
+index&&k.hash===u.before;h(U,"a chain that does not lead to the certificate"),_t([c,...f,u.first]),w.
+push(u.at.hash)}let R=`entry ${c.index} (${ke[c.type]}) of ${Be(c.time)}`,m=Fc(i),{result:v,problem:E}=zc(
 i,y,p.at(-1).members),O={ledger:d,epochs:p,index:c.index,term:c.term,chain:w,committedIn:u.term},b=[
 `proven: ${R} is in ledger ${d}`,`proven: its chain hash is ${y.hash}, and with it everything before\
  it`,x.length?`because ${x.length} of the ${g.voters.size} voters of epoch ${g.epoch} signed that en\
-try ${u.at.index} is final: ${x.map(S=>`node${S}`).join(", ")}`:`because the chain leads to the reco\
-very at index ${u.at.index}, which the ledger's id covers; no voter attests that entry`,...m,...v,...Dn(
-i.seen,d,y,n.map(qn),r),...Ln(O,s),...kn(O,l,e),`assumed: at most ${g.faulty} of those ${g.voters.size}\
- voters lie`,n.length?qs:En];if(e||b.push("not proven: that this is the ledger you mean; compare its\
+try ${u.at.index} is final: ${x.map(k=>`node${k}`).join(", ")}`:`because the chain leads to the reco\
+very at index ${u.at.index}, which the ledger's id covers; no voter attests that entry`,...m,...v,...Ln(
+i.seen,d,y,n.map(Dn),r),...Fn(O,s),...Bn(O,l,e),`assumed: at most ${g.faulty} of those ${g.voters.size}\
+ voters lie`,n.length?qs:On];if(e||b.push("not proven: that this is the ledger you mean; compare its\
  hash"),E)throw new Ze(E,b.map(Re));return b.map(Re)}a(We,"verify");function Ys(t,e){let n=t.genesis.
 clients.find(r=>r.key===e)?.name;return n?`proven: the genesis says that this is a key of ${JSON.stringify(
 n)}`:"attested only: whose key that is; the genesis does not know it, the voters accepted it"}a(Ys,"\
 owner");function Fc(t){let{signed:e,signer:n,head:r}=t,o=Nt(t.genesis,t.entry.term);if(!e)return h(!n&&
 !t.cosigners.length&&!r,"a signer, of an entry that has none"),[];let s=e;if(e.kind===ie&&e.form===1){
 h(r&&r.key===e.key,"a command of a batch, without the head of its batch");let f=e.request-r.first;h(
-f>=0n&&f<r.count,"a command that is not in its batch");let d=Rn(D("\0",t.entry.payload),f,r.count,t.
+f>=0n&&f<r.count,"a command that is not in its batch");let d=Tn(D("\0",t.entry.payload),f,r.count,t.
 path);h(d===r.root,"a command that is not in its batch"),s=r}else h(!r,"a batch, of an entry that is\
  in none");h(n&&W(n)===s.key,"the key of somebody who did not sign"),xe(n),ge(n,s.kind,o,s.body,s.signature,
 "the client");let i=e.kind===ie?`request ${e.request}, ${JSON.stringify(e.text)}`:"it",c=[`proven: k\
@@ -1036,7 +1036,7 @@ l),ge(l,ie,o,e.cosigned,e.cosignatures[d],"a cosigner"),c.push(`proven: key ${f}
 l)),u.shift()}),h(!u.length,"a key of no cosigner"),c}a(Fc,"checkSigner");function zc(t,e,n){let{signed:r,
 result:o,answers:s}=t;if(!o)return h(!s.length,"answers without a result"),{result:r?["not claimed: \
 what came of it"+(r.kind===ie?"; the receipt holds no result, and the command may have been refused":
-"")]:[]};let i=["noop","term-start"].includes(Se[t.entry.type]??"")&&o.words.gas;h(i||r&&r.kind!==nt,
+"")]:[]};let i=["noop","term-start"].includes(ke[t.entry.type]??"")&&o.words.gas;h(i||r&&r.kind!==nt,
 "a result of an entry that has none");let c=r&&r.kind!==nt?r.request:t.entry.index,u=t.genesis.clients.
 find(y=>y.key===t.signer)?.name??s[0]?.client,f=new Set;for(let y of s){let[w,R]=[`node${y.node}`,n.
 voters.get(y.node)],m=y.client===u&&y.request===c&&ce(y.at,e);h(m&&y.command===t.entry.payloadHash,"\
@@ -1048,37 +1048,37 @@ n.faulty){let y=`it has ${f.size} of the ${n.faulty+1} voter signatures that it 
 problem:`the result is not proven: ${y}; the entry itself is proven`}}let l=o.value&&JSON.stringify(
 o.value),p=[o.status,o.code,l].filter(Boolean).join(" "),g=`${f.size}, it takes ${n.faulty+1}`,x=`vo\
 ters of epoch ${n.epoch} who signed that`;return{result:[`proven: its result is ${p}; ${x}: ${g}`]}}
-a(zc,"checkResult");var Jr=2n**52n,Kt=a(()=>BigInt("0x"+M(Br(8))),"random64"),Gn=a(()=>Jr+Kt()%Jr,"newCallTag"),eo=a(()=>M(
-Br(16)),"newIdempotencyKey");function Gt(t){try{let{expires:e,request:n}=B(t,fe);return e/Jr===1n?n:
-void 0}catch(e){if(e instanceof Y)return;throw e}}a(Gt,"taggedRequest");async function Vn(t,e,n){let r="\
-SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[o]=await t.query(r,[e,n]);if(!o)
-throw new $e(`the gateway does not show request ${n} of ${e} yet`);return Number(o[0])}a(Vn,"findReq\
-uest");async function Kc(t,e,n,r){async function o(s){return(await t.ask(`/v1/entries/${s}`)).payload_hash===
-D("",r)}return a(o,"isAt"),!e.replayed&&await o(e.index)?!0:o(await Vn(t,e.client,n))}a(Kc,"isOwn");
-var Gc=a(({details:{reason:t,title:e}})=>t?t==="number_too_old":String(e).includes("too old"),"isToo\
-Old");async function Xs(t,e,n){let[r,o]=[Ct(e),Gt(e)],s=await t.ask("/v1/commands",{command:r}).catch(
-i=>{if(!o||!(i instanceof ne)||i.status!==409)throw i;if(!Gc(i))return;let c=new _e(`409: the gatewa\
-y says that request ${o} is too old, which cannot be verified: check that the command is not in the \
-log before you send it again`);throw c.details=i.details,c});try{if(s&&(!o||await Kc(t,s,o,e)))return{
-...s,command:r};await n()}catch(i){let c=`the outcome of request ${o} cannot be confirmed: ${i}`;throw new $e(
-c,{cause:i})}throw new Ge(`409: request ${o} is that of another command`)}a(Xs,"submitOnce");async function to(t,e,n){
-let r;for(let o=0;o<e;o++){r&&await _n(50*2**o);try{return await t()}catch(s){let i=s instanceof ne&&
-!(s instanceof $e);if(s instanceof Ge||s instanceof _e||i&&!r)throw s;if(r=s,i)break}}throw n(r)}a(to,
-"untilKnown");async function Ce(t,e,n){let r=await(await t.open(`/v1/entries/${n}/receipt`)).text(),o=Qr(C(r));return h(
+a(zc,"checkResult");var Jr=2n**52n,Gt=a(()=>BigInt("0x"+M($r(8))),"random64"),Vn=a(()=>Jr+Gt()%Jr,"newCallTag"),eo=a(()=>M(
+$r(16)),"newIdempotencyKey");function Vt(t){try{let{expires:e,request:n}=B(t,fe);return e/Jr===1n?n:
+void 0}catch(e){if(e instanceof Y)return;throw e}}a(Vt,"taggedRequest");async function Zn(t,e,n){let o=jt(
+"SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
+ery",o)).rows;if(!s)throw new $e(`the gateway does not show request ${n} of ${e} yet`);return Number(
+s[0])}a(Zn,"findRequest");async function Kc(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
+ries/${s}`)).payload_hash===D("",r)}return a(o,"isAt"),!e.replayed&&await o(e.index)?!0:o(await Zn(t,
+e.client,n))}a(Kc,"isOwn");var Gc=a(({details:{reason:t,title:e}})=>t?t==="number_too_old":String(e).
+includes("too old"),"isTooOld");async function Xs(t,e,n){let[r,o]=[Ct(e),Vt(e)],s=await t.ask("/v1/c\
+ommands",{command:r}).catch(i=>{if(!o||!(i instanceof ne)||i.status!==409)throw i;if(!Gc(i))return;let c=new _e(
+`409: the gateway says that request ${o} is too old, which cannot be verified: check that the comman\
+d is not in the log before you send it again`);throw c.details=i.details,c});try{if(s&&(!o||await Kc(
+t,s,o,e)))return{...s,command:r};await n()}catch(i){let c=`the outcome of request ${o} cannot be con\
+firmed: ${i}`;throw new $e(c,{cause:i})}throw new Ge(`409: request ${o} is that of another command`)}
+a(Xs,"submitOnce");async function to(t,e,n){let r;for(let o=0;o<e;o++){r&&await In(50*2**o);try{return await t()}catch(s){
+let i=s instanceof ne&&!(s instanceof $e);if(s instanceof Ge||s instanceof _e||i&&!r)throw s;if(r=s,
+i)break}}throw n(r)}a(to,"untilKnown");async function Ce(t,e,n){let r=await(await t.open(`/v1/entries/${n}/receipt`)).text(),o=Qr(C(r));return h(
 o.genesis.ledger===e,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.index===BigInt(n),`th\
 e receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(Ce,"fetchReceipt");function Qs({entry:t,
-signed:e},n){if(Gt(n)||e?.kind!==ie)return t.payloadHash===D("",n);let r=a(s=>`${s.key} ${s.request}\
+signed:e},n){if(Vt(n)||e?.kind!==ie)return t.payloadHash===D("",n);let r=a(s=>`${s.key} ${s.request}\
  ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=B(n,fe);return r(e)===r(o)&&e.text===o.text}a(Qs,
 "isOfPayload");async function Vc(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===ie&&s.request-
 o.first===BigInt(r);h(c,`entry ${i.index} is not command ${r} of a batch`);let u=await Ce(t,e,Number(
 i.index)-r);return We(u.text,e),u.r}a(Vc,"firstOfBatch");async function Zc(t,e,n,r){let[o,s]=[Ut(r.command),
-n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Qs(n,o)){h(r.replayed,i);let c=await Vn(
+n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Qs(n,o)){h(r.replayed,i);let c=await Zn(
 t,r.client,B(o,fe).request),{text:u,r:f}=await Ce(t,e,c);We(u,e),h(Qs(f,o)&&f.result&&!f.result.words.
 gas,i),h(f.result.value.startsWith(`replay of entry ${s} at `),i)}}a(Zc,"checkSent");async function no(t,e,n,r){
 let[o,s]=[n.entry.index,r.entry],c=s&&B(Ut(r.command),fe).form===1?await Vc(t,e,n,s):n;if(await Zc(t,
 e,c,r),!n.result)return;let{status:u,code:f,value:d}=n.result,l=f===(r.code??"")&&d===(r.value??""),
 p=r.status===(u==="ok"?"applied":"refused");h(l&&p,`entry ${o} has another result`)}a(no,"checkOutco\
-me");async function Js(t,e,n){let r=B(n,fe),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await Vn(t,
+me");async function Js(t,e,n){let r=B(n,fe),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await Zn(t,
 o,r.request),{text:i,r:c}=await Ce(t,e,s),{answers:u}=c;try{We(i,e)}catch(p){if(!(p instanceof Ze))throw p;
 u=[]}let{signed:f}=c;if(h(f?.kind===ie,`entry ${s} is not a command`),h(f.request===r.request,`entry\
  ${s} has another request number`),h(f.expires!==r.expires,`entry ${s} is the command that was sent`),
@@ -1107,10 +1107,10 @@ length)throw new RangeError("there are more arguments than parameters; none is i
 return r}a(ei,"bindCommand");function so(t){if(Number.isSafeInteger(t))return String(t);let e=typeof t==
 "object"&&t&&"type"in t&&t.type==="amount";return He(e?t.value:t)}a(so,"numberText");function Jc(t,e){
 let n=a(o=>new RegExp(`(^| )(${o.source})$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?
-Mt(r):n(/until/)?be(In(r)):n(/kind/)?me(r,Pn,`one of ${Pn}`):n(/status/)?me(r,Hn,`one of ${Hn}`):n(/floor|ceiling|batch|SetQuota \?/)&&
+qt(r):n(/until/)?be(Nn(r)):n(/kind/)?me(r,Hn,`one of ${Hn}`):n(/status/)?me(r,Cn,`one of ${Cn}`):n(/floor|ceiling|batch|SetQuota \?/)&&
 e==="none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?so(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?
-me(r,jt,"a currency such as USD"):n(/floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?/)?
-so(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?me(r,jt,"a curre\
+me(r,Mt,"a currency such as USD"):n(/floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?/)?
+so(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?me(r,Mt,"a curre\
 ncy such as USD"):n(/SetQuota \? [^ ]+/)?me(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):be(r)}a(Jc,"fieldTe\
 xt");function eu(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${M(
 t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?so(t):(be(t),`"${t.replace(/["\\\n#]/g,
@@ -1148,7 +1148,7 @@ f"&&(t.of=Ye(n())),e==="date"&&(t.header.date=n()),e==="ref"&&(t.header.referenc
 (t.header.memo=Ye(n())||void 0),e==="tag"&&t.tags.push([Ye(n()),Ye(n())]),e==="amount"&&(t.amount={amount:n(),
 currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[Ye(n()),He(n()),n()];t.postings.push({account:r,
 side:e,amount:o,currency:s})}}a(su,"readClause");async function*li(t,e,n,r){let o=Number(n),s=`follow=1&payload=1${r?"&journal=all":""}`;for(let i=o===
-1?e:void 0;;await _n(1e3))try{let c=await t.open(`/v1/entries?from=${o}&${s}`);if(r&&c.headers.get("\
+1?e:void 0;;await In(1e3))try{let c=await t.open(`/v1/entries?from=${o}&${s}`);if(r&&c.headers.get("\
 Juno-Journal")!=="all")throw await c.body.cancel(),new Y("the gateway has postings of journal comman\
 ds only: upgrade it");for await(let u of cu(c.body)){let f=di(o,()=>iu(JSON.parse(u),o,i)),l=f.payload===
 void 0&&f.type==="command"?(await Ce(t,e,o)).r:void 0;di(o,()=>au(f,r,l?.entry.payload)),[i,o]=[f.hash,
@@ -1156,7 +1156,7 @@ o+1],yield f}}catch(c){if(!(c instanceof TypeError||c instanceof $e))throw c}}a(
 try{return e()}catch(n){throw n instanceof Y?n:new Y(`entry ${t} is malformed: ${n}`)}}a(di,"refuseM\
 alformed");function iu(t,e,n=t.prev_hash){h(t.index===e,`entry ${e} was left out`);let r=(t.prev_hash??
 (e===1&&n))===n;h(r,`entry ${e} does not follow the one before it`),_(n,32),_(t.payload_hash,32);let[
-o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(t.time))],u={term:i,time:c,type:Se.
+o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(t.time))],u={term:i,time:c,type:ke.
 indexOf(t.type),payloadHash:t.payload_hash},f=t.term===ot(i)&&t.time===Be(c),d=t.hash===X(n,BigInt(e),
 u);return h(f&&d,`entry ${e} was altered`),t}a(iu,"checkLink");function au(t,e,n){let r=`the content\
  of entry ${t.index} was altered`,o=t.payload===void 0?n:_(t.payload);h(!o||D("",o)===t.payload_hash,
@@ -1178,7 +1178,7 @@ if(t.type==="bytes")return n.toLowerCase()===r;if(!["integer","index","amount"].
 r;let[o,s]=[pi(n),pi(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(fu,"sameArgument");async function gi(t,e,n,r){
 if(Yr.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
 ent");let o=await t.send("/v1/query/receipt",n),s=await o.text(),i=o.headers.get("Juno-Warning");i&&
-console.warn(`juno: ${i}`);let c=Ft(s,e),u=a(w=>w.replace(/^[ \t\r\n]+/,""),"trimmed");h(u(c.sql)===
+console.warn(`juno: ${i}`);let c=zt(s,e),u=a(w=>w.replace(/^[ \t\r\n]+/,""),"trimmed");h(u(c.sql)===
 u(n.sql),"the receipt is of another statement");let{dialect:f="juno",timezone:d="",scope:l,...p}=c.settings;
 h(r||!l,"the receipt is limited to some accounts; pass limited: true to accept that");let g=f===(n.dialect||
 "juno")&&d===(n.timezone??"");h(g&&!Object.keys(p).length,"the receipt has other settings"),h(!n.at||
@@ -1187,29 +1187,29 @@ map(uu),y=x.length===c.args.length&&c.args.every((w,R)=>w.name===void 0&&fu(x[R]
  receipt has other arguments"),s}a(gi,"fetchQueryReceipt");var yi=4;async function mi(t,e){let n=[];try{n=await t.query("SELECT value FROM settings WHERE name \
 = 'rules_version'",[])}catch(s){if(!(s instanceof ne)||s.status!==400)return!1}if(Number(n[0]?.[0])>=
 yi)return!0;let r=`${e} needs rules version ${yi}: run juno upgrade`,o={title:r,code:"E-LANG"};throw Object.
-assign(new ne(`422: ${r}`),{status:422,details:o})}a(mi,"requireAtomic");var ao=2,bi=1025,wi=1n<<22n,vi=a(t=>t+wi+Kt()%wi,"farAhead");function Ei(t,e){let n=D("juno1/client-\
+assign(new ne(`422: ${r}`),{status:422,details:o})}a(mi,"requireAtomic");var ao=2,bi=1025,wi=1n<<22n,vi=a(t=>t+wi+Gt()%wi,"farAhead");function Ei(t,e){let n=D("juno1/client-\
 batch",C(t.join(`
 `))).slice(0,32);return[`Group key ${be(e)} digest "${n}" { ${t[0]} }`,...t.slice(1)]}a(Ei,"keyedTex\
 ts");function hu(t){let e=t.map(n=>D("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)
 n.push(r+1<e.length?D("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(hu,"rootOf");function du(t){let e=new Uint8Array(
 t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(du,"joinAll");function Oi(t,e,n,r){
-let o=_(t.id),s=P(z(257,2),o),i=P(re(Gn()),z(3,1)),c=r.map((d,l)=>P(s,re(n+BigInt(l)),i,pe(C(d)))),u=P(
-re(n),re(c.length)),f=P(z(ao,1),o,u,_(hu(c)));return du([f,mn(t,nt,e,f),...c.map(pe)])}a(Oi,"signBat\
+let o=_(t.id),s=P(z(257,2),o),i=P(re(Vn()),z(3,1)),c=r.map((d,l)=>P(s,re(n+BigInt(l)),i,pe(C(d)))),u=P(
+re(n),re(c.length)),f=P(z(ao,1),o,u,_(hu(c)));return du([f,wn(t,nt,e,f),...c.map(pe)])}a(Oi,"signBat\
 ch");function xi(t){let e=new Me(t);return Fe(e),e.sized(524288)}a(xi,"firstCommand");async function Ai(t,e){
 try{return{...await t.ask("/v1/batches",{batch:Ct(e)}),command:Ct(xi(e))}}catch(n){if(!(n instanceof
-ne)||n.status!==409)throw n;let r=Gt(xi(e));if(!r)throw n;let o=new _e(`409: the gateway says that t\
+ne)||n.status!==409)throw n;let r=Vt(xi(e));if(!r)throw n;let o=new _e(`409: the gateway says that t\
 he requests from ${r} on are used or too old, which cannot be verified: check that the batch is not \
-in the log before you send it again`);throw o.details=n.details,o}}a(Ai,"submitBatchOnce");var Zn=class{static{a(this,"Turns")}running=new Set;alone;take(e,n){let r=Promise.all(e?[...this.running]:
+in the log before you send it again`);throw o.details=n.details,o}}a(Ai,"submitBatchOnce");var Wn=class{static{a(this,"Turns")}running=new Set;alone;take(e,n){let r=Promise.all(e?[...this.running]:
 [this.alone]).then(n),o=a(()=>this.running.delete(s),"end"),s=r.then(o,o);return this.running.add(s),
 e&&(this.alone=s),r}};var Ri=8,lu=64,pu=256n,gu=2048n,yu=1024,co=class t{constructor(e,n,r,o){this.url=e;this.gateway=n;this.
-key=r;this.hash=o}url;gateway;key;hash;static{a(this,"Ledger")}next=1n;atomic=!1;outcomes=[];turns=new Zn;static async open(e,n={}){
-let r=new $n(e,n.token),{genesis:o}=await r.ask("/v1/genesis"),s=B(Ut(o),Oe).ledger;h((n.ledger??s)===
+key=r;this.hash=o}url;gateway;key;hash;static{a(this,"Ledger")}next=1n;atomic=!1;outcomes=[];turns=new Wn;static async open(e,n={}){
+let r=new _n(e,n.token),{genesis:o}=await r.ask("/v1/genesis"),s=B(Ut(o),Oe).ledger;h((n.ledger??s)===
 s,`${e} serves ledger ${s}`);let i=new t(e,r,n.key,s);return n.key&&(i.next=BigInt((await i.numbers()).
 next_request)),i}numbers(){return this.gateway.ask(`/v1/keys/${this.key.id}`)}async skipUsedNumbers(e){
 let n=await this.numbers(),r=BigInt(n.highest_request??n.next_request-1);r-this.next>=e&&(this.next=
-r+1n+Kt()%pu)}sign(e,n=ps(e),r=0){let{key:o}=this;if(!o)throw new Error("a command has to be signed:\
- open the ledger with a key");let s=P(re(this.next++),re(r||Gn()),z(n,1)),i=P(z(256,2),_(o.id),s,pe(
-C(e)));return P(i,mn(o,ie,this.hash,i))}async submit(e,n=Ri){let r=a(c=>new pt(e,c),"unknown"),o=a(()=>Js(
+r+1n+Gt()%pu)}sign(e,n=ps(e),r=0){let{key:o}=this;if(!o)throw new Error("a command has to be signed:\
+ open the ledger with a key");let s=P(re(this.next++),re(r||Vn()),z(n,1)),i=P(z(256,2),_(o.id),s,pe(
+C(e)));return P(i,wn(o,ie,this.hash,i))}async submit(e,n=Ri){let r=a(c=>new pt(e,c),"unknown"),o=a(()=>Js(
 this.gateway,this.hash,e),"taken"),s=e[0]===ao?Ai:Xs,i=await to(()=>s(this.gateway,e,o),n,r);return this.
 outcomes.push({...i})>yu&&this.outcomes.shift(),i}async send(e,n){let r=a(()=>this.submit(this.sign(
 e),n),"attempt");return this.turns.take(!1,()=>this.renumbering(e,r))}async renumbering(e,n){for(let r=1;;r++){
@@ -1220,18 +1220,18 @@ u);let f=await this.submit(Oi(e,this.hash,c,o));return this.next<u&&(this.next=u
 turns.take(s,()=>this.renumbering(o[0],i))}async requireAtomic(e){this.atomic||=await mi(this.gateway,
 e)}async write(e,n){let{text:r,method:o,path:s,body:i,needs:c}=e;if(Fr(n),c&&await this.requireAtomic(
 c),this.key)return this.send(n?vs(r,n):r);let u=n??eo();return to(()=>this.gateway.ask(s,i,o,u),Ri,a(
-d=>new pt(new Uint8Array,d,u),"unknown"))}async post(e,n={}){return this.write(jn(e,n),n.idempotencyKey)}async postAll(e,n={}){
-Cn(n,[]);let r=Ps(e);if(this.key&&!Cs(r)){let s=r.map(i=>i.text);return this.sendBatch(this.key,s,n.
+d=>new pt(new Uint8Array,d,u),"unknown"))}async post(e,n={}){return this.write(Mn(e,n),n.idempotencyKey)}async postAll(e,n={}){
+Un(n,[]);let r=Ps(e);if(this.key&&!Cs(r)){let s=r.map(i=>i.text);return this.sendBatch(this.key,s,n.
 idempotencyKey)}let o=await this.write(Us(r),n.idempotencyKey);return this.key?js(o,e.length):o}async call(e,...n){
-let r=typeof e=="string"?{text:e}:e;Cn(r,["text"]);let o=ei(r.text,n),s={text:o,method:"POST",path:"\
+let r=typeof e=="string"?{text:e}:e;Un(r,["text"]);let o=ei(r.text,n),s={text:o,method:"POST",path:"\
 /v1/commands",body:{text:o}};return this.write(s,r.idempotencyKey)}async reverse(e,n={}){return this.
 write(As(e,n),n.idempotencyKey)}async refund(e,n){return this.write(Rs(e,n),n.idempotencyKey)}async tag(e,n,r,o={}){
-return this.write(Ts(e,n,r,o),o.idempotencyKey)}async postPending(e,n){return this.write(Ss(e,n),n.idempotencyKey)}async capture(e,n={}){
-return this.write(ks(e,n),n.idempotencyKey)}async adjust(e,n){return this.write(Bs(e,n),n.idempotencyKey)}async void(e,n={}){
+return this.write(Ts(e,n,r,o),o.idempotencyKey)}async postPending(e,n){return this.write(ks(e,n),n.idempotencyKey)}async capture(e,n={}){
+return this.write(Ss(e,n),n.idempotencyKey)}async adjust(e,n){return this.write(Bs(e,n),n.idempotencyKey)}async void(e,n={}){
 return this.write($s(e,n),n.idempotencyKey)}async openAccount(e,n={}){return this.write(_s(e,n),n.idempotencyKey)}async setAccount(e,n){
 return this.write(Is(e,n),n.idempotencyKey)}get(e,n){let o=Object.entries(n).filter(([,s])=>s!==void 0).
 map(([s,i])=>`${s}=${encodeURIComponent(i)}`);return this.gateway.ask(`${e}?${o.join("&")}`)}async balances(e,n={}){
-if(e==="")throw new RangeError("account is empty");let r=n.date===void 0?void 0:Mt(n.date),o=[];for(let s=n.
+if(e==="")throw new RangeError("account is empty");let r=n.date===void 0?void 0:qt(n.date),o=[];for(let s=n.
 at,i;;){let c=await this.get("/v1/balances",{account:e,date:r,at:s,after:i});if(o.push(...c.balances),
 c.next===null)return o;[s,i]=[c.index,c.next]}}async lookup(e,{client:n,at:r}={}){try{let{entries:o}=await this.
 get("/v1/journal",{reference:e,client:n,at:r});return o.map(ys)}catch(o){if(!(o instanceof ne)||o.status!==
@@ -1239,7 +1239,7 @@ get("/v1/journal",{reference:e,client:n,at:r});return o.map(ys)}catch(o){if(!(o 
 new Ht(s),{details:o.details})}}async lookupPending(e,{client:n,at:r}={}){await this.requireAtomic("\
 a pending entry");let{entries:o}=await this.get("/v1/pending",{reference:e,client:n,at:r});return o.
 map(s=>({...s,tags:s.tags??{}}))}async query(e,...n){return this.gateway.query(e,n)}async queryReceipt(e,...n){
-let r=typeof e!="string"&&e.limited===!0;return gi(this.gateway,this.hash,Dr(e,n),r)}async receipt(e){
+let r=typeof e!="string"&&e.limited===!0;return gi(this.gateway,this.hash,jt(e,n),r)}async receipt(e){
 let{text:n,r}=await Ce(this.gateway,this.hash,e);for(let o of this.outcomes.filter(s=>Number(s.index)===
 Number(e)))await no(this.gateway,this.hash,r,o);return n}async prove(e,n=[],r){if(!e.command)throw new RangeError(
 "the gateway signed this command: verify its receipt instead");let{text:o,r:s}=await Ce(this.gateway,
@@ -1248,8 +1248,8 @@ this.hash,e.index);await no(this.gateway,this.hash,s,e);let i=We(o,this.hash,n,r
 'journal: want "all"');return li(this.gateway,this.hash,e,n==="all")}async proveEntry(e,n=[],r){let{
 text:o,r:s}=await Ce(this.gateway,this.hash,e.index),i=X(s.before,s.entry.index,s.entry)===e.hash;return h(
 i,`entry ${e.index} of the feed is not the ledger's`),We(o,this.hash,n,r)}};export{co as Ledger,_e as NumberTooOld,Ge as NumberUsed,Ht as PendingReference,ne as Problem,Y as Refused,
-$e as Unavailable,pt as Unknown,Ze as UnprovenResult,ic as credit,sc as debit,vn as formats,ln as goodSignature,
-Xr as isQueryReceipt,qr as languageOf,ja as readKey,We as verify,Fa as verifyExport,Ft as verifyQuery,
+$e as Unavailable,pt as Unknown,Ze as UnprovenResult,ic as credit,sc as debit,En as formats,pn as goodSignature,
+Xr as isQueryReceipt,Dr as languageOf,ja as readKey,We as verify,Fa as verifyExport,zt as verifyQuery,
 Re as visible,B as whole};
 /*! Bundled license information:
 

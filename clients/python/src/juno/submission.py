@@ -17,7 +17,7 @@ from typing import Literal, NotRequired, TypedDict
 from .encoding import sha256, whole
 from .errors import NumberTooOld, NumberUsed, Problem, Refused, Unavailable, Unknown
 from .formats import read_command
-from .gateway import LOST, Gateway
+from .gateway import LOST, Gateway, question_body
 
 CALL_TAG_MIN = 2**52  # tags stay below 2^53, so that every JSON parser reads receipts exactly
 
@@ -55,7 +55,8 @@ def tagged_request(payload: bytes) -> int | None:
 def find_request(gateway: Gateway, client: str, request: int) -> int:
     """Returns the index of the command that has a request number."""
     sql = "SELECT log_index FROM commands WHERE client = ? AND request_id = ?"
-    for [index] in gateway.query(sql, client, request):
+    # Gateway.query would warn of entries before a snapshot, which do not matter to this row.
+    for [index] in gateway.ask("/v1/query", question_body(sql, (client, request)))["rows"]:
         return int(index)
     raise Unavailable(f"the gateway does not show request {request} of {client} yet")
 
