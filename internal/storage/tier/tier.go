@@ -171,11 +171,11 @@ var errClosed = errors.New("the ledger is closed")
 func (t *Tier) chunk(
 	ctx context.Context, index juno.Index, patience time.Duration,
 ) (*chunk, error) {
-	for {
+	for first := true; ; first = false {
 		if c := t.cache.find(index); c != nil {
 			return c, nil
 		}
-		j := t.jobFor(index)
+		j, joined := t.jobFor(index)
 		var late <-chan time.Time
 		if patience > 0 && !j.began.IsZero() {
 			late = time.After(time.Until(j.began.Add(patience)))
@@ -190,25 +190,29 @@ func (t *Tier) chunk(
 		case <-t.done:
 			return nil, errClosed
 		}
-		if j.err != nil && t.failsToo(j, index) {
+		// A fetch that began before this read may have missed the return of the archive.
+		stale := first && joined
+		if j.err != nil && !stale && t.failsToo(j, index) {
 			return nil, t.unavailable(index, j.err)
 		}
 	}
 }
 
 // jobFor returns the job to wait for: one that has just failed, the one that runs, or a new one.
-func (t *Tier) jobFor(index juno.Index) *job {
+// It also reports whether the job was already running.
+func (t *Tier) jobFor(index juno.Index) (*job, bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if j := t.failed; j != nil && time.Since(j.ended) < retryAfter &&
 		errors.As(j.err, new(unreachableError)) && j.ended.Sub(j.began) > retryAfter {
-		return &job{done: j.done, err: j.err}
+		return &job{done: j.done, err: j.err}, false
 	}
-	if t.running == nil {
-		t.running = &job{index: index, began: time.Now(), done: make(chan struct{})}
-		t.jobs <- t.running
+	if t.running != nil {
+		return t.running, true
 	}
-	return t.running
+	t.running = &job{index: index, began: time.Now(), done: make(chan struct{})}
+	t.jobs <- t.running
+	return t.running, false
 }
 
 // failsToo reports whether the failure of a job is also that of another entry.

@@ -47,10 +47,11 @@ type flaky struct {
 
 func (s *flaky) Open(ctx context.Context, name string, most int64) (objects.Reader, error) {
 	s.opened.Add(1)
+	down := s.down.Load()
 	if s.hang != nil {
 		<-s.hang
 	}
-	if s.down.Load() {
+	if down {
 		return nil, errors.New("connection refused")
 	}
 	return s.Store.Open(ctx, name, most)
@@ -434,6 +435,27 @@ func TestHangingArchive(t *testing.T) {
 		close(p.store.hang)
 		synctest.Wait()
 		p.mustRead(r, 1, 101)
+	})
+}
+
+// The failure of a fetch says nothing about a read that began after it.
+func TestReadBesideAnEarlierFetch(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newPast(t, 100)
+		p.write(1, 100)
+		p.store.hang = make(chan struct{})
+		p.store.down.Store(true)
+		r, earlier, later := p.open(true), make(chan error), make(chan error)
+		go func() { earlier <- p.read(r, 1, 2) }()
+		synctest.Wait()
+		p.store.down.Store(false)
+		go func() { later <- p.read(r, 1, 2) }()
+		synctest.Wait()
+		close(p.store.hang)
+		p.fails(<-earlier, false, "connection refused")
+		if err := <-later; err != nil {
+			t.Errorf("the read that began after the archive was back: %v", err)
+		}
 	})
 }
 
