@@ -19,8 +19,7 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/vfs"
-	"juno/wal"
+	"juno/internal/test/earlier"
 )
 
 // shop returns a ledger in which alice has 87.50 USD, and her signer.
@@ -251,21 +250,7 @@ func TestBeforeUpgrade(t *testing.T) {
 
 // setRules gives a ledger without entries a rules version, and with it another genesis.
 func setRules(version uint8) func(*datadir.Directory) error {
-	return func(d *datadir.Directory) error {
-		d.Genesis.Contracts, d.Genesis.Nonce = version, juno.Hash{1}
-		id := d.Genesis.ID()
-		if err := os.RemoveAll(d.LogPath()); err != nil {
-			return err
-		}
-		log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: d.LogPath(), Cluster: id},
-			juno.Pos{Hash: id})
-		if err != nil {
-			return err
-		}
-		genesis := juno.AppendGenesis(nil, d.Genesis)
-		return errors.Join(log.Close(),
-			os.WriteFile(filepath.Join(d.Path, "genesis"), genesis, 0o600))
-	}
+	return func(d *datadir.Directory) error { return earlier.SetRules(d, version) }
 }
 
 // deaf is a signer that hears no outcome, also of a resend.

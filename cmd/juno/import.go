@@ -228,7 +228,11 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 	}
 	phase = startPhase(c, "posting entries")
 	result, err := plan.Apply(ctx, phase.report)
-	if phase.stop(); err != nil {
+	phase.stop()
+	for _, note := range result.Notes {
+		fmt.Fprintf(c.Out, "note: %s\n", note)
+	}
+	if err != nil {
 		return fmt.Errorf("%s: %s: %w", name, plan.Written(result), err)
 	}
 	if result.InParts {

@@ -28,6 +28,8 @@ type Result struct {
 	InParts bool
 	// IDs has the id of the import if it wrote an atomic batch, and another for each new plan.
 	IDs []string
+	// Notes are those that a new plan had besides.
+	Notes []string
 }
 
 // chunk is a run of commands, with the entries of the file that they come from.
@@ -52,10 +54,16 @@ const (
 	creation   = -1 - iota // of a currency or an account
 	move                   // of a known row to other accounts
 	annotation             // links or a tag
-	record                 // at the head of an atomic batch
+	record                 // at the head of an atomic batch, or a step of the lease
 )
 
 func (p *Plan) creations() []string { return slices.Concat(p.Currencies, p.Accounts) }
+
+// commands counts those of the plan, without its records.
+func (p *Plan) commands() int {
+	return len(p.Currencies) + len(p.Accounts) + p.Entries - p.Known + len(p.moves) +
+		len(p.links) + len(p.tags)
+}
 
 // Apply creates the missing currencies and accounts and posts the missing entries. progress, which
 // may be nil, counts those entries.
@@ -65,19 +73,9 @@ func (p *Plan) Apply(ctx context.Context, progress juno.Progress) (r Result, err
 			progress(r.Added+r.Replayed, p.Entries-p.Known)
 		}
 	}
-	if p.atomic {
-		report() // the next report may be the last
-		err = p.applyAtomic(ctx, &r, report)
-		return r, err
-	}
-	err = p.eachChunk(ctx, func(c *chunk) error {
-		if c.entries[0] == creation {
-			return p.submit(ctx, c, &Result{})
-		}
-		defer report()
-		return p.submit(ctx, c, &r)
-	})
-	return r, p.explain(err)
+	report() // the next report may be the last
+	err = p.applyInTurn(ctx, &r, report)
+	return r, err
 }
 
 // eachChunk is readChunks, but prepares the next chunk while the ledger works on the last one.

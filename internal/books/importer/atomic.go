@@ -13,51 +13,6 @@ import (
 // errTooLarge ends the reading of a file that does not fit one atomic batch.
 var errTooLarge = errors.New("the file does not fit one atomic batch")
 
-// conflicts are the refusals that another import of the same rows causes.
-var conflicts = []juno.Code{juno.CodeReference, juno.CodeID, juno.CodeExists, juno.CodeConflict}
-
-// guardedRoundsMax is how often an import is planned again only because its account has changed. A
-// busy account always has, and the import then goes without that condition.
-const guardedRoundsMax = 2
-
-// applyAtomic applies the plan in atomic batches. The ledger refuses one that is out of turn, or of
-// which it has a part, so the file is planned again for as long as another writer makes progress.
-func (p *Plan) applyAtomic(ctx context.Context, r *Result, progress func()) error {
-	for stale := 0; ; {
-		if stale >= guardedRoundsMax {
-			p.guards = nil
-		}
-		before := *r
-		err := p.applyBatches(ctx, r, progress)
-		refused, ok := errors.AsType[*refusedError](err)
-		if !ok || !slices.Contains(conflicts, refused.code) {
-			return p.explain(err)
-		}
-		next, failed := Check(ctx, p.ledger, p.file, p.client, p.options, nil)
-		if failed != nil {
-			return failed
-		}
-		found := next.Known - p.Known - (r.Added + r.Replayed - before.Added - before.Replayed)
-		found = max(found, 0)
-		if found == 0 && next.turn <= p.nextTurn() &&
-			len(next.creations()) >= len(p.creations())-(r.Created-before.Created) {
-			if refused.entry >= 0 || refused.entry == creation || stale == guardedRoundsMax {
-				return p.explain(err)
-			}
-			stale++
-		}
-		if r.Unknown > 0 && next.id != p.id {
-			r.noteID(p.id)
-		}
-		if r.Unknown > 0 { // they are those of the attempt that had no outcome
-			r.Added += found
-		} else {
-			r.Replayed += found
-		}
-		p, r.Unknown = next, 0
-	}
-}
-
 func (r *Result) noteID(id string) {
 	if !slices.Contains(r.IDs, id) {
 		r.IDs = append(r.IDs, id)
@@ -72,7 +27,7 @@ func (p *Plan) applyBatches(ctx context.Context, r *Result, progress func()) err
 	case errors.Is(err, errTooLarge):
 		r.InParts = true
 		return p.eachChunk(ctx, send)
-	case err != nil || len(whole.texts) == 0:
+	case err != nil:
 		return err
 	}
 	return send(whole)
@@ -81,11 +36,9 @@ func (p *Plan) applyBatches(ctx context.Context, r *Result, progress func()) err
 // whole returns all commands of the plan, or errTooLarge.
 func (p *Plan) whole(ctx context.Context) (*chunk, error) {
 	all := &chunk{}
-	count := 1 + len(p.creations()) + p.Entries - p.Known
-	count += len(p.moves) + len(p.links) + len(p.tags)
 	err := p.readChunks(ctx, func(c *chunk) error {
 		all.join(c)
-		if submit.CheckAtomic(count, headBytesMax+all.size) != nil {
+		if submit.CheckAtomic(1+p.commands(), headBytesMax+all.size) != nil {
 			return errTooLarge
 		}
 		return nil

@@ -126,15 +126,8 @@ func TestTwoClientsImportAtOnce(t *testing.T) {
 		list("memo", "2,"):          "2 added, 1 known",
 		list("id", "1,k 2,l"):       "1 added, 2 known",
 	} {
-		b := newBench(t)
-		b.do("CreateCurrency USD 2", "CreateAccount b")
-		b.do(`(create-account! "a" (keys-any (list `+b.keyOf("ann")+" "+b.keyOf("bank")+")))",
-			"AdjustAccount a 100 USD")
-		b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {
-			b.send = nil
-			b.want(first, "as ann", "added, 0 known")
-			return submit(texts)
-		}
+		b := newJointAccount(t, juno.RulesAtomic)
+		b.interrupt(0, func() { b.want(first, "as ann", "added, 0 known") })
 		b.want(list("memo", "1, 2,")+day, "", want)
 		b.wantCells(received, "6")
 	}
@@ -155,4 +148,10 @@ func TestImportWaitsForAnyNumberOfOthers(t *testing.T) {
 
 func (b *bench) keyOf(client string) string {
 	return "k:" + b.cells("SELECT public_key FROM keys WHERE subject = '"+client+"'")
+}
+
+func TestNotesOfANewPlanAreReported(t *testing.T) {
+	b := newJointAccount(t, juno.RulesAtomic)
+	b.interrupt(0, func() { b.want(list("id", "1,k"), "", "1 added") })
+	b.want(list("memo", "1, 2,"), "", "1 added, 1 known…line 2 is known by its content")
 }

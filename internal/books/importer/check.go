@@ -205,6 +205,9 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 		return nil
 	}
 	text := st.String()
+	if !c.atomic {
+		text = fenced(text, c.fence())
+	}
 	if len(text) > juno.CommandTextBytesMax {
 		return c.file.Errorf(e.DateCell, "the entry takes %d bytes as a command, at most %d",
 			len(text), juno.CommandTextBytesMax)

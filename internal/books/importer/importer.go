@@ -147,6 +147,7 @@ type Plan struct {
 	// The first batch has the conditions guards, and takes this turn.
 	guards []journal.Expectation
 	turn   int
+	lease  int // the next step of the lease; odd while an import holds it
 }
 
 // firstEntries is the length of Plan.First.
@@ -169,6 +170,7 @@ func Check(
 		c.checkOptions, c.chooseDirection, c.planOpenings,
 		func() error { return c.readEntries(progress) },
 		c.refuseDoubts, c.compareBalances, c.planLinks, c.planMoves, c.planAccounts, c.planTurn,
+		c.planLease,
 	} {
 		if err := step(); err != nil {
 			return nil, err

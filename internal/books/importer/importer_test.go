@@ -12,6 +12,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/books/bookfile"
+	"juno/internal/test/earlier"
 )
 
 // bench is a real ledger whose operator is bank.
@@ -19,15 +20,18 @@ type bench struct {
 	*embedded.Ledger
 	t    testing.TB
 	last string // the id of the last import
-	// singly imports as into a ledger without atomic batches.
-	singly bool
 	// send, if not nil, stands between the importer and the ledger.
 	send func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome
 }
 
-func newBench(t testing.TB) *bench {
+func newBench(t testing.TB) *bench { return newBenchWithRules(t, juno.RulesVersion()) }
+
+func newBenchWithRules(t testing.TB, rules uint8) *bench {
 	path := filepath.Join(t.TempDir(), "books")
-	_, err := datadir.Create(path, datadir.Options{Clients: []string{"bank", "ann"}})
+	dir, err := datadir.Create(path, datadir.Options{Clients: []string{"bank", "ann"}})
+	if err == nil && rules != dir.Genesis.Contracts {
+		err = earlier.SetRules(dir, rules)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +90,6 @@ func (b *bench) run(text, options string) string {
 	var r Result
 	plan, err := Check(b.t.Context(), signed{b, o.As}, file, o.As, o, nil)
 	if err == nil {
-		plan.atomic = plan.atomic && !b.singly
 		r, err = plan.Apply(b.t.Context(), nil)
 		if err != nil {
 			err = fmt.Errorf("%s: %w", plan.Written(r), err)
@@ -101,6 +104,7 @@ func (b *bench) run(text, options string) string {
 	if err != nil {
 		return err.Error()
 	}
+	plan.Notes = append(plan.Notes, r.Notes...)
 	b.last = strings.Join(r.IDs, " ")
 	return fmt.Sprintf("%d added, %d known, %d changed; %s; %d matched, %d moved; %v", r.Added,
 		plan.Known+r.Replayed, plan.Changed, strings.Join(plan.Notes, "; "), plan.Matched,
@@ -248,11 +252,13 @@ func TestSelfPaymentsAreChecked(t *testing.T) {
 }
 
 func TestApplyRetries(t *testing.T) {
-	b := newBench(t)
-	b.singly = true
+	b := newBenchWithRules(t, juno.RulesJournal)
 	b.do("CreateCurrency USD 2", `Open "suspense" floor none`, `Open "a"`)
 	// The first round arrives in reverse order, and the outcome of its first entry is lost.
 	b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {
+		if len(texts) == 1 {
+			return submit(texts)
+		}
 		b.send, texts = nil, slices.Clone(texts)
 		slices.Reverse(texts)
 		outcomes := submit(texts)

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/command/journal"
 )
 
 // refusedError is a command of a chunk that the ledger refused.
@@ -21,7 +22,8 @@ type refusedError struct {
 func (e *refusedError) Error() string { return refusal(e.code, e.message) }
 
 func (c *chunk) refused(place int, r *juno.Result) error {
-	return &refusedError{c.entries[place], c.texts[place], r.Code, r.Message}
+	_, message, _ := journal.Refused(r.Message) // the file has no groups
+	return &refusedError{c.entries[place], c.texts[place], r.Code, message}
 }
 
 // explain turns a refusal into a fault of the cell that it is about. Other errors stay.

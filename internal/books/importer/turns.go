@@ -38,26 +38,41 @@ func (c *checker) planTurn() (err error) {
 	if !c.atomic {
 		return nil
 	}
-	isFree := func(turn int) bool {
+	c.turn, err = firstFree(func(turn int) (bool, error) { return c.isTaken(c.books, turn) })
+	return err
+}
+
+// firstFree searches a sequence whose numbers are taken in order, from 0.
+func firstFree(isTaken func(int) (bool, error)) (free int, err error) {
+	isFree := func(n int) bool {
 		taken := false
 		if err == nil {
-			taken, err = c.isTaken(c.books, turn)
+			taken, err = isTaken(n)
 		}
 		return !taken
 	}
-	free := 0
 	for !isFree(free) {
 		free = 2*free + 1
 	}
-	c.turn = sort.Search(free, isFree)
-	return err
+	free = sort.Search(free, isFree)
+	return free, err
+}
+
+// newest returns the books as they are at their first query.
+func (p *Plan) newest(ctx context.Context) *books {
+	return &books{ctx: ctx, ledger: p.ledger, client: p.client}
 }
 
 // checkTurn returns the refusal of a batch whose turn is gone, which keeps it out of the log.
 func (p *Plan) checkTurn(ctx context.Context) error {
-	newest := &books{ctx: ctx, ledger: p.ledger, client: p.client}
-	if taken, _ := p.isTaken(newest, p.nextTurn()); !taken { // after an error the ledger decides
+	// After an error the ledger decides.
+	if taken, _ := p.isTaken(p.newest(ctx), p.nextTurn()); !taken {
 		return nil
 	}
+	return p.overtaken()
+}
+
+// overtaken returns the refusal after which the file is planned again.
+func (p *Plan) overtaken() error {
 	return &refusedError{record, "import " + p.id, juno.CodeID, "another import came first"}
 }

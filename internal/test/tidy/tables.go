@@ -24,6 +24,7 @@ var arrows = map[string]string{
 	"internal/sys/libzmq":   "",
 	"internal/test/mutate":  "",
 	"internal/test/testenv": "",
+	"internal/test/earlier": ". datadir vfs wal",
 	"internal/test/typist":  "internal/sys/ports",
 	// Only source that internal/test/mutate has edited imports them, and a test.
 	"internal/test/mutate/rules":    "",
@@ -93,7 +94,7 @@ var arrows = map[string]string{
 	"internal/command/transaction": ". db/state internal/command internal/command/cost " +
 		"internal/command/journal internal/command/lookalike internal/query " +
 		"internal/command/replay internal/sql/parse internal/sql/reach internal/command/submit " +
-		"internal/command/typed internal/command/written",
+		"internal/command/typed internal/command/written db/hopper",
 	"internal/sql/reach": ". internal/query internal/sql/parse internal/sql/resolve " +
 		"internal/sql/tree internal/sql/types",
 	"db/state": ". db/hopper internal/command/cost internal/command/effects " +
@@ -216,7 +217,7 @@ var arrows = map[string]string{
 	"internal/books/importer": ". internal/books/bookfile internal/books/imports " +
 		"internal/command/iso4217 internal/command/journal internal/command/lookalike " +
 		"internal/command/payment internal/access/scope internal/command/submit " +
-		"internal/command/syntax internal/query",
+		"internal/command/syntax internal/query internal/command",
 	"internal/books/exporter": ". internal/query",
 	"internal/books/handover": ". internal/query internal/text/csvrow internal/command/journal " +
 		"internal/query/reading internal/text/spreadsheet verify vfs",
@@ -344,9 +345,10 @@ var testArrows = map[string]string{
 	// Its remote backend reads from a real node.
 	"internal/serve/backend": "server",
 	// They read and write real ledgers.
-	"internal/books/importer":     "embedded internal/bench/stats",
-	"internal/recovery/successor": "server",
-	"internal/books/handover":     "datadir embedded",
+	"internal/books/importer":      "embedded internal/bench/stats",
+	"internal/recovery/successor":  "server",
+	"internal/command/transaction": "embedded",
+	"internal/books/handover":      "datadir embedded",
 	"internal/books/exporter": "datadir embedded internal/command/journal " +
 		"internal/books/bookfile internal/books/importer",
 	// Its pages are asked for as a browser does.

@@ -1,0 +1,112 @@
+package importer
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/internal/command"
+	"juno/internal/command/journal"
+)
+
+// Below juno.RulesAtomic there are neither payment ids nor atomic batches, so an import holds a
+// lease while it posts (ADR 0057). The lease is a sequence of named guards. A step changes one
+// to "never", which can be done once, and defines the next as "always". Even steps acquire the
+// lease, and odd ones release it. Each entry applies only while its import's guard can be changed,
+// so the lease of a killed or stalled import can be revoked at any time.
+
+// How long an import waits for the holder of the lease, and how often it looks.
+const leaseWait, leasePoll = time.Second, 50 * time.Millisecond
+
+func (p *Plan) defineGuard(step int, guard string) string {
+	return fmt.Sprintf("(define-guard! %q %s)", p.turnID(step), guard)
+}
+
+// leaseStep returns the command of a step. The nonce keeps it from being a retry of another
+// process's.
+func (p *Plan) leaseStep(step int) string {
+	c := command.Do("(do " + p.defineGuard(step, "never") + p.defineGuard(step+1, "always") + ")")
+	c.Nonce = rand.Text()
+	return c.String()
+}
+
+// fence returns the statement that is refused once the lease has passed on.
+func (p *Plan) fence() string { return "Do " + journal.Quote(p.defineGuard(p.lease, "always")) }
+
+func fenced(entry, fence string) string { return "Group { " + entry + "; " + fence + " }" }
+
+func (p *Plan) isStepTaken(b *books, step int) (bool, error) {
+	code, _, err := b.try(p.leaseStep(step))
+	return code == juno.CodeAuth, err
+}
+
+// planLease finds the next step. A lease can outlast the upgrade, so it counts under all rules.
+func (c *checker) planLease() (err error) {
+	c.lease, err = firstFree(func(step int) (bool, error) { return c.isStepTaken(c.books, step) })
+	return err
+}
+
+// takeStep takes the next step of the lease, unless another import has.
+func (p *Plan) takeStep(ctx context.Context) error {
+	c := new(chunk)
+	c.add(p.leaseStep(p.lease), record)
+	err := p.submit(ctx, c, &Result{})
+	if refused, ok := errors.AsType[*refusedError](err); ok && refused.code == juno.CodeAuth {
+		return p.overtaken()
+	}
+	return err
+}
+
+// revokeLease ends the lease of another import. That may have posted since the check, so the plan
+// is void.
+func (p *Plan) revokeLease(ctx context.Context) error {
+	for range leaseWait / leasePoll {
+		if released, err := p.isStepTaken(p.newest(ctx), p.lease); released || err != nil {
+			return cmp.Or(err, p.overtaken())
+		}
+		time.Sleep(leasePoll)
+	}
+	return cmp.Or(p.takeStep(ctx), p.overtaken())
+}
+
+// applyLeased applies the plan entry by entry.
+func (p *Plan) applyLeased(ctx context.Context, r *Result, progress func()) error {
+	if err := p.takeStep(ctx); err != nil {
+		return err
+	}
+	p.lease++
+	err := p.sendFenced(ctx, r, progress)
+	if _, refused := errors.AsType[*refusedError](err); err != nil && !refused {
+		return err // the ledger cannot be reached, and the next import revokes the lease
+	}
+	lost := p.takeStep(ctx)
+	if lost == nil {
+		p.lease++
+	} else if err != nil {
+		return lost // which may have caused the refusal
+	}
+	return err
+}
+
+func (p *Plan) sendFenced(ctx context.Context, r *Result, progress func()) error {
+	// After an upgrade, others import without the lease.
+	now := p.newest(ctx)
+	if err := now.load(); err != nil || now.rules >= juno.RulesAtomic {
+		return cmp.Or(err, p.overtaken())
+	}
+	fence := p.fence()
+	return p.eachChunk(ctx, func(c *chunk) error {
+		if c.entries[0] == creation {
+			return p.submit(ctx, c, &Result{})
+		}
+		for i, entry := range c.texts {
+			c.texts[i] = fenced(entry, fence)
+		}
+		defer progress()
+		return p.submit(ctx, c, r)
+	})
+}

@@ -1,0 +1,72 @@
+package importer
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"juno"
+)
+
+// conflicts are the refusals that another import of the same rows causes.
+var conflicts = []juno.Code{juno.CodeReference, juno.CodeID, juno.CodeExists, juno.CodeConflict}
+
+// guardedRoundsMax is how often an import is planned again only because its account has changed. A
+// busy account always has, and the import then goes without that condition.
+const guardedRoundsMax = 2
+
+// applyInTurn applies the plan. The ledger refuses what is out of turn, and a batch of which it has
+// a part, so the file is planned again for as long as another writer makes progress.
+func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) error {
+	for stale := 0; ; {
+		if stale >= guardedRoundsMax {
+			p.guards = nil
+		}
+		before := *r
+		err := p.attempt(ctx, r, progress)
+		refused, ok := errors.AsType[*refusedError](err)
+		if !ok || !slices.Contains(conflicts, refused.code) {
+			return p.explain(err)
+		}
+		next, failed := Check(ctx, p.ledger, p.file, p.client, p.options, nil)
+		if failed != nil {
+			return failed
+		}
+		found := next.Known - p.Known - (r.Added + r.Replayed - before.Added - before.Replayed)
+		found = max(found, 0)
+		if found == 0 && next.turn <= p.nextTurn() && next.lease <= p.lease &&
+			len(next.creations()) >= len(p.creations())-(r.Created-before.Created) {
+			if refused.entry >= 0 || refused.entry == creation || stale == guardedRoundsMax {
+				return p.explain(err)
+			}
+			stale++
+		}
+		if r.Unknown > 0 && next.id != p.id {
+			r.noteID(p.id)
+		}
+		if r.Unknown > 0 { // they are those of the attempt that had no outcome
+			r.Added += found
+		} else {
+			r.Replayed += found
+		}
+		for _, note := range next.Notes {
+			if !slices.Contains(p.Notes, note) {
+				r.Notes = append(r.Notes, note)
+			}
+		}
+		p, r.Unknown = next, 0
+	}
+}
+
+// attempt applies the plan, unless another import has come first.
+func (p *Plan) attempt(ctx context.Context, r *Result, progress func()) error {
+	switch {
+	case p.commands() == 0:
+		return nil
+	case p.lease%2 == 1:
+		return p.revokeLease(ctx)
+	case p.atomic:
+		return p.applyBatches(ctx, r, progress)
+	}
+	return p.applyLeased(ctx, r, progress)
+}
