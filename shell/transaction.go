@@ -82,12 +82,15 @@ func (s *session) nextRequest() juno.RequestID {
 	return 0
 }
 
+func (s *session) cosigned() bool {
+	ledger, ok := s.ledger.(signingLedger)
+	return ok && ledger.Cosigned()
+}
+
 // submit executes or buffers a statement that writes.
 func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Result, error) {
 	st := transaction.Statement{Write: w, Mode: s.mode, Request: s.nextRequest()}
-	if ledger, ok := s.ledger.(signingLedger); ok {
-		st.Untried = ledger.Cosigned()
-	}
+	st.Untried = s.cosigned()
 	if s.ledger.Identity().Client == "" {
 		st.Mode = transaction.Immediate // Submit says why nobody signs
 	}
@@ -100,6 +103,10 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 // read starts a query, which in a transaction sees its snapshot and its writes.
 func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	ctx = s.txn.Timed(ctx, q, false)
+	// Without a trial nobody knows which balances a program changes, so the reads are checked.
+	if s.cosigned() && s.txn.Isolation() == transaction.RepeatableRead {
+		s.txn.Lock()
+	}
 	q, err := s.txn.Read(ctx, q)
 	if err != nil {
 		return nil, err

@@ -40,8 +40,7 @@ type mark struct {
 	generated  int  // how many references were
 	untried    bool // an item has cosigners or a gas limit; see Statement.Untried
 
-	// seen is the entry at which the programs were tried last, below juno.RulesAtomic.
-	seen juno.Index
+	seen sight // of the programs, below juno.RulesAtomic
 }
 
 // restore discards what was added after a mark.

@@ -77,7 +77,7 @@ func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdi
 		v.Outcome, err = s.send(ctx, b.request, b.logged, false)
 		return v.located(items), err
 	}
-	d, seen := s.dependence(items), s.hasSeen(b, items)
+	d, seen := s.dependence(items), s.seenItems(b) != nil
 	d.whole = d.whole || seen
 	defer s.unlock(len(s.locker.held))
 	if err := s.lockWritten(ctx, changedAccounts(items), d.accounts, lockWrite); err != nil {
@@ -110,6 +110,9 @@ func (v *verdict) outcomeOf(i int) juno.Outcome {
 // located returns the verdict on items that were sent as one command, with its culprit.
 func (v verdict) located(items []*item) verdict {
 	v.items = items
+	if len(items) == 1 {
+		v.Result.Value = items[0].ownValue(v.Result.Value)
+	}
 	if len(items) == 1 && (items[0].Journal == nil || !items[0].Journal.Group) {
 		v.culprit = items[0]
 	} else if _, owners, err := group(items); err == nil && isRefused(v.Outcome) {
@@ -122,6 +125,10 @@ func (v verdict) located(items []*item) verdict {
 func (s *Session) sendChecked(
 	ctx context.Context, b *buffer, items []*item, d *dependence,
 ) (v verdict, err error) {
+	seen, err := s.pinOf(ctx, b)
+	if err != nil {
+		return v, err
+	}
 	admit := s.coordinator.Admit
 	if d.whole {
 		// This finds most conflicts, and computes the digests, before other writers have to wait.
@@ -137,10 +144,9 @@ func (s *Session) sendChecked(
 	defer release()
 	for range attemptsMax {
 		expect, err := s.preconditions(ctx, d)
-		if err == nil && d.whole {
-			err = s.checkSeen(ctx, b, items, expect[0].Since)
-		}
-		if err == nil {
+		if err == nil && seen != nil {
+			v, err = s.sendSeen(ctx, b, items, seen, expect[0].Since)
+		} else if err == nil {
 			v, err = s.sendItems(ctx, b, items, expect, false)
 		}
 		if err != nil || v.Result.Code != juno.CodeConflict || v.each != nil && v.culprit != nil {
@@ -188,6 +194,10 @@ func (s *Session) sendItems(
 	c, _, err := group(items)
 	if err == nil {
 		err = s.pinGroup(ctx, c, items)
+	}
+	if e, ok := errors.AsType[*Error](err); ok && b.untried && e.Hint == "" {
+		e.Hint = "After a query has shown a program, all writes must apply without cosigners " +
+			"and with the default gas. Query before the first program."
 	}
 	if err != nil {
 		return v, err

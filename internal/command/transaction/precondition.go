@@ -148,6 +148,23 @@ func (s *Session) versions(
 	return all, nil
 }
 
+// pinUntried gives programs the digests of what a query is about to show of them.
+func (s *Session) pinUntried(ctx context.Context, items []*item, at juno.Index) error {
+	if !slices.ContainsFunc(items, (*item).runsProgram) {
+		return nil
+	}
+	found, _, err := s.trySteps(ctx, nil, items, at)
+	if slices.ContainsFunc(found, func(f finding) bool { return isRefused(f.Outcome) }) {
+		return nil // the query fails, and shows nothing
+	}
+	for _, f := range found {
+		if f.item.runsProgram() {
+			f.item.moves = f.moves
+		}
+	}
+	return err
+}
+
 // pinGroup makes a group of items apply only if their programs move what their trials moved.
 func (s *Session) pinGroup(ctx context.Context, c *journal.Command, items []*item) error {
 	if !slices.ContainsFunc(items, func(it *item) bool { return it.moves != "" }) {

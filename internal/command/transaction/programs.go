@@ -15,6 +15,18 @@ import (
 // last such entry. A busy ledger can defeat that, so it is only done if the application has seen
 // something that the amounts could contradict.
 
+// moment is the entry after which a trial runs, 0 for the newest, and its commit time.
+type moment struct {
+	at   juno.Index
+	time juno.Millis
+}
+
+// sight says that so many items of a buffer have passed a trial at a moment.
+type sight struct {
+	moment
+	items int
+}
+
 // runsProgram reports whether what an item moves may depend on the state.
 func (it *item) runsProgram() bool {
 	switch {
@@ -34,27 +46,68 @@ func isProgram(language juno.Language, text string) bool {
 	return language == juno.LanguageHopper || noVerb != nil && noVerb.Code == juno.CodeLanguage
 }
 
-// hasSeen reports whether the application has seen a result that depends on a trial of the items.
-func (s *Session) hasSeen(b *buffer, items []*item) bool {
-	return b.seen != 0 && !b.untried && slices.ContainsFunc(items, (*item).runsProgram) &&
-		(s.read || slices.ContainsFunc(items, func(it *item) bool { return it.value != "" }))
+// seenItems returns the items that were tried, if the application has seen a result that depends on
+// a program among them.
+func (s *Session) seenItems(b *buffer) []*item {
+	items := complete(b.items[:b.seen.items])
+	if slices.ContainsFunc(items, (*item).runsProgram) &&
+		(s.read || slices.ContainsFunc(items, func(it *item) bool { return it.value != "" })) {
+		return items
+	}
+	return nil
 }
 
-// checkSeen returns a serialization failure if items move other money after an entry than after the
-// one at which they were seen. If they are refused there, their own trial or commit says why.
-func (s *Session) checkSeen(ctx context.Context, b *buffer, items []*item, at juno.Index) error {
-	if at == b.seen || !s.hasSeen(b, items) {
-		return nil
+// see notes that so many items are shown as they apply after an entry. It returns a serialization
+// failure if those that were seen before move other money there.
+func (s *Session) see(ctx context.Context, b *buffer, at juno.Index, items int) error {
+	now := moment{at, s.time}
+	if seen := s.seenItems(b); seen != nil && now != b.seen.moment {
+		then, err := s.tryTogether(ctx, seen, b.seen.moment, new(juno.Head))
+		if err != nil {
+			return err
+		}
+		// After a refusal the statement fails by itself, and shows nothing.
+		f, err := s.tryAgain(ctx, &pin{seen, then.payments}, now, new(juno.Head))
+		if err != nil || isRefused(f.Outcome) {
+			return err
+		}
 	}
-	now, err := s.tryTogether(ctx, items, at, new(juno.Head))
-	if err != nil || isRefused(now.Outcome) || now.Replayed {
-		return err
+	b.seen = sight{now, items}
+	return nil
+}
+
+// pin is the items that were seen, and the payments that they must make.
+type pin struct {
+	items    []*item
+	payments []string
+}
+
+// pinOf returns the pin of a buffer, nil if it needs none.
+func (s *Session) pinOf(ctx context.Context, b *buffer) (*pin, error) {
+	seen := s.seenItems(b)
+	if seen == nil {
+		return nil, nil
 	}
-	then, err := s.tryTogether(ctx, items, b.seen, new(juno.Head))
-	if err == nil && !slices.Equal(now.payments, then.payments) {
-		return serializationFailure("a program would move other money than the transaction saw")
+	then, err := s.tryTogether(ctx, seen, b.seen.moment, new(juno.Head))
+	if err == nil && s.read && len(then.balances) > 0 {
+		err = s.checkAsRead(ctx, seen, b.seen.moment, then.balances)
 	}
-	return err
+	return &pin{seen, then.payments}, err
+}
+
+// tryAgain tries the items of a pin at another moment, at which they must not move other money.
+func (s *Session) tryAgain(
+	ctx context.Context, p *pin, m moment, head *juno.Head,
+) (finding, error) {
+	f, err := s.tryTogether(ctx, p.items, m, head)
+	if err == nil && !isRefused(f.Outcome) && !f.Replayed && !slices.Equal(f.payments, p.payments) {
+		err = movesOtherMoney()
+	}
+	return f, err
+}
+
+func movesOtherMoney() error {
+	return serializationFailure("a program would move other money than the transaction saw")
 }
 
 // paymentsOf returns those rows of the table trial that move money.

@@ -72,6 +72,14 @@ func (s *Session) inBlock(ctx context.Context, q juno.Query) (_ juno.Query, err 
 	if q.At, err = s.Snapshot(ctx); err != nil || b.count == 0 {
 		return q, err
 	}
+	if s.rules < juno.RulesAtomic {
+		err = s.see(ctx, b, q.At, len(b.items))
+	} else if b.untried {
+		err = s.pinUntried(ctx, complete(b.items), q.At)
+	}
+	if err != nil {
+		return q, err
+	}
 	w := query.Writes{Client: s.ledger.Client(), Time: s.time}
 	if s.rules >= juno.RulesAtomic {
 		if w.Steps = b.stepsToRead(q); len(w.Steps) == 0 {

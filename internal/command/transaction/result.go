@@ -104,6 +104,9 @@ func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
 	if it.entry != nil {
 		reference = it.entry.Reference
 	}
+	if o.Replayed {
+		o.Result.Value = it.ownValue(o.Result.Value)
+	}
 	for _, row := range it.rows {
 		values := r.write.Row(row, &o)
 		for i, c := range r.write.Returning {

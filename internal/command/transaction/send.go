@@ -128,10 +128,13 @@ func sameWrites(logged string, items []*item) bool {
 		return true
 	}
 	first, invalid := journal.Parse(logged)
-	c, _, err := group(items)
-	if invalid != nil || err != nil {
-		return false
-	}
-	first.Nonce, first.Expect, first.Moves = "", nil, ""
-	return first.String() == c.String()
+	whole, err := together(items)
+	return invalid == nil && err == nil && writesOf(*first) == writesOf(whole.Fields())
+}
+
+// writesOf returns a command without what a commit adds to it.
+func writesOf(c journal.Command) string {
+	c.Group, c.Nonce, c.Expect, c.Moves = true, "", nil, ""
+	c.Statements = withoutPostcondition(c.Statements)
+	return c.String()
 }

@@ -31,7 +31,8 @@ type finding struct {
 	moves   string
 	changes []query.Change
 
-	payments []string // of all items that were tried together
+	// The payments of all items that were tried together, and tests of the balances after them.
+	payments, balances []string
 }
 
 // admit tries the items that were not tried yet, and drops those that are to be skipped. It returns
@@ -47,10 +48,9 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 			return nil, err
 		}
 		if s.rules < juno.RulesAtomic {
-			if err := s.checkSeen(ctx, b, complete(b.items[:b.tried]), r.at.Index); err != nil {
+			if err := s.see(ctx, b, r.at.Index, r.upto); err != nil {
 				return nil, err
 			}
-			b.seen = r.at.Index
 		}
 		earlier := slices.ContainsFunc(r.findings, func(f finding) bool {
 			return isRefused(f.Outcome) && (f.earlier || f.item == nil)

@@ -3,6 +3,7 @@ package transaction
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,12 +32,12 @@ func (s *Session) tryGroup(ctx context.Context, b *buffer, at juno.Index) (r rep
 			return r, cmp.Or(checkGroup(b.live()), checkGroup(items))
 		}
 	}
-	f, err := s.tryTogether(ctx, items, at, &r.at)
+	f, err := s.tryTogether(ctx, items, moment{at, s.time}, &r.at)
 	if err != nil || len(items) == 0 {
 		return r, err
 	}
 	if f.Result.Code == juno.CodeReference && f.item != nil && f.item.entry == nil {
-		alone, err := s.tryTogether(ctx, []*item{f.item}, r.at.Index, new(juno.Head))
+		alone, err := s.tryAsRetry(ctx, f.item, moment{r.at.Index, s.time})
 		if err != nil {
 			return r, err
 		}
@@ -57,15 +58,40 @@ func (s *Session) tryGroup(ctx context.Context, b *buffer, at juno.Index) (r rep
 	return r, nil
 }
 
+// tryAsRetry tries an item whose reference is used by itself. A group is compared whole, so one
+// that a transaction has committed is tried with the conditions that it got there.
+func (s *Session) tryAsRetry(ctx context.Context, it *item, m moment) (finding, error) {
+	f, err := s.tryTogether(ctx, []*item{it}, m, new(juno.Head))
+	var name string
+	var first juno.Index
+	_, other := fmt.Sscanf(f.Result.Message, "reference %q was used by entry %d", &name, &first)
+	if err != nil || other != nil {
+		return f, err
+	}
+	// The refusal stands if that entry cannot be read.
+	rows, _, _ := s.ask(ctx, juno.Query{
+		Text: "SELECT body FROM commands WHERE log_index = ?",
+		Args: juno.Args(juno.IndexValue(first)),
+	})
+	if len(rows) == 0 || !sameWrites(rows[0][0].Text, []*item{it}) {
+		return f, nil
+	}
+	logged := *it
+	logged.Text = rows[0][0].Text
+	f, err = s.tryTogether(ctx, []*item{&logged}, m, new(juno.Head))
+	f.item = it
+	return f, err
+}
+
 // readsClock reports whether what an item does may depend on the commit time.
 func readsClock(it *item) bool { return !it.plain }
 
-// tryTogether asks what items would do as one command after an entry, 0 for the newest.
+// tryTogether asks what items would do as one command.
 func (s *Session) tryTogether(
-	ctx context.Context, items []*item, at juno.Index, head *juno.Head,
+	ctx context.Context, items []*item, m moment, head *juno.Head,
 ) (f finding, err error) {
 	if len(items) == 0 {
-		_, *head, err = s.ask(ctx, juno.Query{Text: "SELECT 1", At: at})
+		_, *head, err = s.ask(ctx, juno.Query{Text: "SELECT 1", At: m.at})
 		return f, err
 	}
 	text, owners := items[0].Text, items
@@ -77,24 +103,25 @@ func (s *Session) tryTogether(
 		c.Reference = randomName() // never a replay, so that a used reference is located
 		text, owners = c.String(), all
 	}
-	wanted := "'status', 'code', 'message', 'value', 'gas'"
+	wanted := "what IN ('status', 'code', 'message', 'value', 'gas')"
 	if slices.ContainsFunc(items, (*item).runsProgram) {
-		wanted += ", 'operation'"
+		wanted += " OR what = 'operation' OR what = 'change' AND item LIKE 'bal/%'"
 	}
 	q := juno.Query{
-		Text: "SELECT what, item FROM trial WHERE command = ? AND signers = ? " +
-			"AND what IN (" + wanted + ")",
-		Args: juno.Args(juno.TextValue(text), juno.TextValue(s.ledger.Client())), At: at,
+		Text: "SELECT what, item, after FROM trial WHERE command = ? AND signers = ? " +
+			"AND (" + wanted + ")",
+		Args: juno.Args(juno.TextValue(text), juno.TextValue(s.ledger.Client())), At: m.at,
 	}
 	if slices.ContainsFunc(items, readsClock) {
 		// A trial has the time of the entry before it, which is old on an idle ledger.
-		q = query.Writes{Client: s.ledger.Client(), Command: "(now)", Time: s.time}.Attach(q)
+		q = query.Writes{Client: s.ledger.Client(), Command: "(now)", Time: m.time}.Attach(q)
 	}
 	rows, read, err := s.ask(ctx, q)
 	if err != nil {
 		return f, err
 	}
 	*head, f.Result, f.payments = read, resultOf(rows), paymentsOf(rows)
+	f.balances = balanceTests(rows)
 	replay.Resolve(&f.Outcome)
 	if f.item = items[0]; len(items) > 1 {
 		f.item = locate(&f.Result, owners)

@@ -282,7 +282,9 @@ func (s *Session) admitStatement(ctx context.Context, st *Statement, r *Result) 
 	if err != nil || len(replays) == 0 {
 		return err
 	}
-	r.Rows, r.Buffered = []Row{{Number: 1, Outcome: replays[0].Outcome}}, false
+	first := replays[0]
+	first.Result.Value = first.item.ownValue(first.Result.Value)
+	r.Rows, r.Buffered = []Row{{Number: 1, Outcome: first.Outcome}}, false
 	s.repeated.note(repetition{inBlock: true}, replays[0].Outcome)
 	if checked { // the earlier items were at the first replay, or when they were added
 		return nil

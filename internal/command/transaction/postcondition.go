@@ -1,0 +1,154 @@
+package transaction
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/command/journal"
+	"juno/internal/query"
+)
+
+// An unchanged ledger does not fix the time, the hash or the signers of a command, and a program
+// can read all three. So a statement follows the programs that were seen. It requires the balances
+// that their trial left, and a commit time up to which they make no further payment.
+
+const (
+	postconditionText = "the transaction saw other payments"
+	postconditionEnd  = `) "` + postconditionText + `")`
+	// testsMax bounds the gas of a postcondition.
+	testsMax = 64
+)
+
+// deadlines are how long a commit may take, if its programs pay the same after that time.
+var deadlines = []juno.Millis{30_000, 3000, 300}
+
+// sendSeen sends items, of which the first ones were seen, for the state after an entry.
+func (s *Session) sendSeen(
+	ctx context.Context, b *buffer, items []*item, seen *pin, at juno.Index,
+) (v verdict, err error) {
+	var head juno.Head
+	f, err := s.tryAgain(ctx, seen, moment{at, wallClock()}, &head)
+	if ended := isRefused(f.Outcome) || f.Replayed; ended && b.untried {
+		err = movesOtherMoney() // the commit may do what the trial cannot
+	} else if ended {
+		return verdict{Outcome: f.Outcome, items: items, culprit: f.item}, err
+	}
+	if err = cmp.Or(err, checkGroup(items)); err != nil {
+		return v, err
+	}
+	// The leader's clock may be ahead of this one.
+	deadline, err := s.deadline(ctx, seen, moment{at, max(wallClock(), head.Time)})
+	if err != nil {
+		return v, err
+	}
+	whole, _ := together(items) // checkGroup has passed
+	first, _ := together(seen.items)
+	c, place := whole.Fields(), len(first.Fields().Statements)
+	c.Group, c.Nonce = true, randomName()
+	c.Expect = append(slices.Clip(c.Expect), journal.Expectation{Since: at})
+	tests := append([]string{fmt.Sprintf("(<= (now) @%s)", deadline)}, f.balances...)
+	c.Statements = slices.Insert(slices.Clip(c.Statements), place,
+		postcondition(tests, juno.CommandTextBytesMax-len(c.String())))
+	v.Outcome, err = s.send(ctx, b.request, c.String(), true)
+	if isRefused(v.Outcome) && strings.Contains(v.Result.Message, postconditionText) &&
+		v.Result.Code != codeGas {
+		return v, movesOtherMoney()
+	}
+	renumber(&v.Result, place)
+	return v.located(items), err
+}
+
+// deadline returns a time after a moment at which a pin still holds.
+func (s *Session) deadline(ctx context.Context, p *pin, m moment) (juno.Millis, error) {
+	for _, delay := range deadlines {
+		later := moment{m.at, m.time + delay}
+		f, err := s.tryTogether(ctx, p.items, later, new(juno.Head))
+		if err != nil || slices.Equal(f.payments, p.payments) {
+			return later.time, err
+		}
+	}
+	return 0, movesOtherMoney()
+}
+
+// balanceTests returns an expression for each balance that rows of the table trial change.
+func balanceTests(rows [][]juno.Value) (all []string) {
+	for _, row := range rows {
+		name, isBalance := strings.CutPrefix(row[1].Text, "bal/")
+		if row[0].Text != "change" || !isBalance || strings.HasPrefix(name, "sys:") {
+			continue
+		}
+		end := strings.LastIndexByte(name, '/')
+		all = append(all, fmt.Sprintf("(= (balance %s %q) %s)",
+			hopper.Format(hopper.Text(name[:max(end, 0)])), name[end+1:], cmp.Or(row[2].Text, "0")))
+	}
+	return all
+}
+
+// postcondition returns the statement of the first test, and of as many more as there is room for.
+func postcondition(tests []string, room int) journal.Statement {
+	for n := min(len(tests), testsMax); ; n-- {
+		text := "(require (and true " + strings.Join(tests[:n], " ") + postconditionEnd
+		st := journal.Statement{Verb: journal.Do, Text: text}
+		if n == 1 || len("; "+st.String()) <= room {
+			return st
+		}
+	}
+}
+
+// checkAsRead returns a serialization failure if a query shows other balances after items than
+// their trial. The two give a program different indexes and hashes.
+func (s *Session) checkAsRead(ctx context.Context, items []*item, m moment, tests []string) error {
+	c, err := together(items)
+	if err != nil {
+		return err
+	}
+	w := query.Writes{Client: s.ledger.Client(), Command: c.Text, Time: m.time}
+	rows, _, err := s.ask(ctx, w.Attach(juno.Query{
+		Text: "SELECT 1 FROM trial WHERE command = ? AND signers = ? AND what = 'code'", At: m.at,
+		Args: juno.Args(juno.TextValue(postcondition(tests, bytesMax).Text),
+			juno.TextValue(w.Client)),
+	}))
+	if len(rows) > 0 {
+		return movesOtherMoney()
+	}
+	return err
+}
+
+func withoutPostcondition(all []journal.Statement) []journal.Statement {
+	return slices.DeleteFunc(slices.Clone(all), func(st journal.Statement) bool {
+		return st.Verb == journal.Do && strings.HasSuffix(st.Text, postconditionEnd)
+	})
+}
+
+// renumber makes the result of a group count only the application's statements.
+func renumber(r *juno.Result, postcondition int) {
+	own := func(statement int) int {
+		if statement < postcondition {
+			return statement
+		}
+		return statement - 1
+	}
+	if i, message, located := journal.Refused(r.Message); located {
+		r.Message = journal.Locate(own(i), message)
+	}
+	var value []byte
+	for _, v := range journal.Values(r.Value) {
+		value = journal.AppendValue(value, own(v.Statement), v.Value)
+	}
+	r.Value = cmp.Or(string(value), r.Value)
+}
+
+// ownValue returns the value of a lone program, which a postcondition has made that of a group.
+func (it *item) ownValue(value string) string {
+	values := journal.Values(value)
+	if len(values) != 1 || values[0].Statement != 0 || !it.runsProgram() ||
+		len(it.Fields().Statements) != 1 {
+		return value
+	}
+	return strings.TrimSuffix(values[0].Value, "\n")
+}
