@@ -147,6 +147,16 @@ func numbered(block string) string {
 // A text with a nonce is never signed twice, so its precondition may differ between rules versions.
 var nonce = regexp.MustCompile(`nonce "\w+"( expect (moves "\w+"|unchanged since \d+))?`)
 
+// Rules version 3 has statements in place of two conditions of version 4: the postcondition of a
+// text with a nonce, and the lease of an import. The digest of a reference covers neither.
+var (
+	postcondition = regexp.MustCompile(
+		`^(Group nonce .*); Do "\(require .* saw other payments\\"\)" }$`)
+	leaseStep = regexp.MustCompile(`^Group nonce "\w+" { Do "\(do \(define-guard! \\"import:`)
+	leased    = regexp.MustCompile(
+		`^Group { (Post .*); Do "\(define-guard! \\"import:\w+\\" always\)" }$`)
+)
+
 // signedTexts returns the language and the text of each command in the log, without its nonce.
 func signedTexts(t *testing.T, dir string) (lines []string) {
 	out, err := exec.CommandContext(t.Context(), testenv.Juno(t), "shell", dir, "--format", "csv",
@@ -158,10 +168,11 @@ func signedTexts(t *testing.T, dir string) (lines []string) {
 		check(t, err)
 		c, err := juno.ParseCommand(payload)
 		check(t, err)
-		if strings.HasPrefix(c.Text, `Group ref "import:run:`) {
-			continue // the record of an import, under rules version 4, is no payment
+		if strings.HasPrefix(c.Text, `Group ref "import:run:`) || leaseStep.MatchString(c.Text) {
+			continue // the record or the lease of an import is no payment
 		}
 		text := strings.ReplaceAll(nonce.ReplaceAllString(c.Text, `nonce "…"`), "\n", "⏎")
+		text = leased.ReplaceAllString(postcondition.ReplaceAllString(text, "$1 }"), "$1")
 		lines = append(lines, fmt.Sprint(uint8(c.Language), " ", text))
 	}
 	return lines
