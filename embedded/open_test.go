@@ -10,7 +10,6 @@ import (
 
 	"juno/datadir"
 	"juno/db"
-	"juno/vfs"
 	"juno/wal"
 )
 
@@ -29,7 +28,8 @@ func contentsOf(t testing.TB, path string) string {
 func TestAFailedOpenChangesNothing(t *testing.T) {
 	path := newLedger(t, true)
 	l := open(t, path)
-	must(t, l, "operator", "CreateAccount a", "CreateAccount b", "AdjustAccount a 1000%1")
+	must(t, l, "operator", "CreateAccount a", "CreateAccount b", "AdjustAccount a 1000%1",
+		"CreateAccount "+markName(1))
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -79,7 +79,8 @@ func TestAFailedOpenChangesNothing(t *testing.T) {
 			return os.RemoveAll(filepath.Join(dir, logName))
 		}, wal.ErrNoLog},
 		"damaged log": {func(dir string) error {
-			return vfs.FlipBit(vfs.OS{}, filepath.Join(dir, logName, "00000001.wal"), 8*900)
+			flipMark(t, dir, 1) // Open would repair damage that is outside the entries.
+			return nil
 		}, wal.ErrCorrupt},
 		"no note": {func(dir string) error {
 			return errors.Join(os.Remove(filepath.Join(dir, logName, "DURABLE")),
