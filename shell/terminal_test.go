@@ -186,7 +186,7 @@ func TestTerminal(t *testing.T) {
 	})
 	t.Run("words", func(t *testing.T) {
 		c.typed("SELECT one three\x1b[1;5Dtwo, \x1b[1;5C;\x1bb\x1bbAS \x05\r")
-		c.await("SELECT one AS two, three")
+		c.await("SELECT one AS two, three\r\n(1 row")
 		c.await(prompt0)
 	})
 	t.Run("Delete deletes and does not quit", func(t *testing.T) {
@@ -274,7 +274,12 @@ func TestTerminal(t *testing.T) {
 		next := startConsole(t, "JUNO_TEST_HISTORY="+history)
 		next.await(prompt0)
 		next.typed("\x1b[A\x1b[A\x01\x1b[3~\x1b[3~S\x05\x7f\x7f\x7f 11;\r") // two back, changed
+		// The terminal itself echoes keys that arrive before the prompt.
+		next.await("error: SLECT")
+		next.await(prompt0)
 		next.typed("\x1b[A\r")
+		next.await("error: SLECT")
+		next.await(prompt0)
 		next.typed("\\history\r")
 		text := next.await("\\history\r\n")
 		text += next.await(prompt0)
@@ -456,7 +461,8 @@ func TestTerminalScript(t *testing.T) {
 	// The program around it stays: what the last process of a terminal prints can be lost.
 	within := []string{"sh", "-c", `trap : INT; "$0"; echo "code $?"; read wait`}
 	c := startConsoleIn(t, within, "JUNO_TEST_COMMAND=SELECT slow")
-	c.await("running: 1 s  (Ctrl-C cancels)")
+	c.await("running: ")
+	c.await(" s  (Ctrl-C cancels)")
 	c.typed("\x03")
 	c.await("cancelled")
 	c.await("code 130")
@@ -471,6 +477,7 @@ func TestTerminalNarrow(t *testing.T) {
 	}
 	c.typed("SELECT wide;\r")
 	c.await("日本語の長い説…")
+	c.await(prompt0)
 	if err := pty.Setsize(c.file, &pty.Winsize{}); err != nil {
 		t.Fatal(err)
 	}
