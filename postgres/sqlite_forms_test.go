@@ -28,6 +28,11 @@ func TestSQLiteForms(t *testing.T) {
 		{"SELECT CASE WHEN amount > 99 THEN amount ELSE target END" + usd, "bob"},
 		{"SELECT target" + usd + " UNION SELECT 1 ORDER BY 1", "1 bob"},
 		{"SELECT substr('hello', 2, 5000000000)", "ello"},
+		{"SELECT substr(target, 1, instr(target, ':') - 1) = ''" + usd, "t"},
+		{"SELECT substring(target FOR length(target) - 4) = ''" + usd, "t"},
+		{"SELECT substr(target, 1, length(target) - 1)" + usd + " GROUP BY 1", "bo"},
+		{"SELECT substr(target, 1, nullif(length(target), 3)) IS NULL" + usd, "t"},
+		{"SELECT coalesce(nullif(target, 'bob'), 0) = 0, coalesce(target, 0) = 0" + usd, "t|f"},
 		{"SELECT 1 < 2 = true", "t"},
 		{"WITH RECURSIVE c(n) AS (SELECT 1 UNION SELECT n + 1 FROM c LIMIT 2) TABLE c", "1 2"},
 		{"SELECT count(*)" + usd + " AND amount > '1%3'", "1"},
@@ -65,6 +70,12 @@ func TestTextColumnEqualsInteger(t *testing.T) {
 	for condition, want := range map[string]string{
 		"memo = 42": "t", "42 = memo": "t", "memo <> 42": "f", "memo = 4": "f",
 		"memo IN (7, 42)": "t", "CASE memo WHEN 42 THEN true END": "t",
+		"nullif(memo, 42) IS NULL": "t", "nullif(memo, 0)": "42",
+		"coalesce(memo, 0) = 0": "f", "coalesce(memo, 0) <> 0": "t", "ifnull(memo, 0) = 42": "t",
+		"coalesce(memo, 0) IN (7, 42)":                      "t",
+		"(SELECT m = 42 FROM (SELECT coalesce(memo, 0) m))": "t",
+		"42 IN (SELECT coalesce(memo, 0) FROM transfers)":   "t",
+		"coalesce(memo, 0) IN (SELECT 42)":                  "t",
 	} {
 		got := simple(t, conn, "SELECT "+condition+" FROM transfers WHERE memo = '42'")
 		if !strings.HasPrefix(got, want+"\n") {
@@ -87,6 +98,12 @@ func TestSQLiteFormsKeepHelpfulErrors(t *testing.T) {
 		{"max(source, 3) IS NULL", "22P02"},
 		{"log_index < 'x'", "22P02"},
 		{"coalesce(memo, 0) > 5", "42804"},
+		{"coalesce(memo, 0) BETWEEN 1 AND 5", "42804"},
+		{"coalesce(memo, 0) = committed_at", "42804"},
+		{"substr(source, 3, -length(source)) = ''", "22011"},
+		{"coalesce(committed_at, 0) = 1900000000", "42804"},
+		{"coalesce(committed_at::date, 0) = 20260331", "42804"},
+		{"EXISTS (SELECT 1 FROM journal WHERE coalesce(date, 0) = 20260331)", "42804"},
 		{"memo", "42804"},
 		{"5 < amount < 10", "42601"},
 		{"source = target = memo", "42601"},

@@ -188,6 +188,7 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 	} else if s == nil {
 		r.failCall(name, at, args)
 	}
+	r.boundPrefix(s, args)
 	v := r.applySignature(s, at, args)
 	if s.Aggregate != nil || s.Role != types.ScalarRole {
 		return r.checkFraction(r.finishCall(r.aggregate(e, v, args, sc, before), args))

@@ -229,10 +229,14 @@ func extremum(sign int) types.Scalar {
 func (r *resolver) nullIf(at int, a, b value) value {
 	pair := []value{a, b}
 	printed := r.comparedPrinting(pair).layout != "" // a may be brought into it to be compared
+	column := !r.LooseTypes && r.isTextColumn(a) && r.isFixedInteger(b)
+	if column {
+		r.adaptToTextColumn("=", pair)
+	}
 	r.unifyCompared("=", at, pair)
 	t := pair[0].Type
 	switch {
-	case printed && t == types.Text, r.LooseTypes && t != types.Numeric,
+	case column, printed && t == types.Text, r.LooseTypes && t != types.Numeric,
 		isInteger(a.Type) && isInteger(b.Type), isFloat(a.Type),
 		a.Type.Category() == 'D' && b.Type != types.Interval, a.Type == types.Name:
 		a = r.typed(a)

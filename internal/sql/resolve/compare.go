@@ -154,7 +154,7 @@ func (r *resolver) unifyCompared(operator string, at int, values []value) {
 	r.noteNamed(values...)
 	r.adaptCompared(values)
 	if r.LooseTypes {
-		r.noteCompared(values)
+		r.noteCompared(operator, values)
 	}
 	if r.LooseTypes &&
 		!slices.ContainsFunc(values, func(v value) bool { return !isClassic(v.Type) }) {

@@ -264,6 +264,21 @@ func (r *resolver) extensionCost(name string, v value, to types.Type) int {
 	return impossible
 }
 
+// boundPrefix makes a prefix empty if its computed length is negative, as in
+// substr(s, 1, instr(s, ':') - 1). From another start SQLite counts backward, so the error stands.
+func (r *resolver) boundPrefix(s *types.Signature, args []value) {
+	if r.LooseTypes || s.Name != "substr" && s.Name != "substring" || len(args) != 3 {
+		return
+	}
+	start, length := args[1], args[2]
+	if start.Op != tree.OpConst || !isInteger(start.Type) || start.Value.Int != 1 ||
+		length.Op == tree.OpConst || !isInteger(length.Type) {
+		return
+	}
+	args[2] = length.with(r.scalar("max", extremum(1), 0, length.Type, length.Offset, length,
+		constant(length.Type, types.Int(0), length.Offset)).Expr)
+}
+
 // markJSON makes SQLite's JSON functions take arguments of the types json and jsonb as JSON, which
 // they would otherwise quote as texts.
 func (r *resolver) markJSON(s *types.Signature, args []value) {

@@ -294,7 +294,9 @@ func (r *resolver) looseCommonType(values []value) types.Type {
 		}
 		t = loosePair(t, own)
 	}
-	r.unlike.mixes = r.unlike.mixes || t == types.Dynamic
+	if t == types.Dynamic {
+		r.unlike.noteMixed(values)
+	}
 	if t == types.Unknown && slices.ContainsFunc(values, r.isOpen) {
 		return types.Text
 	} else if t == types.Unknown {
