@@ -81,6 +81,21 @@ func checkManual(t *testing.T, prefix string) {
 			}
 		}
 	}
+	checkVerifiers(t, filepath.Join(docs, "..", "clients"))
+}
+
+// checkVerifiers checks that the verifiers that the clients' pages name start from their folders.
+func checkVerifiers(t *testing.T, clients string) {
+	t.Helper()
+	for script, interpreter := range map[string]string{
+		"python/juno.py": "python3", "python/juno_export.py": "python3",
+		"typescript/verify.js": "node",
+	} {
+		out, err := exec.Command(interpreter, filepath.Join(clients, script)).CombinedOutput()
+		if !strings.HasPrefix(string(out), "usage:") {
+			t.Errorf("%s prints %q, want its usage: %v", script, out, err)
+		}
+	}
 }
 
 // TestInstall clones the last commit from a git URL, runs make install there, deletes the clone,
