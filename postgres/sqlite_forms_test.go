@@ -63,23 +63,34 @@ func TestSQLiteForms(t *testing.T) {
 	}
 }
 
+// A name equals only the integer that prints as it, however the comparison is written.
 func TestTextColumnEqualsInteger(t *testing.T) {
 	conn := connectAsAlice(t)
-	simple(t, conn, "INSERT INTO transfers (source, target, currency, amount, memo) "+
-		"VALUES ('alice', 'bob', 'USD', 1, '42')")
-	for condition, want := range map[string]string{
-		"memo = 42": "t", "42 = memo": "t", "memo <> 42": "f", "memo = 4": "f",
-		"memo IN (7, 42)": "t", "CASE memo WHEN 42 THEN true END": "t",
-		"nullif(memo, 42) IS NULL": "t", "nullif(memo, 0)": "42",
-		"coalesce(memo, 0) = 0": "f", "coalesce(memo, 0) <> 0": "t", "ifnull(memo, 0) = 42": "t",
-		"coalesce(memo, 0) IN (7, 42)":                      "t",
-		"(SELECT m = 42 FROM (SELECT coalesce(memo, 0) m))": "t",
-		"42 IN (SELECT coalesce(memo, 0) FROM transfers)":   "t",
-		"coalesce(memo, 0) IN (SELECT 42)":                  "t",
-	} {
-		got := simple(t, conn, "SELECT "+condition+" FROM transfers WHERE memo = '42'")
-		if !strings.HasPrefix(got, want+"\n") {
-			t.Errorf("%s: got %q, want %s", condition, got, want)
+	simple(t, conn, "INSERT INTO transfers (source, target, currency, amount, memo) VALUES "+
+		"('alice', 'bob', 'USD', 1, '42'), ('alice', 'bob', 'USD', 1, '042'), "+
+		"('alice', 'bob', 'USD', 1, '42.0')")
+	for _, dialect := range []string{"postgres", "juno"} {
+		simple(t, conn, "SET juno.dialect = "+dialect)
+		for _, condition := range []string{
+			"memo = 42", "42 = memo", "NOT memo <> 42", "memo IN (4, 42)",
+			"CASE memo WHEN 42 THEN true END", "nullif(memo, 42) IS NULL", "nullif(memo, 0) = '42'",
+			"nullif(memo, '') = 42", "coalesce(memo, '') = 42", "ifnull(memo, 0) = 42",
+			"coalesce(memo, source, 0) IN (7, 42)", "coalesce(nullif(memo, '42'), 0) = 0",
+			"iif(amount > 0, memo, 0) = 42", "CASE source WHEN 'alice' THEN memo END = 42",
+			"(SELECT m = 42 FROM (SELECT coalesce(memo, 0) m))",
+			"42 IN (SELECT memo)", "42 IN (SELECT coalesce(memo, 0))",
+			"memo = 42 AND coalesce(memo, 0) <> 0", "coalesce(nullif(memo, 42), -1) = -1",
+			"nullif(42, memo) IS NULL", "42 IN (memo, source)",
+			"memo IN (SELECT 42)", "memo IN (VALUES (7), (42))", "memo = length(source) + 37",
+			"coalesce(memo, 0) IN (SELECT 7 UNION SELECT 42)",
+			"42 IN (SELECT memo UNION SELECT source)",
+			"EXISTS (SELECT 1 FROM (VALUES (7), (42)) v(n) WHERE n = memo)",
+		} {
+			got := simple(t, conn,
+				"SELECT memo FROM transfers WHERE memo LIKE '%42%' AND "+condition)
+			if got != "42\nSELECT 1\n" {
+				t.Errorf("%s, %s: got %q, want only 42", dialect, condition, got)
+			}
 		}
 	}
 }
@@ -100,6 +111,8 @@ func TestSQLiteFormsKeepHelpfulErrors(t *testing.T) {
 		{"coalesce(memo, 0) > 5", "42804"},
 		{"coalesce(memo, 0) BETWEEN 1 AND 5", "42804"},
 		{"coalesce(memo, 0) = committed_at", "42804"},
+		{"coalesce(memo, 0) = log_index", "42804"},
+		{"coalesce(lower(memo), 0) = 7", "42804"},
 		{"substr(source, 3, -length(source)) = ''", "22011"},
 		{"coalesce(committed_at, 0) = 1900000000", "42804"},
 		{"coalesce(committed_at::date, 0) = 20260331", "42804"},

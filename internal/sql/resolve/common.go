@@ -229,10 +229,7 @@ func extremum(sign int) types.Scalar {
 func (r *resolver) nullIf(at int, a, b value) value {
 	pair := []value{a, b}
 	printed := r.comparedPrinting(pair).layout != "" // a may be brought into it to be compared
-	column := !r.LooseTypes && r.isTextColumn(a) && r.isFixedInteger(b)
-	if column {
-		r.adaptToTextColumn("=", pair)
-	}
+	column := r.adaptToTextColumn("=", pair)
 	r.unifyCompared("=", at, pair)
 	t := pair[0].Type
 	switch {

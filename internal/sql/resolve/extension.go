@@ -1,7 +1,6 @@
 package resolve
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -67,99 +66,6 @@ func (r *resolver) adaptCompared(values []value) {
 			values[i] = r.force(v, types.Int4)
 		}
 	}
-}
-
-// isTextColumn reports whether a value is a text column of a table. In PostgreSQL's dialect, which
-// reads no text as a number, a cast to text counts too.
-func (r *resolver) isTextColumn(v value) bool {
-	return v.Type == types.Text &&
-		(isStored(v.Expr) || !r.LooseTypes && v.Op != tree.OpConst && v.cast)
-}
-
-// isStored reports whether an expression is a column of a table, also through subqueries.
-func isStored(e *tree.Expr) bool {
-	e = origin(e)
-	return e.Op == tree.OpColumn && e.Source.Table != nil
-}
-
-// isStoredAs reports whether an expression is a certain column. An empty table stands for any.
-func isStoredAs(e *tree.Expr, table, column string) bool {
-	e = origin(e)
-	return isStored(e) && e.Source.Columns[e.Index].Name == column &&
-		(table == "" || e.Source.Table.Name == table)
-}
-
-// origin returns the expression that subqueries pass on as a column, or else the expression itself.
-func origin(e *tree.Expr) *tree.Expr {
-	for e.Op == tree.OpCollate {
-		e = e.Args[0]
-	}
-	if e.Op != tree.OpColumn {
-		return e
-	}
-	q := e.Source.Query
-	if c := e.Source.CTE; c != nil && !c.Recursive {
-		q = c.Query
-	}
-	for q != nil && q.SetOp != nil {
-		q = q.SetOp.Left
-	}
-	if q == nil || q.Select == nil || e.Index >= len(q.Select.Results) {
-		return e
-	}
-	return origin(q.Select.Results[e.Index])
-}
-
-// adaptToTextColumn converts integers that are tested for equality with a text column or a cast to
-// text, as in reference = 1001. An order would be that of texts, and so stays an error.
-func (r *resolver) adaptToTextColumn(operator string, values []value) {
-	if r.LooseTypes || !testsEquality(operator) {
-		return
-	}
-	r.printIntegers(values)
-	if slices.ContainsFunc(values, holdsValues) && slices.ContainsFunc(values, r.isFixedInteger) {
-		r.readNumbers(values, false)
-		for i, v := range values {
-			if r.isFixedInteger(v) {
-				values[i] = relabel(v, types.Dynamic)
-			}
-		}
-	}
-}
-
-// printIntegers converts the fixed integers beside a column of names, which so keeps its index.
-func (r *resolver) printIntegers(values []value) {
-	if !slices.ContainsFunc(values, r.isTextColumn) || slices.ContainsFunc(values, holdsValues) ||
-		isInteger(values[0].Type) && len(values) > 2 {
-		return
-	}
-	for i, v := range values {
-		if r.isFixedInteger(v) {
-			r.watchLeadingZeros(v)
-			values[i] = r.force(v, types.Text)
-		}
-	}
-}
-
-// watchLeadingZeros warns of an integer whose text is not the one that was written.
-func (r *resolver) watchLeadingZeros(v value) {
-	written := r.written(v.src)
-	if len(written) > 1 && written[0] == '0' && strings.Trim(written, "0123456789") == "" {
-		printed := cmp.Or(strings.TrimLeft(written, "0"), "0")
-		r.warn(written + " is compared as the text '" + printed + "': write '" + written + "'")
-	}
-}
-
-func (r *resolver) isFixedInteger(v value) bool {
-	return isInteger(v.Type) &&
-		(v.Op == tree.OpConst || v.Op == tree.OpParam || r.LooseTypes && r.isFixed(v.Expr))
-}
-
-// holdsValues reports whether a value is a text column of tags or settings. There '010' is the
-// number 10, whereas as a name it differs from '10'.
-func holdsValues(v value) bool {
-	return v.Type == types.Text && (isStoredAs(v.Expr, "", "value") ||
-		isStoredAs(v.Expr, "", "old_value") || isStoredAs(v.Expr, "", "new_value"))
 }
 
 func isNumeric(t types.Type) bool { return isInteger(t) || isFloat(t) || t == types.Numeric }

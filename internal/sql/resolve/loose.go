@@ -80,9 +80,7 @@ func (r *resolver) unifyLoosely(operator string, values []value) {
 	case hasType(values, types.Date, types.Timestamptz):
 		t = r.comparedTimes(values)
 	default:
-		if testsEquality(operator) {
-			r.printIntegers(values)
-		}
+		r.printIntegers(operator, values)
 		t = r.comparedOthers(values)
 	}
 	if r.boundDates(values, t) || r.boundIndexes(values, t) {
@@ -294,9 +292,7 @@ func (r *resolver) looseCommonType(values []value) types.Type {
 		}
 		t = loosePair(t, own)
 	}
-	if t == types.Dynamic {
-		r.unlike.noteMixed(values)
-	}
+	r.unlike.mixes = r.unlike.mixes || t == types.Dynamic
 	if t == types.Unknown && slices.ContainsFunc(values, r.isOpen) {
 		return types.Text
 	} else if t == types.Unknown {

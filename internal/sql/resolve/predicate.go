@@ -207,9 +207,16 @@ func (r *resolver) unifyWithQuery(op string, at int, values []value, rel *relati
 	want, places := make([]value, len(values)), make([]*tree.Expr, len(values))
 	byValue := false
 	for i, o := range rel.outputs {
-		pair := []value{values[i], placeholder(o.value, o.Type, at)}
+		// This rule depends on where a column comes from, which its placeholder hides.
+		printed := []value{values[i], plain(&tree.Expr{
+			Op: tree.OpColumn, Type: o.Type, Source: &tree.Source{Query: rel.query}, Index: i,
+		})}
+		r.printIntegers(op, printed)
+		pair := []value{printed[0], placeholder(o.value, o.Type, at)}
 		if places[i] = pair[1].Expr; o.null {
 			pair[1] = null(types.Unknown, at)
+		} else if printed[1].Type != o.Type {
+			pair[1], byValue = r.force(pair[1], types.Text), true
 		}
 		r.unifyCompared(op, at, pair)
 		values[i], want[i] = pair[0], pair[1]

@@ -13,21 +13,9 @@ type unlike struct {
 	certain  bool
 	mixes    bool // alternatives have texts and numbers
 	compares bool // a value of no fixed type meets a number or a time
-	// A text equals an integer by its value, but a time equals none.
-	equates, mixesTimes bool
 }
 
-func (u *unlike) found() bool {
-	return u.certain || u.mixes && u.compares || u.mixesTimes && u.equates
-}
-
-// noteMixed is told alternatives that have no common type.
-func (u *unlike) noteMixed(values []value) {
-	u.mixes = true
-	u.mixesTimes = u.mixesTimes || slices.ContainsFunc(values, func(v value) bool {
-		return v.Type.Category() == 'D' || isClockText(v)
-	})
-}
+func (u *unlike) found() bool { return u.certain || u.mixes && u.compares }
 
 // isPlainText reports whether a value is a text that is not read as one of the others.
 func (r *resolver) isPlainText(v value, others []value) bool {
@@ -49,6 +37,9 @@ func mayBeMillis(v value) bool {
 
 // noteCompared is told the operands of each comparison.
 func (r *resolver) noteCompared(operator string, values []value) {
+	if r.equatesTextColumn(operator, values) { // the dialects agree about these integers
+		values = slices.DeleteFunc(slices.Clone(values), r.adaptsToText)
+	}
 	time := hasType(values, types.Timestamptz, types.Date)
 	number := slices.ContainsFunc(values, func(v value) bool {
 		return (isNumeric(v.Type) || v.Type == types.Bool) && (!time || !mayBeMillis(v))
@@ -58,13 +49,7 @@ func (r *resolver) noteCompared(operator string, values []value) {
 	u := &r.unlike
 	u.certain = u.certain || number && (time || text) ||
 		bytes && (number || text)
-	if !hasType(values, types.Dynamic) || !number && !time {
-		return
-	}
-	equates := testsEquality(operator) && !slices.ContainsFunc(values, func(v value) bool {
-		return v.Type != types.Dynamic && v.Type != types.Int8
-	})
-	u.equates, u.compares = u.equates || equates, u.compares || !equates
+	u.compares = u.compares || hasType(values, types.Dynamic) && (number || time)
 }
 
 // noteAnyRow notes results and conditions of a grouped query that read some row of a group.

@@ -1,0 +1,164 @@
+package resolve
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// This file has the rule of both dialects for a text column that is tested for equality with an
+// integer, as in reference = 1001.
+
+// isTextColumn reports whether a value is a text column of a table. In PostgreSQL's dialect, which
+// reads no text as a number, a cast to text counts too.
+func (r *resolver) isTextColumn(v value) bool {
+	return v.Type == types.Text &&
+		(isStored(v.Expr) || !r.LooseTypes && v.Op != tree.OpConst && v.cast)
+}
+
+// isStored reports whether an expression is a column of a table, also through subqueries.
+func isStored(e *tree.Expr) bool {
+	e = origin(e)
+	return e.Op == tree.OpColumn && e.Source.Table != nil
+}
+
+// isStoredAs reports whether an expression is a certain column. An empty table stands for any.
+func isStoredAs(e *tree.Expr, table, column string) bool {
+	e = origin(e)
+	return isStored(e) && e.Source.Columns[e.Index].Name == column &&
+		(table == "" || e.Source.Table.Name == table)
+}
+
+// origin returns the expression that subqueries pass on as a column, or else the expression itself.
+func origin(e *tree.Expr) *tree.Expr {
+	for e.Op == tree.OpCollate {
+		e = e.Args[0]
+	}
+	if e.Op != tree.OpColumn {
+		return e
+	}
+	q := e.Source.Query
+	if c := e.Source.CTE; c != nil && !c.Recursive {
+		q = c.Query
+	}
+	for q != nil && q.SetOp != nil {
+		q = q.SetOp.Left
+	}
+	if q == nil || q.Select == nil || e.Index >= len(q.Select.Results) {
+		return e
+	}
+	return origin(q.Select.Results[e.Index])
+}
+
+// alternatives returns the expressions that coalesce, nullif and CASE pass on unchanged, without
+// the fixed ones. Any other expression is its own alternative.
+func (r *resolver) alternatives(e *tree.Expr) (all []*tree.Expr) {
+	r.step(-1, 1)
+	switch e = origin(e); {
+	case e.Op == tree.OpRelabel, isCallOf(e, "nullif"):
+		return r.alternatives(e.Args[0])
+	case e.Op == tree.OpCoalesce:
+		for _, a := range e.Args {
+			all = append(all, r.alternatives(a)...)
+		}
+	case e.Op == tree.OpCase, e.Op == tree.OpSwitch:
+		last := len(e.Args) - 1
+		all = r.alternatives(e.Args[last])
+		for i := last - 1; i > 0; i -= 2 {
+			all = append(all, r.alternatives(e.Args[i])...)
+		}
+	case !r.isFixed(e):
+		all = append(all, e)
+	}
+	return all
+}
+
+// passesTextColumn reports whether a value is a text column, also one with a default.
+func (r *resolver) passesTextColumn(v value) bool {
+	if v.Type != types.Text && v.Type != types.Dynamic {
+		return false
+	}
+	all := r.alternatives(v.Expr)
+	return r.isTextColumn(v) || len(all) > 0 && !slices.ContainsFunc(all, func(e *tree.Expr) bool {
+		return e.Type != types.Text || !isStored(e)
+	})
+}
+
+// equatesTextColumn reports whether a comparison of the first value with the others tests a text
+// column for equality with integers that adapt to it.
+func (r *resolver) equatesTextColumn(operator string, values []value) bool {
+	first, others := values[0], values[1:]
+	switch {
+	case !testsEquality(operator), !hasType(values, types.Text, types.Dynamic):
+		return false
+	case r.adaptsToText(first):
+		return !slices.ContainsFunc(others, func(v value) bool { return !r.passesTextColumn(v) })
+	}
+	return slices.ContainsFunc(others, r.adaptsToText) && r.passesTextColumn(first)
+}
+
+// adaptsToText reports whether a value is an integer that a text column compares in its own way.
+// Juno's dialect follows SQLite, in which only a table's column converts the text instead. A
+// placeholder may stand for such a column.
+func (r *resolver) adaptsToText(v value) bool {
+	return r.isFixedInteger(v) ||
+		r.LooseTypes && isInteger(v.Type) && v.Op != tree.OpOutput && !isStored(v.Expr)
+}
+
+// adaptToTextColumn converts the operands of such a comparison in PostgreSQL's dialect, and reports
+// whether it is one. An order would be that of texts, and so stays an error.
+func (r *resolver) adaptToTextColumn(operator string, values []value) bool {
+	if r.LooseTypes || !r.equatesTextColumn(operator, values) {
+		return false
+	}
+	if !slices.ContainsFunc(values, r.holdsValues) {
+		r.printIntegers(operator, values)
+		return true
+	}
+	r.readNumbers(values, false)
+	for i, v := range values {
+		if r.isFixedInteger(v) {
+			values[i] = relabel(v, types.Dynamic)
+		}
+	}
+	return true
+}
+
+// printIntegers converts the integers beside a column of names, which so keeps its index.
+func (r *resolver) printIntegers(operator string, values []value) {
+	if !r.equatesTextColumn(operator, values) || slices.ContainsFunc(values, r.holdsValues) {
+		return
+	}
+	for i, v := range values {
+		if r.adaptsToText(v) || r.LooseTypes && isInteger(v.Type) {
+			r.watchLeadingZeros(v)
+			values[i] = r.force(v, types.Text)
+		}
+	}
+}
+
+// watchLeadingZeros warns of an integer whose text is not the one that was written.
+func (r *resolver) watchLeadingZeros(v value) {
+	written := r.written(v.src)
+	if len(written) > 1 && written[0] == '0' && strings.Trim(written, "0123456789") == "" {
+		printed := cmp.Or(strings.TrimLeft(written, "0"), "0")
+		r.warn(written + " is compared as the text '" + printed + "': write '" + written + "'")
+	}
+}
+
+func (r *resolver) isFixedInteger(v value) bool {
+	return isInteger(v.Type) &&
+		(v.Op == tree.OpConst || v.Op == tree.OpParam || r.LooseTypes && r.isFixed(v.Expr))
+}
+
+// holdsValues reports whether a value is a text column of tags or settings. There '010' is the
+// number 10, whereas as a name it differs from '10'.
+func (r *resolver) holdsValues(v value) bool {
+	return slices.ContainsFunc(r.alternatives(v.Expr), func(e *tree.Expr) bool {
+		return e.Type == types.Text && (isStoredAs(e, "", "value") ||
+			isStoredAs(e, "", "old_value") || isStoredAs(e, "", "new_value"))
+	})
+}
