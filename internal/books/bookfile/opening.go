@@ -1,5 +1,8 @@
 package bookfile
 
+// PostsOpening reports whether --post-opening is given.
+func (f *File) PostsOpening() bool { return f.options.postOpening }
+
 // ImpliedOpenings returns the entries that --post-opening asks for, if no row is the opening
 // balance and the file's balances imply one. [File.Each] leaves them out, because every later
 // statement implies one too: only the ledger knows whether an account is new.

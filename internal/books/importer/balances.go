@@ -179,11 +179,14 @@ func (c *checker) likelyCause(g *register, first gap) string {
 			return it.name() + " is only in the books"
 		}
 	}
-	return g.openingCause(first)
+	if c.file.PostsOpening() {
+		return g.openingCause(first, "post it by hand")
+	}
+	return g.openingCause(first, "--post-opening")
 }
 
 // openingCause explains a gap that no entry of the file's days does.
-func (g *register) openingCause(first gap) string {
+func (g *register) openingCause(first gap, remedy string) string {
 	bank, books := *g.opening, plus(*g.opening, first.amount)
 	text := fmt.Sprintf("before that day the file has %s and the books have %s",
 		bookfile.Money(bank, g.currency), bookfile.Money(books, g.currency))
@@ -191,7 +194,7 @@ func (g *register) openingCause(first gap) string {
 	case first.day >= g.first:
 		return "an entry of that day is not as the file has it"
 	case books.Sign() == 0:
-		return text + ", so the opening balance is missing (--post-opening)"
+		return text + ", so the opening balance is missing (" + remedy + ")"
 	case g.lost:
 		return text + ", so a statement may be missing, or an entry before the ledger's snapshot " +
 			"has no reference"

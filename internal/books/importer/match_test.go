@@ -235,6 +235,10 @@ func TestMatching(t *testing.T) {
 			{"20,C,-4,66", "strict; post-opening", "2 added…books agree"},
 			{"20,C,-4,66", "strict; post-opening", "2 known…books agree"},
 		}, "bank 66 suspense -66"},
+		"the opening balance cannot be posted": {[]step{
+			{booked("", "03-25", 50)},
+			{"20,C,-4,66", "strict; post-opening", "is missing (post it by hand"},
+		}, "bank 50 sales -50"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newShop(t)

@@ -127,7 +127,7 @@ func (g *register) reconciliation(rows []OpenItem) Reconciliation {
 	}
 	if r.Unexplained.Sign() != 0 {
 		r.Cause = fmt.Sprintf("they differ from %s on: %s", g.first,
-			g.openingCause(gap{amount: r.Unexplained}))
+			g.openingCause(gap{amount: r.Unexplained}, "--post-opening"))
 	}
 	return r
 }
