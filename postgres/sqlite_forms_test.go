@@ -83,7 +83,8 @@ func TestTextColumnEqualsInteger(t *testing.T) {
 			"nullif(42, memo) IS NULL", "42 IN (memo, source)",
 			"memo IN (SELECT 42)", "memo IN (VALUES (7), (42))", "memo = length(source) + 37",
 			"coalesce(memo, 0) IN (SELECT 7 UNION SELECT 42)",
-			"42 IN (SELECT memo UNION SELECT source)",
+			"42 IN (SELECT memo UNION SELECT source)", "(SELECT memo) = 42",
+			"coalesce((SELECT t.memo FROM transfers t WHERE t.memo = transfers.memo), 0) = 42",
 			"EXISTS (SELECT 1 FROM (VALUES (7), (42)) v(n) WHERE n = memo)",
 		} {
 			got := simple(t, conn,

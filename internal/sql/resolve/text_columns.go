@@ -53,13 +53,20 @@ func origin(e *tree.Expr) *tree.Expr {
 	return origin(q.Select.Results[e.Index])
 }
 
-// alternatives returns the expressions that coalesce, nullif and CASE pass on unchanged, without
-// the fixed ones. Any other expression is its own alternative.
+// queryColumn returns a column of a query that is not in FROM, for origin to follow.
+func queryColumn(q *tree.Query, i int, t types.Type) *tree.Expr {
+	return &tree.Expr{Op: tree.OpColumn, Type: t, Source: &tree.Source{Query: q}, Index: i}
+}
+
+// alternatives returns the expressions that coalesce, nullif, CASE and subqueries pass on
+// unchanged, without the fixed ones. Any other expression is its own alternative.
 func (r *resolver) alternatives(e *tree.Expr) (all []*tree.Expr) {
 	r.step(-1, 1)
 	switch e = origin(e); {
 	case e.Op == tree.OpRelabel, isCallOf(e, "nullif"):
 		return r.alternatives(e.Args[0])
+	case e.Op == tree.OpSubquery:
+		return r.alternatives(queryColumn(e.Query, 0, e.Type))
 	case e.Op == tree.OpCoalesce:
 		for _, a := range e.Args {
 			all = append(all, r.alternatives(a)...)
