@@ -30,3 +30,4 @@ contents:
   - { dst: /etc/juno, type: dir, file_info: { mode: 0755 } }
 scripts:
   postinstall: deploy/debian/postinstall.sh
+  preremove: deploy/debian/preremove.sh

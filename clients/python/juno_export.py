@@ -11,10 +11,6 @@ import subprocess
 import sys
 from types import SimpleNamespace as Thing
 
-if __name__ == "__main__":
-    # A cache beside the installed script would outlast its package.
-    sys.dont_write_bytecode = True
-
 import juno
 from juno import chain_hash, check_key, check_signature, epoch_of, key_id, sha256, want, whole
 

@@ -84,23 +84,17 @@ func checkManual(t *testing.T, prefix string) {
 	checkVerifiers(t, filepath.Join(docs, "..", "clients"))
 }
 
-// checkVerifiers checks that the verifiers that the clients' pages name start, and that they
-// write nothing that would outlast the package.
+// checkVerifiers checks that the verifiers that the clients' pages name are installed, and start.
 func checkVerifiers(t *testing.T, clients string) {
 	t.Helper()
 	for script, interpreter := range map[string]string{
 		"python/juno.py": "python3", "python/juno_export.py": "python3",
 		"typescript/verify.js": "node",
 	} {
-		c := exec.Command(interpreter, filepath.Join(clients, script))
-		c.Env = append(os.Environ(), "PYTHONDONTWRITEBYTECODE=")
-		out, err := c.CombinedOutput()
+		out, err := exec.Command(interpreter, filepath.Join(clients, script)).CombinedOutput()
 		if !strings.HasPrefix(string(out), "usage:") {
 			t.Errorf("%s prints %q, want its usage: %v", script, out, err)
 		}
-	}
-	if _, err := os.Stat(filepath.Join(clients, "python", "__pycache__")); err == nil {
-		t.Error("a verifier leaves __pycache__ in the manual")
 	}
 }
 

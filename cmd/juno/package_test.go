@@ -90,6 +90,18 @@ func TestPackage(t *testing.T) {
 	}
 }
 
+// TestPackageRemoval checks that what Python writes into the manual goes with the package.
+func TestPackageRemoval(t *testing.T) {
+	root := filepath.Join(t.TempDir(), "root")
+	run(t, nil, "dpkg-deb", "--raw-extract", built(t, "*.deb"), root)
+	scripts := filepath.Join(root, "usr/share/doc/juno/clients/python")
+	run(t, []string{"PYTHONPYCACHEPREFIX="}, "python3", "-m", "compileall", scripts)
+	run(t, []string{"DPKG_ROOT=" + root}, filepath.Join(root, "DEBIAN/prerm"), "remove")
+	if _, err := os.Stat(filepath.Join(scripts, "__pycache__")); !os.IsNotExist(err) {
+		t.Errorf("the cache is not removed: %v", err)
+	}
+}
+
 // TestPackageRPM checks that the rpm lists every page of the manual. Its header is not compressed.
 func TestPackageRPM(t *testing.T) {
 	rpm, err := os.ReadFile(built(t, "*.rpm"))
