@@ -86,6 +86,9 @@ func TestTextColumnEqualsInteger(t *testing.T) {
 			"42 IN (SELECT memo UNION SELECT source)", "(SELECT memo) = 42",
 			"coalesce((SELECT t.memo FROM transfers t WHERE t.memo = transfers.memo), 0) = 42",
 			"EXISTS (SELECT 1 FROM (VALUES (7), (42)) v(n) WHERE n = memo)",
+			// There are 2^30 ways to the column.
+			strings.Repeat("(SELECT DISTINCT coalesce(m, m) m FROM ", 30) + "(SELECT memo m)" +
+				strings.Repeat(")", 30) + " = 42",
 		} {
 			got := simple(t, conn,
 				"SELECT memo FROM transfers WHERE memo LIKE '%42%' AND "+condition)

@@ -61,24 +61,27 @@ func queryColumn(q *tree.Query, i int, t types.Type) *tree.Expr {
 // alternatives returns the expressions that coalesce, nullif, CASE and subqueries pass on
 // unchanged, without the fixed ones. Any other expression is its own alternative.
 func (r *resolver) alternatives(e *tree.Expr) (all []*tree.Expr) {
-	r.step(-1, 1)
-	switch e = origin(e); {
-	case e.Op == tree.OpRelabel, isCallOf(e, "nullif"):
-		return r.alternatives(e.Args[0])
-	case e.Op == tree.OpSubquery:
-		return r.alternatives(queryColumn(e.Query, 0, e.Type))
-	case e.Op == tree.OpCoalesce:
-		for _, a := range e.Args {
-			all = append(all, r.alternatives(a)...)
+	seen := map[*tree.Expr]bool{} // each subquery can double the ways to an expression
+	for next := []*tree.Expr{e}; len(next) > 0; next = next[1:] {
+		r.step(-1, 1)
+		switch e = origin(next[0]); {
+		case seen[e]:
+		case e.Op == tree.OpRelabel, isCallOf(e, "nullif"):
+			next = append(next, e.Args[0])
+		case e.Op == tree.OpSubquery:
+			next = append(next, queryColumn(e.Query, 0, e.Type))
+		case e.Op == tree.OpCoalesce:
+			next = append(next, e.Args...)
+		case e.Op == tree.OpCase, e.Op == tree.OpSwitch:
+			last := len(e.Args) - 1
+			next = append(next, e.Args[last])
+			for i := last - 1; i > 0; i -= 2 {
+				next = append(next, e.Args[i])
+			}
+		case !r.isFixed(e):
+			all = append(all, e)
 		}
-	case e.Op == tree.OpCase, e.Op == tree.OpSwitch:
-		last := len(e.Args) - 1
-		all = r.alternatives(e.Args[last])
-		for i := last - 1; i > 0; i -= 2 {
-			all = append(all, r.alternatives(e.Args[i])...)
-		}
-	case !r.isFixed(e):
-		all = append(all, e)
+		seen[e] = true
 	}
 	return all
 }
