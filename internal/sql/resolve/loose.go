@@ -80,7 +80,7 @@ func (r *resolver) unifyLoosely(operator string, values []value) {
 	case hasType(values, types.Date, types.Timestamptz):
 		t = r.comparedTimes(values)
 	default:
-		r.printIntegers(operator, values)
+		r.adaptToNames(operator, values)
 		t = r.comparedOthers(values)
 	}
 	if r.boundDates(values, t) || r.boundIndexes(values, t) {

@@ -91,8 +91,11 @@ func (r *resolver) passesTextColumn(v value) bool {
 	if v.Type != types.Text && v.Type != types.Dynamic {
 		return false
 	}
+	if r.isTextColumn(v) {
+		return true
+	}
 	all := r.alternatives(v.Expr)
-	return r.isTextColumn(v) || len(all) > 0 && !slices.ContainsFunc(all, func(e *tree.Expr) bool {
+	return len(all) > 0 && !slices.ContainsFunc(all, func(e *tree.Expr) bool {
 		return e.Type != types.Text || !isStored(e)
 	})
 }
@@ -125,7 +128,7 @@ func (r *resolver) adaptToTextColumn(operator string, values []value) bool {
 		return false
 	}
 	if !slices.ContainsFunc(values, r.holdsValues) {
-		r.printIntegers(operator, values)
+		r.printIntegers(values)
 		return true
 	}
 	r.readNumbers(values, false)
@@ -137,11 +140,15 @@ func (r *resolver) adaptToTextColumn(operator string, values []value) bool {
 	return true
 }
 
-// printIntegers converts the integers beside a column of names, which so keeps its index.
-func (r *resolver) printIntegers(operator string, values []value) {
-	if !r.equatesTextColumn(operator, values) || slices.ContainsFunc(values, r.holdsValues) {
-		return
+// adaptToNames converts the operands of such a comparison only if its column holds names.
+func (r *resolver) adaptToNames(operator string, values []value) {
+	if r.equatesTextColumn(operator, values) && !slices.ContainsFunc(values, r.holdsValues) {
+		r.printIntegers(values)
 	}
+}
+
+// printIntegers converts the integers beside a column of names, which so keeps its index.
+func (r *resolver) printIntegers(values []value) {
 	for i, v := range values {
 		if r.adaptsToText(v) || r.LooseTypes && isInteger(v.Type) {
 			r.watchLeadingZeros(v)
