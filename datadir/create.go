@@ -37,6 +37,9 @@ type Options struct {
 	CheckpointEvery uint64
 	// Transport is written into the settings of every directory; empty: as DefaultSettings says.
 	Transport juno.Transport
+	// Rules is the rules version that the ledger begins with; 0 means juno.RulesVersion. An earlier
+	// one suits a program that was written for an earlier release (docs/UPGRADING.md).
+	Rules uint8
 }
 
 // DefaultCheckpointEvery is how many entries lie between two checkpoints. With this interval a
@@ -81,6 +84,13 @@ func createOn(fsys vfs.FS, places []Place, o Options) (all []*Directory, err err
 	}
 	if o.Entropy == nil {
 		o.Entropy = drawSeed
+	}
+	if o.Rules == 0 {
+		o.Rules = juno.RulesVersion()
+	}
+	if o.Rules > juno.RulesVersion() {
+		return nil, fmt.Errorf("create ledger: rules version %d, this program knows 1 to %d",
+			o.Rules, juno.RulesVersion())
 	}
 	c := &creation{fsys: fsys, places: places, options: o}
 	if err := checkPlaces(places); err != nil { // before anything is written
@@ -127,7 +137,7 @@ func (c *creation) paths() (paths []string) {
 
 // resume finishes directories that an earlier call had made completely when it was interrupted, and
 // of which some count already: the ledger is that of the earlier call. nil if there are none, or if
-// that call asked for other members.
+// that call asked for other members or rules.
 func (c *creation) resume() (all []*Directory) {
 	counts := 0
 	var unfinished []*making
@@ -155,8 +165,11 @@ func (c *creation) resume() (all []*Directory) {
 	return all[len(all)-len(c.places):]
 }
 
-// asksFor reports whether a genesis has the members that are to be made.
+// asksFor reports whether a genesis has the members and the rules that are to be made.
 func (c *creation) asksFor(g *juno.Genesis) bool {
+	if g.Contracts != c.options.Rules {
+		return false
+	}
 	members := slices.Concat(g.Config.Voters, g.Config.Observers)
 	return len(members) == len(c.places) && !slices.ContainsFunc(members, func(m juno.Member) bool {
 		i := int(m.ID) - 1
@@ -223,7 +236,7 @@ type creation struct {
 func (c *creation) makeGenesis() (err error) {
 	o := &c.options
 	g := &juno.Genesis{
-		Created: o.Created, Open: o.Open, Contracts: juno.RulesVersion(),
+		Created: o.Created, Open: o.Open, Contracts: o.Rules,
 		Config: juno.EpochConfig{
 			FirstLeader: 1, CheckpointEvery: o.CheckpointEvery,
 		},

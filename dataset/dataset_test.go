@@ -5,10 +5,8 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -19,7 +17,6 @@ import (
 	"juno/embedded"
 	"juno/objects"
 	"juno/vfs"
-	"juno/wal"
 )
 
 // books is a ledger of one voter that datasets are written from.
@@ -37,29 +34,10 @@ func openBooks(t *testing.T) *books {
 	return openBooksWithRules(t, juno.RulesVersion())
 }
 
-// setRules gives a new directory the genesis and the log of another rules version.
-func setRules(d *datadir.Directory, rules uint8) error {
-	d.Genesis.Contracts = rules
-	id := d.Genesis.ID()
-	if err := os.RemoveAll(d.LogPath()); err != nil {
-		return err
-	}
-	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: d.LogPath(), Cluster: id},
-		juno.Pos{Hash: id})
-	if err != nil {
-		return err
-	}
-	return errors.Join(log.Close(), os.WriteFile(filepath.Join(d.Path, "genesis"),
-		juno.AppendGenesis(nil, d.Genesis), 0o600))
-}
-
 func openBooksWithRules(t *testing.T, rules uint8) *books {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "books")
-	dir, err := datadir.Create(path, datadir.Options{Clients: []string{"bank"}})
-	if err == nil && rules != dir.Genesis.Contracts {
-		err = setRules(dir, rules)
-	}
+	dir, err := datadir.Create(path, datadir.Options{Clients: []string{"bank"}, Rules: rules})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,35 +1,19 @@
 package embedded
 
 import (
-	"errors"
-	"os"
 	"path/filepath"
 	"testing"
 
 	"juno"
 	"juno/datadir"
-	"juno/vfs"
-	"juno/wal"
 )
 
-// ledgerWithRules is newLedger with the genesis and the log of another rules version.
+// ledgerWithRules is newLedger with a given rules version.
 func ledgerWithRules(t *testing.T, rules uint8) string {
 	t.Helper()
-	d, err := datadir.Open(newLedger(t, true))
-	if err == nil {
-		err = os.RemoveAll(d.LogPath())
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	d.Genesis.Contracts = rules
-	id := d.Genesis.ID()
-	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: d.LogPath(), Cluster: id, Fenced: true},
-		juno.Pos{Hash: id})
-	if err == nil {
-		err = errors.Join(log.Close(), os.WriteFile(filepath.Join(d.Path, "genesis"),
-			juno.AppendGenesis(nil, d.Genesis), 0o600))
-	}
+	d, err := datadir.Create(t.TempDir(), datadir.Options{
+		Open: true, Created: 1000, Entropy: fixedEntropy(), Rules: rules,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

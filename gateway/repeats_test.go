@@ -1,36 +1,19 @@
 package gateway
 
 import (
-	"errors"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"juno"
 	"juno/datadir"
-	"juno/vfs"
-	"juno/wal"
 )
 
 // newSiteBeforeJournal returns a site whose ledger has rules version 2.
 func newSiteBeforeJournal(t *testing.T) *site {
 	s := newSite(t, Options{})
-	d, err := datadir.Create(t.TempDir(), datadir.Options{Clients: []string{"alice"}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	d.Genesis.Contracts = juno.RulesJournal - 1
-	id := d.Genesis.ID()
-	if err := os.RemoveAll(d.LogPath()); err != nil {
-		t.Fatal(err)
-	}
-	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: d.LogPath(), Cluster: id},
-		juno.Pos{Hash: id})
-	if err == nil {
-		err = errors.Join(log.Close(), os.WriteFile(filepath.Join(d.Path, "genesis"),
-			juno.AppendGenesis(nil, d.Genesis), 0o600))
-	}
+	d, err := datadir.Create(t.TempDir(), datadir.Options{
+		Clients: []string{"alice"}, Rules: juno.RulesJournal - 1,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -38,14 +38,14 @@ func (b books) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
 func (b books) DescribeWrite(text string) (*juno.Write, error) { return sql.DescribeWrite(text) }
 
 // open returns a ledger in which alice has paid bob.
-func open(t testing.TB, prepare ...func(*datadir.Directory) error) books {
+func open(t testing.TB, prepare ...func(*datadir.Options)) books {
 	t.Helper()
 	path := t.TempDir()
-	d, err := datadir.Create(path, datadir.Options{Clients: []string{"alice"}})
-	for i := 0; i < len(prepare) && err == nil; i++ {
-		err = prepare[i](d)
+	o := datadir.Options{Clients: []string{"alice"}}
+	for _, set := range prepare {
+		set(&o)
 	}
-	if err != nil {
+	if _, err := datadir.Create(path, o); err != nil {
 		t.Fatal(err)
 	}
 	ledger, err := embedded.Open(path, embedded.Options{})

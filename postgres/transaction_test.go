@@ -19,11 +19,10 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/test/earlier"
 )
 
 // shop returns a ledger in which alice has 87.50 USD, and her signer.
-func shop(t *testing.T, prepare ...func(*datadir.Directory) error) (books, Signer) {
+func shop(t *testing.T, prepare ...func(*datadir.Options)) (books, Signer) {
 	t.Helper()
 	ledger := open(t, prepare...)
 	alice, err := ledger.Client("alice")
@@ -248,9 +247,9 @@ func TestBeforeUpgrade(t *testing.T) {
 	wantAnswer(t, conn, "BEGIN ISOLATION LEVEL SERIALIZABLE; BALANCE; PAY <1>", "…85.5…0A000 …")
 }
 
-// setRules gives a ledger without entries a rules version, and with it another genesis.
-func setRules(version uint8) func(*datadir.Directory) error {
-	return func(d *datadir.Directory) error { return earlier.SetRules(d, version) }
+// setRules chooses the rules version of a new ledger.
+func setRules(version uint8) func(*datadir.Options) {
+	return func(o *datadir.Options) { o.Rules = version }
 }
 
 // deaf is a signer that hears no outcome, also of a resend.

@@ -41,6 +41,9 @@ to each juno.conf, and must be the same throughout a cluster.
 --nodes generates every key on this machine, which suits a trial. With --member, the genesis is made
 from requests of juno key generate, and DIR holds no secret: each party runs juno join. Nodes are
 numbered in the order of their requests. See docs/CONSORTIUM.md.
+
+--rules creates the ledger that an earlier release created, for programs that were written for it.
+juno upgrade raises the version later. See docs/UPGRADING.md.
 `,
 	Setup: setupInit,
 }
@@ -68,12 +71,15 @@ func setupInit(set *flag.FlagSet) cli.Action {
 	set.Var(&members, "member", "a request `file` of a node, administrator or client; repeat it")
 	protect := set.Bool("protect-clients", true,
 		"with --member: replacing a client's lost key needs the administrators")
+	rules := set.Int("rules", int(juno.RulesVersion()), "the rules `version` to begin with")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		switch given := givenFlags(set); {
+		case *rules < 1 || *rules > int(juno.RulesVersion()):
+			return cli.Usagef("--rules %d: want 1 to %d", *rules, juno.RulesVersion())
 		case len(members) > 0:
 			return initMembers(c, words[0], members, given, enrol.Terms{
 				Threshold: *threshold, ProtectClients: *protect, Open: *open,
-				CheckpointEvery: *every,
+				CheckpointEvery: *every, Rules: uint8(*rules),
 			}, *transport)
 		case given["protect-clients"]:
 			return cli.Usagef("--protect-clients needs --member; for another cluster, see juno " +
@@ -81,6 +87,7 @@ func setupInit(set *flag.FlagSet) cli.Action {
 		}
 		o := datadir.Options{
 			Clients: strings.Split(*clients, ","), Open: *open, CheckpointEvery: *every,
+			Rules: uint8(*rules),
 		}
 		var modules []moduleText
 		if *with != "" {
@@ -122,17 +129,29 @@ func initAlone(
 			return err
 		}
 	}
-	fmt.Fprintf(c.Out, "next: juno shell %s --as %s\n%s", dir.Path, o.Clients[0], firstPayment)
+	fmt.Fprintf(c.Out, "next: juno shell %s --as %s\n%s", dir.Path, o.Clients[0],
+		firstPayment(dir.Genesis))
 	return nil
 }
 
-// firstPayment is what the operator of a new ledger can type.
-const firstPayment = `a first payment there:
+// firstPayment returns what the operator of a new ledger can type.
+func firstPayment(g *juno.Genesis) string {
+	if g.Contracts < juno.RulesJournal {
+		return `a first payment there:
+  CreateCurrency USD 2
+  CreateAccount cash
+  CreateAccount sales
+  AdjustAccount cash 100 USD
+  transfer(cash->sales, 12.50 USD)
+`
+	}
+	return `a first payment there:
   CreateCurrency USD 2
   Open "cash" kind asset floor none
   Open "sales" kind income
   Post ref "sale-1" debit "cash" 12.50 USD, credit "sales" 12.50 USD
 `
+}
 
 // sayKeys says what was made, and where its secrets are.
 func sayKeys(c cli.Console, dir *datadir.Directory) error {
@@ -186,7 +205,7 @@ func initCluster(c cli.Console, path string, n int, listen string, o datadir.Opt
 		fmt.Fprintf(c.Out, "%s at %s: juno server %s\n", m.ID, m.Address, places[i].Path)
 	}
 	fmt.Fprintf(c.Out, "next: start them, then juno shell --connect %s --as %s\n%s", path,
-		o.Clients[0], firstPayment)
+		o.Clients[0], firstPayment(dir.Genesis))
 	return nil
 }
 

@@ -1,17 +1,25 @@
 package main
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
 
+	"juno"
 	"juno/internal/cli"
 )
 
-// TestInitHint types what juno init suggests. Typed twice, its payment is made once.
+// TestInitHint types what juno init suggests. Typed twice, a journal entry is made once.
 func TestInitHint(t *testing.T) {
+	for rules := uint8(1); rules <= juno.RulesVersion(); rules++ {
+		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) { typeInitHint(t, rules) })
+	}
+}
+
+func typeInitHint(t *testing.T, rules uint8) {
 	t.Chdir(t.TempDir())
-	_, out, says := runOld("init", "books", "--clients", "bank,alice")
+	_, out, says := runOld("init", "books", "--clients", "bank,alice", "--rules", fmt.Sprint(rules))
 	shell := regexp.MustCompile(`(?m)^next: juno (.*)$`).FindStringSubmatch(out)
 	lines := regexp.MustCompile(`(?m)^  (.*)$`).FindAllStringSubmatch(out, -1)
 	if shell == nil || lines == nil {
@@ -24,6 +32,10 @@ func TestInitHint(t *testing.T) {
 	for _, line := range lines {
 		typed(line[1], "ok, entry")
 	}
-	typed(lines[len(lines)-1][1], "replayed")
+	if rules >= juno.RulesJournal {
+		typed(lines[len(lines)-1][1], "replayed")
+	}
+	typed("SELECT 'rules ' || value FROM settings WHERE name = 'rules_version'",
+		fmt.Sprint("rules ", rules))
 	typed("SELECT book_balance, currency FROM accounts WHERE name = 'sales'", "12.50 | USD")
 }

@@ -2,8 +2,6 @@ package cometbft
 
 import (
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"testing"
 
 	"juno"
@@ -13,37 +11,11 @@ import (
 	"juno/wal"
 )
 
-// lowerRules turns a new directory into one of rules version 2.
-func lowerRules(t *testing.T, path string) {
-	t.Helper()
-	dir, err := datadir.Open(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	g := *dir.Genesis
-	g.Contracts, g.Nonce = juno.ContractsVersion, juno.Hash{}
-	err = os.WriteFile(filepath.Join(path, "genesis"), juno.AppendGenesis(nil, &g), 0o600)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.RemoveAll(dir.LogPath()); err != nil {
-		t.Fatal(err)
-	}
-	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: g.ID()},
-		juno.Pos{Hash: g.ID()})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := log.Close(); err != nil {
-		t.Fatal(err)
-	}
-}
-
 // An upgrade has the same effect on both engines, and fences the log of this one too.
 func TestUpgradeOnBothEngines(t *testing.T) {
-	one, other := newPair(t)
-	lowerRules(t, one)
-	lowerRules(t, other)
+	one, other := newPairWith(t, datadir.Options{
+		Clients: []string{"bank", "alice", "bob"}, Rules: juno.ContractsVersion,
+	})
 	said := newJournal()
 	own, err := embedded.Open(one, embedded.Options{Answer: said.add})
 	if err != nil {

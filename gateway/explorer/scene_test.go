@@ -2,10 +2,7 @@ package explorer_test
 
 import (
 	"context"
-	"errors"
 	"net/http/httptest"
-	"os"
-	"path/filepath"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -15,8 +12,6 @@ import (
 	"juno/embedded"
 	"juno/gateway"
 	"juno/internal/access/scope"
-	"juno/vfs"
-	"juno/wal"
 )
 
 // books is a ledger in this process, as a gateway wants it.
@@ -145,36 +140,14 @@ func serveEmpty(t testing.TB, o gateway.Options) *site {
 	return serveRules(t, o, juno.RulesVersion())
 }
 
-// setRules gives a ledger without entries another rules version, and with it another genesis.
-func setRules(d *datadir.Directory, rules uint8) error {
-	if d.Genesis.Contracts == rules {
-		return nil
-	}
-	d.Genesis.Contracts, d.Genesis.Nonce = rules, juno.Hash{1}
-	id := d.Genesis.ID()
-	if err := os.RemoveAll(d.LogPath()); err != nil {
-		return err
-	}
-	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: d.LogPath(), Cluster: id},
-		juno.Pos{Hash: id})
-	if err != nil {
-		return err
-	}
-	return errors.Join(log.Close(),
-		os.WriteFile(filepath.Join(d.Path, "genesis"), juno.AppendGenesis(nil, d.Genesis), 0o600))
-}
-
 func serveRules(t testing.TB, o gateway.Options, rules uint8) *site {
 	t.Helper()
 	s := &site{}
 	s.clock.Store(int64(begin))
 	path := t.TempDir()
-	d, err := datadir.Create(path, datadir.Options{
-		Clients: []string{"bank", "alice", "bob"}, Created: begin,
+	_, err := datadir.Create(path, datadir.Options{
+		Clients: []string{"bank", "alice", "bob"}, Created: begin, Rules: rules,
 	})
-	if err == nil {
-		err = setRules(d, rules)
-	}
 	if err != nil {
 		t.Fatal(err)
 	}

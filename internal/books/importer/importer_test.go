@@ -12,7 +12,6 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/books/bookfile"
-	"juno/internal/test/earlier"
 )
 
 // bench is a real ledger whose operator is bank.
@@ -28,10 +27,7 @@ func newBench(t testing.TB) *bench { return newBenchWithRules(t, juno.RulesVersi
 
 func newBenchWithRules(t testing.TB, rules uint8) *bench {
 	path := filepath.Join(t.TempDir(), "books")
-	dir, err := datadir.Create(path, datadir.Options{Clients: []string{"bank", "ann"}})
-	if err == nil && rules != dir.Genesis.Contracts {
-		err = earlier.SetRules(dir, rules)
-	}
+	_, err := datadir.Create(path, datadir.Options{Clients: []string{"bank", "ann"}, Rules: rules})
 	if err != nil {
 		t.Fatal(err)
 	}

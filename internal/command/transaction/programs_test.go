@@ -11,7 +11,6 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
-	"juno/internal/test/earlier"
 )
 
 // bank is a session on a real ledger in which the account a has 100 USD.
@@ -33,8 +32,8 @@ func must[T any](v T, err error) T {
 func eachBank(t *testing.T, test func(*bank)) {
 	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic} {
 		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) {
-			dir := must(datadir.Create(t.TempDir(), datadir.Options{Clients: []string{"bank"}}))
-			must(0, earlier.SetRules(dir, rules))
+			o := datadir.Options{Clients: []string{"bank"}, Rules: rules}
+			dir := must(datadir.Create(t.TempDir(), o))
 			b := &bank{t: t}
 			b.Ledger = must(embedded.Open(dir.Path, embedded.Options{
 				Clock: func() juno.Millis { return wallClock() + juno.Millis(b.delay.Load()) },

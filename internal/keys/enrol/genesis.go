@@ -19,6 +19,7 @@ type Terms struct {
 	ProtectClients  bool
 	Open            bool
 	CheckpointEvery uint64 // 0: the default
+	Rules           uint8  // 0: the current version
 }
 
 // NewGenesis makes a genesis from requests. The nodes are voters, numbered from 1 in the order of
@@ -28,8 +29,8 @@ func NewGenesis(requests []*juno.KeyRequest, t Terms) (*juno.Genesis, error) {
 		return nil, err
 	}
 	g := &juno.Genesis{
-		Created: juno.Millis(time.Now().UnixMilli()), Open: t.Open, Contracts: juno.RulesVersion(),
-		ProtectClients: t.ProtectClients,
+		Created: juno.Millis(time.Now().UnixMilli()), Open: t.Open,
+		Contracts: cmp.Or(t.Rules, juno.RulesVersion()), ProtectClients: t.ProtectClients,
 	}
 	if _, err := rand.Read(g.Nonce[:]); err != nil {
 		return nil, err

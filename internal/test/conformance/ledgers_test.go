@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -12,12 +11,9 @@ import (
 	"testing"
 
 	"juno"
-	"juno/datadir"
 	"juno/internal/sys/launch"
 	"juno/internal/sys/ports"
 	"juno/internal/test/testenv"
-	"juno/vfs"
-	"juno/wal"
 )
 
 // signer is the client of all front ends, an operator.
@@ -65,28 +61,14 @@ func freeAddress(t *testing.T, n int) string {
 }
 
 // newLedger returns the directory of an embedded ledger.
-func newLedger(t *testing.T) string {
-	dir := filepath.Join(t.TempDir(), "books")
-	run(t, "init", dir, "--clients", signer)
-	run(t, append([]string{"shell", dir}, seed...)...)
-	return dir
-}
+func newLedger(t *testing.T) string { return newLedgerUnder(t, juno.RulesVersion()) }
 
 // newLedgerUnder is newLedger for a given rules version.
 func newLedgerUnder(t *testing.T, rules uint8) string {
-	d, err := datadir.Create(t.TempDir(), datadir.Options{Clients: []string{signer}})
-	check(t, err)
-	d.Genesis.Contracts, d.Genesis.Nonce = rules, juno.Hash{1}
-	id := d.Genesis.ID()
-	check(t, os.RemoveAll(d.LogPath()))
-	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: d.LogPath(), Cluster: id},
-		juno.Pos{Hash: id})
-	check(t, err)
-	check(t, log.Close())
-	genesis := juno.AppendGenesis(nil, d.Genesis)
-	check(t, os.WriteFile(filepath.Join(d.Path, "genesis"), genesis, 0o600))
-	run(t, append([]string{"shell", d.Path}, seed...)...)
-	return d.Path
+	dir := filepath.Join(t.TempDir(), "books")
+	run(t, "init", dir, "--clients", signer, "--rules", fmt.Sprint(rules))
+	run(t, append([]string{"shell", dir}, seed...)...)
+	return dir
 }
 
 // The payments before and after the snapshot that a partial ledger begins with.

@@ -54,7 +54,7 @@ func mayImport(s *Source, room string) bool {
 	}
 	return room == s.Room || room == "vfs" || room == "internal/sys/ports" ||
 		room == "internal/test/testenv" || room == "internal/sys/launch" ||
-		room == "internal/test/earlier" || below(s.Room)[room] || hasArrow(testArrows, s.Room, room)
+		below(s.Room)[room] || hasArrow(testArrows, s.Room, room)
 }
 
 // hasArrow says whether a table has an arrow.

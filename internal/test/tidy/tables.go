@@ -24,7 +24,6 @@ var arrows = map[string]string{
 	"internal/sys/libzmq":   "",
 	"internal/test/mutate":  "",
 	"internal/test/testenv": "",
-	"internal/test/earlier": ". datadir vfs wal",
 	"internal/test/typist":  "internal/sys/ports",
 	// Only source that internal/test/mutate has edited imports them, and a test.
 	"internal/test/mutate/rules":    "",
