@@ -13,10 +13,11 @@ import (
 // addClock writes the time into a request that may read it, so that all nodes use the same one. It
 // is that of ctx, or else this machine's.
 func addClock(ctx context.Context, q *query.Request, how Consistency) {
-	if !query.MayReadClock(q.Query) {
+	clock := query.ClockFrom(ctx)
+	datesWrites := q.Writes != nil && q.Report == nil && clock.Transaction != 0
+	if !datesWrites && !query.MayReadClock(q.Query) {
 		return
 	}
-	clock := query.ClockFrom(ctx)
 	if clock.Statement == 0 && (how != Local || q.At != 0) { // else one node reads its own clock
 		clock.Statement = juno.Millis(time.Now().UnixMilli())
 	}

@@ -24,7 +24,7 @@ func answerOf(t *testing.T, e *sql.Engine, q juno.Query) (string, juno.Index) {
 	return answerAfter(t, e, q, math.MaxInt64)
 }
 
-// answerAfter is answerOf with NULL for the positions of the entries after an index.
+// answerAfter is answerOf that shows the entries after an index as uncommitted.
 func answerAfter(t *testing.T, e *sql.Engine, q juno.Query, at juno.Index) (string, juno.Index) {
 	t.Helper()
 	rows, err := e.Query(t.Context(), q)
@@ -34,17 +34,17 @@ func answerAfter(t *testing.T, e *sql.Engine, q juno.Query, at juno.Index) (stri
 	defer rows.Close()
 	var b strings.Builder
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		later := map[string]bool{}
-		for i, c := range rows.Columns() {
-			later[c.Name] = c.Kind == juno.LogIndex && row[i].Integer > int64(at) &&
-				!strings.HasPrefix(c.Name, "valid_")
-		}
 		for i, v := range row {
-			name := rows.Columns()[i].Name
-			if later[name] || later[strings.TrimSuffix(name, "_at")+"_index"] ||
-				later["log_index"] && (name == "committed_at" || name == "transfer_id" ||
-					name == "payment_id") {
-				v = juno.Value{}
+			switch c := rows.Columns()[i]; {
+			case c.Kind == juno.LogIndex && !strings.HasPrefix(c.Name, "valid_"):
+				if v.Integer > int64(at) {
+					v = juno.Value{}
+				}
+			case c.Name == "transfer_id" || c.Name == "payment_id":
+				var index, op juno.Index
+				if n, _ := fmt.Sscanf(v.Text, "%d.%d", &index, &op); n == 2 && index > at {
+					v.Text = fmt.Sprintf("uncommitted:%d:%d.%d", rows.Head().Time, index-at, op)
+				}
 			}
 			if v.Kind == juno.Integer {
 				fmt.Fprint(&b, v.Integer)
@@ -204,10 +204,8 @@ func (r *rehearsal) queries() []string {
 		text := fmt.Sprintf("SELECT * FROM %s", name)
 		if slices.Contains(query(r.t, r.engine, "SELECT table_name FROM columns WHERE name = "+
 			"'log_index' AND table_name = '"+name+"'"), name) {
-			if name != "entry_references" { // whose uncommitted rows are in no order of the log
-				all = append(all, text+" ORDER BY log_index DESC NULLS FIRST LIMIT 12")
-			}
-			text += fmt.Sprintf(" WHERE log_index > %d OR log_index IS NULL", at-9)
+			all = append(all, text+" ORDER BY log_index DESC LIMIT 12")
+			text += fmt.Sprintf(" WHERE log_index > %d", at-9)
 		}
 		all = append(all, text)
 	}
@@ -216,8 +214,8 @@ func (r *rehearsal) queries() []string {
 	}
 	fill := strings.NewReplacer("$day", "'"+day+"'", "$account", "'"+account+"'",
 		"$at", fmt.Sprint(at), "$time", "'"+(r.time+3).String()+"'",
-		"$own", fmt.Sprintf("coalesce(a.log_index > %d, TRUE)", at),
-		"$newest", "ORDER BY log_index DESC NULLS FIRST")
+		"$own", fmt.Sprintf("a.log_index > %d", at),
+		"$newest", "ORDER BY log_index DESC")
 	for text := range strings.Lines(pendingLookups) {
 		all = append(all, fill.Replace(text))
 	}
@@ -233,11 +231,18 @@ SELECT * FROM accounts_history WHERE name = 'plain' AND currency = 'USD' $newest
 SELECT * FROM postings WHERE account = $account $newest LIMIT 9
 SELECT * FROM postings WHERE account = $account AND date >= $day
 SELECT * FROM transfers WHERE target = $account
-SELECT * FROM transfers WHERE coalesce(committed_at >= $time, TRUE)
+SELECT * FROM transfers WHERE committed_at >= $time
 SELECT count(*) FROM transfers WHERE committed_at < $time
 SELECT b.* FROM journal a CROSS JOIN journal b USING (reference) WHERE $own
 SELECT b.* FROM journal a CROSS JOIN journal b USING (date) WHERE $own
-SELECT log_index, reversed_by FROM journal WHERE reversed_by > $at OR reversed_by IS NULL
+SELECT log_index, reversed_by FROM journal WHERE reversed_by > $at
+SELECT log_index, reversed_by FROM journal WHERE reversed_by IS NULL
+SELECT log_index, reversed_by FROM journal WHERE reversed_by IS NOT NULL
+SELECT * FROM postings a JOIN journal_tags USING (log_index, entry) WHERE $own ORDER BY 1, 2, key
+SELECT b.* FROM postings a CROSS JOIN transfers b USING (transfer_id) WHERE $own
+SELECT b.* FROM transfers a CROSS JOIN transfers b USING (payment_id) WHERE $own
+SELECT balance(account, log_index, currency) FROM postings a WHERE $own
+SELECT count(*) FROM transfers WHERE committed_at <= now()
 SELECT * FROM journal_tags WHERE key = 'k1'
 SELECT b.* FROM journal_tags a CROSS JOIN journal_tags b USING (key, value) WHERE $own
 SELECT * FROM balances($day)
@@ -338,9 +343,9 @@ func TestPendingWritesOfABusyAccount(t *testing.T) {
 	queries := []string{
 		"SELECT * FROM accounts",
 		"SELECT * FROM accounts WHERE name = 'plain' AND currency = 'USD'",
-		"SELECT * FROM accounts_history WHERE name = 'plain' AND coalesce(log_index > 1020, TRUE)",
+		"SELECT * FROM accounts_history WHERE name = 'plain' AND log_index > 1020",
 		"SELECT * FROM accounts_history WHERE name = 'plain' " +
-			"ORDER BY log_index DESC NULLS FIRST LIMIT 9",
+			"ORDER BY log_index DESC LIMIT 9",
 		"SELECT count(*), sum(delta) FROM accounts_history WHERE name = 'plain'",
 	}
 	for range 5 {
@@ -430,7 +435,7 @@ func TestPendingWritesAreNoEvidence(t *testing.T) {
 	const uncommitted = "SELECT reference, log_index, committed_at FROM journal " +
 		"WHERE log_index IS NULL"
 	for text, want := range map[string]string{
-		uncommitted:             "new|||\n",
+		uncommitted:             "new||" + w.time.String() + "|\n",
 		"SELECT balance('tax')": "13|\n",
 		"SELECT * FROM accounts AS OF last_index() + 1": "is not committed yet",
 	} {

@@ -34,7 +34,7 @@ var accessOf = declare(map[access]string{
 })
 
 func declare(names map[access]string) func(string) access {
-	byName := map[string]access{prefixHint.Native: accessPublic}
+	byName := map[string]access{prefixHint.Native: accessPublic, maskIndex.Native: accessPublic}
 	for name := range likeOperators { // order: each has its own name
 		byName[name] = accessPublic
 	}

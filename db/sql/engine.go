@@ -126,7 +126,7 @@ func New(source Source, options Options) (*Engine, error) {
 	if err := heap.Start(processBytes); err != nil {
 		return nil, err
 	}
-	c, err := openConn(false) // what is wrong shows here and not in the first statement
+	c, err := openConn() // what is wrong shows here and not in the first statement
 	if err != nil {
 		return nil, err
 	}
@@ -318,7 +318,7 @@ func (e *Engine) begin(
 		source: b.source, options: &e.options, head: b.head, pinned: q.At != 0, whole: q.Whole,
 		first: e.source.FirstEntry(), contracts: b.contracts, pending: b.pending,
 		limited: scope.From(ctx).Limited(), shared: q.Shared, fromLog: b.fromLog,
-		transit: b.transit, limits: &e.limits,
+		transit: b.transit, limits: &e.limits, written: b.written,
 	}
 	r.low, _ = e.source.Held()
 	r.rebuilding, _ = e.source.(optional.RebuildingSource)
@@ -381,7 +381,7 @@ func (e *Engine) take(p *plan) (*conn, error) {
 	at := -1
 	for i, c := range slices.Backward(e.idle) {
 		knows := contracts == nil || c.contracts == contracts
-		if c.pending == p.pending && (at < 0 || knows) {
+		if at < 0 || knows {
 			if at = i; knows {
 				break
 			}
@@ -396,7 +396,7 @@ func (e *Engine) take(p *plan) (*conn, error) {
 		}
 		c.close() // it knows tables that have changed
 	}
-	c, err := openConn(p.pending)
+	c, err := openConn()
 	if err != nil {
 		return nil, err
 	}

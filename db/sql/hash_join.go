@@ -41,7 +41,7 @@ func isHashable(table string) bool {
 }
 
 func (t *boundTable) canHash(plan *scanPlan) bool {
-	return isHashable(t.name) && plan.sorting.isNatural() && len(plan.conditions) <= 64 &&
+	return isHashable(t.name) && len(plan.conditions) <= 64 &&
 		len(t.columns) < 64 && slices.ContainsFunc(plan.conditions, condition.isKey)
 }
 
@@ -268,7 +268,7 @@ func (cur *cursor) beginRead(
 	read.table = newHashedRows(cur.table, plan, cur.probed.varied, s)
 	read.table.whole = to == 0
 	var err error
-	if read.rows, err = cur.table.open(r, s); err != nil {
+	if read.rows, err = r.openTable(cur.table.tableInfo, s); err != nil {
 		return nil
 	}
 	// The log is read as fast for scans of one entry each as for one of all.

@@ -40,7 +40,7 @@ type hashKey struct {
 func newHashedRows(of *boundTable, plan *scanPlan, varied uint64, s *scan) *hashedRows {
 	t, used, index := &hashedRows{from: s.From, to: s.To}, plan.used, -1
 	if of.ofLog() {
-		index = max(of.column(indexColumn), of.column(storedPrefix+indexColumn))
+		index = of.column(indexColumn)
 		t.columns = []int{index}
 	}
 	for i, c := range plan.conditions {

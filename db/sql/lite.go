@@ -81,14 +81,13 @@ type conn struct {
 	contracts *contractSet    // whose tables it knows
 	learned   map[string]bool // those of them that were named
 	provided  map[string]bool // the names of sites and collations that it has
-	pending   bool            // its statements have uncommitted writes
 }
 
 // openConn opens a hardened connection with all tables and functions on it.
-func openConn(pending bool) (*conn, error) {
+func openConn() (*conn, error) {
 	c := &conn{
 		tls: libc.NewTLS(), prepared: newLRU[preparedKey, *prepared](preparedMax),
-		provided: map[string]bool{}, pending: pending,
+		provided: map[string]bool{},
 	}
 	c.pins.Pin(c)
 	c.out.tls, c.arguments.tls, c.arguments.conn = c.tls, c.tls, c
@@ -244,7 +243,7 @@ func isNative(name string) bool { return natives()[name] }
 
 var natives = sync.OnceValue(func() map[string]bool {
 	names := map[string]bool{"coalesce": true, "balance_currency": true} // which only resolve calls
-	names[prefixHint.Native] = true
+	names[prefixHint.Native], names[maskIndex.Native] = true, true
 	for _, s := range builtin.Signatures() {
 		names[s.Native] = s.Native != ""
 	}

@@ -96,12 +96,8 @@ func (r *run) late(t juno.Millis) error {
 		"entries of %s came while the statement ran: ask again", t)
 }
 
-// entryAt returns the last entry up to the present with a time at or before t, for conditions on
-// times.
+// entryAt returns the last committed entry with a time at or before t, for conditions on times.
 func (r *run) entryAt(t juno.Millis) (juno.Index, error) {
-	if now := r.present(); t >= now.Time {
-		return now.Index, nil
-	}
 	if t >= r.head.Time {
 		return r.head.Index, nil
 	}

@@ -21,10 +21,11 @@ type request struct {
 // basis is what a statement reads.
 type basis struct {
 	source    Source
-	head      juno.Head // the last committed entry
-	pending   bool      // source ends with uncommitted entries after head
-	fromLog   bool      // see query.Request
-	transit   bool      // likewise
+	head      juno.Head   // the last committed entry
+	pending   bool        // source ends with uncommitted entries after head
+	written   juno.Millis // query.Writes.Time of those entries
+	fromLog   bool        // see query.Request
+	transit   bool        // likewise
 	contracts func(context.Context) (*contractSet, error)
 	rules     uint8 // the rules version to plan for
 }
@@ -65,7 +66,7 @@ func (e *Engine) pendingBasis(ctx context.Context, q *request) (b basis, err err
 	account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), nil)
 	defer account.End()
 	var source Source
-	b.pending, b.fromLog, b.transit = true, q.FromLog, q.Transit
+	b.pending, b.fromLog, b.transit, b.written = true, q.FromLog, q.Transit, q.Writes.Time
 	b.head, err = e.prepare(ctx, q, &account, func(v query.View[Source]) (err error) {
 		source, err = v.WithPending(q.Writes)
 		return err

@@ -82,7 +82,7 @@ func makePlanWithin(
 		}
 		o.Args = append(o.Args, a)
 	}
-	s, err := resolveText(text, o, named, pending)
+	s, err := resolveText(text, o, named)
 	if err != nil {
 		return nil, err
 	}
@@ -94,8 +94,13 @@ func makePlanWithin(
 		text: text, shape: o.Args, explain: s.Explain, local: s.Local, takes: s.Kinds,
 		tables: named.tables, whole: vector.Whole(s), pending: pending,
 		rules: rules, byRules: s.ByRules, usesChanges: usesChanges(s.Query, theUser),
-		warnings: s.Warnings,
 	}
+	if pending {
+		if err := maskProvisional(s, named.tables, m); err != nil {
+			return nil, err
+		}
+	}
+	p.warnings = s.Warnings
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {
 		return nil, err
@@ -109,17 +114,19 @@ func (p *plan) resolveAgain(ctx context.Context) (*tree.Statement, error) {
 	defer m.close()
 	named := &namedContracts{get: func() *contractSet { return p.contracts }}
 	o := resolve.Options{Meter: m, Args: p.shape, Rules: p.rules}
-	return resolveText(p.text, o, named, p.pending)
+	s, err := resolveText(p.text, o, named)
+	if err == nil && p.pending {
+		err = maskProvisional(s, named.tables, m)
+	}
+	return s, err
 }
 
 // resolveText returns the rewritten tree of a statement.
-func resolveText(
-	text string, o resolve.Options, named *namedContracts, pending bool,
-) (*tree.Statement, error) {
+func resolveText(text string, o resolve.Options, named *namedContracts) (*tree.Statement, error) {
 	o.Contracts = named
 	s, err := resolve.Text(explainCall(text), o)
 	if err == nil {
-		rewrite(s, named.tables, pending)
+		rewrite(s, named.tables)
 	}
 	return s, err
 }

@@ -328,7 +328,7 @@ func drawChain(t *rapid.T, parts int) string {
 func TestPrecedence(t *testing.T) {
 	l := newLedger()
 	e := l.engine(t, Options{})
-	raw, err := openConn(false)
+	raw, err := openConn()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,19 +10,11 @@ import (
 // else looks at it.
 
 // rewrite changes a statement in place.
-func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending bool) {
+func rewrite(s *tree.Statement, contracts map[string]*tableInfo) {
 	if !s.Ledger {
 		return
 	}
 	p := partsOf(s.Query)
-	for source := range p.columns { // order: each by itself
-		if pending && source != nil {
-			allowPending(source)
-		}
-	}
-	if pending {
-		p.sortPendingLast()
-	}
 	p.pruneColumns()
 	prefixes := prefixRewriter{contracts: contracts, done: map[*tree.Expr]*tree.Expr{}}
 	for _, selection := range p.selects {
@@ -64,12 +56,12 @@ func partsOf(q *tree.Query) *treeParts {
 
 // treeParts are the SELECTs of a statement, and the references to the columns of each source.
 type treeParts struct {
-	selects []*tree.Select
-	orders  []orderTerm
-	ctes    []*tree.CTE
-	readers map[*tree.CTE][]*tree.Source
-	columns map[*tree.Source][]*tree.Expr
-	seen    map[any]bool // expressions and queries, which may be shared
+	selects   []*tree.Select
+	nullTests []*tree.Expr
+	ctes      []*tree.CTE
+	readers   map[*tree.CTE][]*tree.Source
+	columns   map[*tree.Source][]*tree.Expr
+	seen      map[any]bool // expressions and queries, which may be shared
 }
 
 func (p *treeParts) query(q *tree.Query) {
@@ -95,7 +87,7 @@ func (p *treeParts) query(q *tree.Query) {
 		p.query(q.SetOp.Left)
 		p.query(q.SetOp.Right)
 	}
-	p.order(q, q.Order)
+	p.order(q.Order)
 	p.exprs(q.Limit, q.Offset)
 }
 
@@ -119,16 +111,9 @@ func (p *treeParts) source(s *tree.Source) {
 	p.query(s.Query)
 }
 
-// orderTerm is a term of the ORDER BY of a query, or, without one, of an aggregate or a window.
-type orderTerm struct {
-	*tree.Order
-	of *tree.Query
-}
-
-func (p *treeParts) order(of *tree.Query, terms []tree.Order) {
-	for i := range terms {
-		p.orders = append(p.orders, orderTerm{&terms[i], of})
-		p.exprs(terms[i].Expr)
+func (p *treeParts) order(terms []tree.Order) {
+	for _, o := range terms {
+		p.exprs(o.Expr)
 	}
 }
 
@@ -140,14 +125,17 @@ func (p *treeParts) exprs(list ...*tree.Expr) {
 		if p.seen[e] = true; e.Op == tree.OpColumn {
 			p.columns[e.Source] = append(p.columns[e.Source], e)
 		}
+		if isNullTest(e) {
+			p.nullTests = append(p.nullTests, e)
+		}
 		p.exprs(e.Args...)
 		p.query(e.Query)
 		if a := e.Aggregate; a != nil {
-			p.order(nil, a.Order)
+			p.order(a.Order)
 			p.exprs(a.Filter, a.Currency)
 		}
 		if w := e.Window; w != nil {
-			p.order(nil, w.Order)
+			p.order(w.Order)
 			p.exprs(w.Partition...)
 			p.exprs(w.From.Offset, w.To.Offset)
 		}

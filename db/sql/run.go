@@ -28,6 +28,7 @@ type run struct {
 	limits  *vector.Limits
 	head    juno.Head   // the last committed entry that the statement sees
 	pending bool        // uncommitted ones follow it, see pending.go
+	written juno.Millis // see basis
 	limited bool        // its reader has a scope, see access.go
 	settled juno.Millis // no entry of this time or before can come any more
 	pinned  bool        // the caller chose the head

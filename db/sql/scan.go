@@ -17,7 +17,6 @@ type scanPlan struct {
 	conditions []condition
 	backward   bool
 	needs      needs
-	sorting    sorting
 	// onlyRange says that two scans at one moment differ in nothing but their Range.
 	onlyRange bool
 	// used has the bits of the columns that SQLite reads, as columnBit gives them.
@@ -37,9 +36,6 @@ type condition struct {
 
 // opLimit is a condition that is none: the LIMIT of the statement, as a hint.
 const opLimit = 'L'
-
-// opNull is IS NULL on a position, which only uncommitted entries meet.
-const opNull = 'N'
 
 // opReversed is reversed_by IS NOT NULL, which few entries of the journal meet.
 const opReversed = 'R'
@@ -115,7 +111,7 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 		return used || column.push == pushAsOf, true
 	}
 	if c.Fusable != 0 && p.takeNullTest(i, c.Fop, column) {
-		return c.Fop == lite.SQLITE_INDEX_CONSTRAINT_ISNULL, true
+		return false, true
 	}
 	switch column.push {
 	case pushNone:
@@ -161,19 +157,13 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 	return true, true
 }
 
-// takeNullTest takes the i-th condition if it is IS NULL or IS NOT NULL, and narrows a scan.
+// takeNullTest takes the i-th condition if it is an IS NOT NULL that narrows a scan.
 func (p *planner) takeNullTest(i int, op uint8, column *columnInfo) bool {
-	switch {
-	case op == lite.SQLITE_INDEX_CONSTRAINT_ISNULL && p.bound.pending &&
-		(column.push == pushIndex || column.push == pushTime):
-		p.take(i, condition{push: pushIndex, op: opNull}, column.name, false)
-		p.low, p.high = true, true
-	case op == lite.SQLITE_INDEX_CONSTRAINT_ISNOTNULL && p.bound.name == "journal" &&
-		column.name == "reversed_by":
-		p.take(i, condition{push: pushReference, op: opReversed}, column.name, false)
-	default:
+	if op != lite.SQLITE_INDEX_CONSTRAINT_ISNOTNULL || p.bound.name != "journal" ||
+		column.name != "reversed_by" {
 		return false
 	}
+	p.take(i, condition{push: pushReference, op: opReversed}, column.name, false)
 	return true
 }
 
@@ -209,8 +199,6 @@ func (p *planner) take(i int, c condition, name string, omit bool) {
 		p.text.WriteString(">=")
 	case opPrefix:
 		p.text.WriteString("^@")
-	case opNull:
-		p.text.WriteString(" IS NULL")
 	case opReversed:
 		p.text.WriteString(" IS NOT NULL")
 	case opLimit:
@@ -236,17 +224,13 @@ func (p *planner) orders() {
 	if n == 0 {
 		return
 	}
-	backward, decided, nulls := false, false, sorting{}
+	backward, decided := false, false
 	for i := range n {
 		term := element[lite.Tsqlite3_index_orderby](p.info.FaOrderBy, i)
 		if term.FiColumn < 0 {
 			return
 		}
 		name := p.bound.columns[term.FiColumn].name
-		nullsLast := name == sortedColumn
-		if nullsLast {
-			name = indexColumn
-		}
 		if p.equal[name] {
 			continue // the same in all rows
 		}
@@ -259,14 +243,6 @@ func (p *planner) orders() {
 			return
 		}
 		natural, backward, decided = natural[1:], desc, true
-		if name == indexColumn {
-			nulls.nullsFirst = !nullsLast
-		} else {
-			nulls.bySecond = true
-		}
-	}
-	if p.bound.pending && p.bound.ofLog() && !p.equal[indexColumn] {
-		p.plan.sorting = nulls
 	}
 	p.info.ForderByConsumed = 1
 	p.plan.backward = backward
@@ -347,9 +323,6 @@ func (p *planner) finish(tls *libc.TLS) int32 {
 	text := p.text.String()
 	p.plan.used = p.info.FcolUsed
 	name := fmt.Sprint(text, p.plan.used, len(p.plan.conditions))
-	if !p.plan.sorting.isNatural() {
-		name += fmt.Sprint(p.plan.sorting)
-	}
 	number, known := p.bound.byName[name]
 	if !known {
 		number = len(p.bound.plans)

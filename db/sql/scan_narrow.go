@@ -21,7 +21,7 @@ func (plan *scanPlan) fill(r *run, s *scan, args *arguments, t *tableInfo, skip 
 		}
 	}
 	s.From, s.To, s.Descending = 1, s.at+1, plan.backward
-	s.needs, s.sorting = plan.needs|r.shown, plan.sorting
+	s.needs = plan.needs | r.shown
 	for i, c := range plan.conditions {
 		if skip>>i&1 != 0 {
 			s.From = max(s.From, r.first)
@@ -71,10 +71,6 @@ func (s *scan) setMoment(r *run, args *arguments, i int) error {
 
 // narrow applies one condition.
 func (s *scan) narrow(r *run, c condition, args *arguments, i int) error {
-	if c.op == opNull {
-		s.From = max(s.From, r.head.Index+1)
-		return nil
-	}
 	if c.op == opReversed {
 		s.reversed = true
 		return nil
@@ -221,7 +217,11 @@ func (s *scan) narrowTime(r *run, op byte, args *arguments, i int) error {
 			return err
 		}
 	}
+	end := s.To
 	s.bound(op, before+1, through+1)
+	if r.pending && r.pendingTime() <= t.at {
+		s.To = end // uncommitted entries come last, even if their time is not the latest
+	}
 	return nil
 }
 
@@ -249,9 +249,9 @@ func (s *scan) narrowText(c condition, text string) {
 	case pushCurrency:
 		place = &s.currency
 	case pushTransfer:
-		place = &s.transfer
+		place, text = &s.transfer, s.run.storedID(text)
 	case pushPayment:
-		place = &s.payment
+		place, text = &s.payment, s.run.storedID(text)
 	case pushSource:
 		place = &s.source
 	case pushTarget:

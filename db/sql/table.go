@@ -34,7 +34,6 @@ type tableInfo struct {
 	pastArgs            bool // a function whose arguments are followed by a hidden column as_of
 	local               bool // its rows are what this node knows, not a part of the shared state
 	evidence            bool // its rows vouch for a commit, so it shows no uncommitted writes
-	pending             bool // it was made by withPending
 	untyped             bool // its columns have no affinity
 	open                func(r *run, s *scan) (reader, error)
 }
@@ -100,7 +99,6 @@ type scan struct {
 	reversed             bool // only entries that another reverses are wanted
 	cut                  bool // entries that are asked for are not held
 	needs                needs
-	sorting              sorting
 }
 
 // argumentsMax is the most arguments that a table-valued function takes.

@@ -52,7 +52,7 @@ func pendingEntriesTable() *tableInfo {
 			func(o *result, r *row) { o.index(r.Index) }),
 		f("committed_at", kindInstant, pushNone, "commit time of that entry",
 			func(o *result, r *row) { o.time(r.Time) }),
-		f(endedColumn, kindIndex, pushNone, "log entry that made its state final",
+		f("ended_index", kindIndex, pushNone, "log entry that made its state final",
 			func(o *result, r *row) { o.index(r.Ended) }),
 		f("error_code", kindText, pushNone, "why a scheduled payment expired",
 			func(o *result, r *row) { o.text(string(r.Code)) }),
@@ -73,9 +73,6 @@ func pendingEntriesTable() *tableInfo {
 		return debit
 	})...), openPending)
 }
-
-// endedColumn is NULL in committed rows too.
-const endedColumn = "ended_index"
 
 // pendingAmountFields are the columns of a posting. They are NULL for one without an account.
 func pendingAmountFields[R any](of func(*R) books.PendingPosting) []field[R] {

@@ -357,8 +357,8 @@ func (r *run) boundary(a argument) (juno.Index, error) {
 		return juno.Index(a.value), nil
 	}
 	before := juno.Millis(a.value) - 1
-	if now := r.present(); r.pending && before >= now.Time {
-		return now.Index + 1, nil
+	if r.pending && before >= max(r.pendingTime(), r.head.Time) {
+		return r.present().Index + 1, nil
 	}
 	if err := r.settle(before); err != nil {
 		return 0, err

@@ -81,9 +81,6 @@ func (c *conn) registerTables() error {
 }
 
 func (c *conn) registerTable(t *tableInfo) error {
-	if c.pending {
-		t = t.withPending()
-	}
 	bound := &boundTable{tableInfo: t, conn: c, byName: map[string]int{}}
 	c.pins.Pin(bound)
 	c.tables = append(c.tables, bound)
@@ -224,7 +221,7 @@ func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
 		if err := r.watch(cur, true); err != nil {
 			return err
 		}
-		reader, err := cur.table.open(r, &cur.scan)
+		reader, err := r.openTable(cur.table.tableInfo, &cur.scan)
 		if err != nil {
 			return err
 		}

@@ -98,7 +98,7 @@ func TestFlatteningIsCounted(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, cancelled := range []bool{false, true} {
-		c, err := openConn(false)
+		c, err := openConn()
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -20,7 +20,7 @@ func wallClock() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
 // Timed returns the context for a query, with the time of the statement and, in a block, that of
 // the transaction. implicit says that statements outside a block are one transaction, too.
 func (s *Session) Timed(ctx context.Context, q juno.Query, implicit bool) context.Context {
-	if !query.MayReadClock(q) {
+	if !query.MayReadClock(q) && s.buffer.count == 0 { // buffered writes show the time too
 		return ctx
 	}
 	c := query.Clock{Statement: wallClock()}

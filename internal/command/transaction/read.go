@@ -82,8 +82,8 @@ func (s *Session) inBlock(ctx context.Context, q juno.Query) (_ juno.Query, err 
 	}
 	w := query.Writes{Client: s.ledger.Client(), Time: s.time}
 	if s.rules >= juno.RulesAtomic {
-		if w.Steps = b.stepsToRead(q); len(w.Steps) == 0 {
-			return q, nil
+		if w.Steps, err = s.stepsToRead(ctx, q); err != nil || len(w.Steps) == 0 {
+			return q, err
 		}
 		return w.Attach(q), checkBatch(b.count, b.bytes)
 	}
@@ -97,15 +97,31 @@ func (s *Session) inBlock(ctx context.Context, q juno.Query) (_ juno.Query, err 
 	return w.Attach(q), nil
 }
 
-// stepsToRead returns the steps that stand for the items in a query.
-func (b *buffer) stepsToRead(q juno.Query) []query.Step {
+// stepsToRead returns the steps that stand for the buffered writes in a query. If COMMIT would send
+// one group, they are that group: it decides which rows share a log index, and their numbers.
+func (s *Session) stepsToRead(ctx context.Context, q juno.Query) ([]query.Step, error) {
+	b := &s.buffer
 	if accounts, ok := reach.Parse(q).Balances(juno.RulesAtomic); ok && !b.untried {
-		return b.stepsFor(accounts)
+		return b.stepsFor(accounts), nil
 	}
 	if showsPayments(q.Text) {
 		b.identify()
 	}
-	return stepsOf(complete(b.items))
+	items := complete(b.items)
+	if len(items) < 2 || b.logged != "" || !fitsGroup(b, items, nil) {
+		return stepsOf(items), nil
+	}
+	if slices.ContainsFunc(items, (*item).runsProgram) {
+		// Only a step of its own holds a program to the payments of its trial, and fails the query
+		// otherwise. Untried programs may need more gas than one command has.
+		found, _, err := s.trySteps(ctx, nil, items, q.At)
+		refused := slices.ContainsFunc(found, func(f finding) bool { return isRefused(f.Outcome) })
+		if err != nil || refused || b.untried {
+			return stepsOf(items), err
+		}
+	}
+	c, err := together(items)
+	return []query.Step{{Command: c.Text}}, err
 }
 
 // showsPayments reports whether a query may show the id of a payment.

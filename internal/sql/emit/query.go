@@ -186,9 +186,6 @@ func (w *writer) order(q *tree.Query) string {
 	texts := make([]string, len(q.Order))
 	for i, o := range q.Order {
 		at, value := position(q, o.Expr), o.Expr
-		if texts[i] = w.nullsLast(q, o, at); texts[i] != "" {
-			continue
-		}
 		if at < 0 {
 			texts[i] = w.term(value) + w.direction(o, value)
 			continue
@@ -202,24 +199,6 @@ func (w *writer) order(q *tree.Query) string {
 		texts[i] += w.direction(o, value)
 	}
 	return " ORDER BY " + commas(texts)
-}
-
-// nullsLast writes a term that has NULL as the greatest value by tree.Column.NullsLast, so that the
-// table can provide the order. It returns "" for any other term. at is its position.
-func (w *writer) nullsLast(q *tree.Query, o tree.Order, at int) string {
-	if o.NullsFirst != o.Descending || q.Select == nil {
-		return ""
-	}
-	e := o.Expr
-	if at >= 0 {
-		e = q.Select.Results[at]
-	}
-	c := w.tableColumn(e)
-	if c == nil || c.NullsLast == "" {
-		return ""
-	}
-	o.NullsFirst = !o.Descending // SQLite's default
-	return w.sources[bare(e).Source].alias + "." + quoteName(c.NullsLast) + w.direction(o, nil)
 }
 
 // position returns which result of a query an expression is, or -1.

@@ -54,7 +54,7 @@ func (q *Query) Accounts(rules uint8) ([]string, bool) {
 }
 
 // Balances is Accounts for a query that only the net changes of those accounts affect: it reads
-// the table accounts, and does not count their changes.
+// the table accounts, and neither counts nor locates their changes.
 func (q *Query) Balances(rules uint8) ([]string, bool) {
 	s := q.resolve(rules)
 	if s == nil || !s.Ledger {
@@ -62,7 +62,7 @@ func (q *Query) Balances(rules uint8) ([]string, bool) {
 	}
 	accounts, ok := q.accountsOf(s.Query)
 	return accounts, ok && s.Query.Select.From.Table.Name == "accounts" &&
-		!contains(expressions(s.Query), readsVersion)
+		!contains(expressions(s.Query), readsHistory)
 }
 
 // resolve returns nil if the query is invalid.
@@ -119,8 +119,12 @@ func readsMore(e *tree.Expr) bool {
 	return e.Query != nil || e.Window != nil || e.Func != nil && e.Func.Flags&types.ReadsLedger != 0
 }
 
-func readsVersion(e *tree.Expr) bool {
-	return e.Source != nil && (e.Op != tree.OpColumn || e.Source.Columns[e.Index].Name == "version")
+func readsHistory(e *tree.Expr) bool {
+	if e.Op != tree.OpColumn {
+		return e.Source != nil
+	}
+	c := e.Source.Columns[e.Index]
+	return c.Name == "version" || c.Kind == juno.LogIndex
 }
 
 // confinement finds the accounts that a condition confines the rows of a table to.

@@ -124,9 +124,7 @@ func (r *resolver) direction(t parse.OrderTerm, v value) tree.Order {
 	if t.Nulls != "" {
 		first = t.Nulls == "first"
 	}
-	return tree.Order{
-		Expr: v.Expr, Descending: t.Desc, NullsFirst: first, NullsGiven: t.Nulls != "",
-	}
+	return tree.Order{Expr: v.Expr, Descending: t.Desc, NullsFirst: first}
 }
 
 // needSortable refuses a value that has no order.

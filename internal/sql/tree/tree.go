@@ -62,9 +62,6 @@ type Column struct {
 	Hidden bool
 	// NotNull says that no row of a table has NULL here, which lets a scan provide any order of it.
 	NotNull bool
-	// NullsLast names a column that only the executor's table has. It is never NULL, and sorts as
-	// this one does with NULL as the greatest value.
-	NullsLast string
 	// Declared is the oid of a catalog type that is read as Type because Juno lacks it, or 0.
 	Declared uint32
 	// Money says that a Dynamic column may hold amounts, so that a float in it is an error.
@@ -141,8 +138,6 @@ type Order struct {
 	Expr       *Expr
 	Descending bool
 	NullsFirst bool
-	// NullsGiven says that NullsFirst is not the dialect's default, but written in the statement.
-	NullsGiven bool
 }
 
 // Op says what an expression is.

@@ -1,0 +1,153 @@
+package sql
+
+import (
+	"cmp"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// origin says how a value depends on log indexes that may be provisional.
+type origin uint8
+
+const (
+	independent origin = iota // at most through conditions, orders and counts
+	isIndex                   // it is such an index, or NULL
+	computed                  // from such indexes
+)
+
+// output is a result column of a query.
+type output struct {
+	query  *tree.Query
+	column int
+}
+
+// origins traces the results of a statement back to the columns of tables.
+type origins struct {
+	contracts map[string]*tableInfo
+	// known and visited have the keys output and *tree.Expr. Both can be shared or recursive.
+	known   map[any]origin
+	visited map[any]bool
+	changed bool
+}
+
+// trace finds the origins of all results of a query. A recursive WITH passes values from one column
+// to another, so this repeats until nothing changes.
+func (o *origins) trace(q *tree.Query, m *meter) error {
+	o.known, o.changed = map[any]origin{}, true
+	for o.changed {
+		o.visited, o.changed = map[any]bool{}, false
+		for i := range q.Columns {
+			o.ofOutput(q, i)
+		}
+		if err := m.Work(len(o.visited)); err != nil {
+			return err
+		}
+	}
+	const nodeBytes = 512 // in the maps, and as a masked copy
+	return m.Spend(nodeBytes * len(o.known))
+}
+
+// once calls find once in each round of trace.
+func (o *origins) once(key any, find func() origin) origin {
+	if !o.visited[key] {
+		o.visited[key] = true
+		if found := find(); found > o.known[key] {
+			o.known[key], o.changed = found, true
+		}
+	}
+	return o.known[key]
+}
+
+func (o *origins) ofOutput(q *tree.Query, i int) origin {
+	return o.once(output{q, i}, func() origin {
+		if q.Select != nil {
+			return o.ofExpr(q.Select.Results[i], q.Select)
+		}
+		if op := q.SetOp; op != nil {
+			left := o.ofOutput(op.Left, i)
+			if op.Op == "UNION" && o.ofOutput(op.Right, i) != left {
+				return computed
+			}
+			return left
+		}
+		found := independent
+		for _, row := range q.Values {
+			if o.ofExpr(row[i], nil) != independent {
+				found = computed
+			}
+		}
+		return found
+	})
+}
+
+// ofExpr returns the origin of an expression in a SELECT, which may be nil.
+func (o *origins) ofExpr(e *tree.Expr, in *tree.Select) origin {
+	if e.Op == tree.OpConst || e.Type == types.Bool {
+		return independent
+	}
+	return o.once(e, func() origin {
+		switch {
+		case e.Op == tree.OpColumn:
+			return o.ofColumn(e.Source, e.Index)
+		case e.Op == tree.OpSubquery:
+			return o.ofOutput(e.Query, 0)
+		case e.Op == tree.OpGroupKey && in != nil && e.Index < len(in.GroupBy):
+			return o.ofExpr(in.GroupBy[e.Index], in)
+		case e.Op == tree.OpRelabel, e.Op == tree.OpCollate, isExtreme(e):
+			return o.ofExpr(e.Args[0], in)
+		}
+		found := independent
+		for i, a := range e.Args {
+			if passesValue(e, i) && o.ofExpr(a, in) != independent {
+				found = computed
+			}
+		}
+		return found
+	})
+}
+
+func (o *origins) ofColumn(s *tree.Source, i int) origin {
+	if q := queryOf(s); q != nil {
+		return o.ofOutput(q, i)
+	}
+	if t := o.tableOf(s); t != nil && t.isProvisional(t.column(s.Columns[i].Name)) {
+		return isIndex
+	}
+	return independent
+}
+
+// tableOf returns the table of the ledger that a source reads, or nil.
+func (o *origins) tableOf(s *tree.Source) *tableInfo {
+	if s.Table == nil || s.Table.Catalog {
+		return nil
+	}
+	return cmp.Or(findTable(s.Table.Name), o.contracts[s.Table.Name])
+}
+
+// queryOf returns the subquery or WITH query that a source reads, or nil.
+func queryOf(s *tree.Source) *tree.Query {
+	if s.CTE != nil {
+		return s.CTE.Query
+	}
+	return s.Query
+}
+
+func isExtreme(e *tree.Expr) bool {
+	return e.Aggregate != nil && (e.Func.Name == "min" || e.Func.Name == "max")
+}
+
+// passesValue reports whether the value of the i-th operand can show in that of an expression.
+// Other operands only select or count, as the index does in balance(account, log_index).
+func passesValue(e *tree.Expr, i int) bool {
+	isElse := i == len(e.Args)-1
+	switch e.Op {
+	case tree.OpCase:
+		return i%2 == 1 || isElse
+	case tree.OpSwitch:
+		return i > 0 && i%2 == 0 || isElse
+	case tree.OpCall:
+		return e.Func.Name != "count" && e.Func.Flags&types.ReadsLedger == 0
+	}
+	return e.Op != tree.OpGrouping
+}

@@ -1,0 +1,252 @@
+package sql
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+
+	lite "modernc.org/sqlite/lib"
+)
+
+// The next writer takes the provisional index of an uncommitted entry, so a result shows NULL for
+// it, and for values computed from it. The statement itself keeps computing with the indexes: an
+// outer SELECT masks them. A computed value cannot be recognized there, so the query that computes
+// it gets an additional column with its masked copy.
+
+var (
+	// maskIndex returns NULL for a provisional index, and any other integer unchanged.
+	maskIndex = &types.Signature{
+		Name: "mask_index", Native: "mask_index", Args: []types.Type{types.Int8},
+		Result: types.Int8, Flags: types.ReadsLedger,
+	}
+	countValues = &types.Signature{
+		Name: "count", Native: "count", Args: []types.Type{types.Any}, Result: types.Int8,
+		Role: types.AggregateRole,
+	}
+)
+
+func maskIndexFunc(c *conn, a *arguments, o *result) error {
+	if a.storage(0) != lite.SQLITE_INTEGER || c.run.isPending(a.integer(0)) {
+		o.null()
+	} else {
+		o.integer(a.integer(0))
+	}
+	return nil
+}
+
+// masker makes the masked copies of expressions and result columns.
+type masker struct {
+	origins
+	ownRows
+	copies  map[*tree.Expr]*tree.Expr
+	columns map[output]int // the position of the masked copy in its query
+}
+
+// maskProvisional rewrites a statement that reads uncommitted entries.
+func maskProvisional(s *tree.Statement, contracts map[string]*tableInfo, work *meter) error {
+	m := &masker{copies: map[*tree.Expr]*tree.Expr{}, columns: map[output]int{}}
+	m.contracts = contracts
+	if err := m.trace(s.Query, work); err != nil {
+		return err
+	}
+	parts := partsOf(s.Query)
+	m.rewriteNullTests(parts)
+	if joinsEvidence(parts) {
+		s.Warnings = append(s.Warnings, evidenceWarning)
+	}
+	if len(m.known) == 0 {
+		return nil
+	}
+	// SQLite keeps the order of a subquery if the outer query only computes columns from it.
+	outer := selectFrom(s.Query)
+	direct, _ := readDirectly(s)
+	for i, e := range outer.Select.Results {
+		outer.Select.Results[i] = m.masked(e, nil)
+		if c := &outer.Columns[i]; direct != nil && c.Written != "" {
+			c.Name = c.Written // as compile names it outside a transaction
+		}
+	}
+	s.Query = outer
+	return nil
+}
+
+// masked returns what a result shows of an expression in a SELECT, which may be nil.
+func (m *masker) masked(e *tree.Expr, in *tree.Select) *tree.Expr {
+	switch m.ofExpr(e, in) {
+	case independent:
+		return e
+	case isIndex:
+		return maskByValue(e)
+	}
+	if m.copies[e] == nil {
+		m.copies[e] = m.maskComputed(e, in)
+	}
+	return m.copies[e]
+}
+
+func (m *masker) maskComputed(e *tree.Expr, in *tree.Select) *tree.Expr {
+	c := *e
+	switch e.Op {
+	case tree.OpColumn:
+		q := queryOf(e.Source)
+		if !takesColumns(q, e.Source.CTE) {
+			if e.Type == types.Int8 {
+				return maskByValue(e)
+			}
+			return e
+		}
+		c.Index = m.maskedColumn(q, e.Index)
+		e.Source.Columns = slices.Concat(e.Source.Columns, q.Columns[len(e.Source.Columns):])
+		return &c
+	case tree.OpSubquery:
+		c.Query = selectFrom(e.Query)
+		c.Query.Select.Results[0] = m.masked(c.Query.Select.Results[0], nil)
+		return &c
+	case tree.OpGroupKey:
+		key := in.GroupBy[e.Index]
+		return unlessMasked(e, []*tree.Expr{key}, []*tree.Expr{m.masked(key, in)})
+	}
+	c.Args = slices.Clone(e.Args)
+	for i, a := range e.Args {
+		if passesValue(e, i) {
+			c.Args[i] = m.masked(a, in)
+		}
+	}
+	switch {
+	case e.Op == tree.OpCoalesce:
+		return m.maskCoalesce(e, c.Args)
+	case e.Aggregate != nil && !collects(e.Func):
+		return unlessMasked(e, e.Args, c.Args)
+	}
+	return &c
+}
+
+// maskCoalesce chooses the alternative as IS NOT NULL would, and shows its masked copy.
+func (m *masker) maskCoalesce(e *tree.Expr, masked []*tree.Expr) *tree.Expr {
+	choice, last := &tree.Expr{Op: tree.OpCase, Type: e.Type}, len(masked)-1
+	for i, a := range e.Args[:last] {
+		if m.isRowIndex(a) {
+			a = masked[i]
+		}
+		choice.Args = append(choice.Args, comparing(a, "IS NOT", nullLike(a)), masked[i])
+	}
+	choice.Args = append(choice.Args, masked[last])
+	return choice
+}
+
+// collects reports whether an aggregate makes an array or JSON, which can show NULL elements.
+func collects(f *types.Signature) bool {
+	return f.Name == "array_agg" || strings.HasPrefix(f.Name, "json")
+}
+
+// unlessMasked returns the value of a group or a window, or NULL if an input of one of its rows is
+// masked. Aggregating the masked inputs would leave out that row.
+func unlessMasked(e *tree.Expr, inputs, masked []*tree.Expr) *tree.Expr {
+	differs := &tree.Expr{Op: tree.OpOr, Type: types.Bool}
+	for i, input := range inputs {
+		if input != masked[i] {
+			differs.Args = append(differs.Args, comparing(input, "IS NOT", masked[i]))
+		}
+	}
+	zero := &tree.Expr{Type: types.Int8, Value: types.Int(0)}
+	count := &tree.Expr{
+		Op: tree.OpCall, Type: types.Int8, Func: countValues, Window: e.Window,
+		Args: []*tree.Expr{nullUnless(differs, zero)}, Aggregate: &tree.Aggregate{},
+	}
+	if e.Aggregate != nil {
+		count.Aggregate.Filter = e.Aggregate.Filter
+	}
+	return nullUnless(comparing(count, "=", zero), e)
+}
+
+// takesColumns reports whether a query keeps its rows when maskedColumn adds a column. INTERSECT,
+// EXCEPT and a recursive UNION would compare that column too. cte may be nil.
+func takesColumns(q *tree.Query, cte *tree.CTE) bool {
+	op := q.SetOp
+	if op == nil {
+		return true
+	}
+	return op.Op == "UNION" && (op.All || cte == nil || !cte.Recursive) &&
+		takesColumns(op.Left, nil) && takesColumns(op.Right, nil)
+}
+
+// maskedColumn adds the masked copy of a result to a query, and returns its position.
+func (m *masker) maskedColumn(q *tree.Query, i int) int {
+	at, ok := m.columns[output{q, i}]
+	if !ok {
+		at = addColumn(q, q.Columns[i]) // first, because a recursive query refers to it
+		m.columns[output{q, i}] = at
+		m.fillColumn(q, i, at)
+	}
+	return at
+}
+
+// addColumn adds a result that is not set yet, and that does not count in removing duplicates.
+func addColumn(q *tree.Query, c tree.Column) int {
+	if q.SetOp != nil && !q.SetOp.All {
+		q.SetOp.All = true
+		all := selectFrom(&tree.Query{SetOp: q.SetOp, Columns: q.Columns})
+		q.SetOp, q.Select = nil, all.Select
+		q.Select.Distinct = true
+	}
+	if s := q.Select; s != nil {
+		if s.Distinct && s.DistinctOn == nil {
+			s.Distinct, s.DistinctOn = false, s.Results
+		}
+		s.Results = append(slices.Clip(s.Results), nil)
+	}
+	if q.SetOp != nil {
+		addColumn(q.SetOp.Left, c)
+		addColumn(q.SetOp.Right, c)
+	}
+	for i, row := range q.Values {
+		q.Values[i] = append(slices.Clip(row), nil)
+	}
+	c.Hidden = true
+	q.Columns = append(slices.Clip(q.Columns), c)
+	return len(q.Columns) - 1
+}
+
+// fillColumn sets the result at a position to the masked copy of the i-th.
+func (m *masker) fillColumn(q *tree.Query, i, at int) {
+	if s := q.Select; s != nil {
+		masked := m.masked(s.Results[i], s) // which can add results
+		s.Results[at] = masked
+	}
+	if q.SetOp != nil {
+		m.fillColumn(q.SetOp.Left, i, at)
+		m.fillColumn(q.SetOp.Right, i, at)
+	}
+	for n, row := range q.Values {
+		masked := m.masked(row[i], nil)
+		q.Values[n][at] = masked
+	}
+}
+
+// selectFrom returns SELECT * FROM (q).
+func selectFrom(q *tree.Query) *tree.Query {
+	s := &tree.Select{From: &tree.Source{Query: q, Columns: q.Columns}}
+	for i, c := range q.Columns {
+		s.Results = append(s.Results,
+			&tree.Expr{Op: tree.OpColumn, Type: c.Type, Source: s.From, Index: i})
+	}
+	return &tree.Query{Select: s, Columns: slices.Clone(q.Columns)}
+}
+
+func maskByValue(e *tree.Expr) *tree.Expr {
+	return &tree.Expr{Op: tree.OpCall, Type: e.Type, Func: maskIndex, Args: []*tree.Expr{e}}
+}
+
+func nullLike(e *tree.Expr) *tree.Expr { return &tree.Expr{Type: e.Type} }
+
+func nullUnless(test, e *tree.Expr) *tree.Expr {
+	return &tree.Expr{Op: tree.OpCase, Type: e.Type, Args: []*tree.Expr{test, e, nullLike(e)}}
+}
+
+func comparing(a *tree.Expr, operator string, b *tree.Expr) *tree.Expr {
+	return &tree.Expr{
+		Op: tree.OpCompare, Type: types.Bool, Name: operator, Args: []*tree.Expr{a, b},
+	}
+}
