@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/keys/keyfile"
+	"juno/internal/storage/copymark"
 	"juno/internal/storage/held"
 	"juno/vfs"
 	"juno/wal"
@@ -32,6 +33,9 @@ func backupOn(fsys vfs.FS, from, to string) (*Directory, juno.Index, error) {
 		return nil, 0, fmt.Errorf("back up %s to %s: %w", from, to, err)
 	}
 	last, err := d.fill(source)
+	if err == nil && last > 0 {
+		err = copymark.Set(fsys, d.Path)
+	}
 	if err == nil {
 		err = d.Finish()
 	}

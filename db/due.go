@@ -14,7 +14,7 @@ import (
 func (l *Ledger) Due() (juno.Millis, bool) {
 	p, err := state.ParseProgress(l.views.Progress())
 	if err != nil {
-		return 0, false // a view of uncommitted writes has none
+		return 0, false
 	}
 	return p.Due()
 }

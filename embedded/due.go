@@ -16,17 +16,61 @@ func (l *Ledger) dueBy(t juno.Millis) bool {
 
 // Overdue reports whether a ledger from [OpenReader] has pending entries past their deadline that
 // [Open] would expire or capture. It is false for a cluster's node and for a halted ledger.
-func (l *Ledger) Overdue() (bool, error) {
-	now := max(juno.Millis(time.Now().UnixMilli()), l.Head().Time)
+func (l *Ledger) Overdue() (overdue bool, err error) {
+	err = l.rehearseDeadlines(func(writes []state.Write) bool {
+		overdue = len(writes) > 0
+		return !overdue
+	})
+	return overdue, err
+}
+
+// rehearseDeadlines calls visit with the writes of each entry that Open would append now to end
+// overdue pending entries, until visit returns false. It changes nothing.
+func (l *Ledger) rehearseDeadlines(visit func([]state.Write) bool) error {
+	head := l.Head()
+	now := max(juno.Millis(time.Now().UnixMilli()), head.Time)
 	if l.reader == nil || !l.dueBy(now) || l.settings.Engine != datadir.OwnEngine {
-		return false, nil
+		return nil
 	}
 	if m := l.Membership(); len(m.Voters) > 1 || m.Voters[0].ID != l.id {
-		return false, nil
+		return nil
 	}
-	prefix, err := state.LoadPrefix(l.db().State())
+	h, err := state.NewMachine().Rehearse(l.db().State(), &juno.KeyRecord{}, 0)
 	if err != nil {
-		return false, err
+		return err
 	}
-	return !prefix.Mode().Halted, nil
+	h.ForReading()
+	for index := head.Index + 1; ; index++ {
+		result, err := h.Execute(&juno.Entry{Index: index, Time: now, Type: juno.EntryNoop}, nil)
+		if err != nil || result.Status != juno.StatusOK || !visit(h.Writes()) {
+			return err
+		}
+	}
+}
+
+// stateAfterDeadlines is the state that the next program would see. Programs scan only the rows of
+// contracts, which no deadline changes, so Scan reads the committed state.
+type stateAfterDeadlines struct {
+	state.View
+	changed map[string][]byte
+	err     error
+}
+
+func (l *Ledger) stateAfterDeadlines() state.View {
+	s := &stateAfterDeadlines{View: l.db().State(), changed: map[string][]byte{}}
+	s.err = l.rehearseDeadlines(func(writes []state.Write) bool {
+		for _, w := range writes {
+			s.changed[string(w.Key)] = w.After
+		}
+		return true
+	})
+	return s
+}
+
+// Get implements state.View.
+func (s *stateAfterDeadlines) Get(key []byte) ([]byte, error) {
+	if value, ok := s.changed[string(key)]; ok || s.err != nil {
+		return value, s.err
+	}
+	return s.View.Get(key)
 }

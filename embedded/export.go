@@ -118,7 +118,7 @@ func (l *Ledger) export(
 		defer func() { err = errors.Join(err, s.Close()) }()
 		h, info.State = h.local(), s.Manifest.Pos.Index
 	}
-	certified, err := l.Certified(ctx)
+	certified, proofs, err := l.provenUpTo(ctx, h, info.State)
 	if err != nil {
 		return info, err
 	}
@@ -132,10 +132,32 @@ func (l *Ledger) export(
 	}
 	cargo := snapshot.Cargo{
 		Genesis: l.dir.Genesis, Epochs: epochs, Snapshot: s, Fenced: l.log.wal().Fenced(),
-		Entries: h.Entries(info.From, info.To), Records: h.proofs(info.State, info.To),
+		Entries: h.Entries(info.From, info.To), Records: proofs,
 	}
 	info.Bytes, err = write(cargo)
 	return info, err
+}
+
+// provenUpTo returns the newest entry that can be proven, and the records that prove the entries
+// from one on.
+func (l *Ledger) provenUpTo(
+	ctx context.Context, h history, from juno.Index,
+) (juno.Index, iter.Seq2[juno.Record, error], error) {
+	certified, err := l.Certified(ctx)
+	if err != nil {
+		return 0, nil, err
+	}
+	stored := h.proofs(from, certified+1)
+	head, err := l.certifyHead()
+	if err != nil {
+		l.warn(fmt.Sprintf("the entries after %d have no certificate, and are left out: %v",
+			certified, err))
+	}
+	if err != nil || head == nil {
+		return certified, stored, nil
+	}
+	last := func(yield func(juno.Record, error) bool) { yield(head.Record(), nil) }
+	return head.Pos.Index, mergeRecords(stored, last), nil
 }
 
 // proven returns the newest entry that a certificate in the log covers, or where the log begins.

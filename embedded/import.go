@@ -11,6 +11,7 @@ import (
 	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/db/state"
+	"juno/internal/storage/copymark"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
@@ -83,6 +84,9 @@ func ImportFrom(
 	i.info.Verdict, err = i.audit.Verdict(read(i))
 	if err == nil {
 		err = i.finish()
+	}
+	if err == nil {
+		err = copymark.Set(i.fsys, path)
 	}
 	if err = errors.Join(err, i.close()); err == nil {
 		err = i.dir.Finish()

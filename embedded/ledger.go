@@ -19,6 +19,7 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/recovery/logswap"
+	"juno/internal/storage/copymark"
 	"juno/internal/storage/scrub"
 	"juno/internal/storage/tier"
 	"juno/internal/sys/budget"
@@ -67,6 +68,9 @@ type Options struct {
 	Limits *consensus.Limits
 	// Answer, if not nil, is told what was executed: see cluster.Config.
 	Answer func(term juno.Term, upto juno.Pos, entries []juno.Entry, results []juno.Result)
+	// ReadOnly makes Open start no node, as if the directory had no node key, so that no entry is
+	// signed. Unlike a ledger from OpenReader, it can be scrubbed, and repaired from RepairFrom.
+	ReadOnly bool
 }
 
 func limits(o *Options) consensus.Limits {
@@ -210,6 +214,9 @@ func (l *Ledger) start(o *Options) error {
 	if err := l.fenceForState(); err != nil {
 		return err
 	}
+	if err := copymark.Clear(l.fsys, l.dir.Path); err != nil {
+		return err
+	}
 	l.snapshots.prepare(l)
 	l.loadDenied()
 	return l.startNode(o)
@@ -240,7 +247,7 @@ func readDirectory(path string, o *Options) (*Ledger, error) {
 	}
 	l := &Ledger{
 		dir: dir, cluster: dir.Genesis.ID(), warn: o.Warn, fsys: o.FS,
-		segmentBytes: o.SegmentBytes, spoil: o.spoil,
+		segmentBytes: o.SegmentBytes, spoil: o.spoil, readOnly: o.ReadOnly,
 		started: make(chan struct{}),
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}

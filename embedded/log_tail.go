@@ -33,7 +33,7 @@ func (l *Ledger) startComplete(o *Options) error {
 		}
 		return l.startRepaired(o)
 	}
-	if !l.mayComplete() || len(l.sources.addresses) == 0 {
+	if !l.mayComplete() || len(l.sources.addresses) == 0 || o.ReadOnly && len(o.RepairFrom) == 0 {
 		return start()
 	}
 	ctx := cmp.Or(o.Context, context.Background())

@@ -6,11 +6,18 @@ import (
 	"juno/db/hopper"
 	"juno/db/state"
 	"juno/internal/command/typed"
+	"juno/internal/storage/copymark"
 )
 
 // Contracts returns the state as programs see it, of a ledger that [OpenReader] opened, up to its
-// next Refresh.
-func (l *Ledger) Contracts() hopper.State { return state.Contracts(l.db().State()) }
+// next Refresh. Pending entries that are [Ledger.Overdue] have ended in it, unless the directory is
+// a backup or another copy that has not been opened for writing.
+func (l *Ledger) Contracts() hopper.State {
+	if copymark.IsSet(l.fsys, l.dir.Path) {
+		return state.Contracts(l.db().State())
+	}
+	return state.Contracts(l.stateAfterDeadlines())
+}
 
 // Accounts returns at most limit names of accounts that begin with prefix, in byte order.
 func (l *Ledger) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {

@@ -50,6 +50,9 @@ func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 		}
 	}
 	c, err := h.proofFrom(index)
+	if c == nil && err == nil && index <= l.Head().Index {
+		c, err = l.certifyHead()
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -173,6 +173,7 @@ func (s *session) do(ctx context.Context, u unit) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
+	s.advanceDeadlines()
 	var err error
 	switch u.kind {
 	case unitSQL:

@@ -200,6 +200,7 @@ func (s *session) watch(ctx context.Context, args []string) error {
 		if s.interactive {
 			s.write(s.screen.out, s.screen.outStyle.dim(title)+"\n")
 		}
+		s.advanceDeadlines()
 		if err := s.askAsUser(ctx, s.lastQuery, s.arguments(s.lastQuery)...); err != nil {
 			return s.watched(ctx, err)
 		}

@@ -11,6 +11,7 @@ import (
 	"juno"
 	"juno/internal/command/transaction"
 	"juno/internal/query"
+	"juno/internal/sys/optional"
 	"juno/postgres/dialect"
 )
 
@@ -309,4 +310,12 @@ func resendHint(err error, what string) error {
 			err, u.First, u.First, what)
 	}
 	return err
+}
+
+// advanceDeadlines lets the next statement see the deadlines up to now, unless it is part of a
+// transaction.
+func (s *session) advanceDeadlines() {
+	if ledger, ok := s.ledger.(optional.DeadlineReader); ok && s.txn.State() == transaction.Idle {
+		ledger.AdvanceDeadlines()
+	}
 }

@@ -140,7 +140,7 @@ func openSource(
 		}
 		return k, closing, nil
 	}
-	ledger, err := openReader(c, path)
+	ledger, err := openBooks(c, path)
 	if err != nil {
 		return nil, nil, err
 	}

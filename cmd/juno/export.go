@@ -94,7 +94,7 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 	if err != nil {
 		return err
 	}
-	ledger, err := openReader(c, path)
+	ledger, err := openBooks(c, path)
 	if err != nil {
 		return err
 	}

@@ -104,7 +104,7 @@ func (r *repl) begin(ctx context.Context) (err error) {
 		if err := r.close(); err != nil {
 			return err
 		}
-		if r.ledger, err = openCurrent(r.console, r.path); err != nil {
+		if r.ledger, err = openBooks(r.console, r.path); err != nil {
 			return err
 		}
 		now := max(juno.Millis(time.Now().UnixMilli()), r.ledger.Head().Time)

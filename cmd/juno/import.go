@@ -270,12 +270,6 @@ func limitImportHeap() (restore func()) {
 	}
 }
 
-// unsignedLedger is a ledger for a dry run, which submits nothing.
-type unsignedLedger struct {
-	backend.Queried
-	backend.Signer
-}
-
 // open returns the ledger, and the name of the client that signs.
 func (i *importCall) open(
 	ctx context.Context, c cli.Console, path string, o *importer.Options,
@@ -301,14 +295,11 @@ func (i *importCall) open(
 		}
 		return w, w.Name(), w.Close, nil
 	}
-	ledger, err := openCurrent(c, path)
+	w, client, err := backend.OpenDryRun(backendOptions(c), path, o.As)
 	if err != nil {
 		return nil, "", nil, err
 	}
-	if client, err = backend.SignerName(ledger.Directory(), o.As); err != nil {
-		return nil, "", nil, errors.Join(err, ledger.Close())
-	}
-	return unsignedLedger{Queried: ledger}, client, ledger.Close, nil
+	return w, client, w.Close, nil
 }
 
 func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun bool) {

@@ -29,13 +29,14 @@ func openReader(c cli.Console, path string) (*embedded.Ledger, error) {
 	return backend.OpenReader(backendOptions(c), path)
 }
 
-// openCurrent is openReader for a subcommand that needs the available balances of now.
-func openCurrent(c cli.Console, path string) (*embedded.Ledger, error) {
+// openBooks is openReader for a subcommand that shows or exports balances. It warns of deadlines
+// that have passed.
+func openBooks(c cli.Console, path string) (*embedded.Ledger, error) {
 	ledger, err := openReader(c, path)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := backend.SettleDue(backendOptions(c), ledger); err != nil {
+	if _, err := backend.WarnOverdue(backendOptions(c), ledger); err != nil {
 		return nil, errors.Join(err, ledger.Close())
 	}
 	return ledger, nil

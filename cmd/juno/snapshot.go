@@ -196,7 +196,7 @@ func pruneSnapshots(c cli.Console, path string, keep int) error {
 }
 
 func exportLedger(ctx context.Context, c cli.Console, path, file string, whole bool) (err error) {
-	ledger, err := openReader(c, path)
+	ledger, err := openBooks(c, path)
 	if err != nil {
 		return err
 	}

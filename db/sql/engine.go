@@ -202,7 +202,7 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ query.Partia
 		return e.answerReport(ctx, q)
 	}
 	b := basis{source: e.source, contracts: e.contracts, fromLog: q.FromLog, transit: q.Transit}
-	if q.Writes != nil {
+	if q.Writes != nil || q.clock.Deadlines != 0 {
 		if b, err = e.pendingBasis(ctx, q); err != nil {
 			return nil, err
 		}
@@ -309,22 +309,25 @@ func (e *Engine) begin(
 	if q.Shared && p.local {
 		return nil, juno.ErrLocal
 	}
-	if !b.pending {
+	if !b.uncommitted {
 		if b.head, err = e.headOf(q); err != nil {
 			return nil, err
 		}
 	}
 	r := &run{
 		source: b.source, options: &e.options, head: b.head, pinned: q.At != 0, whole: q.Whole,
-		first: e.source.FirstEntry(), contracts: b.contracts, pending: b.pending,
+		first: e.source.FirstEntry(), contracts: b.contracts, pending: b.uncommitted,
 		limited: scope.From(ctx).Limited(), shared: q.Shared, fromLog: b.fromLog,
-		transit: b.transit, limits: &e.limits, written: b.written,
+		transit: b.transit, limits: &e.limits, written: b.written, provisional: b.pending,
 	}
 	r.low, _ = e.source.Held()
 	r.rebuilding, _ = e.source.(optional.RebuildingSource)
 	r.usesChanges = p.usesChanges
 	for _, text := range p.warnings {
 		r.doubts.Warn(text)
+	}
+	if b.overdue {
+		r.doubts.Warn(warnDeadlines)
 	}
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {
 		return nil, err

@@ -22,21 +22,25 @@ type request struct {
 type basis struct {
 	source    Source
 	head      juno.Head   // the last committed entry
-	pending   bool        // source ends with uncommitted entries after head
-	written   juno.Millis // query.Writes.Time of those entries
+	pending   bool        // source ends with the writes of a transaction
+	written   juno.Millis // the time of the uncommitted entries
 	fromLog   bool        // see query.Request
 	transit   bool        // likewise
 	contracts func(context.Context) (*contractSet, error)
 	rules     uint8 // the rules version to plan for
+
+	uncommitted bool // source ends with uncommitted entries after head
+	overdue     bool // they end only some of the pending entries whose deadline has passed
 }
 
 // prepare calls f with the view that the writes of a request follow, within the time of one
-// statement and the memory of an account. It returns the head of that view.
+// statement and the memory of an account. It returns the basis of that view.
 func (e *Engine) prepare(
 	ctx context.Context, q *request, account *budget.Account, f func(query.View[Source]) error,
-) (head juno.Head, err error) {
-	if head, err = e.headOf(&q.Query); err != nil {
-		return head, err
+) (b basis, err error) {
+	b = basis{source: e.source, contracts: e.contracts, fromLog: q.FromLog, transit: q.Transit}
+	if b.head, err = e.headOf(&q.Query); err != nil {
+		return b, err
 	}
 	ctx, cancel := context.WithTimeoutCause(budget.WithAccount(ctx, account), e.options.Timeout,
 		e.late)
@@ -48,32 +52,31 @@ func (e *Engine) prepare(
 			err = context.Cause(ctx)
 		}
 	}()
-	v, err := e.source.View(ctx, head.Index)
-	if err != nil {
-		return head, err
+	if q.clock.Deadlines != 0 {
+		if err := e.passDeadlines(ctx, &b, q.clock.Deadlines); err != nil {
+			return b, err
+		}
 	}
-	defer v.Close()
-	able, ok := v.(query.View[Source])
-	if !ok {
-		return head, refuse("", "this source cannot read the writes of a transaction")
+	if q.Writes == nil {
+		return b, nil
 	}
-	return head, f(able)
+	return b, b.withView(ctx, f)
 }
 
-// pendingBasis executes the writes of a request.
+// pendingBasis executes the passed deadlines and the writes of a request.
 func (e *Engine) pendingBasis(ctx context.Context, q *request) (b basis, err error) {
 	var account budget.Account
 	account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), nil)
 	defer account.End()
 	var source Source
-	b.pending, b.fromLog, b.transit, b.written = true, q.FromLog, q.Transit, q.Writes.Time
-	b.head, err = e.prepare(ctx, q, &account, func(v query.View[Source]) (err error) {
+	b, err = e.prepare(ctx, q, &account, func(v query.View[Source]) (err error) {
 		source, err = v.WithPending(q.Writes)
 		return err
 	})
-	if err != nil {
+	if err != nil || source == nil {
 		return b, err
 	}
+	b.pending, b.uncommitted, b.written = true, true, q.Writes.Time
 	var known *contractSet
 	b.source, b.contracts = source, func(ctx context.Context) (_ *contractSet, err error) {
 		if known == nil {

@@ -95,7 +95,7 @@ func (r *pendingRows) column(i int, out *result) {
 		return
 	}
 	id := r.text(i, out)
-	if id != "" && id == r.text(r.table.column(transferIDColumn), out) {
+	if r.run.provisional && id != "" && id == r.text(r.table.column(transferIDColumn), out) {
 		_, op, _ := strings.Cut(id, ".")
 		id = fmt.Sprintf("%s%d.%s", r.run.pendingIDPrefix(), entry, op)
 	}

@@ -30,13 +30,14 @@ func (e *Engine) answerReport(ctx context.Context, q *request) (_ query.Partial,
 	}
 	a := &reportAnswer{columns: q.Report.Columns()}
 	a.account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), nil)
-	a.head, err = e.prepare(ctx, q, &a.account, func(v query.View[Source]) error {
+	b, err := e.prepare(ctx, q, &a.account, func(v query.View[Source]) error {
 		return v.Report(q.Writes, q.Report, a.add)
 	})
 	if err != nil {
 		a.Close()
 		return nil, err
 	}
+	a.head = b.head
 	if scope.From(ctx).Limited() { // as in answer.Head
 		a.head.Hash = juno.Hash{}
 	}

@@ -29,18 +29,20 @@ type run struct {
 	head    juno.Head   // the last committed entry that the statement sees
 	pending bool        // uncommitted ones follow it, see pending.go
 	written juno.Millis // see basis
-	limited bool        // its reader has a scope, see access.go
-	settled juno.Millis // no entry of this time or before can come any more
-	pinned  bool        // the caller chose the head
-	shared  bool        // other nodes are asked the same
-	fromLog bool        // see query.Request
-	transit bool        // likewise
-	clock   query.Clock // of the caller
-	timed   juno.Millis // the time of the statement; 0 until it is asked
-	low     juno.Index  // first index whose state is held
-	first   juno.Index  // first entry whose history is held
-	whole   bool        // an answer must not lack entries
-	lacking bool        // the answer lacks those before first
+	// provisional is whether other entries can take the positions of the uncommitted entries.
+	provisional bool
+	limited     bool        // its reader has a scope, see access.go
+	settled     juno.Millis // no entry of this time or before can come any more
+	pinned      bool        // the caller chose the head
+	shared      bool        // other nodes are asked the same
+	fromLog     bool        // see query.Request
+	transit     bool        // likewise
+	clock       query.Clock // of the caller
+	timed       juno.Millis // the time of the statement; 0 until it is asked
+	low         juno.Index  // first index whose state is held
+	first       juno.Index  // first entry whose history is held
+	whole       bool        // an answer must not lack entries
+	lacking     bool        // the answer lacks those before first
 	// usesChanges says that the statement computes with cells that may lack them, see unheld.go.
 	usesChanges bool
 	// rebuilding is set if those entries are yet to come. Then no answer may lack them.

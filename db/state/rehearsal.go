@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/command/cost"
+	"juno/internal/command/journal"
 	"juno/internal/command/replay"
 )
 
@@ -20,7 +21,8 @@ type Rehearsal struct {
 	changes       []Change
 	spent, budget uint64
 	resultBytes   int
-	start         juno.Index // of the first entry
+	start         juno.Index    // of the first entry
+	due           journal.Place // where the next step begins in the queue of deadlines
 }
 
 // Change is an amount that is added to a balance.
@@ -74,9 +76,14 @@ func (h *Rehearsal) begin(e *juno.Entry) *run {
 	return &h.run
 }
 
-// Execute runs the next command, which is that of entry e. Errors are those of Apply.
+// Execute runs the next command, which is that of entry e. Errors are those of Apply. An entry of
+// the type juno.EntryNoop without a command ends pending entries whose deadline has passed, and is
+// refused if nothing is due. Such entries must precede the commands.
 func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error) {
 	r := h.begin(e)
+	if c == nil && e.Type == juno.EntryNoop {
+		return h.takeDue(r)
+	}
 	if h.spent >= h.budget {
 		return refuseAtomicBudget(h.budget).Result(), nil
 	}

@@ -16,6 +16,9 @@ type Clock struct {
 	Statement juno.Millis
 	// Transaction is the value of now(). Without it, that is the time of the statement.
 	Transaction juno.Millis
+	// Deadlines makes the statement read pending entries as expired or captured if their deadline
+	// is at or before that time. It has no setting, so no signed result can depend on it.
+	Deadlines juno.Millis
 }
 
 type clockKey struct{}

@@ -1,5 +1,7 @@
 package query
 
+import "juno"
+
 // View is what a view of package db has for the options of a request. The released sql.View cannot
 // get these methods. S is sql.Source.
 type View[S any] interface {
@@ -7,6 +9,10 @@ type View[S any] interface {
 	Rules() (uint8, error)
 	// WithPending returns a source that ends with an entry for each step, right after the view.
 	WithPending(w *Writes) (S, error)
+	// WithDeadlines returns a source that ends with the entries that a node would append at time t
+	// to expire or capture pending entries, or nil if there are none. It stops once their writes
+	// take bytesMax of memory, and then reports that they are not all.
+	WithDeadlines(t juno.Millis, bytesMax int) (_ S, all bool, _ error)
 	// Report calls add for each row of a report, until that returns an error.
 	Report(w *Writes, r *Report, add func(row []string) error) error
 	// UseBlocks lets the view read column blocks. Until then it reads the log, so a wrapper that

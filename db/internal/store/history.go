@@ -2,6 +2,7 @@ package store
 
 import (
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/db/internal/history"
@@ -38,8 +39,9 @@ func (s *Store) NewHistory(
 		}
 		h.Count, to = ChangesOf(newest)-ChangesOf(before), changed+1
 	}
-	if o := s.overlay; o != nil {
-		h.pending, to, s = o.between(key, from, to), min(to, o.head+1), o.committed
+	for o := s.overlay; o != nil; o = s.overlay {
+		h.pending = append(slices.Clip(o.between(key, from, to)), h.pending...)
+		to, s = min(to, o.head+1), o.committed
 	}
 	h.committed = s.Balances.Timeline(key, from, to, descending)
 	return h, nil

@@ -406,6 +406,11 @@ func (l *limitedView) WithPending(w *sqlquery.Writes) (sql.Source, error) {
 	return l.v.WithPending(w)
 }
 
+// WithDeadlines implements query.View. Views of its result are limited by their context.
+func (l *limitedView) WithDeadlines(t juno.Millis, bytesMax int) (sql.Source, bool, error) {
+	return l.v.WithDeadlines(t, bytesMax)
+}
+
 // Report tries writes, or reads the states of accounts, within the scope; see view.execute.
 func (l *limitedView) Report(
 	w *sqlquery.Writes, r *sqlquery.Report, add func([]string) error,

@@ -24,14 +24,11 @@ const overlayRecordBytes = 72
 // WithPending returns the ledger as it would be if writes were committed right after the view. Its
 // head is the entry of their last step, without a hash. The source serves one statement.
 func (v *View) WithPending(w *sqlquery.Writes) (sql.Source, error) {
-	p := &pendingSource{Source: v.l.options.Source, overlay: v.l.store.NewOverlay(v.at)}
-	var err error
-	if p.log, err = v.pendingLog(w); err != nil {
+	log, err := v.pendingLog(w)
+	if err != nil {
 		return nil, err
 	}
-	if juno.Index(v.l.annotated.Load()) >= store.BlockStart(store.BlockOf(v.at+1)) {
-		p.annotated = []uint64{store.BlockOf(v.at + 1)}
-	}
+	p := v.newPendingSource(log)
 	held := v.buffer()
 	defer held.Release()
 	err = v.rehearse(p.log, func(r *stepRun) error {
@@ -70,6 +67,14 @@ type pendingSource struct {
 	bytes, shadowed int
 }
 
+func (v *View) newPendingSource(log *pendingLog) *pendingSource {
+	p := &pendingSource{Source: v.l.options.Source, log: log, overlay: v.l.store.NewOverlay(v.at)}
+	if juno.Index(v.l.annotated.Load()) >= store.BlockStart(store.BlockOf(v.at+1)) {
+		p.annotated = []uint64{store.BlockOf(v.at + 1)}
+	}
+	return p
+}
+
 // add notes the writes of an entry.
 func (p *pendingSource) add(index juno.Index, writes []state.Write) {
 	for _, w := range writes {
@@ -103,7 +108,7 @@ func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 		times: l.times.With(p.log.head, p.log.time), store: p.overlay.Store(),
 	}
 	p.next.options.Log, p.next.options.Source = p.log, p
-	p.next.applied.Store(&standing{index: last, time: p.log.time})
+	p.next.applied.Store(&standing{index: last, time: p.log.time, progress: l.Progress()})
 	p.next.signers.Store(l.signers.Load())
 	p.next.epochs.Store(l.epochs.Load())
 	p.next.earlyTags.Store(l.earlyTags.Load())

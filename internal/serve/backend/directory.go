@@ -4,6 +4,7 @@ import (
 	"errors"
 	"path/filepath"
 
+	"juno"
 	"juno/datadir"
 	"juno/embedded"
 )
@@ -11,15 +12,19 @@ import (
 // directory is the ledger of a session that opens it on demand. It is only read until the first
 // command, so that queries add nothing to the ledger, block nobody, and need only read access. The
 // first command starts the node, which holds the directory's lock until the session is closed.
-// Only a deadline that has passed makes a query write: see SettleDue. If another process has the
-// lock, the ledger stays a reader, and commands go to that process.
+// If another process has the lock, the ledger stays a reader, and commands go to that process.
 type directory struct {
 	options Options
 	path    string
 	ledger  *embedded.Ledger // nil until it is needed
 	holder  *holder          // nil unless commands go to another process
 	started bool
-	stale   bool // deadlines have passed, and the directory cannot be written
+	// overdueAt is the newest head at which deadlines were found to have passed, or 0, and copied
+	// is whether the directory was a copy then.
+	overdueAt juno.Index
+	copied    bool
+	// began is when the current transaction began. Its queries show the deadlines up to then.
+	began juno.Millis
 }
 
 // OpenSession returns a session on a directory, which is opened when it is first used. An empty
@@ -30,6 +35,7 @@ func OpenSession(o Options, path, name string) (*Session, error) {
 		return nil, err
 	}
 	s := &Session{dir: &directory{options: o, path: path}}
+	s.AdvanceDeadlines()
 	s.identity.Ledger = filepath.Base(path)
 	if s.name, s.unsigned = SignerName(dir, name); s.unsigned != nil {
 		return s, nil
@@ -81,12 +87,7 @@ func (s *Session) reading() (Backend, error) {
 			return s.backend, err
 		}
 	}
-	if d.stale {
-		return s.backend, nil
-	}
-	settled, err := SettleDue(d.options, d.ledger)
-	d.stale = !settled
-	return s.backend, err
+	return s.backend, d.noteOverdue()
 }
 
 // writing returns the backend with its node running.

@@ -27,7 +27,13 @@ func (o Options) software() string { return "juno " + o.Version }
 
 // OpenLedger opens a directory for a verb: warnings and the progress of a long start go to err.
 func OpenLedger(o Options, path string) (*embedded.Ledger, error) {
-	return openWith(o, path, embedded.Open)
+	copied := IsCopy(path)
+	ledger, err := openWith(o, path, embedded.Open)
+	if err == nil && copied && !ledger.ReadOnly() {
+		fmt.Fprintf(o.Err, "note: %s was a copy, and now continues the ledger; writing to the "+
+			"original as well would fork it\n", path)
+	}
+	return ledger, err
 }
 
 // OpenReader is OpenLedger for verbs that only read: it needs nothing but to read the files, and
@@ -37,7 +43,8 @@ func OpenReader(o Options, path string) (*embedded.Ledger, error) {
 }
 
 // OpenRepairing is OpenLedger with sources for what the log has lost. One that is no copy of this
-// ledger is an error, whether or not it would be needed.
+// ledger is an error, whether or not it would be needed. It starts no node in a copy, so
+// that checking a backup does not fork the ledger.
 func OpenRepairing(
 	ctx context.Context, o Options, path string, sources []string,
 ) (*embedded.Ledger, error) {
@@ -55,7 +62,7 @@ func OpenRepairing(
 		}
 	}
 	return openWith(o, path, func(path string, o embedded.Options) (*embedded.Ledger, error) {
-		o.RepairFrom, o.Context = sources, ctx
+		o.RepairFrom, o.Context, o.ReadOnly = sources, ctx, IsCopy(path)
 		return embedded.Open(path, o)
 	})
 }

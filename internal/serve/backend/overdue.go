@@ -1,34 +1,80 @@
 package backend
 
 import (
-	"errors"
+	"cmp"
+	"context"
 	"fmt"
+	"time"
 
-	"juno/datadir"
+	"juno"
 	"juno/embedded"
+	"juno/internal/query"
+	"juno/internal/storage/copymark"
+	"juno/internal/sys/optional"
+	"juno/vfs"
 )
 
-// SettleDue brings a reader past the deadlines of its ledger, by opening the directory for writing
-// for a moment. A process that has it open does that itself. SettleDue warns, and returns false, if
-// holds stay stale.
-func SettleDue(o Options, reader *embedded.Ledger) (bool, error) {
-	if overdue, err := reader.Overdue(); err != nil || !overdue {
-		return true, err
+// Deadlines pass while no process has a ledger open, and a read never appends the entries that
+// record them. This file decides what a reader of the directory shows instead.
+
+// overdueQuery lists the pending entries that a note is about.
+const overdueQuery = "SELECT * FROM pending_entries AS OF %d " +
+	"WHERE state = 'pending' AND expires_at <= now()"
+
+// IsCopy reports whether a directory is a backup, or was restored or imported, and has not been
+// opened for writing since.
+func IsCopy(path string) bool { return copymark.IsSet(vfs.OS{}, path) }
+
+// WarnOverdue warns if the committed entries of a reader have pending entries past their deadline,
+// and reports whether they do.
+func WarnOverdue(o Options, reader *embedded.Ledger) (bool, error) {
+	overdue, err := reader.Overdue()
+	if err != nil || !overdue {
+		return false, err
 	}
-	writer, err := OpenLedger(o, reader.Directory().Path)
-	if errors.Is(err, datadir.ErrLocked) {
-		return true, nil
+	path, head := reader.Directory().Path, reader.Head()
+	shown := "Queries show them expired or captured, as the next write will record them. " +
+		"Receipts, exports and audit packages have them as pending until then"
+	if IsCopy(path) {
+		shown = fmt.Sprintf("%s is a copy, so it is read as it was at %s, with them pending. "+
+			"Its first write will expire or capture them", path, head.Time)
 	}
-	if err == nil {
-		if writer.ReadOnly() {
-			err = embedded.ErrReadOnly
-		}
-		err = errors.Join(err, writer.Close())
+	fmt.Fprintf(o.Err, "warning: deadlines of pending entries have passed since entry %d. %s. "+
+		"To list them: "+overdueQuery+"\n", head.Index, shown, head.Index)
+	return true, nil
+}
+
+// noteOverdue looks for passed deadlines, and warns once for each state of the directory.
+func (d *directory) noteOverdue() error {
+	head := d.ledger.Head().Index
+	if d.overdueAt == head {
+		return nil
 	}
-	if err != nil {
-		fmt.Fprintf(o.Err, "warning: pending entries past their deadline are shown as open: %v\n",
-			err)
-		return false, nil
+	overdue, err := WarnOverdue(d.options, d.ledger)
+	if overdue {
+		d.overdueAt, d.copied = head, IsCopy(d.path)
 	}
-	return true, reader.Refresh()
+	return err
+}
+
+var _ optional.DeadlineReader = (*Session)(nil)
+
+// AdvanceDeadlines implements optional.DeadlineReader.
+func (s *Session) AdvanceDeadlines() {
+	if s.dir != nil {
+		s.dir.began = juno.Millis(time.Now().UnixMilli())
+	}
+}
+
+// withDeadlines returns the context in which a query shows the effect of passed deadlines. A
+// transaction gets the same rows when COMMIT repeats its queries at their snapshot, although the
+// node has started by then.
+func (d *directory) withDeadlines(ctx context.Context, q *juno.Query) context.Context {
+	if d == nil || d.overdueAt == 0 || d.copied ||
+		cmp.Or(q.At, d.ledger.Head().Index) != d.overdueAt {
+		return ctx
+	}
+	clock := query.ClockFrom(ctx)
+	clock.Deadlines = d.began
+	return query.WithClock(ctx, clock)
 }

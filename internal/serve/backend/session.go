@@ -3,7 +3,6 @@ package backend
 import (
 	"cmp"
 	"context"
-	"errors"
 	"path/filepath"
 
 	"juno"
@@ -113,7 +112,7 @@ func (s *Session) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err != nil {
 		return nil, err
 	}
-	return b.Query(ctx, q)
+	return b.Query(s.dir.withDeadlines(ctx, &q), q)
 }
 
 // Accounts implements shell.Ledger.
@@ -125,21 +124,13 @@ func (s *Session) Accounts(ctx context.Context, prefix string, limit int) ([]str
 	return b.Accounts(ctx, prefix, limit)
 }
 
-// Receipt implements shell.Ledger. The certificate of an entry is written when the ledger is idle
-// or closed: after a crash the node has to start, so that it is.
+// Receipt implements shell.Ledger.
 func (s *Session) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
 	b, err := s.reading()
 	if err != nil {
 		return nil, err
 	}
-	text, err := b.Receipt(ctx, index)
-	if !errors.Is(err, embedded.ErrNotFinal) || s.dir == nil || s.dir.started {
-		return text, err
-	}
-	if b, errStart := s.writing(); errStart == nil {
-		return b.Receipt(ctx, index)
-	}
-	return nil, err
+	return b.Receipt(ctx, index)
 }
 
 // Verify implements shell.Ledger.

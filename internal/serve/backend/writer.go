@@ -33,12 +33,27 @@ func OpenWriter(o Options, path, name string) (*Writer, error) {
 	return w, nil
 }
 
+// OpenDryRun is OpenWriter for a caller that submits nothing. The result has no Signer, and leaves
+// the directory unchanged. It also returns the name of the client.
+func OpenDryRun(o Options, path, name string) (_ *Writer, client string, err error) {
+	s := &Session{dir: &directory{options: o, path: path}}
+	s.AdvanceDeadlines()
+	err = s.Open()
+	if err == nil {
+		client, err = SignerName(s.dir.ledger.Directory(), name)
+	}
+	if err != nil {
+		return nil, "", errors.Join(err, s.Close())
+	}
+	return &Writer{session: s}, client, nil
+}
+
 // Query starts one SQL statement, which sees every command that was acknowledged.
 func (w *Writer) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if h := w.session.dir.holder; h != nil && h.unread() {
 		return w.session.Query(ctx, q)
 	}
-	return w.session.backend.Query(ctx, q)
+	return w.session.backend.Query(w.session.dir.withDeadlines(ctx, &q), q)
 }
 
 // Close closes the directory.

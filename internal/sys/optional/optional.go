@@ -38,6 +38,13 @@ type DueMachine interface {
 	Due() (juno.Millis, bool)
 }
 
+// DeadlineReader is a shell.Ledger whose queries show deadlines that no entry has recorded yet.
+type DeadlineReader interface {
+	// AdvanceDeadlines lets queries see the deadlines up to now. It is called between transactions,
+	// so that the queries of one transaction see the same deadlines.
+	AdvanceDeadlines()
+}
+
 // ScopedLedger is an rpc.Ledger whose clients may be limited to some accounts (docs/PRIVACY.md).
 // Its reads take the scope from their context.
 type ScopedLedger interface {

@@ -32,6 +32,7 @@ var arrows = map[string]string{
 	"internal/sys/inodes":           "",
 	"internal/test/sysfault":        "",
 	"internal/health":               ". vfs",
+	"internal/storage/copymark":     "vfs",
 	"internal/storage/held":         ". vfs",
 	"internal/storage/scrub":        ". vfs",
 	"internal/health/diagnosis":     ". client internal/cli internal/health",
@@ -59,7 +60,7 @@ var arrows = map[string]string{
 	"snapshot": ". internal/sys/owner vfs",
 	"datadir": "internal/storage/held . internal/sys/budget internal/sys/owner " +
 		"internal/text/redact internal/text/textfile internal/keys/keyfile " +
-		"internal/storage/interim verify wal vfs",
+		"internal/storage/interim verify wal vfs internal/storage/copymark",
 	"db/hopper":                  ". db/hopper/hoplite internal/command/payment",
 	"db/hopper/hoplite":          ".",
 	"db/hopper/script":           ". db/hopper internal/command/iso4217",
@@ -162,7 +163,7 @@ var arrows = map[string]string{
 		"wal vfs cluster/internal/traffic internal/sys/optional internal/storage/walport",
 	"shell": ". internal/text/csvrow internal/command/syntax internal/text/textfile " +
 		"internal/command/transaction internal/command/journal internal/query " +
-		"internal/sql/restate internal/sql/times postgres/dialect",
+		"internal/sql/restate internal/sql/times postgres/dialect internal/sys/optional",
 	"gateway": ". internal/text/csvrow internal/health internal/command/replay " +
 		"internal/text/spreadsheet internal/command internal/command/syntax " +
 		"internal/command/journal internal/command/submit internal/text/textfile " +
@@ -198,6 +199,7 @@ var arrows = map[string]string{
 		"internal/command/submit vfs internal/command/typed internal/query/reading " +
 		"internal/keys/signing internal/access/scope internal/recovery/logswap internal/recovery " +
 		"internal/sys/optional internal/storage/walport internal/recovery/salvage " +
+		"internal/storage/copymark " +
 		"internal/storage/scrub internal/storage/held internal/command/cost",
 	"server": "internal/health . cluster cluster/consensus cluster/rpc cluster/tls cluster/wire " +
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
@@ -228,7 +230,7 @@ var arrows = map[string]string{
 		"internal/command internal/query internal/access/scope internal/command/cost " +
 		"internal/query/reading internal/command/submit postgres shell verify verify/files " +
 		"internal/sys/optional internal/recovery/salvage cluster/rpc internal/serve/nodeport " +
-		"internal/serve/socket vfs",
+		"internal/serve/socket vfs internal/storage/copymark",
 	"internal/serve": ". internal/access/caller internal/sys/rawconn internal/command/submit " +
 		"internal/command/transaction client dataset db/sql gateway internal/serve/backend " +
 		"internal/cli postgres internal/access/scope server",

@@ -1,0 +1,38 @@
+package views
+
+import (
+	"juno"
+	"juno/db/sql"
+	sqlquery "juno/internal/query"
+)
+
+// WithDeadlines implements query.View.
+func (v *View) WithDeadlines(t juno.Millis, bytesMax int) (_ sql.Source, all bool, _ error) {
+	last, err := v.l.times.At(v.at)
+	if err != nil {
+		return nil, false, err
+	}
+	log := &pendingLog{
+		Log: v.l.options.Log, head: v.at, time: max(t, last), signer: &juno.KeyRecord{},
+	}
+	p := v.newPendingSource(log)
+	err = v.rehearse(log, func(r *stepRun) error {
+		r.ForReading()
+		for i := 0; p.bytes < bytesMax; i++ {
+			e := juno.Entry{Index: log.indexOf(i), Time: log.time, Type: juno.EntryNoop}
+			result, err := r.Execute(&e, nil)
+			all = result.Status != juno.StatusOK
+			if all || err != nil {
+				return err
+			}
+			log.steps = append(log.steps, sqlquery.Step{})
+			p.add(e.Index, r.Writes())
+			p.addResult(i, &result, r.Annotated())
+		}
+		return nil
+	})
+	if err != nil || len(log.steps) == 0 {
+		return nil, all, err
+	}
+	return p, all, p.extend(v.ctx, v.l)
+}

@@ -1,0 +1,45 @@
+package state
+
+import (
+	"juno"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
+)
+
+var refuseNothingDue = refuse(juno.CodeNoEntry, "no deadline has passed")
+
+// takeDue rehearses one step of ending the pending entries whose deadline has passed.
+func (h *Rehearsal) takeDue(r *run) (juno.Result, error) {
+	if r.entry.Index == h.start {
+		if err := h.findDue(); err != nil {
+			return accepted, err
+		}
+	}
+	// The ledger takes a step by itself, so the scope of the reader does not apply.
+	r.scope, r.progress.due = scope.Scope{}, h.due
+	result, err := r.takeDue()
+	if err != nil {
+		return result, err
+	}
+	if r.progress.due == h.due {
+		return refuseNothingDue.Result(), nil
+	}
+	h.due = r.progress.due
+	h.state.put(h.fx.Writes)
+	return result, nil
+}
+
+// findDue finds the place in the queue of deadlines at which the first step begins.
+func (h *Rehearsal) findDue() error {
+	value, err := h.state.Get(ProgressKey())
+	if err != nil {
+		return err
+	}
+	progress, err := ParseProgress(value)
+	h.due = progress.due
+	if progress.Index >= h.start {
+		// A view of an earlier entry has only the newest progress, so search the whole queue.
+		h.due = journal.Place{Time: 1}
+	}
+	return err
+}
