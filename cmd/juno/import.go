@@ -72,6 +72,7 @@ var importSwitches = [][2]string{
 	{"post-opening", "post a statement's opening balance"},
 	{"strict", "refuse a statement whose balance differs from the books"},
 	{"recategorize", "move known rows to the accounts that the rules give now"},
+	{"repost", "post rows again whose entries were reversed by hand"},
 }
 
 // importCall are the flags of one call.

@@ -16,6 +16,8 @@ type use struct {
 	digest   string
 	reversed bool
 	undone   bool // with its import
+	// cancelled says that it was reversed by hand, and can still account for its row.
+	cancelled bool
 }
 
 // candidate is an entry of the ledger under a reference that a row can have.
@@ -113,6 +115,9 @@ func (c *checker) candidatesIn(series []bookfile.Series) (map[bookfile.Series][]
 		}
 		spans = next
 	}
+	for _, of := range found {
+		slices.SortStableFunc(of, standingFirst)
+	}
 	return found, c.books.describe(all)
 }
 
@@ -179,14 +184,12 @@ func (c *checker) countChanged(rows map[usedAt]*row) error {
 const usesWhere = "SELECT reference, actor, log_index, digest, reversed_by FROM entry_references " +
 	"WHERE "
 
-// useOf reads a row of that query. A reversed entry is claimed at once, so it accounts for no row,
-// and its row gets the next reference of its series.
+// useOf reads a row of that query.
 func (c *checker) useOf(row []juno.Value) use {
 	u := use{own: row[1].Text == c.books.client, index: row[2].Integer, digest: row[3].Text}
 	u.reversed, u.undone = row[4].Kind != juno.Null, c.books.isUndone(u.index, row[1].Text)
-	if at := (usedAt{u.index, row[0].Text}); u.reversed && c.isVoid(u.index, row[1].Text) {
-		c.claim(at)
-		c.void[at] = true
+	if u.reversed {
+		u.cancelled = c.addReversed(usedAt{u.index, row[0].Text}, u.undone)
 	}
 	return u
 }

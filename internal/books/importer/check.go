@@ -124,6 +124,7 @@ func (c *checker) findKnown(progress juno.Progress) error {
 	if err != nil {
 		return err
 	}
+	c.voidUnclaimed()
 	c.noteByContent(c.unnamed, "without that id")
 	c.noteByContent(c.idless, "with an id")
 	c.noteByContent(c.reworded, "with a description from other columns")

@@ -144,7 +144,7 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 		for _, d := range part {
 			indexes, references = append(indexes, d.index), append(references, d.reference)
 		}
-		if _, err := c.usesOf(references); err != nil { // which claims the reversed ones
+		if _, err := c.usesOf(references); err != nil { // which finds the reversed ones
 			return err
 		}
 		entries, err := c.books.heldAt(indexes)

@@ -48,6 +48,7 @@ type Options struct {
 	matchDays    *int
 	Strict       bool // a balance that differs, or a doubt without one, is an error
 	Recategorize bool
+	Repost       bool // the rows whose entries were reversed by hand
 
 	// Name is that of the file, and Place the words that name the ledger in a command line.
 	Name, Place string
@@ -85,6 +86,8 @@ func (o *Options) Set(name, value string) (err error) {
 		o.Strict, err = bookfile.Switch(value)
 	case "recategorize":
 		o.Recategorize, err = bookfile.Switch(value)
+	case "repost":
+		o.Repost, err = bookfile.Switch(value)
 	case "match-days":
 		days, failed := strconv.Atoi(value)
 		if failed != nil || days < 0 || days > matchDaysMax {

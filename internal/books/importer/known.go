@@ -21,9 +21,7 @@ type matching struct {
 	// claimed has the hashes of the entries that account for a row, and says whether the row is
 	// just one of the entry's payments.
 	claimed map[uint64]bool
-	// void has those that are reversed, and reversedRows the rows of some of them.
-	void         map[usedAt]bool
-	reversedRows []rowAt
+	reversals
 	// entryOf has the entries of the known rows, if it is not nil.
 	entryOf map[int]usedAt
 	// open says, by row, that the ledger has something under one of its identities.
@@ -60,7 +58,7 @@ func newMatching() matching {
 	return matching{
 		seed: maphash.MakeSeed(), claimed: map[uint64]bool{}, repeats: map[string]int{},
 		assigned: map[bookfile.Series]int{}, paymentIDs: map[uint64]bool{},
-		void: map[usedAt]bool{},
+		reversals: reversals{void: map[usedAt]bool{}, cancelled: map[usedAt]bool{}},
 		equals: equals{
 			days: map[bookfile.Date]int{}, texts: map[uint64]bool{}, prefixes: map[string]bool{},
 			byContent: map[uint64][]equal{}, renoted: map[datedMoney]renoted{},
@@ -88,6 +86,9 @@ func (c *checker) claimFor(n int, at usedAt) bool {
 	if c.known[n] && c.entryOf != nil {
 		c.entryOf[n] = at
 	}
+	if c.known[n] && c.cancelled[at] {
+		c.kept = append(c.kept, at)
+	}
 	return c.known[n]
 }
 
@@ -104,6 +105,11 @@ func (m *matching) free(s bookfile.Series, fits func(*candidate) bool) *candidat
 		}
 	}
 	return nil
+}
+
+// freeStanding is free without the entries that were reversed by hand.
+func (m *matching) freeStanding(s bookfile.Series, fits func(*candidate) bool) *candidate {
+	return m.free(s, func(k *candidate) bool { return !k.cancelled && fits(k) })
 }
 
 // findIdentical is the first pass: it extends c.known by the rows of a chunk.
@@ -159,7 +165,8 @@ func (c *checker) findByReference(chunk []bookfile.Entry) (others []*row, err er
 		c.known, c.open = append(c.known, false), append(c.open, false)
 		c.statement(e, &st)
 		known := slices.ContainsFunc(uses[e.Reference], func(u use) bool {
-			return sameDigest([]use{u}, &st) && c.claimFor(n, usedAt{u.index, e.Reference})
+			return !u.cancelled && sameDigest([]use{u}, &st) &&
+				c.claimFor(n, usedAt{u.index, e.Reference})
 		})
 		if !known {
 			others = append(others, c.rowOf(e, n))
@@ -184,13 +191,13 @@ func (c *checker) identicalTo(r *row) *candidate {
 		return used
 	})
 	if !r.Named {
-		return c.free(r.Plain, func(k *candidate) bool { return r.isTagged(k, "", "") })
+		return c.freeStanding(r.Plain, func(k *candidate) bool { return r.isTagged(k, "", "") })
 	}
 	name := r.Names[0]
-	if k := c.free(name.Given, r.isSame); k != nil {
+	if k := c.freeStanding(name.Given, r.isSame); k != nil {
 		return k
 	}
-	return c.free(name.Derived, func(k *candidate) bool { return r.hasID(k, name.ID) })
+	return c.freeStanding(name.Derived, func(k *candidate) bool { return r.hasID(k, name.ID) })
 }
 
 // claimSimilar finds the rows of a chunk, which begins with the nth row, that the ledger has under
@@ -315,7 +322,7 @@ const (
 // refuseUndecided refuses a row that a free entry may or may not be, or whose id the ledger has for
 // other money. taken says that the row cannot get its reference.
 func (c *checker) refuseUndecided(r *row, taken bool) error {
-	own := c.free(r.Own, func(k *candidate) bool { return taken && !r.Derived && k.own })
+	own := c.freeStanding(r.Own, func(k *candidate) bool { return taken && !r.Derived && k.own })
 	if own != nil {
 		cause := "for another date or other amounts"
 		if !own.readable() {
@@ -324,7 +331,7 @@ func (c *checker) refuseUndecided(r *row, taken bool) error {
 		return c.file.Errorf(r.ReferenceCell, "%s reference %q was used by entry %d of the "+
 			"ledger %s%s", juno.CodeReference, own.reference, own.index, cause, c.file.IDHint())
 	}
-	numbered := c.free(r.Plain, func(k *candidate) bool {
+	numbered := c.freeStanding(r.Plain, func(k *candidate) bool {
 		return k.key == bookfile.RowTag && (k.own || r.isSame(k))
 	})
 	if numbered != nil {
@@ -332,14 +339,14 @@ func (c *checker) refuseUndecided(r *row, taken bool) error {
 			numbered.reference, "is equal, and its id "+numbered.id+" may have been a row number",
 			together)
 	}
-	unread := c.free(r.Plain, func(k *candidate) bool { return !k.readable() })
+	unread := c.freeStanding(r.Plain, func(k *candidate) bool { return !k.readable() })
 	change := "description"
 	for _, name := range r.Names {
 		if unread != nil {
 			break
 		}
 		change = "id or reference"
-		unread = c.free(name.Given, func(k *candidate) bool {
+		unread = c.freeStanding(name.Given, func(k *candidate) bool {
 			return k.own && !k.readable() && !c.books.followsSnapshot(r.Date)
 		})
 	}

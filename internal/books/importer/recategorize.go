@@ -184,7 +184,7 @@ func (c *checker) refuseSecondTransfer(e *bookfile.Entry, s *stored) error {
 	if it == nil {
 		return nil
 	}
-	remedy := "reverse the row's entry"
+	remedy := "reverse the row's entry, add --repost"
 	if r := c.books.runAt(s.index, s.actor); r != nil {
 		remedy = "run " + c.undoLine(r)
 	}

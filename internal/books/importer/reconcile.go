@@ -46,6 +46,7 @@ func Reconcile(
 		return nil, fmt.Errorf("the file is a %s, and only a statement can be reconciled",
 			file.Shape)
 	}
+	o.Repost = true // the books lack a reversed row, unless it matches the entry that corrects it
 	c, err := newChecker(ctx, ledger, file, client, o)
 	if err == nil {
 		err = c.findKnown(func(int, int) {})

@@ -223,20 +223,9 @@ func (c *checker) refuseRereading(fault error) error {
 	return fault
 }
 
-// isVoid reports whether a reversed entry leaves its row missing. A payment between wallets that
-// was refunded has been made, and is not made again unless its import was undone.
-func (c *checker) isVoid(index int64, actor string) bool {
-	return !c.Wallets || c.books.isUndone(index, actor)
-}
-
 func (b *books) isUndone(index int64, actor string) bool {
 	r := b.runAt(index, actor)
 	return r != nil && r.undone
-}
-
-// noteReversed reports the missing rows whose entries were reversed one by one.
-func (c *checker) noteReversed() {
-	c.noteTally(c.missingOf(c.reversedRows), "is posted again, as its entry was reversed", "")
 }
 
 // missingOf counts those of some rows that are missing.

@@ -29,7 +29,7 @@ func (c *checker) checkTwin(r *row) error {
 	for _, text := range c.textsOf(r) {
 		for _, twin := range c.equals.byContent[c.contentHash(text, r.st.Entry.Postings)] {
 			switch {
-			case c.isClaimed(twin.usedAt):
+			case c.isClaimed(twin.usedAt), c.cancelled[twin.usedAt]:
 			case r.Date == c.firstDay, !c.file.HasBankIDs():
 				c.twins = append(c.twins, rowAt{r.n, r.DateCell})
 				return nil

@@ -52,7 +52,7 @@ func TestAnotherReadingIsUndoneFirst(t *testing.T) {
 	}
 }
 
-func TestAReversedEntryIsNotKnown(t *testing.T) {
+func TestAReversedEntryIsRepostedOnRequest(t *testing.T) {
 	for _, file := range []string{
 		march("02,Tea,-2;02,Tea,-2"), "Date,ID,Amount\n2025-03-02,a,-2\n2025-03-02,b,-2\n",
 	} {
@@ -60,7 +60,9 @@ func TestAReversedEntryIsNotKnown(t *testing.T) {
 		b.want(file, ofBank, "2 added")
 		first := b.cells("SELECT reference FROM journal LIMIT 1")
 		b.do(fmt.Sprintf("Reverse %q date 2025-03-02", first))
-		b.want(file, ofBank, "1 added, 1 known…posted again")
+		b.want(file, ofBank, "0 added, 2 known…was reversed…--repost")
+		b.want(file, ofBank+"; repost", "1 added, 1 known…posted again")
+		b.want(file, ofBank+"; repost", "0 added, 2 known")
 		b.want(file, ofBank, "0 added, 2 known")
 		b.wantBooks("bank -4 suspense 4")
 	}
@@ -186,9 +188,9 @@ func TestAMoveIsReversedWithItsRow(t *testing.T) {
 	b.want(file, ofBank, "1 added")
 	b.want(file, ofBank+rule+"; recategorize", "1 moved")
 	b.do(`Reverse "assets:bank/T7" date 2025-03-02`)
-	_, command, _ := strings.Cut(b.run(file, ofBank+rule), "first run ")
+	_, command, _ := strings.Cut(b.run(file, ofBank+rule+"; repost"), "first run ")
 	b.do(command)
-	b.want(file, ofBank+rule, "1 added")
+	b.want(file, ofBank+rule+"; repost", "1 added")
 	b.wantBooks("bank -20 sales 20")
 }
 

@@ -1,0 +1,65 @@
+package importer
+
+import "fmt"
+
+// A person who reverses an imported entry has cancelled it, or has posted the row in another way.
+// So the entry still accounts for its row, if no standing entry does. It is never a reason to
+// refuse a row, because reversing an entry is the remedy for such refusals.
+
+// reversals are the reversed entries that the search for known rows has met.
+type reversals struct {
+	// void has those that account for no row, and cancelled those that can.
+	void, cancelled map[usedAt]bool
+	// kept has the cancelled entries that account for a row.
+	kept []usedAt
+	// reversedRows has the rows whose own reference is that of an entry reversed by hand.
+	reversedRows []rowAt
+}
+
+// addReversed decides what a reversed entry means for its row, and reports whether it is cancelled.
+// A void one is claimed at once, so its row gets the next reference of its series.
+func (c *checker) addReversed(at usedAt, undone bool) bool {
+	switch {
+	case c.Wallets && !undone: // a refunded payment has been made, and is not made again
+	case undone, c.options.Repost:
+		c.claim(at)
+		c.void[at] = true
+	default:
+		c.cancelled[at] = true
+	}
+	return c.cancelled[at]
+}
+
+// standingFirst orders candidates so that a row that was posted again finds its new entry.
+func standingFirst(a, b *candidate) int {
+	switch {
+	case a.cancelled == b.cancelled:
+		return 0
+	case a.cancelled:
+		return 1
+	}
+	return -1
+}
+
+// voidUnclaimed makes the cancelled entries void that no row has claimed.
+func (c *checker) voidUnclaimed() {
+	for at := range c.cancelled {
+		if c.claim(at) {
+			c.void[at] = true
+		}
+	}
+}
+
+// noteReversed reports the rows whose entries were reversed by hand.
+func (c *checker) noteReversed() {
+	c.noteTally(c.missingOf(c.reversedRows), "is posted again, as its entry was reversed", "")
+	if len(c.kept) == 0 {
+		return
+	}
+	note := fmt.Sprintf("entry %d (%q) was reversed, and its row stays known", c.kept[0].index,
+		c.kept[0].reference)
+	if len(c.kept) > 1 {
+		note += fmt.Sprintf("; so do %d more", len(c.kept)-1)
+	}
+	c.Notes = append(c.Notes, note+"; --repost posts such rows again")
+}

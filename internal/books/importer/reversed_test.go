@@ -1,0 +1,70 @@
+package importer
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"juno"
+)
+
+const (
+	rentWithID    = "Date,ID,Memo,Amount\n2025-03-02,T7,Rent,-450\n"
+	rentWithoutID = "Date,Memo,Amount\n2025-03-02,Rent,-450\n"
+)
+
+func (b *bench) reverseFirst() {
+	b.t.Helper()
+	b.do(fmt.Sprintf("Reverse %q date 2025-03-02",
+		b.cells("SELECT reference FROM journal LIMIT 1")))
+}
+
+func TestARowThatWasCorrectedByHandStaysKnown(t *testing.T) {
+	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic} {
+		for _, first := range []string{rentWithID, rentWithoutID} {
+			b := newBenchWithRules(t, rules)
+			b.want(first, ofBank+"; create", "1 added")
+			b.reverseFirst()
+			b.do(`Open "sales" floor none`, booked(`ref "right"`, "03-02", -450))
+			for _, next := range []string{rentWithID, rentWithoutID} {
+				b.want(next, ofBank, "0 added, 1 known…was reversed")
+				b.want(next, ofBank+"; match rent -> sales", "0 added, 1 known")
+			}
+			b.want(march("02,Rent,-450,-450;03,Tea,-2,-452"), ofBank+"; strict",
+				"1 added, 1 known…books agree")
+			b.wantBooks("bank -452 sales 450 suspense 2")
+		}
+	}
+}
+
+func TestACancelledJournalEntryStaysKnown(t *testing.T) {
+	const file = "2025-03-02 Shop\n  sales  20.00 USD\n  assets:bank\n"
+	b := newShop(t)
+	b.want(file, "", "1 added")
+	id := b.last
+	b.reverseFirst()
+	b.want(file, "", "0 added, 1 known")
+	b.undo(id, "0 reversed")
+	b.want(file, "", "1 added")
+}
+
+func TestAReversedEntryAccountsForNoOtherRow(t *testing.T) {
+	b := newShop(t)
+	b.want(rentWithID, ofBank, "1 added")
+	b.reverseFirst()
+	b.want(march("02,Rent,-450,-450"), ofBank+"; strict", "the books have 450.00 USD more")
+	b.want(strings.Replace(rentWithID, "450", "45", 1), ofBank, "1 added")
+	b.want(march("02,Rent,-450;02,Rent,-450"), ofBank, "1 added, 1 known")
+}
+
+func TestARepostedRowIsKnownByItsNewEntry(t *testing.T) {
+	for _, file := range []string{rentWithID, rentWithoutID} {
+		b := newShop(t)
+		b.want(file, ofBank, "1 added")
+		b.reverseFirst()
+		b.want(file, ofBank+"; recategorize; match rent -> sales", "0 added…0 moved")
+		b.want(file, ofBank+"; repost; match rent -> sales", "1 added")
+		b.want(file, ofBank+"; recategorize", "0 added…1 moved")
+		b.wantBooks("bank -450 suspense 450")
+	}
+}
