@@ -81,7 +81,8 @@ func (l *reportLedger) addReversals(
 			return nil
 		}
 		if slices.ContainsFunc(reversed, func(c closingEntry) bool {
-			return c.reference == e.ReversesReference
+			// A limited reader gets no reference of a group.
+			return c.reference != "" && c.reference == e.ReversesReference
 		}) {
 			c := closingEntryOf(e)
 			entries, byIndex[c.index] = append(entries, c), append(byIndex[c.index], c)

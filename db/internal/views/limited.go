@@ -239,7 +239,8 @@ func (l *limitedView) References(names books.Keys) (sql.Cursor[books.Reference],
 		return nil, err
 	}
 	return &sortedUses[books.Reference]{
-		Cursor: rows, reference: func(r *books.Reference) string { return r.Reference },
+		Cursor:    &maskedDigests{Cursor: rows, l: l},
+		reference: func(r *books.Reference) string { return r.Reference },
 		compare: func(a, b books.Reference) int {
 			return cmp.Or(cmp.Compare(a.Actor, b.Actor), cmp.Compare(a.LogIndex, b.LogIndex))
 		},

@@ -246,7 +246,11 @@ func (l *limitedView) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[boo
 	rows := rowsOfEntries(l.v, entries, r.Descending,
 		func(rows []books.Entry, e *decoded) ([]books.Entry, error) {
 			e.actor = entries.actor
-			return l.v.journalRows(rows, e, q)
+			rows, err := l.v.journalRows(rows, e, q)
+			if err != nil {
+				return nil, err
+			}
+			return rows, l.hideReversedGroups(rows)
 		})
 	return filtered(l, rows, nil, func(r *books.Entry) (books.Entry, bool) {
 		shown := books.Entry{

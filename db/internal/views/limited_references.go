@@ -1,0 +1,85 @@
+package views
+
+import (
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/sql"
+	"juno/internal/command/journal"
+)
+
+// hideReversedGroups removes the references of other clients' groups from their reversals. Any
+// other reversed entry has the accounts of its reversal, so the reader sees it too.
+func (l *limitedView) hideReversedGroups(rows []books.Entry) error {
+	for i := range rows {
+		r := &rows[i]
+		if l.scope.Owns(r.Actor) {
+			continue
+		}
+		reversed, err := l.v.reference(r.ReversesReference, r.Actor)
+		if err != nil {
+			return err
+		}
+		if len(reversed.Postings) == 0 {
+			r.ReversesReference = ""
+		}
+	}
+	return nil
+}
+
+// plainPostsMax bounds the references that maskedDigests remembers.
+const plainPostsMax = 1 << 14
+
+// maskedDigests keeps the digest of another client's statement only for a Post that lists its
+// postings. Other statements can name a group or a client, or hold a program, and their digest
+// would confirm a guess of that text.
+type maskedDigests struct {
+	sql.Cursor[books.Reference]
+	l *limitedView
+	// plain has such statements of the entries that were read, so that a group is decoded once.
+	plain map[referenceUse]bool
+}
+
+type referenceUse struct {
+	index     juno.Index
+	reference string
+}
+
+// Next implements sql.Cursor.
+func (c *maskedDigests) Next() (*books.Reference, error) {
+	row, err := c.Cursor.Next()
+	// The state does not say which verb used a reference, and before a snapshot the digest is all
+	// by which an import recognizes a row.
+	if row == nil || row.Actor != "" || row.LogIndex < c.l.v.l.options.Source.FirstEntry() {
+		return row, err
+	}
+	use := referenceUse{row.LogIndex, row.Reference}
+	if !c.plain[use] {
+		if err := c.read(row.LogIndex); err != nil {
+			return nil, err
+		}
+	}
+	if !c.plain[use] {
+		row.Digest = journal.Digest{}
+	}
+	return row, nil
+}
+
+func (c *maskedDigests) read(index juno.Index) error {
+	if c.plain == nil || len(c.plain) > plainPostsMax {
+		c.plain = map[referenceUse]bool{}
+	}
+	entry := rowsOfSingle(c.l.v, sql.Range{From: index, To: index + 1},
+		func(none []struct{}, e *decoded) ([]struct{}, error) {
+			for i := range e.statements {
+				if st := &e.statements[i]; st.Verb == journal.Post && st.Entry.Program == "" {
+					c.plain[referenceUse{index, strings.Clone(st.Entry.Reference)}] = true
+				}
+			}
+			return none, nil
+		})
+	defer entry.Close()
+	_, err := entry.Next()
+	return err
+}
