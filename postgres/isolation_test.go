@@ -48,6 +48,13 @@ func (p *play) committed() bool {
 	return p.failure == "" && p.moves[len(p.moves)-1].verb == "COMMIT"
 }
 
+// reads reports whether a query could read a wallet. That of a sweep names no account.
+func (p *play) reads(wallet int) bool {
+	return slices.ContainsFunc(p.moves, func(m move) bool {
+		return m.verb == "sweep" || m.from == wallet && (m.verb == "read" || m.verb == "lock")
+	})
+}
+
 func drawPlays(r *rand.Rand, round string, level transaction.Isolation) (all []*play) {
 	for i := range sessionsAtOnce {
 		p := &play{name: fmt.Sprintf("%s-%d", round, i), level: string(level)}
@@ -336,7 +343,7 @@ func (h history) allows(p *play) error {
 }
 
 // isSnapshot reports whether a play read only the state after an entry. At REPEATABLE READ, nobody
-// else may have changed its balances from there to its commit.
+// else may have changed the balances that it reads and changes from there to its commit.
 func (h history) isSnapshot(p *play, at, commit juno.Index) bool {
 	for i, m := range p.moves {
 		if !h.sees(p, i, at) {
@@ -347,7 +354,7 @@ func (h history) isSnapshot(p *play, at, commit juno.Index) bool {
 		}
 		for _, wallet := range []int{m.from, m.to} {
 			_, then := h.balance(wallet, at)
-			if _, now := h.balance(wallet, commit-1); now != then {
+			if _, now := h.balance(wallet, commit-1); now != then && p.reads(wallet) {
 				return false
 			}
 		}

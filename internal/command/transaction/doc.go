@@ -14,7 +14,8 @@
 // The ledger enforces every level by preconditions, so they hold among any number of servers:
 //
 //   - A program applies only if it moves the money that its trial moved; see also programs.go.
-//   - At REPEATABLE READ, the balances that the block changes have the versions of its snapshot.
+//   - At REPEATABLE READ, the balances that the block could have read, and changes, have the
+//     versions of its snapshot.
 //   - A block at SERIALIZABLE, or one that asked for a lock, records its queries. COMMIT runs them
 //     again at the newest entry, and fails if a result differs. Otherwise it expects the accounts
 //     that they read to be as they are at that entry, or the whole ledger if package reach cannot

@@ -20,7 +20,7 @@ const (
 
 // dependence is what a commit must find unchanged.
 type dependence struct {
-	// items change balances that no other transaction may have changed after the snapshot.
+	// items change balances. If those were read, nobody may have changed them after the snapshot.
 	items []*item
 	// accounts are all that the recorded reads depend on, unless whole is set.
 	accounts []string
@@ -30,9 +30,11 @@ type dependence struct {
 // depends reports whether a write of the block has preconditions.
 func (s *Session) depends() bool { return s.reads.any() || s.guardsBalances() }
 
-// guardsBalances reports whether the balances that the block changes must be those of its snapshot.
-// SERIALIZABLE does without: it checks what it has read, and payments commute.
-func (s *Session) guardsBalances() bool { return s.level == RepeatableRead && s.snapshot != 0 }
+// guardsBalances reports whether the balances that the block has read and changes must be those of
+// its snapshot. SERIALIZABLE does without: it checks what it has read, and payments commute.
+func (s *Session) guardsBalances() bool {
+	return s.level == RepeatableRead && s.snapshot != 0 && s.observed.any()
+}
 
 func (s *Session) dependence(items []*item) (d dependence) {
 	if s.guardsBalances() {
@@ -91,12 +93,12 @@ func (s *Session) appendStates(
 // balance names one.
 type balance struct{ account, currency string }
 
-// unchangedBalances returns the versions of the balances that items change, and a serialization
-// failure if one is another at an entry than at the snapshot.
+// unchangedBalances returns the versions of the balances that were read and that items change, and
+// a serialization failure if one is another at an entry than at the snapshot.
 func (s *Session) unchangedBalances(
 	ctx context.Context, items []*item, at juno.Index,
 ) (expect []journal.Expectation, err error) {
-	accounts := changedAccounts(items)
+	accounts := s.observed.among(changedAccounts(items))
 	now, err := s.versions(ctx, accounts, at)
 	then := now
 	if err == nil && at != s.snapshot {

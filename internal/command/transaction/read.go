@@ -46,6 +46,9 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 	if err := s.Settle(ctx); err != nil {
 		return q, err
 	}
+	if s.level == RepeatableRead {
+		s.observed.addQuery(q)
+	}
 	if parsed := lockingQuery(q); parsed == nil {
 		q, err = s.inBlock(ctx, q)
 	} else {

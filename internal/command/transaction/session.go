@@ -64,6 +64,7 @@ type block struct {
 	savepoints []savepoint
 	locked     bool // by LOCK TABLE or a locking read
 	reads      readSet
+	observed   observed
 	applied    []span // writes that were sent at once
 }
 

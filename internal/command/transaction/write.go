@@ -231,6 +231,7 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	for _, it := range added {
 		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.value}}
 		r.add(it, o, 0, s.ledger.Client())
+		s.observed.addResult(it)
 		if it.repeatsEntry() || it.replaces != nil && it.isPeriodic() {
 			r.Warnings = append(r.Warnings, fmt.Sprintf("the postings of reference %q repeat "+
 				"those of an earlier statement, and are added to its entry", it.entry.Reference))
@@ -268,7 +269,8 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 		return nil
 	}
 	// Any other write of these accounts before COMMIT would fail the transaction.
-	if err := s.lockWritten(ctx, changedAccounts(b.items[first:]), nil, lockExclusive); err != nil {
+	guarded := s.observed.among(changedAccounts(b.items[first:]))
+	if err := s.lockWritten(ctx, guarded, nil, lockExclusive); err != nil {
 		return err
 	}
 	_, err := s.Snapshot(ctx)
