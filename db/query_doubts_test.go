@@ -166,3 +166,10 @@ func TestLeadingZerosOfANameWarn(t *testing.T) {
 		{"account FROM postings WHERE log_index = 010", ""},
 	})
 }
+
+func TestBareDateWarns(t *testing.T) {
+	wantDoubts(t, twoCurrencies(t), "juno postgres", [][2]string{
+		{"name FROM accounts AS OF ('2024-01-01'::date)", "a date means the end of its day"},
+		{"name FROM accounts AS OF DATE '2024-01-01'", ""},
+	})
+}

@@ -12,11 +12,17 @@ import (
 	"juno/postgres/catalog"
 )
 
-// TestDateIsTheEndOfItsDay has one entry before a day in Berlin, one in it, and one after it that
-// is still of that day in UTC.
-func TestDateIsTheEndOfItsDay(t *testing.T) {
+func TestRulesDecideTheMomentOfADate(t *testing.T) {
+	checkDates(t, juno.RulesJournal, "1")
+	checkDates(t, juno.RulesAtomic, "2")
+}
+
+// checkDates has one entry before a day in Berlin, one in it, and one after it that
+// is still of that day in UTC. bare is how many of them a date without DATE includes.
+func checkDates(t *testing.T, rules uint8, bare string) {
 	path := t.TempDir()
-	if _, err := datadir.Create(path, datadir.Options{Clients: []string{"alice"}}); err != nil {
+	options := datadir.Options{Clients: []string{"alice"}, Rules: rules}
+	if _, err := datadir.Create(path, options); err != nil {
 		t.Fatal(err)
 	}
 	var now atomic.Int64
@@ -37,22 +43,22 @@ func TestDateIsTheEndOfItsDay(t *testing.T) {
 	for _, dialect := range []string{"postgres", "juno"} {
 		simple(t, conn, "SET TIME ZONE 'Europe/Berlin'; SET juno.dialect = "+dialect)
 		for moment, want := range map[string]string{
-			"DATE '2025-03-31'": "2", "(DATE '2025-03-31')": "2", "('2025-03-31'::date)": "2",
+			"DATE '2025-03-31'": "2", "(DATE '2025-03-31')": bare, "('2025-03-31'::date)": bare,
 			"TIMESTAMP '2025-03-31'": "1",
 		} {
 			if got := extended(t, conn, count+"AS OF "+moment, 0); got != want {
 				t.Errorf("%s: AS OF %s: got %s, want %s", dialect, moment, got, want)
 			}
 		}
-		for _, moment := range []string{"$1", "DATE $1", "($1::date)"} {
+		for moment, want := range map[string]string{"$1": bare, "DATE $1": "2", "($1::date)": bare} {
 			got := extended(t, conn, count+"AS OF "+moment, catalog.Date, "2025-03-31")
-			if got != "2" {
-				t.Errorf("%s: AS OF %s: got %s, want 2", dialect, moment, got)
+			if got != want {
+				t.Errorf("%s: AS OF %s: got %s, want %s", dialect, moment, got, want)
 			}
 		}
 	}
 	simple(t, conn, "SET juno.as_of = '2025-03-31'")
-	if got := extended(t, conn, count, 0); got != "2" {
-		t.Errorf("juno.as_of: got %s, want 2", got)
+	if got := extended(t, conn, count, 0); got != bare {
+		t.Errorf("juno.as_of: got %s, want %s", got, bare)
 	}
 }

@@ -9,12 +9,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/jackc/pgx/v5/pgproto3"
-
 	"juno"
 	"juno/internal/command/transaction"
+	"juno/internal/query"
 	"juno/internal/sql/parse"
 	"juno/postgres/dialect"
+
+	"github.com/jackc/pgx/v5/pgproto3"
 )
 
 // command executes what is no query.
@@ -284,11 +285,19 @@ func (s *session) travel(to settings, value string) (settings, error) {
 }
 
 // indexAt returns the last entry at or before a time, which is in the zone of the settings. A
-// date stands for the end of its day, as in AS OF DATE.
+// date stands for the start or the end of its day, as in AS OF (date).
 func (s *session) indexAt(value string, in settings) (int64, error) {
 	q := juno.Query{Text: "SELECT index_at(?)", Args: juno.Args(juno.TextValue(value))}
 	if _, err := time.Parse(time.DateOnly, value); err == nil {
-		q.Text = "SELECT index_at(end_of_day(?))"
+		rules, err := s.server.rules.At(s.context(), s.ledger().Query, 0)
+		if err != nil {
+			return 0, err
+		}
+		end := rules >= juno.RulesAtomic
+		if end {
+			q.Text = "SELECT index_at(end_of_day(?))"
+		}
+		s.notice("WARNING", "01000", query.BareDateWarning(end), "Give juno.as_of a time of day.")
 	}
 	if in.zone != nil {
 		q.TimeZone = in.get("timezone")

@@ -39,3 +39,12 @@ func (r Rows) Notes() (all []Note) {
 	}
 	return all
 }
+
+// BareDateWarning says which moment a date names where a log index or a time is expected: the end
+// of its day from rules version 4 on, and its start before.
+func BareDateWarning(end bool) string {
+	if end {
+		return "under this ledger's rules version, a date means the end of its day"
+	}
+	return "under this ledger's rules version, a date means the start of its day"
+}

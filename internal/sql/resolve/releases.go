@@ -42,6 +42,13 @@ func (r *resolver) has(added schema.Release) bool {
 	return added <= r.release
 }
 
+// followsRules reports whether the ledger has at least a rules version. That decides where two
+// releases gave one form different meanings.
+func (r *resolver) followsRules(version uint8) bool {
+	r.askedRules = true
+	return r.options.Rules >= version
+}
+
 // ledgerTable returns a table of the ledger that the statement can name, or nil.
 func (r *resolver) ledgerTable(name string) *schema.Table {
 	if t := schema.Ledger(name); t != nil && r.has(t.Release) {

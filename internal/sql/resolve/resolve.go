@@ -98,6 +98,7 @@ func inRelease(
 			"one query cannot read both the catalog and the ledger")
 	}
 	r.out.Query, r.out.Unlike = result.query, r.unlike.found()
+	r.out.ByRules = r.out.ByRules || r.askedRules
 	result.nameAsDefined()
 	return nil
 }
@@ -112,6 +113,8 @@ type resolver struct {
 	options Options
 	release schema.Release // whose tables and columns can be named
 	env     types.Env      // for literals and constants: it has a budget and no clock
+
+	askedRules bool // see followsRules
 
 	arguments map[*parse.Expr]int // of the parameters
 	declared  []types.Type        // of the arguments; 0 if the settings have none

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/schema"
@@ -273,8 +274,14 @@ func (r *resolver) asOf(t *schema.Table, a *parse.AsOf, sc *scope) *tree.Expr {
 		r.fail(stateMismatch, e.Start, "AS OF TIMESTAMP '2026-03-31 23:59:59'",
 			"AS OF TIMESTAMP wants a time")
 	}
-	day := a.Day || !a.Time && v.Type == types.Date
-	if v = r.instant(v); day {
+	day := a.Day
+	if !a.Time && v.Type == types.Date {
+		day = r.followsRules(juno.RulesAtomic)
+		r.warn(query.BareDateWarning(day) +
+			": write AS OF DATE for the end, or AS OF TIMESTAMP for the start")
+	}
+	v = r.instant(v)
+	if day {
 		v = r.fold(r.scalar("end_of_day", endOfDay, 0, types.Timestamptz, e.Start, v))
 	}
 	return r.invoke("index_at", e.Start, v).Expr
