@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"juno"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -172,10 +173,12 @@ func (r *resolver) isFixedInteger(v value) bool {
 }
 
 // holdsValues reports whether a value is a text column of tags or settings. There '010' is the
-// number 10, whereas as a name it differs from '10'.
+// number 10, whereas as a name it differs from '10'. Release eb8a9c4 compared the column value as
+// a name, and ledgers with its rules still do.
 func (r *resolver) holdsValues(v value) bool {
 	return slices.ContainsFunc(r.alternatives(v.Expr), func(e *tree.Expr) bool {
-		return e.Type == types.Text && (isStoredAs(e, "", "value") ||
-			isStoredAs(e, "", "old_value") || isStoredAs(e, "", "new_value"))
+		return e.Type == types.Text &&
+			(isStoredAs(e, "", "value") && r.followsRules(juno.RulesAtomic) ||
+				isStoredAs(e, "", "old_value") || isStoredAs(e, "", "new_value"))
 	})
 }
