@@ -70,13 +70,23 @@ func (s *session) control(p *portal) error {
 		s.tx.Lock()
 		return nil
 	case dialect.Listen:
-		if c.Tag == "UNLISTEN" { // connection pools send it to reset a session
-			return nil
-		}
-		return fail("0A000", "%s is not supported", c.Tag).
-			advise("Follow the change feed: juno feed, or GET /v1/entries?follow=1&journal=all.")
+		return s.channelCommand(c.Tag)
 	}
 	return fail("0A000", "%s is not supported here", c.Tag)
+}
+
+// channelCommand is LISTEN, UNLISTEN or NOTIFY. There are no notifications, so a listener would
+// wait for ever.
+func (s *session) channelCommand(tag string) error {
+	const hint = "Follow the change feed: juno feed, or GET /v1/entries?follow=1&journal=all."
+	switch tag {
+	case "UNLISTEN": // connection pools send it to reset a session
+		return nil
+	case "NOTIFY": // an error would also fail the payments of its transaction
+		s.notice("WARNING", "01000", "NOTIFY has no effect", hint)
+		return nil
+	}
+	return fail("0A000", "%s is not supported", tag).advise(hint)
 }
 
 // discard forgets prepared statements, and settings where everything is to go.
