@@ -22,9 +22,8 @@ func (e *editor) declare(names []string) {
 	given := slices.Clone(e.args)
 	(&parse.Walker{Source: func(s *parse.Source) {
 		if a := s.AsOf; a != nil && !a.Time && !a.Moment.Parens {
-			if i := e.argument(a.Moment); i >= 0 && declared[i] == types.Date {
-				e.insert(a.Moment.Start, " DATE ")
-			} else if i >= 0 && isInstant(declared[i]) {
+			// Under the rules versions of these nodes, a date is the start of its day.
+			if i := e.argument(a.Moment); i >= 0 && hasDate(declared[i]) {
 				e.insert(a.Moment.Start, " TIMESTAMP ")
 			}
 		}

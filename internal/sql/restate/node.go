@@ -89,7 +89,7 @@ func withoutSettings(s *parse.Statement, args []juno.Arg) (_ *parse.Statement, e
 		checkCasts(s)
 		return s, nil
 	}
-	t, err := InJuno(s)
+	t, err := translate(s, WithoutSettings)
 	if err != nil {
 		return nil, err
 	}

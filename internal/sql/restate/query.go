@@ -18,10 +18,12 @@ type Translation struct {
 
 // InJuno translates a query of the dialect postgres. The result has the same column names, order of
 // NULL and meaning of operators. The error is a *juno.QueryError.
-func InJuno(s *parse.Statement) (t Translation, err error) {
+func InJuno(s *parse.Statement) (Translation, error) { return translate(s, Current) }
+
+func translate(s *parse.Statement, node Node) (t Translation, err error) {
 	defer parse.Catch(&err)
 	checkZone(s, nil)
-	w := &writer{Statement: s, named: map[string]types.Type{}}
+	w := &writer{Statement: s, node: node, named: map[string]types.Type{}}
 	w.declared = strings.Split(s.Settings.Parameters, ",")
 	(&parse.Walker{Source: func(*parse.Source) { w.sources++ }}).WalkQuery(s.Query)
 	t.Text, t.Types = w.query(s.Query)
@@ -35,6 +37,7 @@ type writer struct {
 	declared []string              // the types of the parameters
 	named    map[string]types.Type // of the aliases of finished queries
 	sources  int
+	node     Node // that reads the translation
 }
 
 func refuse(at int, what string) { parse.Refuse(at, "", "%s is not supported", what) }
@@ -280,8 +283,10 @@ func (w *writer) source(s *parse.Source) (text string) {
 func (w *writer) moment(a *parse.AsOf) string {
 	t := w.expr(a.Moment)
 	switch {
-	case a.Day, !a.Time && t.typ == types.Date:
+	case a.Day:
 		return "END OF DAY " + t.text
+	case !a.Time && t.typ == types.Date && w.node == Current: // its rules version decides
+		return "(CAST(" + t.text + " AS date))"
 	case t.text == "now()":
 		return t.text
 	case a.Time || hasDate(t.typ):
