@@ -53,11 +53,11 @@ func TestMisleadingResultsSaySo(t *testing.T) {
 	)
 	for _, c := range [][2]string{
 		{"sum(refunded) FROM journal", added},
-		{"max(refunded) FROM journal", "cannot be compared"},
+		{"max(refunded) FROM journal", "are compared without an exchange rate"},
 		{"sum(refunded) FROM journal GROUP BY refunded_currency", ""},
 		{"sum(amount / 1000) FROM transfers", added},
 		{"sum(-round(0.2 * amount / 3, 2)) OVER () FROM transfers", added},
-		{"max(amount * 100) FROM transfers", "cannot be compared"},
+		{"max(amount * 100) FROM transfers", "are compared without an exchange rate"},
 		{"sum(approx(amount)) FROM transfers", added},
 		{"sum(k) FROM (SELECT amount / 1000 AS k FROM transfers) t", added},
 		{"sum(k) FROM (SELECT sum(amount / 10) AS k FROM transfers GROUP BY currency) t", added},
@@ -172,4 +172,25 @@ func TestBareDateWarns(t *testing.T) {
 		{"name FROM accounts AS OF ('2024-01-01'::date)", "a date means the end of its day"},
 		{"name FROM accounts AS OF DATE '2024-01-01'", ""},
 	})
+}
+
+func TestOrderOfCurrenciesWarns(t *testing.T) {
+	const pairs = " FROM transfers a, transfers b"
+	var cases [][2]string
+	for _, text := range []string{
+		"max(amount) FROM transfers", "min(balance) FROM accounts", "stddev(amount) FROM transfers",
+		"percentile_disc(0.5) WITHIN GROUP (ORDER BY amount) FROM transfers",
+		"max(amount) FROM transfers GROUP BY ROLLUP (currency)",
+		"max(amount) OVER () FROM transfers", "greatest(a.amount, b.amount)" + pairs,
+		"a.amount > b.amount" + pairs, "count(*)" + pairs + " WHERE a.amount > b.amount",
+		"a.amount > b.amount" + pairs + " WHERE a.currency = 'USD'",
+		"count(*) FROM transfers a JOIN transfers b ON a.amount > b.amount",
+		"1 FROM transfers WHERE amount > " +
+			"(SELECT min(amount) FROM transfers WHERE currency = 'USD')",
+	} {
+		cases = append(cases, [2]string{text, "are compared without an exchange rate"})
+	}
+	wantDoubts(t, twoCurrencies(t), "juno postgres", append(cases,
+		[2]string{"max(amount) FROM transfers GROUP BY currency", ""},
+		[2]string{"min(amount) >= 0 FROM transfers", ""}))
 }

@@ -175,21 +175,28 @@ func (w *writer) aggregate(e *tree.Expr) string {
 	return text
 }
 
-var unmixedSum, unmixedOrder = unmixed("added up"), unmixed("compared")
-
-// unmixed refuses a sum of several currencies. The aggregate itself cannot, because SQLite also
+// unmixedSum refuses a sum of several currencies. The aggregate itself cannot, because SQLite also
 // computes it for the groups that HAVING or CASE leaves out.
-func unmixed(done string) *types.Signature {
-	return &types.Signature{
-		Name: "sum", Result: types.Dynamic,
-		Scalar: func(_ *types.Call, args []types.Value) (types.Value, error) {
-			if args[0].Class == types.Blob {
-				return types.Value{}, types.MixedCurrencyError(strings.Clone(args[0].Text), done,
-					"GROUP BY currency")
-			}
-			return args[0], nil
-		},
-	}
+var unmixedSum = &types.Signature{
+	Name: "sum", Result: types.Dynamic,
+	Scalar: func(_ *types.Call, args []types.Value) (types.Value, error) {
+		if args[0].Class == types.Blob {
+			return types.Value{}, types.MixedCurrencyError(strings.Clone(args[0].Text),
+				"GROUP BY currency")
+		}
+		return args[0], nil
+	},
+}
+
+// unmixedOrder warns of such a sum that only checks the amounts that another aggregate compares.
+var unmixedOrder = &types.Signature{
+	Name: "sum", Result: types.Dynamic,
+	Scalar: func(c *types.Call, args []types.Value) (types.Value, error) {
+		if args[0].Class == types.Blob {
+			c.Doubts.Warn(types.MixedCurrencyWarning(args[0].Text, "compared"))
+		}
+		return types.Value{}, nil
+	},
 }
 
 func (w *writer) nativeAggregate(e *tree.Expr, a *tree.Aggregate) string {

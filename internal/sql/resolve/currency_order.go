@@ -9,7 +9,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// Amounts in different currencies have no order. This file refuses their extremes and comparisons.
+// Amounts in different currencies have no order. This file warns of their extremes, and refuses
+// results that add them.
 
 // ranking is a call of an aggregate that compares amounts with each other.
 type ranking struct {
@@ -73,71 +74,21 @@ func (r *resolver) compareSign(a, b value, sc *scope) {
 	}
 }
 
-// mixedIn returns the currency of both sides of a comparison, or nil if they cannot differ.
-func (r *resolver) mixedIn(e *tree.Expr) *tree.Expr {
-	if m := r.meetings[e]; m.certain && e.Op == tree.OpCompare {
-		if of := r.additionCurrency(m.amounts); isCallOf(of, bothName) {
-			return r.repeat(of)
-		}
-	}
-	return nil
-}
-
-// refuseMixed makes a statement fail where a meeting of different currencies certainly decides its
-// result. The other meetings are left to watchAmounts.
+// refuseMixed makes a statement fail where a result certainly adds different currencies. The other
+// meetings are left to watchAmounts.
 func (r *resolver) refuseMixed(rel *relation) {
 	s := rel.query.Select
-	if s == nil {
+	if s == nil || s.Distinct {
 		return
 	}
 	for i, e := range s.Results {
-		var of *tree.Expr
-		switch {
-		case s.Distinct:
-		case isAddition(e), isExtreme(e):
-			if of = r.resultCurrency(rel, i, certain); !isCallOf(of, bothName) {
-				of = nil
-			}
-		default:
-			if mixed := r.mixedIn(e); mixed != nil && r.isGrouped(rel.scope, mixed) {
-				of = r.keyed(rel.scope, mixed)
-			}
+		if !isAddition(e) {
+			continue
 		}
-		if of != nil {
+		if of := r.resultCurrency(rel, i, certain); isCallOf(of, bothName) {
 			s.Results[i] = r.refusingMixed(plain(e), of).Expr
 			delete(r.meetings, e)
 		}
-	}
-	if len(r.meetings) > 0 {
-		r.refuseMixedRows(s)
-	}
-}
-
-// refuseMixedRows refuses a row that passed a comparison of different currencies in WHERE or in an
-// inner join. Conditions that read both currencies are taken to mean what they say.
-func (r *resolver) refuseMixedRows(s *tree.Select) {
-	conditions := conjuncts(nil, s.Where)
-	for from := s.From; from != nil && from.Join != nil &&
-		from.Join.Kind != "RIGHT" && from.Join.Kind != "FULL"; from = from.Join.Left {
-		if from.Join.Kind != "LEFT" {
-			conditions = conjuncts(conditions, from.Join.On)
-		}
-	}
-	all := junction(tree.OpAnd, -1, conditions...)
-	unread := func(v value) bool {
-		of := v.currency()
-		return of.Op != tree.OpSubquery && // which has its own conditions, and would run again
-			!r.contains(all.Expr, func(e *tree.Expr) bool { return r.equal(e, of) })
-	}
-	for _, c := range conditions {
-		of := r.mixedIn(c.Expr)
-		if of == nil || !slices.ContainsFunc(r.meetings[c.Expr].amounts, unread) {
-			continue
-		}
-		delete(r.meetings, c.Expr)
-		passed := r.refusingMixed(boolean(true, c.Offset), of)
-		guard := node(tree.OpCase, types.Bool, -1, r.again(all), passed, boolean(true, -1))
-		s.Where = junction(tree.OpAnd, -1, append(conjuncts(nil, s.Where), guard)...).Expr
 	}
 }
 
@@ -155,17 +106,14 @@ func conjuncts(list []value, e *tree.Expr) []value {
 
 // refusingMixed returns a value that is an error where a currency is mixed.
 func (r *resolver) refusingMixed(v value, of *tree.Expr) value {
-	name, done, remedy := "checked comparison", "compared", "compare the currencies too"
-	if isAddition(v.Expr) {
-		name, done, remedy = "checked addition", "added up", "multiply by an exchange rate"
-	}
 	refuse := func(_ *types.Call, args []types.Value) (types.Value, error) {
 		if of := args[1].Text; !args[0].IsNull() && types.IsMixedCurrency(of) {
-			return types.Value{}, types.MixedCurrencyError(strings.Clone(of), done, remedy)
+			return types.Value{}, types.MixedCurrencyError(strings.Clone(of),
+				"multiply by an exchange rate")
 		}
 		return args[0], nil
 	}
-	return r.scalar(name, refuse, types.TakesNull, v.Type, v.Offset, v, plain(of))
+	return r.scalar("checked addition", refuse, types.TakesNull, v.Type, v.Offset, v, plain(of))
 }
 
 // extremeCurrency returns the currency of greatest or least, which is mixed if the arguments' are.

@@ -16,7 +16,6 @@ import (
 // meeting is an expression in which amounts meet.
 type meeting struct {
 	amounts []value
-	certain bool   // none of their currencies is a former one
 	scope   *scope // of a key or an aggregate
 	sets    *scope // whose grouping sets the expression refers to, or nil
 }
@@ -82,10 +81,10 @@ func newWatches() watches {
 
 // noteAmounts notes an expression if it compares or adds several values that have a currency.
 func (r *resolver) noteAmounts(v value, operands []value) value {
-	m := meeting{certain: true}
+	var m meeting
 	for _, operand := range operands {
 		if a := operand.in(ofNumber); hasCurrency(a) {
-			m.amounts, m.certain = append(m.amounts, a), m.certain && hasCurrency(operand)
+			m.amounts = append(m.amounts, a)
 		}
 	}
 	if len(m.amounts) > 1 {

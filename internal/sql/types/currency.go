@@ -20,10 +20,10 @@ func MixedCurrency(a, b string) string {
 func IsMixedCurrency(currency string) bool { return strings.Contains(currency, currencySeparator) }
 
 // MixedCurrencyError returns the error for amounts with a result of MixedCurrency, which cannot be
-// done, such as "added up". remedy is the first of the two ways out that the hint names.
-func MixedCurrencyError(mixed, done, remedy string) error {
+// added up. remedy is the first of the two ways out that the hint names.
+func MixedCurrencyError(mixed, remedy string) error {
 	first, _, _ := strings.Cut(mixed, currencySeparator)
-	err := Errorf("22000", "amounts in %s cannot be %s", mixed, done)
+	err := Errorf("22000", "amounts in %s cannot be added up", mixed)
 	err.Hint = remedy + ", or WHERE currency = '" + first + "'"
 	return err
 }
