@@ -70,14 +70,12 @@ var _ optional.RebuildingSource = interimSource{}
 // Rebuilding implements optional.RebuildingSource.
 func (s interimSource) Rebuilding() error {
 	b := s.backfill
-	text := fmt.Sprintf("entries 1 to %d are not held here yet: the history is being rebuilt from "+
-		"the archive, and has reached entry %d", s.FirstEntry()-1, b.reached.Load())
-	hint := "try again later, or ask another node"
+	err := sqlquery.NoEntriesYet(s.FirstEntry()-1, juno.Index(b.reached.Load()))
 	if problem := b.problem.Load(); problem != nil {
-		text += "; " + (*problem).Error()
-		hint = "check the archive with juno verify, or ask another node"
+		err.Message += "; " + (*problem).Error()
+		err.Hint = "check the archive with juno verify, or ask another node"
 	}
-	return &juno.QueryError{Message: text, Hint: hint, Offset: -1, Code: sqlquery.StateUnavailable}
+	return err
 }
 
 // rebuilding returns the error of a read that needs the result of an entry that the backfill has

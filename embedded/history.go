@@ -3,7 +3,6 @@ package embedded
 import (
 	"context"
 	"errors"
-	"fmt"
 	"iter"
 	"slices"
 	"time"
@@ -77,10 +76,9 @@ func (h history) below(start juno.Pos) (tier.Reader, error) {
 
 // lacking is the error of what needs the entries up to last, which are gone for good.
 func lacking(what string, last juno.Index) error {
-	return notHeld{&juno.QueryError{
-		Message: fmt.Sprintf("%sentries 1 to %d are not held here", what, last),
-		Hint:    sqlquery.ArchiveHint, Offset: -1, Code: sqlquery.StateNotHeld,
-	}}
+	err := sqlquery.NoEntries(last, sqlquery.ArchiveHint)
+	err.Message = what + err.Message
+	return notHeld{err}
 }
 
 // Entry implements db.Log.

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
+	sqlquery "juno/internal/query"
 	"juno/internal/query/reading"
 	"juno/verify"
 )
@@ -68,10 +69,8 @@ func (l *Ledger) addPosition(r *juno.QueryReceipt) error {
 	r.Prev, _ = log.HashAt(r.Index - 1)
 	r.Header, _ = log.HeaderAt(r.Index)
 	if r.Index < log.first() {
-		return notHeld{&juno.QueryError{
-			Message: fmt.Sprintf("a receipt needs entry %d, which is not held here", r.Index),
-			Hint:    fmt.Sprintf("ask at an entry after %d", l.Dropped()), Offset: -1,
-		}}
+		hint := fmt.Sprintf("ask at an entry after %d", l.Dropped())
+		return notHeld{sqlquery.NoEntryForReceipt(r.Index, hint)}
 	}
 	if log.err != nil {
 		return log.err

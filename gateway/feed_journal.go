@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/internal/command/journal"
 	"juno/internal/command/syntax"
+	"juno/internal/query"
 )
 
 // What is read here never changes once an entry is committed, so that a line of the feed has the
@@ -110,8 +111,7 @@ func (j *journalReader) appendJournal(
 	index := s.index
 	if !j.released {
 		err = j.open(ctx, &j.entries, feedJournal, index)
-		refusal, refused := errors.AsType[*juno.QueryError](err)
-		j.released = refused && strings.Contains(refusal.Message, "no such")
+		j.released = query.IsUndefined(err)
 	}
 	if j.released && s.step {
 		return b, nil

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
-	"regexp"
 	"strconv"
 	"time"
 
@@ -152,14 +151,10 @@ func problemOf(err error) *problem {
 	return &problem{Status: http.StatusInternalServerError, Title: err.Error()}
 }
 
-// dropped matches the errors about entries that a node does not hold. Nodes of earlier releases
-// send no SQLSTATE.
-var dropped = regexp.MustCompile(`entries 1 to \d+ are not held here|^there is no state at index`)
-
 // orGone makes the error of a request for entries 410 if no retry can bring them.
 func orGone(err error) error {
 	q, ok := errors.AsType[*juno.QueryError](err)
-	if !ok || query.Unavailable(q) || !dropped.MatchString(q.Message) {
+	if !ok || !query.IsMissing(q, query.MissingEntries, query.MissingStateAtIndex) {
 		return err
 	}
 	return &problem{

@@ -1,14 +1,12 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 	"unicode/utf8"
-
-	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
 	"juno/internal/access/caller"
@@ -16,6 +14,8 @@ import (
 	"juno/internal/command/transaction"
 	"juno/internal/query"
 	"juno/postgres/dialect"
+
+	"github.com/jackc/pgx/v5/pgproto3"
 )
 
 // failure is an error as a client of PostgreSQL reads it.
@@ -77,53 +77,6 @@ var states = []struct {
 	{context.Canceled, "57014", ""},
 }
 
-// queryStates tell the kinds of errors apart that come without a code, by their messages.
-var queryStates = []struct {
-	message *regexp.Regexp
-	state   string
-}{
-	{notHeld, stateNotHeld},
-	{regexp.MustCompile(`^no such table`), "42P01"},
-	{regexp.MustCompile(`^no such column`), "42703"},
-	{regexp.MustCompile(`^relation .* does not exist$`), "42P01"},
-	{regexp.MustCompile(`^schema .* does not exist$`), "3F000"},
-	{regexp.MustCompile(`^(type|role) .* does not exist$`), "42704"},
-	{regexp.MustCompile(`^ambiguous column`), "42702"},
-	{regexp.MustCompile(`^(no such function|wrong number of arguments)`), "42883"},
-	{regexp.MustCompile(`^parameter \S+ has no value`), "42P02"},
-	{regexp.MustCompile(`^\d+ (arguments|parameters), at most`), "54023"},
-	{regexp.MustCompile(`^arguments of more than`), "54000"},
-	{regexp.MustCompile(`is not (a time|a date)$`), "22007"},
-	{regexp.MustCompile(`is not an amount$`), "22P02"},
-	{regexp.MustCompile(`(overflow|out of range)`), "22003"},
-	{regexp.MustCompile(`division by zero`), "22012"},
-	{regexp.MustCompile(`^more than one row returned`), "21000"},
-	{regexp.MustCompile(`^LIMIT must not`), "2201W"},
-	{regexp.MustCompile(`^OFFSET must not`), "2201X"},
-	{regexp.MustCompile(`^the statement ran longer`), "57014"},
-	{regexp.MustCompile(`^the answer has more than`), "54000"},
-	{regexp.MustCompile(`memory`), "53200"},
-	{regexp.MustCompile(`^entry \d+ is not there`), "22023"},
-	{regexp.MustCompile(`^(cannot|an? [a-z-]+ (meets|is not)|.* (wants|takes) )`), "42804"},
-	{regexp.MustCompile(`must appear in GROUP BY|neither grouped`), "42803"},
-	{regexp.MustCompile(`^the SQL engine failed`), "XX000"},
-}
-
-// commandTooLong matches the error of a signer for a text beyond juno.CommandTextBytesMax.
-var commandTooLong = regexp.MustCompile(`text of \d+ bytes, at most`)
-
-func stateOfQuery(q *juno.QueryError) string {
-	if q.Code != "" {
-		return q.Code
-	}
-	for _, s := range queryStates {
-		if s.message.MatchString(q.Message) {
-			return s.state
-		}
-	}
-	return dialect.StateSyntax
-}
-
 // responseTo returns an error as a client is told it.
 func responseTo(err error) *pgproto3.ErrorResponse {
 	r := &pgproto3.ErrorResponse{Severity: "ERROR", SeverityUnlocalized: "ERROR", Code: "XX000"}
@@ -142,8 +95,8 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 	case errors.As(err, &f):
 		r.Code, r.Message, r.Detail, r.Hint = f.state, f.message, f.detail, f.hint
 	case errors.As(err, &q):
-		r.Code, r.Message, r.Hint = stateOfQuery(q), q.Message, q.Hint
-		if r.Code == stateNotHeld && !strings.HasPrefix(r.Message, query.ReportNeeds) {
+		r.Code, r.Message, r.Hint = cmp.Or(query.StateOf(q), dialect.StateSyntax), q.Message, q.Hint
+		if r.Code == query.StateNotHeld && !query.IsMissing(q, query.MissingForReport) {
 			r.Hint += partialHint
 		}
 		if errors.As(err, &d) {
@@ -153,7 +106,8 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 			r.Position = positionOf(m.text, m.offset(q.Offset))
 		}
 	default:
-		if r.Message = err.Error(); commandTooLong.MatchString(r.Message) {
+		r.Message = err.Error()
+		if query.IsCommandTooLong(err) {
 			r.Code = "54000"
 		}
 		for _, s := range states {

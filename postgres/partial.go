@@ -1,8 +1,6 @@
 package postgres
 
 import (
-	"regexp"
-
 	"juno"
 	"juno/internal/query"
 )
@@ -10,14 +8,6 @@ import (
 // A ledger that begins with a snapshot lacks the entries before it. A result of this protocol has
 // no place to say so, and drivers hide warnings. So a query that needs those entries is an error,
 // unless the session has set juno.partial. One that only shows cells without them gets a warning.
-
-// stateNotHeld is object_not_in_prerequisite_state.
-const stateNotHeld = "55000"
-
-// notHeld matches the refusal of such a query by a node of ddd072e, and that of a report, which
-// have no SQLSTATE.
-var notHeld = regexp.MustCompile(
-	`^(entries 1 to \d+|` + query.ReportNeeds + ` .*) are not held here`)
 
 const partialHint = "; SET juno.partial = on accepts a result that lacks entries"
 

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // A time names a state only if no entry of that time can come any more. An entry gets its time
@@ -70,7 +71,7 @@ func (r *run) indexAt(t juno.Millis) (juno.Index, error) {
 	case at < r.low && r.rebuilding != nil:
 		return 0, r.lacks()
 	case at < r.low || at == 0:
-		return 0, refuse("", "there is no state at %s: %s, from %s on", t, r.held(), r.begins())
+		return 0, query.NoStateAtTime(t, r.begins(), r.held())
 	case at > r.head.Index:
 		return 0, r.late(t)
 	}

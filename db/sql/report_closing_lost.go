@@ -2,7 +2,6 @@ package sql
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"strings"
 
@@ -43,8 +42,7 @@ func (l *reportLedger) checkLostClosing(p books.Period) error {
 // hasLostResults reports whether entries that are not held may have income or expenses in a period.
 func (l *reportLedger) hasLostResults(p books.Period) (found bool, _ error) {
 	sums, err := l.books.LostAfter(books.BalanceScan{Date: books.DayBefore(p.From)})
-	if e, ok := errors.AsType[*juno.QueryError](err); ok &&
-		strings.HasPrefix(e.Message, query.ReportNeeds) {
+	if query.IsMissing(err, query.MissingForReport) {
 		return true, nil // the balances of the period come from the index
 	}
 	err = forEach(sums, err, func(s *books.Sums) error {

@@ -2,9 +2,7 @@ package sql
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"strings"
 
 	"juno"
 	"juno/db/internal/vector"
@@ -83,8 +81,7 @@ const viewsMax = 16
 
 // fail keeps the first error: SQLite only passes texts on, and callers want the value.
 func (r *run) fail(err error) {
-	q, refused := errors.AsType[*juno.QueryError](err)
-	if refused && r.rebuilding != nil && strings.HasPrefix(q.Message, query.ReportNeeds) {
+	if r.rebuilding != nil && query.IsMissing(err, query.MissingForReport) {
 		err = r.lacks()
 	}
 	if r.err == nil {
@@ -105,9 +102,8 @@ func (r *run) lacks() error {
 	if r.rebuilding != nil {
 		return r.rebuilding.Rebuilding()
 	}
-	return refuseAs(query.StateNotHeld,
-		fmt.Sprintf("log_index >= %d asks for those that are held; %s", r.first, query.ArchiveHint),
-		"entries 1 to %d are not held here", r.first-1)
+	return query.NoEntries(r.first-1,
+		fmt.Sprintf("log_index >= %d asks for those that are held; %s", r.first, query.ArchiveHint))
 }
 
 // lack notes that the answer is without the entries that are not held, if it may be.
@@ -130,7 +126,7 @@ func (r *run) heldIndex(n int64) (juno.Index, error) {
 	case n > 0 && n < int64(r.low) && r.rebuilding != nil:
 		return 0, r.lacks()
 	case n < int64(r.low):
-		return 0, refuse("", "there is no state at index %d: %s", n, r.held())
+		return 0, query.NoStateAtIndex(n, r.held())
 	}
 	if n == int64(r.head.Index) {
 		return r.head.Index, nil

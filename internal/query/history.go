@@ -2,6 +2,8 @@ package query
 
 import (
 	"errors"
+	"fmt"
+	"slices"
 
 	"juno"
 )
@@ -17,8 +19,74 @@ const (
 // ArchiveHint is the remedy for StateNotHeld.
 const ArchiveHint = "a node with the setting archive reads older entries from an archive"
 
-// ReportNeeds begins the error of a report whose dates need entries that a node does not have.
-const ReportNeeds = "the report needs entries"
+// MissingHistory describes the failure of a read that needs more history than a node has. The
+// functions of this file make those errors, and AsMissingHistory recognizes them.
+type MissingHistory struct {
+	Kind MissingKind
+	// Last is the last missing entry, or the one that a receipt needs. It is 0 for a state.
+	Last juno.Index
+}
+
+// MissingKind says what is missing.
+type MissingKind uint8
+
+// The kinds, in the order of the functions that make their errors.
+const (
+	MissingEntries MissingKind = iota + 1
+	MissingEntriesYet
+	MissingForReport
+	MissingForReceipt
+	MissingStateAtIndex
+	MissingStateAtTime
+)
+
+// stateArgument is invalid_parameter_value.
+const stateArgument = "22023"
+
+// NoEntries is the error of a read that needs some of the entries up to last.
+func NoEntries(last juno.Index, hint string) *juno.QueryError {
+	return historyError(StateNotHeld, hint, "entries 1 to %d are not held here", last)
+}
+
+// NoEntriesYet is NoEntries while the node rebuilds its history, and has reached an entry.
+func NoEntriesYet(last, reached juno.Index) *juno.QueryError {
+	return historyError(StateUnavailable, "try again later, or ask another node",
+		"entries 1 to %d are not held here yet: the history is being rebuilt from the archive, "+
+			"and has reached entry %d", last, reached)
+}
+
+// NoEntriesForReport is the error of a report whose dates need the entries up to last.
+func NoEntriesForReport(last juno.Index, hint string) *juno.QueryError {
+	return historyError("", hint, "the report needs entries 1 to %d, which are not held here", last)
+}
+
+// NoEntryForReceipt is the error of a query receipt at an entry that the log does not have.
+func NoEntryForReceipt(index juno.Index, hint string) *juno.QueryError {
+	return historyError("", hint, "a receipt needs entry %d, which is not held here", index)
+}
+
+// NoStateAtIndex is the error of a read before the oldest state. readable names the other states.
+func NoStateAtIndex(index int64, readable string) *juno.QueryError {
+	return historyError(stateArgument, "", "there is no state at index %d: %s", index, readable)
+}
+
+// NoStateAtTime is NoStateAtIndex for a time before that of the oldest state.
+func NoStateAtTime(t, oldest juno.Millis, readable string) *juno.QueryError {
+	return historyError(stateArgument, "", "there is no state at %s: %s, from %s on", t, readable,
+		oldest)
+}
+
+func historyError(code, hint, format string, args ...any) *juno.QueryError {
+	return &juno.QueryError{
+		Message: fmt.Sprintf(format, args...), Hint: hint, Offset: -1, Code: code,
+	}
+}
+
+// IsMissing reports whether an error is about missing history of one of some kinds.
+func IsMissing(err error, kinds ...MissingKind) bool {
+	gap, ok := AsMissingHistory(err)
+	return ok && slices.Contains(kinds, gap.Kind)
+}
 
 // Unavailable reports whether an error has StateUnavailable.
 func Unavailable(err error) bool {

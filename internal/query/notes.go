@@ -1,8 +1,6 @@
 package query
 
 import (
-	"fmt"
-
 	"juno"
 )
 
@@ -23,9 +21,7 @@ func (n Note) String() string {
 
 // LacksNote says that an answer lacks the entries up to one.
 func LacksNote(last juno.Index) Note {
-	return Note{
-		Text: fmt.Sprintf("entries 1 to %d are not held here; the answer is without them", last),
-	}
+	return Note{Text: NoEntries(last, "").Message + "; the answer is without them"}
 }
 
 // Notes returns all that there is to say of an answer. It is complete after the last row. Formats

@@ -1,9 +1,7 @@
 package query
 
 import (
-	"errors"
 	"fmt"
-	"strings"
 	"unicode/utf8"
 
 	"juno"
@@ -165,26 +163,4 @@ func invalidWrites(format string, args ...any) error {
 func excessiveWrites(n uint64, most int, things string) error {
 	message := fmt.Sprintf("%shave %d %s, at most %d", subject, n, things, most)
 	return &juno.QueryError{Message: message, Offset: -1, Code: "54000"}
-}
-
-// refusalPrefix begins the message of Refusal: of a query's error only texts cross the network.
-const refusalPrefix = subject + "are refused: "
-
-// Refusal returns the error of a query whose writes the ledger refuses, a *juno.QueryError.
-func Refusal(code juno.Code, message string) error {
-	return &juno.QueryError{Message: refusalPrefix + string(code) + ": " + message, Offset: -1}
-}
-
-// Refused is the inverse of Refusal. It reports false for any other error.
-func Refused(err error) (code juno.Code, message string, ok bool) {
-	q, ok := errors.AsType[*juno.QueryError](err)
-	if !ok {
-		return "", "", false
-	}
-	rest, ok := strings.CutPrefix(q.Message, refusalPrefix)
-	if !ok {
-		return "", "", false
-	}
-	text, message, _ := strings.Cut(rest, ": ")
-	return juno.Code(text), message, true
 }

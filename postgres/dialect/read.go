@@ -46,7 +46,8 @@ func (d *Dialect) ReadFor(text string, rules func() uint8) (*Statement, error) {
 	if first.isQuery && (mayBeSQLite(err) || err == nil && first.doubtful) {
 		second := &parser{contracts: d.contracts, rules: rules, asSQLite: true}
 		other, refusal := second.read(text)
-		if refusal == nil && second.restated && (second.mixes || !isBadLiteral(err)) {
+		literalsFit := second.mixes || second.hasRatio || !isBadLiteral(err)
+		if refusal == nil && second.restated && literalsFit {
 			return other, nil
 		}
 	}
@@ -67,6 +68,7 @@ type parser struct {
 	asSQLite bool // this is the second reading
 	restated bool // and it has succeeded
 	mixes    bool // with a value of no fixed type
+	hasRatio bool // it has a literal such as '1%3'
 }
 
 func (p *parser) read(text string) (s *Statement, err error) {

@@ -3,6 +3,7 @@ package dialect
 import (
 	"errors"
 	"math"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -30,11 +31,21 @@ func mayBeSQLite(err error) bool {
 	return ok && slices.Contains(sqliteStates, e.Code)
 }
 
-// isBadLiteral reports an invalid literal other than a quoted ratio such as '1%3'. SQLite accepts
-// one only among alternatives of mixed types; elsewhere its error has the better position.
+// isBadLiteral reports an invalid literal. SQLite accepts one only as a quoted ratio such as '1%3',
+// or among alternatives of mixed types; elsewhere this error has the better position.
 func isBadLiteral(err error) bool {
 	e, ok := errors.AsType[*juno.QueryError](err)
-	return ok && e.Code == StateValue && !strings.Contains(e.Message, "%")
+	return ok && e.Code == StateValue
+}
+
+var quotedRatio = regexp.MustCompile(`^[-+\s]*\d+\s*%\s*\d+\s*$`)
+
+func hasQuotedRatio(q *parse.Query) (found bool) {
+	(&parse.Walker{Expr: func(x *parse.Expr) bool {
+		found = found || x.Op == parse.OpString && quotedRatio.MatchString(x.Text)
+		return !found
+	}}).WalkQuery(q)
+	return found
 }
 
 // resolveAsSQLite is resolve for the second reading. Places in the translation mean nothing to the
@@ -55,7 +66,7 @@ func (p *parser) resolveAsSQLite(s *Statement, start int, query *parse.Statement
 	if err != nil {
 		return err
 	}
-	s.Locking = query.Locking
+	s.Locking, p.hasRatio = query.Locking, hasQuotedRatio(query.Query)
 	p.restated = resolved != nil && !resolved.Catalog && !resolved.Unlike &&
 		!hasCall(resolved.Query, ordersMixedTypes) && !computesWithBits(query.Query)
 	p.mixes = p.restated && hasExpr(resolved.Query, func(e *tree.Expr) bool {

@@ -50,12 +50,9 @@ func (v *View) checkLost(lost juno.Index, date journal.Date) error {
 	if err != nil || first <= date {
 		return err
 	}
-	return &juno.QueryError{
-		Message: fmt.Sprintf("%s 1 to %d, which are not held here", query.ReportNeeds, lost),
-		Hint: fmt.Sprintf("reports from %s on need none of them; for earlier ones, ask a node "+
-			"that has the whole history, or restore an export made with --whole", first),
-		Offset: -1,
-	}
+	return query.NoEntriesForReport(lost,
+		fmt.Sprintf("reports from %s on need none of them; for earlier ones, ask a node "+
+			"that has the whole history, or restore an export made with --whole", first))
 }
 
 // reportsFrom returns the first date whose balances need no entry up to an index.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 
 	"juno"
 	"juno/internal/query"
@@ -39,20 +38,19 @@ var errPartial = errors.New("the period needs the early entries")
 // firstHeld returns the first entry that a ledger holds. If the ledger fails for another reason,
 // the next query says so.
 func firstHeld(ctx context.Context, ledger Ledger) juno.Index {
-	var lacking juno.Index
 	_, err := ledger.QueryReceipt(ctx, juno.Query{Text: "SELECT 1 FROM log WHERE log_index = 1"})
-	if e, ok := errors.AsType[*juno.QueryError](err); ok && e.Code == query.StateNotHeld {
-		_, _ = fmt.Sscanf(e.Message, "entries 1 to %d", &lacking) // another message leaves 0
+	if gap, _ := query.AsMissingHistory(err); gap.Kind == query.MissingEntries {
+		return gap.Last + 1
 	}
-	return lacking + 1
+	return 1
 }
 
 // explainLack adds the remedy to an error that is due to entries which are not held.
 func explainLack(err error, first juno.Index) error {
 	switch e, ok := errors.AsType[*juno.QueryError](err); {
-	case ok && strings.HasPrefix(e.Message, "a receipt needs entry"):
+	case query.IsMissing(err, query.MissingForReceipt):
 		return fmt.Errorf("%w; if no entry follows the snapshot yet, submit any command", err)
-	case ok && (e.Code == query.StateNotHeld || strings.HasPrefix(e.Message, query.ReportNeeds)):
+	case ok && query.StateOf(e) == query.StateNotHeld:
 		err = errors.New(e.Message) // its hint is for those who write the statement
 	case errors.Is(err, errPartial):
 		err = fmt.Errorf("entries 1 to %d are not held here, and %w", first-1, err)
@@ -74,7 +72,7 @@ func (b *builder) checkBegin() error {
 		at: r.Proof.Head.Index, zone: r.Zone,
 	})
 	if e, ok := errors.AsType[*juno.QueryError](err); ok &&
-		strings.HasPrefix(e.Message, "there is no state at") {
+		query.IsMissing(e, query.MissingStateAtIndex, query.MissingStateAtTime) {
 		return fmt.Errorf("%w: %s", errPartial, e.Message)
 	}
 	if err == nil && (len(rows) != 1 || juno.Index(rows[0][0].Integer) < r.First-1) {

@@ -228,8 +228,6 @@ func (c *checker) trial(probes []probe, way int) (cause string, err error) {
 	if err != nil || code == "" || code == juno.CodeFunds && way == up {
 		return "", err
 	}
-	if _, rest, ok := strings.Cut(message, " of the group: "); ok {
-		message = rest
-	}
+	_, message, _ = journal.Refused(message)
 	return refusal(code, strings.ReplaceAll(message, " "+standInCurrency, " "+standsFor)), nil
 }

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"fmt"
-	"strings"
 
 	"juno"
 	"juno/internal/books/bookfile"
@@ -43,7 +42,7 @@ func (b *books) mayLack(date bookfile.Date) (found bool) {
 	then := books{ctx: b.ctx, ledger: b.ledger, at: juno.Index(first - 1)}
 	err = then.each("SELECT 1 FROM trial_balance_for(?, '9999-12-31') "+
 		"WHERE debits <> 0 OR credits <> 0 LIMIT 1", note, date.String())
-	if err == nil || strings.Contains(err.Error(), query.ReportNeeds) {
+	if err == nil || query.IsMissing(err, query.MissingForReport) {
 		return found || err != nil
 	}
 	// The balances do not fit a report, or the nodes are of an earlier release. These queries

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"juno"
+	"juno/internal/query"
 )
 
 const idColumn = "payment_id"
@@ -55,7 +56,7 @@ func (s *Session) nameReplays(ctx context.Context, r *Result) error {
 			Args: juno.Args(juno.IndexValue(row.Index), juno.TextValue(row.reference)),
 		})
 		// The ledger may begin after the first payment, whose id is unknown then.
-		if err != nil && lacked(err) == 0 {
+		if err != nil && !query.IsMissing(err, query.MissingEntries, query.MissingEntriesYet) {
 			return WithCommitted(err, r.Committed())
 		}
 		var id juno.Value

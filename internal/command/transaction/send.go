@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/command/journal"
+	"juno/internal/query"
 )
 
 // resendsMax is how often a group whose outcome is unknown is sent again.
@@ -96,22 +97,14 @@ func (s *Session) Logged(ctx context.Context, request juno.RequestID) (string, j
 		return rows, err
 	}
 	rows, err := find(0)
-	if last := lacked(err); last != 0 { // the ledger itself refuses a number from before then
-		rows, err = find(last)
+	// The log may begin at a snapshot. The ledger itself refuses a number from before it.
+	if gap, _ := query.AsMissingHistory(err); gap.Last != 0 {
+		rows, err = find(gap.Last)
 	}
 	if err != nil || len(rows) == 0 {
 		return "", 0, err
 	}
 	return rows[0][0].Text, juno.Index(rows[0][1].Integer), nil
-}
-
-// lacked returns the last entry that a query has needed in vain, on a ledger that begins with a
-// snapshot, and 0 after any other error.
-func lacked(err error) (last juno.Index) {
-	if q, ok := errors.AsType[*juno.QueryError](err); ok {
-		_, _ = fmt.Sscanf(q.Message, "entries 1 to %d are not held here", &last)
-	}
-	return last
 }
 
 // errReused refuses a block under the number of a logged command with other writes.

@@ -3,7 +3,6 @@ package transaction
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,10 +61,8 @@ func (s *Session) tryGroup(ctx context.Context, b *buffer, at juno.Index) (r rep
 // that a transaction has committed is tried with the conditions that it got there.
 func (s *Session) tryAsRetry(ctx context.Context, it *item, m moment) (finding, error) {
 	f, err := s.tryTogether(ctx, []*item{it}, m, new(juno.Head))
-	var name string
-	var first juno.Index
-	_, other := fmt.Sscanf(f.Result.Message, "reference %q was used by entry %d", &name, &first)
-	if err != nil || other != nil {
+	first, used := query.FirstUse(&f.Result)
+	if err != nil || !used {
 		return f, err
 	}
 	// The refusal stands if that entry cannot be read.

@@ -6,13 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"juno"
 	"juno/internal/access/scope"
 	"juno/internal/command/journal"
 	"juno/internal/command/syntax"
+	sqlquery "juno/internal/query"
 )
 
 // Query starts a SQL statement on a ledger.
@@ -227,8 +227,7 @@ func idsAt(ctx context.Context, query Query, index, at juno.Index) (map[int64]st
 	}
 	rows, _, err = query.all(ctx, at, "SELECT entry, payment_id FROM transfers "+
 		"WHERE log_index = ? AND payment_id <> transfer_id", juno.IndexValue(index))
-	if refused, ok := errors.AsType[*juno.QueryError](err); ok &&
-		strings.Contains(refused.Message, "payment_id") {
+	if sqlquery.IsUndefined(err) {
 		return nil, nil // nodes of earlier releases have neither the column nor ids
 	}
 	for _, row := range rows {

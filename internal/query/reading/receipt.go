@@ -102,11 +102,8 @@ func (d *Draft) Collect(rows juno.Rows) error {
 		}
 	}
 	if last := query.Wrap(rows).Lacks(); last > 0 && rows.Err() == nil {
-		return &juno.QueryError{
-			Message: fmt.Sprintf("entries 1 to %d are not held here", last),
-			Hint:    "leave out the columns that name one of them, such as updated_index",
-			Offset:  -1, Code: query.StateNotHeld,
-		}
+		return query.NoEntries(last,
+			"leave out the columns that name one of them, such as updated_index")
 	}
 	r.At, r.Index, r.Warnings = d.Query.At, rows.Head().Index, query.Wrap(rows).Warnings()
 	return d.Explain(rows.Err())

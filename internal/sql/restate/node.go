@@ -2,7 +2,6 @@ package restate
 
 import (
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -22,21 +21,13 @@ const (
 	WithoutSettings      // release ddd072e, and the one before it
 )
 
-// unknownToken matches the errors of the lexer of ddd072e, which reads the whole text before it
-// meets the prefix. If a current node reports one, ForNode reports it too.
-var unknownToken = regexp.MustCompile(
-	`^(unexpected character|malformed (number|blob)|"[^ ]*" without a name|[a-z ]* without end)`)
-
 // Refuser returns the kind of node that an error comes from, if it is the refusal of a prefix, and
-// otherwise Current. Only the text of an error crosses the network, and these texts are released.
+// otherwise Current.
 func Refuser(err error) Node {
-	q, ok := errors.AsType[*juno.QueryError](err)
 	switch {
-	case !ok:
-	case q.Message == "SET STATEMENT: want dialect, timezone or quotients":
+	case query.RefusesClock(err):
 		return WithoutClock
-	case q.Offset == 0 && strings.EqualFold(q.Message, `syntax error near "SET"`),
-		unknownToken.MatchString(q.Message):
+	case query.RefusesPrefix(err):
 		return WithoutSettings
 	}
 	return Current

@@ -55,7 +55,7 @@ var arrows = map[string]string{
 		"internal/keys/keyfile internal/command internal/keys/signing vfs",
 	"internal/command/typed": ". contracts internal/command internal/command/journal " +
 		"internal/command/rules2 internal/access/scope internal/sql/writes " +
-		"internal/command/submit internal/command/syntax",
+		"internal/command/submit internal/command/syntax internal/query",
 	"wal":      ". vfs",
 	"snapshot": ". internal/sys/owner vfs",
 	"datadir": "internal/storage/held . internal/sys/budget internal/sys/owner " +

@@ -1,0 +1,157 @@
+package query
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"sync"
+
+	"juno"
+)
+
+// Of an error, only its texts and its SQLSTATE cross the network, and nodes of earlier releases
+// send no SQLSTATE. This file is the one place that recognizes such errors by their texts. Released
+// programs do that too, so the texts are part of the protocol, and tests pin them.
+
+// pattern compiles an expression on first use, because most runs of a program need none.
+func pattern(expression string) func() *regexp.Regexp {
+	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(expression) })
+}
+
+// missingHistory is tried in order. The group of a pattern is MissingHistory.Last.
+var missingHistory = []struct {
+	message func() *regexp.Regexp
+	kind    MissingKind
+}{
+	{pattern(`^entries 1 to (\d+) are not held here yet`), MissingEntriesYet},
+	{pattern(`^(?:receipt of entry .*)?entries 1 to (\d+) are not held here`), MissingEntries},
+	{pattern(`^the report needs entries(?: 1 to (\d+))?`), MissingForReport},
+	{pattern(`^a receipt needs entry (\d+)`), MissingForReceipt},
+	{pattern(`^there is no state at index ()`), MissingStateAtIndex},
+	{pattern(`^there is no state at ()`), MissingStateAtTime},
+}
+
+// AsMissingHistory recognizes the errors of history.go, from this process or a node of any release.
+func AsMissingHistory(err error) (MissingHistory, bool) {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	if !ok {
+		return MissingHistory{}, false
+	}
+	for _, m := range missingHistory {
+		if found := m.message().FindStringSubmatch(q.Message); found != nil {
+			last, _ := strconv.ParseUint(found[1], 10, 63) // 0 if the message has no entry
+			return MissingHistory{m.kind, juno.Index(last)}, true
+		}
+	}
+	return MissingHistory{}, false
+}
+
+// states has the SQLSTATEs of the errors that come without one. It is tried in order.
+var states = []struct {
+	message func() *regexp.Regexp
+	state   string
+}{
+	{pattern(`^no such table`), "42P01"},
+	{pattern(`^no such column`), "42703"},
+	{pattern(`^relation .* does not exist$`), "42P01"},
+	{pattern(`^schema .* does not exist$`), "3F000"},
+	{pattern(`^(type|role) .* does not exist$`), "42704"},
+	{pattern(`^ambiguous column`), "42702"},
+	{pattern(`^(no such function|wrong number of arguments)`), "42883"},
+	{pattern(`^parameter \S+ has no value`), "42P02"},
+	{pattern(`^\d+ (arguments|parameters), at most`), "54023"},
+	{pattern(`^arguments of more than`), "54000"},
+	{pattern(`is not (a time|a date)$`), "22007"},
+	{pattern(`is not an amount$`), "22P02"},
+	{pattern(`(overflow|out of range)`), "22003"},
+	{pattern(`division by zero`), "22012"},
+	{pattern(`^more than one row returned`), "21000"},
+	{pattern(`^LIMIT must not`), "2201W"},
+	{pattern(`^OFFSET must not`), "2201X"},
+	{pattern(`^the statement ran longer`), "57014"},
+	{pattern(`^the answer has more than`), "54000"},
+	{pattern(`memory`), "53200"},
+	{pattern(`^entry \d+ is not there`), "22023"},
+	{pattern(`^(cannot|an? [a-z-]+ (meets|is not)|.* (wants|takes) )`), "42804"},
+	{pattern(`must appear in GROUP BY|neither grouped`), "42803"},
+	{pattern(`^the SQL engine failed`), "XX000"},
+}
+
+// StateOf returns the SQLSTATE of a query's error, or "" if none is known.
+func StateOf(err error) string {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	switch {
+	case !ok:
+		return ""
+	case q.Code != "":
+		return q.Code
+	case IsMissing(q, MissingEntries, MissingForReport):
+		return StateNotHeld
+	}
+	for _, s := range states {
+		if s.message().MatchString(q.Message) {
+			return s.state
+		}
+	}
+	return ""
+}
+
+// IsUndefined reports whether a query names a table or a column that the node does not have.
+func IsUndefined(err error) bool {
+	state := StateOf(err)
+	return state == "42P01" || state == "42703"
+}
+
+// RefusesClock reports whether an error is that of eb8a9c4 for the later settings of a prefix.
+func RefusesClock(err error) bool {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	return ok && q.Message == "SET STATEMENT: want dialect, timezone or quotients"
+}
+
+// unknownToken matches the errors of the lexer of ddd072e, which reads the whole text before it
+// meets the prefix. A current node reports one only for a text that no release accepts.
+var unknownToken = pattern(
+	`^(unexpected character|malformed (number|blob)|"[^ ]*" without a name|[a-z ]* without end)`)
+
+// RefusesPrefix reports whether an error may be that of ddd072e, or earlier, for any prefix.
+func RefusesPrefix(err error) bool {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	return ok && (q.Offset == 0 && strings.EqualFold(q.Message, `syntax error near "SET"`) ||
+		unknownToken().MatchString(q.Message))
+}
+
+var commandTooLong = pattern(`text of \d+ bytes, at most`)
+
+// IsCommandTooLong recognizes the error of a signer for a text beyond juno.CommandTextBytesMax.
+func IsCommandTooLong(err error) bool { return commandTooLong().MatchString(err.Error()) }
+
+// FirstUse returns the entry that has used a reference, from the refusal of another use in a trial.
+// Under rules version 3 only the message has it.
+func FirstUse(r *juno.Result) (first juno.Index, ok bool) {
+	_, err := fmt.Sscanf(r.Message, "reference %q was used by entry %d", new(string), &first)
+	return first, err == nil
+}
+
+// refusalPrefix begins the message of Refusal: of a query's error only texts cross the network.
+const refusalPrefix = subject + "are refused: "
+
+// Refusal returns the error of a query whose writes the ledger refuses, a *juno.QueryError.
+func Refusal(code juno.Code, message string) error {
+	return &juno.QueryError{Message: refusalPrefix + string(code) + ": " + message, Offset: -1}
+}
+
+// Refused is the inverse of Refusal. It reports false for any other error.
+func Refused(err error) (code juno.Code, message string, ok bool) {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	if !ok {
+		return "", "", false
+	}
+	rest, ok := strings.CutPrefix(q.Message, refusalPrefix)
+	if !ok {
+		return "", "", false
+	}
+	text, message, _ := strings.Cut(rest, ": ")
+	return juno.Code(text), message, true
+}
