@@ -153,7 +153,7 @@ func (c *checker) freeTraits(from, to journal.Date) (map[uint64]int64, error) {
 	var indexes []int64
 	memos := map[usedAt]string{}
 	query := fmt.Sprint("SELECT log_index, reference, actor, memo FROM journal WHERE ",
-		"reverses_reference IS NULL AND ", standing, " >= ", first)
+		"reverses IS NULL AND ", standing, " >= ", first)
 	err = c.books.each(query, func(row []juno.Value) error {
 		s := &stored{usedAt: usedAt{row[0].Integer, row[1].Text}, actor: row[2].Text}
 		if isFree(s) {
