@@ -325,6 +325,7 @@ func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 	l.log = &clusterLog{
 		log: log, options: o, dir: l.dir, kept: l.settings.LogKept,
 		fatal: l.fatal, warn: l.warn, damage: &l.damage,
+		ownEngine: l.settings.Engine == datadir.OwnEngine,
 	}
 	l.witnessed = witness.NewLedger(l.fsys, l.dir.WitnessesPath(), l.cluster,
 		witnessedHistory{l})

@@ -26,6 +26,8 @@ type clusterLog struct {
 	dir     *datadir.Directory
 	kept    datadir.LogKept
 	archive *tier.Tier // nil without the setting
+	// ownEngine says that Juno's own consensus runs on the log, which survives failed reads.
+	ownEngine bool
 	// certified is the newest checkpoint that makes the entries before it needless. The goroutine
 	// that writes has it.
 	certified juno.Index

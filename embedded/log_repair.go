@@ -19,7 +19,7 @@ import (
 )
 
 // The node's core repairs whatever the log lists as damaged, whoever has found it: see X1 to X5 in
-// docs/SPECIFICATION.md.
+// docs/SPECIFICATION.md. On other engines only the sources repair the log (log_sources.go).
 
 var _ optional.RepairableLog = (*clusterLog)(nil)
 
@@ -71,7 +71,7 @@ func epochRecords(ends []juno.EpochChange) (all []juno.Record) {
 // engines cannot.
 func (l *clusterLog) readFailed(err error) {
 	switch text := err.Error(); {
-	case !l.options.Tolerant:
+	case !l.ownEngine:
 		l.fatal(err)
 	case errors.Is(err, wal.ErrCorrupt): // the log has reported it
 	case l.lastFailure.Swap(text) != text:
@@ -86,7 +86,7 @@ const freshRepairWithin = 10 * time.Second
 // it is damaged, and reports whether it can be read now. Execution reads such entries back from the
 // log, and a failure there would stop the node.
 func (l *Ledger) repairedFresh(err error, index juno.Index) bool {
-	if !errors.Is(err, wal.ErrCorrupt) || !l.log.options.Tolerant {
+	if !errors.Is(err, wal.ErrCorrupt) || !l.log.ownEngine {
 		return false
 	}
 	select {
@@ -111,9 +111,9 @@ func (l *Ledger) repairedFresh(err error, index juno.Index) bool {
 // from before its start perhaps none.
 type fresh struct{ first, count juno.Index }
 
-// tolerateDamage makes the options those of a log that Juno's own engine can repair.
+// tolerateDamage makes the options those of a log that can be scrubbed and repaired.
 func (l *Ledger) tolerateDamage(o *wal.Options) {
-	o.Tolerant = l.settings.Engine == datadir.OwnEngine
+	o.Tolerant = true
 	o.Observer = logObserver{l}
 }
 
@@ -161,8 +161,13 @@ func (l *Ledger) startRepaired(o *Options) error {
 
 // explainDamage adds the damage, and the remedy, to the error of a start.
 func (l *Ledger) explainDamage(err error, damage []wal.Damage) error {
-	return &damageError{err, fmt.Sprintf("%v; damaged: %s; an archive, export or backup repairs "+
-		"it: juno scrub %s --from SOURCE", err, joinPlaces(placesOf(damage)), l.dir.Path)}
+	remedy := fmt.Sprintf("an archive, export or backup repairs it: juno scrub %s --from SOURCE",
+		l.dir.Path)
+	if !l.log.ownEngine {
+		remedy = "the setting archive repairs it, and so does juno-comet reset if other nodes vote"
+	}
+	places := joinPlaces(placesOf(damage))
+	return &damageError{err, fmt.Sprintf("%v; damaged: %s; %s", err, places, remedy)}
 }
 
 // damageError is a wal.ErrCorrupt, whichever part of the start has met the damage.
@@ -189,7 +194,7 @@ func (l *Ledger) knownMembers() (*juno.EpochConfig, error) {
 
 // hasPeers reports whether the node can ask others for entries.
 func (l *Ledger) hasPeers(o *Options) bool {
-	if o.Transport == nil || l.readOnly {
+	if o.Transport == nil || l.readOnly || l.settings.Engine != datadir.OwnEngine {
 		return false
 	}
 	config, _ := l.knownMembers() // startNode reports it

@@ -72,7 +72,7 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 	if last := o.Prefix.Last(); last > 0 {
 		hash, ok := o.Log.HashAt(last)
 		if !ok {
-			return nil, fmt.Errorf("the log does not hold its last entry %d", last)
+			return nil, fmt.Errorf("read the last entry, %d: %w", last, optional.ErrDamaged)
 		}
 		tip = juno.Pos{Index: last, Hash: hash}
 		if last >= o.Log.First() { // or else the next block says the time
@@ -154,7 +154,7 @@ func execute(o *embedded.EngineOptions) error {
 	for at, last := o.Executed, o.Prefix.Last(); at < last; {
 		entries := o.Log.Entries(at+1, min(at+1+executeEntries, last+1), executeBytes)
 		if len(entries) == 0 {
-			return fmt.Errorf("execute entry %d again: the log does not hold it", at+1)
+			return fmt.Errorf("execute entry %d again: %w", at+1, optional.ErrDamaged)
 		}
 		results, err := apply(entries)
 		if err != nil {
