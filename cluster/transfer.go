@@ -151,8 +151,9 @@ func (n *Node) fetch(r *consensus.SnapshotRequest) {
 	ctx, cancel := context.WithCancel(context.Background())
 	f, ended := t.fetcher, make(chan struct{})
 	t.cancel, t.ended = cancel, ended
+	committed := n.core.Status().Committed
 	n.done.Go(func() {
-		validator, err := f.run(ctx)
+		validator, err := n.fetchEntriesOrState(ctx, f, committed)
 		cancel()
 		close(ended)
 		n.request(func() {
@@ -218,7 +219,7 @@ func (n *Node) fetched(validator Validator, err error) {
 	}
 	k := r.Checkpoint
 	if s := n.core.Status(); err != nil || stale || s.Committed.Index >= k.Index || s.Superseded {
-		if err != nil {
+		if err != nil && !errors.Is(err, errLogContinued) {
 			n.alarms.add(n.cfg.Clock(), fmt.Sprintf("Y5: the state at %d: %v", k.Index, err))
 		}
 		n.core.NotInstalled()

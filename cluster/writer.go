@@ -102,7 +102,11 @@ func (w *writer) write(all []writeJob) (synced bool, err error) {
 		rd := all[i].ready
 		sync = sync || rd.Sync
 		if rd.Reset != nil {
-			w.proof, w.proofIndex = nil, rd.Reset.Index // the entries that it proves are gone
+			// The old log may be retained, and must then prove its last entries.
+			if err := w.writeProof(); err != nil {
+				return false, err
+			}
+			w.proofIndex = rd.Reset.Index
 		}
 		g := Group{
 			Reset: rd.Reset, Truncate: rd.Truncate, Entries: rd.Append, Tip: rd.Tip,

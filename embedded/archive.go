@@ -1,11 +1,15 @@
 package embedded
 
 import (
+	"context"
+	"errors"
 	"path/filepath"
 	"sync"
 
 	"juno"
+	"juno/internal/recovery/salvage"
 	"juno/internal/storage/tier"
+	"juno/internal/sys/optional"
 	"juno/verify"
 )
 
@@ -74,4 +78,22 @@ func (l *clusterLog) anchor(last juno.Index) {
 	if err := l.archive.Anchor(log.Start(), min(last, log.LastIndex()), log.Pos); err != nil {
 		l.warn(err.Error())
 	}
+}
+
+var _ optional.ContinuableLog = (*clusterLog)(nil)
+
+// ReadArchive implements optional.ContinuableLog. A log that may be deleted is not continued: with
+// a state the node votes sooner, and the backfill reads the same entries afterwards.
+func (l *clusterLog) ReadArchive(
+	ctx context.Context, after juno.Pos, adopt func([]juno.Entry, *juno.QuorumCertificate) error,
+) error {
+	if l.archive == nil || !l.mustRetain() {
+		return nil
+	}
+	source, err := salvage.Open(ctx, l.settings.Archive, l.options.Cluster, l.warn)
+	if err != nil {
+		return err
+	}
+	err = source.RunsAfter(ctx, l.dir.Genesis, after, adopt)
+	return errors.Join(err, source.Close())
 }

@@ -161,13 +161,7 @@ func (l *Ledger) provenUpTo(
 }
 
 // proven returns the newest entry that a certificate in the log covers, or where the log begins.
-func (l *Ledger) proven() juno.Index {
-	proof, found := l.log.newestHistory(juno.RecordProof)
-	if !found {
-		return l.log.Start().Index
-	}
-	return proof.Index
-}
+func (l *Ledger) proven() juno.Index { return l.log.lastProven() }
 
 // proofs yields the records of [from, to) that prove entries, in the order of their indexes.
 func (h history) proofs(from, to juno.Index) iter.Seq2[juno.Record, error] {

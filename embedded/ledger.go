@@ -323,7 +323,7 @@ func (l *Ledger) logOptions() wal.Options {
 
 func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 	l.log = &clusterLog{
-		log: log, options: o, dir: l.dir, kept: l.settings.LogKept,
+		log: log, options: o, dir: l.dir, settings: &l.settings,
 		fatal: l.fatal, warn: l.warn, damage: &l.damage,
 		ownEngine: l.settings.Engine == datadir.OwnEngine,
 	}

@@ -20,12 +20,12 @@ import (
 type clusterLog struct {
 	// mu is held for writing while another log takes the place of this one, and for reading while
 	// the node reads.
-	mu      sync.RWMutex
-	log     *wal.Log
-	options wal.Options
-	dir     *datadir.Directory
-	kept    datadir.LogKept
-	archive *tier.Tier // nil without the setting
+	mu       sync.RWMutex
+	log      *wal.Log
+	options  wal.Options
+	dir      *datadir.Directory
+	settings *datadir.Settings
+	archive  *tier.Tier // nil without the setting
 	// ownEngine says that Juno's own consensus runs on the log, which survives failed reads.
 	ownEngine bool
 	// certified is the newest checkpoint that makes the entries before it needless. The goroutine

@@ -19,7 +19,7 @@ func (l *clusterLog) Certified(index juno.Index) error {
 
 // Idle implements cluster.Log. An archive may have got further since the last checkpoint.
 func (l *clusterLog) Idle() error {
-	if l.kept == datadir.KeepUnarchived {
+	if l.settings.LogKept == datadir.KeepUnarchived {
 		if err := l.drop(); err != nil {
 			return err
 		}
@@ -27,15 +27,36 @@ func (l *clusterLog) Idle() error {
 	return l.wal().MarkDurable()
 }
 
+// deletable returns the last entry that may be deleted, of those up to one that the node does not
+// need; 0 for none. Retention, state transfer and Reset delete no entry without asking it.
+func (l *clusterLog) deletable(needless juno.Index) juno.Index {
+	switch l.settings.LogKept {
+	case datadir.KeepAll:
+		return 0
+	case datadir.KeepUnarchived:
+		return min(needless, l.archived())
+	}
+	return needless
+}
+
+// mustRetain reports whether the log has entries that may not be deleted with it.
+func (l *clusterLog) mustRetain() bool {
+	last := l.wal().LastIndex()
+	if l.settings.LogKept == datadir.KeepUnarchived {
+		last = l.lastProven() // an archive takes no others
+	}
+	return last > max(l.deletable(last), l.Start().Index)
+}
+
+// lastProven returns the newest entry that has a certificate in the log, or else the log's start.
+func (l *clusterLog) lastProven() juno.Index {
+	proof, _ := l.newestHistory(juno.RecordProof)
+	return max(proof.Index, l.Start().Index)
+}
+
 // drop drops the entries that nobody needs here and that are not to be kept.
 func (l *clusterLog) drop() error {
-	index := l.certified
-	switch l.kept {
-	case datadir.KeepAll:
-		return nil
-	case datadir.KeepUnarchived:
-		index = min(index, l.archived())
-	}
+	index := l.deletable(l.certified)
 	if index <= max(l.dropped, l.Start().Index+db.LogBehind) {
 		return nil
 	}
@@ -97,18 +118,4 @@ func (l *clusterLog) archived() juno.Index {
 		return 0
 	}
 	return here.Index
-}
-
-// mayReplace reports whether the log may go, because a state has come that is far ahead of it.
-func (l *clusterLog) mayReplace() error {
-	if l.kept != datadir.KeepUnarchived {
-		return nil
-	}
-	proof, found := l.newestHistory(juno.RecordProof)
-	if !found || proof.Index <= max(l.archived(), l.Start().Index) {
-		return nil
-	}
-	return fmt.Errorf("this node is so far behind that the state of the others has to take the "+
-		"place of its log, but its entries up to %d are in no archive (log_kept = archived): call "+
-		"juno archive for %s, and start the node again", proof.Index, l.dir.Path)
 }

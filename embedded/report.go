@@ -60,6 +60,9 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	for _, a := range status.Alarms {
 		r.Alarms = append(r.Alarms, juno.AlarmReport{Time: a.Time, Text: a.Text})
 	}
+	if gap := l.historyGap(); gap != "" { // with the present time, so that it does not expire
+		r.Alarms = append(r.Alarms, juno.AlarmReport{Time: r.Clock, Text: gap})
+	}
 	return scope.From(ctx).Report(r), nil
 }
 

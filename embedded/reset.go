@@ -3,11 +3,14 @@ package embedded
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/recovery/logswap"
+	"juno/internal/recovery/salvage"
 	"juno/internal/storage/interim"
 	"juno/vfs"
 	"juno/wal"
@@ -16,7 +19,8 @@ import (
 // Reset throws away what a node holds of the ledger, so that it gets everything from the others
 // again. Identity, keys and settings stay. Only an engine that remembers elsewhere what a node has
 // promised can do so: the log of Juno's own consensus holds promises, too. After a crash on the way
-// it can be called again.
+// it can be called again. A log that the setting log_kept protects is retained in the folder
+// history.
 func Reset(path string) error {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -35,6 +39,9 @@ func Reset(path string) error {
 		return err
 	}
 	defer lock.Close()
+	if err := retainBeforeReset(dir, &settings); err != nil {
+		return fmt.Errorf("reset %s: %w", path, err)
+	}
 	for _, name := range []string{
 		filepath.Join(path, heldName), dir.SnapshotsPath(), dir.StatePath(), dir.LogPath(),
 		filepath.Join(path, interim.WholeName), filepath.Join(path, interim.MarkerName),
@@ -52,4 +59,24 @@ func Reset(path string) error {
 		return errors.Join(fmt.Errorf("reset %s", path), err)
 	}
 	return log.Close()
+}
+
+// retainBeforeReset retains a log, damaged or not, unless all its entries may be deleted.
+func retainBeforeReset(dir *datadir.Directory, settings *datadir.Settings) error {
+	if err := logswap.Finish(vfs.OS{}, dir.LogPath()); err != nil {
+		return err
+	}
+	if segments, _ := fs.Glob(os.DirFS(dir.LogPath()), "*.wal"); len(segments) == 0 {
+		return nil
+	}
+	log, err := salvage.OpenLog(dir)
+	if err != nil { // its entries are unknown, so nothing shows that they may be deleted
+		return retainLog(dir, settings.Engine, 0, 0)
+	}
+	defer log.Close()
+	// An archive's position that cannot be read or compared counts as none, which retains the log.
+	l := &clusterLog{
+		log: log, dir: dir, settings: settings, fatal: func(error) {}, warn: func(string) {},
+	}
+	return l.retainIfNeeded()
 }

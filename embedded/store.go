@@ -117,6 +117,9 @@ func (l *Ledger) show(opened *db.Ledger) error {
 		return errors.Join(err, opened.Close())
 	}
 	l.view.Store(v)
+	if gap := l.historyGap(); gap != "" {
+		l.warn(gap)
+	}
 	return nil
 }
 

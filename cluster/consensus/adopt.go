@@ -86,6 +86,9 @@ func (c *Core) stepHint(m *SyncReply) error {
 		return fmt.Errorf("hint of %s without a certificate of epoch %d", m.Node,
 			c.epoch.config.Epoch)
 	}
+	if m.Node == c.id {
+		return c.stepArchived(m)
+	}
 	if m.Proof.Pos.Index > c.commit.Index && !c.log.has(m.Proof.Pos) {
 		c.requestFrom(m.Node)
 		return nil

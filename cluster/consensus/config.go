@@ -71,6 +71,9 @@ type Limits struct {
 	RotateEvery uint64
 	// Revolution allows administrators to depose a leader (E6).
 	Revolution bool
+	// SearchTimeouts is how long, in units of Te, the offer of a state waits for peers that may
+	// have the entries instead (Y6); 0 accepts the first offer.
+	SearchTimeouts uint64
 }
 
 // DefaultLimits returns the numbers of docs/SPECIFICATION.md §3, for ticks of 10 ms.
@@ -95,6 +98,7 @@ func DefaultLimits() Limits {
 		BufferMax:        32,
 		SyncBytesMax:     1 << 20,
 		ClockAheadMax:    10_000,
+		SearchTimeouts:   8,
 	}
 }
 

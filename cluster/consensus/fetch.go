@@ -14,6 +14,7 @@ type syncing struct {
 	// lagging is the peer that requests go to, as long as its answers help; 0 for none.
 	lagging juno.NodeID
 	source  source
+	search  search
 	// hinted says that since the last heartbeat a peer seemed to be ahead in a way that its votes
 	// do not show.
 	hinted bool
@@ -79,6 +80,8 @@ type peerRequest struct {
 	began, heard uint64
 	// quiet is the tick up to which the peer is not asked, because it has only an offer.
 	quiet uint64
+	// lacks is the entry in place of which the peer has last offered a state.
+	lacks juno.Index
 	// took is how many ticks the peer's answers take, smoothed; 0 before there was one.
 	took uint64
 	// claim waits for the peer's links, in an inherited epoch.

@@ -71,6 +71,7 @@ const (
 	MutantDropTail               // give up a damaged tail for any commit certificate
 	MutantInstallOverTail        // give up a damaged tail for a state below its end
 	MutantTrustTail              // vote although the end of the log is lost
+	MutantFirstOffer             // take a state without asking the other peers for entries
 	mutants
 )
 
@@ -99,6 +100,7 @@ var mutantNames = [...]string{
 	MutantServeNothing: "serve-nothing", MutantTrustProof: "trust-proof",
 	MutantForgetTail: "forget-tail", MutantDropTail: "drop-tail",
 	MutantInstallOverTail: "install-over-tail", MutantTrustTail: "trust-tail",
+	MutantFirstOffer: "first-offer",
 }
 
 // String returns the name of the mutant.

@@ -73,6 +73,7 @@ var killers = map[consensus.Mutant]struct{ scenario, fault string }{
 	consensus.MutantClockLag:        {"n14_slow_leader", "is in term 0.0, want 0.1"},
 	consensus.MutantClockStubborn:   {"n15_minority", "has committed 1, want 3"},
 	consensus.MutantDropPrepared:    {"y5_prepared", "FORK"},
+	consensus.MutantFirstOffer:      {"y6_one_keeper", "fetches a state"},
 	consensus.MutantTrustOldKeys:    {"d1_abandoned", "FORK"},
 	consensus.MutantAnyEnd:          {"d1_state", "the genesis has another"},
 	consensus.MutantVoteInherited:   {"d1_join", "in an inherited epoch"},

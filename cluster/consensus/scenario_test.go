@@ -180,6 +180,7 @@ func (s *script) cluster(d *datadriven.TestData) error {
 	limits.SyncBytesMax = number(d, "sync-bytes", limits.SyncBytesMax)
 	limits.WindowBytesMax = number(d, "window-bytes", limits.WindowBytesMax)
 	limits.ElectionTicks = uint64(number(d, "election", int(limits.ElectionTicks)))
+	limits.SearchTimeouts = uint64(number(d, "search", int(limits.SearchTimeouts)))
 	s.broken = s.mutant != noMutant || d.HasArg("hopeless")
 	s.world = newWorld(number(d, "n", 4), number(d, "observers", 0), limits, s.mutant)
 	liars := strings.Split(arg(d, "byz", ""), "/")
@@ -653,7 +654,8 @@ func (s *script) byzantine(d *datadriven.TestData) error {
 }
 
 // expect committed=5 [role=quarantined] [term=0.1] [halted=true] [1 2 3]: it is a fault if a node
-// that runs, of those named or of all, has less or is something else.
+// that runs, of those named or of all, has less or is something else. With no-state=true it is
+// also one if it has asked for a state.
 func (s *script) expect(d *datadriven.TestData) error {
 	only := ids(d)
 	want := juno.Index(number(d, "committed", 0))
@@ -670,6 +672,9 @@ func (s *script) expect(d *datadriven.TestData) error {
 		}
 		if halted := fmt.Sprint(st.Halted); arg(d, "halted", halted) != halted {
 			s.world.fault("node %d is halted: %s", n.id, halted)
+		}
+		if d.HasArg("no-state") && n.installs != nil {
+			s.world.fault("node %d fetches a state", n.id)
 		}
 		if t := arg(d, "term", st.Term.String()); t != st.Term.String() {
 			s.world.fault("node %d is in term %s, want %s", n.id, st.Term, t)

@@ -145,6 +145,9 @@ func (c *Core) stepOffer(m *SyncReply) error {
 	if o.Checkpoint.Index < c.tail.end.Index {
 		return nil // the damaged tail may hold the highest certificate beyond it (X4)
 	}
+	if c.sync.offered == nil && c.searchEntries(m.Node, o.Checkpoint.Index) {
+		return nil
+	}
 	c.sync.offered = o
 	c.out.ready.Snapshot = &SnapshotRequest{
 		From: m.Node, Checkpoint: o.Checkpoint, Epochs: o.Epochs, Config: config,

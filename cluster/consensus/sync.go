@@ -74,7 +74,8 @@ const syncBytesMax = 16 << 20
 
 // SyncReply answers a SyncRequest (SYNCRESP). Its sender does not sign it: the contents prove
 // themselves, and the nonce ties it to the request. With nonce 0 it is a hint that was not
-// requested: a commit certificate, usually the one that ended the receiver's epoch.
+// requested: a commit certificate, usually the one that ended the receiver's epoch. A hint in
+// the receiver's own name also has the entries up to it, which its host has read from an archive.
 //
 // Canonical bytes: version (1), node (4), nonce (8), entries (count, then each), proof (flag, then
 // the certificate), election (flag, then the election), headers (count, then each with its

@@ -57,6 +57,8 @@ var rare = map[consensus.Mutant]string{
 	consensus.MutantInstallOverTail: "x4_state",
 	// It only costs liveness, and a run that shows that takes minutes.
 	consensus.MutantServeNothing: "x3_all_wait",
+	// A needless state transfer costs history, and breaks no invariant.
+	consensus.MutantFirstOffer: "y6_one_keeper",
 }
 
 // TestMutants shows that the simulator notices broken rules, and that it is quiet about the same
@@ -134,7 +136,7 @@ func ofDamage(m consensus.Mutant) bool {
 // mutate runs a seed with a broken rule, and returns the invariant that was broken, if one was.
 // The faults are those that the mutant hunted needs.
 func mutate(seed uint64, m, hunted consensus.Mutant) string {
-	p := PlanOf(seed)
+	p := pinnedPlan(seed)
 	p.Mutant, p.Disaster, p.rotEvery = Mutant{m}, nil, 0
 	if ofRecovery(hunted) {
 		p.fillDisaster(true)

@@ -169,6 +169,9 @@ func (p *Plan) fillLimits(rng *rand.Rand) {
 	}
 	l.Revolution = rng.IntN(4) == 0
 	l.DelayTicks = uint64(rng.IntN(4))
+	if p.Seed%2 == 1 { // after a search for entries, an offer of the adversary is rarely taken
+		l.SearchTimeouts = 0
+	}
 	p.Limits = l
 	p.CheckpointEvery = 1 << 40
 	if rng.IntN(3) > 0 {

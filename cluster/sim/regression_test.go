@@ -34,10 +34,18 @@ var regressions = []struct {
 	{14_001_438, "of the simulator: an old disk was put back into one of two voters"},
 }
 
+// pinnedPlan returns the plan of a seed that was chosen for its schedule, which a search for
+// entries (Y6) would change.
+func pinnedPlan(seed uint64) Plan {
+	p := PlanOf(seed)
+	p.Limits.SearchTimeouts = 0
+	return p
+}
+
 // TestRegressions runs the seeds again.
 func TestRegressions(t *testing.T) {
 	for _, r := range regressions {
-		p := PlanOf(r.seed)
+		p := pinnedPlan(r.seed)
 		if r.seed < 13_000_000 {
 			p.Contracts = false // clients had none then
 		}
@@ -62,7 +70,7 @@ func TestRegressionsOfDamage(t *testing.T) {
 		4983: "a rewrite gave up the end of an epoch that was offered before more damage was found",
 		6029: "of the simulator: the only resume was sent while every node waited for a repair",
 	} {
-		p := PlanOf(seed)
+		p := pinnedPlan(seed)
 		p.rotAlways()
 		result := Run(p, false)
 		if err := result.check(); err != nil {
@@ -77,7 +85,7 @@ func TestRegressionsOfPlannedDamage(t *testing.T) {
 		749: "a node whose hard state was older than a repaired epoch record did not start",
 		871: "a node that had lost its newest certificates wrote older ones, which the log refused",
 	} {
-		result := Run(PlanOf(seed), false)
+		result := Run(pinnedPlan(seed), false)
 		if err := result.check(); err != nil {
 			t.Errorf("seed %d, once %s: %v", seed, bug, err)
 		}

@@ -24,11 +24,12 @@ var resetVerb = cli.Verb{
 
 Removes the node's log, state, snapshots and blocks, so that it replays all blocks from the first.
 It keeps its keys, settings and voting record, so it never contradicts its own votes. A ledger's
-only voter cannot be reset, because no other node need have all the data.
+only voter cannot be reset, because no other node need have all the data. Unless log_kept allows
+deleting the old log, it is retained in the folder history.
 
---state fetches the newest state instead. That is faster, but the node loses the earlier history. It
-is required if the ledger had entries before it moved to CometBFT, or if no peer has the first
-blocks.
+--state fetches the newest state instead. That is faster, but the node does not serve the earlier
+history. It is required if the ledger had entries before it moved to CometBFT, or if no peer has the
+first blocks.
 
 --from adopts another node's migration point. Use it if juno-comet move ended at a different entry
 on this node than on the others.

@@ -111,3 +111,14 @@ type BatchSource interface {
 	// BatchEnd returns the index of HeadAt.
 	BatchEnd(at juno.Index) (juno.Index, error)
 }
+
+// ContinuableLog is a cluster.Log that an archive can continue, so that no state need replace it.
+type ContinuableLog interface {
+	// ReadArchive passes runs of the entries after a position to adopt, each with the commit
+	// certificate of its last entry, until adopt fails. adopt owns and verifies them. Any goroutine
+	// may call it.
+	ReadArchive(
+		ctx context.Context, after juno.Pos,
+		adopt func([]juno.Entry, *juno.QuorumCertificate) error,
+	) error
+}

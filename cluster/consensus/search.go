@@ -1,0 +1,69 @@
+package consensus
+
+import (
+	"fmt"
+
+	"juno"
+)
+
+// search is the attempt to get entries from the other peers after one has offered a state (Y6).
+// Peers retain different ranges, and a state would leave a gap in this node's history.
+type search struct {
+	target juno.Index // the checkpoint that was offered first
+	began  uint64     // the tick of that offer
+	next   juno.Index // the entry that is looked for
+	// rounds counts the periods of Te that began with an offer and did not bring that entry. Time
+	// without offers does not count, since this node may have been cut off from all peers.
+	rounds    uint64
+	roundEnds uint64
+}
+
+// searchTimeoutsMax bounds a whole search, in units of Te: a Byzantine peer may have the only copy
+// of the entries, and send them slowly.
+const searchTimeoutsMax = 3600
+
+// searchEntries notes that a peer has offered a state, and asks the peers that may still have the
+// next entry. It reports whether the offer must wait for them.
+func (c *Core) searchEntries(offerer juno.NodeID, checkpoint juno.Index) (waits bool) {
+	s, timeout := &c.sync.search, c.limits.ElectionTicks
+	if c.commit.Index >= s.target {
+		*s = search{target: checkpoint, began: c.ticks}
+	}
+	if s.next != c.commit.Index+1 {
+		s.next, s.rounds, s.roundEnds = c.commit.Index+1, 0, 0
+	}
+	if c.ticks >= s.roundEnds {
+		s.rounds, s.roundEnds = s.rounds+1, c.ticks+timeout
+	}
+	if s.rounds > c.limits.SearchTimeouts || c.ticks-s.began >= searchTimeoutsMax*timeout {
+		return false
+	}
+	// The offer answers a request that may be older than the commit index.
+	request := &c.sync.peers[c.peer(offerer)]
+	request.lacks = request.at.commit + 1
+	for i, peer := range c.epoch.peers {
+		if c.sync.peers[i].lacks != s.next {
+			c.ask(peer, nil)
+			waits = true
+		}
+	}
+	return waits
+}
+
+// stepArchived processes entries that the host has read from an archive, and passes as a hint in
+// this node's name (Y6). Nothing depends on the sender: they count only with their certificate.
+func (c *Core) stepArchived(m *SyncReply) error {
+	defer c.dropFragment(m.Node)
+	f, err := c.receive(m)
+	if err != nil {
+		return err
+	}
+	if err := c.adoptProof(m.Proof, f); err != nil {
+		return err
+	}
+	c.pruneFragments()
+	if c.commit.Index < m.Proof.Pos.Index {
+		return fmt.Errorf("archived entries do not commit %s", m.Proof.Pos)
+	}
+	return nil
+}

@@ -1,0 +1,199 @@
+package embedded
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/recovery/salvage"
+	"juno/internal/storage/copymark"
+	"juno/snapshot"
+	"juno/vfs"
+)
+
+// A log has no gaps, so a node that takes a state begins a new one. If the old log may not be
+// deleted it is retained as history/FIRST-LAST. That is a ledger directory without keys, so
+// everything that reads, exports or verifies a ledger works on it.
+
+const (
+	retainedName = "history"
+	// retainedFormat names a retained log by its first and last committed entry.
+	retainedFormat = "%d-%d"
+)
+
+// retainIfNeeded must succeed before the whole log is deleted.
+func (l *clusterLog) retainIfNeeded() error {
+	if !l.mustRetain() {
+		return nil
+	}
+	last := l.wal().LastIndex() // other engines write only committed entries
+	if l.ownEngine {
+		last = l.lastProven()
+	}
+	if err := retainLog(l.dir, l.settings.Engine, l.First(), last); err != nil {
+		return fmt.Errorf("retain the old log of %s: %w", l.dir.Path, err)
+	}
+	return nil
+}
+
+// retainLog makes a durable ledger directory of a log that nothing writes to. The log itself is
+// unchanged, so a crash before its replacement leaves at most a redundant copy.
+func retainLog(from *datadir.Directory, engine string, first, last juno.Index) (err error) {
+	to, err := beginRetained(from, first, last)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, to.Abandon()) }()
+	if err := to.SetEngine(engine); err != nil {
+		return err
+	}
+	if err := copymark.Set(vfs.OS{}, to.Path); err != nil { // the ledger has gone on since
+		return err
+	}
+	for _, name := range []string{"node", "epochs"} {
+		err := vfs.Copy(vfs.OS{}, filepath.Join(from.Path, name), filepath.Join(to.Path, name))
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	if err := retainSegments(from.LogPath(), to.LogPath()); err != nil {
+		return err
+	}
+	if first > 1 {
+		if err := retainSnapshots(from.SnapshotsPath(), to.SnapshotsPath(), last); err != nil {
+			return err
+		}
+	}
+	return to.Finish()
+}
+
+// beginRetained never replaces a finished directory: either of two copies may be damaged.
+func beginRetained(from *datadir.Directory, first, last juno.Index) (*datadir.Directory, error) {
+	parent := filepath.Join(from.Path, retainedName)
+	if err := vfs.MkdirAllSync(vfs.OS{}, parent); err != nil {
+		return nil, err
+	}
+	base := filepath.Join(parent, fmt.Sprintf(retainedFormat, first, last))
+	for path, n := base, 2; ; n++ {
+		if _, err := datadir.Open(path); err != nil {
+			return datadir.Begin(path, from.Genesis)
+		}
+		path = fmt.Sprintf("%s.%d", base, n)
+	}
+}
+
+// retainSegments links the sealed segments, so that a large log needs no more space. It copies the
+// other files, which the node writes to again if it crashes before the log is replaced.
+func retainSegments(from, to string) error {
+	fsys := vfs.OS{}
+	names, err := fsys.List(from)
+	if err != nil {
+		return err
+	}
+	if err := vfs.MkdirAllSync(fsys, to); err != nil {
+		return err
+	}
+	sealed := false
+	for _, name := range slices.Backward(names) {
+		source, target := filepath.Join(from, name), filepath.Join(to, name)
+		switch extension := filepath.Ext(name); {
+		case extension == ".wal" && sealed:
+			err = linkOrCopy(fsys, source, target)
+		case extension == ".wal":
+			sealed, err = true, vfs.Copy(fsys, source, target)
+		case extension == "" && name != "LOCK": // the others are temporary files of a repair
+			err = vfs.Copy(fsys, source, target)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return fsys.SyncDir(to)
+}
+
+// retainSnapshots links the snapshots up to an entry: a shortened log is executed from one of them.
+func retainSnapshots(from, to string, last juno.Index) error {
+	fsys := vfs.OS{}
+	all, err := snapshot.List(from, nil)
+	if err != nil {
+		return err
+	}
+	if err := vfs.MkdirAllSync(fsys, to); err != nil {
+		return err
+	}
+	for _, s := range all {
+		if s.Err != nil || s.Index > last {
+			continue
+		}
+		for _, path := range []string{s.Path, manifestPathOf(&s)} {
+			err := linkOrCopy(fsys, path, filepath.Join(to, filepath.Base(path)))
+			if err != nil && !errors.Is(err, fs.ErrNotExist) { // pruning spares the needed one
+				return err
+			}
+		}
+	}
+	return fsys.SyncDir(to)
+}
+
+func linkOrCopy(fsys vfs.FS, from, to string) error {
+	if os.Link(from, to) == nil {
+		return nil
+	}
+	return vfs.Copy(fsys, from, to)
+}
+
+// retainedLog is a directory that retainLog has made.
+type retainedLog struct {
+	path        string
+	first, last juno.Index
+}
+
+// retainedLogs lists the retained logs, oldest first.
+func (l *Ledger) retainedLogs() (all []retainedLog) {
+	parent := filepath.Join(l.dir.Path, retainedName)
+	names, _ := vfs.OS{}.List(parent) // most nodes have no such folder
+	for _, name := range names {
+		r := retainedLog{path: filepath.Join(parent, name)}
+		_, err := fmt.Sscanf(name, retainedFormat, &r.first, &r.last)
+		if err == nil && r.first > 0 {
+			all = append(all, r)
+		}
+	}
+	slices.SortFunc(all, func(a, b retainedLog) int { return cmp.Compare(a.first, b.first) })
+	return all
+}
+
+// historyGap names the entries between the retained logs and the history that the node serves. It
+// is empty if there are none, as after a rebuild from the archive.
+func (l *Ledger) historyGap() string {
+	served := min(l.FirstEntry(), l.Dropped()+1)
+	if served == 1 {
+		return ""
+	}
+	var gaps, paths []string
+	all, next := l.retainedLogs(), juno.Index(0)
+	for i, r := range all {
+		next = max(next, r.last+1)
+		resumes := served
+		if i+1 < len(all) {
+			resumes = min(served, all[i+1].first)
+		}
+		if next < resumes {
+			gaps = append(gaps, salvage.Entries(next, resumes-1))
+		}
+		paths = append(paths, r.path)
+	}
+	if len(gaps) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("gap in the history: this node lacks %s, and serves entries from %d on; "+
+		"read, export or verify the earlier ones in %s", strings.Join(gaps, " and "), served,
+		strings.Join(paths, " and "))
+}
