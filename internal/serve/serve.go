@@ -53,6 +53,7 @@ type Server struct {
 	unwatch func()
 
 	coordinator transaction.Coordinator // of the writes of both ports
+	shared      sharedKey
 
 	http, postgres *port // nil: not served
 }
@@ -82,7 +83,8 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 	if o.SignAs != "" {
 		var signer backend.Signer
 		signer, err = backend.Guard(b).Signer(o.SignAs)
-		s.signer = loggedSigner{signer, o.Log}
+		s.shared.client = o.SignAs
+		s.signer = markingSigner{loggedSigner{signer, o.Log}, &s.shared}
 	}
 	if err == nil && o.HTTP != "" {
 		s.http, err = s.startHTTP()

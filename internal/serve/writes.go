@@ -44,7 +44,7 @@ func (s loggedSigner) SubmitAt(
 
 // logged returns a ledger that does the same for commands that their clients have signed.
 func (s *Server) logged(ledger gateway.Ledger) gateway.Ledger {
-	l := loggedLedger{ledger, s.options.Log, &s.coordinator}
+	l := loggedLedger{ledger, s.options.Log, &s.coordinator, &s.shared}
 	if cluster, ok := ledger.(backend.GatewayCluster); ok {
 		return loggedCluster{l, cluster}
 	}
@@ -55,6 +55,7 @@ type loggedLedger struct {
 	gateway.Ledger
 	log         *slog.Logger
 	coordinator *transaction.Coordinator
+	shared      *sharedKey
 }
 
 // Guards implements caller.Guarded: the ledger is a view of package backend.
@@ -76,7 +77,7 @@ func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcom
 	}
 	defer release()
 	_, err = write(ctx, l.log, client, func() (_ []juno.Outcome, err error) {
-		o, err = l.Ledger.Submit(ctx, payload)
+		o, err = l.shared.relay(ctx, l.Ledger, client, payload)
 		o.Request = request
 		return []juno.Outcome{o}, err
 	})
@@ -95,7 +96,7 @@ func (l loggedCluster) KnownHead() juno.Head { return l.cluster.KnownHead() }
 
 // Reading implements gateway.Cluster.
 func (l loggedCluster) Reading(how gateway.Reading) gateway.Ledger {
-	return loggedLedger{l.cluster.Reading(how), l.log, l.coordinator}
+	return loggedLedger{l.cluster.Reading(how), l.log, l.coordinator, l.shared}
 }
 
 // write calls submit unless the caller has been revoked, and logs one line for the call. The line

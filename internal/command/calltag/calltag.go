@@ -30,9 +30,12 @@ func Automatic(session uint64) uint64 { return automatic | session&sessionMask }
 // Chosen returns the tag of commands that a session sends under its caller's numbers.
 func Chosen(session uint64) uint64 { return chosen | session&sessionMask }
 
+// IsAutomatic reports whether a command has the tag of an automatic number.
+func IsAutomatic(expires uint64) bool { return automatic <= expires && expires < end }
+
 // Repeats reports whether a command that expires at again can repeat one that expires at first.
 func Repeats(first, again uint64) bool {
-	return again < automatic || again >= end || again == first
+	return !IsAutomatic(again) || again == first
 }
 
 // Audience names the sessions that are sent the result of a command. The zero value is all

@@ -74,6 +74,19 @@ func useLibraries(t *testing.T, r release) {
 	}
 }
 
+// The Python client of a release pays once for each call, beside atomic batches under its key.
+func TestReleasedLibrariesShareAKey(t *testing.T) {
+	eachOf(t, withBooks, func(t *testing.T, r release) {
+		source, now, dir := r.source(t), current(t), newRulesLedgers(t)[0]
+		script, err := filepath.Abs("testdata/share_key.py")
+		check(t, err)
+		url := now.gateway(t, dir, "--sign-as", "alice")
+		runIn(t, source, "python", "python3", script, url, string(now), dir)
+		got := askHTTP(t, url, "SELECT count(*) AS n FROM transfers WHERE amount = 0.01")
+		sameAnswer(t, "payments", got, answer{{"n"}, {400}})
+	})
+}
+
 // followFrom returns the first entry that the client of a release can follow. That of eb8a9c4
 // refuses key changes, from its own gateway too, and the upgraded ledger has its last in entry 47.
 func followFrom(r release, dir string) string {

@@ -233,7 +233,7 @@ var arrows = map[string]string{
 		"internal/serve/socket vfs internal/storage/copymark",
 	"internal/serve": ". internal/access/caller internal/sys/rawconn internal/command/submit " +
 		"internal/command/transaction client dataset db/sql gateway internal/serve/backend " +
-		"internal/cli postgres internal/access/scope server",
+		"internal/cli postgres internal/access/scope server internal/command/calltag",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
 		"internal/serve/backend internal/sys/launch internal/sys/ports internal/serve " +
 		"internal/command/transaction vfs shell",

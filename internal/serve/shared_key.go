@@ -1,0 +1,138 @@
+package serve
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	"juno"
+	"juno/gateway"
+	"juno/internal/command/calltag"
+	"juno/internal/serve/backend"
+	"juno/postgres"
+)
+
+// A client library counts its request numbers up until it meets one that is taken. It verifies the
+// receipt of that command, and then continues above all used numbers. The libraries of eb8a9c4
+// cannot verify the receipt of an atomic batch, and nothing in a request tells them from later
+// ones. So the server puts a marker, a command without effect, between the numbers of a library
+// that shares its key and those of its own batches.
+//
+// A library also skips ahead once it is 2,048 numbers behind. Forcing that would need no marker,
+// but two such leaps make the numbers of all commands in flight too old.
+const (
+	markerText = `(list "request number marker")`
+	// markerAhead is how many commands a library sends before it meets the marker, and thus before
+	// another is needed.
+	markerAhead = 256
+	// markerGap is how many numbers after the marker stay free, for the other threads of a library
+	// while one verifies the receipt.
+	markerGap = 128
+	// stuckAfter is how often a library sends a command in vain before it counts as unable to
+	// verify the conflict. It gives up after eight times.
+	stuckAfter = 4
+	// conflictsKept bounds the memory for counting that.
+	conflictsKept = 4096
+)
+
+// sharedKey keeps the numbers of client libraries apart from those of atomic batches.
+type sharedKey struct {
+	client string // that the server signs for
+
+	marking sync.Mutex // held while a marker is sent, so that no batch overtakes it
+	marker  juno.RequestID
+
+	mu        sync.Mutex
+	relayed   juno.RequestID // the highest number that a library of that client has used
+	conflicts map[juno.Signature]int
+}
+
+// relay submits what a client has signed.
+//
+// No marker precedes the batches of other programs. A library that is stuck at one is told that its
+// number is too old, which needs no proof: it then signs again if the command has a reference.
+func (k *sharedKey) relay(
+	ctx context.Context, ledger gateway.Ledger, client string, payload []byte,
+) (juno.Outcome, error) {
+	o, err := ledger.Submit(ctx, payload)
+	c, notCommand := juno.ParseCommand(payload)
+	if notCommand != nil || !calltag.IsAutomatic(uint64(c.Expires)) {
+		return o, err
+	}
+	switch failed := errors.Join(err, o.Err); {
+	case failed == nil && client == k.client:
+		k.mu.Lock()
+		k.relayed = max(k.relayed, c.Request)
+		k.mu.Unlock()
+	case errors.Is(failed, juno.ErrReused) && k.countConflict(c.Signature) >= stuckAfter &&
+		inAtomicBatch(ctx, ledger, client, c.Request):
+		return juno.Outcome{}, juno.ErrTooOld
+	}
+	return o, err
+}
+
+// countConflict returns how often a command has found its number taken.
+func (k *sharedKey) countConflict(command juno.Signature) int {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if k.conflicts == nil || len(k.conflicts) >= conflictsKept {
+		k.conflicts = map[juno.Signature]int{}
+	}
+	k.conflicts[command]++
+	return k.conflicts[command]
+}
+
+// inAtomicBatch reports whether a request is known to be a command of an atomic batch.
+func inAtomicBatch(
+	ctx context.Context, ledger gateway.Ledger, client string, request juno.RequestID,
+) bool {
+	index, err := backend.OneInteger(ctx, ledger, juno.Query{
+		Text: "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",
+		Args: juno.Args(juno.TextValue(client), juno.IntegerValue(int64(request))),
+	})
+	if err != nil || index == 0 {
+		return false
+	}
+	text, err := ledger.Receipt(ctx, juno.Index(index))
+	if err != nil {
+		return false
+	}
+	r, err := juno.ParseReceipt(text)
+	return err == nil && r.Batch != nil && r.Batch.Head.Atomic
+}
+
+// mark sends a marker, unless one is ahead of every library. The batch that follows is valid
+// without it, and reports any failure that both have in common.
+func (k *sharedKey) mark(ctx context.Context, signer postgres.Signer) {
+	k.marking.Lock()
+	defer k.marking.Unlock()
+	k.mu.Lock()
+	relayed := k.relayed
+	k.mu.Unlock()
+	if relayed <= k.marker {
+		return
+	}
+	number := relayed + markerAhead
+	outcomes, err := signer.SubmitAt(ctx, number, []string{markerText}, juno.Single, nil)
+	// Another command under that number serves as well.
+	if err == nil && (outcomes[0].Err == nil || errors.Is(outcomes[0].Err, juno.ErrReused)) {
+		k.marker = number
+		_, _ = signer.Reserve(ctx, markerGap)
+	}
+}
+
+// markingSigner sends a marker before an atomic batch that needs one.
+type markingSigner struct {
+	postgres.Signer
+	shared *sharedKey
+}
+
+// Submit implements postgres.Signer.
+func (s markingSigner) Submit(
+	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
+) ([]juno.Outcome, error) {
+	if mode == juno.Atomic {
+		s.shared.mark(ctx, s.Signer)
+	}
+	return s.Signer.Submit(ctx, texts, mode, progress)
+}
