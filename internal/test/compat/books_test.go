@@ -41,7 +41,11 @@ func TestBooks(t *testing.T) {
 			t.Errorf("the statement was imported again: %+v", got)
 		}
 		got = now.try(t, "import", dir, "--as", "bank", "--undo", "0")
-		if got.code != 1 || !strings.Contains(got.stderr, "--undo needs rules version 4") {
+		refusal := "--undo needs rules version 4"
+		if r.opens("64830f6") {
+			refusal = `no import "0"`
+		}
+		if got.code != 1 || !strings.Contains(got.stderr, refusal) {
 			t.Errorf("an undo under the release's rules: %+v", got)
 		}
 		pay := exec.CommandContext(t.Context(), string(now), "shell", dir, "--as", "dora", "-c",
@@ -59,19 +63,24 @@ func keepsIdempotencyKeys(t *testing.T, url string) {
 		{"refused", "99999", "refused true"},
 		{"paid", "3", "422"},
 	} {
-		req, err := http.NewRequestWithContext(t.Context(), "POST", url+"/v1/commands",
-			strings.NewReader(`{"text": "transfer(alice->trip, `+c.amount+` USD)"}`))
-		check(t, err)
-		req.Header.Set("Content-Type", "application/json")
-		req.Header.Set("Idempotency-Key", c.key)
-		resp, err := (&http.Client{Timeout: patience}).Do(req)
-		check(t, err)
-		var o row
-		check(t, errors.Join(json.NewDecoder(resp.Body).Decode(&o), resp.Body.Close()))
-		got := fmt.Sprintln(resp.StatusCode, o["status"], o["replayed"])
-		if !strings.Contains(got, c.want) {
-			t.Errorf("key %s, %s USD: got %v, want %s", c.key, c.amount, o, c.want)
-		}
+		body := `{"text": "transfer(alice->trip, ` + c.amount + ` USD)"}`
+		postWithKey(t, url+"/v1/commands", c.key, body, c.want)
+	}
+}
+
+// postWithKey requires a part of the HTTP status, the outcome's status and whether it is a replay.
+func postWithKey(t *testing.T, url, key, body, want string) {
+	t.Helper()
+	req, err := http.NewRequestWithContext(t.Context(), "POST", url, strings.NewReader(body))
+	check(t, err)
+	req.Header.Set("Content-Type", "application/json")
+	req.Header.Set("Idempotency-Key", key)
+	resp, err := (&http.Client{Timeout: patience}).Do(req)
+	check(t, err)
+	var o row
+	check(t, errors.Join(json.NewDecoder(resp.Body).Decode(&o), resp.Body.Close()))
+	if !strings.Contains(fmt.Sprintln(resp.StatusCode, o["status"], o["replayed"]), want) {
+		t.Errorf("key %s, %s: got %v, want %s", key, body, o, want)
 	}
 }
 

@@ -172,7 +172,9 @@ func TestReleasedQueries(t *testing.T) {
 	t.Parallel()
 	c := corpora["queries.json"]
 	got := c.answersOf(t, current(t), c.of.unpack(t, c.fixture))
-	sameAnswers(t, got, c.of.recorded(t, "queries.json"))
+	for _, r := range slices.Backward(withBooks) { // a comparison drops the newer columns
+		sameAnswers(t, got, r.recorded(t, "queries.json"))
+	}
 }
 
 // Where two releases resolve the names of a query differently, the rules version decides.
@@ -192,7 +194,9 @@ func answersFollowTheRules(t *testing.T, file string) {
 	older := release("ddd072e").recorded(t, file)
 	newer := release("eb8a9c4").recorded(t, file)
 	t.Run("rules 2", func(t *testing.T) {
-		sameAnswers(t, c.answersOf(t, current(t), c.of.unpack(t, c.fixture)), older, newer)
+		got := c.answersOf(t, current(t), c.of.unpack(t, c.fixture))
+		sameAnswers(t, got, release("64830f6").recorded(t, file))
+		sameAnswers(t, got, older, newer)
 	})
 	t.Run("upgraded", func(t *testing.T) {
 		dir := c.of.unpack(t, c.fixture)

@@ -77,6 +77,10 @@ func TestRecord(t *testing.T) {
 			f.Cluster = hashesOf(t, p, dir)
 		case file.fixture == "books":
 			queries, f.Books = booksQueries, hashesOf(t, p, dir)
+		case file.fixture == "payments":
+			queries, f.Payments = withPayments[0].expected(t, file.name), hashesOf(t, p, dir)
+		case file.fixture == "tiered":
+			queries, f.Tiered = withPayments[0].expected(t, file.name), hashesOf(t, p, dir)
 		default:
 			queries, f.Recovered = booksQueries, hashesOf(t, p, dir)
 			f.Founded.Ledger = ledgerHash.FindString(p.run(t, "genesis", r.file("founded.genesis")))

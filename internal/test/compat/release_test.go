@@ -20,7 +20,10 @@ import (
 type release string
 
 // releases lists every release, oldest first.
-var releases = []release{"5d3b088", "ddd072e", "eb8a9c4"}
+var releases = []release{"5d3b088", "ddd072e", "eb8a9c4", "64830f6"}
+
+// releasedRules has the newest rules version of each release.
+var releasedRules = map[release]uint8{"5d3b088": 0, "ddd072e": 2, "eb8a9c4": 3, "64830f6": 4}
 
 var withReleases = flag.Bool("releases", false,
 	"also run the tests that build the releases from the Git history")
@@ -185,6 +188,9 @@ type facts struct {
 	Books     hashes `json:"books,omitzero"`
 	Founded   hashes `json:"founded,omitzero"`
 	Recovered hashes `json:"recovered,omitzero"`
+	// From 64830f6 on.
+	Payments hashes `json:"payments,omitzero"`
+	Tiered   hashes `json:"tiered,omitzero"`
 }
 
 type hashes struct {

@@ -41,6 +41,8 @@ var rowFiles = []struct{ name, fixture, inside string }{
 	{"cluster-tables.json", "cluster", "node1"},
 	{"books-expected.json", "books", "."},
 	{"recovered-expected.json", "recovered", "ann"},
+	{"payments-expected.json", "payments", "."},
+	{"tiered-expected.json", "tiered", "ledger"},
 }
 
 // corrections returns the release's corrections, oldest first.

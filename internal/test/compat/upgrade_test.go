@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno"
 	"juno/internal/test/testenv"
 )
 
@@ -134,7 +135,10 @@ func payUntil(t *testing.T, client program, c *cluster) (stop func() int) {
 // client is lost or repeated, and that client goes on working.
 func TestUpgradeCluster(t *testing.T) {
 	testenv.Long(t)
-	eachRelease(t, func(t *testing.T, r release) {
+	outdated := slices.DeleteFunc(slices.Clone(releases), func(r release) bool {
+		return releasedRules[r] == juno.RulesVersion()
+	})
+	eachOf(t, outdated, func(t *testing.T, r release) {
 		old, now := r.program(t), current(t)
 		c := newCluster(t, old, "--clients", "bank,alice,bob,load", "--admins", "ann,ben",
 			"--threshold", "2")

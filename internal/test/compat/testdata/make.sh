@@ -9,6 +9,7 @@ trap 'kill $(jobs -p) 2>/dev/null || true; wait; rm -rf "$work"' EXIT
 has() { "$juno" help "$1" &>/dev/null; }
 as() { local who=$1 a=(); shift; for t; do a+=(-c "$t"); done; "$juno" shell "${at[@]}" --as "$who" "${a[@]}"; }
 refused() { if as "$@"; then exit 1; fi; }
+value() { "$juno" shell "${at[@]}" --format csv -c "$1" | tail -1; }
 history() {
 	as bank 'CreateCurrency USD 2' 'CreateCurrency JPY 0' 'CreateCurrency GOLD any' 'CreateAccount Zürich Tax Office'
 	as alice 'CreateAccount alice' 'CreateAccount savings'
@@ -161,6 +162,131 @@ consortium() {
 	pack recovered
 }
 
+# Rules version 4: pending entries in every state, atomic batches, payment ids, corrections, prices,
+# imports and an audit package. What stays open is due in 2199, so no result depends on the day of the check.
+payments() {
+	at=(payments)
+	local far='until "2199-01-01T00:00:00Z"' id
+	pay() { echo "debit \"$1\" $3 USD, credit \"$2\" $3 USD"; }
+	statement() { "$juno" import payments "payments/$1" --as bank --account "assets:$2" --create "${@:3}"; }
+	"$juno" init payments --clients bank,ann,shop
+	as bank 'CreateCurrency USD 2' 'CreateCurrency EUR 2' 'Open "assets:cash" kind asset floor none' \
+		'Open "assets:bank" kind asset floor none' 'Open "income:sales" kind income' 'Open "fees" kind income' \
+		'Open "ann" kind liability owner "ann" currencies USD' 'Open "shop" kind liability owner "shop"' \
+		'Open "barred" kind liability floor none' 'Open "wages" kind liability' \
+		"Post id \"pay-1\" ref \"top-up\" date 2026-01-02 $(pay assets:cash ann 1000)" \
+		"Post ref \"sale-1\" date 2026-01-10 $(pay assets:cash income:sales 70)" \
+		'Reverse "sale-1" ref "refund-1" date 2026-01-12 amount 60 USD' 'Tag "sale-1" "case" "47"' \
+		"Group ref \"pair\" { Post date 2026-01-13 $(pay assets:cash fees 2); Post date 2026-01-13 $(pay assets:cash fees 3) }" \
+		'Reverse "pair" ref "pair-r" date 2026-01-14' \
+		'Post ref "sale-2" date 2026-01-20 debit "assets:cash" 200 EUR, credit "income:sales" 200 EUR' \
+		"Post ref \"inv-204\" date 2026-02-03 $(pay assets:bank income:sales 120)" \
+		"Post ref \"postdated\" date 2198-06-01 $(pay assets:cash fees 1)" \
+		'Price 2026-01-01 EUR 1.10 USD' 'Price 2026-02-01 EUR 1.25 USD' 'Assert "assets:cash" 1010 USD on 2026-01-31' \
+		'CloseBooks 2026-01-05' 'CloseBooks ahead 31 days' 'SetQuota "shop" batch 1000'
+	as ann "Post ref \"open\" memo \"Hotel\" tag \"room\" \"12\" pending $far holder \"shop\" $(pay ann shop 50)" \
+		'Adjust "open" ref "raise" amount 70 USD' "Post ref \"endless\" pending $(pay ann shop 5)" \
+		"Post ref \"scheduled\" pending $far then capture $(pay ann shop 90)" \
+		"Post ref \"split\" pending $far debit \"ann\" 20 USD, credit \"shop\" 19 USD, credit \"fees\" 1 USD" \
+		"Post ref \"captured\" pending $far holder \"shop\" $(pay ann shop 40)" \
+		"Post ref \"voided\" pending $far $(pay ann shop 6)" 'Void "voided" ref "void-1"' \
+		"Post ref \"expired\" pending for 1 seconds $(pay ann shop 7)" \
+		"Post ref \"due\" pending for 1 seconds then capture $(pay ann shop 8)"
+	as bank "Group { Post ref \"failed\" pending for 1 seconds then capture $(pay barred shop 9); SetAccount \"barred\" status blocked }"
+	sleep 2
+	as shop 'Capture "open" of "ann" ref "cap-1" date 2026-02-10 amount 30 USD keep' \
+		'Capture "captured" of "ann" ref "cap-2" date 2026-02-11 amount 35 USD'
+	refused shop 'Capture "open" of "ann" ref "cap-3" amount 41 USD'
+
+	# The first row is linked to inv-204. The second is recategorized, and the last file is undone.
+	cat >payments/bank.ofx <<-'END'
+		OFXHEADER:100
+
+		<OFX><BANKMSGSRSV1><STMTTRNRS><STMTRS><CURDEF>USD<BANKACCTFROM><ACCTID>1</BANKACCTFROM>
+		<BANKTRANLIST><DTSTART>20260201<DTEND>20260228
+		<STMTTRN><TRNTYPE>CREDIT<DTPOSTED>20260205<TRNAMT>120.00<FITID>F71<NAME>Payment inv-204</STMTTRN>
+		<STMTTRN><TRNTYPE>DEBIT<DTPOSTED>20260209<TRNAMT>-45.00<FITID>F72<NAME>Rent</STMTTRN>
+		</BANKTRANLIST><LEDGERBAL><BALAMT>75.00<DTASOF>20260228</LEDGERBAL></STMTRS></STMTTRNRS></BANKMSGSRSV1></OFX>
+	END
+	cat >payments/giro.xml <<-'END'
+		<Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt><Stmt>
+		<Ntry><Amt Ccy="EUR">33.00</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts><Cd>BOOK</Cd></Sts>
+		<BookgDt><Dt>2026-02-12</Dt></BookgDt><AcctSvcrRef>B9</AcctSvcrRef><NtryDtls>
+		<TxDtls><Amt Ccy="EUR">11.00</Amt><RmtInf><Ustrd>Dues, January</Ustrd></RmtInf></TxDtls>
+		<TxDtls><Amt Ccy="EUR">22.00</Amt><RmtInf><Ustrd>Dues, February</Ustrd></RmtInf></TxDtls>
+		</NtryDtls></Ntry></Stmt></BkToCstmrStmt></Document>
+	END
+	printf '%s\n' :20:1 :25:2 :28C:1 :60F:C260213EUR0, :61:2602130213C17,NTRFNONREF//A1 :86:Gift \
+		:61:2602130213D4,NCHGNONREF :86:Charges :62F:C260213EUR13, - >payments/savings.sta
+	printf '%s\n' '!Type:Cash' D2/14/2026 T-3.50 PStamps ^ D2/15/2026 T-8.25 PMarket SFood '$-8' SBags '$-0.25' ^ >payments/till.qif
+	printf '2026-02-%s Paper\n  expenses:office  %s USD\n  assets:petty\n' 16 2.10 17 6.40 >payments/petty.journal
+	printf 'Date,Description,Amount,Currency\n2026-02-18,Mistake,-19.00,USD\n' >payments/undone.csv
+	echo 'match rent -> expenses:rent' >payments/bank.rules
+	statement bank.ofx bank
+	statement bank.ofx bank --rules payments/bank.rules --recategorize
+	statement giro.xml giro
+	statement savings.sta savings
+	statement till.qif till --currency USD
+	"$juno" import payments payments/petty.journal --as bank --create
+	statement undone.csv other
+	id=$(value 'SELECT id FROM imports ORDER BY log_index DESC LIMIT 1')
+	"$juno" import payments --as bank --undo "$id"
+	"$juno" snapshot create payments
+
+	# Atomic batches: a large one, which fills a column block, a keyed one and a refused one.
+	as bank "INSERT INTO transfers (source, target, amount, currency, reference, date)
+		SELECT 'assets:cash', 'wages', 0.01, 'USD', 'wage-' || n, '2026-04-01' FROM generate_series(1, 8200) AS s(n)" >/dev/null
+	"$juno" gateway payments --listen "127.0.0.1:$port" --sign-as ann &>gateway.log &
+	entry() { printf '{"postings":[{"account":"ann","debit":"%s","currency":"USD"},{"account":"shop","credit":"%s","currency":"USD"}]}' "$1" "$1"; }
+	batch() {
+		echo "{\"entries\":[$(entry 1),$(entry "$2")]}" >"payments/$1.json"
+		curl -sS --retry 60 --retry-delay 1 --retry-connrefused -H "Idempotency-Key: $1" \
+			--json "@payments/$1.json" "http://127.0.0.1:$port/v1/batches"
+	}
+	batch applied 2 | grep '"applied"'
+	batch refused 99999 | grep E-FUNDS
+	for _ in {1..60}; do ls payments/state/*.col &>/dev/null && break; sleep 1; done
+	kill $!; wait
+	ls payments/state/*.col payments/state/*.ref
+	for id in wage-8150:batch cap-1:capture due:due; do
+		"$juno" receipt payments "$(value "SELECT log_index FROM journal WHERE reference = '${id%:*}'")" \
+			-o "$out/payments-${id#*:}-receipt.json"
+	done
+	"$juno" audit payments --from 2026-01-11 --to 2026-03-31 --timezone Europe/Berlin -o audit
+	"$juno" snapshot export payments "$out/payments-whole.juno" --whole
+	"$juno" snapshot export payments "$out/payments-tail.juno"
+	pack audit
+	pack payments
+}
+
+# A ledger that has dropped its first segment, and reads those entries from its archive.
+tiered() {
+	at=(tiered/ledger)
+	local n first more='batch test:300 Post date 2026-02-01 debit "cash" 1 USD, credit "shop" 1 USD'
+	mkdir tiered
+	"$juno" init tiered/ledger --clients bank --checkpoint-every 300
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"' \
+		'Post ref "early" date 2026-01-05 memo "archived" debit "cash" 100 USD, credit "shop" 100 USD' \
+		'Post ref "held" pending until "2199-01-01T00:00:00Z" debit "shop" 10 USD, credit "cash" 10 USD'
+	# A segment has 32 MiB. These commands fill one, and compress to almost nothing.
+	for n in {1..570}; do printf '(+ %s%60000s1)\n' "$n" ''; done >filler
+	"$juno" shell tiered/ledger --as bank -f filler >/dev/null
+	as bank "$more" >/dev/null
+	printf 'log_kept = archived\narchive = ../archive\n' >>tiered/ledger/juno.conf
+	"$juno" archive tiered/ledger --to tiered/archive
+	# Entries are dropped in the background, by a process that stays.
+	first=$(ls tiered/ledger/log/0* | head -1)
+	"$juno" gateway tiered/ledger --listen "127.0.0.1:$port" &>gateway.log &
+	curl -sS --retry 60 --retry-delay 1 --retry-connrefused "http://127.0.0.1:$port/livez"
+	for _ in {1..10}; do [ -e "$first" ] || break; as bank "$more" >/dev/null; sleep 2; done
+	curl -sSf -o /dev/null "http://127.0.0.1:$port/v1/entries/5/receipt" # the first read writes the anchors
+	kill $!; wait
+	[ ! -e "$first" ]
+	ls tiered/ledger/anchors tiered/ledger/archived
+	pack tiered
+}
+
 if has import; then books; fi
 if has recover; then consortium; fi
+if has audit; then payments; tiered; fi
 chmod 644 "$out"/*
