@@ -80,7 +80,7 @@ func (h *BatchHead) Envelope() Envelope {
 // ParseBatchHead reads the payload of an entry of type EntryBatchHead.
 func ParseBatchHead(payload []byte) (BatchHead, error) {
 	d := NewDecoder(payload)
-	h := BatchHead{Atomic: len(payload) > 0 && payload[0] == atomicVersion}
+	h := BatchHead{Atomic: len(payload) > 0 && payload[0] >= atomicVersion}
 	d.Version(h.version(), "batch head")
 	copy(h.Key[:], d.Fixed(KeyIDBytes))
 	h.FirstRequest, h.Count = RequestID(d.Uvarint()), d.Count(h.countMax())

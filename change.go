@@ -303,8 +303,8 @@ func (m *ModeChange) Verify(present *EpochConfig, cluster ClusterID, newest uint
 			m.Nonce, newest)
 	}
 	if m.Rules > RulesVersion() {
-		return fmt.Errorf("upgrade to rules version %d, this program knows %d", m.Rules,
-			RulesVersion())
+		return fmt.Errorf("upgrade to rules version %d, this program knows %d; it is %w", m.Rules,
+			RulesVersion(), ErrNewer)
 	}
 	if m.Rules != 0 && !m.Halted && present.AdminThreshold == 0 {
 		return m.checkVoters(present, cluster)

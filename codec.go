@@ -8,10 +8,17 @@ import (
 	"math/big"
 	"math/bits"
 	"unicode/utf8"
+
+	"juno/internal/text/newer"
 )
 
 // ErrMalformed marks bytes that no formatter of ours can have written.
 var ErrMalformed = errors.New("malformed bytes")
+
+// ErrNewer marks input that names a later version of a format, or of the rules, than this program
+// knows. It is no evidence of a forgery, and proves nothing either: a forger can name any version.
+// The error of a parser is also an ErrMalformed.
+var ErrNewer = newer.Err
 
 // Decoder reads canonical bytes strictly: integers are big-endian or minimal LEB128, lengths are
 // checked against a limit and against what is left before anything is allocated, and bytes left
@@ -30,6 +37,17 @@ func NewDecoder(b []byte) *Decoder { return &Decoder{b: b} }
 func (d *Decoder) fail(format string, args ...any) {
 	if d.err == nil {
 		d.err = fmt.Errorf("%w: at byte %d: %s", ErrMalformed, d.off, fmt.Sprintf(format, args...))
+	}
+}
+
+// failUnknown is fail for a version or a type. One above the newest is an ErrNewer.
+func (d *Decoder) failUnknown(got, newest uint8, format string, args ...any) {
+	if d.err != nil {
+		return
+	}
+	d.fail(format, args...)
+	if got > newest {
+		d.err = fmt.Errorf("%w; it is %w", d.err, ErrNewer)
 	}
 }
 
@@ -181,11 +199,12 @@ func (d *Decoder) Hash() (h Hash) {
 // Pos reads an index (8 bytes) and a hash.
 func (d *Decoder) Pos() Pos { return Pos{Index: Index(d.U64()), Hash: d.Hash()} }
 
-// Version reads a version byte and refuses any but want, naming what it belongs to.
+// Version reads a version byte and refuses any but want, naming what it belongs to. A higher
+// one is an ErrNewer.
 func (d *Decoder) Version(want uint8, what string) {
 	if v := d.U8(); d.err == nil && v != want {
 		d.off--
-		d.fail("%s has version %d, this program knows %d", what, v, want)
+		d.failUnknown(v, want, "%s has version %d, this program knows %d", what, v, want)
 	}
 }
 

@@ -137,7 +137,8 @@ func (d *Decoder) Entry() (e Entry) {
 	e.Index, e.Term, e.Time = Index(d.U64()), Term(d.U64()), Millis(d.U64())
 	e.Type = EntryType(d.U8())
 	if d.err == nil && (!e.Type.Valid() || e.Index == 0 || e.Time < 0) {
-		d.fail("entry %d with type %d and time %d", e.Index, e.Type, e.Time)
+		d.failUnknown(uint8(e.Type), uint8(EntryNoop), "entry %d with type %d and time %d",
+			e.Index, e.Type, e.Time)
 	}
 	e.Payload = d.Bytes(EntryPayloadBytesMax)
 	return e
@@ -156,7 +157,8 @@ func (d *Decoder) EntryHeader() EntryHeader {
 	l := EntryHeader{Term: Term(d.U64()), Time: Millis(d.U64()), Type: EntryType(d.U8())}
 	l.PayloadHash = d.Hash()
 	if d.err == nil && (!l.Type.Valid() || l.Time < 0) {
-		d.fail("link with type %d and time %d", l.Type, l.Time)
+		d.failUnknown(uint8(l.Type), uint8(EntryNoop), "link with type %d and time %d",
+			l.Type, l.Time)
 	}
 	return l
 }

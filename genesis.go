@@ -179,8 +179,9 @@ func (d *Decoder) Genesis() *Genesis {
 // origin reads what appendOrigin wrote after the version.
 func (d *Decoder) origin(version uint8) *Genesis {
 	if d.err == nil && version != genesisVersion && version != programsVersion {
-		d.fail("genesis has version %d, this program knows %d to %d", version, genesisVersion,
-			recoveredVersion)
+		d.failUnknown(version, recoveredVersion,
+			"genesis has version %d, this program knows %d to %d",
+			version, genesisVersion, recoveredVersion)
 	}
 	g := &Genesis{Created: Millis(d.U64()), Nonce: d.Hash(), Open: d.Bool()}
 	g.Config = *d.Config()

@@ -142,7 +142,7 @@ func (o *KeyOp) Envelope() Envelope {
 func ParseKeyOp(payload []byte) (KeyOp, error) {
 	d := NewDecoder(payload)
 	version, other := uint8(keyOpVersion), KeyReplace // other is the action that it has not
-	if len(payload) > 0 && payload[0] == keyOpApprovedVersion {
+	if len(payload) > 0 && payload[0] >= keyOpApprovedVersion {
 		version, other = keyOpApprovedVersion, KeyRotate
 	}
 	d.Version(version, "key change")

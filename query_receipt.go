@@ -12,6 +12,8 @@ import (
 	"strings"
 	"unicode/utf16"
 	"unicode/utf8"
+
+	"juno/internal/text/newer"
 )
 
 // QueryReceiptCellsMax bounds the rows of a query receipt times its columns. Its text is bounded by
@@ -272,8 +274,9 @@ func ParseQueryReceipt(text []byte) (*QueryReceipt, error) {
 // readQueryReceipt takes from parsed JSON the fields that the others follow from.
 func readQueryReceipt(values any) (*QueryReceipt, error) {
 	object, _ := values.(map[string]any)
-	if format, _ := object["format"].(string); format != queryReceiptFormat {
-		return nil, fmt.Errorf("format %.40q, this program knows %q", format, queryReceiptFormat)
+	if format := formatOf(values); format != queryReceiptFormat {
+		return nil, cmp.Or(newer.Format(format, queryReceiptFormat),
+			fmt.Errorf("format %.40q, this program knows %q", format, queryReceiptFormat))
 	}
 	var w queryReceiptJSON
 	rows := object["rows"]

@@ -5,6 +5,8 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+
+	"juno/internal/text/newer"
 )
 
 // A receipt names its format, whose number is the version. One that says what
@@ -242,6 +244,9 @@ func ParseReceipt(text []byte) (*Receipt, error) {
 	var w receiptJSON
 	got, err := entryReceiptSyntax.values(text)
 	if err == nil {
+		err = newer.Format(formatOf(got), receiptFormatWitnessed)
+	}
+	if err == nil {
 		err = setFields(&w, got)
 	}
 	if err != nil {
@@ -263,6 +268,13 @@ func ParseReceipt(text []byte) (*Receipt, error) {
 		return nil, err
 	}
 	return r, nil
+}
+
+// formatOf returns the field format of parsed JSON, whatever the other fields are.
+func formatOf(values any) string {
+	object, _ := values.(map[string]any)
+	format, _ := object["format"].(string)
+	return format
 }
 
 // setFields fills a struct from a result of receiptSyntax.values.

@@ -151,7 +151,8 @@ const (
 func (d *Decoder) Result() (r Result) {
 	version := d.U8()
 	if d.err == nil && version != resultVersion && version != programVersion {
-		d.fail("result version %d, want %d or %d", version, resultVersion, programVersion)
+		d.failUnknown(version, programVersion, "result version %d, want %d or %d",
+			version, resultVersion, programVersion)
 	}
 	return d.resultOf(version)
 }

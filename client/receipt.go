@@ -129,11 +129,13 @@ func (c *Client) checkReceipt(l *link, index juno.Index, text []byte) error {
 			err = fmt.Errorf("it is of entry %d, want %d", report.Pos.Index, index)
 		}
 	}
-	if err != nil {
-		c.accuse(l.node.ID, BadProof, [][]byte{text}, "a receipt: %v", err)
-		return fmt.Errorf("%s: %w", l.node.ID, err)
+	if err == nil {
+		return nil
 	}
-	return nil
+	if !errors.Is(err, juno.ErrNewer) { // an honest node may run a later release
+		c.accuse(l.node.ID, BadProof, [][]byte{text}, "a receipt: %v", err)
+	}
+	return fmt.Errorf("%s: %w", l.node.ID, err)
 }
 
 // refusedReceipt is a node's error that is also a *juno.QueryError, as that of an embedded ledger.

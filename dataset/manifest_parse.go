@@ -1,6 +1,7 @@
 package dataset
 
 import (
+	"cmp"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
@@ -8,6 +9,7 @@ import (
 	"io"
 
 	"juno"
+	"juno/internal/text/newer"
 )
 
 const (
@@ -52,6 +54,7 @@ func parseManifest(in io.Reader) (*Manifest, error) {
 	if p.failed != nil {
 		return nil, p.failed
 	}
+	err = cmp.Or(newer.Format(j.Format, manifestFormat), err)
 	if err == nil {
 		err = p.manifest.take(&j)
 	}

@@ -122,6 +122,32 @@ func TestClientsCheckTheFeed(t *testing.T) {
 	})
 }
 
+// Later rules can explain other movements, but not another text or hash.
+func TestClientsTellANewerFeedFromAForgedOne(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{})
+		f := &forger{s, map[string]string{}}
+		l := d.open(s, f, true)
+		l.get(new(told), "send", followed[0])
+		honest := s.body("/v1/entries?payload=1")
+		f.answers["/v1/query"] = fmt.Sprintf(`{"rows":[["%d"]]}`, juno.RulesVersion()+1)
+		l.get(new([]any), "follow", 1, 7)
+		for _, c := range [][3]string{
+			{`"journal":[{`, `"journal":[{"settles":"r0",`, "Newer: entry 7"},
+			{"12.50 USD", "92.50 USD", "Refused: the content of entry 6"},
+			{`"type":"command"`, `"type":"later"`, "Refused: entry 2"},
+		} {
+			f.answers["/v1/entries"] = strings.Replace(honest, c[0], c[1], 1)
+			l.fails(c[2], "follow", 1, 7)
+		}
+		later := juno.EntryHeader{Type: juno.EntryNoop + 1}
+		f.answers["/v1/entries"] = fmt.Sprintf(`{"index":9,"term":"0.0","type":"later","time":%q,`+
+			`"hash":%q,"prev_hash":%q,"payload_hash":%[3]q}`+"\n",
+			later.Time, later.Chain(juno.Hash{}, 9), juno.Hash{})
+		l.fails("Newer: the type of entry 9", "follow", 9, 1)
+	})
+}
+
 func TestClientsFollowEveryMovement(t *testing.T) {
 	eachLibrary(t, func(t *testing.T, d *driver) {
 		s, all := newSite(t, Options{}), named{"journal": "all"}

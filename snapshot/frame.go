@@ -9,10 +9,12 @@ import (
 	"hash"
 	"hash/crc32"
 	"io"
+	"strings"
 
 	"github.com/klauspost/compress/zstd"
 
 	"juno"
+	"juno/internal/text/newer"
 )
 
 // carrierMagic begins every carrier; the digit is the version of the format. Version 1, which is
@@ -131,6 +133,10 @@ func newFrameReader(r io.Reader) (*frameReader, error) {
 	case err == nil && string(magic) == carrierMagic1:
 		version = 1
 	default:
+		name, newest := strings.TrimRight(string(magic), "\n\x00"), carrierMagic3[:len(magic)-2]
+		if err := newer.Format(name, newest); err != nil {
+			return nil, fmt.Errorf("%w: %w", ErrCorrupt, err)
+		}
 		return nil, fmt.Errorf("%w: not a Juno carrier: it begins with %q, want %q", ErrCorrupt,
 			magic, carrierMagic)
 	}

@@ -65,6 +65,22 @@ class Refused(Exception):
     """The evidence is not what it should be: nothing is proven."""
 
 
+class Newer(Refused):
+    """The evidence names a later version than this library knows. That is no sign of a forgery,
+    and proves nothing either: a forger can name any version."""
+
+
+def too_new(what: str) -> Newer:
+    return Newer(f"{what} is newer than this program: upgrade it")
+
+
+def refuse_newer_format(name: object, family: str, newest: int) -> None:
+    """Raises Newer for the name of a later version of a format, such as "juno receipt 3"."""
+    found = isinstance(name, str) and re.fullmatch(family + " ([1-9][0-9]{0,8})", name)
+    if found and int(found[1]) > newest:
+        raise too_new(f"the format {name!r}")
+
+
 class UnprovenResult(Refused):
     """The receipt proves its entry, but too few voters signed its result. proven has the sentences
     about the entry."""
@@ -181,6 +197,8 @@ class Reader:
 
     def version(self, *known: int) -> int:
         version = self.number(1)
+        if version > max(known):
+            raise too_new(f"version {version} at {self.at}, after {max(known)},")
         want(version in known, f"version {version} at {self.at}, this program knows {known}")
         return version
 
@@ -386,16 +404,23 @@ TYPES = (None, "term-start", "command", "batch", "config", "key", "mode", "noop"
 TIME_MAX = 2**63 - 1
 
 
+def read_type(r: Reader) -> int:
+    type = r.number(1)
+    if type >= len(TYPES):
+        raise too_new(f"an entry of type {type}")
+    return type
+
+
 def read_header(r: Reader) -> Thing:
     """What the chain needs of an entry."""
-    h = Thing(term=r.number(8), time=r.number(8, TIME_MAX), type=r.number(1, 7))
+    h = Thing(term=r.number(8), time=r.number(8, TIME_MAX), type=read_type(r))
     want(h.type, "an entry of type 0")
     h.payload_hash = r.fixed(32)
     return h
 
 
 def read_entry(r: Reader) -> Thing:
-    e = Thing(index=r.number(8), term=r.number(8), time=r.number(8, TIME_MAX), type=r.number(1, 7))
+    e = Thing(index=r.number(8), term=r.number(8), time=r.number(8, TIME_MAX), type=read_type(r))
     want(e.index and e.type, "entry 0, or one of type 0")
     e.payload = r.sized(512 << 10)
     e.payload_hash = sha256(e.payload)
@@ -441,7 +466,8 @@ def read_genesis(r: Reader) -> Thing:
     """What a ledger begins with. Its hash is the name of the ledger, unless that was recovered."""
     g = Thing(version=r.version(1, 2, 3), recoveries=[])
     start = r.at - (g.version < 3)
-    founding = r.version(1, 2) if g.version == 3 else g.version
+    founding = r.version(1, 2, 3) if g.version == 3 else g.version
+    want(founding < 3, "a recovered genesis inside another")
     _, nonce, _ = r.number(8, TIME_MAX), r.fixed(32), r.number(1, 1)  # created, nonce, open
     g.membership = read_membership(r)
     g.clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
@@ -526,12 +552,13 @@ def read_any_proof(r: Reader) -> Thing:
     """A commit certificate, or a prepare certificate, which only a recovery has."""
     start = r.at
     r.version(1)
-    prepare, detached = r.version(1, 2) == 1, r.number(1, 1)
+    kind, detached = r.number(1, 2), r.number(1, 1)
+    want(kind, "a certificate of kind 0")
     c = Thing(term=r.number(8), at=r.position(), votes=r.list(100, read_vote), headers=[])
     if detached:
         c.before, first = r.fixed(32), read_header(r)
         c.headers = [first, *r.list(65536, read_header)]
-    c.prepare, c.bytes = prepare, r.since(start)
+    c.prepare, c.bytes = kind == 1, r.since(start)
     return c
 
 
@@ -1097,6 +1124,7 @@ def read_receipt(text: bytes | str) -> Thing:
     want(len(text) <= 32 << 20, "a receipt of more than 32 MiB")
     try:
         w = parse_json(text)
+        refuse_newer_format(w["format"], "juno receipt", 2)
         entry, batch, result = w["entry"], w.get("batch"), w.get("result")
         r = Thing(genesis=whole(unhex(w["genesis"]), read_genesis))
         r.before = unhex(entry["previous_hash"], 32)
@@ -1394,6 +1422,7 @@ def read_query_receipt(text: bytes | str) -> Thing:
     want(len(text) <= 32 << 20, "a receipt of more than 32 MiB")
     try:
         w = parse_json(text)
+        refuse_newer_format(w["format"], "juno query receipt", 1)
         want(w["format"] == QUERY_FORMAT, f"this program knows the format {QUERY_FORMAT!r}")
         want(len(w["epochs"]) <= 4096 and len(w["readings"]) <= 100, "too many epochs or readings")
         r = Thing(words=w, genesis=whole(unhex(w["genesis"]), read_genesis))
@@ -3025,6 +3054,44 @@ def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str
     return entry, word
 
 
+# --- rules ----------------------------------------------------------------------------------------
+# Compares the rules version of a ledger with what a call needs, and what this library knows.
+
+
+RULES_ATOMIC = 4
+RULES_NEWEST = 4
+
+
+def rules_of(gateway: Gateway) -> int | None:
+    """Returns the rules version, or None if the gateway does not say."""
+    try:
+        rows = gateway.query("SELECT value FROM settings WHERE name = 'rules_version'")
+    except (Problem, *LOST) as err:
+        if not isinstance(err, Problem) or err.status != 400:
+            return None
+        rows = []  # an early release has no such table
+    return int(rows[0][0]) if rows else 0
+
+
+def refuse_newer_rules(gateway: Gateway, index: int) -> None:
+    """Raises Newer if later rules may explain an entry that this library cannot confirm."""
+    rules = rules_of(gateway)
+    if rules and rules > RULES_NEWEST:
+        raise too_new(f"entry {index} cannot be checked: rules version {rules}")
+
+
+def require_atomic(gateway: Gateway, what: str) -> bool:
+    """Raises Problem if the ledger has rules before version 4, which would log a syntax error.
+    Returns False if the gateway does not say: the write can go ahead, and is refused if need be."""
+    rules = rules_of(gateway)
+    if rules is None or rules >= RULES_ATOMIC:
+        return rules is not None
+    title = f"{what} needs rules version {RULES_ATOMIC}: run juno upgrade"
+    problem = Problem(f"422: {title}")
+    problem.status, problem.details = 422, {"title": title, "code": "E-LANG"}
+    raise problem
+
+
 # --- feed -----------------------------------------------------------------------------------------
 # Follows the log, and checks each line against the bytes that the chain covers.
 
@@ -3066,7 +3133,12 @@ def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
     epoch, turn = map(int, entry["term"].split("."))
     since = datetime.datetime.fromisoformat(entry["time"]) - UNIX_EPOCH
     h = Thing(term=epoch << 32 | turn, time=since // datetime.timedelta(milliseconds=1))
-    h.type, h.payload_hash = TYPES.index(entry["type"]), unhex(entry["payload_hash"], 32)
+    h.payload_hash = unhex(entry["payload_hash"], 32)
+    if entry["type"] not in TYPES:
+        for h.type in range(len(TYPES), 256):  # the chain covers the number, not the name
+            if chain_hash(before, index, h).hex() == entry["hash"]:
+                raise too_new(f"the type of entry {index}")
+    h.type = TYPES.index(entry["type"])
     hash = chain_hash(before, index, h)
     told = entry["term"], entry["time"], entry["hash"]
     want(told == (term_text(h.term), time_text(h.time), hash.hex()), f"entry {index} was altered")
@@ -3085,18 +3157,38 @@ def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | No
     want(payload is None or sha256(payload).hex() == entry["payload_hash"], altered)
     if entry["type"] == "key":  # the gateway describes it as a command, which nobody has signed
         entry.pop("command", None)
-    day = entry["time"][:10]
-    if entry["type"] in ("noop", "term-start"):
-        want("command" not in entry and is_deadline_step(entry, day), altered)
-        return
-    if payload is None or entry["type"] != "command":
-        want(entry.keys().isdisjoint(("command", "journal", "pending")), altered)
-        return
+    signed = None
+    if payload is not None and entry["type"] == "command":
+        signed = check_signed_fields(entry, payload, altered)
+    else:
+        want("command" not in entry, altered)
+    try:
+        check_movements(entry, signed, journal, altered)
+    except (Refused, KeyError, TypeError, ValueError):
+        refuse_newer_rules(gateway, entry["index"])
+        raise
+
+
+def check_signed_fields(entry: Any, payload: bytes, altered: str) -> Thing:
+    """Requires the command of a line to be the one that was signed, and returns that."""
     signed, told = whole(payload, read_command), entry["command"]
     want((told["key"], int(told["request"])) == (signed.key.hex(), signed.request), altered)
     if told.get("text", "") != signed.text:
         want(signed.language == 3 and has_idempotency_key(signed.text), altered)
         told["text"] = without_idempotency_key(signed.text)
+    return signed
+
+
+def check_movements(entry: Any, signed: Thing | None, journal: str | None, altered: str) -> None:
+    """Requires the movements of a line to follow from its command, by the rules known here."""
+    day = entry["time"][:10]
+    if entry["type"] in ("noop", "term-start"):
+        want(is_deadline_step(entry, day), altered)
+        return
+    if signed is None:
+        want(entry.keys().isdisjoint(("journal", "pending")), altered)
+        return
+    told = entry["command"]
     client = told.get("client")
     if "pending" in entry:
         applied = signed.language == 3 and told["status"] == "applied"
@@ -3219,30 +3311,6 @@ def fetch_query_receipt(
         same = False
     want(same and not any("name" in arg for arg in q.args), "the receipt has other arguments")
     return text
-
-
-# --- rules ----------------------------------------------------------------------------------------
-# Refuses what a ledger's rules are too old for, before the ledger logs it as a syntax error.
-
-
-RULES_ATOMIC = 4
-
-
-def require_atomic(gateway: Gateway, what: str) -> bool:
-    """Raises Problem if the ledger has rules before version 4. Returns False if the gateway does
-    not say: the write can go ahead, because such a ledger refuses it too."""
-    try:
-        rows = gateway.query("SELECT value FROM settings WHERE name = 'rules_version'")
-    except (Problem, *LOST) as err:
-        if not isinstance(err, Problem) or err.status != 400:
-            return False
-        rows = []  # an early release has no such table
-    if rows and int(rows[0][0]) >= RULES_ATOMIC:
-        return True
-    title = f"{what} needs rules version {RULES_ATOMIC}: run juno upgrade"
-    problem = Problem(f"422: {title}")
-    problem.status, problem.details = 422, {"title": title, "code": "E-LANG"}
-    raise problem
 
 
 # --- signed_batches -------------------------------------------------------------------------------

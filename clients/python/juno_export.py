@@ -26,6 +26,7 @@ def verify(path, pinned=None):
     must be of."""
     with open(path, "rb", buffering=0) as file:
         magic = file.read(16)
+        juno.refuse_newer_format(magic.decode("latin-1").rstrip("\n\0"), "juno carrier", 3)
         want(magic in [b"juno carrier %d\n\0" % n for n in (1, 2, 3)], "this is no export")
         unpack = ["zstd", "-dcqq", "--memory=8MB"]
         with subprocess.Popen(unpack, stdin=file, stdout=subprocess.PIPE) as unpacked:
@@ -97,7 +98,9 @@ def read_mode_change(r):
     upgrade = version == 2
     rules = r.number(1) if upgrade else 0
     if upgrade:  # it ends a halt as a resume does
-        want(rules in (3, 4), "an upgrade to a rules version that this program does not know")
+        if rules > juno.RULES_NEWEST:
+            raise juno.too_new(f"rules version {rules}")
+        want(rules >= 3, f"an upgrade to rules version {rules}")
         halted = 0
     else:
         halted = r.number(1, 1)

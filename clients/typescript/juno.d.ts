@@ -5,6 +5,11 @@ export type Hex = string;
 export declare class Refused extends Error {
 	constructor(message?: string, options?: ErrorOptions);
 }
+/** The evidence names a later version than this library knows. That is no sign of a forgery, and
+ * proves nothing either: a forger can name any version. */
+export declare class Newer extends Refused {
+	constructor(what: string);
+}
 /** Writes control, invisible and look-alike characters as the escapes of JSON. A Greek or Cyrillic
  * word stays if it has no ASCII letter and cannot be read as a Latin one. */
 export declare function visible(text: string): string;
@@ -22,6 +27,8 @@ declare class Reader {
 	u32(): number;
 	/** Reads a byte that is one of a few. */
 	byte(...known: number[]): number;
+	/** Reads a version or a type, of which later releases may have higher ones. */
+	version(...known: number[]): number;
 	uvarint(most?: bigint): bigint;
 	sized(most: number): Uint8Array;
 	text(most: number): string;

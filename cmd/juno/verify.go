@@ -165,7 +165,7 @@ func (v *verifyCall) verdict(
 	bar.Stop()
 	if errors.Is(err, snapshot.ErrCorrupt) || errors.Is(err, juno.ErrMalformed) ||
 		errors.Is(err, wal.ErrCluster) || errors.Is(err, verify.ErrPin) ||
-		errors.Is(err, verify.ErrEvidence) {
+		errors.Is(err, verify.ErrEvidence) || errors.Is(err, juno.ErrNewer) {
 		return nil, refuse(c, path, err, v.format)
 	}
 	if errors.Is(err, audit.ErrMemory) {
@@ -210,17 +210,22 @@ func parseKnown(text string) (at juno.Pos, err error) {
 	return at, nil
 }
 
-// refuse prints why nothing could be verified of a path: it is of another ledger, or its bytes are
-// no ledger's.
+// refuse prints why nothing could be verified of a path: it is of another ledger or of a later
+// release, or its bytes are no ledger's.
 func refuse(c cli.Console, path string, err error, format string) error {
-	if format == "json" {
+	problem, newer := juno.Clean(err.Error()), errors.Is(err, juno.ErrNewer)
+	switch {
+	case format == "json":
 		_ = printJSON(c.Out, struct {
 			Problem  string `json:"problem"`
 			Verified bool   `json:"verified"`
 			Lost     bool   `json:"lost,omitempty"`
-		}{Problem: juno.Clean(err.Error()), Lost: errors.Is(err, verify.ErrLost)})
-	} else {
-		fmt.Fprintf(c.Out, "BAD  %s: %s\n", path, juno.Clean(err.Error()))
+			Newer    bool   `json:"newer,omitempty"`
+		}{Problem: problem, Lost: errors.Is(err, verify.ErrLost), Newer: newer})
+	case newer:
+		fmt.Fprintf(c.Out, "NEWER %s, NOT verified: %s\n", path, problem)
+	default:
+		fmt.Fprintf(c.Out, "BAD  %s: %s\n", path, problem)
 	}
 	return cli.ExitVerify
 }

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"runtime"
@@ -327,7 +328,7 @@ func (a *Auditor) Finish() ([]juno.Finding, error) {
 		f.To = end
 		findings[i] = *f
 	}
-	return findings, err
+	return findings, cmp.Or(err, a.tooNew(findings))
 }
 
 // compareBooks compares the balances, if the postings are those of all entries before To.

@@ -2,6 +2,7 @@ package audit
 
 import (
 	"errors"
+	"fmt"
 
 	"juno"
 	"juno/db/state"
@@ -16,6 +17,9 @@ type validity struct {
 	prefix  *state.Prefix
 	pool    *pool
 	broken  bool // an entry was refused: what follows cannot be judged
+	// newer is why that entry, newerAt, was refused, if a later release may accept it.
+	newer   error
+	newerAt juno.Index
 }
 
 func newValidity(prefix *state.Prefix, pool *pool, o *Options) *validity {
@@ -68,6 +72,9 @@ func (v *validity) signature(e *juno.Entry) {
 // refuse notes an entry that may not stand where it stands.
 func (v *validity) refuse(e *juno.Entry, err error) {
 	v.broken = true
+	if errors.Is(err, juno.ErrNewer) {
+		v.newer, v.newerAt = err, e.Index
+	}
 	expected, actual := "an entry that is valid there", e.Type.String()
 	if errors.Is(err, juno.ErrBadSignature) {
 		expected, actual = "a valid signature", "one that is not"
@@ -77,3 +84,19 @@ func (v *validity) refuse(e *juno.Entry, err error) {
 
 // forget lets go of what taking entries back would need.
 func (v *validity) forget() { v.prefix.Committed(v.prefix.Last()) }
+
+// tooNew returns a juno.ErrNewer if voters have committed an entry of a later release, and nothing
+// is wrong before it. An unknown version that no certificate covers stays a finding.
+func (a *Auditor) tooNew(findings []juno.Finding) error {
+	v, proven := a.valid, a.Proven()
+	if v == nil || v.newer == nil || !a.chain.OK || proven == nil ||
+		proven.Pos().Index < v.newerAt {
+		return nil
+	}
+	for _, f := range findings {
+		if !f.OK && f.FirstBad < v.newerAt {
+			return nil
+		}
+	}
+	return fmt.Errorf("committed entry %d: %w", v.newerAt, v.newer)
+}

@@ -14,8 +14,8 @@ import (
 // checkRules stops a program that would compute other balances than the ledger has.
 func checkRules(version uint8) error {
 	if version > juno.RulesVersion() {
-		return fmt.Errorf("the ledger has rules version %d, this program knows %d: use a newer one",
-			version, juno.RulesVersion())
+		return fmt.Errorf("the ledger has rules version %d, this program knows %d; it is %w",
+			version, juno.RulesVersion(), juno.ErrNewer)
 	}
 	return nil
 }

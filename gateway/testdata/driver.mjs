@@ -76,6 +76,7 @@ async function call({ ledger: n, method, args, options }) {
 
 function kindOf(err) {
   if (err instanceof TypeError || err instanceof RangeError) return "Invalid";
+  if (err instanceof juno.Newer) return "Newer";
   if (err instanceof juno.NumberTooOld) return "NumberTooOld";
   if (err instanceof juno.PendingReference) return "PendingReference";
   const kinds = ["UnprovenResult", "Refused", "NumberUsed", "Unavailable", "Problem", "Unknown"];

@@ -249,7 +249,7 @@ func (x *ExportAudit) Verdict(err error) (*verify.Verdict, error) {
 		}
 	}
 	damaged := errors.Is(err, snapshot.ErrCorrupt) || errors.Is(err, juno.ErrMalformed)
-	if x.verdict == nil || err != nil && !damaged {
+	if x.verdict == nil || err != nil && !damaged || errors.Is(err, juno.ErrNewer) {
 		return nil, err
 	}
 	v := x.verdict

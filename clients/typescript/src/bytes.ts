@@ -15,6 +15,20 @@ export class Refused extends Error {
   }
 }
 
+/** The evidence names a later version than this library knows. That is no sign of a forgery, and
+ * proves nothing either: a forger can name any version. */
+export class Newer extends Refused {
+  constructor(what: string) {
+    super(`${what} is newer than this program: upgrade it`);
+  }
+}
+
+/** Throws Newer for the name of a later version of a format, such as "juno receipt 3". */
+export function refuseNewerFormat(name: unknown, family: string, newest: number): void {
+  const found = typeof name === "string" && new RegExp(`^${family} ([1-9]\\d{0,8})$`).exec(name);
+  if (found && Number(found[1]) > newest) throw new Newer(`the format "${name}"`);
+}
+
 // ASCII, signs, accented Latin letters, kana, ideographs and Hangul look like nothing else.
 const PLAIN = " -~£¥§°€À-ÖØ-öø-İĴ-ķĹ-ľŁ-ňŊ-žȘ-țぁ-ゖァ-ヺ一-鿿가-힣";
 // Of Greek and Cyrillic letters, only the distinct ones resemble no Latin one.
@@ -117,6 +131,13 @@ export class Reader {
     const value = this.bytes(1)[0]!;
     want(known.includes(value), `${value} at ${this.at}, this program knows ${known}`);
     return value;
+  }
+
+  /** Reads a version or a type, of which later releases may have higher ones. */
+  version(...known: number[]): number {
+    const [value, newest] = [this.data[this.at] ?? 0, Math.max(...known)];
+    if (value > newest) throw new Newer(`version ${value} at ${this.at + 1}, after ${newest},`);
+    return this.byte(...known);
   }
 
   uvarint(most = U64): bigint {

@@ -4,6 +4,7 @@
 
 import { Decompress } from "fzstd";
 import { hash, join, Reader, Refused, same, U64, want, whole } from "./bytes.ts";
+import { refuseNewerFormat } from "./bytes.ts";
 import type { Hex, Position } from "./bytes.ts";
 import * as formats from "./formats.ts";
 import { chainHash, CONFIG, type Entry, type Header } from "./formats.ts";
@@ -15,7 +16,9 @@ import { checkKey, checkSignature, keyID, MODE, POSSESSION } from "./signatures.
 /** Returns the sentences that an export proves, or throws Refused. ledger is the hash of the ledger
  * that it must be of. */
 export function verifyExport(file: Uint8Array, ledger?: Hex): string[] {
-  const magic = /^juno carrier ([123])\n\0$/.exec(new TextDecoder().decode(file.subarray(0, 16)));
+  const head = new TextDecoder().decode(file.subarray(0, 16));
+  refuseNewerFormat(head.split("\n")[0], "juno carrier", 3);
+  const magic = /^juno carrier ([123])\n\0$/.exec(head);
   want(magic, "this is no export");
   const log = readFrames(unpack(file.subarray(16)), magic[1] !== "1", ledger);
   const { ledger: its, tip } = log;
@@ -168,7 +171,7 @@ class Log {
       this.settle(false);
     } else if (kind === 0x21) {
       const [payload, certificate] = whole(bytes, (r) => {
-        r.byte(1);
+        r.version(1);
         return [r.sized(512 << 10), formats.readCertificate(r)] as const;
       });
       const { first, before } = certificate;

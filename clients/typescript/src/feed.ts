@@ -1,7 +1,7 @@
 // Follows the log, and checks each line against the bytes that the chain covers.
 
 import { fetchReceipt } from "./binding.ts";
-import { hash, Refused, unhex, want, whole, type Hex } from "./bytes.ts";
+import { hash, Newer, Refused, unhex, want, whole, type Hex } from "./bytes.ts";
 import {
   hasIdempotencyKey,
   isDeadlineStep,
@@ -12,6 +12,7 @@ import {
 } from "./feed_journal.ts";
 import { chainHash, readCommand, TYPES } from "./formats.ts";
 import { pause, Unavailable, type Gateway } from "./gateway.ts";
+import { refuseNewerRules } from "./rules.ts";
 import { termText, timeText } from "./texts.ts";
 
 export interface Entry {
@@ -78,7 +79,13 @@ export async function* followLog(
         // An older gateway has the bytes only in receipts.
         const lacking = entry.payload === undefined && entry.type === "command";
         const receipt = lacking ? (await fetchReceipt(gateway, ledger, index)).r : undefined;
-        refuseMalformed(index, () => checkContent(entry, all, receipt?.entry.payload));
+        const signed = refuseMalformed(index, () => checkContent(entry, receipt?.entry.payload));
+        try {
+          refuseMalformed(index, () => checkMovements(entry, all, signed));
+        } catch (err) {
+          await refuseNewerRules(gateway, index);
+          throw err;
+        }
         [before, index] = [entry.hash, index + 1];
         yield entry;
       }
@@ -107,25 +114,29 @@ function checkLink(entry: Entry, index: number, before: Hex = entry.prev_hash): 
   const [epoch, round] = entry.term.split(".").map(BigInt);
   const [term, time] = [(epoch! << 32n) | round!, BigInt(Date.parse(entry.time))];
   const header = { term, time, type: TYPES.indexOf(entry.type), payloadHash: entry.payload_hash };
+  // The chain covers the number of a type, not its name.
+  for (let type = TYPES.length; header.type < 0 && type < 256; type++) {
+    const chained = entry.hash === chainHash(before, BigInt(index), { ...header, type });
+    if (chained) throw new Newer(`the type of entry ${index}`);
+  }
   const written = entry.term === termText(term) && entry.time === timeText(time);
   const hashed = entry.hash === chainHash(before, BigInt(index), header);
   want(written && hashed, `entry ${index} was altered`);
   return entry;
 }
 
-/** Requires the decoded fields of an entry to be those of its payload. */
-function checkContent(entry: Entry, all: boolean, ofReceipt?: Uint8Array): void {
+type Signed = ReturnType<typeof readCommand>;
+
+/** Requires the decoded fields of an entry to be those of its payload, and returns its command. */
+function checkContent(entry: Entry, ofReceipt?: Uint8Array): Signed | undefined {
   const altered = `the content of entry ${entry.index} was altered`;
   const payload = entry.payload === undefined ? ofReceipt : unhex(entry.payload);
   want(!payload || hash("", payload) === entry.payload_hash, altered);
   // The gateway describes a key change as a command, which nobody has signed.
   if (entry.type === "key") delete entry.command;
-  const day = entry.time.slice(0, 10);
-  if (entry.type === "noop" || entry.type === "term-start") {
-    return want(!entry.command && isDeadlineStep(entry, day), altered);
-  }
   if (entry.type !== "command") {
-    return want(!entry.command && !entry.journal && !entry.pending, altered);
+    want(!entry.command, altered);
+    return undefined;
   }
   const [signed, told] = [whole(payload!, readCommand), entry.command!];
   want(told.key === signed.key && BigInt(told.request!) === signed.request, altered);
@@ -133,6 +144,18 @@ function checkContent(entry: Entry, all: boolean, ofReceipt?: Uint8Array): void 
     want(signed.language === 3 && hasIdempotencyKey(signed.text), altered);
     told.text = withoutIdempotencyKey(signed.text);
   }
+  return signed;
+}
+
+/** Requires the movements of a line to follow from its command, by the rules known here. */
+function checkMovements(entry: Entry, all: boolean, signed?: Signed): void {
+  const altered = `the content of entry ${entry.index} was altered`;
+  const day = entry.time.slice(0, 10);
+  if (entry.type === "noop" || entry.type === "term-start") {
+    return want(isDeadlineStep(entry, day), altered);
+  }
+  if (!signed) return want(!entry.journal && !entry.pending, altered);
+  const told = entry.command!;
   if (entry.pending) {
     const applied = signed.language === 3 && told.status === "applied";
     want(applied && pendingMatches(signed.text, entry.pending, told.client), altered);

@@ -19,7 +19,7 @@ export interface Header {
 }
 
 export function readHeader(r: Reader): Header {
-  const [term, time, type] = [r.u64(), r.u64(TIME_MAX), r.byte(1, 2, 3, 4, 5, 6, 7)];
+  const [term, time, type] = [r.u64(), r.u64(TIME_MAX), r.version(1, 2, 3, 4, 5, 6, 7)];
   return { term, time, type, payloadHash: r.hex(32) };
 }
 
@@ -27,7 +27,7 @@ export type Entry = ReturnType<typeof readEntry>;
 
 export function readEntry(r: Reader) {
   const [index, term, time] = [r.u64(), r.u64(), r.u64(TIME_MAX)];
-  const [type, payload] = [r.byte(1, 2, 3, 4, 5, 6, 7), r.sized(512 << 10)];
+  const [type, payload] = [r.version(1, 2, 3, 4, 5, 6, 7), r.sized(512 << 10)];
   want(index, "entry 0");
   return { index, term, time, type, payload, payloadHash: hash("", payload) };
 }
@@ -43,7 +43,7 @@ export type Membership = ReturnType<typeof readMembership>;
 
 export function readMembership(r: Reader) {
   const start = r.at;
-  r.byte(1);
+  r.version(1);
   const epoch = r.u32();
   const member = (r: Reader) => ({ node: r.u32(), address: r.line(), key: r.hex(32) });
   const [votes, observes] = [r.list(100, member), r.list(1000, member)];
@@ -77,7 +77,7 @@ export function readMembership(r: Reader) {
 export type Genesis = ReturnType<typeof readGenesis>;
 
 export function readGenesis(r: Reader) {
-  const outer = r.byte(1, 2, 3);
+  const outer = r.version(1, 2, 3);
   const start = outer === 3 ? r.at : r.at - 1;
   const version = outer === 3 ? r.byte(1, 2) : outer;
   r.u64(TIME_MAX); // created
@@ -120,7 +120,7 @@ function readRecovery(r: Reader) {
   const certificate = r.byte(0, 1) ? readAny(r) : undefined;
   const [approvals, halts] = [readApprovals(r, 100), readApprovals(r, 100)];
   const change = whole(payload, (r) => {
-    r.byte(2);
+    r.version(2);
     const [previous, next] = [r.hex(32), readMembership(r)];
     return { previous, next, predecessor: r.hex(32), head: r.position() };
   });
@@ -139,7 +139,7 @@ function readRecovery(r: Reader) {
 /** What a node says of its log, signed. */
 function readVote(r: Reader) {
   const start = r.at;
-  r.byte(1);
+  r.version(1);
   const [term, node, flags] = [r.u64(), r.u32(), r.byte(0, 1, 2, 3)];
   const accepted = flags & 1 ? r.position() : undefined;
   const prepared = flags & 2 ? r.position() : undefined;
@@ -168,7 +168,7 @@ export function readProof(r: Reader) {
 /** Reads a commit certificate, or a prepare certificate, which only a recovery has. */
 function readAny(r: Reader) {
   const start = r.at;
-  r.byte(1);
+  r.version(1);
   const [prepare, detached] = [r.byte(1, 2) === 1, r.byte(0, 1)];
   const [term, at, votes] = [r.u64(), r.position(), r.list(100, readVote)];
   if (!detached) return { term, at, votes, headers: [], prepare, bytes: r.since(start) };
@@ -187,7 +187,7 @@ function readApprovals(r: Reader, most = 1200) {
 export type Change = ReturnType<typeof readChange>;
 
 export function readChange(r: Reader) {
-  r.byte(1);
+  r.version(1);
   const [previous, next] = [r.hex(32), readMembership(r)];
   const body = r.since(0);
   return { previous, next, body, possessed: readApprovals(r), approvals: readApprovals(r) };
@@ -196,9 +196,9 @@ export function readChange(r: Reader) {
 /** Reads what halts the ledger, lets it go on, upgrades its rules, which ends a halt too, or sets
  * client protection. */
 export function readModeChange(r: Reader) {
-  const version = r.byte(1, 2, 3);
+  const version = r.version(1, 2, 3);
   const upgrade = version === 2;
-  const rules = upgrade ? r.byte(3, 4) : 0;
+  const rules = upgrade ? r.version(3, 4) : 0;
   const [flag, nonce] = [!upgrade && r.byte(0, 1) === 1, r.uvarint()];
   const [halted, protects] = version === 3 ? [false, flag] : [flag, undefined];
   r.text(1024); // why
@@ -209,7 +209,7 @@ export function readModeChange(r: Reader) {
 export type Command = ReturnType<typeof readCommand>;
 
 export function readCommand(r: Reader) {
-  r.byte(1);
+  r.version(1);
   const [form, key, request, expires] = [r.byte(0, 1, 2), r.hex(8), r.uvarint(), r.uvarint()];
   const [language, text] = [r.bytes(1)[0]!, r.text(64 << 10)];
   const gas = form === 2 ? r.uvarint() : 0n;
@@ -229,7 +229,7 @@ export function readCommand(r: Reader) {
 export type BatchHead = ReturnType<typeof readBatchHead>;
 
 export function readBatchHead(r: Reader) {
-  const atomic = r.byte(1, 2) === 2;
+  const atomic = r.version(1, 2) === 2;
   const [key, first, count] = [r.hex(8), r.uvarint(), r.uvarint(atomic ? 110_000n : 4095n)];
   want(count && first && first + count <= U64, "a batch without commands or numbers");
   const [root, body] = [r.hex(32), r.since(0)];
@@ -240,7 +240,7 @@ export function readBatchHead(r: Reader) {
 export type KeyChange = ReturnType<typeof readKeyChange>;
 
 export function readKeyChange(r: Reader) {
-  const version = r.byte(1, 2);
+  const version = r.version(1, 2);
   const [action, key, request] = [r.byte(1, 3, version === 1 ? 2 : 4), r.hex(8), r.uvarint()];
   const start = r.at;
   const [client, role, fresh] = [r.name(), r.byte(1, 2), r.hex(32)];
@@ -265,7 +265,8 @@ export type Result = ReturnType<typeof readResult>;
 
 export function readResult(r: Reader) {
   const start = r.at;
-  const [version, status, code, value] = [r.byte(1, 2), r.byte(1, 2), r.text(32), r.text(64 << 10)];
+  const version = r.version(1, 2);
+  const [status, code, value] = [r.byte(1, 2), r.text(32), r.text(64 << 10)];
   if (version === 2) {
     want(r.uvarint(), "a program that cost nothing");
     r.text(128); // the place of a refusal
@@ -279,7 +280,7 @@ export function readResult(r: Reader) {
 
 /** What a node says that a command gave, signed. */
 export function readAnswer(r: Reader) {
-  r.byte(1);
+  r.version(1);
   const [node, client, request, command] = [r.u32(), r.name(), r.u64(), r.hex(32)];
   const at = r.position();
   want(node && request && at.index, "an answer of nobody or to nothing");

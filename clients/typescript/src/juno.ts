@@ -4,7 +4,7 @@
 // be wrong in the same way before you believe something false. Read bytes.ts, signatures.ts,
 // formats.ts, proofs.ts, json.ts and receipt.ts in this order: each uses only those before it.
 
-export { Refused, visible, whole, type Hex } from "./bytes.ts";
+export { Newer, Refused, visible, whole, type Hex } from "./bytes.ts";
 export type { Argument, Call } from "./calls.ts";
 export { verifyExport } from "./export.ts";
 export * as formats from "./formats.ts";

@@ -3,6 +3,7 @@
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { fixed, hex, Refused, same, unhex, utf8, uvarint, visible, want, whole } from "./bytes.ts";
+import { refuseNewerFormat } from "./bytes.ts";
 import { U64, type Hex, type Position, type Reader } from "./bytes.ts";
 import { chainHash, readCertificate, readEntry, readGenesis, readHeader } from "./formats.ts";
 import type { Genesis, Header, Membership } from "./formats.ts";
@@ -95,7 +96,7 @@ export function isQueryReceipt(receipt: Uint8Array | string): boolean {
 
 function readReading(r: Reader): Reading {
   const start = r.at;
-  r.byte(1);
+  r.version(1);
   const signed = { node: r.u32(), term: r.u64(), asked: r.hex(32), at: r.position() };
   want(signed.node, "a reading of no node");
   return { ...signed, answer: r.hex(32), body: r.since(start), key: r.hex(8), signature: r.bytes(64) };
@@ -131,6 +132,7 @@ function rowsHash({ columns, rows }: Words): Hex {
 }
 
 function readParts(w: Words): QueryReceipt {
+  refuseNewerFormat(w.format, "juno query receipt", 1);
   want(w.format === FORMAT, `this program knows the format "${FORMAT}"`);
   want(w.epochs.length <= 4096 && w.readings.length <= 100, "too many epochs or readings");
   const { index, previous_hash: before } = w.position;

@@ -2,6 +2,7 @@
 // checked").
 
 import { fixed, Refused, same, sized, U64, unhex, utf8, uvarint } from "./bytes.ts";
+import { refuseNewerFormat } from "./bytes.ts";
 import { hash, join, visible, want, whole, type Hex, type Position } from "./bytes.ts";
 import * as formats from "./formats.ts";
 import { chainHash, TYPES, type Membership } from "./formats.ts";
@@ -144,6 +145,7 @@ export function readReceipt(data: Uint8Array): Receipt {
   want(data.length <= 32 << 20, "a receipt of more than 32 MiB");
   try {
     const w = parseJSON(data);
+    refuseNewerFormat((w as { format?: unknown }).format, "juno receipt", 2);
     const receipt = readParts(w);
     want(canonical(w) === canonical(inWords(receipt, w)), "words that are not those of its bytes");
     return receipt;

@@ -1,19 +1,35 @@
-// Refuses what a ledger's rules are too old for, before the ledger logs it as a syntax error.
+// Compares the rules version of a ledger with what a call needs, and what this library knows.
 
+import { Newer } from "./bytes.ts";
 import { Problem, type Gateway } from "./gateway.ts";
 
 const RULES_ATOMIC = 4;
+const RULES_NEWEST = 4;
 
-/** Throws Problem if the ledger has rules before version 4. Returns false if the gateway does not
- * say: the write can go ahead, because such a ledger refuses it too. */
-export async function requireAtomic(gateway: Gateway, what: string): Promise<boolean> {
+/** Returns the rules version, or undefined if the gateway does not say. */
+async function rulesOf(gateway: Gateway): Promise<number | undefined> {
   let rows: unknown[][] = []; // an early release has no such table
   try {
     rows = await gateway.query("SELECT value FROM settings WHERE name = 'rules_version'", []);
   } catch (err) {
-    if (!(err instanceof Problem) || err.status !== 400) return false;
+    if (!(err instanceof Problem) || err.status !== 400) return undefined;
   }
-  if (Number(rows[0]?.[0]) >= RULES_ATOMIC) return true;
+  return Number(rows?.[0]?.[0] ?? 0);
+}
+
+/** Throws Newer if later rules may explain an entry that this library cannot confirm. */
+export async function refuseNewerRules(gateway: Gateway, index: number): Promise<void> {
+  const rules = await rulesOf(gateway);
+  if (rules && rules > RULES_NEWEST) {
+    throw new Newer(`entry ${index} cannot be checked: rules version ${rules}`);
+  }
+}
+
+/** Throws Problem if the ledger has rules before version 4, which would log a syntax error. Returns
+ * false if the gateway does not say: the write can go ahead, and is refused if need be. */
+export async function requireAtomic(gateway: Gateway, what: string): Promise<boolean> {
+  const rules = await rulesOf(gateway);
+  if (rules === undefined || rules >= RULES_ATOMIC) return rules !== undefined;
   const title = `${what} needs rules version ${RULES_ATOMIC}: run juno upgrade`;
   const details = { title, code: "E-LANG" };
   throw Object.assign(new Problem(`422: ${title}`), { status: 422, details });

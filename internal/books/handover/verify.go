@@ -14,6 +14,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/text/newer"
 )
 
 // ErrInvalid means that a folder is not a package as Write made it. Other errors of Verify mean
@@ -102,7 +103,9 @@ func (c *checker) claim() (p Report, _ error) {
 		return p, err
 	}
 	var m manifest
-	if err = json.Unmarshal(text, &m); err == nil && m.Format != format {
+	err = json.Unmarshal(text, &m)
+	err = cmp.Or(newer.Format(m.Format, format), err)
+	if err == nil && m.Format != format {
 		err = fmt.Errorf("format %.40q, this program knows %q", m.Format, format)
 	}
 	if err == nil {

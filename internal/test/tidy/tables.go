@@ -13,7 +13,7 @@ const everything = "*"
 // without a package, and an arrow that no file needs. docs/ARCHITECTURE.md explains the
 // groups.
 var arrows = map[string]string{
-	".": "internal/command/calltag internal/sys/sha internal/command/syntax " +
+	".": "internal/text/newer internal/command/calltag internal/sys/sha internal/command/syntax " +
 		"internal/command/written",
 	"vfs":                   "internal/sys/owner",
 	"internal/sys/owner":    "",
@@ -57,7 +57,7 @@ var arrows = map[string]string{
 		"internal/command/rules2 internal/access/scope internal/sql/writes " +
 		"internal/command/submit internal/command/syntax internal/query",
 	"wal":      ". vfs",
-	"snapshot": ". internal/sys/owner vfs",
+	"snapshot": ". internal/text/newer internal/sys/owner vfs",
 	"datadir": "internal/storage/held . internal/sys/budget internal/sys/owner " +
 		"internal/text/redact internal/text/textfile internal/keys/keyfile " +
 		"internal/storage/interim verify wal vfs internal/storage/copymark",
@@ -74,6 +74,7 @@ var arrows = map[string]string{
 	"internal/text/textfile":     "",
 	"internal/keys/signing":      ".",
 	"internal/keys/keyfile":      ". internal/text/textfile vfs internal/keys/signing",
+	"internal/text/newer":        "",
 	"internal/text/redact":       "",
 	"internal/test/awstest":      "",
 	"internal/text/spreadsheet":  "",
@@ -171,9 +172,10 @@ var arrows = map[string]string{
 		"internal/command/typed internal/access/scope gateway/explorer internal/sys/optional",
 	"gateway/explorer": ". internal/query internal/command/journal internal/access/scope " +
 		"internal/sql/times",
-	"feed":                      ". internal/text/redact vfs",
-	"objects":                   "internal/text/redact vfs",
-	"dataset":                   ". internal/query objects verify internal/keys/signing",
+	"feed":    ". internal/text/redact vfs",
+	"objects": "internal/text/redact vfs",
+	"dataset": ". internal/query objects verify internal/keys/signing " +
+		"internal/text/newer",
 	"archive":                   ". internal/storage/partname objects snapshot",
 	"internal/storage/partname": ".",
 	"internal/storage/interim":  "vfs",
@@ -221,6 +223,7 @@ var arrows = map[string]string{
 		"internal/command/syntax internal/query internal/command",
 	"internal/books/exporter": ". internal/query",
 	"internal/books/handover": ". internal/query internal/text/csvrow internal/command/journal " +
+		"internal/text/newer " +
 		"internal/query/reading internal/text/spreadsheet verify vfs",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",
@@ -477,7 +480,7 @@ var pureRooms = strings.Fields(`
 	internal/command/syntax internal/command/written internal/recovery internal/sql/arrays
 	internal/sql/emit internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
 	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow
-	internal/text/spreadsheet postgres/dialect postgres/system verify`)
+	internal/text/newer internal/text/spreadsheet postgres/dialect postgres/system verify`)
 
 // impure is what a pure room may not import, packages below it included.
 // time is not here: formatting and parsing an instant is pure, see clockFuncs.

@@ -15,6 +15,7 @@ from .cli import main, verify_file
 from .deprecated import compact, to_json
 from .encoding import U64, Reader, sha256, sized, unhex, uvarint, whole
 from .errors import (
+    Newer,
     NumberTooOld,
     NumberUsed,
     PendingReference,
@@ -23,6 +24,8 @@ from .errors import (
     Unavailable,
     Unknown,
     UnprovenResult,
+    refuse_newer_format,
+    too_new,
     want,
 )
 from .formats import (
@@ -79,6 +82,7 @@ from .query_receipts import ProvenQuery, verify_query
 from .receipt_json import in_words, present, read_claimed, read_receipt
 from .receipts import ASSUMPTION, WITNESS_ASSUMPTION, check_result, check_signer, owner, verify
 from .recovery import MODE, id_of, prove_epochs, recovery_sentences
+from .rules import RULES_NEWEST
 from .signatures import (
     BASE,
     BATCH,
@@ -112,7 +116,7 @@ from .witnesses import SPACES, check_seen, read_checkpoint, read_witness, unbase
 __all__ = [
     "ASSUMPTION", "Amount", "BASE", "BATCH", "Balance", "COMMAND", "CONFIG", "Ceiling", "D",
     "Floor", "JournalEntry", "KEY_CHANGE", "Kind", "L", "LOST", "Ledger", "MEMBERSHIP",
-    "NewEntry", "NumberTooOld",
+    "NewEntry", "Newer", "RULES_NEWEST", "refuse_newer_format", "too_new", "NumberTooOld",
     "NumberUsed", "Outcome", "P", "POSSESSION", "Posting", "Problem", "RESULT", "ROOT", "Reader",
     "Refused", "SPACES", "Status", "TIME_MAX", "TYPES", "Thing", "U64", "Unavailable", "Unknown",
     "UnprovenResult", "VOTE", "WITNESS_ASSUMPTION", "ZERO", "add", "chain_hash", "check_approvals",

@@ -5,7 +5,7 @@ import re
 from collections.abc import Callable
 from typing import TypeVar
 
-from .errors import Refused, want
+from .errors import Refused, too_new, want
 
 
 def sha256(*parts: bytes) -> bytes:
@@ -35,6 +35,8 @@ class Reader:
 
     def version(self, *known: int) -> int:
         version = self.number(1)
+        if version > max(known):
+            raise too_new(f"version {version} at {self.at}, after {max(known)},")
         want(version in known, f"version {version} at {self.at}, this program knows {known}")
         return version
 

@@ -1,11 +1,28 @@
 """The exceptions of the verifiers and of the client."""
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
 
 class Refused(Exception):
     """The evidence is not what it should be: nothing is proven."""
+
+
+class Newer(Refused):
+    """The evidence names a later version than this library knows. That is no sign of a forgery,
+    and proves nothing either: a forger can name any version."""
+
+
+def too_new(what: str) -> Newer:
+    return Newer(f"{what} is newer than this program: upgrade it")
+
+
+def refuse_newer_format(name: object, family: str, newest: int) -> None:
+    """Raises Newer for the name of a later version of a format, such as "juno receipt 3"."""
+    found = isinstance(name, str) and re.fullmatch(family + " ([1-9][0-9]{0,8})", name)
+    if found and int(found[1]) > newest:
+        raise too_new(f"the format {name!r}")
 
 
 class UnprovenResult(Refused):

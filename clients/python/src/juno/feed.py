@@ -10,7 +10,7 @@ from typing import Any, cast
 
 from .binding import fetch_receipt
 from .encoding import sha256, unhex, whole
-from .errors import Refused, want
+from .errors import Refused, too_new, want
 from .feed_journal import (
     has_idempotency_key,
     is_deadline_step,
@@ -21,6 +21,7 @@ from .feed_journal import (
 )
 from .formats import TYPES, chain_hash, read_command, term_text, time_text
 from .gateway import LOST, Gateway
+from .rules import refuse_newer_rules
 
 UNIX_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 
@@ -59,7 +60,12 @@ def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
     epoch, turn = map(int, entry["term"].split("."))
     since = datetime.datetime.fromisoformat(entry["time"]) - UNIX_EPOCH
     h = Thing(term=epoch << 32 | turn, time=since // datetime.timedelta(milliseconds=1))
-    h.type, h.payload_hash = TYPES.index(entry["type"]), unhex(entry["payload_hash"], 32)
+    h.payload_hash = unhex(entry["payload_hash"], 32)
+    if entry["type"] not in TYPES:
+        for h.type in range(len(TYPES), 256):  # the chain covers the number, not the name
+            if chain_hash(before, index, h).hex() == entry["hash"]:
+                raise too_new(f"the type of entry {index}")
+    h.type = TYPES.index(entry["type"])
     hash = chain_hash(before, index, h)
     told = entry["term"], entry["time"], entry["hash"]
     want(told == (term_text(h.term), time_text(h.time), hash.hex()), f"entry {index} was altered")
@@ -78,18 +84,38 @@ def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | No
     want(payload is None or sha256(payload).hex() == entry["payload_hash"], altered)
     if entry["type"] == "key":  # the gateway describes it as a command, which nobody has signed
         entry.pop("command", None)
-    day = entry["time"][:10]
-    if entry["type"] in ("noop", "term-start"):
-        want("command" not in entry and is_deadline_step(entry, day), altered)
-        return
-    if payload is None or entry["type"] != "command":
-        want(entry.keys().isdisjoint(("command", "journal", "pending")), altered)
-        return
+    signed = None
+    if payload is not None and entry["type"] == "command":
+        signed = check_signed_fields(entry, payload, altered)
+    else:
+        want("command" not in entry, altered)
+    try:
+        check_movements(entry, signed, journal, altered)
+    except (Refused, KeyError, TypeError, ValueError):
+        refuse_newer_rules(gateway, entry["index"])
+        raise
+
+
+def check_signed_fields(entry: Any, payload: bytes, altered: str) -> Thing:
+    """Requires the command of a line to be the one that was signed, and returns that."""
     signed, told = whole(payload, read_command), entry["command"]
     want((told["key"], int(told["request"])) == (signed.key.hex(), signed.request), altered)
     if told.get("text", "") != signed.text:
         want(signed.language == 3 and has_idempotency_key(signed.text), altered)
         told["text"] = without_idempotency_key(signed.text)
+    return signed
+
+
+def check_movements(entry: Any, signed: Thing | None, journal: str | None, altered: str) -> None:
+    """Requires the movements of a line to follow from its command, by the rules known here."""
+    day = entry["time"][:10]
+    if entry["type"] in ("noop", "term-start"):
+        want(is_deadline_step(entry, day), altered)
+        return
+    if signed is None:
+        want(entry.keys().isdisjoint(("journal", "pending")), altered)
+        return
+    told = entry["command"]
     client = told.get("client")
     if "pending" in entry:
         applied = signed.language == 3 and told["status"] == "applied"

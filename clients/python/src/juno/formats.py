@@ -11,23 +11,30 @@ from types import SimpleNamespace as Thing
 from typing import Any
 
 from .encoding import U64, Reader, sha256
-from .errors import want
+from .errors import too_new, want
 from .signatures import BATCH, COMMAND, KEY_CHANGE, check_key, key_id
 
 TYPES = (None, "term-start", "command", "batch", "config", "key", "mode", "noop")
 TIME_MAX = 2**63 - 1
 
 
+def read_type(r: Reader) -> int:
+    type = r.number(1)
+    if type >= len(TYPES):
+        raise too_new(f"an entry of type {type}")
+    return type
+
+
 def read_header(r: Reader) -> Thing:
     """What the chain needs of an entry."""
-    h = Thing(term=r.number(8), time=r.number(8, TIME_MAX), type=r.number(1, 7))
+    h = Thing(term=r.number(8), time=r.number(8, TIME_MAX), type=read_type(r))
     want(h.type, "an entry of type 0")
     h.payload_hash = r.fixed(32)
     return h
 
 
 def read_entry(r: Reader) -> Thing:
-    e = Thing(index=r.number(8), term=r.number(8), time=r.number(8, TIME_MAX), type=r.number(1, 7))
+    e = Thing(index=r.number(8), term=r.number(8), time=r.number(8, TIME_MAX), type=read_type(r))
     want(e.index and e.type, "entry 0, or one of type 0")
     e.payload = r.sized(512 << 10)
     e.payload_hash = sha256(e.payload)
@@ -73,7 +80,8 @@ def read_genesis(r: Reader) -> Thing:
     """What a ledger begins with. Its hash is the name of the ledger, unless that was recovered."""
     g = Thing(version=r.version(1, 2, 3), recoveries=[])
     start = r.at - (g.version < 3)
-    founding = r.version(1, 2) if g.version == 3 else g.version
+    founding = r.version(1, 2, 3) if g.version == 3 else g.version
+    want(founding < 3, "a recovered genesis inside another")
     _, nonce, _ = r.number(8, TIME_MAX), r.fixed(32), r.number(1, 1)  # created, nonce, open
     g.membership = read_membership(r)
     g.clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
@@ -158,12 +166,13 @@ def read_any_proof(r: Reader) -> Thing:
     """A commit certificate, or a prepare certificate, which only a recovery has."""
     start = r.at
     r.version(1)
-    prepare, detached = r.version(1, 2) == 1, r.number(1, 1)
+    kind, detached = r.number(1, 2), r.number(1, 1)
+    want(kind, "a certificate of kind 0")
     c = Thing(term=r.number(8), at=r.position(), votes=r.list(100, read_vote), headers=[])
     if detached:
         c.before, first = r.fixed(32), read_header(r)
         c.headers = [first, *r.list(65536, read_header)]
-    c.prepare, c.bytes = prepare, r.since(start)
+    c.prepare, c.bytes = kind == 1, r.since(start)
     return c
 
 

@@ -9,7 +9,7 @@ from types import SimpleNamespace as Thing
 from typing import Any
 
 from .encoding import U64, Reader, sha256, sized, unhex, uvarint, whole
-from .errors import Refused, want
+from .errors import Refused, refuse_newer_format, want
 from .formats import (
     chain_hash,
     epoch_of,
@@ -126,6 +126,7 @@ def read_query_receipt(text: bytes | str) -> Thing:
     want(len(text) <= 32 << 20, "a receipt of more than 32 MiB")
     try:
         w = parse_json(text)
+        refuse_newer_format(w["format"], "juno query receipt", 1)
         want(w["format"] == QUERY_FORMAT, f"this program knows the format {QUERY_FORMAT!r}")
         want(len(w["epochs"]) <= 4096 and len(w["readings"]) <= 100, "too many epochs or readings")
         r = Thing(words=w, genesis=whole(unhex(w["genesis"]), read_genesis))

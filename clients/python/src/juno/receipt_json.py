@@ -5,7 +5,7 @@ from types import SimpleNamespace as Thing
 from typing import Any
 
 from .encoding import U64, sized, unhex, uvarint, whole
-from .errors import Refused, want
+from .errors import Refused, refuse_newer_format, want
 from .formats import (
     TYPES,
     chain_hash,
@@ -84,6 +84,7 @@ def read_receipt(text: bytes | str) -> Thing:
     want(len(text) <= 32 << 20, "a receipt of more than 32 MiB")
     try:
         w = parse_json(text)
+        refuse_newer_format(w["format"], "juno receipt", 2)
         entry, batch, result = w["entry"], w.get("batch"), w.get("result")
         r = Thing(genesis=whole(unhex(w["genesis"]), read_genesis))
         r.before = unhex(entry["previous_hash"], 32)

@@ -1,22 +1,36 @@
-"""Refuses what a ledger's rules are too old for, before the ledger logs it as a syntax error."""
+"""Compares the rules version of a ledger with what a call needs, and what this library knows."""
 
-from .errors import Problem
+from .errors import Problem, too_new
 from .gateway import LOST, Gateway
 
 RULES_ATOMIC = 4
+RULES_NEWEST = 4
 
 
-def require_atomic(gateway: Gateway, what: str) -> bool:
-    """Raises Problem if the ledger has rules before version 4. Returns False if the gateway does
-    not say: the write can go ahead, because such a ledger refuses it too."""
+def rules_of(gateway: Gateway) -> int | None:
+    """Returns the rules version, or None if the gateway does not say."""
     try:
         rows = gateway.query("SELECT value FROM settings WHERE name = 'rules_version'")
     except (Problem, *LOST) as err:
         if not isinstance(err, Problem) or err.status != 400:
-            return False
+            return None
         rows = []  # an early release has no such table
-    if rows and int(rows[0][0]) >= RULES_ATOMIC:
-        return True
+    return int(rows[0][0]) if rows else 0
+
+
+def refuse_newer_rules(gateway: Gateway, index: int) -> None:
+    """Raises Newer if later rules may explain an entry that this library cannot confirm."""
+    rules = rules_of(gateway)
+    if rules and rules > RULES_NEWEST:
+        raise too_new(f"entry {index} cannot be checked: rules version {rules}")
+
+
+def require_atomic(gateway: Gateway, what: str) -> bool:
+    """Raises Problem if the ledger has rules before version 4, which would log a syntax error.
+    Returns False if the gateway does not say: the write can go ahead, and is refused if need be."""
+    rules = rules_of(gateway)
+    if rules is None or rules >= RULES_ATOMIC:
+        return rules is not None
     title = f"{what} needs rules version {RULES_ATOMIC}: run juno upgrade"
     problem = Problem(f"422: {title}")
     problem.status, problem.details = 422, {"title": title, "code": "E-LANG"}
