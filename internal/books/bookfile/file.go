@@ -24,6 +24,9 @@ type File struct {
 	Skipped int
 	// Notes say what the file has and the entries have not: skipped rows, an opening balance.
 	Notes []string
+	// Doubt names an ignored column of a statement that may change its amounts. The caller decides
+	// whether that refuses the file, because it depends on what the books have.
+	Doubt error
 	// SkippedIDs are the skipped rows with an id that no posted row has.
 	SkippedIDs []SkippedID
 	// Exported says that the file has the postings of a ledger, as juno export writes them.

@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -118,7 +119,10 @@ func (f *File) vetReading() error {
 			err = step()
 		}
 	}
-	return err
+	if err != nil {
+		return cmp.Or(f.Doubt, err) // the column may explain the later fault
+	}
+	return nil
 }
 
 // isBalanced reports whether the file's balances confirm its amounts.

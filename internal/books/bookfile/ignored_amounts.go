@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -83,7 +84,7 @@ type amountVetting struct {
 	lastSize                     juno.Amount
 }
 
-// vetAmounts refuses a file with an ignored column that may change an amount.
+// vetAmounts refuses a file with an ignored column that may change an amount, or sets its Doubt.
 func (f *File) vetAmounts() error {
 	if f.isBalanced() {
 		return nil
@@ -243,8 +244,12 @@ func (v *amountVetting) verdict() error {
 				v.columnName(n.column), v.roleFlag(n.column, roleAmount))
 			return nil
 		default:
-			return v.refuseIgnored(Cell{*n.doubt, n.column}, "the column is not used, but may "+
+			doubt := v.refuseIgnored(Cell{*n.doubt, n.column}, "the column is not used, but may "+
 				"change the amount", v.remedy(n))
+			if v.Shape != Statement {
+				return doubt
+			}
+			v.Doubt = cmp.Or(v.Doubt, doubt)
 		}
 	}
 	return nil

@@ -34,6 +34,9 @@ func entriesOf(data []byte, o Options) (all []Entry, f *File, err error) {
 		return nil, nil, err
 	}
 	defer f.Close()
+	if f.Doubt != nil {
+		return nil, nil, f.Doubt
+	}
 	err = f.Each(func(e *Entry) error {
 		all = append(all, e.Clone())
 		return nil

@@ -17,6 +17,7 @@
 package importer
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strconv"
@@ -206,7 +207,10 @@ func newChecker(
 		return nil, err
 	}
 	c.atomic = c.books.rules >= juno.RulesAtomic
-	return c, c.nameRun()
+	if err := c.nameRun(); err != nil {
+		return nil, cmp.Or(file.Doubt, err)
+	}
+	return c, c.judgeIgnoredColumn()
 }
 
 func (c *checker) checkOptions() error {

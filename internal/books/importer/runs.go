@@ -86,7 +86,7 @@ func (b *books) needRules(option, because string) error {
 		juno.RulesAtomic, because)
 }
 
-// errFirst ends the reading of a file after its first entry.
+// errFirst ends the reading of a file or a query after its first entry.
 var errFirst = errors.New("the first entry was read")
 
 // nameRun finds the account of a statement, and chooses the id of the import. Two runs of one

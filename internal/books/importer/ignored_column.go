@@ -1,0 +1,50 @@
+package importer
+
+import (
+	"cmp"
+	"errors"
+	"strings"
+
+	"juno"
+)
+
+// judgeIgnoredColumn refuses a statement with an ignored column that may change its amounts, unless
+// its account has imported rows. Release eb8a9c4 ignored such columns, and a bank's recurring
+// download must not stop at its first row with a fee.
+func (c *checker) judgeIgnoredColumn() error {
+	doubt := c.file.Doubt
+	if doubt == nil || c.options.Strict {
+		return doubt
+	}
+	if imported, err := c.books.hasRowsOf(c.account); !imported {
+		return cmp.Or(err, doubt)
+	}
+	c.Notes = append(c.Notes, doubt.Error())
+	return nil
+}
+
+// hasRowsOf reports whether a standing entry has the reference of an account's imported row. Below
+// rules version 4 there is no other record of an import.
+func (b *books) hasRowsOf(account string) (found bool, err error) {
+	read := readStored(func(s *stored) {
+		found = len(s.postings) > 0 && covers(account, s.postings[0].Account) &&
+			(strings.HasPrefix(s.reference, "import:") && !isMove(s.reference) ||
+				strings.HasPrefix(s.reference, s.postings[0].Account+"/"))
+	})
+	const query = storedWhere + "reversed_by IS NULL AND starts_with(reference, ?)"
+	for _, prefix := range []string{account, "import:"} {
+		err = b.each(query, func(row []juno.Value) error {
+			if err := read(row); !found {
+				return err
+			}
+			return errFirst
+		}, prefix)
+		if errors.Is(err, errFirst) {
+			return true, nil
+		}
+		if err != nil {
+			return false, err
+		}
+	}
+	return false, nil
+}
