@@ -332,7 +332,7 @@ var testArrows = map[string]string{
 
 	"internal/storage/tier": "datadir",
 	"db/sql":                "internal/sql/oracle internal/test/worstcase",
-	"dataset":               "datadir embedded internal/test/mutate/rules internal/bench/stats wal",
+	"dataset":               "datadir embedded internal/test/mutate/rules internal/bench/stats",
 	"archive":               "datadir embedded internal/test/mutate/rules verify verify/files",
 	"witness":               "internal/test/mutate/rules",
 	"objects":               "internal/test/awstest",
@@ -356,7 +356,7 @@ var testArrows = map[string]string{
 	"internal/books/exporter": "datadir embedded internal/command/journal " +
 		"internal/books/bookfile internal/books/importer",
 	// Its pages are asked for as a browser does.
-	"gateway/explorer": "cluster contracts datadir embedded gateway verify wal",
+	"gateway/explorer": "cluster contracts datadir embedded gateway verify",
 }
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
