@@ -14,7 +14,8 @@ import (
 	"juno/internal/test/testenv"
 )
 
-var _ = flag.Bool("rewrite", false, "write the Limits table of docs/REFERENCE.md anew")
+var rewrite = flag.Bool("rewrite", false,
+	"write the Limits table of docs/REFERENCE.md anew, and remove needless exemptions")
 
 // placeholder is a constant in a limit's text: its package, its name, and optionally its unit.
 var placeholder = regexp.MustCompile(`\{(\S+) (\w+)(?: (bytes|time))?\}`)
