@@ -11,6 +11,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/internal/store"
+	"juno/internal/test/testenv"
 )
 
 // decodedBooks returns random books under a rules version. With static, the text of every command
@@ -70,6 +71,7 @@ func decodedBooks(rules uint8, static bool) *bookDraw {
 // What is decoded ahead gives the results and the state of a machine that decodes by itself, and
 // the blocks and indexes that the log gives.
 func TestDecodingAheadChangesNothing(t *testing.T) {
+	testenv.Long(t)
 	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic} {
 		for _, static := range []bool{false, true} {
 			t.Run(fmt.Sprint(rules, static), func(t *testing.T) {

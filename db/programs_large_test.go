@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/internal/store"
+	"juno/internal/test/testenv"
 	"juno/internal/test/worstcase"
 )
 
@@ -52,6 +53,7 @@ func TestLargeEffects(t *testing.T) {
 // TestLargeWritesTakeBoundedMemory replays a short log, without a batch budget, whose commands
 // write 100 MB.
 func TestLargeWritesTakeBoundedMemory(t *testing.T) {
+	testenv.Long(t)
 	w := newWriter()
 	o := w.options(t.TempDir())
 	o.memTableBytes, o.CacheBytes = store.SmallMemTableBytes, 1<<20

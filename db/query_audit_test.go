@@ -17,6 +17,7 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/bench/audit"
 	sqlquery "juno/internal/query"
+	"juno/internal/test/testenv"
 )
 
 var (
@@ -186,6 +187,7 @@ func (p archivedLog) Start() juno.Pos { return p.start }
 func (p archivedLog) Archived() bool  { return true }
 
 func TestFastPathsKeepRowsOfShortenedLogs(t *testing.T) {
+	testenv.Long(t)
 	defer columns.SetBlockEntries(40)()
 	const dropped = 90
 	for seed := *auditSeed; seed < *auditSeed+int64(*auditLedgers); seed++ {
@@ -258,6 +260,7 @@ var oddQueries = []string{
 }
 
 func TestFastPathsKeepOddRows(t *testing.T) {
+	testenv.Long(t)
 	defer columns.SetBlockEntries(9)()
 	check := func(l *Ledger) {
 		e, failed := newComparedEngines(t, l, eager), 0

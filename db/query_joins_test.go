@@ -14,6 +14,7 @@ import (
 	"juno/db/internal/views"
 	"juno/db/sql"
 	sqlquery "juno/internal/query"
+	"juno/internal/test/testenv"
 )
 
 // joinedTable is what the generator of joins knows of a table. @ stands for its alias.
@@ -198,6 +199,7 @@ func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 }
 
 func TestFastPathsKeepJoinedRows(t *testing.T) {
+	testenv.Long(t)
 	for seed := *auditSeed; seed < *auditSeed+int64(*auditLedgers); seed++ {
 		for _, w := range []*writer{auditBooks(seed, 150), randomMovements(3*seed+1, 150)} {
 			l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{40, 7, 150}[seed%3]))

@@ -11,6 +11,7 @@ import (
 	"juno"
 	"juno/db/internal/store"
 	"juno/db/state"
+	"juno/internal/test/testenv"
 )
 
 func (w *writer) hopper(text string) {
@@ -23,6 +24,7 @@ func (w *writer) hopper(text string) {
 
 // TestOverwrittenRowsAreSpilled overwrites rows across crashes, and reads every version back.
 func TestOverwrittenRowsAreSpilled(t *testing.T) {
+	testenv.Long(t)
 	w, dice := newWriter(), rand.New(rand.NewPCG(1, 2))
 	o := w.options(t.TempDir())
 	l := mustOpen(t, o)

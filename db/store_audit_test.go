@@ -17,6 +17,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/state"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 // payments is a log of payments with references. Refusals between them fill tables with results.
@@ -152,6 +153,7 @@ func loseTable(t *testing.T, dir string, id uint64) (before []byte) {
 func crc(b []byte) uint32 { return crc32.Checksum(b, crc32.MakeTable(crc32.Castagnoli)) }
 
 func TestLostTableAtStart(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	p := newPayments()
 	whole, outputs := compactedStore(t, p)

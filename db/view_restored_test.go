@@ -10,6 +10,7 @@ import (
 	"juno/db/sql"
 	"juno/internal/command/journal"
 	notes "juno/internal/query"
+	"juno/internal/test/testenv"
 )
 
 // closingDraw writes books with closing entries, and with all that can refer to an earlier entry.
@@ -125,6 +126,7 @@ func shortened(t *testing.T, w *writer, at juno.Index) *Ledger {
 }
 
 func TestPartialLedgerAnswersAlikeOrSaysSo(t *testing.T) {
+	testenv.Long(t)
 	silent := 0
 	for seed := range int64(8) {
 		d := &closingDraw{bookDraw: &bookDraw{

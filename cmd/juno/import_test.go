@@ -72,6 +72,7 @@ func printed(t *testing.T, words ...string) string {
 const fareQuery = "SELECT count(*) || ' entries' FROM journal"
 
 func TestImportAfterKill(t *testing.T) {
+	testenv.Long(t)
 	const rows = 20_000
 	dir := filepath.Join(t.TempDir(), "books")
 	printed(t, "init", dir)

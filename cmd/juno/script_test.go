@@ -31,15 +31,15 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, programs)
 }
 
-// longScripts run for long, most of them with a cluster of processes.
-var longScripts = strings.Fields(`bench_cluster changes consortium contracts_cluster demo
-	demo_cluster import_samples keys_agent keys_cluster keys_encrypted missed node
-	private protect_cluster recover recover_keys successor tls`)
+// quickScripts cover the everyday subcommands. Every line of a script starts a process, so make
+// test leaves the other scripts to make test-long.
+var quickScripts = strings.Fields(`archive cluster directory import_formats init journal_shell keys
+	receipt shell sql transactions usage`)
 
 // TestScripts runs the command line as text, see testdata/script and docs/TESTING.md.
 func TestScripts(t *testing.T) { runScripts(t, false) }
 
-// TestScriptsLong runs the longScripts.
+// TestScriptsLong runs the scripts that are not among the quickScripts.
 func TestScriptsLong(t *testing.T) {
 	testenv.Long(t)
 	runScripts(t, true)
@@ -53,7 +53,7 @@ func runScripts(t *testing.T, long bool) {
 	testscript.Run(t, testscript.Params{
 		Files: slices.DeleteFunc(files, func(file string) bool {
 			name := strings.TrimSuffix(filepath.Base(file), ".txtar")
-			return slices.Contains(longScripts, name) != long
+			return slices.Contains(quickScripts, name) == long
 		}),
 		RequireExplicitExec: true,
 		Setup: func(e *testscript.Env) error {

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
 
@@ -115,6 +116,7 @@ func (p *pieces) save(folder, name string) (string, error) {
 
 // TestRuleForgeries shows that each of the forgeries is refused.
 func TestRuleForgeries(t *testing.T) {
+	testenv.Long(t)
 	scratch := scratchDir(t)
 	for _, c := range ruleForgeries() {
 		n := c.try(t, scratch, func(f *forger, run func() *outcome) bool {

@@ -4,13 +4,14 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
 
 // TestSound shows that sound evidence of every kind is verified, with exactly the true head.
 func TestSound(t *testing.T) {
 	scratch := scratchDir(t)
-	for seed := range uint64(400) {
+	for seed := range testenv.Size(t, uint64(25), 400) {
 		w := worldOf(seed % 100)
 		rng := rand.New(rand.NewPCG(seed, 0x50))
 		for _, kind := range []artifact{aReceipt, aReceipt, anExport, aDirectory, aSnapshot} {

@@ -16,6 +16,7 @@ import (
 	"juno"
 	"juno/archive"
 	"juno/dataset"
+	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/snapshot"
 	"juno/verify/files"
@@ -290,6 +291,7 @@ func (s *stored) forgeDataset(b *realBooks, m dataset.Manifest) {
 
 // TestForgedDatasets wants a verified dataset to have exactly the true files.
 func TestForgedDatasets(t *testing.T) {
+	testenv.Long(t)
 	b, to := newRealBooks(t, 2), storeOn(t, vfs.NewMem())
 	for _, script := range ledgerScripts {
 		b.play(script)

@@ -21,6 +21,7 @@ import (
 
 // TestWarningsReachEveryFrontEnd asks for the largest of amounts in two currencies in every way.
 func TestWarningsReachEveryFrontEnd(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	fill := []string{
 		"-c", "CreateCurrency EUR 2", "-c", `Open "a"`,

@@ -91,6 +91,7 @@ func twins(t *testing.T, following []string) (whole, part string) {
 // TestPartialHistoryIsNeverSilent wants each answer of a ledger that begins with a snapshot to be
 // that of the whole ledger, or to say what it lacks.
 func TestPartialHistoryIsNeverSilent(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	queries, tables := everyTable()
 	for name, following := range map[string][]string{"snapshot": nil, "and entries": late} {

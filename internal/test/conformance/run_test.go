@@ -77,7 +77,7 @@ type exception struct{ subjects, want, reason string }
 
 type testCase struct {
 	name  string
-	long  bool // make test skips it for the shell, which starts a process for each step
+	long  bool // make test skips it for the shell
 	only  limitation
 	steps []step
 }
@@ -85,23 +85,28 @@ type testCase struct {
 // limitation names the front ends that have what a case needs. The zero value is all of them.
 type limitation struct{ fronts, reason string }
 
-// TestFrontEnds runs the cases on ledgers that hold their whole history.
+// TestFrontEnds runs the cases on an embedded ledger that holds its whole history.
 func TestFrontEnds(t *testing.T) {
 	all := testenv.Size(t, false, true)
 	t.Parallel()
-	t.Run("embedded", func(t *testing.T) {
-		t.Parallel()
-		runCases(t, "embedded", embeddedFronts(t, newLedger), cases, all)
-	})
-	t.Run("cluster", func(t *testing.T) {
-		t.Parallel()
-		dir, _ := newCluster(t)
-		runCases(t, "cluster", clusterFronts(t, dir), cases, all)
-	})
+	fronts := embeddedFronts(t, newLedger)
+	if !all {
+		fronts["shell"] = newInProcessShell(t, newLedger(t))
+	}
+	runCases(t, "embedded", fronts, cases, all)
+}
+
+// TestFrontEndsOfCluster runs them on a cluster.
+func TestFrontEndsOfCluster(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	dir, _ := newCluster(t)
+	runCases(t, "cluster", clusterFronts(t, dir), cases, true)
 }
 
 // TestPartialHistory runs the cases for a ledger that was imported from a snapshot.
 func TestPartialHistory(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	runCases(t, "embedded", embeddedFronts(t, newPartialLedger), partialCases, true)
 }

@@ -8,8 +8,12 @@ import (
 	"os/exec"
 	"regexp"
 	"strings"
+	"testing"
 
 	"juno"
+	"juno/embedded"
+	"juno/internal/serve/backend"
+	"juno/shell"
 )
 
 // shellFront is the juno program, followed by the arguments of juno shell that name the ledger.
@@ -22,33 +26,77 @@ func (f shellFront) do(ctx context.Context, r request) answer {
 	if r.rowsMax > 0 {
 		return answer{text: unsupported}
 	}
-	args := append([]string{"shell", "--format", "json"}, f[1:]...)
-	if r.csv {
-		args[2] = "csv"
-	}
+	args := append([]string{"shell", "--format", shellFormat(r)}, f[1:]...)
 	if r.number != 0 {
 		args = append(args, "--request", fmt.Sprint(r.number))
 	}
 	if r.level != "" {
 		args = append(args, "--read", r.level)
 	}
-	if r.block == "" {
-		args = append(args, "-c", r.command+r.insert+r.query)
-	}
-	for statement := range strings.Lines(r.block) {
-		args = append(args, "-c", strings.TrimSpace(statement))
+	for _, text := range shellTexts(r) {
+		args = append(args, "-c", text)
 	}
 	var out, errs bytes.Buffer
 	cmd := exec.CommandContext(ctx, f[0], args...)
 	cmd.Stdout, cmd.Stderr = &out, &errs
 	err := cmd.Run()
+	return shellAnswer(r, &out, &errs, err == nil)
+}
+
+// inProcessShell runs each request as a shell session on one open ledger, which saves starting a
+// process and opening the ledger. It has no flags, and so no read consistency.
+type inProcessShell struct{ local *backend.Local }
+
+func newInProcessShell(t *testing.T, dir string) inProcessShell {
+	ledger, err := embedded.Open(dir, embedded.Options{})
+	check(t, err)
+	t.Cleanup(func() { check(t, ledger.Close()) })
+	return inProcessShell{backend.NewLocal(ledger)}
+}
+
+func (f inProcessShell) do(ctx context.Context, r request) answer {
+	if r.rowsMax > 0 || r.level != "" {
+		return answer{text: unsupported}
+	}
+	session, err := f.local.Session(signer)
+	if err != nil {
+		return failed("", err.Error())
+	}
+	session.SetRequest(r.number)
+	var out, errs bytes.Buffer
+	code := shell.Run(ctx, shell.Options{
+		Ledger: session.Shell(), Commands: shellTexts(r), Format: shellFormat(r),
+		Stdin: strings.NewReader(""), Stdout: &out, Stderr: &errs,
+	})
+	return shellAnswer(r, &out, &errs, code == 0)
+}
+
+func shellFormat(r request) string {
+	if r.csv {
+		return "csv"
+	}
+	return "json"
+}
+
+func shellTexts(r request) (texts []string) {
+	if r.block == "" {
+		return []string{r.command + r.insert + r.query}
+	}
+	for statement := range strings.Lines(r.block) {
+		texts = append(texts, strings.TrimSpace(statement))
+	}
+	return texts
+}
+
+// shellAnswer reads the output of a shell.
+func shellAnswer(r request, out, errs *bytes.Buffer, succeeded bool) answer {
 	if r.block != "" {
-		return shellBlock(out.String(), errs.String(), err == nil)
+		return shellBlock(out.String(), errs.String(), succeeded)
 	}
 	if r.query == "" {
-		return shellOutcome(out.Bytes(), errs.String(), err == nil)
+		return shellOutcome(out.Bytes(), errs.String(), succeeded)
 	}
-	if err != nil {
+	if !succeeded {
 		return shellError(errs.String())
 	}
 	lacks := ""
@@ -58,7 +106,7 @@ func (f shellFront) do(ctx context.Context, r request) answer {
 	if r.csv {
 		return answer{text: out.String() + lacksText(lacks)}
 	}
-	rows, err := objectRows(&out)
+	rows, err := objectRows(out)
 	if err != nil {
 		return failed("", err.Error())
 	}

@@ -54,6 +54,7 @@ var misleading = []struct{ sql, says, never string }{
 
 // TestVerifiers wants the verifiers in Go, Python and TypeScript to say what a receipt proves.
 func TestVerifiers(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	dir := newLedger(t)
 	receipt := func(args ...string) string {
