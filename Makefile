@@ -169,8 +169,7 @@ test-other-clients: setup-clients clients/typescript/node_modules clients/datase
 	.ci/test one ./gateway -test.run 'TestClients' -clients
 	.ci/test one ./dataset -test.run 'TestClients' -clients
 	.ci/test one ./internal/books/handover -test.run 'TestClients' -clients
-	.ci/test one ./internal/books/exporter -test.run 'Test(RandomBooks|ConvertedReports)' -clients -seeds 20
-	.ci/test one ./internal/books/exporter -test.run 'TestAYearOfStatements' -clients
+	.ci/test one ./internal/books/exporter -test.run 'Test(RandomBooks|ConvertedReports|AYearOfStatements)' -clients -seeds 20
 	.ci/test one ./cmd/juno -test.run 'Test(DemoShell|ClientsWallet)' -clients
 	.ci/test one ./verify/forge -test.v -test.run 'TestOpinions' -opinions $(RECEIPTS)
 	.ci/test one ./cmd/juno -test.run 'TestScriptsLong/successor' -clients
