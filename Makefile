@@ -11,9 +11,13 @@ SHELL := /bin/bash
 export PATH := $(PATH):/usr/local/go/bin
 # The version comes from VERSION below; stamping by the go command fails in a borrowed checkout.
 # The timeout is there to end tests that hang: on a busy machine a package may take ten minutes.
-# Tests are built as the released program is, with -trimpath and without cgo, so that one
-# compilation serves all targets.
-export GOFLAGS := $(strip -timeout=30m $(GOFLAGS) -buildvcs=false -trimpath)
+# Tests and programs are built alike, so that one compilation serves all targets: with -trimpath,
+# without cgo, and without DWARF, which only debuggers read (for them: GOFLAGS=-gcflags=all=).
+# go test need not vet, since `make vet` does.
+export GOFLAGS := $(strip -timeout=30m -vet=off -gcflags=all=-dwarf=false $(GOFLAGS) -buildvcs=false -trimpath)
+# Tests that link the NATS server or Chromium's driver have a build tag, so that `make test` alone
+# compiles neither. The tag changes the compilation of no other package.
+check build-race race vet lint test-other-clients picture: GOFLAGS += -tags=integration
 export CGO_ENABLED := 0
 # A test fails if a program that it needs is missing (go doc juno/internal/test/testenv).
 export TEST_MODE := strict
@@ -70,7 +74,7 @@ RACE_TESTS = Beside|UnderWrites|CheckpointWaits|Compaction|DropPrefix|SharedKey|
 # Not instrumented: SQLite's engine, whose memory is outside Go's heap, where the race detector
 # sees nothing, and field arithmetic on local variables.
 UNRACED = modernc.org/sqlite/lib github.com/oasisprotocol/curve25519-voi/internal/field
-RACEFLAGS = -race $(foreach package,$(UNRACED),-gcflags=$(package)=-race=false)
+RACEFLAGS = -race $(foreach package,$(UNRACED),'-gcflags=$(package)=-race=false -dwarf=false')
 # Whether `make race` runs the quick tests, or with strict all of them at their full size.
 RACE_MODE ?= quick
 

@@ -13,15 +13,10 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
-
-	"github.com/nats-io/nats-server/v2/server"
-	"github.com/nats-io/nats.go"
-	"github.com/nats-io/nats.go/jetstream"
 
 	"juno"
 	"juno/vfs"
@@ -464,100 +459,6 @@ func TestRecoveredLedger(t *testing.T) {
 		if err != nil || at.Ledger != want.Ledger || at.Next != want.Next {
 			t.Errorf("recovery after entry %d: cursor %+v, %v, want %+v", c.head, at, err, want)
 		}
-	}
-}
-
-// newNATS runs a server in this process.
-func newNATS(t *testing.T, dir string, port int) *server.Server {
-	t.Helper()
-	s, err := server.NewServer(&server.Options{
-		Host: "127.0.0.1", Port: port, JetStream: true, StoreDir: dir, NoSigs: true, NoLog: true,
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.Start()
-	if !s.ReadyForConnections(patience) {
-		t.Fatal("NATS does not start")
-	}
-	return s
-}
-
-// TestNATS: a real stream has every entry once, in order, though the server is restarted and the
-// feed loses confirmations.
-func TestNATS(t *testing.T) {
-	b := newBooks(t)
-	dir := t.TempDir()
-	s := newNATS(t, dir, server.RANDOM_PORT)
-	defer func() { s.Shutdown(); s.WaitForShutdown() }()
-	conn, err := nats.Connect(s.ClientURL(), nats.MaxReconnects(-1))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer conn.Close()
-	stream, err := jetstream.New(conn)
-	if err != nil {
-		t.Fatal(err)
-	}
-	to, err := Open(s.ClientURL()+"/juno.entries", Access{}, func(string) {})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer to.Close()
-
-	b.grow(20)
-	short, stop := context.WithCancel(t.Context())
-	o := b.options(to)
-	o.Warn = func(text string) { // no stream takes them yet
-		if !strings.Contains(text, "nats stream add") {
-			t.Errorf("warning: %s", text)
-		}
-		stop()
-	}
-	if err := Run(short, o); err != nil {
-		t.Fatal(err)
-	}
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
-	defer cancel()
-	if _, err := stream.CreateStream(ctx, jetstream.StreamConfig{
-		Name: "juno", Subjects: []string{"juno.entries"},
-	}); err != nil {
-		t.Fatal(err)
-	}
-	for range 3 {
-		ctx, stop := context.WithCancel(ctx)
-		if err := Run(ctx, b.options(&crash{to, stop, 0})); err != nil {
-			t.Fatal(err)
-		}
-	}
-	port := s.Addr().String()
-	port = port[strings.LastIndexByte(port, ':')+1:]
-	s.Shutdown()
-	s.WaitForShutdown()
-	var at int
-	if _, err := fmt.Sscan(port, &at); err != nil {
-		t.Fatal(err)
-	}
-	s = newNATS(t, dir, at)
-	b.grow(20)
-	b.run(to)
-
-	consumer, err := stream.OrderedConsumer(ctx, "juno", jetstream.OrderedConsumerConfig{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	var k kept
-	for k.newest < 40 {
-		m, err := consumer.Next(jetstream.FetchMaxWait(patience))
-		if err != nil {
-			t.Fatalf("up to %d: %v", k.newest, err)
-		}
-		if err := k.take(m.Headers().Get("Nats-Msg-Id"), m.Data()); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if k.again != 0 {
-		t.Errorf("%d messages are there twice", k.again)
 	}
 }
 
