@@ -17,7 +17,7 @@ export PATH := $(PATH):/usr/local/go/bin
 export GOFLAGS := $(strip -timeout=30m -vet=off -gcflags=all=-dwarf=false $(GOFLAGS) -buildvcs=false -trimpath)
 # Tests that link the NATS server or Chromium's driver have a build tag, so that `make test` alone
 # compiles neither. The tag changes the compilation of no other package.
-check build-race race vet lint test-other-clients picture: GOFLAGS += -tags=integration
+check check-changed check-job build-race race vet lint test-other-clients picture: GOFLAGS += -tags=integration
 export CGO_ENABLED := 0
 # A test fails if a program that it needs is missing (go doc juno/internal/test/testenv).
 export TEST_MODE := strict
@@ -39,6 +39,11 @@ endif
 
 # Where `make install` puts Juno. DESTDIR, if set, is put before it.
 PREFIX ?= /usr/local
+
+# The commit that `make check-changed` compares with: the branch's upstream, or else main.
+BASE ?= $(shell git rev-parse --quiet --verify --abbrev-ref '@{upstream}' 2>/dev/null || echo main)
+# The packages of `make test-long`, such as ./wal; empty: all.
+LONG_PACKAGES ?=
 
 # How long each fuzz target runs.
 FUZZTIME ?= 10s
@@ -109,7 +114,7 @@ ASMFILE = $$package/$${package\#\#*/}_amd64.s
 	fuzz peers sim rules forge chaos exactly-once worst-case heal upgrade packages static bench \
 	clean picture test-devices setup setup-cc setup-clients \
 	test-long test-mutants test-libzmq lint-scripts setup-check sql-differential \
-	check-all check-build check-static check-processes build-tests build-race build-libzmq-tests \
+	check-all check-changed check-job check-build check-static check-processes build-tests build-race build-libzmq-tests \
 	build-engines-tests compat-source compat-processes test-campaigns test-sql-clients test-other-clients
 
 help: ## list the targets
@@ -132,12 +137,12 @@ build-engines: build ## build bin/juno-comet, for ledgers whose nodes agree by C
 demo: build ## run a cluster of four: load, kill, restart, audit, verify; ends in the shell
 	bin/juno demo
 
-test check: export TMPDIR := $(shell .ci/tmpdir)
+test check check-changed check-job: export TMPDIR := $(shell .ci/tmpdir)
 test: setup ## run the quick tests of every package; needs only Go and make
 	TEST_MODE=quick .ci/test all
 
 test-long: setup-clients ## run the tests that make test skips or shortens: processes, mounts, PostgreSQL
-	.ci/test long
+	.ci/test long $(LONG_PACKAGES)
 
 test-campaigns: setup ## run the simulator, the forger and random contracts at their full size
 	JUNO_SEED=$(SEED) .ci/test campaigns ./verify/forge ./cluster/sim ./db/hopper/soundness
@@ -223,23 +228,24 @@ check: ## everything CI runs, with fixed seeds; prints the time of each phase
 	+@trap 'echo; cat $(TIMES)' EXIT; \
 	$(SUBMAKE) timed-setup-check; \
 	$(SUBMAKE) --jobs=1 DONE='setup setup-cc setup-clients' \
-		$(addprefix timed-,check-build check-static packages test race check-processes)
+		$(addprefix timed-,check-build check-static $(SERIAL) check-processes)
 
 # The compiler, the linker and the linters need a quarter less time if they collect garbage rarely.
-check-build check-static: export GOGC = 400
+check-build check-static vet lint build-race: export GOGC = 400
 check-build:
 	+$(SUBMAKE) $(addprefix timed-,$(BUILT))
 
 check-static:
-	+$(SUBMAKE) --jobs=2 --output-sync=recurse \
-		$(addprefix timed-,test-mutants lint vet lint-scripts peers fmt-check)
+	+$(SUBMAKE) --jobs=2 --output-sync=recurse $(addprefix timed-,$(STATIC))
 
 check-processes: export TEST_PROGRAMS = $(CURDIR)/bin/test
 check-processes:
-	+$(SUBMAKE) --jobs=3 --output-sync=recurse DONE='$(DONE) $(BUILT)' $(addprefix timed-,test-long \
-		test-other-clients test-sql-clients test-engines compat-processes test-libzmq test-services \
-		test-devices)
+	+$(SUBMAKE) --jobs=3 --output-sync=recurse DONE='$(DONE) $(BUILT)' $(addprefix timed-,$(PROCESSES))
 
+STATIC = test-mutants lint vet lint-scripts peers fmt-check
+SERIAL = packages test race
+PROCESSES = test-long test-other-clients test-sql-clients test-engines compat-processes test-libzmq \
+	test-services test-devices
 BUILT = build-tests build-libzmq build-libzmq-tests build-engines-tests build-race compat-source
 SUBMAKE = $(MAKE) --no-print-directory
 TIMES = bin/check-times
@@ -249,6 +255,27 @@ TIMES = bin/check-times
 timed-%:
 	+@TIMEFORMAT="$$(printf '%*s%-*s' $(MAKELEVEL) '' $$((26 - $(MAKELEVEL))) $*) %0lR, CPU %0lU user + %0lS system"; \
 	{ time $(SUBMAKE) $(addprefix --assume-old=,$(DONE)) $* 2>&3; } 3>&2 2>>$(TIMES)
+
+# The jobs of .github/workflows/check.yml. The job long takes the rest, so that together they run
+# every target of `make check`.
+JOB_static = $(STATIC) packages
+JOB_quick = test race test-libzmq
+JOB_clients = test-other-clients test-sql-clients compat-processes
+JOB_long = $(filter-out $(JOB_static) $(JOB_quick) $(JOB_clients),$(STATIC) $(SERIAL) $(PROCESSES))
+
+# $(call IN_TURN,TARGETS) makes targets one after the other, and prints their times.
+IN_TURN = mkdir -p bin; : >$(TIMES); trap 'echo; cat $(TIMES)' EXIT; \
+	for target in $(1); do $(SUBMAKE) --jobs=1 timed-$$target; done
+
+check-job: ## a part of make check, as CI runs it: JOB=static, quick, long or clients
+	$(if $(JOB_$(JOB)),,$(error JOB is "$(JOB)"; expected static, quick, long or clients))
+	+@$(call IN_TURN,$(JOB_$(JOB)))
+
+check-changed: ## make test, and the parts of make check whose files differ from BASE (make check-changed BASE=HEAD~3)
+	+@targets=$$(.ci/changed targets '$(BASE)'); \
+	LONG_PACKAGES=$$(.ci/changed packages '$(BASE)'); export LONG_PACKAGES; \
+	echo "changes since $(BASE) select: $$targets $${LONG_PACKAGES:+test-long ($$LONG_PACKAGES)}"; \
+	$(call IN_TURN,$$targets $${LONG_PACKAGES:+test-long})
 
 check-all: ## make check on a disk with a random SEED, then fuzzing and campaigns; CI runs it every night
 	+@seed=$(if $(filter file,$(origin SEED)),$$((RANDOM * 32768 + RANDOM + 1)),$(SEED)); \

@@ -1,4 +1,4 @@
-# Runs what people run as `make check`. Everything that it does is in .ci/run.
+# Runs all of `make check`, in four parallel jobs that the Makefile defines.
 name: check
 
 on:
@@ -11,7 +11,11 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-latest
-    timeout-minutes: 90 # every cache is cold
+    timeout-minutes: 60 # with cold caches
+    strategy:
+      fail-fast: false
+      matrix:
+        job: [static, quick, long, clients]
     # The machine that README names: Debian with Go, git and make.
     container: docker.io/library/golang:1.26-bookworm
     steps:
@@ -20,4 +24,17 @@ jobs:
           fetch-depth: 0 # make compat builds the releases from the history
       # The checkout belongs to another user than the container's.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      # Each job compiles with other flags, so each has its own cache. Go checks every entry
+      # against its inputs, so an older cache only saves less time.
+      - uses: actions/cache@v4
+        with:
+          path: |
+            /go/pkg/mod
+            ~/.cache/go-build
+            ~/.cache/staticcheck
+            ~/.cache/juno
+            ~/.cache/juno-releases
+            ~/.npm
+          key: ${{ matrix.job }}-${{ hashFiles('**/go.sum', 'Makefile') }}-${{ github.sha }}
+          restore-keys: ${{ matrix.job }}-${{ hashFiles('**/go.sum', 'Makefile') }}-
+      - run: make check-job JOB=${{ matrix.job }}
