@@ -24,6 +24,11 @@ jobs:
           fetch-depth: 0 # make compat builds the releases from the history
       # The checkout belongs to another user than the container's.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2 # .ci/setup installs MinIO, Helm and Ruff with it
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+          generate-run-shell: false
       # Each job compiles with other flags, so each has its own cache. Go checks every entry
       # against its inputs, so an older cache only saves less time.
       - uses: actions/cache@v4
