@@ -157,6 +157,17 @@ func (l *Ledger) members() (*verify.Memberships, error) {
 
 // auditFrom lets an audit begin at a sync point. At the genesis it needs nothing from the store.
 func (l *Ledger) auditFrom(o *audit.Options, start juno.Index) (err error) {
+	if dropped := l.FirstEntry() - 1; start < dropped {
+		// The log has dropped entries since, so begin at the first point that it continues.
+		points, err := l.store.Versions(nil, store.KeyPoint, dropped, o.To, nil)
+		if err != nil {
+			return err
+		}
+		if len(points) > 0 {
+			start = points[len(points)-1].Index
+			o.From = max(o.From, start+1)
+		}
+	}
 	if o.Start, err = l.options.Log.Pos(start); err != nil {
 		return fmt.Errorf("db: audit: %w", err)
 	}

@@ -44,3 +44,35 @@ func TestSnapshotIsDurableBeforeDrop(t *testing.T) {
 		must(t, l, "operator", pay(100)...)
 	}
 }
+
+func TestVerifyAfterDrop(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "books")
+	_, err := datadir.Create(path, datadir.Options{Open: true, CheckpointEvery: 50})
+	if err != nil {
+		t.Fatal(err)
+	}
+	l, err := Open(path, Options{
+		SegmentBytes: 4 << 10,
+		Lookup: func(name string) (string, bool) {
+			return "certified", name == "JUNO_LOG_KEPT"
+		},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	for l.Dropped() == 0 {
+		must(t, l, "operator", pay(100)...)
+	}
+	// A running node could drop further entries during a check.
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	reader := openReader(t, path)
+	for _, check := range []string{"all", "balances", "signatures", "proofs"} {
+		got := query(t, reader, "SELECT min(ok), max(items) > 0 FROM verify_"+check+"()")
+		if got != "1 1\n" {
+			t.Errorf("verify_%s(): %q", check, got)
+		}
+	}
+}
