@@ -199,6 +199,7 @@ func (c *Client) queryVoters(
 	}
 	spares := c.spares(ctx, voters, asked, &q)
 	var all []said
+	var refusal error
 	more := time.NewTicker(firstAnswerMax)
 	defer more.Stop()
 	for len(all) < asked {
@@ -217,8 +218,9 @@ func (c *Client) queryVoters(
 				}
 				return c.fetchAgreed(ctx, q, best, all)
 			}
-			if err := refusedBy(m, all); err != nil {
-				return nil, err
+			refusal = refusedBy(m, all)
+			if refusal != nil && !othersMayRetain(m, voters, all, refusal) {
+				return nil, refusal
 			}
 			if len(all) < asked || asked == len(voters) {
 				continue
@@ -228,6 +230,9 @@ func (c *Client) queryVoters(
 				continue
 			}
 		case <-more.C:
+			if asked == len(voters) && refusal != nil {
+				return nil, refusal // the other voters may never answer
+			}
 			if asked == len(voters) {
 				continue
 			}
@@ -239,7 +244,7 @@ func (c *Client) queryVoters(
 		ask(voters[asked], true) // one of those before is slow, or says something else
 		asked++
 	}
-	return nil, disagreement(all)
+	return nil, cmp.Or(refusal, disagreement(all))
 }
 
 // gather takes the whole answer of one node.
@@ -399,6 +404,19 @@ func refusedBy(m *members, all []said) error {
 		}
 	}
 	return nil
+}
+
+// othersMayRetain reports whether a refusal is for lack of history, and enough voters are left to
+// answer the query. Each node has its own setting log_kept.
+func othersMayRetain(m *members, voters []*link, all []said, refusal error) bool {
+	left := len(voters)
+	for i := range all {
+		if all[i].err != nil {
+			left--
+		}
+	}
+	_, missing := query.AsMissingHistory(refusal)
+	return missing && left >= m.CorrectMin()
 }
 
 // disagreement is the error when no answer has enough voters behind it.
