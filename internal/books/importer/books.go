@@ -27,6 +27,8 @@ type books struct {
 	ledger Ledger
 	client string
 	at     juno.Index
+	// dropped is the last entry that the nodes of a cluster lack; see findDropped.
+	dropped juno.Index
 
 	limit      scope.Scope // of the client; only trials can tell about accounts outside it
 	rules      int
@@ -46,7 +48,7 @@ func (b *books) each(query string, visit func([]juno.Value) error, args ...strin
 	for i, arg := range args {
 		values[i] = juno.TextValue(arg)
 	}
-	q := juno.Query{Text: query, Args: juno.Args(values...), At: b.at}
+	q := juno.Query{Text: b.retained(query), Args: juno.Args(values...), At: b.at}
 	rows, err := b.ledger.Query(b.ctx, q)
 	if err != nil {
 		return fmt.Errorf("read the ledger: %w", err)
@@ -110,6 +112,9 @@ func (b *books) load() error {
 	}
 	if b.rules < juno.RulesJournal {
 		return errors.New("the ledger's rules have no journal entries: run juno upgrade first")
+	}
+	if err := b.findDropped(); err != nil {
+		return err
 	}
 	if err := errors.Join(b.nameStandIn(), b.loadRuns()); err != nil {
 		return err

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"fmt"
+	"regexp"
 
 	"juno"
 	"juno/internal/books/bookfile"
@@ -54,4 +55,28 @@ func (b *books) mayLack(date bookfile.Date) (found bool) {
 			"log_index < %d LIMIT 1", first), note, date.String())
 	}
 	return found || err != nil
+}
+
+// findDropped finds out which entries the nodes of a cluster lack. A directory leaves such entries
+// out of a result, but nodes refuse a query unless its conditions exclude them.
+func (b *books) findDropped() error {
+	for {
+		_, err := b.firstIn("log")
+		gap, ok := query.AsMissingHistory(err)
+		if !ok || gap.Kind != query.MissingEntries || gap.Last <= b.dropped {
+			return err
+		}
+		b.dropped = gap.Last
+	}
+}
+
+var historyTable = regexp.MustCompile(`FROM (log|journal|postings|transfers)\b`)
+
+// retained returns a query that excludes the entries that findDropped has found.
+func (b *books) retained(text string) string {
+	if b.dropped == 0 {
+		return text
+	}
+	return historyTable.ReplaceAllString(text,
+		fmt.Sprintf("FROM (SELECT * FROM $1 WHERE log_index > %d) AS $1", b.dropped))
 }
