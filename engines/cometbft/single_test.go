@@ -174,3 +174,15 @@ func TestTooManyHeights(t *testing.T) {
 		}
 	}
 }
+
+// CometBFT's goroutines that serve peers may read a block after the node has stopped.
+func TestBlockIsReadAfterStop(t *testing.T) {
+	_, path := newPair(t)
+	l, n := runAlone(t, path, nil)
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	if commit := n.comet.BlockStore().LoadSeenCommit(1000); commit != nil {
+		t.Errorf("got the commit %v, want none", commit)
+	}
+}

@@ -210,7 +210,7 @@ func (n *Node) start(home string) error {
 		case stateDB:
 			return db, nil
 		case blocksDB:
-			return blocks, nil
+			return &blockDB{DB: blocks}, nil
 		}
 		return config.DefaultDBProvider(o)
 	}
