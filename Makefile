@@ -49,7 +49,7 @@ LONG_PACKAGES ?=
 FUZZTIME ?= 10s
 # How many statements `make sql-differential` compares.
 QUERIES ?= 200000
-# How many seeds `make sim` runs.
+# How many seeds `make sim` and `make metamorphic` run.
 SEEDS ?= 1000
 # How long a node is away in `make heal`.
 AWAY ?= 25s
@@ -111,7 +111,7 @@ ASMGEN = go -C internal/sys/asmgen run ./$${package\#\#*/}
 ASMFILE = $$package/$${package\#\#*/}_amd64.s
 
 .PHONY: generate help build install build-engines build-libzmq demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
-	fuzz peers sim rules forge chaos exactly-once worst-case heal upgrade packages static bench \
+	fuzz peers sim metamorphic rules forge chaos exactly-once worst-case heal upgrade packages static bench \
 	clean picture test-devices setup setup-cc setup-clients \
 	test-long test-mutants test-libzmq lint-scripts setup-check sql-differential \
 	check-all check-changed check-job check-build check-static check-processes build-tests build-race build-libzmq-tests \
@@ -137,7 +137,7 @@ build-engines: build ## build bin/juno-comet, for ledgers whose nodes agree by C
 demo: build ## run a cluster of four: load, kill, restart, audit, verify; ends in the shell
 	bin/juno demo
 
-test check check-changed check-job: export TMPDIR := $(shell .ci/tmpdir)
+test check check-changed check-job metamorphic: export TMPDIR := $(shell .ci/tmpdir)
 test: setup ## run the quick tests of every package; needs only Go and make
 	TEST_MODE=quick .ci/test all
 
@@ -282,7 +282,7 @@ check-all: ## make check on a disk with a random SEED, then fuzzing and campaign
 	trap 'echo "to repeat this run: make check-all SEED=$$seed"' EXIT; \
 	TMPDIR=$${TMPDIR:-/tmp} \
 	$(SUBMAKE) --jobs=1 SEED=$$seed RACE_MODE=strict RECEIPTS=2000 FORGERIES=100000 QUERIES=20000 ROUNDS=4 \
-		check $(addprefix timed-,fuzz test-campaigns sim forge sql-differential chaos exactly-once); \
+		check $(addprefix timed-,fuzz test-campaigns sim metamorphic forge sql-differential chaos exactly-once); \
 	cat $(TIMES)
 
 setup-check: setup-cc setup-clients clients/typescript/node_modules clients/postgres/node_modules \
@@ -346,6 +346,14 @@ peers: setup
 sim: setup ## run SEEDS seeds of the simulator (make sim SEEDS=10000)
 	go run ./internal/test/mutate test -count=1 -timeout 0 -v -run 'TestCampaign$$' ./cluster/sim \
 		-seeds $(SEEDS) -from $(SEED)
+
+# Seeds wait for deadlines and timeouts, so more of them run at once than there are cores.
+METAMORPHIC = -test.run 'TestWholeProduct$$' -test.timeout 0 -metamorphic.seed $(SEED) \
+	-test.parallel $$((2 * $$(getconf _NPROCESSORS_ONLN)))
+metamorphic: build-engines-tests ## run SEEDS seeds of the whole-product test, and a fiftieth of them on CometBFT
+	.ci/test one ./internal/test/metamorphic $(METAMORPHIC) -metamorphic.seeds $(SEEDS)
+	cd engines/cometbft/juno-comet && TEST_PROGRAMS=$(CURDIR)/bin/test $(CURDIR)/bin/engines/juno-comet.test \
+		$(METAMORPHIC) -metamorphic.seeds $$((($(SEEDS) + 49) / 50))
 
 rules: setup ## remove every rule of what is proven, and of contracts, and want it noticed
 	go run ./internal/test/mutate test -count=1 -v -run 'TestRules$$' ./verify/forge ./db/hopper/soundness \

@@ -297,6 +297,8 @@ var arrows = map[string]string{
 	// Tests only: one table of cases for all front ends.
 	"internal/test/conformance": everything,
 	"internal/test/spelling":    everything,
+	// Tests only: one script in many configurations.
+	"internal/test/metamorphic": everything,
 	// Tests only: the clients of others.
 	"clients/postgres": everything,
 	// Tests only: the attacker of verify.
@@ -453,6 +455,7 @@ var tenancies = []tenancy{
 	{room: "witness", module: "golang.org/x/mod", file: "witness/tree.go"},
 	{room: "internal/test/compat", module: "golang.org/x/exp/apidiff"},
 	{room: "internal/test/compat", module: "github.com/jackc/pgx/v5"},
+	{room: "internal/test/metamorphic", module: "github.com/jackc/pgx/v5"},
 	{room: "feed", module: "github.com/nats-io/nats.go"},
 	{room: "feed", module: "github.com/cenkalti/backoff/v5"},
 	{room: "feed", module: "github.com/standard-webhooks/standard-webhooks/libraries"},

@@ -1,0 +1,44 @@
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"juno"
+	"juno/embedded"
+	"juno/engines/cometbft"
+	"juno/internal/cli"
+	"juno/internal/test/metamorphic"
+	"juno/internal/test/testenv"
+)
+
+func TestWholeProduct(t *testing.T) {
+	call := func(args ...string) error {
+		var out bytes.Buffer
+		if code := program().Run(t.Context(), cli.Console{Out: &out, Err: &out}, args); code != 0 {
+			return fmt.Errorf("juno-comet %q: exit code %d: %s", args, code, &out)
+		}
+		return nil
+	}
+	engine := &metamorphic.Engine{
+		Init: func(dir string, apart int) error {
+			return call("init", dir, "--apart", fmt.Sprint(apart))
+		},
+		Join: func(node, peer, listen string) error {
+			return call("join", node, "--from", peer, "--listen", listen)
+		},
+		Open: func(node string, g *juno.Genesis) embedded.Engine {
+			return cometbft.Engine(filepath.Join(node, cometbft.HomeName), g, nil)
+		},
+		Command: func(node, listen string) *exec.Cmd {
+			cmd := exec.Command(os.Args[0], "start", node, "--listen", listen)
+			cmd.Env = append(os.Environ(), asProgram+"=1")
+			return cmd
+		},
+	}
+	metamorphic.Check(t, testenv.Juno(t), engine, 2)
+}

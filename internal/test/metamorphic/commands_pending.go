@@ -1,0 +1,83 @@
+package metamorphic
+
+import "fmt"
+
+// A deadline either never comes or is imminent: the run waits for it before its next command. So no
+// verdict depends on the speed of the machine, not even on an engine that reads the real clock.
+const (
+	distantDeadline  = ` until "2099-01-01T00:00:00Z"`
+	imminentDeadline = " for 1 second"
+)
+
+func (d *draw) reserve() command {
+	h := hold{postings: d.postings(), state: "pending", holder: d.client}
+	if d.oneIn(3) {
+		h.holder = oneOf(d.Rand, clients...)
+	}
+	deadline := oneOf(d.Rand, "", distantDeadline, imminentDeadline)
+	h.imminent, h.scheduled = deadline == imminentDeadline, deadline != "" && d.oneIn(2)
+	if h.scheduled {
+		deadline += " then capture"
+	}
+	name, header := d.header(outOfScope(h.postings) && h.holder != limited)
+	text := fmt.Sprintf("Post %s pending%s holder %q %s", header, deadline, h.holder,
+		postingsText(h.postings))
+	c := referenced(name, text, func(m *model) bool {
+		allowed := m.allows(name.client, h.postings)
+		m.holds[name] = h
+		return allowed
+	})
+	c.alone = h.imminent
+	return c
+}
+
+// onHold draws a command about a pending entry. clauses returns the end of its text and its effect.
+func (d *draw) onHold(
+	verb string, clauses func(of, as entryName) (string, func(*model) bool),
+) command {
+	of, found := known(d, d.m.holds, func(_ entryName, h hold) bool {
+		return h.state == "pending" && h.holder == d.client
+	})
+	if !found {
+		return command{}
+	}
+	as := d.name(of.hidden())
+	end, apply := clauses(of, as)
+	text := fmt.Sprintf("%s %q of %q ref %q%s", verb, of.reference, of.client, as.reference, end)
+	c := referenced(as, text, apply)
+	c.alone = end == imminentDeadline
+	return c
+}
+
+func (d *draw) capture() command {
+	return d.onHold("Capture", func(of, as entryName) (string, func(*model) bool) {
+		amount, part := d.part(d.m.holds[of].postings)
+		keep := amount > 0 && d.oneIn(2)
+		if keep {
+			part += " keep"
+		}
+		return part, func(m *model) bool {
+			return m.holds[of].holder == as.client && m.capture(of, as, amount, keep)
+		}
+	})
+}
+
+func (d *draw) void() command {
+	return d.onHold("Void", func(of, as entryName) (string, func(*model) bool) {
+		return "", func(m *model) bool {
+			return (m.holds[of].holder == as.client || as.client == operator) && m.end(of, "voided")
+		}
+	})
+}
+
+func (d *draw) adjust() command {
+	return d.onHold("Adjust", func(of, as entryName) (string, func(*model) bool) {
+		postings := d.m.holds[of].postings
+		if len(postings) != 2 || d.oneIn(4) {
+			return imminentDeadline, func(m *model) bool { return m.hasten(of, as.client) }
+		}
+		amount := d.amount()
+		return " amount " + money(amount, postings[0].currency),
+			func(m *model) bool { return m.resize(of, as.client, amount) }
+	})
+}

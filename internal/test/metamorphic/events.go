@@ -1,0 +1,190 @@
+package metamorphic
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+
+	"juno"
+	"juno/internal/sys/launch"
+)
+
+// event happens to a node between commands, and changes no result.
+type event struct {
+	name   string
+	weight int
+	// subcommands are the subcommands that it runs.
+	subcommands string
+	// embedded and cluster are the event in each topology.
+	embedded, cluster func(*world, *node)
+}
+
+var events = []event{
+	{"restart", 2, "", restart, restart},
+	{"loss of state/", 2, "", loseState, loseState},
+	{"scrub", 2, "scrub", scrub, scrub},
+	{"rotation of a key", 1, "key", rotateKey, rotateKey},
+	{"reading a stopped node", 4, "", readStopped, readStopped},
+	{"copy and restore", 6, "backup snapshot archive restore", restoreCopy, checkCopy},
+	{"many entries; in a cluster a node is away", 4, "", fillLog, stayAway},
+	{"snapshot; in a cluster freeze and resume", 1, "freeze resume", takeSnapshot, freeze},
+	{"restart; in a cluster a node is replaced", 1, "node", restart, replace},
+}
+
+// happen lets an event happen to a random node, and requires that nothing has changed.
+func (w *world) happen(e *event) {
+	n := oneOf(w.rand, w.nodes...)
+	same := w.remember(n)
+	if w.isCluster() {
+		e.cluster(w, n)
+	} else {
+		e.embedded(w, n)
+	}
+	w.checkModel()
+	same("the node after the event", n)
+	w.checkUndamaged()
+}
+
+func (w *world) checkUndamaged() {
+	for _, n := range w.nodes {
+		if s := must(n.Report(w.ctx)).Storage; s.Damage != "" || s.Found > 0 && !n.lostState {
+			noDamage.failf("%s reports %+v", n.path, s)
+		}
+	}
+}
+
+func restart(w *world, n *node) { w.whileStopped(n, func() {}) }
+
+func loseState(w *world, n *node) {
+	w.whileStopped(n, func() { check(os.RemoveAll(filepath.Join(n.path, "state"))) })
+	n.lostState = true
+}
+
+// scrub lets imminent deadlines pass first, like every event in which another process writes,
+// because that process has the real clock.
+func scrub(w *world, _ *node) {
+	w.passTime()
+	args := []string{"scrub", w.target()}
+	if w.isCluster() {
+		args = append(args, "--as", operator)
+	}
+	if failed := catch(func() { w.administer(args...) }); failed != nil {
+		noDamage.failf("%s", failed.detail)
+	}
+}
+
+func takeSnapshot(w *world, n *node) {
+	w.passTime()
+	w.administer("snapshot", "create", n.path)
+}
+
+func rotateKey(w *world, _ *node) {
+	w.passTime()
+	check(w.disconnect())
+	w.administer("key", "rotate", w.target(), "--as", oneOf(w.rand, clients...))
+}
+
+// fillLog appends commands without an effect, until every node that may drop entries has dropped
+// the newest entry of now. It gives up after some rounds, because a node keeps its entries for a
+// while after a peer has fetched its state.
+func fillLog(w *world, _ *node) {
+	const roundsMax = 8
+	head, filler := w.catchUp(), slices.Repeat([]string{"ObserveAccount fees"}, checkpointEvery)
+	retains := func(n *node) bool { return n.retention != "all" && n.Dropped() <= head }
+	for round := range roundsMax {
+		check(w.submit(operator, filler, juno.Batch))
+		w.certify()
+		for _, n := range w.running() {
+			if n.retention == "archived" && round%3 == 2 {
+				w.juno("archive", n.path, "--to", w.archivePath())
+			}
+		}
+		if !slices.ContainsFunc(w.running(), retains) {
+			return
+		}
+	}
+}
+
+// certify waits until the log of every node proves all acknowledged entries.
+func (w *world) certify() {
+	head := w.catchUp()
+	for _, n := range w.running() {
+		await("a certificate", func() bool { return must(n.Certified(w.ctx)) >= head })
+	}
+}
+
+// stayAway stops a node while the others go on, and may drop the entries that it lacks.
+func stayAway(w *world, n *node) {
+	if n.retention == "archived" {
+		fillLog(w, n) // such a node needs an operator after a long absence
+		return
+	}
+	w.certify()
+	dropped, last := n.Dropped(), n.Head().Index
+	w.whileStopped(n, func() {
+		fillLog(w, n)
+		for _, peer := range w.running() {
+			if peer.Dropped() > last { // its send queue and its cache may still have the entries
+				restart(w, peer)
+			}
+		}
+	})
+	w.catchUp()
+	if n.retention != "all" || n.Dropped() == dropped {
+		return
+	}
+	retained := must(filepath.Glob(filepath.Join(n.path, "history", fmt.Sprint(dropped+1, "-*"))))
+	if len(retained) == 0 {
+		sameResults.failf("%s has log_kept = all, and has deleted entries %d to %d", n.path,
+			dropped+1, last)
+	}
+	w.juno("verify", retained[0])
+	if slices.ContainsFunc(w.nodes, func(peer *node) bool { return peer.Dropped() < last }) {
+		sameResults.failf("%s has a gap after entry %d, which a peer could fill", n.path, last)
+	}
+}
+
+func freeze(w *world, n *node) {
+	w.juno("freeze", w.home, "--reason", "a drill")
+	restart(w, n)
+	w.juno("resume", w.home)
+	for _, n := range w.nodes {
+		await("the end of the halt", func() bool { return !n.Status().Halted })
+	}
+}
+
+// replace gives a voter a new key and an empty directory.
+func replace(w *world, n *node) {
+	id := n.NodeID()
+	w.whileStopped(n, func() {
+		check(os.RemoveAll(n.path))
+		w.juno("node", "recover", w.home, n.path, fmt.Sprint(uint32(id)))
+		if w.engine != nil {
+			check(w.engine.Join(n.path, w.running()[0].path, n.spare))
+			w.shortened = true // such a node begins with a snapshot
+		}
+		w.configure(n)
+	})
+}
+
+// sendAndKill sends commands while a real process runs one node, and then kills that process.
+func (w *world) sendAndKill(st step, verdicts []bool) {
+	w.schema() // which needs the node
+	n, f := oneOf(w.rand, w.nodes...), w.front
+	cmd := exec.Command(w.program, "server", n.path, "--listen", n.address)
+	if w.engine != nil {
+		cmd = w.engine.Command(n.path, n.address)
+	} else if !w.isCluster() {
+		cmd = exec.Command(w.program, "gateway", n.path, "--listen", "127.0.0.1:0")
+		f = &programFront
+	}
+	w.whileStopped(n, func() {
+		p := must(launch.Start(cmd, ""))
+		defer p.Kill()
+		check(p.Ready())
+		w.send(f, st, verdicts)
+	})
+	w.checkUndamaged()
+}

@@ -1,0 +1,73 @@
+package metamorphic
+
+import (
+	"fmt"
+	"time"
+
+	"juno/internal/sys/launch"
+)
+
+// property is a claim about the whole product. docs/TESTING.md describes each.
+type property string
+
+const (
+	works        property = "every operation succeeds"
+	sameResults  property = "results equal the model's, whatever the configuration and events"
+	readOnly     property = "a read changes no byte of the log"
+	ownWrites    property = "a query in a transaction gives the rows that it gives after COMMIT"
+	hiddenTexts  property = "a limited reader's results do not depend on hidden texts"
+	noDamage     property = "an undamaged node reports no damage"
+	sameReleases property = "a release moves the same money, and verifies today's ledger"
+)
+
+// failure is a violated property. It ends a run as a panic, and not through testing.T, because
+// minimizing a script takes many runs that may fail.
+type failure struct {
+	property
+	detail string
+}
+
+// Error implements error.
+func (f *failure) Error() string { return fmt.Sprintf("violated: %s\n%s", f.property, f.detail) }
+
+func (p property) failf(format string, args ...any) {
+	panic(&failure{p, fmt.Sprintf(format, args...)})
+}
+
+func check(err error) {
+	if err != nil {
+		works.failf("%v", err)
+	}
+}
+
+func must[T any](value T, err error) T {
+	check(err)
+	return value
+}
+
+// catch returns the failure of a function, or nil.
+func catch(f func()) (failed *failure) {
+	defer func() {
+		switch r := recover().(type) {
+		case nil:
+		case *failure:
+			failed = r
+		default:
+			panic(r)
+		}
+	}()
+	f()
+	return nil
+}
+
+// await polls a condition that must come true.
+func await(event string, done func() bool) {
+	poll, deadline := time.Tick(20*time.Millisecond), time.After(launch.Patience)
+	for !done() {
+		select {
+		case <-poll:
+		case <-deadline:
+			works.failf("waited in vain for %s", event)
+		}
+	}
+}

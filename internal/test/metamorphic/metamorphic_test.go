@@ -1,0 +1,129 @@
+package metamorphic
+
+import (
+	"math/rand/v2"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/db/state"
+	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
+)
+
+func TestWholeProduct(t *testing.T) {
+	Check(t, testenv.Juno(t), nil, testenv.Size(t, 3, 24))
+}
+
+// longScript has enough steps to use every generator.
+func longScript() script {
+	v := vocabulary{juno.RulesVersion(), juno.RulesVersion()}
+	return drawScript(rand.New(rand.NewPCG(1, 0)), v, 300)
+}
+
+// ungenerated has the reasons for the verbs without a generator.
+var ungenerated = map[string]string{
+	"Do":              "groupText writes it around the other commands",
+	"Expire":          "only the ledger issues it, after imminentDeadline",
+	"EnableContracts": "it applies only to a ledger that release 5d3b088 has created",
+}
+
+func TestEveryCommandIsGenerated(t *testing.T) {
+	verbs := []string{"Group"}
+	for v := journal.Open; v <= journal.Expire; v++ { // the parser needs Expire to be the last
+		verbs = append(verbs, v.String())
+	}
+	for v := state.Verb(0); v.String() != state.Verb(255).String(); v++ {
+		verbs = append(verbs, v.String())
+	}
+	applied, m := map[string]bool{}, newModel()
+	firstWord := regexp.MustCompile(`#?\w+`)
+	for _, st := range longScript() {
+		for i, applies := range st.predict(m) {
+			verb := firstWord.FindString(st.commands[i].text)
+			applied[verb] = applied[verb] || applies
+		}
+	}
+	for _, verb := range verbs {
+		if applied[verb] == listed(ungenerated, verb) {
+			t.Errorf("the command %s needs either a generator or a reason in ungenerated", verb)
+		}
+	}
+}
+
+func TestEveryTableGetsRows(t *testing.T) {
+	t.Parallel()
+	// Waiting for deadlines would fill no further table.
+	s := slices.DeleteFunc(longScript()[:120], func(st step) bool {
+		return strings.Contains(st.String(), imminentDeadline)
+	})
+	failed := inWorld(t.Context(), reference(testenv.Juno(t), juno.RulesVersion()), func(w *world) {
+		w.create()
+		w.run(s)
+		for _, s := range w.sources(perLedger) {
+			if empty := len(w.ask(s.scan(perLedger))) == 0; empty != (s.empty != "") {
+				t.Errorf("the table %s needs either a generator of rows or a reason", s.Name)
+			}
+		}
+	})
+	if failed != nil {
+		t.Fatal(failed)
+	}
+}
+
+// otherSubcommands has the reasons for the subcommands that are neither an event nor a read.
+var otherSubcommands = map[string]string{
+	"upgrade":        "it is a step of scripts",
+	"server gateway": "sendAndKill runs them",
+	"init":           "runs call its function, datadir.CreateCluster",
+	"feed":           "it delivers the lines of /v1/entries, which are observed",
+	"token":          "it opens no ledger; observeLimited reads with the scope that a token has",
+	"join admin":     "they set up the parties of a consortium, and change no account",
+	"witness":        "it signs checkpoints outside the ledger",
+	"recover":        "it begins a ledger with another identity; the simulator generates that",
+
+	"demo bench completion manual version": "they open no existing ledger",
+}
+
+func TestEverySubcommandRuns(t *testing.T) {
+	help, err := exec.Command(testenv.Juno(t), "help").Output()
+	all := regexp.MustCompile(`(?m)^  juno (\S+)`).FindAllStringSubmatch(string(help), -1)
+	if err != nil || len(all) == 0 {
+		t.Fatalf("juno help: %v\n%s", err, help)
+	}
+	var run []string
+	for _, e := range events {
+		run = append(run, strings.Fields(e.subcommands)...)
+	}
+	for _, r := range reads {
+		run = append(run, r.args[0])
+	}
+	for _, match := range all {
+		if name := match[1]; slices.Contains(run, name) == listed(otherSubcommands, name) {
+			t.Errorf("juno %s needs an event or a read, or else a reason in otherSubcommands", name)
+		}
+	}
+}
+
+func TestASeedDeterminesItsScript(t *testing.T) {
+	if first, second := longScript().String(), longScript().String(); first != second {
+		t.Errorf("one seed gave\n%s\nand\n%s", first, second)
+	}
+}
+
+func TestMinimize(t *testing.T) {
+	s := longScript()[:40]
+	culprit := s[slices.IndexFunc(s, func(st step) bool { return st.event != nil })]
+	run := func(s script) *failure {
+		if slices.ContainsFunc(s, func(st step) bool { return st.seed == culprit.seed }) {
+			return &failure{property: noDamage}
+		}
+		return &failure{property: works}
+	}
+	if got, _ := minimize(s, run(s), 40, run); got.String() != culprit.String()+"\n" {
+		t.Errorf("got\n%swant only %s", got, culprit)
+	}
+}

@@ -1,0 +1,105 @@
+package metamorphic
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"juno"
+)
+
+// read is a call of a subcommand that must not write. In its arguments DIR is the directory, NEW an
+// unused path and STATEMENT a bank statement with its flags.
+type read struct {
+	args []string
+	// mayFail says that it needs keys, history or accounts that the directory can lack.
+	mayFail bool
+}
+
+var reads = []read{
+	{strings.Fields("status DIR"), false},
+	{strings.Fields("genesis DIR"), false},
+	{strings.Fields("log DIR"), false},
+	{strings.Fields("verify DIR"), false},
+	{strings.Fields("backup DIR NEW"), false},
+	{strings.Fields("snapshot list DIR"), false},
+	{strings.Fields("snapshot export DIR NEW"), false},
+	{strings.Fields("export DIR --table accounts NEW"), false},
+	{strings.Fields("key show DIR"), false},
+	{strings.Fields("hopper repl DIR"), false},
+	{strings.Fields("export DIR --format ledger NEW"), true},
+	{strings.Fields("dataset DIR --to NEW"), true},
+	{strings.Fields("receipt DIR 3"), true},
+	{strings.Fields("audit DIR --from 2024-01-01 --to 2024-12-31 -o NEW"), true},
+	{strings.Fields("import DIR STATEMENT --dry-run"), true},
+	{strings.Fields("reconcile DIR STATEMENT"), true},
+	{[]string{"receipt", "DIR", "--query", balancesQuery}, true},
+	{[]string{"shell", "DIR", "--as", operator, "-c", `EXPLAIN CALL Open "x"`}, true},
+	{[]string{"shell", "DIR", "--as", operator, "-c", `BEGIN; CALL Open "x"; ROLLBACK;`}, true},
+}
+
+func readStopped(w *world, n *node) {
+	w.certify()
+	w.whileStopped(n, func() { w.read(n.path, false) })
+}
+
+// read queries a directory that no node has open, and runs another subcommand that only reads. An
+// imminent deadline passes first: the queries must show its effect, except on a marked copy.
+func (w *world) read(path string, marked bool) {
+	m := *w.model
+	if m.hasImminent() {
+		deadline := w.now().Time().Add(time.Second)
+		await("the deadline", func() bool { return time.Now().After(deadline) })
+	}
+	if !marked {
+		m.passTime()
+	}
+	log := logDigests(path)
+	want, got := m.observe(), observation{}
+	queries := slices.Sorted(maps.Keys(want))
+	for i, rows := range must(w.shellProcess(queries, path)) {
+		got[queries[i]] = rows
+	}
+	readOnly.compare("the log before", log, "the log after a query", logDigests(path))
+	sameResults.compare("the model", want, "the shell", got)
+	complete := !w.isCluster() && !w.shortened && w.rules >= juno.RulesJournal &&
+		m.accounts[checking].owner != ""
+	r := oneOf(w.rand, reads...)
+	_, err := w.execute(w.program, w.arguments(r, path)...)
+	if complete || !r.mayFail {
+		check(err)
+	}
+	readOnly.compare("the log before", log, fmt.Sprint("the log after ", r.args), logDigests(path))
+}
+
+func (w *world) arguments(r read, dir string) (all []string) {
+	for _, arg := range r.args {
+		switch arg {
+		case "DIR":
+			all = append(all, dir)
+		case "NEW":
+			all = append(all, w.newPath("output"))
+		case "STATEMENT":
+			balance := decimal(1 - w.model.balances[balanceKey{checking, "USD"}])
+			all = append(all, w.writeStatement(
+				"date,description,amount,balance\n2025-12-31,interest,0.01,"+balance+"\n")...)
+		default:
+			all = append(all, arg)
+		}
+	}
+	return all
+}
+
+func logDigests(dir string) observation {
+	var files []string
+	for _, path := range must(filepath.Glob(filepath.Join(dir, "log", "*"))) {
+		files = append(files,
+			fmt.Sprintf("%s %x", filepath.Base(path), sha256.Sum256(must(os.ReadFile(path)))))
+	}
+	return observation{dir: files}
+}
