@@ -76,7 +76,7 @@ func TestFilesOfANewerVersion(t *testing.T) {
 		{carrier, "juno carrier 3", "juno carrier 4", func() error {
 			_, err := files.Export(ctx, carrier, files.Options{})
 			return err
-		}, "not a Juno carrier: it begins with"},
+		}, "newer than this program"},
 	} {
 		whole, err := os.ReadFile(row.file)
 		if err != nil {
