@@ -2,6 +2,7 @@ package metamorphic
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -135,12 +136,12 @@ func stayAway(w *world, n *node) {
 	if n.retention != "all" || n.Dropped() == dropped {
 		return
 	}
-	retained := must(filepath.Glob(filepath.Join(n.path, "history", fmt.Sprint(dropped+1, "-*"))))
+	retained := must(fs.Glob(os.DirFS(n.path), fmt.Sprint("history/", dropped+1, "-*")))
 	if len(retained) == 0 {
 		sameResults.failf("%s has log_kept = all, and has deleted entries %d to %d", n.path,
 			dropped+1, last)
 	}
-	w.juno("verify", retained[0])
+	w.juno("verify", filepath.Join(n.path, retained[0]))
 	if slices.ContainsFunc(w.nodes, func(peer *node) bool { return peer.Dropped() < last }) {
 		sameResults.failf("%s has a gap after entry %d, which a peer could fill", n.path, last)
 	}

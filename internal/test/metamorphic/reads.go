@@ -97,9 +97,9 @@ func (w *world) arguments(r read, dir string) (all []string) {
 
 func logDigests(dir string) observation {
 	var files []string
-	for _, path := range must(filepath.Glob(filepath.Join(dir, "log", "*"))) {
-		files = append(files,
-			fmt.Sprintf("%s %x", filepath.Base(path), sha256.Sum256(must(os.ReadFile(path)))))
+	for _, file := range must(os.ReadDir(filepath.Join(dir, "log"))) {
+		content := must(os.ReadFile(filepath.Join(dir, "log", file.Name())))
+		files = append(files, fmt.Sprintf("%s %x", file.Name(), sha256.Sum256(content)))
 	}
 	return observation{dir: files}
 }
