@@ -29,6 +29,7 @@ func (l *Ledger) readIdentity() (err error) {
 	case err != nil:
 		return err
 	}
+	l.repairs = true
 	next, err := l.dir.NextNodeKey()
 	if err == nil {
 		l.spareKeys = append(l.spareKeys, next)

@@ -68,8 +68,8 @@ type Options struct {
 	Limits *consensus.Limits
 	// Answer, if not nil, is told what was executed: see cluster.Config.
 	Answer func(term juno.Term, upto juno.Pos, entries []juno.Entry, results []juno.Result)
-	// ReadOnly makes Open start no node, as if the directory had no node key, so that no entry is
-	// signed. Unlike a ledger from OpenReader, it can be scrubbed, and repaired from RepairFrom.
+	// ReadOnly makes Open start no node, so that no entry is signed. Unlike a ledger from
+	// OpenReader, it locks the directory, can be scrubbed, and repairs damaged files.
 	ReadOnly bool
 }
 
@@ -102,6 +102,9 @@ type Ledger struct {
 	spareKeys []juno.PrivateKey
 	networked bool // other nodes, or clients over the network, can submit commands
 	readOnly  bool // nothing can be added, and node is nil
+	// repairs says that the directory is locked and the node's key was read, so damaged files are
+	// repaired, even if the ledger is readOnly.
+	repairs bool
 	// damagedKey says which of the node's key files holds no key; nil if none does.
 	damagedKey error
 	temporary  *temporaryFiles
@@ -205,11 +208,13 @@ func (l *Ledger) start(o *Options) error {
 	if err := l.openState(); err != nil {
 		return err
 	}
-	if l.readOnly {
-		return l.readFinal(o.Progress)
+	if l.repairs {
+		if err := l.log.wal().Mend(); err != nil {
+			return err
+		}
 	}
-	if err := l.log.wal().Mend(); err != nil {
-		return err
+	if l.readOnly {
+		return l.withSoundState(func() error { return l.readFinal(o.Progress) })
 	}
 	if err := l.fenceForState(); err != nil {
 		return err
@@ -458,7 +463,7 @@ func (l *Ledger) fatal(err error) {
 // Query starts one SQL statement. What was acknowledged before is seen by it.
 func (l *Ledger) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	v := l.view.Load()
-	if v.damaged() && !l.readOnly && l.Err() == nil {
+	if v.damaged() && l.repairs && l.Err() == nil {
 		return nil, fmt.Errorf("%w: the state is being computed again: %w", juno.ErrBusy,
 			damageOf(v.state.Err()))
 	}

@@ -14,6 +14,7 @@ import (
 	"juno/db"
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/copymark"
 	"juno/internal/storage/held"
 	"juno/internal/storage/walport"
 	"juno/snapshot"
@@ -33,7 +34,9 @@ func (l *Ledger) startComplete(o *Options) error {
 		}
 		return l.startRepaired(o)
 	}
-	if !l.mayComplete() || len(l.sources.addresses) == 0 || o.ReadOnly && len(o.RepairFrom) == 0 {
+	// A backup may be kept to undo later entries, so checking it must not fetch them.
+	staysAsIs := l.readOnly && len(o.RepairFrom) == 0 && copymark.IsSet(l.fsys, l.dir.Path)
+	if !l.mayComplete() || len(l.sources.addresses) == 0 || staysAsIs {
 		return start()
 	}
 	ctx := cmp.Or(o.Context, context.Background())

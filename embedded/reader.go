@@ -286,7 +286,7 @@ func (l *Ledger) secret() (key juno.PrivateKey, votes bool, err error) {
 		return l.node.Secret(), l.signs(), nil
 	}
 	if !l.signs() {
-		return key, false, nil
+		return l.key, false, nil
 	}
 	m, _ := l.Membership().Voter(l.id)
 	read := l.dir.NodeKey

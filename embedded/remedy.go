@@ -19,7 +19,7 @@ var ErrPromises = errors.New("this node votes in a cluster, and may have forgott
 
 // promised reports whether others rely on what this process remembers: it has the key of a voter
 // among several.
-func (l *Ledger) promised() bool { return !l.readOnly && l.votes() }
+func (l *Ledger) promised() bool { return l.repairs && l.votes() }
 
 // votes reports whether the directory is that of a voter among several.
 func (l *Ledger) votes() bool {

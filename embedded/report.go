@@ -19,7 +19,7 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	status := l.Status()
 	at, hash, err := l.ProjectedHash(scope.Lift(ctx))
 	rules, errRules := l.db().Rules(ctx)
-	if err = cmp.Or(err, errRules); err != nil && (l.readOnly || !errors.Is(err, db.ErrDamaged)) {
+	if err = cmp.Or(err, errRules); err != nil && (!l.repairs || !errors.Is(err, db.ErrDamaged)) {
 		return nil, err
 	}
 	log, state, snapshots := l.DiskBytes()

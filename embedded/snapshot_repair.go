@@ -76,7 +76,7 @@ func (l *Ledger) replaceMissingBase(ctx context.Context) error {
 	}
 	missing := fmt.Sprintf("%s has no snapshot of entry %d or a later one", dir, start)
 	l.damage.note(dir, missing)
-	if l.readOnly {
+	if !l.repairs {
 		return nil
 	}
 	point, err := l.db().Checkpoint(ctx)
@@ -152,7 +152,7 @@ func verifyStoredFile(path string, want juno.Hash, pace func(int64) error) error
 // caller holds l.snapshots.mu.
 func (l *Ledger) repairSnapshot(ctx context.Context, s *snapshot.Listed, damage error) error {
 	l.damage.note(s.Path, fmt.Sprintf("snapshot %d is damaged: %v", s.Index, damage))
-	if l.readOnly {
+	if !l.repairs {
 		return nil
 	}
 	m, err := l.manifestAgain(s)

@@ -60,7 +60,7 @@ func (l *Ledger) withSoundState(call func() error) error {
 	for repairs := 0; ; repairs++ {
 		v := l.view.Load()
 		err := call()
-		if err == nil || !v.damaged() || l.readOnly || repairs == repairsMax {
+		if err == nil || !v.damaged() || !l.repairs || repairs == repairsMax {
 			return err
 		}
 		if err := l.repairState(v); err != nil {
@@ -215,7 +215,7 @@ func (l *Ledger) scrubState(
 	v.readers.Add(1)
 	defer v.readers.Add(-1)
 	next, err := v.state.Scrub(ctx, cursor, pace)
-	if err != nil && v.damaged() && !l.readOnly {
+	if err != nil && v.damaged() && l.repairs {
 		return nil, l.repairState(v)
 	}
 	return next, err

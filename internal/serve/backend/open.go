@@ -43,8 +43,8 @@ func OpenReader(o Options, path string) (*embedded.Ledger, error) {
 }
 
 // OpenRepairing is OpenLedger with sources for what the log has lost. One that is no copy of this
-// ledger is an error, whether or not it would be needed. It starts no node in a copy, so
-// that checking a backup does not fork the ledger.
+// ledger is an error, whether or not it would be needed. It starts no node, so that checking
+// a backup does not fork the ledger.
 func OpenRepairing(
 	ctx context.Context, o Options, path string, sources []string,
 ) (*embedded.Ledger, error) {
@@ -62,7 +62,7 @@ func OpenRepairing(
 		}
 	}
 	return openWith(o, path, func(path string, o embedded.Options) (*embedded.Ledger, error) {
-		o.RepairFrom, o.Context, o.ReadOnly = sources, ctx, IsCopy(path)
+		o.RepairFrom, o.Context, o.ReadOnly = sources, ctx, true
 		return embedded.Open(path, o)
 	})
 }

@@ -153,14 +153,21 @@ func TestABackupIsReadAsItWas(t *testing.T) {
 	}
 	mustSucceed(t, l.Close())
 	unchanged()
-	l, err = OpenRepairing(t.Context(), Options{Err: io.Discard}, backup, nil)
-	mustSucceed(t, err)
-	if head := l.Head().Index; head != 4 {
-		t.Errorf("opened for a scrub, the backup has %d entries, want 4", head)
-	}
-	mustSucceed(t, l.Close())
 	rows, _ = runShell(t, backup, payReleased, availableOfA)
 	if !strings.HasSuffix(rows, "\n0,0\n") || IsCopy(backup) {
 		t.Errorf("after its first write: %s, a copy: %t", rows, IsCopy(backup))
+	}
+}
+
+// The original stands for a copy made with cp, since nothing tells them apart.
+func TestAScrubSignsNoEntry(t *testing.T) {
+	original, backup := overdueLedger(t)
+	for _, path := range []string{original, backup} {
+		l, err := OpenRepairing(t.Context(), Options{Err: io.Discard}, path, nil)
+		mustSucceed(t, err)
+		if head := l.Head().Index; head != 4 {
+			t.Errorf("%s has %d entries, want 4", path, head)
+		}
+		mustSucceed(t, l.Close())
 	}
 }

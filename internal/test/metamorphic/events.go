@@ -63,10 +63,7 @@ func loseState(w *world, n *node) {
 	n.lostState = true
 }
 
-// scrub lets imminent deadlines pass first, like every event in which another process writes,
-// because that process has the real clock.
 func scrub(w *world, _ *node) {
-	w.passTime()
 	args := []string{"scrub", w.target()}
 	if w.isCluster() {
 		args = append(args, "--as", operator)
@@ -76,6 +73,8 @@ func scrub(w *world, _ *node) {
 	}
 }
 
+// takeSnapshot lets imminent deadlines pass first, like every event in which another process
+// writes, because that process has the real clock.
 func takeSnapshot(w *world, n *node) {
 	w.passTime()
 	w.administer("snapshot", "create", n.path)
