@@ -93,7 +93,7 @@ SELECT n FROM $t, LATERAL (SELECT log_index - $i n) s WHERE n < 2 => 0;;
 SELECT log_index - $i, count(*) FROM $t GROUP BY ROLLUP (1) ORDER BY 2, 1 => 0|1;|1;|1;|3;
 WITH RECURSIVE r(a, b, n) AS (SELECT max(log_index), 7::bigint, 1 FROM $t ` +
 	`UNION ALL SELECT b, a, n + 1 FROM r WHERE n < 3 AND a > 0) SELECT b + 0 FROM r => 7;;7;
-SELECT reference FROM transfers WHERE committed_at = now() => b;c;
+SELECT reference FROM transfers WHERE committed_at < now() => b;c;
 SELECT reference FROM transfers WHERE committed_at <= now() => b;c;
 SELECT reference FROM $t WHERE committed_at > now() => a;`
 

@@ -39,10 +39,14 @@ func (t *tableInfo) isProvisional(column int) bool {
 	return t.columns[column].kind == kindIndex
 }
 
-// pendingTime returns the commit time that uncommitted entries show: that of their transaction, so
-// that committed_at <= now() holds. It can be earlier than the time of the head.
+// pendingTime returns the commit time that uncommitted entries show: just before that of their
+// transaction, so that committed_at < now() holds as it will after the commit. It can be earlier
+// than the time of the head.
 func (r *run) pendingTime() juno.Millis {
-	return cmp.Or(r.clock.Transaction, r.written, r.head.Time)
+	if r.clock.Transaction != 0 {
+		return r.clock.Transaction - 1
+	}
+	return cmp.Or(r.written, r.head.Time)
 }
 
 // pendingIDPrefix begins the transfer ids of uncommitted entries, which it numbers from 1. No

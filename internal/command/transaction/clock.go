@@ -31,8 +31,8 @@ func (s *Session) Timed(ctx context.Context, q juno.Query, implicit bool) contex
 }
 
 // transactionTime returns when the transaction began. The clock of the leader may be ahead of this
-// one, so it is no earlier than what the transaction sees when it first asks: a condition such as
-// committed_at <= now() must not drop that.
+// one, so it is later than the entries that the transaction sees when it first asks: a condition
+// such as committed_at < now() must not drop them.
 func (s *Session) transactionTime(ctx context.Context) juno.Millis {
 	if s.now != 0 {
 		return s.now
@@ -42,6 +42,9 @@ func (s *Session) transactionTime(ctx context.Context) juno.Millis {
 		head, _ := s.ledger.Head(ctx) // the query reports a ledger that cannot be read
 		seen = head.Time
 	}
-	s.now = max(s.began, seen, s.time)
+	s.now = max(s.began, seen+1, s.time)
+	if s.now%juno.Millis(time.Minute.Milliseconds()) == 0 {
+		s.now++ // own rows are a millisecond earlier, and must be in the same minute, hour and day
+	}
 	return s.now
 }
