@@ -299,6 +299,12 @@ fmt: setup ## format the code
 generate: setup ## write the assembly that internal/sys/asmgen describes
 	for package in $(ASSEMBLY); do $(ASMGEN) > $(ASMFILE); done
 
+# One package at a time, because two of them write the same page.
+.PHONY: references
+references: setup ## write the manual's tables of functions, metrics, routes, settings and limits
+	go test -p 1 ./internal/sql/resolve ./gateway ./datadir ./internal/test/tidy \
+		-run '^Test((Functions|Metrics|Routes|Settings)Table|Limits)$$' -rewrite
+
 fmt-check: setup
 	@unformatted=$$(go tool gofumpt -l .); \
 	if [ -n "$$unformatted" ]; then \

@@ -100,7 +100,7 @@ func splitLine(t *testing.T, line string) (all []string) {
 	return all
 }
 
-// TestPagesHaveEveryCode: whoever sees a code of a refusal finds it on the page of its language.
+// TestPagesHaveEveryCode: each error code has a cause and an action on the page of its language.
 func TestPagesHaveEveryCode(t *testing.T) {
 	for _, row := range []struct {
 		page    string
@@ -113,8 +113,11 @@ func TestPagesHaveEveryCode(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rows := regexp.MustCompile("(?m)^\\| `?E-.*$").FindAllString(string(page), -1)
-		table := strings.Join(rows, "\n")
+		complete := regexp.MustCompile(`(?m)^\| (.?E-[^|\n]+) \| [^|\n]+ \| [^|\n]+ \|$`)
+		table := ""
+		for _, m := range complete.FindAllStringSubmatch(string(page), -1) {
+			table += m[1] + "\n"
+		}
 		found := 0
 		for _, file := range row.sources {
 			source, err := os.ReadFile(file)
@@ -125,7 +128,7 @@ func TestPagesHaveEveryCode(t *testing.T) {
 				string(source), -1) {
 				found++
 				if !regexp.MustCompile(m[1] + `([^A-Z0-9-]|$)`).MatchString(table) {
-					t.Errorf("%s has no row for %s, which %s defines", row.page, m[1], file)
+					t.Errorf("%s has no action for %s, which %s defines", row.page, m[1], file)
 				}
 			}
 		}

@@ -37,7 +37,8 @@ then applied as one atomic batch, or in atomic parts if it is past the limit of 
 a reference, so importing a file again, an overlapping download, or after a crash adds exactly what
 is missing. A statement's rows are matched with entries that the books already have, and its
 balances are compared with theirs. The table imports lists the ids that --undo takes.
-docs/IMPORT.md describes columns, rules files, matching, references and limits.
+docs/IMPORT.md describes columns, rules files, references and limits, and docs/RECONCILIATION.md
+matching and what --strict refuses.
 `,
 	Args:  "[DIR] [FILE]",
 	Setup: setupImportFile,
@@ -70,7 +71,7 @@ var importSwitches = [][2]string{
 	{"create", "create missing currencies and accounts"},
 	{"dry-run", "check the file, print how it is parsed, and write nothing"},
 	{"post-opening", "post a statement's opening balance"},
-	{"strict", "refuse a statement whose balance differs from the books"},
+	{"strict", "refuse a differing balance, an ignored amount, and some possible duplicates"},
 	{"recategorize", "move known rows to the accounts that the rules give now"},
 	{"repost", "post rows again whose entries were reversed by hand"},
 }

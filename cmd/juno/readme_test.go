@@ -46,6 +46,29 @@ func TestRetriesSession(t *testing.T) {
 	typeHere(t, filepath.Join("..", "..", "docs", "RETRIES.md"))
 }
 
+// TestTransactionsSession does so with transactions, through psql.
+func TestTransactionsSession(t *testing.T) {
+	testenv.Long(t)
+	testenv.Need(t, "curl")
+	testenv.Need(t, "psql")
+	typeSession(t, filepath.Join("..", "..", "docs", "TRANSACTIONS.md"))
+}
+
+// TestReconciliationSession does so with the matching of statements and books.
+func TestReconciliationSession(t *testing.T) {
+	typeSession(t, filepath.Join("..", "..", "docs", "RECONCILIATION.md"))
+}
+
+// TestImportSession does so with each shape of an imported file.
+func TestImportSession(t *testing.T) {
+	typeSession(t, filepath.Join("..", "..", "docs", "IMPORT.md"))
+}
+
+// TestFunctionsSession does so with the examples of SQL functions.
+func TestFunctionsSession(t *testing.T) {
+	typeHere(t, filepath.Join("..", "..", "docs", "FUNCTIONS.md"))
+}
+
 // TestPrototypeSession does so with the commands of the prototype.
 func TestPrototypeSession(t *testing.T) {
 	typeHere(t, filepath.Join("..", "..", "docs", "PROTOTYPE.md"))
