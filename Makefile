@@ -195,6 +195,7 @@ test-services lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME
 test-services: ## test against MinIO on loopback, and render the Helm chart
 	@.ci/setup services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./objects -services
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./archive -test.run Cold -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./embedded -test.run Tier -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run 'TestHelm' -helm
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/datadir"
 	"juno/snapshot"
 )
 
@@ -16,8 +17,12 @@ const heldFor = 24 * time.Hour
 // up to another. They are read back, and compared; parts that have older entries only must be
 // there. If the ledger drops what Held returns, nothing is lost. Whoever calls it again and again
 // does so with the same options: then each part is read once in heldFor.
+//
+// A part in a cold storage class counts if its entries were read back earlier. Otherwise Held
+// fails with the name of the part to restore. After an Update with the same options, it first tries
+// to archive those entries again and to read that copy.
 func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err error) {
-	h := &holding{Options: o, reader: o.reader(ctx)}
+	h := &holding{Options: o, reader: o.reader(ctx), confirmed: o.readBack()}
 	if h.end, err = o.Ledger.Certified(ctx); err != nil {
 		return 0, to, err
 	}
@@ -25,15 +30,17 @@ func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err e
 		o.held = map[string]time.Time{}
 	}
 	after = o.Ledger.Dropped()
-	parts, _, err := h.reader.sound(true, h.check)
-	if err != nil || len(parts) == 0 {
+	last, err := h.last()
+	if err == nil && last < h.end && h.cold != nil {
+		if err = h.replaceCold(ctx, last); err == nil {
+			last, err = h.last()
+		}
+	}
+	if err != nil || last <= after {
 		return after, to, err
 	}
-	last := min(parts[len(parts)-1].To-1, h.end)
-	if last <= after {
-		return after, to, nil
-	}
 	to, err = o.Ledger.Position(last)
+	o.lastHeld = datadir.Archived{After: after, To: to}
 	return after, to, err
 }
 
@@ -42,6 +49,18 @@ type holding struct {
 	*Options
 	reader *reader
 	end    juno.Index // what comes after it the ledger cannot prove yet
+
+	confirmed juno.Index // see readBack
+	cold      error      // of a cold part with entries after that
+}
+
+// last returns the entry up to which the parts pass check.
+func (h *holding) last() (juno.Index, error) {
+	parts, _, err := h.reader.sound(true, h.check)
+	if err != nil || len(parts) == 0 {
+		return 0, err
+	}
+	return min(parts[len(parts)-1].To-1, h.end), nil
 }
 
 // check wants a part to have the entries of the ledger.
@@ -66,7 +85,14 @@ func (h *holding) check(all []Part, i int, _ bool) error {
 		return err
 	}
 	c := &comparison{at: before, last: last}
-	if err := h.reader.part(p, &joined{to: c, ledger: h.ID, part: p}, nil); err != nil {
+	switch err := h.reader.part(p, &joined{to: c, ledger: h.ID, part: p}, nil); {
+	case isCold(err) && p.To-1 <= h.confirmed:
+		h.held[p.Name] = time.Now()
+		return nil
+	case isCold(err):
+		h.cold = err
+		return corruptError{err} // so that other parts are tried in its place
+	case err != nil:
 		return err
 	}
 	if c.at != want || c.proven.Index < last { // rule: held-same

@@ -24,7 +24,7 @@ func Read(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
 ) error {
-	return newReader(ctx, from, ledger).show(to, false, progress)
+	return explainCold(newReader(ctx, from, ledger).show(to, false, progress))
 }
 
 // ReadPartial is Read of the entries before the first gap. A damaged part is left out if others
@@ -33,7 +33,7 @@ func ReadPartial(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
 ) error {
-	return newReader(ctx, from, ledger).show(to, true, progress)
+	return explainCold(newReader(ctx, from, ledger).show(to, true, progress))
 }
 
 func (r *reader) show(to snapshot.Receiver, partial bool, progress func(n uint64)) error {

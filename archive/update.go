@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/datadir"
 	"juno/objects"
 )
 
@@ -43,6 +44,9 @@ type Options struct {
 	read map[string]juno.Pos
 	held map[string]time.Time // when parts were found to have the entries of the ledger
 
+	lastHeld datadir.Archived // the last result of Held
+	archiver bool             // Update was called, so Held may write too
+
 	listing listing
 	// fitting is how many entries a part of this round has, once a longer one had too many bytes.
 	fitting juno.Index
@@ -57,10 +61,7 @@ var ErrAhead = errors.New("archive is ahead")
 // Update archives what the ledger has and the archive has not, and returns the last entry that is
 // archived. Whoever calls it again and again does so with the same options.
 func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
-	if o.PartEntries == 0 {
-		o.PartEntries = PartEntriesDefault
-	}
-	o.fitting = 0
+	o.fitting, o.archiver = 0, true
 	at, err := o.archived(ctx)
 	if err != nil {
 		return 0, err
@@ -93,19 +94,27 @@ func (o *Options) reader(ctx context.Context) *reader {
 }
 
 // archived returns the last entry of the archive, as its newest part names it; zero if there is
-// none. Damaged parts at the end are left out, and their entries archived again.
+// none. Damaged parts at the end are left out, and their entries archived again. A cold part
+// gives no hash.
 func (o *Options) archived(ctx context.Context) (juno.Pos, error) {
 	r := o.reader(ctx)
 	parts, _, err := r.sound(true, func(all []Part, i int, _ bool) error {
 		if i < len(all)-1 {
 			return nil // taken at its word
 		}
-		return r.check(&all[i])
+		if err := r.check(&all[i]); !isCold(err) {
+			return err
+		}
+		return nil
 	})
 	if err != nil || len(parts) == 0 {
 		return juno.Pos{}, err
 	}
-	return o.read[parts[len(parts)-1].Name], nil
+	newest := &parts[len(parts)-1]
+	if at, read := o.read[newest.Name]; read {
+		return at, nil
+	}
+	return juno.Pos{Index: newest.To - 1}, nil
 }
 
 // continues wants the ledger to go on where the archive ends.
@@ -121,6 +130,8 @@ func (o *Options) continues(at juno.Pos, certified juno.Index) error {
 		return fmt.Errorf("archive %s goes up to entry %d, and entries up to %d are no longer "+
 			"held here: archive from a node that holds them, or begin another archive, which will "+
 			"begin with a state", o.To, at.Index, o.Ledger.Dropped())
+	case at.Hash == juno.Hash{}:
+		return nil // to refuse would leave every new entry without a copy
 	}
 	here, err := o.Ledger.Position(at.Index)
 	if err != nil {

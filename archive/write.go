@@ -40,7 +40,7 @@ func (o *Options) writeNext(ctx context.Context, after, certified juno.Index) (j
 	if err != nil {
 		return 0, err
 	}
-	for entries := min(cmp.Or(o.fitting, o.PartEntries), certified-begin); ; {
+	for entries := min(cmp.Or(o.fitting, o.PartEntries, PartEntriesDefault), certified-begin); ; {
 		to, err := o.end(ctx, begin, max(entries, least), certified)
 		if err != nil {
 			return 0, err
@@ -64,10 +64,11 @@ func (o *Options) settle(
 		if errors.Is(err, errLong) {
 			err = o.write(ctx, after, to, true)
 		}
-		if !errors.Is(err, snapshot.ErrCorrupt) || to == certified {
+		unreadable := errors.Is(err, snapshot.ErrCorrupt) || isCold(err)
+		if !unreadable || to == certified {
 			return to, err
 		}
-		// A damaged file has the name. A longer part has another one.
+		// A damaged or cold file has the name. A longer part has another one.
 		if to, err = o.end(ctx, to, 1, certified); err != nil {
 			return 0, err
 		}
@@ -168,10 +169,11 @@ func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) er
 
 // existing checks a part that another process may have written.
 func (o *Options) existing(ctx context.Context, p *Part) error {
-	if err := o.reader(ctx).check(p); err != nil {
-		return fmt.Errorf("%w; remove that file, or wait until the ledger has more entries", err)
+	err := o.reader(ctx).check(p)
+	if err == nil || isCold(err) {
+		return err
 	}
-	return nil
+	return fmt.Errorf("%w; remove that file, or wait until the ledger has more entries", err)
 }
 
 // boundedWriter fails once it is given more bytes than are left.

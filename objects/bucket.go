@@ -88,6 +88,8 @@ func (b *bucket) explain(name string, err error) error {
 		err = fs.ErrNotExist
 	} else if r.StatusCode == http.StatusPreconditionFailed {
 		err = fs.ErrExist
+	} else if r.Code == "InvalidObjectState" {
+		err = coldError{}
 	} else if why := b.credentials.whyAnonymous(); why != nil &&
 		(r.StatusCode == http.StatusForbidden || r.StatusCode == http.StatusUnauthorized) {
 		err = fmt.Errorf("%w (the request was anonymous: no AWS credentials are configured, and "+
@@ -95,6 +97,17 @@ func (b *bucket) explain(name string, err error) error {
 	}
 	return fmt.Errorf("%s/%s: %w", b, name, err)
 }
+
+// coldError is an object in a storage class such as Glacier, which lists it and does not return it.
+type coldError struct{}
+
+// Error implements error.
+func (coldError) Error() string {
+	return "the file is in a cold storage class: restore it (aws s3api restore-object)"
+}
+
+// Cold lets a reader tell such a file from a store that has failed.
+func (coldError) Cold() {}
 
 // Create implements Store. The object is there when all its parts have been sent.
 func (b *bucket) Create(ctx context.Context, name string) (Writer, error) {

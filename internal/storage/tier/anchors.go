@@ -17,7 +17,7 @@ import (
 const (
 	anchorsVersion = 1
 	anchorsTag     = "juno1/anchors"
-	// anchorsBytesMax is enough for 100 billion entries.
+	// anchorsBytesMax is enough for 100 billion entries, or for a file a minute over twelve years.
 	anchorsBytesMax = 256 << 20
 )
 
@@ -97,14 +97,23 @@ func (a *anchors) search(index juno.Index) (int, bool) {
 	})
 }
 
-func (a *anchors) add(all ...juno.Pos) {
+// add reports whether one of the positions is new.
+func (a *anchors) add(all ...juno.Pos) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	var added []juno.Pos
 	for _, p := range all {
-		if i, known := a.search(p.Index); !known {
-			a.all = slices.Insert(a.all, i, p)
+		if _, known := a.search(p.Index); !known {
+			added = append(added, p)
 		}
 	}
+	if len(added) == 0 {
+		return false
+	}
+	a.all = append(a.all, added...)
+	slices.SortFunc(a.all, func(p, q juno.Pos) int { return cmp.Compare(p.Index, q.Index) })
+	a.all = slices.Compact(a.all)
+	return true
 }
 
 // at returns the anchor at an index, if there is one.

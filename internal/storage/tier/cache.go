@@ -12,6 +12,9 @@ import (
 	"juno/vfs"
 )
 
+// fileBytesMin is what a file takes on disk at least. A chunk may be a single entry.
+const fileBytesMin = 4 << 10
+
 // cache keeps the files of the chunks that were used last. They are never synced.
 type cache struct {
 	fsys     vfs.FS
@@ -65,7 +68,8 @@ func (c *cache) find(index juno.Index) *chunk {
 func (c *cache) write(k *chunk, data []byte) error {
 	c.mu.Lock()
 	c.clock++
-	k.path, k.bytes = filepath.Join(c.dir, strconv.FormatUint(c.clock, 10)), int64(len(data))
+	k.path = filepath.Join(c.dir, strconv.FormatUint(c.clock, 10))
+	k.bytes = int64(max(len(data), fileBytesMin))
 	c.bytes += k.bytes
 	c.evict()
 	c.mu.Unlock()

@@ -45,7 +45,8 @@ type cursor struct {
 
 func openCursor(ctx context.Context, store objects.Store, f *file) (*cursor, error) {
 	r, err := store.Open(ctx, f.Name, partname.BytesMax)
-	if errors.Is(err, fs.ErrNotExist) || errors.As(err, new(interface{ TooLong() })) {
+	if errors.Is(err, fs.ErrNotExist) || errors.As(err, new(interface{ TooLong() })) ||
+		isCold(err) {
 		return nil, &fileError{f.Name, err}
 	}
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/storage/partname"
 	"juno/objects"
 )
 
@@ -24,15 +25,16 @@ type fetcher struct {
 	listing listing
 	cursors []*cursor // the one that was used last is last
 	builder builder
+	passed  []juno.Pos // of one load: the ends of its chunks and files
 
-	// Of one fetch: whether the listing is new, and the files that were wrong.
-	listed   bool
-	excluded map[string]error
+	// Of one fetch: whether the listing is new, whether a file was cold, and the unusable files.
+	listed, cold bool
+	excluded     map[string]error
 }
 
 // fetch caches the chunk that has an entry.
 func (f *fetcher) fetch(index juno.Index) error {
-	f.listed, f.excluded = false, map[string]error{}
+	f.listed, f.cold, f.excluded = false, false, map[string]error{}
 	for f.cache.find(index) == nil {
 		err := f.attempt(index)
 		wrong, isFile := errors.AsType[*fileError](err)
@@ -49,7 +51,7 @@ func (f *fetcher) fetch(index juno.Index) error {
 			return err
 		}
 		f.blame(wrong)
-		f.excluded[wrong.name] = wrong
+		f.excluded[wrong.name], f.cold = wrong, f.cold || isCold(wrong.err)
 		f.closeCursors()
 	}
 	return nil
@@ -57,10 +59,11 @@ func (f *fetcher) fetch(index juno.Index) error {
 
 // attempt loads the span of an entry, and before it those that are on the way there.
 func (f *fetcher) attempt(index juno.Index) error {
-	spans := []span{f.anchors.spanOf(index)}
-	if err := f.covered(spans[0]); err != nil {
+	wanted, err := f.locate(index)
+	if err != nil {
 		return err
 	}
+	spans := []span{wanted}
 	c, err := f.cursorFor(spans[0].after.Index+1, spans[0].last.Index)
 	if err != nil {
 		return err
@@ -71,7 +74,7 @@ func (f *fetcher) attempt(index juno.Index) error {
 			break
 		}
 		s := f.anchors.spanOf(before)
-		if s.after.Index+1 < c.next {
+		if s.after.Index+1 < c.next || s.last.Index != before {
 			break
 		}
 		spans = append(spans, s)
@@ -82,6 +85,42 @@ func (f *fetcher) attempt(index juno.Index) error {
 		}
 	}
 	return nil
+}
+
+// locate returns the span to load for an entry, once it is known that the archive has its files.
+func (f *fetcher) locate(index juno.Index) (s span, err error) {
+	if f.store == nil {
+		if f.store, err = f.openStore(); err != nil {
+			return s, err
+		}
+	}
+	s = f.anchors.spanOf(index)
+	if opened, err := f.openUnlisted(s); opened || err != nil {
+		return s, err
+	}
+	if err = f.covered(s); err == nil || !f.cold {
+		return s, err
+	}
+	if s, err = f.afterCold(s, index); err != nil {
+		return s, err
+	}
+	return s, f.covered(s)
+}
+
+// openUnlisted opens the file that has exactly the entries of a span, if both anchors look like
+// ends of files. That spares a listing, which takes a request for every 1,000 files.
+func (f *fetcher) openUnlisted(s span) (opened bool, err error) {
+	step := f.o.spanEntries
+	p := &file{Part: partname.New(f.o.Genesis.ID(), s.after.Index+1, s.last.Index+1, false)}
+	regular := s.after.Index%step == 0 || s.last.Index%step == 0
+	if regular || f.isWrong(p.Name) || len(f.listing.having(p.From)) > 0 {
+		return false, nil
+	}
+	_, err = f.addCursor(p)
+	if errors.As(err, new(*fileError)) {
+		return false, nil // the listing may have other files with these entries
+	}
+	return err == nil, err
 }
 
 // covered requires files for all of a span, so that none is read in vain.
@@ -97,10 +136,10 @@ func (f *fetcher) covered(s span) error {
 }
 
 // load proves a span, and caches the chunk that has the entry wanted and some that follow. The ends
-// of all its chunks become anchors.
+// of all its chunks and files become anchors.
 func (f *fetcher) load(s span, wanted juno.Index) (err error) {
 	var kept []*chunk
-	var ends []juno.Pos
+	f.passed = append(f.passed[:0], s.after)
 	defer func() {
 		for _, k := range slices.Backward(kept) { // so that the wanted one is evicted last
 			if err == nil {
@@ -117,7 +156,7 @@ func (f *fetcher) load(s span, wanted juno.Index) (err error) {
 		if source, err = f.fill(s.last.Index); err != nil {
 			return err
 		}
-		ends = append(ends, b.last)
+		f.passed = append(f.passed, b.last)
 		if b.last.Index < wanted || room <= 0 {
 			continue
 		}
@@ -131,8 +170,7 @@ func (f *fetcher) load(s span, wanted juno.Index) (err error) {
 		return &fileError{source.Name, fmt.Errorf("it has another history: its entries lead to "+
 			"%s, and this node has %s", b.last, s.last)}
 	}
-	if len(ends) > 1 {
-		f.anchors.add(ends...)
+	if f.anchors.add(f.passed...) {
 		if err := f.anchors.save(); err != nil {
 			f.o.Warn(err.Error())
 		}
@@ -156,6 +194,9 @@ func (f *fetcher) fill(last juno.Index) (*file, error) {
 			c.entries, c.next = c.entries[1:], c.next+1
 			if err := f.takeProofs(c); err != nil {
 				return nil, &fileError{c.Name, err}
+			}
+			if c.next == c.To {
+				f.passed = append(f.passed, b.last)
 			}
 			if b.last.Index == end || b.size() >= bytesMax {
 				return c.file, nil
@@ -223,6 +264,11 @@ func (f *fetcher) cursorFor(index, last juno.Index) (*cursor, error) {
 	if err != nil {
 		return nil, err
 	}
+	return f.addCursor(p)
+}
+
+// addCursor opens a file, if need be in place of the one that was used least recently.
+func (f *fetcher) addCursor(p *file) (*cursor, error) {
 	if len(f.cursors) == cursorsMax {
 		f.cursors[0].close()
 		f.cursors = slices.Delete(f.cursors, 0, 1)

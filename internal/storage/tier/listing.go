@@ -26,15 +26,28 @@ type folderLister interface {
 	ListAfter(ctx context.Context, folder, after string) ([]string, error)
 }
 
+func (t *Tier) openStore() (objects.Store, error) {
+	if t.o.store != nil {
+		return t.o.store, nil
+	}
+	store, err := objects.Open(t.o.Address, vfs.OS{})
+	if err != nil {
+		return nil, unreachableError{err}
+	}
+	return store, nil
+}
+
+// names returns the names of a ledger's files that sort after a name, and perhaps others.
+func (t *Tier) names(store objects.Store, ledger juno.ClusterID, after string) ([]string, error) {
+	if s, ok := store.(folderLister); ok {
+		return s.ListAfter(t.ctx, ledger.String(), after)
+	}
+	return store.List(t.ctx)
+}
+
 // list reads the names of the ledger's files, and those of its predecessors: a recovered ledger
 // continues their chain.
-func (f *fetcher) list() (err error) {
-	if f.store == nil {
-		if f.store, err = objects.Open(f.o.Address, vfs.OS{}); err != nil {
-			f.store = nil
-			return unreachableError{err}
-		}
-	}
+func (f *fetcher) list() error {
 	l, g := listing{}, f.o.Genesis
 	for _, r := range g.Recoveries {
 		if err := f.listLedger(&l, r.Change.Predecessor, r.Change.Head.Index+1); err != nil {
@@ -55,13 +68,8 @@ func (f *fetcher) list() (err error) {
 }
 
 // listLedger adds the files of one ledger, with their entries before end unless that is 0.
-func (f *fetcher) listLedger(l *listing, ledger juno.ClusterID, end juno.Index) (err error) {
-	var names []string
-	if s, ok := f.store.(folderLister); ok {
-		names, err = s.ListAfter(f.ctx, ledger.String(), "")
-	} else {
-		names, err = f.store.List(f.ctx)
-	}
+func (f *fetcher) listLedger(l *listing, ledger juno.ClusterID, end juno.Index) error {
+	names, err := f.names(f.store, ledger, "")
 	if err != nil {
 		return unreachableError{err}
 	}

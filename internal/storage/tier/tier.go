@@ -4,8 +4,9 @@
 // # Concepts
 //
 // An anchor is a position that the node knows to be in its own chain: the genesis, the start of its
-// log, and some of the entries that it dropped or has proven since. The entries between two
-// neighbouring anchors are proven when the chain hash over them leads from one to the other.
+// log, and some of the entries that it dropped or has proven since, among them the last entry of
+// each file. The entries between two neighbouring anchors are proven when the chain hash over them
+// leads from one to the other.
 //
 // A chunk is a range of proven entries with their certificates, in a file of the cache. One
 // goroutine fetches chunks, and any number read those that are cached.
@@ -13,8 +14,8 @@
 // # Guarantees
 //
 // No entry is returned before it is proven, and no certificate before its signatures and its
-// position are verified. A file that is damaged or has another history is named, and another file
-// with the same entries is used in its place. A failure is a *juno.QueryError with the code
+// position are verified. A file that is damaged, cold or of another history is named, and another
+// file with the same entries is used in its place. A failure is a *juno.QueryError with the code
 // query.StateUnavailable, and a later read tries again.
 //
 // # What it does not do
@@ -38,7 +39,7 @@ import (
 )
 
 const (
-	// spanEntries is the distance of anchors. It bounds what is fetched to read one entry.
+	// spanEntries is the greatest distance of anchors. It bounds what is hashed to read one entry.
 	spanEntries = 16 << 10
 	// retryAfter is how long a failed fetch answers for further ones, so that queries do not queue
 	// up behind an archive that is down.
@@ -49,7 +50,7 @@ const (
 
 // Options say where the archive is, and of which ledger.
 type Options struct {
-	// Address is a directory or s3://BUCKET/PREFIX. It is not opened until an entry is read.
+	// Address is a directory or s3://BUCKET/PREFIX. New does not open it.
 	Address string
 	Genesis *juno.Genesis
 	// Verify checks the signatures of a commit certificate. Any goroutine may call it.
@@ -77,6 +78,8 @@ type Tier struct {
 	anchors *anchors
 	cache   *cache
 	fetcher fetcher // owned by the goroutine of run
+	ends    fileEnds
+	lister  sync.WaitGroup // the goroutine of followEnds
 
 	ctx    context.Context
 	cancel context.CancelFunc
@@ -106,9 +109,13 @@ func New(o Options, start juno.Pos) *Tier {
 		done: make(chan struct{}), wrong: map[string]bool{}, warned: map[string]string{},
 	}
 	t.anchors = loadAnchors(&t.o, start)
-	t.fetcher = fetcher{Tier: t, store: o.store}
+	t.fetcher = fetcher{Tier: t}
+	t.ends.requests = make(chan chan struct{}, 1)
 	t.ctx, t.cancel = context.WithCancel(context.Background())
 	go t.run()
+	if !o.ReadOnly {
+		t.lister.Go(func() { t.followEnds(start.Index) })
+	}
 	return t
 }
 
@@ -116,6 +123,7 @@ func New(o Options, start juno.Pos) *Tier {
 func (t *Tier) Close() {
 	t.cancel()
 	<-t.done
+	t.lister.Wait()
 	t.cache.clear()
 }
 
@@ -129,6 +137,13 @@ func (t *Tier) Anchor(after juno.Pos, to juno.Index, at func(juno.Index) (juno.P
 			return err
 		}
 		all = append(all, pos)
+	}
+	// The newest files come first, because they are the likeliest to be read.
+	ends, began := t.ends.take(after.Index, to), time.Now()
+	for i := len(ends) - 1; i >= 0 && time.Since(began) < anchorWithin; i-- {
+		if pos, err := at(ends[i]); err == nil { // a damaged entry must not cost the other anchors
+			all = append(all, pos)
+		}
 	}
 	t.anchors.add(all...)
 	return t.anchors.save()
@@ -245,14 +260,19 @@ func (t *Tier) warn(subject, text string) {
 	}
 }
 
-// fileError is a file that is damaged, or not of the node's history.
+// fileError is a file that is damaged, cold, or not of the node's history.
 type fileError struct {
 	name string
 	err  error
 }
 
 // Error implements error.
-func (e *fileError) Error() string { return fmt.Sprintf("file %s: %v", e.name, e.err) }
+func (e *fileError) Error() string {
+	if isCold(e.err) {
+		return "file " + e.err.Error() // it has the whole address
+	}
+	return fmt.Sprintf("file %s: %v", e.name, e.err)
+}
 
 // blame reports a wrong file, and makes later fetches prefer others.
 func (t *Tier) blame(e *fileError) {

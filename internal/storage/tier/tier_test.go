@@ -43,6 +43,20 @@ type flaky struct {
 	opened atomic.Int64
 	down   atomic.Bool
 	hang   chan struct{}
+	cold   []string
+
+	listed    atomic.Int64
+	listDelay time.Duration
+}
+
+func (s *flaky) List(ctx context.Context) ([]string, error) {
+	s.listed.Add(1)
+	select {
+	case <-time.After(s.listDelay):
+		return s.Store.List(ctx)
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
 }
 
 func (s *flaky) Open(ctx context.Context, name string, most int64) (objects.Reader, error) {
@@ -53,6 +67,9 @@ func (s *flaky) Open(ctx context.Context, name string, most int64) (objects.Read
 	}
 	if down {
 		return nil, errors.New("connection refused")
+	}
+	if slices.Contains(s.cold, name) {
+		return nil, fmt.Errorf("%s: %w", name, errCold)
 	}
 	return s.Store.Open(ctx, name, most)
 }

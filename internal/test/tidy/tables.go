@@ -176,7 +176,7 @@ var arrows = map[string]string{
 	"objects": "internal/text/redact vfs",
 	"dataset": ". internal/query objects verify internal/keys/signing " +
 		"internal/text/newer",
-	"archive":                   ". internal/storage/partname objects snapshot",
+	"archive":                   ". datadir internal/storage/partname objects snapshot",
 	"internal/storage/partname": ".",
 	"internal/storage/interim":  "vfs",
 	"internal/storage/tier":     ". internal/storage/partname internal/query objects snapshot vfs",
@@ -335,11 +335,12 @@ var testArrows = map[string]string{
 	"internal/storage/tier": "datadir",
 	"db/sql":                "internal/sql/oracle internal/test/worstcase",
 	"dataset":               "datadir embedded internal/test/mutate/rules internal/bench/stats",
-	"archive":               "datadir embedded internal/test/mutate/rules verify verify/files",
-	"witness":               "internal/test/mutate/rules",
-	"objects":               "internal/test/awstest",
-	"gateway":               "db/sql embedded",
-	"postgres":              "embedded postgres/reference",
+	"archive": "embedded internal/test/mutate/rules verify/files " +
+		"internal/storage/tier internal/test/awstest",
+	"witness":  "internal/test/mutate/rules",
+	"objects":  "internal/test/awstest",
+	"gateway":  "db/sql embedded",
+	"postgres": "embedded postgres/reference",
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
 	"postgres/dialect": "datadir db/sql embedded internal/test/worstcase postgres/reference",
@@ -439,6 +440,7 @@ var tenancies = []tenancy{
 	{room: "objects", module: "github.com/aws/smithy-go"},
 	{room: "objects", module: "github.com/cenkalti/backoff/v5"},
 	{room: "objects", module: "github.com/johannesboyne/gofakes3"},
+	{room: "archive", module: "github.com/johannesboyne/gofakes3"},
 	{
 		room: "internal/bench", module: "golang.org/x/sys",
 		file: "internal/bench/calls_linux.go",

@@ -1,0 +1,60 @@
+package tier
+
+import (
+	"errors"
+
+	"juno"
+)
+
+// isCold reports whether a file is in a storage class from which it must first be restored.
+func isCold(err error) bool { return errors.As(err, new(interface{ Cold() })) }
+
+// afterCold returns the end of a span that has a cold file, from shortly before an entry on. Files
+// become cold by age, so the later ones may all be readable.
+//
+// The start is only claimed, by a certificate in the entry's file or the one before. That is as
+// safe as an anchor, because no other hash leads to the anchor at the end.
+func (f *fetcher) afterCold(s span, index juno.Index) (span, error) {
+	for inside := index; inside > s.after.Index; {
+		p, err := f.choose(inside, s.last.Index)
+		if err != nil {
+			return s, err
+		}
+		claimed, err := f.firstCertified(p, s.after.Index+1)
+		if err != nil {
+			return s, err
+		}
+		if claimed.Index > s.after.Index && claimed.Index < index {
+			return span{claimed, s.last}, nil
+		}
+		inside = min(inside, p.From) - 1
+	}
+	return s, nil
+}
+
+// firstCertified returns the position of a file's first certificate from an entry on; zero if it
+// has none. The signatures are verified, so that a later file is not blamed for a false claim.
+func (f *fetcher) firstCertified(p *file, from juno.Index) (juno.Pos, error) {
+	c, err := openCursor(f.ctx, f.store, p)
+	if err != nil {
+		return juno.Pos{}, err
+	}
+	defer c.close()
+	for next := max(from, p.From); next < p.To; next += juno.Index(len(c.entries)) {
+		if found, err := c.advance(next); !found {
+			return juno.Pos{}, err
+		}
+		if len(c.proofs) == 0 || c.proofs[0].Index >= p.To {
+			continue
+		}
+		certificate, err := juno.ParseProof(c.proofs[0].Bytes)
+		if err == nil {
+			err = f.o.Verify(certificate)
+		}
+		if err != nil {
+			return juno.Pos{}, &fileError{p.Name, err}
+		}
+		return certificate.Pos, nil
+	}
+	return juno.Pos{}, nil
+}

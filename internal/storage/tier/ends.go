@@ -1,0 +1,92 @@
+package tier
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"juno"
+	"juno/internal/storage/partname"
+	"juno/objects"
+)
+
+// With an anchor at the end of each file, one file proves its own entries. The hashes must be taken
+// before the log drops them, by the goroutine that writes the log, which cannot wait long for an
+// archive. So the names are listed ahead of time.
+
+const (
+	// listEvery is how often the new files are listed. A drop then needs one request.
+	listEvery = time.Hour
+	// listWithin is how long a drop waits for that request: well below an election timeout.
+	listWithin = 250 * time.Millisecond
+	// anchorWithin bounds how long a drop reads hashes, since an archive can list any number of
+	// names. Only a ledger with few writes has enough files to come near it.
+	anchorWithin = 3 * time.Second
+)
+
+// fileEnds is the entries at which files of the archive end, from the start of the log on.
+type fileEnds struct {
+	requests chan chan struct{} // each is closed after a listing
+
+	mu  sync.Mutex
+	all []juno.Index // ascending
+}
+
+// followEnds lists the files that begin after an entry, until the tier is closed. Failures are left
+// to reads to report: without the anchors a read only takes more requests.
+func (t *Tier) followEnds(after juno.Index) {
+	var store objects.Store
+	for pause := idleAfter; ; pause = listEvery {
+		listed := make(chan struct{})
+		select {
+		case <-t.ctx.Done():
+			return
+		case <-time.After(pause):
+		case listed = <-t.ends.requests:
+		}
+		if store == nil {
+			store, _ = t.openStore()
+		}
+		if store != nil {
+			after = t.listEnds(store, after)
+		}
+		close(listed)
+	}
+}
+
+// listEnds adds the files that begin after an entry, and returns where the next listing begins.
+func (t *Tier) listEnds(store objects.Store, after juno.Index) juno.Index {
+	ledger, e := t.o.Genesis.ID(), &t.ends
+	names, _ := t.names(store, ledger, fmt.Sprintf("%s/%012d", ledger, after+1))
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for _, name := range names {
+		if of, p, ok := partname.Parse(name); ok && of == ledger {
+			e.all, after = append(e.all, p.From-1, p.To-1), max(after, p.From)
+		}
+	}
+	slices.Sort(e.all)
+	e.all = slices.Compact(e.all)
+	return after
+}
+
+// take removes and returns the ends after one entry up to another.
+func (e *fileEnds) take(after, last juno.Index) []juno.Index {
+	listed := make(chan struct{})
+	select {
+	case e.requests <- listed:
+		select {
+		case <-listed:
+		case <-time.After(listWithin):
+		}
+	default: // the archive has not answered since the last drop
+	}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	lo, _ := slices.BinarySearch(e.all, after+1)
+	hi, _ := slices.BinarySearch(e.all, last+1)
+	taken := e.all[min(lo, hi):hi]
+	e.all = e.all[hi:]
+	return taken
+}
