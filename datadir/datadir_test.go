@@ -235,6 +235,9 @@ func TestDamagedFiles(t *testing.T) {
 			return err
 		}},
 		{"node", "juno node 1\nid 0\n", "not a node file", func(d *Directory) error {
+			if err := d.fsys.Remove(d.NodeKeyPath()); err != nil {
+				return err
+			}
 			_, err := d.NodeID()
 			return err
 		}},

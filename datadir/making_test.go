@@ -223,6 +223,25 @@ func TestOneKeyIsDrawn(t *testing.T) {
 	}
 }
 
+func TestTheKeyIdentifiesANodeWithADamagedFile(t *testing.T) {
+	mem := vfs.NewMem()
+	all, err := createOn(mem, clusters["each on its own"].places, testOptions())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, d := range all {
+		want, _ := d.NodeID()
+		for _, text := range []string{"", "juno no", "juno node 1\nid !\n", "\xff\x00"} {
+			if err := vfs.WriteFile(mem, filepath.Join(d.Path, "node"), []byte(text)); err != nil {
+				t.Fatal(err)
+			}
+			if got, err := d.NodeID(); err != nil || got != want {
+				t.Errorf("%q: got %s, %v, want %s", text, got, err, want)
+			}
+		}
+	}
+}
+
 // A copy without the file "node" is not taken for the first one.
 func TestNobodyGuessesWhichNodeItIs(t *testing.T) {
 	mem := vfs.NewMem()

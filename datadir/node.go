@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -47,9 +48,26 @@ func (d *Directory) NodeID() (juno.NodeID, error) {
 		_, err = fmt.Sscanf(rest, "id %d\n", &id)
 	}
 	if err != nil || fmt.Sprintf("%sid %d\n", nodeFileHeader, id) != text || id == 0 {
-		return 0, fmt.Errorf("%s: not a node file: want %q and a line %q", file,
+		return d.nodeByKey(file)
+	}
+	return id, nil
+}
+
+// nodeByKey returns the node of a directory whose file is damaged. A proven membership that names
+// the node's key leaves no doubt, and unlike a missing file, damage does not suggest a copy. The
+// file is left as it is, because readers call this too.
+func (d *Directory) nodeByKey(file string) (juno.NodeID, error) {
+	var id juno.NodeID
+	if key, err := d.NodePublic(); err == nil {
+		id = d.memberWith(key)
+	}
+	if id == 0 {
+		return 0, fmt.Errorf("%s: not a node file, and no member's key is here: write the lines "+
+			"%q and %q into it, where N is the number of this node", file,
 			strings.TrimSpace(nodeFileHeader), "id N")
 	}
+	slog.Warn("damaged node file; the node is identified by its key", "file", file,
+		"want", fmt.Sprintf("%sid %d\n", nodeFileHeader, id))
 	return id, nil
 }
 

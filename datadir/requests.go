@@ -165,6 +165,12 @@ func (r *Reservations) refill(
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	taken, err := readRequests(f)
+	if errors.Is(err, errDamagedRequests) {
+		if count == 0 {
+			return from, nil // the caller chose it, so it may be far below the numbers in the log
+		}
+		taken, err = repairRequests(f, max(from, r.end))
+	}
 	if err != nil {
 		return 0, err
 	}
@@ -235,8 +241,7 @@ func readRequests(f vfs.File) (juno.RequestID, error) {
 	}
 	end, err := strconv.ParseUint(string(b[:requestsFileBytes-1]), 10, 64)
 	if err != nil || n != requestsFileBytes || b[n-1] != '\n' {
-		return 0, fmt.Errorf("%s: want a number of 20 digits and a newline; without the file, "+
-			"numbers that somebody noted and has not used yet can be given away again", f.Name())
+		return 0, fmt.Errorf("%s: %w", f.Name(), errDamagedRequests)
 	}
 	return juno.RequestID(end), nil
 }
@@ -245,7 +250,9 @@ func readRequests(f vfs.File) (juno.RequestID, error) {
 func (d *Directory) copyRequests(from *Directory, clients []string) error {
 	for _, name := range clients {
 		end, err := from.takenRequests(name)
-		if err == nil && end != 0 {
+		if errors.Is(err, errDamagedRequests) { // an empty file has the copy repaired as well
+			err = vfs.WriteFile(d.fsys, keyPath(d.Path, name, requestsSuffix), nil)
+		} else if err == nil && end != 0 {
 			err = d.noteRequests(name, end)
 		}
 		if err != nil {

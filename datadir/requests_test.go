@@ -183,8 +183,17 @@ func TestDamagedReservations(t *testing.T) {
 		if err := vfs.WriteFile(mem, "/books/keys/alice.requests", []byte(text)); err != nil {
 			t.Fatal(err)
 		}
-		if first, err := r.Take(t.Context(), 1, 1); err == nil {
-			t.Errorf("%q: got %d", text, first)
+		copied := create(t, vfs.NewMem())
+		if err := copied.copyRequests(d, []string{"alice"}); err != nil {
+			t.Fatal(err)
+		}
+		// A chosen number repairs nothing, and only the first program skips numbers.
+		for _, dir := range []*Directory{d, copied} {
+			for count, want := range []juno.RequestID{7, 7 + repairGap, 8 + repairGap} {
+				if got, err := dir.Reservations("alice").Take(t.Context(), 7, count); got != want {
+					t.Errorf("%q: got %d, %v, want %d", text, got, err, want)
+				}
+			}
 		}
 	}
 	held, err := mem.OpenLocked("/books/keys/alice.requests")
