@@ -172,6 +172,11 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 			f.ahead = e
 			break
 		}
+		if f.reading.journal == "" { // a gateway that confirms journal=all omits nothing
+			if err := f.Source.checkCaptures(ctx, e); err != nil {
+				return nil, "", err
+			}
+		}
 		m.Lines, m.Last, hash = append(m.Lines, e.line...), e.Index, e.Hash
 	}
 	return m, hash, nil

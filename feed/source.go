@@ -60,35 +60,30 @@ type entry struct {
 	PrevHash string     `json:"prev_hash"`
 	Limited  bool       `json:"limited"` // the token has a scope, and gets no hashes
 	line     []byte     // with its line feed
+
+	Type    string                `json:"type"`
+	Command struct{ Kind string } `json:"command"`
+	Journal []struct{}            `json:"journal"`
 }
 
 // open begins to read. The answer has no end: one that does not follow the log has a limit.
 func (s *Source) open(ctx context.Context, at *cursor) (*reading, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	r := &reading{cancel: cancel, alive: time.AfterFunc(silentMax, cancel)}
-	url := fmt.Sprintf("%s/v1/entries?from=%d&follow=1", strings.TrimSuffix(s.URL, "/"), at.Next)
+	path := fmt.Sprintf("/v1/entries?from=%d&follow=1", at.Next)
 	if at.Journal != "" {
-		url += "&journal=" + at.Journal
+		path += "&journal=" + at.Journal
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	answer, err := s.get(ctx, path)
 	if err != nil {
 		r.close()
-		return nil, permanentError{redact.Error(err)}
-	}
-	request.Header.Set("Accept", "application/x-ndjson")
-	if s.Token != "" {
-		request.Header.Set("Authorization", "Bearer "+s.Token)
-	}
-	answer, err := s.Client.Do(request)
-	if err != nil {
-		r.close()
-		return nil, redact.Error(err)
+		return nil, err
 	}
 	r.body, r.ledger = answer.Body, answer.Header.Get("Juno-Ledger")
 	if answer.StatusCode != http.StatusOK {
 		defer r.close()
 		err := refusal("read the log", s.URL, answer)
-		if answer.StatusCode < 500 && answer.StatusCode != http.StatusTooManyRequests {
+		if !transient(answer) {
 			err = permanentError{err}
 		}
 		return nil, err
@@ -103,6 +98,29 @@ func (s *Source) open(ctx context.Context, at *cursor) (*reading, error) {
 	r.head, r.journal = juno.Index(number), answer.Header.Get("Juno-Journal")
 	r.lines = bufio.NewReaderSize(r.body, 256<<10)
 	return r, nil
+}
+
+// get asks the gateway for lines of JSON.
+func (s *Source) get(ctx context.Context, path string) (*http.Response, error) {
+	url := strings.TrimSuffix(s.URL, "/") + path
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return nil, permanentError{redact.Error(err)}
+	}
+	request.Header.Set("Accept", "application/x-ndjson")
+	if s.Token != "" {
+		request.Header.Set("Authorization", "Bearer "+s.Token)
+	}
+	answer, err := s.Client.Do(request)
+	if err != nil {
+		return nil, redact.Error(err)
+	}
+	return answer, nil
+}
+
+// transient reports whether a request failed and may succeed later.
+func transient(answer *http.Response) bool {
+	return answer.StatusCode >= 500 || answer.StatusCode == http.StatusTooManyRequests
 }
 
 func (r *reading) close() {

@@ -27,12 +27,19 @@ Rules version 3 adds journal entries, and version 4 atomic batches and payment i
 this version on every node: the upgrade is refused unless every voter reports that it can run the
 new rules. Administrators approve it; in a ledger that has none, the key of its node does.
 
+Also install this version first for every gateway and every reader of the change feed. The upgrade
+cannot check them, and an earlier gateway can omit payments from its feed without an error.
+
 An upgrade cannot be undone. Afterwards earlier releases refuse the ledger's log, backups and
 exports. Their clients keep working.
 `,
 	Args:  "[DIR]",
 	Setup: setupUpgrade,
 }
+
+// upgradeNote follows an upgrade, since no node knows all programs that read the ledger.
+const upgradeNote = "note: upgrade every gateway and feed reader before clients use the new " +
+	"rules: an earlier gateway can omit payments, such as scheduled ones, from its feed"
 
 func setupUpgrade(set *flag.FlagSet) cli.Action {
 	far := set.String("connect", "", "upgrade the cluster of this client `directory`")
@@ -84,6 +91,7 @@ func upgradeDirectory(
 		return err
 	}
 	fmt.Fprintf(c.Out, "upgraded to rules version %d, entry %d\n", change.Rules, index)
+	fmt.Fprintln(c.Err, upgradeNote)
 	return nil
 }
 
@@ -160,6 +168,7 @@ func upgradeCluster(
 	}
 	fmt.Fprintf(c.Out, "upgraded to rules version %d; confirmed by %d of %d voters\n", change.Rules,
 		said, len(k.Members().Voters))
+	fmt.Fprintln(c.Err, upgradeNote)
 	return nil
 }
 

@@ -1,0 +1,45 @@
+package feed
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+
+	"juno"
+	"juno/internal/text/redact"
+)
+
+// mayOmitCapture reports whether an entry has no postings although it can capture a pending entry.
+func (e *entry) mayOmitCapture() bool {
+	return e.Journal == nil && (e.Command.Kind == "Capture" ||
+		e.Type == juno.EntryNoop.String() || e.Type == juno.EntryTermStart.String())
+}
+
+// checkCaptures fails if the line of an entry lacks a capture or a scheduled payment. A gateway of
+// release eb8a9c4 omits both, but its queries run on the nodes, which know them.
+func (s *Source) checkCaptures(ctx context.Context, e *entry) error {
+	if !e.mayOmitCapture() {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, silentMax)
+	defer cancel()
+	answer, err := s.get(ctx, "/v1/query?sql="+url.QueryEscape(fmt.Sprintf(
+		"SELECT 'posted' AS found FROM journal WHERE log_index = %d LIMIT 1", e.Index)))
+	if err != nil {
+		return err
+	}
+	defer answer.Body.Close()
+	if transient(answer) {
+		return refusal("query the journal", s.URL, answer)
+	}
+	// Nodes that have no table journal refuse the query, and have no captures either.
+	rows, err := io.ReadAll(io.LimitReader(answer.Body, refusalBytesMax))
+	if answer.StatusCode != http.StatusOK || !bytes.Contains(rows, []byte(`"posted"`)) {
+		return err
+	}
+	return permanentError{fmt.Errorf("entry %d moved money, and %s omits its postings: upgrade "+
+		"that gateway, and start the feed again", e.Index, redact.URL(s.URL))}
+}
