@@ -26,7 +26,9 @@ func TestHelm(t *testing.T) {
 	}
 	helm("lint", "--strict")
 	nodes := 0
-	for object := range strings.SplitSeq(helm("template", "--is-upgrade", "town"), "\n---\n") {
+	rendered := helm("template", "--is-upgrade", "town", "--set=serviceAccountName=archive",
+		"--set=env[0].name=JUNO_ARCHIVE,env[0].value=s3://books,envFrom[0].secretRef.name=s3")
+	for object := range strings.SplitSeq(rendered, "\n---\n") {
 		const readiness = "readinessProbe:\n            httpGet: { path: "
 		if strings.Contains(object, "\nkind: Deployment\n") &&
 			!strings.Contains(object, readiness+"/livez,") {
@@ -40,6 +42,9 @@ func TestHelm(t *testing.T) {
 			"\n  updateStrategy: { type: OnDelete }\n",
 			"\n        fsGroupChangePolicy: OnRootMismatch\n",
 			readiness + "/readyz,",
+			"\n      serviceAccountName: \"archive\"\n",
+			"\n          env:\n            - name: JUNO_ARCHIVE\n              value: s3://books\n",
+			"\n          envFrom:\n            - secretRef:\n                name: s3\n",
 		} {
 			if !strings.Contains(object, want) {
 				t.Errorf("no %q in\n%s", want, object)

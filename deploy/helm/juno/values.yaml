@@ -14,6 +14,14 @@ resources:
   requests: { cpu: "1", memory: 2Gi }
   limits: { memory: 4Gi }
 
+# The environment of every node, written as in a container: settings such as JUNO_ARCHIVE, and the
+# AWS variables of an archive in S3. docs/OPERATIONS.md has an example.
+env: []
+envFrom: []
+
+# An existing service account for the nodes, where the cloud grants access to a bucket by identity.
+serviceAccountName: ""
+
 # Nodes on different machines; with one of zones beside it, a zone may fail.
 topologyKey: kubernetes.io/hostname
 

@@ -36,6 +36,9 @@ spec:
         juno/part: node
     spec:
       {{- include "juno.pod" $root | nindent 6 }}
+      {{- with $root.Values.serviceAccountName }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: {{ $root.Values.topologyKey }}
@@ -60,6 +63,12 @@ spec:
             - --gateway=0.0.0.0:7180
             - --tokens=/tokens/tokens
             - --log-format=json
+          {{- with $root.Values.env }}
+          env: {{- toYaml . | nindent 12 }}
+          {{- end }}
+          {{- with $root.Values.envFrom }}
+          envFrom: {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports:
             - { name: juno, containerPort: 7101 }
             - { name: http, containerPort: 7180 }
