@@ -35,7 +35,8 @@ type applier struct {
 	due      bool              // a checkpoint is due, and waits for the end of a batch
 
 	// stepping sums up the nanoseconds that noops take.
-	stepping *atomic.Int64
+	stepping      *atomic.Int64
+	batchDeadline *atomic.Pointer[time.Time] // of the Node
 
 	// replays, if not nil, are answered by a goroutine of their own, which holds reading meanwhile.
 	replays *queue[job]
@@ -141,6 +142,7 @@ func (a *applier) do(j job) error {
 			a.answer(upto, executed, results)
 		}
 	}
+	a.batchDeadline.Store(nil)
 	waiting := a.later
 	a.later = nil
 	for _, r := range waiting {
@@ -156,7 +158,9 @@ func (a *applier) execute(entries []juno.Entry, end juno.Pos) ([]juno.Result, ju
 		return nil, end, nil
 	}
 	began := time.Now()
-	results, err := applySome(a.machine, entries[:a.untilCheckpoint(entries[:sameKind(entries)])])
+	together := entries[:a.untilCheckpoint(entries[:sameKind(entries)])]
+	a.expectBatch(began)
+	results, err := applySome(a.machine, together)
 	if entries[0].Type == juno.EntryNoop {
 		a.stepping.Add(int64(time.Since(began)))
 	}

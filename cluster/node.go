@@ -115,6 +115,9 @@ type Node struct {
 	writer   writer
 	arrived  atomic.Uint64 // elements of the state that is being fetched
 	work     work
+
+	// batchDeadline is when the batch that is being executed becomes late; nil if there is none.
+	batchDeadline atomic.Pointer[time.Time]
 }
 
 // queues carry work from one goroutine of a node to another.
@@ -343,7 +346,7 @@ func (n *Node) run() {
 		machine: n.cfg.Machine, states: n.cfg.States, log: n.cfg.Log, in: n.jobs,
 		config: n.config, fail: n.fail, executed: n.executed, stopped: n.failed,
 		index: n.applied.Load().Index, hash: n.applied.Load().Hash,
-		applied: n.setApplied, stepping: &n.due.took,
+		applied: n.setApplied, stepping: &n.due.took, batchDeadline: &n.batchDeadline,
 	}
 	if n.cfg.Answer != nil {
 		a.answer = func(upto juno.Pos, entries []juno.Entry, results []juno.Result) {

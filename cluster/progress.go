@@ -12,6 +12,9 @@ const (
 	// stallAfter is how long a node may lack evidence that writes complete before it reports a
 	// stall. It is longer than an election, and than a commit on disks that sync in a second.
 	stallAfter = 5 * time.Second
+	// batchCommandTime is how long each command of a batch may take in addition: over ten times
+	// what a payment takes on a slow core. An atomic batch shows no progress before its end.
+	batchCommandTime = time.Millisecond
 	// overdueTicks is the age from which a proposal counts as unfinished work. Proposals that are
 	// refused without an entry end sooner.
 	overdueTicks = 100
@@ -39,6 +42,7 @@ type observation struct {
 	applied juno.Index
 	overdue bool // see pool.overdue
 	quorum  bool // see peers.current
+	batch   bool // the machine executes a batch, and is within batchCommandTime
 }
 
 func (p *progress) observe(now time.Time, o observation) {
@@ -47,10 +51,12 @@ func (p *progress) observe(now time.Time, o observation) {
 	advanced := s.Committed.Index > p.committed
 	election := s.Committed.Index == p.committed+1 && s.Committed.Index == s.Base.Index+1
 	unfinished := o.overdue || s.Accepted != nil && s.Accepted.Index > s.Committed.Index
-	if advanced && !election || !unfinished && o.quorum {
+	// The leader holds a client's proposals back until its batch is executed.
+	expected := !unfinished || o.batch
+	if advanced && !election || expected && o.quorum || s.Excused {
 		p.committing = now
 	}
-	if o.applied != p.applied || o.applied >= s.Committed.Index {
+	if o.applied != p.applied || o.applied >= s.Committed.Index || o.batch {
 		p.executing = now
 	}
 	p.committed, p.applied = s.Committed.Index, o.applied
@@ -86,11 +92,20 @@ func (n *Node) observeProgress(s *Status) {
 	if p := &n.progress; n.ticks >= p.searchNext {
 		p.overdue, p.searchNext = n.pool.overdue(), n.ticks+overdueTicks/2
 	}
+	deadline := n.batchDeadline.Load()
 	n.progress.observe(now, observation{
 		core: &s.Status, applied: applied, overdue: n.progress.overdue,
-		quorum: n.peers.current(s, n.ticks),
+		quorum: n.peers.current(s, n.ticks), batch: deadline != nil && now.Before(*deadline),
 	})
 	s.progress = n.progress
+}
+
+// expectBatch notes by when the newest batch must be executed, if the applier has not reached its
+// end.
+func (a *applier) expectBatch(now time.Time) {
+	if a.batchEnd > a.index {
+		a.batchDeadline.Store(new(now.Add(time.Duration(a.batchEnd-a.index) * batchCommandTime)))
+	}
 }
 
 // overdue reports whether a proposal has waited for overdueTicks.

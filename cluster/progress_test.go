@@ -3,6 +3,7 @@ package cluster
 import (
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"juno"
@@ -44,6 +45,21 @@ func TestStall(t *testing.T) {
 		{"the applier hangs", func(i juno.Index) observation {
 			return at(20+i, 20+i, 0, 10)
 		}, "has been executed"},
+		{"a large batch is being sent", func(juno.Index) observation {
+			o := at(100_000, 10, 0, 10)
+			o.core.Excused = true
+			return o
+		}, ""},
+		{"proposals wait for the execution of a batch", func(juno.Index) observation {
+			o := at(100_000, 100_000, 0, 10)
+			o.batch, o.overdue = true, true
+			return o
+		}, ""},
+		{"the quorum is lost during a batch", func(juno.Index) observation {
+			o := at(10, 10, 0, 5)
+			o.batch, o.quorum = true, false
+			return o
+		}, "no quorum has committed"},
 		{"the loop hangs", nil, "no quorum has committed"},
 	} {
 		start := time.Unix(1, 0)
@@ -120,4 +136,23 @@ func TestOverdue(t *testing.T) {
 	if tick++; !p.overdue() {
 		t.Error("a client's proposal is not overdue")
 	}
+}
+
+// TestALargeBatchIsNoStall: but a machine that hangs in one is.
+func TestALargeBatchIsNoStall(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const commands = 5000
+		h, _ := gatedHouse(t)
+		if _, err := h.n.Submit(h.batchOf(true, commands, "x")); err != nil {
+			t.Fatal(err)
+		}
+		<-time.After(stallAfter + commands*batchCommandTime - time.Second)
+		if s := h.n.Status(); s.Stalled != "" || s.Committed.Index < commands {
+			t.Errorf("committed up to %d, stalled: %q", s.Committed.Index, s.Stalled)
+		}
+		<-time.After(2 * time.Second)
+		if got := h.n.Status().Stalled; !strings.Contains(got, "has been executed") {
+			t.Errorf("after the time of the batch: stalled: %q", got)
+		}
+	})
 }

@@ -23,10 +23,19 @@ func (g *Gateway) live(w http.ResponseWriter, _ *http.Request) error {
 // lagDefault is how many committed entries a node that is ready may have to execute still.
 const lagDefault = 10_000
 
+// defaultLag adds the unexecuted entries of the node's own log, up to the largest atomic batch. All
+// nodes execute a batch at the same time, so a load balancer would have none left.
+func defaultLag(r *juno.NodeReport) uint64 {
+	if r.Node == 0 { // the gateway of a cluster has no log of its own
+		return lagDefault + juno.AtomicCommandsMax
+	}
+	return lagDefault + uint64(min(r.Last-min(r.Last, r.Executed), juno.AtomicCommandsMax))
+}
+
 // ready is GET /readyz[?lag=N]: writes complete here, and queries see what is new.
 func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
-	lag := uint64(lagDefault)
-	if text := r.URL.Query().Get("lag"); text != "" {
+	lag, text := uint64(0), r.URL.Query().Get("lag")
+	if text != "" {
 		var err error
 		if lag, err = strconv.ParseUint(text, 10, 63); err != nil {
 			return bad("lag: want a number of entries", "")
@@ -37,6 +46,9 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 		reasons = []string{"the node cannot report its state: " + err.Error()}
 	} else {
 		reasons = health.Obstacles(report)
+		if text == "" {
+			lag = defaultLag(report)
+		}
 		if behind := health.Lag(report); behind > lag {
 			reasons = append(reasons, fmt.Sprintf(
 				"%d committed entries are to be executed, more than %d", behind, lag))

@@ -32,6 +32,37 @@ func TestFailedNodeIsNotWritable(t *testing.T) {
 	}
 }
 
+func TestALargeBatchIsNoLag(t *testing.T) {
+	const most = juno.AtomicCommandsMax + lagDefault
+	for _, c := range []struct {
+		node            juno.NodeID
+		path            string
+		last, committed juno.Index
+		ready           bool
+	}{
+		{1, "/readyz", most, most, true},
+		{1, "/readyz", most + 1, most + 1, false},
+		{1, "/readyz", 0, lagDefault, true},
+		{1, "/readyz", 0, lagDefault + 1, false},
+		{1, "/readyz?lag=5", 6, 6, false},
+		{0, "/readyz", 0, most, true},
+		{0, "/readyz", 0, most + 1, false},
+	} {
+		report := &juno.NodeReport{
+			Node: c.node, Reachable: true, Last: c.last,
+			Peers: []juno.PeerReport{{Committed: c.committed}},
+		}
+		g := &Gateway{reports: make(chan struct{}, 1), ledger: reporting{
+			report: func() (*juno.NodeReport, error) { return report, nil },
+		}}
+		w := httptest.NewRecorder()
+		err := g.ready(w, httptest.NewRequest("GET", c.path, nil))
+		if err != nil || (w.Code == http.StatusOK) != c.ready {
+			t.Errorf("%+v: %s, %v", c, w.Body, err)
+		}
+	}
+}
+
 // TestHangingReport: probes are answered, and only so many calls pile up.
 func TestHangingReport(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -218,6 +218,7 @@ func (c *Core) Status() Status {
 		Recalling: c.recall.asking,
 		Forgotten: c.lostVote(c.epoch.config), Inherited: c.epoch.end != nil,
 		Superseded: c.superseded(), Unread: c.unread(), Repaired: c.repaired(),
+		Excused: c.excused(),
 	}
 	s.ClockAhead, s.ClockOffset = c.clockStatus()
 	if c.epoch.votes() {

@@ -96,6 +96,12 @@ func (c *Core) excuseLeader(after juno.Index) {
 	}
 }
 
+// excused reports whether a notice holds, and the budget is not used up.
+func (c *Core) excused() bool {
+	e, budget := &c.term.excuse, excusedTimeoutsMax*c.limits.ElectionTicks
+	return c.ticks < e.until && c.commit.Index <= e.after && e.spent < budget
+}
+
 // tickExcuse keeps the present tick from counting for P1 to P3, if it is excused.
 func (c *Core) tickExcuse() {
 	e, budget := &c.term.excuse, excusedTimeoutsMax*c.limits.ElectionTicks
@@ -104,7 +110,7 @@ func (c *Core) tickExcuse() {
 			e.waited = 0
 		}
 	}
-	if c.ticks >= e.until || c.commit.Index > e.after || e.spent >= budget {
+	if !c.excused() {
 		if e.spent > 0 && c.ticks%excusedRefillTicks == 0 {
 			e.spent--
 		}

@@ -154,6 +154,9 @@ type Status struct {
 	// Repaired says that a core with Config.RepairOnly has regained something: the start is worth
 	// another attempt.
 	Repaired bool
+	// Excused says that the leader is sending a large batch, and that the election timers wait for
+	// it (N13).
+	Excused bool
 }
 
 // outbox collects the contents of the next Ready, and knows what is on disk.
