@@ -26,9 +26,6 @@ const (
 
 // postAll is POST /v1/batches.
 func (g *Gateway) postAll(w http.ResponseWriter, r *http.Request) error {
-	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(batchReadWithin)) // if it can
-	// Many clients read no response until they have sent their whole request.
-	defer func() { _, _ = io.Copy(io.Discard, r.Body) }()
 	key, err := keyHeader(r)
 	if err != nil {
 		return err

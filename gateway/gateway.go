@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"juno"
@@ -65,8 +66,9 @@ type Gateway struct {
 	followers    chan struct{}
 	reports      chan struct{}
 	largeBatches chan struct{}
-	tail         *tail // of the log, for followers
-	journalTail  *tail // for journal=all
+	tail         *tail    // of the log, for followers
+	journalTail  *tail    // for journal=all
+	admissions   sync.Map // of writes: an *admission for the name of each token
 	repeats      repeats
 	rules        typed.Rules
 }
@@ -186,7 +188,9 @@ func (g *Gateway) route(r route) http.Handler {
 			out.Header().Set("Juno-Head", shownHead(out.request, g.headFor(&r)).Pos.String())
 			request, err = g.choose(request)
 		}
-		if err == nil {
+		if err == nil && r.role == RoleSubmit {
+			err = g.serveWrite(out, request, &r)
+		} else if err == nil {
 			err = r.serve(out, request)
 		}
 		if err == nil {

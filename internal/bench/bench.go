@@ -70,6 +70,7 @@ var others = []part{
 	{"journal", (*bench).journal},
 	{"gateway", (*bench).gateway},
 	{"writes", (*bench).gatewayWrites},
+	{"overload", (*bench).overload},
 	{"cluster", (*bench).cluster},
 	{"alone", (*bench).alone},
 	{"rest", (*bench).rest},
@@ -89,11 +90,12 @@ func Verb(version string) cli.Verb {
 
 Measures: many, batch, query, verify, restart, size, memory, crypto, all (of these); programs, which
 compares contracts with built-in commands; journal, which compares Post with transfer; gateway, on
-the large ledger; writes, which compares gateway --connect with the Go client; cluster; alone, which
-is one command at a time in a cluster of 4; and rest, an idle cluster of 20. Clusters also report
-resource usage per command or per second. System calls are counted on Linux, when run as root.
-Ledgers are created in TMPDIR, with real disk syncs, and removed afterwards. If JUNO_CPUPROFILE is
-set, any subcommand writes its CPU profile to that file.
+the large ledger; writes, which compares gateway --connect with the Go client; overload, which
+offers a cluster's gateway ten times the batches that it can serve; cluster; alone, which is one
+command at a time in a cluster of 4; and rest, an idle cluster of 20. Clusters also report resource
+usage per command or per second. System calls are counted on Linux, when run as root. Ledgers are
+created in TMPDIR, with real disk syncs, and removed afterwards. If JUNO_CPUPROFILE is set, any
+subcommand writes its CPU profile to that file.
 `,
 		Setup: func(set *flag.FlagSet) cli.Action { return setup(set, version) },
 	}

@@ -1,0 +1,52 @@
+package gateway
+
+import (
+	"bytes"
+	"io"
+	"net/http"
+	"time"
+
+	"juno/internal/access/caller"
+)
+
+// serveWrite serves a request that submits commands, once it is admitted. The body is read before
+// that, so that a slow upload delays no other write, and parsed after it, so that a refusal is
+// cheap.
+func (g *Gateway) serveWrite(w http.ResponseWriter, r *http.Request, route *route) error {
+	rest := r.Body
+	if route.pattern == batchRoute {
+		// A server that cannot extend the deadline keeps its own.
+		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(batchReadWithin))
+		// Many clients read no response until they have sent their whole request.
+		defer func() { _, _ = io.Copy(io.Discard, rest) }()
+	}
+	var body bytes.Buffer
+	body.Grow(int(min(r.ContentLength, 2*weightMax)) + bytes.MinRead)
+	// http.MaxBytesReader repeats an error, so the route reports it.
+	_, _ = body.ReadFrom(io.LimitReader(rest, bodyBytesMax))
+	r.Body = io.NopCloser(io.MultiReader(&body, rest))
+
+	weight := min(max(body.Len(), weightMin), weightMax)
+	if body.Len() == bodyBytesMax {
+		weight = 0 // it is still arriving, and largeBatchesMax limits such batches
+	}
+	writes := g.admissionOf(caller.From(r.Context()).Token)
+	if err := writes.enter(r.Context(), weight); err != nil {
+		return err
+	}
+	answered := false
+	defer func() { writes.leave(weight, answered) }()
+	err := route.serve(w, r)
+	answered = err == nil
+	return err
+}
+
+// admissionOf returns the admission of a token. Each has its own, because nodes slow down a client
+// that is over its budget or quota, and that must not refuse the writes of other clients.
+func (g *Gateway) admissionOf(token string) *admission {
+	a, known := g.admissions.Load(token)
+	if !known {
+		a, _ = g.admissions.LoadOrStore(token, &admission{})
+	}
+	return a.(*admission)
+}
