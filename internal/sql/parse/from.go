@@ -185,7 +185,7 @@ func (p *Parser) asOf() *AsOf {
 	switch {
 	case p.Word("end", "of", "day"):
 		a.Time, a.Day = true, true
-	case p.IsSymbol(1, "."), p.IsSymbol(1, "("):
+	case p.IsSymbol(1, "."), p.IsSymbol(1, "(") && !p.precedesOperand():
 	case p.IsWords("timestamp", "with"), p.IsWords("timestamp", "without"):
 		a.Time = true
 	case p.Word("timestamp"):
@@ -195,6 +195,26 @@ func (p *Parser) asOf() *AsOf {
 	}
 	a.Moment = p.binary(bindOther) // nothing that binds looser can stand here
 	return a
+}
+
+// precedesOperand tells the keyword in AS OF DATE (d) and AS OF DATE (SELECT …) from the function
+// in AS OF date(d, '+1 day').
+func (p *Parser) precedesOperand() bool {
+	open := p.PeekAt(1)
+	if next := p.PeekAt(2); next.Kind == TokenWord && queryWords[next.Text] {
+		return true
+	}
+	if open.Start == p.Peek().End || open.close == 0 {
+		return false
+	}
+	for i := p.pos + 2; i < int(open.close); i = max(i, int(p.tokens[i].close)) + 1 {
+		if p.tokens[i].Is(TokenSymbol, ",") {
+			return false
+		}
+	}
+	after := p.tokens[open.close+1] // a precision is followed by more of its type, or by a literal
+	return after.Kind != TokenString && !after.Is(TokenWord, "with") &&
+		!after.Is(TokenWord, "without")
 }
 
 // window reads ( [base] [PARTITION BY …] [ORDER BY …] [frame] ).

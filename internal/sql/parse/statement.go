@@ -67,7 +67,10 @@ var writes = wordSet(`insert update delete replace create drop alter attach deta
 	analyze begin commit end rollback savepoint release truncate merge grant revoke copy load call`)
 
 const writeHint = "the ledger changes only through signed commands, such as " +
-	"CreateAccount A or transfer(A->B, 1%1)"
+	"INSERT INTO transfers …"
+
+const createHint = "name a query with WITH; juno shell also has CREATE TEMP VIEW name AS …, " +
+	"and read_csv('FILE') for outside data"
 
 const signHint = "a write is signed: use a write method of the client library, " +
 	"POST /v1/commands, or juno shell --as NAME"
@@ -87,6 +90,8 @@ func (p *Parser) refuseWrite() {
 		Refuse(t.Start, "", "%s inside of WITH or EXPLAIN is not supported", word)
 	case word == "INSERT" || word == "CALL":
 		Refuse(t.Start, signHint, "SQL here only reads: %s is refused", word)
+	case word == "CREATE":
+		Refuse(t.Start, createHint, "SQL here only reads: %s is refused", word)
 	default:
 		Refuse(t.Start, writeHint, "SQL here only reads: %s is refused", word)
 	}

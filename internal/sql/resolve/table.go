@@ -1,6 +1,7 @@
 package resolve
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -95,6 +96,10 @@ func (r *resolver) tableFunction(s *parse.Source, sc *scope) (*tree.Source, *ite
 	}
 	t := r.findTable(call.Schema, name, s.Call.Start)
 	switch {
+	case name == "read_csv":
+		r.fail(types.FeatureNotSupported, s.Call.Start,
+			"use juno shell or juno receipt, or send the rows as VALUES",
+			"read_csv is not supported here: a node or gateway opens no file for a query")
 	case t == nil && !listed && r.LooseNames && !isPostgresFunction(name, len(s.Call.Args)):
 		r.failTable(call.Schema, call.Name.Text, s.Call.Start)
 	case t == nil, t.Flags&schema.Catalog != 0, s.Ordinality && listed,
@@ -153,7 +158,7 @@ func (r *resolver) readTable(
 	money := false
 	for i, a := range args {
 		if money = money || a.money; t.Flags&schema.Past != 0 {
-			source.AsOf = r.logIndex(a).Expr
+			source.AsOf = r.logIndex(a, "remove the parentheses, and "+asOfHint).Expr
 		} else {
 			source.Args = append(source.Args, r.tableArgument(t, t.Args[i], a).Expr)
 		}
@@ -230,7 +235,7 @@ func (r *resolver) tableArgument(t *schema.Table, takes schema.Argument, v value
 		}
 	case takes == schema.Moment:
 		if r.isOpen(v) || isInteger(v.Type) {
-			return r.logIndex(v)
+			return r.logIndex(v, "")
 		} else if v.Type.Category() == 'D' || v.unknown() {
 			return r.awaited(r.force(v, types.Timestamptz))
 		} else if !textual {
@@ -266,16 +271,16 @@ func (r *resolver) asOf(t *schema.Table, a *parse.AsOf, sc *scope) *tree.Expr {
 	}
 	defer sc.enter(clause{name: "AS OF"})()
 	v := r.expr(e, sc)
-	// A constant or a parameter that is a time needs no word that says so.
-	if !a.Time && (v.Type.Category() != 'D' || !r.isFixed(v.Expr)) {
-		return r.logIndex(v).Expr
+	moment := r.momentType(v)
+	if !a.Time && moment.Category() != 'D' {
+		return r.logIndex(v, asOfHint).Expr
 	}
 	if v.money || isFloat(v.Type) || v.Type == types.Bytea {
 		r.fail(stateMismatch, e.Start, "AS OF TIMESTAMP '2026-03-31 23:59:59'",
 			"AS OF TIMESTAMP wants a time")
 	}
-	day := a.Day
-	if !a.Time && v.Type == types.Date {
+	day := a.Day || !a.Time && moment == types.Date
+	if !a.Time && v.Type == types.Date && r.isFixed(v.Expr) { // releases differ only in this form
 		day = r.followsRules(juno.RulesAtomic)
 		r.warn(query.BareDateWarning(day) +
 			": write AS OF DATE for the end, or AS OF TIMESTAMP for the start")
@@ -285,6 +290,24 @@ func (r *resolver) asOf(t *schema.Table, a *parse.AsOf, sc *scope) *tree.Expr {
 		v = r.fold(r.scalar("end_of_day", endOfDay, 0, types.Timestamptz, e.Start, v))
 	}
 	return r.invoke("index_at", e.Start, v).Expr
+}
+
+const asOfHint = "write AS OF DATE before a day, or AS OF TIMESTAMP before a time"
+
+// momentType returns the type that decides what AS OF means. A text counts as a date or a time if
+// its form is known before the statement runs.
+func (r *resolver) momentType(v value) types.Type {
+	switch {
+	case v.isLiteral():
+		return cmp.Or(formOf(new(juno.TextValue(v.Value.Text))), v.Type)
+	case v.Op == tree.OpParam && v.unknown(), r.isTextParameter(v):
+		return cmp.Or(r.formOf(v.Index), v.Type)
+	case v.Type == types.Text && v.printed == printing{layout: dateLayout}:
+		return types.Date
+	case v.Type == types.Text && v.printed == printing{layout: datetimeLayout}:
+		return types.Timestamptz
+	}
+	return v.Type
 }
 
 // awaited notes a time that the executor waits for, if it is known before the statement runs.
@@ -312,8 +335,9 @@ func endOfDay(c *types.Call, args []types.Value) (types.Value, error) {
 	return types.Str(juno.Millis(next.UnixMilli() - 1).String()), nil
 }
 
-// logIndex refuses what cannot be a log index.
-func (r *resolver) logIndex(v value) value {
+// logIndex refuses what cannot be a log index. The hint is for a value that may be a time.
+func (r *resolver) logIndex(v value, timeHint string) value {
+	hint := ""
 	switch {
 	case r.isOpen(v):
 		r.inferred(v.Index, types.Int8, true)
@@ -322,13 +346,14 @@ func (r *resolver) logIndex(v value) value {
 		return relabel(v, types.Int8)
 	case v.Op == tree.OpParam && v.unknown() && !r.LooseTypes, r.isTextParameter(v):
 		return r.force(v, types.Int8)
-	case v.isLiteral(), v.Type.Category() == 'D':
-		r.fail(stateMismatch, v.start(), "AS OF TIMESTAMP "+r.written(v.src),
-			"AS OF wants a log index")
+	case v.unknown() && r.momentType(v) == types.Numeric:
+		hint = "cast it: append ::bigint"
 	case v.isNull():
 		r.fail(stateMismatch, v.start(), "", "AS OF wants a log index, not NULL")
+	case v.unknown(), v.Type.Category() == 'S', v.Type.Category() == 'D':
+		hint = timeHint
 	}
-	r.fail(stateMismatch, v.start(), "", "AS OF wants a log index, an integer, not %s",
+	r.fail(stateMismatch, v.start(), hint, "AS OF wants a log index, an integer, not %s",
 		noun(v.Type))
 	return v
 }

@@ -1,0 +1,105 @@
+package sql
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"juno"
+)
+
+// TestImpossibleLiterals wants a warning exactly where a comparison can find nothing in any ledger.
+func TestImpossibleLiterals(t *testing.T) {
+	l := newLedger()
+	fill(l, "bank A 100\n")
+	e := l.engine(t, Options{})
+	for from, want := range map[string]string{
+		"postings WHERE side = 'debit'":                    "its values are 'D', 'C'",
+		"postings WHERE 'd' <> side":                       "never 'd'",
+		"postings WHERE side IN ('D', 'credit')":           "never 'credit'",
+		"postings WHERE side = ANY ('{D,c}')":              "never 'c'",
+		"postings WHERE CASE side WHEN 'dr' THEN true END": "never 'dr'",
+		"(SELECT side AS s FROM postings) p WHERE s = 'x'": "postings.side",
+		"commands WHERE status = 'ok'":                     "'applied', 'refused'",
+		"accounts WHERE kind = 'assets'":                   "'asset', 'liability'",
+		"transfers WHERE currency = 'eur'":                 "capital letters",
+		"account_changes WHERE field = 'iban'":             "'tag/KEY'",
+
+		"account_changes WHERE field IN ('tag/iban', 'floor', NULL)":            "",
+		"postings WHERE side > 'B' AND lower(side) = 'd' AND currency = 'GOLD'": "",
+		"(SELECT side FROM postings UNION SELECT 'all') p WHERE side = 'all'":   "",
+	} {
+		for _, prefix := range []string{"", inPostgres} {
+			wantWarning(t, e, prefix+"SELECT 1 FROM "+from+" LIMIT 0", want)
+		}
+	}
+	for condition, want := range map[string]string{
+		"tags->'bill' = 'T-110'":          "write ->>",
+		"tags->'bill' = '17'":             "write ->>",
+		`tags->'bill' = '"T-110"'`:        "",
+		"tags->>'bill' = 'T-110'":         "",
+		"currency = 'eur' COLLATE NOCASE": "",
+		"currency COLLATE NOCASE = 'eur'": "",
+	} {
+		wantWarning(t, e, "SELECT 1 FROM accounts WHERE "+condition, want)
+	}
+}
+
+func wantWarning(t *testing.T, e *Engine, text, want string) {
+	t.Helper()
+	_, got := askWarned(t, e, juno.Query{Text: text})
+	if !strings.Contains(got, want) || want == "" && got != "" {
+		t.Errorf("%s: warnings %q; want %q", text, got, want)
+	}
+}
+
+// TestAsOfByType has entries at 00:00:00, 00:00:01 and 00:00:02 of one day. After each refusal come
+// the forms that its hint leads to.
+func TestAsOfByType(t *testing.T) {
+	l := newLedger()
+	fill(l, "bank A 100\nA B 30\nA B 20\n")
+	e := l.engine(t, Options{})
+	const (
+		start, second, end = "=100\n", "=70\n", "=50\n"
+		from               = "SELECT balance FROM (VALUES (DATE '2026-01-01', '2026-01-01', " +
+			"TIMESTAMPTZ '2026-01-01 00:00:01')) v(d, s, t), accounts"
+	)
+	for _, c := range []struct{ point, want string }{
+		{" AS OF '2026-01-01'", end},
+		{" AS OF '2026-01-01 00:00:01'", second},
+		{" AS OF d", end},
+		{" AS OF (d)", end},
+		{" AS OF (SELECT d)", end},
+		{" AS OF date(t)", end},
+		{" AS OF t", second},
+		{" AS OF (SELECT committed_at FROM log WHERE log_index = 2)", second},
+		{" AS OF s", "write AS OF DATE before a day"},
+		{" AS OF DATE s", end},
+		{" AS OF DATE (s)", end},
+		{" AS OF DATE (SELECT s)", end},
+		{" AS OF TIMESTAMP (s)", start},
+		{" AS OF TIMESTAMP (SELECT s)", start},
+		{"(d)", "remove the parentheses, and write AS OF DATE"},
+		{" AS OF DATE d", end},
+		{" AS OF '2'", "append ::bigint"},
+		{" AS OF '2'::bigint", second},
+	} {
+		for _, prefix := range []string{"", inPostgres} {
+			got, err := ask(e, prefix+from+c.point+" WHERE name = 'A'")
+			if !strings.Contains(fmt.Sprint(got, err), c.want) {
+				t.Errorf("%s%s: %q, %v; want %q", prefix, c.point, got, err, c.want)
+			}
+		}
+	}
+	got, err := ask(e, from+" AS OF ? WHERE name = 'A'", juno.Args(juno.TextValue("2026-01-01"))...)
+	if got != end || err != nil {
+		t.Errorf("a date as a text argument: %q, %v; want %q", got, err, end)
+	}
+}
+
+func TestEngineOpensNoFile(t *testing.T) {
+	_, err := ask(newLedger().engine(t, Options{}), "SELECT * FROM read_csv('doc.go', skip => 1)")
+	if !strings.Contains(fmt.Sprint(err), "opens no file") {
+		t.Errorf("got %v", err)
+	}
+}

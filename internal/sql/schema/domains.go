@@ -1,0 +1,98 @@
+package schema
+
+import (
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// Domain is the set of texts that a column can hold in any ledger.
+type Domain struct {
+	values []string
+	// patterns are values such as tag/KEY, in which any text may follow the slash.
+	patterns []string
+	currency bool // it has every currency code
+}
+
+func enumeration(list string) *Domain { return &Domain{values: strings.Split(list, ", ")} }
+
+var (
+	currencyCodes  = &Domain{currency: true}
+	sides          = enumeration("D, C")
+	accountKinds   = enumeration("asset, liability, equity, income, expense")
+	accountStates  = enumeration("open, blocked, frozen, closed")
+	pendingStates  = enumeration("pending, captured, voided, expired")
+	incomeSections = enumeration("income, expense, exchange difference, net income")
+	sheetSections  = enumeration("asset, liability, equity, retained earnings, " +
+		"current year earnings, exchange difference, unclassified, liabilities and equity")
+)
+
+// domains has the columns other than currency. The whole-product test compares it with their rows.
+var domains = map[string]*Domain{
+	"account_changes.field": {
+		values:   strings.Fields("status kind owner guard currencies floor"),
+		patterns: strings.Fields("floor/CODE ceiling/CODE tag/KEY"),
+	},
+	"account_statement.line":      enumeration("opening, posting, closing"),
+	"accounts.kind":               accountKinds,
+	"accounts.status":             accountStates,
+	"accounts_history.change":     enumeration("created, changed"),
+	"accounts_history.kind":       accountKinds,
+	"accounts_history.status":     accountStates,
+	"balance_sheet.section":       sheetSections,
+	"balance_sheet_by.section":    sheetSections,
+	"balances.kind":               accountKinds,
+	"commands.status":             enumeration("applied, refused"),
+	"currencies.name":             currencyCodes,
+	"income_statement.section":    incomeSections,
+	"income_statement_by.section": incomeSections,
+	"journal.refunded_currency":   currencyCodes,
+	"keys.role":                   enumeration("client, operator, node, admin"),
+	"log.kind":                    {values: entryTypes()},
+	"pending_entries.state":       pendingStates,
+	"pending_postings.side":       sides,
+	"pending_postings.state":      pendingStates,
+	"postings.side":               sides,
+	"prices.base":                 currencyCodes,
+	"prices.quote":                currencyCodes,
+	"statement.kind":              enumeration("opening, transfer, issue, redeem, closing"),
+	"transfers.kind":              enumeration("transfer, issue, redeem"),
+	"trial_balance_for.kind":      accountKinds,
+}
+
+func entryTypes() (names []string) {
+	for t := juno.EntryTermStart; t.Valid(); t++ {
+		names = append(names, t.String())
+	}
+	return names
+}
+
+// DomainOf returns the domain of a column of the ledger's own tables, or nil if it can hold any
+// text.
+func DomainOf(table, column string) *Domain {
+	if column == "currency" && Ledger(table) != nil {
+		return currencyCodes
+	}
+	return domains[table+"."+column]
+}
+
+// Contains reports whether a column of the domain can hold a text.
+func (d *Domain) Contains(text string) bool {
+	if d.currency {
+		return juno.ValidCurrency(text)
+	}
+	matches := func(pattern string) bool {
+		prefix, _, _ := strings.Cut(pattern, "/")
+		return strings.HasPrefix(text, prefix+"/")
+	}
+	return slices.Contains(d.values, text) || slices.ContainsFunc(d.patterns, matches)
+}
+
+// String lists the values for a message.
+func (d *Domain) String() string {
+	if d.currency {
+		return "codes in capital letters, such as 'EUR'"
+	}
+	return "'" + strings.Join(slices.Concat(d.values, d.patterns), "', '") + "'"
+}
