@@ -209,6 +209,11 @@ func TestLimitBoundaries(t *testing.T) {
 		{parse.StatementBytesMax, "at most", func(n int) string {
 			return "SELECT 1" + strings.Repeat(" ", n-len("SELECT 1"))
 		}},
+		{parse.StatementBytesMax + parse.DataBytesMax, "at most", func(n int) string {
+			data := strings.Repeat(strings.Repeat("a", 1023)+",", parse.DataBytesMax>>10)
+			call := "SELECT count(*) FROM string_to_table('" + data[len("''"):] + "', ',')"
+			return call + strings.Repeat(" ", n-len(call))
+		}},
 		{valueBytesMax, "longer than", func(n int) string {
 			return "SELECT length(zeroblob(" + itoa(n) + "))"
 		}},

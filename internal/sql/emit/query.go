@@ -70,9 +70,36 @@ func (w *writer) with(ctes []*tree.CTE) string {
 		if (w.volatiles > volatiles || c.Materialized) && !c.Recursive {
 			as = " AS MATERIALIZED ("
 		}
+		if c.Materialized && readsOnlyCall(c.Query) {
+			text = withAffinities(c.Query.Select.Results, text)
+		}
 		texts[i] = w.ctes[c] + as + text + ")"
 	}
 	return "WITH RECURSIVE " + commas(texts) + " "
+}
+
+// readsOnlyCall reports whether a query computes its rows from one set-returning call, as the query
+// of a client's file does.
+func readsOnlyCall(q *tree.Query) bool {
+	s := q.Select
+	return s != nil && isPlain(q) && len(s.Results) > 0 && s.From != nil && s.From.Call != nil
+}
+
+// withAffinities gives the results of a query the affinities that the ledger's columns have. SQLite
+// builds an automatic index for a join only if they agree, and otherwise scans for each row.
+func withAffinities(results []*tree.Expr, query string) string {
+	columns := make([]string, len(results))
+	for i, e := range results {
+		switch e.Type {
+		case types.Text, types.Numeric, types.Date:
+			columns[i] = "CAST(" + columnName(i) + " AS TEXT)"
+		case types.Int8:
+			columns[i] = "CAST(" + columnName(i) + " AS INTEGER)"
+		default:
+			columns[i] = columnName(i)
+		}
+	}
+	return "SELECT " + named(columns) + " FROM (" + query + ")"
 }
 
 func (w *writer) selectCore(q *tree.Query) string {

@@ -86,7 +86,12 @@ type setCall struct {
 	result types.Type
 	// whole says that a row of several columns becomes one record.
 	whole bool
+	// data, unless it is empty, is the first argument: a long literal that SQLite need not copy.
+	data string
 }
+
+// inlineBytesMax bounds the literal that a set-returning call gets through the statement's text.
+const inlineBytesMax = 64 << 10
 
 // oneRow is the set of a scalar expression in FROM.
 var oneRow = &types.Signature{
@@ -111,8 +116,15 @@ func (w *writer) functionRows(s *tree.Source) string {
 		if !isSetCall(e) {
 			e = callOf(oneRow, e)
 		}
-		calls = append(calls, setCall{e.Func, typesOf(e.Args), e.Type, whole})
-		args = append(args, w.exprs(e.Args)...)
+		call := setCall{f: e.Func, args: typesOf(e.Args), result: e.Type, whole: whole}
+		passed := e.Args
+		if len(passed) > 0 && isLongText(passed[0]) {
+			call.data, passed = passed[0].Value.Text, passed[1:]
+			w.program.DataBytes += len(call.data)
+			args = append(args, "NULL")
+		}
+		calls = append(calls, call)
+		args = append(args, w.exprs(passed)...)
 	}
 	checkArgs(s.Call.Offset, len(args))
 	width, ordinality := len(s.Columns), s.Ordinality
@@ -120,6 +132,10 @@ func (w *writer) functionRows(s *tree.Source) string {
 		func(c *types.Call, packed string) (types.Iterator, error) {
 			return openCalls(c.Env, calls, packed, width, ordinality)
 		})
+}
+
+func isLongText(e *tree.Expr) bool {
+	return e.Op == tree.OpConst && e.Type == types.Text && len(e.Value.Text) > inlineBytesMax
 }
 
 // openCalls returns the rows of one call, or of several with one column each.
@@ -130,6 +146,9 @@ func openCalls(
 	for i, c := range calls {
 		args := make([]types.Value, len(c.args))
 		packed = unpack(packed, args)
+		if c.data != "" {
+			args[0] = types.Str(c.data)
+		}
 		if c.f.Flags&types.TakesNull == 0 && slices.ContainsFunc(args, types.Value.IsNull) {
 			continue
 		}

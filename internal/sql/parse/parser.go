@@ -21,6 +21,13 @@ const (
 	argsMax           = 100 // of a function of PostgreSQL
 )
 
+// The literal that begins a call of DataFunction holds the rows of a client's file. It is one token
+// however long it is, so such literals have a limit of their own, beside StatementBytesMax.
+const (
+	DataFunction = "string_to_table"
+	DataBytesMax = 16 << 20
+)
+
 // tokenBytes is about what a token takes with its node of the syntax tree.
 const tokenBytes = 256
 
@@ -51,10 +58,7 @@ func New(text string, meter Meter) *Parser {
 // NewWith returns a parser for text[start:], which has no prefix.
 func NewWith(text string, start int, s query.Settings, meter Meter) *Parser {
 	profile := types.ProfileOf(s.Dialect)
-	if n := len(text) - start; n > StatementBytesMax || start > StatementBytesMax {
-		Fail(TooComplex, -1, "", "statement of %d bytes, at most %d", max(n, start),
-			StatementBytesMax)
-	}
+	checkLength(text, start, profile, meter)
 	if i := strings.IndexByte(text, 0); i >= 0 {
 		Fail(SyntaxError, i, "", "zero byte in the statement")
 	}
@@ -68,6 +72,37 @@ func NewWith(text string, start int, s query.Settings, meter Meter) *Parser {
 	}
 	p.scan(NewLexer(text, start, profile), meter)
 	return p
+}
+
+// checkLength refuses a statement or a prefix that is too long.
+func checkLength(text string, start int, profile *types.Profile, meter Meter) {
+	n, data := len(text)-start, 0
+	if n > StatementBytesMax && n <= StatementBytesMax+DataBytesMax {
+		data = dataBytes(NewLexer(text, start, profile))
+	}
+	if n-min(data, DataBytesMax) > StatementBytesMax || start > StatementBytesMax {
+		Fail(TooComplex, -1, "", "statement of %d bytes, at most %d", max(n, start),
+			StatementBytesMax)
+	}
+	if meter == nil || data == 0 {
+		return
+	}
+	if err := meter.Spend(data); err != nil {
+		Abort(err)
+	}
+}
+
+// dataBytes returns the length of the literals that are the first argument of DataFunction.
+func dataBytes(l *Lexer) (n int) {
+	var name, open, literal Token
+	for t := l.Next(); t.Kind != TokenEnd; t = l.Next() {
+		if name.Is(TokenWord, DataFunction) && open.Is(TokenSymbol, "(") &&
+			literal.Kind == TokenString && t.Is(TokenSymbol, ",") {
+			n += literal.End - literal.Start
+		}
+		name, open, literal = open, literal, t
+	}
+	return n
 }
 
 // scan reads all tokens, and pairs the parentheses.
