@@ -12,9 +12,9 @@ import (
 
 const csvBuffer = 64 << 10
 
-// readText fills the spool from a CSV or TSV file.
-func (f *File) readText(data *io.SectionReader) error {
-	text, err := detectText(data, f.options.encoding)
+// readText fills the spool from a CSV or TSV file, whose separator is chosen by its beginning.
+func (f *File) readText(data *io.SectionReader, separatorOf func(head string) rune) error {
+	text, err := f.options.detectText(data, f.options.encoding)
 	if err != nil {
 		return err
 	}
@@ -22,7 +22,7 @@ func (f *File) readText(data *io.SectionReader) error {
 	if err != nil {
 		return err
 	}
-	separator := f.findSeparator(string(head))
+	separator := separatorOf(string(head))
 	f.separator = separator
 	f.format = fmt.Sprintf("%s text separated by %q", text.name, separator)
 	err = f.readRecords(text, separator, false)
@@ -110,11 +110,8 @@ func (l *rowLimit) Read(p []byte) (int, error) {
 // findSeparator returns the separator that a first line "sep=" names, or else the one under which
 // the beginning of the file looks most like a table.
 func (f *File) findSeparator(head string) rune {
-	first, _, _ := strings.Cut(head, "\n")
-	if named, ok := strings.CutPrefix(strings.ToLower(strings.Trim(first, `"`)), "sep="); ok {
-		if r, _ := utf8.DecodeRuneInString(named); strings.ContainsRune(",;\t|:~^", r) {
-			return r
-		}
+	if separator, ok := declaredSeparator(head); ok {
+		return separator
 	}
 	best, bestScore := ',', 0
 	for _, separator := range ",;\t|" {
@@ -131,6 +128,14 @@ func (f *File) findSeparator(head string) rune {
 		}
 	}
 	return best
+}
+
+// declaredSeparator reads a first line such as "sep=;".
+func declaredSeparator(head string) (separator rune, ok bool) {
+	first, _, _ := strings.Cut(head, "\n")
+	named, ok := strings.CutPrefix(strings.ToLower(strings.Trim(first, `"`)), "sep=")
+	separator, _ = utf8.DecodeRuneInString(named)
+	return separator, ok && strings.ContainsRune(",;\t|:~^", separator)
 }
 
 // tableScore says how much a row looks like a header or like data.

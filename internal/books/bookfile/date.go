@@ -302,12 +302,12 @@ func (f *File) decideDates() error {
 	left := c.candidates(f.options.dateOrder)
 	c.order = left[0]
 	if bad := c.firstBad[c.order]; bad != nil {
-		cause := "there is no such day"
+		cause, option := "there is no such day", f.options.spell("date-order", "")
 		if c.differ[dmy] != nil || c.differ[mdy] != nil {
 			cause += fmt.Sprintf(" in the order %s, which %s", orderNames[c.order],
 				map[bool]string{
-					true:  "--date-order gives",
-					false: "the column has (--date-order changes it)",
+					true:  option + " gives",
+					false: "the column has (" + option + " changes it)",
 				}[f.options.dateOrder != ""])
 		} else {
 			cause += " in the years 1900 to 2199"
@@ -321,9 +321,10 @@ func (f *File) decideDates() error {
 				return err
 			}
 			d, _ := lexDate(r.raw(column))
-			return f.fault(&r, column, "the dates are ambiguous: this is %s with --date-order %s, "+
-				"and %s with --date-order %s", d.readings[c.order], orderNames[c.order],
-				d.readings[other], orderNames[other])
+			return f.fault(&r, column,
+				"the dates are ambiguous: this is %s with %s, and %s with %s",
+				d.readings[c.order], f.options.spell("date-order", orderNames[c.order]),
+				d.readings[other], f.options.spell("date-order", orderNames[other]))
 		}
 	}
 	return nil

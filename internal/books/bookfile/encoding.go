@@ -51,7 +51,7 @@ func namedEncoding(name string) (encoding.Encoding, error) {
 }
 
 // detectText finds the encoding of data: by its byte order mark, by the option, or by its bytes.
-func detectText(data *io.SectionReader, option string) (*textFile, error) {
+func (o *Options) detectText(data *io.SectionReader, option string) (*textFile, error) {
 	head := make([]byte, 1024)
 	n, err := data.ReadAt(head, 0)
 	if err != nil && err != io.EOF {
@@ -75,11 +75,11 @@ func detectText(data *io.SectionReader, option string) (*textFile, error) {
 		t.name, t.encoding = e.Name, decoderOf(e)
 		return t, nil
 	}
-	return t, t.chooseByBytes()
+	return t, t.chooseByBytes(o.spell("encoding", ""))
 }
 
 // chooseByBytes decides between UTF-8 and Windows-1252, and refuses text that is neither.
-func (t *textFile) chooseByBytes() error {
+func (t *textFile) chooseByBytes(option string) error {
 	in := bufio.NewReaderSize(t.open(), 64<<10)
 	var s byteSurvey
 	for line := 1; ; {
@@ -104,10 +104,10 @@ func (t *textFile) chooseByBytes() error {
 		t.name = "UTF-8"
 	case t.name == "UTF-8" || s.valid*4 > s.invalid:
 		return &Error{Line: s.firstInvalid, Cause: "the file mixes UTF-8 with another encoding: " +
-			"save it as UTF-8, or give --encoding"}
+			"save it as UTF-8, or give " + option}
 	case s.firstOdd > 0:
 		return &Error{Line: s.firstOdd, Cause: "the text is neither UTF-8 nor Windows-1252: " +
-			"give --encoding, such as macintosh, windows-1251 or shift_jis"}
+			"give " + option + ", such as macintosh, windows-1251 or shift_jis"}
 	default:
 		t.name, t.encoding = "Windows-1252", charmap.Windows1252
 	}

@@ -186,7 +186,7 @@ func (f *File) decode(data *io.SectionReader) error {
 	case f.workbook:
 		err = f.readWorkbook(data)
 	default:
-		err = f.readText(data)
+		err = f.readText(data, f.findSeparator)
 	}
 	if err != nil {
 		return err

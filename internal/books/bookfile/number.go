@@ -272,7 +272,8 @@ func (f *File) decideNumbers() error {
 		reason := "most of the column has"
 		switch {
 		case f.options.decimal != "":
-			c.mark, reason = strings.Index(markBytes, f.options.decimal), "--decimal gives"
+			c.mark = strings.Index(markBytes, f.options.decimal)
+			reason = f.options.spell("decimal", "") + " gives"
 		case c.only[comma] > c.only[point]:
 			c.mark = comma
 		case c.only[point] > 0:
@@ -298,8 +299,8 @@ func (f *File) ambiguousNumber(index, column int) error {
 	n, _ := lexNumber(r.raw(column))
 	withPoint, _ := n.value(point)
 	withComma, _ := n.value(comma)
-	return f.fault(&r, column, "the numbers are ambiguous: this is %s with --decimal . and %s "+
-		"with --decimal ,", withPoint, withComma)
+	return f.fault(&r, column, "the numbers are ambiguous: this is %s with %s and %s with %s",
+		withPoint, f.options.spell("decimal", "."), withComma, f.options.spell("decimal", ","))
 }
 
 // amount is the value of a money cell.

@@ -29,6 +29,7 @@ type Options struct {
 	sheet       string
 	bankAccount string
 	path        string // of the file, unless it is a stream
+	inSQL       bool   // the options are arguments of read_csv, not flags
 	negate      bool
 	columns     []columnOption
 	symbols     map[string]string // currency codes by symbol
@@ -103,6 +104,18 @@ func (o *Options) Set(name, value string) (err error) {
 	return err
 }
 
+// spell returns an option for a message as the user writes it, with a value unless that is empty.
+func (o *Options) spell(name, value string) string {
+	if !o.inSQL {
+		return strings.TrimSpace("--" + name + " " + value)
+	}
+	name = strings.ReplaceAll(name, "-", "_")
+	if value == "" {
+		return "the option " + name
+	}
+	return name + " => '" + value + "'"
+}
+
 // Switch reads the value of an option that is on or off. No value means on.
 func Switch(value string) (bool, error) {
 	value = strings.ToLower(value)
@@ -162,7 +175,8 @@ func ReadRules(path string, set func(name, value string) error) error {
 	if len(data) > rulesBytesMax {
 		return fmt.Errorf("%s: a rules file has at most %d MiB", path, rulesBytesMax>>20)
 	}
-	text, err := detectText(io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data))), "")
+	content := io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data)))
+	text, err := new(Options).detectText(content, "")
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}

@@ -52,7 +52,7 @@ type record struct {
 // readSource fills the spool from a file that is no table, and reports whether it is one.
 func (f *File) readSource(data *io.SectionReader) (bool, error) {
 	// A beginning that is cut within a character has no encoding, but still shows its format.
-	start, _ := detectText(io.NewSectionReader(data, 0, min(data.Size(), sniffBytes)),
+	start, _ := f.options.detectText(io.NewSectionReader(data, 0, min(data.Size(), sniffBytes)),
 		f.options.encoding)
 	if start == nil || isZip(data) {
 		return false, nil
@@ -98,11 +98,11 @@ func (f *File) loadText(
 		return "", "", fmt.Errorf("a file in this format has at most %d MiB, with those that it "+
 			"includes: split it, or import it as CSV", sourceBytesMax>>20)
 	}
-	t, err := detectText(data, f.options.encoding)
+	t, err := f.options.detectText(data, f.options.encoding)
 	_, unknown := namedEncoding(declared)
 	if t != nil && !strings.HasPrefix(t.name, "UTF") && f.options.encoding == "" &&
 		unknown == nil && !defaultEncoding.MatchString(declared) {
-		t, err = detectText(data, declared)
+		t, err = f.options.detectText(data, declared)
 	}
 	if err != nil {
 		return "", "", err
