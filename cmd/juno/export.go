@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -131,7 +132,24 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 		return err
 	}
 	e.report(out.messages, file, rows)
+	e.warnOfExtension(c.Err, file)
 	return nil
+}
+
+// extensionFormats are the formats that the name of a file promises.
+var extensionFormats = map[string]string{
+	".csv": "csv", ".json": "json", ".sql": "sql", ".parquet": "parquet", ".xlsx": "xlsx",
+	".xls": "xlsx", ".journal": "ledger", ".ledger": "ledger", ".hledger": "ledger",
+}
+
+// warnOfExtension warns if the name of a file contradicts its format. The name does not choose the
+// format, because existing scripts rely on the default.
+func (e *exportCall) warnOfExtension(w io.Writer, file string) {
+	named := extensionFormats[strings.ToLower(filepath.Ext(file))]
+	if named != "" && named != e.format {
+		fmt.Fprintf(w, "warning: %s was written as %s, despite its extension; for %s, remove it "+
+			"and use --format %s\n", file, e.format, named, named)
+	}
 }
 
 // report says what was written.
