@@ -68,9 +68,11 @@ var backslashes []*backslashCommand
 func init() {
 	backslashes = append(backslashes, &backslashCommand{
 		name: "?", help: "this help", run: (*session).help,
+	}, &backslashCommand{
+		name: "h", usage: "[name]", help: "show a command's syntax, and an example", raw: true,
+		argument: argumentWord, words: topicNames(), run: (*session).helpOn,
 	})
-	backslashes = slices.Concat(backslashes, inspections(), contracts(),
-		settings())
+	backslashes = slices.Concat(backslashes, inspections(), contracts(), results(), settings())
 }
 
 // inspections show something of the ledger.
@@ -81,6 +83,11 @@ func inspections() []*backslashCommand {
 			most:     1,
 			argument: argumentTable, run: (*session).describe,
 		},
+		{
+			name: "d+", usage: "[name]", help: "also show keys, values and hidden columns",
+			most: 1, argument: argumentTable, run: (*session).describeMore,
+		},
+		{name: "dv", help: "list temporary views", run: (*session).listViews},
 		{
 			name: "dt", usage: "[pattern]", help: "list tables; * and ? are wildcards", most: 1,
 			argument: argumentTable, run: (*session).listTables,
@@ -116,6 +123,24 @@ func inspections() []*backslashCommand {
 			name: "snapshot", usage: "[list]", help: "create a snapshot, or list the snapshots",
 			most: 1, argument: argumentWord, words: []string{"list"}, run: (*session).snapshot,
 			where: here,
+		},
+	}
+}
+
+// results send the result of one query elsewhere.
+func results() []*backslashCommand {
+	return []*backslashCommand{
+		{
+			name: "copy", usage: "table|(query) TO file", raw: true, run: (*session).copyCommand,
+			argument: argumentTable, help: "write rows to a file as CSV, JSON or Markdown",
+		},
+		{
+			name: "g", usage: "[file]", most: 1, argument: argumentFile, run: resend(false),
+			help: "end a query, or repeat the last one",
+		},
+		{
+			name: "gx", usage: "[file]", most: 1, argument: argumentFile, run: resend(true),
+			help: "the same, and show each row vertically",
 		},
 	}
 }
@@ -184,11 +209,16 @@ func settings() []*backslashCommand {
 			name: "history", usage: "[n]", help: "show the input history", most: 1,
 			run: (*session).showHistory,
 		},
+		{name: "!", usage: "command", help: "run a program", raw: true, run: (*session).system},
 		{name: "q", help: "quit (or Ctrl-D)", run: (*session).quit},
 	}
 }
 
 func (s *session) quit(context.Context, []string) error { return errQuit }
+
+func (b *backslashCommand) synopsis() string {
+	return strings.TrimSpace(`\` + b.name + " " + b.usage)
+}
 
 func findBackslash(name string) *backslashCommand {
 	for _, b := range backslashes {
@@ -201,10 +231,9 @@ func findBackslash(name string) *backslashCommand {
 
 // backslash runs a backslash command.
 func (s *session) backslash(ctx context.Context, u unit) error {
-	if name, rest, _ := strings.Cut(u.text, " "); name != "" {
-		if b := findBackslash(strings.TrimSuffix(name, ";")); b != nil && b.raw {
-			return b.run(s, ctx, []string{strings.TrimSpace(rest)})
-		}
+	end := strings.IndexAny(u.text+" ", " \t(")
+	if b := findBackslash(strings.TrimSuffix(u.text[:end], ";")); b != nil && b.raw {
+		return b.run(s, ctx, []string{strings.TrimSpace(u.text[end:])})
 	}
 	fields, err := splitArguments(u.text)
 	if err != nil {
@@ -219,7 +248,7 @@ func (s *session) backslash(ctx context.Context, u unit) error {
 	}
 	args := fields[1:]
 	if len(args) < b.least || len(args) > b.most {
-		return fmt.Errorf(`usage: \%s`, strings.TrimSpace(b.name+" "+b.usage))
+		return errors.New("usage: " + b.synopsis())
 	}
 	return b.run(s, ctx, args)
 }
@@ -280,7 +309,7 @@ func (s *session) help(context.Context, []string) error {
 		if !b.where.offers(s.ledger) {
 			continue
 		}
-		helpLine(out, helpColumns, `\`+strings.TrimSpace(b.name+" "+b.usage), b.help)
+		helpLine(out, helpColumns, b.synopsis(), b.help)
 	}
 	return errors.Join(out.Flush(), out.close())
 }
@@ -302,9 +331,10 @@ const helpSQL = `  SELECT name, balance FROM accounts;
     VALUES ('inv-17', 'A', 'B', 12.50, 'USD');
   BEGIN;   then commands and SQL, which apply together at COMMIT; or not at all after ROLLBACK;
   SELECT balance FROM accounts AS OF 1200 WHERE name = 'A';
-  SELECT * FROM accounts AS OF TIMESTAMP '2026-03-31 23:59:59';
+  SELECT * FROM accounts AS OF DATE '2026-03-31';
   SELECT * FROM accounts_history WHERE name = 'A' ORDER BY log_index;
   SELECT balance FROM accounts AS OF :at WHERE name = :who;   after \bind who=A at:index=1200
   SELECT * FROM statement('A', '2026-03-01', '2026-04-01');
+  CREATE TEMP VIEW list AS SELECT * FROM read_csv('list.csv');
   SELECT * FROM verify_all();
 `

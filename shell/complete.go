@@ -135,7 +135,7 @@ var prototypeVerbs = []verb{
 
 // keywords begin SQL or stand in it.
 var (
-	openers  = strings.Fields("CALL EXPLAIN INSERT SELECT VALUES WITH")
+	openers  = strings.Fields("CALL EXPLAIN INSERT SELECT TABLE VALUES WITH")
 	keywords = strings.Fields(`
 		ALL AND AS ASC BETWEEN BY CASE CAST COLLATE CROSS DESC DISTINCT ELSE END ESCAPE EXCEPT
 		EXISTS FILTER FOLLOWING FROM GLOB GROUP HAVING IN INNER INTERSECT IS JOIN LEFT LIKE LIMIT
@@ -148,6 +148,8 @@ var (
 type completer struct {
 	ledger Ledger
 	ctx    context.Context
+	schema juno.Schema
+	after  string // the text after the cursor
 }
 
 // complete looks at the text before the cursor. earlier is what was entered on lines before, of a
@@ -261,6 +263,9 @@ func (c *completer) sql(text string, skip int) completion {
 		if start < skip {
 			return completion{}
 		}
+		if strings.HasSuffix(strings.ToLower(text[:start]), "read_csv('") {
+			return choose(start-skip, text[start:], fileNames(text[start:]))
+		}
 		return c.accounts(start-skip, text[start:], "'")
 	}
 	start := len(text)
@@ -277,11 +282,11 @@ func (c *completer) sql(text string, skip int) completion {
 	if len(before) > 0 {
 		last = before[len(before)-1]
 	}
-	schema := c.ledger.Schema()
+	schema := c.schema
 	switch last {
-	case "FROM", "JOIN":
+	case "FROM", "JOIN", "TABLE":
 		return choose(table-skip, text[table:],
-			append(tableNames(schema), c.names(contractTablesText)...))
+			slices.Concat(tableNames(schema), c.names(contractTablesText), []string{"read_csv('"}))
 	case "INTO":
 		return choose(table-skip, text[table:], insertions())
 	case "CALL":
@@ -293,7 +298,10 @@ func (c *completer) sql(text string, skip int) completion {
 	case "AS":
 		return choose(start-skip, word, inCaseOf(word, []string{"OF"}))
 	}
-	candidates := append(inCaseOf(word, keywords), columnNames(schema, text)...)
+	if table < start {
+		return choose(start-skip, word, qualifiedColumns(schema, text+c.after, text[table:start-1]))
+	}
+	candidates := append(inCaseOf(word, keywords), columnNames(schema, text+c.after)...)
 	if word != "" {
 		candidates = append(candidates, tableNames(schema)...)
 	}
@@ -385,7 +393,7 @@ func (c *completer) backslash(text string) completion {
 	}
 	switch b.argument {
 	case argumentTable:
-		return choose(start, word, tableNames(c.ledger.Schema()))
+		return choose(start, word, tableNames(c.schema))
 	case argumentAccount:
 		return c.accounts(start, word, "")
 	case argumentModule:

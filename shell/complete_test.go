@@ -20,7 +20,7 @@ func TestComplete(t *testing.T) {
 	if err := os.Mkdir("august", 0o700); err != nil {
 		t.Fatal(err)
 	}
-	c := &completer{ledger: ledger, ctx: t.Context()}
+	c := &completer{ledger: ledger, ctx: t.Context(), schema: ledger.Schema()}
 	for _, tc := range []struct{ earlier, text, want string }{
 		{"", "cr", "Create|CreateAccount ,CreateCurrency "},
 		{"", "OBS", "ObserveAccount|ObserveAccount ,ObserveAccounts"},
@@ -91,6 +91,24 @@ func TestComplete(t *testing.T) {
 		}
 		if text != tc.want {
 			t.Errorf("%q: %q, want %q", tc.text, text, tc.want)
+		}
+	}
+}
+
+func TestCompleteAlias(t *testing.T) {
+	ledger := newFakeLedger()
+	for text, want := range map[string]string{ // | is the cursor
+		"SELECT h.| FROM accounts a JOIN accounts_history h USING (name)":       "delta name",
+		"SELECT a.b| FROM log l, accounts AS OF (l.log_index) AS a":             "balance",
+		"SELECT * FROM log l JOIN accounts a ON l.|":                            "log_index",
+		"SELECT * FROM log l WHERE EXISTS (SELECT 1 FROM accounts a WHERE a.c|": "currency",
+		"SELECT LOG.|": "log_index",
+		"SELECT x.d|":  "delta",
+	} {
+		before, after, _ := strings.Cut(text, "|")
+		c := &completer{ledger: ledger, ctx: t.Context(), schema: ledger.Schema(), after: after}
+		if got := strings.Join(c.complete("", before).choices, " "); got != want {
+			t.Errorf("%s: %q, want %q", text, got, want)
 		}
 	}
 }

@@ -1,10 +1,13 @@
 package shell
 
 import (
+	"cmp"
 	"io"
+	"slices"
 
 	"juno"
 	"juno/internal/text/csvrow"
+	"juno/internal/text/spreadsheet"
 )
 
 // AppendCSVHeader appends the record of the columns' names to b, as RFC 4180 with LF at its end.
@@ -15,8 +18,16 @@ func AppendCSVHeader(b []byte, columns []juno.Column) []byte {
 // AppendCSV appends the record of a row to b. NULL is an empty field, and an empty text is "".
 func AppendCSV(b []byte, values []juno.Value) []byte { return csvrow.Append(b, values) }
 
+// csvLayout has the options of COPY. The zero value is the format csv.
+type csvLayout struct {
+	headless  bool
+	delimiter csvrow.Delimiter     // 0: a comma
+	escaper   *spreadsheet.Escaper // nil: texts are written exactly
+}
+
 // csvPrinter prints CSV. On a terminal control characters are replaced.
 type csvPrinter struct {
+	csvLayout
 	w    io.Writer
 	look look
 	line []byte
@@ -25,29 +36,43 @@ type csvPrinter struct {
 func (c *csvPrinter) forPeople() bool { return false }
 
 func (c *csvPrinter) begin(columns []juno.Column) error {
-	if c.look.terminal {
-		shown := make([]juno.Column, len(columns))
-		for i, column := range columns {
-			shown[i] = juno.Column{Name: clean(column.Name)}
-		}
-		columns = shown
+	c.delimiter = cmp.Or(c.delimiter, csvrow.Comma)
+	if c.headless {
+		return nil
 	}
-	_, err := c.w.Write(AppendCSVHeader(nil, columns))
+	columns = slices.Clone(columns)
+	for i := range columns {
+		columns[i].Name = c.shown(columns[i].Name)
+	}
+	_, err := c.w.Write(c.delimiter.AppendHeader(nil, columns))
 	return err
 }
 
 func (c *csvPrinter) row(values []juno.Value) error {
-	if c.look.terminal {
-		shown := make([]juno.Value, len(values))
+	if c.look.terminal || c.escaper != nil {
+		values = slices.Clone(values)
 		for i, v := range values {
-			shown[i] = v
-			shown[i].Text = clean(v.Text)
+			if v.Kind == juno.Text {
+				values[i].Text = c.shown(v.Text)
+			} else {
+				values[i].Text = clean(v.Text)
+			}
 		}
-		values = shown
 	}
-	c.line = AppendCSV(c.line[:0], values)
+	c.line = c.delimiter.Append(c.line[:0], values)
 	_, err := c.w.Write(c.line)
 	return err
 }
 
 func (c *csvPrinter) end() error { return nil }
+
+// shown returns a text as it is safe for a spreadsheet or a terminal.
+func (c *csvPrinter) shown(text string) string {
+	if c.escaper != nil {
+		text = c.escaper.Text(text)
+	}
+	if c.look.terminal {
+		text = clean(text)
+	}
+	return text
+}

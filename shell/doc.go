@@ -4,7 +4,7 @@
 // # What can be typed
 //
 // Three languages are told apart by the text alone.
-//   - A backslash begins a command of the shell; \? lists them.
+//   - A backslash begins a command of the shell; \? lists them. A dot begins one of sqlite3's.
 //   - What Text.Detect calls a command is sent to the ledger: one line, or as many as a program
 //     leaves brackets open. A semicolon at the end of the line is dropped, since people get used to
 //     it; one in the middle of a verb's line is refused, not made part of a name.
@@ -29,8 +29,9 @@
 // terminals; NO_COLOR is obeyed.
 //
 //	table     aligned columns, numbers to the right. On a terminal, text that does not fit is cut
-//	          and ends in …; a number never is. If that is not enough the last columns are left
-//	          out, and a line below says so; one row or two are printed as vertical.
+//	          and ends in …; a number never is. If that is not enough the least important
+//	          columns are left out, and a line below says so; one row or two are printed as
+//	          vertical.
 //	vertical  one line per value, nothing is cut
 //	csv       RFC 4180 with a header; lines end with LF. NULL is an empty field, an empty text ""
 //	json      per statement one array of objects, a row per line. Integers are numbers, exact
@@ -55,6 +56,6 @@
 // exit code: 0 fine, 1 refused or failed, 2 unknown format, 3 \verify found a fault, 4 the outcome
 // of a command is unknown, 130 interrupted.
 //
-// What the package does not do: it signs nothing, keeps no connection, and knows nothing of SQL
-// or of the ledger's languages beyond what Text tells it.
+// The package signs nothing and keeps no connection. It writes temporary views and the files of
+// read_csv into each statement, so a Ledger needs to know neither. docs/SHELL.md is the manual.
 package shell

@@ -22,6 +22,7 @@ const (
 	unitCommand
 	unitBackslash
 	unitBulk
+	unitDot
 )
 
 // unit is one thing to do.
@@ -31,6 +32,8 @@ type unit struct {
 	line int    // of the input where text begins, from 1
 	// bulk is set for `batch test:N` and `many test:N`.
 	bulk bulk
+	// sending is set for SQL that ends with \g or \gx.
+	sending sending
 }
 
 // assembler makes units of lines. It tells the three languages apart by their text alone:
@@ -74,8 +77,17 @@ func (a *assembler) add(line string) ([]unit, error) {
 		next, err := a.add(line)
 		return append(units, next...), err
 	}
+	line, how := a.cutSendMark(strings.TrimSuffix(line, "\r"))
+	units, err := a.addLine(line)
+	if len(units) > 0 {
+		units[len(units)-1].sending = how
+	}
+	return units, err
+}
+
+// addLine is add for a line that has no \g, and ends no earlier command.
+func (a *assembler) addLine(line string) ([]unit, error) {
 	a.line++
-	line = strings.TrimSuffix(line, "\r")
 	if a.pending == "" {
 		line = strings.TrimPrefix(line, "\ufeff") // joined files have several byte order marks
 		a.begins = a.line
@@ -158,6 +170,8 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 		return a.journalCommand(text, more)
 	case a.reader.Detect(line).Command:
 		return a.command(line, more)
+	case isDot(line):
+		u.kind, u.text = unitDot, line
 	case !beginsSQL(text):
 		return nil, 0, neither(line)
 	default:
@@ -260,9 +274,9 @@ func withoutHabit(text string) string {
 // beginnings are the words that a statement of SQL can begin with, those too that the ledger
 // refuses, so that such a statement is refused as a whole.
 var beginnings = strings.Fields(`
-	ABORT ALTER ANALYZE ATTACH BEGIN CALL COMMIT CREATE DELETE DETACH DROP END EXPLAIN INSERT LOCK
-	MERGE PRAGMA REINDEX RELEASE REPLACE RESET ROLLBACK SAVEPOINT SELECT SET START TRUNCATE UPDATE
-	VACUUM VALUES WITH`)
+	ABORT ALTER ANALYZE ATTACH BEGIN CALL COMMIT COPY CREATE DELETE DETACH DROP END EXPLAIN INSERT
+	LOCK MERGE PRAGMA REINDEX RELEASE REPLACE RESET ROLLBACK SAVEPOINT SELECT SET START TABLE
+	TRUNCATE UPDATE VACUUM VALUES WITH`)
 
 // beginsSQL says whether a text is the beginning of SQL. One that is not ends with its line:
 // whoever mistyped a verb must not have to find out about semicolons first.
@@ -300,6 +314,9 @@ func neither(line string) error {
 	}
 	if slices.Contains([]string{"show", "describe", "desc"}, strings.ToLower(word)) {
 		hint = `\d lists the tables, and \d accounts the columns of one`
+	}
+	if b := findBackslash(strings.ToLower(withoutHabit(word))); b != nil && len(b.name) > 2 {
+		hint = "the shell's command is " + b.synopsis()
 	}
 	return &failedStatement{line, &juno.QueryError{
 		Message: clip(word) + " begins neither a ledger command nor SQL", Hint: hint,

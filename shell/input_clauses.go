@@ -29,7 +29,8 @@ func (a *assembler) continuedBy(line string) bool {
 	switch {
 	case line == "":
 		return true
-	case strings.IndexAny(line, "\\;#/\ufeff") == 0, isBulk(line), a.reader.Detect(line).Command:
+	case strings.IndexAny(line, "\\;#/\ufeff") == 0, isBulk(line), isDot(line),
+		a.reader.Detect(line).Command:
 		return false
 	}
 	return strings.HasPrefix(line, "--") || !beginsSQL(line)

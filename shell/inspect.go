@@ -16,7 +16,7 @@ import (
 // describe is \d. The ledger's own tables are known here; those of contracts it has to be asked
 // for.
 func (s *session) describe(ctx context.Context, args []string) error {
-	schema := s.ledger.Schema()
+	schema := s.schema()
 	if len(args) == 0 {
 		t := table("table", "description")
 		for _, entry := range schema.Tables {
@@ -27,19 +27,8 @@ func (s *session) describe(ctx context.Context, args []string) error {
 		}
 		return s.answer(t)
 	}
-	for _, entry := range schema.Tables {
-		if !strings.EqualFold(entry.Name, args[0]) {
-			continue
-		}
-		t := table("column", "type", "description")
-		for _, c := range entry.Columns {
-			t.Add(textValue(c.Name), textValue(c.Kind.String()), textValue(c.Doc))
-		}
-		if s.format.forPeople() {
-			title := cmp.Or(entry.Usage, entry.Name) + ": " + entry.Doc
-			return s.plain(title, t, s.format)
-		}
-		return s.answer(t)
+	if entry := findTable(schema, args[0]); entry != nil {
+		return s.titled(cmp.Or(entry.Usage, entry.Name)+": "+entry.Doc, columnsOf(entry))
 	}
 	for _, f := range schema.Functions {
 		if strings.EqualFold(f.Name, args[0]) {
@@ -61,10 +50,36 @@ func (s *session) describe(ctx context.Context, args []string) error {
 	return s.answer(t)
 }
 
+// findTable returns a table by its name in any case, or nil.
+func findTable(all juno.Schema, name string) *juno.TableInfo {
+	for i := range all.Tables {
+		if strings.EqualFold(all.Tables[i].Name, name) {
+			return &all.Tables[i]
+		}
+	}
+	return nil
+}
+
+func columnsOf(info *juno.TableInfo) *juno.FixedRows {
+	t := table("column", "type", "description")
+	for _, c := range info.Columns {
+		t.Add(textValue(c.Name), textValue(c.Kind.String()), textValue(c.Doc))
+	}
+	return t
+}
+
+// titled prints rows, and for people a title above them.
+func (s *session) titled(title string, t *juno.FixedRows) error {
+	if s.format.forPeople() {
+		return s.plain(clean(title), t, s.format)
+	}
+	return s.answer(t)
+}
+
 // listTables is \dt: the tables without the table-valued functions.
 func (s *session) listTables(ctx context.Context, args []string) error {
 	t := table("table", "description")
-	for _, entry := range s.ledger.Schema().Tables {
+	for _, entry := range s.schema().Tables {
 		if !entry.Function {
 			t.Add(textValue(entry.Name), textValue(entry.Doc))
 		}
@@ -137,9 +152,18 @@ func (s *session) log(ctx context.Context, args []string) error {
 			return err
 		}
 	}
-	return s.ask(ctx, "SELECT log_index, kind, leader, term, bytes, hash, committed_at FROM log "+
-		"ORDER BY log_index DESC LIMIT ?", s.format, juno.Args(integerValue(n))...)
+	columns := "log_index, kind, leader, term, bytes, hash, committed_at"
+	if s.interactive && s.format == FormatTable {
+		columns = "log_index, kind, committed_at" // the command needs the width; \tx has the rest
+	}
+	return s.ask(ctx, fmt.Sprintf(logText, columns), s.format, juno.Args(integerValue(n))...)
 }
+
+// logText asks for some columns of the newest entries, and for the commands in them.
+const logText = "SELECT %s, " +
+	"(SELECT client FROM commands c WHERE c.log_index = l.log_index) AS signer, " +
+	"(SELECT body FROM commands c WHERE c.log_index = l.log_index) AS command " +
+	"FROM log l ORDER BY log_index DESC LIMIT ?"
 
 // parseIndex reads a positive whole number, with or without commas.
 func parseIndex(arg string) (uint64, error) {

@@ -32,7 +32,7 @@ var errInterrupted = errors.New("interrupted")
 type lineEditor struct {
 	instance *readline.Instance
 	keys     *keys
-	complete func(text string) completion
+	complete func(before, after string) completion // of the cursor
 	width    func() int
 	fd       int
 
@@ -53,7 +53,8 @@ const (
 
 // newLineEditor takes hold of a terminal. entries are what the arrow keys find.
 func newLineEditor(
-	in, out *os.File, entries []string, width func() int, complete func(string) completion,
+	in, out *os.File, entries []string, width func() int,
+	complete func(before, after string) completion,
 ) (*lineEditor, error) {
 	e := &lineEditor{complete: complete, width: width, fd: int(in.Fd())}
 	e.out = &echo{w: out, width: width}
@@ -212,7 +213,7 @@ func splice(line []rune, from, to int, by []rune) ([]rune, int, bool) {
 // to choose from.
 func (e *lineEditor) tab(line []rune, pos int) ([]rune, int, bool) {
 	text := strings.ReplaceAll(string(line[:pos]), string(markNewline), "\n")
-	c := e.complete(text)
+	c := e.complete(text, strings.ReplaceAll(string(line[pos:]), string(markNewline), "\n"))
 	if len(c.choices) == 0 {
 		return nil, 0, false
 	}

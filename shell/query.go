@@ -16,15 +16,32 @@ import (
 // flushPeriod is how long printed rows may wait in a buffer while an answer goes on.
 const flushPeriod = 100 * time.Millisecond
 
-// query runs one SQL statement and prints its answer. What a command would do is asked for whoever
-// sits here, unless the statement names somebody.
+// query runs one SQL statement and prints its result.
 func (s *session) query(ctx context.Context, u unit) error {
 	switch c, err := readControl(u.text); {
 	case err != nil:
 		return err
 	case c != nil:
 		return s.control(ctx, c)
+	case strings.EqualFold(firstWord(u.text), "copy"):
+		return s.copyTo(ctx, u.text)
 	}
+	switch c, err := s.views.ReadChange(u.text, s.sql.Dialect); {
+	case err != nil:
+		return &failedStatement{u.text, err}
+	case c != nil:
+		return s.changeViews(ctx, c)
+	}
+	written := u.text
+	return s.expanded(ctx, written, func(text string) error {
+		u.text = text
+		return s.execute(ctx, u, written)
+	})
+}
+
+// execute runs a query or a write that needs no view and no file. What a command would do is asked
+// for whoever sits here, unless the statement names somebody.
+func (s *session) execute(ctx context.Context, u unit, written string) error {
 	args := s.arguments(u.text)
 	folded, err := s.withSettings(u.text)
 	if err != nil {
@@ -48,7 +65,7 @@ func (s *session) query(ctx context.Context, u unit) error {
 			u.text += " AS " + strings.Join(clients, ", ")
 		}
 	}
-	s.lastQuery = u.text
+	s.lastQuery = written
 	return s.askAsUser(ctx, u.text, args...)
 }
 

@@ -8,11 +8,13 @@ import (
 	"io"
 	"os"
 	"strings"
+	"sync"
 	"time"
 
 	"juno"
 	"juno/internal/command/transaction"
 	"juno/internal/query"
+	"juno/internal/sql/expand"
 )
 
 // session is one run of the shell: its settings, and what it writes to.
@@ -46,8 +48,12 @@ type session struct {
 	provable   provable  // for \receipt
 	lastQuery  string    // for \watch and \e
 	bindings   *bindings // of --arg and \bind
+	views      expand.Views
 	places     places
 	preset     string // what the next prompt begins with, after \e
+
+	// waiting guards the ledger while the shell waits for input: Tab and release both use it then.
+	waiting sync.Mutex
 
 	txn               *transaction.Session
 	block             block
@@ -135,7 +141,7 @@ func (s *session) run(ctx context.Context, r io.Reader) error {
 	source := newLookahead(r)
 	in := newLines(source)
 	for {
-		line, err := in.next()
+		line, err := s.awaitInput(in.next)
 		var units []unit
 		var refused error
 		switch {
@@ -177,15 +183,17 @@ func (s *session) do(ctx context.Context, u unit) error {
 	var err error
 	switch u.kind {
 	case unitSQL:
-		err = s.query(ctx, u)
+		err = s.send(ctx, u)
 	case unitCommand:
 		err = s.command(ctx, u)
 	case unitBulk:
 		err = s.bulk(ctx, u)
 	case unitBackslash:
 		err = s.backslash(ctx, u)
+	case unitDot:
+		err = s.dot(ctx, u)
 	}
-	if err != nil && u.kind != unitBackslash {
+	if err != nil && u.kind != unitBackslash && u.kind != unitDot {
 		s.txn.Fail()
 	}
 	switch {
@@ -221,7 +229,10 @@ func (s *session) converse(ctx context.Context, o Options, stdin *os.File) int {
 func (s *session) talk(ctx context.Context) int {
 	s.greet()
 	for {
-		line, err := s.editor.ReadLine(ctx, s.prompt(), s.takePreset())
+		prompt := s.prompt()
+		line, err := s.awaitInput(func() (string, error) {
+			return s.editor.ReadLine(ctx, prompt, s.takePreset())
+		})
 		switch {
 		case errors.Is(err, errInterrupted):
 			s.assembler.clear()
@@ -251,9 +262,13 @@ func (s *session) openEditor(ctx context.Context, stdin *os.File) error {
 		}
 		return nil
 	}
-	c := &completer{ledger: s.ledger, ctx: ctx}
-	e, err := newLineEditor(stdin, s.screen.outFile, s.history.entries, s.screen.width,
-		func(text string) completion { return c.complete(s.assembler.pending, text) })
+	complete := func(text, after string) completion {
+		s.waiting.Lock()
+		defer s.waiting.Unlock()
+		c := &completer{ledger: s.ledger, ctx: ctx, schema: s.schema(), after: after}
+		return c.complete(s.assembler.pending, text)
+	}
+	e, err := newLineEditor(stdin, s.screen.outFile, s.history.entries, s.screen.width, complete)
 	s.editor = e
 	return err
 }

@@ -140,7 +140,7 @@ func (s *session) editLast(context.Context, []string) error {
 	} else if text != "" {
 		text += ";"
 	}
-	edited, err := s.edit(text)
+	edited, err := s.awaitInput(func() (string, error) { return s.edit(text) })
 	if err != nil {
 		return err
 	}
@@ -193,6 +193,9 @@ func (s *session) watch(ctx context.Context, args []string) error {
 	if s.lastQuery == "" {
 		return errors.New("nothing to watch: run a SELECT first")
 	}
+	if err := s.release(); err != nil {
+		return err
+	}
 	tick := time.NewTicker(period)
 	defer tick.Stop()
 	for {
@@ -201,7 +204,7 @@ func (s *session) watch(ctx context.Context, args []string) error {
 			s.write(s.screen.out, s.screen.outStyle.dim(title)+"\n")
 		}
 		s.advanceDeadlines()
-		if err := s.askAsUser(ctx, s.lastQuery, s.arguments(s.lastQuery)...); err != nil {
+		if err := s.query(ctx, unit{text: s.lastQuery}); err != nil {
 			return s.watched(ctx, err)
 		}
 		if s.interactive {

@@ -55,8 +55,8 @@ type tableCell struct {
 //	 alice |    12.5
 //
 // Where the columns do not fit, columns of text are cut, the widest first; numbers never are,
-// since a number that was cut is another number. If that does not suffice, the last columns are
-// left out, and … stands in their place; an answer of a row or two is printed vertically.
+// since a number that was cut is another number. If that does not suffice, the least important
+// columns are left out, and … ends each row; an answer of a row or two is printed vertically.
 type tablePrinter struct {
 	w    io.Writer
 	look look
@@ -70,6 +70,7 @@ type tablePrinter struct {
 	// vertical takes over where the columns do not fit.
 	vertical *verticalPrinter
 	hidden   int         // columns that are left out
+	kept     []int       // the positions of the others, if any are
 	cells    []tableCell // of the row that is printed
 	line     []byte
 }
@@ -192,18 +193,20 @@ func (t *tablePrinter) fit(widest []int, readable bool) bool {
 	return t.narrow(t.narrow(excess, first), least) <= 0
 }
 
-// drop leaves out as many columns at the end as it takes for the others to fit. It reports whether
-// enough of them stay.
+// drop leaves out as many columns as it takes for the others to fit. It reports whether enough of
+// them stay.
 func (t *tablePrinter) drop(widest []int) bool {
 	all := make([]tableColumn, len(t.columns))
 	for i, c := range t.columns {
 		c.width = max(widest[i], textWidth(c.name))
 		all[i] = c
 	}
+	order := byPriority(all)
 	for _, readable := range []bool{true, false} { // fewer columns are better than half ones
 		for n := len(all) - 1; n >= columnsKeptMin; n-- {
-			t.columns = append(slices.Clone(all[:n]), tableColumn{name: ellipsis, width: 1})
-			if t.fit(append(slices.Clone(widest[:n]), 1), readable) {
+			t.kept = slices.Sorted(slices.Values(order[:n]))
+			t.columns = append(pick(all, t.kept), tableColumn{name: ellipsis, width: 1})
+			if t.fit(append(pick(widest, t.kept), 1), readable) {
 				t.hidden = len(all) - n
 				return true
 			}
@@ -211,6 +214,15 @@ func (t *tablePrinter) drop(widest []int) bool {
 	}
 	t.columns = all
 	return false
+}
+
+// pick returns the items at some positions.
+func pick[T any](items []T, positions []int) []T {
+	picked := make([]T, 0, len(positions)+1)
+	for _, i := range positions {
+		picked = append(picked, items[i])
+	}
+	return picked
 }
 
 // narrow takes columns from the broadest, one by one, as long as any is broader than its least
@@ -254,9 +266,7 @@ func (t *tablePrinter) print(cells []tableCell) error {
 		return t.vertical.print(cells)
 	}
 	if t.hidden > 0 {
-		last := len(t.columns) - 1
-		cells[last] = tableCell{text: ellipsis}
-		cells = cells[:last+1]
+		cells = append(pick(cells, t.kept), tableCell{text: ellipsis})
 	}
 	t.line = t.line[:0]
 	for i, c := range cells {

@@ -72,7 +72,7 @@ func (c *Conversation) read(ctx context.Context) error {
 }
 
 // complete completes the word before the cursor.
-func (c *Conversation) complete(text string) completion {
+func (c *Conversation) complete(text, _ string) completion {
 	start := strings.LastIndexAny(text, " \t\n(){}\"") + 1
 	if start == len(text) {
 		return completion{start: start}

@@ -4,11 +4,14 @@ import (
 	"context"
 	"errors"
 	"flag"
+	"slices"
 
 	"juno"
+	"juno/db/sql"
 	"juno/internal/books/handover"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
+	"juno/internal/sql/expand"
 	"juno/internal/sql/restate"
 	"juno/shell"
 )
@@ -54,6 +57,9 @@ func (f *queryFlags) receipt(
 	if q.Args, err = shell.ParseArgs(f.args); err != nil {
 		return nil, cli.Usagef("%v", err)
 	}
+	if err := includeFiles(ctx, c, &q, far != "" || backend.IsClientDirectory(path)); err != nil {
+		return nil, err
+	}
 	var r *juno.QueryReceipt
 	err = withProver(ctx, c, path, far != "", as, func(ledger handover.Ledger) (err error) {
 		r, err = restate.Receipt(q, func(q juno.Query) (*juno.QueryReceipt, error) {
@@ -66,6 +72,21 @@ func (f *queryFlags) receipt(
 	}
 	printWarnings(c, r.Warnings)
 	return juno.FormatQueryReceipt(r)
+}
+
+// includeFiles writes the files of read_csv into a query, and drops the arguments that named them.
+func includeFiles(ctx context.Context, c cli.Console, q *juno.Query, remote bool) error {
+	s, err := expand.Scope{Dialect: q.Dialect, Args: q.Args, Remote: remote}.Expand(ctx, q.Text)
+	if err != nil || s.Text == q.Text {
+		return err
+	}
+	printWarnings(c, s.Warnings)
+	before, _, _ := sql.Parameters(q.Text) // the ledger reports a malformed one
+	after, _, _ := sql.Parameters(s.Text)
+	q.Text, q.Args = s.Text, slices.DeleteFunc(q.Args, func(a juno.Arg) bool {
+		return slices.Contains(before, a.Name) && !slices.Contains(after, a.Name)
+	})
+	return nil
 }
 
 // withProver calls use with what gives query receipts: a directory, or its cluster.

@@ -26,6 +26,9 @@ var shellVerb = cli.Verb{
   juno shell books --arg who=alice --arg at:index=6 \
       -c 'SELECT balance FROM accounts AS OF :at WHERE name = :who'
 
+In the shell, \? lists what can be typed, and \h NAME explains one command. docs/SHELL.md describes
+read_csv, temporary views and \copy.
+
 Exit code 4 means that the outcome of a command is unknown. Send it again with the same reference
 (ref): it is applied once. See docs/RETRIES.md, which also explains --request.
 

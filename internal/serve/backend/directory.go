@@ -7,11 +7,12 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/sys/optional"
 )
 
 // directory is the ledger of a session that opens it on demand. It is only read until the first
 // command, so that queries add nothing to the ledger, block nobody, and need only read access. The
-// first command starts the node, which holds the directory's lock until the session is closed.
+// first command starts the node, which holds the directory's lock until ReleaseLock or Close.
 // If another process has the lock, the ledger stays a reader, and commands go to that process.
 type directory struct {
 	options Options
@@ -19,6 +20,8 @@ type directory struct {
 	ledger  *embedded.Ledger // nil until it is needed
 	holder  *holder          // nil unless commands go to another process
 	started bool
+	// released is the newest entry when the lock was last released.
+	released juno.Head
 	// overdueAt is the newest head at which deadlines were found to have passed, or 0, and copied
 	// is whether the directory was a copy then.
 	overdueAt juno.Index
@@ -129,6 +132,20 @@ func (s *Session) signer() (Signer, error) {
 		}
 	}
 	return d.holder, nil
+}
+
+var _ optional.LockHolder = (*Session)(nil)
+
+// ReleaseLock implements optional.LockHolder. It stops the node that the session has started.
+func (s *Session) ReleaseLock() error {
+	d := s.dir
+	if d == nil || !d.started {
+		return nil
+	}
+	ledger := d.ledger
+	d.released = ledger.Head()
+	d.ledger, d.started, s.backend = nil, false, nil
+	return ledger.Close()
 }
 
 // Close closes the directory that the session has opened, if any.

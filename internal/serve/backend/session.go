@@ -18,7 +18,7 @@ type Session struct {
 	// Cosign gives the commands cosigners or a gas limit; nil: none.
 	Cosign *cosign.Sender
 
-	backend  Backend    // nil until a directory is first used
+	backend  Backend    // nil while a directory is not open
 	dir      *directory // nil: the caller has opened the backend
 	identity shell.Identity
 	name     string         // of the client that signs
@@ -68,7 +68,7 @@ func (s *Session) Head() juno.Head {
 		_, _ = s.reading() // the next query reports what is wrong
 	}
 	if s.backend == nil {
-		return juno.Head{}
+		return s.dir.released
 	}
 	return s.backend.Head()
 }

@@ -45,6 +45,13 @@ type DeadlineReader interface {
 	AdvanceDeadlines()
 }
 
+// LockHolder is a shell.Ledger that locks a directory when it writes.
+type LockHolder interface {
+	// ReleaseLock lets other processes open the directory for writing, until the next write. No
+	// result may be open.
+	ReleaseLock() error
+}
+
 // ScopedLedger is an rpc.Ledger whose clients may be limited to some accounts (docs/PRIVACY.md).
 // Its reads take the scope from their context.
 type ScopedLedger interface {

@@ -66,6 +66,7 @@ func checkScript(ctx context.Context, seed uint64, s script, c config) *failure 
 				visible[i] = w.observeLimited()
 				if c.secret == secret {
 					w.checkModel()
+					w.checkShell()
 					all[i] = w.observeAll(seed)
 				}
 				if c.events {

@@ -164,7 +164,9 @@ var arrows = map[string]string{
 		"wal vfs cluster/internal/traffic internal/sys/optional internal/storage/walport",
 	"shell": ". internal/text/csvrow internal/command/syntax internal/text/textfile " +
 		"internal/command/transaction internal/command/journal internal/query " +
-		"internal/sql/restate internal/sql/times postgres/dialect internal/sys/optional",
+		"internal/sql/restate internal/sql/times postgres/dialect internal/sys/optional " +
+		"internal/sql/expand internal/sql/parse internal/sql/schema internal/sql/types " +
+		"internal/text/spreadsheet",
 	"gateway": ". internal/text/csvrow internal/health internal/command/replay " +
 		"internal/text/spreadsheet internal/command internal/command/syntax " +
 		"internal/command/journal internal/command/submit internal/text/textfile " +
@@ -278,6 +280,9 @@ var arrows = map[string]string{
 		"internal/command/written",
 
 	"internal/sql/parse": ". internal/query internal/sql/types internal/command/syntax",
+
+	"internal/sql/expand": ". internal/books/bookfile internal/query internal/sql/parse " +
+		"internal/sql/schema",
 
 	"internal/sql/schema": ". internal/sql/types postgres/system",
 

@@ -11,21 +11,33 @@ import (
 	"juno"
 )
 
+// Delimiter separates the fields of a record.
+type Delimiter byte
+
+// Comma is the delimiter of RFC 4180.
+const Comma Delimiter = ','
+
+// AppendHeader is Comma.AppendHeader.
+func AppendHeader(b []byte, columns []juno.Column) []byte { return Comma.AppendHeader(b, columns) }
+
+// Append is Comma.Append.
+func Append(b []byte, values []juno.Value) []byte { return Comma.Append(b, values) }
+
 // AppendHeader appends the record of the columns' names to b.
-func AppendHeader(b []byte, columns []juno.Column) []byte {
+func (d Delimiter) AppendHeader(b []byte, columns []juno.Column) []byte {
 	for i, c := range columns {
-		b = appendField(b, i, c.Name, c.Name == "")
+		b = d.appendField(b, i, c.Name, c.Name == "")
 	}
 	return append(b, '\n')
 }
 
 // Append appends the record of a row to b.
-func Append(b []byte, values []juno.Value) []byte {
+func (d Delimiter) Append(b []byte, values []juno.Value) []byte {
 	for i, v := range values {
 		text := v.Plain()
 		empty := text == "" && v.Kind != juno.Null
 		formula := v.Kind == juno.Text && text != "" && strings.IndexByte("=+-@", text[0]) >= 0
-		b = appendField(b, i, text, empty || formula || text == endOfCopy)
+		b = d.appendField(b, i, text, empty || formula || text == endOfCopy)
 	}
 	return append(b, '\n')
 }
@@ -33,10 +45,11 @@ func Append(b []byte, values []juno.Value) []byte {
 // endOfCopy ends the data of PostgreSQL's COPY if it is alone on a line without quotes.
 const endOfCopy = `\.`
 
-func appendField(b []byte, i int, text string, quote bool) []byte {
+func (d Delimiter) appendField(b []byte, i int, text string, quote bool) []byte {
 	if i > 0 {
-		b = append(b, ',')
+		b = append(b, byte(d))
 	}
+	quote = quote || d != Comma && strings.IndexByte(text, byte(d)) >= 0
 	if !quote && !strings.ContainsAny(text, "\",\r\n\t") && text == strings.TrimSpace(text) {
 		return append(b, text...)
 	}

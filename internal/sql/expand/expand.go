@@ -1,0 +1,219 @@
+// Package expand replaces a client's temporary views and calls of read_csv by WITH queries.
+//
+// It runs in the client, and its result is an ordinary statement. So nodes keep no views and open
+// no files, they sign a file's rows as a part of the question, and verifiers point out the tables
+// that the statement defines itself (docs/adr/0078-files-and-views-as-with-queries.md).
+package expand
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/query"
+	"juno/internal/sql/parse"
+)
+
+// Scope is what a statement can name besides the ledger's tables.
+type Scope struct {
+	Views Views
+	// Dialect is that of a statement without a prefix.
+	Dialect string
+	// Args are the named arguments, which read_csv accepts in place of literals.
+	Args []juno.Arg
+	// Remote says that the statement goes to a cluster, which takes shorter ones.
+	Remote bool
+}
+
+// Statement is a statement that needs nothing but the ledger.
+type Statement struct {
+	Text string
+	// Warnings are about the files. Text has them as comments, so that a receipt shows them.
+	Warnings []string
+	// Locking says that the statement, or one of its views, has FOR UPDATE or FOR SHARE.
+	Locking bool
+
+	written string
+	pieces  []piece // of Text
+}
+
+// piece is a part of a statement. Unless it is generated, it is source[from:][:len(text)].
+type piece struct {
+	text, source string
+	from         int
+}
+
+// Locate returns the statement or the definition of a view that an offset of Text comes from, and
+// the offset there, which is -1 for generated text.
+func (s *Statement) Locate(offset int) (source string, at int) {
+	for i, p := range s.pieces {
+		if offset >= len(p.text) && i < len(s.pieces)-1 {
+			offset -= len(p.text)
+			continue
+		}
+		if offset >= 0 && p.source != "" {
+			return p.source, p.from + offset
+		}
+		break
+	}
+	return s.written, -1
+}
+
+// Expand returns a query or an INSERT with its views and files. Any other text, and one with a
+// syntax error, stays as it is. The error is a *juno.QueryError.
+func (sc Scope) Expand(ctx context.Context, text string) (_ *Statement, err error) {
+	defer parse.Catch(&err)
+	out := &Statement{Text: text, written: text, pieces: []piece{{text, text, 0}}}
+	if !sc.concerns(text) {
+		return out, nil
+	}
+	s, err := readQuery(text, sc.Dialect)
+	if err != nil {
+		return out, nil // the ledger reports it
+	}
+	e := &expander{Scope: sc, ctx: ctx, top: s, out: out, files: map[string]string{}}
+	q := s.Query
+	head, tail, rest := []piece{{text[:q.Start], text, 0}, {text: "WITH "}}, "\n", q.Start
+	if len(q.With) > 0 {
+		rest = q.With[0].Name.Start
+		head, tail = []piece{{text[:rest], text, 0}}, ",\n"
+	}
+	body := e.rewrite(s, rest, len(text))
+	if len(e.definitions) == 0 {
+		return out, nil
+	}
+	out.pieces = slices.Concat(head, e.definitions, []piece{{text: tail}}, body)
+	var b strings.Builder
+	for _, p := range out.pieces {
+		b.WriteString(p.text)
+	}
+	out.Text = b.String()
+	return out, nil
+}
+
+// concerns reports whether a text is worth parsing. Most statements of a long script are not.
+func (sc Scope) concerns(text string) bool {
+	lower := parse.Lower(text)
+	return len(sc.Views) > 0 || strings.Contains(lower, readCSV) ||
+		strings.Contains(lower, "update") || strings.Contains(lower, "share")
+}
+
+func newParser(text, dialect string) *parse.Parser {
+	settings, start, err := query.Cut(text)
+	if err != nil {
+		parse.Abort(err)
+	}
+	settings.Dialect = cmp.Or(settings.Dialect, dialect, juno.DialectJuno)
+	return parse.NewWith(text, start, settings, nil)
+}
+
+// readQuery parses a query, or that of an INSERT.
+func readQuery(text, dialect string) (_ *parse.Statement, err error) {
+	defer parse.Catch(&err)
+	p := newParser(text, dialect)
+	if !parse.StartsInsert(parse.NewLexer(text, p.Start, p.Profile)) {
+		p.ReadExplain()
+		return p.Finish(p.ReadQuery()), nil
+	}
+	with := p.ReadWith()
+	for !p.StartsQuery() && p.Peek().Kind != parse.TokenEnd {
+		p.Take()
+	}
+	return p.Finish(p.ReadInsertedAfter(with)), nil
+}
+
+// expander collects the WITH queries of one statement. An error ends it as it ends the parser.
+type expander struct {
+	Scope
+	ctx context.Context
+	top *parse.Statement
+	out *Statement
+
+	definitions []piece // each after those that it reads
+	defined     []*View
+	files       map[string]string // the names of WITH queries, by the text of the call
+	dataBytes   int
+}
+
+// rewrite returns s.Text[from:to] with a name for each file, and defines what s reads.
+func (e *expander) rewrite(s *parse.Statement, from, to int) (pieces []piece) {
+	e.out.Locking = e.out.Locking || s.Locking
+	tables, calls := references(s.Query)
+	for _, name := range tables {
+		if v := e.Views.Find(name); v != nil {
+			e.defineView(v)
+		}
+	}
+	for _, call := range calls {
+		pieces = append(pieces, piece{s.Text[from:call.Start], s.Text, from},
+			piece{text: " " + e.defineFile(s, call) + " "})
+		from = call.End
+	}
+	return append(pieces, piece{s.Text[from:to], s.Text, from})
+}
+
+// references returns the tables that a query reads and does not define, and its calls of read_csv
+// in the order of the text.
+func references(q *parse.Query) (tables []string, calls []*parse.Expr) {
+	var withs []*parse.Query
+	(&parse.Walker{
+		Query: func(q *parse.Query) {
+			if len(q.With) > 0 {
+				withs = append(withs, q)
+			}
+		},
+		Source: func(s *parse.Source) {
+			hides := func(q *parse.Query) bool {
+				return q.Start <= s.Start && s.Start < q.End && defines(q, s.Table.Text)
+			}
+			switch {
+			case s.Table != nil && s.Schema == nil && !slices.ContainsFunc(withs, hides):
+				tables = append(tables, s.Table.Text)
+			case s.Call != nil && s.Call.Op == parse.OpCall && s.Call.Call.Schema == "" &&
+				strings.EqualFold(s.Call.Call.Name.Text, readCSV):
+				calls = append(calls, s.Call)
+			}
+		},
+	}).WalkQuery(q)
+	slices.SortFunc(calls, func(a, b *parse.Expr) int { return a.Start - b.Start })
+	return tables, calls
+}
+
+// defines reports whether the WITH of a query has a name.
+func defines(q *parse.Query, name string) bool {
+	return slices.ContainsFunc(q.With,
+		func(c *parse.CTE) bool { return strings.EqualFold(c.Name.Text, name) })
+}
+
+func (e *expander) defineView(v *View) {
+	if slices.Contains(e.defined, v) {
+		return
+	}
+	e.defined = append(e.defined, v)
+	s := v.statement
+	if s.Settings.Dialect != e.top.Settings.Dialect {
+		parse.Refuse(-1, "switch to that dialect, or create the view again",
+			"view %.80s is written in the dialect %s", v.Name, s.Settings.Dialect)
+	}
+	for _, name := range v.reads {
+		if defines(e.top.Query, name) {
+			parse.Refuse(e.top.Query.Start, "give the WITH query another name",
+				"WITH %.80s would hide the table that view %.80s reads", name, v.Name)
+		}
+	}
+	body := e.rewrite(s, s.Query.Start, s.Query.End)
+	e.define(slices.Concat([]piece{{text: v.head + " AS ("}}, body, []piece{{text: ")"}})...)
+}
+
+func (e *expander) define(pieces ...piece) {
+	if len(e.definitions) > 0 {
+		e.definitions = append(e.definitions, piece{text: ",\n"})
+	}
+	e.definitions = append(e.definitions, pieces...)
+}
+
+func quoteName(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }
+
+func quoteText(text string) string { return "'" + strings.ReplaceAll(text, "'", "''") + "'" }

@@ -1,0 +1,114 @@
+package shell
+
+import (
+	"bufio"
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+
+	"juno"
+	"juno/internal/query"
+)
+
+// copyCommand is \copy, which is COPY on one line.
+func (s *session) copyCommand(ctx context.Context, args []string) error {
+	return s.copyTo(ctx, "COPY "+withoutHabit(args[0]))
+}
+
+// copyTo is COPY … TO. Its query becomes the one that \receipt proves.
+func (s *session) copyTo(ctx context.Context, text string) error {
+	c, err := readCopy(text, s.sql.Dialect)
+	if err != nil {
+		return &failedStatement{text, err}
+	}
+	s.lastQuery = c.query
+	return s.expanded(ctx, c.query, func(text string) error {
+		folded, err := s.withSettings(text)
+		if err != nil {
+			return err
+		}
+		rows, err := s.read(ctx, juno.Query{Text: folded.Text, Args: s.arguments(text)})
+		if err == nil {
+			defer rows.Close()
+			err = s.copyRows(c, rows)
+		}
+		s.provable.keep(rows, err)
+		if err != nil {
+			return &failedStatement{text, folded.Locate(err)}
+		}
+		return nil
+	})
+}
+
+// copyRows writes a result, and reports what a reader of the file cannot see.
+func (s *session) copyRows(c *copyStatement, rows juno.Rows) error {
+	var n shown
+	write := func(out *output) error {
+		p := newPrinter(c.format, out, out.look)
+		if csv, ok := p.(*csvPrinter); ok {
+			csv.csvLayout = c.layout
+		}
+		err := s.rows(rows, p, out, noBar(), &n)
+		return errors.Join(err, out.Flush())
+	}
+	if err := s.writeTo(c.path, write); err != nil {
+		return err
+	}
+	for _, note := range query.Wrap(rows).Notes() {
+		s.note(note.String())
+	}
+	if e := c.layout.escaper; e != nil && e.Count > 0 {
+		s.note("note: " + count(e.Count, "text cell", "text cells") + " that a spreadsheet would " +
+			"evaluate got a leading apostrophe; the option RAW writes the exact text")
+	}
+	if c.path == "" {
+		return nil
+	}
+	return s.tag(fmt.Sprint("COPY ", n.rows))
+}
+
+// writeTo calls write with a file, or for an empty path with the usual output.
+func (s *session) writeTo(path string, write func(*output) error) error {
+	if path != "" {
+		return replaceFile(path, func(w io.Writer) error {
+			return write(&output{Writer: bufio.NewWriter(w), look: look{now: s.now}})
+		})
+	}
+	out, err := s.output()
+	if err != nil {
+		return err
+	}
+	err = write(out)
+	return errors.Join(err, out.close())
+}
+
+// replaceFile writes a file under another name first, so that a failed query leaves neither half a
+// result nor a damaged earlier one. A pipe, a device or a link is written to directly.
+func replaceFile(path string, write func(io.Writer) error) error {
+	name, mode := filepath.Join(filepath.Dir(path), ".juno-"+rand.Text()), os.FileMode(0o666)
+	if old, err := os.Lstat(path); err == nil && old.Mode().IsRegular() {
+		mode = old.Mode().Perm()
+	} else if err == nil {
+		name = path
+	}
+	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, mode)
+	if err != nil {
+		return fmt.Errorf("create %s: %w", path, errors.Unwrap(err))
+	}
+	err = write(f)
+	err = errors.Join(err, f.Close())
+	if name == path {
+		return err
+	}
+	if err == nil {
+		err = os.Rename(name, path)
+	}
+	if err != nil {
+		return errors.Join(err, os.Remove(name))
+	}
+	return nil
+}

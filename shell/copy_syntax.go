@@ -1,0 +1,142 @@
+package shell
+
+import (
+	"cmp"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"juno/internal/query"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/types"
+	"juno/internal/text/csvrow"
+	"juno/internal/text/spreadsheet"
+)
+
+const (
+	copyExample = `\copy (SELECT * FROM accounts) TO 'accounts.csv'`
+	importHint  = "SELECT * FROM read_csv('FILE') reads a file, and juno import posts its rows"
+)
+
+// copyStatement is COPY … TO.
+type copyStatement struct {
+	query  string
+	path   string // empty for STDOUT
+	format Format
+	layout csvLayout
+}
+
+// readCopy parses COPY {table [(columns)] | (query)} TO {file | STDOUT} [[WITH] options].
+func readCopy(text, dialect string) (_ *copyStatement, err error) {
+	defer parse.Catch(&err)
+	c := &copyStatement{layout: csvLayout{escaper: new(spreadsheet.Escaper)}}
+	settings := query.Settings{Dialect: dialect}
+	l := parse.NewLexer(text, 0, types.ProfileOf(dialect))
+	to := copyDirection(l)
+	c.readSource(parse.NewWith(text[:to.Start], 0, settings, nil))
+	target := l.Next()
+	if target.Kind != parse.TokenString && target.Kind != parse.TokenQuoted {
+		// As in psql, a name without quotes ends at a blank.
+		target.Text = text[target.Start:]
+		if end := strings.IndexAny(target.Text, " \t\n"); end >= 0 {
+			target.Text = target.Text[:end]
+		}
+		target.End = target.Start + len(target.Text)
+	}
+	if target.Text == "" {
+		parse.Fail(parse.SyntaxError, target.Start, copyExample, "COPY needs the name of a file")
+	}
+	if target.Kind != parse.TokenWord || !strings.EqualFold(target.Text, "stdout") {
+		c.path = target.Text
+	}
+	c.readOptions(parse.NewWith(text, target.End, settings, nil))
+	c.followExtension(target.Start)
+	return c, nil
+}
+
+// copyDirection returns the word TO that ends the source.
+func copyDirection(l *parse.Lexer) parse.Token {
+	for depth := 0; ; {
+		switch t := l.Next(); {
+		case t.Kind == parse.TokenEnd:
+			parse.Fail(parse.SyntaxError, t.Start, copyExample, "COPY needs TO and a file")
+		case t.Is(parse.TokenSymbol, "("):
+			depth++
+		case t.Is(parse.TokenSymbol, ")"):
+			depth--
+		case depth == 0 && t.Is(parse.TokenWord, "from"):
+			parse.Refuse(t.Start, importHint, "COPY … FROM is not supported in the shell")
+		case depth == 0 && t.Is(parse.TokenWord, "to"):
+			return t
+		}
+	}
+}
+
+func (c *copyStatement) readSource(p *parse.Parser) {
+	p.WantWord("copy")
+	if p.Symbol("(") {
+		q := p.ReadQuery()
+		p.WantSymbol(")")
+		p.End()
+		c.query = p.Text[q.Start:q.End]
+		return
+	}
+	start := p.Peek().Start
+	p.TableName()
+	name, columns := p.Text[start:p.PrevEnd()], "*"
+	if p.Symbol("(") {
+		list := p.NameList()
+		columns = p.Text[list[0].Start:list[len(list)-1].End]
+	}
+	p.End()
+	c.query = "SELECT " + columns + " FROM " + name
+}
+
+// readOptions reads both of PostgreSQL's forms: (FORMAT csv, HEADER), and CSV HEADER.
+func (c *copyStatement) readOptions(p *parse.Parser) {
+	p.Word("with")
+	listed := p.Symbol("(")
+	for p.Peek().Kind != parse.TokenEnd && !p.IsSymbol(0, ")") {
+		switch at := p.Peek().Start; {
+		case p.Word("format"), p.IsWord(0, "csv"):
+			c.format = Format(strings.ToLower(p.Take().Text))
+			if !slices.Contains(Formats, c.format) || c.format.forPeople() {
+				parse.Refuse(at, "", "the formats of COPY are csv, json and markdown")
+			}
+		case p.Word("header", "false"), p.Word("header", "off"):
+			c.layout.headless = true
+		case p.Word("header", "true"), p.Word("header", "on"), p.Word("header"):
+		case p.Word("delimiter", "as"), p.Word("delimiter"):
+			text := strings.ReplaceAll(p.Take().Text, `\t`, "\t")
+			if len(text) != 1 || strings.ContainsAny(text, "\"\r\n") {
+				parse.Fail(parse.SyntaxError, at, "", "DELIMITER wants one character, such as ';'")
+			}
+			c.layout.delimiter = csvrow.Delimiter(text[0])
+		case p.Word("raw"):
+			c.layout.escaper = nil
+		default:
+			p.FailHere("FORMAT, HEADER, DELIMITER or RAW")
+		}
+		p.Symbol(",")
+	}
+	if listed {
+		p.WantSymbol(")")
+	}
+	p.End()
+}
+
+// followExtension lets the name of the file decide what the options have not.
+func (c *copyStatement) followExtension(at int) {
+	switch extension := strings.ToLower(filepath.Ext(c.path)); extension {
+	case ".json":
+		c.format = cmp.Or(c.format, FormatJSON)
+	case ".md":
+		c.format = cmp.Or(c.format, FormatMarkdown)
+	case ".tsv":
+		c.layout.delimiter = cmp.Or(c.layout.delimiter, '\t')
+	case ".xlsx", ".parquet":
+		parse.Refuse(at, "name the file .csv, or use juno export --format "+extension[1:],
+			"COPY writes no %s files", extension)
+	}
+	c.format = cmp.Or(c.format, FormatCSV)
+}

@@ -1,0 +1,36 @@
+package shell
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// essentialColumns say whose money moved, how much, when, by whom and why. A table that is too wide
+// keeps them before all others, in this order.
+var essentialColumns = strings.Fields(`
+	name account source target amount delta debit credit currency side date committed_at
+	actor client signer command balance reference memo log_index`)
+
+// byPriority returns the positions of columns, beginning with those that are left out last. The
+// first column leads, unless it is only a position in the log.
+func byPriority(columns []tableColumn) []int {
+	dated := slices.ContainsFunc(columns, func(c tableColumn) bool { return c.name == "date" })
+	rank := func(i int) int {
+		name := strings.ToLower(columns[i].name)
+		place := slices.Index(essentialColumns, name)
+		switch {
+		case i == 0 && name != "log_index" && name != "transfer_id":
+			return -1
+		case place < 0, dated && name == "committed_at":
+			return len(essentialColumns)
+		}
+		return place
+	}
+	order := make([]int, len(columns))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(rank(a), rank(b)) })
+	return order
+}
