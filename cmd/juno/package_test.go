@@ -16,6 +16,7 @@ import (
 	"juno/internal/sys/launch"
 	"juno/internal/sys/ports"
 	"juno/internal/test/testenv"
+	"juno/internal/test/typist"
 )
 
 var packageFlag = flag.String("package", "", "`directory` with what deploy/package has made")
@@ -52,7 +53,8 @@ func run(t *testing.T, env []string, name string, words ...string) string {
 	return string(out)
 }
 
-// TestPackage unpacks the deb: it has the manual, the program runs, and systemd takes the units.
+// TestPackage unpacks the deb: it has the manual, the program runs the README's example, and
+// systemd takes the units.
 func TestPackage(t *testing.T) {
 	deb, root := built(t, "*.deb"), t.TempDir()
 	run(t, nil, "dpkg-deb", "--extract", deb, root)
@@ -67,6 +69,7 @@ func TestPackage(t *testing.T) {
 	juno := filepath.Join(root, "usr/bin/juno")
 	checkManual(t, filepath.Join(root, "usr"))
 	useInstalled(t, juno)
+	typist.Session(t, filepath.Join(root, "usr/share/doc/juno", "README.md"), filepath.Dir(juno))
 	needs := strings.TrimSpace(run(t, nil, "dpkg-deb", "--field", deb, "Depends"))
 	if needs != "" {
 		t.Errorf("the package depends on %s, and the program needs no library", needs)

@@ -19,29 +19,43 @@ func (d *aloneRun) carry(ctx context.Context) error {
 	if err := d.run(ctx, `\snapshot`); err != nil {
 		return err
 	}
-	file, elsewhere := d.path+".juno", d.path+"-imported"
 	if err := d.close(); err != nil {
 		return err
 	}
-	c := d.inner()
+	if err := d.call(ctx, filepath.Dir(d.path), "verify", d.path); err != nil {
+		return err
+	}
+	return d.exportAndImport(ctx, d.path)
+}
+
+// carry exports a node that has stopped.
+func (d *clusterRun) carry(ctx context.Context) error {
+	n := d.nodes[0]
+	d.say("A snapshot of %s with its history: export, import elsewhere, verify both", n.id)
+	return d.exportAndImport(ctx, n.path)
+}
+
+// exportAndImport exports a directory, imports the file beside it, and verifies both.
+func (s *stage) exportAndImport(ctx context.Context, path string) error {
+	file, elsewhere := path+".juno", path+"-imported"
 	for _, words := range [][]string{
-		{"snapshot", "export", d.path, file, "--whole"},
+		{"snapshot", "export", path, file, "--whole"},
 		{"snapshot", "import", file, elsewhere},
-		{"verify", d.path},
 		{"verify", file},
 		{"verify", elsewhere},
 	} {
-		fmt.Fprintf(c.Out, "\njuno %s\n", d.named(words))
-		if err := d.tools.Call(ctx, c, words...); err != nil {
+		if err := s.call(ctx, filepath.Dir(path), words...); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// named returns the words of a call as somebody in the ledger's parent directory would type them.
-func (d *aloneRun) named(words []string) string {
-	return strings.ReplaceAll(strings.Join(words, " "), filepath.Dir(d.path)+"/", "")
+// call runs a subcommand, and shows it as somebody in a directory would type it.
+func (s *stage) call(ctx context.Context, dir string, words ...string) error {
+	c := s.inner()
+	fmt.Fprintf(c.Out, "\njuno %s\n", strings.ReplaceAll(strings.Join(words, " "), dir+"/", ""))
+	return s.tools.Call(ctx, c, words...)
 }
 
 // tamper flips one bit of a copied log and lets the verifier name the entry.

@@ -60,8 +60,8 @@ func runCluster(ctx context.Context, s stage, dir string, ends bool) (err error)
 			err = errors.Join(err, os.RemoveAll(filepath.Dir(d.path)))
 		}
 	}()
-	err = d.play(ctx, d.create, d.prototype, d.crash, d.restart, d.cutOff, d.compare, d.contract,
-		d.audit, d.books, d.verify, d.tamper)
+	err = d.play(ctx, d.create, d.prototype, d.crash, d.restart, d.cutOff, d.compare, d.pending,
+		d.audit, d.books, d.verify, d.carry, d.tamper)
 	if err != nil {
 		return errors.Join(err, d.dead())
 	}

@@ -239,7 +239,7 @@ var arrows = map[string]string{
 	"internal/serve": ". internal/access/caller internal/sys/rawconn internal/command/submit " +
 		"internal/command/transaction client dataset db/sql gateway internal/serve/backend " +
 		"internal/cli postgres internal/access/scope server internal/command/calltag",
-	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
+	"internal/demo": ". client cluster/consensus cluster/rpc embedded internal/cli " +
 		"internal/serve/backend internal/sys/launch internal/sys/ports internal/serve " +
 		"internal/command/transaction vfs shell",
 	"internal/bench": ". client datadir db/state embedded internal/cli internal/sys/launch " +
