@@ -302,9 +302,9 @@ generate: setup ## write the assembly that internal/sys/asmgen describes
 
 # One package at a time, because two of them write the same page.
 .PHONY: references
-references: setup ## write the manual's tables of functions, metrics, routes, settings and limits
-	go test -p 1 ./internal/sql/resolve ./gateway ./datadir ./internal/test/tidy \
-		-run '^Test((Functions|Metrics|Routes|Settings)Table|Limits)$$' -rewrite
+references: setup ## write the manual's tables of functions, metrics, routes, shell commands, settings and limits
+	go test -p 1 ./internal/sql/resolve ./gateway ./shell ./datadir ./internal/test/tidy \
+		-run '^Test((Functions|Metrics|Routes|Settings)Table|CommandTables|Limits)$$' -rewrite
 
 fmt-check: setup
 	@unformatted=$$(go tool gofumpt -l .); \
