@@ -105,6 +105,7 @@ func (l *Ledger) apply(e *juno.Entry, c *prepared) (juno.Result, error) {
 		}
 	}
 	if e.Type == juno.EntryMode {
+		l.before.Store(nil)
 		if err := l.fence(); err != nil {
 			return result, err
 		}

@@ -21,6 +21,11 @@ func (l *Ledger) decide(entries []juno.Entry) error {
 		return nil // the machine refuses a head that is none
 	}
 	last := head.Index + juno.Index(h.Count)
+	if h.Count >= largeBatchCommands {
+		if err := l.noteBeforeBatch(last); err != nil {
+			return err
+		}
+	}
 	entries = entries[:min(len(entries), 1+h.Count)]
 	var failed error
 	err = l.machine.Decide((*liveView)(l), func(yield func(*juno.Entry) bool) {

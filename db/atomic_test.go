@@ -2,6 +2,7 @@ package db
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"juno"
@@ -76,5 +77,26 @@ func TestAnAuditThatEndsInsideAnAtomicBatchCoversIt(t *testing.T) {
 	found, err := l.Audit(t.Context(), sql.VerifyRequest{Kind: sql.VerifyBalances, To: 100}, nil)
 	if err != nil || len(found) != 1 || !found[0].OK || found[0].To != 3003 {
 		t.Errorf("findings %+v, %v; want a good one up to 3003", found, err)
+	}
+}
+
+func TestReportsDoNotWaitForALargeBatch(t *testing.T) {
+	w := atomicWriter()
+	before := w.log.LastIndex()
+	w.atomic(slices.Repeat([]string{"transfer(a->b, 1%1)"}, largeBatchCommands))
+	l := mustOpen(t, w.options(t.TempDir()))
+	inside, last := before+100, w.log.LastIndex()
+	for _, c := range [][3]juno.Index{{0, inside, before}, {inside, last, last}} {
+		from, to, want := c[0], c[1], c[2]
+		mustApply(t, l, w.log.entries[from:to]...)
+		if err := l.projector.await(t.Context(), to); err != nil {
+			t.Fatal(err)
+		}
+		if pos, _, err := l.Projected(t.Context()); err != nil || pos.Index != want {
+			t.Errorf("after entry %d: position %s, %v, want %d", to, pos, err, want)
+		}
+		if rules, err := l.Rules(t.Context()); err != nil || rules != juno.RulesAtomic {
+			t.Errorf("after entry %d: rules %d, %v", to, rules, err)
+		}
 	}
 }

@@ -140,6 +140,8 @@ type Ledger struct {
 	scopes    sync.Map      // scope.Scope by the name of each client that is limited
 	anyAtomic atomic.Bool   // the history may have an atomic batch
 
+	before atomic.Pointer[beforeBatch] // of the newest large batch; nil after a change of mode
+
 	failure   atomic.Pointer[error]
 	stopped   chan struct{} // closed at the first failure
 	closeOnce sync.Once
@@ -205,8 +207,11 @@ func (l *Ledger) StateHash(ctx context.Context) (juno.Pos, juno.Hash, error) {
 }
 
 // Projected is StateHash without the waiting: it returns the position that the projection has
-// reached by now.
+// reached by now, or the one before a large atomic batch that it has not finished.
 func (l *Ledger) Projected(ctx context.Context) (juno.Pos, juno.Hash, error) {
+	if b := l.unprojectedBatch(); b != nil && !scope.From(ctx).Limited() {
+		return b.pos, b.hash, l.Err()
+	}
 	return l.standing(ctx, 0)
 }
 

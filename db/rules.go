@@ -9,6 +9,9 @@ import (
 // Rules returns the rules version after the newest applied entry. It waits until that is projected.
 func (l *Ledger) Rules(ctx context.Context) (uint8, error) {
 	at := l.Applied()
+	if b := l.unprojectedBatch(); b != nil {
+		at = b.pos.Index // only a change of mode raises rules that have batches
+	}
 	if err := l.projector.await(ctx, at); err != nil {
 		return 0, err
 	}
