@@ -167,7 +167,26 @@ func (g *register) confirmByBalances() {
 			agreed = g.last
 		}
 	}
+	isCorrection := g.correctionsOpenOn(agreed)
 	for _, l := range g.lines {
-		l.certain = l.certain || l.item != nil && max(l.date, l.item.day) <= agreed
+		l.certain = l.certain ||
+			l.item != nil && max(l.date, l.item.day) <= agreed && !isCorrection(l.item)
+	}
+}
+
+// correctionsOpenOn returns a test for entries that repeat the amount of an earlier entry whose
+// reversal is dated after a day. The balance of that day counts such a payment twice, so it agrees
+// with the bank if the correction is mistaken for another row.
+func (g *register) correctionsOpenOn(day journal.Date) func(*item) bool {
+	reversed := map[string][]*item{} // and reversals, by amount
+	for _, it := range slices.Concat(g.items, g.cancelled) {
+		if it.void && it.date <= day {
+			reversed[it.amount.String()] = append(reversed[it.amount.String()], it)
+		}
+	}
+	return func(it *item) bool {
+		same := reversed[it.amount.String()]
+		return len(same) > len(reversed[it.amount.Neg().String()]) &&
+			slices.ContainsFunc(same, func(of *item) bool { return of.index < it.index })
 	}
 }

@@ -30,6 +30,8 @@ type register struct {
 	settled map[journal.Date]juno.Amount
 	items   []*item // the other entries
 	lines   []*line // the missing rows that have the amount of one of those
+	// cancelled has the settled entries that were reversed by hand.
+	cancelled []*item
 	// transfers has the free items that statements of other accounts have posted, once needed.
 	transfers queues[transferKey]
 
@@ -286,6 +288,9 @@ func (c *checker) addItem(g *register, it *item, leads bool, links map[place][]l
 	it.void = it.void || c.void[claim]
 	if !it.void && c.isClaimed(claim) {
 		g.settled[it.date] = plus(g.settled[it.date], it.amount)
+		if c.cancelled[claim] {
+			it.void, g.cancelled = true, append(g.cancelled, it)
+		}
 		return
 	}
 	r := c.books.runAt(it.index, it.actor)

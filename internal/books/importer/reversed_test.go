@@ -68,3 +68,23 @@ func TestARepostedRowIsKnownByItsNewEntry(t *testing.T) {
 		b.wantBooks("bank -450 suspense 450")
 	}
 }
+
+func TestACorrectionIsNotTakenForAnotherRow(t *testing.T) {
+	for _, dates := range []struct{ reversal, correction string }{
+		{"", "03-02"},
+		{"", "03-03"},
+		{" date 2025-03-02", "03-02"},
+		{" date 2025-03-20", "03-01"},
+		{" date 2025-03-20", "03-02"},
+	} {
+		for _, overlap := range []string{"", "02,Rent,-450,-450;"} {
+			b := newShop(t)
+			b.want(march("02,Rent,-450,-450"), ofBank, "1 added")
+			first := b.cells("SELECT reference FROM journal LIMIT 1")
+			b.do(fmt.Sprintf("Reverse %q%s", first, dates.reversal),
+				booked(`ref "right"`, dates.correction, -450))
+			b.want(march(overlap+"03,Deposit,-450,-900"), ofBank, "1 added")
+			b.wantBooks("bank -900 sales 450 suspense 450")
+		}
+	}
+}
