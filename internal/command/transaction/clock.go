@@ -13,6 +13,8 @@ type clock struct {
 	began juno.Millis
 	seen  juno.Millis // the time of the first snapshot
 	now   juno.Millis // 0 until a statement asks
+	// before is the newest entry that is known to be earlier than now.
+	before juno.Index
 }
 
 func wallClock() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
@@ -38,9 +40,10 @@ func (s *Session) transactionTime(ctx context.Context) juno.Millis {
 		return s.now
 	}
 	seen := s.seen
+	s.before = s.snapshot
 	if s.snapshot == 0 {
 		head, _ := s.ledger.Head(ctx) // the query reports a ledger that cannot be read
-		seen = head.Time
+		seen, s.before = head.Time, head.Index
 	}
 	s.now = max(s.began, seen+1, s.time)
 	if s.now%juno.Millis(time.Minute.Milliseconds()) == 0 {

@@ -1,6 +1,7 @@
 package transaction
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -58,7 +59,7 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 	if s.state == Idle {
 		s.unlock(0)
 	} else if err == nil && s.records() {
-		s.reads.add(q, query.ClockFrom(ctx))
+		s.reads.add(q, query.ClockFrom(ctx), s.before)
 	}
 	return q, err
 }
@@ -147,11 +148,12 @@ type recorded struct {
 	query  juno.Query
 	clock  query.Clock
 	digest *[sha256.Size]byte // of its result at query.At; nil until a commit needs it
+	before juno.Index         // see clock.before
 }
 
 func (r *readSet) any() bool { return r.oldest != 0 }
 
-func (r *readSet) add(q juno.Query, c query.Clock) {
+func (r *readSet) add(q juno.Query, c query.Clock, before juno.Index) {
 	if r.oldest == 0 {
 		r.oldest = q.At
 	}
@@ -167,7 +169,7 @@ func (r *readSet) add(q juno.Query, c query.Clock) {
 	for i := range q.Args { // a server may reuse the memory of a message
 		q.Args[i].Value.Blob = slices.Clone(q.Args[i].Value.Blob)
 	}
-	r.queries = append(r.queries, &recorded{query: q, clock: c})
+	r.queries = append(r.queries, &recorded{query: q, clock: c, before: before})
 }
 
 // argBytes is about the size of a juno.Arg.
@@ -195,7 +197,7 @@ func (r *readSet) rebase(at juno.Index) {
 	}
 	r.oldest = at
 	for _, read := range r.queries {
-		read.query.At, read.digest = at, nil
+		read.query.At, read.before, read.digest = at, at, nil
 	}
 }
 
@@ -210,25 +212,48 @@ func (s *Session) validate(ctx context.Context) (juno.Index, error) {
 		return 0, err
 	}
 	for _, read := range s.reads.queries {
-		ctx, q := query.WithClock(ctx, read.clock), read.query
-		if q.At >= head.Index {
-			continue
+		err := s.repeat(ctx, read, head.Index)
+		if later := s.atCommitTime(read, head); err == nil && later != nil {
+			err = s.repeat(ctx, later, head.Index)
 		}
-		if read.digest == nil {
-			if read.digest, err = s.digest(ctx, q); err != nil {
-				return 0, err
-			}
-		}
-		q.At = head.Index
-		now, err := s.digest(ctx, q)
 		if err != nil {
 			return 0, err
 		}
-		if now == nil || read.digest == nil || *now != *read.digest {
-			return 0, serializationFailure("a concurrent write changed what the transaction read")
-		}
 	}
 	return head.Index, nil
+}
+
+// atCommitTime returns a serializable read as it would be with now() after the newest entry; nil
+// if that makes no difference. The transaction follows that entry, so a condition such as
+// committed_at <= now() must not hide a concurrent write from the check.
+func (s *Session) atCommitTime(read *recorded, head juno.Head) *recorded {
+	if s.level != Serializable || head.Time < read.clock.Transaction ||
+		!query.MayReadClock(read.query) {
+		return nil
+	}
+	later := &recorded{query: read.query, clock: read.clock}
+	later.clock.Transaction, later.clock.Statement = head.Time+1, head.Time+1
+	later.query.At = cmp.Or(read.before, read.query.At)
+	return later
+}
+
+// repeat returns a serialization failure if a read has another result at a later entry.
+func (s *Session) repeat(ctx context.Context, read *recorded, at juno.Index) (err error) {
+	ctx, q := query.WithClock(ctx, read.clock), read.query
+	if q.At >= at {
+		return nil
+	}
+	if read.digest == nil {
+		if read.digest, err = s.digest(ctx, q); err != nil {
+			return err
+		}
+	}
+	q.At = at
+	now, err := s.digest(ctx, q)
+	if err == nil && (now == nil || read.digest == nil || *now != *read.digest) {
+		return serializationFailure("a concurrent write changed what the transaction read")
+	}
+	return err
 }
 
 // digest returns the hash of the result of a query. It is nil if the query fails at its entry, so
