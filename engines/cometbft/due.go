@@ -21,6 +21,9 @@ import (
 const (
 	// dueLook is how often a validator looks whether a deadline has passed.
 	dueLook = 50 * time.Millisecond
+	// wakeAgain is how long the transaction wake may go unchecked before another takes its place.
+	// The mempool can drop a transaction that it has accepted, and does not say so.
+	wakeAgain = 2 * time.Second
 	// blockLagMax is how far the time of a block may be behind the proposer's clock if the block is
 	// to hold transactions. An idle ledger has a block in half of that.
 	blockLagMax = 2 * emptyBlocksEvery
@@ -35,8 +38,9 @@ type deadlines struct {
 	deferrals int
 	// wake is in the mempool while something is due, because only a transaction makes an idle
 	// CometBFT propose. It never gets into a block or to a peer. nil: there is none.
-	wake  []byte
-	wakes uint64 // makes each one differ, since the mempool remembers them
+	wake     []byte
+	wakes    uint64    // makes each one differ, since the mempool remembers them
+	wakeSeen time.Time // when wake was made or last checked
 }
 
 // dueBy reports whether a step at a time may find something to do.
@@ -115,7 +119,7 @@ func (n *Node) wakeWhenDue(quit <-chan struct{}) {
 		case <-quit:
 			return
 		}
-		tx := n.nextWake()
+		tx := n.nextWake(time.Now())
 		if tx != nil && n.comet.Mempool().CheckTx(tx, nil, mempool.TxInfo{}) != nil {
 			n.mu.Lock()
 			n.wake = nil // the mempool is full or busy
@@ -125,20 +129,21 @@ func (n *Node) wakeWhenDue(quit <-chan struct{}) {
 }
 
 // nextWake returns a transaction for the mempool if one is needed, or nil.
-func (a *application) nextWake() []byte {
+func (a *application) nextWake(now time.Time) []byte {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.wake != nil || !a.dueBy(time.Now()) {
+	if a.wake != nil && now.Sub(a.wakeSeen) < wakeAgain || !a.dueBy(now) {
 		return nil
 	}
-	a.wakes++
+	a.wakes, a.wakeSeen = a.wakes+1, now
 	a.wake = juno.AppendU64([]byte{0}, a.wakes) // no transaction has version 0
 	return a.wake
 }
 
 // checkWake is CheckTx for the transaction wake, which CometBFT asks again after each block.
 func (a *application) checkWake() *abci.ResponseCheckTx {
-	if a.dueBy(time.Now()) {
+	if now := time.Now(); a.dueBy(now) {
+		a.wakeSeen = now
 		return &abci.ResponseCheckTx{}
 	}
 	a.wake = nil

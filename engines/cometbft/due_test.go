@@ -98,3 +98,21 @@ func TestAProposerWaitsForACurrentTime(t *testing.T) {
 		}
 	}
 }
+
+// overdueMachine has a deadline that passed long ago.
+type overdueMachine struct{ cluster.Machine }
+
+func (overdueMachine) Due() (juno.Millis, bool) { return 1, true }
+
+func TestADroppedWakeIsSentAgain(t *testing.T) {
+	_, path := newPair(t)
+	n, now := drive(t, path, nil).node, time.Now()
+	n.options.Machine = overdueMachine{n.options.Machine}
+	first := n.nextWake(now)
+	if first == nil || n.nextWake(now.Add(dueLook)) != nil {
+		t.Fatal("want one transaction at a time")
+	}
+	if again := n.nextWake(now.Add(wakeAgain)); again == nil || slices.Equal(again, first) {
+		t.Errorf("after %x, which the mempool has not checked again: %x", first, again)
+	}
+}
