@@ -24,16 +24,16 @@ var postgresGauges = []struct {
 		func(r *juno.PostgresReport) float64 { return float64(r.Accepted) },
 	},
 	{
-		"juno_postgres_refused_total", "Connections there that nobody was let in by.",
+		"juno_postgres_refused_total", "PostgreSQL connections that were refused.",
 		prometheus.CounterValue, func(r *juno.PostgresReport) float64 { return float64(r.Refused) },
 	},
 	{
-		"juno_postgres_statements_total", "Statements executed there.",
+		"juno_postgres_statements_total", "Statements executed on the PostgreSQL port.",
 		prometheus.CounterValue,
 		func(r *juno.PostgresReport) float64 { return float64(r.Statements) },
 	},
 	{
-		"juno_postgres_errors_total", "Errors that clients of PostgreSQL were told.",
+		"juno_postgres_errors_total", "Errors sent to PostgreSQL clients.",
 		prometheus.CounterValue, func(r *juno.PostgresReport) float64 { return float64(r.Errors) },
 	},
 	{

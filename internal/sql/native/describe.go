@@ -23,7 +23,7 @@ ceil(x)  the next integer that is not below x
 ceiling(x)  the same as ceil
 char([code, …])  the characters with these Unicode numbers
 concat(x, …)  the arguments as one text; NULL counts as empty
-concat_ws(separator, x, …)  likewise, with a separator between those that are not NULL
+concat_ws(separator, x, …)  the arguments that are not NULL, joined by a separator
 cos(x)  cosine, floating point
 cosh(x)  hyperbolic cosine, floating point
 count([x])  rows of a group, or those where x is not NULL
@@ -80,7 +80,7 @@ last_index()  the newest entry that the statement sees
 last_value(x)  x of the last row of the window
 lead(x [, offset [, default]])  x of a later row of the window
 like(pattern, text [, escape])  1 if the text fits a pattern with % and _
-like_case(text, pattern [, escape])  the same, but upper and lower case differ
+like_case(text, pattern [, escape])  LIKE in which upper and lower case differ
 ln(x)  natural logarithm, floating point
 log([base,] x)  logarithm to base 10 or another, floating point
 log10(x)  logarithm to base 10, floating point
