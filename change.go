@@ -126,7 +126,8 @@ func (c *EpochConfig) publicKeys() map[KeyID]PublicKey {
 // are everything before the first list.
 //
 // The change of a Recovery has version 2, and the predecessor (32) and its head (40) in place of
-// the two lists.
+// the two lists. Version 3 is version 2 with flags (1, not 0) at the end: 1 for Halted, 2 for
+// HoldDeadlines and 4 for Rewound.
 type ConfigChange struct {
 	Previous  Hash // EpochConfig.Hash of the membership that it ends
 	Next      EpochConfig
@@ -135,6 +136,16 @@ type ConfigChange struct {
 	// Predecessor is zero, except in a Recovery: there it is the ledger that ends at Head.
 	Predecessor ClusterID
 	Head        Pos
+	// Halted and HoldDeadlines make the successor of a Recovery begin in that mode. They have no
+	// effect before RulesHold.
+	Halted, HoldDeadlines bool
+	// Rewound says that a point-in-time restore chose Head, and left any later entries behind.
+	Rewound bool
+}
+
+// recoveryFlags returns the fields that are bits of the flags, lowest first.
+func (c *ConfigChange) recoveryFlags() []*bool {
+	return []*bool{&c.Halted, &c.HoldDeadlines, &c.Rewound}
 }
 
 const configChangeVersion = 1
@@ -156,11 +167,22 @@ func (c *ConfigChange) Possess(key PrivateKey, cluster ClusterID) {
 
 // Payload returns the canonical bytes.
 func (c *ConfigChange) Payload() []byte {
-	if c.Recovers() {
-		b := AppendConfig(append([]byte{recoveryVersion}, c.Previous[:]...), &c.Next)
-		return AppendPos(append(b, c.Predecessor[:]...), c.Head)
+	if !c.Recovers() {
+		return appendApprovals(appendApprovals(c.body(), c.Possessed), c.Approvals)
 	}
-	return appendApprovals(appendApprovals(c.body(), c.Possessed), c.Approvals)
+	b := AppendConfig(append([]byte{recoveryVersion}, c.Previous[:]...), &c.Next)
+	b = AppendPos(append(b, c.Predecessor[:]...), c.Head)
+	flags := byte(0)
+	for bit, set := range c.recoveryFlags() {
+		if *set {
+			flags |= 1 << bit
+		}
+	}
+	if flags == 0 {
+		return b
+	}
+	b[0] = recoveryFlagsVersion
+	return append(b, flags)
 }
 
 // Recovers reports whether the change is that of a Recovery.
@@ -169,9 +191,10 @@ func (c *ConfigChange) Recovers() bool { return c.Predecessor != ClusterID{} }
 // ParseConfigChange reads the payload of an entry of type EntryConfig.
 func ParseConfigChange(payload []byte) (*ConfigChange, error) {
 	d := NewDecoder(payload)
-	recovers := len(payload) > 0 && payload[0] == recoveryVersion
+	flagged := len(payload) > 0 && payload[0] == recoveryFlagsVersion
+	recovers := flagged || len(payload) > 0 && payload[0] == recoveryVersion
 	if recovers {
-		d.Version(recoveryVersion, "recovery")
+		d.Version(payload[0], "recovery")
 	} else {
 		d.Version(configChangeVersion, "membership change")
 	}
@@ -180,6 +203,15 @@ func ParseConfigChange(payload []byte) (*ConfigChange, error) {
 		c.Possessed, c.Approvals = d.approvals(approvalsMax), d.approvals(approvalsMax)
 	} else if c.Predecessor, c.Head = d.Hash(), d.Pos(); !c.Recovers() {
 		d.Fail("recovery without a predecessor")
+	}
+	if flagged {
+		flags, fields := d.U8(), c.recoveryFlags()
+		if flags == 0 || flags>>len(fields) != 0 {
+			d.Fail("recovery with the flags %d", flags)
+		}
+		for bit, set := range fields {
+			*set = flags&(1<<bit) != 0
+		}
 	}
 	if err := d.Done(); err != nil {
 		return nil, fmt.Errorf("membership change: %w", err)
@@ -231,7 +263,8 @@ const modeReasonBytesMax = 1024
 // (uvarint, above that of every mode change before it), reason (text), approvals of
 // administrators (count, then key id (8) and signature (64) each, ascending by key id, over
 // everything before the count). An upgrade has version 2, and Rules (1) in place of halted. A
-// change of client protection has version 3, and ProtectClients (1) in place of halted.
+// change of client protection has version 3, and ProtectClients (1) in place of halted. A resume
+// with HoldDeadlines has version 4, and nothing in place of halted.
 type ModeChange struct {
 	Halted    bool
 	Nonce     uint64
@@ -239,18 +272,24 @@ type ModeChange struct {
 	Approvals []Approval
 	// Rules, if not 0, makes the change an upgrade to that rules version, at least RulesJournal.
 	// Like a resume, it ends a halt with a lower nonce. It is ignored if Halted is set. Where a
-	// ledger has no administrators, all its voters approve with their node keys.
+	// ledger has no administrators, all its voters approve with their node keys; since RulesHold
+	// they also approve a resume.
 	Rules uint8
 	// ProtectClients, if not nil, makes the change turn client protection on or off (see Genesis),
 	// which needs RulesJournal. Such changes have a sequence of nonces of their own, and neither
 	// begin nor end a halt. It is ignored if Halted or Rules is set.
 	ProtectClients *bool
+	// HoldDeadlines makes a resume hold the deadlines of pending entries, until a resume without
+	// it: none expires or is captured by time, and commands are judged by the time of the last
+	// command before the hold. It needs RulesHold, and is ignored unless the change is a resume.
+	HoldDeadlines bool
 }
 
 const (
 	modeChangeVersion = 1
 	upgradeVersion    = 2
 	protectVersion    = 3
+	holdVersion       = 4
 )
 
 func (m *ModeChange) body() []byte {
@@ -259,6 +298,8 @@ func (m *ModeChange) body() []byte {
 		b = []byte{upgradeVersion, m.Rules}
 	} else if m.ProtectClients != nil && !m.Halted {
 		b = AppendBool([]byte{protectVersion}, *m.ProtectClients)
+	} else if m.HoldDeadlines && !m.Halted {
+		b = []byte{holdVersion}
 	}
 	return AppendText(AppendUvarint(b, m.Nonce), m.Reason)
 }
@@ -283,6 +324,9 @@ func ParseModeChange(payload []byte) (*ModeChange, error) {
 	} else if len(payload) > 0 && payload[0] == protectVersion {
 		d.Version(protectVersion, "change of client protection")
 		m.ProtectClients = new(d.Bool())
+	} else if len(payload) > 0 && payload[0] >= holdVersion {
+		d.Version(holdVersion, "mode change")
+		m.HoldDeadlines = true
 	} else {
 		d.Version(modeChangeVersion, "mode change")
 		m.Halted = d.Bool()
@@ -306,23 +350,23 @@ func (m *ModeChange) Verify(present *EpochConfig, cluster ClusterID, newest uint
 		return fmt.Errorf("upgrade to rules version %d, this program knows %d; it is %w", m.Rules,
 			RulesVersion(), ErrNewer)
 	}
-	if m.Rules != 0 && !m.Halted && present.AdminThreshold == 0 {
-		return m.checkVoters(present, cluster)
+	if present.AdminThreshold == 0 && !m.Halted && (m.Rules != 0 || m.ProtectClients == nil) {
+		return checkVoters(present, cluster, KindMode, m.body(), m.Approvals)
 	}
 	return checkApprovals(present, cluster, KindMode, m.body(), m.Approvals)
 }
 
-// checkVoters wants the approval of every voter and of nobody else. It takes the place of the
-// administrators' for the upgrade of a ledger that has none.
-func (m *ModeChange) checkVoters(present *EpochConfig, cluster ClusterID) error {
-	message := AppendSigningBytes(nil, KindMode, cluster, m.body())
-	for _, v := range present.Voters {
-		if len(m.Approvals) != len(present.Voters) || !slices.ContainsFunc(m.Approvals,
-			func(a Approval) bool {
-				return a.Key == v.Public.ID() && VerifySignature(v.Public, message, a.Signature)
-			}) {
+// checkVoters wants the approval of every voter and of nobody else. It takes the place of
+// checkApprovals where a ledger without administrators is upgraded, resumed or rewound.
+func checkVoters(cfg *EpochConfig, cluster ClusterID, kind Kind, body []byte, all []Approval,
+) error {
+	message := AppendSigningBytes(nil, kind, cluster, body)
+	for _, v := range cfg.Voters {
+		if len(all) != len(cfg.Voters) || !slices.ContainsFunc(all, func(a Approval) bool {
+			return a.Key == v.Public.ID() && VerifySignature(v.Public, message, a.Signature)
+		}) {
 			return fmt.Errorf("%w: epoch %d has no administrators, so exactly its %d voters must "+
-				"approve an upgrade", ErrNotApproved, present.Epoch, len(present.Voters))
+				"approve", ErrNotApproved, cfg.Epoch, len(cfg.Voters))
 		}
 	}
 	return nil

@@ -807,8 +807,9 @@ func TestNodeReport(t *testing.T) {
 		t.Fatal(err)
 	}
 	parts := reflect.TypeFor[InboundReport]().NumField() +
-		reflect.TypeFor[WorkReport]().NumField() + reflect.TypeFor[StorageReport]().NumField()
-	want := reflect.TypeFor[NodeReport]().NumField() - 3 + parts
+		reflect.TypeFor[WorkReport]().NumField() + reflect.TypeFor[StorageReport]().NumField() +
+		reflect.TypeFor[HistoryReport]().NumField()
+	want := reflect.TypeFor[NodeReport]().NumField() - 4 + parts
 	if got := len(object); got != want {
 		t.Errorf("%d members in JSON, want %d: %s", got, want, text)
 	}

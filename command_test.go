@@ -432,7 +432,7 @@ func TestUpgradeApprovals(t *testing.T) {
 		{name: "nobody", rules: RulesJournal},
 		{name: "a stranger", rules: RulesJournal, admin: true},
 		{name: "a stranger too", rules: RulesJournal, node: true, admin: true},
-		{name: "a resume by the node", node: true},
+		{name: "a resume by the node", node: true, approved: true},
 		{name: "unknown rules", admins: 1, rules: RulesVersion() + 1, admin: true, bad: true},
 	} {
 		g, node, admin := upgradeGenesis(row.admins)

@@ -54,10 +54,12 @@ const (
 	// RulesAtomic is the rules version since which a ledger executes atomic batches, and every
 	// spelling of a payment follows the same rules.
 	RulesAtomic = 4
+	// RulesHold is the rules version since which deadlines can be held (ModeChange.HoldDeadlines).
+	RulesHold = 5
 )
 
 // RulesVersion returns the newest rules version that this program executes.
-func RulesVersion() uint8 { return RulesAtomic }
+func RulesVersion() uint8 { return RulesHold }
 
 // rulesTag begins the nonce of a genesis of RulesJournal or later, and the rules version follows
 // it. The version is not in a field of its own, so that clients and verifiers of receipts, which

@@ -31,8 +31,9 @@ type Recovery struct {
 }
 
 const (
-	// recoveryVersion is that of the ConfigChange of a recovery.
-	recoveryVersion = 2
+	// recoveryVersion is that of the ConfigChange of a recovery, and recoveryFlagsVersion that of
+	// one with flags.
+	recoveryVersion, recoveryFlagsVersion = 2, 3
 	// recoveriesMax bounds how often a ledger can be recovered.
 	recoveriesMax = 64
 	// FinalNonce is the number of the halt of a ledger that has a successor. Nothing can follow it.
@@ -86,12 +87,16 @@ func (r *Recovery) Approve(admin PrivateKey) {
 }
 
 // CheckApprovals requires both signatures of enough administrators of the membership at the head.
+// A ledger without administrators can only be rewound, and its voters approve that.
 func (r *Recovery) CheckApprovals(present *EpochConfig) error {
-	of := r.Change.Predecessor
-	if err := checkApprovals(present, of, KindConfig, r.approved(), r.Approvals); err != nil {
+	of, check := r.Change.Predecessor, checkApprovals
+	if present.AdminThreshold == 0 && r.Change.Rewound {
+		check = checkVoters
+	}
+	if err := check(present, of, KindConfig, r.approved(), r.Approvals); err != nil {
 		return err
 	}
-	return r.Halt().Verify(present, of, 0)
+	return check(present, of, KindMode, r.Halt().body(), r.Halts)
 }
 
 func appendRecovery(b []byte, r *Recovery) []byte {

@@ -3,6 +3,7 @@ package juno
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -87,6 +88,22 @@ type NodeReport struct {
 	ClockOffsetMillis int64
 
 	Storage StorageReport
+
+	// DeadlinesHeld says that no pending entry expires or is captured by time.
+	DeadlinesHeld bool
+	History       HistoryReport
+}
+
+// HistoryReport says which entries a node holds. It is zero if the node does not report that.
+type HistoryReport struct {
+	// LogFrom is the first entry of the node's log, and From the first that it can query.
+	LogFrom, From Index
+	// Rebuild describes the rebuild of the entries before From; empty: none is under way.
+	Rebuild string
+	// LogKept and Archive are the settings log_kept and archive.
+	LogKept, Archive string
+	// Verified is the newest entry that was read back from an archive; 0: none was.
+	Verified Index
 }
 
 // StorageReport is what a node knows of damage to its files.
@@ -178,7 +195,7 @@ type reportField struct {
 
 // fields lists all but the lists, in the order to be shown.
 func (r *NodeReport) fields() []reportField {
-	return append([]reportField{
+	return slices.Concat([]reportField{
 		{"node", &r.Node},
 		{"version", &r.Version},
 		{"address", &r.Address},
@@ -242,7 +259,18 @@ func (r *NodeReport) fields() []reportField {
 		{"archived age ms", &r.ArchivedAgeMillis},
 		{"inodes low", &r.InodesLow},
 		{"clock offset ms", &r.ClockOffsetMillis},
-	}, r.Storage.fields()...)
+	}, r.Storage.fields(), []reportField{{"deadlines held", &r.DeadlinesHeld}}, r.History.fields())
+}
+
+func (h *HistoryReport) fields() []reportField {
+	return []reportField{
+		{"log from", &h.LogFrom},
+		{"history from", &h.From},
+		{"history rebuild", &h.Rebuild},
+		{"log kept", &h.LogKept},
+		{"archive", &h.Archive},
+		{"archive verified index", &h.Verified},
+	}
 }
 
 func (s *StorageReport) fields() []reportField {

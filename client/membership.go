@@ -254,10 +254,14 @@ func (c *Client) countModes(
 			continue
 		}
 		m.voters++
-		switch r := &s.Report; {
+		r := &s.Report
+		resumes := !change.Halted && change.Rules == 0 && change.ProtectClients == nil
+		otherHold := resumes && r.DeadlinesHeld != change.HoldDeadlines
+		switch {
 		case r.ModeChange < change.Nonce:
-		case r.Halted == change.Halted:
+		case r.Halted == change.Halted && !otherHold:
 			m.inForce++
+		case r.Halted == change.Halted && r.ModeChange == change.Nonce: // it is not executed yet
 		default:
 			m.overtaken++
 			m.newest = max(m.newest, r.ModeChange)

@@ -22,8 +22,8 @@ type Base struct {
 	Elements iter.Seq2[state.Element, error]
 }
 
-// fence makes earlier releases refuse the store of a ledger under juno.RulesAtomic. They would take
-// it for damaged and delete it, with the history that a shortened log cannot give back.
+// fence makes earlier releases refuse the store of a ledger whose rules they do not know. They
+// would take it for damaged and delete it, with the history that a shortened log cannot give back.
 func (l *Ledger) fence() error {
 	rules, err := state.Rules((*liveView)(l))
 	if err != nil || rules < juno.RulesAtomic {
@@ -32,6 +32,9 @@ func (l *Ledger) fence() error {
 	held, err := l.store.Identity()
 	if err != nil {
 		return err
+	}
+	if rules >= juno.RulesHold {
+		return l.store.Raise(held, store.IdentityVersionHold)
 	}
 	return l.store.Raise(held, store.IdentityVersionFenced)
 }

@@ -19,4 +19,11 @@ func (l *Ledger) Due() (juno.Millis, bool) {
 	return p.Due()
 }
 
+// DeadlinesHeld reports whether deadlines are held after the newest applied entry. Any goroutine
+// may call it.
+func (l *Ledger) DeadlinesHeld() bool {
+	p, err := state.ParseProgress(l.views.Progress())
+	return err == nil && p.DeadlinesHeld()
+}
+
 func isQueued(key []byte) bool { return bytes.HasPrefix(key, []byte(journal.QueuePrefix)) }

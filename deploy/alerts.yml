@@ -62,6 +62,11 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: Administrators have halted {{ $labels.job }}.
+      - alert: JunoDeadlinesHeld
+        expr: max by (job) (juno_deadlines_held) == 1
+        labels: { severity: ticket }
+        annotations:
+          summary: Scheduled payments of {{ $labels.job }} are not made until juno resume.
       - alert: JunoDiskLow
         expr: juno_disk_free_bytes >= 0 and juno_disk_free_bytes < 5e9
         for: 5m

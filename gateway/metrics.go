@@ -115,6 +115,10 @@ var gauges = []gauge{
 		func(r *juno.NodeReport) float64 { return yes(r.Halted) }, false,
 	},
 	{
+		"juno_deadlines_held", "1 if no pending entry expires or is captured by time.",
+		func(r *juno.NodeReport) float64 { return yes(r.DeadlinesHeld) }, false,
+	},
+	{
 		"juno_evidence_total", "Proofs of misbehaviour of other nodes found since the start.",
 		func(r *juno.NodeReport) float64 { return float64(r.Evidence) }, true,
 	},

@@ -18,6 +18,9 @@ type Recovery struct {
 	// Administrators approved it. They are those of Epoch, in which Head lies or which it begins.
 	Administrators []string
 	Epoch          uint32
+	// Rewound says that a point-in-time restore chose Head. If the ledger has no administrators,
+	// its voters approved.
+	Rewound bool
 
 	end *juno.QuorumCertificate // of the recovery's entry, without votes
 	// committed is the index up to which the predecessor is known to have committed the inherited
@@ -27,10 +30,16 @@ type Recovery struct {
 
 // String says in one sentence what is proven.
 func (r Recovery) String() string {
-	return fmt.Sprintf("ledger %s continues ledger %s after entry %d/%s, by a recovery dated %s "+
-		"that these administrators of epoch %d approved: %s", r.Successor, r.Predecessor,
-		r.Head.Index, r.Head.Hash, r.Time, r.Epoch,
+	approval := fmt.Sprintf("these administrators of epoch %d approved: %s", r.Epoch,
 		juno.Clean(strings.Join(r.Administrators, ", ")))
+	if r.Rewound {
+		if len(r.Administrators) == 0 {
+			approval = "every voter approved"
+		}
+		approval += "; a point-in-time restore left any later entries behind"
+	}
+	return fmt.Sprintf("ledger %s continues ledger %s after entry %d/%s, by a recovery dated %s "+
+		"that %s", r.Successor, r.Predecessor, r.Head.Index, r.Head.Hash, r.Time, approval)
 }
 
 // Recoveries are those of one ledger, oldest first.
@@ -57,6 +66,7 @@ type RecoveryRecord struct {
 	Time           string    `json:"time"`
 	Epoch          uint32    `json:"epoch"`
 	Administrators []string  `json:"administrators"`
+	Rewound        bool      `json:"rewound,omitempty"`
 }
 
 // Records returns the JSON form; nil without a recovery.
@@ -64,7 +74,8 @@ func (all Recoveries) Records() (records []RecoveryRecord) {
 	for _, r := range all {
 		record := RecoveryRecord{
 			Predecessor: r.Predecessor.String(), Successor: r.Successor.String(),
-			Head: posRecord(r.Head), Time: r.Time.String(), Epoch: r.Epoch,
+			Head: posRecord(r.Head), Time: r.Time.String(), Epoch: r.Epoch, Rewound: r.Rewound,
+			Administrators: []string{},
 		}
 		for _, name := range r.Administrators {
 			record.Administrators = append(record.Administrators, juno.Clean(name))

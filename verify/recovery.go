@@ -40,7 +40,7 @@ func provenRecovery(r *juno.Recovery, present *ProvenMembership) *Recovery {
 	p := &Recovery{
 		Predecessor: r.Change.Predecessor, Successor: r.Pos().Hash, Head: r.Change.Head,
 		Time: r.Time, Epoch: present.config.Epoch, end: r.End().Certificate,
-		committed: r.Change.Head.Index,
+		committed: r.Change.Head.Index, Rewound: r.Change.Rewound,
 	}
 	for _, admin := range present.config.Admins {
 		id := admin.Public.ID()

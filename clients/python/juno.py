@@ -503,9 +503,12 @@ def read_recovery(r: Reader) -> Thing:
     x.certificate = read_any_proof(r) if r.number(1, 1) else None
     x.approvals, x.halts = read_approvals(r, 100), read_approvals(r, 100)
     p = Reader(payload)
-    p.version(2)
+    flagged = p.version(2, 3) == 3
     x.previous, x.next = p.fixed(32), read_membership(p)
     x.predecessor, x.head = p.fixed(32), p.position()
+    flags = p.number(1, 7) if flagged else 0
+    want(flags or not flagged, "a recovery of version 3 without flags")
+    x.halted, x.rewound = bool(flags & 1), bool(flags & 4)
     want(p.at == len(payload), "bytes left over in a recovery")
     want(x.head[0] < 2**63 - 1, "a recovery after too many entries")
     for key in x.next.keys.values():
@@ -1241,9 +1244,13 @@ def recovered_epoch(epochs: Sequence[Thing], r: Thing) -> Thing:
     want(r.term == term and r.time >= time, "a recovery of another term, or before its head")
     want(r.previous == sha256(b"juno1/config", members.bytes), "a recovery of other members")
     approved = Thing(body=b"\2" + r.at[1], approvals=r.approvals)
-    check_approvals(r.predecessor, members, MEMBERSHIP, approved)
+    approvers = members
+    if r.rewound and not members.threshold:  # without administrators, all voters approve
+        voters = {key_id(key): key for key in members.voters.values()}
+        approvers = Thing(admins=voters, threshold=len(voters))
+    check_approvals(r.predecessor, approvers, MEMBERSHIP, approved)
     halt = b"\1\1" + uvarint(U64) + sized(f"superseded by ledger {r.at[1].hex()}".encode())
-    check_approvals(r.predecessor, members, MODE, Thing(body=halt, approvals=r.halts))
+    check_approvals(r.predecessor, approvers, MODE, Thing(body=halt, approvals=r.halts))
 
     committed = head[0]  # so far the predecessor is known to have committed the same entries
     if c and c.prepare:  # of any f+1 voters one is correct
@@ -1261,8 +1268,13 @@ def recoveries_of(epochs: Sequence[Thing]) -> list[Thing]:
 def recovery_sentences(epochs: Sequence[Thing]) -> list[str]:
     said = [
         f"proven: ledger {r.at[1].hex()} continues ledger {r.predecessor.hex()} after entry "
-        f"{r.head[0]}/{r.head[1].hex()}, by a recovery dated {time_text(r.time)} that these "
-        f"administrators of epoch {epoch_of(r.term)} approved: {ascii_names(r.names)}"
+        f"{r.head[0]}/{r.head[1].hex()}, by a recovery dated {time_text(r.time)} that "
+        + (
+            f"these administrators of epoch {epoch_of(r.term)} approved: {ascii_names(r.names)}"
+            if r.names
+            else "every voter approved"
+        )
+        + ("; a point-in-time restore left any later entries behind" if r.rewound else "")
         for r in recoveries_of(epochs)
     ]
     unknown = "that a recovery lost no entries, or that no other ledger continues the same one"
@@ -3059,7 +3071,7 @@ def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str
 
 
 RULES_ATOMIC = 4
-RULES_NEWEST = 4
+RULES_NEWEST = 5
 
 
 def rules_of(gateway: Gateway) -> int | None:

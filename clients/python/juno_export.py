@@ -94,7 +94,7 @@ def read_epoch_record(r):
 
 
 def read_mode_change(r):
-    version = r.version(1, 2, 3)
+    version = r.version(1, 2, 3, 4)
     upgrade = version == 2
     rules = r.number(1) if upgrade else 0
     if upgrade:  # it ends a halt as a resume does
@@ -103,9 +103,10 @@ def read_mode_change(r):
         want(rules >= 3, f"an upgrade to rules version {rules}")
         halted = 0
     else:
-        halted = r.number(1, 1)
+        halted = 0 if version == 4 else r.number(1, 1)
     change = Thing(upgrade=upgrade, rules=rules, halted=halted, nonce=r.uvarint())
     change.protect = halted if version == 3 else None  # its flag is in that place
+    change.holds = version == 4
     r.text(1024)  # why
     change.body, change.approvals = r.since(0), juno.read_approvals(r, 100)
     return change
@@ -202,6 +203,8 @@ class Log:
         self.signing, self.members = r.at[1], r.next
         if self.nonce == juno.U64:
             self.halted, self.nonce = 0, 0
+        if r.halted and self.rules >= 5:
+            self.halted, self.nonce = 1, max(self.nonce, 1)
 
     def other(self, e):
         want(len(e.payload) == (32 if e.type == 1 else 0), "an entry with another payload")
@@ -221,7 +224,9 @@ class Log:
             return
         want(change.nonce > self.nonce, "a halt or resume that was there before")
         approvers = self.members
-        if change.upgrade and not approvers.threshold:  # without administrators, all voters approve
+        want(self.rules >= 5 or not change.holds, "held deadlines before rules version 5")
+        by_voters = change.upgrade or (self.rules >= 5 and not change.halted)
+        if by_voters and not approvers.threshold:  # without administrators, all voters approve
             voters = {key_id(key): key for key in approvers.voters.values()}
             approvers = Thing(admins=voters, threshold=len(voters))
         juno.check_approvals(self.signing, approvers, MODE, change)

@@ -209,6 +209,8 @@ declare function readGenesis(r: Reader): {
 		};
 		predecessor: string;
 		head: Position;
+		halted: boolean;
+		rewound: boolean;
 		ends: {
 			before: string;
 			entry: {
@@ -327,6 +329,8 @@ declare function readRecovery(r: Reader): {
 	};
 	predecessor: string;
 	head: Position;
+	halted: boolean;
+	rewound: boolean;
 	ends: {
 		before: string;
 		entry: {
@@ -508,6 +512,7 @@ declare function readModeChange(r: Reader): {
 	upgrade: boolean;
 	rules: number;
 	halted: boolean;
+	holds: boolean;
 	protects: boolean | undefined;
 	nonce: bigint;
 	body: Uint8Array;

@@ -117,7 +117,7 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 	if err != nil {
 		return juno.Result{}, fmt.Errorf("apply entry %d: %w", e.Index, err)
 	}
-	r.progress.Index, r.progress.Time = e.Index, e.Time
+	r.progress.advance(e)
 	if r.progress.BatchLeft == 0 {
 		r.progress.spent, r.progress.atomic = 0, false
 	}
@@ -179,7 +179,12 @@ func (r *run) dispatch() (juno.Result, error) {
 		return r.config()
 	case juno.EntryMode:
 		return r.mode()
-	case juno.EntryTermStart, juno.EntryNoop:
+	case juno.EntryTermStart:
+		if r.progress.follows(juno.RulesHold) {
+			return accepted, nil // a term also starts during a halt, and before a hold is logged
+		}
+		return r.takeDue()
+	case juno.EntryNoop:
 		return r.takeDue()
 	}
 	return refuse(juno.CodeLanguage, "entry of unknown %s", r.entry.Type).Result(), nil

@@ -113,6 +113,9 @@ func (r *run) mode() (juno.Result, error) {
 		return juno.Result{}, err
 	}
 	mode := old.after(c, r.entry.Index)
+	if isResume(c) && r.progress.follows(juno.RulesHold) {
+		r.holdDeadlines(&mode, c.HoldDeadlines)
+	}
 	r.fx.write(keyMode, before, AppendMode(r.m.value[:0], mode))
 	switch {
 	case c.Rules != 0:

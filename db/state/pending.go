@@ -77,10 +77,10 @@ func (j *journalRun) place(i int, e *journal.Entry) error {
 // setDeadline gives a pending entry the deadline of the i-th statement, if that has one.
 func (j *journalRun) setDeadline(i int, p *pendingEntry, d journal.Deadline) error {
 	at := d.At(j.entry.Time)
-	switch {
-	case at == 0 || at == p.Expires:
-		return nil
-	case at <= j.entry.Time:
+	switch passed, err := j.hasPassed(at); {
+	case at == 0 || at == p.Expires || err != nil:
+		return err
+	case passed:
 		return refuse(juno.CodeDeadline, "the deadline %s has passed: the ledger's time is %s",
 			journal.FormatTime(at), journal.FormatTime(j.entry.Time))
 	}
@@ -153,13 +153,15 @@ func (j *journalRun) checkHolder(p *pendingEntry, other *hopper.Guard, deed stri
 // ledger has come to release or capture it.
 func (j *journalRun) checkOpen(p *pendingEntry) error {
 	name := p.name.Reference
-	switch over := p.Expires != 0 && p.Expires <= j.entry.Time; {
+	switch over, err := j.hasPassed(p.Expires); {
+	case err != nil:
+		return err
 	case p.State == journal.StateCaptured || p.State == journal.StateVoided:
 		return refuse(juno.CodeSettled, "%q was %s by entry %d", name, p.State, p.Ended)
 	case over && p.Scheduled && p.State == journal.StatePending:
 		return refuse(juno.CodeDeadline, "%q was due at %s, and the ledger is capturing it",
 			name, journal.FormatTime(p.Expires))
-	case over:
+	case over || p.State == journal.StateExpired:
 		return refuse(juno.CodeDeadline, "%q expired at %s", name, journal.FormatTime(p.Expires))
 	}
 	return nil

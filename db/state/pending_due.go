@@ -33,16 +33,12 @@ func (r *run) enqueue(at journal.Place, q journal.Name) {
 	}
 }
 
-// takeDue takes a step if one is due and the ledger is not halted.
+// takeDue takes a step if one is due, unless the ledger is halted or deadlines are held.
 func (r *run) takeDue() (juno.Result, error) {
 	if due, ok := r.progress.Due(); !ok || due > r.entry.Time {
 		return accepted, nil
 	}
-	value, err := r.view.Get(keyMode)
-	if err != nil {
-		return accepted, err
-	}
-	if mode, err := ParseMode(value); mode.Halted || err != nil {
+	if mode, err := r.readMode(); mode.Halted || mode.HeldAt != 0 || err != nil {
 		return accepted, err
 	}
 	r.stage()

@@ -78,6 +78,9 @@ func (p *Prefix) modeChange(e *juno.Entry, u *undo) error {
 	if err := c.Verify(p.config, p.ring.Cluster(), newest); err != nil { // rule: mode-approved
 		return err
 	}
+	if err := p.checkResume(c); err != nil {
+		return err
+	}
 	before := p.mode
 	u.mode, p.mode = &before, before.after(c, e.Index)
 	if c.Rules > p.rules {

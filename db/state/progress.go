@@ -1,6 +1,8 @@
 package state
 
 import (
+	"cmp"
+
 	"juno"
 	"juno/internal/command/journal"
 )
@@ -35,11 +37,29 @@ type Progress struct {
 	// due is a place in the queue of deadlines before which no pending entry is open; none if no
 	// pending entry with a deadline is.
 	due journal.Place
+	// held repeats that Mode.HeldAt is set, so that Due needs no other element.
+	held bool
+	// lastCommand is the time of the newest command since juno.RulesHold, if later entries are no
+	// commands; otherwise 0.
+	lastCommand juno.Millis
 }
 
-// Due returns a time before which no pending entry ends by itself, and false if none ever does.
-// From that time on, entries of the types juno.EntryNoop and juno.EntryTermStart have work to do.
-func (p *Progress) Due() (juno.Millis, bool) { return p.due.Time, p.due.Time != 0 }
+// Due returns a time before which no pending entry ends by itself, and false if none ever does or
+// deadlines are held. From that time on, entries of the type juno.EntryNoop have work to do.
+func (p *Progress) Due() (juno.Millis, bool) { return p.due.Time, p.due.Time != 0 && !p.held }
+
+// DeadlinesHeld reports whether deadlines are held (juno.ModeChange.HoldDeadlines).
+func (p *Progress) DeadlinesHeld() bool { return p.held }
+
+// advance moves the progress to an entry that was executed.
+func (p *Progress) advance(e *juno.Entry) {
+	if e.Type == juno.EntryCommand || p.rules < juno.RulesHold {
+		p.lastCommand = 0
+	} else {
+		p.lastCommand = cmp.Or(p.lastCommand, p.Time)
+	}
+	p.Index, p.Time = e.Index, e.Time
+}
 
 // progressJournalVersion is the version of a progress under juno.RulesJournal. Programs that do not
 // know these rules cannot load a state that has it.
@@ -48,7 +68,15 @@ const progressJournalVersion = 2
 // progressRulesVersion is the version of a progress that names its rules.
 const progressRulesVersion = 3
 
-const flagQuotas, flagScopes, flagAtomic, flagClaiming, flagDue = 1, 2, 4, 8, 16
+const (
+	flagQuotas = 1 << iota
+	flagScopes
+	flagAtomic
+	flagClaiming
+	flagDue
+	flagHeld
+	flagLastCommand
+)
 
 // setRules notes a rules version of at least juno.RulesJournal, which applies after an entry.
 func (p *Progress) setRules(version uint8, after juno.Index) {
@@ -78,7 +106,8 @@ func (p *Progress) Journal() bool { return p.quiet != 0 }
 // and flags (1): 1 if there are quotas, plus 2 if there are scopes. Version 3 is version 2 with the
 // rules version (1) after the version, the flag 4 inside an atomic batch, and the flag 8 while an
 // upgrade has steps to take. With the flag 16, the place of the next deadline follows the flags
-// (journal.AppendPlace).
+// (journal.AppendPlace). Since juno.RulesHold the flag 32 says that deadlines are held, and with
+// the flag 64 the time of the newest command (uvarint) follows.
 func AppendProgress(b []byte, p *Progress) []byte {
 	if p.Journal() {
 		if p.rules != 0 {
@@ -100,10 +129,19 @@ func AppendProgress(b []byte, p *Progress) []byte {
 		if p.scopes {
 			flags |= flagScopes
 		}
+		if p.held {
+			flags |= flagHeld
+		}
+		if p.lastCommand != 0 {
+			flags |= flagLastCommand
+		}
 		b = append(juno.AppendUvarint(b, p.spent), flags)
 		if p.due.Time != 0 {
 			b[len(b)-1] |= flagDue
 			b = journal.AppendPlace(b, p.due)
+		}
+		if p.lastCommand != 0 {
+			b = juno.AppendUvarint(b, uint64(p.lastCommand))
 		}
 	} else {
 		b = append(b, valueVersion)
@@ -122,7 +160,11 @@ func ParseProgress(value []byte) (p Progress, err error) {
 		if p.rules = d.U8(); p.rules < juno.RulesAtomic || p.rules > juno.RulesVersion() {
 			d.Fail("rules version %d, this program knows %d", p.rules, juno.RulesVersion())
 		}
-		p.readJournal(d, flagQuotas|flagScopes|flagAtomic|flagClaiming|flagDue)
+		known := byte(flagQuotas | flagScopes | flagAtomic | flagClaiming | flagDue)
+		if p.rules >= juno.RulesHold {
+			known |= flagHeld | flagLastCommand
+		}
+		p.readJournal(d, known)
 	case len(value) > 0 && value[0] == progressJournalVersion:
 		d.Version(progressJournalVersion, "progress")
 		p.readJournal(d, flagQuotas|flagScopes)
@@ -156,5 +198,11 @@ func (p *Progress) readJournal(d *juno.Decoder, known byte) {
 	p.atomic, p.claiming = flags&flagAtomic != 0, flags&flagClaiming != 0
 	if flags&flagDue != 0 {
 		p.due = journal.ReadPlace(d)
+	}
+	p.held = flags&flagHeld != 0
+	if flags&flagLastCommand != 0 {
+		if p.lastCommand = millis(d); p.lastCommand == 0 {
+			d.Fail("progress without the time of a command")
+		}
 	}
 }

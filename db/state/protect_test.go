@@ -208,7 +208,8 @@ func TestProtectionChange(t *testing.T) {
 	c.refuse("halted", juno.EntryCommand, c.signed(keyAlice, 50, pay), juno.ErrHalted)
 	c.both(juno.EntryMode, c.modeChange(false, 6))
 	c.prefix.HaltedBy(juno.FinalNonce)
-	if m := c.prefix.Mode().recovered(9); !m.Protected || m.ProtectNonce != 9 || m.Halted {
+	m := c.prefix.Mode().recovered(&juno.ConfigChange{}, juno.RulesJournal)
+	if !m.Protected || m.ProtectNonce != 9 || m.Halted {
 		t.Errorf("after a resume, a halt and a recovery: %+v", m)
 	}
 }

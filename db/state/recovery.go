@@ -38,15 +38,19 @@ func (p *Prefix) recover(r *juno.Recovery, e *juno.Entry, u *undo) error {
 	}
 	mode := p.mode
 	u.ring, u.config, u.mode = p.ring, p.config, &mode
-	p.ring, p.config, p.mode = ring, &r.Change.Next, mode.recovered(e.Index)
+	p.ring, p.config, p.mode = ring, &r.Change.Next, mode.recovered(&r.Change, p.rules)
 	return nil
 }
 
-// recovered returns the mode after a recovery at index. A halt stays, except the permanent one of a
+// recovered returns the mode after a recovery. A halt stays, except the permanent one of a
 // predecessor, which nothing could end.
-func (m Mode) recovered(index juno.Index) Mode {
+func (m Mode) recovered(c *juno.ConfigChange, rules uint8) Mode {
+	index := c.Head.Index + 1
 	if m.Nonce == juno.FinalNonce {
 		m.Halted, m.Nonce, m.Set = false, 0, index
+	}
+	if c.Halted && rules >= juno.RulesHold {
+		m.Halted, m.Nonce, m.Set = true, max(m.Nonce, 1), index // a node obeys no change numbered 0
 	}
 	return m
 }
@@ -67,7 +71,11 @@ func (r *run) recover(c *juno.ConfigChange) error {
 		return err
 	}
 	mode, err := ParseMode(before)
-	if after := mode.recovered(r.entry.Index); err == nil && after != mode {
+	after := mode.recovered(c, r.progress.rules)
+	if c.HoldDeadlines && r.progress.follows(juno.RulesHold) {
+		r.holdDeadlines(&after, true)
+	}
+	if err == nil && after != mode {
 		r.fx.write(keyMode, before, AppendMode(r.m.value[:0], after))
 	}
 	return err

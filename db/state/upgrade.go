@@ -33,8 +33,11 @@ func (r *run) upgrade(version uint8) error {
 		return err
 	}
 	r.fx.write(key, before, contractsValue(version))
-	claimed := r.progress.Journal()
+	claimed, unified := r.progress.Journal(), r.unified()
 	r.progress.setRules(version, r.entry.Index)
+	if unified {
+		return nil // later versions need nothing that this state lacks
+	}
 	if claimed {
 		if err := r.noteRaised(); err != nil {
 			return err

@@ -240,14 +240,28 @@ type Mode struct {
 	Protected    bool
 	ProtectNonce uint64
 	ProtectSet   juno.Index
+
+	// HeldAt is the time by which deadlines are judged while they are held, and otherwise 0.
+	// HeldSet is the entry that began the hold. Only execution changes the two, and Prefix does
+	// not.
+	HeldAt  juno.Millis
+	HeldSet juno.Index
 }
 
 // modeProtectVersion is the version of a mode that has or had client protection.
 const modeProtectVersion = 2
 
+// modeHeldVersion is the version of a mode in which deadlines are held.
+const modeHeldVersion = 3
+
 // AppendMode appends the canonical bytes of m: version (1), halted (1), nonce (uvarint), set
-// (uvarint). Version 2 has the same three for client protection after the version.
+// (uvarint). Version 2 has the same three for client protection after the version. Version 3 is the
+// version, HeldAt and HeldSet (uvarints), and a mode of version 1 or 2.
 func AppendMode(b []byte, m Mode) []byte {
+	if m.HeldAt != 0 {
+		b = juno.AppendUvarint(append(b, modeHeldVersion), uint64(m.HeldAt))
+		b = juno.AppendUvarint(b, uint64(m.HeldSet))
+	}
 	if m.Protected || m.ProtectSet != 0 {
 		b = juno.AppendBool(append(b, modeProtectVersion), m.Protected)
 		b = juno.AppendUvarint(juno.AppendUvarint(b, m.ProtectNonce), uint64(m.ProtectSet))
@@ -261,6 +275,13 @@ func AppendMode(b []byte, m Mode) []byte {
 // ParseMode reads what AppendMode wrote.
 func ParseMode(value []byte) (m Mode, err error) {
 	d := juno.NewDecoder(value)
+	if len(value) > 0 && value[0] == modeHeldVersion {
+		d.Version(modeHeldVersion, "mode")
+		if m.HeldAt, m.HeldSet = millis(d), juno.Index(d.Uvarint()); m.HeldAt == 0 {
+			d.Fail("deadlines held without a time")
+		}
+		value = value[len(value)-d.Rest():]
+	}
 	if len(value) > 0 && value[0] == modeProtectVersion {
 		d.Version(modeProtectVersion, "mode")
 		m.Protected, m.ProtectNonce, m.ProtectSet = d.Bool(), d.Uvarint(), juno.Index(d.Uvarint())

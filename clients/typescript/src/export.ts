@@ -10,7 +10,7 @@ import * as formats from "./formats.ts";
 import { chainHash, CONFIG, type Entry, type Header } from "./formats.ts";
 import { ASSUMPTION, checkApprovals, checkChange, checkFinal, checkOrder } from "./proofs.ts";
 import { nextEpoch, type End, type Epoch } from "./proofs.ts";
-import { idOf, proveEpochs, recoverySentences } from "./recovery.ts";
+import { adminsOrVoters, idOf, proveEpochs, recoverySentences } from "./recovery.ts";
 import { checkKey, checkSignature, keyID, MODE, POSSESSION } from "./signatures.ts";
 
 /** Returns the sentences that an export proves, or throws Refused. ledger is the hash of the ledger
@@ -227,6 +227,7 @@ class Log {
     want(chainHash(this.tip.hash, e.index, e) === r.at.hash, "another entry than the recovery");
     [this.signing, this.members] = [r.at.hash, r.next];
     if (this.mode.nonce === U64) this.mode = { halted: false, nonce: 0n };
+    if (r.halted && this.rules >= 5) this.mode = { halted: true, nonce: this.mode.nonce || 1n };
   }
 
   private judge(e: Entry): void {
@@ -255,12 +256,9 @@ class Log {
         return;
       }
       want(change.nonce > this.mode.nonce, "a halt or resume that was there before");
-      let approvers = this.members;
-      if (change.upgrade && !approvers.threshold) {
-        // Without administrators, all voters approve.
-        const admins = new Map([...approvers.voters.values()].map((key) => [keyID(key), key]));
-        approvers = { ...approvers, admins, threshold: admins.size };
-      }
+      want(this.rules >= 5 || !change.holds, "held deadlines before rules version 5");
+      const byVoters = change.upgrade || (this.rules >= 5 && !change.halted);
+      const approvers = byVoters ? adminsOrVoters(this.members) : this.members;
       checkApprovals(this.signing, approvers, MODE, change.body, change.approvals);
       this.mode = change;
       this.upgraded ||= change.upgrade;

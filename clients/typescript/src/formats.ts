@@ -120,9 +120,11 @@ function readRecovery(r: Reader) {
   const certificate = r.byte(0, 1) ? readAny(r) : undefined;
   const [approvals, halts] = [readApprovals(r, 100), readApprovals(r, 100)];
   const change = whole(payload, (r) => {
-    r.version(2);
+    const flagged = r.version(2, 3) === 3;
     const [previous, next] = [r.hex(32), readMembership(r)];
-    return { previous, next, predecessor: r.hex(32), head: r.position() };
+    const [predecessor, head] = [r.hex(32), r.position()];
+    const flags = flagged ? r.byte(1, 2, 3, 4, 5, 6, 7) : 0;
+    return { previous, next, predecessor, head, halted: !!(flags & 1), rewound: !!(flags & 4) };
   });
   const { head, next } = change;
   want(head.index < 2n ** 63n - 1n, "a recovery after too many entries");
@@ -196,14 +198,14 @@ export function readChange(r: Reader) {
 /** Reads what halts the ledger, lets it go on, upgrades its rules, which ends a halt too, or sets
  * client protection. */
 export function readModeChange(r: Reader) {
-  const version = r.version(1, 2, 3);
-  const upgrade = version === 2;
-  const rules = upgrade ? r.version(3, 4) : 0;
-  const [flag, nonce] = [!upgrade && r.byte(0, 1) === 1, r.uvarint()];
+  const version = r.version(1, 2, 3, 4);
+  const [upgrade, holds] = [version === 2, version === 4];
+  const rules = upgrade ? r.version(3, 4, 5) : 0;
+  const [flag, nonce] = [!upgrade && !holds && r.byte(0, 1) === 1, r.uvarint()];
   const [halted, protects] = version === 3 ? [false, flag] : [flag, undefined];
   r.text(1024); // why
   const body = r.since(0);
-  return { upgrade, rules, halted, protects, nonce, body, approvals: readApprovals(r, 100) };
+  return { upgrade, rules, halted, holds, protects, nonce, body, approvals: readApprovals(r, 100) };
 }
 
 export type Command = ReturnType<typeof readCommand>;

@@ -3,10 +3,18 @@
 import { hex, join, same, sized, U64, unhex, utf8, uvarint, visible } from "./bytes.ts";
 import { want, whole, type Hex } from "./bytes.ts";
 import { chainHash, CONFIG, readGenesis, type Genesis, type Recovery } from "./formats.ts";
+import type { Membership } from "./formats.ts";
 import { checkApprovals, checkCertificate, epochOf, firstEpoch, inForce } from "./proofs.ts";
 import { nextEpoch, type End, type Epoch, type ProvenRecovery } from "./proofs.ts";
-import { MEMBERSHIP, MODE } from "./signatures.ts";
+import { keyID, MEMBERSHIP, MODE } from "./signatures.ts";
 import { timeText } from "./texts.ts";
+
+/** Returns a membership in which all voters approve a change, if it has no administrators. */
+export function adminsOrVoters(members: Membership): Membership {
+  if (members.threshold) return members;
+  const admins = new Map([...members.voters.values()].map((key) => [keyID(key), key]));
+  return { ...members, admins, threshold: admins.size };
+}
 
 /** Returns the identity under which everything in the epoch of a term is signed. */
 export function idOf(genesis: Genesis, term: bigint): Hex {
@@ -51,9 +59,10 @@ function recoveredEpoch(epochs: Epoch[], r: Recovery): Epoch {
   want(same(r.head, head), "a recovery after another entry than the certified one");
   want(r.term === term && r.time >= time, "a recovery of another term, or before its head");
   want(r.previous === members.hash, "a recovery of other members");
-  checkApprovals(r.predecessor, members, MEMBERSHIP, unhex("02" + r.at.hash), r.approvals);
+  const approvers = r.rewound ? adminsOrVoters(members) : members;
+  checkApprovals(r.predecessor, approvers, MEMBERSHIP, unhex("02" + r.at.hash), r.approvals);
   const halt = join(unhex("0101"), uvarint(U64), sized(utf8(`superseded by ledger ${r.at.hash}`)));
-  checkApprovals(r.predecessor, members, MODE, halt, r.halts);
+  checkApprovals(r.predecessor, approvers, MODE, halt, r.halts);
 
   let committed = head.index;
   if (c?.prepare) {
@@ -73,8 +82,11 @@ export function recoverySentences(epochs: Epoch[]): string[] {
   const said = recoveriesOf(epochs).map(
     (r) =>
       `proven: ledger ${r.at.hash} continues ledger ${r.predecessor} after entry ` +
-      `${r.head.index}/${r.head.hash}, by a recovery dated ${timeText(r.time)} that these ` +
-      `administrators of epoch ${epochOf(r.term)} approved: ${visible(r.names.join(", "))}`,
+      `${r.head.index}/${r.head.hash}, by a recovery dated ${timeText(r.time)} that ` +
+      (r.names.length
+        ? `these administrators of epoch ${epochOf(r.term)} approved: ${visible(r.names.join(", "))}`
+        : "every voter approved") +
+      (r.rewound ? "; a point-in-time restore left any later entries behind" : ""),
   );
   const unknown = "that a recovery lost no entries, or that no other ledger continues the same one";
   return said.length ? [...said, `not proven: ${unknown}`] : [];

@@ -4,7 +4,7 @@ import { Newer } from "./bytes.ts";
 import { Problem, type Gateway } from "./gateway.ts";
 
 const RULES_ATOMIC = 4;
-const RULES_NEWEST = 4;
+const RULES_NEWEST = 5;
 
 /** Returns the rules version, or undefined if the gateway does not say. */
 async function rulesOf(gateway: Gateway): Promise<number | undefined> {

@@ -17,6 +17,8 @@ const (
 	// IdentityVersionReferences is version 5 with references, which are in files of their own. A
 	// program that looked for them in badger would take each for unused.
 	IdentityVersionReferences = 6
+	// IdentityVersionHold is version 6 under juno.RulesHold. See Ledger.fence.
+	IdentityVersionHold = 7
 )
 
 // Identity says what ledger a store is of. Bytes: version (1), cluster (32), base position (40).
@@ -39,9 +41,9 @@ func (s *Store) Identity() (*Identity, error) {
 	}
 	d := juno.NewDecoder(value)
 	id := &Identity{Version: d.U8()}
-	if id.Version > IdentityVersionReferences {
+	if id.Version > IdentityVersionHold {
 		return nil, fmt.Errorf("%w: %s has version %d, this program knows %d to %d", ErrVersion,
-			s.dir, id.Version, identityVersionFirst, IdentityVersionReferences)
+			s.dir, id.Version, identityVersionFirst, IdentityVersionHold)
 	}
 	id.Cluster, id.Base = d.Hash(), d.Pos()
 	if id.Version < identityVersionFirst {

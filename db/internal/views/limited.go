@@ -298,7 +298,7 @@ func (l *limitedView) Keys() (sql.Cursor[sql.KeyRow], error) {
 // publicSettings are those that every reader sees.
 var publicSettings = strings.Fields(`admin_threshold checkpoint_every closed_through cluster
 	created_at days_ahead epoch first_leader halted open protect_clients quorum rules_version
-	voters`)
+	voters deadlines_held_at`)
 
 // Settings returns the public settings, and the quota and the scope of the reader's client.
 func (l *limitedView) Settings() (sql.Cursor[sql.SettingRow], error) {

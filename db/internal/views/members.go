@@ -150,6 +150,11 @@ func (v *View) Settings() (sql.Cursor[sql.SettingRow], error) {
 	if unread != "" {
 		rows = append(rows, sql.SettingRow{Name: "upgrading", Value: "true"})
 	}
+	if mode.HeldAt != 0 {
+		rows = append(rows, sql.SettingRow{
+			Name: "deadlines_held_at", Value: mode.HeldAt.String(), SetIndex: mode.HeldSet,
+		})
+	}
 	rows = append(rows, scopes...)
 	rows = append(rows, []sql.SettingRow{
 		{Name: "admin_threshold", Value: strconv.Itoa(c.AdminThreshold), SetIndex: since},

@@ -16,7 +16,7 @@ func (s Scope) Report(r *juno.NodeReport) *juno.NodeReport {
 		Reachable: r.Reachable, Halted: r.Halted, ModeChange: r.ModeChange, DiskFreeBytes: -1,
 		DiskWaitMillis: r.DiskWaitMillis, Rules: r.Rules, RulesMax: r.RulesMax, Voter: r.Voter,
 		Voters: r.Voters, Quorum: r.Quorum, CosignedAgeMillis: -1, ArchivedAgeMillis: -1,
-		Storage: juno.StorageReport{ScrubAgeMillis: -1},
+		Storage: juno.StorageReport{ScrubAgeMillis: -1}, DeadlinesHeld: r.DeadlinesHeld,
 	}
 	const hidden = "the reason is not shown to a limited reader"
 	if r.Quarantine != "" {

@@ -29,9 +29,10 @@ func (r *Rules) reach(ctx context.Context, query Query, least int64) (bool, erro
 }
 
 // At returns the rules version at an entry, 0 for the newest. It is 0 if the nodes do not say it,
-// as those of earlier releases. Each call is a query until the ledger has the newest version.
+// as those of earlier releases. Each call is a query until the ledger has juno.RulesAtomic,
+// after which no caller depends on a further upgrade.
 func (r *Rules) At(ctx context.Context, query Query, at juno.Index) (uint8, error) {
-	if known := r.version.Load(); at == 0 && known >= int64(juno.RulesVersion()) {
+	if known := r.version.Load(); at == 0 && known >= juno.RulesAtomic {
 		return uint8(known), nil
 	}
 	rows, _, err := query.all(ctx, at, "SELECT value FROM settings WHERE name = 'rules_version'")

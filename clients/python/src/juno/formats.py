@@ -117,9 +117,12 @@ def read_recovery(r: Reader) -> Thing:
     x.certificate = read_any_proof(r) if r.number(1, 1) else None
     x.approvals, x.halts = read_approvals(r, 100), read_approvals(r, 100)
     p = Reader(payload)
-    p.version(2)
+    flagged = p.version(2, 3) == 3
     x.previous, x.next = p.fixed(32), read_membership(p)
     x.predecessor, x.head = p.fixed(32), p.position()
+    flags = p.number(1, 7) if flagged else 0
+    want(flags or not flagged, "a recovery of version 3 without flags")
+    x.halted, x.rewound = bool(flags & 1), bool(flags & 4)
     want(p.at == len(payload), "bytes left over in a recovery")
     want(x.head[0] < 2**63 - 1, "a recovery after too many entries")
     for key in x.next.keys.values():

@@ -7,7 +7,7 @@ from .encoding import U64, Position, sha256, sized, uvarint, whole
 from .errors import want
 from .formats import chain_hash, epoch_of, read_genesis, time_text
 from .proofs import CONFIG, check_approvals, check_certificate, in_force, next_epoch
-from .signatures import MEMBERSHIP
+from .signatures import MEMBERSHIP, key_id
 
 End = tuple[bytes, Thing, Thing]  # the hash before an epoch's last entry, that, its certificate
 MODE = 11  # the kind of the statement that halts a ledger, or lets it go on
@@ -55,9 +55,13 @@ def recovered_epoch(epochs: Sequence[Thing], r: Thing) -> Thing:
     want(r.term == term and r.time >= time, "a recovery of another term, or before its head")
     want(r.previous == sha256(b"juno1/config", members.bytes), "a recovery of other members")
     approved = Thing(body=b"\2" + r.at[1], approvals=r.approvals)
-    check_approvals(r.predecessor, members, MEMBERSHIP, approved)
+    approvers = members
+    if r.rewound and not members.threshold:  # without administrators, all voters approve
+        voters = {key_id(key): key for key in members.voters.values()}
+        approvers = Thing(admins=voters, threshold=len(voters))
+    check_approvals(r.predecessor, approvers, MEMBERSHIP, approved)
     halt = b"\1\1" + uvarint(U64) + sized(f"superseded by ledger {r.at[1].hex()}".encode())
-    check_approvals(r.predecessor, members, MODE, Thing(body=halt, approvals=r.halts))
+    check_approvals(r.predecessor, approvers, MODE, Thing(body=halt, approvals=r.halts))
 
     committed = head[0]  # so far the predecessor is known to have committed the same entries
     if c and c.prepare:  # of any f+1 voters one is correct
@@ -75,8 +79,13 @@ def recoveries_of(epochs: Sequence[Thing]) -> list[Thing]:
 def recovery_sentences(epochs: Sequence[Thing]) -> list[str]:
     said = [
         f"proven: ledger {r.at[1].hex()} continues ledger {r.predecessor.hex()} after entry "
-        f"{r.head[0]}/{r.head[1].hex()}, by a recovery dated {time_text(r.time)} that these "
-        f"administrators of epoch {epoch_of(r.term)} approved: {ascii_names(r.names)}"
+        f"{r.head[0]}/{r.head[1].hex()}, by a recovery dated {time_text(r.time)} that "
+        + (
+            f"these administrators of epoch {epoch_of(r.term)} approved: {ascii_names(r.names)}"
+            if r.names
+            else "every voter approved"
+        )
+        + ("; a point-in-time restore left any later entries behind" if r.rewound else "")
         for r in recoveries_of(epochs)
     ]
     unknown = "that a recovery lost no entries, or that no other ledger continues the same one"

@@ -4,7 +4,7 @@ from .errors import Problem, too_new
 from .gateway import LOST, Gateway
 
 RULES_ATOMIC = 4
-RULES_NEWEST = 4
+RULES_NEWEST = 5
 
 
 def rules_of(gateway: Gateway) -> int | None:
