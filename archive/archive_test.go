@@ -10,7 +10,6 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/objects"
 	"juno/snapshot"
 	"juno/verify"
@@ -18,11 +17,38 @@ import (
 	"juno/vfs"
 )
 
+// RealLedger is an *embedded.Ledger. That package imports this one, so only the external test
+// package can name it.
+type RealLedger interface {
+	Ledger
+	Directory() *datadir.Directory
+	Query(context.Context, juno.Query) (juno.Rows, error)
+	Close() error
+	// Send submits a command as the client bank.
+	Send(ctx context.Context, text string) ([]juno.Outcome, error)
+	// ImportState makes a writable ledger in path of the current state, without its history.
+	ImportState(ctx context.Context, path string) error
+	// Restore makes a writable ledger in path of an archive, and returns its last entry.
+	Restore(ctx context.Context, from objects.Store, path string) (juno.Pos, error)
+}
+
+// OpenReal is set by the external test package.
+var OpenReal func(path string, reader bool) (RealLedger, error)
+
 type books struct {
-	*embedded.Ledger
-	t    *testing.T
-	bank *embedded.Client
-	id   juno.ClusterID
+	RealLedger
+	t  *testing.T
+	id juno.ClusterID
+}
+
+func openAt(t *testing.T, path string, reader bool) *books {
+	t.Helper()
+	l, err := OpenReal(path, reader)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = l.Close() })
+	return &books{l, t, l.Directory().Genesis.ID()}
 }
 
 func openBooks(t *testing.T) *books {
@@ -32,14 +58,7 @@ func openBooks(t *testing.T) *books {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := &books{t: t, id: dir.Genesis.ID()}
-	if b.Ledger, err = embedded.Open(path, embedded.Options{}); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = b.Close() })
-	if b.bank, err = b.Client("bank"); err != nil {
-		t.Fatal(err)
-	}
+	b := openAt(t, dir.Path, false)
 	b.submit("CreateAccount alice", "CreateAccount bob", "AdjustAccount alice 1000%1")
 	return b
 }
@@ -47,7 +66,7 @@ func openBooks(t *testing.T) *books {
 func (b *books) submit(texts ...string) {
 	b.t.Helper()
 	for _, text := range texts {
-		all, err := b.bank.Submit(b.t.Context(), []string{text}, juno.Single, nil)
+		all, err := b.Send(b.t.Context(), text)
 		if err != nil || all[0].Err != nil {
 			b.t.Fatal(text, err, all)
 		}
@@ -109,25 +128,20 @@ func TestArchive(t *testing.T) {
 		}
 	}
 	path := filepath.Join(t.TempDir(), "again")
-	info, err := embedded.ImportFrom(t.Context(), path, embedded.ImportOptions{Pinned: b.id},
-		func(r snapshot.Receiver) error { return Read(t.Context(), to, b.id, r, nil) })
+	tip, err := b.Restore(t.Context(), to, path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want, err := b.Position(info.Tip.Index); err != nil || info.Tip != want {
-		t.Errorf("restored up to %v, want %v", info.Tip, want)
+	if want, err := b.Position(tip.Index); err != nil || tip != want {
+		t.Errorf("restored up to %v, want %v", tip, want)
 	}
-	again, err := embedded.OpenReader(path, embedded.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer again.Close()
-	if got, want := balances(t, again), balances(t, b.Ledger); got != want {
+	again := openAt(t, path, true)
+	if got, want := balances(t, again), balances(t, b); got != want {
 		t.Errorf("balances %s, want %s", got, want)
 	}
 }
 
-func balances(t *testing.T, ledger *embedded.Ledger) (text string) {
+func balances(t *testing.T, ledger *books) (text string) {
 	t.Helper()
 	rows, err := ledger.Query(t.Context(), juno.Query{Text: "SELECT name, balance FROM accounts"})
 	if err != nil {
@@ -142,27 +156,11 @@ func balances(t *testing.T, ledger *embedded.Ledger) (text string) {
 
 // withoutHistory returns a ledger that begins with the current state.
 func (b *books) withoutHistory() *books {
-	t := b.t
-	file := filepath.Join(t.TempDir(), "books.juno")
-	if _, err := b.Export(t.Context(), file, false); err != nil {
-		t.Fatal(err)
+	path := filepath.Join(b.t.TempDir(), "later")
+	if err := b.ImportState(b.t.Context(), path); err != nil {
+		b.t.Fatal(err)
 	}
-	path := filepath.Join(t.TempDir(), "later")
-	_, err := embedded.Import(t.Context(), file, path, embedded.ImportOptions{
-		Keys: b.Directory().Path,
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	later := &books{t: t, id: b.id}
-	if later.Ledger, err = embedded.Open(path, embedded.Options{}); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = later.Close() })
-	if later.bank, err = later.Client("bank"); err != nil {
-		t.Fatal(err)
-	}
-	return later
+	return openAt(b.t, path, false)
 }
 
 // keyless closes the ledger, and opens it for reading without its node key.
@@ -171,12 +169,7 @@ func (b *books) keyless() *books {
 	if err := errors.Join(b.Close(), os.Remove(dir.NodeKeyPath())); err != nil {
 		b.t.Fatal(err)
 	}
-	ledger, err := embedded.OpenReader(dir.Path, embedded.Options{})
-	if err != nil {
-		b.t.Fatal(err)
-	}
-	b.t.Cleanup(func() { _ = ledger.Close() })
-	return &books{Ledger: ledger, t: b.t, id: b.id}
+	return openAt(b.t, dir.Path, true)
 }
 
 // A ledger that no longer holds its first entries begins with a state.
@@ -344,16 +337,8 @@ func TestFork(t *testing.T) {
 	}
 	b.pay(3)
 	last := b.update(to)
-	ledger, err := embedded.Open(old, embedded.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer ledger.Close()
-	fork := &books{Ledger: ledger, t: t, id: b.id}
-	if fork.bank, err = ledger.Client("bank"); err != nil {
-		t.Fatal(err)
-	}
-	_, err = Update(t.Context(), fork.options(to))
+	fork := openAt(t, old, false)
+	_, err := Update(t.Context(), fork.options(to))
 	if err == nil || !strings.Contains(err.Error(), "is it an old copy") {
 		t.Errorf("an old copy was archived: %v", err)
 	}

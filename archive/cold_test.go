@@ -18,7 +18,6 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/storage/tier"
 	"juno/internal/test/awstest"
 	"juno/objects"
@@ -28,7 +27,7 @@ import (
 
 var services = flag.Bool("services", false, "use the MinIO server in PATH (make test-services)")
 
-var _ directoryLedger = (*embedded.Ledger)(nil)
+var _ directoryLedger = RealLedger(nil)
 
 // glacier is a bucket behind a proxy that refuses to read cold files, as S3 does. The server is
 // MinIO with -services, which has no such class itself.

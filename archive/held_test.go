@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"juno"
-	"juno/embedded"
 	"juno/objects"
 	"juno/snapshot"
 	"juno/verify/files"
@@ -203,21 +202,10 @@ func names(t *testing.T, at objects.Store) []string {
 func (b *books) restored(from objects.Store) *books {
 	b.t.Helper()
 	path := filepath.Join(b.t.TempDir(), "again")
-	o := embedded.ImportOptions{Keys: b.Directory().Path}
-	_, err := embedded.ImportFrom(b.t.Context(), path, o, func(r snapshot.Receiver) error {
-		return Read(b.t.Context(), from, b.id, r, nil)
-	})
-	if err != nil {
+	if _, err := b.Restore(b.t.Context(), from, path); err != nil {
 		b.t.Fatal(err)
 	}
-	again := &books{t: b.t, id: b.id}
-	if again.Ledger, err = embedded.Open(path, embedded.Options{}); err != nil {
-		b.t.Fatal(err)
-	}
-	b.t.Cleanup(func() { _ = again.Close() })
-	if again.bank, err = again.Client("bank"); err != nil {
-		b.t.Fatal(err)
-	}
+	again := openAt(b.t, path, false)
 	again.pay(5)
 	return again
 }
@@ -241,27 +229,10 @@ func TestHeldOfFork(t *testing.T) {
 func TestHeldAfterState(t *testing.T) {
 	b, to := openBooks(t), storeOf(t, vfs.NewMem())
 	b.pay(5)
-	file := filepath.Join(t.TempDir(), "books.juno")
-	if _, err := b.Export(t.Context(), file, false); err != nil {
-		t.Fatal(err)
-	}
-	path := filepath.Join(t.TempDir(), "later")
-	o := embedded.ImportOptions{Keys: b.Directory().Path}
-	if _, err := embedded.Import(t.Context(), file, path, o); err != nil {
-		t.Fatal(err)
-	}
-	later := &books{t: t, id: b.id}
-	var err error
-	if later.Ledger, err = embedded.Open(path, embedded.Options{}); err != nil {
-		t.Fatal(err)
-	}
-	defer later.Close()
-	if later.bank, err = later.Client("bank"); err != nil {
-		t.Fatal(err)
-	}
+	later := b.withoutHistory()
 	later.pay(5)
 	// With the snapshot that it began with, its archive would have all its entries.
-	snapshots, err := embedded.Snapshots(later.Directory())
+	snapshots, err := snapshot.List(later.Directory().SnapshotsPath(), nil)
 	for _, s := range snapshots {
 		err = errors.Join(err, os.Remove(s.Path))
 	}

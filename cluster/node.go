@@ -250,8 +250,11 @@ func (n *Node) begin(st *consensus.Stored) error {
 	n.config = configs[len(configs)-1]
 	n.admission.config.Store(n.members.acting(n.config))
 	for i := range st.Records {
-		if st.Records[i].Kind == juno.RecordEvidence {
+		switch r := &st.Records[i]; r.Kind {
+		case juno.RecordEvidence:
 			n.alarms.evidence++
+		case juno.RecordCheckpoint:
+			n.certified = r.Index
 		}
 	}
 	return n.makeCore(st)

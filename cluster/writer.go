@@ -14,6 +14,10 @@ import (
 // would otherwise be 200 bytes of proof for each command.
 const proofEvery = 64
 
+// proofGapMax is how far ahead a certificate may be and still replace a deferred one. A receipt, or
+// a restore to the entry before a large batch, would otherwise need the headers of the whole batch.
+const proofGapMax = 1024
+
 // proofTicks is the interval at which a busy node writes a certificate that was already deferred at
 // the look before, so that readers of its log lag by twice that at most.
 const proofTicks = 25
@@ -144,6 +148,9 @@ func (w *writer) deferProofs(records []juno.Record) []juno.Record {
 		if !proofs(r) {
 			kept = append(kept, r)
 			continue
+		}
+		if w.proof != nil && r.Index > w.proof.Index+proofGapMax {
+			kept = append(kept, w.takeProof())
 		}
 		proof := r
 		w.proof = &proof

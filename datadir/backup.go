@@ -34,7 +34,7 @@ func backupOn(fsys vfs.FS, from, to string) (*Directory, juno.Index, error) {
 	}
 	last, err := d.fill(source)
 	if err == nil && last > 0 {
-		err = copymark.Set(fsys, d.Path)
+		err = copymark.Write(fsys, d.Path, copymark.Read(fsys, from))
 	}
 	if err == nil {
 		err = d.Finish()

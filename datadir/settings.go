@@ -277,6 +277,14 @@ func (d *Directory) SetTransport(t juno.Transport) error { return d.put("transpo
 // SetEngine writes the setting "engine" into the settings file, and leaves the others alone.
 func (d *Directory) SetEngine(name string) error { return d.put("engine", name) }
 
+// SetArchive writes the setting "archive" into the settings file, and leaves the others alone.
+func (d *Directory) SetArchive(location string) error {
+	if err := new(Settings).set("archive", location); err != nil {
+		return err
+	}
+	return d.put("archive", location)
+}
+
 // put writes one setting into the settings file.
 func (d *Directory) put(name, value string) error {
 	file := filepath.Join(d.Path, settingsName)

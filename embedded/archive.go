@@ -87,6 +87,9 @@ var _ optional.ContinuableLog = (*clusterLog)(nil)
 func (l *clusterLog) ReadArchive(
 	ctx context.Context, after juno.Pos, adopt func([]juno.Entry, *juno.QuorumCertificate) error,
 ) error {
+	if l.mustRetain() {
+		l.consultArchive(ctx)
+	}
 	if l.archive == nil || !l.mustRetain() {
 		return nil
 	}

@@ -1,16 +1,18 @@
 package embedded
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"path/filepath"
-	"strings"
 	"sync"
 	"testing"
 
 	"juno"
+	"juno/archive"
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/objects"
 	"juno/vfs"
 )
 
@@ -113,9 +115,33 @@ func TestNoArchiveYet(t *testing.T) {
 	}
 }
 
-// A node that is so far behind that it needs the state of the others keeps its log until that is
-// archived, and then goes on.
+// A node that is so far behind that it needs the state of the others deletes its log only if its
+// archive gives that back. No archiver has run beside it.
 func TestLogIsArchivedBeforeItIsReplaced(t *testing.T) {
+	for _, archived := range []bool{false, true} {
+		t.Run(fmt.Sprint(archived), func(t *testing.T) { testReplacedLog(t, archived) })
+	}
+}
+
+func archiveInDirectory(t *testing.T, l *Ledger, path string) {
+	t.Helper()
+	store, err := objects.Open(path, vfs.OS{})
+	if err == nil {
+		_, err = archive.Update(t.Context(), &archive.Options{Ledger: l, ID: l.cluster, To: store})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func archivedIn(vault string) func(string) (string, bool) {
+	return func(name string) (string, bool) {
+		value := map[string]string{"JUNO_LOG_KEPT": "archived", "JUNO_ARCHIVE": vault}[name]
+		return value, value != ""
+	}
+}
+
+func testReplacedLog(t *testing.T, archived bool) {
 	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits(), drops: true}
 	w.limits.CacheEntriesMax = 16
 	w.build(4, datadir.Options{CheckpointEvery: 100})
@@ -131,42 +157,29 @@ func TestLogIsArchivedBeforeItIsReplaced(t *testing.T) {
 		w.submit(2, 200, juno.Single)
 	}
 	w.dropped(last + 1)
-	dir, err := datadir.Open(w.places[sleeper-1].Path)
+	path, vault := w.places[sleeper-1].Path, t.TempDir()
+	if archived {
+		archiveInDirectory(t, openReader(t, path), vault)
+	}
+	l, err := Open(path, Options{
+		Transport: w.lines.Connect, Limits: &w.limits, SegmentBytes: 16 << 10,
+		Lookup: archivedIn(vault),
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	open := func() *Ledger {
-		l, err := Open(dir.Path, Options{
-			Transport: w.lines.Connect, Limits: &w.limits, SegmentBytes: 16 << 10,
-			Lookup: keepUnarchived,
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		return l
-	}
-	l := open()
-	err = l.Watch(w.context(), func(*cluster.Status) bool { return false })
-	if err == nil || !strings.Contains(err.Error(), "in no archive") {
-		t.Errorf("the node goes on, or stopped for another reason: %v", err)
-	}
-	if err := l.Close(); err == nil {
-		t.Error("the node ended as if nothing had happened")
-	}
-	r := openReader(t, dir.Path)
-	certified, err := r.Certified(t.Context())
-	if err != nil || r.Dropped() > 0 || certified < 100 {
-		t.Fatalf("the log has entries from %d to %d, %v", r.Dropped()+1, certified, err)
-	}
-	to, err := r.Position(certified)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := dir.SetArchived(datadir.Archived{To: to}); err != nil {
-		t.Fatal(err)
-	}
-	w.nodes[sleeper-1] = open()
+	w.nodes[sleeper-1] = l
 	w.await(sleeper, "a fetched state", func(s *cluster.Status) bool {
 		return s.Applied.Index >= 2000
 	})
+	retained := l.retainedLogs()
+	if (len(retained) == 0) != archived {
+		t.Fatalf("retained %v", retained)
+	}
+	if !archived && openReader(t, retained[0].path).Head().Index < 100 {
+		t.Errorf("%v lacks entries", retained)
+	}
+	if h := l.historyReport(); h.From <= last || h.Rebuild == "" || h.Archive != vault {
+		t.Errorf("report %+v", h)
+	}
 }

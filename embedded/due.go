@@ -10,12 +10,13 @@ import (
 
 // dueBy reports whether a deadline up to a time may not be worked off yet.
 func (l *Ledger) dueBy(t juno.Millis) bool {
-	at, pending := l.db().Due()
+	at, pending := machine{l}.Due()
 	return pending && at <= t
 }
 
 // Overdue reports whether a ledger from [OpenReader] has pending entries past their deadline that
-// [Open] would expire or capture. It is false for a cluster's node and for a halted ledger.
+// [Open] would expire or capture. It is false for a cluster's node, for a halted ledger, and while
+// deadlines are held.
 func (l *Ledger) Overdue() (overdue bool, err error) {
 	err = l.rehearseDeadlines(func(writes []state.Write) bool {
 		overdue = len(writes) > 0

@@ -69,7 +69,7 @@ func (l *Ledger) nodePublics() []func() (juno.PublicKey, error) {
 // checkNodeKey finds files that were put together from two ledgers, or from two nodes. A key may be
 // nobody's: the membership that names it may not be known here yet.
 func (l *Ledger) checkNodeKey(key juno.PublicKey) error {
-	g := &l.dir.Genesis.Config
+	g := l.dir.Genesis.FirstConfig()
 	if m, _, ok := g.Member(l.id); g.AdminThreshold == 0 && ok && m.Public != key {
 		return fmt.Errorf("%s: key %s, the genesis names %s: the files are of two ledgers",
 			l.dir.NodeKeyPath(), key.ID(), m.Public.ID())

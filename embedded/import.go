@@ -52,11 +52,19 @@ type ImportOptions struct {
 	// as in the default exports of clusters of release 5d3b088. All other checks apply, and the
 	// verdict goes on saying that the state is not proven.
 	TrustState bool
+	// Open has the options with which the new ledger is opened to compute its state, such as
+	// Progress and Warn.
+	Open Options
+	// Prepare, if not nil, gets the new ledger for reading before its directory counts, and may add
+	// files there. If it returns a change, that is logged as Options.Resume. An error ends the
+	// import, and nothing is left.
+	Prepare func(*Ledger) (resume *juno.ModeChange, err error)
 }
 
 // Import makes a ledger of an export in path, which must be empty or absent. Everything is verified
-// on the way, by the rules of verify/files, but for the client signatures and the execution, which
-// opening the ledger and juno verify check. What is not proven is refused, and nothing is left.
+// on the way, by the rules of verify/files, but for the client signatures, which juno verify
+// checks. What is not proven is refused, and nothing is left. The entries are executed, so the
+// ledger is ready to be queried.
 func Import(
 	ctx context.Context, export, path string, o ImportOptions,
 ) (info ImportInfo, err error) {
@@ -89,6 +97,9 @@ func ImportFrom(
 		err = copymark.Set(i.fsys, path)
 	}
 	if err = errors.Join(err, i.close()); err == nil {
+		err = i.execute(&o)
+	}
+	if err == nil {
 		err = i.dir.Finish()
 	}
 	if err != nil && i.dir != nil {
@@ -104,6 +115,7 @@ type importer struct {
 	fsys   vfs.FS
 	path   string
 	keys   string
+	keyDir *datadir.Directory // of keys; nil without them
 	trust  bool
 	fenced bool // the genesis or the state has rules that earlier releases do not know
 	audit  *files.ExportAudit
@@ -127,7 +139,10 @@ func (i *importer) Genesis(g *juno.Genesis) error {
 		return err
 	}
 	i.info.Cluster, i.start, i.fenced = g.ID(), juno.Pos{Hash: g.Origin()}, fencedFromStart(g)
-	var err error
+	err := i.findKeys()
+	if err != nil {
+		return err
+	}
 	if i.dir, err = datadir.Begin(i.path, g); err != nil {
 		return fmt.Errorf("import into %s: %w", i.path, err)
 	}
@@ -282,10 +297,8 @@ func (i *importer) finish() error {
 		return err
 	}
 	i.info.Tip = i.log.Tip()
-	if err := i.takeKeys(); err != nil {
-		return err
-	}
-	if i.info.CanWrite && i.info.Tip.Index > 0 && i.proof != nil {
+	// After the last entry of an epoch, such as a recovery, the node has promised nothing yet.
+	if i.info.CanWrite && i.proof != nil && i.proof.Head.Type != juno.EntryConfig {
 		i.batch.Records = append(i.batch.Records, consensus.AloneRecords(i.proof)...)
 		if err := i.flush(); err != nil {
 			return err
@@ -301,26 +314,6 @@ func (i *importer) finish() error {
 		}
 	}
 	return nil
-}
-
-// takeKeys copies the keys and settings of another directory of the same ledger.
-func (i *importer) takeKeys() error {
-	if i.keys == "" {
-		return nil
-	}
-	from, err := datadir.Open(i.keys)
-	if err != nil {
-		return err
-	}
-	if from.Genesis.ID() != i.info.Cluster {
-		return fmt.Errorf("%s holds ledger %s, the carrier %s", i.keys, from.Genesis.ID().Short(),
-			i.info.Cluster.Short())
-	}
-	if err := i.dir.CopySettings(from); err != nil {
-		return err
-	}
-	i.info.CanWrite, err = i.dir.CopyKeys(from)
-	return err
 }
 
 func (i *importer) close() error {

@@ -9,6 +9,7 @@ import (
 	"juno/cluster"
 	"juno/internal/command/replay"
 	"juno/internal/command/submit"
+	"juno/internal/recovery"
 )
 
 // Register makes a new client with a key of its own, which is kept in the directory. Only an
@@ -101,10 +102,7 @@ func (k keyLedger) Record(_ context.Context, id juno.KeyID) (*juno.KeyRecord, er
 func (k keyLedger) Complete() bool { return k.alone() }
 
 // alone reports whether there never was another node, so that the log here knows of everything.
-func (l *Ledger) alone() bool {
-	g := &l.dir.Genesis.Config
-	return len(g.Voters) == 1 && g.AdminThreshold == 0
-}
+func (l *Ledger) alone() bool { return recovery.Alone(l.dir.Genesis) }
 
 // Submit implements submit.Ledger.
 func (k keyLedger) Submit(

@@ -71,6 +71,10 @@ type Options struct {
 	// ReadOnly makes Open start no node, so that no entry is signed. Unlike a ledger from
 	// OpenReader, it locks the directory, can be scrubbed, and repairs damaged files.
 	ReadOnly bool
+	// Resume, if not nil, is an approved resume that Open logs before any pending entry ends at its
+	// deadline. With HoldDeadlines, overdue entries stay pending. It needs juno.RulesHold and a
+	// ledger of one voter.
+	Resume *juno.ModeChange
 }
 
 func limits(o *Options) consensus.Limits {
@@ -113,6 +117,8 @@ type Ledger struct {
 	// members are in force after the head, for a ledger without a node.
 	members atomic.Pointer[juno.EpochConfig]
 	ready   bool // it was opened to the end
+	// resuming is set until Options.Resume is in the log.
+	resuming atomic.Bool
 
 	adopting sync.Mutex // held by adoptNodeKey
 	// changing is held while keys change, one change at a time, and is taken before any other
@@ -145,7 +151,7 @@ type Ledger struct {
 // datadir.ErrLocked. OpenReader needs no lock. An Open that fails changes nothing but what can be
 // computed again or was damaged. If the start needs entries that are damaged, Open waits until the
 // other nodes have supplied them; without a Transport it fails with wal.ErrCorrupt.
-func Open(path string, o Options) (_ *Ledger, err error) {
+func Open(path string, o Options) (*Ledger, error) {
 	l, err := readDirectory(path, &o)
 	if err != nil {
 		return nil, err
@@ -153,27 +159,44 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 	if err := l.checkEngine(&o.Engine); err != nil {
 		return nil, err
 	}
-	l.networked = o.Transport != nil || o.Answer != nil || !l.alone()
 	if l.lock, err = l.dir.Lock(); err != nil {
 		return nil, err
 	}
+	return l.openLocked(o)
+}
+
+// openLocked is the rest of Open, once the directory is locked.
+func (l *Ledger) openLocked(o Options) (*Ledger, error) {
+	l.resuming.Store(o.Resume != nil)
+	if err := l.startAll(o); err != nil {
+		return nil, err
+	}
+	if err := l.logResume(&o); err != nil {
+		return nil, errors.Join(err, l.Close())
+	}
+	return l, nil
+}
+
+// startAll starts the ledger and its background work, or releases the directory.
+func (l *Ledger) startAll(o Options) (err error) {
+	l.networked = o.Transport != nil || o.Answer != nil || !l.alone()
 	defer func() {
 		if err != nil {
 			_ = l.release()
 		}
 	}()
 	if err := l.syncNames(); err != nil {
-		return nil, err
+		return err
 	}
 	if err := l.warnOfSharedKeys(); err != nil {
-		return nil, err
+		return err
 	}
 	if err := l.readIdentity(); err != nil {
-		return nil, err
+		return err
 	}
 	l.prepareSources(&o)
 	if err := l.startComplete(&o); err != nil {
-		return nil, err
+		return err
 	}
 	l.ready = true
 	l.noteRebuilt()
@@ -186,7 +209,7 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 	if l.derived.baseLost.Load() {
 		l.scrubber.Request() // which writes the snapshots again
 	}
-	return l, nil
+	return nil
 }
 
 // startBackground starts what runs beside a node.
@@ -197,6 +220,7 @@ func (l *Ledger) startBackground() {
 	}
 	l.snapshots.start()
 	l.stopWatch = l.watchLog()
+	l.sources.watching.Go(func() { l.log.watchArchive(l.derived.ctx) })
 	l.entered()
 }
 
@@ -205,7 +229,7 @@ func (l *Ledger) start(o *Options) error {
 	if err := l.checkPromises(); err != nil {
 		return err
 	}
-	if err := l.openState(); err != nil {
+	if err := l.openStateMakingRoom(); err != nil {
 		return err
 	}
 	if l.repairs {
@@ -214,14 +238,12 @@ func (l *Ledger) start(o *Options) error {
 		}
 	}
 	if l.readOnly {
-		return l.withSoundState(func() error { return l.readFinal(o.Progress) })
+		return l.withSoundState(func() error { return l.readFinal(o) })
 	}
 	if err := l.fenceForState(); err != nil {
 		return err
 	}
-	if err := copymark.Clear(l.fsys, l.dir.Path); err != nil {
-		return err
-	}
+	l.dropAtStart(l.db().Applied())
 	l.snapshots.prepare(l)
 	l.loadDenied()
 	return l.startNode(o)
@@ -229,6 +251,15 @@ func (l *Ledger) start(o *Options) error {
 
 // readDirectory reads what the directory says of itself, and touches nothing.
 func readDirectory(path string, o *Options) (*Ledger, error) {
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	return ledgerIn(dir, o)
+}
+
+// ledgerIn completes the options, and returns a ledger of which nothing is open yet.
+func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	if o.FS == nil {
 		o.FS = vfs.OS{}
 	}
@@ -241,13 +272,9 @@ func readDirectory(path string, o *Options) (*Ledger, error) {
 	if o.Warn == nil {
 		o.Warn = func(string) {}
 	}
-	dir, err := datadir.Open(path)
-	if err != nil {
-		return nil, err
-	}
 	if len(dir.Genesis.Recoveries) > 0 {
 		if _, err := verify.FromGenesis(dir.Genesis, juno.ClusterID{}); err != nil {
-			return nil, fmt.Errorf("genesis of %s: %w", path, err)
+			return nil, fmt.Errorf("genesis of %s: %w", dir.Path, err)
 		}
 	}
 	l := &Ledger{
@@ -330,7 +357,7 @@ func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 	l.log = &clusterLog{
 		log: log, options: o, dir: l.dir, settings: &l.settings,
 		fatal: l.fatal, warn: l.warn, damage: &l.damage,
-		ownEngine: l.settings.Engine == datadir.OwnEngine,
+		ownEngine: l.settings.Engine == datadir.OwnEngine, readBack: readBack{Ledger: l},
 	}
 	l.witnessed = witness.NewLedger(l.fsys, l.dir.WitnessesPath(), l.cluster,
 		witnessedHistory{l})
@@ -341,6 +368,12 @@ func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 func (l *Ledger) startNode(o *Options) error {
 	prefix, unread, err := l.replayValidator(l.hasPeers(o))
 	if err != nil {
+		return err
+	}
+	if err := l.checkResume(o.Resume, prefix); err != nil {
+		return err
+	}
+	if err := copymark.Clear(l.fsys, l.dir.Path); err != nil {
 		return err
 	}
 	if err := l.finishKeyChanges(prefix.Keyring()); err != nil {

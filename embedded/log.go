@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"sync"
@@ -28,10 +29,10 @@ type clusterLog struct {
 	archive  *tier.Tier // nil without the setting
 	// ownEngine says that Juno's own consensus runs on the log, which survives failed reads.
 	ownEngine bool
-	// certified is the newest checkpoint that makes the entries before it needless. The goroutine
-	// that writes has it.
-	certified juno.Index
-	dropped   juno.Index // up to which it has dropped whole segments; the same goroutine has it
+	// certified is the newest checkpoint that makes the entries before it needless.
+	certified atomic.Uint64
+	dropped   juno.Index // up to which it has dropped whole segments; the writer has it
+	readBack  readBack
 	// fatal is told of a read that failed, if the engine cannot go on without the answer.
 	fatal       func(error)
 	warn        func(string)
@@ -182,14 +183,21 @@ func (l *clusterLog) Stored() (*consensus.Stored, error) {
 
 // newestHistory returns the last record of a kind of history. It looks at longer and longer ends
 // of the log: proofs are never far from the end, checkpoints may be anywhere.
-func (l *clusterLog) newestHistory(k juno.RecordKind) (newest juno.Record, found bool) {
-	last := l.wal().LastIndex()
+func (l *clusterLog) newestHistory(k juno.RecordKind) (juno.Record, bool) {
+	return l.newestBefore(k, 0)
+}
+
+// newestBefore is newestHistory among the records of the entries before end, unless that is 0.
+func (l *clusterLog) newestBefore(
+	k juno.RecordKind, end juno.Index,
+) (newest juno.Record, found bool) {
+	last := cmp.Or(end, l.wal().LastIndex())
 	for reach := juno.Index(1024); !found; reach *= 16 {
 		from := juno.Index(0)
 		if reach < last {
 			from = last - reach
 		}
-		for r, err := range walport.Records(l.wal(), k, from, 0) {
+		for r, err := range walport.Records(l.wal(), k, from, end) {
 			if err != nil {
 				l.readFailed(err)
 				return juno.Record{}, false

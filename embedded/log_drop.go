@@ -8,13 +8,44 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/snapshot"
-	"juno/wal"
 )
 
 // Certified implements cluster.Log.
 func (l *clusterLog) Certified(index juno.Index) error {
-	l.certified = index
+	l.certified.Store(uint64(index))
 	return l.drop()
+}
+
+// openStateMakingRoom is openState, which drops entries first if a full disk prevents it.
+func (l *Ledger) openStateMakingRoom() error {
+	err := l.openState()
+	if !errors.Is(err, db.ErrFull) || l.readOnly || l.settings.LogKept == datadir.KeepAll {
+		return err
+	}
+	if failure := l.log.wal().Mend(); failure != nil {
+		return errors.Join(err, failure)
+	}
+	l.log.consultArchive(l.derived.ctx)
+	l.dropAtStart(l.log.wal().LastIndex()) // a state is durable at each of its checkpoints
+	return l.openState()
+}
+
+// dropAtStart drops what the last run could have dropped: the entries before the second-newest
+// certified checkpoint, as far as they are executed. A failure only keeps them.
+func (l *Ledger) dropAtStart(executed juno.Index) {
+	if l.settings.LogKept == datadir.KeepAll || len(l.log.wal().Damage()) > 0 {
+		return
+	}
+	newest, found := l.log.newestHistory(juno.RecordCheckpoint)
+	if !found {
+		return
+	}
+	before, _ := l.log.newestBefore(juno.RecordCheckpoint, newest.Index)
+	needless := min(before.Index, executed)
+	l.log.Committed(needless)
+	if err := l.log.Certified(needless); err != nil {
+		l.warn(fmt.Sprintf("drop entries (log_kept = %s): %v", l.settings.LogKept, err))
+	}
 }
 
 // Idle implements cluster.Log. An archive may have got further since the last checkpoint.
@@ -56,7 +87,7 @@ func (l *clusterLog) lastProven() juno.Index {
 
 // drop drops the entries that nobody needs here and that are not to be kept.
 func (l *clusterLog) drop() error {
-	index := l.deletable(l.certified)
+	index := l.deletable(juno.Index(l.certified.Load()))
 	if index <= max(l.dropped, l.Start().Index+db.LogBehind) {
 		return nil
 	}
@@ -91,31 +122,4 @@ func (l *clusterLog) drop() error {
 	}
 	l.dropped = index
 	return nil
-}
-
-// archived returns the last entry up to which an archive was found to have everything that the log
-// holds; 0 if nothing proves that. What says so is a file that anything may have happened to: it
-// counts only for the very entry that the log has at that index.
-func (l *clusterLog) archived() juno.Index {
-	found, err := l.dir.Archived()
-	if err != nil {
-		l.warn(fmt.Sprintf("%v; until then no entry is dropped", err))
-		return 0
-	}
-	if found.To.Index == 0 || found.After > l.Start().Index {
-		return 0 // nothing is archived yet, or the archive begins later than the log
-	}
-	here, err := l.wal().Pos(found.To.Index)
-	switch {
-	case errors.Is(err, wal.ErrOutOfRange):
-		return 0 // dropped before, or not here yet
-	case err != nil:
-		l.readFailed(err)
-		return 0
-	case here != found.To:
-		l.warn(fmt.Sprintf("the archive has another history than this ledger: entry %d is %s "+
-			"there, and %s here; no entry is dropped", here.Index, found.To.Hash, here.Hash))
-		return 0
-	}
-	return here.Index
 }

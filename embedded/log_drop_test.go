@@ -1,11 +1,15 @@
 package embedded
 
 import (
+	"errors"
 	"path/filepath"
 	"sync/atomic"
 	"testing"
 
+	"juno"
+	"juno/cluster"
 	"juno/datadir"
+	"juno/db"
 	"juno/vfs"
 )
 
@@ -74,5 +78,79 @@ func TestVerifyAfterDrop(t *testing.T) {
 		if got != "1 1\n" {
 			t.Errorf("verify_%s(): %q", check, got)
 		}
+	}
+}
+
+// runOnce opens a ledger, lets it pass exactly one checkpoint, and returns what it has dropped.
+func runOnce(t *testing.T, path string, o Options) juno.Index {
+	t.Helper()
+	o.SegmentBytes = 4 << 10
+	l, err := Open(path, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	head := l.Head().Index
+	for l.Head().Index/500 == head/500 {
+		must(t, l, "operator", pay(100)...)
+	}
+	err = l.Watch(t.Context(), func(s *cluster.Status) bool { return s.Certified > head })
+	if err == nil {
+		_, err = l.Snapshot(t.Context(), nil) // the automatic one may come too late for Close
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return l.Dropped()
+}
+
+func TestRetentionSurvivesRestarts(t *testing.T) {
+	dir, err := datadir.Create(filepath.Join(t.TempDir(), "books"),
+		datadir.Options{Open: true, CheckpointEvery: 500})
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := Options{
+		Lookup: func(name string) (string, bool) { return "certified", name == "JUNO_LOG_KEPT" },
+	}
+	for run := range juno.Index(4) {
+		// The entries after the second-newest checkpoint stay.
+		if got := runOnce(t, dir.Path, o); got > 500*run+100 || run == 3 && got == 0 {
+			t.Errorf("run %d: entries up to %d are dropped", run, got)
+		}
+	}
+}
+
+// fullDisk has no room while a file exists.
+type fullDisk struct {
+	vfs.OS
+	file string
+}
+
+func (d fullDisk) FreeBytes(dir string) (int64, error) {
+	if _, err := d.Stat(d.file); err == nil {
+		return 100 << 20, nil
+	}
+	return d.OS.FreeBytes(dir)
+}
+
+func TestArchivingFreesAFullDisk(t *testing.T) {
+	dir, err := datadir.Create(filepath.Join(t.TempDir(), "books"),
+		datadir.Options{Open: true, CheckpointEvery: 500})
+	if err != nil {
+		t.Fatal(err)
+	}
+	vault := t.TempDir()
+	o := Options{Lookup: archivedIn(vault)}
+	for range 4 {
+		runOnce(t, dir.Path, o)
+	}
+	o.FS = fullDisk{file: filepath.Join(dir.LogPath(), "00000001.wal")}
+	if _, err := Open(dir.Path, o); !errors.Is(err, db.ErrFull) {
+		t.Fatalf("nothing is archived: %v", err)
+	}
+	archiveInDirectory(t, openReader(t, dir.Path), vault)
+	if runOnce(t, dir.Path, o) == 0 {
+		t.Error("nothing was dropped")
 	}
 }

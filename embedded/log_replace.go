@@ -2,10 +2,8 @@ package embedded
 
 import (
 	"errors"
-	"fmt"
 
 	"juno"
-	"juno/datadir"
 	"juno/internal/recovery/logswap"
 	"juno/internal/storage/walport"
 	"juno/wal"
@@ -15,13 +13,6 @@ import (
 // memberships, certificates and hard state. first comes after those: without the core's newest
 // records the old ones would speak of positions that the new log does not hold.
 func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
-	if l.settings.LogKept == datadir.KeepUnarchived && l.mustRetain() {
-		// The archiver reads only the current log, so a retained one would never be archived.
-		return fmt.Errorf("this node is so far behind that the state of the others has to take "+
-			"the place of its log, but its entries up to %d are in no archive (log_kept = "+
-			"archived): call juno archive for %s, and start the node again", l.lastProven(),
-			l.dir.Path)
-	}
 	if _, err := l.epochs(); err != nil { // the new log must lack none
 		return err
 	}

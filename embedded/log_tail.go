@@ -97,6 +97,9 @@ func (l *Ledger) checkArchiveEnd(ctx context.Context) error {
 	defer cancel()
 	s, err := salvage.Open(ctx, l.settings.Archive, l.cluster, l.warn)
 	if err != nil {
+		if none, ok := errors.AsType[salvage.NoSource](err); ok {
+			err = fmt.Errorf("it has no file of ledger %s", none.Ledger.Short())
+		}
 		if l.log.wal().LastIndex() > 0 {
 			l.warn(fmt.Sprintf("the archive cannot show whether %s is the newest copy of the "+
 				"ledger; unless nothing was archived yet, an older one would fork it: %v",

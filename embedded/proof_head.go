@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/recovery"
 )
 
 // certifyHead returns a commit certificate of the newest entry if the log has none yet, and this
@@ -22,14 +23,6 @@ func (l *Ledger) certifyHead() (*juno.QuorumCertificate, error) {
 		return nil, err
 	}
 	log := &headers{history: l.queryHistory()}
-	header, _ := log.HeaderAt(head.Index)
-	vote := juno.Vote{
-		Term: header.Term, Node: l.id, Accepted: &head, Prepared: &head, Committed: head,
-	}
-	c := &juno.QuorumCertificate{
-		Term: header.Term, Pos: head, Kind: juno.Commit,
-		Votes: []juno.SignedVote{juno.SignVote(key, l.cluster, vote)},
-	}
-	c, err = c.Detach(log)
+	c, err := recovery.Certify(key, l.cluster, l.id, head, log)
 	return c, cmp.Or(log.err, err)
 }

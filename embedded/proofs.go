@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -92,6 +93,12 @@ func (l *Ledger) Admin(kind juno.Kind, payload []byte) error {
 		}
 		if change.Halted {
 			return l.Halt(change)
+		}
+		if change.HoldDeadlines {
+			rules, err := l.db().Rules(context.Background())
+			if err = cmp.Or(err, checkHoldRules(rules)); err != nil {
+				return err
+			}
 		}
 		newest := l.Status().ModeNonce
 		if change.ProtectClients != nil {

@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -74,7 +75,7 @@ func openDirectoryReader(path string, o Options, damaged bool) (_ *Ledger, err e
 		return nil, err
 	}
 	if err = l.openState(); err == nil {
-		err = l.readFinal(o.Progress)
+		err = l.readFinal(&o)
 	}
 	if damage := l.log.wal().Damage(); errors.Is(err, wal.ErrCorrupt) && len(damage) > 0 {
 		err = l.explainDamage(err, damage)
@@ -216,14 +217,15 @@ func (l *Ledger) awaitProof() error {
 }
 
 // readFinal executes what the log shows to be final, for a ledger without a node.
-func (l *Ledger) readFinal(progress juno.Progress) error {
+func (l *Ledger) readFinal(o *Options) error {
 	if err := l.awaitProof(); err != nil {
 		return err
 	}
 	if to := l.final(); to > l.db().Applied() {
-		err := l.db().Replay(context.Background(), to, func(done, total juno.Index) {
-			if progress != nil {
-				progress(int(done), int(total))
+		ctx := cmp.Or(o.Context, context.Background())
+		err := l.db().Replay(ctx, to, func(done, total juno.Index) {
+			if o.Progress != nil {
+				o.Progress(int(done), int(total))
 			}
 		})
 		if err != nil {
@@ -265,7 +267,7 @@ func (l *Ledger) Refresh() error {
 		return fmt.Errorf("the log of %s begins after entry %d now: open the ledger again",
 			l.dir.Path, l.log.Start().Index)
 	}
-	return l.readFinal(nil)
+	return l.readFinal(&Options{})
 }
 
 // signs reports whether this node votes today, so that its word counts. A ledger that is only read

@@ -4,12 +4,16 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
 	"time"
 
 	"juno"
 	"juno/db"
 	"juno/internal/access/scope"
 	"juno/internal/health"
+	"juno/internal/recovery/salvage"
 	"juno/internal/sys/inodes"
 )
 
@@ -50,7 +54,8 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 		r.Stalled = "the node has stopped: " + err.Error()
 	}
 	l.reportRounds(r)
-	r.Storage = l.storageReport()
+	r.Storage, r.History = l.storageReport(), l.historyReport()
+	r.DeadlinesHeld = l.db().DeadlinesHeld()
 	for _, p := range status.Peers {
 		r.Peers = append(r.Peers, juno.PeerReport{
 			Node: p.Node, HeardMillis: p.Heard, Committed: p.Committed, Refused: p.Refused,
@@ -81,4 +86,21 @@ func (l *Ledger) reportRounds(r *juno.NodeReport) {
 	archived := health.Archive.Last(l.fsys, l.dir.Path)
 	r.Cosigned, r.Archived, r.WitnessProblem = cosigned.Index, archived.Index, cosigned.Problem
 	r.CosignedAgeMillis, r.ArchivedAgeMillis = age(cosigned), age(archived)
+}
+
+// historyReport says which entries the node holds.
+func (l *Ledger) historyReport() juno.HistoryReport {
+	h := juno.HistoryReport{
+		LogFrom: l.Dropped() + 1, From: l.FirstEntry(), LogKept: string(l.settings.LogKept),
+		Archive: salvage.NameOf(l.settings.Archive),
+	}
+	if h.Archive != "" && !strings.Contains(h.Archive, "://") {
+		h.Archive, _ = filepath.Abs(h.Archive) // the reader has another working directory
+	}
+	if l.isInterim(l.db()) {
+		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)
+	}
+	noted, _ := l.dir.Archived() // a damaged note says nothing
+	h.Verified = noted.To.Index
+	return h
 }

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
+	"juno/internal/storage/copymark"
 	"juno/vfs"
 )
 
@@ -22,6 +23,10 @@ func (l *Ledger) notWritable() error {
 	}
 	if l.damagedKey != nil {
 		return fmt.Errorf("%w: %w", ErrReadOnly, l.damagedKey)
+	}
+	if copymark.Read(l.fsys, l.dir.Path).Rewound {
+		return fmt.Errorf("%w: it was restored to a point in time; juno recover continues it "+
+			"under a new identity", ErrReadOnly)
 	}
 	return fmt.Errorf("%w: this directory has no node key", ErrReadOnly)
 }

@@ -171,7 +171,11 @@ func (m machine) OverQuota(client string) bool { return m.db().OverQuota(client)
 func (m machine) Lag() (juno.Index, int) { return m.db().Lag() }
 
 // Due implements optional.DueMachine.
-func (m machine) Due() (juno.Millis, bool) { return m.db().Due() }
+func (m machine) Due() (juno.Millis, bool) {
+	resuming := m.resuming.Load() // first, because the state must not be older than this
+	at, pending := m.db().Due()
+	return at, pending && !resuming
+}
 
 // Result implements cluster.Machine.
 func (m machine) Result(index juno.Index) (r juno.Result, err error) {

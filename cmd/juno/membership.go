@@ -134,6 +134,11 @@ func (m *membershipCall) submit(
 			return err
 		}
 	}
+	if change.Home != nil && (m.Action == cosign.NodeAdd || m.Action == cosign.NodeRecover) {
+		if err := inheritRetention(c, change.Home, k.Members(), k.Nodes(ctx)); err != nil {
+			return err
+		}
+	}
 	within, cancel := context.WithTimeout(ctx, changeWithin)
 	defer cancel()
 	switch err := k.ChangeMembers(within, change.ConfigChange); {
@@ -209,7 +214,8 @@ func (m *membershipCall) say(c cli.Console, change *cosign.Change) error {
 	case m.Action == cosign.NodeRotate:
 		fmt.Fprintf(c.Out, "%s signs with key %s from now on\n", node.ID, node.Public.ID())
 	case change.Home != nil:
-		fmt.Fprintf(c.Out, "next: juno server %s --listen %s\n", change.Home.Path, node.Address)
+		fmt.Fprintf(c.Out, "next: juno server %s --listen %s\n", shellWord(change.Home.Path),
+			node.Address)
 	case m.Action.NewKeyRole() != 0:
 		fmt.Fprintf(c.Out, "next, the owner of %s: juno server NODEDIR --listen %s\n", node.ID,
 			node.Address)

@@ -417,6 +417,11 @@ func (n *notary) believe(c *juno.QuorumCertificate) error {
 	if err != nil {
 		return nil
 	}
+	if c.Pos.Index > n.proven()+proofEvery { // a restore to the entry before a large batch needs it
+		if err := n.write(); err != nil {
+			return err
+		}
+	}
 	n.proof = detached
 	n.own = slices.DeleteFunc(n.own, func(v juno.SignedVote) bool {
 		return v.Prepared.Index <= c.Pos.Index

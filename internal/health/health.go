@@ -64,15 +64,20 @@ type Cluster struct {
 	Halted bool
 	// Stalled says why no write can commit, apart from a halt; empty if writes can.
 	Stalled string
+	// DeadlinesHeld reports whether more voters say that deadlines are held than may be faulty.
+	DeadlinesHeld bool
 }
 
 // OfCluster judges a cluster by the reports of the voters that answer.
 func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
-	voting, working, accepting, halted := 0, 0, 0, 0
+	voting, working, accepting, halted, held := 0, 0, 0, 0, 0
 	example := ""
 	for _, r := range voters {
 		if r.Halted {
 			halted++
+		}
+		if r.DeadlinesHeld {
+			held++
 		}
 		if !Votes(r) {
 			continue
@@ -89,6 +94,7 @@ func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
 	}
 	all, needed := len(config.Voters), config.Quorum()
 	c := Cluster{Quorum: voting >= needed, Halted: halted > all-needed}
+	c.DeadlinesHeld = held > all-needed
 	switch {
 	case len(voters) < needed:
 		c.Stalled = fmt.Sprintf("%d of %d voters answer, %d are needed", len(voters), all, needed)

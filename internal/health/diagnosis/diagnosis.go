@@ -91,6 +91,7 @@ func New(
 		s.judgeAlarms(n)
 		s.judgeRounds(n)
 		s.judgeStorage(n)
+		s.judgeHistory(n)
 	}
 	slices.SortStableFunc(s.Problems, func(a, b Problem) int { return cmp.Compare(a.Code, b.Code) })
 	return s
@@ -215,6 +216,10 @@ func (s *Cluster) judgeCluster(state health.Cluster) {
 	if halted > 0 {
 		s.add(ExitHalted, nil, "halted by administrators, as %d nodes say; juno resume ends that",
 			halted)
+	}
+	if state.DeadlinesHeld {
+		s.add(ExitWarning, nil, "deadlines are held: no pending entry expires or is captured by "+
+			"time; juno resume ends that")
 	}
 }
 

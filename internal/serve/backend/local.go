@@ -142,11 +142,15 @@ func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
 	if err != nil {
 		return append(facts, text("problem", err.Error())), nil
 	}
+	facts = append(facts, number("rules version", int64(r.Rules)))
 	if r.Stalled != "" {
 		facts = append(facts, text("stalled", r.Stalled))
 	}
 	if r.Halted {
 		facts = append(facts, text("halted", "yes"))
+	}
+	if r.DeadlinesHeld {
+		facts = append(facts, text("deadlines", "held, until juno resume"))
 	}
 	if r.Storage.Damage != "" {
 		facts = append(facts, text("damage", r.Storage.Damage))
@@ -154,5 +158,5 @@ func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
 	if r.WitnessProblem != "" {
 		facts = append(facts, text("witness problem", r.WitnessProblem))
 	}
-	return append(facts, health.RoundFacts(r)...), nil
+	return slices.Concat(facts, health.RoundFacts(r), health.HistoryFacts(&r.History)), nil
 }

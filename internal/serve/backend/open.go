@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"juno"
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/recovery/salvage"
@@ -27,8 +28,17 @@ func (o Options) software() string { return "juno " + o.Version }
 
 // OpenLedger opens a directory for a verb: warnings and the progress of a long start go to err.
 func OpenLedger(o Options, path string) (*embedded.Ledger, error) {
+	return OpenResuming(o, path, nil)
+}
+
+// OpenResuming is OpenLedger with embedded.Options.Resume.
+func OpenResuming(o Options, path string, resume *juno.ModeChange) (*embedded.Ledger, error) {
 	copied := IsCopy(path)
-	ledger, err := openWith(o, path, embedded.Open)
+	open := func(path string, o embedded.Options) (*embedded.Ledger, error) {
+		o.Resume = resume
+		return embedded.Open(path, o)
+	}
+	ledger, err := openWith(o, path, open)
 	if err == nil && copied && !ledger.ReadOnly() {
 		fmt.Fprintf(o.Err, "note: %s was a copy, and now continues the ledger; writing to the "+
 			"original as well would fork it\n", path)

@@ -68,6 +68,7 @@ func (k *Remote) Report(ctx context.Context) (*juno.NodeReport, error) {
 	}
 	state := diagnosis.Health(config, nodes)
 	r.Reachable, r.Halted, r.Stalled = state.Quorum, state.Halted, state.Stalled
+	r.DeadlinesHeld = state.DeadlinesHeld
 	return r, nil
 }
 

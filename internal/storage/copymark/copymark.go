@@ -2,11 +2,12 @@
 // import, until a node first starts in it.
 //
 // The original may have gone on since the copy was made, so a reader must not predict the next
-// entries of a copy. The mark is an empty file. It never decides whether a read may write, because
+// entries of a copy. The mark is a small file. It never decides whether a read may write, because
 // a copy made with cp has no mark.
 package copymark
 
 import (
+	"encoding/json"
 	"errors"
 	"io/fs"
 	"path/filepath"
@@ -15,6 +16,33 @@ import (
 )
 
 const name = "COPY"
+
+// Notes are what a restore leaves in the mark, for the recovery that continues the copy.
+type Notes struct {
+	// Rewound says that the copy was restored to a point in time.
+	Rewound       bool `json:"rewound,omitempty"`
+	HoldDeadlines bool `json:"hold_deadlines,omitempty"`
+	// Halt is the number of the halt that was in force in the source; 0 if none was.
+	Halt uint64 `json:"halt,omitempty"`
+}
+
+// Write marks a directory, with notes.
+func Write(fsys vfs.FS, dir string, n Notes) error {
+	b, err := json.Marshal(n)
+	if err != nil {
+		return err
+	}
+	return vfs.WriteFile(fsys, filepath.Join(dir, name), b)
+}
+
+// Read returns the notes of a directory, if it has any.
+func Read(fsys vfs.FS, dir string) (n Notes) {
+	const bytesMax = 1024
+	if b, err := vfs.ReadFile(fsys, filepath.Join(dir, name), bytesMax); err == nil {
+		_ = json.Unmarshal(b, &n) // most marks are empty
+	}
+	return n
+}
 
 // Set marks a directory.
 func Set(fsys vfs.FS, dir string) error {

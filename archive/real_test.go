@@ -1,0 +1,54 @@
+package archive_test
+
+import (
+	"context"
+
+	"juno"
+	"juno/archive"
+	"juno/embedded"
+	"juno/objects"
+	"juno/snapshot"
+)
+
+func init() {
+	archive.OpenReal = func(path string, reader bool) (archive.RealLedger, error) {
+		open := embedded.Open
+		if reader {
+			open = embedded.OpenReader
+		}
+		l, err := open(path, embedded.Options{})
+		return realLedger{l}, err
+	}
+}
+
+type realLedger struct{ *embedded.Ledger }
+
+func (l realLedger) Send(ctx context.Context, text string) ([]juno.Outcome, error) {
+	bank, err := l.Client("bank")
+	if err != nil {
+		return nil, err
+	}
+	return bank.Submit(ctx, []string{text}, juno.Single, nil)
+}
+
+func (l realLedger) options() embedded.ImportOptions {
+	return embedded.ImportOptions{Pinned: l.Directory().Genesis.ID(), Keys: l.Directory().Path}
+}
+
+func (l realLedger) ImportState(ctx context.Context, path string) error {
+	_, err := l.Export(ctx, path+".juno", false)
+	if err == nil {
+		_, err = embedded.Import(ctx, path+".juno", path, l.options())
+	}
+	return err
+}
+
+func (l realLedger) Restore(
+	ctx context.Context, from objects.Store, path string,
+) (juno.Pos, error) {
+	o := l.options()
+	info, err := embedded.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
+		return archive.Read(ctx, from, o.Pinned, to, nil)
+	})
+	return info.Tip, err
+}

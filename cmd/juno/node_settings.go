@@ -1,0 +1,49 @@
+package main
+
+import (
+	"fmt"
+	"os"
+
+	"juno"
+	"juno/client"
+	"juno/datadir"
+	"juno/internal/cli"
+	"juno/internal/health"
+)
+
+// inheritRetention gives the directory of a new node the archive of its peers, without which it
+// would lack the history that they have dropped. It only advises on log_kept, because the node may
+// be the one that is meant to keep every entry.
+func inheritRetention(
+	c cli.Console, dir *datadir.Directory, members *juno.EpochConfig, peers []client.NodeStatus,
+) error {
+	own, err := dir.Settings(os.LookupEnv)
+	if err != nil {
+		return err
+	}
+	var voters []*juno.NodeReport
+	for i := range peers {
+		if peers[i].Err == nil && peers[i].Voter {
+			voters = append(voters, &peers[i].Report)
+		}
+	}
+	if shared := health.SharedArchive(members, voters); own.Archive == "" && shared != "" {
+		if err := dir.SetArchive(shared); err != nil {
+			return err
+		}
+		own.Archive = shared
+		fmt.Fprintf(c.Err, "note: %s gets the setting archive = %s, like the other nodes\n",
+			dir.Path, shared)
+	}
+	for _, r := range voters {
+		h := &r.History
+		if h.LogKept != "" && h.LogKept != string(own.LogKept) ||
+			h.Archive != "" && own.Archive == "" {
+			fmt.Fprintf(c.Err, "warning: %s has log_kept = %s and archive = %q, and %s has "+
+				"log_kept = %s and archive = %q: review its juno.conf before you start it\n",
+				r.Node, h.LogKept, h.Archive, dir.Path, own.LogKept, own.Archive)
+			break
+		}
+	}
+	return nil
+}

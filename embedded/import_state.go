@@ -1,0 +1,67 @@
+package embedded
+
+import (
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/datadir"
+)
+
+// findKeys checks the directory of the keys before the long part of an import begins.
+func (i *importer) findKeys() (err error) {
+	if i.keys == "" {
+		return nil
+	}
+	if i.keyDir, err = datadir.Open(i.keys); err != nil {
+		return err
+	}
+	if id := i.keyDir.Genesis.ID(); id != i.info.Cluster {
+		return fmt.Errorf("%s holds ledger %s, the carrier %s", i.keys, id.Short(),
+			i.info.Cluster.Short())
+	}
+	_, err = i.keyDir.NodePublic()
+	i.info.CanWrite = err == nil
+	if errors.Is(err, datadir.ErrNoKey) {
+		return nil
+	}
+	return err
+}
+
+// execute computes the state of the imported log, so that no reader has to.
+func (i *importer) execute(o *ImportOptions) error {
+	if i.keyDir != nil {
+		if err := i.dir.CopySettings(i.keyDir); err != nil {
+			return err
+		}
+	}
+	l, err := i.open(o.Open, nil)
+	if err != nil {
+		return err
+	}
+	if i.keyDir != nil { // only now, so that an encrypted key needs no passphrase
+		_, err = i.dir.CopyKeys(i.keyDir)
+	}
+	var resume *juno.ModeChange
+	if err == nil && o.Prepare != nil {
+		resume, err = o.Prepare(l)
+	}
+	if err = errors.Join(err, l.Close()); err != nil || resume == nil {
+		return err
+	}
+	if l, err = i.open(o.Open, resume); err != nil {
+		return err
+	}
+	return l.Close()
+}
+
+// open opens the unfinished directory, whose lock the importer holds. Only a resume starts the
+// node.
+func (i *importer) open(o Options, resume *juno.ModeChange) (*Ledger, error) {
+	o.Context, o.ReadOnly, o.Resume = i.ctx, resume == nil, resume
+	l, err := ledgerIn(i.dir, &o)
+	if err != nil {
+		return nil, err
+	}
+	return l.openLocked(o)
+}

@@ -1,0 +1,48 @@
+package embedded
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/db/state"
+)
+
+func checkHoldRules(rules uint8) error {
+	if rules >= juno.RulesHold {
+		return nil
+	}
+	return fmt.Errorf("holding deadlines needs rules version %d, and the ledger has version %d",
+		juno.RulesHold, rules)
+}
+
+// checkResume refuses Options.Resume before the node appends anything.
+func (l *Ledger) checkResume(resume *juno.ModeChange, prefix *state.Prefix) error {
+	if resume == nil {
+		return nil
+	}
+	members, err := l.knownMembers()
+	if err != nil {
+		return err
+	}
+	if len(members.Voters) > 1 {
+		return errors.New("a ledger of several voters is resumed while its nodes run")
+	}
+	return cmp.Or(checkHoldRules(prefix.Rules()),
+		resume.Verify(members, l.cluster, prefix.Mode().Nonce))
+}
+
+// logResume logs Options.Resume, and then lets the node end the pending entries that are due.
+func (l *Ledger) logResume(o *Options) error {
+	if o.Resume == nil {
+		return nil
+	}
+	ctx := cmp.Or(o.Context, context.Background())
+	if _, err := l.Propose(ctx, juno.EntryMode, o.Resume.Payload()); err != nil {
+		return err
+	}
+	l.resuming.Store(false)
+	return l.awaitLead()
+}

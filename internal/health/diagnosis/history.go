@@ -1,0 +1,25 @@
+package diagnosis
+
+import "juno/internal/health"
+
+// judgeHistory shows which entries a node holds, and finds one that lacks history it could have.
+func (s *Cluster) judgeHistory(n *Node) {
+	h := &n.Report.History
+	for _, f := range health.HistoryFacts(h) {
+		s.note(n, "%s: %s", f.Name, f.Value.Text)
+	}
+	if h.Rebuild != "" {
+		s.add(ExitBehind, n, "rebuilds entries 1 to %d from its archive: %s", h.From-1, h.Rebuild)
+		return
+	}
+	if h.From <= 1 || h.LogKept == "certified" { // its operator has given up that history
+		return
+	}
+	for _, other := range s.answering() {
+		if archive := other.Report.History.Archive; archive != "" {
+			s.add(ExitWarning, n, "cannot query entries 1 to %d: set archive in its juno.conf and "+
+				"restart it; %s has archive = %s", h.From-1, other.Node.ID, archive)
+			return
+		}
+	}
+}

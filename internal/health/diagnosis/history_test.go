@@ -1,0 +1,38 @@
+package diagnosis
+
+import (
+	"testing"
+
+	"juno"
+	"juno/client"
+	"juno/internal/cli"
+	"juno/internal/health"
+)
+
+func TestHistory(t *testing.T) {
+	tiered := juno.HistoryReport{LogFrom: 900, From: 1, LogKept: "archived", Archive: "/vault"}
+	config := &juno.EpochConfig{Voters: make([]juno.Member, 4)}
+	for fourth, want := range map[juno.HistoryReport]cli.ExitCode{
+		tiered: cli.ExitOK,
+		{}:     cli.ExitOK,
+		{LogFrom: 900, From: 900, LogKept: "certified"}:                 cli.ExitOK,
+		{LogFrom: 900, From: 900, LogKept: "all"}:                       ExitWarning,
+		{LogFrom: 900, From: 900, Archive: "/v", Rebuild: "at entry 0"}: ExitBehind,
+	} {
+		var nodes []client.NodeStatus
+		var reports []*juno.NodeReport
+		for _, h := range []juno.HistoryReport{fourth, tiered, tiered, tiered} {
+			sent := juno.NodeReport{Reachable: true, DiskFreeBytes: -1, History: h}
+			r := juno.ReadNodeReport(sent.Facts())
+			nodes = append(nodes, client.NodeStatus{Voter: true, Report: *r})
+			reports = append(reports, r)
+		}
+		s := New(juno.ClusterID{}, config, nodes, 0)
+		if s.Code() != want || s.Transient(0) != (want == ExitBehind) {
+			t.Errorf("%+v: %v, want code %d", fourth, s.Problems, want)
+		}
+		if got := health.SharedArchive(config, reports); got != tiered.Archive {
+			t.Errorf("%+v: the shared archive is %q", fourth, got)
+		}
+	}
+}

@@ -1,0 +1,38 @@
+package health
+
+import (
+	"fmt"
+
+	"juno"
+)
+
+// HistoryFacts says where the entries are that a node's log does not hold.
+func HistoryFacts(h *juno.HistoryReport) (all []juno.Fact) {
+	if h.LogFrom > 1 {
+		all = append(all, juno.TextFact("history", fmt.Sprintf(
+			"queries from entry %d, log from entry %d (log_kept = %s)",
+			h.From, h.LogFrom, h.LogKept)))
+	}
+	if h.Archive != "" {
+		all = append(all, juno.TextFact("archive", h.Archive))
+	}
+	if h.Verified > 0 {
+		all = append(all,
+			juno.TextFact("archive read back", fmt.Sprint("up to entry ", h.Verified)))
+	}
+	return all
+}
+
+// SharedArchive returns an archive that more voters have in their settings than may be faulty;
+// empty if there is none.
+func SharedArchive(config *juno.EpochConfig, voters []*juno.NodeReport) string {
+	named := map[string]int{}
+	for _, r := range voters {
+		archive := r.History.Archive
+		named[archive]++
+		if archive != "" && named[archive] > len(config.Voters)-config.Quorum() {
+			return archive
+		}
+	}
+	return ""
+}

@@ -1,0 +1,23 @@
+package recovery
+
+import "juno"
+
+// Alone reports whether a ledger has one voter for ever, because nobody can change its membership.
+// Every entry in the log of that voter is committed.
+func Alone(g *juno.Genesis) bool {
+	return len(g.Config.Voters) == 1 && g.Config.AdminThreshold == 0
+}
+
+// Certify returns a detached commit certificate that the only voter of a ledger signs for one of
+// its committed entries.
+func Certify(
+	key juno.PrivateKey, ledger juno.ClusterID, voter juno.NodeID, at juno.Pos, log juno.History,
+) (*juno.QuorumCertificate, error) {
+	header, _ := log.HeaderAt(at.Index) // Detach reports one that is missing
+	vote := juno.Vote{Term: header.Term, Node: voter, Accepted: &at, Prepared: &at, Committed: at}
+	c := &juno.QuorumCertificate{
+		Term: header.Term, Pos: at, Kind: juno.Commit,
+		Votes: []juno.SignedVote{juno.SignVote(key, ledger, vote)},
+	}
+	return c.Detach(log)
+}
