@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno"
 	"juno/internal/serve"
 )
 
@@ -65,7 +66,10 @@ func TestAlerts(t *testing.T) {
 	w.halt(true, 1)
 	w.all("halted")
 	w.scrape("the ledger is halted", `alertname="JunoHalted", severity="ticket"`)
-	w.halt(false, 2)
+	w.changeMode(&juno.ModeChange{HoldDeadlines: true, Nonce: 2})
+	w.all(`"ready":true`)
+	w.scrape("deadlines are held", `alertname="JunoDeadlinesHeld", severity="ticket"`)
+	w.halt(false, 3)
 	w.all(`"ready":true`) // a quorum has resumed; whoever has not would never hear of it below
 	w.close(0)
 	w.close(1)

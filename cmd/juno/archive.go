@@ -6,7 +6,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,14 +15,12 @@ import (
 	"juno"
 	"juno/archive"
 	"juno/datadir"
-	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/recovery"
-	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/restore"
 	"juno/internal/storage/partname"
 	"juno/objects"
 	"juno/shell"
-	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
 	"juno/vfs"
@@ -43,7 +40,7 @@ are never modified or deleted, so the bucket may forbid both. The archive contai
 those up separately. For S3 settings, see juno help dataset.
 
 With log_kept = archived in juno.conf, it also reads back what it wrote, and records in DIR how many
-entries the node may drop.
+entries the node may drop. Nodes with the setting archive read it back themselves.
 `,
 	Args:  "DIR",
 	Setup: setupArchive,
@@ -160,175 +157,9 @@ func noteArchived(
 		"%[1]s says more", o.To, last, dir.Path)
 }
 
-var restoreVerb = cli.Verb{
-	Name:    "restore",
-	Summary: "create a ledger directory from an archive",
-	Help: `  juno restore s3://bucket/ledgers elsewhere                read-only
-  juno restore s3://bucket/ledgers elsewhere --keys saved   writable
-
-The archive is verified as it is restored, as in juno snapshot import. An archive with a gap, a
-damaged file or conflicting histories is refused with exit code 3. --from takes missing, damaged
-and newer entries from another archive, an export, a backup or a node's directory. --partial
-restores the entries before a gap, and skips damaged files whose entries other files have.
-`,
-	Args:  "PLACE DIR",
-	Setup: setupRestore,
-}
-
-func setupRestore(set *flag.FlagSet) cli.Action {
-	partial := set.Bool("partial", false,
-		"restore the entries before a gap, and skip damaged files that are not needed")
-	var others texts
-	set.Var(&others, "from", "a `source` of what the archive lacks; may be repeated")
-	return importFlags(set, func(
-		ctx context.Context, c cli.Console, words []string, o embedded.ImportOptions,
-	) error {
-		from, ledger, err := openArchive(ctx, words[0], o.Pinned)
-		if err != nil {
-			return err
-		}
-		r := restoration{c, from, ledger, append(words[:1:1], others...), *partial}
-		err = takeIn(c, words[0], words[1], o, func(o embedded.ImportOptions) (
-			embedded.ImportInfo, error,
-		) {
-			return r.run(ctx, words[1], o)
-		})
-		if errors.Is(err, snapshot.ErrCorrupt) { // a gap, a conflict, or any damaged file
-			return refuse(c, words[0], err, "text")
-		}
-		return err
-	})
-}
-
-// restoration is one run of juno restore.
-type restoration struct {
-	console cli.Console
-	from    objects.Store
-	ledger  juno.ClusterID
-	sources []string // the archive, and those of --from
-	partial bool
-}
-
-func (r *restoration) run(
-	ctx context.Context, path string, o embedded.ImportOptions,
-) (embedded.ImportInfo, error) {
-	var info embedded.ImportInfo
-	var all []*salvage.Source
-	for _, place := range r.sources {
-		s, err := salvage.Open(ctx, place, r.ledger, warnTo(r.console))
-		if errors.Is(err, verify.ErrPin) && len(r.sources) == 1 {
-			break // reading the archive says what it has instead
-		}
-		if err != nil {
-			return info, errors.New(err.Error()) // a wrong name is no verdict on the archive
-		}
-		defer s.Close()
-		all = append(all, s)
-	}
-	var damage, err error
-	if len(r.sources) == 1 {
-		info, err = embedded.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
-			damage = r.read(ctx, to, o.Progress)
-			return damage
-		})
-		if !errors.Is(damage, snapshot.ErrCorrupt) || !r.partial || len(all) == 0 {
-			return info, err
-		}
-	} else { // only this finds conflicts within the archive
-		audit := files.NewExportAudit(files.Options{
-			Pinned: r.ledger, HashOnly: true, StateBytesMax: o.StateBytesMax,
-		})
-		damage = r.read(ctx, audit, o.Progress)
-		_, _ = audit.Verdict(damage) // the import gives its own
-		err = damage
-	}
-	if errors.Is(damage, archive.ErrConflict) {
-		return info, err
-	}
-	return embedded.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
-		gap, err := salvage.Longest(ctx, all, to)
-		if err != nil || gap == nil {
-			return err
-		}
-		if !r.partial {
-			return fmt.Errorf("%w; --partial restores the entries before the gap", gap)
-		}
-		warnTo(r.console)(gap.Error() + "; only the entries before the gap are restored")
-		return nil
-	})
-}
-
-// read shows a receiver the archive alone.
-func (r *restoration) read(ctx context.Context, to snapshot.Receiver, progress func(uint64)) error {
-	err := archive.Read(ctx, r.from, r.ledger, to, progress)
-	offer, done := "restores from the other files", "restoring from the other files"
-	if errors.Is(err, archive.ErrGap) {
-		offer = "restores the entries before the gap"
-		done = "only the entries before it are restored"
-	} else if !errors.Is(err, archive.ErrDamaged) {
-		return err
-	}
-	switch {
-	case len(r.sources) > 1:
-		fmt.Fprintf(r.console.Err, "warning: %s: %v\n", salvage.NameOf(r.sources[0]), err)
-		return err
-	case !r.partial:
-		return fmt.Errorf("%w; --partial %s", err, offer)
-	}
-	fmt.Fprintf(r.console.Err, "warning: %v; %s\n", err, done)
-	return archive.ReadPartial(ctx, r.from, r.ledger, to, progress)
-}
-
-// openArchive returns a place, and which of the ledgers there is meant.
-func openArchive(
-	ctx context.Context, path string, pinned juno.ClusterID,
-) (objects.Store, juno.ClusterID, error) {
-	at, err := objects.Open(path, vfs.OS{})
-	parent, named, isFolder := splitLedgerFolder(path)
-	if err != nil || pinned != (juno.ClusterID{}) && !isFolder {
-		return at, pinned, err
-	}
-	all, err := archive.Ledgers(ctx, at)
-	switch {
-	case err != nil:
-		return nil, pinned, err
-	case len(all) == 0 && isFolder:
-		return nil, pinned, fmt.Errorf("%s names one ledger of an archive: name the archive, %s, "+
-			"with --ledger %s", path, parent, named)
-	case pinned != (juno.ClusterID{}):
-		return at, pinned, nil
-	case len(all) == 0:
-		return nil, pinned, fmt.Errorf("%s: %w", path, archive.ErrNone)
-	case len(all) > 1:
-		names := make([]string, len(all))
-		for i := range all {
-			names[i] = all[i].String()
-		}
-		return nil, pinned, fmt.Errorf("%s has several ledgers: name one with --ledger: %s", path,
-			strings.Join(names, ", "))
-	}
-	return at, all[0], nil
-}
-
-// splitLedgerFolder splits a place that ends in the hash of a ledger, as an archive's folders do.
-func splitLedgerFolder(path string) (parent string, ledger juno.ClusterID, ok bool) {
-	if abs, err := filepath.Abs(path); err == nil && !strings.Contains(path, "://") {
-		path = abs
-	}
-	parent, name := filepath.Split(strings.TrimRight(path, "/"))
-	ledger, err := juno.ParseHash(name)
-	return parent, ledger, err == nil
-}
-
-// isArchive reports whether a directory has parts of an archive.
-func isArchive(path string) bool {
-	found, err := fs.Glob(os.DirFS(path), strings.Repeat("[0-9a-f]", 2*juno.HashBytes)+"/*-*.juno")
-	return err == nil && len(found) > 0
-}
-
 // verifyArchive verifies what an archive has, as if it were one export.
 func verifyArchive(ctx context.Context, path string, o files.Options) (*verify.Verdict, error) {
-	from, ledger, err := openArchive(ctx, path, o.Pinned)
+	from, ledger, err := restore.OpenArchive(ctx, path, o.Pinned)
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"juno"
+	"juno/internal/recovery/restore"
 	"juno/snapshot"
 	"juno/verify/files"
 )
@@ -19,7 +20,7 @@ func hasParts(path string) bool {
 	if err != nil || len(found) == 0 {
 		return false
 	}
-	_, _, ok := splitLedgerFolder(path)
+	_, _, ok := restore.SplitLedgerFolder(path)
 	return ok
 }
 

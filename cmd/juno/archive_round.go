@@ -9,6 +9,7 @@ import (
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/health"
+	"juno/internal/recovery/restore"
 	"juno/vfs"
 )
 
@@ -31,7 +32,7 @@ func archiveRounds(c cli.Console, dir string) func(last juno.Index, err error) {
 // inheritArchiveRound gives a node of a recovered ledger the archive metrics if its source shows
 // that the predecessor was archived, so that an archiver that nobody restarts raises the alert.
 func inheritArchiveRound(c cli.Console, dir *datadir.Directory, source string) {
-	if strings.Contains(source, "://") || isArchive(source) ||
+	if strings.Contains(source, "://") || restore.KindOf(source) == restore.Archive ||
 		health.Archive.Last(vfs.OS{}, source).Time != 0 {
 		archiveRounds(c, dir.Path)(0, nil)
 	}

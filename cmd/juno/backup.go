@@ -15,8 +15,7 @@ var backupVerb = cli.Verb{
   juno verify /mnt/backup/books-monday
 
 The copy contains the keys and every command acknowledged before the backup began. It omits what can
-be rebuilt by replay. To restore it, stop every process that has the ledger open, and replace the
-directory with the copy.
+be rebuilt by replay. juno restore makes a ledger of it again.
 `,
 	Args:  "DIR COPY",
 	Setup: cli.NoFlags(backup),
@@ -33,6 +32,6 @@ func backup(_ context.Context, c cli.Console, words []string) error {
 		return nil
 	}
 	fmt.Fprintf(c.Out, "%s has ledger %s up to entry %d, and its keys; check it with: juno verify "+
-		"%s\n", d.Path, d.Genesis.ID().Short(), last, d.Path)
+		"%s\n", d.Path, d.Genesis.ID().Short(), last, shellWord(d.Path))
 	return nil
 }

@@ -27,23 +27,31 @@ A cosigner is shown the reason and the number; those that its own command gives 
 	Setup: setupMode(true),
 }
 
-var resumeVerb = cli.Verb{
-	Name:    "resume",
-	Summary: "resume writes after a freeze",
-	Help:    "  juno resume books\n",
-	Args:    "DIR",
-	Setup:   setupMode(false),
-}
-
 // setupMode returns the setup of the verb that halts the ledger, or ends that.
 func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 	return func(set *flag.FlagSet) cli.Action {
 		reason := set.String("reason", "", "`text` to record in the log as the reason")
 		number := set.Uint64("number", 0, "sequence `number` of the change, above all earlier "+
 			"ones (default: Unix time in ms)")
-		s := signingFlags(set)
+		s, hold := signingFlags(set), false
+		if !halted {
+			set.BoolVar(&hold, "hold-deadlines", false, holdUsage)
+		}
 		return func(ctx context.Context, c cli.Console, words []string) error {
 			change := &juno.ModeChange{Halted: halted, Nonce: *number, Reason: *reason}
+			change.HoldDeadlines = hold
+			party, err := cosign.Open(words[0], nil)
+			if err != nil {
+				return err
+			}
+			if !halted && *s.signOnly == "" && isEmbedded(party) {
+				return resumeDirectory(ctx, c, party, s, change)
+			}
+			if party.Members().AdminThreshold == 0 {
+				return fmt.Errorf("%s has no administrators who could halt it: stop the "+
+					"process that has it open; juno resume %s --hold-deadlines then keeps "+
+					"scheduled payments from being made", words[0], shellWord(words[0]))
+			}
 			return changeMode(ctx, c, words[0], s, change, haltOrResume)
 		}
 	}
@@ -115,6 +123,9 @@ func modeCommand(m *juno.ModeChange, numbered bool) string {
 	case m.ProtectClients != nil:
 		return "admin protect DIR off"
 	}
+	if m.HoldDeadlines {
+		text += " --hold-deadlines"
+	}
 	if m.Reason != "" && juno.Clean(m.Reason) == m.Reason {
 		text += " --reason " + shellWord(m.Reason)
 	}
@@ -138,6 +149,9 @@ func submitMode(ctx context.Context, k *backend.Remote, change *juno.ModeChange)
 func haltOrResume(
 	ctx context.Context, c cli.Console, k *backend.Remote, change *juno.ModeChange,
 ) error {
+	if !change.Halted {
+		listOverdue(ctx, c, k)
+	}
 	said, err := submitMode(ctx, k, change)
 	if err != nil {
 		return err
@@ -145,6 +159,8 @@ func haltOrResume(
 	text := "resumed; confirmed by %d of %d voters\n"
 	if change.Halted {
 		text = "halted; confirmed by %d of %d voters; the ledger can still be read\n"
+	} else if change.HoldDeadlines {
+		text = "resumed; confirmed by %d of %d voters; deadlines are held until juno resume\n"
 	}
 	fmt.Fprintf(c.Out, text, said, len(k.Members().Voters))
 	return nil

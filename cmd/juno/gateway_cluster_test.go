@@ -346,6 +346,11 @@ func (v *village) follow() (next func() string) {
 // halt halts the ledger, or resumes it.
 func (v *village) halt(on bool, nonce uint64) {
 	v.t.Helper()
+	v.changeMode(&juno.ModeChange{Halted: on, Nonce: nonce, Reason: "test"})
+}
+
+func (v *village) changeMode(change *juno.ModeChange) {
+	v.t.Helper()
 	ctx, cancel := context.WithTimeout(v.t.Context(), awaitMost)
 	defer cancel()
 	dir, err := datadir.Open(v.paths[0])
@@ -361,7 +366,6 @@ func (v *village) halt(on bool, nonce uint64) {
 		v.t.Fatal(err)
 	}
 	defer c.Close()
-	change := &juno.ModeChange{Halted: on, Nonce: nonce, Reason: "test"}
 	change.Approve(key, dir.Genesis.ID())
 	if _, err := c.ChangeMode(ctx, change); err != nil {
 		v.t.Fatal(err)

@@ -129,7 +129,7 @@ func initAlone(
 			return err
 		}
 	}
-	fmt.Fprintf(c.Out, "next: juno shell %s --as %s\n%s", dir.Path, o.Clients[0],
+	fmt.Fprintf(c.Out, "next: juno shell %s --as %s\n%s", shellWord(dir.Path), o.Clients[0],
 		firstPayment(dir.Genesis))
 	return nil
 }
@@ -202,10 +202,10 @@ func initCluster(c cli.Console, path string, n int, listen string, o datadir.Opt
 	fmt.Fprintf(c.Out, "%d voters, %s; %d of %d administrators must sign a change\n",
 		len(g.Voters), lying, g.AdminThreshold, len(g.Admins))
 	for i, m := range g.Voters {
-		fmt.Fprintf(c.Out, "%s at %s: juno server %s\n", m.ID, m.Address, places[i].Path)
+		fmt.Fprintf(c.Out, "%s at %s: juno server %s\n", m.ID, m.Address, shellWord(places[i].Path))
 	}
-	fmt.Fprintf(c.Out, "next: start them, then juno shell --connect %s --as %s\n%s", path,
-		o.Clients[0], firstPayment(dir.Genesis))
+	fmt.Fprintf(c.Out, "next: start them, then juno shell --connect %s --as %s\n%s",
+		shellWord(path), o.Clients[0], firstPayment(dir.Genesis))
 	return nil
 }
 

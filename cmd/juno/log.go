@@ -162,6 +162,10 @@ func printEntry(w io.Writer, e *juno.Chained) error {
 			what = "recovery of ledger " + change.Predecessor.String()
 		}
 	}
+	if m, err := juno.ParseModeChange(e.Payload); e.Type == juno.EntryMode && err == nil &&
+		m.HoldDeadlines {
+		what = "resume, and hold deadlines"
+	}
 	if row.Rules != 0 {
 		what = fmt.Sprintf("upgrade to rules version %d", row.Rules)
 	}

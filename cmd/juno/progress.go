@@ -40,6 +40,8 @@ func startPhase(c cli.Console, label string) *phase {
 			}
 			if total := s.total.Load(); total > 0 {
 				fmt.Fprintf(c.Err, "%s: %d of %d\n", label, s.done.Load(), total)
+			} else if done := s.done.Load(); done > 0 {
+				fmt.Fprintf(c.Err, "%s: %d\n", label, done)
 			} else {
 				fmt.Fprintln(c.Err, label)
 			}
@@ -58,4 +60,32 @@ func (s *phase) stop() {
 	s.bar.Stop()
 	close(s.quit)
 	s.printer.Wait()
+}
+
+// phases shows the progress of a task whose parts follow each other. One goroutine at a time uses
+// it.
+type phases struct {
+	console cli.Console
+	label   string
+	current *phase
+}
+
+// of returns the progress of one part.
+func (p *phases) of(label string) func(done, total int) {
+	return func(done, total int) { p.report(label, done, total) }
+}
+
+func (p *phases) report(label string, done, total int) {
+	if label != p.label {
+		p.stop()
+		p.label, p.current = label, startPhase(p.console, label)
+	}
+	p.current.report(done, total)
+}
+
+func (p *phases) stop() {
+	if p.current != nil {
+		p.current.stop()
+	}
+	p.label, p.current = "", nil
 }

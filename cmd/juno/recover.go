@@ -21,7 +21,7 @@ import (
 
 var recoverVerb = cli.Verb{
 	Name:    "recover",
-	Summary: "continue a cluster that has lost its quorum, under a new identity",
+	Summary: "continue a ledger under a new identity, after a lost quorum or restore --to",
 	Help: `  juno recover inspect books node backup.juno s3://bucket/ledgers
   juno recover approve books plan --from node --member ann2.node.pub --member ben2.node.pub …
   juno recover approve books genesis2 --with plan --from node --member ann2.node.pub …
@@ -30,6 +30,7 @@ var recoverVerb = cli.Verb{
   juno join node2 genesis2 --ledger HASH --key ann2.node
   juno recover seed node2 node
   juno recover fence books
+  juno recover continue before books2                  all steps at once, for one node
 
 books is a clients' directory. A source is the directory of a stopped node, a backup, an export or
 an archive; what is damaged in one is taken from the others. The ledger continues after the highest
@@ -54,6 +55,9 @@ with 1.
 Every administrator names the same requests of new nodes, and its own sources, if it has any. With
 the last approval, FILE is the genesis of the recovered ledger. That cannot be undone: it also lets
 any administrator halt the old ledger permanently.
+
+It lists the pending entries whose deadline has passed. If the directories among the sources are
+frozen, the recovered ledger begins frozen.
 `,
 			Setup: setupApprove,
 		},
@@ -76,6 +80,7 @@ Further sources supply what the first lacks.
 			Name: "fence", Args: "DIR", Summary: "permanently halt old nodes that have returned",
 			Help: "  juno recover fence books\n", Setup: setupFence,
 		},
+		continueVerb,
 	},
 }
 
@@ -149,6 +154,7 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 	set.Var(&members, "member", "the request `file` of a new node; repeat it for every voter")
 	with := set.String("with", "", "add to the approvals in this `file`")
 	by := set.String("by", "", "sign as these administrators, `a,b`")
+	mode := recoveryModeFlags(set)
 	return func(ctx context.Context, c cli.Console, args []string) error {
 		if len(members) == 0 || len(from) == 0 && *with == "" {
 			return cli.Usagef("want --member for every new node, and --from or --with")
@@ -160,7 +166,7 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		plan, sources, err := planRecovery(ctx, c, dir.Genesis, from, members, *with)
+		plan, sources, err := planRecovery(ctx, c, dir.Genesis, from, members, *with, mode)
 		if err != nil {
 			return err
 		}
@@ -184,6 +190,7 @@ func setupApprove(set *flag.FlagSet) cli.Action {
 // planRecovery returns a new plan, or the one in a file if it is what the other arguments say.
 func planRecovery(
 	ctx context.Context, c cli.Console, g *juno.Genesis, from, members []string, with string,
+	mode *recoveryMode,
 ) (plan *successor.Plan, sources []*successor.Source, err error) {
 	nodes, err := readRequests(members)
 	if err != nil {
@@ -195,10 +202,15 @@ func planRecovery(
 	}
 	printSources(c, sources)
 	now := juno.Millis(time.Now().UnixMilli())
+	if best != nil {
+		if _, err := mode.choose(ctx, c, best, sources); err != nil {
+			return nil, nil, err
+		}
+	}
 	if with == "" {
 		plan, err = successor.NewPlan(g, best.Head, nodes, now)
-	} else {
-		plan, err = successor.ReadPlan(g, with, best, nodes, now)
+	} else if plan, err = successor.ReadPlan(g, with, best, nodes, now); err == nil {
+		err = mode.review(with, plan, best)
 	}
 	return plan, sources, err
 }

@@ -75,6 +75,7 @@ func printRecovery(
 		fmt.Fprintf(c.Out, "  administrator %s stays, %s\n", juno.Clean(a.Name),
 			enrol.Fingerprint(a.Public))
 	}
+	printRecoveryMode(c, p.Head.Mode)
 	printWarnings(c, enrol.Warnings(&p.Recovery().Change.Next))
 }
 

@@ -34,7 +34,7 @@ func withCommonSetup(path string, verbs []cli.Verb) []cli.Verb {
 		}
 		setup := v.Setup
 		v.Setup = func(set *flag.FlagSet) cli.Action {
-			action := checkingEnvironment(setup(set))
+			action := checkingEnvironment(explainingFiles(path, v.Args, setup(set)))
 			if slices.Contains(services, path) {
 				return asService(path, set, action)
 			}

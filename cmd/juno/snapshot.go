@@ -9,12 +9,9 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/db/audit"
 	"juno/embedded"
 	"juno/internal/cli"
-	"juno/internal/keys/cosign"
 	"juno/shell"
-	"juno/verify"
 )
 
 var snapshotVerb = cli.Verb{
@@ -57,6 +54,8 @@ var snapshotVerb = cli.Verb{
 				"export file",
 			Help: `  juno snapshot import books.juno elsewhere                read-only
   juno snapshot import books.juno elsewhere --keys books   writable
+
+This is juno restore, which also takes archives, backups and a point in time.
 `,
 			Setup: setupImport,
 		},
@@ -85,58 +84,6 @@ func setupExportLedger(set *flag.FlagSet) cli.Action {
 	whole := set.Bool("whole", false, "export the whole history, from the first entry")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		return exportLedger(ctx, c, words[0], words[1], *whole)
-	}
-}
-
-// unprovenExportAdvice is for an export in which nothing is wrong, and whose state lacks a proof.
-const unprovenExportAdvice = "Default exports of clusters of release 5d3b088 are like this. " +
-	"Export again from an upgraded node. If this file is all you have and you trust its source: " +
-	"juno snapshot import --trust-state"
-
-func setupImport(set *flag.FlagSet) cli.Action {
-	trust := set.Bool("trust-state", false,
-		"accept a state that one node has signed and no quorum has certified")
-	return importFlags(set, func(
-		ctx context.Context, c cli.Console, words []string, o embedded.ImportOptions,
-	) error {
-		o.TrustState = *trust
-		return takeIn(c, words[0], words[1], o, func(o embedded.ImportOptions) (
-			embedded.ImportInfo, error,
-		) {
-			info, err := embedded.Import(ctx, words[0], words[1], o)
-			if errors.As(err, new(*verify.ClaimError)) {
-				err = fmt.Errorf("%w. %s", err, unprovenExportAdvice)
-			}
-			return info, err
-		})
-	})
-}
-
-// importFlags adds the flags of verbs that make a directory of what is kept elsewhere.
-func importFlags(
-	set *flag.FlagSet,
-	run func(context.Context, cli.Console, []string, embedded.ImportOptions) error,
-) cli.Action {
-	ledger := set.String("ledger", "", "require the ledger with this `hash`")
-	known := set.String("known", "", knownUsage)
-	memory := memoryFlag(set)
-	keys := set.String("keys", "",
-		"copy keys and settings from this `directory`, to resume writing")
-	return func(ctx context.Context, c cli.Console, words []string) error {
-		if err := refuseEmpty(set, "ledger", "known", "keys"); err != nil {
-			return err
-		}
-		pinned, err := parsePin(*ledger)
-		if err != nil {
-			return err
-		}
-		at, err := parseKnown(*known)
-		if err != nil {
-			return err
-		}
-		return run(ctx, c, words, embedded.ImportOptions{
-			Pinned: pinned, Known: at, Keys: *keys, StateBytesMax: memory(),
-		})
 	}
 }
 
@@ -204,7 +151,7 @@ func exportLedger(ctx context.Context, c cli.Console, path, file string, whole b
 	if !isThere(c, file) {
 		info, err := ledger.Export(ctx, file, whole)
 		if err == nil {
-			printExport(c.Out, file, info)
+			printExport(c, c.Out, file, info)
 		}
 		return err
 	}
@@ -214,12 +161,12 @@ func exportLedger(ctx context.Context, c cli.Console, path, file string, whole b
 	}
 	info, err := ledger.ExportTo(ctx, out, whole)
 	if err = out.end(err); err == nil {
-		printExport(out.messages, file, info)
+		printExport(c, out.messages, file, info)
 	}
 	return err
 }
 
-func printExport(w io.Writer, file string, info embedded.ExportInfo) {
+func printExport(c cli.Console, w io.Writer, file string, info embedded.ExportInfo) {
 	what := fmt.Sprintf("entries %d to %d", info.From, info.To-1)
 	if info.To <= info.From {
 		what = "no entries"
@@ -228,51 +175,8 @@ func printExport(w io.Writer, file string, info embedded.ExportInfo) {
 		what = fmt.Sprintf("the state at %d and %s", info.State, what)
 	}
 	fmt.Fprintf(w, "%s holds %s, %d bytes\n", file, what, info.Bytes)
-}
-
-// takeIn makes a ledger in path of what is at another place, and says what became of it.
-func takeIn(
-	c cli.Console, from, path string, o embedded.ImportOptions,
-	read func(embedded.ImportOptions) (embedded.ImportInfo, error),
-) error {
-	bar := shell.NewProgressBar(c.Err, "importing")
-	o.Progress = func(n uint64) { bar.Report(int(n), 0) }
-	info, err := read(o)
-	bar.Stop()
-	if errors.Is(err, embedded.ErrNotProven) || errors.Is(err, verify.ErrPin) {
-		return refuse(c, from, err, "text")
-	}
-	if errors.Is(err, audit.ErrMemory) {
-		return fmt.Errorf("%w; --memory raises that", err)
-	}
-	if err != nil {
-		return err
-	}
-	printImport(c, path, info)
-	party, err := cosign.Open(path, nil)
-	if err == nil && info.CanWrite && len(party.Members().Voters) > 1 {
-		fmt.Fprintf(c.Err, "warning: %s has the key of a cluster's node, and has forgotten its "+
-			"votes: do not start it. Use juno node recover, or without a quorum juno recover\n",
-			path)
-	}
-	return nil
-}
-
-func printImport(c cli.Console, path string, info embedded.ImportInfo) {
-	pinned := ""
-	if !info.Verdict.Pinned {
-		pinned = " (not pinned)"
-	}
-	fmt.Fprintf(c.Out, "ledger %s%s in %s, up to %d/%s\n", info.Cluster, pinned, path,
-		info.Tip.Index, info.Tip.Hash)
-	if missing := info.Verdict.Missing; missing != nil {
-		fmt.Fprintf(c.Out, "trusted, not proven: %s\n", juno.Clean(missing.Error()))
-	}
 	if info.State > 0 {
-		fmt.Fprintf(c.Out, "it holds no history before %d: AS OF an earlier index is an error\n",
-			info.State)
-	}
-	if !info.CanWrite {
-		fmt.Fprintln(c.Out, "it has no node key: it can be read and verified only")
+		fmt.Fprintf(c.Err, "note: it has no history up to entry %d, such as the journal; --whole "+
+			"exports that too\n", info.State)
 	}
 }

@@ -23,7 +23,7 @@ var upgradeVerb = cli.Verb{
   juno upgrade --connect town --sign-only up --by ann        and on another machine:
   juno upgrade --connect town --with up --by ben
 
-Rules version 3 adds journal entries, and version 4 atomic batches and payment ids. First install
+Rules version 3 adds journal entries, 4 pending entries and batches, and 5 held deadlines. Install
 this version on every node: the upgrade is refused unless every voter reports that it can run the
 new rules. Administrators approve it; in a ledger that has none, the key of its node does.
 

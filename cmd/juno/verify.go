@@ -21,6 +21,7 @@ import (
 	"juno/db/audit"
 	"juno/internal/books/handover"
 	"juno/internal/cli"
+	"juno/internal/recovery/restore"
 	"juno/internal/serve/backend"
 	"juno/objects"
 	"juno/shell"
@@ -268,7 +269,7 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 		if _, err := os.Stat(filepath.Join(path, dataset.ManifestName)); err == nil {
 			return kindDataset, nil
 		}
-		if isArchive(path) || hasParts(path) {
+		if restore.KindOf(path) == restore.Archive || hasParts(path) {
 			return kindArchive, nil
 		}
 		return kindDirectory, nil

@@ -11,12 +11,16 @@ import (
 // SupersededName is the file in the directory of a retired node that holds its successor's genesis.
 const SupersededName = "superseded"
 
+// RetiredSuffix is appended to the key files of a node that must not start, so that no release
+// finds them.
+const RetiredSuffix = ".retired"
+
 // Draft returns the genesis of a successor that continues g after a head, with these voters, sorted
 // by id, and no observers. The administrators stay. It counts once enough of them have approved its
 // last recovery.
 func Draft(g *juno.Genesis, h *Head, voters []juno.Member, now juno.Millis) (*juno.Genesis, error) {
 	switch {
-	case h.Members.AdminThreshold == 0:
+	case h.Members.AdminThreshold == 0 && !h.Mode.Rewound:
 		return nil, errors.New("the ledger has no administrators who could approve a recovery")
 	case len(voters) == 0:
 		return nil, errors.New("a recovered ledger needs a voter")
@@ -32,6 +36,8 @@ func Draft(g *juno.Genesis, h *Head, voters []juno.Member, now juno.Millis) (*ju
 		return nil, err
 	}
 	change.Predecessor, change.Head = g.ID(), h.Pos
+	change.Halted, change.HoldDeadlines = h.Mode.Halted, h.Mode.HoldDeadlines
+	change.Rewound = h.Mode.Rewound
 	r := juno.Recovery{
 		Epochs: slices.Clone(h.Epochs[len(g.Epochs(nil)):]), Term: juno.TermOf(h.Members.Epoch, 0),
 		Time: max(now, h.Time, g.Created), Change: *change, Certificate: h.Certificate,

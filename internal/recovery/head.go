@@ -35,7 +35,12 @@ type Head struct {
 	Survivors int
 	// Certificate is nil if Pos is where its epoch begins.
 	Certificate *juno.QuorumCertificate
+	// Mode is how a successor begins. No certificate proves it: the administrators approve it.
+	Mode Mode
 }
+
+// Mode has the flags of a recovery, see juno.ConfigChange.
+type Mode struct{ Halted, HoldDeadlines, Rewound bool }
 
 // ErrFork: sources prove different histories.
 var ErrFork = errors.New("the sources prove different histories")
@@ -143,5 +148,9 @@ func Recovered(name string, successor *juno.Genesis) (*Head, error) {
 	if r.Certificate != nil {
 		s.Certificates = []*juno.QuorumCertificate{r.Certificate}
 	}
-	return Prove(g, s)
+	h, err := Prove(g, s)
+	if err == nil {
+		h.Mode = Mode{r.Change.Halted, r.Change.HoldDeadlines, r.Change.Rewound}
+	}
+	return h, err
 }

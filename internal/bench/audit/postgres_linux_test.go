@@ -263,7 +263,8 @@ func (l ledger) cpuTime() time.Duration {
 
 type postgres struct {
 	*pgconn.PgConn
-	b *testing.B
+	server *pgserver.Server
+	b      *testing.B
 }
 
 func openPostgres(b *testing.B, dir string, from ledger) postgres {
@@ -274,7 +275,7 @@ func openPostgres(b *testing.B, dir string, from ledger) postgres {
 	b.Cleanup(func() { must(b, server.Stop()) })
 	conn, err := pgconn.Connect(b.Context(), server.URL("postgres"))
 	must(b, err)
-	p := postgres{conn, b}
+	p := postgres{conn, server, b}
 	for _, t := range tables {
 		if _, missing := p.rows("SELECT FROM " + t.name + " LIMIT 0"); missing == nil {
 			continue

@@ -25,6 +25,8 @@ func (p *Party) DescribeMode(m *juno.ModeChange) string {
 		what = "turn client protection on"
 	case m.ProtectClients != nil:
 		what = "turn client protection off"
+	case m.HoldDeadlines:
+		what = "resume writes, and hold the deadlines of pending entries"
 	}
 	return fmt.Sprintf("%s\n  ledger %s\n  number %d, reason %q", what, p.Dir.Genesis.ID(), m.Nonce,
 		m.Reason)
@@ -61,4 +63,16 @@ func modeBody(m juno.ModeChange) []byte {
 	m.Approvals = nil
 	b := m.Payload()
 	return b[:len(b)-1]
+}
+
+// Approvers returns the keys in a directory that approve a resume or a recovery of a ledger of one
+// voter: those of its administrators, or if it has none, that of its node.
+func Approvers(
+	path string, members *juno.EpochConfig, node func() (juno.PrivateKey, error),
+) ([]juno.PrivateKey, error) {
+	if members.AdminThreshold > 0 {
+		return AdminKeys(path, nil, members)
+	}
+	key, err := node()
+	return []juno.PrivateKey{key}, err
 }

@@ -32,10 +32,12 @@ func (s *Source) openDirectory(dir *datadir.Directory) error {
 	if id := dir.Genesis.ID(); id != s.ledger {
 		return fmt.Errorf("%w: it is of ledger %s, expected %s", verify.ErrPin, id, s.ledger)
 	}
+	s.held = heldBy(dir) // before the log, which a running node has written up to there
 	log, err := OpenLog(dir)
 	if err != nil {
 		return err
 	}
+	s.dir, s.log = dir, log
 	s.closer, s.had = log, lastUnproven(log)
 	s.read = func(ctx context.Context, want Wanted, to snapshot.Receiver) error {
 		for _, d := range log.Damage() {

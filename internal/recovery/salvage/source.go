@@ -26,6 +26,7 @@ import (
 	"juno/verify"
 	"juno/verify/files"
 	"juno/vfs"
+	"juno/wal"
 )
 
 // Source is a copy of a ledger's history. One goroutine uses it.
@@ -39,6 +40,10 @@ type Source struct {
 	closer io.Closer  // may be nil
 	claims juno.Index // the last entry that the names of an archive's files tell of
 	had    juno.Index // the last entry that a directory may have acknowledged without a proof here
+
+	dir  *datadir.Directory // nil unless the source is one
+	log  *wal.Log           // of dir
+	held juno.Index         // the newest entry that dir remembers
 }
 
 // Wanted reports whether any of the entries first to last, both included, is wanted.

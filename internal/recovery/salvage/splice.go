@@ -205,6 +205,10 @@ func (s *splicer) Record(r juno.Record) error {
 			return s.to.Record(r) // it follows the proof of its entry, which was handed on
 		}
 	}
+	if r.Kind == juno.RecordProof && s.begun && !s.proven && r.Index == s.shown.Index {
+		s.proven = true
+		return s.to.Record(r) // a node needs the proof of the state's entry to go on
+	}
 	if r.Kind != juno.RecordProof || r.Index <= s.shown.Index || r.Index >= s.next() {
 		return nil
 	}

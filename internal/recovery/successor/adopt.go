@@ -14,9 +14,6 @@ import (
 	"juno/vfs"
 )
 
-// retiredSuffix is appended to the key files of a retired node, so that no release finds them.
-const retiredSuffix = ".retired"
-
 // Ends returns the recovery with which a successor ended another ledger; nil if it does not
 // continue that one.
 func Ends(successor *juno.Genesis, ledger juno.ClusterID) *juno.Recovery {
@@ -62,14 +59,19 @@ func exists(path string) bool {
 
 // retire records the successor, and sets the node's keys aside.
 func retire(dir *datadir.Directory, g *juno.Genesis) error {
-	fsys, keys := vfs.OS{}, filepath.Dir(dir.NodeKeyPath())
 	marker := filepath.Join(dir.Path, recovery.SupersededName)
-	if err := vfs.WriteFile(fsys, marker, juno.AppendGenesis(nil, g)); err != nil {
+	if err := vfs.WriteFile(vfs.OS{}, marker, juno.AppendGenesis(nil, g)); err != nil {
 		return err
 	}
+	return RetireKeys(dir)
+}
+
+// RetireKeys sets the keys of a directory's node aside, so that it cannot start.
+func RetireKeys(dir *datadir.Directory) error {
+	fsys, keys := vfs.OS{}, filepath.Dir(dir.NodeKeyPath())
 	for _, next := range []bool{true, false} {
 		if path := dir.KeyPath(juno.RoleNode, "", next); exists(path) {
-			err := errors.Join(fsys.Rename(path, path+retiredSuffix), fsys.SyncDir(keys))
+			err := errors.Join(fsys.Rename(path, path+recovery.RetiredSuffix), fsys.SyncDir(keys))
 			if err != nil {
 				return err
 			}

@@ -40,7 +40,10 @@ func Seed(ctx context.Context, dir *datadir.Directory, from *Source) (err error)
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
-	c := &continuation{dir: dir, recovery: r}
+	c := &continuation{genesis: g, recovery: r, key: dir.NodeKey}
+	if c.node, err = dir.NodeID(); err != nil {
+		return err
+	}
 	_, err = embedded.ImportFrom(ctx, scratch, embedded.ImportOptions{Pinned: g.ID()},
 		func(to snapshot.Receiver) error {
 			c.Receiver = to
@@ -49,7 +52,10 @@ func Seed(ctx context.Context, dir *datadir.Directory, from *Source) (err error)
 	if err != nil {
 		return fmt.Errorf("%s: %w", from.Source, err)
 	}
-	made := &datadir.Directory{Path: scratch}
+	made, err := datadir.Open(scratch)
+	if err != nil {
+		return err
+	}
 	if c.checkpoint != nil {
 		if err := recordCheckpoint(made, c.checkpoint); err != nil {
 			return err
@@ -88,7 +94,7 @@ func checkUnused(dir *datadir.Directory) error {
 	return nil
 }
 
-// install moves the snapshots and then the log of one directory into another.
+// install moves the snapshots, the log and the state of one directory into another.
 func install(from, to *datadir.Directory) error {
 	fsys := vfs.OS{}
 	// What a start with the empty log, or an interrupted call, has left.
@@ -105,14 +111,19 @@ func install(from, to *datadir.Directory) error {
 	if err == nil {
 		err = logswap.Swap(fsys, to.LogPath())
 	}
-	return errors.Join(err, logswap.Finish(fsys, to.LogPath()))
+	if err = errors.Join(err, logswap.Finish(fsys, to.LogPath())); err != nil {
+		return err
+	}
+	return os.Rename(from.StatePath(), to.StatePath()) // last, because it must not know more
 }
 
 // continuation turns the history of a predecessor into that of its successor: it ends it at the
 // head, and appends the recovery.
 type continuation struct {
 	snapshot.Receiver
-	dir      *datadir.Directory
+	genesis  *juno.Genesis
+	node     juno.NodeID                     // that gets the history
+	key      func() (juno.PrivateKey, error) // of that node
 	recovery *juno.Recovery
 	tip      juno.Pos
 	// checkpoint certifies the state that the history begins with; nil if it begins with entry 1.
@@ -123,7 +134,7 @@ type continuation struct {
 
 // Genesis implements snapshot.Receiver.
 func (c *continuation) Genesis(*juno.Genesis) error {
-	g := c.dir.Genesis
+	g := c.genesis
 	c.tip, c.ends = juno.Pos{Hash: g.Origin()}, g.Epochs(nil)
 	return c.Receiver.Genesis(g)
 }
@@ -138,7 +149,7 @@ func (c *continuation) Manifest(m *snapshot.Manifest) error {
 			"entry 1, or with a certified state not after entry %d", m.Pos.Index,
 			c.recovery.Change.Head.Index)
 	}
-	key, err := c.dir.NodeKey()
+	key, err := c.key()
 	if err != nil {
 		return err
 	}
@@ -146,10 +157,7 @@ func (c *continuation) Manifest(m *snapshot.Manifest) error {
 		return err
 	}
 	own := *m
-	if own.Node, err = c.dir.NodeID(); err != nil {
-		return err
-	}
-	own.Cluster = c.dir.Genesis.ID()
+	own.Node, own.Cluster = c.node, c.genesis.ID()
 	e := juno.Seal(key, own.Cluster, juno.KindSnapshot, own.Body())
 	own.Key, own.Signature = e.Key, e.Signature
 	for c.tip = m.Pos; c.ends[0].Entry.Index <= m.Pos.Index; {

@@ -30,6 +30,9 @@ type Source struct {
 	// there is none after the head. TailLost says that it may have had still later ones.
 	Damaged  juno.Index
 	TailLost bool
+	// mode is what a directory says of itself, and modeNonce numbers its newest halt or resume.
+	mode      recovery.Mode
+	modeNonce uint64
 	// read shows the history up to the head to a receiver.
 	read func(ctx context.Context, to snapshot.Receiver) error
 }

@@ -108,6 +108,7 @@ func (o *opening) stretch(
 		return nil, err
 	}
 	s := &Source{Start: log.after, Held: log.last, TailLost: log.TailLost()}
+	s.mode, s.modeNonce = modeOfDirectory(dir, log.Log)
 	if s.Head, err = recovery.Prove(o.g, claim); err != nil {
 		return nil, err
 	}
@@ -206,27 +207,15 @@ func certificatesOf(
 func baseOf(
 	ctx context.Context, dir *datadir.Directory, log history, head juno.Index,
 ) (*snapshot.Snapshot, error) {
-	start := log.after
-	if start == 0 {
+	if log.after == 0 {
 		return nil, nil
 	}
-	all, err := snapshot.List(dir.SnapshotsPath(), nil)
+	log.last = head
+	base, err := salvage.Base(ctx, dir, log, false)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("its log begins after entry %d, and %w", log.after, err)
 	}
-	for _, l := range all {
-		if l.Err != nil || len(l.Manifest.Checkpoint) == 0 || l.Index > head {
-			continue
-		}
-		if hash, held := log.HashAt(l.Index); !held || hash != l.Manifest.Pos.Hash {
-			continue
-		}
-		if s, err := snapshot.Open(ctx, l, nil); err == nil || ctx.Err() != nil {
-			return s, err
-		}
-	}
-	return nil, fmt.Errorf("its log begins after entry %d, and it has no intact, certified "+
-		"snapshot of that entry or a later one", start)
+	return base, nil
 }
 
 // readDirectory shows a receiver the history of a directory up to a head, as an export would.

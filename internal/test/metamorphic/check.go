@@ -40,7 +40,7 @@ func Check(t *testing.T, program string, engine *Engine, n int) {
 	eachSeed(t, n, func(t *testing.T, seed uint64) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		last := juno.RulesVersion()
-		v := vocabulary{oneOf(r, 2, juno.RulesJournal, juno.RulesJournal, last, last, last), last}
+		v := vocabulary{oneOf(r, 2, juno.RulesJournal, juno.RulesAtomic, last, last, last), last}
 		c := reference(program, last).vary(r, v, engine != nil || seed%8 == 4)
 		c.engine = engine
 		report(t, seed, drawScript(r, v, scriptSteps), func(s script) *failure {

@@ -7,6 +7,8 @@ import "fmt"
 const (
 	distantDeadline  = ` until "2099-01-01T00:00:00Z"`
 	imminentDeadline = " for 1 second"
+	// outageDeadline passes only in the outage before a restored copy starts.
+	outageDeadline = " for 1 hour"
 )
 
 func (d *draw) reserve() command {
@@ -14,7 +16,8 @@ func (d *draw) reserve() command {
 	if d.oneIn(3) {
 		h.holder = oneOf(d.Rand, clients...)
 	}
-	deadline := oneOf(d.Rand, "", distantDeadline, imminentDeadline)
+	deadline := oneOf(d.Rand, "", distantDeadline, outageDeadline, outageDeadline, imminentDeadline,
+		imminentDeadline)
 	h.imminent, h.scheduled = deadline == imminentDeadline, deadline != "" && d.oneIn(2)
 	if h.scheduled {
 		deadline += " then capture"

@@ -1,6 +1,7 @@
 package metamorphic
 
 import (
+	"fmt"
 	"os"
 
 	"juno/embedded"
@@ -9,37 +10,61 @@ import (
 // copyOf makes a copy of a running node in a random way. marked is whether Juno has made it.
 func (w *world) copyOf(n *node) (path string, marked bool) {
 	path = w.newPath("copy")
-	var keys []string
 	if w.isCluster() {
 		w.certify() // the directory of one voter does not show that a later entry is committed
-	} else {
-		keys = []string{"--keys", n.path}
 	}
-	switch method := oneOf(w.rand, "backup", "backup", "cp", "export", "state", "archive"); method {
+	switch oneOf(w.rand, "backup", "cp", "state", "restore", "restore", "restore") {
 	case "backup":
 		w.juno("backup", n.path, path)
 	case "cp":
 		w.whileStopped(n, func() { must(w.execute("cp", "-Rp", n.path, path)) })
 		return path, false
-	case "archive":
-		w.certify()
-		archive := w.archivePath()
-		if n.retention != "archived" {
-			archive = w.newPath("archive")
-		}
-		w.juno("archive", n.path, "--to", archive)
-		w.juno(append([]string{"restore", archive, path}, keys...)...)
+	case "state":
+		whole := n.retention == "archived"
+		w.shortened = w.shortened || !whole
+		w.juno("snapshot", "export", n.path, path+".juno", fmt.Sprint("--whole=", whole))
+		w.juno(append([]string{"snapshot", "import", path + ".juno", path}, w.keysOf(n)...)...)
 	default:
-		export := []string{"snapshot", "export", n.path, path + ".juno"}
-		if n.retention == "archived" || method == "export" && n.Dropped() == 0 {
-			export = append(export, "--whole")
-		} else {
-			w.shortened = true
-		}
-		w.juno(export...)
-		w.juno(append([]string{"snapshot", "import", path + ".juno", path}, keys...)...)
+		w.juno(w.restoreCommand(n, path)...)
 	}
 	return path, true
+}
+
+// keysOf returns the flags that make a copy of an embedded ledger writable.
+func (w *world) keysOf(n *node) []string {
+	if w.isCluster() {
+		return nil
+	}
+	return []string{"--keys", n.path}
+}
+
+// restoreCommand makes a random kind of source with all the history that a running node can give,
+// and returns the arguments that restore it.
+func (w *world) restoreCommand(n *node, to string) []string {
+	source, tiered := w.newPath("source"), n.retention == "archived"
+	var flags []string
+	kind := oneOf(w.rand, "directory", "backup", "export", "archive")
+	switch kind {
+	case "directory":
+		source = n.path
+	case "backup":
+		w.juno("backup", n.path, source)
+	case "export":
+		w.juno("snapshot", "export", n.path, source,
+			fmt.Sprint("--whole=", tiered || n.Dropped() == 0))
+		flags = w.keysOf(n)
+	case "archive":
+		w.certify()
+		flags = w.keysOf(n)
+		if tiered {
+			source = w.archivePath()
+		}
+		w.juno("archive", n.path, "--to", source)
+	}
+	if tiered && n.Dropped() > 0 && (kind == "directory" || kind == "backup") {
+		flags = []string{"--from", w.archivePath()}
+	}
+	return append([]string{"restore", source, to}, flags...)
 }
 
 // checkedCopy returns a copy that was read, and has the rows of its original.

@@ -1,6 +1,7 @@
 package metamorphic
 
 import (
+	"cmp"
 	"fmt"
 	"io/fs"
 	"os"
@@ -29,6 +30,7 @@ var events = []event{
 	{"rotation of a key", 1, "key", rotateKey, rotateKey},
 	{"reading a stopped node", 4, "", readStopped, readStopped},
 	{"copy and restore", 6, "backup snapshot archive restore", restoreCopy, checkCopy},
+	{"restore to a point", 5, "restore recover", restoreToPoint, restoreToPoint},
 	{"many entries; in a cluster a node is away", 4, "", fillLog, stayAway},
 	{"snapshot; in a cluster freeze and resume", 1, "freeze resume", takeSnapshot, freeze},
 	{"restart; in a cluster a node is replaced", 1, "node", restart, replace},
@@ -82,6 +84,7 @@ func takeSnapshot(w *world, n *node) {
 
 func rotateKey(w *world, _ *node) {
 	w.passTime()
+	w.lost = nil // the key would have to be rotated again
 	check(w.disconnect())
 	w.administer("key", "rotate", w.target(), "--as", oneOf(w.rand, clients...))
 }
@@ -96,13 +99,23 @@ func fillLog(w *world, _ *node) {
 	for round := range roundsMax {
 		check(w.submit(operator, filler, juno.Batch))
 		w.certify()
-		for _, n := range w.running() {
-			if n.retention == "archived" && round%3 == 2 {
-				w.juno("archive", n.path, "--to", w.archivePath())
-			}
+		if round%3 == 2 {
+			w.archiveAll()
 		}
 		if !slices.ContainsFunc(w.running(), retains) {
 			return
+		}
+	}
+}
+
+// archiveAll runs the archivers. Nodes with a longer log come first, because only they may be able
+// to continue the archive.
+func (w *world) archiveAll() {
+	w.certify()
+	byStart := func(a, b *node) int { return cmp.Compare(a.Dropped(), b.Dropped()) }
+	for _, n := range slices.SortedFunc(slices.Values(w.running()), byStart) {
+		if n.retention == "archived" {
+			w.juno("archive", n.path, "--to", w.archivePath())
 		}
 	}
 }
@@ -117,10 +130,6 @@ func (w *world) certify() {
 
 // stayAway stops a node while the others go on, and may drop the entries that it lacks.
 func stayAway(w *world, n *node) {
-	if n.retention == "archived" {
-		fillLog(w, n) // such a node needs an operator after a long absence
-		return
-	}
 	w.certify()
 	dropped, last := n.Dropped(), n.Head().Index
 	w.whileStopped(n, func() {
@@ -132,6 +141,9 @@ func stayAway(w *world, n *node) {
 		}
 	})
 	w.catchUp()
+	if n.retention == "archived" {
+		w.archiveAll()
+	}
 	if n.retention != "all" || n.Dropped() == dropped {
 		return
 	}

@@ -15,6 +15,7 @@ const (
 	sameResults  property = "results equal the model's, whatever the configuration and events"
 	readOnly     property = "a read changes no byte of the log"
 	ownWrites    property = "a query in a transaction gives the rows that it gives after COMMIT"
+	restores     property = "a restored copy equals its original, also after the lost commands"
 	hiddenTexts  property = "a limited reader's results do not depend on hidden texts"
 	noDamage     property = "an undamaged node reports no damage"
 	sameReleases property = "a release moves the same money, and verifies today's ledger"

@@ -83,7 +83,6 @@ var otherSubcommands = map[string]string{
 	"token":          "it opens no ledger; observeLimited reads with the scope that a token has",
 	"join admin":     "they set up the parties of a consortium, and change no account",
 	"witness":        "it signs checkpoints outside the ledger",
-	"recover":        "it begins a ledger with another identity; the simulator generates that",
 
 	"demo bench completion manual version": "they open no existing ledger",
 }

@@ -55,9 +55,10 @@ func (w *world) step(st step) {
 	}
 	w.passTime()
 	verdicts := st.predict(w.model)
+	w.noteLosable(st, verdicts)
 	kill := st.kill && w.events
 	// Only the clock of an embedded ledger in this process can stand still before a deadline.
-	pause := w.model.hasImminent() && w.events && !w.isCluster() && !kill
+	pause := w.model.hasImminent() && w.events && !w.isCluster() && !kill && !st.held
 	if pause {
 		w.paused.Store(time.Now().UnixMilli())
 	}
@@ -70,6 +71,8 @@ func (w *world) step(st step) {
 		must(runProgram(w, st.client, textsOf(st.commands)))
 	case st.setup:
 		check(w.submit(st.client, textsOf(st.commands), juno.Batch))
+	case st.held:
+		w.sendHeld(st, verdicts)
 	case kill:
 		w.sendAndKill(st, verdicts)
 	default:
@@ -90,8 +93,9 @@ func (w *world) passTime() {
 	}
 	w.paused.Store(0)
 	w.model.passTime()
-	const imminent = "SELECT 1 FROM pending_entries WHERE state = 'pending' " +
-		"AND expires_at < '2099-01-01'"
+	w.lost = nil
+	imminent := fmt.Sprintf("SELECT 1 FROM pending_entries WHERE state = 'pending' "+
+		"AND expires_at < '%s'", w.now()+juno.Millis(time.Minute.Milliseconds()))
 	await("a deadline", func() bool { return len(w.ask(imminent)) == 0 })
 }
 

@@ -18,6 +18,8 @@ type step struct {
 	setup bool
 	// kill has a real process execute the commands, and kills it when they are acknowledged.
 	kill bool
+	// held has deadlines held during the commands, and that of the first pass before the second.
+	held bool
 
 	// statement has the new rows of a bank statement, and correct reverses the last by hand.
 	statement []datedAmount
@@ -67,6 +69,10 @@ func drawScript(r *rand.Rand, v vocabulary, n int) (s script) {
 		// An import records its run differently under each rules version.
 		if d.rules >= juno.RulesJournal && d.rules == v.last && d.oneIn(30) {
 			add(d.importStep())
+		}
+		if d.rules >= juno.RulesHold && d.oneIn(40) {
+			add(d.heldStep())
+			d.m.passTime()
 		}
 		add(d.commandStep(s))
 	}
@@ -178,6 +184,9 @@ func (st step) String() string {
 		return fmt.Sprintf("import %v; reverse the last row: %t", st.statement, st.correct)
 	}
 	text := st.client + "> " + strings.Join(textsOf(st.commands), "\n  and ")
+	if st.held {
+		text += "\n  while deadlines are held"
+	}
 	if st.kill {
 		text += "\nevent: kill"
 	}

@@ -48,6 +48,10 @@ type world struct {
 	shortened bool
 	// paused is the time at which the clock of an embedded ledger stands; 0 while it runs.
 	paused atomic.Int64
+	// outage is how far that clock is ahead of the real one.
+	outage time.Duration
+	// lost are the newest steps, as far back as they can be sent again to a restored copy.
+	lost []lostStep
 
 	remotes  map[string]*backend.Remote // by client
 	gateways map[string]*serve.Server
@@ -118,7 +122,7 @@ func (w *world) now() juno.Millis {
 	if paused := w.paused.Load(); paused != 0 {
 		return juno.Millis(paused)
 	}
-	return juno.Millis(time.Now().UnixMilli())
+	return juno.Millis(time.Now().Add(w.outage).UnixMilli())
 }
 
 func (w *world) start(n *node) {

@@ -46,9 +46,13 @@ var arrows = map[string]string{
 	"internal/recovery/successor": "internal/storage/walport . archive client cluster/consensus " +
 		"datadir embedded internal/keys/cosign internal/keys/enrol internal/recovery/logswap " +
 		"internal/recovery internal/recovery/salvage objects snapshot verify verify/files vfs " +
-		"wal",
+		"wal internal/keys/keyfile internal/storage/copymark",
+	"internal/recovery/restore": ". archive datadir embedded internal/keys/cosign objects vfs " +
+		"internal/recovery internal/recovery/salvage internal/recovery/successor snapshot " +
+		"internal/storage/copymark verify verify/files",
 	"internal/recovery/salvage": ". datadir internal/storage/partname internal/text/redact " +
-		"objects snapshot verify verify/files vfs wal internal/storage/walport",
+		"objects snapshot verify verify/files vfs wal internal/storage/walport " +
+		"internal/recovery internal/storage/held",
 	"internal/access/caller": ". internal/access/scope",
 	"internal/cli/logqueue":  "",
 	"internal/command/submit": ". datadir internal/command/cost internal/command/syntax " +
@@ -203,7 +207,7 @@ var arrows = map[string]string{
 		"internal/command/submit vfs internal/command/typed internal/query/reading " +
 		"internal/keys/signing internal/access/scope internal/recovery/logswap internal/recovery " +
 		"internal/sys/optional internal/storage/walport internal/recovery/salvage " +
-		"internal/storage/copymark " +
+		"internal/storage/copymark archive objects " +
 		"internal/storage/scrub internal/storage/held internal/command/cost",
 	"server": "internal/health . cluster cluster/consensus cluster/rpc cluster/tls cluster/wire " +
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
@@ -334,7 +338,7 @@ var testArrows = map[string]string{
 	"db/state":    "contracts internal/test/worstcase",
 	"db":          "internal/test/worstcase internal/test/sysfault internal/bench/audit",
 
-	"embedded": "internal/test/worstcase internal/test/sysfault archive internal/test/awstest " +
+	"embedded": "internal/test/worstcase internal/test/sysfault internal/test/awstest " +
 		"internal/bench/audit",
 
 	"internal/storage/tier": "datadir",

@@ -1,0 +1,85 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+
+	"juno"
+	"juno/internal/serve/backend"
+)
+
+// overdueShownMax is how many overdue entries a subcommand lists.
+const overdueShownMax = 20
+
+const overdueFrom = " FROM pending_entries WHERE state = 'pending' AND expires_at <= "
+
+// overdue describes the pending entries of a ledger whose deadlines have passed.
+type overdue struct {
+	count, scheduled int64
+	lines            []string // of the first ones, scheduled payments first
+	rules            int64
+	held             bool
+}
+
+// findOverdue reads the committed state, and compares it with this machine's clock.
+func findOverdue(ctx context.Context, ledger backend.Queried) (o overdue, err error) {
+	row, err := oneRow(ctx, ledger, juno.Query{Text: `SELECT CAST(value AS INTEGER),
+		(SELECT count(*) FROM settings WHERE name = 'deadlines_held_at')
+		FROM settings WHERE name = 'rules_version'`}, 2)
+	if row == nil {
+		return o, err
+	}
+	o.rules, o.held = row[0].Integer, row[1].Integer > 0
+	if o.rules < juno.RulesAtomic {
+		return o, nil
+	}
+	from := fmt.Sprintf("%s'%s'", overdueFrom, juno.Millis(nowMillis()))
+	row, err = oneRow(ctx, ledger,
+		juno.Query{Text: "SELECT count(*), count(*) FILTER (WHERE scheduled)" + from}, 2)
+	if row == nil || row[0].Integer == 0 {
+		return o, err
+	}
+	o.count, o.scheduled = row[0].Integer, row[1].Integer
+	rows, err := ledger.Query(ctx, juno.Query{Text: fmt.Sprint(`SELECT
+		CASE WHEN scheduled THEN 'to be paid: "' ELSE 'to expire: "' END || reference || '" of "' ||
+		actor || '", ' || coalesce(CAST(amount AS TEXT) || ' ' || currency || ' from ' || source ||
+		' to ' || target, 'several postings') || ', due ' || CAST(expires_at AS TEXT)`, from,
+		" ORDER BY scheduled DESC, expires_at, actor, reference LIMIT ", overdueShownMax)})
+	if err != nil {
+		return o, err
+	}
+	defer rows.Close()
+	for row, ok := rows.Next(); ok && len(row) == 1; row, ok = rows.Next() {
+		o.lines = append(o.lines, juno.Clean(row[0].Text))
+	}
+	return o, rows.Err()
+}
+
+func (o *overdue) print(w io.Writer) {
+	if o.count == 0 {
+		return
+	}
+	fmt.Fprintf(w, "overdue pending entries: %d to be paid, %d to expire\n", o.scheduled,
+		o.count-o.scheduled)
+	for _, line := range o.lines {
+		fmt.Fprintf(w, "  %s\n", line)
+	}
+	if o.count > overdueShownMax {
+		fmt.Fprintf(w, "  to list all: SELECT *%snow()\n", overdueFrom)
+	}
+}
+
+// advise says what happens to the entries when the only node of a directory starts. held says that
+// a hold has begun since they were found.
+func (o *overdue) advise(w io.Writer, path string, held bool) {
+	switch {
+	case held || o.held:
+		fmt.Fprintf(w, "deadlines are held until: juno resume %s\n", shellWord(path))
+	case o.count > 0 && o.rules >= juno.RulesHold:
+		fmt.Fprintf(w, "the first write pays or expires them; to void or capture them "+
+			"before that: juno resume %s --hold-deadlines\n", shellWord(path))
+	case o.count > 0:
+		fmt.Fprintln(w, "the first write pays or expires them")
+	}
+}

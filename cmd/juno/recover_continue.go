@@ -1,0 +1,69 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+	"path/filepath"
+
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/cli"
+	"juno/internal/recovery"
+	"juno/internal/recovery/successor"
+)
+
+var continueVerb = cli.Verb{
+	Name: "continue", Args: "COPY NEWDIR",
+	Summary: "continue a single-node ledger that was restored to a point in time",
+	Help: `  juno restore books before --to 2027-03-31T14:05:00Z
+  juno recover continue before books2 --hold-deadlines
+
+NEWDIR gets the history, the settings and the clients' keys of COPY, with a new identity and a new
+node key. Its genesis records that later entries were left behind. COPY is not changed.
+`,
+	Setup: setupContinue,
+}
+
+func setupContinue(set *flag.FlagSet) cli.Action {
+	keysPath := set.String("keys", "",
+		"take keys and settings from this `directory`, not from COPY")
+	var mode recoveryMode
+	set.BoolVar(&mode.hold, "hold-deadlines", false, holdUsage)
+	return func(ctx context.Context, c cli.Console, words []string) error {
+		keys, err := datadir.Open(cmp.Or(*keysPath, words[0]))
+		if err != nil {
+			return err
+		}
+		all, from, err := openSources(ctx, c, keys.Genesis, words[:1])
+		switch {
+		case err != nil:
+			return err
+		case len(from.Members.Voters) > 1:
+			return fmt.Errorf("%s is of a cluster: use juno recover approve with --from %[1]s",
+				words[0])
+		case !successor.ModeOf(from, all).Rewound:
+			return fmt.Errorf("%s was not restored to a point in time: first run juno restore "+
+				"%s COPY --to INDEX|TIME", words[0], shellWord(words[0]))
+		}
+		o, err := mode.choose(ctx, c, from, all)
+		if err != nil {
+			return err
+		}
+		progress := phases{console: c}
+		g, err := successor.Continue(ctx, from, keys, words[1],
+			embedded.Options{Warn: warnTo(c), Progress: progress.of("executing")})
+		progress.stop()
+		if err != nil {
+			return explainRestore(c, words[0], words[1], err)
+		}
+		fmt.Fprintf(c.Out, "%s continues ledger %s after entry %d, as ledger %s\n", words[1],
+			keys.Genesis.ID().Short(), from.Pos.Index, g.ID())
+		printRecoveryMode(c, recovery.Mode{Halted: from.Mode.Halted})
+		o.advise(c.Out, words[1], from.Mode.HoldDeadlines)
+		fmt.Fprintf(c.Out, "next: back up its keys, and retire the original: juno recover "+
+			"adopt DIR %s --ledger %s\n", shellWord(filepath.Join(words[1], "genesis")), g.ID())
+		return nil
+	}
+}

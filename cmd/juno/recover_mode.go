@@ -1,0 +1,92 @@
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+
+	"juno"
+	"juno/embedded"
+	"juno/internal/cli"
+	"juno/internal/recovery"
+	"juno/internal/recovery/restore"
+	"juno/internal/recovery/successor"
+)
+
+// recoveryMode has the flags that say how a recovered ledger begins.
+type recoveryMode struct{ hold, resume bool }
+
+func recoveryModeFlags(set *flag.FlagSet) *recoveryMode {
+	m := &recoveryMode{}
+	set.BoolVar(&m.hold, "hold-deadlines", false, holdUsage)
+	set.BoolVar(&m.resume, "resume", false,
+		"accept commands at once, even if the sources are frozen")
+	return m
+}
+
+// choose sets the mode of the best source's head, and lists the entries that are overdue there.
+func (m *recoveryMode) choose(
+	ctx context.Context, c cli.Console, best *successor.Source, all []*successor.Source,
+) (o overdue, err error) {
+	mode := successor.ModeOf(best, all)
+	mode.Halted, mode.HoldDeadlines = mode.Halted && !m.resume, mode.HoldDeadlines || m.hold
+	var refusal error
+	err = best.Inspect(ctx, func(l *embedded.Ledger) (err error) {
+		if mode.HoldDeadlines {
+			refusal = restore.CheckHold(ctx, l)
+		}
+		o, err = findOverdue(ctx, l)
+		return err
+	})
+	switch {
+	case refusal != nil:
+		return o, refusal
+	case err != nil: // the others may supply what is damaged in it
+		fmt.Fprintf(c.Err, "warning: the state of %s cannot be read, so overdue pending entries "+
+			"are not listed, and a freeze or a hold applies only if the ledger has rules version "+
+			"%d: %v\n", best.Source, juno.RulesHold, err)
+	case mode.Halted && o.rules < juno.RulesHold:
+		mode.Halted = false
+		fmt.Fprintf(c.Err, "warning: the ledger is frozen, and only rules version %d recovers it "+
+			"frozen: it ends its overdue entries at its start; freeze it again then\n",
+			juno.RulesHold)
+	}
+	o.print(c.Out)
+	best.Mode = mode
+	return o, nil
+}
+
+// review refuses the plan in a file if it is less careful than this administrator asks for. own may
+// be nil.
+func (m *recoveryMode) review(file string, plan *successor.Plan, own *successor.Source) error {
+	asked := recovery.Mode{HoldDeadlines: m.hold}
+	if own != nil {
+		asked = own.Mode
+	}
+	switch theirs := plan.Head.Mode; {
+	case asked.HoldDeadlines && !theirs.HoldDeadlines:
+		return fmt.Errorf("%s does not hold deadlines: begin a new recovery, without --with", file)
+	case asked.Halted && !theirs.Halted:
+		return fmt.Errorf("your sources are frozen, and %s is not: accept that with --resume, or "+
+			"begin a new recovery, without --with", file)
+	case m.resume && theirs.Halted:
+		return fmt.Errorf("%s begins frozen: omit --resume, or begin a new recovery", file)
+	}
+	return nil
+}
+
+func printRecoveryMode(c cli.Console, mode recovery.Mode) {
+	if mode.Rewound {
+		fmt.Fprintln(c.Out, "  it records that a point-in-time restore left later entries behind")
+	}
+	if mode.Halted {
+		fmt.Fprintln(c.Out, "  it begins frozen, until juno resume")
+	}
+	if mode.HoldDeadlines {
+		fmt.Fprintln(c.Out, "  its deadlines are held, until juno resume")
+	}
+	if mode != (recovery.Mode{}) {
+		fmt.Fprintf(c.Out, "  so its clients and verifiers must know rules version %d\n",
+			juno.RulesHold)
+	}
+}

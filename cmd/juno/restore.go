@@ -1,0 +1,205 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"syscall"
+
+	"juno"
+	"juno/datadir"
+	"juno/db"
+	"juno/db/audit"
+	"juno/embedded"
+	"juno/internal/cli"
+	"juno/internal/recovery/restore"
+	"juno/snapshot"
+	"juno/verify"
+)
+
+var restoreVerb = cli.Verb{
+	Name:    "restore",
+	Summary: "restore a backup, an archive or an export, up to any entry or time",
+	Help: `  juno restore monday books --hold-deadlines             a backup, with its keys
+  juno restore s3://bucket/ledgers books --keys saved    an archive, to write to
+  juno restore books.juno copy                           an export, read-only
+  juno restore books before --to 2027-03-31T14:05:00Z    a point in time, read-only
+
+SOURCE is a backup, a node's directory, an archive or an export, and is not changed. DIR must be
+absent or empty. The history is verified and executed, so DIR is ready to be queried. The command
+prints the last entry, its time, and the pending entries that are overdue now.
+
+--to names the last entry, or a time, which is UTC unless it has a zone. A point inside a batch
+moves to before the batch. Such a copy is read-only; juno recover continues it under a new identity.
+
+--hold-deadlines keeps overdue entries pending until juno resume, so that lost commands can be sent
+again first.
+
+A source with a gap, damage or conflicting histories is refused with exit code 3. --from takes
+missing, damaged and newer entries from another source. --partial restores the entries before a gap,
+and skips damaged files whose entries other files have.
+`,
+	Args:  "SOURCE DIR",
+	Setup: setupRestore,
+}
+
+const holdUsage = "let no pending entry expire or be captured by time, until juno resume"
+
+func setupRestore(set *flag.FlagSet) cli.Action {
+	var o restore.Options
+	set.BoolVar(&o.Partial, "partial", false,
+		"restore the entries before a gap, and skip damaged files that are not needed")
+	set.Var((*texts)(&o.Sources), "from", "a `source` of what SOURCE lacks; may be repeated")
+	set.BoolVar(&o.HoldDeadlines, "hold-deadlines", false, holdUsage)
+	set.Func("to", "restore up to this `point`: an index or a time", func(text string) (err error) {
+		o.To, err = restore.ParsePoint(text)
+		return err
+	})
+	run := restoreAction(set, &o)
+	return func(ctx context.Context, c cli.Console, words []string) error {
+		info, err := os.Stat(words[0])
+		if err == nil && info.Mode().IsRegular() && restore.KindOf(words[0]) != restore.Export {
+			return fmt.Errorf("%s is no backup, archive or export of a ledger; to book a bank "+
+				"statement or a journal: juno import DIR %s", words[0], shellWord(words[0]))
+		}
+		err = run(ctx, c, words)
+		if errors.Is(err, snapshot.ErrCorrupt) { // a gap, a conflict, or any damaged file
+			return refuseSource(c, words[0], err)
+		}
+		return err
+	}
+}
+
+func setupImport(set *flag.FlagSet) cli.Action { return restoreAction(set, &restore.Options{}) }
+
+// restoreAction adds the flags that juno restore and juno snapshot import share.
+func restoreAction(set *flag.FlagSet, o *restore.Options) cli.Action {
+	ledger := set.String("ledger", "", "require the ledger with this `hash`")
+	known := set.String("known", "", knownUsage)
+	memory := memoryFlag(set)
+	set.StringVar(&o.Import.Keys, "keys", "",
+		"copy keys and settings from this `directory`, to resume writing")
+	set.BoolVar(&o.Import.TrustState, "trust-state", false,
+		"accept a state that one node has signed and no quorum has certified")
+	return func(ctx context.Context, c cli.Console, words []string) (err error) {
+		if err := refuseEmpty(set, "ledger", "known", "keys"); err != nil {
+			return err
+		}
+		if o.Import.Pinned, err = parsePin(*ledger); err != nil {
+			return err
+		}
+		if o.Import.Known, err = parseKnown(*known); err != nil {
+			return err
+		}
+		o.Import.StateBytesMax, o.Sources = memory(), append(words[:1:1], o.Sources...)
+		return runRestore(ctx, c, words[1], *o)
+	}
+}
+
+func runRestore(ctx context.Context, c cli.Console, path string, o restore.Options) (err error) {
+	r, progress := restored{path: path}, phases{console: c}
+	o.Warn = warnTo(c)
+	o.Import.Progress = func(n uint64) { progress.report("reading", int(n), 0) }
+	o.Import.Open = embedded.Options{Warn: o.Warn, Progress: progress.of("executing")}
+	o.Inspect = func(l *embedded.Ledger) (err error) {
+		r.time, r.first = l.Head().Time, l.FirstEntry()
+		r.overdue, err = findOverdue(ctx, l)
+		return err
+	}
+	r.Result, err = restore.Run(ctx, path, o)
+	progress.stop()
+	if err != nil {
+		return explainRestore(c, o.Sources[0], path, err)
+	}
+	r.print(c)
+	return nil
+}
+
+// unprovenExportAdvice is for an export in which nothing is wrong, and whose state lacks a proof.
+const unprovenExportAdvice = "Default exports of clusters of release 5d3b088 are like this. " +
+	"Export again from an upgraded node. If this file is all you have and you trust its source: " +
+	"juno snapshot import --trust-state"
+
+// explainRestore adds the remedy to an error.
+func explainRestore(c cli.Console, source, path string, err error) error {
+	switch {
+	case errors.As(err, new(*verify.ClaimError)):
+		return refuse(c, source, fmt.Errorf("%w. %s", err, unprovenExportAdvice), "text")
+	case errors.Is(err, verify.ErrPin):
+		return refuse(c, source, err, "text")
+	case errors.Is(err, embedded.ErrNotProven):
+		return refuseSource(c, source, err)
+	case errors.Is(err, audit.ErrMemory):
+		return fmt.Errorf("%w; --memory raises that", err)
+	case errors.Is(err, datadir.ErrExists):
+		return fmt.Errorf("%w; name a new directory, or move %s away", err, path)
+	case errors.Is(err, syscall.ENOSPC), errors.Is(err, db.ErrFull),
+		errors.Is(err, embedded.ErrNoRoom):
+		return fmt.Errorf("%w\nnothing was restored: free space for %s, or use another disk, and "+
+			"repeat the command", err, path)
+	}
+	return err
+}
+
+func refuseSource(c cli.Console, source string, err error) error {
+	code := refuse(c, source, err, "text")
+	if !errors.Is(err, juno.ErrNewer) {
+		fmt.Fprintln(c.Out, "nothing was restored: use another copy; juno restore --from SOURCE "+
+			"combines damaged copies of one history")
+	}
+	return code
+}
+
+// restored is what an operator is told of a restored ledger.
+type restored struct {
+	restore.Result
+	path    string
+	time    juno.Millis // of its last entry
+	first   juno.Index  // of the entries that it can query
+	overdue overdue
+}
+
+func (r *restored) print(c cli.Console) {
+	pinned := ""
+	if !r.Verdict.Pinned {
+		pinned = " (not pinned)"
+	}
+	fmt.Fprintf(c.Out, "ledger %s%s in %s, up to %d/%s\n", r.Cluster, pinned, r.path, r.Tip.Index,
+		r.Tip.Hash)
+	if missing := r.Verdict.Missing; missing != nil {
+		fmt.Fprintf(c.Out, "trusted, not proven: %s\n", juno.Clean(missing.Error()))
+	}
+	if r.first > 1 {
+		fmt.Fprintf(c.Out, "it holds no history before %d: AS OF an earlier index is an error\n"+
+			"for all history, restore an archive, or an export that was made with --whole\n",
+			r.State)
+	}
+	if !r.CanWrite && !r.Rewound {
+		fmt.Fprintln(c.Out, "it has no node key: it can be read and verified only")
+	}
+	if r.Tip.Index > 0 {
+		fmt.Fprintf(c.Out, "entry %d was committed at %s\n", r.Tip.Index, r.time)
+	}
+	r.overdue.print(c.Out)
+	r.printNext(c)
+}
+
+func (r *restored) printNext(c cli.Console) {
+	const readOnly = "it is read-only, because a write would fork the ledger; to continue it: "
+	switch dir := shellWord(r.path); {
+	case r.Rewound && r.Voters > 1:
+		fmt.Fprintf(c.Out, readOnly+"juno recover approve with --from %s (docs/RECOVERY.md)\n", dir)
+	case r.Rewound && r.CanWrite:
+		fmt.Fprintf(c.Out, readOnly+"juno recover continue %s NEWDIR\n", dir)
+	case r.Rewound:
+		fmt.Fprintf(c.Out, readOnly+"juno recover continue %s NEWDIR --keys DIR\n", dir)
+	case r.CanWrite && r.Voters > 1:
+		fmt.Fprintf(c.Err, "warning: %s has the key of a cluster's node, and has forgotten its "+
+			"votes: do not start it. Use juno node recover, or without a quorum juno recover\n",
+			r.path)
+	case r.CanWrite:
+		r.overdue.advise(c.Out, r.path, r.Held)
+	}
+}

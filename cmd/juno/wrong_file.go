@@ -1,0 +1,58 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"juno/internal/cli"
+	"juno/internal/recovery/restore"
+	"juno/internal/recovery/salvage"
+)
+
+// explainingFiles makes an action that fails name the right subcommand, if it was given an archive,
+// an export or a snapshot that it cannot read. args is its Verb.Args.
+func explainingFiles(command, args string, action cli.Action) cli.Action {
+	return func(ctx context.Context, c cli.Console, words []string) error {
+		err := action(ctx, c, words)
+		if err == nil || errors.As(err, new(cli.ExitCode)) {
+			return err
+		}
+		restores := command == "juno restore" || command == "juno snapshot import"
+		needsDirectory := strings.HasPrefix(strings.TrimLeft(args, "["), "DIR") &&
+			command != "juno init" && command != "juno verify"
+		readsBooks := command == "juno import" || command == "juno reconcile"
+		for i, word := range words {
+			if strings.Contains(word, "://") && !strings.HasPrefix(word, "s3://") {
+				continue
+			}
+			kind := restore.KindOf(word)
+			isInput := readsBooks ||
+				i == 0 && (needsDirectory || restores && kind == restore.Snapshot)
+			if advice := adviseOn(word, kind); isInput && advice != "" {
+				return fmt.Errorf("%s is %s, %s", salvage.NameOf(word), kind, advice)
+			}
+		}
+		return err
+	}
+}
+
+// adviseOn says what to do with a path that is neither a ledger's directory nor a book.
+func adviseOn(path string, kind restore.Kind) string {
+	switch kind {
+	case restore.Archive, restore.Export:
+		return "which must be restored first: juno restore " + shellWord(salvage.NameOf(path)) +
+			" NEWDIR"
+	case restore.Snapshot:
+		dir := filepath.Join(filepath.Dir(path), "..")
+		if restore.KindOf(dir) != restore.Directory {
+			dir = "DIR"
+		}
+		return fmt.Sprintf("which needs its ledger's directory. To copy the ledger: juno restore "+
+			"%s NEWDIR. To write it to one file: juno snapshot export %[1]s FILE --whole",
+			shellWord(dir))
+	}
+	return ""
+}

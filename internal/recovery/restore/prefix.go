@@ -1,0 +1,256 @@
+package restore
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/internal/recovery"
+	"juno/snapshot"
+	"juno/verify"
+)
+
+// errPrefixComplete stops the reading of a source, whose rest may be large or damaged.
+var errPrefixComplete = errors.New("the point is reached")
+
+// headersMax is how many headers a certificate can carry.
+const headersMax = 65536
+
+// prefix is a receiver that hands on a history up to a point, and ends it with a certificate of its
+// last entry. Votes are cumulative, so the next certificate of the source proves that entry too,
+// together with the headers in between.
+type prefix struct {
+	snapshot.Receiver
+	point Point
+	note  func(string)
+	// key returns the key of the ledger's only voter; nil if that is not at hand.
+	key func() (juno.PrivateKey, error)
+
+	genesis *juno.Genesis
+	members *verify.Memberships
+	// last is the newest entry that was handed on, and prev the chain hash before it.
+	last     juno.Pos
+	prev     juno.Hash
+	time     juno.Millis
+	batchEnd juno.Index // of the newest batch that was handed on
+	proven   juno.Index // the newest entry whose proof was handed on
+	// headers begin with that of last. hashes are those of the entries after it.
+	headers []juno.EntryHeader
+	hashes  []juno.Hash
+}
+
+// Genesis implements snapshot.Receiver.
+func (p *prefix) Genesis(g *juno.Genesis) (err error) {
+	if err := p.Receiver.Genesis(g); err != nil {
+		return err
+	}
+	if n := len(g.Recoveries); n > 0 {
+		if e := g.Recoveries[n-1].Entry(); !p.point.includes(e.Index, e.Time) {
+			return fmt.Errorf("%s is before the recovery of this ledger, entry %d of %s: restore "+
+				"a source of its predecessor, ledger %s", p.point, e.Index, e.Time,
+				g.Predecessor().ID())
+		}
+	}
+	p.genesis, p.last = g, juno.Pos{Hash: g.Origin()}
+	if !recovery.Alone(g) {
+		p.key = nil
+	}
+	p.members, err = verify.FromGenesis(g, juno.ClusterID{})
+	return err
+}
+
+// Epoch implements snapshot.Receiver.
+func (p *prefix) Epoch(e *juno.EpochChange) error {
+	if !p.point.includes(e.Entry.Index, e.Entry.Time) {
+		return nil
+	}
+	return p.Receiver.Epoch(e)
+}
+
+// Manifest implements snapshot.Receiver.
+func (p *prefix) Manifest(m *snapshot.Manifest) (err error) {
+	if !p.point.includes(m.Pos.Index, m.Time) {
+		return fmt.Errorf("the source begins with the state at entry %d of %s, which is after %s: "+
+			"restore an archive, an older backup, or an export that was made with --whole",
+			m.Pos.Index, m.Time, p.point)
+	}
+	p.last, p.time, p.proven = m.Pos, m.Time, m.Pos.Index
+	if len(m.Checkpoint) == 0 && p.key != nil {
+		if m, err = p.certifyState(*m); err != nil {
+			return err
+		}
+	}
+	return p.Receiver.Manifest(m)
+}
+
+// certifyState adds a checkpoint certificate to a manifest that the only voter has signed. The
+// successor signs the manifest anew, so only such a certificate proves the state there.
+func (p *prefix) certifyState(m snapshot.Manifest) (*snapshot.Manifest, error) {
+	ring, err := p.members.NodeKeys()
+	if err != nil || m.Check(ring) != nil {
+		return &m, err // the receiver refuses a bad signature
+	}
+	key, err := p.key()
+	if err != nil {
+		return nil, err
+	}
+	k := &juno.CheckpointCertificate{
+		Epoch: m.Term.Epoch(), Index: m.Pos.Index, Hash: m.Pos.Hash, StateRoot: m.StateHash,
+	}
+	claim := k.Checkpoint(&juno.CheckpointVote{Node: m.Node})
+	vote := juno.Seal(key, m.Cluster, juno.KindSnapshot, claim.Body())
+	k.Votes = []juno.CheckpointVote{{Node: m.Node, Key: vote.Key, Signature: vote.Signature}}
+	m.Checkpoint = juno.AppendCheckpointCertificate(nil, k)
+	m.Signature = juno.Seal(key, m.Cluster, juno.KindSnapshot, m.Body()).Signature
+	return &m, nil
+}
+
+// Entries implements snapshot.Receiver.
+func (p *prefix) Entries(all []juno.Entry) error {
+	kept := 0
+	for ; kept < len(all) && len(p.hashes) == 0 && p.keeps(&all[kept]); kept++ {
+		e := &all[kept]
+		p.headers = append(p.headers[:0], e.Header())
+		p.prev, p.time = p.last.Hash, e.Time
+		p.last = juno.Pos{Index: e.Index, Hash: p.headers[0].Chain(p.prev, e.Index)}
+	}
+	if p.last.Index == 0 {
+		return fmt.Errorf("%s is before the first entry, of %s: name a later time", p.point,
+			all[0].Time)
+	}
+	for _, e := range all[kept:] {
+		before, _ := p.HashAt(e.Index - 1)
+		p.hashes = append(p.hashes, e.ChainHash(before))
+		if len(p.headers) <= headersMax {
+			p.headers = append(p.headers, e.Header())
+		}
+	}
+	if kept == 0 {
+		return nil
+	}
+	return p.Receiver.Entries(all[:kept])
+}
+
+// keeps reports whether the next entry belongs to the prefix. A batch does so whole or not at all:
+// it has one signature, and no other entry can follow a part of it.
+func (p *prefix) keeps(e *juno.Entry) bool {
+	if e.Index <= p.batchEnd {
+		return true
+	}
+	if included := p.point.includes(e.Index, e.Time); !included || e.Type != juno.EntryBatchHead {
+		return included
+	}
+	head, _ := juno.ParseBatchHead(e.Payload) // the receiver refuses a malformed one
+	end := e.Index + juno.Index(head.Count)
+	if !p.point.includes(end, e.Time) {
+		p.note(fmt.Sprintf("%s is inside the batch of entries %d to %d, so the restore ends "+
+			"before that batch", p.point, e.Index, end))
+		return false
+	}
+	p.batchEnd = end
+	return true
+}
+
+// HashAt implements juno.History, from the entry before last on.
+func (p *prefix) HashAt(index juno.Index) (juno.Hash, bool) {
+	switch last := p.last.Index; {
+	case index+1 == last:
+		return p.prev, true
+	case index == last:
+		return p.last.Hash, true
+	case index > last && index-last <= juno.Index(len(p.hashes)):
+		return p.hashes[index-last-1], true
+	}
+	return juno.Hash{}, false
+}
+
+// HeaderAt implements juno.History, from last on.
+func (p *prefix) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
+	if index < p.last.Index || index-p.last.Index >= juno.Index(len(p.headers)) {
+		return juno.EntryHeader{}, false
+	}
+	return p.headers[index-p.last.Index], true
+}
+
+// Record implements snapshot.Receiver.
+func (p *prefix) Record(r juno.Record) error {
+	switch {
+	case r.Index <= p.last.Index:
+		if r.Kind == juno.RecordProof {
+			p.proven = max(p.proven, r.Index)
+		}
+		return p.Receiver.Record(r)
+	case r.Kind != juno.RecordProof:
+		return nil
+	}
+	// This also confirms the time of the entry at which the prefix has ended.
+	next, err := juno.ParseProof(r.Bytes)
+	hash, _ := p.HashAt(r.Index)
+	if err != nil || next.Pos != (juno.Pos{Index: r.Index, Hash: hash}) {
+		return fmt.Errorf("%w: the entries up to %d are not those of their certificate",
+			snapshot.ErrCorrupt, r.Index)
+	}
+	if p.proven == p.last.Index {
+		return errPrefixComplete
+	}
+	proof, err := p.proveLast(next)
+	if err != nil {
+		return err
+	}
+	return cmp.Or(p.Record(proof.Record()), errPrefixComplete)
+}
+
+// proveLast returns a certificate of the last entry, given the next one of the source.
+func (p *prefix) proveLast(next *juno.QuorumCertificate) (*juno.QuorumCertificate, error) {
+	if p.key != nil { // its certificate is small, and exists for every entry
+		if _, err := p.members.Position(next, p); err != nil {
+			return nil, fmt.Errorf("%w: %w", snapshot.ErrCorrupt, err)
+		}
+		key, err := p.key()
+		if err != nil {
+			return nil, err
+		}
+		return recovery.Certify(key, p.genesis.ID(), next.Votes[0].Node, p.last, p)
+	}
+	between := int(next.Pos.Index - p.last.Index)
+	if between+len(next.Headers) > headersMax || !juno.TermMatch(p.headers[0], next.Term) {
+		remedy := ""
+		if recovery.Alone(p.genesis) {
+			remedy = ", or add --keys DIR, so that the node's key certifies it"
+		}
+		return nil, fmt.Errorf("no certificate of the source can prove a history that ends with "+
+			"entry %d: restore to entry %d or %d%s", p.last.Index, p.proven, next.Pos.Index,
+			remedy)
+	}
+	if next.Detached {
+		p.headers = append(p.headers[:between+1], next.Headers...)
+	}
+	moved := &juno.QuorumCertificate{
+		Term: next.Term, Pos: p.last, Kind: next.Kind, Votes: next.Votes,
+	}
+	return moved.Detach(p)
+}
+
+// reached reports whether the source has shown the last entry of the point.
+func (p *prefix) reached() bool {
+	return len(p.hashes) > 0 || p.last.Index > 0 && !p.point.includes(p.last.Index+1, p.time+1)
+}
+
+// End implements snapshot.Receiver. It is finish that ends the history.
+func (*prefix) End() error { return nil }
+
+// finish ends the history, given how the reading of the source has ended.
+func (p *prefix) finish(err error) error {
+	// A proven prefix does not depend on what is wrong after it.
+	whole := p.point.Index > 0 && p.reached() && p.proven == p.last.Index && len(p.headers) > 0
+	switch {
+	case errors.Is(err, errPrefixComplete), whole && errors.Is(err, snapshot.ErrCorrupt):
+	case err != nil:
+		return err
+	case !p.reached():
+		return fmt.Errorf("the source ends with entry %d of %s, and does not reach %s: use --to "+
+			"%[1]d, or add a newer source with --from", p.last.Index, p.time, p.point)
+	}
+	return p.Receiver.End()
+}

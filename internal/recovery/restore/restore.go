@@ -1,0 +1,260 @@
+// Package restore makes a ledger's directory from any copy of its history: an archive, an export,
+// a backup or a node's directory, up to its end or to a [Point].
+//
+// Every kind of source becomes one stream of entries and certificates, which embedded.ImportFrom
+// verifies and executes. No source is trusted or changed, and a restore that fails leaves nothing
+// that opens as a ledger.
+package restore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/archive"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/keys/cosign"
+	"juno/internal/recovery/successor"
+	"juno/internal/storage/copymark"
+	"juno/snapshot"
+	"juno/vfs"
+)
+
+// Options say what is restored.
+type Options struct {
+	// Sources are the source, and others that supply its missing, damaged and newer entries.
+	Sources []string
+	To      Point
+	// Partial accepts a history that ends at a gap.
+	Partial       bool
+	HoldDeadlines bool
+	// Import is passed on. Without Keys, a directory of a ledger of one voter supplies its own.
+	Import embedded.ImportOptions
+	Warn   func(string)
+	// Inspect gets the restored ledger before deadlines are held. An error ends the restore.
+	Inspect func(*embedded.Ledger) error
+}
+
+// Result says what was restored.
+type Result struct {
+	embedded.ImportInfo
+	// Rewound says that the copy ends at a chosen point, so that only a recovery can continue it.
+	Rewound bool
+	// Held says that deadlines are held, or for a rewound copy that its recovery will hold them.
+	Held   bool
+	Voters int
+}
+
+// run is one restore.
+type run struct {
+	Options
+	path   string
+	result Result
+	ledger juno.ClusterID
+	dir    *datadir.Directory // the first source, if it is one
+	keys   *datadir.Directory // of Import.Keys, or nil
+	read   reader             // of the first source, if it is no directory
+	// failure is how the newest reading has ended.
+	failure error
+}
+
+// Run restores a ledger to a directory that is absent or empty.
+func Run(ctx context.Context, path string, o Options) (Result, error) {
+	r := &run{Options: o, path: path}
+	r.result.Rewound, r.result.Held = o.To != Point{}, o.HoldDeadlines
+	if err := r.plan(ctx); err != nil {
+		return Result{}, err
+	}
+	if len(o.Sources) == 1 && r.dir == nil {
+		err := r.importFrom(ctx, r.read)
+		damaged := errors.Is(r.failure, snapshot.ErrCorrupt) &&
+			!errors.Is(r.failure, archive.ErrConflict)
+		if !damaged || !o.Partial && !r.result.Rewound {
+			return r.result, err
+		}
+	} else if err := r.findConflict(); err != nil {
+		return Result{}, err
+	}
+	err := r.importFrom(ctx, func(to snapshot.Receiver) error { return r.splice(ctx, to) })
+	return r.result, err
+}
+
+// plan finds the ledger and its keys, and refuses what needs no long reading to refuse.
+func (r *run) plan(ctx context.Context) (err error) {
+	if KindOf(r.path) != Unknown { // the import would say that a running ledger is in use
+		return fmt.Errorf("import into %s: %w", r.path, datadir.ErrExists)
+	}
+	if source := r.Sources[0]; isInside(r.path, source) {
+		return fmt.Errorf("%s is inside the source %s: name another directory", r.path, source)
+	}
+	if keys := r.Import.Keys; keys != "" {
+		r.keys, err = datadir.Open(keys)
+		if errors.Is(err, datadir.ErrNoLedger) {
+			return fmt.Errorf("--keys %s: want the directory that has the file genesis and the "+
+				"folder keys, such as a backup", keys)
+		}
+	}
+	if err == nil {
+		err = r.identify(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	if r.dir != nil {
+		r.inheritFromDirectory()
+	}
+	if r.result.Held && !r.result.Rewound && r.keys == nil {
+		return errHoldNeedsKey
+	}
+	return r.checkSuperseded(ctx)
+}
+
+func isInside(path, dir string) bool {
+	path, errPath := filepath.Abs(path)
+	dir, errDir := filepath.Abs(dir)
+	return errPath == nil && errDir == nil && KindOf(dir) == Directory &&
+		strings.HasPrefix(path, dir+string(filepath.Separator))
+}
+
+var errHoldNeedsKey = errors.New("--hold-deadlines writes to the ledger, which needs the key of " +
+	"its only node: add --keys DIR; for a cluster, give the flag to juno recover approve")
+
+// inheritFromDirectory takes over what a directory has besides its history. The key of a cluster's
+// node stays behind, because a voter must never start from a copy.
+func (r *run) inheritFromDirectory() {
+	if notes := copymark.Read(vfs.OS{}, r.dir.Path); notes.Rewound && len(r.Sources) == 1 {
+		r.result.Rewound, r.result.Held = true, r.result.Held || notes.HoldDeadlines
+	}
+	_, errKey := r.dir.NodePublic()
+	members, err := r.dir.Memberships(r.ledger)
+	if err == nil && errKey == nil && len(members.Newest().Config().Voters) == 1 && r.keys == nil {
+		r.keys, r.Import.Keys = r.dir, r.dir.Path
+	}
+}
+
+func (r *run) importFrom(ctx context.Context, read reader) (err error) {
+	o := r.Import
+	o.Prepare = func(l *embedded.Ledger) (*juno.ModeChange, error) { return r.prepare(ctx, l) }
+	show := func(to snapshot.Receiver) error {
+		to = &counter{Receiver: to, progress: o.Progress}
+		if r.To == (Point{}) {
+			r.failure = read(to)
+		} else {
+			p := &prefix{Receiver: to, point: r.To, note: r.Warn, key: r.nodeKey()}
+			r.failure = p.finish(read(p))
+		}
+		return r.failure
+	}
+	r.result.ImportInfo, err = embedded.ImportFrom(ctx, r.path, o, show)
+	return err
+}
+
+// nodeKey returns the reader of the node's key; nil if the restore has none.
+func (r *run) nodeKey() func() (juno.PrivateKey, error) {
+	if r.keys == nil {
+		return nil
+	}
+	file, err := successor.LoadNodeKey(r.keys)
+	if err != nil {
+		return nil
+	}
+	return file.Key
+}
+
+// prepare completes the new directory, and returns the change that holds its deadlines, if any.
+func (r *run) prepare(ctx context.Context, l *embedded.Ledger) (*juno.ModeChange, error) {
+	dir, members := l.Directory(), l.Membership()
+	r.result.Voters = len(members.Voters)
+	if err := r.Inspect(l); err != nil {
+		return nil, err
+	}
+	if err := r.copyExtras(dir); err != nil {
+		return nil, err
+	}
+	if r.result.Held {
+		if err := CheckHold(ctx, l); err != nil {
+			return nil, err
+		}
+	}
+	notes := copymark.Notes{Rewound: r.result.Rewound, HoldDeadlines: r.result.Held}
+	if r.dir != nil && members.AdminThreshold > 0 {
+		notes.Halt = successor.HaltOf(r.dir)
+	}
+	if err := copymark.Write(vfs.OS{}, dir.Path, notes); err != nil {
+		return nil, err
+	}
+	if r.result.Rewound { // an entry after the point would fork the ledger
+		return nil, successor.RetireKeys(dir)
+	}
+	if !r.result.Held {
+		return nil, nil
+	}
+	if _, err := dir.NodePublic(); err != nil || len(members.Voters) > 1 {
+		return nil, errHoldNeedsKey
+	}
+	hold := &juno.ModeChange{
+		HoldDeadlines: true, Nonce: uint64(time.Now().UnixMilli()), Reason: "restore",
+	}
+	keys, err := cosign.Approvers(r.Import.Keys, members, dir.NodeKey)
+	for i := 0; err == nil && i < len(keys); i++ {
+		err = keys[i].Try(func(key juno.PrivateKey) { hold.Approve(key, r.ledger) })
+	}
+	return hold, err
+}
+
+// copyExtras copies what a backup has beside the history and the keys that an import takes.
+func (r *run) copyExtras(to *datadir.Directory) error {
+	if r.dir != nil && !r.result.Rewound && !r.Partial {
+		err := os.CopyFS(to.WitnessesPath(), os.DirFS(r.dir.WitnessesPath()))
+		if err != nil && !errors.Is(err, os.ErrNotExist) {
+			return err
+		}
+	}
+	if r.keys == nil || r.result.Voters > 1 {
+		return nil
+	}
+	return successor.CopyAdminKeys(to, r.keys)
+}
+
+// CheckHold refuses to hold the deadlines of a copy whose rules cannot. An upgrade would not help:
+// it starts the node, which ends the overdue entries first.
+func CheckHold(ctx context.Context, l *embedded.Ledger) error {
+	report, err := l.Report(ctx)
+	if err == nil && report.Rules < juno.RulesHold {
+		err = fmt.Errorf("--hold-deadlines needs rules version %d, and the ledger has version %d "+
+			"at entry %d", juno.RulesHold, report.Rules, l.Head().Index)
+	}
+	return err
+}
+
+// counter is a receiver that reports how many elements and entries it has handed on.
+type counter struct {
+	snapshot.Receiver
+	progress func(uint64) // may be nil
+	count    uint64
+}
+
+func (c *counter) add(n int) {
+	c.count += uint64(n)
+	if c.progress != nil {
+		c.progress(c.count)
+	}
+}
+
+// Element implements snapshot.Receiver.
+func (c *counter) Element(e snapshot.Element) error {
+	c.add(1)
+	return c.Receiver.Element(e)
+}
+
+// Entries implements snapshot.Receiver.
+func (c *counter) Entries(all []juno.Entry) error {
+	c.add(len(all))
+	return c.Receiver.Entries(all)
+}

@@ -1,0 +1,144 @@
+package salvage
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/recovery"
+	"juno/internal/storage/held"
+	"juno/internal/storage/walport"
+	"juno/snapshot"
+	"juno/vfs"
+)
+
+// Shortened reports whether the source is a directory whose log does not begin with entry 1.
+func (s *Source) Shortened() bool { return s.log != nil && s.log.Start().Index > 0 }
+
+// Empty reports whether the source is an intact directory that has never had an entry.
+func (s *Source) Empty() bool {
+	return s.log != nil && max(s.log.LastIndex(), s.held, s.had) == 0 && len(s.log.Damage()) == 0
+}
+
+// IncludeTail makes a directory show the entries after its newest certificate, which a backup of a
+// running ledger has, although they were acknowledged. That takes the key of the only voter; of
+// other directories it warns. It does nothing to other sources.
+func (s *Source) IncludeTail() error {
+	if s.log == nil {
+		return nil
+	}
+	tip, proven := s.log.Tip(), s.log.Start().Index
+	for r, err := range walport.Records(s.log, juno.RecordProof, 0, 0) {
+		if err != nil {
+			return err
+		}
+		proven = max(proven, r.Index)
+	}
+	if s.held > tip.Index { // its log is older than the rest of it
+		s.had = max(s.had, s.held)
+	}
+	if proven >= tip.Index {
+		return nil
+	}
+	g := s.dir.Genesis
+	if _, err := s.dir.NodePublic(); errors.Is(err, datadir.ErrNoKey) || !recovery.Alone(g) {
+		s.warnf("it has no commit certificate for %s, which only another source can supply",
+			Entries(proven+1, tip.Index))
+		return nil
+	}
+	key, err := s.dir.NodeKey()
+	if err != nil {
+		return fmt.Errorf("certify %s of %s: %w", Entries(proven+1, tip.Index), s.Name, err)
+	}
+	proof, err := recovery.Certify(key, s.ledger, g.FirstConfig().Voters[0].ID, tip, History{s.log})
+	if err != nil {
+		return nil // the entry is damaged, which the splice reports
+	}
+	read := s.read
+	s.read = func(ctx context.Context, want Wanted, to snapshot.Receiver) error {
+		if err := read(ctx, want, to); err != nil {
+			return err
+		}
+		return to.Record(proof.Record())
+	}
+	return nil
+}
+
+// heldBy returns the newest entry that a directory remembers having had.
+func heldBy(dir *datadir.Directory) juno.Index {
+	return held.Read(vfs.OS{}, dir.Path, dir.Genesis.ID()).Index
+}
+
+// IncludeBase makes a Shortened source begin with its oldest provable snapshot, as an export does.
+func (s *Source) IncludeBase() {
+	read := s.read
+	s.read = func(ctx context.Context, want Wanted, to snapshot.Receiver) error {
+		if want(1, 1) {
+			if err := s.showBase(ctx, to); err != nil {
+				return err
+			}
+		}
+		return read(ctx, want, to)
+	}
+}
+
+func (s *Source) showBase(ctx context.Context, to snapshot.Receiver) error {
+	epochs, err := s.dir.Epochs()
+	if err != nil {
+		return err
+	}
+	base, err := Base(ctx, s.dir, History{s.log}, recovery.Alone(s.dir.Genesis))
+	if err != nil {
+		return fmt.Errorf("its log begins after entry %d, and %w", s.log.Start().Index, err)
+	}
+	defer base.Close()
+	err = to.Genesis(s.dir.Genesis)
+	for i := 0; err == nil && i < len(epochs); i++ {
+		err = to.Epoch(&epochs[i])
+	}
+	if err == nil {
+		err = to.Manifest(base.Manifest)
+	}
+	if err != nil {
+		return err
+	}
+	for e, err := range base.Elements() {
+		if err == nil {
+			err = to.Element(snapshot.Element{Key: bytes.Clone(e.Key), Value: bytes.Clone(e.Value)})
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if err := to.ManifestEnd(); err != nil {
+		return err
+	}
+	at := base.Manifest.Pos.Index
+	return showRecords(s.log, juno.RecordProof, at, at+1, to)
+}
+
+// Base opens the oldest intact snapshot of a directory that a history continues. It must have a
+// checkpoint certificate, unless the node's own signature is enough.
+func Base(
+	ctx context.Context, dir *datadir.Directory, log juno.History, signatureIsEnough bool,
+) (*snapshot.Snapshot, error) {
+	all, err := snapshot.List(dir.SnapshotsPath(), nil)
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range all {
+		if l.Err != nil || len(l.Manifest.Checkpoint) == 0 && !signatureIsEnough {
+			continue
+		}
+		if hash, held := log.HashAt(l.Index); !held || hash != l.Manifest.Pos.Hash {
+			continue
+		}
+		if s, err := snapshot.Open(ctx, l, nil); err == nil || ctx.Err() != nil {
+			return s, err
+		}
+	}
+	return nil, errors.New("it has no intact, certified snapshot of that entry or a later one")
+}

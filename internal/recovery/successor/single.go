@@ -1,0 +1,117 @@
+package successor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/keys/cosign"
+	"juno/internal/keys/keyfile"
+	"juno/internal/recovery"
+	"juno/internal/storage/copymark"
+	"juno/snapshot"
+	"juno/vfs"
+)
+
+// Continue takes all steps of a recovery for a ledger of one voter: it approves a successor after
+// the head of a source, and makes the directory of its node in path. keys is a directory of the
+// predecessor, whose keys and settings come along. The node gets a new key.
+func Continue(
+	ctx context.Context, from *Source, keys *datadir.Directory, path string, o embedded.Options,
+) (*juno.Genesis, error) {
+	old, err := LoadNodeKey(keys)
+	if err != nil {
+		return nil, err
+	}
+	fresh, err := old.Successor(old.Path)
+	if err != nil {
+		return nil, err
+	}
+	voter := from.Members.Voters[0]
+	voter.Public = fresh.Public
+	g, err := recovery.Draft(keys.Genesis, from.Head, []juno.Member{voter},
+		juno.Millis(time.Now().UnixMilli()))
+	if err != nil {
+		return nil, err
+	}
+	c := &continuation{
+		genesis: g, recovery: &g.Recoveries[len(g.Recoveries)-1], node: voter.ID, key: fresh.Key,
+	}
+	if err := approveHere(c.recovery, from.Members, keys, old); err != nil {
+		return nil, err
+	}
+	install := func(l *embedded.Ledger) (*juno.ModeChange, error) {
+		return nil, installKeys(l.Directory(), keys, fresh)
+	}
+	_, err = embedded.ImportFrom(ctx, path, embedded.ImportOptions{Open: o, Prepare: install},
+		func(to snapshot.Receiver) error {
+			c.Receiver = to
+			return from.read(ctx, c)
+		})
+	return g, err
+}
+
+// LoadNodeKey returns the key of a directory's node, also if it was set aside.
+func LoadNodeKey(dir *datadir.Directory) (*keyfile.File, error) {
+	for _, path := range []string{dir.NodeKeyPath(), dir.NodeKeyPath() + recovery.RetiredSuffix} {
+		if exists(path) {
+			return keyfile.Load(vfs.OS{}, path)
+		}
+	}
+	return nil, fmt.Errorf("%s: %w; --keys DIR names a directory with the keys of the ledger",
+		dir.NodeKeyPath(), datadir.ErrNoKey)
+}
+
+// approveHere signs a recovery as the administrators whose keys are in a directory, or in a ledger
+// without administrators as its node.
+func approveHere(
+	r *juno.Recovery, members *juno.EpochConfig, dir *datadir.Directory, node *keyfile.File,
+) error {
+	keys, err := cosign.Approvers(dir.Path, members, node.Key)
+	if err != nil {
+		return err
+	}
+	for _, key := range keys {
+		if err := key.Try(r.Approve); err != nil {
+			return err
+		}
+	}
+	return r.CheckApprovals(members)
+}
+
+// installKeys makes a new directory that of the successor's node.
+func installKeys(dir, from *datadir.Directory, nodeKey *keyfile.File) error {
+	fsys := vfs.OS{}
+	_, err := dir.CopyKeys(from)
+	err = errors.Join(err, dir.CopySettings(from), CopyAdminKeys(dir, from),
+		os.RemoveAll(dir.KeyPath(juno.RoleNode, "", true)), nodeKey.Save(fsys, dir.NodeKeyPath()))
+	if id := filepath.Join(from.Path, "node"); err == nil && exists(id) {
+		own := filepath.Join(dir.Path, "node")
+		err = errors.Join(os.RemoveAll(own), vfs.Copy(fsys, id, own))
+	}
+	return errors.Join(err, copymark.Clear(fsys, dir.Path))
+}
+
+// CopyAdminKeys copies the keys of administrators, which a ledger of one node keeps beside its
+// other keys.
+func CopyAdminKeys(to, from *datadir.Directory) error {
+	folder, pattern := filepath.Split(from.KeyPath(juno.RoleAdmin, "*", false))
+	names, err := fs.Glob(os.DirFS(folder), pattern+"*")
+	for _, name := range names {
+		f, err := keyfile.Load(vfs.OS{}, filepath.Join(folder, name))
+		if err == nil {
+			err = f.Save(vfs.OS{}, filepath.Join(filepath.Dir(to.NodeKeyPath()), name))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return err
+}

@@ -1,0 +1,155 @@
+package metamorphic
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/embedded"
+)
+
+// lostStep is a step that the ledger executed after an entry.
+type lostStep struct {
+	step
+	after    juno.Index
+	verdicts []bool
+}
+
+// noteLosable remembers a step that is about to run, if its commands can simply be sent again.
+func (w *world) noteLosable(st step, verdicts []bool) {
+	if !w.events || w.isCluster() || w.rules < juno.RulesHold || st.setup || st.held ||
+		st.commands == nil {
+		w.lost = nil
+		return
+	}
+	w.lost = append(w.lost, lostStep{st, w.catchUp(), verdicts})
+}
+
+// restoreToPoint restores a node to a random point, and compares the copy with the original there.
+// If it can, it chooses the point before some steps, and sends those again.
+func restoreToPoint(w *world, n *node) {
+	if w.shortened && (n.Dropped() > 0 || n.FirstEntry() > 1 || n.retention == "certified") {
+		return // the sources may begin after any point
+	}
+	w.certify()
+	if len(w.lost) > 0 && w.rand.IntN(3) > 0 {
+		lost := w.lost[w.rand.IntN(1+w.rand.IntN(len(w.lost))):]
+		w.sendAgain(n, w.restoreTo(n, fmt.Sprint(lost[0].after), lost[0].after), lost)
+		return
+	}
+	last := func(condition string, args ...any) juno.Index {
+		text := "SELECT coalesce(max(log_index), 0) FROM log WHERE " +
+			fmt.Sprintf(condition, args...)
+		rows, _, err := w.query(n, juno.Query{Text: text})
+		return juno.Index(must(strconv.Atoi(must(rows, err)[0])))
+	}
+	index := 1 + juno.Index(w.rand.IntN(int(n.Head().Index)))
+	point := fmt.Sprint(index)
+	if w.rand.IntN(2) == 0 {
+		point = w.entry(n, index).Time.String()
+		index = last("committed_at <= '%s'", point)
+	} else if head := last("log_index <= %d AND kind = 'batch'", index); head > 0 &&
+		index < head+juno.Index(must(juno.ParseBatchHead(w.entry(n, head).Payload)).Count) {
+		index = head - 1
+	}
+	if index > 0 {
+		w.restoreTo(n, point, index)
+	}
+}
+
+func (w *world) entry(n *node, index juno.Index) juno.Entry {
+	return must(n.Receipt(w.ctx, index)).Entry
+}
+
+// restoreTo returns a copy up to a point, which must end with an entry.
+func (w *world) restoreTo(n *node, point string, last juno.Index) string {
+	path := w.newPath("rewound")
+	_, err := w.execute(w.program, append(w.restoreCommand(n, path), "--to", point)...)
+	if err != nil && w.isCluster() && must(n.Proof(w.ctx, last)).Term != w.entry(n, last).Term {
+		return "" // the votes of a later term cannot certify the entry
+	}
+	check(err)
+	w.juno("verify", path)
+	copied := must(embedded.Open(path, embedded.Options{}))
+	defer copied.Close()
+	if got, want := copied.Head().Pos, must(n.Position(last)); got != want || !copied.ReadOnly() {
+		restores.failf("--to %s: the copy ends at %s, want %s; read-only: %t", point, got, want,
+			copied.ReadOnly())
+	}
+	queries := slices.DeleteFunc(scans(w.sources(perLedger), perLedger), func(text string) bool {
+		// A query can name an account or a contract that comes later.
+		rows, _, err := w.query(n, juno.Query{Text: text, At: last})
+		return err != nil || len(rows) == 0 && strings.Contains(text, "FROM orders.")
+	})
+	restores.compare("the original", w.observe(n, last, queries), "its copy up to "+point,
+		w.observe(copied, last, queries))
+	return path
+}
+
+// sendAgain continues a rewound copy after an outage in which deadlines have passed, and requires
+// that the lost steps make it equal to the original.
+func (w *world) sendAgain(n *node, rewound string, lost []lostStep) {
+	path := w.newPath("continued")
+	if n.retention == "archived" || w.rand.IntN(2) == 0 {
+		w.juno("recover", "continue", rewound, path, "--hold-deadlines")
+	} else { // as if the original had been exported at that point, and then lost
+		w.juno("snapshot", "export", rewound, path+".juno", "--whole")
+		w.juno("restore", path+".juno", path, "--keys", n.path, "--hold-deadlines")
+	}
+	queries := w.moneyQueries()
+	want := w.observe(n, 0, queries)
+	failed := inWorld(w.ctx, w.config, func(again *world) {
+		again.home, again.nodes = path, []*node{{path: path}}
+		again.model, again.rand, again.outage = w.model, w.rand, time.Hour
+		again.start(again.nodes[0])
+		for _, st := range lost {
+			again.send(w.front, st.step, st.verdicts)
+		}
+		again.checkModel()
+		restores.compare("the original", want, "the copy",
+			again.observe(again.nodes[0], 0, queries))
+		again.juno("verify", path)
+	})
+	if failed != nil {
+		restores.failf("with %d steps sent again: %v", len(lost), failed)
+	}
+}
+
+// heldStep draws a pending entry with an imminent deadline, and commands about pending entries.
+func (d *draw) heldStep() step {
+	d.client = operator
+	st, before := step{client: d.client, held: true}, *d.m
+	defer func() { *d.m = before }()
+	for range 40 {
+		c, m := d.reserve(), *d.m
+		if len(st.commands) > 0 {
+			c = oneOf(d.Rand, d.capture, d.void)()
+		} else if !strings.Contains(c.text, imminentDeadline) {
+			continue
+		}
+		if c.text != "" && len(st.commands) < 3 && m.try(c) && !m.undecided {
+			*d.m, st.commands = m, append(st.commands, c)
+		}
+	}
+	return st
+}
+
+// sendHeld sends the commands of a held step.
+func (w *world) sendHeld(st step, verdicts []bool) {
+	w.administer("resume", w.home, "--hold-deadlines")
+	for i := range st.commands {
+		w.send(w.front, step{client: st.client, commands: st.commands[i : i+1]}, verdicts[i:i+1])
+		if i == 0 && w.events {
+			deadline := time.Now().Add(time.Second)
+			await("the deadline", func() bool { return time.Now().After(deadline) })
+			restart(w, oneOf(w.rand, w.nodes...))
+		}
+	}
+	if w.events {
+		w.checkModel()
+	}
+	w.administer("resume", w.home)
+}
