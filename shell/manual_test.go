@@ -22,6 +22,9 @@ func TestCommandTables(t *testing.T) {
 	rows = [][]string{{"Command", "Effect"}}
 	for _, d := range dotCommands {
 		effect := "refused: " + prose(d.advice)
+		if d.name == "headers" {
+			effect = "`on` changes nothing; `off` is " + effect
+		}
 		if d.advice == "" {
 			effect = "as " + code(findBackslash(d.backslash).synopsis())
 		}

@@ -71,7 +71,12 @@ func (r *run) indexAt(t juno.Millis) (juno.Index, error) {
 	case at < r.low && r.rebuilding != nil:
 		return 0, r.lacks()
 	case at < r.low || at == 0:
-		return 0, query.NoStateAtTime(t, r.begins(), r.held())
+		refusal := query.NoStateAtTime(t, r.begins(), r.held())
+		if r.low <= 1 { // no history is missing, so the time is before the ledger's creation
+			refusal.Hint = "AS OF goes by the time of the commit; " +
+				"for an accounting date, read a report such as balances('2026-03-31')"
+		}
+		return 0, refusal
 	case at > r.head.Index:
 		return 0, r.late(t)
 	}

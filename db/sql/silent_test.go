@@ -81,6 +81,11 @@ func TestAsOfByType(t *testing.T) {
 		{" AS OF TIMESTAMP (SELECT s)", start},
 		{"(d)", "remove the parentheses, and write AS OF DATE"},
 		{" AS OF DATE d", end},
+		{" AS OF '01.01.2026'", "write AS OF '2026-03-31'"},
+		{" AS OF '2025-03-31'", "balances("},
+		{", (SELECT balance('A', '2026-01-01') AS b) b", "balances('2026-01-01')"},
+		{", 'm.csv'", "read_csv('FILE')"},
+		{`, "m.csv"`, "read_csv('FILE')"},
 		{" AS OF '2'", "append ::bigint"},
 		{" AS OF '2'::bigint", second},
 	} {
@@ -91,6 +96,8 @@ func TestAsOfByType(t *testing.T) {
 			}
 		}
 	}
+	wantWarning(t, e, "SELECT 1 FROM accounts AS OF 31-03-26", "is arithmetic")
+	wantWarning(t, e, "SELECT balance('A', 2026/12/31 - 3)", "")
 	got, err := ask(e, from+" AS OF ? WHERE name = 'A'", juno.Args(juno.TextValue("2026-01-01"))...)
 	if got != end || err != nil {
 		t.Errorf("a date as a text argument: %q, %v; want %q", got, err, end)

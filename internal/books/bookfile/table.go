@@ -15,7 +15,7 @@ import (
 // Table is a CSV file with any columns, as SQL's read_csv returns it.
 type Table struct {
 	Columns []TableColumn
-	// Rows has a cell for each column: a text, a number with a decimal point, or YYYY-MM-DD.
+	// Rows has a cell for each column: a text, a number with a decimal point, or ISO 8601.
 	Rows [][]string
 	// Warnings name the lines that are left out, and the cells that keep a column from its type.
 	Warnings []string
@@ -26,7 +26,7 @@ type Table struct {
 // TableColumn is a column of a [Table].
 type TableColumn struct {
 	Name string // unique, whatever the case of its letters
-	Type string // of SQL: text, bigint, numeric or date
+	Type string // of SQL: text, bigint, numeric, date, timestamp or timestamptz
 }
 
 // tableReader reads a Table with the decoder and the column surveys of a File.
@@ -34,6 +34,8 @@ type tableReader struct {
 	*File
 	given TableOptions
 	data  []row // the rows that are not yet known to be a title, the header or a footer
+	total *row  // the last row, if it is left out as a total
+	mixed []int // the text columns that have mostly numbers
 	table Table
 }
 
@@ -51,7 +53,7 @@ func ReadTable(ctx context.Context, content []byte, o TableOptions) (_ *Table, e
 		func() error { return f.readText(data, t.separatorOf) },
 		func() error { return f.hash(data) },
 		f.rows.finish, t.load, t.cutTitle, t.cutHeader, t.cutFooter, f.checkStrayQuotes, t.fill,
-		t.chooseTypes,
+		t.chooseTypes, t.checkTotals,
 	} {
 		if err := step(); err != nil {
 			return nil, err
@@ -101,7 +103,7 @@ func mostCommon(numbers []int) (number, times int) {
 	return number, times
 }
 
-// load reads the rows after the lines that the option skip names.
+// load reads the rows that the options skip and omit leave.
 func (t *tableReader) load() error {
 	for i := range t.rows.count() {
 		var r row
@@ -109,7 +111,8 @@ func (t *tableReader) load() error {
 			return err
 		}
 		declaration := i == 0 && strings.HasPrefix(strings.ToLower(r.raw(0)), "sep=")
-		if !declaration && (t.given.skip == nil || r.line > *t.given.skip) {
+		skipped := t.given.skip != nil && r.line <= *t.given.skip
+		if !declaration && !skipped && !t.given.omitted[r.line] {
 			t.data = append(t.data, r)
 		}
 	}
@@ -199,7 +202,7 @@ func (t *tableReader) cutFooter() error {
 		t.data = t.data[:max(0, len(t.data)-*t.given.footer)]
 	case last > 0 && isTotal(t.data[last].cells):
 		t.note("line %d is left out as a total; footer => 0 keeps it", t.data[last].line)
-		t.data = t.data[:last]
+		t.data, t.total = t.data[:last], &t.data[last]
 	case last > 0 && int(t.widths[t.data[last].index]) < len(t.columns) &&
 		int(t.widths[t.data[last-1].index]) >= len(t.columns):
 		t.note("the last row, in line %d, lacks cells; footer => 1 leaves it out",
@@ -235,14 +238,21 @@ func (t *tableReader) fill() error {
 				"cell that contains the separator %q, or give skip => LINES or another delim",
 				len(r.cells), len(t.columns), t.separator)
 		}
+		for k, cell := range r.cells {
+			if t.given.nulls.has(cell) {
+				r.cells[k] = ""
+			}
+		}
 		cells := make([]string, len(t.columns))
 		copy(cells, r.cells)
 		t.table.Rows = append(t.table.Rows, cells)
 	}
-	for _, name := range t.given.texts {
+	texts := slices.DeleteFunc(slices.Clone(t.given.texts),
+		func(name string) bool { return name == allColumns })
+	for _, name := range slices.Concat(texts, t.given.numerics) {
 		named := func(c TableColumn) bool { return strings.EqualFold(c.Name, name) }
-		if name != allColumns && !slices.ContainsFunc(t.table.Columns, named) {
-			return fmt.Errorf("the option text names %.60q, which is not a column", name)
+		if !slices.ContainsFunc(t.table.Columns, named) {
+			return fmt.Errorf("the option text or numeric names %.60q, which is not a column", name)
 		}
 	}
 	return nil

@@ -12,11 +12,26 @@ const allColumns = "*"
 
 // TableOptions are the named arguments of read_csv. The zero value detects everything.
 type TableOptions struct {
-	shared       Options // those that an import has too
-	delimiter    rune
-	header       *bool
-	skip, footer *int
-	texts        []string // names of columns
+	shared          Options // those that an import has too
+	delimiter       rune
+	header          *bool
+	skip, footer    *int
+	texts, numerics optionList   // names of columns
+	nulls           optionList   // cells that mean NULL
+	omitted         map[int]bool // by line
+}
+
+// optionList is the value of an option that has commas between its items.
+type optionList []string
+
+func (l *optionList) add(value string) {
+	for item := range strings.SplitSeq(value, ",") {
+		*l = append(*l, strings.TrimSpace(item))
+	}
+}
+
+func (l *optionList) has(item string) bool {
+	return slices.ContainsFunc(*l, func(s string) bool { return strings.EqualFold(s, item) })
 }
 
 // Set sets an option by its name in SQL.
@@ -38,12 +53,16 @@ func (o *TableOptions) Set(name, value string) (err error) {
 	case "footer":
 		o.footer, err = lineCount(value)
 	case "text":
-		for column := range strings.SplitSeq(value, ",") {
-			o.texts = append(o.texts, strings.TrimSpace(column))
-		}
+		o.texts.add(value)
+	case "numeric":
+		o.numerics.add(value)
+	case "nullstr":
+		o.nulls.add(value)
+	case "omit":
+		err = o.omit(value)
 	default:
 		err = errors.New("no such option: there are delim, decimal, date_order, encoding, " +
-			"header, skip, footer and text")
+			"header, skip, footer, omit, nullstr, numeric and text")
 	}
 	return err
 }
@@ -58,9 +77,14 @@ func lineCount(value string) (*int, error) {
 
 func (o *TableOptions) headerless() bool { return o.header != nil && !*o.header }
 
-// keepsText reports whether the option text names a column.
-func (o *TableOptions) keepsText(column string) bool {
-	return slices.ContainsFunc(o.texts, func(name string) bool {
-		return name == allColumns || strings.EqualFold(name, column)
-	})
+func (o *TableOptions) omit(value string) error {
+	o.omitted = map[int]bool{}
+	for item := range strings.SplitSeq(value, ",") {
+		line, err := strconv.Atoi(strings.TrimSpace(item))
+		if err != nil || line < 1 {
+			return errors.New("want line numbers, such as '4, 9'")
+		}
+		o.omitted[line] = true
+	}
+	return nil
 }

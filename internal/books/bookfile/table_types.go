@@ -1,6 +1,8 @@
 package bookfile
 
 import (
+	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -9,48 +11,119 @@ import (
 )
 
 // A column of a Table is a number or a date only if all of its cells are, and if the conversion
-// loses nothing that they say: a leading zero, a time of day, or which currency an amount is in.
+// loses nothing that they say: a leading zero, or which of several currencies an amount is in.
 
 // The types of a TableColumn.
 const (
-	typeText    = "text"
-	typeInteger = "bigint"
-	typeNumeric = "numeric"
-	typeDate    = "date"
+	typeText      = "text"
+	typeInteger   = "bigint"
+	typeNumeric   = "numeric"
+	typeDate      = "date"
+	typeTimestamp = "timestamp"
+	typeInstant   = "timestamptz"
 )
 
 // idHeader matches the folded last word of a header over ids, such as "Invoice no.".
 var idHeader = regexp.MustCompile(`^(id|no|n|num|ref|invoice|rechnung|facture|factura|factuur|` +
 	`order|account|zip|plz|iban|phone|.*(nr|nummer|number|numero|code|konto|reference|referenz))$`)
 
-// midnight matches the time that spreadsheets append to a date.
-var midnight = regexp.MustCompile(`[ T]0?0:00(:00(\.0+)?)?$`)
+// documentHeader matches the words of a header that stands over ids or over amounts.
+var documentHeader = regexp.MustCompile(
+	`(invoice|rechnung|facture|factura|factuur|order|on account|\b(a ?|s)konto)$`)
+
+// outlineHeader matches the folded header over numbers such as 1.9 and 1.10.
+var outlineHeader = regexp.MustCompile(`^(pos|position|item|line|section|version)$`)
+
+// amountForm matches a number with cents or with groups of thousands.
+var amountForm = regexp.MustCompile(`\d[.,]\d\d?\D*$|^\D*\d{1,3}([.,]\d{3})+\D*$`)
 
 // chooseTypes decides the type of each column, and converts its cells.
 func (t *tableReader) chooseTypes() error {
 	for i := range t.columns {
-		switch {
-		case t.given.keepsText(t.table.Columns[i].Name), t.holdsIDs(i):
-		case t.surveyDates(i):
-			if err := t.convertDates(i); err != nil {
-				return err
-			}
-		default:
-			t.table.Columns[i].Type = t.surveyNumbers(i)
-		}
-		if t.table.Columns[i].Type == typeNumeric {
-			t.money = append(t.money, i)
-		}
-	}
-	if err := t.decideNumbers(); err != nil {
-		return err
-	}
-	for _, i := range t.money {
-		if err := t.convertNumbers(i); err != nil {
+		if err := t.chooseType(i); err != nil {
 			return err
 		}
 	}
+	for i, c := range t.table.Columns {
+		switch c.Type {
+		case typeNumeric:
+			if err := t.convertNumbers(i); err != nil {
+				return err
+			}
+		case typeText:
+			t.protectText(i)
+			t.noteCurrencies(i)
+		}
+	}
 	return nil
+}
+
+// chooseType leaves the conversion of numbers for later, when all columns have shown their marks.
+func (t *tableReader) chooseType(i int) error {
+	c, notes := &t.table.Columns[i], len(t.Notes)
+	document := t.namesDocument(i)
+	dated := document && !t.hasCell(i, func(cell string) bool { // 2026-01-17 may be an id
+		return allDigits(cell[:min(len(cell), 4)]) || !isWrittenDate(cell)
+	})
+	switch {
+	case t.given.numerics.has(c.Name):
+		return t.forceNumbers(i)
+	case t.given.texts.has(c.Name), t.given.texts.has(allColumns):
+	case document && !dated && t.hasCell(i, amountForm.MatchString):
+		c.Type = t.surveyNumbers(i)
+		if c.Type == typeNumeric {
+			t.note("column %s is read as amounts; if it has ids, give text => '%s'",
+				t.columnName(i), c.Name)
+		}
+	case t.holdsIDs(i) && !dated:
+		t.noteLostZeros(i)
+	default:
+		c.Type = t.surveyDates(i)
+		if c.Type != typeText {
+			return t.convertDates(i)
+		}
+		c.Type = t.surveyNumbers(i)
+		if t.columns[i].role == roleDate && c.Type == typeText && len(t.Notes) == notes {
+			t.note("column %s has no dates in a known form, and compares as text", t.columnName(i))
+		}
+	}
+	return nil
+}
+
+func (t *tableReader) hasCell(i int, test func(string) bool) bool {
+	return slices.ContainsFunc(t.data, func(r row) bool { return r.raw(i) != "" && test(r.raw(i)) })
+}
+
+func (t *tableReader) namesDocument(i int) bool {
+	return t.holdsIDs(i) && documentHeader.MatchString(strings.Join(words(t.columns[i].name), " "))
+}
+
+// noteLostZeros warns of references that are short numbers, as 0041 is after a spreadsheet.
+func (t *tableReader) noteLostZeros(i int) {
+	if (t.columns[i].role == roleReference || t.namesDocument(i)) &&
+		t.hasCell(i, func(cell string) bool { return len(cell) < 4 }) &&
+		!t.hasCell(i, func(cell string) bool { return !allDigits(cell) || cell[0] == '0' }) {
+		t.note("column %s is text without leading zeros, and '41' is not '0041': join it with "+
+			"ltrim(reference, '0'), or confirm it with text => '%s'", t.columnName(i),
+			t.table.Columns[i].Name)
+	}
+}
+
+// noteCurrencies warns of a column with several currencies, which SQL checks only in the ledger.
+func (t *tableReader) noteCurrencies(i int) {
+	if t.given.texts.has(t.table.Columns[i].Name) || t.columns[i].role != roleCurrency &&
+		t.hasCell(i, func(cell string) bool { return !isKnownUnit(cell) }) {
+		return
+	}
+	var first, other string
+	if t.hasCell(i, func(cell string) bool {
+		other = unitKey(cell)
+		first = cmp.Or(first, other)
+		return other != first
+	}) {
+		t.note("column %s has several currencies, such as %.20s and %.20s: group sums by it, and "+
+			"compare it in joins", t.columnName(i), first, other)
+	}
 }
 
 func (t *tableReader) holdsMoney(i int) bool {
@@ -62,17 +135,29 @@ func (t *tableReader) holdsIDs(i int) bool {
 	if t.holdsMoney(i) || c.role == roleDate {
 		return false
 	}
+	if outlineHeader.MatchString(fold(c.name)) {
+		return t.hasCell(i, func(cell string) bool { return strings.Contains(cell, ".") })
+	}
 	name := words(strings.ReplaceAll(c.name, "#", " no"))
 	return c.role >= roleID && c.role <= roleSubaccount ||
 		len(name) > 0 && idHeader.MatchString(fold(name[len(name)-1]))
 }
 
-// allFit reports whether every cell of a column that is not blank passes a test. If most do, it
-// warns of the first that does not. A column without cells has the type that its header suggests.
-func (t *tableReader) allFit(i int, noun string, suggested bool, fits func(r *row) bool) bool {
+// coverage says how many cells of a column have a form.
+type coverage int
+
+const (
+	fewCells coverage = iota
+	mostCells
+	allCells
+)
+
+// fit tests the cells of a column that are not blank. If most pass, it warns of the first that does
+// not. A column without cells has the type that its header suggests.
+func (t *tableReader) fit(i int, noun string, suggested bool, fits func(r *row) bool) coverage {
 	var misfit *row
 	good, bad := 0, 0
-	for k := 0; k < len(t.data) && bad < good+headRowsMax; k++ {
+	for k := 0; k < len(t.data) && (suggested || bad < good+headRowsMax); k++ {
 		switch r := &t.data[k]; {
 		case isBlank(r.raw(i)):
 		case fits(r):
@@ -83,44 +168,46 @@ func (t *tableReader) allFit(i int, noun string, suggested bool, fits func(r *ro
 			bad++
 		}
 	}
-	if bad > 0 && (good >= bad || suggested && good > 0) {
-		t.note("%v", t.fault(misfit, i, "not %s like the others, so the column is text", noun))
+	switch {
+	case bad == 0 && (good > 0 || suggested):
+		return allCells
+	case bad > 0 && (good >= bad || suggested && good > 0):
+		t.note("%v", t.fault(misfit, i, "not %s like the others, so the column is text; %s", noun,
+			misfitRemedy(misfit, i)))
+		return mostCells
 	}
-	return bad == 0 && (good > 0 || suggested)
+	return fewCells
 }
 
-// surveyDates reports whether a column holds dates.
-func (t *tableReader) surveyDates(i int) bool {
-	t.dates, t.at[roleDate] = dateColumn{}, i
-	named := t.columns[i].role == roleDate
-	return t.allFit(i, "a date", named, func(r *row) bool {
-		cell := r.raw(i)
-		d, ok := t.dates.lex(cell)
-		timed := strings.Contains(cell, ":") && !midnight.MatchString(cell)
-		switch {
-		case !ok, timed:
-			return false
-		case named && d.serial && allDigits(cell):
-		case !isWrittenDate(cell), allDigits(cell) && !named:
-			return false
-		}
-		t.dates.survey(d, r.index)
-		return true
-	})
+func misfitRemedy(r *row, i int) string {
+	return fmt.Sprintf("nullstr => '%.60s' reads it as NULL, and omit => %d leaves out the line",
+		strings.ReplaceAll(r.raw(i), "'", "''"), r.line)
 }
 
-func (t *tableReader) convertDates(i int) error {
-	if err := t.decideDates(); err != nil {
-		return err
-	}
-	t.table.Columns[i].Type = typeDate
-	for k, cells := range t.table.Rows {
-		cells[i] = ""
-		if day := t.date(&t.data[k]); day != 0 {
-			cells[i] = day.String()
+// forceNumbers surveys a column that the option numeric names.
+func (t *tableReader) forceNumbers(i int) error {
+	for k := range t.data {
+		r := &t.data[k]
+		if _, ok := lexQuantity(r.raw(i)); !ok && !isBlank(r.raw(i)) {
+			return t.fault(r, i, "not a number; %s", misfitRemedy(r, i))
 		}
 	}
+	t.table.Columns[i].Type = t.surveyNumbers(i)
 	return nil
+}
+
+// isOutline reports whether the points in a column are no decimal marks: the option decimal says
+// so, or it has both 1.1 and 1.10.
+func (t *tableReader) isOutline(i int) bool {
+	if mark, known := t.columns[i].numbers.ownMark(); !known || mark != point {
+		return false
+	}
+	seen := map[string]bool{}
+	return t.options.decimal == "," || t.hasCell(i, func(cell string) bool {
+		seen[cell] = true
+		section, _, _ := strings.Cut(cell, ".")
+		return seen[section+".1"] && seen[section+".10"]
+	})
 }
 
 // lexQuantity is lexNumber for a cell that may as well be an id, such as INV-17 or 12E3.
@@ -137,9 +224,10 @@ func lexQuantity(cell string) (numberText, bool) {
 // surveyNumbers returns the type of a column that holds no dates.
 func (t *tableReader) surveyNumbers(i int) string {
 	var units []string
-	money, integers, decimals, padded := t.holdsMoney(i), true, false, false
+	forced := t.given.numerics.has(t.table.Columns[i].Name)
+	money, integers, decimals, padded := forced || t.holdsMoney(i), true, false, false
 	survey := &t.columns[i].numbers
-	numbers := t.allFit(i, "a number", money, func(r *row) bool {
+	fit := t.fit(i, "a number", money, func(r *row) bool {
 		cell := r.raw(i)
 		n, ok := lexQuantity(cell)
 		if !ok {
@@ -155,14 +243,23 @@ func (t *tableReader) surveyNumbers(i int) string {
 		return survey.survey(&n, r.index)
 	})
 	switch {
-	case !numbers, padded && !(money && decimals):
+	case fit == fewCells, padded && !(money && decimals) && !forced:
+	case fit == mostCells:
+		t.mixed = append(t.mixed, i)
 	case len(units) > 1:
 		t.note("column %s is text, because it has amounts in %s", t.columnName(i),
 			strings.Join(units, " and "))
 	case survey.sides[debitSide]+survey.sides[creditSide] > 0:
 		t.note("column %s is text, because it marks debits or credits with letters",
 			t.columnName(i))
-	case money, decimals, len(units) > 0:
+	case len(units) > 0 && !forced:
+		t.note("column %s loses its currency %s, so its amounts equal those of any currency; "+
+			"numeric => '%s' confirms it", t.columnName(i), units[0], t.table.Columns[i].Name)
+		return typeNumeric
+	case !money && t.isOutline(i):
+		t.note("column %s is text, because its points do not seem to be decimal marks; "+
+			"otherwise give numeric => '%s'", t.columnName(i), t.table.Columns[i].Name)
+	case money, decimals:
 		return typeNumeric
 	case integers:
 		t.clearBlanks(i)
@@ -178,18 +275,4 @@ func (t *tableReader) clearBlanks(i int) {
 			cells[i] = ""
 		}
 	}
-}
-
-func (t *tableReader) convertNumbers(i int) error {
-	t.clearBlanks(i)
-	for k, cells := range t.table.Rows {
-		a, err := t.amountAt(&t.data[k], i, i)
-		if err != nil {
-			return err
-		}
-		if a.present {
-			cells[i] = a.String()
-		}
-	}
-	return nil
 }

@@ -51,10 +51,10 @@ func (e *expander) defineFile(s *parse.Statement, call *parse.Expr) string {
 	}
 	// Verifiers print this name, which so tells the reader of a receipt where the rows came from.
 	base := juno.Clean(strings.ReplaceAll(filepath.Base(path), `"`, ""))
-	name := quoteName("caller's file " + base)
+	name := quoteName(parse.FilePrefix + base)
 	taken := func(other string) bool { return strings.EqualFold(other, name) }
 	for n := 2; slices.ContainsFunc(slices.Collect(maps.Values(e.files)), taken); n++ {
-		name = quoteName(fmt.Sprintf("caller's file %d %s", n, base))
+		name = quoteName(fmt.Sprintf("%s%d %s", parse.FilePrefix, n, base))
 	}
 	e.files[written] = name
 	comments := "-- These rows came from the caller, not from the ledger. SHA-256 of the file: " +

@@ -121,6 +121,9 @@ func (p *Parser) table(s *Source) {
 		}
 		return
 	}
+	if t.Kind == TokenString && !p.IsName(0) {
+		Fail(SyntaxError, t.Start, FileHint, "syntax error: expected a table, not a text")
+	}
 	p.refuseSpecial(t)
 	start := p.Peek().Start
 	if s.Schema, s.Table = p.TableName(); p.IsSymbol(0, "(") {

@@ -21,6 +21,12 @@ const (
 	argsMax           = 100 // of a function of PostgreSQL
 )
 
+// FilePrefix begins the name of a WITH query that has the rows of a client's file.
+const FilePrefix = "caller's file "
+
+// FileHint is for the ways in which other databases read a file.
+const FileHint = "in juno shell, read_csv('FILE') reads a file"
+
 // The literal that begins a call of DataFunction holds the rows of a client's file. It is one token
 // however long it is, so such literals have a limit of their own, beside StatementBytesMax.
 const (

@@ -22,6 +22,9 @@ func (r *resolver) invoke(name string, at int, args ...value) value {
 
 // choose returns the overload that fits some arguments best, or nil.
 func (r *resolver) choose(name string, at int, args []value) *types.Signature {
+	if name == "balance" && len(args) > 1 {
+		r.checkBalanceIndex(args[1])
+	}
 	if r.LooseTypes {
 		return r.chooseLoosely(name, at, args)
 	}

@@ -176,6 +176,9 @@ func (r *resolver) readCTE(
 	source := &tree.Source{CTE: e.tree}
 	it := r.derive(rel, source, sc, name.Start)
 	it.name = name.Text
+	for _, c := range it.columns {
+		c.file = c.file || strings.HasPrefix(name.Text, parse.FilePrefix)
+	}
 	r.rename(it, e.def.Columns, e.def.Name)
 	return source, it
 }

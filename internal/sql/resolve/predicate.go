@@ -209,6 +209,7 @@ func (r *resolver) unifyWithQuery(op string, at int, values []value, rel *relati
 	for i, o := range rel.outputs {
 		// This rule depends on where a column comes from, which its placeholder hides.
 		printed := []value{values[i], plain(queryColumn(rel.query, i, o.Type))}
+		printed[1].file = o.file
 		r.adaptToNames(op, printed)
 		pair := []value{printed[0], placeholder(o.value, o.Type, at)}
 		if places[i] = pair[1].Expr; o.null {

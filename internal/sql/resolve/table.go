@@ -2,6 +2,7 @@ package resolve
 
 import (
 	"cmp"
+	"regexp"
 	"strings"
 	"time"
 
@@ -77,6 +78,8 @@ func (r *resolver) failTable(qualifier, table string, at int) {
 	switch {
 	case r.SQLiteTokens && (strings.HasPrefix(table, "pg_") || qualifier == "information_schema"):
 		hint = "only the PostgreSQL port has the catalog: see the tables named tables and columns"
+	case strings.HasPrefix(name, "read_csv"), strings.HasSuffix(name, ".csv"):
+		hint = parse.FileHint
 	case qualifier != "" && schema.Ledger(r.folded(table)) != nil:
 		hint = "write " + table + ": the ledger's own tables have no schema"
 	}
@@ -337,6 +340,7 @@ func endOfDay(c *types.Call, args []types.Value) (types.Value, error) {
 
 // logIndex refuses what cannot be a log index. The hint is for a value that may be a time.
 func (r *resolver) logIndex(v value, timeHint string) value {
+	r.warnOfUnquotedDate(v)
 	hint := ""
 	switch {
 	case r.isOpen(v):
@@ -350,10 +354,34 @@ func (r *resolver) logIndex(v value, timeHint string) value {
 		hint = "cast it: append ::bigint"
 	case v.isNull():
 		r.fail(stateMismatch, v.start(), "", "AS OF wants a log index, not NULL")
+	case v.isLiteral() && r.momentType(v).Category() != 'D':
+		hint = "write AS OF '2026-03-31' or AS OF '2026-03-31 23:59:59'"
 	case v.unknown(), v.Type.Category() == 'S', v.Type.Category() == 'D':
 		hint = timeHint
 	}
 	r.fail(stateMismatch, v.start(), hint, "AS OF wants a log index, an integer, not %s",
 		noun(v.Type))
 	return v
+}
+
+// unquotedDate matches a date that SQL reads as arithmetic.
+var unquotedDate = regexp.MustCompile(
+	`^\(*(\d{4}[-/]\d\d?[-/]\d\d?|\d\d?[-/]\d\d?[-/]\d{2,4})\)*$`)
+
+// warnOfUnquotedDate checks a log index. It refuses nothing, because 2026-12-31 is a valid one.
+func (r *resolver) warnOfUnquotedDate(v value) {
+	if written := r.written(v.src); unquotedDate.MatchString(written) {
+		r.warn(written + " is arithmetic that gives a log index: " +
+			"write a date in quotes, as '2026-03-31'")
+	}
+}
+
+// checkBalanceIndex explains a date in the place of the log index of balance().
+func (r *resolver) checkBalanceIndex(v value) {
+	r.warnOfUnquotedDate(v)
+	if v.isLiteral() && r.momentType(v).Category() == 'D' {
+		r.fail("22P02", v.start(), "read FROM balances("+r.written(v.src)+
+			") for an accounting date, or FROM accounts AS OF "+r.written(v.src),
+			"balance takes a log index, not a date")
+	}
 }

@@ -116,10 +116,10 @@ func (r *resolver) equatesTextColumn(operator string, values []value) bool {
 
 // adaptsToText reports whether a value is an integer that a text column compares in its own way.
 // Juno's dialect follows SQLite, in which only a table's column converts the text instead. A
-// placeholder may stand for such a column.
+// placeholder may stand for such a column, and a file counts as a table.
 func (r *resolver) adaptsToText(v value) bool {
 	return r.isFixedInteger(v) ||
-		r.LooseTypes && isInteger(v.Type) && v.Op != tree.OpOutput && !isStored(v.Expr)
+		r.LooseTypes && isInteger(v.Type) && v.Op != tree.OpOutput && !isStored(v.Expr) && !v.file
 }
 
 // adaptToTextColumn converts the operands of such a comparison in PostgreSQL's dialect, and reports

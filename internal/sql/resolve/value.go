@@ -27,6 +27,7 @@ type facts struct {
 	declared  uint32         // see tree.Column.Declared
 	fields    []types.Column // of a record, if they are known
 	cast      bool           // it is written as a cast
+	file      bool           // it is a column of a client's file
 	printed   printing
 	shape     shape
 	collation collation

@@ -1,0 +1,96 @@
+package bookfile
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+	"time"
+)
+
+// clockSuffix matches the time of day after a date, with AM or PM and with a zone.
+var clockSuffix = regexp.MustCompile(
+	`[ T](\d\d?:\d\d)(:\d\d(?:[.,]\d+)?)? ?([AP]M)?(?:UHR)? ?(Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)?$`)
+
+const midnight = "00:00:00"
+
+// lexClock returns the time of day of a date and its zone, as SQL reads them.
+func lexClock(cell string) (clock, zone string, ok bool) {
+	if !strings.Contains(cell, ":") {
+		return midnight, "", true
+	}
+	m := clockSuffix.FindStringSubmatch(strings.ToUpper(plain(cell)))
+	if m == nil {
+		return "", "", false
+	}
+	layout := time.TimeOnly
+	if m[3] != "" {
+		layout = "3:04:05PM"
+	}
+	zone = m[4]
+	if zone == "UTC" || zone == "GMT" {
+		zone = "Z"
+	} else if digits := strings.ReplaceAll(zone, ":", "") + "00"; len(zone) > 1 {
+		zone = digits[:3] + ":" + digits[3:5]
+	}
+	at, err := time.Parse(layout, m[1]+cmp.Or(m[2], ":00")+m[3])
+	return at.Format("15:04:05.999999"), zone, err == nil
+}
+
+// surveyDates returns the type of a column that holds dates, or else typeText.
+func (t *tableReader) surveyDates(i int) string {
+	t.dates, t.at[roleDate] = dateColumn{}, i
+	named := t.columns[i].role == roleDate
+	timed, zoned := false, false
+	var unclear *row
+	fit := t.fit(i, "a date", named, func(r *row) bool {
+		cell := r.raw(i)
+		d, ok := t.dates.lex(cell)
+		switch {
+		case !ok:
+			return false
+		case named && d.serial && allDigits(cell):
+		case !isWrittenDate(cell), allDigits(cell) && !named:
+			return false
+		}
+		clock, zone, ok := lexClock(cell)
+		if !ok {
+			unclear = cmp.Or(unclear, r)
+		}
+		timed, zoned = timed || clock != midnight, zoned || zone != ""
+		t.dates.survey(d, r.index)
+		return true
+	})
+	switch {
+	case fit != allCells:
+		return typeText
+	case unclear != nil:
+		t.note("%v", t.fault(unclear, i, "unknown time or zone, so the column has only the days"))
+	case timed && zoned:
+		return typeInstant
+	case timed:
+		return typeTimestamp
+	}
+	return typeDate
+}
+
+func (t *tableReader) convertDates(i int) error {
+	if err := t.decideDates(); err != nil {
+		return err
+	}
+	timed := t.table.Columns[i].Type != typeDate
+	if timed && t.columns[i].role == roleDate {
+		t.note("column %s has times of day: append ::date to compare whole days", t.columnName(i))
+	}
+	for k, cells := range t.table.Rows {
+		switch day := t.date(&t.data[k]); {
+		case day == 0:
+			cells[i] = ""
+		case timed:
+			clock, zone, _ := lexClock(cells[i])
+			cells[i] = day.String() + " " + clock + zone
+		default:
+			cells[i] = day.String()
+		}
+	}
+	return nil
+}
