@@ -53,7 +53,7 @@ func ReadTable(ctx context.Context, content []byte, o TableOptions) (_ *Table, e
 		func() error { return f.readText(data, t.separatorOf) },
 		func() error { return f.hash(data) },
 		f.rows.finish, t.load, t.cutTitle, t.cutHeader, t.cutFooter, f.checkStrayQuotes, t.fill,
-		t.chooseTypes, t.checkTotals,
+		t.chooseTypes, t.checkTotals, t.noteDoubts,
 	} {
 		if err := step(); err != nil {
 			return nil, err

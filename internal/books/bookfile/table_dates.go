@@ -77,6 +77,13 @@ func (t *tableReader) convertDates(i int) error {
 	if err := t.decideDates(); err != nil {
 		return err
 	}
+	if t.dates.order == ymd {
+		// Unlike a bank statement, a list can have one day of the month over many years.
+		t.dates.shortYears = false
+		if err := t.decideDates(); err != nil {
+			return err
+		}
+	}
 	timed := t.table.Columns[i].Type != typeDate
 	if timed && t.columns[i].role == roleDate {
 		t.note("column %s has times of day: append ::date to compare whole days", t.columnName(i))

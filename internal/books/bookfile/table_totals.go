@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +14,11 @@ import (
 
 // totalsListed is how many lines a warning names.
 const totalsListed = 50
+
+// carriedWords matches the folded label of a balance that is carried over from another period.
+var carriedWords = regexp.MustCompile(`^saldo|saldo$|vortrag|^ue?bertrag|^solde|anouveau|` +
+	`^riporto|^(balance|bal)[bc][fd]|(brought|carried|balance)(forward|fwd|down)|` +
+	`^previousbalance`)
 
 // columnSum adds the cells of a column.
 type columnSum struct {
@@ -121,7 +127,8 @@ func (t *tableReader) isSparse(k int) bool {
 func (t *tableReader) hasTotalLabel(k int) bool {
 	isLabel := func(text string) bool {
 		key := fold(text)
-		return totalWords[key] || balanceWords[key] || openingWords[key] || closingWords[key]
+		return totalWords[key] || balanceWords[key] || openingWords[key] || closingWords[key] ||
+			carriedWords.MatchString(key)
 	}
 	sparse := t.isSparse(k)
 	return slices.ContainsFunc(t.data[k].cells, func(cell string) bool {

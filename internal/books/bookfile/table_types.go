@@ -98,10 +98,10 @@ func (t *tableReader) namesDocument(i int) bool {
 	return t.holdsIDs(i) && documentHeader.MatchString(strings.Join(words(t.columns[i].name), " "))
 }
 
-// noteLostZeros warns of references that are short numbers, as 0041 is after a spreadsheet.
+// noteLostZeros warns of references that are plain numbers, as 0041 is after a spreadsheet.
 func (t *tableReader) noteLostZeros(i int) {
 	if (t.columns[i].role == roleReference || t.namesDocument(i)) &&
-		t.hasCell(i, func(cell string) bool { return len(cell) < 4 }) &&
+		t.hasCell(i, allDigits) &&
 		!t.hasCell(i, func(cell string) bool { return !allDigits(cell) || cell[0] == '0' }) {
 		t.note("column %s is text without leading zeros, and '41' is not '0041': join it with "+
 			"ltrim(reference, '0'), or confirm it with text => '%s'", t.columnName(i),
@@ -180,6 +180,10 @@ func (t *tableReader) fit(i int, noun string, suggested bool, fits func(r *row) 
 }
 
 func misfitRemedy(r *row, i int) string {
+	if strings.ContainsFunc(r.raw(i), unicode.IsDigit) {
+		return fmt.Sprintf("correct it in the file, or if the line is no data give omit => %d",
+			r.line)
+	}
 	return fmt.Sprintf("nullstr => '%.60s' reads it as NULL, and omit => %d leaves out the line",
 		strings.ReplaceAll(r.raw(i), "'", "''"), r.line)
 }
