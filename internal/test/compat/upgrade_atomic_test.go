@@ -27,7 +27,7 @@ func payAtomically(t *testing.T, at []string) {
 	}
 }
 
-// The upgrade changes no earlier row. Release eb8a9c4 refuses the ledger afterwards, also if it has
+// The upgrade changes no earlier row. A release refuses the ledger afterwards, also if it has
 // to replay the log, and leaves it intact.
 func TestUpgradeDirectoryToAtomicRules(t *testing.T) {
 	eachRelease(t, func(t *testing.T, r release) {
@@ -40,9 +40,9 @@ func TestUpgradeDirectoryToAtomicRules(t *testing.T) {
 		if after := fmt.Sprint(now.shell(t, at, old)); after != before {
 			t.Errorf("the old transfers were %s, and are %s", before, after)
 		}
-		if *withReleases && r == "eb8a9c4" {
+		if *withReleases && releasedRules[r] >= 3 {
 			pay := append([]string{"shell", "-c", "transfer(alice->bob, 1 USD)"}, at...)
-			r.program(t).refuses(t, "this program knows 1 to 4", pay...)
+			r.program(t).refuses(t, "version 7, this program knows 1 to", pay...)
 			check(t, os.RemoveAll(filepath.Join(dir, "state")))
 			r.program(t).refuses(t, "this program knows", pay...)
 			if got := fmt.Sprint(now.shell(t, at, old)); got != before {
@@ -66,7 +66,7 @@ func TestUpgradeLargeDirectory(t *testing.T) {
 }
 
 // A cluster of eb8a9c4 is upgraded node by node under the load of its client, and then to rules
-// version 4. No payment is lost or repeated.
+// version 5. No payment is lost or repeated.
 func TestUpgradeClusterToAtomicRules(t *testing.T) {
 	testenv.Long(t)
 	old, now := release("eb8a9c4").program(t), current(t)
@@ -80,12 +80,12 @@ func TestUpgradeClusterToAtomicRules(t *testing.T) {
 	stop := payUntil(t, old, c)
 	for n := 1; n <= 4; n++ {
 		if n == 4 {
-			now.refuses(t, "cannot run rules version 4", "upgrade", "--connect", c.dir)
+			now.refuses(t, "cannot run rules version 5", "upgrade", "--connect", c.dir)
 		}
 		c.start(t, now, n)
 		c.status(t, now)
 	}
-	if got := now.run(t, "upgrade", "--connect", c.dir); !strings.Contains(got, "version 4") {
+	if got := now.run(t, "upgrade", "--connect", c.dir); !strings.Contains(got, "version 5") {
 		t.Errorf("juno upgrade: %s", got)
 	}
 	useCluster(t, old, c, 0, old, now)

@@ -53,8 +53,8 @@ func checkRelease(ctx context.Context, seed uint64, s script, old, today config)
 			w.checkModel()
 			sameReleases.compare("the ledger of the release", want, "today's",
 				w.observe(w.nodes[0], 0, w.moneyQueries()))
-			if w.rules == old.rules {
-				w.verifyWith(old.program, seed)
+			if w.rules == old.rules || old.rules >= juno.RulesAtomic {
+				w.verifyWith(old, seed)
 			}
 		})
 		if failed != nil {
@@ -74,11 +74,15 @@ func (w *world) moneyQueries() (queries []string) {
 	return queries
 }
 
-// verifyWith has another program verify an export of the ledger, and some receipts.
-func (w *world) verifyWith(program string, seed uint64) {
+// verifyWith has a release verify some receipts, and an export if it can execute the ledger's
+// rules.
+func (w *world) verifyWith(old config, seed uint64) {
 	n, r := w.nodes[0], rand.New(rand.NewPCG(seed, 0))
-	files := []string{w.newPath("export")}
-	must(n.Export(w.ctx, files[0], true))
+	var files []string
+	if w.rules == old.rules {
+		files = append(files, w.newPath("export"))
+		must(n.Export(w.ctx, files[0], true))
+	}
 	for range 4 {
 		index := 1 + juno.Index(r.IntN(int(n.Head().Index)))
 		path := w.newPath(fmt.Sprint("receipt-of-", index, "-"))
@@ -86,7 +90,7 @@ func (w *world) verifyWith(program string, seed uint64) {
 		files = append(files, path)
 	}
 	for _, path := range files {
-		if _, err := w.execute(program, "verify", path); err != nil {
+		if _, err := w.execute(old.program, "verify", path); err != nil {
 			sameReleases.failf("%v", err)
 		}
 	}
