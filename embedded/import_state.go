@@ -17,8 +17,8 @@ func (i *importer) findKeys() (err error) {
 		return err
 	}
 	if id := i.keyDir.Genesis.ID(); id != i.info.Cluster {
-		return fmt.Errorf("%s holds ledger %s, the carrier %s", i.keys, id.Short(),
-			i.info.Cluster.Short())
+		return fmt.Errorf("%s has the keys of ledger %s, and the source is of ledger %s", i.keys,
+			id.Short(), i.info.Cluster.Short())
 	}
 	_, err = i.keyDir.NodePublic()
 	i.info.CanWrite = err == nil

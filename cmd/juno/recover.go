@@ -244,7 +244,7 @@ func setupAdopt(set *flag.FlagSet) cli.Action {
 		// A damaged directory is retired all the same.
 		s, err := successor.OpenSource(ctx, dir.Genesis, dir.Path, warnTo(c))
 		if err == nil {
-			err = printLost(ctx, c, successor.Ends(l.Genesis, dir.Genesis.ID()), s)
+			err = printLost(ctx, c, successor.Supersedes(l.Genesis, dir.Genesis), s)
 		}
 		if err != nil {
 			warnTo(c)(err.Error())

@@ -45,11 +45,12 @@ func (p *prefix) Genesis(g *juno.Genesis) (err error) {
 	if err := p.Receiver.Genesis(g); err != nil {
 		return err
 	}
-	if n := len(g.Recoveries); n > 0 {
-		if e := g.Recoveries[n-1].Entry(); !p.point.includes(e.Index, e.Time) {
-			return fmt.Errorf("%s is before the recovery of this ledger, entry %d of %s: restore "+
-				"a source of its predecessor, ledger %s", p.point, e.Index, e.Time,
-				g.Predecessor().ID())
+	for i := range g.Recoveries {
+		r := &g.Recoveries[i]
+		if e := r.Entry(); !p.point.includes(e.Index, e.Time) {
+			return fmt.Errorf("%s is before the recovery at entry %d of %s: restore a source of "+
+				"the ledger before it, such as an archive with --ledger %s", p.point, e.Index,
+				e.Time, r.Change.Predecessor)
 		}
 	}
 	p.genesis, p.last = g, juno.Pos{Hash: g.Origin()}

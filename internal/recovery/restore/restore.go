@@ -60,6 +60,8 @@ type run struct {
 	dir    *datadir.Directory // the first source, if it is one
 	keys   *datadir.Directory // of Import.Keys, or nil
 	read   reader             // of the first source, if it is no directory
+	// genesis is that of ledger. An archive is asked for it only when needed.
+	genesis *juno.Genesis
 	// failure is how the newest reading has ended.
 	failure error
 }
@@ -192,8 +194,8 @@ func (r *run) prepare(ctx context.Context, l *embedded.Ledger) (*juno.ModeChange
 	if r.result.Rewound { // an entry after the point would fork the ledger
 		return nil, successor.RetireKeys(dir)
 	}
-	if !r.result.Held {
-		return nil, nil
+	if err := r.checkArchiveEnd(ctx, dir, l.Head().Index); err != nil || !r.result.Held {
+		return nil, err
 	}
 	if _, err := dir.NodePublic(); err != nil || len(members.Voters) > 1 {
 		return nil, errHoldNeedsKey

@@ -27,7 +27,7 @@ func (r *run) identify(ctx context.Context) error {
 	switch kind := KindOf(path); {
 	case kind == Directory:
 		if r.dir, err = datadir.Open(path); err == nil {
-			r.ledger = r.dir.Genesis.ID()
+			r.genesis, r.ledger = r.dir.Genesis, r.dir.Genesis.ID()
 		}
 		return err
 	case kind != Archive && err != nil:
@@ -45,7 +45,7 @@ func (r *run) identify(ctx context.Context) error {
 	}
 	g, err := genesisOf(r.read)
 	if err == nil {
-		r.ledger = g.ID()
+		r.genesis, r.ledger = g, g.ID()
 	}
 	return err
 }

@@ -1,7 +1,9 @@
 package restore
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"slices"
@@ -9,6 +11,7 @@ import (
 
 	"juno"
 	"juno/archive"
+	"juno/datadir"
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/successor"
 	"juno/objects"
@@ -32,13 +35,12 @@ func (r *run) checkSuperseded(ctx context.Context) error {
 		places = append(places, settings.Archive)
 	}
 	for _, place := range places {
-		g := successorIn(ctx, place, r.ledger)
+		g := r.successorIn(ctx, place)
 		if g == nil {
 			continue
 		}
-		found := fmt.Sprintf("ledger %s was superseded after entry %d, and %s has its successor %s",
-			r.ledger.Short(), successor.Ends(g, r.ledger).Change.Head.Index, salvage.NameOf(place),
-			g.ID())
+		found := fmt.Sprintf("ledger %s was superseded, and %s has its successor %s",
+			r.ledger.Short(), salvage.NameOf(place), g.ID())
 		if r.keys != nil && !r.result.Rewound && r.Import.Pinned != r.ledger {
 			return fmt.Errorf("%s: restore that archive with --keys of the successor, or read the "+
 				"old ledger with --to", found)
@@ -49,9 +51,9 @@ func (r *run) checkSuperseded(ctx context.Context) error {
 	return nil
 }
 
-// successorIn returns the genesis of a ledger in an archive that continues another; nil if there is
-// none, or the place is no archive that can be read.
-func successorIn(ctx context.Context, place string, of juno.ClusterID) *juno.Genesis {
+// successorIn returns the newest ledger in an archive that supersedes the restored one; nil if
+// there is none, or the place is no archive that can be read.
+func (r *run) successorIn(ctx context.Context, place string) (newest *juno.Genesis) {
 	if KindOf(place) != Archive {
 		return nil
 	}
@@ -60,12 +62,43 @@ func successorIn(ctx context.Context, place string, of juno.ClusterID) *juno.Gen
 		return nil
 	}
 	all, _ := archive.Ledgers(ctx, store)
-	all = slices.DeleteFunc(all, func(id juno.ClusterID) bool { return id == of })
+	all = slices.DeleteFunc(all, func(id juno.ClusterID) bool { return id == r.ledger })
+	if len(all) > 0 && r.genesis == nil {
+		r.genesis = archivedGenesis(ctx, r.Sources[0], r.ledger)
+	}
 	for _, ledger := range all {
-		if g := archivedGenesis(ctx, place, ledger); g != nil && successor.Ends(g, of) != nil {
-			return g
+		g, old := archivedGenesis(ctx, place, ledger), cmp.Or(newest, r.genesis)
+		if g != nil && old != nil && successor.Supersedes(g, old) != nil {
+			newest = g
 		}
 	}
+	return newest
+}
+
+// checkArchiveEnd tells of the later entries in the archive of a restored ledger's settings, which
+// its first write would append. A hold is such a write, and would outdate the reported position.
+func (r *run) checkArchiveEnd(ctx context.Context, dir *datadir.Directory, last juno.Index) error {
+	ctx, cancel := context.WithTimeout(ctx, searchWithin)
+	defer cancel()
+	settings, err := dir.Settings(os.LookupEnv)
+	if err != nil || settings.Archive == "" {
+		return err
+	}
+	s, err := salvage.Open(ctx, settings.Archive, r.ledger, r.Warn)
+	if err != nil {
+		return nil // the first write warns of that
+	}
+	defer s.Close()
+	if s.Claims() <= last {
+		return nil
+	}
+	found := fmt.Sprintf("the sources end with entry %d, and the archive of the settings has "+
+		"entries up to %d, which the first write appends: to restore them now, add --from %s", last,
+		s.Claims(), s.Name)
+	if r.result.Held {
+		return errors.New(found)
+	}
+	r.Warn(found)
 	return nil
 }
 
