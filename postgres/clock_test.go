@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"juno"
+	"juno/embedded"
 )
 
 func timeOf(t *testing.T, conn *pgx.Conn, expression string) time.Time {
@@ -38,6 +39,36 @@ func TestNowIsNotTheLastEntry(t *testing.T) {
 			if got := timeOf(t, conn, clock); got.Before(start) || got.After(time.Now()) {
 				t.Errorf("%s: %s is %s, the test began at %s", setup, clock, got, start)
 			}
+		}
+	}
+}
+
+func TestNowFollowsALeaderWhoseClockIsAhead(t *testing.T) {
+	stopped := open(t)
+	if err := stopped.Close(); err != nil {
+		t.Fatal(err)
+	}
+	ahead := func() juno.Millis { return juno.Millis(time.Now().Add(time.Hour).UnixMilli()) }
+	ledger, err := embedded.Open(stopped.Directory().Path, embedded.Options{Clock: ahead})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = ledger.Close() })
+	books{ledger}.send(t, "transfer(alice->bob, 1 USD)")
+	alice, err := ledger.Client("alice")
+	if err != nil {
+		t.Fatal(err)
+	}
+	conn := connect(t, listen(t, books{ledger}, Options{Sign: alice}))
+	const pay = "INSERT INTO transfers (source, target, currency, amount) " +
+		"VALUES ('alice', 'bob', 'USD', 1)"
+	for _, level := range []string{"READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"} {
+		for _, first := range []string{"", "SELECT count(*) FROM accounts", pay} {
+			simple(t, conn, "BEGIN ISOLATION LEVEL "+level+"; "+first)
+			if now, head := timeOf(t, conn, "now()"), ledger.Head().Time.Time(); !now.After(head) {
+				t.Errorf("%s, %q: now() is %s, the newest entry is of %s", level, first, now, head)
+			}
+			simple(t, conn, "ROLLBACK")
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package transaction
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -11,7 +12,7 @@ import (
 // clock decides the value of now() in a transaction.
 type clock struct {
 	began juno.Millis
-	seen  juno.Millis // the time of the first snapshot
+	seen  juno.Head   // as the last query found it
 	now   juno.Millis // 0 until a statement asks
 	// before is the newest entry that is known to be earlier than now.
 	before juno.Index
@@ -40,12 +41,10 @@ func (s *Session) transactionTime(ctx context.Context) juno.Millis {
 		return s.now
 	}
 	seen := s.seen
-	s.before = s.snapshot
-	if s.snapshot == 0 {
-		head, _ := s.ledger.Head(ctx) // the query reports a ledger that cannot be read
-		seen, s.before = head.Time, head.Index
+	if seen.Index == 0 || seen.Index < s.snapshot { // writes move the snapshot, too
+		seen, _ = s.ledger.Head(ctx) // the query reports a ledger that cannot be read
 	}
-	s.now = max(s.began, seen+1, s.time)
+	s.now, s.before = max(s.began, seen.Time+1, s.time), cmp.Or(s.snapshot, seen.Index)
 	if s.now%juno.Millis(time.Minute.Milliseconds()) == 0 {
 		s.now++ // own rows are a millisecond earlier, and must be in the same minute, hour and day
 	}

@@ -31,7 +31,7 @@ func (s *Session) Snapshot(ctx context.Context) (juno.Index, error) {
 		if err != nil {
 			return 0, err
 		}
-		s.snapshot, s.seen = max(s.snapshot, head.Index), head.Time
+		s.snapshot, s.seen = max(s.snapshot, head.Index), head
 	}
 	return s.snapshot, nil
 }
