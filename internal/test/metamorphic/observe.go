@@ -53,6 +53,9 @@ func surplus(a, b []string) (lines string) {
 	return lines
 }
 
+// changeColumn matches the columns that are NULL, with a note, while the history is being rebuilt.
+var changeColumn = regexp.MustCompile(`updated_index|updated_at|set_index`)
+
 // commitDay matches the dates after those of a script and before its distant ones.
 var commitDay = regexp.MustCompile(`20(2[6-9]|[3-8]\d)-\d\d-\d\d`)
 
@@ -93,7 +96,8 @@ func (w *world) schema() juno.Schema {
 func (w *world) query(ledger backend.Queried, q juno.Query) (all []string, lacks bool, err error) {
 	await("the archived history", func() bool {
 		all, lacks, err = w.queryOnce(ledger, q)
-		return !query.Unavailable(err) && !errors.Is(err, juno.ErrBusy)
+		noted := lacks && !w.shortened && changeColumn.MatchString(q.Text)
+		return !noted && !query.Unavailable(err) && !errors.Is(err, juno.ErrBusy)
 	})
 	if _, missing := query.AsMissingHistory(err); missing {
 		lacks = true
