@@ -40,9 +40,10 @@ var pendingCommands = []string{
 	`alice Post ref "rent" memo "Rent" pending for 2 hours then capture H`,
 }
 
-// newPendingSite returns a site after pendingCommands, whose deadlines have passed.
+// newPendingSite returns a site after pendingCommands, whose deadlines have passed. Under rules
+// version 4 both kinds of entry end pending entries: a term start and a no-op.
 func newPendingSite(t *testing.T) *site {
-	s := newSite(t, Options{})
+	s := newSiteUnder(t, juno.RulesAtomic, Options{})
 	for _, line := range pendingCommands {
 		name, text, _ := strings.Cut(line, " ")
 		text = regexp.MustCompile(`\bH\b`).ReplaceAllString(text,

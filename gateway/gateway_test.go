@@ -72,8 +72,13 @@ func init() {
 
 func newSite(t *testing.T, o Options) *site {
 	t.Helper()
+	return newSiteUnder(t, juno.RulesVersion(), o)
+}
+
+func newSiteUnder(t *testing.T, rules uint8, o Options) *site {
+	t.Helper()
 	path := t.TempDir()
-	_, err := datadir.Create(path, datadir.Options{Clients: []string{"alice", "bob"}})
+	_, err := datadir.Create(path, datadir.Options{Clients: []string{"alice", "bob"}, Rules: rules})
 	if err != nil {
 		t.Fatal(err)
 	}
