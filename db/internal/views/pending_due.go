@@ -12,13 +12,20 @@ func (v *View) WithDeadlines(t juno.Millis, bytesMax int) (_ sql.Source, all boo
 	if err != nil {
 		return nil, false, err
 	}
+	rules, err := v.Rules()
+	if err != nil {
+		return nil, false, err
+	}
 	log := &pendingLog{
 		Log: v.l.options.Log, head: v.at, time: max(t, last), signer: &juno.KeyRecord{},
 	}
-	p := v.newPendingSource(log)
+	if rules >= juno.RulesHold { // the start of the next term comes first, and ends nothing
+		log.steps = append(log.steps, sqlquery.Step{})
+	}
+	p, first := v.newPendingSource(log), len(log.steps)
 	err = v.rehearse(log, func(r *stepRun) error {
 		r.ForReading()
-		for i := 0; p.bytes < bytesMax; i++ {
+		for i := first; p.bytes < bytesMax; i++ {
 			e := juno.Entry{Index: log.indexOf(i), Time: log.time, Type: juno.EntryNoop}
 			result, err := r.Execute(&e, nil)
 			all = result.Status != juno.StatusOK
@@ -31,7 +38,7 @@ func (v *View) WithDeadlines(t juno.Millis, bytesMax int) (_ sql.Source, all boo
 		}
 		return nil
 	})
-	if err != nil || len(log.steps) == 0 {
+	if err != nil || len(log.steps) == first {
 		return nil, all, err
 	}
 	return p, all, p.extend(v.ctx, v.l)
