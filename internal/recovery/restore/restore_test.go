@@ -86,7 +86,7 @@ func TestTheKeyCertifiesNoForgery(t *testing.T) {
 	l, export := running(t), filepath.Join(t.TempDir(), "export")
 	must(l.Export(t.Context(), export, true))
 	r := &run{Options: from(export, 3), path: filepath.Join(t.TempDir(), "copy")}
-	r.Import.Keys = l.Directory().Path
+	r.keys, r.Import.Keys = l.Directory(), l.Directory().Path
 	err := errors.Join(r.identify(t.Context()), r.importFrom(t.Context(),
 		func(to snapshot.Receiver) error { return r.read(forger{to.(*prefix)}) }))
 	if !errors.Is(err, embedded.ErrNotProven) || !errors.Is(r.failure, juno.ErrBadSignature) {
