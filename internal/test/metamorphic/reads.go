@@ -85,7 +85,11 @@ func (w *world) arguments(r read, dir string) (all []string) {
 		case "NEW":
 			all = append(all, w.newPath("output"))
 		case "STATEMENT":
-			balance := decimal(1 - w.model.balances[balanceKey{checking, "USD"}])
+			sum := 1
+			for _, row := range w.model.imported { // reversals are dated after the statement
+				sum += row.amount
+			}
+			balance := decimal(sum)
 			all = append(all, w.writeStatement(
 				"date,description,amount,balance\n2025-12-31,interest,0.01,"+balance+"\n")...)
 		default:
