@@ -177,6 +177,8 @@ func (s source) conditions() []string {
 			tests = []string{"IS NULL", "IS NOT NULL"}
 		case c.Kind == juno.LogIndex:
 			tests = []string{"> 0"}
+		case c.Name == "expires_at": // no run waits for the deadline of an entry that has ended
+			tests = []string{"> now() - interval '24 hours'", "<= now() + interval '1 minute'"}
 		case c.Kind == juno.Instant:
 			tests = []string{"> now() - interval '24 hours'", "<= now()"}
 		case c.Name == "amount" || c.Name == "balance":
