@@ -23,6 +23,10 @@ type phase struct {
 }
 
 func startPhase(c cli.Console, label string) *phase {
+	return startPhaseEvery(c, label, phaseLinePeriod)
+}
+
+func startPhaseEvery(c cli.Console, label string, period time.Duration) *phase {
 	s := &phase{bar: shell.NewProgressBar(c.Err, label), quit: make(chan struct{})}
 	if file, ok := c.Err.(*os.File); ok {
 		if info, err := file.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
@@ -30,7 +34,7 @@ func startPhase(c cli.Console, label string) *phase {
 		}
 	}
 	s.printer.Go(func() {
-		tick := time.NewTicker(phaseLinePeriod)
+		tick := time.NewTicker(period)
 		defer tick.Stop()
 		for {
 			select {
@@ -62,6 +66,10 @@ func (s *phase) stop() {
 	s.printer.Wait()
 }
 
+// phasesLinePeriod is long enough for the restore of a small ledger to stay silent in a script,
+// also on a busy machine.
+const phasesLinePeriod = 15 * time.Second
+
 // phases shows the progress of a task whose parts follow each other. One goroutine at a time uses
 // it.
 type phases struct {
@@ -78,7 +86,7 @@ func (p *phases) of(label string) func(done, total int) {
 func (p *phases) report(label string, done, total int) {
 	if label != p.label {
 		p.stop()
-		p.label, p.current = label, startPhase(p.console, label)
+		p.label, p.current = label, startPhaseEvery(p.console, label, phasesLinePeriod)
 	}
 	p.current.report(done, total)
 }
