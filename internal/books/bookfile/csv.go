@@ -23,7 +23,7 @@ func (f *File) readText(data *io.SectionReader, separatorOf func(head string) ru
 		return err
 	}
 	separator := separatorOf(string(head))
-	f.separator = separator
+	f.decoded, f.separator = text, separator
 	f.format = fmt.Sprintf("%s text separated by %q", text.name, separator)
 	err = f.readRecords(text, separator, false)
 	var syntax *csv.ParseError

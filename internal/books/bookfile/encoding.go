@@ -23,6 +23,7 @@ type textFile struct {
 	data     *io.SectionReader // without the byte order mark
 	name     string
 	encoding encoding.Encoding // nil for UTF-8
+	guessed  bool              // other 8-bit encodings would read the same bytes as other letters
 }
 
 // decoderOf returns the decoder of a Unicode encoding form, nil for UTF-8.
@@ -109,7 +110,7 @@ func (t *textFile) chooseByBytes(option string) error {
 		return &Error{Line: s.firstOdd, Cause: "the text is neither UTF-8 nor Windows-1252: " +
 			"give " + option + ", such as macintosh, windows-1251 or shift_jis"}
 	default:
-		t.name, t.encoding = "Windows-1252", charmap.Windows1252
+		t.name, t.encoding, t.guessed = "Windows-1252", charmap.Windows1252, true
 	}
 	return nil
 }

@@ -48,6 +48,7 @@ type File struct {
 	lastRowCut bool        // the last row is short and has no line end
 	headWidths map[int]int // cells of the first lines, with the empty ones at their end
 
+	decoded     *textFile // of a CSV or TSV file
 	separator   rune
 	strayQuotes bool     // some quotation marks were taken as text
 	widths      []uint16 // fields of each row of a text file, with the empty ones at its end
