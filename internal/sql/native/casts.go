@@ -124,7 +124,7 @@ func toNumeric(c *types.Call, args []types.Value) (types.Value, error) {
 			return d.Value(c.Env)
 		}
 	}
-	return exact(c, args)
+	return exactValue(c, args)
 }
 
 // leading returns the number that a text begins with, which is all that SQLite reads of it.

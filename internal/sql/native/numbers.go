@@ -98,7 +98,13 @@ func number(c *types.Call, t types.Type, v types.Value) (numbers.Decimal, error)
 	return numbers.Decimal{}, types.Errorf("42804", "a value of type %s is not an amount", t)
 }
 
-func exact(c *types.Call, args []types.Value) (v types.Value, _ error) {
+func exact(c *types.Call, args []types.Value) (types.Value, error) {
+	v, err := exactValue(c, args)
+	return v, inFunction("exact", err)
+}
+
+// exactValue is exact for a cast, whose error must not name a function that nobody has called.
+func exactValue(c *types.Call, args []types.Value) (v types.Value, _ error) {
 	d, err := number(c, c.Args[0], args[0])
 	if args[0].Class == types.Float {
 		d = d.Trim()
@@ -106,7 +112,7 @@ func exact(c *types.Call, args []types.Value) (v types.Value, _ error) {
 	if err == nil {
 		v, err = d.Value(c.Env)
 	}
-	return v, inFunction("exact", err)
+	return v, err
 }
 
 func approx(c *types.Call, args []types.Value) (types.Value, error) {

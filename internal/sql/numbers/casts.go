@@ -147,5 +147,8 @@ func floatToNumeric(c *types.Call, args []types.Value) (types.Value, error) {
 		x, _ = strconv.ParseFloat(strconv.FormatFloat(x, 'e', -1, 32), 64)
 	}
 	d, err := ParseText(strconv.FormatFloat(x, 'e', places, 64))
-	return numericResult(c, "exact", d.Trim(), err)
+	if err != nil {
+		return types.Value{}, err
+	}
+	return d.Trim().Value(c.Env)
 }
