@@ -90,7 +90,12 @@ func (a *answer) start(args []juno.Arg) {
 		if err := a.run.holdPending(); err != nil {
 			return err
 		}
-		return a.startAdaptively(args)
+		written := a.plan // a scan of columns replaces it
+		if err := a.startAdaptively(args); err != nil {
+			return err
+		}
+		a.warnOfImpossible(written)
+		return nil
 	})
 }
 

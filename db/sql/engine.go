@@ -107,6 +107,8 @@ type Engine struct {
 
 	limits    vector.Limits
 	lastRules atomic.Uint32 // the rules version that a statement found last
+	// currencies is the longest list of committed currencies that a statement has read.
+	currencies atomic.Pointer[currencyList]
 
 	mu      sync.Mutex // guards what follows
 	idle    []*conn

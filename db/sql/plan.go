@@ -31,6 +31,9 @@ type plan struct {
 	byRules  bool             // under another one it may be wrong
 	takes    []juno.ValueKind // the kinds of the arguments
 	warnings []string         // of every execution
+	// domainTests and sentinels are those of tree.Statement.
+	domainTests []tree.DomainTest
+	sentinels   []string
 	// usesChanges is what the function of that name says.
 	usesChanges bool
 	// contracts are those whose tables it reads; nil: none.
@@ -43,8 +46,11 @@ type plan struct {
 
 // bytes returns about how much memory a plan takes.
 func (p *plan) bytes() int {
-	const contractColumnBytes = 256
+	const contractColumnBytes, valueBytes = 256, 256
 	n := len(p.text) + p.size()
+	for i := range p.domainTests {
+		n += valueBytes * len(p.domainTests[i].Values)
+	}
 	for _, t := range p.tables { // order: a sum
 		n += contractColumnBytes * len(t.columns)
 	}
@@ -100,7 +106,7 @@ func makePlanWithin(
 			return nil, err
 		}
 	}
-	p.warnings = s.Warnings
+	p.warnings, p.domainTests, p.sentinels = s.Warnings, s.DomainTests, s.Sentinels
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {
 		return nil, err

@@ -30,22 +30,39 @@ func prefixHintFunc(_ *conn, _ *arguments, o *result) error {
 type matcher struct {
 	textAt int // 0 or 1; the pattern is the other one, and an escape character follows both
 	prefix *types.Signature
+	// folding and escape say how it reads a pattern with wildcards.
+	folding folding
+	escape  rune
+}
+
+func patternMatcher(textAt int, f folding, escape rune) matcher {
+	return matcher{textAt, patternPrefix(f, escape), f, escape}
+}
+
+// matcherOf returns the matcher of a function, given the Name and Native of its signature.
+func matcherOf(name, native string) (m matcher, ok bool) {
+	if native == "" {
+		m, ok = goMatchers[name]
+	} else {
+		m, ok = nativeMatchers[native]
+	}
+	return m, ok
 }
 
 // The matchers that are native functions, and those in Go, by name.
 var (
 	nativeMatchers = map[string]matcher{
-		"is_like":   {0, patternPrefix(foldASCII, 0)},
-		"is_ilike":  {0, patternPrefix(foldUnicode, 0)},
-		"like_case": {0, patternPrefix(foldCase, 0)},
-		"like":      {1, patternPrefix(foldASCII, 0)},
-		"glob":      {1, patternPrefix(foldNone, 0)},
+		"is_like":   patternMatcher(0, foldASCII, 0),
+		"is_ilike":  patternMatcher(0, foldUnicode, 0),
+		"like_case": patternMatcher(0, foldCase, 0),
+		"like":      patternMatcher(1, foldASCII, 0),
+		"glob":      patternMatcher(1, foldNone, 0),
 	}
 	goMatchers = map[string]matcher{
-		"~~":          {0, patternPrefix(foldCase, '\\')},
-		"~~*":         {0, patternPrefix(foldUnicode, '\\')},
-		"starts_with": {0, literalPrefix},
-		"^@":          {0, literalPrefix},
+		"~~":          patternMatcher(0, foldCase, '\\'),
+		"~~*":         patternMatcher(0, foldUnicode, '\\'),
+		"starts_with": {prefix: literalPrefix},
+		"^@":          {prefix: literalPrefix},
 	}
 )
 
@@ -146,10 +163,7 @@ func (r *prefixRewriter) condition(e *tree.Expr) *tree.Expr {
 
 // hint returns the hint for a call, nil if it has none.
 func (r *prefixRewriter) hint(e *tree.Expr) *tree.Expr {
-	m, ok := nativeMatchers[e.Func.Native]
-	if e.Func.Native == "" {
-		m, ok = goMatchers[e.Func.Name]
-	}
+	m, ok := matcherOf(e.Func.Name, e.Func.Native)
 	if !ok {
 		return nil
 	}

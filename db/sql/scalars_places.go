@@ -68,6 +68,12 @@ func (r *run) scaleOf(currency string) (int8, error) {
 }
 
 func (r *run) readScales() error {
+	r.scales = map[string]int8{}
+	return r.eachCurrency(func(row *CurrencyRow) { r.scales[strings.Clone(row.Name)] = row.Scale })
+}
+
+// eachCurrency visits the currencies at the statement's head.
+func (r *run) eachCurrency(visit func(*CurrencyRow)) error {
 	view, err := r.view(r.present().Index)
 	if err != nil {
 		return err
@@ -78,12 +84,11 @@ func (r *run) readScales() error {
 		return err
 	}
 	defer currencies.Close()
-	r.scales = map[string]int8{}
 	for {
 		row, err := currencies.Next()
 		if row == nil || err != nil {
 			return err
 		}
-		r.scales[strings.Clone(row.Name)] = row.Scale
+		visit(row)
 	}
 }

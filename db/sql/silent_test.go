@@ -8,7 +8,7 @@ import (
 	"juno"
 )
 
-// TestImpossibleLiterals wants a warning exactly where a comparison can find nothing in any ledger.
+// TestImpossibleLiterals wants a warning exactly where a comparison can find nothing.
 func TestImpossibleLiterals(t *testing.T) {
 	l := newLedger()
 	fill(l, "bank A 100\n")
@@ -24,10 +24,22 @@ func TestImpossibleLiterals(t *testing.T) {
 		"accounts WHERE kind = 'assets'":                   "'asset', 'liability'",
 		"transfers WHERE currency = 'eur'":                 "capital letters",
 		"account_changes WHERE field = 'iban'":             "'tag/KEY'",
+		"transfers WHERE currency = 'EUT'":                 "currencies are 'EUR', 'USD'",
+		"log WHERE balance('A', 1, 'UDS') > 0":             "currency is never 'UDS'",
+		"postings WHERE side LIKE 'deb%'":                  "never matches 'deb%'",
+		"postings WHERE side NOT ILIKE 'deb%'":             "never matches 'deb%'",
+		"postings WHERE side LIKE '!_' ESCAPE '!'":         "never matches",
+		"postings WHERE side LIKE ANY ('{D%,x%}')":         "never matches 'x%'",
+		"postings WHERE currency ILIKE 'euro%'":            "currencies are 'EUR', 'USD'",
+		"account_changes WHERE field LIKE 'tags/%'":        "'tag/KEY'",
+		"account_changes WHERE field LIKE 'tag'":           "'tag/KEY'",
 
-		"account_changes WHERE field IN ('tag/iban', 'floor', NULL)":            "",
-		"postings WHERE side > 'B' AND lower(side) = 'd' AND currency = 'GOLD'": "",
-		"(SELECT side FROM postings UNION SELECT 'all') p WHERE side = 'all'":   "",
+		"currencies WHERE name = 'EUT'":                                        "",
+		"postings WHERE side LIKE '_' AND currency ILIKE 'us%'":                "",
+		"account_changes WHERE field LIKE '%iban' OR field LIKE 't_g/x'":       "",
+		"account_changes WHERE field IN ('tag/iban', 'floor', NULL)":           "",
+		"postings WHERE side > 'B' AND lower(side) = 'd' AND currency = 'EUR'": "",
+		"(SELECT side FROM postings UNION SELECT 'all') p WHERE side = 'all'":  "",
 	} {
 		for _, prefix := range []string{"", inPostgres} {
 			wantWarning(t, e, prefix+"SELECT 1 FROM "+from+" LIMIT 0", want)
@@ -37,6 +49,8 @@ func TestImpossibleLiterals(t *testing.T) {
 		"tags->'bill' = 'T-110'":          "write ->>",
 		"tags->'bill' = '17'":             "write ->>",
 		`tags->'bill' = '"T-110"'`:        "",
+		"currency LIKE 'usd'":             "",
+		"currency GLOB 'us*'":             "never matches 'us*'",
 		"tags->>'bill' = 'T-110'":         "",
 		"currency = 'eur' COLLATE NOCASE": "",
 		"currency COLLATE NOCASE = 'eur'": "",
@@ -45,9 +59,35 @@ func TestImpossibleLiterals(t *testing.T) {
 	}
 }
 
-func wantWarning(t *testing.T, e *Engine, text, want string) {
+// TestImpossibleArguments runs each plan with a possible argument, an impossible one, and again.
+func TestImpossibleArguments(t *testing.T) {
+	l := newLedger()
+	fill(l, "bank A 100\n")
+	e := l.engine(t, Options{})
+	const from = "SELECT count(*) FROM postings WHERE "
+	for _, c := range []struct{ condition, good, bad, want string }{
+		{"side = $1", "D", "debit", "never 'debit'"},
+		{"$1::varchar <> side", "D", "", "never ''"},
+		{"side IN ('C', $1)", "D", "d", "never 'd'"},
+		{"side = ANY ($1)", "{D,NULL}", "{D,x}", "never 'x'"},
+		{"side LIKE $1", "D%", "x%", "never matches 'x%'"},
+		{"$1 = 'all' OR side = $1", "all", "any", "never 'any'"},
+		{"currency = $1", "USD", "usd", "capital letters"},
+		{"currency = $1", "EUR", "UDS", "currencies are 'EUR', 'USD'"},
+	} {
+		for _, prefix := range []string{"", inPostgres} {
+			text := prefix + from + c.condition
+			wantWarning(t, e, text, "", juno.TextValue(c.good))
+			wantWarning(t, e, text, c.want, juno.TextValue(c.bad))
+			wantWarning(t, e, text, "", juno.TextValue(c.good))
+		}
+	}
+	wantWarning(t, e, inPostgres+from+"currency LIKE $1", "never matches", juno.TextValue("usd"))
+}
+
+func wantWarning(t *testing.T, e *Engine, text, want string, args ...juno.Value) {
 	t.Helper()
-	_, got := askWarned(t, e, juno.Query{Text: text})
+	_, got := askWarned(t, e, juno.Query{Text: text, Args: juno.Args(args...)})
 	if !strings.Contains(got, want) || want == "" && got != "" {
 		t.Errorf("%s: warnings %q; want %q", text, got, want)
 	}

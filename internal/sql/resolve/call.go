@@ -74,6 +74,7 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	}
 	known.printed = callPrinting(s, args)
 	r.checkClockArguments(s, converted)
+	r.watchArguments(s, converted)
 	s = r.readingPaths(r.collated(s, known.collation), converted)
 	if s.Result == types.Name {
 		known.collation = max(known.collation, implicitASCII)

@@ -149,7 +149,7 @@ func (r *resolver) compare(operator string, at int, a, b value) value {
 // unifyCompared converts values that are compared with each other to one type. It converts
 // constants and parameters rather than columns, so that scans can use the comparison.
 func (r *resolver) unifyCompared(operator string, at int, values []value) {
-	r.warnOfImpossible(operator, values)
+	r.watchEquality(operator, values)
 	r.printAlike(operator, values)
 	r.inferIndexes(values...)
 	r.noteNamed(values...)

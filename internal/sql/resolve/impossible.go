@@ -2,6 +2,7 @@ package resolve
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"juno/internal/sql/schema"
@@ -9,58 +10,109 @@ import (
 	"juno/internal/sql/types"
 )
 
-// A comparison such as side = 'debit' is valid, and finds nothing in any ledger. This file warns.
+// A comparison such as side = 'debit' is valid, and finds nothing in any ledger. This file lists
+// such conditions for the executor, which knows the arguments and warns.
 
-// warnOfImpossible checks the literals in a comparison of the first value with the others.
-func (r *resolver) warnOfImpossible(operator string, values []value) {
+// watchEquality looks at a comparison of the first value with the others.
+func (r *resolver) watchEquality(operator string, values []value) {
 	if !testsEquality(operator) || len(values) < 2 {
 		return
 	}
-	subject, literals := values[0], values[1:]
-	if subject.Op == tree.OpConst && len(values) == 2 {
-		subject, literals = values[1], values[:1]
+	subject, others := values[0], values[1:]
+	if len(values) == 2 && values[1].Op != tree.OpConst && r.isGiven(subject.Expr) {
+		subject, others = values[1], values[:1]
 	}
+	r.watchDomain(subject, others, tree.DomainTest{})
 	e := soleOrigin(subject.Expr)
-	for _, v := range literals {
-		if v.Op != tree.OpConst || v.Value.IsNull() {
-			continue
-		}
-		if warning := whyNever(e, v.Value); warning != "" {
-			r.warn(warning)
-			return // a long list would have as many warnings
+	for _, v := range others {
+		switch {
+		case v.Op != tree.OpConst || v.Value.IsNull():
+		case e.Op == tree.OpParam:
+			r.out.Sentinels = append(r.out.Sentinels, v.Value.Text)
+		case isCallOf(e, "->") && e.Type != types.JSONB && !mayBeJSONOf(e.Args[0], v.Value):
+			r.warn("-> returns JSON, in which a text has quotation marks: " +
+				"write ->> to compare the text")
 		}
 	}
 }
 
-// whyNever says why an expression never equals a constant, or returns "".
-func whyNever(e *tree.Expr, v types.Value) string {
-	if isCallOf(e, "->") && e.Type != types.JSONB && !mayBeJSONOf(e.Args[0], v) {
-		return "-> returns JSON, in which a text has quotation marks: write ->> to compare the text"
+// watchArguments looks at a call, which may be LIKE, ILIKE, GLOB, or balance with a currency.
+func (r *resolver) watchArguments(s *types.Signature, args []value) {
+	var subject, pattern value
+	switch strings.TrimPrefix(s.Name, "!") {
+	case "~~", "~~*", "like_case":
+		subject, pattern = args[0], args[1]
+	case "like", "glob":
+		subject, pattern = args[1], args[0]
+	case "balance":
+		if len(args) > 2 && r.isGiven(args[2].Expr) {
+			r.out.DomainTests = append(r.out.DomainTests, tree.DomainTest{
+				Table: "accounts", Column: "currency", Values: []*tree.Expr{args[2].Expr},
+			})
+		}
+		return
+	default:
+		return
 	}
-	if e.Op != tree.OpColumn || e.Source.Table == nil || v.Class != types.String {
-		return ""
+	test := tree.DomainTest{Matcher: s}
+	if len(args) > 2 {
+		test.Escape = args[2].Expr
 	}
-	table, column := e.Source.Table.Name, e.Source.Columns[e.Index].Name
-	domain := schema.DomainOf(table, column)
-	if domain == nil || domain.Contains(v.Text) {
-		return ""
+	if test.Escape == nil || r.isGiven(test.Escape) {
+		r.watchDomain(subject, []value{pattern}, test)
 	}
-	return table + "." + column + " is never '" + clip(v.Text) + "': its values are " +
-		domain.String()
+}
+
+// watchDomain completes and lists a test, if its subject is a column with a fixed set of values.
+func (r *resolver) watchDomain(subject value, values []value, test tree.DomainTest) {
+	e := relabelledOrigin(subject.Expr)
+	if e.Op != tree.OpColumn || e.Source.Table == nil {
+		return
+	}
+	test.Table, test.Column = e.Source.Table.Name, e.Source.Columns[e.Index].Name
+	if schema.DomainOf(test.Table, test.Column) == nil {
+		return
+	}
+	for _, v := range values {
+		if r.isGiven(v.Expr) {
+			test.Values = append(test.Values, v.Expr)
+		}
+	}
+	if len(test.Values) > 0 {
+		r.out.DomainTests = append(r.out.DomainTests, test)
+	}
+}
+
+// isGiven reports whether an expression is a literal or a parameter, perhaps converted, or an array
+// of them. Computing it once more is cheap and has no effect.
+func (r *resolver) isGiven(e *tree.Expr) bool {
+	if e.Op == tree.OpConst || e.Op == tree.OpParam {
+		return true
+	}
+	converts := e.Op == tree.OpRelabel || isCallOf(e, "array") || isCallOf(e, "like_escape") ||
+		e.Op == tree.OpCall && r.arrayCasts[e.Func]
+	computed := func(a *tree.Expr) bool { return !r.isGiven(a) }
+	return converts && !slices.ContainsFunc(e.Args, computed)
 }
 
 // mayBeJSONOf reports whether a constant can be a member of a JSON document. Tags are all strings.
 func mayBeJSONOf(document *tree.Expr, v types.Value) bool {
-	e := soleOrigin(document)
-	for e.Op == tree.OpRelabel {
-		e = soleOrigin(e.Args[0])
-	}
+	e := relabelledOrigin(document)
 	if e.Op == tree.OpColumn && e.Source.Table != nil &&
 		schema.Ledger(e.Source.Table.Name) != nil &&
 		strings.HasSuffix(e.Source.Columns[e.Index].Name, "tags") {
 		return strings.HasPrefix(v.Text, `"`)
 	}
 	return v.Class != types.String || json.Valid([]byte(v.Text))
+}
+
+// relabelledOrigin is soleOrigin, and also looks through casts that change no value.
+func relabelledOrigin(e *tree.Expr) *tree.Expr {
+	e = soleOrigin(e)
+	for e.Op == tree.OpRelabel {
+		e = soleOrigin(e.Args[0])
+	}
+	return e
 }
 
 // soleOrigin is origin, but stops at a set operation or a collation, which admit other values.

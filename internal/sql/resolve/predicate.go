@@ -263,6 +263,10 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 	if array.Type.Element() != element.Type {
 		array = r.force(array, r.arrayType(element.Type, e.At))
 	}
+	r.watchArguments(test, []value{x, array})
+	if testsEquality(e.Text) {
+		r.watchDomain(x, []value{array}, tree.DomainTest{})
+	}
 	array = r.printElements(array, element)
 	amounts := []value{x, array.in(either)}
 	meets := isFraction(element.Type) && ofNumber(x) != nil && hasCurrency(amounts[1])

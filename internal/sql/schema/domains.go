@@ -82,11 +82,22 @@ func (d *Domain) Contains(text string) bool {
 	if d.currency {
 		return juno.ValidCurrency(text)
 	}
-	matches := func(pattern string) bool {
-		prefix, _, _ := strings.Cut(pattern, "/")
-		return strings.HasPrefix(text, prefix+"/")
+	begins := func(prefix string) bool { return strings.HasPrefix(text, prefix) }
+	return slices.Contains(d.values, text) || slices.ContainsFunc(d.Prefixes(), begins)
+}
+
+// IsCurrency reports whether the values are currency codes, which differ between ledgers.
+func (d *Domain) IsCurrency() bool { return d.currency }
+
+// Values returns the fixed values. The caller does not change them.
+func (d *Domain) Values() []string { return d.values }
+
+// Prefixes returns the beginnings of the other values, such as tag/.
+func (d *Domain) Prefixes() (all []string) {
+	for _, pattern := range d.patterns {
+		all = append(all, pattern[:strings.IndexByte(pattern, '/')+1])
 	}
-	return slices.Contains(d.values, text) || slices.ContainsFunc(d.patterns, matches)
+	return all
 }
 
 // String lists the values for a message.

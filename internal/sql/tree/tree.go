@@ -32,9 +32,24 @@ type Statement struct {
 	Unlike bool
 	// Warnings hold for every execution.
 	Warnings []string
+	// DomainTests are checked by each execution, which warns of a value that can never match.
+	DomainTests []DomainTest
+	// Sentinels are the texts that a parameter is compared with, as in $1 = 'all' OR side = $1.
+	// Such an argument gets no warning.
+	Sentinels []string
 	// Moments are the times after AS OF that consist of constants and parameters, which the
 	// executor waits for before it reads.
 	Moments []*Expr
+}
+
+// DomainTest is a condition on a column that has a fixed set of values, such as side = $1.
+type DomainTest struct {
+	Table, Column string
+	// Values are texts or arrays of texts, which consist of constants and parameters.
+	Values []*Expr
+	// Matcher is the function for which the values are patterns; nil for a test of equality.
+	Matcher *types.Signature
+	Escape  *Expr // the third argument of Matcher, or nil
 }
 
 // Query has exactly one of Select, Values and SetOp.
