@@ -97,7 +97,9 @@ func (w *world) request(client, method, path string, body []byte) []byte {
 	return text
 }
 
-func isQuery(statement string) bool { return strings.HasPrefix(statement, "SELECT") }
+func isQuery(statement string) bool {
+	return strings.HasPrefix(strings.TrimPrefix(statement, limitedPrefix), "SELECT")
+}
 
 func runPostgres(w *world, client string, statements []string) (results [][]string, _ error) {
 	conn := must(pgconn.Connect(w.ctx, w.gateway(client).PostgresURL()))

@@ -206,16 +206,18 @@ func (w *world) auditPackage() (rows []string) {
 	return rows
 }
 
+// limitedPrefix makes a query one of the limited reader.
+const limitedPrefix = "SET STATEMENT scope = '" + limitedScope + "' FOR "
+
 // observeLimited returns every table as the limited reader sees it, and requires that no column has
 // a hidden text. Tables that differ between two ledgers of one configuration are only searched.
 func (w *world) observeLimited() observation {
-	const prefix = "SET STATEMENT scope = '" + limitedScope + "' FOR "
 	o := observation{}
 	for _, s := range w.sources(perNode) {
 		if strings.Contains(s.Name, ".") { // the contract is outside the scope
 			continue
 		}
-		text := prefix + s.scan(perGrouping)
+		text := limitedPrefix + s.scan(perGrouping)
 		rows, lacks, err := w.query(w.nodes[0], juno.Query{Text: text})
 		if !lacks && !errors.Is(err, scope.ErrForbidden) {
 			check(err)
