@@ -37,7 +37,7 @@ var snapshotVerb = cli.Verb{
 			Setup: setupVerify,
 		},
 		{
-			Name: "prune", Args: "DIR", Summary: "remove old snapshots",
+			Name: "prune", Args: "DIR", Summary: "remove old snapshots, and list the others",
 			Help:  "  juno snapshot prune books --keep 1      removes all but the newest\n",
 			Setup: setupPrune,
 		},
@@ -138,6 +138,9 @@ func pruneSnapshots(c cli.Console, path string, keep int) error {
 	}
 	if err := embedded.PruneSnapshots(dir, keep); err != nil {
 		return err
+	}
+	if shell.IsTerminal(c.Out) { // scripts read one snapshot from each line
+		fmt.Fprintln(c.Out, "retained snapshots:")
 	}
 	return listSnapshots(c, path)
 }
