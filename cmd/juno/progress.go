@@ -11,8 +11,9 @@ import (
 	"juno/shell"
 )
 
-// phaseLinePeriod is the time between two lines of progress in a file or a pipe.
-const phaseLinePeriod = 2 * time.Second
+// phaseLinePeriod is the time between two lines of progress in a file or a pipe. It is long enough
+// for a small task to stay silent in a script, also on a busy machine.
+const phaseLinePeriod = 15 * time.Second
 
 // phase shows the progress of one part of a long task: as a bar on a terminal, otherwise as lines.
 type phase struct {
@@ -23,10 +24,6 @@ type phase struct {
 }
 
 func startPhase(c cli.Console, label string) *phase {
-	return startPhaseEvery(c, label, phaseLinePeriod)
-}
-
-func startPhaseEvery(c cli.Console, label string, period time.Duration) *phase {
 	s := &phase{bar: shell.NewProgressBar(c.Err, label), quit: make(chan struct{})}
 	if file, ok := c.Err.(*os.File); ok {
 		if info, err := file.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
@@ -34,7 +31,7 @@ func startPhaseEvery(c cli.Console, label string, period time.Duration) *phase {
 		}
 	}
 	s.printer.Go(func() {
-		tick := time.NewTicker(period)
+		tick := time.NewTicker(phaseLinePeriod)
 		defer tick.Stop()
 		for {
 			select {
@@ -66,10 +63,6 @@ func (s *phase) stop() {
 	s.printer.Wait()
 }
 
-// phasesLinePeriod is long enough for the restore of a small ledger to stay silent in a script,
-// also on a busy machine.
-const phasesLinePeriod = 15 * time.Second
-
 // phases shows the progress of a task whose parts follow each other. One goroutine at a time uses
 // it.
 type phases struct {
@@ -86,7 +79,7 @@ func (p *phases) of(label string) func(done, total int) {
 func (p *phases) report(label string, done, total int) {
 	if label != p.label {
 		p.stop()
-		p.label, p.current = label, startPhaseEvery(p.console, label, phasesLinePeriod)
+		p.label, p.current = label, startPhase(p.console, label)
 	}
 	p.current.report(done, total)
 }
