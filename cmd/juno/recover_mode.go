@@ -4,6 +4,7 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"strings"
 
 	"juno"
 	"juno/embedded"
@@ -85,8 +86,24 @@ func printRecoveryMode(c cli.Console, mode recovery.Mode) {
 	if mode.HoldDeadlines {
 		fmt.Fprintln(c.Out, "  its deadlines are held, until juno resume")
 	}
-	if mode != (recovery.Mode{}) {
-		fmt.Fprintf(c.Out, "  so its clients and verifiers must know rules version %d\n",
-			juno.RulesHold)
+}
+
+// warnOfOldClients says that a recovery has a form of genesis that earlier releases cannot read.
+func warnOfOldClients(c cli.Console, mode recovery.Mode) {
+	if mode == (recovery.Mode{}) {
+		return
+	}
+	fmt.Fprintf(c.Err, "warning: upgrade all clients and verifiers first: only releases with "+
+		"rules version %d can read this genesis\n", juno.RulesHold)
+	var flags []string
+	if mode.Halted {
+		flags = append(flags, "with --resume")
+	}
+	if mode.HoldDeadlines {
+		flags = append(flags, "without --hold-deadlines")
+	}
+	if !mode.Rewound {
+		fmt.Fprintf(c.Err, "hint: a new recovery %s needs no upgrade, but accepts commands and "+
+			"makes overdue payments at its start\n", strings.Join(flags, " and "))
 	}
 }

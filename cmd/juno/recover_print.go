@@ -76,6 +76,7 @@ func printRecovery(
 			enrol.Fingerprint(a.Public))
 	}
 	printRecoveryMode(c, p.Head.Mode)
+	warnOfOldClients(c, p.Head.Mode)
 	printWarnings(c, enrol.Warnings(&p.Recovery().Change.Next))
 }
 
