@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"bytes"
+	"context"
 	"encoding/binary"
 	"fmt"
 	"strings"
@@ -21,7 +22,7 @@ func copying(lengths ...int) error {
 	}
 	o := Options{}.withDefaults()
 	s := &session{in: newReader(&scripted{in: bytes.NewReader(append(sent, 'c', 0, 0, 0, 4))}, &o)}
-	_, err := s.copyData()
+	_, err := s.copyData(context.Background())
 	return err
 }
 

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"strconv"
@@ -49,7 +50,11 @@ func (s *session) copyIn(p *portal) error {
 	if err := s.out.flush(); err != nil {
 		return err
 	}
-	data, err := s.copyData()
+	var data []byte
+	err = s.cancelable(func(ctx context.Context) (err error) {
+		data, err = s.copyData(ctx)
+		return err
+	})
 	if err != nil {
 		return err
 	}
@@ -111,11 +116,15 @@ func (s *session) copied(c *dialect.Statement) (*juno.Write, error) {
 	return w, err
 }
 
-// copyData collects what a client sends, to the end of its COPY.
-func (s *session) copyData() ([]byte, error) {
+// copyData collects what a client sends, to the end of its COPY. As in PostgreSQL, a timeout or a
+// cancellation takes effect at the next message.
+func (s *session) copyData(ctx context.Context) ([]byte, error) {
 	var data []byte
 	for {
 		kind, body, err := s.in.next()
+		if err == nil {
+			err = context.Cause(ctx)
+		}
 		if err != nil {
 			return nil, err
 		}

@@ -3,6 +3,7 @@ package postgres
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/internal/command/transaction"
@@ -77,6 +78,27 @@ func (s *session) joinImplicit(ctx context.Context, st *transaction.Statement) e
 		return nil
 	}
 	return s.openImplicit(ctx)
+}
+
+// waitsAsInBlock reports whether a write with RETURNING * waits for the end of its implicit
+// transaction, and so returns no position. Drivers add that clause by themselves, and the mode
+// strict must not commit a part of their batch. A write that is alone commits at once.
+func (s *session) waitsAsInBlock(w *juno.Write) (bool, error) {
+	omitted := func(c juno.ColumnInfo) bool {
+		isOf := func(r juno.Returned) bool { return r.Of == c.Name }
+		return !slices.ContainsFunc(w.Returning, isOf)
+	}
+	switch {
+	case s.inBlock(), s.mode() != transaction.Strict,
+		slices.ContainsFunc(juno.ReturnedColumns, omitted):
+		return false, nil
+	case s.tx.Buffered() > 0:
+		return true, nil
+	case s.implicit.pipelined:
+		last, err := s.in.onlySyncFollows()
+		return !last, err
+	}
+	return !s.implicit.last, nil
 }
 
 // endImplicit ends an implicit transaction.

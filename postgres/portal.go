@@ -38,7 +38,8 @@ type portal struct {
 	hold    bool     // a cursor that outlives its transaction
 	answer  answer
 
-	writes int // how many uncommitted writes its rows may show
+	writes     int // how many uncommitted writes its rows may show
+	savepoints int // how many of the present savepoints are older than it
 }
 
 // close releases the answer.
@@ -64,6 +65,23 @@ func (s *session) closeDiscarded(kept int) {
 	}
 }
 
+// closeAfterSavepoint closes the portals that are younger than the newest savepoint.
+func (s *session) closeAfterSavepoint() {
+	for name, p := range s.portals { // order: each by itself
+		if p.savepoints >= s.tx.Savepoints() {
+			p.close()
+			delete(s.portals, name)
+		}
+	}
+}
+
+// forgetEndedSavepoints keeps a new savepoint from being taken for an ended one of the same depth.
+func (s *session) forgetEndedSavepoints() {
+	for _, p := range s.portals { // order: each by itself
+		p.savepoints = min(p.savepoints, s.tx.Savepoints())
+	}
+}
+
 // bind gives a statement its arguments.
 func (s *session) bind(m *pgproto3.Bind) error {
 	of, err := s.current(m.PreparedStatement)
@@ -80,7 +98,7 @@ func (s *session) bind(m *pgproto3.Bind) error {
 	if old == nil && len(s.portals) >= portalsMax {
 		return tooManyPortals()
 	}
-	p := &portal{of: of, columns: slices.Clone(of.columns)}
+	p := &portal{of: of, columns: slices.Clone(of.columns), savepoints: s.tx.Savepoints()}
 	for _, data := range m.Parameters {
 		p.bytes += len(data)
 	}

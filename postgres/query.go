@@ -27,6 +27,10 @@ func (s *session) query(body []byte) {
 	if len(all) == 0 {
 		s.out.send(&pgproto3.EmptyQueryResponse{})
 	}
+	if err := s.checkSyntax(string(text), all); err != nil {
+		s.fail(err)
+		return
+	}
 	s.implicit.several, s.implicit.script = len(all) > 1, len(all) > 1
 	s.implicit.pipelined = false
 	for i, one := range all {

@@ -123,6 +123,7 @@ func (s *session) end() {
 func (s *session) ready() {
 	s.endImplicit()
 	s.endNumber()
+	s.in.idle = s.idleLimit()
 	s.out.send(&pgproto3.ReadyForQuery{TxStatus: s.status()})
 }
 

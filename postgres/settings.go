@@ -24,43 +24,44 @@ type setting struct {
 // known are the settings that mean something here, and those that clients ask for. Any other one
 // can be set, and does nothing.
 var known = map[string]setting{
-	"application_name":                    {},
-	"bytea_output":                        {value: "hex", fixed: true},
-	"client_encoding":                     {value: "UTF8", read: readEncoding},
-	"client_min_messages":                 {value: "notice"},
-	"datestyle":                           {value: "ISO, MDY", fixed: true},
-	settingDefaultIsolation:               {value: "read committed", read: readIsolation},
-	settingReadOnly:                       {value: "on", read: readSwitch},
-	"extra_float_digits":                  {value: "1"},
-	"idle_in_transaction_session_timeout": {value: "0"},
-	"in_hot_standby":                      {value: "off", fixed: true},
-	"integer_datetimes":                   {value: "on", fixed: true},
-	"intervalstyle":                       {value: "postgres", fixed: true},
-	"is_superuser":                        {value: "off", fixed: true},
-	"lock_timeout":                        {value: "0", read: readTimeout},
-	"max_identifier_length":               {value: "63", fixed: true},
-	"max_index_keys":                      {value: "32", fixed: true},
-	"row_security":                        {value: "on"},
-	"search_path":                         {value: `"$user", public`},
-	"server_encoding":                     {value: "UTF8", fixed: true},
-	"server_version":                      {fixed: true},
-	"server_version_num":                  {value: "150000", fixed: true},
-	"session_authorization":               {fixed: true},
-	"standard_conforming_strings":         {value: "on", fixed: true},
-	"statement_timeout":                   {value: "0", read: readTimeout},
-	"synchronize_seqscans":                {value: "on"},
-	"timezone":                            {value: "UTC", read: readZone},
-	settingIsolation:                      {value: "read committed", read: readIsolation},
-	settingAccess:                         {read: readSwitch},
-	"juno.as_of":                          {},
-	settingDialect:                        {value: juno.DialectPostgres, read: readDialect},
-	"juno.exact":                          {value: exactNumeric, read: readExact},
-	"juno.head":                           {fixed: true},
-	settingPartial:                        {value: "off", read: readSwitch},
-	transaction.ModeSetting:               {value: string(transaction.Atomic), read: readMode},
-	settingRequest:                        {read: readRequest},
-	settingRows:                           {value: "1", read: readRows},
-	settingRead:                           {read: readReading},
+	"application_name":            {},
+	"bytea_output":                {value: "hex", fixed: true},
+	"client_encoding":             {value: "UTF8", read: readEncoding},
+	"client_min_messages":         {value: "notice"},
+	"datestyle":                   {value: "ISO, MDY", fixed: true},
+	settingDefaultIsolation:       {value: "read committed", read: readIsolation},
+	settingReadOnly:               {value: "on", read: readSwitch},
+	"extra_float_digits":          {value: "1"},
+	settingIdleInTransaction:      {value: "0", read: checkTimeout},
+	settingIdleSession:            {value: "0", read: checkTimeout},
+	"in_hot_standby":              {value: "off", fixed: true},
+	"integer_datetimes":           {value: "on", fixed: true},
+	"intervalstyle":               {value: "postgres", fixed: true},
+	"is_superuser":                {value: "off", fixed: true},
+	"lock_timeout":                {value: "0", read: readTimeout},
+	"max_identifier_length":       {value: "63", fixed: true},
+	"max_index_keys":              {value: "32", fixed: true},
+	"row_security":                {value: "on"},
+	"search_path":                 {value: `"$user", public`},
+	"server_encoding":             {value: "UTF8", fixed: true},
+	"server_version":              {fixed: true},
+	"server_version_num":          {value: "150000", fixed: true},
+	"session_authorization":       {fixed: true},
+	"standard_conforming_strings": {value: "on", fixed: true},
+	"statement_timeout":           {value: "0", read: readTimeout},
+	"synchronize_seqscans":        {value: "on"},
+	"timezone":                    {value: "UTC", read: readZone},
+	settingIsolation:              {value: "read committed", read: readIsolation},
+	settingAccess:                 {read: readSwitch},
+	"juno.as_of":                  {},
+	settingDialect:                {value: juno.DialectPostgres, read: readDialect},
+	"juno.exact":                  {value: exactNumeric, read: readExact},
+	"juno.head":                   {fixed: true},
+	settingPartial:                {value: "off", read: readSwitch},
+	transaction.ModeSetting:       {value: string(transaction.Atomic), read: readMode},
+	settingRequest:                {read: readRequest},
+	settingRows:                   {value: "1", read: readRows},
+	settingRead:                   {read: readReading},
 }
 
 // The settings that are more than a value to be shown.
@@ -75,6 +76,9 @@ const (
 	settingAccess           = "transaction_read_only"
 	settingIsolation        = "transaction_isolation"
 	settingDefaultIsolation = "default_transaction_isolation"
+
+	settingIdleInTransaction = "idle_in_transaction_session_timeout"
+	settingIdleSession       = "idle_session_timeout"
 )
 
 // readOnly reports whether a transaction that says nothing of itself only reads.
@@ -106,6 +110,8 @@ type settings struct {
 	zone        *types.Env        // timezone; nil: UTC
 	loud        int               // client_min_messages, a place in severities
 	hidden      map[string]hidden // by SET LOCAL; never written to
+
+	idleInTransaction, idleSession time.Duration // 0: no limit
 }
 
 // hidden is the value that a setting returns to at COMMIT.
@@ -143,11 +149,13 @@ func (s settings) with(name, value string) settings {
 	s.changed = changed
 	switch name {
 	case "statement_timeout":
-		ms, _ := strconv.ParseInt(value, 10, 64) // readTimeout wrote it
-		s.timeout = time.Duration(ms) * time.Millisecond
+		s.timeout, _ = parseTimeout(value) // each timeout was checked when it was set
 	case "lock_timeout":
-		ms, _ := strconv.ParseInt(value, 10, 64) // readTimeout wrote it
-		s.lockTimeout = time.Duration(ms) * time.Millisecond
+		s.lockTimeout, _ = parseTimeout(value)
+	case settingIdleInTransaction:
+		s.idleInTransaction, _ = parseTimeout(value)
+	case settingIdleSession:
+		s.idleSession, _ = parseTimeout(value)
 	case settingRequest:
 		n, _ := strconv.ParseUint(value, 10, 64) // readRequest has seen it; 0: none
 		s.request = juno.RequestID(n)
@@ -308,6 +316,11 @@ var units = []struct {
 
 // readTimeout returns a time in milliseconds.
 func readTimeout(value string) (string, error) {
+	d, err := parseTimeout(value)
+	return strconv.FormatInt(d.Milliseconds(), 10), err
+}
+
+func parseTimeout(value string) (time.Duration, error) {
 	number, factor := strings.TrimSpace(value), 1.0
 	for _, u := range units {
 		if rest, found := strings.CutSuffix(number, u.name); found {
@@ -318,7 +331,7 @@ func readTimeout(value string) (string, error) {
 	n, err := strconv.ParseFloat(number, 64)
 	const most = 1<<31 - 1
 	if n *= factor; err != nil || !(n >= 0 && n <= most) {
-		return "", fail("22023", "%.40q: want a time such as 500ms or 2s", value)
+		return 0, fail("22023", "%.40q: want a time such as 500ms or 2s", value)
 	}
-	return strconv.FormatInt(int64(n), 10), nil
+	return time.Duration(n) * time.Millisecond, nil
 }

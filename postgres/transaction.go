@@ -163,12 +163,14 @@ func (s *session) savepoint(c *dialect.Statement) (err error) {
 	}
 	switch c.Verb {
 	case dialect.Savepoint:
+		s.forgetEndedSavepoints()
 		s.block.savepoints = append(s.block.savepoints, s.settings)
 		err = s.tx.Savepoint(c.Name, s.settings.request)
 	case dialect.Release:
 		err = s.tx.Release(c.Name)
 	default:
 		if err = s.tx.RollbackTo(c.Name); err == nil {
+			s.closeAfterSavepoint()
 			s.closeDiscarded(s.tx.Writes())
 			s.putBack(s.block.savepoints[s.tx.Savepoints()-1])
 		}

@@ -28,8 +28,9 @@ type reader struct {
 	body       []byte
 	stuckAfter time.Duration
 	traffic    *Traffic
-	hurried    bool // there is a time by which bytes have to come
-	strict     bool // nobody knows who the client is: it has one time for all, and says little
+	hurried    bool      // there is a time by which bytes have to come
+	strict     bool      // nobody knows who the client is: it has one time for all, and says little
+	idle       idleLimit // for the next message
 }
 
 func newReader(conn net.Conn, o *Options) *reader {
@@ -53,15 +54,23 @@ func (r *reader) follows(kind byte) bool {
 	return b[0] == kind
 }
 
+// onlySyncFollows reports whether only Close and Flush come before the next Sync. It waits for the
+// first of these messages, because a client expects no answer before it has sent one.
+func (r *reader) onlySyncFollows() (bool, error) {
+	if err := r.await(); err != nil {
+		return false, err
+	}
+	b, _ := r.in.Peek(r.in.Buffered())
+	for len(b) >= headerBytes && (b[0] == 'C' || b[0] == 'H') {
+		b = b[min(1+uint64(binary.BigEndian.Uint32(b[1:])), uint64(len(b))):]
+	}
+	return len(b) > 0 && b[0] == 'S', nil
+}
+
 // next returns a message: its type and what follows, which is valid until the next call.
 func (r *reader) next() (kind byte, body []byte, err error) {
-	if r.in.Buffered() == 0 {
-		if err := r.hurry(false); err != nil {
-			return 0, nil, err
-		}
-		if _, err := r.in.Peek(1); err != nil {
-			return 0, nil, err
-		}
+	if err := r.await(); err != nil {
+		return 0, nil, err
 	}
 	header, err := r.peek(headerBytes)
 	if err != nil {
@@ -85,6 +94,27 @@ func (r *reader) next() (kind byte, body []byte, err error) {
 	err = r.read(n)
 	r.traffic.received.Add(uint64(headerBytes + len(r.body)))
 	return kind, r.body, err
+}
+
+// await waits until the next message has begun to come.
+func (r *reader) await() error {
+	limit := r.idle
+	r.idle = idleLimit{}
+	if !r.waiting() {
+		return nil
+	}
+	if err := r.hurry(false); err != nil {
+		return err
+	}
+	var timer *time.Timer
+	if limit.within > 0 { // a future deadline would replace the past one of a server that closes
+		timer = time.AfterFunc(limit.within, func() { _ = r.conn.SetReadDeadline(time.Unix(1, 0)) })
+	}
+	_, err := r.in.Peek(1)
+	if timer != nil && !timer.Stop() {
+		return limit.err
+	}
+	return err
 }
 
 // peek returns the next bytes, which have to come soon.

@@ -131,6 +131,10 @@ func (s *session) submit(
 	if s.settings.get(settingRead) == string(ReadOrdered) {
 		st.Query = s.ledger().Query
 	}
+	waits, err := s.waitsAsInBlock(w)
+	if err != nil {
+		return nil, err
+	}
 	err = s.cancelable(func(ctx context.Context) (err error) {
 		if err := s.checkLost(ctx); err != nil {
 			return err
@@ -138,7 +142,7 @@ func (s *session) submit(
 		if err := s.joinImplicit(ctx, &st); err != nil {
 			return err
 		}
-		st.Implicit = s.implicit.open
+		st.Implicit = s.implicit.open && !waits
 		r, err = s.tx.Write(ctx, st)
 		return err
 	})

@@ -95,6 +95,14 @@ func read(text string) *statement {
 		return &statement{command: readCommand(called, start)}
 	}
 	p := &parser{Parser: parse.New(text, nil), statement: &statement{}}
+	p.readAll()
+	if p.statement.Statement = p.Parser.Statement; len(p.statement.Params) > 0 {
+		recent.put(text, p.statement)
+	}
+	return p.statement
+}
+
+func (p *parser) readAll() {
 	switch {
 	case p.PeekAt(1).Kind == parse.TokenPiece:
 		p.template = p.journalCommand()
@@ -104,10 +112,6 @@ func read(text string) *statement {
 		p.insert()
 	}
 	p.End()
-	if p.statement.Statement = p.Parser.Statement; len(p.statement.Params) > 0 {
-		recent.put(text, p.statement)
-	}
-	return p.statement
 }
 
 const (

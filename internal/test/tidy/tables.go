@@ -190,7 +190,7 @@ var arrows = map[string]string{
 		"internal/text/textfile internal/access/caller internal/command/transaction " +
 		"internal/sql/builtin internal/sql/numbers internal/sql/schema internal/query " +
 		"internal/sql/times internal/sql/types internal/sql/parse internal/access/scope " +
-		"internal/command/typed db/sql",
+		"internal/command/typed db/sql internal/sql/writes",
 	"postgres/dialect": ". postgres/system internal/sql/parse internal/sql/pgcatalog " +
 		"internal/sql/jsons internal/sql/restate internal/sql/resolve internal/sql/schema " +
 		"internal/query internal/sql/tree internal/sql/types internal/sql/writes",

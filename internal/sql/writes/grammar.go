@@ -1,0 +1,28 @@
+package writes
+
+import (
+	"errors"
+
+	"juno"
+	"juno/internal/sql/parse"
+)
+
+// CheckGrammar returns the error of an INSERT, or of a CALL in SQL's tokens, whose parser stops at
+// an unexpected token. It returns nil for other errors, such as an unknown column, which are about
+// tokens that the parser has accepted.
+func CheckGrammar(text string) error {
+	p := &parser{statement: &statement{}}
+	err := func() (err error) {
+		defer parse.Catch(&err)
+		defer parseAlone(text)()
+		p.Parser = parse.New(text, nil)
+		p.readAll()
+		return nil
+	}()
+	q, ok := errors.AsType[*juno.QueryError](err)
+	lacksColumns := p.write.Into != "" && p.columns == nil // which SQL's grammar allows
+	if !ok || lacksColumns || p.Parser != nil && q.Offset < p.Peek().Start {
+		return nil
+	}
+	return err
+}

@@ -1,0 +1,79 @@
+package postgres
+
+import (
+	"cmp"
+	"errors"
+
+	"juno"
+	"juno/internal/query"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/writes"
+	"juno/postgres/dialect"
+)
+
+// PostgreSQL parses all statements of a simple query before it runs the first, so a syntax error
+// after COMMIT commits nothing. Every other error must wait for its turn, even with the SQLSTATE of
+// a syntax error: a client whose BEGIN was skipped would go on outside a transaction.
+
+// checkSyntax returns the first syntax error in the statements of a simple query.
+func (s *session) checkSyntax(text string, all []juno.Statement) error {
+	if len(all) < 2 {
+		return nil
+	}
+	own, other := s.statementSettings(), s.statementSettings()
+	other.Dialect = ""
+	if own.Dialect == "" {
+		other.Dialect = juno.DialectJuno
+	}
+	for _, one := range all {
+		err := s.syntaxError(textKey{own, one.Text})
+		// An earlier statement may change the dialect.
+		if err != nil && s.syntaxError(textKey{other, one.Text}) != nil {
+			return within(err, text, one.Offset)
+		}
+	}
+	return nil
+}
+
+// syntaxError returns the error of a statement that the grammar refuses, and otherwise nil.
+func (s *session) syntaxError(key textKey) error {
+	read, err := s.texts.read(key, s.rules)
+	if err != nil || read.statement.Verb != dialect.Prepare {
+		return s.syntaxErrorOfRead(key, read, err)
+	}
+	body := textKey{key.with, read.statement.Text}
+	start := read.statement.Offset(0) - read.shift
+	read, err = s.texts.read(body, s.rules)
+	return within(s.syntaxErrorOfRead(body, read, err), key.text, start)
+}
+
+// syntaxErrorOfRead is syntaxError, given the result of package dialect. That package also resolves
+// a query, and reads only the beginning of a write.
+func (s *session) syntaxErrorOfRead(key textKey, read parsed, err error) error {
+	c := read.statement
+	switch {
+	case isSyntaxError(err) && !parsesAsQuery(key):
+		return &misplaced{err, key.text, func(at int) int { return at - read.shift }}
+	case err != nil:
+		return nil
+	case c.Verb == dialect.Call && writes.IsCommand(c.Text):
+		_, err = s.ledger().ParseWrite(c.Text, nil)
+	case c.Verb == dialect.Call, c.Verb == dialect.Insert:
+		err = writes.CheckGrammar(c.Text)
+	}
+	if !isSyntaxError(err) {
+		return nil
+	}
+	return (&prepared{text: key.text, parsed: read, query: c.Text}).place(err)
+}
+
+func isSyntaxError(err error) bool {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	return ok && q.Code == dialect.StateSyntax
+}
+
+func parsesAsQuery(key textKey) bool {
+	with := query.Settings{Dialect: cmp.Or(key.with.Dialect, juno.DialectPostgres)}
+	_, err := parse.Parse(with.Prefix()+key.text, nil)
+	return err == nil
+}

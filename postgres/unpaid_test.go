@@ -1,0 +1,164 @@
+package postgres
+
+import (
+	"context"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgproto3"
+)
+
+// These tests have sequences of messages after which PostgreSQL has written nothing.
+
+const unpaid = "87.5\nSELECT 1\n"
+
+func TestReturningAllInStrictBatch(t *testing.T) {
+	const pay, refused = "PAY <1> RETURNING *", "PAY <99>"
+	for _, c := range []struct {
+		statements     []string
+		state, balance string
+		hasIndex       bool
+	}{
+		{[]string{pay, refused}, "23514", unpaid, false},
+		{[]string{pay, refused + " RETURNING *"}, "23514", unpaid, false},
+		{[]string{pay, "SELECT missing"}, "42703", unpaid, false},
+		{[]string{pay, pay}, "", "85.5\n…", false},
+		{[]string{pay}, "", "86.5\n…", true},
+	} {
+		ledger, alice := shop(t)
+		conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: "strict"}))
+		var batch pgconn.Batch
+		for _, text := range c.statements {
+			batch.ExecParams(shorthands.Replace(text), nil, nil, nil, nil)
+		}
+		results, err := conn.PgConn().ExecBatch(t.Context(), &batch).ReadAll()
+		if (err == nil) != (c.state == "") || err != nil && stateOf(err) != c.state {
+			t.Errorf("%q: got %v, want %q", c.statements, err, c.state)
+		}
+		if index := results[0].Rows[0][0]; (len(index) > 0) != c.hasIndex {
+			t.Errorf("%q: log_index is %q", c.statements, index)
+		}
+		wantAnswer(t, conn, "BALANCE", c.balance)
+	}
+}
+
+// Some drivers close their portal or send Flush between a statement and its Sync.
+func TestReturningAllAloneHasItsPosition(t *testing.T) {
+	ledger, alice := shop(t)
+	r := newRaw(t, listen(t, ledger, Options{Sign: alice, Transactions: "strict"}))
+	r.ask('2', &pgproto3.Parse{Query: shorthands.Replace("PAY <1> RETURNING *")}, &pgproto3.Bind{},
+		&pgproto3.Execute{}, &pgproto3.Close{ObjectType: 'P'}, &pgproto3.Flush{}, &pgproto3.Sync{})
+	m, err := r.Receive()
+	if row, ok := m.(*pgproto3.DataRow); !ok || string(row.Values[0]) != "10" {
+		t.Errorf("got %v, %v; want log_index 10", m, err)
+	}
+}
+
+func TestRollbackToClosesLaterPortals(t *testing.T) {
+	for _, c := range []struct{ before, after, want string }{
+		{"SAVEPOINT a", "ROLLBACK TO a", "EZ"},
+		{"SAVEPOINT a; SAVEPOINT b", "RELEASE b; ROLLBACK TO a", "EZ"},
+		{"SAVEPOINT a", "SAVEPOINT b; ROLLBACK TO b", "CZ"},
+		{"SAVEPOINT a", "RELEASE a; SAVEPOINT a; ROLLBACK TO a", "CZ"},
+	} {
+		ledger, alice := shop(t)
+		head := ledger.Head()
+		r := newRaw(t, listen(t, ledger, Options{Sign: alice}))
+		r.ask('Z', &pgproto3.Query{String: "BEGIN; " + c.before})
+		r.ask('Z', &pgproto3.Parse{Query: shorthands.Replace("PAY <1>")},
+			&pgproto3.Bind{DestinationPortal: "p"}, &pgproto3.Sync{})
+		r.ask('Z', &pgproto3.Query{String: c.after})
+		got := r.ask('Z', &pgproto3.Execute{Portal: "p"}, &pgproto3.Sync{})
+		r.ask('Z', &pgproto3.Query{String: "COMMIT"})
+		if paid := ledger.Head() != head; got != c.want || paid != (c.want == "CZ") {
+			t.Errorf("%+v: got %s, paid: %t", c, got, paid)
+		}
+	}
+}
+
+func TestIdleTransactionIsRolledBack(t *testing.T) {
+	ledger, alice := shop(t)
+	url := listen(t, ledger, Options{Sign: alice})
+	conn := connect(t, url)
+	wantAnswer(t, conn, "SET idle_in_transaction_session_timeout = 'soon'", "22023 …")
+	wantAnswer(t, conn, "SET idle_in_transaction_session_timeout = 1; BEGIN; "+
+		"BALANCE FOR UPDATE; PAY <1>", "…INSERT 0 1\n")
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	if _, err := conn.PgConn().ReceiveMessage(ctx); stateOf(err) != "25P03" {
+		t.Fatalf("got %v, want 25P03", err)
+	}
+	wantAnswer(t, connect(t, url), "BEGIN; BALANCE FOR UPDATE", "BEGIN\n"+unpaid)
+}
+
+// TestIdleTimeouts sends a query every 40 seconds of virtual time, and then nothing.
+func TestIdleTimeouts(t *testing.T) {
+	const inBlock, outside = settingIdleInTransaction, settingIdleSession
+	for _, c := range []struct {
+		setting         string
+		queries, states []string
+	}{
+		{inBlock, []string{"BEGIN", "SAVEPOINT a", "RELEASE a"}, []string{"25P03"}},
+		{inBlock, []string{"BEGIN", "SELEC"}, []string{"42601", "25P03"}},
+		{inBlock, []string{"BEGIN", "COMMIT"}, nil},
+		{inBlock, []string{"BEGIN", "SET LOCAL " + inBlock + " = 0"}, nil},
+		{outside, []string{"BEGIN", "COMMIT"}, []string{"57P05"}},
+		{outside, []string{"BEGIN"}, nil},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			client, done := piped()
+			received := make(chan []string)
+			go func() { received <- errorStates(pgproto3.NewFrontend(client, nil)) }()
+			_, _ = client.Write(startup("user", "u", c.setting, "1min"))
+			for _, text := range c.queries {
+				<-time.After(40 * time.Second)
+				message, _ := (&pgproto3.Query{String: text}).Encode(nil)
+				if _, err := client.Write(message); err != nil {
+					t.Errorf("%+v: %s: %v", c, text, err)
+				}
+			}
+			<-time.After(time.Hour)
+			_ = client.Close()
+			<-done
+			if got := <-received; !slices.Equal(got, c.states) {
+				t.Errorf("%+v: got %q", c, got)
+			}
+		})
+	}
+}
+
+// errorStates returns the SQLSTATEs of the errors that come until a connection ends.
+func errorStates(in *pgproto3.Frontend) (states []string) {
+	for m, err := in.Receive(); err == nil; m, err = in.Receive() {
+		if e, ok := m.(*pgproto3.ErrorResponse); ok {
+			states = append(states, e.Code)
+		}
+	}
+	return states
+}
+
+// slowUpload is the data of a COPY that never ends.
+type slowUpload struct{}
+
+// Read implements io.Reader.
+func (slowUpload) Read(p []byte) (int, error) {
+	<-time.After(time.Millisecond)
+	return copy(p, "alice\tbob\t1\tUSD\n"), nil
+}
+
+func TestStatementTimeoutEndsUpload(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	wantAnswer(t, conn, "SET statement_timeout = 5", "SET\n")
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	_, err := conn.PgConn().CopyFrom(ctx, slowUpload{},
+		"COPY transfers (source, target, amount, currency) FROM STDIN")
+	if stateOf(err) != "57014" {
+		t.Fatalf("got %v, want 57014", err)
+	}
+	wantAnswer(t, conn, "RESET statement_timeout; BALANCE", "RESET\n"+unpaid)
+}
