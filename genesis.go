@@ -54,7 +54,8 @@ const (
 	// RulesAtomic is the rules version since which a ledger executes atomic batches, and every
 	// spelling of a payment follows the same rules.
 	RulesAtomic = 4
-	// RulesHold is the rules version since which deadlines can be held (ModeChange.HoldDeadlines).
+	// RulesHold is the rules version since which deadlines can be held (ModeChange.HoldDeadlines),
+	// captures and refunds keep their lines as written, and payments can be forced.
 	RulesHold = 5
 )
 

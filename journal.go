@@ -20,6 +20,9 @@ type JournalEntry struct {
 	// ID names the entry's payments. It is unique in the ledger, may be empty, and needs
 	// rules version 4.
 	ID string
+	// Force lets the payers go below their floors, and pay while they are blocked. The signers must
+	// also be able to change those settings. It needs rules version 5.
+	Force bool
 }
 
 // Posting is one line of a journal entry.
@@ -47,6 +50,25 @@ type PostedEntry struct {
 	Reverses    string // the reference of the entry that it reverses, if any
 	ReversedBy  Index  // of the command that reversed it; 0: none
 	CommittedAt Millis
+	// Life has the pending entry, the captures and the refunds that belong to the same payment, in
+	// the order of the log. It is empty for a payment that was only posted.
+	Life []PaymentEvent
+}
+
+// PaymentEvent is one step in the life of a payment.
+type PaymentEvent struct {
+	// Event is posted, captured or reversed for a journal entry. For a pending entry it is placed,
+	// adjusted, released (by its last capture), voided, expired or failed.
+	Event       string
+	Index       Index
+	CommittedAt Millis
+	// Client and Reference name that journal entry or pending entry.
+	Client, Reference string
+	Of                string // the reference of the entry that it captures or reverses
+	Force             bool
+	ExpiresAt         Millis // the deadline after placed and adjusted; 0: none
+	// Postings were posted or released, or are pending after placed and adjusted.
+	Postings []Posting
 }
 
 // AccountSettings are properties of an account. A zero field leaves its property as it is, or at
@@ -123,7 +145,9 @@ type Hold struct {
 // Amendment is what Capture, Adjust, Void, Refund or Tag says about an earlier entry. A field that
 // the method does not take must be zero.
 type Amendment struct {
-	Of string // the client that posted the earlier entry; empty: the sender. Not for Refund.
+	// Of is the client that posted the earlier entry; empty: the sender. In a Refund it needs rules
+	// version 5.
+	Of string
 
 	// Reference makes a retry safe, as in a JournalEntry. It is the amendment's own.
 	Reference string
@@ -143,6 +167,11 @@ type Amendment struct {
 	// Until or For is the new deadline of an Adjust, as in a Hold.
 	Until time.Time
 	For   time.Duration
+
+	// Force lets a Capture exceed what is pending, or follow the expiry, as JournalEntry.Force.
+	Force bool
+	// ByID says that a Refund names the earlier entry by its ID. It needs rules version 5.
+	ByID bool
 }
 
 // PendingEntry is a pending entry in the ledger, also after it has ended.
@@ -160,6 +189,8 @@ type PendingEntry struct {
 	CommittedAt Millis
 	EndedIndex  Index // of the log entry that ended it; 0: none
 	Code        Code  // why a scheduled payment expired instead of being captured
+	// Life is as in a PostedEntry, and begins with the event placed.
+	Life []PaymentEvent
 }
 
 // PendingPosting is one line of a pending entry. Its Amount is what is still pending.

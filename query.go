@@ -316,6 +316,9 @@ func CutTrial(statement string) (command string, clients []string, ok bool) {
 	if i <= 0 || strings.ContainsAny(command[i:], `")}`) {
 		return command, nil, true
 	}
+	if strings.Count(command[:i], "'")%2 == 1 && strings.Count(command[i:], "'")%2 == 1 {
+		return command, nil, true // the word is inside a string of SQL
+	}
 	for name := range strings.SplitSeq(command[i+len(" AS "):], ",") {
 		clients = append(clients, strings.TrimSpace(name))
 	}

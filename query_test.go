@@ -82,6 +82,7 @@ func TestCutTrial(t *testing.T) {
 		{"explain call(f) as alice;", "(f)", "alice"},
 		{" Explain\tCall ObserveAccount a AS alice , bob ; ", "ObserveAccount a", "alice|bob"},
 		{`EXPLAIN CALL (f " AS bob")`, `(f " AS bob")`, ""},
+		{"EXPLAIN CALL Void 'a as b'", "Void 'a as b'", ""},
 		{"EXPLAIN CALLS (f)", "", ""},
 		{"EXPLAIN SELECT 1", "", ""},
 		{"EXPLAIN", "", ""},

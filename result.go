@@ -107,7 +107,7 @@ const (
 	CodeID     Code = "E-ID"     // the payment id is in use
 
 	CodeExcess   Code = "E-EXCESS"   // more than is pending, or than is left to reverse
-	CodeNoEntry  Code = "E-NOENTRY"  // no pending entry, or no entry to tag, has the reference
+	CodeNoEntry  Code = "E-NOENTRY"  // the entry that the command names does not exist
 	CodeSettled  Code = "E-SETTLED"  // the pending entry was captured or voided already
 	CodeDeadline Code = "E-DEADLINE" // the deadline of the pending entry has passed
 )

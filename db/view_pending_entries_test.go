@@ -100,6 +100,7 @@ func TestPendingEntriesInATransaction(t *testing.T) {
 		if !r.commit(command, []string{
 			"SELECT * FROM accounts", "SELECT * FROM pending_entries",
 			"SELECT * FROM pending_postings", "SELECT * FROM journal_tags WHERE key = 'k'",
+			"SELECT * FROM pending_changes WHERE reference IN ('open', 'n') ORDER BY log_index",
 		}) {
 			t.Fatalf("%s is refused", command)
 		}

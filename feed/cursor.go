@@ -23,10 +23,15 @@ type cursor struct {
 	// Journal is the parameter journal that the entries are read with. It is fixed by the first
 	// message, so that one that is sent again has the same bytes.
 	Journal string `json:"journal,omitempty"`
+	// Pending is the parameter pending, likewise.
+	Pending string `json:"pending,omitempty"`
 }
 
 // journalAll asks a gateway for the postings of every movement of money.
 const journalAll = "all"
+
+// pendingAll also asks for every change of a pending entry, with its amounts.
+const pendingAll = "all"
 
 // cursorBytesMax is more than a cursor file can have.
 const cursorBytesMax = 4096
@@ -35,7 +40,7 @@ const cursorBytesMax = 4096
 func readCursor(fsys vfs.FS, path string, from juno.Index) (*cursor, error) {
 	text, err := vfs.ReadFile(fsys, path, cursorBytesMax)
 	if errors.Is(err, fs.ErrNotExist) {
-		return &cursor{Next: max(from, 1), Journal: journalAll}, nil
+		return &cursor{Next: max(from, 1), Journal: journalAll, Pending: pendingAll}, nil
 	}
 	if err == nil { // the last write may have failed, or been interrupted, at this step
 		err = fsys.SyncDir(filepath.Dir(path))
@@ -54,6 +59,10 @@ func readCursor(fsys vfs.FS, path string, from juno.Index) (*cursor, error) {
 	}
 	if c.Journal != "" && c.Journal != journalAll {
 		return nil, fmt.Errorf("cursor %s: journal is %.40q, want all or none", path, c.Journal)
+	}
+	if c.Pending != "" && (c.Pending != pendingAll || c.Journal == "") {
+		return nil, fmt.Errorf("cursor %s: pending is %.40q, want none, or all with journal", path,
+			c.Pending)
 	}
 	return c, nil
 }

@@ -39,11 +39,13 @@ func (r *received) Close() error { return nil }
 
 func TestCursorKeepsItsJournal(t *testing.T) {
 	for name, c := range map[string]struct {
-		cursor string
-		old    bool // the gateway, during the first run
-		want   int  // of the 6 lines, those with journal=all
+		cursor  string
+		old     bool // the gateway, during the first run
+		want    int  // of the 6 lines, those with journal=all
+		changes int  // and those with pending=all
 	}{
-		"new":                {want: 6},
+		"new":                {want: 6, changes: 6},
+		"of 64830f6":         {cursor: `{"ledger":"aaaa","next":1,"journal":"all"}`, want: 6},
 		"released":           {cursor: `{"ledger":"aaaa","next":1,"until":3}`},
 		"new, older gateway": {old: true},
 	} {
@@ -59,6 +61,9 @@ func TestCursorKeepsItsJournal(t *testing.T) {
 			b.run(got)
 		}
 		text := got.String()
+		if strings.Count(text, `"pending_changes"`) != c.changes {
+			t.Errorf("%s: want %d lines with pending_changes in\n%s", name, c.changes, text)
+		}
 		if strings.Count(text, "\n") != 6 || strings.Count(text, `"journal"`) != c.want {
 			t.Errorf("%s: want %d lines with journal in\n%s", name, c.want, text)
 		}

@@ -14,8 +14,8 @@
 // again, also by another run, has the same id and the same bytes; a receiver that knows the id has
 // it already. One that keeps the index of its newest entry needs no id.
 //
-// A new cursor reads with journal=all, and records that. One without that record keeps the lines
-// that it began with, in which only journal commands have postings.
+// A new cursor reads with journal=all and pending=all, and records that. One without such a record
+// keeps the lines that it began with, which lack some postings or the amounts of pending entries.
 //
 // # What it does not do
 //

@@ -206,17 +206,20 @@ func (f *feed) carryOver() (err error) {
 	return nil
 }
 
-// checkJournal handles a gateway of an earlier release, which ignores the parameter journal. A new
+// checkJournal handles a gateway of an earlier release, which ignores a parameter. A new
 // cursor does without it. Any other waits for a gateway that gives the same lines as before.
 func (f *feed) checkJournal() error {
-	if f.reading.journal == f.at.Journal {
+	if f.reading.journal == f.at.Journal && f.reading.pending == f.at.Pending {
 		return nil
 	}
 	lacks := redact.URL(f.Source.URL) + " gives the postings of journal commands only"
+	if f.reading.journal == f.at.Journal {
+		lacks = redact.URL(f.Source.URL) + " or its nodes give no amounts of pending entries"
+	}
 	if f.at.Ledger != "" {
 		return errors.New(lacks + ", and the cursor wants all: upgrade that gateway")
 	}
-	f.at.Journal = ""
+	f.at.Journal, f.at.Pending = f.reading.journal, ""
 	f.Warn(lacks + ": to get all, upgrade that gateway and begin a new cursor")
 	return nil
 }

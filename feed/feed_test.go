@@ -80,7 +80,11 @@ func (b *books) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	journal := ""
 	if r.URL.Query().Get("journal") == "all" && !b.old.Load() {
 		w.Header().Set("Juno-Journal", "all")
+		w.Header().Set("Juno-Pending", r.URL.Query().Get("pending"))
 		journal = `,"journal":[]`
+	}
+	if w.Header().Get("Juno-Pending") == "all" {
+		journal += `,"pending_changes":[]`
 	}
 	follow := r.URL.Query().Get("follow") != ""
 	for end := from + entriesDefault; ; {

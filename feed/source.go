@@ -47,6 +47,7 @@ type reading struct {
 	ledger  string
 	head    juno.Index // the newest entry when the answer began
 	journal string     // the parameter journal, if the gateway knows it
+	pending string     // likewise
 	body    io.ReadCloser
 	lines   *bufio.Reader
 	alive   *time.Timer
@@ -74,6 +75,9 @@ func (s *Source) open(ctx context.Context, at *cursor) (*reading, error) {
 	if at.Journal != "" {
 		path += "&journal=" + at.Journal
 	}
+	if at.Pending != "" {
+		path += "&pending=" + at.Pending
+	}
 	answer, err := s.get(ctx, path)
 	if err != nil {
 		r.close()
@@ -96,6 +100,7 @@ func (s *Source) open(ctx context.Context, at *cursor) (*reading, error) {
 			"INDEX/HASH", redact.URL(s.URL), answer.Header.Get("Juno-Head"))}
 	}
 	r.head, r.journal = juno.Index(number), answer.Header.Get("Juno-Journal")
+	r.pending = answer.Header.Get("Juno-Pending")
 	r.lines = bufio.NewReaderSize(r.body, 256<<10)
 	return r, nil
 }

@@ -73,6 +73,13 @@ type sink interface {
 
 // answerRows runs a statement and writes its rows in the form that the caller accepts.
 func (g *Gateway) answerRows(w http.ResponseWriter, r *http.Request, q juno.Query) error {
+	return g.answerRowsWith(w, r, q, "")
+}
+
+// answerRowsWith is answerRows with further members, each with its comma, before "count" in JSON.
+func (g *Gateway) answerRowsWith(
+	w http.ResponseWriter, r *http.Request, q juno.Query, members string,
+) error {
 	forms := []string{typeJSON, typeLines, typeCSV}
 	if g.options.Parquet != nil {
 		forms = append(forms, typeParquet)
@@ -91,7 +98,7 @@ func (g *Gateway) answerRows(w http.ResponseWriter, r *http.Request, q juno.Quer
 	var to sink
 	switch p := newPatient(w, g.options.StuckAfter); form {
 	case typeLines:
-		to = &lineSink{out: p}
+		to = &lineSink{out: p, members: members}
 	case typeCSV:
 		return answerFile(p, rows, func(out io.Writer) error {
 			return copyRows(&csvSink{out: out}, rows)
@@ -101,7 +108,7 @@ func (g *Gateway) answerRows(w http.ResponseWriter, r *http.Request, q juno.Quer
 			return g.options.Parquet(r.Context(), out, rows)
 		})
 	default:
-		to = &documentSink{out: p}
+		to = &documentSink{out: p, members: members}
 	}
 	return copyRows(to, rows)
 }
@@ -235,6 +242,7 @@ type documentSink struct {
 	b       []byte
 	columns []juno.Column
 	first   bool
+	members string
 }
 
 func (s *documentSink) begin(columns []juno.Column, head juno.Head) error {
@@ -260,7 +268,7 @@ func (s *documentSink) row(values []juno.Value) error {
 }
 
 func (s *documentSink) end(count int, rows query.Rows) error {
-	s.b = appendEnd(append(s.b, `],`...), count, rows)
+	s.b = appendEnd(append(s.b, `],`+s.members...), count, rows)
 	_, err := s.out.Write(s.b)
 	return err
 }
@@ -274,6 +282,7 @@ type lineSink struct {
 	out     *patient
 	b       []byte
 	columns []juno.Column
+	members string
 }
 
 func (s *lineSink) begin(columns []juno.Column, head juno.Head) error {
@@ -289,7 +298,7 @@ func (s *lineSink) row(values []juno.Value) error {
 }
 
 func (s *lineSink) end(count int, rows query.Rows) error {
-	s.b = appendEnd(append(s.b, '{'), count, rows)
+	s.b = appendEnd(append(s.b, "{"+s.members...), count, rows)
 	return s.flush(0)
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
 	"juno"
@@ -21,9 +22,9 @@ const (
 // between do not take the connection for dead.
 const keepAliveEvery = 15 * time.Second
 
-// entries is GET /v1/entries?from=N[&limit=N][&follow=1][&payload=1][&journal=all]: a cursor over
-// the log. The number of the last entry that a caller has is all that it needs to go on, here or at
-// any other node. The entries are those that are committed and executed.
+// entries is GET /v1/entries?from=N[&limit=N][&follow=1][&payload=1][&journal=all[&pending=all]]:
+// a cursor over the log. The number of the last entry that a caller has is all that it needs to go
+// on, here or at any other node. The entries are those that are committed and executed.
 func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 	form, err := accepted(r, typeLines, typeSSE)
 	if err != nil {
@@ -48,7 +49,9 @@ func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 		_, chosen := r.Context().Value(readingKey{}).(Ledger)
 		if !chosen && !f.payloads && !scope.From(r.Context()).Limited() {
 			f.tail = g.tail
-			if f.allJournal {
+			if f.allPending {
+				f.tail = g.pendingTail
+			} else if f.allJournal {
 				f.tail = g.journalTail
 			}
 		}
@@ -107,6 +110,7 @@ type feed struct {
 type lineForm struct {
 	payloads   bool // the bytes of the entry, which the shared lines do not have
 	allJournal bool // the member journal for commands of every language, and the member pending
+	allPending bool // also the member pending_changes, and all fields of journal entries
 }
 
 func (g *Gateway) newFeed(w http.ResponseWriter, r *http.Request) *feed {
@@ -149,11 +153,11 @@ func (f *feed) read(r *http.Request) error {
 	return nil
 }
 
-// readJournal takes the parameter journal. The response repeats it, because gateways of earlier
-// releases ignore it.
+// readJournal takes the parameters journal and pending. The response repeats them, because gateways
+// of earlier releases ignore them.
 func (f *feed) readJournal(w http.ResponseWriter, r *http.Request) error {
 	values := r.URL.Query()
-	if !values.Has("journal") {
+	if !values.Has("journal") && !values.Has("pending") {
 		return nil
 	}
 	if values.Get("journal") != "all" {
@@ -161,7 +165,18 @@ func (f *feed) readJournal(w http.ResponseWriter, r *http.Request) error {
 	}
 	f.allJournal = true
 	w.Header().Set("Juno-Journal", "all")
-	return nil
+	if !values.Has("pending") {
+		return nil
+	}
+	if values.Get("pending") != "all" {
+		return bad("pending: want all", "")
+	}
+	var err error
+	f.allPending, err = hasPendingChanges(f.ctx, f.ledger)
+	if f.allPending {
+		w.Header().Set("Juno-Pending", "all")
+	}
+	return err
 }
 
 // run writes what there is, and then what comes.
@@ -275,12 +290,13 @@ func readEntries(
 	}
 	defer commands.Close()
 	command, _ := commands.Next()
-	journal := journalReader{ledger: l, to: to, all: form.allJournal}
+	journal := journalReader{ledger: l, to: to, lineForm: form}
 	defer journal.close()
 	var line []byte
 	for e, more := entries.Next(); more; e, more = entries.Next() {
 		line = appendFields(append(line[:0], '{'), e, names...)
 		about := subject{index: e[0].Integer, limited: e[4].Kind == juno.Null}
+		about.day, _, _ = strings.Cut(e[1].Text, "T")
 		about.step = e[3].Text == juno.EntryNoop.String() ||
 			e[3].Text == juno.EntryTermStart.String()
 		if command != nil && command[0].Integer == e[0].Integer {

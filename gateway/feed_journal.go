@@ -3,6 +3,7 @@ package gateway
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	"juno"
@@ -14,8 +15,11 @@ import (
 // What is read here never changes once an entry is committed, so that a line of the feed has the
 // same bytes whenever it is sent. That leaves reversed_by and later tags out.
 const (
-	feedJournal = "SELECT log_index, entry, original_tags, date, reference, memo, " +
-		"reverses_reference, captures_reference, captures_actor" + feedJournalRange
+	feedJournalColumns = "SELECT log_index, entry, original_tags, date, reference, memo, " +
+		"reverses_reference, captures_reference, captures_actor"
+	feedJournal = feedJournalColumns + feedJournalRange
+	// wholeJournal is for pending=all. Released libraries refuse members that they do not know.
+	wholeJournal = feedJournalColumns + ", nullif(reverses_actor, actor), forced" + feedJournalRange
 	// releasedJournal is for the nodes of releases without pending entries and the verb Tag.
 	releasedJournal = "SELECT log_index, entry, tags, date, reference, memo, " +
 		"reverses_reference, NULL, NULL" + feedJournalRange
@@ -29,16 +33,17 @@ const (
 // journalReader adds journal entries to the lines of a feed, in order of the log up to entry to. It
 // runs no query before the first line that may have them.
 type journalReader struct {
-	ledger                     Ledger
-	to                         juno.Index
-	all                        bool // the form journal=all
-	entries, postings, pending cursor
-	released                   bool // the nodes have refused feedJournal
+	ledger Ledger
+	to     juno.Index
+	lineForm
+	entries, postings, pending, changes cursor
+	released                            bool // the nodes have refused feedJournal
 }
 
 // subject is what a line says of its entry, and decides which members it may have.
 type subject struct {
 	index      int64
+	day        string // of its commit
 	kind, text string // of its command, if that was applied
 	step       bool   // it has no command, and may have ended pending entries
 	limited    bool   // the reader may not see its command
@@ -51,20 +56,23 @@ func (s *subject) isJournal() bool {
 		(!syntax.HasLaterVerb(s.text) || s.kind == journal.Capture.String())
 }
 
-// appendMembers appends the members "journal" and "pending" of an entry, where it has them.
+// appendMembers appends the members "journal", "pending" and "pending_changes" that an entry has.
 //
-// Both forms have the journal entries of captures, at which the libraries of release eb8a9c4 stop
+// All forms have the journal entries of captures, at which the libraries of release eb8a9c4 stop
 // with an error. Without them those libraries would go on, and miss a payment.
 func (j *journalReader) appendMembers(
 	ctx context.Context, b []byte, s *subject,
 ) (_ []byte, err error) {
-	if s.step || s.limited || j.all && s.kind != "" || s.isJournal() {
+	if s.step || s.limited || j.allJournal && s.kind != "" || s.isJournal() {
 		b, err = j.appendJournal(ctx, b, s)
 	}
-	if err != nil || !j.all || !s.mayChangePending() {
-		return b, err
+	if err == nil && j.allJournal && s.mayChangePending() {
+		b, err = j.appendPending(ctx, b, s.index)
 	}
-	return j.appendPending(ctx, b, s.index)
+	if err == nil && j.allPending && (s.mayChangePending() || strings.Contains(s.text, "Capture")) {
+		b, err = j.appendChanges(ctx, b, s.index)
+	}
+	return b, err
 }
 
 // cursor is a result whose first column is a log index, with its current row.
@@ -97,9 +105,9 @@ func (j *journalReader) open(ctx context.Context, c *cursor, text string, from i
 }
 
 func (j *journalReader) close() {
-	for _, rows := range []juno.Rows{j.entries.rows, j.postings.rows, j.pending.rows} {
-		if rows != nil {
-			rows.Close()
+	for _, c := range []cursor{j.entries, j.postings, j.pending, j.changes} {
+		if c.rows != nil {
+			c.rows.Close()
 		}
 	}
 }
@@ -109,7 +117,9 @@ func (j *journalReader) appendJournal(
 	ctx context.Context, b []byte, s *subject,
 ) (_ []byte, err error) {
 	index := s.index
-	if !j.released {
+	if j.allPending {
+		err = j.open(ctx, &j.entries, wholeJournal, index)
+	} else if !j.released {
 		err = j.open(ctx, &j.entries, feedJournal, index)
 		j.released = query.IsUndefined(err)
 	}
@@ -127,17 +137,12 @@ func (j *journalReader) appendJournal(
 	}
 	before, after := `,"journal":[{`, ""
 	var written []journal.Statement
-	if !j.all && !s.limited {
+	if !j.allJournal && !s.limited {
 		written = s.reversals()
 	}
 	for ; j.entries.at(index); j.entries.next() {
 		e := j.entries.row
-		b = appendFields(append(b, before...), e[3:], "date", "reference", "memo", "reverses",
-			"captures", "captures_actor")
-		if e[2].Kind != juno.Null {
-			b = append(append(b, `,"tags":`...), e[2].Text...)
-		}
-		b = append(b, `,"postings":[`...)
+		b = append(j.appendHeader(append(b, before...), e, s), `,"postings":[`...)
 		if place := e[1].Integer; place < int64(len(written)) && listsRefund(&written[place]) {
 			b = appendWritten(b, written[place].Entry.Postings)
 		} else {
@@ -146,6 +151,26 @@ func (j *journalReader) appendJournal(
 		b, before, after = append(b, "]}"...), ",{", "]"
 	}
 	return append(b, after...), errors.Join(j.entries.err(), j.postings.err())
+}
+
+var headerFields = []string{
+	"date", "reference", "memo", "reverses", "captures", "captures_actor", "reverses_actor",
+}
+
+// appendHeader appends the members of a journal entry other than its postings.
+func (j *journalReader) appendHeader(b []byte, e []juno.Value, s *subject) []byte {
+	if s.step && !j.allPending { // the libraries of release 64830f6 refuse any other date
+		e = slices.Clone(e)
+		e[3] = juno.TextValue(s.day)
+	}
+	b = appendFields(b, e[3:], headerFields[:min(len(headerFields), len(e[3:]))]...)
+	if j.allPending && e[len(e)-1].Integer != 0 {
+		b = append(b, `,"force":true`...)
+	}
+	if e[2].Kind != juno.Null {
+		b = append(append(b, `,"tags":`...), e[2].Text...)
+	}
+	return b
 }
 
 // err returns why the rows ended early.
@@ -185,8 +210,8 @@ func listsRefund(st *journal.Statement) bool {
 	return st.Verb == journal.Reverse && len(st.Entry.Postings) > 0
 }
 
-// appendWritten appends postings as a command lists them. The ledger sums those of a refund and
-// orders them as in the original, but the libraries of release eb8a9c4 compare them with the text.
+// appendWritten appends postings as a command lists them. Rules version 4 sums those of a refund
+// and reorders them, but the libraries of release eb8a9c4 compare them with the text.
 func appendWritten(b []byte, postings []journal.Posting) []byte {
 	before := "{"
 	for _, p := range postings {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // feedPending reads what happened to pending entries, but for captures, which are journal entries.
@@ -44,4 +45,51 @@ func (j *journalReader) appendPending(ctx context.Context, b []byte, index int64
 		b, before, after = append(b, '}'), ",{", "]"
 	}
 	return append(b, after...), j.pending.err()
+}
+
+// feedChanges has the fields of an event, and then those of one of its postings.
+const feedChanges = "SELECT log_index, entry, event, reference, actor, holder, state, " +
+	"expires_at, scheduled, error_code, account, iif(side = 'D', 'debit', 'credit'), currency, " +
+	"amount, delta, captured, released FROM pending_changes " +
+	"WHERE log_index >= ? AND log_index < ? ORDER BY log_index, entry"
+
+// hasPendingChanges reports whether the nodes have that table, which earlier releases lack.
+func hasPendingChanges(ctx context.Context, l Ledger) (bool, error) {
+	rows, err := l.Query(ctx, juno.Query{
+		Text: "SELECT 1 FROM pending_changes LIMIT 0", At: l.Head().Index,
+	})
+	if err == nil {
+		rows.Close()
+	} else if query.IsUndefined(err) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// appendChanges appends the member "pending_changes" of an entry, unless it changed no pending
+// entry.
+func (j *journalReader) appendChanges(ctx context.Context, b []byte, index int64) ([]byte, error) {
+	c := &j.changes
+	if err := j.open(ctx, c, feedChanges, index); err != nil {
+		return b, err
+	}
+	before, after := `,"pending_changes":[{`, ""
+	for c.at(index) {
+		b = appendFields(append(b, before...), c.row[2:], "event", "reference", "actor", "holder",
+			"state", "expires_at")
+		if c.row[8].Integer != 0 {
+			b = append(b, `,"scheduled":true`...)
+		}
+		if c.row[9].Kind != juno.Null {
+			b = appendFields(append(b, ','), c.row[9:], "code")
+		}
+		before = `,"postings":[{`
+		for place := c.row[1].Integer; c.at(index) && c.row[1].Integer == place; c.next() {
+			b = appendFields(append(b, before...), c.row[10:], "account", "side", "currency",
+				"amount", "delta", "captured", "released")
+			b, before = append(b, '}'), ",{"
+		}
+		b, after = append(b, "]}"...), "]"
+	}
+	return append(b, after...), c.err()
 }

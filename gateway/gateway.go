@@ -68,6 +68,7 @@ type Gateway struct {
 	largeBatches chan struct{}
 	tail         *tail    // of the log, for followers
 	journalTail  *tail    // for journal=all
+	pendingTail  *tail    // for pending=all
 	admissions   sync.Map // of writes: an *admission for the name of each token
 	repeats      repeats
 	rules        typed.Rules
@@ -89,6 +90,7 @@ func New(ledger Ledger, o Options) *Gateway {
 		queries: make(chan struct{}, o.QueriesMax), followers: make(chan struct{}, o.FollowersMax),
 		tail: newTail(ledger, lineForm{}), reports: make(chan struct{}, reportsMax),
 		journalTail:  newTail(ledger, lineForm{allJournal: true}),
+		pendingTail:  newTail(ledger, lineForm{allJournal: true, allPending: true}),
 		largeBatches: make(chan struct{}, largeBatchesMax),
 	}
 	g.metrics = newMetrics(g)

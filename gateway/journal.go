@@ -154,6 +154,8 @@ type postedJSON struct {
 	CommittedAt string            `json:"committed_at"`
 	Postings    []postingJSON     `json:"postings"`
 	ID          string            `json:"id,omitempty"`
+	Force       bool              `json:"force,omitempty"`
+	Life        []eventJSON       `json:"life,omitempty"`
 }
 
 // lookup is GET /v1/journal?reference=R[&client=C].
@@ -172,18 +174,10 @@ func (g *Gateway) lookup(w http.ResponseWriter, r *http.Request) error {
 	}
 	entries := make([]postedJSON, len(found))
 	for i, e := range found {
-		postings := make([]postingJSON, len(e.Postings))
-		for j, p := range e.Postings {
-			postings[j] = postingJSON{Account: p.Account, Currency: p.Currency}
-			if amount := p.Amount.String(); p.Side == juno.Debit {
-				postings[j].Debit = &amount
-			} else {
-				postings[j].Credit = &amount
-			}
-		}
 		entries[i] = postedJSON{
 			e.Index, orNull(e.Client), orNull(e.Reference), e.Date, orNull(e.Memo), e.Tags,
-			orNull(e.Reverses), orNull(e.ReversedBy), e.CommittedAt.String(), postings, e.ID,
+			orNull(e.Reverses), orNull(e.ReversedBy), e.CommittedAt.String(),
+			postingsJSON(e.Postings), e.ID, e.Force, lifeJSON(e.Life),
 		}
 	}
 	return answerJSON(w, http.StatusOK, struct {

@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"encoding/base64"
+	"fmt"
 	"net/http"
 	"strconv"
 
@@ -105,7 +106,7 @@ func (g *Gateway) at(w http.ResponseWriter, r *http.Request) (juno.Index, error)
 }
 
 const accountColumns = "SELECT name, currency, balance, guard, floor, status, updated_index, " +
-	"updated_at FROM accounts "
+	"updated_at"
 
 // accountsMax is how many rows one answer has, apart from further currencies of its last account:
 // after names where the next one begins.
@@ -118,7 +119,8 @@ func (g *Gateway) accounts(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	return g.answerRows(w, r, juno.Query{
-		Text: accountColumns + "WHERE name > ?1 AND name <= (SELECT max(name) FROM (SELECT name " +
+		Text: accountColumns + " FROM accounts " +
+			"WHERE name > ?1 AND name <= (SELECT max(name) FROM (SELECT name " +
 			"FROM accounts WHERE name > ?1 ORDER BY name LIMIT ?2)) ORDER BY name, currency",
 		At: at, Args: juno.Args(juno.TextValue(r.URL.Query().Get("after")),
 			juno.IntegerValue(accountsMax)),
@@ -131,13 +133,21 @@ func (g *Gateway) account(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	rules, err := g.rules.At(r.Context(), g.read(r).Query, 0)
+	if err != nil {
+		return err
+	}
+	funds := ", pending_debits, pending_credits, available"
+	if rules < juno.RulesAtomic { // nothing is pending, and some nodes may lack the columns
+		funds = ", exact(0) AS pending_debits, exact(0) AS pending_credits, balance AS available"
+	}
 	return g.answerRows(w, r, juno.Query{
-		Text: accountColumns + "WHERE name = ? ORDER BY currency", At: at,
+		Text: accountColumns + funds + " FROM accounts WHERE name = ? ORDER BY currency", At: at,
 		Args: juno.Args(juno.TextValue(r.PathValue("name"))),
 	})
 }
 
-// accountHistory is GET /v1/accounts/{name}/history[?from=INDEX][&at=INDEX].
+// accountHistory is GET /v1/accounts/{name}/history[?from=INDEX][&after=NEXT][&at=INDEX].
 func (g *Gateway) accountHistory(w http.ResponseWriter, r *http.Request) error {
 	at, err := g.at(w, r)
 	if err != nil {
@@ -147,10 +157,46 @@ func (g *Gateway) accountHistory(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return g.answerRows(w, r, juno.Query{
-		Text: "SELECT log_index, committed_at, currency, change, delta, balance, actor " +
-			"FROM accounts_history WHERE name = ? AND log_index >= ? ORDER BY log_index LIMIT ?",
-		At: at, Args: juno.Args(juno.TextValue(r.PathValue("name")), juno.IndexValue(from),
-			juno.IntegerValue(accountsMax)),
+	after, err := indexOf(r.URL.Query().Get("after"), 0)
+	if err != nil {
+		return err
+	}
+	name, first := juno.TextValue(r.PathValue("name")), juno.IndexValue(max(from, after+1))
+	last, more, at, err := g.endOfHistoryPage(r, name, first, at)
+	if err != nil {
+		return err
+	}
+	next := `"next":null,`
+	if more {
+		next = fmt.Sprintf(`"next":"%d",`, last)
+		w.Header().Set("Juno-Next", fmt.Sprint(last))
+	}
+	return g.answerRowsWith(w, r, juno.Query{
+		Text: "SELECT log_index, committed_at, currency, change, delta, balance, actor" +
+			historyFrom + " AND log_index <= ? ORDER BY log_index",
+		At: at, Args: juno.Args(name, first, juno.IndexValue(last)),
+	}, next)
+}
+
+const historyFrom = " FROM accounts_history WHERE name = ? AND log_index >= ?"
+
+// endOfHistoryPage returns the last entry of a page, whether more may follow, and the entry at
+// which that was read. A page ends with a whole entry, which can change several currencies.
+func (g *Gateway) endOfHistoryPage(r *http.Request, name, first juno.Value, at juno.Index) (
+	last juno.Index, more bool, read juno.Index, _ error,
+) {
+	rows, err := g.query(r.Context(), g.read(r), juno.Query{
+		Text: "SELECT log_index" + historyFrom + " ORDER BY log_index LIMIT 2 OFFSET ?", At: at,
+		Args: juno.Args(name, first, juno.IntegerValue(accountsMax-1)),
 	})
+	if err != nil {
+		return 0, false, 0, err
+	}
+	defer rows.Close()
+	var found []juno.Index
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		found = append(found, juno.Index(row[0].Integer))
+	}
+	read = rows.Head().Index
+	return append(found, read)[0], len(found) > 1, read, rows.Err()
 }

@@ -148,6 +148,7 @@ type pendingJSON struct {
 	EndedIndex  *juno.Index          `json:"ended_index"`
 	Code        *juno.Code           `json:"code"`
 	Postings    []pendingPostingJSON `json:"postings"`
+	Life        []eventJSON          `json:"life,omitempty"`
 }
 
 type pendingPostingJSON struct {
@@ -186,7 +187,7 @@ func (g *Gateway) lookupPending(w http.ResponseWriter, r *http.Request) error {
 		entries[i] = pendingJSON{
 			e.Index, orNull(e.Client), e.Reference, orNull(e.Holder), e.State, e.Scheduled, nil,
 			orNull(e.Memo), e.Tags, e.CommittedAt.String(), orNull(e.EndedIndex), orNull(e.Code),
-			postings,
+			postings, lifeJSON(e.Life),
 		}
 		if e.ExpiresAt != 0 {
 			entries[i].ExpiresAt = new(e.ExpiresAt.String())

@@ -54,7 +54,8 @@ func TestTypedRoutes(t *testing.T) {
 		200, isApplied+`,"index":13`)
 	s.expect("GET /v1/journal?reference=r&client=alice", "", 200, `{"index":13,"entries":[{`+
 		`"index":10,"client":"alice","reference":"r","date":"2024-01-31","memo":"m",`+
-		`"tags":{"k":"v"},"reverses":null,"reversed_by":13,"committed_at":"T",`+postings+`}]}`)
+		`"tags":{"k":"v"},"reverses":null,"reversed_by":13,"committed_at":"T",`+postings+
+		`,"life":[{"event":"posted","index":10,`)
 	s.expect("GET /v1/journal?reference=r&at=12", "", 200, `"reversed_by":null`)
 	s.expect("GET /v1/journal?reference=s", "", 200, `"memo":null,"tags":null,"reverses":"r"`)
 	s.expect("GET /v1/journal?reference=r&client=bob", "", 200, `{"index":13,"entries":[]}`)
@@ -141,7 +142,7 @@ func TestLookupHasIDs(t *testing.T) {
 	if got, want := strings.Join(ids, ","), ",x#y,back,zero,idle"; got != want {
 		t.Errorf("ids %q, want %q", got, want)
 	}
-	s.expect("GET /v1/journal?reference=r", "", 200, `],"id":"x#y"}]}`)
+	s.expect("GET /v1/journal?reference=r", "", 200, `],"id":"x#y","life":[`)
 }
 
 func TestLookupOfGroups(t *testing.T) {

@@ -13,15 +13,17 @@ import (
 var journalClauses = map[string][]string{
 	"Open":       {"kind", "owner", "floor", "ceiling", "currencies", "tag"},
 	"SetAccount": {"status", "kind", "floor", "ceiling", "currencies", "tag"},
-	"Post":       {"ref", "date", "memo", "tag", "pending", "debit", "credit", "run"},
-	"Reverse":    {"ref", "date", "memo", "tag", "amount", "debit", "credit"},
-	"Capture":    {"of", "ref", "date", "memo", "tag", "amount", "debit", "credit", "keep"},
-	"Adjust":     {"of", "ref", "memo", "amount", "debit", "credit", "until", "for"},
-	"Void":       {"of", "ref", "memo"},
-	"Tag":        {"of", "ref", "memo"},
-	"Price":      {"ref", "memo"},
-	"Assert":     {"on", "ref", "memo"},
-	"Group":      {"ref", "expect", "{"},
+	"Post":       {"ref", "date", "memo", "tag", "force", "pending", "debit", "credit", "run"},
+	"Reverse":    {"of", "ref", "date", "memo", "tag", "amount", "debit", "credit"},
+	"Capture": {
+		"of", "ref", "date", "memo", "tag", "amount", "debit", "credit", "keep", "force",
+	},
+	"Adjust": {"of", "ref", "memo", "amount", "debit", "credit", "until", "for"},
+	"Void":   {"of", "ref", "memo"},
+	"Tag":    {"of", "ref", "memo"},
+	"Price":  {"ref", "memo"},
+	"Assert": {"on", "ref", "memo"},
+	"Group":  {"ref", "expect", "{"},
 }
 
 // pendingClauses are the keywords of a Post after the word pending.
@@ -42,7 +44,7 @@ var journalValues = map[string][]string{
 	"Open": nil, "Reverse": nil, "CloseBooks": nil, "SetQuota": nil, "SetScope": nil,
 	"Do": nil, "}": nil, "Capture": nil, "Adjust": nil, "Void": nil, "Tag": nil,
 	"of": nil, "holder": nil, "until": nil, "for": nil, "amount": nil, "then": {"capture"},
-	"Price": nil, "on": nil,
+	"Price": nil, "on": nil, "id": nil,
 }
 
 // beforeAccount are the tokens that the name of an existing account follows.

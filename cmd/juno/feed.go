@@ -23,8 +23,8 @@ var feedVerb = cli.Verb{
   juno feed --connect town --to nats://127.0.0.1:4222/juno.entries --cursor nats.cursor
 
 Entries are read from a gateway or directly from a cluster, and delivered in order, at least once. A
-message holds one or more entries, each a line of JSON as in /v1/entries?journal=all. The cursor
-file records the position to resume from. A redelivered message has the same id and bytes.
+message holds one or more entries as lines of JSON, those of /v1/entries?journal=all&pending=all.
+The cursor file records where to resume. A redelivered message has the same id and bytes.
 
 A webhook acknowledges a message with a 2xx status. In NATS, a stream must capture the subject.
 Failed deliveries are retried until SIGINT or SIGTERM, with a backoff of up to a minute or as

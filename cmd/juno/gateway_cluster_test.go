@@ -391,7 +391,7 @@ func (v *village) feed(from ...string) {
 			v.t.Fatalf("juno %s: code %d: %s", strings.Join(words, " "), code, says.String())
 		}
 	}
-	_, want, _ := v.ask("/v1/entries?journal=all", "") // what a new cursor asks for
+	_, want, _ := v.ask("/v1/entries?journal=all&pending=all", "") // what a new cursor asks for
 	if entries.String() != want || want == "" {
 		v.t.Errorf("the webhook has\n%s\nwant\n%s", entries.String(), want)
 	}

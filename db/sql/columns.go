@@ -115,7 +115,8 @@ func (s *scan) looksUp() bool {
 	return s.source != "" || s.target != "" || s.account != "" || s.transfer != "" ||
 		s.payment != "" || s.entries.Reference != "" || s.entries.Captures != "" ||
 		s.entries.TagKey != "" || s.request != 0 || s.references.isBounded() ||
-		s.accounts.isBounded() || s.entries.DateFrom != "" && s.entries.DateTo != ""
+		s.entries.Reverses != 0 || s.accounts.isBounded() ||
+		s.entries.DateFrom != "" && s.entries.DateTo != ""
 }
 
 // findFragments reports whether column blocks can compute a part of the statement.

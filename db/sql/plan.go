@@ -130,7 +130,11 @@ func (p *plan) resolveAgain(ctx context.Context) (*tree.Statement, error) {
 // resolveText returns the rewritten tree of a statement.
 func resolveText(text string, o resolve.Options, named *namedContracts) (*tree.Statement, error) {
 	o.Contracts = named
-	s, err := resolve.Text(explainCall(text), o)
+	text, err := explainCall(text)
+	if err != nil {
+		return nil, err
+	}
+	s, err := resolve.Text(text, o)
 	if err == nil {
 		rewrite(s, named.tables)
 	}

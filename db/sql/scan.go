@@ -311,7 +311,7 @@ func (p *planner) hasLookup() bool {
 	for name := range p.equal {
 		switch p.bound.columns[p.bound.column(name)].push {
 		case pushName, pushSource, pushTarget, pushAccount, pushClient, pushTagKey, pushDate,
-			pushCaptures:
+			pushCaptures, pushReverses:
 			return true
 		}
 	}

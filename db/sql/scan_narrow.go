@@ -103,6 +103,10 @@ func (s *scan) narrow(r *run, c condition, args *arguments, i int) error {
 		if n := args.integer(i); storage == lite.SQLITE_INTEGER && n >= 0 && n < math.MaxInt32 {
 			s.entries.Entry = int(n) + 1
 		}
+	case c.push == pushReverses:
+		if n := args.integer(i); storage == lite.SQLITE_INTEGER && n > 0 {
+			s.entries.Reverses = juno.Index(n)
+		}
 	case c.push == pushRequest:
 		if n := args.integer(i); storage == lite.SQLITE_INTEGER && n > 0 {
 			s.request = juno.RequestID(n)

@@ -66,6 +66,7 @@ const (
 	pushRequest
 	pushReference
 	pushCaptures
+	pushReverses
 	pushEntry
 	pushTagKey
 	pushTagValue
@@ -360,16 +361,18 @@ var filled = map[string]string{
 	"entry_references": "log_index digest",
 	"pending_entries":  "state scheduled committed_at",
 	"pending_postings": "state amount captured released",
-	"prices":           "rate",
-	"assertions":       "asserted actual holds",
-	"imports":          "id added matched known recategorized committed_at",
-	"import_links":     "import_id date amount currency log_index entry entry_date",
-	"account_changes":  "account committed_at",
-	"commands":         "committed_at",
-	"log":              "committed_at",
-	"operations":       "committed_at",
-	"events":           "committed_at",
-	"diffs":            "committed_at",
+	"pending_changes": "event reference state scheduled amount delta captured released " +
+		"placed_index committed_at",
+	"prices":          "rate",
+	"assertions":      "asserted actual holds",
+	"imports":         "id added matched known recategorized committed_at",
+	"import_links":    "import_id date amount currency log_index entry entry_date",
+	"account_changes": "account committed_at",
+	"commands":        "committed_at",
+	"log":             "committed_at",
+	"operations":      "committed_at",
+	"events":          "committed_at",
+	"diffs":           "committed_at",
 }
 
 // keys returns the columns that tell the rows apart for people: without those that SQLite alone
@@ -410,6 +413,6 @@ func ledgerTables() []*tableInfo {
 		trialTable(),
 		journalTable(), journalTagsTable(), referencesTable(), pendingEntriesTable(),
 		pendingPostingsTable(), pricesTable(), assertionsTable(), importsTable(),
-		importLinksTable(), fieldChangesTable(),
+		importLinksTable(), fieldChangesTable(), pendingChangesTable(),
 	}
 }

@@ -17,6 +17,8 @@ type bookView interface {
 	References(names books.Keys) (Cursor[books.Reference], error)
 	// PendingEntries returns the pending entries of a range in byte order of reference.
 	PendingEntries(scan books.PendingScan) (Cursor[books.Pending], error)
+	// PendingChanges returns the changes of those with a reference, or of all, in order.
+	PendingChanges(r Range, reference string) (Cursor[books.PendingChange], error)
 	// Balances returns the balances that are not zero, in byte order of account and currency.
 	Balances(scan books.BalanceScan) (Cursor[books.Balance], error)
 	// LostAfter returns the sums of the postings with a later date whose entries are not held, in
@@ -92,7 +94,7 @@ func journalTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.Memo) }),
 		needing(needTags, f("tags", kindText, pushNone, tagsDoc,
 			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Tags))) })),
-		f("reverses", kindIndex, pushNone, "log index of the entry that it reverses",
+		f("reverses", kindIndex, pushReverses, "log index of the entry that it reverses",
 			func(o *result, r *row) { o.index(r.Reverses) }),
 		f("reversed_by", kindIndex, pushNone, "log index of the entry that reverses it",
 			func(o *result, r *row) { o.index(r.ReversedBy) }),
@@ -107,7 +109,7 @@ func journalTable() *tableInfo {
 		f("captures_actor", kindText, pushNone, "client that placed that pending entry",
 			func(o *result, r *row) { o.text(r.Captures.Client) }),
 		needing(needCostly|needDetails, f("refunded", kindExact, pushNone,
-			"what reversals have taken back; NULL: it has no reference, or several currencies",
+			"what reversals have taken back; NULL: no reference or id, or several currencies",
 			func(o *result, r *row) {
 				if r.Refunded == nil {
 					o.null()
@@ -120,6 +122,19 @@ func journalTable() *tableInfo {
 			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Original))) }))),
 		hidden(needing(needCostly|needDetails, f("refunded_currency", kindText, pushNone,
 			"what refunded is in", func(o *result, r *row) { o.text(r.RefundedCurrency) }))),
+		f("reverses_actor", kindText, pushNone, "client of the entry that it reverses",
+			func(o *result, r *row) { o.text(r.ReversesActor) }),
+		f("reverses_entry", kindInteger, pushNone,
+			"place of that entry in its command; NULL: it reverses a whole group",
+			func(o *result, r *row) {
+				if r.ReversesEntry == 0 {
+					o.null()
+				} else {
+					o.integer(int64(r.ReversesEntry - 1))
+				}
+			}),
+		f("forced", kindBoolean, pushNone, "it was posted or captured with force",
+			func(o *result, r *row) { o.bool(r.Forced) }),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		s.entries.NoReversedBy, s.entries.NoTags = s.omits(needCostly), s.omits(needTags)
 		s.entries.NoRefunded = s.omits(needDetails)

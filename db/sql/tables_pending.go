@@ -56,9 +56,9 @@ func pendingEntriesTable() *tableInfo {
 			func(o *result, r *row) { o.index(r.Ended) }),
 		f("error_code", kindText, pushNone, "why a scheduled payment expired",
 			func(o *result, r *row) { o.text(string(r.Code)) }),
-		f("source", kindText, pushNone, "account to debit; NULL: it has more than two postings",
+		f("source", kindText, pushNone, "account to debit; NULL: it has several debits",
 			func(o *result, r *row) { debit, _ := r.Payment(); o.text(debit.Account) }),
-		f("target", kindText, pushNone, "account to credit; NULL: it has more than two postings",
+		f("target", kindText, pushNone, "account to credit; NULL: it has several credits",
 			func(o *result, r *row) { _, credit := r.Payment(); o.text(credit.Account) }),
 	}
 	return table(tableInfo{
@@ -139,13 +139,7 @@ func pendingPostingsTable() *tableInfo {
 		f("account", kindText, pushNone, "account it is for",
 			func(o *result, r *row) { o.string(r.Account) }),
 		f("side", kindText, pushNone, "D for debit (money leaves), C for credit",
-			func(o *result, r *row) {
-				if r.Debit {
-					o.side('D')
-				} else {
-					o.side('C')
-				}
-			}),
+			func(o *result, r *row) { o.side(sideOf(r.Debit)) }),
 	}
 	fields = append(fields,
 		pendingAmountFields(func(r *row) books.PendingPosting { return r.PendingPosting })...)
@@ -158,5 +152,66 @@ func pendingPostingsTable() *tableInfo {
 	}, fields, func(v View, s *scan) (Cursor[row], error) {
 		entries, err := openPending(v, s)
 		return &pendingPostingRows{Cursor: entries}, err
+	})
+}
+
+func sideOf(debit bool) byte {
+	if debit {
+		return 'D'
+	}
+	return 'C'
+}
+
+func pendingChangesTable() *tableInfo {
+	type row = books.PendingChange
+	return table(tableInfo{
+		name: "pending_changes", doc: "every change of a pending entry, one row per posting",
+		key:   "log_index, entry, account, side, currency, as_of",
+		order: []string{"log_index", "entry"}, backward: true, perEntry: 1, few: 4,
+	}, []field[row]{
+		f("log_index", kindIndex, pushIndex, "log entry that made the change",
+			func(o *result, r *row) { o.index(r.LogIndex) }),
+		f("entry", kindInteger, pushNone, "place of the change in that log entry, from 0",
+			func(o *result, r *row) { o.integer(int64(r.Entry)) }),
+		f("event", kindText, pushNone, "placed, adjusted, captured, voided, expired or failed",
+			func(o *result, r *row) { o.string(r.Event) }),
+		f("actor", kindText, pushNone, "client that placed the pending entry",
+			func(o *result, r *row) { o.text(r.Client) }),
+		f("reference", kindText, pushCaptures, "that client's reference for it",
+			func(o *result, r *row) { o.string(r.Reference) }),
+		f("holder", kindText, pushNone, "client that may capture or void it",
+			func(o *result, r *row) { o.text(r.Holder) }),
+		f("state", kindText, pushNone, "after the change: "+pendingStateDoc,
+			func(o *result, r *row) { o.string(r.State.String()) }),
+		f("expires_at", kindInstant, pushNone, "its deadline after the change; NULL: it has none",
+			func(o *result, r *row) { o.time(r.Expires) }),
+		f("scheduled", kindBoolean, pushNone, "it is captured at its deadline",
+			func(o *result, r *row) { o.bool(r.Scheduled) }),
+		f("error_code", kindText, pushNone, "why a scheduled payment failed",
+			func(o *result, r *row) { o.text(string(r.Code)) }),
+		f("account", kindText, pushNone, "account of the posting",
+			func(o *result, r *row) { o.string(r.Account) }),
+		f("side", kindText, pushNone, "D for debit (money leaves), C for credit",
+			func(o *result, r *row) { o.side(sideOf(r.Debit)) }),
+		f("currency", kindText, pushNone, "what the amounts are in",
+			func(o *result, r *row) { o.string(r.Currency) }),
+		f("amount", kindExact, pushNone, "what is pending after the change",
+			func(o *result, r *row) { o.amount(r.Amount) }),
+		f("delta", kindExact, pushNone, "amount minus what was pending before",
+			func(o *result, r *row) { o.amount(r.Delta) }),
+		f("captured", kindExact, pushNone, "what this change has posted",
+			func(o *result, r *row) { o.amount(r.Captured) }),
+		f("released", kindExact, pushNone, "what was left when this change ended the entry",
+			func(o *result, r *row) { o.amount(r.Released) }),
+		f("placed_index", kindIndex, pushNone, "log entry that placed the pending entry",
+			func(o *result, r *row) { o.index(r.Placed) }),
+		f("committed_at", kindInstant, pushTime, "commit time of the change",
+			func(o *result, r *row) { o.time(r.CommittedAt) }),
+	}, func(v View, s *scan) (Cursor[row], error) {
+		b, err := booksOf(v)
+		if err != nil {
+			return nil, err
+		}
+		return b.PendingChanges(s.Range, s.entries.Captures)
 	})
 }

@@ -2,6 +2,7 @@ package sql
 
 import (
 	"cmp"
+	"errors"
 	"regexp"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 	"juno/internal/query"
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/types"
+	"juno/internal/sql/writes"
 
 	lite "modernc.org/sqlite/lib"
 )
@@ -74,18 +76,27 @@ func (t *trialRows) Next() (*trialRow, error) {
 func (t *trialRows) Close() { t.cursor.Close() }
 
 // explainCall turns EXPLAIN CALL command [AS client, …] into a query.
-func explainCall(text string) string {
+func explainCall(text string) (string, error) {
 	_, start, err := query.Cut(text)
 	command, clients, ok := juno.CutTrial(text[start:])
 	if !ok || err != nil {
-		return text
+		return text, nil
+	}
+	if call := text[:start] + "CALL " + command; !writes.IsCommand(call) { // it has values of SQL
+		w, err := writes.Parse(call, nil)
+		if err == nil {
+			command = w.Texts[0]
+		} else if e, ok := errors.AsType[*juno.QueryError](err); ok && syntax.Verb(command) != "" {
+			e.Offset = -1 // it counts from the CALL
+			return "", e
+		}
 	}
 	if c, ok := syntax.Cut(command); ok && c.End == len(command) {
 		command = c.Text // without comments
 	}
 	quote := func(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }
 	return "SELECT what, item, before, after FROM trial WHERE command = " + quote(command) +
-		" AND signers = " + quote(strings.Join(clients, ","))
+		" AND signers = " + quote(strings.Join(clients, ",")), nil
 }
 
 // hopperFunc is hopper(function, …): a contract's function at the moment of the statement.

@@ -198,7 +198,9 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 		}
 		reference, client, found := bytes.Cut(rest, []byte{separator})
 		k.Name, k.Row = string(client), string(reference)
-		reference = bytes.TrimPrefix(reference, []byte(journal.KeyPrefix))
+		if bytes.IndexAny(reference, journal.KeyPrefix+journal.IDMark) == 0 {
+			reference = reference[1:]
+		}
 		ok = found && validName(reference) && validName(client)
 	case kindPending:
 		ok = journal.ValidPendingKey(key)

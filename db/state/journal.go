@@ -25,6 +25,9 @@ type journalRun struct {
 	value  []byte          // of the result
 	notice string          // its message, if it is applied; see notify
 
+	// refunds has, by the place of each Reverse, the entries from which it took money back.
+	refunds map[int][]journal.Refund
+
 	digested bool // parsed is that of run.ahead
 }
 
@@ -115,6 +118,7 @@ func (j *journalRun) statements() error {
 	for i := range j.parsed.Statements {
 		j.fx.statements = slices.Grow(j.fx.statements, 1)[:i+1] // in place: a statement is large
 		j.fx.statements[i].Statement, j.fx.statements[i].Ops = j.parsed.Statements[i], nil
+		j.fx.statements[i].Refunded = journal.Name{}
 		if err := j.step(i, &j.fx.statements[i]); err != nil {
 			return err
 		}
@@ -129,7 +133,7 @@ func (j *journalRun) statements() error {
 }
 
 func (j *journalRun) step(i int, st *effects.Applied) error {
-	if err := j.claimID(i, st.Entry.ID); err != nil {
+	if err := j.claimID(i, &st.Entry); err != nil {
 		return err
 	}
 	if j.dated = st.Entry.Date; j.dated != 0 && (j.dated == j.today() || !j.unified()) {
@@ -137,7 +141,10 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 	}
 	switch st.Verb {
 	case journal.Do:
-		return j.do(i, st)
+		if err := j.do(i, st); err != nil {
+			return err
+		}
+		return j.keepByID(i, st)
 	case journal.Open:
 		return j.openAccount(&st.Account)
 	case journal.SetAccount:
@@ -154,7 +161,7 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 
 // record adds the operations of a statement to those that the result carries.
 func (j *journalRun) record(i int, ops []hopper.Op) error {
-	j.did.Ops = append(j.did.Ops, hopper.Op{Kind: effects.OpStatement, Version: i})
+	j.did.Ops = append(j.did.Ops, j.fx.statements[i].Heading(i))
 	if j.did.Ops = append(j.did.Ops, ops...); len(j.did.Ops) > journalOpsMax {
 		return refuse(juno.CodeSize, "programs and reversals with more than %d operations in one "+
 			"command", journalOpsMax)

@@ -13,8 +13,8 @@ var (
 )
 
 // date returns a date of the ledger, 0 for none, and its element.
-func (j *journalRun) date(key []byte) (journal.Date, []byte, error) {
-	value, err := j.view.Get(key)
+func (r *run) date(key []byte) (journal.Date, []byte, error) {
+	value, err := r.view.Get(key)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -44,9 +44,13 @@ func (j *journalRun) admitDate(day journal.Date) error {
 		}
 		day = journal.DateOf(j.entry.Time) // reports from today on need only the sums
 	}
-	latest, before, err := j.date(keyLatest)
+	return j.noteLatest(day)
+}
+
+func (r *run) noteLatest(day journal.Date) error {
+	latest, before, err := r.date(keyLatest)
 	if err == nil && day > latest {
-		j.m.staged.put(keyLatest, before, journal.AppendBooks(j.m.value[:0], day))
+		r.m.staged.put(keyLatest, before, journal.AppendBooks(r.m.value[:0], day))
 	}
 	return err
 }

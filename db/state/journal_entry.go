@@ -11,7 +11,7 @@ import (
 // postings.
 func (j *journalRun) book(i int, st *effects.Applied) error {
 	e := &st.Entry
-	if err := j.checkUnused(e.Reference); err != nil {
+	if err := j.checkUnused(i); err != nil {
 		return err
 	}
 	if e.Date != 0 { // the commit day is never closed
@@ -20,10 +20,11 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 		}
 	}
 	var err error
+	valueAt := len(j.value)
 	switch {
 	case e.Program != "":
 		err = j.runProgram(i, st, juno.LanguageHopper, e.Program)
-	case e.Reverses != "":
+	case st.Verb == journal.Reverse:
 		err = j.reverse(i, st)
 	case e.Hold != nil:
 		err = j.place(i, e)
@@ -35,6 +36,8 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 		err = j.assert(st.Assertion)
 	case st.Target != nil:
 		err = j.settle(i, st)
+	case e.Force:
+		err = j.payForced(e.Postings)
 	default:
 		err = j.post(e.Postings)
 	}
@@ -42,17 +45,29 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 		err = j.sumFuture(e.Date, e.Postings)
 	}
 	if err == nil && e.Program == "" && j.unified() {
-		err = j.warnOfDate(i, e)
+		err = j.warnOfDate(i, st)
 	}
-	if err != nil || e.Reference == "" {
+	if err != nil {
 		return err
 	}
-	ref := journal.Reference{Statement: i, Date: j.dated}
-	if st.Pays() {
-		ref.Postings, ref.Contracted = e.Postings, j.unified() && isContracted(st)
+	if e.Reference == "" {
+		return j.keepByID(i, st)
 	}
+	ref := j.newReference(i, st)
 	ref.Content = j.content(i)
+	if e.Reference != j.lead && j.progress.follows(juno.RulesHold) { // it may be sent again alone
+		ref.Value = string(j.value[valueAt:])
+	}
 	return j.putReference(e.Reference, &ref)
+}
+
+// newReference returns what a later reversal needs of the i-th statement.
+func (j *journalRun) newReference(i int, st *effects.Applied) journal.Reference {
+	ref := journal.Reference{Statement: i, Date: j.dated, Refunds: j.refunds[i]}
+	if st.Pays() {
+		ref.Postings, ref.Contracted = st.Entry.Postings, j.unified() && isContracted(st)
+	}
+	return ref
 }
 
 // runProgram executes the program of the i-th statement, a "Post … run" or a Do.

@@ -1,12 +1,16 @@
 package state
 
 import (
+	"cmp"
+
 	"juno"
+	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 
 // claimID records the id of the i-th statement, if it has one, and refuses one that is in use.
-func (j *journalRun) claimID(i int, id string) error {
+func (j *journalRun) claimID(i int, e *journal.Entry) error {
+	id := e.ID
 	if id == "" {
 		return nil
 	}
@@ -17,9 +21,43 @@ func (j *journalRun) claimID(i int, id string) error {
 	}
 	if value == nil {
 		use := journal.IDUse{Index: j.entry.Index, Statement: i}
+		if j.progress.follows(juno.RulesHold) {
+			use.Name = journal.Name{Reference: e.Reference, Client: j.client}
+		}
 		j.m.staged.put(key, nil, journal.AppendIDUse(j.m.value[:0], use))
 		return nil
 	}
 	// The first use may be another client's, so the refusal does not say where it is.
 	return refuse(juno.CodeID, "the id %q is in use", id)
+}
+
+// keepByID stores the i-th statement, which has no reference, so that it can be reversed by its id.
+// A program whose postings are too large for that applies all the same.
+func (j *journalRun) keepByID(i int, st *effects.Applied) error {
+	if st.Entry.ID == "" || !j.progress.follows(juno.RulesHold) {
+		return nil
+	}
+	ref := j.newReference(i, st)
+	ref.Index, ref.Time = j.entry.Index, j.entry.Time
+	for n := 0; n < len(st.Ops) && st.Verb == journal.Do; n++ {
+		ref.Postings = effects.AppendPostings(ref.Postings, &st.Ops[n])
+	}
+	if len(journal.AppendReference(j.m.value[:0], &ref)) > referenceBytesMax {
+		ref.Postings, ref.Refunds = nil, nil
+	}
+	return j.writeReference(st.Entry.StoredName(), &ref)
+}
+
+// entryWithID returns the entry that was given an id under juno.RulesHold, or nil.
+func (j *journalRun) entryWithID(id string) (*storedEntry, error) {
+	value, err := j.view.Get(journal.AppendIDKey(j.m.key[:0], id))
+	if value == nil || err != nil {
+		return nil, err
+	}
+	use, err := journal.ParseIDUse(value)
+	if use.Client == "" || err != nil {
+		return nil, err
+	}
+	use.Reference = cmp.Or(use.Reference, journal.IDMark+id)
+	return j.storedEntry(use.Name)
 }

@@ -47,6 +47,15 @@ func (r *run) partOf(
 	return part, sum.err()
 }
 
+// linesOf returns the postings of a Reverse, a Capture or an Adjust whose result of partOf is part.
+// Their order says who pays whom, so since juno.RulesHold those that it lists stay as written.
+func (r *run) linesOf(part []journal.Posting, e *journal.Entry) []journal.Posting {
+	if len(e.Postings) > 0 && r.progress.follows(juno.RulesHold) {
+		part = e.Postings
+	}
+	return journal.WithoutZeros(part)
+}
+
 // deduct takes a result of partOf off the postings that it is a part of. state says what those are.
 func deduct(name string, whole, part []journal.Posting, state string) error {
 	for _, debit := range []bool{true, false} { // an amount is refused as its debit

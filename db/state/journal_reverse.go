@@ -11,58 +11,106 @@ import (
 )
 
 // reverse executes a Reverse, the i-th statement.
-func (j *journalRun) reverse(i int, st *effects.Applied) (err error) {
-	name := st.Entry.Reverses
-	if st.Entry.Postings, err = j.reversed(name, &st.Entry); err != nil {
+func (j *journalRun) reverse(i int, st *effects.Applied) error {
+	e := &st.Entry
+	name := cmp.Or(e.Reverses, e.ReversesID)
+	original, err := j.findReversed(e)
+	if err != nil {
 		return err
 	}
-	for _, p := range st.Entry.Postings {
+	if err := j.checkReversible(name, original); err != nil {
+		return err
+	}
+	if j.progress.follows(juno.RulesHold) {
+		st.Refunded = original.name
+	}
+	if e.HasPart() {
+		e.Postings, err = j.reversePart(i, name, original, e)
+	} else {
+		e.Postings, err = j.reverseRest(i, name, original)
+	}
+	if err != nil {
+		return err
+	}
+	for _, p := range e.Postings {
 		if reserved(p.Account) && (!j.unified() || payment.CheckAccount(p.Account, "") != nil) {
+			if j.hides(original) {
+				return concealed(juno.CodeReserved)
+			}
 			return refuse(juno.CodeReserved, "%q cannot be reversed: it moved money of %s, "+
 				"which only a program can move back", name, p.Account)
 		}
 	}
-	for _, p := range st.Entry.Postings { // they come from the state, so the refusal names none
+	if err := j.checkReversalScope(name, e.Postings); err != nil {
+		return err
+	}
+	j.chargeReversal(e.Postings)
+	if err := j.record(i, st.Recorded()); err != nil {
+		return err
+	}
+	return j.post(e.Postings)
+}
+
+// checkReversalScope refuses postings outside the sender's scope. They may come from the state, so
+// the refusal names none.
+func (j *journalRun) checkReversalScope(name string, postings []journal.Posting) error {
+	for _, p := range postings {
 		if !j.scope.Covers(p.Account) && (p.Debit || !j.unified()) {
 			return refuse(juno.CodeAuth, "%q has postings outside the sender's scope", name)
 		}
 	}
-	j.chargeReversal(st.Entry.Postings)
-	if err := j.record(i, st.Recorded()); err != nil {
-		return err
-	}
-	return j.post(st.Entry.Postings)
+	return nil
 }
 
-// reversed notes in the reference of an entry what e takes back of it, and returns those postings
-// with debit and credit swapped.
-func (j *journalRun) reversed(name string, e *journal.Entry) ([]journal.Posting, error) {
-	ref, before, err := j.reference(name)
+// findReversed returns the entry that a Reverse names. A limited sender finds another client's
+// entry only if it has a posting in the scope.
+func (j *journalRun) findReversed(e *journal.Entry) (found *storedEntry, err error) {
+	client := cmp.Or(e.ReversesOf, j.client)
+	if e.ReversesID != "" {
+		found, err = j.entryWithID(e.ReversesID)
+	} else {
+		found, err = j.storedEntry(journal.Name{Reference: e.Reverses, Client: client})
+	}
+	covered := func(p journal.Posting) bool { return j.scope.Covers(p.Account) }
+	visible := found != nil && (!j.hides(found) || slices.ContainsFunc(found.Postings, covered))
+	advice := ""
 	switch {
-	case err != nil:
-		return nil, err
-	case ref == nil:
-		return nil, refuse(juno.CodeReference, "%s has no entry with the reference %q", j.client,
-			name)
-	case ref.ReversedBy != 0:
-		return nil, j.refuseReversed(name, ref.ReversedBy)
+	case err != nil || visible && (e.ReversesOf == "" || found.name.Client == client):
+		return found, err
+	case e.ReversesID != "":
+		return nil, refuse(juno.CodeNoEntry, "no entry has the%s; one from before rules version "+
+			"%d is found only by its reference", e.AppendReversed(nil), juno.RulesHold)
+	case e.ReversesOf == "" && j.progress.follows(juno.RulesHold):
+		advice = `; name that of another client with of "CLIENT", and a payment id with Reverse id`
 	}
-	if err := j.checkUncontracted(name, ref); err != nil {
-		return nil, err
+	return nil, refuse(j.codeNoEntry(), "%s has no entry with the reference %q%s", client,
+		e.Reverses, advice)
+}
+
+// hides reports whether an entry may have postings that the sender must not learn of.
+func (j *journalRun) hides(e *storedEntry) bool {
+	return j.scope.Limited() && e.name.Client != j.client
+}
+
+// codeNoEntry returns the code of a Reverse that finds nothing to reverse.
+func (j *journalRun) codeNoEntry() juno.Code {
+	if j.progress.follows(juno.RulesHold) {
+		return juno.CodeNoEntry
 	}
-	if len(ref.Reversible())+len(ref.Members) == 0 {
-		return nil, j.refuseIrreversible(name)
+	return juno.CodeReference
+}
+
+func (j *journalRun) checkReversible(name string, e *storedEntry) error {
+	if e.ReversedBy != 0 {
+		return j.refuseReversed(name, e.ReversedBy)
 	}
-	var postings []journal.Posting
-	if !e.HasPart() {
-		postings, err = j.reverseRest(name, ref)
-	} else if err = j.chargeElement(before); err == nil {
-		postings, err = j.reversePart(name, ref, e)
+	if err := j.checkUncontracted(name, e.Reference); err != nil {
+		return err
 	}
-	if err == nil {
-		j.rewriteReference(name, j.client, before, ref)
+	if len(e.Reversible())+len(e.Members) == 0 {
+		return j.refuseIrreversible(name, e.name)
 	}
-	return postings, err
+	return nil
 }
 
 func (j *journalRun) refuseReversed(name string, by juno.Index) *Refusal {
@@ -72,9 +120,9 @@ func (j *journalRun) refuseReversed(name string, by juno.Index) *Refusal {
 	return refuse(juno.CodeReversed, "%q was reversed by entry %d", name, by)
 }
 
-func (j *journalRun) refuseIrreversible(name string) error {
+func (j *journalRun) refuseIrreversible(name string, q journal.Name) error {
 	if j.unified() {
-		p, err := j.pendingEntry(journal.Name{Reference: name, Client: j.client})
+		p, err := j.pendingEntry(q)
 		if err != nil {
 			return err
 		}
@@ -83,63 +131,72 @@ func (j *journalRun) refuseIrreversible(name string) error {
 				"a Capture is reversed by its own ref, if it has one", name)
 		}
 	}
-	return refuse(juno.CodeReference, "%q has no postings to reverse: it moved no money, or it is "+
+	return refuse(j.codeNoEntry(), "%q has no postings to reverse: it moved no money, or it is "+
 		"a group that is too large or from before rules version %d", name, juno.RulesAtomic)
 }
 
-// reverseRest takes back all that is left of an entry, or of a group and its members.
-func (j *journalRun) reverseRest(name string, ref *journal.Reference) ([]journal.Posting, error) {
-	all := j.takeBack(ref)
-	for _, name := range ref.Members {
-		member, before, err := j.reference(name)
-		if err == nil {
-			err = j.chargeElement(before)
-		}
-		if err != nil {
+// reverseRest takes back all that is left of an entry, or of a group and its members, and returns
+// the postings of the i-th statement.
+func (j *journalRun) reverseRest(i int, name string, e *storedEntry) ([]journal.Posting, error) {
+	own := e.rest()
+	all := swapped(own)
+	j.noteRefund(i, e.name, 0, len(all))
+	for _, reference := range e.Members {
+		member, err := j.linkedEntry(journal.Name{Reference: reference, Client: e.name.Client})
+		switch {
+		case err != nil:
 			return nil, err
+		case member.ReversedBy != 0:
+			continue
+		case len(member.Postings) == 0 && journal.VisibleName(reference) == "": // see keepByID
+			return nil, j.refuseIrreversible(name, e.name)
 		}
-		if member.ReversedBy == 0 {
-			all = append(all, j.takeBack(member)...)
-			j.rewriteReference(name, j.client, before, member)
+		rest := member.rest()
+		j.noteRefund(i, member.name, len(all), len(all)+len(rest))
+		all = append(all, swapped(rest)...)
+		if err := j.takeBack(member, rest, nil); err != nil {
+			return nil, err
 		}
 	}
 	if len(all) == 0 {
 		return nil, refuse(juno.CodeReversed, "every entry of the group %q was reversed", name)
 	}
-	return all, nil
+	return all, j.takeBack(e, own, nil)
 }
 
-// takeBack marks an entry as reversed, and returns what was left of it, swapped.
-func (j *journalRun) takeBack(ref *journal.Reference) []journal.Posting {
-	left := swapped(ref.Reversible())
-	if len(ref.Left) > 0 {
-		left = journal.WithoutZeros(left)
-	}
-	ref.ReversedBy, ref.Left = j.entry.Index, nil
-	return left
-}
-
-// reversePart takes back the part of an entry that e gives.
+// reversePart takes back the part of an entry that the i-th statement gives, and returns the
+// postings of that statement.
 func (j *journalRun) reversePart(
-	name string, ref *journal.Reference, e *journal.Entry,
+	i int, name string, e *storedEntry, given *journal.Entry,
 ) ([]journal.Posting, error) {
-	if len(ref.Postings) == 0 { // a part could pair accounts of different entries
+	if err := j.chargeElement(e.before); err != nil {
+		return nil, err
+	}
+	if len(e.Postings) == 0 { // a part could pair accounts of different entries
 		return nil, refuse(juno.CodeAmount, "%q is a group: reverse it whole, or a part of one "+
 			"of its entries by the reference of that", name)
 	}
-	j.cost += int64(scannedCost * len(ref.Reversible()))
-	left, err := journal.Summed(swapped(ref.Reversible()))
+	if err := j.checkReversalScope(name, given.Postings); err != nil && j.hides(e) {
+		return nil, err // before an excess could tell the amount of a hidden debit
+	}
+	j.cost += int64(scannedCost * len(e.Reversible()))
+	left, err := journal.Summed(swapped(e.Reversible()))
 	if err != nil {
 		return nil, refuseSum
 	}
-	part, err := j.partOf(name, left, e)
-	if err == nil {
-		err = deduct(name, left, part, "left")
+	part, err := j.partOf(name, left, given)
+	if err != nil {
+		return nil, err
 	}
-	if ref.Left = swapped(left); journal.AllZero(left) {
-		ref.ReversedBy, ref.Left = j.entry.Index, nil
+	if err := deduct(name, left, part, "left"); err != nil {
+		if j.hides(e) && len(left) > 2 {
+			return nil, refuse(juno.CodeExcess, "a posting is more than is left of %q", name)
+		}
+		return nil, err
 	}
-	return journal.WithoutZeros(part), err
+	lines := j.linesOf(part, given)
+	j.noteRefund(i, e.name, 0, len(lines))
+	return lines, j.takeBack(e, swapped(lines), swapped(left))
 }
 
 func swapped(postings []journal.Posting) []journal.Posting {
@@ -151,7 +208,7 @@ func swapped(postings []journal.Posting) []journal.Posting {
 }
 
 // keepGroup stores under the reference of a group what its reversal needs. A statement with a
-// reference is only named, so that it is reversed once, alone or with the group.
+// stored name is only named, so that it is reversed once, alone or with the group.
 func (j *journalRun) keepGroup() error {
 	if j.parsed.Reference == "" || !j.unified() {
 		return nil
@@ -164,12 +221,20 @@ func (j *journalRun) keepGroup() error {
 	for _, e := range j.fx.movements.Of(j.fx.statements) {
 		ref.Contracted = ref.Contracted || isContracted(&j.fx.statements[e.Place])
 		latest = max(latest, cmp.Or(e.Date, j.today()))
-		if effects.RefundsWithin(j.fx.statements, e.Place) {
+		if effects.RefundsWithin(j.fx.statements, e.Place, j.client) {
 			continue
 		}
-		if e.Reference != "" && e.PostingCount() > 0 {
-			ref.Members = append(ref.Members, e.Reference)
+		name := e.Reference
+		if j.progress.follows(juno.RulesHold) {
+			name = j.fx.statements[e.Place].Entry.StoredName()
+		}
+		if name != "" && e.PostingCount() > 0 {
+			ref.Members = append(ref.Members, name)
 			continue
+		}
+		for _, of := range j.refunds[e.Place] {
+			of.From, of.To = of.From+len(ref.Left), of.To+len(ref.Left)
+			ref.Refunds = append(ref.Refunds, of)
 		}
 		for l := range e.Postings() {
 			ref.Left = append(ref.Left, l.Posting)

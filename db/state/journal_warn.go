@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 
+	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 
@@ -33,20 +34,20 @@ func (j *journalRun) warn(i int, warnings ...string) error {
 }
 
 // warnOfDate questions the date of an entry that runs no program.
-func (j *journalRun) warnOfDate(i int, e *journal.Entry) error {
-	if j.dated == 0 && e.Reverses == "" {
+func (j *journalRun) warnOfDate(i int, st *effects.Applied) error {
+	if j.dated == 0 && st.Verb != journal.Reverse {
 		return nil
 	}
 	date := cmp.Or(j.dated, j.today())
-	if e.Reverses != "" {
-		original, err := j.dateOfReference(e.Reverses)
+	if st.Verb == journal.Reverse {
+		original, err := j.dateOfReference(st.Reversed(j.client))
 		if err != nil {
 			return err
 		}
 		if date < original {
 			return j.warn(i, fmt.Sprintf("the reversal is dated %s, before its entry of %s, so "+
-				"reports between these days show only the reversal; Reverse %s date %[2]s would "+
-				"have its date", date, original, journal.Quote(e.Reverses)))
+				"reports between these days show only the reversal; Reverse%s date %[2]s would "+
+				"have its date", date, original, st.Entry.AppendReversed(nil)))
 		}
 	} else if date > j.today()+farYears*1_00_00 {
 		return j.warn(i, fmt.Sprintf("the entry is dated %s, more than %d years ahead; CloseBooks "+
@@ -55,9 +56,9 @@ func (j *journalRun) warnOfDate(i int, e *journal.Entry) error {
 	return nil
 }
 
-// dateOfReference returns the accounting date of the sender's entry, 0 if the state lacks it.
-func (j *journalRun) dateOfReference(name string) (journal.Date, error) {
-	ref, _, errReference := j.reference(name)
+// dateOfReference returns the accounting date of an entry, 0 if the state lacks it.
+func (j *journalRun) dateOfReference(q journal.Name) (journal.Date, error) {
+	ref, _, errReference := j.referenceOf(q.Reference, q.Client)
 	raised, err := j.raised()
 	if err = cmp.Or(errReference, err); err != nil || raised.HidesDates(ref.Index) {
 		return 0, err

@@ -21,9 +21,11 @@ type balanceChange struct {
 
 // checkChange refuses a change that the status or the limits of the account forbid. Every way to
 // move money ends here. A balance that is beyond a limit may move towards it.
-func (r *run) checkChange(c *balanceChange) error {
-	err := r.checkTerms(c)
-	if err != nil && !r.scope.Covers(c.account) {
+func (r *run) checkChange(c *balanceChange) error { return r.conceal(c.account, r.checkTerms(c)) }
+
+// conceal leaves only the code of a refusal that is about an account outside the scope.
+func (r *run) conceal(account string, err error) error {
+	if err != nil && !r.scope.Covers(account) {
 		if refusal, ok := errors.AsType[*Refusal](err); ok {
 			return concealed(refusal.Code)
 		}

@@ -36,6 +36,23 @@ func (r *run) putPending(p *pendingEntry) {
 	r.m.staged.put(r.pendingKey(p.name), p.before, journal.AppendPending(r.m.value[:0], &p.Pending))
 }
 
+// lines returns the postings of a capture of all that is pending.
+func (p *pendingEntry) lines() []journal.Posting {
+	if len(p.Lines) > 0 {
+		return p.Lines
+	}
+	return journal.WithoutZeros(p.Postings)
+}
+
+// setLines keeps what is pending as it was written, unless the sums say the same.
+func (r *run) setLines(p *pendingEntry, lines []journal.Posting) {
+	same := func(a, b journal.Posting) bool { return a.Side() == b.Side() }
+	p.Lines = nil
+	if r.progress.follows(juno.RulesHold) && !slices.EqualFunc(lines, p.lines(), same) {
+		p.Lines = lines
+	}
+}
+
 // place executes a pending Post, the i-th statement.
 func (j *journalRun) place(i int, e *journal.Entry) error {
 	if err := checkBalanced(e.Postings); err != nil {
@@ -61,10 +78,11 @@ func (j *journalRun) place(i int, e *journal.Entry) error {
 		Memo: e.Memo, Tags: e.Tags, Postings: postings,
 		Captured: make([]juno.Amount, len(postings)),
 	}
+	j.setLines(p, e.Postings)
 	if err := j.checkClient(p.Holder); err != nil {
 		return err
 	}
-	if err := j.reserve(postings); err != nil {
+	if err := j.reserve(p, postings); err != nil {
 		return err
 	}
 	if err := j.setDeadline(i, p, e.Hold.Deadline); err != nil {
@@ -179,7 +197,14 @@ func (j *journalRun) void(p *pendingEntry) error {
 
 // end releases what is still pending of an entry, and makes its state final.
 func (r *run) end(p *pendingEntry, state journal.State) error {
+	released := p.State == journal.StateExpired
 	p.State, p.Ended = state, r.entry.Index
+	if state != journal.StateExpired { // no capture can follow
+		p.Lines, p.Unfunded = nil, nil
+	}
+	if released {
+		return nil
+	}
 	return r.release(p.Postings)
 }
 
@@ -189,94 +214,6 @@ func (p *pendingEntry) exchanges() bool {
 	return slices.ContainsFunc(p.Postings, func(l journal.Posting) bool {
 		return l.Currency != p.Postings[0].Currency
 	})
-}
-
-func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) error {
-	if err := j.checkHolder(p, nil, "capture"); err != nil {
-		return err
-	}
-	if err := j.checkOpen(p); err != nil {
-		return err
-	}
-	part, err := slices.Clone(p.Postings), error(nil)
-	if st.Entry.HasPart() {
-		part, err = j.partOf(p.name.Reference, p.Postings, &st.Entry)
-	}
-	if err == nil {
-		err = j.inheritTags(p, &st.Entry)
-	}
-	if err == nil {
-		err = j.payPending(p, part, &st.Entry)
-	}
-	if err != nil {
-		return err
-	}
-	whole := journal.AllZero(p.Postings)
-	if !whole && p.exchanges() {
-		return refuse(juno.CodeAmount, "%q is in several currencies, and is captured whole",
-			p.name.Reference)
-	}
-	if whole || !st.Target.Keep {
-		if err := j.end(p, journal.StateCaptured); err != nil {
-			return err
-		}
-	}
-	return j.record(i, st.Recorded())
-}
-
-// inheritTags gives a capture the tags that its pending entry has now, besides its own.
-func (j *journalRun) inheritTags(p *pendingEntry, e *journal.Entry) error {
-	later, _, err := j.annotations(p.name)
-	if err != nil {
-		return err
-	}
-	tags := p.Tags
-	for _, a := range later {
-		tags = journal.MergeTags(tags, []journal.Tag{a.Tag})
-	}
-	if e.Tags = journal.MergeTags(tags, e.Tags); len(e.Tags) > journal.TagsMax {
-		return refuse(juno.CodeSize, "with those of %q the entry has more than %d tags; "+
-			"tag KEY \"\" leaves one out", p.name.Reference, journal.TagsMax)
-	}
-	return nil
-}
-
-// payPending moves a part of what is pending, and makes e its journal entry. The funds and the room
-// were reserved, so only the status of an account can forbid that. After a refusal nothing is
-// written.
-func (r *run) payPending(p *pendingEntry, part []journal.Posting, e *journal.Entry) error {
-	left := slices.Clone(p.Postings)
-	if err := deduct(p.name.Reference, left, part, "pending"); err != nil {
-		return err
-	}
-	e.Postings, e.Memo = journal.WithoutZeros(part), cmp.Or(e.Memo, p.Memo)
-	var sum sums
-	r.m.slots = r.m.slots[:0]
-	for _, l := range e.Postings {
-		at, err := r.slot(l.Account, l.Currency)
-		if err != nil {
-			return err
-		}
-		s := &r.m.slots[at]
-		if err := checkStatus(s.name, s.terms, l.Debit); err != nil && r.scope.Covers(s.name) {
-			return err
-		} else if err != nil {
-			return concealed(juno.CodeStatus)
-		}
-		s.balance.Amount = sum.add(s.balance.Amount, l.Change())
-	}
-	captured := make([]juno.Amount, len(part))
-	for i := range part {
-		captured[i] = sum.add(p.Captured[i], part[i].Amount)
-	}
-	if err := sum.err(); err != nil {
-		return err
-	}
-	p.Postings, p.Captured = left, captured
-	if err := r.release(part); err != nil {
-		return err
-	}
-	return r.writeSlots()
 }
 
 // adjustPending executes an Adjust, the i-th statement. What asks more of the payers needs their
@@ -309,22 +246,34 @@ func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement
 			return err
 		}
 	}
-	p.Postings = wanted
+	if st.Entry.HasPart() {
+		p.Postings = wanted
+		j.setLines(p, j.linesOf(wanted, &st.Entry))
+	}
 	return j.setDeadline(i, p, st.Target.Deadline)
 }
 
 // raise reserves more for a pending entry, which needs the authority of every payer in it.
 func (j *journalRun) raise(p *pendingEntry, raised []journal.Posting) error {
-	for _, l := range raised { // they come from the state, so the refusal names none
+	if err := j.checkPayersInScope(p, raised); err != nil {
+		return err
+	}
+	j.chargeReversal(raised)
+	return j.reserve(p, slices.DeleteFunc(raised, func(l journal.Posting) bool {
+		return !l.Debit && l.Amount.Sign() == 0
+	}))
+}
+
+// checkPayersInScope refuses debits outside the sender's scope. They come from the state, so the
+// refusal names none.
+func (j *journalRun) checkPayersInScope(p *pendingEntry, postings []journal.Posting) error {
+	for _, l := range postings {
 		if l.Debit && !j.scope.Covers(l.Account) {
 			return refuse(juno.CodeAuth, "%q debits an account outside the sender's scope",
 				p.name.Reference)
 		}
 	}
-	j.chargeReversal(raised)
-	return j.reserve(slices.DeleteFunc(raised, func(l journal.Posting) bool {
-		return !l.Debit && l.Amount.Sign() == 0
-	}))
+	return nil
 }
 
 // risesAndFalls returns by how much each of some postings rises and falls.

@@ -117,10 +117,9 @@ func (r *run) endDue(p *pendingEntry) error {
 	st, state := effects.Ended(journal.Expire, p.name), journal.StateExpired
 	if p.Scheduled {
 		capture := effects.Ended(journal.Capture, p.name)
-		capture.Entry.Tags = p.Tags // later ones are under its reference already
-		err := r.payPending(p, slices.Clone(p.Postings), &capture.Entry)
+		err := r.payScheduled(p, &capture.Entry)
 		if err == nil {
-			st, state, err = capture, journal.StateCaptured, r.notePosted(p.name, &capture.Entry)
+			st, state = capture, journal.StateCaptured
 		}
 		if refusal, refused := errors.AsType[*Refusal](err); refused {
 			p.Code = refusal.Code
@@ -136,6 +135,42 @@ func (r *run) endDue(p *pendingEntry) error {
 	return nil
 }
 
+// payScheduled captures a scheduled payment, and makes e its journal entry.
+func (r *run) payScheduled(p *pendingEntry, e *journal.Entry) (err error) {
+	// Later tags are under its reference already.
+	e.Postings, e.Memo, e.Tags = p.lines(), p.Memo, p.Tags
+	if e.Date, err = r.lateDate(p.Expires); err != nil {
+		return err
+	}
+	r.dated = e.Date
+	if err := r.payPending(p, slices.Clone(p.Postings), e.Postings); err != nil {
+		return err
+	}
+	if e.Date != 0 {
+		if err := r.noteLatest(e.Date); err != nil {
+			return err
+		}
+	}
+	return r.notePosted(p.name, e)
+}
+
+// lateDate returns the date of a scheduled payment, or 0 for the commit day. Since juno.RulesHold
+// it is the day of the deadline, or the first open day if the books are closed for that.
+func (r *run) lateDate(deadline juno.Millis) (journal.Date, error) {
+	day := journal.DateOf(deadline)
+	if day == r.today() || !r.progress.follows(juno.RulesHold) {
+		return 0, nil
+	}
+	closed, _, err := r.date(keyClosed)
+	if day <= closed {
+		day = journal.DateOfTime(closed.Time().AddDate(0, 0, 1))
+	}
+	if day == r.today() {
+		return 0, err
+	}
+	return day, err
+}
+
 // notePosted makes the reference of a scheduled payment that of its journal entry.
 func (r *run) notePosted(q journal.Name, e *journal.Entry) error {
 	ref, before, err := r.referenceOf(q.Reference, q.Client)
@@ -143,7 +178,7 @@ func (r *run) notePosted(q journal.Name, e *journal.Entry) error {
 		return cmp.Or(err, fmt.Errorf("%w: pending entry %q has no reference", juno.ErrMalformed,
 			q.Reference))
 	}
-	ref.Posted, ref.Postings = r.entry.Index, e.Postings
+	ref.Posted, ref.Postings, ref.Date = r.entry.Index, e.Postings, e.Date
 	r.rewriteReference(q.Reference, q.Client, before, ref)
 	return nil
 }

@@ -3,6 +3,8 @@ package state
 import (
 	"bytes"
 	"cmp"
+	"errors"
+	"slices"
 
 	"juno"
 	"juno/internal/command/cost"
@@ -65,15 +67,17 @@ func heldText(held *journal.Held, debit bool) string {
 	return " and " + held.Credits.String() + " pending"
 }
 
-// reserve adds postings to the pending sums, if the signers could make each of them now, whatever
-// becomes of the others and of all pending entries.
-func (r *run) reserve(postings []journal.Posting) error {
+// reserve adds postings of an entry to the pending sums, if the signers could make each of them
+// now, whatever becomes of the others and of all pending entries. Since juno.RulesHold money may
+// also pass through an account without funds, as it may in a Post.
+func (r *run) reserve(entry *pendingEntry, postings []journal.Posting) error {
 	r.m.slots = r.m.slots[:0]
 	for i := range postings {
 		if _, err := r.admitPosting(&postings[i], false); err != nil {
 			return err
 		}
 	}
+	unfunded := false
 	for _, p := range postings {
 		s := &r.m.slots[r.findSlot(p.Account, p.Currency)]
 		after, err := s.initial.Add(p.Change())
@@ -87,6 +91,11 @@ func (r *run) reserve(postings []journal.Posting) error {
 		if err == nil && c.terms != nil {
 			err = r.checkChange(c)
 		}
+		if refusal, ok := errors.AsType[*Refusal](err); ok && refusal.Code == juno.CodeFunds &&
+			r.progress.follows(juno.RulesHold) && passesThrough(p, postings) {
+			entry.noteUnfunded(p.Side())
+			unfunded, err = true, nil
+		}
 		if err == nil {
 			err = r.addHeld(&p, p.Amount)
 		}
@@ -94,7 +103,29 @@ func (r *run) reserve(postings []journal.Posting) error {
 			return err
 		}
 	}
-	return nil
+	if !unfunded {
+		return nil
+	}
+	// Try the payment on the slots, which are not written: money must not begin in such an account.
+	if err := r.pay(postings); err != nil {
+		return err
+	}
+	return r.checkPayments()
+}
+
+// passesThrough reports whether summed postings credit an account with at least its debit.
+func passesThrough(debit journal.Posting, postings []journal.Posting) bool {
+	return slices.ContainsFunc(postings, func(p journal.Posting) bool {
+		return !p.Debit && p.Account == debit.Account && p.Currency == debit.Currency &&
+			p.Amount.Cmp(debit.Amount) >= 0
+	})
+}
+
+func (p *pendingEntry) noteUnfunded(side journal.Side) {
+	at := slices.IndexFunc(p.Postings, func(l journal.Posting) bool { return l.Side() == side })
+	if !slices.Contains(p.Unfunded, at) {
+		p.Unfunded = append(p.Unfunded, at)
+	}
 }
 
 // release takes postings off the pending sums.

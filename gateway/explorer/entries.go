@@ -99,6 +99,7 @@ type entryPage struct {
 	Settled     []*settled
 	AllSettled  string // where they are, if some are not shown
 	Tags        Table  // that the verb Tag set
+	Life        Table  // of its payment
 	Transfers   Table
 	Changes     Table
 	Signatures  Table
@@ -193,7 +194,10 @@ func (e *entryPage) books(v *visit, command string) error {
 	if err != nil || !atomic {
 		return err
 	}
-	return e.pending(v, command)
+	if err := e.pending(v, command); err != nil {
+		return err
+	}
+	return e.life(v)
 }
 
 // facts returns the first row of an answer as lines, without what is NULL.

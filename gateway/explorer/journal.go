@@ -26,6 +26,7 @@ type journalEntry struct {
 	Partial                      bool   // it reverses only a part
 	Refunded                     string // what was reversed of it, if that is not all
 	Captures                     Cell
+	Forced                       bool
 	Postings                     []posting
 	More                         string // what is left out
 }
@@ -36,7 +37,7 @@ const (
 	// What a list shows of one journal entry. The page of its log entry has more.
 	postingsShownMax, tagsShownMax = 12, 6
 
-	// Both take the places of the entries as VALUES, and the first takes three more columns.
+	// Both take the places of the entries as VALUES, and the first takes four more columns.
 	shownEntriesSQL = "WITH m(log_index, entry) AS (VALUES %s) " +
 		"SELECT j.log_index, j.entry, j.date, j.reference, j.memo, j.actor, j.tags, j.reverses, " +
 		"j.reversed_by, %s FROM m JOIN journal j ON j.log_index = m.log_index AND " +
@@ -248,7 +249,11 @@ func (p *journalPage) read(v *visit, places []place) error {
 	if atomic {
 		further = reversesPart + ", " + refundedSoFar + ", j.captures_reference"
 	}
-	err = v.each(fmt.Sprintf(shownEntriesSQL, list, further), func(row []juno.Value) {
+	forced, err := v.forcedSQL()
+	if err != nil {
+		return err
+	}
+	err = v.each(fmt.Sprintf(shownEntriesSQL, list, further+", "+forced), func(row []juno.Value) {
 		e := &journalEntry{
 			Index: row[0].Integer, Href: toEntry(v, plain(&row[0])), Date: row[2].Text,
 			Reference: oneLine(row[3].Text), Memo: oneLine(row[4].Text),
@@ -256,6 +261,7 @@ func (p *journalPage) read(v *visit, places []place) error {
 			Reverses: v.entryCell(&row[7]), ReversedBy: v.entryCell(&row[8]),
 			Partial: row[9].Integer != 0, Refunded: grouped(row[10].Text),
 			Captures: Cell{Text: oneLine(row[11].Text), Href: toPending(v, row[11].Text)},
+			Forced:   row[12].Integer != 0,
 		}
 		byPlace[placeOf(row)], p.Entries = e, append(p.Entries, e)
 	})

@@ -11,12 +11,23 @@ import (
 
 // atomicRules reports whether the ledger had juno.RulesAtomic at the moment that is shown. Only
 // then can it have pending entries, and only then do all its nodes have their tables and columns.
-func (v *visit) atomicRules() (bool, error) {
-	if v.site.ledger.Genesis().Contracts >= juno.RulesAtomic {
+func (v *visit) atomicRules() (bool, error) { return v.hasRules(juno.RulesAtomic) }
+
+// forcedSQL returns whether the journal entry j was forced. Before juno.RulesHold none was, and
+// some nodes may lack the column.
+func (v *visit) forcedSQL() (string, error) {
+	if has, err := v.hasRules(juno.RulesHold); !has {
+		return "false", err
+	}
+	return "j.forced", nil
+}
+
+func (v *visit) hasRules(version uint8) (bool, error) {
+	if v.site.ledger.Genesis().Contracts >= version {
 		return true, nil
 	}
 	row, err := v.one("SELECT 1 FROM settings WHERE name = 'rules_version' AND "+
-		"CAST(value AS INTEGER) >= ?", juno.IntegerValue(int64(juno.RulesAtomic)))
+		"CAST(value AS INTEGER) >= ?", juno.IntegerValue(int64(version)))
 	return row != nil, err
 }
 

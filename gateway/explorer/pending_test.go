@@ -265,3 +265,20 @@ func TestReversalsInSeveralCurrencies(t *testing.T) {
 		"/journal":                      {fmt.Sprint("reverses a part of ", last-1)},
 	})
 }
+
+func TestLifeOfAPayment(t *testing.T) {
+	r := servePending(t, gateway.Options{})
+	r.site.submit(t, "bank", `Capture "x" ref "late" amount 9 USD force`)
+	last := fmt.Sprint(r.site.ledger.Head().Index)
+	const life = "5 placed auth 50.00 USD 6 adjusted auth 70.00 USD 7 captured c1 auth 30.00 USD " +
+		"8 captured c2 auth 35.00 USD 8 released auth 5.00 USD 9 reversed c1 10.00 USD"
+	r.says(map[string][]string{
+		"/entries/4": {"!Life", "!Forced"},
+		"/entries/5": {life},
+		"/entries/9": {life},
+		"/entries/" + last: {
+			"Forced", "21 expired x 8.00 USD " + last + " captured with force late x 9.00 USD",
+		},
+		"/journal": {"forced captures x", "!forced captures rent"},
+	})
+}

@@ -1,11 +1,17 @@
 package explorer
 
-import "juno"
+import (
+	"fmt"
+
+	"juno"
+)
 
 // posted is one journal entry of a command.
 type posted struct {
 	Facts    []Fact
 	Postings Table
+
+	place int64
 }
 
 const (
@@ -15,16 +21,18 @@ const (
 	postedPlacesSQL = "SELECT entry FROM journal WHERE log_index = ? ORDER BY entry LIMIT ?"
 	postedFactsSQL  = "SELECT date, reference, memo, tags, reverses, reversed_by FROM journal " +
 		"WHERE log_index = ? AND entry = ?"
-	// atomicFactsSQL is postedFactsSQL under juno.RulesAtomic.
+	// atomicFactsSQL is postedFactsSQL under juno.RulesAtomic. It takes forcedSQL.
 	atomicFactsSQL = "SELECT date, reference, memo, tags, " +
 		"iif(tags IS original_tags, NULL, coalesce(original_tags, 'none')) AS original_tags, " +
 		"captures_reference AS captures, iif(" + reversesPart + ", NULL, reverses) AS reverses, " +
 		"iif(" + reversesPart + ", reverses, NULL) AS reverses_part, reversed_by, " +
-		refundedSoFar + " AS refunded FROM journal j WHERE log_index = ? AND entry = ?"
+		refundedSoFar + " AS refunded, " +
+		"iif(%s, 'whatever the floors and the status blocked', NULL) AS forced " +
+		"FROM journal j WHERE log_index = ? AND entry = ?"
 	// reversesPart is whether the journal entry j is a reversal of less than the entry that it
 	// names, in any currency. A group is only reversed whole.
 	reversesPart = "CASE WHEN j.reverses IS NOT NULL THEN EXISTS (SELECT 1 FROM postings o " +
-		"WHERE o.log_index = j.reverses AND o.reference = j.reverses_reference " +
+		"WHERE o.log_index = j.reverses AND o.reference IS j.reverses_reference " +
 		"GROUP BY o.currency HAVING sum(o.amount) > coalesce((SELECT sum(x.amount) " +
 		"FROM postings x WHERE x.log_index = j.log_index AND x.entry = j.entry " +
 		"AND x.currency = o.currency), 0)) END"
@@ -41,7 +49,11 @@ const (
 func (e *entryPage) journal(v *visit, atomic bool) error {
 	at, facts := juno.IndexValue(e.Index), postedFactsSQL
 	if atomic {
-		facts = atomicFactsSQL
+		forced, err := v.forcedSQL()
+		if err != nil {
+			return err
+		}
+		facts = fmt.Sprintf(atomicFactsSQL, forced)
 	}
 	var places []juno.Value
 	err := v.each(postedPlacesSQL, func(row []juno.Value) { places = append(places, row[0]) }, at,
@@ -52,6 +64,7 @@ func (e *entryPage) journal(v *visit, atomic bool) error {
 	cut := len(places) > postedMax
 	for _, place := range places[:min(len(places), postedMax)] {
 		p := posted{Postings: Table{Caption: "Postings", Empty: "It has no postings."}}
+		p.place = place.Integer
 		if p.Facts, err = v.facts(facts, at, place); err != nil {
 			return err
 		}

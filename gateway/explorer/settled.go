@@ -38,7 +38,7 @@ const (
 	settledPostingsSQL = "SELECT a.account, iif(a.side = 'D', 'debit', 'credit') AS side, " +
 		"fixed(b.amount, a.currency) AS pending_before, " +
 		"fixed(nullif(a.captured - coalesce(b.captured, 0), 0), a.currency) AS captured, " +
-		"fixed(nullif(a.released, 0), a.currency) AS released, " +
+		"fixed(iif(b.state = 'expired', NULL, nullif(a.released, 0)), a.currency) AS released, " +
 		"fixed(a.amount, a.currency) AS pending_after, a.currency " +
 		"FROM pending_postings AS OF %[1]d a LEFT JOIN pending_postings AS OF %[2]d b " +
 		"ON b.reference = a.reference AND b.log_index = a.log_index AND b.account = a.account " +

@@ -199,6 +199,7 @@ var presentations = map[string]presentation{
 	"deadline_before":   {heading: "Deadline before (UTC)", class: classTime},
 	"captures":          {heading: "Captures", href: toPending},
 	"reverses_part":     {heading: "Reverses a part of", class: classNumber, href: toEntry},
+	"forced":            {heading: "Forced"},
 	"refunded":          {heading: "Reversed so far", class: classMoney},
 	"original_tags":     {heading: "Tags as posted"},
 }

@@ -88,6 +88,24 @@ func (c Parsed) Needs() string {
 	return ""
 }
 
+// NeedsRulesHold is Needs for juno.RulesHold.
+func (c Parsed) NeedsRulesHold() string {
+	if c.Journal == nil {
+		return ""
+	}
+	for i := range c.Journal.Statements {
+		switch e := &c.Journal.Statements[i].Entry; {
+		case e.Force:
+			return "force"
+		case e.ReversesID != "":
+			return "reversing by id"
+		case e.ReversesOf != "":
+			return "reversing the entry of another client"
+		}
+	}
+	return ""
+}
+
 // Members returns the statements that stand for the command in a group: a journal statement as it
 // is, those of a group, or a Do for any other language. A group with a reference, a key or a
 // condition is an error, because its statements would not mean the same without them.

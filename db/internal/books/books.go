@@ -8,8 +8,9 @@ import (
 // EntryScan narrows journal entries. Zero fields do not narrow.
 type EntryScan struct {
 	Reference        string
-	Captures         string // the reference of the pending entry that it captures
-	DateFrom, DateTo string // YYYY-MM-DD, both inclusive
+	Captures         string     // the reference of the pending entry that it captures
+	Reverses         juno.Index // of the entry that it reverses
+	DateFrom, DateTo string     // YYYY-MM-DD, both inclusive
 	TagKey, TagValue string
 	// Tagged asks for entries with tags only.
 	Tagged bool
@@ -57,6 +58,11 @@ type Entry struct {
 	Refunded *juno.Amount  // what reversals have taken back; nil: unknown
 	// RefundedCurrency is the currency of Refunded.
 	RefundedCurrency string
+
+	Forced        bool
+	ReversesActor string
+	// ReversesEntry is 1 more than the place of the entry that it reverses; 0 for a whole group.
+	ReversesEntry int
 }
 
 // Tagging says who gave a tag its value, and when.

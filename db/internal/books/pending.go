@@ -1,6 +1,8 @@
 package books
 
 import (
+	"slices"
+
 	"juno"
 	"juno/internal/command/journal"
 )
@@ -34,19 +36,38 @@ func (p *Pending) Posting(i int) PendingPosting {
 	return l
 }
 
-// Payment returns the debit and the credit of an entry that has one of each, and else two postings
-// without an account.
-func (p *Pending) Payment() (debit, credit PendingPosting) {
-	switch all := p.Postings; {
-	case len(all) != 2 || all[0].Debit == all[1].Debit:
-		return debit, credit
-	case all[0].Debit:
-		return p.Posting(0), p.Posting(1)
+// Payment returns the only debit and the only credit of an entry. Where it has several, that
+// posting has no account.
+func (p *Pending) Payment() (debit, credit PendingPosting) { return p.only(true), p.only(false) }
+
+func (p *Pending) only(debit bool) PendingPosting {
+	onSide := func(l journal.Posting) bool { return l.Debit == debit }
+	i := slices.IndexFunc(p.Postings, onSide)
+	if i < 0 || slices.ContainsFunc(p.Postings[i+1:], onSide) {
+		return PendingPosting{}
 	}
-	return p.Posting(1), p.Posting(0)
+	return p.Posting(i)
 }
 
 // Hide leaves only the side of the i-th posting.
 func (p *Pending) Hide(i int) {
 	p.Postings[i], p.Captured[i] = journal.Posting{Debit: p.Postings[i].Debit}, juno.Amount{}
+}
+
+// PendingChange is what one statement did to one side of an account in a pending entry.
+type PendingChange struct {
+	LogIndex, Placed juno.Index
+	Entry            uint32 // place of the statement in its command
+	CommittedAt      juno.Millis
+	Event            string // placed, adjusted, captured, voided, expired or failed
+	journal.Name
+	Holder    string
+	Scheduled bool
+	Code      juno.Code // of the event failed
+
+	// State, Expires and Amount are as after the statement. Captured and Released are its own.
+	State   journal.State
+	Expires juno.Millis
+	PendingPosting
+	Delta juno.Amount // Amount less what was pending before
 }

@@ -38,8 +38,8 @@ const (
 	statementMemo
 	transferLabel // its reference, if its statement has none
 	transferID
-	statementTags // as journal.AppendTagsJSON writes them
-	statementReverses
+	statementTags     // as journal.AppendTagsJSON writes them
+	statementReverses // after the byte of an effects.Mark, if it has one
 	statementCaptures
 	sections
 )

@@ -107,7 +107,11 @@ func (b *Builder) Add(time juno.Millis, actor string, s *effects.Entry) {
 	b.putText(statementMemo, s.Memo)
 	b.tags = journal.AppendTagsJSON(b.tags[:0], s.Tags)
 	b.putText(statementTags, stringOf(b.tags))
-	b.putText(statementReverses, s.Reverses)
+	if s.Mark == 0 {
+		b.putText(statementReverses, s.Reverses)
+	} else {
+		b.putText(statementReverses, string(rune(s.Mark))+s.Reverses)
+	}
 	b.putText(statementCaptures, s.Captures)
 	for i := range s.Payments {
 		t, step := &s.Payments[i], 0

@@ -411,10 +411,27 @@ func (d *decoder) journalColumn(c Column) {
 		d.statementTexts(t, statementReference)
 	case TagsJSON:
 		d.statementTexts(t, statementTags)
-	case Reverses:
+	case Reverses, Mark:
 		d.statementTexts(t, statementReverses)
+		if d.err == nil && len(t.Bytes) > 0 {
+			cutMarks(t, c)
+		}
 	case Captures:
 		d.statementTexts(t, statementCaptures)
+	}
+}
+
+// cutMarks leaves of each text of statementReverses the part that is the column Mark or Reverses.
+func cutMarks(t *Texts, c Column) {
+	bounds := t.Starts
+	if c == Mark {
+		bounds = t.Ends
+	}
+	for row, at := range t.Starts {
+		if at < t.Ends[row] && t.Bytes[at] < ' ' {
+			at++
+		}
+		bounds[row] = at
 	}
 }
 

@@ -47,6 +47,7 @@ const (
 	TagsJSON                  // Texts, of Journal
 	Reverses                  // Texts, of Journal: the reference of the entry that it reverses
 	Captures                  // Texts, of Journal: that of the pending entry that it captures
+	Mark                      // Texts, of Journal: an effects.Mark as one byte, or empty
 	TagKey                    // Texts, of Tags
 	TagValue                  // Texts, of Tags
 	Status                    // Codes, of Commands

@@ -73,6 +73,7 @@ func AppendEntry(b []byte, e *effects.Entry) []byte {
 	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(e.Place)), uint64(e.Date))
 	b = juno.AppendText(juno.AppendText(b, e.Reference), e.Memo)
 	b = juno.AppendText(juno.AppendText(b, e.Reverses), e.Captures)
+	b = append(b, byte(e.Mark))
 	b = juno.AppendUvarint(b, uint64(len(e.Tags)))
 	for _, t := range e.Tags {
 		b = juno.AppendText(juno.AppendText(b, t.Key), t.Value)
@@ -114,7 +115,7 @@ func linesOf(p *effects.Payment) [2]effects.Line {
 func readEntry(d reader, e *effects.Entry) {
 	*e = effects.Entry{
 		Place: int(d.Uvarint()), Date: journal.Date(d.Uvarint()), Reference: d.text(),
-		Memo: d.text(), Reverses: d.text(), Captures: d.text(),
+		Memo: d.text(), Reverses: d.text(), Captures: d.text(), Mark: effects.Mark(d.U8()),
 		Tags: e.Tags[:0], Payments: e.Payments[:0], Lines: e.Lines[:0],
 	}
 	for range d.Uvarint() {

@@ -8,6 +8,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/columns"
 	"juno/db/sql"
+	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 
@@ -54,8 +55,10 @@ func (e *blockEntries) nextEntry() (*books.Entry, error) {
 	}
 	e.start(i)
 	r := &e.row
+	mark := markOf(e.bytes(columns.Mark, i))
+	r.Forced = mark == effects.Forced
 	if len(e.bytes(columns.Reverses, i))+len(e.bytes(columns.Captures, i)) > 0 ||
-		!e.q.NoTags && e.isRetagged() {
+		mark == effects.ReversesOther || !e.q.NoTags && e.isRetagged() {
 		return e.readLog()
 	}
 	mayBe, err := e.mayBeReversed()
@@ -81,6 +84,14 @@ func (e *blockEntries) nextEntry() (*books.Entry, error) {
 		r.Original = r.Tags
 	}
 	return r, nil
+}
+
+// markOf reads a cell of columns.Mark.
+func markOf(cell []byte) effects.Mark {
+	if len(cell) == 0 {
+		return 0
+	}
+	return effects.Mark(cell[0])
 }
 
 // mayBeReversed reports whether the state must be asked what reversals have done to the entry.

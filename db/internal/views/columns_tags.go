@@ -75,7 +75,8 @@ func (r *tagReader) Read(block int, set columns.Set) (*columns.Batch, error) {
 	if r.scan.table == columns.Journal {
 		return r.readJournal(block, set)
 	}
-	stored := set &^ (1<<columns.TagsJSON | 1<<columns.Reverses | 1<<columns.Captures)
+	stored := set &^ (1<<columns.TagsJSON | 1<<columns.Reverses | 1<<columns.Captures |
+		1<<columns.Mark)
 	b, err := r.readJournal(block, stored|when(r.cut != block+1, columns.TagsJSON))
 	if err != nil {
 		return nil, err

@@ -81,7 +81,8 @@ type lookup struct {
 
 // narrows reports whether an index helps.
 func (q *lookup) narrows() bool {
-	return q.Reference != "" || q.hasDates() || q.Tagged || q.Captures != "" || q.Among != nil
+	return q.Reference != "" || q.hasDates() || q.Tagged || q.Captures != "" || q.Among != nil ||
+		q.Reverses != 0
 }
 
 func (q *lookup) hasDates() bool { return q.DateFrom != "" || q.DateTo != "" }

@@ -76,16 +76,15 @@ func (v *View) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.E
 		row := books.Entry{
 			LogIndex: e.Index, Entry: uint32(m.Place), Actor: e.actor, CommittedAt: e.Time,
 			Date: v.dateOf(m.Date, e.Time), Reference: m.Reference, Memo: m.Memo,
-			ReversesReference: m.Reverses, Original: m.Tags,
+			ReversesReference: m.Reverses, Original: m.Tags, Forced: m.Mark == effects.Forced,
 		}
 		if m.Captures != "" {
 			row.Captures = e.statements[m.Place].Target.Name(e.actor)
 		}
-		reversed, err := v.reference(m.Reverses, e.actor)
+		err := v.fillReverses(&row, m, e)
 		if err != nil {
 			return nil, err
 		}
-		row.Reverses = reversed.Entry()
 		if !q.NoTags {
 			row.Tags, row.Taggings, err = v.tagsOf(m.Reference, e.actor, m.Tags)
 		}
@@ -100,13 +99,29 @@ func (v *View) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.E
 	return rows, nil
 }
 
-// fillReversed fills in what reversals have done to an entry. One without a reference is reversed
+// fillReverses fills in the entry that one reverses, if it is a reversal.
+func (v *View) fillReverses(row *books.Entry, m *effects.Entry, e *decoded) error {
+	if m.Reverses == "" && m.Mark != effects.ReversesOther {
+		return nil
+	}
+	name := e.statements[m.Place].Reversed(e.actor)
+	reversed, err := v.reference(name.Reference, name.Client)
+	row.Reverses, row.ReversesActor = reversed.Entry(), name.Client
+	switch {
+	case reversed.Posted != 0: // a step captures one scheduled payment
+		row.ReversesEntry = 1
+	case len(reversed.Postings) > 0:
+		row.ReversesEntry = reversed.Statement + 1
+	}
+	return err
+}
+
+// fillReversed fills in what reversals have done to an entry. One that the state lacks is reversed
 // with its group, whose reference is read once into group.
 func (v *View) fillReversed(
 	row *books.Entry, m *effects.Entry, group **journal.Reference, e *decoded,
 ) error {
-	if m.Reference != "" {
-		own, err := v.reference(m.Reference, e.actor)
+	if own, err := v.reference(e.storedName(m), e.actor); own.Index != 0 || err != nil {
 		row.ReversedBy = own.ReversedBy
 		// Of more than two postings, the sum would tell a limited reader of the hidden ones.
 		if len(own.Postings) == 2 || len(own.Postings) == m.PostingCount() {
@@ -114,7 +129,7 @@ func (v *View) fillReversed(
 		}
 		return err
 	}
-	if len(e.statements) > 0 && effects.RefundsWithin(e.statements, m.Place) {
+	if len(e.statements) > 0 && effects.RefundsWithin(e.statements, m.Place, e.actor) {
 		return nil
 	}
 	if *group == nil {
@@ -126,6 +141,14 @@ func (v *View) fillReversed(
 	}
 	row.ReversedBy = (*group).ReversedBy
 	return nil
+}
+
+// storedName returns the name under which the state may have a journal entry of the command.
+func (e *decoded) storedName(m *effects.Entry) string {
+	if len(e.statements) == 0 {
+		return m.Reference
+	}
+	return e.statements[m.Place].Entry.StoredName()
 }
 
 // groupReference returns the reference of the entry's group, "" if it has none.
@@ -183,10 +206,8 @@ func (v *View) References(names books.Keys) (sql.Cursor[books.Reference], error)
 	var row books.Reference
 	next := func() (*books.Reference, error) {
 		more, err := w.advance()
-		for more && bytes.HasPrefix(w.rest(), []byte(journal.KeyPrefix)) {
-			if err := v.ctx.Err(); err != nil {
-				return nil, err
-			}
+		if more && w.rest()[0] < ' ' { // journal.KeyPrefix and journal.IDMark precede all names
+			w.skipTo(" ")
 			more, err = w.advance()
 		}
 		if !more || bytes.HasPrefix(w.Key, []byte(journal.IDPrefix)) {

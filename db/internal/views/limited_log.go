@@ -247,10 +247,8 @@ func (l *limitedView) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[boo
 		func(rows []books.Entry, e *decoded) ([]books.Entry, error) {
 			e.actor = entries.actor
 			rows, err := l.v.journalRows(rows, e, q)
-			if err != nil {
-				return nil, err
-			}
-			return rows, l.hideReversedGroups(rows)
+			l.hideReversedGroups(rows)
+			return rows, err
 		})
 	return filtered(l, rows, nil, func(r *books.Entry) (books.Entry, bool) {
 		shown := books.Entry{
@@ -258,7 +256,8 @@ func (l *limitedView) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[boo
 			Date: r.Date, Memo: r.Memo, Tags: r.Tags, Reverses: r.Reverses,
 			ReversesReference: r.ReversesReference, ReversedBy: r.ReversedBy,
 			CommittedAt: r.CommittedAt, Captures: r.Captures, Refunded: r.Refunded,
-			Original: r.Original, RefundedCurrency: r.RefundedCurrency,
+			Original: r.Original, RefundedCurrency: r.RefundedCurrency, Forced: r.Forced,
+			ReversesActor: l.client(r.ReversesActor), ReversesEntry: r.ReversesEntry,
 		}
 		if shown.Actor == "" { // its sender has named that client
 			shown.Captures.Client = l.client(r.Captures.Client)

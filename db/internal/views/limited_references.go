@@ -11,21 +11,13 @@ import (
 
 // hideReversedGroups removes the references of other clients' groups from their reversals. Any
 // other reversed entry has the accounts of its reversal, so the reader sees it too.
-func (l *limitedView) hideReversedGroups(rows []books.Entry) error {
+func (l *limitedView) hideReversedGroups(rows []books.Entry) {
 	for i := range rows {
 		r := &rows[i]
-		if l.scope.Owns(r.Actor) {
-			continue
-		}
-		reversed, err := l.v.reference(r.ReversesReference, r.Actor)
-		if err != nil {
-			return err
-		}
-		if len(reversed.Postings) == 0 {
+		if r.ReversesEntry == 0 && !l.scope.Owns(r.Actor) && !l.scope.Owns(r.ReversesActor) {
 			r.ReversesReference = ""
 		}
 	}
-	return nil
 }
 
 // plainPostsMax bounds the references that maskedDigests remembers.

@@ -64,7 +64,7 @@ func pendingOfOperation(o *hopper.Op, actor string) (journal.Name, bool) {
 	return journal.Name{}, false
 }
 
-// byCaptured returns the entries during which a pending entry with a reference was open.
+// byCaptured returns the entries that changed a pending entry with a reference.
 func (v *View) byCaptured(q *lookup) (found spans, err error) {
 	all, err := v.PendingEntries(books.PendingScan{Keys: books.Only(q.Captures), NoTags: true})
 	if err != nil {
@@ -76,6 +76,9 @@ func (v *View) byCaptured(q *lookup) (found spans, err error) {
 		if p == nil || err != nil {
 			return found, err
 		}
-		found = append(found, span{p.Index, cmp.Or(p.Ended, v.at) + 1})
+		key := journal.AppendPairKey(nil, journal.PendingPrefix, p.Reference, p.Actor)
+		if found, err = v.addChanges(found, key); err != nil {
+			return nil, err
+		}
 	}
 }

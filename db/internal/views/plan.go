@@ -78,6 +78,7 @@ func (v *View) planOps(
 	}{
 		{q.Reference != "", v.byReference},
 		{q.Captures != "", v.byCaptured},
+		{q.Reverses != 0, v.byReverses},
 		{q.Among != nil && q.Among.Entries != nil, amongEntries},
 		{q.Among != nil && q.Among.Accounts != nil, func(q *lookup) (spans, error) {
 			return v.byAccounts(q.Among.Accounts, p.r, few())

@@ -6,11 +6,12 @@ import (
 
 	"juno"
 	"juno/db/internal/columns"
+	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 
 // Few entries are reversed, and only a Reverse does it. So a view that is asked for many finds the
-// reversals in the blocks, and looks up only the entries that they name. An entry stays reversed,
+// reversals in the blocks, and looks up only the entries that they name. No reversal goes away,
 // so the ledger keeps what was found, and later views go on from there.
 
 // reversedEntries are the entries of the log of which any part was reversed. It does not change.
@@ -105,12 +106,19 @@ func (v *View) reversedNames(from juno.Index, limit int) (names []journal.Name, 
 	defer reader.Close()
 	defer held.Release()
 	for block := range scan.Blocks() {
-		b, err := reader.Read(block, 1<<columns.Reverses|1<<columns.Actor)
+		b, err := reader.Read(block, 1<<columns.Reverses|1<<columns.Actor|1<<columns.Mark|
+			1<<columns.LogIndex|1<<columns.Entry)
 		if err != nil {
 			return nil, false, err
 		}
 		for row := range b.Rows {
-			if name := b.Texts[columns.Reverses].At(row); len(name) > 0 {
+			if markOf(b.Texts[columns.Mark].At(row)) == effects.ReversesOther {
+				e, err := v.entryAt(depthOps, juno.Index(b.Ints[columns.LogIndex][row]))
+				if err != nil {
+					return nil, false, err
+				}
+				names = append(names, e.statements[b.Ints[columns.Entry][row]].Reversed(e.actor))
+			} else if name := b.Texts[columns.Reverses].At(row); len(name) > 0 {
 				client := actors.Text(b.Codes[columns.Actor][row])
 				names = append(names, journal.Name{Reference: string(name), Client: client})
 			}
@@ -120,4 +128,41 @@ func (v *View) reversedNames(from juno.Index, limit int) (names []journal.Name, 
 		}
 	}
 	return names, true, nil
+}
+
+// byReverses returns the entries that may reverse those of one command: each has changed their
+// references.
+func (v *View) byReverses(q *lookup) (found spans, _ error) {
+	if q.Reverses > v.at {
+		return nil, nil
+	}
+	if q.Reverses < v.l.FirstEntry() { // only the command has the references
+		return nil, errTooMany
+	}
+	e, err := v.entryAt(depthOps, q.Reverses)
+	if err != nil {
+		return nil, err
+	}
+	names := []string{e.groupReference()}
+	for i := range e.moves {
+		names = append(names, e.storedName(&e.moves[i]))
+	}
+	for i := 0; i < len(names) && err == nil; i++ {
+		if names[i] != "" {
+			found, err = v.addChanges(found, journal.AppendReferenceKey(nil, names[i], e.actor))
+		}
+	}
+	return found, err
+}
+
+// addChanges adds the retained entries that wrote an element.
+func (v *View) addChanges(found spans, key []byte) (spans, error) {
+	for at := v.at; at > v.l.base && v.ctx.Err() == nil; {
+		value, changed, err := v.l.store.Element(key, at)
+		if value == nil || changed <= v.l.base || err != nil {
+			return found, err
+		}
+		found, at = found.add(changed), changed-1
+	}
+	return found, v.ctx.Err()
 }

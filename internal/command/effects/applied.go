@@ -12,6 +12,7 @@ import (
 // OpStatement precedes the operations of a Reverse, a Capture or a program in the effects of a
 // result. Its Version is the place of the statement in the command. The postings of other
 // statements follow from the text, and a command that has only such statements has no effects.
+// Its Name and Value are Applied.Refunded, if that is set.
 const OpStatement hopper.OpKind = "statement"
 
 // Operations that only Applied.Operations gives.
@@ -33,6 +34,26 @@ const (
 type Applied struct {
 	journal.Statement
 	Ops []hopper.Op // of Entry.Program, or of a Do
+	// Refunded has the stored name of the entry that a Reverse has found, since juno.RulesHold.
+	Refunded journal.Name
+}
+
+// Reversed returns the stored name of the entry that a statement of a sender reverses. Its
+// reference is empty if the statement is no Reverse.
+func (a *Applied) Reversed(sender string) journal.Name {
+	if a.Refunded.Client != "" {
+		return a.Refunded
+	}
+	return journal.Name{Reference: a.Entry.Reverses, Client: sender}
+}
+
+// Heading returns the OpStatement of the statement at a place.
+func (a *Applied) Heading(place int) hopper.Op {
+	o := hopper.Op{Kind: OpStatement, Version: place}
+	if a.Refunded.Client != "" {
+		o.Name, o.Value = a.Refunded.Reference, hopper.Text(a.Refunded.Client)
+	}
+	return o
 }
 
 // VerbReader returns the memo and the operations of a command that was applied and is neither a
@@ -86,6 +107,8 @@ func distribute(all []Applied, effects string) error {
 			if current.Verb == journal.Capture {
 				current.Entry.Tags = nil
 			}
+			client, _ := o.Value.(hopper.Text)
+			current.Refunded = journal.Name{Reference: o.Name, Client: string(client)}
 		case o.Kind == OpStatement || current == nil:
 			return fmt.Errorf("%w: operation %s of no statement", juno.ErrMalformed, o)
 		case current.Verb == journal.Do:
@@ -103,9 +126,15 @@ func distribute(all []Applied, effects string) error {
 }
 
 // RefundsWithin reports whether a statement takes back money of an earlier one of its group. It has
-// lowered what is left of that one, so a reversal of the group leaves it out. The reversal of such
-// a refund counts again.
-func RefundsWithin(all []Applied, place int) (refunds bool) {
+// lowered what is left of that one, so a reversal of the group leaves it out. Before juno.RulesHold
+// the reversal of such a refund restored nothing, and so counts again.
+func RefundsWithin(all []Applied, place int, sender string) (refunds bool) {
+	if of := all[place].Refunded; of.Client != "" {
+		for i := 0; i < place && of.Client == sender && !refunds; i++ {
+			refunds = all[i].Entry.StoredName() == of.Reference
+		}
+		return refunds
+	}
 	name := all[place].Entry.Reverses
 	for i := place - 1; i >= 0 && name != ""; i-- {
 		if e := &all[i].Entry; e.Reference == name {

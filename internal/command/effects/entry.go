@@ -19,11 +19,24 @@ type Entry struct {
 	Tags            []journal.Tag // as it was posted
 	// Reverses and Captures are the references of the entries that it reverses and captures.
 	Reverses, Captures string
+	Mark               Mark
 	Payments           []Payment
 	// Lines are the postings. None stands for the debit and the credit of each payment, so that a
 	// plain transfer needs no memory for them.
 	Lines []Line
 }
+
+// Mark is a rare property of an entry; 0 is none. The numbers are part of the format of column
+// blocks, and no name begins with one.
+type Mark uint8
+
+// The marks.
+const (
+	Forced Mark = iota + 1
+	// ReversesOther is that of a Reverse with "of" or by id. Reverses and the sender do not name
+	// the entry that it reverses.
+	ReversesOther
+)
 
 // Postings yields the postings in order.
 func (e *Entry) Postings() iter.Seq[Line] {

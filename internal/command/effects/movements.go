@@ -89,12 +89,23 @@ func (m *Movements) Of(statements []Applied) []Entry {
 		if a.Verb != journal.Do || len(m.lines) > lines {
 			m.entries = append(m.entries, Entry{
 				Place: i, Date: a.Entry.Date, Reference: a.Entry.Reference, Memo: a.Entry.Memo,
-				Tags: a.Entry.Tags, Reverses: a.Entry.Reverses, Captures: a.captures(),
+				Tags: a.Entry.Tags, Captures: a.captures(), Mark: a.mark(),
+				Reverses: journal.VisibleName(a.Reversed("").Reference),
 				Payments: m.payments[payments:], Lines: m.lines[lines:],
 			})
 		}
 	}
 	return m.entries
+}
+
+func (a *Applied) mark() Mark {
+	switch e := &a.Entry; {
+	case e.Force:
+		return Forced
+	case e.ReversesID != "" || e.ReversesOf != "":
+		return ReversesOther
+	}
+	return 0
 }
 
 func (a *Applied) captures() string {

@@ -15,7 +15,8 @@ const (
 	opMemo hopper.OpKind = "memo"
 	opTag  hopper.OpKind = "tag"
 	// opExpire and opDue name a pending entry that ended at its deadline: Name is its reference,
-	// and Value its client. The operations of a Capture follow opDue.
+	// and Value its client. The operations of a Capture follow opDue. If that is dated before its
+	// commit day, the Version of opDue is the date.
 	opExpire hopper.OpKind = "expire"
 	opDue    hopper.OpKind = "due"
 )
@@ -89,7 +90,9 @@ func RecordDue(all []Applied) (ops []hopper.Op) {
 		a := &all[i]
 		if a.Verb == journal.Capture {
 			client := hopper.Text(a.Target.Client)
-			ops = append(ops, hopper.Op{Kind: opDue, Name: a.Target.Reference, Value: client})
+			ops = append(ops, hopper.Op{
+				Kind: opDue, Name: a.Target.Reference, Value: client, Version: int(a.Entry.Date),
+			})
 		}
 		ops = append(ops, a.Recorded()...)
 	}
@@ -113,6 +116,7 @@ func Due(r *juno.Result) (all []Applied, _ error) {
 			all = append(all, Ended(journal.Expire, q))
 		case o.Kind == opDue:
 			all = append(all, Ended(journal.Capture, q))
+			all[len(all)-1].Entry.Date = journal.Date(o.Version)
 		case len(all) == 0:
 			return nil, fmt.Errorf("%w: operation %s of no statement", juno.ErrMalformed, o)
 		default:

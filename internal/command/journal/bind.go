@@ -53,7 +53,7 @@ func (t Template) Uses() (map[int]Use, *Error) {
 
 func (t Template) parse(b *binding) (*Command, *Error) {
 	b.source = t.Source
-	c, s := new(Command), scanner{text: t.Text, atomic: true, binding: b}
+	c, s := new(Command), scanner{text: t.Text, rules: juno.RulesVersion(), binding: b}
 	if s.command(c, nil); s.err != nil {
 		return nil, s.err
 	}

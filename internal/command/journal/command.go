@@ -124,10 +124,14 @@ type Entry struct {
 	// Nonce makes the texts of equal entries differ. It is not part of the entry's content.
 	Nonce string
 
-	// One of these three gives the postings.
-	Postings []Posting
-	Program  string // Hopper
-	Reverses string // reference of an earlier entry of the same client
+	// One of these four gives the postings.
+	Postings   []Posting
+	Program    string // Hopper
+	Reverses   string // reference of an earlier entry
+	ReversesID string // id of an earlier entry
+
+	ReversesOf string // the client of that entry; empty for the sender, or for any with an id
+	Force      bool   // Post, Capture: the payers may pass their floors and the status blocked
 
 	Hold *Hold // makes a Post pending
 	// Amount, or else Postings, is the part of another entry that a Reverse or a Capture posts, or

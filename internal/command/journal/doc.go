@@ -12,9 +12,9 @@
 //	           | "unchanged" "since" N | "moves" TEXT )
 //	statement  = "Open" TEXT { setting | "owner" TEXT }
 //	           | "SetAccount" TEXT { setting | "status" STATUS }
-//	           | "Post" { header | hold } ( postings | "run" PROGRAM )
-//	           | "Reverse" TEXT { header | part }
-//	           | "Capture" TEXT { header | "of" TEXT | part | "keep" }
+//	           | "Post" { header | hold | "force" } ( postings | "run" PROGRAM )
+//	           | "Reverse" ( TEXT | "id" ( TEXT | DIGITS ) ) { header | "of" TEXT | part }
+//	           | "Capture" TEXT { header | "of" TEXT | part | "keep" | "force" }
 //	           | "Adjust" TEXT { header | "of" TEXT | part | deadline }
 //	           | "Void" TEXT { header | "of" TEXT }
 //	           | "Tag" TEXT TEXT TEXT { header | "of" TEXT }
@@ -42,5 +42,6 @@
 //
 // What the parser accepts, and the code with which it refuses, is part of the rules. Version 4 adds
 // "id", "batch", "expect moves", "state", groups without members, holds, parts, "currencies",
-// "blocked", "ahead" and the verbs Capture, Adjust, Void, Tag, Price and Assert.
+// "blocked", "ahead" and the verbs Capture, Adjust, Void, Tag, Price and Assert. Version 5 adds
+// "force", and to Reverse "of" and the id in place of the reference.
 package journal

@@ -77,8 +77,13 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 	case Assert:
 		b = st.Assertion.appendText(b)
 	}
+	return st.appendClauses(b, nonces)
+}
+
+// appendClauses appends the Entry and the Target of a statement.
+func (st *Statement) appendClauses(b []byte, nonces bool) []byte {
 	e := &st.Entry
-	b = appendClause(b, " ", e.Reverses)
+	b = e.AppendReversed(b)
 	tags := e.Tags
 	if t := st.Target; t != nil {
 		b = appendClause(b, " ", t.Reference)
@@ -96,6 +101,9 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 	}
 	if b = appendTags(appendClause(b, " memo ", e.Memo), tags); nonces {
 		b = appendClause(b, " nonce ", e.Nonce)
+	}
+	if e.Force && st.Verb == Post {
+		b = append(b, " force"...)
 	}
 	if e.Program != "" {
 		return append(append(b, " run "...), e.Program...)
@@ -115,7 +123,16 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 	if st.Target != nil {
 		b = st.Target.appendText(b)
 	}
+	if e.Force && st.Verb != Post {
+		b = append(b, " force"...)
+	}
 	return b
+}
+
+// AppendReversed appends a blank and the words by which a Reverse names its entry.
+func (e *Entry) AppendReversed(b []byte) []byte {
+	b = appendClause(appendClause(b, " ", e.Reverses), " id ", e.ReversesID)
+	return appendClause(b, " of ", e.ReversesOf)
 }
 
 func appendPostingsText(b []byte, postings []Posting) []byte {

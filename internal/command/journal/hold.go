@@ -27,10 +27,14 @@ func (t *Target) Name(sender string) Name {
 	return Name{Reference: t.Reference, Client: cmp.Or(t.Client, sender)}
 }
 
-// hold takes the clauses of a pending Post, between which those of the header may stand.
+// hold takes force or the clauses of a pending Post, between which those of the header may stand.
 func (s *scanner) hold(e *Entry) {
 	if c := s.peek(); c == 'd' || c == 'c' { // a plain Post need not read the word twice
 		return
+	}
+	for s.takeWord("force") {
+		s.force(e)
+		s.header(e)
 	}
 	if !s.takeWord("pending") {
 		return
@@ -44,6 +48,8 @@ func (s *scanner) hold(e *Entry) {
 	switch s.token = pending; {
 	case e.Reference == "":
 		s.fail(juno.CodeSyntax, "a pending entry needs a ref, by which it is captured or voided")
+	case e.Force || s.atWord("force"):
+		s.fail(juno.CodeSyntax, "a pending entry cannot be forced: force its Capture")
 	case e.Date != 0 || e.ID != "":
 		s.fail(juno.CodeSyntax, "a pending entry moves no money, so it has no date and no id: "+
 			"give them to its Capture")
@@ -51,6 +57,15 @@ func (s *scanner) hold(e *Entry) {
 		s.fail(juno.CodeSyntax, "then capture needs a deadline: until or for")
 	}
 }
+
+func (s *scanner) force(e *Entry) {
+	s.needs(juno.RulesHold, "force")
+	s.once("force", e.Force)
+	e.Force = true
+}
+
+// atWord reports whether a word comes next.
+func (s scanner) atWord(w string) bool { return s.word() == w }
 
 // holdClause takes one clause of a hold, and reports whether there was one.
 func (s *scanner) holdClause(h *Hold) bool {
@@ -74,7 +89,7 @@ func (s *scanner) holdClause(h *Hold) bool {
 }
 
 var targetClauses = map[Verb]string{
-	Capture:  "of, ref, date, memo, tag, amount, debit, credit or keep",
+	Capture:  "of, ref, date, memo, tag, amount, debit, credit, keep or force",
 	Adjust:   "of, ref, memo, amount, debit, credit, until or for",
 	Void:     "of, ref or memo",
 	Annotate: "of, ref or memo",
@@ -114,6 +129,12 @@ func (s *scanner) clauses(st *Statement, wanted string) {
 		case word == "of" && st.Target != nil:
 			s.once(word, st.Target.Client != "")
 			st.Target.Client = s.name("a client")
+		case word == "of":
+			s.needs(juno.RulesHold, "reversing the entry of another client")
+			s.once(word, e.ReversesOf != "")
+			e.ReversesOf = s.name("a client")
+		case word == "force" && st.Verb == Capture:
+			s.force(e)
 		case parts && (word == "amount" || word == "debit" || word == "credit"):
 			s.part(word, e)
 		case word == "keep" && st.Verb == Capture:

@@ -3,6 +3,7 @@ package journal
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"juno"
 	"juno/internal/command/syntax"
@@ -19,6 +20,53 @@ func (s *scanner) id() string {
 	return id
 }
 
+// reversed takes the reference or the id of the entry that a Reverse names.
+func (s *scanner) reversed(e *Entry) {
+	if !s.takeWord("id") {
+		e.Reverses = s.name("the reference of the entry to reverse")
+		return
+	}
+	s.needs(juno.RulesHold, "reversing by id")
+	e.ReversesID = s.word()
+	if e.ReversesID == "" || strings.Trim(e.ReversesID, "0123456789") != "" {
+		s.at = s.token
+		e.ReversesID = s.name("the id of the entry to reverse")
+	}
+	if err := CheckID(e.ReversesID); err != nil {
+		s.fail(juno.CodeSyntax, "want the id that an entry was given, not %.80q: %v", e.ReversesID,
+			err)
+	}
+}
+
+// IDMark precedes the id of an entry without a reference where the state keeps that entry as a
+// Reference, since juno.RulesHold. No name has this byte.
+const IDMark = "\x02"
+
+// StoredName returns the name of the entry's Reference: its reference, or else IDMark and its id.
+// It is empty if the entry has neither.
+func (e *Entry) StoredName() string {
+	if e.Reference != "" || e.ID == "" {
+		return e.Reference
+	}
+	return IDMark + e.ID
+}
+
+// VisibleName returns the reference that a stored name is, or "" if it stands for an id.
+func VisibleName(stored string) string {
+	if strings.HasPrefix(stored, IDMark) {
+		return ""
+	}
+	return stored
+}
+
+func decodeStoredName(d *juno.Decoder) string {
+	name := d.Text(len(IDMark) + juno.NameBytesMax)
+	if err := juno.CheckName(strings.TrimPrefix(name, IDMark)); err != nil {
+		d.Fail("%v", err)
+	}
+	return name
+}
+
 // IDPrefix begins the key of an IDUse in the state; the id follows. These keys come after those of
 // all references, since no name has the second byte.
 const IDPrefix = string(ReferenceKind) + "\xff"
@@ -30,21 +78,30 @@ func AppendIDKey(b []byte, id string) []byte { return append(append(b, IDPrefix.
 type IDUse struct {
 	Index     juno.Index
 	Statement int // place in the command, from 0
+	// Name has the client of the statement since juno.RulesHold, and its reference if it has one.
+	Name
 }
 
-const idUseVersion = 1
+const idUseVersion, idUseNamedVersion = 1, 2
 
 // AppendIDUse appends the canonical bytes of u: version (1), index (uvarint), statement (uvarint).
+// Version 2 has the client and the reference (texts) after the version.
 func AppendIDUse(b []byte, u IDUse) []byte {
-	b = juno.AppendUvarint(append(b, idUseVersion), uint64(u.Index))
-	return juno.AppendUvarint(b, uint64(u.Statement))
+	if u.Client == "" {
+		b = append(b, idUseVersion)
+	} else {
+		b = juno.AppendText(juno.AppendText(append(b, idUseNamedVersion), u.Client), u.Reference)
+	}
+	return juno.AppendUvarint(juno.AppendUvarint(b, uint64(u.Index)), uint64(u.Statement))
 }
 
 // ParseIDUse reads what AppendIDUse wrote.
-func ParseIDUse(value []byte) (IDUse, error) {
+func ParseIDUse(value []byte) (u IDUse, _ error) {
 	d := juno.NewDecoder(value)
-	d.Version(idUseVersion, "id")
-	u := IDUse{Index: juno.Index(d.Uvarint()), Statement: d.Count(juno.CommandTextBytesMax)}
+	if takeVersion(d, value, idUseNamedVersion, "id") == idUseNamedVersion {
+		u.Client, u.Reference = d.Name(), d.Text(juno.NameBytesMax)
+	}
+	u.Index, u.Statement = juno.Index(d.Uvarint()), d.Count(juno.CommandTextBytesMax)
 	if err := d.Done(); err != nil {
 		return IDUse{}, fmt.Errorf("id: %w", err)
 	}

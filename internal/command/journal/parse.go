@@ -28,7 +28,7 @@ func (c *Command) ParseUnder(rules uint8, text string) *Error {
 		postings = c.Statements[0].Entry.Postings[:0]
 	}
 	*c = Command{Statements: c.Statements[:0]}
-	s := scanner{text: text, atomic: rules >= juno.RulesAtomic}
+	s := scanner{text: text, rules: rules}
 	s.command(c, postings)
 	return s.err
 }
@@ -73,7 +73,7 @@ func (s *scanner) group(c *Command) {
 			s.want("ref, expect, or { and the statements of the group")
 		}
 	}
-	if s.atomic && c.Conditional() && s.take('}') {
+	if s.atomic() && c.Conditional() && s.take('}') {
 		return
 	}
 	for s.err == nil {
@@ -90,7 +90,7 @@ func (s *scanner) group(c *Command) {
 }
 
 func (s *scanner) precondition(c *Command) {
-	if s.atomic && s.takeWord("moves") {
+	if s.atomic() && s.takeWord("moves") {
 		s.once("expect moves", c.Moves != "")
 		c.Moves = s.name("a digest")
 		return
@@ -107,7 +107,7 @@ func (s *scanner) expectation() (e Expectation) {
 		return e
 	}
 	e.Account = s.name("an account")
-	if s.atomic && s.takeWord("state") {
+	if s.atomic() && s.takeWord("state") {
 		e.State = s.name("a digest")
 		return e
 	}
@@ -131,7 +131,7 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 	}
 	switch st.Verb = Verb(s.oneOf(verbs, what)); st.Verb {
 	case Do:
-		if s.atomic && s.takeWord("id") {
+		if s.atomic() && s.takeWord("id") {
 			st.Entry.ID = s.id()
 		}
 		s.anyByte = true
@@ -144,8 +144,8 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 		s.hold(&st.Entry)
 		s.body(&st.Entry)
 	case Reverse:
-		st.Entry.Reverses = s.name("the reference of the entry to reverse")
-		s.clauses(st, "ref, date, memo, tag, amount, debit or credit")
+		s.reversed(&st.Entry)
+		s.clauses(st, "of, ref, date, memo, tag, amount, debit or credit")
 	case Capture, Adjust, Void, Annotate:
 		s.target(st)
 	case SetPrice:
@@ -156,7 +156,7 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 		s.period(st)
 	case SetQuota:
 		st.Client = s.name("a client")
-		st.Batch = s.atomic && s.takeWord("batch")
+		st.Batch = s.atomic() && s.takeWord("batch")
 		st.Limit = s.limitOfQuota(st.Batch)
 	case SetScope:
 		st.Client, st.Scope = s.name("a client"), s.scope()
@@ -178,11 +178,17 @@ func (s *scanner) ended() bool {
 	return c == ';' || c == '}' || s.at == len(s.text)
 }
 
+// atomic reports whether the words of juno.RulesAtomic are allowed.
+func (s *scanner) atomic() bool { return s.rules >= juno.RulesAtomic }
+
 // later refuses, under earlier rules, a word that juno.RulesAtomic adds.
-func (s *scanner) later(word string) {
-	if !s.atomic {
+func (s *scanner) later(word string) { s.needs(juno.RulesAtomic, word) }
+
+// needs refuses, under earlier rules, a word that a rules version adds.
+func (s *scanner) needs(rules uint8, word string) {
+	if s.rules < rules {
 		s.fail(juno.CodeSyntax, "%s needs rules version %d: an administrator raises the ledger to "+
-			"it with juno upgrade", word, juno.RulesAtomic)
+			"it with juno upgrade", word, rules)
 	}
 }
 
@@ -199,7 +205,7 @@ func (s *scanner) header(e *Entry) {
 			continue
 		}
 		switch word := s.word(); {
-		case word == "id" && s.atomic:
+		case word == "id" && s.atomic():
 			s.once(word, e.ID != "")
 			e.ID = s.id()
 		case word == "ref":
@@ -225,6 +231,9 @@ func (s *scanner) header(e *Entry) {
 
 func (s *scanner) body(e *Entry) {
 	if e.Hold == nil && s.takeWord("run") {
+		if e.Force {
+			s.fail(juno.CodeSyntax, "a program cannot be forced: list the postings")
+		}
 		e.Program = s.program()
 		return
 	}
@@ -242,7 +251,7 @@ func (s *scanner) postings(e *Entry) {
 		case len(e.Postings) == 0 && e.Hold != nil:
 			s.want("until, for, holder, then capture, debit or credit")
 		case len(e.Postings) == 0:
-			s.want("ref, date, memo, tag, pending, debit, credit or run")
+			s.want("ref, date, memo, tag, force, pending, debit, credit or run")
 		default:
 			s.want("debit or credit")
 		}

@@ -48,7 +48,7 @@ const PendingPostingsMax = 256
 // State is how far a pending entry has come. The numbers are part of the format.
 type State uint8
 
-// The states. All but the first are final.
+// The states. All but the first are final, except that a forced capture can follow an expiry.
 const (
 	StatePending State = iota + 1
 	StateCaptured
@@ -77,15 +77,29 @@ type Pending struct {
 	// released at the end.
 	Postings []Posting
 	Captured []juno.Amount // of each posting
+
+	// Lines are what is pending as it was written, if that differs from Postings without zeros.
+	// Like Unfunded, it is set since juno.RulesHold.
+	Lines []Posting
+	// Unfunded are the places in Postings of the debits that only the entry's own credits cover.
+	Unfunded []int
 }
 
-const pendingVersion = 1
+const pendingVersion, pendingLinesVersion = 1, 2
+
+func (p *Pending) version() uint8 {
+	if len(p.Lines)+len(p.Unfunded) > 0 {
+		return pendingLinesVersion
+	}
+	return pendingVersion
+}
 
 // AppendPending appends the canonical bytes of p: version (1), state (1), scheduled (1), holder
 // (text), index, time, expires, ended (uvarint each), code, memo (texts), tags (as in AppendTerms),
-// postings (as in AppendReference), and the captured amount of each.
+// postings (as in AppendReference), and the captured amount of each. Version 2 adds the lines (as
+// the postings) and unfunded (count, then uvarints).
 func AppendPending(b []byte, p *Pending) []byte {
-	b = juno.AppendBool(append(b, pendingVersion, byte(p.State)), p.Scheduled)
+	b = juno.AppendBool(append(b, p.version(), byte(p.State)), p.Scheduled)
 	b = juno.AppendUvarint(juno.AppendText(b, p.Holder), uint64(p.Index))
 	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(p.Time)), uint64(p.Expires))
 	b = juno.AppendText(juno.AppendUvarint(b, uint64(p.Ended)), string(p.Code))
@@ -93,13 +107,19 @@ func AppendPending(b []byte, p *Pending) []byte {
 	for _, amount := range p.Captured {
 		b = juno.AppendAmount(b, amount)
 	}
+	if p.version() == pendingLinesVersion {
+		b = juno.AppendUvarint(encodePostings(b, p.Lines), uint64(len(p.Unfunded)))
+		for _, at := range p.Unfunded {
+			b = juno.AppendUvarint(b, uint64(at))
+		}
+	}
 	return b
 }
 
 // ParsePending reads what AppendPending wrote.
 func ParsePending(value []byte) (p Pending, err error) {
 	d := juno.NewDecoder(value)
-	d.Version(pendingVersion, "pending entry")
+	version := takeVersion(d, value, pendingLinesVersion, "pending entry")
 	p.State, p.Scheduled, p.Holder = State(d.U8()), d.Bool(), d.Name()
 	if p.State < StatePending || p.State > StateExpired {
 		d.Fail("state %d", p.State)
@@ -111,6 +131,15 @@ func ParsePending(value []byte) (p Pending, err error) {
 	p.Captured = make([]juno.Amount, len(p.Postings))
 	for i := range p.Captured {
 		p.Captured[i] = d.Amount()
+	}
+	if version == pendingLinesVersion {
+		p.Lines = decodePostings(d)
+		for n := d.Count(len(p.Postings)); n > 0 && d.Err() == nil; n-- {
+			p.Unfunded = append(p.Unfunded, d.Count(len(p.Postings)-1))
+		}
+	}
+	if version != p.version() {
+		d.Fail("version %d without any of its fields", version)
 	}
 	return p, named(d.Done(), "pending entry")
 }

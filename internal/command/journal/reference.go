@@ -37,9 +37,10 @@ type Reference struct {
 	// a scheduled payment.
 	Posted juno.Index
 	// Left is what Reverse can still take back, if that is not Postings: after a reversal in part,
-	// and for the statements of a group that have no reference of their own.
+	// and for the statements of a group that have no reference of their own. A reversal under
+	// juno.RulesHold leaves an amount for each of Lines, and an earlier one a sum for each side.
 	Left []Posting
-	// Members are the references of the statements of a group that moved money.
+	// Members are the stored names of the statements of a group that moved money.
 	Members []string
 	// Notice is the message of the command's result, if it was applied.
 	Notice string
@@ -47,6 +48,28 @@ type Reference struct {
 	Contracted bool
 	// Date is the accounting date, if that is not the day of Time; of a group, the latest.
 	Date Date
+
+	// Refunds say from which entries its postings took money back, since juno.RulesHold.
+	Refunds []Refund
+	// Unnamed is Left of a group as it was before the group's first reversal under those rules.
+	Unnamed []Posting
+}
+
+// Refund says that the Lines [From, To) of an entry took money back from an earlier one.
+type Refund struct {
+	Name     // with a stored name
+	From, To int
+}
+
+// Lines returns the postings of an entry, or those of a group's entries that are no members.
+func (r *Reference) Lines() []Posting {
+	switch {
+	case len(r.Postings) > 0:
+		return r.Postings
+	case len(r.Unnamed) > 0:
+		return r.Unnamed
+	}
+	return r.Left
 }
 
 // Entry returns the entry of the log that has the postings.
@@ -77,7 +100,28 @@ func AppendReferenceKey(b []byte, reference, client string) []byte {
 	return append(append(append(append(b, ReferenceKind), reference...), 0), client...)
 }
 
-const referenceVersion, referenceExtendedVersion = 1, 2
+const referenceVersion, referenceExtendedVersion, referenceRefundsVersion = 1, 2, 3
+
+// version returns the lowest version that has all fields of r.
+func (r *Reference) version() uint8 {
+	switch {
+	case len(r.Refunds)+len(r.Unnamed) > 0:
+		return referenceRefundsVersion
+	case r.extended():
+		return referenceExtendedVersion
+	}
+	return referenceVersion
+}
+
+// takeVersion takes the first byte of a value, which is a version from 1 to newest.
+func takeVersion(d *juno.Decoder, value []byte, newest uint8, what string) uint8 {
+	version := newest
+	if len(value) > 0 {
+		version = min(max(value[0], 1), newest)
+	}
+	d.Version(version, what)
+	return version
+}
 
 // codeBytesMax bounds the code of a refusal.
 const codeBytesMax = 32
@@ -87,14 +131,22 @@ const codeBytesMax = 32
 // (count, then account (text), debit (1), amount, currency (text)), and for a refusal its code
 // (text). Version 2, of a reference that has any of these, has after the version: posted (uvarint),
 // left (as the postings), members (count, then texts), notice (text), contracted (1) and date
-// (uvarint).
+// (uvarint). Version 3 has before those: unnamed (as the postings) and refunds (count, then
+// reference and client (texts), from and to (uvarint each)).
 func AppendReference(b []byte, r *Reference) []byte {
-	if r.extended() {
-		b = juno.AppendUvarint(append(b, referenceExtendedVersion), uint64(r.Posted))
+	version := r.version()
+	b = append(b, version)
+	if version >= referenceRefundsVersion {
+		b = juno.AppendUvarint(encodePostings(b, r.Unnamed), uint64(len(r.Refunds)))
+		for _, of := range r.Refunds {
+			b = juno.AppendText(juno.AppendText(b, of.Reference), of.Client)
+			b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(of.From)), uint64(of.To))
+		}
+	}
+	if version >= referenceExtendedVersion {
+		b = juno.AppendUvarint(b, uint64(r.Posted))
 		b = juno.AppendText(encodeNames(encodePostings(b, r.Left), r.Members), r.Notice)
 		b = juno.AppendUvarint(juno.AppendBool(b, r.Contracted), uint64(r.Date))
-	} else {
-		b = append(b, referenceVersion)
 	}
 	b = juno.AppendUvarint(b, uint64(r.Index))
 	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(r.Time)), uint64(r.Statement))
@@ -131,19 +183,25 @@ func decodePostings(d *juno.Decoder) (all []Posting) {
 // ParseReference reads what AppendReference wrote.
 func ParseReference(value []byte) (r Reference, err error) {
 	d := juno.NewDecoder(value)
-	if len(value) > 0 && value[0] == referenceExtendedVersion {
-		d.Version(referenceExtendedVersion, "reference")
+	version := takeVersion(d, value, referenceRefundsVersion, "reference")
+	if version >= referenceRefundsVersion {
+		r.Unnamed = decodePostings(d)
+		for n := d.Count(d.Rest()); n > 0 && d.Err() == nil; n-- {
+			r.Refunds = append(r.Refunds, Refund{
+				Name{decodeStoredName(d), d.Name()}, d.Count(len(value)), d.Count(len(value)),
+			})
+		}
+	}
+	if version >= referenceExtendedVersion {
 		r.Posted, r.Left = juno.Index(d.Uvarint()), decodePostings(d)
 		for n := d.Count(d.Rest()); n > 0 && d.Err() == nil; n-- {
-			r.Members = append(r.Members, d.Name())
+			r.Members = append(r.Members, decodeStoredName(d))
 		}
 		r.Notice, r.Contracted = d.Text(juno.ResultTextBytesMax), d.Bool()
 		r.Date = optionalDate(d)
-		if !r.extended() {
-			d.Fail("version 2 without any of its fields")
-		}
-	} else {
-		d.Version(referenceVersion, "reference")
+	}
+	if version != r.version() {
+		d.Fail("version %d without any of its fields", version)
 	}
 	r.Index, r.Time = juno.Index(d.Uvarint()), juno.Millis(d.Uvarint())
 	r.Statement, r.ReversedBy = d.Count(juno.CommandTextBytesMax), juno.Index(d.Uvarint())
@@ -152,6 +210,11 @@ func ParseReference(value []byte) (r Reference, err error) {
 		copy(r.Group[:], d.Fixed(len(r.Group)))
 	}
 	r.Value, r.Postings = d.Text(juno.ResultTextBytesMax), decodePostings(d)
+	for _, of := range r.Refunds {
+		if of.From > of.To || of.To > len(r.Lines()) {
+			d.Fail("a refund of the postings [%d,%d) of %d", of.From, of.To, len(r.Lines()))
+		}
+	}
 	if d.Err() == nil && d.Rest() > 0 {
 		if r.Code = juno.Code(d.Text(codeBytesMax)); r.Code == "" {
 			d.Fail("empty code")

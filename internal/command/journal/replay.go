@@ -1,6 +1,8 @@
 package journal
 
 import (
+	"strings"
+
 	"juno"
 	"juno/internal/command/replay"
 )
@@ -16,6 +18,21 @@ func (r *Reference) Replay() juno.Result {
 	result := replay.Result(r.Index, r.Time, r.Value)
 	result.Message = r.Notice
 	return result
+}
+
+// StatementValue returns the value of the statement with the reference, without the values of the
+// other statements of its group.
+func (r *Reference) StatementValue() string {
+	all := Values(r.Value)
+	if r.Group == nil || all == nil {
+		return r.Value
+	}
+	for _, v := range all {
+		if v.Statement == r.Statement {
+			return strings.TrimSuffix(v.Value, "\n")
+		}
+	}
+	return ""
 }
 
 // Replayed returns the first outcome that a result of Replay stands for.

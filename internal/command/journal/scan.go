@@ -32,8 +32,8 @@ type scanner struct {
 	err   *Error
 	// anyByte allows the escape of a zero byte.
 	anyByte bool
-	// atomic allows what juno.RulesAtomic adds.
-	atomic bool
+	// rules is the version whose words are allowed.
+	rules uint8
 	// binding is set for the text of a Template.
 	binding *binding
 }

@@ -36,19 +36,37 @@ func amend(verb journal.Verb, reference string, a *juno.Amendment) Write {
 	return b.write(b.amendment(verb, reference, a))
 }
 
-// Refund returns the command that reverses a part of the entry with a reference.
-func Refund(reference string, a juno.Amendment) Write {
+// Refund returns the command that reverses a part of the entry with a reference, or with
+// Amendment.ByID an id.
+func Refund(entry string, a juno.Amendment) Write {
 	var b builder
-	st := b.amendment(journal.Reverse, reference, &a)
-	if *st.Target != (journal.Target{Reference: reference}) {
-		b.fail(juno.CodeSyntax, "refund", "it is of the sender's own entry, and has no of, keep "+
-			"or deadline")
-	}
+	st := b.reversal(entry, &a)
 	if !st.Entry.HasPart() { // most likely an unset variable, and the command would take back all
 		b.fail(juno.CodeSyntax, "amount", "a refund has an amount or postings")
 	}
-	st.Entry.Reverses, st.Target = reference, nil
 	return b.write(st)
+}
+
+// RefundAll is Refund for all that is left of the entry.
+func RefundAll(entry string, a juno.Amendment) Write {
+	var b builder
+	st := b.reversal(entry, &a)
+	if st.Entry.HasPart() {
+		b.fail(juno.CodeSyntax, "amount", "a reversal takes all that is left of the entry")
+	}
+	return b.write(st)
+}
+
+func (b *builder) reversal(entry string, a *juno.Amendment) journal.Statement {
+	st := b.amendment(journal.Reverse, entry, a)
+	if *st.Target != (journal.Target{Reference: entry, Client: a.Of}) {
+		b.fail(juno.CodeSyntax, "refund", "it has no keep and no deadline")
+	}
+	st.Entry.Reverses, st.Entry.ReversesOf, st.Target = entry, a.Of, nil
+	if a.ByID {
+		st.Entry.Reverses, st.Entry.ReversesID = "", entry
+	}
+	return st
 }
 
 // Tag returns the command that sets one tag of the entry with a reference.
@@ -67,8 +85,11 @@ func (b *builder) amendment(
 	verb journal.Verb, reference string, a *juno.Amendment,
 ) journal.Statement {
 	e := b.header(&juno.JournalEntry{
-		ID: a.ID, Reference: a.Reference, Date: a.Date, Memo: a.Memo, Tags: a.Tags,
+		ID: a.ID, Reference: a.Reference, Date: a.Date, Memo: a.Memo, Tags: a.Tags, Force: a.Force,
 	})
+	if a.ByID && verb != journal.Reverse {
+		b.fail(juno.CodeSyntax, "entry", "%s names it by its reference, and not by an id", verb)
+	}
 	if a.Postings != nil { // an empty list does not stand for the whole entry
 		e.Postings = b.postings(a.Postings)
 	}

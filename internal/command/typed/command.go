@@ -140,7 +140,7 @@ func (b *builder) write(st journal.Statement) Write {
 }
 
 func (b *builder) header(e *juno.JournalEntry) journal.Entry {
-	header := journal.Entry{Memo: b.text("memo", e.Memo), Tags: b.tags(e.Tags)}
+	header := journal.Entry{Memo: b.text("memo", e.Memo), Tags: b.tags(e.Tags), Force: e.Force}
 	if e.ID != "" {
 		header.ID = e.ID
 		b.check("id", journal.CheckID(e.ID))

@@ -169,24 +169,20 @@ func usesOf(ctx context.Context, query Query, at juno.Index, args ...juno.Value)
 
 // entriesAt returns the journal entries of one command.
 func entriesAt(ctx context.Context, query Query, index, at juno.Index) ([]juno.PostedEntry, error) {
-	heads, _, err := query.all(ctx, at, "SELECT entry, actor, reference, date, memo, tags, "+
-		"reverses_reference, reversed_by, committed_at FROM journal WHERE log_index = ? "+
-		"ORDER BY entry", juno.IndexValue(index))
+	const text = "SELECT entry, actor, reference, date, memo, tags, reverses_reference, " +
+		"reversed_by, committed_at, %s FROM journal WHERE log_index = ? ORDER BY entry"
+	heads, _, err := query.all(ctx, at, fmt.Sprintf(text, "forced"), juno.IndexValue(index))
+	if sqlquery.IsUndefined(err) { // nodes of earlier releases force nothing
+		heads, _, err = query.all(ctx, at, fmt.Sprintf(text, "0"), juno.IndexValue(index))
+	}
 	if err != nil {
 		return nil, err
 	}
-	lines, _, err := query.all(ctx, at, "SELECT entry, account, side, amount, currency "+
+	lines, _, err := query.all(ctx, at, "SELECT entry, account, side, currency, amount "+
 		"FROM postings WHERE log_index = ? ORDER BY op", juno.IndexValue(index))
 	postings := make(map[int64][]juno.Posting)
 	for _, row := range lines {
-		p := juno.Posting{
-			Account: row[1].Text, Side: juno.Credit, Amount: amountOf(row[3], &err),
-			Currency: row[4].Text,
-		}
-		if row[2].Text == "D" {
-			p.Side = juno.Debit
-		}
-		postings[row[0].Integer] = append(postings[row[0].Integer], p)
+		postings[row[0].Integer] = append(postings[row[0].Integer], postingOf(row[1:], &err))
 	}
 	ids, failed := idsAt(ctx, query, index, at)
 	err = errors.Join(err, failed)
@@ -197,6 +193,7 @@ func entriesAt(ctx context.Context, query Query, index, at juno.Index) ([]juno.P
 			JournalEntry: juno.JournalEntry{
 				Reference: row[2].Text, Date: row[3].Text, Memo: row[4].Text,
 				Postings: postings[row[0].Integer], ID: ids[row[0].Integer],
+				Force: row[9].Integer != 0,
 			},
 			Index: index, Client: row[1].Text, Reverses: row[6].Text,
 			ReversedBy: juno.Index(row[7].Integer), CommittedAt: juno.Millis(committed.UnixMilli()),

@@ -48,6 +48,9 @@ func (r *Rules) LookupPending(
 				e.Postings = append(e.Postings, pendingPosting(line[1:], &err))
 			}
 		}
+		if err == nil {
+			e.Life, err = LifeOfPending(ctx, query, reference, e.Index, read)
+		}
 		found = append(found, e)
 	}
 	if err != nil {
@@ -57,12 +60,21 @@ func (r *Rules) LookupPending(
 }
 
 func pendingPosting(row []juno.Value, err *error) juno.PendingPosting {
-	p := juno.PendingPosting{Captured: amountOf(row[4], err), Released: amountOf(row[5], err)}
-	p.Account, p.Side, p.Currency = row[0].Text, juno.Credit, row[2].Text
+	return juno.PendingPosting{
+		Posting: postingOf(row, err), Captured: amountOf(row[4], err),
+		Released: amountOf(row[5], err),
+	}
+}
+
+// postingOf reads the cells account, side, currency and amount, and adds a failure to err.
+func postingOf(row []juno.Value, err *error) juno.Posting {
+	p := juno.Posting{
+		Account: row[0].Text, Side: juno.Credit, Currency: row[2].Text,
+		Amount: amountOf(row[3], err),
+	}
 	if row[1].Text == "D" {
 		p.Side = juno.Debit
 	}
-	p.Amount = amountOf(row[3], err)
 	return p
 }
 
@@ -82,10 +94,11 @@ func timeOf(v juno.Value, err *error) juno.Millis {
 func namedBy(
 	ctx context.Context, query Query, reference string, index, at juno.Index,
 	entries []juno.PostedEntry,
-) (named []juno.PostedEntry, pending bool, _ error) {
+) (named []juno.PostedEntry, pending bool, err error) {
 	for i := range entries {
 		if entries[i].Reference == reference {
-			return entries[i : i+1], false, nil
+			entries[i].Life, err = lifeOfReference(ctx, query, reference, index, at)
+			return entries[i : i+1], false, err
 		}
 	}
 	rows, _, err := query.all(ctx, at, "SELECT body FROM commands WHERE log_index = ?",

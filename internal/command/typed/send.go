@@ -24,7 +24,7 @@ func (r *Rules) reach(ctx context.Context, query Query, least int64) (bool, erro
 	if r.version.Load() >= least {
 		return true, nil
 	}
-	version, err := r.At(ctx, query, 0)
+	version, err := r.ask(ctx, query, 0)
 	return int64(version) >= least, err
 }
 
@@ -35,6 +35,10 @@ func (r *Rules) At(ctx context.Context, query Query, at juno.Index) (uint8, erro
 	if known := r.version.Load(); at == 0 && known >= juno.RulesAtomic {
 		return uint8(known), nil
 	}
+	return r.ask(ctx, query, at)
+}
+
+func (r *Rules) ask(ctx context.Context, query Query, at juno.Index) (uint8, error) {
 	rows, _, err := query.all(ctx, at, "SELECT value FROM settings WHERE name = 'rules_version'")
 	if err != nil || len(rows) == 0 {
 		return 0, err
@@ -53,17 +57,24 @@ func (r *Rules) RequireAtomic(ctx context.Context, query Query) error {
 }
 
 func (r *Rules) requireAtomic(ctx context.Context, query Query, what string) error {
-	has, err := r.reach(ctx, query, juno.RulesAtomic)
+	return r.require(ctx, query, juno.RulesAtomic, what)
+}
+
+func (r *Rules) require(ctx context.Context, query Query, version int64, what string) error {
+	has, err := r.reach(ctx, query, version)
 	if err != nil || has {
 		return err
 	}
 	return &juno.RefusalError{Code: juno.CodeLanguage, Message: fmt.Sprintf(
-		"%s needs rules version %d: run juno upgrade", what, juno.RulesAtomic)}
+		"%s needs rules version %d: run juno upgrade", what, version)}
 }
 
-// RequireWords returns a *juno.RefusalError if a command has words of rules version 4 and the
+// RequireWords returns a *juno.RefusalError if a command has words of rules version 4 or 5 and the
 // ledger has earlier rules, under which it would be logged as a syntax error.
 func (r *Rules) RequireWords(ctx context.Context, query Query, c command.Parsed) error {
+	if what := c.NeedsRulesHold(); what != "" {
+		return r.require(ctx, query, juno.RulesHold, what)
+	}
 	if what := c.Needs(); what != "" {
 		return r.requireAtomic(ctx, query, what)
 	}

@@ -22,6 +22,7 @@ var (
 	sides          = enumeration("D, C")
 	accountKinds   = enumeration("asset, liability, equity, income, expense")
 	accountStates  = enumeration("open, blocked, frozen, closed")
+	pendingEvents  = enumeration("placed, adjusted, captured, voided, expired, failed")
 	pendingStates  = enumeration("pending, captured, voided, expired")
 	incomeSections = enumeration("income, expense, exchange difference, net income")
 	sheetSections  = enumeration("asset, liability, equity, retained earnings, " +
@@ -50,6 +51,9 @@ var domains = map[string]*Domain{
 	"journal.refunded_currency":   currencyCodes,
 	"keys.role":                   enumeration("client, operator, node, admin"),
 	"log.kind":                    {values: entryTypes()},
+	"pending_changes.event":       pendingEvents,
+	"pending_changes.side":        sides,
+	"pending_changes.state":       pendingStates,
 	"pending_entries.state":       pendingStates,
 	"pending_postings.side":       sides,
 	"pending_postings.state":      pendingStates,

@@ -44,7 +44,8 @@ var tables = map[string]table{
 	"transfers": {}, "postings": {}, "journal": {}, "journal_tags": {}, "entry_references": {},
 	"pending_entries": {}, "pending_postings": {}, "prices": {}, "assertions": {}, "imports": {},
 	"modules": {}, "functions": {}, "guards": {}, "events": {}, "orders.items": {},
-	"import_links": {empty: "no row of a statement matches an entry that was posted by hand"},
+	"pending_changes": {},
+	"import_links":    {empty: "no row of a statement matches an entry that was posted by hand"},
 
 	"balances":            {arguments: lastDay},
 	"balance_sheet":       {arguments: "('2024-08-31')"},
@@ -90,7 +91,7 @@ var (
 	positionColumns = strings.Fields(`transfer_id payment_id owner_key key_id public_key request_id
 		introduced_by revoked_by payload_hash prev_hash`)
 	// groupingColumns count the commands, or the statements within one.
-	groupingColumns = strings.Fields("entry op step version")
+	groupingColumns = strings.Fields("entry reverses_entry op step version")
 )
 
 // source is a table with the columns that the product lists for it.

@@ -177,7 +177,7 @@ var arrows = map[string]string{
 		"internal/command/transaction internal/access/caller internal/query " +
 		"internal/command/typed internal/access/scope gateway/explorer internal/sys/optional",
 	"gateway/explorer": ". internal/query internal/command/journal internal/access/scope " +
-		"internal/sql/times",
+		"internal/sql/times internal/command/typed",
 	"feed":    ". internal/text/redact vfs",
 	"objects": "internal/text/redact vfs",
 	"dataset": ". internal/query objects verify internal/keys/signing " +
@@ -368,7 +368,7 @@ var testArrows = map[string]string{
 	"internal/books/exporter": "datadir embedded internal/command/journal " +
 		"internal/books/bookfile internal/books/importer",
 	// Its pages are asked for as a browser does.
-	"gateway/explorer": "cluster contracts datadir embedded gateway verify",
+	"gateway/explorer": "cluster embedded gateway",
 }
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All

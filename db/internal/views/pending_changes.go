@@ -1,0 +1,154 @@
+package views
+
+import (
+	"cmp"
+	"errors"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/sql"
+	"juno/internal/command/journal"
+)
+
+// PendingChanges returns the changes of the pending entries with a reference, or of all, in the
+// order of the log.
+func (v *View) PendingChanges(
+	r sql.Range, reference string,
+) (sql.Cursor[books.PendingChange], error) {
+	if isSingle(r) {
+		return rowsOfSingle(v, r, v.pendingChanges), nil
+	}
+	plan, err := v.planOps(r, "", &lookup{EntryScan: books.EntryScan{Captures: reference}})
+	if err != nil {
+		return nil, err
+	}
+	entries, err := v.entriesOf(&plan)
+	if err != nil {
+		return nil, err
+	}
+	return rowsOfEntries(v, entries, r.Descending, v.pendingChanges), nil
+}
+
+// PendingChanges returns the changes of the accounts in the scope.
+func (l *limitedView) PendingChanges(
+	r sql.Range, reference string,
+) (sql.Cursor[books.PendingChange], error) {
+	all, err := l.v.PendingChanges(r, reference)
+	return filtered(l, all, err, func(c *books.PendingChange) (books.PendingChange, bool) {
+		shown := *c
+		if !l.isParty(c.Client, c.Holder) {
+			shown.Client, shown.Holder = "", ""
+		}
+		return shown, l.scope.Covers(c.Account)
+	})
+}
+
+// pendingChanges appends the rows of one log entry. The state has a pending entry only between
+// commands, so it is followed through the statements from there.
+func (v *View) pendingChanges(
+	rows []books.PendingChange, e *decoded,
+) (_ []books.PendingChange, err error) {
+	followed := map[journal.Name]*journal.Pending{}
+	for i := range e.statements {
+		st := &e.statements[i].Statement
+		name, ok := pendingOf(st, e.actor)
+		if !ok {
+			continue
+		}
+		p := followed[name]
+		if p == nil {
+			at := e.Index - 1
+			if st.Verb == journal.Post || st.Verb == journal.Expire { // for the holder and the code
+				at = e.Index
+			}
+			stored, _, err := v.pendingEntry(name, at)
+			if err != nil {
+				return nil, err
+			}
+			p, followed[name] = &stored, &stored
+		}
+		change := books.PendingChange{
+			LogIndex: e.Index, Entry: uint32(i), CommittedAt: e.Time, Name: name, Placed: p.Index,
+			Holder: p.Holder, Scheduled: p.Scheduled,
+		}
+		if rows, err = appendPendingChange(rows, change, p, st); err != nil {
+			return nil, err
+		}
+	}
+	return rows, nil
+}
+
+// appendPendingChange applies a statement to p, and completes c for each posting.
+func appendPendingChange(
+	rows []books.PendingChange, c books.PendingChange, p *journal.Pending, st *journal.Statement,
+) ([]books.PendingChange, error) {
+	sums, err := journal.Summed(st.Entry.Postings)
+	given := make(map[journal.Side]juno.Amount, len(sums))
+	for _, l := range sums {
+		given[l.Side()] = l.Amount
+	}
+	less := func(a, b juno.Amount) juno.Amount {
+		difference, failed := a.Sub(b)
+		err = errors.Join(err, failed)
+		return difference
+	}
+	reserved := st.Verb == journal.Expire ||
+		st.Verb != journal.Post && p.State == journal.StatePending
+	before := make([]juno.Amount, len(p.Postings))
+	for i := range p.Postings {
+		l := &p.Postings[i]
+		if reserved {
+			before[i] = l.Amount
+		}
+		switch {
+		case st.Verb == journal.Capture && given[l.Side()].Cmp(l.Amount) > 0:
+			l.Amount = juno.Amount{}
+		case st.Verb == journal.Capture:
+			l.Amount = less(l.Amount, given[l.Side()])
+		case st.Entry.Amount != nil:
+			l.Amount = st.Entry.Amount.Amount
+		case st.Entry.HasPart():
+			l.Amount = given[l.Side()]
+		}
+	}
+	advancePending(&c, p, st)
+	for i, l := range p.Postings {
+		c.PendingPosting = books.PendingPosting{Posting: l}
+		if st.Verb == journal.Capture {
+			c.Captured = given[l.Side()]
+		}
+		if p.State != journal.StatePending {
+			c.Amount = juno.Amount{}
+			if reserved {
+				c.Released = l.Amount
+			}
+		}
+		c.Delta = less(c.Amount, before[i])
+		rows = append(rows, c)
+	}
+	return rows, err
+}
+
+// advancePending gives p and c the state and the deadline after a statement, and names the event.
+func advancePending(c *books.PendingChange, p *journal.Pending, st *journal.Statement) {
+	switch st.Verb {
+	case journal.Post:
+		c.Event, p.State = "placed", journal.StatePending
+		p.Expires = st.Entry.Hold.Deadline.At(c.CommittedAt)
+	case journal.Adjust:
+		c.Event, p.Expires = "adjusted", cmp.Or(st.Target.Deadline.At(c.CommittedAt), p.Expires)
+	case journal.Capture:
+		c.Event = "captured"
+		if !st.Target.Keep || journal.AllZero(p.Postings) {
+			p.State = journal.StateCaptured
+		}
+	case journal.Void:
+		c.Event, p.State = "voided", journal.StateVoided
+	default:
+		c.Event, c.Code = "expired", p.Code
+		if p.Scheduled {
+			c.Event = "failed"
+		}
+	}
+	c.State, c.Expires = p.State, p.Expires
+}

@@ -1,0 +1,71 @@
+package state
+
+import (
+	"errors"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// payForced is post for an entry whose payers may pass their floors and the status blocked.
+func (j *journalRun) payForced(postings []journal.Posting) error {
+	if err := checkBalanced(postings); err != nil {
+		return err
+	}
+	j.m.slots = j.m.slots[:0]
+	if err := j.pay(postings); err != nil {
+		return err
+	}
+	for i := range j.m.slots {
+		s := &j.m.slots[i]
+		if !s.debited {
+			continue
+		}
+		err := j.checkMayLift(s.name, s.currency)
+		if refusal, ok := errors.AsType[*Refusal](err); ok && refusal.Code == juno.CodeAuth {
+			return refuse(refusal.Code, "force needs signers who could lift the floor and the "+
+				"status of account %s: %s", s.name, refusal.Message)
+		} else if err != nil {
+			return err
+		}
+		s.lift()
+	}
+	if err := j.checkPayments(); err != nil {
+		return err
+	}
+	return j.writeSlots()
+}
+
+// checkMayLift refuses signers whose SetAccount could not open an account and give it a negative
+// floor. It does not look at the balance, so that missing authority shows with the first payment
+// and not with the first overdraft. The owner's signature is that of the debit.
+func (j *journalRun) checkMayLift(name, currency string) error {
+	a, err := j.existing(name)
+	if err != nil {
+		return err
+	}
+	if a.terms == nil {
+		a.terms = &journal.Terms{Status: journal.StatusOpen}
+	}
+	lifted := journal.Settings{
+		Name: name, Status: journal.StatusOpen,
+		Floors: []journal.Limit{{Currency: currency, Amount: juno.NewAmount(-1)}},
+	}
+	if err := j.checkMaySet(a, &lifted); err != nil {
+		return err
+	}
+	return j.checkLimits(&lifted)
+}
+
+// lift removes the floor and the status blocked from a slot. Its account keeps them.
+func (s *slot) lift() {
+	s.floor = false
+	if s.terms == nil {
+		return
+	}
+	s.terms = new(*s.terms) // accounts share their terms
+	s.terms.Floors = nil
+	if s.terms.Status == journal.StatusBlocked {
+		s.terms.Status = journal.StatusOpen
+	}
+}

@@ -1,0 +1,151 @@
+package state
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
+)
+
+// Since juno.RulesHold, what is left to refund of an entry is its postings less what is left of its
+// refunds. So a change of one entry changes, in the other direction, the entry that it refunds, and
+// so on up to the first payment (ADR 0082).
+
+// storedEntry is a journal entry or a group with its stored name, and the element that it was read
+// from.
+type storedEntry struct {
+	*journal.Reference
+	name   journal.Name
+	before []byte
+}
+
+// storedEntry returns the entry with a stored name, or nil.
+func (r *run) storedEntry(q journal.Name) (*storedEntry, error) {
+	ref, before, err := r.referenceOf(q.Reference, q.Client)
+	if ref == nil || err != nil {
+		return nil, err
+	}
+	return &storedEntry{ref, q, before}, nil
+}
+
+// linkedEntry returns an entry that another names, and charges for it.
+func (r *run) linkedEntry(q journal.Name) (*storedEntry, error) {
+	e, err := r.storedEntry(q)
+	if e == nil {
+		return nil, cmp.Or(err, fmt.Errorf("%w: %s has no reference %q, which another one names",
+			juno.ErrMalformed, q.Client, q.Reference))
+	}
+	return e, r.chargeElement(e.before)
+}
+
+// rest returns the postings that a reversal without an amount takes back.
+func (e *storedEntry) rest() []journal.Posting {
+	if len(e.Left) > 0 {
+		return journal.WithoutZeros(e.Reversible())
+	}
+	return e.Reversible()
+}
+
+// leftByLine returns what is left of each of the entry's lines.
+func (e *storedEntry) leftByLine(sum *sums) []journal.Posting {
+	lines, left := e.Lines(), e.Reversible()
+	if len(left) == len(lines) {
+		return left
+	}
+	if len(left) == 0 {
+		return sum.less(lines, lines)
+	}
+	taken, ok := effects.Deduct(lines, left) // earlier rules kept a sum for each side
+	sum.overflowed = sum.overflowed || !ok
+	return sum.less(lines, taken)
+}
+
+// less subtracts the amounts of postings from those at the same places.
+func (s *sums) less(a, b []journal.Posting) []journal.Posting {
+	a = slices.Clone(a)
+	for i := range a {
+		a[i].Amount = s.sub(a[i].Amount, b[i].Amount)
+	}
+	return a
+}
+
+// noteRefund notes that the postings [from, to) of the i-th statement refund an entry.
+func (j *journalRun) noteRefund(i int, of journal.Name, from, to int) {
+	if !j.progress.follows(juno.RulesHold) {
+		return
+	}
+	if j.refunds == nil {
+		j.refunds = make(map[int][]journal.Refund)
+	}
+	j.refunds[i] = append(j.refunds[i], journal.Refund{Name: of, From: from, To: to})
+}
+
+// takeBack records that a part of an entry is refunded. left has the sums of the rest, which is all
+// that earlier rules keep.
+func (j *journalRun) takeBack(e *storedEntry, part, left []journal.Posting) error {
+	if j.progress.follows(juno.RulesHold) {
+		return j.changeLeft(e, part, false)
+	}
+	j.putLeft(e, left, journal.AllZero(left))
+	return nil
+}
+
+func (j *journalRun) putLeft(e *storedEntry, left []journal.Posting, reversed bool) {
+	e.ReversedBy, e.Left = 0, left
+	if reversed {
+		e.ReversedBy, e.Left = j.entry.Index, nil
+	}
+	j.rewriteReference(e.name.Reference, e.name.Client, e.before, e.Reference)
+}
+
+var (
+	refuseRefundedAgain = refuse(juno.CodeExcess, "it would repeat a refund that came back, and "+
+		"less than that is left of the refunded entry")
+	refuseAcrossEntries = refuse(juno.CodeAmount, "the postings pair accounts of different "+
+		"entries of a reversed group: balance those of each entry")
+)
+
+// changeLeft lowers what is left of an entry by a part of its postings, or else restores that part.
+func (j *journalRun) changeLeft(e *storedEntry, part []journal.Posting, restore bool) error {
+	var sum sums
+	lines, before := e.Lines(), e.leftByLine(&sum)
+	if restore {
+		before = sum.less(lines, before) // the part comes off what was refunded
+	}
+	after, ok := effects.Deduct(before, part)
+	if !ok {
+		return refuseRefundedAgain
+	}
+	change := sum.less(before, after)
+	if restore {
+		after = sum.less(lines, after)
+	}
+	if err := sum.err(); err != nil {
+		return err
+	}
+	if len(e.Postings) == 0 {
+		e.Unnamed = lines
+	}
+	j.putLeft(e, after, !restore && journal.AllZero(after))
+	for _, of := range e.Refunds {
+		part := swapped(change[of.From:of.To])
+		if journal.AllZero(part) && !journal.AllZero(lines[of.From:of.To]) {
+			continue
+		}
+		if checkBalanced(part) != nil {
+			return refuseAcrossEntries
+		}
+		refunded, err := j.linkedEntry(of.Name)
+		if err != nil {
+			return err
+		}
+		j.cost += int64(postingCost * len(refunded.Lines()))
+		if err := j.changeLeft(refunded, part, !restore); err != nil {
+			return err
+		}
+	}
+	return nil
+}

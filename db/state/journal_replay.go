@@ -1,0 +1,183 @@
+package state
+
+import (
+	"cmp"
+	"slices"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// repeats returns the outcome of an applied command that this one repeats, or nil if its first
+// reference is new. A use of that reference for other content is refused.
+func (j *journalRun) repeats() (*journal.Reference, error) {
+	c := j.parsed
+	j.lead = c.Reference
+	for i := range c.Statements {
+		j.lead = cmp.Or(j.lead, c.Statements[i].Entry.Reference)
+	}
+	if j.lead == "" {
+		return nil, nil
+	}
+	var written journal.Digest
+	if c.Group {
+		written = j.groupContent()
+		j.group = new(written)
+	}
+	byStatement := j.progress.follows(juno.RulesHold)
+	if byStatement && len(c.Expect) > 0 { // a retry reads again, and has other preconditions
+		bare := *c
+		bare.Expect = nil
+		*j.group = j.digest(bare.AppendContent)
+	}
+	first, _, err := j.reference(j.lead)
+	switch {
+	case first == nil || err != nil:
+		return nil, err
+	case c.Group && first.Group != nil && (*first.Group == *j.group || *first.Group == written):
+		return first, nil
+	case byStatement && c.Reference == "":
+		return j.repeatsStatements(first)
+	case c.Sole() != nil:
+		return j.repeatsStatement(0, first)
+	case byStatement:
+		return nil, j.refuseOther(j.lead, first, "a group with a ref is compared in its order")
+	}
+	return nil, j.refuseOther(j.lead, first,
+		"a group is compared whole, with its conditions and in its order")
+}
+
+// repeatsStatements returns the outcome of a command each of whose statements was applied before,
+// in whatever groups: their values, at the newest of their entries. lead is the use of the
+// command's first reference.
+func (j *journalRun) repeatsStatements(lead *journal.Reference) (*journal.Reference, error) {
+	var outcome journal.Reference
+	var values []byte
+	partlyNew := false
+	for i := range j.parsed.Statements {
+		name := j.parsed.Statements[i].Entry.Reference
+		first, err := j.earlierUse(name, lead)
+		if first != nil && err == nil {
+			_, err = j.repeatsStatement(i, first)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if first == nil {
+			partlyNew = true
+			continue
+		}
+		if first.Index > outcome.Index {
+			outcome.Index, outcome.Time = first.Index, first.Time
+		}
+		outcome.Value, outcome.Notice = first.StatementValue(), cmp.Or(outcome.Notice, first.Notice)
+		if more := journal.AppendValue(values, i, outcome.Value); len(more) <= j.valueBytesMax() {
+			values = more
+		}
+	}
+	if partlyNew {
+		return nil, refusePartlyNew(j.lead, lead)
+	}
+	if len(j.parsed.Statements) > 1 {
+		outcome.Value = string(values)
+	}
+	return &outcome, nil
+}
+
+// earlierUse returns the use of a statement's reference, which may be empty, or nil.
+func (j *journalRun) earlierUse(name string, lead *journal.Reference) (*journal.Reference, error) {
+	switch name {
+	case "":
+		return nil, nil
+	case j.lead:
+		return lead, nil
+	}
+	first, value, err := j.reference(name)
+	if err != nil {
+		return nil, err
+	}
+	return first, j.chargeElement(value)
+}
+
+// repeatsStatement returns the first use of the i-th statement's reference, or refuses the
+// statement if it has other content.
+func (j *journalRun) repeatsStatement(i int, first *journal.Reference) (*journal.Reference, error) {
+	if first.Content == j.content(i) {
+		return first, nil
+	}
+	st := &j.parsed.Statements[i]
+	if difference := j.difference(st, first); difference != "" || !j.unified() {
+		return nil, j.refuseOther(st.Entry.Reference, first, difference)
+	}
+	return first, nil
+}
+
+// difference says how a statement differs from the first use of its reference, whose digest is
+// another. It returns "" if only the order of the postings does. It shows nothing of the first use,
+// which may be outside the sender's scope.
+func (j *journalRun) difference(st *journal.Statement, first *journal.Reference) string {
+	switch {
+	case first.Group != nil && *first.Group == first.Content:
+		return "it is the reference of a group"
+	case st.Entry.Program != "":
+		return "a program is compared as written, so 80 is not 80.00, and so are the date, the " +
+			"memo and the tags"
+	case st.Verb == journal.Reverse:
+		return "it reverses another entry or none, or has another amount, date, memo or tags"
+	case st.Target != nil || st.Entry.Hold != nil:
+		return "it is of another command, or has another entry, amount, keep, deadline, holder, " +
+			"memo or tags"
+	case !slices.EqualFunc(journal.Sorted(st.Entry.Postings), journal.Sorted(first.Postings),
+		func(a, b journal.Posting) bool { return journal.Compare(a, b) == 0 }):
+		return "it has other postings"
+	}
+	reordered := *st
+	reordered.Entry.Postings = first.Postings
+	if j.digest(reordered.AppendContent) == first.Content {
+		return ""
+	}
+	reordered.Entry.Force = !reordered.Entry.Force
+	if j.digest(reordered.AppendContent) == first.Content {
+		return "only one of them has force"
+	}
+	return "it has the same postings, but another date, memo or tags, or they came from a " +
+		"program or a reversal"
+}
+
+func refuseUsed(name string, first *journal.Reference) *Refusal {
+	return refuse(juno.CodeReference, "reference %q was used by entry %d for other content", name,
+		first.Index)
+}
+
+// refuseOther is refuseUsed with the difference.
+func (j *journalRun) refuseOther(name string, first *journal.Reference, why string) *Refusal {
+	if !j.unified() {
+		return refuseUsed(name, first)
+	}
+	return refuse(juno.CodeReference, "%s: %s", refuseUsed(name, first).Message, why)
+}
+
+// refusePartlyNew refuses a group that would apply only in part.
+func refusePartlyNew(name string, first *journal.Reference) *Refusal {
+	return refuse(juno.CodeReference, "reference %q was used by entry %d for the same content, "+
+		"and other parts of the group are new or have no ref", name, first.Index)
+}
+
+// checkUnused refuses the reference of a group's i-th statement if it was used. repeats has looked
+// at that of any other command.
+func (j *journalRun) checkUnused(i int) error {
+	name := j.parsed.Statements[i].Entry.Reference
+	if name == "" || !j.parsed.Group {
+		return nil
+	}
+	first, _, err := j.reference(name)
+	switch {
+	case first == nil || err != nil:
+		return err
+	case first.Index == j.entry.Index:
+		return refuse(juno.CodeReference, "reference %q is used twice in the group", name)
+	case j.progress.follows(juno.RulesHold) && first.Content == j.content(i):
+		return refusePartlyNew(name, first)
+	}
+	return refuseUsed(name, first)
+}

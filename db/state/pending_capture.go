@@ -1,0 +1,178 @@
+package state
+
+import (
+	"cmp"
+	"slices"
+
+	"juno"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
+)
+
+// capture executes a Capture, the i-th statement.
+func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) (err error) {
+	e, keep := &st.Entry, st.Target.Keep
+	if err := j.checkCapturable(p, e.Force); err != nil {
+		return err
+	}
+	pending := p.lines()
+	part, lines := slices.Clone(p.Postings), pending
+	if e.HasPart() {
+		if part, err = j.partOf(p.name.Reference, p.Postings, e); err != nil {
+			return err
+		}
+		lines = j.linesOf(part, e)
+	}
+	if err := j.inheritTags(p, e); err != nil {
+		return err
+	}
+	e.Postings, e.Memo = lines, cmp.Or(e.Memo, p.Memo)
+	if e.Force {
+		err = j.forcePending(p, part, lines, keep)
+	} else {
+		err = j.payPending(p, part, lines)
+	}
+	if err != nil {
+		return err
+	}
+	switch whole := journal.AllZero(p.Postings); {
+	case !whole && p.exchanges():
+		return refuse(juno.CodeAmount, "%q is in several currencies, and is captured whole",
+			p.name.Reference)
+	case whole || !keep:
+		p.Code = ""
+		if err := j.end(p, journal.StateCaptured); err != nil {
+			return err
+		}
+	case len(p.Lines) > 0:
+		left, ok := effects.Deduct(pending, lines)
+		if !ok {
+			return refuseSum
+		}
+		j.setLines(p, journal.WithoutZeros(left))
+	}
+	return j.record(i, st.Recorded())
+}
+
+// checkCapturable is checkHolder and checkOpen, but a forced capture may follow the expiry.
+func (j *journalRun) checkCapturable(p *pendingEntry, force bool) error {
+	if err := j.checkHolder(p, nil, "capture"); err != nil {
+		return err
+	}
+	expires := p.State == journal.StatePending && !p.Scheduled
+	if force && (expires || p.State == journal.StateExpired) {
+		return nil
+	}
+	return j.checkOpen(p)
+}
+
+// inheritTags gives a capture the tags that its pending entry has now, besides its own.
+func (j *journalRun) inheritTags(p *pendingEntry, e *journal.Entry) error {
+	later, _, err := j.annotations(p.name)
+	if err != nil {
+		return err
+	}
+	tags := p.Tags
+	for _, a := range later {
+		tags = journal.MergeTags(tags, []journal.Tag{a.Tag})
+	}
+	if e.Tags = journal.MergeTags(tags, e.Tags); len(e.Tags) > journal.TagsMax {
+		return refuse(juno.CodeSize, "with those of %q the entry has more than %d tags; "+
+			"tag KEY \"\" leaves one out", p.name.Reference, journal.TagsMax)
+	}
+	return nil
+}
+
+// payPending posts lines whose sums are a part of what is pending. The funds and the room were
+// reserved, so only the status of an account or an unfunded debit can forbid that. After a refusal
+// nothing is written.
+func (r *run) payPending(p *pendingEntry, part, lines []journal.Posting) error {
+	left := slices.Clone(p.Postings)
+	if err := deduct(p.name.Reference, left, part, "pending"); err != nil {
+		return err
+	}
+	var sum sums
+	r.m.slots = r.m.slots[:0]
+	moves := !journal.AllZero(lines)
+	for _, l := range lines {
+		at, err := r.slot(l.Account, l.Currency)
+		if err != nil {
+			return err
+		}
+		if moves && l.Amount.Sign() == 0 {
+			continue // it reserved nothing, so its account may have been closed
+		}
+		s := &r.m.slots[at]
+		if err := checkStatus(s.name, s.terms, l.Debit); err != nil {
+			return r.conceal(s.name, err)
+		}
+		s.balance.Amount = sum.add(s.balance.Amount, l.Change())
+	}
+	captured := p.capturedWith(part, &sum)
+	if err := sum.err(); err != nil {
+		return err
+	}
+	for _, at := range p.Unfunded {
+		if err := r.checkUnfunded(&part[at]); err != nil {
+			return err
+		}
+	}
+	p.Postings, p.Captured = left, captured
+	if err := r.release(part); err != nil {
+		return err
+	}
+	return r.writeSlots()
+}
+
+// capturedWith returns the captured amounts after one more part.
+func (p *pendingEntry) capturedWith(part []journal.Posting, sum *sums) []juno.Amount {
+	captured := make([]juno.Amount, len(part))
+	for i := range part {
+		captured[i] = sum.add(p.Captured[i], part[i].Amount)
+	}
+	return captured
+}
+
+// checkUnfunded refuses a capture that takes a debit without the credit that was to cover it, if
+// the account has no other funds.
+func (r *run) checkUnfunded(debit *journal.Posting) error {
+	if debit.Amount.Sign() == 0 {
+		return nil
+	}
+	s := &r.m.slots[r.findSlot(debit.Account, debit.Currency)]
+	if s.balance.Amount.Cmp(s.initial) >= 0 {
+		return nil
+	}
+	c := s.change(s.initial, s.balance.Amount)
+	c.held = &journal.Held{Debits: beyond(s.held.Debits, debit.Amount.Neg())}
+	return r.conceal(s.name, r.checkFloor(c))
+}
+
+// forcePending is payPending for a forced capture. That is a payment of its own, which uses up as
+// much of the entry as there is. With keep it cannot exceed the entry: the rest would not balance.
+func (j *journalRun) forcePending(p *pendingEntry, part, lines []journal.Posting, keep bool) error {
+	if err := j.checkPayersInScope(p, lines); err != nil {
+		return err
+	}
+	covered, left := slices.Clone(part), slices.Clone(p.Postings)
+	for i := range covered {
+		if !keep && covered[i].Amount.Cmp(left[i].Amount) > 0 {
+			covered[i].Amount = left[i].Amount
+		}
+	}
+	if err := deduct(p.name.Reference, left, covered, "pending"); err != nil {
+		return err
+	}
+	var sum sums
+	p.Postings, p.Captured = left, p.capturedWith(part, &sum)
+	if err := sum.err(); err != nil {
+		return err
+	}
+	if p.State == journal.StatePending {
+		if err := j.release(covered); err != nil {
+			return err
+		}
+	}
+	j.chargeReversal(lines)
+	return j.payForced(lines)
+}

@@ -1,0 +1,59 @@
+package db
+
+import (
+	"testing"
+
+	"juno"
+	"juno/db/internal/views"
+)
+
+func TestTablesOfAPaymentsLife(t *testing.T) {
+	w := newWriter()
+	w.genesis.Open, w.genesis.Contracts = false, juno.RulesHold
+	w.log = newMemoryLog(juno.Pos{Hash: w.genesis.ID()})
+	const pay = ` debit "ann" 50 USD, credit "bob" 50 USD`
+	w.text(`CreateCurrency USD 2`)
+	w.text(`Group { Open "ann" floor none; Open "fees"; Open "bob" owner "bob" }`)
+	w.text(`Group { Post ref "sale" force` + pay + `; Post id "7"` + pay + ` }`)
+	w.asBob(`Reverse "sale" of "alice" ref "back"`)
+	w.text(`Reverse "back" of "bob" amount 20 USD`) // 5
+	w.asBob(`Reverse id "7"`)
+	w.text(`Group { Post ref "h" pending for 1 second` + pay + `; Adjust "h" amount 60 USD; ` +
+		`Capture "h" amount 15 USD keep }`)
+	w.text(`Post ref "rent" pending for 2 seconds then capture debit "ann" 9 USD, ` +
+		`credit "bob" 8 USD, credit "fees" 1 USD`)
+	w.time += 7 * 24 * 3600 * 1000
+	w.log.append(w.entry(juno.EntryNoop, nil))
+	w.log.append(w.entry(juno.EntryNoop, nil)) // 10
+	w.text(`Capture "h" amount 48 USD force`)
+	for range 20 * views.PointCost { // so that lookups use the indexes and the blocks
+		w.text(`Post` + pay)
+	}
+	l := mustOpen(t, w.smallBlocks(t.TempDir(), 4))
+	mustApply(t, l, w.log.entries...)
+	const placedOn = "(SELECT date FROM journal WHERE log_index = 7)"
+	checkQueries(t, mustEngine(t, l), []queryCase{
+		{"SELECT log_index, entry FROM journal WHERE forced", "3|0;11|0"},
+		{
+			"SELECT log_index, reverses, reverses_entry, reverses_reference, reverses_actor " +
+				"FROM journal WHERE reverses IS NOT NULL",
+			"4|3|0|sale|alice;5|4|0|back|bob;6|3|1|NULL|alice",
+		},
+		{"SELECT count(reverses_reference), min(reverses_reference) FROM journal", "2|back"},
+		{"SELECT log_index FROM journal WHERE reverses = 3", "4;6"},
+		{"SELECT entry, reversed_by FROM journal AS OF 4 WHERE reversed_by IS NOT NULL", "0|4"},
+		{"SELECT entry, reversed_by FROM journal WHERE reversed_by IS NOT NULL", "1|6"},
+		{"SELECT log_index, refunded FROM journal WHERE refunded > 0", "3|30;3|50;4|20"},
+		{"SELECT reference FROM entry_references", "back;h;rent;sale"},
+		{"SELECT log_index FROM journal WHERE captures_reference = 'h'", "7;11"},
+		{
+			"SELECT event, state, amount, delta, captured, released FROM pending_changes " +
+				"WHERE reference = 'h' AND side = 'D'",
+			"placed|pending|50|50|0|0;adjusted|pending|60|10|0|0;captured|pending|45|-15|15|0;" +
+				"expired|expired|0|-45|0|45;captured|captured|0|0|48|0",
+		},
+		{"SELECT source, target, amount FROM pending_entries AS OF 8", "ann|bob|45;ann|NULL|9"},
+		{"SELECT max(log_index) FROM journal WHERE date = " + placedOn, "10"},
+		{"SELECT book_balance FROM balances(" + placedOn + ") WHERE account = 'fees'", "1"},
+	})
+}

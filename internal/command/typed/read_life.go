@@ -1,0 +1,198 @@
+package typed
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	sqlquery "juno/internal/query"
+)
+
+// place is the position of a statement: the columns log_index and entry.
+type place struct{ index, entry int64 }
+
+// wholeGroup is the entry of a place that stands for all statements of a command.
+const wholeGroup = -1
+
+// lifeEvent is an event with its links to others.
+type lifeEvent struct {
+	juno.PaymentEvent
+	place
+	reverses place
+}
+
+// life collects the events of one payment. After an error it runs no further query.
+type life struct {
+	ctx    context.Context
+	query  Query
+	at     juno.Index
+	events []lifeEvent
+	err    error
+}
+
+// LifeOfEntry returns juno.PostedEntry.Life of the journal entry at a place in a command.
+func LifeOfEntry(
+	ctx context.Context, query Query, index juno.Index, entry int64, at juno.Index,
+) ([]juno.PaymentEvent, error) {
+	l := life{ctx: ctx, query: query, at: at}
+	return l.around(l.entryAt(place{int64(index), entry}))
+}
+
+// lifeOfReference is LifeOfEntry for the entry with a reference.
+func lifeOfReference(
+	ctx context.Context, query Query, reference string, index, at juno.Index,
+) ([]juno.PaymentEvent, error) {
+	l := life{ctx: ctx, query: query, at: at}
+	return l.around(l.entries(int64(index), "j.log_index = ?2 AND j.reference = ?3",
+		juno.IndexValue(index), juno.TextValue(reference)))
+}
+
+// LifeOfPending returns juno.PendingEntry.Life of the entry that a command placed.
+func LifeOfPending(
+	ctx context.Context, query Query, reference string, placed, at juno.Index,
+) ([]juno.PaymentEvent, error) {
+	l := life{ctx: ctx, query: query, at: at}
+	l.addPending(reference, int64(placed))
+	return l.result()
+}
+
+// around returns the life of a journal entry, if one is given.
+func (l *life) around(first []lifeEvent) ([]juno.PaymentEvent, error) {
+	for len(first) > 0 && first[0].reverses.entry != wholeGroup {
+		earlier := l.entryAt(first[0].reverses)
+		if len(earlier) == 0 {
+			break
+		}
+		first = earlier
+	}
+	if len(first) > 0 && first[0].Event == "captured" {
+		for _, row := range l.rows(first[0].index, "SELECT placed_index FROM pending_changes "+
+			"WHERE log_index = ?1 AND entry = ?2 LIMIT 1", juno.IntegerValue(first[0].entry)) {
+			l.addPending(first[0].Of, row[0].Integer)
+		}
+	} else {
+		l.addWithReversals(first)
+	}
+	if len(l.events) == 1 && l.events[0].Event == "posted" {
+		l.events = nil
+	}
+	return l.result()
+}
+
+func (l *life) result() (all []juno.PaymentEvent, _ error) {
+	if sqlquery.IsUndefined(l.err) {
+		return nil, nil // nodes of earlier releases lack the columns
+	}
+	slices.SortStableFunc(l.events, func(a, b lifeEvent) int {
+		return cmp.Or(cmp.Compare(a.index, b.index), cmp.Compare(a.entry, b.entry))
+	})
+	for _, e := range l.events {
+		all = append(all, e.PaymentEvent)
+	}
+	return all, l.err
+}
+
+// rows runs a query whose first parameter is the first log index to read. The log may begin later.
+func (l *life) rows(from int64, text string, args ...juno.Value) (rows [][]juno.Value) {
+	if l.err != nil {
+		return nil
+	}
+	args = append([]juno.Value{juno.IntegerValue(from)}, args...)
+	rows, _, l.err = l.query.all(l.ctx, l.at, text, args...)
+	if gap, ok := sqlquery.AsMissingHistory(l.err); ok {
+		args[0] = juno.IndexValue(gap.Last + 1)
+		rows, _, l.err = l.query.all(l.ctx, l.at, text, args...)
+	}
+	return rows
+}
+
+func (l *life) entryAt(p place) []lifeEvent {
+	return l.entries(p.index, "j.log_index = ?2 AND j.entry = ?3", juno.IntegerValue(p.index),
+		juno.IntegerValue(p.entry))
+}
+
+// entries returns the journal entries from a log index on that meet a condition.
+func (l *life) entries(from int64, where string, args ...juno.Value) (all []lifeEvent) {
+	for _, row := range l.rows(from, "SELECT j.log_index, j.entry, j.committed_at, j.actor, "+
+		"j.reference, p.account, p.side, p.currency, p.amount, j.forced, j.captures_reference, "+
+		"j.reverses_reference, j.reverses, coalesce(j.reverses_entry, -1) "+
+		"FROM journal j CROSS JOIN postings p WHERE p.log_index = j.log_index "+
+		"AND p.entry = j.entry AND j.log_index >= ?1 AND "+where+
+		" ORDER BY j.log_index, j.entry, p.op, p.side DESC", args...) {
+		all = l.appendPosting(all, row)
+		e := &all[len(all)-1]
+		e.Event, e.Force, e.Of = "posted", row[9].Integer != 0, row[10].Text+row[11].Text
+		e.reverses = place{row[12].Integer, row[13].Integer}
+		if row[10].Text != "" {
+			e.Event = "captured"
+		} else if e.reverses.index != 0 {
+			e.Event = "reversed"
+		}
+	}
+	return all
+}
+
+// appendPosting adds the posting of a row to the last event, or to a new one.
+func (l *life) appendPosting(all []lifeEvent, row []juno.Value) []lifeEvent {
+	if at := (place{row[0].Integer, row[1].Integer}); len(all) == 0 || all[len(all)-1].place != at {
+		all = append(all, lifeEvent{place: at, PaymentEvent: juno.PaymentEvent{
+			Index: juno.Index(at.index), CommittedAt: timeOf(row[2], &l.err), Client: row[3].Text,
+			Reference: row[4].Text,
+		}})
+	}
+	e := &all[len(all)-1]
+	e.Postings = append(e.Postings, postingOf(row[5:], &l.err))
+	return all
+}
+
+// addPending adds the changes of a pending entry, its captures and their reversals.
+func (l *life) addPending(reference string, placed int64) {
+	var changes []lifeEvent
+	captured, name := map[place]bool{}, juno.TextValue(reference)
+	for _, row := range l.rows(placed, "SELECT log_index, entry, committed_at, actor, reference, "+
+		"account, side, currency, iif(event IN ('placed', 'adjusted'), amount, released), event, "+
+		"iif(state = 'pending', expires_at, NULL) FROM pending_changes WHERE log_index >= ?1 "+
+		"AND reference = ?2 AND placed_index = ?3 ORDER BY log_index, entry",
+		name, juno.IntegerValue(placed)) {
+		event := row[9].Text
+		if event == "captured" {
+			captured[place{row[0].Integer, row[1].Integer}], event = true, "released"
+			if amountOf(row[8], &l.err).Sign() == 0 {
+				continue
+			}
+		}
+		changes = l.appendPosting(changes, row)
+		e := &changes[len(changes)-1]
+		e.Event, e.ExpiresAt = event, timeOf(row[10], &l.err)
+	}
+	if len(captured) > 0 {
+		l.addWithReversals(slices.DeleteFunc(l.entries(placed, "j.captures_reference = ?2", name),
+			func(e lifeEvent) bool { return !captured[e.place] }))
+	}
+	l.events = append(l.events, changes...) // last, so that a release follows its capture
+}
+
+// reversedPerQuery bounds the entries whose reversals one query asks for.
+const reversedPerQuery = 500
+
+// addWithReversals adds journal entries, their reversals, and so on.
+func (l *life) addWithReversals(rest []lifeEvent) {
+	seen := map[place]bool{}
+	for len(rest) > 0 {
+		n := min(len(rest), reversedPerQuery)
+		reversed, indexes, from := map[place]bool{}, []string{}, rest[0].index
+		for _, e := range rest[:n] {
+			reversed[e.place], reversed[place{e.index, wholeGroup}] = true, true
+			indexes, from = append(indexes, fmt.Sprint(e.index)), min(from, e.index)
+		}
+		l.events, rest = append(l.events, rest[:n]...), rest[n:]
+		for _, e := range l.entries(from, "j.reverses IN ("+strings.Join(indexes, ", ")+")") {
+			if reversed[e.reverses] && !seen[e.place] {
+				seen[e.place], rest = true, append(rest, e)
+			}
+		}
+	}
+}
