@@ -62,10 +62,14 @@ func checkScript(ctx context.Context, seed uint64, s script, c config) *failure 
 			failures[i] = inWorld(ctx, c, func(w *world) {
 				w.create()
 				w.run(s)
+				if c.events {
+					w.checkReplays(s)
+				}
 				w.catchUp()
 				visible[i] = w.observeLimited()
 				if c.secret == secret {
 					w.checkModel()
+					w.checkLives()
 					w.checkShell()
 					all[i] = w.observeAll(seed)
 				}

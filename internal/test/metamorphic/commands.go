@@ -35,7 +35,7 @@ var generators = []generator{
 	{"CreateCurrency", 1, 1, true, (*draw).createCurrency},
 	{"AdjustAccount", 1, 3, true, (*draw).issue},
 	{"ObserveAccount", 1, 1, false, (*draw).observeAccount},
-	{"ObserveAccounts", 1, 1, true, (*draw).observeAccounts},
+	{"ObserveAccounts", 1, 3, true, (*draw).observeAccounts},
 	{"transfer", 1, 3, false, (*draw).transfer},
 	{"#transfer", 1, 1, false, (*draw).primitiveTransfer},
 	{"program", 2, 3, false, (*draw).program},
@@ -56,6 +56,11 @@ var generators = []generator{
 	{"Tag", 4, 3, false, (*draw).tag},
 	{"Price", 4, 2, true, (*draw).price},
 	{"Assert", 4, 3, true, (*draw).assert},
+	{"Post", 5, 3, false, (*draw).postWithID},
+	{"Post", 5, 3, false, (*draw).postForced},
+	{"Capture", 5, 6, false, (*draw).captureForced},
+	{"Reverse", 5, 12, false, (*draw).returnRefund},
+	{"Reverse", 5, 8, false, (*draw).refundShare},
 }
 
 // always returns a command that applies, and changes nothing in the model.
@@ -123,7 +128,7 @@ func (d *draw) header(hidden bool) (entryName, string) {
 
 func journalEntry(name entryName, text string, postings []posting, date string) command {
 	return referenced(name, text, func(m *model) bool {
-		m.entries[name] = entry{left: postings}
+		m.entries[name] = newEntry(postings)
 		return m.pay(name.client, postings, date)
 	})
 }
@@ -162,7 +167,7 @@ func (d *draw) group() command {
 	reversible := d.rules >= 4
 	c := referenced(name, text, func(m *model) bool {
 		if reversible {
-			m.entries[name] = entry{slices.Concat(first, second), true}
+			m.entries[name] = entry{left: slices.Concat(first, second), group: true, whole: true}
 		}
 		return m.pay(name.client, first, "") && m.pay(name.client, second, "")
 	})
@@ -170,19 +175,83 @@ func (d *draw) group() command {
 	return c
 }
 
-func (d *draw) reverse() command {
+// postWithID draws a payment whose id is the text of its name. It may have no reference.
+func (d *draw) postWithID() command {
+	e := newEntry(d.postings())
+	e.hasID = true
+	name := d.name(outOfScope(e.left))
+	apply := func(m *model) bool {
+		m.entries[name] = e
+		return m.pay(name.client, e.left, "")
+	}
+	rest := fmt.Sprintf("id %q %s", name.reference, postingsText(e.left))
+	if d.oneIn(2) {
+		return command{text: "Post " + rest, apply: apply}
+	}
+	return referenced(name, fmt.Sprintf("Post ref %q %s", name.reference, rest), apply)
+}
+
+func (d *draw) postForced() command {
+	postings := d.postings()
+	if len(postings) == 2 && d.oneIn(2) {
+		postings = resized(postings, 70_000) // more than an account begins with
+	}
+	name, header := d.header(outOfScope(postings))
+	return referenced(name, "Post "+header+" force "+postingsText(postings), func(m *model) bool {
+		m.entries[name] = newEntry(postings)
+		return m.force(name.client, postings)
+	})
+}
+
+// refundable returns postings without the credits that the client cannot pay back.
+func (d *draw) refundable(postings []posting) []posting {
+	return slices.DeleteFunc(slices.Clone(postings), func(p posting) bool {
+		return p.amount > 0 && d.m.accounts[p.account].owner != d.client
+	})
+}
+
+func (d *draw) canReverse(e entry) bool { return len(d.refundable(e.left)) == len(e.left) }
+
+func (d *draw) reverse() command { return d.refund(d.canReverse) }
+
+func (d *draw) returnRefund() command {
+	return d.refund(func(e entry) bool { return e.refunds != entryName{} && d.canReverse(e) })
+}
+
+// refundShare draws a refund by one of several payees.
+func (d *draw) refundShare() command {
+	return d.refund(func(e entry) bool { return e.many && total(d.refundable(e.left)) > 0 })
+}
+
+// refund draws a reversal of an entry, which is mostly a suitable one.
+func (d *draw) refund(suitable func(entry) bool) command {
+	anyClient := d.rules >= 5
 	of, found := known(d, d.m.entries, func(n entryName, e entry) bool {
-		return n.client == d.client && e.left != nil && !slices.ContainsFunc(e.left,
-			func(p posting) bool { return d.m.accounts[p.account].owner != d.client })
+		return (n.client == d.client || anyClient) && len(e.left) > 0 && suitable(e)
 	})
 	if !found {
 		return command{}
 	}
-	e := d.m.entries[of]
-	name, header := d.header(of.hidden() && outOfScope(e.left))
-	amount, part := d.part(e.left)
-	return referenced(name, fmt.Sprintf("Reverse %q %s%s", of.reference, header, part),
-		func(m *model) bool { return of.client == name.client && m.reverse(of, amount) })
+	e, part := d.m.entries[of], portion{}
+	name, header := d.header(of.hidden() && !e.whole)
+	if e.many {
+		part = d.part(d.refundable(e.left), true)
+	} else if !e.whole {
+		part = d.part(e.left, false)
+	}
+	original := fmt.Sprintf("%q", of.reference)
+	if e.hasID {
+		original = "id " + original
+	} else if anyClient && of.client != d.client {
+		original += fmt.Sprintf(" of %q", of.client)
+	}
+	return referenced(name, "Reverse "+original+" "+header+part.clause(true), func(m *model) bool {
+		refund, ok := m.reverse(name.client, of, part)
+		if anyClient { // under earlier rules its reversal restores nothing
+			m.entries[name] = refund
+		}
+		return ok && (anyClient || of.client == name.client)
+	})
 }
 
 func (d *draw) tag() command {

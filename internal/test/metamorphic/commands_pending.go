@@ -1,6 +1,9 @@
 package metamorphic
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // A deadline either never comes or is imminent: the run waits for it before its next command. So no
 // verdict depends on the speed of the machine, not even on an engine that reads the real clock.
@@ -13,6 +16,10 @@ const (
 
 func (d *draw) reserve() command {
 	h := hold{postings: d.postings(), state: "pending", holder: d.client}
+	if d.rules < 5 { // these rules would sum them
+		h.postings = summed(h.postings)
+	}
+	h.lines = h.postings
 	if d.oneIn(3) {
 		h.holder = oneOf(d.Rand, clients...)
 	}
@@ -54,14 +61,40 @@ func (d *draw) onHold(
 
 func (d *draw) capture() command {
 	return d.onHold("Capture", func(of, as entryName) (string, func(*model) bool) {
-		amount, part := d.part(d.m.holds[of].postings)
-		keep := amount > 0 && d.oneIn(2)
+		postings, part := d.m.holds[of].postings, portion{}
+		if inOneCurrency(postings) {
+			part = d.part(postings, len(postings) > 2)
+		}
+		text, keep := part.clause(false), part.postings != nil && d.oneIn(2)
 		if keep {
-			part += " keep"
+			text += " keep"
 		}
-		return part, func(m *model) bool {
-			return m.holds[of].holder == as.client && m.capture(of, as, amount, keep)
+		return text, func(m *model) bool {
+			return m.holds[of].holder == as.client && m.capture(of, as, part, keep)
 		}
+	})
+}
+
+func inOneCurrency(all []posting) bool {
+	return !slices.ContainsFunc(all, func(p posting) bool { return p.currency != all[0].currency })
+}
+
+// captureForced draws a capture with a tip, or after the deadline.
+func (d *draw) captureForced() command {
+	of, found := known(d, d.m.holds, func(_ entryName, h hold) bool {
+		return len(h.postings)+len(h.expired) > 0 && h.holder == d.client
+	})
+	if !found || d.client != operator && !d.oneIn(4) {
+		return command{}
+	}
+	h, as, part := d.m.holds[of], d.name(of.hidden()), portion{}
+	if postings := slices.Concat(h.postings, h.expired); len(postings) == 2 && !d.oneIn(3) {
+		part.postings = resized(postings, total(postings)+d.amount())
+	}
+	text := fmt.Sprintf("Capture %q of %q ref %q%s force", of.reference, of.client, as.reference,
+		part.clause(false))
+	return referenced(as, text, func(m *model) bool {
+		return m.holds[of].holder == as.client && m.forceCapture(of, as, part)
 	})
 }
 

@@ -112,13 +112,37 @@ func (d *draw) postings() []posting {
 	return all
 }
 
-// part returns an amount for a refund or capture of postings and its clause, or 0 for all.
-func (d *draw) part(postings []posting) (int, string) {
-	if len(postings) != 2 || d.rules < 4 || d.oneIn(3) {
-		return 0, ""
+// part draws a part of postings, or all. Of many postings it lists some.
+func (d *draw) part(postings []posting, many bool) (part portion) {
+	sums := summed(postings)
+	switch {
+	case len(sums) == 0 || d.rules < 4 || many && d.rules < 5 || d.oneIn(3):
+		return part
+	case !many:
+		return portion{postings: resized(sums, 1+d.IntN(total(sums)*9/8))}
 	}
-	amount := 1 + d.IntN(total(postings)*9/8)
-	return amount, " amount " + money(amount, postings[0].currency)
+	for range 8 { // each takes at most a tenth, so that no side is used up
+		debit, credit := oneOf(d.Rand, sums...), oneOf(d.Rand, sums...)
+		most := min(-debit.amount, credit.amount) / 10
+		if most > 0 && debit.currency == credit.currency {
+			pair := resized([]posting{debit, credit}, 1+d.IntN(most))
+			part = portion{append(part.postings, pair...), true}
+		}
+	}
+	return part
+}
+
+// clause returns the words for a portion in a capture, or with swapped sides in a refund.
+func (p portion) clause(refund bool) string {
+	switch {
+	case p.postings == nil:
+		return ""
+	case !p.listed:
+		return " amount " + money(total(p.postings), p.postings[0].currency)
+	case refund:
+		return " " + postingsText(swapped(p.postings))
+	}
+	return " " + postingsText(p.postings)
 }
 
 // known returns one of the newest names whose value is suitable, and rarely another.

@@ -21,7 +21,7 @@ func TestWholeProduct(t *testing.T) {
 // longScript has enough steps to use every generator.
 func longScript() script {
 	v := vocabulary{juno.RulesVersion(), juno.RulesVersion()}
-	return drawScript(rand.New(rand.NewPCG(1, 0)), v, 300)
+	return drawScript(rand.New(rand.NewPCG(1, 0)), v, 600)
 }
 
 // ungenerated has the reasons for the verbs without a generator.
@@ -54,15 +54,42 @@ func TestEveryCommandIsGenerated(t *testing.T) {
 	}
 }
 
+func TestEveryClauseOfAPaymentApplies(t *testing.T) {
+	applied, m := "", newModel()
+	for _, st := range longScript() {
+		for i, applies := range st.predict(m) {
+			if applies {
+				applied += st.commands[i].text + "\n"
+			}
+		}
+	}
+	for _, pattern := range []string{
+		`Post .* force`, `Capture .* amount .* force`, `Capture .*" force`, `Capture .* debit`,
+		`Reverse id`, `Reverse \S+ of`, `Reverse .* debit`,
+	} {
+		if !regexp.MustCompile(pattern).MatchString(applied) {
+			t.Errorf("no applied command matches %s", pattern)
+		}
+	}
+	for _, e := range m.entries {
+		if m.entries[m.entries[e.refunds].refunds].refunds != (entryName{}) {
+			return
+		}
+	}
+	t.Error("no refund that came back is made again by a third reversal")
+}
+
 func TestEveryTableGetsRows(t *testing.T) {
 	t.Parallel()
 	// Waiting for deadlines would fill no further table.
-	s := slices.DeleteFunc(longScript()[:120], func(st step) bool {
+	s := slices.DeleteFunc(longScript()[:220], func(st step) bool {
 		return strings.Contains(st.String(), imminentDeadline)
 	})
 	failed := inWorld(t.Context(), reference(testenv.Juno(t), juno.RulesVersion()), func(w *world) {
 		w.create()
 		w.run(s)
+		w.checkLives()
+		w.feed()
 		for _, s := range w.sources(perLedger) {
 			if empty := len(w.ask(s.scan(perLedger))) == 0; empty != (s.empty != "") {
 				t.Errorf("the table %s needs either a generator of rows or a reason", s.Name)

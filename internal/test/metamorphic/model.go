@@ -50,11 +50,24 @@ type posting struct {
 type entry struct {
 	left  []posting // not refunded yet
 	group bool
+	// whole says that it is a group or stems from one, and many that it stems from more than two
+	// postings. Scripts refund no part of the first, and give no mere amount for the second.
+	whole, many bool
+	hasID       bool
+	refunds     entryName // the entry that it reverses, if any
+	amount      int       // the total that it was posted with
+	lines       []posting // as they were written; nil if they are the rest of another entry
+}
+
+func newEntry(postings []posting) entry {
+	return entry{left: postings, many: len(postings) > 2, amount: total(postings), lines: postings}
 }
 
 // hold is a pending entry.
 type hold struct {
 	postings      []posting // still pending
+	lines         []posting // as they were written; nil after a change
+	expired       []posting // what its deadline has released
 	holder, state string
 	captured      int
 	scheduled     bool
@@ -173,45 +186,6 @@ func (m *model) tillOn(date string) (sum int) {
 	return sum
 }
 
-// take divides postings into a part and the rest. The amount 0 takes all; any other needs a single
-// debit and credit.
-func take(postings []posting, amount int) (part, rest []posting, ok bool) {
-	if amount == 0 {
-		return postings, nil, len(postings) > 0
-	}
-	if len(postings) != 2 || amount > total(postings) {
-		return nil, nil, false
-	}
-	return resized(postings, amount), resized(postings, total(postings)-amount), true
-}
-
-func (m *model) reverse(of entryName, amount int) bool {
-	e := m.entries[of]
-	part, rest, ok := take(e.left, amount)
-	m.entries[of] = entry{rest, e.group}
-	var swapped []posting
-	for _, p := range part {
-		swapped = append(swapped, posting{p.balanceKey, -p.amount})
-	}
-	return ok && m.pay(of.client, swapped, "")
-}
-
-// capture pays a pending entry whatever the funds and limits are, as the entry with the name as.
-func (m *model) capture(of, as entryName, amount int, keep bool) bool {
-	h := m.holds[of]
-	part, rest, ok := take(h.postings, amount)
-	if !ok || !m.statusAllows(part) {
-		return false
-	}
-	m.move(part, "")
-	h.postings, h.captured = rest, h.captured+total(part)
-	m.holds[of], m.entries[as] = h, entry{left: part}
-	if !keep || rest == nil {
-		m.end(of, "captured")
-	}
-	return true
-}
-
 // resize sets the amount of a pending entry: the payer may raise it, and the holder lower it.
 func (m *model) resize(of entryName, client string, amount int) bool {
 	h := m.holds[of]
@@ -222,7 +196,7 @@ func (m *model) resize(of entryName, client string, amount int) bool {
 	if more := amount - total(h.postings); more > 0 {
 		allowed = m.allows(client, resized(h.postings, more))
 	}
-	h.postings = resized(h.postings, amount)
+	h.postings, h.lines = resized(h.postings, amount), nil
 	m.holds[of] = h
 	return allowed
 }
@@ -238,6 +212,10 @@ func (m *model) hasten(of entryName, client string) bool {
 func (m *model) end(of entryName, state string) bool {
 	h := m.holds[of]
 	open := h.state == "pending"
+	h.expired = nil
+	if state == "expired" {
+		h.expired = h.postings
+	}
 	h.postings, h.state, h.imminent = nil, state, false
 	m.holds[of] = h
 	return open
@@ -253,7 +231,7 @@ func (m *model) hasImminent() bool {
 func (m *model) passTime() {
 	m.try(command{apply: func(m *model) bool {
 		for name, h := range m.holds {
-			if h.imminent && (!h.scheduled || !m.capture(name, name, 0, false)) {
+			if h.imminent && (!h.scheduled || !m.capture(name, name, portion{}, false)) {
 				m.end(name, "expired")
 			}
 		}

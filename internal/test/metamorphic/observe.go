@@ -173,10 +173,16 @@ func (w *world) observeAll(seed uint64) observation {
 // feed returns the journal entries of the change feed and its events of pending entries, numbered.
 func (w *world) feed() []string {
 	check(w.backend(operator).AwaitExecuted(w.ctx, w.catchUp()))
-	var journal, pending []string
-	text := w.request(operator, http.MethodGet, "/v1/entries?limit=100000&journal=all", nil)
+	var journal, pending, changes []string
+	const path = "/v1/entries?limit=100000&journal=all&pending=all"
+	text := w.request(operator, http.MethodGet, path, nil)
+	w.checkFeed(text)
+	w.checkHistory()
 	for line := range bytes.Lines(text) {
-		var e struct{ Journal, Pending []map[string]any }
+		var e struct {
+			Journal, Pending []map[string]any
+			Changes          []map[string]any `json:"pending_changes"`
+		}
 		check(json.Unmarshal(line, &e))
 		for _, fields := range e.Journal {
 			delete(fields, "entry")
@@ -186,8 +192,12 @@ func (w *world) feed() []string {
 		for _, fields := range e.Pending {
 			pending = append(pending, fmt.Sprint(len(pending), fields))
 		}
+		for _, fields := range e.Changes {
+			fields["expires_at"] = fields["expires_at"] != nil
+			changes = append(changes, fmt.Sprint(len(changes), fields))
+		}
 	}
-	return normalize(append(journal, pending...))
+	return normalize(slices.Concat(journal, pending, changes))
 }
 
 // auditPackage writes and verifies a package, and returns the rows of its files about money.
