@@ -41,8 +41,8 @@ func (l *Ledger) rehearseDeadlines(visit func([]state.Write) bool) error {
 		return err
 	}
 	h.ForReading()
-	for index := head.Index + 1; ; index++ {
-		result, err := h.Execute(&juno.Entry{Index: index, Time: now, Type: juno.EntryNoop}, nil)
+	for index, kind := head.Index+1, juno.EntryTermStart; ; index, kind = index+1, juno.EntryNoop {
+		result, err := h.Execute(&juno.Entry{Index: index, Time: now, Type: kind}, nil)
 		if err != nil || result.Status != juno.StatusOK || !visit(h.Writes()) {
 			return err
 		}

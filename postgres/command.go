@@ -68,6 +68,7 @@ func (s *session) control(p *portal) error {
 		return s.closeCursor(c)
 	case dialect.Lock:
 		s.tx.Lock()
+		s.notice("WARNING", "01000", transaction.TableNotLocked, "")
 		return nil
 	case dialect.Listen:
 		return s.channelCommand(c.Tag)

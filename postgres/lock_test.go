@@ -1,11 +1,13 @@
 package postgres
 
 import (
+	"fmt"
 	"runtime"
 	"sync"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno/internal/command/transaction"
 )
@@ -112,4 +114,56 @@ func TestLockedPaymentsAllCommit(t *testing.T) {
 	}
 	workers.Wait()
 	l.begin("BALANCE", "7.5\n…")
+}
+
+func TestLocksOfEntries(t *testing.T) {
+	l := newLockers(t)
+	const hold = "CALL Post ref '%s' pending debit 'alice' 1 USD, credit 'bob' 1 USD; "
+	l.begin(fmt.Sprintf(hold+hold, "p1", "p2")+"PAYREF <1|'sale'); COMMIT", "…COMMIT\n")
+	const next = "SELECT p.reference FROM pending_entries p JOIN accounts a ON a.name = p.source " +
+		"AND a.currency = p.currency ORDER BY 1 LIMIT 1 FOR UPDATE OF p SKIP LOCKED"
+	first := l.begin(next, "p1\nSELECT 1\n")
+	l.begin(next, "p2\nSELECT 1\n")
+	l.begin(next, "SELECT 0\n")
+	l.begin("SELECT 1 FROM pending_postings WHERE account = 'bob' FOR UPDATE NOWAIT",
+		"55P03 … \"pending_postings\"\n")
+	voided := l.blocked(connect(t, l.url), "CALL Void 'p1'", "55000 …")
+	wantAnswer(t, first, "CALL Capture 'p1'; COMMIT", "CALL\nCOMMIT\n")
+	voided()
+
+	const sale = "SELECT 1 FROM transfers t JOIN accounts a ON a.name = t.target " +
+		"WHERE reference = 'sale' FOR UPDATE NOWAIT"
+	l.begin(sale, "1\n…")
+	l.begin("SELECT 1 FROM journal WHERE reference = 'sale' FOR SHARE NOWAIT", "55P03 …")
+	l.begin("SET LOCAL lock_timeout = 1; "+fmt.Sprintf(hold, "p3")+"COMMIT", "…55P03 …")
+}
+
+func TestLockThatIsNotTakenWarns(t *testing.T) {
+	config, err := pgx.ParseConfig(newLockers(t).url)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var warning string
+	config.OnNotice = func(_ *pgconn.PgConn, n *pgconn.Notice) { warning = n.Message }
+	conn, err := pgx.ConnectConfig(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close(t.Context())
+	const rows = transaction.RowsNotLocked
+	for text, want := range map[string]string{
+		lockBob:                                                  "",
+		"SELECT name FROM accounts FOR UPDATE":                   "",
+		"LOCK TABLE accounts NOWAIT":                             transaction.TableNotLocked,
+		"SELECT 1 FROM currencies FOR UPDATE":                    rows,
+		"SELECT count(*) FROM accounts FOR UPDATE":               rows,
+		"SELECT 1 FROM transfers FOR UPDATE":                     rows,
+		"SELECT * FROM (SELECT name FROM accounts FOR UPDATE) a": rows,
+	} {
+		warning = ""
+		wantAnswer(t, conn, "BEGIN; "+text+"; COMMIT", "…COMMIT\n")
+		if warning != want {
+			t.Errorf("%s: warning %q", text, warning)
+		}
+	}
 }

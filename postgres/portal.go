@@ -235,6 +235,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 		q := catalog.Query{Text: text, Types: p.of.statement.Types, Args: args}
 		if p.of.statement.Locking {
 			s.tx.Lock()
+			s.warnOfUnlocked()
 		}
 		return func(ctx context.Context) (rows, error) {
 			return s.queryCatalog(query.WithClock(ctx, clock), p, q)
@@ -256,8 +257,12 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 				return nil, err
 			}
 			q, p.writes = read, s.tx.Writes()
+			if s.tx.LeftUnlocked() {
+				s.warnOfUnlocked()
+			}
 		} else if p.of.statement.Locking {
 			s.tx.Lock() // the past cannot change, but what is read after it can
+			s.warnOfUnlocked()
 		}
 		rows, err := ledger.Query(ctx, q)
 		if err != nil {
@@ -275,6 +280,11 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 		}
 		return s.warnIfPartial(rows), nil
 	}
+}
+
+func (s *session) warnOfUnlocked() {
+	s.notice("WARNING", "01000", transaction.RowsNotLocked, "Accounts, pending entries, entries "+
+		"with a reference and rows of contracts can be locked, by the outermost SELECT.")
 }
 
 func sameColumn(a, b column) bool { return a.oid == b.oid && a.name == b.name }

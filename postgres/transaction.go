@@ -211,6 +211,12 @@ func (l signing) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	return l.server.ledger.Query(ctx, q)
 }
 
+// Tables implements transaction.Ledger.
+func (l signing) Tables(ctx context.Context) []juno.TableInfo {
+	schema, _ := l.ledger().Schema(ctx) // the query reports a ledger that cannot be read
+	return schema.Tables
+}
+
 // Submit implements transaction.Ledger.
 func (l signing) Submit(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,

@@ -43,17 +43,17 @@ var shorthands = strings.NewReplacer(
 	"<", "('alice', 'bob', ", ">", ", 'USD')", "|", ", 'USD', ",
 )
 
-// TestTransactionScripts runs testdata/transactions under rules versions 3 and 4. A line is
+// TestTransactionScripts runs testdata/transactions under rules versions 3 to 5. A line is
 // "SESSION: STATEMENTS => ANSWER", with shorthands. The lines of the answer are joined by " / ",
 // and … stands for any text. Sessions are on different servers. A line that begins with a version,
-// and the lines after "only VERSION", are for that version alone.
+// and the lines after "only VERSION", are for that version alone; 4 includes 5.
 func TestTransactionScripts(t *testing.T) {
 	paths, _ := filepath.Glob("testdata/transactions/*.txt")
 	if len(paths) == 0 {
 		t.Fatal("no scripts")
 	}
 	for _, path := range paths {
-		for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic} {
+		for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic, juno.RulesHold} {
 			t.Run(fmt.Sprint(filepath.Base(path), "/", rules), func(t *testing.T) {
 				runScript(t, path, rules)
 			})
@@ -69,9 +69,9 @@ func runScript(t *testing.T, path string, rules uint8) {
 	ledger, alice := shop(t, setRules(rules))
 	sessions := map[string]*pgx.Conn{}
 	for n, line := range strings.Split(string(script), "\n") {
-		line = strings.TrimPrefix(line, fmt.Sprint(rules, " "))
+		line = strings.TrimPrefix(line, fmt.Sprint(min(rules, 4), " "))
 		only, limited := strings.CutPrefix(line, "only ")
-		if limited && only != fmt.Sprint(rules) {
+		if limited && only != fmt.Sprint(rules) && only != fmt.Sprint(min(rules, 4)) {
 			return
 		}
 		if limited || line == "" || strings.ContainsAny(line[:1], "#34") {

@@ -55,6 +55,9 @@ func (l signing) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	return l.s.ledger.Query(ctx, q)
 }
 
+// Tables implements transaction.Ledger.
+func (l signing) Tables(context.Context) []juno.TableInfo { return l.s.ledger.Schema().Tables }
+
 // Submit implements transaction.Ledger.
 func (l signing) Submit(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
@@ -169,6 +172,7 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 		err = s.txn.Release(c.Name)
 	case c.Verb == dialect.Lock:
 		s.txn.Lock()
+		s.note("warning: " + transaction.TableNotLocked)
 	case c.Name == timeZoneSetting:
 		return s.timeZone(c)
 	case c.Verb == dialect.Show:

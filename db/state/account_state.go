@@ -6,8 +6,10 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/access/scope"
 	"juno/internal/command/cost"
 	"juno/internal/command/journal"
+	"juno/internal/command/statekey"
 )
 
 const accountStateTag = "juno1/account-state"
@@ -27,7 +29,8 @@ type AccountState struct {
 }
 
 // States calls yield for each of some accounts that a precondition of a client can name and the
-// reader of the view may see, until it returns an error. The view is as for Try.
+// reader of the view may see, until it returns an error. The view is as for Try. In place of an
+// account it takes a key of Rehearsal.Keys, of which it gives only the digest.
 func (m *Machine) States(
 	view View, client string, accounts []string, yield func(account string, s AccountState) error,
 ) error {
@@ -35,17 +38,27 @@ func (m *Machine) States(
 	if err != nil {
 		return err
 	}
-	r.client = client
+	reader := r.scope
+	r.client, r.scope = client, scope.Scope{}
 	if err := r.loadScope(); err != nil {
 		return err
 	}
+	sameScope := r.scope.For(client) == reader
+	r.scope = r.scope.Intersect(reader)
+	if reader.Limited() && !sameScope {
+		r.client = reader.Client()
+	}
 	for _, name := range accounts {
-		if !r.scope.Covers(name) || !hasState(name) {
+		k := statekey.Key(name)
+		if !r.shows(k) {
 			continue
 		}
-		s, err := stateOf(view, name)
+		s, _, err := r.stateOfKey(k)
 		if err != nil {
 			return err
+		}
+		if !sameScope && k.Lock().Kind() == statekey.Reference {
+			s.Digest = statekey.OtherScope + s.Digest
 		}
 		if err := yield(name, s); err != nil {
 			return err
@@ -90,28 +103,35 @@ func stateOf(view View, name string) (s AccountState, err error) {
 	return s, err
 }
 
-// checkState refuses a group that expects another state of an account.
+// checkState refuses a group that expects another state of an account, or of another key.
 func (j *journalRun) checkState(e *journal.Expectation) error {
-	if err := within(j.scope, "read account", e.Account); err != nil {
-		return err
+	k, digest := statekey.Account.Key(e.Account), e.State
+	if j.progress.follows(juno.RulesHold) {
+		k, digest = statekey.Expected(e.Account, e.State)
 	}
-	if !hasState(e.Account) {
+	switch {
+	case j.shows(k):
+	case k.Kind() != statekey.Account:
+		return refuse(juno.CodeConflict, "%q has no such state that the sender may read", e.Account)
+	case !j.scope.Covers(e.Account):
+		return within(j.scope, "read account", e.Account)
+	default:
 		return refuse(juno.CodeReserved, "account %s has no state", e.Account)
 	}
 	if j.cost == 0 { // only the first scan waits for the store
 		j.cost = cost.Scan
 	}
-	s, err := stateOf(j.view, e.Account)
-	j.cost += int64(stateCost + scannedCost*len(s.Versions))
+	s, values, err := j.stateOfKey(k)
+	j.cost += int64(stateCost + scannedCost*values)
 	switch {
 	case err != nil:
 		return err
 	case j.cost > cost.Budget:
 		return refuse(hopper.CodeGas, "the preconditions of the command need more than %d gas",
 			cost.Budget)
-	case s.Digest != e.State:
-		return refuse(juno.CodeConflict, "account %s has changed: it is not in the expected state",
-			e.Account)
+	case s.Digest != digest:
+		return refuse(juno.CodeConflict, "%s has changed: it is not in the expected state",
+			k.Describe())
 	}
 	return nil
 }

@@ -16,6 +16,7 @@ const (
 	claimClient  = 'c' // by name: that name, or nameSettled; see claimUnenrolledClients
 	claimGuard   = 'g' // by name: that name; guards referred to it, undefined, before the upgrade
 	claimModule  = 'j' // by name: the client that deployed it last, or deployedByOperator
+	claimLabels  = 'l' // without a name: see keyLabels
 	claimRefunds = 'r' // by refundsName: the payee; see journal_contracted.go
 	// The class 'u' is taken by journal.UpgradeKey.
 )

@@ -65,7 +65,10 @@ func (r *run) perform(st *Statement) (value string, err error) {
 	if err != nil {
 		return "", err
 	}
-	return value, r.writeSlots()
+	if err := r.writeSlots(); err != nil || st.Label == "" {
+		return value, err
+	}
+	return value, r.noteLabel()
 }
 
 // refused discards what the command did, and returns a *Refusal as its result. Any other error is

@@ -179,15 +179,19 @@ func (r *run) dispatch() (juno.Result, error) {
 		return r.config()
 	case juno.EntryMode:
 		return r.mode()
-	case juno.EntryTermStart:
-		if r.progress.follows(juno.RulesHold) {
-			return accepted, nil // a term also starts during a halt, and before a hold is logged
+	case juno.EntryTermStart, juno.EntryNoop:
+		if !r.endsDue() {
+			return accepted, nil
 		}
-		return r.takeDue()
-	case juno.EntryNoop:
 		return r.takeDue()
 	}
 	return refuse(juno.CodeLanguage, "entry of unknown %s", r.entry.Type).Result(), nil
+}
+
+// endsDue reports whether an entry without a command ends the pending entries that are due. A term
+// also starts during a halt, and before a hold of deadlines is logged.
+func (r *run) endsDue() bool {
+	return r.entry.Type == juno.EntryNoop || !r.progress.follows(juno.RulesHold)
 }
 
 // admit looks up the signer of a request and marks its id as used. A refusal other than for the

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"juno"
@@ -131,6 +132,9 @@ func (r *run) interpret(
 	}
 	if err == nil && out.Err == nil && r.unified() {
 		r.chargeKept(out, language, text, gas, first)
+	}
+	if err == nil && out.Err == nil && slices.ContainsFunc(out.Ops, labelled) {
+		err = r.noteLabel()
 	}
 	return out, err
 }

@@ -16,9 +16,11 @@ type Rehearsal struct {
 	first run // what the run of each command begins as
 	run   run
 	state *overlay
+	reads recordingView // of state
 	fx    Effects
 	// changes are those of the last command, if it has gas.
 	changes       []Change
+	valued        bool // the last command was applied, and has a value
 	spent, budget uint64
 	resultBytes   int
 	start         juno.Index    // of the first entry
@@ -42,7 +44,7 @@ func (m *Machine) Rehearse(view View, signer *juno.KeyRecord, commands int) (*Re
 		first: *first, budget: cost.AtomicBudget(commands),
 		state: newOverlay(&rememberingView{View: view, values: make(map[string][]byte)}),
 	}
-	h.first.view, h.first.fx = h.state, &h.fx
+	h.reads.View, h.first.view, h.first.fx = h.state, &h.reads, &h.fx
 	h.first.signer, h.first.client = signer, signer.Subject
 	return h, nil
 }
@@ -71,17 +73,19 @@ func (h *Rehearsal) Changes() []Change { return h.changes }
 
 func (h *Rehearsal) begin(e *juno.Entry) *run {
 	h.fx.Reset()
-	h.run, h.changes = h.first, h.changes[:0]
+	h.reads.reset()
+	h.run, h.changes, h.valued = h.first, h.changes[:0], false
 	h.run.entry, h.start = e, cmp.Or(h.start, e.Index)
 	return &h.run
 }
 
 // Execute runs the next command, which is that of entry e. Errors are those of Apply. An entry of
 // the type juno.EntryNoop without a command ends pending entries whose deadline has passed, and is
-// refused if nothing is due. Such entries must precede the commands.
+// refused if nothing is due. So does a juno.EntryTermStart, if the rules say so. Such entries must
+// precede the commands.
 func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error) {
 	r := h.begin(e)
-	if c == nil && e.Type == juno.EntryNoop {
+	if c == nil && (e.Type == juno.EntryNoop || e.Type == juno.EntryTermStart) {
 		return h.takeDue(r)
 	}
 	if h.spent >= h.budget {
@@ -96,6 +100,7 @@ func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error)
 		h.fx.Reset() // also what its key and its quota would record
 		return result, err
 	}
+	h.valued = result.Value != ""
 	if result.Gas != 0 {
 		if err := h.noteChanges(); err != nil {
 			return result, err

@@ -15,6 +15,9 @@ func (h *Rehearsal) takeDue(r *run) (juno.Result, error) {
 			return accepted, err
 		}
 	}
+	if !r.endsDue() {
+		return accepted, nil
+	}
 	// The ledger takes a step by itself, so the scope of the reader does not apply.
 	r.scope, r.progress.due = scope.Scope{}, h.due
 	result, err := r.takeDue()

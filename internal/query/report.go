@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/statekey"
 )
 
 // AccountsMax bounds the accounts of States: two for each command of an atomic batch.
@@ -21,6 +22,12 @@ type Report struct {
 	States   bool
 	Accounts []string
 	From     int
+	// Keys says that Accounts are keys, or asks for a row with its keys for every step.
+	Keys bool
+	// Keep, which needs Keys, asks the nodes to keep the writes of the steps before From. After
+	// names kept writes that precede all steps; a node that lacks them refuses the query.
+	Keep  bool
+	After juno.Hash
 }
 
 // reportText is the statement of a report. It is not run.
@@ -34,8 +41,13 @@ var (
 // Columns returns the columns of the report's rows.
 func (r *Report) Columns() []juno.Column {
 	names := triedColumns
-	if r.States {
+	switch {
+	case r.States && r.Keys:
+		names = keyStateColumns
+	case r.States:
 		names = stateColumns
+	case r.Keys:
+		names = slices.Concat(names, keySetColumns)
 	}
 	all := make([]juno.Column, len(names))
 	for i, name := range names {
@@ -51,8 +63,7 @@ func (r *Report) Columns() []juno.Column {
 // the answer. A refused step changes nothing. The trial goes on after it if Continues says so and
 // the step is not before from; otherwise that refusal is the last report.
 func (w Writes) Try(from int, at juno.Index) juno.Query {
-	q := juno.Query{Text: reportText, At: at}
-	return Request{Query: q, Writes: &w, Report: &Report{From: from}}.Encode()
+	return w.Ask(&Report{From: from}, at)
 }
 
 // Continues reports whether a trial goes on after a refusal: one for something that exists already.
@@ -69,6 +80,7 @@ type Tried struct {
 	Moves string
 	// Changes are the net changes of a program or a reversal, one for each balance that it wrote.
 	Changes []Change
+	Keys    *statekey.Sets // as read from KeyCells; nil without Report.Keys
 }
 
 // Row returns the cells of the report.
@@ -96,7 +108,11 @@ func ReadTried(rows [][]juno.Value) ([]Tried, error) {
 }
 
 func (t *Tried) read(row []juno.Value) error {
-	if len(row) != len(triedColumns) {
+	if n := len(triedColumns); len(row) == n+len(keySetColumns) {
+		t.Keys = &statekey.Sets{
+			Read: splitKeys(row[n]), Created: splitKeys(row[n+1]), Written: splitKeys(row[n+2]),
+		}
+	} else if len(row) != n {
 		return fmt.Errorf("%d columns, want %d", len(row), len(triedColumns))
 	}
 	step, errStep := strconv.ParseUint(row[0].Text, 10, 31)
@@ -125,10 +141,7 @@ func (t *Tried) read(row []juno.Value) error {
 // newest). ReadStates reads its rows, which leave out what the client or the reader may not see,
 // and the transit account: no precondition can name those.
 func States(client string, accounts []string, at juno.Index) juno.Query {
-	return Request{
-		Query: juno.Query{Text: reportText, At: at}, Writes: &Writes{Client: client},
-		Report: &Report{States: true, Accounts: accounts},
-	}.Encode()
+	return Writes{Client: client}.Ask(&Report{States: true, Accounts: accounts}, at)
 }
 
 // State is what the preconditions of a group can say of an account.

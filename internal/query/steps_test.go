@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/command/statekey"
 )
 
 var someSteps = Writes{Client: "al", Time: 7, Steps: []Step{
@@ -28,6 +29,11 @@ func TestGoldenBytes(t *testing.T) {
 		"0000000000000007 0001 02616c" + steps:      someSteps.Attach(juno.Query{}),
 		"0000000000000007 0002 02616c 02" + steps:   someSteps.Try(2, 0),
 		"0000000000000000 0003 02616c 02 0161 0162": States("al", []string{"a", "b"}, 0),
+
+		"0000000000000007 0004 02616c 00" + steps: someSteps.Ask(&Report{Keys: true}, 0),
+		"0000000000000007 0005 02616c 09" + strings.Repeat("00", 32) + steps: someSteps.Ask(
+			&Report{Keys: true, Keep: true, After: juno.Hash{9}}, 0),
+		"0000000000000000 0006 02616c 01 0469640978": KeyStates("al", []statekey.Key{"id\tx"}, 0),
 	} {
 		if got := hex.EncodeToString(blobOf(q)); got != strings.ReplaceAll(want, " ", "") {
 			t.Errorf("%s, want %s", got, want)
@@ -95,7 +101,7 @@ func TestBadSteps(t *testing.T) {
 		"0 bytes, want":     States("c", []string{""}, 0),
 		"need a client":     Writes{}.Try(0, 0),
 		"cannot be read":    someSteps.Try(-1, 0),
-		"unknown form":      withBlob(append(make([]byte, 9), 4, 1, 'c')),
+		"unknown form":      withBlob(append(make([]byte, 9), 7, 1, 'c')),
 	} {
 		if _, err := Decode(q); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)

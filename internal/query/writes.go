@@ -13,13 +13,22 @@ import (
 //	size    field
 //	8       time
 //	1       0, which is no length of a client: earlier releases refuse it
-//	1       form: 1 steps to read, 2 a trial of steps, 3 the states of accounts
+//	1       form: 1 steps to read, 2 a trial of steps, 3 the states of accounts,
+//	        4 a trial with keys, 5 such a trial that is kept, 6 the states of keys
 //	text    client
-//	uvarint in form 2: the first step to report on
+//	32      in form 5: Report.After
+//	uvarint in a trial: the first step to report on
 //	…       the steps (appendSteps), or the number of accounts (uvarint) and their names (text)
 const WritesArg = "juno.pending"
 
-const formSteps, formTrial, formStates = 1, 2, 3
+const (
+	formSteps = iota + 1
+	formTrial
+	formStates
+	formKeyTrial
+	formKeptTrial
+	formKeyStates
+)
 
 // WritesBytesMax bounds its value. That does not count against juno.ArgsBytesMax, nor the
 // argument against juno.ArgsMax.
@@ -74,10 +83,21 @@ func (w *Writes) encode(r *Report) []byte {
 		return append(juno.AppendText(b, w.Client), w.Command...)
 	case r == nil:
 		return appendSteps(head(formSteps), steps)
-	case !r.States:
-		return appendSteps(juno.AppendUvarint(head(formTrial), uint64(r.From)), steps)
+	case r.States && r.Keys:
+		b = head(formKeyStates)
+	case r.States:
+		b = head(formStates)
+	case r.Keep:
+		b = append(head(formKeptTrial), r.After[:]...)
+	case r.Keys:
+		b = head(formKeyTrial)
+	default:
+		b = head(formTrial)
 	}
-	b = juno.AppendUvarint(head(formStates), uint64(len(r.Accounts)))
+	if !r.States {
+		return appendSteps(juno.AppendUvarint(b, uint64(r.From)), steps)
+	}
+	b = juno.AppendUvarint(b, uint64(len(r.Accounts)))
 	for _, name := range r.Accounts {
 		b = juno.AppendText(b, name)
 	}
@@ -126,15 +146,23 @@ func (r *Request) decodeForm(d *decoder) error {
 		if w.Steps = d.steps(); len(w.Steps) == 0 {
 			d.Fail("no steps")
 		}
-	case formTrial:
-		r.Report = &Report{From: d.Count(juno.AtomicCommandsMax)}
+	case formTrial, formKeyTrial, formKeptTrial:
+		r.Report = &Report{Keys: form != formTrial, Keep: form == formKeptTrial}
+		if r.Report.Keep {
+			r.Report.After = d.Hash()
+		}
+		r.Report.From = d.Count(juno.AtomicCommandsMax)
 		w.Steps = d.steps()
-	case formStates:
+	case formStates, formKeyStates:
 		names := make([]string, d.count(0, AccountsMax, "accounts"))
 		for i := 0; i < len(names) && d.Err() == nil; i++ {
-			names[i] = d.name()
+			if form == formStates {
+				names[i] = d.name()
+			} else {
+				names[i] = d.text(KeyBytesMax)
+			}
 		}
-		r.Report = &Report{States: true, Accounts: names}
+		r.Report = &Report{States: true, Accounts: names, Keys: form == formKeyStates}
 	default:
 		d.Fail("unknown form %d", form)
 	}

@@ -85,6 +85,7 @@ type Ledger struct {
 	earlyTags  atomic.Pointer[earlyTags] // nil until a lookup needs them
 	reversed   atomic.Pointer[reversedEntries]
 	clientKeys atomic.Pointer[clientKeys] // nil until a trial needs them
+	kept       keptCache
 	readings   readings
 	modules    moduleTables
 	pins       [pinsKept]atomic.Uint64 // indexes that Head returned lately

@@ -12,21 +12,17 @@ func (v *View) WithDeadlines(t juno.Millis, bytesMax int) (_ sql.Source, all boo
 	if err != nil {
 		return nil, false, err
 	}
-	rules, err := v.Rules()
-	if err != nil {
-		return nil, false, err
-	}
 	log := &pendingLog{
 		Log: v.l.options.Log, head: v.at, time: max(t, last), signer: &juno.KeyRecord{},
 	}
-	if rules >= juno.RulesHold { // the start of the next term comes first, and ends nothing
-		log.steps = append(log.steps, sqlquery.Step{})
-	}
-	p, first := v.newPendingSource(log), len(log.steps)
+	p := v.newPendingSource(log)
 	err = v.rehearse(log, func(r *stepRun) error {
 		r.ForReading()
-		for i := first; p.bytes < bytesMax; i++ {
+		for i := 0; p.bytes < bytesMax; i++ {
 			e := juno.Entry{Index: log.indexOf(i), Time: log.time, Type: juno.EntryNoop}
+			if i == 0 {
+				e.Type = juno.EntryTermStart
+			}
 			result, err := r.Execute(&e, nil)
 			all = result.Status != juno.StatusOK
 			if all || err != nil {
@@ -38,7 +34,7 @@ func (v *View) WithDeadlines(t juno.Millis, bytesMax int) (_ sql.Source, all boo
 		}
 		return nil
 	})
-	if err != nil || len(log.steps) == first {
+	if err != nil || len(p.overlay.Records) == 0 {
 		return nil, all, err
 	}
 	return p, all, p.extend(v.ctx, v.l)

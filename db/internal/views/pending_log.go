@@ -19,6 +19,7 @@ type pendingLog struct {
 	signer  *juno.KeyRecord
 	steps   []sqlquery.Step
 	batched bool
+	earlier int // how many steps of a trial the node has kept, before these
 }
 
 // pendingLog returns the log of the view with writes after it.
@@ -34,7 +35,7 @@ func (v *View) pendingLog(w *sqlquery.Writes) (*pendingLog, error) {
 	}, err
 }
 
-func (p *pendingLog) indexOf(step int) juno.Index { return p.head + 1 + juno.Index(step) }
+func (p *pendingLog) indexOf(step int) juno.Index { return p.head + 1 + juno.Index(p.earlier+step) }
 
 func (p *pendingLog) isPending(index juno.Index) bool {
 	return p.head < index && index <= p.LastIndex()
@@ -58,7 +59,7 @@ func (p *pendingLog) entry(step int) (juno.Entry, juno.Command) {
 		return e, juno.Command{}
 	}
 	c := juno.Command{
-		Key: p.signer.ID, Request: juno.RequestID(step + 1), Batched: p.batched,
+		Key: p.signer.ID, Request: juno.RequestID(p.earlier + step + 1), Batched: p.batched,
 		Language: juno.CommandLanguage(text), Text: text,
 	}
 	e.Type, e.Payload = juno.EntryCommand, c.Payload()

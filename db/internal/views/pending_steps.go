@@ -8,7 +8,6 @@ import (
 	"juno/db/internal/store"
 	"juno/db/state"
 	"juno/internal/command/cost"
-	"juno/internal/command/replay"
 	sqlquery "juno/internal/query"
 	"juno/internal/sys/budget"
 )
@@ -36,7 +35,7 @@ func (v *View) rehearse(log *pendingLog, run func(*stepRun) error) error {
 	return v.execute(bytes, func(m *state.Machine, s state.View) (err error) {
 		r := stepRun{ctx: v.ctx, log: log, held: v.buffer()}
 		defer r.held.Release()
-		if r.Rehearsal, err = m.Rehearse(s, log.signer, len(log.steps)); err != nil {
+		if r.Rehearsal, err = m.Rehearse(s, log.signer, log.earlier+len(log.steps)); err != nil {
 			return err
 		}
 		return run(&r)
@@ -76,54 +75,4 @@ func (r *stepRun) step(i int, wrote func(juno.Index, []state.Write)) (juno.Resul
 func reserve(b *budget.Buffer, n int) error {
 	const stride = 32 << 10
 	return b.Grow(int64((n + stride - 1) / stride * stride))
-}
-
-// Report implements query.View.
-func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string) error) error {
-	if r.States {
-		return v.states(w.Client, r.Accounts, add)
-	}
-	log, err := v.pendingLog(w)
-	if err != nil {
-		return err
-	}
-	return v.rehearse(log, func(run *stepRun) error {
-		for i := range log.steps {
-			result, err := run.step(i, nil)
-			if err != nil {
-				return err
-			}
-			refused := result.Status != juno.StatusOK
-			if !refused && (i < r.From || result == store.Accepted) {
-				continue
-			}
-			err = add(run.tried(i, result).Row())
-			if err != nil || refused && (i < r.From || !sqlquery.Continues(result.Code)) {
-				return err
-			}
-		}
-		return nil
-	})
-}
-
-// tried returns the report on the step that was executed last.
-func (r *stepRun) tried(i int, result juno.Result) *sqlquery.Tried {
-	t := &sqlquery.Tried{Step: i, Result: result}
-	if _, replayed := replay.First(&result); replayed || result.Status != juno.StatusOK {
-		return t
-	}
-	t.Moves = r.Moves()
-	for _, c := range r.Changes() {
-		t.Changes = append(t.Changes, sqlquery.Change(c))
-	}
-	return t
-}
-
-// states reports on those accounts that both the reader and a client may see.
-func (v *View) states(client string, accounts []string, add func([]string) error) error {
-	return v.execute(0, func(m *state.Machine, s state.View) error {
-		return m.States(s, client, accounts, func(account string, of state.AccountState) error {
-			return add(new(sqlquery.State(of)).Row(account))
-		})
-	})
 }

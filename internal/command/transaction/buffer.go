@@ -228,6 +228,9 @@ func (b *buffer) identify() {
 		it.identify(next)
 		b.account(it, 1)
 	}
+	if b.identified < b.summary.kept.upto { // a later command may name one of the ids
+		b.summary.kept = kept{}
+	}
 	b.identified = len(b.items)
 }
 

@@ -28,7 +28,7 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	defer s.end()
 	b := &s.buffer
 	if b.count == 0 {
-		return o, nil
+		return o, s.checkReplay(ctx)
 	}
 	v, err := s.commit(ctx, b, false)
 	s.repeated.note(repetition{numbered: b.request != 0}, v.Outcome)
@@ -49,6 +49,15 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 		err = repeatedAmongWrites(o.Index)
 	}
 	return o, WithCommitted(err, describe(s.applied))
+}
+
+// checkReplay checks the reads of a block whose only write was a replay. If they have changed,
+// another transaction has made that write meanwhile, and both have acted on the same rows.
+func (s *Session) checkReplay(ctx context.Context) (err error) {
+	if s.repeated.inBlock && s.reads.any() && s.repeated.entry > s.reads.oldest {
+		_, err = s.validate(ctx)
+	}
+	return err
 }
 
 // verdict is what became of items that were sent together.
@@ -77,14 +86,17 @@ func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdi
 		v.Outcome, err = s.send(ctx, b.request, b.logged, false)
 		return v.located(items), err
 	}
-	d, seen := s.dependence(items), s.seenItems(b) != nil
-	d.whole = d.whole || seen
-	defer s.unlock(len(s.locker.held))
-	if err := s.lockWritten(ctx, changedAccounts(items), d.accounts, lockWrite); err != nil {
+	if err := s.learnKeys(ctx, items); err != nil {
 		return v, err
 	}
-	if s.depends() || seen {
-		v, err = s.sendChecked(ctx, b, items, &d)
+	d := s.dependence(b, items)
+	defer s.unlock(len(s.locker.held))
+	read, _ := s.reads.keys()
+	if err := s.lockWritten(ctx, writtenKeys(items), read, lockWrite); err != nil {
+		return v, err
+	}
+	if s.depends() || d.any() && !separate {
+		v, err = s.sendChecked(ctx, b, items, d)
 	} else if release, refused := s.coordinator.Admit(ctx); refused != nil {
 		err = refused
 	} else {
@@ -125,7 +137,7 @@ func (v verdict) located(items []*item) verdict {
 func (s *Session) sendChecked(
 	ctx context.Context, b *buffer, items []*item, d *dependence,
 ) (v verdict, err error) {
-	seen, err := s.pinOf(ctx, b)
+	send, err := s.protocol().sender(ctx, b, items)
 	if err != nil {
 		return v, err
 	}
@@ -143,11 +155,12 @@ func (s *Session) sendChecked(
 	}
 	defer release()
 	for range attemptsMax {
-		expect, err := s.preconditions(ctx, d)
-		if err == nil && seen != nil {
-			v, err = s.sendSeen(ctx, b, items, seen, expect[0].Since)
-		} else if err == nil {
-			v, err = s.sendItems(ctx, b, items, expect, false)
+		expect, at, err := s.check(ctx, d)
+		if err == nil {
+			v, err = send(expect)
+		}
+		if err == nil && v.Replayed && v.Index > at && !s.isRequest(ctx, v.Outcome) {
+			_, _, err = s.check(ctx, d) // the ledger checks no preconditions of a replay
 		}
 		if err != nil || v.Result.Code != juno.CodeConflict || v.each != nil && v.culprit != nil {
 			return v, err
@@ -165,15 +178,6 @@ func (s *Session) sendChecked(
 	return v, serializationFailure("other writes were committed while its reads were checked")
 }
 
-// checkPin returns the refusal that an item would get now.
-func (s *Session) checkPin(ctx context.Context, it *item) error {
-	found, _, err := s.trySteps(ctx, nil, []*item{it}, 0)
-	if err == nil && len(found) > 0 && isRefused(found[0].Outcome) {
-		return Refused(found[0].Outcome)
-	}
-	return err
-}
-
 // sendItems sends items under preconditions: as one command if they fit, because that can be sent
 // again under one request number, and otherwise as an atomic batch.
 func (s *Session) sendItems(
@@ -184,7 +188,7 @@ func (s *Session) sendItems(
 		v.items, v.culprit = items, items[0]
 		return v, err
 	}
-	oneCommand := !separate && (s.rules < juno.RulesAtomic || b.request != 0 || b.untried)
+	oneCommand := !separate && (!s.batches() || b.request != 0 || b.untried)
 	if !oneCommand && (separate || !fitsGroup(b, items, expect)) {
 		return s.sendBatch(ctx, b.request, items, expect)
 	}

@@ -4,23 +4,26 @@
 //
 // # Blocks
 //
-// The writes of a block are buffered. Each is first tried after the writes before it; a payment
-// needs only their net changes of its own accounts. Queries read a snapshot plus the buffered
-// writes (package query). COMMIT sends them as one Group if they fit, and otherwise as an atomic
-// batch. [Mode] says which writes are not buffered.
+// The writes of a block are buffered. Each is first tried after the writes before it: a payment
+// needs only their net changes of its own accounts, and for other commands the nodes keep the
+// writes of a long block. Queries read a snapshot plus the buffered writes (package query). COMMIT
+// sends them as one Group if they fit, and otherwise as an atomic batch. [Mode] says which writes
+// are not buffered. Each rules version has a protocol for these steps; rules.go chooses it.
 //
 // # Isolation
 //
-// The ledger enforces every level by preconditions, so they hold among any number of servers:
+// A trial reports the keys (package statekey) that a command reads and writes, and package reach
+// finds those of a query. The ledger enforces every level by preconditions on keys, so the levels
+// hold among any number of servers:
 //
-//   - A program applies only if it moves the money that its trial moved; see also programs.go.
-//   - At REPEATABLE READ, the balances that the block could have read, and changes, have the
-//     versions of its snapshot.
+//   - A command applies only if it moves the money that its trial moved.
+//   - At REPEATABLE READ, the keys that the block overwrites, or changes and could have read, are
+//     as in its snapshot.
 //   - A block at SERIALIZABLE, or one that asked for a lock, records its queries. COMMIT runs them
-//     again at the newest entry, and fails if a result differs. Otherwise it expects the accounts
-//     that they read to be as they are at that entry, or the whole ledger if package reach cannot
-//     name them. If another command gets in between, the check is repeated.
+//     again at the newest entry, and fails if a result differs. Otherwise it expects their keys to
+//     be as they are at that entry, or the whole ledger if package reach cannot name them. If
+//     another command gets in between, the check is repeated.
 //
-// A [Coordinator] only helps progress among the sessions of one server: it has their locks on
-// accounts, and holds back their writes while a commit expects the whole ledger to be unchanged.
+// A [Coordinator] only helps progress among the sessions of one server: it has their locks on keys,
+// and holds back their writes while a commit expects the whole ledger to be unchanged.
 package transaction

@@ -6,6 +6,7 @@ import (
 	"juno"
 	"juno/db/state"
 	"juno/internal/command/journal"
+	"juno/internal/command/statekey"
 	"juno/internal/query"
 )
 
@@ -20,7 +21,8 @@ type effect struct {
 	// The rest comes from its trial.
 	value string
 	gas   uint64
-	moves string // the digest of what its programs moved
+	moves string         // the digest of what its programs moved
+	keys  *statekey.Sets // nil if it is plain, or no trial has reported them
 }
 
 // effectOf returns what the text of an item tells.
@@ -117,14 +119,34 @@ func (it *item) names() (all []uniqueName) {
 	return all
 }
 
-// changedAccounts returns the accounts whose balances items are known to change, in order.
-func changedAccounts(items []*item) []string {
-	var all []string
+// writtenKeys returns the keys that items are known to change, in order, without new names.
+func writtenKeys(items []*item) (all []statekey.Key) {
+	seen := make(map[balance]bool)
 	for _, it := range items {
+		if it.keys != nil {
+			all = append(all, it.keys.Written...)
+			continue
+		}
 		for c := range it.eachChange {
-			all = append(all, c.Account)
+			if b := (balance{c.Account, c.Currency}); !seen[b] {
+				seen[b], all = true, append(all, statekey.OfBalance(c.Account, c.Currency))
+			}
 		}
 	}
-	slices.Sort(all)
-	return slices.Compact(all)
+	return statekey.Sorted(all)
+}
+
+// createdKeys returns the keys of the unique names that an item takes.
+func (it *item) createdKeys() (all []statekey.Key) {
+	if it.keys != nil {
+		return it.keys.Created
+	}
+	for _, n := range it.names() {
+		kind := statekey.Reference
+		if n.id {
+			kind = statekey.ID
+		}
+		all = append(all, kind.Key(n.name))
+	}
+	return append(all, statekey.Account.Key(it.opens))
 }

@@ -174,3 +174,20 @@ func (e *CommittedError) Note() string {
 
 // Unwrap returns Err.
 func (e *CommittedError) Unwrap() error { return e.Err }
+
+// locate returns the item that the refusal of a group is about, and takes the place out of its
+// message: the application has not written a group.
+func locate(r *juno.Result, owners []*item) *item {
+	i, own, located := journal.Refused(r.Message)
+	if r.Code == codeGas && len(owners) > 1 && owners[0] != owners[len(owners)-1] {
+		r.Message, own = gasUsedUp, gasUsedUp // the statement's own names only what was left
+	}
+	switch {
+	case located && i < len(owners):
+		r.Message = own
+		return owners[i]
+	case len(owners) == 1:
+		return owners[0]
+	}
+	return nil
+}

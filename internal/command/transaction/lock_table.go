@@ -5,12 +5,14 @@ import (
 	"errors"
 	"slices"
 	"sync"
+
+	"juno/internal/command/statekey"
 )
 
-// lockMode says what a session does with an account.
+// lockMode says what a session does with a key.
 type lockMode uint8
 
-// Sessions with the same mode share an account, except for lockExclusive. Payments commute, so
+// Sessions with the same mode share a key, except for lockExclusive. Payments commute, so
 // those of a busy account do not wait for each other.
 const (
 	lockShare     lockMode = iota // it must not change
@@ -21,27 +23,36 @@ const (
 func (m lockMode) conflicts(other lockMode) bool { return m != other || m == lockExclusive }
 
 var (
-	errLocked   = errors.New("the account is locked")
+	errLocked   = errors.New("the key is locked")
 	errDeadlock = errors.New("deadlock")
 )
 
-// lockTable has the locks of one server on accounts. They only save transactions from failing: the
+// lockTable has the locks of one server on keys. They only save transactions from failing: the
 // preconditions of a commit decide. The zero value is ready to use.
 type lockTable struct {
-	mu        sync.Mutex
-	byAccount map[string]*accountLock
+	mu    sync.Mutex
+	byKey map[statekey.Key]*keyLock
+	// readers is how many requests have another mode than lockWrite.
+	readers int
 }
 
-// accountLock is the requests for one account: those that are granted, then those that wait.
-type accountLock struct {
-	account string
+// excludesWriters reports whether a write may have to wait.
+func (t *lockTable) excludesWriters() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.readers > 0
+}
+
+// keyLock is the requests for one key: those that are granted, then those that wait.
+type keyLock struct {
+	key     statekey.Key
 	holders []*lockRequest
 	queue   []*lockRequest
 }
 
 type lockRequest struct {
 	owner   *locker
-	lock    *accountLock
+	lock    *keyLock
 	mode    lockMode
 	granted chan struct{} // nil unless it had to wait
 }
@@ -80,9 +91,9 @@ func (l *locker) waitsFor(other *locker, seen map[*locker]bool) bool {
 // acquire takes a lock, and reports whether the owner did not have it before. Unless it may wait,
 // a conflict is errLocked.
 func (t *lockTable) acquire(
-	ctx context.Context, owner *locker, account string, mode lockMode, wait bool,
+	ctx context.Context, owner *locker, key statekey.Key, mode lockMode, wait bool,
 ) (fresh bool, err error) {
-	r, err := t.request(owner, account, mode, wait)
+	r, err := t.request(owner, key, mode, wait)
 	if r == nil || err != nil {
 		return false, err
 	}
@@ -100,17 +111,17 @@ func (t *lockTable) acquire(
 
 // request grants or queues a request. It returns nil if the owner has the lock already.
 func (t *lockTable) request(
-	owner *locker, account string, mode lockMode, wait bool,
+	owner *locker, key statekey.Key, mode lockMode, wait bool,
 ) (*lockRequest, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	l := t.byAccount[account]
+	l := t.byKey[key]
 	if l == nil {
-		if t.byAccount == nil {
-			t.byAccount = make(map[string]*accountLock)
+		if t.byKey == nil {
+			t.byKey = make(map[statekey.Key]*keyLock)
 		}
-		l = &accountLock{account: account}
-		t.byAccount[account] = l
+		l = &keyLock{key: key}
+		t.byKey[key] = l
 	}
 	ahead := l.queue
 	for _, h := range l.holders {
@@ -123,12 +134,16 @@ func (t *lockTable) request(
 		ahead = nil // those who wait may wait for this owner
 	}
 	r := &lockRequest{owner: owner, lock: l, mode: mode}
-	if len(r.blockers(ahead)) == 0 {
+	free := len(r.blockers(ahead)) == 0
+	if !free && !wait {
+		return nil, errLocked
+	}
+	if mode != lockWrite {
+		t.readers++
+	}
+	if free {
 		l.holders = append(l.holders, r)
 		return r, nil
-	}
-	if !wait {
-		return nil, errLocked
 	}
 	r.granted, owner.waiting = make(chan struct{}), r
 	l.queue = slices.Insert(l.queue, len(ahead), r)
@@ -160,6 +175,9 @@ func (t *lockTable) withdraw(r *lockRequest) {
 	l, same := r.lock, func(other *lockRequest) bool { return other == r }
 	l.holders, l.queue = slices.DeleteFunc(l.holders, same), slices.DeleteFunc(l.queue, same)
 	r.owner.waiting = nil
+	if r.mode != lockWrite {
+		t.readers--
+	}
 	var waiting []*lockRequest
 	for _, next := range l.queue {
 		if len(next.blockers(waiting)) > 0 {
@@ -170,7 +188,7 @@ func (t *lockTable) withdraw(r *lockRequest) {
 		close(next.granted)
 	}
 	if l.queue = waiting; len(l.holders) == 0 {
-		delete(t.byAccount, l.account)
+		delete(t.byKey, l.key)
 	}
 }
 
@@ -178,7 +196,7 @@ func (t *lockTable) withdraw(r *lockRequest) {
 func (c *Coordinator) Waiting() (n int) {
 	c.locks.mu.Lock()
 	defer c.locks.mu.Unlock()
-	for _, l := range c.locks.byAccount { // order: a sum
+	for _, l := range c.locks.byKey { // order: a sum
 		n += len(l.queue)
 	}
 	return n

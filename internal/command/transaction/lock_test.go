@@ -4,6 +4,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"juno/internal/command/statekey"
 )
 
 func TestWriterWaitIsBounded(t *testing.T) {
@@ -14,12 +16,12 @@ func TestWriterWaitIsBounded(t *testing.T) {
 			t.Fatal(err)
 		}
 		began := time.Now()
-		err := writer.lockWritten(t.Context(), []string{"alice"}, nil, lockWrite)
+		err := writer.lockWritten(t.Context(), []statekey.Key{"alice"}, nil, lockWrite)
 		if waited := time.Since(began); err != nil || waited != 10*time.Second {
 			t.Errorf("waited %s: %v", waited, err)
 		}
 		writer.SetLockTimeout(time.Minute)
-		err = writer.lockWritten(t.Context(), []string{"alice"}, nil, lockWrite)
+		err = writer.lockWritten(t.Context(), []statekey.Key{"alice"}, nil, lockWrite)
 		if err != errLockTimeout {
 			t.Errorf("with lock_timeout: %v", err)
 		}

@@ -30,25 +30,29 @@ func must[T any](v T, err error) T {
 }
 
 func eachBank(t *testing.T, test func(*bank)) {
-	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic} {
-		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) {
-			o := datadir.Options{Clients: []string{"bank"}, Rules: rules}
-			dir := must(datadir.Create(t.TempDir(), o))
-			b := &bank{t: t}
-			b.Ledger = must(embedded.Open(dir.Path, embedded.Options{
-				Clock: func() juno.Millis { return wallClock() + juno.Millis(b.delay.Load()) },
-			}))
-			defer b.Close()
-			b.session = New(b, new(Coordinator))
-			b.do("CreateCurrency USD 2", `Open "a"`, `Open "b"`, `Open "c" floor none`, `Open "d"`,
-				"AdjustAccount a 100 USD")
-			b.session.Begin(ReadCommitted)
-			test(b)
-		})
+	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic, juno.RulesHold} {
+		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) { test(newBank(t, rules)) })
 	}
 }
 
+func newBank(t *testing.T, rules uint8) *bank {
+	o := datadir.Options{Clients: []string{"bank"}, Rules: rules}
+	dir := must(datadir.Create(t.TempDir(), o))
+	b := &bank{t: t}
+	b.Ledger = must(embedded.Open(dir.Path, embedded.Options{
+		Clock: func() juno.Millis { return wallClock() + juno.Millis(b.delay.Load()) },
+	}))
+	t.Cleanup(func() { must(0, b.Close()) })
+	b.session = New(b, new(Coordinator))
+	b.do("CreateCurrency USD 2", `Open "a"`, `Open "b"`, `Open "c" floor none`, `Open "d"`,
+		"AdjustAccount a 100 USD")
+	b.session.Begin(ReadCommitted)
+	return b
+}
+
 func (*bank) Client() string { return "bank" }
+
+func (*bank) Tables(context.Context) []juno.TableInfo { return nil }
 
 func (b *bank) Head(context.Context) (juno.Head, error) { return b.Ledger.Head(), nil }
 
@@ -169,7 +173,7 @@ func TestUntriedProgramHasTheDigestThatAQueryShowed(t *testing.T) {
 		b.paid()
 		b.call(`(transfer! "a" "d" "USD" 1)`, true)
 		want := "expect unchanged"
-		if b.session.rules == juno.RulesAtomic {
+		if b.session.rules >= juno.RulesAtomic {
 			want = "expect moves"
 		}
 		o := must(b.session.Commit(t.Context()))

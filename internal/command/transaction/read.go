@@ -7,9 +7,9 @@ import (
 	"errors"
 	"math"
 	"slices"
-	"strings"
 
 	"juno"
+	"juno/internal/command/statekey"
 	"juno/internal/query"
 	"juno/internal/sql/reach"
 )
@@ -37,38 +37,55 @@ func (s *Session) Snapshot(ctx context.Context) (juno.Index, error) {
 }
 
 // Read returns a query as the session runs it: in a block, at the snapshot and with the buffered
-// writes. A locking read first waits for its accounts. ctx is that of Timed.
+// writes. A locking read first waits for its locks. ctx is that of Timed.
 func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err error) {
 	if s.state == Failed {
 		return q, ErrAborted
 	}
 	s.NoteQuery()
-	s.begun, s.read = s.state == Open, s.state == Open
+	s.begun, s.read, s.leftUnlocked = s.state == Open, s.state == Open, false
 	if err := s.Settle(ctx); err != nil {
 		return q, err
 	}
-	if s.level == RepeatableRead {
-		s.observed.addQuery(q)
+	var parsed *reach.Query
+	if s.level.fixed() || s.locked || s.buffer.count > 0 || mayLock(q) {
+		parsed = s.parse(ctx, q)
 	}
-	if parsed := lockingQuery(q); parsed == nil {
-		q, err = s.inBlock(ctx, q)
-	} else {
+	checked := ""
+	if _, locking := parsed.Lock(); locking {
 		s.Lock()
-		q, err = s.lockRows(ctx, q, parsed)
+		q, checked, err = s.lockRows(ctx, parsed.Rows())
+	} else {
+		q, err = s.inBlock(ctx, q, parsed)
+	}
+	read := recorded{query: q, clock: query.ClockFrom(ctx), before: s.before}
+	if checked != "" {
+		read.query.Text = checked
+		parsed = s.parse(ctx, read.query)
+	}
+	read.keys, read.confined = parsed.Keys()
+	if s.level == RepeatableRead {
+		s.observed.addQuery(parsed)
 	}
 	if s.state == Idle {
 		s.unlock(0)
 	} else if err == nil && s.records() {
-		s.reads.add(q, query.ClockFrom(ctx), s.before)
+		s.reads.add(&read)
 	}
 	return q, err
+}
+
+func (s *Session) parse(ctx context.Context, q juno.Query) *reach.Query {
+	return reach.Parse(q, func() []juno.TableInfo { return s.ledger.Tables(ctx) })
 }
 
 // records reports whether COMMIT checks what the block reads now.
 func (s *Session) records() bool { return s.locked || s.level == Serializable }
 
 // inBlock returns a query at the snapshot of the block and with its writes, if there is a block.
-func (s *Session) inBlock(ctx context.Context, q juno.Query) (_ juno.Query, err error) {
+func (s *Session) inBlock(
+	ctx context.Context, q juno.Query, of *reach.Query,
+) (_ juno.Query, err error) {
 	b := &s.buffer
 	if s.state == Idle || s.moves(b) && s.snapshot == 0 && !s.records() && b.count == 0 {
 		return q, nil // it reads the newest entry by itself
@@ -76,62 +93,7 @@ func (s *Session) inBlock(ctx context.Context, q juno.Query) (_ juno.Query, err 
 	if q.At, err = s.Snapshot(ctx); err != nil || b.count == 0 {
 		return q, err
 	}
-	if s.rules < juno.RulesAtomic {
-		err = s.see(ctx, b, q.At, len(b.items))
-	} else if b.untried {
-		err = s.pinUntried(ctx, complete(b.items), q.At)
-	}
-	if err != nil {
-		return q, err
-	}
-	w := query.Writes{Client: s.ledger.Client(), Time: s.time}
-	if s.rules >= juno.RulesAtomic {
-		if w.Steps, err = s.stepsToRead(ctx, q); err != nil || len(w.Steps) == 0 {
-			return q, err
-		}
-		return w.Attach(q), checkBatch(b.count, b.bytes)
-	}
-	if items := complete(b.items); len(items) > 0 {
-		c, err := together(items)
-		if err != nil {
-			return q, err
-		}
-		w.Command = c.Text
-	}
-	return w.Attach(q), nil
-}
-
-// stepsToRead returns the steps that stand for the buffered writes in a query. If COMMIT would send
-// one group, they are that group: it decides which rows share a log index, and their numbers.
-func (s *Session) stepsToRead(ctx context.Context, q juno.Query) ([]query.Step, error) {
-	b := &s.buffer
-	if accounts, ok := reach.Parse(q).Balances(juno.RulesAtomic); ok && !b.untried {
-		return b.stepsFor(accounts), nil
-	}
-	if showsPayments(q.Text) {
-		b.identify()
-	}
-	items := complete(b.items)
-	if len(items) < 2 || b.logged != "" || !fitsGroup(b, items, nil) {
-		return stepsOf(items), nil
-	}
-	if slices.ContainsFunc(items, (*item).runsProgram) {
-		// Only a step of its own holds a program to the payments of its trial, and fails the query
-		// otherwise. Untried programs may need more gas than one command has.
-		found, _, err := s.trySteps(ctx, nil, items, q.At)
-		refused := slices.ContainsFunc(found, func(f finding) bool { return isRefused(f.Outcome) })
-		if err != nil || refused || b.untried {
-			return stepsOf(items), err
-		}
-	}
-	c, err := together(items)
-	return []query.Step{{Command: c.Text}}, err
-}
-
-// showsPayments reports whether a query may show the id of a payment.
-func showsPayments(text string) bool {
-	text = strings.ToLower(text)
-	return strings.Contains(text, "transfers") || strings.Contains(text, "postings")
+	return s.protocol().attach(ctx, q, of)
 }
 
 // readSet is the queries whose results a commit depends on.
@@ -149,11 +111,15 @@ type recorded struct {
 	clock  query.Clock
 	digest *[sha256.Size]byte // of its result at query.At; nil until a commit needs it
 	before juno.Index         // see clock.before
+
+	keys     []statekey.Key // see reach.Query.Keys
+	confined bool
 }
 
 func (r *readSet) any() bool { return r.oldest != 0 }
 
-func (r *readSet) add(q juno.Query, c query.Clock, before juno.Index) {
+func (r *readSet) add(read *recorded) {
+	q := &read.query
 	if r.oldest == 0 {
 		r.oldest = q.At
 	}
@@ -169,24 +135,22 @@ func (r *readSet) add(q juno.Query, c query.Clock, before juno.Index) {
 	for i := range q.Args { // a server may reuse the memory of a message
 		q.Args[i].Value.Blob = slices.Clone(q.Args[i].Value.Blob)
 	}
-	r.queries = append(r.queries, &recorded{query: q, clock: c, before: before})
+	r.queries = append(r.queries, read)
 }
 
 // argBytes is about the size of a juno.Arg.
 const argBytes = 96
 
-// accounts returns the accounts of which one has to change for a result to change, in order, and
-// false if there is no such list.
-func (r *readSet) accounts(rules uint8) (all []string, confined bool) {
+// keys returns the keys of which one has to change for a result to change, in order. whole says
+// that there is no such list.
+func (r *readSet) keys() (all []statekey.Key, whole bool) {
 	for _, read := range r.queries {
-		accounts, ok := reach.Parse(read.query).Accounts(rules)
-		if !ok {
-			return nil, false
+		if !read.confined {
+			return nil, true
 		}
-		all = append(all, accounts...)
+		all = append(all, read.keys...)
 	}
-	slices.Sort(all)
-	return slices.Compact(all), !r.dropped
+	return statekey.Sorted(all), r.dropped
 }
 
 // rebase makes the results at an entry the ones to compare with. The entry is a write of the block
@@ -251,7 +215,7 @@ func (s *Session) repeat(ctx context.Context, read *recorded, at juno.Index) (er
 	q.At = at
 	now, err := s.digest(ctx, q)
 	if err == nil && (now == nil || read.digest == nil || *now != *read.digest) {
-		return serializationFailure("a concurrent write changed what the transaction read")
+		return changedRead()
 	}
 	return err
 }
@@ -265,7 +229,7 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 		defer rows.Close()
 		var b []byte
 		provisional := q.At + 1
-		if s.rules >= juno.RulesAtomic {
+		if s.batches() {
 			provisional = math.MaxInt64
 		}
 		for row, ok := rows.Next(); ok; row, ok = rows.Next() {

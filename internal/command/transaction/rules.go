@@ -6,6 +6,26 @@ import (
 	"juno"
 )
 
+// This is the only file of the package that compares rules versions.
+
+// protocol returns that of the rules version that learnRules has found.
+func (s *Session) protocol() protocol {
+	switch batches := (batchProtocol{s}); {
+	case s.rules >= juno.RulesHold:
+		return keyProtocol{batches}
+	case s.batches():
+		return batches
+	default:
+		return groupProtocol{batches}
+	}
+}
+
+// groups reports whether the ledger executes a group, and with that any transaction.
+func (s *Session) groups() bool { return s.rules >= juno.RulesJournal }
+
+// batches reports whether the ledger executes atomic batches and keeps payment ids.
+func (s *Session) batches() bool { return s.rules >= juno.RulesAtomic }
+
 // learnRules finds out the rules version of the ledger, once for each transaction.
 func (s *Session) learnRules(ctx context.Context) error {
 	if s.rules != 0 {
@@ -13,7 +33,7 @@ func (s *Session) learnRules(ctx context.Context) error {
 	}
 	version, err := s.coordinator.rules.At(ctx, s.ledger.Query, 0)
 	if err == nil {
-		s.rules = min(max(version, juno.ContractsVersion), juno.RulesAtomic)
+		s.rules = max(version, juno.ContractsVersion)
 	}
 	return err
 }

@@ -19,6 +19,8 @@ type Ledger interface {
 	Head(ctx context.Context) (juno.Head, error)
 	// Query answers at quorum: what it says decides what is signed.
 	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
+	// Tables lists the tables, also those of contracts; nil if it fails.
+	Tables(ctx context.Context) []juno.TableInfo
 	// Submit signs commands under the numbers from first on, or under new ones if first is 0, and
 	// returns an outcome for each. An error means that nothing was sent.
 	Submit(ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode) (
@@ -41,11 +43,12 @@ const savepointsMax = 1000
 // Session is the transaction state of one connection or shell. It is not safe for concurrent use.
 // Rollback releases its locks.
 type Session struct {
-	ledger      Ledger
-	coordinator *Coordinator
-	locker      locker
-	lockTimeout time.Duration
-	repeated    repetition
+	ledger       Ledger
+	coordinator  *Coordinator
+	locker       locker
+	lockTimeout  time.Duration
+	leftUnlocked bool
+	repeated     repetition
 	access
 	clock
 	block
@@ -55,7 +58,7 @@ type Session struct {
 type block struct {
 	state      State
 	level      Isolation
-	rules      uint8      // of the ledger, at most juno.RulesAtomic; 0: not asked yet
+	rules      uint8      // of the ledger; 0: not asked yet
 	begun      bool       // a statement has read or written
 	read       bool       // one has read
 	snapshot   juno.Index // 0: not taken yet

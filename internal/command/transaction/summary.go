@@ -3,7 +3,9 @@ package transaction
 import (
 	"slices"
 
+	"juno/internal/command/journal"
 	"juno/internal/command/lookalike"
+	"juno/internal/command/statekey"
 	"juno/internal/query"
 )
 
@@ -18,6 +20,11 @@ type summary struct {
 	// Of the items from exact on:
 	changes map[string][]query.Change // by account
 	opened  map[string]*item          // by the skeleton of the name
+
+	kept kept
+	// written has the locks of all keys that so many items write or create.
+	written      map[statekey.Key]bool
+	writtenItems int
 }
 
 // summarize brings the summary up to the tried items.
@@ -103,6 +110,30 @@ func (b *buffer) stepsFor(accounts []string) []query.Step {
 		steps = append(steps, query.Step{Changes: changes})
 	}
 	return steps
+}
+
+// writesAny reports whether the tried items can change the result of a query of some keys.
+func (b *buffer) writesAny(keys []statekey.Key) bool {
+	m := b.summarize()
+	if m.written == nil {
+		m.written = make(map[statekey.Key]bool)
+	}
+	items := liveOf(b.items[m.writtenItems:b.tried])
+	written := writtenKeys(items)
+	for _, it := range items {
+		written = append(written, it.createdKeys()...)
+	}
+	for _, k := range written {
+		if k.Kind() == statekey.Element { // a module, for example, gives its tables their columns
+			k = statekey.Everything
+		}
+		m.written[k.Lock()] = true
+	}
+	m.writtenItems = b.tried
+	return m.written[statekey.Everything] || slices.ContainsFunc(keys, func(k statekey.Key) bool {
+		// Ids are given after the trial, and the transit account has postings but no state.
+		return m.written[k] || k.Kind() == statekey.ID || k == journal.Transit
+	})
 }
 
 func stepsOf(items []*item) []query.Step {

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/internal/command/journal"
 	"juno/internal/command/replay"
+	"juno/internal/command/statekey"
 	"juno/internal/query"
 )
 
@@ -30,6 +31,7 @@ type finding struct {
 	repeats bool  // it has the reference and the content of an entry or a step
 	moves   string
 	changes []query.Change
+	keys    *statekey.Sets
 
 	// The payments of all items that were tried together, and tests of the balances after them.
 	payments, balances []string
@@ -43,14 +45,12 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 		if err != nil {
 			return nil, err
 		}
-		r, err := s.try(ctx, b, at)
+		r, err := s.protocol().try(ctx, b, at)
 		if err != nil {
 			return nil, err
 		}
-		if s.rules < juno.RulesAtomic {
-			if err := s.see(ctx, b, r.at.Index, r.upto); err != nil {
-				return nil, err
-			}
+		if err := s.protocol().see(ctx, b, r.at.Index, r.upto); err != nil {
+			return nil, err
 		}
 		earlier := slices.ContainsFunc(r.findings, func(f finding) bool {
 			return isRefused(f.Outcome) && (f.earlier || f.item == nil)
@@ -81,7 +81,7 @@ func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index)
 	case !isRefused(f.Outcome):
 		if it != nil && !it.plain && !f.earlier {
 			it.value, it.gas, it.moves = f.Result.Value, f.Result.Gas, f.moves
-			it.changes = append(it.changes, f.changes...)
+			it.changes, it.keys = append(it.changes, f.changes...), f.keys
 		}
 	case f.earlier:
 		return refusedEarlier(f.Outcome)
@@ -119,7 +119,7 @@ func (s *Session) moves(b *buffer) bool {
 // serialization failure: the next attempt can succeed.
 func (s *Session) refuse(ctx context.Context, b *buffer, f finding, at juno.Index) error {
 	if !s.moves(b) && s.state != Idle && b.logged == "" {
-		now, err := s.try(ctx, b, 0)
+		now, err := s.protocol().try(ctx, b, 0)
 		if err != nil {
 			return err
 		}
@@ -136,11 +136,8 @@ func (s *Session) refuse(ctx context.Context, b *buffer, f finding, at juno.Inde
 	return e
 }
 
-// try asks what the next items of a buffer would do after an entry, 0 for the newest.
-func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (r report, err error) {
-	if s.rules < juno.RulesAtomic {
-		return s.tryGroup(ctx, b, at)
-	}
+// tryNext passes the next items of a buffer to a trial.
+func (b *buffer) tryNext(try func([]*item) ([]finding, juno.Head, error)) (r report, err error) {
 	copies := copies{}
 	var items []*item
 	size := 0
@@ -155,8 +152,7 @@ func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (r report, 
 			items, size = append(items, it), size+len(it.Text)
 		}
 	}
-	items = probing(items)
-	found, head, err := s.trySteps(ctx, b.stepsBefore(items), items, at)
+	found, head, err := try(probing(items))
 	for _, f := range found {
 		f.item = f.item.probed()
 		r.findings = append(r.findings, f)
@@ -165,25 +161,29 @@ func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (r report, 
 	return r, err
 }
 
+// writes returns some steps and the items after them.
+func (s *Session) writes(before []query.Step, items []*item) *query.Writes {
+	steps := append(before, stepsOf(items)...)
+	return &query.Writes{Client: s.ledger.Client(), Time: s.time, Steps: steps}
+}
+
 // trySteps tries items after some steps that have passed before.
 func (s *Session) trySteps(
-	ctx context.Context, before []query.Step, items []*item, at juno.Index,
+	ctx context.Context, r query.Report, before []query.Step, items []*item, at juno.Index,
 ) (found []finding, head juno.Head, err error) {
-	w := query.Writes{
-		Client: s.ledger.Client(), Time: s.time, Steps: append(before, stepsOf(items)...),
-	}
+	r.From = len(before)
 	if len(items) == 0 {
 		_, head, err = s.ask(ctx, juno.Query{Text: "SELECT 1", At: at})
 		return nil, head, err
 	}
-	rows, head, err := s.ask(ctx, w.Try(len(before), at))
+	rows, head, err := s.ask(ctx, s.writes(before, items).Ask(&r, at))
 	if err != nil {
 		return nil, head, err
 	}
 	all, err := query.ReadTried(rows)
 	for _, t := range all {
 		f := finding{earlier: t.Step < len(before), moves: t.Moves, changes: t.Changes}
-		f.Result = t.Result
+		f.Result, f.keys = t.Result, t.Keys
 		replay.Resolve(&f.Outcome)
 		f.repeats = f.Replayed
 		if !f.earlier {

@@ -105,13 +105,13 @@ func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool,
 	}
 	// Drivers add RETURNING * by themselves, and do not look at the status.
 	st.told = returns(st.Write, "status", "error_code") &&
-		(s.rules < juno.RulesAtomic || !returnsAll(st.Write))
+		(!s.batches() || !returnsAll(st.Write))
 	column := needsCommit(st.Write)
 	if st.Mode == Strict && !st.Implicit && returnsAll(st.Write) {
 		column = "" // it names none, and gets NULL
 	}
 	hint := returnID
-	if s.rules < juno.RulesAtomic && returns(st.Write, idColumn) { // it is a position there
+	if !s.batches() && returns(st.Write, idColumn) { // it is a position there
 		column, hint = idColumn, "Return reference, or have an administrator run juno upgrade."
 	}
 	switch {
@@ -191,13 +191,17 @@ func (s *Session) fill(ctx context.Context, st *Statement) ([]query.Note, error)
 			return nil, err
 		}
 	}
-	return query.Wrap(rows).Notes(), rows.Err()
+	notes := query.Wrap(rows).Notes()
+	if s.leftUnlocked {
+		notes = append(notes, query.Note{Text: RowsNotLocked, Warning: true})
+	}
+	return notes, rows.Err()
 }
 
 // writeBuffered adds a statement to the block.
 func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, err error) {
 	deferred := st.Deferred && st.Into != "" && !st.SkipConflicts && st.Request == 0 &&
-		s.rules >= juno.RulesAtomic
+		s.batches()
 	if !deferred {
 		if err := s.Settle(ctx); err != nil {
 			return nil, err
@@ -223,10 +227,13 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	if err == nil {
 		err = cmp.Or(s.checkRepeated(st, b, b.items[before.length:]), s.checkSize(b))
 	}
+	added := liveOf(b.items[before.length:])
+	if err == nil && slices.ContainsFunc(added, func(it *item) bool { return it.keys != nil }) {
+		err = s.lockGuarded(ctx, added)
+	}
 	if err != nil {
 		return nil, err
 	}
-	added := liveOf(b.items[before.length:])
 	r.Rows = slices.Grow(r.Rows, len(added))
 	for _, it := range added {
 		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.value}}
@@ -254,23 +261,26 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	if err := s.checkWords(ctx, b.items[first:]); err != nil {
 		return err
 	}
-	if s.rules >= juno.RulesAtomic && (returns(st.Write, "payment_id") || b.logged != "") {
+	if s.batches() && (returns(st.Write, "payment_id") || b.logged != "") {
 		b.identify()
 	}
 	if err := checkEach(b.items[first:]); err != nil {
 		return err
 	}
-	if s.rules >= juno.RulesAtomic && !st.SkipConflicts { // before the trial of so many
+	if s.batches() && !st.SkipConflicts { // before the trial of so many
 		if err := checkBatch(b.count, b.bytes); err != nil {
 			return err
 		}
 	}
+	return s.lockGuarded(ctx, b.items[first:])
+}
+
+// lockGuarded locks the keys of new items if any other write of them would fail the transaction.
+func (s *Session) lockGuarded(ctx context.Context, items []*item) error {
 	if s.level != RepeatableRead {
 		return nil
 	}
-	// Any other write of these accounts before COMMIT would fail the transaction.
-	guarded := s.observed.among(changedAccounts(b.items[first:]))
-	if err := s.lockWritten(ctx, guarded, nil, lockExclusive); err != nil {
+	if err := s.lockWritten(ctx, s.guarded(items), nil, lockExclusive); err != nil {
 		return err
 	}
 	_, err := s.Snapshot(ctx)
@@ -305,7 +315,7 @@ func (s *Session) Unsettled() bool { return s.buffer.tried < len(s.buffer.items)
 
 // checkSize refuses a buffer that cannot be committed whole.
 func (s *Session) checkSize(b *buffer) error {
-	if s.rules >= juno.RulesAtomic && b.request == 0 && !b.untried {
+	if s.batches() && b.request == 0 && !b.untried {
 		return checkBatch(b.count, b.bytes)
 	}
 	if b.count == 0 {

@@ -24,7 +24,7 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 		return nil, err
 	}
 	byRows := b.count == 1 || st.Mode == Immediate ||
-		st.Mode == Atomic && (s.rules < juno.RulesAtomic || st.told)
+		st.Mode == Atomic && (!s.batches() || st.told)
 	checked := s.reads.any() || s.depends() && st.Mode != Immediate
 	// In the mode Atomic each row has a request number, as it has if it goes by itself.
 	separate := !checked && (byRows || st.Mode == Atomic && !st.Untried)
@@ -38,7 +38,7 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if err := s.learnRules(ctx); err != nil {
 		return nil, err
 	}
-	if s.rules < juno.RulesJournal {
+	if !s.groups() {
 		return nil, fail("0A000", "a write after a SERIALIZABLE or locked read needs rules "+
 			"version %d", juno.RulesJournal).advise("An administrator runs juno upgrade.")
 	}
@@ -47,8 +47,11 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 
 // writeRows sends each row, or each entry of postings, as a command that stands by itself.
 func (s *Session) writeRows(ctx context.Context, st *Statement, items []*item) (*Result, error) {
+	if err := s.learnKeys(ctx, items); err != nil {
+		return nil, err
+	}
 	defer s.unlock(len(s.locker.held))
-	if err := s.lockWritten(ctx, changedAccounts(items), nil, lockWrite); err != nil {
+	if err := s.lockWritten(ctx, writtenKeys(items), nil, lockWrite); err != nil {
 		return nil, err
 	}
 	texts := make([]string, len(items))

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 	"sync/atomic"
+	"time"
 
 	"juno"
 	"juno/internal/command"
@@ -12,7 +13,10 @@ import (
 
 // Rules remembers the rules version of a ledger, which never falls. The zero value knows nothing
 // yet. It is safe for concurrent use.
-type Rules struct{ version atomic.Int64 }
+type Rules struct {
+	version atomic.Int64
+	asked   atomic.Int64 // when it was last read, in milliseconds
+}
 
 // Journal reports whether the ledger has rules version 3. Until it does, each call is a query.
 func (r *Rules) Journal(ctx context.Context, query Query) (bool, error) {
@@ -30,9 +34,10 @@ func (r *Rules) reach(ctx context.Context, query Query, least int64) (bool, erro
 
 // At returns the rules version at an entry, 0 for the newest. It is 0 if the nodes do not say it,
 // as those of earlier releases. Each call is a query until the ledger has juno.RulesAtomic,
-// after which no caller depends on a further upgrade.
+// and then one call in a second, until it has the newest version.
 func (r *Rules) At(ctx context.Context, query Query, at juno.Index) (uint8, error) {
-	if known := r.version.Load(); at == 0 && known >= juno.RulesAtomic {
+	known, recent := r.version.Load(), time.Since(time.UnixMilli(r.asked.Load())) < time.Second
+	if at == 0 && (known >= int64(juno.RulesVersion()) || known >= juno.RulesAtomic && recent) {
 		return uint8(known), nil
 	}
 	return r.ask(ctx, query, at)
@@ -46,6 +51,7 @@ func (r *Rules) ask(ctx context.Context, query Query, at juno.Index) (uint8, err
 	version, _ := strconv.ParseUint(rows[0][0].Plain(), 10, 8)
 	if at == 0 {
 		r.version.Store(int64(version))
+		r.asked.Store(time.Now().UnixMilli())
 	}
 	return uint8(version), nil
 }

@@ -31,6 +31,10 @@ type Lock struct {
 	NoWait    bool
 	// Skip is where SKIP LOCKED is in the text; zeros if it is not.
 	Skip [2]int
+	// Queries have the clauses. Of is the tables after OF, and All says that a clause has no OF.
+	Queries []*Query
+	Of      []string
+	All     bool
 }
 
 // Op says what an expression is.
@@ -195,6 +199,7 @@ type Select struct {
 	// From has the items between commas. With SQLiteTokens a comma is a join like the others,
 	// so that there is at most one item.
 	From          []*Source
+	FromEnd       int // in the text; 0 without the word FROM
 	Where         *Expr
 	GroupBy       []*Expr
 	GroupDistinct bool // GROUP BY DISTINCT

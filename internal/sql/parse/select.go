@@ -91,7 +91,7 @@ func (p *Parser) limits(q *Query) {
 			limited = true
 			p.fetch(q, t.Start)
 		case p.IsWord(0, "for") && !p.IsWord(1, "system_time"):
-			p.lockingClause()
+			p.lockingClause(q)
 		default:
 			return
 		}
@@ -115,7 +115,7 @@ func (p *Parser) fetch(q *Query, at int) {
 }
 
 // lockingClause reads FOR UPDATE and its variants. A node locks nothing: package transaction does.
-func (p *Parser) lockingClause() {
+func (p *Parser) lockingClause(q *Query) {
 	if p.Take(); p.Word("read", "only") {
 		return
 	}
@@ -124,9 +124,12 @@ func (p *Parser) lockingClause() {
 	} else if !p.Word("share") && !p.Word("key", "share") {
 		p.FailHere("UPDATE or SHARE")
 	}
-	p.Locking = true
+	p.Locking, p.Lock.All = true, p.Lock.All || !p.IsWord(0, "of")
+	if n := len(p.Lock.Queries); n == 0 || p.Lock.Queries[n-1] != q {
+		p.Lock.Queries = append(p.Lock.Queries, q)
+	}
 	for more := p.Word("of"); more; more = p.Symbol(",") {
-		p.WantName("a table")
+		p.Lock.Of = append(p.Lock.Of, p.WantName("a table").Text)
 	}
 	if p.IsWords("skip", "locked") {
 		p.Lock.Skip = [2]int{p.Take().Start, p.Take().End}
@@ -247,6 +250,7 @@ func (p *Parser) clauses(c *Select) {
 	}
 	for more := p.Word("from"); more; more = p.Symbol(",") {
 		c.From = append(c.From, p.joins())
+		c.FromEnd = p.PrevEnd()
 		p.chain(len(c.From), "tables in FROM")
 	}
 	if p.Word("where") {

@@ -1,31 +1,33 @@
-// Package reach finds out which accounts a query reads.
+// Package reach finds out which keys of the state a query reads.
 //
-// A transaction locks those accounts, and names them in the preconditions of its commit. The
-// analysis knows one form, a SELECT from one table. Of any other query it says that the result may
-// depend on everything, which is always safe.
+// A transaction locks those keys, and names them in the preconditions of its commit. The analysis
+// looks for conditions that confine each table to some keys. Of any other query it says that the
+// result may depend on everything, which is always safe.
 //
 // The package is pure.
 package reach
 
 import (
-	"slices"
-
 	"juno"
+	"juno/internal/command/statekey"
 	"juno/internal/query"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/resolve"
+	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
-	"juno/internal/sql/types"
 )
 
 // Query is a parsed query.
 type Query struct {
-	query  juno.Query
-	parsed *parse.Statement
+	query    juno.Query
+	parsed   *parse.Statement
+	resolved *tree.Statement // nil if the query is invalid
+	reads    reads
 }
 
-// Parse parses a query. It returns nil if that fails: the ledger reports the error.
-func Parse(q juno.Query) *Query {
+// Parse parses a query. It returns nil if that fails: the ledger reports the error. tables lists
+// those of the ledger, and is called only if the query names a table of a contract.
+func Parse(q juno.Query, tables func() []juno.TableInfo) *Query {
 	r, err := query.Decode(q)
 	if err != nil {
 		return nil
@@ -34,159 +36,55 @@ func Parse(q juno.Query) *Query {
 	if err != nil || parsed.Explain {
 		return nil
 	}
-	return &Query{r.Encode(), parsed}
-}
-
-// accountColumns are the columns that name an account. A row with an account in one of them
-// appears or changes only together with that account or one of its balances.
-var accountColumns = map[string][]string{
-	"accounts": {"name"}, "postings": {"account"}, "transfers": {"source", "target"},
-}
-
-// Accounts returns the accounts of which one has to change for the result to change, and false if
-// there is no such list.
-func (q *Query) Accounts(rules uint8) ([]string, bool) {
-	s := q.resolve(rules)
-	if s == nil || !s.Ledger {
-		return nil, s != nil
+	out := &Query{query: r.Encode(), parsed: parsed, reads: reads{args: r.Args}}
+	o := resolve.Options{Describe: true, Rules: juno.RulesVersion(), Contracts: contracts(tables)}
+	if resolved, err := resolve.Statement(parsed, o); err == nil {
+		out.resolved = resolved
+		out.reads.query(resolved.Query)
 	}
-	return q.accountsOf(s.Query)
+	return out
 }
 
-// Balances is Accounts for a query that only the net changes of those accounts affect: it reads
-// the table accounts, and neither counts nor locates their changes.
-func (q *Query) Balances(rules uint8) ([]string, bool) {
-	s := q.resolve(rules)
-	if s == nil || !s.Ledger {
+type contracts func() []juno.TableInfo
+
+// Table implements schema.Contracts.
+func (c contracts) Table(name string) (*schema.Table, error) {
+	return schema.ContractsOf(c()).Table(name)
+}
+
+// Names implements schema.Contracts. They would serve only the hint of an error.
+func (contracts) Names() []string { return nil }
+
+// Valid reports whether the names of the query are known.
+func (q *Query) Valid() bool { return q != nil && q.resolved != nil }
+
+// Keys returns the keys of which one has to change for the result to change, and false if there is
+// no such list.
+func (q *Query) Keys() ([]statekey.Key, bool) {
+	if !q.Valid() || !q.resolved.Ledger {
+		return nil, q.Valid()
+	}
+	if q.reads.everything {
 		return nil, false
 	}
-	accounts, ok := q.accountsOf(s.Query)
-	return accounts, ok && s.Query.Select.From.Table.Name == "accounts" &&
-		!contains(expressions(s.Query), readsHistory)
+	return q.reads.keys, true
 }
 
-// resolve returns nil if the query is invalid.
-func (q *Query) resolve(rules uint8) *tree.Statement {
-	if q == nil {
-		return nil
-	}
-	s, err := resolve.Statement(q.parsed, resolve.Options{Describe: true, Rules: rules})
-	if err != nil {
-		return nil
-	}
-	return s
+// Accounts is Keys for a query that confines one table to some accounts.
+func (q *Query) Accounts() ([]statekey.Key, bool) {
+	keys, ok := q.Keys()
+	return keys, ok && q.reads.tables <= 1 && statekey.AreAccounts(keys)
 }
 
-func (q *Query) accountsOf(resolved *tree.Query) ([]string, bool) {
-	body := resolved.Select
-	if body == nil || len(resolved.With) > 0 || body.From == nil || body.From.Table == nil ||
-		body.From.AsOf != nil || contains(expressions(resolved), readsMore) {
+// Balances returns the accounts of a query that only their net changes affect: it reads the table
+// accounts, and neither counts nor locates the changes.
+func (q *Query) Balances() (accounts []string, ok bool) {
+	keys, ok := q.Keys()
+	if !ok || !q.resolved.Ledger || q.reads.history {
 		return nil, false
 	}
-	return confinement{body.From, q.query.Args}.of(body.Where)
-}
-
-// expressions returns those of a SELECT; some are nil.
-func expressions(q *tree.Query) []*tree.Expr {
-	s := q.Select
-	all := slices.Concat(s.Results, s.GroupBy, s.DistinctOn, s.From.Args)
-	return append(appendOrder(all, q.Order), s.Where, s.Having, q.Limit, q.Offset)
-}
-
-func appendOrder(all []*tree.Expr, order []tree.Order) []*tree.Expr {
-	for _, o := range order {
-		all = append(all, o.Expr)
+	for _, k := range keys {
+		accounts = append(accounts, string(k))
 	}
-	return all
-}
-
-// contains reports whether one of some expressions, or a part of one, passes a test.
-func contains(all []*tree.Expr, test func(*tree.Expr) bool) bool {
-	return slices.ContainsFunc(all, func(e *tree.Expr) bool {
-		if e == nil {
-			return false
-		}
-		parts := slices.Clip(e.Args)
-		if a := e.Aggregate; a != nil {
-			parts = append(appendOrder(parts, a.Order), a.Filter)
-		}
-		return test(e) || contains(parts, test)
-	})
-}
-
-// readsMore reports whether an expression may read more of the ledger than the rows of its SELECT.
-func readsMore(e *tree.Expr) bool {
-	return e.Query != nil || e.Window != nil || e.Func != nil && e.Func.Flags&types.ReadsLedger != 0
-}
-
-func readsHistory(e *tree.Expr) bool {
-	if e.Op != tree.OpColumn {
-		return e.Source != nil
-	}
-	c := e.Source.Columns[e.Index]
-	return c.Name == "version" || c.Kind == juno.LogIndex
-}
-
-// confinement finds the accounts that a condition confines the rows of a table to.
-type confinement struct {
-	table *tree.Source
-	args  []juno.Arg
-}
-
-func (c confinement) of(e *tree.Expr) (names []string, confined bool) {
-	switch {
-	case e == nil:
-	case e.Op == tree.OpAnd:
-		for _, part := range e.Args {
-			if names, ok := c.of(part); ok {
-				return names, true
-			}
-		}
-	case e.Op == tree.OpOr:
-		for _, part := range e.Args {
-			more, ok := c.of(part)
-			if !ok {
-				return nil, false
-			}
-			names = append(names, more...)
-		}
-		return names, true
-	case e.Op == tree.OpIn && c.isAccount(e.Args[0]):
-		return c.texts(e.Args[1:])
-	case e.Op == tree.OpCompare && e.Name == "=" && c.isAccount(e.Args[0]):
-		return c.texts(e.Args[1:])
-	case e.Op == tree.OpCompare && e.Name == "=" && c.isAccount(e.Args[1]):
-		return c.texts(e.Args[:1])
-	}
-	return nil, false
-}
-
-func (c confinement) isAccount(e *tree.Expr) bool {
-	e = unlabelled(e)
-	return e.Op == tree.OpColumn && e.Source == c.table &&
-		slices.Contains(accountColumns[c.table.Table.Name], c.table.Columns[e.Index].Name)
-}
-
-// texts returns the values of constants and parameters, if all of them are texts.
-func (c confinement) texts(list []*tree.Expr) (texts []string, ok bool) {
-	for _, e := range list {
-		switch e = unlabelled(e); {
-		case e.Op == tree.OpConst && e.Value.Class == types.String:
-			texts = append(texts, e.Value.Text)
-		case e.Op == tree.OpParam && (e.Type == types.Text || e.Type == types.Varchar) &&
-			e.Index < len(c.args) && c.args[e.Index].Name == "" &&
-			c.args[e.Index].Value.Kind == juno.Text:
-			texts = append(texts, c.args[e.Index].Value.Text)
-		default:
-			return nil, false
-		}
-	}
-	return texts, true
-}
-
-func unlabelled(e *tree.Expr) *tree.Expr {
-	for e.Op == tree.OpRelabel {
-		e = e.Args[0]
-	}
-	return e
+	return accounts, true
 }

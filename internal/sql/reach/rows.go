@@ -2,9 +2,12 @@ package reach
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 	"strings"
 
 	"juno"
+	"juno/internal/command/statekey"
 	"juno/internal/sql/parse"
 )
 
@@ -16,55 +19,174 @@ func (q *Query) Lock() (parse.Lock, bool) {
 	return q.parsed.Lock, q.parsed.Locking
 }
 
-// ListsAccounts reports whether each row of the result is a row of the table accounts.
-func (q *Query) ListsAccounts() bool {
-	body := q.parsed.Query.Body
-	s := body.Select
-	if s == nil || len(q.parsed.Query.With) > 0 || s.Distinct || len(s.From) != 1 ||
-		len(s.Results) == 0 || len(s.GroupBy) > 0 || s.Having != nil {
-		return false
-	}
-	from := s.From[0]
-	return from.Table != nil && strings.EqualFold(from.Table.Text, "accounts") &&
-		(from.Schema == nil || strings.EqualFold(from.Schema.Text, "public")) &&
-		from.AsOf == nil && len(from.Columns) == 0 &&
-		strings.EqualFold(q.parsed.Text[body.Start:][:len("select")], "select")
+// Rows describes the tables whose rows a query locks.
+type Rows struct {
+	*Query
+	tables []lockedTable
+	// Keyless says that a locked table has no keys, or that the result does not list its rows.
+	Keyless bool
 }
 
-// Without returns the query without SKIP LOCKED, which released nodes refuse. If it ListsAccounts,
-// the result lacks the rows of some accounts.
-func (q *Query) Without(accounts []string) juno.Query {
-	out, skip := q.query, q.parsed.Lock.Skip
+type lockedTable struct {
+	keyColumn
+	table, expression string
+}
+
+// Row is the key of a locked row.
+type Row struct {
+	Key   statekey.Key
+	Table string
+	place int // in Rows.tables
+	value string
+}
+
+// Rows returns the locked tables of the query.
+func (q *Query) Rows() *Rows {
+	r, outer := &Rows{Query: q, Keyless: true}, q.parsed.Query
+	s := outer.Body.Select
+	if !q.Valid() || s == nil || s.Distinct || len(s.Results) == 0 || s.FromEnd == 0 ||
+		!slices.Contains(q.parsed.Lock.Queries, outer) ||
+		q.resolved.Query.Select == nil || q.resolved.Query.Select.Grouped {
+		return r
+	}
+	r.Keyless = len(q.parsed.Lock.Queries) > 1
+	for _, from := range s.From {
+		r.add(from, len(s.From) > 1)
+	}
+	return r
+}
+
+func (r *Rows) add(from *parse.Source, joined bool) {
+	if from.Left != nil && from.Alias == nil {
+		r.add(from.Left, true)
+		r.add(from.Right, true)
+		return
+	}
+	name, lock := cmp.Or(from.Alias, from.Table), r.parsed.Lock
+	isNamed := func(of string) bool { return name != nil && strings.EqualFold(of, name.Text) }
+	if !lock.All && !slices.ContainsFunc(lock.Of, isNamed) {
+		return
+	}
+	table := r.tableOf(from)
+	columns := keyColumnsOf(table)
+	if len(columns) == 0 {
+		r.Keyless = true
+		return
+	}
+	t := lockedTable{columns[0], table, `"` + columns[0].name + `"`}
+	if joined {
+		t.expression = r.parsed.Text[name.Start:name.End] + "." + t.expression
+	}
+	r.tables = append(r.tables, t)
+}
+
+// tableOf returns the table whose present rows a source has, or "".
+func (r *Rows) tableOf(from *parse.Source) string {
+	isCTE := func(c *parse.CTE) bool { return strings.EqualFold(c.Name.Text, from.Table.Text) }
+	switch {
+	case from.Table == nil || from.AsOf != nil || len(from.Columns) > 0,
+		from.Schema == nil && slices.ContainsFunc(r.parsed.Query.With, isCTE):
+		return ""
+	case from.Schema == nil || strings.EqualFold(from.Schema.Text, "public"):
+		return strings.ToLower(from.Table.Text)
+	}
+	return strings.ToLower(from.Schema.Text + "." + from.Table.Text)
+}
+
+// Listed reports whether Naming finds keys.
+func (r *Rows) Listed() bool { return len(r.tables) > 0 }
+
+// Named returns the keys that the conditions name, whether or not they have rows, and whether those
+// are all that there is to lock. Of a query that is Listed and reads several tables it returns
+// none.
+func (r *Rows) Named() (rows []Row, all bool) {
+	keys, all := r.Keys()
+	if r.Listed() && r.reads.tables > 1 {
+		return nil, false
+	}
+	for _, k := range keys {
+		if k == statekey.Labels {
+			continue
+		}
+		row := Row{Key: k, Table: "accounts"}
+		if r.Listed() {
+			row.Table, all = r.tables[0].table, all && k.Kind() == r.tables[0].kind
+		}
+		rows = append(rows, row)
+	}
+	return rows, all
+}
+
+// Without returns the query without SKIP LOCKED, which released nodes refuse, and without some
+// rows.
+func (r *Rows) Without(rows []Row) juno.Query { return r.filtered(rows, "NOT IN") }
+
+// Only returns the text of the query for no other rows than its own, or "" if there is none.
+func (r *Rows) Only(rows []Row) string {
+	if len(rows) == 0 || r.parsed.Query.Offset != nil {
+		return ""
+	}
+	return r.filtered(rows, "IN").Text
+}
+
+func (r *Rows) filtered(rows []Row, operator string) juno.Query {
+	out, skip := r.query, r.parsed.Lock.Skip
 	out.Text = out.Text[:skip[0]] + strings.Repeat(" ", skip[1]-skip[0]) + out.Text[skip[1]:]
-	if len(accounts) == 0 {
-		return out
+	var conditions []string
+	for place, t := range r.tables {
+		var quoted []string
+		for _, row := range rows {
+			if row.place == place {
+				quoted = append(quoted, "'"+strings.ReplaceAll(row.value, "'", "''")+"'")
+			}
+		}
+		condition := fmt.Sprintf("%s %s (%s)", t.expression, operator, strings.Join(quoted, ", "))
+		if operator != "IN" {
+			condition = "(" + condition + " OR " + t.expression + " IS NULL)"
+		}
+		if len(quoted) > 0 {
+			conditions = append(conditions, condition)
+		}
 	}
-	quoted := make([]string, len(accounts))
-	for i, name := range accounts {
-		quoted[i] = "'" + strings.ReplaceAll(name, "'", "''") + "'"
-	}
-	others := "name NOT IN (" + strings.Join(quoted, ", ") + ")"
-	s := q.parsed.Query.Body.Select
-	if w := s.Where; w != nil {
-		out.Text = insert(insert(out.Text, w.End, ")"), w.Start, " "+others+" AND (")
-	} else {
-		out.Text = insert(out.Text, cmp.Or(s.From[0].Alias, s.From[0].Table).End, " WHERE "+others)
+	s, all := r.parsed.Query.Body.Select, strings.Join(conditions, " AND ")
+	switch {
+	case all == "":
+	case s.Where != nil:
+		out.Text = insert(insert(out.Text, s.Where.End, ")"), s.Where.Start, " "+all+" AND (")
+	default:
+		out.Text = insert(out.Text, s.FromEnd, " WHERE "+all)
 	}
 	return out
 }
 
-// Naming is Without for a query that ListsAccounts, with the account of each row as one more
-// column.
-func (q *Query) Naming(without []string) juno.Query {
-	results := q.parsed.Query.Body.Select.Results
+// Naming is Without for a query that is Listed, with one more column for each locked table.
+func (r *Rows) Naming(without []Row) juno.Query {
+	results := r.parsed.Query.Body.Select.Results
 	last := results[len(results)-1]
 	end := last.Expr.End
 	if last.Alias != nil {
 		end = last.Alias.End
 	}
-	out := q.Without(without)
-	out.Text = insert(out.Text, end, `, name AS "locked account" `)
+	var columns []byte
+	for i, t := range r.tables {
+		columns = fmt.Appendf(columns, `, %s AS "locked key %d" `, t.expression, i)
+	}
+	out := r.Without(without)
+	out.Text = insert(out.Text, end, string(columns))
 	return out
+}
+
+// Append appends the keys in a row of Naming, and reports whether each table has given one.
+func (r *Rows) Append(rows []Row, values []juno.Value) (_ []Row, complete bool) {
+	before := len(rows)
+	for place, v := range values[len(values)-len(r.tables):] {
+		t, value := r.tables[place], strings.Clone(v.Text)
+		keys, _ := t.keys(value)
+		if v.Kind != juno.Null && len(keys) > 0 && keys[0] != statekey.Labels {
+			rows = append(rows, Row{keys[0], t.table, place, value})
+		}
+	}
+	return rows, len(rows) == before+len(r.tables)
 }
 
 func insert(text string, at int, more string) string { return text[:at] + more + text[at:] }

@@ -74,6 +74,7 @@ func checkScript(ctx context.Context, seed uint64, s script, c config) *failure 
 					all[i] = w.observeAll(seed)
 				}
 				if c.events {
+					w.checkTransactions(seed)
 					w.checkNodes()
 				}
 			})

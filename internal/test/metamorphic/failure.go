@@ -19,6 +19,8 @@ const (
 	replays      property = "applied commands are replayed in any order and grouping"
 	feedSuffices property = "the feed gives every balance and available amount, and pages add up"
 	restores     property = "a restored copy equals its original, also after the lost commands"
+	isolated     property = "two transactions commit only what their level allows"
+	linearCost   property = "ten times the commands cost at most twelve times the work"
 	hiddenTexts  property = "a limited reader's results do not depend on hidden texts"
 	noDamage     property = "an undamaged node reports no damage"
 	sameReleases property = "a release moves the same money, and verifies today's ledger"

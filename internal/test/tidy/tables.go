@@ -85,7 +85,8 @@ var arrows = map[string]string{
 	"internal/text/csvrow":       ".",
 	"internal/command/replay":    ".",
 	"internal/sys/optional":      ".",
-	"internal/query":             ". internal/access/scope",
+	"internal/query":             ". internal/access/scope internal/command/statekey",
+	"internal/command/statekey":  ".",
 	"internal/access/scope":      ".",
 	"internal/query/reading":     ". internal/query internal/access/scope",
 	"internal/command/journal": ". internal/command/replay internal/command/syntax " +
@@ -99,14 +100,16 @@ var arrows = map[string]string{
 	"internal/command/transaction": ". db/state internal/command internal/command/cost " +
 		"internal/command/journal internal/command/lookalike internal/query " +
 		"internal/command/replay internal/sql/parse internal/sql/reach internal/command/submit " +
-		"internal/command/typed internal/command/written db/hopper",
+		"internal/command/typed internal/command/written db/hopper " +
+		"internal/command/statekey",
 	"internal/sql/reach": ". internal/query internal/sql/parse internal/sql/resolve " +
-		"internal/sql/tree internal/sql/types",
+		"internal/sql/tree internal/sql/types internal/sql/schema internal/command/statekey " +
+		"internal/command/syntax",
 	"db/state": ". db/hopper internal/command/cost internal/command/effects " +
 		"internal/command/iso4217 internal/command/journal internal/command/lookalike " +
 		"internal/command/replay internal/sys/sha internal/command/syntax " +
 		"db/state/internal/lanes internal/command internal/command/payment internal/access/scope " +
-		"db/internal/decoded",
+		"db/internal/decoded internal/command/statekey",
 	"db/internal/decoded":     ". internal/command/effects internal/command/journal",
 	"db/state/internal/lanes": "internal/sys/cpuid",
 	"internal/sys/cpuid":      "",
@@ -491,6 +494,7 @@ var pureRooms = strings.Fields(`
 	db/state/internal/lanes internal/command internal/command/calltag internal/command/cost
 	internal/command/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
+	internal/command/statekey
 	internal/command/syntax internal/command/written internal/recovery internal/sql/arrays
 	internal/sql/emit internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
 	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow

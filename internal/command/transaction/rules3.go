@@ -11,12 +11,41 @@ import (
 	"juno/internal/command/journal"
 	"juno/internal/command/replay"
 	"juno/internal/query"
+	"juno/internal/sql/reach"
 )
 
-// Below juno.RulesAtomic a transaction is one group, and the table trial executes all of it.
+// groupProtocol is the frozen protocol of rules version 3. A transaction is one group, and the
+// table trial executes all of it. Balances have versions, as in batchProtocol.
+type groupProtocol struct{ batchProtocol }
 
-// tryGroup is try for such a ledger. It reports on one item at most.
-func (s *Session) tryGroup(ctx context.Context, b *buffer, at juno.Index) (r report, err error) {
+func (s groupProtocol) attach(
+	ctx context.Context, q juno.Query, _ *reach.Query,
+) (juno.Query, error) {
+	b := &s.buffer
+	items := complete(b.items)
+	if err := s.see(ctx, b, q.At, len(b.items)); err != nil || len(items) == 0 {
+		return q, err
+	}
+	c, err := together(items)
+	return query.Writes{Client: s.ledger.Client(), Time: s.time, Command: c.Text}.Attach(q), err
+}
+
+func (s groupProtocol) widen(d *dependence, b *buffer) {
+	d.whole = s.reads.any() || s.seenItems(b) != nil
+}
+
+func (s groupProtocol) sender(ctx context.Context, b *buffer, items []*item) (sendFunc, error) {
+	seen, err := s.pinOf(ctx, b)
+	if seen == nil {
+		return s.batchProtocol.sender(ctx, b, items)
+	}
+	return func(expect []journal.Expectation) (verdict, error) {
+		return s.sendSeen(ctx, b, items, seen, expect[0].Since)
+	}, err
+}
+
+// try reports on one item at most.
+func (s groupProtocol) try(ctx context.Context, b *buffer, at juno.Index) (r report, err error) {
 	before, size := complete(b.items[:b.tried]), 0
 	for r.upto = b.tried; r.upto < len(b.items) && size <= bytesMax; r.upto++ {
 		size += len(b.items[r.upto].Text)
@@ -59,7 +88,7 @@ func (s *Session) tryGroup(ctx context.Context, b *buffer, at juno.Index) (r rep
 
 // tryAsRetry tries an item whose reference is used by itself. A group is compared whole, so one
 // that a transaction has committed is tried with the conditions that it got there.
-func (s *Session) tryAsRetry(ctx context.Context, it *item, m moment) (finding, error) {
+func (s groupProtocol) tryAsRetry(ctx context.Context, it *item, m moment) (finding, error) {
 	f, err := s.tryTogether(ctx, []*item{it}, m, new(juno.Head))
 	first, used := query.FirstUse(&f.Result)
 	if err != nil || !used {
@@ -84,7 +113,7 @@ func (s *Session) tryAsRetry(ctx context.Context, it *item, m moment) (finding, 
 func readsClock(it *item) bool { return !it.plain }
 
 // tryTogether asks what items would do as one command.
-func (s *Session) tryTogether(
+func (s groupProtocol) tryTogether(
 	ctx context.Context, items []*item, m moment, head *juno.Head,
 ) (f finding, err error) {
 	if len(items) == 0 {
@@ -150,21 +179,4 @@ func resultOf(rows [][]juno.Value) (r juno.Result) {
 	r.Code, r.Message, r.Value = juno.Code(field("code")), field("message"), field("value")
 	r.Gas, _ = strconv.ParseUint(field("gas"), 10, 64) // 0 if there is none
 	return r
-}
-
-// locate returns the item that the refusal of a group is about, and takes the place out of its
-// message: the application has not written a group.
-func locate(r *juno.Result, owners []*item) *item {
-	i, own, located := journal.Refused(r.Message)
-	if r.Code == codeGas && len(owners) > 1 && owners[0] != owners[len(owners)-1] {
-		r.Message, own = gasUsedUp, gasUsedUp // the statement's own names only what was left
-	}
-	switch {
-	case located && i < len(owners):
-		r.Message = own
-		return owners[i]
-	case len(owners) == 1:
-		return owners[0]
-	}
-	return nil
 }

@@ -48,7 +48,7 @@ func isProgram(language juno.Language, text string) bool {
 
 // seenItems returns the items that were tried, if the application has seen a result that depends on
 // a program among them.
-func (s *Session) seenItems(b *buffer) []*item {
+func (s groupProtocol) seenItems(b *buffer) []*item {
 	items := complete(b.items[:b.seen.items])
 	if slices.ContainsFunc(items, (*item).runsProgram) &&
 		(s.read || slices.ContainsFunc(items, func(it *item) bool { return it.value != "" })) {
@@ -59,7 +59,7 @@ func (s *Session) seenItems(b *buffer) []*item {
 
 // see notes that so many items are shown as they apply after an entry. It returns a serialization
 // failure if those that were seen before move other money there.
-func (s *Session) see(ctx context.Context, b *buffer, at juno.Index, items int) error {
+func (s groupProtocol) see(ctx context.Context, b *buffer, at juno.Index, items int) error {
 	now := moment{at, s.time}
 	if seen := s.seenItems(b); seen != nil && now != b.seen.moment {
 		then, err := s.tryTogether(ctx, seen, b.seen.moment, new(juno.Head))
@@ -83,7 +83,7 @@ type pin struct {
 }
 
 // pinOf returns the pin of a buffer, nil if it needs none.
-func (s *Session) pinOf(ctx context.Context, b *buffer) (*pin, error) {
+func (s groupProtocol) pinOf(ctx context.Context, b *buffer) (*pin, error) {
 	seen := s.seenItems(b)
 	if seen == nil {
 		return nil, nil
@@ -96,7 +96,7 @@ func (s *Session) pinOf(ctx context.Context, b *buffer) (*pin, error) {
 }
 
 // tryAgain tries the items of a pin at another moment, at which they must not move other money.
-func (s *Session) tryAgain(
+func (s groupProtocol) tryAgain(
 	ctx context.Context, p *pin, m moment, head *juno.Head,
 ) (finding, error) {
 	f, err := s.tryTogether(ctx, p.items, m, head)

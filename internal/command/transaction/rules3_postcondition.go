@@ -28,7 +28,7 @@ const (
 var deadlines = []juno.Millis{30_000, 3000, 300}
 
 // sendSeen sends items, of which the first ones were seen, for the state after an entry.
-func (s *Session) sendSeen(
+func (s groupProtocol) sendSeen(
 	ctx context.Context, b *buffer, items []*item, seen *pin, at juno.Index,
 ) (v verdict, err error) {
 	var head juno.Head
@@ -64,7 +64,7 @@ func (s *Session) sendSeen(
 }
 
 // deadline returns a time after a moment at which a pin still holds.
-func (s *Session) deadline(ctx context.Context, p *pin, m moment) (juno.Millis, error) {
+func (s groupProtocol) deadline(ctx context.Context, p *pin, m moment) (juno.Millis, error) {
 	for _, delay := range deadlines {
 		later := moment{m.at, m.time + delay}
 		f, err := s.tryTogether(ctx, p.items, later, new(juno.Head))
@@ -102,7 +102,9 @@ func postcondition(tests []string, room int) journal.Statement {
 
 // checkAsRead returns a serialization failure if a query shows other balances after items than
 // their trial. The two give a program different indexes and hashes.
-func (s *Session) checkAsRead(ctx context.Context, items []*item, m moment, tests []string) error {
+func (s groupProtocol) checkAsRead(
+	ctx context.Context, items []*item, m moment, tests []string,
+) error {
 	c, err := together(items)
 	if err != nil {
 		return err

@@ -1,0 +1,82 @@
+package views
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"juno"
+	"juno/db/state"
+	"juno/internal/access/scope"
+)
+
+// A node keeps the writes of long transactions between their trials, so that a trial does not
+// execute all earlier commands again. This is a cache: after a miss the caller sends all commands.
+
+const (
+	keptBytesMax = 128 << 20
+	// keptEntryBytes is what an entry may hold besides its writes and its modules.
+	keptEntryBytes = 1 << 20
+	// keptFor is how long an entry waits for the next trial. No message ends a transaction.
+	keptFor = time.Minute
+)
+
+var errNotKept = &juno.QueryError{
+	Message: "this node does not hold the earlier writes of the transaction", Offset: -1,
+}
+
+// keptName names writes by the hash of the trials that made them, and by their reader.
+type keptName struct {
+	trials juno.Hash
+	reader scope.Scope
+}
+
+// keptWrites is one entry of the cache.
+type keptWrites struct {
+	name         keptName
+	writes       state.View // nil before the first trial
+	steps, bytes int
+	machine      *state.Machine // which has checked the modules in loaded
+	loaded       map[string]int
+	expiry       *time.Timer
+}
+
+// keptCache has the entries in the order of their last use. The zero value is empty.
+type keptCache struct {
+	mu      sync.Mutex
+	entries []*keptWrites
+	bytes   int
+}
+
+// take removes an entry and returns it, or nil.
+func (c *keptCache) take(name keptName) *keptWrites {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	i := slices.IndexFunc(c.entries, func(k *keptWrites) bool { return k.name == name })
+	if i < 0 {
+		return nil
+	}
+	return c.remove(i)
+}
+
+func (c *keptCache) remove(i int) *keptWrites {
+	k := c.entries[i]
+	k.expiry.Stop()
+	c.entries, c.bytes = slices.Delete(c.entries, i, i+1), c.bytes-k.bytes
+	return k
+}
+
+// put adds an entry whose bytes count only its writes so far.
+func (c *keptCache) put(k *keptWrites) {
+	k.bytes += keptEntryBytes
+	for _, n := range k.loaded { // order: a sum
+		k.bytes += typedFactor * n
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	k.expiry = time.AfterFunc(keptFor, func() { c.take(k.name) })
+	c.entries, c.bytes = append(c.entries, k), c.bytes+k.bytes
+	for c.bytes > keptBytesMax {
+		c.remove(0)
+	}
+}

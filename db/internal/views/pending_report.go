@@ -1,0 +1,84 @@
+package views
+
+import (
+	"juno"
+	"juno/db/internal/store"
+	"juno/db/state"
+	"juno/internal/access/scope"
+	"juno/internal/command/replay"
+	sqlquery "juno/internal/query"
+)
+
+// Report implements query.View.
+func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string) error) error {
+	if r.States {
+		return v.states(w.Client, r, add)
+	}
+	log, err := v.pendingLog(w)
+	if err != nil {
+		return err
+	}
+	earlier := &keptWrites{}
+	if r.After != (juno.Hash{}) {
+		earlier = v.l.kept.take(keptName{r.After, scope.From(v.ctx)})
+		if earlier == nil {
+			return errNotKept
+		}
+		v.machine, v.loaded, log.earlier = earlier.machine, earlier.loaded, earlier.steps
+	}
+	next := &keptWrites{steps: earlier.steps + r.From}
+	err = v.rehearse(log, func(run *stepRun) (err error) {
+		if earlier.writes != nil {
+			run.Resume(earlier.writes)
+		}
+		for i, more := 0, true; i < len(log.steps) && more && err == nil; i++ {
+			if r.Keep && i == r.From {
+				next.writes, next.bytes, err = run.Keep()
+			}
+			if err == nil {
+				more, err = run.report(i, r, add)
+			}
+		}
+		return err
+	})
+	if err == nil && next.writes != nil && next.steps <= juno.AtomicCommandsMax {
+		next.name = keptName{w.Kept(r, v.at), scope.From(v.ctx)}
+		next.machine, next.loaded, v.machine, v.loaded = v.machine, v.loaded, nil, nil
+		v.l.kept.put(next)
+	}
+	return err
+}
+
+// report executes the i-th step, adds its row if it has one, and says whether the trial goes on.
+func (r *stepRun) report(i int, of *sqlquery.Report, add func([]string) error) (bool, error) {
+	result, err := r.step(i, nil)
+	applied := result.Status == juno.StatusOK
+	if err != nil || applied && (i < of.From || result == store.Accepted && !of.Keys) {
+		return true, err
+	}
+	t := &sqlquery.Tried{Step: i, Result: result}
+	_, replayed := replay.First(&result)
+	if applied && !replayed && result != store.Accepted {
+		t.Moves = r.Moves()
+		for _, c := range r.Changes() {
+			t.Changes = append(t.Changes, sqlquery.Change(c))
+		}
+	}
+	row := t.Row()
+	if of.Keys {
+		row = append(row, sqlquery.KeyCells(r.Keys())...)
+	}
+	return applied || i >= of.From && sqlquery.Continues(result.Code), add(row)
+}
+
+// states reports on those accounts or keys that both the reader and a client may see.
+func (v *View) states(client string, r *sqlquery.Report, add func([]string) error) error {
+	return v.execute(0, func(m *state.Machine, s state.View) error {
+		return m.States(s, client, r.Accounts, func(name string, of state.AccountState) error {
+			if r.Keys {
+				return add([]string{name, of.Digest})
+			}
+			return add(new(sqlquery.State(of)).Row(name))
+		})
+	})
+}

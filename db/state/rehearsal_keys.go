@@ -1,0 +1,117 @@
+package state
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"juno/internal/command/journal"
+	"juno/internal/command/statekey"
+)
+
+// bookkeeping begins the elements that have no key: each changes only together with an element that
+// has one, or with every command.
+var bookkeeping = []string{
+	string(KindProgress), string(KindWindow), string(kindClaim), journal.QuotaPrefix,
+	journal.LatestKey, journal.FuturePrefix, journal.DailyPrefix, journal.DailySincePrefix,
+	journal.QueuePrefix, string(kindReference) + journal.KeyPrefix,
+}
+
+// keyOf returns the key of an element, or "" if it has none.
+func keyOf(element []byte) statekey.Key {
+	var name, part string
+	has := func(prefix string) bool {
+		rest, found := bytes.CutPrefix(element, []byte(prefix))
+		if found {
+			name, part, _ = strings.Cut(string(rest), "\x00")
+		}
+		return found
+	}
+	switch {
+	case bytes.Equal(element, keyLabels):
+		return statekey.Labels
+	case slices.ContainsFunc(bookkeeping, has):
+		return ""
+	case has(string(KindAccount)):
+		return statekey.Settings.Key(name)
+	case has(string(KindBalance)), has(journal.HeldPrefix):
+		return statekey.OfBalance(name, part)
+	case has(journal.IDPrefix), has(string(kindReference) + journal.IDMark):
+		return statekey.ID.Key(name)
+	case has(string(kindReference)), has(journal.AnnotationsPrefix):
+		return statekey.Reference.Key(name)
+	case has(journal.PendingPrefix):
+		return statekey.Pending.Key(name)
+	case has(string(KindRow)):
+		_, row, _ := strings.Cut(part, "\x00")
+		return statekey.OfRow(name, row)
+	}
+	return statekey.OfElement(element)
+}
+
+// keyOfScan is keyOf for all elements with a prefix.
+func keyOfScan(prefix []byte) statekey.Key {
+	switch k := keyOf(prefix); {
+	case k == "", KindOf(prefix) == KindKey,
+		bytes.HasPrefix(prefix, []byte(journal.AssertionPrefix)):
+		return "" // these decide a refusal or a warning, and no value
+	case k.Kind() == statekey.Balance && bytes.IndexByte(prefix, separator) >= 0:
+		return k.Lock()
+	}
+	return statekey.Everything
+}
+
+// recordingView notes the elements that a command reads.
+type recordingView struct {
+	View
+	keys    []byte
+	ends    []int // of the elements in keys
+	scanned []statekey.Key
+}
+
+func (v *recordingView) reset() { v.keys, v.ends, v.scanned = v.keys[:0], v.ends[:0], nil }
+
+// Get implements View.
+func (v *recordingView) Get(key []byte) ([]byte, error) {
+	v.keys = append(v.keys, key...)
+	v.ends = append(v.ends, len(v.keys))
+	return v.View.Get(key)
+}
+
+// Scan implements View.
+func (v *recordingView) Scan(prefix, from []byte, yield func(key, value []byte) bool) error {
+	v.scanned = append(v.scanned, keyOfScan(prefix))
+	return v.View.Scan(prefix, from, yield)
+}
+
+// Keys returns the keys of the last command that its sender and the reader may see: those that
+// its value depends on, the unique names that it has taken, and all others that it has changed.
+func (h *Rehearsal) Keys() (read, created, written []string) {
+	var s statekey.Sets
+	for i := range h.fx.Writes {
+		switch w := &h.fx.Writes[i]; {
+		case onlyMarks(w):
+		case w.Before == nil && (KindOf(w.Key) == kindReference || keyOf(w.Key).Overwritten()):
+			s.Created = append(s.Created, keyOf(w.Key))
+		default:
+			s.Written = append(s.Written, keyOf(w.Key))
+		}
+	}
+	if h.valued {
+		s.Read = slices.Clone(h.reads.scanned)
+		start := 0
+		for _, end := range h.reads.ends {
+			s.Read, start = append(s.Read, keyOf(h.reads.keys[start:end])), end
+		}
+	}
+	return h.shown(s.Read), h.shown(s.Created), h.shown(s.Written)
+}
+
+func (h *Rehearsal) shown(keys []statekey.Key) (all []string) {
+	for _, k := range statekey.Sorted(keys) {
+		if k == statekey.Everything || k != "" && h.run.shows(k) {
+			all = append(all, string(k))
+		}
+	}
+	return all
+}

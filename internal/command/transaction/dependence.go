@@ -1,0 +1,76 @@
+package transaction
+
+import (
+	"context"
+	"slices"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/internal/command/statekey"
+)
+
+// expectationsMax is how many keys a commit names. One that depends on more expects the whole
+// ledger to be unchanged.
+const expectationsMax = 20_000
+
+// dependence is what the commit of some items must find unchanged. Its keys are sorted.
+type dependence struct {
+	items []*item
+	// guarded is the written keys that nobody may have changed after the snapshot.
+	guarded []statekey.Key
+	// read is all that the recorded reads depend on, unless whole is set.
+	read  []statekey.Key
+	whole bool
+	// valued is the keys behind the values of commands, if those count as reads.
+	valued []statekey.Key
+}
+
+func (d *dependence) any() bool { return d.whole || len(d.guarded)+len(d.read)+len(d.valued) > 0 }
+
+// depends reports whether the block has read something that any write of it may depend on.
+func (s *Session) depends() bool { return s.reads.any() || s.repeatable() && s.observed.any() }
+
+// repeatable reports whether written keys are compared with the snapshot. SERIALIZABLE does
+// without: it checks what it has read, and its commands execute on the newest state.
+func (s *Session) repeatable() bool { return s.level == RepeatableRead && s.snapshot != 0 }
+
+// guarded returns the keys that items write and that REPEATABLE READ protects.
+func (s *Session) guarded(items []*item) []statekey.Key {
+	p := s.protocol()
+	return slices.DeleteFunc(writtenKeys(items), func(k statekey.Key) bool { return !p.guards(k) })
+}
+
+func (s *Session) dependence(b *buffer, items []*item) *dependence {
+	d := &dependence{items: items}
+	if s.repeatable() {
+		d.guarded = s.guarded(items)
+	}
+	d.read, d.whole = s.reads.keys()
+	s.protocol().widen(d, b)
+	return d
+}
+
+// check checks a dependence at the newest entry, and returns that entry and the preconditions under
+// which the commit applies to a state for which the check holds. Checking first keeps most lost
+// races out of the log.
+func (s *Session) check(
+	ctx context.Context, d *dependence,
+) (expect []journal.Expectation, at juno.Index, err error) {
+	at, err = s.validate(ctx)
+	if err == nil {
+		expect, err = s.protocol().preconditions(ctx, d, at)
+	}
+	d.whole = d.whole || len(expect) > expectationsMax
+	if d.whole {
+		expect = []journal.Expectation{{Since: at}}
+	}
+	return expect, at, err
+}
+
+func concurrentWrite(k statekey.Key) error {
+	return serializationFailure("a concurrent write changed " + k.Describe())
+}
+
+func changedRead() error {
+	return serializationFailure("a concurrent write changed what the transaction read")
+}

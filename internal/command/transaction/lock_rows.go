@@ -1,0 +1,137 @@
+package transaction
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/reach"
+)
+
+// lockedRowsMax is how many rows of one query are locked.
+const lockedRowsMax = 100_000
+
+// The warnings for a lock that is not taken.
+const (
+	TableNotLocked = "LOCK TABLE makes no other session wait: COMMIT fails instead if the result " +
+		"of a later query has changed"
+	RowsNotLocked = "not every row of this query can be locked, so other sessions neither wait " +
+		"for those rows nor skip them: COMMIT fails instead if the result has changed"
+)
+
+// Lock is LOCK TABLE, or a locking read of the catalog: COMMIT checks the reads that follow.
+// Outside a block it does nothing.
+func (s *Session) Lock() { s.locked = s.state != Idle }
+
+// LeftUnlocked reports whether the last Read has asked for locks that it could not take.
+func (s *Session) LeftUnlocked() bool { return s.leftUnlocked }
+
+// mayLock is false for most queries without FOR UPDATE or FOR SHARE, and saves parsing them.
+func mayLock(q juno.Query) bool {
+	text := strings.ToLower(q.Text)
+	return strings.Contains(text, "update") || strings.Contains(text, "share")
+}
+
+// lockRows locks the keys of a locking read. It returns the query as it is then run, and the text
+// that COMMIT checks in its place, if that is another.
+func (s *Session) lockRows(
+	ctx context.Context, rows *reach.Rows,
+) (q juno.Query, checked string, err error) {
+	clause, _ := rows.Lock()
+	skips := clause.Skip != [2]int{}
+	named, all := rows.Named()
+	if skips && rows.Listed() {
+		named, all = nil, false
+	}
+	_, busy, err := s.lockAll(ctx, named, clause)
+	if err != nil {
+		return q, "", err
+	}
+	if all || !rows.Listed() {
+		s.leftUnlocked = !all && rows.Valid() || len(busy) > 0
+		q, err = s.inBlock(ctx, rows.Without(nil), rows.Query)
+		return q, "", err
+	}
+	// The rows are known only by reading them, and others may change them until they are locked.
+	for skipped := []reach.Row(nil); ; skipped = append(skipped, busy...) {
+		var found []reach.Row
+		var complete, fresh bool
+		q, err = s.inBlock(ctx, rows.Naming(skipped), rows.Query)
+		if err == nil {
+			found, complete, err = s.keysOfRows(ctx, &q, rows)
+		}
+		if _, invalid := errors.AsType[*juno.QueryError](err); invalid && skipped == nil {
+			s.leftUnlocked = true
+			q, err = s.inBlock(ctx, rows.Without(nil), rows.Query) // which reports its own error
+			return q, "", err
+		}
+		if err == nil {
+			fresh, busy, err = s.lockAll(ctx, found, clause)
+		}
+		if err == nil && (fresh || len(busy) > 0) {
+			continue
+		}
+		s.leftUnlocked = len(named) == 0 && (rows.Keyless || !complete)
+		// A worker depends only on the rows that it took, and not on the rest of its queue.
+		if skips && complete && s.level != Serializable && len(found) <= expectationsAtOnce {
+			checked = rows.Only(found)
+		}
+		q.Text = rows.Without(skipped).Text
+		return q, checked, err
+	}
+}
+
+// lockAll locks rows as a clause says. It reports whether it took a new lock, and returns the rows
+// that SKIP LOCKED leaves out.
+func (s *Session) lockAll(
+	ctx context.Context, rows []reach.Row, clause parse.Lock,
+) (fresh bool, busy []reach.Row, _ error) {
+	mode, skips := lockShare, clause.Skip != [2]int{}
+	if clause.Exclusive {
+		mode = lockExclusive
+	}
+	slices.SortFunc(rows, func(a, b reach.Row) int { return cmp.Compare(a.Key, b.Key) })
+	for _, row := range slices.Compact(slices.Clone(rows)) {
+		taken, err := s.acquire(ctx, row.Key, mode, !clause.NoWait && !skips)
+		switch {
+		case err == errLocked && skips:
+			busy = append(busy, row)
+		case err == errLocked:
+			return false, nil, fail("55P03", "could not obtain lock on row in relation %q",
+				row.Table)
+		case err == errDeadlock:
+			return false, nil, fail("40P01", "deadlock detected").
+				advise("The transaction might succeed if retried.")
+		case err != nil:
+			return false, nil, err
+		}
+		fresh = fresh || taken
+	}
+	return fresh, busy, nil
+}
+
+// keysOfRows runs a query of Rows.Naming, and sets the entry that it was read at. complete says
+// that every row has given its keys.
+func (s *Session) keysOfRows(
+	ctx context.Context, q *juno.Query, of *reach.Rows,
+) (all []reach.Row, complete bool, _ error) {
+	rows, err := s.ledger.Query(ctx, *q)
+	if err != nil {
+		return nil, false, err
+	}
+	defer rows.Close()
+	complete = true
+	row, more := rows.Next()
+	for n := 0; more && n < lockedRowsMax; n++ {
+		var keyed bool
+		all, keyed = of.Append(all, row)
+		complete = complete && keyed
+		row, more = rows.Next()
+	}
+	q.At = rows.Head().Index
+	return all, complete && !more, rows.Err()
+}

@@ -1,0 +1,159 @@
+package transaction
+
+import (
+	"context"
+	"slices"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/internal/command/statekey"
+	"juno/internal/query"
+	"juno/internal/sql/reach"
+)
+
+// keyProtocol is the protocol from rules version 5 on. A trial says which keys each command reads
+// and writes, and a precondition can name any key.
+type keyProtocol struct{ batchProtocol }
+
+// repeatedMax is how many earlier commands a statement executes again. Beyond it, nodes keep their
+// writes, so most transactions leave nothing on a node.
+const repeatedMax = 16
+
+// kept is the writes that nodes hold of the first items of a buffer. The zero value is of no item.
+type kept struct {
+	name juno.Hash
+	upto int
+}
+
+func (p keyProtocol) try(ctx context.Context, b *buffer, at juno.Index) (report, error) {
+	return b.tryNext(func(items []*item) ([]finding, juno.Head, error) {
+		keys := slices.ContainsFunc(items, func(it *item) bool { return !it.plain })
+		m := b.summarize()
+		if len(items) == 0 || m.exact <= repeatedMax && (!keys || b.tried <= repeatedMax) {
+			return p.trySteps(ctx, query.Report{Keys: keys}, b.stepsBefore(items), items, at)
+		}
+		resumed := m.kept.upto > 0
+		found, head, err := p.tryAfterKept(ctx, b, items, at)
+		if err != nil && resumed && ctx.Err() == nil { // the writes are lost, or outdated
+			return p.tryAfterKept(ctx, b, items, at)
+		}
+		return found, head, err
+	})
+}
+
+// tryAfterKept tries items after the kept writes, and adds the tried items to those.
+func (p keyProtocol) tryAfterKept(
+	ctx context.Context, b *buffer, items []*item, at juno.Index,
+) ([]finding, juno.Head, error) {
+	k := &b.summary.kept
+	before := stepsOf(complete(b.items[k.upto:b.tried]))
+	r := query.Report{Keys: true, Keep: true, After: k.name, From: len(before)}
+	*k = kept{}
+	found, head, err := p.trySteps(ctx, r, before, items, at)
+	if err == nil {
+		*k = kept{p.writes(before, items).Kept(&r, head.Index), b.tried}
+	}
+	return found, head, err
+}
+
+// learn tries the items that are sent without a trial. The ledger reports a refusal.
+func (p keyProtocol) learn(ctx context.Context, items []*item) error {
+	found, _, err := p.trySteps(ctx, query.Report{Keys: true}, nil, items, 0)
+	for _, f := range found {
+		if !f.item.plain && !isRefused(f.Outcome) {
+			f.item.keys = f.keys
+		}
+	}
+	return err
+}
+
+func (p keyProtocol) attach(
+	ctx context.Context, q juno.Query, of *reach.Query,
+) (juno.Query, error) {
+	b := &p.buffer
+	keys, confined := of.Keys()
+	if confined && !b.untried && b.summarize().exact > repeatedMax && !b.writesAny(keys) {
+		return q, nil
+	}
+	return p.batchProtocol.attach(ctx, q, of)
+}
+
+// guards reports whether a concurrent change of a written key could be lost.
+func (p keyProtocol) guards(k statekey.Key) bool {
+	return k.Overwritten() || p.observed.has(k) && k != statekey.Labels
+}
+
+func (p keyProtocol) widen(d *dependence, _ *buffer) {
+	for _, it := range d.items {
+		if p.level == Serializable && it.keys != nil && it.value != "" {
+			d.valued = append(d.valued, it.keys.Read...)
+			// A payment reads the balances that it changes, and payments commute.
+			d.read = append(d.read, slices.DeleteFunc(slices.Clone(it.keys.Read),
+				func(k statekey.Key) bool { return slices.Contains(it.keys.Written, k) })...)
+		}
+	}
+	d.read, d.valued = statekey.Sorted(d.read), statekey.Sorted(d.valued)
+	d.whole = d.whole || slices.Contains(d.read, statekey.Everything)
+}
+
+func (p keyProtocol) preconditions(
+	ctx context.Context, d *dependence, at juno.Index,
+) (expect []journal.Expectation, err error) {
+	now, err := p.states(ctx, slices.Concat(d.guarded, d.read, d.valued), at)
+	then := now
+	if err == nil && at != p.snapshot {
+		then, err = p.states(ctx, slices.Concat(d.guarded, d.valued), p.snapshot)
+	}
+	if err != nil {
+		return nil, err
+	}
+	changed := func(k statekey.Key) bool { return now[k] != then[k] || k == statekey.Everything }
+	if i := slices.IndexFunc(d.guarded, changed); i >= 0 {
+		return nil, concurrentWrite(d.guarded[i])
+	}
+	if slices.ContainsFunc(d.valued, changed) {
+		err = p.checkValues(ctx, d.items, at)
+	}
+	// The sender cannot have read a balance that is hidden from it.
+	hidden := func(k statekey.Key) bool { return now[k] == "" }
+	guarded := slices.DeleteFunc(slices.Clone(d.guarded), hidden)
+	for _, k := range statekey.Sorted(append(guarded, d.read...)) {
+		name, state, ok := k.Expect(now[k])
+		d.whole, expect = d.whole || !ok, append(expect, journal.Expectation{
+			Account: name, State: state,
+		})
+	}
+	return expect, err
+}
+
+// states returns the digests of the keys that the client may read.
+func (p keyProtocol) states(
+	ctx context.Context, keys []statekey.Key, at juno.Index,
+) (map[statekey.Key]string, error) {
+	var all [][]juno.Value
+	for part := range slices.Chunk(statekey.Sorted(keys), expectationsMax) {
+		rows, _, err := p.ask(ctx, query.KeyStates(p.ledger.Client(), part, at))
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, rows...)
+	}
+	return query.ReadKeyStates(all)
+}
+
+// checkValues returns a serialization failure if a command has another value after an entry than at
+// the snapshot. The application may have acted on that value as on the result of a query.
+func (p keyProtocol) checkValues(ctx context.Context, items []*item, at juno.Index) error {
+	var found [2][]finding
+	for i, index := range []juno.Index{p.snapshot, at} {
+		var err error
+		if found[i], _, err = p.trySteps(ctx, query.Report{}, nil, items, index); err != nil {
+			return err
+		}
+	}
+	same := func(a, b finding) bool { return a.Result.Value == b.Result.Value }
+	if !slices.EqualFunc(found[0], found[1], same) {
+		return changedRead()
+	}
+	return nil
+}

@@ -1,0 +1,68 @@
+package query
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"strings"
+
+	"juno"
+	"juno/internal/command/statekey"
+)
+
+// The reports of this file need nodes that know rules version 5.
+
+// KeyBytesMax bounds a key of KeyStates.
+const KeyBytesMax = 64 << 10
+
+var (
+	keySetColumns   = strings.Fields("read created written")
+	keyStateColumns = strings.Fields("key digest")
+)
+
+// Ask returns the query for a report on the steps after an entry (0: the newest).
+func (w Writes) Ask(r *Report, at juno.Index) juno.Query {
+	return Request{Query: juno.Query{Text: reportText, At: at}, Writes: &w, Report: r}.Encode()
+}
+
+// Kept returns the value of Report.After for the writes that a trial with Report.Keep has left
+// after an entry. It is a hash of all that those writes depend on, so nodes that hold them answer
+// alike.
+func (w *Writes) Kept(r *Report, at juno.Index) juno.Hash {
+	return sha256.Sum256(juno.AppendU64(w.encode(r), uint64(at)))
+}
+
+// KeyStates is States for keys. ReadKeyStates reads its rows.
+func KeyStates(client string, keys []statekey.Key, at juno.Index) juno.Query {
+	r := &Report{States: true, Keys: true}
+	for _, k := range keys {
+		r.Accounts = append(r.Accounts, string(k))
+	}
+	return Writes{Client: client}.Ask(r, at)
+}
+
+// ReadKeyStates returns the digest of each key.
+func ReadKeyStates(rows [][]juno.Value) (map[statekey.Key]string, error) {
+	all := make(map[statekey.Key]string, len(rows))
+	for i, row := range rows {
+		if len(row) != len(keyStateColumns) {
+			return nil, fmt.Errorf("read row %d of the states of keys: %d columns", i+1, len(row))
+		}
+		all[statekey.Key(row[0].Text)] = row[1].Text
+	}
+	return all, nil
+}
+
+// KeyCells returns the cells that follow Tried.Row in a report with keys.
+func KeyCells(read, created, written []string) []string {
+	return []string{
+		strings.Join(read, "\n"), strings.Join(created, "\n"),
+		strings.Join(written, "\n"),
+	}
+}
+
+func splitKeys(cell juno.Value) (keys []statekey.Key) {
+	for line := range strings.Lines(cell.Text) {
+		keys = append(keys, statekey.Key(strings.TrimSuffix(line, "\n")))
+	}
+	return keys
+}

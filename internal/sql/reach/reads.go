@@ -1,0 +1,114 @@
+package reach
+
+import (
+	"slices"
+
+	"juno"
+	"juno/internal/command/statekey"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// reads collects the keys of all tables and functions in a query.
+type reads struct {
+	args       []juno.Arg
+	keys       []statekey.Key
+	tables     int
+	everything bool
+	history    bool // it reads more than the present amounts and settings of accounts
+	// byEntry is the tables that are not confined to accounts alone.
+	byEntry []*tree.Source
+}
+
+func (r *reads) query(q *tree.Query) {
+	if q == nil {
+		return
+	}
+	for _, cte := range q.With {
+		r.query(cte.Query)
+	}
+	if s := q.Select; s != nil {
+		r.source(s.From, conjuncts(nil, s.Where))
+		r.exprs(slices.Concat(s.Results, s.GroupBy, s.DistinctOn)...)
+		r.exprs(s.Where, s.Having)
+	}
+	if q.SetOp != nil {
+		r.query(q.SetOp.Left)
+		r.query(q.SetOp.Right)
+	}
+	r.exprs(slices.Concat(q.Values...)...)
+	r.order(q.Order)
+	r.exprs(q.Limit, q.Offset)
+}
+
+// source adds a part of FROM, of whose rows only those matter that pass some conditions.
+func (r *reads) source(s *tree.Source, conditions []*tree.Expr) {
+	if s == nil {
+		return
+	}
+	if j := s.Join; j != nil {
+		// A row of the outer side stays in the result although it fails ON.
+		left := conjuncts(slices.Clip(conditions), j.On)
+		right := left
+		if j.Kind == "LEFT" || j.Kind == "FULL" {
+			left = conditions
+		}
+		if j.Kind == "RIGHT" || j.Kind == "FULL" {
+			right = conditions
+		}
+		r.source(j.Left, left)
+		r.source(j.Right, right)
+		r.exprs(j.On)
+	}
+	if s.Table != nil {
+		keys, confined := r.confine(s, conditions)
+		r.keys, r.everything = append(r.keys, keys...), r.everything || !confined || s.AsOf != nil
+		r.tables, r.history = r.tables+1, r.history || s.Table.Name != "accounts"
+		if !statekey.AreAccounts(keys) {
+			r.byEntry = append(r.byEntry, s)
+		}
+	}
+	r.exprs(s.Args...)
+	r.exprs(s.Call)
+	r.query(s.Query)
+}
+
+func (r *reads) order(all []tree.Order) {
+	for _, o := range all {
+		r.exprs(o.Expr)
+	}
+}
+
+func (r *reads) exprs(all ...*tree.Expr) {
+	for _, e := range all {
+		if e == nil || r.everything {
+			continue
+		}
+		r.note(e)
+		r.exprs(e.Args...)
+		r.query(e.Query)
+		if a := e.Aggregate; a != nil {
+			r.order(a.Order)
+			r.exprs(a.Filter)
+		}
+		if w := e.Window; w != nil {
+			r.order(w.Order)
+			r.exprs(append(slices.Clip(w.Partition), w.From.Offset, w.To.Offset)...)
+		}
+	}
+}
+
+// note adds the reads of an expression without its operands.
+func (r *reads) note(e *tree.Expr) {
+	switch {
+	case e.Op == tree.OpColumn:
+		c := e.Source.Columns[e.Index]
+		r.history = r.history || c.Name == "version" || c.Kind == juno.LogIndex
+		// In an uncommitted posting this column changes with every payment of the account.
+		r.everything = c.Name == "balance_after" && slices.Contains(r.byEntry, e.Source)
+	case e.Source != nil:
+		r.history = true
+	case e.Func != nil && e.Func.Flags&types.ReadsLedger != 0:
+		r.everything = true
+	}
+}
