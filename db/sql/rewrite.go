@@ -49,8 +49,11 @@ func (p *treeParts) pruneColumns() {
 }
 
 func partsOf(q *tree.Query) *treeParts {
-	p := &treeParts{seen: map[any]bool{}, columns: map[*tree.Source][]*tree.Expr{}}
-	p.query(q)
+	p := &treeParts{
+		readers: map[*tree.CTE][]*tree.Source{}, columns: map[*tree.Source][]*tree.Expr{},
+	}
+	w := tree.Walker{Once: true, OnQuery: p.addQuery, OnSource: p.addSource, OnExpr: p.addExpr}
+	w.Query(q)
 	return p
 }
 
@@ -61,83 +64,28 @@ type treeParts struct {
 	ctes      []*tree.CTE
 	readers   map[*tree.CTE][]*tree.Source
 	columns   map[*tree.Source][]*tree.Expr
-	seen      map[any]bool // expressions and queries, which may be shared
 }
 
-func (p *treeParts) query(q *tree.Query) {
-	if q == nil || p.seen[q] {
-		return
+func (p *treeParts) addQuery(q *tree.Query) bool {
+	p.ctes = append(p.ctes, q.With...)
+	if q.Select != nil {
+		p.selects = append(p.selects, q.Select)
 	}
-	p.seen[q], p.ctes = true, append(p.ctes, q.With...)
-	for _, cte := range q.With {
-		p.query(cte.Query)
-	}
-	if s := q.Select; s != nil {
-		p.selects = append(p.selects, s)
-		p.source(s.From)
-		p.exprs(s.Results...)
-		p.exprs(s.GroupBy...)
-		p.exprs(s.DistinctOn...)
-		p.exprs(s.Where, s.Having)
-	}
-	for _, row := range q.Values {
-		p.exprs(row...)
-	}
-	if q.SetOp != nil {
-		p.query(q.SetOp.Left)
-		p.query(q.SetOp.Right)
-	}
-	p.order(q.Order)
-	p.exprs(q.Limit, q.Offset)
+	return true
 }
 
-func (p *treeParts) source(s *tree.Source) {
-	if s == nil {
-		return
-	}
-	if s.Join != nil {
-		p.source(s.Join.Left)
-		p.source(s.Join.Right)
-		p.exprs(s.Join.On)
-	}
+func (p *treeParts) addSource(s *tree.Source) {
 	if s.CTE != nil {
-		if p.readers == nil {
-			p.readers = map[*tree.CTE][]*tree.Source{}
-		}
 		p.readers[s.CTE] = append(p.readers[s.CTE], s)
 	}
-	p.exprs(s.Args...)
-	p.exprs(s.AsOf, s.Call)
-	p.query(s.Query)
 }
 
-func (p *treeParts) order(terms []tree.Order) {
-	for _, o := range terms {
-		p.exprs(o.Expr)
+func (p *treeParts) addExpr(e *tree.Expr) bool {
+	if e.Op == tree.OpColumn {
+		p.columns[e.Source] = append(p.columns[e.Source], e)
 	}
-}
-
-func (p *treeParts) exprs(list ...*tree.Expr) {
-	for _, e := range list {
-		if e == nil || e.Op == tree.OpConst || p.seen[e] {
-			continue
-		}
-		if p.seen[e] = true; e.Op == tree.OpColumn {
-			p.columns[e.Source] = append(p.columns[e.Source], e)
-		}
-		if isNullTest(e) {
-			p.nullTests = append(p.nullTests, e)
-		}
-		p.exprs(e.Args...)
-		p.query(e.Query)
-		if a := e.Aggregate; a != nil {
-			p.order(a.Order)
-			p.exprs(a.Filter, a.Currency)
-		}
-		if w := e.Window; w != nil {
-			p.order(w.Order)
-			p.exprs(w.Partition...)
-			p.exprs(w.From.Offset, w.To.Offset)
-		}
+	if isNullTest(e) {
+		p.nullTests = append(p.nullTests, e)
 	}
+	return true
 }

@@ -48,8 +48,14 @@ type confinement struct {
 // returns are.
 func publicObjects(q *tree.Query) (objects []uint32, public bool) {
 	c := &confinement{open: map[*tree.Source]bool{}, follow: map[*tree.Source][]*tree.Source{}}
-	w := walker{seen: map[any]bool{}, onExpr: c.lookup, onSource: c.table, onSelect: c.selected}
-	w.query(q)
+	w := tree.Walker{Once: true, ReadCTEs: true, AfterExpr: c.lookup, OnSource: c.table}
+	w.OnQuery = func(q *tree.Query) bool {
+		if q.Select != nil {
+			c.selected(q.Select)
+		}
+		return true
+	}
+	w.Query(q)
 	for next := c.follow[nil]; len(next) > 0; next = next[1:] {
 		if s := next[0]; c.open[s] {
 			delete(c.open, s)

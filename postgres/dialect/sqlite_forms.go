@@ -100,10 +100,9 @@ func hasCall(q *tree.Query, matches func(call *tree.Expr) bool) bool {
 }
 
 func hasExpr(q *tree.Query, matches func(*tree.Expr) bool) (found bool) {
-	(&walker{
-		seen: map[any]bool{}, onSource: func(*tree.Source) {}, onSelect: func(*tree.Select) {},
-		onExpr: func(e *tree.Expr) { found = found || matches(e) },
-	}).query(q)
+	w := tree.Walker{Once: true, ReadCTEs: true}
+	w.AfterExpr = func(e *tree.Expr) { found = found || matches(e) }
+	w.Query(q)
 	return found
 }
 

@@ -136,7 +136,7 @@ func readsOnly(e *tree.Expr, sources ...*tree.Source) bool {
 
 func sourcesOf(e *tree.Expr) []*tree.Source {
 	w := newWalker()
-	w.exprs(e)
+	w.Exprs(e)
 	return w.outer()
 }
 
@@ -270,7 +270,7 @@ func (p *joinPlanner) addSemiJoin(e *tree.Expr) bool {
 		j.query.Select.Where = s.Where
 	case e.Op == tree.OpExists && onlyFilters(q) && all(q.Select.Results, cannotFail):
 		inner := newWalker()
-		inner.source(q.Select.From)
+		inner.Source(q.Select.From)
 		own := slices.DeleteFunc(conjuncts(nil, q.Select.Where),
 			func(e *tree.Expr) bool { return k.add(e, inner.sources, p.ready) })
 		j.query = selection(q.Select.From, own, k.built)
@@ -314,7 +314,7 @@ func (p *joinPlanner) withoutScalars(e *tree.Expr) *tree.Expr {
 // the WITH queries that it reads.
 func standsAlone(q *tree.Query) bool {
 	w := newWalker()
-	w.query(q)
+	w.Query(q)
 	q.With = w.needed
 	return !w.unstable && w.outer() == nil
 }

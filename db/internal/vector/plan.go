@@ -89,8 +89,8 @@ func Whole(s *tree.Statement) bool {
 
 // Find returns the fragments of a statement, each after those in its subqueries.
 func Find(s *tree.Statement) Plan {
-	w := walker{seen: map[*tree.Query]bool{}}
-	w.query(s.Query)
+	w := new(walker).start()
+	w.Query(s.Query)
 	p := Plan{Scans: w.scans}
 	for _, q := range w.queries {
 		at := place{root: q == s.Query, joined: w.joins, filtered: w.filters > 0}

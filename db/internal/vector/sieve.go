@@ -55,8 +55,8 @@ func filtering(source *tree.Source, conditions []*tree.Expr) *Fragment {
 func (f *Fragment) Nodes() int { return f.nodes }
 
 func readsSource(e *tree.Expr, s *tree.Source) bool {
-	w := walker{seen: map[*tree.Query]bool{}, sought: s}
-	w.exprs(e)
+	w := (&walker{sought: s}).start()
+	w.Exprs(e)
 	return w.found
 }
 

@@ -10,6 +10,7 @@ import (
 
 // walker visits the queries of a statement.
 type walker struct {
+	tree.Walker
 	seen    map[*tree.Query]bool
 	queries []*tree.Query // each after those in it
 	scans   int
@@ -29,11 +30,18 @@ type walker struct {
 	defined, needed []*tree.CTE
 }
 
-func newWalker() *walker { return &walker{seen: map[*tree.Query]bool{}, follows: true} }
+func newWalker() *walker { return (&walker{follows: true}).start() }
+
+func (w *walker) start() *walker {
+	w.seen = map[*tree.Query]bool{}
+	w.OnQuery, w.OnSource, w.OnExpr = w.addQuery, w.addSource, w.addExpr
+	w.AfterQuery = func(q *tree.Query) { w.queries = append(w.queries, q) }
+	return w
+}
 
 func (w *walker) follow(c *tree.CTE) {
 	if !w.seen[c.Query] && !slices.Contains(w.defined, c) {
-		w.query(c.Query)
+		w.Query(c.Query)
 		w.needed = append(w.needed, c)
 	}
 }
@@ -52,7 +60,7 @@ func (w *walker) outer() (list []*tree.Source) {
 // condition on those chooses which rows a table has, so the table cannot be read by itself.
 func ReadsArgument(q *tree.Query) bool {
 	w := newWalker()
-	w.query(q)
+	w.Query(q)
 	return slices.ContainsFunc(w.columns, func(e *tree.Expr) bool {
 		name := e.Source.Columns[e.Index].Name
 		return name == "as_of" || e.Source.Table != nil && strings.HasPrefix(name, "argument")
@@ -61,90 +69,38 @@ func ReadsArgument(q *tree.Query) bool {
 
 // reads reports whether a subquery refers to a source.
 func reads(q *tree.Query, s *tree.Source) bool {
-	w := walker{seen: map[*tree.Query]bool{}, sought: s}
-	w.query(q)
+	w := (&walker{sought: s}).start()
+	w.Query(q)
 	return w.found
 }
 
-func (w *walker) query(q *tree.Query) {
-	if q == nil || w.seen[q] {
-		return
+func (w *walker) addQuery(q *tree.Query) bool {
+	if w.seen[q] {
+		return false
 	}
-	w.seen[q] = true
-	defer func() { w.queries = append(w.queries, q) }()
-	w.defined = append(w.defined, q.With...)
-	for _, c := range q.With {
-		w.query(c.Query)
+	w.seen[q], w.defined = true, append(w.defined, q.With...)
+	if s := q.Select; s != nil && (s.Where != nil || s.Having != nil) {
+		w.filters++
 	}
-	for _, row := range q.Values {
-		w.exprs(row...)
-	}
-	if q.SetOp != nil {
-		w.query(q.SetOp.Left)
-		w.query(q.SetOp.Right)
-	}
-	if s := q.Select; s != nil {
-		if s.Where != nil || s.Having != nil {
-			w.filters++
-		}
-		w.source(s.From)
-		w.exprs(s.Where, s.Having)
-		w.exprs(s.Results...)
-		w.exprs(s.GroupBy...)
-		w.exprs(s.DistinctOn...)
-	}
-	w.order(q.Order)
-	w.exprs(q.Limit, q.Offset)
+	return true
 }
 
-func (w *walker) source(s *tree.Source) {
-	if s == nil {
-		return
-	}
-	if s.Join != nil {
-		w.joins = true
-		w.source(s.Join.Left)
-		w.source(s.Join.Right)
-		w.exprs(s.Join.On)
-	}
+func (w *walker) addSource(s *tree.Source) {
+	w.sources, w.joins = append(w.sources, s), w.joins || s.Join != nil
 	if s.Table != nil && HasColumns(s.Table.Name) {
 		w.scans++
 	}
-	if w.sources = append(w.sources, s); s.CTE != nil && w.follows {
+	if s.CTE != nil && w.follows {
 		w.follow(s.CTE)
 	}
-	w.query(s.Query)
-	w.exprs(s.Args...)
-	w.exprs(s.AsOf, s.Call)
 }
 
-func (w *walker) order(list []tree.Order) {
-	for _, o := range list {
-		w.exprs(o.Expr)
+func (w *walker) addExpr(e *tree.Expr) bool {
+	w.found = w.found || e.Op == tree.OpColumn && e.Source == w.sought
+	if e.Op == tree.OpColumn && w.follows {
+		w.columns = append(w.columns, e)
 	}
-}
-
-func (w *walker) exprs(list ...*tree.Expr) {
-	for _, e := range list {
-		if e == nil {
-			continue
-		}
-		w.found = w.found || e.Op == tree.OpColumn && e.Source == w.sought
-		if e.Op == tree.OpColumn && w.follows {
-			w.columns = append(w.columns, e)
-		}
-		w.unstable = w.unstable || e.Op == tree.OpCollate ||
-			e.Func != nil && e.Func.Flags&types.Volatile != 0
-		w.exprs(e.Args...)
-		w.query(e.Query)
-		if a := e.Aggregate; a != nil {
-			w.exprs(a.Filter, a.Currency)
-			w.order(a.Order)
-		}
-		if over := e.Window; over != nil {
-			w.exprs(over.Partition...)
-			w.exprs(over.From.Offset, over.To.Offset)
-			w.order(over.Order)
-		}
-	}
+	w.unstable = w.unstable || e.Op == tree.OpCollate ||
+		e.Func != nil && e.Func.Flags&types.Volatile != 0
+	return true
 }

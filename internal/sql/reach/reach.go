@@ -40,7 +40,8 @@ func Parse(q juno.Query, tables func() []juno.TableInfo) *Query {
 	o := resolve.Options{Describe: true, Rules: juno.RulesVersion(), Contracts: contracts(tables)}
 	if resolved, err := resolve.Statement(parsed, o); err == nil {
 		out.resolved = resolved
-		out.reads.query(resolved.Query)
+		w := tree.Walker{Once: true, OnQuery: out.reads.query, AfterExpr: out.reads.note}
+		w.Query(resolved.Query)
 	}
 	return out
 }

@@ -20,25 +20,12 @@ type reads struct {
 	byEntry []*tree.Source
 }
 
-func (r *reads) query(q *tree.Query) {
-	if q == nil {
-		return
-	}
-	for _, cte := range q.With {
-		r.query(cte.Query)
-	}
+// query adds the tables in the FROM of a query.
+func (r *reads) query(q *tree.Query) bool {
 	if s := q.Select; s != nil {
 		r.source(s.From, conjuncts(nil, s.Where))
-		r.exprs(slices.Concat(s.Results, s.GroupBy, s.DistinctOn)...)
-		r.exprs(s.Where, s.Having)
 	}
-	if q.SetOp != nil {
-		r.query(q.SetOp.Left)
-		r.query(q.SetOp.Right)
-	}
-	r.exprs(slices.Concat(q.Values...)...)
-	r.order(q.Order)
-	r.exprs(q.Limit, q.Offset)
+	return true
 }
 
 // source adds a part of FROM, of whose rows only those matter that pass some conditions.
@@ -58,7 +45,6 @@ func (r *reads) source(s *tree.Source, conditions []*tree.Expr) {
 		}
 		r.source(j.Left, left)
 		r.source(j.Right, right)
-		r.exprs(j.On)
 	}
 	if s.Table != nil {
 		keys, confined := r.confine(s, conditions)
@@ -66,34 +52,6 @@ func (r *reads) source(s *tree.Source, conditions []*tree.Expr) {
 		r.tables, r.history = r.tables+1, r.history || s.Table.Name != "accounts"
 		if !statekey.AreAccounts(keys) {
 			r.byEntry = append(r.byEntry, s)
-		}
-	}
-	r.exprs(s.Args...)
-	r.exprs(s.Call)
-	r.query(s.Query)
-}
-
-func (r *reads) order(all []tree.Order) {
-	for _, o := range all {
-		r.exprs(o.Expr)
-	}
-}
-
-func (r *reads) exprs(all ...*tree.Expr) {
-	for _, e := range all {
-		if e == nil || r.everything {
-			continue
-		}
-		r.note(e)
-		r.exprs(e.Args...)
-		r.query(e.Query)
-		if a := e.Aggregate; a != nil {
-			r.order(a.Order)
-			r.exprs(a.Filter)
-		}
-		if w := e.Window; w != nil {
-			r.order(w.Order)
-			r.exprs(append(slices.Clip(w.Partition), w.From.Offset, w.To.Offset)...)
 		}
 	}
 }
@@ -105,7 +63,8 @@ func (r *reads) note(e *tree.Expr) {
 		c := e.Source.Columns[e.Index]
 		r.history = r.history || c.Name == "version" || c.Kind == juno.LogIndex
 		// In an uncommitted posting this column changes with every payment of the account.
-		r.everything = c.Name == "balance_after" && slices.Contains(r.byEntry, e.Source)
+		r.everything = r.everything ||
+			c.Name == "balance_after" && slices.Contains(r.byEntry, e.Source)
 	case e.Source != nil:
 		r.history = true
 	case e.Func != nil && e.Func.Flags&types.ReadsLedger != 0:

@@ -319,6 +319,6 @@ func (r *resolver) keyed(sc *scope, e *tree.Expr) *tree.Expr {
 	r.visit(e.Offset, 1)
 	c := clone(e)
 	r.noteKeyed(e, c, sc)
-	operands(c, func(p **tree.Expr) { *p = r.keyed(sc, *p) })
+	c.Operands(func(p **tree.Expr) { *p = r.keyed(sc, *p) })
 	return c
 }

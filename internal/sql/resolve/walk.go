@@ -6,35 +6,6 @@ import (
 	"juno/internal/sql/tree"
 )
 
-// operands calls f with the place of each expression directly below e, except in its query.
-func operands(e *tree.Expr, f func(**tree.Expr)) {
-	each := func(p **tree.Expr) {
-		if *p != nil {
-			f(p)
-		}
-	}
-	for i := range e.Args {
-		f(&e.Args[i])
-	}
-	if a := e.Aggregate; a != nil {
-		for i := range a.Order {
-			f(&a.Order[i].Expr)
-		}
-		each(&a.Filter)
-		each(&a.Currency)
-	}
-	if w := e.Window; w != nil {
-		for i := range w.Partition {
-			f(&w.Partition[i])
-		}
-		for i := range w.Order {
-			f(&w.Order[i].Expr)
-		}
-		each(&w.From.Offset)
-		each(&w.To.Offset)
-	}
-}
-
 // clone returns a copy of e whose operands can be replaced.
 func clone(e *tree.Expr) *tree.Expr {
 	c := *e
@@ -51,64 +22,27 @@ func clone(e *tree.Expr) *tree.Expr {
 	return &c
 }
 
-// walk calls f with e and, where f returns true, with everything below it, also in subqueries.
-func (r *resolver) walk(e *tree.Expr, f func(*tree.Expr) bool) {
-	if e == nil {
-		return
+// walker returns a walker within the resolver's budget. It calls f with each expression and, where
+// f returns true, with everything below it, also in subqueries.
+func (r *resolver) walker(f func(*tree.Expr) bool) *tree.Walker {
+	return &tree.Walker{
+		OnSource: func(*tree.Source) { r.step(-1, 1) },
+		OnExpr: func(e *tree.Expr) bool {
+			r.step(e.Offset, 1)
+			return f(e)
+		},
 	}
-	if r.step(e.Offset, 1); !f(e) {
-		return
-	}
-	operands(e, func(p **tree.Expr) { r.walk(*p, f) })
-	r.walkQuery(e.Query, f)
 }
+
+func (r *resolver) walk(e *tree.Expr, f func(*tree.Expr) bool) { r.walker(f).Exprs(e) }
 
 func (r *resolver) walkList(f func(*tree.Expr) bool, list ...*tree.Expr) {
-	for _, e := range list {
-		r.walk(e, f)
-	}
+	r.walker(f).Exprs(list...)
 }
 
-func (r *resolver) walkQuery(q *tree.Query, f func(*tree.Expr) bool) {
-	if q == nil {
-		return
-	}
-	for _, cte := range q.With {
-		r.walkQuery(cte.Query, f)
-	}
-	if s := q.Select; s != nil {
-		r.walkSource(s.From, f)
-		r.walkList(f, s.Results...)
-		r.walkList(f, s.GroupBy...)
-		r.walkList(f, s.DistinctOn...)
-		r.walkList(f, s.Where, s.Having)
-	}
-	for _, row := range q.Values {
-		r.walkList(f, row...)
-	}
-	if q.SetOp != nil {
-		r.walkQuery(q.SetOp.Left, f)
-		r.walkQuery(q.SetOp.Right, f)
-	}
-	for _, o := range q.Order {
-		r.walk(o.Expr, f)
-	}
-	r.walkList(f, q.Limit, q.Offset)
-}
+func (r *resolver) walkQuery(q *tree.Query, f func(*tree.Expr) bool) { r.walker(f).Query(q) }
 
-func (r *resolver) walkSource(s *tree.Source, f func(*tree.Expr) bool) {
-	if s == nil {
-		return
-	}
-	if r.step(-1, 1); s.Join != nil {
-		r.walkSource(s.Join.Left, f)
-		r.walkSource(s.Join.Right, f)
-		r.walk(s.Join.On, f)
-	}
-	r.walkList(f, s.Args...)
-	r.walkList(f, s.AsOf, s.Call)
-	r.walkQuery(s.Query, f)
-}
+func (r *resolver) walkSource(s *tree.Source, f func(*tree.Expr) bool) { r.walker(f).Source(s) }
 
 // contains reports whether f holds for e or for something below it.
 func (r *resolver) contains(e *tree.Expr, f func(*tree.Expr) bool) (found bool) {
