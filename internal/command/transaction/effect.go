@@ -53,7 +53,7 @@ func effectOfStatement(st *journal.Statement) (e effect) {
 	case st.Verb == journal.Open:
 		e.plain, e.opens = true, st.Account.Name
 	case st.Verb == journal.Post && st.Entry.Program == "" && st.Entry.Hold == nil:
-		e.plain = true
+		e.plain = !st.Entry.Force // the sum of plain payments must keep within the floor
 		for i := range st.Entry.Postings {
 			e.changes = append(e.changes, changeOf(&st.Entry.Postings[i]))
 		}
