@@ -26,12 +26,14 @@ func TestTablesOfAPaymentsLife(t *testing.T) {
 	w.log.append(w.entry(juno.EntryNoop, nil))
 	w.log.append(w.entry(juno.EntryNoop, nil)) // 10
 	w.text(`Capture "h" amount 48 USD force`)
+	w.text(`Group { SetScope "bob" "bob"; Post ref "open" pending holder "bob"` + pay + ` }`)
 	for range 20 * views.PointCost { // so that lookups use the indexes and the blocks
 		w.text(`Post` + pay)
 	}
 	l := mustOpen(t, w.smallBlocks(t.TempDir(), 4))
 	mustApply(t, l, w.log.entries...)
 	const placedOn = "(SELECT date FROM journal WHERE log_index = 7)"
+	const dryRun = "SELECT item FROM trial WHERE what = 'operation' AND signers = 'bob' AND "
 	checkQueries(t, mustEngine(t, l), []queryCase{
 		{"SELECT log_index, entry FROM journal WHERE forced", "3|0;11|0"},
 		{
@@ -44,7 +46,7 @@ func TestTablesOfAPaymentsLife(t *testing.T) {
 		{"SELECT entry, reversed_by FROM journal AS OF 4 WHERE reversed_by IS NOT NULL", "0|4"},
 		{"SELECT entry, reversed_by FROM journal WHERE reversed_by IS NOT NULL", "1|6"},
 		{"SELECT log_index, refunded FROM journal WHERE refunded > 0", "3|30;3|50;4|20"},
-		{"SELECT reference FROM entry_references", "back;h;rent;sale"},
+		{"SELECT reference FROM entry_references", "back;h;open;rent;sale"},
 		{"SELECT log_index FROM journal WHERE captures_reference = 'h'", "7;11"},
 		{
 			"SELECT event, state, amount, delta, captured, released FROM pending_changes " +
@@ -53,6 +55,8 @@ func TestTablesOfAPaymentsLife(t *testing.T) {
 				"expired|expired|0|-45|0|45;captured|captured|0|0|48|0",
 		},
 		{"SELECT source, target, amount FROM pending_entries AS OF 8", "ann|bob|45;ann|NULL|9"},
+		{dryRun + `command = 'Reverse "sale" of "alice"'`, "debit bob 20.0 USD"},
+		{dryRun + `command = 'Capture "open" of "alice"'`, "credit bob 50.0 USD"},
 		{"SELECT max(log_index) FROM journal WHERE date = " + placedOn, "10"},
 		{"SELECT book_balance FROM balances(" + placedOn + ") WHERE account = 'fees'", "1"},
 	})

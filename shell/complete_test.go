@@ -36,7 +36,7 @@ func TestComplete(t *testing.T) {
 		{"", "note##CODEtransfer(bob->b", "bob"},
 		{"", "batch test:", ""},
 		{"", "seta", "SetAccount "},
-		{"", "Post ", "|credit ,date ,debit ,memo ,pending ,ref ,run ,tag "},
+		{"", "Post ", "|credit ,date ,debit ,force ,memo ,pending ,ref ,run ,tag "},
 		{"", "capt", "Capture "},
 		{"", `Post ref "r" pending `, "|credit ,debit ,for ,holder ,then ,until "},
 		{"", `Post ref "r" pending for 7 d`, "days "},

@@ -76,6 +76,7 @@ func (j *journalRun) result(err error) (result juno.Result, _ error) {
 		}
 	}
 	if result.Status == juno.StatusOK {
+		j.concealPostings()
 		result.Value, result.Message = string(j.value), j.notice
 	} else if located && i >= 0 {
 		result.Message = refuse(result.Code, "%s", journal.Locate(i, result.Message)).Message

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"juno"
@@ -164,6 +165,17 @@ func (r *run) concealDiff(all []hopper.Change) {
 	for i := 0; i < len(all) && r.scope.Limited(); i++ {
 		if c := &all[i]; c.Item.Kind == hopper.ItemBalance && !r.scope.Covers(c.Item.Name) {
 			c.Before, c.After = nil, nil
+		}
+	}
+}
+
+// concealPostings removes the postings outside the scope from the operations that a dry run shows
+// of a Reverse or a Capture. They come from the state, and would tell a payee who has paid.
+func (j *journalRun) concealPostings() {
+	hidden := func(p journal.Posting) bool { return !j.scope.Covers(p.Account) }
+	for i := 0; j.trying && j.scope.Limited() && i < len(j.fx.statements); i++ {
+		if st := &j.fx.statements[i]; st.Verb == journal.Reverse || st.Verb == journal.Capture {
+			st.Entry.Postings = slices.DeleteFunc(slices.Clone(st.Entry.Postings), hidden)
 		}
 	}
 }
