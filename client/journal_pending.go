@@ -18,7 +18,8 @@ func (c *Client) PostPending(
 	return c.sendTyped(ctx, typed.PostPending(entry, hold))
 }
 
-// Capture posts the pending entry with a reference: all of it, or the part that a gives.
+// Capture posts all of the pending entry with a reference. It also takes a part, but nil Postings
+// then mean everything: use CapturePart for a part.
 func (c *Client) Capture(
 	ctx context.Context, reference string, a juno.Amendment,
 ) (juno.Outcome, error) {
@@ -39,8 +40,8 @@ func (c *Client) Void(
 	return c.sendTyped(ctx, typed.Void(reference, a))
 }
 
-// Refund reverses a part of this client's entry with a reference. a has an amount, or postings
-// with the sides of the refund. Refunds never exceed their entry.
+// Refund reverses a part of an entry, which a.Of or a.ByID lets its payee name. a has an amount, or
+// postings with the sides of the refund. Refunds never exceed their entry.
 func (c *Client) Refund(
 	ctx context.Context, reference string, a juno.Amendment,
 ) (juno.Outcome, error) {

@@ -168,7 +168,7 @@ func (c *Client) Query(ctx context.Context, q juno.Query, how Consistency) (*Row
 		return nil, err
 	}
 	addClock(ctx, &r, how)
-	rows, err := c.queryAnyRelease(ctx, r, how)
+	rows, err := whileBusy(ctx, func() (*Rows, error) { return c.queryAnyRelease(ctx, r, how) })
 	if err != nil {
 		return nil, r.Locate(err)
 	}

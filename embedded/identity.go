@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/recovery"
+	"juno/vfs"
 )
 
 // readIdentity reads who the node is, and its keys. One that was drawn for it and is not in force
@@ -95,6 +96,10 @@ var ErrLogLost = errors.New("the log is gone")
 func (l *Ledger) mayBeginLog() error {
 	if !l.dir.LogBegun() && l.alone() && (!l.readOnly || l.reader != nil) {
 		return nil
+	}
+	if _, inMemory := l.fsys.(*vfs.Mem); inMemory {
+		return errors.New("a ledger cannot run in vfs.NewMem(), because its state is always on " +
+			"disk: for tests, use package juno/embedded/scratch")
 	}
 	if _, err := l.dir.NodePublic(); errors.Is(err, datadir.ErrNoKey) {
 		return fmt.Errorf("%s: no log and no node key, so this directory is for clients: reach "+

@@ -56,7 +56,8 @@ type Options struct {
 	ClientKeys func(keys []juno.PublicKey)
 
 	// FS holds the log and the computed state, and Clock tells the time; nil is the machine's.
-	// Tests make disks slow and clocks wrong with them.
+	// Tests make disks slow and clocks wrong with them. FS must keep its files in the directory,
+	// so it is no vfs.Mem. Package scratch has a temporary ledger for the tests of applications.
 	FS    vfs.FS
 	Clock func() juno.Millis
 	// SegmentBytes is the size of a file of the log; 0 is wal's own. Tests make it smaller, so that

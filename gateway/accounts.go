@@ -71,37 +71,42 @@ func readLimit(field string, text json.RawMessage) (l juno.AccountLimit, err err
 	return l, nil
 }
 
-// openAccount is POST /v1/accounts.
-func (g *Gateway) openAccount(w http.ResponseWriter, r *http.Request) error {
-	var body struct {
-		settingsJSON
-		Name  string   `json:"name"`
-		Owner optional `json:"owner"`
-	}
-	if err := readStrict(r, &body); err != nil {
-		return err
-	}
-	settings, err := body.settings(body.Owner, optional{})
-	if err != nil {
-		return err
-	}
-	return g.signTyped(w, r, typed.OpenAccount(body.Name, settings, body.Currencies...))
+// newAccountJSON is the body of POST /v1/accounts.
+type newAccountJSON struct {
+	settingsJSON
+	Name  string   `json:"name"`
+	Owner optional `json:"owner"`
+}
+
+func (j *newAccountJSON) write() (typed.Write, error) {
+	settings, err := j.settings(j.Owner, optional{})
+	return typed.OpenAccount(j.Name, settings, j.Currencies...), err
+}
+
+// accountChangeJSON is the body of PATCH /v1/accounts/{name}.
+type accountChangeJSON struct {
+	settingsJSON
+	Status optional `json:"status"`
+}
+
+// namedChangeJSON is that body with the name of the account, as a batch has it.
+type namedChangeJSON struct {
+	accountChangeJSON
+	Name string `json:"name"`
+}
+
+func (j *namedChangeJSON) write() (typed.Write, error) {
+	settings, err := j.settings(optional{}, j.Status)
+	return typed.SetAccount(j.Name, settings, j.Currencies...), err
 }
 
 // setAccount is PATCH /v1/accounts/{name}.
 func (g *Gateway) setAccount(w http.ResponseWriter, r *http.Request) error {
-	var body struct {
-		settingsJSON
-		Status optional `json:"status"`
-	}
-	if err := readStrict(r, &body); err != nil {
+	body := namedChangeJSON{Name: r.PathValue("name")}
+	if err := readStrict(r, &body.accountChangeJSON); err != nil {
 		return err
 	}
-	settings, err := body.settings(optional{}, body.Status)
-	if err != nil {
-		return err
-	}
-	return g.signTyped(w, r, typed.SetAccount(r.PathValue("name"), settings, body.Currencies...))
+	return g.signTyped(w, r, &body)
 }
 
 type balanceJSON struct {

@@ -32,7 +32,8 @@ func (g *Gateway) postAll(w http.ResponseWriter, r *http.Request) error {
 	}
 	s := submission{key: key, place: place{places: g.largeBatches}}
 	defer s.place.leave()
-	if err := s.readBatch(r); err != nil {
+	all, err := s.readBatch(r)
+	if err != nil {
 		return err
 	}
 	if err := g.rules.RequireAtomic(r.Context(), g.ledger.Query); err != nil {
@@ -41,27 +42,39 @@ func (g *Gateway) postAll(w http.ResponseWriter, r *http.Request) error {
 	if s.signed != nil {
 		return g.relayBatch(w, r, s.signed)
 	}
+	if err := all.RequireWords(r.Context(), g.ledger.Query, &g.rules); err != nil {
+		return err
+	}
 	return g.sign(w, r, &s)
 }
 
-// readBatch reads a body of either form.
-func (s *submission) readBatch(r *http.Request) error {
-	if err := cmp.Or(checkNoParameters(r), checkJSON(r)); err != nil {
-		return err
-	}
-	body := newEntryReader(r.Body)
-	if err := body.want(json.Delim('{')); err != nil {
-		return err
-	}
-	switch field, err := body.Token(); {
+// readBatch reads a body of either form. A signed batch has no writes.
+func (s *submission) readBatch(r *http.Request) (*typed.Batch, error) {
+	switch body, field, err := openBatch(r); {
 	case err != nil:
-		return body.unreadable(err)
+		return nil, err
 	case field == "entries":
 		return s.readEntries(body)
 	case field == "batch":
-		return s.readSigned(body)
+		return nil, s.readSigned(body)
 	}
-	return errBatchForm
+	return nil, errBatchForm
+}
+
+// openBatch reads the body of a batch up to the name of its field.
+func openBatch(r *http.Request) (entryReader, json.Token, error) {
+	body := newEntryReader(r.Body)
+	if err := cmp.Or(checkNoParameters(r), checkJSON(r)); err != nil {
+		return body, nil, err
+	}
+	if err := body.want(json.Delim('{')); err != nil {
+		return body, nil, err
+	}
+	field, err := body.Token()
+	if err != nil {
+		return body, nil, body.unreadable(err)
+	}
+	return body, field, nil
 }
 
 var errBatchForm = bad(`The body is to be {"entries": […]} or {"batch": "…"}`, describedHint)
@@ -100,38 +113,54 @@ func (p *placedReader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// readEntries makes a batch of entries. It keeps the commands, and the JSON of one entry at a time.
-func (s *submission) readEntries(body entryReader) error {
-	if err := body.want(json.Delim('[')); err != nil {
-		return err
-	}
-	var all typed.Batch
+// readEntries makes an atomic batch of entries.
+func (s *submission) readEntries(body entryReader) (*typed.Batch, error) {
 	var digest batchDigest
-	for body.More() {
-		i := len(all.Texts)
-		write, err := body.next()
-		if err != nil {
-			return atEntry(i, err)
-		}
-		if err := all.Add(write); err != nil {
-			return tooLarge(err)
-		}
-		if err := s.place.grow(all.Size()); err != nil {
-			return err
-		}
+	all, err := body.entries(&s.place, func(i int, write typed.Write) (typed.Write, error) {
 		digest.add(write.Command().Text)
 		if i == 0 {
 			s.parsed = write.Command()
 		}
-	}
-	if err := body.want(json.Delim(']'), json.Delim('}'), nil); err != nil {
-		return err
-	}
-	if len(all.Texts) == 0 {
-		return bad("entries: a batch has at least one", "")
+		return write, nil
+	})
+	if err != nil {
+		return nil, err
 	}
 	s.batch, s.digest = &batch{texts: all.Texts}, digest.String()
-	return nil
+	return all, nil
+}
+
+// entries reads the rest of the body, and collects the write that visit returns for each entry. It
+// keeps the commands, and the JSON of one entry at a time.
+func (e entryReader) entries(
+	place *place, visit func(i int, write typed.Write) (typed.Write, error),
+) (*typed.Batch, error) {
+	if err := e.want(json.Delim('[')); err != nil {
+		return nil, err
+	}
+	var all typed.Batch
+	for i := 0; e.More(); i++ {
+		write, err := e.next()
+		if err != nil {
+			return nil, atEntry(i, err)
+		}
+		if write, err = visit(i, write); err != nil {
+			return nil, err
+		}
+		if err := all.Add(write); err != nil {
+			return nil, tooLarge(err)
+		}
+		if err := place.grow(all.Size()); err != nil {
+			return nil, err
+		}
+	}
+	if err := e.want(json.Delim(']'), json.Delim('}'), nil); err != nil {
+		return nil, err
+	}
+	if len(all.Texts) == 0 {
+		return nil, bad("entries: a batch has at least one", "")
+	}
+	return &all, nil
 }
 
 // atEntry adds to a problem which entry it is about.
@@ -174,11 +203,7 @@ func (e entryReader) next() (typed.Write, error) {
 		return typed.Write{}, e.unreadable(err)
 	}
 	e.limit.N = bodyBytesMax
-	var entry journalEntryJSON
-	if err := decodeStrict(text, &entry, "An entry"); err != nil {
-		return typed.Write{}, err
-	}
-	return entry.write()
+	return decodeEntry(text)
 }
 
 func (e entryReader) unreadable(err error) error {

@@ -116,9 +116,11 @@ type route struct {
 	linked bool
 }
 
+func (r *route) takesBatch() bool { return r.pattern == batchRoute || r.pattern == eachRoute }
+
 // bodyLimit returns how many bytes the body of a request may have.
 func (r *route) bodyLimit() int64 {
-	if r.pattern == batchRoute {
+	if r.takesBatch() {
 		return batchBodyBytesMax
 	}
 	return bodyBytesMax
@@ -136,20 +138,21 @@ func (g *Gateway) routes() []route {
 		{"GET /v1/accounts", RoleRead, g.accounts, nil, false},
 		{"GET /v1/accounts/{name}", RoleRead, g.account, nil, false},
 		{"GET /v1/accounts/{name}/history", RoleRead, g.accountHistory, nil, false},
-		{"POST /v1/accounts", RoleSubmit, g.openAccount, nil, false},
+		{"POST /v1/accounts", RoleSubmit, g.writing("open_account"), nil, false},
 		{"PATCH /v1/accounts/{name}", RoleSubmit, g.setAccount, nil, false},
 		{"GET /v1/balances", RoleRead, g.balances, nil, false},
 		{"GET /v1/journal", RoleRead, g.lookup, nil, false},
-		{"POST /v1/journal", RoleSubmit, g.post, nil, false},
-		{"POST /v1/journal/reversals", RoleSubmit, g.reverse, nil, false},
-		{"POST /v1/journal/refunds", RoleSubmit, g.amending(typed.Refund), nil, false},
-		{"POST /v1/journal/tags", RoleSubmit, g.tag, nil, false},
+		{"POST /v1/journal", RoleSubmit, g.writing("post"), nil, false},
+		{"POST /v1/journal/reversals", RoleSubmit, g.writing("reverse"), nil, false},
+		{"POST /v1/journal/refunds", RoleSubmit, g.writing("refund"), nil, false},
+		{"POST /v1/journal/tags", RoleSubmit, g.writing("tag"), nil, false},
 		{"GET /v1/pending", RoleRead, g.lookupPending, nil, false},
-		{"POST /v1/pending", RoleSubmit, g.postPending, nil, false},
-		{"POST /v1/pending/captures", RoleSubmit, g.amending(typed.Capture), nil, false},
-		{"POST /v1/pending/adjustments", RoleSubmit, g.amending(typed.Adjust), nil, false},
-		{"POST /v1/pending/voids", RoleSubmit, g.amending(typed.Void), nil, false},
+		{"POST /v1/pending", RoleSubmit, g.writing("post_pending"), nil, false},
+		{"POST /v1/pending/captures", RoleSubmit, g.writing("capture"), nil, false},
+		{"POST /v1/pending/adjustments", RoleSubmit, g.writing("adjust"), nil, false},
+		{"POST /v1/pending/voids", RoleSubmit, g.writing("void"), nil, false},
 		{batchRoute, RoleSubmit, g.postAll, nil, false},
+		{eachRoute, RoleSubmit, g.applyEach, nil, false},
 		{"GET /v1/entries", RoleRead, g.entries, nil, false},
 		{"GET /v1/entries/{index}", RoleRead, g.entry, nil, false},
 		{"GET /v1/entries/{index}/receipt", RoleRead, g.receipt, nil, false},

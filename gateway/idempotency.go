@@ -260,7 +260,8 @@ func (g *Gateway) signKeyed(
 	if o.Result.Code == journal.CodeKeyReused {
 		return g.refuseUsedKey(r, key)
 	}
-	if s.digest != "" && o.Result.Code == juno.CodeSyntax && (o.Replayed || s.rowsErr != nil) {
+	computed := s.digest != "" && s.SQL != ""
+	if computed && o.Result.Code == juno.CodeSyntax && (o.Replayed || s.rowsErr != nil) {
 		return withoutRows(s, o.Index)
 	}
 	return g.answerAll(w, r, g.options.Sign.Name(), s, outcomes)

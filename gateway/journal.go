@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -50,11 +51,13 @@ func (p *postingJSON) posting() (juno.Posting, error) {
 type journalEntryJSON struct {
 	headerJSON
 	Postings []postingJSON `json:"postings"`
+	Force    bool          `json:"force"`
 }
 
 // whole returns the entry with its postings, which are nil only if the field is absent.
 func (e *journalEntryJSON) whole() (juno.JournalEntry, error) {
 	entry, err := e.entry()
+	entry.Force = e.Force
 	if err != nil || e.Postings == nil {
 		return entry, err
 	}
@@ -69,52 +72,48 @@ func (e *journalEntryJSON) whole() (juno.JournalEntry, error) {
 	return entry, nil
 }
 
-// write returns the command of a valid entry.
 func (e *journalEntryJSON) write() (typed.Write, error) {
 	entry, err := e.whole()
-	if err != nil {
-		return typed.Write{}, err
-	}
-	write := typed.Post(entry)
-	return write, write.Err()
+	return typed.Post(entry), err
 }
 
-// post is POST /v1/journal.
-func (g *Gateway) post(w http.ResponseWriter, r *http.Request) error {
-	var body journalEntryJSON
-	if err := readStrict(r, &body); err != nil {
-		return err
-	}
-	write, err := body.write()
-	if err != nil {
-		return err
-	}
-	return g.signTyped(w, r, write)
+// reversalJSON is the body of POST /v1/journal/reversals.
+type reversalJSON struct {
+	headerJSON
+	Reverses  string   `json:"reverses"`
+	Of        optional `json:"of"`
+	PaymentID optional `json:"payment_id"`
 }
 
-// reverse is POST /v1/journal/reversals.
-func (g *Gateway) reverse(w http.ResponseWriter, r *http.Request) error {
-	var body struct {
-		headerJSON
-		Reverses string `json:"reverses"`
+func (j *reversalJSON) write() (typed.Write, error) {
+	e, err := j.entry()
+	if err != nil || !j.Of.given && !j.PaymentID.given {
+		return typed.Reverse(j.Reverses, e), err
 	}
-	if err := readStrict(r, &body); err != nil {
-		return err
+	name, err := reversedName(j.Reverses, j.Of, j.PaymentID)
+	return typed.RefundAll(name, juno.Amendment{
+		Of: j.Of.text, ByID: j.PaymentID.given, Reference: e.Reference, Memo: e.Memo, ID: e.ID,
+		Date: e.Date, Tags: e.Tags,
+	}), err
+}
+
+// reversedName returns the reference or the payment id that names the entry of a Reverse.
+func reversedName(reference string, of, paymentID optional) (string, error) {
+	if paymentID.given && (reference != "" || of.given) {
+		return "", bad("payment_id: it names the entry without its reference and without of", "")
 	}
-	entry, err := body.entry()
-	if err != nil {
-		return err
-	}
-	return g.signTyped(w, r, typed.Reverse(body.Reverses, entry))
+	err := notEmpty(map[string]optional{"of": of, "payment_id": paymentID})
+	return cmp.Or(paymentID.text, reference), err
 }
 
 // signTyped submits a command as POST /v1/commands submits a text.
-func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, write typed.Write) error {
+func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, body writeJSON) error {
 	key, err := keyHeader(r)
 	if err != nil {
 		return err
 	}
-	if err := write.Err(); err != nil {
+	write, err := validWrite(body)
+	if err != nil {
 		return err
 	}
 	if err := g.rules.Require(r.Context(), g.ledger.Query); err != nil {

@@ -21,7 +21,8 @@ func (g *Gateway) head(w http.ResponseWriter, r *http.Request) error {
 }
 
 // genesis is GET /v1/genesis: the bytes from which the id of the ledger follows.
-func (g *Gateway) genesis(w http.ResponseWriter, _ *http.Request) error {
+func (g *Gateway) genesis(w http.ResponseWriter, r *http.Request) error {
+	g.nameSigner(w, r)
 	w.Header().Set("Cache-Control", "private, no-cache") // a successor may take over the URL
 	return answerJSON(w, http.StatusOK, struct {
 		Ledger  string `json:"ledger"`

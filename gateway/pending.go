@@ -25,26 +25,21 @@ func (d *deadlineJSON) deadline() (time.Time, time.Duration, error) {
 	return until, after, cmp.Or(notEmpty(map[string]optional{"until": d.Until, "for": d.For}), err)
 }
 
-// postPending is POST /v1/pending.
-func (g *Gateway) postPending(w http.ResponseWriter, r *http.Request) error {
-	var body struct {
-		journalEntryJSON
-		deadlineJSON
-		Holder    optional `json:"holder"`
-		Scheduled bool     `json:"scheduled"`
-	}
-	if err := readStrict(r, &body); err != nil {
-		return err
-	}
-	entry, errEntry := body.whole()
-	until, after, err := body.deadline()
-	err = cmp.Or(errEntry, err, notEmpty(map[string]optional{"holder": body.Holder}))
-	if err != nil {
-		return err
-	}
-	return g.signTyped(w, r, typed.PostPending(entry, juno.Hold{
-		Holder: body.Holder.text, Until: until, For: after, Scheduled: body.Scheduled,
-	}))
+// newPendingJSON is the body of POST /v1/pending.
+type newPendingJSON struct {
+	journalEntryJSON
+	deadlineJSON
+	Holder    optional `json:"holder"`
+	Scheduled bool     `json:"scheduled"`
+}
+
+func (j *newPendingJSON) write() (typed.Write, error) {
+	entry, errEntry := j.whole()
+	until, after, err := j.deadline()
+	err = cmp.Or(errEntry, err, notEmpty(map[string]optional{"holder": j.Holder}))
+	return typed.PostPending(entry, juno.Hold{
+		Holder: j.Holder.text, Until: until, For: after, Scheduled: j.Scheduled,
+	}), err
 }
 
 // amendmentJSON is a request about an earlier entry.
@@ -81,6 +76,7 @@ func (j *amendmentJSON) amendment() (juno.Amendment, error) {
 	a := juno.Amendment{
 		Of: j.Of.text, Reference: e.Reference, Memo: e.Memo, ID: e.ID, Date: e.Date, Tags: e.Tags,
 		Currency: currency.text, Postings: e.Postings, Keep: j.Keep, Until: until, For: after,
+		Force: j.Force,
 	}
 	empty := notEmpty(map[string]optional{"of": j.Of, "amount": amount, "currency": currency})
 	if err := cmp.Or(errEntry, errDeadline, empty); err != nil {
@@ -96,41 +92,46 @@ func (j *amendmentJSON) amendment() (juno.Amendment, error) {
 	return a, nil
 }
 
-// amending returns the route that submits the command of an amendment.
-func (g *Gateway) amending(
-	write func(reference string, a juno.Amendment) typed.Write,
-) func(http.ResponseWriter, *http.Request) error {
-	return func(w http.ResponseWriter, r *http.Request) error {
-		var body amendmentJSON
-		if err := readStrict(r, &body); err != nil {
-			return err
-		}
-		a, err := body.amendment()
-		if err != nil {
-			return err
-		}
-		return g.signTyped(w, r, write(body.Entry, a))
-	}
+// settlementJSON is a capture, an adjustment or a void.
+type settlementJSON struct {
+	amendmentJSON
+	verb func(reference string, a juno.Amendment) typed.Write
 }
 
-// tag is POST /v1/journal/tags.
-func (g *Gateway) tag(w http.ResponseWriter, r *http.Request) error {
-	var body struct {
-		amendmentJSON
-		Key   string   `json:"key"`
-		Value optional `json:"value"`
-	}
-	if err := readStrict(r, &body); err != nil {
-		return err
-	}
-	a, err := body.amendment()
+func (j *settlementJSON) write() (typed.Write, error) {
+	a, err := j.amendment()
+	return j.verb(j.Entry, a), err
+}
+
+// refundJSON is the body of POST /v1/journal/refunds.
+type refundJSON struct {
+	amendmentJSON
+	PaymentID optional `json:"payment_id"`
+}
+
+func (j *refundJSON) write() (typed.Write, error) {
+	a, err := j.amendment()
 	if err != nil {
-		return err
+		return typed.Write{}, err
 	}
-	if !body.Value.given {
-		return bad("value: want a string", "An empty value removes a tag.")
+	a.ByID = j.PaymentID.given
+	name, err := reversedName(j.Entry, j.Of, j.PaymentID)
+	return typed.Refund(name, a), err
+}
+
+// tagJSON is the body of POST /v1/journal/tags.
+type tagJSON struct {
+	amendmentJSON
+	Key   string   `json:"key"`
+	Value optional `json:"value"`
+}
+
+func (j *tagJSON) write() (typed.Write, error) {
+	a, err := j.amendment()
+	if err == nil && !j.Value.given {
+		err = bad("value: want a string", "An empty value removes a tag.")
 	}
-	return g.signTyped(w, r, typed.Tag(body.Entry, body.Key, body.Value.text, a))
+	return typed.Tag(j.Entry, j.Key, j.Value.text, a), err
 }
 
 // pendingJSON is an entry in the answer of GET /v1/pending.

@@ -5,21 +5,36 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 
 	"juno"
+	"juno/internal/access/caller"
 	"juno/internal/command"
 	"juno/internal/command/submit"
 )
+
+var errSignsNothing = &problem{
+	Status: http.StatusForbidden, Title: "This gateway signs nothing",
+	Hint: "Send a signed command, or start it with --sign-as CLIENT.",
+}
+
+// nameSigner says to which client and token name the caller's references and idempotency keys
+// belong. A retry through another gateway is safe only if that has the same ones.
+func (g *Gateway) nameSigner(w http.ResponseWriter, r *http.Request) {
+	if g.options.Sign == nil || caller.CheckClient(r.Context(), g.options.Sign.Name()) != nil {
+		return
+	}
+	w.Header().Set("Juno-Signer", url.Values{
+		"client": {g.options.Sign.Name()}, "token": {caller.From(r.Context()).Token},
+	}.Encode())
+}
 
 // sign signs a text with the key that the gateway keeps. Whoever sends a text again names the
 // request that it is, by its number or by a key of the caller's own: otherwise it is a new one.
 func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) error {
 	signer := g.options.Sign
 	if signer == nil {
-		return &problem{
-			Status: http.StatusForbidden, Title: "This gateway signs nothing",
-			Hint: "Send a signed command, or start it with --sign-as CLIENT.",
-		}
+		return errSignsNothing
 	}
 	if err := checkText(s); err != nil {
 		return err

@@ -130,7 +130,7 @@ func (w *strictWalk) value(field string, required bool) error {
 				return bad("The key "+clip(inner)+" is given twice", "")
 			}
 			seen[inner] = true
-			if !userKeys && strings.Trim(inner, "abcdefghijklmnopqrstuvwxyz") != "" {
+			if !userKeys && strings.Trim(inner, "abcdefghijklmnopqrstuvwxyz_") != "" {
 				return bad("unknown field "+clip(inner), describedHint)
 			}
 		}

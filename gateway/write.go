@@ -14,7 +14,7 @@ import (
 // cheap.
 func (g *Gateway) serveWrite(w http.ResponseWriter, r *http.Request, route *route) error {
 	rest := r.Body
-	if route.pattern == batchRoute {
+	if route.takesBatch() {
 		// A server that cannot extend the deadline keeps its own.
 		_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(batchReadWithin))
 		// Many clients read no response until they have sent their whole request.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"strings"
 
 	"juno/internal/cli"
 	"juno/internal/serve"
@@ -18,6 +19,7 @@ var gatewayVerb = cli.Verb{
 	Help: `  juno gateway books --sign-as alice
   curl localhost:7180/v1/accounts
   juno gateway --connect town            a cluster; no single node is trusted
+  juno gateway --scratch bank,alice      a temporary ledger for tests
 
 The same address serves the web UI. While it runs, juno shell and juno import on DIR write through
 the gateway. A cluster node can serve its own copy with juno server --gateway.
@@ -27,6 +29,9 @@ callers must authenticate with a token. juno token creates one, and its line for
 
 Tokens and certificates are reloaded when their files change, and on SIGHUP. Every write is logged
 to standard error with the name of its token.
+
+With --scratch it prints its address as JSON. A line such as "advance 7 days" on standard input
+moves the ledger's clock, and the end of the input deletes the ledger.
 `,
 	Args:  "[DIR]",
 	Setup: setupGateway,
@@ -36,14 +41,24 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 	o := serve.Options{Version: version}
 	set.StringVar(&o.HTTP, "listen", serve.HTTPAddress, "`host:port` to listen on")
 	far := set.String("connect", "", "serve the cluster of this client `directory`")
+	clients := set.String("scratch", "", "serve a temporary ledger with these `clients`")
 	o.Add(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
+		o.HTTP = cmp.Or(o.HTTP, ":0") // as net.Listen reads an empty address
+		o.Err, o.Log, o.Reload = c.Err, eventLog(c), serve.Hangups()
+		if given := givenFlags(set); given["scratch"] {
+			if len(words) > 0 || given["connect"] {
+				return cli.Usagef("--scratch creates its own ledger: leave out DIR and --connect")
+			}
+			if !given["listen"] {
+				o.HTTP = "127.0.0.1:0"
+			}
+			return gatewayToScratch(ctx, c, strings.Split(*clients, ","), o)
+		}
 		path, _, err := place(words, *far, "")
 		if err != nil {
 			return err
 		}
-		o.HTTP = cmp.Or(o.HTTP, ":0") // as net.Listen reads an empty address
-		o.Err, o.Log, o.Reload = c.Err, eventLog(c), serve.Hangups()
 		if *far != "" || backend.IsClientDirectory(path) {
 			return gatewayToCluster(ctx, c, path, o)
 		}

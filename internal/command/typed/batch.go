@@ -4,17 +4,20 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"juno"
+	"juno/internal/command"
 	"juno/internal/command/submit"
 )
 
-// Batch collects writes that apply all or not at all. The zero value is empty.
+// Batch collects writes that are sent together. The zero value is empty.
 type Batch struct {
 	Texts []string
 
 	size   int
 	unique bool
+	newest command.Parsed // the command that needs the latest rules version
 }
 
 // Add appends a write, unless it is invalid or the batch is full.
@@ -30,12 +33,37 @@ func (b *Batch) Add(w Write) error {
 	if err := checkSize(text); err != nil {
 		return AtEntry(len(b.Texts), err)
 	}
+	if w.command.NeedsRulesHold() != "" || b.newest.Text == "" && w.command.Needs() != "" {
+		b.newest = w.command
+	}
 	b.Texts, b.size = append(b.Texts, text), b.size+len(text)
 	return submit.CheckAtomic(len(b.Texts), b.size)
 }
 
 // Size returns the bytes of all texts.
 func (b *Batch) Size() int { return b.size }
+
+// RequireWords returns a *juno.RefusalError unless the ledger's rules have all the commands.
+func (b *Batch) RequireWords(ctx context.Context, query Query, rules *Rules) error {
+	if err := rules.Require(ctx, query); err != nil {
+		return err
+	}
+	return rules.RequireWords(ctx, query, b.newest)
+}
+
+// Incomplete returns an error unless all of some independent commands are in the log. It wraps
+// juno.ErrUnknown unless none is, because every other error promises that nothing was applied.
+func Incomplete(outcomes []juno.Outcome) error {
+	i := slices.IndexFunc(outcomes, func(o juno.Outcome) bool { return o.Err != nil })
+	if i < 0 {
+		return nil
+	}
+	sent := func(o juno.Outcome) bool { return o.Err == nil || errors.Is(o.Err, juno.ErrUnknown) }
+	if !slices.ContainsFunc(outcomes, sent) {
+		return outcomes[i].Err
+	}
+	return fmt.Errorf("%w: entries[%d]: %v", juno.ErrUnknown, i, outcomes[i].Err)
+}
 
 // AtEntry adds to a *juno.RefusalError which entry of a batch it is about, from 0.
 func AtEntry(i int, err error) error {
@@ -58,7 +86,17 @@ func PostAll(
 			return nil, err
 		}
 	}
-	if err := rules.RequireAtomic(ctx, query); err != nil || len(entries) == 0 {
+	return b.Send(ctx, to, query, rules)
+}
+
+// Send is PostAll for the writes of a batch.
+func (b *Batch) Send(
+	ctx context.Context, to Submitter, query Query, rules *Rules,
+) ([]juno.Outcome, error) {
+	if err := rules.RequireAtomic(ctx, query); err != nil || len(b.Texts) == 0 {
+		return nil, err
+	}
+	if err := b.RequireWords(ctx, query, rules); err != nil {
 		return nil, err
 	}
 	outcomes, err := to.Submit(ctx, b.Texts, juno.Atomic, nil)

@@ -18,8 +18,8 @@ import (
 // Query starts a SQL statement on a ledger.
 type Query func(ctx context.Context, q juno.Query) (juno.Rows, error)
 
-// all returns the rows of a statement, and the index at which they were read.
-func (query Query) all(ctx context.Context, at juno.Index, text string, args ...juno.Value) (
+// All returns the rows of a statement, and the index at which they were read.
+func (query Query) All(ctx context.Context, at juno.Index, text string, args ...juno.Value) (
 	all [][]juno.Value, read juno.Index, err error,
 ) {
 	rows, err := query(ctx, juno.Query{Text: text, Args: juno.Args(args...), At: at, Whole: true})
@@ -63,12 +63,12 @@ func balances(ctx context.Context, query Query, q juno.BalanceQuery, more string
 	const order = " ORDER BY account, currency"
 	after := juno.TextValue(q.After)
 	one := func(at juno.Index, account string) ([][]juno.Value, juno.Index, error) {
-		return query.all(ctx, at, text+" AND account = ?"+order, after, juno.TextValue(account))
+		return query.All(ctx, at, text+" AND account = ?"+order, after, juno.TextValue(account))
 	}
 	if q.Account != "" {
 		rows, page.Index, err = one(q.At, q.Account)
 	} else {
-		rows, page.Index, err = query.all(ctx, q.At,
+		rows, page.Index, err = query.All(ctx, q.At,
 			fmt.Sprint(text, order, " LIMIT ", PageBalances+1), after)
 	}
 	if err == nil && q.Account == "" && len(rows) > PageBalances {
@@ -86,7 +86,7 @@ func balances(ctx context.Context, query Query, q juno.BalanceQuery, more string
 	for _, row := range rows {
 		page.Balances = append(page.Balances, juno.Balance{
 			Account: row[0].Text, Kind: row[1].Text, Currency: row[2].Text,
-			Balance: amountOf(row[3], &err), BookBalance: amountOf(row[4], &err),
+			Balance: AmountOf(row[3], &err), BookBalance: AmountOf(row[4], &err),
 		})
 	}
 	if err != nil {
@@ -95,8 +95,8 @@ func balances(ctx context.Context, query Query, q juno.BalanceQuery, more string
 	return page, rows, nil
 }
 
-// amountOf reads a cell, and adds a failure to err.
-func amountOf(v juno.Value, err *error) juno.Amount {
+// AmountOf reads a cell, and adds a failure to err.
+func AmountOf(v juno.Value, err *error) juno.Amount {
 	a, failed := juno.ParseAmount(v.Plain())
 	if failed != nil {
 		*err = errors.Join(*err, failed)
@@ -158,11 +158,11 @@ func usesOf(ctx context.Context, query Query, at juno.Index, args ...juno.Value)
 		order  = " ORDER BY log_index"
 	)
 	if !scope.From(ctx).Limited() {
-		return query.all(ctx, at, used+order, args...)
+		return query.All(ctx, at, used+order, args...)
 	}
-	uses, read, err := query.all(ctx, at, used+" UNION "+posted+order, args...)
+	uses, read, err := query.All(ctx, at, used+" UNION "+posted+order, args...)
 	if errors.Is(err, scope.ErrForbidden) {
-		return query.all(ctx, at, posted+order, args...)
+		return query.All(ctx, at, posted+order, args...)
 	}
 	return uses, read, err
 }
@@ -171,14 +171,14 @@ func usesOf(ctx context.Context, query Query, at juno.Index, args ...juno.Value)
 func entriesAt(ctx context.Context, query Query, index, at juno.Index) ([]juno.PostedEntry, error) {
 	const text = "SELECT entry, actor, reference, date, memo, tags, reverses_reference, " +
 		"reversed_by, committed_at, %s FROM journal WHERE log_index = ? ORDER BY entry"
-	heads, _, err := query.all(ctx, at, fmt.Sprintf(text, "forced"), juno.IndexValue(index))
+	heads, _, err := query.All(ctx, at, fmt.Sprintf(text, "forced"), juno.IndexValue(index))
 	if sqlquery.IsUndefined(err) { // nodes of earlier releases force nothing
-		heads, _, err = query.all(ctx, at, fmt.Sprintf(text, "0"), juno.IndexValue(index))
+		heads, _, err = query.All(ctx, at, fmt.Sprintf(text, "0"), juno.IndexValue(index))
 	}
 	if err != nil {
 		return nil, err
 	}
-	lines, _, err := query.all(ctx, at, "SELECT entry, account, side, currency, amount "+
+	lines, _, err := query.All(ctx, at, "SELECT entry, account, side, currency, amount "+
 		"FROM postings WHERE log_index = ? ORDER BY op", juno.IndexValue(index))
 	postings := make(map[int64][]juno.Posting)
 	for _, row := range lines {
@@ -209,7 +209,7 @@ func entriesAt(ctx context.Context, query Query, index, at juno.Index) ([]juno.P
 // them all. A reader from whom it is hidden gets those of the payments that it sees.
 func idsAt(ctx context.Context, query Query, index, at juno.Index) (map[int64]string, error) {
 	ids := make(map[int64]string)
-	rows, _, err := query.all(ctx, at, "SELECT body FROM commands WHERE log_index = ?",
+	rows, _, err := query.All(ctx, at, "SELECT body FROM commands WHERE log_index = ?",
 		juno.IndexValue(index))
 	if err != nil && !errors.Is(err, scope.ErrForbidden) {
 		return nil, err
@@ -222,7 +222,7 @@ func idsAt(ctx context.Context, query Query, index, at juno.Index) (map[int64]st
 			return ids, nil
 		}
 	}
-	rows, _, err = query.all(ctx, at, "SELECT entry, payment_id FROM transfers "+
+	rows, _, err = query.All(ctx, at, "SELECT entry, payment_id FROM transfers "+
 		"WHERE log_index = ? AND payment_id <> transfer_id", juno.IndexValue(index))
 	if sqlquery.IsUndefined(err) {
 		return nil, nil // nodes of earlier releases have neither the column nor ids

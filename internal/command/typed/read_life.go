@@ -101,10 +101,10 @@ func (l *life) rows(from int64, text string, args ...juno.Value) (rows [][]juno.
 		return nil
 	}
 	args = append([]juno.Value{juno.IntegerValue(from)}, args...)
-	rows, _, l.err = l.query.all(l.ctx, l.at, text, args...)
+	rows, _, l.err = l.query.All(l.ctx, l.at, text, args...)
 	if gap, ok := sqlquery.AsMissingHistory(l.err); ok {
 		args[0] = juno.IndexValue(gap.Last + 1)
-		rows, _, l.err = l.query.all(l.ctx, l.at, text, args...)
+		rows, _, l.err = l.query.All(l.ctx, l.at, text, args...)
 	}
 	return rows
 }
@@ -139,7 +139,7 @@ func (l *life) entries(from int64, where string, args ...juno.Value) (all []life
 func (l *life) appendPosting(all []lifeEvent, row []juno.Value) []lifeEvent {
 	if at := (place{row[0].Integer, row[1].Integer}); len(all) == 0 || all[len(all)-1].place != at {
 		all = append(all, lifeEvent{place: at, PaymentEvent: juno.PaymentEvent{
-			Index: juno.Index(at.index), CommittedAt: timeOf(row[2], &l.err), Client: row[3].Text,
+			Index: juno.Index(at.index), CommittedAt: TimeOf(row[2], &l.err), Client: row[3].Text,
 			Reference: row[4].Text,
 		}})
 	}
@@ -160,13 +160,13 @@ func (l *life) addPending(reference string, placed int64) {
 		event := row[9].Text
 		if event == "captured" {
 			captured[place{row[0].Integer, row[1].Integer}], event = true, "released"
-			if amountOf(row[8], &l.err).Sign() == 0 {
+			if AmountOf(row[8], &l.err).Sign() == 0 {
 				continue
 			}
 		}
 		changes = l.appendPosting(changes, row)
 		e := &changes[len(changes)-1]
-		e.Event, e.ExpiresAt = event, timeOf(row[10], &l.err)
+		e.Event, e.ExpiresAt = event, TimeOf(row[10], &l.err)
 	}
 	if len(captured) > 0 {
 		l.addWithReversals(slices.DeleteFunc(l.entries(placed, "j.captures_reference = ?2", name),

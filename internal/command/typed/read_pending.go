@@ -25,19 +25,19 @@ func (r *Rules) LookupPending(
 		return nil, 0, err
 	}
 	args := []juno.Value{juno.TextValue(reference), juno.TextValue(client)}
-	heads, read, err := query.all(ctx, at, "SELECT actor, holder, state, scheduled, expires_at, "+
+	heads, read, err := query.All(ctx, at, "SELECT actor, holder, state, scheduled, expires_at, "+
 		"memo, tags, log_index, committed_at, ended_index, error_code FROM pending_entries"+
 		byReference+" ORDER BY log_index", args...)
 	if err != nil || len(heads) == 0 {
 		return nil, read, err
 	}
-	lines, _, err := query.all(ctx, read, "SELECT actor, account, side, currency, amount, "+
+	lines, _, err := query.All(ctx, read, "SELECT actor, account, side, currency, amount, "+
 		"captured, released FROM pending_postings"+byReference, args...)
 	for _, row := range heads {
 		e := juno.PendingEntry{
 			Reference: reference, Client: row[0].Text, Holder: row[1].Text, State: row[2].Text,
-			Scheduled: row[3].Integer != 0, ExpiresAt: timeOf(row[4], &err), Memo: row[5].Text,
-			Index: juno.Index(row[7].Integer), CommittedAt: timeOf(row[8], &err),
+			Scheduled: row[3].Integer != 0, ExpiresAt: TimeOf(row[4], &err), Memo: row[5].Text,
+			Index: juno.Index(row[7].Integer), CommittedAt: TimeOf(row[8], &err),
 			EndedIndex: juno.Index(row[9].Integer), Code: juno.Code(row[10].Text),
 		}
 		if row[6].Kind != juno.Null {
@@ -61,8 +61,8 @@ func (r *Rules) LookupPending(
 
 func pendingPosting(row []juno.Value, err *error) juno.PendingPosting {
 	return juno.PendingPosting{
-		Posting: postingOf(row, err), Captured: amountOf(row[4], err),
-		Released: amountOf(row[5], err),
+		Posting: postingOf(row, err), Captured: AmountOf(row[4], err),
+		Released: AmountOf(row[5], err),
 	}
 }
 
@@ -70,7 +70,7 @@ func pendingPosting(row []juno.Value, err *error) juno.PendingPosting {
 func postingOf(row []juno.Value, err *error) juno.Posting {
 	p := juno.Posting{
 		Account: row[0].Text, Side: juno.Credit, Currency: row[2].Text,
-		Amount: amountOf(row[3], err),
+		Amount: AmountOf(row[3], err),
 	}
 	if row[1].Text == "D" {
 		p.Side = juno.Debit
@@ -78,8 +78,8 @@ func postingOf(row []juno.Value, err *error) juno.Posting {
 	return p
 }
 
-// timeOf reads a cell, which is 0 if it is NULL, and adds a failure to err.
-func timeOf(v juno.Value, err *error) juno.Millis {
+// TimeOf reads a cell, which is 0 if it is NULL, and adds a failure to err.
+func TimeOf(v juno.Value, err *error) juno.Millis {
 	if v.Kind == juno.Null {
 		return 0
 	}
@@ -101,7 +101,7 @@ func namedBy(
 			return entries[i : i+1], false, err
 		}
 	}
-	rows, _, err := query.all(ctx, at, "SELECT body FROM commands WHERE log_index = ?",
+	rows, _, err := query.All(ctx, at, "SELECT body FROM commands WHERE log_index = ?",
 		juno.IndexValue(index))
 	if err != nil || len(rows) == 0 {
 		return nil, false, err
@@ -164,8 +164,8 @@ func (r *Rules) Funds(ctx context.Context, query Query, q juno.BalanceQuery) (
 	for i, row := range rows {
 		funds = append(funds, juno.Funds{
 			Currency: page.Balances[i].Currency, Balance: page.Balances[i].Balance,
-			PendingDebits: amountOf(row[5], &err), PendingCredits: amountOf(row[6], &err),
-			Available: amountOf(row[7], &err),
+			PendingDebits: AmountOf(row[5], &err), PendingCredits: AmountOf(row[6], &err),
+			Available: AmountOf(row[7], &err),
 		})
 	}
 	return page, funds, err

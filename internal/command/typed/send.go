@@ -44,7 +44,7 @@ func (r *Rules) At(ctx context.Context, query Query, at juno.Index) (uint8, erro
 }
 
 func (r *Rules) ask(ctx context.Context, query Query, at juno.Index) (uint8, error) {
-	rows, _, err := query.all(ctx, at, "SELECT value FROM settings WHERE name = 'rules_version'")
+	rows, _, err := query.All(ctx, at, "SELECT value FROM settings WHERE name = 'rules_version'")
 	if err != nil || len(rows) == 0 {
 		return 0, err
 	}

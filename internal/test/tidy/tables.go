@@ -162,7 +162,12 @@ var arrows = map[string]string{
 	"cluster/tls": ". cluster/stream cluster/wire",
 	"cluster/rpc": ". internal/sys/budget internal/command/calltag internal/query " +
 		"internal/query/reading internal/access/scope internal/sys/optional",
+	"client/api":       ". internal/command/typed",
+	"embedded/scratch": ". client/api datadir embedded",
+	"internal/command/service": ". client/api internal/command/calltag internal/command/submit " +
+		"internal/command/typed internal/keys/signing",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir " +
+		"client/api internal/command/service " +
 		"internal/command/submit internal/command/cost internal/command/calltag internal/query " +
 		"internal/command/replay internal/command/typed verify internal/query/reading " +
 		"internal/sql/restate internal/keys/signing internal/access/scope",
@@ -210,7 +215,7 @@ var arrows = map[string]string{
 		"internal/command/submit vfs internal/command/typed internal/query/reading " +
 		"internal/keys/signing internal/access/scope internal/recovery/logswap internal/recovery " +
 		"internal/sys/optional internal/storage/walport internal/recovery/salvage " +
-		"internal/storage/copymark archive objects " +
+		"internal/storage/copymark archive objects client/api internal/command/service " +
 		"internal/storage/scrub internal/storage/held internal/command/cost",
 	"server": "internal/health . cluster cluster/consensus cluster/rpc cluster/tls cluster/wire " +
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +

@@ -1,0 +1,77 @@
+package client
+
+import (
+	"context"
+	"iter"
+
+	"juno"
+	"juno/client/api"
+	"juno/internal/command/service"
+)
+
+// Apply sends a command, which the cosigners sign too, and returns what Post returns.
+func (c *Client) Apply(
+	ctx context.Context, command api.Command, cosigners ...juno.PrivateKey,
+) (juno.Outcome, error) {
+	return c.service(ctx).Apply(ctx, command, cosigners)
+}
+
+// ApplyAll is PostAll for commands of any kind.
+func (c *Client) ApplyAll(ctx context.Context, commands []api.Command) ([]juno.Outcome, error) {
+	return c.service(ctx).ApplyAll(ctx, commands)
+}
+
+// ApplyEach sends as many commands as ApplyAll, and returns the outcome of each. A refusal does not
+// stop the others, and is no error: check each Result. If the error wraps juno.ErrUnknown some
+// commands may have been applied, and after any other error none was.
+func (c *Client) ApplyEach(ctx context.Context, commands []api.Command) ([]juno.Outcome, error) {
+	return c.service(ctx).ApplyEach(ctx, commands)
+}
+
+// DryRun returns what Apply would change now, or its *juno.RefusalError. It logs nothing.
+func (c *Client) DryRun(
+	ctx context.Context, command api.Command, cosigners ...juno.PrivateKey,
+) (api.Trial, error) {
+	return c.service(ctx).DryRun(ctx, command, cosigners)
+}
+
+// CapturePart posts the part of a pending entry that a gives. Unlike Capture it returns an error
+// if a has neither an amount nor postings, as after a loop over no items.
+func (c *Client) CapturePart(
+	ctx context.Context, reference string, a juno.Amendment,
+) (juno.Outcome, error) {
+	return c.Apply(ctx, api.CapturePart(reference, a))
+}
+
+// RefundAll is Refund for all that is left of the entry.
+func (c *Client) RefundAll(
+	ctx context.Context, entry string, a juno.Amendment,
+) (juno.Outcome, error) {
+	return c.Apply(ctx, api.RefundAll(entry, a))
+}
+
+// Balance returns the funds of an account in one currency, which are zero if it never held any. An
+// account or a currency that does not exist is a *juno.RefusalError.
+func (c *Client) Balance(ctx context.Context, account, currency string) (juno.Funds, error) {
+	return c.service(ctx).Balance(ctx, account, currency)
+}
+
+// Postings yields the postings of an account from a log index on, oldest first. It reads them in
+// pages, all of the state in which it began. An error, as of Balance, is the last item.
+func (c *Client) Postings(
+	ctx context.Context, account string, from juno.Index,
+) iter.Seq2[api.AccountPosting, error] {
+	return c.service(ctx).Postings(ctx, account, from)
+}
+
+// OpenHolds is Postings for the amounts that are pending on an account.
+func (c *Client) OpenHolds(ctx context.Context, account string) iter.Seq2[api.OpenHold, error] {
+	return c.service(ctx).OpenHolds(ctx, account)
+}
+
+func (c *Client) service(ctx context.Context) service.Client {
+	return service.Client{
+		Sender: c, Query: c.queryTyped, Rules: &c.rules, Key: c.cfg.Key, Cluster: c.cfg.Cluster,
+		Skip: func(failed juno.RequestID) { c.skip(ctx, failed) },
+	}
+}

@@ -1,0 +1,161 @@
+package client_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+	"testing"
+
+	"juno"
+	"juno/client"
+	"juno/client/api"
+	"juno/datadir"
+	"juno/server"
+)
+
+// serviceClient is the client of a cluster, or an embedded one.
+type serviceClient interface {
+	Apply(context.Context, api.Command, ...juno.PrivateKey) (juno.Outcome, error)
+	ApplyAll(context.Context, []api.Command) ([]juno.Outcome, error)
+	ApplyEach(context.Context, []api.Command) ([]juno.Outcome, error)
+	DryRun(context.Context, api.Command, ...juno.PrivateKey) (api.Trial, error)
+	CapturePart(context.Context, string, juno.Amendment) (juno.Outcome, error)
+	RefundAll(context.Context, string, juno.Amendment) (juno.Outcome, error)
+	Balance(context.Context, string, string) (juno.Funds, error)
+	Postings(context.Context, string, juno.Index) iter.Seq2[api.AccountPosting, error]
+	OpenHolds(context.Context, string) iter.Seq2[api.OpenHold, error]
+}
+
+// eachServiceClient runs a test as bank, which owns the account card. alice owns the account shop.
+func eachServiceClient(t *testing.T, test func(*testing.T, serviceClient, juno.PrivateKey)) {
+	for _, kind := range []string{"cluster", "embedded"} {
+		t.Run(kind, func(t *testing.T) {
+			names := datadir.Options{Clients: []string{"bank", "alice"}}
+			w := foundTown(t, 1, server.Options{}, names)
+			var c serviceClient = w.client(t.Context(), "bank")
+			wantRefusal(t, "")(c.ApplyAll(t.Context(), []api.Command{
+				api.Text("CreateCurrency USD 2"),
+				api.OpenAccount("card", juno.AccountSettings{}, "USD"),
+				api.SetAccount("card", juno.AccountSettings{Floor: juno.AccountLimit{None: true}}),
+				api.Call("Open ? owner 'alice'", juno.TextValue("shop")),
+			}))
+			alice, err := w.servers[0].Ledger.Directory().ClientKey("alice")
+			if err == nil && kind == "embedded" {
+				c, err = w.servers[0].Ledger.Client("bank")
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+			test(t, c, alice)
+		})
+	}
+}
+
+// wantRefusal returns a function that wants an error with a code, or none for the empty code.
+func wantRefusal(t *testing.T, code juno.Code) func(any, error) {
+	return func(_ any, err error) {
+		t.Helper()
+		refusal, refused := errors.AsType[*juno.RefusalError](err)
+		if code == "" && err != nil || code != "" && (!refused || refusal.Code != code) {
+			t.Fatalf("error %v, want the code %q", err, code)
+		}
+	}
+}
+
+func purchase(reference string) juno.JournalEntry {
+	return juno.JournalEntry{Reference: reference, Postings: []juno.Posting{
+		{Account: "card", Side: juno.Debit, Amount: juno.NewAmount(10), Currency: "USD"},
+		{Account: "shop", Side: juno.Credit, Amount: juno.NewAmount(10), Currency: "USD"},
+	}}
+}
+
+func TestServiceWrites(t *testing.T) {
+	eachServiceClient(t, func(t *testing.T, c serviceClient, alice juno.PrivateKey) {
+		ctx, succeeds, invalid := t.Context(), wantRefusal(t, ""), wantRefusal(t, juno.CodeSyntax)
+		four := juno.Amendment{Amount: juno.NewAmount(4), Currency: "USD"}
+		refund := api.Refund("sale", four)
+		mixed := []api.Command{
+			api.Post(purchase("sale")), refund, api.PostPending(purchase("auth"), juno.Hold{}),
+		}
+		wantRefusal(t, juno.CodeAuth)(c.ApplyAll(ctx, mixed))
+		invalid(c.ApplyEach(ctx, append(mixed, api.Command{})))
+		each, err := c.ApplyEach(ctx, mixed)
+		if err != nil || each[0].Replayed || each[1].Result.Code != juno.CodeAuth {
+			t.Fatalf("ApplyEach: %+v, %v", each, err)
+		}
+		invalid(c.CapturePart(ctx, "auth", juno.Amendment{Postings: nil}))
+		invalid(c.Apply(ctx, api.CaptureAll("auth", four)))
+		succeeds(c.CapturePart(ctx, "auth", four))
+
+		wantRefusal(t, juno.CodeAuth)(c.DryRun(ctx, refund))
+		trial, err := c.DryRun(ctx, refund, alice)
+		change := api.Change{Item: "bal/shop/USD", Before: "14.0", After: "10.0"}
+		if err != nil || !slices.Contains(trial.Changes, change) {
+			t.Errorf("DryRun: %+v, %v", trial, err)
+		}
+		succeeds(c.Apply(ctx, api.RefundAll("sale", juno.Amendment{Reference: "back"}), alice))
+		succeeds(c.RefundAll(ctx, "back", juno.Amendment{}))
+		succeeds(c.Apply(ctx, refund, alice))
+		funds, err := c.Balance(ctx, "shop", "USD")
+		if err != nil || funds.Available.String() != "10" {
+			t.Errorf("Balance: %+v, %v", funds, err)
+		}
+		succeeds(c.Balance(ctx, "shop", "XXX"))
+		wantRefusal(t, juno.CodeAccount)(c.Balance(ctx, "typo", "USD"))
+		wantRefusal(t, juno.CodeCurrency)(c.Balance(ctx, "shop", "usd"))
+	})
+}
+
+func collected[T any](items iter.Seq2[T, error]) (all []T, err error) {
+	for item, failed := range items {
+		all, err = append(all, item), failed
+	}
+	return all, err
+}
+
+func TestServiceLists(t *testing.T) {
+	eachServiceClient(t, func(t *testing.T, c serviceClient, _ juno.PrivateKey) {
+		const count = 1001 // more than a page
+		ctx, succeeds := t.Context(), wantRefusal(t, "")
+		var all []api.Command
+		for i := range count {
+			all = append(all, api.Post(purchase("")),
+				api.PostPending(purchase(fmt.Sprint(i)), juno.Hold{}))
+		}
+		succeeds(c.ApplyAll(ctx, all))
+		holds := 0
+		for hold, err := range c.OpenHolds(ctx, "card") {
+			if err != nil || hold.Reference != fmt.Sprint(holds) || hold.Side != juno.Debit {
+				t.Fatalf("hold %d: %+v, %v", holds, hold, err)
+			}
+			if holds == 0 { // the second page must not see this
+				succeeds(c.Apply(ctx, api.Void(fmt.Sprint(count-1), juno.Amendment{})))
+			}
+			holds++
+		}
+		postings, err := collected(c.Postings(ctx, "shop", 0))
+		if err != nil || holds != count || len(postings) != count {
+			t.Fatalf("%d holds, %d postings, %v", holds, len(postings), err)
+		}
+		last, err := collected(c.Postings(ctx, "shop", postings[count-1].Index))
+		if err != nil || len(last) != 1 || last[0].BalanceAfter.String() != "10010" {
+			t.Errorf("the last posting: %+v, %v", last, err)
+		}
+		wantRefusal(t, juno.CodeAccount)(collected(c.OpenHolds(ctx, "typo")))
+	})
+}
+
+func TestNamedRows(t *testing.T) {
+	c := newTown(t, 1).client(t.Context(), "bank")
+	for text, valid := range map[string]bool{
+		"SELECT 1 AS a, 2 AS b": true, "SELECT 1 AS b, 2 AS b": false, "SELECT b": false,
+	} {
+		q := juno.Query{Text: text}
+		rows, err := collected(api.NamedRows(c.Query(t.Context(), q, client.Quorum)))
+		if (err == nil) != valid || valid && rows[0]["b"].Integer != 2 {
+			t.Errorf("%s: %v, %v", text, rows, err)
+		}
+	}
+}

@@ -1,0 +1,72 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/embedded/scratch"
+	"juno/internal/cli"
+	"juno/internal/command/journal"
+	"juno/internal/serve"
+	"juno/internal/serve/backend"
+)
+
+// gatewayToScratch serves a temporary ledger until standard input ends, so that it cannot outlive
+// the test that has started it. No request can move its clock, only that input.
+func gatewayToScratch(
+	ctx context.Context, c cli.Console, clients []string, o serve.Options,
+) (err error) {
+	ledger, err := scratch.Start(clients...)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, ledger.Close()) }()
+	defer share(o.Log, ledger.Ledger)()
+	node := backend.NewNode(backendOptions(c), ledger.Ledger, ledger.Report)
+	defer node.Disconnect()
+	ports, err := serve.Start(node, o)
+	if err != nil {
+		return err
+	}
+	reply := map[string]string{"url": ports.URL(), "directory": ledger.Directory().Path}
+	if o.Postgres != "" {
+		reply["postgres"] = ports.PostgresURL()
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	ended := make(chan error, 2)
+	go func() { ended <- ports.Wait(ctx) }()
+	go func() { ended <- advanceOnInput(ctx, c, ledger, reply) }()
+	err = <-ended
+	return errors.Join(err, ports.Close())
+}
+
+// advanceOnInput prints the reply with the time, at first and after each line of input.
+func advanceOnInput(
+	ctx context.Context, c cli.Console, ledger *scratch.Ledger, reply map[string]string,
+) error {
+	lines := bufio.NewScanner(c.In)
+	for {
+		reply["time"] = juno.Millis(ledger.Now().UnixMilli()).String()
+		if err := json.NewEncoder(c.Out).Encode(reply); err != nil {
+			return err
+		}
+		if !lines.Scan() {
+			return lines.Err()
+		}
+		duration, found := strings.CutPrefix(strings.TrimSpace(lines.Text()), "advance ")
+		millis, err := journal.ParseDuration(duration)
+		if !found || err != nil {
+			return fmt.Errorf("input %.80q: want a line such as: advance 7 days", lines.Text())
+		}
+		if err := ledger.Advance(ctx, time.Duration(millis)*time.Millisecond); err != nil {
+			return err
+		}
+	}
+}

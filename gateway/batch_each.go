@@ -1,0 +1,97 @@
+package gateway
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"strconv"
+
+	"juno"
+	"juno/internal/access/caller"
+	"juno/internal/command/typed"
+)
+
+const (
+	eachRoute = "POST /v1/batches/each"
+	// eachEntriesMax bounds the response, and the entries that a retry logs again.
+	eachEntriesMax = 10_000
+)
+
+// applyEach is POST /v1/batches/each.
+func (g *Gateway) applyEach(w http.ResponseWriter, r *http.Request) error {
+	if g.options.Sign == nil {
+		return errSignsNothing
+	}
+	place := place{places: g.largeBatches}
+	defer place.leave()
+	all, err := readEach(r, &place)
+	if err != nil {
+		return err
+	}
+	if err := all.RequireWords(r.Context(), g.ledger.Query, &g.rules); err != nil {
+		return err
+	}
+	outcomes, err := g.options.Sign.Submit(r.Context(), all.Texts, juno.Batch, nil)
+	if err == nil {
+		err = typed.Incomplete(outcomes)
+	}
+	if errors.Is(err, juno.ErrUnknown) {
+		p := *problemOf(err)
+		p.Hint = "Some entries may have been applied. " + againByReference
+		return &p
+	}
+	if err != nil {
+		return err
+	}
+	return g.answerEach(w, r, outcomes)
+}
+
+// readEach reads independent commands. Any of them may be missing from the log after a failure, so
+// each gets its own key: the Idempotency-Key and its position, apart by a byte that no header has.
+func readEach(r *http.Request, place *place) (*typed.Batch, error) {
+	header, err := keyHeader(r)
+	if err != nil {
+		return nil, err
+	}
+	token := caller.From(r.Context()).Token
+	key, err := scopeKey(token, header)
+	if err != nil {
+		return nil, err
+	}
+	body, field, err := openBatch(r)
+	if err != nil {
+		return nil, err
+	}
+	if field != "entries" {
+		return nil, bad(`The body is to be {"entries": […]}`, describedHint)
+	}
+	return body.entries(place, func(i int, write typed.Write) (typed.Write, error) {
+		if i == eachEntriesMax {
+			return write, tooLarge(fmt.Errorf("a batch with an outcome for each entry holds at "+
+				"most %d", eachEntriesMax))
+		}
+		if header == "" {
+			return write, nil
+		}
+		return write.WithKey(newScopedKey(token, key.given+"\n"+strconv.Itoa(i)).String()), nil
+	})
+}
+
+func (g *Gateway) answerEach(w http.ResponseWriter, r *http.Request, all []juno.Outcome) error {
+	keyed := r.Header.Get("Idempotency-Key") != ""
+	answers := make([]*outcome, len(all))
+	for i := range all {
+		o := &all[i]
+		if err := g.checkKeyWasRead(o, nil); keyed && err != nil {
+			return err
+		}
+		if o.Result.Status != juno.StatusOK {
+			g.completeReplay(r, o) // for the first message
+		}
+		answers[i] = outcomeOf(g.options.Sign.Name(), o)
+		g.metrics.command(answers[i].Status, string(answers[i].Code))
+	}
+	return answerJSON(w, http.StatusOK, struct {
+		Outcomes []*outcome `json:"outcomes"`
+	}{answers})
+}
