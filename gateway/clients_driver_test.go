@@ -77,17 +77,28 @@ type library struct {
 // open connects to a handler, with alice's key if signs is set.
 func (d *driver) open(s *site, h http.Handler, signs bool) library {
 	d.t.Helper()
+	return d.connect(s, d.serve(h), signs)
+}
+
+// serve returns the URL of a handler.
+func (d *driver) serve(h http.Handler) string {
 	server := httptest.NewServer(h)
 	d.t.Cleanup(func() {
 		server.CloseClientConnections()
 		server.Close()
 	})
+	return server.URL
+}
+
+// connect is open for a URL, or a list of them.
+func (d *driver) connect(s *site, urls any, signs bool) library {
+	d.t.Helper()
 	options := named{}
 	if signs {
 		options["key"] = filepath.Join(s.ledger.Directory().Path, "keys", "alice.key")
 	}
 	l := library{driver: d}
-	l.get(&l.number, "open", server.URL, options)
+	l.get(&l.number, "open", urls, options)
 	return l
 }
 

@@ -170,7 +170,8 @@ func TestClientsPendingEntries(t *testing.T) {
 			l.returns(`{*"code":"E-SETTLED",*}`, "void", "auth")
 			l.returns(fmt.Sprintf(`[{"client":"alice","code":null,"committed_at":"*Z",`+
 				`"ended_index":%d,"expires_at":"2099-01-01T00:00:00.000Z","holder":"alice",`+
-				`"index":%d,"memo":null,"postings":[{"account":"alice","amount":"0",`+
+				`"index":%d,"life":[{*"event":"placed",*"event":"released",*}],`+
+				`"memo":null,"postings":[{"account":"alice","amount":"0",`+
 				`"captured":"15","currency":"USD","released":"45","side":"debit"},{*}],`+
 				`"reference":"auth","scheduled":false,"state":"captured","tags":{"room":"7"}}]`,
 				last.Index, placed.Index), "lookup_pending", "auth")

@@ -179,7 +179,8 @@ func TestClientsTypedMethods(t *testing.T) {
 				`}]`, `,"pending_credits":"0","pending_debits":"0"}]`)
 			l.returns(funds.Replace(balance), "balances", name, named{"at": first.Index})
 			l.returns(fmt.Sprintf(`[{"client":"alice","committed_at":"*Z","date":"2026-01-31",`+
-				`"index":%d,"memo":%s,"postings":[{"account":%s,"amount":"1.5","currency":"USD",`+
+				`"index":%d,"life":[{*"event":"posted",*"event":"reversed",*}],`+
+				`"memo":%s,"postings":[{"account":%s,"amount":"1.5","currency":"USD",`+
 				`"side":"debit"},{*"side":"credit"}],"reference":%s,"reversed_by":%d,`+
 				`"reverses":null,"tags":{"k":"v"}}]`, first.Index, asJSON(memo), asJSON(name),
 				asJSON(reference), undone.Index), "lookup", reference)

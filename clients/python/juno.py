@@ -6,15 +6,22 @@
 The verifier comes first, and each part uses only those before it.
 """
 
+import abc
 import argparse
+import asyncio
 import base64
 import collections
+import concurrent.futures
 import contextlib
+import contextvars
+import copy
 import dataclasses
 import datetime
+import email.utils
 import functools
 import hashlib
 import http.client
+import io
 import itertools
 import json
 import math
@@ -22,15 +29,22 @@ import os
 import pathlib
 import re
 import secrets
+import selectors
+import socket
 import struct
+import subprocess
 import sys
+import tempfile
 import threading
 import time
 import urllib.error
 import urllib.parse
 import urllib.request
 import warnings
+import weakref
+from collections.abc import AsyncGenerator
 from collections.abc import Callable
+from collections.abc import Coroutine
 from collections.abc import Iterable
 from collections.abc import Iterator
 from collections.abc import Mapping
@@ -49,8 +63,12 @@ from types import EllipsisType
 from types import SimpleNamespace as Thing
 from typing import Any
 from typing import BinaryIO
+from typing import Concatenate
+from typing import Generic
+from typing import IO
 from typing import Literal
 from typing import NotRequired
+from typing import ParamSpec
 from typing import TypeVar
 from typing import TypedDict
 from typing import cast
@@ -95,11 +113,27 @@ def want(condition: object, otherwise: str) -> None:
         raise Refused(otherwise)
 
 
+def warn_caller(text: str) -> None:
+    """Warns at the line of the program that has called the library."""
+    level, frame = 1, sys._getframe()
+    while frame.f_back and frame.f_globals.get("__name__", "").partition(".")[0] == "juno":
+        level, frame = level + 1, frame.f_back
+    warnings.warn(text, stacklevel=level)
+
+
 class Problem(Exception):
     """What a gateway says instead of an answer."""
 
     status = 0  # of HTTP; 0 if there is none
     details: Mapping[str, Any] = {}  # the problem's JSON: title, hint, code
+    retry_after = 0.0  # the seconds of the header Retry-After
+
+
+def coded_problem(status: int, code: str, title: str) -> Problem:
+    """Returns a problem that the library has found, in the form of a gateway's."""
+    problem = Problem(f"{status}: {title}")
+    problem.status, problem.details = status, {"title": title, "code": code}
+    return problem
 
 
 class Unavailable(Problem):
@@ -895,8 +929,8 @@ LEDGER_TABLES = """
     account_changes account_statement accounts accounts_history assertions balance balance_sheet
     balance_sheet_by balances commands currencies diffs entry_references events guards import_links
     imports income_statement income_statement_by journal journal_tags keys log modules operations
-    pending_entries pending_postings postings prices proofs settings statement transfers
-    trial_balance trial_balance_for
+    pending_changes pending_entries pending_postings postings prices proofs settings statement
+    transfers trial_balance trial_balance_for
 """.split()
 
 
@@ -1766,6 +1800,44 @@ def main(check: Callable[..., list[str]] = verify_file) -> int:
     return 0
 
 
+# --- addresses ------------------------------------------------------------------------------------
+# The gateways of one ledger, and the conditions under which one stands in for another.
+
+
+class Addresses:
+    """Calls use one address until it fails, and then the next."""
+
+    def __init__(self, urls: str | Sequence[str]) -> None:
+        self.urls = [urls] if isinstance(urls, str) else list(dict.fromkeys(urls))
+        if not self.urls:
+            raise ValueError("want the URL of a gateway, or a list of them")
+        for url in self.urls:
+            if not isinstance(url, str) or not urllib.parse.urlsplit(url).netloc:
+                raise ValueError(f"{url!r} is not a URL such as http://127.0.0.1:7180")
+        self.current = self.urls[0]
+        self.identities: dict[str, Mapping[str, str]] = {}  # the headers of GET /v1/genesis
+        self._pinned: dict[str, str] = {}
+
+    def failed(self, url: str) -> None:
+        self.identities.pop(url, None)  # it may return with other flags
+        if self.current == url:
+            self.current = self.urls[(self.urls.index(url) + 1) % len(self.urls)]
+
+    def check(self, url: str, identity: Mapping[str, str], signs: bool) -> None:
+        """Requires a gateway to serve the same ledger as the others. If it is to sign, it must do
+        so for the same client and token name, to which references and idempotency keys belong."""
+        ledger = identity.get("Juno-Ledger", "")
+        if self._pinned.setdefault("ledger", ledger) != ledger:
+            raise Unavailable(f"{url} serves another ledger, {ledger}")
+        if not signs:
+            return
+        # A gateway that does not name its signer can stand in only for itself.
+        signer = identity.get("Juno-Signer", f"the unnamed signer of {url}")
+        first = self._pinned.setdefault("signer", signer)
+        if first != signer:
+            raise Unavailable(f"{url} could pay again: it signs as {signer}, not as {first}")
+
+
 # --- amounts --------------------------------------------------------------------------------------
 # Exact amounts of money, and their text.
 
@@ -1806,353 +1878,6 @@ def parse_amount(text: str) -> Decimal | Fraction:
     """Reads an amount that the ledger wrote. Only one without a decimal form is a Fraction."""
     value = amount_value(text)
     return value if "%" in text else Decimal(text)
-
-
-# --- journal --------------------------------------------------------------------------------------
-# Journal entries and balances, as the typed methods take and return them.
-
-
-Kind = Literal["asset", "liability", "equity", "income", "expense"]
-Status = Literal["open", "blocked", "frozen", "closed"]
-Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
-Ceiling = Literal["none"] | Mapping[str, Amount]
-Currencies = Literal["any"] | Sequence[str]
-
-
-@dataclass(frozen=True)
-class Posting:
-    """One line of a journal entry. debit and credit make one."""
-
-    account: str
-    side: Literal["debit", "credit"]
-    amount: Decimal | Fraction
-    currency: str
-
-
-def debit(account: str, amount: Amount, currency: str) -> Posting:
-    """Returns a posting that lowers the stored balance of an account."""
-    return Posting(account, "debit", parse_amount(amount_text(amount)), currency)
-
-
-def credit(account: str, amount: Amount, currency: str) -> Posting:
-    """Returns a posting that raises the stored balance of an account."""
-    return Posting(account, "credit", parse_amount(amount_text(amount)), currency)
-
-
-@dataclass(frozen=True)
-class NewEntry:
-    """An entry for Ledger.post_all, with the arguments of Ledger.post."""
-
-    postings: Sequence[Posting]
-    _: KW_ONLY
-    id: str | None = None
-    reference: str | None = None
-    date: datetime.date | str | None = None
-    memo: str | None = None
-    tags: Mapping[str, str] | None = None
-
-
-@dataclass(frozen=True)
-class JournalEntry:
-    """An entry that Ledger.lookup found."""
-
-    index: int
-    client: str | None  # None if it is hidden from a limited reader
-    reference: str | None  # None if only its group has one
-    date: datetime.date
-    memo: str | None
-    tags: dict[str, str]
-    reverses: str | None  # a reference
-    reversed_by: int | None  # a log index
-    committed_at: datetime.datetime
-    postings: list[Posting]
-    id: str | None = None  # None unless it was posted with one
-
-
-@dataclass(frozen=True)
-class Balance:
-    """What an account holds in one currency. book_balance has the sign of the account's kind."""
-
-    account: str
-    kind: Kind | None
-    currency: str
-    balance: Decimal | Fraction
-    book_balance: Decimal | Fraction
-    # None at a date, and from a gateway of an earlier release. They are not compared, so a Balance
-    # equals one that a program makes of the fields above.
-    pending_debits: Decimal | Fraction | None = field(default=None, compare=False)
-    pending_credits: Decimal | Fraction | None = field(default=None, compare=False)
-    available: Decimal | Fraction | None = field(default=None, compare=False)
-
-
-def journal_entry_of(e: Any) -> JournalEntry:
-    postings = []
-    for p in e["postings"]:
-        side: Literal["debit", "credit"] = "credit" if p.get("debit") is None else "debit"
-        postings.append(Posting(p["account"], side, parse_amount(p[side]), p["currency"]))
-    return JournalEntry(
-        index=e["index"],
-        client=e["client"],
-        reference=e["reference"],
-        date=datetime.date.fromisoformat(e["date"]),
-        memo=e["memo"],
-        tags=e["tags"] or {},
-        reverses=e["reverses"],
-        reversed_by=e["reversed_by"],
-        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
-        postings=postings,
-        id=e.get("id"),
-    )
-
-
-def balance_of(b: Any) -> Balance:
-    amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
-    names = "pending_debits", "pending_credits", "available"
-    funds = {name: parse_amount(b[name]) for name in names if name in b}
-    return Balance(b["account"], b["kind"], b["currency"], *amounts, **funds)
-
-
-# --- gateway --------------------------------------------------------------------------------------
-# HTTP requests to a gateway.
-
-
-# What a connection that breaks gives, or a gateway that is away.
-LOST = (OSError, http.client.HTTPException, Unavailable)
-
-
-class Gateway:
-    """A gateway's address and token."""
-
-    def __init__(self, url: str, token: str | None) -> None:
-        self.url, self.token = url, token
-
-    def open(
-        self, path: str, body: object = None, method: str | None = None, key: str | None = None
-    ) -> BinaryIO:
-        """Sends a request, a POST if it has a body. key is its Idempotency-Key."""
-        headers = {"Content-Type": "application/json"}
-        if self.token:
-            headers["Authorization"] = f"Bearer {self.token}"
-        if key:
-            headers["Idempotency-Key"] = key
-        data = json.dumps(body).encode() if body else None
-        try:
-            request = urllib.request.Request(self.url + path, data, headers, method=method)
-            return cast(BinaryIO, urllib.request.urlopen(request, timeout=60))
-        except urllib.error.HTTPError as err:
-            raise problem_of(err.code, err.read(4096).decode(errors="replace")) from None
-
-    def ask(
-        self, path: str, body: object = None, method: str | None = None, key: str | None = None
-    ) -> Any:
-        """Sends a request as open does, and returns the JSON of the response."""
-        response = self.open(path, body, method, key) if method or key else self.open(path, body)
-        with response:
-            try:
-                return json.load(response)
-            except ValueError:
-                raise Unavailable("an answer that was cut off") from None
-
-    def query(
-        self,
-        sql: str,
-        *args: object,
-        at: int | None = None,
-        dialect: str | None = None,
-        timezone: str | None = None,
-    ) -> list[list[Any]]:
-        """Returns the rows, at a log index or at the newest. Amounts are texts, exactly as they
-        are: "12.5", "1%3". dialect is juno or postgres; timezone is a name such as Asia/Tokyo."""
-        body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
-        answer = self.ask_query(body, sql, args)
-        if answer.get("lacks"):
-            lacks = f"the result lacks entries 1 to {answer['lacks']}, which are not held there"
-            warnings.warn(lacks, stacklevel=2)
-        for text in answer.get("warnings", ()):
-            warnings.warn(text, stacklevel=2)
-        return cast(list[list[Any]], answer["rows"])
-
-    def ask_query(self, body: dict[str, Any], sql: str, args: tuple[object, ...]) -> Any:
-        """Sends a question. A gateway of release ddd072e refuses the prefix of declare_times. It
-        compares a text with its times exactly, and elsewhere takes only milliseconds."""
-        try:
-            return self.ask("/v1/query", body)
-        except Problem as problem:
-            if body["sql"] == sql or problem.details.get("title") != 'syntax error near "SET"':
-                raise
-        try:
-            return self.ask("/v1/query", {**body, "sql": sql})
-        except Problem as problem:
-            if problem.status != 400:
-                raise
-        cut = [query_argument(in_milliseconds(arg)) for arg in args]
-        answer = self.ask("/v1/query", {**body, "sql": sql, "args": cut})
-        warnings.warn("this gateway takes times in whole milliseconds", stacklevel=3)
-        return answer
-
-
-def question_body(sql: str, args: tuple[object, ...], **options: object) -> dict[str, Any]:
-    given = {name: value for name, value in options.items() if value}
-    return {"sql": declare_times(sql, args), "args": [query_argument(a) for a in args], **given}
-
-
-def has_microseconds(value: object) -> bool:
-    if not isinstance(value, datetime.datetime) or value.utcoffset() is None:
-        return False
-    return value.astimezone(datetime.UTC).microsecond % 1000 != 0
-
-
-def in_milliseconds(value: object) -> object:
-    if not isinstance(value, datetime.datetime):
-        return value
-    utc = value.astimezone(datetime.UTC)
-    return utc.replace(microsecond=utc.microsecond // 1000 * 1000)
-
-
-def declare_times(sql: str, args: tuple[object, ...]) -> str:
-    """An argument of type time has milliseconds. A finer one is sent as a text, and the prefix of
-    the statement declares its type."""
-    names = ["timestamptz" if has_microseconds(arg) else "" for arg in args]
-    if not any(names):
-        return sql
-    declared = f"SET STATEMENT parameters = '{','.join(names)}'"
-    own = re.match(r"(?is)(?:\s|--[^\n]*\n|/\*.*?\*/)*SET\s+STATEMENT\b", sql)
-    return f"{declared},{sql[own.end() :]}" if own else f"{declared} FOR {sql}"
-
-
-def problem_of(status: int, text: str) -> Problem:
-    kind = Unavailable if status in (408, 429) or status >= 500 else Problem
-    problem = kind(f"{status}: {text}")
-    problem.status = status
-    with contextlib.suppress(ValueError, TypeError):  # a proxy does not answer in JSON
-        problem.details = dict(json.loads(text))
-    return problem
-
-
-def query_argument(value: object) -> object:
-    if isinstance(value, Decimal | Fraction):
-        return {"type": "amount", "value": amount_text(value)}
-    if isinstance(value, datetime.datetime):
-        if value.utcoffset() is None:
-            raise ValueError(f"{value} has no time zone")
-        if has_microseconds(value):
-            return value.astimezone(datetime.UTC).isoformat()
-        instant = value.astimezone(datetime.UTC).isoformat(timespec="milliseconds")
-        return {"type": "time", "value": instant.replace("+00:00", "Z")}
-    return value.isoformat() if isinstance(value, datetime.date) else value
-
-
-# --- submission -----------------------------------------------------------------------------------
-# Submits a command so that it is executed once, whoever else signs with the same key.
-#
-# The ledger answers a command that has the request number and the text of an earlier one with the
-# earlier outcome. That makes a retry safe, but would take the equal payments of two workers for one.
-# So an automatically numbered command is tagged: its expiry index is a random number that no log
-# reaches. Not every node and gateway compares the tags, so an outcome is accepted only if the log
-# holds exactly the tagged bytes under the request number. If it holds others, these can never run,
-# but only a receipt establishes that: a gateway could execute a command and report a conflict.
-
-
-CALL_TAG_MIN = 2**52  # tags stay below 2^53, so that every JSON parser reads receipts exactly
-
-
-class Outcome(TypedDict):
-    """What became of a command that is in the log."""
-
-    status: Literal["applied", "refused"]
-    index: int
-    time: str
-    client: str
-    request: str
-    code: NotRequired[str]
-    message: NotRequired[str]
-    value: NotRequired[str]
-    gas: NotRequired[int]
-    replayed: NotRequired[bool]
-    entry: NotRequired[int]  # of post_all: the place of the refused entry, from 0
-    command: NotRequired[str]  # the signed (first) command in base64, unless the gateway signed
-
-
-def new_call_tag() -> int:
-    return CALL_TAG_MIN + secrets.randbelow(CALL_TAG_MIN)
-
-
-def tagged_request(payload: bytes) -> int | None:
-    """Returns the request number of a tagged command."""
-    try:
-        command = whole(payload, read_command)
-    except Refused:
-        return None  # the gateway says what is wrong with it
-    return int(command.request) if CALL_TAG_MIN <= command.expires < 2 * CALL_TAG_MIN else None
-
-
-def find_request(gateway: Gateway, client: str, request: int) -> int:
-    """Returns the index of the command that has a request number."""
-    sql = "SELECT log_index FROM commands WHERE client = ? AND request_id = ?"
-    # Gateway.query would warn of entries before a snapshot, which do not matter to this row.
-    for [index] in gateway.ask("/v1/query", question_body(sql, (client, request)))["rows"]:
-        return int(index)
-    raise Unavailable(f"the gateway does not show request {request} of {client} yet")
-
-
-def is_own(gateway: Gateway, outcome: Outcome, request: int, payload: bytes) -> bool:
-    """Says whether the log holds exactly these bytes under their request number."""
-
-    def is_at(index: int) -> bool:
-        return bool(gateway.ask(f"/v1/entries/{index}")["payload_hash"] == sha256(payload).hex())
-
-    # The outcome of a repeated reference has the index of the first entry, not its own.
-    if not outcome.get("replayed") and is_at(outcome["index"]):
-        return True
-    return is_at(find_request(gateway, outcome["client"], request))
-
-
-def is_too_old(conflict: Problem) -> bool:
-    if "reason" in conflict.details:
-        return bool(conflict.details["reason"] == "number_too_old")
-    return "too old" in str(conflict.details.get("title"))  # a gateway of an earlier release
-
-
-def submit_once(gateway: Gateway, payload: bytes, prove_taken: Callable[[], None]) -> Outcome:
-    """prove_taken raises unless it can prove that another command has the request number."""
-    command, request = base64.b64encode(payload).decode(), tagged_request(payload)
-    outcome: Outcome | None = None
-    try:
-        outcome = gateway.ask("/v1/commands", {"command": command})
-    except Problem as err:
-        if request is None or err.status != 409:
-            raise
-        if is_too_old(err):
-            old = NumberTooOld(
-                f"409: the gateway says that request {request} is too old, which cannot be "
-                "verified: check that the command is not in the log before you send it again"
-            )
-            old.details = err.details
-            raise old from None
-    try:
-        if outcome and (request is None or is_own(gateway, outcome, request, payload)):
-            outcome["command"] = command
-            return outcome
-        prove_taken()
-    except (Problem, Refused) as err:
-        raise Unavailable(f"the outcome of request {request} cannot be confirmed: {err}") from err
-    raise NumberUsed(f"409: request {request} is that of another command")
-
-
-def until_known(attempt: Callable[[], Outcome], tries: int, unknown: Unknown) -> Outcome:
-    """Repeats an idempotent request while its outcome is unknown."""
-    lost: Exception | None = None
-    for n in range(tries):
-        time.sleep(2**n / 20 if lost else 0)
-        try:
-            return attempt()
-        except LOST as err:
-            lost = err
-        except Problem as err:
-            if not lost or isinstance(err, NumberUsed | NumberTooOld):
-                raise
-            raise unknown from err  # it is silent about the times before
-    raise unknown from lost
 
 
 # --- deadlines ------------------------------------------------------------------------------------
@@ -2211,6 +1936,149 @@ def duration_text(duration: datetime.timedelta | str) -> str:
     return f"{seconds // UNIT_SECONDS[unit]} {unit}s"
 
 
+# --- journal --------------------------------------------------------------------------------------
+# Journal entries and balances, as the typed methods take and return them.
+
+
+Kind = Literal["asset", "liability", "equity", "income", "expense"]
+Status = Literal["open", "blocked", "frozen", "closed"]
+Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
+Ceiling = Literal["none"] | Mapping[str, Amount]
+Currencies = Literal["any"] | Sequence[str]
+
+
+@dataclass(frozen=True)
+class Posting:
+    """One line of a journal entry. debit and credit make one."""
+
+    account: str
+    side: Literal["debit", "credit"]
+    amount: Decimal | Fraction
+    currency: str
+
+
+def debit(account: str, amount: Amount, currency: str) -> Posting:
+    """Returns a posting that lowers the stored balance of an account."""
+    return Posting(account, "debit", parse_amount(amount_text(amount)), currency)
+
+
+def credit(account: str, amount: Amount, currency: str) -> Posting:
+    """Returns a posting that raises the stored balance of an account."""
+    return Posting(account, "credit", parse_amount(amount_text(amount)), currency)
+
+
+@dataclass(frozen=True)
+class NewEntry:
+    """An entry for Ledger.post_all, with the arguments of Ledger.post."""
+
+    postings: Sequence[Posting]
+    _: KW_ONLY
+    id: str | None = None
+    reference: str | None = None
+    date: datetime.date | str | None = None
+    memo: str | None = None
+    tags: Mapping[str, str] | None = None
+    force: bool = False
+
+
+@dataclass(frozen=True)
+class PaymentEvent:
+    """A step in the life of a payment, such as placed, adjusted, captured or reversed."""
+
+    event: str
+    index: int
+    committed_at: datetime.datetime
+    client: str | None
+    reference: str | None
+    of: str | None  # the reference of the entry that it captures or reverses
+    force: bool
+    expires_at: datetime.datetime | None
+    postings: list[Posting]
+
+
+@dataclass(frozen=True)
+class JournalEntry:
+    """An entry that Ledger.lookup found."""
+
+    index: int
+    client: str | None  # None if it is hidden from a limited reader
+    reference: str | None  # None if only its group has one
+    date: datetime.date
+    memo: str | None
+    tags: dict[str, str]
+    reverses: str | None  # a reference
+    reversed_by: int | None  # a log index
+    committed_at: datetime.datetime
+    postings: list[Posting]
+    id: str | None = None  # None unless it was posted with one
+    force: bool = False
+    # The pending entry, captures and refunds of the same payment; empty if it was only posted.
+    life: list[PaymentEvent] = field(default_factory=list, compare=False)
+
+
+@dataclass(frozen=True)
+class Balance:
+    """What an account holds in one currency. book_balance has the sign of the account's kind."""
+
+    account: str
+    kind: Kind | None
+    currency: str
+    balance: Decimal | Fraction
+    book_balance: Decimal | Fraction
+    # None at a date, and from a gateway of an earlier release. They are not compared, so a Balance
+    # equals one that a program makes of the fields above.
+    pending_debits: Decimal | Fraction | None = field(default=None, compare=False)
+    pending_credits: Decimal | Fraction | None = field(default=None, compare=False)
+    available: Decimal | Fraction | None = field(default=None, compare=False)
+
+
+def read_postings(e: Any) -> list[Posting]:
+    postings = []
+    for p in e["postings"]:
+        side: Literal["debit", "credit"] = "credit" if p.get("debit") is None else "debit"
+        postings.append(Posting(p["account"], side, parse_amount(p[side]), p["currency"]))
+    return postings
+
+
+def payment_event_of(e: Any) -> PaymentEvent:
+    return PaymentEvent(
+        event=e["event"],
+        index=e["index"],
+        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
+        client=e.get("client"),
+        reference=e.get("reference"),
+        of=e.get("of"),
+        force=e.get("force", False),
+        expires_at=datetime.datetime.fromisoformat(e["expires_at"]) if "expires_at" in e else None,
+        postings=read_postings(e),
+    )
+
+
+def journal_entry_of(e: Any) -> JournalEntry:
+    return JournalEntry(
+        index=e["index"],
+        client=e["client"],
+        reference=e["reference"],
+        date=datetime.date.fromisoformat(e["date"]),
+        memo=e["memo"],
+        tags=e["tags"] or {},
+        reverses=e["reverses"],
+        reversed_by=e["reversed_by"],
+        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
+        postings=read_postings(e),
+        id=e.get("id"),
+        force=e.get("force", False),
+        life=[payment_event_of(event) for event in e.get("life", ())],
+    )
+
+
+def balance_of(b: Any) -> Balance:
+    amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
+    names = "pending_debits", "pending_credits", "available"
+    funds = {name: parse_amount(b[name]) for name in names if name in b}
+    return Balance(b["account"], b["kind"], b["currency"], *amounts, **funds)
+
+
 # --- language -------------------------------------------------------------------------------------
 # The language that a command is signed with.
 
@@ -2227,7 +2095,8 @@ JOURNAL_VERBS = (
 JOURNAL_VERB = re.compile(rf'({JOURNAL_VERBS})([ \t\r\n"{{]|\Z)')
 NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
 REFERENCE_FIRST = re.compile(
-    rf"[ \t\r\n]*(Post|Group|(Reverse|Capture|Adjust|Void){NEXT_TEXT}|Tag{NEXT_TEXT}{{3}}"
+    rf"[ \t\r\n]*(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
+    rf"|Tag{NEXT_TEXT}{{3}}"
     rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}} +on +[0-9-]+)"
     rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
@@ -2336,6 +2205,522 @@ def marks_are_text(text: str, program: bool) -> bool:
     return not quoted and depth == 0
 
 
+# --- timeouts -------------------------------------------------------------------------------------
+# The deadline and the cancellation of the running call, which every wait obeys.
+
+
+class CallCancelled(BaseException):
+    """Ends a call whose task was cancelled. It is no Exception, so that nothing retries."""
+
+
+class Cancellation:
+    """Lets one thread end the waits of a call that runs in another."""
+
+    def __init__(self) -> None:
+        self.requested = threading.Event()
+        self._lock = threading.Lock()
+        self._socket: socket.socket | None = None
+
+    def request(self) -> None:
+        with self._lock, contextlib.suppress(OSError):
+            self.requested.set()
+            if self._socket:  # SSLSocket.shutdown would free the state that the call is using
+                socket.socket.shutdown(self._socket, socket.SHUT_RDWR)
+
+    def watch(self, sock: socket.socket | None) -> None:
+        """Names the socket that the call waits for. Raises if the call is cancelled."""
+        with self._lock:
+            if self.requested.is_set():
+                raise CallCancelled
+            self._socket = sock
+
+
+CALL_DEADLINE = contextvars.ContextVar("deadline", default=math.inf)  # as time.monotonic
+CALL_CANCELLATION = contextvars.ContextVar[Cancellation | None]("cancellation", default=None)
+
+
+def checked_timeout(timeout: float | None) -> float | None:
+    if isinstance(timeout, bool) or not isinstance(timeout, int | float | None):
+        raise TypeError(f"timeout is a number of seconds, not {timeout!r}")
+    if timeout is not None and not 0 < timeout <= 86_400:
+        raise ValueError(f"timeout is {timeout}: want more than 0 seconds, and at most a day")
+    return timeout
+
+
+@contextlib.contextmanager
+def deadline_after(timeout: float | None) -> Iterator[None]:
+    """Sets the deadline, unless an enclosing call has an earlier one."""
+    token = CALL_DEADLINE.set(min(CALL_DEADLINE.get(), time.monotonic() + (timeout or math.inf)))
+    try:
+        yield
+    finally:
+        CALL_DEADLINE.reset(token)
+
+
+def seconds_left() -> float:
+    return CALL_DEADLINE.get() - time.monotonic()
+
+
+def seconds_to_wait(most: float) -> float:
+    """Returns how long the next wait may take, or raises TimeoutError."""
+    left = seconds_left()
+    if left <= 0:
+        raise TimeoutError("the deadline of the call has passed")
+    return min(left, most)
+
+
+@contextlib.contextmanager
+def waiting_for(sock: socket.socket, most: float) -> Iterator[None]:
+    """Surrounds one operation on a socket."""
+    sock.settimeout(seconds_to_wait(most))
+    cancellation = CALL_CANCELLATION.get()
+    if cancellation:
+        cancellation.watch(sock)
+    try:
+        yield
+    finally:
+        if cancellation:
+            cancellation.watch(None)
+
+
+def pause(seconds: float) -> None:
+    cancellation = CALL_CANCELLATION.get()
+    if cancellation is None:
+        time.sleep(seconds)
+    elif cancellation.requested.wait(seconds):
+        raise CallCancelled
+
+
+# --- connections ----------------------------------------------------------------------------------
+# Persistent connections for urllib, which by itself opens one for each request.
+
+
+IDLE_CONNECTIONS_MAX = 64  # for each address; as many as a gateway runs queries at once
+
+
+class DeadlineReader(io.RawIOBase):
+    """Reads a socket. A socket's own timeout would never end a response that trickles in."""
+
+    def __init__(self, sock: socket.socket, raw: io.RawIOBase, timeout: float) -> None:
+        self._socket, self._raw, self._timeout = sock, raw, timeout
+
+    def readable(self) -> bool:
+        return True
+
+    def readinto(self, buffer: Any) -> int | None:
+        with waiting_for(self._socket, self._timeout):
+            return self._raw.readinto(buffer)
+
+    def close(self) -> None:
+        self._raw.close()
+        super().close()
+
+
+class PooledResponse(http.client.HTTPResponse):
+    """A response that releases its connection when it is closed."""
+
+    release: Callable[[bool], None] | None = None  # is told whether all of the body was read
+
+    def __init__(self, timeout: float, sock: socket.socket, *args: Any, **options: Any) -> None:
+        super().__init__(sock, *args, **options)
+        self.fp = io.BufferedReader(DeadlineReader(sock, self.fp.detach(), timeout))
+
+    def close(self) -> None:
+        complete, release, self.release = self.isclosed(), self.release, None
+        super().close()
+        if release:
+            release(complete)
+
+
+class ConnectionPool:
+    """Idle connections by address. A copy, or the pool of a forked process, begins empty."""
+
+    def __init__(self) -> None:
+        self._lock = threading.RLock()  # the garbage collector may close a response at any time
+        self._idle: dict[object, list[http.client.HTTPConnection]] = {}
+        self._openers: dict[object, urllib.request.OpenerDirector] = {}
+
+    def __reduce__(self) -> tuple[type["ConnectionPool"], tuple[()]]:
+        return ConnectionPool, ()
+
+    def close(self) -> None:
+        with self._lock:
+            idle, self._idle = self._idle, {}
+        for connections in idle.values():
+            for connection in connections:
+                connection.close()
+
+    __del__ = close
+
+    def open(self, request: urllib.request.Request, timeout: float) -> Any:
+        """Is urlopen, with the proxies and the TLS settings of urllib.request.install_opener."""
+        installed = getattr(urllib.request, "_opener", None)
+        if installed not in self._openers:
+            self._openers[installed] = self._pooled(installed or urllib.request.build_opener())
+        return self._openers[installed].open(request, timeout=seconds_to_wait(timeout))
+
+    def _pooled(self, opener: Any) -> urllib.request.OpenerDirector:
+        pool = weakref.proxy(self)  # without a cycle, dropping a Ledger closes its connections
+        pooled = urllib.request.OpenerDirector()
+        pooled.addheaders = opener.addheaders
+        for original in opener.handlers:
+            handler = copy.copy(original)
+            if hasattr(handler, "do_open"):
+                handler.do_open = functools.partial(ConnectionPool._exchange, pool, original)
+            pooled.add_handler(handler)
+        return pooled
+
+    def _exchange(self, handler: Any, connect: Any, request: Any, **options: Any) -> Any:
+        if request._tunnel_host:  # urllib sets up the tunnel through a proxy
+            return handler.do_open(connect, request, **options)
+        address = os.getpid(), handler, request.host
+        c: Any = self._take(address) or connect(request.host, timeout=request.timeout, **options)
+        c.response_class = functools.partial(PooledResponse, request.timeout)
+        try:
+            send_request(c, request)
+            response = c.getresponse()
+        except BaseException:
+            c.close()
+            raise
+        response.url, response.msg = request.full_url, response.reason  # as urllib expects them
+        response.release = functools.partial(self._release, address, c)
+        return response
+
+    def _take(self, address: object) -> http.client.HTTPConnection | None:
+        while True:
+            with self._lock:
+                if not self._idle.get(address):
+                    return None
+                connection = self._idle[address].pop()
+            with selectors.DefaultSelector() as selector:
+                selector.register(connection.sock, selectors.EVENT_READ)
+                if not selector.select(0):  # an idle socket is readable once its peer has closed it
+                    return connection
+            connection.close()
+
+    def _release(self, address: object, c: http.client.HTTPConnection, complete: bool) -> None:
+        with self._lock:
+            idle = self._idle.setdefault(address, [])
+            if complete and c.sock and len(idle) < IDLE_CONNECTIONS_MAX:
+                idle.append(c)
+                return
+        c.close()
+
+
+def send_request(connection: http.client.HTTPConnection, request: Any) -> None:
+    headers = {name.title(): value for name, value in request.header_items()}
+    try:
+        if not connection.sock:
+            connection.connect()
+        with waiting_for(connection.sock, request.timeout):
+            connection.request(request.get_method(), request.selector, request.data, headers)
+    except OSError as err:
+        raise urllib.error.URLError(err) from err
+
+
+# --- retries --------------------------------------------------------------------------------------
+# When a request is sent again.
+
+
+ATTEMPTS_DEFAULT = 8  # of a call without a deadline; the pauses between them take about 15 s
+RETRY_AFTER_MAX = 60  # a call without a deadline gives up rather than wait more seconds
+
+
+def retry_after_of(header: str | None) -> float:
+    """Reads Retry-After, which has seconds or a date."""
+    with contextlib.suppress(ValueError):
+        return max(int(header or 0), 0)
+    with contextlib.suppress(ValueError):
+        return max(email.utils.parsedate_to_datetime(str(header)).timestamp() - time.time(), 0)
+    return 0
+
+
+def is_overload(err: BaseException | None) -> bool:
+    return isinstance(err, Problem) and err.status == 429
+
+
+def requested_pause(err: BaseException | None) -> float:
+    """Returns the Retry-After of the status 429 that has caused an error, if one has."""
+    while err and not is_overload(err):
+        err = err.__cause__
+    return err.retry_after if isinstance(err, Problem) else 0
+
+
+def back_off(err: Exception, attempts: int, tries: int | None = None) -> bool:
+    """Waits after some failed attempts, unless the call is to give up: then it returns False."""
+    left = seconds_left()
+    unlimited = left == math.inf
+    if attempts >= (tries or (ATTEMPTS_DEFAULT if unlimited else math.inf)):
+        return False
+    seconds = max(2 ** min(attempts, 7 if unlimited else 5) / 20, requested_pause(err))
+    if seconds > (RETRY_AFTER_MAX if unlimited else left):
+        return False
+    # Callers that were refused together must not all return together.
+    pause(seconds + min(seconds / 4, (left - seconds) / 2) * secrets.randbelow(100) / 100)
+    return True
+
+
+# --- gateway --------------------------------------------------------------------------------------
+# HTTP requests to a gateway.
+
+
+# What a connection that breaks gives, or a gateway that is away.
+LOST = (OSError, http.client.HTTPException, Unavailable)
+SILENCE_SECONDS_MAX = 60  # how long a request without a deadline waits for the next byte
+
+Fetched = TypeVar("Fetched")
+
+
+class Gateway:
+    """The addresses of a ledger's gateways, a token, and the timeout of a call."""
+
+    def __init__(
+        self, url: str | Sequence[str], token: str | None, timeout: float | None = None
+    ) -> None:
+        self.token, self._timeout = token, checked_timeout(timeout)
+        self._addresses, self._pool = Addresses(url), ConnectionPool()
+
+    @property
+    def url(self) -> str:
+        """The address that the next request goes to."""
+        return self._addresses.current
+
+    @url.setter
+    def url(self, url: str) -> None:
+        self._addresses = Addresses(url)
+
+    def close(self) -> None:
+        """Closes the idle connections. A later call opens new ones."""
+        self._pool.close()
+
+    def open(
+        self, path: str, body: object = None, method: str | None = None, key: str | None = None
+    ) -> BinaryIO:
+        """Sends a request once, a POST if it has a body. key is its Idempotency-Key."""
+        addresses, url = self._addresses, self.url
+        seconds_to_wait(0)  # a deadline that has passed is no fault of the gateway
+        try:
+            if len(addresses.urls) > 1:
+                addresses.check(url, self._identity(url), signs=key is not None)
+            return cast(BinaryIO, self._request(url + path, body, method, key))
+        except LOST as err:
+            if not is_overload(err):
+                addresses.failed(url)
+            raise
+
+    def _identity(self, url: str) -> Mapping[str, str]:
+        identity = self._addresses.identities.get(url)
+        if identity is None:
+            with self._request(url + "/v1/genesis", None, None, None) as response:
+                response.read()
+                identity = {name.title(): value for name, value in response.headers.items()}
+            self._addresses.identities[url] = identity
+        return identity
+
+    def _request(self, url: str, body: object, method: str | None, key: str | None) -> Any:
+        headers = {"Content-Type": "application/json"}
+        if self.token:
+            headers["Authorization"] = f"Bearer {self.token}"
+        if key:
+            headers["Idempotency-Key"] = key
+        data = json.dumps(body).encode() if body else None
+        timeout: float = SILENCE_SECONDS_MAX
+        if self._timeout and seconds_left() <= self._timeout:  # the feed has no deadline
+            # A gateway that hangs must leave time for another.
+            timeout = self._timeout / min(len(self._addresses.urls), 2)
+        try:
+            request = urllib.request.Request(url, data, headers, method=method)
+            return self._pool.open(request, timeout)
+        except urllib.error.HTTPError as err:
+            with err:
+                problem = problem_of(err.code, err.read(4096).decode(errors="replace"))
+            problem.retry_after = retry_after_of(err.headers["Retry-After"])
+            raise problem from None
+
+    def ask(
+        self, path: str, body: object = None, method: str | None = None, key: str | None = None
+    ) -> Any:
+        """Sends a request as open does, and returns the JSON of the response."""
+        response = self.open(path, body, method, key) if method or key else self.open(path, body)
+        with response:
+            try:
+                return json.load(response)
+            except ValueError:
+                raise Unavailable("an answer that was cut off") from None
+
+    def query(
+        self,
+        sql: str,
+        *args: object,
+        at: int | None = None,
+        dialect: str | None = None,
+        timezone: str | None = None,
+    ) -> list[list[Any]]:
+        """Returns the rows, at a log index or at the newest. Amounts are texts, exactly as they
+        are: "12.5", "1%3". dialect is juno or postgres; timezone is a name such as Asia/Tokyo."""
+        answer = run_query(self, sql, args, at=at, dialect=dialect, timezone=timezone)
+        return cast(list[list[Any]], answer["rows"])
+
+    def rows(
+        self,
+        sql: str,
+        *args: object,
+        at: int | None = None,
+        dialect: str | None = None,
+        timezone: str | None = None,
+    ) -> list[dict[str, Any]]:
+        """Is query, with each row as a dict by column name."""
+        answer = run_query(self, sql, args, at=at, dialect=dialect, timezone=timezone)
+        names = [column["name"] for column in answer["columns"]]
+        for name in names:
+            if names.count(name) > 1:
+                raise ValueError(f"two columns are named {name!r}: rename one with AS")
+        return [dict(zip(names, row)) for row in answer["rows"]]
+
+    def ask_query(self, body: dict[str, Any], sql: str, args: tuple[object, ...]) -> Any:
+        """Sends a question. A gateway of release ddd072e refuses the prefix of declare_times. It
+        compares a text with its times exactly, and elsewhere takes only milliseconds."""
+        try:
+            return self.ask("/v1/query", body)
+        except Problem as problem:
+            if body["sql"] == sql or problem.details.get("title") != 'syntax error near "SET"':
+                raise
+        try:
+            return self.ask("/v1/query", {**body, "sql": sql})
+        except Problem as problem:
+            if problem.status != 400:
+                raise
+        cut = [query_argument(in_milliseconds(arg)) for arg in args]
+        answer = self.ask("/v1/query", {**body, "sql": sql, "args": cut})
+        warn_caller("this gateway takes times in whole milliseconds")
+        return answer
+
+
+def retry_read(gateway: Gateway, read: Callable[[], Fetched]) -> Fetched:
+    """Repeats a read while the gateway is overloaded. After other failures it tries each address
+    once, and once more if a connection was reset, as an idle one can be at any time. With a
+    timeout it goes on until then, unless the failure is an internal error."""
+    refusals, failures = 0, 0
+    with deadline_after(gateway._timeout):
+        while True:
+            try:
+                return read()
+            except LOST as err:
+                if is_overload(err):
+                    refusals += 1
+                    if not back_off(err, refusals):
+                        raise
+                    continue
+                if seconds_left() <= 0:
+                    raise TimeoutError("the deadline of the call has passed") from err
+                failures += 1
+                reset = isinstance(getattr(err, "reason", err), ConnectionError)
+                if failures < len(gateway._addresses.urls) + reset:
+                    continue
+                internal = isinstance(err, Problem) and err.status == 500
+                if internal or not gateway._timeout or not back_off(err, failures):
+                    raise
+
+
+def run_query(gateway: Gateway, sql: str, args: tuple[object, ...], **options: object) -> Any:
+    """Returns the JSON of a query's result, and issues its warnings."""
+    body = question_body(sql, args, **options)
+    answer = retry_read(gateway, functools.partial(gateway.ask_query, body, sql, args))
+    if answer.get("lacks"):
+        warn_caller(f"the result lacks entries 1 to {answer['lacks']}, which are not held there")
+    for text in answer.get("warnings", ()):
+        warn_caller(text)
+    return answer
+
+
+def question_body(sql: str, args: tuple[object, ...], **options: object) -> dict[str, Any]:
+    given = {name: value for name, value in options.items() if value}
+    return {"sql": declare_times(sql, args), "args": [query_argument(a) for a in args], **given}
+
+
+def has_microseconds(value: object) -> bool:
+    if not isinstance(value, datetime.datetime) or value.utcoffset() is None:
+        return False
+    return value.astimezone(datetime.UTC).microsecond % 1000 != 0
+
+
+def in_milliseconds(value: object) -> object:
+    if not isinstance(value, datetime.datetime):
+        return value
+    utc = value.astimezone(datetime.UTC)
+    return utc.replace(microsecond=utc.microsecond // 1000 * 1000)
+
+
+def declare_times(sql: str, args: tuple[object, ...]) -> str:
+    """An argument of type time has milliseconds. A finer one is sent as a text, and the prefix of
+    the statement declares its type."""
+    names = ["timestamptz" if has_microseconds(arg) else "" for arg in args]
+    if not any(names):
+        return sql
+    declared = f"SET STATEMENT parameters = '{','.join(names)}'"
+    own = re.match(r"(?is)(?:\s|--[^\n]*\n|/\*.*?\*/)*SET\s+STATEMENT\b", sql)
+    return f"{declared},{sql[own.end() :]}" if own else f"{declared} FOR {sql}"
+
+
+def problem_of(status: int, text: str) -> Problem:
+    kind = Unavailable if status in (408, 429) or status >= 500 else Problem
+    problem = kind(f"{status}: {text}")
+    problem.status = status
+    with contextlib.suppress(ValueError, TypeError):  # a proxy does not answer in JSON
+        problem.details = dict(json.loads(text))
+    return problem
+
+
+def query_argument(value: object) -> object:
+    if isinstance(value, Decimal | Fraction):
+        return {"type": "amount", "value": amount_text(value)}
+    if isinstance(value, datetime.datetime):
+        if value.utcoffset() is None:
+            raise ValueError(f"{value} has no time zone")
+        if has_microseconds(value):
+            return value.astimezone(datetime.UTC).isoformat()
+        instant = value.astimezone(datetime.UTC).isoformat(timespec="milliseconds")
+        return {"type": "time", "value": instant.replace("+00:00", "Z")}
+    return value.isoformat() if isinstance(value, datetime.date) else value
+
+
+# --- rules ----------------------------------------------------------------------------------------
+# Compares the rules version of a ledger with what a call needs, and what this library knows.
+
+
+RULES_JOURNAL = 3
+RULES_ATOMIC = 4
+RULES_PAYMENTS = 5
+RULES_NEWEST = 5
+
+
+def rules_of(gateway: Gateway) -> int | None:
+    """Returns the rules version, or None if the gateway does not say."""
+    try:
+        rows = gateway.query("SELECT value FROM settings WHERE name = 'rules_version'")
+    except (Problem, *LOST) as err:
+        if not isinstance(err, Problem) or err.status != 400:
+            return None
+        rows = []  # an early release has no such table
+    return int(rows[0][0]) if rows else 0
+
+
+def refuse_newer_rules(gateway: Gateway, index: int) -> None:
+    """Raises Newer if later rules may explain an entry that this library cannot confirm."""
+    rules = rules_of(gateway)
+    if rules and rules > RULES_NEWEST:
+        raise too_new(f"entry {index} cannot be checked: rules version {rules}")
+
+
+def require_atomic(gateway: Gateway, what: str, least: int = RULES_ATOMIC) -> bool:
+    """Raises Problem if the ledger has rules before a version, which would log a syntax error.
+    Returns False if the gateway does not say: the write can go ahead, and is refused if need be."""
+    rules = rules_of(gateway)
+    if rules is None or rules >= least:
+        return rules is not None
+    raise coded_problem(422, "E-LANG", f"{what} needs rules version {least}: run juno upgrade")
+
+
 # --- writes ---------------------------------------------------------------------------------------
 # The typed writes, each as a request to a gateway and as the text of a journal command.
 #
@@ -2353,16 +2738,28 @@ class Write:
     method: str  # if the gateway signs
     path: str
     body: dict[str, Any]
-    needs: str = ""  # names what needs rules version 4
+    needs: str = ""  # names the clause that needs the rules version in rules
+    rules: int = RULES_ATOMIC
 
     def with_key(self, key: str) -> str:
         """Returns the text as a group with an idempotency key."""
-        head = f"Group key {quote(key)}"
-        if not JOURNAL_VERB.match(self.text):
-            return f"{head} {{ Do {quote(self.text)} }}"
-        if self.text.startswith("Group"):
-            return head + self.text.removeprefix("Group")
-        return f"{head} {{ {self.text} }}"
+        return in_group(f"Group key {quote(key)}", self.text)
+
+
+def in_group(head: str, text: str) -> str:
+    """Returns a command as a group that begins with head."""
+    if is_group(text):
+        return head + text.removeprefix("Group")
+    return f"{head} {{ {as_statement(text)} }}"
+
+
+def is_group(text: str) -> bool:
+    return text.startswith("Group") and language_of(text) == 3
+
+
+def as_statement(text: str) -> str:
+    """Returns a command, which is no group, as a statement of a group."""
+    return text if language_of(text) == 3 else f"Do {quote(text)}"
 
 
 def quote(text: str) -> str:
@@ -2413,10 +2810,10 @@ class Clauses:
     def __init__(self, verb: str) -> None:
         self.words = [verb]
         self.body: dict[str, Any] = {}
-        self.needs = ""
+        self.needs, self.rules = "", RULES_ATOMIC
 
     def write(self, method: str, path: str) -> Write:
-        return Write(" ".join(self.words), method, path, self.body, self.needs)
+        return Write(" ".join(self.words), method, path, self.body, self.needs, self.rules)
 
     def name(self, keyword: str, field: str, name: str) -> None:
         quoted = quote_name(name, field)
@@ -2487,6 +2884,25 @@ class Clauses:
         if given:
             self.words.append(words)
             self.body[field] = True
+
+    def force(self, given: bool) -> None:
+        self.flag("force", "force", given)
+        if given:
+            self.needs, self.rules = "force", RULES_PAYMENTS
+
+    def reversed_entry(
+        self, field: str, reference: str | None, payment_id: str | None, of: str | None
+    ) -> None:
+        """Names the entry of a Reverse."""
+        if reference is not None and payment_id is None:
+            self.name("", field, reference)
+            self.of(of)
+        elif payment_id is not None and reference is None and of is None:
+            self.name("id", "payment_id", payment_id)
+        else:
+            raise TypeError("want the entry's reference, with or without of, or else payment_id")
+        if payment_id is not None or of is not None:
+            self.needs, self.rules = "Reverse with of or a payment id", RULES_PAYMENTS
 
     def deadline(
         self, until: datetime.datetime | str | None, duration: datetime.timedelta | str | None
@@ -2561,144 +2977,13 @@ def amendment(verb: str, entry: str, needs: str = "") -> Clauses:
 def entry_write(e: NewEntry) -> Write:
     c = Clauses("Post")
     c.header(e.id, e.reference, e.date, e.memo, e.tags)
+    c.force(e.force)
     c.postings(e.postings)
     return c.write("POST", "/v1/journal")
 
 
-# --- batches --------------------------------------------------------------------------------------
-# Journal entries that apply all or not at all.
-
-
-BATCH_ENTRIES_MAX = 110_000
-BATCH_TEXT_BYTES_MAX = 15 << 20
-GROUP_TEXT_BYTES_MAX = 65_000  # the rest of a command is for an idempotency key
-
-
-def entry_writes(entries: Iterable[NewEntry]) -> list[Write]:
-    """Returns the write of each entry of a batch."""
-    writes, size = [], 0
-    for i, entry in enumerate(entries):
-        try:
-            if not isinstance(entry, NewEntry):
-                raise TypeError(f"want a NewEntry, not a {type(entry).__name__}")
-            write = entry_write(entry)
-        except (TypeError, ValueError) as err:
-            kind = TypeError if isinstance(err, TypeError) else ValueError
-            raise kind(f"entries[{i}]: {err}") from None
-        size += len(write.text.encode())
-        if i == BATCH_ENTRIES_MAX or size > BATCH_TEXT_BYTES_MAX:
-            raise ValueError(f"a batch holds at most {BATCH_ENTRIES_MAX} entries, 15 MiB of text")
-        writes.append(write)
-    if not writes:
-        raise ValueError("a batch has no entries")
-    return writes
-
-
-def fits_group(writes: Sequence[Write]) -> bool:
-    return len("; ".join(w.text for w in writes).encode()) <= GROUP_TEXT_BYTES_MAX
-
-
-def batch_write(writes: Sequence[Write]) -> Write:
-    """Returns writes as a batch for the gateway to sign, and as a group if the client signs."""
-    group = f"Group {{ {'; '.join(w.text for w in writes)} }}"
-    return Write(group, "POST", "/v1/batches", {"entries": [w.body for w in writes]})
-
-
-def name_refused_entry(outcome: Outcome, count: int) -> Outcome:
-    """Names the refused entry of a group as the gateway names that of a batch."""
-    if outcome["status"] != "refused":
-        return outcome
-    message = outcome.get("message", "")
-    found = re.match(r"statement ([0-9]+) of the group: ", message)
-    if found or count == 1:
-        outcome["entry"] = int(found[1]) - 1 if found else 0
-        own = message[found.end() :] if found else message
-        outcome["message"] = f"entries[{outcome['entry']}]: {own}"
-    return outcome
-
-
-# --- binding --------------------------------------------------------------------------------------
-# Checks that a receipt is for the entry that was asked for, and for the command that was sent.
-
-
-def fetch_receipt(gateway: Gateway, ledger: bytes, index: int) -> tuple[bytes, Thing]:
-    """Returns the receipt of an entry, as text and parsed. Its signatures are not checked."""
-    with gateway.open(f"/v1/entries/{index}/receipt") as response:
-        text = response.read()
-    r = read_receipt(text)
-    want(r.genesis.ledger == ledger, f"the receipt is of ledger {r.genesis.ledger.hex()}")
-    want(r.entry.index == int(index), f"the receipt is of entry {r.entry.index}, not {index}")
-    return text, r
-
-
-def is_of_payload(r: Thing, payload: bytes) -> bool:
-    if tagged_request(payload) is not None or TYPES[r.entry.type] != "command":
-        return bool(r.entry.payload == payload)
-    # A number that the caller chose stands for its text, however that was signed the first time.
-    sent = whole(payload, read_command)
-    fields = ("key", "request", "language", "text", "gas", "cosigners")
-    return all(getattr(r.signed, field) == getattr(sent, field) for field in fields)
-
-
-def first_of_batch(gateway: Gateway, ledger: bytes, r: Thing, place: int) -> Thing:
-    """Returns the receipt of the first command of the batch that has a receipt's at a place."""
-    there = r.head and r.signed.request - r.head.first == place
-    want(there, f"entry {r.entry.index} is not command {place} of a batch")
-    text, first = fetch_receipt(gateway, ledger, r.entry.index - place)
-    verify(text, ledger)
-    return first
-
-
-def check_sent(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> None:
-    """Requires a receipt to be of the command of an outcome, or of the entry that it replayed."""
-    payload, index = base64.b64decode(outcome["command"]), r.entry.index
-    other = f"entry {index} is not the command that was sent"
-    if not is_of_payload(r, payload):
-        # It repeated a reference: its own entry has a result that names the first one.
-        want(outcome.get("replayed"), other)
-        request = whole(payload, read_command).request
-        text, own = fetch_receipt(
-            gateway, ledger, find_request(gateway, outcome["client"], request)
-        )
-        verify(text, ledger)
-        want(is_of_payload(own, payload) and own.result and "gas" not in own.result.words, other)
-        want(own.result.value.startswith(f"replay of entry {index} at "), other)
-
-
-def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> None:
-    """Requires a receipt to be of the command that has an outcome, and to have the same result."""
-    index, place = r.entry.index, outcome.get("entry")
-    if place and whole(base64.b64decode(outcome["command"]), read_command).form == 1:
-        check_sent(gateway, ledger, first_of_batch(gateway, ledger, r, place), outcome)
-    else:
-        check_sent(gateway, ledger, r, outcome)
-    if r.result:
-        status = "applied" if r.result.status == 1 else "refused"
-        told = outcome["status"], outcome.get("code", ""), outcome.get("value", "")
-        want(told == (status, r.result.code, r.result.value), f"entry {index} has another result")
-
-
-def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:
-    """Requires a receipt of another command of the same client under the number of a tagged one.
-    Voters certify no log that has a client's number twice, so the other's result does not matter:
-    a refused command uses its number, too."""
-    sent = whole(payload, read_command)
-    client = gateway.ask(f"/v1/keys/{sent.key.hex()}")["client"]
-    text, r = fetch_receipt(gateway, ledger, find_request(gateway, client, sent.request))
-    try:
-        verify(text, ledger)
-        answers = r.answers
-    except UnprovenResult:
-        answers = []
-    about = f"entry {r.entry.index}"
-    want(TYPES[r.entry.type] == "command", f"{about} is not a command")
-    want(r.signed.request == sent.request, f"{about} has another request number")
-    # By the tag, which is signed: other bytes could be this command with another signature.
-    want(r.signed.expires != sent.expires, f"{about} is the command that was sent")
-    if r.signed.key != sent.key:
-        owners = {key_id(key): name for name, _, key in r.genesis.clients}
-        other = answers[0].client if answers else owners.get(r.signed.key)
-        want(other and other == owners.get(sent.key), f"{about} is not proven to be this client's")
+def text_write(text: str) -> Write:
+    return Write(text, "POST", "/v1/commands", {"text": text})
 
 
 # --- calls ----------------------------------------------------------------------------------------
@@ -2747,7 +3032,7 @@ class Template:
         while token := self.take():
             if is_value(token):
                 value = self.value(token)
-                if value is None and words[-1] in OMITTED_BY_NONE:
+                if value is None and words[-1] in OMITTED_BY_NONE and words[-2] != "Reverse":
                     del words[-1], shape[-1]
                     continue
                 words.append(field_text(" ".join(shape[-4:]), value))
@@ -2856,18 +3141,568 @@ def program_text(value: object) -> str:
     return f'"{text.translate(PROGRAM_ESCAPES)}"'
 
 
-# --- deprecated -----------------------------------------------------------------------------------
-# Released functions that the package itself no longer uses.
+# --- commands -------------------------------------------------------------------------------------
+# The typed writes, which a ledger, a batch and a dry run have in common.
 
 
-def compact(text: str) -> str:
-    """Removes the space between the tokens of a JSON text."""
-    return re.sub(r'("(?:[^"\\]|\\.)*")|[ \t\r\n]+', lambda m: m[1] or "", text)
+Written = TypeVar("Written")
 
 
-def to_json(value: object) -> str:
-    text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
-    return text.replace("\u2028", "\\u2028").replace("\u2029", "\\u2029")
+def given_reference(reference: str | None | EllipsisType, repeatable: object) -> str | None:
+    """Warns of an explicit None, unless something else makes the call safe to repeat. It is no
+    error, because released programs pass None as the default."""
+    if reference is None and not repeatable:
+        warn_caller("reference is None, so repeating this call pays again: set it, or leave it out")
+    return None if isinstance(reference, EllipsisType) else reference
+
+
+class Commands(Generic[Written]):
+    """Checks the arguments of each kind of write, and passes its command to _write."""
+
+    @abc.abstractmethod
+    def _write(self, write: Write, key: str | None) -> Written: ...
+
+    def post(
+        self,
+        postings: Iterable[Posting],
+        *,
+        id: str | None = None,
+        reference: str | None | EllipsisType = ...,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        force: bool = False,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Posts a journal entry. With a reference, a repeated call returns the first outcome.
+        force passes the floor and the status blocked of the debited accounts."""
+        own = given_reference(reference, id or idempotency_key)
+        e = NewEntry(
+            list(postings), id=id, reference=own, date=date, memo=memo, tags=tags, force=force
+        )
+        return self._write(entry_write(e), idempotency_key)
+
+    def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Written:
+        """Sends a journal command or calls a function, with an argument in the place of each ?.
+
+        ledger.call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10)
+        """
+        return self._write(text_write(bind_command(text, args)), idempotency_key)
+
+    def command(self, text: str, *, idempotency_key: str | None = None) -> Written:
+        """Sends a command of any language as it is written. Values belong in call."""
+        quote(text)  # refuses what no command can hold
+        text = text.lstrip(" \t\r\n") if only_language_of(text) == 3 else text
+        return self._write(text_write(text), idempotency_key)
+
+    def reverse(
+        self,
+        reverses: str | None = None,
+        *,
+        of: str | None = None,
+        payment_id: str | None = None,
+        id: str | None = None,
+        reference: str | None = None,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Posts the entry whose reference is reverses, with debit and credit swapped. of is the
+        client that posted it, by default this one. payment_id names an entry in place of both."""
+        c = Clauses("Reverse")
+        c.reversed_entry("reverses", reverses, payment_id, of)
+        c.header(id, reference, date, memo, tags)
+        return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
+
+    def refund(
+        self,
+        entry: str | None = None,
+        *,
+        of: str | None = None,
+        payment_id: str | None = None,
+        amount: Amount | None = None,
+        currency: str | None = None,
+        postings: Iterable[Posting] | None = None,
+        id: str | None = None,
+        reference: str | None | EllipsisType = ...,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Reverses a part of an entry: an amount, or postings with the sides of the refund. The
+        entry is named as for reverse."""
+        c = Clauses("Reverse")
+        c.needs = "reversing a part of an entry"
+        c.reversed_entry("entry", entry, payment_id, of)
+        c.header(id, given_reference(reference, id or idempotency_key), date, memo, tags)
+        if not c.part(amount, currency, postings):
+            raise ValueError("a refund has an amount or postings; reverse takes back all")
+        return self._write(c.write("POST", "/v1/journal/refunds"), idempotency_key)
+
+    def tag(
+        self,
+        entry: str,
+        key: str,
+        value: str,
+        *,
+        of: str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Sets a tag of a journal entry or a pending entry. An empty value removes it."""
+        c = amendment("Tag", entry)
+        c.name("", "key", key)
+        c.words.append(quote(value))
+        c.body["value"] = value
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        return self._write(c.write("POST", "/v1/journal/tags"), idempotency_key)
+
+    def post_pending(
+        self,
+        postings: Iterable[Posting],
+        *,
+        reference: str,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        until: datetime.datetime | str | None = None,
+        duration: datetime.timedelta | str | None = None,
+        holder: str | None = None,
+        scheduled: bool = False,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Reserves the money of an entry for its holder, by default this client. At a deadline,
+        until or a duration after the commit, it expires, or is captured if it is scheduled."""
+        if reference is None:
+            raise ValueError("a pending entry needs a reference")
+        c = Clauses("Post")
+        c.needs = "a pending entry"
+        c.header(None, reference, None, memo, tags)
+        c.words.append("pending")
+        if not c.deadline(until, duration) and scheduled:
+            raise ValueError("a scheduled payment needs until or duration")
+        if holder is not None:
+            c.name("holder", "holder", holder)
+        c.flag("then capture", "scheduled", scheduled)
+        c.postings(postings)
+        return self._write(c.write("POST", "/v1/pending"), idempotency_key)
+
+    def capture(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        amount: Amount | EllipsisType = ...,
+        currency: str | None = None,
+        postings: Iterable[Posting] | EllipsisType = ...,
+        keep: bool = False,
+        id: str | None = None,
+        reference: str | None | EllipsisType = ...,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        force: bool = False,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
+        entry is its reference, and of the client that placed it, by default this one. force also
+        takes more than is pending, or an entry that has expired."""
+        c = amendment("Capture", entry)
+        c.of(of)
+        repeatable = id or idempotency_key or not (keep or force)
+        c.header(id, given_reference(reference, repeatable), date, memo, tags)
+        if amount is None or postings is None:  # most likely unset, and it would take everything
+            raise TypeError("amount and postings cannot be None: leave them out")
+        part = None if amount is ... else amount, currency, None if postings is ... else postings
+        if not c.part(*part) and keep:
+            raise ValueError("keep needs an amount or postings: without them nothing is left")
+        c.flag("keep", "keep", keep)
+        c.force(force)
+        return self._write(c.write("POST", "/v1/pending/captures"), idempotency_key)
+
+    def adjust(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        amount: Amount | None = None,
+        currency: str | None = None,
+        postings: Iterable[Posting] | None = None,
+        until: datetime.datetime | str | None = None,
+        duration: datetime.timedelta | str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Sets what is pending of an entry from now on, its deadline, or both."""
+        c = amendment("Adjust", entry)
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        has_part = c.part(amount, currency, postings)
+        if not c.deadline(until, duration) and not has_part:
+            raise ValueError("adjust needs an amount, postings or a deadline")
+        return self._write(c.write("POST", "/v1/pending/adjustments"), idempotency_key)
+
+    def void(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Releases all that is left of a pending entry."""
+        c = amendment("Void", entry)
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        return self._write(c.write("POST", "/v1/pending/voids"), idempotency_key)
+
+    def open_account(
+        self,
+        name: str,
+        *,
+        kind: Kind | None = None,
+        owner: str | None = None,
+        floor: Floor | None = None,
+        ceiling: Ceiling | None = None,
+        currencies: Currencies | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0"."""
+        c = Clauses("Open")
+        c.name("", "name", name)
+        if owner is not None:
+            c.name("owner", "owner", owner)
+        c.settings(kind, floor, ceiling, currencies, tags)
+        return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
+
+    def set_account(
+        self,
+        name: str,
+        *,
+        status: Status | None = None,
+        kind: Kind | None = None,
+        floor: Floor | None = None,
+        ceiling: Ceiling | None = None,
+        currencies: Currencies | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Changes the given settings of an account. A tag with an empty value is removed."""
+        c = Clauses("SetAccount " + quote_name(name, "name"))
+        c.choice("status", status, get_args(Status))
+        if status == "blocked":
+            c.needs = "the status blocked"
+        c.settings(kind, floor, ceiling, currencies, tags)
+        if not c.body:
+            raise ValueError("no setting to change")
+        path = "/v1/accounts/" + urllib.parse.quote(name, safe="").replace(".", "%2E")
+        return self._write(c.write("PATCH", path), idempotency_key)
+
+
+class ForwardedCommands(Commands[Written]):
+    """Passes each command to a function."""
+
+    def __init__(self, to: Callable[[Write, str | None], Written]) -> None:
+        self._to = to
+
+    def _write(self, write: Write, key: str | None) -> Written:
+        return self._to(write, key)
+
+
+# --- submission -----------------------------------------------------------------------------------
+# Submits a command so that it is executed once, whoever else signs with the same key.
+#
+# The ledger answers a command that has the request number and the text of an earlier one with the
+# earlier outcome. That makes a retry safe, but would take the equal payments of two workers for one.
+# So an automatically numbered command is tagged: its expiry index is a random number that no log
+# reaches. Not every node and gateway compares the tags, so an outcome is accepted only if the log
+# holds exactly the tagged bytes under the request number. If it holds others, these can never run,
+# but only a receipt establishes that: a gateway could execute a command and report a conflict.
+
+
+CALL_TAG_MIN = 2**52  # tags stay below 2^53, so that every JSON parser reads receipts exactly
+
+
+class Outcome(TypedDict):
+    """What became of a command that is in the log."""
+
+    status: Literal["applied", "refused"]
+    index: int
+    time: str
+    client: str
+    request: str
+    code: NotRequired[str]
+    message: NotRequired[str]
+    value: NotRequired[str]
+    gas: NotRequired[int]
+    replayed: NotRequired[bool]
+    entry: NotRequired[int]  # of an atomic batch: the place of the refused entry, from 0
+    command: NotRequired[str]  # the signed (first) command in base64, unless the gateway signed
+
+
+def new_call_tag() -> int:
+    return CALL_TAG_MIN + secrets.randbelow(CALL_TAG_MIN)
+
+
+def tagged_request(payload: bytes) -> int | None:
+    """Returns the request number of a tagged command."""
+    try:
+        command = whole(payload, read_command)
+    except Refused:
+        return None  # the gateway says what is wrong with it
+    return int(command.request) if CALL_TAG_MIN <= command.expires < 2 * CALL_TAG_MIN else None
+
+
+def find_request(gateway: Gateway, client: str, request: int) -> int:
+    """Returns the index of the command that has a request number."""
+    sql = "SELECT log_index FROM commands WHERE client = ? AND request_id = ?"
+    # Gateway.query would warn of entries before a snapshot, which do not matter to this row.
+    for [index] in gateway.ask("/v1/query", question_body(sql, (client, request)))["rows"]:
+        return int(index)
+    raise Unavailable(f"the gateway does not show request {request} of {client} yet")
+
+
+def is_own(gateway: Gateway, outcome: Outcome, request: int, payload: bytes) -> bool:
+    """Says whether the log holds exactly these bytes under their request number."""
+
+    def is_at(index: int) -> bool:
+        return bool(gateway.ask(f"/v1/entries/{index}")["payload_hash"] == sha256(payload).hex())
+
+    # The outcome of a repeated reference has the index of the first entry, not its own.
+    if not outcome.get("replayed") and is_at(outcome["index"]):
+        return True
+    return is_at(find_request(gateway, outcome["client"], request))
+
+
+def is_too_old(conflict: Problem) -> bool:
+    if "reason" in conflict.details:
+        return bool(conflict.details["reason"] == "number_too_old")
+    return "too old" in str(conflict.details.get("title"))  # a gateway of an earlier release
+
+
+def submit_once(gateway: Gateway, payload: bytes, prove_taken: Callable[[], None]) -> Outcome:
+    """prove_taken raises unless it can prove that another command has the request number."""
+    command, request = base64.b64encode(payload).decode(), tagged_request(payload)
+    outcome: Outcome | None = None
+    try:
+        outcome = gateway.ask("/v1/commands", {"command": command})
+    except Problem as err:
+        if request is None or err.status != 409:
+            raise
+        if is_too_old(err):
+            old = NumberTooOld(
+                f"409: the gateway says that request {request} is too old, which cannot be "
+                "verified: check that the command is not in the log before you send it again"
+            )
+            old.details = err.details
+            raise old from None
+    try:
+        if outcome and (request is None or is_own(gateway, outcome, request, payload)):
+            outcome["command"] = command
+            return outcome
+        prove_taken()
+    except (Problem, Refused) as err:
+        raise Unavailable(f"the outcome of request {request} cannot be confirmed: {err}") from err
+    raise NumberUsed(f"409: request {request} is that of another command")
+
+
+def until_known(attempt: Callable[[], Fetched], tries: int | None, unknown: Unknown) -> Fetched:
+    """Repeats an idempotent request while its outcome is unknown."""
+    failures = 0
+    while True:
+        try:
+            return attempt()
+        except LOST as err:
+            failures += 1
+            if not back_off(err, failures, tries):
+                raise unknown from err
+        except Problem as err:
+            if not failures or isinstance(err, NumberUsed | NumberTooOld):
+                raise
+            raise unknown from err  # it is silent about the times before
+
+
+# --- batches --------------------------------------------------------------------------------------
+# Many commands in one call.
+
+
+BATCH_ENTRIES_MAX = 110_000
+EACH_ENTRIES_MAX = 10_000
+BATCH_TEXT_BYTES_MAX = 15 << 20
+GROUP_TEXT_BYTES_MAX = 65_000  # the rest of a command is for an idempotency key
+
+
+class Batch(Commands[None]):
+    """Collects commands for Ledger.apply_all or apply_each. It has the typed writes of a Ledger.
+
+    batch = Batch()
+    batch.capture("auth-1", reference="cap-1")
+    batch.void("auth-2", reference="void-2")
+    """
+
+    def __init__(self) -> None:
+        self._writes: list[Write] = []
+        self._size = 0
+
+    def __len__(self) -> int:
+        return len(self._writes)
+
+    def _write(self, write: Write, key: str | None) -> None:
+        if key is not None:
+            raise TypeError("only the whole batch has an idempotency_key")
+        size = self._size + len(write.text.encode())
+        if len(self) == BATCH_ENTRIES_MAX or size > BATCH_TEXT_BYTES_MAX:
+            raise ValueError(f"a batch holds at most {BATCH_ENTRIES_MAX} entries, 15 MiB of text")
+        self._writes.append(write)
+        self._size = size
+
+
+def writes_of(batch: Batch) -> list[Write]:
+    if not isinstance(batch, Batch):
+        raise TypeError(f"want a Batch, not a {type(batch).__name__}")
+    return list(batch._writes)
+
+
+def entry_writes(entries: Iterable[NewEntry]) -> list[Write]:
+    """Returns the write of each entry of a batch."""
+    batch = Batch()
+    for i, entry in enumerate(entries):
+        try:
+            if not isinstance(entry, NewEntry):
+                raise TypeError(f"want a NewEntry, not a {type(entry).__name__}")
+            write = entry_write(entry)
+        except (TypeError, ValueError) as err:
+            kind = TypeError if isinstance(err, TypeError) else ValueError
+            raise kind(f"entries[{i}]: {err}") from None
+        batch._write(write, None)
+    return writes_of(batch)
+
+
+def statements_of(writes: Sequence[Write]) -> str:
+    return "; ".join(as_statement(w.text) for w in writes)
+
+
+def fits_group(writes: Sequence[Write]) -> bool:
+    nests = any(is_group(w.text) for w in writes)
+    return not nests and len(statements_of(writes).encode()) <= GROUP_TEXT_BYTES_MAX
+
+
+def batch_body(writes: Sequence[Write]) -> dict[str, Any]:
+    """Gateways of earlier releases take journal entries only as JSON, and nothing else."""
+    return {
+        "entries": [
+            w.body if w.path == "/v1/journal" else {"type": "command", "text": w.text}
+            for w in writes
+        ]
+    }
+
+
+def batch_write(writes: Sequence[Write]) -> Write:
+    """Returns writes as a batch for the gateway to sign, and as a group if the client signs."""
+    return Write(f"Group {{ {statements_of(writes)} }}", "POST", "/v1/batches", batch_body(writes))
+
+
+def name_refused_entry(outcome: Outcome, count: int) -> Outcome:
+    """Names the refused entry of a group as the gateway names that of a batch."""
+    if outcome["status"] != "refused":
+        return outcome
+    message = outcome.get("message", "")
+    found = re.match(r"statement ([0-9]+) of the group: ", message)
+    if found or count == 1:
+        outcome["entry"] = int(found[1]) - 1 if found else 0
+        own = message[found.end() :] if found else message
+        outcome["message"] = f"entries[{outcome['entry']}]: {own}"
+    return outcome
+
+
+# --- binding --------------------------------------------------------------------------------------
+# Checks that a receipt is for the entry that was asked for, and for the command that was sent.
+
+
+def fetch_receipt(gateway: Gateway, ledger: bytes, index: int) -> tuple[bytes, Thing]:
+    """Returns the receipt of an entry, as text and parsed. Its signatures are not checked."""
+    with gateway.open(f"/v1/entries/{index}/receipt") as response:
+        text = response.read()
+    r = read_receipt(text)
+    want(r.genesis.ledger == ledger, f"the receipt is of ledger {r.genesis.ledger.hex()}")
+    want(r.entry.index == int(index), f"the receipt is of entry {r.entry.index}, not {index}")
+    return text, r
+
+
+def is_of_payload(r: Thing, payload: bytes) -> bool:
+    if tagged_request(payload) is not None or TYPES[r.entry.type] != "command":
+        return bool(r.entry.payload == payload)
+    # A number that the caller chose stands for its text, however that was signed the first time.
+    sent = whole(payload, read_command)
+    fields = ("key", "request", "language", "text", "gas", "cosigners")
+    return all(getattr(r.signed, field) == getattr(sent, field) for field in fields)
+
+
+def first_of_batch(gateway: Gateway, ledger: bytes, r: Thing, place: int) -> Thing:
+    """Returns the receipt of the first command of the batch that has a receipt's at a place."""
+    there = r.head and r.signed.request - r.head.first == place
+    want(there, f"entry {r.entry.index} is not command {place} of a batch")
+    text, first = fetch_receipt(gateway, ledger, r.entry.index - place)
+    verify(text, ledger)
+    return first
+
+
+def check_sent(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> None:
+    """Requires a receipt to be of the command of an outcome, or of the entry that it replayed."""
+    payload, index = base64.b64decode(outcome["command"]), r.entry.index
+    other = f"entry {index} is not the command that was sent"
+    if not is_of_payload(r, payload):
+        # It repeated a reference: its own entry has a result that names the first one.
+        want(outcome.get("replayed"), other)
+        request = whole(payload, read_command).request
+        text, own = fetch_receipt(
+            gateway, ledger, find_request(gateway, outcome["client"], request)
+        )
+        verify(text, ledger)
+        want(is_of_payload(own, payload) and own.result and "gas" not in own.result.words, other)
+        want(own.result.value.startswith(f"replay of entry {index} at "), other)
+
+
+def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> None:
+    """Requires a receipt to be of the command that has an outcome, and to have the same result."""
+    index, place = r.entry.index, outcome.get("entry")
+    if place and whole(base64.b64decode(outcome["command"]), read_command).form == 1:
+        check_sent(gateway, ledger, first_of_batch(gateway, ledger, r, place), outcome)
+    else:
+        check_sent(gateway, ledger, r, outcome)
+    if r.result:
+        status = "applied" if r.result.status == 1 else "refused"
+        told = outcome["status"], outcome.get("code", ""), outcome.get("value", "")
+        want(told == (status, r.result.code, r.result.value), f"entry {index} has another result")
+
+
+def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:
+    """Requires a receipt of another command of the same client under the number of a tagged one.
+    Voters certify no log that has a client's number twice, so the other's result does not matter:
+    a refused command uses its number, too."""
+    sent = whole(payload, read_command)
+    client = gateway.ask(f"/v1/keys/{sent.key.hex()}")["client"]
+    text, r = fetch_receipt(gateway, ledger, find_request(gateway, client, sent.request))
+    try:
+        verify(text, ledger)
+        answers = r.answers
+    except UnprovenResult:
+        answers = []
+    about = f"entry {r.entry.index}"
+    want(TYPES[r.entry.type] == "command", f"{about} is not a command")
+    want(r.signed.request == sent.request, f"{about} has another request number")
+    # By the tag, which is signed: other bytes could be this command with another signature.
+    want(r.signed.expires != sent.expires, f"{about} is the command that was sent")
+    if r.signed.key != sent.key:
+        owners = {key_id(key): name for name, _, key in r.genesis.clients}
+        other = answers[0].client if answers else owners.get(r.signed.key)
+        want(other and other == owners.get(sent.key), f"{about} is not proven to be this client's")
 
 
 # --- feed_journal ---------------------------------------------------------------------------------
@@ -2966,7 +3801,9 @@ def entry_matches(statement: Thing, told: dict[str, Any], day: str) -> bool:
     """Says whether a journal entry is that of a Post, a Reverse or a Capture."""
     expected, tags = {"date": day} | statement.header, statement.tags
     if statement.verb == "Reverse":
-        expected["reverses"] = statement.target
+        # Only execution finds the reference of an entry that is named by a payment id.
+        if reverses := statement.target or told.get("reverses"):
+            expected["reverses"] = reverses
     if statement.verb == "Capture":
         expected |= {"captures": statement.target, "captures_actor": statement.of}
         if "memo" in told:
@@ -3001,9 +3838,9 @@ def totals(postings: Iterable[dict[str, Any]], *by: str) -> dict[tuple[str, ...]
 
 def new_statement(verb: str, target: str | None, of: str | None) -> Thing:
     """target is the reference of the entry that it is about, and of the client of that entry."""
-    return Thing(
-        verb=verb, target=target, of=of, header={}, tags={}, postings=[], amount=None, runs=False
-    )
+    statement = Thing(verb=verb, target=target, of=of, header={}, tags={}, postings=[])
+    statement.amount, statement.runs, statement.force = None, False, False
+    return statement
 
 
 def read_statements(text: str, client: str | None) -> Iterator[Thing]:
@@ -3012,7 +3849,8 @@ def read_statements(text: str, client: str | None) -> Iterator[Thing]:
     tokens = iter(JOURNAL_TOKEN.findall(text))
     for verb in tokens:  # no other token equals a verb: names are quoted
         if verb in ("Do", "Post", "Reverse", "Capture", "Adjust", "Void"):
-            target = None if verb in ("Do", "Post") else unquote(next(tokens, ""))
+            name = "" if verb in ("Do", "Post") else next(tokens, "")
+            target = unquote(name) if name.startswith('"') else None
             statement = new_statement(verb, target, client)
             while not statement.runs and (word := next(tokens, ";")) not in (";", "}"):
                 read_clause(statement, word, tokens)
@@ -3023,6 +3861,8 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
     """Reads the clause that begins with a word, if a feed line shows it."""
     if word == "run":
         statement.runs = True
+    elif word == "force":
+        statement.force = True
     elif word == "pending":
         statement.verb = word
     elif word == "of":
@@ -3066,42 +3906,70 @@ def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str
     return entry, word
 
 
-# --- rules ----------------------------------------------------------------------------------------
-# Compares the rules version of a ledger with what a call needs, and what this library knows.
+# --- feed_changes ---------------------------------------------------------------------------------
+# Checks the fields that pending=all adds to a line of the feed, as far as its command states them.
+#
+# The amounts of a change depend on the state, so only those of a new pending entry are compared.
 
 
-RULES_ATOMIC = 4
-RULES_NEWEST = 5
+CHANGE_EVENTS = PENDING_EVENTS | {"Capture": "captured"}
+ADDED_FIELDS = "force", "reverses_actor"
 
 
-def rules_of(gateway: Gateway) -> int | None:
-    """Returns the rules version, or None if the gateway does not say."""
-    try:
-        rows = gateway.query("SELECT value FROM settings WHERE name = 'rules_version'")
-    except (Problem, *LOST) as err:
-        if not isinstance(err, Problem) or err.status != 400:
-            return None
-        rows = []  # an early release has no such table
-    return int(rows[0][0]) if rows else 0
+def without_additions(entry: Any) -> Any:
+    """Returns a line as it is without pending=all."""
+    line = {name: value for name, value in entry.items() if name != "pending_changes"}
+    if "journal" in entry:
+        kept = [{k: v for k, v in e.items() if k not in ADDED_FIELDS} for e in entry["journal"]]
+        line["journal"] = kept
+        if "command" not in entry:  # a late scheduled payment has the date of its deadline
+            line["journal"] = [e | {"date": max(e["date"], entry["time"][:10])} for e in kept]
+    return line
 
 
-def refuse_newer_rules(gateway: Gateway, index: int) -> None:
-    """Raises Newer if later rules may explain an entry that this library cannot confirm."""
-    rules = rules_of(gateway)
-    if rules and rules > RULES_NEWEST:
-        raise too_new(f"entry {index} cannot be checked: rules version {rules}")
+def additions_match(entry: Any, signed: Thing | None) -> bool:
+    journal, changes = entry.get("journal", []), entry.get("pending_changes", [])
+    if signed is None or signed.language != 3:
+        ended = [("expired", e["reference"], e["actor"]) for e in entry.get("pending", [])]
+        if signed is None:
+            ended += [("captured", e["captures"], e["captures_actor"]) for e in journal]
+        plain = all(e.keys().isdisjoint(ADDED_FIELDS) for e in journal)
+        return plain and list(map(change_name, changes)) == ended
+    if not journal and "pending" not in entry:  # refused, replayed, or about neither
+        return not changes
+    client = entry["command"].get("client")
+    entries, rest = iter(journal), iter(changes)
+    for s in read_statements(signed.text, client):
+        if s.runs or s.verb == "Do":
+            return True
+        if s.verb not in PENDING_EVENTS and not added_fields_match(s, next(entries, {}), client):
+            return False
+        if s.verb in CHANGE_EVENTS and not change_matches(s, next(rest, None)):
+            return False
+    return next(rest, None) is None
 
 
-def require_atomic(gateway: Gateway, what: str) -> bool:
-    """Raises Problem if the ledger has rules before version 4, which would log a syntax error.
-    Returns False if the gateway does not say: the write can go ahead, and is refused if need be."""
-    rules = rules_of(gateway)
-    if rules is None or rules >= RULES_ATOMIC:
-        return rules is not None
-    title = f"{what} needs rules version {RULES_ATOMIC}: run juno upgrade"
-    problem = Problem(f"422: {title}")
-    problem.status, problem.details = 422, {"title": title, "code": "E-LANG"}
-    raise problem
+def change_name(change: Any) -> tuple[str, str, str]:
+    """The member pending calls a scheduled payment that has failed expired."""
+    return change["event"].replace("failed", "expired"), change["reference"], change["actor"]
+
+
+def added_fields_match(statement: Thing, told: Any, client: str | None) -> bool:
+    reverses = statement.verb == "Reverse"
+    by_id = reverses and statement.target is None
+    actor = told.get("reverses_actor", client) == (statement.of if reverses else client)
+    return told.get("force", False) is statement.force and (by_id or bool(actor))
+
+
+def change_matches(statement: Thing, told: Any) -> bool:
+    reference = statement.target or statement.header["reference"]
+    if not told or change_name(told) != (CHANGE_EVENTS[statement.verb], reference, statement.of):
+        return False
+    if statement.verb != "pending":
+        return True
+    by, lines = ("account", "side", "currency"), told["postings"]
+    new = all(p["delta"] == p["amount"] for p in lines)
+    return new and totals(lines, *by) == totals(statement.postings, *by)
 
 
 # --- feed -----------------------------------------------------------------------------------------
@@ -3112,28 +3980,30 @@ UNIX_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 
 
 def follow_log(
-    gateway: Gateway, ledger: bytes, index: int, journal: str | None
+    gateway: Gateway, ledger: bytes, index: int, journal: str | None, pending: str | None = None
 ) -> Iterator[dict[str, Any]]:
-    option = "&journal=all" if journal else ""
+    option = ("&journal=all" if journal else "") + ("&pending=all" if pending else "")
     before = ledger if index == 1 else None
     while True:
         try:
             with gateway.open(f"/v1/entries?from={index}&follow=1&payload=1{option}") as lines:
                 if journal and cast(Any, lines).headers.get("Juno-Journal") != journal:
                     raise Refused("the gateway has postings of journal commands only: upgrade it")
+                if pending and cast(Any, lines).headers.get("Juno-Pending") != pending:
+                    raise Refused("the gateway has no pending_changes: upgrade it and the nodes")
                 # A line without an end is one that the connection broke in.
                 for line in (line for line in lines if line.endswith(b"\n") and line.strip()):
                     try:
                         entry = json.loads(line)
                         hash = check_link(entry, index, before)
-                        check_content(gateway, ledger, entry, journal)
+                        check_content(gateway, ledger, entry, journal, pending)
                     except (KeyError, TypeError, ValueError, AttributeError, struct.error) as err:
                         raise Refused(f"entry {index} is malformed: {err!r}") from err
                     before, index = hash, index + 1
                     yield entry
-        except LOST:
-            pass
-        time.sleep(1)
+            pause(1)
+        except LOST as err:
+            pause(min(max(requested_pause(err), 1), RETRY_AFTER_MAX))
 
 
 def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
@@ -3157,7 +4027,9 @@ def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
     return hash
 
 
-def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | None) -> None:
+def check_content(
+    gateway: Gateway, ledger: bytes, entry: Any, journal: str | None, pending: str | None = None
+) -> None:
     """Requires the decoded fields of an entry to be those of its payload."""
     altered = f"the content of entry {entry['index']} was altered"
     if "payload" in entry:
@@ -3175,7 +4047,8 @@ def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | No
     else:
         want("command" not in entry, altered)
     try:
-        check_movements(entry, signed, journal, altered)
+        check_movements(without_additions(entry) if pending else entry, signed, journal, altered)
+        want(additions_match(entry, signed) if pending else "pending_changes" not in entry, altered)
     except (Refused, KeyError, TypeError, ValueError):
         refuse_newer_rules(gateway, entry["index"])
         raise
@@ -3213,6 +4086,156 @@ def check_movements(entry: Any, signed: Thing | None, journal: str | None, alter
         want(matches and told["status"] == "applied", altered)
 
 
+# --- lists ----------------------------------------------------------------------------------------
+# The postings and the open holds of an account, read a page at a time.
+
+
+PAGE_ROWS = 1000
+ACCOUNT_SQL = "SELECT kind FROM accounts WHERE name = ? LIMIT 1"
+POSTINGS_SQL = (
+    "SELECT log_index, op, side, amount, currency, balance_after, actor, reference, date, memo, "
+    "committed_at FROM postings WHERE account = ? AND log_index >= ? {after}"
+)
+HOLDS_SQL = (
+    "SELECT log_index, reference, side, p.currency, sum(p.amount), p.actor, holder, expires_at "
+    "FROM pending_postings p JOIN pending_entries USING (reference, log_index) "
+    "WHERE account = ? AND p.state = 'pending' AND log_index >= ? {after} "
+    "GROUP BY 1, 2, 3, 4, 6, 7, 8"
+)
+
+
+@dataclass(frozen=True)
+class AccountPosting:
+    """A debit or a credit of an account."""
+
+    index: int
+    side: Literal["debit", "credit"]
+    amount: Decimal | Fraction
+    currency: str
+    balance_after: Decimal | Fraction
+    client: str | None  # None if it is hidden from a limited reader
+    reference: str | None
+    date: datetime.date
+    memo: str | None
+    committed_at: datetime.datetime
+
+
+@dataclass(frozen=True)
+class OpenHold:
+    """The amount that a pending entry still has on one side of an account, in one currency."""
+
+    index: int
+    reference: str
+    side: Literal["debit", "credit"]
+    amount: Decimal | Fraction
+    currency: str
+    client: str | None  # None, like holder, if it is hidden from a limited reader
+    holder: str | None
+    expires_at: datetime.datetime | None
+
+
+def require_account(gateway: Gateway, account: str, at: int | None) -> Any:
+    """Raises Problem unless an account exists. Returns the result of ACCOUNT_SQL."""
+    found = run_query(gateway, ACCOUNT_SQL, (account,), at=at)
+    if not found["rows"]:
+        raise coded_problem(404, "E-NOACCT", f"there is no account {account!r}")
+    return found
+
+
+def require_currency(gateway: Gateway, currency: str, at: int) -> None:
+    if not gateway.query("SELECT 1 FROM currencies WHERE name = ?", currency, at=at):
+        raise coded_problem(404, "E-CURRENCY", f"there is no currency {currency!r}")
+
+
+def account_rows(
+    gateway: Gateway, sql: str, key: str, account: str, start: int, at: int | None
+) -> Iterator[list[Any]]:
+    """Yields the rows of one state. key lists their first columns, which identify a row."""
+    quote_name(account, "account")
+    at = require_account(gateway, account, at)["head"]["index"]
+    after, cursor = "", list[Any]()
+    while True:
+        page = f"{sql.format(after=after)} ORDER BY {key} LIMIT {PAGE_ROWS}"
+        rows = run_query(gateway, page, (account, start, *cursor), at=at)["rows"]
+        yield from rows
+        if len(rows) < PAGE_ROWS:
+            return
+        cursor = rows[-1][: key.count(",") + 1]
+        start, after = cursor[0], f"AND ({key}) > ({', '.join('?' * len(cursor))})"
+
+
+def postings_of(
+    gateway: Gateway, account: str, start: int, at: int | None
+) -> Iterator[AccountPosting]:
+    for row in account_rows(gateway, POSTINGS_SQL, "log_index, op", account, start, at):
+        index, _, side, amount, currency, balance, client, reference, date, memo, committed = row
+        yield AccountPosting(
+            index=index,
+            side="debit" if side == "D" else "credit",
+            amount=parse_amount(amount),
+            currency=currency,
+            balance_after=parse_amount(balance),
+            client=client,
+            reference=reference,
+            date=datetime.date.fromisoformat(date),
+            memo=memo,
+            committed_at=datetime.datetime.fromisoformat(committed),
+        )
+
+
+def open_holds_of(gateway: Gateway, account: str, at: int | None) -> Iterator[OpenHold]:
+    key = "log_index, reference, side, p.currency"
+    for row in account_rows(gateway, HOLDS_SQL, key, account, 1, at):
+        index, reference, side, currency, amount, client, holder, expires = row
+        yield OpenHold(
+            index=index,
+            reference=reference,
+            side="debit" if side == "D" else "credit",
+            amount=parse_amount(amount),
+            currency=currency,
+            client=client,
+            holder=holder,
+            expires_at=datetime.datetime.fromisoformat(expires) if expires else None,
+        )
+
+
+# --- numbering ------------------------------------------------------------------------------------
+# The request numbers of one client, which all calls of a Ledger share.
+
+
+NUMBERS_JITTER = 256  # workers that met under one number continue up to this far apart
+NUMBERS_LAG_MAX = 2048  # how far a worker may fall behind: half of the ledger's window
+
+
+class RequestNumbers:
+    _lock = threading.Lock()  # not in the instance, which stays easy to copy; never held for I/O
+
+    def __init__(self) -> None:
+        self.next = 0  # 0 until the gateway has been asked
+        self.explicit = False  # whether the caller has set next
+        self.free_at_open = 0  # the number of a first write that cannot reach the gateway
+
+    def skip_used(self, known: Mapping[str, Any], lag: int) -> None:
+        """Continues after the client's highest number, if that is at least lag ahead."""
+        free = int(known["next_request"])  # may be up to 1,024 further, to separate new workers
+        highest = int(known.get("highest_request", free - 1))
+        with self._lock:
+            if not self.next:
+                self.next = free
+            elif highest - self.next >= lag:
+                self.next = highest + 1 + secrets.randbelow(NUMBERS_JITTER)
+
+    def take(self, count: int) -> int:
+        """Returns the first of some numbers."""
+        with self._lock:
+            first, self.next = self.next, self.next + count
+        return first
+
+    def skip_to(self, number: int) -> None:
+        with self._lock:
+            self.next = max(self.next, number)
+
+
 # --- pending --------------------------------------------------------------------------------------
 # Pending entries, as Ledger.lookup_pending returns them.
 
@@ -3246,6 +4269,7 @@ class PendingEntry:
     ended_index: int | None
     code: str | None  # why a scheduled payment expired instead of being captured
     postings: list[PendingPosting]
+    life: list[PaymentEvent] = field(default_factory=list, compare=False)  # as in JournalEntry
 
 
 def pending_posting_of(p: Any) -> PendingPosting:
@@ -3268,6 +4292,7 @@ def pending_entry_of(e: Any) -> PendingEntry:
         ended_index=e["ended_index"],
         code=e["code"],
         postings=[pending_posting_of(p) for p in e["postings"]],
+        life=[payment_event_of(event) for event in e.get("life", ())],
     )
 
 
@@ -3303,7 +4328,7 @@ def fetch_query_receipt(
     with gateway.open("/v1/query/receipt", body) as response:
         text = response.read()
         for warning in cast(Any, response).headers.get_all("Juno-Warning", ()):
-            warnings.warn(warning, stacklevel=3)
+            warn_caller(warning)
     q = verify_query(text, ledger)
     settings = {name: body[name] for name in ("dialect", "timezone") if name in body}
     if settings.get("dialect") == "juno":
@@ -3345,7 +4370,7 @@ def far_ahead(number: int) -> int:
 def keyed_texts(texts: Sequence[str], key: str) -> list[str]:
     """Gives the first command a key, and a digest of all. Ledgers keep that: it must not change."""
     digest = sha256(b"juno1/client-batch", "\n".join(texts).encode())[:16].hex()
-    return [f'Group key {quote(key)} digest "{digest}" {{ {texts[0]} }}', *texts[1:]]
+    return [in_group(f'Group key {quote(key)} digest "{digest}"', texts[0]), *texts[1:]]
 
 
 def root_of(payloads: Sequence[bytes]) -> bytes:
@@ -3360,11 +4385,11 @@ def root_of(payloads: Sequence[bytes]) -> bytes:
 def sign_batch(
     key: tuple[Any, bytes], ledger: bytes, first: int, tag: int, texts: Sequence[str]
 ) -> bytes:
-    """Returns the bytes of an atomic batch of journal commands, numbered from first."""
+    """Returns the bytes of an atomic batch of commands, numbered from first."""
     secret, id = key
-    tag_and_language = uvarint(tag) + b"\3"
+    start, expires = b"\1\1" + id, uvarint(tag)
     commands = [
-        b"\1\1" + id + uvarint(number) + tag_and_language + sized(text.encode())
+        start + uvarint(number) + expires + bytes([language_of(text)]) + sized(text.encode())
         for number, text in enumerate(texts, first)
     ]
     body = ATOMIC_HEAD + id + uvarint(first) + uvarint(len(commands)) + root_of(commands)
@@ -3396,6 +4421,54 @@ def submit_batch_once(gateway: Gateway, payload: bytes) -> Outcome:
     return outcome
 
 
+# --- trials ---------------------------------------------------------------------------------------
+# Dry runs, which execute a command on the newest state and log nothing.
+
+
+TRIAL_SQL = "SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?"
+
+
+class Change(TypedDict):
+    """An item of the state, such as bal/alice/USD. None stands for its absence."""
+
+    item: str
+    before: str | None
+    after: str | None
+
+
+class Trial(TypedDict):
+    """The result that a command would have now."""
+
+    status: Literal["applied", "refused"]
+    code: NotRequired[str]
+    message: NotRequired[str]
+    value: NotRequired[str]
+    changes: list[Change]
+
+
+def signer_names(gateway: Gateway, keys: Sequence[bytes]) -> list[str]:
+    """Returns the clients of some key ids, or without any the client that the gateway signs as."""
+    if keys:
+        return [gateway.ask(f"/v1/keys/{id.hex()}")["client"] for id in keys]
+    with gateway.open("/v1/genesis") as response:
+        response.read()
+        signer: str = cast(Any, response).headers.get("Juno-Signer", "")
+    if not signer:
+        raise Problem("the gateway names no client that it signs as: open the ledger with a key")
+    return urllib.parse.parse_qs(signer)["client"]
+
+
+def try_command(gateway: Gateway, keys: Sequence[bytes], text: str) -> Trial:
+    signers = retry_read(gateway, lambda: signer_names(gateway, keys))
+    trial: dict[str, Any] = {"changes": []}
+    for what, item, before, after in gateway.query(TRIAL_SQL, text, ",".join(signers)):
+        if what == "change":
+            trial["changes"].append(Change(item=item, before=before, after=after))
+        elif what in ("status", "code", "message", "value"):
+            trial[what] = item
+    return cast(Trial, trial)
+
+
 # --- turns ----------------------------------------------------------------------------------------
 # Orders the writes of one Ledger, so that a long batch does not outdate the numbers of others.
 
@@ -3411,15 +4484,19 @@ class Turns:
     def __reduce__(self) -> tuple[type["Turns"], tuple[()]]:
         return Turns, ()
 
+    def _wait_for(self, condition: Callable[[], bool]) -> None:
+        while not condition():
+            self._changed.wait(seconds_to_wait(60))
+
     @contextlib.contextmanager
     def take(self, alone: bool) -> Iterator[None]:
         call = object()
         try:
             with self._changed:
-                self._changed.wait_for(lambda: self._alone is None)
+                self._wait_for(lambda: self._alone is None)
                 if alone:
                     self._alone = call
-                    self._changed.wait_for(lambda: not self._running)
+                    self._wait_for(lambda: not self._running)
                 self._running.add(call)
             yield
         finally:
@@ -3435,12 +4512,11 @@ class Turns:
 
 
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
-NUMBERS_JITTER = 256  # workers that met under one number continue up to this far apart
-NUMBERS_LAG_MAX = 2048  # how far a worker may fall behind: half of the ledger's window
+COSIGNERS_MAX = 63
 OUTCOMES_KEPT = 1024  # receipt(index) knows the commands of so many outcomes
 
 
-class Ledger(Gateway):
+class Ledger(Gateway, Commands[Outcome]):
     """A ledger behind a gateway (juno gateway DIR). Threads may share one.
 
     ledger = Ledger("http://127.0.0.1:7180", key="books/keys/alice.key")
@@ -3448,54 +4524,73 @@ class Ledger(Gateway):
     ledger.query("SELECT name, balance FROM accounts WHERE name = ?", "bob")
     """
 
-    _numbering = (
-        threading.Lock()
-    )  # not in the instance, which stays easy to copy; never held for I/O
-
     def __init__(
         self,
-        url: str,
+        url: str | Sequence[str],
         key: str | os.PathLike[str] | None = None,
         token: str | None = None,
         pinned: bytes | None = None,
+        *,
+        timeout: float | None = None,
     ) -> None:
-        """key is a file with the client's key; pinned is the ledger's hash, if you know it."""
-        super().__init__(url, token)
+        """url is one gateway or several. key is a file with the client's key; pinned is the
+        ledger's hash, if you know it. timeout limits each call, with its retries, in seconds."""
+        super().__init__(url, token, timeout)
         self.key = read_key(key) if key else None
-        self._next, self._explicit = 0, False
-        self._atomic = False  # whether the ledger is known to have rules version 4
-        self._turns = Turns()
+        self._cosigners: list[tuple[Any, bytes]] = []  # in the order of their key ids
+        self._numbers, self._turns = RequestNumbers(), Turns()
+        self._rules: set[int] = set()  # the rules versions that the ledger is known to have
         self._outcomes: collections.deque[Outcome] = collections.deque(maxlen=OUTCOMES_KEPT)
-        genesis = base64.b64decode(self.ask("/v1/genesis")["genesis"])
-        self.hash: bytes = whole(genesis, read_genesis).ledger
-        want(pinned in (None, self.hash), f"{url} serves ledger {self.hash.hex()}")
-        self._free_at_open = 0  # the number of a first write that cannot reach the gateway
-        if self.key:
-            with contextlib.suppress(Problem, *LOST):  # the key may be enrolled later
-                self._skip_used_numbers(self.key[1])
-            self._free_at_open, self._next = self._next, 0
+        with deadline_after(timeout):
+            genesis = base64.b64decode(self._get("/v1/genesis")["genesis"])
+            self.hash: bytes = whole(genesis, read_genesis).ledger
+            want(pinned in (None, self.hash), f"{self.url} serves ledger {self.hash.hex()}")
+            if self.key:
+                with contextlib.suppress(Problem, *LOST):  # the key may be enrolled later
+                    known = self._get(f"/v1/keys/{self.key[1].hex()}")
+                    self._numbers.free_at_open = int(known["next_request"])
+
+    def with_options(
+        self,
+        *,
+        timeout: float | None | EllipsisType = ...,
+        cosigners: Sequence[str | os.PathLike[str]] | EllipsisType = ...,
+    ) -> "Ledger":
+        """Returns the ledger with another timeout, or with key files that cosign each write. Both
+        share their connections and request numbers, so this is cheap enough for a single call."""
+        other = copy.copy(self)
+        if not isinstance(timeout, EllipsisType):
+            other._timeout = checked_timeout(timeout)
+        if isinstance(cosigners, EllipsisType):
+            return other
+        if not self.key:
+            raise TypeError("cosigners need a ledger that is opened with a key")
+        if isinstance(cosigners, str):
+            raise TypeError("cosigners is a list of key files")
+        other._cosigners = sorted(map(read_key, cosigners), key=lambda key: key[1])
+        ids = {id for _, id in other._cosigners} - {self.key[1]}
+        if len(ids) != len(other._cosigners) or len(ids) > COSIGNERS_MAX:
+            raise ValueError(f"want at most {COSIGNERS_MAX} different cosigners besides the sender")
+        return other
+
+    def __enter__(self) -> "Ledger":
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()
 
     @property
     def next(self) -> int:
         """The next request number. Once it is set, numbers are the caller's: a number with the same
         text is a retry, and with another text an error. Setting 0 makes them automatic again."""
-        return self._next
+        return self._numbers.next
 
     @next.setter
     def next(self, number: int) -> None:
-        self._next, self._explicit = number, number != 0
+        self._numbers.next, self._numbers.explicit = number, number != 0
 
     def _skip_used_numbers(self, id: bytes, lag: int = 0) -> None:
-        """Continues after the client's highest number, if that is at least lag ahead."""
-        known = self.ask(f"/v1/keys/{id.hex()}")
-        free = int(known["next_request"])  # may be up to 1,024 further, to separate new workers
-        with self._numbering:
-            if not self._next:
-                self._next = free
-                return
-            highest = int(known.get("highest_request", free - 1))
-            if highest - self._next >= lag:
-                self._next = highest + 1 + secrets.randbelow(NUMBERS_JITTER)
+        self._numbers.skip_used(self.ask(f"/v1/keys/{id.hex()}"), lag)
 
     def sign(self, text: str, language: int | None = None, expires: int = 0) -> bytes:
         """Returns the bytes of a command. They can be submitted again and again, and run once."""
@@ -3503,41 +4598,44 @@ class Ledger(Gateway):
             raise TypeError("a command has to be signed: open the ledger with a key")
         secret, id = self.key
         language = only_language_of(text) if language is None else language
-        rest = uvarint(expires or (0 if self._explicit else new_call_tag()))
+        rest = uvarint(expires or (0 if self._numbers.explicit else new_call_tag()))
         rest += bytes([language]) + sized(text.encode())
-        if not self._next:
-            self._skip_used_numbers(id, NUMBERS_LAG_MAX)
-        with self._numbering:
-            number, self._next = self._next, self._next + 1
-        body = b"\1\0" + id + uvarint(number) + rest
-        return body + secret.sign(to_be_signed(COMMAND, self.hash, body))
+        if self._cosigners:  # the long form, without a gas limit
+            rest += bytes([0, len(self._cosigners)]) + b"".join(id for _, id in self._cosigners)
+        if not self.next:
+            retry_read(self, lambda: self._skip_used_numbers(id, NUMBERS_LAG_MAX))
+        body = bytes([1, 2 if self._cosigners else 0]) + id + uvarint(self._numbers.take(1)) + rest
+        statement = to_be_signed(COMMAND, self.hash, body)
+        others = b"".join(cosigner.sign(statement) for cosigner, _ in self._cosigners)
+        return body + secret.sign(to_be_signed(COMMAND, self.hash, body + others)) + others
 
-    def submit(self, payload: bytes, tries: int = 8) -> Outcome:
+    def submit(self, payload: bytes, tries: int | None = None) -> Outcome:
         """Returns what became of a signed command or batch: its status is applied or refused.
-        Raises Problem if it is not in the log, and Unknown if nobody answers for some seconds."""
+        Raises Problem if it is not in the log, and Unknown if nobody answers in time."""
         taken = functools.partial(prove_taken, self, self.hash, payload)
         attempt = functools.partial(submit_once, self, payload, taken)
         if payload.startswith(ATOMIC_HEAD):
             attempt = functools.partial(submit_batch_once, self, payload)
-        outcome = until_known(attempt, tries, Unknown(payload))
+        with deadline_after(self._timeout):
+            outcome = until_known(attempt, tries, Unknown(payload))
         self._outcomes.append(outcome.copy())
         return outcome
 
-    def send(self, text: str, tries: int = 8) -> Outcome:
+    def send(self, text: str, tries: int | None = None) -> Outcome:
         """Signs a command and submits it. It signs again only if that cannot execute the command
         twice: another one provably has its number, or it has a reference."""
-        with self._turns.take(alone=False):
+        with deadline_after(self._timeout), self._turns.take(alone=False):
             return self._renumbering(text, lambda: self.submit(self.sign(text), tries))
 
     def _renumbering(self, text: str, attempt: Callable[[], Outcome]) -> Outcome:
         """Repeats an attempt, which signs and submits what begins with text, as send describes."""
         lag, signed = NUMBERS_LAG_MAX, 0
         while True:
-            if self.key and not self._explicit:
+            if self.key and not self._numbers.explicit:
                 with contextlib.suppress(Problem, *LOST):  # submit retries, and reports failures
                     self._skip_used_numbers(self.key[1], lag)
-                with self._numbering:
-                    self._next = self._next or self._free_at_open
+                if not self.next:
+                    self._numbers.skip_to(self._numbers.free_at_open)
             lag, signed = 0, signed + 1
             try:
                 return attempt()
@@ -3549,276 +4647,131 @@ class Ledger(Gateway):
     def _send_batch(self, signer: tuple[Any, bytes], texts: list[str], key: str | None) -> Outcome:
         """Is send for an atomic batch."""
         check_idempotency_key(key)
-        explicit = self._explicit  # then the same numbers and texts are a retry
+        explicit = self._numbers.explicit  # then the same numbers and texts are a retry
         if key or not explicit:
             texts = keyed_texts(texts, key or secrets.token_hex(16))
         long = len(texts) >= LONG_BATCH_MIN and not explicit
 
         def attempt() -> Outcome:
-            if not self._next:
+            if not self.next:
                 self._skip_used_numbers(signer[1])
-            with self._numbering:
-                first = far_ahead(self._next) if long else self._next
-                if not long:
-                    self._next += len(texts)
+            first = far_ahead(self.next) if long else self._numbers.take(len(texts))
             tag = 0 if explicit else new_call_tag()
             outcome = self.submit(sign_batch(signer, self.hash, first, tag, texts))
-            with self._numbering:  # only now: a later number in the log would outdate the batch
-                self._next = max(self._next, first + len(texts))
+            # Only now: a later number in the log would outdate the batch.
+            self._numbers.skip_to(first + len(texts))
             return outcome
 
         with self._turns.take(alone=long):
             return self._renumbering(texts[0], attempt)
 
-    def _require_atomic(self, what: str) -> None:
-        self._atomic = self._atomic or require_atomic(self, what)
+    def _require_rules(self, what: str, least: int) -> None:
+        if what and least not in self._rules and require_atomic(self, what, least):
+            self._rules.add(least)
+
+    def _require_rules_of(self, writes: Sequence[Write]) -> None:
+        for rules, needs in {w.rules: w.needs for w in writes if w.needs}.items():
+            self._require_rules(needs, rules)
 
     def _write(self, write: Write, key: str | None) -> Outcome:
         check_idempotency_key(key)
-        if write.needs:
-            self._require_atomic(write.needs)
-        if self.key and key:
-            return self.send(write.with_key(key))
-        if self.key:
-            return self.send(write.text)
-        key = key or secrets.token_hex(16)
-        attempt = functools.partial(self.ask, write.path, write.body, write.method, key)
-        return until_known(attempt, 8, Unknown(b"", key))
+        with deadline_after(self._timeout):
+            self._require_rules(write.needs, write.rules)
+            if self.key:
+                return self.send(write.with_key(key) if key else write.text)
+            outcome: Outcome = self._have_signed(write.method, write.path, write.body, key)
+            return outcome
 
-    def post(
-        self,
-        postings: Iterable[Posting],
-        *,
-        id: str | None = None,
-        reference: str | None = None,
-        date: datetime.date | str | None = None,
-        memo: str | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Posts a journal entry. With a reference, a repeated call returns the first outcome."""
-        e = NewEntry(list(postings), id=id, reference=reference, date=date, memo=memo, tags=tags)
-        return self._write(entry_write(e), idempotency_key)
+    def _have_signed(self, method: str, path: str, body: object, key: str | None) -> Any:
+        """Sends a write that the gateway signs."""
+        if len(self._addresses.urls) > 1:  # under earlier rules each gateway has its own keys
+            self._require_rules("an unsigned write through several gateways", RULES_JOURNAL)
+        key = key or secrets.token_hex(16)
+        attempt = functools.partial(self.ask, path, body, method, key)
+        return until_known(attempt, None, Unknown(b"", key))
+
+    @property
+    def dry_run(self) -> Commands[Trial]:
+        """Has the typed writes, which here change nothing and return the result they would have.
+
+        ledger.dry_run.capture("auth-1", amount=58, currency="USD")["status"]
+        """
+        return ForwardedCommands(self._try)
+
+    def _try(self, write: Write, key: str | None) -> Trial:
+        if key is not None:
+            raise TypeError("a dry run takes no idempotency_key")
+        signers = [self.key, *self._cosigners] if self.key else []
+        with deadline_after(self._timeout):
+            self._require_rules(write.needs, write.rules)
+            return try_command(self, [id for _, id in signers], write.text)
 
     def post_all(
         self, entries: Iterable[NewEntry], *, idempotency_key: str | None = None
     ) -> Outcome:
         """Posts up to 110,000 journal entries, all or none. If one is refused, the outcome's entry
         is its place."""
-        writes = entry_writes(entries)
-        if self.key and not fits_group(writes):
-            return self._send_batch(self.key, [w.text for w in writes], idempotency_key)
-        outcome = self._write(batch_write(writes), idempotency_key)
-        return name_refused_entry(outcome, len(writes)) if self.key else outcome
+        return self._apply_all(entry_writes(entries), idempotency_key, as_group=True)
 
-    def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Outcome:
-        """Sends a journal command or calls a function, with an argument in the place of each ?.
+    def apply_all(self, batch: Batch, *, idempotency_key: str | None = None) -> Outcome:
+        """Applies up to 110,000 commands of any kind in order, all or none. If one is refused, the
+        outcome's entry is its place."""
+        return self._apply_all(writes_of(batch), idempotency_key, as_group=bool(self._cosigners))
 
-        ledger.call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10)
-        """
-        bound = bind_command(text, args)
-        return self._write(Write(bound, "POST", "/v1/commands", {"text": bound}), idempotency_key)
+    def _apply_all(self, writes: list[Write], key: str | None, as_group: bool) -> Outcome:
+        """as_group signs the writes as one command if they fit."""
+        if not writes:
+            raise ValueError("a batch has no entries")
+        with deadline_after(self._timeout):
+            self._require_rules_of(writes)
+            if not self.key:
+                return self._write(batch_write(writes), key)
+            if as_group and fits_group(writes):
+                return name_refused_entry(self._write(batch_write(writes), key), len(writes))
+            if self._cosigners:
+                raise ValueError("a cosigned batch is one Group: at most 65,000 bytes, no groups")
+            return self._send_batch(self.key, [w.text for w in writes], key)
 
-    def reverse(
-        self,
-        reverses: str,
-        *,
-        id: str | None = None,
-        reference: str | None = None,
-        date: datetime.date | str | None = None,
-        memo: str | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Posts the entry whose reference is reverses, with debit and credit swapped."""
-        c = Clauses("Reverse")
-        c.name("", "reverses", reverses)
-        c.header(id, reference, date, memo, tags)
-        return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
-
-    def refund(
-        self,
-        entry: str,
-        *,
-        amount: Amount | None = None,
-        currency: str | None = None,
-        postings: Iterable[Posting] | None = None,
-        id: str | None = None,
-        reference: str | None = None,
-        date: datetime.date | str | None = None,
-        memo: str | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Reverses a part of an entry: an amount, or postings with the sides of the refund."""
-        c = amendment("Reverse", entry, "reversing a part of an entry")
-        c.header(id, reference, date, memo, tags)
-        if not c.part(amount, currency, postings):
-            raise ValueError("a refund has an amount or postings; reverse takes back all")
-        return self._write(c.write("POST", "/v1/journal/refunds"), idempotency_key)
-
-    def tag(
-        self,
-        entry: str,
-        key: str,
-        value: str,
-        *,
-        of: str | None = None,
-        reference: str | None = None,
-        memo: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Sets a tag of a journal entry or a pending entry. An empty value removes it."""
-        c = amendment("Tag", entry)
-        c.name("", "key", key)
-        c.words.append(quote(value))
-        c.body["value"] = value
-        c.of(of)
-        c.header(None, reference, None, memo, None)
-        return self._write(c.write("POST", "/v1/journal/tags"), idempotency_key)
-
-    def post_pending(
-        self,
-        postings: Iterable[Posting],
-        *,
-        reference: str,
-        memo: str | None = None,
-        tags: Mapping[str, str] | None = None,
-        until: datetime.datetime | str | None = None,
-        duration: datetime.timedelta | str | None = None,
-        holder: str | None = None,
-        scheduled: bool = False,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Reserves the money of an entry for its holder, by default this client. At a deadline,
-        until or a duration after the commit, it expires, or is captured if it is scheduled."""
-        if reference is None:
-            raise ValueError("a pending entry needs a reference")
-        c = Clauses("Post")
-        c.needs = "a pending entry"
-        c.header(None, reference, None, memo, tags)
-        c.words.append("pending")
-        if not c.deadline(until, duration) and scheduled:
-            raise ValueError("a scheduled payment needs until or duration")
-        if holder is not None:
-            c.name("holder", "holder", holder)
-        c.flag("then capture", "scheduled", scheduled)
-        c.postings(postings)
-        return self._write(c.write("POST", "/v1/pending"), idempotency_key)
-
-    def capture(
-        self,
-        entry: str,
-        *,
-        of: str | None = None,
-        amount: Amount | EllipsisType = ...,
-        currency: str | None = None,
-        postings: Iterable[Posting] | EllipsisType = ...,
-        keep: bool = False,
-        id: str | None = None,
-        reference: str | None = None,
-        date: datetime.date | str | None = None,
-        memo: str | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
-        entry is its reference, and of the client that placed it, by default this one."""
-        c = amendment("Capture", entry)
-        c.of(of)
-        c.header(id, reference, date, memo, tags)
-        if amount is None or postings is None:  # most likely unset, and it would take everything
-            raise TypeError("amount and postings cannot be None: leave them out")
-        part = None if amount is ... else amount, currency, None if postings is ... else postings
-        if not c.part(*part) and keep:
-            raise ValueError("keep needs an amount or postings: without them nothing is left")
-        c.flag("keep", "keep", keep)
-        return self._write(c.write("POST", "/v1/pending/captures"), idempotency_key)
-
-    def adjust(
-        self,
-        entry: str,
-        *,
-        of: str | None = None,
-        amount: Amount | None = None,
-        currency: str | None = None,
-        postings: Iterable[Posting] | None = None,
-        until: datetime.datetime | str | None = None,
-        duration: datetime.timedelta | str | None = None,
-        reference: str | None = None,
-        memo: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Sets what is pending of an entry from now on, its deadline, or both."""
-        c = amendment("Adjust", entry)
-        c.of(of)
-        c.header(None, reference, None, memo, None)
-        has_part = c.part(amount, currency, postings)
-        if not c.deadline(until, duration) and not has_part:
-            raise ValueError("adjust needs an amount, postings or a deadline")
-        return self._write(c.write("POST", "/v1/pending/adjustments"), idempotency_key)
-
-    def void(
-        self,
-        entry: str,
-        *,
-        of: str | None = None,
-        reference: str | None = None,
-        memo: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Releases all that is left of a pending entry."""
-        c = amendment("Void", entry)
-        c.of(of)
-        c.header(None, reference, None, memo, None)
-        return self._write(c.write("POST", "/v1/pending/voids"), idempotency_key)
-
-    def open_account(
-        self,
-        name: str,
-        *,
-        kind: Kind | None = None,
-        owner: str | None = None,
-        floor: Floor | None = None,
-        ceiling: Ceiling | None = None,
-        currencies: Currencies | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0"."""
-        c = Clauses("Open")
-        c.name("", "name", name)
-        if owner is not None:
-            c.name("owner", "owner", owner)
-        c.settings(kind, floor, ceiling, currencies, tags)
-        return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
-
-    def set_account(
-        self,
-        name: str,
-        *,
-        status: Status | None = None,
-        kind: Kind | None = None,
-        floor: Floor | None = None,
-        ceiling: Ceiling | None = None,
-        currencies: Currencies | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Changes the given settings of an account. A tag with an empty value is removed."""
-        c = Clauses("SetAccount " + quote_name(name, "name"))
-        c.choice("status", status, get_args(Status))
-        if status == "blocked":
-            c.needs = "the status blocked"
-        c.settings(kind, floor, ceiling, currencies, tags)
-        if not c.body:
-            raise ValueError("no setting to change")
-        path = "/v1/accounts/" + urllib.parse.quote(name, safe="").replace(".", "%2E")
-        return self._write(c.write("PATCH", path), idempotency_key)
+    def apply_each(self, batch: Batch, *, idempotency_key: str | None = None) -> list[Outcome]:
+        """Applies up to 10,000 commands, and returns the outcome of each. A refusal does not stop
+        the others. After Unknown, some may have been applied."""
+        check_idempotency_key(idempotency_key)
+        writes, key = writes_of(batch), idempotency_key or secrets.token_hex(16)
+        if len(writes) > EACH_ENTRIES_MAX:
+            raise ValueError(f"apply_each takes at most {EACH_ENTRIES_MAX} commands")
+        outcomes: list[Outcome] = []
+        with deadline_after(self._timeout):
+            self._require_rules_of(writes)
+            if writes and not self.key:
+                answer = self._have_signed("POST", "/v1/batches/each", batch_body(writes), key)
+                return list(answer["outcomes"])
+            try:
+                for i, write in enumerate(writes):  # no key of a caller has a space
+                    outcomes.append(self.send(write.with_key(f"{key} {i}")))
+            except (Unknown, Problem, *LOST) as err:
+                if outcomes or isinstance(err, Unknown):
+                    raise Unknown(b"", key) from err
+                raise
+        return outcomes
 
     def _get(self, path: str, **parameters: object) -> Any:
         given = {name: value for name, value in parameters.items() if value is not None}
-        return self.ask(f"{path}?{urllib.parse.urlencode(given)}")
+        target = f"{path}?{urllib.parse.urlencode(given)}" if given else path
+        return retry_read(self, functools.partial(self.ask, target))
+
+    def balance(self, account: str, currency: str, *, at: int | None = None) -> Balance:
+        """Returns one balance, which is zero if the account never held the currency. Raises
+        Problem if the account or the currency does not exist."""
+        quote_name(account, "account")
+        with deadline_after(self._timeout):
+            page = self._get("/v1/balances", account=account, at=at)
+            for b in page["balances"]:
+                if b["currency"] == currency:
+                    return balance_of(b)
+            [[kind]] = require_account(self, account, page["index"])["rows"]
+            require_currency(self, currency, page["index"])
+        zero = Decimal(0)
+        return Balance(account, kind, currency, zero, zero, zero, zero, zero)
 
     def balances(
         self,
@@ -3827,16 +4780,32 @@ class Ledger(Gateway):
         date: datetime.date | str | None = None,
         at: int | None = None,
     ) -> list[Balance]:
-        """Returns the balances of one account or of all, through a date and at a log index."""
+        """Returns the balances of one account or of all, through a date and at a log index.
+        Warns of an account that does not exist."""
         if account == "":
             raise ValueError("account is empty")
         day, after, found = None if date is None else date_text(date), None, []
-        while True:
-            page = self._get("/v1/balances", account=account, date=day, at=at, after=after)
-            found += [balance_of(b) for b in page["balances"]]
-            at, after = page["index"], page["next"]  # every page shows the same state
-            if after is None:
-                return found
+        with deadline_after(self._timeout):
+            while True:
+                page = self._get("/v1/balances", account=account, date=day, at=at, after=after)
+                found += [balance_of(b) for b in page["balances"]]
+                at, after = page["index"], page["next"]  # every page shows the same state
+                if after is None:
+                    break
+            # Released programs rely on the empty list, so this is no error.
+            if account and not found and not self.query(ACCOUNT_SQL, account):
+                warn_caller(f"there is no account {account!r}")
+        return found
+
+    def postings(
+        self, account: str, *, start: int = 1, at: int | None = None
+    ) -> Iterator[AccountPosting]:
+        """Yields the postings of an account from the log index start through at, oldest first."""
+        return postings_of(self, account, start, at)
+
+    def open_holds(self, account: str, *, at: int | None = None) -> Iterator[OpenHold]:
+        """Yields the amounts that are pending on an account, oldest first."""
+        return open_holds_of(self, account, at)
 
     def lookup(
         self, reference: str, *, client: str | None = None, at: int | None = None
@@ -3857,18 +4826,27 @@ class Ledger(Gateway):
         self, reference: str, *, client: str | None = None, at: int | None = None
     ) -> list[PendingEntry]:
         """Returns the pending entries that have a reference, in any state."""
-        self._require_atomic("a pending entry")
-        found = self._get("/v1/pending", reference=reference, client=client, at=at)
+        with deadline_after(self._timeout):
+            self._require_rules("a pending entry", RULES_ATOMIC)
+            found = self._get("/v1/pending", reference=reference, client=client, at=at)
         return [pending_entry_of(e) for e in found["entries"]]
 
     def receipt(self, index: int) -> bytes:
         """Returns the text of the receipt of an entry; verify says what it proves. Raises Refused
         if it is of another entry, or contradicts a recent outcome that has this index."""
-        text, r = fetch_receipt(self, self.hash, index)
-        for outcome in self._outcomes.copy():
-            if outcome["index"] == r.entry.index:
+        recent = [outcome for outcome in self._outcomes.copy() if outcome["index"] == int(index)]
+        return self._receipt(index, recent)[0]
+
+    def _receipt(self, index: int, outcomes: Sequence[Outcome]) -> tuple[bytes, Any]:
+        """Returns a receipt that agrees with some outcomes, as text and parsed."""
+
+        def fetch() -> tuple[bytes, Any]:
+            text, r = fetch_receipt(self, self.hash, index)
+            for outcome in outcomes:
                 check_outcome(self, self.hash, r, outcome)
-        return text
+            return text, r
+
+        return retry_read(self, fetch)
 
     def query_receipt(
         self,
@@ -3883,7 +4861,7 @@ class Ledger(Gateway):
         the rows. Raises Refused unless it proves this statement, arguments and settings.
         limited accepts a receipt with the setting scope, as a limited token gets it."""
         body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
-        return fetch_query_receipt(self, self.hash, body, limited)
+        return retry_read(self, lambda: fetch_query_receipt(self, self.hash, body, limited))
 
     def prove(
         self, outcome: Outcome, witnesses: Sequence[str] = (), least: int | None = None
@@ -3892,30 +4870,259 @@ class Ledger(Gateway):
         Returns the sentences of verify, or raises Refused."""
         if "command" not in outcome:
             raise ValueError("the gateway signed this command: verify its receipt instead")
-        text, r = fetch_receipt(self, self.hash, outcome["index"])
-        check_outcome(self, self.hash, r, outcome)
+        text, r = self._receipt(outcome["index"], [outcome])
         said = verify(text, self.hash, witnesses, least)
         if not r.result:
             raise UnprovenResult("the receipt holds no result", said)
         return said
 
-    def follow(self, index: int = 1, *, journal: str | None = None) -> Iterator[dict[str, Any]]:
+    def follow(
+        self, index: int = 1, *, journal: str | None = None, pending: str | None = None
+    ) -> Iterator[dict[str, Any]]:
         """Yields every entry from one on, for ever. Raises Refused if one is left out, or differs
         from the bytes that its hash covers. prove_entry shows that the chain is the ledger's.
-        With journal="all", every entry that moved money has its postings."""
-        if journal not in (None, "all"):
-            raise ValueError(f'journal is {journal!r}: want "all"')
-        return follow_log(self, self.hash, index, journal)
+        With journal="all", every entry that moved money has its postings. pending="all" includes
+        that, and adds pending_changes: every change of a pending entry, with its amounts."""
+        for name, form in ("journal", journal), ("pending", pending):
+            if form not in (None, "all"):
+                raise ValueError(f'{name} is {form!r}: want "all"')
+        return follow_log(self, self.hash, index, journal or pending, pending)
 
     def prove_entry(
         self, entry: Mapping[str, Any], witnesses: Sequence[str] = (), least: int | None = None
     ) -> list[str]:
         """Proves that an entry from follow is in the log, and with it all that were yielded before
         it. Returns the sentences of verify, or raises Refused."""
-        text, r = fetch_receipt(self, self.hash, entry["index"])
+        text, r = self._receipt(entry["index"], [])
         same = chain_hash(r.before, r.entry.index, r.entry).hex() == entry["hash"]
         want(same, f"entry {entry['index']} of the feed is not the ledger's")
         return verify(text, self.hash, witnesses, least)
+
+
+# --- asynchronous ---------------------------------------------------------------------------------
+# The client for asyncio. It runs the calls of a Ledger in a bounded pool of threads.
+
+
+CONCURRENCY_DEFAULT = 32  # half of the queries that a gateway runs at once
+
+Arguments = ParamSpec("Arguments")
+Awaited = TypeVar("Awaited")
+
+
+async def run_in_thread(
+    threads: concurrent.futures.Executor, timeout: float | None, call: Callable[[], Awaited]
+) -> Awaited:
+    """Runs a call until it ends or its task is cancelled. Waiting for a thread uses its timeout."""
+    with deadline_after(timeout):
+        context = contextvars.copy_context()
+    cancellation = Cancellation()
+    context.run(CALL_CANCELLATION.set, cancellation)
+    queued = threads.submit(lambda: context.run(call))
+    result = asyncio.wrap_future(queued)
+    try:
+        if timeout:
+            await asyncio.wait([result], timeout=timeout)
+            if queued.cancel():
+                raise TimeoutError("the deadline passed behind other calls: nothing was sent")
+        return await result
+    except asyncio.CancelledError:
+        result.cancel()
+        cancellation.request()
+        raise
+
+
+def as_coroutine(
+    method: Callable[Concatenate[Ledger, Arguments], Awaited],
+) -> Callable[Concatenate["AsyncLedger", Arguments], Coroutine[Any, Any, Awaited]]:
+    @functools.wraps(method)
+    async def call(self: "AsyncLedger", /, *args: Any, **options: Any) -> Awaited:
+        return await self._run(lambda: method(self._ledger, *args, **options))
+
+    return call
+
+
+def as_async_generator(
+    method: Callable[Concatenate[Ledger, Arguments], Iterator[Awaited]],
+) -> Callable[Concatenate["AsyncLedger", Arguments], AsyncGenerator[Awaited, None]]:
+    @functools.wraps(method)
+    async def iterate(
+        self: "AsyncLedger", /, *args: Any, **options: Any
+    ) -> AsyncGenerator[Awaited, None]:
+        items: Any = method(self._ledger, *args, **options)
+        # A feed waits for ever, so it must not take a thread from the calls.
+        thread = concurrent.futures.ThreadPoolExecutor(1, "juno")
+        try:
+            while item := await run_in_thread(thread, None, lambda: next(items, None)):
+                yield item
+        finally:
+            thread.submit(items.close)
+            thread.shutdown(wait=False)
+
+    return iterate
+
+
+class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
+    """Has the methods of Ledger as coroutines, and its iterators for async for.
+
+    async with await AsyncLedger.open(urls, key="alice.key", timeout=10) as ledger:
+        await ledger.post(postings, reference="order-17")
+
+    Cancelling a task ends its call. The outcome of a cancelled write is unknown.
+    """
+
+    def __init__(self, ledger: Ledger, threads: concurrent.futures.Executor) -> None:
+        """Programs call open instead."""
+        self._ledger, self._threads = ledger, threads
+        self.hash = ledger.hash
+
+    @classmethod
+    async def open(
+        cls,
+        url: str | Sequence[str],
+        key: str | os.PathLike[str] | None = None,
+        token: str | None = None,
+        pinned: bytes | None = None,
+        *,
+        timeout: float | None = None,
+        concurrency: int = CONCURRENCY_DEFAULT,
+    ) -> "AsyncLedger":
+        """Takes the arguments of Ledger. Calls beyond concurrency wait for their turn."""
+        if concurrency < 1:
+            raise ValueError(f"concurrency is {concurrency}: want at least 1")
+        threads = concurrent.futures.ThreadPoolExecutor(concurrency, "juno")
+        connect = functools.partial(Ledger, url, key, token, pinned, timeout=timeout)
+        return cls(await run_in_thread(threads, None, connect), threads)
+
+    def with_options(
+        self,
+        *,
+        timeout: float | None | EllipsisType = ...,
+        cosigners: Sequence[str | os.PathLike[str]] | EllipsisType = ...,
+    ) -> "AsyncLedger":
+        """Is Ledger.with_options."""
+        ledger = self._ledger.with_options(timeout=timeout, cosigners=cosigners)
+        return AsyncLedger(ledger, self._threads)
+
+    async def close(self) -> None:
+        """Waits for the calls that have begun, and closes the connections."""
+        await asyncio.to_thread(self._threads.shutdown)
+        self._ledger.close()
+
+    async def __aenter__(self) -> "AsyncLedger":
+        return self
+
+    async def __aexit__(self, *exception: object) -> None:
+        await self.close()
+
+    async def _run(self, call: Callable[[], Awaited]) -> Awaited:
+        return await run_in_thread(self._threads, self._ledger._timeout, call)
+
+    async def _write(self, write: Write, key: str | None) -> Outcome:
+        return await self._run(lambda: self._ledger._write(write, key))
+
+    @property
+    def dry_run(self) -> Commands[Coroutine[Any, Any, Trial]]:
+        """Is Ledger.dry_run."""
+        return ForwardedCommands(lambda w, key: self._run(lambda: self._ledger._try(w, key)))
+
+    sign = as_coroutine(Ledger.sign)
+    submit = as_coroutine(Ledger.submit)
+    send = as_coroutine(Ledger.send)
+    post_all = as_coroutine(Ledger.post_all)
+    apply_all = as_coroutine(Ledger.apply_all)
+    apply_each = as_coroutine(Ledger.apply_each)
+    balance = as_coroutine(Ledger.balance)
+    balances = as_coroutine(Ledger.balances)
+    lookup = as_coroutine(Ledger.lookup)
+    lookup_pending = as_coroutine(Ledger.lookup_pending)
+    query = as_coroutine(Ledger.query)
+    rows = as_coroutine(Ledger.rows)
+    query_receipt = as_coroutine(Ledger.query_receipt)
+    receipt = as_coroutine(Ledger.receipt)
+    prove = as_coroutine(Ledger.prove)
+    prove_entry = as_coroutine(Ledger.prove_entry)
+    postings = as_async_generator(Ledger.postings)
+    open_holds = as_async_generator(Ledger.open_holds)
+    follow = as_async_generator(Ledger.follow)
+
+
+# --- deprecated -----------------------------------------------------------------------------------
+# Released functions that the package itself no longer uses.
+
+
+def compact(text: str) -> str:
+    """Removes the space between the tokens of a JSON text."""
+    return re.sub(r'("(?:[^"\\]|\\.)*")|[ \t\r\n]+', lambda m: m[1] or "", text)
+
+
+def to_json(value: object) -> str:
+    text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
+    return text.replace("\u2028", "\\u2028").replace("\u2029", "\\u2029")
+
+
+# --- scratch --------------------------------------------------------------------------------------
+# A temporary ledger for tests.
+
+
+class Scratch:
+    """A new ledger behind a gateway, with a clock that moves only when the test advances it.
+
+    with Scratch("bank", "alice") as scratch:
+        scratch.ledger("bank").command("CreateCurrency USD 2")
+        scratch.advance("7 days")
+    """
+
+    def __init__(self, operator: str = "operator", *clients: str, program: str = "juno") -> None:
+        """Starts the program juno. The gateway signs as the operator for callers without a key."""
+        self._clients = [operator, *clients]
+        self._log = tempfile.TemporaryFile("w+")
+        words = [program, "gateway", "--scratch", ",".join(self._clients), "--sign-as", operator]
+        self._process = subprocess.Popen(
+            words, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=self._log, encoding="utf-8"
+        )
+        try:
+            started = self._reply()
+        except BaseException:
+            self.close()
+            raise
+        self.url: str = started["url"]
+        self.now = datetime.datetime.fromisoformat(started["time"])
+        self._directory: str = started["directory"]
+
+    def key(self, client: str) -> str:
+        """Returns the path of a client's key."""
+        if client not in self._clients:
+            raise ValueError(f"there is no client {client!r}: want one of {self._clients}")
+        return os.path.join(self._directory, "keys", client + ".key")
+
+    def ledger(self, client: str) -> Ledger:
+        """Connects with the key of a client."""
+        return Ledger(self.url, key=self.key(client))
+
+    def advance(self, duration: datetime.timedelta | str) -> None:
+        """Moves the clock, and waits until the pending entries that are due by then have ended."""
+        print("advance", duration_text(duration), file=self._process.stdin, flush=True)
+        self.now = datetime.datetime.fromisoformat(self._reply()["time"])
+
+    def close(self) -> None:
+        """Stops the gateway, which deletes the ledger."""
+        self._log.close()
+        with contextlib.suppress(BrokenPipeError), self._process:
+            if os.name == "posix":  # a forked process may keep the gateway's input open
+                self._process.terminate()
+
+    def __enter__(self) -> "Scratch":
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()
+
+    def _reply(self) -> Any:
+        line = cast(IO[str], self._process.stdout).readline()
+        if not line:
+            self._log.seek(0)
+            raise RuntimeError(f"the scratch ledger has stopped: {self._log.read()[-2000:]}")
+        return json.loads(line)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,6 @@
 """An example: a wallet service with authorization, capture, refund and a proven statement.
 
+    python3 wallet.py          on a scratch ledger; needs the program juno
     python3 wallet.py GATEWAY_URL OPERATOR_KEY_FILE LEDGER_HASH
 
 Every payment takes its reference from the caller. After juno.Unknown or a crash, the caller
@@ -14,6 +15,7 @@ import juno
 from juno import credit, debit
 
 USD = "USD"
+CUSTOMER, SHOP = "wallet:7f3a", "wallet:c901"
 STATEMENT = "SELECT line, reference, debit, credit, book_balance FROM account_statement(?)"
 
 
@@ -57,7 +59,7 @@ class Wallets:
         applied(self.ledger.refund(capture, reference=reference, amount=amount, currency=USD))
 
     def available(self, wallet: str) -> Decimal | Fraction:
-        return next((b.available or Decimal(0) for b in self.ledger.balances(wallet)), Decimal(0))
+        return self.ledger.balance(wallet, USD).available or Decimal(0)
 
     def statement(self, wallet: str) -> bytes:
         """Returns a receipt, which the customer verifies offline without trusting this service."""
@@ -67,13 +69,12 @@ class Wallets:
 def main(url: str, key: str, ledger_hash: str) -> None:
     pinned = bytes.fromhex(ledger_hash)
     wallets = Wallets(juno.Ledger(url, key=key, pinned=pinned))
-    customer, shop = "wallet:7f3a", "wallet:c901"
-    wallets.open(customer)
-    wallets.open(shop)
+    wallets.open(CUSTOMER)
+    wallets.open(SHOP)
 
-    wallets.deposit("deposit-1", customer, Decimal("100"))
-    wallets.authorize("auth-1", customer, shop, Decimal("60"))
-    print("available:", wallets.available(customer))
+    wallets.deposit("deposit-1", CUSTOMER, Decimal("100"))
+    wallets.authorize("auth-1", CUSTOMER, SHOP, Decimal("60"))
+    print("available:", wallets.available(CUSTOMER))
     wallets.capture("capture-1", "auth-1", Decimal("45.50"))
     wallets.refund("refund-1", "capture-1", Decimal("10"))
     try:
@@ -81,11 +82,29 @@ def main(url: str, key: str, ledger_hash: str) -> None:
     except Declined as declined:
         print("declined:", declined.args[0])
 
-    for row in juno.verify_query(wallets.statement(customer), pinned).rows:
+    for row in juno.verify_query(wallets.statement(CUSTOMER), pinned).rows:
         print(*(cell or "-" for cell in row))
 
 
+def main_on_scratch() -> None:
+    """Runs main as a test would, and then lets an authorization expire without waiting a week."""
+    with juno.Scratch("bank") as scratch:
+        ledger = scratch.ledger("bank")
+        applied(ledger.command("CreateCurrency USD 2"))
+        main(scratch.url, scratch.key("bank"), ledger.hash.hex())
+
+        wallets = Wallets(ledger)
+        wallets.authorize("auth-2", CUSTOMER, SHOP, Decimal("20"))
+        scratch.advance("6 days")
+        print("after 6 days:", wallets.available(CUSTOMER))
+        scratch.advance("1 day")
+        print("after 7 days:", wallets.available(CUSTOMER))
+
+
 if __name__ == "__main__":
-    if len(sys.argv) != 4:
+    if len(sys.argv) == 1:
+        main_on_scratch()
+    elif len(sys.argv) == 4:
+        main(*sys.argv[1:])
+    else:
         sys.exit(__doc__)
-    main(*sys.argv[1:])

@@ -1,5 +1,295 @@
 // Built of src by: npm run build
 
+/** An exact amount: "12.50", the ratio "1%3", or 12n. Never a number, which would round. */
+export type Amount = string | bigint;
+export type Kind = "asset" | "liability" | "equity" | "income" | "expense";
+/** One line of a journal entry. debit and credit make one. */
+export interface Posting<A extends Amount = Amount> {
+	account: string;
+	side: "debit" | "credit";
+	amount: A;
+	currency: string;
+}
+/** Returns a posting that lowers the stored balance of an account. */
+export declare function debit(account: string, amount: Amount, currency: string): Posting;
+/** Returns a posting that raises the stored balance of an account. */
+export declare function credit(account: string, amount: Amount, currency: string): Posting;
+interface Keyed {
+	/** A call that repeats this key returns the first outcome. */
+	idempotencyKey?: string;
+}
+interface WriteOptions extends Keyed {
+	tags?: Record<string, string>;
+}
+export interface EntryOptions extends WriteOptions {
+	/** Names the entry's payments, and is unique in the ledger. */
+	id?: string;
+	/** A call that repeats this reference returns the first outcome. */
+	reference?: string;
+	/** YYYY-MM-DD; by default the day of the commit, in UTC. */
+	date?: string;
+	memo?: string;
+}
+export interface PostOptions extends EntryOptions {
+	/** Passes the floor and the status blocked of the debited accounts. */
+	force?: boolean;
+}
+/** An entry for Ledger.postAll. */
+export interface NewEntry extends Omit<PostOptions, "idempotencyKey"> {
+	postings: readonly Posting[];
+}
+interface AccountSettings extends WriteOptions {
+	kind?: Kind;
+	/** The lowest balance, by currency. */
+	floor?: "none" | "0" | Record<string, Amount>;
+	/** The highest balance, by currency. */
+	ceiling?: "none" | Record<string, Amount>;
+	/** The only currencies that the account takes. */
+	currencies?: "any" | readonly string[];
+}
+export interface NewAccount extends AccountSettings {
+	owner?: string;
+}
+export interface AccountChange extends AccountSettings {
+	status?: "open" | "blocked" | "frozen" | "closed";
+}
+/** An entry that Ledger.lookup found. */
+export interface PostedEntry {
+	index: number;
+	client: string | null;
+	/** null if only its group has one. */
+	reference: string | null;
+	date: string;
+	memo: string | null;
+	tags: Record<string, string>;
+	/** The reference of the entry that this one reverses. */
+	reverses: string | null;
+	/** The log index of the entry that reverses this one. */
+	reversed_by: number | null;
+	committed_at: string;
+	postings: Posting<string>[];
+	/** Absent unless it was posted with one. */
+	id?: string;
+	force?: boolean;
+	/** The pending entry, captures and refunds of the same payment; absent if it was only posted. */
+	life?: PaymentEvent[];
+}
+/** A step in the life of a payment, such as placed, adjusted, captured or reversed. */
+export interface PaymentEvent {
+	event: string;
+	index: number;
+	committed_at: string;
+	client?: string;
+	reference?: string;
+	/** The reference of the entry that it captures or reverses. */
+	of?: string;
+	force?: boolean;
+	expires_at?: string;
+	postings: Posting<string>[];
+}
+/** What an account holds in one currency. book_balance has the sign of the account's kind. */
+export interface Balance {
+	account: string;
+	kind: Kind | null;
+	currency: string;
+	balance: string;
+	book_balance: string;
+	/** These three are absent at a date, and from a gateway of an earlier release. */
+	pending_debits?: string;
+	pending_credits?: string;
+	/** balance less pending_debits. */
+	available?: string;
+}
+/** The value of a parameter. A number is an integer. In the call of a function a string is a text,
+ * so an amount with decimals is `{ type: "amount", value: "2.50" }` there, as in a query. */
+export type Argument = string | bigint | number | boolean | null | Date | Uint8Array | {
+	type: "amount";
+	value: Amount;
+};
+/** A command with a ? for each argument. */
+export interface Call {
+	text: string;
+	/** A call that repeats this key returns the first outcome. */
+	idempotencyKey?: string;
+}
+interface Deadline {
+	/** A string has its zone: "2027-01-08T12:00:00Z". */
+	until?: Date | string;
+	/** From the commit, in seconds, minutes, hours or days: "7 days". */
+	duration?: string;
+}
+interface Part {
+	amount?: Amount;
+	currency?: string;
+	postings?: readonly Posting[];
+}
+export interface PendingOptions extends Omit<EntryOptions, "id" | "date">, Deadline {
+	/** Names the entry when it is captured, adjusted or voided. */
+	reference: string;
+	/** The client that captures or voids it; by default this one. */
+	holder?: string;
+	/** Captures the entry at its deadline. Otherwise it expires then. */
+	scheduled?: boolean;
+}
+/** The options of a command about an earlier entry. The reference is the command's own. */
+export interface Amendment extends Omit<EntryOptions, "id" | "date" | "tags"> {
+	/** The client that posted the earlier entry; by default this one. */
+	of?: string;
+}
+export interface CaptureOptions extends Amendment, EntryOptions, Part {
+	/** The rest stays pending instead of being released. */
+	keep?: boolean;
+	/** Is force of a post, and also takes more than is pending, or an entry that has expired. */
+	force?: boolean;
+}
+export interface AdjustOptions extends Amendment, Part, Deadline {
+}
+type EntryName = string | {
+	paymentId: string;
+};
+export interface ReverseOptions extends Amendment, EntryOptions {
+}
+export interface RefundOptions extends ReverseOptions, Part {
+}
+/** One line of a pending entry. amount is what is still pending. */
+export interface PendingPosting extends Posting<string> {
+	captured: string;
+	released: string;
+}
+/** A pending entry in the ledger, also after it has ended. */
+export interface PendingEntry {
+	/** The log index of the command that placed it. */
+	index: number;
+	client: string | null;
+	reference: string;
+	holder: string | null;
+	state: "pending" | "captured" | "voided" | "expired";
+	scheduled: boolean;
+	expires_at: string | null;
+	memo: string | null;
+	tags: Record<string, string>;
+	committed_at: string;
+	ended_index: number | null;
+	/** Why a scheduled payment expired instead of being captured. */
+	code: string | null;
+	postings: PendingPosting[];
+	/** As in a PostedEntry; absent from a gateway of an earlier release. */
+	life?: PaymentEvent[];
+}
+interface Write {
+	text: string;
+	method: string;
+	path: string;
+	body: object;
+	needs?: string;
+	rules?: number;
+	paysAgain?: boolean;
+	unsetReference?: boolean;
+}
+declare abstract class Commands<T> {
+	/** make checks the arguments. It is called here, so that an asynchronous method can reject. */
+	protected abstract write(options: Keyed, make: () => Write): T;
+	/** Posts a journal entry. With a reference, a repeated call returns the first outcome. */
+	post(postings: readonly Posting[], options?: PostOptions): T;
+	/** Sends a journal command or calls a function, with an argument in the place of each ?:
+	 * `call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10n)`. */
+	call(command: string | Call, ...args: Argument[]): T;
+	/** Sends a command of any language as it is written. Values belong in call. */
+	command(text: string, options?: Keyed): T;
+	/** Posts an earlier entry with debit and credit swapped. */
+	reverse(reverses: EntryName, options?: ReverseOptions): T;
+	/** Reverses a part of an entry: an amount, or postings with the sides of the refund. */
+	refund(entry: EntryName, options: RefundOptions): T;
+	/** Sets a tag of a journal entry or a pending entry. An empty value removes it. */
+	tag(entry: string, key: string, value: string, options?: Amendment): T;
+	/** Reserves the money of an entry. It changes no balance. */
+	postPending(postings: readonly Posting[], options: PendingOptions): T;
+	/** Posts the pending entry whose reference is entry, or a part of it. */
+	capture(entry: string, options?: CaptureOptions): T;
+	/** Sets what is pending of an entry from now on, its deadline, or both. */
+	adjust(entry: string, options: AdjustOptions): T;
+	/** Releases all that is left of a pending entry. */
+	void(entry: string, options?: Amendment): T;
+	/** Creates an account. */
+	openAccount(name: string, options?: NewAccount): T;
+	/** Changes the given settings of an account. A tag with an empty value is removed. */
+	setAccount(name: string, options: AccountChange): T;
+}
+/** What a gateway says instead of an answer. */
+export declare class Problem extends Error {
+	/** The HTTP status; 0 if there is none. */
+	status: number;
+	/** The problem's JSON. */
+	details: {
+		title?: string;
+		hint?: string;
+		code?: string;
+		reason?: string;
+		entry?: number;
+	};
+	/** The milliseconds of the header Retry-After. */
+	retryAfter: number;
+}
+/** There is no answer now. What was asked for may have happened: a proxy says this, too. */
+export declare class Unavailable extends Problem {
+}
+/** The command is not in the log and never will be: a verified receipt shows another command under
+ * its request number. It is safe to sign it again. */
+export declare class NumberUsed extends Problem {
+	status: number;
+}
+/** The gateway says that the request number is too old to be used. No receipt can prove that, so a
+ * dishonest gateway may have executed the command. */
+export declare class NumberTooOld extends Problem {
+	status: number;
+}
+/** The reference is that of a pending entry, which has moved no money under it.
+ * Ledger.lookupPending returns its state. */
+export declare class PendingReference extends Problem {
+	status: number;
+}
+/** Nobody said what became of a command: it may be in the ledger, or get there later. Call again
+ * with the same reference. Without one, submit(err.payload) sends the same bytes again. If the
+ * gateway signs, the payload is empty: repeat the call with err.idempotencyKey. */
+export declare class Unknown extends Error {
+	readonly payload: Uint8Array;
+	readonly idempotencyKey?: string | undefined;
+	constructor(payload: Uint8Array, cause: unknown, idempotencyKey?: string | undefined);
+}
+/** A SQL statement with its settings. */
+export interface Question {
+	sql: string;
+	/** The log index to read at; without one, the newest. */
+	at?: number;
+	dialect?: "juno" | "postgres";
+	/** A name such as Asia/Tokyo; without one, UTC. */
+	timezone?: string;
+	/** For queryReceipt: accept a receipt with the setting scope, as a limited token gets it. */
+	limited?: boolean;
+}
+/** What became of a command that is in the log. */
+export interface Outcome {
+	status: "applied" | "refused";
+	index: number;
+	time: string;
+	client: string;
+	request: string;
+	code?: string;
+	message?: string;
+	value?: string;
+	gas?: number;
+	replayed?: boolean;
+	/** Of an atomic batch: the place of the refused entry, from 0. */
+	entry?: number;
+	/** The signed command in base64, of a batch the first, unless the gateway signed. */
+	command?: string;
+}
+/** Collects commands for Ledger.applyAll or applyEach. It has the typed writes of a Ledger. */
+export declare class Batch extends Commands<void> {
+	private readonly list;
+	get length(): number;
+	protected write(options: Keyed, make: () => Write): void;
+}
 export type Hex = string;
 /** The evidence is not what it should be: nothing is proven. */
 export declare class Refused extends Error {
@@ -41,96 +331,6 @@ declare class Reader {
 }
 /** Reads one thing, and wants nothing behind it. */
 export declare function whole<T>(data: Uint8Array, read: (r: Reader) => T): T;
-/** An exact amount: "12.50", the ratio "1%3", or 12n. Never a number, which would round. */
-export type Amount = string | bigint;
-export type Kind = "asset" | "liability" | "equity" | "income" | "expense";
-/** One line of a journal entry. debit and credit make one. */
-export interface Posting<A extends Amount = Amount> {
-	account: string;
-	side: "debit" | "credit";
-	amount: A;
-	currency: string;
-}
-/** Returns a posting that lowers the stored balance of an account. */
-export declare function debit(account: string, amount: Amount, currency: string): Posting;
-/** Returns a posting that raises the stored balance of an account. */
-export declare function credit(account: string, amount: Amount, currency: string): Posting;
-interface WriteOptions {
-	tags?: Record<string, string>;
-	/** A call that repeats this key returns the first outcome. */
-	idempotencyKey?: string;
-}
-export interface EntryOptions extends WriteOptions {
-	/** Names the entry's payments, and is unique in the ledger. */
-	id?: string;
-	/** A call that repeats this reference returns the first outcome. */
-	reference?: string;
-	/** YYYY-MM-DD; by default the day of the commit, in UTC. */
-	date?: string;
-	memo?: string;
-}
-/** An entry for Ledger.postAll. */
-export interface NewEntry extends Omit<EntryOptions, "idempotencyKey"> {
-	postings: readonly Posting[];
-}
-interface AccountSettings extends WriteOptions {
-	kind?: Kind;
-	/** The lowest balance, by currency. */
-	floor?: "none" | "0" | Record<string, Amount>;
-	/** The highest balance, by currency. */
-	ceiling?: "none" | Record<string, Amount>;
-	/** The only currencies that the account takes. */
-	currencies?: "any" | readonly string[];
-}
-export interface NewAccount extends AccountSettings {
-	owner?: string;
-}
-export interface AccountChange extends AccountSettings {
-	status?: "open" | "blocked" | "frozen" | "closed";
-}
-/** An entry that Ledger.lookup found. */
-export interface PostedEntry {
-	index: number;
-	client: string | null;
-	/** null if only its group has one. */
-	reference: string | null;
-	date: string;
-	memo: string | null;
-	tags: Record<string, string>;
-	/** The reference of the entry that this one reverses. */
-	reverses: string | null;
-	/** The log index of the entry that reverses this one. */
-	reversed_by: number | null;
-	committed_at: string;
-	postings: Posting<string>[];
-	/** Absent unless it was posted with one. */
-	id?: string;
-}
-/** What an account holds in one currency. book_balance has the sign of the account's kind. */
-export interface Balance {
-	account: string;
-	kind: Kind | null;
-	currency: string;
-	balance: string;
-	book_balance: string;
-	/** These three are absent at a date, and from a gateway of an earlier release. */
-	pending_debits?: string;
-	pending_credits?: string;
-	/** balance less pending_debits. */
-	available?: string;
-}
-/** The value of a parameter. A number is an integer. In the call of a function a string is a text,
- * so an amount with decimals is `{ type: "amount", value: "2.50" }` there, as in a query. */
-export type Argument = string | bigint | number | boolean | null | Date | Uint8Array | {
-	type: "amount";
-	value: Amount;
-};
-/** A command with a ? for each argument. */
-export interface Call {
-	text: string;
-	/** A call that repeats this key returns the first outcome. */
-	idempotencyKey?: string;
-}
 /** Returns the sentences that an export proves, or throws Refused. ledger is the hash of the ledger
  * that it must be of. */
 export declare function verifyExport(file: Uint8Array, ledger?: Hex): string[];
@@ -595,56 +795,6 @@ declare function readAnswer(r: Reader): {
 };
 /** Returns the number of the language to sign a command with. */
 export declare function languageOf(command: string): number;
-/** What a gateway says instead of an answer. */
-export declare class Problem extends Error {
-	/** The HTTP status; 0 if there is none. */
-	status: number;
-	/** The problem's JSON. */
-	details: {
-		title?: string;
-		hint?: string;
-		code?: string;
-		reason?: string;
-		entry?: number;
-	};
-}
-/** There is no answer now. What was asked for may have happened: a proxy says this, too. */
-export declare class Unavailable extends Problem {
-}
-/** The command is not in the log and never will be: a verified receipt shows another command under
- * its request number. It is safe to sign it again. */
-export declare class NumberUsed extends Problem {
-	status: number;
-}
-/** The gateway says that the request number is too old to be used. No receipt can prove that, so a
- * dishonest gateway may have executed the command. */
-export declare class NumberTooOld extends Problem {
-	status: number;
-}
-/** The reference is that of a pending entry, which has moved no money under it.
- * Ledger.lookupPending returns its state. */
-export declare class PendingReference extends Problem {
-	status: number;
-}
-/** Nobody said what became of a command: it may be in the ledger, or get there later. Call again
- * with the same reference. Without one, submit(err.payload) sends the same bytes again. If the
- * gateway signs, the payload is empty: repeat the call with err.idempotencyKey. */
-export declare class Unknown extends Error {
-	readonly payload: Uint8Array;
-	readonly idempotencyKey?: string | undefined;
-	constructor(payload: Uint8Array, cause: unknown, idempotencyKey?: string | undefined);
-}
-/** A SQL statement with its settings. */
-export interface Question {
-	sql: string;
-	/** The log index to read at; without one, the newest. */
-	at?: number;
-	dialect?: "juno" | "postgres";
-	/** A name such as Asia/Tokyo; without one, UTC. */
-	timezone?: string;
-	/** For queryReceipt: accept a receipt with the setting scope, as a limited token gets it. */
-	limited?: boolean;
-}
 interface Entry$1 {
 	index: number;
 	time: string;
@@ -668,6 +818,22 @@ interface Entry$1 {
 	journal?: JournalEntry[];
 	/** With `journal: "all"`: what happened to pending entries. Captures are in journal. */
 	pending?: PendingEvent[];
+	/** With `pending: "all"`: every change of a pending entry. */
+	pending_changes?: PendingChange[];
+}
+export interface PendingChange extends Omit<PendingEvent, "event"> {
+	event: PendingEvent["event"] | "captured" | "failed";
+	holder: string;
+	/** These are as after the change. */
+	state: PendingEntry["state"];
+	expires_at?: string;
+	scheduled?: boolean;
+	/** Why a scheduled payment has failed. */
+	code?: string;
+	/** delta is the change of the pending amount; captured and released are of this change. */
+	postings: (PendingPosting & {
+		delta: string;
+	})[];
 }
 export interface PendingEvent {
 	event: "placed" | "adjusted" | "voided" | "expired";
@@ -684,6 +850,9 @@ export interface JournalEntry {
 	/** The reference of the pending entry that it captures, and the client that placed that. */
 	captures?: string;
 	captures_actor?: string;
+	/** With `pending: "all"`: the client of the reversed entry if that is another, and force. */
+	reverses_actor?: string;
+	force?: boolean;
 	postings: {
 		account: string;
 		side: "debit" | "credit";
@@ -691,60 +860,31 @@ export interface JournalEntry {
 		currency: string;
 	}[];
 }
-interface Deadline {
-	/** A string has its zone: "2027-01-08T12:00:00Z". */
-	until?: Date | string;
-	/** From the commit, in seconds, minutes, hours or days: "7 days". */
-	duration?: string;
-}
-interface Part {
-	amount?: Amount;
-	currency?: string;
-	postings?: readonly Posting[];
-}
-export interface PendingOptions extends Omit<EntryOptions, "id" | "date">, Deadline {
-	/** Names the entry when it is captured, adjusted or voided. */
-	reference: string;
-	/** The client that captures or voids it; by default this one. */
-	holder?: string;
-	/** Captures the entry at its deadline. Otherwise it expires then. */
-	scheduled?: boolean;
-}
-/** The options of a command about an earlier entry. The reference is the command's own. */
-export interface Amendment extends Omit<EntryOptions, "id" | "date" | "tags"> {
-	/** The client that posted the earlier entry; by default this one. */
-	of?: string;
-}
-export interface CaptureOptions extends Amendment, EntryOptions, Part {
-	/** The rest stays pending instead of being released. */
-	keep?: boolean;
-}
-export interface AdjustOptions extends Amendment, Part, Deadline {
-}
-export interface RefundOptions extends EntryOptions, Part {
-}
-/** One line of a pending entry. amount is what is still pending. */
-export interface PendingPosting extends Posting<string> {
-	captured: string;
-	released: string;
-}
-/** A pending entry in the ledger, also after it has ended. */
-export interface PendingEntry {
-	/** The log index of the command that placed it. */
+/** A debit or a credit of an account. */
+export interface AccountPosting {
 	index: number;
+	side: "debit" | "credit";
+	amount: string;
+	currency: string;
+	balance_after: string;
+	/** null if it is hidden from a limited reader. */
 	client: string | null;
-	reference: string;
-	holder: string | null;
-	state: "pending" | "captured" | "voided" | "expired";
-	scheduled: boolean;
-	expires_at: string | null;
+	reference: string | null;
+	date: string;
 	memo: string | null;
-	tags: Record<string, string>;
 	committed_at: string;
-	ended_index: number | null;
-	/** Why a scheduled payment expired instead of being captured. */
-	code: string | null;
-	postings: PendingPosting[];
+}
+/** The amount that a pending entry still has on one side of an account, in one currency. */
+export interface OpenHold {
+	index: number;
+	reference: string;
+	side: "debit" | "credit";
+	amount: string;
+	currency: string;
+	/** null, like holder, if it is hidden from a limited reader. */
+	client: string | null;
+	holder: string | null;
+	expires_at: string | null;
 }
 export declare function goodSignature(key: Hex, message: Uint8Array, signature: Uint8Array): boolean;
 /** A client's key: the secret seed, and the id of the public key. */
@@ -754,22 +894,18 @@ export interface Key {
 }
 /** Reads the text of a key file. */
 export declare function readKey(text: string): Key;
-/** What became of a command that is in the log. */
-export interface Outcome {
+/** The result that a command would have now. */
+export interface Trial {
 	status: "applied" | "refused";
-	index: number;
-	time: string;
-	client: string;
-	request: string;
 	code?: string;
 	message?: string;
 	value?: string;
-	gas?: number;
-	replayed?: boolean;
-	/** Of postAll: the place of the refused entry, from 0. */
-	entry?: number;
-	/** The signed command in base64, of a batch the first, unless the gateway signed. */
-	command?: string;
+	/** Items of the state, such as bal/alice/USD. null stands for the absence of one. */
+	changes: {
+		item: string;
+		before: string | null;
+		after: string | null;
+	}[];
 }
 export interface Options {
 	/** The key that signs commands: readKey. Without one, the gateway signs the typed writes. */
@@ -778,27 +914,41 @@ export interface Options {
 	token?: string;
 	/** The hash of the ledger, if you know it. */
 	ledger?: Hex;
+	/** Limits each call, with its retries, in milliseconds. */
+	timeout?: number;
 }
-export declare class Ledger {
-	readonly url: string;
+export interface CallOptions extends Pick<Options, "timeout"> {
+	/** Ends calls. A write that may have been sent then throws Unknown. */
+	signal?: AbortSignal;
+	/** Further keys that sign each write. */
+	cosigners?: readonly Key[];
+}
+export declare class Ledger extends Commands<Promise<Outcome>> {
 	private readonly gateway;
 	private readonly key;
 	readonly hash: Hex;
-	private next;
-	private atomic;
+	private readonly numbers;
+	private readonly rules;
 	private readonly outcomes;
 	private readonly turns;
+	private cosigners;
 	private constructor();
-	/** Connects to a gateway, such as http://127.0.0.1:7180. */
-	static open(url: string, options?: Options): Promise<Ledger>;
-	/** next_request may be up to 1,024 beyond the highest, to separate new workers. */
-	private numbers;
+	/** Connects to a gateway, such as http://127.0.0.1:7180, or to any of several. */
+	static open(url: string | readonly string[], options?: Options): Promise<Ledger>;
+	/** The address that the next request goes to. */
+	get url(): string;
+	/** Returns the ledger with other options. Both share their request numbers, and this is cheap
+	 * enough for a single call. */
+	withOptions(options: CallOptions): Ledger;
+	private withLimit;
+	/** Returns the ledger with the deadline of a call that begins now. */
+	private started;
 	/** Continues after the client's highest number, if that is at least lag ahead. */
 	private skipUsedNumbers;
 	/** Returns the bytes of a command. They can be submitted again and again, and run once. */
 	sign(text: string, language?: number, expires?: number): Uint8Array;
 	/** Returns what became of a signed command or batch. Throws Problem if it is not in the log, and
-	 * Unknown if nobody answers within some seconds. */
+	 * Unknown if nobody answers in time. */
 	submit(payload: Uint8Array, tries?: number): Promise<Outcome>;
 	/** Signs a command and submits it. It signs again only if that cannot execute the command twice:
 	 * another one provably has its number, or it has a reference. */
@@ -807,42 +957,45 @@ export declare class Ledger {
 	private renumbering;
 	/** Is send for an atomic batch. */
 	private sendBatch;
-	private requireAtomic;
-	private write;
-	/** Posts a journal entry. With a reference, a repeated call returns the first outcome. */
-	post(postings: readonly Posting[], options?: EntryOptions): Promise<Outcome>;
+	private requireRules;
+	protected write(options: Keyed, make: () => Write): Promise<Outcome>;
+	private sendWrite;
+	/** Sends a write that the gateway signs. */
+	private haveSigned;
+	/** Has the typed writes, which here change nothing and return the result they would have:
+	 * `(await ledger.dryRun.capture("auth-1")).status`. */
+	get dryRun(): Commands<Promise<Trial>>;
 	/** Posts up to 110,000 journal entries, all or none. If one is refused, the outcome's entry is
 	 * its place. */
-	postAll(entries: readonly NewEntry[], options?: {
-		idempotencyKey?: string;
-	}): Promise<Outcome>;
-	/** Sends a journal command or calls a function, with an argument in the place of each ?:
-	 * `call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10n)`. */
-	call(command: string | Call, ...args: Argument[]): Promise<Outcome>;
-	/** Posts the entry whose reference is reverses, with debit and credit swapped. */
-	reverse(reverses: string, options?: EntryOptions): Promise<Outcome>;
-	/** Reverses a part of an entry: an amount, or postings with the sides of the refund. */
-	refund(entry: string, options: RefundOptions): Promise<Outcome>;
-	/** Sets a tag of a journal entry or a pending entry. An empty value removes it. */
-	tag(entry: string, key: string, value: string, options?: Amendment): Promise<Outcome>;
-	/** Reserves the money of an entry. It changes no balance. */
-	postPending(postings: readonly Posting[], options: PendingOptions): Promise<Outcome>;
-	/** Posts the pending entry whose reference is entry, or a part of it. */
-	capture(entry: string, options?: CaptureOptions): Promise<Outcome>;
-	/** Sets what is pending of an entry from now on, its deadline, or both. */
-	adjust(entry: string, options: AdjustOptions): Promise<Outcome>;
-	/** Releases all that is left of a pending entry. */
-	void(entry: string, options?: Amendment): Promise<Outcome>;
-	/** Creates an account. */
-	openAccount(name: string, options?: NewAccount): Promise<Outcome>;
-	/** Changes the given settings of an account. A tag with an empty value is removed. */
-	setAccount(name: string, options: AccountChange): Promise<Outcome>;
-	private get;
-	/** Returns the balances of one account or of all, through a date and at a log index. */
+	postAll(entries: readonly NewEntry[], options?: Keyed): Promise<Outcome>;
+	/** Applies up to 110,000 commands of any kind in order, all or none. If one is refused, the
+	 * outcome's entry is its place. */
+	applyAll(batch: Batch, options?: Keyed): Promise<Outcome>;
+	/** asGroup signs the writes as one command if they fit. */
+	private sendAll;
+	/** Applies up to 10,000 commands, and returns the outcome of each. A refusal does not stop the
+	 * others. After Unknown, some may have been applied. */
+	applyEach(batch: Batch, options?: Keyed): Promise<Outcome[]>;
+	/** Returns one balance, which is zero if the account never held the currency. Throws Problem if
+	 * the account or the currency does not exist. */
+	balance(account: string, currency: string, options?: {
+		at?: number;
+	}): Promise<Balance>;
+	/** Returns the balances of one account or of all, through a date and at a log index. Warns of an
+	 * account that does not exist. */
 	balances(account?: string, options?: {
 		date?: string;
 		at?: number;
 	}): Promise<Balance[]>;
+	/** Yields the postings of an account from the log index start through at, oldest first. */
+	postings(account: string, options?: {
+		start?: number;
+		at?: number;
+	}): AsyncGenerator<AccountPosting, void>;
+	/** Yields the amounts that are pending on an account, oldest first. */
+	openHolds(account: string, options?: {
+		at?: number;
+	}): AsyncGenerator<OpenHold, void>;
 	/** Returns the entries that have a reference, or whose group has it. Throws PendingReference if
 	 * only a pending entry has it. */
 	lookup(reference: string, { client, at }?: {
@@ -856,20 +1009,26 @@ export declare class Ledger {
 	}): Promise<PendingEntry[]>;
 	/** Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3". */
 	query(sql: string | Question, ...args: unknown[]): Promise<unknown[][]>;
+	/** Is query, with each row as an object by column name. */
+	rows(sql: string | Question, ...args: unknown[]): Promise<Record<string, unknown>[]>;
 	/** Runs a statement as query does, and returns the text of its receipt; verifyQuery returns the
 	 * rows. Throws Refused unless it proves this statement with these arguments and settings. */
 	queryReceipt(sql: string | Question, ...args: unknown[]): Promise<string>;
 	/** Returns the text of the receipt of an entry; verify says what it proves. Throws Refused if it
 	 * is of another entry, or contradicts a recent outcome that has this index. */
 	receipt(index: number): Promise<string>;
+	/** Returns a receipt that agrees with some outcomes, as text and parsed. */
+	private agreeingReceipt;
 	/** Proves that the command that was sent is in the log, with the result of its outcome. Returns
 	 * the sentences of verify, or throws Refused. */
 	prove(outcome: Outcome, witnesses?: string[], least?: number): Promise<string[]>;
 	/** Yields every entry from one on, for ever. Throws Refused if one is left out, or differs from
 	 * the bytes that its hash covers. proveEntry shows that the chain is the ledger's. With
-	 * `journal: "all"`, every entry that moved money has its postings. */
-	follow(index?: number, { journal }?: {
+	 * `journal: "all"`, every entry that moved money has its postings. `pending: "all"` includes
+	 * that, and adds pending_changes: every change of a pending entry, with its amounts. */
+	follow(index?: number, { journal, pending }?: {
 		journal?: "all";
+		pending?: "all";
 	}): AsyncGenerator<Entry$1, never>;
 	/** Proves that an entry from follow is in the log, and with it all that were yielded before it.
 	 * Returns the sentences of verify, or throws Refused. */
@@ -911,6 +1070,28 @@ export declare function isQueryReceipt(receipt: Uint8Array | string): boolean;
 /** Returns what a query receipt proves, or throws Refused. The parameters are those of verify.
  * Witnesses attest the position, and not the rows. */
 export declare function verifyQuery(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array, known?: string): ProvenQuery;
+/** A new ledger behind a gateway, with a clock that moves only when the test advances it. */
+export declare class Scratch {
+	private readonly gateway;
+	private readonly clients;
+	private newest;
+	private constructor();
+	/** Starts the program juno. The first client is the operator, as whom the gateway signs for
+	 * callers without a key. */
+	static start(clients?: readonly string[], { program }?: {
+		program?: string;
+	}): Promise<Scratch>;
+	get url(): string;
+	get now(): Date;
+	key(client: string): Key;
+	/** Connects with the key of a client. */
+	ledger(client: string): Promise<Ledger>;
+	/** Moves the clock by a duration such as "7 days", and waits until the pending entries that are
+	 * due by then have ended. */
+	advance(duration: string): Promise<void>;
+	/** Stops the gateway, which deletes the ledger. */
+	close(): Promise<void>;
+}
 /** The receipt proves its entry, but too few voters signed its result. */
 export declare class UnprovenResult extends Refused {
 	/** The sentences about the entry. */

@@ -14,12 +14,33 @@ function argument(arg) {
   return arg?.type === "bytes" ? Buffer.from(arg.value, "hex") : arg;
 }
 
-async function call({ ledger: n, method, args, options }) {
-  const ledger = ledgers[n];
+const readKey = (path) => juno.readKey(readFileSync(path, "utf8"));
+
+async function call(ledger, method, args, options) {
   const all = [];
+  if (options.timeout) options.timeout *= 1000;
+  if (options.payment_id) args = [{ paymentId: options.payment_id }];
+  delete options.payment_id;
   switch (method) {
+    case "with_options": {
+      const cosigners = options.cosigners?.map(readKey);
+      return call(ledger.withOptions({ ...options, cosigners }), ...args[0]);
+    }
+    case "dry_run":
+      return call(ledger.dryRun, ...args[0]);
+    case "postings":
+    case "open_holds":
+      for await (const row of ledger[camel(method)](args[0], options)) all.push(row);
+      return all;
+    case "apply_all":
+    case "apply_each": {
+      const batch = new juno.Batch();
+      for (const inner of args) await call(batch, ...inner);
+      args = [batch];
+      break;
+    }
     case "open": {
-      const key = options.key && juno.readKey(readFileSync(options.key, "utf8"));
+      const key = options.key && readKey(options.key);
       return ledgers.push(await juno.Ledger.open(args[0], { ...options, key })) - 1;
     }
     case "follow":
@@ -41,7 +62,7 @@ async function call({ ledger: n, method, args, options }) {
         while (!done) all.push(await ledger.send(args[1]));
       };
       const workers = Array.from({ length: 4 }, work);
-      const batch = call({ ledger: n, method: "post_all", args, options });
+      const batch = call(ledger, "post_all", args, options);
       await Promise.all([...workers, batch.finally(() => (done = true))]);
       return all.length;
     }
@@ -69,7 +90,7 @@ async function call({ ledger: n, method, args, options }) {
   if (options.postings) options.postings = postings(options.postings);
   if (options.until) options.until = argument(options.until);
   const named = Object.entries(options).map(([name, value]) => [camel(name), value]);
-  if (method === "balances") args = [args[0] ?? undefined];
+  if (method === "balances" && named.length) args = [args[0] ?? undefined];
   if (named.length || method === "set_account") args.push(Object.fromEntries(named));
   return ledger[camel(method)](...args);
 }
@@ -80,11 +101,12 @@ function kindOf(err) {
   if (err instanceof juno.NumberTooOld) return "NumberTooOld";
   if (err instanceof juno.PendingReference) return "PendingReference";
   const kinds = ["UnprovenResult", "Refused", "NumberUsed", "Unavailable", "Problem", "Unknown"];
-  return kinds.find((kind) => err instanceof juno[kind]);
+  return kinds.find((kind) => err instanceof juno[kind]) ?? err.name;
 }
 
 for await (const line of createInterface({ input: process.stdin })) {
-  const answer = await call(JSON.parse(line)).then(
+  const { ledger, method, args, options } = JSON.parse(line);
+  const answer = await call(ledgers[ledger], method, args, options).then(
     (result) => ({ result }),
     (err) => ({ error: `${kindOf(err)}: ${err.message}` }),
   );

@@ -15,10 +15,13 @@ import juno
 
 def plain(value: Any) -> Any:
     """Returns the JSON of a result, as the TypeScript client has it."""
-    if isinstance(value, juno.Posting | juno.JournalEntry | juno.Balance | juno.PendingEntry):
-        absent = "id", "pending_debits", "pending_credits", "available"
-        fields = dataclasses.asdict(value).items()
-        return {k: v for k, v in fields if v is not None or k not in absent}
+    if dataclasses.is_dataclass(value):
+        fields = vars(value)
+        optional = {"id", "pending_debits", "pending_credits", "available", "force", "life"}
+        if isinstance(value, juno.PaymentEvent):
+            optional |= {"client", "reference", "of", "expires_at"}
+        absent = [k for k, v in fields.items() if v is None or v is False or v == []]
+        return {k: v for k, v in fields.items() if k not in optional or k not in absent}
     if isinstance(value, Fraction):
         return f"{value.numerator}%{value.denominator}"
     if isinstance(value, Decimal):
@@ -41,9 +44,20 @@ def argument(arg: Any) -> Any:
     return Decimal(arg["value"]) if arg["type"] == "amount" else bytes.fromhex(arg["value"])
 
 
-def call(ledger: juno.Ledger, method: str, args: list[Any], options: dict[str, Any]) -> Any:
+def call(ledger: Any, method: str, args: list[Any], options: dict[str, Any]) -> Any:
     if method == "follow":
         return list(itertools.islice(ledger.follow(args[0], **options), args[1]))
+    if method == "with_options":
+        return call(ledger.with_options(**options), *args[0])
+    if method == "dry_run":
+        return call(ledger.dry_run, *args[0])
+    if method in ("postings", "open_holds"):
+        return list(getattr(ledger, method)(*args, **options))
+    if method in ("apply_all", "apply_each"):
+        batch_of_calls = juno.Batch()
+        for inner in args:
+            call(batch_of_calls, *inner)
+        args = [batch_of_calls]
     if method == "send_concurrently":
         with concurrent.futures.ThreadPoolExecutor(args[1]) as threads:
             return list(threads.map(ledger.send, [args[0]] * args[2]))
@@ -86,7 +100,7 @@ def main() -> None:
                 answer = {"result": call(ledgers[c["ledger"]], c["method"], c["args"], c["options"])}
         except (TypeError, ValueError) as err:
             answer = {"error": f"Invalid: {err}"}
-        except (juno.Refused, juno.Problem, juno.Unknown) as err:
+        except (juno.Refused, juno.Problem, juno.Unknown, TimeoutError) as err:
             answer = {"error": f"{type(err).__name__}: {err}"}
         print(json.dumps(answer, default=plain), flush=True)
 

@@ -1,11 +1,13 @@
-// Journal entries that apply all or not at all.
+// Many commands in one call.
 
 import { utf8 } from "./bytes.ts";
-import type { NewEntry } from "./journal.ts";
+import { Commands } from "./commands.ts";
+import type { Keyed, NewEntry } from "./journal.ts";
 import type { Outcome } from "./submission.ts";
-import { post, type Write } from "./writes.ts";
+import { asStatement, isGroup, post, type Write } from "./writes.ts";
 
 const ENTRIES_MAX = 110_000;
+export const EACH_ENTRIES_MAX = 10_000;
 const TEXT_BYTES_MAX = 15 << 20;
 const GROUP_TEXT_BYTES_MAX = 65_000; // the rest of a command is for an idempotency key
 
@@ -21,30 +23,62 @@ function entryWrite(entry: NewEntry, i: number): Write {
   }
 }
 
-/** Returns the write of each entry of a batch. */
-export function entryWrites(entries: readonly NewEntry[]): Write[] {
-  const all: Write[] = [];
-  let size = 0;
-  for (const [i, entry] of entries.entries()) {
-    const write = entryWrite(entry, i);
-    size += utf8(write.text).length;
-    if (i === ENTRIES_MAX || size > TEXT_BYTES_MAX) {
+/** The writes of a batch, within its limits. */
+class WriteList {
+  readonly all: Write[] = [];
+  private size = 0;
+
+  add(write: Write): void {
+    const size = this.size + utf8(write.text).length;
+    if (this.all.length === ENTRIES_MAX || size > TEXT_BYTES_MAX) {
       throw new RangeError(`a batch holds at most ${ENTRIES_MAX} entries, 15 MiB of text`);
     }
-    all.push(write);
+    this.all.push(write);
+    this.size = size;
   }
-  if (!all.length) throw new RangeError("a batch has no entries");
-  return all;
 }
 
-const statements = (all: Write[]) => all.map((write) => write.text).join("; ");
+/** Collects commands for Ledger.applyAll or applyEach. It has the typed writes of a Ledger. */
+export class Batch extends Commands<void> {
+  private readonly list = new WriteList();
 
-export const fitsGroup = (all: Write[]) => utf8(statements(all)).length <= GROUP_TEXT_BYTES_MAX;
+  get length(): number {
+    return this.list.all.length;
+  }
+
+  protected write(options: Keyed, make: () => Write): void {
+    const write = make();
+    if ("idempotencyKey" in options) throw new TypeError("only the batch has an idempotencyKey");
+    this.list.add(write);
+  }
+}
+
+export function writesOf(batch: Batch): Write[] {
+  if (!(batch instanceof Batch)) throw new TypeError("want a Batch");
+  return [...batch["list"].all];
+}
+
+/** Returns the write of each entry of a batch. */
+export function entryWrites(entries: readonly NewEntry[]): Write[] {
+  const list = new WriteList();
+  for (const [i, entry] of entries.entries()) list.add(entryWrite(entry, i));
+  return list.all;
+}
+
+const statements = (all: Write[]) => all.map((write) => asStatement(write.text)).join("; ");
+
+export const fitsGroup = (all: Write[]) =>
+  !all.some((write) => isGroup(write.text)) && utf8(statements(all)).length <= GROUP_TEXT_BYTES_MAX;
+
+/** Gateways of earlier releases take journal entries only as JSON, and nothing else. */
+export const batchBody = (all: Write[]) => ({
+  entries: all.map((w) => (w.path === "/v1/journal" ? w.body : { type: "command", text: w.text })),
+});
 
 /** Returns writes as a batch for the gateway to sign, and as a group if the client signs. */
 export function batchWrite(all: Write[]): Write {
-  const body = { entries: all.map((write) => write.body) };
-  return { text: `Group { ${statements(all)} }`, method: "POST", path: "/v1/batches", body };
+  const text = `Group { ${statements(all)} }`;
+  return { text, method: "POST", path: "/v1/batches", body: batchBody(all) };
 }
 
 /** Names the refused entry of a group as the gateway names that of a batch. */

@@ -9,7 +9,7 @@ import { findRequest, taggedRequest, type Outcome } from "./submission.ts";
 
 /** Returns the receipt of an entry, as text and parsed. Its signatures are not checked. */
 export async function fetchReceipt(gateway: Gateway, ledger: Hex, index: number) {
-  const text = await (await gateway.open(`/v1/entries/${index}/receipt`)).text();
+  const { text } = await gateway.send(`/v1/entries/${index}/receipt`);
   const r = readReceipt(utf8(text));
   want(r.genesis.ledger === ledger, `the receipt is of ledger ${r.genesis.ledger}`);
   want(r.entry.index === BigInt(index), `the receipt is of entry ${r.entry.index}, not ${index}`);

@@ -66,7 +66,8 @@ class Template {
     for (let token = this.take(); token; token = this.take()) {
       if (isValue(token)) {
         const value = this.value(token);
-        if (value === null && OMITTED_BY_NULL.includes(words.at(-1)!)) {
+        const optional = OMITTED_BY_NULL.includes(words.at(-1)!) && words.at(-2) !== "Reverse";
+        if (value === null && optional) {
           words.pop();
           shape.pop();
           continue;

@@ -2,6 +2,8 @@
 
 import { fetchReceipt } from "./binding.ts";
 import { hash, Newer, Refused, unhex, want, whole, type Hex } from "./bytes.ts";
+import { isLost } from "./errors.ts";
+import { additionsMatch, withoutAdditions } from "./feed_changes.ts";
 import {
   hasIdempotencyKey,
   isDeadlineStep,
@@ -11,7 +13,9 @@ import {
   withoutIdempotencyKey,
 } from "./feed_journal.ts";
 import { chainHash, readCommand, TYPES } from "./formats.ts";
-import { pause, Unavailable, type Gateway } from "./gateway.ts";
+import { REQUEST_MILLIS_MAX, type Gateway } from "./gateway.ts";
+import type { PendingEntry, PendingPosting } from "./pending.ts";
+import { requestedPause, RETRY_AFTER_MAX, type Limit } from "./retries.ts";
 import { refuseNewerRules } from "./rules.ts";
 import { termText, timeText } from "./texts.ts";
 
@@ -38,6 +42,21 @@ export interface Entry {
   journal?: JournalEntry[];
   /** With `journal: "all"`: what happened to pending entries. Captures are in journal. */
   pending?: PendingEvent[];
+  /** With `pending: "all"`: every change of a pending entry. */
+  pending_changes?: PendingChange[];
+}
+
+export interface PendingChange extends Omit<PendingEvent, "event"> {
+  event: PendingEvent["event"] | "captured" | "failed";
+  holder: string;
+  /** These are as after the change. */
+  state: PendingEntry["state"];
+  expires_at?: string;
+  scheduled?: boolean;
+  /** Why a scheduled payment has failed. */
+  code?: string;
+  /** delta is the change of the pending amount; captured and released are of this change. */
+  postings: (PendingPosting & { delta: string })[];
 }
 
 export interface PendingEvent {
@@ -56,6 +75,9 @@ export interface JournalEntry {
   /** The reference of the pending entry that it captures, and the client that placed that. */
   captures?: string;
   captures_actor?: string;
+  /** With `pending: "all"`: the client of the reversed entry if that is another, and force. */
+  reverses_actor?: string;
+  force?: boolean;
   postings: { account: string; side: "debit" | "credit"; amount: string; currency: string }[];
 }
 
@@ -64,24 +86,34 @@ export async function* followLog(
   ledger: Hex,
   from: number,
   all: boolean,
+  changes: boolean,
 ): AsyncGenerator<Entry, never> {
   let index = Number(from);
-  const options = `follow=1&payload=1${all ? "&journal=all" : ""}`;
-  for (let before = index === 1 ? ledger : undefined; ; await pause(1000)) {
+  const options = `follow=1&payload=1${all ? "&journal=all" : ""}${changes ? "&pending=all" : ""}`;
+  for (let before = index === 1 ? ledger : undefined; ; ) {
+    let millis = 1000;
     try {
       const response = await gateway.open(`/v1/entries?from=${index}&${options}`);
       if (all && response.headers.get("Juno-Journal") !== "all") {
         await response.body!.cancel();
         throw new Refused("the gateway has postings of journal commands only: upgrade it");
       }
-      for await (const line of lines(response.body!)) {
+      if (changes && response.headers.get("Juno-Pending") !== "all") {
+        await response.body!.cancel();
+        throw new Refused("the gateway has no pending_changes: upgrade it and the nodes");
+      }
+      for await (const line of lines(response.body!, gateway.limit)) {
         const entry = refuseMalformed(index, () => checkLink(JSON.parse(line), index, before));
         // An older gateway has the bytes only in receipts.
         const lacking = entry.payload === undefined && entry.type === "command";
         const receipt = lacking ? (await fetchReceipt(gateway, ledger, index)).r : undefined;
         const signed = refuseMalformed(index, () => checkContent(entry, receipt?.entry.payload));
         try {
-          refuseMalformed(index, () => checkMovements(entry, all, signed));
+          refuseMalformed(index, () => {
+            checkMovements(changes ? withoutAdditions(entry) : entry, all, signed);
+            const matches = changes ? additionsMatch(entry, signed) : !entry.pending_changes;
+            want(matches, `the content of entry ${index} was altered`);
+          });
         } catch (err) {
           await refuseNewerRules(gateway, index);
           throw err;
@@ -90,9 +122,10 @@ export async function* followLog(
         yield entry;
       }
     } catch (err) {
-      // The first is what a connection that breaks gives.
-      if (!(err instanceof TypeError || err instanceof Unavailable)) throw err;
+      if (!isLost(err)) throw err;
+      millis = Math.min(Math.max(requestedPause(err), millis), RETRY_AFTER_MAX);
     }
+    await gateway.limit.pause(millis);
   }
 }
 
@@ -169,11 +202,11 @@ function checkMovements(entry: Entry, all: boolean, signed?: Signed): void {
 }
 
 /** Yields the lines of an answer that are not empty. */
-async function* lines(body: ReadableStream<Uint8Array>): AsyncGenerator<string> {
+async function* lines(body: ReadableStream<Uint8Array>, limit: Limit): AsyncGenerator<string> {
   const [reader, decoder] = [body.getReader(), new TextDecoder()];
   try {
     for (let rest = ""; ; ) {
-      const { done, value } = await reader.read();
+      const { done, value } = await limit.wait(reader.read(), REQUEST_MILLIS_MAX);
       if (done) return;
       const all = (rest + decoder.decode(value, { stream: true })).split("\n");
       rest = all.pop()!;

@@ -13,7 +13,7 @@ const KEYED_GROUP =
   /^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s;
 const SHORT_ESCAPES: Record<string, string> = { n: "\n", r: "\r", t: "\t" };
 const VERBS = ["Do", "Post", "Reverse", "Capture", "Adjust", "Void"];
-const PENDING_EVENTS: Record<string, string> = {
+export const PENDING_EVENTS: Record<string, string> = {
   pending: "placed",
   Adjust: "adjusted",
   Void: "voided",
@@ -21,7 +21,7 @@ const PENDING_EVENTS: Record<string, string> = {
 
 type Posting = JournalEntry["postings"][number];
 
-interface Statement {
+export interface Statement {
   /** That of a pending Post is "pending". */
   verb: string;
   /** The reference of the entry that it is about, and the client of that entry. */
@@ -32,6 +32,7 @@ interface Statement {
   postings: Posting[];
   amount?: Pick<Posting, "amount" | "currency">;
   runs?: boolean;
+  force?: boolean;
 }
 
 const unquote = (token: string) =>
@@ -106,7 +107,8 @@ export function isDeadlineStep({ journal, pending }: Entry, day: string): boolea
 function entryMatches(statement: Statement, told: JournalEntry, day: string): boolean {
   const expected: Fields = { date: day, ...statement.header };
   let { tags } = statement;
-  if (statement.verb === "Reverse") expected.reverses = statement.target;
+  // Only execution finds the reference of an entry that is named by a payment id.
+  if (statement.verb === "Reverse") expected.reverses = statement.target ?? told.reverses;
   if (statement.verb === "Capture") {
     [expected.captures, expected.captures_actor] = [statement.target, statement.of];
     expected.memo ??= told.memo;
@@ -130,7 +132,7 @@ function postingsMatch({ verb, amount, postings }: Statement, told: Posting[]): 
 }
 
 /** Says whether two lists have equal sums of the postings that agree in some fields. */
-function sameTotals(a: Posting[], b: Posting[], ...by: (keyof Posting)[]): boolean {
+export function sameTotals(a: Posting[], b: Posting[], ...by: (keyof Posting)[]): boolean {
   const differences = new Map<string, [bigint, bigint]>();
   for (const [i, p] of [...a, ...b].entries()) {
     const key = JSON.stringify(by.map((name) => p[name]));
@@ -149,13 +151,14 @@ function newStatement(verb: string, target?: string, of?: string): Statement {
 
 /** Yields the statements that move or reserve money. The caller stops at one that runs a program,
  * whose end the tokens do not show. */
-function* readStatements(text: string, client?: string): Generator<Statement> {
+export function* readStatements(text: string, client?: string): Generator<Statement> {
   const tokens = text.matchAll(TOKEN);
   const next = () => tokens.next().value?.[0] ?? "";
   // No other token equals a verb: names are quoted.
   for (let verb = next(); verb; verb = next()) {
     if (!VERBS.includes(verb)) continue;
-    const target = verb === "Do" || verb === "Post" ? undefined : unquote(next());
+    const name = verb === "Do" || verb === "Post" ? "" : next();
+    const target = name.startsWith('"') ? unquote(name) : undefined;
     const statement = newStatement(verb, target, client);
     for (let word = next(); !statement.runs && !["", ";", "}"].includes(word); word = next()) {
       readClause(statement, word, next);
@@ -167,6 +170,7 @@ function* readStatements(text: string, client?: string): Generator<Statement> {
 /** Reads the clause that begins with a word, if a feed line shows it. */
 function readClause(statement: Statement, word: string, next: () => string): void {
   if (word === "run") statement.runs = true;
+  if (word === "force") statement.force = true;
   if (word === "pending") statement.verb = word;
   if (word === "of") statement.of = unquote(next());
   if (word === "date") statement.header.date = next();

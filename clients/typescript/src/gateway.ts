@@ -1,99 +1,139 @@
-// HTTP requests to a gateway, and their errors.
+// HTTP requests to a gateway. fetch keeps the connections open for further requests.
 
-/** What a gateway says instead of an answer. */
-export class Problem extends Error {
-  /** The HTTP status; 0 if there is none. */
-  status = 0;
-  /** The problem's JSON. */
-  details: { title?: string; hint?: string; code?: string; reason?: string; entry?: number } = {};
-}
-
-/** There is no answer now. What was asked for may have happened: a proxy says this, too. */
-export class Unavailable extends Problem {}
-
-/** The command is not in the log and never will be: a verified receipt shows another command under
- * its request number. It is safe to sign it again. */
-export class NumberUsed extends Problem {
-  override status = 409;
-}
-
-/** The gateway says that the request number is too old to be used. No receipt can prove that, so a
- * dishonest gateway may have executed the command. */
-export class NumberTooOld extends Problem {
-  override status = 409;
-}
-
-/** The reference is that of a pending entry, which has moved no money under it.
- * Ledger.lookupPending returns its state. */
-export class PendingReference extends Problem {
-  override status = 409;
-}
-
-/** Nobody said what became of a command: it may be in the ledger, or get there later. Call again
- * with the same reference. Without one, submit(err.payload) sends the same bytes again. If the
- * gateway signs, the payload is empty: repeat the call with err.idempotencyKey. */
-export class Unknown extends Error {
-  constructor(
-    readonly payload: Uint8Array,
-    cause: unknown,
-    readonly idempotencyKey?: string,
-  ) {
-    const again = idempotencyKey
-      ? `repeat the call with the idempotency key ${JSON.stringify(idempotencyKey)}`
-      : "submit the same payload again";
-    const advice = `call again with the same reference, or if it has none, ${again}`;
-    super(`the command may be in the ledger: ${advice}`, { cause });
-  }
-}
-
-export const pause = (millis: number) => new Promise((resolve) => setTimeout(resolve, millis));
+import type { Addresses } from "./addresses.ts";
+import { isLost, Problem, problemOf } from "./errors.ts";
+import { isOverload, retryAfterOf, type Limit } from "./retries.ts";
 
 export const toBase64 = (data: Uint8Array) =>
   btoa(Array.from(data, (byte) => String.fromCharCode(byte)).join(""));
 
 export const fromBase64 = (text: string) => Uint8Array.from(atob(text), (c) => c.charCodeAt(0));
 
-const TIMEOUT_MILLIS = 60_000;
+/** How long a request without a deadline may take, and how long the feed may be silent. */
+export const REQUEST_MILLIS_MAX = 60_000;
 
-/** A gateway's address and token. */
+export interface QueryResult {
+  head: { index: number };
+  columns: { name: string }[];
+  rows: unknown[][];
+  lacks?: number;
+  warnings?: string[];
+}
+
+/** The addresses of a ledger's gateways, a token, and the limit of calls. */
 export class Gateway {
   constructor(
-    readonly url: string,
-    private readonly token?: string,
+    readonly addresses: Addresses,
+    private readonly token: string | undefined,
+    readonly limit: Limit,
   ) {}
 
-  /** Sends a request. key is its Idempotency-Key. */
-  async open(path: string, more: RequestInit = {}, key?: string): Promise<Response> {
-    const headers: Record<string, string> = { "Content-Type": "application/json" };
-    if (this.token) headers.Authorization = `Bearer ${this.token}`;
-    if (key) headers["Idempotency-Key"] = key;
-    const response = await fetch(this.url + path, { headers, ...more });
-    if (response.ok) return response;
-    throw problemOf(response.status, await response.text());
+  withLimit(limit: Limit): Gateway {
+    return new Gateway(this.addresses, this.token, limit);
   }
 
-  /** Sends a request, with a method if it has a body. */
-  send(path: string, body?: unknown, method = "POST", key?: string): Promise<Response> {
+  /** Sends a GET once, and returns the response before its body has arrived. */
+  open(path: string): Promise<Response> {
+    return this.attempt(false, (url, signal) => this.request(url + path, { signal }));
+  }
+
+  /** Sends a request once, with a method if it has a body. key is its Idempotency-Key. */
+  async send(path: string, body?: unknown, method = "POST", key?: string) {
     const write = body ? { method, body: JSON.stringify(body) } : {};
-    return this.open(path, { ...write, signal: AbortSignal.timeout(TIMEOUT_MILLIS) }, key);
+    return this.attempt(key !== undefined, async (url, signal) => {
+      const response = await this.request(url + path, { ...write, signal }, key);
+      return { headers: response.headers, text: await response.text() };
+    });
   }
 
   /** Sends a request as send does, and returns the JSON of the response. */
   async ask<T>(path: string, body?: unknown, method = "POST", key?: string): Promise<T> {
-    return (await this.send(path, body, method, key)).json();
+    return JSON.parse((await this.send(path, body, method, key)).text);
   }
 
-  async query(sql: string | Question, values: unknown[]): Promise<unknown[][]> {
-    type Answer = { rows: unknown[][]; lacks?: number; warnings?: string[] };
-    const answer = await this.ask<Answer>("/v1/query", questionBody(sql, values));
-    const { rows, lacks } = answer;
-    for (const text of answer.warnings ?? []) {
+  /** Runs an exchange with the current gateway, and leaves that gateway if it fails. */
+  private async attempt<T>(
+    signs: boolean,
+    exchange: (url: string, signal: AbortSignal) => Promise<T>,
+  ): Promise<T> {
+    const { addresses, limit } = this;
+    const [url, several] = [addresses.current, addresses.urls.length > 1];
+    limit.check();
+    const controller = new AbortController();
+    const checked = async () => {
+      if (several) addresses.check(url, await this.identity(url, controller.signal), signs);
+      return exchange(url, controller.signal);
+    };
+    // A gateway that hangs must leave time for another.
+    const most = limit.timeout ? limit.timeout / (several ? 2 : 1) : REQUEST_MILLIS_MAX;
+    try {
+      return await limit.wait(checked(), most, () => controller.abort());
+    } catch (err) {
+      if (isLost(err) && !isOverload(err)) addresses.failed(url);
+      throw err;
+    }
+  }
+
+  private async identity(url: string, signal: AbortSignal): Promise<Headers> {
+    const known = this.addresses.identities.get(url);
+    if (known) return known;
+    const response = await this.request(url + "/v1/genesis", { signal });
+    await response.text();
+    this.addresses.identities.set(url, response.headers);
+    return response.headers;
+  }
+
+  private async request(url: string, more: RequestInit, key?: string): Promise<Response> {
+    const headers: Record<string, string> = { "Content-Type": "application/json" };
+    if (this.token) headers.Authorization = `Bearer ${this.token}`;
+    if (key) headers["Idempotency-Key"] = key;
+    const response = await fetch(url, { headers, ...more });
+    if (response.ok) return response;
+    const problem = problemOf(response.status, await response.text());
+    problem.retryAfter = retryAfterOf(response.headers.get("Retry-After"));
+    throw problem;
+  }
+
+  /** Repeats a read while the gateway is overloaded. After other failures it tries each address
+   * once, and once more if a connection broke, as an idle one can at any time. With a timeout it
+   * goes on until then, unless the failure is an internal error. */
+  async retryRead<T>(read: (gateway: Gateway) => Promise<T>): Promise<T> {
+    const limit = this.limit.started();
+    for (let refusals = 0, failures = 0; ; ) {
+      try {
+        return await read(this.withLimit(limit));
+      } catch (err) {
+        if (!isLost(err)) throw err;
+        const persists = limit.timeout && !(err instanceof Problem && err.status === 500);
+        const again = isOverload(err)
+          ? await limit.backOff(err, ++refusals)
+          : ++failures < this.addresses.urls.length + Number(err instanceof TypeError) ||
+            (persists && (await limit.backOff(err, failures)));
+        limit.check();
+        if (!again) throw err;
+      }
+    }
+  }
+
+  /** Reads a route, without the parameters that are undefined. */
+  get<T>(path: string, parameters: Record<string, string | number | undefined> = {}): Promise<T> {
+    const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
+    const query = given.map(([name, value]) => `${name}=${encodeURIComponent(value!)}`).join("&");
+    return this.retryRead((gateway) => gateway.ask<T>(query ? `${path}?${query}` : path));
+  }
+
+  /** Runs a query, and prints its warnings. */
+  async run(sql: string | Question, values: unknown[]): Promise<QueryResult> {
+    const body = questionBody(sql, values);
+    const result = await this.retryRead((gateway) => gateway.ask<QueryResult>("/v1/query", body));
+    const { warnings = [], lacks } = result;
+    for (const text of warnings) {
       console.warn(`juno: ${text}`);
     }
     if (lacks) {
       console.warn(`juno: the result lacks entries 1 to ${lacks}, which are not held there`);
     }
-    return rows;
+    return result;
   }
 }
 
@@ -120,15 +160,3 @@ const bigArgument = (n: bigint) => ({
   type: BigInt.asIntN(64, n) === n ? "integer" : "amount",
   value: String(n),
 });
-
-function problemOf(status: number, text: string): Problem {
-  const Kind = [408, 429].includes(status) || status >= 500 ? Unavailable : Problem;
-  const problem = new Kind(`${status}: ${text}`);
-  problem.status = status;
-  try {
-    problem.details = { ...JSON.parse(text) };
-  } catch {
-    // A proxy does not answer in JSON.
-  }
-  return problem;
-}

@@ -23,10 +23,13 @@ export function credit(account: string, amount: Amount, currency: string): Posti
   return { account, side: "credit", amount, currency };
 }
 
-export interface WriteOptions {
-  tags?: Record<string, string>;
+export interface Keyed {
   /** A call that repeats this key returns the first outcome. */
   idempotencyKey?: string;
+}
+
+export interface WriteOptions extends Keyed {
+  tags?: Record<string, string>;
 }
 
 export interface EntryOptions extends WriteOptions {
@@ -39,8 +42,13 @@ export interface EntryOptions extends WriteOptions {
   memo?: string;
 }
 
+export interface PostOptions extends EntryOptions {
+  /** Passes the floor and the status blocked of the debited accounts. */
+  force?: boolean;
+}
+
 /** An entry for Ledger.postAll. */
-export interface NewEntry extends Omit<EntryOptions, "idempotencyKey"> {
+export interface NewEntry extends Omit<PostOptions, "idempotencyKey"> {
   postings: readonly Posting[];
 }
 
@@ -79,6 +87,23 @@ export interface PostedEntry {
   postings: Posting<string>[];
   /** Absent unless it was posted with one. */
   id?: string;
+  force?: boolean;
+  /** The pending entry, captures and refunds of the same payment; absent if it was only posted. */
+  life?: PaymentEvent[];
+}
+
+/** A step in the life of a payment, such as placed, adjusted, captured or reversed. */
+export interface PaymentEvent {
+  event: string;
+  index: number;
+  committed_at: string;
+  client?: string;
+  reference?: string;
+  /** The reference of the entry that it captures or reverses. */
+  of?: string;
+  force?: boolean;
+  expires_at?: string;
+  postings: Posting<string>[];
 }
 
 /** What an account holds in one currency. book_balance has the sign of the account's kind. */
@@ -95,16 +120,24 @@ export interface Balance {
   available?: string;
 }
 
+type PostingJSON = { account: string; debit?: string | null; credit?: string; currency: string };
+
 /** A PostedEntry as the gateway sends it. */
-export type EntryJSON = Omit<PostedEntry, "postings" | "tags"> & {
+export type EntryJSON = Omit<PostedEntry, "postings" | "tags" | "life"> & {
   tags: Record<string, string> | null;
-  postings: { account: string; debit?: string | null; credit?: string | null; currency: string }[];
+  postings: PostingJSON[];
+  life?: (Omit<PaymentEvent, "postings"> & { postings: PostingJSON[] })[];
 };
 
-export function postedEntry(e: EntryJSON): PostedEntry {
-  const postings = e.postings.map((p): Posting<string> => {
-    const side = typeof p.debit === "string" ? "debit" : "credit";
-    return { account: p.account, side, amount: p[side]!, currency: p.currency };
-  });
-  return { ...e, tags: e.tags ?? {}, postings };
+function postingOf(p: PostingJSON): Posting<string> {
+  const side = typeof p.debit === "string" ? "debit" : "credit";
+  return { account: p.account, side, amount: p[side]!, currency: p.currency };
+}
+
+export function lifeOf(events: EntryJSON["life"]): { life?: PaymentEvent[] } {
+  return events ? { life: events.map((e) => ({ ...e, postings: e.postings.map(postingOf) })) } : {};
+}
+
+export function postedEntry({ life, ...e }: EntryJSON): PostedEntry {
+  return { ...e, tags: e.tags ?? {}, postings: e.postings.map(postingOf), ...lifeOf(life) };
 }

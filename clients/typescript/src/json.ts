@@ -3,7 +3,7 @@
 
 import { fromUTF8, U64, want } from "./bytes.ts";
 
-export type Value = string | number | bigint | null | Value[] | Fields;
+export type Value = boolean | string | number | bigint | null | Value[] | Fields;
 export type Fields = { [name: string]: Value | undefined };
 
 const DEPTH_MAX = 4;

@@ -4,22 +4,28 @@
 // be wrong in the same way before you believe something false. Read bytes.ts, signatures.ts,
 // formats.ts, proofs.ts, json.ts and receipt.ts in this order: each uses only those before it.
 
+export { Batch } from "./batches.ts";
 export { Newer, Refused, visible, whole, type Hex } from "./bytes.ts";
 export type { Argument, Call } from "./calls.ts";
 export { verifyExport } from "./export.ts";
 export * as formats from "./formats.ts";
 export { languageOf } from "./language.ts";
-export type { Entry, JournalEntry, PendingEvent } from "./feed.ts";
-export { NumberTooOld, NumberUsed, Problem, Unavailable, Unknown } from "./gateway.ts";
-export { PendingReference, type Question } from "./gateway.ts";
+export type { Entry, JournalEntry, PendingChange, PendingEvent } from "./feed.ts";
+export { NumberTooOld, NumberUsed, Problem, Unavailable, Unknown } from "./errors.ts";
+export { PendingReference } from "./errors.ts";
+export type { Question } from "./gateway.ts";
 export { credit, debit } from "./journal.ts";
 export type { AccountChange, Amount, Balance, EntryOptions, Kind } from "./journal.ts";
-export type { NewAccount, NewEntry, PostedEntry, Posting } from "./journal.ts";
-export { Ledger, type Options } from "./ledger.ts";
+export type { PaymentEvent } from "./journal.ts";
+export type { NewAccount, NewEntry, PostedEntry, Posting, PostOptions } from "./journal.ts";
+export { Ledger, type CallOptions, type Options } from "./ledger.ts";
+export type { AccountPosting, OpenHold } from "./lists.ts";
 export type { AdjustOptions, Amendment, CaptureOptions, PendingEntry } from "./pending.ts";
-export type { PendingOptions, PendingPosting, RefundOptions } from "./pending.ts";
+export type { PendingOptions, PendingPosting, RefundOptions, ReverseOptions } from "./pending.ts";
 export { isQueryReceipt, verifyQuery, type ProvenQuery } from "./query_receipt.ts";
 export type { Cell, TypedValue } from "./query_values.ts";
+export { Scratch } from "./scratch.ts";
+export type { Trial } from "./trials.ts";
 export type { Outcome } from "./submission.ts";
 export { UnprovenResult, verify } from "./receipt.ts";
 export { goodSignature, readKey, type Key } from "./signatures.ts";

@@ -1,28 +1,34 @@
 // The client of a ledger behind a gateway (juno gateway DIR).
 
-import { batchWrite, entryWrites, fitsGroup, nameRefusedEntry } from "./batches.ts";
+import { Addresses } from "./addresses.ts";
+import { batchBody, batchWrite, EACH_ENTRIES_MAX, entryWrites, fitsGroup } from "./batches.ts";
+import { nameRefusedEntry, writesOf, type Batch } from "./batches.ts";
 import { checkOutcome, fetchReceipt, proveTaken } from "./binding.ts";
 import { fixed, join, sized, unhex, utf8, uvarint, want, whole, type Hex } from "./bytes.ts";
-import { bindCommand, type Argument, type Call } from "./calls.ts";
+import { Commands, ForwardedCommands } from "./commands.ts";
+import { NumberTooOld, NumberUsed, PendingReference, Problem, Unknown } from "./errors.ts";
 import { followLog, type Entry } from "./feed.ts";
 import { chainHash, readGenesis } from "./formats.ts";
-import { fromBase64, Gateway, NumberTooOld, NumberUsed, Unknown } from "./gateway.ts";
-import { PendingReference, Problem, questionBody, type Question } from "./gateway.ts";
-import { postedEntry, type AccountChange, type Balance, type EntryJSON } from "./journal.ts";
-import type { EntryOptions, NewAccount, NewEntry, PostedEntry, Posting } from "./journal.ts";
+import { fromBase64, Gateway, questionBody, type Question } from "./gateway.ts";
+import { lifeOf, postedEntry, type Balance, type EntryJSON } from "./journal.ts";
+import type { Keyed, Kind, NewEntry, PostedEntry } from "./journal.ts";
 import { isIdempotent, onlyLanguageOf } from "./language.ts";
-import type { AdjustOptions, Amendment, CaptureOptions, PendingEntry } from "./pending.ts";
-import type { PendingOptions, RefundOptions } from "./pending.ts";
+import { ACCOUNT_SQL, accountRows, HOLDS, POSTINGS, requireAccount } from "./lists.ts";
+import { requireCurrency, type AccountPosting, type OpenHold } from "./lists.ts";
+import type { PendingEntry } from "./pending.ts";
 import { fetchQueryReceipt } from "./query_binding.ts";
 import { UnprovenResult, verify } from "./receipt.ts";
-import { requireAtomic } from "./rules.ts";
+import { Limit } from "./retries.ts";
+import { requireRules, RULES_ATOMIC, RULES_JOURNAL } from "./rules.ts";
 import { COMMAND, sign, type Key } from "./signatures.ts";
 import { ATOMIC_HEAD, farAhead, keyedTexts, LONG_BATCH_MIN } from "./signed_batches.ts";
 import { signBatch, submitBatchOnce } from "./signed_batches.ts";
 import { newCallTag, newIdempotencyKey, random64, submitOnce } from "./submission.ts";
 import { untilKnown, type Outcome } from "./submission.ts";
+import { tryCommand, type Trial } from "./trials.ts";
 import { Turns } from "./turns.ts";
 import * as writes from "./writes.ts";
+import type { Write } from "./writes.ts";
 
 export interface Options {
   /** The key that signs commands: readKey. Without one, the gateway signs the typed writes. */
@@ -31,67 +37,120 @@ export interface Options {
   token?: string;
   /** The hash of the ledger, if you know it. */
   ledger?: Hex;
+  /** Limits each call, with its retries, in milliseconds. */
+  timeout?: number;
 }
 
-const TRIES = 8;
+export interface CallOptions extends Pick<Options, "timeout"> {
+  /** Ends calls. A write that may have been sent then throws Unknown. */
+  signal?: AbortSignal;
+  /** Further keys that sign each write. */
+  cosigners?: readonly Key[];
+}
+
+const COSIGNERS_MAX = 63;
 const RENUMBERINGS_MAX = 64; // how often one call is signed before it gives up
 const NUMBERS_JITTER = 256n; // workers that met under one number continue up to this far apart
 const NUMBERS_LAG_MAX = 2048n; // how far a worker may fall behind: half of the ledger's window
 const OUTCOMES_KEPT = 1024; // receipt(index) knows the commands of so many outcomes
 
-export class Ledger {
-  private next = 1n; // number of the next request
-  private atomic = false; // whether the ledger is known to have rules version 4
+/** next_request may be up to 1,024 beyond the highest, to separate new workers. */
+type Numbers = { next_request: number; highest_request?: number };
+type BalancePage = { index: number; balances: Balance[]; next: string | null };
+
+export class Ledger extends Commands<Promise<Outcome>> {
+  // The copies that withOptions makes share these four objects.
+  private readonly numbers = { next: 1n };
+  private readonly rules = new Set<number>(); // the versions that the ledger is known to have
   private readonly outcomes: Outcome[] = [];
   private readonly turns = new Turns();
+  private cosigners: readonly Key[] = []; // in the order of their ids
 
   private constructor(
-    readonly url: string,
     private readonly gateway: Gateway,
     private readonly key: Key | undefined,
     readonly hash: Hex,
-  ) {}
+  ) {
+    super();
+  }
 
-  /** Connects to a gateway, such as http://127.0.0.1:7180. */
-  static async open(url: string, options: Options = {}): Promise<Ledger> {
-    const gateway = new Gateway(url, options.token);
-    const { genesis } = await gateway.ask<{ genesis: string }>("/v1/genesis");
+  /** Connects to a gateway, such as http://127.0.0.1:7180, or to any of several. */
+  static async open(url: string | readonly string[], options: Options = {}): Promise<Ledger> {
+    const gateway = new Gateway(new Addresses(url), options.token, new Limit(options.timeout));
+    const opening = gateway.withLimit(gateway.limit.started());
+    const { genesis } = await opening.get<{ genesis: string }>("/v1/genesis");
     const hash = whole(fromBase64(genesis), readGenesis).ledger;
-    want((options.ledger ?? hash) === hash, `${url} serves ledger ${hash}`);
-    const ledger = new Ledger(url, gateway, options.key, hash);
-    if (options.key) ledger.next = BigInt((await ledger.numbers()).next_request);
+    const ledger = new Ledger(gateway, options.key, hash);
+    want((options.ledger ?? hash) === hash, `${ledger.url} serves ledger ${hash}`);
+    if (!options.key) return ledger;
+    const known = await opening.get<Numbers>(`/v1/keys/${options.key.id}`);
+    ledger.numbers.next = BigInt(known.next_request);
     return ledger;
   }
 
-  /** next_request may be up to 1,024 beyond the highest, to separate new workers. */
-  private numbers() {
-    type Numbers = { next_request: number; highest_request?: number };
-    return this.gateway.ask<Numbers>(`/v1/keys/${this.key!.id}`);
+  /** The address that the next request goes to. */
+  get url(): string {
+    return this.gateway.addresses.current;
+  }
+
+  /** Returns the ledger with other options. Both share their request numbers, and this is cheap
+   * enough for a single call. */
+  withOptions(options: CallOptions): Ledger {
+    writes.checkNames(options, ["timeout", "signal", "cosigners"]);
+    const { limit } = this.gateway;
+    const { timeout = limit.timeout, signal = limit.signal, cosigners } = options;
+    const other = this.withLimit(new Limit(timeout, signal));
+    if (cosigners === undefined) return other;
+    if (!this.key) throw new TypeError("cosigners need a ledger that is opened with a key");
+    if (!cosigners.every((key) => key?.id)) throw new TypeError("a cosigner is a key from readKey");
+    const ids = new Set([this.key, ...cosigners].map((key) => key.id));
+    if (ids.size <= cosigners.length || cosigners.length > COSIGNERS_MAX) {
+      throw new RangeError(`want at most ${COSIGNERS_MAX} different cosigners besides the sender`);
+    }
+    other.cosigners = [...cosigners].sort((a, b) => (a.id < b.id ? -1 : 1));
+    return other;
+  }
+
+  private withLimit(limit: Limit): Ledger {
+    const gateway = this.gateway.withLimit(limit);
+    return Object.assign(Object.create(Object.getPrototypeOf(this)), this, { gateway });
+  }
+
+  /** Returns the ledger with the deadline of a call that begins now. */
+  private started(): Ledger {
+    return this.withLimit(this.gateway.limit.started());
   }
 
   /** Continues after the client's highest number, if that is at least lag ahead. */
   private async skipUsedNumbers(lag: bigint) {
-    const known = await this.numbers();
+    const { numbers } = this;
+    const known = await this.gateway.ask<Numbers>(`/v1/keys/${this.key!.id}`);
     const highest = BigInt(known.highest_request ?? known.next_request - 1);
-    if (highest - this.next >= lag) this.next = highest + 1n + (random64() % NUMBERS_JITTER);
+    if (highest - numbers.next >= lag) numbers.next = highest + 1n + (random64() % NUMBERS_JITTER);
   }
 
   /** Returns the bytes of a command. They can be submitted again and again, and run once. */
   sign(text: string, language = onlyLanguageOf(text), expires = 0): Uint8Array {
-    const { key } = this;
+    const { key, cosigners } = this;
     if (!key) throw new Error("a command has to be signed: open the ledger with a key");
-    const numbers = join(uvarint(this.next++), uvarint(expires || newCallTag()), fixed(language, 1));
-    const body = join(fixed(0x0100, 2), unhex(key.id), numbers, sized(utf8(text)));
-    return join(body, sign(key, COMMAND, this.hash, body));
+    const numbers = join(uvarint(this.numbers.next++), uvarint(expires || newCallTag()));
+    const ids = cosigners.map(({ id }) => unhex(id));
+    const start = join(fixed(ids.length ? 0x0102 : 0x0100, 2), unhex(key.id), numbers);
+    const long = ids.length ? [uvarint(0), uvarint(ids.length), ...ids] : []; // without a gas limit
+    const body = join(start, fixed(language, 1), sized(utf8(text)), ...long);
+    const others = cosigners.map((cosigner) => sign(cosigner, COMMAND, this.hash, body));
+    return join(body, sign(key, COMMAND, this.hash, join(body, ...others)), ...others);
   }
 
   /** Returns what became of a signed command or batch. Throws Problem if it is not in the log, and
-   * Unknown if nobody answers within some seconds. */
-  async submit(payload: Uint8Array, tries = TRIES): Promise<Outcome> {
+   * Unknown if nobody answers in time. */
+  async submit(payload: Uint8Array, tries?: number): Promise<Outcome> {
+    const { gateway } = this.started();
     const unknown = (cause: unknown) => new Unknown(payload, cause);
-    const taken = () => proveTaken(this.gateway, this.hash, payload);
+    const taken = () => proveTaken(gateway, this.hash, payload);
     const once = payload[0] === ATOMIC_HEAD ? submitBatchOnce : submitOnce;
-    const outcome = await untilKnown(() => once(this.gateway, payload, taken), tries, unknown);
+    const attempt = () => once(gateway, payload, taken);
+    const outcome = await untilKnown(attempt, gateway.limit, unknown, tries);
     if (this.outcomes.push({ ...outcome }) > OUTCOMES_KEPT) this.outcomes.shift();
     return outcome;
   }
@@ -99,8 +158,9 @@ export class Ledger {
   /** Signs a command and submits it. It signs again only if that cannot execute the command twice:
    * another one provably has its number, or it has a reference. */
   async send(text: string, tries?: number): Promise<Outcome> {
-    const attempt = () => this.submit(this.sign(text), tries);
-    return this.turns.take(false, () => this.renumbering(text, attempt));
+    const call = this.started();
+    const attempt = () => call.submit(call.sign(text), tries);
+    return this.turns.take(false, call.gateway.limit, () => call.renumbering(text, attempt));
   }
 
   /** Repeats an attempt, which signs and submits what begins with text, as send describes. */
@@ -119,131 +179,177 @@ export class Ledger {
 
   /** Is send for an atomic batch. */
   private sendBatch(key: Key, plain: string[], given?: string): Promise<Outcome> {
-    writes.checkIdempotencyKey(given);
+    const { numbers } = this;
     const texts = keyedTexts(plain, given ?? newIdempotencyKey());
     const long = texts.length >= LONG_BATCH_MIN;
     const attempt = async () => {
-      const first = long ? farAhead(this.next) : this.next;
+      const first = long ? farAhead(numbers.next) : numbers.next;
       const end = first + BigInt(texts.length);
-      if (!long) this.next = end;
+      if (!long) numbers.next = end;
       const outcome = await this.submit(signBatch(key, this.hash, first, texts));
-      if (this.next < end) this.next = end; // only now: a later number would outdate the batch
+      if (numbers.next < end) numbers.next = end; // only now: a later one would outdate the batch
       return outcome;
     };
-    return this.turns.take(long, () => this.renumbering(texts[0]!, attempt));
+    return this.turns.take(long, this.gateway.limit, () => this.renumbering(texts[0]!, attempt));
   }
 
-  private async requireAtomic(what: string) {
-    this.atomic ||= await requireAtomic(this.gateway, what);
+  private async requireRules(all: readonly Pick<Write, "needs" | "rules">[]) {
+    const needed = new Map(all.filter((w) => w.needs).map((w) => [w.rules, w.needs!]));
+    for (const [rules = RULES_ATOMIC, what] of needed) {
+      if (this.rules.has(rules)) continue;
+      if (await requireRules(this.gateway, what, rules)) this.rules.add(rules);
+    }
   }
 
-  private async write(write: writes.Write, given?: string): Promise<Outcome> {
-    const { text, method, path, body, needs } = write;
-    writes.checkIdempotencyKey(given);
-    if (needs) await this.requireAtomic(needs);
-    if (this.key) return this.send(given ? writes.withKey(text, given) : text);
-    const key = given ?? newIdempotencyKey();
+  protected async write(options: Keyed, make: () => Write): Promise<Outcome> {
+    const write = make();
+    return this.started().sendWrite(write, writes.keyOf(options, [write]));
+  }
+
+  private async sendWrite(write: Write, key?: string): Promise<Outcome> {
+    await this.requireRules([write]);
+    if (this.key) return this.send(key ? writes.withKey(write.text, key) : write.text);
+    return this.haveSigned(write, key ?? newIdempotencyKey());
+  }
+
+  /** Sends a write that the gateway signs. */
+  private async haveSigned<T>({ method, path, body }: Omit<Write, "text">, key: string) {
+    const { gateway } = this;
+    if (gateway.addresses.urls.length > 1) {
+      // Under earlier rules each gateway has its own keys.
+      const needs = "an unsigned write through several gateways";
+      await this.requireRules([{ needs, rules: RULES_JOURNAL }]);
+    }
     const unknown = (cause: unknown) => new Unknown(new Uint8Array(), cause, key);
-    return untilKnown(() => this.gateway.ask<Outcome>(path, body, method, key), TRIES, unknown);
+    return untilKnown(() => gateway.ask<T>(path, body, method, key), gateway.limit, unknown);
   }
 
-  /** Posts a journal entry. With a reference, a repeated call returns the first outcome. */
-  async post(postings: readonly Posting[], options: EntryOptions = {}): Promise<Outcome> {
-    return this.write(writes.post(postings, options), options.idempotencyKey);
+  /** Has the typed writes, which here change nothing and return the result they would have:
+   * `(await ledger.dryRun.capture("auth-1")).status`. */
+  get dryRun(): Commands<Promise<Trial>> {
+    return new ForwardedCommands(async (options, make) => {
+      const [write, call] = [make(), this.started()];
+      if (writes.keyOf(options, [write])) throw new TypeError("a dry run takes no idempotencyKey");
+      await call.requireRules([write]);
+      return tryCommand(call.gateway, this.key ? [this.key, ...this.cosigners] : [], write.text);
+    });
   }
 
   /** Posts up to 110,000 journal entries, all or none. If one is refused, the outcome's entry is
    * its place. */
-  async postAll(
-    entries: readonly NewEntry[],
-    options: { idempotencyKey?: string } = {},
-  ): Promise<Outcome> {
+  async postAll(entries: readonly NewEntry[], options: Keyed = {}): Promise<Outcome> {
+    return this.started().sendAll(entryWrites(entries), options, true);
+  }
+
+  /** Applies up to 110,000 commands of any kind in order, all or none. If one is refused, the
+   * outcome's entry is its place. */
+  async applyAll(batch: Batch, options: Keyed = {}): Promise<Outcome> {
+    return this.started().sendAll(writesOf(batch), options, this.cosigners.length > 0);
+  }
+
+  /** asGroup signs the writes as one command if they fit. */
+  private async sendAll(all: Write[], options: Keyed, asGroup: boolean): Promise<Outcome> {
     writes.checkOptions(options, []);
-    const all = entryWrites(entries);
-    if (this.key && !fitsGroup(all)) {
-      const texts = all.map((write) => write.text);
-      return this.sendBatch(this.key, texts, options.idempotencyKey);
+    const key = writes.keyOf(options, all);
+    if (!all.length) throw new RangeError("a batch has no entries");
+    await this.requireRules(all);
+    if (!this.key) return this.sendWrite(batchWrite(all), key);
+    if (asGroup && fitsGroup(all)) {
+      return nameRefusedEntry(await this.sendWrite(batchWrite(all), key), all.length);
     }
-    const outcome = await this.write(batchWrite(all), options.idempotencyKey);
-    return this.key ? nameRefusedEntry(outcome, entries.length) : outcome;
+    if (this.cosigners.length) {
+      throw new RangeError("a cosigned batch is one Group: at most 65,000 bytes, no groups");
+    }
+    const texts = all.map((write) => write.text);
+    return this.sendBatch(this.key, texts, key);
   }
 
-  /** Sends a journal command or calls a function, with an argument in the place of each ?:
-   * `call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10n)`. */
-  async call(command: string | Call, ...args: Argument[]): Promise<Outcome> {
-    const given = typeof command === "string" ? { text: command } : command;
-    writes.checkOptions(given, ["text"]);
-    const text = bindCommand(given.text, args);
-    const write = { text, method: "POST", path: "/v1/commands", body: { text } };
-    return this.write(write, given.idempotencyKey);
+  /** Applies up to 10,000 commands, and returns the outcome of each. A refusal does not stop the
+   * others. After Unknown, some may have been applied. */
+  async applyEach(batch: Batch, options: Keyed = {}): Promise<Outcome[]> {
+    writes.checkOptions(options, []);
+    const [all, call] = [writesOf(batch), this.started()];
+    const key = writes.keyOf(options, all) ?? newIdempotencyKey();
+    if (all.length > EACH_ENTRIES_MAX) {
+      throw new RangeError(`applyEach takes at most ${EACH_ENTRIES_MAX} commands`);
+    }
+    await call.requireRules(all);
+    if (all.length && !this.key) {
+      const request = { method: "POST", path: "/v1/batches/each", body: batchBody(all) };
+      return (await call.haveSigned<{ outcomes: Outcome[] }>(request, key)).outcomes;
+    }
+    const outcomes: Outcome[] = [];
+    try {
+      for (const [i, { text }] of all.entries()) {
+        // No key of a caller has a space.
+        outcomes.push(await call.send(writes.withKey(text, `${key} ${i}`)));
+      }
+    } catch (err) {
+      if (!outcomes.length && !(err instanceof Unknown)) throw err;
+      throw new Unknown(new Uint8Array(), err, key);
+    }
+    return outcomes;
   }
 
-  /** Posts the entry whose reference is reverses, with debit and credit swapped. */
-  async reverse(reverses: string, options: EntryOptions = {}): Promise<Outcome> {
-    return this.write(writes.reverse(reverses, options), options.idempotencyKey);
+  /** Returns one balance, which is zero if the account never held the currency. Throws Problem if
+   * the account or the currency does not exist. */
+  async balance(
+    account: string,
+    currency: string,
+    options: { at?: number } = {},
+  ): Promise<Balance> {
+    writes.checkNames(options, ["at"]);
+    writes.quoteName(account, "account");
+    const { gateway } = this.started();
+    const page = await gateway.get<BalancePage>("/v1/balances", { account, ...options });
+    const found = page.balances.find((b) => b.currency === currency);
+    if (found) return found;
+    const kind = (await requireAccount(gateway, account, page.index)).rows[0]![0] as Kind | null;
+    await requireCurrency(gateway, currency, page.index);
+    const funds = { pending_debits: "0", pending_credits: "0", available: "0" };
+    return { account, kind, currency, balance: "0", book_balance: "0", ...funds };
   }
 
-  /** Reverses a part of an entry: an amount, or postings with the sides of the refund. */
-  async refund(entry: string, options: RefundOptions): Promise<Outcome> {
-    return this.write(writes.refund(entry, options), options.idempotencyKey);
-  }
-
-  /** Sets a tag of a journal entry or a pending entry. An empty value removes it. */
-  async tag(entry: string, key: string, value: string, options: Amendment = {}): Promise<Outcome> {
-    return this.write(writes.tag(entry, key, value, options), options.idempotencyKey);
-  }
-
-  /** Reserves the money of an entry. It changes no balance. */
-  async postPending(postings: readonly Posting[], options: PendingOptions): Promise<Outcome> {
-    return this.write(writes.postPending(postings, options), options.idempotencyKey);
-  }
-
-  /** Posts the pending entry whose reference is entry, or a part of it. */
-  async capture(entry: string, options: CaptureOptions = {}): Promise<Outcome> {
-    return this.write(writes.capture(entry, options), options.idempotencyKey);
-  }
-
-  /** Sets what is pending of an entry from now on, its deadline, or both. */
-  async adjust(entry: string, options: AdjustOptions): Promise<Outcome> {
-    return this.write(writes.adjust(entry, options), options.idempotencyKey);
-  }
-
-  /** Releases all that is left of a pending entry. */
-  async void(entry: string, options: Amendment = {}): Promise<Outcome> {
-    return this.write(writes.voidEntry(entry, options), options.idempotencyKey);
-  }
-
-  /** Creates an account. */
-  async openAccount(name: string, options: NewAccount = {}): Promise<Outcome> {
-    return this.write(writes.openAccount(name, options), options.idempotencyKey);
-  }
-
-  /** Changes the given settings of an account. A tag with an empty value is removed. */
-  async setAccount(name: string, options: AccountChange): Promise<Outcome> {
-    return this.write(writes.setAccount(name, options), options.idempotencyKey);
-  }
-
-  private get<T>(path: string, parameters: Record<string, string | number | undefined>) {
-    const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
-    const query = given.map(([name, value]) => `${name}=${encodeURIComponent(value!)}`);
-    return this.gateway.ask<T>(`${path}?${query.join("&")}`);
-  }
-
-  /** Returns the balances of one account or of all, through a date and at a log index. */
+  /** Returns the balances of one account or of all, through a date and at a log index. Warns of an
+   * account that does not exist. */
   async balances(
     account?: string,
     options: { date?: string; at?: number } = {},
   ): Promise<Balance[]> {
     if (account === "") throw new RangeError("account is empty");
-    type Page = { index: number; balances: Balance[]; next: string | null };
+    // Before options, undefined is the only way to leave the account out.
+    if (account === undefined && arguments.length === 1) {
+      throw new TypeError("account is undefined: set it, or leave it out to read all accounts");
+    }
+    const { gateway } = this.started();
     const date = options.date === undefined ? undefined : writes.dateText(options.date);
     const found: Balance[] = [];
     for (let at = options.at, after: string | undefined; ; ) {
-      const page: Page = await this.get<Page>("/v1/balances", { account, date, at, after });
+      const page: BalancePage = await gateway.get("/v1/balances", { account, date, at, after });
       found.push(...page.balances);
-      if (page.next === null) return found;
+      if (page.next === null) break;
       [at, after] = [page.index, page.next]; // every page shows the same state
     }
+    // Released programs rely on the empty list, so this is no error.
+    if (account && !found.length && !(await gateway.run(ACCOUNT_SQL, [account])).rows.length) {
+      console.warn(`juno: there is no account ${JSON.stringify(account)}`);
+    }
+    return found;
+  }
+
+  /** Yields the postings of an account from the log index start through at, oldest first. */
+  postings(
+    account: string,
+    options: { start?: number; at?: number } = {},
+  ): AsyncGenerator<AccountPosting, void> {
+    writes.checkNames(options, ["start", "at"]);
+    return accountRows(this.gateway, POSTINGS, account, options);
+  }
+
+  /** Yields the amounts that are pending on an account, oldest first. */
+  openHolds(account: string, options: { at?: number } = {}): AsyncGenerator<OpenHold, void> {
+    writes.checkNames(options, ["at"]);
+    return accountRows(this.gateway, HOLDS, account, options);
   }
 
   /** Returns the entries that have a reference, or whose group has it. Throws PendingReference if
@@ -254,7 +360,7 @@ export class Ledger {
   ): Promise<PostedEntry[]> {
     type Found = { entries: EntryJSON[] };
     try {
-      const { entries } = await this.get<Found>("/v1/journal", { reference, client, at });
+      const { entries } = await this.gateway.get<Found>("/v1/journal", { reference, client, at });
       return entries.map(postedEntry);
     } catch (err) {
       if (!(err instanceof Problem) || err.status !== 409) throw err;
@@ -268,32 +374,52 @@ export class Ledger {
     reference: string,
     { client, at }: { client?: string; at?: number } = {},
   ): Promise<PendingEntry[]> {
-    await this.requireAtomic("a pending entry");
-    type Found = { entries: (Omit<PendingEntry, "tags"> & Pick<EntryJSON, "tags">)[] };
-    const { entries } = await this.get<Found>("/v1/pending", { reference, client, at });
-    return entries.map((e) => ({ ...e, tags: e.tags ?? {} }));
+    const call = this.started();
+    await call.requireRules([{ needs: "a pending entry" }]);
+    type Converted = "tags" | "life";
+    type Found = { entries: (Omit<PendingEntry, Converted> & Pick<EntryJSON, Converted>)[] };
+    const { entries } = await call.gateway.get<Found>("/v1/pending", { reference, client, at });
+    return entries.map(({ life, ...e }) => ({ ...e, tags: e.tags ?? {}, ...lifeOf(life) }));
   }
 
   /** Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3". */
   async query(sql: string | Question, ...args: unknown[]): Promise<unknown[][]> {
-    return this.gateway.query(sql, args);
+    return (await this.gateway.run(sql, args)).rows;
+  }
+
+  /** Is query, with each row as an object by column name. */
+  async rows(sql: string | Question, ...args: unknown[]): Promise<Record<string, unknown>[]> {
+    const { columns, rows } = await this.gateway.run(sql, args);
+    const names = columns.map(({ name }) => name);
+    const twice = names.find((name, i) => names.indexOf(name) < i);
+    if (twice !== undefined) {
+      throw new RangeError(`two columns are named ${JSON.stringify(twice)}: rename one with AS`);
+    }
+    return rows.map((row) => Object.fromEntries(names.map((name, i) => [name, row[i]])));
   }
 
   /** Runs a statement as query does, and returns the text of its receipt; verifyQuery returns the
    * rows. Throws Refused unless it proves this statement with these arguments and settings. */
   async queryReceipt(sql: string | Question, ...args: unknown[]): Promise<string> {
     const limited = typeof sql !== "string" && sql.limited === true;
-    return fetchQueryReceipt(this.gateway, this.hash, questionBody(sql, args), limited);
+    const body = questionBody(sql, args);
+    return this.gateway.retryRead((g) => fetchQueryReceipt(g, this.hash, body, limited));
   }
 
   /** Returns the text of the receipt of an entry; verify says what it proves. Throws Refused if it
    * is of another entry, or contradicts a recent outcome that has this index. */
   async receipt(index: number): Promise<string> {
-    const { text, r } = await fetchReceipt(this.gateway, this.hash, index);
-    for (const outcome of this.outcomes.filter((o) => Number(o.index) === Number(index))) {
-      await checkOutcome(this.gateway, this.hash, r, outcome);
-    }
-    return text;
+    const recent = this.outcomes.filter((o) => Number(o.index) === Number(index));
+    return (await this.agreeingReceipt(index, recent)).text;
+  }
+
+  /** Returns a receipt that agrees with some outcomes, as text and parsed. */
+  private agreeingReceipt(index: number, outcomes: Outcome[]) {
+    return this.gateway.retryRead(async (gateway) => {
+      const receipt = await fetchReceipt(gateway, this.hash, index);
+      for (const outcome of outcomes) await checkOutcome(gateway, this.hash, receipt.r, outcome);
+      return receipt;
+    });
   }
 
   /** Proves that the command that was sent is in the log, with the result of its outcome. Returns
@@ -302,8 +428,7 @@ export class Ledger {
     if (!outcome.command) {
       throw new RangeError("the gateway signed this command: verify its receipt instead");
     }
-    const { text, r } = await fetchReceipt(this.gateway, this.hash, outcome.index);
-    await checkOutcome(this.gateway, this.hash, r, outcome);
+    const { text, r } = await this.agreeingReceipt(outcome.index, [outcome]);
     const said = verify(text, this.hash, witnesses, least);
     if (!r.result) throw new UnprovenResult("the receipt holds no result", said);
     return said;
@@ -311,16 +436,21 @@ export class Ledger {
 
   /** Yields every entry from one on, for ever. Throws Refused if one is left out, or differs from
    * the bytes that its hash covers. proveEntry shows that the chain is the ledger's. With
-   * `journal: "all"`, every entry that moved money has its postings. */
-  follow(index = 1, { journal }: { journal?: "all" } = {}): AsyncGenerator<Entry, never> {
+   * `journal: "all"`, every entry that moved money has its postings. `pending: "all"` includes
+   * that, and adds pending_changes: every change of a pending entry, with its amounts. */
+  follow(
+    index = 1,
+    { journal, pending }: { journal?: "all"; pending?: "all" } = {},
+  ): AsyncGenerator<Entry, never> {
     if (journal !== undefined && journal !== "all") throw new TypeError('journal: want "all"');
-    return followLog(this.gateway, this.hash, index, journal === "all");
+    if (pending !== undefined && pending !== "all") throw new TypeError('pending: want "all"');
+    return followLog(this.gateway, this.hash, index, Boolean(journal ?? pending), Boolean(pending));
   }
 
   /** Proves that an entry from follow is in the log, and with it all that were yielded before it.
    * Returns the sentences of verify, or throws Refused. */
   async proveEntry(entry: Entry, witnesses: string[] = [], least?: number): Promise<string[]> {
-    const { text, r } = await fetchReceipt(this.gateway, this.hash, entry.index);
+    const { text, r } = await this.agreeingReceipt(entry.index, []);
     const same = chainHash(r.before, r.entry.index, r.entry) === entry.hash;
     want(same, `entry ${entry.index} of the feed is not the ledger's`);
     return verify(text, this.hash, witnesses, least);

@@ -1,6 +1,6 @@
 // Pending entries and what is said about earlier entries, as the typed methods take and return them.
 
-import type { Amount, EntryOptions, Posting } from "./journal.ts";
+import type { Amount, EntryOptions, PaymentEvent, Posting } from "./journal.ts";
 
 /** When a pending entry ends: one of the two. */
 export interface Deadline {
@@ -36,11 +36,18 @@ export interface Amendment extends Omit<EntryOptions, "id" | "date" | "tags"> {
 export interface CaptureOptions extends Amendment, EntryOptions, Part {
   /** The rest stays pending instead of being released. */
   keep?: boolean;
+  /** Is force of a post, and also takes more than is pending, or an entry that has expired. */
+  force?: boolean;
 }
 
 export interface AdjustOptions extends Amendment, Part, Deadline {}
 
-export interface RefundOptions extends EntryOptions, Part {}
+/** The reference of an entry, or the id of one of its payments. */
+export type EntryName = string | { paymentId: string };
+
+export interface ReverseOptions extends Amendment, EntryOptions {}
+
+export interface RefundOptions extends ReverseOptions, Part {}
 
 /** One line of a pending entry. amount is what is still pending. */
 export interface PendingPosting extends Posting<string> {
@@ -65,4 +72,6 @@ export interface PendingEntry {
   /** Why a scheduled payment expired instead of being captured. */
   code: string | null;
   postings: PendingPosting[];
+  /** As in a PostedEntry; absent from a gateway of an earlier release. */
+  life?: PaymentEvent[];
 }

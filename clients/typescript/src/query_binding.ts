@@ -44,9 +44,8 @@ export async function fetchQueryReceipt(
   if (HAS_SETTINGS.test(question.sql)) {
     throw new RangeError("pass settings as dialect and timezone, and not in the statement");
   }
-  const response = await gateway.send("/v1/query/receipt", question);
-  const text = await response.text();
-  const warning = response.headers.get("Juno-Warning");
+  const { headers, text } = await gateway.send("/v1/query/receipt", question);
+  const warning = headers.get("Juno-Warning");
   if (warning) console.warn(`juno: ${warning}`);
   const q = verifyQuery(text, ledger);
   const trimmed = (sql: string): string => sql.replace(/^[ \t\r\n]+/, "");

@@ -1,16 +1,19 @@
 // Compares the rules version of a ledger with what a call needs, and what this library knows.
 
 import { Newer } from "./bytes.ts";
-import { Problem, type Gateway } from "./gateway.ts";
+import { codedProblem, Problem } from "./errors.ts";
+import type { Gateway } from "./gateway.ts";
 
-const RULES_ATOMIC = 4;
+export const RULES_JOURNAL = 3;
+export const RULES_ATOMIC = 4;
+export const RULES_PAYMENTS = 5;
 const RULES_NEWEST = 5;
 
 /** Returns the rules version, or undefined if the gateway does not say. */
 async function rulesOf(gateway: Gateway): Promise<number | undefined> {
   let rows: unknown[][] = []; // an early release has no such table
   try {
-    rows = await gateway.query("SELECT value FROM settings WHERE name = 'rules_version'", []);
+    ({ rows } = await gateway.run("SELECT value FROM settings WHERE name = 'rules_version'", []));
   } catch (err) {
     if (!(err instanceof Problem) || err.status !== 400) return undefined;
   }
@@ -25,12 +28,10 @@ export async function refuseNewerRules(gateway: Gateway, index: number): Promise
   }
 }
 
-/** Throws Problem if the ledger has rules before version 4, which would log a syntax error. Returns
+/** Throws Problem if the ledger has rules before a version, which would log a syntax error. Returns
  * false if the gateway does not say: the write can go ahead, and is refused if need be. */
-export async function requireAtomic(gateway: Gateway, what: string): Promise<boolean> {
-  const rules = await rulesOf(gateway);
-  if (rules === undefined || rules >= RULES_ATOMIC) return rules !== undefined;
-  const title = `${what} needs rules version ${RULES_ATOMIC}: run juno upgrade`;
-  const details = { title, code: "E-LANG" };
-  throw Object.assign(new Problem(`422: ${title}`), { status: 422, details });
+export async function requireRules(g: Gateway, what: string, least: number): Promise<boolean> {
+  const rules = await rulesOf(g);
+  if (rules === undefined || rules >= least) return rules !== undefined;
+  throw codedProblem(422, "E-LANG", `${what} needs rules version ${least}: run juno upgrade`);
 }

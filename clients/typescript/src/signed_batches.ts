@@ -5,10 +5,12 @@
 
 import { fixed, hash, join, Reader, sized, unhex, utf8, uvarint, type Hex } from "./bytes.ts";
 import { readBatchHead } from "./formats.ts";
-import { NumberTooOld, Problem, toBase64, type Gateway } from "./gateway.ts";
+import { NumberTooOld, Problem } from "./errors.ts";
+import { toBase64, type Gateway } from "./gateway.ts";
+import { languageOf } from "./language.ts";
 import { BATCH, sign, type Key } from "./signatures.ts";
 import { newCallTag, random64, taggedRequest, type Outcome } from "./submission.ts";
-import { quote } from "./writes.ts";
+import { inGroup, quote } from "./writes.ts";
 
 /** The version of the head; a command begins with 1. */
 export const ATOMIC_HEAD = 2;
@@ -22,7 +24,7 @@ export const farAhead = (next: bigint) => next + LONG_BATCH_GAP + (random64() % 
 /** Gives the first command a key, and a digest of all. Ledgers keep that: it must not change. */
 export function keyedTexts(texts: string[], key: string): string[] {
   const digest = hash("juno1/client-batch", utf8(texts.join("\n"))).slice(0, 32);
-  return [`Group key ${quote(key)} digest "${digest}" { ${texts[0]} }`, ...texts.slice(1)];
+  return [inGroup(`Group key ${quote(key)} digest "${digest}"`, texts[0]!), ...texts.slice(1)];
 }
 
 /** Returns the root of the Merkle tree over payloads (RFC 6962). */
@@ -49,13 +51,13 @@ function joinAll(parts: Uint8Array[]): Uint8Array {
   return all;
 }
 
-/** Returns the bytes of an atomic batch of journal commands, numbered from first. */
+/** Returns the bytes of an atomic batch of commands, numbered from first. */
 export function signBatch(key: Key, ledger: Hex, first: bigint, texts: string[]): Uint8Array {
   const id = unhex(key.id);
   const start = join(fixed(0x0101, 2), id);
-  const tagAndLanguage = join(uvarint(newCallTag()), fixed(3, 1));
+  const tag = uvarint(newCallTag());
   const commands = texts.map((text, i) =>
-    join(start, uvarint(first + BigInt(i)), tagAndLanguage, sized(utf8(text))),
+    join(start, uvarint(first + BigInt(i)), tag, fixed(languageOf(text), 1), sized(utf8(text))),
   );
   const numbers = join(uvarint(first), uvarint(commands.length));
   const body = join(fixed(ATOMIC_HEAD, 1), id, numbers, unhex(rootOf(commands)));

@@ -9,8 +9,9 @@
 
 import { hash, hex, Refused, whole } from "./bytes.ts";
 import { readCommand } from "./formats.ts";
-import { NumberTooOld, NumberUsed, pause, Problem, toBase64, Unavailable } from "./gateway.ts";
-import { questionBody, type Gateway } from "./gateway.ts";
+import { NumberTooOld, NumberUsed, Problem, Unavailable } from "./errors.ts";
+import { questionBody, toBase64, type Gateway } from "./gateway.ts";
+import type { Limit } from "./retries.ts";
 import { randomBytes } from "./signatures.ts";
 
 /** What became of a command that is in the log. */
@@ -25,7 +26,7 @@ export interface Outcome {
   value?: string;
   gas?: number;
   replayed?: boolean;
-  /** Of postAll: the place of the refused entry, from 0. */
+  /** Of an atomic batch: the place of the refused entry, from 0. */
   entry?: number;
   /** The signed command in base64, of a batch the first, unless the gateway signed. */
   command?: string;
@@ -54,7 +55,7 @@ export function taggedRequest(payload: Uint8Array): bigint | undefined {
 /** Returns the index of the command that has a request number. */
 export async function findRequest(gateway: Gateway, client: string, request: bigint) {
   const sql = "SELECT log_index FROM commands WHERE client = ? AND request_id = ?";
-  // Gateway.query would warn of entries before a snapshot, which do not matter to this row.
+  // Gateway.run would warn of entries before a snapshot, which do not matter to this row.
   const question = questionBody(sql, [client, request]);
   const [row] = (await gateway.ask<{ rows: unknown[][] }>("/v1/query", question)).rows;
   if (!row) throw new Unavailable(`the gateway does not show request ${request} of ${client} yet`);
@@ -106,22 +107,21 @@ export async function submitOnce(
 }
 
 /** Repeats an idempotent request while its outcome is unknown. */
-export async function untilKnown(
-  attempt: () => Promise<Outcome>,
-  tries: number,
+export async function untilKnown<T>(
+  attempt: () => Promise<T>,
+  limit: Limit,
   unknown: (cause: unknown) => Error,
-): Promise<Outcome> {
-  let lost: unknown;
-  for (let n = 0; n < tries; n++) {
-    if (lost) await pause(50 * 2 ** n);
+  tries?: number,
+): Promise<T> {
+  for (let failures = 0; ; ) {
     try {
       return await attempt();
     } catch (err) {
       const refused = err instanceof Problem && !(err instanceof Unavailable);
-      if (err instanceof NumberUsed || err instanceof NumberTooOld || (refused && !lost)) throw err;
-      lost = err;
-      if (refused) break; // it is silent about the times before
+      const final = err instanceof NumberUsed || err instanceof NumberTooOld;
+      if (final || (refused && !failures)) throw err;
+      // A refusal is silent about the times before.
+      if (refused || !(await limit.backOff(err, ++failures, tries))) throw unknown(err);
     }
   }
-  throw unknown(lost);
 }

@@ -5,17 +5,21 @@ import { amountText } from "./amounts.ts";
 import { hex, utf8 } from "./bytes.ts";
 import { durationText, untilText } from "./deadlines.ts";
 import type { AccountChange, AccountSettings, Amount, EntryOptions } from "./journal.ts";
-import type { NewAccount, Posting } from "./journal.ts";
-import { JOURNAL_VERB } from "./language.ts";
+import type { Keyed, NewAccount, Posting, PostOptions } from "./journal.ts";
+import { isIdempotent, languageOf } from "./language.ts";
 import type { AdjustOptions, Amendment, CaptureOptions, Deadline, Part } from "./pending.ts";
-import type { PendingOptions, RefundOptions } from "./pending.ts";
+import type { EntryName, PendingOptions, RefundOptions, ReverseOptions } from "./pending.ts";
+import { RULES_PAYMENTS } from "./rules.ts";
 
 export interface Write {
   text: string; // if the client signs
   method: string; // if the gateway signs
   path: string;
   body: object;
-  needs?: string; // names what needs rules version 4
+  needs?: string; // names the clause that needs the rules version in rules
+  rules?: number; // by default 4
+  paysAgain?: boolean; // if it is sent twice without an idempotency key
+  unsetReference?: boolean; // the option is there, and undefined
 }
 
 export const CURRENCY = "[A-Z][A-Z0-9]{0,31}";
@@ -33,26 +37,50 @@ export function quote(text: string): string {
   return `"${text.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g, escape)}"`;
 }
 
-/** Returns a command as a group with an idempotency key. */
-export function withKey(text: string, key: string): string {
-  const head = `Group key ${quote(key)}`;
-  if (!JOURNAL_VERB.test(text)) return `${head} { Do ${quote(text)} }`;
-  return text.startsWith("Group") ? head + text.slice("Group".length) : `${head} { ${text} }`;
+export const isGroup = (text: string) => text.startsWith("Group") && languageOf(text) === 3;
+
+/** Returns a command, which is no group, as a statement of a group. */
+export const asStatement = (text: string) => (languageOf(text) === 3 ? text : `Do ${quote(text)}`);
+
+/** Returns a command as a group that begins with head. */
+export function inGroup(head: string, text: string): string {
+  return isGroup(text) ? head + text.slice("Group".length) : `${head} { ${asStatement(text)} }`;
 }
 
+/** Returns a command as a group with an idempotency key. */
+export const withKey = (text: string, key: string) => inGroup(`Group key ${quote(key)}`, text);
+
 /** Refuses unknown options: a misspelled reference would make a retry pay twice. */
-export function checkOptions(options: object, known: string[]) {
-  for (const name of Object.keys(options)) {
-    if (name !== "idempotencyKey" && !known.includes(name)) {
-      throw new TypeError(`there is no option ${name}`);
-    }
+export function checkNames(options: object, known: string[]) {
+  // A number and an empty list have no keys, so reverse(entry, 30n) would take the whole entry.
+  if (Object.prototype.toString.call(options) !== "[object Object]") {
+    throw new TypeError(`want an object of options, not ${options}`);
   }
+  for (const name of Object.keys(options)) {
+    if (!known.includes(name)) throw new TypeError(`there is no option ${name}`);
+  }
+}
+
+/** Is checkNames for a write. */
+export const checkOptions = (options: object, known: string[]) =>
+  checkNames(options, [...known, "idempotencyKey"]);
+
+/** Returns the idempotency key of a call. An undefined key or reference most likely comes from a
+ * missing field, so it is an error if a retry would then pay again. */
+export function keyOf(options: Keyed, all: readonly Write[]): string | undefined {
+  const key = options.idempotencyKey;
+  const valid = "an idempotency key: 1 to 200 visible ASCII characters";
+  if (key !== undefined) return bareWord(key, "[!-~]{1,200}", valid);
+  const unsafe = all.find((w) => w.paysAgain && (w.unsetReference || "idempotencyKey" in options));
+  if (!unsafe) return undefined;
+  const name = unsafe.unsetReference ? "reference" : "idempotencyKey";
+  throw new TypeError(`${name} is undefined, so a retry would pay again: set it, or leave it out`);
 }
 
 const NAME_BYTES_MAX = 256;
 
 /** Quotes an account, a client, a reference or the key of a tag. */
-function quoteName(name: string, what: string): string {
+export function quoteName(name: string, what: string): string {
   const quoted = quote(name);
   if (name === "") throw new RangeError(`${what} is empty`);
   if (utf8(name).length > NAME_BYTES_MAX) {
@@ -65,11 +93,6 @@ function quoteName(name: string, what: string): string {
 export function bareWord(word: string, pattern: string, what: string): string {
   if (typeof word === "string" && new RegExp(`^(${pattern})$`).test(word)) return word;
   throw new RangeError(`"${String(word).slice(0, 80)}" is not ${what}`);
-}
-
-export function checkIdempotencyKey(key: string | undefined) {
-  const valid = "an idempotency key: 1 to 200 visible ASCII characters";
-  if (key !== undefined) bareWord(key, "[!-~]{1,200}", valid);
 }
 
 export function dateText(date: string): string {
@@ -91,6 +114,7 @@ class Clauses {
   private readonly words: string[];
   readonly body: Record<string, unknown> = {};
   needs?: string;
+  private rules?: number;
 
   constructor(verb: string, options: object, known: string[]) {
     this.words = [verb];
@@ -98,7 +122,36 @@ class Clauses {
   }
 
   write(method: string, path: string): Write {
-    return { text: this.words.join(" "), method, path, body: this.body, needs: this.needs };
+    const { words, body, needs, rules } = this;
+    return { text: words.join(" "), method, path, body, needs, rules };
+  }
+
+  /** Is write for a command that only its reference or its id keeps from being applied twice. */
+  payment(path: string, options: EntryOptions): Write {
+    const paysAgain = options.reference === undefined && options.id === undefined;
+    const unsetReference = "reference" in options && options.reference === undefined;
+    return { ...this.write("POST", path), paysAgain, unsetReference };
+  }
+
+  force(given?: boolean) {
+    this.flag("force", "force", given);
+    if (given) [this.needs, this.rules] = ["force", RULES_PAYMENTS];
+  }
+
+  /** Names the entry of a Reverse, and adds the header. */
+  reversal(field: string, entry: EntryName, options: ReverseOptions) {
+    const [byID, hasOf] = [typeof entry === "object", options.of !== undefined];
+    if (byID && hasOf) throw new TypeError("a payment id names an entry without of");
+    if (byID || hasOf) {
+      [this.needs, this.rules] = ["Reverse with of or a payment id", RULES_PAYMENTS];
+    }
+    if (typeof entry === "object") {
+      checkNames(entry, ["paymentId"]);
+      this.name("id", "payment_id", entry.paymentId);
+    } else {
+      this.name("", field, entry);
+    }
+    this.amendment(options);
   }
 
   name(keyword: string, field: string, name: string) {
@@ -224,36 +277,40 @@ const AMENDMENT = ["of", "reference", "memo"];
 const PART = ["amount", "currency", "postings"];
 const DEADLINE = ["until", "duration"];
 
-export function post(postings: readonly Posting[], options: EntryOptions): Write {
-  const c = new Clauses("Post", options, HEADER);
+export function post(postings: readonly Posting[], options: PostOptions): Write {
+  const c = new Clauses("Post", options, [...HEADER, "force"]);
   c.header(options);
+  c.force(options.force);
   c.postings(postings);
-  return c.write("POST", "/v1/journal");
+  return c.payment("/v1/journal", options);
 }
 
-export function reverse(reverses: string, options: EntryOptions): Write {
-  const c = new Clauses("Reverse", options, HEADER);
-  c.name("", "reverses", reverses);
-  c.header(options);
+/** Returns the write of a command of any language. */
+export function command(text: string): Write {
+  const paysAgain = !isIdempotent(text);
+  return { text, method: "POST", path: "/v1/commands", body: { text }, paysAgain };
+}
+
+export function reverse(reverses: EntryName, options: ReverseOptions): Write {
+  const c = new Clauses("Reverse", options, [...HEADER, "of"]);
+  c.reversal("reverses", reverses, options);
   return c.write("POST", "/v1/journal/reversals");
 }
 
 /** Begins a command about the earlier entry with a reference. */
 function about(verb: string, entry: string, options: object, known: string[]): Clauses {
-  // A number has no keys, so capture(entry, 30n) would take the whole entry.
-  if (typeof options !== "object") throw new TypeError(`want an object of options, not ${options}`);
   const c = new Clauses(verb, options, known);
   c.name("", "entry", entry);
   c.needs = verb;
   return c;
 }
 
-export function refund(entry: string, options: RefundOptions): Write {
-  const c = about("Reverse", entry, options, [...HEADER, ...PART]);
+export function refund(entry: EntryName, options: RefundOptions): Write {
+  const c = new Clauses("Reverse", options, [...HEADER, ...PART, "of"]);
   c.needs = "reversing a part of an entry";
-  c.header(options);
+  c.reversal("entry", entry, options);
   if (!c.part(options)) throw new RangeError("a refund has an amount or postings; reverse takes back all");
-  return c.write("POST", "/v1/journal/refunds");
+  return c.payment("/v1/journal/refunds", options);
 }
 
 export function tag(entry: string, key: string, value: string, options: Amendment): Write {
@@ -281,13 +338,20 @@ export function postPending(postings: readonly Posting[], options: PendingOption
 }
 
 export function capture(entry: string, options: CaptureOptions): Write {
-  const c = about("Capture", entry, options, [...HEADER, ...PART, "of", "keep"]);
+  const c = about("Capture", entry, options, [...HEADER, ...PART, "of", "keep", "force"]);
   c.amendment(options);
-  if (!c.part(options) && options.keep) {
+  const whole = !c.part(options);
+  const unset = PART.find((name) => name in options);
+  if (whole && unset) {
+    throw new TypeError(`${unset} is undefined: set it, or leave it out to capture everything`);
+  }
+  if (whole && options.keep) {
     throw new RangeError("keep needs an amount or postings: without them nothing is left");
   }
   c.flag("keep", "keep", options.keep);
-  return c.write("POST", "/v1/pending/captures");
+  c.force(options.force);
+  const path = "/v1/pending/captures";
+  return options.keep || options.force ? c.payment(path, options) : c.write("POST", path);
 }
 
 export function adjust(entry: string, options: AdjustOptions): Write {

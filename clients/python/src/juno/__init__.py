@@ -11,6 +11,8 @@ The names below are the public interface; the modules are not.
 from types import SimpleNamespace as Thing
 
 from .amounts import Amount, parse_amount
+from .asynchronous import AsyncLedger
+from .batches import Batch
 from .cli import main, verify_file
 from .deprecated import compact, to_json
 from .encoding import U64, Reader, sha256, sized, unhex, uvarint, whole
@@ -59,6 +61,7 @@ from .journal import (
     JournalEntry,
     Kind,
     NewEntry,
+    PaymentEvent,
     Posting,
     Status,
     credit,
@@ -66,6 +69,7 @@ from .journal import (
 )
 from .language import language_of
 from .ledger import Ledger
+from .lists import AccountPosting, OpenHold
 from .pending import PendingEntry, PendingPosting
 from .proofs import (
     CONFIG,
@@ -83,6 +87,7 @@ from .receipt_json import in_words, present, read_claimed, read_receipt
 from .receipts import ASSUMPTION, WITNESS_ASSUMPTION, check_result, check_signer, owner, verify
 from .recovery import MODE, id_of, prove_epochs, recovery_sentences
 from .rules import RULES_NEWEST
+from .scratch import Scratch
 from .signatures import (
     BASE,
     BATCH,
@@ -110,6 +115,7 @@ from .signatures import (
     to_be_signed,
 )
 from .submission import Outcome
+from .trials import Trial
 from .witnesses import SPACES, check_seen, read_checkpoint, read_witness, unbase64
 
 # fmt: off
@@ -130,6 +136,7 @@ __all__ = [
     "read_witness", "sha256", "sized", "small_order", "sum_of", "term_text", "time_text",
     "to_be_signed", "to_json", "unbase64", "unhex", "uvarint", "verify", "verify_file", "want",
     "whole", "ProvenQuery", "verify_query", "MODE", "id_of", "prove_epochs", "recovery_sentences",
-    "Currencies", "PendingEntry", "PendingPosting", "PendingReference",
+    "Currencies", "PendingEntry", "PendingPosting", "PendingReference", "AccountPosting",
+    "AsyncLedger", "Batch", "OpenHold", "PaymentEvent", "Scratch", "Trial",
 ]
 # fmt: on

@@ -57,7 +57,7 @@ class Template:
         while token := self.take():
             if is_value(token):
                 value = self.value(token)
-                if value is None and words[-1] in OMITTED_BY_NONE:
+                if value is None and words[-1] in OMITTED_BY_NONE and words[-2] != "Reverse":
                     del words[-1], shape[-1]
                     continue
                 words.append(field_text(" ".join(shape[-4:]), value))

@@ -1,6 +1,8 @@
 """The exceptions of the verifiers and of the client."""
 
 import re
+import sys
+import warnings
 from collections.abc import Mapping
 from typing import Any
 
@@ -39,11 +41,27 @@ def want(condition: object, otherwise: str) -> None:
         raise Refused(otherwise)
 
 
+def warn_caller(text: str) -> None:
+    """Warns at the line of the program that has called the library."""
+    level, frame = 1, sys._getframe()
+    while frame.f_back and frame.f_globals.get("__name__", "").partition(".")[0] == "juno":
+        level, frame = level + 1, frame.f_back
+    warnings.warn(text, stacklevel=level)
+
+
 class Problem(Exception):
     """What a gateway says instead of an answer."""
 
     status = 0  # of HTTP; 0 if there is none
     details: Mapping[str, Any] = {}  # the problem's JSON: title, hint, code
+    retry_after = 0.0  # the seconds of the header Retry-After
+
+
+def coded_problem(status: int, code: str, title: str) -> Problem:
+    """Returns a problem that the library has found, in the form of a gateway's."""
+    problem = Problem(f"{status}: {title}")
+    problem.status, problem.details = status, {"title": title, "code": code}
+    return problem
 
 
 class Unavailable(Problem):

@@ -3,7 +3,6 @@
 import datetime
 import json
 import struct
-import time
 from collections.abc import Iterator
 from types import SimpleNamespace as Thing
 from typing import Any, cast
@@ -11,6 +10,7 @@ from typing import Any, cast
 from .binding import fetch_receipt
 from .encoding import sha256, unhex, whole
 from .errors import Refused, too_new, want
+from .feed_changes import additions_match, without_additions
 from .feed_journal import (
     has_idempotency_key,
     is_deadline_step,
@@ -21,34 +21,38 @@ from .feed_journal import (
 )
 from .formats import TYPES, chain_hash, read_command, term_text, time_text
 from .gateway import LOST, Gateway
+from .retries import RETRY_AFTER_MAX, requested_pause
 from .rules import refuse_newer_rules
+from .timeouts import pause
 
 UNIX_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 
 
 def follow_log(
-    gateway: Gateway, ledger: bytes, index: int, journal: str | None
+    gateway: Gateway, ledger: bytes, index: int, journal: str | None, pending: str | None = None
 ) -> Iterator[dict[str, Any]]:
-    option = "&journal=all" if journal else ""
+    option = ("&journal=all" if journal else "") + ("&pending=all" if pending else "")
     before = ledger if index == 1 else None
     while True:
         try:
             with gateway.open(f"/v1/entries?from={index}&follow=1&payload=1{option}") as lines:
                 if journal and cast(Any, lines).headers.get("Juno-Journal") != journal:
                     raise Refused("the gateway has postings of journal commands only: upgrade it")
+                if pending and cast(Any, lines).headers.get("Juno-Pending") != pending:
+                    raise Refused("the gateway has no pending_changes: upgrade it and the nodes")
                 # A line without an end is one that the connection broke in.
                 for line in (line for line in lines if line.endswith(b"\n") and line.strip()):
                     try:
                         entry = json.loads(line)
                         hash = check_link(entry, index, before)
-                        check_content(gateway, ledger, entry, journal)
+                        check_content(gateway, ledger, entry, journal, pending)
                     except (KeyError, TypeError, ValueError, AttributeError, struct.error) as err:
                         raise Refused(f"entry {index} is malformed: {err!r}") from err
                     before, index = hash, index + 1
                     yield entry
-        except LOST:
-            pass
-        time.sleep(1)
+            pause(1)
+        except LOST as err:
+            pause(min(max(requested_pause(err), 1), RETRY_AFTER_MAX))
 
 
 def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
@@ -72,7 +76,9 @@ def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
     return hash
 
 
-def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | None) -> None:
+def check_content(
+    gateway: Gateway, ledger: bytes, entry: Any, journal: str | None, pending: str | None = None
+) -> None:
     """Requires the decoded fields of an entry to be those of its payload."""
     altered = f"the content of entry {entry['index']} was altered"
     if "payload" in entry:
@@ -90,7 +96,8 @@ def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | No
     else:
         want("command" not in entry, altered)
     try:
-        check_movements(entry, signed, journal, altered)
+        check_movements(without_additions(entry) if pending else entry, signed, journal, altered)
+        want(additions_match(entry, signed) if pending else "pending_changes" not in entry, altered)
     except (Refused, KeyError, TypeError, ValueError):
         refuse_newer_rules(gateway, entry["index"])
         raise

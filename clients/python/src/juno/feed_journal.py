@@ -102,7 +102,9 @@ def entry_matches(statement: Thing, told: dict[str, Any], day: str) -> bool:
     """Says whether a journal entry is that of a Post, a Reverse or a Capture."""
     expected, tags = {"date": day} | statement.header, statement.tags
     if statement.verb == "Reverse":
-        expected["reverses"] = statement.target
+        # Only execution finds the reference of an entry that is named by a payment id.
+        if reverses := statement.target or told.get("reverses"):
+            expected["reverses"] = reverses
     if statement.verb == "Capture":
         expected |= {"captures": statement.target, "captures_actor": statement.of}
         if "memo" in told:
@@ -137,9 +139,9 @@ def totals(postings: Iterable[dict[str, Any]], *by: str) -> dict[tuple[str, ...]
 
 def new_statement(verb: str, target: str | None, of: str | None) -> Thing:
     """target is the reference of the entry that it is about, and of the client of that entry."""
-    return Thing(
-        verb=verb, target=target, of=of, header={}, tags={}, postings=[], amount=None, runs=False
-    )
+    statement = Thing(verb=verb, target=target, of=of, header={}, tags={}, postings=[])
+    statement.amount, statement.runs, statement.force = None, False, False
+    return statement
 
 
 def read_statements(text: str, client: str | None) -> Iterator[Thing]:
@@ -148,7 +150,8 @@ def read_statements(text: str, client: str | None) -> Iterator[Thing]:
     tokens = iter(JOURNAL_TOKEN.findall(text))
     for verb in tokens:  # no other token equals a verb: names are quoted
         if verb in ("Do", "Post", "Reverse", "Capture", "Adjust", "Void"):
-            target = None if verb in ("Do", "Post") else unquote(next(tokens, ""))
+            name = "" if verb in ("Do", "Post") else next(tokens, "")
+            target = unquote(name) if name.startswith('"') else None
             statement = new_statement(verb, target, client)
             while not statement.runs and (word := next(tokens, ";")) not in (";", "}"):
                 read_clause(statement, word, tokens)
@@ -159,6 +162,8 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
     """Reads the clause that begins with a word, if a feed line shows it."""
     if word == "run":
         statement.runs = True
+    elif word == "force":
+        statement.force = True
     elif word == "pending":
         statement.verb = word
     elif word == "of":

@@ -2,44 +2,96 @@
 
 import contextlib
 import datetime
+import functools
 import http.client
 import json
 import re
 import urllib.error
 import urllib.request
-import warnings
+from collections.abc import Callable, Mapping, Sequence
 from decimal import Decimal
 from fractions import Fraction
-from typing import Any, BinaryIO, cast
+from typing import Any, BinaryIO, TypeVar, cast
 
+from .addresses import Addresses
 from .amounts import amount_text
-from .errors import Problem, Unavailable
+from .connections import ConnectionPool
+from .errors import Problem, Unavailable, warn_caller
+from .retries import back_off, is_overload, retry_after_of
+from .timeouts import checked_timeout, deadline_after, seconds_left, seconds_to_wait
 
 # What a connection that breaks gives, or a gateway that is away.
 LOST = (OSError, http.client.HTTPException, Unavailable)
+SILENCE_SECONDS_MAX = 60  # how long a request without a deadline waits for the next byte
+
+Fetched = TypeVar("Fetched")
 
 
 class Gateway:
-    """A gateway's address and token."""
+    """The addresses of a ledger's gateways, a token, and the timeout of a call."""
 
-    def __init__(self, url: str, token: str | None) -> None:
-        self.url, self.token = url, token
+    def __init__(
+        self, url: str | Sequence[str], token: str | None, timeout: float | None = None
+    ) -> None:
+        self.token, self._timeout = token, checked_timeout(timeout)
+        self._addresses, self._pool = Addresses(url), ConnectionPool()
+
+    @property
+    def url(self) -> str:
+        """The address that the next request goes to."""
+        return self._addresses.current
+
+    @url.setter
+    def url(self, url: str) -> None:
+        self._addresses = Addresses(url)
+
+    def close(self) -> None:
+        """Closes the idle connections. A later call opens new ones."""
+        self._pool.close()
 
     def open(
         self, path: str, body: object = None, method: str | None = None, key: str | None = None
     ) -> BinaryIO:
-        """Sends a request, a POST if it has a body. key is its Idempotency-Key."""
+        """Sends a request once, a POST if it has a body. key is its Idempotency-Key."""
+        addresses, url = self._addresses, self.url
+        seconds_to_wait(0)  # a deadline that has passed is no fault of the gateway
+        try:
+            if len(addresses.urls) > 1:
+                addresses.check(url, self._identity(url), signs=key is not None)
+            return cast(BinaryIO, self._request(url + path, body, method, key))
+        except LOST as err:
+            if not is_overload(err):
+                addresses.failed(url)
+            raise
+
+    def _identity(self, url: str) -> Mapping[str, str]:
+        identity = self._addresses.identities.get(url)
+        if identity is None:
+            with self._request(url + "/v1/genesis", None, None, None) as response:
+                response.read()
+                identity = {name.title(): value for name, value in response.headers.items()}
+            self._addresses.identities[url] = identity
+        return identity
+
+    def _request(self, url: str, body: object, method: str | None, key: str | None) -> Any:
         headers = {"Content-Type": "application/json"}
         if self.token:
             headers["Authorization"] = f"Bearer {self.token}"
         if key:
             headers["Idempotency-Key"] = key
         data = json.dumps(body).encode() if body else None
+        timeout: float = SILENCE_SECONDS_MAX
+        if self._timeout and seconds_left() <= self._timeout:  # the feed has no deadline
+            # A gateway that hangs must leave time for another.
+            timeout = self._timeout / min(len(self._addresses.urls), 2)
         try:
-            request = urllib.request.Request(self.url + path, data, headers, method=method)
-            return cast(BinaryIO, urllib.request.urlopen(request, timeout=60))
+            request = urllib.request.Request(url, data, headers, method=method)
+            return self._pool.open(request, timeout)
         except urllib.error.HTTPError as err:
-            raise problem_of(err.code, err.read(4096).decode(errors="replace")) from None
+            with err:
+                problem = problem_of(err.code, err.read(4096).decode(errors="replace"))
+            problem.retry_after = retry_after_of(err.headers["Retry-After"])
+            raise problem from None
 
     def ask(
         self, path: str, body: object = None, method: str | None = None, key: str | None = None
@@ -62,14 +114,24 @@ class Gateway:
     ) -> list[list[Any]]:
         """Returns the rows, at a log index or at the newest. Amounts are texts, exactly as they
         are: "12.5", "1%3". dialect is juno or postgres; timezone is a name such as Asia/Tokyo."""
-        body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
-        answer = self.ask_query(body, sql, args)
-        if answer.get("lacks"):
-            lacks = f"the result lacks entries 1 to {answer['lacks']}, which are not held there"
-            warnings.warn(lacks, stacklevel=2)
-        for text in answer.get("warnings", ()):
-            warnings.warn(text, stacklevel=2)
+        answer = run_query(self, sql, args, at=at, dialect=dialect, timezone=timezone)
         return cast(list[list[Any]], answer["rows"])
+
+    def rows(
+        self,
+        sql: str,
+        *args: object,
+        at: int | None = None,
+        dialect: str | None = None,
+        timezone: str | None = None,
+    ) -> list[dict[str, Any]]:
+        """Is query, with each row as a dict by column name."""
+        answer = run_query(self, sql, args, at=at, dialect=dialect, timezone=timezone)
+        names = [column["name"] for column in answer["columns"]]
+        for name in names:
+            if names.count(name) > 1:
+                raise ValueError(f"two columns are named {name!r}: rename one with AS")
+        return [dict(zip(names, row)) for row in answer["rows"]]
 
     def ask_query(self, body: dict[str, Any], sql: str, args: tuple[object, ...]) -> Any:
         """Sends a question. A gateway of release ddd072e refuses the prefix of declare_times. It
@@ -86,8 +148,45 @@ class Gateway:
                 raise
         cut = [query_argument(in_milliseconds(arg)) for arg in args]
         answer = self.ask("/v1/query", {**body, "sql": sql, "args": cut})
-        warnings.warn("this gateway takes times in whole milliseconds", stacklevel=3)
+        warn_caller("this gateway takes times in whole milliseconds")
         return answer
+
+
+def retry_read(gateway: Gateway, read: Callable[[], Fetched]) -> Fetched:
+    """Repeats a read while the gateway is overloaded. After other failures it tries each address
+    once, and once more if a connection was reset, as an idle one can be at any time. With a
+    timeout it goes on until then, unless the failure is an internal error."""
+    refusals, failures = 0, 0
+    with deadline_after(gateway._timeout):
+        while True:
+            try:
+                return read()
+            except LOST as err:
+                if is_overload(err):
+                    refusals += 1
+                    if not back_off(err, refusals):
+                        raise
+                    continue
+                if seconds_left() <= 0:
+                    raise TimeoutError("the deadline of the call has passed") from err
+                failures += 1
+                reset = isinstance(getattr(err, "reason", err), ConnectionError)
+                if failures < len(gateway._addresses.urls) + reset:
+                    continue
+                internal = isinstance(err, Problem) and err.status == 500
+                if internal or not gateway._timeout or not back_off(err, failures):
+                    raise
+
+
+def run_query(gateway: Gateway, sql: str, args: tuple[object, ...], **options: object) -> Any:
+    """Returns the JSON of a query's result, and issues its warnings."""
+    body = question_body(sql, args, **options)
+    answer = retry_read(gateway, functools.partial(gateway.ask_query, body, sql, args))
+    if answer.get("lacks"):
+        warn_caller(f"the result lacks entries 1 to {answer['lacks']}, which are not held there")
+    for text in answer.get("warnings", ()):
+        warn_caller(text)
+    return answer
 
 
 def question_body(sql: str, args: tuple[object, ...], **options: object) -> dict[str, Any]:

@@ -47,6 +47,22 @@ class NewEntry:
     date: datetime.date | str | None = None
     memo: str | None = None
     tags: Mapping[str, str] | None = None
+    force: bool = False
+
+
+@dataclass(frozen=True)
+class PaymentEvent:
+    """A step in the life of a payment, such as placed, adjusted, captured or reversed."""
+
+    event: str
+    index: int
+    committed_at: datetime.datetime
+    client: str | None
+    reference: str | None
+    of: str | None  # the reference of the entry that it captures or reverses
+    force: bool
+    expires_at: datetime.datetime | None
+    postings: list[Posting]
 
 
 @dataclass(frozen=True)
@@ -64,6 +80,9 @@ class JournalEntry:
     committed_at: datetime.datetime
     postings: list[Posting]
     id: str | None = None  # None unless it was posted with one
+    force: bool = False
+    # The pending entry, captures and refunds of the same payment; empty if it was only posted.
+    life: list[PaymentEvent] = field(default_factory=list, compare=False)
 
 
 @dataclass(frozen=True)
@@ -82,11 +101,29 @@ class Balance:
     available: Decimal | Fraction | None = field(default=None, compare=False)
 
 
-def journal_entry_of(e: Any) -> JournalEntry:
+def read_postings(e: Any) -> list[Posting]:
     postings = []
     for p in e["postings"]:
         side: Literal["debit", "credit"] = "credit" if p.get("debit") is None else "debit"
         postings.append(Posting(p["account"], side, parse_amount(p[side]), p["currency"]))
+    return postings
+
+
+def payment_event_of(e: Any) -> PaymentEvent:
+    return PaymentEvent(
+        event=e["event"],
+        index=e["index"],
+        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
+        client=e.get("client"),
+        reference=e.get("reference"),
+        of=e.get("of"),
+        force=e.get("force", False),
+        expires_at=datetime.datetime.fromisoformat(e["expires_at"]) if "expires_at" in e else None,
+        postings=read_postings(e),
+    )
+
+
+def journal_entry_of(e: Any) -> JournalEntry:
     return JournalEntry(
         index=e["index"],
         client=e["client"],
@@ -97,8 +134,10 @@ def journal_entry_of(e: Any) -> JournalEntry:
         reverses=e["reverses"],
         reversed_by=e["reversed_by"],
         committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
-        postings=postings,
+        postings=read_postings(e),
         id=e.get("id"),
+        force=e.get("force", False),
+        life=[payment_event_of(event) for event in e.get("life", ())],
     )
 
 

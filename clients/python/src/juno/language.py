@@ -15,7 +15,8 @@ JOURNAL_VERBS = (
 JOURNAL_VERB = re.compile(rf'({JOURNAL_VERBS})([ \t\r\n"{{]|\Z)')
 NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
 REFERENCE_FIRST = re.compile(
-    rf"[ \t\r\n]*(Post|Group|(Reverse|Capture|Adjust|Void){NEXT_TEXT}|Tag{NEXT_TEXT}{{3}}"
+    rf"[ \t\r\n]*(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
+    rf"|Tag{NEXT_TEXT}{{3}}"
     rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}} +on +[0-9-]+)"
     rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )

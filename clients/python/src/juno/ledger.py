@@ -3,20 +3,29 @@
 import base64
 import collections
 import contextlib
+import copy
 import datetime
 import functools
 import os
 import secrets
-import threading
 import urllib.parse
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from decimal import Decimal
 from types import EllipsisType
-from typing import Any, get_args
+from typing import Any
 
-from .amounts import Amount
-from .batches import batch_write, entry_writes, fits_group, name_refused_entry
+from .batches import (
+    EACH_ENTRIES_MAX,
+    Batch,
+    batch_body,
+    batch_write,
+    entry_writes,
+    fits_group,
+    name_refused_entry,
+    writes_of,
+)
 from .binding import check_outcome, fetch_receipt, prove_taken
-from .calls import bind_command
+from .commands import Commands, ForwardedCommands
 from .encoding import sized, uvarint, whole
 from .errors import (
     NumberTooOld,
@@ -26,28 +35,27 @@ from .errors import (
     Unknown,
     UnprovenResult,
     want,
+    warn_caller,
 )
 from .feed import follow_log
 from .formats import chain_hash, read_genesis
-from .gateway import LOST, Gateway, question_body
-from .journal import (
-    Balance,
-    Ceiling,
-    Currencies,
-    Floor,
-    JournalEntry,
-    Kind,
-    NewEntry,
-    Posting,
-    Status,
-    balance_of,
-    journal_entry_of,
-)
+from .gateway import LOST, Gateway, question_body, retry_read
+from .journal import Balance, JournalEntry, NewEntry, balance_of, journal_entry_of
 from .language import is_idempotent, only_language_of
+from .lists import (
+    ACCOUNT_SQL,
+    AccountPosting,
+    OpenHold,
+    open_holds_of,
+    postings_of,
+    require_account,
+    require_currency,
+)
+from .numbering import NUMBERS_LAG_MAX, RequestNumbers
 from .pending import PendingEntry, pending_entry_of
 from .query_binding import fetch_query_receipt
 from .receipts import verify
-from .rules import require_atomic
+from .rules import RULES_ATOMIC, RULES_JOURNAL, require_atomic
 from .signatures import COMMAND, read_key, to_be_signed
 from .signed_batches import (
     ATOMIC_HEAD,
@@ -58,25 +66,17 @@ from .signed_batches import (
     submit_batch_once,
 )
 from .submission import Outcome, new_call_tag, submit_once, until_known
+from .timeouts import checked_timeout, deadline_after
+from .trials import Trial, try_command
 from .turns import Turns
-from .writes import (
-    Clauses,
-    Write,
-    amendment,
-    check_idempotency_key,
-    date_text,
-    entry_write,
-    quote,
-    quote_name,
-)
+from .writes import Write, check_idempotency_key, date_text, quote_name
 
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
-NUMBERS_JITTER = 256  # workers that met under one number continue up to this far apart
-NUMBERS_LAG_MAX = 2048  # how far a worker may fall behind: half of the ledger's window
+COSIGNERS_MAX = 63
 OUTCOMES_KEPT = 1024  # receipt(index) knows the commands of so many outcomes
 
 
-class Ledger(Gateway):
+class Ledger(Gateway, Commands[Outcome]):
     """A ledger behind a gateway (juno gateway DIR). Threads may share one.
 
     ledger = Ledger("http://127.0.0.1:7180", key="books/keys/alice.key")
@@ -84,54 +84,73 @@ class Ledger(Gateway):
     ledger.query("SELECT name, balance FROM accounts WHERE name = ?", "bob")
     """
 
-    _numbering = (
-        threading.Lock()
-    )  # not in the instance, which stays easy to copy; never held for I/O
-
     def __init__(
         self,
-        url: str,
+        url: str | Sequence[str],
         key: str | os.PathLike[str] | None = None,
         token: str | None = None,
         pinned: bytes | None = None,
+        *,
+        timeout: float | None = None,
     ) -> None:
-        """key is a file with the client's key; pinned is the ledger's hash, if you know it."""
-        super().__init__(url, token)
+        """url is one gateway or several. key is a file with the client's key; pinned is the
+        ledger's hash, if you know it. timeout limits each call, with its retries, in seconds."""
+        super().__init__(url, token, timeout)
         self.key = read_key(key) if key else None
-        self._next, self._explicit = 0, False
-        self._atomic = False  # whether the ledger is known to have rules version 4
-        self._turns = Turns()
+        self._cosigners: list[tuple[Any, bytes]] = []  # in the order of their key ids
+        self._numbers, self._turns = RequestNumbers(), Turns()
+        self._rules: set[int] = set()  # the rules versions that the ledger is known to have
         self._outcomes: collections.deque[Outcome] = collections.deque(maxlen=OUTCOMES_KEPT)
-        genesis = base64.b64decode(self.ask("/v1/genesis")["genesis"])
-        self.hash: bytes = whole(genesis, read_genesis).ledger
-        want(pinned in (None, self.hash), f"{url} serves ledger {self.hash.hex()}")
-        self._free_at_open = 0  # the number of a first write that cannot reach the gateway
-        if self.key:
-            with contextlib.suppress(Problem, *LOST):  # the key may be enrolled later
-                self._skip_used_numbers(self.key[1])
-            self._free_at_open, self._next = self._next, 0
+        with deadline_after(timeout):
+            genesis = base64.b64decode(self._get("/v1/genesis")["genesis"])
+            self.hash: bytes = whole(genesis, read_genesis).ledger
+            want(pinned in (None, self.hash), f"{self.url} serves ledger {self.hash.hex()}")
+            if self.key:
+                with contextlib.suppress(Problem, *LOST):  # the key may be enrolled later
+                    known = self._get(f"/v1/keys/{self.key[1].hex()}")
+                    self._numbers.free_at_open = int(known["next_request"])
+
+    def with_options(
+        self,
+        *,
+        timeout: float | None | EllipsisType = ...,
+        cosigners: Sequence[str | os.PathLike[str]] | EllipsisType = ...,
+    ) -> "Ledger":
+        """Returns the ledger with another timeout, or with key files that cosign each write. Both
+        share their connections and request numbers, so this is cheap enough for a single call."""
+        other = copy.copy(self)
+        if not isinstance(timeout, EllipsisType):
+            other._timeout = checked_timeout(timeout)
+        if isinstance(cosigners, EllipsisType):
+            return other
+        if not self.key:
+            raise TypeError("cosigners need a ledger that is opened with a key")
+        if isinstance(cosigners, str):
+            raise TypeError("cosigners is a list of key files")
+        other._cosigners = sorted(map(read_key, cosigners), key=lambda key: key[1])
+        ids = {id for _, id in other._cosigners} - {self.key[1]}
+        if len(ids) != len(other._cosigners) or len(ids) > COSIGNERS_MAX:
+            raise ValueError(f"want at most {COSIGNERS_MAX} different cosigners besides the sender")
+        return other
+
+    def __enter__(self) -> "Ledger":
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()
 
     @property
     def next(self) -> int:
         """The next request number. Once it is set, numbers are the caller's: a number with the same
         text is a retry, and with another text an error. Setting 0 makes them automatic again."""
-        return self._next
+        return self._numbers.next
 
     @next.setter
     def next(self, number: int) -> None:
-        self._next, self._explicit = number, number != 0
+        self._numbers.next, self._numbers.explicit = number, number != 0
 
     def _skip_used_numbers(self, id: bytes, lag: int = 0) -> None:
-        """Continues after the client's highest number, if that is at least lag ahead."""
-        known = self.ask(f"/v1/keys/{id.hex()}")
-        free = int(known["next_request"])  # may be up to 1,024 further, to separate new workers
-        with self._numbering:
-            if not self._next:
-                self._next = free
-                return
-            highest = int(known.get("highest_request", free - 1))
-            if highest - self._next >= lag:
-                self._next = highest + 1 + secrets.randbelow(NUMBERS_JITTER)
+        self._numbers.skip_used(self.ask(f"/v1/keys/{id.hex()}"), lag)
 
     def sign(self, text: str, language: int | None = None, expires: int = 0) -> bytes:
         """Returns the bytes of a command. They can be submitted again and again, and run once."""
@@ -139,41 +158,44 @@ class Ledger(Gateway):
             raise TypeError("a command has to be signed: open the ledger with a key")
         secret, id = self.key
         language = only_language_of(text) if language is None else language
-        rest = uvarint(expires or (0 if self._explicit else new_call_tag()))
+        rest = uvarint(expires or (0 if self._numbers.explicit else new_call_tag()))
         rest += bytes([language]) + sized(text.encode())
-        if not self._next:
-            self._skip_used_numbers(id, NUMBERS_LAG_MAX)
-        with self._numbering:
-            number, self._next = self._next, self._next + 1
-        body = b"\1\0" + id + uvarint(number) + rest
-        return body + secret.sign(to_be_signed(COMMAND, self.hash, body))
+        if self._cosigners:  # the long form, without a gas limit
+            rest += bytes([0, len(self._cosigners)]) + b"".join(id for _, id in self._cosigners)
+        if not self.next:
+            retry_read(self, lambda: self._skip_used_numbers(id, NUMBERS_LAG_MAX))
+        body = bytes([1, 2 if self._cosigners else 0]) + id + uvarint(self._numbers.take(1)) + rest
+        statement = to_be_signed(COMMAND, self.hash, body)
+        others = b"".join(cosigner.sign(statement) for cosigner, _ in self._cosigners)
+        return body + secret.sign(to_be_signed(COMMAND, self.hash, body + others)) + others
 
-    def submit(self, payload: bytes, tries: int = 8) -> Outcome:
+    def submit(self, payload: bytes, tries: int | None = None) -> Outcome:
         """Returns what became of a signed command or batch: its status is applied or refused.
-        Raises Problem if it is not in the log, and Unknown if nobody answers for some seconds."""
+        Raises Problem if it is not in the log, and Unknown if nobody answers in time."""
         taken = functools.partial(prove_taken, self, self.hash, payload)
         attempt = functools.partial(submit_once, self, payload, taken)
         if payload.startswith(ATOMIC_HEAD):
             attempt = functools.partial(submit_batch_once, self, payload)
-        outcome = until_known(attempt, tries, Unknown(payload))
+        with deadline_after(self._timeout):
+            outcome = until_known(attempt, tries, Unknown(payload))
         self._outcomes.append(outcome.copy())
         return outcome
 
-    def send(self, text: str, tries: int = 8) -> Outcome:
+    def send(self, text: str, tries: int | None = None) -> Outcome:
         """Signs a command and submits it. It signs again only if that cannot execute the command
         twice: another one provably has its number, or it has a reference."""
-        with self._turns.take(alone=False):
+        with deadline_after(self._timeout), self._turns.take(alone=False):
             return self._renumbering(text, lambda: self.submit(self.sign(text), tries))
 
     def _renumbering(self, text: str, attempt: Callable[[], Outcome]) -> Outcome:
         """Repeats an attempt, which signs and submits what begins with text, as send describes."""
         lag, signed = NUMBERS_LAG_MAX, 0
         while True:
-            if self.key and not self._explicit:
+            if self.key and not self._numbers.explicit:
                 with contextlib.suppress(Problem, *LOST):  # submit retries, and reports failures
                     self._skip_used_numbers(self.key[1], lag)
-                with self._numbering:
-                    self._next = self._next or self._free_at_open
+                if not self.next:
+                    self._numbers.skip_to(self._numbers.free_at_open)
             lag, signed = 0, signed + 1
             try:
                 return attempt()
@@ -185,276 +207,131 @@ class Ledger(Gateway):
     def _send_batch(self, signer: tuple[Any, bytes], texts: list[str], key: str | None) -> Outcome:
         """Is send for an atomic batch."""
         check_idempotency_key(key)
-        explicit = self._explicit  # then the same numbers and texts are a retry
+        explicit = self._numbers.explicit  # then the same numbers and texts are a retry
         if key or not explicit:
             texts = keyed_texts(texts, key or secrets.token_hex(16))
         long = len(texts) >= LONG_BATCH_MIN and not explicit
 
         def attempt() -> Outcome:
-            if not self._next:
+            if not self.next:
                 self._skip_used_numbers(signer[1])
-            with self._numbering:
-                first = far_ahead(self._next) if long else self._next
-                if not long:
-                    self._next += len(texts)
+            first = far_ahead(self.next) if long else self._numbers.take(len(texts))
             tag = 0 if explicit else new_call_tag()
             outcome = self.submit(sign_batch(signer, self.hash, first, tag, texts))
-            with self._numbering:  # only now: a later number in the log would outdate the batch
-                self._next = max(self._next, first + len(texts))
+            # Only now: a later number in the log would outdate the batch.
+            self._numbers.skip_to(first + len(texts))
             return outcome
 
         with self._turns.take(alone=long):
             return self._renumbering(texts[0], attempt)
 
-    def _require_atomic(self, what: str) -> None:
-        self._atomic = self._atomic or require_atomic(self, what)
+    def _require_rules(self, what: str, least: int) -> None:
+        if what and least not in self._rules and require_atomic(self, what, least):
+            self._rules.add(least)
+
+    def _require_rules_of(self, writes: Sequence[Write]) -> None:
+        for rules, needs in {w.rules: w.needs for w in writes if w.needs}.items():
+            self._require_rules(needs, rules)
 
     def _write(self, write: Write, key: str | None) -> Outcome:
         check_idempotency_key(key)
-        if write.needs:
-            self._require_atomic(write.needs)
-        if self.key and key:
-            return self.send(write.with_key(key))
-        if self.key:
-            return self.send(write.text)
-        key = key or secrets.token_hex(16)
-        attempt = functools.partial(self.ask, write.path, write.body, write.method, key)
-        return until_known(attempt, 8, Unknown(b"", key))
+        with deadline_after(self._timeout):
+            self._require_rules(write.needs, write.rules)
+            if self.key:
+                return self.send(write.with_key(key) if key else write.text)
+            outcome: Outcome = self._have_signed(write.method, write.path, write.body, key)
+            return outcome
 
-    def post(
-        self,
-        postings: Iterable[Posting],
-        *,
-        id: str | None = None,
-        reference: str | None = None,
-        date: datetime.date | str | None = None,
-        memo: str | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Posts a journal entry. With a reference, a repeated call returns the first outcome."""
-        e = NewEntry(list(postings), id=id, reference=reference, date=date, memo=memo, tags=tags)
-        return self._write(entry_write(e), idempotency_key)
+    def _have_signed(self, method: str, path: str, body: object, key: str | None) -> Any:
+        """Sends a write that the gateway signs."""
+        if len(self._addresses.urls) > 1:  # under earlier rules each gateway has its own keys
+            self._require_rules("an unsigned write through several gateways", RULES_JOURNAL)
+        key = key or secrets.token_hex(16)
+        attempt = functools.partial(self.ask, path, body, method, key)
+        return until_known(attempt, None, Unknown(b"", key))
+
+    @property
+    def dry_run(self) -> Commands[Trial]:
+        """Has the typed writes, which here change nothing and return the result they would have.
+
+        ledger.dry_run.capture("auth-1", amount=58, currency="USD")["status"]
+        """
+        return ForwardedCommands(self._try)
+
+    def _try(self, write: Write, key: str | None) -> Trial:
+        if key is not None:
+            raise TypeError("a dry run takes no idempotency_key")
+        signers = [self.key, *self._cosigners] if self.key else []
+        with deadline_after(self._timeout):
+            self._require_rules(write.needs, write.rules)
+            return try_command(self, [id for _, id in signers], write.text)
 
     def post_all(
         self, entries: Iterable[NewEntry], *, idempotency_key: str | None = None
     ) -> Outcome:
         """Posts up to 110,000 journal entries, all or none. If one is refused, the outcome's entry
         is its place."""
-        writes = entry_writes(entries)
-        if self.key and not fits_group(writes):
-            return self._send_batch(self.key, [w.text for w in writes], idempotency_key)
-        outcome = self._write(batch_write(writes), idempotency_key)
-        return name_refused_entry(outcome, len(writes)) if self.key else outcome
+        return self._apply_all(entry_writes(entries), idempotency_key, as_group=True)
 
-    def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Outcome:
-        """Sends a journal command or calls a function, with an argument in the place of each ?.
+    def apply_all(self, batch: Batch, *, idempotency_key: str | None = None) -> Outcome:
+        """Applies up to 110,000 commands of any kind in order, all or none. If one is refused, the
+        outcome's entry is its place."""
+        return self._apply_all(writes_of(batch), idempotency_key, as_group=bool(self._cosigners))
 
-        ledger.call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10)
-        """
-        bound = bind_command(text, args)
-        return self._write(Write(bound, "POST", "/v1/commands", {"text": bound}), idempotency_key)
+    def _apply_all(self, writes: list[Write], key: str | None, as_group: bool) -> Outcome:
+        """as_group signs the writes as one command if they fit."""
+        if not writes:
+            raise ValueError("a batch has no entries")
+        with deadline_after(self._timeout):
+            self._require_rules_of(writes)
+            if not self.key:
+                return self._write(batch_write(writes), key)
+            if as_group and fits_group(writes):
+                return name_refused_entry(self._write(batch_write(writes), key), len(writes))
+            if self._cosigners:
+                raise ValueError("a cosigned batch is one Group: at most 65,000 bytes, no groups")
+            return self._send_batch(self.key, [w.text for w in writes], key)
 
-    def reverse(
-        self,
-        reverses: str,
-        *,
-        id: str | None = None,
-        reference: str | None = None,
-        date: datetime.date | str | None = None,
-        memo: str | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Posts the entry whose reference is reverses, with debit and credit swapped."""
-        c = Clauses("Reverse")
-        c.name("", "reverses", reverses)
-        c.header(id, reference, date, memo, tags)
-        return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
-
-    def refund(
-        self,
-        entry: str,
-        *,
-        amount: Amount | None = None,
-        currency: str | None = None,
-        postings: Iterable[Posting] | None = None,
-        id: str | None = None,
-        reference: str | None = None,
-        date: datetime.date | str | None = None,
-        memo: str | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Reverses a part of an entry: an amount, or postings with the sides of the refund."""
-        c = amendment("Reverse", entry, "reversing a part of an entry")
-        c.header(id, reference, date, memo, tags)
-        if not c.part(amount, currency, postings):
-            raise ValueError("a refund has an amount or postings; reverse takes back all")
-        return self._write(c.write("POST", "/v1/journal/refunds"), idempotency_key)
-
-    def tag(
-        self,
-        entry: str,
-        key: str,
-        value: str,
-        *,
-        of: str | None = None,
-        reference: str | None = None,
-        memo: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Sets a tag of a journal entry or a pending entry. An empty value removes it."""
-        c = amendment("Tag", entry)
-        c.name("", "key", key)
-        c.words.append(quote(value))
-        c.body["value"] = value
-        c.of(of)
-        c.header(None, reference, None, memo, None)
-        return self._write(c.write("POST", "/v1/journal/tags"), idempotency_key)
-
-    def post_pending(
-        self,
-        postings: Iterable[Posting],
-        *,
-        reference: str,
-        memo: str | None = None,
-        tags: Mapping[str, str] | None = None,
-        until: datetime.datetime | str | None = None,
-        duration: datetime.timedelta | str | None = None,
-        holder: str | None = None,
-        scheduled: bool = False,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Reserves the money of an entry for its holder, by default this client. At a deadline,
-        until or a duration after the commit, it expires, or is captured if it is scheduled."""
-        if reference is None:
-            raise ValueError("a pending entry needs a reference")
-        c = Clauses("Post")
-        c.needs = "a pending entry"
-        c.header(None, reference, None, memo, tags)
-        c.words.append("pending")
-        if not c.deadline(until, duration) and scheduled:
-            raise ValueError("a scheduled payment needs until or duration")
-        if holder is not None:
-            c.name("holder", "holder", holder)
-        c.flag("then capture", "scheduled", scheduled)
-        c.postings(postings)
-        return self._write(c.write("POST", "/v1/pending"), idempotency_key)
-
-    def capture(
-        self,
-        entry: str,
-        *,
-        of: str | None = None,
-        amount: Amount | EllipsisType = ...,
-        currency: str | None = None,
-        postings: Iterable[Posting] | EllipsisType = ...,
-        keep: bool = False,
-        id: str | None = None,
-        reference: str | None = None,
-        date: datetime.date | str | None = None,
-        memo: str | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
-        entry is its reference, and of the client that placed it, by default this one."""
-        c = amendment("Capture", entry)
-        c.of(of)
-        c.header(id, reference, date, memo, tags)
-        if amount is None or postings is None:  # most likely unset, and it would take everything
-            raise TypeError("amount and postings cannot be None: leave them out")
-        part = None if amount is ... else amount, currency, None if postings is ... else postings
-        if not c.part(*part) and keep:
-            raise ValueError("keep needs an amount or postings: without them nothing is left")
-        c.flag("keep", "keep", keep)
-        return self._write(c.write("POST", "/v1/pending/captures"), idempotency_key)
-
-    def adjust(
-        self,
-        entry: str,
-        *,
-        of: str | None = None,
-        amount: Amount | None = None,
-        currency: str | None = None,
-        postings: Iterable[Posting] | None = None,
-        until: datetime.datetime | str | None = None,
-        duration: datetime.timedelta | str | None = None,
-        reference: str | None = None,
-        memo: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Sets what is pending of an entry from now on, its deadline, or both."""
-        c = amendment("Adjust", entry)
-        c.of(of)
-        c.header(None, reference, None, memo, None)
-        has_part = c.part(amount, currency, postings)
-        if not c.deadline(until, duration) and not has_part:
-            raise ValueError("adjust needs an amount, postings or a deadline")
-        return self._write(c.write("POST", "/v1/pending/adjustments"), idempotency_key)
-
-    def void(
-        self,
-        entry: str,
-        *,
-        of: str | None = None,
-        reference: str | None = None,
-        memo: str | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Releases all that is left of a pending entry."""
-        c = amendment("Void", entry)
-        c.of(of)
-        c.header(None, reference, None, memo, None)
-        return self._write(c.write("POST", "/v1/pending/voids"), idempotency_key)
-
-    def open_account(
-        self,
-        name: str,
-        *,
-        kind: Kind | None = None,
-        owner: str | None = None,
-        floor: Floor | None = None,
-        ceiling: Ceiling | None = None,
-        currencies: Currencies | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0"."""
-        c = Clauses("Open")
-        c.name("", "name", name)
-        if owner is not None:
-            c.name("owner", "owner", owner)
-        c.settings(kind, floor, ceiling, currencies, tags)
-        return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
-
-    def set_account(
-        self,
-        name: str,
-        *,
-        status: Status | None = None,
-        kind: Kind | None = None,
-        floor: Floor | None = None,
-        ceiling: Ceiling | None = None,
-        currencies: Currencies | None = None,
-        tags: Mapping[str, str] | None = None,
-        idempotency_key: str | None = None,
-    ) -> Outcome:
-        """Changes the given settings of an account. A tag with an empty value is removed."""
-        c = Clauses("SetAccount " + quote_name(name, "name"))
-        c.choice("status", status, get_args(Status))
-        if status == "blocked":
-            c.needs = "the status blocked"
-        c.settings(kind, floor, ceiling, currencies, tags)
-        if not c.body:
-            raise ValueError("no setting to change")
-        path = "/v1/accounts/" + urllib.parse.quote(name, safe="").replace(".", "%2E")
-        return self._write(c.write("PATCH", path), idempotency_key)
+    def apply_each(self, batch: Batch, *, idempotency_key: str | None = None) -> list[Outcome]:
+        """Applies up to 10,000 commands, and returns the outcome of each. A refusal does not stop
+        the others. After Unknown, some may have been applied."""
+        check_idempotency_key(idempotency_key)
+        writes, key = writes_of(batch), idempotency_key or secrets.token_hex(16)
+        if len(writes) > EACH_ENTRIES_MAX:
+            raise ValueError(f"apply_each takes at most {EACH_ENTRIES_MAX} commands")
+        outcomes: list[Outcome] = []
+        with deadline_after(self._timeout):
+            self._require_rules_of(writes)
+            if writes and not self.key:
+                answer = self._have_signed("POST", "/v1/batches/each", batch_body(writes), key)
+                return list(answer["outcomes"])
+            try:
+                for i, write in enumerate(writes):  # no key of a caller has a space
+                    outcomes.append(self.send(write.with_key(f"{key} {i}")))
+            except (Unknown, Problem, *LOST) as err:
+                if outcomes or isinstance(err, Unknown):
+                    raise Unknown(b"", key) from err
+                raise
+        return outcomes
 
     def _get(self, path: str, **parameters: object) -> Any:
         given = {name: value for name, value in parameters.items() if value is not None}
-        return self.ask(f"{path}?{urllib.parse.urlencode(given)}")
+        target = f"{path}?{urllib.parse.urlencode(given)}" if given else path
+        return retry_read(self, functools.partial(self.ask, target))
+
+    def balance(self, account: str, currency: str, *, at: int | None = None) -> Balance:
+        """Returns one balance, which is zero if the account never held the currency. Raises
+        Problem if the account or the currency does not exist."""
+        quote_name(account, "account")
+        with deadline_after(self._timeout):
+            page = self._get("/v1/balances", account=account, at=at)
+            for b in page["balances"]:
+                if b["currency"] == currency:
+                    return balance_of(b)
+            [[kind]] = require_account(self, account, page["index"])["rows"]
+            require_currency(self, currency, page["index"])
+        zero = Decimal(0)
+        return Balance(account, kind, currency, zero, zero, zero, zero, zero)
 
     def balances(
         self,
@@ -463,16 +340,32 @@ class Ledger(Gateway):
         date: datetime.date | str | None = None,
         at: int | None = None,
     ) -> list[Balance]:
-        """Returns the balances of one account or of all, through a date and at a log index."""
+        """Returns the balances of one account or of all, through a date and at a log index.
+        Warns of an account that does not exist."""
         if account == "":
             raise ValueError("account is empty")
         day, after, found = None if date is None else date_text(date), None, []
-        while True:
-            page = self._get("/v1/balances", account=account, date=day, at=at, after=after)
-            found += [balance_of(b) for b in page["balances"]]
-            at, after = page["index"], page["next"]  # every page shows the same state
-            if after is None:
-                return found
+        with deadline_after(self._timeout):
+            while True:
+                page = self._get("/v1/balances", account=account, date=day, at=at, after=after)
+                found += [balance_of(b) for b in page["balances"]]
+                at, after = page["index"], page["next"]  # every page shows the same state
+                if after is None:
+                    break
+            # Released programs rely on the empty list, so this is no error.
+            if account and not found and not self.query(ACCOUNT_SQL, account):
+                warn_caller(f"there is no account {account!r}")
+        return found
+
+    def postings(
+        self, account: str, *, start: int = 1, at: int | None = None
+    ) -> Iterator[AccountPosting]:
+        """Yields the postings of an account from the log index start through at, oldest first."""
+        return postings_of(self, account, start, at)
+
+    def open_holds(self, account: str, *, at: int | None = None) -> Iterator[OpenHold]:
+        """Yields the amounts that are pending on an account, oldest first."""
+        return open_holds_of(self, account, at)
 
     def lookup(
         self, reference: str, *, client: str | None = None, at: int | None = None
@@ -493,18 +386,27 @@ class Ledger(Gateway):
         self, reference: str, *, client: str | None = None, at: int | None = None
     ) -> list[PendingEntry]:
         """Returns the pending entries that have a reference, in any state."""
-        self._require_atomic("a pending entry")
-        found = self._get("/v1/pending", reference=reference, client=client, at=at)
+        with deadline_after(self._timeout):
+            self._require_rules("a pending entry", RULES_ATOMIC)
+            found = self._get("/v1/pending", reference=reference, client=client, at=at)
         return [pending_entry_of(e) for e in found["entries"]]
 
     def receipt(self, index: int) -> bytes:
         """Returns the text of the receipt of an entry; verify says what it proves. Raises Refused
         if it is of another entry, or contradicts a recent outcome that has this index."""
-        text, r = fetch_receipt(self, self.hash, index)
-        for outcome in self._outcomes.copy():
-            if outcome["index"] == r.entry.index:
+        recent = [outcome for outcome in self._outcomes.copy() if outcome["index"] == int(index)]
+        return self._receipt(index, recent)[0]
+
+    def _receipt(self, index: int, outcomes: Sequence[Outcome]) -> tuple[bytes, Any]:
+        """Returns a receipt that agrees with some outcomes, as text and parsed."""
+
+        def fetch() -> tuple[bytes, Any]:
+            text, r = fetch_receipt(self, self.hash, index)
+            for outcome in outcomes:
                 check_outcome(self, self.hash, r, outcome)
-        return text
+            return text, r
+
+        return retry_read(self, fetch)
 
     def query_receipt(
         self,
@@ -519,7 +421,7 @@ class Ledger(Gateway):
         the rows. Raises Refused unless it proves this statement, arguments and settings.
         limited accepts a receipt with the setting scope, as a limited token gets it."""
         body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
-        return fetch_query_receipt(self, self.hash, body, limited)
+        return retry_read(self, lambda: fetch_query_receipt(self, self.hash, body, limited))
 
     def prove(
         self, outcome: Outcome, witnesses: Sequence[str] = (), least: int | None = None
@@ -528,27 +430,30 @@ class Ledger(Gateway):
         Returns the sentences of verify, or raises Refused."""
         if "command" not in outcome:
             raise ValueError("the gateway signed this command: verify its receipt instead")
-        text, r = fetch_receipt(self, self.hash, outcome["index"])
-        check_outcome(self, self.hash, r, outcome)
+        text, r = self._receipt(outcome["index"], [outcome])
         said = verify(text, self.hash, witnesses, least)
         if not r.result:
             raise UnprovenResult("the receipt holds no result", said)
         return said
 
-    def follow(self, index: int = 1, *, journal: str | None = None) -> Iterator[dict[str, Any]]:
+    def follow(
+        self, index: int = 1, *, journal: str | None = None, pending: str | None = None
+    ) -> Iterator[dict[str, Any]]:
         """Yields every entry from one on, for ever. Raises Refused if one is left out, or differs
         from the bytes that its hash covers. prove_entry shows that the chain is the ledger's.
-        With journal="all", every entry that moved money has its postings."""
-        if journal not in (None, "all"):
-            raise ValueError(f'journal is {journal!r}: want "all"')
-        return follow_log(self, self.hash, index, journal)
+        With journal="all", every entry that moved money has its postings. pending="all" includes
+        that, and adds pending_changes: every change of a pending entry, with its amounts."""
+        for name, form in ("journal", journal), ("pending", pending):
+            if form not in (None, "all"):
+                raise ValueError(f'{name} is {form!r}: want "all"')
+        return follow_log(self, self.hash, index, journal or pending, pending)
 
     def prove_entry(
         self, entry: Mapping[str, Any], witnesses: Sequence[str] = (), least: int | None = None
     ) -> list[str]:
         """Proves that an entry from follow is in the log, and with it all that were yielded before
         it. Returns the sentences of verify, or raises Refused."""
-        text, r = fetch_receipt(self, self.hash, entry["index"])
+        text, r = self._receipt(entry["index"], [])
         same = chain_hash(r.before, r.entry.index, r.entry).hex() == entry["hash"]
         want(same, f"entry {entry['index']} of the feed is not the ledger's")
         return verify(text, self.hash, witnesses, least)

@@ -1,12 +1,13 @@
 """Pending entries, as Ledger.lookup_pending returns them."""
 
 import datetime
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any, Literal
 
 from .amounts import parse_amount
+from .journal import PaymentEvent, payment_event_of
 
 
 @dataclass(frozen=True)
@@ -38,6 +39,7 @@ class PendingEntry:
     ended_index: int | None
     code: str | None  # why a scheduled payment expired instead of being captured
     postings: list[PendingPosting]
+    life: list[PaymentEvent] = field(default_factory=list, compare=False)  # as in JournalEntry
 
 
 def pending_posting_of(p: Any) -> PendingPosting:
@@ -60,4 +62,5 @@ def pending_entry_of(e: Any) -> PendingEntry:
         ended_index=e["ended_index"],
         code=e["code"],
         postings=[pending_posting_of(p) for p in e["postings"]],
+        life=[payment_event_of(event) for event in e.get("life", ())],
     )

@@ -1,11 +1,10 @@
 """Checks that a query receipt is for the statement that was sent."""
 
 import re
-import warnings
 from fractions import Fraction
 from typing import Any, cast
 
-from .errors import want
+from .errors import want, warn_caller
 from .gateway import Gateway
 from .query_receipts import HAS_SETTINGS, verify_query
 
@@ -38,7 +37,7 @@ def fetch_query_receipt(
     with gateway.open("/v1/query/receipt", body) as response:
         text = response.read()
         for warning in cast(Any, response).headers.get_all("Juno-Warning", ()):
-            warnings.warn(warning, stacklevel=3)
+            warn_caller(warning)
     q = verify_query(text, ledger)
     settings = {name: body[name] for name in ("dialect", "timezone") if name in body}
     if settings.get("dialect") == "juno":

@@ -1,9 +1,11 @@
 """Compares the rules version of a ledger with what a call needs, and what this library knows."""
 
-from .errors import Problem, too_new
+from .errors import Problem, coded_problem, too_new
 from .gateway import LOST, Gateway
 
+RULES_JOURNAL = 3
 RULES_ATOMIC = 4
+RULES_PAYMENTS = 5
 RULES_NEWEST = 5
 
 
@@ -25,13 +27,10 @@ def refuse_newer_rules(gateway: Gateway, index: int) -> None:
         raise too_new(f"entry {index} cannot be checked: rules version {rules}")
 
 
-def require_atomic(gateway: Gateway, what: str) -> bool:
-    """Raises Problem if the ledger has rules before version 4, which would log a syntax error.
+def require_atomic(gateway: Gateway, what: str, least: int = RULES_ATOMIC) -> bool:
+    """Raises Problem if the ledger has rules before a version, which would log a syntax error.
     Returns False if the gateway does not say: the write can go ahead, and is refused if need be."""
     rules = rules_of(gateway)
-    if rules is None or rules >= RULES_ATOMIC:
+    if rules is None or rules >= least:
         return rules is not None
-    title = f"{what} needs rules version {RULES_ATOMIC}: run juno upgrade"
-    problem = Problem(f"422: {title}")
-    problem.status, problem.details = 422, {"title": title, "code": "E-LANG"}
-    raise problem
+    raise coded_problem(422, "E-LANG", f"{what} needs rules version {least}: run juno upgrade")

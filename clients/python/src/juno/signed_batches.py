@@ -13,9 +13,10 @@ from .encoding import Reader, sha256, sized, uvarint
 from .errors import NumberTooOld, Problem
 from .formats import read_batch_head
 from .gateway import Gateway
+from .language import language_of
 from .signatures import BATCH, to_be_signed
 from .submission import Outcome, tagged_request
-from .writes import quote
+from .writes import in_group, quote
 
 ATOMIC_HEAD = b"\2"  # the version of the head; a command begins with 1
 LONG_BATCH_MIN = 1025  # more commands than fit beside others in the ledger's window of numbers
@@ -30,7 +31,7 @@ def far_ahead(number: int) -> int:
 def keyed_texts(texts: Sequence[str], key: str) -> list[str]:
     """Gives the first command a key, and a digest of all. Ledgers keep that: it must not change."""
     digest = sha256(b"juno1/client-batch", "\n".join(texts).encode())[:16].hex()
-    return [f'Group key {quote(key)} digest "{digest}" {{ {texts[0]} }}', *texts[1:]]
+    return [in_group(f'Group key {quote(key)} digest "{digest}"', texts[0]), *texts[1:]]
 
 
 def root_of(payloads: Sequence[bytes]) -> bytes:
@@ -45,11 +46,11 @@ def root_of(payloads: Sequence[bytes]) -> bytes:
 def sign_batch(
     key: tuple[Any, bytes], ledger: bytes, first: int, tag: int, texts: Sequence[str]
 ) -> bytes:
-    """Returns the bytes of an atomic batch of journal commands, numbered from first."""
+    """Returns the bytes of an atomic batch of commands, numbered from first."""
     secret, id = key
-    tag_and_language = uvarint(tag) + b"\3"
+    start, expires = b"\1\1" + id, uvarint(tag)
     commands = [
-        b"\1\1" + id + uvarint(number) + tag_and_language + sized(text.encode())
+        start + uvarint(number) + expires + bytes([language_of(text)]) + sized(text.encode())
         for number, text in enumerate(texts, first)
     ]
     body = ATOMIC_HEAD + id + uvarint(first) + uvarint(len(commands)) + root_of(commands)

@@ -10,14 +10,14 @@ but only a receipt establishes that: a gateway could execute a command and repor
 
 import base64
 import secrets
-import time
 from collections.abc import Callable
 from typing import Literal, NotRequired, TypedDict
 
 from .encoding import sha256, whole
 from .errors import NumberTooOld, NumberUsed, Problem, Refused, Unavailable, Unknown
 from .formats import read_command
-from .gateway import LOST, Gateway, question_body
+from .gateway import LOST, Fetched, Gateway, question_body
+from .retries import back_off
 
 CALL_TAG_MIN = 2**52  # tags stay below 2^53, so that every JSON parser reads receipts exactly
 
@@ -35,7 +35,7 @@ class Outcome(TypedDict):
     value: NotRequired[str]
     gas: NotRequired[int]
     replayed: NotRequired[bool]
-    entry: NotRequired[int]  # of post_all: the place of the refused entry, from 0
+    entry: NotRequired[int]  # of an atomic batch: the place of the refused entry, from 0
     command: NotRequired[str]  # the signed (first) command in base64, unless the gateway signed
 
 
@@ -105,17 +105,17 @@ def submit_once(gateway: Gateway, payload: bytes, prove_taken: Callable[[], None
     raise NumberUsed(f"409: request {request} is that of another command")
 
 
-def until_known(attempt: Callable[[], Outcome], tries: int, unknown: Unknown) -> Outcome:
+def until_known(attempt: Callable[[], Fetched], tries: int | None, unknown: Unknown) -> Fetched:
     """Repeats an idempotent request while its outcome is unknown."""
-    lost: Exception | None = None
-    for n in range(tries):
-        time.sleep(2**n / 20 if lost else 0)
+    failures = 0
+    while True:
         try:
             return attempt()
         except LOST as err:
-            lost = err
+            failures += 1
+            if not back_off(err, failures, tries):
+                raise unknown from err
         except Problem as err:
-            if not lost or isinstance(err, NumberUsed | NumberTooOld):
+            if not failures or isinstance(err, NumberUsed | NumberTooOld):
                 raise
             raise unknown from err  # it is silent about the times before
-    raise unknown from lost

@@ -2,7 +2,9 @@
 
 import contextlib
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+
+from .timeouts import seconds_to_wait
 
 
 class Turns:
@@ -16,15 +18,19 @@ class Turns:
     def __reduce__(self) -> tuple[type["Turns"], tuple[()]]:
         return Turns, ()
 
+    def _wait_for(self, condition: Callable[[], bool]) -> None:
+        while not condition():
+            self._changed.wait(seconds_to_wait(60))
+
     @contextlib.contextmanager
     def take(self, alone: bool) -> Iterator[None]:
         call = object()
         try:
             with self._changed:
-                self._changed.wait_for(lambda: self._alone is None)
+                self._wait_for(lambda: self._alone is None)
                 if alone:
                     self._alone = call
-                    self._changed.wait_for(lambda: not self._running)
+                    self._wait_for(lambda: not self._running)
                 self._running.add(call)
             yield
         finally:

@@ -12,7 +12,8 @@ from typing import Any, cast, get_args
 from .amounts import Amount, amount_text
 from .deadlines import duration_text, until_text
 from .journal import Ceiling, Currencies, Floor, Kind, NewEntry, Posting
-from .language import JOURNAL_VERB
+from .language import language_of
+from .rules import RULES_ATOMIC, RULES_PAYMENTS
 
 CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
 NAME_BYTES_MAX = 256
@@ -25,16 +26,28 @@ class Write:
     method: str  # if the gateway signs
     path: str
     body: dict[str, Any]
-    needs: str = ""  # names what needs rules version 4
+    needs: str = ""  # names the clause that needs the rules version in rules
+    rules: int = RULES_ATOMIC
 
     def with_key(self, key: str) -> str:
         """Returns the text as a group with an idempotency key."""
-        head = f"Group key {quote(key)}"
-        if not JOURNAL_VERB.match(self.text):
-            return f"{head} {{ Do {quote(self.text)} }}"
-        if self.text.startswith("Group"):
-            return head + self.text.removeprefix("Group")
-        return f"{head} {{ {self.text} }}"
+        return in_group(f"Group key {quote(key)}", self.text)
+
+
+def in_group(head: str, text: str) -> str:
+    """Returns a command as a group that begins with head."""
+    if is_group(text):
+        return head + text.removeprefix("Group")
+    return f"{head} {{ {as_statement(text)} }}"
+
+
+def is_group(text: str) -> bool:
+    return text.startswith("Group") and language_of(text) == 3
+
+
+def as_statement(text: str) -> str:
+    """Returns a command, which is no group, as a statement of a group."""
+    return text if language_of(text) == 3 else f"Do {quote(text)}"
 
 
 def quote(text: str) -> str:
@@ -85,10 +98,10 @@ class Clauses:
     def __init__(self, verb: str) -> None:
         self.words = [verb]
         self.body: dict[str, Any] = {}
-        self.needs = ""
+        self.needs, self.rules = "", RULES_ATOMIC
 
     def write(self, method: str, path: str) -> Write:
-        return Write(" ".join(self.words), method, path, self.body, self.needs)
+        return Write(" ".join(self.words), method, path, self.body, self.needs, self.rules)
 
     def name(self, keyword: str, field: str, name: str) -> None:
         quoted = quote_name(name, field)
@@ -159,6 +172,25 @@ class Clauses:
         if given:
             self.words.append(words)
             self.body[field] = True
+
+    def force(self, given: bool) -> None:
+        self.flag("force", "force", given)
+        if given:
+            self.needs, self.rules = "force", RULES_PAYMENTS
+
+    def reversed_entry(
+        self, field: str, reference: str | None, payment_id: str | None, of: str | None
+    ) -> None:
+        """Names the entry of a Reverse."""
+        if reference is not None and payment_id is None:
+            self.name("", field, reference)
+            self.of(of)
+        elif payment_id is not None and reference is None and of is None:
+            self.name("id", "payment_id", payment_id)
+        else:
+            raise TypeError("want the entry's reference, with or without of, or else payment_id")
+        if payment_id is not None or of is not None:
+            self.needs, self.rules = "Reverse with of or a payment id", RULES_PAYMENTS
 
     def deadline(
         self, until: datetime.datetime | str | None, duration: datetime.timedelta | str | None
@@ -233,5 +265,10 @@ def amendment(verb: str, entry: str, needs: str = "") -> Clauses:
 def entry_write(e: NewEntry) -> Write:
     c = Clauses("Post")
     c.header(e.id, e.reference, e.date, e.memo, e.tags)
+    c.force(e.force)
     c.postings(e.postings)
     return c.write("POST", "/v1/journal")
+
+
+def text_write(text: str) -> Write:
+    return Write(text, "POST", "/v1/commands", {"text": text})

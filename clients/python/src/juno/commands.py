@@ -1,0 +1,284 @@
+"""The typed writes, which a ledger, a batch and a dry run have in common."""
+
+import abc
+import datetime
+import urllib.parse
+from collections.abc import Callable, Iterable, Mapping
+from types import EllipsisType
+from typing import Generic, TypeVar, get_args
+
+from .amounts import Amount
+from .calls import bind_command
+from .errors import warn_caller
+from .journal import Ceiling, Currencies, Floor, Kind, NewEntry, Posting, Status
+from .language import only_language_of
+from .writes import Clauses, Write, amendment, entry_write, quote, quote_name, text_write
+
+Written = TypeVar("Written")
+
+
+def given_reference(reference: str | None | EllipsisType, repeatable: object) -> str | None:
+    """Warns of an explicit None, unless something else makes the call safe to repeat. It is no
+    error, because released programs pass None as the default."""
+    if reference is None and not repeatable:
+        warn_caller("reference is None, so repeating this call pays again: set it, or leave it out")
+    return None if isinstance(reference, EllipsisType) else reference
+
+
+class Commands(Generic[Written]):
+    """Checks the arguments of each kind of write, and passes its command to _write."""
+
+    @abc.abstractmethod
+    def _write(self, write: Write, key: str | None) -> Written: ...
+
+    def post(
+        self,
+        postings: Iterable[Posting],
+        *,
+        id: str | None = None,
+        reference: str | None | EllipsisType = ...,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        force: bool = False,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Posts a journal entry. With a reference, a repeated call returns the first outcome.
+        force passes the floor and the status blocked of the debited accounts."""
+        own = given_reference(reference, id or idempotency_key)
+        e = NewEntry(
+            list(postings), id=id, reference=own, date=date, memo=memo, tags=tags, force=force
+        )
+        return self._write(entry_write(e), idempotency_key)
+
+    def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Written:
+        """Sends a journal command or calls a function, with an argument in the place of each ?.
+
+        ledger.call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10)
+        """
+        return self._write(text_write(bind_command(text, args)), idempotency_key)
+
+    def command(self, text: str, *, idempotency_key: str | None = None) -> Written:
+        """Sends a command of any language as it is written. Values belong in call."""
+        quote(text)  # refuses what no command can hold
+        text = text.lstrip(" \t\r\n") if only_language_of(text) == 3 else text
+        return self._write(text_write(text), idempotency_key)
+
+    def reverse(
+        self,
+        reverses: str | None = None,
+        *,
+        of: str | None = None,
+        payment_id: str | None = None,
+        id: str | None = None,
+        reference: str | None = None,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Posts the entry whose reference is reverses, with debit and credit swapped. of is the
+        client that posted it, by default this one. payment_id names an entry in place of both."""
+        c = Clauses("Reverse")
+        c.reversed_entry("reverses", reverses, payment_id, of)
+        c.header(id, reference, date, memo, tags)
+        return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
+
+    def refund(
+        self,
+        entry: str | None = None,
+        *,
+        of: str | None = None,
+        payment_id: str | None = None,
+        amount: Amount | None = None,
+        currency: str | None = None,
+        postings: Iterable[Posting] | None = None,
+        id: str | None = None,
+        reference: str | None | EllipsisType = ...,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Reverses a part of an entry: an amount, or postings with the sides of the refund. The
+        entry is named as for reverse."""
+        c = Clauses("Reverse")
+        c.needs = "reversing a part of an entry"
+        c.reversed_entry("entry", entry, payment_id, of)
+        c.header(id, given_reference(reference, id or idempotency_key), date, memo, tags)
+        if not c.part(amount, currency, postings):
+            raise ValueError("a refund has an amount or postings; reverse takes back all")
+        return self._write(c.write("POST", "/v1/journal/refunds"), idempotency_key)
+
+    def tag(
+        self,
+        entry: str,
+        key: str,
+        value: str,
+        *,
+        of: str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Sets a tag of a journal entry or a pending entry. An empty value removes it."""
+        c = amendment("Tag", entry)
+        c.name("", "key", key)
+        c.words.append(quote(value))
+        c.body["value"] = value
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        return self._write(c.write("POST", "/v1/journal/tags"), idempotency_key)
+
+    def post_pending(
+        self,
+        postings: Iterable[Posting],
+        *,
+        reference: str,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        until: datetime.datetime | str | None = None,
+        duration: datetime.timedelta | str | None = None,
+        holder: str | None = None,
+        scheduled: bool = False,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Reserves the money of an entry for its holder, by default this client. At a deadline,
+        until or a duration after the commit, it expires, or is captured if it is scheduled."""
+        if reference is None:
+            raise ValueError("a pending entry needs a reference")
+        c = Clauses("Post")
+        c.needs = "a pending entry"
+        c.header(None, reference, None, memo, tags)
+        c.words.append("pending")
+        if not c.deadline(until, duration) and scheduled:
+            raise ValueError("a scheduled payment needs until or duration")
+        if holder is not None:
+            c.name("holder", "holder", holder)
+        c.flag("then capture", "scheduled", scheduled)
+        c.postings(postings)
+        return self._write(c.write("POST", "/v1/pending"), idempotency_key)
+
+    def capture(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        amount: Amount | EllipsisType = ...,
+        currency: str | None = None,
+        postings: Iterable[Posting] | EllipsisType = ...,
+        keep: bool = False,
+        id: str | None = None,
+        reference: str | None | EllipsisType = ...,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        force: bool = False,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
+        entry is its reference, and of the client that placed it, by default this one. force also
+        takes more than is pending, or an entry that has expired."""
+        c = amendment("Capture", entry)
+        c.of(of)
+        repeatable = id or idempotency_key or not (keep or force)
+        c.header(id, given_reference(reference, repeatable), date, memo, tags)
+        if amount is None or postings is None:  # most likely unset, and it would take everything
+            raise TypeError("amount and postings cannot be None: leave them out")
+        part = None if amount is ... else amount, currency, None if postings is ... else postings
+        if not c.part(*part) and keep:
+            raise ValueError("keep needs an amount or postings: without them nothing is left")
+        c.flag("keep", "keep", keep)
+        c.force(force)
+        return self._write(c.write("POST", "/v1/pending/captures"), idempotency_key)
+
+    def adjust(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        amount: Amount | None = None,
+        currency: str | None = None,
+        postings: Iterable[Posting] | None = None,
+        until: datetime.datetime | str | None = None,
+        duration: datetime.timedelta | str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Sets what is pending of an entry from now on, its deadline, or both."""
+        c = amendment("Adjust", entry)
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        has_part = c.part(amount, currency, postings)
+        if not c.deadline(until, duration) and not has_part:
+            raise ValueError("adjust needs an amount, postings or a deadline")
+        return self._write(c.write("POST", "/v1/pending/adjustments"), idempotency_key)
+
+    def void(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Releases all that is left of a pending entry."""
+        c = amendment("Void", entry)
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        return self._write(c.write("POST", "/v1/pending/voids"), idempotency_key)
+
+    def open_account(
+        self,
+        name: str,
+        *,
+        kind: Kind | None = None,
+        owner: str | None = None,
+        floor: Floor | None = None,
+        ceiling: Ceiling | None = None,
+        currencies: Currencies | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0"."""
+        c = Clauses("Open")
+        c.name("", "name", name)
+        if owner is not None:
+            c.name("owner", "owner", owner)
+        c.settings(kind, floor, ceiling, currencies, tags)
+        return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
+
+    def set_account(
+        self,
+        name: str,
+        *,
+        status: Status | None = None,
+        kind: Kind | None = None,
+        floor: Floor | None = None,
+        ceiling: Ceiling | None = None,
+        currencies: Currencies | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Written:
+        """Changes the given settings of an account. A tag with an empty value is removed."""
+        c = Clauses("SetAccount " + quote_name(name, "name"))
+        c.choice("status", status, get_args(Status))
+        if status == "blocked":
+            c.needs = "the status blocked"
+        c.settings(kind, floor, ceiling, currencies, tags)
+        if not c.body:
+            raise ValueError("no setting to change")
+        path = "/v1/accounts/" + urllib.parse.quote(name, safe="").replace(".", "%2E")
+        return self._write(c.write("PATCH", path), idempotency_key)
+
+
+class ForwardedCommands(Commands[Written]):
+    """Passes each command to a function."""
+
+    def __init__(self, to: Callable[[Write, str | None], Written]) -> None:
+        self._to = to
+
+    def _write(self, write: Write, key: str | None) -> Written:
+        return self._to(write, key)

@@ -1,0 +1,51 @@
+"""Dry runs, which execute a command on the newest state and log nothing."""
+
+import urllib.parse
+from collections.abc import Sequence
+from typing import Any, Literal, NotRequired, TypedDict, cast
+
+from .errors import Problem
+from .gateway import Gateway, retry_read
+
+TRIAL_SQL = "SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?"
+
+
+class Change(TypedDict):
+    """An item of the state, such as bal/alice/USD. None stands for its absence."""
+
+    item: str
+    before: str | None
+    after: str | None
+
+
+class Trial(TypedDict):
+    """The result that a command would have now."""
+
+    status: Literal["applied", "refused"]
+    code: NotRequired[str]
+    message: NotRequired[str]
+    value: NotRequired[str]
+    changes: list[Change]
+
+
+def signer_names(gateway: Gateway, keys: Sequence[bytes]) -> list[str]:
+    """Returns the clients of some key ids, or without any the client that the gateway signs as."""
+    if keys:
+        return [gateway.ask(f"/v1/keys/{id.hex()}")["client"] for id in keys]
+    with gateway.open("/v1/genesis") as response:
+        response.read()
+        signer: str = cast(Any, response).headers.get("Juno-Signer", "")
+    if not signer:
+        raise Problem("the gateway names no client that it signs as: open the ledger with a key")
+    return urllib.parse.parse_qs(signer)["client"]
+
+
+def try_command(gateway: Gateway, keys: Sequence[bytes], text: str) -> Trial:
+    signers = retry_read(gateway, lambda: signer_names(gateway, keys))
+    trial: dict[str, Any] = {"changes": []}
+    for what, item, before, after in gateway.query(TRIAL_SQL, text, ",".join(signers)):
+        if what == "change":
+            trial["changes"].append(Change(item=item, before=before, after=after))
+        elif what in ("status", "code", "message", "value"):
+            trial[what] = item
+    return cast(Trial, trial)
