@@ -19,6 +19,8 @@ type PendingScan struct {
 type Pending struct {
 	journal.Pending
 	Actor, Reference string
+	// Rules is the rules version at the index that is read.
+	Rules uint8
 }
 
 // PendingPosting is one side of an account in a pending entry.
@@ -37,8 +39,13 @@ func (p *Pending) Posting(i int) PendingPosting {
 }
 
 // Payment returns the only debit and the only credit of an entry. Where it has several, that
-// posting has no account.
-func (p *Pending) Payment() (debit, credit PendingPosting) { return p.only(true), p.only(false) }
+// posting has no account. Under rules version 4, as released, neither has one then.
+func (p *Pending) Payment() (debit, credit PendingPosting) {
+	if p.Rules < juno.RulesHold && len(p.Postings) != 2 {
+		return debit, credit
+	}
+	return p.only(true), p.only(false)
+}
 
 func (p *Pending) only(debit bool) PendingPosting {
 	onSide := func(l journal.Posting) bool { return l.Debit == debit }

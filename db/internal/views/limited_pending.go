@@ -15,7 +15,7 @@ import (
 func (l *limitedView) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending], error) {
 	all, err := l.v.PendingEntries(scan)
 	rows, err := filtered(l, all, err, func(r *books.Pending) (books.Pending, bool) {
-		shown := books.Pending{Reference: r.Reference, Pending: journal.Pending{
+		shown := books.Pending{Reference: r.Reference, Rules: r.Rules, Pending: journal.Pending{
 			State: r.State, Scheduled: r.Scheduled, Index: r.Index, Time: r.Time,
 			Expires: r.Expires, Ended: r.Ended, Code: r.Code, Memo: r.Memo, Tags: r.Tags,
 			Postings: r.Postings, Captured: r.Captured,

@@ -16,6 +16,10 @@ import (
 // PendingEntries returns the pending entries of a range of references, also those that have ended,
 // in byte order of reference and client.
 func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending], error) {
+	rules, err := v.Rules()
+	if err != nil {
+		return nil, err
+	}
 	w := v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)
 	var row books.Pending
 	next := func() (*books.Pending, error) {
@@ -26,7 +30,7 @@ func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending]
 		if err != nil {
 			return nil, v.l.store.Damaged(fmt.Errorf("element %.80q: %w", w.Key, err))
 		}
-		row = books.Pending{Pending: p}
+		row = books.Pending{Pending: p, Rules: rules}
 		row.Reference, row.Actor, _ = strings.Cut(string(w.rest()), "\x00")
 		if !scan.NoTags {
 			row.Tags, _, err = v.tagsOf(row.Reference, row.Actor, p.Tags)
