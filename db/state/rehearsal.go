@@ -115,7 +115,9 @@ func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error)
 
 func (h *Rehearsal) noteChanges() error {
 	for _, w := range h.fx.Writes {
-		if KindOf(w.Key) != KindBalance {
+		// A refund by the payee would tell it the account of the payer.
+		hidden := h.run.progress.follows(juno.RulesHold) && h.run.hidesBalance(w.Key)
+		if KindOf(w.Key) != KindBalance || hidden {
 			continue
 		}
 		before, err := balanceOf(w.Before)

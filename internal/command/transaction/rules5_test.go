@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 
 	"juno"
+	"juno/internal/access/scope"
 	"juno/internal/query"
 )
 
@@ -129,5 +131,18 @@ func TestWriteBetweenCheckAndCommit(t *testing.T) {
 		if conflicts != (failed && e.State == "40001") || !conflicts && o.Index > before+3 {
 			t.Errorf("after %s: entry %d follows %d: %v", other, o.Index, before, err)
 		}
+	}
+}
+
+func TestTrialNamesNoHiddenAccount(t *testing.T) {
+	b := newBank(t, juno.RulesHold)
+	b.do(`Open "payer" floor none`, `Post ref "sale" debit "payer" 1 USD, credit "b" 1 USD`)
+	w := query.Writes{Client: "bank", Steps: []query.Step{{Command: `Reverse "sale"`}}}
+	ctx := scope.With(t.Context(), must(scope.New([]string{"b"})).For("bank"))
+	rows, _, err := b.session.ask(ctx, w.Ask(&query.Report{Keys: true}, 0))
+	tried := must(query.ReadTried(must(rows, err)))[0]
+	if text := fmt.Sprint(tried.Changes, tried.Keys); len(tried.Changes) != 1 ||
+		strings.Contains(text, "payer") {
+		t.Errorf("the trial reports %s", text)
 	}
 }
