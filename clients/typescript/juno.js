@@ -12,15 +12,15 @@ e='+typeof e);if(t.destroyed)throw new Error("hash was destroyed");if(e&&t.finis
 "digest() was already called")}a(wr,"aexists");function Zo(t,e){Te(t,void 0,"output");let n=e.outputLen;
 if(!(t.length>=n))throw new RangeError('"output" expected length >= '+n)}a(Zo,"aoutput");function fn(...t){for(let e=0;e<t.length;e++)t[e].fill(0)}a(fn,"clean");function xr(t){return new DataView(
 t.buffer,t.byteOffset,t.byteLength)}a(xr,"createView");var Xo=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",Aa=Array.
-from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function j(t){if(Te(t),Xo)return t.toHex();
+from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function U(t){if(Te(t),Xo)return t.toHex();
 let e=[],n="";for(let r of t)e.push(Aa[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
-"")}a(j,"bytesToHex");function Vo(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
-a(Vo,"asciiToBase16");function je(t){if(typeof t!="string")throw new TypeError("hex string expected,\
+"")}a(U,"bytesToHex");function Vo(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
+a(Vo,"asciiToBase16");function Ue(t){if(typeof t!="string")throw new TypeError("hex string expected,\
  got "+typeof t);if(Xo)try{return Uint8Array.fromHex(t)}catch(o){throw o instanceof SyntaxError?new RangeError(
 o.message):o}let e=t.length,n=e/2;if(e%2)throw new RangeError("hex string expected, got unpadded hex\
  of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=Vo(t.charCodeAt(s)),c=Vo(
 t.charCodeAt(s+1));if(i===void 0||c===void 0){let u=t[s]+t[s+1];throw new RangeError('hex string exp\
-ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(je,"hexToBytes");function I(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Te(o),e+=o.length}let n=new Uint8Array(
+ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Ue,"hexToBytes");function I(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Te(o),e+=o.length}let n=new Uint8Array(
 e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(I,"concatBytes");function br(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
 prototype.hasOwnProperty,u=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((d,l)=>r&&l!==void 0||!i(d)||s(d)!==o||u.call(d)!=="Uint8Array"||c.call(d,"le\
@@ -78,8 +78,8 @@ do d=f,f=(n*d+u/(d*d))/r;while(f<d);t[i++]=Number(d/o),t[i++]=Number(d%o)}return
 16),ln=new Uint32Array(16),Ba=new Int32Array(16),Sr=!1;function os(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
 0,i=t[3]|0,c=t[4]|0,u=t[5]|0,f=t[6]|0,d=t[7]|0,l=t[8]|0,p=t[9]|0,m=t[10]|0,y=t[11]|0,g=t[12]|0,w=t[13]|
 0,R=t[14]|0,x=t[15]|0;for(let O=0;O<80;O++){let E=O&15;if(O>=16){let A=e[E+1&15],k=n[E+1&15],M=e[E+14&
-15],U=n[E+14&15],ee=A>>>1^k<<31^A>>>8^k<<24^A>>>7,se=A<<31^k>>>1^A<<24^k>>>8^A<<25^k>>>7,ae=M>>>19^U<<
-13^M<<3^U>>>29^M>>>6,he=M<<13^U>>>19^M>>>29^U<<3^M<<26^U>>>6,le=n[E+9&15]+n[E]+(se>>>0)+(he>>>0);e[E]=
+15],j=n[E+14&15],ee=A>>>1^k<<31^A>>>8^k<<24^A>>>7,se=A<<31^k>>>1^A<<24^k>>>8^A<<25^k>>>7,ae=M>>>19^j<<
+13^M<<3^j>>>29^M>>>6,he=M<<13^j>>>19^M>>>29^j<<3^M<<26^j>>>6,le=n[E+9&15]+n[E]+(se>>>0)+(he>>>0);e[E]=
 e[E+9&15]+e[E]+ee+ae+(le/2**32|0),n[E]=le}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,T=l<<18^p>>>14^
 l<<14^p>>>18^l>>>9^p<<23,C=(x>>>0)+es[2*O+1]+n[E]+((w^p&(y^w))>>>0)+(T>>>0),q=R+es[2*O]+e[E]+(g^l&(m^
 g))+b,N=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,P=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,F=r&s^c&(r^s),D=o&
@@ -109,15 +109,15 @@ Ma=new RegExp(`[A-Za-z${ss}]+|[^${Pa}]`,"g"),Ha=new RegExp(`^[${ss}]+$`);functio
 \\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(Ma,n=>Ha.test(n)&&Ca.test(
 n)?n:n.replace(/[^ -~]/g,e))}a(Se,"visible");function h(t,e){if(!t)throw new Y(e)}a(h,"want");function _(t,e){
 let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return h(n&&(e??t.length/2)*2===t.length,
-"bad hexadecimal digits"),je(t)}a(_,"unhex");var H=a(t=>new TextEncoder().encode(t),"utf8"),Ua=new TextDecoder(
-"utf-8",{fatal:!0,ignoreBOM:!0});function Ir(t){try{return Ua.decode(t)}catch{throw new Y("a text th\
-at is not UTF-8")}}a(Ir,"fromUTF8");function L(t,...e){let n=e.map(r=>typeof r=="string"?je(r):r);return j(
-Ot(I(H(t),...n)))}a(L,"hash");function G(t,e){return je(BigInt(t).toString(16).padStart(2*e,"0"))}a(
+"bad hexadecimal digits"),Ue(t)}a(_,"unhex");var H=a(t=>new TextEncoder().encode(t),"utf8"),ja=new TextDecoder(
+"utf-8",{fatal:!0,ignoreBOM:!0});function Ir(t){try{return ja.decode(t)}catch{throw new Y("a text th\
+at is not UTF-8")}}a(Ir,"fromUTF8");function L(t,...e){let n=e.map(r=>typeof r=="string"?Ue(r):r);return U(
+Ot(I(H(t),...n)))}a(L,"hash");function G(t,e){return Ue(BigInt(t).toString(16).padStart(2*e,"0"))}a(
 G,"fixed");function te(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
 from([...e,Number(n)])}a(te,"uvarint");var ge=a(t=>I(te(t.length),t),"sized"),ue=2n**64n-1n,At=2n**63n-
 1n,ce=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),qe=class{constructor(e){this.data=e}data;static{
 a(this,"Reader")}at=0;bytes(e){return h(e<=this.data.length-this.at,`${e} bytes wanted at ${this.at}\
-, fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return j(this.bytes(e))}u64(e=ue){
+, fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return U(this.bytes(e))}u64(e=ue){
 let n=BigInt("0x"+this.hex(8));return h(n<=e,`${n} at ${this.at}, at most ${e}`),n}u32(){return parseInt(
 this.hex(4),16)}byte(...e){let n=this.bytes(1)[0];return h(e.includes(n),`${n} at ${this.at}, this p\
 rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new Pe(
@@ -129,9 +129,9 @@ let e=this.text(256);return h(!/[\0-\x1f\x7f-\x9f]/.test(e),"a name with control
 let e=this.line();return h(e,"an empty name"),e}position(){return{index:this.u64(),hash:this.hex(32)}}list(e,n){
 let r=[];for(let o=this.uvarint(BigInt(e));o>0n;o--)r.push(n(this));return r}since(e){return this.data.
 subarray(e,this.at)}};function $(t,e){let n=new qe(t),r=e(n);return h(n.at===t.length,`${t.length-n.
-at} bytes left over`),r}a($,"whole");function pn(t){let e=t.map(n=>j(H(n)));return e.every((n,r)=>r===
-0||e[r-1]<n)}a(pn,"ascend");var ja=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var is=a((t,e)=>e?is(e,t%e):t,"gcd");function Ce(t){if(typeof t!="string"&&typeof t!="bigint")throw new TypeError(
-`an amount is a string or a bigint, not the ${typeof t} ${t}`);let e=String(t),n=e.length<=1e3&&ja.exec(
+at} bytes left over`),r}a($,"whole");function pn(t){let e=t.map(n=>U(H(n)));return e.every((n,r)=>r===
+0||e[r-1]<n)}a(pn,"ascend");var Ua=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var is=a((t,e)=>e?is(e,t%e):t,"gcd");function Ce(t){if(typeof t!="string"&&typeof t!="bigint")throw new TypeError(
+`an amount is a string or a bigint, not the ${typeof t} ${t}`);let e=String(t),n=e.length<=1e3&&Ua.exec(
 e);if(!n)throw new RangeError(`"${e.slice(0,80)}" is not an amount such as 12.50 or 1%3`);let[,r="",
 o="",s]=n,i=BigInt(r.replace("-","")+o),c=s?BigInt(s):10n**BigInt(o.length),[u,f]=[i&&e[0]==="-"?"-":
 "",is(i,c)];[i,c]=[i/f,c/f];for(let d=0,l=1n;1n<<BigInt(d)<=c;d++,l*=10n){if(l%c)continue;let p=String(
@@ -187,24 +187,24 @@ ed",Za={'"':'\\"',"\\":"\\\\","\n":"\\n"};function fe(t){if(typeof t!="string")t
 want a string, not ${t}`);if(/\p{Surrogate}/u.test(t))throw new RangeError("a text has an unpaired s\
 urrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>Za[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${t.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
-e)}"`}a(fe,"quote");var Ur=a(t=>t.startsWith("Group")&&Le(t)===3,"isGroup"),jr=a(t=>Le(t)===3?t:`Do ${fe(
-t)}`,"asStatement");function qr(t,e){return Ur(e)?t+e.slice(5):`${t} { ${jr(e)} }`}a(qr,"inGroup");var Lr=a(
+e)}"`}a(fe,"quote");var jr=a(t=>t.startsWith("Group")&&Le(t)===3,"isGroup"),Ur=a(t=>Le(t)===3?t:`Do ${fe(
+t)}`,"asStatement");function qr(t,e){return jr(e)?t+e.slice(5):`${t} { ${Ur(e)} }`}a(qr,"inGroup");var Lr=a(
 (t,e)=>qr(`Group key ${fe(e)}`,t),"withKey");function rt(t,e){if(Object.prototype.toString.call(t)!==
 "[object Object]")throw new TypeError(`want an object of options, not ${t}`);for(let n of Object.keys(
 t))if(!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(rt,"checkNames");var ot=a((t,e)=>rt(
 t,[...e,"idempotencyKey"]),"checkOptions");function $t(t,e){let n=t.idempotencyKey,r="an idempotency\
  key: 1 to 200 visible ASCII characters";if(n!==void 0)return me(n,"[!-~]{1,200}",r);let o=e.find(i=>i.
 paysAgain&&(i.unsetReference||"idempotencyKey"in t));if(!o)return;let s=o.unsetReference?"reference":
-"idempotencyKey";throw new TypeError(`${s} is undefined, so a retry would pay again: set it, or leav\
-e it out`)}a($t,"keyOf");var ps=256;function Ge(t,e){let n=fe(t);if(t==="")throw new RangeError(`${e}\
+"idempotencyKey";console.warn(`juno: ${s} is undefined, so a retry would pay again: set it, or leave\
+ it out`)}a($t,"keyOf");var ps=256;function Ge(t,e){let n=fe(t);if(t==="")throw new RangeError(`${e}\
  is empty`);if(H(t).length>ps)throw new RangeError(`${e} has more than ${ps} bytes`);if(/\p{Cc}/u.test(
 t))throw new RangeError(`${e} has a control character`);return n}a(Ge,"quoteName");function me(t,e,n){
 if(typeof t=="string"&&new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(
 0,80)}" is not ${n}`)}a(me,"bareWord");function Bt(t){if(me(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date\
  such as 2026-01-31"),new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no\
  day ${t}`)}a(Bt,"dateText");function gs(t){if(Object.prototype.toString.call(t)!=="[object Object]")
-throw new TypeError(`want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>j(H(e))<
-j(H(n))?-1:1)}a(gs,"sorted");var Me=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){
+throw new TypeError(`want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>U(H(e))<
+U(H(n))?-1:1)}a(gs,"sorted");var Me=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){
 this.words=[e],ot(n,r)}write(e,n){let{words:r,body:o,needs:s,rules:i}=this;return{text:r.join(" "),method:e,
 path:n,body:o,needs:s,rules:i}}payment(e,n){let r=n.reference===void 0&&n.id===void 0,o="reference"in
 n&&n.reference===void 0;return{...this.write("POST",e),paysAgain:r,unsetReference:o}}force(e){this.flag(
@@ -297,7 +297,7 @@ me(r,bn,`one of ${bn}`):n(/status/)?me(r,vn,`one of ${vn}`):n(/floor|ceiling|bat
 kt,"a currency such as USD"):n(/floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?/)?
 zr(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?me(r,kt,"a curre\
 ncy such as USD"):n(/SetQuota \? [^ ]+/)?me(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):fe(r)}a(tc,"fieldTe\
-xt");function nc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${j(
+xt");function nc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${U(
 t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?zr(t):(fe(t),`"${t.replace(/["\\\n#]/g,
 e=>ec[e]??`\\${e}`)}"`)}a(nc,"programText");var st=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>On(e,n))}call(e,...n){let r=typeof e==
 "string"?{text:e}:e;return this.write(r,()=>(ot(r,["text"]),Fr(ks(r.text,n))))}command(e,n={}){return this.
@@ -315,8 +315,8 @@ es, 15 MiB of text`);this.all.push(e),this.size=n}},Sn=class extends st{static{a
 return this.list.all.length}write(e,n){let r=n();if("idempotencyKey"in e)throw new TypeError("only t\
 he batch has an idempotencyKey");this.list.add(r)}};function Vr(t){if(!(t instanceof Sn))throw new TypeError(
 "want a Batch");return[...t.list.all]}a(Vr,"writesOf");function Bs(t){let e=new Tn;for(let[n,r]of t.
-entries())e.add(sc(r,n));return e.all}a(Bs,"entryWrites");var _s=a(t=>t.map(e=>jr(e.text)).join("; "),
-"statements"),Ns=a(t=>!t.some(e=>Ur(e.text))&&H(_s(t)).length<=oc,"fitsGroup"),Yr=a(t=>({entries:t.map(
+entries())e.add(sc(r,n));return e.all}a(Bs,"entryWrites");var _s=a(t=>t.map(e=>Ur(e.text)).join("; "),
+"statements"),Ns=a(t=>!t.some(e=>jr(e.text))&&H(_s(t)).length<=oc,"fitsGroup"),Yr=a(t=>({entries:t.map(
 e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function Zr(t){return{
 text:`Group { ${_s(t)} }`,method:"POST",path:"/v1/batches",body:Yr(t)}}a(Zr,"batchWrite");function Is(t,e){
 let{status:n,message:r=""}=t,[o="",s=1]=/^statement (\d+) of the group: /.exec(r)??[];if(n!=="refuse\
@@ -374,16 +374,16 @@ v=(t[o++]|t[o++]<<8)+32512:v>127&&(v=v-128<<8|t[o++]);var O=t[o++];O&3&&W(0);for
 -1;--b){var T=O>>(b<<1)+2&3;if(T==1){var C=new X([0,0,t[o++]]);E[b]={s:C.subarray(2,3),n:C.subarray(
 0,1),t:new kn(C.buffer,0,1),b:0}}else T==2?(r=It(t,o,9-(b&1)),o=r[0],E[b]=r[1]):T==3&&(e.t||W(0),E[b]=
 e.t[b])}var q=e.t=E,N=q[0],P=q[1],F=q[2],D=t[u-1];D||W(0);var B=(u<<3)-8+it(D)-F.b,S=B>>3,A=0,k=(t[S]|
-t[S+1]<<8)>>(B&7)&(1<<F.b)-1;S=(B-=P.b)>>3;var M=(t[S]|t[S+1]<<8)>>(B&7)&(1<<P.b)-1;S=(B-=N.b)>>3;var U=(t[S]|
-t[S+1]<<8)>>(B&7)&(1<<N.b)-1;for(++v;--v;){var ee=F.s[k],se=F.n[k],ae=N.s[U],he=N.n[U],le=P.s[M],Ne=P.
+t[S+1]<<8)>>(B&7)&(1<<F.b)-1;S=(B-=P.b)>>3;var M=(t[S]|t[S+1]<<8)>>(B&7)&(1<<P.b)-1;S=(B-=N.b)>>3;var j=(t[S]|
+t[S+1]<<8)>>(B&7)&(1<<N.b)-1;for(++v;--v;){var ee=F.s[k],se=F.n[k],ae=N.s[j],he=N.n[j],le=P.s[M],Ne=P.
 n[M];S=(B-=le)>>3;var et=1<<le,pe=et+((t[S]|t[S+1]<<8|t[S+2]<<16|t[S+3]<<24)>>>(B&7)&et-1);S=(B-=Qr[ae])>>
-3;var Ue=yc[ae]+((t[S]|t[S+1]<<8|t[S+2]<<16)>>(B&7)&(1<<Qr[ae])-1);S=(B-=Jr[ee])>>3;var tt=mc[ee]+((t[S]|
+3;var je=yc[ae]+((t[S]|t[S+1]<<8|t[S+2]<<16)>>(B&7)&(1<<Qr[ae])-1);S=(B-=Jr[ee])>>3;var tt=mc[ee]+((t[S]|
 t[S+1]<<8|t[S+2]<<16)>>(B&7)&(1<<Jr[ee])-1);if(S=(B-=se)>>3,k=F.t[k]+((t[S]|t[S+1]<<8)>>(B&7)&(1<<se)-
-1),S=(B-=he)>>3,U=N.t[U]+((t[S]|t[S+1]<<8)>>(B&7)&(1<<he)-1),S=(B-=Ne)>>3,M=P.t[M]+((t[S]|t[S+1]<<8)>>
+1),S=(B-=he)>>3,j=N.t[j]+((t[S]|t[S+1]<<8)>>(B&7)&(1<<he)-1),S=(B-=Ne)>>3,M=P.t[M]+((t[S]|t[S+1]<<8)>>
 (B&7)&(1<<Ne)-1),pe>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=pe-=3;else{var pt=pe-(tt!=0);pt?(pe=pt==3?e.
 o[0]-1:e.o[pt],pt>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=pe):pe=e.o[0]}for(var b=0;b<tt;++b)g[A+b]=
-g[w+b];A+=tt,w+=tt;var gt=A-pe;if(gt<0){var mt=-gt,ba=e.e+gt;mt>Ue&&(mt=Ue);for(var b=0;b<mt;++b)g[A+
-b]=e.w[ba+b];A+=mt,Ue-=mt,gt=0}for(var b=0;b<Ue;++b)g[A+b]=g[gt+b];A+=Ue}if(A!=w)for(;w<g.length;)g[A++]=
+g[w+b];A+=tt,w+=tt;var gt=A-pe;if(gt<0){var mt=-gt,ba=e.e+gt;mt>je&&(mt=je);for(var b=0;b<mt;++b)g[A+
+b]=e.w[ba+b];A+=mt,je-=mt,gt=0}for(var b=0;b<je;++b)g[A+b]=g[gt+b];A+=je}if(A!=w)for(;w<g.length;)g[A++]=
 g[w++];else A=g.length;n?e.y+=A:g=Xr(g,0,A)}else if(n){if(e.y+=p,w)for(var b=0;b<p;++b)g[b]=g[w+b]}else
 w&&(g=Xr(g,w));return e.b=u,g}W(2)}},"rzb"),Cs=a(function(t,e){if(t.length==1)return t[0];for(var n=new X(
 e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var Hs=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
@@ -402,27 +402,27 @@ readMembership:()=>Gn,readModeChange:()=>xo,readProof:()=>Kn,readResult:()=>zn})
 for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(_n,"aarray");var ie=a((t,e,n)=>Te(t,e,n),
 "abytes"),wt=Ie;function Ke(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
-id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Ke,"aobject");var Us=a(
-(t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function K(t,e){let n=t;if(Us(n,e))return t[e];
-if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(Us(r,e)){if(r===
+id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Ke,"aobject");var js=a(
+(t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function K(t,e){let n=t;if(js(n,e))return t[e];
+if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(js(r,e)){if(r===
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(K,"_getOwnOption");function at(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
-: expected function, got ${typeof t}`);return t}a(at,"afunction");var qs=j,eo=a((...t)=>I(...t),"con\
-catBytes"),Ls=a(t=>je(t),"hexToBytes"),Pt=cn,to=a(t=>Jo(t),"randomBytes"),Bn=BigInt(0),js=BigInt(1),
+: expected function, got ${typeof t}`);return t}a(at,"afunction");var qs=U,eo=a((...t)=>I(...t),"con\
+catBytes"),Ls=a(t=>Ue(t),"hexToBytes"),Pt=cn,to=a(t=>Jo(t),"randomBytes"),Bn=BigInt(0),Us=BigInt(1),
 bc=a(t=>t?`"${t}" `:"","atitle");function be(t,e=""){if(typeof t!="boolean")throw new TypeError(bc(e)+
 "expected boolean, got type="+typeof t);return t}a(be,"abool");function vc(t){if(typeof t=="bigint"){
 if(!ze(t))throw new RangeError("positive bigint expected, got "+t)}else wt(t);return t}a(vc,"abignum\
 ber");function Ct(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(Ct,"asafenumber");function Ds(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
-""?Bn:BigInt("0x"+t)}a(Ds,"hexToNumber");function Nn(t){return Ds(j(t))}a(Nn,"bytesToNumberBE");function xt(t){
-return Ds(j(We(Te(t)).reverse()))}a(xt,"bytesToNumberLE");function no(t,e){if(Ie(e),e===0)throw new Error(
+""?Bn:BigInt("0x"+t)}a(Ds,"hexToNumber");function Nn(t){return Ds(U(t))}a(Nn,"bytesToNumberBE");function xt(t){
+return Ds(U(We(Te(t)).reverse()))}a(xt,"bytesToNumberLE");function no(t,e){if(Ie(e),e===0)throw new Error(
 "zero output length is invalid");t=vc(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
-"number is too large");return je(r.padStart(n,"0"))}a(no,"numberToBytesBE");function Fs(t,e){return no(
+"number is too large");return Ue(r.padStart(n,"0"))}a(no,"numberToBytesBE");function Fs(t,e){return no(
 t,e).reverse()}a(Fs,"numberToBytesLE");function We(t){return Uint8Array.from(ie(t))}a(We,"copyBytes");function ze(t){return typeof t=="bigint"&&Bn<=t}a(ze,"isPosBig");function ro(t,e,n){return ze(t)&&ze(
 e)&&ze(n)&&e<=t&&t<n}a(ro,"inRange");function oo(t,e,n,r){if(!ro(e,n,r))throw new RangeError("expect\
 ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(oo,"aInRange");function so(t){if(t<Bn)throw new Error(
-"expected non-negative bigint, got "+t);return t===Bn?0:t.toString(2).length}a(so,"bitLen");var Gs=a(t=>(wt(t,"n"),(js<<BigInt(t))-js),"bitMask");function $e(t,e={},n={},r="object"){Ke(t,r),Ke(e,"fields"),Ke(n,"optFields");function o(i,c,u){let f=r===
+"expected non-negative bigint, got "+t);return t===Bn?0:t.toString(2).length}a(so,"bitLen");var Gs=a(t=>(wt(t,"n"),(Us<<BigInt(t))-Us),"bitMask");function $e(t,e={},n={},r="object"){Ke(t,r),Ke(e,"fields"),Ke(n,"optFields");function o(i,c,u){let f=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,d;if(!u&&c==="function")d=t[i];else try{d=K(t,
 i)}catch{throw new TypeError(`${f} is invalid: expected own property`)}if(u&&d===void 0)return;let l=typeof d;
 if(l!==c||d===null)throw new TypeError(`${f} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
@@ -492,10 +492,10 @@ set(e,s?0:f.length-e.length),e=f}if(e.length!==o)throw new Error("Field.fromByte
 tes, got "+e.length);let u=s?xt(e):Nn(e);if(c&&(u=Q(u,i)),!n&&!this.isValid(u))throw new Error("inva\
 lid field element: outside of range 0..ORDER");return u}invertBatch(e){return Pn(this,e,!0)}cmov(e,n,r){
 return be(r,"condition"),r?n:e}};function Cn(t,e={}){return Object.freeze(In.prototype),new In(t,e)}
-a(Cn,"Field");var ho=BigInt(0),Ht=BigInt(1),Nc=BigInt(4),uo=16,ei=128,Ic=5,ti=2**31;function Ut(t){let e=t;if(typeof e!=
+a(Cn,"Field");var ho=BigInt(0),Ht=BigInt(1),Nc=BigInt(4),uo=16,ei=128,Ic=5,ti=2**31;function jt(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);at(e.fromAffine,"\
 Point.fromAffine"),at(e.fromBytes,"Point.fromBytes"),at(e.fromHex,"Point.fromHex"),Ke(e.BASE,"Point.\
-BASE"),Ke(e.ZERO,"Point.ZERO"),bt(e.Fp),bt(e.Fn)}a(Ut,"validatePointCons");function ri(t,e){Ut(t),oi(
+BASE"),Ke(e.ZERO,"Point.ZERO"),bt(e.Fp),bt(e.Fn)}a(jt,"validatePointCons");function ri(t,e){jt(t),oi(
 e,t);let n=Pn(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(ri,"normaliz\
 eZ");function Pc(t,e,n=1){if(wt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
 expected ["+n+".."+e+"], got W="+t)}a(Pc,"validateW");function Cc(t,e){let n=t*(4*e+128);if(n>ti)throw new RangeError(
@@ -505,16 +505,16 @@ e)return}catch{return}return t}}a(Mc,"probeRandomBytes");function oi(t,e){_n(t,"
 if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(oi,"validateMSMPoints");function Hc(t,e,n){
 if(!Array.isArray(t))throw new Error("array of scalars expected");t.forEach((r,o)=>{if(!(n===void 0?
 e.isValid(r):ze(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(Hc,"validateMSMScalars");
-var si=new WeakMap;function fo(t){return si.get(t)||1}a(fo,"getWindowSize");function Uc(t,e){let n=t.
-double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(Uc,"oddMultiples");function jc(t,e){
+var si=new WeakMap;function fo(t){return si.get(t)||1}a(fo,"getWindowSize");function jc(t,e){let n=t.
+double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(jc,"oddMultiples");function Uc(t,e){
 let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>ho;){let i=0;t&Ht&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
-i)),s.push(i),t>>=Ht}return s}a(jc,"wnafDigits");function qc(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
+i)),s.push(i),t>>=Ht}return s}a(Uc,"wnafDigits");function qc(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
 e),c=[];for(let u=0;u<n;u++){let f=Number(t&s);t>>=i,f>o&&(f-=r,t+=Ht),c.push(f)}if(t!==ho)throw new Error(
 "invalid wnaf");return c}a(qc,"signedWindowDigits");function Lc(t,e,n){let r=0;for(let s of n)r=Math.
 max(r,s.length);let o=t;for(let s=r-1;s>=0;s--){s!==r-1&&(o=o.double());for(let i=0;i<n.length;i++){
 let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(Lc,"wnafWalk");
 var Mn=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
-Ut(e),this.randomBytes=Mc(n,uo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
+jt(e),this.randomBytes=Mc(n,uo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=e;for(let u=0;u<o;u++){let f=c;for(let d=0;d<s;d++)i.push(f),
 f=f.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(e,n){let{W:r,windows:o,
 comp:s}=e,i=2**(r-1),c=qc(n,r,o),u=this.ZERO,f=this.BASE;for(let d=0;d<o;d++){let l=c[d],p=d*i,m=Math.
@@ -539,8 +539,8 @@ e),!ze(n))throw new Error("invalid scalar");let o=fo(e);if(o===1||n>=this.Point.
 Point,[e],[n],!0);let s=this.getWnafPrecomputes(o,e,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(e,n){
 this.assertPoint(e),Pc(n,this.bits);let r=Math.ceil((this.bits+ei)/n)+1;Cc(r*2**(n-1),this.Point.Fp.
 BYTES),si.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return fo(e)!==1}};function Dc(t,e,n,r=!1){
-if(Ut(t),oi(e,t),be(r,"allowOversized"),Hc(n,t.Fn,r?t.Fn.ORDER**Nc:void 0),e.length!==n.length)throw new Error(
-"arrays of points and scalars must have equal length");let o=e.map(i=>Uc(i,4)),s=n.map(i=>jc(i,4));return Lc(
+if(jt(t),oi(e,t),be(r,"allowOversized"),Hc(n,t.Fn,r?t.Fn.ORDER**Nc:void 0),e.length!==n.length)throw new Error(
+"arrays of points and scalars must have equal length");let o=e.map(i=>jc(i,4)),s=n.map(i=>Uc(i,4));return Lc(
 t.ZERO,o,s)}a(Dc,"mulAddUnsafe");function ni(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
 = n");return bt(e),e}else return Cn(t,{isLE:n})}a(ni,"createField");function ii(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
@@ -550,19 +550,19 @@ void 0&&(s[u]=f)}for(let u of["p","n","h"]){let f=s[u];if(!(ze(f)&&f!==ho))throw
  must be positive bigint`)}let i=ni(s.p,K(n,"Fp"),r),c=ni(s.n,K(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
 Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(ii,"createCurveFields");function ai(t,e){return a(function(r){
-let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(ai,"createKeygen");var Hn=BigInt(0),jt=BigInt(1),Un=BigInt(2),Fc=BigInt(4),ci=BigInt(8);function Gc(t,e,n,r){let o=t.sqr(
+let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(ai,"createKeygen");var Hn=BigInt(0),Ut=BigInt(1),jn=BigInt(2),Fc=BigInt(4),ci=BigInt(8);function Gc(t,e,n,r){let o=t.sqr(
 n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(Gc,"i\
 sEdValidXY");function ui(t,e={}){$e(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=ii("edwards",t,n,
 K(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(Mt(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
 st be a square in Fp for complete addition formulas");if(Mt(o,i.d)!==-1)throw new Error("edwards: CU\
 RVE.d must be a non-square in Fp for complete addition formulas");$e(n,{},{uvRatio:"function",randomBytes:"\
-function"});let u=K(n,"randomBytes")??to,f=K(n,"uvRatio"),d=Un<<BigInt(o.BYTES*8)-jt;if(!o.isLE)throw new RangeError(
-"edwards: Fp must be little-endian");if(o.ORDER>=d>>jt)throw new RangeError("edwards: Fp needs a spa\
+function"});let u=K(n,"randomBytes")??to,f=K(n,"uvRatio"),d=jn<<BigInt(o.BYTES*8)-Ut;if(!o.isLE)throw new RangeError(
+"edwards: Fp must be little-endian");if(o.ORDER>=d>>Ut)throw new RangeError("edwards: Fp needs a spa\
 re top bit for the sign of x, use wider Fp");function l(v){if(!o.isOdd)throw new Error("Field does n\
 ot have .isOdd()");return o.isOdd(v)}a(l,"isOdd");let p=f===void 0?(v,O)=>{try{return{isValid:!0,value:o.
 sqrt(o.div(v,O))}}catch{return{isValid:!1,value:Hn}}}:f;if(!Gc(o,i,i.Gx,i.Gy))throw new Error("bad c\
 urve params: generator point");let m=o.eql(i.a,o.neg(o.ONE))?v=>o.neg(v):o.eql(i.a,o.ONE)?v=>v:v=>o.
-mul(i.a,v);function y(v,O,E=!1){let b=E?jt:Hn;return oo("coordinate "+v,O,b,o.ORDER),O}a(y,"acoord");
+mul(i.a,v);function y(v,O,E=!1){let b=E?Ut:Hn;return oo("coordinate "+v,O,b,o.ORDER),O}a(y,"acoord");
 function g(v){if(!(v instanceof w))throw new Error("EdwardsPoint expected")}a(g,"aedpoint");class w{static{
 a(this,"Point")}static BASE=new w(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new w(o.ZERO,o.ONE,o.
 ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(O,E,b,T){this.X=y("x",O),this.Y=y("y",E),this.
@@ -571,34 +571,34 @@ w)throw new Error("extended point not allowed");let{x:E,y:b}=O||{};return y("x",
 b,o.ONE,o.mul(E,b))}static fromBytes(O,E=!1){let b=o.BYTES,{a:T,d:C}=i;O=We(ie(O,b,"point")),be(E,"z\
 ip215");let q=We(O),N=O[b-1];q[b-1]=N&-129;let P=xt(q),F=E?d:o.ORDER;oo("point.y",P,Hn,F);let D=o.sqr(
 P),B=o.sub(D,o.ONE),S=o.sub(o.mulN(C,D),T),{isValid:A,value:k}=p(B,S);if(!A)throw new RangeError("ba\
-d point: invalid y coordinate");let M=l(k),U=(N&128)!==0;if(!E&&o.is0(k)&&U)throw new RangeError("ba\
-d point: x=0 and x_0=1");return U!==M&&(k=o.neg(k)),w.fromAffine({x:k,y:E?o.create(P):P})}static fromHex(O,E=!1){
+d point: invalid y coordinate");let M=l(k),j=(N&128)!==0;if(!E&&o.is0(k)&&j)throw new RangeError("ba\
+d point: x=0 and x_0=1");return j!==M&&(k=o.neg(k)),w.fromAffine({x:k,y:E?o.create(P):P})}static fromHex(O,E=!1){
 return w.fromBytes(Ls(O),E)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(O=6,E=!0){
-return be(E,"isLazy"),x.setWindowSize(this,O),E||this.multiply(Un),this}assertValidity(){let O=this,
+return be(E,"isLazy"),x.setWindowSize(this,O),E||this.multiply(jn),this}assertValidity(){let O=this,
 {a:E,d:b}=i;if(O.is0())throw new RangeError("bad point: ZERO");let{X:T,Y:C,Z:q,T:N}=O,P=o.sqr(T),F=o.
 sqr(C),D=o.sqr(q),B=o.sqr(D),S=o.mul(P,E),A=o.mul(o.add(S,F),D),k=o.add(B,o.mul(b,o.mul(P,F)));if(!o.
-eql(A,k))throw new RangeError("bad point: equation left != right (1)");let M=o.mul(T,C),U=o.mul(q,N);
-if(!o.eql(M,U))throw new RangeError("bad point: equation left != right (2)")}equals(O){g(O);let{X:E,
+eql(A,k))throw new RangeError("bad point: equation left != right (1)");let M=o.mul(T,C),j=o.mul(q,N);
+if(!o.eql(M,j))throw new RangeError("bad point: equation left != right (2)")}equals(O){g(O);let{X:E,
 Y:b,Z:T}=this,{X:C,Y:q,Z:N}=O,P=o.mul(E,N),F=o.mul(C,T),D=o.mul(b,N),B=o.mul(q,T);return o.eql(P,F)&&
 o.eql(D,B)}is0(){return this.equals(w.ZERO)}negate(){return new w(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:O,Y:E,Z:b}=this,T=o.sqr(O),C=o.sqr(E),q=o.mul(o.sqr(b),Un),N=m(T),P=o.addN(O,
+this.T))}double(){let{X:O,Y:E,Z:b}=this,T=o.sqr(O),C=o.sqr(E),q=o.mul(o.sqr(b),jn),N=m(T),P=o.addN(O,
 E),F=o.sub(o.subN(o.sqr(P),T),C),D=o.addN(N,C),B=o.subN(D,q),S=o.subN(N,C),A=o.mul(F,B),k=o.mul(D,S),
-M=o.mul(F,S),U=o.mul(B,D);return new w(A,k,U,M)}add(O){g(O);let{d:E}=i,{X:b,Y:T,Z:C,T:q}=this,{X:N,Y:P,
+M=o.mul(F,S),j=o.mul(B,D);return new w(A,k,j,M)}add(O){g(O);let{d:E}=i,{X:b,Y:T,Z:C,T:q}=this,{X:N,Y:P,
 Z:F,T:D}=O,B=o.mul(b,N),S=o.mul(T,P),A=o.mul(o.mulN(q,E),D),k=o.mul(C,F),M=o.sub(o.subN(o.mulN(o.addN(
-b,T),o.addN(N,P)),B),S),U=o.subN(k,A),ee=o.addN(k,A),se=o.sub(S,m(B)),ae=o.mul(M,U),he=o.mul(ee,se),
-le=o.mul(M,se),Ne=o.mul(U,ee);return new w(ae,he,Ne,le)}subtract(O){return g(O),this.add(O.negate())}multiply(O){
+b,T),o.addN(N,P)),B),S),j=o.subN(k,A),ee=o.addN(k,A),se=o.sub(S,m(B)),ae=o.mul(M,j),he=o.mul(ee,se),
+le=o.mul(M,se),Ne=o.mul(j,ee);return new w(ae,he,Ne,le)}subtract(O){return g(O),this.add(O.negate())}multiply(O){
 if(!s.isValidNot0(O))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:E,f:b}=x.
 mulSecret(this,O,c,R);return R([E,b])[0]}multiplyUnsafe(O){if(!s.isValid(O))throw new RangeError("in\
-valid scalar: expected 0 <= sc < curve.n");return O===Hn?w.ZERO:this.is0()||O===jt?this:x.mulUnsafe(
+valid scalar: expected 0 <= sc < curve.n");return O===Hn?w.ZERO:this.is0()||O===Ut?this:x.mulUnsafe(
 this,O,R)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return x.mulUnsafe(this,i.
 n).is0()}toAffine(O){let E=this,b=O;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
 expected bigint, got type='+typeof b);let{X:T,Y:C,Z:q}=E,N=E.is0();b==null&&(b=N?o.create(ci):o.inv(
 q));let P=o.mul(T,b),F=o.mul(C,b),D=o.mul(q,b);if(N)return{x:o.ZERO,y:o.ONE};if(!o.eql(D,o.ONE))throw new Error(
-"invZ was invalid");return{x:P,y:F}}clearCofactor(){return c===jt?this:c===Un?this.double():c===Fc?this.
+"invZ was invalid");return{x:P,y:F}}clearCofactor(){return c===Ut?this:c===jn?this.double():c===Fc?this.
 double().double():c===ci?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:O,y:E}=this.
 toAffine(),b=o.toBytes(E);return b[b.length-1]|=l(O)?128:0,b}toHex(){return qs(this.toBytes())}toString(){
 return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let R=a(v=>ri(w,v),"normalize"),x=new Mn(w,u);return x.
-bits>=6&&w.BASE.precompute(6),Object.freeze(w.prototype),Object.freeze(w),w}a(ui,"edwards");function fi(t,e,n={}){if(Ut(t),typeof e!="function")throw new Error('"hash" function param is requir\
+bits>=6&&w.BASE.precompute(6),Object.freeze(w.prototype),Object.freeze(w),w}a(ui,"edwards");function fi(t,e,n={}){if(jt(t),typeof e!="function")throw new Error('"hash" function param is requir\
 ed');let r=e,o=n;$e(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=K(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
@@ -607,20 +607,20 @@ ttle-endian");let f=r.outputLen,d=2*c.BYTES;if(f!==void 0&&(Ct(f,"hash.outputLen
 oMontgomerySecret"),y=K(o,"adjustScalarBytes"),g=y===void 0?A=>A:y,w=K(o,"domain"),R=w===void 0?(A,k,M)=>{
 if(be(M,"phflag"),k.length||M)throw new Error("Contexts/pre-hash are not supported");return A}:w;function x(A){
 return u.create(xt(A))}a(x,"modN_LE");function v(A){let k=P.secretKey;ie(A,P.secretKey,"secretKey");
-let M=ie(r(A),2*k,"hashedSecretKey"),U=g(M.slice(0,k)),ee=M.slice(k,2*k),se=x(U);return{head:U,prefix:ee,
-scalar:se}}a(v,"getPrivateScalar");function O(A){let{head:k,prefix:M,scalar:U}=v(A),ee=i.multiply(U),
-se=ee.toBytes();return{head:k,prefix:M,scalar:U,point:ee,pointBytes:se}}a(O,"getExtendedPublicKey");
+let M=ie(r(A),2*k,"hashedSecretKey"),j=g(M.slice(0,k)),ee=M.slice(k,2*k),se=x(j);return{head:j,prefix:ee,
+scalar:se}}a(v,"getPrivateScalar");function O(A){let{head:k,prefix:M,scalar:j}=v(A),ee=i.multiply(j),
+se=ee.toBytes();return{head:k,prefix:M,scalar:j,point:ee,pointBytes:se}}a(O,"getExtendedPublicKey");
 function E(A){return O(A).pointBytes}a(E,"getPublicKey");function b(A=Uint8Array.of(),...k){let M=eo(
 ...k);return x(r(R(M,ie(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function T(A,k,M={}){$e(
-M,{},{},"options"),A=We(ie(A,void 0,"message"));let U=K(M,"context");U!==void 0&&(U=We(ie(U,void 0,"\
-context"))),s&&(A=s(A));let{prefix:ee,scalar:se,pointBytes:ae}=O(k),he=b(U,ee,A),le=i.multiply(he).toBytes(),
-Ne=b(U,le,ae,A),et=u.create(he+Ne*se);if(!u.isValid(et))throw new Error("sign failed: invalid s");let pe=eo(
-le,u.toBytes(et));return ie(pe,P.signature,"result")}a(T,"sign");let C={zip215:K(o,"zip215")};function q(A,k,M,U=C){
-$e(U);let ee=K(U,"context"),se=K(U,"zip215"),ae=se===void 0?!!C.zip215:se,he=P.signature;A=We(ie(A,he,
+M,{},{},"options"),A=We(ie(A,void 0,"message"));let j=K(M,"context");j!==void 0&&(j=We(ie(j,void 0,"\
+context"))),s&&(A=s(A));let{prefix:ee,scalar:se,pointBytes:ae}=O(k),he=b(j,ee,A),le=i.multiply(he).toBytes(),
+Ne=b(j,le,ae,A),et=u.create(he+Ne*se);if(!u.isValid(et))throw new Error("sign failed: invalid s");let pe=eo(
+le,u.toBytes(et));return ie(pe,P.signature,"result")}a(T,"sign");let C={zip215:K(o,"zip215")};function q(A,k,M,j=C){
+$e(j);let ee=K(j,"context"),se=K(j,"zip215"),ae=se===void 0?!!C.zip215:se,he=P.signature;A=We(ie(A,he,
 "signature")),k=ie(k,void 0,"message"),M=We(ie(M,P.publicKey,"publicKey")),ae!==void 0&&be(ae,"zip21\
 5"),R(Uint8Array.of(),ee===void 0?Uint8Array.of():ie(ee,void 0,"context"),!!s),s&&(k=s(k));let le=he/
-2,Ne=A.subarray(0,le),et=xt(A.subarray(le,he)),pe,Ue,tt;try{pe=t.fromBytes(M,ae),Ue=t.fromBytes(Ne,ae),
-tt=i.multiplyUnsafe(et)}catch{return!1}if(!ae&&pe.isSmallOrder())return!1;let pt=b(ee,Ne,M,k);return Ue.
+2,Ne=A.subarray(0,le),et=xt(A.subarray(le,he)),pe,je,tt;try{pe=t.fromBytes(M,ae),je=t.fromBytes(Ne,ae),
+tt=i.multiplyUnsafe(et)}catch{return!1}if(!ae&&pe.isSmallOrder())return!1;let pt=b(ee,Ne,M,k);return je.
 add(pe.multiplyUnsafe(pt)).subtract(tt).clearCofactor().is0()}a(q,"verify");let N=c.BYTES,P={secretKey:N,
 publicKey:N,signature:2*N,seed:N};function F(A){return A=A===void 0?l(P.seed):A,ie(A,P.seed,"seed")}
 a(F,"randomSecretKey");function D(A){return Pt(A)&&A.length===P.secretKey}a(D,"isValidSecretKey");function B(A,k){
@@ -644,10 +644,10 @@ Q(-t,n),p=c===Q(-t*hi,n);return d&&(i=u),(l||p)&&(i=f),Qs(i,n)&&(i=Q(-i,n)),{isV
 Yc,"uvRatio");var go=ui(Wc,{uvRatio:Yc}),li=go.Fp;function Zc(t){let{y:e}=t;return li.toBytes(li.div(
 lo+e,lo-e))}a(Zc,"toMontgomery");function Xc(t){let e=go.Fp.BYTES;return Te(t,e),pi(Nr(t.subarray(0,
 e))).slice(0,e)}a(Xc,"toMontgomerySecret");function Jc(t){return fi(go,Nr,Object.assign({adjustScalarBytes:pi,toMontgomery:Zc,toMontgomerySecret:Xc,
-zip215:!0},t))}a(Jc,"ed");var qt=Jc({});var jn=globalThis.process?.versions?.node?await import("node:crypto"):void 0,mo=a(t=>jn?.randomBytes(
-t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function qn(t,e,n){if(jn){let o={kty:"O\
-KP",crv:"Ed25519",x:Buffer.from(t,"hex").toString("base64url")};try{let s=jn.createPublicKey({key:o,
-format:"jwk"});if(jn.verify(null,e,s,n))return!0}catch{}}return qt.verify(n,e,_(t,32),{zip215:!0})}a(
+zip215:!0},t))}a(Jc,"ed");var qt=Jc({});var Un=globalThis.process?.versions?.node?await import("node:crypto"):void 0,mo=a(t=>Un?.randomBytes(
+t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function qn(t,e,n){if(Un){let o={kty:"O\
+KP",crv:"Ed25519",x:Buffer.from(t,"hex").toString("base64url")};try{let s=Un.createPublicKey({key:o,
+format:"jwk"});if(Un.verify(null,e,s,n))return!0}catch{}}return qt.verify(n,e,_(t,32),{zip215:!0})}a(
 qn,"goodSignature");function ve(t){let e=!1;try{e=!qt.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,
 `${t} is no public key, or a weak one`)}a(ve,"checkKey");var Z=a(t=>L("",t).slice(0,16),"keyID"),Ln="\
 0".repeat(16),oe=1,ut=2,gi=3,mi=7,Dn=9,yi=10,Lt=11,Fn=15;function wi(t,e,n){return I(H("juno1"),G(t,
@@ -656,7 +656,7 @@ qn,"goodSignature");function ve(t){let e=!1;try{e=!qt.Point.fromHex(t,!1).isSmal
 in key files only";h(!t.includes("BEGIN OPENSSH PRIVATE KEY"),`this is an encrypted or OpenSSH key; ${e}\
 : see juno key decrypt`),h(!t.includes("signer ssh-agent"),`this file names a key in an SSH agent; ${e}`);
 let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.exec(t);h(n,"this is no key fil\
-e");let r=_(n[2]),o=j(qt.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
+e");let r=_(n[2]),o=U(qt.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
 of the secret"),{secret:r,id:Z(o)}}a(yo,"readKey");function Dt(t,e,n,r){return qt.sign(wi(e,n,r),t.secret)}
 a(Dt,"sign");var Oe=["","term-start","command","batch","config","key","mode","noop"],Ae=4;function ft(t){let[e,n,
 r]=[t.u64(),t.u64(At),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
@@ -691,7 +691,7 @@ certificate:wo(x)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(At),t.sized(
 [b,T]=[x.hex(32),x.position()],C=v?x.byte(1,2,3,4,5,6,7):0;return{previous:O,next:E,predecessor:b,head:T,
 halted:!!(C&1),rewound:!!(C&4)}}),{head:d,next:l}=f;h(d.index<2n**63n-1n,"a recovery after too many \
 entries");for(let x of l.keys.values())ve(x);let[p,m]=[d.index+1n,L("",s)],y={index:p,hash:J(d.hash,
-p,{term:r,time:o,type:Ae,payloadHash:m})},g=a(x=>j(G(x,8)),"u64"),w=`${g(r)}${g(o)}04${m}`,R=`010201${g(
+p,{term:r,time:o,type:Ae,payloadHash:m})},g=a(x=>U(G(x,8)),"u64"),w=`${g(r)}${g(o)}04${m}`,R=`010201${g(
 r)}${g(p)}${y.hash}00${d.hash}${w}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,
 ...f,at:y,end:R}}a(Qc,"readRecovery");function eu(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),
 t.byte(0,1,2,3)],s=o&1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a vote of n\
@@ -756,7 +756,7 @@ e,Dn,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));h(c.length===s.leng
 "checkChange");function Ye(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;h(s,"a change that \
 too few approved");for(let{id:i,signature:c}of o){let u=e.admins.get(i);h(u,`an approval by ${i}, wh\
 o is no administrator`),ye(u,n,t,r,c,"an approval")}}a(Ye,"checkApprovals");function Zn(t,e,n){let r=Ze(
-e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(j(n.bytes)===o.recovery.end)return{members:r.
+e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(U(n.bytes)===o.recovery.end)return{members:r.
 members,voted:[]};h(n.term<=o.recovery.term,"a certificate of a later term than the ledger was recov\
 ered from")}let s=Yn(t,r.members,n),i=!o||n.first.type!==Ae||ce(n.at,o.begin);return h(i,"an epoch w\
 ith two ends"),h(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,voted:s}}a(
@@ -770,7 +770,7 @@ o}a(Xn,"merkleRoot");function _e(t){let e=146097n*86400000n,n=new Date(Number(t%
 "termText");function Eo(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[Z(n),n]));return{
 ...t,admins:e,threshold:e.size}}a(Eo,"adminsOrVoters");function Wt(t,e){return t.recoveries.find(r=>we(
 e)<=we(r.term))?.predecessor??t.ledger}a(Wt,"idOf");function ht(t,e=[]){let n=[xi(t)],r=a(s=>J(s.before,
-s.entry.index,s.entry)+j(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
+s.entry.index,s.entry)+U(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
 entry:c,certificate:u}of s.ends){h(u.before&&u.first,"a certificate that does not stand alone");let f={
 before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(zt(s.predecessor,n.at(-1),
 f)),o.push(r(f))}n.push(tu(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
@@ -963,16 +963,16 @@ h(e.length<=64,"a path that is too long"),e.forEach(f=>_(f,32));let n=t.lastInde
 no number");let[s,i]=[BigInt(r[1]),_o(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
 t be");let c=o.map(f=>{let[d,l,...p]=f.split(" ");h(d==="\u2014"&&l&&!Bi.test(l),"a signature of nob\
 ody");let m=_o(p.join(" "));return h(m.length>=5,"a signature that is none"),{name:l,data:m}});return{
-text:t.slice(0,n+1),origin:r[0],size:s,root:j(i),signatures:c,path:e}}a(ir,"readSeen");function ar(t){
+text:t.slice(0,n+1),origin:r[0],size:s,root:U(i),signatures:c,path:e}}a(ir,"readSeen");function ar(t){
 let[e,n,...r]=t.split("+"),o=_o(r.join("+"));h(e&&!Bi.test(e)&&o.length===33&&o[0]===4,"no key of a \
-witness");let s=j(o.subarray(1));return ve(s),h(L(e+`
+witness");let s=U(o.subarray(1));return ve(s),h(L(e+`
 `,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(ar,"readWitness");function cr(t,e,n,r,o){
 if(t){h(t.origin==="juno/"+e,"a checkpoint of another ledger"),h(n.index<=t.size,"an entry that witn\
 esses have not seen");let c=Xn(L("\0",n.hash),n.index-1n,t.size,t.path);h(c===t.root,"an entry that \
 is not the one that witnesses have seen")}if(!r.length)return h(!o,`${o} of 0 witnesses: name their \
 keys`),t?["not checked: which witnesses have seen it; name their keys"]:[];h(t,"a receipt that says \
 nothing of witnesses");let s=new Map;for(let{name:c,data:u}of t.signatures){let f=r.find(y=>y.name===
-c&&y.id===j(u.subarray(0,4)));if(!f||s.has(f.key))continue;let d=BigInt("0x"+j(u.subarray(4,12)).padStart(
+c&&y.id===U(u.subarray(0,4)));if(!f||s.has(f.key))continue;let d=BigInt("0x"+U(u.subarray(4,12)).padStart(
 1,"0")),l=H(`cosignature/v1
 time ${d}
 ${t.text}`),p=u.length===76&&d<=253402300799n;h(p&&qn(f.key,l,u.subarray(12)),`${c} did not sign tha\
@@ -1025,7 +1025,7 @@ h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");
 Ni(e),1)):I(n,G(BigInt.asUintN(64,ku(t,e)),8))}a(Io,"valueBytes");var Po=a(t=>JSON.stringify(Object.
 keys(t).sort()),"fieldsOf");function Ii(t){if(Po(t)==='["type","value"]')return Io(t.type,t.value);h(
 Po(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=_(t.hex),n=new TextDecoder(
-"utf-8",{ignoreBOM:!0}).decode(e);return h(j(H(n))!==t.hex,"UTF-8 in hexadecimal digits"),I(fr(t.type),
+"utf-8",{ignoreBOM:!0}).decode(e);return h(U(H(n))!==t.hex,"UTF-8 in hexadecimal digits"),I(fr(t.type),
 ge(e))}a(Ii,"typedBytes");function Pi({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
 test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&Po(e)==='["type"\
 ]';return I(Qt(t??""),r?Uint8Array.of(0):Ii(e))}a(Pi,"argumentBytes");function Ci(t,e){let n=Ru[t]??
@@ -1044,17 +1044,17 @@ g");function Iu({sql:t,settings:e,args:n,at:r}){let o=a(([u,f])=>Mi.includes(u)&
 test(t),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
 t asked at an entry");let i=Mi.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
 ", "),c=Ot.create().update(H("juno1/typed-query"));return c.update(Qt(i?`SET STATEMENT ${i} FOR ${t}`:
-t)),c.update(te(0)).update(G(r,8)).update(te(n.length)),n.forEach(u=>c.update(Pi(u))),j(c.digest())}
+t)),c.update(te(0)).update(G(r,8)).update(te(n.length)),n.forEach(u=>c.update(Pi(u))),U(c.digest())}
 a(Iu,"questionHash");function Pu({columns:t,rows:e}){h(t.length&&e.length*t.length<=Bu,"no columns, \
 or too many cells");let n=Ot.create().update(H("juno1/rows")).update(te(t.length));return t.forEach(
 ({name:r,type:o})=>n.update(Qt(r)).update(fr(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,
-"a row of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(Ci(t[s].type,o)))}),j(
+"a row of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(Ci(t[s].type,o)))}),U(
 n.update(Uint8Array.of(0)).update(G(e.length,8)).digest())}a(Pu,"rowsHash");function Cu(t){yt(t.format,
 "juno query receipt",1),h(t.format===dr,`this program knows the format "${dr}"`),h(t.epochs.length<=
 4096&&t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;
 h(typeof e=="bigint","an index that is no number");let r=$(_(t.position.header),ft);return{words:t,genesis:$(
-_(t.genesis),Re),ends:t.epochs.map(o=>({before:j(_(o.previous_hash,32)),entry:$(_(o.entry),Be),certificate:$(
-_(o.certificate),He)})),header:r,asked:Iu(t.query),at:{index:e,hash:J(j(_(n,32)),e,r)},answer:Pu(t),
+_(t.genesis),Re),ends:t.epochs.map(o=>({before:U(_(o.previous_hash,32)),entry:$(_(o.entry),Be),certificate:$(
+_(o.certificate),He)})),header:r,asked:Iu(t.query),at:{index:e,hash:J(U(_(n,32)),e,r)},answer:Pu(t),
 readings:t.readings.map(o=>$(_(o.bytes),Nu)),seen:t.witnessed===void 0?void 0:ir(t.witnessed)}}a(Cu,
 "readParts");function Mu(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
 position,[u,f]=[dt(t.header.term),_e(t.header.time)];return{format:dr,cluster:t.genesis.ledger,query:{
@@ -1065,18 +1065,18 @@ index:t.ends[m].entry.index,previous_hash:d,entry:l,certificate:p})),genesis:e.g
 {checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(Mu,"inWords");function Hu(t){h(t.length<=
 32<<20,"a receipt of more than 32 MiB");try{let e=Jt(t,!0),n=Cu(e);return h(ne(e)===ne(Mu(n)),"words\
  that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no query receipt\
-: ${e}`)}}a(Hu,"readQueryReceipt");function Uu(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
+: ${e}`)}}a(Hu,"readQueryReceipt");function ju(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
 e${o.node}`,e.voters.get(o.node)];h(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),
 h(we(o.term)===e.epoch,`${s} signed in another epoch`),h(o.key===Z(i),`a signature under a key that \
 is not that of ${s}`),ye(i,$u,t.genesis.ledger,o.body,o.signature,s),h(o.asked===t.asked,`${s} signe\
 d another statement, setting, argument or index`),h(ce(o.at,t.at),`${s} signed another position`),h(
 o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+
-1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(Uu,"checkRe\
+1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(ju,"checkRe\
 adings");function en(t,e,n=[],r=n.length,o,s){let i=Hu(typeof t=="string"?H(t):t),{query:c,columns:u,
 rows:f,position:d}=i.words,[l,{index:p,hash:m}]=[i.genesis.ledger,i.at],y=Qn(i.genesis,o,e),g=ht(i.genesis,
 i.ends);h(p>=c.at,"a position before the entry that was asked for");let w=p>1n||d.previous_hash===i.
 genesis.origin;h(w,"a first entry that follows no genesis"),h(i.header.time>=Ze(g,i.header.term,i.at).
-time,"an entry older than its epoch");let[R,x]=[g.at(-1).members,_e(i.header.time)],v=Uu(i,R),O=cr(i.
+time,"an entry older than its epoch");let[R,x]=[g.at(-1).members,_e(i.header.time)],v=ju(i,R),O=cr(i.
 seen,l,i.at,n.map(ar),r),E={ledger:l,epochs:g,index:p,term:i.header.term,chain:[m],committedIn:ue},b=[
 `proven: that is the result at entry ${p} of ${x} in ledger ${l}`,`because ${v.length} of the ${R.voters.
 size} voters of epoch ${R.epoch} signed that, and it takes ${R.faulty+1}: ${v.join(", ")}`,`proven: \
@@ -1089,26 +1089,26 @@ dialect:"juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t
 gs ${e(n)} and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length}\
  ${t.rows.length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Hi,"querySentenc\
 es");var Xe=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
-n}};function ju(t){let{status:e,code:n,value:r,message:o}=t,s=I(G(["ok","refused"].indexOf(e)+1,1),hr(
+n}};function Uu(t){let{status:e,code:n,value:r,message:o}=t,s=I(G(["ok","refused"].indexOf(e)+1,1),hr(
 n),hr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=ue,"gas tha\
 t is no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=I(s,te(c),hr(t.at??""),_(t.effects,
-32))),s=I(G(c?2:1,1),s,hr(o)),{...$(s,zn),status:e,words:i}}a(ju,"readClaimed");function hr(t){return h(
+32))),s=I(G(c?2:1,1),s,hr(o)),{...$(s,zn),status:e,words:i}}a(Uu,"readClaimed");function hr(t){return h(
 typeof t=="string","a field of the result that is not a string"),ge(H(t))}a(hr,"text");function qu(t,e){
 switch(Oe[t]){case"command":return $(e,de);case"batch":return $(e,Ve);case"key":return $(e,Gt)}}a(qu,
 "readSigned");function Lu(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=$(_(t.entry.bytes),Be),
 i=a(c=>({before:tn(c.previous_hash),entry:$(_(c.entry),Be),certificate:$(_(c.certificate),He)}),"rea\
 dEnd");return h(r.length<=131072&&t.epochs.length<=4096,"too many links or epochs"),{entry:s,before:tn(
 t.entry.previous_hash),signed:qu(s.type,s.payload),signer:t.signer===void 0?void 0:tn(t.signer),cosigners:(t.
-cosigners??[]).map(tn),head:e&&$(_(e.head),Ve),path:(e?.path??[]).map(tn),result:t.result&&ju(t.result),
+cosigners??[]).map(tn),head:e&&$(_(e.head),Ve),path:(e?.path??[]).map(tn),result:t.result&&Uu(t.result),
 answers:n.map(c=>$(_(c.bytes),bo)),links:r.map(c=>$(_(c),ft)),certificate:$(_(o.bytes),He),ends:t.epochs.
 map(i),genesis:$(_(t.genesis),Re),seen:t.witnessed===void 0?void 0:ir(t.witnessed)}}a(Lu,"readParts");
-function tn(t){return _(t,32),t}a(tn,"hex32");var Ui=a(t=>t.length?t:void 0,"unlessEmpty");function Du(t,e){
+function tn(t){return _(t,32),t}a(tn,"hex32");var ji=a(t=>t.length?t:void 0,"unlessEmpty");function Du(t,e){
 let{entry:n,certificate:r,signed:o,head:s}=t,i;if(o?.kind===oe){let{key:d,request:l,expires:p,language:m,
-text:y}=o;i={key:d,request:l,expires:p,language:m,text:y},i={...i,gas:o.gas||void 0,cosigners:Ui(o.cosigners)}}
+text:y}=o;i={key:d,request:l,expires:p,language:m,text:y},i={...i,gas:o.gas||void 0,cosigners:ji(o.cosigners)}}
 let c=s&&o?.kind===oe?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.
 path},f=r.votes.map(d=>`node${d.node}`);return{format:t.seen?"juno receipt 2":"juno receipt 1",cluster:t.
 genesis.ledger,entry:{index:n.index,hash:J(t.before,n.index,n),term:dt(n.term),time:_e(n.time),type:Oe[n.
-type],command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:Ui(
+type],command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.signer,cosigners:ji(
 t.cosigners),batch:u,result:t.result?.words,answers:t.answers.map((d,l)=>({node:`node${d.node}`,bytes:e.
 answers[l].bytes})),links:e.links,certificate:{index:r.at.index,term:dt(r.term),nodes:f,bytes:e.certificate.
 bytes},epochs:t.ends.map(({entry:d},l)=>{let{previous_hash:p,entry:m,certificate:y}=e.epochs[l];return{
@@ -1132,19 +1132,19 @@ use the chain leads to the recovery at index ${u.at.index}, which the ledger's i
 ttests that entry`,...x,...v,...cr(i.seen,d,g,n.map(ar),r),...ur(E,s),...er(E,l,e),`assumed: at most\
  ${m.faulty} of those ${m.voters.size} voters lie`,n.length?$i:Vn];if(e||b.push("not proven: that th\
 is is the ledger you mean; compare its hash"),O)throw new Xe(O,b.map(Se));return b.map(Se)}a(Je,"ver\
-ify");function ji(t,e){let n=t.genesis.clients.find(r=>r.key===e)?.name;return n?`proven: the genesi\
+ify");function Ui(t,e){let n=t.genesis.clients.find(r=>r.key===e)?.name;return n?`proven: the genesi\
 s says that this is a key of ${JSON.stringify(n)}`:"attested only: whose key that is; the genesis do\
-es not know it, the voters accepted it"}a(ji,"owner");function Fu(t){let{signed:e,signer:n,head:r}=t,
+es not know it, the voters accepted it"}a(Ui,"owner");function Fu(t){let{signed:e,signer:n,head:r}=t,
 o=Wt(t.genesis,t.entry.term);if(!e)return h(!n&&!t.cosigners.length&&!r,"a signer, of an entry that \
 has none"),[];let s=e;if(e.kind===oe&&e.form===1){h(r&&r.key===e.key,"a command of a batch, without \
 the head of its batch");let f=e.request-r.first;h(f>=0n&&f<r.count,"a command that is not in its bat\
 ch");let d=Xn(L("\0",t.entry.payload),f,r.count,t.path);h(d===r.root,"a command that is not in its b\
 atch"),s=r}else h(!r,"a batch, of an entry that is in none");h(n&&Z(n)===s.key,"the key of somebody \
 who did not sign"),ve(n),ye(n,s.kind,o,s.body,s.signature,"the client");let i=e.kind===oe?`request ${e.
-request}, ${JSON.stringify(e.text)}`:"it",c=[`proven: key ${s.key} signed ${i}`,ji(t,n)],u=[...t.cosigners];
+request}, ${JSON.stringify(e.text)}`:"it",c=[`proven: key ${s.key} signed ${i}`,Ui(t,n)],u=[...t.cosigners];
 return e.kind===oe&&e.cosigners.forEach((f,d)=>{let l=u[0];if(!l||Z(l)!==f){c.push(`not proven: that\
  key ${f} signed it, which it names`);return}ve(l),ye(l,oe,o,e.cosigned,e.cosignatures[d],"a cosigne\
-r"),c.push(`proven: key ${f} signed it too`,ji(t,l)),u.shift()}),h(!u.length,"a key of no cosigner"),
+r"),c.push(`proven: key ${f} signed it too`,Ui(t,l)),u.shift()}),h(!u.length,"a key of no cosigner"),
 c}a(Fu,"checkSigner");function Gu(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return h(!s.length,
 "answers without a result"),{result:r?["not claimed: what came of it"+(r.kind===oe?"; the receipt ho\
 lds no result, and the command may have been refused":"")]:[]};let i=["noop","term-start"].includes(
@@ -1159,8 +1159,8 @@ g.body,g.signature,w),f.add(g.node)}let d=s.some(g=>g.result.message===o.message
 1} voter signatures that it needs`;return{result:[],problem:`the result is not proven: ${g}; the ent\
 ry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].filter(Boolean).join(
 " "),m=`${f.size}, it takes ${n.faulty+1}`,y=`voters of epoch ${n.epoch} who signed that`;return{result:[
-`proven: its result is ${p}; ${y}: ${m}`]}}a(Gu,"checkResult");var Uo=2n**52n,nn=a(()=>BigInt("0x"+j(mo(8))),"random64"),lr=a(()=>Uo+nn()%Uo,"newCallTag"),pr=a(()=>j(
-mo(16)),"newIdempotencyKey");function rn(t){try{let{expires:e,request:n}=$(t,de);return e/Uo===1n?n:
+`proven: its result is ${p}; ${y}: ${m}`]}}a(Gu,"checkResult");var jo=2n**52n,nn=a(()=>BigInt("0x"+U(mo(8))),"random64"),lr=a(()=>jo+nn()%jo,"newCallTag"),pr=a(()=>U(
+mo(16)),"newIdempotencyKey");function rn(t){try{let{expires:e,request:n}=$(t,de);return e/jo===1n?n:
 void 0}catch(e){if(e instanceof Y)return;throw e}}a(rn,"taggedRequest");async function gr(t,e,n){let o=Xt(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
 ery",o)).rows;if(!s)throw new xe(`the gateway does not show request ${n} of ${e} yet`);return Number(
@@ -1173,9 +1173,9 @@ ommands",{command:r}).catch(i=>{if(!o||!(i instanceof z)||i.status!==409)throw i
 d is not in the log before you send it again`);throw c.details=i.details,c});try{if(s&&(!o||await Ku(
 t,s,o,e)))return{...s,command:r};await n()}catch(i){let c=`the outcome of request ${o} cannot be con\
 firmed: ${i}`;throw new xe(c,{cause:i})}throw new De(`409: request ${o} is that of another command`)}
-a(qi,"submitOnce");async function jo(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
+a(qi,"submitOnce");async function Uo(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
 z&&!(s instanceof xe);if(s instanceof De||s instanceof ke||i&&!o)throw s;if(i||!await e.backOff(s,++o,
-r))throw n(s)}}a(jo,"untilKnown");async function lt(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=Ho(H(r));return h(o.
+r))throw n(s)}}a(Uo,"untilKnown");async function lt(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=Ho(H(r));return h(o.
 genesis.ledger===e,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.index===BigInt(n),`the \
 receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(lt,"fetchReceipt");function Li({entry:t,
 signed:e},n){if(rn(n)||e?.kind!==oe)return t.payloadHash===L("",n);let r=a(s=>`${s.key} ${s.request}\
@@ -1341,7 +1341,7 @@ if(!s)throw new Error("a command has to be signed: open the ledger with a key");
 next++),te(o||lr())),u=i.map(({id:m})=>_(m)),f=I(G(u.length?258:256,2),_(s.id),c),d=u.length?[te(0),
 te(u.length),...u]:[],l=I(f,G(r,1),ge(H(n)),...d),p=i.map(m=>Dt(m,oe,this.hash,l));return I(l,Dt(s,oe,
 this.hash,I(l,...p)),...p)}async submit(n,r){let{gateway:o}=this.started(),s=a(d=>new Fe(n,d),"unkno\
-wn"),i=a(()=>Fi(o,this.hash,n),"taken"),c=n[0]===Go?ya:qi,f=await jo(a(()=>c(o,n,i),"attempt"),o.limit,
+wn"),i=a(()=>Fi(o,this.hash,n),"taken"),c=n[0]===Go?ya:qi,f=await Uo(a(()=>c(o,n,i),"attempt"),o.limit,
 s,r);return this.outcomes.push({...f})>mf&&this.outcomes.shift(),f}async send(n,r){let o=this.started(),
 s=a(()=>o.submit(o.sign(n),r),"attempt");return this.turns.take(!1,o.gateway.limit,()=>o.renumbering(
 n,s))}async renumbering(n,r){for(let o=1;;o++){let s=o===1?gf:0n;this.key&&await this.skipUsedNumbers(
@@ -1354,7 +1354,7 @@ s]of r)this.rules.has(o)||await ls(this.gateway,s,o)&&this.rules.add(o)}async wr
 started().sendWrite(o,$t(n,[o]))}async sendWrite(n,r){return await this.requireRules([n]),this.key?this.
 send(r?Lr(n.text,r):n.text):this.haveSigned(n,r??pr())}async haveSigned({method:n,path:r,body:o},s){
 let{gateway:i}=this;i.addresses.urls.length>1&&await this.requireRules([{needs:"an unsigned write th\
-rough several gateways",rules:us}]);let c=a(u=>new Fe(new Uint8Array,u,s),"unknown");return jo(()=>i.
+rough several gateways",rules:us}]);let c=a(u=>new Fe(new Uint8Array,u,s),"unknown");return Uo(()=>i.
 ask(r,o,n,s),i.limit,c)}get dryRun(){return new Rn(async(n,r)=>{let[o,s]=[r(),this.started()];if($t(
 n,[o]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules([o]),wa(
 s.gateway,this.key?[this.key,...this.cosigners]:[],o.text)})}async postAll(n,r={}){return this.started().
@@ -1371,17 +1371,17 @@ throw!c.length&&!(u instanceof Fe)?u:new Fe(new Uint8Array,u,i)}return c}async b
 o,["at"]),Ge(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),
 c=i.balances.find(d=>d.currency===r);if(c)return c;let u=(await Do(s,n,i.index)).rows[0][0];return await ca(
 s,r,i.index),{account:n,kind:u,currency:r,balance:"0",book_balance:"0",...{pending_debits:"0",pending_credits:"\
-0",available:"0"}}}async balances(n,r={}){if(n==="")throw new RangeError("account is empty");if(n===
-void 0&&arguments.length===1)throw new TypeError("account is undefined: set it, or leave it out to r\
-ead all accounts");let{gateway:o}=this.started(),s=r.date===void 0?void 0:Bt(r.date),i=[];for(let c=r.
-at,u;;){let f=await o.get("/v1/balances",{account:n,date:s,at:c,after:u});if(i.push(...f.balances),f.
-next===null)break;[c,u]=[f.index,f.next]}return n&&!i.length&&!(await o.run(Lo,[n])).rows.length&&console.
-warn(`juno: there is no account ${JSON.stringify(n)}`),i}postings(n,r={}){return rt(r,["start","at"]),
-Fo(this.gateway,ia,n,r)}openHolds(n,r={}){return rt(r,["at"]),Fo(this.gateway,aa,n,r)}async lookup(n,{
-client:r,at:o}={}){try{let{entries:s}=await this.gateway.get("/v1/journal",{reference:n,client:r,at:o});
-return s.map(Ai)}catch(s){if(!(s instanceof z)||s.status!==409)throw s;let i=`409: ${JSON.stringify(
-n)} is a pending entry: see lookupPending`;throw Object.assign(new Rt(i),{details:s.details})}}async lookupPending(n,{
-client:r,at:o}={}){let s=this.started();await s.requireRules([{needs:"a pending entry"}]);let{entries:i}=await s.
+0",available:"0"}}}async balances(n,r={}){if(n==="")throw new RangeError("account is empty");n===void 0&&
+arguments.length===1&&console.warn("juno: account is undefined, so these are the balances of all acc\
+ounts");let{gateway:o}=this.started(),s=r.date===void 0?void 0:Bt(r.date),i=[];for(let c=r.at,u;;){let f=await o.
+get("/v1/balances",{account:n,date:s,at:c,after:u});if(i.push(...f.balances),f.next===null)break;[c,
+u]=[f.index,f.next]}return n&&!i.length&&!(await o.run(Lo,[n])).rows.length&&console.warn(`juno: the\
+re is no account ${JSON.stringify(n)}`),i}postings(n,r={}){return rt(r,["start","at"]),Fo(this.gateway,
+ia,n,r)}openHolds(n,r={}){return rt(r,["at"]),Fo(this.gateway,aa,n,r)}async lookup(n,{client:r,at:o}={}){
+try{let{entries:s}=await this.gateway.get("/v1/journal",{reference:n,client:r,at:o});return s.map(Ai)}catch(s){
+if(!(s instanceof z)||s.status!==409)throw s;let i=`409: ${JSON.stringify(n)} is a pending entry: se\
+e lookupPending`;throw Object.assign(new Rt(i),{details:s.details})}}async lookupPending(n,{client:r,
+at:o}={}){let s=this.started();await s.requireRules([{needs:"a pending entry"}]);let{entries:i}=await s.
 gateway.get("/v1/pending",{reference:n,client:r,at:o});return i.map(({life:c,...u})=>({...u,tags:u.tags??
 {},...ko(c)}))}async query(n,...r){return(await this.gateway.run(n,r)).rows}async rows(n,...r){let{columns:o,
 rows:s}=await this.gateway.run(n,r),i=o.map(({name:u})=>u),c=i.find((u,f)=>i.indexOf(u)<f);if(c!==void 0)

@@ -319,7 +319,7 @@ export class Ledger extends Commands<Promise<Outcome>> {
     if (account === "") throw new RangeError("account is empty");
     // Before options, undefined is the only way to leave the account out.
     if (account === undefined && arguments.length === 1) {
-      throw new TypeError("account is undefined: set it, or leave it out to read all accounts");
+      console.warn("juno: account is undefined, so these are the balances of all accounts");
     }
     const { gateway } = this.started();
     const date = options.date === undefined ? undefined : writes.dateText(options.date);

@@ -66,7 +66,8 @@ export const checkOptions = (options: object, known: string[]) =>
   checkNames(options, [...known, "idempotencyKey"]);
 
 /** Returns the idempotency key of a call. An undefined key or reference most likely comes from a
- * missing field, so it is an error if a retry would then pay again. */
+ * missing field, so it gives a warning if a retry would then pay again. An error would stop the
+ * released programs that pass on an optional reference. */
 export function keyOf(options: Keyed, all: readonly Write[]): string | undefined {
   const key = options.idempotencyKey;
   const valid = "an idempotency key: 1 to 200 visible ASCII characters";
@@ -74,7 +75,8 @@ export function keyOf(options: Keyed, all: readonly Write[]): string | undefined
   const unsafe = all.find((w) => w.paysAgain && (w.unsetReference || "idempotencyKey" in options));
   if (!unsafe) return undefined;
   const name = unsafe.unsetReference ? "reference" : "idempotencyKey";
-  throw new TypeError(`${name} is undefined, so a retry would pay again: set it, or leave it out`);
+  console.warn(`juno: ${name} is undefined, so a retry would pay again: set it, or leave it out`);
+  return undefined;
 }
 
 const NAME_BYTES_MAX = 256;

@@ -28,30 +28,30 @@ test("the test advances the clock", async () => {
   await assert.rejects(Scratch.start(["ann"], { program: "./absent" }), /ENOENT/);
 });
 
-test("an unset option moves no money", async () => {
+test("an unset option is an error or a warning", async (t) => {
   await bank.postPending(sale, { reference: "auth" });
-  const [event, part, batch] = [{}, { amount: "1", currency: "USD" }, new Batch()];
-  batch.post(sale, { reference: event.id });
+  const [event, part] = [{}, { amount: "1", currency: "USD" }];
   for (const call of [
     () => bank.capture("auth", { amount: event.amount, currency: event.currency }),
     () => bank.capture("auth", { postings: event.postings }),
     () => bank.capture("auth", []),
-    () => bank.capture("auth", { ...part, keep: true, reference: event.id }),
     () => bank.reverse("rent", 3n),
     () => bank.reverse({ paymentId: event.id }),
-    () => bank.refund("rent", { ...part, reference: event.id }),
-    () => bank.post(sale, { reference: event.id }),
-    () => bank.post(sale, { idempotencyKey: event.id }),
-    () => bank.postAll([{ postings: sale, reference: event.id }]),
-    () => bank.applyAll(batch),
-    () => bank.applyEach(batch),
-    () => bank.balances(event.account),
   ]) {
     await assert.rejects(call, TypeError, String(call));
   }
   assert.equal(await sales(), "10");
+  const warn = t.mock.method(console, "warn", () => {});
+  const absent = { ...part, reference: event.id };
+  const batch = new Batch();
+  batch.refund("absent", absent);
+  await bank.capture("absent", { ...absent, keep: true });
+  await bank.refund("absent", { ...part, idempotencyKey: event.id });
+  await bank.applyEach(batch);
   await bank.post(sale, { reference: event.id, memo: event.memo, idempotencyKey: "k" });
   await bank.capture("auth", { ...part, postings: event.postings, reference: event.id });
+  await bank.balances(event.account);
+  assert.equal(warn.mock.callCount(), 4);
   assert.equal(await sales(), "21");
 });
 
