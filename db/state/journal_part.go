@@ -33,11 +33,15 @@ func (r *run) partOf(
 		part[i].Amount, places[part[i].Side()] = juno.Amount{}, i
 	}
 	var sum sums
+	moves := !journal.AllZero(given)
 	for _, p := range given {
 		if err := r.currency(p.Currency, p.Amount, false); err != nil {
 			return nil, err
 		}
 		at, known := places[p.Side()]
+		if !known && p.Amount.Sign() == 0 && moves && r.progress.follows(juno.RulesHold) {
+			continue // linesOf drops it, as it has dropped that of the capture which this refunds
+		}
 		if !known {
 			return nil, refuse(juno.CodeExcess, "%q has no %s of %s in %s left", name,
 				sideName(p.Debit), p.Account, p.Currency)

@@ -122,6 +122,9 @@ func (j *journalRun) difference(st *journal.Statement, first *journal.Reference)
 	case st.Entry.Program != "":
 		return "a program is compared as written, so 80 is not 80.00, and so are the date, the " +
 			"memo and the tags"
+	case j.progress.follows(juno.RulesHold) && (st.Verb == journal.Reverse || st.Target != nil):
+		return "it has another verb, entry, amount or clause, or names the same entry in another " +
+			"way, such as with of or id; look the reference up before taking a new one"
 	case st.Verb == journal.Reverse:
 		return "it reverses another entry or none, or has another amount, date, memo or tags"
 	case st.Target != nil || st.Entry.Hold != nil:

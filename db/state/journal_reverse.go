@@ -102,7 +102,7 @@ func (j *journalRun) codeNoEntry() juno.Code {
 
 func (j *journalRun) checkReversible(name string, e *storedEntry) error {
 	if e.ReversedBy != 0 {
-		return j.refuseReversed(name, e.ReversedBy)
+		return j.refuseReversed(name, e)
 	}
 	if err := j.checkUncontracted(name, e.Reference); err != nil {
 		return err
@@ -113,11 +113,12 @@ func (j *journalRun) checkReversible(name string, e *storedEntry) error {
 	return nil
 }
 
-func (j *journalRun) refuseReversed(name string, by juno.Index) *Refusal {
-	if by == j.entry.Index {
+func (j *journalRun) refuseReversed(name string, e *storedEntry) *Refusal {
+	if e.ReversedBy == j.entry.Index {
 		return refuse(juno.CodeReversed, "%q was reversed earlier in the group", name)
 	}
-	return refuse(juno.CodeReversed, "%q was reversed by entry %d", name, by)
+	key := journal.AppendReferenceKey(nil, e.name.Reference, e.name.Client)
+	return refuse(juno.CodeReversed, "%q was reversed by %s", name, j.writerOf(key, e.ReversedBy))
 }
 
 func (j *journalRun) refuseIrreversible(name string, q journal.Name) error {

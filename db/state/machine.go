@@ -147,11 +147,12 @@ type run struct {
 	cosigners []*juno.KeyRecord
 	scope     scope.Scope // of the sender, and of whoever asks for a trial
 
-	cost      int64 // of the command, as far as its result and its writes do not show it
-	guardGas  int64 // left for the guards that the command tests outside of programs
-	setsQuota bool  // an operator's SetQuota was executed
-	anonymous bool  // it is the call of a reader that is no client
-	trying    bool  // nothing remains of the run, and progress has only the rules
+	cost      int64      // of the command, as far as its result and its writes do not show it
+	guardGas  int64      // left for the guards that the command tests outside of programs
+	setsQuota bool       // an operator's SetQuota was executed
+	anonymous bool       // it is the call of a reader that is no client
+	trying    bool       // nothing remains of the run, and progress has only the rules
+	rehearsal *Rehearsal // nil unless the run is part of one
 	key       newKey
 	protects  *bool // Mode.Protected, once it was read
 	// ceilings are the accounts whose ceilings are checked; see Rehearsal.Add.

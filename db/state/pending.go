@@ -175,7 +175,8 @@ func (j *journalRun) checkOpen(p *pendingEntry) error {
 	case err != nil:
 		return err
 	case p.State == journal.StateCaptured || p.State == journal.StateVoided:
-		return refuse(juno.CodeSettled, "%q was %s by entry %d", name, p.State, p.Ended)
+		return refuse(juno.CodeSettled, "%q was %s by %s", name, p.State,
+			j.writerOf(j.pendingKey(p.name), p.Ended))
 	case over && p.Scheduled && p.State == journal.StatePending:
 		return refuse(juno.CodeDeadline, "%q was due at %s, and the ledger is capturing it",
 			name, journal.FormatTime(p.Expires))

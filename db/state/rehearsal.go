@@ -3,6 +3,7 @@ package state
 import (
 	"bytes"
 	"cmp"
+	"fmt"
 
 	"juno"
 	"juno/internal/command/cost"
@@ -45,7 +46,7 @@ func (m *Machine) Rehearse(view View, signer *juno.KeyRecord, commands int) (*Re
 		state: newOverlay(&rememberingView{View: view, values: make(map[string][]byte)}),
 	}
 	h.reads.View, h.first.view, h.first.fx = h.state, &h.reads, &h.fx
-	h.first.signer, h.first.client = signer, signer.Subject
+	h.first.signer, h.first.client, h.first.rehearsal = signer, signer.Subject, h
 	return h, nil
 }
 
@@ -111,6 +112,19 @@ func (h *Rehearsal) Execute(e *juno.Entry, c *juno.Command) (juno.Result, error)
 		return refuseAtomicBytes.Result(), nil
 	}
 	return result, nil
+}
+
+// writerOf names, for a refusal, the entry at an index that has written an element. The indexes of
+// a rehearsal will be those of other entries.
+func (r *run) writerOf(key []byte, index juno.Index) string {
+	if h := r.rehearsal; h != nil && r.progress.follows(juno.RulesHold) {
+		kept, resumed := h.state.base.(*keptWrites)
+		if index == r.entry.Index || h.state.byKey[string(key)] != nil ||
+			resumed && kept.byKey[string(key)] != nil {
+			return "an earlier write of the transaction"
+		}
+	}
+	return fmt.Sprint("entry ", uint64(index))
 }
 
 func (h *Rehearsal) noteChanges() error {

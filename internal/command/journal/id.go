@@ -33,8 +33,8 @@ func (s *scanner) reversed(e *Entry) {
 		e.ReversesID = s.name("the id of the entry to reverse")
 	}
 	if err := CheckID(e.ReversesID); err != nil {
-		s.fail(juno.CodeSyntax, "want the id that an entry was given, not %.80q: %v", e.ReversesID,
-			err)
+		s.fail(juno.CodeSyntax, "want the id that an entry was given, not %.80q: %v; name the "+
+			"entry by its reference", e.ReversesID, err)
 	}
 }
 

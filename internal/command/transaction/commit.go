@@ -26,6 +26,9 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 		return o, s.Rollback()
 	}
 	defer s.end()
+	if s.blamed != nil {
+		return o, WithCommitted(s.blamed, describe(s.applied))
+	}
 	b := &s.buffer
 	if b.count == 0 {
 		return o, s.checkReplay(ctx)

@@ -3,6 +3,7 @@ package transaction
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	"juno"
@@ -88,8 +89,27 @@ func repeatedCommand(first juno.Index) juno.Outcome {
 }
 
 func repeatedAmongWrites(first juno.Index) error {
-	return Refused(repeatedCommand(first)).
-		advise("To skip a used reference and go on, use INSERT with ON CONFLICT DO NOTHING.")
+	return Refused(repeatedCommand(first)).advise(skipUsed)
+}
+
+const skipUsed = "To skip a used reference and go on, use INSERT with ON CONFLICT DO NOTHING, or " +
+	"look it up in entry_references before a CALL."
+
+// refuseAfterReplay refuses a statement of a block whose first write was a replay. If the statement
+// is known to be new, the block must not commit as if it had been a duplicate.
+func (s *Session) refuseAfterReplay(ctx context.Context, st *Statement) error {
+	var b buffer
+	unnamed := func(it *item) bool { return len(it.names()) == 0 }
+	if len(s.savepoints) > 0 && s.blamed == nil && b.add(st.Write, defaults{}) == nil &&
+		!slices.ContainsFunc(b.items, unnamed) {
+		_, err := s.admit(ctx, &b)
+		e, refused := errors.AsType[*Error](err)
+		if b.count > 0 && !(refused && e.Refusal != nil && isDuplicate(*e.Refusal)) {
+			s.blamed = fail("40000", "the transaction began by repeating entry %d, so its new "+
+				"writes were refused", s.repeated.entry).advise(skipUsed)
+		}
+	}
+	return repeatedAmongWrites(s.repeated.entry)
 }
 
 // checkSent applies the rule to a statement of a block that was sent at once. others says that

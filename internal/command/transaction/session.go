@@ -69,6 +69,9 @@ type block struct {
 	reads      readSet
 	observed   observed
 	applied    []span // writes that were sent at once
+	// blamed is the error of COMMIT after a write has failed because of an earlier one. ROLLBACK TO
+	// would otherwise let the application skip a valid write, as if that had been refused.
+	blamed error
 }
 
 type savepoint struct {
@@ -185,6 +188,9 @@ func (s *Session) RollbackTo(name string) error {
 	s.savepoints, s.state, s.readOnly = s.savepoints[:i+1], Open, to.readOnly
 	s.buffer.restore(to.mark)
 	s.repeated = to.repeated
+	if s.buffer.count == 0 && !s.repeated.inBlock { // the earlier write is gone too
+		s.blamed = nil
+	}
 	if s.buffer.request != to.request {
 		s.buffer.request, s.buffer.logged = 0, ""
 	}

@@ -84,6 +84,8 @@ func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index)
 			it.changes, it.keys = append(it.changes, f.changes...), f.keys
 		}
 	case f.earlier:
+		s.blamed = serializationFailure("a statement failed because a concurrent write had made " +
+			"an earlier one invalid")
 		return refusedEarlier(f.Outcome)
 	case !it.skips(f.Outcome, f.repeats):
 		if it != nil && it.incomplete() && f.Result.Code == juno.CodeReference {

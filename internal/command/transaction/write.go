@@ -76,7 +76,7 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 	case len(st.Texts) == 0:
 		return &Result{write: st.Write}, nil
 	case s.repeated.inBlock && !(st.Implicit && st.Mode == Atomic):
-		return nil, repeatedAmongWrites(s.repeated.entry)
+		return nil, s.refuseAfterReplay(ctx, &st)
 	case buffered:
 		return s.writeBuffered(ctx, &st)
 	}
