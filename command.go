@@ -149,7 +149,7 @@ func (c *Command) Envelope() Envelope {
 // Otherwise the client has used the number for two things, which is an error. How a command is
 // signed does not matter, nor until when it was to be committed: a client may send a command of a
 // batch again by itself, or under its next key. The exception is a later command whose Expires is
-// from 2^52 to 2^53-1: that marks one call of a program, and repeats only the same value
+// from 2^52 to 2^53-1: that marks one call of a program, and repeats only one of that program
 // (docs/COMMANDS.md, "Request numbers").
 func SameRequest(first, again *Entry) bool {
 	if first.Type != again.Type {

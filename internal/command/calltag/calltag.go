@@ -5,7 +5,7 @@
 // index that no log reaches. All tags are below 2^53, so JSON readers keep them exact.
 //
 //	Expires              meaning
-//	2^52 + session       the program picked the number: only this very tag repeats the command
+//	2^52 + session       the program picked the number: it repeats only a command of that session
 //	2^51 + session       the caller chose the number: it repeats any command with that text
 //	any other value      no tag; compared as a chosen number is
 //
@@ -34,8 +34,10 @@ func Chosen(session uint64) uint64 { return chosen | session&sessionMask }
 func IsAutomatic(expires uint64) bool { return automatic <= expires && expires < end }
 
 // Repeats reports whether a command that expires at again can repeat one that expires at first.
+// A session never picks a number that its caller has chosen. So if both tags are of one session,
+// the retry of a call has overtaken that call, and the session would take a refusal for its own.
 func Repeats(first, again uint64) bool {
-	return !IsAutomatic(again) || again == first
+	return !IsAutomatic(again) || again == first || Chosen(again) == first
 }
 
 // Audience names the sessions that are sent the result of a command. The zero value is all

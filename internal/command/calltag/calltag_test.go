@@ -14,7 +14,8 @@ func TestTags(t *testing.T) {
 	}{
 		{"the same call", Automatic(one), Automatic(one), true},
 		{"another session's call", Automatic(one), Automatic(other), false},
-		{"a call after a chosen number", Chosen(one), Automatic(one), false},
+		{"a call after a chosen number", Chosen(other), Automatic(one), false},
+		{"a call that its own retry has overtaken", Chosen(one), Automatic(one), true},
 		{"a call after an untagged command", 0, Automatic(one), false},
 		{"a retry by number", Automatic(one), Chosen(other), true},
 		{"a retry without a tag", Automatic(one), 0, true},
