@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/access/caller"
+	"juno/internal/command/journal"
 	"juno/internal/command/typed"
 )
 
@@ -24,11 +25,14 @@ func (g *Gateway) applyEach(w http.ResponseWriter, r *http.Request) error {
 	}
 	place := place{places: g.largeBatches}
 	defer place.leave()
-	all, err := readEach(r, &place)
+	all, key, err := readEach(r, &place)
 	if err != nil {
 		return err
 	}
 	if err := all.RequireWords(r.Context(), g.ledger.Query, &g.rules); err != nil {
+		return err
+	}
+	if err := g.claimKey(r, key); err != nil {
 		return err
 	}
 	outcomes, err := g.options.Sign.Submit(r.Context(), all.Texts, juno.Batch, nil)
@@ -48,24 +52,23 @@ func (g *Gateway) applyEach(w http.ResponseWriter, r *http.Request) error {
 
 // readEach reads independent commands. Any of them may be missing from the log after a failure, so
 // each gets its own key: the Idempotency-Key and its position, apart by a byte that no header has.
-func readEach(r *http.Request, place *place) (*typed.Batch, error) {
+func readEach(r *http.Request, place *place) (all *typed.Batch, key scopedKey, err error) {
 	header, err := keyHeader(r)
 	if err != nil {
-		return nil, err
+		return nil, key, err
 	}
 	token := caller.From(r.Context()).Token
-	key, err := scopeKey(token, header)
-	if err != nil {
-		return nil, err
+	if key, err = scopeKey(token, header); err != nil {
+		return nil, key, err
 	}
 	body, field, err := openBatch(r)
 	if err != nil {
-		return nil, err
+		return nil, key, err
 	}
 	if field != "entries" {
-		return nil, bad(`The body is to be {"entries": […]}`, describedHint)
+		return nil, key, bad(`The body is to be {"entries": […]}`, describedHint)
 	}
-	return body.entries(place, func(i int, write typed.Write) (typed.Write, error) {
+	all, err = body.entries(place, func(i int, write typed.Write) (typed.Write, error) {
 		if i == eachEntriesMax {
 			return write, tooLarge(fmt.Errorf("a batch with an outcome for each entry holds at "+
 				"most %d", eachEntriesMax))
@@ -75,6 +78,20 @@ func readEach(r *http.Request, place *place) (*typed.Batch, error) {
 		}
 		return write.WithKey(newScopedKey(token, key.given+"\n"+strconv.Itoa(i)).String()), nil
 	})
+	return all, key, err
+}
+
+// claimKey uses the Idempotency-Key itself, if there is one, for a command without effect. So the
+// same entries cannot be paid under that key by another route as well.
+func (g *Gateway) claimKey(r *http.Request, key scopedKey) error {
+	if key.given == "" {
+		return nil
+	}
+	o, err := g.submitKeyed(r, keyed("(now)", key))
+	if err == nil && o.Result.Code == journal.CodeKeyReused {
+		return keyReused(key)
+	}
+	return err
 }
 
 func (g *Gateway) answerEach(w http.ResponseWriter, r *http.Request, all []juno.Outcome) error {

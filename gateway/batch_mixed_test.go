@@ -48,8 +48,8 @@ type interrupted struct{ Signer }
 func (s interrupted) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	outcomes, err := s.Signer.Submit(ctx, texts[:3], mode, progress)
-	rest := slices.Repeat([]juno.Outcome{{Err: juno.ErrBusy}}, len(texts)-3)
+	outcomes, err := s.Signer.Submit(ctx, texts[:min(3, len(texts))], mode, progress)
+	rest := slices.Repeat([]juno.Outcome{{Err: juno.ErrBusy}}, len(texts)-len(outcomes))
 	return append(outcomes, rest...), err
 }
 
@@ -72,6 +72,15 @@ func TestEachContinuesAfterAFailure(t *testing.T) {
 	}
 	s.expect(eachRoute, batchOf(entryOf("2", "")), 200, "E-IDEMPOTENCY", "Idempotency-Key: k")
 	s.wantCell("18.5", bobBalance)
+}
+
+func TestBothBatchRoutesShareKeys(t *testing.T) {
+	s, body := signingSite(t), batchOf(entryOf("1", ""), entryOf("1", ""))
+	s.expect(batchRoute, body, 200, "applied", "Idempotency-Key: a")
+	s.expect(eachRoute, body, 422, "Idempotency-Key", "Idempotency-Key: a")
+	s.expect(eachRoute, body, 200, "applied", "Idempotency-Key: b")
+	s.expect(batchRoute, body, 422, "Idempotency-Key", "Idempotency-Key: b")
+	s.wantCell("16.5", bobBalance)
 }
 
 func TestMixedBatchMistakes(t *testing.T) {

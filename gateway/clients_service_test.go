@@ -46,6 +46,9 @@ func TestClientsMixedBatches(t *testing.T) {
 			l.returns(`{*"code":"E-FUNDS",*"entry":12,*}`, "apply_all",
 				slices.Concat(everyCall, dear)...)
 			l.once("apply_all", slices.Concat(everyCall, key)...)
+			if signs {
+				l.returns(`[{*"code":"E-IDEMPOTENCY"*}]`, "apply_each", slices.Concat(dear, key)...)
+			}
 			s.wantCell("17.5", bobBalance)
 			l.returns(`[{*"force":true,*"life":[{*"event":"placed",*"event":"adjusted",*`+
 				`"event":"captured",*"event":"reversed",*"side":"debit"*}]`, "lookup", "c")

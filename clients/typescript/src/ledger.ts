@@ -280,6 +280,11 @@ export class Ledger extends Commands<Promise<Outcome>> {
     }
     const outcomes: Outcome[] = [];
     try {
+      if (all.length) {
+        // Use the key itself too, so that applyAll cannot also pay under it.
+        const claim = await call.send(writes.withKey("(now)", key));
+        if (claim.code === "E-IDEMPOTENCY") return all.map(() => claim);
+      }
       for (const [i, { text }] of all.entries()) {
         // No key of a caller has a space.
         outcomes.push(await call.send(writes.withKey(text, `${key} ${i}`)));

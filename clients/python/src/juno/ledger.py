@@ -69,7 +69,7 @@ from .submission import Outcome, new_call_tag, submit_once, until_known
 from .timeouts import checked_timeout, deadline_after
 from .trials import Trial, try_command
 from .turns import Turns
-from .writes import Write, check_idempotency_key, date_text, quote_name
+from .writes import Write, check_idempotency_key, date_text, in_group, quote, quote_name
 
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
 COSIGNERS_MAX = 63
@@ -306,6 +306,10 @@ class Ledger(Gateway, Commands[Outcome]):
                 answer = self._have_signed("POST", "/v1/batches/each", batch_body(writes), key)
                 return list(answer["outcomes"])
             try:
+                if writes:  # use the key itself too, so that apply_all cannot also pay under it
+                    claim = self.send(in_group(f"Group key {quote(key)}", "(now)"))
+                    if claim.get("code") == "E-IDEMPOTENCY":
+                        return [claim] * len(writes)
                 for i, write in enumerate(writes):  # no key of a caller has a space
                     outcomes.append(self.send(write.with_key(f"{key} {i}")))
             except (Unknown, Problem, *LOST) as err:
