@@ -4746,6 +4746,10 @@ class Ledger(Gateway, Commands[Outcome]):
                 answer = self._have_signed("POST", "/v1/batches/each", batch_body(writes), key)
                 return list(answer["outcomes"])
             try:
+                if writes:  # use the key itself too, so that apply_all cannot also pay under it
+                    claim = self.send(in_group(f"Group key {quote(key)}", "(now)"))
+                    if claim.get("code") == "E-IDEMPOTENCY":
+                        return [claim] * len(writes)
                 for i, write in enumerate(writes):  # no key of a caller has a space
                     outcomes.append(self.send(write.with_key(f"{key} {i}")))
             except (Unknown, Problem, *LOST) as err:
