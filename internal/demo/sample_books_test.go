@@ -73,7 +73,7 @@ func TestRecipesWithCapturesAndParts(t *testing.T) {
 		{
 			"14", "reference, date, amount",
 			"REC 2025-02-01 20;INV-1 2024-12-01 1;INV-2 2024-12-01 2;G 205;c1 2025-02-01 3;H 80;" +
-				"INV-5 2025-03-22 5",
+				"INV-5 2025-03-21 5",
 		},
 		{"17", `"0-30", "31-90", "over 90"`, "495 297 69"},
 		{"22", "actor, paid", "ben 11"},
