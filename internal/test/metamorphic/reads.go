@@ -40,8 +40,10 @@ var reads = []read{
 	{strings.Fields("reconcile DIR STATEMENT"), true},
 	{[]string{"receipt", "DIR", "--query", balancesQuery}, true},
 	{[]string{"shell", "DIR", "--as", operator, "-c", `EXPLAIN CALL Open "x"`}, true},
-	{[]string{"shell", "DIR", "--as", operator, "-c", `BEGIN; CALL Open "x"; ROLLBACK;`}, true},
+	{[]string{"shell", "DIR", "--as", operator, "-c", rolledBack}, true},
 }
+
+const rolledBack = `BEGIN; CALL Open "x"; ROLLBACK;`
 
 func readStopped(w *world, n *node) {
 	w.certify()
@@ -70,6 +72,9 @@ func (w *world) read(path string, marked bool) {
 	complete := !w.isCluster() && !w.shortened && w.rules >= juno.RulesJournal &&
 		m.accounts[checking].owner != ""
 	r := oneOf(w.rand, reads...)
+	if w.rules < juno.RulesJournal && slices.Contains(r.args, rolledBack) {
+		return // those rules have no transactions, so the statement is a write
+	}
 	_, err := w.execute(w.program, w.arguments(r, path)...)
 	if complete || !r.mayFail {
 		check(err)
