@@ -406,8 +406,9 @@ func refusedBy(m *members, all []said) error {
 	return nil
 }
 
-// othersMayRetain reports whether a refusal is for lack of history, and enough voters are left to
-// answer the query. Each node has its own setting log_kept.
+// othersMayRetain reports whether a refusal is for lack of history or of a transaction's writes,
+// and enough voters are left to answer the query. Each node has its own setting log_kept, and the
+// nodes that have missed a trial refuse the next one before the others can answer.
 func othersMayRetain(m *members, voters []*link, all []said, refusal error) bool {
 	left := len(voters)
 	for i := range all {
@@ -416,7 +417,7 @@ func othersMayRetain(m *members, voters []*link, all []said, refusal error) bool
 		}
 	}
 	_, missing := query.AsMissingHistory(refusal)
-	return missing && left >= m.CorrectMin()
+	return (missing || query.NotKept(refusal)) && left >= m.CorrectMin()
 }
 
 // disagreement is the error when no answer has enough voters behind it.

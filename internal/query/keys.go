@@ -2,6 +2,7 @@ package query
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -29,6 +30,21 @@ func (w Writes) Ask(r *Report, at juno.Index) juno.Query {
 // alike.
 func (w *Writes) Kept(r *Report, at juno.Index) juno.Hash {
 	return sha256.Sum256(juno.AppendU64(w.encode(r), uint64(at)))
+}
+
+// stateNotKept is the SQLSTATE no_active_sql_transaction_for_branch_transaction.
+const stateNotKept = "25005"
+
+// ErrNotKept refuses a trial after writes that the node does not hold.
+var ErrNotKept = &juno.QueryError{
+	Message: "this node does not hold the earlier writes of the transaction", Offset: -1,
+	Code: stateNotKept,
+}
+
+// NotKept reports whether an error is ErrNotKept, also from another process.
+func NotKept(err error) bool {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	return ok && q.Code == stateNotKept
 }
 
 // KeyStates is States for keys. ReadKeyStates reads its rows.

@@ -21,10 +21,6 @@ const (
 	keptFor = time.Minute
 )
 
-var errNotKept = &juno.QueryError{
-	Message: "this node does not hold the earlier writes of the transaction", Offset: -1,
-}
-
 // keptName names writes by the hash of the trials that made them, and by their reader.
 type keptName struct {
 	trials juno.Hash

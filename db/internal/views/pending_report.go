@@ -22,7 +22,7 @@ func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string)
 	if r.After != (juno.Hash{}) {
 		earlier = v.l.kept.take(keptName{r.After, scope.From(v.ctx)})
 		if earlier == nil {
-			return errNotKept
+			return sqlquery.ErrNotKept
 		}
 		v.machine, v.loaded, log.earlier = earlier.machine, earlier.loaded, earlier.steps
 	}
