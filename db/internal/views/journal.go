@@ -127,6 +127,10 @@ func (v *View) fillReversed(
 		if len(own.Postings) == 2 || len(own.Postings) == m.PostingCount() {
 			row.Refunded, row.RefundedCurrency = refunded(&own)
 		}
+		// A transaction gives ids by itself, and that must not change the row.
+		if m.Reference == "" && row.Refunded != nil && row.Refunded.Sign() == 0 {
+			row.Refunded, row.RefundedCurrency = nil, ""
+		}
 		return err
 	}
 	if len(e.statements) > 0 && effects.RefundsWithin(e.statements, m.Place, e.actor) {
