@@ -241,7 +241,10 @@ func (c *Client) queryVoters(
 		case <-c.stop.Done():
 			return nil, ErrClosed
 		}
-		ask(voters[asked], true) // one of those before is slow, or says something else
+		// One of those before is slow, or says something else. A trial uses up the writes that a
+		// node has kept, so its rows cannot be fetched by asking again.
+		once := slices.ContainsFunc(all, func(a said) bool { return query.NotKept(a.err) })
+		ask(voters[asked], !once)
 		asked++
 	}
 	return nil, cmp.Or(refusal, disagreement(all))
@@ -407,8 +410,8 @@ func refusedBy(m *members, all []said) error {
 }
 
 // othersMayRetain reports whether a refusal is for lack of history or of a transaction's writes,
-// and enough voters are left to answer the query. Each node has its own setting log_kept, and the
-// nodes that have missed a trial refuse the next one before the others can answer.
+// and enough voters are left to answer the query. Each node has its own setting log_kept, and only
+// the nodes that have answered the last trial hold those writes.
 func othersMayRetain(m *members, voters []*link, all []said, refusal error) bool {
 	left := len(voters)
 	for i := range all {
