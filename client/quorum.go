@@ -241,13 +241,16 @@ func (c *Client) queryVoters(
 		case <-c.stop.Done():
 			return nil, ErrClosed
 		}
-		// One of those before is slow, or says something else. A trial uses up the writes that a
-		// node has kept, so its rows cannot be fetched by asking again.
-		once := slices.ContainsFunc(all, func(a said) bool { return query.NotKept(a.err) })
-		ask(voters[asked], !once)
+		ask(voters[asked], canAskAgain(all)) // one of those before is slow, or says something else
 		asked++
 	}
 	return nil, cmp.Or(refusal, disagreement(all))
+}
+
+// canAskAgain reports whether the rows can be fetched later from a voter that has sent only their
+// hash. A trial uses up the writes that a node has kept.
+func canAskAgain(all []said) bool {
+	return !slices.ContainsFunc(all, func(a said) bool { return query.NotKept(a.err) })
 }
 
 // gather takes the whole answer of one node.
