@@ -95,6 +95,10 @@ func TestServiceWrites(t *testing.T) {
 		if err != nil || !slices.Contains(trial.Changes, change) {
 			t.Errorf("DryRun: %+v, %v", trial, err)
 		}
+		trial, err = c.DryRun(ctx, api.Text(`Group { Do "(+ 1 1)"; Do "(+ 1 2)" }`))
+		if err != nil || trial.Value != "1\t2\n2\t3" {
+			t.Errorf("DryRun of a value with two lines: %+v, %v", trial, err)
+		}
 		succeeds(c.Apply(ctx, api.RefundAll("sale", juno.Amendment{Reference: "back"}), alice))
 		succeeds(c.RefundAll(ctx, "back", juno.Amendment{}))
 		succeeds(c.Apply(ctx, refund, alice))

@@ -113,6 +113,8 @@ func TestClientsCosignAndDryRun(t *testing.T) {
 		unsigned.returns(`{*"code":"E-AUTH",*alice*}`, "dry_run", take)
 		l.returns(`{"changes":[*{"after":"13.5","before":"12.5","item":"bal/bob/USD"}*"applied"}`,
 			"with_options", inner("dry_run", take), by("bob"))
+		l.returns(`{*"value":"1\t2\n2\t3"}`, "dry_run",
+			inner("command", `Group { Do "(+ 1 1)"; Do "(+ 1 2)" }`))
 		l.fails("Invalid", "with_options", take, by("alice"))
 		unsigned.fails("Invalid", "with_options", take, by("bob"))
 		if got := s.count(logLength); got != before {

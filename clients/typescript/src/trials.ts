@@ -29,7 +29,11 @@ async function signerNames(gateway: Gateway, keys: readonly Key[]): Promise<stri
 export async function tryCommand(g: Gateway, keys: readonly Key[], text: string): Promise<Trial> {
   const signers = await g.retryRead((gateway) => signerNames(gateway, keys));
   const { rows } = await g.run(TRIAL_SQL, [text, signers.join(",")]);
-  const told = rows.filter(([what]) => ["status", "code", "message", "value"].includes(`${what}`));
+  // The table has a row for each line.
+  const told = ["status", "code", "message", "value"].flatMap((field) => {
+    const lines = rows.filter(([what]) => what === field).map(([, item]) => item);
+    return lines.length ? [[field, lines.join("\n")]] : [];
+  });
   const changes = rows
     .filter(([what]) => what === "change")
     .map(([, item, before, after]) => ({ item, before, after }));

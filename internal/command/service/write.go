@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/client/api"
 	"juno/internal/command/typed"
+	"juno/internal/query"
 )
 
 // Client is an embedded client or the client of a cluster.
@@ -99,22 +100,16 @@ func (c Client) DryRun(
 	rows, _, err := c.Query.All(ctx, 0,
 		"SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?",
 		juno.TextValue(w.Command().Text), juno.TextValue(strings.Join(signers, ",")))
-	var refusal juno.RefusalError
 	for _, row := range rows {
-		switch item := row[1].Text; row[0].Text {
-		case "code":
-			refusal.Code = juno.Code(item)
-		case "message":
-			refusal.Message = item
-		case "value":
-			trial.Value = item
-		case "change":
-			change := api.Change{Item: item, Before: row[2].Text, After: row[3].Text}
+		if row[0].Text == "change" {
+			change := api.Change{Item: row[1].Text, Before: row[2].Text, After: row[3].Text}
 			trial.Changes = append(trial.Changes, change)
 		}
 	}
-	if err == nil && refusal.Code != "" {
-		err = &refusal
+	result := query.TrialResult(rows)
+	trial.Value = result.Value
+	if err == nil && result.Code != "" {
+		err = &juno.RefusalError{Code: result.Code, Message: result.Message}
 	}
 	return trial, err
 }

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strconv"
-	"strings"
 
 	"juno"
 	"juno/internal/command/journal"
@@ -146,7 +144,7 @@ func (s groupProtocol) tryTogether(
 	if err != nil {
 		return f, err
 	}
-	*head, f.Result, f.payments = read, resultOf(rows), paymentsOf(rows)
+	*head, f.Result, f.payments = read, query.TrialResult(rows), paymentsOf(rows)
 	f.balances = balanceTests(rows)
 	replay.Resolve(&f.Outcome)
 	if f.item = items[0]; len(items) > 1 {
@@ -164,19 +162,4 @@ func valueOf(group string, n int) string {
 		}
 	}
 	return ""
-}
-
-// resultOf reads rows of the table trial.
-func resultOf(rows [][]juno.Value) (r juno.Result) {
-	lines := make(map[string][]string)
-	for _, row := range rows {
-		lines[row[0].Text] = append(lines[row[0].Text], row[1].Text)
-	}
-	field := func(what string) string { return strings.Join(lines[what], "\n") }
-	if r.Status = juno.StatusRefused; field("status") == "applied" {
-		r.Status = juno.StatusOK
-	}
-	r.Code, r.Message, r.Value = juno.Code(field("code")), field("message"), field("value")
-	r.Gas, _ = strconv.ParseUint(field("gas"), 10, 64) // 0 if there is none
-	return r
 }

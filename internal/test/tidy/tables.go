@@ -165,7 +165,7 @@ var arrows = map[string]string{
 	"client/api":       ". internal/command/typed",
 	"embedded/scratch": ". client/api datadir embedded",
 	"internal/command/service": ". client/api internal/command/calltag internal/command/submit " +
-		"internal/command/typed internal/keys/signing",
+		"internal/query internal/command/typed internal/keys/signing",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir " +
 		"client/api internal/command/service " +
 		"internal/command/submit internal/command/cost internal/command/calltag internal/query " +

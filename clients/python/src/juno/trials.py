@@ -47,5 +47,6 @@ def try_command(gateway: Gateway, keys: Sequence[bytes], text: str) -> Trial:
         if what == "change":
             trial["changes"].append(Change(item=item, before=before, after=after))
         elif what in ("status", "code", "message", "value"):
-            trial[what] = item
+            line = item or ""  # The table has a row for each line, and NULL for an empty one.
+            trial[what] = f"{trial[what]}\n{line}" if what in trial else line
     return cast(Trial, trial)
