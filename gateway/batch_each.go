@@ -23,9 +23,9 @@ func (g *Gateway) applyEach(w http.ResponseWriter, r *http.Request) error {
 	if g.options.Sign == nil {
 		return errSignsNothing
 	}
-	place := place{places: g.largeBatches}
-	defer place.leave()
-	all, key, err := readEach(r, &place)
+	s := submission{place: place{places: g.largeBatches}}
+	defer s.place.leave()
+	all, key, err := s.readEach(r)
 	if err != nil {
 		return err
 	}
@@ -47,12 +47,12 @@ func (g *Gateway) applyEach(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return g.answerEach(w, r, outcomes)
+	return g.answerEach(w, r, outcomes, s.notes)
 }
 
 // readEach reads independent commands. Any of them may be missing from the log after a failure, so
 // each gets its own key: the Idempotency-Key and its position, apart by a byte that no header has.
-func readEach(r *http.Request, place *place) (all *typed.Batch, key scopedKey, err error) {
+func (s *submission) readEach(r *http.Request) (all *typed.Batch, key scopedKey, err error) {
 	header, err := keyHeader(r)
 	if err != nil {
 		return nil, key, err
@@ -68,7 +68,7 @@ func readEach(r *http.Request, place *place) (all *typed.Batch, key scopedKey, e
 	if field != "entries" {
 		return nil, key, bad(`The body is to be {"entries": […]}`, describedHint)
 	}
-	all, err = body.entries(place, func(i int, write typed.Write) (typed.Write, error) {
+	all, err = body.entries(&s.place, func(i int, write typed.Write) (typed.Write, error) {
 		if i == eachEntriesMax {
 			return write, tooLarge(fmt.Errorf("a batch with an outcome for each entry holds at "+
 				"most %d", eachEntriesMax))
@@ -78,6 +78,9 @@ func readEach(r *http.Request, place *place) (all *typed.Batch, key scopedKey, e
 		}
 		return write.WithKey(newScopedKey(token, key.given+"\n"+strconv.Itoa(i)).String()), nil
 	})
+	if header == "" {
+		s.notes = body.warnings
+	}
 	return all, key, err
 }
 
@@ -94,7 +97,9 @@ func (g *Gateway) claimKey(r *http.Request, key scopedKey) error {
 	return err
 }
 
-func (g *Gateway) answerEach(w http.ResponseWriter, r *http.Request, all []juno.Outcome) error {
+func (g *Gateway) answerEach(
+	w http.ResponseWriter, r *http.Request, all []juno.Outcome, warnings []string,
+) error {
 	keyed := r.Header.Get("Idempotency-Key") != ""
 	answers := make([]*outcome, len(all))
 	for i := range all {
@@ -110,5 +115,6 @@ func (g *Gateway) answerEach(w http.ResponseWriter, r *http.Request, all []juno.
 	}
 	return answerJSON(w, http.StatusOK, struct {
 		Outcomes []*outcome `json:"outcomes"`
-	}{answers})
+		Warnings []string   `json:"warnings,omitempty"`
+	}{answers, warnings})
 }

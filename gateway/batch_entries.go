@@ -127,12 +127,15 @@ func (s *submission) readEntries(body entryReader) (*typed.Batch, error) {
 		return nil, err
 	}
 	s.batch, s.digest = &batch{texts: all.Texts}, digest.String()
+	if s.key == "" {
+		s.notes = body.warnings
+	}
 	return all, nil
 }
 
 // entries reads the rest of the body, and collects the write that visit returns for each entry. It
 // keeps the commands, and the JSON of one entry at a time.
-func (e entryReader) entries(
+func (e *entryReader) entries(
 	place *place, visit func(i int, write typed.Write) (typed.Write, error),
 ) (*typed.Batch, error) {
 	if err := e.want(json.Delim('[')); err != nil {
@@ -173,16 +176,17 @@ func atEntry(i int, err error) error {
 // entryReader reads the body of a batch. An entry may be as long as the body of POST /v1/journal.
 type entryReader struct {
 	*json.Decoder
-	limit *io.LimitedReader
+	limit    *io.LimitedReader
+	warnings []string // the first retryWarnings of an entry
 }
 
 func newEntryReader(body io.Reader) entryReader {
 	limit := &io.LimitedReader{R: body, N: bodyBytesMax}
-	return entryReader{json.NewDecoder(limit), limit}
+	return entryReader{Decoder: json.NewDecoder(limit), limit: limit}
 }
 
 // want reads these tokens; nil is the end of the body.
-func (e entryReader) want(tokens ...json.Token) error {
+func (e *entryReader) want(tokens ...json.Token) error {
 	for _, wanted := range tokens {
 		got, err := e.Token()
 		switch {
@@ -197,16 +201,23 @@ func (e entryReader) want(tokens ...json.Token) error {
 }
 
 // next returns the command of the next entry.
-func (e entryReader) next() (typed.Write, error) {
+func (e *entryReader) next() (typed.Write, error) {
 	var text json.RawMessage
 	if err := e.Decode(&text); err != nil {
 		return typed.Write{}, e.unreadable(err)
 	}
 	e.limit.N = bodyBytesMax
-	return decodeEntry(text)
+	body, err := decodeEntry(text)
+	if err != nil {
+		return typed.Write{}, err
+	}
+	if e.warnings == nil {
+		e.warnings = retryWarnings(body)
+	}
+	return validWrite(body)
 }
 
-func (e entryReader) unreadable(err error) error {
+func (e *entryReader) unreadable(err error) error {
 	if e.limit.N > 0 {
 		return unreadable(err)
 	}

@@ -41,7 +41,7 @@ type submission struct {
 	digest string
 	// rowsErr says why that query gave no command. parsed is then the empty command.
 	rowsErr error
-	notes   []string // of that query
+	notes   []string // warnings for the response
 }
 
 // identity returns what all attempts with one key must have in common.
@@ -163,7 +163,7 @@ func (g *Gateway) answerCommand(w http.ResponseWriter, a *outcome, notes []strin
 	g.metrics.command(a.Status, string(a.Code))
 	return answerJSON(w, http.StatusOK, struct {
 		*outcome
-		Warnings []string `json:"warnings,omitempty"` // of the query of an INSERT … SELECT
+		Warnings []string `json:"warnings,omitempty"`
 	}{a, notes})
 }
 

@@ -14,7 +14,7 @@ import (
 // headerJSON is what entries and reversals have in common.
 type headerJSON struct {
 	ID        optional          `json:"id"`
-	Reference optional          `json:"reference"`
+	Reference nullable          `json:"reference"`
 	Date      optional          `json:"date"`
 	Memo      optional          `json:"memo"`
 	Tags      map[string]string `json:"tags"`
@@ -32,8 +32,13 @@ func (h *headerJSON) entry() (juno.JournalEntry, error) {
 	return juno.JournalEntry{
 		Reference: h.Reference.text, Date: h.Date.text, Memo: h.Memo.text, Tags: h.Tags,
 		ID: h.ID.text,
-	}, notEmpty(map[string]optional{"id": h.ID, "reference": h.Reference, "date": h.Date})
+	}, notEmpty(map[string]optional{
+		"id": h.ID, "reference": h.Reference.optional, "date": h.Date,
+	})
 }
+
+// hasUnsetReference reports whether the reference is null, and no payment id takes its place.
+func (h *headerJSON) hasUnsetReference() bool { return h.Reference.null && !h.ID.given }
 
 func (p *postingJSON) posting() (juno.Posting, error) {
 	side, text := juno.Debit, p.Debit
@@ -122,7 +127,7 @@ func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, body writeJS
 	if key != "" { // a retry must have the same text
 		return g.sign(w, r, &submission{parsed: write.Command(), key: key})
 	}
-	err = g.sign(w, r, &submission{parsed: write.Unique()})
+	err = g.sign(w, r, &submission{parsed: write.Unique(), notes: retryWarnings(body)})
 	if p := (*problem)(nil); errors.As(err, &p) && p.Request != "" { // these routes take no number
 		p.Hint = "GET " + p.Request + " says what became of it. " + againByReference
 	}

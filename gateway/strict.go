@@ -28,6 +28,18 @@ func (o *optional) UnmarshalText(text []byte) error {
 	return nil
 }
 
+// nullable is an optional that tells null from an absent field.
+type nullable struct {
+	optional
+	null bool
+}
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (n *nullable) UnmarshalJSON(text []byte) error {
+	n.null = string(text) == "null"
+	return json.Unmarshal(text, &n.optional)
+}
+
 // notEmpty refuses the empty string for fields in which it would mean nothing. An empty reference
 // is most likely an unset variable, and its retry would pay twice.
 func notEmpty(fields map[string]optional) error {

@@ -195,6 +195,31 @@ func TestTypedTextStaysText(t *testing.T) {
 	}
 }
 
+func TestNullReferenceWarns(t *testing.T) {
+	s := signingSite(t)
+	entry := func(fields string) string { return "{" + fields + oneDollar + "}" }
+	null := entry(`"reference":null,`)
+	for _, c := range []struct {
+		path, body string
+		headers    []string
+		warns      bool
+	}{
+		{"/v1/journal", null, nil, true},
+		{"/v1/batches", batchOf(entry(""), null), nil, true},
+		{"/v1/batches/each", batchOf(null, entry("")), nil, true},
+		{"/v1/journal", entry(""), nil, false},
+		{"/v1/journal", entry(`"reference":null,"id":"p",`), nil, false},
+		{"/v1/journal", null, []string{"Idempotency-Key: k1"}, false},
+		{"/v1/batches", batchOf(null), []string{"Idempotency-Key: k2"}, false},
+	} {
+		got := s.ask("POST", c.path, c.body, c.headers...).Body.String()
+		if !strings.Contains(got, `"applied"`) ||
+			strings.Contains(got, `"warnings":["reference is null`) != c.warns {
+			t.Errorf("%+v: %s", c, got)
+		}
+	}
+}
+
 func TestTypedMistakes(t *testing.T) {
 	s := signingSite(t)
 	head := s.ledger.Head().Index

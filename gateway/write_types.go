@@ -53,17 +53,24 @@ func validWrite(body writeJSON) (typed.Write, error) {
 	return write, write.Err()
 }
 
-// decodeEntry returns the command of an entry of a batch.
-func decodeEntry(text json.RawMessage) (typed.Write, error) {
+// retryWarnings returns the warnings of a body that comes without an Idempotency-Key. A null
+// reference is most likely an unset variable, but programs also send it on purpose.
+func retryWarnings(body writeJSON) []string {
+	if h, ok := body.(interface{ hasUnsetReference() bool }); !ok || !h.hasUnsetReference() {
+		return nil
+	}
+	return []string{"reference is null, so a retry would be executed again: " +
+		"give a reference or an Idempotency-Key, or leave the field out"}
+}
+
+// decodeEntry decodes an entry of a batch.
+func decodeEntry(text json.RawMessage) (writeJSON, error) {
 	typeName, text, err := cutType(text)
 	if err != nil {
-		return typed.Write{}, err
+		return nil, err
 	}
 	body := writeTypes[typeName]()
-	if err := decodeStrict(text, body, "An entry"); err != nil {
-		return typed.Write{}, err
-	}
-	return validWrite(body)
+	return body, decodeStrict(text, body, "An entry")
 }
 
 // cutType returns the type of an entry, and the other fields.

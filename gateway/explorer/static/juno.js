@@ -1316,9 +1316,10 @@ let n=a(async({id:o})=>(await t.ask(`/v1/keys/${o}`)).client,"owner");if(e.lengt
 e.map(n));let r=(await t.send("/v1/genesis")).headers.get("Juno-Signer");if(r)return new URLSearchParams(
 r).getAll("client");throw new z("the gateway names no client that it signs as: open the ledger with \
 a key")}a(hf,"signerNames");async function wa(t,e,n){let r=await t.retryRead(c=>hf(c,e)),{rows:o}=await t.
-run(df,[n,r.join(",")]),s=o.filter(([c])=>["status","code","message","value"].includes(`${c}`)),i=o.
-filter(([c])=>c==="change").map(([,c,u,f])=>({item:c,before:u,after:f}));return{...Object.fromEntries(
-s),changes:i}}a(wa,"tryCommand");var wr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
+run(df,[n,r.join(",")]),s=["status","code","message","value"].flatMap(c=>{let u=o.filter(([f])=>f===
+c).map(([,f])=>f);return u.length?[[c,u.join(`
+`)]]:[]}),i=o.filter(([c])=>c==="change").map(([,c,u,f])=>({item:c,before:u,after:f}));return{...Object.
+fromEntries(s),changes:i}}a(wa,"tryCommand");var wr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
