@@ -1,9 +1,11 @@
 package sql
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"juno"
@@ -23,7 +25,13 @@ const currenciesShown = 20
 
 // warnOfImpossible checks the conditions of a plan, after its arguments are bound.
 func (a *answer) warnOfImpossible(p *plan) {
-	d := domainChecker{engine: a.engine, run: a.run, sentinels: p.sentinels}
+	if len(p.domainTests) == 0 {
+		return
+	}
+	d := domainChecker{engine: a.engine, run: a.run, env: a.run.env, sentinels: p.sentinels}
+	d.env.Budget, d.env.Doubts = &checkBudget{left: checkCostMax}, nil
+	// The workers of a column scan may be using the statement's clock.
+	d.env.Now, d.env.StatementTime = func() time.Time { return time.Unix(0, 0) }, nil
 	for i := range p.domainTests {
 		if warning := d.check(&p.domainTests[i]); warning != "" {
 			a.run.doubts.Warn(warning)
@@ -32,10 +40,34 @@ func (a *answer) warnOfImpossible(p *plan) {
 	}
 }
 
+// checkCostMax bounds the steps and bytes of the checks of one execution together.
+const checkCostMax = 8 << 20
+
+var errCheckCost = errors.New("the check costs too much")
+
+// checkBudget is a types.Budget that is apart from the statement's, which a check must not use up.
+type checkBudget struct{ left int }
+
+// Work implements types.Budget.
+func (b *checkBudget) Work(steps int) error {
+	if steps > b.left {
+		return errCheckCost
+	}
+	b.left -= steps
+	return nil
+}
+
+// Borrow implements types.Budget.
+func (b *checkBudget) Borrow(bytes int) error { return b.Work(bytes) }
+
+// Keep implements types.Budget.
+func (b *checkBudget) Keep(bytes int) error { return b.Work(bytes) }
+
 // domainChecker checks the conditions of one execution.
 type domainChecker struct {
 	engine     *Engine
 	run        *run
+	env        types.Env // of the statement, with a checkBudget
 	sentinels  []string
 	currencies *currencyList // at the statement's head; nil until it is needed
 }
@@ -43,10 +75,10 @@ type domainChecker struct {
 // check returns a warning for the first value of a condition that its column never has, or "".
 func (d *domainChecker) check(test *tree.DomainTest) string {
 	for _, e := range test.Values {
+		if d.hasSentinel(e) {
+			continue
+		}
 		for _, text := range d.texts(e) {
-			if e.Op != tree.OpConst && slices.Contains(d.sentinels, text) {
-				continue
-			}
 			verb, possible := "is never", ""
 			if test.Matcher == nil {
 				possible = d.unlessEqual(test, text)
@@ -62,13 +94,23 @@ func (d *domainChecker) check(test *tree.DomainTest) string {
 	return ""
 }
 
+// hasSentinel reports whether an expression is computed from an argument such as 'all' in
+// $1 = 'all' OR side = upper($1).
+func (d *domainChecker) hasSentinel(e *tree.Expr) bool {
+	if e.Op == tree.OpParam && e.Index < len(d.run.params) {
+		v := d.run.params[e.Index]
+		return v.Class == types.String && slices.Contains(d.sentinels, v.Text)
+	}
+	return slices.ContainsFunc(e.Args, d.hasSentinel)
+}
+
 // texts returns the text of an expression, or the texts of an array, without NULL.
 func (d *domainChecker) texts(e *tree.Expr) (all []string) {
-	v, err := emit.Evaluate(&d.run.env, e, d.run.params)
+	v, err := emit.Evaluate(&d.env, e, d.run.params)
 	switch {
 	case err != nil || v.IsNull():
 	case e.Type.Element() != 0:
-		list, err := d.run.env.List(v)
+		list, err := d.env.List(v)
 		if err != nil {
 			return nil
 		}
@@ -96,24 +138,21 @@ func (d *domainChecker) unlessEqual(test *tree.DomainTest, text string) string {
 
 // unlessMatched describes the values of a column, unless a pattern matches one of them.
 func (d *domainChecker) unlessMatched(test *tree.DomainTest, pattern string) string {
-	w := d.compile(test, pattern)
-	if w == nil {
-		return ""
-	}
-	matches := func(text string) bool {
-		found, err := w.match(d.run, text)
-		return found || err != nil
-	}
+	w, matches := d.matcher(test, pattern)
 	domain := schema.DomainOf(test.Table, test.Column)
-	if domain.IsCurrency() {
+	prefixes := domain.Prefixes()
+	switch {
+	case matches == nil:
+		return ""
+	case domain.IsCurrency():
 		return d.unlessCurrency(test, matches)
-	}
-	if slices.ContainsFunc(domain.Values(), matches) {
+	case slices.ContainsFunc(domain.Values(), matches):
+		return ""
+	case w == nil && len(prefixes) > 0: // a regular expression may match the key after tag/
 		return ""
 	}
 	// Any text may follow a prefix such as tag/, so the beginning of the pattern decides.
-	prefixes := domain.Prefixes()
-	for ; len(w.elements) > 0; w.elements = w.elements[:len(w.elements)-1] {
+	for ; w != nil && len(w.elements) > 0; w.elements = w.elements[:len(w.elements)-1] {
 		if slices.ContainsFunc(prefixes, matches) {
 			return ""
 		}
@@ -121,13 +160,51 @@ func (d *domainChecker) unlessMatched(test *tree.DomainTest, pattern string) str
 	return "its values are " + domain.String()
 }
 
+// matcher returns the test of a pattern, which is true in doubt, or nil if it cannot be made. The
+// wildcards are nil for a regular expression.
+func (d *domainChecker) matcher(
+	test *tree.DomainTest, pattern string,
+) (*wildcards, func(string) bool) {
+	name, negated := strings.CutPrefix(test.Matcher.Name, "!")
+	args := []types.Value{{Class: types.String}, {Class: types.String, Text: pattern}}
+	subject, match := 0, test.Matcher.Scalar
+	switch name {
+	case "regexp":
+		slices.Reverse(args)
+		subject, match = 1, regexpScalar()
+	case "~", "~*", "regexp_like":
+	default:
+		w := d.compile(test, pattern)
+		if w == nil {
+			return nil, nil
+		}
+		return w, func(text string) bool {
+			found, err := w.match(d.run, text)
+			return found || err != nil
+		}
+	}
+	if test.Option != nil {
+		flags := d.texts(test.Option)
+		if len(flags) == 0 {
+			return nil, nil
+		}
+		args = append(args, types.Value{Class: types.String, Text: flags[0]})
+	}
+	call := &types.Call{Env: &d.env, Args: test.Matcher.Args, Result: types.Bool}
+	return nil, func(text string) bool {
+		args[subject].Text = text
+		found, err := match(call, args)
+		return err != nil || found != types.Boolean(negated)
+	}
+}
+
 // compile returns a pattern as its operator reads it, or nil if it is invalid or very long.
 func (d *domainChecker) compile(test *tree.DomainTest, pattern string) *wildcards {
 	m, known := matcherOf(strings.TrimPrefix(test.Matcher.Name, "!"),
 		strings.Replace(test.Matcher.Native, "is_not_", "is_", 1))
 	w := &wildcards{pattern: pattern, escape: m.escape, folding: m.folding}
-	if test.Escape != nil {
-		w.escape, _ = utf8.DecodeRuneInString(strings.Join(d.texts(test.Escape), ""))
+	if test.Option != nil {
+		w.escape, _ = utf8.DecodeRuneInString(strings.Join(d.texts(test.Option), ""))
 	}
 	if !known || len(pattern) > prefixBytesMax || w.compile(nil) != nil {
 		return nil

@@ -2,6 +2,7 @@ package emit
 
 import (
 	"encoding/hex"
+	"errors"
 	"math"
 	"strconv"
 	"strings"
@@ -187,6 +188,15 @@ func evaluate(
 		test := *e
 		test.Op, test.Func = tree.OpCall, arrays.Comparison(e.Name, e.Args[0].Type)
 		return evaluate(env, &test, params)
+	case e.Op == tree.OpCall && e.Func.Native == "||":
+		a, errA := Evaluate(env, e.Args[0], params)
+		b, errB := Evaluate(env, e.Args[1], params)
+		err := errors.Join(errA, errB, env.Reserve(len(a.Text)+len(b.Text)))
+		if err != nil || a.Class != types.String || b.Class != types.String {
+			return types.Value{}, false, err
+		}
+		a.Text += b.Text
+		return a, true, nil
 	case e.Op != tree.OpCall || e.Func.Scalar == nil || e.Func.Flags&types.Volatile != 0:
 		return types.Value{}, false, nil
 	}

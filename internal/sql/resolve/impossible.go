@@ -19,7 +19,7 @@ func (r *resolver) watchEquality(operator string, values []value) {
 		return
 	}
 	subject, others := values[0], values[1:]
-	if len(values) == 2 && values[1].Op != tree.OpConst && r.isGiven(subject.Expr) {
+	if len(values) == 2 && values[1].Op != tree.OpConst && isGiven(subject.Expr) {
 		subject, others = values[1], values[:1]
 	}
 	r.watchDomain(subject, others, tree.DomainTest{})
@@ -36,16 +36,19 @@ func (r *resolver) watchEquality(operator string, values []value) {
 	}
 }
 
-// watchArguments looks at a call, which may be LIKE, ILIKE, GLOB, or balance with a currency.
+// watchArguments looks at a call, which may match a pattern, or be balance with a currency.
 func (r *resolver) watchArguments(s *types.Signature, args []value) {
+	if len(args) < 2 { // ~ is also the complement of an integer
+		return
+	}
 	var subject, pattern value
 	switch strings.TrimPrefix(s.Name, "!") {
-	case "~~", "~~*", "like_case":
+	case "~~", "~~*", "like_case", "~", "~*", "regexp_like":
 		subject, pattern = args[0], args[1]
-	case "like", "glob":
+	case "like", "glob", "regexp":
 		subject, pattern = args[1], args[0]
 	case "balance":
-		if len(args) > 2 && r.isGiven(args[2].Expr) {
+		if len(args) > 2 && isGiven(args[2].Expr) {
 			r.out.DomainTests = append(r.out.DomainTests, tree.DomainTest{
 				Table: "accounts", Column: "currency", Values: []*tree.Expr{args[2].Expr},
 			})
@@ -56,9 +59,9 @@ func (r *resolver) watchArguments(s *types.Signature, args []value) {
 	}
 	test := tree.DomainTest{Matcher: s}
 	if len(args) > 2 {
-		test.Escape = args[2].Expr
+		test.Option = args[2].Expr
 	}
-	if test.Escape == nil || r.isGiven(test.Escape) {
+	if test.Option == nil || isGiven(test.Option) {
 		r.watchDomain(subject, []value{pattern}, test)
 	}
 }
@@ -74,7 +77,7 @@ func (r *resolver) watchDomain(subject value, values []value, test tree.DomainTe
 		return
 	}
 	for _, v := range values {
-		if r.isGiven(v.Expr) {
+		if isGiven(v.Expr) {
 			test.Values = append(test.Values, v.Expr)
 		}
 	}
@@ -83,16 +86,14 @@ func (r *resolver) watchDomain(subject value, values []value, test tree.DomainTe
 	}
 }
 
-// isGiven reports whether an expression is a literal or a parameter, perhaps converted, or an array
-// of them. Computing it once more is cheap and has no effect.
-func (r *resolver) isGiven(e *tree.Expr) bool {
+// isGiven reports whether an expression consists of literals, parameters and calls.
+func isGiven(e *tree.Expr) bool {
 	if e.Op == tree.OpConst || e.Op == tree.OpParam {
 		return true
 	}
-	converts := e.Op == tree.OpRelabel || isCallOf(e, "array") || isCallOf(e, "like_escape") ||
-		e.Op == tree.OpCall && r.arrayCasts[e.Func]
-	computed := func(a *tree.Expr) bool { return !r.isGiven(a) }
-	return converts && !slices.ContainsFunc(e.Args, computed)
+	varies := func(a *tree.Expr) bool { return !isGiven(a) }
+	pure := e.Op == tree.OpCall && e.Func.Flags&(types.ReadsCatalog|types.ReadsLedger) == 0
+	return (e.Op == tree.OpRelabel || pure) && !slices.ContainsFunc(e.Args, varies)
 }
 
 // mayBeJSONOf reports whether a constant can be a member of a JSON document. Tags are all strings.

@@ -49,7 +49,7 @@ type DomainTest struct {
 	Values []*Expr
 	// Matcher is the function for which the values are patterns; nil for a test of equality.
 	Matcher *types.Signature
-	Escape  *Expr // the third argument of Matcher, or nil
+	Option  *Expr // the third argument of Matcher, an escape character or flags; or nil
 }
 
 // Query has exactly one of Select, Values and SetOp.
