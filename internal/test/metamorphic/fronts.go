@@ -34,7 +34,7 @@ type front struct {
 var (
 	sqlGroupings  = []grouping{alone, inGroup, inBatch, transaction, transaction, transaction}
 	goFront       = front{"Go", []grouping{alone, inGroup, inBatch, inBatch}, false, "", runGo}
-	httpFront     = front{"HTTP", []grouping{alone, inGroup}, false, "", runHTTP}
+	httpFront     = front{"HTTP", []grouping{alone, inGroup, inBatch}, false, "", runHTTP}
 	shellFront    = front{"shell", sqlGroupings, true, "", runShell}
 	programFront  = front{"juno shell", sqlGroupings, true, "", runProgram}
 	postgresFront = front{"PostgreSQL", sqlGroupings, true, "CALL ", runPostgres}
@@ -73,10 +73,19 @@ func (w *world) submit(client string, texts []string, mode juno.Mode) error {
 	return err
 }
 
+// runHTTP sends several commands as an atomic batch.
 func runHTTP(w *world, client string, texts []string) ([][]string, error) {
-	body := must(json.Marshal(map[string]string{"text": texts[0]}))
+	path, body := "/v1/commands", map[string]any{"text": texts[0]}
+	if len(texts) > 1 {
+		var entries []any
+		for _, text := range texts {
+			entries = append(entries, map[string]string{"type": "command", "text": text})
+		}
+		path, body = "/v1/batches", map[string]any{"entries": entries}
+	}
 	var outcome struct{ Code, Message string }
-	check(json.Unmarshal(w.request(client, http.MethodPost, "/v1/commands", body), &outcome))
+	response := w.request(client, http.MethodPost, path, must(json.Marshal(body)))
+	check(json.Unmarshal(response, &outcome))
 	if outcome.Code != "" {
 		return nil, reported(outcome.Code + " " + outcome.Message)
 	}
