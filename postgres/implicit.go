@@ -3,7 +3,6 @@ package postgres
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"juno"
 	"juno/internal/command/transaction"
@@ -64,14 +63,8 @@ func (s *session) joinImplicit(ctx context.Context, st *transaction.Statement) e
 	}
 	joins := func() bool { return st.Mode == transaction.Strict || s.tx.Joins(st) }
 	if !joins() && s.implicit.open && s.tx.Writes() > 0 {
-		s.implicit.open = false
-		o, err := s.tx.Commit(ctx)
-		if err != nil {
-			return unknownOutcome(err, "transaction")
-		}
-		s.deferred = nil
-		if o.Index != 0 && !o.Replayed {
-			s.implicit.noteCommitted(fmt.Sprintf("the writes up to entry %d", o.Index))
+		if err := s.commitEarly(ctx); err != nil {
+			return err
 		}
 	}
 	if !joins() {
@@ -80,25 +73,18 @@ func (s *session) joinImplicit(ctx context.Context, st *transaction.Statement) e
 	return s.openImplicit(ctx)
 }
 
-// waitsAsInBlock reports whether a write with RETURNING * waits for the end of its implicit
-// transaction, and so returns no position. Drivers add that clause by themselves, and the mode
-// strict must not commit a part of their batch. A write that is alone commits at once.
-func (s *session) waitsAsInBlock(w *juno.Write) (bool, error) {
-	omitted := func(c juno.ColumnInfo) bool {
-		isOf := func(r juno.Returned) bool { return r.Of == c.Name }
-		return !slices.ContainsFunc(w.Returning, isOf)
+// commitEarly commits the writes of an implicit transaction before its last statement.
+func (s *session) commitEarly(ctx context.Context) error {
+	s.implicit.open = false
+	o, err := s.tx.Commit(ctx)
+	if err != nil {
+		return unknownOutcome(err, "transaction")
 	}
-	switch {
-	case s.inBlock(), s.mode() != transaction.Strict,
-		slices.ContainsFunc(juno.ReturnedColumns, omitted):
-		return false, nil
-	case s.tx.Buffered() > 0:
-		return true, nil
-	case s.implicit.pipelined:
-		last, err := s.in.onlySyncFollows()
-		return !last, err
+	s.confirmAnswers()
+	if o.Index != 0 && !o.Replayed {
+		s.implicit.noteCommitted(fmt.Sprintf("the writes up to entry %d", o.Index))
 	}
-	return !s.implicit.last, nil
+	return nil
 }
 
 // endImplicit ends an implicit transaction.

@@ -38,12 +38,13 @@ func (s *session) settleBefore(kind byte, body []byte) {
 	case kind == 'B', kind == 'D', kind == 'E', kind == 'P' && unnamed, kind == 'X':
 	case kind == 'S' && s.implicit.open: // its commit judges them
 	default:
-		s.settleOrFail()
+		s.skipAfter(s.settle())
 	}
 }
 
-func (s *session) settleOrFail() {
-	if err := s.settle(); err != nil {
+// skipAfter reports an error, if there is one, and skips the messages up to the next Sync.
+func (s *session) skipAfter(err error) {
+	if err != nil {
 		s.fail(err)
 		s.skip = true
 	}
@@ -51,9 +52,11 @@ func (s *session) settleOrFail() {
 
 // spill sends the output if that is much.
 func (s *session) spill() error {
-	if len(s.out.out) >= flushBytes {
-		s.settleOrFail()
+	if n := len(s.out.out); n < flushBytes || len(s.held) > 0 && n < heldBytesMax {
+		return s.out.err
 	}
+	s.skipAfter(s.settle())
+	s.skipAfter(s.releaseRows())
 	return s.out.spill()
 }
 
@@ -70,5 +73,5 @@ func (s *session) takeBack(err error) {
 	if i >= 0 {
 		s.out.out = s.out.out[:s.deferred[i].offset]
 	}
-	s.deferred = nil
+	s.deferred, s.held = nil, nil
 }

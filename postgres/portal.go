@@ -185,6 +185,9 @@ func (s *session) run(p *portal, rowsMax uint32) error {
 			return err
 		}
 	}
+	if err := s.releaseBefore(p.of.statement); err != nil {
+		return err
+	}
 	if p.of.statement.Verb != dialect.Execute { // which comes here again with what it executes
 		s.server.options.Traffic.statements.Add(1)
 	}

@@ -72,6 +72,9 @@ func (s *session) once(one juno.Statement) error {
 	if err := s.allowed(statement); err != nil {
 		return err
 	}
+	if err := s.releaseBefore(statement); err != nil {
+		return err
+	}
 	switch statement.Verb {
 	case dialect.Select:
 		err = s.open(p)

@@ -42,6 +42,7 @@ type session struct {
 	implicit   implicit
 	numbering  numbering
 	deferred   []deferredWrite
+	held       []heldRows
 	statements map[string]*prepared // by their names; "" is the one without
 	portals    map[string]*portal
 	bytes      int  // of the texts in statements
@@ -193,6 +194,7 @@ func (s *session) answer(kind byte, body []byte) error {
 		s.ready()
 		return s.flush()
 	case 'H': // Flush
+		s.skipAfter(s.releaseRows())
 		return s.out.flush()
 	case 'd', 'c', 'f': // of a COPY that was refused
 		return nil
@@ -201,10 +203,7 @@ func (s *session) answer(kind byte, body []byte) error {
 			return nil
 		}
 		s.implicit.several = true
-		if err := s.extended(kind, body); err != nil {
-			s.fail(err)
-			s.skip = true
-		}
+		s.skipAfter(s.extended(kind, body))
 		return s.out.err
 	case 'F':
 		s.fail(fail("0A000", "function calls of protocol 2 are not supported"))

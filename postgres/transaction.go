@@ -112,6 +112,7 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 // may have gone, or may discard the error, as Django does.
 func (s *session) rollback(cause string) error {
 	s.closeDiscarded(0)
+	s.held = nil
 	err := s.tx.Rollback()
 	if err != nil {
 		s.server.options.Warn(fmt.Sprintf("%s: %v", cause, err))
@@ -132,7 +133,7 @@ func (s *session) commit() error {
 	if err != nil {
 		s.closeDiscarded(0)
 	} else {
-		s.deferred = nil
+		s.confirmAnswers()
 	}
 	for _, p := range s.portals { // order: each by itself
 		p.writes = 0

@@ -3,6 +3,7 @@ package postgres
 import (
 	"context"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -15,33 +16,94 @@ import (
 
 const unpaid = "87.5\nSELECT 1\n"
 
-func TestReturningAllInStrictBatch(t *testing.T) {
-	const pay, refused = "PAY <1> RETURNING *", "PAY <99>"
+func TestReturningAllInBatch(t *testing.T) {
+	const (
+		pay, refused = "PAY <1> RETURNING *", "PAY <99>"
+		named        = "INSERT INTO transfers (source, target, amount, currency, reference) " +
+			"VALUES ('alice', 'bob', 1, 'USD', 'r') RETURNING *"
+		lines = "INSERT INTO postings (account, side, amount, currency, reference) " +
+			"VALUES ('alice', 'D', 1, 'USD', 'p'), ('bob', 'C', 1, 'USD', 'p') RETURNING *"
+		newest = "SELECT max(log_index) FROM transfers"
+	)
 	for _, c := range []struct {
-		statements     []string
+		modes, script  string
 		state, balance string
-		hasIndex       bool
+		indexes        string // the first column of all rows, if nothing fails
 	}{
-		{[]string{pay, refused}, "23514", unpaid, false},
-		{[]string{pay, refused + " RETURNING *"}, "23514", unpaid, false},
-		{[]string{pay, "SELECT missing"}, "42703", unpaid, false},
-		{[]string{pay, pay}, "", "85.5\n…", false},
-		{[]string{pay}, "", "86.5\n…", true},
+		{"atomic strict", pay + ";" + refused, "23514", unpaid, ""},
+		{"atomic strict", pay + ";" + refused + " RETURNING *", "23514", unpaid, ""},
+		{"atomic strict", "PAY <1>;" + refused + " RETURNING *", "23514", unpaid, ""},
+		{"atomic strict", pay + ";ROLLBACK", "", unpaid, ""},
+		{"atomic strict", pay + ";COMMIT", "", "86.5\n…", "10"},
+		{"atomic strict", pay, "", "86.5\n…", "10"},
+		{"strict", pay + ";SELECT missing", "42703", unpaid, ""},
+		{"strict", pay + ";" + pay, "", "85.5\n…", "10 10"},
+		{"strict", pay + ";SELECT 7", "", "86.5\n…", " 7"},
+		{"atomic", pay + ";PAY <1>;PAY <1>, <1> RETURNING *", "", "83.5\n…", "11 13 14"},
+		{"atomic", pay + ";" + newest, "", "86.5\n…", "10 10"},
+		{"atomic", pay + ";BEGIN;PAY <1>;ROLLBACK", "", "86.5\n…", "10"},
+		{"atomic", named + ";" + named, "", "86.5\n…", "10 10"},
+		{"atomic", named + ";COMMIT;" + lines + ";" + named, "", "85.5\n…", "10 11 11 10"},
+		{"atomic", lines + ";COMMIT;" + lines + ";" + named, "", "85.5\n…", "10 10 10 10 11"},
 	} {
-		ledger, alice := shop(t)
-		conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: "strict"}))
+		for mode := range strings.FieldsSeq(c.modes) {
+			for _, simple := range []bool{false, true} {
+				ledger, alice := shop(t)
+				conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: mode}))
+				indexes, err := firstCells(t, conn.PgConn(), shorthands.Replace(c.script), simple)
+				if err != nil && stateOf(err) != c.state ||
+					err == nil && (c.state != "" || indexes != c.indexes) {
+					t.Errorf("%s, simple %t: %+v: got %q, %v", mode, simple, c, indexes, err)
+				}
+				wantAnswer(t, conn, "BALANCE", c.balance)
+			}
+		}
+	}
+}
+
+// firstCells sends a script as one query or as a batch, and returns the first cell of each row.
+func firstCells(t *testing.T, conn *pgconn.PgConn, script string, simple bool) (string, error) {
+	send := func() *pgconn.MultiResultReader {
+		if simple {
+			return conn.Exec(t.Context(), script)
+		}
 		var batch pgconn.Batch
-		for _, text := range c.statements {
-			batch.ExecParams(shorthands.Replace(text), nil, nil, nil, nil)
+		for text := range strings.SplitSeq(script, ";") {
+			batch.ExecParams(text, nil, nil, nil, nil)
 		}
-		results, err := conn.PgConn().ExecBatch(t.Context(), &batch).ReadAll()
-		if (err == nil) != (c.state == "") || err != nil && stateOf(err) != c.state {
-			t.Errorf("%q: got %v, want %q", c.statements, err, c.state)
+		return conn.ExecBatch(t.Context(), &batch)
+	}
+	results, err := send().ReadAll()
+	var cells []string
+	for _, r := range results {
+		for _, row := range r.Rows {
+			cells = append(cells, string(row[0]))
 		}
-		if index := results[0].Rows[0][0]; (len(index) > 0) != c.hasIndex {
-			t.Errorf("%q: log_index is %q", c.statements, index)
-		}
-		wantAnswer(t, conn, "BALANCE", c.balance)
+	}
+	return strings.Join(cells, " "), err
+}
+
+// The answers of this batch are longer than the output that a session usually collects.
+func TestReturningAllInLongBatch(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	script := shorthands.Replace(strings.Repeat("PAY <0.01> RETURNING *;", flushBytes/256))
+	_, err := firstCells(t, conn.PgConn(), script+shorthands.Replace("PAY <99>"), false)
+	if stateOf(err) != "23514" {
+		t.Errorf("got %v, want 23514", err)
+	}
+	wantAnswer(t, conn, "BALANCE", unpaid)
+}
+
+// A client that waits for its row before it sends Sync gets the position.
+func TestReturningAllBeforeFlush(t *testing.T) {
+	ledger, alice := shop(t)
+	r := newRaw(t, listen(t, ledger, Options{Sign: alice}))
+	r.ask('2', &pgproto3.Parse{Query: shorthands.Replace("PAY <1> RETURNING *")}, &pgproto3.Bind{},
+		&pgproto3.Execute{}, &pgproto3.Flush{})
+	m, err := r.Receive()
+	if row, ok := m.(*pgproto3.DataRow); !ok || string(row.Values[0]) != "10" {
+		t.Errorf("got %v, %v; want log_index 10", m, err)
 	}
 }
 

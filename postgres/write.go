@@ -90,11 +90,8 @@ func (s *session) write(p *portal) error {
 		return p.of.place(err)
 	}
 	if len(w.Returning) > 0 {
-		s.inZone(p.columns)
-		for i := range r.Rows {
-			if s.out.out, err = appendRow(s.out.out, p.columns, r.Rows[i].Values); err != nil {
-				return err
-			}
+		if err := s.sendReturned(r, p.columns); err != nil {
+			return err
 		}
 	}
 	s.complete(w.Tag(r.Applied()), 0)
@@ -131,8 +128,7 @@ func (s *session) submit(
 	if s.settings.get(settingRead) == string(ReadOrdered) {
 		st.Query = s.ledger().Query
 	}
-	waits, err := s.waitsAsInBlock(w)
-	if err != nil {
+	if st.Awaited, err = s.awaitsCommit(&st); err != nil {
 		return nil, err
 	}
 	err = s.cancelable(func(ctx context.Context) (err error) {
@@ -142,7 +138,7 @@ func (s *session) submit(
 		if err := s.joinImplicit(ctx, &st); err != nil {
 			return err
 		}
-		st.Implicit = s.implicit.open && !waits
+		st.Implicit = s.implicit.open
 		r, err = s.tx.Write(ctx, st)
 		return err
 	})

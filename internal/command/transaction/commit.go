@@ -33,7 +33,8 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	if b.count == 0 {
 		return o, s.checkReplay(ctx)
 	}
-	v, err := s.commit(ctx, b, false)
+	// Programs take log_index for the key of a row that they have not put into a transaction.
+	v, err := s.commit(ctx, b, len(s.awaited) > 0 && b.independent && b.request == 0)
 	s.repeated.note(repetition{numbered: b.request != 0}, v.Outcome)
 	switch o = v.Outcome; {
 	case err != nil:
@@ -50,6 +51,8 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 		err = refusedItem(v.culprit, o)
 	case o.Replayed && b.request == 0 && !b.independent && s.hasSeveralWrites(b):
 		err = repeatedAmongWrites(o.Index)
+	case len(s.awaited) > 0:
+		s.completeAwaited(&v)
 	}
 	return o, WithCommitted(err, describe(s.applied))
 }
@@ -94,7 +97,7 @@ func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdi
 	}
 	d := s.dependence(b, items)
 	defer s.unlock(len(s.locker.held))
-	read, _ := s.reads.keys()
+	read, _ := s.reads.keys() // without those that the protocol has added to the dependence
 	if err := s.lockWritten(ctx, writtenKeys(items), read, lockWrite); err != nil {
 		return v, err
 	}

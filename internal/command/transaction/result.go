@@ -16,6 +16,8 @@ type Result struct {
 	Rows []Row
 	// Buffered says that the rows wait for COMMIT. Their outcomes are those of a trial.
 	Buffered bool
+	// Awaited says that Commit replaces Rows; see Statement.Awaited.
+	Awaited bool
 	// Warnings are about rows that are applied, and may not be meant so.
 	Warnings []string
 	// Notes are those of the query of an INSERT … SELECT.
@@ -135,10 +137,24 @@ func (r *Result) addAll(v *verdict, client string) {
 		r.outcomes = append(r.outcomes, v.each...)
 	}
 	r.Rows = slices.Grow(r.Rows, len(v.items))
+	for it, p := range v.places {
+		r.add(it, p.Outcome, p.op, client)
+	}
+}
+
+// place is the outcome of an item, and its first operation among those of the command.
+type place struct {
+	juno.Outcome
+	op int
+}
+
+// places yields the items in order.
+func (v *verdict) places(yield func(*item, place) bool) {
 	op := 0
 	for i, it := range v.items {
-		r.add(it, v.outcomeOf(i), op, client)
 		switch {
+		case !yield(it, place{v.outcomeOf(i), op}):
+			return
 		case v.each != nil:
 		case it.entry != nil:
 			op += len(it.entry.Postings)
@@ -185,8 +201,8 @@ func returns(w *juno.Write, columns ...string) bool {
 	})
 }
 
-// returnsAll reports whether a statement has RETURNING *.
-func returnsAll(w *juno.Write) bool {
+// ReturnsAll reports whether a statement has RETURNING *.
+func ReturnsAll(w *juno.Write) bool {
 	return !slices.ContainsFunc(juno.ReturnedColumns, func(c juno.ColumnInfo) bool {
 		return !returns(w, c.Name)
 	})

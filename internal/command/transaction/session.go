@@ -69,6 +69,7 @@ type block struct {
 	reads      readSet
 	observed   observed
 	applied    []span // writes that were sent at once
+	awaited    []awaited
 	// blamed is the error of COMMIT after a write has failed because of an earlier one. ROLLBACK TO
 	// would otherwise let the application skip a valid write, as if that had been refused.
 	blamed error

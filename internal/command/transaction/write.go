@@ -33,6 +33,9 @@ type Statement struct {
 	// Deferred allows Write to leave the trial of a buffered INSERT to Settle or Commit, because
 	// the application does not see the result before then.
 	Deferred bool
+	// Awaited says that the caller holds the rows of RETURNING back until Commit, which puts their
+	// positions into the Result. The statement then need not commit by itself.
+	Awaited bool
 	// Query reads the rows of INSERT … SELECT, at quorum or better; nil: Ledger.Query.
 	Query func(context.Context, juno.Query) (juno.Rows, error)
 
@@ -98,17 +101,17 @@ func (s *Session) Write(ctx context.Context, st Statement) (r *Result, err error
 // chooseMode puts the mode that is in force into a statement, and reports whether it is buffered.
 func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool, err error) {
 	// One row outside a block is the same in all modes, so it does not wait for a query.
-	if s.state == Open || st.Rows != nil || len(st.Texts) > 1 || returnsAll(st.Write) {
+	if s.state == Open || st.Rows != nil || len(st.Texts) > 1 || ReturnsAll(st.Write) {
 		if st.Mode, err = s.Mode(ctx, st.Mode); err != nil {
 			return false, err
 		}
 	}
 	// Drivers add RETURNING * by themselves, and do not look at the status.
 	st.told = returns(st.Write, "status", "error_code") &&
-		(!s.batches() || !returnsAll(st.Write))
+		(!s.batches() || !ReturnsAll(st.Write))
 	column := needsCommit(st.Write)
-	if st.Mode == Strict && !st.Implicit && returnsAll(st.Write) {
-		column = "" // it names none, and gets NULL
+	if st.Awaited || st.Mode == Strict && !st.Implicit && ReturnsAll(st.Write) {
+		column = "" // it is NULL until the commit
 	}
 	hint := returnID
 	if !s.batches() && returns(st.Write, idColumn) { // it is a position there
@@ -138,7 +141,7 @@ func (s *Session) Joins(st *Statement) bool {
 		bytes += len(text)
 	}
 	switch count := b.count + len(st.Texts); {
-	case st.Mode != Atomic || needsCommit(st.Write) != "":
+	case st.Mode != Atomic || needsCommit(st.Write) != "" && !st.Awaited:
 		return false
 	case st.Request != 0: // each of several rows has a number of its own
 		return b.statements == 0 && len(st.Texts) == 1 && st.Rows == nil
@@ -201,7 +204,7 @@ func (s *Session) fill(ctx context.Context, st *Statement) ([]query.Note, error)
 // writeBuffered adds a statement to the block.
 func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, err error) {
 	deferred := st.Deferred && st.Into != "" && !st.SkipConflicts && st.Request == 0 &&
-		s.batches()
+		!st.Awaited && s.batches()
 	if !deferred {
 		if err := s.Settle(ctx); err != nil {
 			return nil, err
@@ -218,11 +221,11 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	if err := s.addToBlock(ctx, st); err != nil {
 		return nil, err
 	}
-	r = &Result{write: st.Write, Buffered: true}
+	var replays []finding
 	if st.Untried {
 		b.untried, b.tried = true, len(b.items)
 	} else if !deferred {
-		err = s.admitStatement(ctx, st, r)
+		replays, err = s.admitStatement(ctx, st)
 	}
 	if err == nil {
 		err = cmp.Or(s.checkRepeated(st, b, b.items[before.length:]), s.checkSize(b))
@@ -234,7 +237,14 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	if err != nil {
 		return nil, err
 	}
-	r.Rows = slices.Grow(r.Rows, len(added))
+	r = &Result{write: st.Write, Awaited: st.Awaited, Rows: make([]Row, 0, len(added))}
+	for _, f := range replays {
+		r.add(f.item, f.Outcome, 0, s.ledger.Client())
+	}
+	r.Buffered = len(added) > 0 || len(replays) == 0
+	if st.Awaited {
+		s.awaited = append(s.awaited, awaited{r, added, replays})
+	}
 	for _, it := range added {
 		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.value}}
 		r.add(it, o, 0, s.ledger.Client())
@@ -255,13 +265,17 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	if err := s.Number(ctx, st.Request); err != nil {
 		return err
 	}
-	if err := b.addStatement(st, journal.DateOf(s.time)); err != nil {
+	date, identifies := journal.DateOf(s.time), returns(st.Write, idColumn) || b.logged != ""
+	if st.Awaited && b.independent { // the commit tells both, and a retry must be the same command
+		date, identifies = 0, false
+	}
+	if err := b.addStatement(st, date); err != nil {
 		return err
 	}
 	if err := s.checkWords(ctx, b.items[first:]); err != nil {
 		return err
 	}
-	if s.batches() && (returns(st.Write, "payment_id") || b.logged != "") {
+	if s.batches() && identifies {
 		b.identify()
 	}
 	if err := checkEach(b.items[first:]); err != nil {
@@ -287,21 +301,18 @@ func (s *Session) lockGuarded(ctx context.Context, items []*item) error {
 	return err
 }
 
-// admitStatement tries the statement that was added last. A replay becomes its result.
-func (s *Session) admitStatement(ctx context.Context, st *Statement, r *Result) error {
+// admitStatement tries the statement that was added last, and returns its replays.
+func (s *Session) admitStatement(ctx context.Context, st *Statement) ([]finding, error) {
 	b, checked := &s.buffer, s.repeated.entry != 0
 	replays, err := s.admit(ctx, b)
-	if err != nil || len(replays) == 0 {
-		return err
+	for _, f := range replays {
+		s.repeated.note(repetition{inBlock: true}, f.Outcome)
 	}
-	first := replays[0]
-	first.Result.Value = first.item.ownValue(first.Result.Value)
-	r.Rows, r.Buffered = []Row{{Number: 1, Outcome: first.Outcome}}, false
-	s.repeated.note(repetition{inBlock: true}, replays[0].Outcome)
-	if checked { // the earlier items were at the first replay, or when they were added
-		return nil
+	// Earlier items were checked at the first replay, or when they were added.
+	if err != nil || len(replays) == 0 || checked {
+		return replays, err
 	}
-	return s.checkRepeated(st, b, b.items)
+	return replays, s.checkRepeated(st, b, b.items)
 }
 
 // Settle tries the writes that were deferred. An error that is about one of them has its number.

@@ -1,0 +1,33 @@
+package transaction
+
+// awaited is a buffered statement whose rows the commit completes; see Statement.Awaited.
+type awaited struct {
+	result  *Result
+	items   []*item
+	replays []finding
+}
+
+// completeAwaited replaces the outcomes of trials by those of the commit.
+func (s *Session) completeAwaited(v *verdict) {
+	places, byText := make(map[*item]place), make(map[string]*item)
+	for it, p := range v.places {
+		for ; it != nil; it = it.replaces { // a later statement may have added postings
+			places[it], byText[it.Text] = p, it
+		}
+	}
+	for _, a := range s.awaited {
+		r := a.result
+		r.Rows, r.Buffered = nil, false
+		for _, it := range a.items {
+			r.add(it, places[it].Outcome, places[it].op, s.ledger.Client())
+		}
+		for _, f := range a.replays {
+			if f.Index == 0 { // it repeats an earlier statement of the transaction
+				f.Outcome = places[byText[f.item.Text]].Outcome
+				f.Replayed = true
+			}
+			r.add(f.item, f.Outcome, 0, s.ledger.Client())
+		}
+		r.sorted()
+	}
+}

@@ -1,0 +1,92 @@
+package postgres
+
+import (
+	"juno/internal/command/transaction"
+	"juno/postgres/dialect"
+)
+
+// Drivers add RETURNING * to the statements of a batch by themselves. It includes positions, which
+// only the commit knows, and the batch must still apply whole or not at all. So its answers stay in
+// the output until the commit, which writes their rows again.
+
+// heldBytesMax is how much output may wait for a commit. The largest transaction needs less.
+const heldBytesMax = 128 << 20
+
+// heldRows is the rows of one RETURNING, between two offsets of the output.
+type heldRows struct {
+	result     *transaction.Result
+	columns    []column
+	start, end int
+}
+
+func (h *heldRows) appendTo(out []byte) (_ []byte, err error) {
+	for i := 0; i < len(h.result.Rows) && err == nil; i++ {
+		out, err = appendRow(out, h.columns, h.result.Rows[i].Values)
+	}
+	return out, err
+}
+
+// awaitsCommit reports whether a write is answered by the commit of its implicit transaction. One
+// that is alone commits at once, and so does a numbered one, whose retry must be the same command.
+func (s *session) awaitsCommit(st *transaction.Statement) (bool, error) {
+	switch {
+	case s.inBlock(), !transaction.ReturnsAll(st.Write), st.Mode == transaction.Immediate,
+		st.Mode == transaction.Atomic && (st.Request != 0 || s.tx.Request() != 0):
+		return false, nil
+	case s.tx.Buffered() > 0:
+		return true, nil
+	case s.implicit.pipelined:
+		last, err := s.in.onlySyncFollows()
+		return !last, err
+	}
+	return !s.implicit.last, nil
+}
+
+// sendReturned adds the rows of RETURNING to the output.
+func (s *session) sendReturned(r *transaction.Result, columns []column) (err error) {
+	s.inZone(columns)
+	h := heldRows{result: r, columns: columns, start: len(s.out.out)}
+	s.out.out, err = h.appendTo(s.out.out)
+	h.end = len(s.out.out)
+	if r.Awaited {
+		s.held = append(s.held, h)
+	}
+	return err
+}
+
+// confirmAnswers makes the output final after a commit.
+func (s *session) confirmAnswers() {
+	held := s.held
+	s.held, s.deferred = nil, nil
+	if len(held) == 0 {
+		return
+	}
+	out, copied := make([]byte, 0, len(s.out.out)), 0
+	for _, h := range held {
+		var err error
+		out, err = h.appendTo(append(out, s.out.out[copied:h.start]...))
+		s.out.err, copied = firstOf(s.out.err, err), h.end
+	}
+	s.out.out = append(out, s.out.out[copied:]...)
+}
+
+// releaseRows lets held rows be sent before their transaction ends. The mode atomic promises their
+// positions, so it commits. The mode strict promises atomicity, so the positions stay NULL.
+func (s *session) releaseRows() error {
+	if len(s.held) > 0 && s.mode() == transaction.Atomic {
+		return s.cancelable(s.commitEarly)
+	}
+	s.held = nil
+	return nil
+}
+
+// releaseBefore releases held rows before a statement that could read their positions, or send
+// output.
+func (s *session) releaseBefore(c *dialect.Statement) error {
+	switch c.Verb {
+	case dialect.Insert, dialect.Call, dialect.Execute, dialect.Empty, dialect.Commit,
+		dialect.Rollback:
+		return nil
+	}
+	return s.releaseRows()
+}
