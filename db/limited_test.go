@@ -64,7 +64,8 @@ func newWorld(t *testing.T, seed, variant uint64) *world {
 	}
 	w.commit()
 	w.ledger = mustOpen(t, w.smallBlocks(t.TempDir(), 16))
-	w.results, w.engine = mustApply(t, w.ledger, w.log.entries...), mustEngine(t, w.ledger)
+	w.results = mustApply(t, w.ledger, w.log.entries...)
+	w.engine = mustEngine(t, tunedLedger{w.ledger, eager})
 	return w
 }
 

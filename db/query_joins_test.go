@@ -188,7 +188,8 @@ func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 	for range n {
 		d := joinDraw{rng, []string{juno.DialectPostgres, juno.DialectJuno}[rng.Intn(2)]}
 		text := sqlquery.Settings{Dialect: d.dialect}.Prefix() + d.query()
-		if err := engines[rng.Intn(len(engines))].check(t.Context(), t, text, ""); err != nil {
+		ctx, writes := someReader(t.Context(), rng)
+		if err := engines[rng.Intn(len(engines))].check(ctx, t, text, writes); err != nil {
 			t.Log(text, err)
 			failed++
 		}

@@ -44,7 +44,7 @@ func declare(names map[access]string) func(string) access {
 		}
 	}
 	return func(name string) access {
-		if isContractTable(name) {
+		if isContractTable(name) || strings.HasPrefix(name, resultPrefix) {
 			return accessFiltered
 		}
 		if emit.IsSite(name) { // it computes its rows from its arguments

@@ -98,7 +98,7 @@ func (r *run) watch(cur *cursor, opening bool) error {
 		return nil
 	}
 	if opening {
-		if !a.plan.whole || s.looksUp() {
+		if !a.plan.whole || s.looksUp() || r.limited { // a small scope is a look-up too
 			return nil
 		}
 	} else if r.rowsLeft--; r.rowsLeft > 0 {
@@ -257,7 +257,7 @@ func (r *run) largest(f *vector.Fragment, host *vector.Host) *vector.Fragment {
 
 // columnsOf opens the table of a fragment. The caller releases the view after the scan.
 func (r *run) columnsOf(f *vector.Fragment, host *vector.Host) (columns.Scan, *openView, error) {
-	at := r.present().Index
+	at := r.presentOf(findTable(f.Source.Table.Name))
 	if f.Source.AsOf != nil {
 		moment, err := f.Moment(host)
 		if err != nil || moment.Class != types.Integer {
@@ -275,7 +275,7 @@ func (r *run) columnsOf(f *vector.Fragment, host *vector.Host) (columns.Scan, *o
 		scan, err := source.Columns(f.Table, min(max(r.first, 1), at+1), at+1)
 		if scan != nil && err == nil {
 			f.Narrow(scan)
-			return scan, v, nil
+			return r.shownScan(scan), v, nil
 		}
 	}
 	r.release(v)
@@ -315,7 +315,7 @@ func (a *answer) columnSteps() (steps []string) {
 	}
 	for _, f := range r.fragments {
 		step := fmt.Sprintf("USE COLUMNS OF %s (%s)", f.Source.Table.Name, f.Kind)
-		if f.Narrows || !a.plan.whole {
+		if f.Narrows || !a.plan.whole || r.limited {
 			step += fmt.Sprintf(" IF MORE THAN %d ROWS ARE READ", a.engine.rowsBeforeColumns(r))
 		}
 		steps = append(steps, step)

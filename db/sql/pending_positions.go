@@ -133,3 +133,5 @@ func (r *pendingRows) restart(s *scan) bool {
 	again, ok := r.reader.(interface{ restart(*scan) bool })
 	return ok && again.restart(s)
 }
+
+func (r *pendingRows) inner() any { return r.reader }

@@ -9,9 +9,11 @@ import (
 // The log has no index in the order of references or accounts, but the state has. A scan with a
 // range or a prefix of either lists it from there, unless it turns out to be long.
 
-// amongView is a View that shows all references and accounts, and can be told a list of them.
+// amongView is a View that can be told a list of entries or accounts.
 type amongView interface {
-	bookView
+	// ReferenceIndex has the names and entries of the references of all clients. They only narrow
+	// scans, and no reader is shown them.
+	ReferenceIndex(names books.Keys) (Cursor[books.Reference], error)
 	PostingsAmong(PostingScan, *books.Among) (Cursor[PostingRow], error)
 }
 
@@ -32,7 +34,7 @@ func (s *scan) among(v View) (_ *books.Among, err error) {
 		keys := &scan{run: s.run, keyRange: s.references}
 		rows, err := byPrefix(keys, func(r *books.Reference) string { return r.Reference },
 			func(from string) (Cursor[books.Reference], error) {
-				return own.References(keys.keysFrom(from))
+				return own.ReferenceIndex(keys.keysFrom(from))
 			})
 		a.Entries, err = shortList(rows, err, amongMin+entries/entriesPerReference,
 			func(r *books.Reference) juno.Index { return r.LogIndex })

@@ -51,7 +51,7 @@ func (r *run) sift(
 		if sieve.own == nil && sieve.keys == nil && sieve.partner == nil {
 			return nil
 		}
-		sieve.scan = scan
+		sieve.scan = r.shownScan(scan)
 		return sieve
 	})
 	return opening, 1
@@ -82,6 +82,9 @@ func (s *lateSieve) Rows(r columns.Reader, block int) ([]uint32, bool) {
 			})
 		}
 		s.sieve = vector.NewSieve(host, s.scan, s.own, s.keys)
+	}
+	if own, ok := s.scan.(*pendingScan); ok {
+		r = pendingReader{r, own}
 	}
 	return s.sieve.Rows(r, block)
 }

@@ -192,7 +192,8 @@ func (b *Builder) code(which int, text string) int64 {
 
 // recentCode is code for texts that seldom change from row to row.
 func (b *Builder) recentCode(which int, text string) int64 {
-	if d := &b.names.of[which]; d.Len() == 0 || d.Text(b.recent[which]) != text {
+	d, recent := &b.names.of[which], b.recent[which]
+	if int(recent) >= d.Len() || d.Text(recent) != text {
 		b.recent[which] = uint32(b.code(which, text))
 	}
 	return int64(b.recent[which])

@@ -59,11 +59,8 @@ func (d *decoder) close() {
 // memory returns the bytes that the decoder holds.
 func (d *decoder) memory() int {
 	n := 4*(cap(d.counts)+cap(d.transfers)+cap(d.stored)) + 8*cap(d.runs) + cap(d.references) +
-		d.batch.Amounts.memory() + d.amounts[0].memory() + d.amounts[1].memory()
+		d.batch.Bytes() + d.amounts[0].memory() + d.amounts[1].memory()
 	n += 4*(cap(d.statements)+cap(d.sources)+cap(d.mergedCodes)) + 8*cap(d.mergedInts)
-	for c := range Count {
-		n += 8*cap(d.batch.Ints[c]) + 4*cap(d.batch.Codes[c]) + d.batch.Texts[c].memory()
-	}
 	for i := range d.ints {
 		n += 8*cap(d.ints[i]) + 4*cap(d.codes[i]) + d.texts[i].memory()
 	}

@@ -191,6 +191,8 @@ type names struct {
 	// on when the codes of accounts were looked up.
 	pending [dictionaries][]byte
 	frozen  bool // of a snapshot
+	// added, if not nil, takes the new texts of uncommitted entries, whose codes follow the others.
+	added *[dictionaries]Names
 }
 
 // snapshot returns the dictionaries as they are now.
@@ -200,6 +202,9 @@ func (n *names) snapshot() *names { return &names{of: n.of, frozen: true} }
 func (n *names) code(which int, text string) (uint32, error) {
 	if code, ok := n.of[which].Code(text); ok {
 		return code, nil
+	}
+	if n.added != nil {
+		return uint32(n.of[which].Len()) + n.added[which].Add(text), nil
 	}
 	if n.frozen {
 		return 0, errUnknownName
@@ -232,18 +237,25 @@ func (n *names) index() bool {
 }
 
 // dictionary returns the dictionary of a column, nil if it has none.
-func (n *names) dictionary(c Column) *dictionary {
+func (n *names) dictionary(c Column) Dictionary {
 	switch c {
 	case SourceName, TargetName, Account:
-		return &n.of[accountNames]
+		return n.withAdded(accountNames)
 	case Currency:
-		return &n.of[currencyNames]
+		return n.withAdded(currencyNames)
 	case Actor:
-		return &n.of[actorNames]
+		return n.withAdded(actorNames)
 	case Kind:
 		return kinds
 	case Side:
 		return sides
 	}
 	return nil
+}
+
+func (n *names) withAdded(which int) Dictionary {
+	if n.added == nil || n.added[which].Len() == 0 {
+		return &n.of[which]
+	}
+	return extended{&n.of[which], &n.added[which]}
 }

@@ -3,87 +3,95 @@ package columns
 import (
 	"context"
 	"slices"
+	"unsafe"
 
 	"juno"
 	"juno/internal/sys/budget"
 )
 
-// scan implements Scan. Blocks without a row in its range are left out.
+// part is the entries [from, to) of a block, which are the rows [lo, hi) of a scan's table.
+type part struct {
+	block    *block
+	from, to juno.Index
+	lo, hi   int
+}
+
+func partsOf(blocks []*block) []part {
+	parts := make([]part, len(blocks))
+	for i, b := range blocks {
+		parts[i] = part{block: b, from: b.from, to: b.to}
+	}
+	return parts
+}
+
+// within cuts parts to the entries [from, to), in place.
+func within(parts []part, from, to juno.Index) []part {
+	for i := range parts {
+		parts[i].from, parts[i].to = max(parts[i].from, from), min(parts[i].to, to)
+	}
+	return slices.DeleteFunc(parts, func(p part) bool { return p.from >= p.to })
+}
+
+// scan implements StoredScan.
 type scan struct {
-	ctx    context.Context
-	store  *Store
-	table  Table
-	names  *names
-	blocks []*block
-	held   budget.Buffer
-	// The rows before skip of the first block, and from end on of the last, are outside the range.
-	skip, end int
-	from, to  juno.Index
+	ctx   context.Context
+	store *Store
+	table Table
+	names *names
+	parts []part
+	held  budget.Buffer
 }
 
-// newScan returns the rows of the entries [from, to) of some blocks, whose slice it takes over.
-func (s *Store) newScan(
-	ctx context.Context, t Table, blocks []*block, n *names, from, to juno.Index,
-) (*scan, error) {
-	c := &scan{ctx: ctx, store: s, table: t, names: n, from: from, to: to}
-	c.held.Account = budget.AccountOf(ctx)
-	c.blocks = slices.DeleteFunc(blocks, func(b *block) bool { return b.rows(t) == 0 })
-	r := c.newReader()
+// newScan returns the parts that have rows. It takes their slice over.
+func (s *Store) newScan(ctx context.Context, t Table, parts []part, n *names) (Scan, error) {
+	c := &scan{ctx: ctx, store: s, table: t, names: n, parts: parts}
+	if err := c.findRows(); err != nil {
+		return nil, err
+	}
+	c.parts = slices.DeleteFunc(c.parts, func(p part) bool { return p.lo >= p.hi })
+	return c, nil
+}
+
+// Of implements StoredScan.
+func (s *scan) Of(t Table) (Scan, error) {
+	c := &scan{ctx: s.ctx, store: s.store, table: t, names: s.names, parts: slices.Clone(s.parts)}
+	if err := c.findRows(); err != nil {
+		return nil, err
+	}
+	return c, nil
+}
+
+// findRows sets the rows of each part. It reads only the blocks that are cut.
+func (s *scan) findRows() (err error) {
+	s.held.Account = budget.AccountOf(s.ctx)
+	r := s.newReader()
 	defer r.Close()
-	for len(c.blocks) > 0 {
-		var err error
-		if c.end, err = r.rowsBefore(c.blocks[len(c.blocks)-1], to); err != nil {
-			return nil, err
+	for i := range s.parts {
+		p := &s.parts[i]
+		if p.lo, err = r.rowsBefore(p.block, p.from); err != nil {
+			return err
 		}
-		if c.end > 0 {
-			break
-		}
-		c.blocks = c.blocks[:len(c.blocks)-1]
-	}
-	if len(c.blocks) > 0 {
-		var err error
-		if c.skip, err = r.rowsBefore(c.blocks[0], from); err != nil {
-			return nil, err
-		}
-		if lo, hi := c.rows(0); lo >= hi {
-			c.blocks, c.skip = c.blocks[1:], 0
+		if p.hi, err = r.rowsBefore(p.block, p.to); err != nil {
+			return err
 		}
 	}
-	return c, c.held.Resize(8 * int64(cap(blocks)))
-}
-
-// rows returns which rows of a block are in the range.
-func (s *scan) rows(i int) (lo, hi int) {
-	lo, hi = 0, s.blocks[i].rows(s.table)
-	if i == 0 {
-		lo = s.skip
-	}
-	if i == len(s.blocks)-1 {
-		hi = s.end
-	}
-	return lo, hi
+	return s.held.Resize(int64(unsafe.Sizeof(part{})) * int64(cap(s.parts)))
 }
 
 // Blocks implements Scan.
-func (s *scan) Blocks() int { return len(s.blocks) }
+func (s *scan) Blocks() int { return len(s.parts) }
 
 // Summary implements Scan.
 func (s *scan) Summary(i int) *Summary {
-	summary := s.blocks[i].summary(s.table)
-	lo, hi := s.rows(i)
-	summary.Rows = hi - lo
-	summary.Min[LogIndex] = max(summary.Min[LogIndex], int64(s.from))
-	summary.Max[LogIndex] = min(summary.Max[LogIndex], int64(s.to-1))
+	p := &s.parts[i]
+	summary := p.block.summary(s.table)
+	summary.Rows = p.hi - p.lo
+	summary.Min[LogIndex], summary.Max[LogIndex] = int64(p.from), int64(p.to-1)
 	return summary
 }
 
 // Dictionary implements Scan.
-func (s *scan) Dictionary(c Column) Dictionary {
-	if d := s.names.dictionary(c); d != nil {
-		return d
-	}
-	return nil
-}
+func (s *scan) Dictionary(c Column) Dictionary { return s.names.dictionary(c) }
 
 // NewReader implements Scan.
 func (s *scan) NewReader() Reader { return s.newReader() }
@@ -124,7 +132,7 @@ func (r *reader) decode(b *block, columns Set) (err error) {
 		if err := r.held.Grow(int64(r.decoder.memory()) + rebuildBytes); err != nil {
 			return err
 		}
-		if r.rebuilt, err = s.store.repair(s.ctx, b, s.names, cause); err != nil {
+		if r.rebuilt, err = s.store.repair(s.ctx, b, s.names.snapshot(), cause); err != nil {
 			return err
 		}
 		r.damaged = b
@@ -134,7 +142,7 @@ func (r *reader) decode(b *block, columns Set) (err error) {
 
 // rowsBefore returns how many rows of a block are of entries before an index.
 func (r *reader) rowsBefore(b *block, index juno.Index) (int, error) {
-	if index <= b.from {
+	if index <= b.from || b.rows(r.scan.table) == 0 {
 		return 0, nil
 	}
 	if index >= b.to {
@@ -147,12 +155,15 @@ func (r *reader) rowsBefore(b *block, index juno.Index) (int, error) {
 
 // Read implements Reader.
 func (r *reader) Read(i int, columns Set) (*Batch, error) {
-	if err := r.decode(r.scan.blocks[i], columns); err != nil {
+	all, b, p := &r.decoder.batch, &r.batch, &r.scan.parts[i]
+	lo, hi := p.lo, p.hi
+	*b = Batch{Rows: hi - lo}
+	if b.Rows == 0 {
+		return b, nil
+	}
+	if err := r.decode(p.block, columns); err != nil {
 		return nil, err
 	}
-	all, b := &r.decoder.batch, &r.batch
-	lo, hi := r.scan.rows(i)
-	*b = Batch{Rows: hi - lo}
 	for c := range Count {
 		switch t := &all.Texts[c]; {
 		case !columns.Has(c):

@@ -68,8 +68,7 @@ func (s Set) Has(c Column) bool { return s&(1<<c) != 0 }
 // Source is what a view of the ledger implements if it can be scanned by column.
 type Source interface {
 	// Columns returns the rows of the entries [from, to) that the view shows. Entries that are in
-	// no block yet are part of it. It returns nil if the caller should read rows instead, as in a
-	// transaction that has written.
+	// no block yet are part of it. It returns nil if the caller should read rows instead.
 	Columns(table Table, from, to juno.Index) (Scan, error)
 }
 
@@ -86,6 +85,13 @@ type Scan interface {
 	Dictionary(c Column) Dictionary
 	// Close releases the scan, after its readers.
 	Close()
+}
+
+// StoredScan is a Scan of a Store, whose tables share their blocks.
+type StoredScan interface {
+	// Of returns another table of the same blocks, with the same dictionaries. Some of its blocks
+	// may have no rows.
+	Of(Table) (Scan, error)
 }
 
 // TagScan is a Scan of Tags.

@@ -129,20 +129,21 @@ func (s *Store) step(ctx context.Context, first, to juno.Index) error {
 func (s *Store) Scan(
 	ctx context.Context, t Table, from, to juno.Index, behindMax uint64,
 ) (Scan, error) {
-	for {
-		blocks, n, err := s.covering(ctx, from, to, behindMax)
-		if err != nil {
-			return nil, ctx.Err()
-		}
-		if n == nil {
-			continue
-		}
-		c, err := s.newScan(ctx, t, blocks, n, from, to)
-		if err != nil {
-			return nil, err
-		}
-		return c, nil
+	blocks, n, err := s.cover(ctx, from, to, behindMax)
+	if err != nil {
+		return nil, ctx.Err()
 	}
+	return s.newScan(ctx, t, within(partsOf(blocks), from, to), n)
+}
+
+// cover returns the blocks with the entries [from, to), and their dictionaries.
+func (s *Store) cover(
+	ctx context.Context, from, to juno.Index, behindMax uint64,
+) (blocks []*block, n *names, err error) {
+	for n == nil && err == nil {
+		blocks, n, err = s.covering(ctx, from, to, behindMax)
+	}
+	return blocks, n, err
 }
 
 var errBehind = errors.New("columns: too many entries are in no block")

@@ -32,12 +32,12 @@ func (v *View) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 		return nil, nil
 	}
 	// The reader may stop after any row, so it does not wait for many missing blocks.
-	scan, err := v.columns(table, p.r.From, p.r.To, 0)
+	scan, err := v.columns(p.q.reader, table, p.r.From, p.r.To, 0)
 	if scan == nil {
 		return nil, err
 	}
 	if table == columns.Tags && p.q.TagKey != "" {
-		scan.(*tagScan).Only(p.q.TagKey, p.q.TagValue)
+		scan.(columns.TagScan).Only(p.q.TagKey, p.q.TagValue)
 	}
 	b := &blockRows{
 		scan: scan, reader: scan.NewReader(), descending: p.r.Descending, plan: p,
@@ -77,8 +77,9 @@ type blockRows struct {
 	read       int // blocks
 
 	plan     *opPlan
-	from, to journal.Date  // its dates, both inclusive
-	sieve    columns.Sieve // may be nil
+	from, to journal.Date   // its dates, both inclusive
+	sieve    columns.Sieve  // may be nil
+	sifted   columns.Reader // reader, for the sieve
 	// Rows are wanted if they have the code account in a column of accountIn, unless that is empty.
 	accountIn columns.Set
 	account   uint32
@@ -102,11 +103,20 @@ type blockCursor[Row any] struct {
 
 // Narrow implements columns.Cursor.
 func (c *blockCursor[Row]) Narrow(read columns.Set, sieve func(columns.Scan) columns.Sieve) {
-	if b := c.rows; !b.carries {
-		if b.wanted = read | c.always; sieve != nil {
-			b.sieve = sieve(b.scan)
-		}
+	b := c.rows
+	if b.carries {
+		return
 	}
+	b.wanted, b.sifted = read|c.always, b.reader
+	if sieve == nil {
+		return
+	}
+	scan := b.scan
+	if scoped, ok := scan.(*scopedScan); ok { // conditions see only the permitted values
+		shown := scoped.redacted()
+		scan, b.sifted = shown, shown.redact(b.reader)
+	}
+	b.sieve = sieve(scan)
 }
 
 // only narrows the rows to those with an account in one of some columns.
@@ -157,7 +167,7 @@ func (b *blockRows) load() (err error) {
 	sifted := false
 	if b.all = b.all[:0]; b.sieve != nil {
 		var rows []uint32
-		if rows, sifted = b.sieve.Rows(b.reader, block); sifted && len(rows) == 0 {
+		if rows, sifted = b.sieve.Rows(b.sifted, block); sifted && len(rows) == 0 {
 			return nil
 		}
 		b.all = append(b.all, rows...)

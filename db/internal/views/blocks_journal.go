@@ -76,7 +76,10 @@ func (e *blockEntries) nextEntry() (*books.Entry, error) {
 			return e.readLog()
 		}
 		r.ReversedBy = own.ReversedBy
-		r.Refunded, r.RefundedCurrency = refunded(&own)
+		// Of more than two postings, the sum would tell a limited reader of the hidden ones.
+		if l := e.q.reader; l == nil || len(own.Postings) == 2 || l.seesAll(own.Postings) {
+			r.Refunded, r.RefundedCurrency = refunded(&own)
+		}
 	}
 	r.Date, r.Memo = e.date(i), e.text(&e.memo, columns.Memo, i)
 	if !e.q.NoTags {
@@ -116,7 +119,7 @@ func (e *blockEntries) readLog() (*books.Entry, error) {
 	q := lookup{EntryScan: books.EntryScan{
 		Entry: int(e.row.Entry) + 1, NoTags: e.q.NoTags, NoReversedBy: e.q.NoReversedBy,
 	}}
-	if e.fromLog, err = e.v.journalRows(e.fromLog[:0], entry, &q); len(e.fromLog) == 0 {
+	if e.fromLog, err = e.v.journalRows(e.fromLog[:0], e.q.shown(entry), &q); len(e.fromLog) == 0 {
 		return nil, cmp.Or[error](err, &columns.Mismatch{
 			File: "state", From: entry.Index, To: entry.Index + 1,
 		})

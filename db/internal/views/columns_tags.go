@@ -85,32 +85,11 @@ func (r *tagReader) Read(block int, set columns.Set) (*columns.Batch, error) {
 		r.cut = block + 1
 		r.cutTags(b)
 	}
-	out, size := &r.batch, cap(r.keys.Bytes)+cap(r.values.Bytes)+20*cap(r.entries)
-	out.Rows = len(r.entries)
+	out := &r.batch
+	out.Gather(b, set&(1<<columns.TagsJSON-1), r.entries)
 	out.Texts[columns.TagKey], out.Texts[columns.TagValue] = r.keys, r.values
-	for c := range columns.TagsJSON {
-		if set.Has(c) {
-			from, to := &b.Texts[c], &out.Texts[c]
-			out.Ints[c] = gather(out.Ints[c], b.Ints[c], r.entries)
-			out.Codes[c] = gather(out.Codes[c], b.Codes[c], r.entries)
-			to.Bytes, to.Starts = from.Bytes, gather(to.Starts, from.Starts, r.entries)
-			to.Ends = gather(to.Ends, from.Ends, r.entries)
-		}
-		size += 8*cap(out.Ints[c]) + 4*cap(out.Codes[c]) + 8*cap(out.Texts[c].Ends)
-	}
+	size := out.Bytes() + cap(r.keys.Bytes) + cap(r.values.Bytes) + 4*cap(r.entries)
 	return out, r.held.Grow(int64(size + cap(r.retagged.Bytes)))
-}
-
-// gather returns the values of some rows in the memory of out, or nil for no column.
-func gather[T any](out, column []T, rows []uint32) []T {
-	if column == nil {
-		return nil
-	}
-	out = out[:0]
-	for _, row := range rows {
-		out = append(out, column[row])
-	}
-	return out
 }
 
 func (r *tagReader) cutTags(b *columns.Batch) {

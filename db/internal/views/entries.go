@@ -59,19 +59,25 @@ func parseTransferID(id string) (juno.Index, bool) {
 }
 
 // Transfers returns the movements of money.
-func (v *View) Transfers(scan sql.TransferScan) (_ sql.Cursor[sql.TransferRow], err error) {
+func (v *View) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferRow], error) {
+	return v.transfers(nil, scan)
+}
+
+func (v *View) transfers(
+	reader *limitedView, scan sql.TransferScan,
+) (_ sql.Cursor[sql.TransferRow], err error) {
 	if scan.Range, err = v.RangeOfPayment(scan.Range, scan.PaymentID); err != nil {
 		return nil, err
 	}
+	q := &lookup{labels: true, reader: reader, EntryScan: books.EntryScan{
+		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
+	}}
 	rows := func(rows []sql.TransferRow, e *decoded) ([]sql.TransferRow, error) {
-		return v.transferRows(rows, e, &scan)
+		return v.transferRows(rows, q.shown(e), &scan)
 	}
 	if isSingle(scan.Range) && scan.TransferID == "" {
 		return rowsOfSingle(v, scan.Range, rows), nil
 	}
-	q := &lookup{labels: true, EntryScan: books.EntryScan{
-		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
-	}}
 	plan, err := v.planOps(scan.Range, scan.TransferID, q, scan.Source, scan.Target, scan.Account)
 	if err != nil {
 		return nil, err

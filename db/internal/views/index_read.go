@@ -77,6 +77,9 @@ func (s spans) count() (n uint64) {
 type lookup struct {
 	books.EntryScan
 	labels bool // Reference may also be the label of a transfer
+	// reader is nil if it sees all rows.
+	reader *limitedView
+	masker *masker
 }
 
 // narrows reports whether an index helps.

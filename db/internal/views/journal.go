@@ -39,9 +39,12 @@ func (v *View) dateOf(date journal.Date, t juno.Millis) string {
 // Journal returns the journal entries in order of log index and place. A command of the earlier
 // languages is one entry if it moved money.
 func (v *View) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[books.Entry], error) {
-	q := &lookup{EntryScan: scan}
+	return v.journal(r, &lookup{EntryScan: scan})
+}
+
+func (v *View) journal(r sql.Range, q *lookup) (sql.Cursor[books.Entry], error) {
 	rows := func(rows []books.Entry, e *decoded) ([]books.Entry, error) {
-		return v.journalRows(rows, e, q)
+		return v.journalRows(rows, q.shown(e), q)
 	}
 	if isSingle(r) {
 		return rowsOfSingle(v, r, rows), nil
@@ -233,4 +236,9 @@ func (v *View) References(names books.Keys) (sql.Cursor[books.Reference], error)
 		return &row, nil
 	}
 	return &cursor[books.Reference]{ctx: v.ctx, next: next, end: w.Close}, nil
+}
+
+// ReferenceIndex is References.
+func (v *View) ReferenceIndex(names books.Keys) (sql.Cursor[books.Reference], error) {
+	return v.References(names)
 }

@@ -41,14 +41,6 @@ type Tables struct {
 	Denied    func(context.Context) ([]sql.DeniedRow, error)
 }
 
-// Blocks are the column blocks of a ledger.
-type Blocks interface {
-	// Scan is columns.Store.Scan.
-	Scan(
-		ctx context.Context, table columns.Table, from, to juno.Index, missingMax uint64,
-	) (columns.Scan, error)
-}
-
 // Options is all that views know of the ledger that writes the store.
 type Options struct {
 	Genesis    *juno.Genesis
@@ -77,9 +69,9 @@ type Ledger struct {
 	annotated atomic.Uint64 // no later entry has anything for the indexes
 	features  features
 
-	// balances and columns are nil in a ledger that ends with an uncommitted entry.
+	// balances is nil in a ledger that ends with an uncommitted entry.
 	balances     *balanceCache
-	columns      Blocks
+	columns      columns.Blocks
 	blockEntries juno.Index // of a column block
 
 	earlyTags  atomic.Pointer[earlyTags] // nil until a lookup needs them
@@ -112,7 +104,7 @@ func New(s *store.Store, t *store.Times, held *store.Identity, o Options) *Ledge
 }
 
 // UseColumns lets views read column blocks of that many entries. It is called before the first one.
-func (l *Ledger) UseColumns(blocks Blocks, entries juno.Index) {
+func (l *Ledger) UseColumns(blocks columns.Blocks, entries juno.Index) {
 	l.columns, l.blockEntries = blocks, entries
 }
 

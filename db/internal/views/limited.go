@@ -18,8 +18,8 @@ import (
 // limitedView is the one filter between the ledger and a reader with a scope (docs/PRIVACY.md).
 //
 // It denies by default. It does not embed the view, so a new method of sql.View does not compile
-// without a decision here, and the engine finds no optional interface, such as column blocks, that
-// is not written here. It copies rows field by field, so a new column is NULL until it is listed.
+// without a decision here, and the engine finds no optional interface that it does not declare. It
+// copies rows field by field, so a new column is NULL until it is listed here and in permitted.
 type limitedView struct {
 	v     *View
 	scope scope.Scope
@@ -80,6 +80,12 @@ func (l *limitedView) outside(names ...string) bool {
 	return slices.ContainsFunc(names, func(n string) bool { return n != "" && !l.scope.Covers(n) })
 }
 
+// seesAll reports whether all of some postings are in the scope.
+func (l *limitedView) seesAll(postings []journal.Posting) bool {
+	hidden := func(p journal.Posting) bool { return !l.scope.Covers(p.Account) }
+	return !slices.ContainsFunc(postings, hidden)
+}
+
 func noRows[Row any](l *limitedView) (sql.Cursor[Row], error) { return rowsOf[Row](l.v, nil, nil) }
 
 // filtered returns what show makes of the rows of a cursor, without those that it rejects.
@@ -90,7 +96,7 @@ func filtered[Row any](
 		return nil, err
 	}
 	var shown Row
-	return &cursor[Row]{ctx: l.v.ctx, end: rows.Close, next: func() (*Row, error) {
+	c := &cursor[Row]{ctx: l.v.ctx, end: rows.Close, next: func() (*Row, error) {
 		for {
 			row, err := rows.Next()
 			if row == nil || err != nil {
@@ -101,7 +107,11 @@ func filtered[Row any](
 				return &shown, nil
 			}
 		}
-	}}, nil
+	}}
+	if blocks, ok := rows.(*blockCursor[Row]); ok {
+		return &blockCursor[Row]{*c, blocks.rows, blocks.always}, nil
+	}
+	return c, nil
 }
 
 // byRanges reads the parts of a range of names that are in the scope, one after the other.

@@ -9,15 +9,18 @@ import (
 	"juno/internal/command/journal"
 )
 
-// hideReversedGroups removes the references of other clients' groups from their reversals. Any
-// other reversed entry has the accounts of its reversal, so the reader sees it too.
-func (l *limitedView) hideReversedGroups(rows []books.Entry) {
-	for i := range rows {
-		r := &rows[i]
-		if r.ReversesEntry == 0 && !l.scope.Owns(r.Actor) && !l.scope.Owns(r.ReversesActor) {
-			r.ReversesReference = ""
-		}
+// reversedReference returns the reference that an entry reverses, unless it is of another client's
+// group. Any other reversed entry has the accounts of its reversal, so the reader sees it too.
+func (l *limitedView) reversedReference(r *books.Entry) string {
+	if r.ReversesEntry == 0 && !l.scope.Owns(r.Actor) && !l.scope.Owns(r.ReversesActor) {
+		return ""
 	}
+	return r.ReversesReference
+}
+
+// ReferenceIndex narrows scans whose rows are masked afterwards.
+func (l *limitedView) ReferenceIndex(names books.Keys) (sql.Cursor[books.Reference], error) {
+	return l.v.References(names)
 }
 
 // plainPostsMax bounds the references that maskedDigests remembers.

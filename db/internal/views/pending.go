@@ -7,6 +7,7 @@ import (
 	"unsafe"
 
 	"juno"
+	"juno/db/internal/columns"
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
@@ -15,8 +16,8 @@ import (
 )
 
 // The writes of an open SQL transaction are read as the entries after its snapshot. The state
-// machine executes them, and an ordinary view reads a Ledger whose store, log and commit times end
-// with those entries. So no table knows of transactions.
+// machine executes them, and an ordinary view reads a Ledger whose store, log, commit times and
+// column blocks end with those entries. So no table knows of transactions.
 
 // overlayRecordBytes is the place of a record in a slice that grows.
 const overlayRecordBytes = 72
@@ -109,6 +110,13 @@ func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	}
 	p.next.options.Log, p.next.options.Source = p.log, p
 	p.next.applied.Store(&standing{index: last, time: p.log.time, progress: l.Progress()})
+	if l.columns != nil {
+		own := columns.Uncommitted{From: p.log.head + 1, To: last + 1, Read: p.next.AddRows}
+		p.next.UseColumns(l.columns.With(own), l.blockEntries)
+	}
+	if known := l.reversed.Load(); known != nil && known.through <= p.log.head {
+		p.next.reversed.Store(known)
+	}
 	p.next.signers.Store(l.signers.Load())
 	p.next.epochs.Store(l.epochs.Load())
 	p.next.earlyTags.Store(l.earlyTags.Load())

@@ -100,7 +100,11 @@ func (v *View) planOps(
 			return p, err
 		}
 	}
-	return p, v.chooseAccount(&p, accounts)
+	err = v.chooseAccount(&p, accounts)
+	if err == nil && q.reader != nil && p.account == nil && p.found.count() > PointCost {
+		p.account, err = q.reader.ownHistories(p.r)
+	}
+	return p, err
 }
 
 // chooseAccount sets p.account.

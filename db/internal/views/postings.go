@@ -18,7 +18,13 @@ func (v *View) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error
 func (v *View) PostingsAmong(
 	scan sql.PostingScan, among *books.Among,
 ) (sql.Cursor[sql.PostingRow], error) {
-	q := &lookup{EntryScan: books.EntryScan{
+	return v.postings(nil, scan, among)
+}
+
+func (v *View) postings(
+	reader *limitedView, scan sql.PostingScan, among *books.Among,
+) (sql.Cursor[sql.PostingRow], error) {
+	q := &lookup{reader: reader, EntryScan: books.EntryScan{
 		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
 		Among: among,
 	}}
@@ -54,6 +60,7 @@ type postings struct {
 
 func (p *postings) ofEntry(rows []sql.PostingRow, e *decoded) (_ []sql.PostingRow, err error) {
 	p.carried.begin()
+	e = p.q.shown(e)
 	for i := range e.moves {
 		for l := range e.moves[i].Postings() {
 			if rows, err = p.add(rows, e, &e.moves[i], &l); err != nil {

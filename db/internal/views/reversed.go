@@ -97,7 +97,7 @@ func (v *View) reversedFrom(from juno.Index, limit int) (found []juno.Index, ok 
 // reversedNames returns what the entries from one on reverse, if that is no more than limit.
 func (v *View) reversedNames(from juno.Index, limit int) (names []journal.Name, ok bool, _ error) {
 	const nameBytes = 128
-	scan, err := v.columns(columns.Journal, v.firstEntry(from), v.at+1, 0)
+	scan, err := v.columns(nil, columns.Journal, v.firstEntry(from), v.at+1, 0)
 	if scan == nil {
 		return nil, false, err
 	}

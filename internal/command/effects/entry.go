@@ -101,7 +101,7 @@ type Payment struct {
 	Label          string // of a transfer of the prototype; the reference if its entry has none
 	ID             string // empty if its statement has none
 
-	matched bool // several accounts paid several others, and their order chose these two
+	Matched bool // several accounts paid several others, and their order chose these two
 }
 
 // kindOf returns 0 for a transfer, 1 if the payment issues money, and 2 if it redeems money.
@@ -131,7 +131,7 @@ func (e *Entry) AsPayment(l *Line) Payment {
 			continue
 		}
 		one.Kind = p.Kind
-		if p.matched || p.Kind == 0 {
+		if p.Matched || p.Kind == 0 {
 			one.Kind = 0
 			break
 		}

@@ -32,7 +32,7 @@ func (m *Movements) match(places []int) {
 		m.made[s.debit], m.made[s.credit] = Payment{}, Payment{}
 		m.made[s.completes] = Payment{
 			Op: op, Source: debit.Account, Target: credit.Account, Amount: s.amount,
-			Currency: debit.Currency, matched: true,
+			Currency: debit.Currency, Matched: true,
 		}
 		for _, l := range [...]*Line{debit, credit} {
 			l.Payment = NoPayment

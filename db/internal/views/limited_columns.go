@@ -1,0 +1,127 @@
+package views
+
+import (
+	"errors"
+
+	"juno"
+	"juno/db/internal/columns"
+)
+
+// permitted has the columns of blocks that the expressions of a limited reader may read. A
+// statement that uses another one reads it from rows. Reverses is such a column: only the state
+// tells whether it names another client's group.
+const permitted columns.Set = 1<<columns.LogIndex | 1<<columns.Op | 1<<columns.Entry |
+	1<<columns.CommittedAt | 1<<columns.Date | 1<<columns.SourceName | 1<<columns.TargetName |
+	1<<columns.Kind | 1<<columns.Account | 1<<columns.Side | 1<<columns.Currency |
+	1<<columns.Actor | 1<<columns.Reference | 1<<columns.Memo | 1<<columns.TagsJSON |
+	1<<columns.Captures | 1<<columns.TagKey | 1<<columns.TagValue | 1<<columns.Status |
+	1<<columns.ErrorCode | 1<<columns.Amount
+
+var errNotPermitted = errors.New("db: a limited reader gets this column only from rows")
+
+// Columns implements columns.Source with the rows of the scope and the permitted columns.
+func (l *limitedView) Columns(table columns.Table, from, to juno.Index) (columns.Scan, error) {
+	scan, err := l.v.wholeColumns(l, table, from, to)
+	if scan == nil {
+		return nil, err
+	}
+	return scan.(*scopedScan).redacted(), nil
+}
+
+// maskedNames is the part of a dictionary that a reader sees, with codes of its own. The code 0
+// stands for all other names, and its text is empty.
+type maskedNames struct {
+	all    columns.Dictionary
+	shown  []uint32 // by the code in all
+	stored []uint32 // the codes in all, from the code 1 on
+}
+
+func maskNames(all columns.Dictionary, sees func(string) bool) *maskedNames {
+	d := &maskedNames{all: all, shown: make([]uint32, all.Len())}
+	for code := range uint32(len(d.shown)) {
+		if sees(all.Text(code)) {
+			d.stored = append(d.stored, code)
+			d.shown[code] = uint32(len(d.stored))
+		}
+	}
+	return d
+}
+
+// Len implements columns.Dictionary.
+func (d *maskedNames) Len() int { return 1 + len(d.stored) }
+
+// Text implements columns.Dictionary.
+func (d *maskedNames) Text(code uint32) string {
+	if code == 0 {
+		return ""
+	}
+	return d.all.Text(d.stored[code-1])
+}
+
+// Code implements columns.Dictionary.
+func (d *maskedNames) Code(text string) (uint32, bool) {
+	if code, ok := d.all.Code(text); ok && d.shown[code] != 0 {
+		return d.shown[code], true
+	}
+	return 0, text == ""
+}
+
+// recode appends the codes that stand for stored ones.
+func (d *maskedNames) recode(out, stored []uint32) []uint32 {
+	for _, code := range stored {
+		out = append(out, d.shown[code])
+	}
+	return out
+}
+
+// rows appends the rows whose stored code is that of a name that the reader sees.
+func (d *maskedNames) rows(out, stored []uint32) []uint32 {
+	for row, code := range stored {
+		if d.shown[code] != 0 {
+			out = append(out, uint32(row))
+		}
+	}
+	return out
+}
+
+// redactedScan is a scopedScan without the names of other clients, and with only the permitted
+// columns.
+type redactedScan struct{ *scopedScan }
+
+func (s *scopedScan) redacted() redactedScan { return redactedScan{s} }
+
+// Dictionary implements columns.Scan.
+func (s redactedScan) Dictionary(c columns.Column) columns.Dictionary {
+	if c == columns.Actor {
+		return s.clients
+	}
+	return s.scopedScan.Dictionary(c)
+}
+
+// NewReader implements columns.Scan.
+func (s redactedScan) NewReader() columns.Reader { return s.redact(s.scopedScan.NewReader()) }
+
+func (s redactedScan) redact(scoped columns.Reader) columns.Reader {
+	return &redactedReader{Reader: scoped, clients: s.clients}
+}
+
+type redactedReader struct {
+	columns.Reader
+	clients *maskedNames
+	batch   columns.Batch
+}
+
+// Read implements columns.Reader.
+func (r *redactedReader) Read(block int, set columns.Set) (*columns.Batch, error) {
+	if set&^permitted != 0 {
+		return nil, errNotPermitted
+	}
+	b, err := r.Reader.Read(block, set)
+	if err != nil || !set.Has(columns.Actor) {
+		return b, err
+	}
+	actors := r.clients.recode(r.batch.Codes[columns.Actor][:0], b.Codes[columns.Actor])
+	r.batch = *b
+	r.batch.Codes[columns.Actor] = actors
+	return &r.batch, nil
+}

@@ -1,0 +1,116 @@
+package views
+
+import (
+	"cmp"
+	"slices"
+
+	"juno/internal/command/effects"
+)
+
+// masker makes journal entries as a limited reader sees them: with "" for the accounts outside the
+// scope. It copies amounts, and never computes with them.
+type masker struct {
+	l     *limitedView
+	entry decoded
+
+	lines    []effects.Line    // memory for the postings of entry
+	payments []effects.Payment // and for its payments
+	whole    []effects.Line    // the postings of the journal entry that is being masked
+	parts    map[string]partLines
+}
+
+// partLines counts the postings of a journal entry in one currency, and those outside the scope.
+type partLines struct{ all, hidden int }
+
+// shown returns an entry of the log with the movements that the reader sees, until the next call.
+// Its actor stays, because the references of that client say what is tagged or reversed.
+func (q *lookup) shown(e *decoded) *decoded {
+	if q.reader == nil {
+		return e
+	}
+	if q.masker == nil {
+		q.masker = &masker{l: q.reader}
+	}
+	s := q.masker
+	moves := s.entry.moves[:0]
+	s.reset()
+	for i := range e.moves {
+		if s.touches(&e.moves[i]) {
+			moves = append(moves, s.mask(e.moves[i]))
+		}
+	}
+	s.entry = *e
+	s.entry.moves = moves
+	return &s.entry
+}
+
+// reset reuses the memory of the entries that mask has returned.
+func (s *masker) reset() { s.lines, s.payments = s.lines[:0], s.payments[:0] }
+
+// touches reports whether a journal entry has a posting in the scope.
+func (s *masker) touches(e *effects.Entry) bool {
+	for l := range e.Postings() {
+		if s.l.scope.Covers(l.Account) {
+			return true
+		}
+	}
+	return false
+}
+
+// mask keeps the postings in the scope, and their payments. Where more than two postings are paired
+// into payments and one is hidden, the payments would tell its amount. Each posting of the scope
+// then stands for one payment with a hidden counterparty.
+func (s *masker) mask(e effects.Entry) effects.Entry {
+	s.whole = slices.AppendSeq(s.whole[:0], e.Postings())
+	s.countParts(s.whole)
+	lines, payments := len(s.lines), len(s.payments)
+	var replaced []int // the operations whose payments are replaced, ascending
+	for i, line := range s.whole {
+		part := s.parts[line.Currency]
+		replace := !isTransferLine(s.whole, i) && part.all > 2 && part.hidden > 0
+		if replace {
+			replaced, line.Payment = append(replaced, line.Op), line.Op
+		}
+		if !s.l.scope.Covers(line.Account) {
+			continue
+		}
+		if s.lines = append(s.lines, line); replace {
+			s.payments = append(s.payments, e.AsPayment(&line))
+		}
+	}
+	for _, p := range e.Payments {
+		p.Source, p.Target = s.l.account(p.Source), s.l.account(p.Target)
+		before, found := slices.BinarySearch(replaced, p.Op)
+		if before > 0 { // its number would tell how many payments the hidden amounts made
+			p.ID = ""
+		}
+		if !found && (p.Source != "" || p.Target != "") {
+			s.payments = append(s.payments, p)
+		}
+	}
+	e.Lines, e.Payments = s.lines[lines:], s.payments[payments:]
+	slices.SortFunc(e.Payments, func(a, b effects.Payment) int { return cmp.Compare(a.Op, b.Op) })
+	return e
+}
+
+func (s *masker) countParts(lines []effects.Line) {
+	if s.parts == nil {
+		s.parts = make(map[string]partLines)
+	}
+	clear(s.parts)
+	for i := range lines {
+		if isTransferLine(lines, i) {
+			continue
+		}
+		part := s.parts[lines[i].Currency]
+		if part.all++; !s.l.scope.Covers(lines[i].Account) {
+			part.hidden++
+		}
+		s.parts[lines[i].Currency] = part
+	}
+}
+
+// isTransferLine reports whether a line is one of the two that a transfer makes.
+func isTransferLine(lines []effects.Line, i int) bool {
+	return i > 0 && lines[i-1].Op == lines[i].Op || i+1 < len(lines) && lines[i+1].Op == lines[i].Op
+}
