@@ -18,7 +18,24 @@ var columnLedgers = flag.Int("column-ledgers", 8, "random ledgers of TestColumns
 // columnGrammar has the alternatives of each <symbol>, separated by " ¦ " or a line break.
 var columnGrammar = map[string]string{
 	"query": `<groups> ¦ <groups> ¦ <groups> ¦ <totals> ¦ <top> ¦ <top> ¦ <filter> ¦ <distinct>
-		<nested> ¦ <nested> ¦ <sets> ¦ <wrapped>`,
+		<nested> ¦ <nested> ¦ <sets> ¦ <wrapped> ¦ <windows> ¦ <windows> ¦ <aroundWindows>`,
+	"windows": `<windowed> <order> ¦ <windowed>
+		SELECT log_index, op, <over> OVER (<window>) FROM (<inner>) t <rowOrder>
+		SELECT DISTINCT <key>, <number> - lag(<number>) OVER (<window>) FROM <from>`,
+	"windowed": `SELECT <key> k, <over> OVER w a, <over> OVER (w <frame>) b FROM <from> <named>`,
+	"named":    `WINDOW w AS (<window>)`,
+	"aroundWindows": `SELECT * FROM (<windowed>) w WHERE a IS NOT NULL <order>
+		SELECT k, max(a) a, count(b) FROM (<windowed>) w GROUP BY k <order>
+		WITH v AS (<windowed> <order>) SELECT k, a FROM v WHERE k IS NOT NULL <order>`,
+	"over": `row_number() ¦ rank() ¦ dense_rank() ¦ lag(<sort>) ¦ lead(<sort>, <small>) ¦ <sum>
+		lag(amount, $2, 0) ¦ first_value(<sort>) ¦ last_value(<sort>) ¦ count(*) ¦ avg(<number>)
+		min(<sort>) ¦ max(<sort>) ¦ count(<key>) FILTER (WHERE <cond>) ¦ bool_or(<cond>)`,
+	"window": `PARTITION BY <key>, currency <windowOrder> ¦ PARTITION BY currency <windowOrder>
+		PARTITION BY <name> <windowOrder> ¦ <windowOrder>`,
+	"windowOrder": `¦ ORDER BY <sort> <dir> ¦ ORDER BY <sort> <dir>, <sort> <dir>
+		ORDER BY date <dir>, log_index, op ¦ ORDER BY log_index <dir>`,
+	"frame": `¦ ¦ ROWS UNBOUNDED PRECEDING ¦ RANGE BETWEEN UNBOUNDED PRECEDING AND CURRENT ROW
+		ROWS BETWEEN UNBOUNDED PRECEDING AND UNBOUNDED FOLLOWING ¦ ROWS 2 PRECEDING`,
 	"from":  `<table><asof><where>`,
 	"asof":  `¦ ¦ ¦ ¦ ¦ ¦ ¦ ¦ ¦ AS OF <index> ¦ AS OF TIMESTAMP '2026-04-02 10:00:00'`,
 	"where": `¦ ¦ WHERE <cond> ¦ WHERE <cond> ¦ WHERE <cond> AND <cond>`,

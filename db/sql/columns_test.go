@@ -19,6 +19,8 @@ func TestWhenColumnsAreUsed(t *testing.T) {
 	on.limits = vector.Limits{
 		EntriesMin: 50, RowsMin: 100, EntriesPerRow: 9, EntriesPerLookup: 8,
 	}
+	const previousDates = "SELECT account, date, " +
+		"lag(date) OVER (PARTITION BY account ORDER BY date) previous FROM postings"
 	for _, c := range []struct {
 		columns bool
 		text    string
@@ -34,6 +36,12 @@ func TestWhenColumnsAreUsed(t *testing.T) {
 		{true, "SELECT who, max(n) FROM (SELECT account who, -amount n FROM postings) GROUP BY 1"},
 		{true, "WITH p AS (SELECT * FROM postings WHERE side = 'D') SELECT count(memo) FROM p"},
 		{true, "SELECT DISTINCT actor FROM postings"},
+		{true, "SELECT op, sum(amount) OVER (PARTITION BY currency ORDER BY date) FROM postings"},
+		{true, "SELECT * FROM (" + previousDates + ") WHERE date - previous > 3"},
+		{false, "SELECT * FROM (" + previousDates + ") WHERE account = 'hot'"},
+		{false, inPostgres + "SELECT min(CASE op WHEN 0 THEN 1.0 ELSE 1.00 END) " +
+			"OVER (ORDER BY date) FROM postings"},
+		{false, "SELECT row_number() OVER (ORDER BY log_index) FROM postings LIMIT 3"},
 		{true, "SELECT 1 + (SELECT count(DISTINCT account) FROM postings)"},
 		{false, "SELECT count(*) FROM postings WHERE account = 'customer:0003'"},
 		{false, "SELECT 1 FROM postings GROUP BY account HAVING account = 'customer:0003'"},

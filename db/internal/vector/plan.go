@@ -1,4 +1,4 @@
-// Package vector filters, groups and ranks the column blocks of the ledger's tables.
+// Package vector filters, groups, ranks and computes windows over the ledger's column blocks.
 //
 // Find looks for fragments in a resolved statement: SELECTs over one such table that it can
 // compute, and groups over its joins with others. Run computes one on several cores. Replace then
@@ -28,10 +28,13 @@ const (
 	Distinct             // the distinct results, in order of their first occurrence
 	Top                  // the log indexes of the rows that ORDER BY and LIMIT keep
 	Filter               // the log indexes of the rows that WHERE keeps
+	Window               // the columns and window functions of each row
 )
 
 // String returns the word that EXPLAIN shows.
-func (k Kind) String() string { return [...]string{"group", "distinct", "top", "filter"}[k] }
+func (k Kind) String() string {
+	return [...]string{"group", "distinct", "top", "filter", "window"}[k]
+}
 
 // Fragment is a SELECT over one table that refers to no enclosing query while it reads rows.
 type Fragment struct {
@@ -49,7 +52,9 @@ type Fragment struct {
 	query      *tree.Query // the same, inlined
 	sets       [][]int
 	conditions []*tree.Expr
-	keys       []*tree.Expr // of GROUP BY, DISTINCT or ORDER BY
+	keys       []*tree.Expr // of GROUP BY, DISTINCT, ORDER BY or window
+	window     *tree.Window
+	shown      []*tree.Expr // the columns of a Window
 	aggregates []*tree.Expr
 	// joins follow conditions, and are followed by crossed, which also read their columns.
 	joins   []*join
@@ -59,6 +64,8 @@ type Fragment struct {
 	params  int
 	nodes   int  // that were checked
 	watched bool // see witnesses
+	// unordered says that the groups may come in any order.
+	unordered bool
 
 	output    *tree.Source // the result, as a table
 	rewritten tree.Query
@@ -83,8 +90,9 @@ func isColumnar(s *tree.Source) bool {
 
 // Whole reports whether a statement is one fragment that needs every row that it selects.
 func Whole(s *tree.Statement) bool {
-	f := fragmentOf(s.Query, place{root: true})
-	return f != nil && (f.Kind != Distinct || s.Query.Limit == nil || s.Query.Order != nil)
+	f := fragmentOf(s.Query, place{statement: s.Query, root: true})
+	return f != nil && f.Kind != Window &&
+		(f.Kind != Distinct || s.Query.Limit == nil || s.Query.Order != nil)
 }
 
 // Find returns the fragments of a statement, each after those in its subqueries.
@@ -93,7 +101,9 @@ func Find(s *tree.Statement) Plan {
 	w.Query(s.Query)
 	p := Plan{Scans: w.scans}
 	for _, q := range w.queries {
-		at := place{root: q == s.Query, joined: w.joins, filtered: w.filters > 0}
+		at := place{
+			statement: s.Query, root: q == s.Query, joined: w.joins, filtered: w.filters > 0,
+		}
 		if q.Select != nil && q.Select.Where != nil {
 			at.filtered = w.filters > 1
 		}
@@ -111,9 +121,10 @@ func Find(s *tree.Statement) Plan {
 // place is what surrounds a SELECT. SQLite orders joins by estimates and moves conditions into
 // subqueries, and both decide the order of rows. A rewritten SELECT must change neither.
 type place struct {
-	root     bool
-	joined   bool // the statement has a join
-	filtered bool // another SELECT has a condition
+	statement *tree.Query
+	root      bool
+	joined    bool // the statement has a join
+	filtered  bool // another SELECT has a condition
 }
 
 func fragmentOf(written *tree.Query, at place) *Fragment {
@@ -138,6 +149,8 @@ func fragmentOf(written *tree.Query, at place) *Fragment {
 	case s.Grouped:
 		ok = f.planGroups(Groups, s.GroupBy)
 	case s.DistinctOn != nil, q.WithTies, at.joined && !at.root:
+	case firstWindow(s.Results...) != nil:
+		ok = f.planWindows(at.statement)
 	case s.Distinct:
 		ok = !f.Reorders && (at.root || !at.filtered) && f.planGroups(Distinct, s.Results)
 	case q != written && readsCTE(written): // whose source would appear twice in the statement
@@ -263,7 +276,7 @@ func (f *Fragment) planFilter() bool {
 	f.Kind = Filter
 	backward := slices.ContainsFunc(q.Order, func(o tree.Order) bool { return o.Descending })
 	if f.Reorders || all(f.conditions, narrows) || !f.supports(keys...) ||
-		backward && !f.sorts(keys) || slices.ContainsFunc(q.Select.Results, hasWindow) {
+		backward && !f.sorts(keys) {
 		return false
 	}
 	// A sieve is faster, but a scan that carries balances cannot use one.
@@ -278,10 +291,6 @@ func (f *Fragment) planFilter() bool {
 func readsBalance(e *tree.Expr) bool {
 	return e.Op == tree.OpColumn && e.Source.Columns[e.Index].Name == "balance_after" ||
 		slices.ContainsFunc(e.Args, readsBalance)
-}
-
-func hasWindow(e *tree.Expr) bool {
-	return e.Window != nil || slices.ContainsFunc(e.Args, hasWindow)
 }
 
 func all(list []*tree.Expr, holds func(*tree.Expr) bool) bool {

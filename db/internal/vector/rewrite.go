@@ -90,10 +90,15 @@ func (f *Fragment) outputOf(e *tree.Expr, aggregatesAt int) (_ *tree.Expr, ok bo
 		f.aggregates = append(f.aggregates, e)
 		return f.addOutput(e.Type), f.supportsAggregate(e)
 	}
-	// A native function gets a fraction as it is only from the column itself.
+	return nil, !f.passesAmount(e)
+}
+
+// passesAmount reports whether a native function is called with an amount of the table. It gets a
+// fraction as it is only from the column itself.
+func (f *Fragment) passesAmount(e *tree.Expr) bool {
 	isAmount := func(a *tree.Expr) bool { return a.Source == f.Source && a.Type == types.Numeric }
-	return nil, e.Func == nil || e.Func.Native == "" || e.Window != nil ||
-		!slices.ContainsFunc(e.Args, isAmount)
+	return e.Func != nil && e.Func.Native != "" && e.Window == nil &&
+		slices.ContainsFunc(e.Args, isAmount)
 }
 
 func integer(t types.Type, n int) *tree.Expr {

@@ -89,9 +89,13 @@ type sink interface {
 // resultSink is the sink of a fragment.
 type resultSink interface {
 	sink
+	result() Result
+}
+
+// parallelSink is a sink of which each of several workers has one.
+type parallelSink interface {
 	// merge takes over what another worker has.
 	merge(other sink)
-	result() Result
 }
 
 // Moment returns the value of AS OF, which the fragment must have.
@@ -114,6 +118,9 @@ func (f *Fragment) Run(h *Host, scan columns.Scan) (Result, error) {
 		h = b.host
 	}
 	workers := max(1, min(h.Workers, scan.Blocks()))
+	if f.Kind == Window {
+		workers = 1
+	}
 	r, err := f.run(h, scan, b, workers)
 	if errors.Is(err, errMemory) && workers > 1 { // each has had most of the groups
 		r, err = f.run(h, scan, b, 1)
@@ -146,7 +153,7 @@ func (f *Fragment) run(h *Host, scan columns.Scan, b *built, n int) (r Result, _
 		x.guard(func() {
 			all := workers[0].sink.(resultSink)
 			for _, w := range workers[1:] {
-				all.merge(w.sink)
+				all.(parallelSink).merge(w.sink)
 				w.release()
 			}
 			r = all.result()
@@ -204,6 +211,8 @@ func (w *worker) scanBlocks() {
 	case Top:
 		// Times grow along the log, so the latest rows displace all others.
 		w.sink, backward = w.newTop(), w.query.Order[0].Descending
+	case Window:
+		w.sink = w.newWindows()
 	case Filter:
 		w.sink = &matches{w: w}
 	}
