@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
+	"juno/db/internal/vector"
 	"juno/internal/command/journal"
 )
 
@@ -24,6 +25,7 @@ type reportLedger struct {
 	kinds            map[string]journal.Kind
 	closing, foreign *[]books.Movement // nil until they are read
 	lostClosing      *books.LostTag    // likewise
+	series           *resultSeries     // may be nil
 }
 
 type balancesKey struct {
@@ -109,6 +111,9 @@ func (l *reportLedger) Balances(date journal.Date) ([]books.Balance, error) {
 
 // Results implements books.Ledger.
 func (l *reportLedger) Results(date journal.Date) (results []books.Balance, _ error) {
+	if l.series != nil && slices.Contains(l.series.ends, date) {
+		return l.series.at(date)
+	}
 	all, known := l.byDate[balancesKey{date, false}]
 	if !known {
 		return l.remembered(balancesKey{date, true}, books.IsResult)
@@ -156,25 +161,49 @@ func (l *reportLedger) kindOf(account string) (journal.Kind, error) {
 	return l.kinds[account], cmp.Or(err, l.keep(len(account)))
 }
 
-// movement returns what a posting adds to its balance.
-func (l *reportLedger) movement(p *PostingRow) (m books.Movement, err error) {
+// movement returns what a posting adds to its balance, and takes memory for it.
+func (l *reportLedger) movement(p *PostingRow) (books.Movement, error) {
+	kind, errKind := l.kindOf(strings.Clone(p.Account))
+	m, err := movementOf(p, kind)
+	return m, cmp.Or(errKind, err, l.keep(len(m.Account)))
+}
+
+func movementOf(p *PostingRow, kind journal.Kind) (m books.Movement, err error) {
 	// Copies, which keep no part of the log in memory.
 	m.Account, m.Currency, m.Stored = strings.Clone(p.Account), strings.Clone(p.Currency), p.Amount
 	if p.Side == 'D' {
 		m.Stored = m.Stored.Neg()
 	}
-	if m.Date, err = journal.ParseDate(p.Date); err != nil {
-		return m, err
-	}
-	m.Kind, err = l.kindOf(m.Account)
-	return m, cmp.Or(err, l.keep(len(m.Account)))
+	m.Kind = kind
+	m.Date, err = journal.ParseDate(p.Date)
+	return m, err
 }
 
 // eachPosting calls use for the postings of the span to some accounts; "" stands for all. Sums come
 // in place of the postings whose entries are not held, whatever their accounts.
 func (l *reportLedger) eachPosting(accounts []string, use func(*PostingRow) error) error {
+	if err := l.eachLost(use); err != nil {
+		return err
+	}
+	return l.eachHeld(accounts, use)
+}
+
+// eachSum is eachPosting of all accounts for a reader that only adds up each side of each balance.
+func (l *reportLedger) eachSum(use func(*PostingRow) error) error {
+	if err := l.eachLost(use); err != nil {
+		return err
+	}
+	t := vector.Turnovers{From: dateText(l.span.From), To: dateText(l.span.To)}
+	t.Period = func(string) string { return t.To }
+	if summed, err := l.eachTurnover(t, use); summed || err != nil {
+		return err
+	}
+	return l.eachHeld([]string{""}, use)
+}
+
+func (l *reportLedger) eachLost(use func(*PostingRow) error) error {
 	sums, err := l.books.LostAfter(books.BalanceScan{Date: books.DayBefore(l.span.From)})
-	err = forEach(sums, err, func(s *books.Sums) error {
+	return forEach(sums, err, func(s *books.Sums) error {
 		if !l.span.Covers(s.Date) {
 			return nil
 		}
@@ -183,6 +212,9 @@ func (l *reportLedger) eachPosting(accounts []string, use func(*PostingRow) erro
 		debit.Side, debit.Amount, credit.Side, credit.Amount = 'D', s.Debits, 'C', s.Credits
 		return cmp.Or(use(&debit), use(&credit))
 	})
+}
+
+func (l *reportLedger) eachHeld(accounts []string, use func(*PostingRow) error) (err error) {
 	for i := 0; i < len(accounts) && err == nil; i++ {
 		postings, failed := l.view.Postings(PostingScan{
 			Range: Range{From: 1, To: l.at + 1}, NoBalance: true, Account: accounts[i],

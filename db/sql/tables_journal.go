@@ -21,6 +21,8 @@ type bookView interface {
 	PendingChanges(r Range, reference string) (Cursor[books.PendingChange], error)
 	// Balances returns the balances that are not zero, in byte order of account and currency.
 	Balances(scan books.BalanceScan) (Cursor[books.Balance], error)
+	// EachKind calls use for every account, in byte order.
+	EachKind(use func(account string, kind journal.Kind)) error
 	// LostAfter returns the sums of the postings with a later date whose entries are not held, in
 	// order of date, or an error if they are unknown.
 	LostAfter(scan books.BalanceScan) (Cursor[books.Sums], error)

@@ -2,7 +2,6 @@ package sql
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -48,6 +47,9 @@ func periodsTable(
 			span.From = 0
 		}
 		reporter, err := r.reporter(span, 3)
+		if err == nil && !ever {
+			err = reporter.Ledger.(*reportLedger).readSeries(columns)
+		}
 		return &periodLines{report: r, reporter: reporter, lines: lines, left: columns}, err
 	})
 }
@@ -145,8 +147,8 @@ func trialBalanceForTable() *tableInfo {
 	}, []field[row]{
 		f("account", kindText, pushNone, "name of the account",
 			func(o *result, r *row) { o.string(r.account) }),
-		f("kind", kindText, pushNone, kindDoc,
-			func(o *result, r *row) { o.text(r.kind.String()) }),
+		needing(needKind, f("kind", kindText, pushNone, kindDoc,
+			func(o *result, r *row) { o.text(r.kind.String()) })),
 		f("currency", kindText, pushNone, "what the amounts are in",
 			func(o *result, r *row) { o.string(r.currency) }),
 		f("opening", kindExact, pushNone, "debits less credits before the period",
@@ -168,18 +170,20 @@ func trialBalanceForTable() *tableInfo {
 
 // turnovers returns the balances that have an amount or a posting in the span, in order.
 func (l *reportLedger) turnovers() (rows []turnover, _ error) {
-	all := map[[2]string]*turnover{}
-	of := func(b *books.Balance) (*turnover, error) {
-		at := [2]string{b.Account, b.Currency}
-		if all[at] != nil {
-			return all[at], nil
+	places := map[[2]string]int{}
+	of := func(account, currency string) (*turnover, error) {
+		if i, known := places[[2]string{account, currency}]; known {
+			return &rows[i], nil
 		}
-		all[at] = &turnover{account: b.Account, currency: b.Currency, kind: b.Kind}
-		return all[at], l.keep(len(b.Account))
+		// Copies, which keep no part of the log in memory.
+		t := turnover{account: strings.Clone(account), currency: strings.Clone(currency)}
+		places[[2]string{t.account, t.currency}], rows = len(rows), append(rows, t)
+		return &rows[len(rows)-1], l.keep(len(account))
 	}
 	for i, date := range []journal.Date{books.DayBefore(l.span.From), l.span.To} {
-		err := l.eachBalance(books.BalanceScan{Date: date}, func(b *books.Balance) error {
-			t, err := of(b)
+		scan := books.BalanceScan{Date: date, NoKind: true}
+		err := l.eachBalance(scan, func(b *books.Balance) error {
+			t, err := of(b.Account, b.Currency)
 			if i == 0 {
 				t.opening = b.Stored.Neg()
 			} else {
@@ -191,28 +195,37 @@ func (l *reportLedger) turnovers() (rows []turnover, _ error) {
 			return nil, err
 		}
 	}
-	err := l.eachPosting([]string{""}, func(p *PostingRow) (err error) {
-		t := all[[2]string{p.Account, p.Currency}]
-		if t == nil {
-			var b books.Balance // with copies, which keep no part of the log in memory
-			b.Account, b.Currency = strings.Clone(p.Account), strings.Clone(p.Currency)
-			if b.Kind, err = l.kindOf(b.Account); err != nil {
-				return err
-			}
-			if t, err = of(&b); err != nil {
-				return err
-			}
-		}
-		if p.Side == 'D' {
+	err := l.eachSum(func(p *PostingRow) error {
+		t, err := of(p.Account, p.Currency)
+		switch {
+		case err != nil:
+		case p.Side == 'D':
 			t.debits, err = t.debits.Add(p.Amount)
-		} else {
+		default:
 			t.credits, err = t.credits.Add(p.Amount)
 		}
 		return err
 	})
-	byName := func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }
-	for _, at := range slices.SortedFunc(maps.Keys(all), byName) {
-		rows = append(rows, *all[at])
+	if err != nil {
+		return nil, err
 	}
-	return rows, err
+	slices.SortFunc(rows, func(a, b turnover) int {
+		return cmp.Or(strings.Compare(a.account, b.account),
+			strings.Compare(a.currency, b.currency))
+	})
+	return rows, l.fillKinds(rows)
+}
+
+// fillKinds merges sorted rows with the kinds of all accounts, if the statement reads them.
+func (l *reportLedger) fillKinds(rows []turnover) error {
+	if len(rows) == 0 || l.omits(needKind) {
+		return nil
+	}
+	return l.books.EachKind(func(account string, kind journal.Kind) {
+		for ; len(rows) > 0 && rows[0].account <= account; rows = rows[1:] {
+			if rows[0].account == account {
+				rows[0].kind = kind
+			}
+		}
+	})
 }

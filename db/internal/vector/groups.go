@@ -239,10 +239,12 @@ func (g *groups) result() Result {
 			order[i].low = binary.BigEndian.Uint32(prefix[8:])
 		}
 	}
-	if len(order) >= chunkRows && len(order) <= presortMax {
-		order = presorted(order, grown[sorted](g.w, nil, len(order)))
+	if !g.w.unordered {
+		if len(order) >= chunkRows && len(order) <= presortMax {
+			order = presorted(order, grown[sorted](g.w, nil, len(order)))
+		}
+		slices.SortFunc(order, g.compare)
 	}
-	slices.SortFunc(order, g.compare)
 	return Result{Rows: g.count, Read: func(row int, into []types.Value) (err error) {
 		group := order[row].group
 		for i := range g.keys {

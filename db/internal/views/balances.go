@@ -123,6 +123,27 @@ func (c *datedBalances) Close() {
 	c.held.Release()
 }
 
+// EachKind calls use for every account.
+func (v *View) EachKind(use func(string, journal.Kind)) error {
+	return v.eachKind(books.Keys{}, use)
+}
+
+func (v *View) eachKind(names books.Keys, use func(string, journal.Kind)) error {
+	r := kindReader{v: v, accounts: v.walkKeys([]byte{byte(state.KindAccount)}, names, v.at)}
+	defer r.accounts.Close()
+	for v.ctx.Err() == nil {
+		if more, err := r.accounts.advance(); !more {
+			return err
+		}
+		kind, err := r.of(string(r.accounts.rest()))
+		if err != nil {
+			return err
+		}
+		use(r.name, kind)
+	}
+	return v.ctx.Err()
+}
+
 // accountStepsMax is how many accounts a kindReader steps over before it seeks.
 const accountStepsMax = 8
 

@@ -203,6 +203,16 @@ func (l *limitedView) Balances(scan books.BalanceScan) (sql.Cursor[books.Balance
 	})
 }
 
+// EachKind calls use for the accounts in the scope.
+func (l *limitedView) EachKind(use func(string, journal.Kind)) error {
+	for _, r := range l.scope.Ranges() {
+		if err := l.v.eachKind(books.Keys(r), use); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // LostAfter returns the sums of the accounts in the scope.
 func (l *limitedView) LostAfter(scan books.BalanceScan) (sql.Cursor[books.Sums], error) {
 	rows, err := l.v.LostAfter(scan)

@@ -27,6 +27,11 @@ func (v *View) shiftsByColumn(
 	}
 	defer blocks.Close()
 	q := shiftQuery{Scan: blocks, cut: int64(cut), date: int64(scan.Date)}
+	accounts := blocks.Dictionary(columns.Account)
+	q.covered = make([]bool, accounts.Len())
+	for code := range q.covered {
+		q.covered[code] = scan.Covers(accounts.Text(uint32(code)))
+	}
 	for i := range blocks.Blocks() {
 		s := blocks.Summary(i)
 		if s.Rows > 0 && (s.Min[columns.LogIndex] <= q.cut && s.Max[columns.Date] > q.date ||
@@ -38,7 +43,7 @@ func (v *View) shiftsByColumn(
 	var group sync.WaitGroup
 	for i := range workers {
 		w := &workers[i]
-		*w = unitSums{accounts: blocks.Dictionary(columns.Account).Len(), held: v.buffer()}
+		*w = unitSums{accounts: accounts.Len(), held: v.buffer()}
 		defer w.held.Release()
 		group.Go(func() { q.work(v, w) })
 	}
@@ -57,6 +62,7 @@ func (v *View) shiftsByColumn(
 type shiftQuery struct {
 	columns.Scan
 	cut, date int64
+	covered   []bool // by the code of an account
 	wanted    []int
 	taken     atomic.Int64
 }
@@ -88,14 +94,16 @@ func (q *shiftQuery) add(sums *unitSums, b *columns.Batch, debit uint32) {
 	indexes, dates := b.Ints[columns.LogIndex], b.Ints[columns.Date]
 	accounts, currencies := b.Codes[columns.Account], b.Codes[columns.Currency]
 	sides := b.Codes[columns.Side]
-	var l *lane
+	var recent [8]*lane // by currency, which can change from row to row
 	for i, units := range b.Amounts.Units[:b.Rows] {
 		counted := indexes[i] <= q.cut
-		if counted != (dates[i] > q.date) {
+		if !q.covered[accounts[i]] || counted != (dates[i] > q.date) {
 			continue
 		}
+		l := recent[currencies[i]%8]
 		if l == nil || l.currency != currencies[i] {
 			l = sums.lane(laneKey{currencies[i], b.Amounts.Scale})
+			recent[currencies[i]%8] = l
 		}
 		if counted != (sides[i] == debit) {
 			units = -units // amounts are not negative, so this is exact
@@ -239,9 +247,7 @@ func (s *unitSums) corrections(scan *books.BalanceScan, blocks columns.Scan) (al
 			all = slices.Grow(all, len(l.dense))
 		}
 		for code, units := range l.all {
-			if account := accounts.Text(code); scan.Covers(account) {
-				all = append(all, correction{balanceOf{account, currency}, l.amount(units)})
-			}
+			all = append(all, correction{balanceOf{accounts.Text(code), currency}, l.amount(units)})
 		}
 	}
 	for of, amount := range s.exact { // order: as above

@@ -1,0 +1,96 @@
+package sql
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"juno/db/internal/books"
+	"juno/db/internal/vector"
+	"juno/internal/command/journal"
+)
+
+// resultSeries has the balances of income and expenses at the end of consecutive periods. One pass
+// over the postings gives all of them, where each date by itself would take one.
+type resultSeries struct {
+	ends     []journal.Date
+	balances []books.Balance  // before the first period
+	changes  []books.Movement // dated at the end of their period
+}
+
+// at returns the balances that are not zero at the end of a period, in order.
+func (s *resultSeries) at(end journal.Date) (sums []books.Balance, err error) {
+	all := slices.Clone(s.balances)
+	for i := range s.changes {
+		if s.changes[i].Date <= end {
+			all = append(all, s.changes[i].Balance)
+		}
+	}
+	slices.SortFunc(all, compareBalances)
+	for _, b := range all {
+		if n := len(sums) - 1; n < 0 || compareBalances(sums[n], b) != 0 {
+			sums = append(sums, b)
+		} else if sums[n].Stored, err = sums[n].Stored.Add(b.Stored); err != nil {
+			return nil, err
+		}
+	}
+	return slices.DeleteFunc(sums, func(b books.Balance) bool { return b.Stored.Sign() == 0 }), nil
+}
+
+func compareBalances(a, b books.Balance) int {
+	return cmp.Or(cmp.Compare(a.Account, b.Account), cmp.Compare(a.Currency, b.Currency))
+}
+
+// readSeries makes Results answer for the ends of some periods from a resultSeries, if the ledger
+// holds all postings and the series takes little memory.
+func (l *reportLedger) readSeries(periods []books.Column) error {
+	if len(periods) <= 2 || l.run.first > 1 || l.at < l.run.limits.EntriesMin {
+		return nil
+	}
+	s, kinds := &resultSeries{}, map[string]journal.Kind{}
+	for _, p := range periods {
+		s.ends = append(s.ends, p.To)
+	}
+	before, bytesMax := l.taken, l.run.options.statementBytes()/statementPartShare
+	fits := func(text string) bool { return l.taken-before < bytesMax && l.keep(len(text)) == nil }
+	complete := true
+	err := l.books.EachKind(func(account string, kind journal.Kind) {
+		if books.IsResult(kind) && complete {
+			kinds[account], complete = kind, fits(account)
+		}
+	})
+	if err == nil && complete {
+		complete, err = s.readChanges(l, kinds, fits)
+	}
+	if err != nil || !complete {
+		l.giveBack(l.taken - before)
+		return err
+	}
+	s.balances, err = l.Results(books.DayBefore(l.span.From))
+	l.series = s
+	return err
+}
+
+// readChanges sums the postings of some accounts by period, as long as they fit.
+func (s *resultSeries) readChanges(
+	l *reportLedger, kinds map[string]journal.Kind, fits func(string) bool,
+) (bool, error) {
+	complete := true
+	summed, err := l.eachTurnover(vector.Turnovers{
+		From: dateText(l.span.From), To: dateText(l.span.To),
+		Wants: func(account string) bool { return kinds[account] != 0 },
+		Period: func(date string) string {
+			reaches := func(i int) bool { return s.ends[i].String() >= date }
+			return s.ends[sort.Search(len(s.ends)-1, reaches)].String()
+		},
+	}, func(p *PostingRow) error {
+		complete = complete && fits(p.Account)
+		if !complete {
+			return nil
+		}
+		m, err := movementOf(p, kinds[p.Account])
+		s.changes = append(s.changes, m)
+		return err
+	})
+	return summed && complete, err
+}
