@@ -114,21 +114,15 @@ func auditBooks(seed int64, entries int) *writer {
 func checkAudit(t *testing.T, l *Ledger, seed int64, n int) {
 	t.Helper()
 	prefix := sqlquery.Settings{Dialect: juno.DialectPostgres}.Prefix()
-	assets, _ := scope.New([]string{"assets"})
 	engines, rng := eagerEngines(t, l), rand.New(rand.NewSource(seed))
 	for _, q := range (audit.Books{Entries: 300}).Queries(uint64(seed), n) {
-		ctx, text, writes := t.Context(), prefix+q.Text, ""
-		switch rng.Intn(8) {
-		case 0, 1:
+		ctx, writes := someReader(t.Context(), rng)
+		text := prefix + q.Text
+		if rng.Intn(4) == 0 {
 			text = aliasedTable.ReplaceAllStringFunc(text, func(table string) string {
 				moment := fmt.Sprintf(" AS OF %d ", 200+rng.Intn(150))
 				return strings.Replace(table, " ", moment, 1)
 			})
-		case 2:
-			ctx = scope.With(ctx, assets)
-		case 3:
-			writes = `Post ref "inv-0000100x" date 2022-05-01 tag "cc" "cc3" ` +
-				`debit "expenses:e07" 500 USD, credit "assets:bank:1" 500 USD`
 		}
 		err := engines[rng.Intn(2)].check(ctx, t, text, writes)
 		if err != nil && l.views.FirstEntry() == 1 {
@@ -246,6 +240,9 @@ var oddQueries = []string{
 	"SELECT j.entry, g.* FROM journal j LEFT JOIN journal_tags g ON g.log_index = j.log_index " +
 		"AND g.entry = j.entry AND g.value <> '1' WHERE g.key IS NULL OR j.entry = 0",
 	"SELECT j.entry, p.op FROM journal j FULL JOIN postings p ON p.reference = j.reference",
+	"SELECT t.op, (SELECT c.new_value FROM account_changes c WHERE c.account = t.target AND " +
+		"c.log_index <= t.log_index ORDER BY c.log_index DESC, c.step DESC LIMIT 1) " +
+		"FROM transfers t",
 	"SELECT a.name, p.op FROM accounts a LEFT JOIN postings p ON p.memo = a.name OR p.op = 7",
 	"SELECT a.kind, a.currency, count(*), count(a.name), min(a.balance) FROM transfers t " +
 		"LEFT JOIN accounts a ON a.name = t.target AND a.balance > 0 GROUP BY 1, 2",
@@ -262,9 +259,12 @@ var oddQueries = []string{
 func TestFastPathsKeepOddRows(t *testing.T) {
 	testenv.Long(t)
 	defer columns.SetBlockEntries(9)()
+	rng := rand.New(rand.NewSource(*auditSeed))
 	check := func(l *Ledger) {
 		e, failed := newComparedEngines(t, l, eager), 0
 		for _, text := range oddQueries {
+			ctx, writes := someReader(t.Context(), rng)
+			_ = e.check(ctx, t, text, writes) // which compares errors too
 			if err := e.check(t.Context(), t, text, ""); err != nil {
 				t.Log(text, err)
 				failed++
@@ -295,6 +295,11 @@ func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
 	limits.RowsMin, limits.WindowScans = 32, 32
 	e := newComparedEngines(t, l, limits)
 	query(t, e.fast, "SELECT count(*) FROM postings") // which waits for the blocks
+	const changes = "SELECT (SELECT count(*) FROM account_changes c WHERE c.account = a.name) " +
+		"FROM accounts a"
+	if n := entriesRead(t, e.fast, &log.readLog, changes, false); n > 50_000 {
+		t.Errorf("%s reads %d entries", changes, n)
+	}
 	for _, c := range []struct {
 		text    string
 		fromLog bool // only indexes help
@@ -306,6 +311,7 @@ func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
 		{"SELECT reference FROM journal WHERE reversed_by IS NOT NULL", false},
 		{"SELECT value, count(*) FROM journal_tags WHERE key = 'cc' GROUP BY 1", false},
 		{"SELECT status, count(*) FROM commands GROUP BY 1", false},
+		{"SELECT op FROM postings WHERE account = 'assets:bank:0' ORDER BY date LIMIT 5", false},
 		{"SELECT j.memo, p.op FROM journal j JOIN postings p USING (log_index, entry)", false},
 		{"SELECT p.op FROM postings p JOIN postings q ON q.amount = p.amount AND q.op = 1 " +
 			"AND q.currency = p.currency WHERE p.account = 'expenses:e07'", false},

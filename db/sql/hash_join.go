@@ -41,7 +41,7 @@ func isHashable(table string) bool {
 }
 
 func (t *boundTable) canHash(plan *scanPlan) bool {
-	return isHashable(t.name) && len(plan.conditions) <= 64 &&
+	return (isHashable(t.name) || t.sparse) && len(plan.conditions) <= 64 &&
 		len(t.columns) < 64 && slices.ContainsFunc(plan.conditions, condition.isKey)
 }
 

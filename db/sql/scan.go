@@ -80,7 +80,7 @@ func bestIndex(tls *libc.TLS, table, words uintptr) int32 {
 		all = all && used
 	}
 	p.orders()
-	if !all {
+	if !all || p.info.FnOrderBy > 0 && p.info.ForderByConsumed == 0 {
 		p.dropLimit()
 	}
 	p.noteNeeds()
@@ -207,8 +207,8 @@ func (p *planner) take(i int, c condition, name string, omit bool) {
 	}
 }
 
-// dropLimit forgets the LIMIT where SQLite will still drop rows: then it says nothing about how
-// many are read.
+// dropLimit forgets the LIMIT where SQLite will still drop or sort rows: then it says nothing about
+// how many are read.
 func (p *planner) dropLimit() {
 	for i := range p.plan.conditions {
 		if p.plan.conditions[i].op == opLimit {

@@ -22,8 +22,11 @@ func (r *run) sift(
 		cursor = wrapper.inner()
 	}
 	blocks, ok := cursor.(columns.Cursor)
+	if t.sparse {
+		opening = int(s.To-s.From) * storedRowCost
+	}
 	if !ok {
-		return 0, storedRowCost
+		return opening, storedRowCost
 	}
 	var read columns.Set
 	for i := range t.columns {

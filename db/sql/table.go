@@ -36,6 +36,9 @@ type tableInfo struct {
 	evidence            bool // its rows vouch for a commit, so it shows no uncommitted writes
 	untyped             bool // its columns have no affinity
 	open                func(r *run, s *scan) (reader, error)
+	// sparse says that a scan decodes its whole range of the log for few rows, so a second one
+	// already pays for a hash table.
+	sparse bool
 }
 
 // columnInfo is one column.
