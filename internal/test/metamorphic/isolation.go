@@ -37,6 +37,7 @@ var (
 
 	word      = regexp.MustCompile(`\w[\w:]*(` + secret + `)?`)
 	drawnText = regexp.MustCompile(`^t\d`)
+	readsLog  = regexp.MustCompile(`FROM (journal|transfers) `)
 	orderKey  = regexp.MustCompile(`^(bank|ann)\d$`)
 )
 
@@ -93,7 +94,9 @@ func (w *world) interleave(d *draw) {
 	d.client = rival
 	other := w.applying(d, "")
 	d.client = oneOf(d.Rand, rival, rival, operator, limited)
-	probes := d.probes(other)
+	probes := slices.DeleteFunc(d.probes(other), func(p probe) bool {
+		return w.shortened && readsLog.MatchString(p.text) // which a node may refuse
+	})
 	if len(probes) == 0 {
 		return
 	}

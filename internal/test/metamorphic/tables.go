@@ -158,14 +158,23 @@ func drawQuery(r *rand.Rand, sources []source, same sameness) string {
 	if !lacksKey(a) && r.IntN(3) > 0 {
 		b := oneOf(r, slices.DeleteFunc(slices.Clone(sources), lacksKey)...)
 		columns = append(columns, oneOf(r, b.columns("b", same)...)+" AS joined")
-		from += fmt.Sprintf(" %s %s%s b USING (%s)", oneOf(r, "JOIN", "LEFT JOIN"), b.Name,
-			b.arguments, strings.Join(keys, ", "))
+		from = fmt.Sprintf("%s a %s %s b USING (%s)", a.joined(keys, same),
+			oneOf(r, "JOIN", "LEFT JOIN"), b.joined(keys, same), strings.Join(keys, ", "))
 	}
 	if a.has("log_index") && same >= perGrouping && r.IntN(4) == 0 {
 		columns = append(columns, "dense_rank() OVER (ORDER BY a.log_index) AS place")
 	}
 	return fmt.Sprintf("SELECT %s FROM %s WHERE %s", strings.Join(columns, ", "), from,
 		oneOf(r, a.conditions()...))
+}
+
+// joined returns the table as an item of a join by some keys. All changes of a pending entry have
+// its reference, and the grouping decides which of them share a log index.
+func (s source) joined(keys []string, same sameness) string {
+	if s.Name == "pending_changes" && same == everywhere && slices.Contains(keys, "reference") {
+		return "(SELECT * FROM pending_changes WHERE event = 'placed')"
+	}
+	return s.Name + s.arguments
 }
 
 // conditions returns conditions on the table with the alias a.
