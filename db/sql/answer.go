@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -74,7 +75,7 @@ func (a *answer) guard(f func() error) {
 			a.err = failure(r)
 		}
 	}()
-	if err := f(); err != nil {
+	if err := cmp.Or(f(), a.run.checkDropped()); err != nil {
 		a.more = false
 		a.err = a.translate(err)
 	}

@@ -3,6 +3,7 @@ package sql
 import (
 	"context"
 	"fmt"
+	"sync/atomic"
 
 	"juno"
 	"juno/db/internal/vector"
@@ -41,6 +42,9 @@ type run struct {
 	first       juno.Index  // first entry whose history is held
 	whole       bool        // an answer must not lack entries
 	lacking     bool        // the answer lacks those before first
+	// skippedTo is where a scan found the log to begin. It is after first if retention has dropped
+	// entries during the statement.
+	skippedTo atomic.Uint64
 	// usesChanges says that the statement computes with cells that may lack them, see unheld.go.
 	usesChanges bool
 	// rebuilding is set if those entries are yet to come. Then no answer may lack them.
@@ -115,6 +119,15 @@ func (r *run) lack() error {
 	return nil
 }
 
+// checkDropped fails a statement that has missed entries which were held when it began.
+func (r *run) checkDropped() error {
+	if first := juno.Index(r.skippedTo.Load()); first > r.first {
+		r.first = first
+		return r.lacks()
+	}
+	return nil
+}
+
 // heldIndex checks a log index that a user wrote. One inside an atomic batch stands for its end.
 func (r *run) heldIndex(n int64) (juno.Index, error) {
 	switch {
@@ -160,6 +173,9 @@ func (r *run) view(at juno.Index) (*openView, error) {
 		own.UseTransit()
 	} else if ok && !r.fromLog {
 		own.UseBlocks()
+	}
+	if own, ok := opened.(interface{ OnSkip(func(juno.Index)) }); ok {
+		own.OnSkip(func(first juno.Index) { r.skippedTo.Store(uint64(first)) })
 	}
 	v := &openView{View: opened, at: at, uses: 1}
 	if len(r.views) < viewsMax || oldest < 0 {

@@ -34,6 +34,7 @@ func (v *View) columns(
 		first = columns.Postings
 	}
 	stored, err := v.l.columns.Scan(v.ctx, first, from, to, extra+2*columns.BlockEntriesMax)
+	v.firstEntry(from) // which reports the entries that the store has left out meanwhile
 	scan := stored
 	switch {
 	case stored == nil || table < columns.Journal:

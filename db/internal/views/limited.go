@@ -39,6 +39,9 @@ func (l *limitedView) UseBlocks() { l.v.UseBlocks() }
 // UseTransit changes only payments whose postings are all in the scope.
 func (l *limitedView) UseTransit() { l.v.UseTransit() }
 
+// OnSkip tells only where the log begins, which every reader may know.
+func (l *limitedView) OnSkip(f func(first juno.Index)) { l.v.OnSkip(f) }
+
 // Rules returns the rules version, which every reader may know.
 func (l *limitedView) Rules() (uint8, error) { return l.v.Rules() }
 

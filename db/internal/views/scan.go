@@ -358,7 +358,11 @@ func (v *View) newRangeScan(r sql.Range, d depth) entryScan {
 
 // firstEntry returns the first entry at or after from that the log holds and whose result is known.
 func (v *View) firstEntry(from juno.Index) juno.Index {
-	return max(from, v.l.FirstEntry())
+	first := v.l.FirstEntry()
+	if from < first && v.onSkip != nil {
+		v.onSkip(first)
+	}
+	return max(from, first)
 }
 
 // rangeScan reads a range stretch by stretch.

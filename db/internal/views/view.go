@@ -28,7 +28,8 @@ type View struct {
 	at  juno.Index
 	// fromLog keeps the view from column blocks.
 	fromLog bool
-	transit bool // see effects.Movements
+	transit bool                   // see effects.Movements
+	onSkip  func(first juno.Index) // may be nil
 
 	memory *budget.Account // of the statement; may be nil
 	// What keys, machine and tail take of it.
@@ -191,3 +192,7 @@ func (v *View) UseBlocks() { v.fromLog = false }
 
 // UseTransit makes the view show the payments of release eb8a9c4.
 func (v *View) UseTransit() { v.transit = true }
+
+// OnSkip makes the view call f whenever a scan leaves out the entries before the first one that the
+// log holds.
+func (v *View) OnSkip(f func(first juno.Index)) { v.onSkip = f }
