@@ -156,12 +156,34 @@ func TestNodeKeyIsRotated(t *testing.T) {
 	if _, err := w.nodes[id-1].Receipt(w.context(), 10); err != nil {
 		t.Errorf("receipt: %v", err)
 	}
+	wantKeysWithoutHistory(t, w.nodes[0])
 	for i := range w.nodes {
 		w.close(juno.NodeID(i + 1))
 		v, err := files.Directory(w.context(), w.places[i].Path, files.Options{})
 		if err != nil || !v.Verified() {
 			t.Errorf("verify node%d: %v, %+v", i+1, err, v)
 		}
+	}
+}
+
+// wantKeysWithoutHistory requires that a copy which begins with a snapshot has all keys of a node.
+func wantKeysWithoutHistory(t *testing.T, l *Ledger) {
+	t.Helper()
+	file, path := filepath.Join(t.TempDir(), "state.juno"), filepath.Join(t.TempDir(), "copy")
+	if _, err := l.Export(t.Context(), file, false); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := Import(t.Context(), file, path, ImportOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	copied, err := OpenReader(path, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer copied.Close()
+	const keys = "SELECT * FROM keys"
+	if got, want := query(t, copied, keys), query(t, l, keys); got != want {
+		t.Errorf("the copy from entry %d has\n%swant\n%s", copied.FirstEntry(), got, want)
 	}
 }
 

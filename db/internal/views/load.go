@@ -1,6 +1,8 @@
 package views
 
 import (
+	"fmt"
+
 	"juno"
 	"juno/db/state"
 )
@@ -32,7 +34,7 @@ func (l *Ledger) loadSigners(at juno.Index) error {
 	return nil
 }
 
-// loadEpochs reads all memberships that the history holds.
+// loadEpochs reads all memberships.
 func (l *Ledger) loadEpochs(at juno.Index) error {
 	versions, err := l.store.Versions(nil, state.ConfigKey(), l.base, at+1, nil)
 	if err != nil {
@@ -47,7 +49,7 @@ func (l *Ledger) loadEpochs(at juno.Index) error {
 		epochs = append(epochs, epoch{versions[i].Index + 1, c})
 	}
 	if len(epochs) > 0 && epochs[0].from == l.base+1 {
-		if epochs[0].from, err = l.beginOf(epochs[0]); err != nil {
+		if epochs, err = l.withEarlierEpochs(epochs); err != nil {
 			return err
 		}
 	}
@@ -55,15 +57,24 @@ func (l *Ledger) loadEpochs(at juno.Index) error {
 	return nil
 }
 
-// beginOf returns the first entry of an epoch. History that begins with a state holds the
-// membership there, and not since when it was in force.
-func (l *Ledger) beginOf(e epoch) (juno.Index, error) {
-	if e.config.Epoch == 0 {
-		return 1, nil
+// withEarlierEpochs completes memberships that begin with a snapshot's. The state has no earlier
+// one, but the log keeps the entry that ended each epoch.
+func (l *Ledger) withEarlierEpochs(held []epoch) ([]epoch, error) {
+	all := []epoch{{1, &l.options.Genesis.Config}}
+	if missing := int(held[0].config.Epoch); missing > 0 {
+		ends, err := l.options.Log.Epochs()
+		if err != nil || missing > len(ends) {
+			return held, err
+		}
+		for i := range ends[:missing] {
+			change, err := juno.ParseConfigChange(ends[i].Entry.Payload)
+			if err != nil {
+				return nil, fmt.Errorf("the end of epoch %d: %w", i, err)
+			}
+			all = append(all, epoch{ends[i].Entry.Index + 1, &change.Next})
+		}
 	}
-	ends, err := l.options.Log.Epochs()
-	if err != nil || int(e.config.Epoch) > len(ends) {
-		return e.from, err
-	}
-	return ends[e.config.Epoch-1].Entry.Index + 1, nil
+	last := len(all) - 1
+	held[0].from = all[last].from
+	return append(all[:last], held...), nil
 }

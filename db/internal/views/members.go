@@ -30,8 +30,8 @@ func (l *Ledger) MembershipAt(index juno.Index) *juno.EpochConfig {
 	return all[len(all)-1].config
 }
 
-// Keys returns the keys of clients, and those of the nodes and administrators of every membership
-// that the history holds, in order of their ids.
+// Keys returns the keys of clients, and those of the nodes and administrators of every membership,
+// in order of their ids.
 func (v *View) Keys() (sql.Cursor[sql.KeyRow], error) {
 	records, err := v.l.store.KeyRecords(v.at)
 	if err != nil {
