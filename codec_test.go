@@ -692,9 +692,7 @@ func TestBoundaries(t *testing.T) {
 		return c.Check()
 	}
 	value := func(text string) error {
-		d := json.NewDecoder(strings.NewReader(text))
-		d.UseNumber()
-		_, err := entryReceiptSyntax.nextValue(d, 0)
+		_, err := entryReceiptSyntax.values([]byte(text))
 		return err
 	}
 	for _, c := range []struct {

@@ -96,7 +96,7 @@ type queryReceiptPosition struct {
 // FormatQueryReceipt returns the text of a query receipt: JSON with one row on each line, in which
 // control and invisible characters are escaped. It does not check what the receipt says.
 func FormatQueryReceipt(r *QueryReceipt) ([]byte, error) {
-	text, err := r.format()
+	text, err := r.format(0)
 	if err == nil && len(text) > ReceiptBytesMax {
 		return nil, &QueryError{
 			Message: fmt.Sprintf("the receipt would have %d bytes, at most %d", len(text),
@@ -107,7 +107,8 @@ func FormatQueryReceipt(r *QueryReceipt) ([]byte, error) {
 	return text, err
 }
 
-func (r *QueryReceipt) format() ([]byte, error) {
+// format returns the text, whose expected length is size.
+func (r *QueryReceipt) format(size int) ([]byte, error) {
 	if err := r.checkForm(); err != nil {
 		return nil, receiptError("%w", err)
 	}
@@ -116,21 +117,22 @@ func (r *QueryReceipt) format() ([]byte, error) {
 		return nil, err
 	}
 	var w objectWriter
+	w.b.Grow(size)
 	w.field("format", queryReceiptFormat)
 	w.field("cluster", r.Genesis.ID().String())
 	w.field("query", r.describeQuery())
-	w.list("columns", len(r.Columns), func(i int) any {
-		return queryReceiptColumn{r.Columns[i].Name, r.Columns[i].Kind.String()}
+	w.list("columns", len(r.Columns), func(i int) {
+		w.value(queryReceiptColumn{r.Columns[i].Name, r.Columns[i].Kind.String()}, "", "")
 	})
-	w.list("rows", len(r.Rows), func(i int) any { return describeRow(r.Columns, r.Rows[i]) })
+	w.list("rows", len(r.Rows), func(i int) { w.row(r.Columns, r.Rows[i]) })
 	w.field("position", queryReceiptPosition{
 		Index: r.Index, Hash: r.Head().Hash.String(), Term: r.Header.Term.String(),
 		Time: r.Header.Time.String(), PreviousHash: r.Prev.String(),
 		Header: hex.EncodeToString(AppendEntryHeader(nil, r.Header)),
 	})
-	w.list("readings", len(r.Readings), func(i int) any {
+	w.list("readings", len(r.Readings), func(i int) {
 		by := &r.Readings[i]
-		return receiptAnswer{by.Node.String(), hex.EncodeToString(AppendReading(nil, by))}
+		w.value(receiptAnswer{by.Node.String(), hex.EncodeToString(AppendReading(nil, by))}, "", "")
 	})
 	w.field("epochs", epochs)
 	w.field("genesis", hex.EncodeToString(AppendGenesis(nil, r.Genesis)))
@@ -188,14 +190,37 @@ func (w *objectWriter) name(name string) {
 	w.b.WriteString(`  "` + name + `": `)
 }
 
+// value writes JSON, with escapes for the hidden characters that encoding/json leaves in strings.
 func (w *objectWriter) value(v any, prefix, indent string) {
-	encoder := json.NewEncoder(&w.b)
+	var text strings.Builder
+	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent(prefix, indent)
 	if err := encoder.Encode(v); err != nil {
 		panic(err) // v consists of strings and integers
 	}
-	w.b.Truncate(w.b.Len() - 1) // the newline
+	for _, c := range strings.TrimSuffix(text.String(), "\n") {
+		if c == '\n' || !hidden(c) {
+			w.b.WriteRune(c)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, c) {
+			fmt.Fprintf(&w.b, `\u%04x`, unit)
+		}
+	}
+}
+
+// text writes a string of valid UTF-8. Few cells need an escape, and so an encoder.
+func (w *objectWriter) text(s string) {
+	for _, c := range s {
+		if c == '"' || c == '\\' || (c < ' ' || c > '~') && hidden(c) {
+			w.value(s, "", "")
+			return
+		}
+	}
+	w.b.WriteByte('"')
+	w.b.WriteString(s)
+	w.b.WriteByte('"')
 }
 
 func (w *objectWriter) field(name string, v any) {
@@ -204,7 +229,7 @@ func (w *objectWriter) field(name string, v any) {
 }
 
 // list writes an array with one item on each line.
-func (w *objectWriter) list(name string, n int, item func(int) any) {
+func (w *objectWriter) list(name string, n int, item func(int)) {
 	w.name(name)
 	w.b.WriteByte('[')
 	for i := range n {
@@ -212,7 +237,7 @@ func (w *objectWriter) list(name string, n int, item func(int) any) {
 			w.b.WriteByte(',')
 		}
 		w.b.WriteString("\n    ")
-		w.value(item(i), "", "")
+		item(i)
 	}
 	if n > 0 {
 		w.b.WriteString("\n  ")
@@ -220,21 +245,8 @@ func (w *objectWriter) list(name string, n int, item func(int) any) {
 	w.b.WriteByte(']')
 }
 
-// end returns the text, with escapes for the hidden characters that encoding/json leaves in
-// strings.
-func (w *objectWriter) end() []byte {
-	text := make([]byte, 0, w.b.Len()+3)
-	for _, c := range w.b.String() {
-		if c == '\n' || !hidden(c) {
-			text = utf8.AppendRune(text, c)
-			continue
-		}
-		for _, unit := range utf16.AppendRune(nil, c) {
-			text = fmt.Appendf(text, `\u%04x`, unit)
-		}
-	}
-	return append(text, "\n}\n"...)
-}
+// end returns the text.
+func (w *objectWriter) end() []byte { return append(w.b.Bytes(), "\n}\n"...) }
 
 // IsQueryReceipt reports whether a text is for ParseQueryReceipt and not for ParseReceipt. It looks
 // only at the field format.
@@ -261,7 +273,7 @@ func ParseQueryReceipt(text []byte) (*QueryReceipt, error) {
 	if err != nil {
 		return nil, receiptError("%w: %w", ErrMalformed, err)
 	}
-	canonical, err := r.format()
+	canonical, err := r.format(len(text))
 	if err == nil {
 		err = queryReceiptSyntax.same(text, got, canonical)
 	}
@@ -342,25 +354,28 @@ const (
 )
 
 func describeValue(v Value) typedValue {
-	t, text := typedValue{Type: v.Kind.String()}, v.Plain()
-	switch v.Kind {
-	case Null:
+	if v.Kind == Null {
 		return typedValue{Type: nullType}
-	case Boolean:
-		text = strconv.FormatBool(v.Integer != 0)
-	case LogIndex:
-		text = strconv.FormatInt(v.Integer, 10)
-	case Instant:
-		text = Millis(v.Integer).String()
-	case Float:
-		text = receiptFloat(v.Float)
 	}
+	text := receiptText(v)
 	if utf8.ValidString(text) {
-		t.Value = &text
-	} else {
-		t.Hex = hex.EncodeToString([]byte(text))
+		return typedValue{Type: v.Kind.String(), Value: &text}
 	}
-	return t
+	return typedValue{Type: v.Kind.String(), Hex: hex.EncodeToString([]byte(text))}
+}
+
+func receiptText(v Value) string {
+	switch v.Kind {
+	case Boolean:
+		return strconv.FormatBool(v.Integer != 0)
+	case LogIndex:
+		return strconv.FormatInt(v.Integer, 10)
+	case Instant:
+		return Millis(v.Integer).String()
+	case Float:
+		return receiptFloat(v.Float)
+	}
+	return v.Plain()
 }
 
 // receiptFloat returns the shortest digits that give the number, in the layout of Python's repr.
@@ -437,9 +452,12 @@ func plainKind(c Column) ValueKind {
 	return cmp.Or(c.Kind.Cells(), Text)
 }
 
-func describeRow(columns []Column, row []Value) []any {
-	cells := make([]any, len(row))
+func (w *objectWriter) row(columns []Column, row []Value) {
+	w.b.WriteByte('[')
 	for i, v := range row {
+		if i > 0 {
+			w.b.WriteByte(',')
+		}
 		plain := Null
 		if i < len(columns) {
 			plain = plainKind(columns[i])
@@ -447,15 +465,16 @@ func describeRow(columns []Column, row []Value) []any {
 		if plain == Boolean && v.Kind == Integer && (v.Integer == 0 || v.Integer == 1) {
 			v.Kind = Boolean
 		}
-		switch t := describeValue(v); {
+		switch text := receiptText(v); {
 		case v.Kind == Null:
-		case v.Kind == plain && t.Value != nil:
-			cells[i] = *t.Value
+			w.b.WriteString("null")
+		case v.Kind == plain && utf8.ValidString(text):
+			w.text(text)
 		default:
-			cells[i] = t
+			w.value(describeValue(v), "", "")
 		}
 	}
-	return cells
+	w.b.WriteByte(']')
 }
 
 func readRows(columns []Column, values any) ([][]Value, error) {
