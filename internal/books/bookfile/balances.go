@@ -16,6 +16,9 @@ type chain struct {
 	opening juno.Amount // implied by the first balance
 	known   bool        // a row had a balance
 	line    int         // of the last one
+
+	derived, late bool // see Opening
+	through       Date
 }
 
 // reading is one way in which rows and balances can belong together.

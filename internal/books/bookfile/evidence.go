@@ -4,7 +4,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"io"
-	"slices"
 	"strings"
 
 	"juno"
@@ -41,49 +40,41 @@ type Opening struct {
 	Amount            juno.Amount // a debit is positive
 	// From and Through are the days of the first and the last balance that the file dates, or 0.
 	From, Through Date
+	// Derived says that Amount is just the only balance less the rows. An opening entry that is
+	// made of it agrees with that balance whatever the rows are, which proves nothing.
+	Derived bool
+	// Late says that the balance may include rows after those of the file. It confirms books that
+	// agree with it, but a difference is no fault. A late opening is also derived.
+	Late bool
 }
 
 // Openings returns those that follow from the balances of a statement.
 func (f *File) Openings() (all []Opening, err error) {
 	for _, c := range f.chains {
-		if !c.known && len(f.chains) == 1 {
-			if err := f.openByClosing(&c); err != nil {
-				return nil, err
-			}
-		}
 		if f.owed {
 			c.opening = c.opening.Neg()
 		}
 		if c.known {
-			all = append(all, Opening{Account: c.account, Currency: c.currency, Amount: c.opening})
+			all = append(all, Opening{
+				Account: c.account, Currency: c.currency, Amount: c.opening, Through: c.through,
+				Derived: c.derived, Late: c.late,
+			})
 		}
 	}
 	for _, b := range f.Balances {
 		if len(f.order)+len(all) == 0 && f.options.account != "" && !f.options.negate {
-			all = append(all, Opening{f.options.account, b.Currency, b.Amount, b.Date, b.Date})
+			all = append(all, Opening{
+				Account: f.options.account, Currency: b.Currency, Amount: b.Amount, From: b.Date,
+				Through: b.Date, Derived: !b.Opening,
+			})
 		}
 		for i := range all {
-			if all[i].Currency == b.Currency && !b.Opening {
+			if all[i].Currency == b.Currency && !b.Opening && f.options.balance == nil {
 				all[i].Through = max(all[i].Through, b.Date)
 			}
 		}
 	}
 	return all, nil
-}
-
-// openByClosing takes the opening balance of a chain from the only closing balance of a file.
-func (f *File) openByClosing(c *chain) error {
-	i := slices.Index(f.kinds, closingRow)
-	if i < 0 || slices.Contains(f.kinds[i+1:], closingRow) {
-		return nil
-	}
-	var r row
-	if err := f.rows.read(i, &r); err != nil {
-		return err
-	}
-	stated := f.statedBalance(&r)
-	c.opening, c.known = minus(stated.Amount, c.moved), stated.present
-	return nil
 }
 
 // OtherAmounts returns the sizes of the amounts that the row of an entry has in ignored columns.

@@ -34,6 +34,11 @@ type File struct {
 	// Balances are those that a bank's own format states, by statement. They are checked against
 	// the rows, which have the running balance that follows from them.
 	Balances []StatedBalance
+	// Statements are those of a bank's own format, oldest first.
+	Statements []*BankStatement
+	// BankAccount is the bank's number for the account, in capitals and without blanks, or "". Each
+	// format has its own spelling, such as an IBAN in camt and BANK/NUMBER in MT940.
+	BankAccount string
 	// Digest is the SHA-256 of the file's bytes, hexadecimal.
 	Digest string
 
@@ -147,8 +152,8 @@ func read(ctx context.Context, data *io.SectionReader, options Options) (*File, 
 	for _, step := range []func() error{
 		func() error { return f.decode(data) },
 		func() error { return f.hash(data) },
-		f.findLayout, f.findExport, f.findPaymentIDs, f.classifyRows, f.vetReading, f.surveyIDs,
-		f.listOtherWordings,
+		f.findLayout, f.findExport, f.findPaymentIDs, f.classifyRows, f.vetReading, f.adoptBalance,
+		f.surveyIDs, f.listOtherWordings,
 	} {
 		if err := step(); err != nil {
 			return nil, cmp.Or(f.Close(), err)

@@ -107,3 +107,8 @@ var (
 		paid, umsätze, belastungen, gutschriften, ausgaben, einnahmen, ausgänge, eingänge, monat,
 		mouvements, opérations, mois, cargos, abonos`)
 )
+
+// bookedBalanceWords name a balance above or below a table.
+var bookedBalanceWords = keywords(`balance, current balance, account balance, ledger balance,
+	statement balance, saldo, kontostand, kontosaldo, aktueller kontostand, aktueller saldo, solde,
+	solde actuel, solde comptable, saldo actual, saldo atual, saldo contable, huidig saldo`)

@@ -33,7 +33,7 @@ func describe(t testing.TB, data []byte, options string) string {
 		b.WriteString("note: " + note + "\n")
 	}
 	for _, c := range f.chains {
-		if c.known && c.opening.Sign() != 0 && !f.options.postOpening {
+		if c.known && !c.late && c.opening.Sign() != 0 && !f.options.postOpening {
 			b.WriteString("opening: " + Money(c.opening, c.currency) + "\n")
 		}
 	}

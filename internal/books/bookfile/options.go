@@ -9,6 +9,7 @@ import (
 	"os"
 	"regexp"
 	"strings"
+	"time"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -21,6 +22,9 @@ type Options struct {
 
 	minus, unmarked, balanceRows, payments string
 	postOpening                            bool
+
+	balance   *juno.Amount // of the statement, at the end of balanceOn
+	balanceOn Date
 
 	currency    string
 	dateOrder   string
@@ -75,10 +79,6 @@ func (o *Options) Set(name, value string) (err error) {
 		o.minus, err = oneOf(value, minusReverses, minusIgnored, minusOut)
 	case "unmarked":
 		o.unmarked, err = oneOf(value, "in", "out")
-	case "balance-rows":
-		o.balanceRows, err = oneOf(value, "post", "skip")
-	case "post-opening":
-		o.postOpening, err = Switch(value)
 	case "payments":
 		o.payments, err = oneOf(value, "books", "wallets")
 	case "columns":
@@ -98,6 +98,31 @@ func (o *Options) Set(name, value string) (err error) {
 		err = o.addSubaccount(value)
 	case "directions":
 		o.directions, err = parseDirections(value)
+	default:
+		err = o.setBalances(name, value)
+	}
+	return err
+}
+
+// setBalances sets the options that concern the balances of a statement.
+func (o *Options) setBalances(name, value string) (err error) {
+	switch name {
+	case "balance-rows":
+		o.balanceRows, err = oneOf(value, "post", "skip")
+	case "post-opening":
+		o.postOpening, err = Switch(value)
+	case "balance":
+		a, err := juno.ParseAmount(value)
+		if code, _ := a.Abs().Movable(); err != nil || code != "" {
+			return errors.New("want a number such as 1250.40, or -1250.40 for a debt")
+		}
+		o.balance = &a
+	case "on":
+		day, err := time.Parse(time.DateOnly, value)
+		if err != nil {
+			return errors.New("want a date such as 2026-01-31")
+		}
+		o.balanceOn = dateOf(day)
 	default:
 		err = errors.New("no such option")
 	}

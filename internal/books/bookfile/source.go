@@ -30,6 +30,7 @@ type source struct {
 
 	bank     bool
 	proven   bool // balances confirm that every row moved its money
+	late     bool // see bankfile.Account.Late
 	batches  bool // see bankfile.File.Batches
 	exported bool
 	scales   map[string]string
@@ -43,10 +44,12 @@ type field struct {
 
 // record is what a row has beside its cells.
 type record struct {
-	number int    // of a bank's transaction
-	file   string // that a journal includes
-	tags   []Tag
-	parts  [][]string // the cells of the other sides of a split row
+	number    int    // of a bank's transaction
+	file      string // that a journal includes
+	tags      []Tag
+	batch     Batch
+	statement *BankStatement
+	parts     [][]string // the cells of the other sides of a split row
 }
 
 // readSource fills the spool from a file that is no table, and reports whether it is one.
@@ -205,7 +208,9 @@ func (s *source) locate(e *Error, r record) {
 func (b *builder) withRecord(add func(*row) error) func(*row) error {
 	visit := b.visit
 	b.visit = func(b *builder) error {
-		for _, tag := range b.source.records[b.indexes[0]].tags {
+		first := &b.source.records[b.indexes[0]]
+		b.entry.Batch, b.entry.Statement = first.batch, first.statement
+		for _, tag := range first.tags {
 			named := func(t Tag) bool { return t.Name == tag.Name }
 			b.entry.Tags = append(slices.DeleteFunc(b.entry.Tags, named), tag)
 		}

@@ -22,6 +22,21 @@ type StatedBalance struct {
 	Opening bool
 }
 
+// BankStatement is one of the statements in a file of a bank's own format.
+type BankStatement struct {
+	// Number is the bank's, such as "17", or "17/2" for a second page. It can be empty.
+	Number string
+	// Interim says that it is a report or a notification (camt.052, camt.054, MT942). The final
+	// statement lists the same payments again, perhaps with other texts and ids, or as a total.
+	Interim bool
+	// Opening and Closing are nil unless they are stated. The date of a row can lie outside of
+	// theirs, if the file has only value dates.
+	Opening, Closing *StatedBalance
+}
+
+// Batch is an amount that the bank booked as a whole, and whose payments are consecutive entries.
+type Batch = bankfile.Batch
+
 var bankFields = []field{
 	{"date", roleDate},
 	{"amount", roleAmount},
@@ -90,7 +105,8 @@ func (f *File) readBank(format bankfile.Format, text string) error {
 		f.format += ", of the account " + strconv.Quote(account.Name)
 	}
 	f.Notes, f.source.bank, f.source.proven = file.Notes, true, account.Proven
-	f.source.batches = file.Batches
+	f.source.batches, f.source.late = file.Batches, account.Late
+	f.BankAccount = bankfile.AccountKey(account.Name)
 	f.noteBalances(account)
 	return f.addBankRows(account.Rows, file.Loose)
 }
@@ -98,24 +114,32 @@ func (f *File) readBank(format bankfile.Format, text string) error {
 // noteBalances keeps the stated balances. With --negate, a balance that no rows confirm can have
 // either sign.
 func (f *File) noteBalances(account *bankfile.Account) {
-	if f.options.negate && !account.Proven {
-		for i := range account.Rows {
-			account.Rows[i].Balance = nil
+	ignored := f.options.negate && !account.Proven
+	keep := func(b *bankfile.Balance) *StatedBalance {
+		if b == nil || ignored {
+			return nil
 		}
-		return
+		stated := StatedBalance{b.Line, isoDate(b.Date), b.Amount, b.Currency, b.Opening}
+		f.Balances = append(f.Balances, stated)
+		return &stated
 	}
-	for _, b := range account.Balances {
-		date, _ := strconv.Atoi(strings.ReplaceAll(b.Date, "-", ""))
-		f.Balances = append(f.Balances,
-			StatedBalance{b.Line, Date(date), b.Amount, b.Currency, b.Opening})
+	for _, s := range account.Statements {
+		f.Statements = append(f.Statements,
+			&BankStatement{s.Number, s.Interim, keep(s.Opening), keep(s.Closing)})
+	}
+	for i := 0; ignored && i < len(account.Rows); i++ {
+		account.Rows[i].Balance = nil
 	}
 	if n := len(f.Balances); n > 0 && !f.Balances[n-1].Opening {
 		b := f.Balances[n-1]
 		f.note("the file's closing balance is %s on %s", Money(b.Amount, b.Currency), b.Date)
-		if account.Late {
-			f.note("that balance may include later rows, so it is not compared with the books")
-		}
 	}
+}
+
+// isoDate converts a valid date of the form YYYY-MM-DD.
+func isoDate(text string) Date {
+	date, _ := strconv.Atoi(strings.ReplaceAll(text, "-", ""))
+	return Date(date)
 }
 
 func (f *File) addBankRows(rows []bankfile.Row, loose bool) error {
@@ -140,7 +164,10 @@ func (f *File) addBankRows(rows []bankfile.Row, loose bool) error {
 }
 
 func (t *sourceTable) recordOf(r *bankfile.Row) record {
-	all := record{number: r.Number}
+	all := record{number: r.Number, batch: r.Batch}
+	if len(t.Statements) > 0 {
+		all.statement = t.Statements[r.Statement]
+	}
 	for _, tag := range r.Tags {
 		all.tags = append(all.tags, Tag{tag[0], strings.Clone(tag[1])})
 	}

@@ -142,6 +142,9 @@ func (c *checker) readRegisters() error {
 		return err
 	}
 	for _, o := range openings {
+		if o.Late { // a difference from such a balance is no fault
+			continue
+		}
 		g := c.registerOf(o.Account, o.Currency)
 		g.opening, g.last, g.lastStated = &o.Amount, journal.Date(o.Through), o.Through != 0
 		g.first = cmp.Or(journal.Date(o.From), g.first)

@@ -16,13 +16,23 @@ type Account struct {
 	Name string
 	// Rows are in the order of their dates, unless the file is Loose.
 	Rows []Row
-	// Balances are those that the file states, in the order of the statements.
-	Balances []Balance
+	// Statements are in the order of their last days.
+	Statements []Statement
 	// Proven says that opening and closing balances confirm that every row moved its money.
 	Proven bool
 	// Late says that the last balance is dated after the rows end, so that no row has it.
 	Late bool
 }
+
+// Statement is the head of one statement of an account.
+type Statement struct {
+	Number           string
+	Interim          bool
+	Opening, Closing *Balance
+}
+
+// AccountKey returns the form in which the bank's names for accounts are compared.
+func AccountKey(name string) string { return strings.ToUpper(strings.ReplaceAll(name, " ", "")) }
 
 const hintBalances = "; if the balances are wrong and the rows complete, give --columns balance=-"
 
@@ -66,14 +76,14 @@ func (f *File) Select(name string) (*Account, error) {
 }
 
 func (f *File) choose(name string) (chosen []*statement, err error) {
-	key := func(s string) string { return strings.ToUpper(strings.ReplaceAll(s, " ", "")) }
 	var names []string
 	seen := map[string]bool{}
 	for _, s := range f.statements {
-		if !seen[key(s.account)] {
-			seen[key(s.account)], names = true, append(names, s.account)
+		key := AccountKey(s.account)
+		if !seen[key] {
+			seen[key], names = true, append(names, s.account)
 		}
-		if name == "" || key(s.account) == key(name) {
+		if name == "" || key == AccountKey(name) {
 			chosen = append(chosen, s)
 		}
 	}
@@ -159,13 +169,17 @@ func (a *Account) gather(all []*statement) {
 	for _, s := range all {
 		if n := len(s.rows); n > 0 && s.rows[0].Date > s.rows[n-1].Date {
 			slices.Reverse(s.rows)
-		}
-		a.Rows = append(a.Rows, s.rows...)
-		for _, b := range [...]*Balance{s.opening, s.closing} {
-			if b != nil {
-				a.Balances = append(a.Balances, *b)
+			for i := range s.rows {
+				if b := &s.rows[i].Batch; b.Size > 0 {
+					b.Place = b.Size - 1 - b.Place
+				}
 			}
 		}
+		for i := range s.rows {
+			s.rows[i].Statement = len(a.Statements)
+		}
+		a.Statements = append(a.Statements, Statement{s.number, s.interim, s.opening, s.closing})
+		a.Rows = append(a.Rows, s.rows...)
 	}
 	slices.SortStableFunc(a.Rows, func(r, q Row) int { return cmp.Compare(r.Date, q.Date) })
 	// A row that repeats another, id and all, is a second payment if the balances count both. Its

@@ -49,6 +49,7 @@ func (c *camtReader) endStatement(e *element) error {
 	s, entries, booked := c.statement, c.entries, c.booked
 	c.statement, c.entries, c.booked = nil, 0, 0
 	s.account = e.get("Acct/Id/IBAN", "Acct/Id/Othr/Id")
+	s.number, s.interim = e.get("ElctrncSeqNb", "LglSeqNb"), e.name != "Stmt"
 	if text := e.get("AddtlStmtInf", "AddtlRptInf"); text != "" {
 		c.note("the statement on line %d says %.400q", e.line, squeeze(text))
 	}
@@ -192,6 +193,7 @@ func (c *camtReader) rowsOf(e *element, whole Row) []Row {
 	if len(details) > 1 && len(rows) == len(details) && sum.Equal(whole.Amount) {
 		for i := range rows {
 			rows[i].Tags = append([][2]string(nil), whole.Tags...)
+			rows[i].Batch = Batch{i, len(rows), whole.Amount, whole.ID}
 			describe(&rows[i], e, details[i:i+1])
 			readCharges(&rows[i], details[i])
 		}

@@ -64,6 +64,8 @@ type File struct {
 type statement struct {
 	line             int
 	account          string
+	number           string
+	interim          bool
 	opening, closing *Balance
 	rows             []Row
 	// late says that the closing balance may include rows which the statement does not list.
@@ -85,6 +87,9 @@ type Row struct {
 	Pending  bool
 	// Balance is the account's after the row, if the file says or implies it.
 	Balance *juno.Amount
+	// Statement is the place of the row's statement in [Account.Statements].
+	Statement int
+	Batch     Batch
 
 	ID, Type, Code string
 	// Payee, Memo and Reference describe the row. Note has what only some downloads have.
@@ -93,6 +98,14 @@ type Row struct {
 	// Category is the other side of the row, and Parts are the other sides of a split row.
 	Category string
 	Parts    []Row
+}
+
+// Batch is an amount that the bank booked as a whole, and whose payments are consecutive rows. It
+// is zero for any other row.
+type Batch struct {
+	Place, Size int         // of the row among the payments, from 0, and their number
+	Total       juno.Amount // after fees
+	ID          string      // the bank's id of the total, which one of the payments has too
 }
 
 // Balance is a balance that a file states.

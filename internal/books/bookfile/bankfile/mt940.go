@@ -101,6 +101,8 @@ func (m *mt940Reader) read(f field) (err error) {
 		if m.details = append(m.details, f.lines...); len(m.details) > fieldLinesMax {
 			return tooManyLines(f.line)
 		}
+	case tag == "28" && s != nil:
+		s.number = strings.TrimSpace(f.lines[0])
 	case !slices.Contains([]string{"25", "60", "61", "62"}, tag):
 	case s == nil:
 		return fault(f.line, ":%s: is outside of a statement, which begins with :20:", f.tag)

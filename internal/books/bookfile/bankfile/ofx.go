@@ -15,7 +15,8 @@ type ofxReader struct {
 	open      bool // the element OFX
 	statement *statement
 	currency  string
-	listEnd   string
+	// listEnd is when the list of transactions ends, and balanceAt the time of the balance.
+	listEnd, balanceAt string
 	// record is the open element whose values are collected, and group an element inside it.
 	record ofxTag
 	group  string
@@ -84,16 +85,14 @@ func (o *ofxReader) step(t ofxTag) (err error) {
 	case t.name == "CURDEF":
 		o.currency = t.text
 	case t.name == "DTEND":
-		if end, ok := day(ofxDate, t.text); ok {
-			o.listEnd = max(o.listEnd, end)
+		if _, ok := day(ofxDate, t.text); ok {
+			o.listEnd = max(o.listEnd, t.text)
 		}
 	case t.name == "TRNAMT" && o.statement != nil:
 		return fault(t.line, "<TRNAMT> is outside of <STMTTRN>")
 	}
 	return err
 }
-
-const ofxDate = "20060102"
 
 func (o *ofxReader) collect(t ofxTag) error {
 	switch name := o.group + t.name; {
@@ -139,6 +138,7 @@ func (o *ofxReader) endRecord() error {
 			o.ignore(name)
 			return nil
 		}
+		o.balanceAt = o.values["DTASOF"]
 		amount, err := o.amount("BALAMT")
 		s.closing = &Balance{Line: line, Date: date, Amount: amount, Currency: o.currency}
 		return err
@@ -231,7 +231,7 @@ func (o *ofxReader) amount(name string) (juno.Amount, error) {
 func (o *ofxReader) endStatement() {
 	s := o.statement
 	o.statement = nil
-	s.late = s.closing != nil && s.closing.Date > o.listEnd
+	s.late = s.closing != nil && o.isBalanceLate(s)
 	isDebit := func(r Row) bool { return slices.Contains(ofxDebits, strings.ToUpper(r.Type)) }
 	isCredit := func(r Row) bool { return strings.EqualFold(r.Type, "CREDIT") }
 	first := slices.IndexFunc(s.rows, func(r Row) bool { return isDebit(r) && r.Amount.Sign() > 0 })

@@ -1,0 +1,173 @@
+package bookfile
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// A statement without running balances often has a single one: above or below its table, at the end
+// of an OFX file, or on paper, from where the user types it. The opening balance follows from it.
+
+// loneBalance is such a balance. Its date is 0, and its currency empty, if the file does not say.
+type loneBalance struct {
+	StatedBalance
+	late bool // see Opening.Late
+}
+
+// adoptBalance gives the rows of a statement the opening balance that a lone balance implies.
+func (f *File) adoptBalance() error {
+	o := &f.options
+	switch {
+	case o.balance == nil && o.balanceOn != 0:
+		return errors.New("--on is the date of a balance: give --balance too")
+	case o.balance != nil && f.Account() == "":
+		return errors.New("--balance is for the statement of an --account")
+	case o.balance != nil && len(f.order) == 0:
+		return f.adoptBalanceWithoutRows()
+	case f.Account() == "" || len(f.order) == 0:
+		return nil
+	}
+	for i := range f.chains {
+		f.chains[i].derived = f.source != nil && !f.source.proven &&
+			len(f.stated)+len(f.openings) == 0
+	}
+	b, err := f.findLoneBalance()
+	if err == nil && b != nil && f.chains == nil {
+		f.chains, err = f.followBalances(reading{order: f.order})
+	}
+	switch {
+	case err != nil || b == nil:
+		return err
+	case len(f.chains) > 1 && o.balance != nil:
+		return errors.New("the file has several currencies or accounts: leave out --balance")
+	case len(f.chains) > 1 || b.Currency != "" && !means(b.Currency, f.chains[0].currency):
+		return nil
+	}
+	return f.openBy(&f.chains[0], b)
+}
+
+func (f *File) adoptBalanceWithoutRows() error {
+	o := &f.options
+	if o.currency == "" || o.balanceOn == 0 {
+		return errors.New("the file has no rows, so --balance needs --currency and --on")
+	}
+	f.Balances = []StatedBalance{{Date: o.balanceOn, Amount: *o.balance, Currency: o.currency}}
+	return nil
+}
+
+// openBy derives the opening balance of a chain, or compares b with the one that it has.
+func (f *File) openBy(c *chain, b *loneBalance) error {
+	opening, given := b.Amount, f.options.balance != nil
+	err := f.eachRow(func(r *row) error {
+		m, err := f.movement(r)
+		if b.Date == 0 || f.date(r) <= b.Date {
+			opening = minus(opening, m.net())
+		}
+		return err
+	})
+	if f.owed {
+		opening = opening.Neg()
+	}
+	switch {
+	case err != nil:
+		return err
+	case !c.known || c.derived && given:
+		c.opening, c.known, c.derived, c.late, c.through = opening, true, true, b.late, b.Date
+	case c.opening.Equal(opening):
+		c.through = b.Date
+	case given:
+		return fmt.Errorf("--balance differs by %s from the balance that the file has for that "+
+			"day: correct it, or leave it out", Money(minus(opening, c.opening).Abs(), c.currency))
+	}
+	if c.late && f.options.postOpening {
+		f.note("the balance on line %d may include later rows, so no opening balance follows from "+
+			"it; if it includes none, give --balance %s", b.Line, b.Amount)
+	}
+	return nil
+}
+
+func (f *File) findLoneBalance() (*loneBalance, error) {
+	switch o := &f.options; {
+	case o.balance != nil:
+		return &loneBalance{StatedBalance{Date: o.balanceOn, Amount: *o.balance}, false}, nil
+	case f.source == nil:
+		return f.findBalanceBesideTable()
+	case f.source.late && len(f.Balances) > 0:
+		return &loneBalance{f.Balances[len(f.Balances)-1], true}, nil
+	}
+	return nil, nil
+}
+
+// findBalanceBesideTable returns the only closing balance, or else the newest row that is named
+// just a balance. Banks put there the balance of the day of the download.
+func (f *File) findBalanceBesideTable() (*loneBalance, error) {
+	var r row
+	if err := f.rows.read(int(f.order[len(f.order)-1]), &r); err != nil {
+		return nil, err
+	}
+	lastDay := f.date(&r)
+	top, bottom := int(slices.Min(f.order)), int(slices.Max(f.order))
+	var closing, others []loneBalance
+	for i, kind := range f.kinds {
+		if kind != closingRow && (kind != textRow || top < i && i < bottom || i == f.first-1 &&
+			f.header != nil) {
+			continue
+		}
+		if err := f.rows.read(i, &r); err != nil {
+			return nil, err
+		}
+		switch b, ok := f.balanceOfRow(&r); {
+		case !ok:
+		case kind == closingRow:
+			if !f.byDate || b.Date < lastDay { // it follows all rows, whatever their dates
+				b.Date = 0
+			}
+			closing = append(closing, loneBalance{b, false})
+		case namesBookedBalance(r.cells) && (b.Date == 0 || b.Date >= lastDay):
+			others = append(others, loneBalance{b, b.Date != lastDay})
+		}
+	}
+	if len(closing) == 1 {
+		return &closing[0], nil
+	}
+	if len(others) == 0 {
+		return nil, nil
+	}
+	byDate := func(a, b loneBalance) int { return cmp.Compare(a.Date, b.Date) }
+	return new(slices.MaxFunc(others, byDate)), nil
+}
+
+// namesBookedBalance reports a row such as "Kontostand vom 31.01.2026". An available balance counts
+// credit lines and pending payments.
+func namesBookedBalance(cells []string) bool {
+	return slices.ContainsFunc(cells, func(cell string) bool {
+		all := words(cell)
+		for n := min(len(all), 3); n > 0; n-- {
+			if bookedBalanceWords[fold(strings.Join(all[:n], ""))] {
+				return n == len(all) || isDigit(all[n][0]) || asOfWords[all[n]] ||
+					isKnownUnit(all[len(all)-1])
+			}
+		}
+		return false
+	})
+}
+
+// balanceOfRow reads the amount, the currency and the date of a row that states a balance.
+func (f *File) balanceOfRow(r *row) (StatedBalance, bool) {
+	stated := f.statedBalance(r)
+	b := StatedBalance{Line: r.line, Amount: stated.Amount, Currency: strings.Clone(stated.unit)}
+	for i, cell := range r.cells {
+		// The date can end a label, as in "Balance as of 31 Jan 2026:".
+		for text := strings.TrimSuffix(cell, ":"); text != "" && i != stated.column; {
+			if d, _ := lexDate(text); isWrittenDate(text) {
+				b.Date = cmp.Or(d.readings[f.dates.order], slices.Max(d.readings[:]))
+				break
+			}
+			_, text, _ = strings.Cut(text, " ")
+		}
+	}
+	return b, stated.present
+}
