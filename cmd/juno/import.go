@@ -27,10 +27,11 @@ var importVerb = cli.Verb{
   juno import --connect cluster journal.xlsx --create --currency USD
   juno import books --undo 3f9a1c07
 
-FILE is a table (CSV, TSV, xlsx), a bank's statement (OFX, QFX, camt.052, camt.053, MT940, QIF), or
+FILE is a table (CSV, TSV, xlsx), a bank's statement (OFX, QFX, camt, MT940, MT942, QIF), or
 a journal of Ledger or hledger; - is standard input. A table is a journal (one row per posting), a
 payment list (source and target), or a statement of one --account. Format, encoding, columns and the
 forms of dates and numbers are detected. If the file is ambiguous, the error names the flag to set.
+Several files, or a zip archive of them, are one import; a row that two of them have counts once.
 
 The whole file is checked against the ledger first; if any entry fails, nothing is written. It is
 then applied as one atomic batch, or in atomic parts if it is past the limit of one. Each entry has
@@ -40,7 +41,7 @@ balances are compared with theirs. The table imports lists the ids that --undo t
 docs/IMPORT.md describes columns, rules files, references and limits, and docs/RECONCILIATION.md
 matching and what --strict refuses.
 `,
-	Args:  "[DIR] [FILE]",
+	Args:  "[DIR] [FILE]...",
 	Setup: setupImportFile,
 }
 
@@ -59,6 +60,10 @@ var importOptions = [][2]string{
 	{"unmarked", "the `direction` of a statement's amounts without a sign or CR: in or out"},
 	{"directions", "the `meanings` of the values of a direction column: VALUE=in,VALUE=out,…"},
 	{"balance-rows", "the `action` for unconfirmed rows like a balance or a total: post or skip"},
+	{"balance", "the bank's `balance`, if the file has none; a debt is negative"},
+	{"on", "the `date` of --balance (default: after the last row)"},
+	{"positive-balance", "the `meaning` of a positive balance of a card or a loan: owed or credit"},
+	{"prices", "set `all` prices of a journal, or none (default: the new ones of open days)"},
 	{"payments", "the `rule` of a payment list: books or wallets"},
 	{"encoding", "the text's `encoding`, if it is not Unicode or Windows-1252"},
 	{"sheet", "the `name` of the workbook's sheet"},
@@ -70,6 +75,8 @@ var importOptions = [][2]string{
 var importSwitches = [][2]string{
 	{"create", "create missing currencies and accounts"},
 	{"dry-run", "check the file, print how it is parsed, and write nothing"},
+	{"round-costs", "round an amount that a journal leaves out beside a cost"},
+	{"skip-virtual", "leave out a journal's virtual postings in parentheses"},
 	{"post-opening", "post a statement's opening balance"},
 	{"strict", "refuse a differing balance, an ignored amount, and some possible duplicates"},
 	{"recategorize", "move known rows to the accounts that the rules give now"},
@@ -80,6 +87,7 @@ var importSwitches = [][2]string{
 type importCall struct {
 	connect, rules string
 	given          [][2]string // names and values
+	files          []string
 }
 
 // keep returns the function that takes the value of a flag.
@@ -116,7 +124,7 @@ func setupImportFile(set *flag.FlagSet) cli.Action {
 		if *undo != "" {
 			word = ""
 		}
-		path, file, err := place(words, i.connect, word)
+		path, file, err := i.placeFiles(words, word)
 		switch {
 		case err != nil:
 			return err
@@ -155,7 +163,7 @@ func (i *importCall) read(
 	if name == "-" {
 		file, err = bookfile.Read(ctx, c.In, o.File)
 	} else {
-		file, err = bookfile.Open(ctx, name, o.File)
+		file, err = bookfile.OpenAll(ctx, i.files, o.File)
 	}
 	if err != nil {
 		err = fmt.Errorf("%s: %w; nothing was written", name, err)
@@ -321,6 +329,9 @@ func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun boo
 			false: "a payment credits its source and debits its target",
 		}[plan.Wallets])
 	}
+	if n := len(plan.Prices); n > 0 {
+		fmt.Fprintf(w, "%s from the journal\n", counted(n, "new price", "new prices"))
+	}
 	for _, c := range plan.Categories {
 		fmt.Fprintf(w, "%s: %s\n", counted(c.Rows, "row", "rows"), c.Rule)
 	}
@@ -338,7 +349,7 @@ func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun boo
 		return
 	}
 	const shownMax = 20
-	for _, commands := range [][]string{plan.Currencies, plan.Accounts, plan.First} {
+	for _, commands := range [][]string{plan.Currencies, plan.Accounts, plan.Prices, plan.First} {
 		for _, command := range commands[:min(len(commands), shownMax)] {
 			fmt.Fprintf(w, "  %s\n", command)
 		}

@@ -23,7 +23,7 @@ Reads and matches FILE as juno import does, and writes nothing. Prints the balan
 in the books, the rows that are only at the bank, and the postings that are only in the books. The
 exit code is 0 if these explain the difference, and 1 if not, or if the file has no balance.
 `,
-	Args: "[DIR] FILE",
+	Args: "[DIR] FILE...",
 	Setup: func(set *flag.FlagSet) cli.Action {
 		var i importCall
 		i.declare(set)
@@ -32,7 +32,7 @@ exit code is 0 if these explain the difference, and 1 if not, or if the file has
 }
 
 func (i *importCall) reconcile(ctx context.Context, c cli.Console, words []string) (err error) {
-	path, name, err := place(words, i.connect, "FILE")
+	path, name, err := i.placeFiles(words, "FILE")
 	if err != nil {
 		return err
 	}

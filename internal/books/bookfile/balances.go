@@ -16,6 +16,8 @@ type chain struct {
 	opening juno.Amount // implied by the first balance
 	known   bool        // a row had a balance
 	line    int         // of the last one
+	// balances counts the rows that have one, and positive the positive less the negative ones.
+	balances, positive int
 
 	derived, late bool // see Opening
 	through       Date
@@ -26,6 +28,8 @@ type reading struct {
 	order       []int32
 	owed        bool // the balance rises with money that goes out
 	feeIncluded bool
+	// early has the rows that show the balance of the end of their day, and are not its last.
+	early map[int32]bool
 }
 
 // orderRows puts the oldest row first, and checks the balances that a statement gives.
@@ -61,10 +65,11 @@ func (f *File) orderRows() error {
 		orders = append(orders, backward)
 	}
 	var first error
-	for _, owed := range []bool{false, true} {
+	asNamed := f.feeIncluded
+	for _, owed := range f.balanceSigns() {
 		for _, feeIncluded := range []bool{f.feeIncluded, !f.feeIncluded} {
 			for _, order := range orders {
-				err := f.tryReading(reading{order, owed, feeIncluded})
+				err := f.tryReading(reading{order, owed, feeIncluded, nil})
 				var wrong *wrongBalance
 				if !errors.As(err, &wrong) {
 					return err
@@ -78,10 +83,67 @@ func (f *File) orderRows() error {
 			}
 		}
 	}
+	if fits, err := f.tryDayEnds(days, asNamed, first); fits || err != nil {
+		return err
+	}
 	if fault, ok := errors.AsType[*Error](first); ok && f.Skipped > 0 {
 		fault.Cause += "; if skipped rows moved money, add their \"post-status\" to --rules"
 	}
 	return f.suggestSubaccounts(first, orders)
+}
+
+// balanceSigns returns the values of reading.owed to try. With a single balance, the first fits.
+func (f *File) balanceSigns() []bool {
+	switch o := &f.options; {
+	case f.source != nil:
+	case o.positiveBalance == balanceOwed,
+		o.positiveBalance == "" && o.negate && f.has(roleBalance) && f.isDebtAccount():
+		return []bool{true, false}
+	}
+	return []bool{false, true}
+}
+
+// tryDayEnds adopts the reading that every row shows the balance at the end of its day, if it fits.
+// If the file only looks so, it corrects wrong, the error of the usual reading.
+func (f *File) tryDayEnds(days []Date, feeIncluded bool, wrong error) (fits bool, err error) {
+	early, firstDay := map[int32]bool{}, days[f.order[0]]
+	uniform, confirmable := f.has(roleBalance), firstDay != days[f.order[len(f.order)-1]]
+	var last row
+	err = f.eachRow(func(r *row) error {
+		if last.cells != nil && days[last.index] == days[r.index] {
+			early[int32(last.index)] = true
+			uniform = uniform && r.raw(f.at[roleBalance]) == last.raw(f.at[roleBalance])
+			// No balance precedes the first day, so none would show a row that is there twice.
+			twice := days[r.index] == firstDay && slices.Equal(r.cells, last.cells)
+			confirmable = confirmable && !twice
+		}
+		last.index, last.cells = r.index, append(last.cells[:0], r.cells...)
+		return nil
+	})
+	if err != nil || !uniform || len(early) == 0 {
+		return false, err
+	}
+	fault, ok := errors.AsType[*Error](wrong)
+	if !ok {
+		return false, wrong
+	}
+	if !confirmable {
+		fault.Cause += "; if it is the balance at the end of the day, give " +
+			f.roleFlag(f.at[roleBalance], roleNone)
+		return false, nil
+	}
+	for _, owed := range f.balanceSigns() {
+		err := f.tryReading(reading{f.order, owed, feeIncluded, early})
+		failed, isWrong := errors.AsType[*wrongBalance](err)
+		if !isWrong {
+			f.note("the balances are those at the end of each day")
+			return true, err
+		}
+		if own, ok := errors.AsType[*Error](failed.error); ok && !owed {
+			*fault = *own
+		}
+	}
+	return false, nil
 }
 
 // suggestSubaccounts adds to the error of a wrong balance the column whose values each have a right
@@ -148,10 +210,11 @@ func (f *File) tryReading(how reading) error {
 		return err
 	}
 	// The balance of a card is what its holder owes. Elsewhere it means that the signs are wrong.
-	if how.owed && !f.options.negate && KindOf(f.options.account) != "liability" {
+	if how.owed && !f.options.negate && KindOf(f.options.account) != "liability" &&
+		f.options.positiveBalance != balanceOwed {
 		return f.Errorf(Cell{int(how.order[len(how.order)-1]), f.at[roleBalance]}, "the balance "+
-			"rises with the amounts that go out: give --negate if they come in, or an --account "+
-			"under liabilities if the balance is owed")
+			"rises with the amounts that go out: give --negate if they come in, or "+
+			"--positive-balance owed if the balance is a debt")
 	}
 	f.order, f.checked = how.order, append(f.checked, "balances")
 	f.chains, f.owed = chains, how.owed
@@ -182,7 +245,8 @@ func (f *File) followBalances(how reading) (chains []chain, err error) {
 		if how.owed {
 			net = net.Neg()
 		}
-		if c.moved = plus(c.moved, net); !balance.present {
+		c.moved = plus(c.moved, net)
+		if !balance.present || how.early[i] {
 			continue
 		}
 		if !c.known {
@@ -193,7 +257,7 @@ func (f *File) followBalances(how reading) (chains []chain, err error) {
 				"balance on line %d and the amounts since give %s, a difference of %s", c.line,
 				Money(want, c.currency), Money(minus(balance.Amount, want).Abs(), c.currency))}
 		}
-		c.line = r.line
+		c.line, c.balances, c.positive = r.line, c.balances+1, c.positive+balance.Sign()
 	}
 	return chains, nil
 }

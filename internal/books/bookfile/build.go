@@ -163,13 +163,23 @@ func (b *builder) addMovement(r *row) (err error) {
 	if b.feesElsewhere[r.index] && !b.released {
 		m.gross.Amount, m.fee, b.revised = m.net(), juno.Amount{}, true
 	}
+	bought, err := b.readTarget(r)
+	if err != nil {
+		return err
+	}
 	if b.options.account != "" {
 		b.post(b.ownAccount(r), m.net(), m.currency, r.cell(m.gross.column))
 	} else if err := b.postTo(r, roleAccount, m.net(), m.currency, m.gross.column); err != nil {
 		return err
 	}
 	b.postFee(r, m)
-	if err := b.postOtherSide(r, b.found); err != nil {
+	if bought != nil {
+		b.post(b.ownAccount(r), bought.gross.Amount, bought.currency, r.cell(bought.gross.column))
+		err = b.balance("the row")
+	} else {
+		err = b.postOtherSide(r, b.found)
+	}
+	if err != nil {
 		return err
 	}
 	return b.visit(b)

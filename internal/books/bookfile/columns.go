@@ -212,7 +212,7 @@ func (f *File) dropNeedlessRoles() {
 	if !f.has(roleSource) || !f.has(roleTarget) {
 		f.drop(roleSource, roleTarget)
 	}
-	if !f.has(roleSource) && !f.has(roleDebitAccount) {
+	if !f.has(roleSource) && !f.has(roleDebitAccount) && !f.hasTargets() {
 		f.drop(roleTargetAmount, roleTargetCurrency)
 	}
 	if f.has(roleAmount) && !f.has(roleGross) && f.has(roleFee) {

@@ -27,8 +27,14 @@ var symbols = func() map[string][]string {
 	return all
 }()
 
+// minorUnits are the hundredths in which shares are quoted. Only their case tells them from a code.
+var minorUnits = map[string]string{"GBp": "GBX", "ZAr": "ZAC"}
+
 // unitKey is the form in which symbols and codes are compared. GnuCash writes CURRENCY::USD.
 func unitKey(unit string) string {
+	if minorUnits[unit] != "" {
+		return unit
+	}
 	key := strings.ToUpper(strings.TrimSuffix(plain(unit), "."))
 	return strings.TrimPrefix(key, "CURRENCY::")
 }
@@ -64,6 +70,10 @@ func (f *File) resolveUnit(unit string) resolved {
 		given = f.titleCurrency
 	}
 	switch {
+	case minorUnits[key] != "":
+		return resolved{cause: fmt.Sprintf("%s is a hundredth of %s: give it a code of its own "+
+			"with a line \"symbol %[1]s %[3]s\" in --rules", key, strings.ToUpper(key),
+			minorUnits[key])}
 	case family == nil && juno.ValidCurrency(key):
 		return resolved{code: key}
 	case family == nil:

@@ -10,6 +10,8 @@
 // A form is decided for a whole column. Where two readings fit, Open fails and names the option
 // that decides. Memory grows by a few words per row; the text of the rows stays on disk.
 //
+// [OpenAll] reads several files or zip archives as one file.
+//
 // [ReadTable] reads a CSV file with any columns by the same rules, for read_csv in SQL.
 //
 // The package knows no ledger: whether accounts exist, and who may post, is for the caller.

@@ -62,7 +62,7 @@ func (f *File) Openings() (all []Opening, err error) {
 		}
 	}
 	for _, b := range f.Balances {
-		if len(f.order)+len(all) == 0 && f.options.account != "" && !f.options.negate {
+		if f.Rows()+len(all) == 0 && f.options.account != "" && !f.options.negate {
 			all = append(all, Opening{
 				Account: f.options.account, Currency: b.Currency, Amount: b.Amount, From: b.Date,
 				Through: b.Date, Derived: !b.Opening,
@@ -79,6 +79,7 @@ func (f *File) Openings() (all []Opening, err error) {
 
 // OtherAmounts returns the sizes of the amounts that the row of an entry has in ignored columns.
 func (f *File) OtherAmounts(e *Entry) (all []juno.Amount, err error) {
+	f, e = f.local(e)
 	var r row
 	if err := f.rows.read(e.DateCell.row, &r); err != nil {
 		return nil, err

@@ -20,13 +20,17 @@ type File struct {
 	Shape Shape
 	// Transfers says that a payment list names sources and targets, not debits and credits.
 	Transfers bool
-	// Skipped counts the rows that their status excludes.
+	// Skipped counts the rows that their status or a rule excludes.
 	Skipped int
 	// Notes say what the file has and the entries have not: skipped rows, an opening balance.
 	Notes []string
-	// Doubt names an ignored column of a statement that may change its amounts. The caller decides
-	// whether that refuses the file, because it depends on what the books have.
+	// Doubt names what may make the amounts of a statement wrong: an ignored column, or a
+	// contradiction of its signs. The caller decides whether that refuses the file, because it
+	// depends on what the books have.
 	Doubt error
+	// LiabilityDoubt is a Doubt if the ledger has the account as a liability, although its name
+	// does not say so.
+	LiabilityDoubt error
 	// SkippedIDs are the skipped rows with an id that no posted row has.
 	SkippedIDs []SkippedID
 	// Exported says that the file has the postings of a ledger, as juno export writes them.
@@ -39,12 +43,21 @@ type File struct {
 	// BankAccount is the bank's number for the account, in capitals and without blanks, or "". Each
 	// format has its own spelling, such as an IBAN in camt and BANK/NUMBER in MT940.
 	BankAccount string
+	// Prices are those of a journal, in its order.
+	Prices []Price
+	// HasAssignments says that some entry has Assignments.
+	HasAssignments bool
+	// ComputesCosts says that --round-costs may change an amount.
+	ComputesCosts bool
 	// Digest is the SHA-256 of the file's bytes, hexadecimal.
 	Digest string
 
 	options Options
 	source  *source
 	rows    spool
+
+	name  string  // if it is one of several files
+	parts []*part // if it is made of several; it has no rows of its own then
 
 	format     string
 	workbook   bool
@@ -86,9 +99,10 @@ type File struct {
 	// feesElsewhere has the rows whose fee is one of feeRows.
 	feeRows, feesElsewhere map[int]bool
 
-	chains    []chain // the balances that were checked
-	owed      bool    // they rise with money that goes out
-	prepended []Entry
+	chains     []chain // the balances that were checked
+	owed       bool    // they rise with money that goes out
+	prepended  []Entry
+	signsGiven bool // the user has said that positive amounts come in
 
 	kinds       []rowKind // of each row
 	order       []int32   // the rows of data, as they are posted
@@ -145,15 +159,40 @@ func Read(ctx context.Context, r io.Reader, options Options) (*File, error) {
 }
 
 func read(ctx context.Context, data *io.SectionReader, options Options) (*File, error) {
+	if archive := openArchive(data); archive != nil {
+		var all members
+		if err := all.addArchive(archive, ""); err != nil {
+			return nil, err
+		}
+		return all.read(ctx, options)
+	}
+	return readOne(ctx, data, options)
+}
+
+func readOne(ctx context.Context, data *io.SectionReader, options Options) (*File, error) {
+	f := newFile(ctx, options)
+	return f.settle(func() error {
+		if err := f.decode(data); err != nil {
+			return err
+		}
+		return f.hash(data)
+	})
+}
+
+func newFile(ctx context.Context, options Options) *File {
 	f := &File{options: options, rows: spool{ctx: ctx}, headWidths: map[int]int{}, key: noColumn}
 	f.labels, f.stated, f.openings = map[int]label{}, map[int]amount{}, map[int]bool{}
-	f.paymentColumn = noColumn
+	f.paymentColumn, f.signsGiven = noColumn, options.unmarked == "in"
 	f.accountKinds, f.repeatedIDs = map[string]string{}, map[string]bool{}
+	return f
+}
+
+// settle decides how to read the rows with which fill fills the spool.
+func (f *File) settle(fill func() error) (*File, error) {
 	for _, step := range []func() error{
-		func() error { return f.decode(data) },
-		func() error { return f.hash(data) },
-		f.findLayout, f.findExport, f.findPaymentIDs, f.classifyRows, f.vetReading, f.adoptBalance,
-		f.surveyIDs, f.listOtherWordings,
+		fill, f.finishRows, f.findLayout, f.alignRows, f.findExport, f.findPaymentIDs,
+		f.classifyRows, f.vetReading, f.adoptBalance, f.findContradictions, f.surveyIDs,
+		f.listOtherWordings,
 	} {
 		if err := step(); err != nil {
 			return nil, cmp.Or(f.Close(), err)
@@ -197,15 +236,31 @@ func (f *File) decode(data *io.SectionReader) error {
 	if err != nil {
 		return err
 	}
+	return f.noteEncoding(f.decoded)
+}
+
+func (f *File) finishRows() error {
 	f.kinds = make([]rowKind, f.rows.count())
 	return f.rows.finish()
 }
 
 // Close removes the spool.
-func (f *File) Close() error { return f.rows.reset() }
+func (f *File) Close() error {
+	err := f.rows.reset()
+	for _, p := range f.parts {
+		err = errors.Join(err, p.Close())
+	}
+	return err
+}
 
 // Rows returns the number of rows that are posted.
-func (f *File) Rows() int { return len(f.order) }
+func (f *File) Rows() int {
+	n := len(f.order)
+	for _, p := range f.parts {
+		n += p.Rows()
+	}
+	return n
+}
 
 // PaymentRule returns "books" or "wallets" if an option says what a payment list means.
 func (f *File) PaymentRule() string { return f.options.payments }
@@ -216,6 +271,9 @@ func (f *File) note(format string, args ...any) {
 
 // Interpretation describes how the file is read, one fact in each pair of a name and a text.
 func (f *File) Interpretation() [][2]string {
+	if f.parts != nil {
+		return f.interpretParts()
+	}
 	shape := string(f.Shape)
 	if f.Shape == Statement && f.options.account != "" {
 		shape += " of " + f.options.account

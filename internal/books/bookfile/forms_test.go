@@ -94,6 +94,10 @@ func TestEncodingsAndLineEnds(t *testing.T) {
 			if name == "macintosh" && strings.Contains(got, "give --encoding") {
 				got = describe(t, data, bank+"; encoding macintosh")
 			}
+			got, note, _ := strings.Cut(got, "note: ")
+			if strings.Contains(note, `gives "Grüße", "Café", "€"`) != (name == "1252") {
+				t.Errorf("%s has the note %q", name, note)
+			}
 			if got != want {
 				t.Errorf("%s, %q: %s", name, end, got)
 			}

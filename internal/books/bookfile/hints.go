@@ -51,6 +51,7 @@ var (
 		histórico, concept, közlemény, açıklama, описание, назначение, 摘要`))
 	cardStems = stems(keywords(`card, cards, creditcard, mastercard, cc, visa, amex, karte, carte,
 		carta, tarjeta, kaart`))
+	debtStems      = stems(keywords(`owed, owing, due, outstanding, debt, schuld, dette, deuda`))
 	repaymentStems = stems(keywords(`payment, pymt, pmt, autopay, thank, refund, credit, cashback,
 		transfer, zahlung, ausgleich, gutschrift, lastschrift, erstattung, paiement, règlement,
 		remboursement, pago, abono, betaling, aflossing`))
@@ -69,6 +70,8 @@ var (
 		positive, einzahlung, einnahmen, eingehend, entrada, entrata, accredito, avere, receita,
 		inn, ind, insättning, inntekt, uznanie, wpłata, příjem, bevétel, jóváírás, alacak, gelir,
 		доход, приход, кредит, 收入, 入金, 입금`)
+	// purchaseWords are types of rows that nearly always go out.
+	purchaseWords = keywords(`purchase, pos, atm, kauf, einkauf, achat, compra, aankoop`)
 	// spendingWords are categories, which an account that receives money for them has too.
 	spendingWords = keywords(`expenses, expenditure, spend, spending, ausgaben`)
 	answerWords   = keywords(`y, n, j, no, ja, si, yes, true, false`)

@@ -35,9 +35,10 @@ func (f *File) isUsed(i int) bool {
 		return f.Shape == Journal
 	case roleCounterAccount, roleSubaccount:
 		return f.Shape == Statement
-	case roleSource, roleTarget, roleDebitAccount, roleCreditAccount, roleTargetAmount,
-		roleTargetCurrency:
+	case roleSource, roleTarget, roleDebitAccount, roleCreditAccount:
 		return f.Shape == Payments
+	case roleTargetAmount, roleTargetCurrency:
+		return f.Shape == Payments || f.Shape == Statement && f.hasTargets()
 	}
 	return true
 }
@@ -51,6 +52,14 @@ func (f *File) isUndecided(i int) bool {
 // Ignored names the columns that are not used, and says which of them hold text.
 func (f *File) Ignored() string {
 	var all []string
+	for _, p := range f.parts {
+		if names := p.Ignored(); names != "" && !slices.Contains(all, names) {
+			all = append(all, names)
+		}
+	}
+	if f.parts != nil {
+		return strings.Join(all, "; ")
+	}
 	for i, c := range f.columns {
 		if f.isUsed(i) || c.name == "" && c.profile.filled == 0 && c.role == roleNone {
 			continue

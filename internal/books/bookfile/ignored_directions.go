@@ -30,6 +30,9 @@ func (f *File) direction(cell string) side {
 		if s := f.options.directions[directionKey(cell)]; s != noSide {
 			return s
 		}
+		if f.Shape == Statement && f.hasTargets() && isExchangeMark(cell) {
+			return debitSide
+		}
 		if kreditWords[fold(cell)] {
 			return creditSide
 		}
@@ -269,12 +272,13 @@ func (f *File) vetCard() error {
 	inDebt := func(c chain) bool { return c.opening.Sign() < 0 }
 	if f.Shape != Statement || !card && kind != "liability" || f.has(roleDirection) ||
 		f.has(roleDebit) || f.has(roleCredit) || f.options.negate || f.options.unmarked != "" ||
-		f.owed || slices.ContainsFunc(f.chains, inDebt) {
+		f.owed || f.options.positiveBalance == balanceCredit ||
+		slices.ContainsFunc(f.chains, inDebt) {
 		return nil
 	}
 	column := f.at[f.mainAmount()]
 	if c := &f.columns[column].numbers; c.signed() || c.positive == 0 {
-		if card && c.positive > c.negative && c.sides == [len(c.sides)]int{} {
+		if c.positive > c.negative && c.sides == [len(c.sides)]int{} {
 			f.note("most amounts are positive, and are posted as repayments of %s; give --negate "+
 				"if they are charges", account)
 		}

@@ -11,7 +11,7 @@ import (
 // cost of being folded.
 var labelStarts = func() map[[3]byte]bool {
 	all := map[[3]byte]bool{}
-	for _, names := range []map[string]bool{openingWords, closingWords} {
+	for _, names := range []map[string]bool{openingWords, closingWords, dayBalanceWords} {
 		for name := range names {
 			all[[3]byte{name[0], name[1], name[2]}] = true
 		}
@@ -23,6 +23,7 @@ var labelStarts = func() map[[3]byte]bool {
 type label struct {
 	kind   rowKind
 	column int
+	daily  bool // it names the balance of a day, as no shop does
 }
 
 // balanceLabel finds a text that is the name of a balance, with at most a date after it.
@@ -39,9 +40,9 @@ func (f *File) balanceLabel(r *row) (label, bool) {
 			}
 			switch name := fold(strings.Join(all[:n], "")); {
 			case openingWords[name]:
-				return label{openingRow, f.at[of]}, true
-			case closingWords[name]:
-				return label{closingRow, f.at[of]}, true
+				return label{openingRow, f.at[of], false}, true
+			case closingWords[name], dayBalanceWords[name]:
+				return label{closingRow, f.at[of], dayBalanceWords[name]}, true
 			}
 		}
 	}
@@ -175,11 +176,13 @@ func (f *File) settleLabel(
 	case opens:
 		f.kinds[r.index], f.stated[r.index] = openingRow, stated
 		f.note("line %d is not posted: it is the opening balance; --post-opening posts it", r.line)
-	case fits && sure && atBreak:
+	case fits && (sure && atBreak || l.daily):
 		f.note("line %d is not posted: it is a balance, and agrees with the rows", r.line)
 	case f.options.balanceRows == "post":
 		f.kinds[r.index] = dataRow
 		return false, nil
+	case l.daily && !b.known:
+		f.note("line %d is not posted: it is the balance of its day", r.line)
 	case f.options.balanceRows == "skip":
 		f.note("line %d is not posted: --balance-rows skips it", r.line)
 		return true, nil

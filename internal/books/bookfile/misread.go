@@ -9,6 +9,7 @@ import (
 
 // Misread returns the references under which release eb8a9c4 may have imported an entry wrongly.
 func (f *File) Misread(e *Entry) ([]string, error) {
+	f, e = f.local(e)
 	if f.Exported || !e.Derived {
 		return nil, nil
 	}
@@ -23,6 +24,7 @@ func (f *File) Misread(e *Entry) ([]string, error) {
 // Exchanged returns the derived reference that a statement's entry has if its day and its month
 // were read the other way round, or "" if its date has no such reading.
 func (f *File) Exchanged(e *Entry) (string, error) {
+	f, e = f.local(e)
 	if f.Shape != Statement || f.dates.order == ymd || e.Date%100 > 12 {
 		return "", nil
 	}

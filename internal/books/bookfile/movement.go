@@ -76,9 +76,10 @@ func (f *File) directedAmount(r *row, of role) (amount, error) {
 		case s == noSide && !signed:
 			err = f.fault(r, f.at[roleDirection], "not a direction, such as debit or credit: "+
 				"give its meaning with --directions")
-		case s != noSide && signed && f.lowers(s) != (a.Sign() < 0):
+		case s != noSide && signed && f.lowers(s) != (a.Sign() < 0) && !f.options.negate:
 			err = f.fault(r, a.column, "the sign contradicts the direction %.20q: ignore one of "+
-				"them with --columns", r.text(f.at[roleDirection]))
+				"them with --columns, or give --negate if every sign is reversed",
+				r.text(f.at[roleDirection]))
 		case !signed && f.lowers(s):
 			a.Amount = a.Neg()
 		}

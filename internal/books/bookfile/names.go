@@ -60,7 +60,8 @@ var headerNames = [roles]string{
 		fecha de operación, f operación, transactiedatum, belegdatum, umsatztag, buchung,
 		ecriture date, date time, datetime, timestamp, created, created at, created date,
 		payment date, effective date, day, started date, value date, wertstellung, valutadatum,
-		wertstellungsdatum, date de valeur, date valeur, fecha valor, f valor, rentedatum`,
+		wertstellungsdatum, date de valeur, date valeur, fecha valor, f valor, rentedatum,
+		finished on`,
 	roleAmount: `value num, amount, betrag, montant, importe, bedrag, transaction amount, umsatz,
 		amount num, amt, monto, transactiebedrag, buchungsbetrag, source amount, sum, summe, value,
 		wert, somme, cantidad, valor`,
@@ -208,6 +209,9 @@ var (
 		new balance, balance carried forward, carried forward, endsaldo, endbestand, schlusssaldo,
 		neuer kontostand, neuer saldo, solde final, nouveau solde, saldo final, eindsaldo,
 		nieuw saldo, saldo finale, saldo końcowe, utgående saldo, likutis pabaigai`)
+	dayBalanceWords = keywords(`daily balance, day end balance, eod balance, tagessaldo,
+		tagesendsaldo, solde du jour, saldo del día, saldo do dia, saldo dia, saldo diario,
+		dagsaldo`)
 	// A balance of which the file does not say when it was.
 	balanceWords = keywords(`balance, current balance, available balance, saldo, kontostand, solde`)
 	asOfWords    = keywords(`as, at, on, vom, am, zum, per, au, le, al, a, en, op`)

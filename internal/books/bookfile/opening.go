@@ -15,15 +15,16 @@ func (f *File) ImpliedOpenings() (all []Entry, err error) {
 			continue
 		}
 		var r row
-		if err := f.rows.read(c.first, &r); err != nil {
+		part, index := f.partOf(c.first)
+		if err := part.rows.read(index, &r); err != nil {
 			return nil, err
 		}
 		const memo = "Opening balance"
 		b := builder{File: f, id: "opening " + c.currency, cells: []string{memo}}
-		at := r.cell(f.at[roleBalance])
+		at := Cell{c.first, part.at[roleBalance]}
 		b.entry = Entry{
-			Date: f.date(&r), Memo: memo, described: len(memo), opening: b.id, Occurrence: 1,
-			DateCell: r.cell(f.at[roleDate]), ReferenceCell: at,
+			Date: part.date(&r), Memo: memo, described: len(memo), opening: b.id, Occurrence: 1,
+			DateCell: Cell{c.first, part.at[roleDate]}, ReferenceCell: at,
 		}
 		if b.moved.gross.Amount = c.opening; f.owed {
 			b.moved.gross.Amount = c.opening.Neg()

@@ -26,6 +26,10 @@ type Options struct {
 	balance   *juno.Amount // of the statement, at the end of balanceOn
 	balanceOn Date
 
+	positiveBalance         string
+	skipVirtual, roundCosts bool
+	skips                   []*regexp.Regexp
+
 	currency    string
 	dateOrder   string
 	decimal     string
@@ -47,7 +51,7 @@ type Options struct {
 // Account returns the account that a statement is of.
 func (o *Options) Account() string { return o.account }
 
-// Set sets the option that a flag or a line of a rules file names. The options match, when,
+// Set sets the option that a flag or a line of a rules file names. The options match, when, skip,
 // subaccount, symbol, post-status and skip-status add to their earlier values; the others replace
 // them.
 func (o *Options) Set(name, value string) (err error) {
@@ -90,6 +94,12 @@ func (o *Options) Set(name, value string) (err error) {
 			o.statuses = map[string]bool{}
 		}
 		o.statuses[fold(value)] = name == "post-status"
+	case "skip":
+		err = o.addSkip(value)
+	case "skip-virtual":
+		o.skipVirtual, err = Switch(value)
+	case "round-costs":
+		o.roundCosts, err = Switch(value)
 	case "match":
 		err = o.addMatch(value)
 	case "when":
@@ -117,6 +127,8 @@ func (o *Options) setBalances(name, value string) (err error) {
 			return errors.New("want a number such as 1250.40, or -1250.40 for a debt")
 		}
 		o.balance = &a
+	case "positive-balance":
+		o.positiveBalance, err = oneOf(value, balanceOwed, balanceCredit)
 	case "on":
 		day, err := time.Parse(time.DateOnly, value)
 		if err != nil {
@@ -240,7 +252,7 @@ func refuseComment(name, value string) error {
 	if name == "match" || name == "when" || name == "subaccount" {
 		_, value, _ = strings.Cut(value, "->")
 	}
-	if name == "columns" || !lateComment.MatchString(value) {
+	if name == "columns" || name == "skip" || !lateComment.MatchString(value) {
 		return nil
 	}
 	return errors.New("a comment needs a line of its own, and a name with # needs quotation marks")

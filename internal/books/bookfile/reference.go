@@ -88,6 +88,7 @@ func (f *File) surveyIDs() error {
 		return nil
 	})
 	identifies := unique || f.has(roleID)
+	numbers = numbers && (f.source == nil || !f.source.bank) // a bank's format has no row numbers
 	f.rowNumbers = identifies && numbers && low >= 0 && low <= 1 && high < low+len(seen)
 	f.uniqueIDs = identifies && !f.rowNumbers
 	if err != nil || f.Skipped == 0 || !f.uniqueIDs {
@@ -218,14 +219,17 @@ func (h *hasher) text(s string) {
 // the first error, which is an [*Error] if the file is at fault. The entry and its slices are
 // reused, and its strings share memory with other rows: clone what is kept.
 func (f *File) Each(visit func(*Entry) error) error {
-	var h hasher
-	counter := occurrenceCounter{byDate: f.byDate, seen: map[uint64]uint32{}}
-	repeats := map[string]int{}
 	for i := range f.prepended {
 		if err := visit(new(f.prepended[i].Clone())); err != nil {
 			return err
 		}
 	}
+	if f.parts != nil {
+		return f.eachOfParts(visit)
+	}
+	var h hasher
+	counter := occurrenceCounter{byDate: f.byDate, seen: map[uint64]uint32{}}
+	repeats := map[string]int{}
 	err := f.build(func(b *builder) error {
 		e, content := &b.entry, h.content(b)
 		if counter.entries++; !f.counted {

@@ -71,6 +71,25 @@ func (o *Options) addMatch(value string) error {
 	return err
 }
 
+func (o *Options) addSkip(value string) error {
+	pattern, err := compilePattern(value)
+	switch {
+	case err != nil:
+		return err
+	case pattern.MatchString("") || allDigits(value): // in hledger's rules, a number counts lines
+		return errors.New("want a pattern for the text of the rows to leave out")
+	}
+	o.skips = append(o.skips, pattern)
+	return nil
+}
+
+// skipsRow reports whether a line "skip" of the rules matches a cell of a row.
+func (o *Options) skipsRow(r *row) bool {
+	return slices.ContainsFunc(o.skips, func(pattern *regexp.Regexp) bool {
+		return slices.ContainsFunc(r.cells, pattern.MatchString)
+	})
+}
+
 func (o *Options) addWhen(value string) error {
 	left, right, err := cutArrow(value, "CONDITION")
 	if err != nil {

@@ -28,10 +28,12 @@ type source struct {
 	fields  []field
 	records []record // of each row
 
+	format   bankfile.Format
 	bank     bool
 	proven   bool // balances confirm that every row moved its money
 	late     bool // see bankfile.Account.Late
 	batches  bool // see bankfile.File.Batches
+	card     bool // see bankfile.Account.Card
 	exported bool
 	scales   map[string]string
 }
@@ -44,41 +46,52 @@ type field struct {
 
 // record is what a row has beside its cells.
 type record struct {
-	number    int    // of a bank's transaction
-	file      string // that a journal includes
-	tags      []Tag
-	batch     Batch
-	statement *BankStatement
-	parts     [][]string // the cells of the other sides of a split row
+	number      int    // of a bank's transaction
+	file        string // that a journal includes, or one of several that are joined
+	tags        []Tag
+	batch       Batch
+	statement   *BankStatement
+	assignments []Assignment
+	parts       [][]string // the cells of the other sides of a split row
 }
 
-// readSource fills the spool from a file that is no table, and reports whether it is one.
-func (f *File) readSource(data *io.SectionReader) (bool, error) {
+// sniff returns the beginning of a text, or "" for any other file.
+func (o *Options) sniff(data *io.SectionReader) (string, error) {
 	// A beginning that is cut within a character has no encoding, but still shows its format.
-	start, _ := f.options.detectText(io.NewSectionReader(data, 0, min(data.Size(), sniffBytes)),
-		f.options.encoding)
+	start, _ := o.detectText(io.NewSectionReader(data, 0, min(data.Size(), sniffBytes)), o.encoding)
 	if start == nil || isZip(data) {
-		return false, nil
+		return "", nil
 	}
 	sniffed, err := io.ReadAll(start.open())
 	head := string(sniffed)
 	if end := strings.LastIndexByte(head, '\n'); data.Size() > sniffBytes && end > sniffBytes/2 {
 		head = head[:end]
 	}
-	format, isBank := bankfile.Detect(head)
-	if err != nil || !isBank && (f.options.positional() || !plaintext.Detect(head)) {
+	return head, err
+}
+
+// readSource fills the spool from a file that is no table, and reports whether it is one.
+func (f *File) readSource(data *io.SectionReader) (bool, error) {
+	head, err := f.options.sniff(data)
+	if err != nil {
 		return false, err
 	}
+	if format, ok := bankfile.Detect(head); ok {
+		file, err := f.parseBank(format, data, head)
+		if err != nil {
+			return true, err
+		}
+		return true, f.readBank(file)
+	}
+	if f.options.positional() || !plaintext.Detect(head) {
+		return false, nil
+	}
 	left := int64(sourceBytesMax)
-	text, encoding, err := f.loadText(data, bankfile.DeclaredEncoding(head), &left)
-	if f.source = new(source); err != nil {
+	text, encoding, err := f.loadText(data, "", &left)
+	if err != nil {
 		return true, err
 	}
-	if isBank {
-		f.format = format.Name + " in " + encoding
-		return true, f.readBank(format, text)
-	}
-	f.format = "journal of Ledger or hledger in " + encoding
+	f.source, f.format = new(source), "journal of Ledger or hledger in "+encoding
 	return true, f.readJournal(text, &left)
 }
 
@@ -108,6 +121,9 @@ func (f *File) loadText(
 		t, err = f.options.detectText(data, declared)
 	}
 	if err != nil {
+		return "", "", err
+	}
+	if err := f.noteEncoding(t); err != nil {
 		return "", "", err
 	}
 	var b strings.Builder
@@ -198,7 +214,7 @@ func (s *source) locate(e *Error, r record) {
 	}
 	switch e.Column = 0; {
 	case r.file != "":
-		e.Within = " of " + r.file
+		e.File = r.file
 	case r.number > 0:
 		e.Within = fmt.Sprintf(", transaction %d", r.number)
 	}
@@ -210,6 +226,7 @@ func (b *builder) withRecord(add func(*row) error) func(*row) error {
 	b.visit = func(b *builder) error {
 		first := &b.source.records[b.indexes[0]]
 		b.entry.Batch, b.entry.Statement = first.batch, first.statement
+		b.entry.Assignments = first.assignments
 		for _, tag := range first.tags {
 			named := func(t Tag) bool { return t.Name == tag.Name }
 			b.entry.Tags = append(slices.DeleteFunc(b.entry.Tags, named), tag)

@@ -3,6 +3,7 @@ package bookfile
 import (
 	"cmp"
 	"errors"
+	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -78,35 +79,58 @@ func bankValues(r *bankfile.Row, loose bool) []string {
 // exactCell returns the cell of an amount that no option reads in another way.
 func exactCell(a juno.Amount) string { return typedMark + a.String() }
 
-func (f *File) readBank(format bankfile.Format, text string) error {
+// parseBank reads the statements of a file that begins with head.
+func (f *File) parseBank(
+	format bankfile.Format, data *io.SectionReader, head string,
+) (*bankfile.File, error) {
+	left := int64(sourceBytesMax)
+	text, encoding, err := f.loadText(data, bankfile.DeclaredEncoding(head), &left)
+	if err != nil {
+		return nil, err
+	}
+	f.source, f.format = &source{format: format}, format.Name+" in "+encoding
 	o := &f.options
 	options := bankfile.Options{
-		Decimal: o.decimal, Unmarked: o.unmarked,
+		Decimal: o.decimal, Unmarked: o.unmarked, Outgoing: map[string]bool{},
 		IgnoreBalances: o.ignores("balance"), IgnoreCurrency: o.ignores("currency"),
+		Owed: o.positiveBalance == balanceOwed,
+	}
+	for value, s := range o.directions {
+		options.Outgoing[value] = s == debitSide
 	}
 	if o.negate {
 		options.Unmarked = cmp.Or(o.unmarked, "in")
 	}
 	file, err := format.Read(text, options)
-	var account *bankfile.Account
-	if err == nil {
-		account, err = file.Select(o.bankAccount)
-	}
+	return file, bankFault(err)
+}
+
+func bankFault(err error) error {
 	if fault, ok := errors.AsType[*bankfile.Error](err); ok {
-		return &Error{Line: fault.Line, Cause: fault.Cause}
+		return &Error{Line: fault.Line, File: fault.File, Cause: fault.Cause}
 	}
+	return err
+}
+
+// readBank fills the spool with the rows of one account.
+func (f *File) readBank(file *bankfile.File) error {
+	o := &f.options
+	account, err := file.Select(o.bankAccount)
 	if err != nil {
-		return err
+		return bankFault(err)
 	}
 	if !file.Loose { // the reader has given every amount its sign
-		o.unmarked = "in"
+		if o.unmarked == "out" {
+			o.directions = nil
+		}
+		o.unmarked, f.BankAccount = "in", bankfile.AccountKey(account.Name)
 	}
 	if account.Name != "" {
 		f.format += ", of the account " + strconv.Quote(account.Name)
 	}
-	f.Notes, f.source.bank, f.source.proven = file.Notes, true, account.Proven
+	f.Notes = append(f.Notes, file.Notes...)
+	f.source.bank, f.source.proven, f.source.card = true, account.Proven, account.Card
 	f.source.batches, f.source.late = file.Batches, account.Late
-	f.BankAccount = bankfile.AccountKey(account.Name)
 	f.noteBalances(account)
 	return f.addBankRows(account.Rows, file.Loose)
 }
@@ -114,7 +138,7 @@ func (f *File) readBank(format bankfile.Format, text string) error {
 // noteBalances keeps the stated balances. With --negate, a balance that no rows confirm can have
 // either sign.
 func (f *File) noteBalances(account *bankfile.Account) {
-	ignored := f.options.negate && !account.Proven
+	ignored := f.options.negate && !account.Proven && f.options.positiveBalance == ""
 	keep := func(b *bankfile.Balance) *StatedBalance {
 		if b == nil || ignored {
 			return nil
@@ -164,7 +188,7 @@ func (f *File) addBankRows(rows []bankfile.Row, loose bool) error {
 }
 
 func (t *sourceTable) recordOf(r *bankfile.Row) record {
-	all := record{number: r.Number, batch: r.Batch}
+	all := record{number: r.Number, file: r.File, batch: r.Batch}
 	if len(t.Statements) > 0 {
 		all.statement = t.Statements[r.Statement]
 	}

@@ -38,6 +38,10 @@ func (f *File) readJournal(text string, left *int64) error {
 		return errors.New("the file is a journal, which names its accounts: leave out --account")
 	}
 	options := plaintext.Options{Decimal: f.options.decimal, Name: filepath.Base(f.options.path)}
+	options.SkipVirtual = f.options.skipVirtual
+	if f.options.roundCosts {
+		options.Places = f.placesOf
+	}
 	if f.options.path != "" {
 		// A root refuses the paths and the symbolic links that lead out of it.
 		root, err := os.OpenRoot(filepath.Dir(f.options.path))
@@ -52,13 +56,16 @@ func (f *File) readJournal(text string, left *int64) error {
 	if err != nil {
 		return err
 	}
-	if f.Notes = j.Notes; j.Assertions > 0 {
+	f.Notes, f.ComputesCosts = append(f.Notes, j.Notes...), j.ComputesCosts
+	if j.Assertions > 0 {
 		f.checked = append(f.checked, "balance assertions")
 	}
 	exported := slices.ContainsFunc(j.Transactions, isExported)
 	if exported {
 		f.adoptCurrencies(j)
 	}
+	f.addPrices(j.Prices)
+	f.noteMergedCommodities(j)
 	// An entry's reference is the last field, which only an export has.
 	t, err := f.newTable(journalFields, func(i int) bool {
 		return exported || i < len(journalFields)-1
@@ -116,6 +123,7 @@ func (t *sourceTable) addTransaction(j *plaintext.Journal, n int, places map[str
 			"give --conversion-account, such as equity:conversion"}
 	}
 	label, reference, r := strconv.Itoa(n+1), "", record{file: x.File}
+	r.assignments = t.assignmentsOf(x)
 	exported := isExported(*x)
 	if exported {
 		var index string

@@ -31,8 +31,9 @@ func (f *File) adoptBalance() error {
 		return nil
 	}
 	for i := range f.chains {
-		f.chains[i].derived = f.source != nil && !f.source.proven &&
-			len(f.stated)+len(f.openings) == 0
+		if f.source != nil && !f.source.proven && len(f.stated)+len(f.openings) == 0 {
+			f.chains[i].derived = true
+		}
 	}
 	b, err := f.findLoneBalance()
 	if err == nil && b != nil && f.chains == nil {
@@ -61,7 +62,9 @@ func (f *File) adoptBalanceWithoutRows() error {
 // openBy derives the opening balance of a chain, or compares b with the one that it has.
 func (f *File) openBy(c *chain, b *loneBalance) error {
 	opening, given := b.Amount, f.options.balance != nil
+	var lastDay Date
 	err := f.eachRow(func(r *row) error {
+		lastDay = max(lastDay, f.date(r))
 		m, err := f.movement(r)
 		if b.Date == 0 || f.date(r) <= b.Date {
 			opening = minus(opening, m.net())
@@ -82,9 +85,10 @@ func (f *File) openBy(c *chain, b *loneBalance) error {
 		return fmt.Errorf("--balance differs by %s from the balance that the file has for that "+
 			"day: correct it, or leave it out", Money(minus(opening, c.opening).Abs(), c.currency))
 	}
-	if c.late && f.options.postOpening {
+	if c.late && f.options.postOpening && len(f.openings) == 0 {
 		f.note("the balance on line %d may include later rows, so no opening balance follows from "+
-			"it; if it includes none, give --balance %s", b.Line, b.Amount)
+			"it; if it includes none, give --balance %s --on %s", b.Line, b.Amount,
+			cmp.Or(b.Date, lastDay))
 	}
 	return nil
 }
@@ -95,8 +99,8 @@ func (f *File) findLoneBalance() (*loneBalance, error) {
 		return &loneBalance{StatedBalance{Date: o.balanceOn, Amount: *o.balance}, false}, nil
 	case f.source == nil:
 		return f.findBalanceBesideTable()
-	case f.source.late && len(f.Balances) > 0:
-		return &loneBalance{f.Balances[len(f.Balances)-1], true}, nil
+	case !f.source.proven && len(f.Balances) > 0 && !f.Balances[len(f.Balances)-1].Opening:
+		return &loneBalance{f.Balances[len(f.Balances)-1], f.source.late}, nil
 	}
 	return nil, nil
 }
@@ -159,6 +163,10 @@ func namesBookedBalance(cells []string) bool {
 func (f *File) balanceOfRow(r *row) (StatedBalance, bool) {
 	stated := f.statedBalance(r)
 	b := StatedBalance{Line: r.line, Amount: stated.Amount, Currency: strings.Clone(stated.unit)}
+	if o := &f.options; f.owed || o.positiveBalance == balanceOwed ||
+		o.positiveBalance == "" && o.negate && f.isDebtAccount() && b.Amount.Sign() > 0 {
+		b.Amount = b.Amount.Neg()
+	}
 	for i, cell := range r.cells {
 		// The date can end a label, as in "Balance as of 31 Jan 2026:".
 		for text := strings.TrimSuffix(cell, ":"); text != "" && i != stated.column; {

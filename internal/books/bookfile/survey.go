@@ -3,6 +3,7 @@ package bookfile
 import (
 	"cmp"
 	"hash/maphash"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -49,17 +50,11 @@ func (f *File) survey() error {
 			f.note("line %d is not posted: it is a balance or a count", r.line)
 		}
 		if kind == skippedRow {
-			if f.Skipped++; f.Skipped <= notesMax {
-				status := r.text(f.at[roleStatus])
-				if isPending(r.text(f.at[roleDate])) {
-					status = r.text(f.at[roleDate])
-				}
-				f.note("line %d is skipped: its status is %.40q", r.line, status)
-			}
+			f.noteSkipped(&r)
 		}
 	}
 	if f.Skipped > notesMax {
-		f.note("%d more lines are skipped for their status", f.Skipped-notesMax)
+		f.note("%d more lines are skipped", f.Skipped-notesMax)
 	}
 	if last := f.rows.count() - 1; f.lastRowCut && f.kinds[last] == dataRow {
 		return f.Errorf(Cell{last, noColumn}, "the file ends in the middle of this row")
@@ -82,6 +77,21 @@ func (f *File) survey() error {
 	return nil
 }
 
+func (f *File) noteSkipped(r *row) {
+	f.Skipped++
+	status := r.text(f.at[roleStatus])
+	if isPending(r.text(f.at[roleDate])) {
+		status = r.text(f.at[roleDate])
+	}
+	switch {
+	case f.Skipped > notesMax:
+	case f.options.skipsRow(r):
+		f.note("%s is skipped by a rule", f.placeOf(r))
+	default:
+		f.note("%s is skipped: its status is %.40q", f.placeOf(r), status)
+	}
+}
+
 // refuseUnreadData keeps a file whose columns are misplaced from passing as one without rows.
 func (f *File) refuseUnreadData() error {
 	var r row
@@ -99,6 +109,9 @@ func (f *File) refuseUnreadData() error {
 	return nil
 }
 
+// cardNumber matches the heading of the rows of one card, such as 4111XXXXXXXX1111.
+var cardNumber = regexp.MustCompile(`^\d{4}(?:[ -]?[\dXx*•]){11,15}(?:$|\s)|^\d{4,6} ?[Xx*•]{4}`)
+
 func (f *File) classify(r *row) (rowKind, error) {
 	date := r.raw(f.at[roleDate])
 	_, dated := f.dates.lex(date)
@@ -110,6 +123,10 @@ func (f *File) classify(r *row) (rowKind, error) {
 	}) >= 0
 	account := r.raw(f.at[roleAccount])
 	switch {
+	case f.options.skipsRow(r):
+		return skippedRow, nil
+	case !dated && !money && cardNumber.MatchString(r.text(f.at[roleDate])):
+		return textRow, nil
 	case dated && money:
 	case money && isPending(date):
 		return skippedRow, nil
@@ -155,6 +172,8 @@ func labelKind(cells []string) rowKind {
 		all := words(cell)
 		for n := min(len(all), 3); n > 0; n-- {
 			switch start := fold(strings.Join(all[:n], "")); {
+			case dayBalanceWords[start]:
+				return textRow
 			case openingWords[start]:
 				return openingRow
 			case closingWords[start]:
@@ -189,7 +208,8 @@ func (f *File) surveyData(r *row) error {
 func (f *File) surveyRow(r *row) error {
 	if len(r.cells) > len(f.columns) {
 		return f.fault(r, len(r.cells)-1, "the row has %d cells and the header %d: a cell that "+
-			"contains the separator needs quotation marks", len(r.cells), len(f.columns))
+			"contains the separator needs quotation marks%s", len(r.cells), len(f.columns),
+			f.furtherTextsHint(r))
 	}
 	cell := r.raw(f.at[roleDate])
 	if d, ok := f.dates.lex(cell); ok {
@@ -364,7 +384,10 @@ func (f *File) decideShape(keys *keySurvey) error {
 			f.columns[at.column].name+"=subaccount")
 	default:
 		f.Shape = Statement
-		f.drop(roleAccount, roleEntry, roleSource, roleTarget, roleTargetAmount, roleTargetCurrency)
+		f.drop(roleAccount, roleEntry, roleSource, roleTarget)
+		if !f.hasTargets() {
+			f.drop(roleTargetAmount, roleTargetCurrency)
+		}
 	}
 	f.listTexts()
 	return nil

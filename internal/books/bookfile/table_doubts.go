@@ -1,12 +1,9 @@
 package bookfile
 
 import (
-	"fmt"
-	"io"
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 )
 
 // These files are valid CSV, and are read as they are. But a sum or a join over them is probably
@@ -41,32 +38,14 @@ func (t *tableReader) noteDoubts() error {
 	return t.noteGuessedEncoding()
 }
 
-// sampleWordsMax is how many words the warning about an encoding shows.
-const sampleWordsMax = 8
-
-// noteGuessedEncoding shows words that a wrong guess would have changed. Each has a character that
-// the earlier ones lack, because two encodings may differ in only a few.
 func (t *tableReader) noteGuessedEncoding() error {
-	if !t.decoded.guessed {
-		return nil
-	}
-	text, err := io.ReadAll(t.decoded.open())
-	if err != nil {
+	sample, err := t.decoded.guessedWords()
+	if sample == "" {
 		return err
-	}
-	var sample []string
-	shown := ""
-	isNew := func(r rune) bool { return r > unicode.MaxASCII && !strings.ContainsRune(shown, r) }
-	endsWord := func(r rune) bool { return r <= unicode.MaxASCII && !unicode.IsLetter(r) }
-	for word := range strings.FieldsFuncSeq(string(text), endsWord) {
-		if len(sample) < sampleWordsMax && strings.ContainsFunc(word, isNew) {
-			sample = append(sample, fmt.Sprintf("%.40q", word))
-			shown += sample[len(sample)-1]
-		}
 	}
 	t.note("the file is not Unicode, and is read as %s, which gives %s; confirm that with "+
 		"encoding => '%s', or give another, such as 'macintosh' or 'windows-1250'",
-		t.decoded.name, strings.Join(sample, ", "), strings.ToLower(t.decoded.name))
+		t.decoded.name, sample, strings.ToLower(t.decoded.name))
 	return nil
 }
 

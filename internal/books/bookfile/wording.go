@@ -111,7 +111,9 @@ func (f *File) adoptTexts() {
 			prose = append(prose, i)
 		}
 	}
-	if f.foundTexts = named; len(named)+len(f.texts) == 0 && f.Shape == Statement {
+	f.foundTexts = named
+	hasText := func(i int) bool { return f.columns[i].profile.filled > 0 || f.columns[i].given }
+	if len(named) == 0 && !slices.ContainsFunc(f.texts, hasText) && f.Shape == Statement {
 		f.foundTexts = prose
 	}
 }
@@ -233,6 +235,7 @@ func (f *File) listOtherWordings() error {
 
 // OtherWordings returns the references that an entry has if other columns describe it.
 func (f *File) OtherWordings(e *Entry) (all []Series, err error) {
+	f, e = f.local(e)
 	if !e.Derived || len(f.otherWordings) == 0 {
 		return nil, nil
 	}

@@ -34,7 +34,8 @@ func copyCellParts(data *io.SectionReader, target string) (_ *cellParts, err err
 		return nil, fmt.Errorf("a workbook's list of parts has at most %d MiB", directoryMax>>20)
 	}
 	if err != nil {
-		return nil, damaged(err)
+		return nil, fmt.Errorf("the zip archive or workbook is damaged (%w): download it again",
+			err)
 	}
 	budget.left = 1 << 62
 	p := &cellParts{all: map[string]*zip.File{}, sheets: map[string]*zip.File{}}
@@ -66,7 +67,7 @@ func partName(part *zip.File) string {
 func (p *cellParts) find() error {
 	const shared = "xl/sharedstrings.xml"
 	if p.all["xl/workbook.xml"] == nil {
-		return errors.New("the file is a zip archive but no xlsx workbook: save it as CSV or xlsx")
+		return errors.New("the file is a document but no xlsx workbook: save it as CSV or xlsx")
 	}
 	var book struct {
 		Sheets []struct {

@@ -53,7 +53,7 @@ func (c *chunk) join(next *chunk) {
 const (
 	creation   = -1 - iota // of a currency or an account
 	move                   // of a known row to other accounts
-	annotation             // links or a tag
+	annotation             // links, a tag or a price
 	record                 // at the head of an atomic batch, or a step of the lease
 )
 
@@ -62,7 +62,7 @@ func (p *Plan) creations() []string { return slices.Concat(p.Currencies, p.Accou
 // commands counts those of the plan, without its records.
 func (p *Plan) commands() int {
 	return len(p.Currencies) + len(p.Accounts) + p.Entries - p.Known + len(p.moves) +
-		len(p.links) + len(p.tags)
+		len(p.links) + len(p.tags) + len(p.Prices)
 }
 
 // Apply creates the missing currencies and accounts and posts the missing entries. progress, which
@@ -131,6 +131,11 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 	}
 	if err := flush(); err != nil {
 		return err
+	}
+	for _, text := range p.Prices {
+		if err := add(text, annotation); err != nil {
+			return err
+		}
 	}
 	if err := p.eachMissing(add); err != nil {
 		return err

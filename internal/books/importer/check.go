@@ -246,9 +246,13 @@ func (c *checker) checkPosting(p *bookfile.Posting) error {
 		}
 	}
 	if scale != anyScale && !p.Amount.HasScale(uint8(scale)) {
-		return c.file.Errorf(p.AmountCell, "%s", refusal(juno.CodeScale,
+		advice := ""
+		if c.file.ComputesCosts {
+			advice = "; if it follows from a cost, write the amount, or give --round-costs"
+		}
+		return c.file.Errorf(p.AmountCell, "%s%s", refusal(juno.CodeScale,
 			fmt.Sprintf("%s has %d decimal places, %s is finer", p.Currency, scale,
-				p.Amount.Abs())))
+				p.Amount.Abs())), advice)
 	}
 	return nil
 }

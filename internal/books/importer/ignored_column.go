@@ -8,11 +8,20 @@ import (
 	"juno"
 )
 
-// judgeIgnoredColumn refuses a statement with an ignored column that may change its amounts, unless
-// its account has imported rows. Release eb8a9c4 ignored such columns, and a bank's recurring
+// judgeIgnoredColumn refuses a statement whose ignored columns or signs are in doubt, unless
+// its account has imported rows. Earlier releases accepted such files, and a bank's recurring
 // download must not stop at its first row with a fee.
 func (c *checker) judgeIgnoredColumn() error {
 	doubt := c.file.Doubt
+	if doubt == nil && c.file.LiabilityDoubt != nil {
+		const query = "SELECT 1 FROM accounts WHERE name = ? AND kind = 'liability'"
+		if err := c.books.each(query, func([]juno.Value) error {
+			doubt = c.file.LiabilityDoubt
+			return nil
+		}, c.account); err != nil {
+			return err
+		}
+	}
 	if doubt == nil || c.options.Strict {
 		return doubt
 	}

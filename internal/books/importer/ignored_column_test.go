@@ -24,3 +24,12 @@ func TestAnIgnoredFeeStopsOnlyTheFirstImportOfAnAccount(t *testing.T) {
 		}
 	}
 }
+
+func TestDebtOfALiabilityByAnyName(t *testing.T) {
+	const card = "date,memo,amount,balance\n2025-03-02,Hotel,100,100\n2025-03-03,Giro,-60,40\n"
+	b := newBench(t)
+	b.do(`Open "2100" kind liability floor none`, `Open "1200" kind asset floor none`)
+	b.want(card, "account 2100; create", "line 2…2100 would be in credit: give --negate")
+	b.want(card, "account 2100; create; negate", "2 added")
+	b.want(card, "account 1200; create", "2 added")
+}

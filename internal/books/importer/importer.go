@@ -42,6 +42,8 @@ type Options struct {
 	As     string // the client that signs
 	Create bool   // missing currencies and accounts
 	DryRun bool
+	// Prices is "all" to set every price of a journal, "none" for none, and empty for the new ones.
+	Prices string
 
 	// Match is "all" to link every row that may be an entry, "none" to link none, and empty to link
 	// those that certainly are.
@@ -79,6 +81,11 @@ func (o *Options) Set(name, value string) (err error) {
 	switch name {
 	case "as":
 		o.As = value
+	case "prices":
+		if value != pricesAll && value != pricesNone {
+			return fmt.Errorf("want %s or %s", pricesAll, pricesNone)
+		}
+		o.Prices = value
 	case "create":
 		o.Create, err = bookfile.Switch(value)
 	case "dry-run":
@@ -123,6 +130,8 @@ type Plan struct {
 	Wallets bool
 	// Currencies and Accounts are the commands that create the missing ones.
 	Currencies, Accounts []string
+	// Prices are the commands that set those of a journal.
+	Prices []string
 	// First holds the commands of the first missing entries.
 	First []string
 	// Notes say what the counts do not, such as which skipped rows the ledger holds.
@@ -174,7 +183,7 @@ func Check(
 		c.checkOptions, c.chooseDirection, c.planOpenings,
 		func() error { return c.readEntries(progress) },
 		c.refuseDoubts, c.compareBalances, c.planLinks, c.planMoves, c.planAccounts, c.planTurn,
-		c.planLease,
+		c.planLease, c.checkAssignments, c.planPrices,
 	} {
 		if err := step(); err != nil {
 			return nil, err

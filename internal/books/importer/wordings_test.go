@@ -64,7 +64,8 @@ func TestImpliedOpeningIsPostedOnce(t *testing.T) {
 	b.want(march, options, "2 added, 0 known")
 	b.want(march, options, "0 added, 2 known")
 	b.want(april, options, "1 added, 0 known")
-	b.want(march, options+"; account liabilities:card; match tea -> x", "2 added")
+	b.want(march, options+"; account liabilities:card; match tea -> x; "+
+		"positive-balance owed", "2 added")
 	b.want(header+"2026-03-05,Tea,-40,140\n2026-03-06,Tea,-5,145\n",
 		options+"; account liabilities:owed", "3 added")
 	got := b.cells("SELECT sum(net_debit) FROM balances('2027-01-01') " +

@@ -20,8 +20,10 @@ type Account struct {
 	Statements []Statement
 	// Proven says that opening and closing balances confirm that every row moved its money.
 	Proven bool
-	// Late says that the last balance is dated after the rows end, so that no row has it.
+	// Late says that the last balance is not that of the end of the rows, so no row has it.
 	Late bool
+	// Card says that the file calls the account a credit card or a credit line.
+	Card bool
 }
 
 // Statement is the head of one statement of an account.
@@ -38,21 +40,21 @@ const hintBalances = "; if the balances are wrong and the rows complete, give --
 
 // Select joins the statements of an account. The name can be empty if the file has only one.
 func (f *File) Select(name string) (*Account, error) {
+	f.noteIgnored()
 	chosen, err := f.choose(name)
 	if err != nil {
 		return nil, err
 	}
-	a := &Account{Name: chosen[0].account, Proven: !f.options.IgnoreBalances}
+	a := &Account{Name: chosen[0].account, Card: chosen[0].card}
 	for _, s := range chosen {
 		if s.refusal != nil {
-			return nil, s.refusal
+			return nil, s.locate(s.refusal)
 		}
 		if f.options.IgnoreBalances {
 			s.opening, s.closing = nil, nil
 		}
-		a.Proven = a.Proven && s.opening != nil && s.closing != nil
 		if err := s.check(); err != nil {
-			return nil, err
+			return nil, s.locate(err)
 		}
 	}
 	if f.Loose {
@@ -67,6 +69,8 @@ func (f *File) Select(name string) (*Account, error) {
 	slices.SortStableFunc(chosen, func(s, t *statement) int {
 		return cmp.Compare(s.end(), t.end())
 	})
+	chosen = f.dropRepeats(f.dropSuperseded(chosen))
+	a.Proven = isProven(chosen)
 	if err := checkSequence(chosen); err != nil {
 		return nil, err
 	}
@@ -74,6 +78,23 @@ func (f *File) Select(name string) (*Account, error) {
 	a.addBalances(chosen)
 	return a, nil
 }
+
+// isProven reports whether every statement has both balances, except for reports after the last.
+func isProven(all []*statement) bool {
+	n := len(all)
+	for n > 1 && all[n-1].interim && all[n-1].closing == nil && all[0].opening != nil &&
+		!slices.ContainsFunc(all[n-1].rows, func(r Row) bool {
+			return r.Currency != all[0].opening.Currency
+		}) {
+		n--
+	}
+	return !slices.ContainsFunc(all[:n], func(s *statement) bool {
+		return s.opening == nil || s.closing == nil
+	})
+}
+
+// OtherAccountError says that a file lacks the account that was asked for.
+type OtherAccountError struct{ error }
 
 func (f *File) choose(name string) (chosen []*statement, err error) {
 	var names []string
@@ -94,9 +115,11 @@ func (f *File) choose(name string) (chosen []*statement, err error) {
 	case len(names) == 0:
 		return nil, errors.New("the file has no statement of a bank account or a card")
 	case !slices.ContainsFunc(f.statements, readable):
-		return nil, f.statements[0].refusal
+		return nil, f.statements[0].locate(f.statements[0].refusal)
 	case len(chosen) == 0:
-		return nil, fmt.Errorf("--bank-account names %q, and the file has %s", name, list)
+		return nil, OtherAccountError{
+			fmt.Errorf("--bank-account names %q, and the file has %s", name, list),
+		}
 	case len(names) == 1:
 	case name == "":
 		return nil, fmt.Errorf("the file has the accounts %s: choose one with --bank-account", list)
@@ -146,17 +169,17 @@ func (s *statement) check() error {
 
 // checkSequence wants each statement to begin where the one before it ended.
 func checkSequence(all []*statement) error {
-	last := map[string]*Balance{}
+	last := map[string]*statement{}
 	for _, s := range all {
-		if o := s.opening; o != nil && last[o.Currency] != nil {
-			if c := last[o.Currency]; !c.Amount.Equal(o.Amount) {
-				return fault(o.Line, "a statement is missing or repeated: this one opens with "+
-					"%s %s, and the one before it closes with %s on line %d%s", o.Amount,
-					o.Currency, c.Amount, c.Line, hintBalances)
-			}
+		if o := s.opening; o != nil && last[o.Currency] != nil && !s.continues(last[o.Currency]) {
+			before := last[o.Currency]
+			place := join(" of ", fmt.Sprint("line ", before.closing.Line), before.file)
+			return s.locate(fault(o.Line, "a statement is missing or repeated: this one opens "+
+				"with %s %s, and the one before it closes with %s on %s%s", o.Amount, o.Currency,
+				before.closing.Amount, place, hintBalances))
 		}
 		if s.closing != nil {
-			last[s.closing.Currency] = s.closing
+			last[s.closing.Currency] = s
 		} else {
 			clear(last)
 		}
@@ -176,7 +199,7 @@ func (a *Account) gather(all []*statement) {
 			}
 		}
 		for i := range s.rows {
-			s.rows[i].Statement = len(a.Statements)
+			s.rows[i].Statement, s.rows[i].File = len(a.Statements), s.file
 		}
 		a.Statements = append(a.Statements, Statement{s.number, s.interim, s.opening, s.closing})
 		a.Rows = append(a.Rows, s.rows...)
@@ -200,9 +223,10 @@ func (a *Account) gather(all []*statement) {
 func (a *Account) addBalances(all []*statement) {
 	if !a.Proven {
 		s := all[len(all)-1]
+		a.Late = true
 		for i := len(a.Rows) - 1; i >= 0 && s.closing != nil; i-- {
 			if r := &a.Rows[i]; !r.Pending && r.Currency == s.closing.Currency {
-				if a.Late = s.late; !s.late && r.Date <= s.closing.Date {
+				if a.Late = s.late || r.Date > s.closing.Date; !a.Late {
 					r.Balance = &s.closing.Amount
 				}
 				break
@@ -212,7 +236,9 @@ func (a *Account) addBalances(all []*statement) {
 	}
 	running := map[string]juno.Amount{}
 	for _, s := range slices.Backward(all) {
-		running[s.opening.Currency] = s.opening.Amount
+		if s.opening != nil {
+			running[s.opening.Currency] = s.opening.Amount
+		}
 	}
 	for i := range a.Rows {
 		if r := &a.Rows[i]; !r.Pending {

@@ -22,20 +22,22 @@ func readCamt(f *File, text string) error {
 	f.Batches = true
 	return eachElement(text, func(e, parent *element) (drop bool, err error) {
 		switch {
-		case e.name == "Ntfctn" || parent.name == "Ntfctn":
-			return false, fault(e.line, "the file is a camt.054 notification, whose entries the "+
-				"statement has too: import the camt.053 or camt.052 file")
 		case e.name == "LastPgInd" && e.text() == "false":
 			c.note("line %d says that the statement continues on another page", e.line)
-		case e.name == "Ntry" && parent.name != "Stmt" && parent.name != "Rpt":
+		case e.name == "Ntry" && !parent.isStatement():
 			return false, fault(e.line, "<Ntry> is outside of a statement")
 		case e.name == "Ntry":
 			return true, cmp.Or(c.open(parent), c.readEntry(e, parent))
-		case e.name == "Stmt" || e.name == "Rpt":
+		case e.isStatement():
 			return true, cmp.Or(c.open(e), c.endStatement(e))
 		}
 		return false, nil
 	})
+}
+
+// isStatement reports a statement (camt.053), a report (camt.052) or a notification (camt.054).
+func (e *element) isStatement() bool {
+	return e.name == "Stmt" || e.name == "Rpt" || e.name == "Ntfctn"
 }
 
 func (c *camtReader) open(e *element) (err error) {
@@ -50,7 +52,7 @@ func (c *camtReader) endStatement(e *element) error {
 	c.statement, c.entries, c.booked = nil, 0, 0
 	s.account = e.get("Acct/Id/IBAN", "Acct/Id/Othr/Id")
 	s.number, s.interim = e.get("ElctrncSeqNb", "LglSeqNb"), e.name != "Stmt"
-	if text := e.get("AddtlStmtInf", "AddtlRptInf"); text != "" {
+	if text := e.get("AddtlStmtInf", "AddtlRptInf", "AddtlNtfctnInf"); text != "" {
 		c.note("the statement on line %d says %.400q", e.line, squeeze(text))
 	}
 	if c.options.IgnoreBalances {
@@ -58,7 +60,8 @@ func (c *camtReader) endStatement(e *element) error {
 	}
 	stated := e.first("TxsSummry/TtlNtries/NbOfNtries")
 	if n, err := strconv.Atoi(stated.text()); err == nil && n != entries && n != booked &&
-		e.first("StmtPgntn", "RptPgntn") == nil && len(e.all("Bal/Tp/SubTp")) == 0 {
+		e.first("StmtPgntn", "RptPgntn", "NtfctnPgntn") == nil &&
+		len(e.all("Bal/Tp/SubTp")) == 0 {
 		s.refusal = fault(stated.line, "the summary counts %d entries, and the statement has %d%s",
 			n, entries, hintBalances)
 	}
@@ -153,7 +156,7 @@ func (c *camtReader) readEntry(e, parent *element) (err error) {
 		return fault(e.line, "<BookgDt> is %.40q: want a date such as 2026-03-14", written)
 	}
 	if !strings.HasPrefix(value, r.Date) {
-		r.tag("value-date", value[:min(len(value), len(time.DateOnly))])
+		r.tag(valueDateTag, value[:min(len(value), len(time.DateOnly))])
 	}
 	for _, row := range c.rowsOf(e, r) {
 		if err := c.add(c.statement, row); err != nil {
@@ -197,6 +200,7 @@ func (c *camtReader) rowsOf(e *element, whole Row) []Row {
 			describe(&rows[i], e, details[i:i+1])
 			readCharges(&rows[i], details[i])
 		}
+		shareCharges(rows, e)
 		return rows
 	}
 	if len(details) > 1 {
@@ -210,5 +214,10 @@ func (c *camtReader) rowsOf(e *element, whole Row) []Row {
 		e = details[0]
 	}
 	readCharges(&whole, e)
+	if whole.Fee.Sign() == 0 { // the entry may have only the total of its payments' charges
+		for _, d := range details {
+			whole.Fee = plus(whole.Fee, includedCharges(d, whole.Currency))
+		}
+	}
 	return []Row{whole}
 }

@@ -2,8 +2,11 @@ package bankfile
 
 import (
 	"cmp"
+	"math/big"
 	"slices"
 	"strings"
+
+	"juno"
 )
 
 // describe gives a row the texts of its entry and of some of the entry's payments.
@@ -85,4 +88,33 @@ func readCharges(r *Row, e *element) {
 		}
 	}
 	r.tag("charges", strings.Join(others, ", "))
+}
+
+func includedCharges(e *element, currency string) juno.Amount {
+	r := Row{Currency: currency}
+	readCharges(&r, e)
+	return r.Fee
+}
+
+// shareCharges divides the included charges that an entry has beyond those of its payments among
+// these, in proportion to their amounts.
+func shareCharges(rows []Row, entry *element) {
+	rest := includedCharges(entry, rows[0].Currency)
+	var weight juno.Amount
+	const finest = 18
+	var places uint8
+	for _, r := range rows {
+		rest, weight = plus(rest, r.Fee.Neg()), plus(weight, r.Amount.Abs())
+		// A share is no finer than the file's amounts, so that it fits every currency.
+		for places < finest && (!r.Amount.HasScale(places) || !rest.HasScale(places)) {
+			places++
+		}
+	}
+	for i := 0; i < len(rows) && rest.Sign() > 0 && weight.Sign() > 0; i++ {
+		size := rows[i].Amount.Abs()
+		exact := new(big.Rat).Mul(rest.Rat(), size.Rat())
+		share, _ := decimal(exact.Quo(exact, weight.Rat()).FloatString(int(places)), ".")
+		rows[i].Fee = plus(rows[i].Fee, share)
+		rest, weight = plus(rest, share.Neg()), plus(weight, size.Neg())
+	}
 }

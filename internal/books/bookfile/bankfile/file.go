@@ -1,5 +1,5 @@
-// Package bankfile reads the formats in which banks deliver statements: OFX and QFX, camt.052 and
-// camt.053, MT940 and QIF. docs/IMPORT.md says what is taken from each.
+// Package bankfile reads the formats in which banks deliver statements: OFX and QFX, camt.052 to
+// camt.054, MT940, MT942 and QIF. docs/IMPORT.md says what is taken from each.
 //
 // A reader is a function of a decoded text. It opens no file and resolves no entity, and it names
 // the fields that it does not keep. [File.Select] then joins the statements of one account, and
@@ -29,7 +29,9 @@ const (
 // Format is a kind of file.
 type Format struct {
 	Name string
-	read func(*File, string) error
+	// Chained says that each statement continues the last, so that files can be joined.
+	Chained bool
+	read    func(*File, string) error
 }
 
 // Options say what a file does not.
@@ -38,6 +40,10 @@ type Options struct {
 	Decimal string
 	// Unmarked is "in" or "out": the direction of a debit without a minus.
 	Unmarked string
+	// Outgoing says which way the types of such rows go. Its keys are in lower case.
+	Outgoing map[string]bool
+	// Owed says that a positive balance of an OFX file is a debt.
+	Owed bool
 	// IgnoreBalances skips the checks against balances and totals.
 	IgnoreBalances bool
 	// IgnoreCurrency says that the caller knows the currency of every amount.
@@ -56,12 +62,15 @@ type File struct {
 	options    Options
 	statements []*statement
 	unread     []string
-	number     int // of the last row
-	held       int // rows, parts and statements
+	joined     bool // there are several files
+	number     int  // of the last row
+	held       int  // rows, parts and statements
 }
 
 // statement is the rows of one account in one period.
 type statement struct {
+	file             string // if there are several
+	card             bool
 	line             int
 	account          string
 	number           string
@@ -76,6 +85,7 @@ type statement struct {
 
 // Row is a movement of an account. A positive amount comes in.
 type Row struct {
+	File string // if there are several
 	Line int
 	// Number counts the rows of the file from 1, as a whole file can be one line.
 	Number   int
@@ -120,6 +130,7 @@ type Balance struct {
 
 // Error is a fault of a file.
 type Error struct {
+	File  string // if there are several
 	Line  int
 	Cause string
 }
@@ -128,7 +139,7 @@ type Error struct {
 func (e *Error) Error() string { return fmt.Sprintf("line %d: %s", e.Line, e.Cause) }
 
 func fault(line int, format string, args ...any) error {
-	return &Error{line, fmt.Sprintf(format, args...)}
+	return &Error{Line: line, Cause: fmt.Sprintf(format, args...)}
 }
 
 const causeCut = "the file is cut off: %s; download it again"
@@ -137,12 +148,12 @@ var formats = []struct {
 	Format
 	start *regexp.Regexp
 }{
-	{Format{"OFX", readOFX}, regexp.MustCompile(
+	{Format{"OFX", false, readOFX}, regexp.MustCompile(
 		`(?i)\A\s*(?:OFXHEADER:|DATA:OFXSGML|(?:<[?!][^>]*>\s*)*<(?:OFX[\s>]|\?OFX))`)},
-	{Format{"camt", readCamt}, regexp.MustCompile(`\A\s*<(?s:.*)[<:]BkToCstmr`)},
-	{Format{"MT940", readMT940}, regexp.MustCompile(
+	{Format{"camt", true, readCamt}, regexp.MustCompile(`\A\s*<(?s:.*)[<:]BkToCstmr`)},
+	{Format{"MT940", true, readMT940}, regexp.MustCompile(
 		`\A\s*(?::\d\d[A-Z]?:|(?:.*\n\s*){0,10}(?:.*\{4:|\x01)?:20:.*\n(?:.*\n){0,4}:25P?:)`)},
-	{Format{"QIF", readQIF}, regexp.MustCompile(
+	{Format{"QIF", false, readQIF}, regexp.MustCompile(
 		`(?i)\A(?:[\s^]|#.*\n)*!(?:type:|account\s*\n|option:|clear:)`)},
 }
 
@@ -177,10 +188,6 @@ func (format Format) Read(text string, options Options) (*File, error) {
 	if err := format.read(f, text); err != nil {
 		return nil, err
 	}
-	if len(f.unread) > 0 {
-		slices.Sort(f.unread)
-		f.note("these fields are ignored: %s", strings.Join(f.unread, ", "))
-	}
 	return f, nil
 }
 
@@ -196,6 +203,13 @@ func (f *File) ignore(name string) {
 	name = strings.Trim(fmt.Sprintf("%.40q", name), `"`)
 	if len(f.unread) < unreadMax && !slices.Contains(f.unread, name) {
 		f.unread = append(f.unread, name)
+	}
+}
+
+func (f *File) noteIgnored() {
+	if len(f.unread) > 0 {
+		slices.Sort(f.unread)
+		f.note("these fields are ignored: %s", strings.Join(f.unread, ", "))
 	}
 }
 
@@ -219,6 +233,8 @@ func (f *File) begin(line int) (*statement, error) {
 	f.statements = append(f.statements, s)
 	return s, f.count(line)
 }
+
+const valueDateTag = "value-date"
 
 func (r *Row) tag(name, value string) {
 	if value != "" {

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"time"
 	"unicode/utf8"
+
+	"juno"
 )
 
 // field is a tag of an MT940 message, such as :61:, with its lines.
@@ -21,15 +23,17 @@ type mt940Reader struct {
 	*File
 	statement *statement // until its closing balance
 	details   []string   // the lines that describe its last row
+	currency  string
+	report    report
 }
 
 var (
 	fieldStart = regexp.MustCompile(
 		`^:(20|21|25P?|28C?|60[FM]|61|86|62[FM]|64|65|NS|13D?|34F|90[CD]):`)
-	balanceField = regexp.MustCompile(`^([CD])(\d{6})([A-Z]{3})? *(\d+(?:,\d*)?)$`)
+	balanceField = regexp.MustCompile(`^([CD])(\d{6})([A-Z]{3})? *(\d+(?:[,.]\d*)?)$`)
 	// The value date, the booking day, the direction, the amount, the type and the references.
-	lineField = regexp.MustCompile(
-		`^(\d{6})(\d{4}| {4})?(R?[CD])[A-Z]?(\d+(?:,\d*)?) ?([A-Z][A-Z0-9 ]{0,3})(.*)$`)
+	lineField = regexp.MustCompile(`^(\d{6})(\d{4}| {4})?([RE]?[CD])[A-Z]?(\d+(?:[,.]\d*)?) ?` +
+		`(?:([A-Z][A-Z0-9 ]{0,3})(.*)|(//.*)?)$`)
 )
 
 const (
@@ -43,13 +47,13 @@ func readMT940(f *File, text string) error {
 	n := 0
 	for line := range strings.Lines(text) {
 		n++
-		line = strings.Trim(line, "\n\x01\x03")
+		line = strings.Trim(line, "\n\x01\x03\x1a")
 		if _, rest, found := strings.Cut(line, "{4:"); found && line[0] != ':' {
 			line = cmp.Or(rest, "-}")
 		}
 		start := fieldStart.FindStringSubmatch(line)
 		// A wrapped text can begin like the fields that only the head of a statement has.
-		inText := m.statement != nil && open.tag == "86"
+		inText := m.statement != nil && !m.statement.interim && open.tag == "86"
 		ends := !inText && (strings.TrimSpace(line) == "-" || strings.HasPrefix(line, "-}"))
 		if !ends && (start == nil || inText && start[1] < "30") {
 			if strings.TrimSpace(line) != "" && open.tag != "" {
@@ -70,6 +74,10 @@ func readMT940(f *File, text string) error {
 	if err := m.read(open); err != nil || m.statement == nil {
 		return err
 	}
+	if m.statement.interim {
+		m.describeLast()
+		return nil
+	}
 	return m.unclosed(n)
 }
 
@@ -86,14 +94,17 @@ func (m *mt940Reader) read(f field) (err error) {
 	s := m.statement
 	switch tag := f.tag[:min(len(f.tag), 2)]; {
 	case tag == "":
-	case tag == "34" || tag == "90":
-		return fault(f.line, "the file is an MT942 interim report, whose rows need not be "+
-			"booked: import the MT940 statement")
-	case s != nil && (tag == "20" || tag == "60" && s.opening != nil):
+	case tag == "34" && s != nil && s.opening == nil:
+		return m.readFloor(f)
+	case tag == "90" && s != nil && s.interim:
+		return m.readTotal(f)
+	case s != nil && (tag == "20" && !s.interim || tag == "60" && s.opening != nil):
 		return m.unclosed(f.line)
 	case tag == "20":
+		m.describeLast()
+		m.currency, m.report = "", report{}
 		m.statement, err = m.begin(f.line)
-	case tag == "86" && (s == nil || len(s.rows) == 0):
+	case tag == "86" && (s == nil || len(s.rows) == 0 || m.report.totalled):
 		m.note("the statement says on line %d %.400q", f.line, unwrap(f.lines))
 	case tag == "NS" && (s == nil || len(s.rows) == 0):
 		m.ignore(":NS:")
@@ -109,8 +120,10 @@ func (m *mt940Reader) read(f field) (err error) {
 	case tag == "25":
 		s.account = strings.TrimSpace(f.lines[0])
 	case tag == "60":
-		s.opening, err = readBalance(f, "")
-	case s.opening == nil:
+		if s.opening, err = readBalance(f, ""); err == nil {
+			m.currency, s.interim = s.opening.Currency, false
+		}
+	case s.opening == nil && (!s.interim || tag != "61"):
 		return fault(f.line, "the statement has no opening balance :60F: before :%s:", f.tag)
 	case tag == "61":
 		m.describeLast()
@@ -123,6 +136,11 @@ func (m *mt940Reader) read(f field) (err error) {
 	return err
 }
 
+// swiftAmount reads an amount. The standard has a decimal comma, and some banks write a point.
+func swiftAmount(text string) (juno.Amount, bool) {
+	return decimal(strings.Replace(text, ".", ",", 1), ",")
+}
+
 func readBalance(f field, currency string) (*Balance, error) {
 	text := strings.TrimSpace(f.lines[0])
 	parts := balanceField.FindStringSubmatch(text)
@@ -130,7 +148,7 @@ func readBalance(f field, currency string) (*Balance, error) {
 		parts = make([]string, 5)
 	}
 	date, dated := day(swiftDate, parts[2])
-	amount, ok := decimal(parts[4], ",")
+	amount, ok := swiftAmount(parts[4])
 	if currency = cmp.Or(parts[3], currency); !dated || !ok || currency == "" {
 		return nil, fault(f.line, ":%s: is %.60q: want a balance such as C260314EUR12,50", f.tag,
 			text)
@@ -144,16 +162,16 @@ func readBalance(f field, currency string) (*Balance, error) {
 func (m *mt940Reader) readLine(f field) error {
 	parts := lineField.FindStringSubmatch(f.lines[0])
 	if parts == nil {
-		parts = make([]string, 7)
+		parts = make([]string, 8)
 	}
-	amount, ok := decimal(parts[4], ",")
+	amount, ok := swiftAmount(parts[4])
 	if !ok {
 		return fault(f.line, ":61: is %.60q: want a row such as 2603140314D12,50NTRFNONREF",
 			f.lines[0])
 	}
-	r := Row{Line: f.line, Amount: amount, Currency: m.statement.opening.Currency}
-	// RC reverses a credit, and RD a debit.
-	if parts[3] == "D" || parts[3] == "RC" {
+	r := Row{Line: f.line, Amount: amount, Currency: m.currency, Pending: parts[3][0] == 'E'}
+	// RC reverses a credit, and RD a debit. EC and ED are only expected.
+	if parts[3] == "D" || parts[3] == "RC" || parts[3] == "ED" {
 		r.Amount = amount.Neg()
 	}
 	if parts[3][0] == 'R' {
@@ -163,9 +181,9 @@ func (m *mt940Reader) readLine(f field) error {
 		return fault(f.line, ":61: begins with %q: there is no such day", parts[1]+parts[2])
 	}
 	if value, ok := day(swiftDate, parts[1]); ok && value != r.Date {
-		r.tag("value-date", value)
+		r.tag(valueDateTag, value)
 	}
-	own, banks, _ := strings.Cut(parts[6], "//")
+	own, banks, _ := strings.Cut(parts[6]+parts[7], "//")
 	// The bank's reference has 16 characters, and many banks begin again each day.
 	if id := identifier(banks); id != "" {
 		r.ID = r.Date + "/" + squeeze(id)

@@ -25,7 +25,7 @@ type ofxReader struct {
 
 // ofxStatements are the elements that hold a statement, with the kind of those that are not read.
 var ofxStatements = map[string]string{
-	"STMTRS": "", "CCSTMTRS": "", "INVSTMTRS": "an investment", "LOANSTMTRS": "a loan",
+	"STMTRS": "", "CCSTMTRS": "", "INVSTMTRS": "", "LOANSTMTRS": "a loan",
 }
 
 var (
@@ -33,7 +33,7 @@ var (
 		"STMTTRN", "STMTTRNP", "LEDGERBAL", "STATUS", "BANKACCTFROM", "CCACCTFROM", "INVACCTFROM",
 		"LOANACCTFROM",
 	}
-	ofxGroups = []string{"CURRENCY", "ORIGCURRENCY", "BANKACCTTO", "CCACCTTO"}
+	ofxGroups = []string{"CURRENCY", "ORIGCURRENCY", "BANKACCTTO", "CCACCTTO", "IMAGEDATA"}
 	// The types of transaction that say which way the money goes.
 	ofxDebits  = []string{"DEBIT", "FEE", "SRVCHG", "CHECK", "CASH", "DIRECTDEBIT", "REPEATPMT"}
 	ofxCredits = []string{"CREDIT", "DEP", "DIRECTDEP", "DIV"}
@@ -72,13 +72,19 @@ func (o *ofxReader) step(t ofxTag) (err error) {
 	case isStatement && t.end == (o.statement == nil):
 		return fault(t.line, "the tags <%s> and </%[1]s> do not match", t.name)
 	case isStatement && t.end:
+		if t.name == "INVSTMTRS" && len(o.statement.rows) == 0 {
+			o.refuseSecurities(o.statement.line)
+		}
 		o.endStatement()
+	case o.statement != nil && slices.Contains([]string{"INVTRAN", "INVBUY", "INVSELL"}, t.name):
+		o.refuseSecurities(t.line)
 	case isStatement:
 		o.currency, o.listEnd = "", ""
 		if o.statement, err = o.begin(t.line); kind != "" {
 			o.statement.refusal = fault(t.line, "<%s> is %s statement: only those of bank "+
 				"accounts and cards are read", t.name, kind)
 		}
+		o.statement.card = t.name == "CCSTMTRS"
 	case t.name == "OFX":
 		o.open = !t.end
 	case t.end:
@@ -94,6 +100,13 @@ func (o *ofxReader) step(t ofxTag) (err error) {
 	return err
 }
 
+// refuseSecurities refuses a broker's statement whose bank transactions do not explain its cash.
+func (o *ofxReader) refuseSecurities(line int) {
+	o.statement.refusal = cmp.Or(o.statement.refusal, fault(line, "<INVSTMTRS> is an investment "+
+		"statement, which is read only if it has bank transactions and no others: download the "+
+		"cash movements as CSV"))
+}
+
 func (o *ofxReader) collect(t ofxTag) error {
 	switch name := o.group + t.name; {
 	case slices.Contains(ofxGroups, t.name) && t.text == "" && !t.end:
@@ -101,6 +114,8 @@ func (o *ofxReader) collect(t ofxTag) error {
 	case t.end && o.group == t.name+".":
 		o.group = ""
 	case t.end || t.text == "":
+	case o.group == "IMAGEDATA.": // a check has one for each side
+		o.ignore("IMAGEDATA")
 	case len(o.values) == valuesMax:
 		return fault(t.line, "<%s> has more than %d values", o.record.name, valuesMax)
 	case o.values[name] != "":
@@ -140,15 +155,26 @@ func (o *ofxReader) endRecord() error {
 		}
 		o.balanceAt = o.values["DTASOF"]
 		amount, err := o.amount("BALAMT")
+		if o.options.Owed {
+			amount = amount.Neg()
+		}
 		s.closing = &Balance{Line: line, Date: date, Amount: amount, Currency: o.currency}
 		return err
 	default:
 		s.account = o.values["ACCTID"]
+		s.card = s.card || o.values["ACCTTYPE"] == "CREDITLINE"
 	}
 	return nil
 }
 
+var balanceName = regexp.MustCompile(`(?i)\b(?:saldo|balance|solde)\b`)
+
 func (o *ofxReader) endTransaction() (err error) {
+	if strings.Trim(o.values["TRNAMT"], " .,") == "" &&
+		balanceName.MatchString(o.values["NAME"]+" "+o.values["MEMO"]) {
+		o.note("line %d is not posted: it is a balance without an amount", o.record.line)
+		return nil
+	}
 	r := Row{Line: o.record.line, Currency: o.currency, Type: o.take("TRNTYPE")}
 	dateName := "DTPOSTED"
 	if r.Pending = o.record.name == "STMTTRNP"; r.Pending {
@@ -235,6 +261,12 @@ func (o *ofxReader) endStatement() {
 	isDebit := func(r Row) bool { return slices.Contains(ofxDebits, strings.ToUpper(r.Type)) }
 	isCredit := func(r Row) bool { return strings.EqualFold(r.Type, "CREDIT") }
 	first := slices.IndexFunc(s.rows, func(r Row) bool { return isDebit(r) && r.Amount.Sign() > 0 })
+	if o.options.Unmarked == "out" { // the user expects debits, whichever types they have
+		first = slices.IndexFunc(s.rows, func(r Row) bool {
+			kind := strings.ToUpper(r.Type)
+			return r.Amount.Sign() > 0 && kind != "INT" && !slices.Contains(ofxCredits, kind)
+		})
+	}
 	signed := func(r Row) bool { return r.Amount.Sign() < 0 && !isCredit(r) }
 	if first < 0 || o.options.Unmarked == "in" || slices.ContainsFunc(s.rows, signed) {
 		return
@@ -246,14 +278,15 @@ func (o *ofxReader) endStatement() {
 		return
 	}
 	for i, r := range s.rows {
-		switch {
-		case isDebit(r):
+		switch out, given := o.options.Outgoing[strings.ToLower(r.Type)]; {
+		case out, !given && isDebit(r):
 			s.rows[i].Amount = r.Amount.Neg()
-		case slices.Contains(ofxCredits, strings.ToUpper(r.Type)):
+		case given, slices.Contains(ofxCredits, strings.ToUpper(r.Type)):
 			s.rows[i].Amount = r.Amount.Abs()
 		case r.Amount.Sign() != 0:
 			s.refusal = cmp.Or(s.refusal, fault(r.Line, "the amounts have no signs, and the type "+
-				"%.20q does not say which way the money goes", r.Type))
+				"%.20q does not say which way the money goes: add %.20[1]s=out or %.20[1]s=in to "+
+				"--directions", r.Type))
 		}
 	}
 }

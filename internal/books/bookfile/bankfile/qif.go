@@ -2,6 +2,7 @@ package bankfile
 
 import (
 	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,8 +11,11 @@ import (
 // qifReader is the state between two records.
 type qifReader struct {
 	*File
-	section   string // in lower case
-	account   string
+	section string // in lower case
+	account string // that an !Account names for the next list
+	kind    string // of the last list of that account
+	// implied has the names of the lists that no !Account names.
+	implied   map[*statement]string
 	statement *statement // nil in a list that has no transactions
 }
 
@@ -21,7 +25,7 @@ var (
 )
 
 func readQIF(f *File, text string) error {
-	q := &qifReader{File: f}
+	q := &qifReader{File: f, implied: map[*statement]string{}}
 	f.Loose = true
 	var record []field
 	n := 0
@@ -48,7 +52,30 @@ func readQIF(f *File, text string) error {
 	if len(record) > 0 {
 		return fault(record[0].line, causeCut, "this record does not end with ^")
 	}
+	// One account needs no name. Several must not pass for one.
+	names := slices.Compact(slices.Sorted(maps.Values(q.implied)))
+	if len(names) > 1 || len(q.implied) < len(f.statements) {
+		for s, name := range q.implied {
+			s.account = name
+		}
+	}
 	return nil
+}
+
+// nameList says whose transactions a list has. One of another kind is of another account.
+func (q *qifReader) nameList(kind string) {
+	s, same := q.statement, strings.EqualFold(kind, q.kind)
+	if !same && q.kind != "" {
+		q.account = ""
+	}
+	s.account, q.kind = q.account, kind
+	switch {
+	case q.account != "":
+	case same:
+		q.implied[s] = q.implied[q.statements[len(q.statements)-2]]
+	default:
+		q.implied[s] = kind
+	}
 }
 
 func (q *qifReader) readHeader(line int, text string) (err error) {
@@ -67,7 +94,8 @@ func (q *qifReader) readHeader(line int, text string) (err error) {
 		return nil
 	}
 	q.statement, err = q.begin(line)
-	if q.statement.account = q.account; !slices.Contains(qifAccounts, q.section) {
+	q.nameList(strings.TrimSpace(text[len("!type:"):]))
+	if !slices.Contains(qifAccounts, q.section) {
 		what := "an unknown kind of account"
 		if q.section == "invst" {
 			what = "an investment account"
@@ -84,7 +112,7 @@ func (q *qifReader) readRecord(record []field) error {
 	case q.section == "":
 		return fault(record[0].line, "the record precedes a header such as !Type:Bank")
 	case q.section == "!account":
-		q.account = ""
+		q.account, q.kind = "", ""
 		for _, f := range record {
 			if f.tag == "N" {
 				q.account = f.lines[0]
@@ -132,6 +160,11 @@ func (q *qifReader) readTransaction(record []field) error {
 	if len(r.Parts) == 0 {
 		r.setPart("S", values["L"])
 	}
+	// Quicken begins the export of an account with a transfer from that account itself.
+	if q.account == "" && len(q.statement.rows) == 0 && strings.HasPrefix(r.Type, "[") &&
+		strings.EqualFold(r.Payee, "Opening Balance") {
+		q.implied[q.statement] = strings.Trim(r.Type, "[]")
+	}
 	r.tag("address", join(", ", address...))
 	for range r.Parts {
 		if err := q.count(r.Line); err != nil {
@@ -151,7 +184,9 @@ func (r *Row) setPart(tag, value string) {
 		// The file of that account has the transfer too, so it is no category to post to.
 		r.Type = value
 	default:
-		r.Type, r.Category = value, value
+		// A class, as in Food/Holiday, is a label beside the category.
+		r.Type = value
+		r.Category, _, _ = strings.Cut(value, "/")
 	}
 }
 

@@ -148,6 +148,12 @@ func describe(s sums) string {
 
 // assign completes and posts a transaction with balance assignments.
 func (p *parser) assign(t *Transaction, b books) error {
+	for _, posting := range t.Postings {
+		if a := posting.assertion; isAssignment(posting) {
+			before := Amount{Quantity: b.of(&posting)[a.Commodity], Commodity: a.Commodity}
+			t.Assignments = append(t.Assignments, Assignment{posting.Account, a.inclusive, before})
+		}
+	}
 	var all []Posting
 	for _, posting := range t.Postings {
 		a, at := posting.assertion, Place{t.File, posting.Line}
@@ -256,6 +262,8 @@ func (p *parser) balanceGroup(t *Transaction, virtual bool) error {
 		}
 	}
 	if elided >= 0 {
+		p.ComputesCosts = p.ComputesCosts || costs
+		p.roundCosts(t, missing)
 		parts, err := p.fill(t.Place, t.Postings[elided], missing, "")
 		t.Postings = slices.Replace(t.Postings, elided, elided+1, parts...)
 		return err
@@ -274,6 +282,19 @@ func (p *parser) balanceGroup(t *Transaction, virtual bool) error {
 		return nil
 	}
 	return t.fault("the transaction does not balance: %.200s is missing", describe(missing))
+}
+
+// roundCosts rounds the amounts that pay the costs of a transaction, half away from zero.
+func (p *parser) roundCosts(t *Transaction, amounts sums) {
+	for commodity, exact := range amounts {
+		if p.options.Places == nil || !hasCostIn(t, commodity) {
+			continue
+		}
+		places, ok := p.options.Places(commodity)
+		if rounded, err := juno.ParseAmount(exact.Rat().FloatString(places)); ok && err == nil {
+			amounts[commodity] = rounded
+		}
+	}
 }
 
 func hasCostIn(t *Transaction, commodity string) bool {

@@ -51,7 +51,7 @@ func (p *parser) readDirective(b *block, s *scope) (err error) {
 			s.applied = append(s.applied, "year")
 		}
 	case word == "P":
-		p.skipped[skippedPrices]++
+		p.addPrice(b.Place, value, s)
 	case word == "N":
 	case word == "D":
 		s.commodity, err = p.declare(b.Place, value)
@@ -163,7 +163,8 @@ func (p *parser) include(at Place, pattern string, s *scope) error {
 	full := path.Join(path.Dir(s.path[len(s.path)-1]), pattern)
 	switch {
 	case p.options.Folder == nil:
-		return at.fault("standard input cannot include a file: give the journal's path")
+		return at.fault("standard input cannot include a file, nor can a member of a zip " +
+			"archive: give the journal's path")
 	case path.IsAbs(pattern) || strings.HasPrefix(pattern, "~") || !fs.ValidPath(full):
 		return at.unsupported("a file outside the journal's folder", "")
 	case strings.Contains(pattern, "**"):

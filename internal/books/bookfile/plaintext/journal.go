@@ -28,6 +28,10 @@ const (
 type Options struct {
 	// Decimal is the decimal mark of numbers whose journal declares none.
 	Decimal string
+	// SkipVirtual leaves out the postings in parentheses, which need not balance.
+	SkipVirtual bool
+	// Places, unless it is nil, says how to round an amount that is left out beside a cost.
+	Places func(commodity string) (places int, ok bool)
 	// Folder has the files that the journal can include, and Name is the journal's in it. Folder
 	// is nil for a stream.
 	Folder fs.FS
@@ -39,6 +43,9 @@ type Options struct {
 // Journal is what a journal says.
 type Journal struct {
 	Transactions []Transaction
+	Prices       []Price
+	// ComputesCosts says that an amount which is left out follows from a cost.
+	ComputesCosts bool
 	// Types has the values of the tag "type" of the declared accounts, and Scales those of the tag
 	// "scale" of the declared commodities.
 	Types, Scales map[string]string
@@ -70,7 +77,16 @@ type Transaction struct {
 	Comments          []string // one for each line
 	Postings          []Posting
 	// Exchange says that the amounts balance only at their costs.
-	Exchange bool
+	Exchange    bool
+	Assignments []Assignment
+}
+
+// Assignment is the balance from which a balance assignment computed its posting: the one that the
+// account has before the transaction, if the journal is complete.
+type Assignment struct {
+	Account   string
+	Inclusive bool // with the accounts below it
+	Before    Amount
 }
 
 // Posting moves an amount of one account. A positive amount is a debit.
@@ -80,9 +96,9 @@ type Posting struct {
 	Amount
 	Comment string
 
-	elided, virtual bool
-	cost            *Amount // of the whole amount
-	assertion       *assertion
+	elided, virtual, skipped bool
+	cost                     *Amount // of the whole amount
+	assertion                *assertion
 }
 
 // Amount is a quantity of a commodity, which can be empty.
@@ -171,7 +187,7 @@ func Read(text string, options Options) (*Journal, error) {
 	if err := p.settle(); err != nil {
 		return nil, err
 	}
-	for _, what := range [...]string{skippedPrices, skippedPeriodic, skippedEmpty} {
+	for _, what := range [...]string{skippedPrices, skippedPeriodic, skippedVirtual, skippedEmpty} {
 		if n := p.skipped[what]; n > 0 {
 			p.Notes = append(p.Notes, fmt.Sprintf("%s are not imported: %d", what, n))
 		}
@@ -180,7 +196,8 @@ func Read(text string, options Options) (*Journal, error) {
 }
 
 const (
-	skippedPrices   = "market prices (P)"
+	skippedPrices   = "unreadable prices"
+	skippedVirtual  = "virtual postings in parentheses"
 	skippedPeriodic = "periodic transactions (~)"
 	skippedEmpty    = "transactions without postings"
 )

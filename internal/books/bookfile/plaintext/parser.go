@@ -128,6 +128,7 @@ func (p *parser) readTransaction(b *block, s *scope) error {
 	if t.Comments = append(t.Comments, s.tags...); m[4] != "" {
 		t.Comments = append(t.Comments, "date2: "+m[4])
 	}
+	t.Postings = slices.DeleteFunc(t.Postings, func(p Posting) bool { return p.skipped })
 	if len(t.Postings) == 0 {
 		p.skipped[skippedEmpty]++
 	} else {
@@ -195,7 +196,12 @@ func (p *parser) readPosting(at Place, line string, s *scope) (posting Posting, 
 	case word == "assert" || word == "check" || word == "expr":
 		return posting, at.unsupported("an expression", "")
 	case name[0] == '(' && name[n-1] == ')':
-		return posting, at.unsupported("an unbalanced virtual posting", "--real ")
+		if !p.options.SkipVirtual {
+			return posting, at.fault("an unbalanced virtual posting cannot be posted: give " +
+				"--skip-virtual to leave out the postings in parentheses")
+		}
+		p.skipped[skippedVirtual]++
+		return Posting{Line: at.Line, skipped: true}, nil
 	case name[0] == '<' && name[n-1] == '>':
 		return posting, at.unsupported("a deferred posting", "")
 	case name[0] == '[' && name[n-1] == ']':

@@ -1,0 +1,199 @@
+package bookfile
+
+import (
+	"errors"
+	"slices"
+	"strings"
+)
+
+// Some text files are not quite one table: they have sections with other columns, or as many cells
+// at the end of a row as its text has lines. Their rows are rewritten to fit the header.
+
+// section says where the cells below another header belong.
+type section struct {
+	columns []int
+	dated   bool // one of them is the date column
+}
+
+func (f *File) alignRows() error {
+	if f.decoded == nil || f.header == nil || f.strayQuotes {
+		return nil
+	}
+	sections, width := map[int]*section{}, len(f.columns)
+	further, shifted := map[int]bool{}, false
+	var r row
+	for i := range f.rows.count() {
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		switch {
+		case slices.Equal(r.cells, f.header):
+			sections[i] = nil
+		case f.isOtherHeader(&r):
+			sections[i] = f.sectionOf(&r)
+			shifted = shifted || sections[i] != nil
+		case i >= f.first && len(r.cells) > width && f.hasFurtherTexts(&r):
+			further[i] = true
+		}
+	}
+	if !shifted && len(further) == 0 {
+		return nil
+	}
+	f.lastRowCut = f.lastRowCut && int(f.widths[len(f.widths)-1]) < width
+	var current *section
+	return f.rewriteRows(func(r *row) ([]string, error) {
+		switch next, isHeader := sections[r.index]; {
+		case isHeader:
+			current, f.first = next, min(f.first, r.index+1)
+			f.widths[r.index] = uint16(len(f.columns))
+			return slices.Clone(f.header), nil
+		case current != nil:
+			return f.align(r, current)
+		case further[r.index]:
+			texts := slices.DeleteFunc(r.cells[width-1:], func(s string) bool { return s == "" })
+			r.cells = append(r.cells[:width-1], strings.Join(texts, " "))
+		}
+		if len(further) > 0 && len(r.cells) <= width {
+			f.widths[r.index] = min(f.widths[r.index], uint16(width))
+		}
+		return r.cells, nil
+	})
+}
+
+// rewriteRows replaces each row by cells that are not all blank.
+func (f *File) rewriteRows(cellsOf func(*row) ([]string, error)) (err error) {
+	old := f.rows
+	defer func() { err = errors.Join(err, old.reset()) }()
+	f.rows = spool{ctx: old.ctx}
+	var r row
+	for i := range old.count() {
+		if err := old.read(i, &r); err != nil {
+			return err
+		}
+		cells, err := cellsOf(&r)
+		if err == nil {
+			err = f.rows.add(r.line, cells)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return f.rows.finish()
+}
+
+func (f *File) columnNamed(name string) int {
+	return slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
+}
+
+// isOtherHeader reports the header of a section. Above the table, where summaries stand, it has
+// only names of the table's columns.
+func (f *File) isOtherHeader(r *row) bool {
+	if len(r.cells) < 3 || !isUnitsRow(r) || f.options.positional() {
+		return false
+	}
+	money, unknown := false, false
+	for _, name := range r.cells {
+		at := f.columnNamed(name)
+		money, unknown = money || slices.Contains(f.money, at), unknown || at < 0 || name == ""
+	}
+	described := slices.ContainsFunc(r.cells, func(name string) bool {
+		return f.nameColumn(name).role >= rolePayee
+	})
+	return money && !unknown && described || r.index >= f.first && f.headerScore(r.cells) > 0
+}
+
+// sectionOf places the columns of a header by their names, or else by their roles. Others become
+// ignored columns. It returns nil if every column keeps its place.
+func (f *File) sectionOf(header *row) *section {
+	s, moved := new(section), header.index < f.first
+	for _, name := range header.cells {
+		at := f.columnNamed(name)
+		if name == "" || slices.Contains(s.columns, at) {
+			at = noColumn
+		}
+		s.columns = append(s.columns, at)
+	}
+	free := func(at int) bool { return at != noColumn && !slices.Contains(s.columns, at) }
+	for i, name := range header.cells {
+		switch c := f.nameColumn(name); {
+		case s.columns[i] != noColumn:
+		case c.role != roleNone && free(f.at[c.role]):
+			s.columns[i] = f.at[c.role]
+		case len(header.cells) == len(f.header) && free(i) && !isMoney(c.role):
+			s.columns[i] = i
+		case len(f.columns) == columnsMax:
+			return nil
+		default:
+			c.meaning = meaning{}
+			s.columns[i], f.columns = len(f.columns), append(f.columns, c)
+		}
+		moved = moved || s.columns[i] != i || i >= len(f.header)
+	}
+	if !moved {
+		return nil
+	}
+	if len(f.Notes) < notesMax {
+		f.note("line %d begins a section with other columns, whose rows are posted too",
+			header.line)
+	}
+	s.dated = slices.Contains(s.columns, f.at[roleDate])
+	return s
+}
+
+// align returns the cells of a section's row in the order of the table's columns.
+func (f *File) align(r *row, s *section) ([]string, error) {
+	if len(r.cells) > len(s.columns) {
+		return nil, f.fault(r, noColumn, "the row has %d cells and the header of its section %d: "+
+			"a cell that contains the separator needs quotation marks", len(r.cells),
+			len(s.columns))
+	}
+	cells := make([]string, len(f.columns))
+	for i, cell := range r.cells {
+		cells[s.columns[i]] = cell
+	}
+	if at := slices.IndexFunc(r.cells, isWrittenDate); at >= 0 && !s.dated {
+		cells[f.at[roleDate]] = r.cells[at]
+	}
+	f.widths[r.index] = uint16(min(len(f.header), len(s.columns)))
+	return cells, nil
+}
+
+// mayHaveFurtherTexts reports whether the cells beyond the header can belong to its last column.
+// They cannot if a comma may have split an amount.
+func (f *File) mayHaveFurtherTexts(r *row) bool {
+	last := &f.columns[len(f.columns)-1]
+	return last.name != "" && (last.role == roleNone || last.role >= rolePayee) && !f.strayQuotes &&
+		!slices.ContainsFunc(f.money, func(i int) bool {
+			next := r.raw(i + 1)
+			return f.separator == ',' && next != "" && isDigit(next[0]) &&
+				!strings.Contains(r.raw(i), ".")
+		})
+}
+
+// hasFurtherTexts reports whether they do: --columns makes that column a text, or no other reading
+// is likely, as no text precedes an amount and no further cell looks like a date or an amount.
+func (f *File) hasFurtherTexts(r *row) bool {
+	last := len(f.columns) - 1
+	if len(r.cells) <= len(f.columns) || !f.mayHaveFurtherTexts(r) {
+		return false
+	}
+	if c := &f.columns[last]; c.given {
+		return c.role >= rolePayee
+	}
+	mayShift := func(c column) bool { return c.role == roleNone || c.role >= roleType }
+	isValue := func(cell string) bool {
+		_, isNumber := lexMoney(cell)
+		return isNumber && !allDigits(cell) || isWrittenDate(cell)
+	}
+	return f.separator != ',' && !slices.ContainsFunc(f.columns[:last], mayShift) &&
+		!slices.ContainsFunc(r.cells[last:], isValue)
+}
+
+func (f *File) furtherTextsHint(r *row) string {
+	if !f.mayHaveFurtherTexts(r) {
+		return ""
+	}
+	last := len(f.columns) - 1
+	return "; if the further cells continue the last column, give " +
+		f.roleFlag(last, max(f.columns[last].role, roleMemo))
+}

@@ -1,0 +1,215 @@
+package bankfile
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+)
+
+// A bank reports one payment several times: in a notification, in each report of the day, in the
+// daily statement and perhaps in a monthly one. An account keeps it once.
+
+// Join adds the statements of another file of the same [Format], which is Chained. It begins with
+// an empty File.
+func (f *File) Join(name string, other *File) error {
+	f.options, f.Batches, f.joined = other.options, other.Batches, true
+	for _, s := range other.statements {
+		s.file = name
+	}
+	f.statements = append(f.statements, other.statements...)
+	for _, text := range other.Notes {
+		f.note("%s: %s", name, text)
+	}
+	for _, field := range other.unread {
+		f.ignore(field)
+	}
+	f.held += other.held - 1
+	return f.count(1)
+}
+
+// locate adds the name of the statement's file to a fault.
+func (s *statement) locate(err error) error {
+	if e, ok := errors.AsType[*Error](err); ok {
+		e.File = s.file
+	}
+	return err
+}
+
+// continues reports whether a statement opens where another one closes, which can be nil.
+func (s *statement) continues(before *statement) bool {
+	return before != nil && before != s && s.opening != nil && before.closing != nil &&
+		s.opening.Currency == before.closing.Currency &&
+		s.opening.Amount.Equal(before.closing.Amount)
+}
+
+// drop removes rows that precede the others, and reports how many. It tests them in their order.
+func (s *statement) drop(unwanted func(*Row) bool) int {
+	kept, before := s.rows[:0], len(s.rows)
+	for _, r := range s.rows {
+		switch {
+		case !unwanted(&r):
+			kept = append(kept, r)
+		case s.opening != nil && !r.Pending:
+			s.opening.Amount = plus(s.opening.Amount, r.Amount)
+		}
+	}
+	s.rows = kept
+	return before - len(kept)
+}
+
+// coverage is what the final statements in one currency account for.
+type coverage struct {
+	// opened is the date of the first opening balance, which may be that of the day before.
+	opened, firstRow, last string
+	// valued counts rows by value date and amount, as a report may have no other date.
+	valued map[[2]string]int
+}
+
+func (c *coverage) add(s *statement) {
+	c.last = max(c.last, s.end())
+	if s.opening != nil {
+		c.opened = min(c.opened, s.opening.Date)
+	}
+	for _, r := range s.rows {
+		c.firstRow = min(c.firstRow, r.Date)
+		for _, tag := range r.Tags {
+			if tag[0] == valueDateTag {
+				c.valued[[2]string{tag[1], r.Amount.String()}]++
+			}
+		}
+	}
+}
+
+func (c *coverage) covers(r *Row) bool {
+	if (r.Date > c.opened || r.Date >= c.firstRow) && r.Date <= c.last {
+		return true
+	}
+	key := [2]string{r.Date, r.Amount.String()}
+	c.valued[key]--
+	return c.valued[key] >= 0
+}
+
+// currency returns that of the statement's balance or first row, or "".
+func (s *statement) currency() string {
+	if b := cmp.Or(s.opening, s.closing); b != nil {
+		return b.Currency
+	}
+	if len(s.rows) == 0 {
+		return ""
+	}
+	return s.rows[0].Currency
+}
+
+// dropSuperseded removes the rows of reports and notifications whose days have a final statement.
+// That lists every payment, whatever its texts and ids are.
+func (f *File) dropSuperseded(all []*statement) []*statement {
+	const never = "9999"
+	final := map[string]*coverage{}
+	for _, s := range all {
+		if s.interim {
+			continue
+		}
+		if final[s.currency()] == nil {
+			final[s.currency()] = &coverage{never, never, "", map[[2]string]int{}}
+		}
+		final[s.currency()].add(s)
+	}
+	dropped := 0
+	all = slices.DeleteFunc(all, func(s *statement) bool {
+		if c := final[s.currency()]; s.interim && c != nil {
+			dropped += s.drop(c.covers)
+		}
+		return s.interim && len(s.rows) == 0 && len(final) > 0
+	})
+	if dropped > 0 {
+		f.note("rows of interim reports that the statement of their day replaces: %d", dropped)
+	}
+	return all
+}
+
+// payment identifies a row, or the batch that it is part of, in every file that lists it.
+type payment struct {
+	date, amount, currency, name string
+	pending                      bool
+}
+
+func paymentOf(r *Row) payment {
+	amount, id := r.Amount, r.ID
+	if r.Batch.Size > 0 {
+		amount, id = r.Batch.Total, r.Batch.ID
+	}
+	name := cmp.Or(id, join("|", r.Payee, r.Memo, r.Reference))
+	return payment{r.Date, amount.String(), r.Currency, name, r.Pending}
+}
+
+// dropRepeats removes the rows that an earlier file or report has too. The rows of a statement that
+// continues the one before it are further payments, however equal they are.
+func (f *File) dropRepeats(all []*statement) (rest []*statement) {
+	if f.joined {
+		orderWithinDays(all)
+	} else if !slices.ContainsFunc(all, func(s *statement) bool { return s.interim }) {
+		return all
+	}
+	type listing struct {
+		payment
+		file   string
+		report int // its line
+	}
+	kept, listed, last := map[payment]int{}, map[listing]int{}, map[string]*statement{}
+	total := 0
+	for _, s := range all {
+		currency, repeated := s.currency(), false
+		before := last[currency]
+		// A statement whose rows add up to zero also continues a copy of itself.
+		further := s.continues(before) && (s.number != before.number || !before.continues(s))
+		dropped := s.drop(func(r *Row) bool {
+			if r.Batch.Place > 0 {
+				return repeated
+			}
+			l := listing{payment: paymentOf(r), file: s.file}
+			if s.interim && r.ID != "" {
+				l.report = s.line
+			}
+			listed[l]++
+			if repeated = !further && listed[l] <= kept[l.payment]; !repeated {
+				kept[l.payment]++
+			}
+			return repeated
+		})
+		total += dropped
+		if dropped == 0 || len(s.rows) > 0 {
+			rest, last[currency] = append(rest, s), s
+		}
+	}
+	if total > 0 {
+		f.note("rows that are listed more than once, and count once: %d", total)
+	}
+	return rest
+}
+
+// orderWithinDays sorts the statements that end on one day so that each continues the one before
+// it. The names of their files say nothing about that.
+func orderWithinDays(all []*statement) {
+	slices.SortStableFunc(all, func(s, t *statement) int {
+		return cmp.Or(cmp.Compare(s.end(), t.end()), cmp.Compare(len(s.number), len(t.number)),
+			cmp.Compare(s.number, t.number))
+	})
+	const searched = 100 // statements ahead, which keeps the time linear
+	var before *statement
+	for i := range all {
+		n := 1
+		for n < searched && i+n < len(all) && all[i+n].end() == all[i].end() {
+			n++
+		}
+		sameDay := all[i : i+n]
+		next := slices.IndexFunc(sameDay, func(s *statement) bool { return s.continues(before) })
+		if next < 0 {
+			next = max(0, slices.IndexFunc(sameDay, func(s *statement) bool {
+				return !slices.ContainsFunc(sameDay, s.continues)
+			}))
+		}
+		before = sameDay[next]
+		copy(sameDay[1:], sameDay[:next])
+		sameDay[0] = before
+	}
+}

@@ -1,0 +1,270 @@
+package bookfile
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// The amounts of a statement can be read without a fault and still be wrong: card issuers write
+// charges and debts as positive numbers, and some banks list balances as transactions. So the
+// amounts as they would be posted are compared with the file's marks, texts and balances.
+
+// The meanings of a positive balance.
+const (
+	balanceOwed   = "owed"
+	balanceCredit = "credit"
+)
+
+func (f *File) findContradictions() error {
+	if f.Account() == "" || len(f.order) == 0 {
+		return nil
+	}
+	if f.source != nil && f.source.format.Chained { // its signs are the bank's own marks
+		if f.options.negate {
+			f.note("--negate posts the bank's debits as money that comes in")
+		}
+		return nil
+	}
+	ignored := f.Doubt
+	f.Doubt = nil
+	for _, step := range []func() error{
+		f.compareMarks, f.compareDebts, f.compareRepayments, f.findListedBalances,
+	} {
+		if f.Doubt != nil {
+			break
+		}
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	if f.Doubt == nil {
+		f.Doubt = ignored
+	} else if ignored != nil {
+		f.note("%v", ignored)
+	}
+	return nil
+}
+
+// reversal is the advice that reverses every sign.
+func (f *File) reversal() string {
+	if f.options.negate {
+		return "leave out --negate"
+	}
+	return "give --negate"
+}
+
+// marksOf returns the sides that the values of a column name, or nil if they are no marks.
+func (f *File) marksOf(i int) map[string]side {
+	c := &f.columns[i]
+	if i == f.at[roleDirection] {
+		if !f.options.negate || !f.mainColumn().numbers.signed() {
+			return nil // it gives the signs, or has been compared with each
+		}
+	} else if !f.mayHoldMarks(i) || cardStems.in(c.name) || f.has(roleDirection) {
+		return nil
+	}
+	marks, seen := map[string]side{}, [creditSide + 1]bool{}
+	for _, v := range c.profile.values {
+		s, word := f.direction(v.text), fold(v.text)
+		switch {
+		case s != noSide || c.role >= rolePayee:
+		case moreOutWords[word] || purchaseWords[word]:
+			s = debitSide
+		case moreInWords[word]:
+			s = creditSide
+		}
+		marks[v.text], seen[s] = s, true
+	}
+	// A letter, a dash or a description is a mark only among other marks.
+	evident := isDirectionName(c.name) || !seen[noSide] && seen[debitSide] && seen[creditSide]
+	for text, s := range marks {
+		if s == noSide || !evident && (len(fold(text)) <= 2 || c.role >= rolePayee) {
+			delete(marks, text)
+		}
+	}
+	return marks
+}
+
+// compareMarks doubts signs that a column of debits and credits mostly contradicts, and reports
+// single rows that it does.
+func (f *File) compareMarks() error {
+	if f.has(roleDebit) || f.has(roleCredit) || f.source == nil && f.isUnsigned() {
+		return nil // vetDirection has looked at the marks beside amounts without signs
+	}
+	for i := range f.columns {
+		if marks := f.marksOf(i); len(marks) > 0 && f.Doubt == nil {
+			if err := f.compareColumn(i, marks); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (f *File) compareColumn(column int, marks map[string]side) error {
+	var excess [creditSide + 1]int // of the rows that contradict a mark over those that agree
+	var first Cell
+	way, contrary := "", 0
+	err := f.eachRow(func(r *row) error {
+		a, err := f.signedAmount(r)
+		switch s := marks[r.text(column)]; {
+		case s == noSide || a.Sign() == 0:
+		case (s == debitSide) == (a.Sign() < 0):
+			excess[s]--
+		default:
+			if contrary == 0 {
+				first = r.cell(column)
+				way = map[side]string{debitSide: "comes in", creditSide: "goes out"}[s]
+			}
+			excess[s]++
+			contrary++
+		}
+		return err
+	})
+	// Running balances confirm the signs relative to each other, but not which way they point.
+	confirmed := f.source == nil && f.isBalanced() && !f.chains[0].derived
+	mostly := excess[debitSide]+excess[creditSide] > 0 || excess[debitSide] > 0 && !confirmed
+	switch {
+	case err != nil || contrary == 0:
+	case mostly && !f.signsGiven:
+		f.Doubt = f.Errorf(first, "the mark contradicts the sign, by which the money %s: %s if "+
+			"every sign is reversed, or give --unmarked in if the signs are right", way,
+			f.reversal())
+	case mostly || !confirmed:
+		f.note("%v", f.Errorf(first, "the money %s by its sign, against this mark; such rows: %d",
+			way, contrary))
+	}
+	return err
+}
+
+// isDebtAccount reports whether the file or the account's name says that it is normally in debt.
+func (f *File) isDebtAccount() bool {
+	kind := KindOf(f.options.account)
+	return kind == "liability" || kind == "" && cardStems.in(f.options.account) ||
+		f.source != nil && f.source.card || f.options.positiveBalance == balanceOwed ||
+		f.has(roleBalance) && debtStems.in(f.columns[f.at[roleBalance]].name)
+}
+
+// compareDebts doubts balances by which a card or a loan is mostly in credit.
+func (f *File) compareDebts() error {
+	o := &f.options
+	for _, c := range f.chains {
+		stated := o.positiveBalance == balanceCredit || o.balance != nil && c.derived ||
+			o.positiveBalance == balanceOwed && (f.owed || c.derived || f.source != nil)
+		if !c.known || stated || !f.isInCredit(&c) {
+			continue
+		}
+		remedy := "give --positive-balance owed if it is a debt"
+		if c.balances > 1 || !c.derived && slices.Contains(f.kinds, closingRow) {
+			remedy = f.reversal() + " if it is a debt and every sign is reversed"
+		}
+		doubt := f.Errorf(Cell{c.first, noColumn}, "by the file's balance, %s would be in credit: "+
+			"%s, or give --positive-balance credit", c.account, remedy)
+		// A lone balance changes no amount, unless the opening balance is made of it.
+		harmless := f.signsGiven && !c.derived || c.derived && (c.late || !o.postOpening)
+		switch debt := f.isDebtAccount(); {
+		case debt && harmless:
+			f.note("%v", doubt)
+		case debt:
+			f.Doubt = doubt
+		case !harmless:
+			f.LiabilityDoubt = doubt
+		}
+	}
+	return nil
+}
+
+// isInCredit reports whether most balances of a chain, as they are posted, are positive.
+func (f *File) isInCredit(c *chain) bool {
+	excess := c.positive + plus(c.opening, c.moved).Sign()
+	if !c.derived {
+		excess += c.opening.Sign()
+	}
+	return excess != 0 && (excess > 0) != f.owed
+}
+
+// repaymentText matches how a card's issuer describes money that it has received.
+var repaymentText = regexp.MustCompile(`(?i)^(?:(?:online|mobile|internet|autopay|automatic) )?` +
+	`(?:payment\W+(?:received|thank)|thank you for your payment|ihre zahlung|zahlung erhalten|` +
+	`paiement\W+(?:reçu|merci)|pago recibido|su pago|pagamento recebido|betaling ontvangen)`)
+
+// compareRepayments doubts a file whose received payments all go out while its other rows come in.
+func (f *File) compareRepayments() error {
+	c := &f.mainColumn().numbers
+	in, out := c.positive, c.negative
+	if f.options.negate {
+		in, out = out, in
+	}
+	if f.signsGiven || f.options.positiveBalance == balanceCredit || f.has(roleDebit) ||
+		f.has(roleCredit) || f.has(roleDirection) || out == 0 || in < out {
+		return nil
+	}
+	var first *Cell
+	agrees := false
+	err := f.eachRow(func(r *row) error {
+		isRepayment := func(i int) bool { return repaymentText.MatchString(r.text(i)) }
+		at := slices.IndexFunc(f.texts, isRepayment)
+		if at < 0 {
+			return nil
+		}
+		a, err := f.signedAmount(r)
+		agrees = agrees || a.Sign() > 0
+		if first == nil && a.Sign() < 0 {
+			first = new(r.cell(f.texts[at]))
+		}
+		return err
+	})
+	if first != nil && !agrees {
+		f.Doubt = f.Errorf(*first, "the text says that money came in, and by its sign it goes "+
+			"out: %s if every sign is reversed, or give --unmarked in if the signs are right",
+			f.reversal())
+	}
+	return err
+}
+
+// findListedBalances doubts three or more rows with one text whose amounts differ by just the rows
+// between them. They are balances, in whichever language.
+func (f *File) findListedBalances() error {
+	if f.options.balanceRows == "post" || f.source == nil && f.has(roleBalance) {
+		return nil
+	}
+	type series struct {
+		first, steps int
+		amount, sum  juno.Amount // of the last row, and of all rows through it
+		broken       bool
+	}
+	byText := map[string]*series{}
+	var texts []string
+	var sum juno.Amount
+	var r row
+	for _, i := range f.order[:min(len(f.order), sampleCells)] {
+		if err := f.rows.read(int(i), &r); err != nil {
+			return err
+		}
+		a, _ := f.signedAmount(&r) // a faulty row is refused when its entry is built
+		text, _, _ := strings.Cut(f.textOf(&r), textSeparator)
+		s := byText[text]
+		switch {
+		case s == nil:
+			s = &series{first: r.index}
+			byText[text], texts = s, append(texts, text)
+		case !minus(a.Amount, s.amount).Equal(minus(sum, s.sum)):
+			s.broken = true
+		case !a.Equal(s.amount):
+			s.steps++
+		}
+		sum = plus(sum, a.Amount)
+		s.amount, s.sum = a.Amount, sum
+	}
+	for _, text := range texts {
+		if s := byText[text]; text != "" && s.steps > 1 && !s.broken {
+			f.Doubt = f.Errorf(Cell{s.first, noColumn}, "the rows %.40q follow the others as a "+
+				"balance does: add the line \"skip ^%s$\" to --rules, or give --balance-rows post",
+				text, regexp.QuoteMeta(text))
+		}
+	}
+	return nil
+}

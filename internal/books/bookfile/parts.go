@@ -1,0 +1,183 @@
+package bookfile
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"sort"
+	"strings"
+)
+
+// Several files are one import, so that they are checked, applied and undone together (ADR 0091).
+// Each is read as if it were alone, and a File that has them as parts lists their entries.
+
+// part is one of those files.
+type part struct {
+	*File
+	base     int            // the number that its first row has in a Cell of the whole
+	from, to Date           // of its entries; 0 without any
+	repeated []bool         // by entry: an earlier part has it
+	spans    map[*span]bool // that it has entries of
+}
+
+const hintApart = "import the files one after the other"
+
+// unite returns the file that has some files as its parts.
+func unite(files []*File, options Options) (*File, error) {
+	parts, err := orderParts(files)
+	if err != nil {
+		return nil, err
+	}
+	newest := slices.MaxFunc(parts, func(p, q *part) int { return cmp.Compare(p.to, q.to) })
+	if options.balance != nil || options.balanceOn != 0 {
+		newest.options.balance, newest.options.balanceOn = options.balance, options.balanceOn
+		if err := newest.adoptBalance(); err != nil {
+			return nil, inFile(newest.name, err)
+		}
+	}
+	if len(parts) == 1 {
+		return newest.File, nil
+	}
+	// The whole has the shape and the columns of its newest part.
+	f := new(*newest.File)
+	f.parts, f.rows, f.order, f.chains, f.owed = parts, spool{}, nil, nil, false
+	f.Skipped, f.Notes, f.Doubt, f.LiabilityDoubt = 0, nil, nil, nil
+	f.SkippedIDs, f.Statements, f.Prices = nil, nil, nil
+	u := newUnion(f)
+	for i, p := range parts {
+		for _, earlier := range parts[:i] {
+			if err := p.fits(earlier); err != nil {
+				return nil, err
+			}
+		}
+		f.adoptPart(p)
+		if err := u.add(p); err != nil {
+			return nil, err
+		}
+	}
+	u.finish()
+	return f, nil
+}
+
+// orderParts puts the oldest file first.
+func orderParts(files []*File) (parts []*part, err error) {
+	for _, f := range files {
+		p := &part{File: f, spans: map[*span]bool{}}
+		if err := f.Each(func(e *Entry) error {
+			p.from, p.to = min(cmp.Or(p.from, e.Date), e.Date), max(p.to, e.Date)
+			return nil
+		}); err != nil {
+			return nil, err
+		}
+		parts = append(parts, p)
+	}
+	slices.SortStableFunc(parts, func(p, q *part) int {
+		return cmp.Or(cmp.Compare(p.from, q.from), cmp.Compare(p.to, q.to))
+	})
+	for i, p := range parts[1:] {
+		p.base = parts[i].base + parts[i].rows.count()
+	}
+	return parts, nil
+}
+
+// fits refuses two files that cannot be one import.
+func (p *part) fits(earlier *part) error {
+	cause := ""
+	switch alike := p.hasLayoutOf(earlier); {
+	case p.to == 0 || earlier.to == 0:
+	case p.Shape != earlier.Shape || p.Transfers != earlier.Transfers ||
+		p.Exported != earlier.Exported || p.HasPaymentIDs() != earlier.HasPaymentIDs():
+		cause = "are different kinds of file: " + hintApart
+	case alike && p.BankAccount != earlier.BankAccount:
+		cause = fmt.Sprintf("are of the accounts %.60q and %.60q: choose one with --bank-account",
+			earlier.BankAccount, p.BankAccount)
+	case !alike && p.Shape == Statement && p.from <= earlier.to:
+		// Only matching with the books can tell which of their rows are the same payments.
+		cause = fmt.Sprintf("both cover %s, in different formats: %s", p.from, hintApart)
+	}
+	if cause == "" {
+		return nil
+	}
+	return fmt.Errorf("%s and %s %s", earlier.name, p.name, cause)
+}
+
+func (p *part) hasLayoutOf(q *part) bool {
+	if p.source != nil && q.source != nil {
+		return p.source.format.Name == q.source.format.Name
+	}
+	return p.source == q.source && slices.Equal(p.header, q.header)
+}
+
+// adoptPart adds what a part says beside its entries.
+func (f *File) adoptPart(p *part) {
+	for _, text := range p.Notes {
+		f.note("%s: %s", p.name, text)
+	}
+	if f.Doubt == nil {
+		f.Doubt = inFile(p.name, p.Doubt)
+	} else if p.Doubt != nil {
+		f.note("%v", inFile(p.name, p.Doubt))
+	}
+	f.LiabilityDoubt = cmp.Or(f.LiabilityDoubt, inFile(p.name, p.LiabilityDoubt))
+	f.Skipped, f.SkippedIDs = f.Skipped+p.Skipped, append(f.SkippedIDs, p.SkippedIDs...)
+	f.Statements, f.Prices = append(f.Statements, p.Statements...), append(f.Prices, p.Prices...)
+	f.HasAssignments = f.HasAssignments || p.HasAssignments
+	f.ComputesCosts = f.ComputesCosts || p.ComputesCosts
+	maps.Copy(f.accountKinds, p.accountKinds)
+}
+
+func (f *File) eachOfParts(visit func(*Entry) error) error {
+	for _, p := range f.parts {
+		n := -1
+		if err := p.Each(func(e *Entry) error {
+			n++
+			if p.repeated[n] {
+				return nil
+			}
+			e.DateCell.row += p.base
+			e.ReferenceCell.row += p.base
+			e.PaymentIDCell.row += p.base
+			for i := range e.Postings {
+				e.Postings[i].AccountCell.row += p.base
+				e.Postings[i].AmountCell.row += p.base
+			}
+			return visit(e)
+		}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// partOf returns the file that has the row of a Cell, and the row's place in that file.
+func (f *File) partOf(row int) (*File, int) {
+	if f.parts == nil {
+		return f, row
+	}
+	p := f.parts[sort.Search(len(f.parts), func(i int) bool { return f.parts[i].base > row })-1]
+	return p.File, row - p.base
+}
+
+// local returns the file that has an entry, and the entry with its DateCell in that file.
+func (f *File) local(e *Entry) (*File, *Entry) {
+	if f.parts == nil {
+		return f, e
+	}
+	own := *e
+	f, own.DateCell.row = f.partOf(e.DateCell.row)
+	return f, &own
+}
+
+// interpretParts names the files that are read alike before their interpretation.
+func (f *File) interpretParts() (all [][2]string) {
+	for rest := f.parts; len(rest) > 0; {
+		facts := rest[0].Interpretation()
+		var names []string
+		for len(rest) > 0 && slices.Equal(rest[0].Interpretation(), facts) {
+			names, rest = append(names, rest[0].name), rest[1:]
+		}
+		all = append(append(all, [2]string{"files", strings.Join(names, ", ")}), facts...)
+	}
+	return all
+}

@@ -1,0 +1,198 @@
+package bookfile
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// union finds the entries that several parts of a file share, and joins their balances.
+type union struct {
+	*File
+	byReference map[string]*listed
+	byMoney     map[datedAmount][]*listed
+	spans       map[[2]string]*span // by account and currency
+	repeats     int
+}
+
+// datedAmount is the date and the first posting of an entry.
+type datedAmount struct {
+	date   Date
+	of     *span
+	amount string
+}
+
+// listed is an entry of the union.
+type listed struct {
+	datedAmount
+	cell       Cell  // in its part
+	part, last *part // the first and the last that have it
+	derived    bool
+}
+
+// span is what the parts so far say of one account in one currency.
+type span struct {
+	chain
+	to     Date
+	source *part // of its opening balance
+}
+
+// flow is what one part does to a span.
+type flow struct {
+	moved juno.Amount
+	to    Date
+	added bool
+}
+
+func newUnion(f *File) *union {
+	return &union{
+		File: f, byReference: map[string]*listed{}, byMoney: map[datedAmount][]*listed{},
+		spans: map[[2]string]*span{},
+	}
+}
+
+// spanOf returns that of the first posting of a part's entry.
+func (u *union) spanOf(p *part, e *Entry) *span {
+	own := &e.Postings[0]
+	s := u.spans[[2]string{own.Account, own.Currency}]
+	if s == nil {
+		s = &span{chain: chain{
+			account: strings.Clone(own.Account), currency: strings.Clone(own.Currency),
+			first: p.base + e.DateCell.row,
+		}}
+		u.spans[[2]string{s.account, s.currency}] = s
+	}
+	return s
+}
+
+func (u *union) add(p *part) error {
+	var added []*listed
+	flows := map[*span]flow{}
+	err := p.Each(func(e *Entry) error {
+		s, amount := u.spanOf(p, e), e.Postings[0].Amount
+		key, earlier := datedAmount{e.Date, s, amount.String()}, u.byReference[e.Reference]
+		isNew := false
+		switch {
+		case e.IsOpening() && s.to != 0: // the earlier parts explain it
+		case earlier == nil:
+			l := &listed{key, e.DateCell, p, p, e.Derived}
+			u.byReference[strings.Clone(e.Reference)], added = l, append(added, l)
+			s.moved, s.through, isNew = plus(s.moved, amount), 0, true
+		case !e.Derived && earlier.datedAmount != key:
+			return p.Errorf(e.ReferenceCell, "%s has this id for another date or amount%s",
+				earlier.part.name, cmp.Or(p.IDHint(), "; "+hintApart))
+		default:
+			earlier.last = p
+			u.repeats++
+		}
+		x := flows[s]
+		flows[s] = flow{plus(x.moved, amount), max(x.to, e.Date), x.added || isNew}
+		p.repeated = append(p.repeated, !isNew)
+		return nil
+	})
+	if err == nil {
+		err = u.refuseTwins(p, added)
+	}
+	if err != nil {
+		return err
+	}
+	return u.joinBalances(p, flows)
+}
+
+// refuseTwins refuses a new entry with the day and the amount of an earlier one that its part
+// lacks, as when the bank has changed a text between two downloads.
+func (u *union) refuseTwins(p *part, added []*listed) error {
+	type kind struct {
+		datedAmount
+		derived bool
+	}
+	checked := map[kind]bool{}
+	for _, l := range added {
+		if checked[kind{l.datedAmount, l.derived}] {
+			continue
+		}
+		checked[kind{l.datedAmount, l.derived}] = true
+		for _, twin := range u.byMoney[l.datedAmount] {
+			// A download can begin between two equal payments, which their ids tell apart.
+			distinct := !l.derived && !twin.derived && (p.Shape != Statement || l.date == p.from)
+			if twin.last != p && !distinct {
+				return p.Errorf(l.cell, "%s has a row of this day and amount with another text or "+
+					"id, which may be the same payment: %s", twin.part.name, hintApart)
+			}
+		}
+	}
+	for _, l := range added {
+		u.byMoney[l.datedAmount] = append(u.byMoney[l.datedAmount], l)
+	}
+	return nil
+}
+
+// joinBalances wants the balances of all parts to imply the same opening balance.
+func (u *union) joinBalances(p *part, flows map[*span]flow) error {
+	openings, err := p.Openings()
+	for _, o := range openings {
+		s := u.spans[[2]string{o.Account, o.Currency}]
+		if s == nil || !flows[s].added || flows[s].to < s.to { // the part ends before the union
+			continue
+		}
+		implied := minus(plus(o.Amount, flows[s].moved), s.moved)
+		switch {
+		case !s.known || s.late:
+			s.opening, s.known, s.derived, s.late = implied, true, o.Derived, o.Late
+			s.through, s.source = o.Through, p
+		case implied.Equal(s.opening):
+			s.through, s.source, s.derived = o.Through, p, s.derived && o.Derived
+		case !o.Late:
+			return fmt.Errorf("the balance of %s differs by %s from that of %s and the rows "+
+				"since: add the file that is missing between them, or %s", p.name,
+				Money(minus(implied, s.opening).Abs(), s.currency), s.source.name, hintApart)
+		}
+	}
+	for s, x := range flows {
+		s.to, p.spans[s] = max(s.to, x.to), true
+	}
+	return err
+}
+
+func (u *union) finish() {
+	for _, s := range u.spans {
+		if s.known {
+			u.chains = append(u.chains, s.chain)
+		}
+	}
+	slices.SortFunc(u.chains, func(a, b chain) int { return cmp.Compare(a.first, b.first) })
+	// A row that is pending in one download is booked in the next.
+	u.SkippedIDs = slices.DeleteFunc(u.SkippedIDs, func(s SkippedID) bool {
+		return u.byReference[s.Reference] != nil
+	})
+	if u.repeats > 0 {
+		u.note("rows that are listed more than once, and count once: %d", u.repeats)
+	}
+	u.noteWithdrawn()
+}
+
+// noteWithdrawn reports a row that a later download of its day lacks. The bank may have given it
+// another date or amount.
+func (u *union) noteWithdrawn() {
+	if u.Shape != Statement {
+		return
+	}
+	next := map[*part]*part{}
+	for i, p := range u.parts[1:] {
+		next[u.parts[i]] = p
+	}
+	var first *listed
+	for _, l := range u.byReference {
+		if p := next[l.last]; p != nil && p.from < l.date && l.date < p.to && p.spans[l.of] &&
+			(first == nil || l.part.base+l.cell.row < first.part.base+first.cell.row) {
+			first = l
+		}
+	}
+	if first != nil {
+		u.note("%v", first.part.Errorf(first.cell, "the row counts, although %s covers its day "+
+			"and lacks it; if the bank has changed it, it is posted twice", next[first.last].name))
+	}
+}

@@ -1,0 +1,149 @@
+package importer
+
+import (
+	"fmt"
+	"math/big"
+	"slices"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/command/iso4217"
+	"juno/internal/command/journal"
+)
+
+// The prices of a journal are set with its entries. No entry depends on one, so a price that cannot
+// be set is reported, and never refuses the file.
+
+// The values of Options.Prices.
+const (
+	pricesAll  = "all"
+	pricesNone = "none"
+)
+
+// priceKey is what a later price replaces.
+type priceKey struct {
+	date            journal.Date
+	currency, quote string
+}
+
+func keyOfPrice(p bookfile.Price) priceKey {
+	return priceKey{journal.Date(p.Date), p.Currency, p.Quote}
+}
+
+func priceCommand(p bookfile.Price) string {
+	return fmt.Sprintf("Price %s %s %s %s", p.Date, p.Currency, p.Rate, p.Quote)
+}
+
+// planPrices plans the prices that the ledger lacks.
+func (c *checker) planPrices() error {
+	if len(c.file.Prices) == 0 || c.options.Prices == pricesNone {
+		return nil
+	}
+	if !c.atomic {
+		c.Notes = append(c.Notes, "the ledger's rules have no prices: run juno upgrade, and "+
+			"import the file again with --prices all")
+		return nil
+	}
+	missing, stored, err := c.missingPrices()
+	if err != nil || len(missing) == 0 {
+		return err
+	}
+	obstacle, err := c.obstacleToPrices()
+	if err != nil {
+		return err
+	}
+	var causes []string
+	left := map[string][]bookfile.Price{}
+	for _, p := range missing {
+		cause := obstacle
+		if cause == "" {
+			_, replaces := stored[keyOfPrice(p)]
+			cause = c.planPrice(p, replaces)
+		}
+		if cause == "" {
+			continue
+		}
+		if left[cause] == nil {
+			causes = append(causes, cause)
+		}
+		left[cause] = append(left[cause], p)
+	}
+	for _, cause := range causes {
+		c.Notes = append(c.Notes, fmt.Sprintf("prices that are not set: %d, such as %q; %s",
+			len(left[cause]), priceCommand(left[cause][0]), cause))
+	}
+	return nil
+}
+
+// missingPrices returns the last price of each pair and day in the file, unless the ledger has that
+// rate, and the rates of the ledger.
+func (c *checker) missingPrices() ([]bookfile.Price, map[priceKey]juno.Amount, error) {
+	stored, seen := map[priceKey]juno.Amount{}, map[priceKey]bool{}
+	err := c.books.each("SELECT date, base, quote, rate FROM prices", func(row []juno.Value) error {
+		stored[priceKey{dateOf(row[0]), row[1].Text, row[2].Text}], _ = amountOf(row[3])
+		return nil
+	})
+	var missing []bookfile.Price
+	for _, p := range slices.Backward(c.file.Prices) {
+		key := keyOfPrice(p)
+		rate, found := stored[key]
+		// An export rounds a rate such as 1/3 to 18 places.
+		off := minus(rate, p.Rate).Abs().Rat()
+		if !seen[key] && (!found || off.Cmp(big.NewRat(1, 1e18)) >= 0) {
+			missing = append(missing, p)
+		}
+		seen[key] = true
+	}
+	slices.Reverse(missing)
+	return missing, stored, err
+}
+
+// obstacleToPrices says why the import sets no price at all, or returns "".
+func (c *checker) obstacleToPrices() (string, error) {
+	// Earlier releases left prices out, and repeating their import must change no report.
+	isThisFile := func(r *run) bool { return r.digest == c.file.Digest && !r.undone }
+	ofJournal := func(r *run) bool { return r.account == "" }
+	if c.options.Prices != pricesAll && c.Entries > 0 && c.Known == c.Entries &&
+		(slices.ContainsFunc(c.books.runs, isThisFile) ||
+			!slices.ContainsFunc(c.books.runs, ofJournal)) {
+		return "the file was imported before: give --prices all", nil
+	}
+	// The ledger checks the signer before it looks for the currencies.
+	code, message, err := c.books.try("Price 2000-01-01 XTS 1 XXX")
+	if code != "" && code != juno.CodeCurrency {
+		return refusal(code, message), err
+	}
+	return "", err
+}
+
+// planPrice plans a price and its currencies, or says why not.
+func (c *checker) planPrice(p bookfile.Price, replaces bool) (cause string) {
+	command, all := priceCommand(p), c.options.Prices == pricesAll
+	if _, err := journal.Parse(command); err != nil {
+		return err.Cause
+	}
+	switch {
+	case replaces && !all:
+		return "the ledger has another rate for that day, which --prices all replaces"
+	case journal.Date(p.Date) <= c.books.closed && !all:
+		return "the books are closed for that day, and --prices all would change their reports"
+	}
+	unknown := slices.DeleteFunc([]string{p.Currency, p.Quote}, func(code string) bool {
+		_, exists := c.books.scales[code]
+		return exists
+	})
+	for _, code := range unknown {
+		// A list of prices often has shares that the books never held.
+		_, isMoney := iso4217.Places(code)
+		if !c.options.Create || !all && !isMoney && c.file.Scale(code) == "" {
+			return "the ledger lacks a currency, which --create --prices all makes"
+		}
+	}
+	for _, code := range unknown {
+		if _, err := c.planCurrency(&bookfile.Posting{Currency: code}); err != nil {
+			return err.Error()
+		}
+	}
+	c.Prices = append(c.Prices, command)
+	return ""
+}
