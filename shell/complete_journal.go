@@ -22,7 +22,7 @@ var journalClauses = map[string][]string{
 	"Void":   {"of", "ref", "memo"},
 	"Tag":    {"of", "ref", "memo"},
 	"Price":  {"ref", "memo"},
-	"Assert": {"on", "ref", "memo"},
+	"Assert": {"on", "cleared", "ref", "memo"},
 	"Group":  {"ref", "expect", "{"},
 }
 

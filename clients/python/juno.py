@@ -930,7 +930,7 @@ LEDGER_TABLES = """
     balance_sheet_by balances commands currencies diffs entry_references events guards import_links
     imports income_statement income_statement_by journal journal_tags keys log modules operations
     pending_changes pending_entries pending_postings postings prices proofs settings statement
-    transfers trial_balance trial_balance_for
+    transfers trial_balance trial_balance_for open_items
 """.split()
 
 
@@ -2097,7 +2097,8 @@ NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
 REFERENCE_FIRST = re.compile(
     rf"[ \t\r\n]*(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
     rf"|Tag{NEXT_TEXT}{{3}}"
-    rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}} +on +[0-9-]+)"
+    rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}}"
+    r"( +cleared)? +on +[0-9-]+( +cleared)?)"
     rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.

@@ -293,6 +293,6 @@ func accountStatementTable() *tableInfo {
 func bookTables() []*tableInfo {
 	return []*tableInfo{
 		balancesTable(), balanceSheetTable(), incomeStatementTable(), accountStatementTable(),
-		balanceSheetByTable(), incomeStatementByTable(), trialBalanceForTable(),
+		balanceSheetByTable(), incomeStatementByTable(), trialBalanceForTable(), openItemsTable(),
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/internal/books/imports"
+	"juno/internal/command/journal"
 )
 
 // importRun is the records of one import, in the order of the log.
@@ -106,7 +107,7 @@ func importsTable() *tableInfo {
 			func(o *result, r *record) { o.text(r.Signer) }),
 		count("added", "entries that it posted", func(r *record) int { return r.Added }),
 		count("matched", "rows that it linked with entries of the books",
-			func(r *record) int { return len(r.Links) }),
+			func(r *record) int { return r.Rows() }),
 		first("known", kindInteger, "rows that the ledger had",
 			func(o *result, r *record) { o.integer(int64(r.Known)) }),
 		count("recategorized", "known rows that it moved to other accounts",
@@ -121,6 +122,8 @@ func importsTable() *tableInfo {
 			func(o *result, r *record) { o.text(r.Selection) })),
 		hidden(f("batches", kindText, pushNone, "its ranges of log indexes, as a JSON array",
 			func(o *result, r *row) { o.string(r.batches()) })),
+		hidden(first("statements", kindText, "days and balances of its statement, encoded",
+			func(o *result, r *record) { o.text(journal.FormatBankStatements(r.Statements...)) })),
 	}, openImports)
 }
 
@@ -173,7 +176,7 @@ func importLinksTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.of.Account) }),
 		f("date", kindDate, pushNone, "date of the row",
 			func(o *result, r *row) { o.string(r.Date.String()) }),
-		f("amount", kindExact, pushNone, "its amount; positive if it comes in",
+		f("amount", kindExact, pushNone, "the linked amount; positive if it comes in",
 			func(o *result, r *row) { o.amount(r.Amount) }),
 		f("currency", kindText, pushNone, "what the amount is in",
 			func(o *result, r *row) { o.string(r.Currency) }),

@@ -27,6 +27,10 @@ func (j *journalRun) assert(asserted *journal.Assertion) error {
 		return err
 	case b.undated.Hides(of.Date):
 		return refuseUndated(of, &b.undated)
+	case asserted.Cleared:
+		if err := j.checkCleared(asserted, a); err != nil {
+			return err
+		}
 	case !a.kind().Book(b.stored).Equal(asserted.Amount):
 		return refuseFalse(asserted, a.kind(), b.stored)
 	}
@@ -73,7 +77,11 @@ func refuseFalse(asserted *journal.Assertion, kind journal.Kind, stored juno.Amo
 			advice = ": " + difference.Abs().String() + " less"
 		}
 	}
-	return refuse(journal.CodeAssert, "%s has %s %s on %s, not %s%s", asserted.Account, actual,
+	has := "has"
+	if asserted.Cleared {
+		has = "has cleared"
+	}
+	return refuse(journal.CodeAssert, "%s %s %s %s on %s, not %s%s", asserted.Account, has, actual,
 		asserted.Currency, asserted.Date, asserted.Amount, advice)
 }
 

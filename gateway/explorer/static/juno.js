@@ -166,7 +166,7 @@ penAtEnd");function as(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let
 
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
 n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(nt,s))return!1}}return!r&&n===0}a(as,"marksAr\
-eText");var Va=/^[ \t\r\n]*(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2} +on +[0-9-]+)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
+eText");var Va=/^[ \t\r\n]*(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
 wn=a(t=>Va.test(t)&&Le(t)===3,"isIdempotent");var z=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},xe=class extends z{static{
 a(this,"Unavailable")}},De=class extends z{static{a(this,"NumberUsed")}status=409},ke=class extends z{static{
 a(this,"NumberTooOld")}status=409},Rt=class extends z{static{a(this,"PendingReference")}status=409},
@@ -990,7 +990,7 @@ bu=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,vu=`
   balance_sheet balance_sheet_by balances commands currencies diffs entry_references events
   guards import_links imports income_statement income_statement_by journal journal_tags keys
   log modules operations pending_changes pending_entries pending_postings postings prices proofs
-  settings statement transfers trial_balance trial_balance_for`.match(/\w+/g);function Eu(t){let e=a(
+  settings statement transfers trial_balance trial_balance_for open_items`.match(/\w+/g);function Eu(t){let e=a(
 u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",selects:!1}],[s,i]=[0,0];t.forEach((u,f)=>{let[d,l]=[o.at(-1),
 e(f-1)];if([".",":","@","#"].includes(l)&&u!=="("&&u!==")")return;let p=u==="from"&&d.selects&&l!=="\
 distinct";if(u==="as")i=l===")"?s-1:f-1;else if(u==="("&&["as","materialized"].includes(l)){o.push({

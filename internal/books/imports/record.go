@@ -1,5 +1,5 @@
 // Package imports defines the records that juno import leaves in a ledger. The tables imports and
-// import_links are made of them (ADR 0057).
+// import_links are made of them (ADR 0057). A [Book] derives from them which postings are cleared.
 //
 // A record is the value of a command with a reference. The state keeps such a value so that a retry
 // can repeat it, and so a ledger that was restored from a snapshot has every record. Any client can
@@ -19,10 +19,10 @@ import (
 )
 
 // Prefix begins the reference of a record. The id and the part follow, with a colon between them.
-const Prefix = "import:run:"
+const Prefix = journal.ImportPrefix
 
 // UndoPart is the part of the record that marks an import as undone.
-const UndoPart = "undo"
+const UndoPart = journal.ImportUndo
 
 // Record is a part of what is known of one import.
 type Record struct {
@@ -37,6 +37,8 @@ type Record struct {
 	// Added and Recategorized count entries among those. Known counts rows of the whole file.
 	Added, Recategorized, Known int
 	Links                       []Link
+	// Statements describe the balances of the file. Only the first record has them.
+	Statements []journal.BankStatement
 }
 
 // Link says that an entry of the books accounts for a row of a statement.
@@ -52,6 +54,39 @@ type Link struct {
 	Reference string
 	EntryDate journal.Date
 	Tagged    bool // the import has set a tag of the entry
+
+	// By is the index of the import's first record. It is not stored; readers set it for a [Book].
+	By int64
+}
+
+// Place returns that of the linked entry.
+func (l *Link) Place() Place { return Place{l.LogIndex, l.Entry, l.Reference} }
+
+// A row that is the sum of several entries has a link with the amount of each. Released nodes read
+// a fixed number of fields, so the row's amount follows the hash in Text, after one of these marks.
+const firstPart, laterPart = "*", "+"
+
+// SetPart makes the link the nth, from 0, of a row with an amount.
+func (l *Link) SetPart(n int, row juno.Amount) {
+	l.Text += [...]string{firstPart, laterPart}[min(n, 1)] + row.String()
+}
+
+// Row returns the hash of the row's description, and the row's amount.
+func (l *Link) Row() (text, amount string) {
+	if i := strings.IndexAny(l.Text, firstPart+laterPart); i >= 0 {
+		return l.Text[:i], l.Text[i+1:]
+	}
+	return l.Text, l.Amount.String()
+}
+
+// Rows counts the rows that the record links.
+func (r *Record) Rows() (n int) {
+	for i := range r.Links {
+		if !strings.Contains(r.Links[i].Text, laterPart) {
+			n++
+		}
+	}
+	return n
 }
 
 func (r *Record) texts() map[string]*string {
@@ -81,6 +116,10 @@ func (r *Record) Command() journal.Command {
 		}
 	}
 	words := []string{fields.Encode()}
+	if len(r.Statements) > 0 {
+		words[0] += "&" + journal.ImportStatements + "=" +
+			journal.FormatBankStatements(r.Statements...)
+	}
 	for i := range r.Links {
 		words = append(words, r.Links[i].String())
 	}
@@ -113,6 +152,7 @@ func Parse(reference, value string) (r Record, ok bool) {
 		}
 		*count = int(n)
 	}
+	r.Statements = journal.BankStatementsIn(value)
 	for word := range strings.FieldsSeq(links) {
 		l, ok := parseLink(word)
 		if !ok {

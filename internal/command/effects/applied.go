@@ -193,8 +193,11 @@ func (a *Applied) Operations() []hopper.Op {
 		return []hopper.Op{{Kind: opPrice, Name: p.Date.String(), Value: rate}}
 	case a.Verb == journal.Assert:
 		of := a.Assertion
-		held := hopper.Text(of.Amount.String() + " " + of.Currency + " on " + of.Date.String())
-		return []hopper.Op{{Kind: opAssert, Account: of.Account, Value: held}}
+		held := of.Amount.String() + " " + of.Currency + " on " + of.Date.String()
+		if of.Cleared {
+			held += " cleared"
+		}
+		return []hopper.Op{{Kind: opAssert, Account: of.Account, Value: hopper.Text(held)}}
 	case a.Entry.Hold != nil:
 		return []hopper.Op{{Kind: opPending, Name: a.Entry.Reference}}
 	case a.Target != nil && a.Verb != journal.Capture:

@@ -16,6 +16,8 @@ const AssertionPrefix = string(BooksKind) + "e"
 type Assertion struct {
 	BalanceDay
 	Amount juno.Amount // as Kind.Book gives it
+	// Cleared says that Amount leaves out the open items, as the bank's balance does.
+	Cleared bool
 }
 
 // assertion takes what follows the verb Assert.
@@ -23,16 +25,31 @@ func (s *scanner) assertion(st *Statement) {
 	s.later(st.Verb.String())
 	a := new(Assertion)
 	a.Account = s.name("an account")
-	if a.Amount, a.Currency = s.amount(); !s.takeWord("on") {
+	a.Amount, a.Currency = s.amount()
+	s.cleared(a)
+	if !s.takeWord("on") {
 		s.want("on and a date")
 	}
 	a.Date, st.Assertion = s.date(), a
+	s.cleared(a)
 	s.remarks(st)
+}
+
+func (s *scanner) cleared(a *Assertion) {
+	if s.takeWord("cleared") {
+		s.needs(juno.RulesHold, "cleared")
+		s.once("cleared", a.Cleared)
+		a.Cleared = true
+	}
 }
 
 func (a *Assertion) appendText(b []byte) []byte {
 	b = appendAmount(appendClause(b, " ", a.Account), a.Amount, a.Currency)
-	return a.Date.appendText(append(b, " on "...))
+	b = a.Date.appendText(append(b, " on "...))
+	if a.Cleared {
+		b = append(b, " cleared"...)
+	}
+	return b
 }
 
 // AppendAssertionKey appends the key of an assertion. Keys sort by date, account and currency.

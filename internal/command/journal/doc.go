@@ -19,7 +19,7 @@
 //	           | "Void" TEXT { header | "of" TEXT }
 //	           | "Tag" TEXT TEXT TEXT { header | "of" TEXT }
 //	           | "Price" DATE CURRENCY amount { header }
-//	           | "Assert" TEXT amount "on" DATE { header }
+//	           | "Assert" TEXT amount [ "cleared" ] "on" DATE [ "cleared" ] { header }
 //	           | "CloseBooks" ( DATE | "ahead" ( "none" | DIGITS "days" ) )
 //	           | "SetQuota" TEXT ( "none" | DIGITS [ "KiB" | "MiB" | "GiB" | "TiB" ] )
 //	           | "SetQuota" TEXT "batch" ( "none" | DIGITS )
@@ -43,5 +43,5 @@
 // What the parser accepts, and the code with which it refuses, is part of the rules. Version 4 adds
 // "id", "batch", "expect moves", "state", groups without members, holds, parts, "currencies",
 // "blocked", "ahead" and the verbs Capture, Adjust, Void, Tag, Price and Assert. Version 5 adds
-// "force", and to Reverse "of" and the id in place of the reference.
+// "force", "cleared", and to Reverse "of" and the id in place of the reference.
 package journal

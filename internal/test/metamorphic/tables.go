@@ -53,6 +53,7 @@ var tables = map[string]table{
 	"trial_balance_for":   {arguments: allDays},
 	"balance_sheet_by":    {arguments: quarters},
 	"income_statement_by": {arguments: quarters},
+	"open_items":          {arguments: "('bob', '2098-12-31')"},
 	"statement":           {arguments: "('shared')"},
 	"account_statement":   {arguments: "('bob', '2024-01-01', '2098-12-31')"},
 

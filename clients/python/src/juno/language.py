@@ -17,7 +17,8 @@ NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
 REFERENCE_FIRST = re.compile(
     rf"[ \t\r\n]*(Post|Group|(Reverse( +id)?|Capture|Adjust|Void){NEXT_TEXT}"
     rf"|Tag{NEXT_TEXT}{{3}}"
-    rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}} +on +[0-9-]+)"
+    rf"|Price( +[0-9A-Z.%-]+){{4}}|Assert{NEXT_TEXT}( +[0-9A-Z.%-]+){{2}}"
+    r"( +cleared)? +on +[0-9-]+( +cleared)?)"
     rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.

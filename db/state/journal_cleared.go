@@ -1,0 +1,104 @@
+package state
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/command/journal"
+)
+
+// The state has no postings, so it cannot list open items. An import records the cleared balance
+// beside the book balance, and the first is valid while the second is unchanged (ADR 0090).
+
+// The gas for reading a record of an import, and how many of its bytes cost one more.
+const importRecordCost, importBytesPerGas = 40, 256
+
+// importedStatement is a statement with the import that recorded it.
+type importedStatement struct {
+	journal.BankStatement
+	id, client string
+	index      juno.Index
+}
+
+// checkCleared refuses an assertion that differs from the cleared balance of its day.
+func (j *journalRun) checkCleared(asserted *journal.Assertion, a *Account) error {
+	all, err := j.statementsOf(asserted.BalanceDay)
+	if err != nil {
+		return err
+	}
+	const remedy = "import the statement with --balance and --on "
+	recorded := clearedOn(all, j.client, asserted.Date)
+	if recorded.Date == 0 {
+		return refuse(journal.CodeUndated, "no import of this client has recorded the cleared "+
+			"balance of %s on %s: %s%s", asserted.Account, asserted.Date, remedy, asserted.Date)
+	}
+	of := asserted.BalanceDay
+	of.Date = recorded.Date
+	b, err := j.balanceOn(of, a)
+	switch cleared := recorded.Cleared.Neg(); {
+	case err != nil:
+		return err
+	case b.undated.Hides(of.Date) || !b.stored.Equal(recorded.Book.Neg()):
+		return refuse(journal.CodeAssert, "the balance of %s on %s has changed since its "+
+			"statement was imported: %s%s", of.Account, of.Date, remedy, asserted.Date)
+	case !a.kind().Book(cleared).Equal(asserted.Amount):
+		return refuseFalse(asserted, a.kind(), cleared)
+	}
+	return nil
+}
+
+// clearedOn returns the last balance that a client has recorded through a day, unless a statement
+// may have rows between the two days.
+func clearedOn(all []importedStatement, client string, day journal.Date) journal.ClearedBalance {
+	var last journal.ClearedBalance
+	for i := range all {
+		for _, c := range all[i].Cleared {
+			if all[i].client == client && last.Date <= c.Date && c.Date <= day {
+				last = c
+			}
+		}
+	}
+	if last.Date < day && slices.ContainsFunc(all, func(s importedStatement) bool {
+		return s.From <= day && last.Date < s.Through
+	}) {
+		return journal.ClearedBalance{}
+	}
+	return last
+}
+
+// statementsOf returns the statements of a balance whose imports are not undone, in log order.
+func (j *journalRun) statementsOf(of journal.BalanceDay) (all []importedStatement, failed error) {
+	prefix := append([]byte{journal.ReferenceKind}, journal.ImportPrefix...)
+	undone := map[[2]string]bool{}
+	err := j.view.Scan(prefix, nil, func(key, value []byte) bool {
+		if j.chargeDated(importRecordCost+int64(len(value)/importBytesPerGas)) != nil {
+			failed = refuse(hopper.CodeGas, "the records of imports need more gas than a command "+
+				"has: assert the book balance, without cleared")
+			return false
+		}
+		name, client, _ := strings.Cut(string(key[len(prefix):]), "\x00")
+		switch id, part, _ := strings.Cut(name, ":"); part {
+		case journal.ImportUndo:
+			undone[[2]string{id, client}] = true
+		case journal.ImportHead:
+			var ref journal.Reference
+			ref, failed = journal.ParseReference(value)
+			for _, s := range journal.BankStatementsIn(ref.Value) {
+				if s.Account == of.Account && s.Currency == of.Currency {
+					all = append(all, importedStatement{s, id, client, ref.Index})
+				}
+			}
+		}
+		return failed == nil
+	})
+	all = slices.DeleteFunc(all, func(s importedStatement) bool {
+		return undone[[2]string{s.id, s.client}]
+	})
+	slices.SortStableFunc(all, func(a, b importedStatement) int {
+		return cmp.Compare(a.index, b.index)
+	})
+	return all, cmp.Or(err, failed)
+}

@@ -1,0 +1,336 @@
+package imports
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// MovePrefix begins the reference of an entry that gives a row another category.
+const MovePrefix = "import:moved:"
+
+const (
+	// outstandingDaysMax is how long before the first statement an item can be open. Older ones are
+	// not read.
+	outstandingDaysMax = 366
+	// How many days before and after a reversed row the entry that corrects it can be dated.
+	correctionDaysBefore, correctionDaysAfter = 62, 5
+
+	firstDate, lastDate = journal.Date(1000_01_01), journal.Date(9999_12_31)
+)
+
+// Statement is a recorded statement, with the index of its import.
+type Statement struct {
+	*journal.BankStatement
+	Index int64
+}
+
+// Book decides which postings to one balance are cleared. The importer and the table function
+// open_items both use it, so that they agree.
+//
+// Call AddImport and AddLink, then Add for each entry from the day From on, then Finish and Settle.
+// A book keeps only the items whose status can still change.
+type Book struct {
+	Account, Currency string
+	Statements        []Statement // in the order of their first days, after Finish
+	// First is the first day of any statement.
+	First journal.Date
+	// Err is the first sum that was out of range.
+	Err error
+
+	undated    bool // an import has recorded no days
+	byImport   map[int64]Statement
+	links      map[Place][]Link
+	firstEntry journal.Date // of a link
+
+	start   juno.Amount // the book balance before From
+	booked  map[journal.Date]juno.Amount
+	cleared map[clearing]juno.Amount
+	pending []*Item // for which no row accounts, by date
+	void    []*Item
+	revoked map[datedAmount][]*Item
+	guessed bool // the open items before a statement were inferred from their sum
+}
+
+// clearing is a day at the bank, and the import that says so.
+type clearing struct {
+	day journal.Date
+	by  int64
+}
+
+type datedAmount struct {
+	date   journal.Date
+	amount string
+}
+
+// NewBook returns the empty book of a balance.
+func NewBook(account, currency string) *Book {
+	return &Book{
+		Account: account, Currency: currency, First: lastDate, firstEntry: lastDate,
+		byImport: map[int64]Statement{}, links: map[Place][]Link{},
+		booked: map[journal.Date]juno.Amount{}, cleared: map[clearing]juno.Amount{},
+		revoked: map[datedAmount][]*Item{},
+	}
+}
+
+// Covers reports whether an account is another one, or above it.
+func Covers(above, account string) bool {
+	rest, found := strings.CutPrefix(account, above)
+	return found && above != "" && (rest == "" || rest[0] == ':')
+}
+
+// AddImport takes the statement of the book's balance from an import.
+func (b *Book) AddImport(o Origin, statements []journal.BankStatement) {
+	if o.Undone || !Covers(o.Account, b.Account) {
+		return
+	}
+	b.undated = b.undated || len(statements) == 0
+	for i := range statements {
+		if s := (Statement{&statements[i], o.Index}); s.Account == b.Account &&
+			s.Currency == b.Currency {
+			b.Statements, b.byImport[o.Index] = append(b.Statements, s), s
+			b.First = min(b.First, s.From)
+		}
+	}
+}
+
+// AddLink adds a link of the balance whose import is not undone.
+func (b *Book) AddLink(l Link) {
+	at := l.Place().Key()
+	b.links[at], b.firstEntry = append(b.links[at], l), min(b.firstEntry, l.EntryDate)
+}
+
+// From returns the first day whose entries the book needs.
+func (b *Book) From() journal.Date {
+	if b.undated || b.First == lastDate {
+		return firstDate
+	}
+	return max(firstDate, min(b.firstEntry, AddDays(b.First, -outstandingDaysMax)))
+}
+
+// AddDays returns the date some days after another.
+func AddDays(date journal.Date, days int) journal.Date {
+	return journal.DateOfTime(date.Time().AddDate(0, 0, days))
+}
+
+func (b *Book) plus(x, y juno.Amount) juno.Amount {
+	sum, err := x.Add(y)
+	if b.Err == nil {
+		b.Err = err
+	}
+	return sum
+}
+
+// Add gives an item its status. Items come in log order. Posted and Linked are final.
+func (b *Book) Add(it *Item, o Origin) {
+	it.Day, b.booked[it.Date] = it.Date, b.plus(b.booked[it.Date], it.Amount)
+	isRow := false
+	switch {
+	case o.Index == 0: // below juno.RulesAtomic only the reference tells
+		isRow = strings.HasPrefix(it.Reference, b.Account+"/") ||
+			it.Leads && strings.HasPrefix(it.Reference, "import:")
+	case o.Account == "":
+	case !it.Leads || strings.HasPrefix(it.Reference, MovePrefix):
+		it.Source = o.Account
+	default:
+		isRow = !o.Undone
+	}
+	if isRow {
+		it.Day, it.By = b.dayOf(it.Date, o.Index), o.Index
+		b.noteRow(it)
+	}
+	if it.Reversed != 0 {
+		it.Status, b.void = Void, append(b.void, it)
+		return
+	}
+	it.Links = b.linksOf(it)
+	switch {
+	case isRow:
+		it.Status = Posted
+		b.clear(it.Day, it.By, it.Amount)
+	case len(it.Links) > 0:
+		b.clearByLinks(it)
+	case it.Amount.Sign() != 0:
+		b.pending = append(b.pending, it)
+	}
+}
+
+// dayOf returns the day on which an import cleared a row. A value date can lie outside the days of
+// the row's statement.
+func (b *Book) dayOf(date journal.Date, by int64) journal.Date {
+	if s, recorded := b.byImport[by]; recorded {
+		return min(max(date, s.From), s.Through)
+	}
+	if by != 0 {
+		b.First = min(b.First, date)
+	}
+	return date
+}
+
+// noteRow keeps the entry of a row that was reversed by hand, until the row is posted again.
+func (b *Book) noteRow(it *Item) {
+	if it.Reversed == 0 && len(b.revoked) == 0 {
+		return
+	}
+	key := datedAmount{it.Date, it.Amount.String()}
+	if earlier := b.revoked[key]; len(earlier) > 0 && (earlier[0].By != it.By || it.By == 0) {
+		b.revoked[key] = earlier[1:]
+	}
+	if it.Reversed == it.Index {
+		b.revoked[key] = append(b.revoked[key], it)
+	}
+}
+
+func (b *Book) clear(day journal.Date, by int64, amount juno.Amount) {
+	key := clearing{day, by}
+	b.cleared[key] = b.plus(b.cleared[key], amount)
+}
+
+// linksOf returns the links of an item, oldest import first. Any client can write a link, so the
+// links of an import count only if they add up to the item.
+func (b *Book) linksOf(it *Item) (valid []Link) {
+	all := b.links[it.Key()]
+	slices.SortStableFunc(all, func(p, q Link) int { return cmp.Compare(p.By, q.By) })
+	for len(all) > 0 {
+		sum, n := juno.Amount{}, 0
+		for ; n < len(all) && all[n].By == all[0].By; n++ {
+			sum = b.plus(sum, all[n].Amount)
+		}
+		if sum.Equal(it.Amount) {
+			valid = append(valid, all[:n]...)
+		}
+		all = all[n:]
+	}
+	return valid
+}
+
+func (b *Book) clearByLinks(it *Item) {
+	it.Status, it.By, it.Day = Linked, it.Links[0].By, 0
+	for _, l := range it.Links {
+		if l.By != it.By {
+			break
+		}
+		day := b.dayOf(l.Date, l.By)
+		it.Day = max(it.Day, day)
+		b.clear(day, l.By, l.Amount)
+		if len(it.Links) > 1 {
+			it.parts = append(it.parts, part{day, l.Amount})
+		}
+	}
+}
+
+// Finish ends the adding of items. present is the balance with all entries of the ledger.
+func (b *Book) Finish(present juno.Amount) {
+	b.start, b.links = present, nil
+	for _, amount := range b.booked { // order: a sum
+		b.start = b.plus(b.start, amount.Neg())
+	}
+	slices.SortStableFunc(b.pending, func(p, q *Item) int { return cmp.Compare(p.Date, q.Date) })
+	slices.SortFunc(b.Statements, func(p, q Statement) int {
+		return cmp.Or(cmp.Compare(p.From, q.From), cmp.Compare(p.Index, q.Index))
+	})
+	groups := map[int64][]*Item{}
+	for _, it := range b.void {
+		groups[it.Reversed] = append(groups[it.Reversed], it)
+	}
+	var byAmount map[string][]*Item
+	for _, it := range b.void {
+		group := groups[it.Reversed]
+		isRow := slices.Contains(b.revoked[datedAmount{it.Date, it.Amount.String()}], it)
+		if isRow && byAmount == nil {
+			byAmount = b.pendingByAmount()
+		}
+		// An entry that was not read is a part of the start, and its reversal must cancel it there.
+		unread := it == group[0] && it.Index != it.Reversed
+		if unread || isRow && !b.replace(it, group[len(group)-1], byAmount[it.Amount.String()]) {
+			for _, member := range group {
+				member.Status = Revoked
+				b.clear(member.Day, member.By, member.Amount)
+			}
+		}
+	}
+	b.pending = slices.DeleteFunc(b.pending, func(it *Item) bool { return it.Status == Replaces })
+}
+
+func (b *Book) pendingByAmount() map[string][]*Item {
+	all := map[string][]*Item{}
+	for _, it := range b.pending {
+		key := it.Amount.String()
+		all[key] = append(all[key], it)
+	}
+	return all
+}
+
+// replace looks among items of its amount for the correction of a row's reversed entry: the one
+// nearest to the row, or else one of the reversal's day. It clears that item in the row's place.
+func (b *Book) replace(row, reversal *Item, equal []*Item) bool {
+	from := max(AddDays(row.Date, -correctionDaysBefore), AddDays(b.First, -correctionDaysAfter))
+	from = min(from, AddDays(row.Date, -correctionDaysAfter))
+	to := AddDays(row.Date, correctionDaysAfter)
+	away := func(it *Item) int64 { return int64(it.Date.Time().Sub(row.Date.Time()).Abs()) }
+	var best *Item
+	for _, it := range equal {
+		fits := from <= it.Date && it.Date <= to || it.Date == reversal.Date
+		if fits && it.Status == Open && !it.Matched && (best == nil || away(it) < away(best)) {
+			best = it
+		}
+	}
+	if best != nil {
+		best.Status, best.Day, best.By = Replaces, row.Day, row.By
+		b.clear(best.Day, best.By, best.Amount)
+	}
+	return best != nil
+}
+
+// BookedOn returns the book balance at the end of a day.
+func (b *Book) BookedOn(day journal.Date) juno.Amount {
+	sum := b.start
+	for date, amount := range b.booked { // order: a sum
+		if date <= day {
+			sum = b.plus(sum, amount)
+		}
+	}
+	return sum
+}
+
+// ClearedOn returns the cleared balance at the end of a day, without the items that are Matched.
+func (b *Book) ClearedOn(day journal.Date) juno.Amount {
+	sum := b.plus(b.start, b.withoutRows(day))
+	for c, amount := range b.cleared { // order: a sum
+		if c.day <= day {
+			sum = b.plus(sum, amount)
+		}
+	}
+	return sum
+}
+
+// withoutRows returns the sum of the items through a day that are Presumed or Included.
+func (b *Book) withoutRows(day journal.Date) (sum juno.Amount) {
+	for _, it := range b.pending {
+		if it.Status != Open && it.Date <= day {
+			sum = b.plus(sum, it.Amount)
+		}
+	}
+	return sum
+}
+
+// OpenOn returns a function that tells how much of an item the books have and the bank lacks at the
+// end of a day. An entry is left out once its reversal has cancelled it.
+func (b *Book) OpenOn(day journal.Date) func(*Item) juno.Amount {
+	standing := map[int64]juno.Amount{}
+	for _, it := range b.void {
+		if it.Date <= day {
+			standing[it.Reversed] = b.plus(standing[it.Reversed], it.Amount)
+		}
+	}
+	return func(it *Item) juno.Amount {
+		open := it.ClearedOn(day).Neg()
+		if it.Date <= day && (it.Status != Void || standing[it.Reversed].Sign() != 0) {
+			open = b.plus(open, it.Amount)
+		}
+		return open
+	}
+}

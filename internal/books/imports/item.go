@@ -1,0 +1,115 @@
+package imports
+
+import (
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// Place names a journal entry: by its reference, or else by its place in its command.
+type Place struct {
+	Index, Entry int64
+	Reference    string
+}
+
+// Key returns the form in which places are compared. The state does not tell where in its command
+// an entry with a reference is.
+func (p Place) Key() Place {
+	if p.Reference != "" {
+		p.Entry = 0
+	}
+	return p
+}
+
+// Status says whether the bank has an item, and how that is known.
+type Status uint8
+
+// The statuses. Posted and all later ones mean that a row accounts for the item.
+const (
+	Open     Status = iota
+	Void            // it is reversed, or is the reversal, and no row accounts for it
+	Presumed        // it counts as cleared, but no balance proves that
+	Included        // a balance of the bank includes it
+	Revoked         // a row's entry that was reversed by hand and not corrected, or its reversal
+	Posted          // by a row
+	Linked          // with rows
+	Replaces        // it corrects a row's entry that was reversed by hand
+)
+
+// Origin is the import that posted an entry. The zero value is that of any other entry.
+type Origin struct {
+	Index   int64  // of its first record
+	Account string // of its statement
+	Undone  bool
+}
+
+// Item is what one journal entry does to the balance of a [Book].
+type Item struct {
+	Place
+	Date   journal.Date
+	Amount juno.Amount // debits less credits
+	Memo   string
+	// Leads says that the entry's first posting is to the balance, as in the entry of a row.
+	Leads bool
+	// Reversed is the index of a wholly reversed entry, for that entry and for its reversals.
+	Reversed int64
+	// Matched says that a row of the file that is being imported accounts for the item.
+	Matched bool
+
+	// The book sets the other fields.
+	Status Status
+	Day    journal.Date // on which the bank has all of it, or else Date
+	By     int64        // the index of the import that cleared it
+	Source string       // the other account whose statement posted it
+	Links  []Link
+	parts  []part // if the bank has it as several rows
+}
+
+type part struct {
+	day    journal.Date
+	amount juno.Amount
+}
+
+// ClearedOn returns how much of the item the bank has at the end of a day.
+func (it *Item) ClearedOn(day journal.Date) (sum juno.Amount) {
+	if it.Status > Void && it.Day <= day {
+		return it.Amount
+	}
+	for _, p := range it.parts {
+		if p.day <= day {
+			sum, _ = sum.Add(p.amount) // sums of movable amounts are in range
+		}
+	}
+	return sum
+}
+
+// Reversals finds the entries that are wholly reversed, and their reversals. A refund of a part is
+// a payment like any other.
+type Reversals struct {
+	targets map[Place]Place
+	whole   map[Place]bool
+}
+
+// AddReversal notes that an entry reverses the entry, or the group, with an index and a reference.
+func (r *Reversals) AddReversal(at Place, index int64, reference string) {
+	if r.targets == nil {
+		r.targets, r.whole = map[Place]Place{}, map[Place]bool{}
+	}
+	r.targets[at.Key()] = Place{Index: index, Reference: reference}
+}
+
+// AddTarget notes an entry at the index of some reversal's target, and whether all is reversed.
+func (r *Reversals) AddTarget(at Place, whole bool) { r.whole[at.Key()] = whole }
+
+// Of returns the value of Item.Reversed for an entry.
+func (r *Reversals) Of(at Place) int64 {
+	if target, reverses := r.targets[at.Key()]; reverses {
+		// A group is no entry, and can only be reversed as a whole.
+		if whole, isEntry := r.whole[target]; whole || !isEntry {
+			return target.Index
+		}
+	}
+	if r.whole[at.Key()] {
+		return at.Index
+	}
+	return 0
+}

@@ -1,0 +1,105 @@
+package imports
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// No row accounts for the entries before the first statement, or for those of a month whose
+// statement was never imported. They are cleared as far as the bank's balances show. The result is
+// derived anew each time, so a later link corrects a wrong inference.
+
+// Settle decides about those items by the recorded statements that end before a day.
+func (b *Book) Settle(before journal.Date) {
+	b.guessed = false
+	for _, it := range b.pending {
+		it.Status = Open
+		if it.Date < b.First && b.First != lastDate && !it.Matched {
+			it.Status = Presumed
+		}
+	}
+	days := slices.SortedFunc(maps.Keys(b.cleared), func(p, q clearing) int {
+		return cmp.Compare(p.day, q.day)
+	})
+	earlier, inferred := b.start, b.withoutRows(lastDate)
+	var last *juno.Amount // what the previous statement left unexplained
+	for _, s := range b.Statements {
+		if !s.HasBalance || s.Through >= before {
+			continue
+		}
+		for ; len(days) > 0 && days[0].day < s.From; days = days[1:] {
+			earlier = b.plus(earlier, b.cleared[days[0]])
+		}
+		excess := b.plus(b.plus(earlier, inferred), s.Closing.Neg())
+		for i := 0; i < len(days) && days[i].day <= s.Through; i++ {
+			// A later download can continue the last day.
+			if days[i].day < s.Through || days[i].by <= s.Index {
+				excess = b.plus(excess, b.cleared[days[i]])
+			}
+		}
+		if excess.Sign() == 0 && last != nil && last.Sign() == 0 {
+			continue
+		}
+		last = new(b.Explain(excess, AddDays(s.From, -1), s.Through))
+		inferred = b.plus(inferred, b.plus(*last, excess.Neg()))
+	}
+}
+
+// Explain looks for the items that make the cleared balance exceed a balance of the bank, and
+// returns what is left of the excess: nothing, or all of it. First it tries to open items that are
+// Presumed. Then it tries to clear open items through each of some days.
+func (b *Book) Explain(excess juno.Amount, through ...journal.Date) juno.Amount {
+	for _, day := range slices.Insert(through, 0, 0) {
+		if b.explainBy(excess, day, false) {
+			return juno.Amount{}
+		}
+	}
+	for _, day := range slices.Insert(through, 0, 0) {
+		if b.explainBy(excess, day, true) {
+			return juno.Amount{}
+		}
+	}
+	return excess
+}
+
+// explainBy tries the Presumed items and the open ones through a day. Unless it may guess, the
+// balance must include all of them.
+func (b *Book) explainBy(excess juno.Amount, day journal.Date, guess bool) bool {
+	var pool, open []*Item
+	lacking, oldest := excess, AddDays(b.First, -outstandingDaysMax)
+	for _, it := range slices.Backward(b.pending) {
+		switch {
+		case it.Matched:
+		case it.Status == Presumed && it.Date >= oldest:
+			pool = append(pool, it)
+		case it.Status == Open && it.Date <= day:
+			pool, open, lacking = append(pool, it), append(open, it), b.plus(lacking, it.Amount)
+		}
+	}
+	set := func(items []*Item, status Status) {
+		for _, it := range items {
+			it.Status = status
+		}
+	}
+	if !guess {
+		if lacking.Sign() == 0 && (!b.guessed || day != 0) {
+			set(pool, Included)
+		}
+		return lacking.Sign() == 0
+	}
+	amountOf := func(it *Item) juno.Amount { return it.Amount }
+	if found := Subset(open, amountOf, excess.Neg(), 1); found != nil {
+		set(found, Presumed)
+	} else if found := Subset(pool, amountOf, lacking, 1); found != nil {
+		set(pool, Presumed)
+		set(found, Open)
+	} else {
+		return false
+	}
+	b.guessed = true
+	return true
+}

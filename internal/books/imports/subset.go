@@ -1,0 +1,50 @@
+package imports
+
+import "juno"
+
+// Among how many candidates Subset tries every pair, and every three. Each gives about 2,000 sums:
+// with more, some sum would fit by chance too often.
+const pairsAmong, triplesAmong = 64, 24
+
+// SubsetWork returns about how many additions Subset needs for some candidates.
+func SubsetWork(n int) int {
+	pairs, triples := min(n, pairsAmong), min(n, triplesAmong)
+	return 2*n + pairs*pairs/2 + triples*triples*triples/6
+}
+
+// Subset returns at least sizeMin candidates, 1 or 2, whose amounts add up to a total; or nil. The
+// likeliest candidates come first. It tries each alone, any number of the first, pairs, and threes.
+func Subset[T any](all []T, amountOf func(T) juno.Amount, total juno.Amount, sizeMin int) []T {
+	for i := 0; sizeMin == 1 && i < len(all); i++ {
+		if amountOf(all[i]).Equal(total) {
+			return all[i : i+1]
+		}
+	}
+	rest, err := total, error(nil)
+	for i := 0; err == nil && i < len(all); i++ {
+		rest, err = rest.Sub(amountOf(all[i]))
+		if err == nil && i > 0 && rest.Sign() == 0 {
+			return all[:i+1]
+		}
+	}
+	if found := choose(all[:min(len(all), pairsAmong)], amountOf, total, 2); found != nil {
+		return found
+	}
+	return choose(all[:min(len(all), triplesAmong)], amountOf, total, 3)
+}
+
+// choose returns n candidates with a total, of which the last is as early as it can be.
+func choose[T any](all []T, amountOf func(T) juno.Amount, total juno.Amount, n int) []T {
+	for i := n - 1; i < len(all); i++ {
+		if n == 1 {
+			if amountOf(all[i]).Equal(total) {
+				return []T{all[i]}
+			}
+		} else if rest, err := total.Sub(amountOf(all[i])); err == nil {
+			if found := choose(all[:i], amountOf, rest, n-1); found != nil {
+				return append(found, all[i])
+			}
+		}
+	}
+	return nil
+}
