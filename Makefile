@@ -212,7 +212,7 @@ test-engines: build-engines-tests ## test ledgers on CometBFT: the same states, 
 compat: compat-source compat-processes ## test against the releases: data, Go API, and their programs with today's
 
 # These tests compile, and build the releases from the Git history; 5d3b088 links libzmq.
-COMPILING = ^Test(API|GoPrograms|ReleasedPrograms)$$
+COMPILING = ^Test(API|Execution|GoPrograms|ReleasedPrograms)$$
 compat-source: setup-cc
 	CGO_ENABLED=1 .ci/test one ./internal/test/compat -releases -test.run '$(COMPILING)'
 
