@@ -52,7 +52,7 @@ func TestDefaultCacheHoldsMillionAccounts(t *testing.T) {
 	scale := testenv.Size(t, 16, 1)
 	accounts := 1_000_000 / scale
 	held := fillWithAccounts(t, newCache(cacheBytesDefault/scale), accounts)
-	if want := 2 * accounts / 1000 * 995; held < want { // a few find their bucket full
+	if want := 2 * accounts; held != want {
 		t.Errorf("%d elements of %d accounts are held, want %d", held, accounts, want)
 	}
 }

@@ -16,7 +16,7 @@ func TestCacheAgainstMap(t *testing.T) {
 		rng := rand.New(rand.NewSource(seed))
 		c := newCache(1)
 		newest := make(map[string]asideValue)
-		index := juno.Index(1<<32 - 30_000) // so that the lower half of indexes wraps
+		index := juno.Index(1<<32 - 30_000) // so that the stamps wrap
 		c.projected = index
 		keys := 200 + rng.Intn(4000)
 		for range 60_000 {
@@ -73,10 +73,10 @@ func TestCacheHoldsWhatIsUsed(t *testing.T) {
 // TestCacheGrows puts more elements than the first buckets are for. None of them is projected, so
 // none may be lost.
 func TestCacheGrows(t *testing.T) {
-	c := newCache(64 << 20)
+	c := newCache(16 << 20)
 	key := func(i int) []byte { return fmt.Appendf(nil, "account %d", i) }
 	value := func(i int) []byte { return fmt.Appendf(nil, "value %d", i) }
-	elements := c.bucketsMax * bucketWays / 8
+	elements := c.bucketsMax * bucketWays / 3
 	for i := range elements {
 		c.put(key(i), value(i), juno.Index(i+1))
 	}

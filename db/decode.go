@@ -16,8 +16,7 @@ import (
 type prepared struct {
 	decoded.Command[state.Statement]
 	route [2]string // memory for the accounts of a verb
-	// elements are the accounts that it names, each followed by its balance. Execution will
-	// probably read them.
+	// elements are the balances that it names. Execution will probably read their slots.
 	elements []element
 	unused   unusedReferences
 }
@@ -182,13 +181,10 @@ func (d *decoder) resolveVerb(st *state.Statement) {
 	}
 }
 
-// resolve notes the elements of an account in a currency.
+// resolve notes the balance of an account in a currency.
 func (d *decoder) resolve(name, currency string, date journal.Date) {
-	account := len(d.keys)
-	d.keys = state.AppendAccountKey(d.keys, name)
-	balance := len(d.keys)
+	start := len(d.keys)
 	d.keys = state.AppendBalanceKey(d.keys, name, currency)
-	for _, key := range [...][]byte{d.keys[account:balance], d.keys[balance:]} {
-		d.elements = append(d.elements, element{key, maphash.Bytes(d.seed, key), date})
-	}
+	key := d.keys[start:]
+	d.elements = append(d.elements, element{key, maphash.Bytes(d.seed, key), date})
 }

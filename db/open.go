@@ -167,6 +167,7 @@ func newLedger(s *store.Store, o Options, held *store.Identity) *Ledger {
 	l := &Ledger{
 		options: o, store: s, cluster: held.Cluster, base: held.Base.Index,
 		machine: state.NewMachine(), cache: newCache(o.CacheBytes),
+		classes:    newClasses(o.CacheBytes),
 		references: references.NewRecent(),
 		sessions:   make(map[string]*session), batch: &batch{}, times: store.NewTimes(s),
 		stopped: make(chan struct{}), prefetcher: newPrefetcher(), parsedUnder: juno.RulesVersion(),

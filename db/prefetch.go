@@ -5,10 +5,10 @@ import (
 	"cmp"
 	"errors"
 	"runtime"
-	"slices"
 	"sync"
 
 	"juno"
+	"juno/db/internal/decoded"
 	"juno/db/state"
 	"juno/internal/command/journal"
 )
@@ -25,17 +25,17 @@ const (
 	// prefetchBytesMax bounds what one goroutine holds.
 	prefetchBytesMax = 256 << 10
 	// An element that is read in key order costs a fraction of a miss. After warmMisses misses,
-	// warmElements are read for each, until the cache has all accounts or is nearly full.
-	warmMisses, warmElements = 512, 16
+	// warmElements are read for each, until the cache has all slots or is nearly full of them.
+	warmMisses, warmElements = 512, 32
 )
 
 // prefetcher is what the applying goroutine knows of its misses.
 type prefetcher struct {
-	misses, entries int // since the last call of prefetch
-	sumMisses       int // likewise, of daily sums
-	cold            int // misses since the last slice of warm
-	// unread has the next key to warm of each kind; a kind that is done is removed.
-	unread [][]byte
+	misses, entries int    // since the last call of prefetch
+	sumMisses       int    // likewise, of daily sums
+	cold            int    // misses since the last slice of warm
+	unread          []byte // the key of the next account to warm; nil at the end
+	warmed          int    // bytes of the slots that warm has read
 }
 
 // touchedElements is from how many elements on the cache is larger than the processor's.
@@ -47,7 +47,7 @@ func (l *Ledger) touch(commands []prepared) {
 	if l.cache.held < touchedElements {
 		return
 	}
-	var memory [4 * touchEntries]uint64
+	var memory [2 * touchEntries]uint64
 	hashes := memory[:0]
 	for i := range commands {
 		for j := range commands[i].elements {
@@ -62,7 +62,7 @@ func (l *Ledger) touch(commands []prepared) {
 }
 
 func newPrefetcher() prefetcher {
-	return prefetcher{unread: [][]byte{{byte(state.KindAccount)}, {byte(state.KindBalance)}}}
+	return prefetcher{unread: []byte{byte(state.KindAccount)}}
 }
 
 // note counts a read of the store. That of a daily sum always counts, since most are new.
@@ -98,10 +98,7 @@ func (l *Ledger) prefetch(entries []prepared, now juno.Millis) error {
 	group.Wait()
 	var err error
 	for i := range readers {
-		for key, value := range readers[i].found {
-			l.cache.put([]byte(key), value, 0)
-			p.note([]byte(key), true)
-		}
+		readers[i].fill()
 		err = errors.Join(err, readers[i].err)
 	}
 	return err
@@ -114,20 +111,48 @@ type prefetchReader struct {
 	sums  bool // daily sums are read too
 	today journal.Date
 	found map[string][]byte
+	slots []prefetchedSlot
 	bytes int
 	err   error
 }
 
+type prefetchedSlot struct{ key, account, balance []byte }
+
 func (r *prefetchReader) read(commands []prepared) {
 	for i := range commands {
-		for pair := range slices.Chunk(commands[i].elements, 2) {
-			if account, balance := &pair[0], &pair[1]; r.exists(account.key) {
-				r.exists(balance.key)
-				if r.sums {
-					r.readSums(balance)
-				}
+		for j := range commands[i].elements {
+			balance := &commands[i].elements[j]
+			if (r.l.cache.find(balance.key).isSlot() || r.readSlot(balance.key)) && r.sums {
+				r.readSums(balance)
 			}
 		}
+	}
+}
+
+// readSlot reads a balance with its account, and reports whether the account is known to exist.
+func (r *prefetchReader) readSlot(key []byte) bool {
+	var balance []byte
+	account, known := r.element(decoded.AppendAccountKey(nil, key))
+	if len(account) > 0 {
+		balance, known = r.element(key)
+	}
+	if known && r.bytes <= prefetchBytesMax {
+		r.slots = append(r.slots, prefetchedSlot{key, bytes.Clone(account), bytes.Clone(balance)})
+		r.bytes += len(account) + len(balance)
+	}
+	return len(account) > 0
+}
+
+// fill adds what was read to the cache, when no reader runs any more.
+func (r *prefetchReader) fill() {
+	for _, s := range r.slots {
+		r.l.fillSlot(s.key, s.account, s.balance)
+	}
+	for key, value := range r.found {
+		if key[0] == journal.BooksKind {
+			r.l.cache.fill([]byte(key), value)
+		}
+		r.l.prefetcher.note([]byte(key), true)
 	}
 }
 
@@ -138,44 +163,64 @@ func (r *prefetchReader) readSums(balance *element) {
 		return // execution refuses the name
 	}
 	of := journal.BalanceDay{Account: k.Name, Currency: k.Currency}
-	begun := r.exists(journal.AppendDailyKey(nil, of))
-	if of.Date = cmp.Or(balance.date, r.today); begun || of.Date != r.today {
-		r.exists(journal.AppendDailyKey(nil, of))
+	undated, _ := r.element(journal.AppendDailyKey(nil, of))
+	of.Date = cmp.Or(balance.date, r.today)
+	if len(undated) > 0 || of.Date != r.today {
+		r.element(journal.AppendDailyKey(nil, of))
 	}
 }
 
-// exists reads an element if need be, and reports whether it is known to exist.
-func (r *prefetchReader) exists(key []byte) bool {
-	value, ok := r.l.cache.peek(key)
-	if !ok {
-		value, ok = r.found[string(key)]
+// element reads an element if need be. It reports false if it could not.
+func (r *prefetchReader) element(key []byte) (value []byte, known bool) {
+	value, known = r.l.cache.peek(key)
+	if !known {
+		value, known = r.found[string(key)]
 	}
-	if !ok && r.err == nil && r.bytes <= prefetchBytesMax && !r.l.sums.lacks(key) {
-		if value, _, r.err = r.l.store.Element(key, r.l.executed); r.err == nil {
-			r.found[string(key)] = value
-			r.bytes += len(key) + len(value)
-		}
+	if known || r.err != nil || r.bytes > prefetchBytesMax || r.l.sums.lacks(key) {
+		return value, known
 	}
-	return len(value) > 0
+	if value, _, r.err = r.l.store.Element(key, r.l.executed); r.err != nil {
+		return nil, false
+	}
+	r.found[string(key)] = value
+	r.bytes += len(key) + len(value)
+	return value, true
 }
 
-// warm reads the next accounts and balances into the cache, if misses have made that worthwhile.
+// warm reads the slots of the next accounts into the cache, if misses have made that worthwhile.
+// Accounts and balances have the same order, so it reads them side by side.
 func (l *Ledger) warm() error {
 	p := &l.prefetcher
-	if p.cold < warmMisses || len(p.unread) == 0 {
+	if p.cold < warmMisses || p.unread == nil {
 		return nil
 	}
-	from, left := p.unread[0], min(p.cold, 8*windowEntries)*warmElements
-	p.cold, p.unread = 0, p.unread[1:]
-	at := l.executed
-	return l.store.ScanFrom(from[:1], from, at, func(key, value []byte) bool {
-		if left--; left < 0 {
-			p.unread = append(p.unread, bytes.Clone(key))
+	from, left := p.unread, min(p.cold, 4*windowEntries)*warmElements
+	p.cold, p.unread = 0, nil
+	prefix := state.AppendBalancePrefix(nil, string(from[1:]))
+	balances := l.store.NewWalk(prefix[:1], l.executed)
+	defer balances.Close()
+	more, failed := balances.Seek(bytes.Clone(prefix))
+	err := l.store.ScanFrom(from[:1], from, l.executed, func(key, account []byte) bool {
+		if left <= 0 {
+			p.unread = bytes.Clone(key)
 			return false
 		}
-		if !l.cache.has(key) {
-			l.cache.put(key, value, 0)
+		left--
+		if newer, cached := l.cache.peek(key); cached {
+			account = bytes.Clone(newer)
+		} else if !l.cache.nearlyFull() {
+			l.cache.put(key, account, 0)
 		}
-		return !l.cache.nearlyFull()
+		prefix = state.AppendBalancePrefix(prefix[:0], string(key[1:]))
+		for ; more && failed == nil; more, failed = balances.Next() {
+			if bytes.HasPrefix(balances.Key, prefix) {
+				l.fillSlot(balances.Key, account, balances.Value)
+				left, p.warmed = left-1, p.warmed+recordBytesFor(balances.Key, balances.Value)
+			} else if bytes.Compare(balances.Key, prefix) > 0 {
+				break
+			}
+		}
+		return failed == nil && p.warmed < l.cache.size-l.cache.size/32
 	})
+	return cmp.Or(err, failed)
 }

@@ -86,7 +86,7 @@ func TestPrefetchOfDailySums(t *testing.T) {
 			t.Fatal(r, err)
 		}
 	}
-	if n := l.prefetcher.sumMisses; n > 20 { // what a full bucket evicts
+	if n := l.prefetcher.sumMisses; n > 0 {
 		t.Errorf("%d misses after the prefetch", n)
 	}
 }
@@ -105,7 +105,7 @@ func TestPrefetchLeavesNoMiss(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if n := l.prefetcher.misses; n > 20 { // the key, the currency, and what a full bucket evicts
+	if n := l.prefetcher.misses; n > 20 { // such as the key and the currency
 		t.Errorf("%d misses after the prefetch", n)
 	}
 }
@@ -120,11 +120,11 @@ func TestMissesWarmTheCache(t *testing.T) {
 	for i := range accounts {
 		name := fmt.Sprintf("customer%05d", i)
 		if !l.cache.has(state.AppendAccountKey(nil, name)) ||
-			!l.cache.has(state.AppendBalanceKey(nil, name, state.DefaultCurrency)) {
+			!l.cache.find(state.AppendBalanceKey(nil, name, state.DefaultCurrency)).isSlot() {
 			lacking++
 		}
 	}
-	if lacking > accounts/100 { // a full bucket evicts a few
+	if lacking > 0 {
 		t.Errorf("the cache lacks %d accounts", lacking)
 	}
 }

@@ -7,11 +7,12 @@ import (
 	"juno/internal/command/journal"
 )
 
-// A view may offer the command of an entry already decoded, parsed and digested. Each function here
-// gives the same with it and without it.
+// A view may offer the command of an entry already decoded, parsed and digested, and the classes of
+// accounts. Each function here gives the same with them and without them.
 type (
 	decodedCommand = decoded.Command[Statement]
 	decodedSource  = decoded.Source[Statement]
+	slotSource     = decoded.Slots[Account]
 )
 
 // Decoded implements decoded.Source, for the trial of an atomic batch.
@@ -91,4 +92,37 @@ func (j *journalRun) keyContent() journal.Digest {
 		return j.ahead.Key
 	}
 	return j.digest(j.parsed.AppendKeyContent)
+}
+
+// readSlot returns the class of an account (decoded.AppendClass), nil if there is no such account,
+// and the element of one of its balances. The class is valid until the next call.
+func (r *run) readSlot(name, currency string) (class *Account, balance []byte, err error) {
+	m, written := r.m, len(r.fx.Writes) > 0 && r.isStaged()
+	if r.slots != nil && (!written || m.staged.find(AppendAccountKey(m.key[:0], name)) == nil) {
+		key := AppendBalanceKey(m.key[:0], name, currency)
+		class, balance, err = r.slots.Slot(key)
+		if written {
+			if w := m.staged.find(key); w != nil {
+				balance = w.After
+			}
+		}
+		if class != nil || err != nil {
+			return class, balance, err
+		}
+	}
+	value, err := r.view.Get(AppendAccountKey(m.key[:0], name))
+	if value == nil || err != nil {
+		return nil, nil, err
+	}
+	account, owner, err := decodeAccount(value, m.terms)
+	if err != nil {
+		return nil, nil, err
+	}
+	account.Owner = m.class.Owner // mostly the same, which saves a copy
+	if account.Owner != string(owner) {
+		account.Owner = string(owner)
+	}
+	m.class = account
+	balance, err = r.view.Get(AppendBalanceKey(m.key[:0], name, currency))
+	return &m.class, balance, err
 }

@@ -189,10 +189,10 @@ func (j *journalRun) change(s *slot, currency string) *balanceChange {
 
 // checkDebit is mayDebit, where a cosigner may be the owner, too.
 func (r *run) checkDebit(s *slot) error {
-	if s.guard == nil && (s.public || string(s.owner) == r.client) {
+	if s.guard == nil && (s.public || s.owner == r.client) {
 		return nil
 	}
-	g := (&Account{Owner: string(s.owner), Guard: s.guard}).DebitGuard()
+	g := (&Account{Owner: s.owner, Guard: s.guard}).DebitGuard()
 	if ok, err := r.authorized(g); ok || err != nil {
 		return err
 	}

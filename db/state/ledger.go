@@ -15,12 +15,13 @@ type slot struct {
 
 	exists  bool
 	created bool // by this command
-	owner   []byte
+	owner   string
 	floor   bool
 	public  bool
-	guard   *hopper.Guard // instead of owner and public, of accounts that a program made
-	terms   *journal.Terms
-	daily   bool // the account has daily sums
+	guard   *hopper.Guard  // instead of owner and public, of accounts that a program made
+	terms   *journal.Terms // may lack the tags
+	holds   bool           // the account has had a pending entry
+	daily   bool           // the account has daily sums
 
 	before  []byte      // value of the balance element before the statement
 	initial juno.Amount // its amount
@@ -132,22 +133,15 @@ func (r *run) slot(name, currency string) (int, error) {
 	r.m.slots = append(r.m.slots, slot{})
 	s := &r.m.slots[len(r.m.slots)-1] // filled in place, because a slot is large
 	s.name, s.currency = name, currency
-	value, err := r.view.Get(AppendAccountKey(r.m.key[:0], name))
+	account, before, err := r.readSlot(name, currency)
 	if err != nil {
 		return 0, err
 	}
-	if value != nil {
-		account, owner, err := decodeAccount(value, r.m.terms)
-		if err != nil {
-			return 0, err
-		}
-		s.exists, s.owner, s.floor, s.public = true, owner, account.Floor, account.Public
-		s.guard, s.terms = account.Guard, account.terms
-		s.daily = account.sumsDaily() && r.unified()
-		if s.before, err = r.view.Get(AppendBalanceKey(r.m.key[:0], name, currency)); err != nil {
-			return 0, err
-		}
-		if s.held, err = r.heldOf(&account, name, currency); err != nil {
+	if account != nil {
+		s.exists, s.owner, s.floor, s.public = true, account.Owner, account.Floor, account.Public
+		s.guard, s.terms, s.before = account.Guard, account.terms, before
+		s.daily, s.holds = account.sumsDaily() && r.unified(), account.holds
+		if s.held, err = r.heldOf(account, name, currency); err != nil {
 			return 0, err
 		}
 	}
@@ -260,7 +254,7 @@ func (r *run) mayDebit(s *slot) error {
 		if ok, err := r.satisfied(s.guard); ok || err != nil {
 			return err
 		}
-	} else if s.public || string(s.owner) == r.client {
+	} else if s.public || s.owner == r.client {
 		return nil
 	}
 	return r.refuseDebit(s)
@@ -270,7 +264,7 @@ func (r *run) refuseDebit(s *slot) *Refusal {
 	if s.guard != nil {
 		return refusalOf(payment.Guarded(s.name, s.guard, false))
 	}
-	return refusalOf(payment.NotOwner(s.name, string(s.owner), r.client))
+	return refusalOf(payment.NotOwner(s.name, s.owner, r.client))
 }
 
 // endpoint returns the slot of one end of a hop. In a ledger that is open, transfer(…) makes the
@@ -296,7 +290,7 @@ func (r *run) endpoint(name string, st *Statement) (int, error) {
 // create makes the account of a slot, owned by the signer.
 func (r *run) create(i int, open bool) {
 	s := &r.m.slots[i]
-	s.exists, s.created, s.owner = true, true, []byte(r.client)
+	s.exists, s.created, s.owner = true, true, r.client
 	s.public, s.floor = open, !open
 }
 

@@ -29,6 +29,8 @@ type Machine struct {
 	value   []byte // likewise
 	hashed  []byte
 
+	progress knownProgress
+	class    Account // see readSlot
 	currency knownCurrency
 	scope    knownScope
 	newest   *signer // of the entry before
@@ -69,6 +71,26 @@ func (k *knownCurrency) parse(value []byte) (Currency, error) {
 	return k.currency, nil
 }
 
+// knownProgress is the progress that was encoded last, and its bytes. The next entry begins there.
+type knownProgress struct {
+	value    []byte
+	progress Progress
+}
+
+// encode is AppendProgress. The bytes are valid until the next call.
+func (k *knownProgress) encode(p *Progress) []byte {
+	k.value, k.progress = AppendProgress(k.value[:0], p), *p
+	return k.value
+}
+
+// parse is ParseProgress.
+func (k *knownProgress) parse(value []byte) (Progress, error) {
+	if k.value != nil && bytes.Equal(k.value, value) {
+		return k.progress, nil
+	}
+	return ParseProgress(value)
+}
+
 // scratchBytes holds all keys and nearly all values; longer ones cost an allocation.
 const scratchBytes = 1024
 
@@ -97,7 +119,7 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 	if err != nil {
 		return juno.Result{}, err
 	}
-	progress, err := ParseProgress(before)
+	progress, err := m.progress.parse(before)
 	if err != nil {
 		return juno.Result{}, err
 	}
@@ -107,6 +129,7 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 	}
 	r := &m.run
 	*r = run{m: m, view: view, entry: e, fx: fx, progress: progress}
+	r.slots, _ = view.(slotSource)
 	result, err := r.dispatch()
 	if err == nil && r.stepDue(&progress) {
 		err = r.claimStep(&progress)
@@ -126,7 +149,7 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 		fx.write(AppendWindowKey(m.key[:0], r.client), r.windowBefore,
 			AppendWindow(m.value[:0], r.windowAfter))
 	}
-	fx.write(keyProgress, before, AppendProgress(m.value[:0], &r.progress))
+	fx.write(keyProgress, before, m.progress.encode(&r.progress))
 	return result, nil
 }
 
@@ -140,6 +163,7 @@ type run struct {
 	view     View
 	entry    *juno.Entry
 	ahead    *decodedCommand // of the entry, if the view has it
+	slots    slotSource      // the view, if it is one
 	fx       *Effects
 	progress Progress
 	signer   *juno.KeyRecord

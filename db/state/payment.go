@@ -105,7 +105,7 @@ func (r *run) openParty(s *slot) error {
 	case strings.Contains(s.name, juno.CodeMark):
 		return refuseMarkedName
 	}
-	s.exists, s.public, s.owner = true, true, []byte(r.client)
+	s.exists, s.public, s.owner = true, true, r.client
 	r.stage() // the account may have postings in other currencies
 	return r.createAccount(s.name)
 }

@@ -97,7 +97,7 @@ func (r *run) reserve(entry *pendingEntry, postings []journal.Posting) error {
 			unfunded, err = true, nil
 		}
 		if err == nil {
-			err = r.addHeld(&p, p.Amount)
+			err = r.addHeld(&p, p.Amount, s.holds)
 		}
 		if err != nil {
 			return err
@@ -131,24 +131,25 @@ func (p *pendingEntry) noteUnfunded(side journal.Side) {
 // release takes postings off the pending sums.
 func (r *run) release(postings []journal.Posting) error {
 	for i := range postings {
-		if err := r.addHeld(&postings[i], postings[i].Amount.Neg()); err != nil {
+		if err := r.addHeld(&postings[i], postings[i].Amount.Neg(), true); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// addHeld adds an amount to the pending sum on the side of a posting.
-func (r *run) addHeld(p *journal.Posting, amount juno.Amount) error {
+// addHeld adds an amount to the pending sum on the side of a posting. marked says that the account
+// is known to have the flag accountHolds.
+func (r *run) addHeld(p *journal.Posting, amount juno.Amount, marked bool) error {
 	if amount.Sign() == 0 {
 		return nil
 	}
-	key := journal.AppendPairKey(nil, journal.HeldPrefix, p.Account, p.Currency)
 	var before []byte
 	had, err := true, error(nil)
-	if amount.Sign() > 0 {
+	if !marked {
 		had, err = r.mark(p.Account, accountHolds)
 	}
+	key := journal.AppendPairKey(r.m.key[:0], journal.HeldPrefix, p.Account, p.Currency)
 	if had && err == nil {
 		before, err = r.view.Get(key)
 	}

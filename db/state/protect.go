@@ -51,7 +51,7 @@ func (r *run) checkOwnerSigned(a *Account, name, deed string) error {
 
 // checkRedemption is for an AdjustAccount that takes money out of an account.
 func (r *run) checkRedemption(s *slot) error {
-	a := Account{Owner: string(s.owner), Public: s.public, Guard: s.guard}
+	a := Account{Owner: s.owner, Public: s.public, Guard: s.guard}
 	return r.checkOwnerSigned(&a, s.name, "redeem money from")
 }
 

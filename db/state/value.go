@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/db/internal/decoded"
 	"juno/internal/command/journal"
 )
 
@@ -49,9 +50,9 @@ const (
 	accountFloor   = 1
 	accountPublic  = 2
 	accountGuarded = 4
-	accountTerms   = 8
+	accountTerms   = decoded.AccountHasTerms
 	accountHolds   = 16
-	accountDaily   = 32
+	accountDaily   = decoded.AccountIsDaily
 )
 
 // AppendAccount appends the canonical bytes of a: version (1), flags (1: bit 0 floor, bit 1

@@ -1,0 +1,48 @@
+package decoded
+
+import (
+	"bytes"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// Slots is a state.View that keeps with each balance the decoded class of its account. Account is
+// state.Account, whose package imports this one.
+type Slots[Account any] interface {
+	// Slot returns the class for the key of a balance, and what Get returns for that key. Nobody
+	// changes a class. If it is nil, the caller reads the account and the balance with Get.
+	Slot(key []byte) (class *Account, balance []byte, err error)
+}
+
+// The parts of the format of accounts that a class depends on. Package state documents them.
+const (
+	accountKind     = 'a'
+	AccountHasTerms = 8
+	AccountIsDaily  = 32
+)
+
+// AppendAccountKey appends the key of the account that the key of a balance names.
+func AppendAccountKey(b, balanceKey []byte) []byte {
+	return append(append(b, accountKind), balanceKey[1:bytes.IndexByte(balanceKey, 0)]...)
+}
+
+// AppendClass appends the element of an account without the fields on which no payment depends, and
+// in which accounts mostly differ: the index and the time of its creation, and its tags. It also
+// reports whether the account has daily sums.
+func AppendClass(b, account []byte) (_ []byte, daily bool, _ error) {
+	d := juno.NewDecoder(account)
+	version, flags := d.U8(), d.U8()
+	d.Uvarint()
+	d.Uvarint()
+	b = juno.AppendBytes(append(b, version, flags, 0, 0), d.Bytes(d.Rest()))
+	if flags&AccountHasTerms != 0 {
+		terms, err := journal.ParseTerms(d.Bytes(d.Rest()))
+		if err != nil {
+			return b, false, err
+		}
+		terms.Tags, daily = nil, terms.Kind == journal.Asset
+		b = juno.AppendBytes(b, journal.AppendTerms(make([]byte, 0, 128), terms))
+	}
+	return append(b, d.Fixed(d.Rest())...), daily || flags&AccountIsDaily != 0, d.Err()
+}
