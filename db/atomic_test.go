@@ -100,3 +100,48 @@ func TestReportsDoNotWaitForALargeBatch(t *testing.T) {
 		}
 	}
 }
+
+// The batch fills several batches of the projector. It creates an account, freezes another, limits
+// a client, changes an earlier reference and scans, all of which a refusal must undo.
+func TestAnAtomicBatchInPlaceEqualsOneOnACopy(t *testing.T) {
+	w := atomicWriter()
+	const pays = `debit "a" 1 XXX, credit "b" 1 XXX`
+	w.text(`Post ref "early" %s`, pays)
+	texts := []string{
+		`Reverse "early"`, `transfer(payee1->new, 1%1)`, `SetAccount "payee1" status frozen`,
+		`SetQuota "bob" 0`,
+	}
+	for i := range 3 * windowEntries {
+		texts = append(texts, fmt.Sprintf(`Post ref "%d" memo "%02500[1]d" %s`, i, pays))
+	}
+	texts = append(texts, "ObserveAccount b", `transfer(payee1->new, 1%1)`)
+	refused := int(w.log.LastIndex())
+	w.atomic(texts)
+	applied := int(w.log.LastIndex())
+	w.atomic(texts[:len(texts)-1])
+	entries := w.log.entries
+
+	copied := mustOpen(t, w.options(t.TempDir()))
+	want := slices.Concat(mustApply(t, copied, entries[:refused+1]...),
+		mustApply(t, copied, entries[refused+1:applied+1]...),
+		mustApply(t, copied, entries[applied+1:]...))
+	_, wantHash, _ := copied.StateHash(t.Context())
+	for cacheBytes, once := range map[int]bool{64 << 20: true, 6 << 20: false} {
+		o := w.options(t.TempDir())
+		o.CacheBytes = cacheBytes
+		l := mustOpen(t, o)
+		got := mustApply(t, l, entries[:applied]...)
+		if l.OverQuota("bob") {
+			t.Error("the quota of the refused batch is in force")
+		}
+		l.effects.Reset() // only a second execution uses them
+		got = append(got, mustApply(t, l, entries[applied:]...)...)
+		if twice := len(l.effects.Writes) > 0; twice == once || !l.OverQuota("bob") {
+			t.Errorf("%d bytes: executed twice: %v, or not applied", cacheBytes, twice)
+		}
+		_, hash, err := l.StateHash(t.Context())
+		if err != nil || hash != wantHash || !slices.Equal(got, want) {
+			t.Errorf("%d bytes: other results, or another state hash: %v", cacheBytes, err)
+		}
+	}
+}

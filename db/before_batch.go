@@ -17,11 +17,9 @@ type beforeBatch struct {
 	last juno.Index // of the batch
 }
 
-// noteBeforeBatch records the present state, which a batch up to an entry is about to change.
+// noteBeforeBatch records the present state, which a batch up to an entry is about to change. All
+// executed entries are handed over.
 func (l *Ledger) noteBeforeBatch(last juno.Index) error {
-	if err := l.hand(); err != nil {
-		return err
-	}
 	pos, hash, err := l.standing(context.Background(), l.executed)
 	if err == nil {
 		l.before.Store(&beforeBatch{pos, hash, last})

@@ -121,7 +121,7 @@ func checkDecodedBooks(t *testing.T, d *bookDraw, static bool) {
 	}
 }
 
-// An atomic batch is decoded for its trial, and again for its execution.
+// A refused atomic batch is decoded for its trial, and again for its refusals.
 func TestDecodingAheadOfAtomicBatches(t *testing.T) {
 	const commands = 2*windowEntries + 7
 	w := atomicWriter()

@@ -43,12 +43,15 @@ type verdict struct {
 // The entries are its head and its commands, and the view is the state before them. Apply, which
 // then gets the same entries, applies all commands or refuses all. Errors are those of Apply.
 func (m *Machine) Decide(view View, entries iter.Seq[*juno.Entry]) error {
-	t := attempt{state: newOverlay(view)}
+	t := attempt{state: newAttemptView(view)}
 	m.verdict = verdict{}
 	for e := range entries {
 		if err := t.try(m, e); err != nil {
 			m.verdict = verdict{}
 			return err
+		}
+		if m.verdict.culprit != 0 {
+			t.state.discard()
 		}
 		if m.verdict.culprit != 0 || m.BatchLeft() == 0 {
 			m.verdict.decided = true
@@ -59,9 +62,9 @@ func (m *Machine) Decide(view View, entries iter.Seq[*juno.Entry]) error {
 	return errors.New("decide an atomic batch: its last commands are missing")
 }
 
-// attempt is the execution of an atomic batch of which nothing remains.
+// attempt is the execution of an atomic batch that is not decided.
 type attempt struct {
-	state       *overlay
+	state       *attemptView
 	fx          Effects
 	resultBytes int
 	changed     bool       // a command has changed something
@@ -90,7 +93,9 @@ func (t *attempt) try(m *Machine, e *juno.Entry) error {
 	if err != nil {
 		return err
 	}
-	t.state.put(t.fx.Writes)
+	if err := t.state.add(e, &result, &t.fx); err != nil {
+		return err
+	}
 	t.resultBytes += len(result.Value) + len(result.Program)
 	first, replayed := replay.First(&result)
 	switch {
@@ -98,7 +103,7 @@ func (t *attempt) try(m *Machine, e *juno.Entry) error {
 		v.blame(e.Index, refuseTwice.Result())
 	case result.Status != juno.StatusOK:
 		v.blame(e.Index, result)
-	case t.state.bytes+t.resultBytes > atomicBytesMax:
+	case t.state.exceeds(atomicBytesMax - t.resultBytes):
 		v.blame(e.Index, refuseAtomicBytes.Result())
 	case !replayed:
 		t.changed = t.changed || m.run.progress.quiet == e.Index+1

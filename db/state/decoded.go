@@ -15,14 +15,6 @@ type (
 	slotSource     = decoded.Slots[Account]
 )
 
-// Decoded implements decoded.Source, for the trial of an atomic batch.
-func (o *overlay) Decoded(index juno.Index, rules uint8) *decodedCommand {
-	if source, ok := o.base.(decodedSource); ok {
-		return source.Decoded(index, rules)
-	}
-	return nil
-}
-
 // decode returns the command of the entry.
 func (r *run) decode() (c *juno.Command, err error) {
 	if source, ok := r.view.(decodedSource); ok {

@@ -24,6 +24,9 @@ const (
 	overlayElementBytes = 128
 )
 
+// overlayKeyBytes returns what an element takes besides its value.
+func overlayKeyBytes(key []byte) int { return overlayElementBytes + 2*len(key) }
+
 func newOverlay(base View) *overlay {
 	return &overlay{base: base, byKey: make(map[string]*Element)}
 }
@@ -36,7 +39,7 @@ func (o *overlay) put(writes []Write) {
 		if e == nil {
 			e = &Element{Key: bytes.Clone(w.Key)}
 			o.byKey[string(w.Key)], o.fresh = e, append(o.fresh, e)
-			o.bytes += overlayElementBytes + 2*len(w.Key)
+			o.bytes += overlayKeyBytes(w.Key)
 		}
 		o.bytes += len(w.After) - len(e.Value)
 		if o.lasting {

@@ -34,6 +34,15 @@ func (r *Recent) Get(key []byte) []byte {
 	return r.older.latest(key, hash, r.olderEnd).Value
 }
 
+// Truncate drops the changes after an entry. Forget was not called since the first of them.
+func (r *Recent) Truncate(last juno.Index) {
+	b := r.newer
+	for len(b.starts) > 0 && b.at(b.starts[len(b.starts)-1]).Index > last {
+		b.dropLast()
+	}
+	r.newerEnd = min(r.newerEnd, last)
+}
+
 // Covers reports whether it still has all changes that it was given of the entries after one.
 func (r *Recent) Covers(after juno.Index) bool { return r.dropped <= after }
 

@@ -1,0 +1,119 @@
+package state
+
+import (
+	"iter"
+
+	"juno"
+	"juno/db/internal/decoded"
+)
+
+// batchKeeper is a View that takes the effects of an atomic batch while Decide executes it, so that
+// a batch that applies is executed once. Get shows the effects that it has kept, and Scan does not.
+type batchKeeper interface {
+	// Keep copies the effects of the next entry, and reports whether it has memory for more.
+	Keep(e *juno.Entry, result *juno.Result, fx *Effects) (more bool, err error)
+	// Kept yields the writes that it has kept, in order, without those of session elements.
+	Kept() iter.Seq[[]Write]
+	// Discard returns to the state before the batch.
+	Discard()
+}
+
+// attemptView is the state inside an atomic batch that is not decided. Its writes are in a keeper,
+// in an overlay, or in both.
+type attemptView struct {
+	*overlay
+	keeper batchKeeper // the base of the overlay; nil if that is none, or has discarded the batch
+	// partial says that the overlay has only the session elements. The other writes would add at
+	// most omitted to its bytes.
+	partial bool
+	omitted int
+}
+
+func newAttemptView(base View) *attemptView {
+	k, keeps := base.(batchKeeper)
+	return &attemptView{overlay: newOverlay(base), keeper: k, partial: keeps}
+}
+
+// add takes the effects of the next entry.
+func (v *attemptView) add(e *juno.Entry, result *juno.Result, fx *Effects) error {
+	for i := range fx.Writes {
+		if w := &fx.Writes[i]; v.partial && !KindOf(w.Key).Session() {
+			v.omitted += overlayKeyBytes(w.Key) + len(w.After)
+		} else {
+			v.put(fx.Writes[i : i+1])
+		}
+	}
+	if v.keeper == nil {
+		return nil
+	}
+	more, err := v.keeper.Keep(e, result, fx)
+	if !more && err == nil {
+		v.complete()
+		v.discard()
+	}
+	return err
+}
+
+// complete gives the overlay all writes, from now on too.
+func (v *attemptView) complete() {
+	if v.partial {
+		for writes := range v.keeper.Kept() {
+			v.put(writes)
+		}
+		v.partial, v.omitted = false, 0
+	}
+}
+
+// exceeds reports whether an overlay with all writes has more than that many bytes.
+func (v *attemptView) exceeds(limit int) bool {
+	if v.bytes+v.omitted > limit {
+		v.complete()
+	}
+	return v.bytes > limit
+}
+
+func (v *attemptView) discard() {
+	if v.keeper != nil {
+		v.keeper.Discard()
+		v.keeper = nil
+	}
+}
+
+// Get implements View.
+func (v *attemptView) Get(key []byte) ([]byte, error) {
+	if v.keeper != nil {
+		return v.base.Get(key)
+	}
+	return v.overlay.Get(key)
+}
+
+// Scan implements View.
+func (v *attemptView) Scan(prefix, from []byte, yield func(key, value []byte) bool) error {
+	v.complete()
+	return v.overlay.Scan(prefix, from, yield)
+}
+
+// Slot implements decoded.Slots.
+func (v *attemptView) Slot(key []byte) (class *Account, balance []byte, err error) {
+	slots, ok := v.base.(slotSource)
+	if ok && v.keeper != nil {
+		return slots.Slot(key)
+	}
+	var memory [1 + juno.NameBytesMax]byte
+	if !ok || v.byKey[string(decoded.AppendAccountKey(memory[:0], key))] != nil {
+		return nil, nil, nil
+	}
+	class, balance, err = slots.Slot(key)
+	if e := v.byKey[string(key)]; e != nil {
+		balance = e.Value
+	}
+	return class, balance, err
+}
+
+// Decoded implements decoded.Source.
+func (v *attemptView) Decoded(index juno.Index, rules uint8) *decodedCommand {
+	if source, ok := v.base.(decodedSource); ok {
+		return source.Decoded(index, rules)
+	}
+	return nil
+}
