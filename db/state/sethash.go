@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/db/state/internal/lanes"
+	"juno/db/internal/lanes"
 	"juno/internal/sys/sha"
 )
 

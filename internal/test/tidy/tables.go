@@ -108,12 +108,12 @@ var arrows = map[string]string{
 	"db/state": ". db/hopper internal/command/cost internal/command/effects " +
 		"internal/command/iso4217 internal/command/journal internal/command/lookalike " +
 		"internal/command/replay internal/sys/sha internal/command/syntax " +
-		"db/state/internal/lanes internal/command internal/command/payment internal/access/scope " +
+		"db/internal/lanes internal/command internal/command/payment internal/access/scope " +
 		"db/internal/decoded internal/command/statekey",
-	"db/internal/decoded":     ". internal/command/effects internal/command/journal",
-	"db/state/internal/lanes": "internal/sys/cpuid",
-	"internal/sys/cpuid":      "",
-	"internal/sys/sha":        "internal/sys/cpuid",
+	"db/internal/decoded": ". internal/command/effects internal/command/journal",
+	"db/internal/lanes":   "internal/sys/cpuid",
+	"internal/sys/cpuid":  "",
+	"internal/sys/sha":    "internal/sys/cpuid",
 
 	"db/internal/books":      ". internal/books/imports internal/command/journal",
 	"db/internal/history":    ".",
@@ -496,7 +496,7 @@ var testModules = strings.Fields(`
 // pureRooms are the packages whose results depend only on their inputs.
 var pureRooms = strings.Fields(`
 	. cluster/consensus db/hopper db/hopper/hoplite db/internal/books db/internal/decoded db/state
-	db/state/internal/lanes internal/command internal/command/calltag internal/command/cost
+	db/internal/lanes internal/command internal/command/calltag internal/command/cost
 	internal/command/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
 	internal/command/statekey

@@ -1,4 +1,4 @@
-// Command lanes writes the assembly of package db/state/internal/lanes.
+// Command lanes writes the assembly of package db/internal/lanes.
 package main
 
 import (
