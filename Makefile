@@ -106,7 +106,7 @@ MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness
 	./witness ./archive ./dataset
 
 # The packages with generated assembly, and for one of them its generator and its file.
-ASSEMBLY = db/internal/lanes internal/sys/cpuid internal/sys/sha
+ASSEMBLY = db/internal/lanes internal/sys/cpuid internal/sys/sha internal/sys/shabatch
 ASMGEN = go -C internal/sys/asmgen run ./$${package\#\#*/}
 ASMFILE = $$package/$${package\#\#*/}_amd64.s
 

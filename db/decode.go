@@ -10,6 +10,7 @@ import (
 	"juno/internal/command"
 	"juno/internal/command/effects"
 	"juno/internal/command/journal"
+	"juno/internal/sys/shabatch"
 )
 
 // prepared is the command of an entry, as it is decoded ahead of execution.
@@ -46,6 +47,9 @@ type decoder struct {
 	moves, keys []byte
 	elements    []element
 
+	digests  shabatch.Queue
+	digested []*journal.Digest // where each of them belongs
+
 	content    []byte
 	statements []effects.Applied
 	movements  effects.Movements
@@ -57,7 +61,7 @@ func (d *decoder) reset() {
 	d.moves, d.keys, d.elements = d.moves[:0], d.keys[:0], d.elements[:0]
 }
 
-// decode fills c in. It reads nothing but the entry.
+// decode fills c in, except for what finish does. It reads nothing but the entry.
 func (d *decoder) decode(c *prepared, e *juno.Entry) {
 	c.Index, c.Parsed, c.Moved, c.Moves, c.elements = 0, false, false, nil, nil
 	if e.Type != juno.EntryCommand {
@@ -139,28 +143,37 @@ func needsLog(st *journal.Statement) bool {
 	return unbalanced != "" || err != nil
 }
 
-// digest computes the digests that the references and the key of a command stand for.
+// digest queues the digests that the references and the key of a command stand for.
 func (d *decoder) digest(c *prepared) {
-	of := func(appendContent func([]byte) []byte) journal.Digest {
-		d.content = appendContent(d.content[:0])
-		return journal.DigestOf(d.content)
+	queue := func(to *journal.Digest, content []byte) {
+		d.digests.Add(content)
+		d.content, d.digested = content[:0], append(d.digested, to)
 	}
 	j := &c.Journal
 	referenced := j.Reference != ""
-	c.Contents = c.Contents[:0]
+	c.Contents = append(c.Contents[:0], make([]journal.Digest, len(j.Statements))...)
 	for i := range j.Statements {
-		var content journal.Digest
 		if st := &j.Statements[i]; st.Entry.Reference != "" {
-			content, referenced = of(st.AppendContent), true
+			queue(&c.Contents[i], st.AppendContent(d.content))
+			referenced = true
 		}
-		c.Contents = append(c.Contents, content)
 	}
 	if j.Group && referenced {
-		c.Group = of(j.AppendContent)
+		queue(&c.Group, j.AppendContent(d.content))
 	}
 	if j.Key != "" {
-		c.Key = of(j.AppendKeyContent)
+		queue(&c.Key, j.AppendKeyContent(d.content))
 	}
+}
+
+// finish gives the decoded commands their digests, which are those of journal.DigestOf.
+func (d *decoder) finish() {
+	for i, sum := range d.digests.Sums() {
+		copy(d.digested[i][:], sum[:])
+	}
+	d.digests.Truncate(0)
+	clear(d.digested)
+	d.digested = d.digested[:0]
 }
 
 func (d *decoder) resolveStatement(st *journal.Statement) {

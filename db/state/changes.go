@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/binary"
 	"math/bits"
+
+	"juno/db/internal/sethash"
 )
 
 // Changes gathers what a run of entries did to the state, so that an element that many of them
@@ -99,6 +101,10 @@ func (c *Changes) Full() bool {
 
 // Flush brings h up to date and empties the changes.
 func (c *Changes) Flush(h *SetHash) {
+	if len(c.list) == 0 {
+		return
+	}
+	var delta sethash.Delta
 	for i := range c.list {
 		e := &c.list[i]
 		key, after := c.key(e), c.arena[e.afterAt:][:e.afterBytes]
@@ -107,10 +113,12 @@ func (c *Changes) Flush(h *SetHash) {
 			if bytes.Equal(before, after) {
 				continue
 			}
-			h.Remove(key, before)
+			delta.Remove(key, before)
 		}
-		h.Add(key, after)
+		delta.Add(key, after)
 	}
+	after, _ := ParseSetHash(delta.Take(h)) // it has the right length
+	*h = *after
 	clear(c.byKey)
 	c.list, c.arena = c.list[:0], c.arena[:0]
 	if cap(c.arena) > 2*changesBytesMax { // after a batch of very large values

@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"math/rand/v2"
 	"testing"
+
+	"juno/db/internal/sethash"
 )
 
 // Values grow, shrink, become empty and come back, also under keys that share a fingerprint.
@@ -63,7 +65,7 @@ func TestChangesAreBounded(t *testing.T) {
 func TestElementDigestAllocatesNothing(t *testing.T) {
 	for _, size := range []int{10, 1000} {
 		value := make([]byte, size)
-		if n := testing.AllocsPerRun(10, func() { elementDigest(value[:5], value) }); n != 0 {
+		if n := testing.AllocsPerRun(10, func() { sethash.Digest(value[:5], value) }); n != 0 {
 			t.Errorf("%d bytes: %v allocations", size, n)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/sys/shabatch"
 )
 
 // Why Prefix refuses an entry. Such an entry must not get into the log; errors of the keyring and
@@ -50,7 +51,7 @@ type openBatch struct {
 	at     juno.Index
 	time   juno.Millis // of the head
 	head   juno.BatchHead
-	leaves []juno.Hash // of the commands so far
+	leaves shabatch.Queue // of the commands so far
 }
 
 // undo is what it takes to take one entry back; the keyring keeps a journal of its own.
@@ -108,7 +109,7 @@ func (p *Prefix) BatchLeft() int {
 	if p.batch == nil {
 		return 0
 	}
-	return p.batch.head.Count - len(p.batch.leaves)
+	return p.batch.head.Count - p.batch.leaves.Len()
 }
 
 // Append judges the entry after the last one and, if it is valid, makes it the last one. After an
@@ -121,7 +122,7 @@ func (p *Prefix) Append(e *juno.Entry) error {
 	}
 	u := undo{batch: p.batch}
 	if p.batch != nil {
-		u.leaves = len(p.batch.leaves)
+		u.leaves = p.batch.leaves.Len()
 	}
 	if err := p.judge(e, &u); err != nil {
 		return fmt.Errorf("entry %d, %s: %w", e.Index, e.Type, err)
@@ -230,7 +231,7 @@ func (p *Prefix) continues(e *juno.Entry, c *juno.Command) error {
 		return fmt.Errorf("%w: request %d is batched: %v, inside of a batch: %v",
 			ErrBatch, c.Request, c.Batched, b != nil)
 	}
-	next := b.head.FirstRequest + juno.RequestID(len(b.leaves))
+	next := b.head.FirstRequest + juno.RequestID(b.leaves.Len())
 	if c.Key != b.head.Key || c.Request != next {
 		return fmt.Errorf("%w: request %d of key %s, the batch at entry %d goes on with %d of %s",
 			ErrBatch, c.Request, c.Key, b.at, next, b.head.Key)
@@ -240,13 +241,12 @@ func (p *Prefix) continues(e *juno.Entry, c *juno.Command) error {
 		return fmt.Errorf("%w: request %d has another time than its atomic batch", ErrBatch,
 			c.Request)
 	}
-	leaves := append(b.leaves, juno.MerkleLeaf(e.Payload))
-	if len(leaves) < b.head.Count {
-		b.leaves = leaves
+	b.leaves.AddLeaf(e.Payload)
+	if b.leaves.Len() < b.head.Count {
 		return nil
 	}
-	// MerkleRoot overwrites its leaves, and an undo may need them.
-	if root := juno.MerkleRoot(append([]juno.Hash(nil), leaves...)); root != b.head.Root {
+	if root := juno.Hash(b.leaves.MerkleRoot()); root != b.head.Root {
+		b.leaves.Truncate(b.head.Count - 1)
 		return fmt.Errorf("%w: the client signed root %s for the batch at entry %d, its commands "+
 			"give %s", ErrBatch, b.head.Root.Short(), b.at, root.Short())
 	}
@@ -268,6 +268,6 @@ func (p *Prefix) batchHead(e *juno.Entry) error {
 	if h.Atomic && p.rules < juno.RulesAtomic { // rule: atomic-rules
 		return errAtomicRules
 	}
-	p.batch = &openBatch{at: e.Index, time: e.Time, head: h, leaves: make([]juno.Hash, 0, h.Count)}
+	p.batch = &openBatch{at: e.Index, time: e.Time, head: h}
 	return nil
 }

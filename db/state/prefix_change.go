@@ -119,7 +119,7 @@ func (p *Prefix) takeBack(u *undo) {
 	}
 	p.batch = u.batch
 	if p.batch != nil {
-		p.batch.leaves = p.batch.leaves[:u.leaves]
+		p.batch.leaves.Truncate(u.leaves)
 	}
 	if u.ring != nil {
 		p.ring = u.ring

@@ -112,10 +112,10 @@ func (p *Prefix) Recall(e *juno.Entry) error {
 			return err
 		}
 		if b := p.batch; b != nil && e.Index > b.at {
-			if e.Index != b.at+juno.Index(len(b.leaves))+1 {
+			if e.Index != b.at+juno.Index(b.leaves.Len())+1 {
 				return fmt.Errorf("recall entry %d: %w at entry %d", e.Index, ErrInsideBatch, b.at)
 			}
-			b.leaves = append(b.leaves, juno.MerkleLeaf(e.Payload))
+			b.leaves.AddLeaf(e.Payload)
 		}
 		p.recallRequest(c.Key, c.Request, e.Index)
 	case juno.EntryKeyOp:
@@ -137,7 +137,8 @@ func (p *Prefix) recallHead(e *juno.Entry) error {
 		return err
 	}
 	p.batch.time = e.Time
-	p.batch.head, p.batch.leaves = h, make([]juno.Hash, 0, h.Count)
+	p.batch.head = h
+	p.batch.leaves.Truncate(0)
 	return nil
 }
 
@@ -153,7 +154,7 @@ func (p *Prefix) recallRequest(key juno.KeyID, id juno.RequestID, index juno.Ind
 // nil.
 func (p *Prefix) Recalled() error {
 	b := p.batch
-	if b == nil || (b.head.Count > 0 && b.at+juno.Index(len(b.leaves)) == p.last) {
+	if b == nil || (b.head.Count > 0 && b.at+juno.Index(b.leaves.Len()) == p.last) {
 		return nil
 	}
 	return fmt.Errorf("%w: the batch at entry %d was not recalled up to entry %d",

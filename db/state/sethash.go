@@ -7,17 +7,13 @@ import (
 
 	"juno"
 	"juno/db/internal/lanes"
-	"juno/internal/sys/sha"
+	"juno/db/internal/sethash"
 )
 
 // SetHashBytes is the length of a SetHash: 1024 lanes of 16 bits.
 const SetHashBytes = lanes.Bytes
 
-// Tags of the hashes here.
-const (
-	elementTag = "juno1/element"
-	stateTag   = "juno1/state"
-)
+const stateTag = "juno1/state"
 
 // SetHash is a hash of a set of elements that can be brought up to date: an element more or less
 // costs the same, whatever the size of the set. It is LtHash with 1024 lanes of 16 bits
@@ -32,32 +28,14 @@ type SetHash struct{ lanes lanes.Sum }
 
 // Add puts an element into the set.
 func (h *SetHash) Add(key, value []byte) {
-	digest := elementDigest(key, value)
+	digest := sethash.Digest(key, value)
 	h.lanes.Add(&digest)
 }
 
 // Remove takes an element out of the set.
 func (h *SetHash) Remove(key, value []byte) {
-	digest := elementDigest(key, value)
+	digest := sethash.Digest(key, value)
 	h.lanes.Sub(&digest)
-}
-
-// elementDigest returns SHA-256("juno1/element" | length of key (2) | key | value). What an element
-// adds to the lanes is the key stream of AES-256 under that key, in counter mode from counter 0.
-// AES is there because machines have it in hardware; all that is asked of it is to be random.
-func elementDigest(key, value []byte) lanes.Key {
-	var space [128]byte
-	b := binary.BigEndian.AppendUint16(append(space[:0], elementTag...), uint16(len(key)))
-	if len(b)+len(key)+len(value) <= len(space) {
-		return sha.Sum(nil, append(append(b, key...), value...))
-	}
-	var digest lanes.Key
-	long := sha256.New()
-	long.Write(b)
-	long.Write(key)
-	long.Write(value)
-	long.Sum(digest[:0])
-	return digest
 }
 
 // Hash returns the state hash: SHA-256("juno1/state" | lanes).

@@ -60,7 +60,7 @@ var arrows = map[string]string{
 	"internal/command/typed": ". contracts internal/command internal/command/journal " +
 		"internal/command/rules2 internal/access/scope internal/sql/writes " +
 		"internal/command/submit internal/command/syntax internal/query",
-	"wal":      ". vfs",
+	"wal":      ". vfs internal/sys/shabatch",
 	"snapshot": ". internal/text/newer internal/sys/owner vfs",
 	"datadir": "internal/storage/held . internal/sys/budget internal/sys/owner " +
 		"internal/text/redact internal/text/textfile internal/keys/keyfile " +
@@ -109,11 +109,13 @@ var arrows = map[string]string{
 		"internal/command/iso4217 internal/command/journal internal/command/lookalike " +
 		"internal/command/replay internal/sys/sha internal/command/syntax " +
 		"db/internal/lanes internal/command internal/command/payment internal/access/scope " +
-		"db/internal/decoded internal/command/statekey",
-	"db/internal/decoded": ". internal/command/effects internal/command/journal",
-	"db/internal/lanes":   "internal/sys/cpuid",
-	"internal/sys/cpuid":  "",
-	"internal/sys/sha":    "internal/sys/cpuid",
+		"db/internal/decoded internal/command/statekey db/internal/sethash internal/sys/shabatch",
+	"db/internal/sethash":   "db/internal/lanes internal/sys/sha internal/sys/shabatch",
+	"internal/sys/shabatch": "internal/sys/cpuid internal/sys/sha",
+	"db/internal/decoded":   ". internal/command/effects internal/command/journal",
+	"db/internal/lanes":     "internal/sys/cpuid",
+	"internal/sys/cpuid":    "",
+	"internal/sys/sha":      "internal/sys/cpuid",
 
 	"db/internal/books":      ". internal/books/imports internal/command/journal",
 	"db/internal/history":    ".",
@@ -140,10 +142,10 @@ var arrows = map[string]string{
 		"db/internal/store db/internal/views db/sql db/state internal/sys/budget " +
 		"internal/command/effects internal/command internal/command/journal " +
 		"internal/sys/optional internal/query internal/access/scope verify vfs " +
-		"db/internal/decoded db/internal/references",
+		"db/internal/decoded db/internal/references db/internal/sethash internal/sys/shabatch",
 	"db/internal/store": ". db/hopper db/internal/history db/state internal/sys/budget " +
 		"db/internal/references internal/sys/inodes internal/command/journal internal/sys/owner " +
-		"internal/storage/stored vfs",
+		"internal/storage/stored vfs db/internal/sethash",
 	"db/internal/views": ". db/hopper db/internal/books db/internal/columns db/internal/store " +
 		"db/sql db/state internal/sys/budget internal/command/cost internal/command/effects " +
 		"internal/command/journal internal/books/imports internal/query internal/command/replay " +
@@ -152,7 +154,7 @@ var arrows = map[string]string{
 		"vfs",
 	"cluster/consensus": ". internal/command/cost internal/sys/optional",
 	"cluster": ". cluster/consensus internal/command/cost internal/sys/sha internal/sys/optional " +
-		"cluster/internal/traffic",
+		"cluster/internal/traffic internal/sys/shabatch",
 	"cluster/wire":          ". internal/sys/libzmq internal/keys/signing internal/sys/optional",
 	"cluster/wire/wiretest": ". cluster/wire internal/sys/ports",
 	"cluster/stream":        ". cluster/wire internal/sys/rawconn internal/sys/optional",
@@ -426,6 +428,7 @@ var tenancies = []tenancy{
 	{room: "internal/books/bookfile", module: "golang.org/x/text"},
 	{room: "internal/books/bookfile", module: "github.com/xuri/excelize/v2"},
 	{room: "internal/books/exporter", module: "github.com/xuri/excelize/v2"},
+	{room: "internal/sys/shabatch", module: "golang.org/x/sys/cpu"},
 	{room: "internal/sys/cpuid", module: "golang.org/x/sys/cpu"},
 	{room: "db/internal/store", module: "github.com/dgraph-io/badger/v4"},
 	{room: "db/internal/store", module: "google.golang.org/protobuf"},
@@ -499,7 +502,7 @@ var pureRooms = strings.Fields(`
 	db/internal/lanes internal/command internal/command/calltag internal/command/cost
 	internal/command/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
-	internal/command/statekey
+	internal/command/statekey db/internal/sethash internal/sys/shabatch
 	internal/command/syntax internal/command/written internal/recovery internal/sql/arrays
 	internal/sql/emit internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
 	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow

@@ -3,11 +3,11 @@
 package main
 
 import (
-	"math/big"
-
 	. "github.com/mmcloughlin/avo/build"
 	. "github.com/mmcloughlin/avo/operand"
 	. "github.com/mmcloughlin/avo/reg"
+
+	"juno/internal/sys/asmgen/primes"
 )
 
 const (
@@ -40,11 +40,11 @@ func main() {
 
 func writeTables() (t tables) {
 	t.rounds = GLOBL("roundConstants", RODATA|NOPTR)
-	for i, k := range rootsOfPrimes(3, 4*steps) {
+	for i, k := range primes.Roots(3, 4*steps) {
 		DATA(4*i, U32(k))
 	}
 	t.initial = GLOBL("initialState", RODATA|NOPTR)
-	initial := rootsOfPrimes(2, 8)
+	initial := primes.Roots(2, 8)
 	for i, word := range "FEBAHGDC" {
 		DATA(4*i, U32(initial[word-'A']))
 	}
@@ -55,23 +55,6 @@ func writeTables() (t tables) {
 	DATA(0, U64(0x08090a0b0c0d0e0f))
 	DATA(8, U64(0x0001020304050607))
 	return t
-}
-
-// rootsOfPrimes returns the first 32 bits of the fractions of roots of the first primes.
-func rootsOfPrimes(degree, count int64) (all []uint32) {
-	for p := int64(2); int64(len(all)) < count; p++ {
-		if !big.NewInt(p).ProbablyPrime(0) {
-			continue
-		}
-		scaled, root := new(big.Int).Lsh(big.NewInt(p), uint(32*degree)), int64(0)
-		for bit := int64(1) << 40; bit > 0; bit >>= 1 {
-			if new(big.Int).Exp(big.NewInt(root|bit), big.NewInt(degree), nil).Cmp(scaled) <= 0 {
-				root |= bit
-			}
-		}
-		all = append(all, uint32(root))
-	}
-	return all
 }
 
 // sum writes a function body. Each round waits for the one before, so a second lane is nearly free.

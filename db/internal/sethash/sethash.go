@@ -1,0 +1,98 @@
+// Package sethash computes what elements add to a state.SetHash. It is pure.
+//
+// An element adds the key stream of its [Digest] to the lanes (package lanes). A [Delta] collects
+// the elements that come and go, and computes several digests at a time, which is faster on most
+// processors. The result does not depend on their order.
+package sethash
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+
+	"juno/db/internal/lanes"
+	"juno/internal/sys/sha"
+	"juno/internal/sys/shabatch"
+)
+
+const elementTag = "juno1/element"
+
+func appendHead(b, key []byte) []byte {
+	return binary.BigEndian.AppendUint16(append(b, elementTag...), uint16(len(key)))
+}
+
+// Digest returns SHA-256("juno1/element" | length of key (2) | key | value). What an element
+// adds to the lanes is the key stream of AES-256 under that key, in counter mode from counter 0.
+// AES is there because machines have it in hardware; all that is asked of it is to be random.
+func Digest(key, value []byte) lanes.Key {
+	var space [128]byte
+	b := appendHead(space[:0], key)
+	if len(b)+len(key)+len(value) <= len(space) {
+		return sha.Sum(nil, append(append(b, key...), value...))
+	}
+	var digest lanes.Key
+	long := sha256.New()
+	long.Write(b)
+	long.Write(key)
+	long.Write(value)
+	long.Sum(digest[:0])
+	return digest
+}
+
+// Delta is elements that were added to a set and removed from it. The zero Delta has none.
+type Delta struct {
+	sum     lanes.Sum
+	queue   shabatch.Queue // the digests of the elements that are not in sum yet
+	removed [32]bool       // of each of them
+}
+
+// Replace notes that the value of an element changes. before is empty for a new element.
+func (d *Delta) Replace(key, before, after []byte) {
+	if len(before) > 0 {
+		d.Remove(key, before)
+	}
+	d.Add(key, after)
+}
+
+// Add puts an element into the set.
+func (d *Delta) Add(key, value []byte) { d.note(key, value, false) }
+
+// Remove takes an element out of the set.
+func (d *Delta) Remove(key, value []byte) { d.note(key, value, true) }
+
+func (d *Delta) note(key, value []byte, removed bool) {
+	var head [len(elementTag) + 2]byte
+	d.removed[d.queue.Len()] = removed
+	d.queue.Add(appendHead(head[:0], key), key, value)
+	if d.queue.Len() == len(d.removed) {
+		d.expand()
+	}
+}
+
+func (d *Delta) expand() {
+	digests := d.queue.Sums()
+	for i := range digests {
+		if d.removed[i] {
+			d.sum.Sub(&digests[i])
+		} else {
+			d.sum.Add(&digests[i])
+		}
+	}
+	d.queue.Truncate(0)
+}
+
+// Hash is a *state.SetHash, whose package imports this one.
+type Hash interface {
+	// AppendBytes appends the lanes, each little-endian.
+	AppendBytes(b []byte) []byte
+}
+
+// Take returns the bytes of a set hash after the changes, and empties the delta.
+func (d *Delta) Take(before Hash) []byte {
+	d.expand()
+	b, order := before.AppendBytes(make([]byte, 0, lanes.Bytes)), binary.LittleEndian
+	for i := range lanes.Bytes / 2 {
+		order.PutUint16(b[2*i:], order.Uint16(b[2*i:])+uint16(d.sum.Words[i/4]>>(i%4*16)))
+	}
+	clear(d.sum.Words[:])
+	return b
+}

@@ -1,0 +1,128 @@
+// Package shabatch computes the SHA-256 of many short messages that do not depend on each other,
+// such as the commands of a batch or the elements of a state.
+//
+// On amd64 with AVX-512 and without the SHA extensions it hashes eight messages side by side,
+// unless that code fails a test at the start. Everywhere else it uses package sha. `make generate`
+// writes the assembly.
+package shabatch
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+
+	"juno/internal/sys/sha"
+)
+
+const (
+	lanes, laneBytes = 8, 8 * sha256.BlockSize
+	lengthBytes      = 8
+	// shortMax is the longest message that fits a lane with its padding.
+	shortMax = laneBytes - 1 - lengthBytes
+	// lanesMin is from how many messages on it pays to compute all lanes.
+	lanesMin = 3
+)
+
+// Queue is a list of digests, of which the last few may not be computed yet. The zero Queue is
+// empty.
+type Queue struct {
+	sums []sha.Digest
+
+	// The messages that wait, their lengths, and their positions in sums.
+	waiting         int
+	messages        [lanes][laneBytes]byte
+	lengths, places [lanes]int
+}
+
+// Add appends the digest of the concatenation of some parts. It keeps none of them.
+func (q *Queue) Add(parts ...[]byte) {
+	length := 0
+	for _, part := range parts {
+		length += len(part)
+	}
+	q.sums = append(q.sums, sha.Digest{})
+	if length > shortMax {
+		long := sha256.New()
+		for _, part := range parts {
+			long.Write(part)
+		}
+		long.Sum(q.sums[len(q.sums)-1][:0])
+		return
+	}
+	message := q.messages[q.waiting][:]
+	for _, part := range parts {
+		message = message[copy(message, part):]
+	}
+	q.lengths[q.waiting], q.places[q.waiting] = length, len(q.sums)-1
+	q.waiting++
+	if q.waiting == lanes {
+		q.Sums()
+	}
+}
+
+// Len returns the number of digests.
+func (q *Queue) Len() int { return len(q.sums) }
+
+// Sums returns the digests, which are valid until the next Add.
+func (q *Queue) Sums() []sha.Digest {
+	if useAssembly && q.waiting >= lanesMin {
+		q.sumLanes()
+	} else {
+		q.sumPairs()
+	}
+	q.waiting = 0
+	return q.sums
+}
+
+// Truncate keeps the first n digests.
+func (q *Queue) Truncate(n int) { q.sums = q.Sums()[:n] }
+
+func (q *Queue) sumPairs() {
+	message := func(i int) []byte { return q.messages[i][:q.lengths[i]] }
+	for i := 1; i < q.waiting; i += 2 {
+		q.sums[q.places[i-1]], q.sums[q.places[i]] = sha.SumPair(nil, message(i-1), message(i))
+	}
+	if last := q.waiting - 1; last%2 == 0 {
+		q.sums[q.places[last]] = sha.Sum(nil, message(last))
+	}
+}
+
+// sumLanes pads the messages as FIPS 180-4, section 5.1.1 says, and hashes them side by side.
+func (q *Queue) sumLanes() {
+	var blocks [lanes]uint32
+	most := 0
+	for i, length := range q.lengths[:q.waiting] {
+		n := (length+lengthBytes)/sha256.BlockSize + 1
+		padding := q.messages[i][length : n*sha256.BlockSize]
+		clear(padding)
+		padding[0] = 0x80
+		binary.BigEndian.PutUint64(padding[len(padding)-lengthBytes:], 8*uint64(length))
+		blocks[i], most = uint32(n), max(most, n)
+	}
+	var words [8][lanes]uint32
+	sumEight(&words, &q.messages, &blocks, most)
+	for i, place := range q.places[:q.waiting] {
+		digest := &q.sums[place]
+		for w := range words {
+			binary.BigEndian.PutUint32(digest[4*w:], words[w][i])
+		}
+	}
+}
+
+// useAssembly says that the assembly is the fastest way, and that the processor executes it
+// correctly. Emulators report instructions that they execute wrongly.
+var useAssembly = hasAssembly && !hasFaster && lanesAgree()
+
+// lanesAgree reports whether sumLanes gives the digests of crypto/sha256 for each number of blocks.
+func lanesAgree() bool {
+	var got, want [lanes]sha.Digest
+	q := Queue{sums: got[:], waiting: lanes}
+	for i := range lanes {
+		for j := range laneBytes {
+			q.messages[i][j] = byte(37*j + j/256 + i)
+		}
+		q.lengths[i], q.places[i] = shortMax-i*sha256.BlockSize, i
+		want[i] = sha256.Sum256(q.messages[i][:q.lengths[i]])
+	}
+	q.sumLanes()
+	return got == want
+}
