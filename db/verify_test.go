@@ -163,7 +163,7 @@ func TestVerifyFindsFaults(t *testing.T) {
 	}
 	b.Amount = juno.NewAmount(123456)
 	forged := history.Change{Key: key, Index: changed, Value: state.AppendBalance(nil, b)}
-	l.store.Balances.Add([]history.Change{forged})
+	l.store.Balances.Add([]history.Update{{Change: forged, Before: value}})
 	rows := verifyRows(t, l, whole(sql.VerifyBalances))
 	if f := rows[len(rows)-1]; f.OK || f.FirstBad != changed || f.Actual != "123456" {
 		t.Errorf("balance changed in the store: %+v, want entry %d", rows, changed)

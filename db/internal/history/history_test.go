@@ -264,7 +264,7 @@ func TestReadsAgreeWithTheLog(t *testing.T) {
 				}
 				m.left = 0
 			}
-			h.Add(l[head-base+1])
+			h.Add(updates(l[head-base+1]))
 		}
 		if err := h.Check(t.Context()); err != nil || len(h.layers.Load().images) < 3 {
 			t.Fatalf("seed %d: %v, or no images were tested", seed, err)
@@ -279,7 +279,7 @@ func filled(t testing.TB, m *memory, l log, every int) *History {
 	}
 	h := mustOpen(t, m, 0, 0)
 	for i := 1; i < len(l); i++ {
-		if h.Add(l[i]); i%every == 0 {
+		if h.Add(updates(l[i])); i%every == 0 {
 			if err := h.Save(juno.Index(i))(); err != nil {
 				t.Fatal(err)
 			}
@@ -296,7 +296,7 @@ func TestSaveLeavesLargeImagesOut(t *testing.T) {
 	}
 	h := mustOpen(t, m, 0, 0)
 	h.layout.SmallImage = 1
-	h.Add(slices.Concat(l[1:]...))
+	h.Add(updates(slices.Concat(l[1:]...)))
 	last := juno.Index(len(l) - 1)
 	if err := h.Save(last)(); err != nil || h.layers.Load().imageAt(last).last != 0 {
 		t.Fatalf("Save has written an image, or failed: %v", err)
@@ -319,7 +319,7 @@ func TestReadersBesideTheWriter(t *testing.T) {
 	h.layout.BufferBytes = 1 << 20
 	var group sync.WaitGroup
 	for i := 1; i < len(l); i++ {
-		if h.Add(l[i]); i%100 == 0 {
+		if h.Add(updates(l[i])); i%100 == 0 {
 			rng := rand.New(rand.NewSource(int64(i)))
 			group.Go(func() { checkReads(t, rng, h, l, 0, juno.Index(i)) })
 		}
@@ -432,7 +432,7 @@ func TestGoldenBytes(t *testing.T) {
 		t.Fatal(err)
 	}
 	h := mustOpen(t, m, 0, 2)
-	if h.Add(l[3]); h.Save(3)() != nil {
+	if h.Add(updates(l[3])); h.Save(3)() != nil {
 		t.Fatal("not saved")
 	}
 	var got strings.Builder
@@ -484,4 +484,11 @@ func FuzzRecords(f *testing.F) {
 			t.Error(err)
 		}
 	})
+}
+
+func updates(changes []Change) (all []Update) {
+	for _, c := range changes {
+		all = append(all, Update{Change: c})
+	}
+	return all
 }

@@ -14,6 +14,7 @@ import (
 // before the next call.
 func (h *History) Save(last juno.Index) func() error {
 	b := h.live
+	b.updated.reset()
 	least := max(h.layout.SealChanges, imageChanges*h.Keys()/segmentsPerImage)
 	if b.count < least && !h.Full() {
 		unsaved, from := b.contents, h.saved
