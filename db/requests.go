@@ -10,20 +10,21 @@ import (
 
 // anchor notes where a client's request ids enter a new stretch of anchorRequests. Ids below the
 // highest one that are used later get no record: they are found after the next one.
-func (l *Ledger) anchor(w *state.Write, index juno.Index) error {
+func (l *Ledger) anchor(s *session, w *state.Write, index juno.Index) error {
 	after, err := state.ParseWindow(w.After)
 	if err != nil {
 		return err
 	}
-	first := w.Before == nil
-	if !first {
+	highest := s.highest
+	if highest == 0 && w.Before != nil {
 		before, err := state.ParseWindow(w.Before)
 		if err != nil {
 			return err
 		}
-		first = before.Highest()/store.AnchorRequests != after.Highest()/store.AnchorRequests
+		highest = before.Highest()
 	}
-	if first {
+	s.highest = after.Highest()
+	if w.Before == nil || highest/store.AnchorRequests != s.highest/store.AnchorRequests {
 		client := string(w.Key[1:])
 		key := store.AppendRequestKey(nil, client, uint64(after.Highest())/store.AnchorRequests)
 		value := juno.AppendUvarint(nil, uint64(index))

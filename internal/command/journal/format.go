@@ -136,6 +136,7 @@ func (e *Entry) AppendReversed(b []byte) []byte {
 }
 
 func appendPostingsText(b []byte, postings []Posting) []byte {
+	number := "" // most entries have the same one twice
 	for i := range postings {
 		p := &postings[i]
 		if i > 0 {
@@ -145,7 +146,11 @@ func appendPostingsText(b []byte, postings []Posting) []byte {
 		if p.Debit {
 			side = " debit "
 		}
-		b = appendAmount(syntax.AppendQuoted(append(b, side...), p.Account), p.Amount, p.Currency)
+		if i == 0 || !p.Amount.Equal(postings[i-1].Amount) {
+			number = p.Amount.String()
+		}
+		b = append(syntax.AppendQuoted(append(b, side...), p.Account), ' ')
+		b = append(append(append(b, number...), ' '), p.Currency...)
 	}
 	return b
 }

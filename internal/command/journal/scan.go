@@ -36,6 +36,9 @@ type scanner struct {
 	rules uint8
 	// binding is set for the text of a Template.
 	binding *binding
+	// The amount that was read last, and its text. Most entries have the same one twice.
+	lastAmount juno.Amount
+	lastNumber string
 }
 
 // fail records a failure at the last token, unless there was one before.
@@ -85,18 +88,37 @@ func (s *scanner) take(c byte) bool {
 // word takes everything up to a blank or a delimiter; it may be empty.
 func (s *scanner) word() string {
 	s.peek()
-	for ; s.at < len(s.text); s.at++ {
-		switch s.text[s.at] {
-		case ' ', '\t', '\r', '\n', '"', ',', ';', '(', '{', '}':
-			return s.text[s.token:s.at]
-		}
-	}
-	return s.text[s.token:]
+	s.at += runBefore(s.text[s.at:], endsWord)
+	return s.text[s.token:s.at]
 }
 
-// takeWord skips the word w if it comes next.
+// byteSet says for each byte whether it is a member.
+type byteSet [256]bool
+
+var (
+	endsWord  = setOf(" \t\r\n\",;({}")
+	endsPlain = setOf("\"\\\x00") // inside quotes
+)
+
+func setOf(members string) *byteSet {
+	var set byteSet
+	for i := range len(members) {
+		set[members[i]] = true
+	}
+	return &set
+}
+
+// runBefore returns how many bytes a text has before the first of a set.
+func runBefore(text string, ends *byteSet) (n int) {
+	for n < len(text) && !ends[text[n]] {
+		n++
+	}
+	return n
+}
+
+// takeWord skips the word w, which is not empty, if it comes next.
 func (s *scanner) takeWord(w string) bool {
-	if s.word() == w {
+	if s.peek() == w[0] && s.word() == w {
 		return true
 	}
 	s.at = s.token
@@ -128,7 +150,7 @@ func (s *scanner) quoted(what string) string {
 		case 0:
 			s.fail(juno.CodeSyntax, "%s contains a zero byte", what)
 		default:
-			s.at++
+			s.at += runBefore(s.text[s.at:], endsPlain)
 		}
 	}
 	s.fail(juno.CodeSyntax, "%s has no closing quote", what)
@@ -186,9 +208,14 @@ func (s *scanner) count(what string) uint64 {
 
 // amount takes a number and a currency.
 func (s *scanner) amount() (juno.Amount, string) {
-	a, err := juno.ParseAmount(s.wordOrValue(AsAmount, "1"))
+	word := s.wordOrValue(AsAmount, "1")
+	if word == s.lastNumber && word != "" {
+		return s.lastAmount, s.currency()
+	}
+	a, err := juno.ParseAmount(word)
 	switch {
 	case err == nil:
+		s.lastNumber, s.lastAmount = word, a
 		return a, s.currency()
 	case errors.Is(err, juno.ErrAmountRange):
 		s.fail(juno.CodeNumSize, "%v", err)
