@@ -2,6 +2,7 @@ package db
 
 import (
 	"hash/maphash"
+	"slices"
 
 	"juno"
 	"juno/db/internal/decoded"
@@ -64,6 +65,7 @@ func (d *decoder) reset() {
 // decode fills c in, except for what finish does. It reads nothing but the entry.
 func (d *decoder) decode(c *prepared, e *juno.Entry) {
 	c.Index, c.Parsed, c.Moved, c.Moves, c.elements = 0, false, false, nil, nil
+	c.Captures = false
 	if e.Type != juno.EntryCommand {
 		return
 	}
@@ -102,23 +104,34 @@ func (d *decoder) decodeJournal(c *prepared) {
 	}
 	c.Parsed, c.Rules = true, d.rules
 	d.digest(c)
-	c.Moved = true
+	fromLog, captures := 0, 0
 	for i := range j.Statements {
-		d.resolveStatement(&j.Statements[i])
-		c.Moved = c.Moved && !needsLog(&j.Statements[i])
+		st := &j.Statements[i]
+		d.resolveStatement(st)
+		if st.Verb == journal.Capture {
+			captures++
+		} else if needsLog(st) {
+			fromLog++
+		}
 	}
+	c.Moved, c.Captures = fromLog+captures == 0, fromLog == 0 && captures > 0
 	if !c.Moved {
 		return
 	}
-	d.statements = d.statements[:0]
+	d.statements = slices.Grow(d.statements[:0], len(j.Statements))[:len(j.Statements)]
 	for i := range j.Statements {
-		d.statements = append(d.statements, effects.Applied{Statement: j.Statements[i]})
+		d.statements[i].Statement = j.Statements[i]
 	}
-	entries := d.movements.Of(d.statements)
+	d.addMoves(d.statements)
+}
+
+// addMoves appends the journal entries of some statements to d.moves.
+func (d *decoder) addMoves(statements []effects.Applied) {
+	entries := d.movements.Of(statements)
 	for i := range entries {
 		d.moves = decoded.AppendEntry(d.moves, &entries[i])
 	}
-	if len(j.Statements) > statementsKept {
+	if len(statements) > statementsKept {
 		d.statements, d.movements = nil, effects.Movements{}
 	}
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // decodedBooks returns random books under a rules version. With static, the text of every command
-// gives its postings.
+// but a capture gives its postings.
 func decodedBooks(rules uint8, static bool) *bookDraw {
 	d := &bookDraw{writer: newBookWriter(), Rand: rand.New(rand.NewSource(int64(rules)))}
 	d.genesis.Contracts = rules
@@ -52,6 +52,12 @@ func decodedBooks(rules uint8, static bool) *bookDraw {
 		case 9: // a text with two readings, and one that is signed with another language
 			d.text(`a##CODEtransfer(plain->income, 1 USD)##CODEtransfer(plain->income, 2 USD)`)
 			d.writer.command(juno.LanguageHoplite, post())
+		case 10:
+			d.text(`Post ref "h%d" memo "m" tag "a" "1" tag "e" "" pending %s, `+
+				`debit "plain" 0 USD, credit "expense" 0 USD`, i, pays)
+			d.text(`Capture "h%d" tag "b" "%d" debit "plain" 0.5 USD, credit "income" 0.5 USD keep`,
+				i, n)
+			d.text(`Group { Post %s; Capture "h%d" ref "c%[2]d" tag "a" "" }`, pays, i)
 		case 7:
 			d.text("%s", d.posted[d.Intn(len(d.posted))])
 		case 8:

@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/db/internal/decoded"
+	"juno/internal/command/effects"
 )
 
 // batchKeeper is a View that takes the effects of an atomic batch while Decide executes it, so that
@@ -116,4 +117,9 @@ func (v *attemptView) Decoded(index juno.Index, rules uint8) *decodedCommand {
 		return source.Decoded(index, rules)
 	}
 	return nil
+}
+
+// Executed implements decoded.Source.
+func (v *attemptView) Executed(statements []effects.Applied) {
+	v.base.(decodedSource).Executed(statements) // only its commands were decoded
 }

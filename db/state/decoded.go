@@ -19,6 +19,7 @@ type (
 func (r *run) decode() (c *juno.Command, err error) {
 	if source, ok := r.view.(decodedSource); ok {
 		if r.ahead = source.Decoded(r.entry.Index, r.progress.knownRules()); r.ahead != nil {
+			r.decoder = source
 			return &r.ahead.Command, nil
 		}
 	}

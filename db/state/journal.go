@@ -68,7 +68,9 @@ func (j *journalRun) result(err error) (result juno.Result, _ error) {
 			return result, err
 		}
 	} else {
-		if !j.digested { // whoever decodes ahead has no use for them
+		if j.digested { // whoever decodes ahead has no use for Ops
+			j.decoder.Executed(j.fx.statements)
+		} else {
 			j.fx.Ops = appendJournalOps(j.fx.Ops, &j.fx.movements, j.fx.statements)
 		}
 		if result = accepted; err != nil || len(j.did.Ops) > 0 {

@@ -164,6 +164,7 @@ type run struct {
 	entry    *juno.Entry
 	ahead    *decodedCommand // of the entry, if the view has it
 	slots    slotSource      // the view, if it is one
+	decoder  decodedSource   // of ahead
 	fx       *Effects
 	progress Progress
 	signer   *juno.KeyRecord
