@@ -117,7 +117,9 @@ func (p *placedReader) Read(b []byte) (int, error) {
 func (s *submission) readEntries(body entryReader) (*typed.Batch, error) {
 	var digest batchDigest
 	all, err := body.entries(&s.place, func(i int, write typed.Write) (typed.Write, error) {
-		digest.add(write.Command().Text)
+		if s.key != "" { // only a key is signed with the digest
+			digest.add(write.Command().Text)
+		}
 		if i == 0 {
 			s.parsed = write.Command()
 		}

@@ -10,6 +10,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"juno"
 )
@@ -43,12 +45,16 @@ func (n *nullable) UnmarshalJSON(text []byte) error {
 // notEmpty refuses the empty string for fields in which it would mean nothing. An empty reference
 // is most likely an unset variable, and its retry would pay twice.
 func notEmpty(fields map[string]optional) error {
-	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		if f := fields[name]; f.given && f.text == "" {
-			return bad(name+": it is empty", "Give a value, or leave the field out.")
+	var empty []string
+	for name, f := range fields {
+		if f.given && f.text == "" {
+			empty = append(empty, name)
 		}
 	}
-	return nil
+	if len(empty) == 0 {
+		return nil
+	}
+	return bad(slices.Min(empty)+": it is empty", "Give a value, or leave the field out.")
 }
 
 // readStrict is readJSON without what package json tolerates: repeated keys, keys in another case,
@@ -76,14 +82,11 @@ func decodeStrict(text json.RawMessage, v any, what string) error {
 	if !bytes.HasPrefix(text, []byte("{")) {
 		return bad(what+" is to be a JSON object", describedHint)
 	}
-	walk := strictWalk{Decoder: json.NewDecoder(bytes.NewReader(text))}
-	walk.UseNumber()
+	walk := strictWalk{rest: string(text)}
 	if err := walk.value("", true); err != nil {
 		return err
 	}
-	written := bytes.Count(text, []byte("\ufffd")) + bytes.Count(bytes.ToLower(
-		bytes.ToValidUTF8(text, nil)), []byte(`\ufffd`))
-	if walk.replaced > written {
+	if walk.replaced > 0 && walk.replaced > writtenReplacements(text) {
 		return bad(what+" has invalid UTF-8, or half of a surrogate pair", "")
 	}
 	d := json.NewDecoder(bytes.NewReader(text))
@@ -101,48 +104,81 @@ func decodeStrict(text json.RawMessage, v any, what string) error {
 
 const describedHint = "GET /openapi.json describes the body."
 
-// strictWalk reads the tokens of valid JSON.
+// writtenReplacements returns how often JSON has U+FFFD, as it is or escaped.
+func writtenReplacements(text []byte) int {
+	return bytes.Count(text, []byte("\ufffd")) +
+		bytes.Count(bytes.ToLower(bytes.ToValidUTF8(text, nil)), []byte(`\ufffd`))
+}
+
+// strictWalk reads the tokens of valid JSON. json.Decoder.Token would take longer than the ledger
+// takes to execute the command.
 type strictWalk struct {
-	*json.Decoder
+	rest     string
 	replaced int // how often U+FFFD is in the decoded strings
 }
 
-func (w *strictWalk) token() (json.Token, error) {
-	token, err := w.Token()
-	if text, ok := token.(string); ok {
-		w.replaced += strings.Count(text, "\ufffd")
+// peek skips blanks and separators, and returns the first byte of the next token.
+func (w *strictWalk) peek() byte {
+	for w.rest[0] <= ' ' || w.rest[0] == ',' || w.rest[0] == ':' {
+		w.rest = w.rest[1:]
 	}
-	return token, err
+	return w.rest[0]
+}
+
+// text takes the string that comes next.
+func (w *strictWalk) text() string {
+	end, plain := 1, true
+	for ; w.rest[end] != '"'; end++ {
+		if w.rest[end] == '\\' {
+			end, plain = end+1, false
+		} else if w.rest[end] >= utf8.RuneSelf {
+			plain = false
+		}
+	}
+	quoted := w.rest[:end+1]
+	w.rest = w.rest[end+1:]
+	if plain {
+		return quoted[1:end]
+	}
+	var text string
+	_ = json.Unmarshal([]byte(quoted), &text) // it is valid
+	w.replaced += strings.Count(text, "\ufffd")
+	return text
 }
 
 // value checks the value of a field, which may be null unless it is required.
 func (w *strictWalk) value(field string, required bool) error {
-	token, err := w.token()
-	if _, number := token.(json.Number); number {
+	switch c := w.peek(); {
+	case c == '"':
+		w.text()
+	case c == '{' || c == '[':
+		w.rest = w.rest[1:]
+		return w.members(field, c == '{')
+	case c == 'n' && required:
+		return bad(clip(field)+": want a string, not null", "An empty value removes a tag.")
+	case c == 'n' || c == 't' || c == 'f':
+		w.rest = strings.TrimLeftFunc(w.rest, unicode.IsLetter)
+	default:
 		return bad(clip(field)+": want a string, not a number",
 			`Amounts are strings such as "12.50", because JSON libraries round numbers.`)
 	}
-	if token == nil && err == nil && required {
-		return bad(clip(field)+": want a string, not null", "An empty value removes a tag.")
-	}
-	if _, nested := token.(json.Delim); err != nil || !nested {
-		return err
-	}
+	return nil
+}
+
+// members checks the rest of an object, or else of an array.
+func (w *strictWalk) members(field string, object bool) error {
 	userKeys := field == "tags" || field == "floor" || field == "ceiling"
+	foreign := func(r rune) bool { return (r < 'a' || r > 'z') && r != '_' }
 	seen := make(map[string]bool)
-	for w.More() {
+	for c := w.peek(); c != '}' && c != ']'; c = w.peek() {
 		inner := field
-		if token == json.Delim('{') {
-			key, err := w.token()
-			if err != nil {
-				return err
-			}
-			inner, _ = key.(string)
+		if object {
+			inner = w.text()
 			if seen[inner] {
 				return bad("The key "+clip(inner)+" is given twice", "")
 			}
 			seen[inner] = true
-			if !userKeys && strings.Trim(inner, "abcdefghijklmnopqrstuvwxyz_") != "" {
+			if !userKeys && strings.ContainsFunc(inner, foreign) {
 				return bad("unknown field "+clip(inner), describedHint)
 			}
 		}
@@ -150,8 +186,8 @@ func (w *strictWalk) value(field string, required bool) error {
 			return err
 		}
 	}
-	_, err = w.Token()
-	return err
+	w.rest = w.rest[1:]
+	return nil
 }
 
 // readParameters returns the parameters of a typed read, and the value of at. A misspelled or empty
