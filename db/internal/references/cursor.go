@@ -80,8 +80,10 @@ func (c *Cursor) addRun(r *run, audited bool) {
 	c.runs, c.inputs = append(c.runs, r), append(c.inputs, &input{source: from})
 }
 
-func (c *Cursor) addBuffer(sorted contents) {
-	c.inputs = append(c.inputs, &input{source: &bufferCursor{contents: sorted}})
+func (c *Cursor) addBuffer(sorted sortedLists) {
+	for _, list := range []contents{sorted.older, sorted.newer} {
+		c.inputs = append(c.inputs, &input{source: &bufferCursor{contents: list}})
+	}
 }
 
 // Close releases the runs.
@@ -113,9 +115,9 @@ func (c *Cursor) Next() (*Record, error) {
 	if !c.sought {
 		c.Seek(nil)
 	}
-	for {
+	for steps := 1; ; steps++ {
 		if c.taken && c.err == nil {
-			c.advance()
+			c.advance(steps%skippedMax == 0)
 		}
 		if c.taken = c.err == nil && len(c.pending) > 0 &&
 			bytes.HasPrefix(c.pending[0].Key, c.prefix); !c.taken {
@@ -132,11 +134,24 @@ func (c *Cursor) Next() (*Record, error) {
 	}
 }
 
-// advance moves the first input on, and to its place among the others. They are few.
-func (c *Cursor) advance() {
+// skippedMax is after how many unwanted records a cursor seeks: the pending sums of a busy account
+// have millions.
+const skippedMax = 64
+
+// advance moves the first input on, and to its place among the others. They are few. With seek, the
+// input stands on an unwanted record, and goes past all such records of its key.
+func (c *Cursor) advance(seek bool) {
 	all, ok := c.pending, false
 	in := all[0]
-	if ok, c.err = in.next(&in.Record); !ok {
+	switch {
+	case !seek:
+		ok, c.err = in.next(&in.Record)
+	case in.Index > c.at:
+		ok, c.err = in.seek(bytes.Clone(in.Key), c.at, &in.Record)
+	default:
+		ok, c.err = in.seek(append(bytes.Clone(in.Key), 0), math.MaxUint64, &in.Record)
+	}
+	if !ok {
 		c.pending = slices.Delete(all, 0, 1)
 		return
 	}
