@@ -54,8 +54,11 @@ func create(
 	at := base.Pos.Index
 	hash := &state.SetHash{}
 	balances := s.FirstBalances(o.layout, base.Pos.Index)
-	references := s.NewReferenceWriter(o.referenceLayout, at, base.Pos)
-	defer references.Close()
+	var files [store.FileSets]*store.FileWriter
+	for f := range store.FileSets {
+		files[f] = s.NewFileWriter(f, o.referenceLayout, at, base.Pos)
+		defer files[f].Close()
+	}
 	var progress *state.Progress
 	var records []store.Record
 	var before []byte
@@ -73,11 +76,11 @@ func create(
 		}
 		before = append(before[:0], e.Key...)
 		hash.Add(e.Key, e.Value)
-		switch {
+		switch f, filed := store.FileSetOf(e.Key); {
 		case store.IsBalance(e.Key):
 			err = balances.Add(history.Change{Key: e.Key, Index: at, Value: e.Value})
-		case store.IsReference(e.Key):
-			err = references.Add(e.Key, store.Change{Index: at, Value: e.Value})
+		case filed:
+			err = files[f].Add(e.Key, store.Change{Index: at, Value: e.Value})
 		default:
 			r := store.RecordAt(slices.Clone(e.Key), slices.Clone(e.Value), at)
 			records, size = append(records, r), size+len(e.Value)
@@ -95,14 +98,16 @@ func create(
 		return nil, store.Point{}, err
 	}
 	records = append(records, store.RecordAt(store.KeyLanes, hash.AppendBytes(nil), at))
-	referenced, err := references.Finish()
-	err = errors.Join(err, s.Write(append(records, referenced...)), balances.Finish())
-	if err != nil {
-		return nil, store.Point{}, err
-	}
 	id := &store.Identity{Version: store.IdentityVersion, Cluster: cluster, Base: base.Pos}
-	if referenced != nil {
-		id.Version = store.IdentityVersionReferences
+	for f := range store.FileSets {
+		accounted, failed := files[f].Finish()
+		records, err = append(records, accounted...), errors.Join(err, failed)
+		if accounted != nil {
+			id.Version = max(id.Version, f.Version())
+		}
+	}
+	if err := errors.Join(err, s.Write(records), balances.Finish()); err != nil {
+		return nil, store.Point{}, err
 	}
 	return s.Settle(id, store.Point{Pos: base.Pos, Time: progress.Time, StateHash: hash.Hash()})
 }

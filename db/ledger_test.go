@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -237,7 +236,7 @@ func copyFiles(t fataler, from, to string) {
 		t.Fatalf("%v", err)
 	}
 	for _, n := range names {
-		if strings.HasSuffix(n.Name(), references.Suffix) {
+		if references.IsRun(n.Name()) {
 			continue
 		}
 		b, err := os.ReadFile(filepath.Join(from, n.Name()))

@@ -231,11 +231,14 @@ func (l *Ledger) load(point *store.Point) error {
 	if err != nil {
 		return err
 	}
-	_, referenced, err := l.store.ReferencesAt(at)
-	if err != nil {
-		return err
+	for f := range store.FileSets {
+		_, filed, err := l.store.FilesAt(f, at)
+		if err != nil {
+			return err
+		}
+		hash, p.files[f].hash = store.Difference(hash, filed), *filed
 	}
-	p.hash, p.referenceHash = *store.Difference(hash, referenced), *referenced
+	p.hash = *hash
 	p.point, p.head, p.handed, p.headTime = *point, at, at, point.Time
 	p.quiet, p.begun = true, at
 	_, atomicEnd, err := l.store.AtomicBatch(0, at)

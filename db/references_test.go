@@ -39,12 +39,17 @@ func referencedLog(n int) *writer {
 }
 
 // referenceChanges returns all changes of references.
-func referenceChanges(t *testing.T, l *Ledger) (all []store.Record) {
+func referenceChanges(t *testing.T, l *Ledger) []store.Record {
+	t.Helper()
+	return changesUnder(t, l, referencePrefix)
+}
+
+func changesUnder(t *testing.T, l *Ledger, prefix []byte) (all []store.Record) {
 	t.Helper()
 	if err := l.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	changes := l.store.NewChanges(referencePrefix)
+	changes := l.store.NewChanges(prefix)
 	defer changes.Close()
 	for changes.Next() {
 		all = append(all, store.RecordAt(changes.Key, changes.Value, changes.Index))
@@ -212,7 +217,7 @@ func TestCompareFindsForgedReferences(t *testing.T) {
 	mustApply(t, l, w.log.entries...)
 	all := referenceChanges(t, l)
 	point, err := l.Checkpoint(t.Context())
-	mark, _, errMark := l.store.ReferencesAt(point.Pos.Index)
+	mark, _, errMark := l.store.FilesAt(store.References, point.Pos.Index)
 	if err := errors.Join(err, errMark, l.Close()); err != nil {
 		t.Fatal(err)
 	}
@@ -223,7 +228,7 @@ func TestCompareFindsForgedReferences(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		forged := s.NewReferenceWriter(o.referenceLayout, 0, mark)
+		forged := s.NewFileWriter(store.References, o.referenceLayout, 0, mark)
 		for _, r := range all[left:] {
 			c := store.Change{Index: store.IndexOf(r.Version), Value: r.Value}
 			err = errors.Join(err, forged.Add(r.Key, c))
@@ -257,6 +262,14 @@ func TestFirstReferenceRaisesTheVersion(t *testing.T) {
 // in badger, as the versions before 6 do.
 func makeOldReferences(t *testing.T, l *Ledger, version byte, records []store.Record) {
 	t.Helper()
+	replaceFiles(t, l, referenceFiles, store.KeyReferences, version, records)
+}
+
+// replaceFiles closes a ledger, and replaces sorted files and their record by records in badger.
+func replaceFiles(
+	t *testing.T, l *Ledger, pattern string, key []byte, version byte, records []store.Record,
+) {
+	t.Helper()
 	id, err := l.store.Identity()
 	if err = errors.Join(err, l.Close()); err != nil {
 		t.Fatal(err)
@@ -267,9 +280,9 @@ func makeOldReferences(t *testing.T, l *Ledger, version byte, records []store.Re
 	}
 	id.Version = version
 	identity := store.RecordAt(store.KeyIdentity, store.AppendIdentity(nil, id), 0)
-	err = errors.Join(s.DropPrefixes(store.KeyIdentity, store.KeyReferences),
+	err = errors.Join(s.DropPrefixes(store.KeyIdentity, key),
 		s.Write(append(slices.Clone(records), identity)), s.Close())
-	for _, name := range baseNames(s.Dir(), referenceFiles) {
+	for _, name := range baseNames(s.Dir(), pattern) {
 		err = errors.Join(err, os.Remove(filepath.Join(s.Dir(), name)))
 	}
 	if err != nil {

@@ -18,13 +18,14 @@ const (
 	scrubElements              // sync point, next key and hash so far (length, bytes each)
 	scrubColumns               // the next entry (8)
 	scrubReferences            // the fields of a references.Place (8 each); it follows scrubTables
+	scrubPending               // likewise; it follows scrubReferences
 
 	scrubTag = "juno1/scrub"
 )
 
 // ScrubBytes estimates how many bytes a whole scrub reports to its pace function.
 func (l *Ledger) ScrubBytes() int64 {
-	bytes, _ := l.store.StoredReferences()
+	bytes, _ := l.store.StoredFiles()
 	bytes += l.store.TableBytes() + l.store.ElementBytes()
 	if l.columns != nil {
 		bytes += l.columns.Bytes()
@@ -32,7 +33,7 @@ func (l *Ledger) ScrubBytes() int64 {
 	return bytes
 }
 
-// Scrub takes one step of a pass that rereads every table of the store, its references and every
+// Scrub takes one step of a pass that rereads every table of the store, its sorted files and every
 // column block from the disk, and computes the state hash of a sync point again from its elements.
 // A pass begins with a nil cursor, and has ended when next is nil. A cursor stays valid across
 // restarts; one that cannot be used begins the pass, or its part, again.
@@ -55,7 +56,9 @@ func (l *Ledger) Scrub(
 	case scrubTables:
 		next, err = l.scrubTable(d.U64(), d.U64(), pace)
 	case scrubReferences:
-		next, err = l.scrubReferences(d, pace)
+		next, err = l.scrubFiles(store.References, d, pace)
+	case scrubPending:
+		next, err = l.scrubFiles(store.Pending, d, pace)
 	case scrubElements:
 		next, err = l.scrubElements(d, pace)
 	case scrubColumns:
@@ -83,27 +86,33 @@ func columnsCursor(from juno.Index) []byte {
 func (l *Ledger) scrubTable(after, upto uint64, pace func(int64) error) ([]byte, error) {
 	read, err := l.store.ScrubTable(after, upto, pace)
 	if read == 0 {
-		_, last := l.store.StoredReferences()
-		return referencesCursor(&references.Place{Upto: last}), err
+		_, last := l.store.StoredFiles()
+		return filesCursor(store.References, &references.Place{Upto: last}), err
 	}
 	return tablesCursor(read, upto), err
 }
 
-func referencesCursor(p *references.Place) []byte {
-	b := juno.AppendU64(juno.AppendU64([]byte{scrubReferences}, uint64(p.Upto)), uint64(p.First))
+func filesCursor(f store.FileSet, p *references.Place) []byte {
+	part := []byte{scrubReferences + byte(f)}
+	b := juno.AppendU64(juno.AppendU64(part, uint64(p.Upto)), uint64(p.First))
 	return juno.AppendU64(juno.AppendU64(b, uint64(p.Last)), p.Partition)
 }
 
-func (l *Ledger) scrubReferences(d *juno.Decoder, pace func(int64) error) ([]byte, error) {
+func (l *Ledger) scrubFiles(
+	f store.FileSet, d *juno.Decoder, pace func(int64) error,
+) ([]byte, error) {
 	p := references.Place{
 		Upto: juno.Index(d.U64()), First: juno.Index(d.U64()), Last: juno.Index(d.U64()),
 		Partition: d.U64(),
 	}
-	read, err := l.store.ScrubReferences(&p)
+	read, err := l.store.ScrubFiles(f, &p)
+	if err == nil && read == 0 && f+1 < store.FileSets {
+		return filesCursor(f+1, &references.Place{Upto: p.Upto}), nil
+	}
 	if err != nil || read == 0 {
 		return []byte{scrubElements}, err
 	}
-	return referencesCursor(&p), pace(read)
+	return filesCursor(f, &p), pace(read)
 }
 
 func (l *Ledger) scrubElements(d *juno.Decoder, pace func(int64) error) ([]byte, error) {

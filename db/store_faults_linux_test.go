@@ -50,7 +50,7 @@ func (p *payments) runFaulty(t *testing.T, dir string) (err error) {
 	sysfault.Phase("flush")
 	if err = p.payUntil(t, l, store.LevelZeroTables); err == nil {
 		_, err = l.Checkpoint(t.Context()) // so that no sync point is being made meanwhile
-		l.store.AwaitReferences()
+		l.store.AwaitFiles()
 	}
 	sysfault.Phase("compaction")
 	release()

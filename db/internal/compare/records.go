@@ -12,14 +12,15 @@ import (
 )
 
 // followsLog reports whether the records of a key are a function of the log. Open checks the
-// identity, the reach and the files of references, and completes the indexes; comparison.points
+// identity, the reach and the sorted files, and completes the indexes; comparison.points
 // checks the sync points.
 func followsLog(key []byte) bool {
 	if bytes.IndexByte(pointSpaces, key[0]) >= 0 {
 		return false
 	}
 	return len(key) > 1 || key[0] != store.SpaceIdentity && key[0] != store.SpaceReach &&
-		key[0] != store.SpaceIndexed && key[0] != store.SpaceReferences
+		key[0] != store.SpaceIndexed && key[0] != store.SpaceReferences &&
+		key[0] != store.SpacePending
 }
 
 // records compares all changes of a stored ledger with those of the replay. If the two begin with

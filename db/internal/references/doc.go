@@ -1,5 +1,6 @@
 // Package references keeps every change of every reference, in sorted files that are written once.
-// Nearly every command with a reference asks for one that is unused, and adds it for ever.
+// Nearly every command with a reference asks for one that is unused, and adds it for ever. A store
+// keeps its pending entries in a second [Set], whose files end with .pen.
 //
 // # Concepts
 //

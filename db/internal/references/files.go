@@ -1,6 +1,7 @@
 package references
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -13,14 +14,24 @@ import (
 	"juno/vfs"
 )
 
-// Suffix ends the name of a run, and unfinishedSuffix follows it while the run is written.
-const Suffix, unfinishedSuffix = ".ref", ".tmp"
+// The ends of the names of runs: of a set of references, and of a set of pending entries.
+const Suffix, PendingSuffix = ".ref", ".pen"
+
+// unfinishedSuffix follows while the run is written.
+const unfinishedSuffix = ".tmp"
+
+// IsRun reports whether a file has the name of a finished run, of either set.
+func IsRun(name string) bool {
+	return strings.HasSuffix(name, Suffix) || strings.HasSuffix(name, PendingSuffix)
+}
+
+func (o *Options) suffix() string { return cmp.Or(o.Suffix, Suffix) }
 
 // namePrefix returns how the names of the runs begin that follow s.after.
 func (s *span) namePrefix() string { return fmt.Sprintf("%020d-", uint64(s.after.Index)+1) }
 
-func (s *span) name() string {
-	return fmt.Sprintf("%s%020d%s", s.namePrefix(), uint64(s.last.Index), Suffix)
+func (s *span) name(o *Options) string {
+	return fmt.Sprintf("%s%020d%s", s.namePrefix(), uint64(s.last.Index), o.suffix())
 }
 
 // openRuns opens the chain of runs up to the mark, given the sorted names in the directory. A crash
@@ -30,20 +41,20 @@ func (s *Set) openRuns(names []string) error {
 	for s.end.Index < s.mark.Index {
 		want, found := span{base: s.o.Base, after: s.end}, ""
 		for _, name := range names {
-			if strings.HasPrefix(name, want.namePrefix()) && strings.HasSuffix(name, Suffix) {
+			if strings.HasPrefix(name, want.namePrefix()) && strings.HasSuffix(name, s.o.suffix()) {
 				found = name
 			}
 		}
 		if found == "" {
 			return fmt.Errorf("%w: the file %s is missing", ErrCorrupt,
-				filepath.Join(s.o.Dir, want.namePrefix()+"*"+Suffix))
+				filepath.Join(s.o.Dir, want.namePrefix()+"*"+s.o.suffix()))
 		}
 		r, err := openRun(s.o.FS, filepath.Join(s.o.Dir, found))
 		if err != nil {
 			return err
 		}
 		s.runs, want.last = append(s.runs, r), r.last
-		if r.span != want || r.name() != found || r.last.Index <= r.after.Index {
+		if r.span != want || r.name(&s.o) != found || r.last.Index <= r.after.Index {
 			return s.foreign()
 		}
 		s.end = r.last
@@ -72,8 +83,8 @@ func (s *Set) foreign() error {
 // removeOthers removes the files that a crash has left beside the runs.
 func (s *Set) removeOthers(names []string) error {
 	others := slices.DeleteFunc(names, func(name string) bool {
-		return !strings.HasSuffix(strings.TrimSuffix(name, unfinishedSuffix), Suffix) ||
-			slices.ContainsFunc(s.runs, func(r *run) bool { return r.name() == name })
+		return !strings.HasSuffix(strings.TrimSuffix(name, unfinishedSuffix), s.o.suffix()) ||
+			slices.ContainsFunc(s.runs, func(r *run) bool { return r.name(&s.o) == name })
 	})
 	if len(others) == 0 && len(s.runs) == 0 {
 		return nil
@@ -138,6 +149,6 @@ func copyListed(from, to string) (done bool, err error) {
 
 func runNames(dir string) ([]string, error) {
 	names, err := vfs.OS{}.List(dir)
-	other := func(name string) bool { return !strings.HasSuffix(name, Suffix) }
+	other := func(name string) bool { return !IsRun(name) }
 	return slices.DeleteFunc(names, other), err
 }

@@ -35,9 +35,10 @@ func LayoutFor(memory int) Layout {
 // Options say where a set is, and of which log. Any goroutine may call the functions.
 type Options struct {
 	Layout
-	FS   vfs.FS
-	Dir  string     // may have other files too
-	Base juno.Index // the entry whose state the history begins with
+	FS     vfs.FS
+	Dir    string     // may have other files too
+	Suffix string     // of the names of its files; the constant Suffix if empty
+	Base   juno.Index // the entry whose state the history begins with
 	// Pos returns the position of an entry after the mark; a zero one if the log ends before it.
 	Pos func(juno.Index) (juno.Pos, error)
 	// CheckDir returns an error if Dir is no longer the directory that was opened.

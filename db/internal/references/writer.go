@@ -78,7 +78,7 @@ func (w *Writer) endPartition() error {
 	return w.write(all)
 }
 
-func (w *Writer) path() string { return filepath.Join(w.o.Dir, w.span.name()) }
+func (w *Writer) path() string { return filepath.Join(w.o.Dir, w.span.name(w.o)) }
 
 func (w *Writer) write(b []byte) (err error) {
 	if w.file == nil {

@@ -34,15 +34,17 @@ type Changes struct {
 	record Change     // the current one; its value is nil once it is returned
 	newer  juno.Index // version of the record before
 
-	// references are returned when the iterator has passed the keys before theirs; nil after that.
-	references *references.Cursor
+	// files are returned when the iterator has passed the keys before theirs, and then removed.
+	files []*references.Cursor
 }
 
 // NewChanges returns the changes of the keys with a prefix. They must be closed.
 func (s *Store) NewChanges(prefix []byte) *Changes {
 	c := s.newRecordChanges(prefix)
-	if s.references != nil && (len(prefix) == 0 || IsReference(prefix)) {
-		c.references = s.references.Changes(prefix)
+	for f, set := range s.files {
+		if set != nil && (len(prefix) == 0 || bytes.HasPrefix(prefix, fileSets[f].prefix)) {
+			c.files = append(c.files, set.Changes(prefix))
+		}
 	}
 	return c
 }
@@ -64,8 +66,8 @@ func (c *Changes) Close() {
 	if c.it != nil {
 		c.it.Close()
 	}
-	if c.references != nil {
-		c.references.Close()
+	for _, cursor := range c.files {
+		cursor.Close()
 	}
 }
 
@@ -75,7 +77,7 @@ func (c *Changes) Next() bool {
 		if c.Err == nil {
 			c.Err = c.it.err
 		}
-		if c.Err == nil && c.references != nil && c.nextReference() {
+		if c.Err == nil && len(c.files) > 0 && c.nextFiled() {
 			return true
 		}
 		if c.Err != nil || !c.it.Valid() {
@@ -98,19 +100,20 @@ func (c *Changes) Next() bool {
 	return true
 }
 
-// nextReference goes to the next change of a reference, if it is their turn and there is one.
-func (c *Changes) nextReference() bool {
-	if c.it.Valid() && c.it.Item().Key()[0] < referencePrefix[0] {
+// nextFiled goes to the next change in the sorted files, if it is their turn and there is one.
+func (c *Changes) nextFiled() bool {
+	if c.it.Valid() && c.it.Item().Key()[0] < fileSets[0].prefix[0] {
 		return false
 	}
-	r, err := c.references.Next()
-	if c.Err = c.s.referenceError(err); c.Err != nil || r == nil {
-		c.references.Close()
-		c.references = nil
-		return false
+	for ; len(c.files) > 0 && c.Err == nil; c.files = c.files[1:] {
+		r, err := c.files[0].Next()
+		if c.Err = c.s.referenceError(err); c.Err == nil && r != nil {
+			c.Key, c.Change = bytes.Clone(r.Key), Change{r.Index, bytes.Clone(r.Value)}
+			return true
+		}
+		c.files[0].Close()
 	}
-	c.Key, c.Change = bytes.Clone(r.Key), Change{r.Index, bytes.Clone(r.Value)}
-	return true
+	return false
 }
 
 func (c *Changes) load(item *badger.Item) error {

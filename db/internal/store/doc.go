@@ -7,7 +7,8 @@
 // version is ever removed, so the state at index i is what the store shows at version i+1. Before
 // the first entry that is version 1, because badger cannot read version 0 back. Balances change
 // with every transfer, and are the exception: package history packs their changes into pages.
-// References are another: package references keeps them in files beside badger's.
+// References and pending entries are another: package references keeps them in files beside
+// badger's.
 //
 // A [Record] is one version of a key, as it is written, and a [Change] as it is read. An [Overlay]
 // puts the records of uncommitted entries on top of a store, in memory.
@@ -26,6 +27,7 @@
 //	C index          the last entry of an atomic batch; the value is the index of its head
 //	D n(8)           for each of those entries its offset (1), its first date, and the last less
 //	                 the first (uvarints)
+//	E                as F, for the files of pending entries
 //	F                how far the files of references reach, at sync points (references.go)
 //	G key 0 h(8) n(8) offsets (1 each) of the entries with a tag whose value has the hash h; the
 //	                 labels of transfers have the empty key; that of a Tag follows the byte 1

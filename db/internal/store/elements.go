@@ -23,8 +23,8 @@ func (s *Store) Element(key []byte, at juno.Index) (value []byte, changed juno.I
 		c, err := s.Balances.Latest(key, at)
 		return c.Value, c.Index, err
 	}
-	if IsReference(key) {
-		return s.reference(key, at)
+	if f, filed := FileSetOf(key); filed {
+		return s.filedElement(f, key, at)
 	}
 	value, found, err := s.Get(key, Version(at))
 	if err != nil || value == nil {
@@ -71,8 +71,8 @@ func (s *Store) NewWalk(prefix []byte, at juno.Index) *Walk {
 	if IsBalance(prefix) {
 		return &Walk{s: s, at: at, balances: &balanceCursor{prefix: bytes.Clone(prefix)}}
 	}
-	if IsReference(prefix) {
-		return &Walk{s: s, at: at, references: s.references.State(prefix, at)}
+	if f, filed := FileSetOf(prefix); filed {
+		return &Walk{s: s, at: at, references: s.files[f].State(prefix, at)}
 	}
 	return s.NewRecordWalk(prefix, at)
 }

@@ -65,8 +65,8 @@ func (h *BalanceHistory) Next() (c Change, ok bool, err error) {
 	return c, true, nil
 }
 
-// Versions appends the wanted versions in [from, to) of an element that is neither a balance nor a
-// reference, newest first. wanted becomes true at most once: what comes after the wanted ones is
+// Versions appends the wanted versions in [from, to) of an element that is neither a balance nor in
+// sorted files, newest first. wanted becomes true at most once: what comes after the wanted ones is
 // not read.
 func (s *Store) Versions(
 	all []Change, key []byte, from, to juno.Index, wanted func(Change) bool,
@@ -77,8 +77,8 @@ func (s *Store) Versions(
 	if s.overlay != nil {
 		return s.overlay.versions(all, key, from, to, wanted)
 	}
-	if IsReference(key) {
-		panic(fmt.Sprintf("store: Versions of the reference %.80q", key))
+	if _, filed := FileSetOf(key); filed {
+		panic(fmt.Sprintf("store: Versions of %.80q, which is in sorted files", key))
 	}
 	it, err := s.iterateKey(key, Version(to-1))
 	if err != nil {

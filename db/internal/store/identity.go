@@ -17,7 +17,8 @@ const (
 	// IdentityVersionReferences is version 5 with references, which are in files of their own. A
 	// program that looked for them in badger would take each for unused.
 	IdentityVersionReferences = 6
-	// IdentityVersionHold is version 6 under juno.RulesHold. See Ledger.fence.
+	// IdentityVersionHold is version 6 under juno.RulesHold (see Ledger.fence), or with pending
+	// entries in files of their own.
 	IdentityVersionHold = 7
 )
 

@@ -43,13 +43,13 @@ type PartOptions struct {
 	PointEvery func(balances int) int
 	// Pos returns the position of an entry; a zero one if the log ends before it.
 	Pos func(juno.Index) (juno.Pos, error)
-	// Migrating, if not nil, is called often while balances or references are converted.
+	// Migrating, if not nil, is called often while records are converted.
 	Migrating juno.Progress
 	// Stopped ends the waiting of a write for a compaction.
 	Stopped <-chan struct{}
 }
 
-// OpenParts opens the balances and the references at a sync point. Those of an older store are
+// OpenParts opens the balances and the sorted files at a sync point. Those of an older store are
 // converted first, without the log. The old records are removed after the new ones are durable and
 // have the state hash of the sync point, so a crash at any time loses nothing: the next call begins
 // again, or goes on removing.
@@ -58,7 +58,10 @@ func (s *Store) OpenParts(o *PartOptions, held *Identity, point *Point) (err err
 	base, at := held.Base.Index, point.Pos.Index
 	p := &pages{s: s, stopped: o.Stopped}
 	converted, err := history.Exists(p, base)
-	old := [][]byte{{byte(state.KindBalance)}, {SpaceBucket}, referencePrefix}
+	old := [][]byte{
+		{byte(state.KindBalance)}, {SpaceBucket},
+		fileSets[References].prefix, fileSets[Pending].prefix,
+	}
 	migrating := !converted || slices.ContainsFunc(old, s.Holds)
 	if err == nil && migrating {
 		err = s.Check() // badger would skip what is damaged
@@ -72,11 +75,13 @@ func (s *Store) OpenParts(o *PartOptions, held *Identity, point *Point) (err err
 	if err == nil {
 		err = s.upgrade(held)
 	}
-	if err == nil && migrating {
-		err = s.convertReferences(o, held, point.Pos)
-	}
-	if err == nil {
-		err = s.openReferences(o, held, at)
+	for f := range FileSets {
+		if err == nil && migrating {
+			err = s.convertFiled(f, o, held, point.Pos)
+		}
+		if err == nil {
+			err = s.openFiles(f, o, held, at)
+		}
 	}
 	if err != nil || !migrating {
 		return err
@@ -90,21 +95,21 @@ func (s *Store) OpenParts(o *PartOptions, held *Identity, point *Point) (err err
 	return s.Sync()
 }
 
-// convertReferences writes the references that a store before version 6 has under their own keys to
+// convertFiled writes the elements of a set that an older store has under their own keys to
 // a file, unless that was done. What a crash has left above the sync point is executed again.
-func (s *Store) convertReferences(o *PartOptions, held *Identity, point juno.Pos) error {
-	mark, _, err := s.ReferencesAt(point.Index)
+func (s *Store) convertFiled(f FileSet, o *PartOptions, held *Identity, point juno.Pos) error {
+	mark, _, err := s.FilesAt(f, point.Index)
 	if err != nil || mark.Index != 0 {
 		return err
 	}
 	done, total := 0, 0
 	if o.Migrating != nil {
-		err = s.eachOldReference(point.Index, func([]byte, Change) error { total++; return nil })
+		err = s.eachOldChange(f, point.Index, func([]byte, Change) error { total++; return nil })
 	}
-	w := s.NewReferenceWriter(o.References, held.Base.Index, point)
+	w := s.NewFileWriter(f, o.References, held.Base.Index, point)
 	defer w.Close()
 	if err == nil {
-		err = s.eachOldReference(point.Index, func(key []byte, c Change) error {
+		err = s.eachOldChange(f, point.Index, func(key []byte, c Change) error {
 			if done < total {
 				o.Migrating(done, total)
 			}
@@ -119,7 +124,7 @@ func (s *Store) convertReferences(o *PartOptions, held *Identity, point juno.Pos
 	if err != nil || records == nil {
 		return err
 	}
-	if err := s.Raise(held, IdentityVersionReferences); err != nil {
+	if err := s.Raise(held, f.Version()); err != nil {
 		return err
 	}
 	if err := s.Write(records); err != nil {
@@ -131,9 +136,9 @@ func (s *Store) convertReferences(o *PartOptions, held *Identity, point juno.Pos
 	return s.Sync()
 }
 
-// eachOldReference visits the changes of references in badger up to an entry, in their order there.
-func (s *Store) eachOldReference(at juno.Index, visit func(key []byte, c Change) error) error {
-	all := s.newRecordChanges(referencePrefix)
+// eachOldChange visits the changes of a set in badger up to an entry, in their order there.
+func (s *Store) eachOldChange(f FileSet, at juno.Index, visit func([]byte, Change) error) error {
+	all := s.newRecordChanges(fileSets[f].prefix)
 	defer all.Close()
 	for all.Next() && all.Err == nil {
 		if all.Index > at {

@@ -28,9 +28,13 @@ func (s *Store) ExpireRoom() { s.plenty.Store(new(time.Time)) }
 // AwaitBackground waits for the end of the verification in the background.
 func (s *Store) AwaitBackground() { s.verifier.background.Wait() }
 
-// AwaitReferences waits until no file of references is being written. No entry may be projected
+// AwaitFiles waits until no sorted file is being written. No entry may be projected
 // meanwhile.
-func (s *Store) AwaitReferences() { s.references.AwaitIdle() }
+func (s *Store) AwaitFiles() {
+	for _, set := range s.files {
+		set.AwaitIdle()
+	}
+}
 
 // MemTableBytes returns the size of a table in memory.
 func (s *Store) MemTableBytes() int64 { return s.memTable }

@@ -92,6 +92,6 @@ func catch(read func()) (panicked error) {
 
 // LastWritten returns the newest entry of which the store has any record.
 func (s *Store) LastWritten() juno.Index {
-	_, referenced := s.StoredReferences()
+	_, referenced := s.StoredFiles()
 	return max(IndexOf(max(s.badger.MaxVersion(), 1)), referenced)
 }

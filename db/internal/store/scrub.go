@@ -32,17 +32,23 @@ func (s *Store) ElementBytes() (sum int64) {
 			sum += t.size
 		}
 	}
-	referenceBytes, _ := s.StoredReferences()
+	referenceBytes, _ := s.StoredFiles()
 	return sum + balanceBytes*int64(s.Balances.Keys()) + referenceBytes
 }
 
-// StoredReferences returns the size of the files of references, and the last entry that they cover.
-func (s *Store) StoredReferences() (bytes int64, last juno.Index) { return s.references.Stored() }
+// StoredFiles returns the size of the sorted files, and the last entry that they cover.
+func (s *Store) StoredFiles() (bytes int64, last juno.Index) {
+	for _, set := range s.files {
+		size, end := set.Stored()
+		bytes, last = bytes+size, max(last, end)
+	}
+	return bytes, last
+}
 
-// ScrubReferences rereads the next part of those files from the disk, and returns its bytes; 0 at
+// ScrubFiles rereads the next part of one set of them from the disk, and returns its bytes; 0 at
 // the end. Damage fails the store.
-func (s *Store) ScrubReferences(p *references.Place) (int64, error) {
-	read, err := s.references.Scrub(p)
+func (s *Store) ScrubFiles(f FileSet, p *references.Place) (int64, error) {
+	read, err := s.files[f].Scrub(p)
 	return read, s.referenceError(err)
 }
 

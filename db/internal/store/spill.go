@@ -40,7 +40,7 @@ const (
 func spillable(key []byte) bool {
 	switch state.KindOf(key) {
 	case state.KindAccount, state.KindGuard, state.KindModule, state.KindRow, journal.BooksKind,
-		journal.PendingKind, journal.ReferenceKind: // the last in stores before version 6
+		journal.PendingKind, journal.ReferenceKind: // in stores before the versions 7 and 6
 		return true
 	}
 	return false

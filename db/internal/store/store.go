@@ -59,10 +59,10 @@ type Store struct {
 	warning func(string)
 	// Balances are not among the elements that badger has under their own keys.
 	Balances *history.History
-	// references are not among them either.
-	references *references.Set
-	// referencesFenced says that the identity is known to have IdentityVersionReferences.
-	referencesFenced bool
+	// The elements in sorted files are not among them either.
+	files [FileSets]*references.Set
+	// fenced says of each set that the identity is known to have its version.
+	fenced [FileSets]bool
 	// raising is held by Raise.
 	raising sync.Mutex
 	// writing is held by write and awaitCompaction.
@@ -248,8 +248,10 @@ const (
 // alone, and its files are as a crash leaves them.
 func (s *Store) Close() error {
 	s.verifier.stop()
-	if s.references != nil {
-		s.references.Close()
+	for _, set := range s.files {
+		if set != nil {
+			set.Close()
+		}
 	}
 	if err := s.CheckPath(); err != nil {
 		return fmt.Errorf("db: close %s: %w", s.dir, err)

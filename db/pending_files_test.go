@@ -1,0 +1,130 @@
+package db
+
+import (
+	"errors"
+	"math/rand"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/db/internal/references"
+	"juno/db/internal/store"
+	"juno/internal/command/journal"
+)
+
+var pendingKindPrefix = []byte{journal.PendingKind}
+
+const pendingFiles = "*" + references.PendingSuffix
+
+// logOfHolds has pending entries that are captured, voided or tagged, or that expire.
+func logOfHolds() *writer {
+	w, rng := newWriter(), rand.New(rand.NewSource(16))
+	w.genesis.Contracts = juno.RulesAtomic
+	w.log = newMemoryLog(juno.Pos{Hash: w.genesis.ID()})
+	for i := range migratedEntries {
+		switch earlier := i - rng.Intn(20); rng.Intn(8) {
+		case 0:
+			w.text(`Capture "%d"`, earlier)
+		case 1:
+			w.text(`Void "%d"`, earlier)
+		case 2:
+			w.text(`Tag "%d" "k" "v"`, earlier)
+		case 3:
+			w.time += 1000
+			w.log.append(w.entry(juno.EntryNoop, nil))
+		default:
+			w.text(`Post ref "%d" pending for 5 seconds debit "a" 1 XXX, credit "b" 1 XXX`, i)
+		}
+	}
+	return w
+}
+
+func TestPendingFilesSurviveCrashes(t *testing.T) {
+	t.Parallel()
+	w := logOfHolds()
+	m := newModel(t, w.genesis, false)
+	m.apply(t, w.log.entries...)
+	o := w.options(t.TempDir())
+	o.PointEvery = 70
+	l := mustOpen(t, o)
+	for to := migratedEntries % 50; to <= migratedEntries; to += 50 {
+		crash(t, t, l, &o)
+		l = mustOpen(t, o)
+		mustApply(t, l, w.log.entries[l.Applied():to]...)
+		checkHash(t, l, m)
+	}
+	if err := l.Check(t.Context()); err != nil || l.store.Holds(pendingKindPrefix) {
+		t.Errorf("%v, or badger has pending entries", err)
+	}
+	if f := compared(t, o); !f.OK {
+		t.Errorf("%+v", f)
+	}
+}
+
+func TestDamagedPendingFilesAreFound(t *testing.T) {
+	t.Parallel()
+	w := logOfHolds()
+	sound := w.options(t.TempDir())
+	l := mustOpen(t, sound)
+	mustApply(t, l, w.log.entries...)
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	name := baseNames(sound.Dir, pendingFiles)[0]
+	for _, lost := range []bool{true, false} {
+		o := w.options(t.TempDir())
+		copyFiles(t, sound.Dir, o.Dir)
+		path := filepath.Join(o.Dir, name)
+		b := readFile(t, path)
+		b[10] ^= 1
+		if !lost {
+			writeFile(t, path, b)
+		} else if err := os.Remove(path); err != nil {
+			t.Fatal(err)
+		}
+		l, err := Open(o)
+		if err == nil {
+			_, err = scrubbed(t, l, nil)
+			_ = l.Close()
+		}
+		if !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), references.PendingSuffix) {
+			t.Errorf("lost: %v: got %v, want ErrDamaged for %s", lost, err, name)
+		}
+	}
+}
+
+// TestProcessMigratingPendingEntries is TestMigratingProcess for pending entries.
+func TestProcessMigratingPendingEntries(t *testing.T) { migrateInSteps(t, logOfHolds().options) }
+
+// The old store has what a crash leaves of the last ten entries, and its log lacks the beginning.
+func TestMigrationOfPendingEntriesSurvivesKill(t *testing.T) {
+	t.Parallel()
+	const process = "TestProcessMigratingPendingEntries"
+	w := logOfHolds()
+	whole, old := mustOpen(t, w.options(t.TempDir())), mustOpen(t, w.options(t.TempDir()))
+	mustApply(t, whole, w.log.entries...)
+	mustApply(t, old, w.log.entries[:migratedEntries-10]...)
+	want := changesUnder(t, whole, pendingKindPrefix)
+	replaceFiles(t, old, pendingFiles, store.KeyPending, store.IdentityVersionReferences, want)
+	for writes, opened := 0, false; !opened; writes++ {
+		o := w.options(t.TempDir())
+		copyFiles(t, old.options.Dir, o.Dir)
+		opened = killMigration(t, process, o.Dir, writes, false)
+		killMigration(t, process, o.Dir, max(1, writes-1), true)
+		o.Log = w.log.suffix(store.TimeBlock - 1)
+		l := mustOpen(t, o)
+		id, err := l.store.Identity()
+		if err != nil || id.Version != store.Pending.Version() || l.store.Holds(pendingKindPrefix) {
+			t.Fatalf("identity %+v, %v, or old records are left", id, err)
+		}
+		mustApply(t, l, w.log.entries[l.Applied():]...)
+		if got := changesUnder(t, l, pendingKindPrefix); !sameRecords(got, want) {
+			t.Errorf("%d changes differ from the %d before", len(got), len(want))
+		}
+		if err := errors.Join(l.Check(t.Context()), l.Close()); err != nil || opened && writes < 5 {
+			t.Fatalf("after %d writes: %v", writes, err)
+		}
+	}
+}
