@@ -20,7 +20,8 @@
 // waits until that index is projected.
 // The cache holds what was executed and is not yet projected, and also what was
 // read or written recently; prefetch.go fills it ahead of execution. Views have a cache of their
-// own, of balances.
+// own, of balances. A cached balance also has what a payment needs of its account (slots.go), and
+// an atomic batch changes the cache before it is known to apply (tentative.go).
 //
 // A sync point ([Point]) is an index whose whole state is on the disk. The session elements and the
 // lanes of the state hash are written at its version, the history of balances is saved, every file
