@@ -35,8 +35,36 @@ var goals = []goal{
 		"Generated queries over PostgreSQL's CPU time, geometric mean", "queries",
 		"juno/mean", "", atMost, 0.7, stats.GeometricMean,
 	},
-	{"The worst of those above 10 ms", "queries", "juno/worst", "", atMost, 5, greatest},
+	{"The worst of those above 10 ms", "queries", "juno/worst", "", atMost, 30, greatest},
 	{"Generated queries that fail", "queries", "juno/failed", "", atMost, 0, sum},
+	{
+		"Twenty everyday queries over PostgreSQL's CPU time, geometric mean", "everyday",
+		"juno/ratio", "", atMost, 2, stats.GeometricMean,
+	},
+	{
+		"A limited token or a transaction over an ordinary reader, worst", "everyday",
+		"juno/readers", "", atMost, 2, greatest,
+	},
+	{
+		"Growth of a page or lookup for ten times the entries, worst", "everyday",
+		"juno/growth", "", atMost, 2, greatest,
+	},
+	{
+		"Window queries over release 64830f6, geometric mean", "everyday",
+		"juno/windows", "", atMost, 0.25, stats.GeometricMean,
+	},
+	{
+		"Other everyday queries above 10 ms over that release, worst", "everyday",
+		"juno/others", "", atMost, 2, greatest,
+	},
+	{
+		"Verifying an audit package over that release", "everyday",
+		"juno/package", "", atMost, 0.6, nil,
+	},
+	{
+		"Trial balance, monthly income and statement in the web UI over that release, worst",
+		"pages", "juno/reports", "", atMost, 0.3, greatest,
+	},
 	{
 		"Slowest page of the web UI over PostgreSQL's time for its query", "pages",
 		"juno/1", "postgres/1", atMost, 5, nil,

@@ -30,6 +30,8 @@ import (
 // settings are the flags.
 type settings struct {
 	juno, tigerBeetle string
+	duckDB, baseline  string
+	booksDir          string
 	page, files, dir  string
 	trial             bool
 	seed              uint
@@ -41,6 +43,9 @@ func main() {
 		strings.Join(names(slices.Concat(parts, further)), ",")+"; default: those of the page")
 	flag.StringVar(&s.juno, "juno", "bin/juno", "the juno binary")
 	flag.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
+	flag.StringVar(&s.duckDB, "duckdb", "", "DuckDB's command line program, to compare with")
+	flag.StringVar(&s.baseline, "baseline", "", "a juno binary of release 64830f6 to compare with")
+	flag.StringVar(&s.booksDir, "books", "", "an absolute path that keeps the generated books")
 	flag.StringVar(&s.dir, "dir", "", "where ledgers are made; default: where temporary files are")
 	flag.BoolVar(&s.trial, "trial", false, "run at tiny sizes, and write only to bin/bench/trial")
 	flag.UintVar(&s.seed, "seed", uint(time.Now().Unix()), "seed of the generated queries")

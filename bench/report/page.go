@@ -51,6 +51,14 @@ func (r record) Interval(key string) string { return stats.Interval(r.Find(key).
 // Median prints the median of a result, divided by a unit.
 func (r record) Median(key string, unit float64) string { return figure(r.Find(key).Median() / unit) }
 
+// Mean prints the geometric mean of a result.
+func (r record) Mean(key string) string {
+	if samples := r.Find(key).Samples; len(samples) > 0 {
+		return figure(stats.GeometricMean(samples))
+	}
+	return stats.Missing
+}
+
 // Note prints the note of a result.
 func (r record) Note(key string) string { return cmp.Or(r.Find(key).Note, stats.Missing) }
 

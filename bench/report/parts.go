@@ -21,6 +21,8 @@ type part struct {
 var parts = []part{
 	{Name: "payments", Minutes: 60, measure: payments},
 	{Name: "queries", Minutes: 12, measure: queries},
+	{Name: "everyday", Minutes: 8, measure: results(ofBooks("Everyday -dir BOOKS-everyday " +
+		"-entries 500000 -rounds 5 -out OUT -juno JUNO -duckdb=DUCKDB -baseline=BASELINE"))},
 	{Name: "pages", Minutes: 5, measure: pages},
 	{Name: "verify", Minutes: 10, measure: verify},
 	{Name: "comet", Minutes: 4, measure: comet},
@@ -185,7 +187,7 @@ func queries(j *job) error {
 	if err := j.makeBooks(); err != nil {
 		return err
 	}
-	flags := fmt.Sprint("-queries 81 -sets 3 -seed ", j.seed)
+	flags := fmt.Sprint("-juno JUNO -duckdb=DUCKDB -queries 84 -sets 3 -seed ", j.seed)
 	return results(ofBooks("AgainstPostgres -out OUT " + flags))(j)
 }
 
@@ -193,7 +195,7 @@ func pages(j *job) error {
 	if err := j.makeBooks(); err != nil {
 		return err
 	}
-	return results(ofBooks("Pages -out OUT -juno JUNO"))(j)
+	return results(ofBooks("Pages -out OUT -juno JUNO -baseline=BASELINE"))(j)
 }
 
 // alternate runs two sides in turns, every other time in reverse order.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -69,7 +70,8 @@ func (j *job) output(command, trial string) ([]byte, error) {
 	}
 	fmt.Fprintln(j.log, "report:", command)
 	paths := strings.NewReplacer("JUNO", j.juno, "TIGERBEETLE", j.tigerBeetle, "OUT", j.out(),
-		"TEMP", j.temp, "BOOKS", filepath.Join(j.dir, "books"), "FILES", j.files)
+		"TEMP", j.temp, "BOOKS", cmp.Or(j.booksDir, filepath.Join(j.dir, "books")),
+		"FILES", j.files, "DUCKDB", j.duckDB, "BASELINE", j.baseline)
 	words := strings.Fields(command)
 	for i := range words {
 		words[i] = paths.Replace(words[i])

@@ -8,13 +8,15 @@ package audit
 import (
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"time"
 )
 
 // Books describes the books of two years.
 type Books struct {
 	Seed    uint64
-	Entries int // about how many journal entries they have
+	Entries int  // about how many journal entries they have
+	Holds   bool // they have pending entries, which need rules version 4
 }
 
 const (
@@ -29,12 +31,15 @@ func (b Books) customers() int { return max(b.Entries/20, 10) }
 
 func (b Books) projects() int { return max(b.Entries/400, 3) }
 
+func (b Books) cards() int { return max(b.Entries/250, 3) }
+
 func day(n int) string {
 	return time.Date(2021, 1, 1+n, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
 }
 
 func bank(n int) string     { return fmt.Sprint("assets:bank:", n) }
 func customer(n int) string { return fmt.Sprintf("assets:receivable:c%06d", n) }
+func card(n int) string     { return fmt.Sprintf("liabilities:card:k%05d", n) }
 func revenue(n int) string  { return fmt.Sprintf("income:sales:s%02d", n) }
 func cost(n int) string     { return fmt.Sprintf("expenses:e%02d", n) }
 
@@ -56,8 +61,13 @@ func (b Books) Commands() []string {
 	k.open(revenues, "income", revenue)
 	k.open(costs, "expense", cost)
 	k.open(b.customers(), "asset", customer)
+	if b.Holds {
+		k.open(b.cards(), "liability", card)
+	}
 	for k.number = range b.Entries {
 		switch n := k.rng.IntN(200); {
+		case b.Holds && k.number%10 == 9:
+			k.hold()
 		case n < 80 || len(k.unpaid) == 0:
 			k.add("%s", k.invoice())
 		case n < 150:
@@ -150,4 +160,13 @@ func (k *bookkeeper) expense() string {
 	}
 	return fmt.Sprintf(`%s %s debit %q %s, credit %q %[4]s`, k.head("exp"), tags,
 		cost(k.rng.IntN(costs)), money(k.amount()), bank(k.rng.IntN(banks)))
+}
+
+// hold reserves the amount of a card payment, and in nine cases of ten captures it.
+func (k *bookkeeper) hold() {
+	k.add(`Post ref "hold-%07d" pending debit %q %s, credit %q %[3]s`, k.number,
+		card(k.rng.IntN(k.cards())), money(k.amount()), bank(banks-1))
+	if k.rng.IntN(10) > 0 {
+		k.add(`Capture "hold-%07d" %s`, k.number, strings.TrimPrefix(k.head("cap"), "Post "))
+	}
 }

@@ -2,11 +2,9 @@ package audit
 
 import (
 	"cmp"
-	"flag"
 	"fmt"
 	"io"
 	"net/http"
-	"os/exec"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,11 +12,7 @@ import (
 	"time"
 
 	"juno/internal/bench/stats"
-	"juno/internal/sys/launch"
-	"juno/internal/sys/ports"
 )
-
-var program = flag.String("juno", "", "the program whose web UI is measured")
 
 // slowestPages is how many pages are measured repeatedly.
 const slowestPages = 3
@@ -125,22 +119,16 @@ var pages = []page{
 // BenchmarkPages loads every page once from juno gateway. It then measures the elapsed time of the
 // slowest ones, in turns with PostgreSQL's queries for them.
 func BenchmarkPages(b *testing.B) {
-	if *program == "" {
-		b.Skip("only with -juno: make bench PARTS=pages")
+	dir, peer := loadBoth(b)
+	var old *gateway
+	if *baseline != "" {
+		old = serve(b, *baseline, baselineCopy(b, dir))
 	}
-	ledger, peer := openBoth(b)
-	dir := ledger.Directory().Path
-	must(b, ledger.Close())
-	address, err := ports.Free(1)
-	must(b, err)
-	gateway, err := launch.Start(exec.Command(*program, "gateway", "--listen", address, dir), "")
-	must(b, err)
-	defer func() { must(b, gateway.Stop()) }()
-	must(b, gateway.Ready())
+	g := serve(b, ownProgram(b), dir)
 	var loaded []page
 	first := map[page]time.Duration{}
 	for _, p := range pages {
-		ours, theirs, err := p.measure(b, address, peer)
+		ours, theirs, err := p.measure(b, g, peer)
 		fmt.Printf("%9.1f ms %9.1f ms  %s\n", ours.Seconds()*1e3, theirs.Seconds()*1e3, p.path)
 		if err != nil {
 			b.Errorf("%s: %v", p.path, err)
@@ -154,7 +142,7 @@ func BenchmarkPages(b *testing.B) {
 	slices.SortFunc(loaded, func(x, y page) int { return cmp.Compare(first[y], first[x]) })
 	for range *rounds {
 		for i, p := range loaded[:min(slowestPages, len(loaded))] {
-			ours, theirs, err := p.measure(b, address, peer)
+			ours, theirs, err := p.measure(b, g, peer)
 			if err != nil {
 				b.Errorf("%s: %v", p.path, err)
 				results[0].Samples[0]++
@@ -163,14 +151,49 @@ func BenchmarkPages(b *testing.B) {
 			results.Add(fmt.Sprint("postgres/", i+1), "s", theirs.Seconds())
 		}
 	}
+	for i := 0; i < len(reports) && old != nil; i++ {
+		results.Add("juno/reports", "×", g.cpuOf(reports[i])/old.cpuOf(reports[i]))
+	}
 	save(b, results, peer)
+}
+
+// reports are the pages that are compared with the baseline.
+var reports = []string{
+	"/trial-balance?" + year, "/income-statement?by=month&" + year,
+	"/statement?account=assets:bank:0&" + year,
+}
+
+// cpuOf returns the CPU seconds of a page.
+func (g *gateway) cpuOf(path string) float64 {
+	before := g.cpuTime()
+	_, err := g.get(path)
+	must(g.b, err)
+	return (g.cpuTime() - before).Seconds()
+}
+
+// get returns a page, or the error that it shows.
+func (g *gateway) get(path string) (string, error) {
+	request, err := http.NewRequest(http.MethodGet, "http://"+g.address+path, nil)
+	must(g.b, err)
+	request.Header.Set("Authorization", "Bearer "+g.token)
+	answer, err := http.DefaultClient.Do(request)
+	must(g.b, err)
+	defer answer.Body.Close()
+	body, err := io.ReadAll(answer.Body)
+	switch refusal := alert.FindSubmatch(body); {
+	case answer.StatusCode != http.StatusOK:
+		err = fmt.Errorf("status %s", answer.Status)
+	case refusal != nil:
+		err = fmt.Errorf("%s", refusal[1])
+	}
+	return string(body), err
 }
 
 // alert is how a page with the status 200 says that a query was refused.
 var alert = regexp.MustCompile(`role="alert"><p><strong>([^<]*)`)
 
 // measure returns the times of a page and of its query, and why the page is wrong.
-func (p page) measure(b *testing.B, address string, peer engine) (_, _ time.Duration, _ error) {
+func (p page) measure(b *testing.B, g *gateway, peer engine) (_, _ time.Duration, _ error) {
 	start := time.Now()
 	rows, err := peer.rows(p.query)
 	if !timedOut(err) {
@@ -178,18 +201,10 @@ func (p page) measure(b *testing.B, address string, peer engine) (_, _ time.Dura
 	}
 	theirs := time.Since(start)
 	start = time.Now()
-	answer, err := http.Get("http://" + address + p.path)
-	must(b, err)
-	defer answer.Body.Close()
-	body, err := io.ReadAll(answer.Body)
+	body, err := g.get(p.path)
 	ours := time.Since(start)
-	text := strings.NewReplacer(",", "", "<wbr>", "").Replace(string(body))
-	switch refusal := alert.FindSubmatch(body); {
-	case answer.StatusCode != http.StatusOK:
-		err = fmt.Errorf("status %s", answer.Status)
-	case refusal != nil:
-		err = fmt.Errorf("%s", refusal[1])
-	case len(rows) > 0 && !strings.Contains(text, rows[0][0]):
+	text := strings.NewReplacer(",", "", "<wbr>", "").Replace(body)
+	if err == nil && len(rows) > 0 && !strings.Contains(text, rows[0][0]) {
 		err = fmt.Errorf("it does not show %s", rows[0][0])
 	}
 	return ours, theirs, err

@@ -1,27 +1,25 @@
 package audit
 
 import (
-	"context"
+	"bytes"
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
-	"golang.org/x/sys/unix"
 
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/bench/stats"
-	"juno/internal/query"
 	"juno/internal/test/pgserver"
 )
 
@@ -40,8 +38,8 @@ const (
 	slow = 300 * time.Millisecond
 	// limit is how long either engine may take for a query.
 	limit = 30 * time.Second
-	// noticeable is the time of Juno from which a ratio can be the worst.
-	noticeable = 10 * time.Millisecond
+	// noticeable is the time of Juno, in ms, from which a ratio can be the worst.
+	noticeable = 10
 )
 
 // tables are those that queries read, with the indexes that Juno has.
@@ -59,20 +57,31 @@ var tables = []struct{ name, columns, indexes string }{
 	},
 	{
 		"postings", "log_index bigint, op int, entry int, account text, currency text, " +
-			"side text, amount numeric, actor text, date date, reference text, memo text",
-		"log_index,op account reference date",
+			"side text, amount numeric, actor text, date date, reference text, memo text, " +
+			"balance_after numeric",
+		"log_index,op account,log_index reference date",
 	},
+	{
+		"transfers", "log_index bigint, op int, source text, target text, currency text, " +
+			"amount numeric", "log_index,op source target",
+	},
+	{
+		"pending_entries", "log_index bigint, reference text, state text, source text, " +
+			"currency text, amount numeric", "reference source",
+	},
+	{"pending_postings", "state text, account text, currency text, amount numeric", "account"},
 }
 
 // BenchmarkAgainstPostgres reports Juno's CPU time over that of PostgreSQL on one core, with equal
 // rows on both sides: the geometric mean, and the worst. A query that an engine does not finish
 // counts with the time that it took. Run it with -benchtime 1x -v.
 func BenchmarkAgainstPostgres(b *testing.B) {
-	ledger, peer := openBoth(b)
+	dir, peer := loadBoth(b)
+	ours, duck := serve(b, ownProgram(b), dir), openDuckDB(b, dir, peer)
 	var results stats.Results
 	queries := slices.Collect(slices.Chunk(books().Queries(*seed, *count), *count / *sets))
 	for i, set := range queries {
-		compare(b, ledger, peer, set, i*len(queries[0]), &results)
+		compare(b, sides{ours, peer, duck}, set, i*len(queries[0]), &results)
 	}
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(stats.GeometricMean(results[0].Samples), "mean-ratio")
@@ -80,37 +89,66 @@ func BenchmarkAgainstPostgres(b *testing.B) {
 	save(b, results, peer)
 }
 
+// sides are the engines of a comparison. duck may be nil.
+type sides struct {
+	ours *gateway
+	peer postgres
+	duck *duckDB
+}
+
+// times are CPU milliseconds of one query.
+type times struct{ ours, peer, duck float64 }
+
+// run measures a query, and reports whether all engines return the same rows.
+func (s sides) run(b *testing.B, name string, q Query) (t times, ok bool) {
+	peer, want, errPeer := measure(s.peer, q.Shape, q.Peer)
+	if !timedOut(errPeer) {
+		must(b, errPeer)
+	}
+	t.peer, ok = peer, true
+	check := func(took float64, got []string, err error) float64 {
+		if err != nil || errPeer == nil && !slices.Equal(got, want) {
+			ok = false
+			b.Errorf("%s: %v\n got %.300s\nwant %.300s", name, err, strings.Join(got, " "),
+				strings.Join(want, " "))
+		}
+		return took
+	}
+	t.ours = check(s.ours.measure(q))
+	if s.duck != nil {
+		t.duck = check(measure(s.duck, q.Shape, q.Peer))
+	}
+	fmt.Printf("%-27s %8.1f %8.1f %8.1f ms %7.2f  %s\n", name, t.ours, t.peer, t.duck,
+		t.ours/t.peer, q.Text)
+	return t, ok
+}
+
 // compare runs a set of queries, the first of which has a number, and adds its mean and its worst.
-func compare(b *testing.B, ledger, peer engine, set []Query, first int, results *stats.Results) {
-	var ratios []float64
+func compare(b *testing.B, s sides, set []Query, first int, results *stats.Results) {
+	var ratios, ducks []float64
 	var worst, failed float64
 	for i, q := range set {
 		name := fmt.Sprint(first+i, " ", q.Shape)
 		if !regexp.MustCompile(*only).MatchString(name) {
 			continue
 		}
-		theirs, want, errPeer := measure(peer, q.Text)
-		if !timedOut(errPeer) {
-			must(b, errPeer)
-		}
-		ours, got, err := measure(ledger, q.Text)
-		if err != nil || errPeer == nil && !slices.Equal(got, want) {
+		t, ok := s.run(b, name, q)
+		if !ok {
 			failed++
-			b.Errorf("%s: %v\n got %.300s\nwant %.300s", name, err, strings.Join(got, " "),
-				strings.Join(want, " "))
 		}
-		ratio := float64(ours) / float64(theirs)
-		ratios = append(ratios, ratio)
-		if ours >= noticeable {
-			worst = max(worst, ratio)
+		ratios, ducks = append(ratios, t.ours/t.peer), append(ducks, t.duck/t.peer)
+		if t.ours >= noticeable {
+			worst = max(worst, t.ours/t.peer)
 		}
-		fmt.Printf("%-14s %9.1f ms %9.1f ms %8.2f  %s\n", name, ours.Seconds()*1e3,
-			theirs.Seconds()*1e3, ratio, q.Text)
 	}
-	if len(ratios) > 0 {
-		results.Add("juno/mean", "×", stats.GeometricMean(ratios)).Note = fmt.Sprint(*seed)
-		results.Add("juno/worst", "×", worst)
-		results.Add("juno/failed", "queries", failed)
+	if len(ratios) == 0 {
+		return
+	}
+	results.Add("juno/mean", "×", stats.GeometricMean(ratios)).Note = fmt.Sprint(*seed)
+	results.Add("juno/worst", "×", worst)
+	results.Add("juno/failed", "queries", failed)
+	if s.duck != nil {
+		results.Add("duckdb/mean", "×", stats.GeometricMean(ducks)).Note = s.duck.version
 	}
 }
 
@@ -123,7 +161,7 @@ func timedOut(err error) bool {
 // BenchmarkLoad only fills -dir, so that no other benchmark shares its process with that garbage.
 func BenchmarkLoad(b *testing.B) { openBoth(b) }
 
-func books() Books { return Books{Seed: 1, Entries: *entries} }
+func books() Books { return Books{Seed: 1, Entries: *entries, Holds: true} }
 
 // openBoth opens both databases, and fills those that are new.
 func openBoth(b *testing.B) (ledger, postgres) {
@@ -140,6 +178,13 @@ func openBoth(b *testing.B) (ledger, postgres) {
 	peer := openPostgres(b, filepath.Join(dir, "postgres"), l)
 	l.awaitIdle()
 	return l, peer
+}
+
+// loadBoth is openBoth that closes the ledger, and returns its directory.
+func loadBoth(b *testing.B) (string, postgres) {
+	l, peer := openBoth(b)
+	must(b, l.Close())
+	return l.Directory().Path, peer
 }
 
 // save writes the results to -out, with the size of the books and the version of PostgreSQL.
@@ -165,9 +210,18 @@ type engine interface {
 
 var decimalZeros = regexp.MustCompile(`(\.\d*[1-9])0+$|\.0+$`)
 
-// measure returns the CPU time of a query, and its sorted rows.
-func measure(e engine, text string) (least time.Duration, lines []string, err error) {
+// measure returns the CPU milliseconds of a query, and its sorted rows.
+func measure(e engine, shape, text string) (_ float64, lines []string, err error) {
+	if shape == Transaction {
+		_, errBegin := e.rows("BEGIN")
+		_, err = e.rows(Write)
+		defer func() {
+			_, errEnd := e.rows("ROLLBACK")
+			err = errors.Join(errBegin, err, errEnd)
+		}()
+	}
 	var rows [][]string
+	var least time.Duration
 	for round := 0; round < *rounds && least < slow && err == nil; round++ {
 		before := e.cpuTime()
 		rows, err = e.rows(text)
@@ -182,7 +236,7 @@ func measure(e engine, text string) (least time.Duration, lines []string, err er
 		lines = append(lines, strings.Join(row, "|"))
 	}
 	slices.Sort(lines)
-	return least, lines, err
+	return least.Seconds() * 1e3, lines, err
 }
 
 type ledger struct {
@@ -193,7 +247,8 @@ type ledger struct {
 func openLedger(b *testing.B, dir string, books Books) ledger {
 	_, missing := os.Stat(dir)
 	if missing != nil {
-		_, err := datadir.Create(dir, datadir.Options{Clients: []string{"operator"}})
+		const rules = 4 // which the baseline can execute
+		_, err := datadir.Create(dir, datadir.Options{Clients: []string{"operator"}, Rules: rules})
 		must(b, err)
 	}
 	l, err := embedded.Open(dir, embedded.Options{})
@@ -216,55 +271,27 @@ func openLedger(b *testing.B, dir string, books Books) ledger {
 	return ledger{l, b}
 }
 
-// awaitIdle waits for the ledger's background work, which would count as that of a query.
-func (l ledger) awaitIdle() {
-	const interval = 200 * time.Millisecond
-	for used := interval; used > interval/10; {
-		before := l.cpuTime()
-		<-time.After(interval)
-		used = l.cpuTime() - before
-	}
-}
+func (l ledger) awaitIdle() { process{l.b, os.Getpid()}.awaitIdle() }
 
-func (l ledger) rows(text string) ([][]string, error) {
-	ctx, cancel := context.WithTimeout(l.b.Context(), limit)
-	defer cancel()
-	return l.read(ctx, text)
-}
-
-func (l ledger) read(ctx context.Context, text string) (all [][]string, _ error) {
-	prefix := query.Settings{Dialect: juno.DialectPostgres}.Prefix()
-	rows, err := l.Query(ctx, juno.Query{Text: prefix + text})
-	if err != nil {
-		return nil, err
-	}
+// copyText returns the rows of a query in the text format of COPY.
+func (l ledger) copyText(text string) io.Reader {
+	rows, err := l.Query(l.b.Context(), juno.Query{Text: text})
+	must(l.b, err)
 	defer rows.Close()
+	var data []byte
 	for row, more := rows.Next(); more; row, more = rows.Next() {
-		texts := make([]string, len(row))
-		for i, v := range row {
-			switch texts[i] = v.Text; {
-			case v.Kind != juno.Integer:
-			case rows.Columns()[i].Kind == juno.Boolean:
-				texts[i] = "ft"[v.Integer:][:1]
-			default:
-				texts[i] = fmt.Sprint(v.Integer)
-			}
+		for _, v := range row {
+			data = append(append(data, v.Plain()...), '\t')
 		}
-		all = append(all, texts)
+		data[len(data)-1] = '\n'
 	}
-	return all, rows.Err()
-}
-
-func (l ledger) cpuTime() time.Duration {
-	var u syscall.Rusage
-	must(l.b, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
-	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+	must(l.b, rows.Err())
+	return bytes.NewReader(data)
 }
 
 type postgres struct {
-	*pgconn.PgConn
+	session
 	server *pgserver.Server
-	b      *testing.B
 }
 
 func openPostgres(b *testing.B, dir string, from ledger) postgres {
@@ -275,7 +302,7 @@ func openPostgres(b *testing.B, dir string, from ledger) postgres {
 	b.Cleanup(func() { must(b, server.Stop()) })
 	conn, err := pgconn.Connect(b.Context(), server.URL("postgres"))
 	must(b, err)
-	p := postgres{conn, server, b}
+	p := postgres{session{conn, process{b, int(conn.PID())}}, server}
 	for _, t := range tables {
 		if _, missing := p.rows("SELECT FROM " + t.name + " LIMIT 0"); missing == nil {
 			continue
@@ -284,13 +311,7 @@ func openPostgres(b *testing.B, dir string, from ledger) postgres {
 		p.run("CREATE TABLE %s (%s)", t.name,
 			strings.ReplaceAll(t.columns, " text", ` text COLLATE "C"`))
 		names := regexp.MustCompile(` \w+(,|$)`).ReplaceAllString(t.columns, "$1")
-		rows, err := from.read(b.Context(), "SELECT "+names+" FROM "+t.name)
-		must(b, err)
-		var data strings.Builder
-		for _, row := range rows {
-			data.WriteString(strings.Join(row, "\t") + "\n")
-		}
-		_, err = p.CopyFrom(b.Context(), strings.NewReader(data.String()),
+		_, err = p.CopyFrom(b.Context(), from.copyText("SELECT "+names+" FROM "+t.name),
 			"COPY "+t.name+" FROM STDIN NULL ''")
 		must(b, err)
 		for columns := range strings.FieldsSeq(t.indexes) {
@@ -306,23 +327,4 @@ func openPostgres(b *testing.B, dir string, from ledger) postgres {
 func (p postgres) run(format string, args ...any) {
 	_, err := p.rows(fmt.Sprintf(format, args...))
 	must(p.b, err)
-}
-
-func (p postgres) rows(text string) (all [][]string, _ error) {
-	result := p.ExecParams(p.b.Context(), text, nil, nil, nil, nil).Read()
-	for _, row := range result.Rows {
-		texts := make([]string, len(row))
-		for i, cell := range row {
-			texts[i] = string(cell)
-		}
-		all = append(all, texts)
-	}
-	return all, result.Err
-}
-
-// cpuTime returns that of the connection's process, from its clock as clock_getcpuclockid names it.
-func (p postgres) cpuTime() time.Duration {
-	var t unix.Timespec
-	must(p.b, unix.ClockGettime(^int32(p.PID())<<3|2, &t))
-	return time.Duration(t.Nano())
 }

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"regexp"
@@ -10,10 +11,23 @@ import (
 // Shapes are the kinds of queries, which take turns.
 var Shapes = []string{
 	"join", "tags", "prefix", "subquery", "window", "selfJoin", "percentile", "journal", "report",
+	"page", "pending", "statement", Limited, Transaction,
 }
 
+// The shapes whose queries have another reader than the ordinary one. A limited reader has the
+// accounts of Scope, and a transaction has executed Write.
+const (
+	Limited, Transaction = "limited", "transaction"
+
+	Scope = "assets:receivable"
+	Write = `INSERT INTO postings (reference, date, account, side, amount, currency) VALUES
+		('own', '2022-12-30', 'expenses:e03', 'D', 12.5, 'USD'),
+		('own', '2022-12-30', 'assets:bank:1', 'C', 12.5, 'USD')`
+)
+
 // grammar has the alternatives of each <symbol>, separated by ¦. The alias p is of postings, j of
-// journal, g of journal_tags, a of accounts and c of commands.
+// journal, g of journal_tags, a of accounts and c of commands. If other databases need another
+// text, it follows after ≡, and a symbol has one value in both.
 var grammar = map[string]string{
 	"join": `SELECT <aKey>, p.currency, <pAgg> FROM postings p <accounts> <pWhere> GROUP BY 1, 2
 		¦ SELECT <aKey>, <pKey>, count(*) FROM postings p <accounts> WHERE <aCond> GROUP BY 1, 2
@@ -94,6 +108,63 @@ var grammar = map[string]string{
 		¦ SELECT p.log_index, p.op, p.amount FROM postings p WHERE <pCond> AND p.currency = 'USD'
 			ORDER BY p.amount DESC, 1, 2 LIMIT 10`,
 
+	"page": `SELECT p.date, p.reference, p.amount FROM postings p WHERE p.account = <account>
+			ORDER BY <byDate> p.log_index DESC, p.op DESC LIMIT 50
+		¦ SELECT j.reference, j.date FROM journal j WHERE j.reference > '<number>'
+			ORDER BY 1 LIMIT <limit>
+		¦ SELECT p.reference, p.account, p.amount FROM postings p WHERE p.reference >= '<number>'
+			AND p.side = 'C' ORDER BY p.reference, p.op LIMIT <limit>
+		¦ SELECT j.date, j.memo FROM journal j WHERE j.memo LIKE 'r%'
+			ORDER BY j.reference LIMIT <limit>`,
+	"pending": `SELECT h.reference, h.amount FROM pending_entries h WHERE h.source = <card> <open>
+		¦ SELECT h.currency, sum(h.amount) FROM pending_postings h WHERE h.account = <card> <open>
+			GROUP BY 1
+		¦ SELECT h.state, h.currency, count(*), sum(h.amount) FROM pending_entries h GROUP BY 1, 2
+		¦ SELECT c.log_index, h.state FROM commands c LEFT JOIN pending_entries h
+			ON h.log_index = c.log_index WHERE c.log_index BETWEEN <indexes>`,
+	"statement": `<balanceOn> ¦ <trialBalance> ¦ <incomeByMonth> ¦ <statementPage>`,
+	Limited: `SELECT <month>, p.currency, <pAgg> FROM postings p WHERE <inScope> AND <pDate>
+			GROUP BY 1, 2
+		¦ SELECT p.date, p.account, p.amount FROM postings p WHERE <inScope>
+			ORDER BY <byDate> p.log_index DESC, p.op DESC LIMIT 50
+		¦ SELECT p.reference, p.amount FROM postings p WHERE p.account = <customer>`,
+	Transaction: `SELECT p.account, p.currency, <pAgg> FROM postings p
+			WHERE p.account <accountPrefix> AND <pDate> GROUP BY 1, 2
+		¦ SELECT <month>, p.currency, <pAgg> FROM postings p <pWhere> GROUP BY 1, 2`,
+
+	"balanceOn": `SELECT currency, net_debit FROM balances(<to>) WHERE account = <customer>
+		≡ SELECT p.currency, sum(<signed>) FROM postings p WHERE p.account = <customer>
+			AND p.date <= <to> GROUP BY 1 HAVING sum(<signed>) <> 0`,
+	"trialBalance": `SELECT account, currency, opening, debits, credits, closing
+			FROM trial_balance_for(<from>, <to>) ORDER BY 1, 2
+		≡ SELECT p.account, p.currency, coalesce(sum(<signed>) FILTER (WHERE p.date < <from>), 0),
+			coalesce(sum(p.amount) FILTER (WHERE p.date >= <from> AND p.side = 'D'), 0),
+			coalesce(sum(p.amount) FILTER (WHERE p.date >= <from> AND p.side = 'C'), 0),
+			sum(<signed>) FROM postings p WHERE p.date <= <to> GROUP BY 1, 2
+			HAVING max(p.date) >= <from> OR sum(<signed>) <> 0 ORDER BY 1, 2`,
+	"incomeByMonth": `SELECT first_day, account, currency, amount
+			FROM income_statement_by('month', <from>, <to>) WHERE account IS NOT NULL
+			AND amount IS NOT NULL
+		≡ SELECT <firstDay>, p.account, p.currency, sum(CASE WHEN (p.side = 'D') =
+			(a.kind = 'expense') THEN p.amount ELSE -p.amount END) FROM postings p <accounts>
+			WHERE a.kind IN ('income', 'expense') AND p.date BETWEEN <from> AND <to>
+			GROUP BY 1, 2, 3`,
+	"statementPage": `SELECT date, reference, book_balance
+			FROM account_statement('assets:bank:1', <from>, <to>)
+			WHERE line = 'posting' AND currency = 'USD' LIMIT 100
+		≡ SELECT p.date, p.reference, sum(<signed>) OVER (ORDER BY p.date, p.log_index, p.op) +
+			(SELECT sum(<signed>) FROM postings p WHERE <ofBank> AND p.date < <from>)
+			FROM (SELECT * FROM postings p WHERE <ofBank> AND p.date BETWEEN <from> AND <to>
+			ORDER BY p.date, p.log_index, p.op LIMIT 100) p`,
+	"from":     `'2021-07-01' ¦ '2022-01-01' ¦ '2022-04-01'`,
+	"to":       `'2022-06-30' ¦ '2022-12-31'`,
+	"ofBank":   `p.account = 'assets:bank:1' AND p.currency = 'USD'`,
+	"firstDay": `date_trunc('month', p.date::timestamp)::date`,
+	"inScope":  `p.account LIKE '` + Scope + `:%'`,
+	"byDate":   `¦ p.date DESC,`,
+	"limit":    `5 ¦ 50 ¦ 10 OFFSET 10`,
+	"open":     `¦ AND h.state = 'pending'`,
+
 	"accounts": `JOIN accounts a ON a.name = p.account AND a.currency = p.currency`,
 	"entry":    `USING (log_index, entry)`,
 	"pWhere":   `¦ WHERE <pCond> ¦ WHERE <pCond> AND <pCond>`,
@@ -126,29 +197,47 @@ var grammar = map[string]string{
 var symbol = regexp.MustCompile(`<[a-zA-Z]+>`)
 
 // Query is a generated query.
-type Query struct{ Shape, Text string }
+type Query struct {
+	Shape, Text string
+	Peer        string // the text for other databases
+}
 
 // Queries returns n queries of the books.
 func (b Books) Queries(seed uint64, n int) []Query {
-	g := &generator{b, rand.New(rand.NewPCG(seed, 2))}
+	g := &generator{Books: b, rng: rand.New(rand.NewPCG(seed, 2))}
 	all := make([]Query, n)
 	for i := range all {
 		shape := Shapes[i%len(Shapes)]
-		all[i] = Query{shape, strings.Join(strings.Fields(g.expand("<"+shape+">")), " ")}
+		all[i] = g.query(shape, "<"+shape+">")
 	}
 	return all
 }
 
 type generator struct {
 	Books
-	rng *rand.Rand
+	rng   *rand.Rand
+	fixed map[string]string // values that take the place of the grammar's
 }
 
-func (g *generator) expand(name string) string {
-	name = strings.Trim(name, "<>")
-	if choices, ok := grammar[name]; ok {
-		text := strings.TrimSpace(pick(g.rng, strings.Split(choices, "¦")...))
-		return symbol.ReplaceAllStringFunc(text, g.expand)
+func (g *generator) query(shape, pattern string) Query {
+	text, peer, _ := strings.Cut(strings.Join(strings.Fields(g.expand(pattern)), " "), " ≡ ")
+	return Query{shape, text, cmp.Or(peer, text)}
+}
+
+// expand replaces the symbols of a text.
+func (g *generator) expand(text string) string {
+	chosen := map[string]string{}
+	return symbol.ReplaceAllStringFunc(text, func(name string) string {
+		if chosen[name] == "" || !strings.Contains(text, "≡") {
+			chosen[name] = g.choose(strings.Trim(name, "<>"))
+		}
+		return chosen[name]
+	})
+}
+
+func (g *generator) choose(name string) string {
+	if choices := cmp.Or(g.fixed[name], grammar[name]); choices != "" {
+		return g.expand(strings.TrimSpace(pick(g.rng, strings.Split(choices, "¦")...)))
 	}
 	return g.constant(name)
 }
@@ -165,6 +254,10 @@ func (g *generator) constant(name string) string {
 		return "'" + bank(n%banks) + "'"
 	case "customer":
 		return "'" + customer(n%g.customers()) + "'"
+	case "card":
+		return "'" + card(n%g.cards()) + "'"
+	case "indexes":
+		return fmt.Sprint(n%g.Entries, " AND ", n%g.Entries+300)
 	case "customers":
 		text := customer(n % g.customers())
 		return text[:len(text)-pick(g.rng, 1, 2)]

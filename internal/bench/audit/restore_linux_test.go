@@ -58,7 +58,8 @@ func BenchmarkRestore(b *testing.B) {
 	b.ReportMetric(bytesOf(b, export)/1e6, "export-MB")
 	b.ReportMetric(bytesOf(b, dump)/1e6, "dump-MB")
 	worst := 0.0
-	for _, q := range append(books().Queries(*seed, len(Shapes)), Query{"start", "SELECT 1"}) {
+	start := Query{Shape: "start", Text: "SELECT 1"}
+	for _, q := range append(books().Queries(*seed, len(Shapes)), start) {
 		least := [2]float64{limit.Seconds(), limit.Seconds()}
 		for round := range 2 * *rounds {
 			path := []string{original, restored}[round%2]
