@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"math/rand"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,17 +23,19 @@ import (
 
 var (
 	auditLedgers = flag.Int("audit-ledgers", 2, "ledgers of the tests of the fast paths")
+	auditQueries = flag.Int("audit-queries", 112, "generated queries of each of them")
 	auditSeed    = flag.Int64("audit-seed", 0, "seed of the first of them")
 )
 
-// eager takes every fast path at the first chance.
-var eager = vector.Limits{
-	RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1, HashCostMin: 1, WindowEntries: 32,
-	WindowScans: 2, AmongMin: 16,
-}
+var eager = vector.Eager
 
 // comparedEngines are one with the fast paths, and one that only looks up rows in the log.
 type comparedEngines struct{ fast, plain *sql.Engine }
+
+// comparisonWarning matches the warnings that depend on which rows are compared, and so on the
+// method of a join, or on whether a sort follows an index.
+var comparisonWarning = regexp.MustCompile(
+	`(amounts in \w+ and \w+ are compared without|numbers are sorted as texts)[^]]*`)
 
 // tunedLedger gives its engines other limits.
 type tunedLedger struct {
@@ -79,6 +82,10 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 	}
 	got, _ := outcome(ctx, e.fast, fast)
 	want, err := outcome(ctx, e.plain, plain)
+	if strings.Contains(text, " t1") || strings.Contains(text, "reference >") {
+		got, want = comparisonWarning.ReplaceAllString(got, ""),
+			comparisonWarning.ReplaceAllString(want, "")
+	}
 	if got != want {
 		t.Errorf("%s\nwrites %q, scope %v\n got %.700s\nwant %.700s", text, writes, scope.From(ctx),
 			got, want)
@@ -89,11 +96,35 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 var aliasedTable = regexp.MustCompile(`\b(postings|journal|journal_tags|accounts|commands) (\w)\b`)
 
 // eagerEngines returns those that take all fast paths, and those that compute no fragments, which
-// leaves more to sieves and hash tables.
+// leaves more to sieves and hash tables. Two more have so little memory for both that many
+// fragments give up, and hash tables spill.
 func eagerEngines(t *testing.T, l *Ledger) []comparedEngines {
 	rows := eager
 	rows.EntriesMin = 1 << 40
-	return []comparedEngines{newComparedEngines(t, l, eager), newComparedEngines(t, l, rows)}
+	all := []comparedEngines{newComparedEngines(t, l, eager), newComparedEngines(t, l, rows)}
+	for _, bytes := range []int64{16 << 10, 160 << 10} {
+		tight := eager
+		tight.BytesMax = bytes
+		fast, err := sql.New(tunedLedger{l, tight}, sql.Options{Disk: folderDisk(t.TempDir())})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { fast.Close() })
+		all = append(all, comparedEngines{fast, all[0].plain})
+	}
+	return all
+}
+
+type folderDisk string
+
+func (folderDisk) FreeBytes() (int64, error) { return 1 << 40, nil }
+
+func (d folderDisk) Create() (sql.DiskFile, error) {
+	f, err := os.CreateTemp(string(d), "")
+	if err != nil {
+		return nil, err
+	}
+	return f, os.Remove(f.Name())
 }
 
 // auditBooks returns books under the newest rules if the seed is odd.
@@ -103,7 +134,8 @@ func auditBooks(seed int64, entries int) *writer {
 		w.genesis.Contracts = juno.RulesVersion()
 		w.log = newMemoryLog(juno.Pos{Hash: w.genesis.ID()})
 	}
-	for _, text := range (audit.Books{Seed: uint64(seed), Entries: entries}).Commands() {
+	books := audit.Books{Seed: uint64(seed), Entries: entries, Holds: seed%2 == 1}
+	for _, text := range books.Commands() {
 		w.text("%s", text)
 	}
 	w.text(`Tag "inv-0000000" "cc" "a \"b\""`)
@@ -124,8 +156,10 @@ func checkAudit(t *testing.T, l *Ledger, seed int64, n int) {
 				return strings.Replace(table, " ", moment, 1)
 			})
 		}
-		err := engines[rng.Intn(2)].check(ctx, t, text, writes)
-		if err != nil && l.views.FirstEntry() == 1 {
+		err := engines[rng.Intn(6)%len(engines)].check(ctx, t, text, writes)
+		// A limited reader may lack the account of a statement.
+		if err != nil && l.views.FirstEntry() == 1 &&
+			(q.Shape != "statement" || !scope.From(ctx).Limited()) {
 			t.Errorf("%s: %v", text, err)
 		}
 	}
@@ -134,9 +168,9 @@ func checkAudit(t *testing.T, l *Ledger, seed int64, n int) {
 func TestFastPathsKeepRows(t *testing.T) {
 	for seed := *auditSeed; seed < *auditSeed+int64(*auditLedgers); seed++ {
 		w := auditBooks(seed, 300)
-		l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{40, 7, 150}[seed%3]))
+		l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{40, 7, 150, 23, 1000}[seed%5]))
 		mustApply(t, l, w.log.entries...)
-		checkAudit(t, l, seed, 90)
+		checkAudit(t, l, seed, *auditQueries)
 	}
 }
 
@@ -307,6 +341,8 @@ func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
 		{"SELECT memo FROM journal WHERE reference LIKE 'INV-00012%'", true},
 		{"SELECT op FROM postings WHERE reference BETWEEN 'exp-0001' AND 'exp-00011'", true},
 		{"SELECT op FROM postings WHERE account GLOB 'assets:receivable:c000011*'", true},
+		{"SELECT memo FROM journal WHERE reference > 'inv' ORDER BY reference LIMIT 20", true},
+		{"SELECT * FROM account_changes WHERE account = 'expenses:e07'", true},
 		{"SELECT date FROM journal WHERE memo REGEXP '(?i)travel 1' OR tags LIKE '%p2%'", false},
 		{"SELECT reference FROM journal WHERE reversed_by IS NOT NULL", false},
 		{"SELECT value, count(*) FROM journal_tags WHERE key = 'cc' GROUP BY 1", false},

@@ -83,6 +83,15 @@ var joinedTables = []joinedTable{
 		[]string{"@.kind = 'expense'", "@.balance > 0", "@.name LIKE 'a%'"},
 		[]string{"@.kind", "@.tags"},
 	},
+	{
+		"pending_postings",
+		map[string]string{
+			"account": "@.account", "currency": "@.currency", "amount": "@.captured",
+			"index": "@.log_index", "side": "@.side",
+		},
+		[]string{"@.state = 'pending'", "@.account = 'assets:bank:2'", "@.reference > 'hold-0'"},
+		[]string{"@.state", "@.reference"},
+	},
 }
 
 // joinDraw writes random joins.
@@ -163,8 +172,13 @@ func (d joinDraw) query() string {
 			if d.Intn(3) == 0 {
 				where, own = append(where, own...), nil
 			}
-			from += d.pick(" JOIN ", " JOIN ", " LEFT JOIN ") + item + " ON " +
-				and(append(on, own...))
+			join := d.pick(" JOIN ", " JOIN ", " LEFT JOIN ")
+			if kind == 3 && !strings.Contains(and(slices.Concat(on, own, where)), "as_of") {
+				join = d.pick(" FULL JOIN ", " RIGHT JOIN ")
+				item = d.pick(item, "(SELECT * FROM "+item+") "+s.alias,
+					"(SELECT * FROM "+item+" LIMIT 200) "+s.alias)
+			}
+			from += join + item + " ON " + and(append(on, own...))
 			sides, shown = append(sides, s), append(shown, s.own(d.pick(s.shown...)))
 		}
 	}

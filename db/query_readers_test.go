@@ -59,6 +59,11 @@ var readerQueries = []string{
 	"SELECT * FROM trial_balance_for('2021-06-01', '2099-12-31')",
 	"SELECT * FROM income_statement_by('quarter', '2021-02-15', '2026-12-31')",
 	"SELECT * FROM balances('2022-06-01')",
+	"SELECT * FROM balances('2022-06-01') WHERE account LIKE 'assets:bank%'",
+	"SELECT reference, actor, entry FROM journal WHERE reference >= 'o' ORDER BY 1 LIMIT 4",
+	"SELECT op FROM postings ORDER BY reference NULLS LAST, side LIMIT 3 OFFSET 500",
+	"SELECT account, max(n) FROM (SELECT account, count(*) OVER (PARTITION BY account, memo) n " +
+		"FROM postings) w GROUP BY 1 ORDER BY 1 DESC",
 }
 
 func TestFastPathsKeepRowsOfEveryReader(t *testing.T) {

@@ -34,7 +34,10 @@ var accessOf = declare(map[access]string{
 })
 
 func declare(names map[access]string) func(string) access {
-	byName := map[string]access{prefixHint.Native: accessPublic, maskIndex.Native: accessPublic}
+	byName := map[string]access{
+		prefixHint.Native: accessPublic, maskIndex.Native: accessPublic,
+		countRanked.Native: accessPublic,
+	}
 	for name := range likeOperators { // order: each has its own name
 		byName[name] = accessPublic
 	}

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
+	"juno/db/internal/columns"
 	"juno/internal/command/journal"
 )
 
@@ -165,6 +166,10 @@ func (c *datedStatement) eachPosting(r Range, from, to string, use func(*Posting
 	}
 	for _, scan.Account = range accounts {
 		postings, err := c.view.Postings(scan)
+		if blocks, ok := postings.(columns.Cursor); ok {
+			blocks.Narrow(columns.All&^(1<<columns.TransferOp|1<<columns.Actor|
+				1<<columns.CommittedAt), nil)
+		}
 		err = forEach(postings, err, func(p *PostingRow) error {
 			if !c.covers(p.Account) {
 				return nil

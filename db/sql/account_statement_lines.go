@@ -2,16 +2,19 @@ package sql
 
 import (
 	"cmp"
+	"errors"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
 	"juno"
+	"juno/db/internal/vector"
 	"juno/internal/sys/budget"
 )
 
 // The postings of a statement come in the order of the log, and are shown in that of their dates.
-// If they are too many to sort in memory, they are read again, a few days at a time.
+// If they are many, they are summed first, and then read a few days at a time.
 
 const (
 	// statementPartShare is the part of a statement's memory that lines may take.
@@ -45,8 +48,7 @@ type statementLines struct {
 	running   map[string]*juno.Amount // the stored balances after the last line
 	lostLines []datedRow              // that are still to come
 	parts     []statementPart         // that are still to be read
-	// entriesPerSlice grows with the log, so that a date has a bounded number of slices.
-	entriesPerSlice juno.Index
+	lineSurvey
 
 	totalLines []datedRow
 	lines      []datedRow // of the current part
@@ -56,53 +58,121 @@ type statementLines struct {
 }
 
 func (l *statementLines) placeOf(p *PostingRow) linePlace {
-	return linePlace{p.Date, p.LogIndex / l.entriesPerSlice}
+	return linePlace{p.Date, p.LogIndex / l.slice}
 }
 
 func bytesOfLine(p *PostingRow) int64 {
 	return int64(lineBytes + len(p.Account) + len(p.Reference) + len(p.Memo))
 }
 
-// survey reads all postings, and returns the balances that they lead to. It keeps them if they are
-// few, and otherwise plans the parts.
-func (l *statementLines) survey() (ending map[string]*juno.Amount, _ error) {
-	ending = map[string]*juno.Amount{}
-	for currency, sum := range l.running { // order: each by itself
-		ending[currency] = new(*sum)
+// lineSurvey is what a first pass has found out about the postings of a statement.
+type lineSurvey struct {
+	ending map[string]*juno.Amount // the balances that they lead to
+	sizes  map[linePlace]int64
+	// slice is how many entries of the log a place has.
+	slice juno.Index
+}
+
+// errOtherWay ends a survey that the other kind does better.
+var errOtherWay = errors.New("sql: the postings of a statement are surveyed in another way")
+
+func (l *statementLines) partBytesMax() int64 {
+	return l.run.workBytes() / statementPartShare
+}
+
+// survey returns the balances that the postings lead to. It keeps the postings if they are few, and
+// otherwise plans the parts.
+func (l *statementLines) survey() (map[string]*juno.Amount, error) {
+	l.held.Account = l.run.memory
+	err := l.surveyRows(l.run.limits.RowsMin)
+	if errors.Is(err, errOtherWay) {
+		err = l.surveySums()
 	}
-	count := func(p *PostingRow) error {
-		if ending[p.Currency] == nil {
-			currency := strings.Clone(p.Currency)
-			ending[currency], l.running[currency] = new(juno.Amount), new(juno.Amount)
-		}
-		return addPosting(ending[p.Currency], p)
-	}
-	for i := range l.lostLines {
-		if err := count(&l.lostLines[i].PostingRow); err != nil {
-			return nil, err
-		}
-	}
-	l.held.Account, l.entriesPerSlice = l.run.memory, max(sliceEntries, l.at/sliceEntries)
-	sizes, bytesMax, bytes := map[linePlace]int64{}, l.run.options.statementBytes(), int64(0)
-	bytesMax /= statementPartShare
-	whole := Range{From: 1, To: l.at + 1}
-	err := l.eachPosting(whole, dateText(l.from), dateText(l.to), func(p *PostingRow) (err error) {
-		place := l.placeOf(p)
-		if sizes[place] == 0 {
-			err = l.keep(0)
-		}
-		sizes[place] += bytesOfLine(p)
-		if bytes += bytesOfLine(p); bytes <= bytesMax && err == nil {
-			err = l.addLine(p, bytes)
-		}
-		return cmp.Or(err, count(p))
-	})
-	if l.sortLines(); bytes > bytesMax {
-		l.order = nil
-		l.planParts(sizes, bytesMax)
+	if errors.Is(err, errOtherWay) {
+		err = l.surveyRows(math.MaxInt)
 	}
 	l.totalLines = l.totals(nil, statementOpening, l.from, l.running)
-	return ending, err
+	return l.ending, err
+}
+
+func (l *statementLines) beginSurvey(slice juno.Index) (err error) {
+	l.lines = l.lines[:0]
+	l.lineSurvey = lineSurvey{map[string]*juno.Amount{}, map[linePlace]int64{}, slice}
+	for currency, sum := range l.running { // order: each by itself
+		l.ending[currency] = new(*sum)
+	}
+	for i := 0; i < len(l.lostLines) && err == nil; i++ {
+		err = l.count(&l.lostLines[i].PostingRow)
+	}
+	return err
+}
+
+func (l *statementLines) count(p *PostingRow) error {
+	if l.ending[p.Currency] == nil {
+		currency := strings.Clone(p.Currency)
+		l.ending[currency], l.running[currency] = new(juno.Amount), new(juno.Amount)
+	}
+	return addPosting(l.ending[p.Currency], p)
+}
+
+// note counts a posting or a sum whose lines take some bytes.
+func (l *statementLines) note(p *PostingRow, bytes int64) (err error) {
+	place := l.placeOf(p)
+	if l.sizes[place] == 0 {
+		err = l.keep(0)
+	}
+	l.sizes[place] += bytes
+	return cmp.Or(err, l.count(p))
+}
+
+// surveyRows reads the postings one by one, unless there are more than a limit.
+func (l *statementLines) surveyRows(limit int) error {
+	// A slice grows with the log, so that a date has a bounded number of them.
+	if err := l.beginSurvey(max(sliceEntries, l.at/sliceEntries)); err != nil {
+		return err
+	}
+	bytes, bytesMax, whole := int64(0), l.partBytesMax(), Range{From: 1, To: l.at + 1}
+	err := l.eachPosting(whole, dateText(l.from), dateText(l.to), func(p *PostingRow) (err error) {
+		limit, bytes = limit-1, bytes+bytesOfLine(p)
+		switch {
+		case limit < 0:
+			return errOtherWay
+		case bytes <= bytesMax:
+			err = l.addLine(p, bytes)
+		}
+		return cmp.Or(err, l.note(p, bytesOfLine(p)))
+	})
+	switch {
+	case err != nil:
+	case bytes > bytesMax:
+		l.planParts()
+	default:
+		l.sortLines()
+	}
+	return err
+}
+
+// surveySums has the column executor sum the postings of each date, if those fit into a part.
+func (l *statementLines) surveySums() error {
+	const textBytes = 256 // of a line, generously
+	if err := l.beginSurvey(l.at + 1); err != nil {
+		return err
+	}
+	summed, err := l.eachTurnover(vector.Turnovers{
+		From: dateText(l.from), To: dateText(l.to), Wants: l.covers, Together: true,
+		Period: func(date string) string { return date },
+	}, func(sum *PostingRow, terms int64) error {
+		err := l.note(sum, terms*(lineBytes+textBytes))
+		if l.sizes[l.placeOf(sum)] > l.partBytesMax() {
+			return errOtherWay
+		}
+		return err
+	})
+	if !summed || err != nil {
+		return cmp.Or(err, errOtherWay)
+	}
+	l.planParts()
+	return nil
 }
 
 func addPosting(sum *juno.Amount, p *PostingRow) (err error) {
@@ -114,12 +184,18 @@ func addPosting(sum *juno.Amount, p *PostingRow) (err error) {
 	return err
 }
 
-func (l *statementLines) planParts(sizes map[linePlace]int64, bytesMax int64) {
+// planParts makes the first part small, since many readers want only one page.
+func (l *statementLines) planParts() {
+	const firstShare = 16
+	sizes, bytesMax := l.sizes, l.partBytesMax()/firstShare
 	for _, place := range slices.SortedFunc(maps.Keys(sizes), linePlace.compare) {
-		from := max(place.slice*l.entriesPerSlice, 1)
-		to := min((place.slice+1)*l.entriesPerSlice, l.at+1)
+		from := max(place.slice*l.slice, 1)
+		to := min((place.slice+1)*l.slice, l.at+1)
 		if n := len(l.parts); n == 0 || l.parts[n-1].bytes+sizes[place] > bytesMax {
 			l.parts = append(l.parts, statementPart{first: place, entries: Range{From: from}})
+		}
+		if len(l.parts) > 1 {
+			bytesMax = l.partBytesMax()
 		}
 		p := &l.parts[len(l.parts)-1]
 		p.last, p.bytes = place, p.bytes+sizes[place]

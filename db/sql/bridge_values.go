@@ -168,7 +168,15 @@ func (a *answer) startProgram(args []juno.Arg) error {
 }
 
 // runProgram makes a.stmt the program of a plan, and runs it to its first row.
-func (a *answer) runProgram(plan *plan, args []juno.Arg) error {
+func (a *answer) runProgram(plan *plan, args []juno.Arg) (err error) {
+	if err = a.bindProgram(plan, args); err == nil {
+		a.more, err = a.conn.step(a.stmt)
+	}
+	return err
+}
+
+// bindProgram is runProgram without the first step.
+func (a *answer) bindProgram(plan *plan, args []juno.Arg) error {
 	x, c := &plan.executable, a.conn
 	a.run.beginSites(plan)
 	if err := c.provide(x.program); err != nil {
@@ -202,8 +210,7 @@ func (a *answer) runProgram(plan *plan, args []juno.Arg) error {
 			return err
 		}
 	}
-	a.more, err = c.step(p)
-	return err
+	return nil
 }
 
 // bindTyped binds one value, which SQLite copies.

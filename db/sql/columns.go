@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"runtime"
@@ -32,6 +33,7 @@ type columnUse struct {
 	statement *tree.Statement
 	fragments []*vector.Fragment
 	results   []vector.Result
+	sides     []*rowFile     // see join_sides.go
 	scans     []columns.Scan // that the results refer to
 	part      *vector.Part   // that SQLite is running for a fragment, or nil
 }
@@ -44,17 +46,22 @@ func (e *Engine) rowsBeforeColumns(r *run) int {
 // startAdaptively runs a statement to its first row.
 func (a *answer) startAdaptively(args []juno.Arg) error {
 	r := a.run
-	r.watcher, r.rowsLeft = a, a.engine.rowsBeforeColumns(r)
-	err := a.startProgram(args)
-	if r.watcher = nil; !errors.Is(r.err, errUseColumns) {
+	var err error
+	if !a.plan.hasSides || r.limits.HashCostMin == 0 {
+		r.watcher, r.rowsLeft = a, a.engine.rowsBeforeColumns(r)
+		err = a.startProgram(args)
+		if r.watcher = nil; !errors.Is(r.err, errUseColumns) {
+			return err
+		}
+		a.abandonAttempt()
+	} else if err := a.prepareSides(args); err != nil {
 		return err
 	}
 	withRows := a.plan
-	a.abandonAttempt()
 	if err = a.computeFragments(args); err == nil {
 		err = a.startProgram(args)
 	}
-	if err == nil || r.results == nil || !lacksMemory(a.translate(err)) {
+	if err == nil || a.plan == withRows || !lacksMemory(a.translate(err)) {
 		return err
 	}
 	a.abandonAttempt() // a scan of rows keeps no groups in memory
@@ -85,6 +92,9 @@ func (r *run) closeColumns() {
 	}
 	for _, result := range r.results {
 		r.drop(result.Bytes)
+	}
+	for _, f := range r.sides {
+		f.close()
 	}
 	r.columnUse = columnUse{}
 }
@@ -166,13 +176,16 @@ func (a *answer) computeFragments(args []juno.Arg) error {
 			continue
 		}
 		r.results, host.BytesMax = append(r.results, result), host.BytesMax-result.Bytes
-		t := resultTable(f.Width(), f.Kind == vector.Groups)
+		t := resultTable(f.Width(), f.Sorted())
 		if err := a.conn.provideTable(t); err != nil {
 			return err
 		}
 		f.Replace(t.name, len(r.results)-1)
 	}
-	if err := r.tick(); err != nil || r.results == nil {
+	if a.plan.hasSides {
+		a.storeSides(args)
+	}
+	if err := r.tick(); err != nil || r.results == nil && r.sides == nil {
 		return err
 	}
 	x, err := compile(r.statement, false)
@@ -184,12 +197,15 @@ func (a *answer) computeFragments(args []juno.Arg) error {
 	return r.take(int64(x.size()))
 }
 
+// workBytes returns the memory of which fragments, hash tables and sorted lines get their shares.
+func (r *run) workBytes() int64 { return cmp.Or(r.limits.BytesMax, r.options.statementBytes()) }
+
 // host returns what package vector needs of the running program, for one goroutine.
 func (r *run) host(c *conn) *vector.Host {
 	natives := &nativeCalls{conn: c}
 	h := &vector.Host{
 		Context: r.ctx, Env: r.env, Params: r.params, Native: natives.function, Memory: r.memory,
-		BytesMax: r.options.statementBytes() / 4 * 3, // the rest is for SQLite
+		BytesMax: r.workBytes() / 4 * 3, // the rest is for SQLite
 		Workers:  1,
 	}
 	h.Env.Now, h.Env.StatementTime = natives.locked(r.env.Now), natives.locked(r.env.StatementTime)
@@ -204,7 +220,7 @@ func (a *answer) selectPart(
 	defer func(results []vector.Result) { r.results, r.part = results, nil }(r.results)
 	r.part = p
 	if p.Keys != nil {
-		t := resultTable(1, false)
+		t := resultTable(1, 0)
 		if err := a.conn.provideTable(t); err != nil {
 			return err
 		}

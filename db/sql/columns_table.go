@@ -12,14 +12,14 @@ const resultPrefix = "column_result_"
 
 // resultTable returns the table-valued function of all results of one width and order. Its argument
 // is a position in run.results. Its columns are declared as blobs, which SQLite never converts.
-func resultTable(width int, sorted bool) *tableInfo {
+func resultTable(width, sorted int) *tableInfo {
 	t := &tableInfo{name: resultPrefix + strconv.Itoa(width), perEntry: 1}
 	for i := range width {
 		t.columns = append(t.columns, columnInfo{name: "c" + strconv.Itoa(i+1), kind: kindBlob})
 	}
-	if sorted { // GROUP BY names the keys, which come first, and needs no sort
-		t.name, t.backward = t.name+"_sorted", true
-		for _, c := range t.columns {
+	if sorted > 0 { // GROUP BY names the keys, which come first, and needs no sort
+		t.name, t.backward = t.name+"_sorted_"+strconv.Itoa(sorted), sorted == width
+		for _, c := range t.columns[:sorted] {
 			t.order = append(t.order, c.name)
 		}
 	}

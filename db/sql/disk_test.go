@@ -351,3 +351,30 @@ func TestTemporaryFile(t *testing.T) {
 		}
 	}
 }
+
+// Nested loops would take hours for this join, whose right side has no index and exceeds the
+// memory.
+func TestJoinLargerThanMemory(t *testing.T) {
+	text := fmt.Sprintf("SELECT count(*), count(a.value), count(b.text), sum(b.value) FROM "+
+		"generate_series(50001, 150000) a FULL JOIN "+wide+" b ON b.value = a.value", 100_000)
+	disk := newTestDisk(t)
+	e := randomLedger(30, 5, true).engine(t, smallOptions(t, disk))
+	got, err := ask(e, text)
+	if !strings.Contains(got, "150000|100000|100000|5000050000") {
+		t.Errorf("got %q, %v", got, err)
+	}
+	checkDisk(t, e)
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	half := disk.writes.Swap(0) / 2
+	disk.fail = func(string) error {
+		if disk.writes.Load() > half {
+			cancel()
+		}
+		return nil
+	}
+	if _, err := e.Query(ctx, juno.Query{Text: text}); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v, want %v", err, context.Canceled)
+	}
+	checkDisk(t, e)
+}

@@ -23,6 +23,7 @@ import (
 // The hash table is that of package vector, whose own joins serve only groups over blocks.
 //
 // Scans by log_index mostly follow the log. Their hash table has only a window of it.
+// One that exceeds the memory is read again, into a temporary file (hash_spill.go).
 
 // Costs count the time of a row from column blocks.
 const (
@@ -37,32 +38,38 @@ const (
 // isHashable reports whether every scan of a table has its rows in one order, whatever narrows it.
 func isHashable(table string) bool {
 	return vector.HasColumns(table) || table == "accounts" || table == "entry_references" ||
-		isContractTable(table)
+		strings.HasPrefix(table, "pending_") || isContractTable(table)
 }
 
 func (t *boundTable) canHash(plan *scanPlan) bool {
-	return (isHashable(t.name) || t.sparse) && len(plan.conditions) <= 64 &&
+	return (isHashable(t.name) || t.anyKey) && len(plan.conditions) <= 64 &&
 		len(t.columns) < 64 && slices.ContainsFunc(plan.conditions, condition.isKey)
 }
 
 // isKey reports whether a condition is an equality that SQLite checks again.
 func (c condition) isKey() bool { return c.op == '=' && c.push != pushAsOf && c.push != pushArg }
 
-// considerKey takes the i-th condition if it equates a join key that has no index.
+// considerKey takes the i-th condition if it equates a join key that has no index, or a column
+// whose index must not change SQLite's plan.
 func (p *planner) considerKey(tls *libc.TLS, words uintptr, i int) {
 	c := element[lite.Tsqlite3_index_constraint](p.info.FaConstraint, i)
 	column := &p.bound.columns[c.FiColumn]
-	if c.Fop != lite.SQLITE_INDEX_CONSTRAINT_EQ || c.Fusable == 0 || p.keys>>c.FiColumn&1 == 0 ||
-		lite.Xsqlite3_vtab_in(tls, words, int32(i), -1) != 0 || constantOf(tls, words, i) != 0 {
+	if c.Fop != lite.SQLITE_INDEX_CONSTRAINT_EQ || c.Fusable == 0 ||
+		lite.Xsqlite3_vtab_in(tls, words, int32(i), -1) != 0 {
+		return
+	}
+	joins := (p.bound.anyKey || p.keys>>c.FiColumn&1 != 0) && constantOf(tls, words, i) == 0
+	if !joins && column.push == pushNone {
 		return
 	}
 	switch name := libc.GoString(lite.Xsqlite3_vtab_collation(tls, words, int32(i))); {
 	case column.kind.class == classText && strings.EqualFold(name, "BINARY"),
 		column.kind.class == classExact && name == emit.Collation(types.Numeric),
 		column.kind.class == classInteger:
-		p.keyed = true
-		p.take(i, condition{op: '=', takes: column.kind.class, column: int(c.FiColumn)},
-			column.name, false)
+		p.keyed = p.keyed || joins
+		p.take(i, condition{
+			push: column.push, op: '=', takes: column.kind.class, column: int(c.FiColumn),
+		}, column.name, false)
 	}
 }
 
@@ -84,6 +91,7 @@ type probed struct {
 	first  []types.Value // the values of the conditions in the first scan
 	varied uint64        // bits of those that had others since
 	never  bool          // it gets no hash table
+	spills bool          // its hash table is in a temporary file
 	table  *hashedRows   // may be nil
 	whole  *tableRead    // that is in progress; may be nil
 	// spent is what its scans have cost, and due the cost at which whole begins.
@@ -111,6 +119,9 @@ func (r *run) dropTable(t *hashedRows) {
 	if t != nil {
 		r.drop(t.held)
 		r.hashBytes -= t.held
+		if t.spilled != nil {
+			t.spilled.rows.close()
+		}
 	}
 }
 
@@ -221,15 +232,29 @@ func (cur *cursor) prepareTable(r *run, plan *scanPlan, args *arguments) error {
 		}
 	}
 	if t, over := p.whole.resume(r, &cur.table.conn.out, p.spent); over {
+		tooLarge := p.whole.table.bytes() > p.whole.table.held
 		p.whole = nil
-		if t == nil {
-			p.due = never
-		} else {
+		switch {
+		case t != nil:
 			r.dropTables(p)
 			p.table = t
+		case tooLarge && !p.spills && r.disk.Disk != nil && p.lacksIndex(plan):
+			p.spills = true
+		default:
+			p.due = never
 		}
 	}
 	return r.tick()
+}
+
+// lacksIndex reports whether the scans vary in a key that narrows none of them.
+func (p *probed) lacksIndex(plan *scanPlan) bool {
+	for i, c := range plan.conditions {
+		if p.varied>>i&1 != 0 && c.isKey() && c.push.isUnplanned() {
+			return true
+		}
+	}
+	return false
 }
 
 // entersWindow notes the scan of an entry, and reports whether its window is worth reading now.
@@ -277,6 +302,9 @@ func (cur *cursor) beginRead(
 		read.rows.close()
 		return nil
 	}
+	if to == 0 && cur.probed.spills {
+		read.table.spilled = r.newSpilledRows()
+	}
 	return read
 }
 
@@ -285,25 +313,25 @@ func (cur *cursor) beginRead(
 func (read *tableRead) resume(r *run, out *result, allowed int) (_ *hashedRows, over bool) {
 	for t := read.table; read.cost <= allowed; read.cost += read.rowCost {
 		more, err := read.rows.next()
-		if err != nil || r.stopped() || more && !t.add(read.rows, out) || !r.holdTable(t) {
+		if err != nil || r.stopped() || more && !t.add(read.rows, out) || !r.holdTable(t) ||
+			!more && !t.seal() {
 			read.rows.close()
 			r.dropTable(t)
 			return nil, true
 		}
 		if !more {
 			read.rows.close()
-			t.Seal()
 			return t, true
 		}
 	}
 	return nil, false
 }
 
-func (r *run) hashBytesMax() int64 { return r.options.statementBytes() / hashShare }
+func (r *run) hashBytesMax() int64 { return r.workBytes() / hashShare }
 
 // holdTable takes the memory by which a table has grown, and reports whether there is enough.
 func (r *run) holdTable(t *hashedRows) bool {
-	n := t.Bytes() - t.held
+	n := t.bytes() - t.held
 	if n <= 0 {
 		return true
 	}

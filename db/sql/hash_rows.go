@@ -15,7 +15,8 @@ import (
 // hashedRows are the rows of a scan in a hash table, by the columns whose conditions vary.
 type hashedRows struct {
 	*vector.HashTable
-	columns []int // of the scanned table, for each of the hash table
+	spilled *spilledRows // if not nil, it has the rows instead
+	columns []int        // of the scanned table, for each of the hash table
 	place   [64]uint8
 	keys    []hashKey
 	// ranged says that the first column is log_index, and no key.
@@ -66,7 +67,8 @@ func newHashedRows(of *boundTable, plan *scanPlan, varied uint64, s *scan) *hash
 		}
 	}
 	t.HashTable = vector.NewHashTable(kinds, len(t.columns))
-	t.key, t.row = make([]types.Value, len(t.keys)), make([]types.Value, len(t.columns))
+	t.key, t.row = make([]types.Value, len(t.keys)), make([]types.Value, len(t.columns)+1)
+	t.row = t.row[:len(t.columns)] // with room for a bucket
 	if len(t.keys) > 0 && t.keys[0].column == index {
 		t.OnlyEntries(int64(s.From), int64(s.To), s.run.hashBytesMax())
 	} else {
@@ -91,6 +93,8 @@ func (t *hashedRows) add(rows reader, out *result) bool {
 			t.row[i] = types.Value{}
 		case v.Kind == juno.Integer:
 			t.row[i] = types.Int(v.Integer)
+		case v.Kind == juno.Float:
+			t.row[i] = types.Real(v.Float)
 		case v.Kind == juno.Text:
 			t.row[i] = types.Str(unsafe.String(unsafe.SliceData(text), len(text)))
 		default:
@@ -103,7 +107,25 @@ func (t *hashedRows) add(rows reader, out *result) bool {
 			return false
 		}
 	}
-	return t.Add(t.key, t.row)
+	if t.spilled == nil {
+		return t.Add(t.key, t.row)
+	}
+	bucket, ok := t.spilled.bucketOf(t.keys, t.key)
+	return ok && (bucket < 0 || t.spilled.add(bucket, t.row) == nil)
+}
+
+// bytes returns the memory of the table.
+func (t *hashedRows) bytes() int64 {
+	if t.spilled != nil {
+		return 8 * int64(len(t.spilled.starts))
+	}
+	return t.Bytes()
+}
+
+// seal follows the last row, and reports whether the table can be used.
+func (t *hashedRows) seal() bool {
+	t.Seal()
+	return t.spilled == nil || t.spilled.seal() == nil
 }
 
 // takes gives a value the form of the key's column. It reports false if SQLite would convert it.
@@ -128,6 +150,11 @@ func (t *hashedRows) find(s *scan, args *arguments, m *matches) (ok bool) {
 		}
 	}
 	m.table = t
+	if file := t.spilled; file != nil {
+		bucket, ok := file.bucketOf(t.keys, t.key)
+		m.bucket.seek(file.rows, file.starts[max(bucket, 0)], file.starts[bucket+1])
+		return ok
+	}
 	m.from, m.to, ok = t.Find(t.key)
 	if t.ranged {
 		first, end := m.firstAt(s.From, s.Descending), m.firstAt(s.To, s.Descending)
@@ -140,6 +167,7 @@ func (t *hashedRows) find(s *scan, args *arguments, m *matches) (ok bool) {
 type matches struct {
 	table    *hashedRows
 	from, to uint32
+	bucket   fileRows // of a table that has spilled
 }
 
 // firstAt returns where the rows cross from the entries before an index to the others.
@@ -150,6 +178,9 @@ func (m *matches) firstAt(index juno.Index, descending bool) uint32 {
 }
 
 func (m *matches) next() (bool, error) {
+	if m.table.spilled != nil {
+		return m.bucket.next()
+	}
 	m.from++
 	return m.from <= m.to, nil
 }
@@ -160,13 +191,10 @@ func (m *matches) column(i int, out *result) {
 	if t.columns[place] != i {
 		panic(fmt.Sprintf("sql: column %d is read, and not among %v", i, t.columns))
 	}
-	switch v := t.Value(m.from-1, place); v.Class {
-	case types.Null:
+	if t.spilled != nil {
+		m.bucket.column(place, out)
+	} else if v := t.Value(m.from-1, place); out.typed(&v) != nil {
 		out.null()
-	case types.Integer:
-		out.integer(v.Int)
-	default:
-		out.string(v.Text)
 	}
 }
 

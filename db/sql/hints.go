@@ -22,6 +22,8 @@ type hint struct {
 	sieve *vector.Fragment // of its own conditions; may be nil
 	// partner has keys that its rows must match; it may be nil.
 	partner *vector.Partner
+	// byReference says that only the first rows in that order matter (scan_ordered.go).
+	byReference, nullsFirst bool
 }
 
 // hintsMax bounds the hints of a statement, and hintConditionsMax the conditions searched for them.
@@ -44,6 +46,7 @@ type programUse struct {
 	plan   *plan
 	params []types.Value
 	hashUse
+	ranking
 }
 
 func (r *run) hintOf(number int64) *hint {
@@ -75,6 +78,8 @@ func addHints(s *tree.Statement) (hints []hint, remove func()) {
 		conditions := []*tree.Expr{selection.Where}
 		if selection.From != nil && innerConditions(selection.From, &conditions) {
 			h.source(selection.From, &selection.Where, h.conjuncts(conditions...))
+		} else {
+			h.outerSources(selection.From)
 		}
 	}
 	for _, e := range h.equated {
@@ -83,6 +88,8 @@ func addHints(s *tree.Statement) (hints []hint, remove func()) {
 	if h.equated != nil && len(h.sources) <= hintsMax && !vector.ReadsArgument(s.Query) {
 		h.findPartners()
 	}
+	order := s.Query.Order
+	h.noteOrder(s.Query)
 	var changed []**tree.Expr
 	var before []*tree.Expr
 	for i, place := range h.places {
@@ -96,6 +103,7 @@ func addHints(s *tree.Statement) (hints []hint, remove func()) {
 			func(e *tree.Expr) bool { return e == nil }))
 	}
 	return hints, func() {
+		s.Query.Order = order
 		for i, place := range slices.Backward(changed) {
 			*place = before[i]
 		}
@@ -172,6 +180,17 @@ func (h *hinter) source(s *tree.Source, place **tree.Expr, conditions []*tree.Ex
 	}
 }
 
+// outerSources notes the right tables of outer joins, whose own ON is all that is known to hold
+// beside a RIGHT or FULL JOIN.
+func (h *hinter) outerSources(s *tree.Source) {
+	for ; s != nil && s.Join != nil; s = s.Join.Left {
+		if j := s.Join; j.Kind != "INNER" && j.On != nil && j.Right.Join == nil {
+			h.conjuncts(j.On)
+			h.source(j.Right, &j.On, nil)
+		}
+	}
+}
+
 // findPartners gives each table the first that it is joined with and that has conditions.
 func (h *hinter) findPartners() {
 	for i, s := range h.sources {
@@ -187,7 +206,7 @@ func (h *hinter) noteKey(e *tree.Expr) {
 	s := e.Source
 	if i := slices.Index(h.sources, s); i >= 0 {
 		t := findTable(s.Table.Name)
-		if e.Index < keyColumnsMax && (t == nil || t.columns[e.Index].push == pushNone) {
+		if e.Index < keyColumnsMax && (t == nil || t.columns[e.Index].push.isUnplanned()) {
 			h.hints[i].keys |= 1 << e.Index
 		}
 		return

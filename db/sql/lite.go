@@ -243,7 +243,7 @@ func isNative(name string) bool { return natives()[name] }
 
 var natives = sync.OnceValue(func() map[string]bool {
 	names := map[string]bool{"coalesce": true, "balance_currency": true} // which only resolve calls
-	names[prefixHint.Native], names[maskIndex.Native] = true, true
+	names[prefixHint.Native], names[maskIndex.Native], names[countRanked.Native] = true, true, true
 	for _, s := range builtin.Signatures() {
 		names[s.Native] = s.Native != ""
 	}

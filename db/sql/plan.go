@@ -42,6 +42,7 @@ type plan struct {
 	// whole is vector.Whole, and rowsOnly says that vector.Find is known to find nothing.
 	whole    bool
 	rowsOnly atomic.Bool
+	hasSides bool // see join_sides.go
 }
 
 // bytes returns about how much memory a plan takes.
@@ -107,6 +108,7 @@ func makePlanWithin(
 		}
 	}
 	p.warnings, p.domainTests, p.sentinels = s.Warnings, s.DomainTests, s.Sentinels
+	p.hasSides = !s.Explain && !s.Catalog && partsOf(s.Query).sides != nil
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {
 		return nil, err

@@ -195,7 +195,8 @@ func (l *reportLedger) eachSum(use func(*PostingRow) error) error {
 	}
 	t := vector.Turnovers{From: dateText(l.span.From), To: dateText(l.span.To)}
 	t.Period = func(string) string { return t.To }
-	if summed, err := l.eachTurnover(t, use); summed || err != nil {
+	summed, err := l.eachTurnover(t, func(p *PostingRow, _ int64) error { return use(p) })
+	if summed || err != nil {
 		return err
 	}
 	return l.eachHeld([]string{""}, use)

@@ -53,10 +53,11 @@ func (l *reportLedger) readSeries(periods []books.Column) error {
 	}
 	before, bytesMax := l.taken, l.run.options.statementBytes()/statementPartShare
 	fits := func(text string) bool { return l.taken-before < bytesMax && l.keep(len(text)) == nil }
-	complete := true
+	complete, scan := true, books.BalanceScan{Date: books.DayBefore(l.span.From)}
 	err := l.books.EachKind(func(account string, kind journal.Kind) {
 		if books.IsResult(kind) && complete {
 			kinds[account], complete = kind, fits(account)
+			scan.From, scan.To = cmp.Or(scan.From, account), books.Only(account).To
 		}
 	})
 	if err == nil && complete {
@@ -66,8 +67,8 @@ func (l *reportLedger) readSeries(periods []books.Column) error {
 		l.giveBack(l.taken - before)
 		return err
 	}
-	s.balances, err = l.Results(books.DayBefore(l.span.From))
-	l.series = s
+	s.balances, err = l.readBalances(scan, books.IsResult)
+	s.ends, l.series = append(s.ends, scan.Date), s
 	return err
 }
 
@@ -83,7 +84,7 @@ func (s *resultSeries) readChanges(
 			reaches := func(i int) bool { return s.ends[i].String() >= date }
 			return s.ends[sort.Search(len(s.ends)-1, reaches)].String()
 		},
-	}, func(p *PostingRow) error {
+	}, func(p *PostingRow, _ int64) error {
 		complete = complete && fits(p.Account)
 		if !complete {
 			return nil

@@ -10,9 +10,11 @@ import (
 // turnoversShare is the part of a statement's memory that the sums of a report may take.
 const turnoversShare = 4
 
-// eachTurnover calls use with a posting for each sum that the column executor computes. If ok is
-// false, it has not called it, and the caller reads rows.
-func (r *report) eachTurnover(t vector.Turnovers, use func(*PostingRow) error) (ok bool, _ error) {
+// eachTurnover calls use with a posting for each sum that the column executor computes, and the
+// number of its terms. If ok is false, it has not called it, and the caller reads rows.
+func (r *report) eachTurnover(
+	t vector.Turnovers, use func(sum *PostingRow, terms int64) error,
+) (ok bool, _ error) {
 	source, ok := r.view.View.(columns.Source)
 	if !ok || r.at < r.run.limits.EntriesMin {
 		return false, nil
@@ -31,7 +33,7 @@ func (r *report) eachTurnover(t vector.Turnovers, use func(*PostingRow) error) (
 		return false, nil // the scan of rows will meet it again, if it matters
 	}
 	defer r.run.drop(sums.Bytes)
-	var row [5]types.Value
+	var row [6]types.Value
 	var p PostingRow
 	for i := range sums.Rows {
 		if err := sums.Read(i, row[:]); err != nil {
@@ -42,7 +44,7 @@ func (r *report) eachTurnover(t vector.Turnovers, use func(*PostingRow) error) (
 		if p.Amount, err = juno.ParseAmount(row[4].Text); err != nil {
 			return true, err
 		}
-		if err := use(&p); err != nil {
+		if err := use(&p, row[5].Int); err != nil {
 			return true, err
 		}
 	}

@@ -135,6 +135,10 @@ func (o *result) bytes(b []byte) {
 
 // blob shows bytes that are no text.
 func (o *result) blob(s string) {
+	if o.into != nil {
+		*o.into = juno.Value{Kind: juno.Blob, Blob: []byte(s)}
+		return
+	}
 	o.grow(len(s))
 	lite.Xsqlite3_result_blob(o.tls, o.context, o.word, int32(copy(o.buf, s)), transient)
 }

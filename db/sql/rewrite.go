@@ -60,6 +60,7 @@ func partsOf(q *tree.Query) *treeParts {
 // treeParts are the SELECTs of a statement, and the references to the columns of each source.
 type treeParts struct {
 	selects   []*tree.Select
+	sides     []*tree.Source // see join_sides.go
 	nullTests []*tree.Expr
 	ctes      []*tree.CTE
 	readers   map[*tree.CTE][]*tree.Source
@@ -75,6 +76,9 @@ func (p *treeParts) addQuery(q *tree.Query) bool {
 }
 
 func (p *treeParts) addSource(s *tree.Source) {
+	if s.Join != nil && hasUnindexedSide(s.Join) {
+		p.sides = append(p.sides, s.Join.Right)
+	}
 	if s.CTE != nil {
 		p.readers[s.CTE] = append(p.readers[s.CTE], s)
 	}

@@ -31,6 +31,7 @@ func scalars() []scalar {
 		{"like_case", []int{2, 3}, likeFunc(foldCase, 1, true)},
 		{"glob", []int{2}, globFunc},
 		{prefixHint.Native, []int{2}, prefixHintFunc},
+		{countRanked.Native, []int{3}, countRankedFunc},
 		{maskIndex.Native, []int{1}, maskIndexFunc},
 		{"instr", []int{2}, instrFunc},
 	}

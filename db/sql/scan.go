@@ -114,7 +114,7 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 		return false, true
 	}
 	switch column.push {
-	case pushNone:
+	case pushNone, pushParty, pushState:
 		p.considerKey(tls, words, i)
 		return false, true
 	case pushAsOf, pushArg:

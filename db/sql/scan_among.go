@@ -31,11 +31,7 @@ func (s *scan) among(v View) (_ *books.Among, err error) {
 	}
 	a := books.Among{Reversed: s.reversed}
 	if s.references != (keyRange{}) && s.entries.Reference == "" {
-		keys := &scan{run: s.run, keyRange: s.references}
-		rows, err := byPrefix(keys, func(r *books.Reference) string { return r.Reference },
-			func(from string) (Cursor[books.Reference], error) {
-				return own.ReferenceIndex(keys.keysFrom(from))
-			})
+		rows, err := s.referencesIn(own, s.references)
 		a.Entries, err = shortList(rows, err, amongMin+entries/entriesPerReference,
 			func(r *books.Reference) juno.Index { return r.LogIndex })
 		if err != nil {
@@ -57,6 +53,15 @@ func (s *scan) among(v View) (_ *books.Among, err error) {
 		return nil, nil
 	}
 	return &a, nil
+}
+
+// referencesIn reads a range of the index of references.
+func (s *scan) referencesIn(v amongView, names keyRange) (Cursor[books.Reference], error) {
+	keys := &scan{run: s.run, keyRange: names}
+	return byPrefix(keys, func(r *books.Reference) string { return r.Reference },
+		func(from string) (Cursor[books.Reference], error) {
+			return v.ReferenceIndex(keys.keysFrom(from))
+		})
 }
 
 // shortList returns an item of each row, without immediate repetitions, or nil if there are more

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"math"
 	"strings"
 
@@ -262,6 +263,11 @@ func (s *scan) narrowText(c condition, text string) {
 		place = &s.target
 	case pushAccount:
 		place = &s.account
+	case pushParty: // an entry has several, and any of them narrows
+		s.account = cmp.Or(s.account, text)
+		return
+	case pushState:
+		place = &s.state
 	case pushClient:
 		place = &s.client
 	case pushReference:

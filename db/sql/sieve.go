@@ -22,11 +22,8 @@ func (r *run) sift(
 		cursor = wrapper.inner()
 	}
 	blocks, ok := cursor.(columns.Cursor)
-	if t.sparse {
-		opening = int(s.To-s.From) * storedRowCost
-	}
 	if !ok {
-		return opening, storedRowCost
+		return 0, storedRowCost
 	}
 	var read columns.Set
 	for i := range t.columns {

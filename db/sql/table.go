@@ -36,9 +36,8 @@ type tableInfo struct {
 	evidence            bool // its rows vouch for a commit, so it shows no uncommitted writes
 	untyped             bool // its columns have no affinity
 	open                func(r *run, s *scan) (reader, error)
-	// sparse says that a scan decodes its whole range of the log for few rows, so a second one
-	// already pays for a hash table.
-	sparse bool
+	// anyKey says that it needs no hint to be hashed by a column.
+	anyKey bool
 }
 
 // columnInfo is one column.
@@ -73,12 +72,17 @@ const (
 	pushEntry
 	pushTagKey
 	pushTagValue
+	pushParty  // an account of a pending entry
+	pushState  // of a pending entry
 	pushDate   // bounds the accounting date
 	pushCovers // bounds the first entry of what is attested, from above
 	pushAsOf   // which moment is read
 	pushArg    // argument of a table-valued function
 	pushHint   // the number of a hint
 )
+
+// isUnplanned reports whether SQLite is told of no index on a column.
+func (p push) isUnplanned() bool { return p == pushNone || p == pushParty || p == pushState }
 
 // scan is what a statement's conditions leave of a table. The port's scans are cut from it.
 type scan struct {
@@ -91,6 +95,7 @@ type scan struct {
 	payment              string
 	source, target       string
 	account, client      string
+	state                string
 	request              juno.RequestID
 	entries              books.EntryScan
 	references, accounts keyRange   // of a table of the log

@@ -18,7 +18,8 @@ func openPending(v View, s *scan) (Cursor[books.Pending], error) {
 	reference := func(r *books.Pending) string { return r.Reference }
 	return byPrefix(s, reference, func(from string) (Cursor[books.Pending], error) {
 		return b.PendingEntries(books.PendingScan{
-			Keys: s.keysFrom(from), NoTags: s.omits(needTags),
+			Keys: s.keysFrom(from), NoTags: s.omits(needTags), Account: s.account,
+			Open: s.state == "pending",
 		})
 	})
 }
@@ -38,7 +39,7 @@ func pendingEntriesTable() *tableInfo {
 			func(o *result, r *row) { o.string(r.Reference) }),
 		f("holder", kindText, pushNone, "client that may capture or void it",
 			func(o *result, r *row) { o.text(r.Holder) }),
-		f("state", kindText, pushNone, pendingStateDoc,
+		f("state", kindText, pushState, pendingStateDoc,
 			func(o *result, r *row) { o.string(r.State.String()) }),
 		f("expires_at", kindInstant, pushNone, "its deadline; NULL: it has none",
 			func(o *result, r *row) { o.time(r.Expires) }),
@@ -56,9 +57,9 @@ func pendingEntriesTable() *tableInfo {
 			func(o *result, r *row) { o.index(r.Ended) }),
 		f("error_code", kindText, pushNone, "why a scheduled payment expired",
 			func(o *result, r *row) { o.text(string(r.Code)) }),
-		f("source", kindText, pushNone, "account to debit; NULL: it has several debits",
+		f("source", kindText, pushParty, "account to debit; NULL: it has several debits",
 			func(o *result, r *row) { debit, _ := r.Payment(); o.text(debit.Account) }),
-		f("target", kindText, pushNone, "account to credit; NULL: it has several credits",
+		f("target", kindText, pushParty, "account to credit; NULL: it has several credits",
 			func(o *result, r *row) { _, credit := r.Payment(); o.text(credit.Account) }),
 	}
 	return table(tableInfo{
@@ -134,9 +135,9 @@ func pendingPostingsTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.entry.Actor) }),
 		f("reference", kindText, pushName, "that client's reference for the entry",
 			func(o *result, r *row) { o.string(r.entry.Reference) }),
-		f("state", kindText, pushNone, pendingStateDoc,
+		f("state", kindText, pushState, pendingStateDoc,
 			func(o *result, r *row) { o.string(r.entry.State.String()) }),
-		f("account", kindText, pushNone, "account it is for",
+		f("account", kindText, pushParty, "account it is for",
 			func(o *result, r *row) { o.string(r.Account) }),
 		f("side", kindText, pushNone, "D for debit (money leaves), C for credit",
 			func(o *result, r *row) { o.side(sideOf(r.Debit)) }),

@@ -28,8 +28,8 @@ const (
 // long as its statement. Its first blocks are in memory, those that come when the statement has
 // enough of them on disk.
 type temporaryFile struct {
-	tls       *libc.TLS
-	run       *run // nil: the file is closed
+	tls       *libc.TLS // nil: all blocks are on disk
+	run       *run      // nil: the file is closed
 	size      int64
 	blocks    []uintptr
 	disk      DiskFile // nil as long as no block is there
@@ -135,6 +135,9 @@ func (f *temporaryFile) place(block int) error {
 
 // allocate puts a block into memory, if there is some for it.
 func (f *temporaryFile) allocate(block int) bool {
+	if f.tls == nil {
+		return false
+	}
 	p := lite.Xsqlite3_malloc(f.tls, blockBytes)
 	if p == 0 {
 		return false

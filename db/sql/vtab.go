@@ -218,10 +218,7 @@ func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
 	}
 	if !hashed && !cur.restart(plan) {
 		cur.closeReader()
-		if err := r.watch(cur, true); err != nil {
-			return err
-		}
-		reader, err := r.openTable(cur.table.tableInfo, &cur.scan)
+		reader, err := cur.openReader(r)
 		if err != nil {
 			return err
 		}
@@ -232,6 +229,16 @@ func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
 	}
 	cur.row = 0
 	return cur.advance(r)
+}
+
+func (cur *cursor) openReader(r *run) (reader, error) {
+	if rows, err := r.openOrdered(cur.table.tableInfo, &cur.scan); rows != nil || err != nil {
+		return rows, err
+	}
+	if err := r.watch(cur, true); err != nil {
+		return nil, err
+	}
+	return r.openTable(cur.table.tableInfo, &cur.scan)
 }
 
 // restart reuses the reader of the last scan, as the inner table of a join on log_index can.

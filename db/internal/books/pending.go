@@ -12,6 +12,10 @@ type PendingScan struct {
 	Keys
 	// NoTags says that nobody reads Pending.Tags.
 	NoTags bool
+	// Only the entries with a posting to Account are wanted, unless it is empty, and with Open only
+	// those that have not ended. A scan may return others too.
+	Account string
+	Open    bool
 }
 
 // Pending is a pending entry, which may have ended. A posting that the reader may not see has only

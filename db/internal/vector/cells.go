@@ -2,6 +2,7 @@ package vector
 
 import (
 	"math"
+	"slices"
 
 	"juno/db/internal/columns"
 	"juno/internal/sql/tree"
@@ -17,24 +18,34 @@ type cells struct {
 	bare       bool
 	column     columns.Column
 	dictionary columns.Dictionary
-	dates      map[int64]types.Value // the texts of dates, which are few
+	dates      []dateText // recent ones
 	// Otherwise a word is an integer, the bits of a float, or the end and the length of a text.
 	compute scalar
 	classes []types.Class
 	texts   []byte
 }
 
+type dateText struct {
+	date int64
+	text string
+}
+
+// recentDates is enough for ten years.
+const recentDates = 4096
+
 // lengthBits is the part of a word that has the length of a text.
 const lengthBits = 24
 
 func (w *worker) newCells(e *tree.Expr) *cells {
 	column, bare := columnOf(e)
-	c := &cells{w: w, expr: e, column: column, dates: map[int64]types.Value{}}
+	c := &cells{w: w, expr: e, column: column}
 	c.bare = bare && (coded | counted).Has(column) && column != columns.Amount
 	if !c.bare {
 		c.compute = w.scalar(e)
 	} else if coded.Has(column) {
 		c.dictionary = w.scan.Dictionary(column)
+	} else if column == columns.Date {
+		c.dates = grown[dateText](w, nil, recentDates)
 	}
 	return c
 }
@@ -75,20 +86,32 @@ func (c *cells) addValue(v types.Value) {
 	c.words, c.classes = appended(c.w, c.words, word), appended(c.w, c.classes, v.Class)
 }
 
+// reorder puts the rows in an order. It takes over spare, and returns as much memory.
+func (c *cells) reorder(order []uint32, spare []int64) []int64 {
+	words, classes := c.words, slices.Clone(c.classes)
+	for place, row := range order {
+		spare[place] = words[row]
+	}
+	for place := range classes {
+		c.classes[place] = classes[order[place]]
+	}
+	c.words = spare
+	return words
+}
+
 // value returns that of a row. Its text stays valid.
 func (c *cells) value(row uint32) types.Value {
-	const datesMax = 1 << 13
 	word := c.words[row]
 	switch {
 	case c.dictionary != nil:
 		return textOf(c.dictionary.Text(uint32(word)))
-	case c.bare && c.column == columns.Date && len(c.dates) < datesMax:
-		v, known := c.dates[word]
-		if !known {
-			v = valueOf(c.column, word, 0)
-			c.dates[word] = v
+	case c.dates != nil:
+		n := uint32(word)
+		known := &c.dates[((n/10000*12+n/100%100)*31+n%100)%recentDates]
+		if known.date != word {
+			*known = dateText{word, valueOf(c.column, word, 0).Text}
 		}
-		return v
+		return types.Str(known.text)
 	case c.bare:
 		return valueOf(c.column, word, 0)
 	}

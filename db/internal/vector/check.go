@@ -260,3 +260,6 @@ func isTotalCall(e *tree.Expr) bool {
 func readsRow(e *tree.Expr) bool {
 	return e.Op == tree.OpColumn || slices.ContainsFunc(e.Args, readsRow)
 }
+
+// CannotFail reports whether it does not depend on the row if any of some expressions fails.
+func CannotFail(list ...*tree.Expr) bool { return all(list, cannotFail) }

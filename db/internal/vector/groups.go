@@ -1,11 +1,6 @@
 package vector
 
 import (
-	"cmp"
-	"encoding/binary"
-	"slices"
-	"strings"
-
 	"juno/db/internal/columns"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -179,48 +174,6 @@ func (g *groups) merge(s sink) {
 	}
 }
 
-// sorted is a group with the beginning of what it is sorted by.
-type sorted struct {
-	high       uint64
-	low, group uint32
-}
-
-// presortMax bounds the groups for which presorted may double the memory.
-const presortMax = 1 << 18
-
-// presorted is a radix sort by high and low. It returns one of its two slices.
-func presorted(list, spare []sorted) []sorted {
-	var differing sorted
-	for _, s := range list {
-		differing.high |= s.high ^ list[0].high
-		differing.low |= s.low ^ list[0].low
-	}
-	for shift := 0; shift < 96; shift += 8 {
-		digit := func(s sorted) byte {
-			if shift < 32 {
-				return byte(s.low >> shift)
-			}
-			return byte(s.high >> (shift - 32))
-		}
-		if digit(differing) == 0 {
-			continue
-		}
-		var starts [257]int
-		for _, s := range list {
-			starts[1+int(digit(s))]++
-		}
-		for i := range 256 {
-			starts[i+1] += starts[i]
-		}
-		for _, s := range list {
-			spare[starts[digit(s)]] = s
-			starts[digit(s)]++
-		}
-		list, spare = spare, list
-	}
-	return list
-}
-
 func (g *groups) result() Result {
 	for _, a := range g.aggregates {
 		a.finish()
@@ -228,23 +181,7 @@ func (g *groups) result() Result {
 	for i := range g.keys {
 		g.keys[i].groups.release(g.w)
 	}
-	order := grown[sorted](g.w, nil, g.count)
-	for i := range order {
-		if order[i].group = uint32(i); g.w.Kind == Distinct {
-			order[i].high = g.firsts[i]
-		} else if len(g.keys) > 0 {
-			var prefix [12]byte
-			copy(prefix[:], g.keys[0].value(uint32(i)).Text)
-			order[i].high = binary.BigEndian.Uint64(prefix[:])
-			order[i].low = binary.BigEndian.Uint32(prefix[8:])
-		}
-	}
-	if !g.w.unordered {
-		if len(order) >= chunkRows && len(order) <= presortMax {
-			order = presorted(order, grown[sorted](g.w, nil, len(order)))
-		}
-		slices.SortFunc(order, g.compare)
-	}
+	order := g.order()
 	return Result{Rows: g.count, Read: func(row int, into []types.Value) (err error) {
 		group := order[row].group
 		for i := range g.keys {
@@ -258,21 +195,3 @@ func (g *groups) result() Result {
 }
 
 func (k *key) value(group uint32) types.Value { return k.domain.value(k.values[group]) }
-
-// compare orders groups as SQLite orders their keys without a collation.
-func (g *groups) compare(a, b sorted) int {
-	if a.high != b.high {
-		return cmp.Compare(a.high, b.high)
-	} else if a.low != b.low {
-		return cmp.Compare(a.low, b.low)
-	}
-	check(g.w.Work(len(g.keys)))
-	for i := range g.keys {
-		if k := &g.keys[i]; k.values[a.group] != k.values[b.group] {
-			x, y := k.value(a.group), k.value(b.group)
-			return cmp.Or(cmp.Compare(x.Class, y.Class), cmp.Compare(x.Int, y.Int),
-				cmp.Compare(x.Float, y.Float), strings.Compare(x.Text, y.Text))
-		}
-	}
-	return 0
-}

@@ -3,7 +3,6 @@ package vector
 import (
 	"encoding/binary"
 	"hash/maphash"
-	"math"
 	"strings"
 	"unsafe"
 
@@ -41,7 +40,7 @@ type keyPart struct {
 // they are near each other, which saves most of what a dictionary would, and costs far less.
 type hashColumn struct {
 	codes  []uint32
-	values []byte   // each is its class, and then a varint or a text
+	values []byte   // as AppendValue writes them
 	ends   []uint32 // of each in values
 	recent *[recentValues]uint32
 }
@@ -125,7 +124,7 @@ func (p *keyPart) number(buffer *[]byte, v types.Value, adding payer) (n uint32,
 	case v.Class != types.String, p.to != 0:
 		return 0, false, false
 	case p.numeric:
-		if text, ok = canonicalNumber(text); !ok {
+		if text, ok = CanonicalNumber(text); !ok {
 			return 0, false, false
 		}
 	}
@@ -140,8 +139,8 @@ func (p *keyPart) number(buffer *[]byte, v types.Value, adding payer) (n uint32,
 
 func stringOf(b []byte) string { return unsafe.String(unsafe.SliceData(b), len(b)) }
 
-// canonicalNumber returns a number as an amount is written, if one can equal it.
-func canonicalNumber(text string) (string, bool) {
+// CanonicalNumber returns a number as an amount is written, if one can equal it.
+func CanonicalNumber(text string) (string, bool) {
 	const shortDigits = 18
 	digits := strings.TrimPrefix(text, "-")
 	if len(digits) <= shortDigits && digits >= "1" &&
@@ -221,17 +220,10 @@ func (t *HashTable) Value(row uint32, column int) types.Value {
 var recentSeed = maphash.MakeSeed()
 
 func (c *hashColumn) code(t *HashTable, v types.Value) uint32 {
-	b := append(t.buffer[:0], byte(v.Class))
-	switch v.Class {
-	case types.Null:
+	if v.IsNull() {
 		return 0
-	case types.Integer:
-		b = binary.AppendVarint(b, v.Int)
-	case types.Float:
-		b = binary.LittleEndian.AppendUint64(b, math.Float64bits(v.Float))
-	default:
-		b = append(b, v.Text...)
 	}
+	b := AppendValue(t.buffer[:0], v)
 	t.buffer = b
 	code := &c.recent[maphash.Bytes(recentSeed, b)%recentValues]
 	if string(c.encoded(*code)) != string(b) {
@@ -250,15 +242,4 @@ func (c *hashColumn) encoded(code uint32) []byte {
 	return c.values[c.ends[code-1]:c.ends[code]]
 }
 
-func (c *hashColumn) value(code uint32) types.Value {
-	b := c.encoded(code)
-	switch class := types.Class(b[0]); class {
-	case types.Integer:
-		n, _ := binary.Varint(b[1:])
-		return types.Int(n)
-	case types.Float:
-		return types.Real(math.Float64frombits(binary.LittleEndian.Uint64(b[1:])))
-	default:
-		return types.Value{Class: class, Text: stringOf(b[1:])}
-	}
-}
+func (c *hashColumn) value(code uint32) types.Value { return ParseValue(stringOf(c.encoded(code))) }

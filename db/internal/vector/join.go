@@ -319,6 +319,19 @@ func standsAlone(q *tree.Query) bool {
 	return !w.unstable && w.outer() == nil
 }
 
+// Alone returns a query for the rows of a derived table, or nil if they depend on its place.
+func Alone(s *tree.Source) *tree.Query {
+	own := *s
+	q := selection(&own, nil, nil)
+	for i, c := range s.Columns {
+		addResult(q, &tree.Expr{Op: tree.OpColumn, Type: c.Type, Source: &own, Index: i})
+	}
+	if !standsAlone(q) {
+		return nil
+	}
+	return q
+}
+
 // widen replaces the source by one that has the joined columns too, and reports whether all
 // expressions can read that instead.
 func (p *joinPlanner) widen() bool {

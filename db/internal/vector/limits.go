@@ -1,6 +1,9 @@
 package vector
 
-import "juno"
+import (
+	"juno"
+	"juno/internal/query/eager"
+)
 
 // Limits say when a statement leaves the plain reading of rows. They change no result.
 type Limits struct {
@@ -18,6 +21,14 @@ type Limits struct {
 	WindowScans   int
 	// AmongMin is how many references or accounts a prefix may always stand for; 0: none ever.
 	AmongMin int
+	// BytesMax, unless it is 0, stands for the statement's memory in the shares of those paths.
+	BytesMax int64
+}
+
+// Eager takes every fast path at the first chance.
+var Eager = Limits{
+	RowsMin: 1, EntriesPerRow: 1 << 30, EntriesPerLookup: 1, HashCostMin: 1, WindowEntries: 32,
+	WindowScans: 2, AmongMin: 16,
 }
 
 // LimitsOf returns the limits of an engine over a source. A source may have its own, as those of
@@ -25,6 +36,9 @@ type Limits struct {
 func LimitsOf(source any) Limits {
 	if own, ok := source.(interface{ Limits() Limits }); ok {
 		return own.Limits()
+	}
+	if eager.On.Load() {
+		return Eager
 	}
 	return Limits{
 		EntriesMin: 4096, RowsMin: 512, EntriesPerRow: 1024, EntriesPerLookup: 16,

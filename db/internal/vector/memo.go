@@ -173,17 +173,18 @@ func (w *worker) byInteger(c columns.Column, compute func(row) uint32) numbering
 type domain struct {
 	dictionary columns.Dictionary // if the expression is a coded column
 
-	mu      sync.Mutex // guards what follows while the workers run
-	numbers map[types.Value]uint32
-	values  []types.Value
-	class   types.Class
+	mu       sync.Mutex    // guards what follows while the workers run
+	values   columns.Names // as AppendValue writes them
+	numerics columns.Names // the same without trailing zeros, if the type is numeric
+	buffer   []byte
+	class    types.Class
 }
 
 func (d *domain) value(n uint32) types.Value {
 	if d.dictionary != nil {
 		return textOf(d.dictionary.Text(n))
 	}
-	return d.values[n]
+	return ParseValue(d.values.Text(n))
 }
 
 // number returns the number of a value. SQLite shows the first of equal values that look different.
@@ -196,20 +197,23 @@ func (d *domain) number(w *worker, t types.Type, v types.Value) uint32 {
 	if !v.IsNull() && v.Class != d.class || v.Float == 0 && math.Signbit(v.Float) {
 		check(errClass)
 	}
-	key := v
-	if t == types.Numeric {
-		key.Text = withoutZeros(v.Text)
+	d.buffer = AppendValue(d.buffer[:0], v)
+	text, next := stringOf(d.buffer), uint32(d.values.Len())
+	before := d.values.Bytes() + d.numerics.Bytes()
+	if n := d.values.Add(text); n != next {
+		return n
 	}
-	n, ok := d.numbers[key]
-	if !ok {
-		w.take(3*valueBytes + len(v.Text))
-		n, v = uint32(len(d.values)), kept(v)
-		key.Text = v.Text[:len(key.Text)]
-		d.numbers[key], d.values = n, append(d.values, v)
-	} else if d.values[n] != v {
+	if v.Class == types.String {
+		text = withoutZeros(text)
+	}
+	if t == types.Numeric && d.numerics.Add(text) != next {
 		check(errAmbiguous)
 	}
-	return n
+	if before > tableBytesMax {
+		check(errMemory)
+	}
+	w.take(d.values.Bytes() + d.numerics.Bytes() - before)
+	return next
 }
 
 // numbered compiles an expression to the numbers of its values.
@@ -230,7 +234,7 @@ func (w *worker) numbered(e *tree.Expr) (numbering, *domain) {
 	w.mu.Lock()
 	d := w.domains[e]
 	if d == nil {
-		d = &domain{numbers: map[types.Value]uint32{}}
+		d = &domain{}
 		w.domains[e] = d
 	}
 	w.mu.Unlock()

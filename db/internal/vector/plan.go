@@ -55,6 +55,7 @@ type Fragment struct {
 	keys       []*tree.Expr // of GROUP BY, DISTINCT, ORDER BY or window
 	window     *tree.Window
 	shown      []*tree.Expr // the columns of a Window
+	partitions int          // how many of the first of them ascend
 	aggregates []*tree.Expr
 	// joins follow conditions, and are followed by crossed, which also read their columns.
 	joins   []*join
@@ -64,8 +65,6 @@ type Fragment struct {
 	params  int
 	nodes   int  // that were checked
 	watched bool // see witnesses
-	// unordered says that the groups may come in any order.
-	unordered bool
 
 	output    *tree.Source // the result, as a table
 	rewritten tree.Query
@@ -316,6 +315,14 @@ func (f *Fragment) Narrow(scan columns.Scan) {
 
 // Width returns the number of columns of the result.
 func (f *Fragment) Width() int { return len(f.output.Columns) }
+
+// Sorted returns by how many of its first columns the result is sorted.
+func (f *Fragment) Sorted() int {
+	if f.Kind == Groups {
+		return f.Width()
+	}
+	return f.partitions
+}
 
 // Replace changes the statement so that it reads the result of the fragment from table(number),
 // whose columns are c1, c2 and so on.

@@ -15,12 +15,14 @@ type Turnovers struct {
 	From, To string
 	// Wants selects accounts; nil selects all.
 	Wants func(account string) bool
+	// Together says that all accounts are summed as one, which is NULL.
+	Together bool
 	// Period returns the date under which the postings of a date are summed.
 	Period func(date string) string
 }
 
 // Fragment returns the plan of the sums. Its result has the account, the currency, the side, the
-// period and the sum. Its rows have no order.
+// period, the sum and the number of its postings.
 func (t Turnovers) Fragment() *Fragment {
 	source := &tree.Source{Table: &tree.Table{Name: "postings"}}
 	column := func(name string, of types.Type) *tree.Expr {
@@ -36,7 +38,7 @@ func (t Turnovers) Fragment() *Fragment {
 	}
 	period := callOf(types.Date, date, func(d string) types.Value { return types.Str(t.Period(d)) })
 	f := &Fragment{
-		Kind: Groups, Source: source, Table: columns.Postings, unordered: true,
+		Kind: Groups, Source: source, Table: columns.Postings,
 		conditions: []*tree.Expr{
 			bound(">=", cmp.Or(t.From, "0001-01-01")), bound("<=", cmp.Or(t.To, "9999-12-31")),
 		},
@@ -46,7 +48,13 @@ func (t Turnovers) Fragment() *Fragment {
 		aggregates: []*tree.Expr{{
 			Op: tree.OpCall, Type: types.Numeric, Func: &types.Signature{Name: "sum"},
 			Args: []*tree.Expr{column("amount", types.Numeric)}, Aggregate: &tree.Aggregate{},
+		}, {
+			Op: tree.OpCall, Type: types.Int8, Func: &types.Signature{Name: "count"},
+			Aggregate: &tree.Aggregate{},
 		}},
+	}
+	if t.Together {
+		f.keys[0] = callOf(types.Text, f.keys[1], func(string) types.Value { return types.Value{} })
 	}
 	if t.Wants != nil {
 		wants := func(name string) types.Value { return types.Boolean(t.Wants(name)) }

@@ -2,6 +2,8 @@ package vector
 
 import (
 	"cmp"
+	"encoding/binary"
+	"math"
 	"strings"
 
 	"juno"
@@ -153,4 +155,29 @@ func limits(c columns.Column, s *columns.Summary) (low, high datum) {
 	first, last := span(c)
 	return datum{n: max(first, s.Min[c]), counted: true},
 		datum{n: min(last, s.Max[c]), counted: true}
+}
+
+// AppendValue appends the class of a value, and then a varint or its text.
+func AppendValue(b []byte, v types.Value) []byte {
+	b = append(b, byte(v.Class))
+	switch v.Class {
+	case types.Integer:
+		return binary.AppendVarint(b, v.Int)
+	case types.Float:
+		return binary.AppendVarint(b, int64(math.Float64bits(v.Float)))
+	}
+	return append(b, v.Text...)
+}
+
+// ParseValue is the inverse of AppendValue. A text shares the memory of the argument.
+func ParseValue(s string) types.Value {
+	class := types.Class(s[0])
+	if class != types.Integer && class != types.Float {
+		return types.Value{Class: class, Text: s[1:]}
+	}
+	n, _ := binary.Varint([]byte(s[1:]))
+	if class == types.Float {
+		return types.Real(math.Float64frombits(uint64(n)))
+	}
+	return types.Int(n)
 }

@@ -33,8 +33,8 @@ func (s *windows) aggregate(e *tree.Expr) resultColumn {
 		if s.begins[from] == partition {
 			r.begin()
 		}
-		for _, row := range s.order[from:to] {
-			r.add(row)
+		for place := from; place < to; place++ {
+			r.add(uint32(place))
 		}
 		v := r.result()
 		for range to - from {

@@ -17,6 +17,14 @@ func (f *Fragment) planWindows(statement *tree.Query) bool {
 	for _, o := range sortOrder(f.window) {
 		f.keys = append(f.keys, o.Expr)
 	}
+	// If SQLite knows that the result is in the order of the partitions, it groups without a sort.
+	for _, e := range f.window.Partition {
+		if e.Type != types.Text || f.written == statement {
+			break
+		}
+		f.shown, f.partitions = append(f.shown, e), f.partitions+1
+		f.addOutput(e.Type)
+	}
 	var c *copier
 	c = newCopier(f.Source, func(e *tree.Expr) *tree.Expr {
 		same := func(other *tree.Expr) bool { return equal(e, other) }

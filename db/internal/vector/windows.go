@@ -15,8 +15,7 @@ type windows struct {
 	inputs  []*cells
 	columns columns.Set
 	rows    int
-	// After the sort, a place is a position in order, and begins says what begins at each.
-	order  []uint32
+	// After the sort, a place is a row of the inputs, and begins says what begins at each.
 	begins []extent
 }
 
@@ -89,16 +88,17 @@ func (s *windows) result() Result {
 }
 
 func (s *windows) sort() {
-	w := s.w
+	w, before := s.w, s.w.used
 	var keys []sortKey
 	keepsTies := !w.Reorders
 	for _, o := range sortOrder(w.window) {
 		keys = append(keys, s.input(o.Expr).sortKey(o))
 		keepsTies = keepsTies && (!o.Descending || w.sorts(w.keys))
 	}
-	s.order, s.begins = w.sorted(keys, s.rows), grown[extent](w, nil, s.rows+1)
+	order := w.sorted(keys, s.rows)
+	s.begins = grown[extent](w, nil, s.rows+1)
 	for place := 1; place < s.rows; place++ {
-		switch k := firstDifference(keys, s.order[place-1], s.order[place]); {
+		switch k := firstDifference(keys, order[place-1], order[place]); {
 		case k < len(w.window.Partition):
 			s.begins[place] = partition
 		case k < len(keys):
@@ -108,6 +108,12 @@ func (s *windows) sort() {
 		}
 	}
 	s.begins[0], s.begins[s.rows] = partition, partition
+	// The keys are garbage now. In a tight loop, the reads of scattered rows overlap.
+	w.take(int(before - w.used))
+	spare := grown[int64](w, nil, s.rows)
+	for _, c := range s.inputs {
+		spare = c.reorder(order, spare)
+	}
 }
 
 // each calls f with the places [from, to) of every extent of a size.
@@ -137,7 +143,7 @@ func (s *windows) compute(e *tree.Expr) resultColumn {
 	switch {
 	case e.Window == nil:
 		c := s.input(e)
-		return func(place int) types.Value { return c.value(s.order[place]) }
+		return func(place int) types.Value { return c.value(uint32(place)) }
 	case e.Aggregate != nil:
 		return s.aggregate(e)
 	case len(e.Args) == 0:
@@ -188,7 +194,7 @@ func (s *windows) otherRows(e *tree.Expr) resultColumn {
 	s.each(size, func(from, to int) {
 		for place := from; place < to; place++ {
 			if at := other(place, from, to); at >= from && at < to {
-				rows[place] = s.order[at] + 1
+				rows[place] = uint32(at) + 1
 			}
 		}
 	})

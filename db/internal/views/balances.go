@@ -2,6 +2,7 @@ package views
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"sort"
 
@@ -24,7 +25,11 @@ func (v *View) Balances(scan books.BalanceScan) (sql.Cursor[books.Balance], erro
 		return nil, err
 	}
 	c := &datedBalances{v: v, held: v.buffer(), used: true}
-	if c.shifts, err = v.shifts(&scan, cut, shiftIndexBytesMax, &c.held); err != nil {
+	c.shifts, err = v.shiftsByAccount(&scan, cut)
+	if errors.Is(err, errTooMany) {
+		c.shifts, err = v.shifts(&scan, cut, shiftIndexBytesMax, &c.held)
+	}
+	if err != nil {
 		c.held.Release()
 		return nil, err
 	}

@@ -29,7 +29,7 @@ func (v *View) blockJournal(b *blockRows, q *lookup) sql.Cursor[books.Entry] {
 	c := &blockCursor[books.Entry]{
 		cursor[books.Entry]{ctx: v.ctx, next: e.nextEntry, end: b.close},
 		b,
-		1<<columns.LogIndex | 1<<columns.Entry,
+		1<<columns.LogIndex | 1<<columns.Entry | when(q.Reference != "", columns.Reference),
 	}
 	if q.OnlyTags {
 		c.next, c.always = e.nextTagged, c.always|1<<columns.TagKey
@@ -50,6 +50,9 @@ func (e *blockEntries) start(i int) {
 
 func (e *blockEntries) nextEntry() (*books.Entry, error) {
 	i, err := e.next()
+	for i >= 0 && e.q.Reference != "" && string(e.bytes(columns.Reference, i)) != e.q.Reference {
+		i, err = e.next()
+	}
 	if i < 0 {
 		return nil, err
 	}

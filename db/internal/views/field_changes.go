@@ -20,14 +20,25 @@ import (
 // The store has an account only as it was between commands. A group can lift a floor, pay and put
 // the floor back, so the states within a command are computed from its statements.
 func (v *View) FieldChanges(r sql.Range, name string) (sql.Cursor[books.FieldChange], error) {
-	if name != "" {
-		a, found, err := v.accountOf(name)
-		if r.From = max(r.From, a.Created); err != nil || !found || r.From >= r.To {
-			return rowsOf[books.FieldChange](v, nil, err)
-		}
+	return v.fieldChanges(r, name, nil)
+}
+
+func (v *View) fieldChanges(
+	r sql.Range, name string, scope func(string) bool,
+) (sql.Cursor[books.FieldChange], error) {
+	c := &fieldChanges{v: v, only: name, scope: scope, created: map[string]juno.Index{}}
+	if name == "" {
+		return rowsOfRange(v, r, depthOps, c.ofEntry), nil
 	}
-	c := &fieldChanges{v: v, only: name, created: map[string]juno.Index{}}
-	return rowsOfRange(v, r, depthOps, c.ofEntry), nil
+	a, found, err := v.accountOf(name)
+	if r.From = max(r.From, a.Created); err != nil || !found || r.From >= r.To {
+		return rowsOf[books.FieldChange](v, nil, err)
+	}
+	entries, err := v.alteringEntries(r, name, a.Created)
+	if err != nil {
+		return nil, err
+	}
+	return rowsOfEntries(v, &spanScan{v: v, r: r, rest: entries}, r.Descending, c.ofEntry), nil
 }
 
 // FieldChanges returns those of the accounts in the scope. Steps count only these, because gaps
@@ -38,8 +49,8 @@ func (l *limitedView) FieldChanges(
 	if l.outside(name) {
 		return noRows[books.FieldChange](l)
 	}
-	c := &fieldChanges{v: l.v, only: name, scope: l.scope.Covers, created: map[string]juno.Index{}}
-	return filtered(l, sql.Cursor[books.FieldChange](rowsOfRange(l.v, r, depthOps, c.ofEntry)), nil,
+	all, err := l.v.fieldChanges(r, name, l.scope.Covers)
+	return filtered(l, all, err,
 		func(r *books.FieldChange) (books.FieldChange, bool) {
 			return books.FieldChange{
 				Account: r.Account, Field: r.Field, Old: r.Old, New: r.New,

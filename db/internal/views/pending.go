@@ -11,6 +11,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/command/journal"
 	sqlquery "juno/internal/query"
 	"juno/internal/sys/budget"
 )
@@ -122,8 +123,16 @@ func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	p.next.earlyTags.Store(l.earlyTags.Load())
 	p.next.features.held.Store(l.features.held.Load())
 	p.next.features.annotations.Store(l.features.annotations.Load())
+	if known := l.altered.Load(); known != nil && known.through <= p.log.head {
+		p.next.altered.Store(known)
+	}
+	p.next.ownHolds = &uncommittedHolds{before: l, at: p.log.head}
 	for i := range p.overlay.Records {
-		p.next.features.note(p.overlay.Records[i].Key)
+		key := p.overlay.Records[i].Key
+		p.next.features.note(key)
+		if name, ok := bytes.CutPrefix(key, []byte(journal.PendingPrefix)); ok {
+			p.next.ownHolds.keys = append(p.next.ownHolds.keys, string(name))
+		}
 	}
 	elements := len(p.overlay.Records)
 	for _, block := range slices.Compact(p.annotated) {

@@ -21,14 +21,19 @@ func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending]
 		return nil, err
 	}
 	w := v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)
+	advance, err := v.pendingSteps(w, &scan)
+	if err != nil {
+		w.Close()
+		return nil, err
+	}
 	var row books.Pending
 	next := func() (*books.Pending, error) {
-		if more, err := w.advance(); !more {
+		if more, err := advance(); !more {
 			return nil, err
 		}
-		p, err := journal.ParsePending(w.Value)
+		p, err := v.parsePending(w)
 		if err != nil {
-			return nil, v.l.store.Damaged(fmt.Errorf("element %.80q: %w", w.Key, err))
+			return nil, err
 		}
 		row = books.Pending{Pending: p, Rules: rules}
 		row.Reference, row.Actor, _ = strings.Cut(string(w.rest()), "\x00")
@@ -38,6 +43,14 @@ func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending]
 		return &row, err
 	}
 	return &cursor[books.Pending]{ctx: v.ctx, next: next, end: w.Close}, nil
+}
+
+func (v *View) parsePending(w *keyWalk) (journal.Pending, error) {
+	p, err := journal.ParsePending(w.Value)
+	if err != nil {
+		err = v.l.store.Damaged(fmt.Errorf("element %.80q: %w", w.Key, err))
+	}
+	return p, err
 }
 
 // pendingEntry returns a pending entry as it was right after the entry at an index.

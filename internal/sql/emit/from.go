@@ -100,7 +100,6 @@ func (w *writer) table(s *tree.Source) string {
 }
 
 func (w *writer) join(j *tree.Join, nullable bool) string {
-	j = mirrored(j)
 	keepsRight := j.Kind == "RIGHT" || j.Kind == "FULL"
 	left := w.from(j.Left, nullable || keepsRight)
 	nullable = nullable || j.Kind == "LEFT" || j.Kind == "FULL"
@@ -124,22 +123,6 @@ func (w *writer) join(j *tree.Join, nullable bool) string {
 		text += " ON " + w.expr(j.On)
 	}
 	return text
-}
-
-// mirrored moves the rows of a client's file to the left of a right or full join with a table.
-// SQLite builds no index on the right side of such a join, whereas the table has its own.
-func mirrored(j *tree.Join) *tree.Join {
-	kind := map[string]string{"RIGHT": "LEFT", "FULL": "FULL"}[j.Kind]
-	if kind == "" || j.Left.Table == nil || len(j.Left.Args) > 0 || j.Left.AsOf != nil {
-		return j
-	}
-	for s := j.Right; s != nil && s.CTE != nil && !s.CTE.Recursive && s.CTE.Query.Select != nil; {
-		if s.CTE.Materialized && readsOnlyCall(s.CTE.Query) {
-			return &tree.Join{Kind: kind, Left: j.Right, Right: j.Left, On: j.On}
-		}
-		s = s.CTE.Query.Select.From
-	}
-	return j
 }
 
 // associates reports whether a join of a join means the same without parentheses.

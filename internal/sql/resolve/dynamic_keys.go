@@ -155,6 +155,14 @@ func (r *resolver) equating() keyWrapper {
 	}
 }
 
+// SortKeyOf returns the value that an expression returns after watching its order, or nil.
+func SortKeyOf(e *tree.Expr) *tree.Expr {
+	if !isCallOf(e, sortKeyName) {
+		return nil
+	}
+	return e.Args[0]
+}
+
 func (r *resolver) ordering() keyWrapper { return r.keyWrapper(sortKeyName, sortKey) }
 
 func (r *resolver) keyWrapper(name string, f types.Scalar) keyWrapper {

@@ -11,11 +11,20 @@ import (
 	"juno"
 	"juno/db/state"
 	"juno/internal/command/journal"
+	"juno/internal/query/eager"
 	"juno/internal/test/testenv"
 )
 
 func TestWholeProduct(t *testing.T) {
 	Check(t, testenv.Juno(t), nil, testenv.Size(t, 3, 24))
+}
+
+// Scripts are too short to fill a column block of the usual size. The setting is the process's, so
+// this test is not parallel.
+func TestWholeProductOverBlocks(t *testing.T) {
+	eager.On.Store(true)
+	t.Cleanup(func() { eager.On.Store(false) })
+	Check(t, testenv.Juno(t), nil, testenv.Size(t, 1, 8))
 }
 
 // longScript has enough steps to use every generator.

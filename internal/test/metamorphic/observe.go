@@ -241,5 +241,9 @@ func (w *world) observeLimited() observation {
 			o[text] = rows
 		}
 	}
+	for _, text := range columnQueries {
+		rows, _, err := w.query(w.nodes[0], juno.Query{Text: limitedPrefix + text})
+		o[text] = append(rows, fmt.Sprint(err))
+	}
 	return o
 }

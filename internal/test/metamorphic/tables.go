@@ -217,5 +217,6 @@ func (w *world) transactionQueries() []string {
 	if w.shortened || w.nodes == nil {
 		return []string{balancesQuery}
 	}
-	return drawQueries(w.rand, w.sources(perGrouping), perGrouping, w.rand.IntN(5))
+	drawn := drawQueries(w.rand, w.sources(perGrouping), perGrouping, w.rand.IntN(5))
+	return append(drawn, oneOf(w.rand, columnQueries...))
 }

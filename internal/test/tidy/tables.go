@@ -121,9 +121,11 @@ var arrows = map[string]string{
 	"db/internal/history":    ".",
 	"db/internal/references": ". internal/storage/stored vfs",
 	"db/internal/columns": ". internal/sys/budget internal/command/effects " +
-		"internal/command/journal internal/storage/stored vfs",
+		"internal/command/journal internal/storage/stored vfs internal/query/eager",
+	"internal/query/eager": "",
 	"db/internal/vector": ". db/internal/columns internal/sys/budget internal/command/journal " +
-		"internal/sql/emit internal/sql/numbers internal/sql/tree internal/sql/types",
+		"internal/sql/emit internal/sql/numbers internal/sql/tree internal/sql/types " +
+		"internal/query/eager",
 	"db/sql": ". db/internal/books db/internal/columns db/internal/vector internal/sys/budget " +
 		"internal/sql/heap internal/books/imports internal/command/journal internal/sys/optional " +
 		"internal/query internal/sql/builtin internal/sql/emit internal/sql/parse " +
@@ -366,7 +368,7 @@ var testArrows = map[string]string{
 	// They are tested with the whole list of signatures.
 	"internal/sql/emit":   "internal/sql/builtin",
 	"internal/sql/native": "internal/sql/builtin",
-	"internal/bench/audit": ". datadir embedded internal/test/pgserver internal/query " +
+	"internal/bench/audit": ". datadir embedded internal/test/pgserver " +
 		"internal/bench/stats internal/sys/launch internal/sys/ports",
 	// Its remote backend reads from a real node.
 	"internal/serve/backend": "server",

@@ -1,0 +1,77 @@
+package views
+
+import (
+	"cmp"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/command/journal"
+)
+
+// entriesPerPosting is how many entries are summed by column in the time of one look-up.
+const entriesPerPosting = 512
+
+// shiftsByAccount is shifts for a few accounts whose whole histories are short and retained. For
+// any other scan it returns errTooMany.
+func (v *View) shiftsByAccount(scan *books.BalanceScan, cut juno.Index) ([]correction, error) {
+	if scan.From == "" || scan.To == "" || v.l.FirstEntry() > 1 || v.fromLog {
+		return nil, errTooMany
+	}
+	accounts, err := v.fewAccounts(scan.Keys)
+	if err != nil {
+		return nil, err
+	}
+	r := sql.Range{From: 1, To: v.at + 1}
+	found, err := v.byAccounts(accounts, r, min(int(v.at)/entriesPerPosting, 1024)+4*PointCost)
+	if err != nil {
+		return nil, err
+	}
+	entries := &spanScan{v: v, r: r, rest: found.normalize()}
+	defer entries.close()
+	var all []correction
+	for {
+		e, err := entries.next()
+		if e == nil || err != nil {
+			return all, err
+		}
+		if all, err = mergeCorrections(appendShiftsOf(all, e, scan, cut)); err != nil {
+			return nil, err
+		}
+	}
+}
+
+func appendShiftsOf(
+	all []correction, e *decoded, scan *books.BalanceScan, cut juno.Index,
+) []correction {
+	counted := e.Index <= cut
+	for i := range e.moves {
+		if counted != (cmp.Or(e.moves[i].Date, journal.DateOf(e.Time)) > scan.Date) {
+			continue
+		}
+		for p := range e.moves[i].Postings() {
+			amount := p.Change()
+			if counted {
+				amount = amount.Neg()
+			}
+			if scan.Covers(p.Account) {
+				all = append(all, correction{balanceOf{p.Account, p.Currency}, amount})
+			}
+		}
+	}
+	return all
+}
+
+// fewAccounts returns the accounts of a range, or errTooMany.
+func (v *View) fewAccounts(names books.Keys) (all []string, _ error) {
+	w := v.walkKeys([]byte{byte(state.KindAccount)}, names, v.at)
+	defer w.Close()
+	for len(all) <= 2*PointCost {
+		if more, err := w.advance(); !more {
+			return all, err
+		}
+		all = append(all, string(w.rest()))
+	}
+	return nil, errTooMany
+}

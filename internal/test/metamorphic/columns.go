@@ -1,0 +1,15 @@
+package metamorphic
+
+// columnQueries use each access path that large ledgers have: groups, windows, first rows, lookups
+// by account and stored sides of joins.
+var columnQueries = []string{
+	"SELECT account, currency, side, sum(amount), max(memo) FROM postings GROUP BY 1, 2, 3",
+	"SELECT source, target, count(DISTINCT memo) FROM transfers GROUP BY 1, 2",
+	"SELECT account, currency, sum(amount) OVER (PARTITION BY account, currency ORDER BY amount) " +
+		"FROM postings",
+	"SELECT memo, account FROM postings ORDER BY memo DESC, account LIMIT 4",
+	"SELECT reference FROM journal WHERE reference > 'a' ORDER BY reference LIMIT 3",
+	"SELECT reference, amount FROM pending_postings WHERE account = 'bob' AND state = 'pending'",
+	"SELECT a.name, p.n FROM accounts a FULL JOIN " +
+		"(SELECT account, count(memo) AS n FROM postings GROUP BY 1) p ON p.account = a.name",
+}
