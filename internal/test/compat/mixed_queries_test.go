@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"juno"
@@ -14,8 +15,7 @@ import (
 
 var mixedQueries = flag.Int("mixed-queries", 14, "generated queries for a mixed cluster")
 
-// A receipt needs two signatures. So once only one node of each version runs, every receipt shows
-// that both return the same rows in the same order.
+// A receipt needs only two signatures, so the rows of both versions are also compared directly.
 func TestMixedClusterSignsAuditQueries(t *testing.T) {
 	t.Parallel()
 	old, now := release("64830f6").program(t), current(t)
@@ -31,19 +31,27 @@ func TestMixedClusterSignsAuditQueries(t *testing.T) {
 		t.Fatal(err)
 	}
 	everyday, _ := books.Everyday()
-	sign := func(queries []audit.Query, flags ...string) {
-		for _, q := range queries {
-			if q.Shape == audit.Limited {
-				q.Text = fmt.Sprintf("SET STATEMENT scope = '%q' FOR %s", audit.Scope, q.Text)
-			}
-			receipt := filepath.Join(t.TempDir(), "receipt.json")
-			now.run(t, slices.Concat([]string{
-				"receipt", "-o", receipt, "--dialect", juno.DialectPostgres, "--query", q.Text,
-			}, c.as("bank"), flags)...)
-			old.run(t, "verify", receipt)
+	shell := []string{"shell", "--dialect", juno.DialectPostgres, "--format", "csv"}
+	for _, q := range append(everyday, books.Queries(1, *mixedQueries)...) {
+		if q.Shape == audit.Limited {
+			q.Text = fmt.Sprintf("SET STATEMENT scope = '%q' FOR %s", audit.Scope, q.Text)
+		}
+		receipt := filepath.Join(t.TempDir(), "receipt.json")
+		now.run(t, slices.Concat([]string{
+			"receipt", "-o", receipt, "--dialect", juno.DialectPostgres, "--query", q.Text,
+		}, c.as("bank"))...)
+		old.run(t, "verify", receipt)
+		if q.Shape == audit.Transaction {
+			now.run(t, slices.Concat(shell[:3], c.as("bank"),
+				[]string{"-c", "BEGIN; " + audit.Write + "; " + q.Text + "; ROLLBACK;"})...)
+		}
+		shell = append(shell, "-c", q.Text)
+	}
+	c.stop(t, 1, 2, 3, 4)
+	want := strings.Split(old.run(t, append(shell, c.node(1))...), "\n")
+	for i, got := range strings.Split(now.run(t, append(shell, c.node(3))...), "\n") {
+		if line := want[min(i, len(want)-1)]; got != line {
+			t.Fatalf("line %d is %q, want %q", i+1, got, line)
 		}
 	}
-	sign(everyday)
-	c.stop(t, 2, 4)
-	sign(append(everyday, books.Queries(1, *mixedQueries)...), "--at", "5000")
 }
