@@ -161,14 +161,17 @@ func (c *datedStatement) lost() (rows []datedRow, err error) {
 func (c *datedStatement) eachPosting(r Range, from, to string, use func(*PostingRow) error) error {
 	scan := PostingScan{Range: r, NoBalance: true, DateFrom: from, DateTo: to}
 	accounts := c.accounts
+	read := columns.All &^ (1<<columns.TransferOp | 1<<columns.Actor | 1<<columns.CommittedAt)
+	if c.omits(needDetails) {
+		read &^= 1<<columns.Reference | 1<<columns.Memo
+	}
 	if len(accounts) > accountScansMax {
 		accounts = []string{""}
 	}
 	for _, scan.Account = range accounts {
 		postings, err := c.view.Postings(scan)
 		if blocks, ok := postings.(columns.Cursor); ok {
-			blocks.Narrow(columns.All&^(1<<columns.TransferOp|1<<columns.Actor|
-				1<<columns.CommittedAt), nil)
+			blocks.Narrow(read, nil)
 		}
 		err = forEach(postings, err, func(p *PostingRow) error {
 			if !c.covers(p.Account) {

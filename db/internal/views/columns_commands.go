@@ -99,9 +99,12 @@ type commandReader struct {
 	*commandScan
 	stored columns.Reader
 	log    rangeScan
-	batch  columns.Batch
-	rows   []sql.CommandRow
-	held   budget.Buffer
+	// ahead are decoded entries of the block, which ends at end. The last gap ended at gap.
+	ahead    []decoded
+	gap, end juno.Index
+	batch    columns.Batch
+	rows     []sql.CommandRow
+	held     budget.Buffer
 }
 
 // commandBytes is the memory of a row of a batch.
@@ -119,7 +122,7 @@ func (r *commandReader) Read(block int, _ columns.Set) (_ *columns.Batch, err er
 		out.Codes[c] = out.Codes[c][:0]
 	}
 	out.Texts[columns.ErrorCode].Reset()
-	out.Rows = 0
+	out.Rows, r.ahead, r.gap, r.end = 0, nil, 0, of.to
 	b := &columns.Batch{}
 	if of.journal >= 0 {
 		b, err = r.stored.Read(of.journal,
@@ -155,12 +158,32 @@ func (r *commandReader) client(name string) (uint32, error) {
 	return code, nil
 }
 
+// gapDistanceMax is how many entries are read in the time that it takes to begin a read.
+const gapDistanceMax = 32
+
+// entry returns an entry of a gap that ends at to. Where gaps are close, it reads across them.
+func (r *commandReader) entry(index, to juno.Index) (_ *decoded, err error) {
+	if len(r.ahead) == 0 || index > r.ahead[len(r.ahead)-1].Index {
+		if index < r.gap+gapDistanceMax {
+			to = r.end
+		}
+		r.log.From, r.log.To, r.log.size, r.log.decoder.spare = index, to, stretchEntries, r.ahead
+		if r.ahead, err = r.log.load(); err != nil {
+			return nil, err
+		}
+	}
+	return &r.ahead[index-r.ahead[0].Index], nil
+}
+
 // readLog adds the commands among the entries [from, to).
 func (r *commandReader) readLog(from, to juno.Index) error {
-	r.log.From, r.log.To, r.log.size = from, to, stretchEntries
-	for {
-		e, err := r.log.next()
-		if e == nil || err != nil {
+	for index := from; ; index++ {
+		if index >= to {
+			r.gap = to
+			return nil
+		}
+		e, err := r.entry(index, to)
+		if err != nil {
 			return err
 		}
 		r.rows, _ = commandRows(r.rows[:0], e)

@@ -2,6 +2,7 @@ package views
 
 import (
 	"errors"
+	"sync/atomic"
 
 	"juno"
 	"juno/db/internal/columns"
@@ -28,40 +29,46 @@ func (l *limitedView) Columns(table columns.Table, from, to juno.Index) (columns
 	return scan.(*scopedScan).redacted(), nil
 }
 
-// maskedNames is the part of a dictionary that a reader sees, with codes of its own. The code 0
-// stands for all other names, and its text is empty.
+// maskedNames is the part of a dictionary that a reader sees. Its codes are one more than the
+// stored ones. The code 0 stands for all other names, and its text is empty.
 type maskedNames struct {
-	all    columns.Dictionary
-	shown  []uint32 // by the code in all
-	stored []uint32 // the codes in all, from the code 1 on
+	all  columns.Dictionary
+	sees func(string) bool
+	// known has one more than the code for each stored one that was met, since a page meets few.
+	known []atomic.Uint32
 }
 
 func maskNames(all columns.Dictionary, sees func(string) bool) *maskedNames {
-	d := &maskedNames{all: all, shown: make([]uint32, all.Len())}
-	for code := range uint32(len(d.shown)) {
-		if sees(all.Text(code)) {
-			d.stored = append(d.stored, code)
-			d.shown[code] = uint32(len(d.stored))
-		}
+	return &maskedNames{all, sees, make([]atomic.Uint32, all.Len())}
+}
+
+// shown returns the code that stands for a stored one.
+func (d *maskedNames) shown(stored uint32) (code uint32) {
+	if known := d.known[stored].Load(); known != 0 {
+		return known - 1
 	}
-	return d
+	if d.sees(d.all.Text(stored)) {
+		code = stored + 1
+	}
+	d.known[stored].Store(code + 1)
+	return code
 }
 
 // Len implements columns.Dictionary.
-func (d *maskedNames) Len() int { return 1 + len(d.stored) }
+func (d *maskedNames) Len() int { return 1 + len(d.known) }
 
 // Text implements columns.Dictionary.
 func (d *maskedNames) Text(code uint32) string {
-	if code == 0 {
+	if code == 0 || d.shown(code-1) == 0 {
 		return ""
 	}
-	return d.all.Text(d.stored[code-1])
+	return d.all.Text(code - 1)
 }
 
 // Code implements columns.Dictionary.
 func (d *maskedNames) Code(text string) (uint32, bool) {
-	if code, ok := d.all.Code(text); ok && d.shown[code] != 0 {
-		return d.shown[code], true
+	if code, ok := d.all.Code(text); ok && d.shown(code) != 0 {
+		return code + 1, true
 	}
 	return 0, text == ""
 }
@@ -69,15 +76,16 @@ func (d *maskedNames) Code(text string) (uint32, bool) {
 // recode appends the codes that stand for stored ones.
 func (d *maskedNames) recode(out, stored []uint32) []uint32 {
 	for _, code := range stored {
-		out = append(out, d.shown[code])
+		out = append(out, d.shown(code))
 	}
 	return out
 }
 
 // rows appends the rows whose stored code is that of a name that the reader sees.
 func (d *maskedNames) rows(out, stored []uint32) []uint32 {
+	const hidden = 1
 	for row, code := range stored {
-		if d.shown[code] != 0 {
+		if d.known[code].Load() != hidden && d.shown(code) != 0 {
 			out = append(out, uint32(row))
 		}
 	}

@@ -33,7 +33,7 @@ func (l *limitedView) newScopedScan(
 		return nil, err
 	}
 	accounts := s.postings.Dictionary(columns.Account)
-	if s.held.Resize(8*int64(accounts.Len())) != nil {
+	if s.held.Resize(4*int64(accounts.Len())) != nil {
 		s.Close()
 		return nil, nil
 	}
