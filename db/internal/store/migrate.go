@@ -59,7 +59,8 @@ func (s *Store) OpenParts(o *PartOptions, held *Identity, point *Point) (err err
 	p := &pages{s: s, stopped: o.Stopped}
 	converted, err := history.Exists(p, base)
 	old := [][]byte{
-		{byte(state.KindBalance)}, {SpaceBucket},
+		{byte(state.KindBalance)},
+		{SpaceBucket},
 		fileSets[References].prefix, fileSets[Pending].prefix,
 	}
 	migrating := !converted || slices.ContainsFunc(old, s.Holds)
