@@ -25,6 +25,8 @@ var importVerb = cli.Verb{
 	Help: `  juno import books statement.csv --account assets:bank --create --dry-run
   juno import books statement.csv --rules bank.rules
   juno import --connect cluster journal.xlsx --create --currency USD
+  juno import books statement.csv --rules bank.rules --plan plan.csv
+  juno import books statement.csv --rules bank.rules --strict --decisions plan.csv
   juno import books --undo 3f9a1c07
 
 FILE is a table (CSV, TSV, xlsx), a bank's statement (OFX, QFX, camt, MT940, MT942, QIF), or
@@ -36,8 +38,10 @@ Several files, or a zip archive of them, are one import; a row that two of them 
 The whole file is checked against the ledger first; if any entry fails, nothing is written. It is
 then applied as one atomic batch, or in atomic parts if it is past the limit of one. Each entry has
 a reference, so importing a file again, an overlapping download, or after a crash adds exactly what
-is missing. A statement's rows are matched with entries that the books already have, and its
-balances are compared with theirs. The table imports lists the ids that --undo takes.
+is missing. A statement's rows are matched with the open items of the books, and its balance is
+compared with their cleared balance. A row that may be a duplicate is posted and reported, or
+refused under --strict; decide it with --plan and --decisions. The table imports lists the ids that
+--undo takes.
 docs/IMPORT.md describes columns, rules files, references and limits, and docs/RECONCILIATION.md
 matching and what --strict refuses.
 `,
@@ -78,16 +82,17 @@ var importSwitches = [][2]string{
 	{"round-costs", "round an amount that a journal leaves out beside a cost"},
 	{"skip-virtual", "leave out a journal's virtual postings in parentheses"},
 	{"post-opening", "post a statement's opening balance"},
-	{"strict", "refuse a differing balance, an ignored amount, and some possible duplicates"},
+	{"strict", "refuse a differing balance, an ignored amount, and undecided possible duplicates"},
 	{"recategorize", "move known rows to the accounts that the rules give now"},
 	{"repost", "post rows again whose entries were reversed by hand"},
 }
 
 // importCall are the flags of one call.
 type importCall struct {
-	connect, rules string
-	given          [][2]string // names and values
-	files          []string
+	connect, rules  string
+	plan, decisions string
+	given           [][2]string // names and values
+	files           []string
 }
 
 // keep returns the function that takes the value of a flag.
@@ -106,6 +111,7 @@ func (i *importCall) declare(set *flag.FlagSet) {
 	set.StringVar(&i.connect, "connect", "", "use the cluster of this client `directory`")
 	set.StringVar(&i.rules, "rules", "", "read options and patterns from this `file`; flags "+
 		"take precedence")
+	set.StringVar(&i.decisions, "decisions", "", "apply the verdicts in this edited plan `file`")
 	for _, f := range importOptions {
 		set.Func(f[0], f[1], i.keep(f[0]))
 	}
@@ -118,6 +124,8 @@ func setupImportFile(set *flag.FlagSet) cli.Action {
 	for _, f := range importSwitches {
 		set.BoolFunc(f[0], f[1], i.keep(f[0]))
 	}
+	set.StringVar(&i.plan, "plan", "", "write the verdict on each row to this CSV `file`, and "+
+		"change nothing")
 	undo := set.String("undo", "", "reverse the import with this `id`, instead of reading a FILE")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		word := "FILE"
@@ -128,6 +136,8 @@ func setupImportFile(set *flag.FlagSet) cli.Action {
 		switch {
 		case err != nil:
 			return err
+		case *undo != "" && i.plan+i.decisions != "":
+			return cli.Usagef("--undo takes neither --plan nor --decisions")
 		case *undo != "":
 			return i.undo(ctx, c, path, *undo)
 		}
@@ -141,6 +151,10 @@ func (i *importCall) options() (o importer.Options, err error) {
 	}
 	for _, f := range i.given {
 		err = errors.Join(err, o.Set(f[0], f[1]))
+	}
+	o.DryRun = o.DryRun || i.plan != ""
+	if err == nil && i.decisions != "" {
+		o.Decisions, err = readDecisions(i.decisions)
 	}
 	return o, err
 }
@@ -223,6 +237,9 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 		return err
 	}
 	defer func() { err = errors.Join(err, closeLedger()) }()
+	if i.plan != "" {
+		return i.writePlan(ctx, c, ledger, file, client, o)
+	}
 	phase := startPhase(c, "checking rows")
 	plan, err := importer.Check(ctx, ledger, file, client, o, phase.report)
 	if phase.stop(); o.DryRun {
@@ -253,7 +270,7 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 		fmt.Fprintf(c.Out, "import id: %s\n", id)
 	}
 	fmt.Fprintf(c.Out, "%s: %d added, %d known, %d skipped; created %s and %s\n", name,
-		result.Added, plan.Known+result.Replayed, file.Skipped,
+		result.Added, plan.Known-plan.Skipped+result.Replayed, file.Skipped+plan.Skipped,
 		counted(len(plan.Accounts), "account", "accounts"),
 		counted(len(plan.Currencies), "currency", "currencies"))
 	return nil
@@ -355,7 +372,7 @@ func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun boo
 		}
 	}
 	fmt.Fprintf(w, "dry run: %d to add, %d known, %d skipped; %s and %s to create; nothing was "+
-		"written\n", plan.Entries-plan.Known, plan.Known, file.Skipped,
+		"written\n", plan.Entries-plan.Known, plan.Known-plan.Skipped, file.Skipped+plan.Skipped,
 		counted(len(plan.Accounts), "account", "accounts"),
 		counted(len(plan.Currencies), "currency", "currencies"))
 }

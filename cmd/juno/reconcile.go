@@ -21,7 +21,8 @@ var reconcileVerb = cli.Verb{
 
 Reads and matches FILE as juno import does, and writes nothing. Prints the balance at the bank and
 in the books, the rows that are only at the bank, and the postings that are only in the books. The
-exit code is 0 if these explain the difference, and 1 if not, or if the file has no balance.
+exit code is 0 if these explain the difference. It is 1 if they do not, if a payment may be booked
+twice, or if neither the file nor --balance gives the balance.
 `,
 	Args: "[DIR] FILE...",
 	Setup: func(set *flag.FlagSet) cli.Action {
@@ -59,7 +60,7 @@ func (i *importCall) reconcile(ctx context.Context, c cli.Console, words []strin
 	return err
 }
 
-// printReconciliation reports whether the open items explain the difference.
+// printReconciliation reports whether the account is reconciled.
 func printReconciliation(w io.Writer, r *importer.Reconciliation) bool {
 	money := func(a juno.Amount) string { return bookfile.Money(a, r.Currency) }
 	const balance = "%-12s %16s"
@@ -76,22 +77,17 @@ func printReconciliation(w io.Writer, r *importer.Reconciliation) bool {
 			if item.Memo != "" {
 				item.Name += ": " + item.Memo
 			}
-			if item.Twin > 0 {
-				item.Name += fmt.Sprintf("; booked twice if it is line %d", item.Twin)
+			if item.Doubt != "" {
+				item.Name += "; " + item.Doubt
 			}
 			fmt.Fprintf(w, balance+"  %s\n", "  "+item.Date.String(),
 				money(item.Amount), printable(item.Name))
 		}
 	}
-	switch {
-	case r.Bank == nil:
-		fmt.Fprintln(w, "not reconciled: the file has no balance")
-	case r.Unexplained.Sign() != 0:
-		fmt.Fprintf(w, "not reconciled: %s are unexplained; %s\n", money(r.Unexplained.Abs()),
-			r.Cause)
-	default:
-		fmt.Fprintln(w, "reconciled")
-		return true
+	if r.Objection != "" {
+		fmt.Fprintf(w, "not reconciled: %s\n", printable(r.Objection))
+		return false
 	}
-	return false
+	fmt.Fprintln(w, "reconciled")
+	return true
 }

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 )
 
 // A balance assignment, such as "assets:cash  = 80 USD", gets its amount from the journal alone. If
@@ -29,7 +30,7 @@ type assignedChange struct {
 
 func (b assignedBalance) has(account, currency string) bool {
 	return currency == b.currency &&
-		(account == b.account || b.inclusive && covers(b.account, account))
+		(account == b.account || b.inclusive && imports.Covers(b.account, account))
 }
 
 // checkAssignments refuses a balance assignment that the books contradict.

@@ -82,7 +82,7 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 		return nil
 	}
 	result := &outcomes[culprit].Result
-	if result.Code != juno.CodeBatch || len(c.texts) == 1 {
+	if result.Code != juno.CodeBatch || len(c.texts) <= 1 {
 		return sent.refused(culprit, result)
 	}
 	// Only the ledger knows the gas and the memory that a batch takes.

@@ -3,13 +3,14 @@ package importer
 import (
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
+
+// The bank's balance is the cleared balance, and the book balance is that plus the open items.
 
 // Comparison says whether the books, once the import is applied, agree with a balance of the file.
 type Comparison struct {
@@ -17,107 +18,170 @@ type Comparison struct {
 	Text    string
 }
 
-// gap is what the books have more than the bank, from the end of a day on.
-type gap struct {
-	day    journal.Date
-	amount juno.Amount
+const (
+	lateBalanceNote = "the file's balance differs from the books, but may include later rows, so " +
+		"it is not compared; if it includes none, give it with --balance"
+	assumedNote = "the opening balance was derived from it, so it confirms nothing: the next " +
+		"statement will"
+)
+
+// settleEarlier decides which entries the statements before the file have cleared.
+func (c *checker) settleEarlier(g *register) {
+	before := g.from
+	for _, s := range g.book.Statements {
+		if c.chained[s.Index] == precedes {
+			before = max(before, addDays(s.Through, 1))
+		}
+	}
+	g.book.Settle(before)
 }
 
-// settledBefore returns what is settled on the days before the file.
-func (g *register) settledBefore() (sum juno.Amount) {
-	for day, amount := range g.settled {
-		if day < g.first {
-			sum = plus(sum, amount)
+// explain is imports.Book.Explain. A late balance may include rows that a later file will bring, so
+// it clears no open item.
+func (g *register) explain(excess juno.Amount, through ...journal.Date) juno.Amount {
+	if g.balance.Late {
+		through = nil
+	}
+	return g.book.Explain(excess, through...)
+}
+
+// settleOpening finds the entries that the file's opening balance includes. No row can be one.
+func (c *checker) settleOpening(g *register) {
+	c.settleEarlier(g)
+	before := addDays(g.from, -1)
+	excess := g.book.ClearedOn(before)
+	var sameDay []*item // a download can begin within a day
+	for _, it := range g.items {
+		it.apart = it.stated() && c.chained[it.By] != 0
+		switch {
+		case !it.stated() || it.claimed || it.Day != g.from:
+		case !it.apart:
+			sameDay = append(sameDay, it)
+		case c.chained[it.By] == precedes:
+			excess = plus(excess, it.Amount)
+		}
+	}
+	if g.balance != nil {
+		excess = minus(excess, g.balance.Amount)
+		rest := plus(excess, sumOf(sameDay))
+		g.repeats = g.knownFirst.Sign() != 0 && plus(rest, g.knownFirst).Sign() == 0
+		if excess.Sign() != 0 && rest.Sign() == 0 {
+			excess = zero
+			for _, it := range sameDay {
+				it.apart = true
+			}
+		}
+		g.opened = g.explain(excess, before).Sign() == 0
+	}
+	for _, it := range g.items {
+		it.presumed = it.Status == imports.Presumed
+	}
+}
+
+// settle compares the cleared balance with the bank's, if all missing rows but some are posted.
+func (c *checker) settle(g *register, matches []*evidence) {
+	g.matches = matches
+	for _, it := range g.items {
+		it.Matched = it.claimed
+	}
+	posted := g.missing
+	for _, e := range matches {
+		posted -= len(e.rows)
+		for _, it := range e.entries {
+			it.Matched = true
+		}
+	}
+	c.settleEarlier(g)
+	if g.balance == nil {
+		return
+	}
+	excess, sameDay := minus(g.clearedOn(g.through), g.closing), zero
+	for _, it := range g.items {
+		switch {
+		case it.Day != g.through:
+		case it.isStray():
+			sameDay = plus(sameDay, it.Amount)
+		case it.apart && c.chained[it.By] == follows:
+			excess = minus(excess, it.Amount)
+		}
+	}
+	// A download can end within a day, whose other rows a later one has brought.
+	if posted == 0 && excess.Equal(sameDay) &&
+		(g.balance.Through == 0 || c.lastStatement().Interim) {
+		excess = zero
+	}
+	g.excess = g.explain(excess, addDays(g.from, -1), g.through)
+}
+
+// clearedOn returns the cleared balance at the end of a day of the statement, after the import.
+func (g *register) clearedOn(day journal.Date) juno.Amount {
+	sum, rowsThrough := g.book.ClearedOn(day), day
+	if day == g.through {
+		sum, rowsThrough = plus(sum, g.early), lastDate
+	}
+	sum = plus(sum, g.postedThrough(rowsThrough))
+	for _, it := range g.items {
+		if it.claimed && it.Status == imports.Open && it.Date <= rowsThrough {
+			sum = plus(sum, it.Amount)
+		}
+	}
+	for _, e := range g.matches {
+		for _, l := range e.rows {
+			if l.date <= rowsThrough && len(e.entries) > 0 {
+				sum = plus(sum, l.amount)
+			}
+		}
+		for _, it := range e.entries {
+			if it.stated() {
+				sum = minus(sum, it.ClearedOn(day))
+			}
 		}
 	}
 	return sum
 }
 
-// gaps returns the gap before the file, and each one that follows it through the last day. Missing
-// rows count as posted, and a paired entry counts as its row.
-func (g *register) gaps() []gap {
-	before := addDays(g.first, -1)
-	changes := map[journal.Date]juno.Amount{before: minus(g.start, *g.opening)}
-	add := func(day journal.Date, amount juno.Amount) {
-		if day = max(day, before); day <= g.last {
-			changes[day] = plus(changes[day], amount)
+// postedThrough returns the sum of the rows through a day that the import posts.
+func (g *register) postedThrough(day journal.Date) (sum juno.Amount) {
+	for date, amount := range g.missingSums {
+		if date <= day {
+			sum = plus(sum, amount)
 		}
 	}
-	for day, amount := range g.settled {
-		add(day, amount)
+	for _, e := range g.matches {
+		for _, l := range e.rows {
+			if l.date <= day {
+				sum = minus(sum, l.amount)
+			}
+		}
 	}
+	return sum
+}
+
+// openItems returns the entries through the statement's last day that the bank lacks by then, each
+// with the amount that is open.
+func (g *register) openItems() (all []*item) {
+	openOn := g.book.OpenOn(g.through)
 	for _, it := range g.items {
-		if it.line == nil {
-			add(it.day, it.amount)
+		if it.Date > g.through || it.Matched && it.Status != imports.Void &&
+			it.ClearedOn(g.through).Sign() == 0 {
+			continue
 		}
-	}
-	var all []gap
-	var sum juno.Amount
-	for _, day := range slices.Sorted(maps.Keys(changes)) {
-		sum = plus(sum, changes[day])
-		if day == before || changes[day].Sign() != 0 {
-			all = append(all, gap{day, sum})
+		if open := openOn(&it.Item); open.Sign() != 0 {
+			all = append(all, new(*it))
+			all[len(all)-1].Amount = open
 		}
 	}
 	return all
 }
 
-// statedOn returns the free entries that other statements have on a day, and their sum.
-func (g *register) statedOn(day journal.Date) (all []*item, sum juno.Amount) {
-	for _, it := range g.items {
-		if it.stated && !it.void && it.line == nil && it.day == day {
-			all, sum = append(all, it), plus(sum, it.amount)
-		}
-	}
-	return all, sum
-}
-
-// settleEdges explains what it can of the gaps at both ends of a file. A download can begin or end
-// within a day, and the bank may still lack an earlier entry, such as a check.
-func (g *register) settleEdges() {
-	gaps := g.gaps()
-	opening := gaps[0].amount
-	items, sum := g.statedOn(g.first)
-	if plus(opening, sum).Sign() == 0 {
-		opening = juno.Amount{}
-		for _, it := range items {
-			it.day = gaps[0].day
-		}
-	}
-	items, sum = g.statedOn(g.last)
-	if sum.Equal(gaps[len(gaps)-1].amount) && !g.lastStated && len(g.missingOn) == 0 {
-		for _, it := range items {
-			it.day = addDays(g.last, 1)
-		}
-	}
-	var earlier []*item
-	var rest juno.Amount
-	for _, it := range slices.Backward(g.items) {
-		if it.day >= g.first || it.stated || it.void || it.line != nil || opening.Sign() == 0 {
-			continue
-		}
-		earlier, rest = append(earlier, it), plus(rest, it.amount)
-		if !rest.Equal(opening) && it.amount.Equal(opening) {
-			earlier, rest = []*item{it}, opening
-		}
-		if rest.Equal(opening) {
-			for _, it := range earlier {
-				it.outstanding = true
-			}
-			return
-		}
-	}
-}
-
 // compareBalances compares each closing balance of the file with the books.
 func (c *checker) compareBalances() error {
 	for _, g := range c.registerList {
-		if g.opening == nil || !c.books.limit.Covers(g.account) {
+		if g.balance == nil || !c.books.limit.Covers(g.account) {
 			continue
 		}
-		g.settleEdges()
 		text, differs := c.compare(g)
-		if differs && (c.options.Strict || g.missing > 0 && g.beginsWithRepeats()) {
+		if differs && c.options.Strict || g.excess.Sign() != 0 && g.missing > 0 && g.repeats {
 			return errors.New(text)
 		}
 		c.Balances = append(c.Balances, Comparison{differs, text})
@@ -129,94 +193,79 @@ func (c *checker) compareBalances() error {
 }
 
 func (c *checker) compare(g *register) (text string, differs bool) {
-	gaps, closing := g.gaps(), plus(*g.opening, g.moved)
-	since := len(gaps) - 1
-	difference := gaps[since].amount
-	text = fmt.Sprintf("the file has %s for %s on %s", bookfile.Money(closing, g.currency),
-		g.account, g.last)
-	if difference.Sign() == 0 {
-		return text + ", and the books agree", false
+	money := func(a juno.Amount) string { return bookfile.Money(a, g.currency) }
+	text = fmt.Sprintf("the file has %s for %s on %s", money(g.closing), g.account, g.through)
+	open, apart := g.openItems(), ""
+	if len(open) == 1 {
+		apart = " apart from 1 open item of " + money(sumOf(open))
+	} else if len(open) > 1 {
+		apart = fmt.Sprintf(" apart from %d open items of %s", len(open), money(sumOf(open)))
 	}
-	for since > 0 && gaps[since-1].amount.Sign() != 0 {
-		since--
+	difference, since, cause := plus(g.excess, sumOf(open)), g.first, ""
+	switch twice := c.firstDoubled(g); {
+	case twice != nil && difference.Sign() != 0:
+		since, apart = max(since, twice.entries[0].Day), ""
+		cause = fmt.Sprintf("line %d may be booked twice, also as %s", c.lineOf(twice.rows[0].cell),
+			twice.entries[0].name())
+	case g.excess.Sign() != 0:
+		difference = g.excess
+		since, cause = c.likelyCause(g)
+	case g.assumed:
+		return text + "; " + assumedNote, false
+	default:
+		return text + ", and the books agree" + apart, false
 	}
 	way := "more"
 	if difference.Sign() < 0 {
 		way = "less"
 	}
-	return fmt.Sprintf("%s, and the books have %s %s; they differ from %s on: %s", text,
-		bookfile.Money(difference.Abs(), g.currency), way, max(gaps[since].day, g.first),
-		c.likelyCause(g, gaps[since])), true
+	return fmt.Sprintf("%s, and the books have %s %s%s; they differ from %s on: %s", text,
+		money(difference.Abs()), way, apart, since, cause), true
 }
 
-// beginsWithRepeats reports that the file's opening balance includes the entries which its first
-// rows were taken for. Those rows are then further payments, and must not be dropped.
-func (g *register) beginsWithRepeats() bool {
-	_, others := g.statedOn(g.first)
-	known := g.knownOn[g.first]
-	return known.Sign() != 0 && plus(plus(g.gaps()[0].amount, others), known).Sign() == 0
-}
-
-// likelyCause explains the first of the gaps that last until the end of the file.
-func (c *checker) likelyCause(g *register, first gap) string {
-	if g.beginsWithRepeats() {
-		return "the first rows equal entries that the file's balance includes already, so they " +
-			"are further payments: import a download that has all rows of that day"
-	}
-	for _, d := range c.doubts {
-		if d.register == g && max(d.item.day, addDays(g.first, -1)) == first.day {
-			return fmt.Sprintf("line %d may be booked twice, also as %s", c.lineOf(d.cell),
-				d.item.name())
+// firstDoubled returns the first row that is posted in spite of a doubt or of a certain match.
+func (c *checker) firstDoubled(g *register) *evidence {
+	for _, e := range c.evidence {
+		overruled := e.verdict == verdictPost && e.reason.certainty == certain
+		if e.register == g && len(e.entries) > 0 && (e.isDoubt() || overruled) {
+			return e
 		}
 	}
-	for _, it := range g.onlyInBooks() {
+	return nil
+}
+
+// likelyCause explains why the cleared balance is not the bank's, and says since when.
+func (c *checker) likelyCause(g *register) (journal.Date, string) {
+	if g.repeats {
+		return g.first, "the first rows equal entries that the file's balance includes already, " +
+			"so they are further payments: import a download that has all rows of that day"
+	}
+	for _, it := range g.items {
 		switch {
-		case it.line != nil || it.day != first.day && !(it.outstanding && first.day < g.first):
-		case it.stated:
-			return it.name() + " is from another statement and not in this one, so a row may be " +
-				"booked twice"
-		default:
-			return it.name() + " is only in the books"
+		case it.Status == imports.Revoked && it.Index != it.Reversed && it.Day <= g.through &&
+			it.Amount.Equal(g.excess):
+			return it.Day, fmt.Sprintf("%s has reversed the row of entry %d: post its correction, "+
+				"or import the row with --repost", it.name(), it.Reversed)
+		case it.isStray() && g.spans(it.Day):
+			return it.Day, it.name() + " is from another statement and not in this one, so a row " +
+				"may be booked twice"
 		}
 	}
-	if c.file.PostsOpening() {
-		return g.openingCause(first, "post it by hand")
-	}
-	return g.openingCause(first, "--post-opening")
-}
-
-// openingCause explains a gap that no entry of the file's days does.
-func (g *register) openingCause(first gap, remedy string) string {
-	bank, books := *g.opening, plus(*g.opening, first.amount)
+	books := plus(g.balance.Amount, g.excess)
 	text := fmt.Sprintf("before that day the file has %s and the books have %s",
-		bookfile.Money(bank, g.currency), bookfile.Money(books, g.currency))
+		bookfile.Money(g.balance.Amount, g.currency), bookfile.Money(books, g.currency))
 	switch {
-	case first.day >= g.first:
-		return "an entry of that day is not as the file has it"
+	case g.opened:
+		text = "a row is skipped, or its entry is reversed or is not as the file has it"
+	case books.Sign() == 0 && c.file.PostsOpening():
+		text += ", so the opening balance is missing (post it by hand)"
 	case books.Sign() == 0:
-		return text + ", so the opening balance is missing (" + remedy + ")"
+		text += ", so the opening balance is missing (--post-opening)"
 	case g.lost:
-		return text + ", so a statement may be missing, or an entry before the ledger's snapshot " +
+		text += ", so a statement may be missing, or an entry before the ledger's snapshot " +
 			"has no reference"
+	default:
+		text += ", so there is a gap: a statement or the opening balance may be missing"
 	}
-	return text + ", so there is a gap: a statement or the opening balance may be missing"
-}
-
-// onlyInBooks returns the entries through the last day of the file that the bank lacks by then.
-func (g *register) onlyInBooks() (all []*item) {
-	var void juno.Amount
-	for _, it := range g.items {
-		if it.void && it.line == nil && g.spans(it.day) {
-			void = plus(void, it.amount)
-		}
-	}
-	for _, it := range g.items {
-		// Entries and their reversals cancel, unless some of them have other days.
-		free := it.line == nil && (it.outstanding || g.spans(it.day)) &&
-			(!it.void || void.Sign() != 0)
-		if it.amount.Sign() != 0 && it.date <= g.last && (free || it.day > g.last) {
-			all = append(all, it)
-		}
-	}
-	return all
+	return g.first, text
 }

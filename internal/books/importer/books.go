@@ -38,6 +38,7 @@ type books struct {
 	references bool           // the ledger has some
 	derived    bool           // some of them may be derived from content
 	lost       lostDays
+	reversals  *imports.Reversals // once needed
 	runs       []*run
 	batches    []batch // of the runs, in the order of the log
 }

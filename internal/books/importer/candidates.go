@@ -26,12 +26,12 @@ type candidate struct {
 	reference string
 
 	// The rest is empty for an entry before the ledger's snapshot.
-	held    held
+	held    entry
 	tags    []journal.Tag // those that identify it
 	key, id string        // the one of them with its id
 }
 
-func (k *candidate) readable() bool { return k.held.date != "" }
+func (k *candidate) readable() bool { return k.held.date != 0 }
 
 func (k *candidate) at() usedAt { return usedAt{k.index, k.reference} }
 
@@ -81,8 +81,12 @@ func (c *checker) candidatesIn(series []bookfile.Series) (map[bookfile.Series][]
 	type span struct{ from, to int }
 	spans := map[bookfile.Series]span{}
 	for _, s := range series {
-		if !s.Derived || c.books.derived {
-			spans[s] = span{1, max(2, c.repeats[s.Reference(1)]+1)}
+		if s.Derived && !c.books.derived {
+			continue
+		}
+		first := s.Reference(1)
+		if n := c.repeats[first]; n > 0 || !c.isUnused(first) || !c.isUnused(s.Reference(2)) {
+			spans[s] = span{1, max(2, n+1)}
 		}
 	}
 	found := map[bookfile.Series][]*candidate{}
@@ -197,6 +201,7 @@ func (c *checker) useOf(row []juno.Value) use {
 // usesOf returns the uses of those references that the ledger has.
 func (c *checker) usesOf(references []string) (map[string][]use, error) {
 	uses := map[string][]use{}
+	references = slices.DeleteFunc(references, c.isUnused)
 	slices.Sort(references)
 	references = slices.Compact(references)
 	err := eachIn(c.books, usesWhere+"reference"+inList, references, func(row []juno.Value) error {

@@ -43,14 +43,25 @@ type checker struct {
 
 	registers    map[flowKey]*register
 	registerList []*register
-	doubts       []doubt
-	distant      tally // the rows that a name links with a distant entry
-	unruled      tally // the known rows that lose their category
-	corrected    tally // those that a person seems to have moved
+	amounts      []rowAmount // of a statement's rows, until the known ones are found
+	otherAccount string      // says that the bank's number for the account is another than before
+	unruled      tally       // the known rows that lose their category
+	corrected    tally       // those that a person seems to have moved
 	corrections  corrections
-	movedRows    []*stored
+	movedRows    []*entry
 	suspended    map[string]suspended // by account
-	transferNotes
+
+	met         tally // the rows that meet the other side of their transfer in suspense
+	movedAcross tally // those that are moved to an account whose statement disagrees
+
+	evidence   []*evidence
+	evidenceOf map[int]*evidence // the strongest, by row
+	unsearched bool              // a bounded search has stopped early
+	// reviews says that the known rows are examined too, for a plan, decisions or a reconciliation.
+	reviews   bool
+	doubled   []doubled
+	doubledAt map[usedAt]*evidence // by the entry of a row
+	stateKeys []string             // by row
 }
 
 // account is an account that a missing entry uses.
@@ -60,31 +71,46 @@ type account struct {
 	standIn juno.Amount // its balance in standInCurrency
 }
 
-// readEntries finds the missing entries, and checks what can be said of each alone.
-func (c *checker) readEntries(progress juno.Progress) error {
+// judgeRows finds the known rows, and the evidence about the others.
+func (c *checker) judgeRows(progress juno.Progress) error {
+	err := c.findKnown(func(done, all int) { progress(done/2, all) })
+	if c.options.purpose != reconciling {
+		err = c.refuseRereading(err)
+	}
+	if err == nil && c.reviews && !c.mayKnow() {
+		err = c.file.Each(func(*bookfile.Entry) error {
+			c.known = append(c.known, false)
+			return nil
+		})
+	}
+	if err == nil {
+		err = c.findEvidence()
+	}
+	if err != nil || !c.reviews {
+		return err
+	}
+	err = c.reviewKnown()
+	c.keyStates()
+	return err
+}
+
+// checkEntries checks what can be said of each missing entry alone.
+func (c *checker) checkEntries(progress juno.Progress) error {
 	last := progress
 	if c.mayKnow() { // both passes count half, so that the progress only grows
 		last = func(done, all int) { progress((all+done)/2, all) }
-	}
-	err := c.findKnown(func(done, all int) { progress(done/2, all) })
-	if err = c.refuseRereading(err); err == nil {
-		err = c.matchRows(namedDaysMax)
-	}
-	if err != nil {
-		return err
 	}
 	if len(c.known) > 0 && !slices.Contains(c.known, false) {
 		c.Entries, c.Known = len(c.known), len(c.known)
 	} else if err := c.addAll(last); err != nil {
 		return err
 	}
-	c.noteTwins()
-	c.noteDoubts()
+	c.noteVerdicts()
 	c.noteReversed()
-	if err := cmp.Or(c.noteUncompared(), c.noteSums()); err != nil || !c.mayKnow() {
-		return err
+	if !c.mayKnow() {
+		return nil
 	}
-	return cmp.Or(c.refuseJoined(), c.refuseLoneMoves(), c.noteWithdrawn(), c.noteRebooked())
+	return inTurn(c.refuseJoined, c.refuseLoneMoves, c.noteWithdrawn)
 }
 
 // mayKnow reports whether the ledger can have an entry of the file under one of its identities.
@@ -96,6 +122,9 @@ func (c *checker) mayKnow() bool {
 func (c *checker) findKnown(progress juno.Progress) error {
 	if !c.mayKnow() {
 		return nil
+	}
+	if err := c.loadFilter(); err != nil {
+		return err
 	}
 	if err := c.inChunks(progress, c.findIdentical); err != nil {
 		return err
@@ -116,7 +145,7 @@ func (c *checker) findKnown(progress juno.Progress) error {
 		err := c.findSimilar(chunk, n)
 		if err == nil {
 			err = cmp.Or(c.findExported(chunk, known), c.findOtherWordings(chunk, n),
-				c.findOtherReadings(chunk, known), c.giveIDs(chunk, known))
+				c.findOtherReadings(chunk, n), c.giveIDs(chunk, known))
 		}
 		n += len(chunk)
 		return err

@@ -39,7 +39,7 @@ func (r *row) identical(k *candidate, tags ...journal.Tag) bool {
 		return true
 	}
 	st.Entry.Date = 0
-	return k.held.date == r.Date.String() && sameDigest(found, &st)
+	return k.held.date == journal.Date(r.Date) && sameDigest(found, &st)
 }
 
 func isIdentifying(t journal.Tag) bool {
@@ -114,12 +114,12 @@ func sameDigest(uses []use, st *journal.Statement) bool {
 
 // sameMoney reports whether an entry, whose command is st, has the date of one in the ledger and
 // moves money as that does. Of a statement only its own account counts.
-func (c *checker) sameMoney(h held, e *bookfile.Entry, st *journal.Statement) bool {
+func (c *checker) sameMoney(h entry, e *bookfile.Entry, st *journal.Statement) bool {
 	only := ""
 	if c.file.Shape == bookfile.Statement {
 		only = st.Entry.Postings[0].Account
 	}
-	return h.date == e.Date.String() && sameChanges(h.postings, st.Entry.Postings, only)
+	return h.date == journal.Date(e.Date) && sameChanges(h.postings, st.Entry.Postings, only)
 }
 
 // sameChanges reports whether two lists of postings move every account alike, or only one.

@@ -1,142 +1,66 @@
 package importer
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strings"
 
+	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
 
-// decidePairs makes the certain pairs of a register matches, and reports the others.
-func (c *checker) decidePairs(g *register) {
-	g.confirmOverlap()
-	g.confirmByBalances()
-	if c.options.Match != matchNone {
-		g.pairLeftovers(c.options.days())
-	}
-	for _, l := range g.lines {
-		switch {
-		case l.item == nil:
-		case !l.certain && c.options.Match != matchAll:
-			c.doubts, l.item.doubted = append(c.doubts, doubt{l.cell, l.item, g}), true
-			l.unpair()
-		default:
-			c.known[l.n], g.missing = true, g.missing-1
-			if !l.linked {
-				c.Matched++
-			}
-			if !l.linked && g.opening == nil && c.options.Match != matchAll &&
-				max(l.ordinal-l.item.ordinal, l.item.ordinal-l.ordinal) > c.options.days() {
-				c.distant.addCell(l.cell)
-			}
-			if !l.linked && l.other == "" && l.item.source != "" && !l.item.stated {
-				c.assumed.addCell(l.cell)
-			}
-		}
-	}
-}
-
-// pairLeftovers pairs rows with entries that are only suspect, so that they are reported: one of
-// another download that this one lacks, as when the bank has changed its date, and an earlier one
-// that the bank may have been slow to clear.
-func (g *register) pairLeftovers(days int) {
-	lines := slices.DeleteFunc(slices.Clone(g.lines), func(l *line) bool { return l.item != nil })
-	if len(lines) == 0 {
-		return
-	}
-	// Beside the file's days, only a download in another format can have the same row.
-	type key struct {
-		amount string
-		withID bool
-	}
-	redated, late, cleared := queues[key]{}, queues[string]{}, g.cleared()
-	for _, it := range g.items {
-		amount, inside := it.amount.String(), g.first < it.day && it.day < g.last
-		switch {
-		case it.void || it.line != nil || it.source != "" && !it.stated || cleared(it):
-		case !it.stated:
-			late[amount] = append(late[amount], it)
-		default:
-			for _, k := range []key{{amount, false}, {amount, true}} {
-				if inside || len(it.links) == 0 && k.withID == bookfile.IsDerived(it.reference) {
-					redated[k] = append(redated[k], it)
-				}
-			}
-		}
-	}
-	lateDays := g.lateDays()
-	slices.SortStableFunc(lines, func(a, b *line) int { return cmp.Compare(a.date, b.date) })
-	for _, l := range lines {
-		near := redated.take(key{l.amount.String(), l.id != ""}, addDays(l.date, -days))
-		earlier := late.take(l.amount.String(), addDays(l.date, -lateDays))
-		switch {
-		case near != nil && daysBetween(l.date, near.day) <= days:
-			pair(l, near, false)
-		case earlier != nil && earlier.day < l.date:
-			pair(l, earlier, false)
-		}
-	}
-}
-
-// lateDays returns how long before a row a free entry is suspect. Balances that agree clear it.
-func (g *register) lateDays() int {
-	if g.opening == nil {
-		return transferDaysMax
-	}
-	if gaps := g.gaps(); gaps[len(gaps)-1].amount.Sign() == 0 {
-		return 0
-	}
-	return namedDaysMax
-}
+// What makes a pair certain that only its amount and its dates suggest.
 
 // confirmTransfers confirms the pairs whose entry a statement of another account has posted, if the
 // row's rules name that account or none. The first posting of an entry tells that account if no
 // record does.
-func (c *checker) confirmTransfers(g *register) error {
-	var unrecorded []*line
-	var indexes []int64
-	for _, l := range g.lines {
+func (c *checker) confirmTransfers(lines []*line) error {
+	var unrecorded []*item
+	for _, l := range lines {
 		switch it := l.item; {
-		case it == nil || l.certain || it.stated:
-		case it.source != "":
-			l.certain = l.other == "" || covers(it.source, l.other)
-		case l.other == "" || c.books.runAt(it.index, it.actor) != nil:
-		case strings.HasPrefix(it.reference, l.other+"/"):
-			l.certain = true
-		case strings.HasPrefix(it.reference, "import:") &&
+		case it == nil || l.certain || it.stated():
+		case it.Source != "" && l.other == "":
+			l.prove(it, byBareTransfer)
+		case imports.Covers(it.Source, l.other):
+			l.prove(it, byTransfer)
+		case l.other == "" || c.books.runAt(it.Index, it.actor) != nil:
+		case strings.HasPrefix(it.Reference, l.other+"/"):
+			l.prove(it, byTransfer)
+		case strings.HasPrefix(it.Reference, "import:") &&
 			slices.Contains([]string{"asset", "liability"}, bookfile.KindOf(l.other)):
-			unrecorded, indexes = append(unrecorded, l), append(indexes, it.index)
+			unrecorded = append(unrecorded, it)
 		}
 	}
-	entries, err := c.books.heldAt(indexes)
-	for _, l := range unrecorded {
-		postings := entries[l.item.usedAt].postings
-		l.certain = len(postings) > 0 && postings[0].Account == l.other
+	err := c.loadAccounts(unrecorded)
+	for _, it := range unrecorded {
+		if len(it.accounts) > 0 && it.accounts[0] == it.line.other {
+			it.line.prove(it, byTransfer)
+		}
 	}
 	return err
 }
+
+// isStray reports whether another statement has the item, and no row of the file accounts for it.
+func (it *item) isStray() bool { return it.stated() && !it.Matched && !it.apart }
 
 // confirmOverlap confirms the pairs with the entries of other statements, if these are the same
 // days in another format: the pairs have several days and amounts, and nothing lies between them
 // that only one side has.
 func (g *register) confirmOverlap() {
-	var pairs []*line
+	var pairs []*evidence
 	from, to, amounts, alone := lastDate, journal.Date(0), false, maps.Clone(g.missingOn)
-	for _, l := range g.lines {
-		if l.item == nil {
-			continue
-		}
-		alone[l.date]--
-		if l.item.stated && !l.linked {
-			pairs, from, to = append(pairs, l), min(from, l.date), max(to, l.date)
-			amounts = amounts || !l.amount.Equal(pairs[0].amount)
+	for _, e := range g.matches {
+		l, it := e.rows[0], e.entries[0]
+		alone[l.date] -= len(e.rows)
+		if it.stated() && it.Day == l.date {
+			pairs, from, to = append(pairs, e), min(from, l.date), max(to, l.date)
+			amounts = amounts || !l.amount.Equal(pairs[0].rows[0].amount)
 		}
 	}
 	if !amounts || from == to || slices.ContainsFunc(g.items, func(it *item) bool {
-		return it.stated && !it.void && it.line == nil && g.first < it.day && it.day < g.last
+		return it.isStray() && g.first < it.Day && it.Day < g.last
 	}) {
 		return
 	}
@@ -145,48 +69,101 @@ func (g *register) confirmOverlap() {
 			return
 		}
 	}
-	for _, l := range pairs {
-		l.certain = true
+	for _, e := range pairs {
+		e.reason = byOverlap
 	}
 }
 
-// confirmByBalances confirms the pairs up to the last day on which the books agree with the file if
-// all pairs are matches. Without one of them they would differ by its amount.
-func (g *register) confirmByBalances() {
-	if g.opening == nil {
+// runPairsMin is how many successive entries must each have a row, to confirm each other after an
+// open item. One or two equal amounts may be chance.
+const runPairsMin = 3
+
+// confirmByBalances confirms the pairs of the days on which the books move as the bank does. The
+// cleared balance alone proves only that no row is counted twice: it agrees with the bank whether a
+// row is linked with an open item or posted beside it.
+func (c *checker) confirmByBalances(g *register) {
+	if g.balance == nil {
 		return
 	}
-	var agreed journal.Date
-	gaps := g.gaps()
-	for i, gap := range gaps {
-		switch {
-		case gap.amount.Sign() != 0:
-		case i+1 < len(gaps):
-			agreed = addDays(gaps[i+1].day, -1)
-		default:
-			agreed = g.last
+	var carried journal.Date
+	for _, s := range g.book.Statements {
+		if s.Through < g.through {
+			carried = max(carried, s.Through)
 		}
 	}
-	isCorrection := g.correctionsOpenOn(agreed)
-	for _, l := range g.lines {
-		l.certain = l.certain ||
-			l.item != nil && max(l.date, l.item.day) <= agreed && !isCorrection(l.item)
+	whole, _ := g.agreesThrough(func(*item) bool { return false })
+	agreed, breaks := g.agreesThrough(func(it *item) bool { return it.Day <= carried })
+	// A cheque, an entry of the last days and a mistyped one each have a reason to be open.
+	inTransit := addDays(g.last, -c.options.days())
+	explained, _ := g.agreesThrough(func(it *item) bool {
+		return it.Day <= carried || it.Day > inTransit || it.line != nil || it.wording().isCheque()
+	})
+	runs := map[int][]*evidence{}
+	for _, e := range g.matches {
+		l, it := e.rows[0], e.entries[len(e.entries)-1]
+		switch day := max(l.date, it.Day); {
+		case e.reason.certainty != likely:
+		case it.stated():
+			if g.excess.Sign() == 0 || day <= whole {
+				e.reason = byBalances
+			}
+		case e.reason == lateTransfer && imports.Covers(it.Source, l.other):
+			if day <= max(whole, explained) && c.options.matchDays == nil &&
+				distance(l, it) <= transferDaysMax {
+				e.reason = byLateBalances
+			}
+		case e.reason == lateAmount || e.reason == lateTransfer:
+			if day <= whole && c.options.matchDays == nil && mayClearLate(l, it) {
+				e.reason = byLateBalances
+			}
+		case e.reason == scatteredSum:
+		case day <= max(whole, agreed):
+			e.reason = byBalances
+		case day <= explained && !l.amount.IsInt():
+			e.reason = byBalances // whole amounts are equal by chance too often
+		case e.reason == nearAmount && g.excess.Sign() == 0 && day <= g.last:
+			n, _ := slices.BinarySearch(breaks, it.Day+1)
+			runs[n] = append(runs[n], e)
+		}
+	}
+	for _, run := range runs {
+		for i := 0; len(run) >= runPairsMin && i < len(run); i++ {
+			run[i].reason = byBalances
+		}
 	}
 }
 
-// correctionsOpenOn returns a test for entries that repeat the amount of an earlier entry whose
-// reversal is dated after a day. The balance of that day counts such a payment twice, so it agrees
-// with the bank if the correction is mistaken for another row.
-func (g *register) correctionsOpenOn(day journal.Date) func(*item) bool {
-	reversed := map[string][]*item{} // and reversals, by amount
-	for _, it := range slices.Concat(g.items, g.cancelled) {
-		if it.void && it.date <= day {
-			reversed[it.amount.String()] = append(reversed[it.amount.String()], it)
+// mayClearLate reports whether a row can be an earlier entry. A bank names a cheque as one.
+func mayClearLate(l *line, it *item) bool {
+	return it.Day < l.date && distance(l, it) <= namedDaysMax &&
+		(!it.wording().isCheque() || l.wording().isCheque() || l.check != "")
+}
+
+// agreesThrough returns the last day on which the book balance is the bank's, and the days of the
+// entries that only the books have. Open items that are expected do not count.
+func (g *register) agreesThrough(
+	expected func(*item) bool,
+) (agreed journal.Date, days []journal.Date) {
+	gap, changes := g.excess, map[journal.Date]juno.Amount{}
+	for _, it := range g.items {
+		stray := it.isStray() && g.from <= it.Day && it.Day <= g.through
+		if stray {
+			gap = minus(gap, it.Amount)
+		}
+		isOpen := it.Status == imports.Open && !it.Matched
+		if stray || isOpen && it.Day <= g.last && !expected(it) {
+			changes[it.Day] = plus(changes[it.Day], it.Amount)
 		}
 	}
-	return func(it *item) bool {
-		same := reversed[it.amount.String()]
-		return len(same) > len(reversed[it.amount.Neg().String()]) &&
-			slices.ContainsFunc(same, func(of *item) bool { return of.index < it.index })
+	days = slices.Sorted(maps.Keys(changes))
+	for _, day := range days {
+		if gap.Sign() == 0 {
+			agreed = addDays(day, -1)
+		}
+		gap = plus(gap, changes[day])
 	}
+	if gap.Sign() == 0 {
+		agreed = g.last
+	}
+	return agreed, days
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"juno"
 	"juno/internal/books/bookfile"
 	"juno/internal/command/journal"
 )
@@ -18,7 +17,7 @@ type corrections map[string]queues[string]
 
 // takeCorrection returns an entry that has done what a move would do to an account of a row's
 // entry, on its day or later. Each is returned once.
-func (c *checker) takeCorrection(s *stored, p *bookfile.Posting) (*item, error) {
+func (c *checker) takeCorrection(s *entry, p *bookfile.Posting) (*item, error) {
 	has := func(q journal.Posting) bool { return q.Account == p.Account }
 	if c.options.Match == matchNone || !slices.ContainsFunc(s.postings, has) {
 		return nil, nil
@@ -30,7 +29,7 @@ func (c *checker) takeCorrection(s *stored, p *bookfile.Posting) (*item, error) 
 		}
 		c.corrections[p.Account] = found
 	}
-	it := c.corrections[p.Account].take(p.Amount.String()+p.Currency, s.date)
+	it := c.corrections[p.Account].take(p.Amount.String()+p.Currency, ordinalOf(s.date), anyDays)
 	if it != nil {
 		it.line = new(line)
 	}
@@ -38,42 +37,25 @@ func (c *checker) takeCorrection(s *stored, p *bookfile.Posting) (*item, error) 
 }
 
 func (b *books) loadCorrections(account string) (queues[string], error) {
-	first, err := b.firstHeld()
-	if err != nil {
-		return nil, err
-	}
-	found, void := queues[string]{}, map[place]bool{}
-	var indexes []int64
-	query := fmt.Sprintf("SELECT log_index, entry, reference, actor, date, side, amount, currency "+
-		"FROM postings WHERE account = ? AND log_index >= %d ORDER BY date, log_index", first)
-	err = b.each(query, func(row []juno.Value) error {
-		if b.runAt(row[0].Integer, row[3].Text) != nil || bookfile.IsDerived(row[2].Text) {
-			return nil
+	found := queues[string]{}
+	err := b.eachEntry(selection{account, firstDate, lastDate}, func(e *entry) {
+		if e.reversed != 0 || b.runAt(e.index, e.actor) != nil || bookfile.IsDerived(e.reference) {
+			return
 		}
-		key := debitOf(row[5], row[6]).String() + row[7].Text
-		at := placeOf(row[0].Integer, row[1].Integer, row[2].Text)
-		found[key] = append(found[key], &item{place: at, day: dateOf(row[4])})
-		indexes = append(indexes, at.index)
-		return nil
-	}, account)
-	if err != nil {
-		return nil, err
-	}
-	query = "SELECT log_index, entry, reference FROM journal WHERE (reversed_by IS NOT NULL OR " +
-		"reverses IS NOT NULL) AND log_index"
-	err = b.eachHeld(query, indexes, func(row []juno.Value) error {
-		void[placeOf(row[0].Integer, row[1].Integer, row[2].Text)] = true
-		return nil
+		for _, p := range e.postings {
+			it, key := itemOf(e, p.Currency), p.Change().Neg().String()+p.Currency
+			it.ordinal, found[key] = ordinalOf(e.date), append(found[key], it)
+		}
 	})
-	for key := range found {
-		found[key] = slices.DeleteFunc(found[key], func(it *item) bool { return void[it.place] })
+	for _, all := range found {
+		slices.SortStableFunc(all, func(p, q *item) int { return cmp.Compare(p.Date, q.Date) })
 	}
 	return found, err
 }
 
 // doubtCorrections returns a note if some entries were in suspense when a person posted to it. One
 // entry may have moved several rows, or parts of one. Those that were taken are accounted for.
-func doubtCorrections(suspense queues[string], entries []*stored) []string {
+func doubtCorrections(suspense queues[string], entries []*entry) []string {
 	var since, first int64
 	for _, s := range entries {
 		if s.hasSuspense() {
@@ -82,8 +64,8 @@ func doubtCorrections(suspense queues[string], entries []*stored) []string {
 	}
 	for _, all := range suspense {
 		for _, it := range all {
-			if it.line == nil && it.index > since {
-				first = min(cmp.Or(first, it.index), it.index)
+			if it.line == nil && it.Index > since {
+				first = min(cmp.Or(first, it.Index), it.Index)
 			}
 		}
 	}
@@ -95,7 +77,7 @@ func doubtCorrections(suspense queues[string], entries []*stored) []string {
 		bookfile.DefaultCounterAccount)}
 }
 
-func (s *stored) hasSuspense() bool {
+func (s *entry) hasSuspense() bool {
 	return slices.ContainsFunc(s.postings, func(p journal.Posting) bool {
 		return p.Account == bookfile.DefaultCounterAccount
 	})

@@ -1,84 +1,115 @@
 package importer
 
 import (
-	"errors"
 	"fmt"
-	"maps"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/internal/books/bookfile"
 )
 
-// doubt is a row that is posted, although an entry may be the same payment.
-type doubt struct {
-	cell     bookfile.Cell
-	item     *item
-	register *register
+// How many doubts, and how many entries of one, are named one by one.
+const doubtsMax, namedEntriesMax = 10, 4
+
+const planRemedy = "write the verdicts with --plan FILE, edit them, and give --decisions FILE"
+
+// claim returns what the first row of some evidence may be.
+func (e *evidence) claim() string {
+	var names []string
+	for _, it := range e.entries[:min(len(e.entries), namedEntriesMax)] {
+		names = append(names, it.name())
+	}
+	if more := len(e.entries) - len(names); more > 0 {
+		names = append(names, fmt.Sprint(more, " more"))
+	}
+	text := strings.Join(names, " and ")
+	if len(e.entries) == 1 && e.register != nil {
+		it := e.entries[0]
+		text += fmt.Sprintf(": %s on %s", bookfile.Money(it.Amount, e.register.currency), it.Day)
+	}
+	switch {
+	case len(e.entries) > 1:
+		text = "the sum of " + text
+	case len(e.rows) > 1 && len(e.entries) == 1:
+		text = fmt.Sprintf("one of %d rows that add up to %s", len(e.rows), text)
+	case len(e.rows) > 1:
+		text = fmt.Sprintf(", as may %d later ones", len(e.rows)-1)
+	}
+	return fmt.Sprintf(e.reason.claim, text)
 }
 
-func (d doubt) entry() string {
-	return fmt.Sprintf("%s: %s on %s", d.item.name(),
-		bookfile.Money(d.item.amount, d.register.currency), d.item.day)
-}
-
-// refuseDoubts refuses, under --strict, a doubtful row that no balance can show to be a new one.
+// refuseDoubts returns the first refusal among the verdicts.
 func (c *checker) refuseDoubts() error {
-	for _, d := range c.doubts {
-		if c.options.Strict && d.register.opening == nil {
-			return fmt.Errorf("line %d may be %s, and the file has no balance to decide it: "+
-				"--match all links such rows, and --match none posts them", c.lineOf(d.cell),
-				d.entry())
-		}
+	refused := slices.DeleteFunc(c.doubts(), func(e *evidence) bool {
+		return e.verdict != verdictRefuse
+	})
+	if len(refused) == 0 {
+		return nil
 	}
-	return nil
+	e, more, flags := refused[0], "", "--match none posts all such rows"
+	if e.fault != nil {
+		return e.fault
+	}
+	if len(refused) > 1 {
+		more = fmt.Sprintf(" (%d more are doubtful)", len(refused)-1)
+	}
+	if e.reason.certainty == likely {
+		flags = "--match all links all such rows, and --match none posts them"
+	}
+	return fmt.Errorf("line %d may be %s%s: %s; %s", c.lineOf(e.rows[0].cell), e.claim(), more,
+		planRemedy, flags)
 }
 
-// doubtsMax is how many doubts are named one by one.
-const doubtsMax = 10
-
-func (c *checker) noteDoubts() {
-	for _, d := range c.doubts[:min(len(c.doubts), doubtsMax)] {
-		c.Notes = append(c.Notes, fmt.Sprintf("line %d is posted, and may be %s", c.lineOf(d.cell),
-			d.entry()))
-	}
-	if more := len(c.doubts) - doubtsMax; more > 0 {
-		c.Notes = append(c.Notes, fmt.Sprintf("so are %d further rows", more))
-	}
-	if len(c.doubts) > 0 && c.atomic {
-		remedy := "give --match all"
-		if !c.options.DryRun {
-			remedy = "run " + c.undoLine(&run{id: c.id, signer: c.client}) +
-				", and import the file with --match all"
+// noteVerdicts reports the doubtful rows, and counts the others whose reason has a note.
+func (c *checker) noteVerdicts() {
+	c.noteDoubts(c.doubts())
+	var reasons []*reason
+	tallies := map[*reason]*tally{}
+	for _, e := range c.evidence {
+		noted := e.verdict == verdictLink && e.reason.certainty == certain ||
+			e.reason.certainty == distinct && !c.known[e.rows[0].n]
+		if !noted || e.reason.claim == "" {
+			continue
 		}
-		c.Notes = append(c.Notes, "if such rows are already in the books, "+remedy)
+		if tallies[e.reason] == nil {
+			tallies[e.reason], reasons = new(tally), append(reasons, e.reason)
+		}
+		tallies[e.reason].addCell(e.rows[0].cell)
 	}
-	c.noteTally(c.distant, fmt.Sprintf("is linked with an entry that its text names, more than %d "+
-		"days away", c.options.days()), "; if it is another payment, undo this import and give "+
-		"--match none")
+	for _, r := range reasons {
+		advice := ""
+		if r.certainty == certain {
+			advice = "; if it is another payment, undo this import and decide it with --plan"
+		}
+		c.noteTally(*tallies[r], r.claim, advice)
+	}
+	if c.unsearched {
+		c.Notes = append(c.Notes, unsearchedNote)
+	}
 	if c.Matched > 0 && !c.atomic {
 		c.Notes = append(c.Notes, fmt.Sprintf("matched rows are not linked below rules version "+
 			"%d, so another statement can match their entries again", juno.RulesAtomic))
 	}
 }
 
-// noteUncompared reports the missing rows for whose days the ledger lacks the log. An entry without
-// a reference may be such a row, and only a balance could show it.
-func (c *checker) noteUncompared() error {
-	for _, g := range c.registerList {
-		if !g.lost || g.missing == 0 || g.opening != nil || c.options.Match == matchNone {
-			continue
-		}
-		first := slices.Min(slices.Collect(maps.Keys(g.missingOn)))
-		if c.books.followsSnapshot(bookfile.Date(addDays(first, -c.options.days()))) {
-			continue
-		}
-		text := fmt.Sprintf("rows from %s on may be in the books already: the ledger begins with "+
-			"a snapshot, and its earlier entries without a reference cannot be compared", first)
-		if c.options.Strict {
-			return errors.New(text + "; --match none posts the rows")
-		}
-		c.Notes = append(c.Notes, text)
+func (c *checker) noteDoubts(doubts []*evidence) {
+	for _, e := range doubts[:min(len(doubts), doubtsMax)] {
+		c.Notes = append(c.Notes, fmt.Sprintf("line %d is posted, and may be %s",
+			c.lineOf(e.rows[0].cell), e.claim()))
 	}
-	return nil
+	if more := len(doubts) - doubtsMax; more > 0 {
+		c.Notes = append(c.Notes, fmt.Sprintf("so are %d further rows", more))
+	}
+	remedy := planRemedy
+	switch {
+	case len(doubts) == 0:
+		return
+	case c.options.DryRun:
+	case c.atomic:
+		remedy = "run " + c.undoLine(&run{id: c.id, signer: c.client}) + ", " + remedy
+	default:
+		remedy = "reverse one entry of each pair"
+	}
+	c.Notes = append(c.Notes, "if such rows are already in the books, "+remedy)
 }

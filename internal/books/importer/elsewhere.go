@@ -5,70 +5,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"juno"
 	"juno/internal/books/bookfile"
 	"juno/internal/command/journal"
 )
-
-// held is an entry of the ledger.
-type held struct {
-	date, reference string
-	postings        []journal.Posting
-}
-
-// usedAt is a reference with the index of an entry that used it.
-type usedAt struct {
-	index     int64
-	reference string
-}
-
-func (a usedAt) compare(b usedAt) int {
-	return cmp.Or(cmp.Compare(a.index, b.index), strings.Compare(a.reference, b.reference))
-}
-
-// eachHeld is eachIn for those indexes whose entries can be read. A ledger that was restored from a
-// snapshot has the references of earlier entries, but not the entries.
-func (b *books) eachHeld(query string, indexes []int64, visit func([]juno.Value) error) error {
-	if len(indexes) == 0 {
-		return nil
-	}
-	first, err := b.firstHeld()
-	if err != nil {
-		return err
-	}
-	indexes = slices.Compact(slices.Sorted(slices.Values(indexes)))
-	from, _ := slices.BinarySearch(indexes, first)
-	return eachIn(b, query+inList, indexes[from:], visit)
-}
-
-// firstHeld returns the index of the first entry that can be read, or else the next index.
-func (b *books) firstHeld() (int64, error) { return b.firstIn("postings") }
-
-func (b *books) firstIn(table string) (int64, error) {
-	first := int64(b.at) + 1
-	err := b.each("SELECT log_index FROM "+table+" ORDER BY log_index LIMIT 1",
-		func(row []juno.Value) error {
-			first = row[0].Integer
-			return nil
-		})
-	return first, err
-}
-
-// heldAt returns the entries with a reference that can be read at some indexes.
-func (b *books) heldAt(indexes []int64) (map[usedAt]held, error) {
-	entries := map[usedAt]held{}
-	const query = "SELECT log_index, reference, date, account, side, amount, currency " +
-		"FROM postings WHERE reference IS NOT NULL AND log_index"
-	err := b.eachHeld(query, indexes, func(row []juno.Value) error {
-		at := usedAt{row[0].Integer, row[1].Text}
-		postings := append(entries[at].postings, postingOf(row[3:]))
-		entries[at] = held{row[2].Plain(), at.reference, postings}
-		return nil
-	})
-	return entries, err
-}
 
 // findExported marks the entries of an export that stand in this ledger where the export says.
 func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
@@ -91,34 +32,11 @@ func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 		e := &chunk[i]
 		if h, ok := entries[e.Origin.Entry]; ok && !known[i] {
 			c.statement(e, &st)
-			known[i] = h.date == e.Date.String() && h.reference == e.Origin.Reference &&
+			known[i] = h.date == journal.Date(e.Date) && h.reference == e.Origin.Reference &&
 				sameChanges(h.postings, st.Entry.Postings, "")
 		}
 	}
 	return nil
-}
-
-// statementsAt returns the entries at some indexes by their index and place, such as "17.0".
-func (b *books) statementsAt(indexes []int64) (map[string]held, error) {
-	slices.Sort(indexes)
-	entries := map[string]held{}
-	const query = "SELECT log_index || '.' || entry, reference, date, account, side, amount, " +
-		"currency FROM postings WHERE log_index"
-	err := eachIn(b, query+inList, slices.Compact(indexes), func(row []juno.Value) error {
-		entries[row[0].Text] = held{
-			row[2].Plain(), row[1].Text, append(entries[row[0].Text].postings, postingOf(row[3:])),
-		}
-		return nil
-	})
-	return entries, err
-}
-
-// postingOf reads the cells account, side, amount and currency.
-func postingOf(row []juno.Value) journal.Posting {
-	amount, _ := amountOf(row[2])
-	return journal.Posting{
-		Account: row[0].Text, Debit: row[1].Text == "D", Amount: amount, Currency: row[3].Text,
-	}
 }
 
 // otherReading is an entry of the ledger that is a row of the file, read in another way.
@@ -126,12 +44,14 @@ type otherReading struct {
 	reference string
 	index     int64
 	cell      bookfile.Cell
+	n         int // the place of the row, if it has day and month exchanged
 	// It has the opposite sign, or day and month exchanged. Otherwise a release has misread a cell.
 	opposite, exchanged bool
 }
 
 // findOtherReadings notes the missing entries that the ledger has in such a form.
-func (c *checker) findOtherReadings(chunk []bookfile.Entry, known []bool) error {
+func (c *checker) findOtherReadings(chunk []bookfile.Entry, n int) error {
+	known := c.known[n:]
 	forms, signs := map[string]otherReading{}, c.file.SignFlags() != ""
 	for i := range chunk {
 		e := &chunk[i]
@@ -147,7 +67,7 @@ func (c *checker) findOtherReadings(chunk []bookfile.Entry, known []bool) error 
 			return err
 		}
 		if exchanged != "" {
-			forms[exchanged] = otherReading{cell: e.DateCell, exchanged: true}
+			forms[exchanged] = otherReading{cell: e.DateCell, n: n + i, exchanged: true}
 		}
 		for _, reference := range misread {
 			forms[reference] = otherReading{cell: e.DateCell}
@@ -157,7 +77,8 @@ func (c *checker) findOtherReadings(chunk []bookfile.Entry, known []bool) error 
 		}
 	}
 	const query = "SELECT reference, log_index, reversed_by FROM entry_references WHERE reference"
-	references := slices.Sorted(maps.Keys(forms))
+	references := slices.DeleteFunc(slices.Collect(maps.Keys(forms)), c.isUnused)
+	slices.Sort(references)
 	return eachIn(c.books, query+inList, references, func(row []juno.Value) error {
 		if o := forms[row[0].Text]; row[2].Kind == juno.Null {
 			o.reference, o.index = row[0].Text, row[1].Integer
@@ -184,12 +105,11 @@ func (c *checker) refuseOtherReadings() error {
 	slices.SortStableFunc(c.otherReadings, func(a, b otherReading) int {
 		return cmp.Compare(a.index, b.index)
 	})
-	var exchanged tally
 	for _, o := range c.otherReadings {
 		switch {
 		case err != nil || !alone[o.reference]:
 		case o.exchanged:
-			exchanged.addCell(o.cell)
+			c.exchangedRows = append(c.exchangedRows, rowAt{o.n, o.cell})
 		case o.opposite:
 			return c.file.Errorf(o.cell, "entry %d of the ledger is this row with the opposite "+
 				"sign: say how the file's signs are meant with %s", o.index, c.file.SignFlags())
@@ -199,8 +119,6 @@ func (c *checker) refuseOtherReadings() error {
 				"reverse the entry if it is wrong, or "+together)
 		}
 	}
-	c.noteTally(exchanged, "is posted, and the ledger has it with day and month exchanged",
-		"; if an import had the wrong --date-order, undo it")
 	return err
 }
 
@@ -220,9 +138,9 @@ func (c *checker) noteWithdrawn() error {
 	})
 }
 
-// refuseOtherAmounts refuses a file whose rows another statement has posted with the amounts of a
+// findIgnoredAmounts finds the rows that another statement has posted with the amounts of a
 // column that is now ignored. One such row among others may be chance.
-func (c *checker) refuseOtherAmounts() error {
+func (c *checker) findIgnoredAmounts() (all []*evidence, _ error) {
 	type key struct {
 		*register
 		day  journal.Date
@@ -230,40 +148,44 @@ func (c *checker) refuseOtherAmounts() error {
 	}
 	items, missing := map[key]*item{}, 0
 	for _, g := range c.registerList {
-		missing += g.missing
+		missing += g.missing - len(g.matches)
 		for _, it := range g.items {
-			if it.stated && !it.void && it.line == nil && g.spans(it.day) {
-				items[key{g, it.day, it.amount.Abs().String()}] = it
+			if it.isStray() && !it.claimed && g.spans(it.Day) {
+				items[key{g, it.Day, it.Amount.Abs().String()}] = it
 			}
 		}
 	}
-	if len(items) == 0 || missing == 0 || c.options.Match == matchNone {
-		return nil
+	if len(items) == 0 || missing == 0 {
+		return nil, nil
 	}
-	var found tally
-	var first *item
 	err := c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
-		if c.known[n] {
+		if !c.isUnexplained(n) {
 			return nil
 		}
 		sizes, err := c.file.OtherAmounts(e)
 		for _, size := range sizes {
 			if it := items[key{g, journal.Date(e.Date), size.String()}]; it != nil {
-				first = cmp.Or(first, it)
-				found.add(e)
+				all = append(all, &evidence{
+					rows: []*line{c.newLine(e, n)}, entries: []*item{it}, reason: ignoredAmount,
+					register: g, fault: c.ignoredAmountError(e, it),
+				})
 				break
 			}
 		}
 		return err
 	})
-	if err != nil || found.count < min(2, missing) {
-		return err
+	if len(all) < min(2, missing) {
+		return nil, err
 	}
+	return all, err
+}
+
+func (c *checker) ignoredAmountError(e *bookfile.Entry, it *item) error {
 	remedy := "reverse the entry if it is wrong"
-	if r := c.books.runAt(first.index, first.actor); r != nil {
+	if r := c.books.runAt(it.Index, it.actor); r != nil {
 		remedy += ", or its import with " + c.undoLine(r)
 	}
-	return c.file.Errorf(found.first, "%s %s of the ledger has the day of this row, and the "+
+	return c.file.Errorf(e.DateCell, "%s %s of the ledger has the day of this row, and the "+
 		"amount of a column that is ignored: %s; --match none posts the row all the same",
-		juno.CodeReference, first.name(), remedy)
+		juno.CodeReference, it.name(), remedy)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/books/imports"
 )
 
 // judgeIgnoredColumn refuses a statement whose ignored columns or signs are in doubt, unless
@@ -35,8 +36,8 @@ func (c *checker) judgeIgnoredColumn() error {
 // hasRowsOf reports whether a standing entry has the reference of an account's imported row. Below
 // rules version 4 there is no other record of an import.
 func (b *books) hasRowsOf(account string) (found bool, err error) {
-	read := readStored(func(s *stored) {
-		found = len(s.postings) > 0 && covers(account, s.postings[0].Account) &&
+	read := readStored(func(s *entry) {
+		found = len(s.postings) > 0 && imports.Covers(account, s.postings[0].Account) &&
 			(strings.HasPrefix(s.reference, "import:") && !isMove(s.reference) ||
 				strings.HasPrefix(s.reference, s.postings[0].Account+"/"))
 	})

@@ -8,8 +8,10 @@
 // recovery: the importer keeps no state outside the ledger, and a second run finds what the first
 // one posted.
 //
-// A statement is also evidence. Its missing rows are matched with entries of the books, and its
-// balances compared with theirs; [Reconcile] does only that. [Undo] takes an import back.
+// A statement is also evidence. Its missing rows are matched with the open items of the books, and
+// its balance is compared with their cleared balance; [Reconcile] does only that. One table, in
+// verdict.go, decides about each suspected duplicate. [WritePlan] lists its verdicts, and
+// [Decisions] overrule them. [Undo] takes an import back.
 //
 // An import is one atomic batch, or several if it is past the limit of one. If another client
 // changes a balance, a status or the closed period after the check, the ledger may refuse a batch;
@@ -20,6 +22,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"strconv"
 
 	"juno"
@@ -49,13 +52,29 @@ type Options struct {
 	// those that certainly are.
 	Match        string
 	matchDays    *int
-	Strict       bool // a balance that differs, or a doubt without one, is an error
+	Strict       bool // a balance that differs, or a doubtful row, is an error
 	Recategorize bool
 	Repost       bool // the rows whose entries were reversed by hand
+	// Decisions, if not nil, take the place of the verdicts on their rows.
+	Decisions *Decisions
+
+	purpose  purpose
+	reposted map[usedAt]bool // the reversed entries whose rows a decision posts again
+	// The user has given the bank's balance, or its number for the account.
+	givesBalance, namesBankAccount bool
 
 	// Name is that of the file, and Place the words that name the ledger in a command line.
 	Name, Place string
 }
+
+// purpose says what the verdicts on a file are for.
+type purpose int
+
+const (
+	importing purpose = iota
+	planning
+	reconciling
+)
 
 // The values of Options.Match.
 const (
@@ -108,6 +127,8 @@ func (o *Options) Set(name, value string) (err error) {
 		}
 		o.Match = value
 	default:
+		o.givesBalance = o.givesBalance || name == "balance"
+		o.namesBankAccount = o.namesBankAccount || name == "bank-account"
 		err = o.File.Set(name, value)
 	}
 	return err
@@ -119,6 +140,8 @@ type Plan struct {
 	Known   int // entries that the ledger has
 	// Matched counts those of them that this import matches with entries of the books.
 	Matched int
+	// Skipped counts those that a decision leaves out instead.
+	Skipped int
 	// Moved counts the known rows that get other accounts.
 	Moved int
 	// Balances compares those of a statement with the books.
@@ -157,6 +180,10 @@ type Plan struct {
 	parts       int    // the atomic batches that are applied
 	// moves, links and tags are the commands that follow the entries.
 	moves, links, tags []string
+	// statements are recorded with the first batch. restates says that they need a batch even if
+	// nothing else does.
+	statements []journal.BankStatement
+	restates   bool
 	// The first batch has the conditions guards, and takes this turn.
 	guards []journal.Expectation
 	turn   int
@@ -175,24 +202,60 @@ func Check(
 	if progress == nil {
 		progress = func(int, int) {}
 	}
-	c, err := newChecker(ctx, ledger, file, client, o)
+	c, err := judge(ctx, ledger, file, client, o, progress)
 	if err != nil {
 		return nil, err
 	}
-	for _, step := range []func() error{
-		c.checkOptions, c.chooseDirection, c.planOpenings,
-		func() error { return c.readEntries(progress) },
-		c.refuseDoubts, c.compareBalances, c.planLinks, c.planMoves, c.planAccounts, c.planTurn,
-		c.planLease, c.checkAssignments, c.planPrices,
-	} {
-		if err := step(); err != nil {
-			return nil, err
-		}
+	err = inTurn(c.refuseDoubts, func() error { return c.checkEntries(progress) },
+		c.compareBalances, c.planStatements, c.planLinks, c.planMoves, c.planAccounts, c.planTurn,
+		c.planLease, c.checkAssignments, c.planPrices)
+	if err != nil {
+		return nil, err
 	}
 	c.noteTransfers()
 	c.reportCategories()
 	c.noteKindless()
 	return c.Plan, c.tryFlows()
+}
+
+// inTurn runs steps until one fails.
+func inTurn(steps ...func() error) error {
+	for _, step := range steps {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// judge gives each row of a file its verdict.
+func judge(
+	ctx context.Context, ledger Ledger, file *bookfile.File, client string, o Options,
+	progress juno.Progress,
+) (*checker, error) {
+	c, err := newChecker(ctx, ledger, file, client, o)
+	if err == nil && o.purpose != reconciling {
+		err = inTurn(c.checkOptions, c.chooseDirection, c.planOpenings)
+	}
+	if err == nil {
+		err = inTurn(c.readRegisters, c.checkBankAccount, func() error {
+			return c.judgeRows(progress)
+		})
+	}
+	if err == nil && o.Decisions != nil {
+		var reposts map[usedAt]bool
+		reposts, err = c.applyDecisions()
+		if err == nil && len(reposts) > 0 {
+			maps.Copy(reposts, o.reposted)
+			o.reposted = reposts
+			return judge(ctx, ledger, file, client, o, progress)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	c.options.reposted = nil // a new plan checks the decisions again
+	return c, c.applyVerdicts()
 }
 
 func newChecker(
@@ -209,7 +272,8 @@ func newChecker(
 		categories: categories{map[int]int{}, map[int]string{}},
 		registers:  map[flowKey]*register{}, suspended: map[string]suspended{},
 	}
-	if o.Recategorize {
+	c.evidenceOf, c.reviews = map[int]*evidence{}, o.purpose != importing || o.Decisions != nil
+	if o.Recategorize || c.reviews {
 		c.entryOf, c.corrections = map[int]usedAt{}, corrections{}
 	}
 	if err := c.books.load(); err != nil {

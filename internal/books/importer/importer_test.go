@@ -19,6 +19,8 @@ type bench struct {
 	*embedded.Ledger
 	t    testing.TB
 	last string // the id of the last import
+	// decisions, if not empty, is the edited plan that imports apply.
+	decisions string
 	// send, if not nil, stands between the importer and the ledger.
 	send func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome
 }
@@ -90,7 +92,8 @@ func (b *bench) run(text, options string) string {
 		if err != nil {
 			err = fmt.Errorf("%s: %w", plan.Written(r), err)
 		}
-		if err != nil || plan.Known < plan.Entries || plan.Matched+plan.Moved > 0 {
+		if err != nil || plan.Known < plan.Entries || plan.Matched+plan.Moved > 0 ||
+			plan.restates {
 			before = b.cells(commands)
 		}
 	}
@@ -290,6 +293,9 @@ func (b *bench) read(text, options string) (*bookfile.File, Options) {
 		}
 	}
 	file, err := bookfile.Read(b.t.Context(), strings.NewReader(text), o.File)
+	if err == nil && b.decisions != "" {
+		o.Decisions, err = ReadDecisions("plan.csv", strings.NewReader(b.decisions))
+	}
 	if err != nil {
 		b.t.Fatal(err)
 	}

@@ -82,7 +82,10 @@ func (c *checker) refuseJoined() error {
 		return err
 	}
 	for _, at := range slices.SortedFunc(maps.Keys(entries), usedAt.compare) {
-		whole := c.joinable.hashes(entries[at].date, entries[at].postings)
+		if entries[at].reference == "" {
+			continue
+		}
+		whole := c.joinable.hashes(entries[at].date.String(), entries[at].postings)
 		for _, first := range whole {
 			for _, p := range c.joinable.byFirst[first] {
 				if len(whole) > len(p.postings)+1 && includes(whole, p.postings) {

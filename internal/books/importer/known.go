@@ -22,6 +22,14 @@ type matching struct {
 	// just one of the entry's payments.
 	claimed map[uint64]bool
 	reversals
+	filter referenceFilter
+	// chained says, by the index of an import, that its statement precedes or follows the file's.
+	chained map[int64]int
+	// clashes has the rows whose id the ledger has with another amount. They are refused, unless
+	// matching finds that one of the two is a batch's total.
+	clashes []clash
+	// exchangedRows has the rows that the ledger has with day and month exchanged.
+	exchangedRows []rowAt
 	// entryOf has the entries of the known rows, if it is not nil.
 	entryOf map[int]usedAt
 	// open says, by row, that the ledger has something under one of its identities.
@@ -54,10 +62,16 @@ type rowAt struct {
 	cell bookfile.Cell
 }
 
+type clash struct {
+	n     int
+	fault error
+}
+
 func newMatching() matching {
 	return matching{
 		seed: maphash.MakeSeed(), claimed: map[uint64]bool{}, repeats: map[string]int{},
 		assigned: map[bookfile.Series]int{}, paymentIDs: map[uint64]bool{},
+		chained:   map[int64]int{},
 		reversals: reversals{void: map[usedAt]bool{}, cancelled: map[usedAt]bool{}},
 		equals: equals{
 			days: map[bookfile.Date]int{}, texts: map[uint64]bool{}, prefixes: map[string]bool{},
@@ -66,17 +80,22 @@ func newMatching() matching {
 	}
 }
 
-func (m *matching) isClaimed(at usedAt) bool {
-	_, claimed := m.claimed[maphash.Comparable(m.seed, at)]
+// isClaimed reports whether an entry accounts for a row of the file, or of a consecutive statement.
+func (c *checker) isClaimed(at usedAt) bool {
+	if len(c.chained) > 0 && c.chained[c.books.runAround(at.index).origin().Index] != 0 &&
+		!isOpening(at.reference) { // an account opens once
+		return true
+	}
+	_, claimed := c.claimed[maphash.Comparable(c.seed, at)]
 	return claimed
 }
 
 // claim reports whether an entry was free.
-func (m *matching) claim(at usedAt) bool {
-	if m.isClaimed(at) {
+func (c *checker) claim(at usedAt) bool {
+	if c.isClaimed(at) {
 		return false
 	}
-	m.claimed[maphash.Comparable(m.seed, at)] = false
+	c.claimed[maphash.Comparable(c.seed, at)] = false
 	return true
 }
 
@@ -93,14 +112,14 @@ func (c *checker) claimFor(n int, at usedAt) bool {
 }
 
 // free returns the first entry of a series that fits and is not claimed, or nil.
-func (m *matching) free(s bookfile.Series, fits func(*candidate) bool) *candidate {
-	all := m.found[s]
-	for len(all) > 0 && m.isClaimed(all[0].at()) { // many equal rows would take quadratic time
+func (c *checker) free(s bookfile.Series, fits func(*candidate) bool) *candidate {
+	all := c.found[s]
+	for len(all) > 0 && c.isClaimed(all[0].at()) { // many equal rows would take quadratic time
 		all = all[1:]
-		m.found[s] = all
+		c.found[s] = all
 	}
 	for _, k := range all {
-		if !m.isClaimed(k.at()) && fits(k) {
+		if !c.isClaimed(k.at()) && fits(k) {
 			return k
 		}
 	}
@@ -108,8 +127,8 @@ func (m *matching) free(s bookfile.Series, fits func(*candidate) bool) *candidat
 }
 
 // freeStanding is free without the entries that were reversed by hand.
-func (m *matching) freeStanding(s bookfile.Series, fits func(*candidate) bool) *candidate {
-	return m.free(s, func(k *candidate) bool { return !k.cancelled && fits(k) })
+func (c *checker) freeStanding(s bookfile.Series, fits func(*candidate) bool) *candidate {
+	return c.free(s, func(k *candidate) bool { return !k.cancelled && fits(k) })
 }
 
 // findIdentical is the first pass: it extends c.known by the rows of a chunk.
@@ -328,8 +347,13 @@ func (c *checker) refuseUndecided(r *row, taken bool) error {
 		if !own.readable() {
 			cause = "for other content; it precedes the snapshot and cannot be compared"
 		}
-		return c.file.Errorf(r.ReferenceCell, "%s reference %q was used by entry %d of the "+
+		fault := c.file.Errorf(r.ReferenceCell, "%s reference %q was used by entry %d of the "+
 			"ledger %s%s", juno.CodeReference, own.reference, own.index, cause, c.file.IDHint())
+		if !c.file.HasBankIDs() || own.readable() && own.held.date != journal.Date(r.Date) {
+			return fault
+		}
+		c.clashes = append(c.clashes, clash{r.n, fault})
+		return nil
 	}
 	numbered := c.freeStanding(r.Plain, func(k *candidate) bool {
 		return k.key == bookfile.RowTag && (k.own || r.isSame(k))

@@ -27,7 +27,8 @@ func BenchmarkMatching(b *testing.B) {
 					books.do(part...)
 				}
 				matching += timeImport(books, text, ofBank, rows)
-				plain += timeImport(books, text, ofSavings, 0)
+				// The same bytes would be compared with the first import.
+				plain += timeImport(books, text+"\n", ofSavings, 0)
 			}
 			b.ReportMetric(0, "ns/op")
 			b.ReportMetric(float64(matching.Nanoseconds())/float64(b.N*rows), "ns/row")
@@ -38,7 +39,8 @@ func BenchmarkMatching(b *testing.B) {
 }
 
 // fiveYears returns the statement of the last one, and the entries of all, up to two days earlier.
-// Many amounts repeat, and only the balances show that rows and entries are the same.
+// Many amounts repeat, and only the balances show that rows and entries are the same. One cheque
+// never clears.
 func fiveYears(rows int) (statement string, entries []string) {
 	var text strings.Builder
 	text.WriteString("Date,Memo,Amount,Balance\n")
@@ -52,6 +54,8 @@ func fiveYears(rows int) (statement string, entries []string) {
 			fmt.Fprintf(&text, "%s,Payer %d order %d,%d,%d\n", day, i%500, i, amount, balance)
 		}
 	}
+	entries = append(entries, `Post date 2024-01-05 memo "Cheque" credit "assets:bank" 75 USD, `+
+		`debit "sales" 75 USD`)
 	return text.String(), entries
 }
 

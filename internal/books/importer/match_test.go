@@ -63,12 +63,13 @@ func TestMatching(t *testing.T) {
 		}, "bank -23 suspense 23"},
 		"a payment that clears late is reported": {[]step{
 			{booked(`ref "p"`, "02-20", -5)},
-			{"01,Pay,20,20;02,Rent,-5,15", "", "line 3 may be booked twice"},
+			{"01,Pay,20,20;02,Rent,-5,15", "match-days 5", "line 3 may be booked twice"},
 		}, "bank 10 sales 5 suspense -15"},
 		"a payment that repeats the last one of a download is not dropped": {[]step{
 			{"01,Pay,100,100;02,ATM,-20,80", "", "2 added"},
-			{"02,ATM,-20,60;03,X,-5,55", "", "has all rows of that day"},
-			{"02,ATM,-20,80;02,ATM,-20,60;03,X,-5,55", "", "2 added…books agree"},
+			{"02,ATM,-20,60;02,X,-5,55", "", "has all rows of that day"},
+			{"02,ATM,-20,60;03,X,-5,55", "strict", "2 added…books agree"},
+			{"02,ATM,-20,80;02,ATM,-20,60;03,X,-5,55", "", "0 added…books agree"},
 			{"02,ATM,-20,60;03,X,-5,55", "", "0 added…books agree"},
 		}, "bank 55 suspense -55"},
 		"without balances, a payment that clears late is reported": {[]step{
@@ -78,7 +79,7 @@ func TestMatching(t *testing.T) {
 		"a batch that the bank books later is reported": {[]step{
 			{booked(`ref "p"`, "03-01", -1)},
 			{booked(`ref "q"`, "03-01", -2)},
-			{"02,Wages,-3", "; strict", "as several for one"},
+			{"02,Wages,-3", "; strict", "may be the sum of…(p) and…(q)"},
 		}, "bank -3 sales 3"},
 		"the text names the entry": {[]step{
 			{booked(`ref "INV-18"`, "02-09", 50)},
@@ -104,7 +105,7 @@ func TestMatching(t *testing.T) {
 			{"02,To savings,-30;20,To savings,-8", "match savings -> assets:savings", "2 added"},
 			{
 				"09,From,30;21,From,7", ofSavings + "; match from -> assets:bank",
-				"2 added…line 2 is posted, and may be a transfer…so are 1 later",
+				"2 added…line 2 is posted, and may be a transfer…line 3 is posted",
 			},
 		}, "bank -75 savings 75"},
 		"no row is moved onto a transfer": {[]step{
@@ -119,14 +120,14 @@ func TestMatching(t *testing.T) {
 		}, "bank -60 savings 30 sales 30"},
 		"a batch is one row or several": {[]step{
 			{booked("", "03-08", -30)},
-			{"08,Fee,-1;08,Ann,-10;08,Bob,-20", "strict", "rows of 2025-03-08…--match none"},
+			{"08,Fee,-1;08,Ann,-10;08,Bob,-20", "strict", "one of 2 rows…--match none"},
 			{"30,Ann,-10;30,Bob,-20", "strict", "2 added"},
-			{"30,Payroll,-30", "match-days 0", "1 added…rows of 2025-03-30, from line 2…twice"},
+			{"30,Payroll,-30", "match-days 0", "1 added…line 2 is posted, and may be the sum"},
 		}, "bank -90 sales 30 suspense 60"},
 		"it may be a second payment": {[]step{
 			{booked(`ref "p"`, "03-08", 50)},
 			{"10,Ann,50", "strict", "line 2 may be entry…(p)…--match all…--match none"},
-			{"10,Ann,50", "", "1 added…line 2 is posted, and may be…(p)…--undo…--match all"},
+			{"10,Ann,50", "", "1 added…line 2 is posted, and may be…(p)…--undo…--plan"},
 			{"11,Bob,50", "strict; match none", "1 added"},
 		}, "bank 150 sales -50 suspense -100"},
 		"all are linked, also without a reference, and stay so": {[]step{
@@ -137,7 +138,7 @@ func TestMatching(t *testing.T) {
 		}, "bank 150 sales -50 suspense -100"},
 		"none is linked": {[]step{
 			{booked(`ref "inv-1"`, "03-10", 50)},
-			{"10,inv-1,50,50", "match none; strict", "50.00 USD more…2025-03-10…(inv-1) is only"},
+			{"10,inv-1,50,50", "match none; strict", "50.00 USD more…2025-03-10…twice…(inv-1)"},
 			{"10,inv-1,50,50", "match none", "1 added…50.00 USD more"},
 		}, "bank 100 sales -50 suspense -50"},
 		"the rules choose among equal rows": {[]step{
@@ -169,11 +170,11 @@ func TestMatching(t *testing.T) {
 		"a nearer entry is outstanding": {[]step{
 			{booked("", "03-04", 50)},
 			{booked("", "03-09", 50)},
-			{"02,Fee,-1,-1;08,Ann,50,49;10,Fee,-1,48", "", "2 added…1 matched…only in the books"},
+			{"02,Fee,-1,-1;08,Ann,50,49;10,Fee,-1,48", "", "2 added…1 matched…1 open item"},
 		}, "bank 98 sales -100 suspense 2"},
 		"the days are too many": {[]step{
 			{booked("", "03-04", 50)},
-			{"10,Ann,50,50", "strict", "50.00 USD more"},
+			{"10,Ann,50,50", "strict; match-days 5", "line 2 may be entry"},
 			{"10,Ann,50,50", "strict; match-days 6", "1 matched"},
 		}, "bank 50 sales -50"},
 		"the opening balance has the entry": {[]step{
@@ -182,7 +183,7 @@ func TestMatching(t *testing.T) {
 		"a check is outstanding": {[]step{
 			{booked("", "03-02", 50)},
 			{booked(`ref "check"`, "03-20", -7)},
-			{"03,Ann,50,50;25,Fee,-1,49", "", "1 added…1 matched…7.00 USD less…03-20…(check)"},
+			{"03,Ann,50,50;25,Fee,-1,49", "", "1 added…1 matched…1 open item of -7.00 USD"},
 			{"29,Check,-7,42", "match-days 10", "1 matched…books agree"},
 		}, "bank 42 sales -43 suspense 1"},
 		"a reversed entry is no payment, and a refund is one": {[]step{

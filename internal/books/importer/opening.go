@@ -3,6 +3,7 @@ package importer
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/internal/books/bookfile"
@@ -11,6 +12,9 @@ import (
 
 // planOpenings posts the opening balance that a running balance implies, if the account is new.
 func (c *checker) planOpenings() error {
+	if c.file.Prepended() > 0 { // by an earlier plan of this import
+		return nil
+	}
 	all, err := c.file.ImpliedOpenings()
 	for i := 0; err == nil && i < len(all); i++ {
 		err = c.planOpening(&all[i])
@@ -48,3 +52,5 @@ func (c *checker) planOpening(e *bookfile.Entry) error {
 	}
 	return err
 }
+
+func isOpening(reference string) bool { return strings.Contains(reference, "/opening ") }

@@ -1,6 +1,11 @@
 package importer
 
-import "slices"
+import (
+	"maps"
+	"slices"
+
+	"juno/internal/books/imports"
+)
 
 // The lines and items here have one amount, and are in the order of their days. A line that has an
 // item comes with that item, and the other way round.
@@ -108,4 +113,52 @@ func preferEarlier(lines []*line, items []*item, days int) {
 			pair(l, items[0], false)
 		}
 	}
+}
+
+// pairByRules pairs the lines of each category among themselves. Of rows with one amount, an entry
+// takes that whose rule names the entry's other account, or else one that no rule fits.
+func (b *bucket) pairByRules(days int, due func(*item) bool) {
+	byOther := b.linesByOther()
+	others := slices.Sorted(maps.Keys(byOther))
+	for _, other := range slices.Backward(others) {
+		b.extend(byOther[other], days, func(it *item) bool {
+			return it.Source != "" && (other == "" || imports.Covers(it.Source, other)) ||
+				slices.Contains(it.accounts, other)
+		})
+	}
+	for _, other := range others {
+		b.extend(byOther[other], days, due)
+	}
+}
+
+// extend pairs as many of some lines as it can, with the free items that fit and with those that
+// the lines have. Certain pairs stay as they are, and so do those with another statement's row.
+func (b *bucket) extend(lines []*line, days int, fits func(*item) bool) {
+	if !slices.ContainsFunc(b.items, func(it *item) bool { return it.line == nil && fits(it) }) {
+		return
+	}
+	held := map[*item]bool{}
+	var open []*line
+	for _, l := range lines {
+		switch {
+		case l.item == nil:
+			open = append(open, l)
+		case !l.certain && !l.item.stated():
+			open, held[l.item] = append(open, l), true
+		}
+	}
+	if len(open) == len(held) {
+		return
+	}
+	pairNear(open, slices.DeleteFunc(slices.Clone(b.items), func(it *item) bool {
+		return !held[it] && (it.line != nil || !fits(it))
+	}), days)
+}
+
+func (b *bucket) linesByOther() map[string][]*line {
+	all := map[string][]*line{}
+	for _, l := range b.lines {
+		all[l.other] = append(all[l.other], l)
+	}
+	return all
 }

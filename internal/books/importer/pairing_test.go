@@ -6,8 +6,6 @@ import (
 	"testing"
 )
 
-func distance(l *line, it *item) int { return max(l.ordinal-it.ordinal, it.ordinal-l.ordinal) }
-
 // mostPairs tries every way to pair the lines with the items that are not taken.
 func mostPairs(lines []*line, items []*item, taken uint, days int) int {
 	if len(lines) == 0 {

@@ -13,13 +13,6 @@ import (
 	"juno/internal/command/syntax"
 )
 
-// transfer is a payment of the ledger.
-type transfer struct {
-	held
-	index     int64
-	statement string // as statementsAt names it
-}
-
 func (c *checker) hasPaymentIDs() bool { return c.atomic && c.file.HasPaymentIDs() }
 
 // findPayments finds the rows whose payment id the ledger has with their date and amounts, as one
@@ -34,16 +27,19 @@ func (c *checker) findPayments(rows []*row) ([]*row, error) {
 			ids = append(ids, r.PaymentID)
 		}
 	}
-	transfers := map[string]transfer{}
+	transfers := map[string]entry{}
 	var indexes []int64
-	const query = "SELECT payment_id, log_index, log_index || '.' || entry, reference, date, " +
+	const query = "SELECT payment_id, log_index, entry, reference, date, " +
 		"source, target, amount, currency FROM transfers WHERE payment_id"
 	err := eachIn(c.books, query+inList, ids, func(row []juno.Value) error {
 		amount, _ := amountOf(row[7])
-		transfers[row[0].Text] = transfer{held{row[4].Plain(), row[3].Text, []journal.Posting{
-			{Account: row[5].Text, Debit: true, Amount: amount, Currency: row[8].Text},
-			{Account: row[6].Text, Amount: amount, Currency: row[8].Text},
-		}}, row[1].Integer, row[2].Text}
+		transfers[row[0].Text] = entry{
+			usedAt: usedAt{row[1].Integer, row[3].Text}, statement: row[2].Integer,
+			date: dateOf(row[4]), postings: []journal.Posting{
+				{Account: row[5].Text, Debit: true, Amount: amount, Currency: row[8].Text},
+				{Account: row[6].Text, Amount: amount, Currency: row[8].Text},
+			},
+		}
 		indexes = append(indexes, row[1].Integer)
 		return nil
 	})
@@ -60,19 +56,15 @@ func (c *checker) findPayments(rows []*row) ([]*row, error) {
 		if !found {
 			return false
 		}
-		// No reference begins with a NUL.
-		entry := usedAt{t.index, t.reference}
-		if t.reference == "" {
-			entry.reference = "\x00" + t.statement
-		}
+		entry := t.claimKey()
 		key := maphash.Comparable(c.seed, entry)
 		inParts, claimed := c.claimed[key]
-		if c.sameMoney(statements[t.statement], r.Entry, &r.st) {
+		if c.sameMoney(statements[t.position()], r.Entry, &r.st) {
 			c.known[r.n] = c.claim(entry)
 			if c.known[r.n] && t.reference != "" {
 				whole[entry] = r
 			}
-		} else if (inParts || !claimed) && c.sameMoney(t.held, r.Entry, &r.st) {
+		} else if (inParts || !claimed) && c.sameMoney(t, r.Entry, &r.st) {
 			c.known[r.n] = c.claim(usedAt{0, r.PaymentID})
 			c.claimed[key] = true
 		}

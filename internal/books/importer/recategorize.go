@@ -9,13 +9,14 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
 
 // An entry never changes, so a row gets another category by a move: an entry between its other
 // accounts, whose reference names the entry of the row. The row's own account is left alone.
 
-const movePrefix = "import:moved:"
+const movePrefix = imports.MovePrefix
 
 func isMove(reference string) bool { return strings.HasPrefix(reference, movePrefix) }
 
@@ -25,9 +26,9 @@ func moveStem(of usedAt) string {
 }
 
 // loadMoves returns all moves, by their stems.
-func (b *books) loadMoves() (map[string][]*stored, error) {
-	moves := map[string][]*stored{}
-	return moves, b.each(storedWhere+"starts_with(reference, ?)", readStored(func(s *stored) {
+func (b *books) loadMoves() (map[string][]*entry, error) {
+	moves := map[string][]*entry{}
+	return moves, b.eachStored("starts_with(reference, ?)", func(s *entry) {
 		stem := stemOf(s)
 		if r := b.runAt(s.index, s.actor); r != nil && r.account == "" {
 			// It came with a journal, and names the index that its entry had in another ledger.
@@ -35,20 +36,20 @@ func (b *books) loadMoves() (map[string][]*stored, error) {
 			stem = movePrefix + "0:" + hash
 		}
 		moves[stem] = append(moves[stem], s)
-	}), movePrefix)
+	}, movePrefix)
 }
 
-func stemOf(move *stored) string {
+func stemOf(move *entry) string {
 	return move.reference[:strings.LastIndexByte(move.reference, ':')+1]
 }
 
 // movesOf returns the moves of an entry, also those that it had in another ledger.
-func movesOf(at usedAt, moves map[string][]*stored) []*stored {
+func movesOf(at usedAt, moves map[string][]*entry) []*entry {
 	return slices.Concat(moves[moveStem(usedAt{0, at.reference})], moves[moveStem(at)])
 }
 
 // laterMove returns the import of a standing move that builds on an entry, if that is a move too.
-func (b *books) laterMove(s *stored, moves map[string][]*stored) *run {
+func (b *books) laterMove(s *entry, moves map[string][]*entry) *run {
 	for _, m := range moves[stemOf(s)] {
 		if m.index > s.index && m.reversedBy == 0 {
 			return b.runAt(m.index, m.actor)
@@ -86,9 +87,8 @@ func (c *checker) planMoves() error {
 				references = append(references, at.reference)
 			}
 		}
-		entries := map[usedAt]*stored{}
-		err := eachIn(c.books, storedWhere+"reference"+inList, references,
-			readStored(func(s *stored) { entries[s.usedAt] = s }))
+		entries := map[usedAt]*entry{}
+		err := c.books.storedUnder(references, func(s *entry) { entries[s.usedAt] = s })
 		for i := 0; err == nil && i < len(chunk); i++ {
 			s := entries[c.entryOf[n+i]]
 			if s == nil || !c.isEntryOfRow(s, &chunk[i]) {
@@ -97,7 +97,7 @@ func (c *checker) planMoves() error {
 			earlier := movesOf(s.usedAt, moves)
 			// The statement of the other account has confirmed a transfer.
 			if !linked[s.index] &&
-				!slices.ContainsFunc(earlier, func(m *stored) bool { return linked[m.index] }) {
+				!slices.ContainsFunc(earlier, func(m *entry) bool { return linked[m.index] }) {
 				err = c.planMove(&chunk[i], s, earlier)
 			}
 		}
@@ -110,21 +110,20 @@ func (c *checker) planMoves() error {
 }
 
 // isEntryOfRow reports whether an import, and not a person, chose the accounts of a row's entry.
-func (c *checker) isEntryOfRow(s *stored, e *bookfile.Entry) bool {
+func (c *checker) isEntryOfRow(s *entry, e *bookfile.Entry) bool {
 	own := e.Postings[0].Account
 	return s.postings[0].Account == own && (strings.HasPrefix(s.reference, "import:") ||
 		strings.HasPrefix(s.reference, own+"/"))
 }
 
 // planMove plans what takes the entry of a row, with its earlier moves, to the row's accounts.
-func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) error {
-	notes := c.transferNotes
+func (c *checker) planMove(e *bookfile.Entry, s *entry, earlier []*entry) error {
 	if _, err := c.meetInSuspense(e); err != nil {
 		return err
 	}
 	row := e.Postings[0]
 	postings := slices.Clone(e.Postings)
-	for _, held := range append([]*stored{s}, earlier...) {
+	for _, held := range append([]*entry{s}, earlier...) {
 		for _, p := range held.postings {
 			i := slices.IndexFunc(postings, func(q bookfile.Posting) bool {
 				return q.Account == p.Account && q.Currency == p.Currency
@@ -144,7 +143,6 @@ func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) erro
 		return p.Amount.Sign() == 0
 	})
 	if !alone || len(postings) == 0 {
-		c.transferNotes = notes
 		return nil
 	}
 	for i := range postings {
@@ -153,7 +151,7 @@ func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) erro
 			return err
 		}
 	}
-	if err := c.refuseSecondTransfer(e, s); err != nil {
+	if err := c.checkMovedTransfer(e, s); err != nil {
 		return err
 	}
 	m := &bookfile.Entry{
@@ -178,11 +176,15 @@ func (c *checker) planMove(e *bookfile.Entry, s *stored, earlier []*stored) erro
 	return nil
 }
 
-// refuseSecondTransfer refuses to make a row the transfer that the other statement has posted.
-func (c *checker) refuseSecondTransfer(e *bookfile.Entry, s *stored) error {
+// checkMovedTransfer refuses to make a row the transfer that the other statement has posted.
+func (c *checker) checkMovedTransfer(e *bookfile.Entry, s *entry) error {
 	it := c.takeTransfer(e)
 	if it == nil {
-		return nil
+		found, err := c.otherSideHas(e, true, c.options.days())
+		if found {
+			c.movedAcross.add(e)
+		}
+		return err
 	}
 	remedy := "reverse the row's entry, add --repost"
 	if r := c.books.runAt(s.index, s.actor); r != nil {
@@ -212,9 +214,9 @@ func (c *checker) refuseLoneMoves() error {
 
 // otherAccount returns the account to which the entry of a row, with its moves, has posted; one of
 // them if the row is split.
-func otherAccount(s *stored, moves map[string][]*stored) string {
+func otherAccount(s *entry, moves map[string][]*entry) string {
 	sums := map[string]juno.Amount{}
-	for _, m := range append([]*stored{{postings: s.postings[1:]}}, movesOf(s.usedAt, moves)...) {
+	for _, m := range append([]*entry{{postings: s.postings[1:]}}, movesOf(s.usedAt, moves)...) {
 		for _, p := range m.postings {
 			if m.reversedBy == 0 {
 				sums[p.Account] = plus(sums[p.Account], p.Change())

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
 
@@ -23,9 +24,10 @@ type Reconciliation struct {
 	Books juno.Amount
 
 	OnlyAtBank, OnlyInBooks []OpenItem
-	// Unexplained is what the books have more than the bank, apart from the open items.
+	// Unexplained is what the books have more than the bank, apart from the two lists.
 	Unexplained juno.Amount
-	Cause       string // the likely one of that
+	// Objection says why the account is not reconciled. It is empty if it is.
+	Objection string
 }
 
 // OpenItem is a row that the books lack, or an entry that the bank lacks.
@@ -34,8 +36,8 @@ type OpenItem struct {
 	Date   journal.Date
 	Amount juno.Amount
 	Memo   string
-	// Twin is the line of a row that may be this entry, and that the books have besides; or 0.
-	Twin int
+	// Doubt names the entry or the row that it may repeat.
+	Doubt string
 }
 
 // Reconcile matches a statement with the books as [Check] does, and lists what is left of both.
@@ -46,129 +48,140 @@ func Reconcile(
 		return nil, fmt.Errorf("the file is a %s, and only a statement can be reconciled",
 			file.Shape)
 	}
-	o.Repost = true // the books lack a reversed row, unless it matches the entry that corrects it
-	c, err := newChecker(ctx, ledger, file, client, o)
-	if err == nil {
-		err = c.findKnown(func(int, int) {})
-	}
-	if err == nil {
-		err = c.matchRows(outstandingDaysMax)
-	}
+	o.purpose, o.Strict = reconciling, false
+	c, err := judge(ctx, ledger, file, client, o, func(int, int) {})
 	if err != nil {
 		return nil, err
 	}
 	if len(c.registerList) == 0 {
 		return nil, errors.New("the file has neither rows nor a balance")
 	}
-	rows, err := c.onlyAtBank()
-	for i := 0; err == nil && i < len(c.registerList); i++ {
-		g := c.registerList[i]
+	rows, lines, err := c.onlyAtBank()
+	if err != nil {
+		return nil, err
+	}
+	for _, g := range c.registerList {
 		if !g.exists {
 			return nil, errors.New(refusal(juno.CodeAccount, fmt.Sprintf(
 				"the ledger shows no account %q, or no currency %s", g.account, g.currency)))
 		}
-		r := g.reconciliation(rows[g])
-		if r.OnlyInBooks, err = c.describeItems(g.onlyInBooks()); err == nil {
-			err = c.findTwins(g, r.OnlyInBooks)
-		}
-		all = append(all, r)
+		all = append(all, c.reconciliation(g, rows[g], lines))
 	}
-	return all, err
+	return all, nil
 }
 
-// onlyAtBank returns the rows that the books lack on the last day of the file.
-func (c *checker) onlyAtBank() (map[*register][]OpenItem, error) {
-	rows, later := map[*register][]OpenItem{}, map[int]bool{}
-	for _, g := range c.registerList {
-		for _, l := range g.lines {
-			later[l.n] = l.item != nil && l.item.date > g.last
+// onlyAtBank returns the rows that the books lack on the last day of the file, and the lines of the
+// rows that may be booked twice.
+func (c *checker) onlyAtBank() (map[*register][]OpenItem, map[usedAt]int, error) {
+	rows, lines := map[*register][]OpenItem{}, map[usedAt]int{}
+	return rows, lines, c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
+		if c.doubledAt[c.entryOf[n]] != nil {
+			lines[c.entryOf[n]] = c.lineOf(e.DateCell)
 		}
-	}
-	return rows, c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
-		if !c.known[n] || later[n] {
-			rows[g] = append(rows[g], OpenItem{
-				Name: fmt.Sprint("line ", c.lineOf(e.DateCell)), Date: journal.Date(e.Date),
-				Amount: e.Postings[0].Amount, Memo: strings.Clone(e.Memo),
-			})
+		if c.known[n] {
+			return nil
 		}
+		row := OpenItem{
+			Name: fmt.Sprint("line ", c.lineOf(e.DateCell)), Date: journal.Date(e.Date),
+			Amount: e.Postings[0].Amount, Memo: strings.Clone(e.Memo),
+		}
+		if found := c.evidenceOf[n]; found != nil && found.isDoubt() {
+			row.Doubt = "may be " + found.claim()
+		}
+		rows[g] = append(rows[g], row)
 		return nil
 	})
 }
 
-func (g *register) reconciliation(rows []OpenItem) Reconciliation {
+func (it *item) listed(remark string) OpenItem {
+	return OpenItem{Name: it.name() + remark, Date: it.Date, Amount: it.Amount, Memo: it.Memo}
+}
+
+func (c *checker) reconciliation(
+	g *register, rows []OpenItem, lines map[usedAt]int,
+) Reconciliation {
 	r := Reconciliation{
-		Account: g.account, Currency: g.currency, From: g.first, To: g.last, OnlyAtBank: rows,
+		Account: g.account, Currency: g.currency, From: g.from, To: g.through, OnlyAtBank: rows,
+		Books: g.book.BookedOn(g.through), Unexplained: g.excess,
 	}
-	// The entries of known rows are those rows, and what is settled.
-	r.Books = plus(g.start, g.moved)
-	for _, row := range rows {
-		r.Books = minus(r.Books, row.Amount)
-	}
-	for day, amount := range g.settled {
-		if day <= g.last {
-			r.Books = plus(r.Books, amount)
-		}
-	}
+	var reversed []*item
 	for _, it := range g.items {
-		if it.line == nil && it.date <= g.last {
-			r.Books = plus(r.Books, it.amount)
+		switch {
+		case it.Status == imports.Revoked && it.claimed:
+			reversed = append(reversed, it)
+		case it.Reversed == 0 && it.Date > g.through && (it.Matched || it.Day <= g.through):
+			r.OnlyAtBank = append(r.OnlyAtBank, it.listed(", which is dated later"))
 		}
 	}
-	if g.opening == nil {
-		return r
+	if g.balance == nil || plus(g.excess, sumOf(reversed)).Sign() == 0 {
+		r.Unexplained = zero
+		for _, it := range reversed {
+			r.OnlyAtBank = append(r.OnlyAtBank, it.listed(", which was reversed"))
+		}
 	}
-	g.settleEdges()
-	r.Bank = new(plus(*g.opening, g.moved))
-	r.Unexplained = minus(r.Books, *r.Bank)
-	for _, row := range rows {
-		r.Unexplained = plus(r.Unexplained, row.Amount)
+	twins := c.twinsIn(g, lines)
+	for _, it := range g.openItems() {
+		open := it.listed("")
+		open.Doubt = twins[it.Place]
+		r.OnlyInBooks = append(r.OnlyInBooks, open)
 	}
-	for _, it := range g.onlyInBooks() {
-		r.Unexplained = minus(r.Unexplained, it.amount)
+	slices.SortStableFunc(r.OnlyInBooks, func(a, b OpenItem) int {
+		return cmp.Compare(a.Date, b.Date)
+	})
+	if g.balance != nil {
+		r.Bank = &g.closing
 	}
-	if r.Unexplained.Sign() != 0 {
-		r.Cause = fmt.Sprintf("they differ from %s on: %s", g.first,
-			g.openingCause(gap{amount: r.Unexplained}, "--post-opening"))
-	}
+	r.Objection = c.objection(g, &r)
 	return r
 }
 
-// describeItems reads the memos of some entries.
-func (c *checker) describeItems(items []*item) (all []OpenItem, err error) {
-	var indexes []int64
-	for _, it := range items {
-		indexes = append(indexes, it.index)
+// twinsIn says of each open item of a register which posted row may repeat it.
+func (c *checker) twinsIn(g *register, lines map[usedAt]int) map[imports.Place]string {
+	twins := map[imports.Place]string{}
+	for at, other := range c.findDoubledTransfers(g) {
+		twins[at] = fmt.Sprintf("booked twice if it is %s of %s", other.name(), other.Date)
 	}
-	memos := map[place]string{}
-	const query = "SELECT log_index, entry, reference, memo FROM journal WHERE log_index"
-	err = c.books.eachHeld(query, indexes, func(row []juno.Value) error {
-		memos[placeOf(row[0].Integer, row[1].Integer, row[2].Text)] = row[3].Text
-		return nil
-	})
-	for _, it := range items {
-		all = append(all, OpenItem{
-			Name: it.name(), Date: it.date, Amount: it.amount, Memo: memos[it.place],
-		})
+	for _, d := range c.doubled {
+		name := fmt.Sprintf("%s of %s", d.posted[0].name(), d.posted[0].Day)
+		if line := lines[d.posted[0].claimKey()]; line > 0 {
+			name = fmt.Sprint("line ", line)
+		}
+		if len(d.posted) > 1 {
+			name += fmt.Sprintf(" and %d more", len(d.posted)-1)
+		} else if len(d.entries) > 1 {
+			name = "a part of " + name
+		}
+		for _, it := range d.entries {
+			if d.register == g && d.verdict == verdictReview {
+				twins[it.Place] = "booked twice if it is " + name
+			}
+		}
 	}
-	slices.SortStableFunc(all, func(a, b OpenItem) int { return cmp.Compare(a.Date, b.Date) })
-	return all, err
+	return twins
 }
 
-// findTwins marks the entries, which are in order of date, that the bank may have cleared after
-// all: a later row has their amount, and another entry.
-func (c *checker) findTwins(g *register, entries []OpenItem) error {
-	byAmount := map[string][]*OpenItem{}
-	for i := range entries {
-		key := entries[i].Amount.String()
-		byAmount[key] = append(byAmount[key], &entries[i])
+func (c *checker) objection(g *register, r *Reconciliation) string {
+	isDoubted := func(it OpenItem) bool { return it.Doubt != "" }
+	switch {
+	case c.otherAccount != "":
+		return c.otherAccount
+	case r.Bank == nil && slices.Contains(c.Notes, lateBalanceNote):
+		return lateBalanceNote
+	case r.Bank == nil:
+		return "the file has no balance; give the bank's with --balance AMOUNT --on DATE"
+	case r.Unexplained.Sign() != 0:
+		since, cause := c.likelyCause(g)
+		return fmt.Sprintf("%s are unexplained; they differ from %s on: %s",
+			bookfile.Money(r.Unexplained.Abs(), g.currency), since, cause)
+	case slices.ContainsFunc(r.OnlyInBooks, isDoubted):
+		return "a payment may be booked twice; reverse one of its entries, or if both are right, " +
+			"import the row's file with --plan and --decisions, and the verdict known"
+	case slices.ContainsFunc(r.OnlyAtBank, isDoubted):
+		return "a row may be in the books; with juno import, " + planRemedy
+	case c.unsearched:
+		return unsearchedNote
+	case g.assumed:
+		return "the file has one balance, and " + assumedNote
 	}
-	return c.eachRow(func(of *register, e *bookfile.Entry, n int) error {
-		key := e.Postings[0].Amount.String()
-		waiting := byAmount[key]
-		if of == g && c.known[n] && len(waiting) > 0 &&
-			daysBetween(journal.Date(e.Date), waiting[0].Date) <= c.options.days() {
-			waiting[0].Twin, byAmount[key] = c.lineOf(e.DateCell), waiting[1:]
-		}
-		return nil
-	})
+	return ""
 }

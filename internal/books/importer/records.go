@@ -2,6 +2,7 @@ package importer
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"juno"
@@ -18,7 +19,11 @@ const (
 	// nameBytesMax bounds the name of a file, and its selection, in a record.
 	nameBytesMax = 256
 	// headBytesMax bounds the command of the record at the head of a batch.
-	headBytesMax = 8 << 10
+	headBytesMax = 8<<10 + statementsBytesMax
+	// statementsBytesMax bounds the statements in that record. Further ones are left out.
+	statementsBytesMax = 24 << 10
+	// monthEndsMax is for how many ends of months a statement records the cleared balance.
+	monthEndsMax = 12
 	// guardsMax is of how many balances an import expects that they are as it read them.
 	guardsMax = 8
 )
@@ -53,34 +58,115 @@ func (c *checker) planLinks() error {
 			c.guards = append(c.guards,
 				journal.Expectation{Account: g.account, Currency: g.currency, Version: g.version})
 		}
-		var links []imports.Link
-		for _, l := range g.lines {
-			if l.item == nil || l.linked {
-				continue
+		links := make([]imports.Link, 0, len(g.matches))
+		for _, e := range g.matches {
+			for n, it := range e.entries {
+				tagged, err := c.planTag(g, it, mayTag)
+				if err != nil {
+					return err
+				}
+				for i, l := range e.rows {
+					link := g.linkOf(l, it)
+					link.Tagged = tagged && i == 0
+					if len(e.entries) > 1 {
+						link.Amount = it.Amount
+						link.SetPart(n, l.amount)
+					}
+					links = append(links, link)
+				}
 			}
-			tagged, err := c.planTag(g, l.item, mayTag)
-			if err != nil {
-				return err
+		}
+		// A row can be known by an equal entry that no import has posted. Only a link clears that.
+		for _, it := range g.items {
+			if it.claimed && it.Status == imports.Open && (g.missing > 0 || c.restates) {
+				row := postedLine(it, 0)
+				row.text = shortHash(row.words)
+				links = append(links, g.linkOf(row, it))
 			}
-			links = append(links, imports.Link{
-				Date: l.date, Amount: l.amount, Currency: g.currency, Text: l.text, ID: l.id,
-				LogIndex: l.item.index, Entry: l.item.entry, Reference: l.item.reference,
-				EntryDate: l.item.date, Tagged: tagged,
-			})
 		}
 		c.recordLinks(g.account, links)
 	}
 	return nil
 }
 
+func (g *register) linkOf(l *line, it *item) imports.Link {
+	return imports.Link{
+		Date: l.date, Amount: l.amount, Currency: g.currency, Text: l.text, ID: l.id,
+		LogIndex: it.Index, Entry: it.Entry, Reference: it.Reference, EntryDate: it.Date,
+	}
+}
+
+// planStatements plans the record of each balance. A file without new rows writes nothing, unless
+// a typed balance or a decision says something that is not recorded yet.
+func (c *checker) planStatements() error {
+	size := 0
+	for _, g := range c.registerList {
+		if !c.atomic || !g.loaded || !imports.Covers(c.account, g.account) {
+			continue
+		}
+		s := c.statementOf(g)
+		s.NewReviewed = !c.unsearched && !slices.ContainsFunc(c.evidence, func(e *evidence) bool {
+			return e.register == g && e.verdict != verdictLink && e.reason != byDecision
+		})
+		has := func(v verdict) bool {
+			return slices.ContainsFunc(c.doubled, func(d doubled) bool {
+				return d.register == g && d.verdict == v && g.spans(d.posted[0].Day)
+			})
+		}
+		s.AllReviewed = has(verdictKnown) && !has(verdictReview)
+		if c.books.limit.Covers(g.account) {
+			s.Cleared = g.clearedBalances()
+		}
+		size += len(journal.FormatBankStatements(s))
+		if size <= statementsBytesMax {
+			c.statements = append(c.statements, s)
+			c.restates = c.restates || s.AllReviewed || c.options.givesBalance && !c.isRecorded(s)
+		}
+	}
+	return nil
+}
+
+// clearedBalances returns those of the statement's last day, of the ends of its months, and of the
+// day of its balance.
+func (g *register) clearedBalances() (all []journal.ClearedBalance) {
+	var days []journal.Date
+	for day := g.through; day >= g.from && len(days) <= monthEndsMax; {
+		days, day = append(days, day), addDays(day, -day.Time().Day())
+	}
+	if b := g.balance; b != nil && b.Through != 0 && journal.Date(b.Through) < g.through {
+		days = append(days, journal.Date(b.Through))
+	}
+	for _, day := range days {
+		all = append(all, journal.ClearedBalance{
+			Date: day, Cleared: g.clearedOn(day),
+			Book: plus(g.book.BookedOn(day), g.postedThrough(day)),
+		})
+	}
+	return all
+}
+
+// isRecorded reports whether the client's last record of a statement's days has its balances.
+func (c *checker) isRecorded(s journal.BankStatement) (same bool) {
+	for _, r := range c.books.runs {
+		for _, old := range r.statements {
+			if r.signer == c.client && !r.undone && old.Account == s.Account &&
+				old.Currency == s.Currency && old.Through == s.Through {
+				old.NewReviewed, old.AllReviewed = s.NewReviewed, s.AllReviewed
+				same = journal.FormatBankStatements(old) == journal.FormatBankStatements(s)
+			}
+		}
+	}
+	return same
+}
+
 // planTag plans the tag of a matched entry, and reports whether it can have one. mayTag remembers
 // whose entries the client may tag.
 func (c *checker) planTag(g *register, it *item, mayTag map[string]bool) (bool, error) {
 	key := clearedKey(g.account)
-	if it.reference == "" || key == "" || it.stated {
+	if it.Reference == "" || key == "" || it.stated() {
 		return false, nil
 	}
-	text := tagCommand(it.reference, it.actor, c.client, key, c.id)
+	text := tagCommand(it.Reference, it.actor, c.client, key, c.id)
 	if _, asked := mayTag[it.actor]; !asked {
 		code, _, err := c.books.try(text)
 		if err != nil {
@@ -95,12 +181,13 @@ func (c *checker) planTag(g *register, it *item, mayTag map[string]bool) (bool, 
 }
 
 func (c *checker) recordLinks(account string, links []imports.Link) {
-	const fixedBytes = 80
+	const fixedBytes = 72
 	for len(links) > 0 {
 		n := 0
 		for size := 0; n < len(links) && size < linkBytesMax; n++ {
 			l := &links[n]
-			size += fixedBytes + 3*len(l.Reference) + len(l.Currency) + len(l.Amount.String())
+			size += fixedBytes + 3*len(l.Reference) + len(l.Text) + len(l.Currency) +
+				len(l.Amount.String())
 		}
 		r := imports.Record{
 			ID: c.id, Part: fmt.Sprint("links", len(c.links)), Account: account, Links: links[:n],
@@ -117,7 +204,10 @@ func (p *Plan) head(c *chunk) string {
 	r := imports.Record{
 		ID: p.id, Part: strconv.Itoa(p.parts + 1), Account: p.account, File: cut(p.options.Name),
 		Digest: p.file.Digest, Selection: cut(p.file.Selection()), Commands: len(c.texts),
-		Known: p.Known - p.Matched,
+		Known: p.Known - p.Matched - p.Skipped,
+	}
+	if p.parts == 0 {
+		r.Statements = p.statements
 	}
 	for _, entry := range c.entries {
 		switch {

@@ -8,100 +8,81 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
 
-// register is one balance of a statement's account, as the file and the books have it around the
-// days of the file. Amounts are positive if they come in.
+// register is one balance of a statement's account, as the file and the books have it. Amounts are
+// positive if they come in.
 type register struct {
 	flowKey
-	first, last journal.Date         // of the file
-	opening     *juno.Amount         // the bank's, if the file has balances
-	moved       juno.Amount          // by all rows
-	lastStated  bool                 // the file dates its closing balance
-	missing     int                  // rows
-	missingOn   map[journal.Date]int // before any is matched
-	// knownOn has the sums of the known rows, by day.
-	knownOn map[journal.Date]juno.Amount
+	first, last journal.Date // of the file's rows and balances
+	// from and through are the days of the statement. Value dates can lie outside of them.
+	from, through journal.Date
 
-	from  journal.Date // the first day that is read of the books
-	start juno.Amount  // their balance before it
-	// settled has, by day, the entries that known rows account for, less those rows.
-	settled map[journal.Date]juno.Amount
-	items   []*item // the other entries
-	lines   []*line // the missing rows that have the amount of one of those
-	// cancelled has the settled entries that were reversed by hand.
-	cancelled []*item
-	// transfers has the free items that statements of other accounts have posted, once needed.
+	balance *bookfile.Opening // nil if the file has none
+	closing juno.Amount
+	assumed bool // the opening entry is derived from the closing balance
+	// returns is the first day on which a row leads back to the opening balance, and reaches the
+	// last on which a row starts from the closing balance.
+	returns, reaches journal.Date
+
+	missing   int // rows that are not known
+	missingOn map[journal.Date]int
+	// The sums of those rows by day, and of the known rows of the first day.
+	missingSums map[journal.Date]juno.Amount
+	knownFirst  juno.Amount
+
+	book  *imports.Book
+	items []*item // the entries that are not cleared, and the cleared ones near the file, by day
+	// early is the sum of the known rows whose entries count as cleared only after the statement.
+	early juno.Amount
+	// matches are the rows that are taken not to be posted, with their entries.
+	matches []*evidence
+	excess  juno.Amount // of the cleared balance over the bank's, with these matches
+	// opened says that the books explain the opening balance. repeats says that it includes the
+	// entries which the first rows were taken for.
+	opened, repeats bool
+	// transfers has the open items that statements of other accounts have posted, once needed.
 	transfers queues[transferKey]
 
-	exists  bool
-	version uint64
-	// lost says that the ledger lacks the log of those days, and has only entries with references.
-	lost bool
+	exists, loaded bool
+	version        uint64
+	lost           bool // the ledger lacks the log of some of the book's days
 }
 
-// place names an entry: by its reference, or else by its place in its command.
-type place struct {
-	usedAt
-	entry int64
-}
-
-func placeOf(index, entry int64, reference string) place {
-	if reference != "" {
-		entry = 0 // the state does not tell it
-	}
-	return place{usedAt{index, reference}, entry}
-}
-
-func (p place) name() string {
-	if p.reference == "" || bookfile.IsDerived(p.reference) {
-		return fmt.Sprintf("entry %d", p.index)
-	}
-	return fmt.Sprintf("entry %d (%s)", p.index, p.reference)
-}
-
-// item is what an entry of the books does to a register.
+// item is an entry of the books, as matching sees it.
 type item struct {
-	place
-	actor  string
-	amount juno.Amount
-	date   journal.Date
-	// day is the date of the row that the entry is linked with, or else date.
-	day     journal.Date
-	ordinal int // of that day, in a bucket
+	imports.Item
+	actor    string
+	ordinal  int      // of its Day
+	accounts []string // all of the entry, if they were needed
+	text     *wording // of its memo, once needed
 
-	void   bool // it is reversed, or it reverses one that is
-	stated bool // a row of another statement of the account has posted it, or is linked with it
-	// source is the other account whose statement has posted it, if that is known.
-	source      string
-	accounts    []string // all of the entry, if they were needed
-	links       []link
-	outstanding bool // it precedes the file, and the bank's opening balance lacks it
-	doubted     bool // a note says that a row may be this entry
-	line        *line
+	claimed bool // a known row of the file accounts for it
+	apart   bool // the balances show that it belongs to another statement
+	// presumed says that it counts as cleared before the file, although nothing proves that.
+	presumed bool
+	line     *line
 }
 
-// link is a row of the table import_links.
-type link struct {
-	date, entryDate journal.Date
-	amount          juno.Amount
-	text, id        string
-	own             bool
+// stated reports whether a row of some statement accounts for the item.
+func (it *item) stated() bool { return it.Status >= imports.Posted }
+
+func (it *item) claimKey() usedAt {
+	return (&entry{usedAt: usedAt{it.Index, it.Reference}, statement: it.Entry}).claimKey()
 }
 
-// How many days around a file the books are read.
-const (
-	// namedDaysMax is how far from a row an entry can be that the row's text names.
-	namedDaysMax = 62
-	// outstandingDaysMax is how far back a reconciliation looks for entries that the bank lacks.
-	outstandingDaysMax = 366
-	lastDate           = journal.Date(9999_12_31)
-)
-
-func addDays(date journal.Date, days int) journal.Date {
-	return journal.DateOfTime(date.Time().AddDate(0, 0, days))
+func (it *item) name() string {
+	if it.Reference == "" || bookfile.IsDerived(it.Reference) {
+		return fmt.Sprintf("entry %d", it.Index)
+	}
+	return fmt.Sprintf("entry %d (%s)", it.Index, it.Reference)
 }
+
+const firstDate, lastDate = journal.Date(1000_01_01), journal.Date(9999_12_31)
+
+func addDays(date journal.Date, days int) journal.Date { return imports.AddDays(date, days) }
 
 // ordinalOf returns the number of days from 1970 to a date.
 func ordinalOf(date journal.Date) int {
@@ -112,6 +93,8 @@ func ordinalOf(date journal.Date) int {
 func daysBetween(from, to journal.Date) int { return ordinalOf(to) - ordinalOf(from) }
 
 func minus(a, b juno.Amount) juno.Amount { return plus(a, b.Neg()) }
+
+func (g *register) spans(day journal.Date) bool { return g.first <= day && day <= g.last }
 
 // eachRow calls visit with every entry of a statement, its place and its register.
 func (c *checker) eachRow(visit func(*register, *bookfile.Entry, int) error) error {
@@ -126,51 +109,92 @@ func (c *checker) registerOf(account, currency string) *register {
 	g := c.registers[flowKey{account, currency}]
 	if g == nil {
 		g = &register{
-			flowKey: flowKey{strings.Clone(account), strings.Clone(currency)}, first: lastDate,
-			settled: map[journal.Date]juno.Amount{}, missingOn: map[journal.Date]int{},
-			knownOn: map[journal.Date]juno.Amount{},
+			flowKey: flowKey{strings.Clone(account), strings.Clone(currency)},
+			first:   lastDate, returns: lastDate,
+			missingOn: map[journal.Date]int{}, missingSums: map[journal.Date]juno.Amount{},
+		}
+		g.book = imports.NewBook(g.account, g.currency)
+		for _, r := range c.books.runs {
+			g.book.AddImport(r.origin(), r.statements)
 		}
 		c.registers[g.flowKey], c.registerList = g, append(c.registerList, g)
 	}
 	return g
 }
 
-// readRegisters sums the rows of the file.
+// rowAmount is the amount of a row of a statement.
+type rowAmount struct {
+	*register
+	date   journal.Date
+	amount juno.Amount
+}
+
+// readRegisters finds the days and the balances of a statement.
 func (c *checker) readRegisters() error {
 	openings, err := c.file.Openings()
-	if err != nil {
+	if err != nil || c.file.Shape != bookfile.Statement {
 		return err
 	}
 	for _, o := range openings {
-		if o.Late { // a difference from such a balance is no fault
-			continue
-		}
 		g := c.registerOf(o.Account, o.Currency)
-		g.opening, g.last, g.lastStated = &o.Amount, journal.Date(o.Through), o.Through != 0
-		g.first = cmp.Or(journal.Date(o.From), g.first)
+		g.balance, g.closing, g.first = &o, o.Amount, cmp.Or(journal.Date(o.From), g.first)
+		if !o.Late {
+			g.last = journal.Date(o.Through)
+		}
 	}
-	return c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
+	c.amounts = make([]rowAmount, 0, c.file.Rows()+c.file.Prepended())
+	err = c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
 		date, amount := journal.Date(e.Date), e.Postings[0].Amount
-		g.first, g.last, g.moved = min(g.first, date), max(g.last, date), plus(g.moved, amount)
+		g.first, g.last = min(g.first, date), max(g.last, date)
+		c.amounts = append(c.amounts, rowAmount{g, date, amount})
 		if n < c.file.Prepended() { // the opening balance counts as a row
-			*g.opening = minus(*g.opening, amount)
-		}
-		if n == len(c.known) {
-			c.known = append(c.known, false)
-		}
-		if c.known[n] {
-			g.settled[date] = minus(g.settled[date], amount)
-			g.knownOn[date] = plus(g.knownOn[date], amount)
+			g.balance.Amount, g.assumed = minus(g.balance.Amount, amount), g.balance.Derived
 		} else {
-			g.missing++
-			g.missingOn[date]++
+			g.closing = plus(g.closing, amount)
 		}
 		return nil
 	})
+	c.findReturns()
+	for _, g := range c.registerList {
+		g.from, g.through = g.first, g.last
+		if s := c.lastStatement(); g.balance != nil && s.Opening != nil && s.Closing != nil {
+			g.through = cmp.Or(journal.Date(g.balance.Through), g.last)
+		}
+		c.findChain(g)
+		g.from = min(g.from, g.through)
+	}
+	return err
 }
 
-// loadRegister reads the books of a register, from some days before the file.
-func (c *checker) loadRegister(g *register, daysBefore int) error {
+// lastStatement returns that of a bank's own format, or an empty one.
+func (c *checker) lastStatement() *bookfile.BankStatement {
+	if n := len(c.file.Statements); n > 0 {
+		return c.file.Statements[n-1]
+	}
+	return new(bookfile.BankStatement)
+}
+
+// countMissing sums the rows that are not known.
+func (c *checker) countMissing() {
+	c.known = append(c.known, make([]bool, len(c.amounts)-len(c.known))...)
+	for n, r := range c.amounts {
+		if !c.known[n] {
+			r.count(r.date, r.amount, 1)
+		} else if r.date == r.first {
+			r.knownFirst = plus(r.knownFirst, r.amount)
+		}
+	}
+	c.amounts = nil
+}
+
+func (g *register) count(date journal.Date, amount juno.Amount, rows int) {
+	g.missing += rows
+	g.missingOn[date] += rows
+	g.missingSums[date] = plus(g.missingSums[date], amount)
+}
+
+// loadRegister reads the books of a register.
+func (c *checker) loadRegister(g *register) error {
 	var present juno.Amount
 	const query = "SELECT currency, balance, version FROM accounts WHERE name = ?"
 	err := c.books.each(query, func(row []juno.Value) error {
@@ -181,220 +205,106 @@ func (c *checker) loadRegister(g *register, daysBefore int) error {
 		}
 		return nil
 	}, g.account)
+	g.loaded, g.book.First = true, min(g.book.First, g.from)
 	if err != nil || g.version == 0 && present.Sign() == 0 {
 		return err
 	}
-	g.from = addDays(g.first, -max(daysBefore, c.options.days()))
-	to := addDays(g.last, max(namedDaysMax, c.options.days()))
-	links, err := c.loadLinks(g, &to)
+	unread, err := c.loadLinks(g)
 	if err != nil {
 		return err
 	}
-	const before = "SELECT net_debit FROM balances(?) WHERE account = ? AND currency = ?"
-	err = c.books.each(before, func(row []juno.Value) error {
-		g.start, _ = amountOf(row[0])
-		return nil
-	}, addDays(g.from, -1).String(), g.account, g.currency)
-	// Without the log of those days, the balance follows from the present one.
-	if err != nil || !c.books.followsSnapshot(bookfile.Date(g.from)) {
-		g.lost, g.start, to = true, present.Neg(), lastDate
+	from := min(g.book.From(), g.first)
+	g.lost = !c.books.followsSnapshot(bookfile.Date(from))
+	near := selection{
+		from: addDays(g.first, -c.options.days()), to: addDays(g.last, c.options.days()),
+	}
+	err = c.books.eachEntry(selection{g.account, from, lastDate}, func(e *entry) {
+		delete(unread, e.place().Key())
+		c.addItem(g, e, near)
+	})
+	for _, e := range unread {
+		c.addItem(g, e, near)
+	}
+	g.book.Finish(present.Neg())
+	slices.SortFunc(g.items, func(a, b *item) int {
+		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Index, b.Index),
+			cmp.Compare(a.Entry, b.Entry))
+	})
+	return cmp.Or(err, g.book.Err)
+}
+
+// loadLinks gives a register's book its links. It returns what the client's own links say about
+// entries before the snapshot, which the state may lack.
+func (c *checker) loadLinks(g *register) (map[imports.Place]*entry, error) {
+	if len(c.books.runs) == 0 {
+		return nil, nil
 	}
 	first, err := c.books.firstHeld()
-	if err == nil {
-		err = c.loadHeld(g, to, first, links)
+	if err != nil {
+		return nil, err
 	}
-	if err == nil && g.lost && c.atomic {
-		err = c.loadLost(g, first, links)
-	}
-	slices.SortFunc(g.items, func(a, b *item) int {
-		return cmp.Or(cmp.Compare(a.day, b.day), a.compare(b.usedAt), cmp.Compare(a.entry, b.entry))
-	})
-	return err
-}
-
-// loadLinks returns the links of a register's days, and extends those days to their entries.
-func (c *checker) loadLinks(g *register, to *journal.Date) (map[place][]link, error) {
-	links := map[place][]link{}
-	if len(c.books.runs) == 0 {
-		return links, nil
+	lost, linkedBy, indexes := map[imports.Place]*entry{}, map[*entry]int64{}, map[[2]string]int64{}
+	for _, r := range c.books.runs {
+		indexes[[2]string{r.id, r.signer}] = r.index
 	}
 	const query = "SELECT log_index, entry, reference, date, entry_date, amount, text_hash, " +
-		"id_hash, signer FROM import_links WHERE account = ? AND currency = ? " +
-		"AND (date >= ? OR entry_date >= ?)"
-	return links, c.books.each(query, func(row []juno.Value) error {
-		l := link{
-			date: dateOf(row[3]), entryDate: dateOf(row[4]), text: row[6].Text, id: row[7].Text,
-			own: row[8].Text == c.client,
+		"id_hash, import_id, signer FROM import_links WHERE account = ? AND currency = ?"
+	return lost, c.books.each(query, func(row []juno.Value) error {
+		l := imports.Link{
+			LogIndex: row[0].Integer, Entry: row[1].Integer, Reference: row[2].Text,
+			Date: dateOf(row[3]), EntryDate: dateOf(row[4]), Text: row[6].Text, ID: row[7].Text,
+			By: indexes[[2]string{row[8].Text, row[9].Text}],
 		}
-		l.amount, _ = amountOf(row[5])
-		if g.first <= l.date && l.date <= g.last {
-			g.from, *to = min(g.from, max(l.entryDate, 1000_01_01)), max(*to, l.entryDate)
+		l.Amount, _ = amountOf(row[5])
+		g.book.AddLink(l)
+		if l.LogIndex >= first || row[9].Text != c.client {
+			return nil
 		}
-		at := placeOf(row[0].Integer, row[1].Integer, row[2].Text)
-		links[at] = append(links[at], l)
+		e := lost[l.Place().Key()]
+		if e == nil {
+			e = &entry{usedAt: usedAt{l.LogIndex, l.Reference}, statement: l.Entry}
+			e.date, lost[l.Place().Key()], linkedBy[e] = l.EntryDate, e, l.By
+		}
+		if linkedBy[e] == l.By {
+			e.postings = append(e.postings, journal.Posting{
+				Debit: l.Amount.Sign() > 0, Amount: l.Amount.Abs(), Currency: g.currency,
+			})
+		}
 		return nil
-	}, g.account, g.currency, g.from.String(), g.from.String())
+	}, g.account, g.currency)
 }
 
-// loadHeld reads the postings of a register from the log.
-func (c *checker) loadHeld(
-	g *register, to journal.Date, first int64, links map[place][]link,
-) error {
-	var it *item
-	leads := false
-	query := fmt.Sprintf("SELECT log_index, entry, reference, actor, date, op, side, amount FROM "+
-		"postings WHERE account = ? AND currency = ? AND date BETWEEN ? AND ? AND log_index >= %d",
-		first)
-	err := c.books.each(query, func(row []juno.Value) error {
-		if at := placeOf(row[0].Integer, row[1].Integer, row[2].Text); it == nil || it.place != at {
-			c.addItem(g, it, leads, links)
-			it = &item{place: at, actor: row[3].Text, date: dateOf(row[4])}
-			leads = row[5].Integer == 0
+// itemOf returns what an entry with the postings of one account does in a currency.
+func itemOf(e *entry, currency string) *item {
+	it := &item{actor: e.actor, Item: imports.Item{
+		Place: e.place(), Date: e.date, Day: e.date, Memo: e.memo, Reversed: e.reversed,
+		Leads: e.leads && e.postings[0].Currency == currency,
+	}}
+	for _, p := range e.postings {
+		if p.Currency == currency {
+			it.Amount = minus(it.Amount, p.Change())
 		}
-		it.amount = plus(it.amount, debitOf(row[6], row[7]))
-		return nil
-	}, g.account, g.currency, g.from.String(), to.String())
-	c.addItem(g, it, leads, links)
-	if err != nil || len(g.items) == 0 {
-		return err
 	}
-	return c.findVoid(g)
+	return it
 }
 
-// debitOf reads the side and the amount of a posting. A credit is negative.
-func debitOf(side, size juno.Value) juno.Amount {
-	amount, _ := amountOf(size)
-	if side.Text != "D" {
-		return amount.Neg()
-	}
-	return amount
-}
-
-// addItem adds an entry, if it is not nil. leads says that its first posting is the register's, as
-// in the entry of a row.
-func (c *checker) addItem(g *register, it *item, leads bool, links map[place][]link) {
-	if it == nil {
+// addItem adds an entry to the book. The register keeps a cleared one only if it is near the file.
+func (c *checker) addItem(g *register, e *entry, near selection) {
+	it, key := itemOf(e, g.currency), e.claimKey()
+	if it.Amount.Sign() == 0 {
 		return
 	}
-	if g.lost {
-		g.start = minus(g.start, it.amount)
+	origin := c.books.runAt(e.index, e.actor).origin()
+	origin.Undone = origin.Undone || c.void[key] && c.reposts(key)
+	it.claimed = !c.void[key] && c.chained[origin.Index] == 0 && c.isClaimed(key)
+	it.Matched = it.claimed
+	g.book.Add(&it.Item, origin)
+	if it.stated() && it.claimed && it.Day > g.through {
+		g.early = plus(g.early, it.Amount)
 	}
-	// A link counts only for an entry with its amount, whoever says otherwise.
-	it.links = slices.DeleteFunc(links[it.place], func(l link) bool {
-		return !l.amount.Equal(it.amount)
-	})
-	delete(links, it.place)
-	claim := it.usedAt
-	if it.reference == "" {
-		claim.reference = fmt.Sprintf("\x00%d.%d", it.index, it.entry)
+	isNear := max(it.Day, it.Date) >= near.from && min(it.Day, it.Date) <= near.to ||
+		slices.ContainsFunc(it.Links, func(l imports.Link) bool { return g.spans(l.Date) })
+	if !it.stated() || isNear && !it.claimed || c.reviews {
+		g.items = append(g.items, it)
 	}
-	it.void = it.void || c.void[claim]
-	if !it.void && c.isClaimed(claim) {
-		g.settled[it.date] = plus(g.settled[it.date], it.amount)
-		if c.cancelled[claim] {
-			it.void, g.cancelled = true, append(g.cancelled, it)
-		}
-		return
-	}
-	r := c.books.runAt(it.index, it.actor)
-	it.day = it.date
-	switch {
-	case r != nil && r.account == "":
-	case r != nil && (!leads || isMove(it.reference)):
-		it.source = r.account
-	case r != nil, strings.HasPrefix(it.reference, g.account+"/"):
-		it.stated = true
-	default:
-		it.stated = leads && strings.HasPrefix(it.reference, "import:")
-	}
-	if len(it.links) > 0 && !it.void {
-		it.stated, it.day = true, it.links[0].date
-	}
-	g.items = append(g.items, it)
-}
-
-// findVoid marks the items that are reversed, and their reversals. A refund of a part is a payment
-// like any other. Reversals are few, so it begins with them and looks up only their entries.
-func (c *checker) findVoid(g *register) error {
-	items, indexes := make(map[place]*item, len(g.items)), make(map[int64]bool, len(g.items))
-	for _, it := range g.items {
-		items[it.place], indexes[it.index] = it, true
-	}
-	reversals := map[*item]usedAt{}
-	var references []string
-	var reversed []int64
-	query := fmt.Sprintf("SELECT log_index, entry, reference, reverses, reverses_reference FROM "+
-		"journal WHERE log_index >= %d AND reverses IS NOT NULL", g.items[0].index)
-	err := c.books.each(query, func(row []juno.Value) error {
-		if it := items[placeOf(row[0].Integer, row[1].Integer, row[2].Text)]; it != nil {
-			reversals[it] = usedAt{row[3].Integer, row[4].Text}
-			references = append(references, row[4].Text)
-		}
-		if indexes[row[3].Integer] {
-			reversed = append(reversed, row[3].Integer)
-		}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	uses, err := c.usesOf(references)
-	if err != nil {
-		return err
-	}
-	for it, of := range reversals {
-		if !slices.ContainsFunc(uses[of.reference], func(u use) bool {
-			return u.index == of.index && !u.reversed
-		}) {
-			it.void, it.day = true, it.date
-		}
-	}
-	query = "SELECT log_index, entry, reference FROM journal WHERE reversed_by IS NOT NULL AND " +
-		"log_index"
-	return c.books.eachHeld(query, reversed, func(row []juno.Value) error {
-		if it := items[placeOf(row[0].Integer, row[1].Integer, row[2].Text)]; it != nil {
-			it.void, it.day = true, it.date
-		}
-		return nil
-	})
-}
-
-// loadLost reads from the state the entries of a register that precede the first one in the log.
-// Those without a reference or a date count as earlier than the file, unless a row is linked.
-func (c *checker) loadLost(g *register, first int64, links map[place][]link) error {
-	var all []*stored
-	reversals := map[int64]bool{}
-	query := fmt.Sprintf("%slog_index < %d AND (date >= ? OR reversed_by IS NOT NULL)", storedWhere,
-		first)
-	err := c.books.each(query, readStored(func(s *stored) {
-		reversals[s.reversedBy] = true
-		if slices.ContainsFunc(s.postings, g.has) {
-			all = append(all, s)
-		}
-	}), g.from.String())
-	for _, s := range all {
-		it := &item{place: place{usedAt: s.usedAt}, actor: s.actor, date: s.date}
-		it.void = s.reversedBy != 0
-		if reversals[s.index] || it.void && s.reversedBy < first || s.date < g.from {
-			delete(links, it.place)
-			continue
-		}
-		for _, p := range s.postings {
-			it.accounts = append(it.accounts, p.Account)
-			if g.has(p) {
-				it.amount = minus(it.amount, p.Change())
-			}
-		}
-		c.addItem(g, it, g.has(s.postings[0]), links)
-	}
-	for at, of := range links {
-		if l := of[0]; at.index < first && l.own && l.date >= g.first {
-			c.addItem(g, &item{place: at, amount: l.amount, date: l.entryDate}, false, links)
-		}
-	}
-	return err
-}
-
-func (g *register) has(p journal.Posting) bool {
-	return p.Account == g.account && p.Currency == g.currency
 }

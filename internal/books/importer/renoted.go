@@ -64,9 +64,8 @@ func (c *checker) refuseRenoted() (refusal error) {
 	if err != nil {
 		return err
 	}
-	query := fmt.Sprintf("%sreversed_by IS NULL AND starts_with(reference, ?) AND log_index < %d",
-		storedWhere, first)
-	visit := readStored(func(s *stored) {
+	where := fmt.Sprint("reversed_by IS NULL AND starts_with(reference, ?) AND log_index < ", first)
+	visit := func(s *entry) {
 		key := datedMoney{s.date, c.contentHash(0, s.postings)}
 		switch r, found := c.equals.renoted[key]; {
 		case !found, refusal != nil, bookfile.IsDerived(s.reference), c.isClaimed(s.usedAt):
@@ -77,9 +76,9 @@ func (c *checker) refuseRenoted() (refusal error) {
 			refusal = c.file.Errorf(r.cell, undecided, juno.CodeReference, s.index, s.reference,
 				"precedes the snapshot and may differ only in its notes", "give the row an id")
 		}
-	})
+	}
 	for _, prefix := range slices.Sorted(maps.Keys(c.equals.prefixes)) {
-		if err := c.books.each(query, visit, prefix); err != nil {
+		if err := c.books.eachStored(where, visit, prefix); err != nil {
 			return err
 		}
 	}

@@ -61,7 +61,7 @@ func (p *Plan) applyInTurn(ctx context.Context, r *Result, progress func()) erro
 // attempt applies the plan, unless another import has come first.
 func (p *Plan) attempt(ctx context.Context, r *Result, progress func()) error {
 	switch {
-	case p.commands() == 0:
+	case p.commands() == 0 && !p.restates:
 		return nil
 	case p.lease%2 == 1:
 		return p.revokeLease(ctx)

@@ -21,7 +21,7 @@ type reversals struct {
 func (c *checker) addReversed(at usedAt, undone bool) bool {
 	switch {
 	case c.Wallets && !undone: // a refunded payment has been made, and is not made again
-	case undone, c.options.Repost:
+	case undone, c.reposts(at):
 		c.claim(at)
 		c.void[at] = true
 	default:
@@ -29,6 +29,9 @@ func (c *checker) addReversed(at usedAt, undone bool) bool {
 	}
 	return c.cancelled[at]
 }
+
+// reposts reports whether the row of an entry that was reversed by hand is to be posted again.
+func (c *checker) reposts(at usedAt) bool { return c.options.Repost || c.options.reposted[at] }
 
 // standingFirst orders candidates so that a row that was posted again finds its new entry.
 func standingFirst(a, b *candidate) int {

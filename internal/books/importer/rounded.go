@@ -60,7 +60,7 @@ func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) e
 		memo, probablyExact := fromTexts[at]
 		// A column can mix texts and numbers, so the entry may be a revision of a row like it.
 		alike := same || !inFile[s.Reference] && memo == s.entry.Memo && memo != "" &&
-			(entries[at].date == s.entry.Date.String() ||
+			(entries[at].date == journal.Date(s.entry.Date) ||
 				sameChanges(entries[at].postings, st.Entry.Postings, ""))
 		switch {
 		case !s.Derived && tagged[at]:

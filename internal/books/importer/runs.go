@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
 
@@ -19,23 +20,28 @@ import (
 type run struct {
 	id, file, digest, account, signer, selection string
 
-	undone  bool
-	known   int64      // rows that it found in the ledger
-	batches [][2]int64 // the first and the last log index of each
+	index      int64 // of its first record
+	statements []journal.BankStatement
+	undone     bool
+	known      int64      // rows that it found in the ledger
+	batches    [][2]int64 // the first and the last log index of each
+}
+
+// origin returns what a book needs to know of an import, which may be nil.
+func (r *run) origin() imports.Origin {
+	if r == nil {
+		return imports.Origin{}
+	}
+	return imports.Origin{Index: r.index, Account: r.account, Undone: r.undone}
 }
 
 // isOf reports whether the import is that of a statement of an account, or of one above it.
-func (r *run) isOf(account string) bool { return r.account != "" && covers(r.account, account) }
+func (r *run) isOf(account string) bool { return imports.Covers(r.account, account) }
 
 // mayShareRows reports whether the import may have found its known rows in an earlier one.
 func (r *run) mayShareRows(earlier *run) bool {
 	return !r.undone && r.known > 0 && r.account == earlier.account && r.digest != earlier.digest &&
 		len(r.batches) > 0 && len(earlier.batches) > 0 && r.batches[0][0] > earlier.batches[0][0]
-}
-
-// covers reports whether an account is another one, or above it.
-func covers(above, account string) bool {
-	return account == above || strings.HasPrefix(account, above+":")
 }
 
 // batch is a stretch of the log that an import wrote.
@@ -49,13 +55,23 @@ func (b *books) loadRuns() error {
 	if b.rules < juno.RulesAtomic {
 		return nil
 	}
-	const query = "SELECT id, file_name, digest, account, signer, selection, undone_by, batches, " +
-		"known FROM imports"
+	err := b.readRuns("statements")
+	if err != nil && b.rules < juno.RulesHold { // the nodes may be of a release without that column
+		err = b.readRuns("''")
+	}
+	return err
+}
+
+func (b *books) readRuns(statements string) error {
+	b.runs, b.batches = nil, nil
+	query := "SELECT id, file_name, digest, account, signer, selection, undone_by, batches, " +
+		"known, log_index, " + statements + " FROM imports ORDER BY log_index"
 	err := b.each(query, func(row []juno.Value) error {
 		r := &run{
 			id: row[0].Text, file: row[1].Text, digest: row[2].Text, account: row[3].Text,
 			signer: row[4].Text, selection: row[5].Text, undone: row[6].Kind != juno.Null,
-			known: row[8].Integer,
+			known: row[8].Integer, index: row[9].Integer,
+			statements: journal.ParseBankStatements(row[10].Text),
 		}
 		err := json.Unmarshal([]byte(row[7].Text), &r.batches)
 		b.runs = append(b.runs, r)
@@ -70,8 +86,16 @@ func (b *books) loadRuns() error {
 
 // runAt returns the import that wrote a client's command at an index, or nil.
 func (b *books) runAt(index int64, actor string) *run {
+	if r := b.runAround(index); r != nil && r.signer == actor {
+		return r
+	}
+	return nil
+}
+
+// runAround returns the import whose record claims an index, or nil.
+func (b *books) runAround(index int64) *run {
 	n := sort.Search(len(b.batches), func(i int) bool { return b.batches[i].first > index })
-	if n == 0 || b.batches[n-1].last < index || b.batches[n-1].run.signer != actor {
+	if n == 0 || b.batches[n-1].last < index {
 		return nil
 	}
 	return b.batches[n-1].run
@@ -113,53 +137,9 @@ func (c *checker) nameRun() error {
 	return nil
 }
 
-// stored is an entry with a reference, as the state has it.
-type stored struct {
-	usedAt
-	actor      string
-	reversedBy int64
-	date       journal.Date // 0 if the state lacks it
-	postings   []journal.Posting
-}
-
-// storedWhere begins the query that readStored reads.
-const storedWhere = "SELECT log_index, reference, actor, reversed_by, date, postings " +
-	"FROM entry_references WHERE postings IS NOT NULL AND "
-
-// readStored returns a visitor of rows that hands their entries to visit.
-func readStored(visit func(*stored)) func([]juno.Value) error {
-	return func(row []juno.Value) error {
-		s := &stored{
-			usedAt: usedAt{row[0].Integer, row[1].Text}, actor: row[2].Text,
-			reversedBy: row[3].Integer, date: dateOf(row[4]),
-		}
-		var postings []struct{ Account, Side, Amount, Currency string }
-		if err := json.Unmarshal([]byte(row[5].Text), &postings); err != nil {
-			return fmt.Errorf("read the postings of %q: %w", s.reference, err)
-		}
-		for _, p := range postings {
-			amount, err := juno.ParseAmount(p.Amount)
-			if err != nil {
-				return fmt.Errorf("read the postings of %q: %w", s.reference, err)
-			}
-			s.postings = append(s.postings, journal.Posting{
-				Account: p.Account, Debit: p.Side == "D", Amount: amount, Currency: p.Currency,
-			})
-		}
-		visit(s)
-		return nil
-	}
-}
-
-// dateOf reads a cell of a date column; it is 0 for NULL.
-func dateOf(v juno.Value) journal.Date {
-	date, _ := journal.ParseDate(v.Plain())
-	return date
-}
-
 // standing returns the entries of an import that are not reversed, oldest first. It reads the
 // state, so it also finds those before a snapshot.
-func (b *books) standing(r *run) (all []*stored, err error) {
+func (b *books) standing(r *run) (all []*entry, err error) {
 	if len(r.batches) == 0 {
 		return nil, nil
 	}
@@ -167,14 +147,13 @@ func (b *books) standing(r *run) (all []*stored, err error) {
 	for _, span := range r.batches {
 		first, last = min(first, span[0]), max(last, span[1])
 	}
-	query := fmt.Sprintf("%sreversed_by IS NULL AND log_index BETWEEN %d AND %d", storedWhere,
-		first, last)
-	err = b.each(query, readStored(func(s *stored) {
+	where := fmt.Sprintf("reversed_by IS NULL AND log_index BETWEEN %d AND %d", first, last)
+	err = b.eachStored(where, func(s *entry) {
 		if b.runAt(s.index, s.actor) == r {
 			all = append(all, s)
 		}
-	}))
-	slices.SortFunc(all, func(p, q *stored) int { return p.compare(q.usedAt) })
+	})
+	slices.SortFunc(all, func(p, q *entry) int { return p.compare(q.usedAt) })
 	return all, err
 }
 
@@ -202,11 +181,11 @@ func (c *checker) refuseRereading(fault error) error {
 		if err != nil {
 			return cmp.Or(fault, err)
 		}
-		entries = slices.DeleteFunc(entries, func(s *stored) bool {
+		entries = slices.DeleteFunc(entries, func(s *entry) bool {
 			// Another client's record counts only for entries that move the account.
 			foreign := r.signer != c.client && !r.isOf(s.postings[0].Account)
 			return foreign || c.isClaimed(s.usedAt) || isMove(s.reference) ||
-				strings.Contains(s.reference, "/opening ")
+				isOpening(s.reference)
 		})
 		const otherwise = "import %s read the same file in another way: undo it first, with %s"
 		switch {

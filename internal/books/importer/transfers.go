@@ -21,18 +21,10 @@ type rowKind struct {
 	categorized      bool // it went to another account than suspense
 }
 
-// transferNotes counts the rows that may be one side of a transfer.
-type transferNotes struct {
-	met     tally // they meet the other side in suspense
-	crossed tally // the other side went to a third account
-	assumed tally // they are linked with a transfer, although no rule says that they are one
-	lone    tally // they are posted, although the other side has posted a transfer that is free
-}
-
-// meetInSuspense sends a row to suspense if the other side of its transfer is there, and reports
-// whether it did.
-func (c *checker) meetInSuspense(e *bookfile.Entry) (bool, error) {
-	if c.account == "" || len(e.Postings) != 2 || c.options.Match == matchNone {
+// otherSideHas reports whether the statement of a row's other account has the opposite row within
+// some days: in suspense, or else categorized to a third account.
+func (c *checker) otherSideHas(e *bookfile.Entry, categorized bool, apart int) (bool, error) {
+	if c.account == "" || len(e.Postings) != 2 {
 		return false, nil
 	}
 	own, other := &e.Postings[0], &e.Postings[1]
@@ -48,19 +40,45 @@ func (c *checker) meetInSuspense(e *bookfile.Entry) (bool, error) {
 	if len(rows) == 0 {
 		return false, nil
 	}
-	has := func(categorized bool, apart int) bool {
-		days := rows[rowKind{other.Currency, other.Amount.String(), categorized}]
-		i, _ := slices.BinarySearch(days, addDays(journal.Date(e.Date), -apart))
-		return i < len(days) && daysBetween(journal.Date(e.Date), days[i]) <= apart
-	}
-	if !has(false, c.transferDays()) {
-		if has(true, c.options.days()) {
-			c.crossed.add(e)
-		}
+	days := rows[rowKind{other.Currency, other.Amount.String(), categorized}]
+	i, _ := slices.BinarySearch(days, addDays(journal.Date(e.Date), -apart))
+	return i < len(days) && daysBetween(journal.Date(e.Date), days[i]) <= apart, nil
+}
+
+// meetInSuspense sends a row to suspense if the other side of its transfer is there, and reports
+// whether it did.
+func (c *checker) meetInSuspense(e *bookfile.Entry) (bool, error) {
+	if c.options.Match == matchNone {
 		return false, nil
 	}
-	other.Account = bookfile.DefaultCounterAccount
-	return true, nil
+	met, err := c.otherSideHas(e, false, c.transferDays())
+	if met {
+		e.Postings[1].Account = bookfile.DefaultCounterAccount
+	}
+	return met, err
+}
+
+// findCrossed finds the transfers whose other side its statement has posted to a third account.
+func (c *checker) findCrossed() (all []*evidence, _ error) {
+	if c.account == "" || !slices.Contains(c.known, false) ||
+		!slices.ContainsFunc(c.books.runs, func(r *run) bool { return r.account != "" }) {
+		return nil, nil
+	}
+	err := c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
+		if !c.isUnexplained(n) {
+			return nil
+		}
+		if met, err := c.otherSideHas(e, false, c.transferDays()); met || err != nil {
+			return err
+		}
+		found, err := c.otherSideHas(e, true, c.options.days())
+		if found {
+			rows := []*line{c.newLine(e, n)}
+			all = append(all, &evidence{rows: rows, reason: crossed, register: g})
+		}
+		return err
+	})
+	return all, err
 }
 
 func (c *checker) loadSuspended(account string, g *register) (suspended, error) {
@@ -79,8 +97,8 @@ func (c *checker) loadSuspended(account string, g *register) (suspended, error) 
 		return nil, err
 	}
 	rows := suspended{}
-	query := storedWhere + "reversed_by IS NULL AND date BETWEEN ? AND ?"
-	err = c.books.each(query, readStored(func(s *stored) {
+	const where = "reversed_by IS NULL AND date BETWEEN ? AND ?"
+	err = c.books.eachStored(where, func(s *entry) {
 		own := s.postings[0]
 		if len(s.postings) != 2 || own.Account != account || isMove(s.reference) ||
 			c.books.runAt(s.index, s.actor) == nil {
@@ -92,7 +110,7 @@ func (c *checker) loadSuspended(account string, g *register) (suspended, error) 
 			}
 			rows[key] = append(rows[key], s.date)
 		}
-	}), addDays(first, -c.transferDays()).String(), addDays(last, c.transferDays()).String())
+	}, addDays(first, -c.transferDays()).String(), addDays(last, c.transferDays()).String())
 	for _, days := range rows {
 		slices.Sort(days)
 	}
@@ -101,9 +119,6 @@ func (c *checker) loadSuspended(account string, g *register) (suspended, error) 
 
 // redirect applies meetInSuspense to the nth entry, which is missing.
 func (c *checker) redirect(e *bookfile.Entry, n int) error {
-	if c.takeTransfer(e) != nil {
-		c.lone.add(e)
-	}
 	met, err := c.meetInSuspense(e)
 	if met {
 		c.toSuspense[n] = true
@@ -122,7 +137,7 @@ type transferKey struct {
 // account has posted, and that no row accounts for; or nil. Fees and slow banks keep such a
 // transfer from being matched, so its amount does not count.
 func (c *checker) takeTransfer(e *bookfile.Entry) *item {
-	own, date := e.Postings[0], journal.Date(e.Date)
+	own, day := e.Postings[0], ordinalOf(journal.Date(e.Date))
 	g := c.registers[flowKey{own.Account, own.Currency}]
 	if g == nil || c.options.Match == matchNone {
 		return nil
@@ -130,16 +145,16 @@ func (c *checker) takeTransfer(e *bookfile.Entry) *item {
 	if g.transfers == nil {
 		g.transfers = queues[transferKey]{}
 		for _, it := range g.items {
-			if it.source != "" && it.line == nil && !it.void && !it.stated && !it.doubted {
-				key := transferKey{it.source, it.amount.Sign()}
+			if it.Source != "" && !it.Matched && it.Reversed == 0 && !it.stated() {
+				it.line, it.ordinal = nil, ordinalOf(it.Day)
+				key := transferKey{it.Source, it.Amount.Sign()}
 				g.transfers[key] = append(g.transfers[key], it)
 			}
 		}
 	}
 	for source := e.Postings[len(e.Postings)-1].Account; len(g.transfers) > 0 && source != ""; {
 		key := transferKey{source, own.Amount.Sign()}
-		it := g.transfers.take(key, addDays(date, -c.transferDays()))
-		if it != nil && daysBetween(date, it.day) <= c.transferDays() {
+		if it := g.transfers.take(key, day-c.transferDays(), day+c.transferDays()); it != nil {
 			g.transfers[key] = g.transfers[key][1:]
 			return it
 		}
@@ -154,17 +169,9 @@ const transferDaysMax = 21
 func (c *checker) transferDays() int { return max(transferDaysMax, c.options.days()) }
 
 func (c *checker) noteTransfers() {
-	const ifSame = "; if it is the same payment, "
 	c.noteTally(c.met, fmt.Sprintf("is posted to %s, where the statement of its other account "+
 		"has left the same transfer", bookfile.DefaultCounterAccount), "")
-	c.noteTally(c.crossed, "is posted as a transfer, and the statement of its other account has "+
-		"posted that amount to a third one", ifSame+"undo the import of that statement, and "+
-		"import it with a rule for this account")
-	c.noteTally(c.lone, "is posted, and may be a transfer that the statement of its other account "+
-		"has posted with another day or amount", ifSame+"it is booked twice: undo this import, "+
-		"and raise --match-days, or send both sides to a transit account")
-	c.noteTally(c.assumed, "fits no rule, and is linked with a transfer of the same amount from "+
-		"another statement", "; if it is another payment, undo this import and give the row a rule")
+	c.noteTally(c.movedAcross, "is moved, and may be "+fmt.Sprintf(crossed.claim, ""), "")
 }
 
 // linkedElsewhere returns the entries with which rows of other accounts are linked.

@@ -47,11 +47,24 @@ func (c *checker) checkTwin(r *row) error {
 	return nil
 }
 
-func (c *checker) noteTwins() {
-	advice := ": if it is the same payment, reverse one of them"
+const (
+	twinNote       = "is posted, although the ledger has an equal entry with another id"
+	twinRemedy     = ": if it is the same payment, reverse one of them"
+	bankTwinRemedy = ": if the bank changes its ids, import with --columns id=-"
+)
+
+// findDistinct returns what the search for known rows has noticed about missing ones.
+func (c *checker) findDistinct() (all []*evidence, _ error) {
+	reasons := [...]*reason{otherID, exchanged}
 	if c.file.HasBankIDs() {
-		advice = ": if the bank changes its ids, import with --columns id=-"
+		reasons[0] = otherBankID
 	}
-	c.noteTally(c.missingOf(c.twins),
-		"is posted, although the ledger has an equal entry with another id", advice)
+	for i, rows := range [...][]rowAt{c.twins, c.exchangedRows} {
+		for _, r := range rows {
+			if !c.known[r.n] {
+				all = append(all, &evidence{rows: []*line{{rowAt: r}}, reason: reasons[i]})
+			}
+		}
+	}
+	return all, nil
 }

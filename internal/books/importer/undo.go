@@ -29,7 +29,7 @@ type undoing struct {
 	Undone
 	books   *books
 	run     *run
-	entries []*stored // in the order of their reversal
+	entries []*entry // in the order of their reversal
 	texts   []string
 }
 
@@ -119,7 +119,7 @@ func (u *undoing) planReversals() (err error) {
 			}
 		}
 	}
-	slices.SortFunc(u.entries, func(p, q *stored) int { return q.compare(p.usedAt) })
+	slices.SortFunc(u.entries, func(p, q *entry) int { return q.compare(p.usedAt) })
 	for _, s := range u.entries {
 		st := journal.Statement{Verb: journal.Reverse, Entry: journal.Entry{
 			Reverses: s.reference, Date: u.books.openDate(s.date), Memo: "Undo import " + u.run.id,
@@ -130,7 +130,7 @@ func (u *undoing) planReversals() (err error) {
 		u.texts = append(u.texts, st.String())
 	}
 	u.Reversed = len(u.entries)
-	if !slices.ContainsFunc(u.entries, (*stored).hasSuspense) {
+	if !slices.ContainsFunc(u.entries, (*entry).hasSuspense) {
 		return nil
 	}
 	suspense, err := u.books.loadCorrections(bookfile.DefaultCounterAccount)
@@ -138,7 +138,7 @@ func (u *undoing) planReversals() (err error) {
 	return err
 }
 
-func (u *undoing) holds(s *stored) bool { return u.books.runAt(s.index, s.actor) == u.run }
+func (u *undoing) holds(s *entry) bool { return u.books.runAt(s.index, s.actor) == u.run }
 
 // planUnlinking plans the removal of the import's tags, and names the imports whose rows lose the
 // entries that they are linked with.

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -165,4 +166,21 @@ func wantFile(t *testing.T, path, got string) {
 	if want, err := os.ReadFile(path); err != nil || got != string(want) {
 		t.Errorf("%s is out of date (%v): run with -rewrite, and review the difference", path, err)
 	}
+}
+
+func TestTheManualHasTheTableOfVerdicts(t *testing.T) {
+	path := filepath.Join("..", "..", "..", "docs", "RECONCILIATION.md")
+	const header = "| Evidence | Default | `--strict` | `--match all` | `--match none` |\n"
+	page, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	before, rest, _ := strings.Cut(string(page), header)
+	_, after, _ := strings.Cut(rest, "\n\n")
+	table := header + "|---|---|---|---|---|\n"
+	for _, v := range verdicts {
+		table += fmt.Sprintf("| %s | %s | %s | %s | %s |\n", v.evidence, v.standard, v.strict,
+			cmp.Or(v.all, "–"), cmp.Or(v.none, "–"))
+	}
+	wantFile(t, path, before+table+"\n"+after)
 }

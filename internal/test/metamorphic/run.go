@@ -206,6 +206,10 @@ func (w *world) writeStatement(text string) []string {
 
 // importStatement imports a download that overlaps all earlier ones.
 func (w *world) importStatement(st step) {
+	if first := st.statement[0]; st.byHand {
+		w.bookByHand("row of "+first.date, first)
+		w.bookByHand("cheque "+first.date, datedAmount{first.date, -chequeAmount})
+	}
 	text := "date,description,amount\n"
 	for _, row := range w.model.imported {
 		text += fmt.Sprintf("%s,row of %[1]s,%s\n", row.date, decimal(row.amount))
@@ -220,6 +224,17 @@ func (w *world) importStatement(st step) {
 		sameResults.failf("the row of %s has the entries %q, want one", date, found)
 	}
 	w.expect(w.front, operator, []string{fmt.Sprintf("%sReverse %q", w.front.call, found[0])}, true)
+}
+
+// bookByHand posts a payment of the checking account.
+func (w *world) bookByHand(reference string, p datedAmount) {
+	debit, credit := checking, suspense
+	if p.amount < 0 {
+		debit, credit, p.amount = credit, debit, -p.amount
+	}
+	text := fmt.Sprintf("Post ref %q date %s debit %q %s, credit %q %[4]s", reference, p.date,
+		debit, money(p.amount, "USD"), credit)
+	w.expect(w.front, operator, []string{w.front.call + text}, true)
 }
 
 func (w *world) upgrade() {

@@ -21,6 +21,8 @@ type step struct {
 	// held has deadlines held during the commands, and that of the first pass before the second.
 	held bool
 
+	// byHand books the first new row of a statement beforehand, and a cheque that never clears.
+	byHand bool
 	// statement has the new rows of a bank statement, and correct reverses the last by hand.
 	statement []datedAmount
 	correct   bool
@@ -132,6 +134,9 @@ func (d *draw) command(row bool) command {
 	})].draw(d)
 }
 
+// chequeAmount is that of no row of a statement.
+const chequeAmount = 7
+
 func (d *draw) importStep() step {
 	st := step{correct: d.oneIn(2)}
 	for i := range 1 + d.IntN(3) {
@@ -140,6 +145,7 @@ func (d *draw) importStep() step {
 		st.statement = append(st.statement,
 			datedAmount{date, oneOf(d.Rand, 1, -1) * (100*(n+1) + d.IntN(100))})
 	}
+	st.byHand = d.rules >= juno.RulesHold && (len(st.statement) > 1 || !st.correct)
 	return st
 }
 
@@ -151,6 +157,12 @@ func (st *step) predict(m *model) (verdicts []bool) {
 	m.passTime()
 	for _, c := range st.commands {
 		verdicts = append(verdicts, m.try(c))
+	}
+	if st.byHand {
+		m.move([]posting{
+			{balanceKey{checking, "USD"}, chequeAmount},
+			{balanceKey{suspense, "USD"}, -chequeAmount},
+		}, "")
 	}
 	for i, row := range st.statement {
 		m.imported = append(slices.Clip(m.imported), row)

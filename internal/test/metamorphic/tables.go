@@ -36,6 +36,9 @@ const (
 	lastDay  = "('2098-12-31')"
 	allDays  = "('2024-02-01', '2098-12-31')"
 	quarters = "('quarter', '2024-01-01', '2025-03-31')"
+	// The account checking is missing below rules version 3.
+	ofChecking = "((SELECT max(name) FROM accounts WHERE name IN ('bob', 'checking')), " +
+		"'2098-12-31')"
 )
 
 // tables has every table of the product. One that is missing here fails every run.
@@ -45,7 +48,7 @@ var tables = map[string]table{
 	"pending_entries": {}, "pending_postings": {}, "prices": {}, "assertions": {}, "imports": {},
 	"modules": {}, "functions": {}, "guards": {}, "events": {}, "orders.items": {},
 	"pending_changes": {},
-	"import_links":    {empty: "no row of a statement matches an entry that was posted by hand"},
+	"import_links":    {},
 
 	"balances":            {arguments: lastDay},
 	"balance_sheet":       {arguments: "('2024-08-31')"},
@@ -53,7 +56,7 @@ var tables = map[string]table{
 	"trial_balance_for":   {arguments: allDays},
 	"balance_sheet_by":    {arguments: quarters},
 	"income_statement_by": {arguments: quarters},
-	"open_items":          {arguments: "('bob', '2098-12-31')"},
+	"open_items":          {arguments: ofChecking},
 	"statement":           {arguments: "('shared')"},
 	"account_statement":   {arguments: "('bob', '2024-01-01', '2098-12-31')"},
 
@@ -126,7 +129,11 @@ func (s source) columns(alias string, same sameness) (all []string) {
 		position := c.Kind == juno.LogIndex || c.Kind == juno.Instant ||
 			slices.Contains(positionColumns, c.Name)
 		grouping := slices.Contains(groupingColumns, c.Name)
-		if (!position || same >= perLedger) && (!grouping || same >= perGrouping) {
+		if s.Name == "entry_references" && c.Name == "digest" && same < perLedger {
+			// The records of an import have the positions of linked entries.
+			all = append(all, fmt.Sprintf("CASE WHEN %s.reference NOT LIKE 'import:run:%%' "+
+				"THEN %[1]s.digest END", alias))
+		} else if (!position || same >= perLedger) && (!grouping || same >= perGrouping) {
 			all = append(all, fmt.Sprintf("%s.%q", alias, c.Name))
 		}
 	}

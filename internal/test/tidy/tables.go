@@ -238,7 +238,8 @@ var arrows = map[string]string{
 	"internal/books/importer": ". internal/books/bookfile internal/books/imports " +
 		"internal/command/iso4217 internal/command/journal internal/command/lookalike " +
 		"internal/command/payment internal/access/scope internal/command/submit " +
-		"internal/command/syntax internal/query internal/command",
+		"internal/command/syntax internal/query internal/command internal/text/spreadsheet " +
+		"internal/text/textfile",
 	"internal/books/exporter": ". internal/query",
 	"internal/books/handover": ". internal/query internal/text/csvrow internal/command/journal " +
 		"internal/text/newer " +

@@ -1,0 +1,195 @@
+package importer
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/books/imports"
+	"juno/internal/command/journal"
+)
+
+// A statement that opens where another one closed has none of that one's rows, however equal they
+// look. An overlapping download can have such a balance only if the shared rows add up to nothing.
+
+// The values of matching.chained.
+const (
+	precedes = iota + 1
+	follows
+)
+
+// findReturns sets register.returns and register.reaches.
+func (c *checker) findReturns() {
+	moved := map[*register]juno.Amount{}
+	for _, r := range c.amounts {
+		if r.balance == nil {
+			continue
+		}
+		sum := moved[r.register]
+		if plus(r.balance.Amount, sum).Equal(r.closing) {
+			r.reaches = max(r.reaches, r.date)
+		}
+		sum = plus(sum, r.amount)
+		moved[r.register] = sum
+		if sum.Sign() == 0 {
+			r.returns = min(r.returns, r.date)
+		}
+	}
+}
+
+// statementOf returns what the file says about a register.
+func (c *checker) statementOf(g *register) journal.BankStatement {
+	short := func(text string) string {
+		return strings.ToValidUTF8(text[:min(len(text), journal.BankTextBytesMax)], "")
+	}
+	s := journal.BankStatement{
+		Account: g.account, Currency: g.currency, BankAccount: short(c.file.BankAccount),
+		From: g.from, Through: g.through, Assumed: g.assumed,
+	}
+	// Reports are numbered apart from statements, and may repeat each other's rows.
+	if all := c.file.Statements; len(all) > 0 && !all[0].Interim && !c.lastStatement().Interim {
+		s.FirstNumber, s.LastNumber = short(all[0].Number), short(c.lastStatement().Number)
+	}
+	if g.balance != nil {
+		s.HasBalance, s.Opening, s.Closing = true, g.balance.Amount, g.closing
+	}
+	return s
+}
+
+// findChain finds the imports of the statements that lead up to the file, and of those that
+// continue it. An import is set apart as a whole, so both must have only one balance.
+func (c *checker) findChain(g *register) {
+	own := c.statementOf(g)
+	var others []imports.Statement
+	for _, r := range c.books.runs {
+		if len(r.statements) != 1 || r.undone || !r.isOf(g.account) {
+			continue
+		}
+		switch s := &r.statements[0]; {
+		case (flowKey{s.Account, s.Currency}) != g.flowKey:
+		case r.digest == c.file.Digest:
+			g.assumed = g.assumed || s.Assumed
+		default:
+			others = append(others, imports.Statement{BankStatement: s, Index: r.index})
+		}
+	}
+	if len(c.registerList) > 1 || g.balance != nil && g.balance.Derived {
+		return
+	}
+	slices.SortStableFunc(others, func(p, q imports.Statement) int {
+		return int(p.Through) - int(q.Through)
+	})
+	opensOn := journal.Date(0) // if the file states its opening balance
+	if all := c.file.Statements; len(all) > 0 && all[0].Opening != nil {
+		opensOn = max(journal.Date(all[0].Opening.Date), g.first)
+	}
+	c.walkChain(&own, others, follows, func(last, s *journal.BankStatement) bool {
+		return opensOn != 0 && s.From >= last.Through &&
+			continues(last, s, g.reaches < s.From && !s.Closing.Equal(own.Closing))
+	})
+	slices.Reverse(others)
+	c.walkChain(&own, others, precedes, func(last, s *journal.BankStatement) bool {
+		ends := s.Through <= last.From
+		if last == &own { // a table may be any part of an earlier download's last day
+			ends = s.Through <= opensOn || ends && (s.Through < g.last || own.FirstNumber != "")
+		}
+		distinct := g.returns > s.Through && (s.Through < g.first || !s.Opening.Equal(own.Opening))
+		if !ends || !continues(s, last, distinct) {
+			return false
+		}
+		g.from = max(g.from, s.Through)
+		return true
+	})
+}
+
+// walkChain marks each statement that is next to the one marked last.
+func (c *checker) walkChain(
+	last *journal.BankStatement, others []imports.Statement, side int,
+	isNext func(last, s *journal.BankStatement) bool,
+) {
+	for grown := true; grown; {
+		grown = false
+		for _, s := range others {
+			if c.chained[s.Index] == 0 && isNext(last, s.BankStatement) {
+				c.chained[s.Index], last, grown = side, s.BankStatement, true
+			}
+		}
+	}
+}
+
+// continues reports whether a statement is the one after another. distinct says that the balances
+// rule out an overlap with the file; otherwise the numbers must.
+func continues(earlier, later *journal.BankStatement, distinct bool) bool {
+	p, q := parseNumber(earlier.LastNumber), parseNumber(later.FirstNumber)
+	numbered := p[0] > 0 && q[0] > 0
+	isNext := numbered && (q[0] == p[0]+1 || q[0] == p[0] && p[1] > 0 && q[1] == p[1]+1)
+	switch {
+	case !earlier.HasBalance || !later.HasBalance:
+		return isNext
+	case numbered && earlier.Through == later.Through && slices.Compare(q[:], p[:]) < 0:
+		return false
+	}
+	return earlier.Closing.Equal(later.Opening) && (distinct || isNext)
+}
+
+// parseNumber returns the number of a statement and of its page; 0 stands for none.
+func parseNumber(text string) (n [2]int) {
+	number, page, _ := strings.Cut(text, "/")
+	n[0], _ = strconv.Atoi(number)
+	n[1], _ = strconv.Atoi(page)
+	return n
+}
+
+// checkBankAccount reports a statement whose account number none of the earlier ones had.
+func (c *checker) checkBankAccount() error {
+	number, other := c.file.BankAccount, ""
+	if number == "" || c.options.namesBankAccount {
+		return nil
+	}
+	for _, g := range c.registerList {
+		for _, s := range g.book.Statements {
+			switch {
+			case s.BankAccount == "":
+			case sameBankAccount(s.BankAccount, number):
+				return nil
+			default:
+				other = s.BankAccount
+			}
+		}
+	}
+	if other == "" {
+		return nil
+	}
+	c.otherAccount = fmt.Sprintf("the file is of the bank account %q, and earlier statements "+
+		"of %s were of %q: check --account, or confirm the number with --bank-account %[1]q",
+		number, c.account, other)
+	if c.options.Strict {
+		return errors.New(c.otherAccount)
+	}
+	c.Balances = append(c.Balances, Comparison{true, c.otherAccount})
+	return nil
+}
+
+// sameBankAccount compares two spellings, such as an IBAN and BANK/NUMBER, or a card's number and
+// its last digits. Some countries' IBANs have two check digits after the number.
+func sameBankAccount(a, b string) bool {
+	number := func(text string) string {
+		text = strings.ReplaceAll(strings.ReplaceAll(text, "-", ""), ".", "")
+		runs := strings.FieldsFunc(text, func(r rune) bool { return r < '0' || r > '9' })
+		if len(runs) == 0 {
+			return ""
+		}
+		return strings.TrimLeft(runs[len(runs)-1], "0")
+	}
+	short, long := number(a), number(b)
+	if len(short) > len(long) {
+		short, long = long, short
+	}
+	const ibanDigitsMin, checkDigits = 16, 2
+	// The name of an account in QIF is no number, and says nothing.
+	return strings.HasSuffix(long, short) ||
+		len(long) >= ibanDigitsMin && strings.HasSuffix(long[:len(long)-checkDigits], short)
+}

@@ -1,0 +1,190 @@
+package importer
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/books/bookfile"
+)
+
+const planAgain = "write a new plan with --plan"
+
+// decided is a missing row with the user's verdict.
+type decided struct {
+	*decision
+	row *line
+	of  *register
+}
+
+// applyDecisions puts the user's verdicts in the place of the table's. It returns early with the
+// reversed entries whose rows are to be posted again, because that changes which rows are known.
+func (c *checker) applyDecisions() (reposts map[usedAt]bool, err error) {
+	d, seen, n := c.options.Decisions, map[*decision]bool{}, -1
+	reposts = map[usedAt]bool{}
+	var rows []decided
+	err = c.file.Each(func(e *bookfile.Entry) error {
+		n++
+		row := d.byRow[c.rowKey(e, n)]
+		seen[row] = true
+		switch {
+		case row == nil || row.verdict == verdictReview:
+			return nil
+		case c.known[n]:
+			return c.decideKnown(row, n, reposts)
+		}
+		g := c.registers[flowKey{e.Postings[0].Account, e.Postings[0].Currency}]
+		rows = append(rows, decided{row, c.newLine(e, n), g})
+		return c.checkDecision(row, n)
+	})
+	for _, row := range d.all {
+		if err == nil && !seen[row] && !strings.HasPrefix(row.row, "opening") {
+			err = d.errorf(row, "the statement, or how it is read, has changed since the plan: "+
+				planAgain)
+		}
+	}
+	if err != nil || len(reposts) > 0 {
+		return reposts, err
+	}
+	if err := c.withdrawEvidence(rows); err != nil {
+		return nil, err
+	}
+	return nil, c.addDecided(rows)
+}
+
+// decideKnown applies a decision to a known row. One that was made for another state of the row has
+// been applied already, so the same command can be run again.
+func (c *checker) decideKnown(row *decision, n int, reposts map[usedAt]bool) error {
+	switch at := c.entryOf[n]; {
+	case row.state != c.stateKeys[n], row.verdict == verdictSkip:
+	case row.verdict == verdictKnown:
+		if found := c.doubledAt[at]; found != nil {
+			found.verdict = verdictKnown
+		}
+	case row.verdict == verdictPost && c.cancelled[at]:
+		reposts[at] = true
+	default:
+		return c.options.Decisions.errorf(row, "the row was imported before: write known, or "+
+			"first undo its import or reverse its entry")
+	}
+	return nil
+}
+
+// checkDecision refuses a decision about a missing row that was made without its present evidence.
+// A link names its entries, which are checked instead.
+func (c *checker) checkDecision(row *decision, n int) error {
+	d, changed := c.options.Decisions, row.state != c.stateKeys[n]
+	switch {
+	case c.options.reposted != nil: // the first round has checked them
+	case row.verdict == verdictLink && c.file.Shape != bookfile.Statement:
+		return d.errorf(row, "only the row of a statement can be linked: write skip or post")
+	case row.verdict == verdictLink, row.verdict == verdictPost && c.evidenceOf[n] == nil:
+	case changed:
+		return d.errorf(row, "the entries that the row may be have changed since the plan: "+
+			planAgain)
+	case row.verdict == verdictKnown:
+		return d.errorf(row, "the row was not imported before: write link, post or skip")
+	}
+	return nil
+}
+
+// withdrawEvidence removes the decided rows from the detectors' evidence.
+func (c *checker) withdrawEvidence(rows []decided) error {
+	decisions := map[int]*decision{}
+	for _, r := range rows {
+		decisions[r.row.n] = r.decision
+		delete(c.evidenceOf, r.row.n)
+	}
+	isDecided := func(l *line) bool { return decisions[l.n] != nil }
+	for _, e := range c.evidence {
+		i := slices.IndexFunc(e.rows, isDecided)
+		if i < 0 {
+			continue
+		}
+		first := decisions[e.rows[i].n]
+		e.rows = slices.DeleteFunc(e.rows, isDecided)
+		if len(e.rows) > 0 && len(e.entries) > 0 {
+			return c.options.Decisions.errorf(first, "the row and line %d of the statement are "+
+				"parts of one sum: decide both", c.lineOf(e.rows[0].cell))
+		}
+	}
+	c.evidence = slices.DeleteFunc(c.evidence, func(e *evidence) bool { return len(e.rows) == 0 })
+	return nil
+}
+
+// labelled names entries of a register.
+type labelled struct {
+	*register
+	labels string
+}
+
+// addDecided adds the decisions as evidence. Rows that name the same entries are one link.
+func (c *checker) addDecided(rows []decided) error {
+	links := map[labelled]*evidence{}
+	var firsts []decided
+	for _, r := range rows {
+		key := labelled{r.of, strings.Join(r.entries, " ")}
+		if e := links[key]; e != nil {
+			e.rows, c.evidenceOf[r.row.n] = append(e.rows, r.row), e
+			continue
+		}
+		e := &evidence{rows: []*line{r.row}, reason: byDecision, register: r.of, verdict: r.verdict}
+		c.addEvidence(e)
+		if r.verdict == verdictLink {
+			links[key], firsts = e, append(firsts, r)
+		}
+	}
+	free := c.linkableItems()
+	for _, r := range firsts {
+		if err := c.resolveLink(r, c.evidenceOf[r.row.n], free); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// linkableItems returns the entries that a decision can name. A cleared one must be the row of
+// another download, which the search has paired.
+func (c *checker) linkableItems() map[labelled]*item {
+	free := map[labelled]*item{}
+	for _, g := range c.registerList {
+		for _, it := range g.items {
+			if !it.claimed && !it.apart && it.Reversed == 0 && (!it.stated() || it.line != nil) {
+				free[labelled{g, it.label()}] = it
+			}
+		}
+	}
+	for _, e := range c.evidence {
+		for i := 0; e.verdict == verdictLink && i < len(e.entries); i++ {
+			delete(free, labelled{e.register, e.entries[i].label()})
+		}
+	}
+	return free
+}
+
+func (c *checker) resolveLink(r decided, e *evidence, free map[labelled]*item) error {
+	d, sum := c.options.Decisions, zero
+	for _, label := range r.entries {
+		it := free[labelled{r.of, label}]
+		if it == nil {
+			return d.errorf(r.decision, "entry %s is no open item of %s, as it is reversed, is "+
+				"linked with another row, or does not post to the account: name another, or %s",
+				label, r.of.account, planAgain)
+		}
+		delete(free, labelled{r.of, label})
+		e.entries = append(e.entries, it)
+	}
+	for _, l := range e.rows {
+		sum = plus(sum, l.amount)
+	}
+	switch books := sumOf(e.entries); {
+	case len(e.rows) > 1 && len(e.entries) > 1:
+		return d.errorf(r.decision, "several rows name the same several entries: link one row "+
+			"with several entries, or several rows with one")
+	case !sum.Equal(books):
+		return d.errorf(r.decision, "the bank has %s for %s, and the books have %s: reverse the "+
+			"entry and write post, or book the difference and name that entry too",
+			bookfile.Money(sum, r.of.currency), labels(e.entries),
+			bookfile.Money(books, r.of.currency))
+	}
+	return nil
+}

@@ -1,0 +1,157 @@
+package importer
+
+import (
+	"cmp"
+	"slices"
+
+	"juno/internal/books/imports"
+	"juno/internal/command/journal"
+)
+
+// A row that was posted beside its open item leaves the cleared balance right and the books wrong.
+// So the rows that imports have posted are matched with the open items again, as if they were new.
+
+// doubled is evidence that the entries of some posted rows repeat open items.
+type doubled struct {
+	*evidence
+	posted []*item // for each row
+}
+
+// review is the last import that left no doubt about a row.
+type review struct {
+	index   int64
+	through journal.Date
+}
+
+func (g *register) reviewOf(it *item) (last review) {
+	for _, s := range g.book.Statements {
+		if s.Index > last.index && (s.NewReviewed && s.Index == it.By ||
+			s.AllReviewed && s.Index > it.By && s.From <= it.Day && it.Day <= s.Through) {
+			last = review{s.Index, s.Through}
+		}
+	}
+	return last
+}
+
+// findDoubled returns the suspected duplicates through the last day of the file.
+func (c *checker) findDoubled(g *register) (all []doubled, err error) {
+	var open, posted []*item
+	for _, it := range g.items {
+		if it.Status == imports.Open && !it.Matched && it.Date <= g.last {
+			it.presumed, open = false, append(open, it)
+		}
+	}
+	if len(open) == 0 {
+		return nil, nil
+	}
+	from := addDays(open[0].Date, -c.transferDays())
+	for _, it := range g.items {
+		if it.Status == imports.Posted && from <= it.Day && it.Day <= g.last {
+			posted = append(posted, it)
+		}
+	}
+	if slices.ContainsFunc(open, func(it *item) bool { return it.Source != "" }) {
+		if err := c.loadAccounts(posted); err != nil {
+			return nil, err
+		}
+	}
+	lines := map[review][]*line{}
+	var reviews []review
+	for n, it := range posted {
+		r := g.reviewOf(it)
+		if lines[r] == nil {
+			reviews = append(reviews, r)
+		}
+		lines[r] = append(lines[r], postedLine(it, n))
+	}
+	for _, r := range reviews {
+		// A review has seen the entries of its time. Of later ones, only a backdated one or a
+		// transfer can repeat its rows.
+		reach := addDays(r.through, c.options.days())
+		unseen := slices.DeleteFunc(slices.Clone(open), func(it *item) bool {
+			return r.index != 0 && (it.Index < r.index || it.Date > reach && it.Source == "")
+		})
+		found, err := c.pairAll(g, lines[r], unseen)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range found {
+			// An entry that only resembles the row of an earlier, reviewed statement is a new one.
+			if it := e.entries[0]; r.index != 0 && it.Date > r.through && it.Source == "" &&
+				e.reason.certainty == similar {
+				continue
+			}
+			d := doubled{evidence: e}
+			for _, l := range e.rows {
+				d.posted = append(d.posted, posted[l.n])
+			}
+			all = append(all, d)
+		}
+	}
+	return all, nil
+}
+
+// findDoubledTransfers returns, for some open items, an entry that may be the same transfer: the
+// import of the other account has posted one of the two, and has left a doubt.
+func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
+	runOf := func(it *item) *run { return c.books.runAt(it.Index, it.actor) }
+	isOpen := func(it *item) bool { return it.Status == imports.Open && !it.Matched }
+	isDoubted := func(s journal.BankStatement) bool { return !s.NewReviewed }
+	day := func(it *item) int { return ordinalOf(it.Date) }
+	byAmount, twins := map[amountKey][]*item{}, map[imports.Place]*item{}
+	for _, it := range g.items {
+		if it.Reversed == 0 {
+			byAmount[keyOf(it.Amount)] = append(byAmount[keyOf(it.Amount)], it)
+		}
+	}
+	for _, equal := range byAmount {
+		slices.SortStableFunc(equal, func(p, q *item) int { return cmp.Compare(p.Date, q.Date) })
+		for _, it := range equal {
+			if it.Source == "" || !slices.ContainsFunc(runOf(it).statements, isDoubted) {
+				continue
+			}
+			for _, other := range between(equal, day, day(it)-c.transferDays(), day(it)) {
+				switch {
+				case other.Index > runOf(it).index:
+				case isOpen(it):
+					twins[it.Place] = other
+				case isOpen(other):
+					twins[other.Place] = it
+				}
+			}
+		}
+	}
+	return twins
+}
+
+// postedLine returns the row that has posted an entry.
+func postedLine(it *item, n int) *line {
+	l := &line{date: it.Day, ordinal: ordinalOf(it.Day), amount: it.Amount, words: wordsOf(it.Memo)}
+	l.n, l.described = n, len(l.words)
+	if len(it.accounts) > 0 {
+		l.other = it.accounts[len(it.accounts)-1]
+	}
+	return l
+}
+
+// reviewKnown finds the suspected duplicates of all registers, before any decision applies.
+func (c *checker) reviewKnown() error {
+	c.doubledAt = map[usedAt]*evidence{}
+	for _, g := range c.registerList {
+		c.settle(g, slices.DeleteFunc(slices.Clone(c.evidence), func(e *evidence) bool {
+			return e.register != g || e.verdict != verdictLink
+		}))
+		found, err := c.findDoubled(g)
+		if err != nil {
+			return err
+		}
+		for _, d := range found {
+			d.verdict = verdictReview
+			for _, it := range d.posted {
+				c.doubledAt[it.claimKey()] = d.evidence
+			}
+		}
+		c.doubled = append(c.doubled, found...)
+	}
+	return nil
+}

@@ -1,0 +1,189 @@
+package importer
+
+import (
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
+	"juno/internal/command/journal"
+)
+
+// Rows that a link, an id, a reference or the number of a cheque ties to an entry.
+
+// findLinked makes the rows known that an earlier import has linked: by their id if both have one,
+// and else by their description. It returns the other rows.
+func (c *checker) findLinked(g *register, lines []*line) []*line {
+	type key struct {
+		date             journal.Date
+		amount, text, id string
+	}
+	const noID = "-"
+	q := map[key][]*linkedItem{}
+	for _, it := range g.items {
+		for i := range it.Links {
+			l := &linkedItem{item: it, link: &it.Links[i]}
+			if it.claimed || c.chained[l.link.By] != 0 || !g.spans(l.link.Date) {
+				continue
+			}
+			text, amount := l.link.Row()
+			loose, exact := key{l.link.Date, amount, text, ""}, key{l.link.Date, amount, text, noID}
+			if l.link.ID != "" {
+				exact.text, exact.id = "", l.link.ID
+			}
+			q[exact], q[loose] = append(q[exact], l), append(q[loose], l)
+		}
+	}
+	claimedBy := map[*item]int64{}
+	for step := 0; step < 2 && len(q) > 0; step++ {
+		lines = slices.DeleteFunc(lines, func(l *line) bool {
+			amount := l.amount.String()
+			keys := [...]key{{l.date, amount, "", l.id}, {l.date, amount, l.text, noID}}
+			if l.id == "" {
+				keys = [...]key{keys[1], {l.date, amount, l.text, ""}}
+			}
+			if all := q[keys[step]]; len(all) > 0 {
+				q[keys[step]], c.known[l.n] = g.claimLinks(l, all, claimedBy)
+			}
+			return c.known[l.n]
+		})
+	}
+	return lines
+}
+
+// linkedItem is one link of an item.
+type linkedItem struct {
+	*item
+	link *imports.Link
+	used bool
+}
+
+// claimLinks takes links that add up to a row, and returns those that may still be free. An entry
+// accounts for the rows of only one import, which claimedBy remembers.
+func (g *register) claimLinks(
+	l *line, all []*linkedItem, claimedBy map[*item]int64,
+) (_ []*linkedItem, found bool) {
+	isUsed := func(k *linkedItem) bool {
+		return k.used || k.claimed && claimedBy[k.item] != k.link.By
+	}
+	for len(all) > 0 && isUsed(all[0]) {
+		all = all[1:]
+	}
+	amountOf := func(k *linkedItem) juno.Amount { return k.link.Amount }
+	parts := all[:min(len(all), 1)]
+	if len(parts) == 0 || !amountOf(parts[0]).Equal(l.amount) {
+		parts = imports.Subset(slices.DeleteFunc(slices.Clone(all), isUsed), amountOf, l.amount, 1)
+	}
+	for _, k := range parts {
+		k.used, k.claimed, claimedBy[k.item] = true, true, k.link.By
+		if k.ClearedOn(g.through).Sign() == 0 {
+			g.early = plus(g.early, k.link.Amount)
+		}
+	}
+	if parts != nil {
+		g.count(l.date, l.amount.Neg(), -1)
+	}
+	return all, parts != nil
+}
+
+// pairBatchIDs finds a batch that one download has as its total and another as its payments. The
+// ids of the payments are that of the total, and that id with "/2", "/3" and so on.
+func (s *search) pairBatchIDs(lines []*line) {
+	byID := map[string][]*item{}
+	for _, it := range s.items {
+		if !it.stated() {
+			continue
+		}
+		id, found := strings.CutPrefix(bookfile.IDOf(it.Reference), s.account+"/")
+		if !found {
+			continue
+		}
+		byID[shortHash(id)] = append(byID[shortHash(id)], it)
+		if i := strings.LastIndexByte(id, '/'); i > 0 && isNumber(id[i+1:]) {
+			byID[shortHash(id[:i])] = append(byID[shortHash(id[:i])], it)
+		}
+	}
+	for _, l := range lines {
+		items := slices.DeleteFunc(slices.Clone(byID[l.id]), func(it *item) bool {
+			return it.line != nil || it.Date != l.date
+		})
+		if len(items) > 0 && sumOf(items).Equal(l.amount) {
+			l.pairSum(items, byReference)
+		}
+	}
+}
+
+// pairChecks finds the rows whose check number ends the reference of an entry. A column of their
+// own leaves no doubt about what the number is.
+func (b *bucket) pairChecks() {
+	if !slices.ContainsFunc(b.lines, func(l *line) bool { return l.check != "" }) {
+		return
+	}
+	q := queues[string]{}
+	for _, it := range b.items {
+		if number := checkNumber(it.Reference); number != "" && !it.stated() && it.Source == "" {
+			q[number] = append(q[number], it)
+		}
+	}
+	for _, l := range b.lines {
+		if it := q.take(l.check, -anyDays, l.ordinal+namedDaysMax); it != nil && l.item == nil {
+			l.prove(it, byReference)
+		}
+	}
+}
+
+// nameWordsMax bounds the words of a reference that a row's text is searched for.
+const nameWordsMax = 8
+
+// pairNamed finds the rows whose text has the reference of an entry. A reference without a digit,
+// or of fewer than three characters, may be there by chance. So may one that can be a part of a
+// date or an address, which therefore counts only within near days.
+func (b *bucket) pairNamed(account string, near int, why *reason) {
+	q, longest, prefix := queues[string]{}, 0, account+"/"
+	for _, it := range b.items {
+		if it.line != nil || bookfile.IsDerived(it.Reference) {
+			continue
+		}
+		name := wordsOf(strings.TrimPrefix(it.Reference, prefix))
+		if len(name) > len("ab ") && strings.ContainsAny(name, "0123456789") {
+			q[name], longest = append(q[name], it), max(longest, strings.Count(name, " "))
+		}
+	}
+	for _, l := range b.lines {
+		for rest := l.words; rest != "" && len(q) > 0; _, rest, _ = strings.Cut(rest, " ") {
+			for end, n := 0, 0; l.item == nil && end < len(rest) &&
+				n < min(longest, nameWordsMax); n++ {
+				end += strings.IndexByte(rest[end:], ' ') + 1
+				name, before, after := rest[:end], anyDays, max(near, namedDaysMax)
+				if q[name] == nil {
+					continue
+				}
+				if isShortNumbers(name) {
+					before, after = near, near
+				}
+				it := q.take(name, l.ordinal-before, l.ordinal+after)
+				if it != nil && (it.Day == l.date || !it.stated()) {
+					l.prove(it, why)
+				}
+			}
+		}
+	}
+}
+
+// checkNumber returns the last number of a text without leading zeros, as in "CHK-001042"; it is
+// empty if that has fewer than three digits.
+func checkNumber(text string) string {
+	rest := strings.TrimRight(text, "0123456789")
+	if number := strings.TrimLeft(text[len(rest):], "0"); len(text)-len(rest) >= 3 {
+		return number
+	}
+	return ""
+}
+
+// isShortNumbers reports whether all words are numbers of at most four digits.
+func isShortNumbers(words string) bool {
+	return !slices.ContainsFunc(strings.Fields(words), func(word string) bool {
+		return len(word) > 4 || strings.Trim(word, "0123456789") != ""
+	})
+}

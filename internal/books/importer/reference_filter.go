@@ -1,0 +1,57 @@
+package importer
+
+import (
+	"fmt"
+	"hash/maphash"
+	"strings"
+
+	"juno"
+)
+
+// Looking a reference up costs as much as reading dozens in order, and most rows of a large file
+// have several references that the ledger lacks. So the ranges that they can be in are read once.
+
+// From how many rows a file gets a filter, and how many references of a range it may hold: for each
+// row, and in all.
+const filterRowsMin, filterPerRow, filterMax = 1000, 16, 1 << 20
+
+// referenceFilter has the hashes of all references with some prefixes.
+type referenceFilter struct {
+	prefixes []string
+	hashes   map[uint64]struct{}
+}
+
+func (c *checker) loadFilter() error {
+	if c.file.Rows() < filterRowsMin {
+		return nil
+	}
+	c.filter.hashes = map[uint64]struct{}{}
+	for _, prefix := range []string{"import:", c.account + "/"} {
+		left := min(filterPerRow*c.file.Rows(), filterMax)
+		query := fmt.Sprint("SELECT reference FROM entry_references ",
+			"WHERE starts_with(reference, ?) LIMIT ", left)
+		err := c.books.each(query, func(row []juno.Value) error {
+			c.filter.hashes[maphash.String(c.seed, row[0].Text)] = struct{}{}
+			left--
+			return nil
+		}, prefix)
+		if err != nil {
+			return err
+		}
+		if left > 0 {
+			c.filter.prefixes = append(c.filter.prefixes, prefix)
+		}
+	}
+	return nil
+}
+
+// isUnused reports whether the filter shows that the ledger lacks a reference.
+func (c *checker) isUnused(reference string) bool {
+	for _, prefix := range c.filter.prefixes {
+		if strings.HasPrefix(reference, prefix) {
+			_, used := c.filter.hashes[maphash.String(c.seed, reference)]
+			return !used
+		}
+	}
+	return false
+}

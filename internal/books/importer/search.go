@@ -1,0 +1,282 @@
+package importer
+
+import (
+	"cmp"
+	"slices"
+
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
+)
+
+const (
+	// namedDaysMax is how long after a row an entry can be dated that the row names, and how long
+	// before the first statement an entry can be that nothing shows to be open.
+	namedDaysMax = 62
+	// anyDays is more than any two dates are apart.
+	anyDays = 1 << 23
+)
+
+// search pairs the rows and the entries of a register, on the best evidence first. It writes only
+// to the fields line.item and item.line, and what belongs to them.
+type search struct {
+	*register
+	c     *checker
+	days  int
+	lines []*line // by date
+	items []*item // the candidates, by day
+	// totals has a line for each batch of the bank, and for each sum of rows that was found.
+	totals []*line
+	work   int // the steps that the search for sums, or for mistyped amounts, has left
+}
+
+// bucket has the items and the lines of one amount, both in the order of their days.
+type bucket struct {
+	items []*item
+	lines []*line
+}
+
+// amountKey is an amount as the key of a map.
+type amountKey struct {
+	num, den int64
+	large    string
+}
+
+func keyOf(a juno.Amount) amountKey {
+	if num, den, ok := a.Fraction(); ok {
+		return amountKey{num: num, den: den}
+	}
+	return amountKey{large: a.String()}
+}
+
+// pairAll returns the evidence that some rows, in the order of their file, are some entries.
+func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidence, error) {
+	if len(lines) == 0 || len(items) == 0 {
+		return nil, nil
+	}
+	for _, it := range items {
+		it.line, it.ordinal = nil, ordinalOf(it.Day)
+	}
+	for _, l := range lines {
+		l.pairing = pairing{}
+	}
+	s := &search{register: g, c: c, days: c.options.days(), items: items, totals: totalsOf(lines)}
+	s.lines = slices.Clone(lines)
+	slices.SortStableFunc(s.lines, byDate)
+	wholes := slices.DeleteFunc(s.free(), func(l *line) bool { return l.total != nil })
+	s.pairBatchIDs(wholes)
+	if err := s.pairEqual(wholes); err != nil {
+		return nil, err
+	}
+	parts := slices.DeleteFunc(s.free(), func(l *line) bool { return l.total == nil })
+	if err := s.pairEqual(parts); err != nil {
+		return nil, err
+	}
+	s.pairLate(slices.DeleteFunc(s.free(), func(l *line) bool { return l.total != nil }))
+	s.pairLate(slices.DeleteFunc(s.free(), func(l *line) bool { return l.total == nil }))
+	s.pairSums()
+	s.pairSimilar()
+	return s.collect(), nil
+}
+
+func byDate(p, q *line) int { return cmp.Or(cmp.Compare(p.date, q.date), cmp.Compare(p.n, q.n)) }
+
+// free returns the lines and totals without a partner, by date.
+func (s *search) free() []*line {
+	all := slices.DeleteFunc(slices.Concat(s.totals, s.lines), (*line).isTaken)
+	if len(s.totals) > 0 {
+		slices.SortStableFunc(all, byDate)
+	}
+	return all
+}
+
+// buckets groups some lines, and the free items, by amount.
+func (s *search) buckets(lines []*line) (all []*bucket) {
+	byAmount := map[amountKey]*bucket{}
+	for _, l := range lines {
+		b := byAmount[keyOf(l.amount)]
+		if b == nil {
+			b = new(bucket)
+			byAmount[keyOf(l.amount)], all = b, append(all, b)
+		}
+		b.lines = append(b.lines, l)
+	}
+	for i := 0; len(all) > 0 && i < len(s.items); i++ {
+		if b := byAmount[keyOf(s.items[i].Amount)]; b != nil && s.items[i].line == nil {
+			b.items = append(b.items, s.items[i])
+		}
+	}
+	return slices.DeleteFunc(all, func(b *bucket) bool { return len(b.items) == 0 })
+}
+
+// pairEqual pairs lines with the items of their amount that they name, or that are near.
+func (s *search) pairEqual(lines []*line) error {
+	buckets := s.buckets(lines)
+	for _, b := range buckets {
+		b.pairChecks()
+		b.pairNamed(s.account, s.days, byReference)
+		b.extend(b.lines, 0, (*item).stated)
+		b.items = slices.DeleteFunc(b.items, (*item).stated)
+		b.pairTexts(s.days)
+		b.lines = slices.DeleteFunc(b.lines, (*line).isTaken)
+	}
+	buckets = slices.DeleteFunc(buckets, func(b *bucket) bool { return len(b.lines) == 0 })
+	if err := s.c.loadOthers(buckets); err != nil {
+		return err
+	}
+	// No balance can confirm an entry after the file, so no other pair makes way for it.
+	due := func(it *item) bool { return it.Day <= s.last || s.c.options.Match == matchAll }
+	for _, b := range buckets {
+		b.pairByRules(s.days, due)
+	}
+	if err := s.c.confirmTransfers(lines); err != nil {
+		return err
+	}
+	for _, b := range buckets {
+		b.extend(b.lines, s.days, due)
+		b.lines = slices.DeleteFunc(b.lines, (*line).isTaken)
+		b.extend(b.lines, s.days, func(*item) bool { return true })
+	}
+	return s.c.confirmTransfers(lines)
+}
+
+// pairLate pairs lines with the other items of their amount: a row of another download whose date
+// the bank has changed, an entry that the bank was slow to clear, and one that was booked late.
+func (s *search) pairLate(lines []*line) {
+	for _, b := range s.buckets(lines) {
+		b.pairNamed(s.account, namedDaysMax, lateAmount)
+		pairNext := func(before, after int, takes func(*line) bool, fits func(*item) bool) {
+			items := slices.DeleteFunc(slices.Clone(b.items), func(it *item) bool {
+				return !fits(it)
+			})
+			for _, l := range b.lines {
+				items = skipBefore(items, l.ordinal-before)
+				for _, it := range items[:min(len(items), textCandidatesMax)] {
+					if l.item == nil && it.line == nil && it.ordinal <= l.ordinal+after &&
+						takes(l) && !contradicts(l, it) {
+						l.prove(it, lateAmount)
+					}
+				}
+			}
+		}
+		for _, withID := range []bool{false, true} {
+			// Beside the file's days, only a download in another format can have the same row.
+			pairNext(s.days, s.days, func(l *line) bool { return withID == (l.id != "") },
+				func(it *item) bool {
+					return it.stated() && (s.first < it.Day && it.Day < s.last || !s.opened &&
+						it.Status == imports.Posted && len(it.Links) == 0 &&
+						withID == bookfile.IsDerived(it.Reference))
+				})
+		}
+		all, slow := func(*line) bool { return true }, s.c.transferDays()
+		isOpen := func(it *item) bool { return !it.stated() && !it.presumed }
+		pairNext(slow, 0, all, isOpen)
+		pairNext(anyDays, 0, all, isOpen)
+		if s.balance == nil {
+			pairNext(slow, 0, all, func(it *item) bool { return it.presumed })
+		} else if !s.opened {
+			pairNext(namedDaysMax, 0, all, func(it *item) bool { return it.presumed })
+		}
+		pairNext(0, slow, all, func(it *item) bool {
+			return isOpen(it) && (it.Day <= s.last || it.Source != "")
+		})
+	}
+}
+
+// collect returns the pairs as evidence, in the order of the file.
+func (s *search) collect() (all []*evidence) {
+	for _, l := range slices.Concat(s.totals, s.lines) {
+		if l.item == nil {
+			continue
+		}
+		e := &evidence{rows: l.parts, entries: l.items, reason: s.reasonOf(l), register: s.register}
+		if e.rows == nil {
+			e.rows = []*line{l}
+		}
+		if e.entries == nil {
+			e.entries = []*item{l.item}
+		}
+		all = append(all, e)
+	}
+	slices.SortFunc(all, func(p, q *evidence) int { return cmp.Compare(p.rows[0].n, q.rows[0].n) })
+	return all
+}
+
+func (s *search) reasonOf(l *line) *reason {
+	switch it := l.item; {
+	case l.reason == byReference && s.balance == nil && distance(l, it) > s.days:
+		return byDistantReference
+	case l.reason != nil && l.reason != lateAmount:
+		return l.reason
+	case it.stated():
+		return otherDownload
+	case contradicts(l, it):
+		return otherCheque
+	case l.reason == lateAmount && it.Source != "":
+		return lateTransfer
+	}
+	return cmp.Or(l.reason, nearAmount)
+}
+
+func distance(l *line, it *item) int { return max(l.ordinal-it.ordinal, it.ordinal-l.ordinal) }
+
+// loadOthers reads the accounts of the entries for which rows of different categories compete.
+func (c *checker) loadOthers(buckets []*bucket) error {
+	var items []*item
+	for _, b := range buckets {
+		if slices.ContainsFunc(b.lines, func(l *line) bool { return l.other != b.lines[0].other }) {
+			items = append(items, b.items...)
+		}
+	}
+	return c.loadAccounts(slices.DeleteFunc(items, func(it *item) bool {
+		return it.line != nil || it.Source != ""
+	}))
+}
+
+// loadAccounts sets item.accounts, from the log or else from the state.
+func (c *checker) loadAccounts(items []*item) error {
+	var indexes []int64
+	for _, it := range items {
+		indexes = append(indexes, it.Index)
+	}
+	entries, err := c.books.heldAt(indexes)
+	if err != nil {
+		return err
+	}
+	var lost []string
+	for _, it := range items {
+		if _, held := entries[it.claimKey()]; !held && c.atomic {
+			lost = append(lost, it.Reference)
+		}
+	}
+	err = c.books.storedUnder(lost, func(e *entry) { entries[e.usedAt] = *e })
+	for _, it := range items {
+		it.accounts = nil
+		for _, p := range entries[it.claimKey()].postings {
+			it.accounts = append(it.accounts, p.Account)
+		}
+	}
+	return err
+}
+
+// queues has items under keys, by day.
+type queues[K comparable] map[K][]*item
+
+// from returns the items under a key from the first free one that is not before a day. It forgets
+// the earlier ones.
+func (q queues[K]) from(key K, ordinal int) []*item {
+	all := q[key]
+	rest := skipBefore(all, ordinal)
+	if len(rest) < len(all) {
+		q[key] = rest
+	}
+	return rest
+}
+
+// take returns the first free item under a key between two days, or nil.
+func (q queues[K]) take(key K, first, last int) *item {
+	if all := q.from(key, first); len(all) > 0 && all[0].ordinal <= last {
+		return all[0]
+	}
+	return nil
+}

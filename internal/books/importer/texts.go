@@ -1,0 +1,191 @@
+package importer
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// wording is a memo, or the text of a row, as the two are compared.
+type wording struct {
+	// words is sorted. numbers has the words that are numbers, without leading zeros.
+	words, numbers []string
+}
+
+var (
+	chequeWords = strings.Fields("cheque check chk chq chèque scheck assegno")
+	chargeWords = strings.Fields("fee fees charge charges interest commission gebühr gebühren " +
+		"entgelt zinsen frais")
+)
+
+// newWording takes a result of wordsOf.
+func newWording(words string) *wording {
+	w := &wording{words: make([]string, 0, strings.Count(words, " "))}
+	for word := range strings.FieldsSeq(words) {
+		if isNumber(word) {
+			word = word[min(len(word)-len(strings.TrimLeft(word, "0")), len(word)-1):]
+			w.numbers = append(w.numbers, word)
+		}
+		w.words = append(w.words, word)
+	}
+	slices.Sort(w.words)
+	w.words = slices.Compact(w.words)
+	return w
+}
+
+func isNumber(word string) bool {
+	return !strings.ContainsFunc(word, func(r rune) bool { return r < '0' || r > '9' })
+}
+
+func (it *item) wording() *wording {
+	if it.text == nil {
+		it.text = newWording(wordsOf(it.Memo))
+	}
+	return it.text
+}
+
+func (l *line) wording() *wording {
+	if l.parsed == nil {
+		l.parsed = newWording(l.words[:l.described])
+	}
+	return l.parsed
+}
+
+func (w *wording) has(word string) bool {
+	_, found := slices.BinarySearch(w.words, word)
+	return found
+}
+
+func (w *wording) hasAll(words []string) bool {
+	return !slices.ContainsFunc(words, func(word string) bool { return !w.has(word) })
+}
+
+func (w *wording) isCheque() bool { return slices.ContainsFunc(chequeWords, w.has) }
+
+// says reports whether the text has a word that is not there by chance.
+func (w *wording) says() bool {
+	return slices.ContainsFunc(w.words, func(word string) bool {
+		return len(word) >= 3 && utf8.RuneCountInString(word) > 1 && !isYear(word)
+	})
+}
+
+func isYear(word string) bool { return len(word) == 4 && "2000" <= word && word < "2100" }
+
+// agrees reports whether one text has all words of the other, or both name the same document. One
+// shared word is not enough: "Rent January" is not "Rent February".
+func (w *wording) agrees(other *wording) bool {
+	return w.hasAll(other.words) && other.says() || other.hasAll(w.words) && w.says() ||
+		w.sharesNumber(other)
+}
+
+// sharesNumber reports whether both texts have a number such as that of an invoice or a cheque, and
+// one of them has all numbers of the other.
+func (w *wording) sharesNumber(other *wording) bool {
+	return slices.ContainsFunc(w.numbers, func(n string) bool {
+		return len(n) >= 3 && other.has(n) && (!isYear(n) || w.isCheque() && other.isCheque())
+	}) && (w.hasAll(other.numbers) || other.hasAll(w.numbers))
+}
+
+// contradicts reports whether an entry is a cheque, and a row a charge or another cheque.
+func contradicts(l *line, it *item) bool {
+	if it.Memo == "" || !it.wording().isCheque() {
+		return false
+	}
+	row, memo := l.wording(), it.wording()
+	if !row.isCheque() {
+		return slices.ContainsFunc(chargeWords, row.has) &&
+			!slices.ContainsFunc(chargeWords, memo.has)
+	}
+	return len(row.numbers) > 0 && len(memo.numbers) > 0 &&
+		!slices.ContainsFunc(row.numbers, memo.has)
+}
+
+// textCandidatesMax is how many entries with one of its words a row is compared with.
+const textCandidatesMax = 16
+
+// pairTexts pairs the rows and entries whose texts agree: equal texts first, and near dates first.
+// An open item can be any number of days before its row.
+func (b *bucket) pairTexts(days int) {
+	equal := map[string]*bucket{}
+	var described []*item
+	for _, it := range b.items {
+		if it.line == nil && it.Memo != "" && it.wording().says() {
+			key := strings.Join(it.text.words, " ")
+			if equal[key] == nil {
+				equal[key] = new(bucket)
+			}
+			equal[key].items, described = append(equal[key].items, it), append(described, it)
+		}
+	}
+	if len(described) == 0 {
+		return
+	}
+	for _, l := range b.lines {
+		if same := equal[strings.Join(l.wording().words, " ")]; same != nil && l.item == nil {
+			same.lines = append(same.lines, l)
+		}
+	}
+	for _, same := range equal {
+		pairNear(same.lines, same.items, days)
+		for _, l := range same.lines {
+			if l.item != nil {
+				l.prove(l.item, byText)
+			}
+		}
+	}
+	b.pairWords(described, days, days)
+	b.pairWords(described, anyDays, days)
+}
+
+// pairWords gives each free row the oldest entry whose text agrees, within some days around it.
+func (b *bucket) pairWords(items []*item, before, after int) {
+	q := queues[string]{}
+	for _, it := range items {
+		for i := 0; it.line == nil && i < len(it.text.words); i++ {
+			// A monthly payment before the first statement is probably cleared, whatever its text.
+			if word := it.text.words[i]; !it.presumed || before == after || isNumber(word) {
+				q[word] = append(q[word], it)
+			}
+		}
+	}
+	for _, l := range b.lines {
+		if l.item != nil || len(q) == 0 {
+			continue
+		}
+		var best *item
+		for _, word := range l.wording().words {
+			all := q.from(word, l.ordinal-before)
+			for _, it := range all[:min(len(all), textCandidatesMax)] {
+				if it.line == nil && it.ordinal <= l.ordinal+after &&
+					(best == nil || it.ordinal < best.ordinal) && l.parsed.agrees(it.text) &&
+					(!it.presumed || before == after || it.text.isCheque()) {
+					best = it
+				}
+			}
+		}
+		if best != nil {
+			l.prove(best, byText)
+		}
+	}
+}
+
+// wordsOf returns the runs of letters and digits of a text in lower case, with a blank after each.
+func wordsOf(text string) string {
+	var b strings.Builder
+	b.Grow(len(text) + 1)
+	for word := range strings.FieldsFuncSeq(strings.ToLower(text), func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r)
+	}) {
+		b.WriteString(word)
+		b.WriteByte(' ')
+	}
+	return b.String()
+}
+
+func shortHash(text string) string {
+	sum := sha256.Sum256([]byte(text))
+	return base64.RawURLEncoding.EncodeToString(sum[:6])
+}

@@ -1,0 +1,234 @@
+package importer
+
+import (
+	"fmt"
+	"slices"
+)
+
+// Detectors return evidence that the ledger has a row. Only the table verdicts, or the user's
+// decision, says what becomes of the row.
+
+// evidence says that some rows may be some entries. Either list can have several, but not both.
+type evidence struct {
+	rows     []*line
+	entries  []*item
+	reason   *reason
+	register *register // nil outside a statement
+	// fault is the refusal, if the usual wording does not fit.
+	fault   error
+	verdict verdict
+}
+
+// certainty is a row of the table of verdicts.
+type certainty int
+
+const (
+	imported certainty = iota
+	certain
+	likely
+	similar
+	conflicting
+	distinct
+	unrelated
+)
+
+// verdict is what becomes of a row.
+type verdict string
+
+const (
+	verdictKnown  verdict = "known"
+	verdictLink   verdict = "link"
+	verdictPost   verdict = "post"
+	verdictReport verdict = "post and report"
+	verdictRefuse verdict = "refuse"
+	// Only plans and decisions have these two.
+	verdictSkip   verdict = "skip"
+	verdictReview verdict = "review"
+)
+
+// verdicts is also the source of the table in docs/RECONCILIATION.md. An empty cell leaves the
+// decision to the first two columns.
+var verdicts = [...]struct {
+	evidence                    string
+	standard, strict, all, none verdict
+}{
+	imported: {
+		"The row was imported and not undone, even if its entry was reversed by hand",
+		verdictKnown, verdictKnown, "", "",
+	},
+	certain: {
+		"An open item of that amount has the row's id, reference or text, or balances confirm it",
+		verdictLink, verdictLink, "", verdictPost,
+	},
+	likely: {
+		"Only amounts and dates suggest an open item, a sum, a transfer, or another download's row",
+		verdictReport, verdictRefuse, verdictLink, verdictPost,
+	},
+	similar: {
+		"An entry resembles the row but differs, for example by a mistyped amount",
+		verdictReport, verdictRefuse, "", verdictPost,
+	},
+	conflicting: {
+		"Another import has posted the amount of a column that is now ignored",
+		verdictRefuse, verdictRefuse, "", verdictPost,
+	},
+	distinct: {
+		"An equal entry has another id, or day and month exchanged",
+		verdictReport, verdictReport, "", "",
+	},
+	unrelated: {"None", verdictPost, verdictPost, "", ""},
+}
+
+func (o *Options) verdictOn(c certainty) verdict {
+	switch row := &verdicts[c]; {
+	case o.Match == matchAll && row.all != "":
+		return row.all
+	case o.Match == matchNone && row.none != "":
+		return row.none
+	case o.Strict:
+		return row.strict
+	default:
+		return row.standard
+	}
+}
+
+// reason is a kind of evidence.
+type reason struct {
+	certainty
+	name string // in a plan
+	// claim follows "may be" in a message, with the entries in the place of %s. For evidence that
+	// is certain or distinct it is a whole note, or empty.
+	claim string
+}
+
+var (
+	wasImported = &reason{imported, "imported before", ""}
+	wasReversed = &reason{imported, "imported before, and reversed by hand", ""}
+	wasDoubled  = &reason{imported, "imported before, and may be booked twice", ""}
+	isNew       = &reason{unrelated, "not in the books", ""}
+	byDecision  = &reason{certain, "decision", ""}
+
+	byReference = &reason{certain, "same amount and reference", ""}
+	byText      = &reason{certain, "same amount and text", ""}
+	byBalances  = &reason{certain, "confirmed by the balances", ""}
+	byOverlap   = &reason{certain, "same days in another format", ""}
+	byTransfer  = &reason{certain, "transfer", ""}
+
+	byDistantReference = &reason{
+		certain, byReference.name,
+		"is linked with an entry that its text names, more than --match-days days away",
+	}
+	byLateBalances = &reason{
+		certain, byBalances.name,
+		"is linked with a distant entry of its amount, as the balances then agree",
+	}
+	byBareTransfer = &reason{
+		certain, "transfer without a rule",
+		"fits no rule, and is linked with a transfer of the same amount from another statement",
+	}
+
+	nearAmount    = &reason{likely, "same amount, near date", "%s"}
+	lateAmount    = &reason{likely, "same amount, distant date", "%s"}
+	otherDownload = &reason{likely, "row of another download", "%s"}
+	lateTransfer  = &reason{likely, "late transfer", "a transfer that is booked as %s"}
+	runSum        = &reason{likely, "sum", "%s"}
+	scatteredSum  = &reason{likely, "possible sum", "%s"}
+
+	otherAmount = &reason{similar, "another amount", "%s, with a mistyped amount"}
+	otherCheque = &reason{similar, "amount of a cheque", "%s, a cheque of the same amount"}
+	feeTransfer = &reason{similar, "transfer with another amount", lateTransfer.claim}
+	rebooked    = &reason{similar, "changed row", "%s with another date, account, amount or text"}
+	crossed     = &reason{
+		similar, "transfer with another account",
+		"a transfer that the statement of its other account has posted to a third one%s",
+	}
+	uncompared = &reason{
+		similar, "before the snapshot", "in the books already%s: the ledger begins with a " +
+			"snapshot, and its earlier entries without a reference cannot be compared",
+	}
+
+	ignoredAmount = &reason{conflicting, "amount of an ignored column", "%s"}
+
+	otherID     = &reason{distinct, "equal entry with another id", twinNote + twinRemedy}
+	otherBankID = &reason{distinct, otherID.name, twinNote + bankTwinRemedy}
+	exchanged   = &reason{
+		distinct, "day and month exchanged", "is posted, and the ledger has it with day and " +
+			"month exchanged; if an import had the wrong --date-order, undo it",
+	}
+)
+
+// findEvidence runs the detectors, the strongest first, and looks up the verdicts.
+func (c *checker) findEvidence() error {
+	for _, detect := range []func() ([]*evidence, error){
+		c.matchRows, c.findIgnoredAmounts, c.findCrossed, c.findRebooked, c.findUncompared,
+		c.findDistinct,
+	} {
+		found, err := detect()
+		if err != nil {
+			return err
+		}
+		for _, e := range found {
+			e.verdict = c.options.verdictOn(e.reason.certainty)
+			c.addEvidence(e)
+		}
+	}
+	return nil
+}
+
+func (c *checker) addEvidence(e *evidence) {
+	c.evidence = append(c.evidence, e)
+	for _, l := range e.rows {
+		if c.evidenceOf[l.n] == nil {
+			c.evidenceOf[l.n] = e
+		}
+	}
+}
+
+// isUnexplained reports whether the nth row is missing, and no detector has evidence about it.
+func (c *checker) isUnexplained(n int) bool { return !c.known[n] && c.evidenceOf[n] == nil }
+
+// isDoubt reports whether the evidence asks for a decision.
+func (e *evidence) isDoubt() bool {
+	return e.verdict == verdictRefuse || e.verdict == verdictReport && e.reason.certainty < distinct
+}
+
+func (c *checker) doubts() []*evidence {
+	return slices.DeleteFunc(slices.Clone(c.evidence), func(e *evidence) bool {
+		return !e.isDoubt()
+	})
+}
+
+// applyVerdicts makes the rows known that are not posted, and computes the cleared balances.
+func (c *checker) applyVerdicts() error {
+	matches := map[*register][]*evidence{}
+	for _, e := range c.evidence {
+		switch e.verdict {
+		case verdictLink:
+			c.Matched += len(e.rows)
+		case verdictSkip:
+			c.Skipped += len(e.rows)
+		default:
+			continue
+		}
+		matches[e.register] = append(matches[e.register], e)
+		for _, l := range e.rows {
+			c.known[l.n] = true
+		}
+	}
+	for _, g := range c.registerList {
+		c.settle(g, matches[g])
+		if g.book.Err != nil {
+			return fmt.Errorf("add the postings of %s: %w", g.account, g.book.Err)
+		}
+		if g.balance != nil && g.balance.Late && g.excess.Sign() != 0 {
+			c.Notes = append(c.Notes, lateBalanceNote)
+			g.balance, g.excess = nil, zero
+		}
+	}
+	for _, clash := range c.clashes {
+		if !c.known[clash.n] {
+			return clash.fault
+		}
+	}
+	return nil
+}
