@@ -19,7 +19,7 @@ func TestKeys(t *testing.T) {
 		if strings.HasPrefix(table.Name, "journal") || table.Name == "entry_references" ||
 			strings.HasPrefix(table.Name, "pending_") || table.Name == "prices" ||
 			table.Name == "assertions" || strings.HasPrefix(table.Name, "import") ||
-			table.Name == "account_changes" {
+			table.Name == "account_changes" || table.Name == "restatements" {
 			continue // only package db has them, and tests their keys
 		}
 		var filled []string

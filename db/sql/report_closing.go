@@ -2,125 +2,226 @@ package sql
 
 import (
 	"cmp"
+	"maps"
 	"slices"
-	"strings"
 
 	"juno"
 	"juno/db/internal/books"
-	"juno/internal/command/journal"
 )
 
-// closingEntry is a journal entry with the tag closing, or one that reverses such an entry.
+// closingEntry is a journal entry that counts as tagged closing, or one that reverses a closing
+// entry. Of the reversal of a whole group, it is the part that takes back one closing entry.
 type closingEntry struct {
-	index, reversedBy juno.Index
-	place             uint32
-	reference         string
-	mayBeReversed     bool
+	books.Position
+	movements []books.Movement
+	reversed  *closingEntry // nil unless it reverses a closing entry
+	reversals []*closingEntry
 }
 
-func closingEntryOf(e *books.Entry) closingEntry {
-	inPart := e.Reference != "" && (e.Refunded == nil || e.Refunded.Sign() != 0)
-	return closingEntry{
-		e.LogIndex, e.ReversedBy, e.Entry, strings.Clone(e.Reference), e.ReversedBy != 0 || inPart,
-	}
-}
-
-func isClosing(e *books.Entry) bool {
-	return slices.ContainsFunc(e.Tags,
-		func(t journal.Tag) bool { return t.Key == books.ClosingTag })
+// closingSearch finds the closing entries through the indexes of tags and references.
+type closingSearch struct {
+	*reportLedger
+	all     []*closingEntry
+	byIndex map[juno.Index][]*closingEntry // without the parts of groups' reversals
+	// reversals has the entries that reverse a part of each command that was looked up.
+	reversals map[juno.Index][]books.Entry
 }
 
 // Closing implements books.Ledger.
-func (l *reportLedger) Closing(p books.Period) ([]books.Movement, error) {
-	if err := l.checkLostClosing(p); err != nil {
-		return nil, err
-	}
-	if l.closing != nil {
-		return *l.closing, nil
-	}
-	var entries []closingEntry
-	tagged, err := l.books.Journal(Range{From: 1, To: l.at + 1},
-		books.EntryScan{TagKey: books.ClosingTag, Tagged: true})
-	err = forEach(tagged, err, func(e *books.Entry) error {
-		if isClosing(e) {
-			entries = append(entries, closingEntryOf(e))
-		}
-		return l.keep(len(e.Reference))
-	})
-	if err != nil {
-		return nil, err
-	}
-	all, entries, err := l.addReversals(entries)
-	for i := 0; i < len(entries) && err == nil; i++ {
-		all, err = l.appendMovements(all, entries[i])
-	}
-	if err == nil {
-		l.closing = &all
+func (l *reportLedger) Closing(p books.Period) (all []books.Movement, _ error) {
+	entries, err := l.closingEntries(p)
+	for _, c := range entries {
+		l.warnOfClosing(c)
+		all = append(all, c.movements...)
 	}
 	return all, err
 }
 
-// addReversals adds the entries that reverse some others, which have no tags of theirs. The
-// reversal of a whole group also has other postings, so of that it returns the movements.
-func (l *reportLedger) addReversals(
-	entries []closingEntry,
-) (ofGroups []books.Movement, _ []closingEntry, _ error) {
-	first := slices.IndexFunc(entries, func(c closingEntry) bool { return c.mayBeReversed })
-	if first < 0 {
-		return nil, entries, nil
+// closingEntries returns the closing entries of a period, in the order of the log.
+func (l *reportLedger) closingEntries(p books.Period) (dated []*closingEntry, _ error) {
+	if err := l.checkLostClosing(p); err != nil {
+		return nil, err
 	}
-	byIndex := map[juno.Index][]closingEntry{}
-	for _, c := range entries {
-		byIndex[c.index] = append(byIndex[c.index], c)
+	if l.closing == nil {
+		s := &closingSearch{
+			reportLedger: l, byIndex: map[juno.Index][]*closingEntry{},
+			reversals: map[juno.Index][]books.Entry{},
+		}
+		if err := s.find(); err != nil {
+			return nil, err
+		}
+		l.closing = &s.all
 	}
-	later, err := l.books.Journal(Range{From: entries[first].index, To: l.at + 1},
-		books.EntryScan{})
-	err = forEach(later, err, func(e *books.Entry) (err error) {
-		reversed := byIndex[e.Reverses]
-		if len(reversed) == 0 || isClosing(e) {
+	for _, c := range *l.closing {
+		if len(c.movements) > 0 && p.Covers(c.movements[0].Date) {
+			dated = append(dated, c)
+		}
+	}
+	return dated, nil
+}
+
+func (s *closingSearch) find() error {
+	err := s.addTagged()
+	for i := 0; i < len(s.all) && err == nil; i++ { // each reversal is appended
+		err = s.addReversals(s.all[i])
+	}
+	inOrder := func(a, b *closingEntry) int { return a.Compare(b.Position) }
+	slices.SortFunc(s.all, inOrder)
+	for _, c := range slices.Backward(s.all) { // what is left of an entry depends on later ones
+		if err == nil {
+			err = s.addGroupReversals(c)
+		}
+	}
+	slices.SortStableFunc(s.all, inOrder)
+	return err
+}
+
+func (s *closingSearch) addTagged() error {
+	counted, err := s.books.CountedClosing()
+	if err != nil {
+		return err
+	}
+	closing := map[books.Position]bool{}
+	tagged, err := s.books.Journal(Range{From: 1, To: s.at + 1},
+		books.EntryScan{TagKey: books.ClosingTag, Tagged: true, NoReversedBy: true})
+	err = forEach(tagged, err, func(e *books.Entry) error {
+		if !books.HasClosingTag(e.Tags) {
 			return nil
 		}
-		if slices.ContainsFunc(reversed, func(c closingEntry) bool {
-			// A limited reader gets no reference of a group.
-			return c.reference != "" && c.reference == e.ReversesReference
-		}) {
-			c := closingEntryOf(e)
-			entries, byIndex[c.index] = append(entries, c), append(byIndex[c.index], c)
-			return l.keep(len(e.Reference))
+		closing[e.Position()] = true
+		return s.keep(0)
+	})
+	maps.Copy(closing, counted)
+	for _, at := range slices.SortedFunc(maps.Keys(closing), books.Position.Compare) {
+		if closing[at] && err == nil {
+			_, err = s.add(at)
 		}
-		for _, c := range reversed {
-			if c.reversedBy == e.LogIndex && err == nil {
-				ofGroups, err = l.appendReversed(ofGroups, c, e.Date)
+	}
+	return err
+}
+
+// entryAt returns the closing entry at a position, or nil.
+func (s *closingSearch) entryAt(at books.Position) *closingEntry {
+	for _, c := range s.byIndex[at.LogIndex] {
+		if c.Position == at {
+			return c
+		}
+	}
+	return nil
+}
+
+// add makes an entry a closing entry, unless it is one. One outside the reader's scope has no
+// movements.
+func (s *closingSearch) add(at books.Position) (c *closingEntry, err error) {
+	if c = s.entryAt(at); c != nil {
+		return c, nil
+	}
+	c = &closingEntry{Position: at}
+	s.all, s.byIndex[at.LogIndex] = append(s.all, c), append(s.byIndex[at.LogIndex], c)
+	c.movements, err = s.movementsAt(at)
+	return c, err
+}
+
+// addReversals adds the entries that name a closing entry in a Reverse. They lack its tags.
+func (s *closingSearch) addReversals(c *closingEntry) error {
+	if err := s.readReversals(c.LogIndex); err != nil {
+		return err
+	}
+	for _, e := range s.reversals[c.LogIndex] {
+		if e.ReversesEntry != int(c.Entry)+1 {
+			continue
+		}
+		reversal, err := s.add(e.Position())
+		if err != nil {
+			return err
+		}
+		reversal.reversed, c.reversals = c, append(c.reversals, reversal)
+	}
+	return nil
+}
+
+func (s *closingSearch) readReversals(index juno.Index) error {
+	if _, known := s.reversals[index]; known {
+		return nil
+	}
+	s.reversals[index] = nil
+	later, err := s.books.Journal(Range{From: index, To: s.at + 1},
+		books.EntryScan{Reverses: index, NoReversedBy: true, NoTags: true})
+	return forEach(later, err, func(e *books.Entry) error {
+		if e.Reverses != index {
+			return nil
+		}
+		s.reversals[index] = append(s.reversals[index], books.Entry{
+			LogIndex: e.LogIndex, Entry: e.Entry, ReversesEntry: e.ReversesEntry,
+		})
+		return s.keep(0)
+	})
+}
+
+// addGroupReversals adds the part of each reversal of an entry's group that takes back the entry.
+// The other postings of that reversal are ordinary.
+func (s *closingSearch) addGroupReversals(c *closingEntry) error {
+	if c.reversed != nil && c.reversed.LogIndex == c.LogIndex {
+		return nil // it counts in what is left of the entry that it reverses
+	}
+	for _, e := range s.reversals[c.LogIndex] {
+		if e.ReversesEntry != 0 || s.entryAt(e.Position()) != nil {
+			continue
+		}
+		posted, err := s.movementsAt(e.Position())
+		if err != nil {
+			return err
+		}
+		left, err := c.left(nil, e.Position())
+		if err != nil {
+			return err
+		}
+		part := &closingEntry{Position: e.Position(), reversed: c}
+		for _, m := range left {
+			// Before rules version 5, a group's reversal skips an entry that was ever reversed.
+			if i := indexOfBalance(posted, m); i >= 0 && m.Stored.Sign() != 0 {
+				m.Stored, m.Date = m.Stored.Neg(), posted[i].Date
+				part.movements = append(part.movements, m)
 			}
 		}
-		return err
-	})
-	return ofGroups, entries, err
-}
-
-// appendReversed appends the opposite of the postings of an entry, with another date.
-func (l *reportLedger) appendReversed(
-	all []books.Movement, c closingEntry, date string,
-) ([]books.Movement, error) {
-	day, errDate := journal.ParseDate(date)
-	own, err := l.appendMovements(nil, c)
-	for _, m := range own {
-		m.Stored, m.Date = m.Stored.Neg(), day
-		all = append(all, m)
+		s.all, c.reversals = append(s.all, part), append(c.reversals, part)
 	}
-	return all, cmp.Or(errDate, err)
+	return nil
 }
 
-func (l *reportLedger) appendMovements(
-	all []books.Movement, c closingEntry,
-) ([]books.Movement, error) {
+// left adds to sums the movements of an entry and of its reversals before a position.
+func (c *closingEntry) left(
+	sums []books.Movement, before books.Position,
+) (_ []books.Movement, err error) {
+	for _, m := range c.movements {
+		if i := indexOfBalance(sums, m); i < 0 {
+			sums = append(sums, m)
+		} else if sums[i].Stored, err = sums[i].Stored.Add(m.Stored); err != nil {
+			return nil, err
+		}
+	}
+	for _, reversal := range c.reversals {
+		if reversal.Compare(before) < 0 && err == nil {
+			sums, err = reversal.left(sums, before)
+		}
+	}
+	return sums, err
+}
+
+func indexOfBalance(all []books.Movement, of books.Movement) int {
+	return slices.IndexFunc(all,
+		func(m books.Movement) bool { return m.Account == of.Account && m.Currency == of.Currency })
+}
+
+func (l *reportLedger) movementsAt(at books.Position) (all []books.Movement, _ error) {
 	postings, err := l.view.Postings(PostingScan{
-		Range: Range{From: c.index, To: c.index + 1}, Entry: int(c.place) + 1, NoBalance: true,
+		Range: Range{From: at.LogIndex, To: at.LogIndex + 1}, Entry: int(at.Entry) + 1,
+		NoBalance: true,
 	})
 	err = forEach(postings, err, func(p *PostingRow) error {
 		m, err := l.movement(p)
 		all = append(all, m)
 		return err
 	})
-	return all, err
+	return all, cmp.Or(err, l.run.ctx.Err())
 }

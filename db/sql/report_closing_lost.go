@@ -72,7 +72,7 @@ func (l *reportLedger) reversesLostResults(p books.Period) (found bool, _ error)
 		if lost, err := l.leadsToLost(e.Reverses); !lost || err != nil {
 			return err
 		}
-		all, err := l.appendMovements(nil, closingEntryOf(e))
+		all, err := l.movementsAt(e.Position())
 		found = slices.ContainsFunc(all,
 			func(m books.Movement) bool { return books.IsResult(m.Kind) && p.Covers(m.Date) })
 		return err

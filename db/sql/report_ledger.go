@@ -20,12 +20,14 @@ type reportLedger struct {
 	currency string       // the reporting currency
 	span     books.Period // of all postings that the report may ask for
 
-	byDate           map[balancesKey][]books.Balance
-	byDateBytes      int64
-	kinds            map[string]journal.Kind
-	closing, foreign *[]books.Movement // nil until they are read
-	lostClosing      *books.LostTag    // likewise
-	series           *resultSeries     // may be nil
+	byDate      map[balancesKey][]books.Balance
+	byDateBytes int64
+	kinds       map[string]journal.Kind
+	foreign     *[]books.Movement // nil until they are read
+	closing     *[]*closingEntry  // likewise
+	lostClosing *books.LostTag    // likewise
+	series      *resultSeries     // may be nil
+	doubted     []*closingEntry   // that a warning names
 }
 
 type balancesKey struct {

@@ -122,6 +122,8 @@ type CommandRow struct {
 	Result      string
 	Cost        uint64
 	CommittedAt juno.Millis
+	// Cosigners is the clients that cosigned an applied command, as a JSON array; empty for none.
+	Cosigners string
 }
 
 // LogRow is one entry of the log.

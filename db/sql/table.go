@@ -376,6 +376,7 @@ var filled = map[string]string{
 	"imports":         "id added matched known recategorized committed_at",
 	"import_links":    "import_id date amount currency log_index entry entry_date",
 	"account_changes": "account committed_at",
+	"restatements":    "change subject last_day committed_at closed_through",
 	"commands":        "committed_at",
 	"log":             "committed_at",
 	"operations":      "committed_at",
@@ -421,6 +422,6 @@ func ledgerTables() []*tableInfo {
 		trialTable(),
 		journalTable(), journalTagsTable(), referencesTable(), pendingEntriesTable(),
 		pendingPostingsTable(), pricesTable(), assertionsTable(), importsTable(),
-		importLinksTable(), fieldChangesTable(), pendingChangesTable(),
+		importLinksTable(), fieldChangesTable(), pendingChangesTable(), restatementsTable(),
 	}
 }

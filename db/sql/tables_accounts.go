@@ -332,6 +332,9 @@ func commandsTable() *tableInfo {
 			func(o *result, r *row) { o.unsigned(r.Cost) }),
 		f("committed_at", kindInstant, pushTime, "commit time of the entry",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
+		hidden(f("cosigners", kindText, pushNone,
+			"clients that cosigned an applied command, as a JSON array",
+			func(o *result, r *row) { o.text(r.Cosigners) })),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		return v.Commands(CommandScan{
 			Range: s.Range, Client: s.client, Request: s.request,

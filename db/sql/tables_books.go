@@ -153,6 +153,13 @@ func balancesTable() *tableInfo {
 		if err != nil {
 			return nil, err
 		}
+		in := books.Inputs{Kinds: r.kindsUpTo(date), Accounts: r.keysFrom(r.nameFrom)}
+		if rates != nil {
+			in.Prices, in.Currency = books.Period{From: date, To: date}, rates.Currency()
+		}
+		if err := r.warnOfInputs(books.Period{To: date}, in); err != nil {
+			return nil, err
+		}
 		account := func(r *row) string { return r.Account }
 		return byPrefix(r.scan, account, func(from string) (Cursor[row], error) {
 			scan := books.BalanceScan{Date: date, Keys: r.keysFrom(from), NoKind: r.omits(needKind)}
@@ -217,7 +224,14 @@ func balanceSheetTable() *tableInfo {
 		if start == 0 && reporter.Rates != nil {
 			start = books.YearTo(date).From
 		}
-		return reporter.BalanceSheet(books.Period{From: start, To: date})
+		year := books.Period{From: start, To: date}
+		inputs := func(_ books.Period, currency string) books.Inputs {
+			return books.SheetInputs(year, currency)
+		}
+		if err := r.warnOfStatement(reporter, inputs, books.Period{To: date}); err != nil {
+			return nil, err
+		}
+		return reporter.BalanceSheet(year)
 	})
 }
 
@@ -234,6 +248,9 @@ func incomeStatementTable() *tableInfo {
 		p := books.Period{From: from, To: to}
 		reporter, err := r.reporter(p, 2)
 		if err != nil {
+			return nil, err
+		}
+		if err := r.warnOfStatement(reporter, books.IncomeInputs, p); err != nil {
 			return nil, err
 		}
 		return reporter.IncomeStatement(p)
@@ -285,6 +302,9 @@ func accountStatementTable() *tableInfo {
 				}
 			}),
 	}, func(r *report) (Cursor[row], error) {
+		if err := r.warnOfAccount(); err != nil {
+			return nil, err
+		}
 		return (&datedStatement{report: r}).open()
 	})
 }
@@ -294,5 +314,6 @@ func bookTables() []*tableInfo {
 	return []*tableInfo{
 		balancesTable(), balanceSheetTable(), incomeStatementTable(), accountStatementTable(),
 		balanceSheetByTable(), incomeStatementByTable(), trialBalanceForTable(), openItemsTable(),
+		closingPostingsTable(),
 	}
 }

@@ -36,6 +36,12 @@ type bookView interface {
 	ImportRecords() (Cursor[books.ImportRecord], error)
 	// FieldChanges returns the changes of the settings of an account, or of all, in order.
 	FieldChanges(r Range, account string) (Cursor[books.FieldChange], error)
+	// Closes returns the changes of the closing date.
+	Closes() (books.Closes, error)
+	// Restatements returns at least the restatements of some inputs in a range, ascending.
+	Restatements(r Range, in books.Inputs) (Cursor[books.Restatement], error)
+	// CountedClosing says of some entries whether they are closing entries, whatever their tags.
+	CountedClosing() (map[books.Position]bool, error)
 	// DatedAfter returns the last entry whose references lack their accounting dates.
 	DatedAfter() (juno.Index, error)
 }

@@ -50,6 +50,9 @@ func periodsTable(
 		if err == nil && !ever {
 			err = reporter.Ledger.(*reportLedger).readSeries(columns)
 		}
+		if err == nil {
+			err = r.warnOfColumns(reporter, columns, ever)
+		}
 		return &periodLines{report: r, reporter: reporter, lines: lines, left: columns}, err
 	})
 }
@@ -161,6 +164,10 @@ func trialBalanceForTable() *tableInfo {
 			func(o *result, r *row) { o.amount(r.closing) }),
 	}, func(r *report) ([]row, error) {
 		from, to, err := r.period("trial_balance_for", 0, false)
+		if err != nil {
+			return nil, err
+		}
+		err = r.warnOfInputs(books.Period{To: to}, books.Inputs{Kinds: r.kindsUpTo(to)})
 		if err != nil {
 			return nil, err
 		}

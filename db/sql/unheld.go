@@ -14,7 +14,7 @@ import (
 
 // changeColumns name the entry that last changed a row of the state. Those of modules are not among
 // them and never more than noted, since juno deploy of every release computes with them.
-var changeColumns = []string{"updated_index", "updated_at", "set_index"}
+var changeColumns = []string{"updated_index", "updated_at", "set_index", "closed_index"}
 
 // changeIndex shows the entry that last changed a row, which is 0 if it is not held.
 func (o *result) changeIndex(i juno.Index) {

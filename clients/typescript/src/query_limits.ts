@@ -9,7 +9,8 @@ const LEDGER_TABLES = `
   balance_sheet balance_sheet_by balances commands currencies diffs entry_references events
   guards import_links imports income_statement income_statement_by journal journal_tags keys
   log modules operations pending_changes pending_entries pending_postings postings prices proofs
-  settings statement transfers trial_balance trial_balance_for open_items`.match(/\w+/g)!;
+  settings statement transfers trial_balance trial_balance_for open_items closing_postings
+  restatements`.match(/\w+/g)!;
 
 /**
  * Returns the names that WITH defines, and those that the statement reads, also through them. The

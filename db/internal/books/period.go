@@ -13,6 +13,11 @@ type Period struct{ From, To journal.Date }
 // Covers reports whether a date is in the period.
 func (p Period) Covers(day journal.Date) bool { return p.From <= day && day <= p.To }
 
+// Overlaps reports whether two periods share a day. The zero Period has none.
+func (p Period) Overlaps(other Period) bool {
+	return max(p.From, other.From, 1) <= min(p.To, other.To)
+}
+
 // eve returns the day before the period, 0 if there is none.
 func (p Period) eve() journal.Date { return DayBefore(p.From) }
 

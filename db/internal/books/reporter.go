@@ -10,6 +10,11 @@ import (
 // ClosingTag is the key of the tag of an entry that moves income and expenses to equity.
 const ClosingTag = "closing"
 
+// HasClosingTag reports whether ClosingTag is among some tags.
+func HasClosingTag(tags []journal.Tag) bool {
+	return slices.ContainsFunc(tags, func(t journal.Tag) bool { return t.Key == ClosingTag })
+}
+
 // Movement is what postings of one accounting date have added to a balance.
 type Movement struct {
 	Balance
@@ -91,7 +96,7 @@ func (r *Reporter) sheet(year Period) ([]Balance, error) {
 
 func (r *Reporter) income(p Period) ([]Balance, error) {
 	all, errChanges := changes(p, r.Ledger.Results)
-	closing, err := r.reopened(p)
+	closing, err := r.reopened(p, isResult)
 	for _, m := range closing {
 		all = append(all, m.Balance)
 	}
@@ -113,11 +118,11 @@ func changes(p Period, balances func(journal.Date) ([]Balance, error)) ([]Balanc
 	return all, err
 }
 
-// reopened returns the opposite of what the closing entries of a period did to income and expenses.
-func (r *Reporter) reopened(p Period) (all []Movement, _ error) {
+// reopened returns the opposite of what the closing entries of a period did to some accounts.
+func (r *Reporter) reopened(p Period, of func(Balance) bool) (all []Movement, _ error) {
 	closing, err := r.Ledger.Closing(p)
 	for _, m := range closing {
-		if IsResult(m.Kind) && p.Covers(m.Date) {
+		if of(m.Balance) && p.Covers(m.Date) {
 			m.Stored = m.Stored.Neg()
 			all = append(all, m)
 		}

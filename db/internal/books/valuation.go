@@ -68,38 +68,48 @@ func (r *Rates) Convert(balances []Balance, day journal.Date) ([]Balance, error)
 }
 
 // Assets, liabilities and accounts without a kind are valued at the closing rate, and all others at
-// the rate of each posting's day. So a conversion account of the kind equity is worth nothing after
-// an exchange at that rate.
+// the rate of each posting's day. So a conversion account is worth the gain or loss of exchanges at
+// other rates, which is part of the exchange difference.
 func atClosingRate(k journal.Kind) bool { return !IsResult(k) && k != journal.Equity }
 
 // IsResult reports whether a kind is income or expense.
 func IsResult(k journal.Kind) bool { return k == journal.Income || k == journal.Expense }
 
-func isEquity(k journal.Kind) bool { return k == journal.Equity }
+func isResult(b Balance) bool { return IsResult(b.Kind) }
 
-// flow values the postings of a period to some kinds of accounts, each at the rate of its day.
-func (r *Reporter) flow(p Period, of func(journal.Kind) bool) *valuation {
-	v := r.Rates.valuation()
+// movements returns the postings of a period to some accounts. Sums without a date stand for the
+// postings in the reporting currency.
+func (r *Reporter) movements(p Period, of func(Balance) bool) (all []Movement, _ error) {
 	changed, errChanges := changes(p, r.Ledger.Balances)
 	foreign, err := r.Ledger.Foreign(p)
-	v.err = cmp.Or(errChanges, err)
 	for _, b := range changed {
-		if of(b.Kind) && b.Currency == r.Rates.currency {
-			v.add(b, 0)
+		if of(b) && b.Currency == r.Rates.currency {
+			all = append(all, Movement{Balance: b})
 		}
 	}
 	for _, m := range foreign {
-		if of(m.Kind) {
-			v.add(m.Balance, m.Date)
+		if of(m.Balance) {
+			all = append(all, m)
 		}
+	}
+	return all, cmp.Or(errChanges, err)
+}
+
+// flow values the postings of a period to some accounts, each at the rate of its day.
+func (r *Reporter) flow(p Period, of func(Balance) bool) *valuation {
+	v := r.Rates.valuation()
+	all, err := r.movements(p, of)
+	v.err = err
+	for _, m := range all {
+		v.add(m.Balance, m.Date)
 	}
 	return v
 }
 
-// result is flow for income and expenses, without closing entries.
-func (r *Reporter) result(p Period) *valuation {
-	v := r.flow(p, IsResult)
-	closing, err := r.reopened(p)
+// result is flow without closing entries.
+func (r *Reporter) result(p Period, of func(Balance) bool) *valuation {
+	v := r.flow(p, of)
+	closing, err := r.reopened(p, of)
 	v.err = cmp.Or(v.err, err)
 	for _, m := range closing {
 		v.add(m.Balance, m.Date)
@@ -151,12 +161,13 @@ func compareDays(a, b journal.BalanceDay) int {
 
 // convertedIncome returns the balances of an income statement in the reporting currency.
 func (r *Reporter) convertedIncome(p Period) ([]Balance, error) {
-	all, errResult := r.result(p).rounded()
+	all, errResult := r.result(p, isResult).rounded()
+	margin := r.result(p, isConversion)
 	gain, err := r.revaluation(p)
-	if err = cmp.Or(errResult, err); err != nil {
+	if err = cmp.Or(errResult, err, margin.err); err != nil {
 		return nil, err
 	}
-	difference, err := r.Rates.round(gain)
+	difference, err := r.Rates.round(gain.Add(gain, margin.total()))
 	return append(all, r.computed(kindExchange, difference)), err
 }
 
@@ -164,7 +175,9 @@ func (r *Reporter) convertedIncome(p Period) ([]Balance, error) {
 // the part of a year. The exchange difference takes what rounding leaves, so the sheet balances.
 func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	ever := Period{To: year.To}
-	accounts, earned, current := r.flow(ever, isEquity), r.flow(ever, IsResult), r.result(year)
+	accounts := r.flow(ever, isCapital)
+	earned := r.flow(ever, func(b Balance) bool { return isResult(b) || isConversion(b) })
+	current, margin := r.result(year, isResult), r.result(year, isConversion)
 	balances, errBalances := r.Ledger.Balances(year.To)
 	for _, b := range balances {
 		if atClosingRate(b.Kind) {
@@ -175,12 +188,13 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	results, errResults := current.rounded()
 	earlier, errEarlier := r.revaluation(Period{To: year.eve()})
 	gain, err := r.revaluation(year)
-	err = cmp.Or(errBalances, earned.err, errResults, errAccounts, errEarlier, err)
+	err = cmp.Or(errBalances, earned.err, errResults, errAccounts, errEarlier, err, margin.err)
 	if err != nil {
 		return nil, err
 	}
 	earlier.Add(earlier, earned.total())
 	total := gain.Add(gain.Add(gain, earlier), accounts.total()) // zero, but for a limited reader
+	earlier.Sub(earlier, margin.total())
 	retained, errRetained := r.Rates.round(earlier.Sub(earlier, current.total()))
 	difference, err := r.Rates.round(total)
 	all = append(all, r.computed(journal.Income, retained), r.computed(kindYear, juno.Amount{}))

@@ -229,11 +229,11 @@ func commandRows(rows []sql.CommandRow, e *decoded) ([]sql.CommandRow, error) {
 	row := sql.CommandRow{
 		LogIndex: e.Index, Client: e.actor, KeyID: e.command.Key, RequestID: e.command.Request,
 		Kind: e.verb, Body: e.command.Text, Status: statusApplied, Result: e.result.Value,
-		Cost: e.result.Gas, CommittedAt: e.Time,
+		Cost: e.result.Gas, CommittedAt: e.Time, Cosigners: e.cosigners,
 	}
 	if e.result.Status != juno.StatusOK {
 		row.Status, row.ErrorCode = statusRefused, string(e.result.Code)
-		row.Result = e.result.Message
+		row.Result, row.Cosigners = e.result.Message, "" // their signatures may be invalid
 	}
 	return append(rows, row), nil
 }

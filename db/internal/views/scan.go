@@ -2,6 +2,7 @@ package views
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -38,6 +39,7 @@ type decoded struct {
 	command   juno.Command
 	verb      string
 	actor     string
+	cosigners string // their clients as a JSON array; empty for none
 	result    juno.Result
 	created   string // the account of a CreateAccount
 	currency  string // the one that a verb names
@@ -221,9 +223,23 @@ func (d *decoder) decode(e *decoded, results map[juno.Index]juno.Result, m *memo
 		return // refused; the log table shows it
 	}
 	e.isCommand, e.command, e.actor = true, c, d.signers[c.Key]
+	if len(c.Cosigners) > 0 {
+		e.cosigners = d.clientsOf(c.Cosigners)
+	}
 	if d.depth >= depthCommand && c.Language != juno.LanguageJournal {
 		d.decodeVerb(e, m)
 	}
+}
+
+// clientsOf returns the sorted clients of some keys as a JSON array.
+func (d *decoder) clientsOf(cosigners []juno.Cosignature) string {
+	var names []string
+	for _, c := range cosigners {
+		names = append(names, d.signers[c.Key])
+	}
+	slices.Sort(names)
+	text, _ := json.Marshal(slices.Compact(names)) // strings cannot fail
+	return string(text)
 }
 
 // decodeDue decodes an entry that ended pending entries at their deadlines. The actor of a

@@ -7,6 +7,7 @@ import (
 	"unsafe"
 
 	"juno"
+	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
@@ -43,6 +44,8 @@ type View struct {
 	// attested is the stretch that the last certificate read covers.
 	attested sql.Range
 
+	closes    books.Closes // nil until they are read
+	closing   closingTags
 	later     laterTags
 	reversals reversalSearch
 	day       dayText
@@ -62,6 +65,7 @@ func (v *View) Close() {
 	v.windows.keep(0)
 	v.tailHeld.Release()
 	v.later.held.Release()
+	v.closing.held.Release()
 	v.programsHeld.Release()
 }
 

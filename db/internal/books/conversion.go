@@ -1,0 +1,68 @@
+package books
+
+import (
+	"cmp"
+	"maps"
+	"math/big"
+	"slices"
+	"strings"
+
+	"juno/internal/command/journal"
+)
+
+// A conversion account balances exchanges of currencies. Its name marks it, because a name never
+// changes, and because an opening entry in two currencies has the same postings as an exchange
+// (ADR 0092).
+var conversionNames = []string{
+	"conversion", "conversions", "exchange", "fx", "trade", "trades", "trading",
+}
+
+func isConversion(b Balance) bool {
+	if b.Kind != journal.Equity {
+		return false
+	}
+	for segment := range strings.SplitSeq(strings.ToLower(b.Account), Separator) {
+		name := strings.TrimLeft(strings.TrimPrefix(segment, "currency"), " -_")
+		if slices.Contains(conversionNames, name) {
+			return true
+		}
+	}
+	return false
+}
+
+func isCapital(b Balance) bool { return b.Kind == journal.Equity && !isConversion(b) }
+
+// marginShare is the inverse of the largest margin at which two amounts look like an exchange.
+const marginShare = 10
+
+// UnmarkedConversions returns the other equity accounts whose debits in one currency and credits in
+// another are worth nearly, but not exactly, the same in a period. The reporter must have rates.
+func (r *Reporter) UnmarkedConversions(p Period) (accounts []string, _ error) {
+	movements, err := r.movements(p, isCapital)
+	values := map[string]map[string]*big.Rat{} // by account and currency
+	for _, m := range movements {
+		value, err := r.Rates.value(m.Stored.Rat(), m.Currency, m.Date)
+		if err != nil {
+			continue // an income statement needs no price for capital
+		}
+		if values[m.Account] == nil {
+			values[m.Account] = map[string]*big.Rat{}
+		}
+		sum := cmp.Or(values[m.Account][m.Currency], new(big.Rat))
+		values[m.Account][m.Currency] = sum.Add(sum, value)
+	}
+	for _, account := range slices.Sorted(maps.Keys(values)) {
+		var net, credits big.Rat
+		for _, value := range values[account] { // order: exact sums
+			net.Add(&net, value)
+			if value.Sign() > 0 {
+				credits.Add(&credits, value)
+			}
+		}
+		net.Mul(net.Abs(&net), big.NewRat(marginShare, 1))
+		if net.Sign() != 0 && net.Cmp(&credits) < 0 {
+			accounts = append(accounts, account)
+		}
+	}
+	return accounts, err
+}

@@ -1,0 +1,164 @@
+package books
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// Close is one CloseBooks that moved the closing date.
+type Close struct {
+	Through journal.Date
+	Index   juno.Index // 0: before the retained history
+}
+
+// Closes are in the order of the log, which is also that of their dates.
+type Closes []Close
+
+// Of returns the close that fixed the figures of a period: the first one that covers its last day,
+// or else the newest. It reports false if no day of the period is closed.
+func (all Closes) Of(p Period) (Close, bool) {
+	if len(all) == 0 || all[len(all)-1].Through < p.From {
+		return Close{}, false
+	}
+	if i := slices.IndexFunc(all, func(c Close) bool { return c.Through >= p.To }); i >= 0 {
+		return all[i], true
+	}
+	return all[len(all)-1], true
+}
+
+// Position names a journal entry.
+type Position struct {
+	LogIndex juno.Index
+	Entry    uint32 // place in its command, from 0
+}
+
+// Position returns that of the entry.
+func (e *Entry) Position() Position { return Position{e.LogIndex, e.Entry} }
+
+// Compare orders positions as in the log.
+func (p Position) Compare(other Position) int {
+	return cmp.Or(cmp.Compare(p.LogIndex, other.LogIndex), cmp.Compare(p.Entry, other.Entry))
+}
+
+// The values of Restatement.Change.
+const (
+	ChangeClosing = "closing"
+	ChangeKind    = "kind"
+	ChangePrice   = "price"
+)
+
+// Restatement is a change that alters reports of days that were closed when it was made.
+type Restatement struct {
+	Subject
+	Old, New    string // empty: none
+	Days        Period // the closed days that it concerns
+	Close       Close  // the newest one before it
+	LogIndex    juno.Index
+	Step        uint32 // place among the restatements of the command
+	Actor       string
+	CommittedAt juno.Millis
+	// Uncertain says that only entries which are not retained could confirm the row.
+	Uncertain bool
+}
+
+// Subject is the value that a restatement changes.
+type Subject struct {
+	Change string
+	Name   string       // a reference, an account, or a pair such as USD/EUR
+	Date   journal.Date // of a price
+	Tagged Position     // of a closing entry
+}
+
+// String describes the subject for a message.
+func (s Subject) String() string {
+	switch s.Change {
+	case ChangePrice:
+		return fmt.Sprintf("the price %s of %s", s.Name, s.Date)
+	case ChangeKind:
+		return fmt.Sprintf("the kind of %.80q", s.Name)
+	}
+	return fmt.Sprintf("the tag closing of %.80q", s.Name)
+}
+
+// Inputs are the changeable values that a report depends on. The zero Period has no days.
+type Inputs struct {
+	// Closing has the days whose closing entries the report leaves out.
+	Closing Period
+	// Prices has the days whose rates it uses, from or to Currency; empty stands for any.
+	Prices   Period
+	Currency string
+	// Kinds has the days whose postings to Accounts it classifies.
+	Kinds    Period
+	Accounts Keys
+	// OnlyResults says that it shows only income and expenses.
+	OnlyResults bool
+}
+
+// Through extends the inputs to the end of those of a later period of the same report.
+func (in Inputs) Through(last Inputs) Inputs {
+	in.Closing.To, in.Prices.To, in.Kinds.To = last.Closing.To, last.Prices.To, last.Kinds.To
+	return in
+}
+
+// has reports whether a restatement changes one of the inputs.
+func (in Inputs) has(r *Restatement) bool {
+	switch r.Change {
+	case ChangePrice:
+		base, quote, _ := strings.Cut(r.Name, "/")
+		return in.Prices.Overlaps(r.Days) && slices.Contains([]string{"", base, quote}, in.Currency)
+	case ChangeKind:
+		results := []string{journal.Income.String(), journal.Expense.String()}
+		return in.Kinds.Overlaps(r.Days) && in.Accounts.Covers(r.Name) &&
+			(!in.OnlyResults || slices.Contains(results, r.Old) || slices.Contains(results, r.New))
+	}
+	return in.Closing.Overlaps(r.Days)
+}
+
+// ChangedSince returns the restatements of the inputs after a close, except for subjects that have
+// their closed value again. The restatements are in the order of the log.
+func (in Inputs) ChangedSince(c Close, all []Restatement) (changes []Restatement) {
+	closed, now := map[Subject]string{}, map[Subject]string{}
+	for _, r := range all {
+		if r.Close.Through < c.Through {
+			continue
+		}
+		if _, seen := closed[r.Subject]; !seen {
+			closed[r.Subject] = r.Old
+		}
+		now[r.Subject] = r.New
+		if in.has(&r) {
+			changes = append(changes, r)
+		}
+	}
+	return slices.DeleteFunc(changes, func(r Restatement) bool {
+		return closed[r.Subject] == now[r.Subject] && !r.Uncertain
+	})
+}
+
+// IncomeInputs returns the inputs of an income statement. currency is empty without conversion.
+func IncomeInputs(p Period, currency string) Inputs {
+	if currency == "" {
+		return Inputs{Closing: p, Kinds: p, OnlyResults: true}
+	}
+	// The exchange difference revalues the balances of the day before.
+	return Inputs{
+		Closing: p, Kinds: Period{To: p.To}, Prices: Period{p.eve(), p.To}, Currency: currency,
+	}
+}
+
+// SheetInputs is IncomeInputs for Reporter.BalanceSheet.
+func SheetInputs(year Period, currency string) Inputs {
+	in := Inputs{Kinds: Period{To: year.To}, Currency: currency}
+	if year.From != 0 {
+		in.Closing = year
+	}
+	if currency != "" {
+		in.Prices = in.Kinds
+	}
+	return in
+}

@@ -1,0 +1,239 @@
+package views
+
+import (
+	"cmp"
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/command/journal"
+	"juno/internal/sys/budget"
+)
+
+// The state has the newest value of the tag closing, whoever set it. Reports count a change on a
+// closed day only if an operator signed it, so they replay the Tag statements with that key.
+
+// closingTags is the result of that replay.
+type closingTags struct {
+	// counted says of each entry that such a Tag names whether it is a closing entry.
+	counted   map[books.Position]bool
+	restating []tagRestatement
+	held      budget.Buffer
+}
+
+type tagRestatement struct {
+	books.Restatement
+	accounts []string // of the entry; they decide which limited readers see it
+}
+
+// closingTag is one Tag statement with the key closing.
+type closingTag struct {
+	target  journal.Name
+	set     bool // false: it removes the tag
+	index   juno.Index
+	actor   string
+	signers []juno.KeyID
+}
+
+// CountedClosing says of some entries whether they are closing entries, whatever tags they show.
+// The caller does not change the result.
+func (v *View) CountedClosing() (map[books.Position]bool, error) {
+	tags, err := v.closingTags()
+	return tags.counted, err
+}
+
+// CountedClosing only classifies entries, which a report then reads through the scope.
+func (l *limitedView) CountedClosing() (map[books.Position]bool, error) {
+	return l.v.CountedClosing()
+}
+
+func (v *View) closingTags() (*closingTags, error) {
+	t := &v.closing
+	if t.counted != nil || !v.l.features.annotations.Load() {
+		return t, nil
+	}
+	if closes, err := v.Closes(); len(closes) == 0 {
+		return t, err
+	}
+	t.counted, t.held.Account = map[books.Position]bool{}, v.memory
+	all, err := v.readClosingTags()
+	for i := 0; i < len(all) && err == nil; i++ {
+		err = v.replayClosingTag(&all[i])
+	}
+	if err != nil {
+		t.counted, t.restating = nil, nil
+	}
+	return t, err
+}
+
+// readClosingTags returns the retained statements in the order of the log.
+func (v *View) readClosingTags() (all []closingTag, _ error) {
+	found, err := v.tagged(appendTagPrefix(nil, laterMark+books.ClosingTag), anyNumber)
+	if err != nil {
+		return nil, err
+	}
+	retained := spans{{v.firstEntry(1), v.at + 1}}
+	entries := &spanScan{v: v, rest: found.normalize().intersect(retained)}
+	defer entries.close()
+	for {
+		e, err := entries.next()
+		if err = cmp.Or(err, v.ctx.Err()); e == nil || err != nil {
+			return all, err
+		}
+		signers := []juno.KeyID{e.command.Key}
+		for _, c := range e.command.Cosigners {
+			signers = append(signers, c.Key)
+		}
+		for i := range e.statements {
+			st := &e.statements[i].Statement
+			if st.Verb != journal.Annotate || st.Entry.Tags[0].Key != books.ClosingTag {
+				continue
+			}
+			name := st.Target.Name(e.actor)
+			name.Reference, name.Client = strings.Clone(name.Reference), strings.Clone(name.Client)
+			all = append(all,
+				closingTag{name, st.Entry.Tags[0].Value != "", e.Index, e.actor, signers})
+		}
+		if err := hold(&v.closing.held, restatementBytes*int64(len(all))); err != nil {
+			return nil, err
+		}
+	}
+}
+
+func (v *View) replayClosingTag(tag *closingTag) error {
+	ref, err := v.reference(tag.target.Reference, tag.target.Client)
+	if err = cmp.Or(err, v.ctx.Err()); err != nil || len(ref.Postings) == 0 {
+		return err // a pending entry is in no report
+	}
+	r := tagRestatement{Restatement: books.Restatement{LogIndex: tag.index, Actor: tag.actor}}
+	r.Change, r.Name = books.ChangeClosing, tag.target.Reference
+	if r.Close, err = v.closeBefore(tag.index); err != nil {
+		return err
+	}
+	was, err := v.describeTagged(&r.Restatement, tag, ref.Entry())
+	if err != nil {
+		return err
+	}
+	counts, closed := true, r.Days.Overlaps(books.Period{To: r.Close.Through})
+	if closed {
+		counts, err = v.hasOperator(tag.signers)
+	}
+	is := was
+	if counts {
+		is = tag.set
+	}
+	if !r.Uncertain {
+		v.closing.counted[r.Tagged] = is
+	}
+	if closed && is != was {
+		r.Old, r.New, r.Days.To = closingText(was), closingText(is), min(r.Days.To, r.Close.Through)
+		for _, p := range ref.Postings {
+			r.accounts = append(r.accounts, p.Account)
+		}
+		v.closing.restating = append(v.closing.restating, r)
+	}
+	return err
+}
+
+func closingText(closing bool) string {
+	if closing {
+		return "closing"
+	}
+	return "ordinary"
+}
+
+// describeTagged sets the position and the days of the entry that a Tag names, which is in the log
+// at an index. It reports whether that was a closing entry before.
+func (v *View) describeTagged(
+	r *books.Restatement, tag *closingTag, index juno.Index,
+) (was bool, _ error) {
+	r.Tagged.LogIndex = index
+	if index < v.l.FirstEntry() {
+		r.Uncertain, r.Days = true, books.Period{To: r.Close.Through}
+		return !tag.set, nil
+	}
+	e, err := v.entryAt(depthOps, index)
+	if err != nil {
+		return false, err
+	}
+	for i := range e.moves {
+		if m := &e.moves[i]; m.Reference == tag.target.Reference {
+			day := cmp.Or(m.Date, journal.DateOf(e.Time))
+			r.Tagged.Entry, r.Days = uint32(m.Place), books.Period{From: day, To: day}
+			was = books.HasClosingTag(m.Tags)
+		}
+	}
+	if counted, known := v.closing.counted[r.Tagged]; known {
+		was = counted
+	} else if was, err = v.closingBefore(tag, was); err != nil {
+		return false, err
+	}
+	if index > tag.index { // a scheduled payment that was still pending
+		r.Days = books.Period{}
+		return was, nil
+	}
+	return was, v.addReversalDays(r)
+}
+
+// closingBefore reports whether an entry had the tag before its first retained Tag. A scheduled
+// payment can have got it from a Tag that is not retained.
+func (v *View) closingBefore(tag *closingTag, posted bool) (bool, error) {
+	key := journal.AppendPairKey(nil, journal.AnnotationsPrefix, tag.target.Reference,
+		tag.target.Client)
+	earlier, _, err := store.Parsed(v.l.store, key, tag.index-1, journal.ParseAnnotations)
+	for _, a := range earlier {
+		if a.Key == books.ClosingTag {
+			return a.Value != "", nil
+		}
+	}
+	return posted, err
+}
+
+// addReversalDays extends the days of a tagged entry to its earlier reversals, which reports
+// classify with it. A reversal can be dated in a closed period while its original is not.
+func (v *View) addReversalDays(r *books.Restatement) error {
+	for rest := []books.Position{r.Tagged}; len(rest) > 0; rest = rest[1:] {
+		of := rest[0]
+		rows, err := v.Journal(sql.Range{From: of.LogIndex, To: r.LogIndex + 1},
+			books.EntryScan{Reverses: of.LogIndex, NoReversedBy: true, NoTags: true})
+		if err != nil {
+			return err
+		}
+		e, err := rows.Next()
+		for ; e != nil; e, err = rows.Next() {
+			named := e.ReversesEntry == int(of.Entry)+1
+			if e.Reverses != of.LogIndex || !named && e.ReversesEntry != 0 {
+				continue
+			}
+			day, _ := journal.ParseDate(e.Date) // dateOf has written it
+			r.Days = books.Period{From: min(r.Days.From, day), To: max(r.Days.To, day)}
+			if named {
+				rest = append(rest, e.Position())
+			}
+		}
+		rows.Close()
+		if err = cmp.Or(err, v.ctx.Err()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// hasOperator reports whether some keys satisfy the guard of operators, as in the state machine. A
+// key never changes its role.
+func (v *View) hasOperator(keys []juno.KeyID) (bool, error) {
+	if v.l.options.Genesis.Open {
+		return true, nil
+	}
+	for _, key := range keys {
+		record, _, err := store.Parsed(v.l.store, state.AppendKeyKey(nil, key), v.at,
+			state.ParseKeyRecord)
+		if err != nil || record.Role == juno.RoleOperator {
+			return err == nil, err
+		}
+	}
+	return false, nil
+}

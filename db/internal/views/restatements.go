@@ -1,0 +1,344 @@
+package views
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
+	"juno/internal/sys/budget"
+)
+
+// Restatements come from the versions of prices and accounts in the store, and from the index of
+// tags. No range of the log is read (ADR 0092).
+
+// restatementBytes is about what a restatement takes in memory.
+const restatementBytes = 512
+
+// Closes returns the changes of the closing date. The caller does not change them.
+func (v *View) Closes() (books.Closes, error) {
+	if v.closes != nil {
+		return v.closes, nil
+	}
+	versions, err := v.l.store.Versions(nil, []byte(journal.ClosedKey), v.l.base, v.at+1, nil)
+	if err != nil {
+		return nil, err
+	}
+	all := make(books.Closes, 0, len(versions))
+	for _, c := range slices.Backward(versions) {
+		through, err := journal.ParseBooks(c.Value)
+		if err != nil {
+			return nil, v.l.store.Damaged(err)
+		}
+		all = append(all, books.Close{Through: through, Index: v.held(c.Index)})
+	}
+	v.closes = all
+	return all, nil
+}
+
+// Closes returns the history of a setting that every reader sees.
+func (l *limitedView) Closes() (books.Closes, error) { return l.v.Closes() }
+
+// closeBefore returns the newest close before an entry, or zero. A close in the entry's own atomic
+// batch does not count, because no reader can see the state between the two.
+func (v *View) closeBefore(index juno.Index) (books.Close, error) {
+	closes, err := v.Closes()
+	if err != nil {
+		return books.Close{}, err
+	}
+	head, _, err := v.l.store.AtomicBatch(index, v.at)
+	if head != 0 {
+		index = min(index, head)
+	}
+	for _, c := range slices.Backward(closes) {
+		if c.Index < index {
+			return c, err
+		}
+	}
+	return books.Close{}, err
+}
+
+// Restatements returns at least the restatements of some inputs in a range of the log, ascending.
+func (v *View) Restatements(r sql.Range, in books.Inputs) (sql.Cursor[books.Restatement], error) {
+	return v.restatements(r, in, scope.Scope{})
+}
+
+// Restatements returns the changes of all prices, and of the accounts and entries in the scope.
+func (l *limitedView) Restatements(
+	r sql.Range, in books.Inputs,
+) (sql.Cursor[books.Restatement], error) {
+	rows, err := l.v.restatements(r, in, l.scope)
+	return filtered(l, rows, err, func(r *books.Restatement) (books.Restatement, bool) {
+		return books.Restatement{
+			Subject: r.Subject, Old: r.Old, New: r.New, Days: r.Days, Close: r.Close,
+			LogIndex: r.LogIndex, Step: r.Step, Actor: l.client(r.Actor),
+			CommittedAt: r.CommittedAt, Uncertain: r.Uncertain,
+		}, true
+	})
+}
+
+// restatementSearch collects the rows of one scan.
+type restatementSearch struct {
+	v *View
+	sql.Range
+	books.Inputs
+	shown   scope.Scope
+	through journal.Date // the last closed day
+	rows    []books.Restatement
+	held    budget.Buffer
+}
+
+func (v *View) restatements(
+	r sql.Range, in books.Inputs, shown scope.Scope,
+) (sql.Cursor[books.Restatement], error) {
+	closes, err := v.Closes()
+	if len(closes) == 0 {
+		return rowsOf[books.Restatement](v, nil, err)
+	}
+	r.From = max(r.From, closes[0].Index+1, v.l.base+1)
+	s := &restatementSearch{
+		v: v, Range: r, Inputs: in, shown: shown, through: closes[len(closes)-1].Through,
+		held: v.buffer(),
+	}
+	defer s.held.Release()
+	for _, part := range []struct {
+		days books.Period
+		find func() error
+	}{{in.Closing, s.findClosing}, {in.Kinds, s.findKinds}, {in.Prices, s.findPrices}} {
+		if err == nil && r.From < r.To && part.days.Overlaps(books.Period{To: s.through}) {
+			err = part.find()
+		}
+	}
+	slices.SortStableFunc(s.rows,
+		func(a, b books.Restatement) int { return cmp.Compare(a.LogIndex, b.LogIndex) })
+	for i := 1; i < len(s.rows); i++ {
+		if s.rows[i].LogIndex == s.rows[i-1].LogIndex {
+			s.rows[i].Step = s.rows[i-1].Step + 1
+		}
+	}
+	return rowsOf(v, s.rows, err)
+}
+
+func (s *restatementSearch) add(r books.Restatement) (err error) {
+	if r.CommittedAt, err = s.v.l.times.At(r.LogIndex); err != nil {
+		return err
+	}
+	s.rows = append(s.rows, r)
+	return hold(&s.held, restatementBytes*int64(len(s.rows)))
+}
+
+func (s *restatementSearch) findClosing() error {
+	tags, err := s.v.closingTags()
+	for i := 0; err == nil && i < len(tags.restating); i++ {
+		r := &tags.restating[i]
+		if s.From <= r.LogIndex && r.LogIndex < s.To &&
+			slices.ContainsFunc(r.accounts, s.shown.Covers) {
+			err = s.add(r.Restatement)
+		}
+	}
+	return err
+}
+
+// eachChanged calls use for the elements under a prefix that were written since the range began.
+func (s *restatementSearch) eachChanged(
+	prefix string, names books.Keys, use func(*keyWalk) error,
+) error {
+	w := s.v.walkKeys([]byte(prefix), names, s.v.at)
+	defer w.Close()
+	for s.v.ctx.Err() == nil {
+		if more, err := w.advance(); !more {
+			return err
+		}
+		if w.Changed < s.From {
+			continue
+		}
+		if err := use(w); err != nil {
+			return err
+		}
+	}
+	return s.v.ctx.Err()
+}
+
+// changes returns the entries of the range that changed the text of an element, each with the close
+// before it. The text of an absent element is empty.
+func (s *restatementSearch) changes(
+	key []byte, text func(value []byte) (string, error),
+) (all []books.Restatement, _ error) {
+	versions, err := s.v.l.store.Versions(nil, key, s.From, s.To, nil)
+	if err != nil {
+		return nil, err
+	}
+	before, _, err := s.v.l.store.Element(key, s.From-1)
+	if err != nil {
+		return nil, err
+	}
+	if before != nil {
+		versions = append(versions, store.Change{Value: before})
+	}
+	var r books.Restatement
+	for _, c := range slices.Backward(versions) {
+		r.Old, r.LogIndex = r.New, c.Index
+		if r.New, err = text(c.Value); err != nil {
+			return nil, s.v.l.store.Damaged(fmt.Errorf("element %.80q: %w", key, err))
+		}
+		if c.Index == 0 || r.New == r.Old {
+			continue
+		}
+		if r.Close, err = s.v.closeBefore(c.Index); err != nil {
+			return nil, err
+		}
+		all = append(all, r)
+	}
+	return all, nil
+}
+
+func (s *restatementSearch) findPrices() error {
+	rate := func(value []byte) (string, error) {
+		stated, err := journal.ParseSigned(value)
+		return stated.Amount.String(), err
+	}
+	return s.eachChanged(journal.PricePrefix, books.Keys{}, func(w *keyWalk) error {
+		p, err := journal.ParsePriceKey(w.Key)
+		if err != nil || p.Date > min(s.through, s.Prices.To) {
+			return err
+		}
+		all, err := s.changes(w.Key, rate)
+		for i := 0; i < len(all) && err == nil; i++ {
+			if p.Date <= all[i].Close.Through {
+				err = s.addPrice(all[i], &p)
+			}
+		}
+		return err
+	})
+}
+
+// addPrice adds a price, which applies until the next one of its pair.
+func (s *restatementSearch) addPrice(r books.Restatement, p *journal.Price) error {
+	r.Subject = books.Subject{
+		Change: books.ChangePrice, Name: p.Currency + "/" + p.Quote, Date: p.Date,
+	}
+	r.Days = books.Period{From: p.Date, To: r.Close.Through}
+	key := journal.AppendPriceKey(nil, p)
+	pair := key[:bytes.LastIndexByte(key, 0)+1]
+	var failed error
+	err := s.v.l.store.ScanFrom(pair, key, r.LogIndex, func(found, value []byte) bool {
+		if bytes.Equal(found, key) {
+			stated, err := journal.ParseSigned(value)
+			r.Actor, failed = stated.Signer, err
+			return err == nil
+		}
+		next, err := journal.ParsePriceKey(found)
+		r.Days.To, failed = min(r.Days.To, books.DayBefore(next.Date)), err
+		return false
+	})
+	if err = cmp.Or(err, failed); err != nil {
+		return err
+	}
+	return s.add(r)
+}
+
+func (s *restatementSearch) findKinds() error {
+	prefix := string([]byte{byte(state.KindAccount)})
+	return s.eachChanged(prefix, s.Accounts, func(w *keyWalk) error {
+		a, err := state.ParseAccount(w.Value)
+		if err != nil {
+			return s.v.l.store.Damaged(fmt.Errorf("account %.80q: %w", w.Key, err))
+		}
+		name := string(w.rest())
+		if a.Created == w.Changed || a.Terms() == nil || !s.shown.Covers(name) {
+			return nil
+		}
+		all, err := s.changes(w.Key, s.kindText)
+		for i := 0; i < len(all) && err == nil; i++ {
+			if all[i].LogIndex > a.Created {
+				err = s.addKind(all[i], name)
+			}
+		}
+		return err
+	})
+}
+
+func (s *restatementSearch) kindText(value []byte) (string, error) {
+	a, err := state.ParseAccount(value)
+	if err != nil {
+		return "", err
+	}
+	terms, err := s.v.termsOf(&a)
+	if err != nil {
+		return "", err
+	}
+	return terms.Kind.String(), nil
+}
+
+// addKind adds a change of kind, unless the account has no posting on the closed days.
+func (s *restatementSearch) addKind(r books.Restatement, account string) error {
+	r.Subject = books.Subject{Change: books.ChangeKind, Name: account}
+	r.Days = books.Period{To: r.Close.Through}
+	if !s.Kinds.Overlaps(r.Days) {
+		return nil
+	}
+	days := books.Period{From: s.Kinds.From, To: min(s.Kinds.To, r.Days.To)}
+	posted, err := s.v.hasPosting(account, days, r.LogIndex)
+	if !posted && err == nil {
+		posted, r.Uncertain, err = s.v.hasLostPosting(account, days.To)
+	}
+	if !posted || err != nil {
+		return err
+	}
+	if r.LogIndex >= s.v.l.FirstEntry() {
+		e, err := s.v.entryAt(depthActor, r.LogIndex)
+		if err != nil {
+			return err
+		}
+		r.Actor = e.actor
+	}
+	return s.add(r)
+}
+
+// hasPosting reports whether a retained entry before an index posts to an account in a period.
+func (v *View) hasPosting(account string, days books.Period, before juno.Index) (bool, error) {
+	scan := sql.PostingScan{
+		Range:   sql.Range{From: v.l.FirstEntry(), To: before, RowsHint: 1},
+		Account: account, NoBalance: true, DateTo: days.To.String(),
+	}
+	if scan.From >= scan.To {
+		return false, nil
+	}
+	if days.From != 0 {
+		scan.DateFrom = days.From.String()
+	}
+	rows, err := v.Postings(scan)
+	if err != nil {
+		return false, err
+	}
+	defer rows.Close()
+	for {
+		p, err := rows.Next()
+		if p == nil || p.Account == account && scan.DateFrom <= p.Date && p.Date <= scan.DateTo {
+			return p != nil, err
+		}
+	}
+}
+
+// hasLostPosting reports whether an entry that is not retained posts to an account, and whether all
+// of these postings might be dated after a day.
+func (v *View) hasLostPosting(account string, day journal.Date) (found, uncertain bool, _ error) {
+	lost := min(v.l.FirstEntry()-1, v.at)
+	if lost == 0 {
+		return false, false, nil
+	}
+	w := v.l.store.NewWalk(state.AppendBalancePrefix(nil, account), lost)
+	defer w.Close()
+	if found, err := w.Next(); !found {
+		return false, false, err
+	}
+	latest, err := v.reportsFrom(lost)
+	return true, day < latest, err
+}

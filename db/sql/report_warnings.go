@@ -1,0 +1,168 @@
+package sql
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"juno/db/internal/books"
+	"juno/internal/command/journal"
+)
+
+// The warnings of reports are not signed, so nodes of different releases still agree on the rows.
+
+// namedMax is how many entries or accounts the warnings of one kind name in a report.
+const namedMax = 3
+
+func (r *report) warnf(format string, args ...any) {
+	r.run.doubts.Warn(fmt.Sprintf(format, args...))
+}
+
+// warnOfRestatements warns if the inputs of a report were changed after one of its periods was
+// closed. The periods ascend, and one that has no beginning stands for balances.
+func (r *report) warnOfRestatements(
+	inputs func(books.Period) books.Inputs, periods ...books.Period,
+) error {
+	closes, err := r.books.Closes()
+	first, closed := closes.Of(periods[0])
+	if !closed || err != nil {
+		return err
+	}
+	var all []books.Restatement
+	widest := inputs(periods[0]).Through(inputs(periods[len(periods)-1]))
+	rows, err := r.books.Restatements(Range{From: first.Index + 1, To: r.at + 1}, widest)
+	err = forEach(rows, err, func(row *books.Restatement) error {
+		all = append(all, *row)
+		return r.keep(len(row.Name))
+	})
+	// The newest period comes first: at its close, all earlier ones are complete too.
+	named := map[books.Position]bool{}
+	for _, p := range slices.Backward(periods) {
+		c, closed := closes.Of(p)
+		if !closed || len(all) == 0 || len(named) > namedMax {
+			continue
+		}
+		for _, change := range inputs(p).ChangedSince(c, all) {
+			at := books.Position{LogIndex: change.LogIndex, Entry: change.Step}
+			if !named[at] && len(named) < namedMax {
+				r.warnOfRestatement(&change, c)
+			}
+			named[at] = true
+		}
+	}
+	if len(named) > namedMax {
+		r.warnf("the table restatements lists further changes of the closed period")
+	}
+	return err
+}
+
+func (r *report) warnOfRestatement(change *books.Restatement, c books.Close) {
+	by := fmt.Sprint("entry ", change.LogIndex)
+	if r.run.isPending(int64(change.LogIndex)) {
+		by = "this transaction"
+	} else if change.Actor != "" {
+		by += ", signed by " + change.Actor + ","
+	}
+	remedy := ""
+	if c.Index != 0 && !r.run.isPending(int64(c.Index)) {
+		remedy = fmt.Sprintf("; AS OF %d gives the figures as closed", c.Index)
+	}
+	r.warnf("restated: %s changed %s after the books were closed through %s%s", by, change.Subject,
+		c.Through, remedy)
+}
+
+// warnOfInputs is warnOfRestatements for one period.
+func (r *report) warnOfInputs(p books.Period, in books.Inputs) error {
+	if in.Closing.To == 0 && in.Kinds.To == 0 && in.Prices.To == 0 {
+		return nil
+	}
+	return r.warnOfRestatements(func(books.Period) books.Inputs { return in }, p)
+}
+
+// warnOfAccount warns if the kind of an account or of a subaccount has changed, which gives the
+// balances of a statement their sign.
+func (r *report) warnOfAccount() error {
+	_, to, err := r.period("account_statement", 1, true)
+	root := r.arguments[0].text
+	if err != nil || root == "" {
+		return err
+	}
+	days := books.Period{To: cmp.Or(to, lastDate)}
+	err = r.warnOfInputs(days, books.Inputs{Kinds: days, Accounts: books.Only(root)})
+	if err != nil {
+		return err
+	}
+	below := books.Keys{From: root + books.Separator, To: prefixEnd(root + books.Separator)}
+	return r.warnOfInputs(days, books.Inputs{Kinds: days, Accounts: below})
+}
+
+// kindsUpTo returns the days whose postings a list of balances classifies: none if the statement
+// reads no column that depends on a kind.
+func (r *report) kindsUpTo(day journal.Date) books.Period {
+	if r.omits(needKind) {
+		return books.Period{}
+	}
+	return books.Period{To: day}
+}
+
+// warnOfStatement gives the warnings of a financial statement of some periods. Those of a balance
+// sheet have no beginning.
+func (r *report) warnOfStatement(
+	reporter *books.Reporter, inputs func(books.Period, string) books.Inputs,
+	periods ...books.Period,
+) error {
+	l := reporter.Ledger.(*reportLedger)
+	err := r.warnOfRestatements(func(p books.Period) books.Inputs { return inputs(p, l.currency) },
+		periods...)
+	if reporter.Rates == nil || err != nil {
+		return err
+	}
+	accounts, err := reporter.UnmarkedConversions(l.span)
+	for _, account := range accounts[:min(len(accounts), namedMax)] {
+		r.warnf("%.80q counts as capital; if it balances exchanges of currencies, move its "+
+			"balances to equity:conversion, whose gain or loss is part of the result", account)
+	}
+	return err
+}
+
+// warnOfColumns is warnOfStatement for a balance sheet or an income statement by periods.
+func (r *report) warnOfColumns(reporter *books.Reporter, columns []books.Column, sheet bool) error {
+	periods, inputs := make([]books.Period, len(columns)), books.IncomeInputs
+	for i, c := range columns {
+		periods[i] = c.Period
+		if sheet {
+			periods[i].From = 0
+		}
+	}
+	if sheet {
+		inputs = func(p books.Period, currency string) books.Inputs {
+			return books.SheetInputs(books.YearTo(p.To), currency)
+		}
+	}
+	return r.warnOfStatement(reporter, inputs, periods...)
+}
+
+// warnOfClosing warns of a closing entry that takes income or expenses out of a report without
+// moving them to equity. A limited reader may not see the posting to equity.
+func (l *reportLedger) warnOfClosing(c *closingEntry) {
+	has := func(kinds ...journal.Kind) bool {
+		return slices.ContainsFunc(c.movements, func(m books.Movement) bool {
+			return slices.Contains(kinds, m.Kind) && m.Stored.Sign() != 0
+		})
+	}
+	if l.run.limited || c.reversed != nil || has(journal.Equity) ||
+		!has(journal.Income, journal.Expense) || slices.Contains(l.doubted, c) {
+		return
+	}
+	if len(l.doubted) == namedMax {
+		l.warnf("further closing entries post to no equity account; closing_postings lists all")
+		return
+	}
+	l.doubted = append(l.doubted, c)
+	entry := fmt.Sprint("entry ", c.LogIndex)
+	if l.run.isPending(int64(c.LogIndex)) {
+		entry = "an entry of this transaction"
+	}
+	l.warnf("%s is left out of the result as a closing entry, but posts to no equity account; "+
+		"if it is an ordinary entry, an operator removes its tag closing", entry)
+}
