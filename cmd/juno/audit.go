@@ -1,8 +1,8 @@
 package main
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"strings"
@@ -10,7 +10,6 @@ import (
 	"juno"
 	"juno/internal/books/handover"
 	"juno/internal/cli"
-	"juno/verify"
 )
 
 var auditVerb = cli.Verb{
@@ -18,64 +17,125 @@ var auditVerb = cli.Verb{
 	Args:    "[DIR]",
 	Summary: "write the books of a period as CSV files, with receipts that prove them",
 	Help: `  juno audit books --from 2026-01-01 --to 2026-12-31 -o audit-2026
-  juno audit --connect client --from 2026-01-01 --to 2026-03-31 -o q1
-  juno verify audit-2026 --ledger 3fa0…
+  juno audit books --after audit-2026 --to 2027-12-31 -o audit-2027
+  juno audit --connect client --from 2026-01-01 --to 2026-03-31 --currency EUR -o q1
+  juno verify audit-2026 audit-2027 --ledger 3fa0…
 
-The folder has the journal, the opening and closing trial balance, the entries recorded after the
-period, control totals, the chart of accounts, its changes, and the signers. README.txt and
-columns.csv describe them. The ledger must hold the entries of the period, and the client have no
-scope.
+The folder has the financial statements, the trial balances, the journal with its tags, links and
+cosigners, late and backdated entries, later reversals, pending entries, prices, restatements, the
+accounts and the signers. README.txt and columns.csv describe them. The ledger must hold the entries
+of the period, and the client have no scope.
 `,
 	Setup: setupAudit,
 }
 
+// auditCall are the flags of one call.
+type auditCall struct {
+	set                       *flag.FlagSet
+	from, to, after, out, far string
+	zone                      string
+	options                   handover.Options
+}
+
 func setupAudit(set *flag.FlagSet) cli.Action {
-	from := set.String("from", "", "first accounting `date` of the period")
-	to := set.String("to", "", "last accounting `date` of the period")
-	zone := set.String("timezone", "UTC", "time `zone` in which the period ends, for late entries")
-	out := set.String("o", "", "write to this new or empty `folder`")
-	at := set.Uint64("at", 0, "read the books at the entry with this `index` (default: the newest)")
-	far := set.String("connect", "", "read from the cluster of this client `directory`")
+	a := auditCall{set: set}
+	set.StringVar(&a.from, "from", "", "first accounting `date` of the period")
+	set.StringVar(&a.to, "to", "", "last accounting `date` of the period")
+	set.StringVar(&a.after, "after", "",
+		"continue the package in this `folder`, which gives --from, --timezone and --currency")
+	set.StringVar(&a.zone, "timezone", "UTC",
+		"time `zone` in which the period ends, for late entries")
+	set.StringVar(&a.options.Currency, "currency", "",
+		"add the financial statements in this reporting `currency`")
+	set.IntVar(&a.options.Version, "package-version", 0,
+		"write this `version` of the format: 1 for verifiers of earlier releases, or 2")
+	set.StringVar(&a.out, "o", "", "write to this new or empty `folder`")
+	set.Uint64Var((*uint64)(&a.options.At), "at", 0,
+		"read the books at the entry with this `index` (default: the newest)")
+	set.StringVar(&a.far, "connect", "", "read from the cluster of this client `directory`")
 	as := readerFlag(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
-		path, _, err := place(words, *far, "")
+		path, _, err := place(words, a.far, "")
 		if err != nil {
 			return err
 		}
-		if err := checkReader(set); err != nil {
+		if err := a.checkFlags(); err != nil {
 			return err
 		}
-		if *from == "" || *to == "" || *out == "" {
-			return cli.Usagef("want --from DATE, --to DATE and -o FOLDER")
+		if err := a.readEarlier(ctx, c); err != nil {
+			return err
 		}
-		if givenFlags(set)["at"] && *at == 0 {
-			return cli.Usagef("--at 0: want the index of an entry, from 1")
-		}
-		period, err := handover.ParsePeriod(*from, *to)
-		if err != nil {
+		if a.options.Period, err = handover.ParsePeriod(a.from, a.to); err != nil {
 			return cli.Usagef("%v", err)
 		}
-		// SQL counts an offset westward, as PostgreSQL does, and hardly anybody means that.
-		if !strings.Contains(*zone, "/") && strings.ContainsAny(*zone, "0123456789") {
-			return cli.Usagef("--timezone %s: want a name, such as Europe/Berlin", *zone)
-		}
-		period.Zone = *zone
-		return withProver(ctx, c, path, *far != "", *as, func(ledger handover.Ledger) error {
-			progress := fileProgress{c: c, verb: "writing"}
-			r, err := handover.Write(ctx, ledger, *out, handover.Options{
-				Period: period, At: juno.Index(*at), Progress: progress.report,
-			})
-			if progress.stop(); err != nil {
-				return err
-			}
-			if r.First > 1 {
-				fmt.Fprintln(c.Err, "note: the package lacks", r.Omission())
-			}
-			_, err = fmt.Fprintf(c.Out, "%s: %s\nto check it: juno verify %[1]s --ledger %[3]s\n",
-				*out, r.Summary(), r.Proof.Cluster)
-			return err
-		})
+		a.options.Zone = a.zone
+		return withProver(ctx, c, path, a.far != "", *as,
+			func(ledger handover.Ledger) error { return a.write(ctx, c, ledger) })
 	}
+}
+
+func (a *auditCall) checkFlags() error {
+	if err := checkReader(a.set); err != nil {
+		return err
+	}
+	switch given, o := givenFlags(a.set), &a.options; {
+	case a.from == "" && a.after == "" || a.to == "" || a.out == "":
+		return cli.Usagef("want --from DATE or --after FOLDER, --to DATE and -o FOLDER")
+	case given["at"] && o.At == 0:
+		return cli.Usagef("--at 0: want the index of an entry, from 1")
+	case given["package-version"] && (o.Version < 1 || o.Version > handover.Version):
+		return cli.Usagef("--package-version %d: want 1 to %d", o.Version, handover.Version)
+	// SQL counts an offset westward, as PostgreSQL does, and hardly anybody means that.
+	case !strings.Contains(a.zone, "/") && strings.ContainsAny(a.zone, "0123456789"):
+		return cli.Usagef("--timezone %s: want a name, such as Europe/Berlin", a.zone)
+	}
+	return refuseEmpty(a.set, "after")
+}
+
+// readEarlier verifies the package that --after names, and takes the defaults from it.
+func (a *auditCall) readEarlier(ctx context.Context, c cli.Console) error {
+	if a.after == "" {
+		return nil
+	}
+	if !handover.Is(a.after) {
+		return cli.Usagef("--after %s: want a folder that juno audit wrote", a.after)
+	}
+	progress := fileProgress{c: c, verb: "verifying"}
+	defer progress.stop()
+	earlier, err := handover.Verify(ctx, a.after, juno.ClusterID{}, progress.report)
+	if err != nil {
+		return fmt.Errorf("--after %s: %w", a.after, err)
+	}
+	a.options.After, a.from = earlier, cmp.Or(a.from, earlier.NextDay().String())
+	given := givenFlags(a.set)
+	if !given["timezone"] {
+		a.zone = earlier.Zone
+	}
+	if !given["currency"] {
+		a.options.Currency = earlier.Currency
+	}
+	return nil
+}
+
+func (a *auditCall) write(ctx context.Context, c cli.Console, ledger handover.Ledger) error {
+	progress := fileProgress{c: c, verb: "writing"}
+	a.options.Progress = progress.report
+	r, err := handover.Write(ctx, ledger, a.out, a.options)
+	progress.stop()
+	if err != nil {
+		return err
+	}
+	if r.First > 1 {
+		fmt.Fprintln(c.Err, "note: the package lacks", r.Omission())
+	}
+	if r.Reduced != "" {
+		fmt.Fprintf(c.Err, "note: %s, so the package is of version 1; juno verify lists what it "+
+			"does not cover\n", r.Reduced)
+	}
+	printWarnings(c, r.Warnings)
+	_, err = fmt.Fprintf(c.Out, "%s: %s\nto check it: juno verify %s --ledger %s\n", a.out,
+		r.Summary(), strings.TrimSpace(a.after+" "+a.out), r.Proof.Cluster)
+	return err
 }
 
 // fileProgress shows one phase for each file of an audit package.
@@ -99,30 +159,4 @@ func (p *fileProgress) stop() {
 	if p.phase != nil {
 		p.phase.stop()
 	}
-}
-
-func (v *verifyCall) verifyAudit(
-	ctx context.Context, c cli.Console, path string, pinned juno.ClusterID, known juno.Pos,
-	witnesses *verify.Witnesses,
-) error {
-	progress := fileProgress{c: c, verb: "verifying"}
-	r, err := handover.Verify(ctx, path, pinned, progress.report)
-	if progress.stop(); err != nil && !errors.Is(err, handover.ErrInvalid) {
-		return err
-	}
-	if err == nil && known.Index != 0 && known != r.Proof.Head.Pos {
-		err = fmt.Errorf("it was read at entry %d/%s, and proves no other; juno audit --at %d "+
-			"reads at the known one", r.Proof.Head.Index, r.Proof.Head.Hash, known.Index)
-	}
-	if err == nil && witnesses != nil {
-		err = r.Proof.Witness(witnesses)
-	}
-	switch {
-	case err != nil:
-		return refuse(c, path, err, v.format)
-	case v.format == "json":
-		return printJSON(c.Out, r)
-	}
-	_, err = fmt.Fprint(c.Out, r)
-	return err
 }

@@ -17,7 +17,6 @@ import (
 	"juno/internal/serve/backend"
 	"juno/objects"
 	"juno/shell"
-	"juno/verify/files"
 	"juno/vfs"
 )
 
@@ -186,16 +185,8 @@ func (v *verifyCall) verifyDataset(
 		return err
 	}
 	if v.against != "" {
-		// Its rows come from its state/, so that is verified too.
-		verdict, err := v.verdict(ctx, c, kindDirectory, v.against, files.Options{
-			Pinned: pinned, StateBytesMax: v.memory(), CompareState: true,
-		})
-		if err != nil {
+		if err := v.verifyAgainst(ctx, c, kindDirectory, pinned); err != nil {
 			return err
-		}
-		if !verdict.Verified() {
-			return refuse(c, v.against, fmt.Errorf("the ledger to compare with is not verified: %s",
-				verdict.Problem()), v.format)
 		}
 	}
 	bar := shell.NewProgressBar(c.Err, "verifying")

@@ -34,7 +34,7 @@ import (
 
 var verifyVerb = cli.Verb{
 	Name:    "verify",
-	Args:    "PATH",
+	Args:    "PATH...",
 	Summary: "verify a ledger, export, snapshot, receipt, archive or dataset offline",
 	Help: `  juno verify books                 a ledger directory, even in use
   juno verify books.juno            an export
@@ -43,6 +43,8 @@ var verifyVerb = cli.Verb{
   juno verify old.json --genesis books      is this receipt's entry in the recovered ledger?
   juno verify books --known 812/77c1…       require the head from an earlier run
   juno verify audit-2026            a folder that juno audit wrote
+  juno verify audit-2026 audit-2027         packages that continue each other, oldest first
+  juno verify audit-2026 --against books.juno       run its queries again on a whole export
   juno verify s3://bucket/ledgers           an archive
   juno verify data --against books          a dataset, row by row; books is verified first
   juno verify receipt.json --witness KEY --witness KEY --least 1     see juno help witness
@@ -97,17 +99,22 @@ func setupVerify(set *flag.FlagSet) cli.Action {
 	set.StringVar(&v.ledger, "ledger", "", "require the ledger with this `hash`")
 	set.StringVar(&v.known, "known", "", knownUsage)
 	set.StringVar(&v.against, "against", "",
-		"verify the ledger in this `directory`, and compare every row of a dataset with it")
+		"compare every row of a dataset or audit package with this `directory`, which is verified "+
+			"first; a package also with an export")
 	set.StringVar(&v.genesis, "genesis", "",
 		"require a receipt's entry to be in the recovered ledger of this `genesis` or directory")
 	set.StringVar(&v.format, "format", "text", "text, or json: one record for each check")
 	v.witnesses.add(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
-		return v.run(ctx, c, words[0])
+		return v.run(ctx, c, words)
 	}
 }
 
-func (v *verifyCall) run(ctx context.Context, c cli.Console, path string) error {
+func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) error {
+	if err := checkPackages(paths); err != nil {
+		return err
+	}
+	path := paths[0]
 	pinned, err := parsePin(v.ledger)
 	if err != nil {
 		return err
@@ -134,7 +141,7 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, path string) error 
 		return v.verifyDataset(ctx, c, path, pinned)
 	}
 	if kind == kindAudit {
-		return v.verifyAudit(ctx, c, path, pinned, known, witnesses)
+		return v.verifyAudit(ctx, c, paths, pinned, known, witnesses)
 	}
 	if kind == kindReceipt {
 		return v.verifyReceipt(c, path, pinned, known, witnesses)

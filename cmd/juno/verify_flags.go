@@ -36,9 +36,9 @@ var verifyFlagKinds = map[string][]pathKind{
 	"hash-only":  {kindDirectory, kindCarrier, kindArchive},
 	"signatures": {kindDirectory, kindCarrier, kindArchive},
 	"replay":     {kindDirectory, kindCarrier, kindArchive},
-	"memory":     {kindDirectory, kindCarrier, kindArchive, kindDataset},
+	"memory":     {kindDirectory, kindCarrier, kindArchive, kindDataset, kindAudit},
 	"state":      {kindDirectory},
-	"against":    {kindDataset},
+	"against":    {kindDataset, kindAudit},
 	"genesis":    {kindReceipt},
 }
 
@@ -61,8 +61,8 @@ func (v *verifyCall) checkFlags(kind pathKind, path string) error {
 	case given["state"] && v.state && !v.comparesState():
 		return cli.Usagef("--state needs the whole replay: not with --hash-only, --replay=false, " +
 			"--from or --to")
-	case kind == kindDataset && given["memory"] && v.against == "":
-		return cli.Usagef("--memory applies to a dataset only with --against")
+	case (kind == kindDataset || kind == kindAudit) && given["memory"] && v.against == "":
+		return cli.Usagef("--memory applies to %s only with --against", kind)
 	}
 	return refuseEmpty(v.set, "ledger", "known", "against", "checkpoint", "genesis")
 }

@@ -13,6 +13,10 @@ import (
 // balance names one.
 type balance struct{ account, currency string }
 
+func compareBalances(a, b balance) int {
+	return cmp.Or(cmp.Compare(a.account, b.account), cmp.Compare(a.currency, b.currency))
+}
+
 // books adds the journal to the opening balances, and compares the result with the closing ones.
 // Its amounts are debits less credits.
 type books struct {
@@ -93,9 +97,7 @@ func (b *books) settle(of balance, closing juno.Amount) error {
 
 // totals returns the rows of the control totals, once all closing balances are known.
 func (b *books) totals() (rows [][]juno.Value, _ error) {
-	for _, of := range slices.SortedFunc(maps.Keys(b.running), func(a, b balance) int {
-		return cmp.Or(cmp.Compare(a.account, b.account), cmp.Compare(a.currency, b.currency))
-	}) {
+	for _, of := range slices.SortedFunc(maps.Keys(b.running), compareBalances) {
 		if err := b.settle(of, juno.Amount{}); err != nil {
 			return nil, err
 		}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/internal/command/journal"
@@ -40,6 +41,10 @@ func (p Period) dayBefore() journal.Date {
 	return journal.DateOfTime(p.From.Time().AddDate(0, 0, -1))
 }
 
+func (p Period) args() []juno.Arg {
+	return []juno.Arg{textArg("from", p.From.String()), textArg("to", p.To.String())}
+}
+
 // Progress is told before each page which file it is for, and for a file that is read from the log,
 // how many of its entries are done. Otherwise total is 0.
 type Progress func(file string, done, total int)
@@ -63,15 +68,21 @@ type builder struct {
 	receipts int
 	books    books
 	report   Report
+	against  Queried // may be nil
+	// recorded is the entries that were recorded in the period, and backdated the entries among
+	// which the package lists those with an earlier date.
+	recorded, backdated span
 }
 
 // build is the format: the order of the queries, and what becomes of their rows.
 func (b *builder) build() (*Report, error) {
 	p := b.report.Period
-	b.books = newBooks()
-	for _, part := range []func() error{
-		b.position,
-		b.checkBegin,
+	b.books, b.report.figures = newBooks(), figures{}
+	parts := []func() error{b.position, b.checkBegin}
+	if b.report.Version > 1 { // first, so that a ledger which cannot answer them fails early
+		parts = append(parts, b.checkAfter, b.restatements, b.closingPostings, b.converted)
+	}
+	parts = append(parts,
 		func() error { return b.balances(&openingFile, p.dayBefore(), b.books.open) },
 		b.journal,
 		b.checkDebits,
@@ -80,8 +91,12 @@ func (b *builder) build() (*Report, error) {
 		func() error { return b.copyRows(&accountsFile, accountsStatement) },
 		func() error { return b.copyRows(&signersFile, signersStatement) },
 		func() error { return b.copyRows(&changesFile, changesStatement) },
-		b.describe,
-	} {
+	)
+	if b.report.Version > 1 {
+		parts = append(parts, b.statements, b.locate, b.backdatedEntries, b.laterReversals, b.tags,
+			b.links, b.cosigners, b.pending, b.prices)
+	}
+	for _, part := range append(parts, b.describe) {
 		if err := part(); err != nil {
 			return nil, err
 		}
@@ -108,6 +123,11 @@ func (b *builder) page(q *question) (rows [][]juno.Value, next *juno.Value, _ er
 	if err != nil {
 		return nil, nil, b.folder.wrong(fmt.Errorf("%s: %w", name, err))
 	}
+	if b.against != nil {
+		if err := b.compare(name, q.query(asked), r); err != nil {
+			return nil, nil, err
+		}
+	}
 	if b.report.Proof == nil {
 		b.report.Proof, b.pinned = proof, proof.Cluster
 	}
@@ -128,9 +148,16 @@ func (b *builder) page(q *question) (rows [][]juno.Value, next *juno.Value, _ er
 func (b *builder) each(
 	file string, s statement, use func(row []juno.Value) error, args ...juno.Arg,
 ) error {
+	return b.eachIn(span{b.report.First, b.report.Proof.Head.Index + 1}, file, s, use, args...)
+}
+
+// eachIn is each within a range of the log.
+func (b *builder) eachIn(
+	entries span, file string, s statement, use func(row []juno.Value) error, args ...juno.Arg,
+) error {
 	head := b.report.Proof.Head.Index
-	for index, name := b.report.First, ""; ; {
-		end := min(index+pageEntries, head+1)
+	for index, name := entries.from, ""; ; {
+		end := min(index+pageEntries, entries.to)
 		q := question{statement: s, at: head}
 		if s.ofLog {
 			b.progress(file, int(index-1), int(head))
@@ -149,7 +176,7 @@ func (b *builder) each(
 			return err
 		case next != nil:
 			index, name = juno.Index(next.Integer), next.Text
-		case s.ofLog && end <= head:
+		case s.ofLog && end < entries.to:
 			index = end
 		default:
 			return nil
@@ -195,9 +222,9 @@ func (b *builder) table(f *file, fill func(*table) error) error {
 	return cmp.Or(err, w.Close())
 }
 
-func (b *builder) copyRows(f *file, s statement) error {
+func (b *builder) copyRows(f *file, s statement, args ...juno.Arg) error {
 	return b.table(f, func(t *table) error {
-		return b.each(f.name, s, func(row []juno.Value) error { return t.add(row...) })
+		return b.each(f.name, s, func(row []juno.Value) error { return t.add(row...) }, args...)
 	})
 }
 
@@ -214,6 +241,13 @@ func (b *builder) balances(
 			}
 			if err != nil {
 				return b.folder.wrong(fmt.Errorf("%s: %w", f.name, err))
+			}
+			figure := b.report.figures.of(account.Text, currency.Text)
+			figure.kind = strings.Clone(kind.Text)
+			if f == &openingFile {
+				figure.opening = net
+			} else {
+				figure.closing = net
 			}
 			debit, credit := sides(net.Sign() > 0, juno.AmountValue(net.Abs()))
 			return t.add(account, kind, currency, debit, credit)
@@ -234,8 +268,7 @@ func (b *builder) journal() error {
 	return b.table(&journalFile, func(all *table) error {
 		return b.table(&lateFile, func(late *table) error {
 			j := journalLines{builder: b, all: all, late: late}
-			return b.each(journalFile.name, journalStatement, j.add,
-				textArg("from", p.From.String()), textArg("to", p.To.String()))
+			return b.each(journalFile.name, journalStatement, j.add, p.args()...)
 		})
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -63,4 +64,34 @@ func TestClients(t *testing.T) {
 	text := output(t, path, "hledger", "-f", openingFile.name, "-f", journalFile.name, "balance",
 		"-N", "--layout=bare", "-O", "csv")
 	s.wantClosing(t, "hledger", must(csv.NewReader(strings.NewReader(text)).ReadAll())[1:])
+}
+
+// incomeInDuckDB reads neither the statements nor the trial balances.
+const incomeInDuckDB = `WITH lines AS (
+		SELECT account, currency, debit, credit FROM read_csv('journal.csv', all_varchar = true)
+		UNION ALL
+		SELECT account, currency, credit, debit
+		FROM read_csv('closing_postings.csv', all_varchar = true))
+	SELECT coalesce(kind, 'net income'), coalesce(account, ''), currency,
+		sum(coalesce(credit::DECIMAL(38, 2), 0) - coalesce(debit::DECIMAL(38, 2), 0))
+			* if(kind = 'expense', -1, 1)
+	FROM lines JOIN read_csv('accounts.csv', all_varchar = true) USING (account)
+	WHERE kind IN ('income', 'expense') GROUP BY currency, ROLLUP (kind, account)`
+
+// TestClientsIncomeStatement compares the ledger's income statement with one that DuckDB computes
+// from a package alone.
+func TestClientsIncomeStatement(t *testing.T) {
+	if !*clients {
+		t.Skip("-clients")
+	}
+	c, duckDB := newCompany(t), must(filepath.Abs("../../../clients/dataset/duckdb.js"))
+	for i, path := range c.paths {
+		var answer struct{ Rows [][]string }
+		must(0, json.Unmarshal([]byte(output(t, path, "node", duckDB, incomeInDuckDB)), &answer))
+		got := statementLines(answer.Rows)
+		want := c.statement(t, i, "income_statement('FROM', 'TO')")
+		if !slices.Equal(got, want) || len(got) == 0 {
+			t.Errorf("%d:\n got %q\nwant %q", 2020+i, got, want)
+		}
+	}
 }

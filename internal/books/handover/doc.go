@@ -1,11 +1,11 @@
 // Package handover writes and verifies audit packages: the books of a period as CSV files, with the
-// query receipts that prove them (docs/FORMATS.md, ADR 0060).
+// query receipts that prove them (docs/FORMATS.md, ADRs 0060 and 0093).
 //
 // One function, builder.build, turns the answers to a fixed series of queries into the files. Write
 // gets the answers from a ledger and stores the bytes. Verify gets them from the stored receipts,
 // checks that each answers the query that is due, and compares the bytes. So no statement, hash or
 // count in a package is trusted.
 //
-// Memory holds one receipt, and one amount for each balance. The queries, the columns and the
-// descriptions are the format: a change to any of them needs a new version.
+// Memory holds one receipt, and a few amounts for each balance. The queries, the columns, the
+// descriptions and the warnings are the format: a change to any of them needs a new version.
 package handover

@@ -11,11 +11,15 @@ import (
 )
 
 const (
-	format       = "juno audit package 1"
+	// Version is the newest version of the format.
+	Version = 2
+
 	manifestName = "juno-audit.json"
 	readmeName   = "README.txt"
 	receiptsName = "receipts"
 )
+
+func formatName(version int) string { return fmt.Sprint("juno audit package ", version) }
 
 // file is one CSV file of a package.
 type file struct {
@@ -138,6 +142,9 @@ type manifest struct {
 	Time     string `json:"time"`
 	// Skipped is the number of entries before the first that is read.
 	Skipped juno.Index `json:"skipped_entries,omitempty"`
+	// After is the position of the package that this one continues.
+	After    string `json:"after,omitempty"`
+	Currency string `json:"currency,omitempty"`
 }
 
 const readme = `Audit package for the accounting dates %s to %s
@@ -167,17 +174,13 @@ Work on copies: a file that was saved again or added fails that check.
 func (b *builder) describe() error {
 	r := &b.report
 	m := manifest{
-		Format: format, Ledger: r.Proof.Cluster.String(), From: r.From.String(), To: r.To.String(),
-		Zone: r.Zone, Position: r.position(), Time: r.Proof.Head.Time.String(),
-		Skipped: r.First - 1,
-	}
-	partial := ""
-	if r.First > 1 {
-		partial = fmt.Sprintf(partialReadme, r.First)
+		Format: formatName(r.Version), Ledger: r.Proof.Cluster.String(), From: r.From.String(),
+		To: r.To.String(), Zone: r.Zone, Position: r.position(), Time: r.Proof.Head.Time.String(),
+		Skipped: r.First - 1, After: positionText(r.After), Currency: r.Currency,
 	}
 	var list strings.Builder
 	err := b.table(&columnsFile, func(t *table) (err error) {
-		for _, f := range csvFiles {
+		for _, f := range r.files() {
 			fmt.Fprintf(&list, "%-22s%s\n", f.name, f.doc)
 			for _, c := range f.columns {
 				err = cmp.Or(err, t.add(juno.TextValue(f.name), juno.TextValue(c.name),
@@ -188,8 +191,24 @@ func (b *builder) describe() error {
 	})
 	text, _ := json.MarshalIndent(m, "", "  ") // strings cannot fail
 	return cmp.Or(err, b.text(manifestName, string(text)+"\n"), b.text(readmeName,
-		fmt.Sprintf(readme, m.From, m.To, m.Ledger, r.End, m.Zone, m.Position, m.Time, partial,
+		fmt.Sprintf(readme, m.From, m.To, m.Ledger, r.End, m.Zone, m.Position, m.Time, r.notes(),
 			&list, receiptsName+"/")))
+}
+
+// notes returns the paragraphs of README.txt that not every package has.
+func (r *Report) notes() (text string) {
+	if r.First > 1 {
+		text = fmt.Sprintf(partialReadme, r.First)
+	}
+	if r.After.Index != 0 {
+		text += fmt.Sprintf(chainedReadme, positionText(r.After))
+	} else if r.Version > 1 {
+		text += aloneReadme
+	}
+	for _, warning := range r.Warnings {
+		text += fmt.Sprintf(warningReadme, warning)
+	}
+	return text
 }
 
 func (b *builder) text(name, text string) error {

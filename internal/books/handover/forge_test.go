@@ -38,13 +38,8 @@ func newForger(t *testing.T) *forger {
 // refused wants some files not to verify.
 func (f *forger) refused(what string, c content) {
 	f.t.Helper()
-	path := f.t.TempDir()
+	path := c.save(f.t)
 	defer os.RemoveAll(path)
-	for name, text := range c {
-		name = filepath.Join(path, name)
-		must(0, os.MkdirAll(filepath.Dir(name), 0o777))
-		must(0, os.WriteFile(name, []byte(text), 0o666))
-	}
 	if _, err := Verify(f.t.Context(), path, f.ledger, nil); !errors.Is(err, ErrInvalid) {
 		f.t.Errorf("%s: got %v, want ErrInvalid", what, err)
 	}

@@ -95,15 +95,31 @@ type content map[string]string
 
 func written(t testing.TB, l Ledger, o Options) (path string, c content) {
 	t.Helper()
-	path, c = filepath.Join(t.TempDir(), "out"), content{}
+	path = filepath.Join(t.TempDir(), "out")
 	if _, err := Write(t.Context(), l, path, o); err != nil {
 		t.Fatal(err)
 	}
+	return path, contentOf(path)
+}
+
+func contentOf(path string) content {
+	c := content{}
 	for _, name := range append(must(fs.Glob(os.DirFS(path), "*.*")),
 		must(fs.Glob(os.DirFS(path), "*/*"))...) {
 		c[name] = string(must(os.ReadFile(filepath.Join(path, name))))
 	}
-	return path, c
+	return c
+}
+
+// save writes the files into a new folder.
+func (c content) save(t testing.TB) string {
+	path := t.TempDir()
+	for name, text := range c {
+		name = filepath.Join(path, name)
+		must(0, os.MkdirAll(filepath.Dir(name), 0o777))
+		must(0, os.WriteFile(name, []byte(text), 0o666))
+	}
+	return path
 }
 
 func (c content) rows(name string) [][]string {
@@ -221,7 +237,21 @@ func TestFormatIsFixed(t *testing.T) {
 	}
 	sum := sha256.Sum256([]byte(all))
 	if got, want := fmt.Sprintf("%.8x", sum), "ecce0face5942706"; got != want {
-		t.Errorf("%s has the hash %s, want %s", format, got, want)
+		t.Errorf("%s has the hash %s, want %s", formatName(1), got, want)
+	}
+	all = fmt.Sprint([]any{
+		recordedStatement, tagsStatement, linksStatement, reversalsStatement, cosignersStatement,
+		pendingStatement, pricesStatement, restatementsStatement, closingPostingsStatement,
+		convertedIncomeStatement, convertedSheetStatement, hashStatement, aloneReadme,
+		chainedReadme, warningReadme, restatedWarning, furtherWarning, noEquityWarning,
+		restatementsNamed, sections,
+	}...)
+	for _, f := range slices.Concat(detailFiles, convertedFiles) {
+		all += fmt.Sprint(*f)
+	}
+	sum = sha256.Sum256([]byte(all))
+	if got, want := fmt.Sprintf("%.8x", sum), "376bc70e1afa9602"; got != want {
+		t.Errorf("%s has the hash %s, want %s", formatName(2), got, want)
 	}
 	var b strings.Builder
 	table := newTable(&b, &file{})

@@ -98,5 +98,5 @@ func (b *builder) checkDebits() error {
 				"on %s", errPartial, row[1].Plain(), row[0].Text, r.First, found))
 		}
 		return nil
-	}, textArg("from", r.From.String()), textArg("to", r.To.String()))
+	}, r.args()...)
 }

@@ -18,10 +18,31 @@ type Report struct {
 	ClosedThrough               string // the last day of the closed books at that position, or ""
 	End                         string // the period's last millisecond
 	Entries, Lines, LateEntries int64
+
+	Version  int
+	After    juno.Pos // of the package that it continues; zero for none
+	Currency string   // the reporting currency, or ""
+	// Restatements counts the changes of its closed figures, or of those of earlier packages.
+	Restatements int
+	Warnings     []string
+	// Reduced says why Write has chosen version 1.
+	Reduced string
+
+	figures              figures
+	backdated, reversals entryCount
+	// follows and continued say that it was verified with the previous and with the next package,
+	// and compared that it was verified against a ledger.
+	follows, continued, compared bool
 }
 
-func (r *Report) position() string {
-	return fmt.Sprintf("%d/%s", r.Proof.Head.Index, r.Proof.Head.Hash)
+func (r *Report) position() string { return positionText(r.Proof.Head.Pos) }
+
+// positionText returns INDEX/HASH, or "" for no position.
+func positionText(p juno.Pos) string {
+	if p.Index == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d/%s", p.Index, p.Hash)
 }
 
 // Summary says in one line what the package holds.
@@ -53,6 +74,7 @@ func (r *Report) String() string {
 		line("proven: nothing was changed, added or left out")
 	}
 	line("proven: debits equal credits, and opening balances plus journal give closing balances")
+	r.describeCoverage(line)
 	line("because %d of the %d voters of epoch %d signed that, and it takes %d: %s", len(p.Signers),
 		p.Voters, p.Epoch, p.Faulty+1, juno.NodeNames(p.Signers))
 	for _, s := range p.Witnesses {
@@ -63,22 +85,75 @@ func (r *Report) String() string {
 	line("assumed: nobody has the keys of a third or more of the voters of any epoch")
 	if r.ClosedThrough >= r.To.String() {
 		line("proven: the books were closed through %s", juno.Clean(r.ClosedThrough))
-	} else {
+	} else if !r.continued {
 		line("not proven: that no later entry is dated in or before the period; it was not closed")
 	}
 	if !p.Pinned {
 		line("not checked: that this is the ledger you mean; anyone can make one, so pass --ledger")
 	}
+	for _, warning := range r.Warnings {
+		line("warning: %s", juno.Clean(warning))
+	}
 	return b.String()
+}
+
+// details names the files that version 1 lacks.
+const details = "financial statements, tags, links of reversals and captures, cosigners, " +
+	"pending entries, prices, restatements"
+
+// uncovered returns the facts of the ledger about which the package says nothing.
+func (r *Report) uncovered() []string {
+	all := []string{
+		fmt.Sprint("anything recorded after entry ", r.Proof.Head.Index),
+		"refused commands, balance assertions, imports and the data of contracts",
+	}
+	if r.Version == 1 {
+		return append(all, details+", later reversals and backdated entries")
+	}
+	if r.After.Index == 0 {
+		all = append(all, "entries dated before the period that were not recorded during it; "+
+			"they are only summed in the opening balances")
+	}
+	if r.First > 1 {
+		all = append(all, fmt.Sprintf("cosigners of entries 1 to %d, and restatements from before "+
+			"a day of the period was closed", r.First-1))
+	}
+	return all
+}
+
+func (r *Report) describeCoverage(line func(string, ...any)) {
+	line("covers: the postings dated in the period, balances, accounts and their changes, and keys")
+	if r.Version > 1 {
+		line("covers: %s", details)
+		line("covers: later reversals: %d, backdated entries: %d", r.reversals.n, r.backdated.n)
+	}
+	for _, text := range r.uncovered() {
+		line("not covered: %s", text)
+	}
+	if r.After.Index != 0 && !r.follows {
+		line("not checked: the package that it continues, read at %s; name its folder first",
+			positionText(r.After))
+	}
+	if r.compared {
+		line("proven: the ledger to compare with has this history, and gives the same rows")
+	}
 }
 
 // MarshalJSON returns the record that juno verify --format json prints.
 func (r *Report) MarshalJSON() ([]byte, error) {
-	return json.Marshal(map[string]any{
+	record := map[string]any{
 		"verified": true, "ledger": r.Proof.Cluster.String(), "pinned": r.Proof.Pinned,
 		"from": r.From.String(), "to": r.To.String(), "position": r.position(),
 		"time": r.Proof.Head.Time.String(), "closed_through": r.ClosedThrough,
 		"timezone": r.Zone, "end": r.End, "skipped_entries": r.First - 1,
 		"entries": r.Entries, "lines": r.Lines, "late_entries": r.LateEntries,
-	})
+		"version": r.Version, "after": positionText(r.After), "currency": r.Currency,
+		"not_covered": r.uncovered(), "compared": r.compared,
+	}
+	if r.Version > 1 {
+		record["backdated_entries"], record["later_reversals"] = r.backdated.n, r.reversals.n
+		record["restatements"] = r.Restatements
+		record["warnings"] = append([]string{}, r.Warnings...)
+	}
+	return json.Marshal(record)
 }

@@ -12,6 +12,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
+	"strings"
 
 	"juno"
 	"juno/internal/text/newer"
@@ -37,6 +39,10 @@ func Is(path string) bool {
 func Verify(
 	ctx context.Context, path string, pinned juno.ClusterID, progress Progress,
 ) (*Report, error) {
+	return verifyFolder(ctx, path, Checks{Pinned: pinned, Progress: progress})
+}
+
+func verifyFolder(ctx context.Context, path string, checks Checks) (*Report, error) {
 	c := &checker{path: path, unread: map[string]bool{}}
 	if err := c.list("."); err != nil {
 		return nil, err
@@ -45,8 +51,8 @@ func Verify(
 	if err != nil {
 		return nil, err
 	}
-	b := newBuilder(ctx, c, claim, progress)
-	b.pinned = pinned
+	b := newBuilder(ctx, c, claim, checks.Progress)
+	b.pinned, b.against, b.report.compared = checks.Pinned, checks.Against, checks.Against != nil
 	report, err := b.build()
 	if err == nil && len(c.unread) > 0 {
 		added := slices.Min(slices.Collect(maps.Keys(c.unread)))
@@ -96,7 +102,7 @@ func (c *checker) read(name string, limit int64) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(f, limit+1))
 }
 
-// claim returns the period and the first entry that the manifest names.
+// claim returns the choices of the writer, which the manifest names.
 func (c *checker) claim() (p Report, _ error) {
 	text, err := c.read(manifestName, manifestBytesMax)
 	if err != nil {
@@ -104,9 +110,16 @@ func (c *checker) claim() (p Report, _ error) {
 	}
 	var m manifest
 	err = json.Unmarshal(text, &m)
-	err = cmp.Or(newer.Format(m.Format, format), err)
-	if err == nil && m.Format != format {
-		err = fmt.Errorf("format %.40q, this program knows %q", m.Format, format)
+	newest := formatName(Version)
+	switch err = cmp.Or(newer.Format(m.Format, newest), err); {
+	case err != nil:
+	case m.Format == formatName(1):
+		p.Version = 1
+	case m.Format == newest:
+		p.Version, p.Currency = Version, m.Currency
+		p.After, err = parsePosition(m.After)
+	default:
+		err = fmt.Errorf("format %.40q, this program knows %q", m.Format, newest)
 	}
 	if err == nil {
 		p.Period, err = ParsePeriod(m.From, m.To)
@@ -116,6 +129,20 @@ func (c *checker) claim() (p Report, _ error) {
 		return p, c.wrong(fmt.Errorf("%s: %w", manifestName, err))
 	}
 	return p, nil
+}
+
+// parsePosition undoes positionText.
+func parsePosition(text string) (p juno.Pos, _ error) {
+	if text == "" {
+		return p, nil
+	}
+	index, hash, _ := strings.Cut(text, "/")
+	n, err := strconv.ParseUint(index, 10, 63)
+	if err == nil {
+		p.Index = juno.Index(n)
+		p.Hash, err = juno.ParseHash(hash)
+	}
+	return p, err
 }
 
 func (c *checker) receipt(_ context.Context, name string, _ *question) (*juno.QueryReceipt, error) {

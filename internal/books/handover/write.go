@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 
 	"juno"
+	"juno/internal/query"
 	"juno/vfs"
 )
 
@@ -25,6 +26,12 @@ type Options struct {
 	Period
 	At       juno.Index // 0: the newest entry
 	Progress Progress
+	// Version is that of the format. With 0 it is the newest that the ledger can answer.
+	Version int
+	// After, if not nil, is the verified package that the new one continues.
+	After *Report
+	// Currency, if not empty, adds the financial statements in that reporting currency.
+	Currency string
 
 	pageRows int64 // for tests; 0: the constant
 }
@@ -32,6 +39,39 @@ type Options struct {
 // Write makes a package in a folder that is empty or does not exist. It appears whole or not at
 // all.
 func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report, error) {
+	claim := Report{Period: o.Period, Version: o.Version, Currency: o.Currency}
+	needsNewest := o.After != nil || o.Currency != "" || o.Version > 1
+	if needsNewest && o.Version == 1 {
+		return nil, errors.New("a package of version 1 has neither --after nor --currency")
+	}
+	if o.After != nil {
+		if err := o.checkFollows(o.After.Period); err != nil {
+			return nil, err
+		}
+		claim.After = o.After.Proof.Head.Pos
+	}
+	claim.First = firstHeld(ctx, ledger)
+	report, err := write(ctx, ledger, path, claim, &o)
+	if query.IsUndefined(err) {
+		claim.Reduced = "the nodes run an earlier release"
+		err = fmt.Errorf("--after, --currency and packages of version %d need upgraded nodes: %w",
+			Version, err)
+	} else if err != nil && query.StateOf(err) == query.StateNotHeld {
+		claim.Reduced = "the ledger lacks early entries"
+	}
+	if claim.Reduced != "" && !needsNewest && o.Version == 0 {
+		claim.Version = 1
+		report, err = write(ctx, ledger, path, claim, &o)
+	}
+	if err != nil {
+		return nil, explainLack(err, claim.First)
+	}
+	return report, nil
+}
+
+func write(
+	ctx context.Context, ledger Ledger, path string, claim Report, o *Options,
+) (*Report, error) {
 	path, err := filepath.Abs(path)
 	if err != nil {
 		return nil, err
@@ -52,10 +92,12 @@ func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report,
 		return nil, err
 	}
 	w := &writer{ledger: ledger, path: partial, at: o.At, rows: cmp.Or(o.pageRows, pageRows)}
-	first := firstHeld(ctx, ledger)
-	report, err := newBuilder(ctx, w, Report{Period: o.Period, First: first}, o.Progress).build()
+	report, err := newBuilder(ctx, w, claim, o.Progress).build()
+	if err == nil && o.After != nil {
+		err = report.checkContinues(o.After)
+	}
 	if err != nil {
-		return nil, explainLack(err, first)
+		return nil, err
 	}
 	if err := errors.Join(syncFolder(receipts), syncFolder(partial)); err != nil {
 		return nil, err
@@ -74,7 +116,7 @@ func newBuilder(ctx context.Context, f folder, r Report, progress Progress) *bui
 	if progress == nil {
 		progress = func(string, int, int) {}
 	}
-	r.Zone = cmp.Or(r.Zone, "UTC")
+	r.Zone, r.Version = cmp.Or(r.Zone, "UTC"), cmp.Or(r.Version, Version)
 	return &builder{ctx: ctx, folder: f, progress: progress, report: r}
 }
 
@@ -139,7 +181,7 @@ func (w *writer) create(name string) (io.WriteCloser, error) {
 func (*writer) wrong(err error) error {
 	if errors.Is(err, errScope) {
 		return errScope
-	} else if errors.Is(err, errPartial) {
+	} else if errors.Is(err, errPartial) || errors.Is(err, errChain) {
 		return err
 	}
 	return fmt.Errorf("the ledger's answers fail their check: %w", err)

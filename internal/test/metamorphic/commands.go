@@ -121,7 +121,7 @@ func (d *draw) header(hidden bool) (entryName, string) {
 		text += fmt.Sprintf(` memo "Zoë's; -- %s"`, d.text(hidden))
 	}
 	if d.oneIn(2) {
-		text += fmt.Sprintf(" tag %q %q", oneOf(d.Rand, "order", "project"), d.text(hidden))
+		text += fmt.Sprintf(" tag %q %q", oneOf(d.Rand, "order", "closing"), d.text(hidden))
 	}
 	return name, text
 }
@@ -254,7 +254,9 @@ func (d *draw) refund(suitable func(entry) bool) command {
 	})
 }
 
-func (d *draw) tag() command {
+func (d *draw) tag() command { return d.tagWith("order") }
+
+func (d *draw) tagWith(key string) command {
 	of, found := known(d, d.m.entries, func(n entryName, _ entry) bool {
 		return n.client == d.client || d.client == operator
 	})
@@ -263,7 +265,7 @@ func (d *draw) tag() command {
 	}
 	client, value := d.client, oneOf(d.Rand, "", d.text(of.hidden()), d.text(of.hidden()))
 	return command{
-		text: fmt.Sprintf(`Tag %q "order" %q of %q`, of.reference, value, of.client),
+		text: fmt.Sprintf(`Tag %q %q %q of %q`, of.reference, key, value, of.client),
 		apply: func(m *model) bool {
 			return m.used[of] && (client == of.client || client == operator)
 		},

@@ -114,8 +114,9 @@ func (d *draw) setAccount() command {
 	}}
 }
 
-func (d *draw) closeBooks() command {
-	date := min(d.date(), d.date(), d.date())
+func (d *draw) closeBooks() command { return closingOn(min(d.date(), d.date(), d.date())) }
+
+func closingOn(date string) command {
 	return command{text: "CloseBooks " + date, apply: func(m *model) bool {
 		m.undecided = m.undecided || date <= m.closed
 		m.closed = date

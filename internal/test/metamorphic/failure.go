@@ -22,6 +22,7 @@ const (
 	isolated     property = "two transactions commit only what their level allows"
 	linearCost   property = "ten times the commands cost at most twelve times the work"
 	hiddenTexts  property = "a limited reader's results do not depend on hidden texts"
+	staysClosed  property = "closed reports stay or warn, and chained packages hold each entry"
 	noDamage     property = "an undamaged node reports no damage"
 	sameReleases property = "a release moves the same money, and verifies today's ledger"
 )

@@ -27,6 +27,22 @@ func TestWholeProductOverBlocks(t *testing.T) {
 	Check(t, testenv.Juno(t), nil, testenv.Size(t, 1, 8))
 }
 
+func TestClosedPeriods(t *testing.T) {
+	program := testenv.Juno(t)
+	eachSeed(t, testenv.Size(t, 1, 5), func(t *testing.T, seed uint64) {
+		r := rand.New(rand.NewPCG(seed, 0))
+		rules := oneOf(r, juno.RulesAtomic, juno.RulesVersion(), juno.RulesVersion())
+		c := reference(program, rules).vary(r, vocabulary{rules, rules}, seed%8 == 4)
+		c.retention = slices.Repeat([]string{"all"}, len(c.retention)) // the reports need history
+		report(t, seed, drawClosingScript(r, rules), func(s script) *failure {
+			return inWorld(t.Context(), c, func(w *world) {
+				w.create()
+				w.runClosing(s)
+			})
+		})
+	})
+}
+
 // longScript has enough steps to use every generator.
 func longScript() script {
 	v := vocabulary{juno.RulesVersion(), juno.RulesVersion()}
@@ -94,6 +110,9 @@ func TestEveryTableGetsRows(t *testing.T) {
 	s := slices.DeleteFunc(longScript()[:220], func(st step) bool {
 		return strings.Contains(st.String(), imminentDeadline)
 	})
+	s = append(s, step{client: operator, commands: []command{
+		closingOn("2024-12-31"), always("Price 2024-12-31 EUR 2 USD"),
+	}})
 	failed := inWorld(t.Context(), reference(testenv.Juno(t), juno.RulesVersion()), func(w *world) {
 		w.create()
 		w.run(s)

@@ -208,7 +208,8 @@ func (w *world) auditPackage() (rows []string) {
 	progress := func(string, int, int) {}
 	must(handover.Write(w.ctx, b, path, handover.Options{Period: period, Progress: progress}))
 	must(handover.Verify(w.ctx, path, b.Genesis().ID(), progress))
-	const files = "journal opening_balances closing_balances control_totals"
+	const files = "journal opening_balances closing_balances control_totals income_statement " +
+		"balance_sheet closing_postings entry_tags prices"
 	for name := range strings.FieldsSeq(files) {
 		text := must(os.ReadFile(filepath.Join(path, name+".csv")))
 		rows = append(rows, csvRows(text, []string{"committed_at", "log_index", "entry"})...)

@@ -54,6 +54,7 @@ var tables = map[string]table{
 	"balance_sheet":       {arguments: "('2024-08-31')"},
 	"income_statement":    {arguments: allDays},
 	"trial_balance_for":   {arguments: allDays},
+	"closing_postings":    {arguments: allDays},
 	"balance_sheet_by":    {arguments: quarters},
 	"income_statement_by": {arguments: quarters},
 	"open_items":          {arguments: ofChecking},
@@ -64,7 +65,7 @@ var tables = map[string]table{
 	"diffs": {same: perGrouping},
 
 	"commands": {same: perLedger}, "log": {same: perLedger}, "keys": {same: perLedger},
-	"settings": {same: perLedger},
+	"settings": {same: perLedger}, "restatements": {same: perLedger},
 	"trial": {same: perLedger, where: " WHERE command = 'transfer(bob->ann, 1 USD)' " +
 		"AND signers = 'bob'"},
 

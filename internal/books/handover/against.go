@@ -1,0 +1,55 @@
+package handover
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/internal/query"
+	"juno/internal/query/reading"
+)
+
+// Queried is a ledger that answers queries, and needs no key for that. Calls are not concurrent.
+type Queried interface {
+	// Query starts a statement. The caller closes the rows.
+	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
+}
+
+// compare runs the query of a verified receipt on the other ledger, and requires the same answer.
+func (b *builder) compare(name string, q juno.Query, r *juno.QueryReceipt) error {
+	q.At, q.Whole = r.At, true
+	rows, err := b.against.Query(b.ctx, q)
+	if err != nil {
+		return uncompared(name, r, err)
+	}
+	defer rows.Close()
+	if got, want := rows.Head().Pos, r.Head().Pos; got != want {
+		return b.folder.wrong(fmt.Errorf("it is of another history than the ledger to compare "+
+			"with: it was read at %s, and that ledger has %s", positionText(want),
+			positionText(got)))
+	}
+	got, want := reading.NewRowsHash(r.Columns), reading.NewRowsHash(r.Columns)
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		got.Add(row)
+	}
+	if err := rows.Err(); err != nil {
+		return uncompared(name, r, err)
+	}
+	for _, row := range r.Rows {
+		want.Add(row)
+	}
+	if got.Sum() != want.Sum() {
+		return b.folder.wrong(fmt.Errorf("%s: the ledger to compare with gives other rows for %q",
+			name, r.SQL))
+	}
+	return nil
+}
+
+func uncompared(name string, r *juno.QueryReceipt, err error) error {
+	if _, missing := query.AsMissingHistory(err); missing {
+		return fmt.Errorf("the ledger to compare with lacks the history that %s needs; use an "+
+			"export that was made with --whole", name)
+	}
+	return fmt.Errorf("the ledger to compare with cannot answer %s at entry %d: %w", name, r.At,
+		err)
+}

@@ -1,0 +1,174 @@
+package handover
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/verify"
+)
+
+// A package continues an earlier one by proving the chain hash at that package's position, and by
+// listing all entries after it that are dated before its own period (ADR 0093).
+
+// hashStatement reads the hash from the next entry if the log begins right after :after.
+var hashStatement = statement{
+	text: "SELECT iif(log_index = :after, hash, prev_hash) FROM log WHERE log_index = :entry " +
+		"LIMIT :rows",
+	columns: 1,
+}
+
+var errChain = errors.New("the package does not continue the earlier one")
+
+// checkAfter proves that the history has the position of the earlier package.
+func (b *builder) checkAfter() error {
+	r := &b.report
+	switch after := r.After.Index; {
+	case after == 0:
+		return nil
+	case after > r.Proof.Head.Index:
+		return b.folder.wrong(fmt.Errorf("%w, which was read at entry %d: this one is read at %d",
+			errChain, after, r.Proof.Head.Index))
+	case after+1 < r.First:
+		return b.folder.wrong(fmt.Errorf("%w: the earlier package was read at entry %d",
+			errPartial, after))
+	}
+	hash, err := b.value(hashStatement, indexArg("after", r.After.Index),
+		indexArg("entry", max(r.After.Index, r.First)))
+	if err == nil && hash.Text != r.After.Hash.String() {
+		return b.folder.wrong(fmt.Errorf("%w, which is of another history: entry %d is %s there, "+
+			"and %.64s here", errChain, r.After.Index, r.After.Hash, hash.Text))
+	}
+	return err
+}
+
+// NextDay returns the day after the period.
+func (p Period) NextDay() journal.Date { return journal.DateOfTime(p.To.Time().AddDate(0, 0, 1)) }
+
+func (p Period) checkFollows(earlier Period) error {
+	if p.dayBefore() == earlier.To {
+		return nil
+	}
+	return fmt.Errorf("%w, which ends on %s: its period begins on %s, and not on the next day",
+		errChain, earlier.To, p.From)
+}
+
+// checkContinues compares two verified packages.
+func (r *Report) checkContinues(earlier *Report) error {
+	ledger := earlier.Proof.Cluster
+	recovered := slices.ContainsFunc(r.Proof.Recoveries,
+		func(of verify.Recovery) bool { return of.Predecessor == ledger })
+	if ledger != r.Proof.Cluster && !recovered {
+		return fmt.Errorf("%w, which is of ledger %s: this one is of %s", errChain, ledger,
+			r.Proof.Cluster)
+	}
+	if err := r.checkFollows(earlier.Period); err != nil {
+		return err
+	}
+	if r.After.Index == 0 {
+		return fmt.Errorf("%w: it was written without --after; write it again with that flag",
+			errChain)
+	}
+	if r.After != earlier.Proof.Head.Pos {
+		return fmt.Errorf("%w, which was read at %s: it continues one that was read at %s",
+			errChain, earlier.position(), positionText(r.After))
+	}
+	all := slices.AppendSeq(slices.Collect(maps.Keys(r.figures)), maps.Keys(earlier.figures))
+	slices.SortFunc(all, compareBalances)
+	for _, of := range slices.Compact(all) {
+		before, f := cmp.Or(earlier.figures[of], &figure{}), cmp.Or(r.figures[of], &figure{})
+		if sum, err := before.closing.Add(f.backdated); err != nil || !sum.Equal(f.opening) {
+			return fmt.Errorf("%w: account %q closed with %s %s and the backdated entries add %s, "+
+				"but it opens with %s", errChain, of.account, before.closing, of.currency,
+				f.backdated, f.opening)
+		}
+	}
+	return nil
+}
+
+// Chain is verified packages of which each continues the one before.
+type Chain []*Report
+
+// Checks say what a verification requires beyond the receipts.
+type Checks struct {
+	// Pinned is the ledger of the last package, or zero for any. The others may be of a ledger that
+	// it has recovered.
+	Pinned juno.ClusterID
+	// Against, if not nil, must give the rows of every receipt.
+	Against  Queried
+	Progress Progress
+}
+
+// VerifyChain checks packages, oldest first. With an error, it returns the packages before the one
+// that has failed.
+func VerifyChain(ctx context.Context, paths []string, checks Checks) (chain Chain, _ error) {
+	for i, path := range paths {
+		own := checks
+		if i < len(paths)-1 {
+			own.Pinned = juno.ClusterID{}
+		}
+		r, err := verifyFolder(ctx, path, own)
+		if err != nil {
+			return chain, err
+		}
+		if i > 0 {
+			if err := r.checkContinues(chain[i-1]); err != nil {
+				return chain, fmt.Errorf("%w: %w", ErrInvalid, err)
+			}
+			r.follows, chain[i-1].continued, chain[i-1].figures = true, true, nil
+		}
+		chain = append(chain, r)
+	}
+	for _, r := range chain {
+		r.Proof.Pinned = checks.Pinned != juno.ClusterID{}
+	}
+	return chain, nil
+}
+
+// Known requires a position to be that of a package, or of the package that the first continues.
+func (c Chain) Known(at juno.Pos) error {
+	has := func(r *Report) bool { return at == r.After || at == r.Proof.Head.Pos }
+	if slices.ContainsFunc(c, has) {
+		return nil
+	}
+	return fmt.Errorf("it was read at entry %s, and proves no other; juno audit --at %d reads at "+
+		"the known one, and --after continues a package that was read there",
+		c[len(c)-1].position(), at.Index)
+}
+
+// String says what each package proves, and what they prove together.
+func (c Chain) String() string {
+	if len(c) == 1 {
+		return c[0].String()
+	}
+	var b strings.Builder
+	for _, r := range c {
+		fmt.Fprintln(&b, r)
+	}
+	last := c[len(c)-1]
+	fmt.Fprintf(&b, "proven: the %d packages are of one history, and cover %s to %s\n", len(c),
+		c[0].From, last.To)
+	fmt.Fprintf(&b, "proven: up to entry %d, each entry with one of these dates is in exactly one "+
+		"journal.csv or backdated_entries.csv\n", last.Proof.Head.Index)
+	b.WriteString("proven: closing balances plus backdated entries give the next opening " +
+		"balances\n")
+	return b.String()
+}
+
+// MarshalJSON returns the record of a single package, or a list of them.
+func (c Chain) MarshalJSON() ([]byte, error) {
+	if len(c) == 1 {
+		return json.Marshal(c[0])
+	}
+	return json.Marshal(map[string]any{
+		"verified": true, "from": c[0].From.String(), "to": c[len(c)-1].To.String(),
+		"packages": []*Report(c),
+	})
+}

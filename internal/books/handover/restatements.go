@@ -1,0 +1,66 @@
+package handover
+
+import (
+	"fmt"
+
+	"juno"
+)
+
+// Nodes do not sign the warnings of a query. So a package derives its own from signed rows, and
+// README.txt has them.
+
+const (
+	// restatementsNamed is how many restatements the warnings name.
+	restatementsNamed = 5
+
+	restatedWarning = "restated: entry %d, signed by %s, changed the %s of %+.80q after the " +
+		"books were closed through %s; juno audit --at %d gives the figures as closed"
+	furtherWarning  = "restatements.csv lists further changes of closed periods"
+	noEquityWarning = "closing entries that post to no equity account: %d, the first in entry " +
+		"%d; the income statement leaves them out, see closing_postings.csv"
+)
+
+var restatementsStatement = statement{
+	text: "SELECT log_index, change, subject, old_value, new_value, first_day, last_day, actor, " +
+		"committed_at, closed_through, closed_index, subject_index FROM restatements WHERE " +
+		inPage + " AND closed_through >= :since ORDER BY log_index, step LIMIT :rows",
+	columns: 12, ofLog: true,
+}
+
+func (b *builder) restatements() error {
+	r, since := &b.report, firstDay
+	if r.First > 1 { // an earlier close may be among the skipped entries
+		since = r.From.String()
+	}
+	return b.table(&restatementsFile, func(t *table) error {
+		return b.each(restatementsFile.name, restatementsStatement, func(row []juno.Value) error {
+			r.noteRestatement(row)
+			return t.add(row...)
+		}, textArg("since", since))
+	})
+}
+
+// noteRestatement warns of a row that changes the package's figures after their close, or figures
+// of the earlier packages after they were written.
+func (r *Report) noteRestatement(row []juno.Value) {
+	index, change, subject := row[0].Integer, row[1].Text, row[2].Text
+	first, last, actor, through := row[5].Text, row[6].Text, row[7].Text, row[9].Text
+	from, to := r.From.String(), r.To.String()
+	// Prices and kinds also change later balance sheets.
+	own := through >= min(to, r.ClosedThrough) && first <= to &&
+		(last >= from || change != "closing")
+	earlier := r.After.Index != 0 && juno.Index(index) > r.After.Index && first < from
+	if !own && !earlier {
+		return
+	}
+	if change == "closing" {
+		change = "tag closing"
+	}
+	r.Restatements++
+	if r.Restatements <= restatementsNamed {
+		r.Warnings = append(r.Warnings, fmt.Sprintf(restatedWarning, index, actor, change, subject,
+			through, row[10].Integer))
+	} else if r.Restatements == restatementsNamed+1 {
+		r.Warnings = append(r.Warnings, furtherWarning)
+	}
+}

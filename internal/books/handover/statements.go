@@ -1,0 +1,211 @@
+package handover
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// The financial statements are sums of the package's other files. Unlike the SQL functions, which
+// a test compares them with, they then need not fit the memory of a query.
+
+var (
+	closingPostingsStatement = statement{
+		text: "SELECT log_index, entry, date, account, kind, currency, net_debit " +
+			"FROM closing_postings(:from, :to) WHERE " + inPage +
+			" ORDER BY 1, 2, 4, 6, 7 LIMIT :rows",
+		columns: 7, ofLog: true,
+	}
+	convertedIncomeStatement = convertedStatement("income_statement(:from, :to, :currency)")
+	convertedSheetStatement  = convertedStatement("balance_sheet(:to, :currency)")
+)
+
+func convertedStatement(function string) statement {
+	return statement{
+		text: "SELECT coalesce(account, '') AS name, section, currency, " +
+			"coalesce(amount, total) AS figure FROM " + function +
+			" WHERE (amount IS NOT NULL OR depth = 0) AND coalesce(account, '') >= :first " +
+			"ORDER BY 1, 2 LIMIT :rows",
+		columns: 4,
+	}
+}
+
+// sections are those of both statements, in order.
+var sections = []string{
+	"asset", "liability", "equity", "income", "expense", "retained earnings",
+	"current year earnings", "exchange difference", "unclassified", "liabilities and equity",
+	"net income",
+}
+
+// figure is what the files say of one balance, as debits less credits.
+type figure struct {
+	kind                                   string
+	opening, closing, backdated, closedOut juno.Amount // the last: by closing entries
+}
+
+func (f *figure) isResult() bool { return f.kind == "income" || f.kind == "expense" }
+
+type figures map[balance]*figure
+
+func (all figures) of(account, currency string) *figure {
+	f := all[balance{account, currency}]
+	if f == nil {
+		f = &figure{}
+		all[balance{strings.Clone(account), strings.Clone(currency)}] = f
+	}
+	return f
+}
+
+// addCell adds the amount in a cell to a sum, or subtracts it.
+func addCell(sum *juno.Amount, cell juno.Value, positive bool) error {
+	amount, err := juno.ParseAmount(cell.Plain())
+	if err != nil {
+		return err
+	}
+	if !positive {
+		amount = amount.Neg()
+	}
+	*sum, err = sum.Add(amount)
+	return err
+}
+
+func (b *builder) closingPostings() error {
+	type kinds struct {
+		index          int64
+		result, equity bool
+	}
+	var entries []kinds
+	var count entryCount
+	r, name := &b.report, closingPostingsFile.name
+	err := b.table(&closingPostingsFile, func(t *table) error {
+		return b.each(name, closingPostingsStatement, func(row []juno.Value) error {
+			f := r.figures.of(row[3].Text, row[5].Text)
+			f.kind = strings.Clone(row[4].Text)
+			net, err := juno.ParseAmount(row[6].Plain())
+			if err == nil {
+				f.closedOut, err = f.closedOut.Add(net)
+			}
+			if err != nil {
+				return b.folder.wrong(fmt.Errorf("%s: %w", name, err))
+			}
+			if count.add(row) || entries == nil {
+				entries = append(entries, kinds{index: row[0].Integer})
+			}
+			if e := &entries[len(entries)-1]; net.Sign() != 0 {
+				e.result, e.equity = e.result || f.isResult(), e.equity || f.kind == "equity"
+			}
+			debit, credit := sides(net.Sign() > 0, juno.AmountValue(net.Abs()))
+			return t.add(row[2], row[3], row[5], debit, credit, row[0], row[1])
+		}, r.args()...)
+	})
+	entries = slices.DeleteFunc(entries, func(e kinds) bool { return e.equity || !e.result })
+	if len(entries) > 0 {
+		r.Warnings = append(r.Warnings,
+			fmt.Sprintf(noEquityWarning, len(entries), entries[0].index))
+	}
+	return err
+}
+
+// statementLine names an account's line, or without an account the total of a section.
+type statementLine struct {
+	section string
+	balance
+}
+
+// financialStatement keeps the first error, which is a sum that is too large.
+type financialStatement struct {
+	lines map[statementLine]juno.Amount
+	err   error
+}
+
+func newFinancialStatement() *financialStatement {
+	return &financialStatement{lines: map[statementLine]juno.Amount{}}
+}
+
+// add adds debits less credits to a line, and to the total of its section.
+func (s *financialStatement) add(section string, of balance, net juno.Amount) {
+	if net.Sign() == 0 {
+		return
+	}
+	if section != "asset" && section != "expense" {
+		net = net.Neg()
+	}
+	for _, account := range slices.Compact([]string{of.account, ""}) {
+		line := statementLine{section, balance{account, of.currency}}
+		sum, err := s.lines[line].Add(net)
+		s.lines[line], s.err = sum, cmp.Or(s.err, err)
+	}
+}
+
+func (b *builder) statements() error {
+	income, sheet := newFinancialStatement(), newFinancialStatement()
+	for _, of := range slices.SortedFunc(maps.Keys(b.report.figures), compareBalances) {
+		f, total := b.report.figures[of], balance{currency: of.currency}
+		if f.kind != "asset" {
+			sheet.add("liabilities and equity", total, f.closing)
+		}
+		if !f.isResult() {
+			sheet.add(cmp.Or(f.kind, "unclassified"), of, f.closing)
+			continue
+		}
+		sheet.add("retained earnings", total, f.closing)
+		change, errChange := f.closing.Sub(f.opening)
+		change, err := change.Sub(f.closedOut)
+		income.err = cmp.Or(income.err, errChange, err)
+		income.add(f.kind, of, change)
+		income.add("net income", total, change)
+	}
+	if err := b.writeStatement(&incomeFile, income); err != nil {
+		return err
+	}
+	return b.writeStatement(&sheetFile, sheet)
+}
+
+// converted makes the statements in the reporting currency, which the nodes compute.
+func (b *builder) converted() error {
+	if b.report.Currency == "" {
+		return nil
+	}
+	args := append(b.report.args(), textArg("currency", b.report.Currency))
+	for i, text := range []statement{convertedIncomeStatement, convertedSheetStatement} {
+		f, s := convertedFiles[i], newFinancialStatement()
+		err := b.each(f.name, text, func(row []juno.Value) error {
+			amount, err := juno.ParseAmount(row[3].Plain())
+			s.lines[statementLine{row[1].Text, balance{row[0].Text, row[2].Text}}] = amount
+			s.err = cmp.Or(s.err, err)
+			return nil
+		}, args...)
+		if err == nil {
+			err = b.writeStatement(f, s)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (b *builder) writeStatement(f *file, s *financialStatement) error {
+	if s.err != nil {
+		return b.folder.wrong(fmt.Errorf("%s: %w", f.name, s.err))
+	}
+	rank := func(l statementLine) int { // a total follows its accounts
+		return 2*slices.Index(sections, l.section) - min(len(l.account), 1)
+	}
+	lines := slices.SortedFunc(maps.Keys(s.lines), func(x, y statementLine) int {
+		return cmp.Or(cmp.Compare(rank(x), rank(y)), cmp.Compare(x.section, y.section),
+			compareBalances(x.balance, y.balance))
+	})
+	return b.table(f, func(t *table) (err error) {
+		for _, l := range lines {
+			amount, total := sides(l.account != "", juno.AmountValue(s.lines[l]))
+			err = cmp.Or(err, t.add(juno.TextValue(l.section), optional(l.account),
+				juno.TextValue(l.currency), amount, total))
+		}
+		return err
+	})
+}
