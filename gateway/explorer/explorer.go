@@ -82,6 +82,10 @@ func pages() []page {
 		{"/trial-balance", "Trial balance", "tree", trialBalance.build, groupBooks},
 		{"/balance-sheet", "Balance sheet", "tree", balanceSheet.build, groupBooks},
 		{"/income-statement", "Income statement", "tree", incomeStatement.build, groupBooks},
+		{"/imports", "Imports", "register", importRegister.build, groupBooks},
+		{"/open-items", "Open items", "register", buildOpenItems, groupBooks},
+		{"/prices", "Prices", "register", priceRegister.build, groupBooks},
+		{"/restatements", "Restatements", "register", restatementRegister.build, groupBooks},
 		{"/sql", "SQL", "sql", buildConsole, groupAudit},
 		{"/verify", "Verify", "verify", buildVerify, groupAudit},
 		{"/keys", "Clients and keys", "tables", buildKeys, groupAudit},
@@ -94,7 +98,8 @@ func pages() []page {
 // only what queries return.
 var forLimited = strings.Fields(`/ /entries /entries/{index} /transfers /accounts /account
 	/currencies /contracts /contract /tree /journal /statement /trial-balance /balance-sheet
-	/income-statement /sql /verify /keys /find /chart /pending`)
+	/income-statement /sql /verify /keys /find /chart /pending /imports /open-items /prices
+	/restatements`)
 
 // admit refuses a path that the reader may not open.
 func (v *visit) admit(path string) error {

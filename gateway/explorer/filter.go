@@ -27,6 +27,9 @@ const (
 	paramConvert   = "convert" // the reporting currency
 	paramBy        = "by"      // the period of a column
 	paramOrder     = "order"
+	paramYear      = "year" // the first day of the financial year
+	paramReversed  = "reversed"
+	paramRows      = "rows" // of one page
 )
 
 const (
@@ -63,6 +66,12 @@ var fields = map[string]filterField{
 		Choices: []string{"month", "quarter", "year", byPriorYear},
 	},
 	paramOrder: {Label: "Order", Placeholder: "as recorded", Choices: []string{"date"}},
+	paramYear:  {Label: "Year begins", Type: "date"},
+	paramReversed: {
+		Label: "Reversed pairs", Placeholder: "automatic",
+		Choices: []string{reversedHidden, reversedShown},
+	},
+	paramRows: {Label: "Rows", Placeholder: "100", Choices: []string{"1000", "5000"}},
 }
 
 // filter is the checked values of a form, by parameter. Statements have them as literals, so that
@@ -80,6 +89,17 @@ type report struct {
 
 	filter filter
 	status int
+}
+
+// Narrowed returns the filters that a printed page must name, because it has no form.
+func (r *report) Narrowed() (all []filterField) {
+	inTitle := []string{paramFrom, paramTo, paramConvert, paramBy, paramRows, paramReversed}
+	for _, f := range r.Fields {
+		if f.Value != "" && f.Label != "" && !slices.Contains(inTitle, f.Name) {
+			all = append(all, filterField{Label: f.Label, Value: oneLine(f.Value)})
+		}
+	}
+	return all
 }
 
 // Status returns the HTTP status of the page; 0 is OK.

@@ -29,7 +29,12 @@ const (
 	cashSQL = "SELECT currency, sum(book_balance) FROM balances(?1) WHERE kind = 'asset' AND " +
 		`regexp('(?i)(^|:)(cash|bank|checking|cheque|savings?|current)\b', account) ` +
 		"GROUP BY currency"
-	resultSQL = "SELECT currency, total FROM income_statement(?2, ?1) WHERE section = 'net income'"
+	resultSQL = "SELECT currency, total FROM income_statement(?2, ?1) " +
+		"WHERE section = 'net income'"
+	convertedResultSQL = "SELECT currency, total FROM income_statement(?, ?, ?) " +
+		"WHERE section = 'net income'"
+	mainCurrencySQL = "SELECT currency FROM accounts WHERE kind IS NOT NULL AND currency IS NOT " +
+		"NULL GROUP BY currency ORDER BY count(*) DESC, currency LIMIT 1"
 	// reconciledSQL has the newest assertion of each balance, and counts its false ones.
 	reconciledSQL = "SELECT account, date, fixed(asserted, currency) AS balance, currency, " +
 		"CASE WHEN NOT holds THEN 'changed' WHEN broken > 0 THEN 'earlier one changed' " +
@@ -94,7 +99,11 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 		},
 	} {
 		var err error
-		if f.Lines, err = v.moneyLines(f.text, f.args); err == nil {
+		f.Lines, err = v.moneyLines(f.text, f.args)
+		if f.text == resultSQL && len(f.Lines) > 1 && err == nil {
+			err = v.convertResult(&f.bookFigure, year, today)
+		}
+		if err == nil {
 			b.Figures = append(b.Figures, f.bookFigure)
 		} else if unlessRefused(err) != nil {
 			return nil, err
@@ -108,6 +117,24 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 	_, err := v.table(&b.Reconciled, overviewRows, reconciledSQL, juno.TextValue(yearStart(since)),
 		juno.IntegerValue(overviewRows))
 	return b, unlessRefused(err)
+}
+
+// convertResult replaces the net incomes of several currencies by one, in the currency that most
+// accounts have. If a price is missing, they stay.
+func (v *visit) convertResult(f *bookFigure, from, to string) error {
+	row, err := v.one(mainCurrencySQL)
+	if row == nil {
+		return err
+	}
+	lines, err := v.moneyLines(convertedResultSQL,
+		[]juno.Value{juno.TextValue(from), juno.TextValue(to), row[0]})
+	f.Href = v.Link("/income-statement", paramFrom, from, paramTo, to, paramConvert, row[0].Text)
+	if err != nil {
+		f.Note += ", not converted" // the linked page says why
+		return unlessRefused(err)
+	}
+	f.Lines, f.Note = lines, f.Note+", converted"
+	return nil
 }
 
 // moneyLines returns the amounts of a statement that selects a currency and an amount.

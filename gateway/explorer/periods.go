@@ -3,6 +3,7 @@ package explorer
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"juno/internal/command/journal"
@@ -30,9 +31,18 @@ func (v *visit) today() string { return journal.DateOf(v.Time).String() }
 // yearStart returns the first day of the year of a date.
 func yearStart(date string) string { return date[:len("2026")] + "-01-01" }
 
+// yearBefore returns the day that SQL compares a date with. The end of February stays the end.
+func yearBefore(date string) string {
+	if next := addDate(date, 0, 1); strings.HasSuffix(next, "-03-01") {
+		return addDate(next, -1, -1)
+	}
+	return addDate(date, -1, 0)
+}
+
 // periodLayout gives a filter with paramBy both its dates, and returns its columns. An open end is
 // that of the journal, and an open beginning that of the last year, unless the columns are years.
-func (v *visit) periodLayout(f filter) (l layout, _ error) {
+// ofDays says that each column has the balances of its last day.
+func (v *visit) periodLayout(f filter, ofDays bool) (l layout, _ error) {
 	row, err := v.one(datesSQL)
 	if err != nil || row == nil {
 		return l, err
@@ -43,7 +53,11 @@ func (v *visit) periodLayout(f filter) (l layout, _ error) {
 	}
 	f[paramFrom] = cmp.Or(f[paramFrom], yearStart(f[paramTo]))
 	if f[paramBy] == byPriorYear {
-		return layout{[]string{"Prior year", "Current"}, []string{byPriorYear, "current"}}, nil
+		headings := []string{yearBefore(f[paramTo]), f[paramTo]}
+		if !ofDays {
+			headings = []string{yearBefore(f[paramFrom]) + " to " + headings[0], f.period()}
+		}
+		return layout{headings, []string{byPriorYear, "current"}}, nil
 	}
 	from, errFrom := time.Parse(time.DateOnly, f[paramFrom])
 	last, err := time.Parse(time.DateOnly, f[paramTo])

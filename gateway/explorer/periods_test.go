@@ -41,7 +41,7 @@ func TestReportsByPeriod(t *testing.T) {
 	r.reads("/balance-sheet?to=2025-04-30&convert=USD",
 		"Current year earnings 1,837.50 USD Exchange difference -250.00 USD")
 	r.reads("/income-statement?from=2026-01-01&to=2026-12-31&by=prior+year&currency=USD",
-		"Prior year Current Income 1,000.00")
+		"2025-01-01 to 2025-12-31 2026-01-01 to 2026-12-31 Income 1,000.00")
 	if _, chart, _ := r.get("/chart?report=income-statement&currency=USD"); strings.Contains(chart,
 		"-1,000.00") || !strings.Contains(chart, "1,000.00") {
 		t.Errorf("the chart has the closing entry: %s", chart)

@@ -19,8 +19,11 @@ type treeReport struct {
 	turnover *treeReport
 	// statement returns the SQL of the downloads and the receipt.
 	statement func(f filter) string
-	// read selects from that statement, which is called r: section, account, currency, amounts.
+	// read selects from that statement: section, account, currency, amounts.
 	read string
+	// total is the last section of a financial statement. The tree computes all other totals, for
+	// the rows that it shows.
+	total string
 }
 
 // treePage is a treeReport as people read it.
@@ -72,45 +75,13 @@ var accountTree = treeReport{
 			"  fixed(book_balance, currency) AS balance\nFROM accounts" +
 			f.ofTree("name", "coalesce(kind, 'unclassified')") + "\nORDER BY name, currency"
 	},
-	read: "SELECT section, account, currency, balance FROM r",
-}
-
-var trialBalance = treeReport{
-	name: "trial-balance", params: []string{paramAccount, paramFrom, paramTo, paramCurrency},
-	columns: []string{"Debit", "Credit"},
-	statement: func(f filter) string {
-		return "SELECT account, currency,\n" +
-			"  iif(net_debit > 0, fixed(net_debit, currency), NULL) AS debit,\n" +
-			"  iif(net_debit < 0, fixed(-net_debit, currency), NULL) AS credit\n" +
-			"FROM balances(" + quoted(cmp.Or(f[paramTo], lastDate)) + ")" +
-			f.ofTree("account", "''") + "\nORDER BY account, currency"
-	},
-	read: "SELECT '' AS section, account, currency, debit, credit FROM r",
-	turnover: &treeReport{
-		name: "trial-balance", columns: []string{"Opening", "Debits", "Credits", "Closing"},
-		statement: func(f filter) string {
-			return "SELECT account, currency, fixed(opening, currency) AS opening,\n" +
-				"  fixed(debits, currency) AS debits, fixed(credits, currency) AS credits,\n" +
-				"  fixed(closing, currency) AS closing\nFROM trial_balance_for(" +
-				quoted(f[paramFrom]) + ", " + quoted(cmp.Or(f[paramTo], lastDate)) + ")" +
-				f.ofTree("account", "''") + "\nORDER BY account, currency"
-		},
-		read: "SELECT '' AS section, account, currency, opening, debits, credits, closing FROM r",
-	},
+	read: "SELECT section, account, currency, balance",
 }
 
 const (
 	financialColumns = "section, account, currency, fixed(amount, currency) AS amount,\n" +
 		"  fixed(total, currency) AS total\nFROM "
-	// financialRows leaves out subtotals, which the tree computes for the rows that it shows.
-	financialRows = " FROM r WHERE amount IS NOT NULL OR " +
-		"section IN ('liabilities and equity', 'net income')"
-	financialRead = "SELECT section, account, currency, coalesce(amount, total)" + financialRows
-	periodsRead   = "SELECT section, account, currency, coalesce(amount, total), period" +
-		financialRows
-
-	// keyYear is in the filter of a balance sheet: the first day of its current year.
-	keyYear = "year"
+	financialRead = "SELECT section, account, currency, coalesce(amount, total)"
 )
 
 var financialParams = []string{
@@ -120,13 +91,14 @@ var financialParams = []string{
 var balanceSheet = treeReport{
 	name: "balance-sheet", params: financialParams,
 	columns: []string{"Balance"}, charted: true, read: financialRead,
+	total: "liabilities and equity",
 	statement: func(f filter) string {
 		if f[paramBy] != "" {
 			return f.byPeriods("balance_sheet")
 		}
 		args := quoted(cmp.Or(f[paramTo], lastDate))
-		if f[keyYear] != "" {
-			args += cmp.Or(f.converted(), ", NULL") + ", " + quoted(f[keyYear])
+		if f[paramYear] != "" {
+			args += cmp.Or(f.converted(), ", NULL") + ", " + quoted(f[paramYear])
 		}
 		return "SELECT " + financialColumns + "balance_sheet(" + args + ")" +
 			f.ofTree("account", "section")
@@ -135,7 +107,7 @@ var balanceSheet = treeReport{
 
 var incomeStatement = treeReport{
 	name: "income-statement", params: financialParams,
-	columns: []string{"Amount"}, charted: true, read: financialRead,
+	columns: []string{"Amount"}, charted: true, read: financialRead, total: "net income",
 	statement: func(f filter) string {
 		if f[paramBy] != "" {
 			return f.byPeriods("income_statement")
@@ -158,8 +130,7 @@ func (f filter) ofTree(account, section string) string {
 func (r *treeReport) build(v *visit) (any, error) {
 	p, params := &treePage{}, r.params
 	if r.name == "balance-sheet" && v.values.Get(paramBy) == "" { // which is of one day
-		params = slices.DeleteFunc(slices.Clone(params),
-			func(p string) bool { return p == paramFrom })
+		params = []string{paramAccount, paramTo, paramYear, paramCurrency, paramConvert, paramBy}
 	}
 	return p, p.run(v, params, func() error {
 		for _, s := range sections[1:] { // only the link to further accounts sets it
@@ -175,32 +146,42 @@ func (r *treeReport) build(v *visit) (any, error) {
 }
 
 // layout completes the dates of a filter, and returns the columns.
-func (r *treeReport) layout(v *visit, f filter) (layout, error) {
+func (r *treeReport) layout(v *visit, f filter, closedThrough string) (layout, error) {
 	if f[paramBy] != "" {
-		return v.periodLayout(f)
+		return v.periodLayout(f, r.name == "balance-sheet")
 	}
 	if f[paramConvert] != "" { // the closing rate is that of a day
 		f[paramTo] = cmp.Or(f[paramTo], max(v.today(), f[paramFrom]))
 	}
-	if r.name == "balance-sheet" {
-		f[keyYear] = yearStart(cmp.Or(f[paramTo], v.today()))
+	switch r.name {
+	case "balance-sheet":
+		f[paramYear] = cmp.Or(f[paramYear], yearStart(cmp.Or(f[paramTo], v.today())))
+	case "trial-balance":
+		return layout{headings: r.columns}, f.chooseTrialYear(closedThrough)
 	}
 	return layout{headings: r.columns}, nil
 }
 
 func (r *treeReport) fill(v *visit, p *treePage) error {
-	f := p.filter
-	l, err := r.layout(v, f)
+	f, closedThrough := p.filter, ""
+	err := v.each("SELECT value FROM settings WHERE name = 'closed_through'",
+		func(row []juno.Value) { closedThrough = row[0].Text })
 	if err != nil {
 		return err
 	}
-	if r.name != accountTree.name {
-		p.Subtitle = f.period()
+	chosenYear := f[paramYear]
+	l, err := r.layout(v, f, closedThrough)
+	if err != nil {
+		return err
 	}
 	trees, err := r.sum(v, f, l)
-	if err != nil && unlessRefused(err) == nil && f[keyYear] != "" && f[paramConvert] == "" {
-		delete(f, keyYear) // the ledger may lack the history of the year
+	refused := err != nil && unlessRefused(err) == nil
+	if refused && f[paramYear] != chosenYear && f[paramConvert] == "" {
+		delete(f, paramYear) // the ledger may lack the history of the year
 		trees, err = r.sum(v, f, l)
+	}
+	if err == nil && r.name == "balance-sheet" {
+		err = addEarnings(trees)
 	}
 	if err != nil {
 		return err
@@ -208,20 +189,63 @@ func (r *treeReport) fill(v *visit, p *treePage) error {
 	if err := p.show(v, trees, l); err != nil {
 		return err
 	}
-	if f[paramConvert] != "" {
-		p.Subtitle += ", converted to " + juno.Clean(f[paramConvert])
-	} else if r.charted && !p.Wide && len(p.Sections) > 0 {
+	if r.name != accountTree.name {
+		p.Subtitle = r.subtitle(f, closedThrough)
+	}
+	if f[paramConvert] == "" && r.charted && !p.Wide && len(p.Sections) > 0 {
 		p.Chart = v.chartOf(r.name, f, usedCurrencies(trees))
 	}
 	p.Export, err = v.export(r.name, juno.Query{Text: r.statement(f)})
 	return err
 }
 
+func (r *treeReport) subtitle(f filter, closedThrough string) string {
+	text := f.period()
+	if r.name == "balance-sheet" && f[paramTo] != "" && monthsOf[f[paramBy]] == 0 {
+		text = "At the end of " + f[paramTo]
+	}
+	if f[paramConvert] != "" {
+		text += ", converted to " + juno.Clean(f[paramConvert])
+	}
+	if r.name == "trial-balance" && f[paramYear] != "" {
+		text += "; income and expenses since " + f[paramYear]
+	}
+	if closedThrough != "" {
+		text += "; books closed through " + closedThrough
+	}
+	return text
+}
+
+// addEarnings makes the earnings of a balance sheet rows of its equity.
+func addEarnings(trees map[string]*tree) error {
+	for _, section := range []string{
+		"retained earnings", "current year earnings", "exchange difference",
+	} {
+		earnings := trees[section]
+		if earnings == nil {
+			continue
+		}
+		equity := cmp.Or(trees["equity"], &tree{section: "equity"})
+		trees["equity"], equity.computed = equity, append(equity.computed, earnings)
+		delete(trees, section)
+		for _, currency := range sortedKeys(earnings.root.total) {
+			if err := equity.root.total.add(currency, earnings.root.total[currency]); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 // sum returns the sections of a report by name.
 func (r *treeReport) sum(v *visit, f filter, l layout) (map[string]*tree, error) {
 	trees, read := map[string]*tree{}, r.read
 	if l.periods != nil {
-		read = periodsRead
+		read += ", period"
+	}
+	read += " FROM r"
+	if r.total != "" {
+		read += " WHERE amount IS NOT NULL OR section = " + quoted(r.total)
 	}
 	amounts := make([]juno.Amount, len(l.headings))
 	text := "WITH r AS (" + r.statement(f) + ") " + read + " ORDER BY " + treeOrder("account")
@@ -271,7 +295,8 @@ func (p *treePage) show(v *visit, trees map[string]*tree, l layout) error {
 		default:
 			p.Sections = append(p.Sections, shown)
 		}
-		p.InOrder, p.Foldable = append(p.InOrder, shown), p.Foldable || t.levels[1] > 0
+		p.InOrder, p.Foldable = append(p.InOrder, shown), p.Foldable ||
+			slices.ContainsFunc(shown.Rows, func(r shownRow) bool { return r.Parent })
 	}
 	return nil
 }

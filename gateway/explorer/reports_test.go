@@ -89,16 +89,17 @@ func (r *reader) download(path string) [][]string {
 func TestReports(t *testing.T) {
 	r := serveBooks(t)
 	for _, c := range []struct{ path, want string }{
-		{"/tree", "assets 250,000 JPY 9,007,199,254,741,270.51 USD " +
+		{"/tree", "Assets Balance " +
 			"bank 250,000 JPY 9,007,199,254,740,493.01 USD " +
 			"assets:bank itself 9,007,199,254,740,493.01 USD yen 250,000 JPY " +
 			"bank 2 777.50 USD Total"},
-		{"/tree", "expenses 912.50 USD o'<i>&% 12.50 USD rent 900.00 USD unused Total 912.50 USD"},
+		{"/tree", "Expenses Balance o'<i>&% 12.50 USD rent 900.00 USD unused Total 912.50 USD"},
 		{"/tree?at=6&account=income", "Balance sales 1,000.00 USD Total 1,000.00 USD"},
 		{"/trial-balance?currency=JPY", "sales 250,000 Total 250,000 250,000"},
 		{"/trial-balance?to=2025-02-28", "Total 9,007,199,254,742,183.01 9,007,199,254,742,183.01"},
 		{"/balance-sheet?currency=USD", "Retained earnings 87.50 USD " +
-			"Current year earnings 0.00 USD Liabilities and equity 9,007,199,254,741,270.51 USD"},
+			"Current year earnings 0.00 USD Total 9,007,199,254,741,080.51 USD " +
+			"Liabilities and equity 9,007,199,254,741,270.51 USD"},
 		{"/balance-sheet?to=2024-12-31", "No account with a balance matches"},
 		{"/income-statement", "Net income 250,000 JPY 87.50 USD"},
 		{"/income-statement?from=2025-03-01&to=2025-03-30", "Net income -912.50 USD"},
@@ -298,13 +299,13 @@ func TestLongReports(t *testing.T) {
 		r.site.submit(t, "bank", "Group { "+strings.Join(group, "; ")+" }")
 	}
 	if got := r.text("/balance-sheet"); !strings.Contains(got, "debts 2,300.00 USD c000") ||
-		!strings.Contains(got, "130 more accounts 1,300.00 USD liabilities 190.00 USD") {
+		!strings.Contains(got, "130 more accounts 1,300.00 USD liabilities:vat 190.00 USD") {
 		t.Errorf("the balance sheet does not add up: %s", got)
 	}
 	name := regexp.MustCompile(`c\d{3}\b`)
 	for path, pages := range map[string]int{
 		"/tree": 3, "/trial-balance": 3, "/journal?account=debts": 5, "/transfers": 5,
-		"/statement?account=assets:bank": 3,
+		"/statement?account=assets:bank": 3, "/statement?account=assets:bank&rows=1000": 1,
 	} {
 		var seen []string
 		for next := path; next != ""; next = r.link(next, `(More|\d+ more accounts)`) {

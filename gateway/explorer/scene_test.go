@@ -151,6 +151,13 @@ func serveRules(t testing.TB, o gateway.Options, rules uint8) *site {
 	if err != nil {
 		t.Fatal(err)
 	}
+	s.serve(t, path, o)
+	return s
+}
+
+// serve opens the ledger in a directory, and starts its gateway.
+func (s *site) serve(t testing.TB, path string, o gateway.Options) {
+	t.Helper()
 	ledger, err := embedded.Open(path, embedded.Options{
 		Clock: func() juno.Millis { return juno.Millis(s.clock.Load()) },
 	})
@@ -166,5 +173,4 @@ func serveRules(t testing.TB, o gateway.Options, rules uint8) *site {
 	o.QueryReceipt = ledger.QueryReceipt
 	s.Server = httptest.NewServer(gateway.New(s.ledger, o))
 	t.Cleanup(s.Close)
-	return s
 }

@@ -3,7 +3,7 @@ package explorer
 import (
 	"encoding/json"
 	"fmt"
-	"strconv"
+	"slices"
 	"strings"
 
 	"juno"
@@ -18,6 +18,8 @@ type statementPage struct {
 	Summary Table
 	Chart   *chartPlace
 	Lines   Table
+
+	bank bankView
 }
 
 // Heading returns the title of the page.
@@ -42,15 +44,15 @@ const (
 		"  %s AS counterparties,\n" +
 		"  fixed(s.debit, s.currency) AS debit, fixed(s.credit, s.currency) AS credit,\n" +
 		"  fixed(s.book_balance, s.currency) AS balance, s.currency\nFROM %s"
-	// shownLinesSQL takes the same, and the column of the account if there are several.
+	// shownLinesSQL takes the same, the column of the account if there are several, and a last one.
 	shownLinesSQL = "SELECT s.date, s.log_index, s.memo, %[3]s %[1]s AS counterparties, " +
 		"fixed(s.debit, s.currency) AS debit, fixed(s.credit, s.currency) AS credit, " +
-		"fixed(s.book_balance, s.currency) AS balance, s.currency FROM %[2]s LIMIT ? OFFSET ?"
+		"fixed(s.book_balance, s.currency) AS balance, s.currency%[4]s FROM %[2]s"
 )
 
 func buildStatement(v *visit) (any, error) {
 	s := &statementPage{}
-	params := []string{paramAccount, paramFrom, paramTo, paramCurrency}
+	params := []string{paramAccount, paramFrom, paramTo, paramCurrency, paramReversed, paramRows}
 	return s, s.run(v, params, func() error {
 		if account := s.filter[paramAccount]; account != "" {
 			s.Account = juno.Clean(account)
@@ -66,8 +68,14 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 	s.Summary.Stack = true
 	var c conditions
 	c.compare("s.currency =", s.filter[paramCurrency])
-	source := "account_statement(" + quoted(account) + ", " + quotedOrNull(s.filter[paramFrom]) +
-		", " + quotedOrNull(s.filter[paramTo]) + ") s"
+	if s.bank, err = v.bankView(s.filter); err != nil {
+		return err
+	}
+	if s.bank.hides {
+		s.Subtitle += ", without reversed pairs"
+	}
+	source := s.bank.source("account_statement(" + quoted(account) + ", " +
+		quotedOrNull(s.filter[paramFrom]) + ", " + quotedOrNull(s.filter[paramTo]) + ")")
 	_, err = v.table(&s.Summary, partsMax, fmt.Sprintf(summarySQL, source+c.where()),
 		juno.IntegerValue(partsMax))
 	if err != nil {
@@ -75,6 +83,10 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 	}
 	if s.Tabs, err = v.accountTabs(account); err != nil {
 		return err
+	}
+	if s.bank.imported {
+		s.Tabs = append(s.Tabs,
+			NavLink{"Open items", v.dated("/open-items", paramAccount, account), false})
 	}
 	text := fmt.Sprintf(linesSQL, lineCounterparties("group_concat"), source+c.where())
 	if s.Export, err = v.export("statement", juno.Query{Text: text}); err != nil {
@@ -90,17 +102,6 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 
 // lines reads one page of the postings.
 func (s *statementPage) lines(v *visit, account, source string) error {
-	skip := uint64(0)
-	if after := v.values.Get(paramAfter); after != "" {
-		var err error
-		if skip, err = strconv.ParseUint(after, 10, 31); err != nil {
-			return wrong("%s is not the number of a line", juno.Clean(after))
-		}
-		s.Lines.Newer = v.here()
-		if skip > statementRows {
-			s.Lines.Newer = v.here(paramAfter, fmt.Sprint(skip-statementRows))
-		}
-	}
 	parent, err := v.isParent(account)
 	if err != nil {
 		return err
@@ -109,13 +110,17 @@ func (s *statementPage) lines(v *visit, account, source string) error {
 	if parent {
 		own = "s.account, "
 	}
-	s.Lines.Caption, s.Lines.Empty, s.Lines.Stack = "Postings by date", "No postings.", true
-	more, err := v.table(&s.Lines, statementRows,
-		fmt.Sprintf(shownLinesSQL, lineCounterparties("json_group_array"), source, own),
-		juno.IntegerValue(statementRows+1), juno.IntegerValue(int64(skip)))
-	if more {
-		s.Lines.Older = v.here(paramAfter, fmt.Sprint(skip+statementRows))
+	read := func(cleared string) error {
+		s.Lines = Table{Caption: "Postings by date", Empty: "No postings.", Stack: true}
+		return v.paged(&s.Lines, s.filter, fmt.Sprintf(shownLinesSQL,
+			lineCounterparties("json_group_array"), source, own, cleared))
 	}
+	err = read(s.bank.clearedColumn(s.filter))
+	if err != nil && unlessRefused(err) == nil && s.bank.imported {
+		err = read("") // the nodes' release may lack open_items
+	}
+	s.Lines.Warnings = slices.DeleteFunc(s.Lines.Warnings,
+		func(text string) bool { return slices.Contains(s.Summary.Warnings, text) })
 	return err
 }
 

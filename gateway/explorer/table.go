@@ -49,14 +49,15 @@ type Cell struct {
 
 // The classes of cells, which the stylesheet knows.
 const (
-	classNumber = "num"
-	classCode   = "code"
-	classHash   = "hash"
-	classTime   = "time"
-	classWide   = "wide"                 // left out on a narrow screen
-	classMoney  = classNumber + " money" // has thousands separators
-	classParty  = "party"                // an account
-	classMemo   = "memo"
+	classNumber  = "num"
+	classCode    = "code"
+	classHash    = "hash"
+	classTime    = "time"
+	classWide    = "wide"                 // left out on a narrow screen
+	classMoney   = classNumber + " money" // has thousands separators
+	classParty   = "party"                // an account
+	classMemo    = "memo"
+	classLabeled = "labeled" // keeps its heading on a narrow screen
 
 	moneyWide  = classMoney + " " + classWide
 	numberWide = classNumber + " " + classWide
@@ -78,7 +79,7 @@ type presentation struct {
 // badgeOf returns the class of a state: what is as it should be does not stand out.
 func badgeOf(state string) string {
 	switch {
-	case state == "applied" || state == "holds":
+	case state == "applied" || state == "holds" || state == "cleared":
 		return "good"
 	case state == "refused" || strings.HasPrefix(state, "E-") ||
 		strings.HasSuffix(state, "changed"):
@@ -202,6 +203,27 @@ var presentations = map[string]presentation{
 	"forced":            {heading: "Forced"},
 	"refunded":          {heading: "Reversed so far", class: classMoney},
 	"original_tags":     {heading: "Tags as posted"},
+
+	"signer":          {heading: "Signed by", class: classLabeled, href: toClient},
+	"import_id":       {heading: "Id", class: classHash},
+	"file_name":       {heading: "File", class: classMemo},
+	"recategorized":   {heading: "Recategorized", class: classNumber, optional: true},
+	"undone_by":       {heading: "Undone in", class: classNumber, href: toEntry, optional: true},
+	"cleared":         {heading: "Bank", badge: true},
+	"cleared_on":      {heading: "Cleared later on", class: classLabeled, optional: true},
+	"cleared_balance": {heading: "Cleared balance", class: classMoney},
+	"open_items":      {heading: "Open items", class: classMoney},
+	"book_balance":    {heading: "Book balance", class: classMoney},
+	"restated":        {heading: "Change", class: classMemo},
+	"closed_days":     {heading: "Closed days", class: classLabeled},
+	"as_closed":       {heading: "Figures as closed", class: classLabeled, rewrite: asClosed},
+}
+
+// asClosed links a closing date and the log index of its close to the balance sheet of then.
+func asClosed(v *visit, c *Cell, value *juno.Value) {
+	day, index, _ := strings.Cut(value.Text, " ")
+	c.Text = "at entry " + juno.Clean(index)
+	c.Href = v.present().Link("/balance-sheet", paramTo, day, paramAt, index)
 }
 
 // asWritten shows a column of a page's own statement.

@@ -72,6 +72,8 @@ type tree struct {
 	after   string // the children of root up to this one are on earlier pages
 	earlier omitted
 	levels  [levelsMax]int // rows at each depth
+	// computed are sections without accounts whose totals are rows of this one.
+	computed []*tree
 }
 
 func (t *tree) add(b *balance) error {
@@ -140,9 +142,27 @@ func (v *visit) showTree(t *tree, title string, columns []string, bare bool) (sh
 	if t.earlier.count > 0 {
 		w.note(counted(t.earlier.count, "earlier account"), v.here(), 0, t.earlier.sums)
 	}
-	w.below(&t.root, 0)
+	w.below(t.top(), 0)
+	for _, c := range t.computed {
+		w.Rows = append(w.Rows, shownRow{Text: capital(c.section), Cells: w.cells(c.root.total)})
+	}
+	if t.section == "" && t.root.name == "" && t.root.own != nil { // of a trial balance
+		w.Rows = append(w.Rows, shownRow{Text: "Retained earnings", Cells: w.cells(t.root.own)})
+	}
 	w.Total = shownRow{Text: "Total", Cells: w.cells(t.root.total)}
 	return w.shownTree, w.err
+}
+
+// top returns the node whose children are the first level of rows. A parent of all accounts of a
+// kind, such as assets, would only repeat the section's title and total.
+func (t *tree) top() *node {
+	root := &t.root
+	ofKind := t.section != "" && t.section != "unclassified"
+	if ofKind && root.name == "" && len(root.children) == 1 && t.earlier.count == 0 &&
+		len(root.children[0].children) > 0 {
+		return root.children[0]
+	}
+	return root
 }
 
 // below adds the rows below a node.
@@ -153,6 +173,10 @@ func (w *treeWriter) below(n *node, depth int) {
 	last := ""
 	for _, child := range n.children {
 		last = child.name
+		// A parent of one account would only repeat its amounts, so the two share a row.
+		for len(child.children) == 1 && child.own == nil && child.more.count == 0 {
+			child = child.children[0]
+		}
 		label := strings.TrimPrefix(child.name[len(n.name):], separator)
 		if label == "" || n.name == "" {
 			label = child.name

@@ -36,6 +36,8 @@ type visit struct {
 
 	// Vouchers says which nodes of a cluster agree on what is shown; empty: one node is asked.
 	Vouchers string
+	// Notes are the warnings of the statements whose rows are in no Table.
+	Notes []string
 }
 
 // The parameters of an address that belong to the frame of a page.
@@ -289,10 +291,19 @@ func (v *visit) scan(text string, use func(row []juno.Value) error, args ...juno
 	for {
 		row, more := rows.Next()
 		if !more {
+			v.note(rows)
 			return rows.Err()
 		}
 		if err := use(row); err != nil {
 			return err
+		}
+	}
+}
+
+func (v *visit) note(rows juno.Rows) {
+	for _, n := range query.Wrap(rows).Notes() {
+		if text := capital(juno.Clean(n.Text)); !slices.Contains(v.Notes, text) {
+			v.Notes = append(v.Notes, text)
 		}
 	}
 }

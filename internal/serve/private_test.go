@@ -97,6 +97,10 @@ GET /statement?account=zebraone
 GET /trial-balance
 GET /balance-sheet
 GET /income-statement
+GET /imports
+GET /open-items
+GET /prices
+GET /restatements
 GET /sql
 GET /sql?sql=SELECT+*+FROM+commands
 GET /verify

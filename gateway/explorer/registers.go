@@ -1,0 +1,177 @@
+package explorer
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+
+	"juno"
+)
+
+// register is a page that lists the rows of one statement, with filters and downloads.
+type register struct {
+	name         string // of its files
+	intro, empty string
+	params       []string
+	statement    func(f filter) string
+	// shown selects the columns of the page from that statement.
+	shown string
+}
+
+// registerPage is a register as people read it.
+type registerPage struct {
+	report
+	Intro   string
+	Tabs    []NavLink
+	Summary *Table
+	Rows    Table
+}
+
+var importRegister = register{
+	name: "imports", params: []string{paramAccount, paramRows},
+	intro: "Runs of juno import, newest first. To undo one, give that command its id.",
+	empty: "No file was imported.",
+	statement: func(f filter) string {
+		var c conditions
+		c.within("account", f[paramAccount])
+		return "SELECT * FROM imports" + c.where() + "\nORDER BY log_index DESC"
+	},
+	shown: "log_index, substr(committed_at, 1, 10) AS date, id AS import_id, file_name, " +
+		"account, added, matched, known, nullif(recategorized, 0) AS recategorized, signer, " +
+		"undone_by",
+}
+
+var priceRegister = register{
+	name: "prices", params: []string{paramFrom, paramTo, paramCurrency, paramRows},
+	intro: "A price applies from its date until the next price of the same currencies.",
+	empty: "There is no price. An operator sets one with Price 2026-01-31 USD 0.92 EUR.",
+	statement: func(f filter) string {
+		var c conditions
+		c.compare("date >=", f[paramFrom])
+		c.compare("date <=", f[paramTo])
+		if code := f[paramCurrency]; code != "" {
+			c = append(c, quoted(code)+" IN (base, quote)")
+		}
+		return "SELECT * FROM prices" + c.where() + "\nORDER BY date DESC, base, quote"
+	},
+	shown: "date, '1 ' || base || ' = ' || rate || ' ' || quote AS price, actor AS signer, " +
+		"log_index",
+}
+
+var restatementRegister = register{
+	name: "restatements", params: []string{paramFrom, paramTo, paramRows},
+	intro: "Changes of a price, of an account's kind or of the tag closing that alter the " +
+		"reports of days that were already closed.",
+	empty: "No closed period was restated.",
+	statement: func(f filter) string {
+		var c conditions
+		c.compare("last_day >=", f[paramFrom])
+		c.compare("coalesce(first_day, "+quoted(firstDate)+") <=", f[paramTo])
+		return "SELECT * FROM restatements" + c.where() + "\nORDER BY log_index DESC, step"
+	},
+	shown: "log_index, substr(committed_at, 1, 10) AS date, actor AS signer, " +
+		"CASE change WHEN 'price' THEN 'Price ' WHEN 'kind' THEN 'Kind of ' ELSE 'Entry ' END || " +
+		"subject || ': ' || coalesce(old_value, 'none') || ' → ' || new_value AS restated, " +
+		"iif(first_day = last_day, '', coalesce(first_day || ' to ', 'up to ')) || last_day " +
+		"AS closed_days, closed_through || ' ' || closed_index AS as_closed",
+}
+
+var openItemRegister = register{
+	name: "open-items", params: []string{paramAccount, paramTo, paramRows},
+	intro: "Entries of a bank account that no imported statement has cleared. The cleared " +
+		"balance should equal the bank's. Amounts are debits less credits.",
+	empty: "No item is open.",
+	statement: func(f filter) string {
+		return "SELECT date, log_index, reference, memo, fixed(amount, currency) AS amount, " +
+			"currency, cleared_on\nFROM " + f.openItems()
+	},
+	shown: "*",
+}
+
+func (f filter) openItems() string {
+	return "open_items(" + quoted(f[paramAccount]) + ", " + quoted(cmp.Or(f[paramTo], lastDate)) +
+		")"
+}
+
+func (r *register) build(v *visit) (any, error) {
+	p := &registerPage{Intro: r.intro}
+	return p, p.run(v, r.params, func() error { return r.fill(v, p) })
+}
+
+func (r *register) fill(v *visit, p *registerPage) (err error) {
+	f, text := p.filter, r.statement(p.filter)
+	if f[paramFrom] != "" || f[paramTo] != "" {
+		p.Subtitle = f.period()
+	}
+	p.Rows = Table{Caption: capital(r.name), Empty: r.empty, Stack: true}
+	if p.Filtered && p.Summary == nil {
+		p.Rows.Empty = "Nothing matches the filters."
+	}
+	if err := v.paged(&p.Rows, f, "SELECT "+r.shown+" FROM ("+text+") r"); err != nil {
+		return err
+	}
+	p.Export, err = v.export(r.name, juno.Query{Text: text})
+	return err
+}
+
+const (
+	bankAccountsSQL = "SELECT DISTINCT account FROM imports WHERE account IS NOT NULL " +
+		"AND undone_by IS NULL ORDER BY account LIMIT ?"
+	// clearedSQL takes the function of the open items.
+	clearedSQL = "SELECT currency, fixed(sum(book) - sum(item), currency) AS cleared_balance, " +
+		"fixed(sum(item), currency) AS open_items, fixed(sum(book), currency) AS book_balance " +
+		"FROM (SELECT currency, net_debit AS book, 0 AS item FROM balances(?) WHERE account = ? " +
+		"UNION ALL SELECT currency, 0, amount FROM %s) b GROUP BY currency ORDER BY currency"
+)
+
+// buildOpenItems shows the chosen account, or else the first for which a statement was imported.
+func buildOpenItems(v *visit) (any, error) {
+	r := &openItemRegister
+	p := &registerPage{Intro: r.intro}
+	return p, p.run(v, r.params, func() error {
+		f := p.filter
+		err := v.each(bankAccountsSQL, func(row []juno.Value) {
+			name := row[0].Text
+			f[paramAccount] = cmp.Or(f[paramAccount], name)
+			p.Tabs = append(p.Tabs, NavLink{
+				juno.Clean(name), v.dated(v.path, paramAccount, name), name == f[paramAccount],
+			})
+		}, juno.IntegerValue(overviewRows))
+		if err != nil || f[paramAccount] == "" {
+			p.Rows.Empty = "No bank statement was imported."
+			return err
+		}
+		p.Fields[0].Value, p.Fields[0].Placeholder = f[paramAccount], ""
+		p.Summary = &Table{Caption: "Balances", Empty: "The balance is zero.", Stack: true}
+		_, err = v.table(p.Summary, partsMax, fmt.Sprintf(clearedSQL, f.openItems()),
+			juno.TextValue(cmp.Or(f[paramTo], lastDate)), juno.TextValue(f[paramAccount]))
+		if err != nil {
+			return err
+		}
+		return r.fill(v, p)
+	})
+}
+
+// paged shows the page of a statement's rows that the address asks for.
+func (v *visit) paged(t *Table, f filter, text string) error {
+	rows, skip := uint64(statementRows), uint64(0)
+	if n, err := strconv.ParseUint(f[paramRows], 10, 31); err == nil {
+		rows = n
+	}
+	if after := v.values.Get(paramAfter); after != "" {
+		var err error
+		if skip, err = strconv.ParseUint(after, 10, 31); err != nil {
+			return wrong("%s is not the number of a line", juno.Clean(after))
+		}
+		t.Newer = v.here()
+		if skip > rows {
+			t.Newer = v.here(paramAfter, fmt.Sprint(skip-rows))
+		}
+	}
+	more, err := v.table(t, int(rows), text+" LIMIT ? OFFSET ?", juno.IntegerValue(int64(rows+1)),
+		juno.IntegerValue(int64(skip)))
+	if more {
+		t.Older = v.here(paramAfter, fmt.Sprint(skip+rows))
+	}
+	return err
+}

@@ -1,0 +1,87 @@
+package explorer
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+)
+
+// Income and expenses begin each year at zero, although Juno needs no closing entry. So the trial
+// balance moves the balances that these accounts had before its year into one row.
+
+const (
+	// retainedName stands for an account in that row of the downloads.
+	retainedName = "'(retained earnings)'"
+	// carriedSQL takes the last day of the previous year.
+	carriedSQL = "(WITH earlier AS (SELECT account, currency, net_debit FROM balances(%s)\n" +
+		"    WHERE kind IN ('income', 'expense')),\n" +
+		"  carried AS (SELECT account, currency, -net_debit AS amount FROM earlier\n" +
+		"    UNION ALL SELECT " + retainedName + ", currency, net_debit FROM earlier)\n"
+	// carriedBalancesSQL and carriedTurnoversSQL also take the function of the report.
+	carriedBalancesSQL = carriedSQL + "  SELECT account, currency, sum(net_debit) AS net_debit\n" +
+		"  FROM (SELECT account, currency, net_debit FROM %s\n" +
+		"    UNION ALL SELECT * FROM carried) b\n" +
+		"  GROUP BY account, currency HAVING sum(b.net_debit) <> 0) t"
+	carriedTurnoversSQL = carriedSQL + "  SELECT account, currency, sum(opening) AS opening,\n" +
+		"    sum(debits) AS debits, sum(credits) AS credits, sum(closing) AS closing\n" +
+		"  FROM (SELECT account, currency, opening, debits, credits, closing FROM %s\n" +
+		"    UNION ALL SELECT account, currency, amount, 0, 0, amount FROM carried) b\n" +
+		"  GROUP BY account, currency\n" +
+		"  HAVING sum(b.opening) <> 0 OR sum(b.debits) <> 0 OR sum(b.credits) <> 0) t"
+
+	trialRead = "SELECT '' AS section, nullif(account, " + retainedName + ") AS name, currency, "
+)
+
+var trialBalance = treeReport{
+	name:    "trial-balance",
+	params:  []string{paramAccount, paramFrom, paramTo, paramYear, paramCurrency},
+	columns: []string{"Debit", "Credit"},
+	statement: func(f filter) string {
+		function := "balances(" + quoted(cmp.Or(f[paramTo], lastDate)) + ")"
+		return "SELECT account, currency,\n" +
+			"  iif(net_debit > 0, fixed(net_debit, currency), NULL) AS debit,\n" +
+			"  iif(net_debit < 0, fixed(-net_debit, currency), NULL) AS credit\n" +
+			"FROM " + f.carried(carriedBalancesSQL, function) +
+			f.ofTree("account", "''") + "\nORDER BY account, currency"
+	},
+	read: trialRead + "debit, credit",
+	turnover: &treeReport{
+		name: "trial-balance", columns: []string{"Opening", "Debits", "Credits", "Closing"},
+		statement: func(f filter) string {
+			function := "trial_balance_for(" + quoted(f[paramFrom]) + ", " +
+				quoted(cmp.Or(f[paramTo], lastDate)) + ")"
+			return "SELECT account, currency, fixed(opening, currency) AS opening,\n" +
+				"  fixed(debits, currency) AS debits, fixed(credits, currency) AS credits,\n" +
+				"  fixed(closing, currency) AS closing\nFROM " +
+				f.carried(carriedTurnoversSQL, function) +
+				f.ofTree("account", "''") + "\nORDER BY account, currency"
+		},
+		read: trialRead + "opening, debits, credits, closing",
+	},
+}
+
+// carried returns the source of a trial balance's rows.
+func (f filter) carried(format, function string) string {
+	if f[paramYear] <= firstDate {
+		return function
+	}
+	return fmt.Sprintf(format, quoted(addDate(f[paramYear], 0, -1)), function)
+}
+
+// chooseTrialYear gives a filter without a year the latest one that follows a closed calendar year.
+func (f filter) chooseTrialYear(closedThrough string) error {
+	day := cmp.Or(f[paramFrom], f[paramTo], lastDate)
+	if f[paramYear] > day {
+		return wrong("The year of %s cannot begin on %s", day, f[paramYear])
+	}
+	if f[paramYear] == "" && closedThrough != "" {
+		f[paramYear] = yearStart(min(day, addDate(closedThrough, 0, 1)))
+	}
+	return nil
+}
+
+// addDate adds years and days to a valid date.
+func addDate(date string, years, days int) string {
+	t, _ := time.Parse(time.DateOnly, date)
+	return t.AddDate(years, 0, days).Format(time.DateOnly)
+}
