@@ -85,21 +85,24 @@ func (f *File) columnNamed(name string) int {
 	return slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
 }
 
-// isOtherHeader reports the header of a section. Above the table, where summaries stand, it has
-// only names of the table's columns.
+// isOtherHeader reports the header of a section, which shares names with that of the table. Above
+// the table it must also name a description, as a summary of debits and credits does not.
 func (f *File) isOtherHeader(r *row) bool {
-	if len(r.cells) < 3 || !isUnitsRow(r) || f.options.positional() {
+	const namesMin = 3
+	if len(r.cells) < namesMin || !isUnitsRow(r) || f.options.positional() {
 		return false
 	}
-	money, unknown := false, false
+	shared, money, described := 0, false, false
 	for _, name := range r.cells {
-		at := f.columnNamed(name)
-		money, unknown = money || slices.Contains(f.money, at), unknown || at < 0 || name == ""
+		if at := f.columnNamed(name); at >= 0 && name != "" {
+			shared, money = shared+1, money || slices.Contains(f.money, at)
+			described = described || f.columns[at].role >= rolePayee
+		}
 	}
-	described := slices.ContainsFunc(r.cells, func(name string) bool {
-		return f.nameColumn(name).role >= rolePayee
-	})
-	return money && !unknown && described || r.index >= f.first && f.headerScore(r.cells) > 0
+	if r.index < f.first {
+		return shared >= namesMin && money && described
+	}
+	return shared >= namesMin && money || f.headerScore(r.cells) > 0
 }
 
 // sectionOf places the columns of a header by their names, or else by their roles. Others become
