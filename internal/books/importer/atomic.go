@@ -125,8 +125,8 @@ func (p *Plan) Written(r Result) string {
 		return "nothing was written"
 	default:
 		stopped += fmt.Sprintf(" and %d new accounts and currencies", r.Created)
-		if line := p.lineOfMissing(done); line > 0 {
-			stopped += fmt.Sprintf(", before the entry of line %d", line)
+		if line := p.lineOfMissing(done); line != "" {
+			stopped += fmt.Sprintf(", before the entry of line %s", line)
 		}
 	}
 	return stopped + "; the same command adds the rest"

@@ -205,7 +205,7 @@ func (c *checker) compare(g *register) (text string, differs bool) {
 	switch twice := c.firstDoubled(g); {
 	case twice != nil && difference.Sign() != 0:
 		since, apart = max(since, twice.entries[0].Day), ""
-		cause = fmt.Sprintf("line %d may be booked twice, also as %s", c.lineOf(twice.rows[0].cell),
+		cause = fmt.Sprintf("line %s may be booked twice, also as %s", c.lineOf(twice.rows[0].cell),
 			twice.entries[0].name())
 	case g.excess.Sign() != 0:
 		difference = g.excess

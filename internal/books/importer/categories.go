@@ -24,7 +24,7 @@ func (c *checker) countCategory(e *bookfile.Entry) {
 	}
 	c.categories.rows[e.Category]++
 	if e.InsideWord != "" && c.categories.inside[e.Category] == "" {
-		c.categories.inside[e.Category] = fmt.Sprintf("line %d matches only inside the word %q",
+		c.categories.inside[e.Category] = fmt.Sprintf("line %s matches only inside the word %q",
 			c.lineOf(e.DateCell), e.InsideWord)
 	}
 }

@@ -103,7 +103,7 @@ func (c *checker) withdrawEvidence(rows []decided) error {
 		first := decisions[e.rows[i].n]
 		e.rows = slices.DeleteFunc(e.rows, isDecided)
 		if len(e.rows) > 0 && len(e.entries) > 0 {
-			return c.options.Decisions.errorf(first, "the row and line %d of the statement are "+
+			return c.options.Decisions.errorf(first, "the row and line %s of the statement are "+
 				"parts of one sum: decide both", c.lineOf(e.rows[0].cell))
 		}
 	}

@@ -57,7 +57,7 @@ func (c *checker) refuseDoubts() error {
 	if e.reason.certainty == likely {
 		flags = "--match all links all such rows, and --match none posts them"
 	}
-	return fmt.Errorf("line %d may be %s%s: %s; %s", c.lineOf(e.rows[0].cell), e.claim(), more,
+	return fmt.Errorf("line %s may be %s%s: %s; %s", c.lineOf(e.rows[0].cell), e.claim(), more,
 		planRemedy, flags)
 }
 
@@ -95,7 +95,7 @@ func (c *checker) noteVerdicts() {
 
 func (c *checker) noteDoubts(doubts []*evidence) {
 	for _, e := range doubts[:min(len(doubts), doubtsMax)] {
-		c.Notes = append(c.Notes, fmt.Sprintf("line %d is posted, and may be %s",
+		c.Notes = append(c.Notes, fmt.Sprintf("line %s is posted, and may be %s",
 			c.lineOf(e.rows[0].cell), e.claim()))
 	}
 	if more := len(doubts) - doubtsMax; more > 0 {

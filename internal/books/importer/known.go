@@ -425,7 +425,7 @@ func (c *checker) noteTally(t tally, what, advice string) {
 	if t.count == 0 {
 		return
 	}
-	note := fmt.Sprintf("line %d %s", c.lineOf(t.first), what)
+	note := fmt.Sprintf("line %s %s", c.lineOf(t.first), what)
 	if t.count > 1 {
 		note += fmt.Sprintf("; so are %d later ones", t.count-1)
 	}

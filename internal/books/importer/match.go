@@ -31,6 +31,9 @@ type line struct {
 	batchSize int
 	batchID   string
 	parts     []*line
+	// statement is nil for a table, and valueDate is 0 unless it differs from date.
+	statement *bookfile.BankStatement
+	valueDate journal.Date
 	pairing
 }
 
@@ -162,6 +165,7 @@ func (c *checker) newLine(e *bookfile.Entry, n int) *line {
 		rowAt: rowAt{n, e.DateCell}, date: journal.Date(e.Date), amount: e.Postings[0].Amount,
 		words: wordsOf(e.Description()), check: checkNumber(strings.Clone(e.Code())),
 	}
+	l.statement, l.valueDate = e.Statement, journal.Date(e.ValueDate())
 	l.text, l.ordinal = shortHash(l.words), ordinalOf(l.date)
 	if e.Memo != e.Description() || e.Code() != "" {
 		l.words = wordsOf(e.Memo + " " + e.Code())

@@ -57,7 +57,7 @@ func WritePlan(
 		}
 		amount, _, _ := strings.Cut(bookfile.Money(p.Amount, p.Currency), " ")
 		return out.Write([]string{
-			strconv.Itoa(c.lineOf(e.DateCell)), e.Date.String(), amount, p.Currency,
+			c.lineOf(e.DateCell), e.Date.String(), amount, p.Currency,
 			escaper.Text(e.Memo), string(found.planned()), labels(found.entries), found.reason.name,
 			describeCandidates(candidates, p.Currency), c.rowKey(e, n) + "-" + c.stateKeys[n],
 		})

@@ -72,8 +72,8 @@ func Reconcile(
 
 // onlyAtBank returns the rows that the books lack on the last day of the file, and the lines of the
 // rows that may be booked twice.
-func (c *checker) onlyAtBank() (map[*register][]OpenItem, map[usedAt]int, error) {
-	rows, lines := map[*register][]OpenItem{}, map[usedAt]int{}
+func (c *checker) onlyAtBank() (map[*register][]OpenItem, map[usedAt]string, error) {
+	rows, lines := map[*register][]OpenItem{}, map[usedAt]string{}
 	return rows, lines, c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
 		if c.doubledAt[c.entryOf[n]] != nil {
 			lines[c.entryOf[n]] = c.lineOf(e.DateCell)
@@ -82,7 +82,7 @@ func (c *checker) onlyAtBank() (map[*register][]OpenItem, map[usedAt]int, error)
 			return nil
 		}
 		row := OpenItem{
-			Name: fmt.Sprint("line ", c.lineOf(e.DateCell)), Date: journal.Date(e.Date),
+			Name: "line " + c.lineOf(e.DateCell), Date: journal.Date(e.Date),
 			Amount: e.Postings[0].Amount, Memo: strings.Clone(e.Memo),
 		}
 		if found := c.evidenceOf[n]; found != nil && found.isDoubt() {
@@ -98,7 +98,7 @@ func (it *item) listed(remark string) OpenItem {
 }
 
 func (c *checker) reconciliation(
-	g *register, rows []OpenItem, lines map[usedAt]int,
+	g *register, rows []OpenItem, lines map[usedAt]string,
 ) Reconciliation {
 	r := Reconciliation{
 		Account: g.account, Currency: g.currency, From: g.from, To: g.through, OnlyAtBank: rows,
@@ -136,15 +136,15 @@ func (c *checker) reconciliation(
 }
 
 // twinsIn says of each open item of a register which posted row may repeat it.
-func (c *checker) twinsIn(g *register, lines map[usedAt]int) map[imports.Place]string {
+func (c *checker) twinsIn(g *register, lines map[usedAt]string) map[imports.Place]string {
 	twins := map[imports.Place]string{}
 	for at, other := range c.findDoubledTransfers(g) {
 		twins[at] = fmt.Sprintf("booked twice if it is %s of %s", other.name(), other.Date)
 	}
 	for _, d := range c.doubled {
 		name := fmt.Sprintf("%s of %s", d.posted[0].name(), d.posted[0].Day)
-		if line := lines[d.posted[0].claimKey()]; line > 0 {
-			name = fmt.Sprint("line ", line)
+		if line := lines[d.posted[0].claimKey()]; line != "" {
+			name = "line " + line
 		}
 		if len(d.posted) > 1 {
 			name += fmt.Sprintf(" and %d more", len(d.posted)-1)

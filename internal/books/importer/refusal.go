@@ -84,8 +84,8 @@ func (p *Plan) cellOf(n int, pick func(*bookfile.Entry) bookfile.Cell) (bookfile
 	return cell, err
 }
 
-// lineOfMissing returns the line of the missing entry that follows so many others; 0 for none.
-func (p *Plan) lineOfMissing(after int) int {
+// lineOfMissing returns the line of the missing entry that follows so many others, or "".
+func (p *Plan) lineOfMissing(after int) string {
 	for n, known := range p.known {
 		if known {
 			continue
@@ -99,13 +99,14 @@ func (p *Plan) lineOfMissing(after int) int {
 		}
 		break
 	}
-	return 0
+	return ""
 }
 
-// lineOf returns the line of a cell; 0 if the file cannot be read.
-func (p *Plan) lineOf(cell bookfile.Cell) int {
+// lineOf returns the line of a cell, such as "7", or "7 of may.csv" among several files. It is
+// empty if the file cannot be read.
+func (p *Plan) lineOf(cell bookfile.Cell) string {
 	if fault, ok := errors.AsType[*bookfile.Error](p.file.Errorf(cell, "")); ok {
-		return fault.Line
+		return fault.LineInFile()
 	}
-	return 0
+	return ""
 }

@@ -72,6 +72,9 @@ func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidenc
 	if err := s.pairEqual(parts); err != nil {
 		return nil, err
 	}
+	if err := s.pairValueDates(s.free()); err != nil {
+		return nil, err
+	}
 	s.pairLate(slices.DeleteFunc(s.free(), func(l *line) bool { return l.total != nil }))
 	s.pairLate(slices.DeleteFunc(s.free(), func(l *line) bool { return l.total == nil }))
 	s.pairSums()
@@ -204,6 +207,8 @@ func (s *search) collect() (all []*evidence) {
 
 func (s *search) reasonOf(l *line) *reason {
 	switch it := l.item; {
+	case s.isReported(l):
+		return byReport
 	case l.reason == byReference && s.balance == nil && distance(l, it) > s.days:
 		return byDistantReference
 	case l.reason != nil && l.reason != lateAmount:

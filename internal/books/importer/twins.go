@@ -34,10 +34,16 @@ func (c *checker) checkTwin(r *row) error {
 				c.twins = append(c.twins, rowAt{r.n, r.DateCell})
 				return nil
 			default:
-				return c.file.Errorf(r.ReferenceCell, "%s entry %d of the ledger (%s) is equal to "+
-					"this row, and has an id that the file lacks: if the bank changes its ids, "+
+				fault := c.file.Errorf(r.ReferenceCell, "%s entry %d of the ledger (%s) is equal "+
+					"to this row, and has an id that the file lacks: if the bank changes its ids, "+
 					"give --columns id=-, or else %s", juno.CodeReference, twin.index,
 					twin.reference, together)
+				if r.Statement == nil || !r.Statement.Interim && r.Statement.Opening == nil {
+					return fault
+				}
+				// Matching may find that one of the two is from an interim report.
+				c.clashes = append(c.clashes, clash{r.n, fault})
+				return nil
 			}
 		}
 	}

@@ -112,6 +112,7 @@ var (
 	byText      = &reason{certain, "same amount and text", ""}
 	byBalances  = &reason{certain, "confirmed by the balances", ""}
 	byOverlap   = &reason{certain, "same days in another format", ""}
+	byReport    = &reason{certain, "interim report and statement", ""}
 	byTransfer  = &reason{certain, "transfer", ""}
 
 	byDistantReference = &reason{

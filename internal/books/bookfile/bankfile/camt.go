@@ -156,7 +156,7 @@ func (c *camtReader) readEntry(e, parent *element) (err error) {
 		return fault(e.line, "<BookgDt> is %.40q: want a date such as 2026-03-14", written)
 	}
 	if !strings.HasPrefix(value, r.Date) {
-		r.tag(valueDateTag, value[:min(len(value), len(time.DateOnly))])
+		r.tag(ValueDateTag, value[:min(len(value), len(time.DateOnly))])
 	}
 	for _, row := range c.rowsOf(e, r) {
 		if err := c.add(c.statement, row); err != nil {

@@ -234,7 +234,8 @@ func (f *File) begin(line int) (*statement, error) {
 	return s, f.count(line)
 }
 
-const valueDateTag = "value-date"
+// ValueDateTag names the tag of a value date that is not the date of its row.
+const ValueDateTag = "value-date"
 
 func (r *Row) tag(name, value string) {
 	if value != "" {

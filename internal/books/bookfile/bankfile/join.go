@@ -73,7 +73,7 @@ func (c *coverage) add(s *statement) {
 	for _, r := range s.rows {
 		c.firstRow = min(c.firstRow, r.Date)
 		for _, tag := range r.Tags {
-			if tag[0] == valueDateTag {
+			if tag[0] == ValueDateTag {
 				c.valued[[2]string{tag[1], r.Amount.String()}]++
 			}
 		}

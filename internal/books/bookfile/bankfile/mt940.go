@@ -181,7 +181,7 @@ func (m *mt940Reader) readLine(f field) error {
 		return fault(f.line, ":61: begins with %q: there is no such day", parts[1]+parts[2])
 	}
 	if value, ok := day(swiftDate, parts[1]); ok && value != r.Date {
-		r.tag(valueDateTag, value)
+		r.tag(ValueDateTag, value)
 	}
 	own, banks, _ := strings.Cut(parts[6]+parts[7], "//")
 	// The bank's reference has 16 characters, and many banks begin again each day.

@@ -1,0 +1,101 @@
+package importer
+
+import (
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// A statement lists every payment of the notifications and interim reports of its days, often with
+// other texts and ids. Between the two, an equal day and amount are therefore one payment.
+
+// isCounterpart reports whether a line is from a statement and an item from a report of the same
+// bank account, or the reverse. Of a bank's own formats, only reports lack balances.
+func (s *search) isCounterpart(l *line, it *item) bool {
+	if l.statement == nil || !it.stated() || s.c.file.BankAccount == "" {
+		return false
+	}
+	isReport := l.statement.Interim && l.statement.Closing == nil
+	if !isReport && (l.statement.Interim || l.statement.Opening == nil) {
+		return false
+	}
+	// An entry counts as a statement's once any statement has it, and else as a report's.
+	runs := []*run{s.c.books.runAt(it.Index, it.actor)}
+	for _, link := range it.Links {
+		isLinker := func(r *run) bool { return r.index == link.By }
+		if at := slices.IndexFunc(s.c.books.runs, isLinker); at >= 0 {
+			runs = append(runs, s.c.books.runs[at])
+		}
+	}
+	inStatement, inReport := false, false
+	for _, r := range runs {
+		for i := 0; r != nil && i < len(r.statements); i++ {
+			if b := &r.statements[i]; b.Account == s.account && b.BankAccount != "" &&
+				sameBankAccount(b.BankAccount, s.c.file.BankAccount) {
+				inStatement, inReport = inStatement || b.HasBalance, inReport || !b.HasBalance
+			}
+		}
+	}
+	if isReport {
+		return inStatement
+	}
+	return inReport && !inStatement
+}
+
+// pairValueDates pairs the rows of a report that has only value dates with their counterparts.
+func (s *search) pairValueDates(lines []*line) (err error) {
+	// A report that tells value dates from booking days needs no such search.
+	lines = slices.DeleteFunc(lines, func(l *line) bool {
+		return l.statement == nil || l.statement.Interim == (l.valueDate != 0)
+	})
+	buckets := s.buckets(lines)
+	var valued map[usedAt]journal.Date
+	if len(buckets) > 0 && s.c.lastStatement().Interim {
+		valued, err = s.loadValueDates()
+	}
+	for _, b := range buckets {
+		byDay, byValueDate := queues[journal.Date]{}, queues[journal.Date]{}
+		for _, it := range b.items {
+			if day := valued[it.claimKey()]; it.stated() {
+				byDay[it.Day] = append(byDay[it.Day], it)
+				byValueDate[day] = append(byValueDate[day], it)
+			}
+		}
+		for _, l := range b.lines {
+			q, day := byDay, l.valueDate
+			if l.statement.Interim {
+				q, day = byValueDate, l.date
+			}
+			it := q.take(day, l.ordinal-s.days, l.ordinal+s.days)
+			if it != nil && !l.isTaken() && s.isCounterpart(l, it) {
+				l.prove(it, byReport)
+			}
+		}
+	}
+	return err
+}
+
+// loadValueDates returns those of the entries near the file.
+func (s *search) loadValueDates() (map[usedAt]journal.Date, error) {
+	first, err := s.c.books.firstHeld()
+	if err != nil {
+		return nil, err
+	}
+	all := map[usedAt]journal.Date{}
+	query := fmt.Sprintf(`SELECT log_index, reference, tags->>'$."value-date"' FROM journal `+
+		"WHERE date BETWEEN ? AND ? AND log_index >= %d", first)
+	return all, s.c.books.each(query, func(row []juno.Value) error {
+		if day := dateOf(row[2]); day != 0 {
+			all[usedAt{row[0].Integer, row[1].Text}] = day
+		}
+		return nil
+	}, addDays(s.first, -s.days).String(), addDays(s.last, s.days).String())
+}
+
+// isReported reports whether a line and its partners of the same day are counterparts.
+func (s *search) isReported(l *line) bool {
+	other := func(it *item) bool { return it.Day != l.date || !s.isCounterpart(l, it) }
+	return l.reason != scatteredSum && !other(l.item) && !slices.ContainsFunc(l.items, other)
+}
