@@ -162,6 +162,12 @@ func namesBookedBalance(cells []string) bool {
 // balanceOfRow reads the amount, the currency and the date of a row that states a balance.
 func (f *File) balanceOfRow(r *row) (StatedBalance, bool) {
 	stated := f.statedBalance(r)
+	// Rows with whole amounts do not show the decimal mark that the balance has.
+	for i := len(r.cells) - 1; i >= 0 && !stated.present; i-- {
+		if !isWrittenDate(r.cells[i]) {
+			stated = f.ignoredAmount(r, i)
+		}
+	}
 	b := StatedBalance{Line: r.line, Amount: stated.Amount, Currency: strings.Clone(stated.unit)}
 	if o := &f.options; f.owed || o.positiveBalance == balanceOwed ||
 		o.positiveBalance == "" && o.negate && f.isDebtAccount() && b.Amount.Sign() > 0 {

@@ -19,6 +19,7 @@ func TestLoneBalances(t *testing.T) {
 		{table + "Kontostand;30.1.2026;4.088,00;EUR\n", "", "5000 20260130 derived"},
 		{table + "Endsaldo;31.1.2026;4.088,00\n", "", "5000 20260131 derived"},
 		{"Aktueller Kontostand;4.088,00\n" + table, "", "5000 0 derived late"},
+		{"Saldo;4.088,50\n" + strings.ReplaceAll(table, ",00", ""), "", "5000.5 0 derived late"},
 		{"Available balance;9.088,00\n" + table, "", ""},
 		{"Kontostand;4.088,00 USD\n" + table, "", ""},
 		{table, "balance 4100; on 2026-01-20", "5000 20260120 derived"},
