@@ -119,9 +119,13 @@ func (c *checker) indexDays(from, to bookfile.Date, first int64) error {
 		text uint64
 	}
 	var all []described
-	query := fmt.Sprintf("SELECT log_index, reference, date, memo, tags->>'%s' FROM journal "+
+	idColumn := "''" // reading tags is slow, and only a derived reference needs its id from them
+	if c.books.derived {
+		idColumn = "tags->>'" + bookfile.IDTag + "'"
+	}
+	query := fmt.Sprintf("SELECT log_index, reference, date, memo, %s FROM journal "+
 		"WHERE date BETWEEN ? AND ? AND log_index >= %d AND reference IS NOT NULL "+
-		"AND reverses IS NULL", bookfile.IDTag, first)
+		"AND reverses IS NULL", idColumn, first)
 	err := c.books.each(query, func(row []juno.Value) error {
 		at, memo, id := usedAt{row[0].Integer, row[1].Text}, row[3].Text, row[4].Text
 		if id == "" && bookfile.IsDerived(at.reference) || c.isClaimed(at) {

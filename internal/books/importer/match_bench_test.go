@@ -1,10 +1,14 @@
+//go:build unix
+
 package importer
 
 import (
 	"flag"
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 )
@@ -12,7 +16,7 @@ import (
 var matchRows = flag.Int("rows", 100_000, "rows of BenchmarkMatching, against ten postings each")
 
 // BenchmarkMatching imports a statement into books that have all its rows, and four earlier years.
-// That should take at most twice as long as a plain import of the rows, which goes to another
+// That should take at most twice the CPU time of a plain import of the rows, which goes to another
 // account of the same books. An import into empty books, which looks nothing up, is measured too.
 // Half the size shows how they grow.
 func BenchmarkMatching(b *testing.B) {
@@ -60,11 +64,12 @@ func fiveYears(rows int) (statement string, entries []string) {
 }
 
 func timeImport(b *bench, text, options string, matched int) time.Duration {
-	start := time.Now()
+	runtime.GC() // of what the preparation has left
+	start := processTime(b.t)
 	file, o := b.read(text, options)
 	defer file.Close()
 	plan, err := Check(b.t.Context(), signed{b, "bank"}, file, "bank", o, nil)
-	checked := time.Since(start)
+	checked := processTime(b.t) - start
 	if err == nil {
 		_, err = plan.Apply(b.t.Context(), nil)
 	}
@@ -74,6 +79,14 @@ func timeImport(b *bench, text, options string, matched int) time.Duration {
 	if plan.Matched != matched {
 		b.t.Errorf("%d rows are matched, want %d: %v", plan.Matched, matched, plan.Balances)
 	}
-	b.t.Logf("%d matched: checked in %v of %v", matched, checked, time.Since(start))
-	return time.Since(start)
+	b.t.Logf("%d matched: checked in %v of %v", matched, checked, processTime(b.t)-start)
+	return processTime(b.t) - start
+}
+
+func processTime(t testing.TB) time.Duration {
+	var usage syscall.Rusage
+	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
+		t.Fatal(err)
+	}
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
