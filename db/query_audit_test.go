@@ -342,6 +342,8 @@ func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
 		{"SELECT op FROM postings WHERE reference BETWEEN 'exp-0001' AND 'exp-00011'", true},
 		{"SELECT op FROM postings WHERE account GLOB 'assets:receivable:c000011*'", true},
 		{"SELECT memo FROM journal WHERE reference > 'inv' ORDER BY reference LIMIT 20", true},
+		{"SELECT reference FROM postings WHERE (reference, op) > ('5', 0) ORDER BY 1 " +
+			"LIMIT 9", true},
 		{"SELECT * FROM account_changes WHERE account = 'expenses:e07'", true},
 		{"SELECT date FROM journal WHERE memo REGEXP '(?i)travel 1' OR tags LIKE '%p2%'", false},
 		{"SELECT reference FROM journal WHERE reversed_by IS NOT NULL", false},

@@ -33,6 +33,7 @@ func TestLookupsByAccountEqualScans(t *testing.T) {
 		mustApply(t, l, entries...)
 		for _, pattern := range []string{
 			"SELECT * FROM pending_entries %s WHERE source = %s AND state = 'pending'",
+			"SELECT * FROM pending_changes %s WHERE account = %s",
 			"SELECT * FROM pending_postings %s WHERE account = %s AND reference > 'h2'",
 			"SELECT * FROM account_changes %s WHERE account = %s ORDER BY 6 DESC, step, field",
 		} {
@@ -88,5 +89,17 @@ func TestFirstPageByReferenceWarnsOfSerialNumbers(t *testing.T) {
 	got, _ := outcome(t.Context(), e.fast, juno.Query{Text: text})
 	if err := e.check(t.Context(), t, text, ""); err != nil || strings.Contains(got, "[]") {
 		t.Errorf("%s, %v", got, err)
+	}
+}
+
+func TestAJoinedReportIsNotComputedForEachRow(t *testing.T) {
+	_, e, log := countedLedger(t, auditBooks(0, 300))
+	const report = "trial_balance_for('2021-01-01', '2022-12-31')"
+	once := entriesRead(t, e, &log.readLog, "SELECT * FROM "+report, true)
+	for _, join := range []string{"INNER", "LEFT", "FULL"} {
+		text := fmt.Sprintf("SELECT * FROM %s a %s JOIN %[1]s b USING (account)", report, join)
+		if n := entriesRead(t, e, &log.readLog, text, true); n > 6*once {
+			t.Errorf("%s reads %d entries, and one report %d", text, n, once)
+		}
 	}
 }

@@ -59,6 +59,10 @@ var readerQueries = []string{
 	"SELECT * FROM trial_balance_for('2021-06-01', '2099-12-31')",
 	"SELECT * FROM income_statement_by('quarter', '2021-02-15', '2026-12-31')",
 	"SELECT * FROM balances('2022-06-01')",
+	"SELECT * FROM trial_balance_for('2021-01-01', '2021-06-30') a " +
+		"FULL JOIN trial_balance_for('2022-01-01', '2099-06-30') b USING (account, currency)",
+	"SELECT a.name, b.* FROM accounts a RIGHT JOIN balances('2022-06-01') b " +
+		"ON b.account = a.name AND b.currency = a.currency AND a.balance > 0",
 	"SELECT * FROM balances('2022-06-01') WHERE account LIKE 'assets:bank%'",
 	"SELECT reference, actor, entry FROM journal WHERE reference >= 'o' ORDER BY 1 LIMIT 4",
 	"SELECT op FROM postings ORDER BY reference NULLS LAST, side LIMIT 3 OFFSET 500",

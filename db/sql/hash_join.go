@@ -42,7 +42,7 @@ func isHashable(table string) bool {
 }
 
 func (t *boundTable) canHash(plan *scanPlan) bool {
-	return (isHashable(t.name) || t.anyKey) && len(plan.conditions) <= 64 &&
+	return (isHashable(t.name) || t.computed) && len(plan.conditions) <= 64 &&
 		len(t.columns) < 64 && slices.ContainsFunc(plan.conditions, condition.isKey)
 }
 
@@ -58,7 +58,7 @@ func (p *planner) considerKey(tls *libc.TLS, words uintptr, i int) {
 		lite.Xsqlite3_vtab_in(tls, words, int32(i), -1) != 0 {
 		return
 	}
-	joins := (p.bound.anyKey || p.keys>>c.FiColumn&1 != 0) && constantOf(tls, words, i) == 0
+	joins := (p.bound.computed || p.keys>>c.FiColumn&1 != 0) && constantOf(tls, words, i) == 0
 	if !joins && column.push == pushNone {
 		return
 	}
@@ -219,6 +219,10 @@ func (cur *cursor) prepareTable(r *run, plan *scanPlan, args *arguments) error {
 		}
 		p.noWindows = p.table == nil
 		return r.tick()
+	}
+	if cur.table.computed {
+		cur.closeReader() // whose memory the hash table may need
+		cur.plan, p.spent = nil, never/2
 	}
 	// Scans that may yet earn a window need not pay for all.
 	if p.spent < p.due || p.table != nil && p.table.has(s) ||

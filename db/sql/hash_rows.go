@@ -26,9 +26,13 @@ type hashedRows struct {
 	whole    bool
 	held     int64 // the memory that was taken for it
 
+	added    int64
 	key, row []types.Value
 	texts    []byte
 }
+
+// rowNumber is the last column of a table without a key, by which SQLite tells its rows apart.
+const rowNumber = -1
 
 // hashKey is a column that the value of a condition must equal.
 type hashKey struct {
@@ -60,6 +64,9 @@ func newHashedRows(of *boundTable, plan *scanPlan, varied uint64, s *scan) *hash
 			t.place[i], t.columns = uint8(len(t.columns)), append(t.columns, i)
 		}
 	}
+	if of.key == "" {
+		t.columns = append(t.columns, rowNumber)
+	}
 	kinds := make([]types.Type, len(t.keys))
 	for i, k := range t.keys {
 		if k.class == classExact {
@@ -83,7 +90,12 @@ func (t *hashedRows) add(rows reader, out *result) bool {
 	t.texts = t.texts[:0]
 	out.into, out.texts = &v, &t.texts
 	defer func() { out.into, out.texts, out.unheld = nil, nil, false }()
+	t.added++
 	for i, column := range t.columns {
+		if column == rowNumber {
+			t.row[i] = types.Int(t.added)
+			continue
+		}
 		start := len(t.texts)
 		rows.column(column, out)
 		switch text := t.texts[start:]; {
@@ -191,11 +203,16 @@ func (m *matches) column(i int, out *result) {
 	if t.columns[place] != i {
 		panic(fmt.Sprintf("sql: column %d is read, and not among %v", i, t.columns))
 	}
-	if t.spilled != nil {
-		m.bucket.column(place, out)
-	} else if v := t.Value(m.from-1, place); out.typed(&v) != nil {
+	if v := m.value(place); out.typed(&v) != nil {
 		out.null()
 	}
+}
+
+func (m *matches) value(place int) types.Value {
+	if m.table.spilled != nil {
+		return m.bucket.row[place]
+	}
+	return m.table.Value(m.from-1, place)
 }
 
 func (m *matches) close() { *m = matches{} }

@@ -50,9 +50,7 @@ func (a *answer) storeSides(args []juno.Arg) {
 		}
 		rows := r.newRowFile()
 		r.sides = append(r.sides, rows)
-		err := a.selectPart(&vector.Part{Query: q}, args, func(row []types.Value) error {
-			return rows.add(append(row, types.Int(rows.size())))
-		})
+		err := a.selectPart(&vector.Part{Query: q}, args, rows.add)
 		if err != nil || a.conn.provideTable(t) != nil {
 			continue
 		}
@@ -69,7 +67,7 @@ func (a *answer) storeSides(args []juno.Arg) {
 // sideTable returns the table of the n-th side. It can take no argument, since SQLite passes none
 // to the scan for unmatched rows.
 func sideTable(n int, columns []tree.Column) *tableInfo {
-	t := &tableInfo{name: fmt.Sprint(resultPrefix, "side_", n, "_"), key: "position", anyKey: true}
+	t := &tableInfo{name: fmt.Sprint(resultPrefix, "side_", n, "_"), computed: true}
 	for i, c := range columns {
 		k := kindBlob
 		switch c.Type {
@@ -83,7 +81,6 @@ func sideTable(n int, columns []tree.Column) *tableInfo {
 		t.name += itoa(int(k.class))
 		t.columns = append(t.columns, columnInfo{name: "c" + itoa(i+1), kind: k})
 	}
-	t.columns = append(t.columns, columnInfo{name: t.key, kind: kindInteger, hidden: true})
 	t.open = func(r *run, _ *scan) (reader, error) {
 		return &fileRows{of: r.sides[n], to: r.sides[n].size()}, nil
 	}

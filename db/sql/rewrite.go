@@ -3,6 +3,7 @@ package sql
 import (
 	"slices"
 
+	"juno/internal/sql/resolve"
 	"juno/internal/sql/tree"
 )
 
@@ -13,6 +14,9 @@ import (
 func rewrite(s *tree.Statement, contracts map[string]*tableInfo) {
 	if !s.Ledger {
 		return
+	}
+	if q := s.Query; referenceOrder(q) != nil { // whose sort gives the warning instead
+		q.Select.Where = resolve.WithoutTextWatches(q.Select.Where)
 	}
 	p := partsOf(s.Query)
 	p.pruneColumns()

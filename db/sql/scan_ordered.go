@@ -51,7 +51,7 @@ func referenceOrder(q *tree.Query) *tree.Expr {
 		len(q.Order) == 0 || q.Order[0].Descending || !isPlain(q.Limit) || !isPlain(q.Offset) {
 		return nil
 	}
-	computed := append(vector.Conjuncts(s.Where), s.Results...)
+	computed := append(vector.Conjuncts(resolve.WithoutTextWatches(s.Where)), s.Results...)
 	for _, o := range q.Order {
 		computed = append(computed, o.Expr)
 	}

@@ -36,8 +36,9 @@ type tableInfo struct {
 	evidence            bool // its rows vouch for a commit, so it shows no uncommitted writes
 	untyped             bool // its columns have no affinity
 	open                func(r *run, s *scan) (reader, error)
-	// anyKey says that it needs no hint to be hashed by a column.
-	anyKey bool
+	// computed says that even a narrow scan may cost as much as all rows. So the second one builds
+	// a hash table, by any column and without a hint.
+	computed bool
 }
 
 // columnInfo is one column.

@@ -101,7 +101,7 @@ func reportTable[R any](
 func streamTable[R any](
 	t tableInfo, fields []field[R], open func(*report) (Cursor[R], error),
 ) *tableInfo {
-	t.pastArgs = true
+	t.pastArgs, t.computed = true, true
 	info := functionTable(t, fields, func(r *run, s *scan) (Cursor[R], error) {
 		v, err := r.view(s.at)
 		if err != nil {

@@ -17,8 +17,9 @@ type bookView interface {
 	References(names books.Keys) (Cursor[books.Reference], error)
 	// PendingEntries returns the pending entries of a range in byte order of reference.
 	PendingEntries(scan books.PendingScan) (Cursor[books.Pending], error)
-	// PendingChanges returns the changes of those with a reference, or of all, in order.
-	PendingChanges(r Range, reference string) (Cursor[books.PendingChange], error)
+	// PendingChanges returns the changes of those with a reference and an account, in order.
+	// Either may be empty.
+	PendingChanges(r Range, reference, account string) (Cursor[books.PendingChange], error)
 	// Balances returns the balances that are not zero, in byte order of account and currency.
 	Balances(scan books.BalanceScan) (Cursor[books.Balance], error)
 	// EachKind calls use for every account, in byte order.

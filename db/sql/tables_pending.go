@@ -190,7 +190,7 @@ func pendingChangesTable() *tableInfo {
 			func(o *result, r *row) { o.bool(r.Scheduled) }),
 		f("error_code", kindText, pushNone, "why a scheduled payment failed",
 			func(o *result, r *row) { o.text(string(r.Code)) }),
-		f("account", kindText, pushNone, "account of the posting",
+		f("account", kindText, pushParty, "account of the posting",
 			func(o *result, r *row) { o.string(r.Account) }),
 		f("side", kindText, pushNone, "D for debit (money leaves), C for credit",
 			func(o *result, r *row) { o.side(sideOf(r.Debit)) }),
@@ -213,6 +213,6 @@ func pendingChangesTable() *tableInfo {
 		if err != nil {
 			return nil, err
 		}
-		return b.PendingChanges(s.Range, s.entries.Captures)
+		return b.PendingChanges(s.Range, s.entries.Captures, s.account)
 	})
 }

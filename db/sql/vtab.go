@@ -302,6 +302,10 @@ func readColumn(_ *libc.TLS, p, context uintptr, column int32) int32 {
 // rowID numbers the rows of tables without a key. Those are always read from end to end, so the
 // number tells rows apart across scans.
 func rowID(_ *libc.TLS, p, out uintptr) int32 {
-	*at[int64](out) = at[cursor](at[liteCursor](p).bound).row
+	cur := at[cursor](at[liteCursor](p).bound)
+	*at[int64](out) = cur.row
+	if m := &cur.matches; cur.reader == m {
+		*at[int64](out) = m.value(len(m.table.columns) - 1).Int
+	}
 	return lite.SQLITE_OK
 }

@@ -13,13 +13,16 @@ import (
 // PendingChanges returns the changes of the pending entries with a reference, or of all, in the
 // order of the log.
 func (v *View) PendingChanges(
-	r sql.Range, reference string,
+	r sql.Range, reference, account string,
 ) (sql.Cursor[books.PendingChange], error) {
 	if isSingle(r) {
 		return rowsOfSingle(v, r, v.pendingChanges), nil
 	}
 	plan, err := v.planOps(r, "", &lookup{EntryScan: books.EntryScan{Captures: reference}})
-	if err != nil {
+	if err == nil && account != "" && !v.fromLog {
+		err = plan.narrow(func(*lookup) (spans, error) { return v.byParty(account, &plan) })
+	}
+	if err != nil && err != errTooMany {
 		return nil, err
 	}
 	entries, err := v.entriesOf(&plan)
@@ -29,11 +32,23 @@ func (v *View) PendingChanges(
 	return rowsOfEntries(v, entries, r.Descending, v.pendingChanges), nil
 }
 
+// byParty returns the entries that changed a pending entry of an account, or errTooMany.
+func (v *View) byParty(account string, p *opPlan) (found spans, _ error) {
+	keys, ok, err := v.pendingKeys(&books.PendingScan{Account: account})
+	if err == nil && (!ok || uint64(len(keys))*PointCost > p.candidates()) {
+		return nil, errTooMany
+	}
+	for i := 0; i < len(keys) && err == nil; i++ {
+		found, err = v.addChanges(found, []byte(journal.PendingPrefix+keys[i]))
+	}
+	return found, err
+}
+
 // PendingChanges returns the changes of the accounts in the scope.
 func (l *limitedView) PendingChanges(
-	r sql.Range, reference string,
+	r sql.Range, reference, account string,
 ) (sql.Cursor[books.PendingChange], error) {
-	all, err := l.v.PendingChanges(r, reference)
+	all, err := l.v.PendingChanges(r, reference, account)
 	return filtered(l, all, err, func(c *books.PendingChange) (books.PendingChange, bool) {
 		shown := *c
 		if !l.isParty(c.Client, c.Holder) {

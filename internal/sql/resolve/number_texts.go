@@ -75,8 +75,28 @@ func (r *resolver) watchNumberTexts(e *tree.Expr) {
 		warnOfTextOrder(c, args[1], args[2])
 		return args[0], nil
 	}
-	*e = *r.scalar("watched texts", watch, types.TakesNull, e.Type, e.Offset, plain(new(*e)),
+	*e = *r.scalar(watchedTexts, watch, types.TakesNull, e.Type, e.Offset, plain(new(*e)),
 		r.again(plain(e.Args[0])), r.again(plain(e.Args[1]))).Expr
+}
+
+const watchedTexts = "watched texts"
+
+// WithoutTextWatches returns a condition whose bounds on references do not warn of numbers in
+// texts, so that an index can answer them.
+func WithoutTextWatches(e *tree.Expr) *tree.Expr {
+	switch {
+	case e == nil:
+	case isCallOf(e, watchedTexts) && isReferenceBound(e.Args[0].Args):
+		return e.Args[0]
+	case e.Op == tree.OpAnd || e.Op == tree.OpOr || e.Op == tree.OpCase: // of a row comparison
+		copied := *e
+		copied.Args = nil
+		for _, operand := range e.Args {
+			copied.Args = append(copied.Args, WithoutTextWatches(operand))
+		}
+		return &copied
+	}
+	return e
 }
 
 func spellsNumber(v types.Value) bool {
