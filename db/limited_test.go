@@ -169,6 +169,7 @@ func probes(t *testing.T, a, b *world) (all []string) {
 	}
 	for _, name := range names {
 		arguments["account"] = append(arguments["account"], "'"+name+"'")
+		arguments["account, date"] = append(arguments["account, date"], "'"+name+"', '2030-01-01'")
 	}
 	for _, line := range query(t, a.engine, "SELECT name, usage FROM tables") {
 		table, usage, _ := strings.Cut(line, "|")
