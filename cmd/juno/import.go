@@ -195,7 +195,7 @@ func (i *importCall) undo(ctx context.Context, c cli.Console, path, id string) (
 		return err
 	}
 	defer func() { err = errors.Join(err, closeLedger()) }()
-	u, err := importer.Undo(ctx, ledger, client, id, o.DryRun)
+	u, err := importer.Undo(ctx, ledger, client, id, o)
 	if err != nil {
 		return fmt.Errorf("undo %s: %w", id, err)
 	}

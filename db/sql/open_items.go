@@ -45,7 +45,7 @@ func openItemsTable() *tableInfo {
 			func(o *result, r *row) { o.integer(r.Entry) }),
 		f("cleared_on", kindDate, pushNone, "day on which the bank has it; NULL: it is still open",
 			func(o *result, r *row) {
-				if r.Status >= imports.Posted {
+				if r.HasRow() {
 					o.string(r.Day.String())
 				} else {
 					o.null()

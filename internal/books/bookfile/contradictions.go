@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -191,7 +192,12 @@ var repaymentText = regexp.MustCompile(`(?i)^(?:(?:online|mobile|internet|autopa
 	`(?:payment\W+(?:received|thank)|thank you for your payment|ihre zahlung|zahlung erhalten|` +
 	`paiement\W+(?:reçu|merci)|pago recibido|su pago|pagamento recebido|betaling ontvangen)`)
 
-// compareRepayments doubts a file whose received payments all go out while its other rows come in.
+// refundText matches how it describes money that a merchant has returned.
+var refundText = regexp.MustCompile(
+	`(?i)refund|\breturn\b|cashback|erstattung|gutschrift|remboursement|reembolso|rimborso`)
+
+// compareRepayments doubts a file whose received payments all go out. A current account can have
+// such a text on its payment to a card, so there the other rows must look reversed too.
 func (f *File) compareRepayments() error {
 	c := &f.mainColumn().numbers
 	in, out := c.positive, c.negative
@@ -199,30 +205,54 @@ func (f *File) compareRepayments() error {
 		in, out = out, in
 	}
 	if f.signsGiven || f.options.positiveBalance == balanceCredit || f.has(roleDebit) ||
-		f.has(roleCredit) || f.has(roleDirection) || out == 0 || in < out {
+		f.has(roleCredit) || f.has(roleDirection) || out == 0 {
 		return nil
 	}
-	var first *Cell
-	agrees := false
+	var repayment, refund *Cell // the first that go out
+	agrees, spends := false, false
 	err := f.eachRow(func(r *row) error {
-		isRepayment := func(i int) bool { return repaymentText.MatchString(r.text(i)) }
-		at := slices.IndexFunc(f.texts, isRepayment)
-		if at < 0 {
+		text := f.cellWith(r, repaymentText)
+		if text == nil && spends {
 			return nil
 		}
-		a, err := f.signedAmount(r)
-		agrees = agrees || a.Sign() > 0
-		if first == nil && a.Sign() < 0 {
-			first = new(r.cell(f.texts[at]))
+		a, _ := f.signedAmount(r) // a faulty row is refused when its entry is built
+		switch {
+		case a.Sign() >= 0:
+			agrees = agrees || text != nil && a.Sign() > 0
+		case text != nil:
+			repayment = cmp.Or(repayment, text)
+		default:
+			text = f.cellWith(r, refundText)
+			refund, spends = cmp.Or(refund, text), text == nil
 		}
-		return err
+		return nil
 	})
-	if first != nil && !agrees {
-		f.Doubt = f.Errorf(*first, "the text says that money came in, and by its sign it goes "+
-			"out: %s if every sign is reversed, or give --unmarked in if the signs are right",
-			f.reversal())
+	reversed := in > 0 && !spends
+	if reversed && f.isDebtAccount() && cardStems.in(f.options.account) {
+		repayment = cmp.Or(repayment, refund)
 	}
-	return err
+	if err != nil || repayment == nil || agrees {
+		return err
+	}
+	doubt := f.Errorf(*repayment, "the text says that money came in, and by its sign it goes "+
+		"out: %s if every sign is reversed, or give --unmarked in if the signs are right",
+		f.reversal())
+	if reversed || in >= out || f.isDebtAccount() {
+		f.Doubt = doubt
+	} else if f.LiabilityDoubt == nil {
+		f.LiabilityDoubt = doubt
+	}
+	return nil
+}
+
+// cellWith returns the first text of a row that matches a pattern, or nil.
+func (f *File) cellWith(r *row, pattern *regexp.Regexp) *Cell {
+	for _, i := range f.texts {
+		if pattern.MatchString(r.text(i)) {
+			return new(r.cell(i))
+		}
+	}
+	return nil
 }
 
 // findListedBalances doubts three or more rows with one text whose amounts differ by just the rows

@@ -177,7 +177,8 @@ func (b books) importMonth(random *rand.Rand, text string, options ...string) {
 	if n := random.IntN(2 * len(mistakes)); n < len(mistakes) {
 		wrong := strings.ReplaceAll(text, " Q", " W")
 		for _, id := range b.importText(ledger, wrong, append(options, mistakes[n]...)...) {
-			if _, err := importer.Undo(b.t.Context(), ledger, "bank", id, false); err != nil {
+			_, err := importer.Undo(b.t.Context(), ledger, "bank", id, importer.Options{})
+			if err != nil {
 				b.t.Fatal(err)
 			}
 		}

@@ -3,6 +3,7 @@ package importer
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/internal/books/bookfile"
@@ -107,10 +108,27 @@ func (c *checker) settle(g *register, matches []*evidence) {
 	}
 	// A download can end within a day, whose other rows a later one has brought.
 	if posted == 0 && excess.Equal(sameDay) &&
-		(g.balance.Through == 0 || c.lastStatement().Interim) {
+		(g.balance.Through == 0 || c.lastStatement().Interim) || g.isContinuedBy(excess) {
 		excess = zero
 	}
 	g.excess = g.explain(excess, addDays(g.from, -1), g.through)
+}
+
+// isContinuedBy reports whether the file was imported together with later statements, whose rows on
+// its last day add up to an amount.
+func (g *register) isContinuedBy(amount juno.Amount) bool {
+	if g.missing > 0 || !slices.ContainsFunc(g.book.Statements, func(s imports.Statement) bool {
+		mayBeSeveral := s.FirstNumber == "" || s.FirstNumber != s.LastNumber
+		return s.Index == g.knownBy && s.HasBalance && mayBeSeveral
+	}) {
+		return false
+	}
+	for _, it := range slices.Backward(g.items) {
+		if amount.Sign() != 0 && it.Day == g.through && it.isStray() && it.By == g.knownBy {
+			amount = minus(amount, it.Amount)
+		}
+	}
+	return amount.Sign() == 0
 }
 
 // clearedOn returns the cleared balance at the end of a day of the statement, after the import.
@@ -226,8 +244,9 @@ func (c *checker) compare(g *register) (text string, differs bool) {
 // firstDoubled returns the first row that is posted in spite of a doubt or of a certain match.
 func (c *checker) firstDoubled(g *register) *evidence {
 	for _, e := range c.evidence {
-		overruled := e.verdict == verdictPost && e.reason.certainty == certain
-		if e.register == g && len(e.entries) > 0 && (e.isDoubt() || overruled) {
+		overruled := e.verdict == verdictPost && e.reason.certainty <= disputed
+		if e.register == g && len(e.entries) > 0 && e.reason != unlinked &&
+			(e.isDoubt() || overruled) {
 			return e
 		}
 	}

@@ -89,3 +89,19 @@ func TestAnotherBankAccountIsReported(t *testing.T) {
 		}
 	}
 }
+
+func TestAStatementIsKnownAfterAnImportOfItsWholeDay(t *testing.T) {
+	for _, amounts := range [][3]int{{20, 5, 7}, {20, 20, 20}} {
+		b, balance := newShop(t), 0
+		var files []string
+		for i, amount := range amounts {
+			files = append(files, mt940(fmt.Sprint(i+1), fmt.Sprint("02USD", balance),
+				fmt.Sprint("02USD", balance+amount), fmt.Sprintf("02C%d,NTRFNONREF", amount)))
+			balance += amount
+		}
+		b.want(strings.Join(files, ""), strictly, "3 added")
+		for _, file := range files {
+			b.want(file, strictly, "0 added…books agree")
+		}
+	}
+}

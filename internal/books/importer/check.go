@@ -211,8 +211,13 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 		return nil
 	}
 	if journal.Date(e.Date) <= c.books.closed {
-		return c.file.Errorf(e.DateCell, "%s", refusal(juno.CodePeriod,
-			fmt.Sprintf("the books are closed through %s", c.books.closed)))
+		decision := verdictSkip
+		if c.file.Shape == bookfile.Statement {
+			decision = verdictLink
+		}
+		return c.file.Errorf(e.DateCell, "%s the books are closed through %s: book the row by "+
+			"hand on an open day, and give it the verdict %s with --plan and --decisions",
+			juno.CodePeriod, c.books.closed, decision)
 	}
 	c.countCategory(e)
 	if err := c.redirect(e, c.Entries-1); err != nil {

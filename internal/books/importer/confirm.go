@@ -133,6 +133,47 @@ func (c *checker) confirmByBalances(g *register) {
 	}
 }
 
+// disputeBalances doubts the pairs that only balances confirm, if something else speaks against
+// them. Balances also agree if a new payment happens to have the amount of an open item.
+func (c *checker) disputeBalances(g *register) error {
+	whole, _ := g.agreesThrough(func(*item) bool { return false })
+	dispute := func(e *evidence, why reason) {
+		// Earlier releases link such a pair only if the book balance agrees as it is.
+		if max(e.rows[0].date, e.entries[len(e.entries)-1].Day) > whole {
+			why.certainty = likely
+		}
+		e.reason = &why
+	}
+	var ruled []*evidence
+	var items []*item
+	for _, e := range g.matches {
+		switch {
+		case e.reason != byBalances && e.reason != byLateBalances || e.entries[0].stated():
+		case slices.ContainsFunc(e.entries, (*item).isCheque) && !e.rows[0].mayBeCheque():
+			dispute(e, *againstCheque)
+		case slices.ContainsFunc(e.rows, func(l *line) bool { return l.other != "" }):
+			ruled, items = append(ruled, e), append(items, e.entries...)
+		}
+	}
+	if err := c.loadAccounts(items); err != nil {
+		return err
+	}
+	for _, e := range ruled {
+		for _, l := range e.rows {
+			if l.other != "" && !slices.ContainsFunc(e.entries, l.fitsAccounts) {
+				dispute(e, *againstRule)
+			}
+		}
+	}
+	return nil
+}
+
+// fitsAccounts reports whether an entry posts to the account of a row's rule, or below it.
+func (l *line) fitsAccounts(it *item) bool {
+	return imports.Covers(it.Source, l.other) ||
+		slices.ContainsFunc(it.accounts, func(a string) bool { return imports.Covers(l.other, a) })
+}
+
 // mayClearLate reports whether a row can be an earlier entry. A bank names a cheque as one.
 func mayClearLate(l *line, it *item) bool {
 	return it.Day < l.date && distance(l, it) <= namedDaysMax &&

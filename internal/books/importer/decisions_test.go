@@ -181,3 +181,52 @@ func TestDecisionsSizeBoundary(t *testing.T) {
 		}
 	}
 }
+
+func TestARowOfAClosedDayNeedsADecision(t *testing.T) {
+	b, file := newShop(t), march("02,Fee,-1,-1")
+	b.do("CloseBooks 2025-03-31")
+	b.want(file, strictly, "E-PERIOD…by hand on an open day…verdict link")
+	b.do(booked(`ref "late"`, "04-01", -1))
+	plan := b.plan(file, ofBank)
+	if plan[1][verdictColumn] != "review" || !slices.Contains(plan[1], isClosed.name) {
+		t.Errorf("the plan has %q", plan[1])
+	}
+	b.decide(plan, "link late")
+	b.want(file, strictly, "0 added…books agree")
+}
+
+func TestAMistypedSumIsDoubtful(t *testing.T) {
+	for _, rows := range []string{
+		"25,SEPA,-3906,-3906", "25,SEPA,-3286,-3286", "25,SEPA,-12951,-12951",
+		"25,SEPA batch,-3333,-3333", "25,X,-1000,-1000;25,Y,-805,-1805",
+	} {
+		b := newShop(t)
+		b.do(byHand("a", "Salary Ann", "03-24", -2101)[0], byHand("t", "Tools", "03-24", -77)[0],
+			byHand("b", "Salary Bob", "03-24", -1085)[0])
+		if got := b.plan(march("25,SEPA,-3744"), ofBank)[1][verdictColumn]; got != "post" {
+			t.Errorf("an unrelated row has the verdict %s", got)
+		}
+		b.want(march(rows), strictly, "line 2 may be…with a mistyped amount")
+		b.want(march(rows), ofBank, " added…with a mistyped amount")
+		b.wantObjection(march(rows), "booked twice")
+	}
+}
+
+func TestADoubtfulLinkIsShownAndDecided(t *testing.T) {
+	b, text := newShop(t), march("03,Rent,-900,-900")
+	b.do(byHand("c", "Cheque 501", "03-01", -900)[0])
+	file, o := b.read(text, ofBank)
+	defer file.Close()
+	all, err := Reconcile(t.Context(), signed{b, o.As}, file, o.As, o)
+	if err != nil || all[0].Objection != "" || !strings.Contains(fmt.Sprint(all), "is a cheque") {
+		t.Errorf("%+v, %v", all, err)
+	}
+	plan := b.plan(text, ofBank)
+	if plan[1][verdictColumn] != "review" {
+		t.Errorf("the plan has %q", plan[1])
+	}
+	b.decide(plan, "post")
+	b.want(text, strictly, "1 added…1 open item")
+	b.wantObjection(text, "")
+	b.want(march("20,Cheque 501,-900,-1800"), strictly, "0 added…1 matched")
+}

@@ -14,6 +14,8 @@ const doubtsMax, namedEntriesMax = 10, 4
 
 const planRemedy = "write the verdicts with --plan FILE, edit them, and give --decisions FILE"
 
+const linkRemedy = "; if it is another payment, undo this import and decide it with --plan"
+
 // claim returns what the first row of some evidence may be.
 func (e *evidence) claim() string {
 	var names []string
@@ -54,7 +56,7 @@ func (c *checker) refuseDoubts() error {
 	if len(refused) > 1 {
 		more = fmt.Sprintf(" (%d more are doubtful)", len(refused)-1)
 	}
-	if e.reason.certainty == likely {
+	if e.reason.certainty <= likely {
 		flags = "--match all links all such rows, and --match none posts them"
 	}
 	return fmt.Errorf("line %s may be %s%s: %s; %s", c.lineOf(e.rows[0].cell), e.claim(), more,
@@ -64,6 +66,7 @@ func (c *checker) refuseDoubts() error {
 // noteVerdicts reports the doubtful rows, and counts the others whose reason has a note.
 func (c *checker) noteVerdicts() {
 	c.noteDoubts(c.doubts())
+	c.noteDisputed()
 	var reasons []*reason
 	tallies := map[*reason]*tally{}
 	for _, e := range c.evidence {
@@ -80,7 +83,7 @@ func (c *checker) noteVerdicts() {
 	for _, r := range reasons {
 		advice := ""
 		if r.certainty == certain {
-			advice = "; if it is another payment, undo this import and decide it with --plan"
+			advice = linkRemedy
 		}
 		c.noteTally(*tallies[r], r.claim, advice)
 	}
@@ -112,4 +115,18 @@ func (c *checker) noteDoubts(doubts []*evidence) {
 		remedy = "reverse one entry of each pair"
 	}
 	c.Notes = append(c.Notes, "if such rows are already in the books, "+remedy)
+}
+
+// noteDisputed reports the links that --strict would have refused.
+func (c *checker) noteDisputed() {
+	links := slices.DeleteFunc(slices.Clone(c.evidence), func(e *evidence) bool {
+		return e.verdict != verdictLink || e.reason.certainty != disputed
+	})
+	for _, e := range links[:min(len(links), doubtsMax)] {
+		c.Notes = append(c.Notes, fmt.Sprintf("line %s is taken for %s%s",
+			c.lineOf(e.rows[0].cell), e.claim(), linkRemedy))
+	}
+	if more := len(links) - doubtsMax; more > 0 {
+		c.Notes = append(c.Notes, fmt.Sprintf("%d further links are as doubtful", more))
+	}
 }

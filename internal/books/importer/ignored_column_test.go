@@ -33,3 +33,22 @@ func TestDebtOfALiabilityByAnyName(t *testing.T) {
 	b.want(card, "account 2100; create; negate", "2 added")
 	b.want(card, "account 1200; create", "2 added")
 }
+
+func TestReversedSignsAreFoundAmongNegativeRows(t *testing.T) {
+	const refund, payment = "01,Hotel,240;02,Hotel refund,-30", ";03,Payment received,-210"
+	const refused = "the text says that money came in"
+	b := newShop(t)
+	b.do(`Open "2100" kind liability floor none`)
+	for _, c := range [][3]string{
+		{refund + payment, "liabilities:card", refused},
+		{refund + payment, "other", refused},
+		{refund, "liabilities:card", refused},
+		{payment[1:], "liabilities:card", refused},
+		{"01,Hotel,240;02,Hotel,-30" + payment, "2100", refused},
+		{"01,Pay,900;02,Hotel,-30" + payment, "assets:bank", "3 added"},
+		{refund, "assets:till", "2 added"},
+		{refund + payment, "liabilities:card; negate", "3 added"},
+	} {
+		b.want(march(c[0]), "create; strict; account "+c[1], c[2])
+	}
+}

@@ -87,8 +87,9 @@ func (c *checker) matchRows() (all []*evidence, err error) {
 	for i := 0; err == nil && i < len(c.registerList); i++ {
 		g := c.registerList[i]
 		var found []*evidence
-		found, err = c.matchRegister(g, c.findLinked(g, lines[g]))
-		all = append(all, found...)
+		missing := c.findLinked(g, lines[g])
+		found, err = c.matchRegister(g, missing)
+		all = slices.Concat(all, found, c.findUnlinked(g, missing, found))
 	}
 	return all, err
 }
@@ -115,7 +116,7 @@ func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error)
 	}
 	g.confirmOverlap()
 	c.confirmByBalances(g)
-	return found, nil
+	return found, c.disputeBalances(g)
 }
 
 // linkable returns the evidence whose rows and entries have the same sum.

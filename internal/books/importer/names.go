@@ -24,7 +24,8 @@ func (c *checker) findLinked(g *register, lines []*line) []*line {
 	for _, it := range g.items {
 		for i := range it.Links {
 			l := &linkedItem{item: it, link: &it.Links[i]}
-			if it.claimed || c.chained[l.link.By] != 0 || !g.spans(l.link.Date) {
+			if it.claimed || it.Status == imports.Void || c.chained[l.link.By] != 0 ||
+				!g.spans(l.link.Date) {
 				continue
 			}
 			text, amount := l.link.Row()
@@ -77,6 +78,7 @@ func (g *register) claimLinks(
 	}
 	for _, k := range parts {
 		k.used, k.claimed, claimedBy[k.item] = true, true, k.link.By
+		g.knownBy = max(g.knownBy, k.link.By)
 		if k.ClearedOn(g.through).Sign() == 0 {
 			g.early = plus(g.early, k.link.Amount)
 		}

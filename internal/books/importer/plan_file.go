@@ -13,6 +13,7 @@ import (
 
 	"juno/internal/books/bookfile"
 	"juno/internal/books/imports"
+	"juno/internal/command/journal"
 	"juno/internal/text/spreadsheet"
 )
 
@@ -48,6 +49,9 @@ func WritePlan(
 	err = file.Each(func(e *bookfile.Entry) error {
 		n++
 		found, p := c.evidenceAbout(n), &e.Postings[0]
+		if found.planned() == verdictPost && journal.Date(e.Date) <= c.books.closed {
+			found = &evidence{reason: isClosed, verdict: verdictRefuse}
+		}
 		*counts[found.planned()]++
 		candidates := slices.Clip(found.entries)
 		for _, it := range open[openKey{flowKey{p.Account, p.Currency}, keyOf(p.Amount)}] {

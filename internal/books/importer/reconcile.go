@@ -38,6 +38,8 @@ type OpenItem struct {
 	Memo   string
 	// Doubt names the entry or the row that it may repeat.
 	Doubt string
+	// linkable says that an import without --strict links the row, and so books nothing twice.
+	linkable bool
 }
 
 // Reconcile matches a statement with the books as [Check] does, and lists what is left of both.
@@ -86,7 +88,7 @@ func (c *checker) onlyAtBank() (map[*register][]OpenItem, map[usedAt]string, err
 			Amount: e.Postings[0].Amount, Memo: strings.Clone(e.Memo),
 		}
 		if found := c.evidenceOf[n]; found != nil && found.isDoubt() {
-			row.Doubt = "may be " + found.claim()
+			row.Doubt, row.linkable = "may be "+found.claim(), found.reason.certainty == disputed
 		}
 		rows[g] = append(rows[g], row)
 		return nil
@@ -105,10 +107,12 @@ func (c *checker) reconciliation(
 		Books: g.book.BookedOn(g.through), Unexplained: g.excess,
 	}
 	var reversed []*item
+	openOn := g.book.OpenOn(g.through)
 	for _, it := range g.items {
 		switch {
 		case it.Status == imports.Revoked && it.claimed:
 			reversed = append(reversed, it)
+		case it.Status == imports.Replaces && openOn(&it.Item).Sign() == 0:
 		case it.Reversed == 0 && it.Date > g.through && (it.Matched || it.Day <= g.through):
 			r.OnlyAtBank = append(r.OnlyAtBank, it.listed(", which is dated later"))
 		}
@@ -161,7 +165,7 @@ func (c *checker) twinsIn(g *register, lines map[usedAt]string) map[imports.Plac
 }
 
 func (c *checker) objection(g *register, r *Reconciliation) string {
-	isDoubted := func(it OpenItem) bool { return it.Doubt != "" }
+	isDoubted := func(it OpenItem) bool { return it.Doubt != "" && !it.linkable }
 	switch {
 	case c.otherAccount != "":
 		return c.otherAccount

@@ -32,6 +32,7 @@ type register struct {
 	// The sums of those rows by day, and of the known rows of the first day.
 	missingSums map[journal.Date]juno.Amount
 	knownFirst  juno.Amount
+	knownBy     int64 // the last import that has posted or linked a known row
 
 	book  *imports.Book
 	items []*item // the entries that are not cleared, and the cleared ones near the file, by day
@@ -225,6 +226,9 @@ func (c *checker) loadRegister(g *register) error {
 	for _, e := range unread {
 		c.addItem(g, e, near)
 	}
+	g.book.Reimports = func(l imports.Link) bool {
+		return g.spans(l.Date) && l.Date > c.books.closed && c.chained[l.By] == 0
+	}
 	g.book.Finish(present.Neg())
 	slices.SortFunc(g.items, func(a, b *item) int {
 		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Index, b.Index),
@@ -299,6 +303,9 @@ func (c *checker) addItem(g *register, e *entry, near selection) {
 	it.claimed = !c.void[key] && c.chained[origin.Index] == 0 && c.isClaimed(key)
 	it.Matched = it.claimed
 	g.book.Add(&it.Item, origin)
+	if it.claimed {
+		g.knownBy = max(g.knownBy, it.By)
+	}
 	if it.stated() && it.claimed && it.Day > g.through {
 		g.early = plus(g.early, it.Amount)
 	}

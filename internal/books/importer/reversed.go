@@ -1,6 +1,10 @@
 package importer
 
-import "fmt"
+import (
+	"fmt"
+
+	"juno/internal/books/imports"
+)
 
 // A person who reverses an imported entry has cancelled it, or has posted the row in another way.
 // So the entry still accounts for its row, if no standing entry does. It is never a reason to
@@ -65,4 +69,36 @@ func (c *checker) noteReversed() {
 		note += fmt.Sprintf("; so do %d more", len(c.kept)-1)
 	}
 	c.Notes = append(c.Notes, note+"; --repost posts such rows again")
+}
+
+// findUnlinked finds the rows without other evidence whose link has ended, because its entry is
+// reversed and has no correction. The payment may have been booked again in another way.
+func (c *checker) findUnlinked(g *register, lines []*line, others []*evidence) (all []*evidence) {
+	ended := map[movement][]*item{}
+	for _, it := range g.items {
+		for i := 0; it.Status == imports.Void && i < len(it.Links); i++ {
+			_, amount := it.Links[i].Row()
+			key := movement{date: it.Links[i].Date, amount: amount}
+			ended[key] = append(ended[key], it)
+		}
+	}
+	if len(ended) == 0 || c.options.Repost {
+		return nil
+	}
+	explained := map[int]bool{}
+	for _, e := range others {
+		for _, l := range e.rows {
+			explained[l.n] = true
+		}
+	}
+	for _, l := range lines {
+		key := movement{date: l.date, amount: l.amount.String()}
+		if items := ended[key]; len(items) > 0 && !explained[l.n] {
+			ended[key] = items[1:]
+			all = append(all, &evidence{
+				rows: []*line{l}, entries: items[:1], reason: unlinked, register: g,
+			})
+		}
+	}
+	return all
 }

@@ -88,3 +88,76 @@ func TestACorrectionIsNotTakenForAnotherRow(t *testing.T) {
 		}
 	}
 }
+
+func TestARebookingClearsInThePlaceOfItsEntry(t *testing.T) {
+	const first = "10,Timber,-300,-300;15,Fee,-1,-301"
+	for _, linked := range []bool{true, false} {
+		for _, closed := range []bool{true, false} {
+			b := newShop(t)
+			if linked {
+				b.do(byHand("a", "Timber", "03-09", -300)[0])
+			}
+			b.want(march(first), strictly, "books agree")
+			if closed {
+				b.do("CloseBooks 2025-03-15")
+			}
+			last := b.cells("SELECT reference FROM journal LIMIT 1")
+			for _, days := range [][2]string{{"03-20", "03-20"}, {"06-01", "06-04"}} {
+				b.do(fmt.Sprintf("Reverse %q date 2025-%s", last, days[0]))
+				b.wantOpen("03-15", "")
+				last = "again " + days[1]
+				b.do(byHand(last, "Timber", days[1], -300)[0])
+				b.wantOpen("03-15", "")
+				b.wantOpen("12-31", "")
+				b.want(march(first), strictly, "0 added, 2 known")
+				b.wantNothingListed(march(first))
+				b.want(march(first+";31,Fee,-1,-302"), strictly, "books agree")
+				b.wantBooks("bank -302 sales 300 suspense 2")
+			}
+		}
+	}
+}
+
+func (b *bench) wantNothingListed(text string) {
+	b.t.Helper()
+	file, o := b.read(text, ofBank)
+	defer file.Close()
+	all, err := Reconcile(b.t.Context(), signed{b, o.As}, file, o.As, o)
+	if err != nil || len(all[0].OnlyAtBank)+len(all[0].OnlyInBooks) > 0 || all[0].Objection != "" {
+		b.t.Errorf("%+v, %v", all, err)
+	}
+}
+
+func TestAPartOfALinkedSumIsRebooked(t *testing.T) {
+	b, file := newShop(t), march("02,Deposit,30,30")
+	b.do(booked(`ref "a"`, "03-01", 10), booked(`ref "b"`, "03-01", 20))
+	b.want(file, strictly, "1 matched")
+	b.do(`Reverse "a" date 2025-04-20`)
+	b.want(file, strictly, "was linked with the reversed")
+	b.do(booked("", "04-20", 10))
+	b.want(file, strictly, "0 added, 1 known")
+	b.wantNothingListed(file)
+}
+
+func TestALinkedRowIsNotPostedAgainInSilence(t *testing.T) {
+	file := march("10,Timber,-300,-300")
+	reversed := func() *bench {
+		b := newShop(t)
+		b.do(byHand("a", "Timber", "03-09", -300)[0])
+		b.want(file, strictly, "1 matched")
+		b.do(`Reverse "a" date 2025-03-20`)
+		return b
+	}
+	b := reversed()
+	b.want(file, strictly, "line 2 may be…was linked with the reversed")
+	b.want(file, ofBank, "1 added…was linked with the reversed")
+	b.want(file, strictly, "0 added…books agree")
+	b.do(byHand("b", "Timber", "03-20", -300)[0])
+	b.wantOpen("03-31", "-300")
+	reversed().want(file, strictly+"; repost", "1 added")
+	b = reversed()
+	b.do("CloseBooks 2025-03-15")
+	b.want(file, strictly, "0 added, 1 known")
+	b.wantNothingListed(file)
+	b.want(march("25,Fee,-1,-301"), strictly, "has reversed the row")
+}

@@ -79,6 +79,7 @@ func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidenc
 	s.pairLate(slices.DeleteFunc(s.free(), func(l *line) bool { return l.total == nil }))
 	s.pairSums()
 	s.pairSimilar()
+	s.pairMistypedSums()
 	return s.collect(), nil
 }
 

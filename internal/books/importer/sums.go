@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"sort"
-	"strings"
 
 	"juno"
 	"juno/internal/books/imports"
@@ -168,61 +167,4 @@ func findRun[T any](all []T, amountOf func(T) juno.Amount, total juno.Amount) []
 		starts[keyOf(sum)], sum = i, next
 	}
 	return nil
-}
-
-// pairSimilar gives each open item the nearest row that resembles it, but has another amount.
-func (s *search) pairSimilar() {
-	const stepsOfComparison = 4
-	lines, items := s.leftovers()
-	slow := s.c.transferDays()
-	for _, it := range items {
-		near := between(lines, lineOrdinal, it.ordinal-slow, it.ordinal+max(slow, namedDaysMax))
-		if it.Source == "" && (it.presumed || it.Memo == "") {
-			near = between(near, lineOrdinal, it.ordinal-s.days, it.ordinal+s.days)
-		}
-		if it.stated() || !s.spend(stepsOfComparison*len(near)) {
-			continue
-		}
-		var best *line
-		for _, l := range near {
-			if !l.isTaken() && (best == nil || distance(l, it) < distance(best, it)) &&
-				s.resembles(l, it) {
-				best = l
-			}
-		}
-		switch {
-		case best == nil:
-		case it.Source != "":
-			best.prove(it, feeTransfer)
-		default:
-			best.prove(it, otherAmount)
-		}
-	}
-}
-
-func (s *search) resembles(l *line, it *item) bool {
-	switch {
-	case l.amount.Sign() != it.Amount.Sign() && !l.amount.Equal(it.Amount.Neg()):
-		return false
-	case it.Source != "":
-		return l.amount.Sign() == it.Amount.Sign() && imports.Covers(it.Source, l.other) &&
-			distance(l, it) <= s.c.transferDays()
-	case distance(l, it) <= s.days:
-		return it.wording().agrees(l.wording()) || isTransposed(l.amount, it.Amount) ||
-			len(it.Reference) >= 3 && strings.Contains(" "+l.words, " "+wordsOf(it.Reference))
-	}
-	return l.ordinal > it.ordinal && it.wording().agrees(l.wording()) &&
-		(it.text.sharesNumber(l.parsed) || isTransposed(l.amount, it.Amount))
-}
-
-// isTransposed reports whether two amounts differ only by the order of two adjacent digits.
-func isTransposed(a, b juno.Amount) bool {
-	const scale = 3 // the most that a national currency has
-	x, okX := a.Abs().Minor(scale)
-	y, okY := b.Abs().Minor(scale)
-	for x != y && x%10 == y%10 {
-		x, y = x/10, y/10
-	}
-	return okX && okY && x != y && min(x, y) >= 10 && x/100 == y/100 &&
-		x%10 == y/10%10 && y%10 == x/10%10
 }

@@ -16,7 +16,10 @@ type wording struct {
 }
 
 var (
-	chequeWords = strings.Fields("cheque check chk chq chèque scheck assegno")
+	chequeWords  = strings.Fields("cheque check chk chq chèque scheck assegno")
+	depositWords = strings.Fields("deposit lodgement remise einreichung scheckeinreichung")
+	batchWords   = strings.Fields("batch bulk payroll salaries wages sammler sammelüberweisung " +
+		"gehälter löhne salaires")
 	chargeWords = strings.Fields("fee fees charge charges interest commission gebühr gebühren " +
 		"entgelt zinsen frais")
 )
@@ -64,6 +67,18 @@ func (w *wording) hasAll(words []string) bool {
 }
 
 func (w *wording) isCheque() bool { return slices.ContainsFunc(chequeWords, w.has) }
+
+// isCheque reports whether the memo or the reference of an entry calls it a cheque.
+func (it *item) isCheque() bool {
+	return it.wording().isCheque() ||
+		it.Source == "" && newWording(wordsOf(it.Reference)).isCheque()
+}
+
+// mayBeCheque reports whether a row is a cheque, or a deposit, which can consist of cheques.
+func (l *line) mayBeCheque() bool {
+	return l.check != "" || l.wording().isCheque() ||
+		l.amount.Sign() > 0 && slices.ContainsFunc(depositWords, l.wording().has)
+}
 
 // says reports whether the text has a word that is not there by chance.
 func (w *wording) says() bool {

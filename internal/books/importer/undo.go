@@ -31,11 +31,14 @@ type undoing struct {
 	run     *run
 	entries []*entry // in the order of their reversal
 	texts   []string
+	// closedLinks counts the links whose rows are of closed days.
+	closedLinks int
 }
 
 // Undo reverses the entries of an import and removes its links, in one atomic batch if they fit.
-// The record that says so comes last, so a second call completes one that was interrupted.
-func Undo(ctx context.Context, ledger Ledger, client, id string, dryRun bool) (Undone, error) {
+// The record that says so comes last, so a second call completes one that was interrupted. Of the
+// options, only DryRun and Strict apply.
+func Undo(ctx context.Context, ledger Ledger, client, id string, o Options) (Undone, error) {
 	var first *undoing
 	for round := 1; ; round++ {
 		u := &undoing{books: &books{ctx: ctx, ledger: ledger, client: client}}
@@ -45,7 +48,12 @@ func Undo(ctx context.Context, ledger Ledger, client, id string, dryRun bool) (U
 		if first == nil {
 			first = u
 		}
-		if dryRun || u.run.undone {
+		if o.Strict && u.Late+u.closedLinks > 0 {
+			return Undone{}, fmt.Errorf("%s the import has rows of closed days, through %s, which "+
+				"cannot be posted again: correct single entries on an open day, or leave out "+
+				"--strict; nothing was written", juno.CodePeriod, u.books.closed)
+		}
+		if o.DryRun || u.run.undone {
 			return first.Undone, nil
 		}
 		err := u.apply(ctx)
@@ -149,7 +157,7 @@ func (u *undoing) planUnlinking() error {
 	}
 	keys := map[usedAt][]string{}
 	var references []string
-	const query = "SELECT import_id, signer, account, log_index, reference, tagged " +
+	const query = "SELECT import_id, signer, account, log_index, reference, tagged, date " +
 		"FROM import_links"
 	err := u.books.each(query, func(row []juno.Value) error {
 		at := usedAt{row[3].Integer, row[4].Text}
@@ -158,6 +166,9 @@ func (u *undoing) planUnlinking() error {
 			return nil
 		}
 		u.Unlinked++
+		if dateOf(row[6]) <= u.books.closed {
+			u.closedLinks++
+		}
 		if row[5].Integer != 0 {
 			keys[at] = append(keys[at], clearedKey(row[2].Text))
 			references = append(references, at.reference)
@@ -176,6 +187,9 @@ func (u *undoing) planUnlinking() error {
 			u.Notes = append(u.Notes, fmt.Sprintf("%s may have had some of the reversed rows: "+
 				"import that file again", r.file))
 		}
+	}
+	if u.closedLinks > 0 {
+		u.Notes = append(u.Notes, "removing links changes the open items of the closed period")
 	}
 	actors := map[usedAt]string{}
 	const uses = "SELECT log_index, reference, actor FROM entry_references WHERE reference"

@@ -10,7 +10,7 @@ import (
 
 func (b *bench) undo(id, want string) {
 	b.t.Helper()
-	u, err := Undo(b.t.Context(), signed{b, "bank"}, "bank", id, false)
+	u, err := Undo(b.t.Context(), signed{b, "bank"}, "bank", id, Options{})
 	got := fmt.Sprintf("%d reversed, %d unlinked, %d late; %v %v", u.Reversed, u.Unlinked, u.Late,
 		u.Notes, err)
 	if !strings.Contains(got, want) {
@@ -94,7 +94,7 @@ func TestUndoRemovesLinks(t *testing.T) {
 	b.want(march("03,From,30"), ofSavings, "1 matched")
 	b.do("CloseBooks 2025-03-05")
 	b.undo("nothing", "no import")
-	if _, err := Undo(t.Context(), signed{b, "ann"}, "ann", id, false); err == nil ||
+	if _, err := Undo(t.Context(), signed{b, "ann"}, "ann", id, Options{}); err == nil ||
 		!strings.Contains(err.Error(), "--as bank") {
 		t.Error(err)
 	}
@@ -163,7 +163,7 @@ func TestALimitedClientMatchesAndUndoes(t *testing.T) {
 		}
 		b.want(march("02,A,5;03,B,-2"), "account ann:bank; counter-account ann:other",
 			"0 added, 2 known")
-		u, err := Undo(ctx, signed{b, "ann"}, "ann", r.IDs[0], false)
+		u, err := Undo(ctx, signed{b, "ann"}, "ann", r.IDs[0], Options{})
 		if err != nil || u.Reversed != 1 || u.Unlinked != 1 {
 			t.Fatalf("%+v, %v", u, err)
 		}
@@ -251,4 +251,23 @@ func TestASlowTransferIsNotRecategorizedTwice(t *testing.T) {
 	b.want(march("10,From checking,500"), ofSavings, "1 added")
 	b.want(file, ofBank+"; recategorize; match savings -> assets:savings", "0 moved")
 	b.wantBooks("bank -500 savings 500")
+}
+
+func TestAStrictUndoLeavesAClosedPeriodAlone(t *testing.T) {
+	for _, rows := range []string{"02,Tea,-2", "02,inv-1,50"} {
+		b := newShop(t)
+		b.do(booked(`ref "inv-1"`, "03-01", 50))
+		b.want(march(rows), ofBank, " added")
+		b.do("CloseBooks 2025-03-31")
+		_, err := Undo(t.Context(), signed{b, "bank"}, "bank", b.last, Options{Strict: true})
+		if err == nil || !strings.Contains(err.Error(), "E-PERIOD") {
+			t.Errorf("%s: %v", rows, err)
+		}
+		u, err := Undo(t.Context(), signed{b, "bank"}, "bank", b.last, Options{DryRun: true})
+		if err != nil || u.Late+len(u.Notes) != 1 {
+			t.Errorf("%s: %+v, %v", rows, u, err)
+		}
+		b.wantCells("SELECT count(undone_by) FROM imports", "0")
+		b.undo(b.last, "<nil>")
+	}
 }

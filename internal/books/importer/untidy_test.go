@@ -24,6 +24,7 @@ type truth struct {
 	references []string
 	mistyped   int // what the entry has too much
 	transfer   bool
+	rebooking  string // the memo with which its entry is booked again, in the month after its row
 	// booked says that its entries are posted, and seen that one of its rows is imported.
 	booked, seen bool
 }
@@ -39,7 +40,7 @@ type untidyYear struct {
 }
 
 func (y *untidyYear) book(p *truth, memo string, cents int) {
-	reference := fmt.Sprintf("h%d-%d", len(y.payments), len(p.commands))
+	reference := fmt.Sprintf("h%d-%d", slices.Index(y.payments, p)+1, len(p.commands))
 	size, side := sided(cents, "debit", "credit")
 	_, other := sided(cents, "credit", "debit")
 	p.references = append(p.references, reference)
@@ -62,6 +63,17 @@ func (y *untidyYear) invent(day journal.Date) {
 	name := strings.Fields("Adams Baker Clark Davis Evans Ford Green Hill")[y.IntN(8)]
 	y.payments = append(y.payments, p)
 	switch kind := y.IntN(100); {
+	case kind < 1 && number%2 == 0: // one salary of a batch is mistyped
+		p.mistyped = -100
+		y.book(p, "Salary "+name, p.cents/3+p.mistyped)
+		y.book(p, "Salary Young", p.cents-p.cents/3)
+		y.clear(p, checking, "SEPA batch", 2)
+	case kind < 1: // a new payment has the amount of a cheque that clears later
+		y.book(p, fmt.Sprintf("Cheque %d to %s", number, name), p.cents)
+		y.clear(p, checking, fmt.Sprintf("CHECK 00%d", number), 0).day = addDays(day, 40)
+		other := &truth{day: day, cents: p.cents}
+		y.payments = append(y.payments, other)
+		y.clear(other, checking, "Standing order", 2)
 	case kind < 25: // only the bank knows it
 		y.clear(p, checking, "Card "+name, 0)
 	case kind < 30:
@@ -71,6 +83,9 @@ func (y *untidyYear) invent(day journal.Date) {
 		p.cents = -p.cents
 		y.book(p, fmt.Sprintf("Invoice %d, %s", number, name), p.cents)
 		y.clear(p, checking, fmt.Sprintf("%s Ltd inv %d", name, number), 4)
+		if kind < 36 {
+			p.rebooking = fmt.Sprintf("Invoice %d, %s", number, name)
+		}
 	case kind < 68: // equal payments
 		p.cents = 2500
 		y.book(p, "Dues "+name, p.cents)
@@ -140,6 +155,13 @@ func (y *untidyYear) eachStatement(use func(d *download, text, options string)) 
 			if first <= p.day && p.day <= last && p.commands != nil {
 				commands, p.booked = append(commands, p.commands...), true
 			}
+			if p.seen && p.rebooking != "" {
+				p.day = addDays(first, 19)
+				y.book(p, p.rebooking, p.cents)
+				commands = append(commands,
+					fmt.Sprintf("Reverse %q date %s", p.references[0], p.day), p.commands[1])
+				p.rebooking = ""
+			}
 		}
 		y.do(commands...)
 		for _, i := range y.Perm(2) {
@@ -208,7 +230,9 @@ func (y *untidyYear) truthAbout(r *bankRow, record []string) string {
 	case r.imported, p.transfer && p.seen:
 		return "link"
 	case p.mistyped != 0:
-		y.do(fmt.Sprintf("Reverse %q date %s", p.references[0], p.day))
+		for _, reference := range p.references {
+			y.do(fmt.Sprintf("Reverse %q date %s", reference, p.day))
+		}
 	case p.booked:
 		return "link " + strings.Join(p.references, " ")
 	}
@@ -273,15 +297,20 @@ func (y *untidyYear) importCarelessly(repairs bool) {
 			imported, seen := r.imported, r.of.seen
 			restore = append(restore, func() { r.imported, r.of.seen = imported, seen })
 		}
-		y.want(text, options, " added")
+		outcome := y.run(text, options)
+		if !strings.Contains(outcome, " added") {
+			y.t.Fatal(outcome)
+		}
 		if y.hasEachOnce(d)[map[string]string{toSavings: checking, fromBank: savings}[options]] {
 			return
 		}
 		doubled++
-		if y.objection(text, options+d.balance()) == "" {
+		// A wrong link doubles nothing. Only the import's note reports it, and the user follows it.
+		mislinked := strings.Contains(outcome, "although only the entry is a cheque"+linkRemedy)
+		if !mislinked && y.objection(text, options+d.balance()) == "" {
 			y.t.Errorf("%s, %s: a doubled payment is called reconciled", d.to, options)
 		}
-		if repairs {
+		if repairs || mislinked {
 			y.undo(y.last, "<nil>")
 			for _, undo := range restore {
 				undo()

@@ -25,6 +25,7 @@ type certainty int
 const (
 	imported certainty = iota
 	certain
+	disputed
 	likely
 	similar
 	conflicting
@@ -60,12 +61,18 @@ var verdicts = [...]struct {
 		"An open item of that amount has the row's id, reference or text, or balances confirm it",
 		verdictLink, verdictLink, "", verdictPost,
 	},
+	disputed: {
+		"The link would leave no open item, but the row's rule names another account, or only " +
+			"the entry is a cheque",
+		verdictLink, verdictRefuse, verdictLink, verdictPost,
+	},
 	likely: {
 		"Only amounts and dates suggest an open item, a sum, a transfer, or another download's row",
 		verdictReport, verdictRefuse, verdictLink, verdictPost,
 	},
 	similar: {
-		"An entry resembles the row but differs, for example by a mistyped amount",
+		"An entry resembles the row but differs, for example by a mistyped amount, or the row's " +
+			"linked entry was reversed",
 		verdictReport, verdictRefuse, "", verdictPost,
 	},
 	conflicting: {
@@ -85,7 +92,7 @@ func (o *Options) verdictOn(c certainty) verdict {
 		return row.all
 	case o.Match == matchNone && row.none != "":
 		return row.none
-	case o.Strict:
+	case o.Strict, o.purpose != importing: // plans and reconciliations show every doubt
 		return row.strict
 	default:
 		return row.standard
@@ -106,6 +113,7 @@ var (
 	wasReversed = &reason{imported, "imported before, and reversed by hand", ""}
 	wasDoubled  = &reason{imported, "imported before, and may be booked twice", ""}
 	isNew       = &reason{unrelated, "not in the books", ""}
+	isClosed    = &reason{unrelated, "not in the books, which are closed for that day", ""}
 	byDecision  = &reason{certain, "decision", ""}
 
 	byReference = &reason{certain, "same amount and reference", ""}
@@ -128,6 +136,11 @@ var (
 		"fits no rule, and is linked with a transfer of the same amount from another statement",
 	}
 
+	againstRule = &reason{
+		disputed, "same amount, another account", "%s, although its rule names another account",
+	}
+	againstCheque = &reason{disputed, otherCheque.name, "%s, although only the entry is a cheque"}
+
 	nearAmount    = &reason{likely, "same amount, near date", "%s"}
 	lateAmount    = &reason{likely, "same amount, distant date", "%s"}
 	otherDownload = &reason{likely, "row of another download", "%s"}
@@ -142,6 +155,10 @@ var (
 	crossed     = &reason{
 		similar, "transfer with another account",
 		"a transfer that the statement of its other account has posted to a third one%s",
+	}
+	unlinked = &reason{
+		similar, "linked before, and reversed by hand",
+		"in the books already, as it was linked with the reversed %s",
 	}
 	uncompared = &reason{
 		similar, "before the snapshot", "in the books already%s: the ledger begins with a " +

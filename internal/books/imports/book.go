@@ -16,8 +16,6 @@ const (
 	// outstandingDaysMax is how long before the first statement an item can be open. Older ones are
 	// not read.
 	outstandingDaysMax = 366
-	// How many days before and after a reversed row the entry that corrects it can be dated.
-	correctionDaysBefore, correctionDaysAfter = 62, 5
 
 	firstDate, lastDate = journal.Date(1000_01_01), journal.Date(9999_12_31)
 )
@@ -38,6 +36,9 @@ type Book struct {
 	Statements        []Statement // in the order of their first days, after Finish
 	// First is the first day of any statement.
 	First journal.Date
+	// Reimports, if not nil, reports whether a link's row is being imported and can be posted. The
+	// link then ends if its entry is reversed and not corrected: the item is Void, with its Links.
+	Reimports func(Link) bool
 	// Err is the first sum that was out of range.
 	Err error
 
@@ -52,7 +53,10 @@ type Book struct {
 	pending []*Item // for which no row accounts, by date
 	void    []*Item
 	revoked map[datedAmount][]*Item
-	guessed bool // the open items before a statement were inferred from their sum
+	// lastImport has, for the rows of reversed entries' links, the last import of such a row.
+	lastImport  map[datedAmount]int64
+	corrections []*Item
+	guessed     bool // the open items before a statement were inferred from their sum
 }
 
 // clearing is a day at the bank, and the import that says so.
@@ -72,7 +76,7 @@ func NewBook(account, currency string) *Book {
 		Account: account, Currency: currency, First: lastDate, firstEntry: lastDate,
 		byImport: map[int64]Statement{}, links: map[Place][]Link{},
 		booked: map[journal.Date]juno.Amount{}, cleared: map[clearing]juno.Amount{},
-		revoked: map[datedAmount][]*Item{},
+		revoked: map[datedAmount][]*Item{}, lastImport: map[datedAmount]int64{},
 	}
 }
 
@@ -143,7 +147,7 @@ func (b *Book) Add(it *Item, o Origin) {
 		b.noteRow(it)
 	}
 	if it.Reversed != 0 {
-		it.Status, b.void = Void, append(b.void, it)
+		b.addReversed(it, o)
 		return
 	}
 	it.Links = b.linksOf(it)
@@ -168,20 +172,6 @@ func (b *Book) dayOf(date journal.Date, by int64) journal.Date {
 		b.First = min(b.First, date)
 	}
 	return date
-}
-
-// noteRow keeps the entry of a row that was reversed by hand, until the row is posted again.
-func (b *Book) noteRow(it *Item) {
-	if it.Reversed == 0 && len(b.revoked) == 0 {
-		return
-	}
-	key := datedAmount{it.Date, it.Amount.String()}
-	if earlier := b.revoked[key]; len(earlier) > 0 && (earlier[0].By != it.By || it.By == 0) {
-		b.revoked[key] = earlier[1:]
-	}
-	if it.Reversed == it.Index {
-		b.revoked[key] = append(b.revoked[key], it)
-	}
 }
 
 func (b *Book) clear(day journal.Date, by int64, amount juno.Amount) {
@@ -224,7 +214,7 @@ func (b *Book) clearByLinks(it *Item) {
 
 // Finish ends the adding of items. present is the balance with all entries of the ledger.
 func (b *Book) Finish(present juno.Amount) {
-	b.start, b.links = present, nil
+	b.start = present
 	for _, amount := range b.booked { // order: a sum
 		b.start = b.plus(b.start, amount.Neg())
 	}
@@ -232,57 +222,8 @@ func (b *Book) Finish(present juno.Amount) {
 	slices.SortFunc(b.Statements, func(p, q Statement) int {
 		return cmp.Or(cmp.Compare(p.From, q.From), cmp.Compare(p.Index, q.Index))
 	})
-	groups := map[int64][]*Item{}
-	for _, it := range b.void {
-		groups[it.Reversed] = append(groups[it.Reversed], it)
-	}
-	var byAmount map[string][]*Item
-	for _, it := range b.void {
-		group := groups[it.Reversed]
-		isRow := slices.Contains(b.revoked[datedAmount{it.Date, it.Amount.String()}], it)
-		if isRow && byAmount == nil {
-			byAmount = b.pendingByAmount()
-		}
-		// An entry that was not read is a part of the start, and its reversal must cancel it there.
-		unread := it == group[0] && it.Index != it.Reversed
-		if unread || isRow && !b.replace(it, group[len(group)-1], byAmount[it.Amount.String()]) {
-			for _, member := range group {
-				member.Status = Revoked
-				b.clear(member.Day, member.By, member.Amount)
-			}
-		}
-	}
-	b.pending = slices.DeleteFunc(b.pending, func(it *Item) bool { return it.Status == Replaces })
-}
-
-func (b *Book) pendingByAmount() map[string][]*Item {
-	all := map[string][]*Item{}
-	for _, it := range b.pending {
-		key := it.Amount.String()
-		all[key] = append(all[key], it)
-	}
-	return all
-}
-
-// replace looks among items of its amount for the correction of a row's reversed entry: the one
-// nearest to the row, or else one of the reversal's day. It clears that item in the row's place.
-func (b *Book) replace(row, reversal *Item, equal []*Item) bool {
-	from := max(AddDays(row.Date, -correctionDaysBefore), AddDays(b.First, -correctionDaysAfter))
-	from = min(from, AddDays(row.Date, -correctionDaysAfter))
-	to := AddDays(row.Date, correctionDaysAfter)
-	away := func(it *Item) int64 { return int64(it.Date.Time().Sub(row.Date.Time()).Abs()) }
-	var best *Item
-	for _, it := range equal {
-		fits := from <= it.Date && it.Date <= to || it.Date == reversal.Date
-		if fits && it.Status == Open && !it.Matched && (best == nil || away(it) < away(best)) {
-			best = it
-		}
-	}
-	if best != nil {
-		best.Status, best.Day, best.By = Replaces, row.Day, row.By
-		b.clear(best.Day, best.By, best.Amount)
-	}
-	return best != nil
+	b.settleReversed()
+	b.links = nil
 }
 
 // BookedOn returns the book balance at the end of a day.
@@ -318,7 +259,8 @@ func (b *Book) withoutRows(day journal.Date) (sum juno.Amount) {
 }
 
 // OpenOn returns a function that tells how much of an item the books have and the bank lacks at the
-// end of a day. An entry is left out once its reversal has cancelled it.
+// end of a day. An entry is left out once its reversal has cancelled it. An entry, its reversal and
+// its correction are left out while together they are what the bank has.
 func (b *Book) OpenOn(day journal.Date) func(*Item) juno.Amount {
 	standing := map[int64]juno.Amount{}
 	for _, it := range b.void {
@@ -326,7 +268,17 @@ func (b *Book) OpenOn(day journal.Date) func(*Item) juno.Amount {
 			standing[it.Reversed] = b.plus(standing[it.Reversed], it.Amount)
 		}
 	}
+	net := map[int64]juno.Amount{}
+	for _, it := range slices.Concat(b.void, b.corrections) {
+		net[it.original] = b.plus(net[it.original], it.ClearedOn(day).Neg())
+		if it.Date <= day {
+			net[it.original] = b.plus(net[it.original], it.Amount)
+		}
+	}
 	return func(it *Item) juno.Amount {
+		if it.original != 0 && net[it.original].Sign() == 0 {
+			return juno.Amount{}
+		}
 		open := it.ClearedOn(day).Neg()
 		if it.Date <= day && (it.Status != Void || standing[it.Reversed].Sign() != 0) {
 			open = b.plus(open, it.Amount)

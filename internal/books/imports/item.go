@@ -62,7 +62,12 @@ type Item struct {
 	Source string       // the other account whose statement posted it
 	Links  []Link
 	parts  []part // if the bank has it as several rows
+	// original is the index of a row's reversed entry, for it, its reversals and its corrections.
+	original int64
 }
+
+// HasRow reports whether Day is that of a row which accounts for the item, or did until a reversal.
+func (it *Item) HasRow() bool { return it.Status >= Posted || it.original == it.Index }
 
 type part struct {
 	day    journal.Date

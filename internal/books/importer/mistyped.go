@@ -1,0 +1,173 @@
+package importer
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/books/imports"
+)
+
+// An entry with a mistyped amount equals no row, and spoils the sum that it is a part of.
+
+// typedScale is the most decimal places that a national currency has.
+const typedScale = 3
+
+// pairSimilar gives each open item the nearest row that resembles it, but has another amount.
+func (s *search) pairSimilar() {
+	const stepsOfComparison = 4
+	lines, items := s.leftovers()
+	slow := s.c.transferDays()
+	for _, it := range items {
+		near := between(lines, lineOrdinal, it.ordinal-slow, it.ordinal+max(slow, namedDaysMax))
+		if it.Source == "" && (it.presumed || it.Memo == "") {
+			near = between(near, lineOrdinal, it.ordinal-s.days, it.ordinal+s.days)
+		}
+		if it.stated() || !s.spend(stepsOfComparison*len(near)) {
+			continue
+		}
+		var best *line
+		for _, l := range near {
+			if !l.isTaken() && (best == nil || distance(l, it) < distance(best, it)) &&
+				s.resembles(l, it) {
+				best = l
+			}
+		}
+		switch {
+		case best == nil:
+		case it.Source != "":
+			best.prove(it, feeTransfer)
+		default:
+			best.prove(it, otherAmount)
+		}
+	}
+}
+
+func (s *search) resembles(l *line, it *item) bool {
+	switch {
+	case l.amount.Sign() != it.Amount.Sign() && !l.amount.Equal(it.Amount.Neg()):
+		return false
+	case it.Source != "":
+		return l.amount.Sign() == it.Amount.Sign() && imports.Covers(it.Source, l.other) &&
+			distance(l, it) <= s.c.transferDays()
+	case distance(l, it) <= s.days:
+		return it.wording().agrees(l.wording()) || isTransposed(l.amount, it.Amount) ||
+			len(it.Reference) >= 3 && strings.Contains(" "+l.words, " "+wordsOf(it.Reference))
+	}
+	return l.ordinal > it.ordinal && it.wording().agrees(l.wording()) &&
+		(it.text.sharesNumber(l.parsed) || isTransposed(l.amount, it.Amount))
+}
+
+// isTransposed reports whether two amounts differ only by the order of two adjacent digits.
+func isTransposed(a, b juno.Amount) bool {
+	x, okX := a.Abs().Minor(typedScale)
+	y, okY := b.Abs().Minor(typedScale)
+	for x != y && x%10 == y%10 {
+		x, y = x/10, y/10
+	}
+	return okX && okY && x != y && min(x, y) >= 10 && x/100 == y/100 &&
+		x%10 == y/10%10 && y%10 == x/10%10
+}
+
+// isMistyped reports whether one slip turns an amount into another: two exchanged digits, a moved
+// decimal point, or one wrong, missing or extra digit. Round amounts differ by a digit too often.
+func isMistyped(a, b juno.Amount) bool {
+	const digitsMin = 4
+	m, okM := a.Abs().Minor(typedScale)
+	n, okN := b.Abs().Minor(typedScale)
+	if !okM || !okN || a.Sign() != b.Sign() {
+		return false
+	}
+	x, y := strconv.FormatInt(min(m, n), 10), strconv.FormatInt(max(m, n), 10)
+	digitsX, digitsY := strings.TrimRight(x, "0"), strings.TrimRight(y, "0")
+	if digitsX == digitsY || isTransposed(a, b) {
+		return true
+	}
+	for x != "" && x[0] == y[0] {
+		x, y = x[1:], y[1:]
+	}
+	return max(len(digitsX), len(digitsY)) >= digitsMin && (x == y[1:] || x != "" && x[1:] == y[1:])
+}
+
+// groupKey is what the payments of a batch have in common. The word, if any, begins their texts.
+type groupKey struct {
+	ordinal, sign int
+	word          string
+}
+
+// group is some rows, or some entries, that the other side may have as their sum.
+type group[T any] struct {
+	groupKey
+	parts []T
+	sum   juno.Amount
+}
+
+// groupsOf groups a list by day and direction, and also by the first word of the texts.
+func groupsOf[T any](all []T, describe func(T) (int, juno.Amount, string)) (found []*group[T]) {
+	byKey := map[groupKey]*group[T]{}
+	for _, x := range all {
+		ordinal, amount, words := describe(x)
+		first, _, _ := strings.Cut(words, " ")
+		for _, word := range slices.Compact([]string{first, ""}) {
+			key := groupKey{ordinal, amount.Sign(), word}
+			b := byKey[key]
+			if b == nil {
+				b = &group[T]{groupKey: key}
+				byKey[key], found = b, append(found, b)
+			}
+			b.parts, b.sum = append(b.parts, x), plus(b.sum, amount)
+		}
+	}
+	return slices.DeleteFunc(found, func(b *group[T]) bool { return len(b.parts) < 2 })
+}
+
+// pairMistypedSums finds a row that is several entries of which one is mistyped, and a mistyped
+// entry that is several rows.
+func (s *search) pairMistypedSums() {
+	lines, items := s.leftovers()
+	items = slices.DeleteFunc(items, (*item).stated)
+	if len(lines) == 0 || len(items) == 0 {
+		return
+	}
+	for _, b := range groupsOf(items, func(it *item) (int, juno.Amount, string) {
+		return it.ordinal, it.Amount, wordsOf(it.Memo)
+	}) {
+		near := between(lines, lineOrdinal, b.ordinal-s.days, b.ordinal+2*s.days)
+		if slices.ContainsFunc(b.parts, func(it *item) bool { return it.line != nil }) ||
+			!s.spend(len(near)*len(b.parts)) {
+			continue
+		}
+		if i := slices.IndexFunc(near, func(l *line) bool { return l.mayTotal(b) }); i >= 0 {
+			near[i].pairSum(b.parts, otherAmount)
+		}
+	}
+	for _, b := range groupsOf(lines, func(l *line) (int, juno.Amount, string) {
+		return l.ordinal, l.amount, l.words
+	}) {
+		near := between(items, itemOrdinal, b.ordinal-2*s.days, b.ordinal+s.days)
+		if slices.ContainsFunc(b.parts, (*line).isTaken) || !s.spend(len(near)) {
+			continue
+		}
+		if i := slices.IndexFunc(near, func(it *item) bool {
+			return it.line == nil && isMistyped(it.Amount, b.sum) && !it.isCheque()
+		}); i >= 0 {
+			total := totalOf(b.parts)
+			total.prove(near[i], otherAmount)
+			s.totals = append(s.totals, total)
+		}
+	}
+}
+
+// mayTotal reports whether a free row would be the sum of a batch if one entry were corrected. If
+// the row calls itself a batch, that entry can be wrong by any amount up to its own.
+func (l *line) mayTotal(b *group[*item]) bool {
+	if l.isTaken() || l.amount.Sign() != b.sign {
+		return false
+	}
+	gap, isBatch := minus(l.amount, b.sum), slices.ContainsFunc(batchWords, l.wording().has)
+	return slices.ContainsFunc(b.parts, func(it *item) bool {
+		return isBatch && gap.Abs().Cmp(it.Amount.Abs()) <= 0 ||
+			isMistyped(it.Amount, plus(it.Amount, gap))
+	})
+}

@@ -1,0 +1,205 @@
+package imports
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"juno/internal/command/journal"
+)
+
+// The bank still has a row whose entry is reversed by hand, whether the row was posted or linked.
+// The entry's correction is then cleared in its place.
+
+const (
+	// How many days before and after a reversed row the entry that corrects it can be dated.
+	correctionDaysBefore, correctionDaysAfter = 62, 5
+	// rebookingDays is how far from the reversal a correction with the same memo can be dated.
+	rebookingDays = 21
+)
+
+func (l *Link) rowKey() datedAmount {
+	_, amount := l.Row()
+	return datedAmount{l.Date, amount}
+}
+
+// noteRow keeps the entry of a row that was reversed by hand, until the row is posted again.
+func (b *Book) noteRow(it *Item) {
+	if it.Reversed == 0 && len(b.void) == 0 {
+		return
+	}
+	key := datedAmount{it.Date, it.Amount.String()}
+	b.noteImport(key, it.By)
+	if earlier := b.revoked[key]; len(earlier) > 0 && (earlier[0].By != it.By || it.By == 0) {
+		b.revoked[key] = earlier[1:]
+	}
+	if it.Reversed == it.Index {
+		b.revoked[key] = append(b.revoked[key], it)
+	}
+}
+
+func (b *Book) noteImport(row datedAmount, by int64) {
+	if last, needed := b.lastImport[row]; needed {
+		b.lastImport[row] = max(last, by)
+	}
+}
+
+// addReversed adds a reversed entry or a reversal. An undo ends the links to its entries.
+func (b *Book) addReversed(it *Item, o Origin) {
+	it.Status, b.void = Void, append(b.void, it)
+	if it.Reversed == it.Index && !o.Undone {
+		it.Links = b.linksOf(it)
+	}
+	for _, l := range it.Links {
+		b.lastImport[l.rowKey()] = max(b.lastImport[l.rowKey()], l.By)
+	}
+}
+
+// correcting is the search for corrections.
+type correcting struct {
+	*Book
+	groups   map[int64][]*Item  // the void items, by Item.Reversed
+	byAmount map[string][]*Item // the items without a row, once needed
+}
+
+// settleReversed decides about the reversed entries for which a row has accounted.
+func (b *Book) settleReversed() {
+	c := correcting{Book: b, groups: map[int64][]*Item{}}
+	for _, it := range b.void {
+		c.groups[it.Reversed] = append(c.groups[it.Reversed], it)
+	}
+	for _, links := range b.links { // order: a maximum
+		for i := 0; len(b.lastImport) > 0 && i < len(links); i++ {
+			b.noteImport(links[i].rowKey(), links[i].By)
+		}
+	}
+	var uncorrected []*Item
+	for _, it := range b.void {
+		if len(it.Links) > 0 && b.lastImport[it.Links[0].rowKey()] > c.reversalOf(it).Index {
+			it.Links = nil // the row has been posted or linked again
+		}
+		switch posted := c.isPosted(it); {
+		case it == c.groups[it.Reversed][0] && it.Index != it.Reversed:
+			// An entry that was not read is in the start, and its reversal must cancel it there.
+			uncorrected = append(uncorrected, it)
+		case !posted && len(it.Links) == 0, c.replace(it):
+		case posted || it.Matched || b.Reimports == nil ||
+			!slices.ContainsFunc(it.Links, b.Reimports):
+			uncorrected = append(uncorrected, it)
+		}
+	}
+	for _, it := range uncorrected {
+		c.revoke(it)
+	}
+	b.pending = slices.DeleteFunc(b.pending, func(it *Item) bool { return it.Status == Replaces })
+}
+
+func (c *correcting) isPosted(it *Item) bool {
+	return slices.Contains(c.revoked[datedAmount{it.Date, it.Amount.String()}], it)
+}
+
+func (c *correcting) reversalOf(it *Item) *Item {
+	group := c.groups[it.Reversed]
+	return group[len(group)-1]
+}
+
+// revoke clears an entry and its reversals, so that the cleared balance lacks the row only from the
+// day of the reversal.
+func (c *correcting) revoke(it *Item) {
+	if it.Status == Revoked {
+		return
+	}
+	for _, member := range c.groups[it.Reversed] {
+		if len(member.Links) > 0 && !c.isPosted(member) {
+			c.clearByLinks(member)
+		} else {
+			if len(it.Links) > 0 {
+				member.Day = max(member.Day, it.Day)
+			}
+			c.clear(member.Day, member.By, member.Amount)
+		}
+		member.Status, member.original = Revoked, it.Reversed
+	}
+}
+
+// replace clears the correction of a row's reversed entry, and reports whether there is one. A
+// correction can itself be reversed and corrected.
+func (c *correcting) replace(row *Item) bool {
+	reversed := slices.Clone(c.groups[row.Reversed])
+	best := c.correctionOf(row, row)
+	for best != nil && best.Status == Void {
+		reversed = append(reversed, c.groups[best.Reversed]...)
+		best = c.correctionOf(row, best)
+	}
+	if best == nil {
+		return false
+	}
+	best.Links, row.Links = row.Links, nil
+	if c.isPosted(row) {
+		best.Day, best.By = row.Day, row.By
+		c.clear(best.Day, best.By, best.Amount)
+	} else {
+		c.clearByLinks(best)
+		row.Day = best.Day
+	}
+	best.Status, c.corrections = Replaces, append(c.corrections, best)
+	for _, it := range append(reversed, best) {
+		it.original = row.Index
+	}
+	return true
+}
+
+// correctionOf returns the item that follows the last reversed entry of a row, or nil. One with the
+// same memo comes first, and then the one nearest to the row.
+func (c *correcting) correctionOf(row, last *Item) *Item {
+	reversal, day, linkedBy := c.reversalOf(last), row.Date, int64(0)
+	if !c.isPosted(row) {
+		day, linkedBy = max(day, row.Links[0].Date), row.Links[0].By
+	}
+	from := max(AddDays(row.Date, -correctionDaysBefore), AddDays(c.First, -correctionDaysAfter))
+	from = min(from, AddDays(row.Date, -correctionDaysAfter))
+	to := AddDays(day, correctionDaysAfter)
+	var rebooked, near, void []*Item
+	for _, it := range c.withAmountOf(row) {
+		same := it.Memo != "" && strings.EqualFold(it.Memo, last.Memo)
+		fits := from <= it.Date && it.Date <= to || it.Date == reversal.Date ||
+			same && daysApart(it.Date, reversal.Date) <= rebookingDays
+		switch {
+		case !fits || it.Matched || it.original != 0:
+		case !same && it.Index < linkedBy: // the import has seen it, and has linked another
+		case it.Status == Void:
+			if it.Index > last.Index {
+				void = append(void, it)
+			}
+		case same:
+			rebooked = append(rebooked, it)
+		default:
+			near = append(near, it)
+		}
+	}
+	inLog := func(it *Item) int64 { return max(it.Index-reversal.Index, reversal.Index-it.Index) }
+	inDays := func(it *Item) int64 { return daysApart(it.Date, row.Date) }
+	return cmp.Or(nearest(rebooked, inLog), nearest(near, inDays), nearest(void, inLog))
+}
+
+func (c *correcting) withAmountOf(row *Item) []*Item {
+	if c.byAmount == nil {
+		c.byAmount = map[string][]*Item{}
+		for _, it := range slices.Concat(c.pending, c.void) {
+			if it.Status == Open || it.Index == it.Reversed && it.By == 0 && len(it.Links) == 0 {
+				key := it.Amount.String()
+				c.byAmount[key] = append(c.byAmount[key], it)
+			}
+		}
+	}
+	return c.byAmount[row.Amount.String()]
+}
+
+func daysApart(a, b journal.Date) int64 { return int64(a.Time().Sub(b.Time()).Abs().Hours()) / 24 }
+
+func nearest(items []*Item, away func(*Item) int64) *Item {
+	if len(items) == 0 {
+		return nil
+	}
+	return slices.MinFunc(items, func(p, q *Item) int { return cmp.Compare(away(p), away(q)) })
+}
