@@ -113,6 +113,7 @@ type File struct {
 	occurrences []uint32 // of each entry's content
 	counted     bool     // occurrences is complete
 	uniqueIDs   bool
+	idsCount    bool // from 0 or 1
 	rowNumbers  bool
 	checked     []string
 

@@ -88,8 +88,8 @@ func (f *File) surveyIDs() error {
 		return nil
 	})
 	identifies := unique || f.has(roleID)
-	numbers = numbers && (f.source == nil || !f.source.bank) // a bank's format has no row numbers
-	f.rowNumbers = identifies && numbers && low >= 0 && low <= 1 && high < low+len(seen)
+	f.idsCount = identifies && numbers && low >= 0 && low <= 1 && high < low+len(seen)
+	f.rowNumbers = f.idsCount && (f.source == nil || !f.source.bank) // until TakeIDsForRowNumbers
 	f.uniqueIDs = identifies && !f.rowNumbers
 	if err != nil || f.Skipped == 0 || !f.uniqueIDs {
 		return err
@@ -118,6 +118,16 @@ func (f *File) listSkippedIDs(posted func(reference string) bool) error {
 		}
 	}
 	return nil
+}
+
+// TakeIDsForRowNumbers is for a bank that is found to use its ids again. It reports whether the
+// file has ids that count from 0 or 1, which from now on give no reference.
+func (f *File) TakeIDsForRowNumbers() bool {
+	if !f.idsCount || f.rowNumbers {
+		return false
+	}
+	f.rowNumbers, f.uniqueIDs, f.SkippedIDs = true, false, nil
+	return true
 }
 
 // IDHint says how to read a file whose id column holds something else than ids.

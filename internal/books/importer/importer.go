@@ -241,6 +241,9 @@ func judge(
 		err = inTurn(c.readRegisters, c.checkBankAccount, func() error {
 			return c.judgeRows(progress)
 		})
+		if c.reusesIDs && file.TakeIDsForRowNumbers() {
+			return judge(ctx, ledger, file, client, o, progress)
+		}
 	}
 	if err == nil && o.Decisions != nil {
 		var reposts map[usedAt]bool

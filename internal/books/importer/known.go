@@ -28,6 +28,8 @@ type matching struct {
 	// clashes has the rows whose id the ledger has with another amount. They are refused, unless
 	// matching finds that one of the two is a batch's total.
 	clashes []clash
+	// reusesIDs says that the ledger has the id of a row for another day.
+	reusesIDs bool
 	// exchangedRows has the rows that the ledger has with day and month exchanged.
 	exchangedRows []rowAt
 	// entryOf has the entries of the known rows, if it is not nil.
@@ -350,6 +352,7 @@ func (c *checker) refuseUndecided(r *row, taken bool) error {
 		fault := c.file.Errorf(r.ReferenceCell, "%s reference %q was used by entry %d of the "+
 			"ledger %s%s", juno.CodeReference, own.reference, own.index, cause, c.file.IDHint())
 		if !c.file.HasBankIDs() || own.readable() && own.held.date != journal.Date(r.Date) {
+			c.reusesIDs = true
 			return fault
 		}
 		c.clashes = append(c.clashes, clash{r.n, fault})
