@@ -169,7 +169,7 @@ func createTable(name string, table *juno.TableInfo) string {
 		}
 		typ := types[c.Kind]
 		// The protocol of Juno's own clients has no such kind.
-		if c.Name == "date" || c.Name == "entry_date" {
+		if slices.Contains(dateColumns, c.Name) {
 			typ = "date"
 		}
 		fmt.Fprintf(&text, "%q %s", c.Name, typ)
@@ -267,3 +267,5 @@ func must(t *testing.T, conn *pgx.Conn, text string) {
 		t.Fatalf("%v\n%s", err, text)
 	}
 }
+
+var dateColumns = []string{"date", "entry_date", "first_day", "last_day", "closed_through"}

@@ -77,8 +77,8 @@ func doubtCorrections(suspense queues[string], entries []*entry) []string {
 		bookfile.DefaultCounterAccount)}
 }
 
-func (s *entry) hasSuspense() bool {
-	return slices.ContainsFunc(s.postings, func(p journal.Posting) bool {
+func (e *entry) hasSuspense() bool {
+	return slices.ContainsFunc(e.postings, func(p journal.Posting) bool {
 		return p.Account == bookfile.DefaultCounterAccount
 	})
 }
