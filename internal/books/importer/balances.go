@@ -92,6 +92,12 @@ func (c *checker) settle(g *register, matches []*evidence) {
 			it.Matched = true
 		}
 	}
+	for _, it := range g.items {
+		if next := it.correction; it.Matched && next != nil && next.Date <= g.through &&
+			next.Amount.Equal(it.Amount) {
+			next.Matched = true
+		}
+	}
 	c.settleEarlier(g)
 	if g.balance == nil {
 		return
@@ -139,7 +145,7 @@ func (g *register) clearedOn(day journal.Date) juno.Amount {
 	}
 	sum = plus(sum, g.postedThrough(rowsThrough))
 	for _, it := range g.items {
-		if it.claimed && it.Status == imports.Open && it.Date <= rowsThrough {
+		if g.needsLink(it) && it.Date <= rowsThrough {
 			sum = plus(sum, it.Amount)
 		}
 	}
@@ -153,9 +159,19 @@ func (g *register) clearedOn(day journal.Date) juno.Amount {
 			if it.stated() {
 				sum = minus(sum, it.ClearedOn(day))
 			}
+			if it.isUncorrected() && !it.Reversal.Matched && it.Reversal.Date <= day {
+				sum = minus(sum, it.Amount)
+			}
 		}
 	}
 	return sum
+}
+
+// needsLink reports whether a row is known by an equal entry that no import has posted or linked,
+// and that the books have on the statement's last day, if only as its correction.
+func (g *register) needsLink(it *item) bool {
+	return it.claimed && (it.Status == imports.Open || it.correction != nil ||
+		it.Reversal != nil && it.Reversal.Date > g.through)
 }
 
 // postedThrough returns the sum of the rows through a day that the import posts.
@@ -180,7 +196,7 @@ func (g *register) postedThrough(day journal.Date) (sum juno.Amount) {
 func (g *register) openItems() (all []*item) {
 	openOn := g.book.OpenOn(g.through)
 	for _, it := range g.items {
-		if it.Date > g.through || it.Matched && it.Status != imports.Void &&
+		if it.Date > g.through || it.Matched && (!it.isVoid() || it.Reversal != nil) &&
 			it.ClearedOn(g.through).Sign() == 0 {
 			continue
 		}
@@ -246,7 +262,7 @@ func (c *checker) firstDoubled(g *register) *evidence {
 	for _, e := range c.evidence {
 		overruled := e.verdict == verdictPost && e.reason.certainty <= disputed
 		if e.register == g && len(e.entries) > 0 && e.reason != unlinked &&
-			(e.isDoubt() || overruled) {
+			!e.isCancelled() && (e.isDoubt() || overruled) {
 			return e
 		}
 	}

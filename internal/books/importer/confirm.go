@@ -151,6 +151,9 @@ func (c *checker) disputeBalances(g *register) error {
 		case e.reason != byBalances && e.reason != byLateBalances || e.entries[0].stated():
 		case slices.ContainsFunc(e.entries, (*item).isCheque) && !e.rows[0].mayBeCheque():
 			dispute(e, *againstCheque)
+		case len(e.rows) == 1 && len(e.entries) == 1 && e.entries[0].Source == "" &&
+			imports.Conflict(e.rows[0].words[:e.rows[0].described], e.entries[0].Memo):
+			dispute(e, *againstText)
 		case slices.ContainsFunc(e.rows, func(l *line) bool { return l.other != "" }):
 			ruled, items = append(ruled, e), append(items, e.entries...)
 		}

@@ -148,7 +148,8 @@ func (c *checker) linkableItems() map[labelled]*item {
 	free := map[labelled]*item{}
 	for _, g := range c.registerList {
 		for _, it := range g.items {
-			if !it.claimed && !it.apart && it.Reversed == 0 && (!it.stated() || it.line != nil) {
+			if !it.claimed && !it.apart && (it.Reversed == 0 || it.Reversal != nil) &&
+				(!it.stated() || it.line != nil) {
 				free[labelled{g, it.label()}] = it
 			}
 		}
@@ -165,7 +166,7 @@ func (c *checker) resolveLink(r decided, e *evidence, free map[labelled]*item) e
 	d, sum := c.options.Decisions, zero
 	for _, label := range r.entries {
 		it := free[labelled{r.of, label}]
-		if it == nil {
+		if it == nil || it.isUncorrected() && r.state != c.stateKeys[r.row.n] {
 			return d.errorf(r.decision, "entry %s is no open item of %s, as it is reversed, is "+
 				"linked with another row, or does not post to the account: name another, or %s",
 				label, r.of.account, planAgain)
@@ -182,7 +183,7 @@ func (c *checker) resolveLink(r decided, e *evidence, free map[labelled]*item) e
 			"with several entries, or several rows with one")
 	case !sum.Equal(books):
 		return d.errorf(r.decision, "the bank has %s for %s, and the books have %s: reverse the "+
-			"entry and write post, or book the difference and name that entry too",
+			"wrong entry and book it again, or book the difference and name that entry too",
 			bookfile.Money(sum, r.of.currency), labels(e.entries),
 			bookfile.Money(books, r.of.currency))
 	}

@@ -110,7 +110,7 @@ func TestDecisionsAboutChangedEntriesAreRefused(t *testing.T) {
 	b.decide(b.plan(file, ofBank), "link")
 	b.do(booked(`ref "b"`, "03-03", 7))
 	b.want(file, ofBank, "line 3: the entries that the row may be have changed")
-	b.do(`Reverse "a"`, `Reverse "b"`)
+	b.do(`Reverse "a"`, `Reverse "b" date 2025-03-03`)
 	b.want(file, ofBank, "line 2: entry…is no open item")
 }
 

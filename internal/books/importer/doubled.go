@@ -37,7 +37,7 @@ func (g *register) reviewOf(it *item) (last review) {
 func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 	var open, posted []*item
 	for _, it := range g.items {
-		if it.Status == imports.Open && !it.Matched && it.Date <= g.last {
+		if (it.Status == imports.Open || it.correction != nil) && !it.Matched && it.Date <= g.last {
 			it.presumed, open = false, append(open, it)
 		}
 	}
@@ -64,14 +64,20 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 		}
 		lines[r] = append(lines[r], postedLine(it, n))
 	}
+	isMatched := func(it *item) bool { return it.Matched }
 	for _, r := range reviews {
 		// A review has seen the entries of its time. Of later ones, only a backdated one or a
 		// transfer can repeat its rows.
 		reach := addDays(r.through, c.options.days())
 		unseen := slices.DeleteFunc(slices.Clone(open), func(it *item) bool {
-			return r.index != 0 && (it.Index < r.index || it.Date > reach && it.Source == "")
+			return it.isVoid() ||
+				r.index != 0 && (it.Index < r.index || it.Date > reach && it.Source == "")
 		})
-		found, err := c.pairAll(g, lines[r], unseen)
+		search := c.pairAll
+		if r.index == 0 {
+			search = c.pairWithReversed
+		}
+		found, err := search(g, lines[r], unseen)
 		if err != nil {
 			return nil, err
 		}
@@ -79,6 +85,10 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 			// An entry that only resembles the row of an earlier, reviewed statement is a new one.
 			if it := e.entries[0]; r.index != 0 && it.Date > r.through && it.Source == "" &&
 				e.reason.certainty == similar {
+				continue
+			}
+			// Reversing an entry is the remedy for a duplicate.
+			if e.isCancelled() || slices.ContainsFunc(e.entries, isMatched) {
 				continue
 			}
 			d := doubled{evidence: e}

@@ -20,7 +20,11 @@ const linkRemedy = "; if it is another payment, undo this import and decide it w
 func (e *evidence) claim() string {
 	var names []string
 	for _, it := range e.entries[:min(len(e.entries), namedEntriesMax)] {
-		names = append(names, it.name())
+		name := it.name()
+		if e.reason == reversedEntry && it.isVoid() && !it.isReversal() {
+			name = "the reversed " + name
+		}
+		names = append(names, name)
 	}
 	if more := len(e.entries) - len(names); more > 0 {
 		names = append(names, fmt.Sprint(more, " more"))

@@ -83,6 +83,7 @@ func (c *checker) matchRows() (all []*evidence, err error) {
 			return nil, err
 		}
 	}
+	c.amounts = nil
 	lines, err := c.readLines()
 	for i := 0; err == nil && i < len(c.registerList); i++ {
 		g := c.registerList[i]
@@ -101,7 +102,7 @@ func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error)
 		return it.claimed || it.apart ||
 			it.Status != imports.Open && !it.stated() && (!it.presumed || it.Day < oldest)
 	})
-	found, err := c.pairAll(g, lines, items)
+	found, err := c.pairWithReversed(g, lines, items)
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
@@ -109,7 +110,7 @@ func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error)
 	// The opening balance was explained without the presumed entries, and no longer is.
 	if g.opened && g.excess.Sign() != 0 {
 		items = slices.DeleteFunc(items, func(it *item) bool { return it.presumed })
-		if found, err = c.pairAll(g, lines, items); err != nil {
+		if found, err = c.pairWithReversed(g, lines, items); err != nil {
 			return nil, err
 		}
 		c.settle(g, linkable(found))

@@ -173,6 +173,11 @@ func (c *checker) rowKey(e *bookfile.Entry, n int) string {
 func (c *checker) keyStates() {
 	c.stateKeys = make([]string, len(c.known))
 	for n, known := range c.known {
-		c.stateKeys[n] = fingerprint(known, c.entryOf[n].index, labels(c.evidenceAbout(n).entries))
+		e := c.evidenceAbout(n)
+		entries := labels(e.entries)
+		if e.reason == reversedEntry {
+			entries += e.reason.name
+		}
+		c.stateKeys[n] = fingerprint(known, c.entryOf[n].index, entries)
 	}
 }

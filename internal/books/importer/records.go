@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -76,9 +77,8 @@ func (c *checker) planLinks() error {
 				}
 			}
 		}
-		// A row can be known by an equal entry that no import has posted. Only a link clears that.
 		for _, it := range g.items {
-			if it.claimed && it.Status == imports.Open && (g.missing > 0 || c.restates) {
+			if g.needsLink(it) && (g.missing > 0 || c.restates) {
 				row := postedLine(it, 0)
 				row.text = shortHash(row.words)
 				links = append(links, g.linkOf(row, it))
@@ -89,7 +89,8 @@ func (c *checker) planLinks() error {
 	return nil
 }
 
-func (g *register) linkOf(l *line, it *item) imports.Link {
+func (g *register) linkOf(l *line, linked *item) imports.Link {
+	it := cmp.Or(linked.Corrects, &linked.Item)
 	return imports.Link{
 		Date: l.date, Amount: l.amount, Currency: g.currency, Text: l.text, ID: l.id,
 		LogIndex: it.Index, Entry: it.Entry, Reference: it.Reference, EntryDate: it.Date,

@@ -65,6 +65,8 @@ type item struct {
 	// presumed says that it counts as cleared before the file, although nothing proves that.
 	presumed bool
 	line     *line
+	// correction is the open item that takes the place of a reversed entry without a row.
+	correction *item
 }
 
 // stated reports whether a row of some statement accounts for the item.
@@ -175,17 +177,19 @@ func (c *checker) lastStatement() *bookfile.BankStatement {
 	return new(bookfile.BankStatement)
 }
 
-// countMissing sums the rows that are not known.
+// countMissing sums the rows that are not known, and keeps only their amounts.
 func (c *checker) countMissing() {
 	c.known = append(c.known, make([]bool, len(c.amounts)-len(c.known))...)
+	missing := c.amounts[:0]
 	for n, r := range c.amounts {
 		if !c.known[n] {
+			missing = append(missing, r)
 			r.count(r.date, r.amount, 1)
 		} else if r.date == r.first {
 			r.knownFirst = plus(r.knownFirst, r.amount)
 		}
 	}
-	c.amounts = nil
+	c.amounts = missing
 }
 
 func (g *register) count(date journal.Date, amount juno.Amount, rows int) {
@@ -226,15 +230,29 @@ func (c *checker) loadRegister(g *register) error {
 	for _, e := range unread {
 		c.addItem(g, e, near)
 	}
-	g.book.Reimports = func(l imports.Link) bool {
-		return g.spans(l.Date) && l.Date > c.books.closed && c.chained[l.By] == 0
+	g.book.Reimports = func(l imports.Link, reversal *imports.Item) bool {
+		return g.spans(l.Date) && l.Date > c.books.closed && c.chained[l.By] == 0 &&
+			(l.By < reversal.Index || c.options.Repost)
+	}
+	g.book.Returns = func(reversal *imports.Item) bool {
+		return slices.ContainsFunc(c.amounts, func(r rowAmount) bool {
+			return r.register == g && r.amount.Equal(reversal.Amount) &&
+				r.date >= addDays(reversal.Date, -c.transferDays()) &&
+				r.date <= addDays(reversal.Date, c.transferDays())
+		})
 	}
 	g.book.Finish(present.Neg())
-	slices.SortFunc(g.items, func(a, b *item) int {
-		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Index, b.Index),
-			cmp.Compare(a.Entry, b.Entry))
-	})
+	slices.SortFunc(g.items, byDay)
+	for _, it := range g.items {
+		it.claimed = it.claimed || it.Corrects != nil && it.Corrects.Matched
+	}
+	g.findCorrections()
 	return cmp.Or(err, g.book.Err)
+}
+
+func byDay(a, b *item) int {
+	return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Index, b.Index),
+		cmp.Compare(a.Entry, b.Entry))
 }
 
 // loadLinks gives a register's book its links. It returns what the client's own links say about

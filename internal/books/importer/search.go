@@ -13,6 +13,8 @@ const (
 	// namedDaysMax is how long after a row an entry can be dated that the row names, and how long
 	// before the first statement an entry can be that nothing shows to be open.
 	namedDaysMax = 62
+	// staleDays is the age from which an open item may well have a mistyped year.
+	staleDays = 183
 	// anyDays is more than any two dates are apart.
 	anyDays = 1 << 23
 )
@@ -80,6 +82,7 @@ func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidenc
 	s.pairSums()
 	s.pairSimilar()
 	s.pairMistypedSums()
+	s.pairLateSums()
 	return s.collect(), nil
 }
 
@@ -202,15 +205,21 @@ func (s *search) collect() (all []*evidence) {
 		}
 		all = append(all, e)
 	}
-	slices.SortFunc(all, func(p, q *evidence) int { return cmp.Compare(p.rows[0].n, q.rows[0].n) })
+	slices.SortFunc(all, byFirstRow)
 	return all
 }
 
+func byFirstRow(p, q *evidence) int { return cmp.Compare(p.rows[0].n, q.rows[0].n) }
+
 func (s *search) reasonOf(l *line) *reason {
+	isStale := distance(l, l.item) > max(staleDays, s.days)
 	switch it := l.item; {
 	case s.isReported(l):
 		return byReport
-	case l.reason == byReference && s.balance == nil && distance(l, it) > s.days:
+	case l.reason == byText && isStale && !it.isCheque():
+		return lateAmount
+	case (l.reason == byText || l.reason == byReference) && isStale,
+		l.reason == byReference && s.balance == nil && distance(l, it) > s.days:
 		return byDistantReference
 	case l.reason != nil && l.reason != lateAmount:
 		return l.reason

@@ -84,7 +84,8 @@ func (s *search) pairSums() {
 	lines, items := s.leftovers()
 	for _, why := range []*reason{runSum, scatteredSum} {
 		for i := 0; i < len(lines) && s.work >= 0; i++ {
-			s.splitRow(lines[i], items, why)
+			l := lines[i]
+			s.splitRow(l, between(items, itemOrdinal, l.ordinal-2*s.days, l.ordinal+s.days), why)
 		}
 		for i := 0; i < len(items) && len(lines) > 1 && s.work >= 0; i++ {
 			s.splitEntry(items[i], lines, why)
@@ -92,8 +93,29 @@ func (s *search) pairSums() {
 	}
 }
 
-func (s *search) splitRow(l *line, items []*item, why *reason) {
-	near := between(items, itemOrdinal, l.ordinal-2*s.days, l.ordinal+s.days)
+// fewItems is how many open items have so few sums that one of them rarely fits a row by chance.
+const fewItems = 12
+
+// pairLateSums finds a row that is several open items of any age, if few are open.
+func (s *search) pairLateSums() {
+	lines, items := s.leftovers()
+	bySign := map[int][]*item{}
+	for _, it := range items {
+		if sign := it.Amount.Sign(); !it.stated() && !it.presumed && !it.isUncorrected() &&
+			(sign > 0 || !it.isCheque()) {
+			bySign[sign] = append(bySign[sign], it)
+		}
+	}
+	for _, l := range lines {
+		open := between(bySign[l.amount.Sign()], itemOrdinal, -anyDays, l.ordinal+s.days)
+		s.work = searchStepsMax // fewItems bounds this search
+		if len(open) <= fewItems {
+			s.splitRow(l, open, scatteredSum)
+		}
+	}
+}
+
+func (s *search) splitRow(l *line, near []*item, why *reason) {
 	for _, stated := range []bool{true, false} {
 		if l.isTaken() || len(near) < 2 || !s.spend(len(near)) {
 			return

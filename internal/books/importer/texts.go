@@ -5,8 +5,9 @@ import (
 	"encoding/base64"
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
+
+	"juno/internal/books/imports"
 )
 
 // wording is a memo, or the text of a row, as the two are compared.
@@ -191,9 +192,7 @@ func (b *bucket) pairWords(items []*item, before, after int) {
 func wordsOf(text string) string {
 	var b strings.Builder
 	b.Grow(len(text) + 1)
-	for word := range strings.FieldsFuncSeq(strings.ToLower(text), func(r rune) bool {
-		return !unicode.IsLetter(r) && !unicode.IsDigit(r)
-	}) {
+	for word := range strings.FieldsFuncSeq(strings.ToLower(text), imports.IsSeparator) {
 		b.WriteString(word)
 		b.WriteByte(' ')
 	}

@@ -74,6 +74,19 @@ func (y *untidyYear) invent(day journal.Date) {
 		other := &truth{day: day, cents: p.cents}
 		y.payments = append(y.payments, other)
 		y.clear(other, checking, "Standing order", 2)
+	case kind < 4 && day < 2025_12_01: // corrected weeks later, but before the import
+		memo := fmt.Sprintf("Order %d %s", number, name)
+		y.book(p, memo, p.cents-900*y.IntN(2))
+		y.clear(p, checking, memo, 0)
+		p.day = addDays(day, 28)
+		y.book(p, memo, p.cents)
+		p.commands = append(p.commands, fmt.Sprintf("Reverse %q date %s", p.references[0], p.day))
+		p.day, p.references = day, p.references[1:]
+	case kind < 5 && number%2 == 0: // cheques wait for weeks to be paid in
+		p.cents = -p.cents
+		y.book(p, "Cheque from "+name, p.cents/3)
+		y.book(p, "Cheque from Young", p.cents-p.cents/3)
+		y.clear(p, checking, "Deposit", 0).day = addDays(day, 20)
 	case kind < 25: // only the bank knows it
 		y.clear(p, checking, "Card "+name, 0)
 	case kind < 30:

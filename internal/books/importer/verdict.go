@@ -62,8 +62,8 @@ var verdicts = [...]struct {
 		verdictLink, verdictLink, "", verdictPost,
 	},
 	disputed: {
-		"The link would leave no open item, but the row's rule names another account, or only " +
-			"the entry is a cheque",
+		"The link would leave no open item, but the row's rule names another account, the " +
+			"texts conflict, or only the entry is a cheque",
 		verdictLink, verdictRefuse, verdictLink, verdictPost,
 	},
 	likely: {
@@ -72,7 +72,7 @@ var verdicts = [...]struct {
 	},
 	similar: {
 		"An entry resembles the row but differs, for example by a mistyped amount, or the row's " +
-			"linked entry was reversed",
+			"entry was reversed",
 		verdictReport, verdictRefuse, "", verdictPost,
 	},
 	conflicting: {
@@ -139,6 +139,9 @@ var (
 	againstRule = &reason{
 		disputed, "same amount, another account", "%s, although its rule names another account",
 	}
+	againstText = &reason{
+		disputed, "same amount, another text", "%s, although the texts conflict",
+	}
 	againstCheque = &reason{disputed, otherCheque.name, "%s, although only the entry is a cheque"}
 
 	nearAmount    = &reason{likely, "same amount, near date", "%s"}
@@ -160,7 +163,9 @@ var (
 		similar, "linked before, and reversed by hand",
 		"in the books already, as it was linked with the reversed %s",
 	}
-	uncompared = &reason{
+	reversedEntry  = &reason{similar, "reversed entry", "%s"}
+	correctedEntry = &reason{similar, "corrected entry", "%s, after a correction"}
+	uncompared     = &reason{
 		similar, "before the snapshot", "in the books already%s: the ledger begins with a " +
 			"snapshot, and its earlier entries without a reference cannot be compared",
 	}

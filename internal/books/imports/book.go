@@ -38,7 +38,9 @@ type Book struct {
 	First journal.Date
 	// Reimports, if not nil, reports whether a link's row is being imported and can be posted. The
 	// link then ends if its entry is reversed and not corrected: the item is Void, with its Links.
-	Reimports func(Link) bool
+	Reimports func(l Link, reversal *Item) bool
+	// Returns, if not nil, reports whether a row that is being imported may be a reversal.
+	Returns func(reversal *Item) bool
 	// Err is the first sum that was out of range.
 	Err error
 
@@ -151,6 +153,10 @@ func (b *Book) Add(it *Item, o Origin) {
 		return
 	}
 	it.Links = b.linksOf(it)
+	b.addStanding(it, isRow)
+}
+
+func (b *Book) addStanding(it *Item, isRow bool) {
 	switch {
 	case isRow:
 		it.Status = Posted
@@ -218,11 +224,11 @@ func (b *Book) Finish(present juno.Amount) {
 	for _, amount := range b.booked { // order: a sum
 		b.start = b.plus(b.start, amount.Neg())
 	}
-	slices.SortStableFunc(b.pending, func(p, q *Item) int { return cmp.Compare(p.Date, q.Date) })
 	slices.SortFunc(b.Statements, func(p, q Statement) int {
 		return cmp.Or(cmp.Compare(p.From, q.From), cmp.Compare(p.Index, q.Index))
 	})
 	b.settleReversed()
+	slices.SortStableFunc(b.pending, func(p, q *Item) int { return cmp.Compare(p.Date, q.Date) })
 	b.links = nil
 }
 

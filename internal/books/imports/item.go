@@ -62,6 +62,11 @@ type Item struct {
 	Source string       // the other account whose statement posted it
 	Links  []Link
 	parts  []part // if the bank has it as several rows
+	// Reversal is the last reversal, for a Void entry that never had a row and for its reversals.
+	Reversal *Item
+	// Corrects is the reversed entry that the item Replaces. That entry keeps all links.
+	Corrects *Item
+	imported bool // it is reversed, and an import has posted it
 	// original is the index of a row's reversed entry, for it, its reversals and its corrections.
 	original int64
 }

@@ -47,7 +47,8 @@ func (b *Book) noteImport(row datedAmount, by int64) {
 // addReversed adds a reversed entry or a reversal. An undo ends the links to its entries.
 func (b *Book) addReversed(it *Item, o Origin) {
 	it.Status, b.void = Void, append(b.void, it)
-	if it.Reversed == it.Index && !o.Undone {
+	it.imported = o.Account != "" || o.Undone
+	if !o.Undone {
 		it.Links = b.linksOf(it)
 	}
 	for _, l := range it.Links {
@@ -73,25 +74,58 @@ func (b *Book) settleReversed() {
 			b.noteImport(links[i].rowKey(), links[i].By)
 		}
 	}
-	var uncorrected []*Item
+	var rowless, uncorrected []*Item
 	for _, it := range b.void {
-		if len(it.Links) > 0 && b.lastImport[it.Links[0].rowKey()] > c.reversalOf(it).Index {
+		if n := len(it.Links); n == 0 && !it.imported && !c.isPosted(it) {
+			rowless = append(rowless, it)
+		} else if n > 0 && it.Index == it.Reversed &&
+			b.lastImport[it.Links[0].rowKey()] > max(c.reversalOf(it).Index, it.Links[n-1].By) {
 			it.Links = nil // the row has been posted or linked again
 		}
+	}
+	c.settleReturned()
+	for _, it := range b.void {
+		ends := func(l Link) bool { return b.Reimports(l, c.reversalOf(it)) }
 		switch posted := c.isPosted(it); {
 		case it == c.groups[it.Reversed][0] && it.Index != it.Reversed:
 			// An entry that was not read is in the start, and its reversal must cancel it there.
 			uncorrected = append(uncorrected, it)
 		case !posted && len(it.Links) == 0, c.replace(it):
-		case posted || it.Matched || b.Reimports == nil ||
-			!slices.ContainsFunc(it.Links, b.Reimports):
+		case posted || it.Matched || b.Reimports == nil || !slices.ContainsFunc(it.Links, ends):
 			uncorrected = append(uncorrected, it)
 		}
 	}
 	for _, it := range uncorrected {
 		c.revoke(it)
 	}
+	for _, it := range rowless {
+		if it.Status == Void && it.original == 0 &&
+			(it.Index == it.Reversed || c.groups[it.Reversed][0].Reversal != nil) {
+			it.Reversal = c.reversalOf(it)
+		}
+	}
 	b.pending = slices.DeleteFunc(b.pending, func(it *Item) bool { return it.Status == Replaces })
+}
+
+// settleReturned treats an entry and its reversal as two payments if the bank has the reversal too,
+// as with a returned direct debit.
+func (c *correcting) settleReturned() {
+	returned := map[int64]bool{}
+	for _, it := range c.void {
+		first := c.groups[it.Reversed][0]
+		mayReturn := c.Returns != nil && first.Date < it.Date &&
+			(len(first.Links) > 0 || c.isPosted(first))
+		if it.Index != it.Reversed && (len(it.Links) > 0 || mayReturn && c.Returns(it)) {
+			returned[it.Reversed] = true
+		}
+	}
+	for _, it := range c.void {
+		if returned[it.Reversed] {
+			it.Status, it.Reversed = Open, 0
+			c.addStanding(it, c.isPosted(it))
+		}
+	}
+	c.void = slices.DeleteFunc(c.void, func(it *Item) bool { return it.Reversed == 0 })
 }
 
 func (c *correcting) isPosted(it *Item) bool {
@@ -134,7 +168,7 @@ func (c *correcting) replace(row *Item) bool {
 	if best == nil {
 		return false
 	}
-	best.Links, row.Links = row.Links, nil
+	best.Corrects, best.Links, row.Links = row, row.Links, nil
 	if c.isPosted(row) {
 		best.Day, best.By = row.Day, row.By
 		c.clear(best.Day, best.By, best.Amount)
@@ -162,11 +196,13 @@ func (c *correcting) correctionOf(row, last *Item) *Item {
 	var rebooked, near, void []*Item
 	for _, it := range c.withAmountOf(row) {
 		same := it.Memo != "" && strings.EqualFold(it.Memo, last.Memo)
-		fits := from <= it.Date && it.Date <= to || it.Date == reversal.Date ||
+		withReversal := it.Date == reversal.Date && !Conflict(it.Memo, last.Memo)
+		fits := from <= it.Date && it.Date <= to || withReversal ||
 			same && daysApart(it.Date, reversal.Date) <= rebookingDays
 		switch {
 		case !fits || it.Matched || it.original != 0:
-		case !same && it.Index < linkedBy: // the import has seen it, and has linked another
+		case !same && it.Index < linkedBy && (!withReversal || linkedBy < reversal.Index):
+			// The import has seen it, and has linked another.
 		case it.Status == Void:
 			if it.Index > last.Index {
 				void = append(void, it)

@@ -1,0 +1,187 @@
+package importer
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/books/imports"
+)
+
+// An entry can be reversed, and booked again, before its statement is imported. The row then has
+// the date, reference and text of the reversed entry, and the amount of the correction.
+
+// correctionsMax bounds the entries with its memo, and those of its reversal's day, that a reversed
+// entry is compared with.
+const correctionsMax = 256
+
+// findCorrections gives each reversed entry without a row the open item that seems to correct it.
+func (g *register) findCorrections() {
+	if !slices.ContainsFunc(g.items, func(it *item) bool { return it.Reversal != nil }) {
+		return
+	}
+	var open []*item
+	byMemo := map[string][]*item{}
+	for _, it := range g.items {
+		it.ordinal = ordinalOf(it.Day)
+		if it.Status == imports.Open && !it.claimed && it.Source == "" {
+			memo := strings.ToLower(it.Memo)
+			open, byMemo[memo] = append(open, it), append(byMemo[memo], it)
+		}
+	}
+	taken := map[*item]bool{}
+	for _, it := range g.items {
+		if it.Reversal == nil || it.isReversal() {
+			continue
+		}
+		day := ordinalOf(it.Reversal.Date)
+		within := func(all []*item, before, after int) []*item {
+			all = between(all, itemOrdinal, day-before, day+after)
+			return all[:min(len(all), correctionsMax)]
+		}
+		same := within(byMemo[strings.ToLower(it.Memo)], matchDaysDefault, namedDaysMax)
+		for _, next := range slices.Concat(same, within(open, 0, 0)) {
+			if next.mayCorrect(it) && !taken[next] &&
+				(it.correction == nil || next.rankFor(it) < it.correction.rankFor(it)) {
+				it.correction = next
+			}
+		}
+		taken[it.correction] = true
+	}
+}
+
+func (it *item) isReversal() bool { return it.Reversed != 0 && it.Reversed != it.Index }
+
+func (it *item) isVoid() bool { return it.Status == imports.Void }
+
+func (it *item) hasMemoOf(other *item) bool {
+	return it.Memo != "" && strings.EqualFold(it.Memo, other.Memo)
+}
+
+func (it *item) mayCorrect(old *item) bool {
+	if old.claimed && !it.Amount.Equal(old.Amount) { // its row shows that the amount was right
+		return false
+	}
+	return it.Index > old.Index && (it.hasMemoOf(old) || it.Date == old.Reversal.Date &&
+		(it.wording().agrees(old.wording()) ||
+			isMistyped(it.Amount, old.Amount) && !imports.Conflict(it.Memo, old.Memo)))
+}
+
+// rankFor is lowest for a correction on the day of the reversal, with the same memo and amount.
+func (it *item) rankFor(old *item) int {
+	days := daysBetween(old.Reversal.Date, it.Date)
+	rank := max(days, -days)
+	if !it.Amount.Equal(old.Amount) {
+		rank++
+	}
+	if !it.hasMemoOf(old) {
+		rank += matchDaysDefault
+	}
+	return rank
+}
+
+// pairWithReversed is pairAll, followed by a search for the remaining rows in which the reversed
+// entries take part. A standing entry thus always comes first.
+func (c *checker) pairWithReversed(g *register, lines []*line, items []*item) ([]*evidence, error) {
+	found, err := c.pairAll(g, lines, items)
+	if err != nil {
+		return nil, err
+	}
+	copies, originals := g.beforeReversals(items, found)
+	rest := slices.DeleteFunc(slices.Clone(lines), func(l *line) bool {
+		return len(found) > 0 && l.isTaken()
+	})
+	more, err := c.pairAll(g, rest, copies)
+	for _, e := range more {
+		if e.resolveReversed(originals) {
+			found = append(found, e)
+		}
+	}
+	slices.SortFunc(found, byFirstRow)
+	return found, err
+}
+
+// beforeReversals returns copies of the reversed entries and of the unpaired items, by day, or
+// nothing if no entry is reversed. A corrected entry stands for its reversal and its correction.
+func (g *register) beforeReversals(items []*item, found []*evidence) ([]*item, map[*item]*item) {
+	reversed := slices.DeleteFunc(slices.Clone(g.items), func(it *item) bool {
+		return it.Reversal == nil
+	})
+	if len(reversed) == 0 {
+		return nil, nil
+	}
+	taken, originals := map[*imports.Item]bool{}, map[*item]*item{}
+	for _, e := range found {
+		for _, it := range e.entries {
+			taken[&it.Item] = true
+		}
+	}
+	var copies []*item
+	for _, it := range slices.Concat(reversed, items) {
+		if taken[&it.Item] || it.stated() {
+			continue
+		}
+		copied, next := new(*it), it.correction
+		if next != nil && next.Status == imports.Open && !taken[&next.Item] {
+			copied.Amount, taken[&next.Item], taken[it.Reversal] = next.Amount, true, true
+		} else {
+			it.correction = nil
+		}
+		if it.Reversal != nil && !it.isReversal() && it.Reversal.Date <= it.Date {
+			taken[it.Reversal] = true // it cancels the entry, and is no payment
+		}
+		if !it.claimed {
+			copies, originals[copied] = append(copies, copied), it
+		}
+	}
+	slices.SortFunc(copies, byDay)
+	return copies, originals
+}
+
+// resolveReversed replaces the copies with the entries to link, and reports whether the evidence
+// counts. Without a correction, only the user knows whether an entry was wrong or was paid back.
+func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
+	if !slices.ContainsFunc(e.entries, (*item).isVoid) {
+		return false
+	}
+	day, through := e.rows[0].date, e.register.through
+	fits := e.reason.certainty == certain || e.reason == nearAmount || e.reason == runSum
+	for i, copied := range e.entries {
+		it := originals[copied]
+		e.entries[i] = it
+		switch next := it.correction; {
+		case !it.isVoid():
+			counts = counts || fits || e.reason == otherAmount
+		case next == nil:
+			stood := it.Date < it.Reversal.Date && day <= it.Reversal.Date
+			returned := it.isReversal() && daysBetween(it.Date, day) <= transferDaysMax
+			counts = counts || fits && (stood || returned)
+		default:
+			counts = true
+			// A link with the reversed entry leaves nothing open before the correction's day.
+			if !it.isRebooked() || !next.Amount.Equal(it.Amount) ||
+				(next.Date > through) != (it.Reversal.Date > through) {
+				e.entries[i] = next
+			}
+			if !it.isRebooked() || day > it.Reversal.Date {
+				e.reason = correctedEntry
+			}
+		}
+	}
+	if slices.ContainsFunc(e.entries, (*item).isUncorrected) {
+		e.reason = reversedEntry
+	}
+	return counts
+}
+
+func (it *item) isUncorrected() bool { return it.isVoid() && it.correction == nil }
+
+// isCancelled reports whether all entries are reversed for good, so that none can double a row.
+func (e *evidence) isCancelled() bool {
+	return !slices.ContainsFunc(e.entries, func(it *item) bool { return !it.isUncorrected() })
+}
+
+// isRebooked reports whether an entry's correction is beyond doubt.
+func (it *item) isRebooked() bool {
+	return it.correction.hasMemoOf(it) &&
+		daysBetween(it.Reversal.Date, it.correction.Date) <= matchDaysDefault
+}

@@ -1,0 +1,120 @@
+package importer
+
+import "testing"
+
+func (b *bench) book(reference, memo, day string, amount int) {
+	b.t.Helper()
+	b.do(byHand(reference, memo, day, amount)[0])
+}
+
+// newOpenedShop returns a shop whose first statement ends with 100 on 1 March.
+func newOpenedShop(t *testing.T) *bench {
+	b := newShop(t)
+	b.want(march("01,Capital,100,100"), strictly, "1 added")
+	return b
+}
+
+func TestAnEntryIsCorrectedBeforeItsStatement(t *testing.T) {
+	for typed, open := range map[int]string{-76: "", -67: "-67 76"} {
+		for _, day := range []string{"03-30", "04-20"} {
+			b, file := newOpenedShop(t), march("05,Paid inv-47,-76,24;31,Fee,-1,23")
+			b.book("inv-47", "Dairy", "03-04", typed)
+			b.do(`Reverse "inv-47" date 2025-` + day)
+			b.book("right", "Dairy", day, -76)
+			if open == "" {
+				b.wantNothingListed(march("05,Paid inv-47,-76,24"))
+			}
+			b.want(file, strictly, "1 added…1 matched…books agree")
+			b.want(file, strictly, "0 added, 2 known…0 matched")
+			b.wantObjection(file, "")
+			b.wantOpen("03-20", open)
+			b.wantOpen("04-30", "")
+		}
+	}
+}
+
+func TestADecisionLinksAnEntryThatWasReversedLater(t *testing.T) {
+	b, file := newOpenedShop(t), march("04,Dues Ann,30,130")
+	b.book("a", "Dues Ann", "03-03", 30)
+	b.do(`Reverse "a" date 2025-03-20 memo "Returned"`)
+	b.want(file, strictly, "may be the reversed entry")
+	b.want(file, ofBank, "1 added…may be the reversed entry")
+	b.undo(b.last, "1 reversed")
+	both := march("04,Dues Ann,30,130;20,Returned,-30,100")
+	b.decide(b.plan(both, ofBank), "link", "link")
+	b.want(both, strictly, "0 added…2 matched")
+	b.undo(b.last, "2 unlinked")
+	b.decide(b.plan(file, ofBank), "link")
+	b.want(file, strictly, "0 added…1 matched")
+	b.decisions = ""
+	b.wantNothingListed(file)
+	b.want(both, strictly, "0 added…1 matched")
+	b.wantNothingListed(both)
+}
+
+func TestAReversedPartDoesNotHideItsBatch(t *testing.T) {
+	b, file := newOpenedShop(t), march("26,SEPA batch,-805,-705")
+	b.book("a", "Wage Ida", "03-25", -420)
+	b.book("b", "Wage Jon", "03-25", -358)
+	b.decide(b.plan(file, ofBank), "post")
+	b.do(`Reverse "b" date 2025-03-25`)
+	b.want(file, strictly, "have changed since the plan")
+	b.decisions = ""
+	b.want(file, strictly, "the sum of…(a) and the reversed")
+	b.book("c", "Wage Jon", "04-03", -385)
+	b.want(file, ofBank, "1 added…the sum of…(a) and…(c)")
+	b.wantObjection(file, "booked twice")
+	b.undo(b.last, "1 reversed")
+	b.decide(b.plan(file, ofBank), "link")
+	b.want(file, strictly, "0 added…1 matched")
+	b.wantOpen("04-30", "")
+}
+
+func TestAReturnedPaymentHasNoCorrection(t *testing.T) {
+	for _, memo := range []string{"Dues Eva", "Falk", "Dues Ann"} {
+		b := newOpenedShop(t)
+		b.book("a", "Dues Ann", "03-03", 30)
+		b.want(march("04,Dues Ann,30,130"), strictly, "1 matched")
+		b.do(`Reverse "a" ref "back" date 2025-03-20 memo "Returned"`)
+		b.book("b", memo, "03-20", 30)
+		file := march("20,Returned,-30,100;21," + memo + ",30,130")
+		b.want(file, strictly, "0 added…2 matched")
+		b.wantNothingListed(file)
+		b.wantOpen("03-20", "30")
+	}
+}
+
+func TestAnotherDownloadKeepsACorrectionInPlace(t *testing.T) {
+	b := newOpenedShop(t)
+	b.do(booked(`ref "a"`, "03-04", -10), booked(`ref "b"`, "03-04", -20))
+	b.want(march("05,EREF batch,-30,70;09,Fee,-1,69"), strictly, "1 matched")
+	b.do("CloseBooks 2025-03-10", `Reverse "a" date 2025-03-20`, booked("", "03-20", -10))
+	file := march("05,Batch,-30,70;09,Fee,-1,69;30,Fee,-1,68")
+	b.want(file, strictly, "1 added…1 matched")
+	b.wantOpen("03-10", "")
+	b.want(file, strictly, "0 added…0 matched")
+}
+
+func TestChequesOfSeveralWeeksAreOneDeposit(t *testing.T) {
+	b := newOpenedShop(t)
+	b.do(booked("", "03-03", 45), booked("", "03-10", 60), booked("", "03-19", 32))
+	b.want(march("24,Deposit,137,237"), strictly, "may be the sum of")
+}
+
+func TestConflictingTextsAreDoubtful(t *testing.T) {
+	for _, row := range []string{"04,Dues Carl Berg", "28,Carl Dorn dues"} {
+		b := newOpenedShop(t)
+		b.book("a", "Dues Anna Berg", "03-03", 30)
+		b.wantNothingListed(march("04,Transfer Berg,30,130"))
+		b.want(march(row+",30,130"), strictly, "may be…the texts conflict")
+		b.want(march(row+",30,130"), ofBank, "0 added…the texts conflict")
+	}
+}
+
+func TestAnEntryOfAnotherYearIsReported(t *testing.T) {
+	b := newOpenedShop(t)
+	b.book("inv-47", "Dairy", "03-03", -76)
+	const header = "Date,Memo,Amount,Balance\n2026-03-04,"
+	b.want(header+"Dairy,-76,24\n", strictly, "may be entry…on 2025-03-03")
+	b.want(header+"inv-47,-76,24\n", strictly, "0 added…days away")
+}
