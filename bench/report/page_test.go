@@ -28,7 +28,7 @@ func TestPartsAreKept(t *testing.T) {
 		t.Fatal(err)
 	}
 	err := s.measure(t.Context(), []part{
-		giving("queries", refused, "juno/worst", 1, 6, 2), giving("pages", nil, "juno/failed", 0),
+		giving("queries", refused, "juno/worst", 1, 31, 2), giving("pages", nil, "juno/failed", 0),
 		giving("soak", nil, "juno/cluster-soak", 3),
 	})
 	if !errors.Is(err, refused) {
@@ -37,7 +37,7 @@ func TestPartsAreKept(t *testing.T) {
 	for file, wanted := range map[string][]string{
 		"page.md": {
 			"CPU time, % | 9.00 | at most 15 | reached |",
-			"above 10 ms | 6.00 (1.00–6.00) | at most 5 | **missed** |",
+			"above 10 ms | 31.0 (1.00–31.0) | at most 30 | **missed** |",
 			"Pages that fail | 0 | at most 0 | reached |",
 			"100,000 accounts | – | at least 1.2 | not measured |",
 			"PARTS=queries` | 0.0, **with a failure**", "PARTS=verify` | not measured |",
