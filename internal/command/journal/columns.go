@@ -9,7 +9,7 @@ import "strings"
 // date. The tables of contracts, which have a point in their names, have none.
 func IsDateColumn(table, column string) bool {
 	switch column {
-	case "date", "entry_date", "first_day", "last_day":
+	case "date", "entry_date", "first_day", "last_day", "closed_through":
 		return !strings.Contains(table, ".")
 	}
 	return false
