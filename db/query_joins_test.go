@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/books"
 	"juno/db/internal/columns"
 	"juno/db/internal/vector"
 	"juno/db/internal/views"
@@ -224,7 +225,8 @@ func TestFastPathsKeepJoinedRows(t *testing.T) {
 	}
 }
 
-// countedViews counts the rows of accounts that statements read, and the scans of postings.
+// countedViews counts the rows of accounts that statements read, and the scans of postings and of
+// dated balances.
 type countedViews struct {
 	*Ledger
 	accounts, scans int
@@ -253,6 +255,11 @@ func (c *countedViews) View(ctx context.Context, at juno.Index) (sql.View, error
 func (v countedView) Postings(s sql.PostingScan) (sql.Cursor[sql.PostingRow], error) {
 	v.counts.scans++
 	return v.View.Postings(s)
+}
+
+func (v countedView) Balances(s books.BalanceScan) (sql.Cursor[books.Balance], error) {
+	v.counts.scans++
+	return v.View.Balances(s)
 }
 
 func (v countedView) Accounts(s sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
@@ -284,6 +291,16 @@ func TestJoinsReadWhatCanMatch(t *testing.T) {
 	rows := query(t, e, "SELECT q.memo FROM postings p CROSS JOIN postings q "+
 		"WHERE q.memo = p.memo AND p.account = 'expenses:e07'")
 	if counts.scans > len(rows)/4 {
+		t.Errorf("%d scans for %d rows", counts.scans, len(rows))
+	}
+}
+
+func TestEachJoinedReportHasItsOwnHashTable(t *testing.T) {
+	l, _, _ := countedLedger(t, auditBooks(0, 300))
+	counts := &countedViews{Ledger: l}
+	rows := query(t, tightEngine(t, counts), threeReports)
+	// An inner report is read once, and again for each key that turns out to vary.
+	if len(rows) < 10 || counts.scans > 1+2*3 {
 		t.Errorf("%d scans for %d rows", counts.scans, len(rows))
 	}
 }

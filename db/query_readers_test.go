@@ -44,6 +44,11 @@ func someReader(ctx context.Context, rng *rand.Rand) (_ context.Context, writes 
 	return ctx, ""
 }
 
+// threeReports has two inner tables with one plan.
+const threeReports = "SELECT * FROM balances('2021-06-30') a " +
+	"LEFT JOIN balances('2022-01-31') b USING (account, currency) " +
+	"LEFT JOIN balances('2022-06-30') c USING (account, currency)"
+
 var readerQueries = []string{
 	"SELECT *, payment_id FROM transfers",
 	"SELECT * FROM postings ORDER BY log_index DESC",
@@ -61,6 +66,7 @@ var readerQueries = []string{
 	"SELECT * FROM balances('2022-06-01')",
 	"SELECT * FROM trial_balance_for('2021-01-01', '2021-06-30') a " +
 		"FULL JOIN trial_balance_for('2022-01-01', '2099-06-30') b USING (account, currency)",
+	threeReports,
 	"SELECT a.name, b.* FROM accounts a RIGHT JOIN balances('2022-06-01') b " +
 		"ON b.account = a.name AND b.currency = a.currency AND a.balance > 0",
 	"SELECT * FROM balances('2022-06-01') WHERE account LIKE 'assets:bank%'",

@@ -80,14 +80,16 @@ type hashUse struct {
 	hashBytes int64
 }
 
-// probedKey tells the tables of a program apart, as far as their scans differ.
+// probedKey tells the tables of a program apart.
 type probedKey struct {
 	plan *scanPlan
 	hint *hint
+	nth  int // among the open cursors with that plan and hint
 }
 
 // probed is a table that is scanned again and again.
 type probed struct {
+	owner  *cursor       // nil once that is closed
 	first  []types.Value // the values of the conditions in the first scan
 	varied uint64        // bits of those that had others since
 	never  bool          // it gets no hash table
@@ -144,15 +146,7 @@ func (cur *cursor) probe(r *run, plan *scanPlan, args *arguments) (bool, error) 
 		cur.probed = nil
 		return false, nil
 	}
-	key := probedKey{plan, cur.scan.hint}
-	p := r.probed[key]
-	if p == nil {
-		p = &probed{due: r.limits.HashCostMin}
-		if r.probed == nil {
-			r.probed = map[probedKey]*probed{}
-		}
-		r.probed[key] = p
-	}
+	p := cur.own(r, plan)
 	cur.probed = p
 	if p.never || !p.compare(r, plan, args) {
 		return false, nil
@@ -169,6 +163,35 @@ func (cur *cursor) probe(r *run, plan *scanPlan, args *arguments) (bool, error) 
 	}
 	cur.reader, cur.plan, cur.probed = &cur.matches, nil, nil
 	return true, nil
+}
+
+// own returns the record of the cursor's scans with a plan. Open cursors share none, because one
+// would drop the hash table that the other reads. SQLite closes the cursor of a correlated subquery
+// for each outer row, so the record outlasts it.
+func (cur *cursor) own(r *run, plan *scanPlan) *probed {
+	if r.probed == nil {
+		r.probed = map[probedKey]*probed{}
+	}
+	for key := (probedKey{plan: plan, hint: cur.scan.hint}); ; key.nth++ {
+		p := r.probed[key]
+		if p == nil {
+			p = &probed{due: r.limits.HashCostMin}
+			r.probed[key] = p
+		}
+		if p.owner == nil {
+			p.owner, cur.owned = cur, append(cur.owned, p)
+		}
+		if p.owner == cur {
+			return p
+		}
+	}
+}
+
+func (cur *cursor) disown() {
+	for _, p := range cur.owned {
+		p.owner = nil
+	}
+	cur.probed, cur.owned = nil, slices.Delete(cur.owned, 0, len(cur.owned))
 }
 
 // compare notes which conditions vary, and reports whether a hash table can stand for those.

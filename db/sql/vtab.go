@@ -42,6 +42,7 @@ type cursor struct {
 	// probed is told what the scan costs, rowCost for each row; it may be nil.
 	probed  *probed
 	rowCost int
+	owned   []*probed
 	matches matches // a reader that is used again
 }
 
@@ -174,7 +175,8 @@ func closeCursor(tls *libc.TLS, p uintptr) int32 {
 	cur := at[cursor](at[liteCursor](p).bound)
 	cur.closeReader()
 	c := cur.table.conn
-	cur.table, cur.probed, cur.scan = nil, nil, scan{}
+	cur.disown()
+	cur.table, cur.scan = nil, scan{}
 	c.account.Add(-cursorBytes)
 	c.cursors = append(c.cursors, cur)
 	lite.Xsqlite3_free(tls, p)

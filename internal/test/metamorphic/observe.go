@@ -146,6 +146,9 @@ func (w *world) observe(ledger backend.Queried, at juno.Index, queries []string)
 func (w *world) remember(n *node) func(name string, ledger backend.Queried) {
 	queries := slices.DeleteFunc(scans(w.sources(perLedger), perLedger),
 		func(string) bool { return w.rand.IntN(4) > 0 })
+	if w.rules >= juno.RulesJournal {
+		queries = append(queries, oneOf(w.rand, columnQueries...))
+	}
 	at := w.catchUp()
 	want, original := w.observe(n, at, queries), fmt.Sprintf("%s at entry %d", n.path, at)
 	return func(name string, ledger backend.Queried) {
