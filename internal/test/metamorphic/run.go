@@ -210,15 +210,28 @@ func (w *world) importStatement(st step) {
 		w.bookByHand("row of "+first.date, first)
 		w.bookByHand("cheque "+first.date, datedAmount{first.date, -chequeAmount})
 	}
-	text := "date,description,amount\n"
+	text, balance := "date,description,amount\n", 0
 	for _, row := range w.model.imported {
+		balance += row.amount
 		text += fmt.Sprintf("%s,row of %[1]s,%s\n", row.date, decimal(row.amount))
 	}
-	w.juno(append([]string{"import", w.target()}, w.writeStatement(text)...)...)
+	args := append([]string{"import", w.target()}, w.writeStatement(text)...)
+	if st.byHand {
+		plan := w.newPath("plan")
+		w.juno(append(args, "--plan", plan)...)
+		args = append(args, "--decisions", plan)
+	}
+	w.juno(args...)
+	date := st.statement[len(st.statement)-1].date
+	if st.byHand {
+		for _, amount := range []int{balance - chequeAmount, balance} {
+			text := fmt.Sprintf("Assert %q %s on %s cleared", checking, money(amount, "USD"), date)
+			w.expect(w.front, operator, []string{w.front.call + text}, amount == balance)
+		}
+	}
 	if !st.correct {
 		return
 	}
-	date := st.statement[len(st.statement)-1].date
 	found := w.ask(fmt.Sprintf("SELECT reference FROM journal WHERE memo = 'row of %s'", date))
 	if len(found) != 1 {
 		sameResults.failf("the row of %s has the entries %q, want one", date, found)
