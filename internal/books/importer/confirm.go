@@ -156,6 +156,9 @@ func (c *checker) disputeBalances(g *register) error {
 			dispute(e, *againstText)
 		case slices.ContainsFunc(e.rows, func(l *line) bool { return l.other != "" }):
 			ruled, items = append(ruled, e), append(items, e.entries...)
+		case e.reason == byBalances && len(e.rows)+len(e.entries) == 2 &&
+			e.entries[0].wording().isUnrelated(e.rows[0].wording()):
+			e.reason = byBalancesAlone
 		}
 	}
 	if err := c.loadAccounts(items); err != nil {
@@ -194,8 +197,7 @@ func (g *register) agreesThrough(
 		if stray {
 			gap = minus(gap, it.Amount)
 		}
-		isOpen := it.Status == imports.Open && !it.Matched
-		if stray || isOpen && it.Day <= g.last && !expected(it) {
+		if stray || it.isOpen() && it.Day <= g.last && !expected(it) {
 			changes[it.Day] = plus(changes[it.Day], it.Amount)
 		}
 	}

@@ -101,6 +101,9 @@ func (c *checker) withdrawEvidence(rows []decided) error {
 			continue
 		}
 		first := decisions[e.rows[i].n]
+		for _, it := range e.entries {
+			it.overruled = first.verdict == verdictPost && e.reason.certainty == similar
+		}
 		e.rows = slices.DeleteFunc(e.rows, isDecided)
 		if len(e.rows) > 0 && len(e.entries) > 0 {
 			return c.options.Decisions.errorf(first, "the row and line %s of the statement are "+

@@ -37,7 +37,7 @@ func (g *register) reviewOf(it *item) (last review) {
 func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 	var open, posted []*item
 	for _, it := range g.items {
-		if (it.Status == imports.Open || it.correction != nil) && !it.Matched && it.Date <= g.last {
+		if (it.Status == imports.Open || it.Reversal != nil) && !it.Matched && it.Date <= g.last {
 			it.presumed, open = false, append(open, it)
 		}
 	}
@@ -87,8 +87,10 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 				e.reason.certainty == similar {
 				continue
 			}
-			// Reversing an entry is the remedy for a duplicate.
-			if e.isCancelled() || slices.ContainsFunc(e.entries, isMatched) {
+			// Reversing an entry is the remedy for a duplicate, and an equal payment may follow.
+			isNext := e.entries[0].Index > posted[e.rows[0].n].Index &&
+				(e.reason == correctedEntry || e.entries[0].Date > g.last)
+			if e.isCancelled() || isNext || slices.ContainsFunc(e.entries, isMatched) {
 				continue
 			}
 			d := doubled{evidence: e}
@@ -105,7 +107,7 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 // import of the other account has posted one of the two, and has left a doubt.
 func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
 	runOf := func(it *item) *run { return c.books.runAt(it.Index, it.actor) }
-	isOpen := func(it *item) bool { return it.Status == imports.Open && !it.Matched }
+	isOpen := func(it *item) bool { return it.isOpen() && it.Date <= g.through }
 	isDoubted := func(s journal.BankStatement) bool { return !s.NewReviewed }
 	day := func(it *item) int { return ordinalOf(it.Date) }
 	byAmount, twins := map[amountKey][]*item{}, map[imports.Place]*item{}

@@ -71,6 +71,7 @@ func (c *checker) refuseDoubts() error {
 func (c *checker) noteVerdicts() {
 	c.noteDoubts(c.doubts())
 	c.noteDisputed()
+	c.noteOverdue()
 	var reasons []*reason
 	tallies := map[*reason]*tally{}
 	for _, e := range c.evidence {

@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"juno/internal/books/bookfile"
-	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 	"juno/internal/text/spreadsheet"
 )
@@ -113,7 +112,7 @@ func (c *checker) openByAmount() map[openKey][]*item {
 	for _, g := range c.registerList {
 		for _, it := range g.items {
 			key := openKey{g.flowKey, keyOf(it.Amount)}
-			if it.Status == imports.Open && !it.Matched && len(open[key]) < otherCandidatesMax {
+			if it.isOpen() && len(open[key]) < otherCandidatesMax {
 				open[key] = append(open[key], it)
 			}
 		}

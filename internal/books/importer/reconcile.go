@@ -36,10 +36,8 @@ type OpenItem struct {
 	Date   journal.Date
 	Amount juno.Amount
 	Memo   string
-	// Doubt names the entry or the row that it may repeat.
+	// Doubt names the entry or the row that it may repeat, or says that it is overdue.
 	Doubt string
-	// linkable says that an import without --strict links the row, and so books nothing twice.
-	linkable bool
 }
 
 // Reconcile matches a statement with the books as [Check] does, and lists what is left of both.
@@ -88,7 +86,7 @@ func (c *checker) onlyAtBank() (map[*register][]OpenItem, map[usedAt]string, err
 			Amount: e.Postings[0].Amount, Memo: strings.Clone(e.Memo),
 		}
 		if found := c.evidenceOf[n]; found != nil && found.isDoubt() {
-			row.Doubt, row.linkable = "may be "+found.claim(), found.reason.certainty == disputed
+			row.Doubt = "may be " + found.claim()
 		}
 		rows[g] = append(rows[g], row)
 		return nil
@@ -127,6 +125,9 @@ func (c *checker) reconciliation(
 	for _, it := range g.openItems() {
 		open := it.listed("")
 		open.Doubt = twins[it.Place]
+		if open.Doubt == "" && c.isOverdue(g, it) {
+			open.Doubt = g.ageOf(it) + ", so check that no posted row is this payment"
+		}
 		r.OnlyInBooks = append(r.OnlyInBooks, open)
 	}
 	slices.SortStableFunc(r.OnlyInBooks, func(a, b OpenItem) int {
@@ -135,7 +136,7 @@ func (c *checker) reconciliation(
 	if g.balance != nil {
 		r.Bank = &g.closing
 	}
-	r.Objection = c.objection(g, &r)
+	r.Objection = c.objection(g, &r, twins)
 	return r
 }
 
@@ -164,8 +165,12 @@ func (c *checker) twinsIn(g *register, lines map[usedAt]string) map[imports.Plac
 	return twins
 }
 
-func (c *checker) objection(g *register, r *Reconciliation) string {
-	isDoubted := func(it OpenItem) bool { return it.Doubt != "" && !it.linkable }
+func (c *checker) objection(g *register, r *Reconciliation, twins map[imports.Place]string) string {
+	// An import without --strict links a disputed row, and so books nothing twice.
+	mayDouble := func(e *evidence) bool {
+		return cmp.Or(e.register, g) == g && e.isDoubt() && e.reason.certainty != disputed
+	}
+	twice := slices.IndexFunc(g.items, func(it *item) bool { return twins[it.Place] != "" })
 	switch {
 	case c.otherAccount != "":
 		return c.otherAccount
@@ -177,10 +182,11 @@ func (c *checker) objection(g *register, r *Reconciliation) string {
 		since, cause := c.likelyCause(g)
 		return fmt.Sprintf("%s are unexplained; they differ from %s on: %s",
 			bookfile.Money(r.Unexplained.Abs(), g.currency), since, cause)
-	case slices.ContainsFunc(r.OnlyInBooks, isDoubted):
-		return "a payment may be booked twice; reverse one of its entries, or if both are right, " +
-			"import the row's file with --plan and --decisions, and the verdict known"
-	case slices.ContainsFunc(r.OnlyAtBank, isDoubted):
+	case twice >= 0:
+		return fmt.Sprintf("a payment may be booked twice; reverse one of its entries, or if both "+
+			"are right, import the row's file with --plan and --decisions, and the verdict known; "+
+			"%s is %s", g.items[twice].name(), twins[g.items[twice].Place])
+	case slices.ContainsFunc(c.evidence, mayDouble):
 		return "a row may be in the books; with juno import, " + planRemedy
 	case c.unsearched:
 		return unsearchedNote

@@ -64,13 +64,18 @@ type item struct {
 	apart   bool // the balances show that it belongs to another statement
 	// presumed says that it counts as cleared before the file, although nothing proves that.
 	presumed bool
-	line     *line
+	// overruled says that a decision posts a row that resembles the item, but differs.
+	overruled bool
+	line      *line
 	// correction is the open item that takes the place of a reversed entry without a row.
 	correction *item
 }
 
 // stated reports whether a row of some statement accounts for the item.
 func (it *item) stated() bool { return it.Status >= imports.Posted }
+
+// isOpen reports whether the item stays open after the import.
+func (it *item) isOpen() bool { return it.Status == imports.Open && !it.Matched }
 
 func (it *item) claimKey() usedAt {
 	return (&entry{usedAt: usedAt{it.Index, it.Reference}, statement: it.Entry}).claimKey()

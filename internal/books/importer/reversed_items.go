@@ -96,6 +96,9 @@ func (c *checker) pairWithReversed(g *register, lines []*line, items []*item) ([
 			found = append(found, e)
 		}
 	}
+	if len(copies) > 0 {
+		found = c.pairLaterEntries(g, lines, found)
+	}
 	slices.SortFunc(found, byFirstRow)
 	return found, err
 }

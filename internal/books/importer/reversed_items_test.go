@@ -118,3 +118,36 @@ func TestAnEntryOfAnotherYearIsReported(t *testing.T) {
 	b.want(header+"Dairy,-76,24\n", strictly, "may be entry…on 2025-03-03")
 	b.want(header+"inv-47,-76,24\n", strictly, "0 added…days away")
 }
+
+func TestAnyLaterEntryCanCorrectAReversedOne(t *testing.T) {
+	for name, c := range map[string]struct {
+		typed         int
+		reversed, day string
+		parts         []int
+	}{
+		"another memo and day": {-67, "04-03", "04-04", []int{-76}},
+		"months later":         {-67, "03-04", "07-01", []int{-76}},
+		"another account":      {-76, "03-04", "04-04", []int{-76}},
+		"split":                {-19, "04-03", "04-03", []int{-50, -26}},
+		"split, same amount":   {-76, "04-03", "04-05", []int{-50, -26}},
+		"wrong side":           {76, "04-03", "04-04", []int{-76}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b, file := newOpenedShop(t), march("05,Direct debit,-76,24;31,Fee,-1,23")
+			b.book("a", "Dairy", "03-04", c.typed)
+			b.do(`Reverse "a" date 2025-` + c.reversed)
+			for i, amount := range c.parts {
+				b.book([]string{"b", "c"}[i], "Milk", c.day, amount)
+			}
+			b.want(file, strictly, "line 2 may be…(b)…after a correction")
+			b.want(file, ofBank, "2 added…after a correction")
+			b.wantObjection(file, "booked twice")
+			b.wantObjection("Date,Memo,Amount,Balance\n2025-08-01,Fee,-2,21\n", "booked twice")
+			b.undo(b.last, "2 reversed")
+			b.decide(b.plan(file, ofBank), "link")
+			b.want(file, strictly, "1 added…1 matched")
+			b.wantObjection(file, "")
+			b.wantOpen("08-01", "")
+		})
+	}
+}

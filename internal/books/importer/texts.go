@@ -97,6 +97,10 @@ func (w *wording) agrees(other *wording) bool {
 		w.sharesNumber(other)
 }
 
+func (w *wording) isUnrelated(other *wording) bool {
+	return w.says() && other.says() && !slices.ContainsFunc(w.words, other.has)
+}
+
 // sharesNumber reports whether both texts have a number such as that of an invoice or a cheque, and
 // one of them has all numbers of the other.
 func (w *wording) sharesNumber(other *wording) bool {

@@ -131,6 +131,10 @@ var (
 		certain, byBalances.name,
 		"is linked with a distant entry of its amount, as the balances then agree",
 	}
+	byBalancesAlone = &reason{
+		certain, "confirmed by the balances, another text",
+		"is linked by its amount and the balances, with an entry whose text has no word in common",
+	}
 	byBareTransfer = &reason{
 		certain, "transfer without a rule",
 		"fits no rule, and is linked with a transfer of the same amount from another statement",

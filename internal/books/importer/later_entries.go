@@ -1,0 +1,105 @@
+package importer
+
+import (
+	"cmp"
+	"slices"
+
+	"juno/internal/books/imports"
+)
+
+// A correction need not resemble the entry that it replaces. It does have the amount of the row,
+// and the reversed entry has the row's date.
+
+// pairLaterEntries extends some evidence by the rows that are near a reversed entry, and whose
+// amount was booked after that entry.
+func (c *checker) pairLaterEntries(g *register, lines []*line, found []*evidence) []*evidence {
+	taken, explained := map[*imports.Item]bool{}, map[*line]bool{}
+	take := func(e *evidence) {
+		for _, it := range e.entries {
+			taken[&it.Item] = true
+		}
+		for _, l := range e.rows {
+			explained[l] = true
+		}
+	}
+	isWeak := func(e *evidence) bool {
+		return e.isCancelled() && len(e.rows) == 1 && !e.entries[0].isReversal()
+	}
+	for _, e := range found {
+		if !isWeak(e) {
+			take(e)
+		}
+	}
+	lines = slices.DeleteFunc(slices.Clone(lines), func(l *line) bool { return explained[l] })
+	slices.SortStableFunc(lines, byDate)
+	open, s := newOpenEntries(g, taken), &search{c: c, days: c.options.days(), work: searchStepsMax}
+	for _, old := range g.items {
+		if old.Reversal == nil || old.isReversal() || old.claimed || taken[&old.Item] ||
+			taken[old.Reversal] || old.correction != nil && taken[&old.correction.Item] {
+			continue
+		}
+		for _, l := range between(lines, lineOrdinal, old.ordinal-s.days, old.ordinal+2*s.days) {
+			if explained[l] || len(open.inLog) == 0 || s.work < 0 {
+				continue
+			}
+			if entries := open.correcting(s, old, l); entries != nil {
+				found = append(found, &evidence{
+					rows: []*line{l}, entries: entries, reason: correctedEntry, register: g,
+				})
+				take(found[len(found)-1])
+			}
+		}
+	}
+	return slices.DeleteFunc(found, func(e *evidence) bool {
+		return isWeak(e) && explained[e.rows[0]]
+	})
+}
+
+// openEntries has the open items that were booked by hand, in log order.
+type openEntries struct {
+	inLog    []*item
+	byAmount map[amountKey][]*item
+	taken    map[*imports.Item]bool
+}
+
+func newOpenEntries(g *register, taken map[*imports.Item]bool) *openEntries {
+	o := &openEntries{byAmount: map[amountKey][]*item{}, taken: taken}
+	o.inLog = slices.DeleteFunc(slices.Clone(g.items), func(it *item) bool {
+		return it.Status != imports.Open || it.claimed || it.Source != "" || taken[&it.Item]
+	})
+	slices.SortStableFunc(o.inLog, func(p, q *item) int { return cmp.Compare(p.Index, q.Index) })
+	for _, it := range o.inLog {
+		o.byAmount[keyOf(it.Amount)] = append(o.byAmount[keyOf(it.Amount)], it)
+	}
+	return o
+}
+
+// correcting returns an entry after a reversed one that has the amount of a row, or several entries
+// of one day that were booked next to the reversal; or nil.
+func (o *openEntries) correcting(s *search, old *item, l *line) []*item {
+	nearReversal := func(all []*item) []*item {
+		at, _ := slices.BinarySearchFunc(all, old.Reversal.Index, func(it *item, n int64) int {
+			return cmp.Compare(it.Index, n)
+		})
+		after, before := all[at:min(len(all), at+fewItems/2)], all[max(0, at-fewItems/2):at]
+		return slices.DeleteFunc(slices.Concat(after, before), func(it *item) bool {
+			return it.Index < old.Index || o.taken[&it.Item] || contradicts(l, it)
+		})
+	}
+	s.spend(fewItems)
+	if equal := nearReversal(o.byAmount[keyOf(l.amount)]); len(equal) > 0 {
+		return equal[:1]
+	}
+	rest := nearReversal(o.inLog)
+	slices.SortFunc(rest, byDay)
+	for len(rest) > 0 {
+		day := between(rest, itemOrdinal, rest[0].ordinal, rest[0].ordinal)
+		rest = rest[len(day):]
+		for _, why := range []*reason{runSum, scatteredSum} {
+			if parts := findParts(s, day, itemAmount, l.amount, why); parts != nil {
+				return parts
+			}
+		}
+	}
+	return nil
+}
