@@ -41,7 +41,7 @@ func (l *storeLog) Errorf(format string, args ...any) {
 	case strings.HasPrefix(format, memTableFailed):
 		l.noMemTable.Store(&err)
 	}
-	if !vfs.IsShortage(err) && !isRefusedOpen(format, err) {
+	if !vfs.IsShortage(err) && !l.isRefusedOpen(format, err) {
 		l.fail(err)
 	}
 }

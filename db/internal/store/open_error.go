@@ -51,7 +51,9 @@ const openFailed = "Received err"
 
 // isRefusedOpen reports whether a message of badger's is a failure to open that says nothing about
 // the store's contents, and so must not mark it as failed.
-func isRefusedOpen(format string, err error) bool {
-	return strings.HasPrefix(format, openFailed) &&
-		(lacksResources(err) || lacksRoom(err) || isDenied(err))
+func (l *storeLog) isRefusedOpen(format string, err error) bool {
+	// No write is lost with the first memtable, which badger creates before its Open returns.
+	opening := strings.HasPrefix(format, openFailed) ||
+		strings.HasPrefix(format, memTableFailed) && l.s.badger == nil
+	return opening && (lacksResources(err) || lacksRoom(err) || isDenied(err))
 }
