@@ -98,33 +98,49 @@ func TestDamagedPendingFilesAreFound(t *testing.T) {
 // TestProcessMigratingPendingEntries is TestMigratingProcess for pending entries.
 func TestProcessMigratingPendingEntries(t *testing.T) { migrateInSteps(t, logOfHolds().options) }
 
-// The old store has what a crash leaves of the last ten entries, and its log lacks the beginning.
 func TestMigrationOfPendingEntriesSurvivesKill(t *testing.T) {
 	t.Parallel()
 	const process = "TestProcessMigratingPendingEntries"
 	w := logOfHolds()
+	old, want := oldPendingStore(t, w)
+	for writes, opened := 0, false; !opened; writes++ {
+		dir := t.TempDir()
+		copyFiles(t, old, dir)
+		opened = killMigration(t, process, dir, writes, false)
+		killMigration(t, process, dir, max(1, writes-1), true)
+		checkMigratedPending(t, w, dir, want)
+		if opened && writes < 5 {
+			t.Errorf("only %d writes", writes)
+		}
+	}
+}
+
+// oldPendingStore returns a store in the layout of release 64830f6, with what a crash leaves of the
+// last ten entries, and all changes of pending entries of the log.
+func oldPendingStore(t *testing.T, w *writer) (dir string, want []store.Record) {
 	whole, old := mustOpen(t, w.options(t.TempDir())), mustOpen(t, w.options(t.TempDir()))
 	mustApply(t, whole, w.log.entries...)
 	mustApply(t, old, w.log.entries[:migratedEntries-10]...)
-	want := changesUnder(t, whole, pendingKindPrefix)
+	want = changesUnder(t, whole, pendingKindPrefix)
 	replaceFiles(t, old, pendingFiles, store.KeyPending, store.IdentityVersionReferences, want)
-	for writes, opened := 0, false; !opened; writes++ {
-		o := w.options(t.TempDir())
-		copyFiles(t, old.options.Dir, o.Dir)
-		opened = killMigration(t, process, o.Dir, writes, false)
-		killMigration(t, process, o.Dir, max(1, writes-1), true)
-		o.Log = w.log.suffix(store.TimeBlock - 1)
-		l := mustOpen(t, o)
-		id, err := l.store.Identity()
-		if err != nil || id.Version != store.Pending.Version() || l.store.Holds(pendingKindPrefix) {
-			t.Fatalf("identity %+v, %v, or old records are left", id, err)
-		}
-		mustApply(t, l, w.log.entries[l.Applied():]...)
-		if got := changesUnder(t, l, pendingKindPrefix); !sameRecords(got, want) {
-			t.Errorf("%d changes differ from the %d before", len(got), len(want))
-		}
-		if err := errors.Join(l.Check(t.Context()), l.Close()); err != nil || opened && writes < 5 {
-			t.Fatalf("after %d writes: %v", writes, err)
-		}
+	return old.options.Dir, want
+}
+
+// checkMigratedPending opens a store whose log has lost its beginning.
+func checkMigratedPending(t *testing.T, w *writer, dir string, want []store.Record) {
+	t.Helper()
+	o := w.options(dir)
+	o.Log = w.log.suffix(store.TimeBlock - 1)
+	l := mustOpen(t, o)
+	id, err := l.store.Identity()
+	if err != nil || id.Version != store.Pending.Version() || l.store.Holds(pendingKindPrefix) {
+		t.Fatalf("identity %+v, %v, or old records are left", id, err)
+	}
+	mustApply(t, l, w.log.entries[l.Applied():]...)
+	if got := changesUnder(t, l, pendingKindPrefix); !sameRecords(got, want) {
+		t.Errorf("%d changes differ from the %d before", len(got), len(want))
+	}
+	if err := errors.Join(l.Check(t.Context()), l.Close()); err != nil {
+		t.Fatal(err)
 	}
 }

@@ -34,19 +34,24 @@ func paymentReference(i int) string {
 }
 
 func newPayments() *payments {
-	p := &payments{writer: newBookWriter()}
+	return paymentsWith(newBookWriter(), func(int) string { return "" })
+}
+
+// paymentsWith adds further commands to the group of each payment.
+func paymentsWith(w *writer, further func(payment int) string) *payments {
+	p := &payments{writer: w}
 	p.text(`CreateCurrency USD 2`)
 	p.text(`Group { Open "bank" floor none; Open "shop" }`)
 	// The accounts give each table an element of the state.
-	const pay = `Group { Post ref %q debit "bank" 1 USD, credit "shop" 1 USD; Open "a%d" }`
+	const pay = `Group { Post ref %q debit "bank" 1 USD, credit "shop" 1 USD; Open "a%d"%s }`
 	p.first = p.log.LastIndex() + 1
 	for i := range paymentCount {
-		p.text(pay, paymentReference(i), i)
+		p.text(pay, paymentReference(i), i, further(i))
 		p.text(`Post debit "bank" 1 USD, credit "%s" 1 USD`, strings.Repeat("nobody", 40))
 	}
 	p.retried = p.log.LastIndex() + 1
 	for i := 0; i < paymentCount; i += 10 {
-		p.text(pay, paymentReference(i), i)
+		p.text(pay, paymentReference(i), i, "")
 	}
 	return p
 }

@@ -5,12 +5,15 @@ package db
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"os"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
 
 	"juno"
+	"juno/db/internal/references"
 	"juno/db/internal/store"
 	"juno/internal/test/sysfault"
 	"juno/internal/test/testenv"
@@ -18,6 +21,26 @@ import (
 
 // wrongMark begins a line with which the process reports a wrong result.
 const wrongMark = "WRONG:"
+
+// paymentsAndHolds fills both sets of sorted files. Of three holds, one is captured, one is voided,
+// and one is tagged and stays open. That happens a sync point later, so it reads a file.
+func paymentsAndHolds() *payments {
+	const every, later = 10, 255 // in payments
+	w := newBookWriter()
+	w.genesis.Contracts = juno.RulesAtomic
+	w.log = newMemoryLog(juno.Pos{Hash: w.genesis.ID()})
+	sequels := []string{`; Capture "h%d"`, `; Void "h%d"`, `; Tag "h%d" "k" "v"`}
+	return paymentsWith(w, func(i int) string {
+		switch hold := i - later; {
+		case i%every == 0:
+			return fmt.Sprintf(`; Post ref "h%d" pending for 7 days `+
+				`debit "bank" 1 USD, credit "shop" 1 USD`, i)
+		case hold >= 0 && hold%every == 0:
+			return fmt.Sprintf(sequels[hold%len(sequels)], hold)
+		}
+		return ""
+	})
+}
 
 // TestFaultyProcess starts a store that a crash has left, flushes, compacts and closes it. Until it
 // is stopped by an error, it must know every reference.
@@ -27,7 +50,7 @@ func TestFaultyProcess(t *testing.T) {
 		t.Skip("is run by TestFaultMatrix")
 	}
 	if err == nil {
-		err = newPayments().runFaulty(t, dir)
+		err = paymentsAndHolds().runFaulty(t, dir)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -84,7 +107,7 @@ func (p *payments) runFaulty(t *testing.T, dir string) (err error) {
 const copySuffix = "-copy"
 
 func faultScenario(t *testing.T) *sysfault.Scenario {
-	p := newPayments()
+	p := paymentsAndHolds()
 	l := mustOpen(t, p.options(t.TempDir()))
 	if err := p.payUntil(t, l, store.LevelZeroTables-3); err != nil {
 		t.Fatal(err)
@@ -111,8 +134,14 @@ func faultScenario(t *testing.T) *sysfault.Scenario {
 	return &sysfault.Scenario{Test: "TestFaultyProcess", Fixture: crashed, Check: check}
 }
 
-// finish applies the rest of the log, which ends with retries, and returns the state hash.
-func (p *payments) finish(t *testing.T, l *Ledger) juno.Hash {
+// finalState is the state hash of a ledger, and every change of its pending entries.
+type finalState struct {
+	hash    juno.Hash
+	pending []store.Record
+}
+
+// finish applies the rest of the log, which ends with retries.
+func (p *payments) finish(t *testing.T, l *Ledger) finalState {
 	if err := l.Replay(t.Context(), p.log.LastIndex(), nil); err != nil {
 		t.Fatal(err)
 	}
@@ -120,11 +149,11 @@ func (p *payments) finish(t *testing.T, l *Ledger) juno.Hash {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return hash
+	return finalState{hash, changesUnder(t, l, pendingKindPrefix)}
 }
 
 // checkRestart requires that a store is either refused or whole.
-func (p *payments) checkRestart(t *testing.T, dir string, want juno.Hash) {
+func (p *payments) checkRestart(t *testing.T, dir string, want finalState) {
 	o := p.options(dir)
 	o.memTableBytes *= 8 // the store has enough tables
 	l, err := Open(o)
@@ -136,10 +165,18 @@ func (p *payments) checkRestart(t *testing.T, dir string, want juno.Hash) {
 		t.Fatal(err)
 	}
 	defer l.Close()
-	if got := p.finish(t, l); got != want {
-		t.Errorf("the state hash is %s, want %s", got.Short(), want.Short())
+	got := p.finish(t, l)
+	if got.hash != want.hash {
+		t.Errorf("the state hash is %s, want %s", got.hash.Short(), want.hash.Short())
+	}
+	if !reflect.DeepEqual(got.pending, want.pending) {
+		t.Errorf("%d changes of holds differ from the %d without a fault", len(got.pending),
+			len(want.pending))
 	}
 	results, err := l.store.Results(p.first, p.retried)
+	maps.DeleteFunc(results, func(_ juno.Index, r juno.Result) bool {
+		return r.Status == juno.StatusOK // the result of a capture is stored too
+	})
 	if err != nil || len(results) != paymentCount {
 		t.Errorf("%d refusals are stored, want %d: %v", len(results), paymentCount, err)
 	}
@@ -174,6 +211,12 @@ func TestFaultMatrix(t *testing.T) {
 		{Phase: "flush", Call: "fsync", File: "#-#.ref.tmp"},
 		{Phase: "flush", Call: "rename", File: "#-#.ref.tmp"},
 		{Phase: "flush", Call: "unlink", File: "#-#.ref"},
+		{Phase: "start", Call: "open", File: "#-#.pen"},
+		{Phase: "flush", Call: "open", File: "#-#.pen.tmp"},
+		{Phase: "flush", Call: "write", File: "#-#.pen.tmp"},
+		{Phase: "flush", Call: "fsync", File: "#-#.pen.tmp"},
+		{Phase: "flush", Call: "rename", File: "#-#.pen.tmp"},
+		{Phase: "flush", Call: "unlink", File: "#-#.pen"},
 		{Phase: "compaction", Call: "open", File: "#.sst"},
 		{Phase: "compaction", Call: "truncate", File: "#.sst"},
 		{Phase: "compaction", Call: "mmap", File: "#.sst"},
@@ -181,6 +224,58 @@ func TestFaultMatrix(t *testing.T) {
 		{Phase: "compaction", Call: "write", File: store.ManifestName},
 		{Phase: "compaction", Call: "unlink", File: "#.sst"},
 	} {
+		if !reached[place] {
+			t.Errorf("no call failed at %v", place)
+		}
+	}
+}
+
+// TestFaultyMigration opens a store of release 64830f6, which moves its pending entries.
+func TestFaultyMigration(t *testing.T) {
+	dir, err := sysfault.Attach()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if dir == "" {
+		t.Skip("is run by TestFaultMatrixOfMigration")
+	}
+	// The store stays open, since TestFaultMatrix has the calls that close it.
+	sysfault.Phase("migration")
+	if _, err := Open(logOfHolds().options(dir)); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// The next start finishes a migration that was killed, could not write its sorted file, or said to
+// start again. Only another failure may need a rebuild, which loses history with a shortened log.
+func TestFaultMatrixOfMigration(t *testing.T) {
+	testenv.Long(t)
+	w := logOfHolds()
+	old, want := oldPendingStore(t, w)
+	s := sysfault.Scenario{Test: "TestFaultyMigration", Fixture: old, Kills: true}
+	s.Check = func(t *testing.T, dir string, o *sysfault.Outcome) {
+		if o.Kill && o.Injected && o.Err == nil {
+			t.Error("the process was not killed")
+		}
+		resumes := !o.Injected || o.Kill || strings.Contains(o.Output, "start again") ||
+			strings.Contains(o.File, references.PendingSuffix) && !o.Lasting
+		if !resumes {
+			l, err := Open(w.options(dir))
+			if errors.Is(err, ErrDamaged) {
+				return
+			}
+			if err == nil {
+				err = l.Close()
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		checkMigratedPending(t, w, dir, want)
+	}
+	reached := s.Matrix(t)
+	for _, call := range []string{"open", "write", "fsync", "rename"} {
+		place := sysfault.Place{Phase: "migration", Call: call, File: "#-#.pen.tmp"}
 		if !reached[place] {
 			t.Errorf("no call failed at %v", place)
 		}

@@ -17,10 +17,17 @@ import (
 // faultPayments is how many payments there are before the process, and how many it makes.
 const faultPayments = 20
 
+// faultTexts makes a hold beside each payment. The second half of the payments captures or tags
+// the holds of the first, which the process reads from a file.
 func faultTexts(from, to int) (texts []string) {
 	for i := from; i < to; i++ {
 		const pay = `Post ref "%d" debit "bank" 1 USD, credit "shop" 1 USD`
-		texts = append(texts, fmt.Sprintf(pay, i))
+		const hold = `Post ref "h%d" pending for 7 days debit "bank" 1 USD, credit "hotel" 1 USD`
+		texts = append(texts, fmt.Sprintf(pay, i), fmt.Sprintf(hold, i))
+		if i >= faultPayments {
+			sequel := []string{`Capture "h%d" ref "c%[1]d"`, `Tag "h%d" "k" "v"`}[i%2]
+			texts = append(texts, fmt.Sprintf(sequel, i-faultPayments))
+		}
 	}
 	return texts
 }
@@ -62,12 +69,13 @@ func TestFaultyProcess(t *testing.T) {
 }
 
 // TestFaultMatrix fails each file system call of a whole node, bbolt's among them. Afterwards no
-// payment is lost or made twice, and every snapshot verifies.
+// payment, hold or capture is lost or made twice, and every snapshot verifies.
 func TestFaultMatrix(t *testing.T) {
 	testenv.Long(t)
 	fixture := newLedger(t, false, "alice")
 	l := open(t, fixture)
-	must(t, l, "alice", "CreateCurrency USD 2", `Group { Open "bank" floor none; Open "shop" }`)
+	must(t, l, "alice", "CreateCurrency USD 2",
+		`Group { Open "bank" floor none; Open "shop"; Open "hotel" }`)
 	for i := range l.settings.SnapshotsKept {
 		must(t, l, "alice", faultTexts(i, faultPayments)...)
 		if _, err := l.Snapshot(t.Context(), nil); err != nil {
@@ -85,20 +93,38 @@ func TestFaultMatrix(t *testing.T) {
 			t.Errorf("no call failed at %v", place)
 		}
 	}
+	for _, call := range []string{"open", "write", "fsync", "rename"} {
+		place := sysfault.Place{Phase: "snapshot", Call: call, File: "state/#-#.pen.tmp"}
+		if !reached[place] {
+			t.Errorf("no call failed at %v", place)
+		}
+	}
+}
+
+// checkFaultAnswers requires that each command of faultTexts was applied once.
+func checkFaultAnswers(t *testing.T, l *Ledger, when string) {
+	const captured, held = faultPayments / 2, 2*faultPayments - faultPayments/2
+	for text, want := range map[string]int{
+		"balance FROM accounts WHERE name = 'shop'":              2 * faultPayments,
+		"balance FROM accounts WHERE name = 'hotel'":             captured,
+		"pending_debits FROM accounts WHERE name = 'bank'":       held,
+		"count(*) FROM pending_entries WHERE state = 'pending'":  held,
+		"count(*) FROM pending_entries WHERE state = 'captured'": captured,
+		"count(*) FROM pending_entries WHERE tags LIKE '%v%'":    faultPayments - captured,
+	} {
+		if got := strings.TrimSpace(query(t, l, "SELECT "+text)); got != fmt.Sprint(want) {
+			t.Errorf("%s: %s is %s, want %d", when, text, got, want)
+		}
+	}
 }
 
 func checkAfterFault(t *testing.T, dir string, o *sysfault.Outcome) {
-	const balance = "SELECT balance FROM accounts WHERE name = 'shop'"
-	all := fmt.Sprint(2 * faultPayments)
 	l := open(t, dir)
-	paid := strings.TrimSpace(query(t, l, balance))
-	if strings.Contains(o.Output, faultAcknowledged) && paid != all {
-		t.Errorf("%s were acknowledged, and %s are paid", all, paid)
+	if strings.Contains(o.Output, faultAcknowledged) {
+		checkFaultAnswers(t, l, "after the acknowledgement")
 	}
 	submitTexts(t, l, "alice", juno.Batch, faultTexts(0, 2*faultPayments)...)
-	if paid := strings.TrimSpace(query(t, l, balance)); paid != all {
-		t.Errorf("%s are paid after a retry, want %s", paid, all)
-	}
+	checkFaultAnswers(t, l, "after a retry")
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}

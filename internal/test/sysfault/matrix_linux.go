@@ -26,6 +26,8 @@ type Scenario struct {
 	Test string
 	// Fixture is a directory of which each process gets a copy.
 	Fixture string
+	// Kills makes Matrix also kill the process at every call.
+	Kills bool
 	// Check examines what a process has left.
 	Check func(t *testing.T, dir string, o *Outcome)
 }
@@ -67,7 +69,7 @@ func (s *Scenario) Matrix(t *testing.T) map[Place]bool {
 	var mu sync.Mutex
 	var group sync.WaitGroup
 	reached, slots := make(map[Place]bool), make(chan struct{}, processes)
-	for _, fault := range faultsOf(clean.calls) {
+	for _, fault := range s.faultsOf(clean.calls) {
 		slots <- struct{}{}
 		group.Go(func() {
 			defer func() { <-slots }()
@@ -85,12 +87,15 @@ func (s *Scenario) Matrix(t *testing.T) map[Place]bool {
 	return reached
 }
 
-func faultsOf(calls map[Place]int) (all []Fault) {
+func (s *Scenario) faultsOf(calls map[Place]int) (all []Fault) {
 	for place, count := range calls {
-		all = append(all, Fault{place, 1, true})
+		all = append(all, Fault{Place: place, Number: 1, Lasting: true})
 		for n := 1; n <= count; n++ {
 			if n <= firstCalls || n == count {
-				all = append(all, Fault{place, n, false})
+				all = append(all, Fault{Place: place, Number: n})
+			}
+			if s.Kills {
+				all = append(all, Fault{Place: place, Number: n, Kill: true})
 			}
 		}
 	}

@@ -33,6 +33,8 @@ type Fault struct {
 	Number int
 	// Lasting also fails all later calls of that kind, on every file, as a broken disk does.
 	Lasting bool
+	// Kill ends the process with SIGKILL instead, before the call has an effect.
+	Kill bool
 }
 
 // String returns a name for a subtest.
@@ -41,6 +43,9 @@ func (f Fault) String() string {
 	name := fmt.Sprintf("%s,%s,%s,%d", f.Phase, f.Call, file, f.Number)
 	if f.Lasting {
 		name += ",lasting"
+	}
+	if f.Kill {
+		name += ",kill"
 	}
 	return name
 }
@@ -76,7 +81,8 @@ func Run(test, dir string, fault Fault) (*Outcome, error) {
 	if err := errors.Join(c.Start(), c.ExtraFiles[0].Close()); err != nil {
 		return nil, err
 	}
-	s := &supervisor{dir: dir, Outcome: Outcome{Fault: fault, calls: make(map[Place]int)}}
+	s := &supervisor{dir: dir, process: c.Process}
+	s.Outcome = Outcome{Fault: fault, calls: make(map[Place]int)}
 	served := make(chan error, 1)
 	go func() { served <- s.serve(pair[0]) }()
 	s.Err = c.Wait()
@@ -92,6 +98,7 @@ func Run(test, dir string, fault Fault) (*Outcome, error) {
 type supervisor struct {
 	Outcome
 	dir, phase string
+	process    *os.Process
 }
 
 // serve returns when the process has ended.
@@ -117,6 +124,9 @@ func (s *supervisor) serve(socket int) error {
 		r := response{id: n.id, flags: unix.SECCOMP_USER_NOTIF_FLAG_CONTINUE}
 		if k := kinds[n.call]; s.fails(k.name, k.file(&n)) {
 			r.errno, r.flags = -int32(k.errno), 0
+			if s.Kill {
+				_ = s.process.Kill() // an error only says that it has ended
+			}
 		}
 		control(listener, unix.SECCOMP_IOCTL_NOTIF_SEND, unsafe.Pointer(&r))
 	}
