@@ -347,8 +347,6 @@ peers: setup
 	go -C bench/report test -mod=mod .
 	go -C bench/scale vet -mod=mod .
 	go -C bench/scale test -mod=mod .
-	go -C bench/languages vet -mod=mod .
-	go -C bench/languages test -mod=mod .
 
 sim: setup ## run SEEDS seeds of the simulator (make sim SEEDS=10000)
 	go run ./internal/test/mutate test -count=1 -timeout 0 -v -run 'TestCampaign$$' ./cluster/sim \
@@ -404,8 +402,6 @@ static: setup ## make programs for Linux, macOS and Windows in dist/
 	deploy/package "$(VERSION)" static
 	go test -count=1 -v -run 'TestStatic$$' ./cmd/juno -package $(CURDIR)/dist
 
-# Only these two parts need DuckDB.
-bench: $(if $(findstring fixed-queries,$(PARTS))$(findstring datasets,$(PARTS)),clients/dataset/node_modules)
 bench: build setup-clients ## measure Juno and its peers, write docs/BENCHMARKS.md (make bench PARTS=payments)
 	go -C bench/report run -mod=mod . -only '$(PARTS)' -tigerbeetle '$(abspath $(TIGERBEETLE))' $(BENCHFLAGS)
 

@@ -63,7 +63,7 @@ func TestPrograms(t *testing.T) {
 }
 
 // worstProgram takes longer for its gas than nearly everything that there is, until it has none
-// left: see make bench PARTS=contracts.
+// left: see TestPrices in db/hopper/soundness.
 var worstProgram = func() string {
 	n := fmt.Sprintf("1%0300d", 7)
 	return fmt.Sprintf(`(let ((q %s%%%s3) (h %s)) (fold (lambda ((n Int) (i Int)) `+

@@ -22,9 +22,8 @@ var clients = flag.Bool("clients", false, "read datasets with DuckDB and hyparqu
 
 // answer is what a reader prints for a question.
 type answer struct {
-	Columns      []string
-	Rows         [][]*string
-	Milliseconds float64 // that DuckDB took
+	Columns []string
+	Rows    [][]*string
 }
 
 func (a answer) String() string {

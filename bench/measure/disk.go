@@ -3,7 +3,6 @@ package measure
 import (
 	"fmt"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"syscall"
 )
@@ -31,33 +30,4 @@ func DirBytes(dir string) (int64, error) {
 		return nil
 	})
 	return total, err
-}
-
-// syncBytes is a typical group of small commands.
-const syncBytes = 8 << 10
-
-// Syncs measures the disk itself: append syncBytes to a file in dir and make them durable.
-func (p Plan) Syncs(dir string) (Result, error) {
-	file, err := os.CreateTemp(dir, "fsync")
-	if err != nil {
-		return Result{}, err
-	}
-	defer os.Remove(file.Name())
-	defer file.Close()
-	block := make([]byte, syncBytes)
-	for i := range block {
-		block[i] = byte(i)
-	}
-	result, err := p.Loop(1, func(int, *Pairs) (int, error) {
-		if _, err := file.Write(block); err != nil {
-			return 0, err
-		}
-		return 1, dataSync(file)
-	})
-	if err != nil {
-		return Result{}, fmt.Errorf("measure: sync %s: %w", file.Name(), err)
-	}
-	result.Name, result.Unit = "disk/fsync", "syncs/s"
-	result.Note = "append 8 KiB, fdatasync"
-	return result, nil
 }

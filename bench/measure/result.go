@@ -11,8 +11,7 @@
 // # Results
 //
 // A program prints one JSON array of Result on standard output. The name of a result is
-// "system/measure"; the report knows how to compare the measures that Measures lists and prints
-// the others as they are.
+// "system/measure".
 //
 // # What it does not do
 //

@@ -26,9 +26,6 @@ func (p *Pairs) Next() Pair {
 	return Pair{From: from, To: to}
 }
 
-// Below draws a number in [0, n).
-func (p *Pairs) Below(n uint64) uint64 { return p.draw() % n }
-
 // draw is SplitMix64 (Steele, Lea, Flood 2014): small, fast, the same everywhere.
 func (p *Pairs) draw() uint64 {
 	p.state += 0x9e3779b97f4a7c15

@@ -132,18 +132,4 @@ func (s *immudbStore) check() (sum int64, transfers int, err error) {
 	}
 }
 
-func (s *immudbStore) newest() (uint64, error) { return s.db.LastCommittedTxID(), nil }
-
-func (s *immudbStore) balanceAt(account int, moment uint64) (int64, error) {
-	ref, err := s.db.GetBetween(context.Background(), balanceKey(account), 1, moment)
-	if err != nil {
-		return 0, err
-	}
-	value, err := ref.Resolve()
-	if err != nil {
-		return 0, err
-	}
-	return parseUnits(value)
-}
-
 func (s *immudbStore) close() error { return s.db.Close() }

@@ -1,7 +1,7 @@
-// Command peers measures other embedded, durable stores with Juno's own workload: the same
-// accounts, the same transfers, the same closed loop (see package measure).
+// Command peers measures the store of immudb with Juno's own workload: the same accounts, the same
+// transfers, the same closed loop (see package measure).
 //
-//	go -C bench run ./peers -only immudb,sqlite -samples 5
+//	go -C bench run ./peers -only immudb-tuned -samples 5
 //
 // It prints one JSON array of results. Before a number is believed, every peer is closed, opened
 // again and checked: the sum of all balances must be what was put in, and the number of transfer
@@ -42,11 +42,7 @@ func run(plan measure.Plan, dir, only string) error {
 		return err
 	}
 	defer os.RemoveAll(dir)
-	probe, err := plan.Syncs(dir)
-	if err != nil {
-		return err
-	}
-	results := []measure.Result{probe}
+	var results []measure.Result
 	for _, p := range peers {
 		if only != "" && !strings.Contains(","+only+",", ","+p.name+",") {
 			continue

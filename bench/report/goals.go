@@ -88,6 +88,10 @@ var goals = []goal{
 		"The same after `kill -9`", "growth",
 		"juno/long-crash", "juno/short-crash", atMost, restartGrowth, nil,
 	},
+	{
+		"CPU time of a pending entry and its capture over a `Post`'s", "holds",
+		"juno/PendingCost/posts", "", atMost, 2.5, nil,
+	},
 }
 
 // restartGrowth is no growth, within the difference between two runs.

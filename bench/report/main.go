@@ -6,7 +6,7 @@
 //	make bench BENCHFLAGS=-trial      tiny sizes, to check the benchmarks themselves
 //
 // The parts run one after the other, and want an otherwise idle Linux machine. Their samples are
-// kept beside the page. Logs, profiles and the parts that are not on the page go to bin/bench.
+// kept beside the page. Logs and profiles go to bin/bench.
 package main
 
 import (
@@ -40,7 +40,7 @@ type settings struct {
 func main() {
 	var s settings
 	only := flag.String("only", "", "the parts to measure, of "+
-		strings.Join(names(slices.Concat(parts, further)), ",")+"; default: those of the page")
+		strings.Join(names(parts), ",")+"; default: all")
 	flag.StringVar(&s.juno, "juno", "bin/juno", "the juno binary")
 	flag.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
 	flag.StringVar(&s.duckDB, "duckdb", "", "DuckDB's command line program, to compare with")
@@ -81,13 +81,12 @@ func choose(list string) (wanted []part, _ error) {
 	case "none":
 		return nil, nil
 	}
-	all := slices.Concat(parts, further)
 	for name := range strings.SplitSeq(list, ",") {
-		i := slices.Index(names(all), name)
+		i := slices.Index(names(parts), name)
 		if i < 0 {
 			return nil, fmt.Errorf("there is no part %q", name)
 		}
-		wanted = append(wanted, all[i])
+		wanted = append(wanted, parts[i])
 	}
 	return wanted, nil
 }
@@ -144,13 +143,8 @@ func (s settings) measure(ctx context.Context, wanted []part) (failed error) {
 		if err != nil {
 			j.Failed, failed = true, errors.Join(failed, fmt.Errorf("%s: %w", p.Name, err))
 		}
-		if slices.Contains(names(parts), p.Name) {
-			page[p.Name] = j.record
-			err = page.write(s.page)
-		} else {
-			err = j.writeFurther(p)
-		}
-		failed = errors.Join(failed, err)
+		page[p.Name] = j.record
+		failed = errors.Join(failed, page.write(s.page))
 	}
 	return failed
 }

@@ -3,13 +3,12 @@ package main
 import (
 	"bytes"
 	"cmp"
-	"embed"
+	_ "embed"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"text/template"
@@ -130,11 +129,23 @@ func (p page) write(path string) error {
 	if err := os.WriteFile(samplesPath(path), []byte(samples), 0o644); err != nil {
 		return err
 	}
-	return render(path, "page.tmpl", p)
+	var text bytes.Buffer
+	if err := pageTemplate.Execute(&text, p); err != nil {
+		return err
+	}
+	return os.WriteFile(path, text.Bytes(), 0o644)
 }
 
 // Part returns the record of a part, which is empty if that was never measured.
 func (p page) Part(name string) record { return p[name] }
+
+// Measured is Part for a section that the page has only with results; without any it returns nil.
+func (p page) Measured(name string) *record {
+	if r := p[name]; len(r.Results) > 0 {
+		return &r
+	}
+	return nil
+}
 
 // First returns the record whose origin the page states for all that have the same.
 func (p page) First() record {
@@ -154,28 +165,10 @@ func (p page) Goals() (rows []string) {
 	return rows
 }
 
-// writeFurther writes the results of a part that is not on the page.
-func (j *job) writeFurther(p part) error {
-	path := filepath.Join(j.files, p.Name+".md")
-	say("%s: see %s", p.Name, path)
-	return render(path, "further.tmpl", map[string]any{"Part": p, "Run": j.record, "Text": j.text})
-}
+//go:embed page.tmpl
+var pageText string
 
-//go:embed *.tmpl
-var texts embed.FS
-
-var templates = template.Must(template.New("").Funcs(template.FuncMap{
-	"parts":   func() []part { return parts },
-	"further": func() []part { return further },
-	"key":     key,
-	"list":    func(items ...any) []any { return items },
-	"figure":  figure,
-}).ParseFS(texts, "*.tmpl"))
-
-func render(path, name string, data any) error {
-	var b bytes.Buffer
-	if err := templates.ExecuteTemplate(&b, name, data); err != nil {
-		return err
-	}
-	return os.WriteFile(path, b.Bytes(), 0o644)
-}
+var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
+	"parts": func() []part { return parts },
+	"list":  func(items ...any) []any { return items },
+}).Parse(pageText))

@@ -29,27 +29,39 @@ func TestPartsAreKept(t *testing.T) {
 	}
 	err := s.measure(t.Context(), []part{
 		giving("queries", refused, "juno/worst", 1, 31, 2), giving("pages", nil, "juno/failed", 0),
-		giving("soak", nil, "juno/cluster-soak", 3),
+		giving("datasets", nil, "juno/write", 3),
 	})
 	if !errors.Is(err, refused) {
 		t.Errorf("got %v, want the error of the part", err)
 	}
-	for file, wanted := range map[string][]string{
-		"page.md": {
-			"CPU time, % | 9.00 | at most 15 | reached |",
-			"above 10 ms | 31.0 (1.00–31.0) | at most 30 | **missed** |",
-			"Pages that fail | 0 | at most 0 | reached |",
-			"100,000 accounts | – | at least 1.2 | not measured |",
-			"PARTS=queries` | 0.0, **with a failure**", "PARTS=verify` | not measured |",
-		},
-		"soak.md": {"| juno/cluster-soak |  | 3.00 |"},
+	text, _ := os.ReadFile(s.page)
+	for _, want := range []string{
+		"CPU time, % | 9.00 | at most 15 | reached |",
+		"above 10 ms | 31.0 (1.00–31.0) | at most 30 | **missed** |",
+		"Pages that fail | 0 | at most 0 | reached |",
+		"100,000 accounts | – | at least 1.2 | not measured |",
+		"PARTS=queries` | 0.0, **with a failure**", "PARTS=verify` | not measured |",
+		"### Datasets",
 	} {
-		text, _ := os.ReadFile(filepath.Join(dir, file))
-		for _, want := range wanted {
-			if !strings.Contains(string(text), want) {
-				t.Errorf("no %q in\n%s", want, text)
-			}
+		if !strings.Contains(string(text), want) {
+			t.Errorf("no %q in\n%s", want, text)
 		}
+	}
+	if strings.Contains(string(text), "### Contracts") {
+		t.Error("a part without results has a section")
+	}
+}
+
+func TestMetricsOfGoBenchmarks(t *testing.T) {
+	const printed = "cpu: Xeon @ 2 GHz\nBenchmarkWait-2 \t 1\t 90 ns/op\t 1.5 wait-s\n" +
+		"BenchmarkWait-2 \t 1\t 80 ns/op\t 2.5 wait-s\nPASS\n"
+	var r record
+	err := r.addMetrics("Wait", printed)
+	if got, want := r.Interval("juno/Wait/wait-s"), "2.00 (1.50–2.50)"; got != want || err != nil {
+		t.Errorf("got %s and %v, want %s", got, err, want)
+	}
+	if err := r.addMetrics("Renamed", printed); err == nil {
+		t.Error("a benchmark that did not run gives no error")
 	}
 }
 

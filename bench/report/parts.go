@@ -14,12 +14,11 @@ type part struct {
 	Name    string
 	Minutes float64 // about how long it takes on two cores
 	measure func(*job) error
-	Method  string // of a further part
 }
 
 // parts are those of the page. The goals come first.
 var parts = []part{
-	{Name: "payments", Minutes: 60, measure: payments},
+	{Name: "payments", Minutes: 45, measure: payments},
 	{Name: "queries", Minutes: 12, measure: queries},
 	{Name: "everyday", Minutes: 8, measure: results(ofBooks("Everyday -dir BOOKS-everyday " +
 		"-entries 500000 -rounds 5 -out OUT -juno JUNO -duckdb=DUCKDB -baseline=BASELINE"))},
@@ -27,6 +26,7 @@ var parts = []part{
 	{Name: "verify", Minutes: 10, measure: verify},
 	{Name: "comet", Minutes: 4, measure: comet},
 	{Name: "growth", Minutes: 15, measure: results(ofScale("growth"))},
+	{Name: "holds", Minutes: 1, measure: holds},
 	{Name: "latency", Minutes: 0.5, measure: results(ofJuno("many" + briefly))},
 	{Name: "cluster", Minutes: 2.5, measure: results(step{
 		"JUNO bench cluster --json --nodes 4,8,16,20 --kills 3" + briefly,
@@ -40,72 +40,19 @@ var parts = []part{
 		goTest + "-run TestSpeed$ ./internal/books/importer -juno JUNO -speed OUT",
 		"-paired 200 -largest 400 -rounds 1",
 	})},
-}
-
-// further are the parts that run only by name.
-var further = []part{
-	{
-		"transfers", 6, results(ofScale("transfers")),
-		"Plain transfers beside TigerBeetle, as under [Payments](#payments): uniform, with a hot " +
-			"account, and signed one by one.",
-	},
-	{
-		"fixed-queries", 4, results(ofScale("queries")),
-		"Sixteen fixed queries over 2M transfers beside PostgreSQL, SQLite and DuckDB, whose " +
-			"tables are computed from the commands and must give the same rows.",
-	},
-	{
-		"node", 12, results(ofJuno("all"), step{"go -C bench run ./peers", tiny}),
-		"`juno bench all`, then the same closed loops of durable transfers on immudb, SQLite, " +
-			"bbolt and Badger, which verify no signatures.",
-	},
-	{
-		"cluster-peers", 10, results(
-			step{"JUNO bench cluster --json", "--nodes 1 " + tiny},
-			ofJuno("alone --transport zmq,tls"), ofJuno("rest"),
-			step{"go -C bench/comet run . -length 3s", "-in-flight 1 " + tiny},
-			step{"go -C bench/etcd run .", tiny}),
-		"One to 20 nodes, both transports and an idle cluster, beside CometBFT and three " +
-			"members of etcd, which tolerates only crashes.",
-	},
-	{
-		"soak", 11, results(step{"JUNO bench cluster --json --nodes= --soak 10m", "--soak 2s"}),
-		"The resident memory of four nodes in each tenth of ten minutes under load.",
-	},
-	{
-		"http", 5, results(ofJuno("gateway")),
-		"A result of 1M rows, `/metrics`, an idle gateway, and writes beside ten change feed " +
-			"consumers.",
-	},
-	{
-		"postgres-reads", 3, results(step{
-			goTest + "-run TestSpeed$ ./clients/postgres -speed OUT", "-rows 2000 -runs 1",
-		}),
-		"Point reads, `COPY`, bulk `INSERT` and idle connections, alternating with PostgreSQL " +
-			"on the same 1M transfers.",
-	},
-	{
-		"engines", 22, markdown(step{
-			"go -C engines/cometbft test -mod=mod -vet=off -count=1 -timeout 0 " +
-				"-run TestSpeed$ ./juno-comet -speed OUT -sizes 4,8,16,20,32",
-			"-sizes 4 -samples 1 -length 1s",
-		}),
-		"Both [consensus engines](ENGINES.md) under the same state machine, log and clients, " +
-			"with 4 to 32 voters.",
-	},
-	{
-		"contracts", 5, markdown(
-			step{command: "go -C bench/languages run -mod=mod . -juno JUNO"},
-			step{command: goTest + "-run TestPrices$ ./db/hopper/soundness -prices OUT"}),
-		"A transfer in Hopper, Starlark and WebAssembly, and the CPU time per unit of gas of " +
-			"every operation, which must stay within ten times the median.",
-	},
-	{
-		"datasets", 8, markdown(step{
-			goTest + "-run TestSpeed$ ./dataset -speed OUT", "-transfers 2000",
-		}),
-		"Time and size of a dataset of 10M transfers, and DuckDB's queries on its files.",
-	},
+	{Name: "postgres-reads", Minutes: 1, measure: results(step{
+		goTest + "-run TestSpeed$ ./clients/postgres -speed OUT", "-rows 2000 -runs 1",
+	})},
+	{Name: "immudb", Minutes: 1.5, measure: immudb},
+	{Name: "engines", Minutes: 2, measure: results(step{
+		"go -C engines/cometbft test -mod=mod -vet=off -count=1 -timeout 0 " +
+			"-run TestSpeed$ ./juno-comet -speed OUT",
+		"-samples 1 -length 2s",
+	})},
+	{Name: "contracts", Minutes: 0.5, measure: results(ofJuno("programs" + briefly))},
+	{Name: "datasets", Minutes: 1, measure: results(step{
+		goTest + "-run TestSpeed$ ./dataset -speed OUT", "-transfers 2000",
+	})},
 }
 
 const (
@@ -134,17 +81,6 @@ func results(steps ...step) func(*job) error {
 	return func(j *job) (err error) {
 		for _, step := range steps {
 			err = errors.Join(err, j.collect(step.command, step.trial))
-		}
-		return err
-	}
-}
-
-// markdown is a further part whose commands give tables of their own.
-func markdown(steps ...step) func(*job) error {
-	return func(j *job) (err error) {
-		for _, step := range steps {
-			text, errStep := j.read(step.command, step.trial)
-			j.text, err = j.text+"\n"+string(text), errors.Join(err, errStep)
 		}
 		return err
 	}
@@ -233,5 +169,27 @@ func comet(j *job) error {
 	sides := []string{"JUNO bench cluster --json --nodes 4", "TEMP/comet"}
 	return j.alternate(4, sides, func(side string) error {
 		return j.collect(side+" -in-flight 512,2000 -samples 1 -length 3s -warmup 1s", tiny)
+	})
+}
+
+// holds measures pending entries, and the wait behind an atomic batch.
+func holds(j *job) error {
+	metrics := func(name, flags string) error {
+		text, err := j.output(goTest+"./embedded -run ^$ -bench "+name+"$ -count 3 "+flags,
+			"-count 1 -benchtime 1x")
+		return errors.Join(err, j.addMetrics(name, string(text)))
+	}
+	return errors.Join(
+		metrics("PendingCost", "-benchtime 5x"), metrics("AtomicWait", "-benchtime 1x"))
+}
+
+// immudb gives each system new ledgers in each turn.
+func immudb(j *job) error {
+	if _, err := j.output("go -C bench build -o TEMP/peers ./peers", ""); err != nil {
+		return err
+	}
+	sides := []string{"JUNO bench --json many", "TEMP/peers", "JUNO bench --json batch"}
+	return j.alternate(3, sides, func(side string) error {
+		return j.collect(side+" -samples 1 -length 1s", tiny)
 	})
 }

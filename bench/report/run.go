@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -26,7 +27,6 @@ type job struct {
 	temp  string // for the files of this part alone
 	log   *os.File
 	books *sharedBooks
-	text  string // of programs that write Markdown
 }
 
 const (
@@ -118,6 +118,27 @@ func (j *job) collect(command, trial string) error {
 		j.add(r)
 	}
 	return errors.Join(err, errRead)
+}
+
+// addMetrics adds a sample for each metric that the Go benchmark with a name has printed, as in
+// "juno/AtomicWait/wait-s".
+func (r *record) addMetrics(name, printed string) error {
+	missing := fmt.Errorf("the benchmark %s printed no result", name)
+	for line := range strings.Lines(printed) {
+		if !strings.HasPrefix(line, "Benchmark"+name) {
+			continue
+		}
+		words := strings.Fields(line) // the name, the iterations, and pairs of value and unit
+		for i := 2; i+1 < len(words); i += 2 {
+			value, err := strconv.ParseFloat(words[i], 64)
+			if err != nil {
+				return fmt.Errorf("%s: %w", words[0], err)
+			}
+			r.Results.Add("juno/"+name+"/"+words[i+1], words[i+1], value)
+			missing = nil
+		}
+	}
+	return missing
 }
 
 // add appends a result, or its samples to those of an earlier turn. Latencies are then the means of

@@ -18,7 +18,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"juno/internal/bench/stats"
@@ -30,7 +29,6 @@ type settings struct {
 	data        string
 	profiles    string
 	tigerBeetle string
-	peers       []string
 	scale       int
 	rounds      int
 	quiet       time.Duration
@@ -40,10 +38,8 @@ type settings struct {
 
 // parts are the sets of measurements that can run alone.
 var parts = map[string]func(*settings) error{
-	"payments":  func(s *settings) error { return s.measureShapes(payments) },
-	"transfers": func(s *settings) error { return s.measureShapes(transfers) },
-	"growth":    (*settings).measureGrowth,
-	"queries":   (*settings).measureQueries,
+	"payments": (*settings).measurePayments,
+	"growth":   (*settings).measureGrowth,
 }
 
 // interrupted ends at Ctrl-C.
@@ -54,7 +50,7 @@ func main() {
 	if os.Getenv(workerVariable) != "" {
 		run = serve
 	} else {
-		// Ctrl-C ends the workers, so the run fails, stops PostgreSQL and removes its files.
+		// Ctrl-C ends the workers, so the run fails and removes its files.
 		// A second one ends it at once.
 		var stop func()
 		interrupted, stop = signal.NotifyContext(context.Background(), os.Interrupt)
@@ -72,13 +68,12 @@ func say(format string, args ...any) { fmt.Fprintf(os.Stderr, "scale: "+format+"
 func runFlags(args []string, out io.Writer) (err error) {
 	var s settings
 	f := flag.NewFlagSet("scale", flag.ExitOnError)
-	name := f.String("part", "payments", "what to measure: payments, transfers, growth or queries")
-	match := f.String("match", "", "only the workloads and queries whose id matches this regexp")
-	peers := f.String("peers", "postgres,sqlite,duckdb", "the databases that run the queries too")
-	f.StringVar(&s.data, "data", "", "keep the databases of the queries here, and reuse them")
+	name := f.String("part", "payments", "what to measure: payments or growth")
+	match := f.String("match", "", "only the workloads whose id matches this regexp")
+	f.StringVar(&s.data, "data", "", "keep the ledgers with only their accounts here, and reuse them")
 	f.StringVar(&s.profiles, "cpuprofile", "", "write Juno's CPU and heap profiles here")
 	f.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
-	f.IntVar(&s.scale, "scale", 1, "divide the numbers of accounts, keys and transfers by this")
+	f.IntVar(&s.scale, "scale", 1, "divide the numbers of accounts and payments by this")
 	f.IntVar(&s.rounds, "rounds", 3, "rounds of every measurement")
 	f.DurationVar(&s.quiet, "quiet", 200*time.Millisecond,
 		"how long a node must be idle for its background work to count as finished")
@@ -91,8 +86,6 @@ func runFlags(args []string, out io.Writer) (err error) {
 	if s.match, err = regexp.Compile(*match); err != nil {
 		return err
 	}
-	comma := func(r rune) bool { return r == ',' }
-	s.peers = strings.FieldsFunc(*peers, comma)
 	measure, ok := parts[*name]
 	if !ok {
 		return fmt.Errorf("there is no part %q", *name)
@@ -102,9 +95,6 @@ func runFlags(args []string, out io.Writer) (err error) {
 			return err
 		}
 		defer os.RemoveAll(s.data)
-		if err := os.Chmod(s.data, 0o755); err != nil { // PostgreSQL may run as another user
-			return err
-		}
 	}
 	s.data, err = filepath.Abs(filepath.Join(s.data, fmt.Sprint("scale-", s.scale)))
 	if err != nil {

@@ -22,17 +22,13 @@ const garbagePercent = 50
 // node is the inside of a worker.
 type node struct {
 	ledger *embedded.Ledger
-	clock  func() juno.Millis // nil: the machine's
-	rows   [][]string         // for the next reply
 }
 
 var operations = map[string]func(*node, request) error{
 	"create":  (*node).create,
-	"history": (*node).history,
 	"open":    (*node).open,
 	"restart": (*node).restart,
 	"load":    (*node).load,
-	"query":   (*node).query,
 	"close":   func(n *node, _ request) error { return n.ledger.Close() },
 }
 
@@ -54,7 +50,6 @@ func serve() error {
 		if err != nil {
 			return err
 		}
-		r.Rows, n.rows = n.rows, nil
 		if err := out.Encode(r); err != nil {
 			return err
 		}
@@ -65,7 +60,7 @@ func clientName(key int) string { return fmt.Sprint("c", key) }
 
 func (n *node) open(q request) (err error) {
 	n.ledger, err = embedded.Open(q.Dir, embedded.Options{
-		Clock: n.clock, Warn: func(text string) { say("warning: %s", text) },
+		Warn: func(text string) { say("warning: %s", text) },
 	})
 	return err
 }
@@ -75,18 +70,14 @@ func (n *node) restart(q request) error {
 	if err := n.open(q); err != nil {
 		return err
 	}
-	_, err := n.submitAs(clientName(0), juno.Single, transfer{0, 1, 1, 0}.command())
-	return err
+	return n.submitAs(clientName(0), juno.Single, transfer{0, 1, 1, 0}.command())
 }
 
 // initialize makes and opens a ledger with a currency and no accounts.
 func (n *node) initialize(q request) error {
 	o := datadir.Options{Clients: []string{"operator"}, Open: true}
-	for key := range q.Workload.Keys {
+	for key := range batchClients {
 		o.Clients = append(o.Clients, clientName(key))
-	}
-	if n.clock != nil {
-		o.Created = n.clock()
 	}
 	if _, err := datadir.Create(q.Dir, o); err != nil {
 		return err
@@ -94,8 +85,7 @@ func (n *node) initialize(q request) error {
 	if err := n.open(q); err != nil {
 		return err
 	}
-	_, err := n.submitAs("operator", juno.Single, "CreateCurrency USD 2")
-	return err
+	return n.submitAs("operator", juno.Single, "CreateCurrency USD 2")
 }
 
 // create makes a ledger and funds its accounts.
@@ -103,61 +93,39 @@ func (n *node) create(q request) error {
 	if err := n.initialize(q); err != nil {
 		return err
 	}
-	return n.fund(q.Workload, func(string, transfer, *juno.Outcome) {})
-}
-
-// recorder is told of every transfer that a client has committed.
-type recorder func(client string, t transfer, o *juno.Outcome)
-
-func (n *node) fund(w workload, record recorder) error {
-	for first := 0; first < w.Accounts; first += batchSize {
-		var batch []transfer
-		for a := first; a < min(first+batchSize, w.Accounts); a++ {
-			batch = append(batch, transfer{source: -1, target: a, cents: openingCents})
+	for first := 0; first < q.Workload.Accounts; first += batchSize {
+		var texts []string
+		for a := first; a < min(first+batchSize, q.Workload.Accounts); a++ {
+			texts = append(texts, transfer{source: -1, target: a, cents: openingCents}.command())
 		}
-		if err := n.commit("operator", batch, record); err != nil {
+		if err := n.submitAs("operator", juno.Batch, texts...); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (n *node) commit(client string, batch []transfer, record recorder) error {
-	texts := make([]string, len(batch))
-	for i, t := range batch {
-		texts[i] = t.command()
-	}
-	outcomes, err := n.submitAs(client, juno.Batch, texts...)
-	for i := range outcomes {
-		record(client, batch[i], &outcomes[i])
-	}
-	return err
-}
-
 // load commits exactly q.Transfers transfers.
 func (n *node) load(q request) (err error) {
 	w := q.Workload
-	clients := make([]*embedded.Client, w.Keys)
+	clients := make([]*embedded.Client, batchClients)
 	for key := range clients {
 		if clients[key], err = n.ledger.Client(clientName(key)); err != nil {
 			return err
 		}
 	}
-	mode, size := juno.Batch, batchSize
-	if w.Single {
-		mode, size = juno.Single, 1
-	}
-	seed, errs := uint64(n.ledger.Head().Index), make([]error, w.Callers)
+	seed, errs := uint64(n.ledger.Head().Index), make([]error, batchClients)
 	var callers sync.WaitGroup
-	for c := range w.Callers {
+	for c := range batchClients {
 		callers.Go(func() {
 			r, ids := rand.New(rand.NewPCG(uint64(c), seed)), &uuids{}
-			for left := (q.Transfers + c) / w.Callers; left > 0 && errs[c] == nil; left -= size {
-				texts := make([]string, min(left, size))
+			share := (q.Transfers + c) / batchClients
+			for left := share; left > 0 && errs[c] == nil; left -= batchSize {
+				texts := make([]string, min(left, batchSize))
 				for i := range texts {
 					texts[i] = w.command(r, ids)
 				}
-				_, errs[c] = submit(clients[c%w.Keys], mode, texts)
+				errs[c] = submit(clients[c], juno.Batch, texts)
 			}
 		})
 	}
@@ -165,47 +133,28 @@ func (n *node) load(q request) (err error) {
 	return errors.Join(errs...)
 }
 
-func (n *node) submitAs(name string, mode juno.Mode, texts ...string) ([]juno.Outcome, error) {
+func (n *node) submitAs(name string, mode juno.Mode, texts ...string) error {
 	client, err := n.ledger.Client(name)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	return submit(client, mode, texts)
 }
 
 // submit fails unless every command is applied, and for the first time.
-func submit(client *embedded.Client, mode juno.Mode, texts []string) ([]juno.Outcome, error) {
+func submit(client *embedded.Client, mode juno.Mode, texts []string) error {
 	outcomes, err := client.Submit(context.Background(), texts, mode, nil)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	for i := range outcomes {
 		o := &outcomes[i]
 		if o.Err != nil {
-			return nil, o.Err
+			return o.Err
 		}
 		if o.Result.Status != juno.StatusOK || o.Replayed {
-			return nil, fmt.Errorf("%s: not applied: %s", texts[i], o.Result.Message)
+			return fmt.Errorf("%s: not applied: %s", texts[i], o.Result.Message)
 		}
 	}
-	return outcomes, nil
-}
-
-// query reads all rows of a query.
-func (n *node) query(q request) error {
-	rows, err := n.ledger.Query(context.Background(), juno.Query{Text: q.Query})
-	if err != nil {
-		return err
-	}
-	defer rows.Close()
-	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		if q.Rows {
-			texts := make([]string, len(row))
-			for i, value := range row {
-				texts[i] = value.Plain()
-			}
-			n.rows = append(n.rows, texts)
-		}
-	}
-	return rows.Err()
+	return nil
 }

@@ -36,14 +36,10 @@ func (s *settings) runTigerBeetle(shape shape) error {
 		fmt.Sprint("--account-count=", shape.Accounts),
 		fmt.Sprint("--transfer-count=", shape.transfers),
 		fmt.Sprint("--transfer-batch-count=", batchSize),
-		fmt.Sprint("--clients=", shape.Callers),
+		fmt.Sprint("--clients=", batchClients),
 	}
 	if shape.References == randomReferences {
 		args = append(args, "--id-order=random")
-	}
-	if shape.Skewed {
-		args = append(args, "--account-count-hot=1",
-			fmt.Sprint("--transfer-hot-percent=", hotPercent))
 	}
 	text, err := output(s.data, s.tigerBeetle, args...)
 	if err != nil {

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"math/rand/v2"
 	"os"
-	"os/exec"
 	"regexp"
 	"slices"
 	"testing"
@@ -21,18 +20,12 @@ func TestMain(m *testing.M) {
 }
 
 func TestSmallRun(t *testing.T) {
-	peers, peer := "sqlite", "sqlite"
-	if _, err := exec.LookPath("sqlite3"); err != nil {
-		peers, peer = "", "juno"
-	}
 	for name, want := range map[string]string{
-		"payments": "juno/100k-random/cpu", "transfers": "juno/1m/disk",
-		"growth": "juno/long-crash", "queries": peer + "/3 top ten",
+		"payments": "juno/100k-random/cpu", "growth": "juno/long-crash",
 	} {
 		var out bytes.Buffer
 		err := runFlags([]string{
-			"-part", name, "-peers", peers, "-match", `^(1m|100k-[nro].*|.*many.*|\d+[ab]?)$`,
-			"-scale", "5000", "-rounds", "1", "-quiet", "0",
+			"-part", name, "-match", "^100k", "-scale", "5000", "-rounds", "1", "-quiet", "0",
 		}, &out)
 		if err != nil {
 			t.Fatal(err)
@@ -58,27 +51,6 @@ func TestReferencesAreUUIDs(t *testing.T) {
 		}
 		if got := slices.IsSorted(all); got != (kind == orderedReferences) {
 			t.Errorf("version %s: sorted is %v", version, got)
-		}
-	}
-}
-
-func TestAnswersAreCompared(t *testing.T) {
-	q := query{columns: "t-a"}
-	want := q.canonical(system{"juno", "", junoDatabase{}},
-		[][]string{{"b", "x", "1.5"}, {"a", "y", "2"}})
-	for _, c := range []struct {
-		peer string
-		rows [][]string
-		same bool
-	}{
-		{"sqlite", [][]string{{"a", "200"}, {"b", "150"}}, true},
-		{"postgres", [][]string{{"a", "2.00"}, {"b", "1.50"}}, true},
-		{"postgres", [][]string{{"a", "2.00"}, {"b", "1.501"}}, false},
-		{"postgres", [][]string{{"a", "2.00"}}, false},
-	} {
-		err := sameRows(q.canonical(system{name: c.peer}, c.rows), want)
-		if (err == nil) != c.same {
-			t.Errorf("%s %v: %v", c.peer, c.rows, err)
 		}
 	}
 }

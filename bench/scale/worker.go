@@ -23,8 +23,6 @@ type request struct {
 	Dir       string
 	Workload  workload
 	Transfers int
-	Query     string
-	Rows      bool          // the reply has the rows of the query
 	Quiet     time.Duration // wait for background work: see drain
 	Profile   string
 }
@@ -34,7 +32,6 @@ type reply struct {
 	CPU, Wall    float64 // with the background work, if it was waited for
 	Acknowledged float64 // the wall time without it
 	Anonymous    float64 // the peak of resident anonymous memory, in MiB
-	Rows         [][]string
 }
 
 // worker is a process with one ledger. It ends when its standard input does, or at an error.
@@ -100,13 +97,7 @@ func (s *settings) open(dir string) (*worker, error) {
 
 // create makes a closed ledger with the accounts of a workload.
 func (s *settings) create(dir string, l workload) error {
-	return s.work(request{Do: "create", Dir: dir, Workload: l})
-}
-
-// work gives one request to a new worker, and closes its ledger when it is idle.
-func (s *settings) work(q request) error {
-	q.Quiet = s.quiet
-	w, _, err := startWorker(q)
+	w, _, err := startWorker(request{Do: "create", Dir: dir, Workload: l, Quiet: s.quiet})
 	if err == nil {
 		_, err = w.close()
 	}

@@ -11,8 +11,6 @@ import (
 const (
 	batchSize    = 4000
 	batchClients = 2
-	// hotPercent of the transfers of a skewed workload involve account 0.
-	hotPercent = 5
 	// openingCents is what the account "bank" pays into every other.
 	openingCents = 100_000_00
 	centsMax     = 999_99
@@ -21,11 +19,6 @@ const (
 // workload says what a ledger holds and which commands it gets.
 type workload struct {
 	Accounts   int
-	Keys       int
-	Callers    int  // concurrent; they share the keys
-	Single     bool // one signed command at a time, instead of signed batches
-	Skewed     bool
-	Post       bool // journal entries, instead of plain transfers
 	References references
 }
 
@@ -65,16 +58,8 @@ func (u *uuids) append(b []byte, kind references, r *rand.Rand) []byte {
 	return b
 }
 
-// batches is the workload that all others vary.
-func batches(accounts int) workload {
-	return workload{Accounts: accounts, Keys: batchClients, Callers: batchClients}
-}
-
-// posts is batches with journal entries.
 func posts(accounts int, kind references) workload {
-	w := batches(accounts)
-	w.Post, w.References = true, kind
-	return w
+	return workload{Accounts: accounts, References: kind}
 }
 
 // transfer is one payment. The source -1 is the bank, whose payments have no memo.
@@ -90,18 +75,12 @@ func (w workload) draw(r *rand.Rand) transfer {
 	if t.target >= t.source {
 		t.target++
 	}
-	if w.Skewed && t.source != 0 && r.IntN(100) < hotPercent {
-		t.target = 0
-	}
 	return t
 }
 
 // command draws the text of a command.
 func (w workload) command(r *rand.Rand, ids *uuids) string {
 	t := w.draw(r)
-	if !w.Post {
-		return t.command()
-	}
 	b := append(make([]byte, 0, 160), "Post"...)
 	if w.References != noReferences {
 		b = append(ids.append(append(b, ` ref "`...), w.References, r), '"')
@@ -131,8 +110,6 @@ func (t transfer) appendMemo(b []byte) []byte {
 	}
 	return appendPadded(append(b, "invoice "...), t.invoice, 9)
 }
-
-func account(n int) string { return string(appendAccount(nil, n)) }
 
 func appendAccount(b []byte, n int) []byte {
 	if n < 0 {

@@ -35,34 +35,12 @@ var payments = []shape{
 	{"5m-ordered", posts(largeAccounts, orderedReferences), paymentsPerRound, true},
 }
 
-// transfers are the shapes of plain transfers.
-var transfers = []shape{
-	{"1k", batches(1000), 1_000_000, true},
-	{"1m", batches(1_000_000), 1_400_000, true},
-	{"100k", batches(100_000), 1_000_000, true},
-	{
-		"100k-skewed",
-		workload{Accounts: 100_000, Keys: batchClients, Callers: batchClients, Skewed: true},
-		600_000, true,
-	},
-	{
-		"100k-single-one-key",
-		workload{Accounts: 100_000, Keys: 1, Callers: 1000, Single: true},
-		100_000, false,
-	},
-	{
-		"100k-single-many-keys",
-		workload{Accounts: 100_000, Keys: 1000, Callers: 1000, Single: true},
-		100_000, false,
-	},
-}
-
-// measureShapes drops a shape that fails, and goes on with the others.
-func (s *settings) measureShapes(shapes []shape) error {
+// measurePayments drops a shape that fails, and goes on with the others.
+func (s *settings) measurePayments() error {
 	var errs []error
 	failed := map[string]bool{}
 	for round := range s.rounds {
-		for _, shape := range inTurns(shapes, round) {
+		for _, shape := range inTurns(payments, round) {
 			done := failed[shape.id] || shape.Accounts == largeAccounts && round >= largeRounds
 			if done || !s.match.MatchString(shape.id) {
 				continue
@@ -80,8 +58,6 @@ func (s *settings) measureShapes(shapes []shape) error {
 
 func (s *settings) runShape(shape shape, round int) error {
 	shape.Accounts, shape.transfers = s.scaled(shape.Accounts), s.scaled(shape.transfers)
-	shape.Callers = s.scaled(shape.Callers)
-	shape.Keys = min(shape.Keys, shape.Callers)
 	turns := []func() error{func() error { return s.runJuno(shape, round) }}
 	if shape.tigerBeetle && s.tigerBeetle != "" {
 		turns = append(turns, func() error { return s.runTigerBeetle(shape) })
@@ -97,7 +73,7 @@ func (s *settings) runShape(shape shape, round int) error {
 // copyFunded makes a closed ledger that has only the accounts of a workload. Millions of them take
 // long to create, so it copies the ledger.
 func (s *settings) copyFunded(l workload, dir string) error {
-	funded := filepath.Join(s.data, fmt.Sprintf("funded-%d-%d", l.Accounts, l.Keys))
+	funded := filepath.Join(s.data, fmt.Sprint("funded-", l.Accounts))
 	if err := once(funded, func() error { return s.create(funded, l) }); err != nil {
 		return err
 	}

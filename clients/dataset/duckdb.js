@@ -1,5 +1,4 @@
-// Prints what DuckDB answers to each of its arguments, as one line of JSON with all values as text,
-// and how long that took.
+// Prints what DuckDB answers to each of its arguments, as one line of JSON with all values as text.
 import { DuckDBInstance } from "@duckdb/node-api";
 
 const database = await DuckDBInstance.create(":memory:");
@@ -9,9 +8,7 @@ const text = (value) => {
   return value.micros === undefined ? String(value) : new Date(Number(value.micros / 1000n)).toISOString();
 };
 for (const question of process.argv.slice(2)) {
-  const started = performance.now();
   const answer = await connection.runAndReadAll(question);
-  const milliseconds = performance.now() - started;
   const rows = answer.getRows().map((row) => row.map(text));
-  console.log(JSON.stringify({ columns: answer.columnNames(), rows, milliseconds }));
+  console.log(JSON.stringify({ columns: answer.columnNames(), rows }));
 }

@@ -7,8 +7,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -27,7 +25,7 @@ import (
 
 var (
 	speedFlag = flag.String("speed", "", "measure both servers, and write this `file`")
-	rowsFlag  = flag.Int("rows", 1_000_000, "how many transfers there are to measure")
+	rowsFlag  = flag.Int("rows", 200_000, "how many transfers there are to measure")
 	runsFlag  = flag.Int("runs", 3, "how often everything is measured")
 	onlyFlag  = flag.String("only", "", "measure what has this `text` in its name alone")
 )
@@ -35,7 +33,6 @@ var (
 const (
 	speedAccounts = 1000
 	insertRows    = 1000
-	idleSessions  = 200
 	runTime       = time.Second // of one run of short statements
 )
 
@@ -58,28 +55,15 @@ type speedServer struct {
 
 var measures = []measure{
 	{
-		name: "prepared query for a balance by name, one connection, p50", unit: "µs",
+		name: "balance", unit: "µs",
 		run: func(s *speedServer) (float64, int, error) { return s.point(s.table) },
 	},
 	{
-		name: "the same AS OF an old entry, against a current read in PostgreSQL, p50", unit: "µs",
+		name: "past", unit: "µs",
 		run: func(s *speedServer) (float64, int, error) { return s.point(s.past) },
 	},
-	{
-		name: "COPY of all transfers to standard output, text", unit: "rows/s",
-		run: (*speedServer).copyOut,
-	},
-	{
-		name: "200,000 transfers to psycopg 3, binary", unit: "rows/s",
-		run: (*speedServer).psycopg,
-	},
-	{
-		name: "INSERT of 1,000 transfers in one statement, durable", unit: "rows/s",
-		run: (*speedServer).insert,
-	},
-	{
-		name: "memory of 200 idle connections", unit: "MB", run: (*speedServer).idle,
-	},
+	{name: "copy", unit: "rows/s", run: (*speedServer).copyOut},
+	{name: "insert", unit: "rows/s", run: (*speedServer).insert},
 }
 
 // TestSpeed measures Juno and PostgreSQL in turns, on one machine.
@@ -89,7 +73,7 @@ func TestSpeed(t *testing.T) {
 	}
 	program, dir := testenv.Juno(t), filepath.Join(t.TempDir(), "books")
 	half := fillSpeed(t, dir, speedAccounts, *rowsFlag)
-	postgres := startPostgres(t, "fsync=on", "max_connections=300")
+	postgres := startPostgres(t, "fsync=on")
 	conn := postgres.connect(t, "books")
 	must(t, conn, "CREATE ROLE auditor LOGIN; CREATE ROLE alice LOGIN")
 	copyBooks(t, conn, "public", dir, 0, "accounts", "transfers")
@@ -234,19 +218,6 @@ func (s *speedServer) copyOut() (float64, int, error) {
 	return float64(rows) / time.Since(start).Seconds(), rows, err
 }
 
-// psycopg returns how many rows a second psycopg 3 makes objects of.
-func (s *speedServer) psycopg() (float64, int, error) {
-	run := exec.Command(python, "-B", "speed_psycopg.py")
-	run.Env = s.environment("books", "auditor")
-	run.Stderr = os.Stderr
-	out, err := run.Output()
-	if err != nil {
-		return 0, 0, err
-	}
-	rate, err := strconv.ParseFloat(strings.TrimSpace(string(out)), 64)
-	return rate, min(*rowsFlag, 200_000), err
-}
-
 // insert returns how many rows a second one client writes, in large statements.
 func (s *speedServer) insert() (float64, int, error) {
 	var text strings.Builder
@@ -266,24 +237,4 @@ func (s *speedServer) insert() (float64, int, error) {
 		rows += int(tag.RowsAffected())
 	}
 	return float64(rows) / time.Since(start).Seconds(), rows, nil
-}
-
-// idle returns how much memory connections take that wait after a query, in MB.
-func (s *speedServer) idle() (float64, int, error) {
-	before, err := s.memory()
-	if err != nil {
-		return 0, 0, err
-	}
-	for range idleSessions {
-		conn := s.server.connect(s.t, "books")
-		defer conn.Close(context.Background())
-		var balance string
-		err := conn.QueryRow(context.Background(), "SELECT balance FROM accounts WHERE name = $1",
-			"a1").Scan(&balance)
-		if err != nil {
-			return 0, 0, err
-		}
-	}
-	after, err := s.memory()
-	return (after - before) / 1e6, idleSessions, err
 }

@@ -3,14 +3,11 @@
 package postgres
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
-
-	"juno/internal/bench/stats"
 )
 
 // processes returns what /proc says of a server and its children: the fields of stat from the
@@ -50,17 +47,3 @@ func (s *speedServer) processor() (time.Duration, error) {
 
 // ticksPerSecond is the unit of /proc, on every architecture that Linux still has.
 const ticksPerSecond = 100
-
-// memory returns how many bytes a server and its children take that nobody shares with them.
-func (s *speedServer) memory() (bytes float64, err error) {
-	all, err := s.processes()
-	for id := range all {
-		value := stats.Field("/proc/"+id+"/smaps_rollup", "Pss")
-		kilobytes, err := strconv.Atoi(strings.TrimSuffix(value, " kB"))
-		if err != nil {
-			return 0, fmt.Errorf("process %s: %w", id, err)
-		}
-		bytes += float64(kilobytes) * 1024
-	}
-	return bytes, err
-}

@@ -85,8 +85,7 @@ func (b *bench) programs() error {
 	})
 }
 
-// disk is the disk by itself: append 8 KiB to a file and make them durable, as the peers'
-// benchmark does.
+// disk is the disk by itself: append 8 KiB to a file and make them durable.
 type disk struct {
 	gauge *gauge
 	file  *os.File
