@@ -154,6 +154,8 @@ func (c *checker) disputeBalances(g *register) error {
 		case len(e.rows) == 1 && len(e.entries) == 1 && e.entries[0].Source == "" &&
 			imports.Conflict(e.rows[0].words[:e.rows[0].described], e.entries[0].Memo):
 			dispute(e, *againstText)
+		case isNumber(e.entries[0].Reference) && e.rows[0].hasOtherNumber(e.entries[0]):
+			dispute(e, *againstNumber)
 		case slices.ContainsFunc(e.rows, func(l *line) bool { return l.other != "" }):
 			ruled, items = append(ruled, e), append(items, e.entries...)
 		case e.reason == byBalances && len(e.rows)+len(e.entries) == 2 &&

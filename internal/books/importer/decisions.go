@@ -82,7 +82,7 @@ func (c *checker) checkDecision(row *decision, n int) error {
 		return d.errorf(row, "the entries that the row may be have changed since the plan: "+
 			planAgain)
 	case row.verdict == verdictKnown:
-		return d.errorf(row, "the row was not imported before: write link, post or skip")
+		return d.errorf(row, "no entry accounts for the row yet: write link, post or skip")
 	}
 	return nil
 }

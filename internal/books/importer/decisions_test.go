@@ -79,11 +79,11 @@ func TestDecisions(t *testing.T) {
 		t.Errorf("the first row has %s", got)
 	}
 	for want, edits := range map[string][]string{
-		"line 2 may be the sum of":                {},
-		"plan.csv, line 2: the bank has 35.00":    {"link a"},
-		"line 3: entry #…is no open item":         {"link", "link a"},
-		"line 3: the row was not imported before": {"link", "known"},
-		"the same several entries":                {"link a b", "link a b"},
+		"line 2 may be the sum of":              {},
+		"plan.csv, line 2: the bank has 35.00":  {"link a"},
+		"line 3: entry #…is no open item":       {"link", "link a"},
+		"line 3: no entry accounts for the row": {"link", "known"},
+		"the same several entries":              {"link a b", "link a b"},
 	} {
 		b.decide(plan, edits...)
 		b.want(file, strictly, want)

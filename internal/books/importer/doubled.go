@@ -44,7 +44,7 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 	if len(open) == 0 {
 		return nil, nil
 	}
-	from := addDays(open[0].Date, -c.transferDays())
+	from := addDays(open[0].Date, -max(namedDaysMax, c.transferDays()))
 	for _, it := range g.items {
 		if it.Status == imports.Posted && from <= it.Day && it.Day <= g.last {
 			posted = append(posted, it)
@@ -93,6 +93,10 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 			if e.isCancelled() || isNext || slices.ContainsFunc(e.entries, isMatched) {
 				continue
 			}
+			// An entry with the text of an earlier row is the next payment, until it is overdue.
+			if e.reason.name == laterText.name && !c.isOverdue(g, e.entries[0]) {
+				continue
+			}
 			d := doubled{evidence: e}
 			for _, l := range e.rows {
 				d.posted = append(d.posted, posted[l.n])
@@ -139,7 +143,7 @@ func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
 // postedLine returns the row that has posted an entry.
 func postedLine(it *item, n int) *line {
 	l := &line{date: it.Day, ordinal: ordinalOf(it.Day), amount: it.Amount, words: wordsOf(it.Memo)}
-	l.n, l.described = n, len(l.words)
+	l.n, l.described, l.check = n, len(l.words), checkNumberIn(l.words)
 	if len(it.accounts) > 0 {
 		l.other = it.accounts[len(it.accounts)-1]
 	}

@@ -7,11 +7,46 @@ import (
 	"juno/internal/books/imports"
 )
 
-// A correction need not resemble the entry that it replaces. It does have the amount of the row,
-// and the reversed entry has the row's date.
+// An entry that is dated long after a row is usually another payment, so these searches come last.
+
+// pairLaterTexts finds the rows without evidence whose amount and text a later open item has, as
+// after a mistyped month. Only the next statement shows whether an entry after this one clears.
+func (g *register) pairLaterTexts(
+	lines []*line, items []*item, found []*evidence,
+) (all []*evidence) {
+	explained, taken := map[*line]bool{}, map[*item]bool{}
+	for _, e := range found {
+		for _, l := range e.rows {
+			explained[l] = true
+		}
+		for _, it := range e.entries {
+			taken[it], taken[it.correction] = true, true
+		}
+	}
+	open := map[amountKey][]*item{}
+	for i := 0; len(explained) < len(lines) && i < len(items); i++ {
+		if it := items[i]; it.Status == imports.Open && !taken[it] {
+			open[keyOf(it.Amount)] = append(open[keyOf(it.Amount)], it)
+		}
+	}
+	for _, l := range lines {
+		later := between(open[keyOf(l.amount)], itemOrdinal, l.ordinal, l.ordinal+namedDaysMax)
+		for _, it := range later[:min(len(later), textCandidatesMax)] {
+			if explained[l] || taken[it] || it.Source != "" || !it.wording().agrees(l.wording()) {
+				continue
+			}
+			e := &evidence{rows: []*line{l}, entries: []*item{it}, reason: laterText, register: g}
+			if it.Day > g.last {
+				e.reason = nextPayment
+			}
+			all, explained[l], taken[it] = append(all, e), true, true
+		}
+	}
+	return all
+}
 
 // pairLaterEntries extends some evidence by the rows that are near a reversed entry, and whose
-// amount was booked after that entry.
+// amount was booked after that entry. A correction need not resemble the entry that it replaces.
 func (c *checker) pairLaterEntries(g *register, lines []*line, found []*evidence) []*evidence {
 	taken, explained := map[*imports.Item]bool{}, map[*line]bool{}
 	take := func(e *evidence) {

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -172,7 +173,7 @@ func (c *checker) newLine(e *bookfile.Entry, n int) *line {
 	if e.Memo != e.Description() || e.Code() != "" {
 		l.words = wordsOf(e.Memo + " " + e.Code())
 	}
-	l.described = len(l.words)
+	l.described, l.check = len(l.words), cmp.Or(l.check, checkNumberIn(l.words))
 	if e.ID != "" {
 		l.words += wordsOf(e.ID)
 	}

@@ -15,22 +15,46 @@ import (
 const typedScale = 3
 
 // pairSimilar gives each open item the nearest row that resembles it, but has another amount.
-func (s *search) pairSimilar() {
-	const stepsOfComparison = 4
+func (s *search) pairSimilar() error {
 	lines, items := s.leftovers()
+	if len(lines) == 0 {
+		return nil
+	}
+	items = slices.DeleteFunc(items, (*item).stated)
+	s.pairNearest(lines, items, s.resembles)
+	// A close amount counts only beside the same party or account, and accounts must be read first.
+	var near []*item
+	s.pairNearest(lines, items, func(l *line, it *item) bool {
+		isClose := s.isClose(l, it)
+		if isClose && l.other != "" && (near == nil || near[len(near)-1] != it) {
+			near = append(near, it)
+		}
+		return isClose && it.wording().sharesWord(l.wording())
+	})
+	err := s.c.loadAccounts(near)
+	s.pairNearest(lines, near, func(l *line, it *item) bool {
+		return s.isClose(l, it) && l.fitsAccounts(it)
+	})
+	addDifferences(lines, items)
+	return err
+}
+
+func (s *search) pairNearest(lines []*line, items []*item, fits func(*line, *item) bool) {
+	const stepsOfComparison = 4
 	slow := s.c.transferDays()
+	s.work = searchStepsMax
 	for _, it := range items {
 		near := between(lines, lineOrdinal, it.ordinal-slow, it.ordinal+max(slow, namedDaysMax))
 		if it.Source == "" && (it.presumed || it.Memo == "") {
 			near = between(near, lineOrdinal, it.ordinal-s.days, it.ordinal+s.days)
 		}
-		if it.stated() || !s.spend(stepsOfComparison*len(near)) {
+		if it.line != nil || !s.spend(stepsOfComparison*len(near)) {
 			continue
 		}
 		var best *line
 		for _, l := range near {
 			if !l.isTaken() && (best == nil || distance(l, it) < distance(best, it)) &&
-				s.resembles(l, it) {
+				fits(l, it) {
 				best = l
 			}
 		}
@@ -40,6 +64,40 @@ func (s *search) pairSimilar() {
 			best.prove(it, feeTransfer)
 		default:
 			best.prove(it, otherAmount)
+		}
+	}
+}
+
+// closeShare is the inverse of the largest charge or discount by which two amounts are close.
+const closeShare = 20
+
+// isClose reports whether a near row has an entry's amount, but for one slip, a charge or a
+// discount. Any two small amounts can be that close, so it is no evidence by itself.
+func (s *search) isClose(l *line, it *item) bool {
+	if distance(l, it) > s.days || it.Source != "" || it.presumed || it.Day > s.last ||
+		l.amount.Sign() != it.Amount.Sign() {
+		return false
+	}
+	gap, okGap := minus(l.amount, it.Amount).Abs().Minor(typedScale)
+	size, ok := it.Amount.Abs().Minor(typedScale)
+	return (okGap && ok && gap <= size/closeShare || isMistyped(l.amount, it.Amount)) &&
+		(l.mayBeCheque() || !it.isCheque()) && !contradicts(l, it)
+}
+
+// addDifferences completes each pair of different amounts by a later entry of their difference.
+func addDifferences(lines []*line, items []*item) {
+	wanted := map[amountKey][]*line{}
+	for _, l := range lines {
+		if l.item != nil {
+			key := keyOf(minus(l.amount, l.item.Amount))
+			wanted[key] = append(wanted[key], l)
+		}
+	}
+	for _, it := range items {
+		key := keyOf(it.Amount)
+		if all := wanted[key]; len(all) > 0 && it.line == nil && it.Index > all[0].item.Index {
+			all[0].pairSum([]*item{all[0].item, it}, correctedEntry)
+			wanted[key] = all[1:]
 		}
 	}
 }

@@ -116,8 +116,7 @@ func (s *search) pairBatchIDs(lines []*line) {
 	}
 }
 
-// pairChecks finds the rows whose check number ends the reference of an entry. A column of their
-// own leaves no doubt about what the number is.
+// pairChecks finds the rows whose check number ends the reference of an entry.
 func (b *bucket) pairChecks() {
 	if !slices.ContainsFunc(b.lines, func(l *line) bool { return l.check != "" }) {
 		return
@@ -171,16 +170,6 @@ func (b *bucket) pairNamed(account string, near int, why *reason) {
 			}
 		}
 	}
-}
-
-// checkNumber returns the last number of a text without leading zeros, as in "CHK-001042"; it is
-// empty if that has fewer than three digits.
-func checkNumber(text string) string {
-	rest := strings.TrimRight(text, "0123456789")
-	if number := strings.TrimLeft(text[len(rest):], "0"); len(text)-len(rest) >= 3 {
-		return number
-	}
-	return ""
 }
 
 // isShortNumbers reports whether all words are numbers of at most four digits.

@@ -183,9 +183,10 @@ func (c *checker) objection(g *register, r *Reconciliation, twins map[imports.Pl
 		return fmt.Sprintf("%s are unexplained; they differ from %s on: %s",
 			bookfile.Money(r.Unexplained.Abs(), g.currency), since, cause)
 	case twice >= 0:
-		return fmt.Sprintf("a payment may be booked twice; reverse one of its entries, or if both "+
-			"are right, import the row's file with --plan and --decisions, and the verdict known; "+
-			"%s is %s", g.items[twice].name(), twins[g.items[twice].Place])
+		return fmt.Sprintf("a payment may be booked twice; reverse one of its entries or undo the "+
+			"row's import, or if both are right, import the row's file with --plan and "+
+			"--decisions, and the verdict known; %s is %s", g.items[twice].name(),
+			twins[g.items[twice].Place])
 	case slices.ContainsFunc(c.evidence, mayDouble):
 		return "a row may be in the books; with juno import, " + planRemedy
 	case c.unsearched:

@@ -99,6 +99,7 @@ func (c *checker) pairWithReversed(g *register, lines []*line, items []*item) ([
 	if len(copies) > 0 {
 		found = c.pairLaterEntries(g, lines, found)
 	}
+	found = append(found, g.pairLaterTexts(lines, items, found)...)
 	slices.SortFunc(found, byFirstRow)
 	return found, err
 }

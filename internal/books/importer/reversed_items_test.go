@@ -151,3 +151,25 @@ func TestAnyLaterEntryCanCorrectAReversedOne(t *testing.T) {
 		})
 	}
 }
+
+func TestAReturnIsReversedAfterItsImport(t *testing.T) {
+	for _, undoes := range []bool{false, true} {
+		b, file := newOpenedShop(t), march("11,Jones,777,877;25,Returned,-777,100")
+		b.book("j", "Jones", "03-10", 777)
+		b.want(file, strictly, "1 added…1 matched")
+		id, row := b.last, b.cells("SELECT reference FROM journal WHERE memo = 'Returned'")
+		b.do(`Reverse "j" date 2025-03-25`)
+		b.wantObjection(file, "booked twice if it is line 3")
+		b.want(file, strictly, "0 added, 2 known")
+		if undoes {
+			b.undo(id, "1 reversed")
+			b.decide(b.plan(file, ofBank), "link", "link")
+			b.want(file, strictly, "0 added…2 matched")
+		} else {
+			b.do(`Reverse "` + row + `" date 2025-03-25`)
+		}
+		b.wantObjection(file, "")
+		b.wantOpen("03-31", "")
+		b.wantBooks("bank 100 suspense -100")
+	}
+}

@@ -80,7 +80,9 @@ func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidenc
 	s.pairLate(slices.DeleteFunc(s.free(), func(l *line) bool { return l.total != nil }))
 	s.pairLate(slices.DeleteFunc(s.free(), func(l *line) bool { return l.total == nil }))
 	s.pairSums()
-	s.pairSimilar()
+	if err := s.pairSimilar(); err != nil {
+		return nil, err
+	}
 	s.pairMistypedSums()
 	s.pairLateSums()
 	return s.collect(), nil
@@ -216,6 +218,8 @@ func (s *search) reasonOf(l *line) *reason {
 	switch it := l.item; {
 	case s.isReported(l):
 		return byReport
+	case l.reason == byText && l.hasOtherNumber(it) && contradicts(l, it):
+		return otherCheque
 	case l.reason == byText && isStale && !it.isCheque():
 		return lateAmount
 	case (l.reason == byText || l.reason == byReference) && isStale,

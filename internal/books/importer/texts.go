@@ -67,20 +67,6 @@ func (w *wording) hasAll(words []string) bool {
 	return !slices.ContainsFunc(words, func(word string) bool { return !w.has(word) })
 }
 
-func (w *wording) isCheque() bool { return slices.ContainsFunc(chequeWords, w.has) }
-
-// isCheque reports whether the memo or the reference of an entry calls it a cheque.
-func (it *item) isCheque() bool {
-	return it.wording().isCheque() ||
-		it.Source == "" && newWording(wordsOf(it.Reference)).isCheque()
-}
-
-// mayBeCheque reports whether a row is a cheque, or a deposit, which can consist of cheques.
-func (l *line) mayBeCheque() bool {
-	return l.check != "" || l.wording().isCheque() ||
-		l.amount.Sign() > 0 && slices.ContainsFunc(depositWords, l.wording().has)
-}
-
 // says reports whether the text has a word that is not there by chance.
 func (w *wording) says() bool {
 	return slices.ContainsFunc(w.words, func(word string) bool {
@@ -101,26 +87,19 @@ func (w *wording) isUnrelated(other *wording) bool {
 	return w.says() && other.says() && !slices.ContainsFunc(w.words, other.has)
 }
 
+// sharesWord reports whether both texts have a word that may be the name of the other party.
+func (w *wording) sharesWord(other *wording) bool {
+	return slices.ContainsFunc(w.words, func(word string) bool {
+		return len(word) >= 3 && other.has(word) && !isYear(word) && !imports.IsFiller(word)
+	})
+}
+
 // sharesNumber reports whether both texts have a number such as that of an invoice or a cheque, and
 // one of them has all numbers of the other.
 func (w *wording) sharesNumber(other *wording) bool {
 	return slices.ContainsFunc(w.numbers, func(n string) bool {
 		return len(n) >= 3 && other.has(n) && (!isYear(n) || w.isCheque() && other.isCheque())
 	}) && (w.hasAll(other.numbers) || other.hasAll(w.numbers))
-}
-
-// contradicts reports whether an entry is a cheque, and a row a charge or another cheque.
-func contradicts(l *line, it *item) bool {
-	if it.Memo == "" || !it.wording().isCheque() {
-		return false
-	}
-	row, memo := l.wording(), it.wording()
-	if !row.isCheque() {
-		return slices.ContainsFunc(chargeWords, row.has) &&
-			!slices.ContainsFunc(chargeWords, memo.has)
-	}
-	return len(row.numbers) > 0 && len(memo.numbers) > 0 &&
-		!slices.ContainsFunc(row.numbers, memo.has)
 }
 
 // textCandidatesMax is how many entries with one of its words a row is compared with.

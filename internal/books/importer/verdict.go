@@ -80,7 +80,7 @@ var verdicts = [...]struct {
 		verdictRefuse, verdictRefuse, "", verdictPost,
 	},
 	distinct: {
-		"An equal entry has another id, or day and month exchanged",
+		"An equal entry has another id, day and month exchanged, or a date after the statement",
 		verdictReport, verdictReport, "", "",
 	},
 	unrelated: {"None", verdictPost, verdictPost, "", ""},
@@ -146,6 +146,7 @@ var (
 	againstText = &reason{
 		disputed, "same amount, another text", "%s, although the texts conflict",
 	}
+	againstNumber = &reason{disputed, otherCheque.name, "%s, although the numbers differ"}
 	againstCheque = &reason{disputed, otherCheque.name, "%s, although only the entry is a cheque"}
 
 	nearAmount    = &reason{likely, "same amount, near date", "%s"}
@@ -167,6 +168,7 @@ var (
 		similar, "linked before, and reversed by hand",
 		"in the books already, as it was linked with the reversed %s",
 	}
+	laterText      = &reason{similar, "same amount and text, later date", "%s, with a mistyped date"}
 	reversedEntry  = &reason{similar, "reversed entry", "%s"}
 	correctedEntry = &reason{similar, "corrected entry", "%s, after a correction"}
 	uncompared     = &reason{
@@ -178,7 +180,11 @@ var (
 
 	otherID     = &reason{distinct, "equal entry with another id", twinNote + twinRemedy}
 	otherBankID = &reason{distinct, otherID.name, twinNote + bankTwinRemedy}
-	exchanged   = &reason{
+	nextPayment = &reason{
+		distinct, laterText.name, "is posted, although an entry after the statement has " +
+			"its amount and text: if it is the same payment, reverse that entry",
+	}
+	exchanged = &reason{
 		distinct, "day and month exchanged", "is posted, and the ledger has it with day and " +
 			"month exchanged; if an import had the wrong --date-order, undo it",
 	}

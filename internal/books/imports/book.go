@@ -56,7 +56,9 @@ type Book struct {
 	void    []*Item
 	revoked map[datedAmount][]*Item
 	// lastImport has, for the rows of reversed entries' links, the last import of such a row.
-	lastImport  map[datedAmount]int64
+	lastImport map[datedAmount]int64
+	// returns has, for the opposite amounts of reversed entries, the posted rows with that amount.
+	returns     map[string][]*Item
 	corrections []*Item
 	guessed     bool // the open items before a statement were inferred from their sum
 }
@@ -79,6 +81,7 @@ func NewBook(account, currency string) *Book {
 		byImport: map[int64]Statement{}, links: map[Place][]Link{},
 		booked: map[journal.Date]juno.Amount{}, cleared: map[clearing]juno.Amount{},
 		revoked: map[datedAmount][]*Item{}, lastImport: map[datedAmount]int64{},
+		returns: map[string][]*Item{},
 	}
 }
 

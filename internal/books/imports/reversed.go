@@ -30,6 +30,9 @@ func (b *Book) noteRow(it *Item) {
 	}
 	key := datedAmount{it.Date, it.Amount.String()}
 	b.noteImport(key, it.By)
+	if rows, needed := b.returns[key.amount]; needed {
+		b.returns[key.amount] = append(rows, it)
+	}
 	if earlier := b.revoked[key]; len(earlier) > 0 && (earlier[0].By != it.By || it.By == 0) {
 		b.revoked[key] = earlier[1:]
 	}
@@ -50,6 +53,9 @@ func (b *Book) addReversed(it *Item, o Origin) {
 	it.imported = o.Account != "" || o.Undone
 	if !o.Undone {
 		it.Links = b.linksOf(it)
+	}
+	if opposite := it.Amount.Neg().String(); it.Index == it.Reversed && b.returns[opposite] == nil {
+		b.returns[opposite] = []*Item{}
 	}
 	for _, l := range it.Links {
 		b.lastImport[l.rowKey()] = max(b.lastImport[l.rowKey()], l.By)
@@ -113,9 +119,8 @@ func (c *correcting) settleReturned() {
 	returned := map[int64]bool{}
 	for _, it := range c.void {
 		first := c.groups[it.Reversed][0]
-		mayReturn := c.Returns != nil && first.Date < it.Date &&
-			(len(first.Links) > 0 || c.isPosted(first))
-		if it.Index != it.Reversed && (len(it.Links) > 0 || mayReturn && c.Returns(it)) {
+		mayReturn := first.Date < it.Date && (len(first.Links) > 0 || c.isPosted(first))
+		if it.Index != it.Reversed && (len(it.Links) > 0 || mayReturn && c.hasReturn(first, it)) {
 			returned[it.Reversed] = true
 		}
 	}
@@ -126,6 +131,19 @@ func (c *correcting) settleReturned() {
 		}
 	}
 	c.void = slices.DeleteFunc(c.void, func(it *Item) bool { return it.Reversed == 0 })
+	c.byAmount = nil // which lacks the reversals that are open now
+}
+
+// hasReturn reports whether a row may be the reversal of an entry. People often learn of a return
+// from its statement, so that row may have been posted first.
+func (c *correcting) hasReturn(entry, reversal *Item) bool {
+	if c.Returns != nil && c.Returns(reversal) {
+		return true
+	}
+	return slices.ContainsFunc(c.returns[reversal.Amount.String()], func(row *Item) bool {
+		return row.Index < reversal.Index && row.Date > entry.Date &&
+			daysApart(row.Date, reversal.Date) <= rebookingDays
+	}) && c.correctionOf(entry, entry) == nil
 }
 
 func (c *correcting) isPosted(it *Item) bool {

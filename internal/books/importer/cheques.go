@@ -1,0 +1,68 @@
+package importer
+
+import (
+	"slices"
+	"strings"
+)
+
+func (w *wording) isCheque() bool { return slices.ContainsFunc(chequeWords, w.has) }
+
+// isCheque reports whether the memo or the reference of an entry calls it a cheque.
+func (it *item) isCheque() bool {
+	return it.wording().isCheque() ||
+		it.Source == "" && newWording(wordsOf(it.Reference)).isCheque()
+}
+
+// mayBeCheque reports whether a row is a cheque, or a deposit, which can consist of cheques.
+func (l *line) mayBeCheque() bool {
+	return l.check != "" || l.wording().isCheque() ||
+		l.amount.Sign() > 0 && slices.ContainsFunc(depositWords, l.wording().has)
+}
+
+// checkNumber returns the last number of a text without leading zeros, as in "CHK-001042"; it is
+// empty if that has fewer than three digits.
+func checkNumber(text string) string {
+	rest := strings.TrimRight(text, "0123456789")
+	if number := strings.TrimLeft(text[len(rest):], "0"); len(text)-len(rest) >= 3 {
+		return number
+	}
+	return ""
+}
+
+// checkNumberIn returns the number in a result of wordsOf such as "cheque no 1042 ", or "".
+func checkNumberIn(words string) string {
+	follows := false
+	for word := range strings.FieldsSeq(words) {
+		if follows && isNumber(word) {
+			return checkNumber(word)
+		}
+		follows = slices.Contains(chequeWords, word) ||
+			follows && slices.Contains([]string{"n", "no", "nr", "paid"}, word)
+	}
+	return ""
+}
+
+// hasOtherNumber reports whether a row is a cheque, and an entry's reference ends in another
+// number.
+func (l *line) hasOtherNumber(it *item) bool {
+	number := checkNumber(it.Reference)
+	return l.check != "" && number != "" && number != l.check && l.wording().isCheque() &&
+		!it.wording().has(l.check)
+}
+
+// contradicts reports whether an entry is a cheque, and a row a charge or another cheque.
+func contradicts(l *line, it *item) bool {
+	if l.hasOtherNumber(it) && newWording(wordsOf(it.Reference)).isCheque() {
+		return true
+	}
+	if it.Memo == "" || !it.wording().isCheque() {
+		return false
+	}
+	row, memo := l.wording(), it.wording()
+	if !row.isCheque() {
+		return slices.ContainsFunc(chargeWords, row.has) &&
+			!slices.ContainsFunc(chargeWords, memo.has)
+	}
+	return len(row.numbers) > 0 && len(memo.numbers) > 0 &&
+		!slices.ContainsFunc(row.numbers, memo.has)
+}

@@ -1,0 +1,41 @@
+package importer
+
+import "testing"
+
+func TestACloseAmountOfTheSamePartyIsDoubtful(t *testing.T) {
+	for row, want := range map[string]string{
+		"SMITH LTD,985,1085": "may be entry", "SMITH LTD,100,200": "may be entry",
+		"Webshop,985,1085":  "may be entry", // by its rule
+		"SMITH LTD,640,740": "1 added", "Jones payment,985,1085": "1 added",
+	} {
+		b := newOpenedShop(t)
+		b.book("a", "Smith payment", "03-24", 1000)
+		b.want(march("25,"+row), strictly+"; match webshop -> sales", want)
+	}
+}
+
+func TestALegalFormIsNoConflict(t *testing.T) {
+	b := newOpenedShop(t)
+	b.book("a", "Smith payment", "03-24", 1000)
+	b.want(march("25,SMITH LTD,1000,1100"), strictly, "0 added…1 matched")
+}
+
+func TestAPlanNamesTheBookedDifference(t *testing.T) {
+	b, file := newOpenedShop(t), march("11,Dairy,-67,33")
+	b.book("a", "Dairy", "03-10", -76)
+	b.do(`Reverse "a" ref "part" date 2025-03-20 amount 9 USD`)
+	b.decide(b.plan(file, ofBank), "link")
+	b.want(file, strictly, "0 added…1 matched")
+	b.wantOpen("03-31", "")
+}
+
+func TestAMistypedMonthIsReported(t *testing.T) {
+	const april = "Date,Memo,Amount,Balance\n2025-04-"
+	b, file := newOpenedShop(t), march("02,Timber,-43,57")
+	b.book("a", "Timber", "04-02", -43)
+	b.want(file+"\n2025-04-30,Fee,-1,56\n", strictly, "with a mistyped date")
+	b.want(file, strictly, "1 added…an entry after the statement")
+	b.wantObjection(file, "")
+	b.wantObjection(april+"03,Timber,-43,14\n", "")
+	b.wantObjection(april+"30,Fee,-1,56\n", "booked twice")
+}
