@@ -13,6 +13,9 @@ func (it *item) isCheque() bool {
 		it.Source == "" && newWording(wordsOf(it.Reference)).isCheque()
 }
 
+// isWrittenCheque reports whether an entry is a cheque that goes out. The bank pays each by itself.
+func (it *item) isWrittenCheque() bool { return it.Amount.Sign() < 0 && it.isCheque() }
+
 // mayBeCheque reports whether a row is a cheque, or a deposit, which can consist of cheques.
 func (l *line) mayBeCheque() bool {
 	return l.check != "" || l.wording().isCheque() ||

@@ -102,7 +102,7 @@ func (c *checker) withdrawEvidence(rows []decided) error {
 		}
 		first := decisions[e.rows[i].n]
 		for _, it := range e.entries {
-			it.overruled = first.verdict == verdictPost && e.reason.certainty == similar
+			it.overruled = first.verdict == verdictPost && e.reason != otherCheque
 		}
 		e.rows = slices.DeleteFunc(e.rows, isDecided)
 		if len(e.rows) > 0 && len(e.entries) > 0 {

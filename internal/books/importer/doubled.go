@@ -64,7 +64,6 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 		}
 		lines[r] = append(lines[r], postedLine(it, n))
 	}
-	isMatched := func(it *item) bool { return it.Matched }
 	for _, r := range reviews {
 		// A review has seen the entries of its time. Of later ones, only a backdated one or a
 		// transfer can repeat its rows.
@@ -82,19 +81,7 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 			return nil, err
 		}
 		for _, e := range found {
-			// An entry that only resembles the row of an earlier, reviewed statement is a new one.
-			if it := e.entries[0]; r.index != 0 && it.Date > r.through && it.Source == "" &&
-				e.reason.certainty == similar {
-				continue
-			}
-			// Reversing an entry is the remedy for a duplicate, and an equal payment may follow.
-			isNext := e.entries[0].Index > posted[e.rows[0].n].Index &&
-				(e.reason == correctedEntry || e.entries[0].Date > g.last)
-			if e.isCancelled() || isNext || slices.ContainsFunc(e.entries, isMatched) {
-				continue
-			}
-			// An entry with the text of an earlier row is the next payment, until it is overdue.
-			if e.reason.name == laterText.name && !c.isOverdue(g, e.entries[0]) {
+			if !c.mayRepeat(e, posted[e.rows[0].n], r) {
 				continue
 			}
 			d := doubled{evidence: e}
@@ -107,12 +94,34 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 	return all, nil
 }
 
+// mayRepeat reports whether the entries of some evidence may repeat a posted row with a review.
+func (c *checker) mayRepeat(e *evidence, row *item, r review) bool {
+	switch it := e.entries[0]; {
+	case e.isCancelled(), slices.ContainsFunc(e.entries, func(it *item) bool { return it.Matched }):
+		return false // reversing an entry is the remedy for a duplicate
+	case it.Index > row.Index && (e.reason == correctedEntry || it.Date > e.register.last):
+		return false // an equal payment may follow that remedy
+	case e.reason.name == laterText.name:
+		return c.isOverdue(e.register, it) // until then it is the next payment
+	case r.index == 0 || e.reason.certainty != similar:
+		return true
+	case it.Source != "":
+		return c.isDoubtedTransfer(it)
+	default: // an entry that only resembles the row of an earlier statement is a new one
+		return it.Date <= r.through
+	}
+}
+
+// isDoubtedTransfer reports whether another account's import has posted an item, and left a doubt.
+func (c *checker) isDoubtedTransfer(it *item) bool {
+	return it.Source != "" && slices.ContainsFunc(c.books.runAt(it.Index, it.actor).statements,
+		func(s journal.BankStatement) bool { return !s.NewReviewed })
+}
+
 // findDoubledTransfers returns, for some open items, an entry that may be the same transfer: the
 // import of the other account has posted one of the two, and has left a doubt.
 func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
-	runOf := func(it *item) *run { return c.books.runAt(it.Index, it.actor) }
 	isOpen := func(it *item) bool { return it.isOpen() && it.Date <= g.through }
-	isDoubted := func(s journal.BankStatement) bool { return !s.NewReviewed }
 	day := func(it *item) int { return ordinalOf(it.Date) }
 	byAmount, twins := map[amountKey][]*item{}, map[imports.Place]*item{}
 	for _, it := range g.items {
@@ -123,12 +132,12 @@ func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
 	for _, equal := range byAmount {
 		slices.SortStableFunc(equal, func(p, q *item) int { return cmp.Compare(p.Date, q.Date) })
 		for _, it := range equal {
-			if it.Source == "" || !slices.ContainsFunc(runOf(it).statements, isDoubted) {
+			if !c.isDoubtedTransfer(it) {
 				continue
 			}
 			for _, other := range between(equal, day, day(it)-c.transferDays(), day(it)) {
 				switch {
-				case other.Index > runOf(it).index:
+				case other.Index > c.books.runAt(it.Index, it.actor).index:
 				case isOpen(it):
 					twins[it.Place] = other
 				case isOpen(other):

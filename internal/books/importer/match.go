@@ -58,7 +58,7 @@ func (l *line) prove(it *item, why *reason) {
 }
 
 func (l *line) pairSum(items []*item, why *reason) {
-	l.items = items
+	l.items = slices.Clone(items)
 	for _, it := range items {
 		l.prove(it, why)
 	}

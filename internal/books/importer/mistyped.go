@@ -184,8 +184,13 @@ func groupsOf[T any](all []T, describe func(T) (int, juno.Amount, string)) (foun
 // entry that is several rows.
 func (s *search) pairMistypedSums() {
 	lines, items := s.leftovers()
-	items = slices.DeleteFunc(items, (*item).stated)
-	if len(lines) == 0 || len(items) == 0 {
+	if len(lines) == 0 {
+		return
+	}
+	items = slices.DeleteFunc(items, func(it *item) bool {
+		return it.stated() || it.isWrittenCheque()
+	})
+	if len(items) == 0 {
 		return
 	}
 	for _, b := range groupsOf(items, func(it *item) (int, juno.Amount, string) {
@@ -196,8 +201,10 @@ func (s *search) pairMistypedSums() {
 			!s.spend(len(near)*len(b.parts)) {
 			continue
 		}
-		if i := slices.IndexFunc(near, func(l *line) bool { return l.mayTotal(b) }); i >= 0 {
-			near[i].pairSum(b.parts, otherAmount)
+		for _, l := range near { // a row that fits by chance must not hide the right one
+			if l.mayTotal(b) {
+				l.pairSum(b.parts, otherAmount)
+			}
 		}
 	}
 	for _, b := range groupsOf(lines, func(l *line) (int, juno.Amount, string) {

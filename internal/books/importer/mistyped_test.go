@@ -39,3 +39,13 @@ func TestAMistypedMonthIsReported(t *testing.T) {
 	b.wantObjection(april+"03,Timber,-43,14\n", "")
 	b.wantObjection(april+"30,Fee,-1,56\n", "booked twice")
 }
+
+func TestEachRowThatMayBeAMistypedSumIsDoubtful(t *testing.T) {
+	b := newOpenedShop(t)
+	b.book("a", "Salary Ann", "03-24", -2101)
+	b.book("b", "Salary Bob", "03-24", -1085)
+	file := march("20,Card,-3187;25,SEPA batch,-3286")
+	b.want(file, strictly, "1 more are doubtful")
+	b.do(`Reverse "b" date 2025-03-24`)
+	b.want(file, ofBank, "line 2 is posted…line 3 is posted")
+}

@@ -18,7 +18,7 @@ func (c *checker) isOverdue(g *register, it *item) bool {
 	case it.Source != "":
 		return age > c.transferDays()
 	default:
-		return age > namedDaysMax || it.Amount.Sign() > 0 || !it.isCheque()
+		return age > namedDaysMax || !it.isWrittenCheque()
 	}
 }
 

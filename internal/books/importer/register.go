@@ -64,7 +64,8 @@ type item struct {
 	apart   bool // the balances show that it belongs to another statement
 	// presumed says that it counts as cleared before the file, although nothing proves that.
 	presumed bool
-	// overruled says that a decision posts a row that resembles the item, but differs.
+	// overruled says that a decision posts a row that may have been the item. Another row may be it
+	// instead.
 	overruled bool
 	line      *line
 	// correction is the open item that takes the place of a reversed entry without a row.

@@ -99,10 +99,13 @@ const fewItems = 12
 // pairLateSums finds a row that is several open items of any age, if few are open.
 func (s *search) pairLateSums() {
 	lines, items := s.leftovers()
+	if len(lines) == 0 {
+		return
+	}
 	bySign := map[int][]*item{}
 	for _, it := range items {
 		if sign := it.Amount.Sign(); !it.stated() && !it.presumed && !it.isUncorrected() &&
-			(sign > 0 || !it.isCheque()) {
+			!it.isWrittenCheque() {
 			bySign[sign] = append(bySign[sign], it)
 		}
 	}
@@ -135,7 +138,7 @@ func (s *search) splitRow(l *line, near []*item, why *reason) {
 }
 
 func (s *search) splitEntry(it *item, lines []*line, why *reason) {
-	if it.line != nil || it.Amount.Sign() < 0 && it.wording().isCheque() {
+	if it.line != nil || it.isWrittenCheque() {
 		return
 	}
 	near := between(lines, lineOrdinal, it.ordinal-s.days, it.ordinal+2*s.days)

@@ -37,6 +37,7 @@ type untidyYear struct {
 	rows     map[string][]*bankRow
 	// The rows of all plans that were not known, and those of them that needed a decision.
 	judged, decided int
+	reversed        bool // a review has reversed a mistyped entry
 }
 
 func (y *untidyYear) book(p *truth, memo string, cents int) {
@@ -214,7 +215,17 @@ func (y *untidyYear) hasEachOnce(d *download) map[string]bool {
 }
 
 // review decides the doubtful rows of a plan by the truth, and no others.
-func (y *untidyYear) review(d *download, plan [][]string) {
+func (y *untidyYear) review(d *download, text, options string) {
+	y.reversed = false
+	judged, decided := y.decidePlan(d, y.plan(text, options))
+	y.judged, y.decided = y.judged+judged, y.decided+decided
+	for y.reversed { // which outdates the plan
+		y.reversed = false
+		y.decidePlan(d, y.plan(text, options))
+	}
+}
+
+func (y *untidyYear) decidePlan(d *download, plan [][]string) (judged, decided int) {
 	var edits []string
 	for _, r := range d.rows {
 		lines := 1
@@ -224,16 +235,17 @@ func (y *untidyYear) review(d *download, plan [][]string) {
 		for range lines {
 			planned, edit := verdict(plan[len(edits)+1][verdictColumn]), ""
 			if planned != verdictKnown {
-				y.judged++
+				judged++
 			}
 			if planned == verdictReview {
 				edit = y.truthAbout(r, plan[len(edits)+1])
-				y.decided++
+				decided++
 			}
 			edits = append(edits, edit)
 		}
 	}
 	y.decide(plan, edits...)
+	return judged, decided
 }
 
 func (y *untidyYear) truthAbout(r *bankRow, record []string) string {
@@ -246,6 +258,7 @@ func (y *untidyYear) truthAbout(r *bankRow, record []string) string {
 		for _, reference := range p.references {
 			y.do(fmt.Sprintf("Reverse %q date %s", reference, p.day))
 		}
+		y.reversed, p.references = y.reversed || p.references != nil, nil
 	case p.booked:
 		return "link " + strings.Join(p.references, " ")
 	}
@@ -271,7 +284,7 @@ func TestUntidyYears(t *testing.T) {
 		t.Run(fmt.Sprint("strict ", seed), func(t *testing.T) {
 			y := newUntidyYear(t, seed)
 			y.eachStatement(func(d *download, text, options string) {
-				y.review(d, y.plan(text, options))
+				y.review(d, text, options)
 				y.want(text, options+"; strict", " added")
 				for account, right := range y.hasEachOnce(d) {
 					if !right {
@@ -328,7 +341,7 @@ func (y *untidyYear) importCarelessly(repairs bool) {
 			for _, undo := range restore {
 				undo()
 			}
-			y.review(d, y.plan(text, options))
+			y.review(d, text, options)
 			y.want(text, options+"; strict", " added")
 			y.hasEachOnce(d)
 			y.decisions = ""

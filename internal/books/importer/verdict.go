@@ -168,7 +168,7 @@ var (
 		similar, "linked before, and reversed by hand",
 		"in the books already, as it was linked with the reversed %s",
 	}
-	laterText      = &reason{similar, "same amount and text, later date", "%s, with a mistyped date"}
+	laterText      = &reason{similar, "equal entry, later date", "%s, with a mistyped date"}
 	reversedEntry  = &reason{similar, "reversed entry", "%s"}
 	correctedEntry = &reason{similar, "corrected entry", "%s, after a correction"}
 	uncompared     = &reason{
