@@ -122,6 +122,28 @@ func (r *report) warnOfStatement(
 		r.warnf("%.80q counts as capital; if it balances exchanges of currencies, move its "+
 			"balances to equity:conversion, whose gain or loss is part of the result", account)
 	}
+	if err != nil {
+		return err
+	}
+	return l.warnOfExchanges(reporter, periods)
+}
+
+// warnOfExchanges warns if money in transit between two currencies counts as a gain or a loss.
+func (l *reportLedger) warnOfExchanges(reporter *books.Reporter, periods []books.Period) error {
+	accounts, err := reporter.Conversions(l.span)
+	// A report without foreign postings needs no history, so its warnings must need none either.
+	if len(accounts) == 0 || err != nil || l.run.first > 1 && len(*l.foreign) == 0 {
+		return err
+	}
+	movements, err := l.readDailySums(accounts, "")
+	for i, named := 0, 0; i < len(periods) && named < namedMax && err == nil; i++ {
+		var day journal.Date
+		if day, err = reporter.UnfinishedExchange(periods[i], movements); day != 0 {
+			named++
+			l.warnf("the exchange of %s has only one side in the period, and counts wholly as an "+
+				"exchange difference; keep money in transit in an asset account", day)
+		}
+	}
 	return err
 }
 
