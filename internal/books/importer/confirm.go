@@ -158,8 +158,9 @@ func (c *checker) disputeBalances(g *register) error {
 			dispute(e, *againstNumber)
 		case slices.ContainsFunc(e.rows, func(l *line) bool { return l.other != "" }):
 			ruled, items = append(ruled, e), append(items, e.entries...)
-		case e.reason == byBalances && len(e.rows)+len(e.entries) == 2 &&
-			e.entries[0].wording().isUnrelated(e.rows[0].wording()):
+		}
+		if it := e.entries[0]; e.reason == byBalances && len(e.rows)+len(e.entries) == 2 &&
+			!it.stated() && it.wording().isUnrelated(e.rows[0].wording()) {
 			e.reason = byBalancesAlone
 		}
 	}

@@ -58,7 +58,7 @@ func (c *checker) refuseDoubts() error {
 		return e.fault
 	}
 	if len(refused) > 1 {
-		more = fmt.Sprintf(" (%d more are doubtful)", len(refused)-1)
+		more = fmt.Sprintf(" (further doubts: %d)", len(refused)-1)
 	}
 	if e.reason.certainty <= likely {
 		flags = "--match all links all such rows, and --match none posts them"

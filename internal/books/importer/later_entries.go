@@ -11,83 +11,49 @@ import (
 
 // pairLaterTexts finds the rows without evidence whose amount and text a later open item has, as
 // after a mistyped month. Only the next statement shows whether an entry after this one clears.
-func (g *register) pairLaterTexts(
-	lines []*line, items []*item, found []*evidence,
-) (all []*evidence) {
-	explained, taken := map[*line]bool{}, map[*item]bool{}
-	for _, e := range found {
-		for _, l := range e.rows {
-			explained[l] = true
-		}
-		for _, it := range e.entries {
-			taken[it], taken[it.correction] = true, true
-		}
-	}
+func (g *register) pairLaterTexts(lines []*line, items []*item, f *findings) {
 	open := map[amountKey][]*item{}
-	for i := 0; len(explained) < len(lines) && i < len(items); i++ {
-		if it := items[i]; it.Status == imports.Open && !taken[it] {
+	for i := 0; len(lines) > 0 && i < len(items); i++ {
+		if it := items[i]; it.Status == imports.Open && it.Day > lines[0].date && it.Source == "" {
 			open[keyOf(it.Amount)] = append(open[keyOf(it.Amount)], it)
 		}
 	}
 	for _, l := range lines {
 		later := between(open[keyOf(l.amount)], itemOrdinal, l.ordinal, l.ordinal+namedDaysMax)
 		for _, it := range later[:min(len(later), textCandidatesMax)] {
-			if explained[l] || taken[it] || it.Source != "" || !it.wording().agrees(l.wording()) {
+			if f.byRow[l] != nil || f.taken[&it.Item] || !it.wording().agrees(l.wording()) {
 				continue
 			}
 			e := &evidence{rows: []*line{l}, entries: []*item{it}, reason: laterText, register: g}
 			if it.Day > g.last {
 				e.reason = nextPayment
 			}
-			all, explained[l], taken[it] = append(all, e), true, true
+			f.add(e)
 		}
 	}
-	return all
 }
 
-// pairLaterEntries extends some evidence by the rows that are near a reversed entry, and whose
-// amount was booked after that entry. A correction need not resemble the entry that it replaces.
-func (c *checker) pairLaterEntries(g *register, lines []*line, found []*evidence) []*evidence {
-	taken, explained := map[*imports.Item]bool{}, map[*line]bool{}
-	take := func(e *evidence) {
-		for _, it := range e.entries {
-			taken[&it.Item] = true
-		}
-		for _, l := range e.rows {
-			explained[l] = true
-		}
-	}
-	isWeak := func(e *evidence) bool {
-		return e.isCancelled() && len(e.rows) == 1 && !e.entries[0].isReversal()
-	}
-	for _, e := range found {
-		if !isWeak(e) {
-			take(e)
-		}
-	}
-	lines = slices.DeleteFunc(slices.Clone(lines), func(l *line) bool { return explained[l] })
-	slices.SortStableFunc(lines, byDate)
-	open, s := newOpenEntries(g, taken), &search{c: c, days: c.options.days(), work: searchStepsMax}
+// pairLaterEntries finds the rows that are near a reversed entry, and whose amount was booked after
+// that entry. A correction need not resemble the entry that it replaces.
+func (c *checker) pairLaterEntries(g *register, lines []*line, f *findings) {
+	open := newOpenEntries(g, f.taken)
+	s := &search{c: c, days: c.options.days(), work: searchStepsMax}
 	for _, old := range g.items {
-		if old.Reversal == nil || old.isReversal() || old.claimed || taken[&old.Item] ||
-			taken[old.Reversal] || old.correction != nil && taken[&old.correction.Item] {
+		if old.Reversal == nil || old.isReversal() || old.claimed || f.taken[old.Reversal] ||
+			old.correction != nil && f.taken[&old.correction.Item] {
 			continue
 		}
 		for _, l := range between(lines, lineOrdinal, old.ordinal-s.days, old.ordinal+2*s.days) {
-			if explained[l] || len(open.inLog) == 0 || s.work < 0 {
+			if !f.isFree(l) || len(open.inLog) == 0 || s.work < 0 {
 				continue
 			}
 			if entries := open.correcting(s, old, l); entries != nil {
-				found = append(found, &evidence{
+				f.add(&evidence{
 					rows: []*line{l}, entries: entries, reason: correctedEntry, register: g,
 				})
-				take(found[len(found)-1])
 			}
 		}
 	}
-	return slices.DeleteFunc(found, func(e *evidence) bool {
-		return isWeak(e) && explained[e.rows[0]]
-	})
 }
 
 // openEntries has the open items that were booked by hand, in log order.

@@ -29,7 +29,7 @@ func (s *search) pairSimilar() error {
 		if isClose && l.other != "" && (near == nil || near[len(near)-1] != it) {
 			near = append(near, it)
 		}
-		return isClose && it.wording().sharesWord(l.wording())
+		return isClose && it.wording().sharedWords(l.wording()) > 0
 	})
 	err := s.c.loadAccounts(near)
 	s.pairNearest(lines, near, func(l *line, it *item) bool {

@@ -45,7 +45,28 @@ func TestEachRowThatMayBeAMistypedSumIsDoubtful(t *testing.T) {
 	b.book("a", "Salary Ann", "03-24", -2101)
 	b.book("b", "Salary Bob", "03-24", -1085)
 	file := march("20,Card,-3187;25,SEPA batch,-3286")
-	b.want(file, strictly, "1 more are doubtful")
+	b.want(file, strictly, "further doubts: 1")
 	b.do(`Reverse "b" date 2025-03-24`)
 	b.want(file, ofBank, "line 2 is posted…line 3 is posted")
+}
+
+func TestAResemblanceHidesNoBetterEvidence(t *testing.T) {
+	b := newOpenedShop(t)
+	b.book("a", "Salary Clark", "03-23", -615)
+	b.book("b", "Salary Young", "03-23", -1230)
+	b.book("c", "Order Evans", "03-02", -514)
+	b.do(`Reverse "c" date 2025-03-30`)
+	b.book("d", "Order Evans", "03-30", -505)
+	b.want(march("02,Order Evans,-505;20,Card Clark,-620;23,SEPA batch,-1844;30,Card Evans,-516"),
+		ofBank, "3 added…line 4 is posted, and may be the sum…1 matched")
+}
+
+func TestASharedNameChoosesAmongEqualPayments(t *testing.T) {
+	for _, memo := range []string{"Dues Tom Dorn", "Dorn, for the club"} {
+		b := newOpenedShop(t)
+		b.book("a", memo, "03-05", 45)
+		b.want(march("06,Anna Berg Membership,45,145;07,Tom Dorn Membership,45,190"),
+			strictly+"; match membership -> sales", "1 added…1 matched")
+		b.wantCells("SELECT date FROM import_links", "2025-03-07")
+	}
 }

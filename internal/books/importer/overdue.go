@@ -10,10 +10,11 @@ import (
 // An entry can differ so much from its row that no search pairs the two. The row is then posted,
 // and the entry never clears. So every such duplicate shows as an item that is open for too long.
 
-// isOverdue reports whether the bank should have had an open item by the statement's last day.
+// isOverdue reports whether the bank should have had an open item by the statement's last day. An
+// interim report need not list every payment.
 func (c *checker) isOverdue(g *register, it *item) bool {
 	switch age := daysBetween(it.Date, g.through); {
-	case !it.isOpen() || age <= 2*c.options.days():
+	case !it.isOpen() || age <= 2*c.options.days() || c.lastStatement().Interim:
 		return false
 	case it.Source != "":
 		return age > c.transferDays()

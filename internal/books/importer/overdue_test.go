@@ -35,7 +35,9 @@ func TestADecisionToPostReportsTheEntriesThatStayOpen(t *testing.T) {
 }
 
 func TestALinkOfUnrelatedTextsIsReported(t *testing.T) {
-	b := newOpenedShop(t)
-	b.book("a", "Dues Ann", "03-03", 30)
-	b.want(march("04,Carl Berg,30,130"), strictly, "0 added…no word in common")
+	for _, rule := range []string{"", "; match berg -> sales"} {
+		b := newOpenedShop(t)
+		b.book("a", "Dues Ann", "03-03", 30)
+		b.want(march("04,Carl Berg,30,130"), strictly+rule, "0 added…no word in common")
+	}
 }

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -16,7 +17,7 @@ const correctionsMax = 256
 
 // findCorrections gives each reversed entry without a row the open item that seems to correct it.
 func (g *register) findCorrections() {
-	if !slices.ContainsFunc(g.items, func(it *item) bool { return it.Reversal != nil }) {
+	if !g.hasReversed() {
 		return
 	}
 	var open []*item
@@ -86,39 +87,41 @@ func (c *checker) pairWithReversed(g *register, lines []*line, items []*item) ([
 	if err != nil {
 		return nil, err
 	}
-	copies, originals := g.beforeReversals(items, found)
-	rest := slices.DeleteFunc(slices.Clone(lines), func(l *line) bool {
-		return len(found) > 0 && l.isTaken()
-	})
-	more, err := c.pairAll(g, rest, copies)
-	for _, e := range more {
+	f := newFindings(found)
+	if lines = f.free(lines); len(lines) == 0 && !g.hasReversed() {
+		return found, nil
+	}
+	copies, originals := g.beforeReversals(items, maps.Clone(f.taken))
+	found, err = c.pairAll(g, lines, copies)
+	for _, e := range found {
 		if e.resolveReversed(originals) {
-			found = append(found, e)
+			f.add(e)
 		}
 	}
+	slices.SortStableFunc(lines, byDate)
 	if len(copies) > 0 {
-		found = c.pairLaterEntries(g, lines, found)
+		c.pairLaterEntries(g, f.free(lines), f)
 	}
-	found = append(found, g.pairLaterTexts(lines, items, found)...)
-	slices.SortFunc(found, byFirstRow)
-	return found, err
+	g.pairLaterTexts(f.free(lines), items, f)
+	return f.list(), err
+}
+
+func (g *register) hasReversed() bool {
+	return slices.ContainsFunc(g.items, func(it *item) bool { return it.Reversal != nil })
 }
 
 // beforeReversals returns copies of the reversed entries and of the unpaired items, by day, or
 // nothing if no entry is reversed. A corrected entry stands for its reversal and its correction.
-func (g *register) beforeReversals(items []*item, found []*evidence) ([]*item, map[*item]*item) {
+func (g *register) beforeReversals(
+	items []*item, taken map[*imports.Item]bool,
+) ([]*item, map[*item]*item) {
 	reversed := slices.DeleteFunc(slices.Clone(g.items), func(it *item) bool {
 		return it.Reversal == nil
 	})
 	if len(reversed) == 0 {
 		return nil, nil
 	}
-	taken, originals := map[*imports.Item]bool{}, map[*item]*item{}
-	for _, e := range found {
-		for _, it := range e.entries {
-			taken[&it.Item] = true
-		}
-	}
+	originals, memos := map[*item]*item{}, map[*imports.Item]string{}
 	var copies []*item
 	for _, it := range slices.Concat(reversed, items) {
 		if taken[&it.Item] || it.stated() {
@@ -133,6 +136,10 @@ func (g *register) beforeReversals(items []*item, found []*evidence) ([]*item, m
 		if it.Reversal != nil && !it.isReversal() && it.Reversal.Date <= it.Date {
 			taken[it.Reversal] = true // it cancels the entry, and is no payment
 		}
+		if it.isReversal() && it.Memo == "" { // the row of a return names the payment
+			copied.Memo, copied.text = memos[it.Reversal], nil
+		}
+		memos[it.Reversal] = it.Memo
 		if !it.claimed {
 			copies, originals[copied] = append(copies, copied), it
 		}
@@ -158,7 +165,9 @@ func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 		case next == nil:
 			stood := it.Date < it.Reversal.Date && day <= it.Reversal.Date
 			returned := it.isReversal() && daysBetween(it.Date, day) <= transferDaysMax
-			counts = counts || fits && (stood || returned)
+			charged := e.reason == otherAmount && e.rows[0].amount.Cmp(it.Amount) < 0 &&
+				e.rows[0].amount.Sign() == it.Amount.Sign()
+			counts = counts || fits && stood || returned && (fits || charged)
 		default:
 			counts = true
 			// A link with the reversed entry leaves nothing open before the correction's day.

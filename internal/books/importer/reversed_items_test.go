@@ -173,3 +173,16 @@ func TestAReturnIsReversedAfterItsImport(t *testing.T) {
 		b.wantBooks("bank 100 suspense -100")
 	}
 }
+
+func TestAReturnIncludesACharge(t *testing.T) {
+	b := newOpenedShop(t)
+	file := march("11,Dues Hahn,45,145;16,Return Dues Hahn incl charges,-48,97")
+	b.book("a", "Dues Hahn", "03-10", 45)
+	b.do(`Reverse "a" date 2025-03-16`)
+	b.decide(b.plan(file, ofBank), "link", "link")
+	b.want(file, strictly, "the books have -45.00…book the difference")
+	b.book("f", "Return charges", "03-16", -3)
+	b.decide(b.plan(file, ofBank), "link", "link")
+	b.want(file, strictly, "0 added…2 matched")
+	b.wantOpen("03-31", "")
+}

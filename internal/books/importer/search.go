@@ -83,9 +83,23 @@ func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidenc
 	if err := s.pairSimilar(); err != nil {
 		return nil, err
 	}
-	s.pairMistypedSums()
-	s.pairLateSums()
+	s.withResembling(s.pairMistypedSums)
+	s.withResembling(s.pairLateSums)
 	return s.collect(), nil
+}
+
+// withResembling runs a search in which the items that only resemble their rows are free.
+func (s *search) withResembling(run func()) {
+	held := map[*item]*line{}
+	for _, it := range s.items {
+		if it.line != nil && it.line.reason == otherAmount {
+			held[it], it.line = it.line, nil
+		}
+	}
+	run()
+	for it, l := range held { // order: each by itself
+		it.line = cmp.Or(it.line, l)
+	}
 }
 
 func byDate(p, q *line) int { return cmp.Or(cmp.Compare(p.date, q.date), cmp.Compare(p.n, q.n)) }
@@ -126,7 +140,7 @@ func (s *search) pairEqual(lines []*line) error {
 		b.pairNamed(s.account, s.days, byReference)
 		b.extend(b.lines, 0, (*item).stated)
 		b.items = slices.DeleteFunc(b.items, (*item).stated)
-		b.pairTexts(s.days)
+		b.pairTexts(s.days, s.last)
 		b.lines = slices.DeleteFunc(b.lines, (*line).isTaken)
 	}
 	buckets = slices.DeleteFunc(buckets, func(b *bucket) bool { return len(b.lines) == 0 })

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"juno/internal/books/imports"
+	"juno/internal/command/journal"
 )
 
 // wording is a memo, or the text of a row, as the two are compared.
@@ -84,14 +85,17 @@ func (w *wording) agrees(other *wording) bool {
 }
 
 func (w *wording) isUnrelated(other *wording) bool {
-	return w.says() && other.says() && !slices.ContainsFunc(w.words, other.has)
+	return w.says() && other.says() && w.sharedWords(other) == 0
 }
 
-// sharesWord reports whether both texts have a word that may be the name of the other party.
-func (w *wording) sharesWord(other *wording) bool {
-	return slices.ContainsFunc(w.words, func(word string) bool {
-		return len(word) >= 3 && other.has(word) && !isYear(word) && !imports.IsFiller(word)
-	})
+// sharedWords counts the words of both texts that may be part of the other party's name.
+func (w *wording) sharedWords(other *wording) (n int) {
+	for _, word := range w.words {
+		if len(word) >= 3 && other.has(word) && !isYear(word) && !imports.IsFiller(word) {
+			n++
+		}
+	}
+	return n
 }
 
 // sharesNumber reports whether both texts have a number such as that of an invoice or a cheque, and
@@ -105,9 +109,12 @@ func (w *wording) sharesNumber(other *wording) bool {
 // textCandidatesMax is how many entries with one of its words a row is compared with.
 const textCandidatesMax = 16
 
+// nameWordsShared is the most shared words that count in the choice among equal payments.
+const nameWordsShared = 3
+
 // pairTexts pairs the rows and entries whose texts agree: equal texts first, and near dates first.
-// An open item can be any number of days before its row.
-func (b *bucket) pairTexts(days int) {
+// An open item can be any number of days before its row. last is the last day of the file.
+func (b *bucket) pairTexts(days int, last journal.Date) {
 	equal := map[string]*bucket{}
 	var described []*item
 	for _, it := range b.items {
@@ -135,12 +142,22 @@ func (b *bucket) pairTexts(days int) {
 			}
 		}
 	}
-	b.pairWords(described, days, days)
-	b.pairWords(described, anyDays, days)
+	agree := func(l *line, it *item) bool { return l.parsed.agrees(it.text) }
+	b.pairWords(described, days, days, agree, byText)
+	b.pairWords(described, anyDays, days, agree, byText)
+	// A shared name proves nothing, but tells equal payments apart better than their dates do.
+	for shared := nameWordsShared; shared > 0; shared-- {
+		b.pairWords(described, days, days, func(l *line, it *item) bool {
+			return it.Source == "" && it.Day <= last && l.parsed.sharedWords(it.text) >= shared &&
+				(shared > 1 || !imports.Conflict(l.words[:l.described], it.Memo))
+		}, nil)
+	}
 }
 
-// pairWords gives each free row the oldest entry whose text agrees, within some days around it.
-func (b *bucket) pairWords(items []*item, before, after int) {
+// pairWords gives each free row the oldest entry that fits it, within some days around it.
+func (b *bucket) pairWords(
+	items []*item, before, after int, fits func(*line, *item) bool, why *reason,
+) {
 	q := queues[string]{}
 	for _, it := range items {
 		for i := 0; it.line == nil && i < len(it.text.words); i++ {
@@ -159,14 +176,14 @@ func (b *bucket) pairWords(items []*item, before, after int) {
 			all := q.from(word, l.ordinal-before)
 			for _, it := range all[:min(len(all), textCandidatesMax)] {
 				if it.line == nil && it.ordinal <= l.ordinal+after &&
-					(best == nil || it.ordinal < best.ordinal) && l.parsed.agrees(it.text) &&
+					(best == nil || it.ordinal < best.ordinal) && fits(l, it) &&
 					(!it.presumed || before == after || it.text.isCheque()) {
 					best = it
 				}
 			}
 		}
 		if best != nil {
-			l.prove(best, byText)
+			l.prove(best, why)
 		}
 	}
 }

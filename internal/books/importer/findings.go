@@ -1,0 +1,63 @@
+package importer
+
+import (
+	"slices"
+
+	"juno/internal/books/imports"
+)
+
+// findings collects the evidence of successive searches. A mere resemblance may be chance, so it
+// keeps no entry from another row, and gives way to better evidence about its own rows.
+type findings struct {
+	all   []*evidence
+	byRow map[*line]*evidence
+	taken map[*imports.Item]bool
+}
+
+func newFindings(first []*evidence) *findings {
+	f := &findings{byRow: map[*line]*evidence{}, taken: map[*imports.Item]bool{}}
+	for _, e := range first {
+		f.add(e)
+	}
+	return f
+}
+
+// isResemblance reports whether the entries differ from the rows, or are no longer in the books.
+func (e *evidence) isResemblance() bool {
+	return e.reason.certainty >= similar && e.reason != correctedEntry && e.reason != laterText &&
+		e.reason != nextPayment && !slices.ContainsFunc(e.entries, (*item).isReversal)
+}
+
+// isFree reports whether a further search may pair a row.
+func (f *findings) isFree(l *line) bool { return f.byRow[l] == nil || f.byRow[l].isResemblance() }
+
+func (f *findings) free(lines []*line) []*line {
+	return slices.DeleteFunc(slices.Clone(lines), func(l *line) bool { return !f.isFree(l) })
+}
+
+func (f *findings) add(e *evidence) {
+	weak := e.isResemblance()
+	if weak && slices.ContainsFunc(e.rows, func(l *line) bool { return f.byRow[l] != nil }) {
+		return
+	}
+	f.all = append(f.all, e)
+	for _, l := range e.rows {
+		f.byRow[l] = e
+	}
+	for i := 0; !weak && i < len(e.entries); i++ {
+		it := e.entries[i]
+		f.taken[&it.Item] = true
+		if it.correction != nil {
+			f.taken[&it.correction.Item] = true
+		}
+	}
+}
+
+// list returns the evidence that stands, in the order of the file.
+func (f *findings) list() []*evidence {
+	all := slices.DeleteFunc(f.all, func(e *evidence) bool {
+		return slices.ContainsFunc(e.rows, func(l *line) bool { return f.byRow[l] != e })
+	})
+	slices.SortFunc(all, byFirstRow)
+	return all
+}
