@@ -93,8 +93,36 @@ func lowestTerms(num, den int64) Amount {
 	if den == 1 {
 		return Amount{num: num, den: 1}
 	}
+	// A division takes as long as the rest of an addition, and decimals need none: the compiler
+	// turns one by a constant into a multiplication.
+	twos := bits.TrailingZeros64(uint64(num | den))
+	num, den = num>>twos, den>>twos
+	for num%5 == 0 && den%5 == 0 {
+		num, den = num/5, den/5
+	}
+	if _, _, decimal := twosAndFives(den); decimal {
+		return Amount{num: num, den: den}
+	}
 	divisor := int64(gcd(uint64(max(num, -num)), uint64(den)))
 	return Amount{num: num / divisor, den: den / divisor}
+}
+
+// twosAndFives reports whether a positive number is 2^twos * 5^fives, with at most MinorScaleMax
+// fives.
+func twosAndFives(n int64) (twos, fives int, ok bool) {
+	twos = bits.TrailingZeros64(uint64(n))
+	// Only one power of five can have that many bits: 55/128 is about 1/log2(5).
+	fives = bits.Len64(uint64(n>>twos)) * 55 / 128
+	return twos, fives, fives <= MinorScaleMax && powersOfTen[fives]>>fives == n>>twos
+}
+
+// unitsIn returns 10^scale / den, and whether that is a whole number. scale is 0 to MinorScaleMax.
+func unitsIn(den int64, scale int) (int64, bool) {
+	twos, fives, ok := twosAndFives(den)
+	if !ok || max(twos, fives) > scale {
+		return 0, false
+	}
+	return powersOfTen[scale-fives] << fives >> twos, true
 }
 
 func gcd(a, b uint64) uint64 {
@@ -293,8 +321,8 @@ func (a Amount) Minor(scale uint8) (int64, bool) {
 	unit := powersOfTen[scale]
 	if a.big == nil {
 		// In lowest terms, so only a divisor of the unit can leave a whole number.
-		if den := a.denominator(); unit%den == 0 {
-			if m, ok := mul64(a.num, unit/den); ok {
+		if units, whole := unitsIn(a.denominator(), int(scale)); whole {
+			if m, ok := mul64(a.num, units); ok {
 				return m, true
 			}
 		}
@@ -312,7 +340,8 @@ func (a Amount) HasScale(scale uint8) bool {
 		return true
 	}
 	if a.big == nil && scale <= MinorScaleMax {
-		return powersOfTen[scale]%a.den == 0
+		_, whole := unitsIn(a.den, int(scale))
+		return whole
 	}
 	unit := new(big.Int).Exp(big.NewInt(10), big.NewInt(int64(scale)), nil)
 	return unit.Rem(unit, a.view().Denom()).Sign() == 0
@@ -346,7 +375,7 @@ var parts = func() *big.Int {
 // Movable returns why no command may move such an amount of any currency, with the code of the
 // refusal. The code is empty if one may.
 func (a Amount) Movable() (code Code, message string) {
-	if a.big == nil && powersOfTen[MinorScaleMax]%a.denominator() == 0 {
+	if a.big == nil && a.HasScale(MinorScaleMax) {
 		return "", ""
 	}
 	r := a.view()
@@ -389,32 +418,30 @@ func (a Amount) String() string {
 	return r.FloatString(places)
 }
 
-// smallDecimal prints an amount whose decimal digits fit an int64 together.
+// smallDecimal prints a fraction whose decimal digits fit an int64 together.
 func (a Amount) smallDecimal() (string, bool) {
-	den := uint64(a.denominator())
-	twos, fives := bits.TrailingZeros64(den), 0
-	den >>= twos
-	for ; den%5 == 0; den /= 5 {
-		fives++
-	}
-	places := max(twos, fives)
-	if den != 1 || places > MinorScaleMax {
+	twos, fives, _ := twosAndFives(a.den)
+	places := min(max(twos, fives), MinorScaleMax)
+	units, whole := unitsIn(a.den, places)
+	digits, fits := mul64(max(a.num, -a.num), units)
+	if !whole || !fits {
 		return "", false
 	}
-	digits, ok := mul64(max(a.num, -a.num), powersOfTen[places]/a.denominator())
-	if !ok {
-		return "", false
+	var b [24]byte
+	at := len(b)
+	for ; digits > 0 || places >= 0; digits, places = digits/10, places-1 {
+		if places == 0 {
+			at--
+			b[at] = '.'
+		}
+		at--
+		b[at] = '0' + byte(digits%10)
 	}
-	b := make([]byte, 0, 24)
 	if a.num < 0 {
-		b = append(b, '-')
+		at--
+		b[at] = '-'
 	}
-	b = append(strconv.AppendInt(b, digits/powersOfTen[places], 10), '.')
-	fraction := strconv.FormatInt(digits%powersOfTen[places], 10)
-	for range places - len(fraction) {
-		b = append(b, '0')
-	}
-	return string(append(b, fraction...)), true
+	return string(b[at:]), true
 }
 
 // decimalPlaces returns how many digits 1/den needs after the point, if that is a finite number
@@ -446,7 +473,7 @@ func ParseAmount(s string) (Amount, error) {
 		body = strings.TrimPrefix(s, "+")
 	}
 	whole, rest, kind := body, "", byte(0)
-	if i := strings.IndexAny(body, ".%"); i >= 0 {
+	if i := leadingDigits(body); i < len(body) && (body[i] == '.' || body[i] == '%') {
 		whole, rest, kind = body[:i], body[i+1:], body[i]
 	}
 	if !allDigits(whole) || (kind != 0 && !allDigits(rest)) {
@@ -504,11 +531,11 @@ func appendDigits(n int64, digits string) int64 {
 	return n
 }
 
-func allDigits(s string) bool {
-	for i := range len(s) {
-		if s[i] < '0' || s[i] > '9' {
-			return false
-		}
+func allDigits(s string) bool { return s != "" && leadingDigits(s) == len(s) }
+
+func leadingDigits(s string) (n int) {
+	for n < len(s) && s[n] >= '0' && s[n] <= '9' {
+		n++
 	}
-	return s != ""
+	return n
 }

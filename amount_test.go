@@ -400,3 +400,38 @@ func TestMovable(t *testing.T) {
 		t.Errorf("2^60 payments: %v", err)
 	}
 }
+
+// Every denominator 2^i * 5^j, and the triple of each, against math/big.
+func TestDecimalDenominators(t *testing.T) {
+	for fives := big.NewInt(1); fives.IsInt64(); fives.Mul(fives, big.NewInt(5)) {
+		for den := fives.Int64(); den > 0; den <<= 1 {
+			for _, num := range []int64{0, 1, -3, 50, -1024, 78125, math.MaxInt64} {
+				checkRatio(t, num, den)
+				checkRatio(t, num, 3*den) // any number will do if it overflows
+			}
+		}
+	}
+}
+
+func checkRatio(t *testing.T, num, den int64) {
+	a, _ := NewRatio(num, den)
+	want := big.NewRat(num, den)
+	if n, d, _ := a.Fraction(); n != want.Num().Int64() || d != want.Denom().Int64() {
+		t.Fatalf("%d/%d is %d/%d, want %s", num, den, n, d, want)
+	}
+	text := a.Ratio()
+	if places, exact := want.FloatPrec(); exact && places <= 38 {
+		text = want.FloatString(places)
+	}
+	if got := a.String(); got != text {
+		t.Fatalf("%d/%d prints as %s, want %s", num, den, got, text)
+	}
+	for scale := range uint8(MinorScaleMax + 1) {
+		minor, ok := a.Minor(scale)
+		if a.HasScale(scale) != want.IsInt() || ok != (want.IsInt() && want.Num().IsInt64()) ||
+			ok && minor != want.Num().Int64() {
+			t.Fatalf("%d/%d at scale %d is %d, %v, want %s", num, den, scale, minor, ok, want)
+		}
+		want.Mul(want, big.NewRat(10, 1))
+	}
+}

@@ -314,9 +314,10 @@ func bytesOf(u uint64) int { return (bits.Len64(u) + 7) / 8 }
 
 // appendShort appends u, big-endian, without leading zeros.
 func appendShort(b []byte, u uint64) []byte {
-	var all [8]byte
-	binary.BigEndian.PutUint64(all[:], u)
-	return append(b, all[8-bytesOf(u):]...)
+	for i := bytesOf(u) - 1; i >= 0; i-- {
+		b = append(b, byte(u>>(8*i)))
+	}
+	return b
 }
 
 // Amount reads what AppendAmount wrote.
@@ -351,7 +352,7 @@ func (d *Decoder) Amount() Amount {
 func smallAmount(num, den []byte, negative bool) (Amount, bool) {
 	u, d := short(num), uint64(1)
 	if len(den) > 0 {
-		if d = short(den); d == 1 || gcd(u, d) != 1 {
+		if d = short(den); d == 1 || lowestTerms(int64(u), int64(d)).den != int64(d) {
 			return Amount{}, false
 		}
 	}
