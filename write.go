@@ -111,12 +111,10 @@ func (w *Write) Add(row []Value) error {
 	if len(row) != len(w.Columns) {
 		return fmt.Errorf("row of %d values for %d columns", len(row), len(w.Columns))
 	}
-	r := writtenRow{into: w.Into}
-	if slices.ContainsFunc(w.Returning, func(c Returned) bool {
-		return c.Of == "reference" || c.Of == "date"
-	}) {
-		r.clauses = make(map[string]string) // only a Post can be given them later
-	}
+	r := writtenRow{into: w.Into, columns: WrittenTables[w.Into]}
+	r.journal = slices.ContainsFunc(w.Returning, func(c Returned) bool {
+		return c.Of == "reference" || c.Of == "date" // only a Post can be given them later
+	})
 	for i, column := range w.Columns {
 		if err := r.set(column, &row[i]); err != nil {
 			return err
@@ -127,6 +125,9 @@ func (w *Write) Add(row []Value) error {
 		return err
 	}
 	rows := written.Of[Amount](w)
+	if len(*rows) == cap(*rows) { // append adds a quarter, and would copy each row five times
+		*rows = slices.Grow(*rows, len(*rows)+1)
+	}
 	w.Texts, *rows = append(w.Texts, r.Text), append(*rows, r.Row)
 	if len(w.Returning) > 0 {
 		given := slices.Clone(row)
@@ -253,9 +254,15 @@ func (e *CellError) Unwrap() error { return e.Err }
 // writtenRow is one row of an INSERT.
 type writtenRow struct {
 	written.Row[Amount]
-	into string
-	// clauses are by column, and not nil if the row has one of journalColumns.
-	clauses map[string]string
+	into    string
+	columns []WrittenColumn // of that table
+	journal bool            // the row has one of journalColumns
+	clauses [len(journalColumns)]string
+}
+
+// clauseOf returns where the clause of one of journalColumns is kept.
+func (r *writtenRow) clauseOf(column string) *string {
+	return &r.clauses[slices.Index(journalColumns[:], column)]
 }
 
 // returned gives a value the kind of its column: an amount may have come as an integer or a text.
@@ -265,7 +272,7 @@ func (r *writtenRow) returned(column string, given Value) Value {
 		return AmountValue(r.Amount)
 	case given.Kind == Null:
 	case column == "date":
-		return TextValue(r.clauses[column])
+		return TextValue(*r.clauseOf(column))
 	case column == "floor" || column == "ceiling":
 		if a, err := given.amount(); err == nil {
 			return AmountValue(a)
@@ -278,9 +285,7 @@ func (r *writtenRow) returned(column string, given Value) Value {
 func (r *writtenRow) set(column string, v *Value) (err error) {
 	text := r.text(column)
 	switch {
-	case !slices.ContainsFunc(WrittenTables[r.into], func(c WrittenColumn) bool {
-		return c.Name == column
-	}):
+	case !slices.ContainsFunc(r.columns, func(c WrittenColumn) bool { return c.Name == column }):
 		if v.Kind != Null {
 			err = errors.New("the ledger fills this column")
 		}
@@ -288,7 +293,7 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 		r.Amount, err = v.amount()
 	case v.Kind == Null && (column == "tags" || column == "payment_id" || column == "currencies"):
 		// The command is the same as without the column.
-	case slices.Contains(journalColumns, column):
+	case slices.Contains(journalColumns[:], column):
 		err = r.clause(column, v)
 	case text == nil:
 		err = errors.New("the ledger fills this column")
@@ -307,13 +312,13 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 
 func (r *writtenRow) command() (string, error) {
 	switch {
-	case r.into == "accounts" && r.clauses != nil:
+	case r.into == "accounts" && r.journal:
 		return r.open()
 	case r.into == "accounts":
 		return AccountText(r.Account)
 	case r.into == "postings":
 		return r.posting()
-	case r.clauses != nil:
+	case r.journal:
 		return r.post()
 	}
 	text, err := TransferText(r.Source, r.Target, r.Amount, r.Currency, r.Memo)
@@ -365,7 +370,7 @@ func (v *Value) amount() (Amount, error) {
 // An INSERT that names one of journalColumns becomes a Post or an Open, in the canonical text of
 // internal/command/journal. The values that may be NULL are left out of the command then.
 
-var journalColumns = []string{
+var journalColumns = [...]string{
 	"payment_id", "reference", "date", "kind", "owner", "floor", "ceiling", "tags", "currencies",
 }
 
@@ -373,14 +378,12 @@ var accountKinds = []string{"asset", "liability", "equity", "income", "expense"}
 
 // clause keeps the value of one of journalColumns, as a command has it.
 func (r *writtenRow) clause(column string, v *Value) error {
-	if r.clauses == nil {
-		r.clauses = make(map[string]string)
-	}
+	r.journal = true
 	if v.Kind == Null {
 		return nil
 	}
 	text, err := clauseText(column, v)
-	r.clauses[column] = text
+	*r.clauseOf(column) = text
 	switch column {
 	case "payment_id":
 		r.ID = v.Text
@@ -465,10 +468,10 @@ func (v *Value) day() (string, error) {
 
 // optional returns the clause of a column after its keyword, "" if the column is NULL.
 func (r *writtenRow) optional(keyword, column string) string {
-	if r.clauses[column] == "" {
+	if *r.clauseOf(column) == "" {
 		return ""
 	}
-	return " " + keyword + " " + r.clauses[column]
+	return " " + keyword + " " + *r.clauseOf(column)
 }
 
 // post returns the Post of a row of transfers.
@@ -476,9 +479,14 @@ func (r *writtenRow) post() (string, error) {
 	if err := checkTransfer(r.Source, r.Target, r.Amount, r.Currency); err != nil {
 		return "", err
 	}
-	amount := " " + r.Amount.String() + " " + r.Currency
-	return r.entry(" debit " + syntax.Quote(r.Source) + amount + ", credit " +
-		syntax.Quote(r.Target) + amount)
+	amount := r.Amount.String()
+	debit := r.appendPosting(make([]byte, 0, 256), " debit ", r.Source, amount)
+	return r.entry(r.appendPosting(debit, ", credit ", r.Target, amount))
+}
+
+func (r *writtenRow) appendPosting(b []byte, side, account, amount string) []byte {
+	b = append(syntax.AppendQuoted(append(b, side...), account), ' ')
+	return append(append(append(b, amount...), ' '), r.Currency...)
 }
 
 // posting returns the Post of a row of postings.
@@ -497,18 +505,19 @@ func (r *writtenRow) posting() (string, error) {
 	if err := checkCurrency(r.Currency); err != nil {
 		return "", err
 	}
-	return r.entry(side + syntax.Quote(r.Account) + " " + r.Amount.String() + " " + r.Currency)
+	return r.entry(r.appendPosting(make([]byte, 0, 128), side, r.Account, r.Amount.String()))
 }
 
 // entry returns the Post with the header of the row and these postings.
-func (r *writtenRow) entry(postings string) (string, error) {
+func (r *writtenRow) entry(postings []byte) (string, error) {
 	r.Post = true
-	text := "Post" + r.optional("id", "payment_id") + r.optional("ref", "reference") +
-		r.optional("date", "date")
+	memo := ""
 	if r.Memo != "" {
-		text += " memo " + syntax.Quote(r.Memo)
+		memo = " memo " + syntax.Quote(r.Memo)
 	}
-	switch text += postings; {
+	text := "Post" + r.optional("id", "payment_id") + r.optional("ref", "reference") +
+		r.optional("date", "date") + memo + string(postings)
+	switch {
 	case !utf8.ValidString(r.Memo) || strings.IndexByte(r.Memo, 0) >= 0:
 		return "", &CellError{"memo", errMemoBytes(r.Memo)}
 	case len(text) > CommandTextBytesMax:
@@ -526,7 +535,7 @@ func (r *writtenRow) open() (string, error) {
 		r.optional("kind", "kind")
 	for _, limit := range []string{"floor", "ceiling"} {
 		text += r.optional(limit, limit)
-		switch amount := r.clauses[limit]; {
+		switch amount := *r.clauseOf(limit); {
 		case amount == "" || amount == "none":
 		case r.Currency != "":
 			if err := checkCurrency(r.Currency); err != nil {
@@ -537,5 +546,5 @@ func (r *writtenRow) open() (string, error) {
 			return "", &CellError{limit, errors.New("an amount needs the column currency")}
 		}
 	}
-	return text + r.optional("currencies", "currencies") + r.clauses["tags"], nil
+	return text + r.optional("currencies", "currencies") + *r.clauseOf("tags"), nil
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // copyFields reads the rows of a COPY: the values of each, nil for NULL. After the last row it
-// returns none.
+// returns none. A row is valid until the next call.
 type copyFields interface {
 	next() (row [][]byte, err error)
 }
@@ -23,6 +23,9 @@ func rowsOf(o *dialect.CopyOptions, data []byte) copyFields {
 	l := &copyLines{CopyOptions: o, rest: data}
 	l.null, _ = selected("", o.ForceNull, o.Columns) // checkCopyFrom has seen the names
 	l.notNull, _ = selected("", o.ForceNotNull, o.Columns)
+	for _, c := range []byte{o.Delimiter, o.Quote, '\\', '\r', '\n'} {
+		l.special[c] = true
+	}
 	return l
 }
 
@@ -30,8 +33,11 @@ func rowsOf(o *dialect.CopyOptions, data []byte) copyFields {
 type copyLines struct {
 	*dialect.CopyOptions
 	rest          []byte
-	null, notNull []bool // by column: FORCE_NULL and FORCE_NOT_NULL
-	column        int    // of the value being read
+	null, notNull []bool   // by column: FORCE_NULL and FORCE_NOT_NULL
+	column        int      // of the value being read
+	row           [][]byte // memory for the next one
+	// special has the bytes that end a value or begin a quote or an escape.
+	special [256]bool
 	// feeds is set once a line has ended with LF or CRLF, and returns once one has ended with CR.
 	feeds, returns bool
 }
@@ -61,6 +67,7 @@ func (l *copyLines) next() (row [][]byte, err error) {
 	if l.Format == "csv" {
 		read = l.csv
 	}
+	row = l.row[:0]
 	for more := true; more; {
 		var field []byte
 		l.column = len(row)
@@ -69,6 +76,7 @@ func (l *copyLines) next() (row [][]byte, err error) {
 		}
 		row = append(row, field)
 	}
+	l.row = row
 	if l.feeds && l.returns {
 		return nil, errors.New("unquoted carriage return or newline: the data mixes CR with " +
 			"other line ends")
@@ -90,6 +98,16 @@ func (l *copyLines) over() (bool, error) {
 		return true, errors.New(`more data follows the end-of-data marker (\.)`)
 	}
 	return true, errors.New("the line is empty")
+}
+
+// plain takes the bytes before the next special one. Appending to them makes a copy.
+func (l *copyLines) plain() []byte {
+	all, n := l.rest, 0
+	for n < len(all) && !l.special[all[n]] {
+		n++
+	}
+	l.rest = all[n:]
+	return all[:n:n]
 }
 
 // end takes the end of a value, if that comes next, and reports whether the row goes on.
@@ -124,7 +142,7 @@ func (l *copyLines) nullable(quoted bool) bool {
 // text reads a value in which a backslash stands before what is not itself.
 func (l *copyLines) text() (field []byte, more bool, err error) {
 	whole := l.rest
-	field = []byte{}
+	field = l.plain()
 	for {
 		at := len(whole) - len(l.rest)
 		if found, more := l.end(); found {
@@ -174,7 +192,7 @@ func leadingByte(text []byte, base, most int) (n byte, length int) {
 
 // csv reads a value that may stand in quotes. NULL does not.
 func (l *copyLines) csv() (field []byte, more bool, err error) {
-	field, quoted := []byte{}, false
+	field, quoted := l.plain(), false
 	for {
 		if found, more := l.end(); found {
 			if string(field) == l.Null && l.nullable(quoted) {

@@ -154,13 +154,14 @@ func addAllCopied(w *juno.Write, fields copyFields, format int16, check func() e
 			return fmt.Errorf("header: %w", err)
 		}
 	}
+	values := make([]juno.Value, len(w.Columns))
 	for line := 1; ; line++ {
 		row, err := fields.next()
 		if err == nil && row == nil {
 			return nil
 		}
 		if err == nil {
-			err = addCopied(w, row, format)
+			err = addCopied(w, row, values, format)
 		}
 		if err != nil {
 			return fmt.Errorf("row %d: %w", line, err)
@@ -171,12 +172,11 @@ func addAllCopied(w *juno.Write, fields copyFields, format int16, check func() e
 	}
 }
 
-// addCopied makes a command of a row.
-func addCopied(w *juno.Write, row [][]byte, format int16) error {
+// addCopied makes a command of a row. It overwrites values, which has one for each column.
+func addCopied(w *juno.Write, row [][]byte, values []juno.Value, format int16) error {
 	if len(row) != len(w.Columns) {
 		return fmt.Errorf("%d values for %d columns", len(row), len(w.Columns))
 	}
-	values := make([]juno.Value, len(row))
 	for i, field := range row {
 		column := parameter{oid: catalog.TypeOf(w.Parameters[i]), written: true}
 		var err error

@@ -130,10 +130,13 @@ func TestFieldsOfRows(t *testing.T) {
 		if err := w.Add(row); err != nil {
 			t.Fatal(err)
 		}
-		_, built, _ := At(w, 0)
+		c, built, _ := At(w, 0)
 		_, read, _ := At(&juno.Write{Into: into, Texts: w.Texts}, 0)
 		if built == nil || !reflect.DeepEqual(built, read) {
 			t.Errorf("%s: built %+v, read %+v", w.Texts[0], built, read)
+		}
+		if want := Of(journal.Statement{Verb: journal.Post, Entry: *built}).Text; c.Text != want {
+			t.Errorf("got %s, want %s", c.Text, want)
 		}
 		w.Texts[0] = "(f)"
 		if c, entry, err := At(w, 0); c.Text != "(f)" || entry != nil || err != nil {

@@ -16,7 +16,8 @@ func Call(w *juno.Write, c Parsed) *juno.Write {
 }
 
 // At returns the command of row i of a write, from 0. If that is a Post of transfers or postings,
-// it returns its entry instead, which the caller may complete before it calls Of.
+// it returns its entry instead, which the caller may complete before it calls Of. The command then
+// has no Journal, and a Text only if that is known to be the canonical one of the entry.
 func At(w *juno.Write, i int) (c Parsed, entry *journal.Entry, err error) {
 	var r *Row
 	if rows := *written.Of[juno.Amount](w); i < len(rows) && rows[i].Text == w.Texts[i] {
@@ -27,7 +28,7 @@ func At(w *juno.Write, i int) (c Parsed, entry *journal.Entry, err error) {
 	case r.Called != nil:
 		return *r.Called.(*Parsed), nil, nil
 	case r.Post:
-		return Parsed{}, entryOf(r), nil
+		return Parsed{Text: r.Text, Language: juno.LanguageJournal}, entryOf(r), nil
 	default:
 		return Parsed{Text: r.Text, Language: juno.LanguageHoplite}, nil, nil
 	}

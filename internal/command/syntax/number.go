@@ -25,24 +25,26 @@ func PlainNumber(text string) (string, error) {
 		sign, text = strings.TrimPrefix(text[:1], "+"), text[1:]
 	}
 	var err error
-	if i := strings.IndexAny(text, "eE"); i >= 0 {
+	if i := strings.IndexFunc(text, func(c rune) bool { return c == 'e' || c == 'E' }); i >= 0 {
 		exponent, err = strconv.Atoi(text[i+1:])
 		text = text[:i]
 	}
 	whole, fraction, _ := strings.Cut(text, ".")
-	digits := whole + fraction
-	if digits == "" || strings.Trim(digits, "0123456789") != "" ||
+	if len(whole)+len(fraction) == 0 || !onlyDigits(whole) || !onlyDigits(fraction) ||
 		errors.Is(err, strconv.ErrSyntax) {
 		return "", ErrNumber
 	}
 	if exponent > ExponentMax || exponent < -ExponentMax {
 		return "", ErrExponent
 	}
-	point := len(whole) + exponent
-	digits = strings.Repeat("0", max(-point, 0)) + digits +
-		strings.Repeat("0", max(point-len(digits), 0))
-	point = max(point, 0)
-	whole, fraction = strings.TrimLeft(digits[:point], "0"), strings.TrimRight(digits[point:], "0")
+	if exponent != 0 {
+		digits, point := whole+fraction, len(whole)+exponent
+		digits = strings.Repeat("0", max(-point, 0)) + digits +
+			strings.Repeat("0", max(point-len(digits), 0))
+		point = max(point, 0)
+		whole, fraction = digits[:point], digits[point:]
+	}
+	whole, fraction = strings.TrimLeft(whole, "0"), strings.TrimRight(fraction, "0")
 	if whole == "" {
 		whole = "0"
 	}
@@ -50,4 +52,8 @@ func PlainNumber(text string) (string, error) {
 		return sign + whole, nil
 	}
 	return sign + whole + "." + fraction, nil
+}
+
+func onlyDigits(text string) bool {
+	return !strings.ContainsFunc(text, func(c rune) bool { return c < '0' || c > '9' })
 }

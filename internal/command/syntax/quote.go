@@ -9,12 +9,16 @@ import (
 const Mark = "##CODE"
 
 // Quote returns a text as journal commands take it: on one line, and without Mark.
-func Quote(text string) string { return string(AppendQuoted(nil, text)) }
+func Quote(text string) string { return string(AppendQuoted(make([]byte, 0, 128), text)) }
 
 // AppendQuoted appends what Quote returns. The digests of references depend on these bytes.
 func AppendQuoted(b []byte, text string) []byte {
-	b = append(b, '"')
-	for i := range len(text) {
+	plain := 0
+	for plain < len(text) && !mayEscape[text[plain]] {
+		plain++
+	}
+	b = append(append(b, '"'), text[:plain]...)
+	for i := plain; i < len(text); i++ {
 		switch c := text[i]; {
 		case c == '"' || c == '\\':
 			b = append(b, '\\', c)
@@ -28,3 +32,11 @@ func AppendQuoted(b []byte, text string) []byte {
 	}
 	return append(b, '"')
 }
+
+// mayEscape has the bytes that AppendQuoted does not always copy.
+var mayEscape = func() (set [256]bool) {
+	for c := range set {
+		set[c] = c < ' ' || c == '"' || c == '\\' || c == '#'
+	}
+	return set
+}()

@@ -86,7 +86,7 @@ func (b *buffer) drop(it *item) {
 // add adds the rows of a statement. After an error the caller restores a mark.
 func (b *buffer) add(w *juno.Write, d defaults) error {
 	b.statements++
-	var added []*item
+	added := make([]*item, 0, len(w.Texts))
 	for row := range w.Texts {
 		it, err := newItem(w, row, b.statements)
 		if err == nil && it.postings {
@@ -237,7 +237,7 @@ func (b *buffer) identify() {
 // identify calls next for each statement of the item, and uses the id where one is missing.
 func (it *item) identify(next func() string) {
 	if it.entry != nil {
-		it.entry.ID = cmp.Or(it.entry.ID, next())
+		it.entry.ID, it.Text = cmp.Or(it.entry.ID, next()), ""
 		it.finish(defaults{})
 		return
 	}

@@ -239,7 +239,7 @@ func fitsGroup(b *buffer, items []*item, expect []journal.Expectation) bool {
 func (s *Session) sendBatch(
 	ctx context.Context, first juno.RequestID, items []*item, expect []journal.Expectation,
 ) (v verdict, err error) {
-	var texts []string
+	texts := make([]string, 0, len(items))
 	for part := range slices.Chunk(expect, expectationsAtOnce) {
 		texts = append(texts, (&journal.Command{Group: true, Expect: part}).String())
 	}

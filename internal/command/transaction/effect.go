@@ -121,7 +121,7 @@ func (it *item) names() (all []uniqueName) {
 
 // writtenKeys returns the keys that items are known to change, in order, without new names.
 func writtenKeys(items []*item) (all []statekey.Key) {
-	seen := make(map[balance]bool)
+	seen := make(map[balance]bool, len(items))
 	for _, it := range items {
 		if it.keys != nil {
 			all = append(all, it.keys.Written...)

@@ -16,7 +16,8 @@ import (
 type item struct {
 	// Parsed has no Journal if there is an entry, because a block can have 100,000 items.
 	command.Parsed
-	// entry is set if the item comes from an INSERT and is a Post. finish makes the command of it.
+	// entry is set if the item comes from an INSERT and is a Post. Whoever changes it clears the
+	// Text, which finish then makes again.
 	entry *journal.Entry
 	// postings says that further rows of postings may join the entry, and unnamed that they do so
 	// without giving a reference.
@@ -134,6 +135,7 @@ func join(to, row *item) (*item, error) {
 			row.rows[0]+1).advise("Give each entry a reference of its own.")
 	}
 	e.Postings, to.rows = append(e.Postings, p.Postings...), append(to.rows, row.rows...)
+	to.Text = ""
 	return to, nil
 }
 
@@ -141,11 +143,15 @@ func join(to, row *item) (*item, error) {
 func (it *item) finish(d defaults) {
 	if e := it.entry; e != nil {
 		if e.Reference == "" && d.reference != nil {
-			e.Reference = d.reference()
+			e.Reference, it.Text = d.reference(), ""
 		}
-		e.Date, it.id = cmp.Or(e.Date, d.date), e.ID
-		it.Parsed = command.Of(journal.Statement{Verb: journal.Post, Entry: *e})
-		it.Journal = nil
+		if e.Date == 0 && d.date != 0 {
+			e.Date, it.Text = d.date, ""
+		}
+		if it.Text == "" {
+			it.Parsed = command.Of(journal.Statement{Verb: journal.Post, Entry: *e})
+		}
+		it.id, it.Journal = e.ID, nil
 	}
 	it.effect = effectOf(it)
 }
