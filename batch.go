@@ -133,7 +133,7 @@ func (h BatchHead) sign(
 		all = c.appendPayload(all)
 		payloads[i] = slices.Clip(all[start:])
 	}
-	h.Root = MerkleRoot(merkleLeaves(payloads))
+	h.Root = batchRoot(payloads)
 	h.Signature = Seal(key, cluster, KindBatch, h.signedBody()).Signature
 	return h, payloads
 }
@@ -145,7 +145,7 @@ func (h *BatchHead) CheckBatch(payloads [][]byte) error {
 		return fmt.Errorf("batch of %s from %d: head names %d commands, %d follow",
 			h.Key, h.FirstRequest, h.Count, len(payloads))
 	}
-	if root := MerkleRoot(merkleLeaves(payloads)); root != h.Root {
+	if root := batchRoot(payloads); root != h.Root {
 		return fmt.Errorf("batch of %s from %d: signed root %s, the commands give %s",
 			h.Key, h.FirstRequest, h.Root.Short(), root.Short())
 	}

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 
 	"juno/internal/sys/sha"
+	"juno/internal/sys/shabatch"
 )
 
 // What the hashed bytes of leaves and of inner nodes begin with, RFC 6962 §2.1.
@@ -12,16 +13,17 @@ var leafPrefix, nodePrefix = []byte{0}, []byte{1}
 // MerkleLeaf returns SHA-256(0x00 | data), RFC 6962 §2.1.
 func MerkleLeaf(data []byte) Hash { return sha.Sum(leafPrefix, data) }
 
-// merkleLeaves returns MerkleLeaf of each.
-func merkleLeaves(all [][]byte) []Hash {
-	leaves := make([]Hash, len(all))
-	for i := 1; i < len(all); i += 2 {
-		leaves[i-1], leaves[i] = sha.SumPair(leafPrefix, all[i-1], all[i])
+// batchRoot returns the root over the MerkleLeaf of each payload.
+func batchRoot(payloads [][]byte) Hash {
+	if len(payloads) == 0 {
+		return MerkleRoot(nil)
 	}
-	if last := len(all) - 1; len(all)%2 == 1 {
-		leaves[last] = MerkleLeaf(all[last])
+	var leaves shabatch.Queue
+	leaves.Grow(len(payloads))
+	for _, p := range payloads {
+		leaves.AddLeaf(p)
 	}
-	return leaves
+	return leaves.TakeMerkleRoot()
 }
 
 // merkleNode returns SHA-256(0x01 | left | right), RFC 6962 §2.1.

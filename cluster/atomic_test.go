@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"errors"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -85,5 +86,35 @@ func TestOnlyAnAtomicBatchMayExceedAnAppend(t *testing.T) {
 	}
 	if out := h.must(atomic); len(out) != 80 {
 		t.Errorf("%d outcomes, want 80", len(out))
+	}
+}
+
+func TestAProposalIsCheckedBeyondItsRoot(t *testing.T) {
+	key := juno.NewPrivateKey([juno.SeedBytes]byte{1})
+	head, payloads := juno.SignBatch(key, juno.Hash{}, 1, make([]juno.Command, 2))
+	head.FirstRequest++
+	if _, err := NewBatchProposal(head.Payload(), payloads); err == nil {
+		t.Error("the commands have other numbers than their head, and are accepted")
+	}
+	commands := slices.Repeat([]juno.Command{{Text: strings.Repeat("x", juno.CommandTextBytesMax)}},
+		juno.AtomicTextBytesMax/juno.CommandTextBytesMax+1)
+	head, payloads = juno.SignAtomicBatch(key, juno.Hash{}, 1, commands)
+	if _, err := NewBatchProposal(head.Payload(), payloads); err == nil {
+		t.Error("the texts exceed juno.AtomicTextBytesMax, and are accepted")
+	}
+}
+
+func TestAnOwnBatchIsTheSameProposal(t *testing.T) {
+	commands := []juno.Command{{Text: "ObserveAccounts"}, {Text: "CreateAccount a"}}
+	key := juno.NewPrivateKey([juno.SeedBytes]byte{1})
+	head, payloads := juno.SignAtomicBatch(key, juno.Hash{}, 7, commands)
+	want, err := NewBatchProposal(head.Payload(), payloads)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := proposeOwnBatch(&head, commands, payloads).(*Proposal)
+	got.ticket = want.ticket
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

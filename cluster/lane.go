@@ -197,13 +197,18 @@ func (n *Node) excuseServed(committed []juno.Entry) {
 	}
 	ring := n.validator.Keyring()
 	for i := range committed {
-		ask, ok := juno.AskOf(&committed[i])
-		signer, _ := ring.Lookup(ask.Key)
-		l := n.pool.byClient[signer.Subject]
-		if !ok || l == nil {
+		if committed[i].Type != juno.EntryCommand {
 			continue
 		}
-		if l.served += estimate(committed[i : i+1]).Total(); l.served >= cost.Budget/2 {
+		c, err := juno.ParseCommand(committed[i].Payload)
+		signer, _ := ring.Lookup(c.Key)
+		l := n.pool.byClient[signer.Subject]
+		if err != nil || l == nil {
+			continue
+		}
+		var e cost.Estimate
+		e.Add(&c)
+		if l.served += e.Total(); l.served >= cost.Budget/2 {
 			l.excused, l.served = n.ticks, 0
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"juno/cluster"
 	"juno/datadir"
 	"juno/internal/command/calltag"
+	"juno/internal/command/ownbatch"
 	"juno/internal/command/replay"
 	"juno/internal/command/submit"
 	"juno/internal/command/typed"
@@ -320,7 +321,7 @@ type signed struct {
 func newSigned(u submit.Unit) signed {
 	s := signed{first: u.First, count: u.Count}
 	if u.Type == juno.EntryBatchHead {
-		s.proposal, s.err = cluster.NewBatchProposal(u.Payload, u.Commands)
+		s.proposal = ownbatch.NewProposal(u.Head, u.Signed, u.Commands).(*cluster.Proposal)
 	} else {
 		s.proposal, s.err = cluster.NewProposal(u.Type, u.Payload)
 	}

@@ -45,7 +45,7 @@ func (l *Log) Append(b *Batch) error {
 		}
 	}
 	before := l.encoder
-	buf := l.encoder.batch(l.buf[:0], b, cut, l.durableEnd)
+	buf := l.encoder.batch(slices.Grow(l.buf[:0], int(bytesMax)), b, cut, l.durableEnd)
 	l.buf = buf[:0]
 	if err := refuseTip(b, l.encoder.tip); err != nil {
 		l.encoder = before

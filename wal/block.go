@@ -20,6 +20,7 @@ type blockWalk struct {
 func (w *blockWalk) walk(b []byte, visit func(e *juno.Entry, h juno.Hash) bool) error {
 	tip := juno.Pos{Index: w.checkpoint.index - 1, Hash: w.checkpoint.before}
 	var e juno.Entry
+	var ahead hashAhead
 	for at := 0; at < len(b); {
 		offset := w.checkpoint.offset + int64(at)
 		n, err := w.between(b[at:], offset, tip.Hash)
@@ -36,7 +37,7 @@ func (w *blockWalk) walk(b []byte, visit func(e *juno.Entry, h juno.Hash) bool) 
 				tip.Index++
 				e.Index = tip.Index
 				if w.hash {
-					tip.Hash = e.ChainHash(tip.Hash)
+					tip.Hash = ahead.chain(&e, tip.Hash, b[at+n:])
 				}
 				if !visit(&e, tip.Hash) {
 					return nil
@@ -71,7 +72,7 @@ func (w *blockWalk) between(b []byte, offset int64, hash juno.Hash) (int, error)
 
 // parseEntryRecord reads an entry into e, which is the entry before it.
 func parseEntryRecord(e *juno.Entry, kind byte, body []byte) error {
-	if form := kind &^ typeEntryMask; form != typeShort && form != typeLong {
+	if !isEntry(kind) {
 		return fmt.Errorf("record of type %#02x where an entry is expected", kind)
 	}
 	return parseEntry(e, kind, body, e.Term, e.Time)

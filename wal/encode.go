@@ -4,14 +4,10 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math"
-	"slices"
 
 	"juno"
-	"juno/internal/sys/shabatch"
+	"juno/internal/storage/headers"
 )
-
-// hashedEntries is how many payloads are hashed at a time.
-const hashedEntries = 64
 
 // encoder turns batches into bytes. It is what a segment is at its end: the tip, the index so
 // far, and the offset of the next batch.
@@ -40,15 +36,8 @@ func (e *encoder) batch(buf []byte, b *Batch, cut juno.Pos, durable int64) []byt
 		e.index.truncate()
 	}
 	e.any = false
-	var payloads shabatch.Queue
-	for some := range slices.Chunk(b.Entries, hashedEntries) {
-		payloads.Truncate(0)
-		for i := range some {
-			payloads.Add(some[i].Payload)
-		}
-		for i, hash := range payloads.Sums() {
-			buf = e.entry(buf, &some[i], hash, base)
-		}
+	for i, header := range headers.Of(b.Entries) {
+		buf = e.entry(buf, &b.Entries[i], header, base)
 	}
 	for _, r := range b.Records {
 		e.index.record(r.Kind, r.Index, base+int64(len(buf)))
@@ -62,7 +51,7 @@ func (e *encoder) batch(buf []byte, b *Batch, cut juno.Pos, durable int64) []byt
 	return buf
 }
 
-func (e *encoder) entry(buf []byte, entry *juno.Entry, payloadHash juno.Hash, base int64) []byte {
+func (e *encoder) entry(buf []byte, entry *juno.Entry, header juno.EntryHeader, base int64) []byte {
 	offset := base + int64(len(buf))
 	due := e.index.due(entry.Index, offset)
 	if due || e.long(entry.Term, entry.Time) {
@@ -74,9 +63,6 @@ func (e *encoder) entry(buf []byte, entry *juno.Entry, payloadHash juno.Hash, ba
 		buf = appendRecord(buf, e.seed, base, typeShort|byte(entry.Type), head, entry.Payload)
 	}
 	e.index.entry(due, entry.Index, offset, base+int64(len(buf)), e.tip.Hash)
-	header := juno.EntryHeader{
-		Term: entry.Term, Time: entry.Time, Type: entry.Type, PayloadHash: payloadHash,
-	}
 	e.tip = juno.Pos{Index: entry.Index, Hash: header.Chain(e.tip.Hash, entry.Index)}
 	e.term, e.time, e.any = entry.Term, entry.Time, true
 	return buf

@@ -235,21 +235,29 @@ func appendRecord(b []byte, s seed, base int64, kind byte, head, tail []byte) []
 // aliases b, and the bytes it takes. If b ends before the record does, n is how many bytes the
 // record takes, as far as that can be known, and there is an error too.
 func parseRecord(b []byte, s seed, offset int64) (kind byte, body []byte, n int, err error) {
+	if body, n, err = frameRecord(b); err != nil {
+		return 0, nil, n, err
+	}
+	if err := s.check(offset, b, n-checksumBytes); err != nil {
+		return 0, nil, 0, fmt.Errorf("record of type %#02x: %w", b[0], err)
+	}
+	return b[0], body, n, nil
+}
+
+// frameRecord is parseRecord without the checksum.
+func frameRecord(b []byte) (body []byte, n int, err error) {
 	if len(b) < 2 {
-		return 0, nil, 2, fmt.Errorf("record cut off after %d bytes", len(b))
+		return nil, 2, fmt.Errorf("record cut off after %d bytes", len(b))
 	}
 	length, head := uvarint(b[1:])
 	if head <= 0 || length > bodyBytesMax {
-		return 0, nil, 0, fmt.Errorf("record of type %#02x with a bad length", b[0])
+		return nil, 0, fmt.Errorf("record of type %#02x with a bad length", b[0])
 	}
 	end := 1 + head + int(length)
 	if n = end + checksumBytes; n > len(b) {
-		return 0, nil, n, fmt.Errorf("record of %d bytes, %d are left", n, len(b))
+		return nil, n, fmt.Errorf("record of %d bytes, %d are left", n, len(b))
 	}
-	if err := s.check(offset, b, end); err != nil {
-		return 0, nil, 0, fmt.Errorf("record of type %#02x: %w", b[0], err)
-	}
-	return b[0], b[1+head : end : end], n, nil
+	return b[1+head : end : end], n, nil
 }
 
 // uvarint reads a minimal LEB128 number. n is 0 if there is none.

@@ -25,6 +25,7 @@ type parser struct {
 	b       []byte // the whole segment
 	header  segmentHeader
 	visit   visitor
+	ahead   hashAhead
 	entry   juno.Entry // the newest; visitors are given this one, again and again
 	entries int64
 	batches int
@@ -165,7 +166,7 @@ func (p *parser) record(now place, kind byte, body []byte, at, end int64) (place
 		return placeEntries, p.cut(body, at)
 	case kind >= byte(juno.RecordKindMin) && kind <= byte(juno.RecordKindMax):
 		return placeRecords, p.note(juno.RecordKind(kind), body, at)
-	case kind&^typeEntryMask == typeShort || kind&^typeEntryMask == typeLong:
+	case isEntry(kind):
 		if now > placeEntries {
 			return 0, errors.New("entry after other records of its batch")
 		}
@@ -185,7 +186,7 @@ func (p *parser) takeEntry(kind byte, body []byte, at, end int64) error {
 		return fmt.Errorf("entry %d in the wrong form, %#02x", e.Index, kind)
 	}
 	p.index.entry(due, e.Index, at, end, p.tip.Hash)
-	p.tip = juno.Pos{Index: e.Index, Hash: e.ChainHash(p.tip.Hash)}
+	p.tip = juno.Pos{Index: e.Index, Hash: p.ahead.chain(e, p.tip.Hash, p.b[end:])}
 	p.term, p.time, p.any = e.Term, e.Time, true
 	p.entries++
 	if p.visit.entry == nil {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/storage/headers"
 )
 
 // AppendHeader is the signed part of an append (AppendEntries): a stretch of a chain.
@@ -163,13 +164,13 @@ func (ae *Append) roll() ([]juno.Hash, error) {
 	}
 	hashes := make([]juno.Hash, len(ae.Entries))
 	hash := ae.Prev.Hash
-	for i := range ae.Entries {
+	for i, header := range headers.Of(ae.Entries) {
 		e := &ae.Entries[i]
 		if e.Index != ae.Prev.Index+1+juno.Index(i) {
 			return nil, fmt.Errorf("append of %s: entry %d at place %d after %s",
 				ae.Leader, e.Index, i, ae.Prev)
 		}
-		hash = e.ChainHash(hash)
+		hash = header.Chain(hash, e.Index)
 		hashes[i] = hash
 	}
 	if hash != ae.Last.Hash {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/storage/headers"
 )
 
 // syncing is the state of catching up (Y1 to Y3, N10).
@@ -146,12 +147,12 @@ func (f *fragment) has(p juno.Pos) bool {
 // add appends entries that continue the fragment.
 func (f *fragment) add(entries []juno.Entry) error {
 	last := f.last()
-	for i := range entries {
+	for i, header := range headers.Of(entries) {
 		e := &entries[i]
 		if e.Index != last.Index+1 {
 			return fmt.Errorf("entry %d after %s", e.Index, last)
 		}
-		last = juno.Pos{Index: e.Index, Hash: e.ChainHash(last.Hash)}
+		last = juno.Pos{Index: e.Index, Hash: header.Chain(last.Hash, e.Index)}
 		f.entries, f.hashes = append(f.entries, *e), append(f.hashes, last.Hash)
 		f.bytes += juno.EntryBytes(e)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/storage/headers"
 	"juno/internal/sys/optional"
 )
 
@@ -63,7 +64,7 @@ func readChain(store Log, from juno.Pos, last juno.Index) (*chain, error) {
 			if e.Index != l.tip().Index+1 {
 				return nil, fmt.Errorf("log: read entry %d, want %d", e.Index, l.tip().Index+1)
 			}
-			l.append(e)
+			l.append(e, e.Header().PayloadHash)
 		}
 		if l.tip().Index < next {
 			return nil, fmt.Errorf("%w: entry %d cannot be read", optional.ErrDamaged, next)
@@ -82,13 +83,13 @@ func (l *chain) tip() juno.Pos {
 }
 
 // append adds the entry after the tip.
-func (l *chain) append(e juno.Entry) {
+func (l *chain) append(e juno.Entry, payloadHash juno.Hash) {
 	tip := l.tip()
 	if e.Index != tip.Index+1 {
 		panic(fmt.Sprintf("append entry %d after %s", e.Index, tip))
 	}
 	l.entries = append(roomFor(l.entries, 1), e)
-	l.hashes = append(roomFor(l.hashes, 1), e.ChainHash(tip.Hash))
+	l.hashes = append(roomFor(l.hashes, 1), headers.With(&e, payloadHash).Chain(tip.Hash, e.Index))
 	l.note(&e)
 }
 
@@ -103,6 +104,9 @@ func (l *chain) appendAll(entries []juno.Entry, hashes []juno.Hash) {
 		l.note(&entries[i])
 	}
 }
+
+// reserve makes room for n more entries.
+func (l *chain) reserve(n int) { l.entries, l.hashes = roomFor(l.entries, n), roomFor(l.hashes, n) }
 
 // roomFor makes room for n more elements. The log grows at its end and shrinks at its beginning for
 // ever, and append alone, which adds a quarter of the length, would copy each entry several times.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/storage/headers"
 )
 
 // propose takes batches from the pool while rule N1 allows it: at once if nothing is in flight or
@@ -72,8 +73,9 @@ func (c *Core) proposeGroup(group []juno.Entry) error {
 		return err
 	}
 	before := c.log.tip().Index
-	for i := range group {
-		if err := c.proposeEntry(group[i].Type, group[i].Payload); err != nil {
+	c.log.reserve(len(group))
+	for i, header := range headers.Of(group) {
+		if err := c.proposeEntry(header.Type, group[i].Payload, header.PayloadHash); err != nil {
 			for c.log.tip().Index > before {
 				c.log.retract()
 			}
@@ -85,12 +87,12 @@ func (c *Core) proposeGroup(group []juno.Entry) error {
 }
 
 // proposeEntry makes the next entry of the present term.
-func (c *Core) proposeEntry(kind juno.EntryType, payload []byte) error {
+func (c *Core) proposeEntry(kind juno.EntryType, payload []byte, payloadHash juno.Hash) error {
 	e := juno.Entry{
 		Index: c.log.tip().Index + 1, Term: c.hard.Term,
 		Time: max(c.now, c.leading.lastTime), Type: kind, Payload: payload,
 	}
-	c.log.append(e)
+	c.log.append(e, payloadHash)
 	if err := c.validate(c.log.newest()); err != nil {
 		c.log.retract()
 		return err
@@ -131,7 +133,8 @@ func (c *Core) lead() {
 	if c.term.election != nil {
 		payload = c.term.election.Hash()
 	}
-	if err := c.proposeEntry(juno.EntryTermStart, payload[:]); err != nil {
+	start := juno.Entry{Type: juno.EntryTermStart, Payload: payload[:]}
+	if err := c.proposeEntry(start.Type, start.Payload, start.Header().PayloadHash); err != nil {
 		panic(fmt.Sprintf("the start of term %s was refused: %v", c.hard.Term, err))
 	}
 	c.proposed(base)

@@ -9,6 +9,8 @@ import (
 
 	"juno"
 	"juno/db/state"
+	"juno/internal/storage/headers"
+	"juno/internal/sys/shabatch"
 	"juno/verify"
 )
 
@@ -166,9 +168,9 @@ func (o *Options) before(index juno.Index) bool { return o.To == 0 || index < o.
 // Entries checks the entries that follow those before. It keeps nothing of them.
 func (a *Auditor) Entries(entries []juno.Chained) {
 	o := &a.options
-	for i := range entries {
+	for i, hash := range shabatch.Each(entries, func(e *juno.Chained) []byte { return e.Payload }) {
 		e := &entries[i]
-		link := e.Header()
+		link := headers.With(&e.Entry, hash)
 		a.link(e, &link)
 		a.atomicEnd = max(a.atomicEnd, atomicEnd(&e.Entry))
 		if a.valid != nil && e.Index > o.StateAt.Index && o.before(e.Index) {

@@ -3,6 +3,7 @@ package state
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/internal/sys/shabatch"
@@ -269,5 +270,7 @@ func (p *Prefix) batchHead(e *juno.Entry) error {
 		return errAtomicRules
 	}
 	p.batch = &openBatch{at: e.Index, time: e.Time, head: h}
+	p.batch.leaves.Grow(h.Count)
+	p.journal = slices.Grow(p.journal, 1+h.Count)
 	return nil
 }

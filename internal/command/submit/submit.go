@@ -98,6 +98,10 @@ type Unit struct {
 	Type     juno.EntryType
 	Payload  []byte
 	Commands [][]byte // payloads of a batch's commands
+
+	// Head and Signed are Payload and Commands as they were signed. Only Each sets them.
+	Head   *juno.BatchHead
+	Signed []juno.Command
 }
 
 // Numbers reserves n request numbers from first on, or, if first is 0, as many that were never
@@ -201,7 +205,7 @@ func (s *Submission) batch(key juno.PrivateKey, first juno.RequestID, part []jun
 	head, payloads := sign(key, s.Cluster, first, part)
 	return Unit{
 		First: first, Count: len(part), Type: juno.EntryBatchHead, Payload: head.Payload(),
-		Commands: payloads,
+		Commands: payloads, Head: &head, Signed: part,
 	}
 }
 

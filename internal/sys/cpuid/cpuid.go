@@ -10,6 +10,8 @@ type Features struct {
 	AES  bool // AES-NI and SSSE3
 	VAES bool // the same, VAES and AVX2
 	SHA  bool // the SHA extensions and SSSE3
+
+	AVX512 bool // its sets F, VL and BW
 }
 
 // Has is what this processor has.

@@ -18,6 +18,7 @@ func detect() (f Features) {
 	if f.AES = cpu.X86.HasAES; cpu.X86.HasAVX2 {
 		ebx, ecx := extendedFeatures()
 		f.VAES, f.SHA = f.AES && ecx&ecxVAES != 0, ebx&ebxSHA != 0
+		f.AVX512 = cpu.X86.HasAVX512F && cpu.X86.HasAVX512VL && cpu.X86.HasAVX512BW
 	}
 	return f
 }

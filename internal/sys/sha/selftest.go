@@ -6,9 +6,18 @@ import (
 	"juno/internal/sys/cpuid"
 )
 
-// useAssembly says that the processor has the SHA extensions and executes them correctly. Emulators
-// report instructions that they execute wrongly, and a node would then compute other chain hashes.
-var useAssembly = cpuid.Has.SHA && agrees(sumOne, sumTwo)
+// These say that the processor has the SHA extensions, or else AVX-512, and executes the assembly
+// correctly. Emulators report instructions that they execute wrongly, and a node would then compute
+// other chain hashes.
+var (
+	useExtensions = cpuid.Has.SHA && agrees(sumOne, sumTwo)
+	useVector     = cpuid.Has.AVX512 && !useExtensions && agrees(sumVector, sumVectorTwice)
+)
+
+func sumVectorTwice(digestA, digestB *Digest, a, b *padded, blocks int) {
+	sumVector(digestA, a, blocks)
+	sumVector(digestB, b, blocks)
+}
 
 // agrees reports whether the routines give the digests of crypto/sha256, for each number of blocks.
 func agrees(one func(*Digest, *padded, int), two func(_, _ *Digest, _, _ *padded, _ int)) bool {

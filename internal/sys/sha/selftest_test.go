@@ -9,8 +9,11 @@ import (
 )
 
 func TestSelfTestPasses(t *testing.T) {
-	if got, want := useAssembly, cpuid.Has.SHA; got != want {
-		t.Errorf("the assembly is in use: %v, want %v", got, want)
+	if got, want := useExtensions, cpuid.Has.SHA; got != want {
+		t.Errorf("the SHA extensions are in use: %v, want %v", got, want)
+	}
+	if got, want := useVector, cpuid.Has.AVX512 && !cpuid.Has.SHA; got != want {
+		t.Errorf("AVX-512 is in use: %v, want %v", got, want)
 	}
 }
 
@@ -42,7 +45,9 @@ func TestSelfTestFindsFaults(t *testing.T) {
 }
 
 func TestFallback(t *testing.T) {
-	defer func(before bool) { useAssembly = before }(useAssembly)
-	useAssembly = false
-	TestAgainstStandardLibrary(t)
+	defer func(a, b bool) { useExtensions, useVector = a, b }(useExtensions, useVector)
+	useExtensions = false
+	for _, useVector = range []bool{false, cpuid.Has.AVX512} {
+		TestAgainstStandardLibrary(t)
+	}
 }

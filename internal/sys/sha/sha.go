@@ -3,8 +3,9 @@
 //
 // For one or two blocks, crypto/sha256 spends about as long on buffering as on hashing, and the
 // processor's SHA unit is idle half of the time. With the SHA extensions of amd64 this package pads
-// in place, and hashes two messages side by side. Longer messages and other processors use
-// crypto/sha256, as does a processor on which the assembly fails a test at the start.
+// in place, and hashes two messages side by side. Without them it uses AVX-512 for one message.
+// Longer messages and other processors use crypto/sha256, as does a processor on which the assembly
+// fails a test at the start.
 package sha
 
 import (
@@ -16,7 +17,7 @@ import (
 type Digest = [sha256.Size]byte
 
 // padded is a message of at most shortMax bytes with its padding.
-type padded = [4 * sha256.BlockSize]byte
+type padded = [8 * sha256.BlockSize]byte
 
 const (
 	lengthBytes = 8
@@ -25,9 +26,13 @@ const (
 
 // Sum returns SHA-256(prefix | body).
 func Sum(prefix, body []byte) (digest Digest) {
-	if useAssembly && len(prefix)+len(body) <= shortMax {
+	if (useExtensions || useVector) && len(prefix)+len(body) <= shortMax {
 		var message padded
-		sumOne(&digest, &message, pad(&message, prefix, body))
+		if blocks := pad(&message, prefix, body); useExtensions {
+			sumOne(&digest, &message, blocks)
+		} else {
+			sumVector(&digest, &message, blocks)
+		}
 		return digest
 	}
 	h := sha256.New()
@@ -40,7 +45,7 @@ func Sum(prefix, body []byte) (digest Digest) {
 // SumPair returns Sum(prefix, a) and Sum(prefix, b).
 func SumPair(prefix, a, b []byte) (digestA, digestB Digest) {
 	blocks := blocksOf(len(prefix) + len(a))
-	if !useAssembly || len(prefix)+len(a) > shortMax || blocks != blocksOf(len(prefix)+len(b)) {
+	if !useExtensions || len(prefix)+len(a) > shortMax || blocks != blocksOf(len(prefix)+len(b)) {
 		return Sum(prefix, a), Sum(prefix, b)
 	}
 	var messageA, messageB padded

@@ -88,7 +88,7 @@ DATA reverseBytes<>+0(SB)/8, $0x08090a0b0c0d0e0f
 DATA reverseBytes<>+8(SB)/8, $0x0001020304050607
 GLOBL reverseBytes<>(SB), RODATA|NOPTR, $16
 
-// func sumOne(digest *[32]byte, message *[256]byte, blocks int)
+// func sumOne(digest *[32]byte, message *[512]byte, blocks int)
 // Requires: SHA, SSE2, SSSE3
 TEXT ·sumOne(SB), NOSPLIT, $32-24
 	MOVQ  message+8(FP), AX
@@ -299,7 +299,7 @@ next:
 	MOVOU       X0, 16(AX)
 	RET
 
-// func sumTwo(digestA *[32]byte, digestB *[32]byte, messageA *[256]byte, messageB *[256]byte, blocks int)
+// func sumTwo(digestA *[32]byte, digestB *[32]byte, messageA *[512]byte, messageB *[512]byte, blocks int)
 // Requires: SHA, SSE2, SSSE3
 TEXT ·sumTwo(SB), NOSPLIT, $64-40
 	MOVQ  messageA+16(FP), AX
@@ -675,4 +675,280 @@ next:
 	PUNPCKLQDQ  X7, X0
 	PSHUFB      X13, X0
 	MOVOU       X0, 16(AX)
+	RET
+
+// func sumVector(digest *[32]byte, message *[512]byte, blocks int)
+// Requires: AVX, AVX2, AVX512F, AVX512VL
+TEXT ·sumVector(SB), NOSPLIT, $512-24
+	MOVQ  message+8(FP), AX
+	MOVQ  blocks+16(FP), CX
+	MOVL  $0x00000001, DX
+	KMOVW DX, K1
+	MOVL  $0x00000002, DX
+	KMOVW DX, K2
+	MOVL  $0x00000003, DX
+	KMOVW DX, K3
+	MOVQ  $0x3c6ef372510e527f, DX
+	VMOVQ DX, X0
+	MOVQ  $0xa54ff53a9b05688c, DX
+	VMOVQ DX, X1
+	MOVQ  $0x6a09e6671f83d9ab, DX
+	VMOVQ DX, X2
+	MOVQ  $0xbb67ae855be0cd19, DX
+	VMOVQ DX, X3
+	MOVQ  $0xffffffff00000001, DX
+	VMOVQ DX, X4
+	MOVQ  $0x0000000200000006, DX
+	VMOVQ DX, X6
+	MOVQ  $0x0000000d0000000b, DX
+	VMOVQ DX, X7
+	MOVQ  $0x0000001600000019, DX
+	VMOVQ DX, X8
+
+pair:
+	LEAQ            roundConstants<>+0(SB), DX
+	XORQ            BX, BX
+	VBROADCASTI32X4 swapWords<>+0(SB), Y12
+	VBROADCASTI32X4 (AX), Y5
+	VINSERTI32X4    $0x01, 64(AX), Y5, Y5
+	VPSHUFB         Y12, Y5, Y5
+	VBROADCASTI32X4 (DX)(BX*1), Y9
+	VPADDD          Y5, Y9, Y9
+	VMOVDQU32       Y9, (SP)(BX*2)
+	ADDQ            $0x10, BX
+	VBROADCASTI32X4 16(AX), Y9
+	VINSERTI32X4    $0x01, 80(AX), Y9, Y9
+	VPSHUFB         Y12, Y9, Y9
+	VBROADCASTI32X4 (DX)(BX*1), Y10
+	VPADDD          Y9, Y10, Y10
+	VMOVDQU32       Y10, (SP)(BX*2)
+	ADDQ            $0x10, BX
+	VBROADCASTI32X4 32(AX), Y10
+	VINSERTI32X4    $0x01, 96(AX), Y10, Y10
+	VPSHUFB         Y12, Y10, Y10
+	VBROADCASTI32X4 (DX)(BX*1), Y11
+	VPADDD          Y10, Y11, Y11
+	VMOVDQU32       Y11, (SP)(BX*2)
+	ADDQ            $0x10, BX
+	VBROADCASTI32X4 48(AX), Y11
+	VINSERTI32X4    $0x01, 112(AX), Y11, Y11
+	VPSHUFB         Y12, Y11, Y11
+	VBROADCASTI32X4 (DX)(BX*1), Y12
+	VPADDD          Y11, Y12, Y12
+	VMOVDQU32       Y12, (SP)(BX*2)
+	ADDQ            $0x10, BX
+
+schedule:
+	VPALIGNR        $0x04, Y5, Y9, Y12
+	VPRORD          $0x07, Y12, Y13
+	VPRORD          $0x12, Y12, Y14
+	VPSRLD          $0x03, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y5, Y5
+	VPALIGNR        $0x04, Y10, Y11, Y12
+	VPADDD          Y12, Y5, Y5
+	VPSRLDQ         $0x08, Y11, Y12
+	VPRORD          $0x11, Y12, Y13
+	VPRORD          $0x13, Y12, Y14
+	VPSRLD          $0x0a, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y5, Y5
+	VPSLLDQ         $0x08, Y5, Y12
+	VPRORD          $0x11, Y12, Y13
+	VPRORD          $0x13, Y12, Y14
+	VPSRLD          $0x0a, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y5, Y5
+	VBROADCASTI32X4 (DX)(BX*1), Y12
+	VPADDD          Y5, Y12, Y12
+	VMOVDQU32       Y12, (SP)(BX*2)
+	ADDQ            $0x10, BX
+	VPALIGNR        $0x04, Y9, Y10, Y12
+	VPRORD          $0x07, Y12, Y13
+	VPRORD          $0x12, Y12, Y14
+	VPSRLD          $0x03, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y9, Y9
+	VPALIGNR        $0x04, Y11, Y5, Y12
+	VPADDD          Y12, Y9, Y9
+	VPSRLDQ         $0x08, Y5, Y12
+	VPRORD          $0x11, Y12, Y13
+	VPRORD          $0x13, Y12, Y14
+	VPSRLD          $0x0a, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y9, Y9
+	VPSLLDQ         $0x08, Y9, Y12
+	VPRORD          $0x11, Y12, Y13
+	VPRORD          $0x13, Y12, Y14
+	VPSRLD          $0x0a, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y9, Y9
+	VBROADCASTI32X4 (DX)(BX*1), Y12
+	VPADDD          Y9, Y12, Y12
+	VMOVDQU32       Y12, (SP)(BX*2)
+	ADDQ            $0x10, BX
+	VPALIGNR        $0x04, Y10, Y11, Y12
+	VPRORD          $0x07, Y12, Y13
+	VPRORD          $0x12, Y12, Y14
+	VPSRLD          $0x03, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y10, Y10
+	VPALIGNR        $0x04, Y5, Y9, Y12
+	VPADDD          Y12, Y10, Y10
+	VPSRLDQ         $0x08, Y9, Y12
+	VPRORD          $0x11, Y12, Y13
+	VPRORD          $0x13, Y12, Y14
+	VPSRLD          $0x0a, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y10, Y10
+	VPSLLDQ         $0x08, Y10, Y12
+	VPRORD          $0x11, Y12, Y13
+	VPRORD          $0x13, Y12, Y14
+	VPSRLD          $0x0a, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y10, Y10
+	VBROADCASTI32X4 (DX)(BX*1), Y12
+	VPADDD          Y10, Y12, Y12
+	VMOVDQU32       Y12, (SP)(BX*2)
+	ADDQ            $0x10, BX
+	VPALIGNR        $0x04, Y11, Y5, Y12
+	VPRORD          $0x07, Y12, Y13
+	VPRORD          $0x12, Y12, Y14
+	VPSRLD          $0x03, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y11, Y11
+	VPALIGNR        $0x04, Y9, Y10, Y12
+	VPADDD          Y12, Y11, Y11
+	VPSRLDQ         $0x08, Y10, Y12
+	VPRORD          $0x11, Y12, Y13
+	VPRORD          $0x13, Y12, Y14
+	VPSRLD          $0x0a, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y11, Y11
+	VPSLLDQ         $0x08, Y11, Y12
+	VPRORD          $0x11, Y12, Y13
+	VPRORD          $0x13, Y12, Y14
+	VPSRLD          $0x0a, Y12, Y12
+	VPTERNLOGD      $0x96, Y13, Y14, Y12
+	VPADDD          Y12, Y11, Y11
+	VBROADCASTI32X4 (DX)(BX*1), Y12
+	VPADDD          Y11, Y12, Y12
+	VMOVDQU32       Y12, (SP)(BX*2)
+	ADDQ            $0x10, BX
+	CMPQ            BX, $0x00000100
+	JB              schedule
+	ADDQ            $0x00000080, AX
+	XORQ            DX, DX
+
+block:
+	LEAQ      (SP)(DX*1), BX
+	VMOVDQA32 X0, X9
+	VMOVDQA32 X1, X10
+	VMOVDQA32 X2, X11
+	VMOVDQA32 X3, X12
+	KMOVW     K1, K4
+	MOVL      $0x00000010, SI
+
+rounds:
+	VPSIGND     X4, X3, X5
+	VPADDD.BCST (BX), X5, K1, X5
+	VPSHUFD     $0x01, X1, X13
+	VPADDD      X13, X5, X5
+	VMOVDQA32   X0, X13
+	VPTERNLOGD  $0xca, X2, X1, K1, X13
+	VPRORVD     X6, X0, X14
+	VPRORVD     X7, X0, X15
+	VPRORVD     X8, X0, X16
+	VPTERNLOGD  $0xe8, X2, X1, K2, X13
+	VPTERNLOGD  $0x96, X16, X15, X14
+	VPADDD      X13, X5, X5
+	VPADDD      X14, X5, K4, X3
+	VPSIGND     X4, X2, X5
+	VPADDD.BCST 4(BX), X5, K1, X5
+	VPSHUFD     $0x01, X0, X13
+	VPADDD      X13, X5, X5
+	VMOVDQA32   X3, X13
+	VPTERNLOGD  $0xca, X1, X0, K1, X13
+	VPRORVD     X6, X3, X14
+	VPRORVD     X7, X3, X15
+	VPRORVD     X8, X3, X16
+	VPTERNLOGD  $0xe8, X1, X0, K2, X13
+	VPTERNLOGD  $0x96, X16, X15, X14
+	VPADDD      X13, X5, X5
+	VPADDD      X14, X5, K4, X2
+	VPSIGND     X4, X1, X5
+	VPADDD.BCST 8(BX), X5, K1, X5
+	VPSHUFD     $0x01, X3, X13
+	VPADDD      X13, X5, X5
+	VMOVDQA32   X2, X13
+	VPTERNLOGD  $0xca, X0, X3, K1, X13
+	VPRORVD     X6, X2, X14
+	VPRORVD     X7, X2, X15
+	VPRORVD     X8, X2, X16
+	VPTERNLOGD  $0xe8, X0, X3, K2, X13
+	VPTERNLOGD  $0x96, X16, X15, X14
+	VPADDD      X13, X5, X5
+	VPADDD      X14, X5, K3, X1
+	VPSIGND     X4, X0, X5
+	VPADDD.BCST 12(BX), X5, K1, X5
+	VPSHUFD     $0x01, X2, X13
+	VPADDD      X13, X5, X5
+	VMOVDQA32   X1, X13
+	VPTERNLOGD  $0xca, X3, X2, K1, X13
+	VPRORVD     X6, X1, X14
+	VPRORVD     X7, X1, X15
+	VPRORVD     X8, X1, X16
+	VPTERNLOGD  $0xe8, X3, X2, K2, X13
+	VPTERNLOGD  $0x96, X16, X15, X14
+	VPADDD      X13, X5, X5
+	VPADDD      X14, X5, K3, X0
+	KMOVW       K3, K4
+	ADDQ        $0x20, BX
+	DECL        SI
+	JNZ         rounds
+	VPSIGND     X4, X3, X5
+	VPSHUFD     $0x01, X1, X13
+	VPADDD      X13, X5, X5
+	VMOVDQA32   X0, X13
+	VPTERNLOGD  $0xca, X2, X1, K1, X13
+	VPRORVD     X6, X0, X14
+	VPRORVD     X7, X0, X15
+	VPRORVD     X8, X0, X16
+	VPTERNLOGD  $0xe8, X2, X1, K2, X13
+	VPTERNLOGD  $0x96, X16, X15, X14
+	VPADDD      X13, X5, X5
+	VPADDD      X14, X5, K2, X3
+	VPSIGND     X4, X2, X5
+	VPSHUFD     $0x01, X0, X13
+	VPADDD      X13, X5, X5
+	VMOVDQA32   X3, X13
+	VPTERNLOGD  $0xca, X1, X0, K1, X13
+	VPRORVD     X6, X3, X14
+	VPRORVD     X7, X3, X15
+	VPRORVD     X8, X3, X16
+	VPTERNLOGD  $0xe8, X1, X0, K2, X13
+	VPTERNLOGD  $0x96, X16, X15, X14
+	VPADDD      X13, X5, X5
+	VPADDD      X14, X5, K2, X2
+	VPADDD      X9, X0, X0
+	VPADDD      X10, X1, X1
+	VPADDD      X11, X2, X2
+	VPADDD      X12, X3, X3
+	DECQ        CX
+	JZ          done
+	XORQ        $0x10, DX
+	JNZ         block
+	JMP         pair
+
+done:
+	MOVQ        digest+0(FP), AX
+	VPUNPCKLDQ  X1, X0, X1
+	VPUNPCKLDQ  X3, X2, X2
+	VPUNPCKHQDQ X1, X2, X0
+	VPUNPCKLQDQ X2, X1, X1
+	VPSHUFB     swapWords<>+0(SB), X0, X0
+	VMOVDQU     X0, (AX)
+	VPSHUFB     swapWords<>+0(SB), X1, X1
+	VMOVDQU     X1, 16(AX)
+	VZEROUPPER
 	RET

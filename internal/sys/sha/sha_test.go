@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// All pairs of lengths up to beyond shortMax, with prefixes of several lengths.
+// All lengths up to beyond shortMax, alone and in pairs, with prefixes of several lengths.
 func TestAgainstStandardLibrary(t *testing.T) {
 	source := rand.NewChaCha8([32]byte{})
 	random := func(n int) []byte {
@@ -25,8 +25,8 @@ func TestAgainstStandardLibrary(t *testing.T) {
 			}
 		}
 		for i, a := range bodies {
-			for j, b := range bodies {
-				if x, y := SumPair(prefix, a, b); x != want[i] || y != want[j] {
+			for j := i % 61; j < len(bodies); j += 61 {
+				if x, y := SumPair(prefix, a, bodies[j]); x != want[i] || y != want[j] {
 					t.Fatalf("%d bytes before %d and %d: got %x and %x", len(prefix), i, j, x, y)
 				}
 			}

@@ -8,17 +8,33 @@ func (q *Queue) AddLeaf(data []byte) { q.Add([]byte{0}, data) }
 // MerkleRoot returns the root over the digests as leaves, of which there is at least one. It is
 // that of juno.MerkleRoot. The digests stay.
 func (q *Queue) MerkleRoot() sha.Digest {
-	level := q.Sums()
-	parents := Queue{sums: make([]sha.Digest, 0, (len(level)+1)/2)}
+	return fold(q.Sums(), make([]sha.Digest, 0, (q.Len()+1)/2))
+}
+
+// TakeMerkleRoot is MerkleRoot in the memory of the digests. It empties the queue.
+func (q *Queue) TakeMerkleRoot() sha.Digest {
+	leaves := q.Sums()
+	q.Truncate(0)
+	return fold(leaves, leaves)
+}
+
+func fold(level, memory []sha.Digest) sha.Digest {
+	parents := Queue{sums: memory}
 	for ; len(level) > 1; level = parents.Sums() {
 		parents.Truncate(0) // a parent overwrites only nodes that were read
 		for i := 1; i < len(level); i += 2 {
-			left := level[i-1]
-			parents.Add([]byte{1}, left[:], level[i][:])
+			parents.addNode(level[i-1], level[i])
 		}
 		if len(level)%2 == 1 {
 			parents.sums = append(parents.sums, level[len(level)-1])
 		}
 	}
 	return level[0]
+}
+
+func (q *Queue) addNode(left, right sha.Digest) {
+	message := q.messages[q.waiting][:1+len(left)+len(right)]
+	message[0] = 1
+	*(*sha.Digest)(message[1:]), *(*sha.Digest)(message[1+len(left):]) = left, right
+	q.push(len(message))
 }

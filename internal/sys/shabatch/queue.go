@@ -9,7 +9,10 @@ package shabatch
 import (
 	"crypto/sha256"
 	"encoding/binary"
+	"iter"
+	"slices"
 
+	"juno/internal/sys/cpuid"
 	"juno/internal/sys/sha"
 )
 
@@ -33,18 +36,38 @@ type Queue struct {
 	lengths, places [lanes]int
 }
 
+// Each yields the position of each item of a list, and the digest of its message. It reads a few
+// items ahead.
+func Each[T any](list []T, message func(*T) []byte) iter.Seq2[int, sha.Digest] {
+	return func(yield func(int, sha.Digest) bool) {
+		var q Queue
+		q.Grow(min(len(list), lanes))
+		for first := 0; first < len(list); first += lanes {
+			q.Truncate(0)
+			for i := first; i < min(first+lanes, len(list)); i++ {
+				q.Add(message(&list[i]))
+			}
+			for i, sum := range q.Sums() {
+				if !yield(first+i, sum) {
+					return
+				}
+			}
+		}
+	}
+}
+
 // Add appends the digest of the concatenation of some parts. It keeps none of them.
 func (q *Queue) Add(parts ...[]byte) {
 	length := 0
 	for _, part := range parts {
 		length += len(part)
 	}
-	q.sums = append(q.sums, sha.Digest{})
 	if length > shortMax {
 		long := sha256.New()
 		for _, part := range parts {
 			long.Write(part)
 		}
+		q.sums = append(q.sums, sha.Digest{})
 		long.Sum(q.sums[len(q.sums)-1][:0])
 		return
 	}
@@ -52,12 +75,21 @@ func (q *Queue) Add(parts ...[]byte) {
 	for _, part := range parts {
 		message = message[copy(message, part):]
 	}
-	q.lengths[q.waiting], q.places[q.waiting] = length, len(q.sums)-1
+	q.push(length)
+}
+
+// push appends the digest of the message that was written to the first free lane.
+func (q *Queue) push(length int) {
+	q.lengths[q.waiting], q.places[q.waiting] = length, len(q.sums)
+	q.sums = append(q.sums, sha.Digest{})
 	q.waiting++
 	if q.waiting == lanes {
 		q.Sums()
 	}
 }
+
+// Grow makes room for n more digests.
+func (q *Queue) Grow(n int) { q.sums = slices.Grow(q.sums, n) }
 
 // Len returns the number of digests.
 func (q *Queue) Len() int { return len(q.sums) }
@@ -98,19 +130,16 @@ func (q *Queue) sumLanes() {
 		binary.BigEndian.PutUint64(padding[len(padding)-lengthBytes:], 8*uint64(length))
 		blocks[i], most = uint32(n), max(most, n)
 	}
-	var words [8][lanes]uint32
-	sumEight(&words, &q.messages, &blocks, most)
+	var digests [lanes]sha.Digest
+	sumEight(&digests, &q.messages, &blocks, most)
 	for i, place := range q.places[:q.waiting] {
-		digest := &q.sums[place]
-		for w := range words {
-			binary.BigEndian.PutUint32(digest[4*w:], words[w][i])
-		}
+		q.sums[place] = digests[i]
 	}
 }
 
 // useAssembly says that the assembly is the fastest way, and that the processor executes it
 // correctly. Emulators report instructions that they execute wrongly.
-var useAssembly = hasAssembly && !hasFaster && lanesAgree()
+var useAssembly = cpuid.Has.AVX512 && !cpuid.Has.SHA && lanesAgree()
 
 // lanesAgree reports whether sumLanes gives the digests of crypto/sha256 for each number of blocks.
 func lanesAgree() bool {

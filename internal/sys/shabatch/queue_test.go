@@ -7,12 +7,13 @@ import (
 	"slices"
 	"testing"
 
+	"juno/internal/sys/cpuid"
 	"juno/internal/sys/sha"
 )
 
 func TestQueueAgainstTheStandardLibrary(t *testing.T) {
 	defer func(before bool) { useAssembly = before }(useAssembly)
-	for _, useAssembly = range []bool{false, hasAssembly} {
+	for _, useAssembly = range []bool{false, cpuid.Has.AVX512} {
 		source := rand.NewChaCha8([32]byte{})
 		r := rand.New(source)
 		var q Queue
@@ -65,5 +66,22 @@ func BenchmarkQueue(b *testing.B) {
 		if q.Len() == 1024 {
 			q.Truncate(0)
 		}
+	}
+}
+
+func TestEach(t *testing.T) {
+	var list [][]byte
+	for n := range 3 * lanes {
+		next := 0
+		for i, got := range Each(list, func(m *[]byte) []byte { return *m }) {
+			if want := sha256.Sum256(list[next]); i != next || got != want {
+				t.Fatalf("item %d of %d: got %d and %x, want %x", next, n, i, got, want)
+			}
+			next++
+		}
+		if next != n {
+			t.Fatalf("got %d of %d items", next, n)
+		}
+		list = append(list, make([]byte, 30*n))
 	}
 }

@@ -90,10 +90,10 @@ DATA swapWords<>+24(SB)/4, $0x08090a0b
 DATA swapWords<>+28(SB)/4, $0x0c0d0e0f
 GLOBL swapWords<>(SB), RODATA|NOPTR, $32
 
-// func sumEight(words *[8][8]uint32, messages *[8][512]byte, blocks *[8]uint32, most int)
+// func sumEight(digests *[8][32]byte, messages *[8][512]byte, blocks *[8]uint32, most int)
 // Requires: AVX, AVX2, AVX512F, AVX512VL
 TEXT ·sumEight(SB), NOSPLIT, $0-32
-	MOVQ         words+0(FP), AX
+	MOVQ         digests+0(FP), AX
 	MOVQ         messages+8(FP), CX
 	MOVQ         blocks+16(FP), DX
 	MOVQ         most+24(FP), BX
@@ -116,1830 +116,877 @@ TEXT ·sumEight(SB), NOSPLIT, $0-32
 	VMOVDQU32    Y7, 224(AX)
 
 block:
-	VBROADCASTI32X4 (CX), Y12
-	VINSERTI32X4    $0x01, 2048(CX), Y12, Y12
-	VPSHUFB         swapWords<>+0(SB), Y12, Y12
+	VBROADCASTI32X4 (CX), Y8
+	VINSERTI32X4    $0x01, 2048(CX), Y8, Y8
+	VPSHUFB         swapWords<>+0(SB), Y8, Y8
 	VBROADCASTI32X4 512(CX), Y9
 	VINSERTI32X4    $0x01, 2560(CX), Y9, Y9
 	VPSHUFB         swapWords<>+0(SB), Y9, Y9
-	VBROADCASTI32X4 1024(CX), Y13
-	VINSERTI32X4    $0x01, 3072(CX), Y13, Y13
-	VPSHUFB         swapWords<>+0(SB), Y13, Y13
+	VBROADCASTI32X4 1024(CX), Y10
+	VINSERTI32X4    $0x01, 3072(CX), Y10, Y10
+	VPSHUFB         swapWords<>+0(SB), Y10, Y10
 	VBROADCASTI32X4 1536(CX), Y11
 	VINSERTI32X4    $0x01, 3584(CX), Y11, Y11
 	VPSHUFB         swapWords<>+0(SB), Y11, Y11
-	VPUNPCKLDQ      Y9, Y12, Y8
-	VPUNPCKHDQ      Y9, Y12, Y10
-	VPUNPCKLDQ      Y11, Y13, Y9
-	VPUNPCKHDQ      Y11, Y13, Y11
-	VPUNPCKLQDQ     Y9, Y8, Y12
-	VPUNPCKHQDQ     Y9, Y8, Y9
-	VPUNPCKLQDQ     Y11, Y10, Y13
-	VPUNPCKHQDQ     Y11, Y10, Y11
-	VBROADCASTI32X4 16(CX), Y16
-	VINSERTI32X4    $0x01, 2064(CX), Y16, Y16
-	VPSHUFB         swapWords<>+0(SB), Y16, Y16
-	VBROADCASTI32X4 528(CX), Y10
-	VINSERTI32X4    $0x01, 2576(CX), Y10, Y10
-	VPSHUFB         swapWords<>+0(SB), Y10, Y10
-	VBROADCASTI32X4 1040(CX), Y17
-	VINSERTI32X4    $0x01, 3088(CX), Y17, Y17
-	VPSHUFB         swapWords<>+0(SB), Y17, Y17
+	VPUNPCKLDQ      Y9, Y8, Y12
+	VPUNPCKHDQ      Y9, Y8, Y13
+	VPUNPCKLDQ      Y11, Y10, Y9
+	VPUNPCKHDQ      Y11, Y10, Y11
+	VPUNPCKLQDQ     Y9, Y12, Y8
+	VPUNPCKHQDQ     Y9, Y12, Y9
+	VPUNPCKLQDQ     Y11, Y13, Y10
+	VPUNPCKHQDQ     Y11, Y13, Y11
+	VBROADCASTI32X4 16(CX), Y12
+	VINSERTI32X4    $0x01, 2064(CX), Y12, Y12
+	VPSHUFB         swapWords<>+0(SB), Y12, Y12
+	VBROADCASTI32X4 528(CX), Y13
+	VINSERTI32X4    $0x01, 2576(CX), Y13, Y13
+	VPSHUFB         swapWords<>+0(SB), Y13, Y13
+	VBROADCASTI32X4 1040(CX), Y14
+	VINSERTI32X4    $0x01, 3088(CX), Y14, Y14
+	VPSHUFB         swapWords<>+0(SB), Y14, Y14
 	VBROADCASTI32X4 1552(CX), Y15
 	VINSERTI32X4    $0x01, 3600(CX), Y15, Y15
 	VPSHUFB         swapWords<>+0(SB), Y15, Y15
-	VPUNPCKLDQ      Y10, Y16, Y8
-	VPUNPCKHDQ      Y10, Y16, Y14
-	VPUNPCKLDQ      Y15, Y17, Y10
-	VPUNPCKHDQ      Y15, Y17, Y15
-	VPUNPCKLQDQ     Y10, Y8, Y16
-	VPUNPCKHQDQ     Y10, Y8, Y10
-	VPUNPCKLQDQ     Y15, Y14, Y17
-	VPUNPCKHQDQ     Y15, Y14, Y15
-	VBROADCASTI32X4 32(CX), Y20
-	VINSERTI32X4    $0x01, 2080(CX), Y20, Y20
-	VPSHUFB         swapWords<>+0(SB), Y20, Y20
-	VBROADCASTI32X4 544(CX), Y14
-	VINSERTI32X4    $0x01, 2592(CX), Y14, Y14
-	VPSHUFB         swapWords<>+0(SB), Y14, Y14
-	VBROADCASTI32X4 1056(CX), Y21
-	VINSERTI32X4    $0x01, 3104(CX), Y21, Y21
-	VPSHUFB         swapWords<>+0(SB), Y21, Y21
+	VPUNPCKLDQ      Y13, Y12, Y16
+	VPUNPCKHDQ      Y13, Y12, Y17
+	VPUNPCKLDQ      Y15, Y14, Y13
+	VPUNPCKHDQ      Y15, Y14, Y15
+	VPUNPCKLQDQ     Y13, Y16, Y12
+	VPUNPCKHQDQ     Y13, Y16, Y13
+	VPUNPCKLQDQ     Y15, Y17, Y14
+	VPUNPCKHQDQ     Y15, Y17, Y15
+	VBROADCASTI32X4 32(CX), Y16
+	VINSERTI32X4    $0x01, 2080(CX), Y16, Y16
+	VPSHUFB         swapWords<>+0(SB), Y16, Y16
+	VBROADCASTI32X4 544(CX), Y17
+	VINSERTI32X4    $0x01, 2592(CX), Y17, Y17
+	VPSHUFB         swapWords<>+0(SB), Y17, Y17
+	VBROADCASTI32X4 1056(CX), Y18
+	VINSERTI32X4    $0x01, 3104(CX), Y18, Y18
+	VPSHUFB         swapWords<>+0(SB), Y18, Y18
 	VBROADCASTI32X4 1568(CX), Y19
 	VINSERTI32X4    $0x01, 3616(CX), Y19, Y19
 	VPSHUFB         swapWords<>+0(SB), Y19, Y19
-	VPUNPCKLDQ      Y14, Y20, Y8
-	VPUNPCKHDQ      Y14, Y20, Y18
-	VPUNPCKLDQ      Y19, Y21, Y14
-	VPUNPCKHDQ      Y19, Y21, Y19
-	VPUNPCKLQDQ     Y14, Y8, Y20
-	VPUNPCKHQDQ     Y14, Y8, Y14
-	VPUNPCKLQDQ     Y19, Y18, Y21
-	VPUNPCKHQDQ     Y19, Y18, Y19
-	VBROADCASTI32X4 48(CX), Y24
-	VINSERTI32X4    $0x01, 2096(CX), Y24, Y24
-	VPSHUFB         swapWords<>+0(SB), Y24, Y24
-	VBROADCASTI32X4 560(CX), Y18
-	VINSERTI32X4    $0x01, 2608(CX), Y18, Y18
-	VPSHUFB         swapWords<>+0(SB), Y18, Y18
-	VBROADCASTI32X4 1072(CX), Y25
-	VINSERTI32X4    $0x01, 3120(CX), Y25, Y25
-	VPSHUFB         swapWords<>+0(SB), Y25, Y25
+	VPUNPCKLDQ      Y17, Y16, Y20
+	VPUNPCKHDQ      Y17, Y16, Y21
+	VPUNPCKLDQ      Y19, Y18, Y17
+	VPUNPCKHDQ      Y19, Y18, Y19
+	VPUNPCKLQDQ     Y17, Y20, Y16
+	VPUNPCKHQDQ     Y17, Y20, Y17
+	VPUNPCKLQDQ     Y19, Y21, Y18
+	VPUNPCKHQDQ     Y19, Y21, Y19
+	VBROADCASTI32X4 48(CX), Y20
+	VINSERTI32X4    $0x01, 2096(CX), Y20, Y20
+	VPSHUFB         swapWords<>+0(SB), Y20, Y20
+	VBROADCASTI32X4 560(CX), Y21
+	VINSERTI32X4    $0x01, 2608(CX), Y21, Y21
+	VPSHUFB         swapWords<>+0(SB), Y21, Y21
+	VBROADCASTI32X4 1072(CX), Y22
+	VINSERTI32X4    $0x01, 3120(CX), Y22, Y22
+	VPSHUFB         swapWords<>+0(SB), Y22, Y22
 	VBROADCASTI32X4 1584(CX), Y23
 	VINSERTI32X4    $0x01, 3632(CX), Y23, Y23
 	VPSHUFB         swapWords<>+0(SB), Y23, Y23
-	VPUNPCKLDQ      Y18, Y24, Y8
-	VPUNPCKHDQ      Y18, Y24, Y22
-	VPUNPCKLDQ      Y23, Y25, Y18
-	VPUNPCKHDQ      Y23, Y25, Y23
-	VPUNPCKLQDQ     Y18, Y8, Y24
-	VPUNPCKHQDQ     Y18, Y8, Y18
-	VPUNPCKLQDQ     Y23, Y22, Y25
-	VPUNPCKHQDQ     Y23, Y22, Y23
-	VPADDD.BCST     roundConstants<>+0(SB), Y7, Y7
-	VPADDD          Y12, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xca, Y6, Y5, Y8
+	VPUNPCKLDQ      Y21, Y20, Y24
+	VPUNPCKHDQ      Y21, Y20, Y25
+	VPUNPCKLDQ      Y23, Y22, Y21
+	VPUNPCKHDQ      Y23, Y22, Y23
+	VPUNPCKLQDQ     Y21, Y24, Y20
+	VPUNPCKHQDQ     Y21, Y24, Y21
+	VPUNPCKLQDQ     Y23, Y25, Y22
+	VPUNPCKHQDQ     Y23, Y25, Y23
+	LEAQ            roundConstants<>+0(SB), DI
+	VPADDD.BCST     (DI), Y7, Y7
 	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x06, Y4, Y8
-	VPRORD          $0x0b, Y4, Y22
+	VMOVDQA32       Y4, Y24
+	VPTERNLOGD      $0xca, Y6, Y5, Y24
+	VPADDD          Y24, Y7, Y7
+	VPRORD          $0x06, Y4, Y24
+	VPRORD          $0x0b, Y4, Y25
 	VPRORD          $0x19, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y7, Y7
 	VPADDD          Y7, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xe8, Y2, Y1, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x02, Y0, Y8
-	VPRORD          $0x0d, Y0, Y22
+	VMOVDQA32       Y0, Y24
+	VPTERNLOGD      $0xe8, Y2, Y1, Y24
+	VPADDD          Y24, Y7, Y7
+	VPRORD          $0x02, Y0, Y24
+	VPRORD          $0x0d, Y0, Y25
 	VPRORD          $0x16, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPADDD.BCST     roundConstants<>+4(SB), Y6, Y6
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y7, Y7
+	VPADDD.BCST     4(DI), Y6, Y6
 	VPADDD          Y9, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xca, Y5, Y4, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x06, Y3, Y8
-	VPRORD          $0x0b, Y3, Y22
+	VMOVDQA32       Y3, Y24
+	VPTERNLOGD      $0xca, Y5, Y4, Y24
+	VPADDD          Y24, Y6, Y6
+	VPRORD          $0x06, Y3, Y24
+	VPRORD          $0x0b, Y3, Y25
 	VPRORD          $0x19, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y6, Y6
 	VPADDD          Y6, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xe8, Y1, Y0, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x02, Y7, Y8
-	VPRORD          $0x0d, Y7, Y22
+	VMOVDQA32       Y7, Y24
+	VPTERNLOGD      $0xe8, Y1, Y0, Y24
+	VPADDD          Y24, Y6, Y6
+	VPRORD          $0x02, Y7, Y24
+	VPRORD          $0x0d, Y7, Y25
 	VPRORD          $0x16, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPADDD.BCST     roundConstants<>+8(SB), Y5, Y5
-	VPADDD          Y13, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xca, Y4, Y3, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x06, Y2, Y8
-	VPRORD          $0x0b, Y2, Y22
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y6, Y6
+	VPADDD.BCST     8(DI), Y5, Y5
+	VPADDD          Y10, Y5, Y5
+	VMOVDQA32       Y2, Y24
+	VPTERNLOGD      $0xca, Y4, Y3, Y24
+	VPADDD          Y24, Y5, Y5
+	VPRORD          $0x06, Y2, Y24
+	VPRORD          $0x0b, Y2, Y25
 	VPRORD          $0x19, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y5, Y5
 	VPADDD          Y5, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xe8, Y0, Y7, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x02, Y6, Y8
-	VPRORD          $0x0d, Y6, Y22
+	VMOVDQA32       Y6, Y24
+	VPTERNLOGD      $0xe8, Y0, Y7, Y24
+	VPADDD          Y24, Y5, Y5
+	VPRORD          $0x02, Y6, Y24
+	VPRORD          $0x0d, Y6, Y25
 	VPRORD          $0x16, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPADDD.BCST     roundConstants<>+12(SB), Y4, Y4
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y5, Y5
+	VPADDD.BCST     12(DI), Y4, Y4
 	VPADDD          Y11, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xca, Y3, Y2, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x06, Y1, Y8
-	VPRORD          $0x0b, Y1, Y22
+	VMOVDQA32       Y1, Y24
+	VPTERNLOGD      $0xca, Y3, Y2, Y24
+	VPADDD          Y24, Y4, Y4
+	VPRORD          $0x06, Y1, Y24
+	VPRORD          $0x0b, Y1, Y25
 	VPRORD          $0x19, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y4, Y4
 	VPADDD          Y4, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xe8, Y7, Y6, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x02, Y5, Y8
-	VPRORD          $0x0d, Y5, Y22
+	VMOVDQA32       Y5, Y24
+	VPTERNLOGD      $0xe8, Y7, Y6, Y24
+	VPADDD          Y24, Y4, Y4
+	VPRORD          $0x02, Y5, Y24
+	VPRORD          $0x0d, Y5, Y25
 	VPRORD          $0x16, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPADDD.BCST     roundConstants<>+16(SB), Y3, Y3
-	VPADDD          Y16, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xca, Y2, Y1, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x06, Y0, Y8
-	VPRORD          $0x0b, Y0, Y22
-	VPRORD          $0x19, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPADDD          Y3, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xe8, Y6, Y5, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x02, Y4, Y8
-	VPRORD          $0x0d, Y4, Y22
-	VPRORD          $0x16, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPADDD.BCST     roundConstants<>+20(SB), Y2, Y2
-	VPADDD          Y10, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xca, Y1, Y0, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x06, Y7, Y8
-	VPRORD          $0x0b, Y7, Y22
-	VPRORD          $0x19, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPADDD          Y2, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xe8, Y5, Y4, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x02, Y3, Y8
-	VPRORD          $0x0d, Y3, Y22
-	VPRORD          $0x16, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPADDD.BCST     roundConstants<>+24(SB), Y1, Y1
-	VPADDD          Y17, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xca, Y0, Y7, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x06, Y6, Y8
-	VPRORD          $0x0b, Y6, Y22
-	VPRORD          $0x19, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPADDD          Y1, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xe8, Y4, Y3, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x02, Y2, Y8
-	VPRORD          $0x0d, Y2, Y22
-	VPRORD          $0x16, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPADDD.BCST     roundConstants<>+28(SB), Y0, Y0
-	VPADDD          Y15, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xca, Y7, Y6, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x06, Y5, Y8
-	VPRORD          $0x0b, Y5, Y22
-	VPRORD          $0x19, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPADDD          Y0, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xe8, Y3, Y2, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x02, Y1, Y8
-	VPRORD          $0x0d, Y1, Y22
-	VPRORD          $0x16, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPADDD.BCST     roundConstants<>+32(SB), Y7, Y7
-	VPADDD          Y20, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xca, Y6, Y5, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x06, Y4, Y8
-	VPRORD          $0x0b, Y4, Y22
-	VPRORD          $0x19, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPADDD          Y7, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xe8, Y2, Y1, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x02, Y0, Y8
-	VPRORD          $0x0d, Y0, Y22
-	VPRORD          $0x16, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPADDD.BCST     roundConstants<>+36(SB), Y6, Y6
-	VPADDD          Y14, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xca, Y5, Y4, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x06, Y3, Y8
-	VPRORD          $0x0b, Y3, Y22
-	VPRORD          $0x19, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPADDD          Y6, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xe8, Y1, Y0, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x02, Y7, Y8
-	VPRORD          $0x0d, Y7, Y22
-	VPRORD          $0x16, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPADDD.BCST     roundConstants<>+40(SB), Y5, Y5
-	VPADDD          Y21, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xca, Y4, Y3, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x06, Y2, Y8
-	VPRORD          $0x0b, Y2, Y22
-	VPRORD          $0x19, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPADDD          Y5, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xe8, Y0, Y7, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x02, Y6, Y8
-	VPRORD          $0x0d, Y6, Y22
-	VPRORD          $0x16, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPADDD.BCST     roundConstants<>+44(SB), Y4, Y4
-	VPADDD          Y19, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xca, Y3, Y2, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x06, Y1, Y8
-	VPRORD          $0x0b, Y1, Y22
-	VPRORD          $0x19, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPADDD          Y4, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xe8, Y7, Y6, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x02, Y5, Y8
-	VPRORD          $0x0d, Y5, Y22
-	VPRORD          $0x16, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPADDD.BCST     roundConstants<>+48(SB), Y3, Y3
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y4, Y4
+	VPADDD.BCST     16(DI), Y3, Y3
+	VPADDD          Y12, Y3, Y3
+	VMOVDQA32       Y0, Y24
+	VPTERNLOGD      $0xca, Y2, Y1, Y24
 	VPADDD          Y24, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xca, Y2, Y1, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x06, Y0, Y8
-	VPRORD          $0x0b, Y0, Y22
+	VPRORD          $0x06, Y0, Y24
+	VPRORD          $0x0b, Y0, Y25
 	VPRORD          $0x19, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPADDD          Y3, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xe8, Y6, Y5, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x02, Y4, Y8
-	VPRORD          $0x0d, Y4, Y22
-	VPRORD          $0x16, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPADDD.BCST     roundConstants<>+52(SB), Y2, Y2
-	VPADDD          Y18, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xca, Y1, Y0, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x06, Y7, Y8
-	VPRORD          $0x0b, Y7, Y22
-	VPRORD          $0x19, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPADDD          Y2, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xe8, Y5, Y4, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x02, Y3, Y8
-	VPRORD          $0x0d, Y3, Y22
-	VPRORD          $0x16, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPADDD.BCST     roundConstants<>+56(SB), Y1, Y1
-	VPADDD          Y25, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xca, Y0, Y7, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x06, Y6, Y8
-	VPRORD          $0x0b, Y6, Y22
-	VPRORD          $0x19, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPADDD          Y1, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xe8, Y4, Y3, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x02, Y2, Y8
-	VPRORD          $0x0d, Y2, Y22
-	VPRORD          $0x16, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPADDD.BCST     roundConstants<>+60(SB), Y0, Y0
-	VPADDD          Y23, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xca, Y7, Y6, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x06, Y5, Y8
-	VPRORD          $0x0b, Y5, Y22
-	VPRORD          $0x19, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPADDD          Y0, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xe8, Y3, Y2, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x02, Y1, Y8
-	VPRORD          $0x0d, Y1, Y22
-	VPRORD          $0x16, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x07, Y9, Y8
-	VPRORD          $0x12, Y9, Y22
-	VPSRLD          $0x03, Y9, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y12, Y12
-	VPADDD          Y14, Y12, Y12
-	VPRORD          $0x11, Y25, Y8
-	VPRORD          $0x13, Y25, Y22
-	VPSRLD          $0x0a, Y25, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y12, Y12
-	VPADDD.BCST     roundConstants<>+64(SB), Y7, Y7
-	VPADDD          Y12, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xca, Y6, Y5, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x06, Y4, Y8
-	VPRORD          $0x0b, Y4, Y22
-	VPRORD          $0x19, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPADDD          Y7, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xe8, Y2, Y1, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x02, Y0, Y8
-	VPRORD          $0x0d, Y0, Y22
-	VPRORD          $0x16, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x07, Y13, Y8
-	VPRORD          $0x12, Y13, Y22
-	VPSRLD          $0x03, Y13, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y9, Y9
-	VPADDD          Y21, Y9, Y9
-	VPRORD          $0x11, Y23, Y8
-	VPRORD          $0x13, Y23, Y22
-	VPSRLD          $0x0a, Y23, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y9, Y9
-	VPADDD.BCST     roundConstants<>+68(SB), Y6, Y6
-	VPADDD          Y9, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xca, Y5, Y4, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x06, Y3, Y8
-	VPRORD          $0x0b, Y3, Y22
-	VPRORD          $0x19, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPADDD          Y6, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xe8, Y1, Y0, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x02, Y7, Y8
-	VPRORD          $0x0d, Y7, Y22
-	VPRORD          $0x16, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x07, Y11, Y8
-	VPRORD          $0x12, Y11, Y22
-	VPSRLD          $0x03, Y11, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y13, Y13
-	VPADDD          Y19, Y13, Y13
-	VPRORD          $0x11, Y12, Y8
-	VPRORD          $0x13, Y12, Y22
-	VPSRLD          $0x0a, Y12, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y13, Y13
-	VPADDD.BCST     roundConstants<>+72(SB), Y5, Y5
-	VPADDD          Y13, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xca, Y4, Y3, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x06, Y2, Y8
-	VPRORD          $0x0b, Y2, Y22
-	VPRORD          $0x19, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPADDD          Y5, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xe8, Y0, Y7, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x02, Y6, Y8
-	VPRORD          $0x0d, Y6, Y22
-	VPRORD          $0x16, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x07, Y16, Y8
-	VPRORD          $0x12, Y16, Y22
-	VPSRLD          $0x03, Y16, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y11, Y11
-	VPADDD          Y24, Y11, Y11
-	VPRORD          $0x11, Y9, Y8
-	VPRORD          $0x13, Y9, Y22
-	VPSRLD          $0x0a, Y9, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y11, Y11
-	VPADDD.BCST     roundConstants<>+76(SB), Y4, Y4
-	VPADDD          Y11, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xca, Y3, Y2, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x06, Y1, Y8
-	VPRORD          $0x0b, Y1, Y22
-	VPRORD          $0x19, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPADDD          Y4, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xe8, Y7, Y6, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x02, Y5, Y8
-	VPRORD          $0x0d, Y5, Y22
-	VPRORD          $0x16, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x07, Y10, Y8
-	VPRORD          $0x12, Y10, Y22
-	VPSRLD          $0x03, Y10, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y16, Y16
-	VPADDD          Y18, Y16, Y16
-	VPRORD          $0x11, Y13, Y8
-	VPRORD          $0x13, Y13, Y22
-	VPSRLD          $0x0a, Y13, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y16, Y16
-	VPADDD.BCST     roundConstants<>+80(SB), Y3, Y3
-	VPADDD          Y16, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xca, Y2, Y1, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x06, Y0, Y8
-	VPRORD          $0x0b, Y0, Y22
-	VPRORD          $0x19, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPADDD          Y3, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xe8, Y6, Y5, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x02, Y4, Y8
-	VPRORD          $0x0d, Y4, Y22
-	VPRORD          $0x16, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x07, Y17, Y8
-	VPRORD          $0x12, Y17, Y22
-	VPSRLD          $0x03, Y17, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y10, Y10
-	VPADDD          Y25, Y10, Y10
-	VPRORD          $0x11, Y11, Y8
-	VPRORD          $0x13, Y11, Y22
-	VPSRLD          $0x0a, Y11, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y10, Y10
-	VPADDD.BCST     roundConstants<>+84(SB), Y2, Y2
-	VPADDD          Y10, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xca, Y1, Y0, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x06, Y7, Y8
-	VPRORD          $0x0b, Y7, Y22
-	VPRORD          $0x19, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPADDD          Y2, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xe8, Y5, Y4, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x02, Y3, Y8
-	VPRORD          $0x0d, Y3, Y22
-	VPRORD          $0x16, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x07, Y15, Y8
-	VPRORD          $0x12, Y15, Y22
-	VPSRLD          $0x03, Y15, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y17, Y17
-	VPADDD          Y23, Y17, Y17
-	VPRORD          $0x11, Y16, Y8
-	VPRORD          $0x13, Y16, Y22
-	VPSRLD          $0x0a, Y16, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y17, Y17
-	VPADDD.BCST     roundConstants<>+88(SB), Y1, Y1
-	VPADDD          Y17, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xca, Y0, Y7, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x06, Y6, Y8
-	VPRORD          $0x0b, Y6, Y22
-	VPRORD          $0x19, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPADDD          Y1, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xe8, Y4, Y3, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x02, Y2, Y8
-	VPRORD          $0x0d, Y2, Y22
-	VPRORD          $0x16, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x07, Y20, Y8
-	VPRORD          $0x12, Y20, Y22
-	VPSRLD          $0x03, Y20, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y15, Y15
-	VPADDD          Y12, Y15, Y15
-	VPRORD          $0x11, Y10, Y8
-	VPRORD          $0x13, Y10, Y22
-	VPSRLD          $0x0a, Y10, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y15, Y15
-	VPADDD.BCST     roundConstants<>+92(SB), Y0, Y0
-	VPADDD          Y15, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xca, Y7, Y6, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x06, Y5, Y8
-	VPRORD          $0x0b, Y5, Y22
-	VPRORD          $0x19, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPADDD          Y0, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xe8, Y3, Y2, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x02, Y1, Y8
-	VPRORD          $0x0d, Y1, Y22
-	VPRORD          $0x16, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x07, Y14, Y8
-	VPRORD          $0x12, Y14, Y22
-	VPSRLD          $0x03, Y14, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y20, Y20
-	VPADDD          Y9, Y20, Y20
-	VPRORD          $0x11, Y17, Y8
-	VPRORD          $0x13, Y17, Y22
-	VPSRLD          $0x0a, Y17, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y20, Y20
-	VPADDD.BCST     roundConstants<>+96(SB), Y7, Y7
-	VPADDD          Y20, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xca, Y6, Y5, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x06, Y4, Y8
-	VPRORD          $0x0b, Y4, Y22
-	VPRORD          $0x19, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPADDD          Y7, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xe8, Y2, Y1, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x02, Y0, Y8
-	VPRORD          $0x0d, Y0, Y22
-	VPRORD          $0x16, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x07, Y21, Y8
-	VPRORD          $0x12, Y21, Y22
-	VPSRLD          $0x03, Y21, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y14, Y14
-	VPADDD          Y13, Y14, Y14
-	VPRORD          $0x11, Y15, Y8
-	VPRORD          $0x13, Y15, Y22
-	VPSRLD          $0x0a, Y15, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y14, Y14
-	VPADDD.BCST     roundConstants<>+100(SB), Y6, Y6
-	VPADDD          Y14, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xca, Y5, Y4, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x06, Y3, Y8
-	VPRORD          $0x0b, Y3, Y22
-	VPRORD          $0x19, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPADDD          Y6, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xe8, Y1, Y0, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x02, Y7, Y8
-	VPRORD          $0x0d, Y7, Y22
-	VPRORD          $0x16, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x07, Y19, Y8
-	VPRORD          $0x12, Y19, Y22
-	VPSRLD          $0x03, Y19, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y21, Y21
-	VPADDD          Y11, Y21, Y21
-	VPRORD          $0x11, Y20, Y8
-	VPRORD          $0x13, Y20, Y22
-	VPSRLD          $0x0a, Y20, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y21, Y21
-	VPADDD.BCST     roundConstants<>+104(SB), Y5, Y5
-	VPADDD          Y21, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xca, Y4, Y3, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x06, Y2, Y8
-	VPRORD          $0x0b, Y2, Y22
-	VPRORD          $0x19, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPADDD          Y5, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xe8, Y0, Y7, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x02, Y6, Y8
-	VPRORD          $0x0d, Y6, Y22
-	VPRORD          $0x16, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x07, Y24, Y8
-	VPRORD          $0x12, Y24, Y22
-	VPSRLD          $0x03, Y24, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y19, Y19
-	VPADDD          Y16, Y19, Y19
-	VPRORD          $0x11, Y14, Y8
-	VPRORD          $0x13, Y14, Y22
-	VPSRLD          $0x0a, Y14, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y19, Y19
-	VPADDD.BCST     roundConstants<>+108(SB), Y4, Y4
-	VPADDD          Y19, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xca, Y3, Y2, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x06, Y1, Y8
-	VPRORD          $0x0b, Y1, Y22
-	VPRORD          $0x19, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPADDD          Y4, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xe8, Y7, Y6, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x02, Y5, Y8
-	VPRORD          $0x0d, Y5, Y22
-	VPRORD          $0x16, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x07, Y18, Y8
-	VPRORD          $0x12, Y18, Y22
-	VPSRLD          $0x03, Y18, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y24, Y24
-	VPADDD          Y10, Y24, Y24
-	VPRORD          $0x11, Y21, Y8
-	VPRORD          $0x13, Y21, Y22
-	VPSRLD          $0x0a, Y21, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y24, Y24
-	VPADDD.BCST     roundConstants<>+112(SB), Y3, Y3
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
 	VPADDD          Y24, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xca, Y2, Y1, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x06, Y0, Y8
-	VPRORD          $0x0b, Y0, Y22
-	VPRORD          $0x19, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
 	VPADDD          Y3, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xe8, Y6, Y5, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x02, Y4, Y8
-	VPRORD          $0x0d, Y4, Y22
-	VPRORD          $0x16, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x07, Y25, Y8
-	VPRORD          $0x12, Y25, Y22
-	VPSRLD          $0x03, Y25, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y18, Y18
-	VPADDD          Y17, Y18, Y18
-	VPRORD          $0x11, Y19, Y8
-	VPRORD          $0x13, Y19, Y22
-	VPSRLD          $0x0a, Y19, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y18, Y18
-	VPADDD.BCST     roundConstants<>+116(SB), Y2, Y2
-	VPADDD          Y18, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xca, Y1, Y0, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x06, Y7, Y8
-	VPRORD          $0x0b, Y7, Y22
-	VPRORD          $0x19, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPADDD          Y2, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xe8, Y5, Y4, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x02, Y3, Y8
-	VPRORD          $0x0d, Y3, Y22
-	VPRORD          $0x16, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x07, Y23, Y8
-	VPRORD          $0x12, Y23, Y22
-	VPSRLD          $0x03, Y23, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y25, Y25
-	VPADDD          Y15, Y25, Y25
-	VPRORD          $0x11, Y24, Y8
-	VPRORD          $0x13, Y24, Y22
-	VPSRLD          $0x0a, Y24, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y25, Y25
-	VPADDD.BCST     roundConstants<>+120(SB), Y1, Y1
-	VPADDD          Y25, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xca, Y0, Y7, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x06, Y6, Y8
-	VPRORD          $0x0b, Y6, Y22
-	VPRORD          $0x19, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPADDD          Y1, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xe8, Y4, Y3, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x02, Y2, Y8
-	VPRORD          $0x0d, Y2, Y22
-	VPRORD          $0x16, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x07, Y12, Y8
-	VPRORD          $0x12, Y12, Y22
-	VPSRLD          $0x03, Y12, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y23, Y23
-	VPADDD          Y20, Y23, Y23
-	VPRORD          $0x11, Y18, Y8
-	VPRORD          $0x13, Y18, Y22
-	VPSRLD          $0x0a, Y18, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y23, Y23
-	VPADDD.BCST     roundConstants<>+124(SB), Y0, Y0
-	VPADDD          Y23, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xca, Y7, Y6, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x06, Y5, Y8
-	VPRORD          $0x0b, Y5, Y22
-	VPRORD          $0x19, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPADDD          Y0, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xe8, Y3, Y2, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x02, Y1, Y8
-	VPRORD          $0x0d, Y1, Y22
-	VPRORD          $0x16, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x07, Y9, Y8
-	VPRORD          $0x12, Y9, Y22
-	VPSRLD          $0x03, Y9, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y12, Y12
-	VPADDD          Y14, Y12, Y12
-	VPRORD          $0x11, Y25, Y8
-	VPRORD          $0x13, Y25, Y22
-	VPSRLD          $0x0a, Y25, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y12, Y12
-	VPADDD.BCST     roundConstants<>+128(SB), Y7, Y7
-	VPADDD          Y12, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xca, Y6, Y5, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x06, Y4, Y8
-	VPRORD          $0x0b, Y4, Y22
-	VPRORD          $0x19, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPADDD          Y7, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xe8, Y2, Y1, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x02, Y0, Y8
-	VPRORD          $0x0d, Y0, Y22
-	VPRORD          $0x16, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x07, Y13, Y8
-	VPRORD          $0x12, Y13, Y22
-	VPSRLD          $0x03, Y13, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y9, Y9
-	VPADDD          Y21, Y9, Y9
-	VPRORD          $0x11, Y23, Y8
-	VPRORD          $0x13, Y23, Y22
-	VPSRLD          $0x0a, Y23, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y9, Y9
-	VPADDD.BCST     roundConstants<>+132(SB), Y6, Y6
-	VPADDD          Y9, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xca, Y5, Y4, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x06, Y3, Y8
-	VPRORD          $0x0b, Y3, Y22
-	VPRORD          $0x19, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPADDD          Y6, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xe8, Y1, Y0, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x02, Y7, Y8
-	VPRORD          $0x0d, Y7, Y22
-	VPRORD          $0x16, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x07, Y11, Y8
-	VPRORD          $0x12, Y11, Y22
-	VPSRLD          $0x03, Y11, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y13, Y13
-	VPADDD          Y19, Y13, Y13
-	VPRORD          $0x11, Y12, Y8
-	VPRORD          $0x13, Y12, Y22
-	VPSRLD          $0x0a, Y12, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y13, Y13
-	VPADDD.BCST     roundConstants<>+136(SB), Y5, Y5
-	VPADDD          Y13, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xca, Y4, Y3, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x06, Y2, Y8
-	VPRORD          $0x0b, Y2, Y22
-	VPRORD          $0x19, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPADDD          Y5, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xe8, Y0, Y7, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x02, Y6, Y8
-	VPRORD          $0x0d, Y6, Y22
-	VPRORD          $0x16, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x07, Y16, Y8
-	VPRORD          $0x12, Y16, Y22
-	VPSRLD          $0x03, Y16, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y11, Y11
-	VPADDD          Y24, Y11, Y11
-	VPRORD          $0x11, Y9, Y8
-	VPRORD          $0x13, Y9, Y22
-	VPSRLD          $0x0a, Y9, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y11, Y11
-	VPADDD.BCST     roundConstants<>+140(SB), Y4, Y4
-	VPADDD          Y11, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xca, Y3, Y2, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x06, Y1, Y8
-	VPRORD          $0x0b, Y1, Y22
-	VPRORD          $0x19, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPADDD          Y4, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xe8, Y7, Y6, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x02, Y5, Y8
-	VPRORD          $0x0d, Y5, Y22
-	VPRORD          $0x16, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x07, Y10, Y8
-	VPRORD          $0x12, Y10, Y22
-	VPSRLD          $0x03, Y10, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y16, Y16
-	VPADDD          Y18, Y16, Y16
-	VPRORD          $0x11, Y13, Y8
-	VPRORD          $0x13, Y13, Y22
-	VPSRLD          $0x0a, Y13, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y16, Y16
-	VPADDD.BCST     roundConstants<>+144(SB), Y3, Y3
-	VPADDD          Y16, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xca, Y2, Y1, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x06, Y0, Y8
-	VPRORD          $0x0b, Y0, Y22
-	VPRORD          $0x19, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPADDD          Y3, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xe8, Y6, Y5, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x02, Y4, Y8
-	VPRORD          $0x0d, Y4, Y22
-	VPRORD          $0x16, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x07, Y17, Y8
-	VPRORD          $0x12, Y17, Y22
-	VPSRLD          $0x03, Y17, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y10, Y10
-	VPADDD          Y25, Y10, Y10
-	VPRORD          $0x11, Y11, Y8
-	VPRORD          $0x13, Y11, Y22
-	VPSRLD          $0x0a, Y11, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y10, Y10
-	VPADDD.BCST     roundConstants<>+148(SB), Y2, Y2
-	VPADDD          Y10, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xca, Y1, Y0, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x06, Y7, Y8
-	VPRORD          $0x0b, Y7, Y22
-	VPRORD          $0x19, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPADDD          Y2, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xe8, Y5, Y4, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x02, Y3, Y8
-	VPRORD          $0x0d, Y3, Y22
-	VPRORD          $0x16, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x07, Y15, Y8
-	VPRORD          $0x12, Y15, Y22
-	VPSRLD          $0x03, Y15, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y17, Y17
-	VPADDD          Y23, Y17, Y17
-	VPRORD          $0x11, Y16, Y8
-	VPRORD          $0x13, Y16, Y22
-	VPSRLD          $0x0a, Y16, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y17, Y17
-	VPADDD.BCST     roundConstants<>+152(SB), Y1, Y1
-	VPADDD          Y17, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xca, Y0, Y7, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x06, Y6, Y8
-	VPRORD          $0x0b, Y6, Y22
-	VPRORD          $0x19, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPADDD          Y1, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xe8, Y4, Y3, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x02, Y2, Y8
-	VPRORD          $0x0d, Y2, Y22
-	VPRORD          $0x16, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x07, Y20, Y8
-	VPRORD          $0x12, Y20, Y22
-	VPSRLD          $0x03, Y20, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y15, Y15
-	VPADDD          Y12, Y15, Y15
-	VPRORD          $0x11, Y10, Y8
-	VPRORD          $0x13, Y10, Y22
-	VPSRLD          $0x0a, Y10, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y15, Y15
-	VPADDD.BCST     roundConstants<>+156(SB), Y0, Y0
-	VPADDD          Y15, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xca, Y7, Y6, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x06, Y5, Y8
-	VPRORD          $0x0b, Y5, Y22
-	VPRORD          $0x19, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPADDD          Y0, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xe8, Y3, Y2, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x02, Y1, Y8
-	VPRORD          $0x0d, Y1, Y22
-	VPRORD          $0x16, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x07, Y14, Y8
-	VPRORD          $0x12, Y14, Y22
-	VPSRLD          $0x03, Y14, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y20, Y20
-	VPADDD          Y9, Y20, Y20
-	VPRORD          $0x11, Y17, Y8
-	VPRORD          $0x13, Y17, Y22
-	VPSRLD          $0x0a, Y17, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y20, Y20
-	VPADDD.BCST     roundConstants<>+160(SB), Y7, Y7
-	VPADDD          Y20, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xca, Y6, Y5, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x06, Y4, Y8
-	VPRORD          $0x0b, Y4, Y22
-	VPRORD          $0x19, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPADDD          Y7, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xe8, Y2, Y1, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x02, Y0, Y8
-	VPRORD          $0x0d, Y0, Y22
-	VPRORD          $0x16, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x07, Y21, Y8
-	VPRORD          $0x12, Y21, Y22
-	VPSRLD          $0x03, Y21, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y14, Y14
-	VPADDD          Y13, Y14, Y14
-	VPRORD          $0x11, Y15, Y8
-	VPRORD          $0x13, Y15, Y22
-	VPSRLD          $0x0a, Y15, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y14, Y14
-	VPADDD.BCST     roundConstants<>+164(SB), Y6, Y6
-	VPADDD          Y14, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xca, Y5, Y4, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x06, Y3, Y8
-	VPRORD          $0x0b, Y3, Y22
-	VPRORD          $0x19, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPADDD          Y6, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xe8, Y1, Y0, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x02, Y7, Y8
-	VPRORD          $0x0d, Y7, Y22
-	VPRORD          $0x16, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x07, Y19, Y8
-	VPRORD          $0x12, Y19, Y22
-	VPSRLD          $0x03, Y19, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y21, Y21
-	VPADDD          Y11, Y21, Y21
-	VPRORD          $0x11, Y20, Y8
-	VPRORD          $0x13, Y20, Y22
-	VPSRLD          $0x0a, Y20, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y21, Y21
-	VPADDD.BCST     roundConstants<>+168(SB), Y5, Y5
-	VPADDD          Y21, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xca, Y4, Y3, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x06, Y2, Y8
-	VPRORD          $0x0b, Y2, Y22
-	VPRORD          $0x19, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPADDD          Y5, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xe8, Y0, Y7, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x02, Y6, Y8
-	VPRORD          $0x0d, Y6, Y22
-	VPRORD          $0x16, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x07, Y24, Y8
-	VPRORD          $0x12, Y24, Y22
-	VPSRLD          $0x03, Y24, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y19, Y19
-	VPADDD          Y16, Y19, Y19
-	VPRORD          $0x11, Y14, Y8
-	VPRORD          $0x13, Y14, Y22
-	VPSRLD          $0x0a, Y14, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y19, Y19
-	VPADDD.BCST     roundConstants<>+172(SB), Y4, Y4
-	VPADDD          Y19, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xca, Y3, Y2, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x06, Y1, Y8
-	VPRORD          $0x0b, Y1, Y22
-	VPRORD          $0x19, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPADDD          Y4, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xe8, Y7, Y6, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x02, Y5, Y8
-	VPRORD          $0x0d, Y5, Y22
-	VPRORD          $0x16, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x07, Y18, Y8
-	VPRORD          $0x12, Y18, Y22
-	VPSRLD          $0x03, Y18, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y24, Y24
-	VPADDD          Y10, Y24, Y24
-	VPRORD          $0x11, Y21, Y8
-	VPRORD          $0x13, Y21, Y22
-	VPSRLD          $0x0a, Y21, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y24, Y24
-	VPADDD.BCST     roundConstants<>+176(SB), Y3, Y3
+	VMOVDQA32       Y4, Y24
+	VPTERNLOGD      $0xe8, Y6, Y5, Y24
 	VPADDD          Y24, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xca, Y2, Y1, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x06, Y0, Y8
-	VPRORD          $0x0b, Y0, Y22
-	VPRORD          $0x19, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPADDD          Y3, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xe8, Y6, Y5, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x02, Y4, Y8
-	VPRORD          $0x0d, Y4, Y22
+	VPRORD          $0x02, Y4, Y24
+	VPRORD          $0x0d, Y4, Y25
 	VPRORD          $0x16, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x07, Y25, Y8
-	VPRORD          $0x12, Y25, Y22
-	VPSRLD          $0x03, Y25, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y18, Y18
-	VPADDD          Y17, Y18, Y18
-	VPRORD          $0x11, Y19, Y8
-	VPRORD          $0x13, Y19, Y22
-	VPSRLD          $0x0a, Y19, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y18, Y18
-	VPADDD.BCST     roundConstants<>+180(SB), Y2, Y2
-	VPADDD          Y18, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xca, Y1, Y0, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x06, Y7, Y8
-	VPRORD          $0x0b, Y7, Y22
-	VPRORD          $0x19, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPADDD          Y2, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xe8, Y5, Y4, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x02, Y3, Y8
-	VPRORD          $0x0d, Y3, Y22
-	VPRORD          $0x16, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x07, Y23, Y8
-	VPRORD          $0x12, Y23, Y22
-	VPSRLD          $0x03, Y23, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y25, Y25
-	VPADDD          Y15, Y25, Y25
-	VPRORD          $0x11, Y24, Y8
-	VPRORD          $0x13, Y24, Y22
-	VPSRLD          $0x0a, Y24, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y25, Y25
-	VPADDD.BCST     roundConstants<>+184(SB), Y1, Y1
-	VPADDD          Y25, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xca, Y0, Y7, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x06, Y6, Y8
-	VPRORD          $0x0b, Y6, Y22
-	VPRORD          $0x19, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPADDD          Y1, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xe8, Y4, Y3, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x02, Y2, Y8
-	VPRORD          $0x0d, Y2, Y22
-	VPRORD          $0x16, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x07, Y12, Y8
-	VPRORD          $0x12, Y12, Y22
-	VPSRLD          $0x03, Y12, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y23, Y23
-	VPADDD          Y20, Y23, Y23
-	VPRORD          $0x11, Y18, Y8
-	VPRORD          $0x13, Y18, Y22
-	VPSRLD          $0x0a, Y18, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y23, Y23
-	VPADDD.BCST     roundConstants<>+188(SB), Y0, Y0
-	VPADDD          Y23, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xca, Y7, Y6, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x06, Y5, Y8
-	VPRORD          $0x0b, Y5, Y22
-	VPRORD          $0x19, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPADDD          Y0, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xe8, Y3, Y2, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x02, Y1, Y8
-	VPRORD          $0x0d, Y1, Y22
-	VPRORD          $0x16, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x07, Y9, Y8
-	VPRORD          $0x12, Y9, Y22
-	VPSRLD          $0x03, Y9, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y12, Y12
-	VPADDD          Y14, Y12, Y12
-	VPRORD          $0x11, Y25, Y8
-	VPRORD          $0x13, Y25, Y22
-	VPSRLD          $0x0a, Y25, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y12, Y12
-	VPADDD.BCST     roundConstants<>+192(SB), Y7, Y7
-	VPADDD          Y12, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xca, Y6, Y5, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x06, Y4, Y8
-	VPRORD          $0x0b, Y4, Y22
-	VPRORD          $0x19, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPADDD          Y7, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xe8, Y2, Y1, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x02, Y0, Y8
-	VPRORD          $0x0d, Y0, Y22
-	VPRORD          $0x16, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x07, Y13, Y8
-	VPRORD          $0x12, Y13, Y22
-	VPSRLD          $0x03, Y13, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y9, Y9
-	VPADDD          Y21, Y9, Y9
-	VPRORD          $0x11, Y23, Y8
-	VPRORD          $0x13, Y23, Y22
-	VPSRLD          $0x0a, Y23, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y9, Y9
-	VPADDD.BCST     roundConstants<>+196(SB), Y6, Y6
-	VPADDD          Y9, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xca, Y5, Y4, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x06, Y3, Y8
-	VPRORD          $0x0b, Y3, Y22
-	VPRORD          $0x19, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPADDD          Y6, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xe8, Y1, Y0, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x02, Y7, Y8
-	VPRORD          $0x0d, Y7, Y22
-	VPRORD          $0x16, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x07, Y11, Y8
-	VPRORD          $0x12, Y11, Y22
-	VPSRLD          $0x03, Y11, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y13, Y13
-	VPADDD          Y19, Y13, Y13
-	VPRORD          $0x11, Y12, Y8
-	VPRORD          $0x13, Y12, Y22
-	VPSRLD          $0x0a, Y12, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y13, Y13
-	VPADDD.BCST     roundConstants<>+200(SB), Y5, Y5
-	VPADDD          Y13, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xca, Y4, Y3, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x06, Y2, Y8
-	VPRORD          $0x0b, Y2, Y22
-	VPRORD          $0x19, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPADDD          Y5, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xe8, Y0, Y7, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x02, Y6, Y8
-	VPRORD          $0x0d, Y6, Y22
-	VPRORD          $0x16, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x07, Y16, Y8
-	VPRORD          $0x12, Y16, Y22
-	VPSRLD          $0x03, Y16, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y11, Y11
-	VPADDD          Y24, Y11, Y11
-	VPRORD          $0x11, Y9, Y8
-	VPRORD          $0x13, Y9, Y22
-	VPSRLD          $0x0a, Y9, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y11, Y11
-	VPADDD.BCST     roundConstants<>+204(SB), Y4, Y4
-	VPADDD          Y11, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xca, Y3, Y2, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x06, Y1, Y8
-	VPRORD          $0x0b, Y1, Y22
-	VPRORD          $0x19, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPADDD          Y4, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xe8, Y7, Y6, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x02, Y5, Y8
-	VPRORD          $0x0d, Y5, Y22
-	VPRORD          $0x16, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x07, Y10, Y8
-	VPRORD          $0x12, Y10, Y22
-	VPSRLD          $0x03, Y10, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y16, Y16
-	VPADDD          Y18, Y16, Y16
-	VPRORD          $0x11, Y13, Y8
-	VPRORD          $0x13, Y13, Y22
-	VPSRLD          $0x0a, Y13, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y16, Y16
-	VPADDD.BCST     roundConstants<>+208(SB), Y3, Y3
-	VPADDD          Y16, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xca, Y2, Y1, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x06, Y0, Y8
-	VPRORD          $0x0b, Y0, Y22
-	VPRORD          $0x19, Y0, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPADDD          Y3, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xe8, Y6, Y5, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x02, Y4, Y8
-	VPRORD          $0x0d, Y4, Y22
-	VPRORD          $0x16, Y4, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x07, Y17, Y8
-	VPRORD          $0x12, Y17, Y22
-	VPSRLD          $0x03, Y17, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y10, Y10
-	VPADDD          Y25, Y10, Y10
-	VPRORD          $0x11, Y11, Y8
-	VPRORD          $0x13, Y11, Y22
-	VPSRLD          $0x0a, Y11, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y10, Y10
-	VPADDD.BCST     roundConstants<>+212(SB), Y2, Y2
-	VPADDD          Y10, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xca, Y1, Y0, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x06, Y7, Y8
-	VPRORD          $0x0b, Y7, Y22
-	VPRORD          $0x19, Y7, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPADDD          Y2, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xe8, Y5, Y4, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x02, Y3, Y8
-	VPRORD          $0x0d, Y3, Y22
-	VPRORD          $0x16, Y3, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x07, Y15, Y8
-	VPRORD          $0x12, Y15, Y22
-	VPSRLD          $0x03, Y15, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y17, Y17
-	VPADDD          Y23, Y17, Y17
-	VPRORD          $0x11, Y16, Y8
-	VPRORD          $0x13, Y16, Y22
-	VPSRLD          $0x0a, Y16, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y17, Y17
-	VPADDD.BCST     roundConstants<>+216(SB), Y1, Y1
-	VPADDD          Y17, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xca, Y0, Y7, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x06, Y6, Y8
-	VPRORD          $0x0b, Y6, Y22
-	VPRORD          $0x19, Y6, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPADDD          Y1, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xe8, Y4, Y3, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x02, Y2, Y8
-	VPRORD          $0x0d, Y2, Y22
-	VPRORD          $0x16, Y2, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x07, Y20, Y8
-	VPRORD          $0x12, Y20, Y22
-	VPSRLD          $0x03, Y20, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y15, Y15
-	VPADDD          Y12, Y15, Y15
-	VPRORD          $0x11, Y10, Y8
-	VPRORD          $0x13, Y10, Y22
-	VPSRLD          $0x0a, Y10, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y15, Y15
-	VPADDD.BCST     roundConstants<>+220(SB), Y0, Y0
-	VPADDD          Y15, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xca, Y7, Y6, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x06, Y5, Y8
-	VPRORD          $0x0b, Y5, Y22
-	VPRORD          $0x19, Y5, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPADDD          Y0, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xe8, Y3, Y2, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x02, Y1, Y8
-	VPRORD          $0x0d, Y1, Y22
-	VPRORD          $0x16, Y1, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x07, Y14, Y8
-	VPRORD          $0x12, Y14, Y22
-	VPSRLD          $0x03, Y14, Y26
-	VPTERNLOGD      $0x96, Y26, Y22, Y8
-	VPADDD          Y8, Y20, Y20
-	VPADDD          Y9, Y20, Y20
-	VPRORD          $0x11, Y17, Y8
-	VPRORD          $0x13, Y17, Y9
-	VPSRLD          $0x0a, Y17, Y22
-	VPTERNLOGD      $0x96, Y22, Y9, Y8
-	VPADDD          Y8, Y20, Y20
-	VPADDD.BCST     roundConstants<>+224(SB), Y7, Y7
-	VPADDD          Y20, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xca, Y6, Y5, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x06, Y4, Y8
-	VPRORD          $0x0b, Y4, Y9
-	VPRORD          $0x19, Y4, Y22
-	VPTERNLOGD      $0x96, Y22, Y9, Y8
-	VPADDD          Y8, Y7, Y7
-	VPADDD          Y7, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xe8, Y2, Y1, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x02, Y0, Y8
-	VPRORD          $0x0d, Y0, Y9
-	VPRORD          $0x16, Y0, Y22
-	VPTERNLOGD      $0x96, Y22, Y9, Y8
-	VPADDD          Y8, Y7, Y7
-	VPRORD          $0x07, Y21, Y8
-	VPRORD          $0x12, Y21, Y9
-	VPSRLD          $0x03, Y21, Y22
-	VPTERNLOGD      $0x96, Y22, Y9, Y8
-	VPADDD          Y8, Y14, Y14
-	VPADDD          Y13, Y14, Y14
-	VPRORD          $0x11, Y15, Y8
-	VPRORD          $0x13, Y15, Y9
-	VPSRLD          $0x0a, Y15, Y13
-	VPTERNLOGD      $0x96, Y13, Y9, Y8
-	VPADDD          Y8, Y14, Y14
-	VPADDD.BCST     roundConstants<>+228(SB), Y6, Y6
-	VPADDD          Y14, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xca, Y5, Y4, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x06, Y3, Y8
-	VPRORD          $0x0b, Y3, Y9
-	VPRORD          $0x19, Y3, Y13
-	VPTERNLOGD      $0x96, Y13, Y9, Y8
-	VPADDD          Y8, Y6, Y6
-	VPADDD          Y6, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xe8, Y1, Y0, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x02, Y7, Y8
-	VPRORD          $0x0d, Y7, Y9
-	VPRORD          $0x16, Y7, Y13
-	VPTERNLOGD      $0x96, Y13, Y9, Y8
-	VPADDD          Y8, Y6, Y6
-	VPRORD          $0x07, Y19, Y8
-	VPRORD          $0x12, Y19, Y9
-	VPSRLD          $0x03, Y19, Y13
-	VPTERNLOGD      $0x96, Y13, Y9, Y8
-	VPADDD          Y8, Y21, Y21
-	VPADDD          Y11, Y21, Y21
-	VPRORD          $0x11, Y20, Y8
-	VPRORD          $0x13, Y20, Y9
-	VPSRLD          $0x0a, Y20, Y11
-	VPTERNLOGD      $0x96, Y11, Y9, Y8
-	VPADDD          Y8, Y21, Y21
-	VPADDD.BCST     roundConstants<>+232(SB), Y5, Y5
-	VPADDD          Y21, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xca, Y4, Y3, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x06, Y2, Y8
-	VPRORD          $0x0b, Y2, Y9
-	VPRORD          $0x19, Y2, Y11
-	VPTERNLOGD      $0x96, Y11, Y9, Y8
-	VPADDD          Y8, Y5, Y5
-	VPADDD          Y5, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xe8, Y0, Y7, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x02, Y6, Y8
-	VPRORD          $0x0d, Y6, Y9
-	VPRORD          $0x16, Y6, Y11
-	VPTERNLOGD      $0x96, Y11, Y9, Y8
-	VPADDD          Y8, Y5, Y5
-	VPRORD          $0x07, Y24, Y8
-	VPRORD          $0x12, Y24, Y9
-	VPSRLD          $0x03, Y24, Y11
-	VPTERNLOGD      $0x96, Y11, Y9, Y8
-	VPADDD          Y8, Y19, Y19
-	VPADDD          Y16, Y19, Y19
-	VPRORD          $0x11, Y14, Y8
-	VPRORD          $0x13, Y14, Y9
-	VPSRLD          $0x0a, Y14, Y11
-	VPTERNLOGD      $0x96, Y11, Y9, Y8
-	VPADDD          Y8, Y19, Y19
-	VPADDD.BCST     roundConstants<>+236(SB), Y4, Y4
-	VPADDD          Y19, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xca, Y3, Y2, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x06, Y1, Y8
-	VPRORD          $0x0b, Y1, Y9
-	VPRORD          $0x19, Y1, Y11
-	VPTERNLOGD      $0x96, Y11, Y9, Y8
-	VPADDD          Y8, Y4, Y4
-	VPADDD          Y4, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xe8, Y7, Y6, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x02, Y5, Y8
-	VPRORD          $0x0d, Y5, Y9
-	VPRORD          $0x16, Y5, Y11
-	VPTERNLOGD      $0x96, Y11, Y9, Y8
-	VPADDD          Y8, Y4, Y4
-	VPRORD          $0x07, Y18, Y8
-	VPRORD          $0x12, Y18, Y9
-	VPSRLD          $0x03, Y18, Y11
-	VPTERNLOGD      $0x96, Y11, Y9, Y8
-	VPADDD          Y8, Y24, Y24
-	VPADDD          Y10, Y24, Y24
-	VPRORD          $0x11, Y21, Y8
-	VPRORD          $0x13, Y21, Y9
-	VPSRLD          $0x0a, Y21, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y24, Y24
-	VPADDD.BCST     roundConstants<>+240(SB), Y3, Y3
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
 	VPADDD          Y24, Y3, Y3
-	VMOVDQA32       Y0, Y8
-	VPTERNLOGD      $0xca, Y2, Y1, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x06, Y0, Y8
-	VPRORD          $0x0b, Y0, Y9
-	VPRORD          $0x19, Y0, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y3, Y3
-	VPADDD          Y3, Y7, Y7
-	VMOVDQA32       Y4, Y8
-	VPTERNLOGD      $0xe8, Y6, Y5, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x02, Y4, Y8
-	VPRORD          $0x0d, Y4, Y9
-	VPRORD          $0x16, Y4, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y3, Y3
-	VPRORD          $0x07, Y25, Y8
-	VPRORD          $0x12, Y25, Y9
-	VPSRLD          $0x03, Y25, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y18, Y18
-	VPADDD          Y17, Y18, Y18
-	VPRORD          $0x11, Y19, Y8
-	VPRORD          $0x13, Y19, Y9
-	VPSRLD          $0x0a, Y19, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y18, Y18
-	VPADDD.BCST     roundConstants<>+244(SB), Y2, Y2
-	VPADDD          Y18, Y2, Y2
-	VMOVDQA32       Y7, Y8
-	VPTERNLOGD      $0xca, Y1, Y0, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x06, Y7, Y8
-	VPRORD          $0x0b, Y7, Y9
-	VPRORD          $0x19, Y7, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y2, Y2
+	VPADDD.BCST     20(DI), Y2, Y2
+	VPADDD          Y13, Y2, Y2
+	VMOVDQA32       Y7, Y24
+	VPTERNLOGD      $0xca, Y1, Y0, Y24
+	VPADDD          Y24, Y2, Y2
+	VPRORD          $0x06, Y7, Y24
+	VPRORD          $0x0b, Y7, Y25
+	VPRORD          $0x19, Y7, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y2, Y2
 	VPADDD          Y2, Y6, Y6
-	VMOVDQA32       Y3, Y8
-	VPTERNLOGD      $0xe8, Y5, Y4, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x02, Y3, Y8
-	VPRORD          $0x0d, Y3, Y9
-	VPRORD          $0x16, Y3, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y2, Y2
-	VPRORD          $0x07, Y23, Y8
-	VPRORD          $0x12, Y23, Y9
-	VPSRLD          $0x03, Y23, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y25, Y25
-	VPADDD          Y15, Y25, Y25
-	VPRORD          $0x11, Y24, Y8
-	VPRORD          $0x13, Y24, Y9
-	VPSRLD          $0x0a, Y24, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y25, Y25
-	VPADDD.BCST     roundConstants<>+248(SB), Y1, Y1
-	VPADDD          Y25, Y1, Y1
-	VMOVDQA32       Y6, Y8
-	VPTERNLOGD      $0xca, Y0, Y7, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x06, Y6, Y8
-	VPRORD          $0x0b, Y6, Y9
-	VPRORD          $0x19, Y6, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y1, Y1
+	VMOVDQA32       Y3, Y24
+	VPTERNLOGD      $0xe8, Y5, Y4, Y24
+	VPADDD          Y24, Y2, Y2
+	VPRORD          $0x02, Y3, Y24
+	VPRORD          $0x0d, Y3, Y25
+	VPRORD          $0x16, Y3, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y2, Y2
+	VPADDD.BCST     24(DI), Y1, Y1
+	VPADDD          Y14, Y1, Y1
+	VMOVDQA32       Y6, Y24
+	VPTERNLOGD      $0xca, Y0, Y7, Y24
+	VPADDD          Y24, Y1, Y1
+	VPRORD          $0x06, Y6, Y24
+	VPRORD          $0x0b, Y6, Y25
+	VPRORD          $0x19, Y6, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y1, Y1
 	VPADDD          Y1, Y5, Y5
-	VMOVDQA32       Y2, Y8
-	VPTERNLOGD      $0xe8, Y4, Y3, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x02, Y2, Y8
-	VPRORD          $0x0d, Y2, Y9
-	VPRORD          $0x16, Y2, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y1, Y1
-	VPRORD          $0x07, Y12, Y8
-	VPRORD          $0x12, Y12, Y9
-	VPSRLD          $0x03, Y12, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y23, Y23
-	VPADDD          Y20, Y23, Y23
-	VPRORD          $0x11, Y18, Y8
-	VPRORD          $0x13, Y18, Y9
-	VPSRLD          $0x0a, Y18, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y23, Y23
-	VPADDD.BCST     roundConstants<>+252(SB), Y0, Y0
-	VPADDD          Y23, Y0, Y0
-	VMOVDQA32       Y5, Y8
-	VPTERNLOGD      $0xca, Y7, Y6, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x06, Y5, Y8
-	VPRORD          $0x0b, Y5, Y9
-	VPRORD          $0x19, Y5, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y0, Y0
+	VMOVDQA32       Y2, Y24
+	VPTERNLOGD      $0xe8, Y4, Y3, Y24
+	VPADDD          Y24, Y1, Y1
+	VPRORD          $0x02, Y2, Y24
+	VPRORD          $0x0d, Y2, Y25
+	VPRORD          $0x16, Y2, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y1, Y1
+	VPADDD.BCST     28(DI), Y0, Y0
+	VPADDD          Y15, Y0, Y0
+	VMOVDQA32       Y5, Y24
+	VPTERNLOGD      $0xca, Y7, Y6, Y24
+	VPADDD          Y24, Y0, Y0
+	VPRORD          $0x06, Y5, Y24
+	VPRORD          $0x0b, Y5, Y25
+	VPRORD          $0x19, Y5, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y0, Y0
 	VPADDD          Y0, Y4, Y4
-	VMOVDQA32       Y1, Y8
-	VPTERNLOGD      $0xe8, Y3, Y2, Y8
-	VPADDD          Y8, Y0, Y0
-	VPRORD          $0x02, Y1, Y8
-	VPRORD          $0x0d, Y1, Y9
-	VPRORD          $0x16, Y1, Y10
-	VPTERNLOGD      $0x96, Y10, Y9, Y8
-	VPADDD          Y8, Y0, Y0
+	VMOVDQA32       Y1, Y24
+	VPTERNLOGD      $0xe8, Y3, Y2, Y24
+	VPADDD          Y24, Y0, Y0
+	VPRORD          $0x02, Y1, Y24
+	VPRORD          $0x0d, Y1, Y25
+	VPRORD          $0x16, Y1, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y0, Y0
+	VPADDD.BCST     32(DI), Y7, Y7
+	VPADDD          Y16, Y7, Y7
+	VMOVDQA32       Y4, Y24
+	VPTERNLOGD      $0xca, Y6, Y5, Y24
+	VPADDD          Y24, Y7, Y7
+	VPRORD          $0x06, Y4, Y24
+	VPRORD          $0x0b, Y4, Y25
+	VPRORD          $0x19, Y4, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y7, Y7
+	VPADDD          Y7, Y3, Y3
+	VMOVDQA32       Y0, Y24
+	VPTERNLOGD      $0xe8, Y2, Y1, Y24
+	VPADDD          Y24, Y7, Y7
+	VPRORD          $0x02, Y0, Y24
+	VPRORD          $0x0d, Y0, Y25
+	VPRORD          $0x16, Y0, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y7, Y7
+	VPADDD.BCST     36(DI), Y6, Y6
+	VPADDD          Y17, Y6, Y6
+	VMOVDQA32       Y3, Y24
+	VPTERNLOGD      $0xca, Y5, Y4, Y24
+	VPADDD          Y24, Y6, Y6
+	VPRORD          $0x06, Y3, Y24
+	VPRORD          $0x0b, Y3, Y25
+	VPRORD          $0x19, Y3, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y6, Y6
+	VPADDD          Y6, Y2, Y2
+	VMOVDQA32       Y7, Y24
+	VPTERNLOGD      $0xe8, Y1, Y0, Y24
+	VPADDD          Y24, Y6, Y6
+	VPRORD          $0x02, Y7, Y24
+	VPRORD          $0x0d, Y7, Y25
+	VPRORD          $0x16, Y7, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y6, Y6
+	VPADDD.BCST     40(DI), Y5, Y5
+	VPADDD          Y18, Y5, Y5
+	VMOVDQA32       Y2, Y24
+	VPTERNLOGD      $0xca, Y4, Y3, Y24
+	VPADDD          Y24, Y5, Y5
+	VPRORD          $0x06, Y2, Y24
+	VPRORD          $0x0b, Y2, Y25
+	VPRORD          $0x19, Y2, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y5, Y5
+	VPADDD          Y5, Y1, Y1
+	VMOVDQA32       Y6, Y24
+	VPTERNLOGD      $0xe8, Y0, Y7, Y24
+	VPADDD          Y24, Y5, Y5
+	VPRORD          $0x02, Y6, Y24
+	VPRORD          $0x0d, Y6, Y25
+	VPRORD          $0x16, Y6, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y5, Y5
+	VPADDD.BCST     44(DI), Y4, Y4
+	VPADDD          Y19, Y4, Y4
+	VMOVDQA32       Y1, Y24
+	VPTERNLOGD      $0xca, Y3, Y2, Y24
+	VPADDD          Y24, Y4, Y4
+	VPRORD          $0x06, Y1, Y24
+	VPRORD          $0x0b, Y1, Y25
+	VPRORD          $0x19, Y1, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y4, Y4
+	VPADDD          Y4, Y0, Y0
+	VMOVDQA32       Y5, Y24
+	VPTERNLOGD      $0xe8, Y7, Y6, Y24
+	VPADDD          Y24, Y4, Y4
+	VPRORD          $0x02, Y5, Y24
+	VPRORD          $0x0d, Y5, Y25
+	VPRORD          $0x16, Y5, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y4, Y4
+	VPADDD.BCST     48(DI), Y3, Y3
+	VPADDD          Y20, Y3, Y3
+	VMOVDQA32       Y0, Y24
+	VPTERNLOGD      $0xca, Y2, Y1, Y24
+	VPADDD          Y24, Y3, Y3
+	VPRORD          $0x06, Y0, Y24
+	VPRORD          $0x0b, Y0, Y25
+	VPRORD          $0x19, Y0, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y3, Y3
+	VPADDD          Y3, Y7, Y7
+	VMOVDQA32       Y4, Y24
+	VPTERNLOGD      $0xe8, Y6, Y5, Y24
+	VPADDD          Y24, Y3, Y3
+	VPRORD          $0x02, Y4, Y24
+	VPRORD          $0x0d, Y4, Y25
+	VPRORD          $0x16, Y4, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y3, Y3
+	VPADDD.BCST     52(DI), Y2, Y2
+	VPADDD          Y21, Y2, Y2
+	VMOVDQA32       Y7, Y24
+	VPTERNLOGD      $0xca, Y1, Y0, Y24
+	VPADDD          Y24, Y2, Y2
+	VPRORD          $0x06, Y7, Y24
+	VPRORD          $0x0b, Y7, Y25
+	VPRORD          $0x19, Y7, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y2, Y2
+	VPADDD          Y2, Y6, Y6
+	VMOVDQA32       Y3, Y24
+	VPTERNLOGD      $0xe8, Y5, Y4, Y24
+	VPADDD          Y24, Y2, Y2
+	VPRORD          $0x02, Y3, Y24
+	VPRORD          $0x0d, Y3, Y25
+	VPRORD          $0x16, Y3, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y2, Y2
+	VPADDD.BCST     56(DI), Y1, Y1
+	VPADDD          Y22, Y1, Y1
+	VMOVDQA32       Y6, Y24
+	VPTERNLOGD      $0xca, Y0, Y7, Y24
+	VPADDD          Y24, Y1, Y1
+	VPRORD          $0x06, Y6, Y24
+	VPRORD          $0x0b, Y6, Y25
+	VPRORD          $0x19, Y6, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y1, Y1
+	VPADDD          Y1, Y5, Y5
+	VMOVDQA32       Y2, Y24
+	VPTERNLOGD      $0xe8, Y4, Y3, Y24
+	VPADDD          Y24, Y1, Y1
+	VPRORD          $0x02, Y2, Y24
+	VPRORD          $0x0d, Y2, Y25
+	VPRORD          $0x16, Y2, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y1, Y1
+	VPADDD.BCST     60(DI), Y0, Y0
+	VPADDD          Y23, Y0, Y0
+	VMOVDQA32       Y5, Y24
+	VPTERNLOGD      $0xca, Y7, Y6, Y24
+	VPADDD          Y24, Y0, Y0
+	VPRORD          $0x06, Y5, Y24
+	VPRORD          $0x0b, Y5, Y25
+	VPRORD          $0x19, Y5, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y0, Y0
+	VPADDD          Y0, Y4, Y4
+	VMOVDQA32       Y1, Y24
+	VPTERNLOGD      $0xe8, Y3, Y2, Y24
+	VPADDD          Y24, Y0, Y0
+	VPRORD          $0x02, Y1, Y24
+	VPRORD          $0x0d, Y1, Y25
+	VPRORD          $0x16, Y1, Y26
+	VPTERNLOGD      $0x96, Y26, Y25, Y24
+	VPADDD          Y24, Y0, Y0
+	MOVL            $0x00000003, R8
+
+rounds:
+	VPRORD      $0x07, Y9, Y24
+	VPRORD      $0x12, Y9, Y25
+	VPSRLD      $0x03, Y9, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y8, Y8
+	VPADDD      Y17, Y8, Y8
+	VPRORD      $0x11, Y22, Y24
+	VPRORD      $0x13, Y22, Y25
+	VPSRLD      $0x0a, Y22, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y8, Y8
+	VPADDD.BCST 64(DI), Y7, Y7
+	VPADDD      Y8, Y7, Y7
+	VMOVDQA32   Y4, Y24
+	VPTERNLOGD  $0xca, Y6, Y5, Y24
+	VPADDD      Y24, Y7, Y7
+	VPRORD      $0x06, Y4, Y24
+	VPRORD      $0x0b, Y4, Y25
+	VPRORD      $0x19, Y4, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y7, Y7
+	VPADDD      Y7, Y3, Y3
+	VMOVDQA32   Y0, Y24
+	VPTERNLOGD  $0xe8, Y2, Y1, Y24
+	VPADDD      Y24, Y7, Y7
+	VPRORD      $0x02, Y0, Y24
+	VPRORD      $0x0d, Y0, Y25
+	VPRORD      $0x16, Y0, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y7, Y7
+	VPRORD      $0x07, Y10, Y24
+	VPRORD      $0x12, Y10, Y25
+	VPSRLD      $0x03, Y10, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y9, Y9
+	VPADDD      Y18, Y9, Y9
+	VPRORD      $0x11, Y23, Y24
+	VPRORD      $0x13, Y23, Y25
+	VPSRLD      $0x0a, Y23, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y9, Y9
+	VPADDD.BCST 68(DI), Y6, Y6
+	VPADDD      Y9, Y6, Y6
+	VMOVDQA32   Y3, Y24
+	VPTERNLOGD  $0xca, Y5, Y4, Y24
+	VPADDD      Y24, Y6, Y6
+	VPRORD      $0x06, Y3, Y24
+	VPRORD      $0x0b, Y3, Y25
+	VPRORD      $0x19, Y3, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y6, Y6
+	VPADDD      Y6, Y2, Y2
+	VMOVDQA32   Y7, Y24
+	VPTERNLOGD  $0xe8, Y1, Y0, Y24
+	VPADDD      Y24, Y6, Y6
+	VPRORD      $0x02, Y7, Y24
+	VPRORD      $0x0d, Y7, Y25
+	VPRORD      $0x16, Y7, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y6, Y6
+	VPRORD      $0x07, Y11, Y24
+	VPRORD      $0x12, Y11, Y25
+	VPSRLD      $0x03, Y11, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y10, Y10
+	VPADDD      Y19, Y10, Y10
+	VPRORD      $0x11, Y8, Y24
+	VPRORD      $0x13, Y8, Y25
+	VPSRLD      $0x0a, Y8, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y10, Y10
+	VPADDD.BCST 72(DI), Y5, Y5
+	VPADDD      Y10, Y5, Y5
+	VMOVDQA32   Y2, Y24
+	VPTERNLOGD  $0xca, Y4, Y3, Y24
+	VPADDD      Y24, Y5, Y5
+	VPRORD      $0x06, Y2, Y24
+	VPRORD      $0x0b, Y2, Y25
+	VPRORD      $0x19, Y2, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y5, Y5
+	VPADDD      Y5, Y1, Y1
+	VMOVDQA32   Y6, Y24
+	VPTERNLOGD  $0xe8, Y0, Y7, Y24
+	VPADDD      Y24, Y5, Y5
+	VPRORD      $0x02, Y6, Y24
+	VPRORD      $0x0d, Y6, Y25
+	VPRORD      $0x16, Y6, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y5, Y5
+	VPRORD      $0x07, Y12, Y24
+	VPRORD      $0x12, Y12, Y25
+	VPSRLD      $0x03, Y12, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y11, Y11
+	VPADDD      Y20, Y11, Y11
+	VPRORD      $0x11, Y9, Y24
+	VPRORD      $0x13, Y9, Y25
+	VPSRLD      $0x0a, Y9, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y11, Y11
+	VPADDD.BCST 76(DI), Y4, Y4
+	VPADDD      Y11, Y4, Y4
+	VMOVDQA32   Y1, Y24
+	VPTERNLOGD  $0xca, Y3, Y2, Y24
+	VPADDD      Y24, Y4, Y4
+	VPRORD      $0x06, Y1, Y24
+	VPRORD      $0x0b, Y1, Y25
+	VPRORD      $0x19, Y1, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y4, Y4
+	VPADDD      Y4, Y0, Y0
+	VMOVDQA32   Y5, Y24
+	VPTERNLOGD  $0xe8, Y7, Y6, Y24
+	VPADDD      Y24, Y4, Y4
+	VPRORD      $0x02, Y5, Y24
+	VPRORD      $0x0d, Y5, Y25
+	VPRORD      $0x16, Y5, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y4, Y4
+	VPRORD      $0x07, Y13, Y24
+	VPRORD      $0x12, Y13, Y25
+	VPSRLD      $0x03, Y13, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y12, Y12
+	VPADDD      Y21, Y12, Y12
+	VPRORD      $0x11, Y10, Y24
+	VPRORD      $0x13, Y10, Y25
+	VPSRLD      $0x0a, Y10, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y12, Y12
+	VPADDD.BCST 80(DI), Y3, Y3
+	VPADDD      Y12, Y3, Y3
+	VMOVDQA32   Y0, Y24
+	VPTERNLOGD  $0xca, Y2, Y1, Y24
+	VPADDD      Y24, Y3, Y3
+	VPRORD      $0x06, Y0, Y24
+	VPRORD      $0x0b, Y0, Y25
+	VPRORD      $0x19, Y0, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y3, Y3
+	VPADDD      Y3, Y7, Y7
+	VMOVDQA32   Y4, Y24
+	VPTERNLOGD  $0xe8, Y6, Y5, Y24
+	VPADDD      Y24, Y3, Y3
+	VPRORD      $0x02, Y4, Y24
+	VPRORD      $0x0d, Y4, Y25
+	VPRORD      $0x16, Y4, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y3, Y3
+	VPRORD      $0x07, Y14, Y24
+	VPRORD      $0x12, Y14, Y25
+	VPSRLD      $0x03, Y14, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y13, Y13
+	VPADDD      Y22, Y13, Y13
+	VPRORD      $0x11, Y11, Y24
+	VPRORD      $0x13, Y11, Y25
+	VPSRLD      $0x0a, Y11, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y13, Y13
+	VPADDD.BCST 84(DI), Y2, Y2
+	VPADDD      Y13, Y2, Y2
+	VMOVDQA32   Y7, Y24
+	VPTERNLOGD  $0xca, Y1, Y0, Y24
+	VPADDD      Y24, Y2, Y2
+	VPRORD      $0x06, Y7, Y24
+	VPRORD      $0x0b, Y7, Y25
+	VPRORD      $0x19, Y7, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y2, Y2
+	VPADDD      Y2, Y6, Y6
+	VMOVDQA32   Y3, Y24
+	VPTERNLOGD  $0xe8, Y5, Y4, Y24
+	VPADDD      Y24, Y2, Y2
+	VPRORD      $0x02, Y3, Y24
+	VPRORD      $0x0d, Y3, Y25
+	VPRORD      $0x16, Y3, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y2, Y2
+	VPRORD      $0x07, Y15, Y24
+	VPRORD      $0x12, Y15, Y25
+	VPSRLD      $0x03, Y15, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y14, Y14
+	VPADDD      Y23, Y14, Y14
+	VPRORD      $0x11, Y12, Y24
+	VPRORD      $0x13, Y12, Y25
+	VPSRLD      $0x0a, Y12, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y14, Y14
+	VPADDD.BCST 88(DI), Y1, Y1
+	VPADDD      Y14, Y1, Y1
+	VMOVDQA32   Y6, Y24
+	VPTERNLOGD  $0xca, Y0, Y7, Y24
+	VPADDD      Y24, Y1, Y1
+	VPRORD      $0x06, Y6, Y24
+	VPRORD      $0x0b, Y6, Y25
+	VPRORD      $0x19, Y6, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y1, Y1
+	VPADDD      Y1, Y5, Y5
+	VMOVDQA32   Y2, Y24
+	VPTERNLOGD  $0xe8, Y4, Y3, Y24
+	VPADDD      Y24, Y1, Y1
+	VPRORD      $0x02, Y2, Y24
+	VPRORD      $0x0d, Y2, Y25
+	VPRORD      $0x16, Y2, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y1, Y1
+	VPRORD      $0x07, Y16, Y24
+	VPRORD      $0x12, Y16, Y25
+	VPSRLD      $0x03, Y16, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y15, Y15
+	VPADDD      Y8, Y15, Y15
+	VPRORD      $0x11, Y13, Y24
+	VPRORD      $0x13, Y13, Y25
+	VPSRLD      $0x0a, Y13, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y15, Y15
+	VPADDD.BCST 92(DI), Y0, Y0
+	VPADDD      Y15, Y0, Y0
+	VMOVDQA32   Y5, Y24
+	VPTERNLOGD  $0xca, Y7, Y6, Y24
+	VPADDD      Y24, Y0, Y0
+	VPRORD      $0x06, Y5, Y24
+	VPRORD      $0x0b, Y5, Y25
+	VPRORD      $0x19, Y5, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y0, Y0
+	VPADDD      Y0, Y4, Y4
+	VMOVDQA32   Y1, Y24
+	VPTERNLOGD  $0xe8, Y3, Y2, Y24
+	VPADDD      Y24, Y0, Y0
+	VPRORD      $0x02, Y1, Y24
+	VPRORD      $0x0d, Y1, Y25
+	VPRORD      $0x16, Y1, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y0, Y0
+	VPRORD      $0x07, Y17, Y24
+	VPRORD      $0x12, Y17, Y25
+	VPSRLD      $0x03, Y17, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y16, Y16
+	VPADDD      Y9, Y16, Y16
+	VPRORD      $0x11, Y14, Y24
+	VPRORD      $0x13, Y14, Y25
+	VPSRLD      $0x0a, Y14, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y16, Y16
+	VPADDD.BCST 96(DI), Y7, Y7
+	VPADDD      Y16, Y7, Y7
+	VMOVDQA32   Y4, Y24
+	VPTERNLOGD  $0xca, Y6, Y5, Y24
+	VPADDD      Y24, Y7, Y7
+	VPRORD      $0x06, Y4, Y24
+	VPRORD      $0x0b, Y4, Y25
+	VPRORD      $0x19, Y4, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y7, Y7
+	VPADDD      Y7, Y3, Y3
+	VMOVDQA32   Y0, Y24
+	VPTERNLOGD  $0xe8, Y2, Y1, Y24
+	VPADDD      Y24, Y7, Y7
+	VPRORD      $0x02, Y0, Y24
+	VPRORD      $0x0d, Y0, Y25
+	VPRORD      $0x16, Y0, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y7, Y7
+	VPRORD      $0x07, Y18, Y24
+	VPRORD      $0x12, Y18, Y25
+	VPSRLD      $0x03, Y18, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y17, Y17
+	VPADDD      Y10, Y17, Y17
+	VPRORD      $0x11, Y15, Y24
+	VPRORD      $0x13, Y15, Y25
+	VPSRLD      $0x0a, Y15, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y17, Y17
+	VPADDD.BCST 100(DI), Y6, Y6
+	VPADDD      Y17, Y6, Y6
+	VMOVDQA32   Y3, Y24
+	VPTERNLOGD  $0xca, Y5, Y4, Y24
+	VPADDD      Y24, Y6, Y6
+	VPRORD      $0x06, Y3, Y24
+	VPRORD      $0x0b, Y3, Y25
+	VPRORD      $0x19, Y3, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y6, Y6
+	VPADDD      Y6, Y2, Y2
+	VMOVDQA32   Y7, Y24
+	VPTERNLOGD  $0xe8, Y1, Y0, Y24
+	VPADDD      Y24, Y6, Y6
+	VPRORD      $0x02, Y7, Y24
+	VPRORD      $0x0d, Y7, Y25
+	VPRORD      $0x16, Y7, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y6, Y6
+	VPRORD      $0x07, Y19, Y24
+	VPRORD      $0x12, Y19, Y25
+	VPSRLD      $0x03, Y19, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y18, Y18
+	VPADDD      Y11, Y18, Y18
+	VPRORD      $0x11, Y16, Y24
+	VPRORD      $0x13, Y16, Y25
+	VPSRLD      $0x0a, Y16, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y18, Y18
+	VPADDD.BCST 104(DI), Y5, Y5
+	VPADDD      Y18, Y5, Y5
+	VMOVDQA32   Y2, Y24
+	VPTERNLOGD  $0xca, Y4, Y3, Y24
+	VPADDD      Y24, Y5, Y5
+	VPRORD      $0x06, Y2, Y24
+	VPRORD      $0x0b, Y2, Y25
+	VPRORD      $0x19, Y2, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y5, Y5
+	VPADDD      Y5, Y1, Y1
+	VMOVDQA32   Y6, Y24
+	VPTERNLOGD  $0xe8, Y0, Y7, Y24
+	VPADDD      Y24, Y5, Y5
+	VPRORD      $0x02, Y6, Y24
+	VPRORD      $0x0d, Y6, Y25
+	VPRORD      $0x16, Y6, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y5, Y5
+	VPRORD      $0x07, Y20, Y24
+	VPRORD      $0x12, Y20, Y25
+	VPSRLD      $0x03, Y20, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y19, Y19
+	VPADDD      Y12, Y19, Y19
+	VPRORD      $0x11, Y17, Y24
+	VPRORD      $0x13, Y17, Y25
+	VPSRLD      $0x0a, Y17, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y19, Y19
+	VPADDD.BCST 108(DI), Y4, Y4
+	VPADDD      Y19, Y4, Y4
+	VMOVDQA32   Y1, Y24
+	VPTERNLOGD  $0xca, Y3, Y2, Y24
+	VPADDD      Y24, Y4, Y4
+	VPRORD      $0x06, Y1, Y24
+	VPRORD      $0x0b, Y1, Y25
+	VPRORD      $0x19, Y1, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y4, Y4
+	VPADDD      Y4, Y0, Y0
+	VMOVDQA32   Y5, Y24
+	VPTERNLOGD  $0xe8, Y7, Y6, Y24
+	VPADDD      Y24, Y4, Y4
+	VPRORD      $0x02, Y5, Y24
+	VPRORD      $0x0d, Y5, Y25
+	VPRORD      $0x16, Y5, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y4, Y4
+	VPRORD      $0x07, Y21, Y24
+	VPRORD      $0x12, Y21, Y25
+	VPSRLD      $0x03, Y21, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y20, Y20
+	VPADDD      Y13, Y20, Y20
+	VPRORD      $0x11, Y18, Y24
+	VPRORD      $0x13, Y18, Y25
+	VPSRLD      $0x0a, Y18, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y20, Y20
+	VPADDD.BCST 112(DI), Y3, Y3
+	VPADDD      Y20, Y3, Y3
+	VMOVDQA32   Y0, Y24
+	VPTERNLOGD  $0xca, Y2, Y1, Y24
+	VPADDD      Y24, Y3, Y3
+	VPRORD      $0x06, Y0, Y24
+	VPRORD      $0x0b, Y0, Y25
+	VPRORD      $0x19, Y0, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y3, Y3
+	VPADDD      Y3, Y7, Y7
+	VMOVDQA32   Y4, Y24
+	VPTERNLOGD  $0xe8, Y6, Y5, Y24
+	VPADDD      Y24, Y3, Y3
+	VPRORD      $0x02, Y4, Y24
+	VPRORD      $0x0d, Y4, Y25
+	VPRORD      $0x16, Y4, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y3, Y3
+	VPRORD      $0x07, Y22, Y24
+	VPRORD      $0x12, Y22, Y25
+	VPSRLD      $0x03, Y22, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y21, Y21
+	VPADDD      Y14, Y21, Y21
+	VPRORD      $0x11, Y19, Y24
+	VPRORD      $0x13, Y19, Y25
+	VPSRLD      $0x0a, Y19, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y21, Y21
+	VPADDD.BCST 116(DI), Y2, Y2
+	VPADDD      Y21, Y2, Y2
+	VMOVDQA32   Y7, Y24
+	VPTERNLOGD  $0xca, Y1, Y0, Y24
+	VPADDD      Y24, Y2, Y2
+	VPRORD      $0x06, Y7, Y24
+	VPRORD      $0x0b, Y7, Y25
+	VPRORD      $0x19, Y7, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y2, Y2
+	VPADDD      Y2, Y6, Y6
+	VMOVDQA32   Y3, Y24
+	VPTERNLOGD  $0xe8, Y5, Y4, Y24
+	VPADDD      Y24, Y2, Y2
+	VPRORD      $0x02, Y3, Y24
+	VPRORD      $0x0d, Y3, Y25
+	VPRORD      $0x16, Y3, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y2, Y2
+	VPRORD      $0x07, Y23, Y24
+	VPRORD      $0x12, Y23, Y25
+	VPSRLD      $0x03, Y23, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y22, Y22
+	VPADDD      Y15, Y22, Y22
+	VPRORD      $0x11, Y20, Y24
+	VPRORD      $0x13, Y20, Y25
+	VPSRLD      $0x0a, Y20, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y22, Y22
+	VPADDD.BCST 120(DI), Y1, Y1
+	VPADDD      Y22, Y1, Y1
+	VMOVDQA32   Y6, Y24
+	VPTERNLOGD  $0xca, Y0, Y7, Y24
+	VPADDD      Y24, Y1, Y1
+	VPRORD      $0x06, Y6, Y24
+	VPRORD      $0x0b, Y6, Y25
+	VPRORD      $0x19, Y6, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y1, Y1
+	VPADDD      Y1, Y5, Y5
+	VMOVDQA32   Y2, Y24
+	VPTERNLOGD  $0xe8, Y4, Y3, Y24
+	VPADDD      Y24, Y1, Y1
+	VPRORD      $0x02, Y2, Y24
+	VPRORD      $0x0d, Y2, Y25
+	VPRORD      $0x16, Y2, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y1, Y1
+	VPRORD      $0x07, Y8, Y24
+	VPRORD      $0x12, Y8, Y25
+	VPSRLD      $0x03, Y8, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y23, Y23
+	VPADDD      Y16, Y23, Y23
+	VPRORD      $0x11, Y21, Y24
+	VPRORD      $0x13, Y21, Y25
+	VPSRLD      $0x0a, Y21, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y23, Y23
+	VPADDD.BCST 124(DI), Y0, Y0
+	VPADDD      Y23, Y0, Y0
+	VMOVDQA32   Y5, Y24
+	VPTERNLOGD  $0xca, Y7, Y6, Y24
+	VPADDD      Y24, Y0, Y0
+	VPRORD      $0x06, Y5, Y24
+	VPRORD      $0x0b, Y5, Y25
+	VPRORD      $0x19, Y5, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y0, Y0
+	VPADDD      Y0, Y4, Y4
+	VMOVDQA32   Y1, Y24
+	VPTERNLOGD  $0xe8, Y3, Y2, Y24
+	VPADDD      Y24, Y0, Y0
+	VPRORD      $0x02, Y1, Y24
+	VPRORD      $0x0d, Y1, Y25
+	VPRORD      $0x16, Y1, Y26
+	VPTERNLOGD  $0x96, Y26, Y25, Y24
+	VPADDD      Y24, Y0, Y0
+	ADDQ        $0x40, DI
+	DECL        R8
+	JNZ         rounds
 
 	// Only the messages that have this block store the new state.
 	VPBROADCASTD SI, Y8
@@ -1964,5 +1011,53 @@ block:
 	INCQ         SI
 	CMPQ         SI, BX
 	JB           block
+	VMOVDQU32    (AX), Y0
+	VPSHUFB      swapWords<>+0(SB), Y0, Y0
+	VMOVDQU32    32(AX), Y1
+	VPSHUFB      swapWords<>+0(SB), Y1, Y1
+	VMOVDQU32    64(AX), Y2
+	VPSHUFB      swapWords<>+0(SB), Y2, Y2
+	VMOVDQU32    96(AX), Y3
+	VPSHUFB      swapWords<>+0(SB), Y3, Y3
+	VMOVDQU32    128(AX), Y4
+	VPSHUFB      swapWords<>+0(SB), Y4, Y4
+	VMOVDQU32    160(AX), Y5
+	VPSHUFB      swapWords<>+0(SB), Y5, Y5
+	VMOVDQU32    192(AX), Y6
+	VPSHUFB      swapWords<>+0(SB), Y6, Y6
+	VMOVDQU32    224(AX), Y7
+	VPSHUFB      swapWords<>+0(SB), Y7, Y7
+	VPUNPCKLDQ   Y1, Y0, Y8
+	VPUNPCKHDQ   Y1, Y0, Y9
+	VPUNPCKLDQ   Y3, Y2, Y1
+	VPUNPCKHDQ   Y3, Y2, Y3
+	VPUNPCKLQDQ  Y1, Y8, Y0
+	VPUNPCKHQDQ  Y1, Y8, Y1
+	VPUNPCKLQDQ  Y3, Y9, Y2
+	VPUNPCKHQDQ  Y3, Y9, Y3
+	VPUNPCKLDQ   Y5, Y4, Y8
+	VPUNPCKHDQ   Y5, Y4, Y9
+	VPUNPCKLDQ   Y7, Y6, Y5
+	VPUNPCKHDQ   Y7, Y6, Y7
+	VPUNPCKLQDQ  Y5, Y8, Y4
+	VPUNPCKHQDQ  Y5, Y8, Y5
+	VPUNPCKLQDQ  Y7, Y9, Y6
+	VPUNPCKHQDQ  Y7, Y9, Y7
+	VSHUFI32X4   $0x00, Y4, Y0, Y8
+	VMOVDQU32    Y8, (AX)
+	VSHUFI32X4   $0x00, Y5, Y1, Y8
+	VMOVDQU32    Y8, 32(AX)
+	VSHUFI32X4   $0x00, Y6, Y2, Y8
+	VMOVDQU32    Y8, 64(AX)
+	VSHUFI32X4   $0x00, Y7, Y3, Y8
+	VMOVDQU32    Y8, 96(AX)
+	VSHUFI32X4   $0x03, Y4, Y0, Y0
+	VMOVDQU32    Y0, 128(AX)
+	VSHUFI32X4   $0x03, Y5, Y1, Y0
+	VMOVDQU32    Y0, 160(AX)
+	VSHUFI32X4   $0x03, Y6, Y2, Y0
+	VMOVDQU32    Y0, 192(AX)
+	VSHUFI32X4   $0x03, Y7, Y3, Y0
+	VMOVDQU32    Y0, 224(AX)
 	VZEROUPPER
 	RET

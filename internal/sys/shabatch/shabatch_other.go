@@ -2,8 +2,6 @@
 
 package shabatch
 
-var hasAssembly, hasFaster bool
-
-func sumEight(*[8][8]uint32, *[8][512]byte, *[8]uint32, int) {
+func sumEight(*[8][32]byte, *[8][512]byte, *[8]uint32, int) {
 	panic("shabatch: this build has no assembly")
 }

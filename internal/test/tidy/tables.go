@@ -14,7 +14,7 @@ const everything = "*"
 // groups.
 var arrows = map[string]string{
 	".": "internal/text/newer internal/command/calltag internal/sys/sha internal/command/syntax " +
-		"internal/command/written",
+		"internal/command/written internal/sys/shabatch",
 	"vfs":                   "internal/sys/owner",
 	"internal/sys/owner":    "",
 	"internal/test/tidy":    "",
@@ -60,7 +60,7 @@ var arrows = map[string]string{
 	"internal/command/typed": ". contracts internal/command internal/command/journal " +
 		"internal/command/rules2 internal/access/scope internal/sql/writes " +
 		"internal/command/submit internal/command/syntax internal/query",
-	"wal":      ". vfs internal/sys/shabatch",
+	"wal":      ". vfs internal/sys/shabatch internal/storage/headers",
 	"snapshot": ". internal/text/newer internal/sys/owner vfs",
 	"datadir": "internal/storage/held . internal/sys/budget internal/sys/owner " +
 		"internal/text/redact internal/text/textfile internal/keys/keyfile " +
@@ -135,7 +135,7 @@ var arrows = map[string]string{
 	"internal/sys/budget":     ".",
 	"internal/sql/heap":       "internal/sys/budget",
 	"internal/test/worstcase": "",
-	"db/audit":                ". db/state verify",
+	"db/audit":                ". db/state verify internal/sys/shabatch internal/storage/headers",
 	"verify":                  ". internal/query/reading",
 	"witness":                 ". internal/text/redact internal/text/textfile verify vfs",
 	"verify/files": ". datadir db db/audit db/state internal/sys/optional vfs snapshot verify " +
@@ -144,7 +144,8 @@ var arrows = map[string]string{
 		"db/internal/store db/internal/views db/sql db/state internal/sys/budget " +
 		"internal/command/effects internal/command internal/command/journal " +
 		"internal/sys/optional internal/query internal/access/scope verify vfs " +
-		"db/internal/decoded db/internal/references db/internal/sethash internal/sys/shabatch",
+		"db/internal/decoded db/internal/references db/internal/sethash internal/sys/shabatch " +
+		"",
 	"db/internal/store": ". db/hopper db/internal/history db/state internal/sys/budget " +
 		"db/internal/references internal/sys/inodes internal/command/journal internal/sys/owner " +
 		"internal/storage/stored vfs db/internal/sethash",
@@ -154,9 +155,12 @@ var arrows = map[string]string{
 		"internal/access/scope internal/command/syntax db/internal/decoded",
 	"db/internal/compare": ". db/internal/columns db/internal/history db/internal/store db/state " +
 		"vfs",
-	"cluster/consensus": ". internal/command/cost internal/sys/optional",
+	"internal/command/ownbatch": ".",
+	"internal/storage/headers":  ". internal/sys/shabatch",
+
+	"cluster/consensus": ". internal/command/cost internal/sys/optional internal/storage/headers",
 	"cluster": ". cluster/consensus internal/command/cost internal/sys/sha internal/sys/optional " +
-		"cluster/internal/traffic internal/sys/shabatch",
+		"cluster/internal/traffic internal/command/ownbatch",
 	"cluster/wire":          ". internal/sys/libzmq internal/keys/signing internal/sys/optional",
 	"cluster/wire/wiretest": ". cluster/wire internal/sys/ports",
 	"cluster/stream":        ". cluster/wire internal/sys/rawconn internal/sys/optional",
@@ -216,6 +220,7 @@ var arrows = map[string]string{
 		"internal/sys/inodes internal/storage/interim internal/query internal/storage/stored " +
 		"internal/storage/tier snapshot verify verify/files wal witness internal/sys/budget " +
 		"internal/health internal/command/replay internal/command/calltag " +
+		"internal/command/ownbatch " +
 		"internal/command/submit vfs internal/command/typed internal/query/reading " +
 		"internal/keys/signing internal/access/scope internal/recovery/logswap internal/recovery " +
 		"internal/sys/optional internal/storage/walport internal/recovery/salvage " +
@@ -431,7 +436,6 @@ var tenancies = []tenancy{
 	{room: "internal/books/bookfile", module: "golang.org/x/text"},
 	{room: "internal/books/bookfile", module: "github.com/xuri/excelize/v2"},
 	{room: "internal/books/exporter", module: "github.com/xuri/excelize/v2"},
-	{room: "internal/sys/shabatch", module: "golang.org/x/sys/cpu"},
 	{room: "internal/sys/cpuid", module: "golang.org/x/sys/cpu"},
 	{room: "db/internal/store", module: "github.com/dgraph-io/badger/v4"},
 	{room: "db/internal/store", module: "google.golang.org/protobuf"},
@@ -505,7 +509,7 @@ var pureRooms = strings.Fields(`
 	db/internal/lanes internal/command internal/command/calltag internal/command/cost
 	internal/command/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
-	internal/command/statekey db/internal/sethash internal/sys/shabatch
+	internal/command/statekey db/internal/sethash internal/sys/shabatch internal/storage/headers
 	internal/command/syntax internal/command/written internal/recovery internal/sql/arrays
 	internal/sql/emit internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
 	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow

@@ -1,5 +1,5 @@
 // Command sha writes the assembly of package internal/sys/sha: SHA-256 (FIPS 180-4) of padded
-// messages with the SHA extensions, one at a time and two side by side.
+// messages with the SHA extensions, one at a time and two side by side, and with AVX-512.
 package main
 
 import (
@@ -30,11 +30,13 @@ type lane struct {
 func main() {
 	ConstraintExpr("!purego")
 	t := writeTables()
-	TEXT("sumOne", NOSPLIT, "func(digest *[32]byte, message *[256]byte, blocks int)")
+	TEXT("sumOne", NOSPLIT, "func(digest *[32]byte, message *[512]byte, blocks int)")
 	sum(t, "")
 	TEXT("sumTwo", NOSPLIT,
-		"func(digestA, digestB *[32]byte, messageA, messageB *[256]byte, blocks int)")
+		"func(digestA, digestB *[32]byte, messageA, messageB *[512]byte, blocks int)")
 	sum(t, "A", "B")
+	TEXT("sumVector", NOSPLIT, "func(digest *[32]byte, message *[512]byte, blocks int)")
+	sumVector(t)
 	Generate()
 }
 

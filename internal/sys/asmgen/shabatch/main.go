@@ -28,9 +28,9 @@ func main() {
 		0x00010203, 0x04050607, 0x08090a0b, 0x0c0d0e0f,
 	})
 	TEXT("sumEight", NOSPLIT,
-		"func(words *[8][8]uint32, messages *[8][512]byte, blocks *[8]uint32, most int)")
+		"func(digests *[8][32]byte, messages *[8][512]byte, blocks *[8]uint32, most int)")
 	pointer := func(name string) Mem { return Mem{Base: Load(Param(name), GP64())} }
-	words, block, blocks := pointer("words"), pointer("messages"), pointer("blocks")
+	words, block, blocks := pointer("digests"), pointer("messages"), pointer("blocks")
 	most, done := Load(Param("most"), GP64()), GP64()
 	XORQ(done, done)
 	var state [8]VecVirtual
@@ -54,6 +54,7 @@ func main() {
 	INCQ(done)
 	CMPQ(done, most)
 	JB(LabelRef("block"))
+	storeDigests(words, swap)
 	VZEROUPPER()
 	RET()
 	Generate()
@@ -70,28 +71,65 @@ func table(name string, words []uint32) Mem {
 // loadBlock transposes a block of each message, four words at a time.
 func loadBlock(block, swap Mem) (w [16]VecVirtual) {
 	for first := 0; first < len(w); first += 4 {
-		rows, pairs := w[first:first+4], [4]VecVirtual{YMM(), YMM(), YMM(), YMM()}
+		rows := w[first : first+4]
 		for i := range rows {
 			rows[i] = YMM()
 			VBROADCASTI32X4(block.Offset(messageBytes*i+4*first), rows[i])
 			VINSERTI32X4(U8(1), block.Offset(messageBytes*(i+4)+4*first), rows[i], rows[i])
 			VPSHUFB(swap, rows[i], rows[i])
 		}
-		for i := range 2 {
-			VPUNPCKLDQ(rows[2*i+1], rows[2*i], pairs[i])
-			VPUNPCKHDQ(rows[2*i+1], rows[2*i], pairs[2+i])
-		}
-		for i := range 2 {
-			VPUNPCKLQDQ(pairs[2*i+1], pairs[2*i], rows[2*i])
-			VPUNPCKHQDQ(pairs[2*i+1], pairs[2*i], rows[2*i+1])
-		}
+		transpose(rows)
 	}
 	return w
 }
 
-// compress is steps 1 to 3 of section 6.2.2. The registers are renamed and not moved.
-func compress(s [8]VecVirtual, w [16]VecVirtual, constants Mem) {
-	for t := range rounds {
+// storeDigests replaces the words of the states by the digest of each message.
+func storeDigests(words, swap Mem) {
+	var rows [8]VecVirtual
+	for i := range rows {
+		rows[i] = YMM()
+		VMOVDQU32(words.Offset(vectorBytes*i), rows[i])
+		VPSHUFB(swap, rows[i], rows[i])
+	}
+	transpose(rows[:4])
+	transpose(rows[4:])
+	for i := range rows {
+		digest := YMM()
+		VSHUFI32X4(U8(3*(i/4)), rows[i%4+4], rows[i%4], digest) // both lower halves, or both upper
+		VMOVDQU32(digest, words.Offset(vectorBytes*i))
+	}
+}
+
+// transpose swaps the rows and columns of words in each half of four registers.
+func transpose(rows []VecVirtual) {
+	pairs := [4]VecVirtual{YMM(), YMM(), YMM(), YMM()}
+	for i := range 2 {
+		VPUNPCKLDQ(rows[2*i+1], rows[2*i], pairs[i])
+		VPUNPCKHDQ(rows[2*i+1], rows[2*i], pairs[2+i])
+	}
+	for i := range 2 {
+		VPUNPCKLQDQ(pairs[2*i+1], pairs[2*i], rows[2*i])
+		VPUNPCKHQDQ(pairs[2*i+1], pairs[2*i], rows[2*i+1])
+	}
+}
+
+// compress is steps 1 to 3 of section 6.2.2. It loops, so that it fits the cache of decoded
+// instructions.
+func compress(s [8]VecVirtual, w [16]VecVirtual, table Mem) {
+	constants, left := Mem{Base: GP64()}, GP32()
+	LEAQ(table, constants.Base)
+	sixteenRounds(s, w, constants, 0)
+	MOVL(U32(rounds/len(w)-1), left)
+	Label("rounds")
+	sixteenRounds(s, w, constants, len(w))
+	ADDQ(U8(4*len(w)), constants.Base)
+	DECL(left)
+	JNZ(LabelRef("rounds"))
+}
+
+// sixteenRounds renames the registers instead of moving them. They end with their first names.
+func sixteenRounds(s [8]VecVirtual, w [16]VecVirtual, constants Mem, first int) {
+	for t := first; t < first+len(w); t++ {
 		a, b, c, d, e, f, g, h := s[0], s[1], s[2], s[3], s[4], s[5], s[6], s[7]
 		word := w[t%16]
 		if t >= 16 {

@@ -1,0 +1,189 @@
+package main
+
+import (
+	. "github.com/mmcloughlin/avo/build"
+	. "github.com/mmcloughlin/avo/operand"
+	. "github.com/mmcloughlin/avo/reg"
+
+	"juno/internal/sys/asmgen/primes"
+)
+
+// Without the SHA extensions, AVX-512 hashes one message in half the instructions of scalar code.
+// The two halves of a round have the same form, so they share registers: word 0 has a value of e,
+// and word 1 the value that a had two rounds earlier. In the names of FIPS 180-4, with ′ for the
+// round after:
+//
+//	e′ = Σ1(e) + Ch(e, f, g) + h + d + K + W
+//	a′ = Σ0(a) + Maj(a, b, c) − d + e′
+
+// Truth tables of VPTERNLOGD.
+const parity, choice, majority = U8(0x96), U8(0xca), U8(0xe8)
+
+// stepBytes is what the schedule has for four rounds: K + W of one block, and of the next.
+const stepBytes = 2 * vectorBytes
+
+// stateWords names the two words of each register of the state, before and after a block.
+var stateWords = [4]string{"EC", "FD", "GA", "HB"}
+
+// halves is the registers of the rounds.
+type halves struct {
+	state      [4]VecPhysical // newest first; physical, because VPSIGND has only the first 16
+	sign, sum  VecPhysical
+	rotations  [3]VecVirtual
+	e, a, both OpmaskVirtual
+}
+
+// sumVector writes a function body. It loops, so that it fits the cache of decoded instructions.
+func sumVector(t tables) {
+	block, left := Mem{Base: Load(Param("message"), GP64())}, Load(Param("blocks"), GP64())
+	scheduled, h := AllocLocal(steps*stepBytes), newHalves()
+	half, words := GP64(), GP64()
+	Label("pair")
+	schedule(t, block, scheduled)
+	ADDQ(U32(2*blockBytes), block.Base)
+	XORQ(half, half)
+	Label("block")
+	LEAQ(scheduled.Idx(half, 1), words)
+	h.compress(Mem{Base: words})
+	DECQ(left)
+	JZ(LabelRef("done"))
+	XORQ(Imm(vectorBytes), half)
+	JNZ(LabelRef("block"))
+	JMP(LabelRef("pair"))
+
+	Label("done")
+	digest, efcd, ghab := Mem{Base: Load(Param("digest"), GP64())}, XMM(), XMM()
+	VPUNPCKLDQ(h.state[1], h.state[0], efcd)
+	VPUNPCKLDQ(h.state[3], h.state[2], ghab)
+	VPUNPCKHQDQ(efcd, ghab, h.state[0])
+	VPUNPCKLQDQ(ghab, efcd, h.state[1])
+	for i, four := range h.state[:2] {
+		VPSHUFB(t.swapWords, four, four)
+		VMOVDQU(four, digest.Offset(i*vectorBytes))
+	}
+	VZEROUPPER()
+	RET()
+}
+
+func newHalves() *halves {
+	load := func(to Op, e, a uint32) {
+		words := GP64()
+		MOVQ(U64(uint64(a)<<32|uint64(e)), words)
+		VMOVQ(words, to)
+	}
+	mask := func(bits U32) OpmaskVirtual {
+		word, k := GP32(), K()
+		MOVL(bits, word)
+		KMOVW(word, k)
+		return k
+	}
+	h := &halves{
+		state: [4]VecPhysical{X0, X1, X2, X3}, sign: X4, sum: X5,
+		e: mask(1), a: mask(2), both: mask(3),
+	}
+	initial := primes.Roots(2, 8)
+	for i, names := range stateWords {
+		load(h.state[i], initial[names[0]-'A'], initial[names[1]-'A'])
+	}
+	load(h.sign, 1, ^uint32(0))
+	for i, bits := range [][2]uint32{{6, 2}, {11, 13}, {25, 22}} {
+		h.rotations[i] = XMM()
+		load(h.rotations[i], bits[0], bits[1])
+	}
+	return h
+}
+
+// schedule is step 1 of section 6.2.2 for two blocks, one in each half of a register.
+func schedule(t tables, block, scheduled Mem) {
+	w, swap := [4]VecVirtual{YMM(), YMM(), YMM(), YMM()}, YMM()
+	constants, at := Mem{Base: GP64()}, GP64()
+	store := func(words VecVirtual) {
+		sum := YMM()
+		VBROADCASTI32X4(constants.Idx(at, 1), sum)
+		VPADDD(words, sum, sum)
+		VMOVDQU32(sum, scheduled.Idx(at, stepBytes/vectorBytes))
+		ADDQ(Imm(vectorBytes), at)
+	}
+	LEAQ(t.rounds, constants.Base)
+	XORQ(at, at)
+	VBROADCASTI32X4(t.swapWords, swap)
+	for i, words := range w {
+		VBROADCASTI32X4(block.Offset(i*vectorBytes), words)
+		VINSERTI32X4(U8(1), block.Offset(blockBytes+i*vectorBytes), words, words)
+		VPSHUFB(swap, words, words)
+		store(words)
+	}
+	Label("schedule")
+	for range w {
+		x := YMM()
+		VPALIGNR(U8(4), w[0], w[1], x)
+		addSigma(w[0], x, 7, 18, 3)
+		VPALIGNR(U8(4), w[2], w[3], x)
+		VPADDD(x, w[0], w[0])
+		VPSRLDQ(U8(8), w[3], x)
+		addSigma(w[0], x, 17, 19, 10)
+		VPSLLDQ(U8(8), w[0], x) // the last two words depend on the first two
+		addSigma(w[0], x, 17, 19, 10)
+		store(w[0])
+		w = [4]VecVirtual{w[1], w[2], w[3], w[0]}
+	}
+	CMPQ(at, U32(steps*vectorBytes))
+	JB(LabelRef("schedule"))
+}
+
+// addSigma adds the parity of two rotations and a shift of x, which it overwrites.
+func addSigma(sum, x VecVirtual, first, second, shift U8) {
+	p, q := YMM(), YMM()
+	VPRORD(first, x, p)
+	VPRORD(second, x, q)
+	VPSRLD(shift, x, x)
+	VPTERNLOGD(parity, p, q, x)
+	VPADDD(x, sum, sum)
+}
+
+// compress is steps 2 to 4. Only e changes in the first two rounds, and only a in two extra ones.
+func (h halves) compress(words Mem) {
+	var before [4]VecVirtual
+	state, changing, left := h.state, K(), GP32()
+	for i := range before {
+		before[i] = XMM()
+		VMOVDQA32(state[i], before[i])
+	}
+	KMOVW(h.e, changing)
+	MOVL(U32(steps), left)
+	Label("rounds")
+	for i, mask := range []OpmaskVirtual{changing, changing, h.both, h.both} {
+		h.round(words.Offset(4*i), mask)
+	}
+	KMOVW(h.both, changing)
+	ADDQ(Imm(stepBytes), words.Base)
+	DECL(left)
+	JNZ(LabelRef("rounds"))
+	h.round(nil, h.a)
+	h.round(nil, h.a)
+	for i := range before {
+		VPADDD(before[i], state[i], state[i])
+	}
+}
+
+// round replaces the words of the oldest register that a mask selects, and makes it the newest.
+func (h *halves) round(word Op, changing OpmaskVirtual) {
+	s, x := h.state, XMM()
+	VPSIGND(h.sign, s[3], h.sum)
+	if word != nil {
+		VPADDD_BCST(word, h.sum, h.e, h.sum)
+	}
+	VPSHUFD(U8(1), s[1], x) // d for word 0, and e′ for word 1
+	VPADDD(x, h.sum, h.sum)
+	VMOVDQA32(s[0], x)
+	VPTERNLOGD(choice, s[2], s[1], h.e, x)
+	rotated := [3]VecVirtual{XMM(), XMM(), XMM()}
+	for i, bits := range h.rotations {
+		VPRORVD(bits, s[0], rotated[i])
+	}
+	VPTERNLOGD(majority, s[2], s[1], h.a, x)
+	VPTERNLOGD(parity, rotated[2], rotated[1], rotated[0])
+	VPADDD(x, h.sum, h.sum)
+	VPADDD(rotated[0], h.sum, changing, s[3])
+	h.state = [4]VecPhysical{s[3], s[0], s[1], s[2]}
+}

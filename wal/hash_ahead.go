@@ -1,0 +1,51 @@
+package wal
+
+import (
+	"juno"
+	"juno/internal/storage/headers"
+	"juno/internal/sys/shabatch"
+)
+
+// hashAhead computes the chain hashes of entries that are read one by one. With each payload it
+// hashes those of the next records, because several at a time are faster. These records are not
+// checked yet, so a hash is used only for the very bytes that it was computed of.
+type hashAhead struct {
+	hashes   shabatch.Queue
+	payloads [8][]byte
+	next     int
+}
+
+// chain is Entry.ChainHash. rest is the bytes after the entry's record, which must not change.
+func (h *hashAhead) chain(e *juno.Entry, prev juno.Hash, rest []byte) juno.Hash {
+	if h.next == h.hashes.Len() || !sameMemory(h.payloads[h.next], e.Payload) {
+		h.refill(e.Payload, rest)
+	}
+	h.next++
+	return headers.With(e, h.hashes.Sums()[h.next-1]).Chain(prev, e.Index)
+}
+
+func (h *hashAhead) refill(payload, rest []byte) {
+	h.next = 0
+	h.hashes.Truncate(0)
+	h.hashes.Grow(len(h.payloads))
+	for i, found := 0, true; found && i < len(h.payloads); i++ {
+		h.payloads[i] = payload
+		h.hashes.Add(payload)
+		payload, rest, found = peekPayload(rest)
+	}
+}
+
+// peekPayload returns the payload of the entry that b seems to begin with, and what follows it.
+func peekPayload(b []byte) (payload, rest []byte, found bool) {
+	if len(b) == 0 || !isEntry(b[0]) {
+		return nil, nil, false
+	}
+	var e juno.Entry
+	body, n, err := frameRecord(b)
+	if err != nil || parseEntry(&e, b[0], body, 0, 0) != nil {
+		return nil, nil, false
+	}
+	return e.Payload, b[n:], true
+}
+
+func sameMemory(a, b []byte) bool { return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0]) }
