@@ -57,7 +57,7 @@ func (r Records) From(index juno.Index) Records {
 // e.
 func (r Records) Read(e *effects.Entry, add func(time juno.Millis, actor string)) {
 	body := r[recordHeadBytes:r.size()]
-	d := reader{juno.NewDecoder(body), string(body)}
+	d := &reader{*juno.NewDecoder(body), string(body)}
 	time, actor := juno.Millis(d.U64()), d.text()
 	for d.Rest() > 0 && d.Err() == nil {
 		readEntry(d, e)
@@ -112,7 +112,7 @@ func linesOf(p *effects.Payment) [2]effects.Line {
 	}
 }
 
-func readEntry(d reader, e *effects.Entry) {
+func readEntry(d *reader, e *effects.Entry) {
 	*e = effects.Entry{
 		Place: int(d.Uvarint()), Date: journal.Date(d.Uvarint()), Reference: d.text(),
 		Memo: d.text(), Reverses: d.text(), Captures: d.text(), Mark: effects.Mark(d.U8()),
@@ -144,11 +144,11 @@ func readEntry(d reader, e *effects.Entry) {
 
 // reader reads a record whose texts share one copy of it.
 type reader struct {
-	*juno.Decoder
+	juno.Decoder
 	record string
 }
 
-func (d reader) text() string {
+func (d *reader) text() string {
 	n := len(d.Bytes(d.Rest()))
 	end := len(d.record) - d.Rest()
 	return d.record[end-n : end]

@@ -2,6 +2,7 @@ package views
 
 import (
 	"context"
+	"fmt"
 
 	"juno"
 	"juno/db/internal/columns"
@@ -17,17 +18,46 @@ func (l *Ledger) AddRows(ctx context.Context, b *columns.Builder, to juno.Index)
 		return nil
 	}
 	v := &View{l: l, ctx: ctx, at: to - 1} // its memory is that of no statement
-	entries := v.newRangeScan(sql.Range{From: b.Next(), To: to, RowsHint: ReadEntries}, depthOps)
-	defer entries.close()
+	scan := &rangeScan{
+		Range: sql.Range{From: b.Next(), To: to}, ctx: ctx, decoder: v.newDecoder(depthResult),
+		size: ReadEntries, held: v.buffer(),
+	}
+	defer scan.close()
+	d, m := v.newDecoder(depthOps), &memory{}
 	for b.Next() < min(to, b.Limit()) {
-		e, err := entries.next()
+		all, err := scan.load()
 		if err != nil {
 			return err
 		}
-		for i := range e.moves {
-			b.Add(e.Time, e.actor, &e.moves[i])
+		for i := 0; i < len(all) && b.Next() < b.Limit(); i++ {
+			e := &all[i]
+			if err := d.decodeMoves(e, m); err != nil {
+				return l.store.Damaged(fmt.Errorf("entry %d: %w", e.Index, err))
+			}
+			for n := range e.moves {
+				b.Add(e.Time, e.actor, &e.moves[n])
+			}
+			b.Advance(e.Index + 1)
 		}
-		b.Advance(e.Index + 1)
+		scan.decoder.spare = all
 	}
+	return nil
+}
+
+// decodeMoves gives an entry of depthResult its moves, which are valid until the next call. A
+// builder keeps nothing of them, so all entries share their memory.
+func (d *decoder) decodeMoves(e *decoded, m *memory) (err error) {
+	if e.Type != juno.EntryCommand || !e.applied() {
+		return nil
+	}
+	if e.command, err = juno.ParseCommand(e.Payload); err != nil {
+		return err
+	}
+	if e.command.Language == juno.LanguageJournal || e.result.Gas != 0 {
+		e.moves, err = d.moves.OfCommand(&e.command, &e.result, verbOf)
+		return err
+	}
+	*m = memory{m.entries[:0], m.payments[:0]}
+	d.decodeVerb(e, m)
 	return nil
 }

@@ -63,14 +63,25 @@ type VerbReader func(text string) (memo string, ops []hopper.Op)
 // Executed returns what a command of juno.LanguageJournal did, given its result as it is stored,
 // with its effects: nothing if it was refused or replayed.
 func Executed(text string, r *juno.Result, read VerbReader) ([]Applied, error) {
+	return new(parser).executed(text, r, read)
+}
+
+// parser has the memory of one command's statements, which the next command overwrites.
+type parser struct {
+	command    journal.Command
+	statements []Applied
+}
+
+func (p *parser) executed(text string, r *juno.Result, read VerbReader) ([]Applied, error) {
 	if _, replayed := journal.Replayed(r); replayed || r.Status != juno.StatusOK {
 		return nil, nil
 	}
-	c, failed := journal.Parse(text)
-	if failed != nil {
+	c := &p.command
+	if failed := c.Parse(text); failed != nil {
 		return nil, failed
 	}
-	all := make([]Applied, len(c.Statements))
+	p.statements = append(p.statements[:0], make([]Applied, len(c.Statements))...)
+	all := p.statements
 	for i := range all {
 		all[i].Statement = c.Statements[i]
 	}

@@ -27,6 +27,9 @@ func (m *Movements) match(places []int) {
 			credits = append(credits, at)
 		}
 	}
+	if len(debits) == 0 {
+		return
+	}
 	for _, s := range m.shares(debits, credits) {
 		debit, credit, op := &m.lines[s.debit], &m.lines[s.credit], m.lines[s.completes].Op
 		m.made[s.debit], m.made[s.credit] = Payment{}, Payment{}
@@ -46,9 +49,6 @@ func (m *Movements) match(places []int) {
 // shares divides debits among credits. It returns none if a remainder is a fraction that no amount
 // can hold, so that those postings stay payments to and from journal.Transit.
 func (m *Movements) shares(debits, credits []int) (all []share) {
-	if len(debits) == 0 {
-		return nil
-	}
 	byCurrency := func(a, b int) int {
 		return cmp.Compare(m.lines[a].Currency, m.lines[b].Currency)
 	}

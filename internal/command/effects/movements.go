@@ -17,6 +17,7 @@ type Movements struct {
 	// them: one for each posting, to or from journal.Transit.
 	Transit bool
 
+	parser   parser
 	entries  []Entry
 	lines    []Line
 	payments []Payment
@@ -29,8 +30,12 @@ type Movements struct {
 
 // AppliedBy is Executed for a journal command or a program, which has gas in its result.
 func AppliedBy(c *juno.Command, r *juno.Result, read VerbReader) ([]Applied, error) {
+	return new(parser).appliedBy(c, r, read)
+}
+
+func (p *parser) appliedBy(c *juno.Command, r *juno.Result, read VerbReader) ([]Applied, error) {
 	if c.Language == juno.LanguageJournal || r.Status != juno.StatusOK {
-		return Executed(c.Text, r, read)
+		return p.executed(c.Text, r, read)
 	}
 	did, err := hopper.ParseEffects([]byte(r.Program))
 	if err != nil {
@@ -52,6 +57,12 @@ func memoOf(language juno.Language, text string) string {
 func OfProgram(ops []hopper.Op, memo string) []Applied {
 	do := journal.Statement{Verb: journal.Do, Entry: journal.Entry{Memo: memo}}
 	return []Applied{{Statement: do, Ops: ops}}
+}
+
+// OfCommand is Of for the statements that AppliedBy returns.
+func (m *Movements) OfCommand(c *juno.Command, r *juno.Result, read VerbReader) ([]Entry, error) {
+	statements, err := m.parser.appliedBy(c, r, read)
+	return m.Of(statements), err
 }
 
 // Of returns the journal entries among the statements of a command. They are valid until the next
