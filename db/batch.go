@@ -42,6 +42,17 @@ type batch struct {
 	arena []byte // what the slices above point to
 }
 
+// successor returns an empty batch with room for a little more than b has. Lists that grow from
+// nothing would allocate five times their size.
+func (b *batch) successor() *batch {
+	return &batch{
+		writes: roomLike(b.writes), indexes: roomLike(b.indexes), times: roomLike(b.times),
+		moves: roomLike(b.moves), arena: make([]byte, 0, min(b.bytes, batchArenaMax)),
+	}
+}
+
+func roomLike[T any](list []T) []T { return make([]T, 0, len(list)*9/8) }
+
 // entries returns how many entries are in the batch.
 func (b *batch) entries() int { return len(b.times) }
 

@@ -2,7 +2,9 @@ package db
 
 import (
 	"bytes"
+	"encoding/binary"
 	"hash/maphash"
+	"math/bits"
 )
 
 const (
@@ -47,7 +49,8 @@ func (c *cache) search(key []byte, hash uint64) (r record, i, way int) {
 	i, tag := c.home(hash)
 	for range c.buckets {
 		b := &c.buckets[i]
-		for way = b.wayOf(tag, 0); way >= 0; way = b.wayOf(tag, way+1) {
+		for ways := b.waysOf(tag); ways != 0; ways &= ways - 1 {
+			way = bits.TrailingZeros(ways)
 			if r = c.record(int(b.at[way]) * recordUnitBytes); bytes.Equal(r.key(), key) {
 				return r, i, way
 			}
@@ -60,19 +63,26 @@ func (c *cache) search(key []byte, hash uint64) (r record, i, way int) {
 	return nil, 0, 0
 }
 
-// wayOf returns the first way with a tag from a way on, or -1.
-func (b *bucket) wayOf(tag byte, from int) int {
-	if n := bytes.IndexByte(b.tags[from:], tag); n >= 0 {
-		return from + n
-	}
-	return -1
+// waysOf returns a bit for each way that has a tag.
+func (b *bucket) waysOf(tag byte) uint {
+	const ones, last = 0x0101_0101_0101_0101, bucketWays - 8
+	tags := ones * uint64(tag)
+	return zeroBytes(binary.LittleEndian.Uint64(b.tags[:])^tags) |
+		zeroBytes(binary.LittleEndian.Uint64(b.tags[last:])^tags)<<last
+}
+
+// zeroBytes returns a bit for each byte of a word that is zero.
+func zeroBytes(word uint64) uint {
+	const low = 0x7f7f_7f7f_7f7f_7f7f
+	tops := ^(word&low + low | word | low)
+	return uint(tops * 0x0002_0408_1020_4081 >> 56) // which gathers the top bit of each byte
 }
 
 // link adds the record at an offset to the buckets.
 func (c *cache) link(key []byte, at int) {
 	for i, tag := c.home(maphash.Bytes(c.seed, key)); ; i = c.nextBucket(i) {
 		b := &c.buckets[i]
-		if way := b.wayOf(0, 0); way >= 0 {
+		if way := bits.TrailingZeros(b.waysOf(0)); way < bucketWays {
 			b.tags[way], b.at[way] = tag, uint32(at/recordUnitBytes)
 			return
 		}
@@ -123,7 +133,7 @@ func (c *cache) touch(hashes []uint64) {
 	for n, hash := range hashes {
 		i, tag := c.home(hash)
 		b := &c.buckets[i]
-		hashes[n] = uint64(b.at[max(b.wayOf(tag, 0), 0)])
+		hashes[n] = uint64(b.at[bits.TrailingZeros(b.waysOf(tag))%bucketWays])
 	}
 	for _, at := range hashes {
 		r := c.record(int(at) * recordUnitBytes)

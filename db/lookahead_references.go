@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/db/internal/references"
 	"juno/internal/command/journal"
 )
 
@@ -26,28 +27,43 @@ type finder struct {
 	upto  juno.Index
 	arena []byte
 	keys  [][]byte
+	sieve references.Sieve
 }
 
 func (f *finder) begin(l *Ledger) {
-	*f = finder{l, l.projector.projected(), f.arena[:0], f.keys[:0]}
+	*f = finder{l, l.projector.projected(), f.arena[:0], f.keys[:0], f.sieve}
 }
 
-// find looks up the references, the ids and the idempotency key that a decoded command would use.
-func (f *finder) find(c *prepared) {
-	first := len(f.keys)
-	if c.Parsed && c.Language == juno.LanguageJournal {
-		f.name(c)
+// find looks up the references, the ids and the idempotency keys that decoded commands would use.
+// It is called once after begin.
+func (f *finder) find(commands []prepared) {
+	for i := range commands {
+		c, first := &commands[i], len(f.keys)
+		if c.Parsed && c.Language == juno.LanguageJournal {
+			f.name(c)
+		}
+		c.unused = unusedReferences{f.upto, f.keys[first:]}
 	}
-	keys := f.keys[first:]
+	excluded := f.l.store.ExcludeReferences(&f.sieve, f.keys, f.upto)
+	for i := range commands {
+		u := &commands[i].unused
+		u.keys, excluded = f.untilUsed(u.keys, excluded), excluded[len(u.keys):]
+		slices.SortFunc(u.keys, bytes.Compare)
+	}
+}
+
+// untilUsed returns the keys of a command before the first that is used, which ends the command.
+// Execution reads that again, and meets any error again.
+func (f *finder) untilUsed(keys [][]byte, excluded []bool) [][]byte {
 	for i, key := range keys {
-		// A used one ends the command. Execution reads it again, and meets any error again.
+		if excluded[i] {
+			continue
+		}
 		if value, _, err := f.l.store.Element(key, f.upto); value != nil || err != nil {
-			keys = keys[:i]
-			break
+			return keys[:i]
 		}
 	}
-	slices.SortFunc(keys, bytes.Compare)
-	c.unused = unusedReferences{f.upto, keys}
+	return keys
 }
 
 // name adds the keys of a journal command, in the order in which execution reads them.

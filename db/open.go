@@ -246,8 +246,8 @@ func (l *Ledger) load(point *store.Point) error {
 		return err
 	}
 	l.executed = at
-	if at == 0 {
-		l.sums = newWrittenSums(l.options.CacheBytes)
+	if err := l.loadWrittenKeys(); err != nil {
+		return err
 	}
 	l.anyAtomic.Store(atomicEnd != 0)
 	l.cache.projected = at

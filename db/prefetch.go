@@ -41,9 +41,17 @@ type prefetcher struct {
 // touchedElements is from how many elements on the cache is larger than the processor's.
 const touchedElements = 16 << 10
 
-// touch brings the elements of some commands into the processor's cache, so that the waits for
-// memory overlap. That pays only where they are too many to be there already.
+// touch brings some commands and their elements into the processor's cache, so that the waits for
+// memory overlap. For the elements that pays only where they are too many to be there already.
 func (l *Ledger) touch(commands []prepared) {
+	references := make([][]byte, 0, touchEntries)
+	for i := range commands {
+		l.cache.touched += commands[i].touch()
+		if keys := commands[i].unused.keys; len(keys) > 0 {
+			references = append(references, keys[0])
+		}
+	}
+	l.references.Touch(references)
 	if l.cache.held < touchedElements {
 		return
 	}
@@ -59,6 +67,24 @@ func (l *Ledger) touch(commands []prepared) {
 		}
 	}
 	l.cache.touch(hashes)
+}
+
+// touch loads the parts of a command that execution reads first. Another core has written them. The
+// result only keeps the compiler from dropping the loads.
+func (c *prepared) touch() (sum byte) {
+	const lineBytes, textBytesMax = 64, 256
+	for i := 0; i < min(len(c.Text), textBytesMax); i += lineBytes {
+		sum += c.Text[i]
+	}
+	if !c.Parsed || c.Language != juno.LanguageJournal || len(c.Contents) == 0 {
+		return sum
+	}
+	st := &c.Journal.Statements[0]
+	for i := range st.Entry.Postings {
+		sum += byte(len(st.Entry.Postings[i].Account))
+	}
+	return sum + c.Contents[0][0] + byte(c.Index) + byte(st.Verb) + byte(st.Limit) +
+		byte(st.Account.Kind)
 }
 
 func newPrefetcher() prefetcher {
@@ -176,7 +202,7 @@ func (r *prefetchReader) element(key []byte) (value []byte, known bool) {
 	if !known {
 		value, known = r.found[string(key)]
 	}
-	if known || r.err != nil || r.bytes > prefetchBytesMax || r.l.sums.lacks(key) {
+	if known || r.err != nil || r.bytes > prefetchBytesMax || r.l.written.lacks(key) {
 		return value, known
 	}
 	if value, _, r.err = r.l.store.Element(key, r.l.executed); r.err != nil {

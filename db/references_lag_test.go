@@ -131,12 +131,13 @@ func TestAnOldLookupOfAReferenceIsRepeated(t *testing.T) {
 	w.text(`Open "source" floor none`)
 	l := mustOpen(t, w.options(t.TempDir()))
 	mustApply(t, l, w.log.entries...)
-	var c prepared
+	commands := make([]prepared, 1)
+	c := &commands[0]
 	var f finder
 	first := w.text("%s", retriedPayment(0))
-	(&decoder{rules: juno.RulesAtomic, seed: l.cache.seed}).decode(&c, &first)
+	(&decoder{rules: juno.RulesAtomic, seed: l.cache.seed}).decode(c, &first)
 	f.begin(l)
-	f.find(&c)
+	f.find(commands)
 	key := journal.AppendReferenceKey(nil, fmt.Sprintf("%036d", 0), "alice")
 	if !c.unused.has(key) {
 		t.Fatalf("%q are unused", c.unused.keys)
@@ -150,7 +151,7 @@ func TestAnOldLookupOfAReferenceIsRepeated(t *testing.T) {
 			t.Fatal(n, err)
 		}
 	}
-	l.command = &c
+	l.command = c
 	if value, err := l.State().Get(key); value == nil {
 		t.Errorf("the reference is unused: %v", err)
 	}

@@ -110,7 +110,9 @@ func (v *liveView) Slot(key []byte) (class *state.Account, balance []byte, err e
 }
 
 func (v *liveView) loadSlot(key []byte) error {
-	account, _, err := v.read(decoded.AppendAccountKey(nil, key))
+	start := len(v.scratch)
+	v.scratch = decoded.AppendAccountKey(v.scratch, key)
+	account, _, err := v.read(v.scratch[start:])
 	var balance []byte
 	if account != nil && err == nil {
 		balance, _, err = v.read(key)

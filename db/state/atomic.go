@@ -66,6 +66,7 @@ func (m *Machine) Decide(view View, entries iter.Seq[*juno.Entry]) error {
 type attempt struct {
 	state       *attemptView
 	fx          Effects
+	result      juno.Result // here, so that a keeper can be given its address without an allocation
 	resultBytes int
 	changed     bool       // a command has changed something
 	repeating   juno.Index // the first command that repeats an earlier entry
@@ -93,7 +94,8 @@ func (t *attempt) try(m *Machine, e *juno.Entry) error {
 	if err != nil {
 		return err
 	}
-	if err := t.state.add(e, &result, &t.fx); err != nil {
+	t.result = result
+	if err := t.state.add(e, &t.result, &t.fx); err != nil {
 		return err
 	}
 	t.resultBytes += len(result.Value) + len(result.Program)

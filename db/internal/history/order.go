@@ -2,11 +2,11 @@ package history
 
 import (
 	"bytes"
-	"cmp"
-	"encoding/binary"
 	"slices"
 	"sort"
 	"sync"
+
+	"juno/db/internal/keysort"
 )
 
 // unsortedMax is how many of the newest keys of a buffer a scan looks at one by one.
@@ -69,54 +69,13 @@ func (c *contents) search(keys []uint32, name []byte) int {
 
 // extendOrder returns the order of all keys, given that of the first ones.
 func (c *contents) extendOrder(older []uint32) []uint32 {
-	newer := make([]sortItem, len(c.keys)-len(older))
-	for i := range newer {
-		newer[i].key = uint32(len(older) + i)
-	}
-	c.sortFrom(newer, 0)
 	all := make([]uint32, 0, len(c.keys))
-	for _, item := range newer {
+	for _, key := range keysort.Order(len(older), len(c.keys), c.name) {
 		if len(older) > 0 {
-			n := c.search(older, c.name(item.key))
+			n := c.search(older, c.name(key))
 			all, older = append(all, older[:n]...), older[n:]
 		}
-		all = append(all, item.key)
+		all = append(all, key)
 	}
 	return append(all, older...)
-}
-
-// sortItem is a key with eight of its bytes, so that a comparison follows no offset.
-type sortItem struct {
-	word uint64
-	key  uint32
-}
-
-// sortFrom sorts keys that agree in their first bytes, eight bytes at a time.
-func (c *contents) sortFrom(items []sortItem, offset int) {
-	ended := true
-	for i := range items {
-		var word [8]byte
-		if name := c.name(items[i].key); offset < len(name) {
-			copy(word[:], name[offset:])
-			ended = false
-		}
-		items[i].word = binary.BigEndian.Uint64(word[:])
-	}
-	if ended { // they differ in the number of zeros at their ends
-		slices.SortFunc(items, func(a, b sortItem) int {
-			return cmp.Compare(len(c.name(a.key)), len(c.name(b.key)))
-		})
-		return
-	}
-	slices.SortFunc(items, func(a, b sortItem) int { return cmp.Compare(a.word, b.word) })
-	for len(items) > 0 {
-		n := 1
-		for n < len(items) && items[n].word == items[0].word {
-			n++
-		}
-		if n > 1 {
-			c.sortFrom(items[:n], offset+8)
-		}
-		items = items[n:]
-	}
 }

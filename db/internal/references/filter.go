@@ -27,9 +27,6 @@ func probeFor(key []byte) probe {
 	return probe(h ^ h>>31)
 }
 
-// first returns the byte of a filter that has the first bit, and that bit.
-func (p probe) first() (place int, bit byte) { return int(p>>58*lineBytes + p>>3&7), 1 << (p & 7) }
-
 func (f *filter) line(p probe) *[lineBytes]byte {
 	return (*[lineBytes]byte)(f[p>>58*lineBytes:])
 }

@@ -13,7 +13,6 @@ type candidate struct {
 	run       *run
 	partition int
 	filter    *filter // nil if it is not in memory
-	first     byte    // what the filter has where the probe's first bit is
 }
 
 // Latest returns the newest change of a key up to an entry; its value is nil if there is none. The
@@ -25,28 +24,71 @@ func (s *Set) Latest(key []byte, at juno.Index) (Record, error) {
 	if s.closed {
 		return Record{}, ErrClosed
 	}
-	var space [16]candidate
-	all := s.appendCandidates(space[:0], key, at)
-	// Each filter is a wait for memory. In a loop without other work the waits overlap.
-	place, bit := p.first()
-	for i := range all {
-		if all[i].first = bit; all[i].filter != nil {
-			all[i].first = all[i].filter[place]
-		}
-	}
 	for _, b := range slices.Backward(s.buffers) {
 		if found := b.latest(key, hash, at); found.Value != nil {
 			return found, nil
 		}
 	}
-	for i := range all {
-		if c := &all[i]; c.first&bit != 0 {
-			if found, err := c.latest(key, at, p); found.Value != nil || err != nil {
-				return found, err
-			}
+	for _, c := range s.appendCandidates(make([]candidate, 0, 16), key, at) {
+		if found, err := c.latest(key, at, p); found.Value != nil || err != nil {
+			return found, err
 		}
 	}
 	return Record{}, nil
+}
+
+// Sieve rules out many keys at a time. Nearly every step of a lookup waits for memory, and in a
+// loop without other work the waits overlap. It keeps its memory; the zero value is ready.
+type Sieve struct {
+	excluded   []bool
+	candidates []candidate
+	probes     []probe // of each candidate
+	touched    uint64  // keeps the loads
+}
+
+// Exclude reports for each key whether it is certain to have no change up to an entry. It reads no
+// file, so Latest decides the others. The result is valid until the next call.
+func (v *Sieve) Exclude(s *Set, keys [][]byte, at juno.Index) []bool {
+	v.excluded = v.excluded[:0]
+	for some := range slices.Chunk(keys, overlapped) {
+		v.excludeSome(s, some, at)
+	}
+	return v.excluded
+}
+
+func (v *Sieve) excludeSome(s *Set, keys [][]byte, at juno.Index) {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	var hashes [overlapped]uint32
+	var starts [overlapped + 1]int // of the candidates of each key
+	all, probes := v.candidates[:0], v.probes[:0]
+	for i, key := range keys {
+		all = s.appendCandidates(all, key, at)
+		hashes[i], starts[i+1] = slotHash(key), len(all)
+		for p := probeFor(key); len(probes) < len(all); {
+			probes = append(probes, p)
+		}
+	}
+	for _, b := range s.buffers {
+		v.touched += b.touchSlots(hashes[:len(keys)])
+	}
+	for n, p := range probes {
+		if f := all[n].filter; f != nil {
+			v.touched += uint64(f.line(p)[0])
+		}
+	}
+	for i, key := range keys {
+		excluded := !s.closed
+		for _, b := range s.buffers {
+			excluded = excluded && *b.slot(key, hashes[i]) == 0
+		}
+		for n := starts[i]; n < starts[i+1] && excluded; n++ {
+			excluded = all[n].filter != nil && !all[n].filter.passes(probes[n])
+		}
+		v.excluded = append(v.excluded, excluded)
+	}
+	clear(all) // they would keep the filters of merged runs in memory
+	v.candidates, v.probes = all, probes
 }
 
 // appendCandidates appends those of the newest run first. s.mu is held for reading.

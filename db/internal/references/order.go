@@ -3,6 +3,8 @@ package references
 import (
 	"cmp"
 	"slices"
+
+	"juno/db/internal/keysort"
 )
 
 // newerMax is from how many records on the newer list is merged into the older one.
@@ -42,48 +44,9 @@ func (c *contents) merge(old, added []uint32) contents {
 	return contents{c.records, append(all, old...)}
 }
 
-// sortKey stands for a record while it is sorted, with eight bytes of its key.
-type sortKey struct {
-	head  uint64
-	start uint32
-}
-
 func (c *contents) sort(starts []uint32) []uint32 {
-	keys, sorted := make([]sortKey, len(starts)), make([]uint32, len(starts))
-	for i, start := range starts {
-		keys[i].start = start
-	}
-	c.sortFrom(keys, 0)
-	for i := range keys {
-		sorted[i] = keys[i].start
-	}
+	sorted := slices.Clone(starts)
+	keysort.Sort(sorted, func(start uint32) []byte { return c.at(start).Key },
+		func(a, b uint32) int { return cmp.Compare(c.at(b).Index, c.at(a).Index) })
 	return sorted
-}
-
-// sortFrom sorts records whose keys agree in their first bytes, eight bytes at a time.
-func (c *contents) sortFrom(keys []sortKey, offset int) {
-	const few = 4
-	longest := 0
-	for i := 0; i < len(keys) && len(keys) > few; i++ {
-		key := c.at(keys[i].start).Key
-		keys[i].head, longest = head(key[min(offset, len(key)):]), max(longest, len(key))
-	}
-	if longest <= offset { // they are few, or differ only in trailing zeros and in their entries
-		slices.SortFunc(keys, func(a, b sortKey) int {
-			first, second := c.at(a.start), c.at(b.start)
-			return first.compare(second.Key, second.Index)
-		})
-		return
-	}
-	slices.SortFunc(keys, func(a, b sortKey) int { return cmp.Compare(a.head, b.head) })
-	for len(keys) > 0 {
-		n := 1
-		for n < len(keys) && keys[n].head == keys[0].head {
-			n++
-		}
-		if n > 1 {
-			c.sortFrom(keys[:n], offset+8)
-		}
-		keys = keys[n:]
-	}
 }

@@ -34,6 +34,15 @@ func (r *Recent) Get(key []byte) []byte {
 	return r.older.latest(key, hash, r.olderEnd).Value
 }
 
+// Touch brings the slots of the first few of some keys into the processor's cache.
+func (r *Recent) Touch(keys [][]byte) {
+	hashes := make([]uint32, 0, overlapped)
+	for _, key := range keys[:min(len(keys), overlapped)] {
+		hashes = append(hashes, slotHash(key))
+	}
+	r.newer.touched += r.newer.touchSlots(hashes) + r.older.touchSlots(hashes)
+}
+
 // Truncate drops the changes after an entry. Forget was not called since the first of them.
 func (r *Recent) Truncate(last juno.Index) {
 	b := r.newer

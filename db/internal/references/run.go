@@ -5,11 +5,13 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"math/bits"
 	"slices"
 	"sort"
 	"sync/atomic"
 
 	"juno"
+	"juno/db/internal/keysort"
 	"juno/internal/storage/stored"
 	"juno/vfs"
 )
@@ -98,7 +100,7 @@ func (r *run) load() (err error) {
 	}
 	r.prefix = commonPrefix(r.partitions[0].last.Key, r.partitions[len(r.partitions)-1].last.Key)
 	for i := range r.partitions {
-		r.heads = append(r.heads, head(r.partitions[i].last.Key[len(r.prefix):]))
+		r.heads = append(r.heads, keysort.Head(r.partitions[i].last.Key[len(r.prefix):]))
 	}
 	r.filters = make([]atomic.Pointer[filter], len(r.partitions))
 	return nil
@@ -110,17 +112,6 @@ func commonPrefix(a, b []byte) []byte {
 		n++
 	}
 	return a[:n]
-}
-
-// head returns the first eight bytes of a key as a number, so that a lesser head is of a lesser
-// key.
-func head(key []byte) uint64 {
-	if len(key) >= 8 {
-		return binary.BigEndian.Uint64(key)
-	}
-	var padded [8]byte
-	copy(padded[:], key)
-	return binary.BigEndian.Uint64(padded[:])
 }
 
 // release ends one use of the run.
@@ -173,9 +164,9 @@ func (r *run) search(key []byte, index juno.Index) int {
 	} else if !ok {
 		return len(r.heads)
 	}
-	h := head(rest)
-	from, tied := slices.BinarySearch(r.heads, h)
-	if !tied {
+	h := keysort.Head(rest)
+	from := countBelow(r.heads, h)
+	if from == len(r.heads) || r.heads[from] != h {
 		return from
 	}
 	return from + sort.Search(len(r.heads)-from, func(i int) bool {
@@ -199,4 +190,15 @@ func (r *run) cutBlock(p *partition, index []byte, offset int64) (b block, rest 
 		return b, nil, r.corrupt(p.index.offset, "malformed index")
 	}
 	return b, rest, nil
+}
+
+// countBelow is a binary search without a branch on the numbers, which random keys would make the
+// processor mispredict.
+func countBelow(sorted []uint64, limit uint64) (below int) {
+	for n := len(sorted); n > 0; n /= 2 {
+		half := n - n/2
+		_, less := bits.Sub64(sorted[below+half-1], limit, 0)
+		below += half & -int(less)
+	}
+	return below
 }

@@ -284,6 +284,34 @@ func TestSecondChangeOfAnEntryWins(t *testing.T) {
 	m.compare(s)
 }
 
+func TestSieve(t *testing.T) {
+	m := newModel(t, 3, 600)
+	o := m.options(newDisk(t))
+	o.FilterBytes = 64 << 20
+	s := m.open(o, juno.Pos{})
+	var v Sieve
+	var keys [][]byte
+	for _, r := range m.log {
+		keys = append(keys, r.Key, append(bytes.Clone(r.Key), '?'))
+	}
+	ruledOut := 0
+	for range 10 {
+		must(t, m.add(s, 37))
+		for i, excluded := range v.Exclude(s, keys, m.head()) {
+			got, err := s.Latest(keys[i], m.head()) // which also reads the filters
+			if err != nil || excluded && got.Value != nil {
+				t.Fatalf("%q is excluded: %v, and has %v, %v", keys[i], excluded, got, err)
+			}
+			if excluded {
+				ruledOut++
+			}
+		}
+	}
+	if ruledOut == 0 {
+		t.Error("no key is excluded")
+	}
+}
+
 // Runs stay few and filters within their memory, however many sync points there are.
 func TestBounds(t *testing.T) {
 	m := newModel(t, 2, 3000)

@@ -118,8 +118,9 @@ var arrows = map[string]string{
 	"internal/sys/sha":      "internal/sys/cpuid",
 
 	"db/internal/books":      ". internal/books/imports internal/command/journal",
-	"db/internal/history":    ".",
-	"db/internal/references": ". internal/storage/stored vfs",
+	"db/internal/keysort":    "",
+	"db/internal/history":    ". db/internal/keysort",
+	"db/internal/references": ". db/internal/keysort internal/storage/stored vfs",
 	"db/internal/columns": ". internal/sys/budget internal/command/effects " +
 		"internal/command/journal internal/storage/stored vfs internal/query/eager",
 	"internal/query/eager": "",
@@ -145,7 +146,7 @@ var arrows = map[string]string{
 		"internal/command/effects internal/command internal/command/journal " +
 		"internal/sys/optional internal/query internal/access/scope verify vfs " +
 		"db/internal/decoded db/internal/references db/internal/sethash internal/sys/shabatch " +
-		"",
+		"db/internal/keysort",
 	"db/internal/store": ". db/hopper db/internal/history db/state internal/sys/budget " +
 		"db/internal/references internal/sys/inodes internal/command/journal internal/sys/owner " +
 		"internal/storage/stored vfs db/internal/sethash",
@@ -510,6 +511,7 @@ var pureRooms = strings.Fields(`
 	internal/command/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
 	internal/command/statekey db/internal/sethash internal/sys/shabatch internal/storage/headers
+	db/internal/keysort
 	internal/command/syntax internal/command/written internal/recovery internal/sql/arrays
 	internal/sql/emit internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
 	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow

@@ -7,15 +7,15 @@ import (
 	"juno/internal/command/journal"
 )
 
-func TestWrittenSumsLackOnlyWhatWasNotWritten(t *testing.T) {
+func TestWrittenKeysLackOnlyWhatWasNotWritten(t *testing.T) {
 	const sums = 10_000
 	key := func(n int) []byte {
 		return journal.AppendDailyKey(nil,
 			journal.BalanceDay{Account: fmt.Sprint("a", n), Currency: "USD", Date: 2026_01_31})
 	}
-	w := newWrittenSums(1 << 20)
-	if new(writtenSums).lacks(key(0)) || w.lacks([]byte(journal.LatestKey)) || !w.lacks(key(0)) {
-		t.Error("a filter must rule out sums alone, and only if it has seen every entry")
+	w := newWrittenKeys(1 << 20)
+	if new(writtenKeys).lacks(key(0)) || !w.lacks(key(0)) {
+		t.Error("a filter must rule out keys, but only if it has seen every entry")
 	}
 	for n := range sums {
 		w.add(key(n))
