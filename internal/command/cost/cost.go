@@ -76,9 +76,8 @@ var variableWords = []string{
 
 // variableJournal looks for one of them outside of strings, and at the text of each Do.
 func variableJournal(text string) bool {
-	for i := 0; i < len(text); i++ {
+	for i := nextCandidate(text, 0); i < len(text); i = nextCandidate(text, i+1) {
 		switch c := text[i]; {
-		case !mayBegin[c]:
 		case c == '"':
 			i += 1 + stringEnd(text[i+1:])
 		case c == 'D':
@@ -96,13 +95,28 @@ func variableJournal(text string) bool {
 	return false
 }
 
-// mayBegin has the first bytes of strings, of Do and of variableWords.
-var mayBegin = func() (set [256]bool) {
-	for _, word := range append([]string{`"`, "Do"}, variableWords...) {
-		set[word[0]] = true
+// nextCandidate skips the positions at which no string, no Do and none of variableWords begins,
+// judging by two bytes.
+func nextCandidate(text string, i int) int {
+	for i+1 < len(text) && firstBytes[text[i]]&secondBytes[text[i+1]] == 0 {
+		i++
 	}
-	return set
-}()
+	return i
+}
+
+var firstBytes, secondBytes = wordsAt(0), wordsAt(1)
+
+// wordsAt returns for each byte a bit for each of those words that allows it at a position.
+func wordsAt(i int) (words [256]uint16) {
+	for n, word := range append([]string{`"`, "Do"}, variableWords...) {
+		for c := range words {
+			if i >= len(word) || word[i] == byte(c) {
+				words[c] |= 1 << (n % 16)
+			}
+		}
+	}
+	return words
+}
 
 // stringEnd returns the position of the first quote that is not escaped, or the length of the text.
 func stringEnd(text string) int {

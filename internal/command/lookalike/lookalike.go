@@ -94,8 +94,28 @@ func Skeleton(name string) string {
 		return -1
 	}, name)
 	isSpace := func(r rune) bool { return r == ' ' }
-	return strings.Join(strings.FieldsFunc(confusables.Skeleton(visible), isSpace), " ")
+	return strings.Join(strings.FieldsFunc(prototypes(visible), isSpace), " ")
 }
+
+// prototypes is confusables.Skeleton. No ASCII character combines with another, so those of an
+// ASCII name are looked up one by one.
+func prototypes(name string) string {
+	if !ASCII(name) {
+		return confusables.Skeleton(name)
+	}
+	b := make([]byte, 0, 64)
+	for i := range len(name) {
+		b = append(b, asciiPrototypes[name[i]]...)
+	}
+	return string(b)
+}
+
+var asciiPrototypes = func() (all [utf8.RuneSelf]string) {
+	for c := range all {
+		all[c] = confusables.Skeleton(string(rune(c)))
+	}
+	return all
+}()
 
 // ASCII reports whether a name has only ASCII characters.
 func ASCII(name string) bool {

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"testing"
 	"unicode"
+
+	"github.com/mtibben/confusables"
 )
 
 // The results are part of the rules. If this fails after an update of Go or of a module, nodes
@@ -47,6 +49,15 @@ func TestSkeleton(t *testing.T) {
 	} {
 		if got := Skeleton(row.a) == Skeleton(row.b); got != row.alike {
 			t.Errorf("%+q and %+q look alike: %v", row.a, row.b, got)
+		}
+	}
+}
+
+func TestPrototypesOfASCIIPairs(t *testing.T) {
+	for pair := range 128 * 128 {
+		name := string([]byte{byte(pair / 128), byte(pair % 128)})
+		if got, want := prototypes(name), confusables.Skeleton(name); got != want {
+			t.Fatalf("%q: got %q, want %q", name, got, want)
 		}
 	}
 }
