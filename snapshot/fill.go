@@ -129,6 +129,7 @@ type filler struct {
 	last   []byte
 	// of the transaction:
 	elements, bytes int
+	values          []byte
 }
 
 func (w *filler) put(e Element) error {
@@ -142,7 +143,8 @@ func (w *filler) put(e Element) error {
 	}
 	w.last = append(w.last[:0], e.Key...)
 	// bbolt copies keys, and keeps values until the commit.
-	if err := w.bucket.Put(e.Key, bytes.Clone(e.Value)); err != nil {
+	w.values = append(w.values, e.Value...)
+	if err := w.bucket.Put(e.Key, w.values[len(w.values)-len(e.Value):]); err != nil {
 		return err
 	}
 	w.n++
@@ -158,7 +160,7 @@ func (w *filler) begin() (err error) {
 	if w.tx, err = w.db.Begin(true); err != nil {
 		return err
 	}
-	w.elements, w.bytes = 0, 0
+	w.elements, w.bytes, w.values = 0, 0, w.values[:0]
 	if w.bucket, err = w.tx.CreateBucketIfNotExists(elementsBucket); err != nil {
 		return err
 	}
