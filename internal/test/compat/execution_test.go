@@ -28,6 +28,16 @@ func TestExecution(t *testing.T) {
 			t.Errorf("no log applies %s", verb)
 		}
 	}
+	for _, rare := range []string{
+		" 18446744073709551616 ", strings.Repeat("9", 76), " 1%3 ", strings.Repeat("x", 200),
+	} {
+		posted := func(line string) bool {
+			return strings.Contains(line, "\t\"\"\t\"Post") && strings.Contains(line, rare)
+		}
+		if !slices.ContainsFunc(want, posted) {
+			t.Errorf("no log applies a Post with %q", rare)
+		}
+	}
 	today := buildExecution(t, moduleRoot)
 	for _, cacheBytes := range []int{0, 1} {
 		got := execute(t, today, cacheBytes)
