@@ -145,3 +145,37 @@ func TestAnAtomicBatchInPlaceEqualsOneOnACopy(t *testing.T) {
 		}
 	}
 }
+
+// stallingLog stops the projection after an entry, until resume is closed.
+type stallingLog struct {
+	*memoryLog
+	after  juno.Index
+	resume chan struct{}
+}
+
+func (s stallingLog) Pos(index juno.Index) (juno.Pos, error) {
+	if index > s.after {
+		<-s.resume
+	}
+	return s.memoryLog.Pos(index)
+}
+
+func TestWritersDoNotWaitForTheProjectionOfALargeBatch(t *testing.T) {
+	t.Parallel()
+	const payment = "transfer(source->a, 1 XXX)"
+	w := atomicWriter()
+	w.text(`Open "source" floor none`)
+	log, o := stallingLog{w.log, w.log.LastIndex(), make(chan struct{})}, w.options(t.TempDir())
+	o.Log, o.noColumns, o.CacheBytes = log, true, cacheBytesDefault
+	w.atomic(slices.Repeat([]string{payment}, lagEntriesMax))
+	l := mustOpen(t, o)
+	defer close(log.resume)
+	if all := mustApply(t, l, w.log.entries...); all[len(all)-1].Status != juno.StatusOK {
+		t.Fatalf("the batch is refused: %+v", all[len(all)-1])
+	}
+	l.projector.mu.Lock()
+	defer l.projector.mu.Unlock()
+	if l.projector.lagging() {
+		t.Error("the next writer would wait")
+	}
+}

@@ -25,6 +25,7 @@ type batch struct {
 	time        juno.Millis // of the last entry
 	quiet       bool        // the last entry is not inside a client's batch
 	partial     bool        // the last entry is inside an atomic batch
+	exempt      bool        // it does not count as lag; see tentative.commit
 	bytes       int         // of the writes, results and moves
 	gas         uint64      // of the results
 

@@ -16,8 +16,8 @@
 //
 // Applying and projecting are separate. [Ledger.Apply] executes entries in memory and returns their
 // results. One goroutine, the projector, writes the changes to the store afterwards, in order. If
-// it is lagEntriesMax entries or lagBytesMax bytes behind, Apply waits for it. A reader of an index
-// waits until that index is projected.
+// it is lagEntriesMax entries or lagBytesMax bytes behind, Apply waits for it. One large atomic
+// batch may come on top. A reader of an index waits until that index is projected.
 // The cache holds what was executed and is not yet projected, and also what was
 // read or written recently; prefetch.go fills it ahead of execution. Views have a cache of their
 // own, of balances. A cached balance also has what a payment needs of its account (slots.go), and

@@ -107,8 +107,12 @@ func (t *tentative) commit() error {
 			return err
 		}
 	}
+	// The effects are in memory already, so waiting for the projector would only delay other
+	// writers. Only one atomic batch is exempt at a time, which bounds that memory.
+	exempt := l.projector.projected() == l.executed
 	l.executed += juno.Index(len(t.results))
 	for i, b := range t.full {
+		b.exempt = exempt
 		if err := l.deliver(b); err != nil {
 			return err
 		}
