@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"juno"
 	"juno/internal/books/bookfile"
@@ -135,7 +136,7 @@ func (c *checker) confirmByBalances(g *register) {
 
 // disputeBalances doubts the pairs that only balances confirm, if something else speaks against
 // them. Balances also agree if a new payment happens to have the amount of an open item.
-func (c *checker) disputeBalances(g *register) error {
+func (c *checker) disputeBalances(g *register, lines []*line) error {
 	whole, _ := g.agreesThrough(func(*item) bool { return false })
 	dispute := func(e *evidence, why reason) {
 		// Earlier releases link such a pair only if the book balance agrees as it is.
@@ -146,6 +147,7 @@ func (c *checker) disputeBalances(g *register) error {
 	}
 	var ruled []*evidence
 	var items []*item
+	usual := sync.OnceValue(func() map[amountKey]bool { return usualAmounts(lines) })
 	for _, e := range g.matches {
 		switch {
 		case e.reason != byBalances && e.reason != byLateBalances || e.entries[0].stated():
@@ -160,8 +162,11 @@ func (c *checker) disputeBalances(g *register) error {
 			ruled, items = append(ruled, e), append(items, e.entries...)
 		}
 		if it := e.entries[0]; e.reason == byBalances && len(e.rows)+len(e.entries) == 2 &&
-			!it.stated() && it.wording().isUnrelated(e.rows[0].wording()) {
+			!it.stated() && it.wording().differs(e.rows[0].wording()) {
 			e.reason = byBalancesAlone
+			if it.Source == "" && e.sharedWords() == 0 && usual()[keyOf(it.Amount)] {
+				dispute(e, *againstUsual)
+			}
 		}
 	}
 	if err := c.loadAccounts(items); err != nil {
@@ -175,6 +180,24 @@ func (c *checker) disputeBalances(g *register) error {
 		}
 	}
 	return nil
+}
+
+func (e *evidence) sharedWords() int {
+	return e.rows[0].wording().sharedWords(e.entries[0].wording())
+}
+
+// usualAmounts returns the amounts that several parties pay or receive.
+func usualAmounts(lines []*line) map[amountKey]bool {
+	first, usual := map[amountKey]*line{}, map[amountKey]bool{}
+	for _, l := range lines {
+		switch key := keyOf(l.amount); {
+		case first[key] == nil:
+			first[key] = l
+		case !usual[key]:
+			usual[key] = l.wording().hasOtherNames(first[key].wording())
+		}
+	}
+	return usual
 }
 
 // fitsAccounts reports whether an entry posts to the account of a row's rule, or below it.

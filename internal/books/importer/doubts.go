@@ -70,14 +70,14 @@ func (c *checker) refuseDoubts() error {
 // noteVerdicts reports the doubtful rows, and counts the others whose reason has a note.
 func (c *checker) noteVerdicts() {
 	c.noteDoubts(c.doubts())
-	c.noteDisputed()
+	c.noteWeakLinks()
 	c.noteOverdue()
 	var reasons []*reason
 	tallies := map[*reason]*tally{}
 	for _, e := range c.evidence {
 		noted := e.verdict == verdictLink && e.reason.certainty == certain ||
 			e.reason.certainty == distinct && !c.known[e.rows[0].n]
-		if !noted || e.reason.claim == "" {
+		if !noted || e.reason.claim == "" || e.reason == byBalancesAlone {
 			continue
 		}
 		if tallies[e.reason] == nil {
@@ -122,16 +122,25 @@ func (c *checker) noteDoubts(doubts []*evidence) {
 	c.Notes = append(c.Notes, "if such rows are already in the books, "+remedy)
 }
 
-// noteDisputed reports the links that --strict would have refused.
-func (c *checker) noteDisputed() {
+// noteWeakLinks names the links that --strict would have refused, and then the links of different
+// texts, with the fewest shared words first.
+func (c *checker) noteWeakLinks() {
 	links := slices.DeleteFunc(slices.Clone(c.evidence), func(e *evidence) bool {
-		return e.verdict != verdictLink || e.reason.certainty != disputed
+		return e.verdict != verdictLink ||
+			e.reason.certainty != disputed && e.reason != byBalancesAlone
 	})
+	strength := func(e *evidence) int {
+		if e.reason != byBalancesAlone {
+			return -1
+		}
+		return e.sharedWords()
+	}
+	slices.SortStableFunc(links, func(a, b *evidence) int { return strength(a) - strength(b) })
 	for _, e := range links[:min(len(links), doubtsMax)] {
 		c.Notes = append(c.Notes, fmt.Sprintf("line %s is taken for %s%s",
 			c.lineOf(e.rows[0].cell), e.claim(), linkRemedy))
 	}
 	if more := len(links) - doubtsMax; more > 0 {
-		c.Notes = append(c.Notes, fmt.Sprintf("%d further links are as doubtful", more))
+		c.Notes = append(c.Notes, fmt.Sprintf("%d further links are not named", more))
 	}
 }

@@ -429,7 +429,9 @@ func (c *checker) noteTally(t tally, what, advice string) {
 		return
 	}
 	note := fmt.Sprintf("line %s %s", c.lineOf(t.first), what)
-	if t.count > 1 {
+	if t.count == 2 {
+		note += "; so is a later one"
+	} else if t.count > 2 {
 		note += fmt.Sprintf("; so are %d later ones", t.count-1)
 	}
 	c.Notes = append(c.Notes, note+advice)

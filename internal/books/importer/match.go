@@ -118,7 +118,7 @@ func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error)
 	}
 	g.confirmOverlap()
 	c.confirmByBalances(g)
-	return found, c.disputeBalances(g)
+	return found, c.disputeBalances(g, lines)
 }
 
 // linkable returns the evidence whose rows and entries have the same sum.

@@ -34,10 +34,27 @@ func TestADecisionToPostReportsTheEntriesThatStayOpen(t *testing.T) {
 	b.want(file, strictly, "1 added…(a)…(b)…booked twice")
 }
 
-func TestALinkOfUnrelatedTextsIsReported(t *testing.T) {
+func TestALinkOfDifferentTextsIsReported(t *testing.T) {
 	for _, rule := range []string{"", "; match berg -> sales"} {
-		b := newOpenedShop(t)
-		b.book("a", "Dues Ann", "03-03", 30)
-		b.want(march("04,Carl Berg,30,130"), strictly+rule, "0 added…no word in common")
+		for _, text := range []string{"Carl Berg", "Berg dues"} {
+			b := newOpenedShop(t)
+			b.book("a", "Dues Ann", "03-03", 30)
+			b.want(march("04,"+text+",30,130"), strictly+rule, "0 added…(a)…texts differ")
+		}
 	}
+}
+
+func TestANameCountsMoreThanAWordOfMostRows(t *testing.T) {
+	b := newOpenedShop(t)
+	b.book("a", "Dues Dorn", "03-03", 30)
+	b.want(march("03,Berg dues,30,130;04,Falk dues,30,160;05,Tom Dorn,30,190"), strictly,
+		"2 added…line 4 is taken for")
+}
+
+func TestBalancesDoNotProveWhoPaidAUsualAmount(t *testing.T) {
+	b, file := newOpenedShop(t), march("04,Tom Berg tuition,30,130;28,Sam Cole tuition,30,160")
+	b.book("tom", "Lessons Tom Berg", "03-03", 30)
+	b.book("eva", "Lessons Eva Roth", "03-27", 30)
+	b.want(file, strictly, "line 3 may be…(eva)…other rows have that amount")
+	b.want(file, ofBank, "0 added…line 3 is taken for…(eva)…line 2 is taken for…(tom)")
 }

@@ -84,18 +84,32 @@ func (w *wording) agrees(other *wording) bool {
 		w.sharesNumber(other)
 }
 
-func (w *wording) isUnrelated(other *wording) bool {
-	return w.says() && other.says() && w.sharedWords(other) == 0
+func (w *wording) differs(other *wording) bool {
+	return w.says() && other.says() && !w.agrees(other)
 }
 
 // sharedWords counts the words of both texts that may be part of the other party's name.
 func (w *wording) sharedWords(other *wording) (n int) {
 	for _, word := range w.words {
-		if len(word) >= 3 && other.has(word) && !isYear(word) && !imports.IsFiller(word) {
+		if other.hasName(word) {
 			n++
 		}
 	}
 	return n
+}
+
+func (w *wording) hasName(word string) bool {
+	return len(word) >= 3 && w.has(word) && !isYear(word) && !imports.IsFiller(word)
+}
+
+// hasOtherNames reports whether each text has a word without digits that the other lacks.
+func (w *wording) hasOtherNames(other *wording) bool {
+	lacks := func(a, b *wording) bool {
+		return slices.ContainsFunc(a.words, func(word string) bool {
+			return a.hasName(word) && !b.has(word) && !strings.ContainsAny(word, "0123456789")
+		})
+	}
+	return lacks(w, other) && lacks(other, w)
 }
 
 // sharesNumber reports whether both texts have a number such as that of an invoice or a cheque, and
@@ -145,12 +159,32 @@ func (b *bucket) pairTexts(days int, last journal.Date) {
 	agree := func(l *line, it *item) bool { return l.parsed.agrees(it.text) }
 	b.pairWords(described, days, days, agree, byText)
 	b.pairWords(described, anyDays, days, agree, byText)
-	// A shared name proves nothing, but tells equal payments apart better than their dates do.
+	b.pairNames(slices.DeleteFunc(described, func(it *item) bool {
+		return it.line != nil || it.Source != "" || it.Day > last
+	}), days)
+}
+
+// pairNames pairs by shared words. They prove nothing, but tell equal payments apart better than
+// their dates do. A word of most rows, such as "dues", tells less than another.
+func (b *bucket) pairNames(items []*item, days int) {
+	if len(items) == 0 {
+		return
+	}
+	rowsWith := map[string]int{}
+	for _, l := range b.lines {
+		for _, word := range l.parsed.words {
+			rowsWith[word]++
+		}
+	}
 	for shared := nameWordsShared; shared > 0; shared-- {
-		b.pairWords(described, days, days, func(l *line, it *item) bool {
-			return it.Source == "" && it.Day <= last && l.parsed.sharedWords(it.text) >= shared &&
-				(shared > 1 || !imports.Conflict(l.words[:l.described], it.Memo))
-		}, nil)
+		for _, rowsMax := range []int{len(b.lines) / 2, len(b.lines)} {
+			b.pairWords(items, days, days, func(l *line, it *item) bool {
+				rare := func(w string) bool { return it.text.hasName(w) && rowsWith[w] <= rowsMax }
+				return l.parsed.sharedWords(it.text) >= shared &&
+					slices.ContainsFunc(l.parsed.words, rare) &&
+					(shared > 1 || !imports.Conflict(l.words[:l.described], it.Memo))
+			}, nil)
+		}
 	}
 }
 

@@ -104,7 +104,7 @@ type reason struct {
 	certainty
 	name string // in a plan
 	// claim follows "may be" in a message, with the entries in the place of %s. For evidence that
-	// is certain or distinct it is a whole note, or empty.
+	// is certain or distinct, except byBalancesAlone, it is a whole note or empty.
 	claim string
 }
 
@@ -133,7 +133,7 @@ var (
 	}
 	byBalancesAlone = &reason{
 		certain, "confirmed by the balances, another text",
-		"is linked by its amount and the balances, with an entry whose text has no word in common",
+		"%s, as the balances then agree, although the texts differ",
 	}
 	byBareTransfer = &reason{
 		certain, "transfer without a rule",
@@ -145,6 +145,10 @@ var (
 	}
 	againstText = &reason{
 		disputed, "same amount, another text", "%s, although the texts conflict",
+	}
+	againstUsual = &reason{
+		disputed, "usual amount, another text",
+		"%s, although the texts have no word in common and other rows have that amount",
 	}
 	againstNumber = &reason{disputed, otherCheque.name, "%s, although the numbers differ"}
 	againstCheque = &reason{disputed, otherCheque.name, "%s, although only the entry is a cheque"}
