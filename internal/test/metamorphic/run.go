@@ -226,7 +226,8 @@ func (w *world) importStatement(st step) {
 	if st.byHand {
 		for _, amount := range []int{balance - chequeAmount, balance} {
 			text := fmt.Sprintf("Assert %q %s on %s cleared", checking, money(amount, "USD"), date)
-			w.expect(w.front, operator, []string{w.front.call + text}, amount == balance)
+			w.send(w.front, step{client: operator, commands: []command{{text: text}}},
+				[]bool{amount == balance})
 		}
 	}
 	if !st.correct {
