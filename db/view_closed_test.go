@@ -227,14 +227,6 @@ func TestTheMarginOfAnExchangeIsPartOfTheResult(t *testing.T) {
 		checkQueries(t, e, []queryCase{{netIncome, "1040"}})
 		checkReportWarnings(t, e, [][2]string{{inEuros2021, ""}})
 	}
-	for arrival, want := range map[string]string{
-		"2021-12-30": "", "2022-01-09": "the exchange of 2021-12-20 has only one side",
-	} {
-		e = engineOf(t, closableBooks(), exchange,
-			`Post date 2021-12-20 credit "usd" 100 USD, debit "equity:conversion" 100 USD`,
-			"Post date "+arrival+` debit "usd" 87 EUR, credit "equity:conversion" 87 EUR`)
-		checkReportWarnings(t, e, [][2]string{{inEuros2021, want}})
-	}
 	e = engineOf(t, closableBooks(), strings.ReplaceAll(exchange, "equity:conversion", "capital"))
 	checkReportWarnings(t, e, [][2]string{{inEuros2021, `"capital" counts as capital`}})
 }

@@ -42,6 +42,17 @@ func (l *reportLedger) closingEntries(p books.Period) (dated []*closingEntry, _ 
 	if err := l.checkLostClosing(p); err != nil {
 		return nil, err
 	}
+	all, err := l.heldClosing()
+	for _, c := range all {
+		if len(c.movements) > 0 && p.Covers(c.movements[0].Date) {
+			dated = append(dated, c)
+		}
+	}
+	return dated, err
+}
+
+// heldClosing returns the closing entries of all dates that the log holds.
+func (l *reportLedger) heldClosing() ([]*closingEntry, error) {
 	if l.closing == nil {
 		s := &closingSearch{
 			reportLedger: l, byIndex: map[juno.Index][]*closingEntry{},
@@ -52,12 +63,7 @@ func (l *reportLedger) closingEntries(p books.Period) (dated []*closingEntry, _ 
 		}
 		l.closing = &s.all
 	}
-	for _, c := range *l.closing {
-		if len(c.movements) > 0 && p.Covers(c.movements[0].Date) {
-			dated = append(dated, c)
-		}
-	}
-	return dated, nil
+	return *l.closing, nil
 }
 
 func (s *closingSearch) find() error {

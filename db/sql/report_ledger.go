@@ -246,22 +246,15 @@ func (l *reportLedger) Foreign(p books.Period) ([]books.Movement, error) {
 }
 
 // readForeign sums the postings of the span in other currencies by balance and date.
-func (l *reportLedger) readForeign() ([]books.Movement, error) {
+func (l *reportLedger) readForeign() (all []books.Movement, _ error) {
 	accounts, err := l.foreignAccounts()
 	if len(accounts) == 0 || err != nil {
 		return nil, err
 	}
-	return l.readDailySums(accounts, l.currency)
-}
-
-// readDailySums is readForeign for some accounts, and all currencies except one.
-func (l *reportLedger) readDailySums(
-	accounts []string, except string,
-) (all []books.Movement, err error) {
 	type key struct{ account, currency, date string }
 	places := map[key]int{}
 	err = l.eachPosting(accounts, func(p *PostingRow) (err error) {
-		if p.Currency == except {
+		if p.Currency == l.currency {
 			return nil
 		}
 		switch i, known := places[key{p.Account, p.Currency, p.Date}]; {

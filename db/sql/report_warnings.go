@@ -112,8 +112,17 @@ func (r *report) warnOfStatement(
 	periods ...books.Period,
 ) error {
 	l := reporter.Ledger.(*reportLedger)
-	err := r.warnOfRestatements(func(p books.Period) books.Inputs { return inputs(p, l.currency) },
-		periods...)
+	paired, err := reporter.HasSides()
+	if err != nil {
+		return err
+	}
+	err = r.warnOfRestatements(func(p books.Period) books.Inputs {
+		in := inputs(p, l.currency)
+		if paired {
+			in.Prices.From, in.Closing.From = 0, 0
+		}
+		return in
+	}, periods...)
 	if reporter.Rates == nil || err != nil {
 		return err
 	}
@@ -125,24 +134,11 @@ func (r *report) warnOfStatement(
 	if err != nil {
 		return err
 	}
-	return l.warnOfExchanges(reporter, periods)
-}
-
-// warnOfExchanges warns if money in transit between two currencies counts as a gain or a loss.
-func (l *reportLedger) warnOfExchanges(reporter *books.Reporter, periods []books.Period) error {
-	accounts, err := reporter.Conversions(l.span)
-	// A report without foreign postings needs no history, so its warnings must need none either.
-	if len(accounts) == 0 || err != nil || l.run.first > 1 && len(*l.foreign) == 0 {
-		return err
-	}
-	movements, err := l.readDailySums(accounts, "")
-	for i, named := 0, 0; i < len(periods) && named < namedMax && err == nil; i++ {
-		var day journal.Date
-		if day, err = reporter.UnfinishedExchange(periods[i], movements); day != 0 {
-			named++
-			l.warnf("the exchange of %s has only one side in the period, and counts wholly as an "+
-				"exchange difference; keep money in transit in an asset account", day)
-		}
+	open, err := reporter.OpenSides(l.span.To)
+	for _, m := range open[:min(len(open), namedMax)] {
+		r.warnf("the exchange of %s %s on %s lacks its other side on the report's last day, so it "+
+			"stays in %.80q and is not part of the result; if no more money will arrive, post the "+
+			"rest to income or expenses", m.Stored.Abs(), m.Currency, m.Date, m.Account)
 	}
 	return err
 }

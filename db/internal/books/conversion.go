@@ -5,32 +5,16 @@ import (
 	"maps"
 	"math/big"
 	"slices"
-	"strings"
 
 	"juno/internal/command/journal"
 )
 
-// A conversion account balances exchanges of currencies. Its name marks it, because a name never
-// changes, and because an opening entry in two currencies has the same postings as an exchange
-// (ADR 0092).
-var conversionNames = []string{
-	"conversion", "conversions", "exchange", "fx", "trade", "trades", "trading",
+// IsConversion reports whether a balance is that of a conversion account.
+func IsConversion(b Balance) bool {
+	return b.Kind == journal.Equity && journal.IsConversionName(b.Account)
 }
 
-func isConversion(b Balance) bool {
-	if b.Kind != journal.Equity {
-		return false
-	}
-	for segment := range strings.SplitSeq(strings.ToLower(b.Account), Separator) {
-		name := strings.TrimLeft(strings.TrimPrefix(segment, "currency"), " -_")
-		if slices.Contains(conversionNames, name) {
-			return true
-		}
-	}
-	return false
-}
-
-func isCapital(b Balance) bool { return b.Kind == journal.Equity && !isConversion(b) }
+func isCapital(b Balance) bool { return b.Kind == journal.Equity && !IsConversion(b) }
 
 // marginShare is the inverse of the largest margin at which two amounts look like an exchange.
 const marginShare = 10
@@ -65,49 +49,4 @@ func (r *Reporter) UnmarkedConversions(p Period) (accounts []string, _ error) {
 		}
 	}
 	return accounts, err
-}
-
-// Conversions returns the conversion accounts that change in a period.
-func (r *Reporter) Conversions(p Period) (accounts []string, _ error) {
-	movements, err := r.movements(p, isConversion)
-	for _, m := range movements {
-		accounts = append(accounts, m.Account)
-	}
-	slices.Sort(accounts)
-	return slices.Compact(accounts), err
-}
-
-// UnfinishedExchange returns the day of an exchange of which a period has only one side, or 0. The
-// movements include those of the conversion accounts, each with its date.
-func (r *Reporter) UnfinishedExchange(p Period, movements []Movement) (journal.Date, error) {
-	closing, err := r.reopened(p, isConversion)
-	values, currencies := map[journal.Date]*big.Rat{}, map[journal.Date][]string{}
-	for _, m := range slices.Concat(movements, closing) {
-		if !p.Covers(m.Date) || !isConversion(m.Balance) {
-			continue
-		}
-		if value, err := r.Rates.value(m.Stored.Rat(), m.Currency, m.Date); err == nil {
-			sum := cmp.Or(values[m.Date], new(big.Rat))
-			values[m.Date] = sum.Add(sum, value)
-			currencies[m.Date] = slices.Compact(append(currencies[m.Date], m.Currency))
-		}
-	}
-	var net, oneSided big.Rat
-	var days []journal.Date
-	for _, day := range slices.Sorted(maps.Keys(values)) {
-		net.Add(&net, values[day])
-		if len(currencies[day]) == 1 && values[day].Sign() != 0 {
-			oneSided.Add(&oneSided, values[day])
-			days = append(days, day)
-		}
-	}
-	// The two sides of a slow exchange cancel in oneSided, and a margin that is booked out in net.
-	half := big.NewRat(1, 2)
-	for _, day := range slices.Backward(days) {
-		if new(big.Rat).Quo(&oneSided, values[day]).Cmp(half) > 0 &&
-			new(big.Rat).Quo(&net, values[day]).Cmp(half) > 0 {
-			return day, err
-		}
-	}
-	return 0, err
 }

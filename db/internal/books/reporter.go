@@ -33,12 +33,17 @@ type Ledger interface {
 	// Foreign returns the postings of a period that are not in the reporting currency, in order of
 	// date.
 	Foreign(p Period) ([]Movement, error)
+	// Conversions returns the movements of the conversion accounts from the first held entry to the
+	// report's last day, in order of date and role.
+	Conversions() ([]Conversion, error)
 }
 
 // Reporter computes financial statements.
 type Reporter struct {
 	Ledger Ledger
 	Rates  *Rates // nil: each currency has its own lines
+
+	pairing *pairing // nil until the conversions are read
 }
 
 // BalanceSheet returns assets, liabilities, equity, retained earnings (income less expenses),

@@ -67,10 +67,10 @@ func (r *Rates) Convert(balances []Balance, day journal.Date) ([]Balance, error)
 	return v.rounded()
 }
 
-// Assets, liabilities and accounts without a kind are valued at the closing rate, and all others at
-// the rate of each posting's day. So a conversion account is worth the gain or loss of exchanges at
-// other rates, which is part of the exchange difference.
-func atClosingRate(k journal.Kind) bool { return !IsResult(k) && k != journal.Equity }
+// AtClosingRate reports whether a kind is valued at the closing rate, as assets, liabilities and
+// accounts without a kind are. All others have the rate of each posting's day. So a conversion
+// account is worth the gain or loss of exchanges at other rates.
+func AtClosingRate(k journal.Kind) bool { return !IsResult(k) && k != journal.Equity }
 
 // IsResult reports whether a kind is income or expense.
 func IsResult(k journal.Kind) bool { return k == journal.Income || k == journal.Expense }
@@ -129,7 +129,7 @@ func (r *Reporter) revaluation(p Period) (*big.Rat, error) {
 	// Netted first, so that a transfer between two such accounts needs no price.
 	net := map[journal.BalanceDay]*big.Rat{}
 	add := func(b Balance, day journal.Date, amount juno.Amount) {
-		if at := (journal.BalanceDay{Date: day, Currency: b.Currency}); atClosingRate(b.Kind) &&
+		if at := (journal.BalanceDay{Date: day, Currency: b.Currency}); AtClosingRate(b.Kind) &&
 			b.Currency != r.Rates.currency {
 			sum := cmp.Or(net[at], new(big.Rat))
 			net[at] = sum.Add(sum, amount.Rat())
@@ -162,12 +162,12 @@ func compareDays(a, b journal.BalanceDay) int {
 // convertedIncome returns the balances of an income statement in the reporting currency.
 func (r *Reporter) convertedIncome(p Period) ([]Balance, error) {
 	all, errResult := r.result(p, isResult).rounded()
-	margin := r.result(p, isConversion)
+	margin, errMargin := r.margin(p)
 	gain, err := r.revaluation(p)
-	if err = cmp.Or(errResult, err, margin.err); err != nil {
+	if err = cmp.Or(errResult, err, errMargin); err != nil {
 		return nil, err
 	}
-	difference, err := r.Rates.round(gain.Add(gain, margin.total()))
+	difference, err := r.Rates.round(gain.Add(gain, margin))
 	return append(all, r.computed(kindExchange, difference)), err
 }
 
@@ -176,11 +176,21 @@ func (r *Reporter) convertedIncome(p Period) ([]Balance, error) {
 func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	ever := Period{To: year.To}
 	accounts := r.flow(ever, isCapital)
-	earned := r.flow(ever, func(b Balance) bool { return isResult(b) || isConversion(b) })
-	current, margin := r.result(year, isResult), r.result(year, isConversion)
+	earned := r.flow(ever, func(b Balance) bool { return isResult(b) || IsConversion(b) })
+	open, err := r.OpenSides(year.To)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range open {
+		accounts.add(m.Balance, m.Date)
+		m.Stored = m.Stored.Neg()
+		earned.add(m.Balance, m.Date)
+	}
+	current := r.result(year, isResult)
+	margin, errMargin := r.margin(year)
 	balances, errBalances := r.Ledger.Balances(year.To)
 	for _, b := range balances {
-		if atClosingRate(b.Kind) {
+		if AtClosingRate(b.Kind) {
 			accounts.add(b, year.To)
 		}
 	}
@@ -188,13 +198,13 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	results, errResults := current.rounded()
 	earlier, errEarlier := r.revaluation(Period{To: year.eve()})
 	gain, err := r.revaluation(year)
-	err = cmp.Or(errBalances, earned.err, errResults, errAccounts, errEarlier, err, margin.err)
+	err = cmp.Or(errBalances, earned.err, errResults, errAccounts, errEarlier, err, errMargin)
 	if err != nil {
 		return nil, err
 	}
 	earlier.Add(earlier, earned.total())
 	total := gain.Add(gain.Add(gain, earlier), accounts.total()) // zero, but for a limited reader
-	earlier.Sub(earlier, margin.total())
+	earlier.Sub(earlier, margin)
 	retained, errRetained := r.Rates.round(earlier.Sub(earlier, current.total()))
 	difference, err := r.Rates.round(total)
 	all = append(all, r.computed(journal.Income, retained), r.computed(kindYear, juno.Amount{}))

@@ -291,3 +291,18 @@ func TestAgainstAnotherLedger(t *testing.T) {
 		}
 	}
 }
+
+func TestAPackageWarnsOfAnOpenExchange(t *testing.T) {
+	c := newCompany(t)
+	submit(t, c.Ledger, `Open "fx" kind equity floor none`,
+		`Post date 2022-12-29 debit "fx" 900 EUR, credit "bank" 900 EUR`)
+	path, files := written(t, c, c.options(2))
+	income := convertedFiles[0].name
+	if got, want := files[income], c.packages[2][income]; got != want {
+		t.Errorf("the result is\n%s\nwant\n%s", got, want)
+	}
+	warnings := must(Verify(t.Context(), path, juno.ClusterID{}, nil)).Warnings
+	if !strings.Contains(fmt.Sprint(warnings), `900 EUR in "fx"`) {
+		t.Errorf("the warnings are %q", warnings)
+	}
+}

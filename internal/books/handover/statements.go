@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/journal"
 )
 
 // The financial statements are sums of the package's other files. Unlike the SQL functions, which
@@ -177,6 +178,10 @@ func (b *builder) converted() error {
 			amount, err := juno.ParseAmount(row[3].Plain())
 			s.lines[statementLine{row[1].Text, balance{row[0].Text, row[2].Text}}] = amount
 			s.err = cmp.Or(s.err, err)
+			if row[1].Text == "equity" && journal.IsConversionName(row[0].Text) {
+				b.report.Warnings = append(b.report.Warnings,
+					fmt.Sprintf(exchangeWarning, amount.Abs(), row[2].Text, row[0].Text))
+			}
 			return nil
 		}, args...)
 		if err == nil {

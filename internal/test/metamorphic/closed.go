@@ -22,6 +22,7 @@ var quarterEnds = []string{"2024-03-31", "2024-06-30", "2024-09-30", "2024-12-31
 var closedReports = []string{
 	"income_statement('2024-01-01', DAY)", "income_statement('2024-01-01', DAY, 'USD')",
 	"balance_sheet(DAY, NULL, '2024-01-01')", "balance_sheet(DAY, 'USD')", "balances(DAY, 'USD')",
+	"income_statement('2024-03-31', DAY, 'USD')",
 	"trial_balance_for('2024-01-01', DAY)", "account_statement('sales', NULL, DAY)",
 }
 
@@ -46,6 +47,7 @@ func drawClosingScript(r *rand.Rand, rules uint8) (s script) {
 	add(step{client: operator, setup: true, commands: []command{
 		always("Price 2023-01-01 EUR 1.1 USD"), always(`SetAccount "ann" kind expense`),
 		always(`SetAccount "bob" kind income`),
+		opening(`Open "fx" kind equity floor none`, "fx", operator, true),
 	}})
 	for _, end := range append(slices.Clip(quarterEnds), "") {
 		for range 14 {
@@ -53,6 +55,9 @@ func drawClosingScript(r *rand.Rand, rules uint8) (s script) {
 			c := oneOf(r, d.post, d.post, d.reverse, d.tagClosing, d.tagClosing)()
 			if d.client == operator && d.oneIn(3) {
 				c = oneOf(r, d.price, d.setKind)()
+			}
+			if d.client == operator && d.oneIn(4) {
+				c = d.exchangeSide()
 			}
 			if c.text == "" {
 				add(d.commandStep(s))
@@ -71,6 +76,17 @@ func drawClosingScript(r *rand.Rand, rules uint8) (s script) {
 }
 
 func (d *draw) tagClosing() command { return d.tagWith("closing") }
+
+// exchangeSide draws one side of an exchange, whose other side has about its value.
+func (d *draw) exchangeSide() command {
+	currency, amount, date := "EUR", 1000, d.date()
+	if d.oneIn(2) {
+		currency, amount = "USD", -1080
+	}
+	p := []posting{{balanceKey{till, currency}, amount}, {balanceKey{"fx", currency}, -amount}}
+	name, header := d.header(true)
+	return journalEntry(name, "Post "+header+" date "+date+" "+postingsText(p), p, date)
+}
 
 func (d *draw) setKind() command {
 	return always("SetAccount %q kind %s", oneOf(d.Rand, "sales", "ann", "bob", "fees"),
@@ -111,7 +127,7 @@ func (w *world) runClosing(s script) {
 			paths = append(paths, w.newPath("audit"))
 			check(w.backend(operator).AwaitExecuted(w.ctx, w.catchUp()))
 			last = must(handover.Write(w.ctx, w.backend(operator), paths[len(paths)-1],
-				handover.Options{Period: period, After: last}))
+				handover.Options{Period: period, After: last, Currency: "USD"}))
 		}
 	}
 	w.checkChain(paths)

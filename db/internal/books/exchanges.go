@@ -1,0 +1,182 @@
+package books
+
+import (
+	"cmp"
+	"math/big"
+	"slices"
+
+	"juno/internal/command/journal"
+)
+
+// The two sides of an exchange are separate entries if the money takes some days, or if each comes
+// from the statement of its own account. The gain or loss is known only with the second side. Until
+// then the first keeps its value on the conversion account, as any posting to equity does.
+
+// ConversionRole says how an entry posts to the conversion accounts.
+type ConversionRole int
+
+// The roles, in the order in which they count within a day.
+const (
+	// Complete is an entry with several currencies on these accounts, or a closing entry.
+	Complete ConversionRole = iota
+	// OneSide is any other entry that changes an asset, a liability or an account without a kind.
+	OneSide
+	// Adjustment is any other entry. It writes off a gain or loss, or else is one side.
+	Adjustment
+)
+
+// Conversion is a movement of a conversion account.
+type Conversion struct {
+	Movement
+	Role ConversionRole
+}
+
+// side is one side of an exchange.
+type side struct {
+	Movement
+	value   *big.Rat
+	settled journal.Date // the day of the other side, or 0
+}
+
+func (s *side) isOpenOn(day journal.Date) bool {
+	return s.Date <= day && (s.settled == 0 || day < s.settled)
+}
+
+// pairing settles sides in order of date. No later entry changes the outcome of a day, so the
+// results of successive periods add up.
+type pairing struct {
+	all, open []*side
+	// transit is the value of the open sides, and margin that of all other conversions.
+	transit, margin big.Rat
+	// Accounts that have only ever had one currency may have their names for another reason.
+	firstCurrency string
+	exchanges     bool
+}
+
+// SidesMax is how many open sides a new one is compared with, and how many a ledger must keep apart
+// for each day and balance.
+const SidesMax = 16
+
+func (p *pairing) add(c Conversion, value *big.Rat) {
+	p.firstCurrency = cmp.Or(p.firstCurrency, c.Currency)
+	p.exchanges = p.exchanges || c.Currency != p.firstCurrency
+	if c.Role == Complete {
+		p.margin.Add(&p.margin, value)
+		return
+	}
+	s := &side{Movement: c.Movement, value: value}
+	from, to := p.otherSides(s)
+	p.all = append(p.all, s)
+	writesOff := c.Role == Adjustment && gap(&p.margin, value).Cmp(new(big.Rat).Abs(&p.margin)) < 0
+	if from == to && !writesOff {
+		p.open = append(p.open, s)
+		p.transit.Add(&p.transit, value)
+		return
+	}
+	for _, other := range p.open[from:to] {
+		other.settled = s.Date
+		p.transit.Sub(&p.transit, other.value)
+		p.margin.Add(&p.margin, other.value)
+	}
+	s.settled, p.open = s.Date, slices.Delete(p.open, from, to)
+	p.margin.Add(&p.margin, value)
+}
+
+// otherSides returns the successive open sides that cancel a new one best, or an empty range.
+func (p *pairing) otherSides(s *side) (from, to int) {
+	if gap(&p.transit, s.value).Sign() == 0 {
+		return 0, len(p.open)
+	}
+	size := new(big.Rat).Abs(s.value)
+	least := new(big.Rat).Quo(size, big.NewRat(2, 1))
+	first := max(len(p.open)-SidesMax, 0)
+	for i := first; i < len(p.open); i++ {
+		if other := p.open[i]; other.Currency == s.Currency && other.Stored.Equal(s.Stored.Neg()) {
+			return i, i + 1 // returned or reversed
+		}
+	}
+	for i := first; p.exchanges && i < len(p.open); i++ {
+		sum, largest := new(big.Rat), size
+		for n, other := range p.open[i:] {
+			if abs := new(big.Rat).Abs(other.value); abs.Cmp(largest) > 0 {
+				largest = abs
+			}
+			rest := gap(sum.Add(sum, other.value), s.value)
+			if rest.Cmp(least) < 0 && isMargin(rest, largest) {
+				from, to, least = i, i+n+1, rest
+			}
+		}
+	}
+	return from, to
+}
+
+// isMargin reports whether a rest is below 5 % of an exchange. A larger one may still arrive.
+func isMargin(rest, exchanged *big.Rat) bool {
+	return new(big.Rat).Mul(rest, big.NewRat(20, 1)).Cmp(exchanged) < 0
+}
+
+// gap returns by how much two values fail to cancel each other.
+func gap(a, b *big.Rat) *big.Rat {
+	sum := new(big.Rat).Add(a, b)
+	return sum.Abs(sum)
+}
+
+// sides returns the sides that are entries of their own, in order of date.
+func (r *Reporter) sides() ([]*side, error) {
+	if r.pairing == nil {
+		all, err := r.Ledger.Conversions()
+		if err != nil {
+			return nil, err
+		}
+		r.pairing = new(pairing)
+		for _, c := range all {
+			// An income statement needs no prices for the years before it.
+			value, err := r.Rates.value(c.Stored.Rat(), c.Currency, c.Date)
+			if err == nil && value.Sign() != 0 {
+				r.pairing.add(c, value)
+			}
+		}
+	}
+	return r.pairing.all, nil
+}
+
+// HasSides reports whether the exchange difference depends on the pairing of entries, and so on the
+// prices and closing entries of earlier periods.
+func (r *Reporter) HasSides() (bool, error) {
+	if r.Rates == nil {
+		return false, nil
+	}
+	all, err := r.sides()
+	return len(all) > 0, err
+}
+
+// OpenSides returns the sides of exchanges that lack their other side at the end of a day. The
+// reporter must have rates.
+func (r *Reporter) OpenSides(day journal.Date) (open []Movement, _ error) {
+	all, err := r.sides()
+	for _, s := range all {
+		if s.isOpenOn(day) {
+			open = append(open, s.Movement)
+		}
+	}
+	return open, err
+}
+
+// margin returns the gain of the exchanges that are completed in a period.
+func (r *Reporter) margin(p Period) (*big.Rat, error) {
+	all, err := r.sides()
+	if err != nil {
+		return nil, err
+	}
+	posted := r.result(p, IsConversion)
+	gain := posted.total()
+	for _, s := range all {
+		switch before, after := s.isOpenOn(p.eve()), s.isOpenOn(p.To); {
+		case before && !after:
+			gain.Add(gain, s.value)
+		case after && !before:
+			gain.Sub(gain, s.value)
+		}
+	}
+	return gain, posted.err
+}
