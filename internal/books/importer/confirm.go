@@ -147,7 +147,7 @@ func (c *checker) disputeBalances(g *register, lines []*line) error {
 	}
 	var ruled []*evidence
 	var items []*item
-	usual := sync.OnceValue(func() map[amountKey]bool { return usualAmounts(lines) })
+	usual := sync.OnceValue(func() map[amountKey]*line { return usualRows(lines) })
 	for _, e := range g.matches {
 		switch {
 		case e.reason != byBalances && e.reason != byLateBalances || e.entries[0].stated():
@@ -164,8 +164,10 @@ func (c *checker) disputeBalances(g *register, lines []*line) error {
 		if it := e.entries[0]; e.reason == byBalances && len(e.rows)+len(e.entries) == 2 &&
 			!it.stated() && it.wording().differs(e.rows[0].wording()) {
 			e.reason = byBalancesAlone
-			if it.Source == "" && e.sharedWords() == 0 && usual()[keyOf(it.Amount)] {
-				dispute(e, *againstUsual)
+			other := usual()[keyOf(it.Amount)]
+			if other != nil && it.Source == "" && e.sharedWords() == 0 &&
+				other.wording().hasOtherNames(e.rows[0].wording()) {
+				e.reason = againstUsual
 			}
 		}
 	}
@@ -186,15 +188,14 @@ func (e *evidence) sharedWords() int {
 	return e.rows[0].wording().sharedWords(e.entries[0].wording())
 }
 
-// usualAmounts returns the amounts that several parties pay or receive.
-func usualAmounts(lines []*line) map[amountKey]bool {
-	first, usual := map[amountKey]*line{}, map[amountKey]bool{}
+// usualRows returns for each amount a row that is new, or whose entry names its party. It shows
+// that a payment of that amount is not usually booked under an unrelated text.
+func usualRows(lines []*line) map[amountKey]*line {
+	usual := map[amountKey]*line{}
 	for _, l := range lines {
-		switch key := keyOf(l.amount); {
-		case first[key] == nil:
-			first[key] = l
-		case !usual[key]:
-			usual[key] = l.wording().hasOtherNames(first[key].wording())
+		if !l.isTaken() || l.item != nil && l.reason != byReference &&
+			l.wording().sharedWords(l.item.wording()) > 0 {
+			usual[keyOf(l.amount)] = l
 		}
 	}
 	return usual

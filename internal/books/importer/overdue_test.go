@@ -58,3 +58,18 @@ func TestBalancesDoNotProveWhoPaidAUsualAmount(t *testing.T) {
 	b.want(file, strictly, "line 3 may be…(eva)…other rows have that amount")
 	b.want(file, ofBank, "0 added…line 3 is taken for…(eva)…line 2 is taken for…(tom)")
 }
+
+func TestBalancesLinkEqualPaymentsWhoseEntriesNameNobody(t *testing.T) {
+	b := newOpenedShop(t)
+	b.book("a", "Web shop", "03-03", 30)
+	b.book("b", "Web shop", "03-27", 30)
+	b.want(march("04,Tom Berg,30,130;28,Sam Cole,30,160"), strictly, "0 added")
+}
+
+func TestAnUnclearedChequeDoesNotDoubleAUsualAmount(t *testing.T) {
+	b := newOpenedShop(t)
+	b.book("slow", "Cheque 501", "03-01", -40)
+	b.want(march("02,Fee,-1,99"), ofBank, "1 added")
+	b.book("a", "Web shop", "03-27", 30)
+	b.want(march("04,Tom Berg,30,129;28,Sam Cole,30,159"), ofBank, "1 added…line 3 is taken for")
+}
