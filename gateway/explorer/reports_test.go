@@ -302,7 +302,7 @@ func TestLongReports(t *testing.T) {
 		!strings.Contains(got, "130 more accounts 1,300.00 USD liabilities:vat 190.00 USD") {
 		t.Errorf("the balance sheet does not add up: %s", got)
 	}
-	name := regexp.MustCompile(`c\d{3}\b`)
+	name := regexp.MustCompile(`\bc\d{3}\b`) // a random hash can end like a name
 	for path, pages := range map[string]int{
 		"/tree": 3, "/trial-balance": 3, "/journal?account=debts": 5, "/transfers": 5,
 		"/statement?account=assets:bank": 3, "/statement?account=assets:bank&rows=1000": 1,
