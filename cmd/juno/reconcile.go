@@ -69,9 +69,10 @@ func printReconciliation(w io.Writer, r *importer.Reconciliation) bool {
 		fmt.Fprintf(w, balance+"\n", "bank", money(*r.Bank))
 	}
 	fmt.Fprintf(w, balance+"\n", "books", money(r.Books))
-	for i, items := range [][]importer.OpenItem{r.OnlyAtBank, r.OnlyInBooks} {
+	headings := [...]string{"only at the bank:", "only in the books:", "matches to check:"}
+	for i, items := range [][]importer.OpenItem{r.OnlyAtBank, r.OnlyInBooks, r.Inferred} {
 		if len(items) > 0 {
-			fmt.Fprintln(w, [...]string{"only at the bank:", "only in the books:"}[i])
+			fmt.Fprintln(w, headings[i])
 		}
 		for _, item := range items {
 			if item.Memo != "" {

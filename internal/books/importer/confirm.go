@@ -106,16 +106,16 @@ func (c *checker) confirmByBalances(g *register) {
 		case e.reason.certainty != likely:
 		case it.stated():
 			if g.excess.Sign() == 0 || day <= whole {
-				e.reason = byBalances
+				e.reason = byBankBalance
 			}
 		case e.reason == lateTransfer && imports.Covers(it.Source, l.other):
 			if day <= max(whole, explained) && c.options.matchDays == nil &&
 				distance(l, it) <= transferDaysMax {
-				e.reason = byLateBalances
+				e.reason = byBalances
 			}
 		case e.reason == lateAmount || e.reason == lateTransfer:
 			if day <= whole && c.options.matchDays == nil && mayClearLate(l, it) {
-				e.reason = byLateBalances
+				e.reason = byBalances
 			}
 		case e.reason == scatteredSum:
 		case day <= max(whole, agreed):
@@ -150,7 +150,7 @@ func (c *checker) disputeBalances(g *register, lines []*line) error {
 	usual := sync.OnceValue(func() map[amountKey]*line { return usualRows(lines) })
 	for _, e := range g.matches {
 		switch {
-		case e.reason != byBalances && e.reason != byLateBalances || e.entries[0].stated():
+		case e.reason != byBalances || e.entries[0].stated():
 		case slices.ContainsFunc(e.entries, (*item).isCheque) && !e.rows[0].mayBeCheque():
 			dispute(e, *againstCheque)
 		case len(e.rows) == 1 && len(e.entries) == 1 && e.entries[0].Source == "" &&
@@ -161,12 +161,10 @@ func (c *checker) disputeBalances(g *register, lines []*line) error {
 		case slices.ContainsFunc(e.rows, func(l *line) bool { return l.other != "" }):
 			ruled, items = append(ruled, e), append(items, e.entries...)
 		}
-		if it := e.entries[0]; e.reason == byBalances && len(e.rows)+len(e.entries) == 2 &&
-			!it.stated() && it.wording().differs(e.rows[0].wording()) {
-			e.reason = byBalancesAlone
-			other := usual()[keyOf(it.Amount)]
-			if other != nil && it.Source == "" && e.sharedWords() == 0 &&
-				other.wording().hasOtherNames(e.rows[0].wording()) {
+		near := distance(e.rows[0], e.entries[0]) <= c.options.days()
+		if e.reason == byBalances && near && e.hasUnrelatedTexts() {
+			other := usual()[keyOf(e.rows[0].amount)]
+			if other != nil && other.wording().hasOtherNames(e.rows[0].wording()) {
 				e.reason = againstUsual
 			}
 		}
@@ -182,6 +180,13 @@ func (c *checker) disputeBalances(g *register, lines []*line) error {
 		}
 	}
 	return nil
+}
+
+// hasUnrelatedTexts reports whether one row and one entry by hand have no word in common.
+func (e *evidence) hasUnrelatedTexts() bool {
+	it := e.entries[0]
+	return len(e.rows)+len(e.entries) == 2 && it.Source == "" &&
+		it.wording().differs(e.rows[0].wording()) && e.sharedWords() == 0
 }
 
 func (e *evidence) sharedWords() int {

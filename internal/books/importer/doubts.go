@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,8 +14,6 @@ import (
 const doubtsMax, namedEntriesMax = 10, 4
 
 const planRemedy = "write the verdicts with --plan FILE, edit them, and give --decisions FILE"
-
-const linkRemedy = "; if it is another payment, undo this import and decide it with --plan"
 
 // claim returns what the first row of some evidence may be.
 func (e *evidence) claim() string {
@@ -75,9 +74,7 @@ func (c *checker) noteVerdicts() {
 	var reasons []*reason
 	tallies := map[*reason]*tally{}
 	for _, e := range c.evidence {
-		noted := e.verdict == verdictLink && e.reason.certainty == certain ||
-			e.reason.certainty == distinct && !c.known[e.rows[0].n]
-		if !noted || e.reason.claim == "" || e.reason == byBalancesAlone {
+		if e.reason.certainty != distinct || c.known[e.rows[0].n] {
 			continue
 		}
 		if tallies[e.reason] == nil {
@@ -86,11 +83,7 @@ func (c *checker) noteVerdicts() {
 		tallies[e.reason].addCell(e.rows[0].cell)
 	}
 	for _, r := range reasons {
-		advice := ""
-		if r.certainty == certain {
-			advice = linkRemedy
-		}
-		c.noteTally(*tallies[r], r.claim, advice)
+		c.noteTally(*tallies[r], r.claim, "")
 	}
 	if c.unsearched {
 		c.Notes = append(c.Notes, unsearchedNote)
@@ -109,38 +102,53 @@ func (c *checker) noteDoubts(doubts []*evidence) {
 	if more := len(doubts) - doubtsMax; more > 0 {
 		c.Notes = append(c.Notes, fmt.Sprintf("so are %d further rows", more))
 	}
-	remedy := planRemedy
-	switch {
-	case len(doubts) == 0:
-		return
-	case c.options.DryRun:
-	case c.atomic:
-		remedy = "run " + c.undoLine(&run{id: c.id, signer: c.client}) + ", " + remedy
-	default:
-		remedy = "reverse one entry of each pair"
+	if len(doubts) > 0 {
+		c.Notes = append(c.Notes, "if such rows are already in the books, "+
+			c.remedy("reverse one entry of each pair"))
 	}
-	c.Notes = append(c.Notes, "if such rows are already in the books, "+remedy)
 }
 
-// noteWeakLinks names the links that --strict would have refused, and then the links of different
-// texts, with the fewest shared words first.
-func (c *checker) noteWeakLinks() {
-	links := slices.DeleteFunc(slices.Clone(c.evidence), func(e *evidence) bool {
-		return e.verdict != verdictLink ||
-			e.reason.certainty != disputed && e.reason != byBalancesAlone
-	})
-	strength := func(e *evidence) int {
-		if e.reason != byBalancesAlone {
-			return -1
-		}
-		return e.sharedWords()
+// remedy says how to change a verdict. byHand is for a ledger that cannot undo an import.
+func (c *checker) remedy(byHand string) string {
+	switch {
+	case c.options.DryRun:
+		return planRemedy
+	case c.atomic:
+		return "run " + c.undoLine(&run{id: c.id, signer: c.client}) + ", " + planRemedy
 	}
-	slices.SortStableFunc(links, func(a, b *evidence) int { return strength(a) - strength(b) })
+	return byHand
+}
+
+func (e *evidence) isWeakLink() bool {
+	return e.verdict == verdictLink && e.reason.certainty.isReported()
+}
+
+// noteWeakLinks names the links that may be wrong: first those that --strict would have refused,
+// and then those with the fewest shared words.
+func (c *checker) noteWeakLinks() {
+	type link struct {
+		*evidence
+		shared int
+	}
+	var links []link
+	for _, e := range c.evidence {
+		if e.isWeakLink() {
+			links = append(links, link{e, e.sharedWords()})
+		}
+	}
+	if len(links) == 0 {
+		return
+	}
+	slices.SortStableFunc(links, func(a, b link) int {
+		return cmp.Or(cmp.Compare(b.reason.certainty, a.reason.certainty), a.shared-b.shared)
+	})
 	for _, e := range links[:min(len(links), doubtsMax)] {
-		c.Notes = append(c.Notes, fmt.Sprintf("line %s is taken for %s%s",
-			c.lineOf(e.rows[0].cell), e.claim(), linkRemedy))
+		c.Notes = append(c.Notes, fmt.Sprintf("line %s is taken for %s", c.lineOf(e.rows[0].cell),
+			e.claim()))
 	}
 	if more := len(links) - doubtsMax; more > 0 {
-		c.Notes = append(c.Notes, fmt.Sprintf("%d further links are not named", more))
+		c.Notes = append(c.Notes, fmt.Sprintf("%d further links may be wrong too; juno reconcile "+
+			"lists all of them while the file is not imported", more))
 	}
+	c.Notes = append(c.Notes, "if such a row is another payment, "+c.remedy("post it by hand"))
 }

@@ -99,7 +99,7 @@ func TestMatching(t *testing.T) {
 		}, "bank 100 sales -50 suspense -50"},
 		"a row without a rule is taken for a transfer": {[]step{
 			{"10,To savings,-30", "match savings -> assets:savings", "1 added"},
-			{"12,Deposit,30", ofSavings, "0 added…line 2 fits no rule, and is linked"},
+			{"12,Deposit,30", ofSavings, "0 added…line 2 is taken for…fits no rule"},
 		}, "bank -30 savings 30"},
 		"a transfer is slow, or loses a fee": {[]step{
 			{"02,To savings,-30;20,To savings,-8", "match savings -> assets:savings", "2 added"},

@@ -24,6 +24,8 @@ type Reconciliation struct {
 	Books juno.Amount
 
 	OnlyAtBank, OnlyInBooks []OpenItem
+	// Inferred are the rows that count as booked, although they may be other payments.
+	Inferred []OpenItem
 	// Unexplained is what the books have more than the bank, apart from the two lists.
 	Unexplained juno.Amount
 	// Objection says why the account is not reconciled. It is empty if it is.
@@ -56,7 +58,7 @@ func Reconcile(
 	if len(c.registerList) == 0 {
 		return nil, errors.New("the file has neither rows nor a balance")
 	}
-	rows, lines, err := c.onlyAtBank()
+	rows, lines, err := c.listRows()
 	if err != nil {
 		return nil, err
 	}
@@ -70,25 +72,34 @@ func Reconcile(
 	return all, nil
 }
 
-// onlyAtBank returns the rows that the books lack on the last day of the file, and the lines of the
-// rows that may be booked twice.
-func (c *checker) onlyAtBank() (map[*register][]OpenItem, map[usedAt]string, error) {
-	rows, lines := map[*register][]OpenItem{}, map[usedAt]string{}
+// listedRows are the rows of a register that a reconciliation shows.
+type listedRows struct{ missing, inferred []OpenItem }
+
+// listRows returns them, and the lines of the rows that may be booked twice.
+func (c *checker) listRows() (map[*register]listedRows, map[usedAt]string, error) {
+	rows, lines := map[*register]listedRows{}, map[usedAt]string{}
 	return rows, lines, c.eachRow(func(g *register, e *bookfile.Entry, n int) error {
 		if c.doubledAt[c.entryOf[n]] != nil {
 			lines[c.entryOf[n]] = c.lineOf(e.DateCell)
 		}
-		if c.known[n] {
+		found, listed := c.evidenceAbout(n), rows[g]
+		if c.known[n] && !found.isWeakLink() {
 			return nil
 		}
 		row := OpenItem{
 			Name: "line " + c.lineOf(e.DateCell), Date: journal.Date(e.Date),
 			Amount: e.Postings[0].Amount, Memo: strings.Clone(e.Memo),
 		}
-		if found := c.evidenceOf[n]; found != nil && found.isDoubt() {
+		if found.isDoubt() {
 			row.Doubt = "may be " + found.claim()
 		}
-		rows[g] = append(rows[g], row)
+		if c.known[n] {
+			row.Doubt = "taken for " + found.claim()
+			listed.inferred = append(listed.inferred, row)
+		} else {
+			listed.missing = append(listed.missing, row)
+		}
+		rows[g] = listed
 		return nil
 	})
 }
@@ -98,10 +109,11 @@ func (it *item) listed(remark string) OpenItem {
 }
 
 func (c *checker) reconciliation(
-	g *register, rows []OpenItem, lines map[usedAt]string,
+	g *register, rows listedRows, lines map[usedAt]string,
 ) Reconciliation {
 	r := Reconciliation{
-		Account: g.account, Currency: g.currency, From: g.from, To: g.through, OnlyAtBank: rows,
+		Account: g.account, Currency: g.currency, From: g.from, To: g.through,
+		OnlyAtBank: rows.missing, Inferred: rows.inferred,
 		Books: g.book.BookedOn(g.through), Unexplained: g.excess,
 	}
 	var reversed []*item

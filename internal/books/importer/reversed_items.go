@@ -155,7 +155,7 @@ func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 		return false
 	}
 	day, through := e.rows[0].date, e.register.through
-	fits := e.reason.certainty == certain || e.reason == nearAmount || e.reason == runSum
+	fits := e.reason.certainty <= inferred || e.reason == nearAmount || e.reason == runSum
 	for i, copied := range e.entries {
 		it := originals[copied]
 		e.entries[i] = it

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -313,6 +314,8 @@ func (d *download) balance() string {
 	return fmt.Sprintf("; balance %s; on %s", dollars(d.closing), d.to)
 }
 
+var mislinkedCheque = regexp.MustCompile(`is taken for [^,]*, although only the entry is a cheque`)
+
 // importCarelessly imports without --strict. If repairs is set, each month starts from right books,
 // so that no earlier duplicate hides a missed one.
 func (y *untidyYear) importCarelessly(repairs bool) {
@@ -332,7 +335,7 @@ func (y *untidyYear) importCarelessly(repairs bool) {
 		}
 		doubled++
 		// A wrong link doubles nothing. Only the import's note reports it, and the user follows it.
-		mislinked := strings.Contains(outcome, "although only the entry is a cheque"+linkRemedy)
+		mislinked := mislinkedCheque.MatchString(outcome)
 		if !mislinked && y.objection(text, options+d.balance()) == "" {
 			y.t.Errorf("%s, %s: a doubled payment is called reconciled", d.to, options)
 		}

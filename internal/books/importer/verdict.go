@@ -25,6 +25,7 @@ type certainty int
 const (
 	imported certainty = iota
 	certain
+	inferred
 	disputed
 	likely
 	similar
@@ -32,6 +33,9 @@ const (
 	distinct
 	unrelated
 )
+
+// isReported reports whether the user must be told of a link, because it may be wrong.
+func (c certainty) isReported() bool { return c == inferred || c == disputed }
 
 // verdict is what becomes of a row.
 type verdict string
@@ -58,7 +62,11 @@ var verdicts = [...]struct {
 		verdictKnown, verdictKnown, "", "",
 	},
 	certain: {
-		"An open item of that amount has the row's id, reference or text, or balances confirm it",
+		"An open item of that amount has the row's id, reference or text",
+		verdictLink, verdictLink, "", verdictPost,
+	},
+	inferred: {
+		"Only balances confirm the pair, the named entry is distant, or a transfer has no rule",
 		verdictLink, verdictLink, "", verdictPost,
 	},
 	disputed: {
@@ -104,7 +112,7 @@ type reason struct {
 	certainty
 	name string // in a plan
 	// claim follows "may be" in a message, with the entries in the place of %s. For evidence that
-	// is certain or distinct, except byBalancesAlone, it is a whole note or empty.
+	// is distinct, it is a whole note.
 	claim string
 }
 
@@ -118,26 +126,23 @@ var (
 
 	byReference = &reason{certain, "same amount and reference", ""}
 	byText      = &reason{certain, "same amount and text", ""}
-	byBalances  = &reason{certain, "confirmed by the balances", ""}
 	byOverlap   = &reason{certain, "same days in another format", ""}
 	byReport    = &reason{certain, "interim report and statement", ""}
 	byTransfer  = &reason{certain, "transfer", ""}
 
+	// The bank's balance would differ if a row of two downloads were posted twice.
+	byBankBalance = &reason{certain, "confirmed by the balances", ""}
+
+	byBalances = &reason{
+		inferred, "confirmed only by the balances", "%s, only because the balances then agree",
+	}
 	byDistantReference = &reason{
-		certain, byReference.name,
-		"is linked with an entry that its text names, more than --match-days days away",
-	}
-	byLateBalances = &reason{
-		certain, byBalances.name,
-		"is linked with a distant entry of its amount, as the balances then agree",
-	}
-	byBalancesAlone = &reason{
-		certain, "confirmed by the balances, another text",
-		"%s, as the balances then agree, although the texts differ",
+		inferred, "same amount and reference, distant date",
+		"%s, which its text names, although it is more than --match-days days away",
 	}
 	byBareTransfer = &reason{
-		certain, "transfer without a rule",
-		"fits no rule, and is linked with a transfer of the same amount from another statement",
+		inferred, "transfer without a rule",
+		"%s, a transfer from another statement, although the row fits no rule",
 	}
 
 	againstRule = &reason{

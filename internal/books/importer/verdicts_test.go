@@ -184,9 +184,15 @@ func TestTheManualHasTheTableOfVerdicts(t *testing.T) {
 	before, rest, _ := strings.Cut(string(page), header)
 	_, after, _ := strings.Cut(rest, "\n\n")
 	table := header + "|---|---|---|---|---|\n"
-	for _, v := range verdicts {
-		table += fmt.Sprintf("| %s | %s | %s | %s | %s |\n", v.evidence, v.standard, v.strict,
-			cmp.Or(v.all, "–"), cmp.Or(v.none, "–"))
+	for c, v := range verdicts {
+		table += "| " + v.evidence
+		for _, cell := range []verdict{v.standard, v.strict, v.all, v.none} {
+			if cell == verdictLink && certainty(c).isReported() {
+				cell += " and report"
+			}
+			table += " | " + cmp.Or(string(cell), "–")
+		}
+		table += " |\n"
 	}
 	wantFile(t, path, before+table+"\n"+after)
 }

@@ -1,0 +1,71 @@
+package importer
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+func TestEveryInferredLinkIsNamed(t *testing.T) {
+	for name, c := range map[string]struct{ memo, rows, want string }{
+		"no memo": {"", "04,Berg dues,30,130;05,Dorn,45,175", "line 2 …(a)…line 3 …(b)"},
+		"no text": {"Dues", "04,,30,130;05,,45,175", "line 2 …(a)…line 3 …(b)"},
+		"distant": {"Dues", "24,Berg,30,130;25,Dorn,45,175", "line 2 …(a)…line 3 …(b)"},
+		"a sum":   {"Dues", "04,Berg,75,175", "line 2 is taken for the sum of…(a)…(b)"},
+		"parts":   {"Dues", "04,Berg,10,110;04,Dorn,20,130;05,Dues,45,175", "one of 2 rows…(a)"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newOpenedShop(t)
+			b.want(march("01,Fee,-1,99;01,Refund,1,100"), strictly, "2 added")
+			b.book("a", c.memo, "03-03", 30)
+			b.book("b", c.memo, "03-03", 45)
+			file, o := b.read(march(c.rows), ofBank)
+			defer file.Close()
+			all, err := Reconcile(t.Context(), signed{b, o.As}, file, o.As, o)
+			if got := fmt.Sprint(all); err != nil || !strings.Contains(got, "(a)") {
+				t.Error(got, err)
+			}
+			b.want(march(c.rows), strictly, "0 added…"+c.want)
+		})
+	}
+}
+
+func TestALinkOfDifferentTextsIsReported(t *testing.T) {
+	for _, rule := range []string{"", "; match berg -> sales"} {
+		for _, text := range []string{"Carl Berg", "Berg dues"} {
+			b := newOpenedShop(t)
+			b.book("a", "Dues Ann", "03-03", 30)
+			b.want(march("04,"+text+",30,130"), strictly+rule, "0 added…(a)…balances then agree")
+		}
+	}
+}
+
+func TestANameCountsMoreThanAWordOfMostRows(t *testing.T) {
+	b := newOpenedShop(t)
+	b.book("a", "Dues Dorn", "03-03", 30)
+	b.want(march("03,Berg dues,30,130;04,Falk dues,30,160;05,Tom Dorn,30,190"), strictly,
+		"2 added…line 4 is taken for")
+}
+
+func TestBalancesDoNotProveWhoPaidAUsualAmount(t *testing.T) {
+	b, file := newOpenedShop(t), march("04,Tom Berg tuition,30,130;28,Sam Cole tuition,30,160")
+	b.book("tom", "Lessons Tom Berg", "03-03", 30)
+	b.book("eva", "Lessons Eva Roth", "03-27", 30)
+	b.want(file, strictly, "line 3 may be…(eva)…other rows have that amount")
+	b.want(file, ofBank, "0 added…line 3 is taken for…(eva)…line 2 is taken for…(tom)")
+}
+
+func TestBalancesLinkEqualPaymentsWhoseEntriesNameNobody(t *testing.T) {
+	b := newOpenedShop(t)
+	b.book("a", "Web shop", "03-03", 30)
+	b.book("b", "Web shop", "03-27", 30)
+	b.want(march("04,Tom Berg,30,130;28,Sam Cole,30,160"), strictly, "0 added")
+}
+
+func TestAnUnclearedChequeDoesNotDoubleAUsualAmount(t *testing.T) {
+	b := newOpenedShop(t)
+	b.book("slow", "Cheque 501", "03-01", -40)
+	b.want(march("02,Fee,-1,99"), ofBank, "1 added")
+	b.book("a", "Web shop", "03-27", 30)
+	b.want(march("04,Tom Berg,30,129;28,Sam Cole,30,159"), ofBank, "1 added…line 3 is taken for")
+}
