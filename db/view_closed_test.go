@@ -230,3 +230,11 @@ func TestTheMarginOfAnExchangeIsPartOfTheResult(t *testing.T) {
 	e = engineOf(t, closableBooks(), strings.ReplaceAll(exchange, "equity:conversion", "capital"))
 	checkReportWarnings(t, e, [][2]string{{inEuros2021, `"capital" counts as capital`}})
 }
+
+func TestAReportByPeriodsNamesTheCloseThatHasAllItsColumns(t *testing.T) {
+	e := engineOf(t, closableBooks(), "CloseBooks 2021-06-30", "CloseBooks 2021-12-31",
+		`Tag "may" "closing" "x" of "bob"`)
+	checkReportWarnings(t, e, [][2]string{
+		{"income_statement_by('quarter', '2021-01-01', '2021-12-31')", "through 2021-12-31"},
+	})
+}

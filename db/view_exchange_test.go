@@ -2,6 +2,7 @@ package db
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -111,4 +112,60 @@ func TestThePriceOfAnEarlierSideRestatesTheYearOfTheOther(t *testing.T) {
 	checkQueries(t, e, []queryCase{{strings.ReplaceAll(netIncome, "2021", "2022"), "-1"}})
 	checkReportWarnings(t, e,
 		[][2]string{{strings.ReplaceAll(inEuros2021, "2021", "2022"), "restated: "}})
+}
+
+func TestAnInferredMarginIsReportedAndCanBeCorrected(t *testing.T) {
+	entries := []string{leaves("2021-12-29", "5000 USD"), arrives("2021-12-30", "4330 EUR")}
+	const sheet = "balance_sheet('2021-12-31', 'EUR')"
+	checkReportWarnings(t, engineOf(t, closableBooks(), entries...),
+		[][2]string{{inEuros2021, "a loss of 170 EUR"}, {sheet, "a loss of 170 EUR"}})
+	e := engineOf(t, closableBooks(), append(entries, arrives("2022-01-02", "150 EUR"),
+		`Post date 2021-12-31 debit "equity:conversion" 150 EUR, credit "sales" 150 EUR`)...)
+	checkQueries(t, e, []queryCase{
+		{netIncome, "1080"},
+		{strings.ReplaceAll(netIncome, "2021", "2022"), "0"},
+		{
+			"SELECT status, exchange, side, posted, value, gain " +
+				"FROM conversions('2021-01-01', '2021-12-31', 'EUR')",
+			"paired|1|D|5000 USD|-4500|NULL;paired|1|C|4330 EUR|4330|-170;" +
+				"open|NULL|D|150 EUR|-150|NULL",
+		},
+	})
+}
+
+func TestEachColumnWarnsOfItsOpenSides(t *testing.T) {
+	e := engineOf(t, closableBooks(), leaves("2021-12-20", "100 USD"),
+		arrives("2022-01-09", "90 EUR"))
+	const months = "_by('month', '2021-11-01', '2022-02-28', 'EUR')"
+	checkReportWarnings(t, e, [][2]string{
+		{"income_statement" + months, "other side on 2021-12-31"},
+		{"balance_sheet" + months, "other side on 2021-12-31"},
+	})
+}
+
+// The exchanges cross each other and arrive in parts, so many are paired wrongly.
+func TestAResultIsTrueOrHasAWarning(t *testing.T) {
+	for seed := range uint64(20) {
+		r, truth := rand.New(rand.NewPCG(seed, 0)), map[int]int{}
+		var entries []string
+		day := func(month int) string { return fmt.Sprintf("2022-%02d-%02d", month, 1+r.IntN(28)) }
+		for range 1 + r.IntN(4) {
+			month, dollars, margin := 1+r.IntN(3), 1000+10*r.IntN(9), 1+r.IntN(60)
+			last, rest := month+r.IntN(2), 1+r.IntN(60)
+			truth[last] -= margin
+			entries = append(entries, leaves(day(month), fmt.Sprint(dollars, " USD")),
+				arrives(day(month), fmt.Sprint(dollars/10*9-margin-rest, " EUR")),
+				arrives(day(last), fmt.Sprint(rest, " EUR")))
+		}
+		e := engineOf(t, closableBooks(), entries...)
+		for month := 1; month <= 4; month++ {
+			days := fmt.Sprintf("('2022-%02d-01', '2022-%02[1]d-28', 'EUR')", month)
+			result := "SELECT total FROM income_statement" + days + " WHERE section = 'net income'"
+			listed := "SELECT coalesce(sum(gain), 0) - (" + result + ") FROM conversions" + days
+			checkQueries(t, e, []queryCase{{listed, "0"}})
+			if warningsOfQuery(t, e, result) == "" {
+				checkQueries(t, e, []queryCase{{result, fmt.Sprint(truth[month])}})
+			}
+		}
+	}
 }

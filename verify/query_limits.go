@@ -22,7 +22,7 @@ var ledgerTables = strings.Fields(`
 	balance_sheet_by balances commands currencies diffs entry_references events guards import_links
 	imports income_statement income_statement_by journal journal_tags keys log modules operations
 	pending_changes pending_entries pending_postings postings prices proofs settings statement
-	transfers trial_balance trial_balance_for open_items closing_postings restatements`)
+	transfers trial_balance trial_balance_for open_items closing_postings restatements conversions`)
 
 // limits returns sentences about what a reader could take for proven, and is not.
 func (r *QueryReport) limits() (said []string) {

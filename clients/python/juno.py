@@ -930,7 +930,7 @@ LEDGER_TABLES = """
     balance_sheet_by balances commands currencies diffs entry_references events guards import_links
     imports income_statement income_statement_by journal journal_tags keys log modules operations
     pending_changes pending_entries pending_postings postings prices proofs settings statement
-    transfers trial_balance trial_balance_for open_items closing_postings restatements
+    transfers trial_balance trial_balance_for open_items closing_postings restatements conversions
 """.split()
 
 

@@ -200,9 +200,7 @@ func (c *closingEntry) left(
 	sums []books.Movement, before books.Position,
 ) (_ []books.Movement, err error) {
 	for _, m := range c.movements {
-		if i := indexOfBalance(sums, m); i < 0 {
-			sums = append(sums, m)
-		} else if sums[i].Stored, err = sums[i].Stored.Add(m.Stored); err != nil {
+		if sums, err = addToBalance(sums, m); err != nil {
 			return nil, err
 		}
 	}
@@ -211,6 +209,16 @@ func (c *closingEntry) left(
 			sums, err = reversal.left(sums, before)
 		}
 	}
+	return sums, err
+}
+
+// addToBalance adds a movement to the sum of its account and currency.
+func addToBalance(sums []books.Movement, m books.Movement) (_ []books.Movement, err error) {
+	i := indexOfBalance(sums, m)
+	if i < 0 {
+		return append(sums, m), nil
+	}
+	sums[i].Stored, err = sums[i].Stored.Add(m.Stored)
 	return sums, err
 }
 

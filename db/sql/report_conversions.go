@@ -35,8 +35,12 @@ const conversionGapMax = 16
 
 // Conversions implements books.Ledger.
 func (l *reportLedger) Conversions() ([]books.Conversion, error) {
+	accounts, err := l.exchangeAccounts()
+	if err != nil {
+		return nil, err
+	}
 	s := &conversionSearch{
-		reportLedger: l, accounts: map[string]bool{}, closing: map[books.Position]bool{},
+		reportLedger: l, accounts: accounts.conversion, closing: map[books.Position]bool{},
 		places: map[conversionKey][]int{},
 	}
 	indexes, err := s.findIndexes()
@@ -71,28 +75,25 @@ func (s *conversionSearch) scan(r Range, account string, use func(*PostingRow) e
 
 // findIndexes returns the log entries that post to conversion accounts, in order.
 func (s *conversionSearch) findIndexes() (indexes []juno.Index, _ error) {
-	rows, err := s.view.Accounts(AccountScan{NoEmpty: true, NoOwner: true, NoUpdated: true})
-	err = forEach(rows, err, func(a *AccountRow) error {
-		if !books.IsConversion(books.Balance{Account: a.Name, Kind: kindNamed(a.Kind)}) {
-			return nil
-		}
-		s.accounts[strings.Clone(a.Name)] = true
-		return s.keep(len(a.Name))
-	})
+	const indexBytes, perTake = 8, 1024
 	held := Range{From: max(s.run.first, 1), To: s.at + 1}
 	for account := range s.accounts { // order: sorted below
-		if err != nil {
-			return nil, err
-		}
-		err = s.scan(held, account, func(p *PostingRow) error {
-			if len(indexes) == 0 || indexes[len(indexes)-1] != p.LogIndex {
-				indexes = append(indexes, p.LogIndex)
+		err := s.scan(held, account, func(p *PostingRow) error {
+			if len(indexes) > 0 && indexes[len(indexes)-1] == p.LogIndex {
+				return nil
+			}
+			indexes = append(indexes, p.LogIndex)
+			if len(indexes)%perTake == 0 {
+				return s.keep(perTake * indexBytes)
 			}
 			return nil
 		})
+		if err != nil {
+			return nil, err
+		}
 	}
 	slices.Sort(indexes)
-	return indexes, err
+	return indexes, nil
 }
 
 func (s *conversionSearch) addPosting(p *PostingRow) error {
@@ -107,10 +108,8 @@ func (s *conversionSearch) addPosting(p *PostingRow) error {
 		return nil
 	}
 	m, err := movementOf(p, journal.Equity)
-	if i := indexOfBalance(s.own, m); i >= 0 && err == nil {
-		s.own[i].Stored, err = s.own[i].Stored.Add(m.Stored)
-	} else {
-		s.own = append(s.own, m)
+	if err == nil {
+		s.own, err = addToBalance(s.own, m)
 	}
 	return err
 }
@@ -136,7 +135,10 @@ func (s *conversionSearch) endEntry() error {
 
 func (s *conversionSearch) role() (books.ConversionRole, error) {
 	differs := func(m books.Movement) bool { return m.Currency != s.own[0].Currency }
-	if len(s.own) == 0 || s.closing[s.entry] || slices.ContainsFunc(s.own, differs) {
+	if s.closing[s.entry] {
+		return books.Closing, nil
+	}
+	if len(s.own) == 0 || slices.ContainsFunc(s.own, differs) {
 		return books.Complete, nil
 	}
 	for _, account := range s.others {

@@ -26,6 +26,7 @@ type reportLedger struct {
 	foreign     *[]books.Movement // nil until they are read
 	closing     *[]*closingEntry  // likewise
 	lostClosing *books.LostTag    // likewise
+	exchanging  *exchangeAccounts // likewise
 	series      *resultSeries     // may be nil
 	doubted     []*closingEntry   // that a warning names
 }
@@ -247,13 +248,13 @@ func (l *reportLedger) Foreign(p books.Period) ([]books.Movement, error) {
 
 // readForeign sums the postings of the span in other currencies by balance and date.
 func (l *reportLedger) readForeign() (all []books.Movement, _ error) {
-	accounts, err := l.foreignAccounts()
-	if len(accounts) == 0 || err != nil {
+	accounts, err := l.exchangeAccounts()
+	if err != nil || len(accounts.foreign) == 0 {
 		return nil, err
 	}
 	type key struct{ account, currency, date string }
 	places := map[key]int{}
-	err = l.eachPosting(accounts, func(p *PostingRow) (err error) {
+	err = l.eachPosting(accounts.foreign, func(p *PostingRow) (err error) {
 		if p.Currency == l.currency {
 			return nil
 		}
@@ -273,19 +274,36 @@ func (l *reportLedger) readForeign() (all []books.Movement, _ error) {
 	return all, err
 }
 
-// foreignAccounts returns the accounts that have had postings in other currencies, or "" if they
-// are many.
-func (l *reportLedger) foreignAccounts() (all []string, _ error) {
-	rows, err := l.view.Accounts(onlyBalances(AccountScan{NoEmpty: true}))
-	err = forEach(rows, err, func(a *AccountRow) error {
-		if a.Currency != "" && a.Currency != l.currency && len(all) <= accountScansMax &&
-			!slices.Contains(all, a.Name) {
-			all = append(all, strings.Clone(a.Name))
-		}
-		return nil
-	})
-	if len(all) > accountScansMax {
-		return []string{""}, err
+// exchangeAccounts are the accounts whose postings a converted report reads.
+type exchangeAccounts struct {
+	// foreign have had postings in other currencies. One empty name stands for many.
+	foreign    []string
+	conversion map[string]bool
+}
+
+func (l *reportLedger) exchangeAccounts() (*exchangeAccounts, error) {
+	if l.exchanging != nil {
+		return l.exchanging, nil
 	}
-	return all, err
+	all := &exchangeAccounts{conversion: map[string]bool{}}
+	rows, err := l.view.Accounts(AccountScan{NoEmpty: true, NoOwner: true, NoUpdated: true})
+	err = forEach(rows, err, func(a *AccountRow) error {
+		if a.Currency != "" && a.Currency != l.currency && len(all.foreign) <= accountScansMax &&
+			!slices.Contains(all.foreign, a.Name) {
+			all.foreign = append(all.foreign, strings.Clone(a.Name))
+		}
+		if !books.IsConversion(books.Balance{Account: a.Name, Kind: kindNamed(a.Kind)}) {
+			return nil
+		}
+		all.conversion[strings.Clone(a.Name)] = true
+		return l.keep(len(a.Name))
+	})
+	if err != nil {
+		return nil, err
+	}
+	if len(all.foreign) > accountScansMax {
+		all.foreign = []string{""}
+	}
+	l.exchanging = all
+	return all, nil
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"juno/db/internal/books"
+	"juno/internal/books/conversion"
 	"juno/internal/command/journal"
 )
 
@@ -42,7 +43,7 @@ func (r *report) warnOfRestatements(
 		if !closed || len(all) == 0 || len(named) > namedMax {
 			continue
 		}
-		for _, change := range inputs(p).ChangedSince(c, all) {
+		for _, change := range inputs(periods[0]).Through(inputs(p)).ChangedSince(c, all) {
 			at := books.Position{LogIndex: change.LogIndex, Entry: change.Step}
 			if !named[at] && len(named) < namedMax {
 				r.warnOfRestatement(&change, c)
@@ -105,9 +106,8 @@ func (r *report) kindsUpTo(day journal.Date) books.Period {
 	return books.Period{To: day}
 }
 
-// warnOfStatement gives the warnings of a financial statement of some periods. Those of a balance
-// sheet have no beginning.
-func (r *report) warnOfStatement(
+// warnOfRestated is warnOfRestatements for a financial statement.
+func (r *report) warnOfRestated(
 	reporter *books.Reporter, inputs func(books.Period, string) books.Inputs,
 	periods ...books.Period,
 ) error {
@@ -116,48 +116,73 @@ func (r *report) warnOfStatement(
 	if err != nil {
 		return err
 	}
-	err = r.warnOfRestatements(func(p books.Period) books.Inputs {
+	return r.warnOfRestatements(func(p books.Period) books.Inputs {
 		in := inputs(p, l.currency)
 		if paired {
 			in.Prices.From, in.Closing.From = 0, 0
 		}
 		return in
 	}, periods...)
-	if reporter.Rates == nil || err != nil {
-		return err
+}
+
+// warnOfConversions warns of the guesses in the converted results of some ascending periods.
+func (r *report) warnOfConversions(reporter *books.Reporter, periods ...books.Period) error {
+	if reporter.Rates == nil {
+		return nil
 	}
-	accounts, err := reporter.UnmarkedConversions(l.span)
-	for _, account := range accounts[:min(len(accounts), namedMax)] {
-		r.warnf("%.80q counts as capital; if it balances exchanges of currencies, move its "+
-			"balances to equity:conversion, whose gain or loss is part of the result", account)
-	}
+	l, warned := reporter.Ledger.(*reportLedger), 0
+	unmarked, err := reporter.UnmarkedConversions(l.span)
 	if err != nil {
 		return err
 	}
-	open, err := reporter.OpenSides(l.span.To)
-	for _, m := range open[:min(len(open), namedMax)] {
-		r.warnf("the exchange of %s %s on %s lacks its other side on the report's last day, so it "+
-			"stays in %.80q and is not part of the result; if no more money will arrive, post the "+
-			"rest to income or expenses", m.Stored.Abs(), m.Currency, m.Date, m.Account)
-	}
-	return err
-}
-
-// warnOfColumns is warnOfStatement for a balance sheet or an income statement by periods.
-func (r *report) warnOfColumns(reporter *books.Reporter, columns []books.Column, sheet bool) error {
-	periods, inputs := make([]books.Period, len(columns)), books.IncomeInputs
-	for i, c := range columns {
-		periods[i] = c.Period
-		if sheet {
-			periods[i].From = 0
+	for _, p := range slices.Backward(periods) {
+		s := conversion.Summary{
+			Last: p.To, Currency: l.currency,
+			Source: fmt.Sprintf("conversions('%s', '%s', '%s')", p.From, p.To, l.currency),
+		}
+		rows, err := reporter.Exchanges(p)
+		for _, row := range slices.Concat(unmarked, rows) {
+			err = cmp.Or(err, s.Add(row.Row))
+		}
+		if err != nil {
+			return err
+		}
+		warnings := s.Warnings()
+		unmarked, warned = nil, warned+min(len(warnings), 1)
+		if warned > namedMax {
+			r.warnf("earlier periods have open or paired sides too, the last in %s", s.Source)
+			break
+		}
+		for _, text := range warnings {
+			r.run.doubts.Warn(text)
 		}
 	}
+	if warned > 0 && r.run.first > 1 {
+		r.warnf("the other side of an exchange may be among the entries that are not held")
+	}
+	return nil
+}
+
+// warnOfColumns gives the warnings of a balance sheet or an income statement by periods.
+func (r *report) warnOfColumns(reporter *books.Reporter, columns []books.Column, sheet bool) error {
+	var periods, results []books.Period
+	for _, c := range columns {
+		p, result := c.Period, c.Period
+		if sheet {
+			p.From, result = 0, books.YearTo(p.To)
+		}
+		periods, results = append(periods, p), append(results, result)
+	}
+	inputs := books.IncomeInputs
 	if sheet {
 		inputs = func(p books.Period, currency string) books.Inputs {
 			return books.SheetInputs(books.YearTo(p.To), currency)
 		}
 	}
-	return r.warnOfStatement(reporter, inputs, periods...)
+	if err := r.warnOfRestated(reporter, inputs, periods...); err != nil {
+		return err
+	}
+	return r.warnOfConversions(reporter, results...)
 }
 
 // warnOfClosing warns of a closing entry that takes income or expenses out of a report without

@@ -228,7 +228,10 @@ func balanceSheetTable() *tableInfo {
 		inputs := func(_ books.Period, currency string) books.Inputs {
 			return books.SheetInputs(year, currency)
 		}
-		if err := r.warnOfStatement(reporter, inputs, books.Period{To: date}); err != nil {
+		if err := r.warnOfRestated(reporter, inputs, books.Period{To: date}); err != nil {
+			return nil, err
+		}
+		if err := r.warnOfConversions(reporter, year); err != nil {
 			return nil, err
 		}
 		return reporter.BalanceSheet(year)
@@ -250,7 +253,7 @@ func incomeStatementTable() *tableInfo {
 		if err != nil {
 			return nil, err
 		}
-		if err := r.warnOfStatement(reporter, books.IncomeInputs, p); err != nil {
+		if err := r.warnOfColumns(reporter, []books.Column{{Period: p}}, false); err != nil {
 			return nil, err
 		}
 		return reporter.IncomeStatement(p)
@@ -314,6 +317,6 @@ func bookTables() []*tableInfo {
 	return []*tableInfo{
 		balancesTable(), balanceSheetTable(), incomeStatementTable(), accountStatementTable(),
 		balanceSheetByTable(), incomeStatementByTable(), trialBalanceForTable(), openItemsTable(),
-		closingPostingsTable(),
+		closingPostingsTable(), conversionsTable(),
 	}
 }

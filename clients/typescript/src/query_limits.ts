@@ -10,7 +10,7 @@ const LEDGER_TABLES = `
   guards import_links imports income_statement income_statement_by journal journal_tags keys
   log modules operations pending_changes pending_entries pending_postings postings prices proofs
   settings statement transfers trial_balance trial_balance_for open_items closing_postings
-  restatements`.match(/\w+/g)!;
+  restatements conversions`.match(/\w+/g)!;
 
 /**
  * Returns the names that WITH defines, and those that the statement reads, also through them. The

@@ -2,26 +2,99 @@ package books
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"math/big"
 	"slices"
 
+	"juno"
+	"juno/internal/books/conversion"
 	"juno/internal/command/journal"
 )
 
 // IsConversion reports whether a balance is that of a conversion account.
 func IsConversion(b Balance) bool {
-	return b.Kind == journal.Equity && journal.IsConversionName(b.Account)
+	return b.Kind == journal.Equity && conversion.IsName(b.Account)
 }
 
 func isCapital(b Balance) bool { return b.Kind == journal.Equity && !IsConversion(b) }
 
-// marginShare is the inverse of the largest margin at which two amounts look like an exchange.
-const marginShare = 10
+// ConversionRow is a row of the table conversions.
+type ConversionRow struct {
+	conversion.Row
+	Exchange int    // from 1; 0 unless it is paired
+	Side     string // D, C or empty
+	Currency string // the reporting currency
+	Value    juno.Amount
+	HasGain  bool
+}
+
+// conversionRows keeps the first error, which is a value that is too large.
+type conversionRows struct {
+	rates *Rates
+	all   []ConversionRow
+	err   error
+}
+
+// add rounds the value of a row and its gain, which may be nil.
+func (c *conversionRows) add(row ConversionRow, value, gain *big.Rat) {
+	var errValue, errGain error
+	row.Currency, row.HasGain = c.rates.currency, gain != nil
+	row.Value, errValue = c.rates.round(value)
+	if gain != nil {
+		row.Gain, errGain = c.rates.round(gain)
+	}
+	c.all, c.err = append(c.all, row), cmp.Or(c.err, errValue, errGain)
+}
+
+func (s *side) row(status string, exchange int) ConversionRow {
+	row := ConversionRow{Exchange: exchange, Side: "C", Row: conversion.Row{
+		Status: status, Date: s.Date.String(), Account: s.Account,
+		Posted: fmt.Sprint(s.Stored.Abs(), " ", s.Currency),
+	}}
+	if s.Stored.Sign() < 0 {
+		row.Side = "D"
+	}
+	return row
+}
+
+// Exchanges returns the exchanges that are completed in a period, and the sides that are open at
+// its end. The reporter must have rates.
+func (r *Reporter) Exchanges(p Period) ([]ConversionRow, error) {
+	all, err := r.sides()
+	if err != nil {
+		return nil, err
+	}
+	rows, exchange := conversionRows{rates: r.Rates}, 0
+	for _, s := range all {
+		switch {
+		case s.isOpenOn(p.To):
+			rows.add(s.row(conversion.Open, 0), s.value, nil)
+		case s.completes && p.Covers(s.Date):
+			exchange++
+			gain := new(big.Rat).Set(s.value)
+			for _, other := range s.earlier {
+				gain.Add(gain, other.value)
+				rows.add(other.row(conversion.Paired, exchange), other.value, nil)
+			}
+			rows.add(s.row(conversion.Paired, exchange), s.value, gain)
+		}
+	}
+	gain := new(big.Rat)
+	for _, s := range r.pairing.complete {
+		if p.Covers(s.Date) {
+			gain.Add(gain, s.value)
+		}
+	}
+	if gain.Sign() != 0 {
+		rows.add(ConversionRow{Row: conversion.Row{Status: conversion.Complete}}, gain, gain)
+	}
+	return rows.all, rows.err
+}
 
 // UnmarkedConversions returns the other equity accounts whose debits in one currency and credits in
 // another are worth nearly, but not exactly, the same in a period. The reporter must have rates.
-func (r *Reporter) UnmarkedConversions(p Period) (accounts []string, _ error) {
+func (r *Reporter) UnmarkedConversions(p Period) ([]ConversionRow, error) {
 	movements, err := r.movements(p, isCapital)
 	values := map[string]map[string]*big.Rat{} // by account and currency
 	for _, m := range movements {
@@ -35,18 +108,17 @@ func (r *Reporter) UnmarkedConversions(p Period) (accounts []string, _ error) {
 		sum := cmp.Or(values[m.Account][m.Currency], new(big.Rat))
 		values[m.Account][m.Currency] = sum.Add(sum, value)
 	}
+	rows := conversionRows{rates: r.Rates, err: err}
 	for _, account := range slices.Sorted(maps.Keys(values)) {
-		var net, credits big.Rat
+		var net, turnover big.Rat
 		for _, value := range values[account] { // order: exact sums
 			net.Add(&net, value)
-			if value.Sign() > 0 {
-				credits.Add(&credits, value)
-			}
+			turnover.Add(&turnover, new(big.Rat).Abs(value))
 		}
-		net.Mul(net.Abs(&net), big.NewRat(marginShare, 1))
-		if net.Sign() != 0 && net.Cmp(&credits) < 0 {
-			accounts = append(accounts, account)
+		if net.Sign() != 0 && isMargin(new(big.Rat).Abs(&net), &turnover) {
+			row := conversion.Row{Status: conversion.Capital, Account: account}
+			rows.add(ConversionRow{Row: row}, &net, nil)
 		}
 	}
-	return accounts, err
+	return rows.all, rows.err
 }

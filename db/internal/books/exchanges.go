@@ -17,8 +17,10 @@ type ConversionRole int
 
 // The roles, in the order in which they count within a day.
 const (
-	// Complete is an entry with several currencies on these accounts, or a closing entry.
+	// Complete is an entry with several currencies on these accounts.
 	Complete ConversionRole = iota
+	// Closing is a closing entry.
+	Closing
 	// OneSide is any other entry that changes an asset, a liability or an account without a kind.
 	OneSide
 	// Adjustment is any other entry. It writes off a gain or loss, or else is one side.
@@ -36,6 +38,9 @@ type side struct {
 	Movement
 	value   *big.Rat
 	settled journal.Date // the day of the other side, or 0
+	// The side that completes an exchange has the earlier ones.
+	completes bool
+	earlier   []*side
 }
 
 func (s *side) isOpenOn(day journal.Date) bool {
@@ -46,6 +51,8 @@ func (s *side) isOpenOn(day journal.Date) bool {
 // results of successive periods add up.
 type pairing struct {
 	all, open []*side
+	// complete has the movements whose entries have both sides.
+	complete []*side
 	// transit is the value of the open sides, and margin that of all other conversions.
 	transit, margin big.Rat
 	// Accounts that have only ever had one currency may have their names for another reason.
@@ -60,11 +67,14 @@ const SidesMax = 16
 func (p *pairing) add(c Conversion, value *big.Rat) {
 	p.firstCurrency = cmp.Or(p.firstCurrency, c.Currency)
 	p.exchanges = p.exchanges || c.Currency != p.firstCurrency
+	s := &side{Movement: c.Movement, value: value}
 	if c.Role == Complete {
+		p.complete = append(p.complete, s)
+	}
+	if c.Role < OneSide {
 		p.margin.Add(&p.margin, value)
 		return
 	}
-	s := &side{Movement: c.Movement, value: value}
 	from, to := p.otherSides(s)
 	p.all = append(p.all, s)
 	writesOff := c.Role == Adjustment && gap(&p.margin, value).Cmp(new(big.Rat).Abs(&p.margin)) < 0
@@ -73,7 +83,8 @@ func (p *pairing) add(c Conversion, value *big.Rat) {
 		p.transit.Add(&p.transit, value)
 		return
 	}
-	for _, other := range p.open[from:to] {
+	s.completes, s.earlier = true, slices.Clone(p.open[from:to])
+	for _, other := range s.earlier {
 		other.settled = s.Date
 		p.transit.Sub(&p.transit, other.value)
 		p.margin.Add(&p.margin, other.value)
@@ -150,9 +161,9 @@ func (r *Reporter) HasSides() (bool, error) {
 	return len(all) > 0, err
 }
 
-// OpenSides returns the sides of exchanges that lack their other side at the end of a day. The
+// openSides returns the sides of exchanges that lack their other side at the end of a day. The
 // reporter must have rates.
-func (r *Reporter) OpenSides(day journal.Date) (open []Movement, _ error) {
+func (r *Reporter) openSides(day journal.Date) (open []Movement, _ error) {
 	all, err := r.sides()
 	for _, s := range all {
 		if s.isOpenOn(day) {

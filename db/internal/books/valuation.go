@@ -177,7 +177,7 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	ever := Period{To: year.To}
 	accounts := r.flow(ever, isCapital)
 	earned := r.flow(ever, func(b Balance) bool { return isResult(b) || IsConversion(b) })
-	open, err := r.OpenSides(year.To)
+	open, err := r.openSides(year.To)
 	if err != nil {
 		return nil, err
 	}

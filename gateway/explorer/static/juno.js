@@ -991,24 +991,24 @@ bu=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,vu=`
   guards import_links imports income_statement income_statement_by journal journal_tags keys
   log modules operations pending_changes pending_entries pending_postings postings prices proofs
   settings statement transfers trial_balance trial_balance_for open_items closing_postings
-  restatements`.match(/\w+/g);function Eu(t){let e=a(u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",selects:!1}],
-[s,i]=[0,0];t.forEach((u,f)=>{let[d,l]=[o.at(-1),e(f-1)];if([".",":","@","#"].includes(l)&&u!=="("&&
-u!==")")return;let p=u==="from"&&d.selects&&l!=="distinct";if(u==="as")i=l===")"?s-1:f-1;else if(u===
-"("&&["as","materialized"].includes(l)){o.push({owner:e(i),selects:!1});let m=e(i).replace(/^["']+|["']+$/g,
-"");["with","recursive",","].includes(e(i-1))&&n.push(m)}else u==="("?(o.push({owner:d.owner,selects:!1}),
-s=f):u===")"&&o.length>1?o.pop():u==="select"?d.selects=!0:u==="balance"&&e(f+1)==="("&&["select",","].
-includes(l)?r.push([d.owner,"balance("]):(p||u==="join"||u==="table")&&r.push([d.owner,e(f+1)+(e(f+2)===
-"("?"(":"")])});let c=new Set([""]);for(let[u,f]of r.reverse())c.has(u)&&c.add(f);return{own:n,used:c}}
-a(Eu,"outline");function Ou(t,e){let n=a(r=>[r,`${r}(`,`"${r}"`].some(o=>e.has(o))&&!t.includes(r),"\
-isUsed");return new Set(t).size===t.length&&vu.some(n)}a(Ou,"readsLedger");function _i(t,e){let n=t.
-match(xu)??[],r=n.filter(d=>!/^(?:--|\/\*|[`[\]])/.test(d)).map(d=>d.toLowerCase()),o=r[0]==="explai\
-n"||n.some(d=>bu.test(d)),{scope:s,timezone:i="UTC"}=e,{own:c,used:u}=Eu(r),f=[];return s&&f.push(`n\
-ot proven: anything about accounts outside the scope ${JSON.stringify(s)}; the statement was answere\
-d as if they did not exist`),(o||!Ou(c,u))&&f.push("not proven: that the rows say anything about the\
- ledger; the statement does not plainly read one of its tables"),c.length&&f.push(`not proven: that \
-these are tables of the ledger, since the statement defines them itself: ${JSON.stringify(c.join(", "))}`),
-i!=="UTC"&&!i.includes("@")&&f.push("not proven: which version of the time zone data the nodes used"),
-f}a(_i,"queryLimits");var No=["any","integer","text","amount","real","bytes","boolean","index","time"],Au=No.slice(1,6),Ru={
+  restatements conversions`.match(/\w+/g);function Eu(t){let e=a(u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",
+selects:!1}],[s,i]=[0,0];t.forEach((u,f)=>{let[d,l]=[o.at(-1),e(f-1)];if([".",":","@","#"].includes(
+l)&&u!=="("&&u!==")")return;let p=u==="from"&&d.selects&&l!=="distinct";if(u==="as")i=l===")"?s-1:f-
+1;else if(u==="("&&["as","materialized"].includes(l)){o.push({owner:e(i),selects:!1});let m=e(i).replace(
+/^["']+|["']+$/g,"");["with","recursive",","].includes(e(i-1))&&n.push(m)}else u==="("?(o.push({owner:d.
+owner,selects:!1}),s=f):u===")"&&o.length>1?o.pop():u==="select"?d.selects=!0:u==="balance"&&e(f+1)===
+"("&&["select",","].includes(l)?r.push([d.owner,"balance("]):(p||u==="join"||u==="table")&&r.push([d.
+owner,e(f+1)+(e(f+2)==="("?"(":"")])});let c=new Set([""]);for(let[u,f]of r.reverse())c.has(u)&&c.add(
+f);return{own:n,used:c}}a(Eu,"outline");function Ou(t,e){let n=a(r=>[r,`${r}(`,`"${r}"`].some(o=>e.has(
+o))&&!t.includes(r),"isUsed");return new Set(t).size===t.length&&vu.some(n)}a(Ou,"readsLedger");function _i(t,e){
+let n=t.match(xu)??[],r=n.filter(d=>!/^(?:--|\/\*|[`[\]])/.test(d)).map(d=>d.toLowerCase()),o=r[0]===
+"explain"||n.some(d=>bu.test(d)),{scope:s,timezone:i="UTC"}=e,{own:c,used:u}=Eu(r),f=[];return s&&f.
+push(`not proven: anything about accounts outside the scope ${JSON.stringify(s)}; the statement was \
+answered as if they did not exist`),(o||!Ou(c,u))&&f.push("not proven: that the rows say anything ab\
+out the ledger; the statement does not plainly read one of its tables"),c.length&&f.push(`not proven\
+: that these are tables of the ledger, since the statement defines them itself: ${JSON.stringify(c.join(
+", "))}`),i!=="UTC"&&!i.includes("@")&&f.push("not proven: which version of the time zone data the n\
+odes used"),f}a(_i,"queryLimits");var No=["any","integer","text","amount","real","bytes","boolean","index","time"],Au=No.slice(1,6),Ru={
 any:"text",index:"integer",time:"text"};function dr(t){return h(No.includes(t),"an unknown type"),Uint8Array.
 of(No.indexOf(t))}a(dr,"typeByte");function Qt(t){return h(typeof t=="string","a text that is not a \
 string"),ge(H(t))}a(Qt,"textBytes");function Tu(t){if(!Number.isFinite(t))return String(t);if(t===0)

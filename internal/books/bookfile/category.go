@@ -11,6 +11,8 @@ import (
 
 	"juno"
 	"juno/internal/command/iso4217"
+
+	"juno/internal/books/conversion"
 )
 
 // postOtherSide posts the gross amount of a statement's row to the accounts that it comes from.
@@ -166,4 +168,13 @@ func (f *File) ownAccount(r *row) string {
 		return cmp.Or(f.options.subaccounts[strings.ToLower(name)],
 			f.options.account+":"+accountName(name))
 	})
+}
+
+// noteConversionAccount reports an equity account that converted reports take for capital.
+func (f *File) noteConversionAccount() error {
+	if name := f.options.conversionAccount; KindOf(name) == "equity" && !conversion.IsName(name) {
+		f.note("reports count %q as capital, so the bank's margin is not part of the result; "+
+			"give --conversion-account %q", name, name+":conversion")
+	}
+	return nil
 }

@@ -193,7 +193,7 @@ func (f *File) settle(fill func() error) (*File, error) {
 	for _, step := range []func() error{
 		fill, f.finishRows, f.findLayout, f.alignRows, f.findExport, f.findPaymentIDs,
 		f.classifyRows, f.vetReading, f.adoptBalance, f.findContradictions, f.surveyIDs,
-		f.listOtherWordings,
+		f.listOtherWordings, f.noteConversionAccount,
 	} {
 		if err := step(); err != nil {
 			return nil, cmp.Or(f.Close(), err)

@@ -302,7 +302,23 @@ func TestAPackageWarnsOfAnOpenExchange(t *testing.T) {
 		t.Errorf("the result is\n%s\nwant\n%s", got, want)
 	}
 	warnings := must(Verify(t.Context(), path, juno.ClusterID{}, nil)).Warnings
-	if !strings.Contains(fmt.Sprint(warnings), `900 EUR in "fx"`) {
+	if !strings.Contains(fmt.Sprint(warnings), "900 EUR on 2022-12-29 lacks") {
 		t.Errorf("the warnings are %q", warnings)
+	}
+}
+
+func TestAPackageWarnsOfPairedSidesAndOfCapital(t *testing.T) {
+	for account, want := range map[string]string{"fx": "a loss of 30 EUR", "swap": "as capital"} {
+		c := newCompany(t)
+		submit(t, c.Ledger, `Open "`+account+`" kind equity floor none`,
+			"Price 2022-12-29 USD 0.9 EUR",
+			`Post date 2022-12-29 debit "`+account+`" 1000 USD, credit "bank" 1000 USD`,
+			`Post date 2022-12-30 credit "`+account+`" 870 EUR, debit "bank" 870 EUR`)
+		path, files := written(t, c, c.options(2))
+		warnings := fmt.Sprint(must(Verify(t.Context(), path, juno.ClusterID{}, nil)).Warnings)
+		rows := files[conversionsFile.name]
+		if !strings.Contains(warnings, want) || !strings.Contains(rows, ",-30") {
+			t.Errorf("the warnings are %q for\n%s", warnings, rows)
+		}
 	}
 }

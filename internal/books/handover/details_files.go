@@ -38,6 +38,19 @@ var (
 	convertedSheetFile = file{
 		"converted_sheet.csv", "the balance sheet in the reporting currency", statementColumns,
 	}
+	conversionsFile = file{
+		"conversions.csv", "the exchanges in converted_income.csv, and the open sides", []column{
+			{"date", "date", "accounting date of a side; empty in a sum"},
+			{"status", "text", "paired, open, complete or capital"},
+			{"exchange", "integer", "number that the paired sides of one exchange share"},
+			{"account", "text", "the equity account"},
+			{"side", "text", "D for money that was sold, C for money that was bought"},
+			{"posted", "text", "the amount with its own currency"},
+			{"currency", "text", "the reporting currency"},
+			{"value", "amount", "at the rate of its date; negative for a debit"},
+			{"gain", "amount", "of an exchange, in the row of its last side; negative for a loss"},
+		},
+	}
 	closingPostingsFile = file{
 		"closing_postings.csv", "the amounts of journal.csv that count as closing entries",
 		slices.Concat(postingColumns[:5], []column{indexColumn, entryColumn}),
@@ -125,7 +138,7 @@ var (
 		&incomeFile, &sheetFile, &closingPostingsFile, &backdatedFile, &reversalsFile, &tagsFile,
 		&linksFile, &cosignersFile, &pendingFile, &pricesFile, &restatementsFile,
 	}
-	convertedFiles = []*file{&convertedIncomeFile, &convertedSheetFile}
+	convertedFiles = []*file{&convertedIncomeFile, &convertedSheetFile, &conversionsFile}
 )
 
 const (

@@ -19,6 +19,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/access/scope"
+	"juno/internal/books/conversion"
 )
 
 var year = Period{From: 2020_01_01, To: 2020_12_31}
@@ -244,13 +245,18 @@ func TestFormatIsFixed(t *testing.T) {
 		pendingStatement, pricesStatement, restatementsStatement, closingPostingsStatement,
 		convertedIncomeStatement, convertedSheetStatement, hashStatement, aloneReadme,
 		chainedReadme, warningReadme, restatedWarning, furtherWarning, noEquityWarning,
-		restatementsNamed, sections,
+		restatementsNamed, sections, conversionsStatement,
 	}...)
+	var summary conversion.Summary
+	for status := range strings.FieldsSeq("capital open open open paired") {
+		_ = summary.Add(conversion.Row{Status: status, Gain: must(juno.ParseAmount("1"))})
+	}
+	all += fmt.Sprint(summary.Warnings())
 	for _, f := range slices.Concat(detailFiles, convertedFiles) {
 		all += fmt.Sprint(*f)
 	}
 	sum = sha256.Sum256([]byte(all))
-	if got, want := fmt.Sprintf("%.8x", sum), "376bc70e1afa9602"; got != want {
+	if got, want := fmt.Sprintf("%.8x", sum), "39c65cdb04bb9921"; got != want {
 		t.Errorf("%s has the hash %s, want %s", formatName(2), got, want)
 	}
 	var b strings.Builder

@@ -18,8 +18,6 @@ const (
 	furtherWarning  = "restatements.csv lists further changes of closed periods"
 	noEquityWarning = "closing entries that post to no equity account: %d, the first in entry " +
 		"%d; the income statement leaves them out, see closing_postings.csv"
-	exchangeWarning = "%s %s in %+.80q belong to exchanges that lack their other side, and are " +
-		"not part of the converted result"
 )
 
 var restatementsStatement = statement{

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/command/journal"
 )
 
 // The financial statements are sums of the package's other files. Unlike the SQL functions, which
@@ -178,10 +177,6 @@ func (b *builder) converted() error {
 			amount, err := juno.ParseAmount(row[3].Plain())
 			s.lines[statementLine{row[1].Text, balance{row[0].Text, row[2].Text}}] = amount
 			s.err = cmp.Or(s.err, err)
-			if row[1].Text == "equity" && journal.IsConversionName(row[0].Text) {
-				b.report.Warnings = append(b.report.Warnings,
-					fmt.Sprintf(exchangeWarning, amount.Abs(), row[2].Text, row[0].Text))
-			}
 			return nil
 		}, args...)
 		if err == nil {
@@ -191,7 +186,7 @@ func (b *builder) converted() error {
 			return err
 		}
 	}
-	return nil
+	return b.conversions(args)
 }
 
 func (b *builder) writeStatement(f *file, s *financialStatement) error {

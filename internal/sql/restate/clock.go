@@ -21,7 +21,7 @@ var (
 		"instant": 0, "index_at": 0, "end_of_day": 0, "timediff": 0, "age": 0, "balances": 0,
 		"balance_sheet": 0, "income_statement": 0, "statement": 1, "account_statement": 1,
 		"balance_sheet_by": 1, "income_statement_by": 1, "trial_balance_for": 0, "open_items": 1,
-		"closing_postings": 0,
+		"closing_postings": 0, "conversions": 0,
 	}
 	// namedDays are the days that a text can name, as distances from today.
 	namedDays = map[string]string{"today": "+0", "tomorrow": "+1", "yesterday": "-1"}

@@ -46,6 +46,8 @@ var domains = map[string]*Domain{
 	"balances.kind":               accountKinds,
 	"closing_postings.kind":       accountKinds,
 	"commands.status":             enumeration("applied, refused"),
+	"conversions.side":            sides,
+	"conversions.status":          enumeration("paired, open, complete, capital"),
 	"currencies.name":             currencyCodes,
 	"income_statement.section":    incomeSections,
 	"income_statement_by.section": incomeSections,

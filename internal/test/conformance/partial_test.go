@@ -43,6 +43,7 @@ var arguments = map[string]string{
 	"income_statement_by": "'month', '2020-01-01', '2020-02-29'",
 	"trial_balance_for":   "'2020-01-01', '2020-12-31'",
 	"closing_postings":    "'2020-01-01', '2020-12-31'",
+	"conversions":         "'2020-01-07', '2020-12-31', 'USD'",
 	"open_items":          "'idle', '2020-12-31'",
 	"generate_series":     "1, 2", "json_each": "'[1]'", "json_tree": "'[1]'",
 }

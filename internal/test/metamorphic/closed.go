@@ -22,7 +22,10 @@ var quarterEnds = []string{"2024-03-31", "2024-06-30", "2024-09-30", "2024-12-31
 var closedReports = []string{
 	"income_statement('2024-01-01', DAY)", "income_statement('2024-01-01', DAY, 'USD')",
 	"balance_sheet(DAY, NULL, '2024-01-01')", "balance_sheet(DAY, 'USD')", "balances(DAY, 'USD')",
-	"income_statement('2024-03-31', DAY, 'USD')",
+	"income_statement('2024-03-31', DAY, 'USD')", "conversions('2024-03-31', DAY, 'USD')",
+	"income_statement_by('quarter', '2024-01-01', DAY, 'USD')",
+	"income_statement_by('month', '2024-01-01', DAY)",
+	"balance_sheet_by('quarter', '2024-01-01', DAY, 'USD')",
 	"trial_balance_for('2024-01-01', DAY)", "account_statement('sales', NULL, DAY)",
 }
 
@@ -45,9 +48,7 @@ func drawClosingScript(r *rand.Rand, rules uint8) (s script) {
 		}
 	}
 	add(step{client: operator, setup: true, commands: []command{
-		always("Price 2023-01-01 EUR 1.1 USD"), always(`SetAccount "ann" kind expense`),
-		always(`SetAccount "bob" kind income`),
-		opening(`Open "fx" kind equity floor none`, "fx", operator, true),
+		always(`SetAccount "ann" kind expense`), always(`SetAccount "bob" kind income`),
 	}})
 	for _, end := range append(slices.Clip(quarterEnds), "") {
 		for range 14 {
@@ -77,14 +78,19 @@ func drawClosingScript(r *rand.Rand, rules uint8) (s script) {
 
 func (d *draw) tagClosing() command { return d.tagWith("closing") }
 
+// conversions is the conversion account. The limited reader sees it, but not the till.
+const conversions = limited + ":fx"
+
 // exchangeSide draws one side of an exchange, whose other side has about its value.
 func (d *draw) exchangeSide() command {
 	currency, amount, date := "EUR", 1000, d.date()
 	if d.oneIn(2) {
 		currency, amount = "USD", -1080
 	}
-	p := []posting{{balanceKey{till, currency}, amount}, {balanceKey{"fx", currency}, -amount}}
-	name, header := d.header(true)
+	p := []posting{
+		{balanceKey{till, currency}, amount}, {balanceKey{conversions, currency}, -amount},
+	}
+	name, header := d.header(false)
 	return journalEntry(name, "Post "+header+" date "+date+" "+postingsText(p), p, date)
 }
 
@@ -143,8 +149,6 @@ func (w *world) readClosed() (all []closedReport) {
 	return all
 }
 
-var restatedWarning = regexp.MustCompile(`restated: entry (\d+), signed by (\w+), .* AS OF (\d+) `)
-
 // checkClosed requires the same rows, or a warning that names an operator's restatement and the
 // index at which the query still gives them.
 func (w *world) checkClosed(r closedReport) {
@@ -155,8 +159,10 @@ func (w *world) checkClosed(r closedReport) {
 	rows := must(w.nodes[0].Query(w.ctx, juno.Query{Text: r.text}))
 	warnings := strings.Join(query.Wrap(rows).Warnings(), "\n")
 	check(rows.Close())
-	named := restatedWarning.FindStringSubmatch(warnings)
-	if named == nil || named[2] != operator || named[3] != fmt.Sprint(r.at) {
+	// A report by periods may also name the closes of its earlier columns.
+	named := regexp.MustCompile(fmt.Sprintf(`restated: entry (\d+), signed by %s, .* AS OF (%d) `,
+		operator, r.at)).FindStringSubmatch(warnings)
+	if named == nil {
 		staysClosed.failf("%s, closed at %d, has the warnings %q\nonly as closed:\n%sonly now:\n%s",
 			r.text, r.at, warnings, surplus(r.rows, now), surplus(now, r.rows))
 	}
@@ -164,7 +170,7 @@ func (w *world) checkClosed(r closedReport) {
 		staysClosed.failf("restatements lacks entry %s", named[1])
 	}
 	staysClosed.compare("as closed", observation{r.text: r.rows}, "AS OF the close",
-		observation{r.text: w.ask(r.text + " AS OF " + named[3])})
+		observation{r.text: w.ask(r.text + " AS OF " + named[2])})
 }
 
 // checkChain requires that the packages verify together, and have each posting of the year once.

@@ -55,6 +55,7 @@ var generators = []generator{
 	{"Void", 4, 3, false, (*draw).void},
 	{"Tag", 4, 3, false, (*draw).tag},
 	{"Price", 4, 2, true, (*draw).price},
+	{"Post", 4, 8, true, (*draw).exchangeSide},
 	{"Assert", 4, 3, true, (*draw).assert},
 	{"Post", 5, 3, false, (*draw).postWithID},
 	{"Post", 5, 3, false, (*draw).postForced},

@@ -43,7 +43,8 @@ func setup(rules uint8) (steps []step) {
 	case 3:
 		add(operator, book("sales", "income"), book(checking, "asset"), book(suspense, "expense"))
 	case 4:
-		add(operator, book(till, "asset"))
+		add(operator, book(till, "asset"), book(conversions, "equity"),
+			always("Price 2023-01-01 EUR 1.1 USD"), always("Price 2023-01-01 XXX 1 USD"))
 	}
 	return steps
 }

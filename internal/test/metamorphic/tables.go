@@ -36,6 +36,8 @@ const (
 	lastDay  = "('2098-12-31')"
 	allDays  = "('2024-02-01', '2098-12-31')"
 	quarters = "('quarter', '2024-01-01', '2025-03-31')"
+	// Below rules version 4 there are no prices.
+	inDollars = "('2024-02-01', '2098-12-31', (SELECT max(quote) FROM prices))"
 	// The account checking is missing below rules version 3.
 	ofChecking = "((SELECT max(name) FROM accounts WHERE name IN ('bob', 'checking')), " +
 		"'2098-12-31')"
@@ -57,6 +59,7 @@ var tables = map[string]table{
 	"closing_postings":    {arguments: allDays},
 	"balance_sheet_by":    {arguments: quarters},
 	"income_statement_by": {arguments: quarters},
+	"conversions":         {arguments: inDollars},
 	"open_items":          {arguments: ofChecking},
 	"statement":           {arguments: "('shared')"},
 	"account_statement":   {arguments: "('bob', '2024-01-01', '2098-12-31')"},

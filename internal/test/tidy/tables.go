@@ -91,9 +91,10 @@ var arrows = map[string]string{
 	"internal/query/reading":     ". internal/query internal/access/scope",
 	"internal/command/journal": ". internal/command/replay internal/command/syntax " +
 		"internal/access/scope",
-	"internal/books/imports":   ". internal/command/journal",
-	"internal/command/written": "",
-	"internal/command/payment": ". internal/command/syntax",
+	"internal/books/imports":    ". internal/command/journal",
+	"internal/books/conversion": ". internal/command/journal",
+	"internal/command/written":  "",
+	"internal/command/payment":  ". internal/command/syntax",
 	"internal/command": ". internal/command/journal internal/command/syntax " +
 		"internal/command/written",
 	"internal/command/effects": ". db/hopper internal/command/journal internal/command/syntax",
@@ -117,7 +118,8 @@ var arrows = map[string]string{
 	"internal/sys/cpuid":    "",
 	"internal/sys/sha":      "internal/sys/cpuid",
 
-	"db/internal/books":      ". internal/books/imports internal/command/journal",
+	"db/internal/books": ". internal/books/imports internal/books/conversion " +
+		"internal/command/journal",
 	"db/internal/keysort":    "",
 	"db/internal/history":    ". db/internal/keysort",
 	"db/internal/references": ". db/internal/keysort internal/storage/stored vfs",
@@ -128,6 +130,7 @@ var arrows = map[string]string{
 		"internal/sql/emit internal/sql/numbers internal/sql/tree internal/sql/types " +
 		"internal/query/eager",
 	"db/sql": ". db/internal/books db/internal/columns db/internal/vector internal/sys/budget " +
+		"internal/books/conversion " +
 		"internal/sql/heap internal/books/imports internal/command/journal internal/sys/optional " +
 		"internal/query internal/sql/builtin internal/sql/emit internal/sql/parse " +
 		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/times " +
@@ -234,7 +237,8 @@ var arrows = map[string]string{
 		"internal/query internal/query/reading internal/access/scope",
 	"internal/serve/socket": ". cluster/rpc",
 	"internal/books/bookfile": ". internal/command/iso4217 internal/text/textfile " +
-		"internal/books/bookfile/bankfile internal/books/bookfile/plaintext",
+		"internal/books/bookfile/bankfile internal/books/bookfile/plaintext " +
+		"internal/books/conversion",
 	"internal/books/bookfile/bankfile":  ".",
 	"internal/books/bookfile/plaintext": ".",
 	// Import paths of release 5d3b088.
@@ -248,7 +252,7 @@ var arrows = map[string]string{
 		"internal/text/textfile",
 	"internal/books/exporter": ". internal/query",
 	"internal/books/handover": ". internal/query internal/text/csvrow internal/command/journal " +
-		"internal/text/newer " +
+		"internal/text/newer internal/books/conversion " +
 		"internal/query/reading internal/text/spreadsheet verify vfs",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",

@@ -1,4 +1,4 @@
-package journal
+package conversion
 
 import (
 	"slices"
@@ -9,10 +9,10 @@ var conversionNames = []string{
 	"conversion", "conversions", "exchange", "fx", "trade", "trades", "trading",
 }
 
-// IsConversionName reports whether an equity account of that name balances exchanges of currencies.
+// IsName reports whether an equity account of that name balances exchanges of currencies.
 // The name marks it, because a name never changes, and because an opening entry in two currencies
 // has the same postings as an exchange (ADR 0092).
-func IsConversionName(account string) bool {
+func IsName(account string) bool {
 	for segment := range strings.SplitSeq(strings.ToLower(account), ":") {
 		name := strings.TrimLeft(strings.TrimPrefix(segment, "currency"), " -_")
 		if slices.Contains(conversionNames, name) {

@@ -1,0 +1,76 @@
+package sql
+
+import (
+	"cmp"
+
+	"juno/db/internal/books"
+)
+
+func conversionsTable() *tableInfo {
+	type row = books.ConversionRow
+	return reportTable(tableInfo{
+		name: "conversions", usage: "conversions(from, to, currency)", args: [2]int{3, 3},
+		takes: []kind{kindDate, kindDate, kindText},
+		doc:   "the exchanges of currencies in a converted income statement, and the open sides",
+	}, []field[row]{
+		f("status", kindText, pushNone, "paired, open, complete or capital",
+			func(o *result, r *row) { o.string(r.Status) }),
+		f("exchange", kindInteger, pushNone, "number that the paired sides of one exchange share",
+			func(o *result, r *row) {
+				if r.Exchange != 0 {
+					o.integer(int64(r.Exchange))
+				} else {
+					o.null()
+				}
+			}),
+		f("date", kindDate, pushNone, "accounting date of a side",
+			func(o *result, r *row) { o.text(r.Date) }),
+		f("account", kindText, pushNone, "the equity account",
+			func(o *result, r *row) { o.text(r.Account) }),
+		f("side", kindText, pushNone, "D for money that was sold, C for money that was bought",
+			func(o *result, r *row) { o.text(r.Side) }),
+		f("posted", kindText, pushNone, "the amount with its own currency, such as 100 USD",
+			func(o *result, r *row) { o.text(r.Posted) }),
+		f("currency", kindText, pushNone, "the reporting currency",
+			func(o *result, r *row) { o.string(r.Currency) }),
+		f("value", kindExact, pushNone, "at the rate of its date; negative for a debit",
+			func(o *result, r *row) { o.amount(r.Value) }),
+		f("gain", kindExact, pushNone, "of an exchange, in its last row; negative for a loss",
+			func(o *result, r *row) {
+				if r.HasGain {
+					o.amount(r.Gain)
+				} else {
+					o.null()
+				}
+			}),
+	}, (*report).conversions)
+}
+
+func (r *report) conversions() ([]books.ConversionRow, error) {
+	from, to, err := r.period("conversions", 0, false)
+	if err != nil {
+		return nil, err
+	}
+	p := books.Period{From: from, To: to}
+	reporter, err := r.reporter(p, 2)
+	if err != nil || reporter.Rates == nil { // a report without a currency converts nothing
+		return nil, err
+	}
+	// The statement fails for a missing price, whereas the pairing leaves the side out.
+	if _, err := reporter.IncomeStatement(p); err != nil {
+		return nil, err
+	}
+	accounts, err := reporter.Ledger.(*reportLedger).exchangeAccounts()
+	if err == nil && len(accounts.conversion) > 0 && r.run.first > 1 {
+		err = r.run.lack()
+	}
+	if err == nil {
+		err = r.warnOfRestated(reporter, books.IncomeInputs, p)
+	}
+	if err != nil {
+		return nil, err
+	}
+	rows, errRows := reporter.Exchanges(p)
+	unmarked, err := reporter.UnmarkedConversions(p)
+	return append(rows, unmarked...), cmp.Or(errRows, err, r.keep(len(rows)*reportRowBytes))
+}

@@ -1,0 +1,89 @@
+package conversion
+
+import (
+	"cmp"
+	"fmt"
+
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// The values of Row.Status.
+const (
+	// Open is one side of an exchange that lacks the other at the end of the period.
+	Open = "open"
+	// Paired is one side of an exchange that is completed in the period.
+	Paired = "paired"
+	// Complete is the sum of the exchanges that have both sides in one entry.
+	Complete = "complete"
+	// Capital is another equity account that seems to balance exchanges.
+	Capital = "capital"
+)
+
+// Row has the columns of the table conversions that the warnings need.
+type Row struct {
+	Status, Date, Account string
+	Posted                string // such as "100 USD"
+	Gain                  juno.Amount
+}
+
+// These texts and namedMax are part of the format of audit packages, whose README.txt has them.
+const (
+	namedMax = 3
+
+	capitalWarning = "%+.80q counts as capital; if it balances exchanges of currencies, move its " +
+		"balances to equity:conversion, whose gain or loss is part of the result"
+	openWarning = "the exchange of %s on %s lacks its other side on %s, so it stays in %+.80q " +
+		"and is not part of the result; if no more money will arrive, post the rest to income " +
+		"or expenses"
+	pairedWarning = "the exchange difference through %s includes a %s of %s %s from separate " +
+		"entries that are paired by value; check in %s that each exchange is complete"
+	furtherWarning = "%s has %d further open sides or capital accounts"
+)
+
+// Summary makes the warnings of one period from its rows.
+type Summary struct {
+	Last     journal.Date
+	Currency string // the reporting currency
+	Source   string // the table or file that has the rows
+
+	named         []string
+	further       int
+	paired, total juno.Amount
+}
+
+// Add adds a row. It fails only if a sum is too large.
+func (s *Summary) Add(r Row) error {
+	var errPaired, err error
+	switch {
+	case r.Status == Complete:
+	case r.Status == Paired:
+		s.paired, errPaired = s.paired.Add(r.Gain)
+	case len(s.named) == namedMax:
+		s.further++
+	case r.Status == Capital:
+		s.named = append(s.named, fmt.Sprintf(capitalWarning, r.Account))
+	default:
+		s.named = append(s.named, fmt.Sprintf(openWarning, r.Posted, r.Date, s.Last, r.Account))
+	}
+	s.total, err = s.total.Add(r.Gain)
+	return cmp.Or(errPaired, err)
+}
+
+// Warnings returns nothing only if the result does not depend on a guess. No entry says whether a
+// rest is the bank's margin or is still to arrive, unless the user has written all of it off.
+func (s *Summary) Warnings() []string {
+	all := s.named
+	if s.further > 0 {
+		all = append(all, fmt.Sprintf(furtherWarning, s.Source, s.further))
+	}
+	if s.paired.Sign() == 0 || s.total.Sign() == 0 {
+		return all
+	}
+	result := "gain"
+	if s.paired.Sign() < 0 {
+		result = "loss"
+	}
+	return append(all,
+		fmt.Sprintf(pairedWarning, s.Last, result, s.paired.Abs(), s.Currency, s.Source))
+}
