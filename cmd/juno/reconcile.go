@@ -69,6 +69,9 @@ func printReconciliation(w io.Writer, r *importer.Reconciliation) bool {
 		fmt.Fprintf(w, balance+"\n", "bank", money(*r.Bank))
 	}
 	fmt.Fprintf(w, balance+"\n", "books", money(r.Books))
+	if r.Estimated {
+		fmt.Fprintln(w, "  may include later entries, whose dates the ledger's snapshot lacks")
+	}
 	headings := [...]string{"only at the bank:", "only in the books:", "matches to check:"}
 	for i, items := range [][]importer.OpenItem{r.OnlyAtBank, r.OnlyInBooks, r.Inferred} {
 		if len(items) > 0 {

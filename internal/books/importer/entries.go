@@ -36,6 +36,8 @@ type entry struct {
 	postings  []journal.Posting
 	// leads says that the first of those postings is the first of the command.
 	leads bool
+	// undated says that it is a reversal whose date is lost, and has that of its original.
+	undated bool
 	// reversedBy is set by eachStored, and reversed, as in imports.Item, by eachEntry.
 	reversedBy, reversed int64
 }
@@ -109,15 +111,27 @@ func (b *books) eachLost(s selection, first int64, visit func(*entry)) error {
 		}
 		visit(e)
 		if e.reversedBy != 0 && e.reversedBy < first {
-			reversal := &entry{usedAt: usedAt{index: e.reversedBy}, date: e.date, reversed: e.index}
-			for _, p := range e.postings {
-				p.Debit = !p.Debit
-				reversal.postings = append(reversal.postings, p)
-			}
-			visit(reversal)
+			visit(e.lostReversal(all))
 		}
 	}
 	return err
+}
+
+// lostReversal returns the reversal of an entry. If it has a reference, it is among the stored
+// entries, which are in log order, and its date is known.
+func (e *entry) lostReversal(stored []*entry) *entry {
+	r := &entry{usedAt: usedAt{index: e.reversedBy}, date: e.date, reversed: e.index, undated: true}
+	for _, p := range e.postings {
+		p.Debit = !p.Debit
+		r.postings = append(r.postings, p)
+	}
+	index, currency := func(e *entry) int { return int(e.index) }, r.postings[0].Currency
+	for _, other := range between(stored, index, index(r), index(r)) {
+		if itemOf(other, currency).Amount.Equal(itemOf(r, currency).Amount) {
+			r.date, r.undated = other.date, false
+		}
+	}
+	return r
 }
 
 func placeIn(row []juno.Value) imports.Place {

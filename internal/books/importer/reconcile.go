@@ -22,6 +22,8 @@ type Reconciliation struct {
 	// Bank and Books are the balances at the end of the last day. Bank is nil if the file has none.
 	Bank  *juno.Amount
 	Books juno.Amount
+	// Estimated says that Books may include later entries from before the ledger's snapshot.
+	Estimated bool
 
 	OnlyAtBank, OnlyInBooks []OpenItem
 	// Inferred are the rows that count as booked, although they may be other payments.
@@ -114,7 +116,7 @@ func (c *checker) reconciliation(
 	r := Reconciliation{
 		Account: g.account, Currency: g.currency, From: g.from, To: g.through,
 		OnlyAtBank: rows.missing, Inferred: rows.inferred,
-		Books: g.book.BookedOn(g.through), Unexplained: g.excess,
+		Books: g.book.BookedOn(g.through), Estimated: g.estimated, Unexplained: g.excess,
 	}
 	var reversed []*item
 	openOn := g.book.OpenOn(g.through)

@@ -50,6 +50,7 @@ type register struct {
 	exists, loaded bool
 	version        uint64
 	lost           bool // the ledger lacks the log of some of the book's days
+	estimated      bool // it also lacks the book balance of the statement's last day
 }
 
 // item is an entry of the books, as matching sees it.
@@ -229,11 +230,23 @@ func (c *checker) loadRegister(g *register) error {
 	near := selection{
 		from: addDays(g.first, -c.options.days()), to: addDays(g.last, c.options.days()),
 	}
+	var undated []*entry
 	err = c.books.eachEntry(selection{g.account, from, lastDate}, func(e *entry) {
 		delete(unread, e.place().Key())
-		c.addItem(g, e, near)
+		if e.undated && e.date <= g.through {
+			undated = append(undated, e)
+		} else {
+			c.addItem(g, e, near)
+		}
 	})
 	for _, e := range unread {
+		c.addItem(g, e, near)
+	}
+	present = present.Neg()
+	if g.lost && err == nil {
+		present, err = c.dateLost(g, present, undated)
+	}
+	for _, e := range undated {
 		c.addItem(g, e, near)
 	}
 	g.book.Reimports = func(l imports.Link, reversal *imports.Item) bool {
@@ -247,7 +260,7 @@ func (c *checker) loadRegister(g *register) error {
 				r.date <= addDays(reversal.Date, c.transferDays())
 		})
 	}
-	g.book.Finish(present.Neg())
+	g.book.Finish(present)
 	slices.SortFunc(g.items, byDay)
 	for _, it := range g.items {
 		it.claimed = it.claimed || it.Corrects != nil && it.Corrects.Matched

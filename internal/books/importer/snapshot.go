@@ -3,6 +3,7 @@ package importer
 import (
 	"fmt"
 	"regexp"
+	"slices"
 
 	"juno"
 	"juno/internal/books/bookfile"
@@ -55,6 +56,38 @@ func (b *books) mayLack(date bookfile.Date) (found bool) {
 			"log_index < %d LIMIT 1", first), note, date.String())
 	}
 	return found || err != nil
+}
+
+// dateLost makes the book balance of a statement's last day that of the ledger, although the dates
+// of some entries are lost. It moves the undated reversals that explain the difference behind that
+// day, and returns the present balance without the other lost entries of later days.
+func (c *checker) dateLost(
+	g *register, present juno.Amount, undated []*entry,
+) (juno.Amount, error) {
+	later := minus(present, minus(g.book.BookedOn(lastDate), g.book.BookedOn(g.through)))
+	const text = "SELECT net_debit FROM balances(?) WHERE account = ? AND currency = ?"
+	err := c.books.each(text, func(row []juno.Value) error {
+		booked, _ := amountOf(row[0])
+		later = minus(later, booked)
+		return nil
+	}, g.through.String(), g.account, g.currency)
+	g.estimated = query.IsMissing(err, query.MissingForReport)
+	if g.estimated {
+		return present, nil
+	}
+	// The newest reversals are the likeliest to be dated later.
+	slices.SortFunc(undated, func(p, q *entry) int { return q.compare(p.usedAt) })
+	rest, n := later, 0
+	for ; n < len(undated) && rest.Sign() != 0; n++ {
+		rest = minus(rest, itemOf(undated[n], g.currency).Amount)
+	}
+	if rest.Sign() != 0 {
+		return minus(present, later), err
+	}
+	for _, e := range undated[:n] {
+		e.date = addDays(g.through, 1)
+	}
+	return present, err
 }
 
 // findDropped finds out which entries the nodes of a cluster lack. A directory leaves such entries

@@ -14,8 +14,8 @@ import (
 	"juno/internal/books/bookfile"
 )
 
-// Such a node still has the balances of every date, so they do not show that entries are missing.
-func TestRowsWhoseEntriesTheLogHasDropped(t *testing.T) {
+// withDropped returns a ledger whose log has dropped the entries that a function has added.
+func withDropped(t *testing.T, add func(*bench)) *bench {
 	path := filepath.Join(t.TempDir(), "books")
 	_, err := datadir.Create(path, datadir.Options{Clients: []string{"bank"}, CheckpointEvery: 100})
 	if err != nil {
@@ -27,9 +27,9 @@ func TestRowsWhoseEntriesTheLogHasDropped(t *testing.T) {
 		t.Fatal(err)
 	}
 	b := &bench{Ledger: ledger, t: t}
-	defer func() { _ = b.Close() }()
+	t.Cleanup(func() { _ = b.Close() })
 	b.do("CreateCurrency USD 2", "CreateAccount a", "CreateAccount b", "AdjustAccount a 99 USD")
-	b.want(list("id,memo", "5,k,tram"), "", "1 added")
+	add(b)
 	for imported := b.Head().Index; b.Dropped() < imported; {
 		b.do(slices.Repeat([]string{"AdjustAccount a 1 USD"}, 100)...)
 	}
@@ -41,6 +41,32 @@ func TestRowsWhoseEntriesTheLogHasDropped(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.Ledger = ledger
+	return b
+}
+
+func TestDroppedEntriesAfterAStatementAreNotInItsBookBalance(t *testing.T) {
+	text := march("04,Dues,30,30;05,Sale,45,75")
+	for _, later := range []string{
+		`Reverse "x" date 2025-04-02`, `Reverse "x" ref "y" date 2025-04-02`,
+		`Post date 2025-04-02 debit "assets:bank" 7 USD, credit "sales" 7 USD`,
+	} {
+		b := withDropped(t, func(b *bench) {
+			b.do(`Open "assets:bank" kind asset floor none`, `Open "sales" kind income floor none`)
+			b.book("x", "Dues", "03-04", 30)
+			b.want(text, strictly, "1 added")
+			b.do(later)
+		})
+		file, o := b.read(text, ofBank)
+		all, err := Reconcile(t.Context(), signed{b, o.As}, file, o.As, o)
+		if errors.Join(err, file.Close()) != nil || all[0].Books.String() != "75" {
+			t.Errorf("%s: %v, %v", later, all, err)
+		}
+	}
+}
+
+// Such a node still has the balances of every date, so they do not show that entries are missing.
+func TestRowsWhoseEntriesTheLogHasDropped(t *testing.T) {
+	b := withDropped(t, func(b *bench) { b.want(list("id,memo", "5,k,tram"), "", "1 added") })
 	b.want(list("memo", "5,tram 6,bus"), "", "1 added, 1 known")
 	b.wantCells(received, "11")
 	b.want("date,amount,memo\n2026-01-09,5,Fare\n", "account a; match all", "0 added…1 matched")

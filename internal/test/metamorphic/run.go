@@ -237,7 +237,11 @@ func (w *world) importStatement(st step) {
 	if len(found) != 1 {
 		sameResults.failf("the row of %s has the entries %q, want one", date, found)
 	}
-	w.expect(w.front, operator, []string{fmt.Sprintf("%sReverse %q", w.front.call, found[0])}, true)
+	reverse := fmt.Sprintf("%sReverse %q", w.front.call, found[0])
+	if st.asserts { // a shortened log keeps the date of a reversal only with its reference
+		reverse += fmt.Sprintf(` ref "reversal of %s"`, date)
+	}
+	w.expect(w.front, operator, []string{reverse}, true)
 }
 
 // bookByHand posts a payment of the checking account.

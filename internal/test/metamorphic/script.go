@@ -23,6 +23,8 @@ type step struct {
 
 	// byHand books the first new row of a statement beforehand, and a cheque that never clears.
 	byHand bool
+	// asserts says that the imports of the script may assert cleared balances.
+	asserts bool
 	// statement has the new rows of a bank statement, and correct reverses the last by hand.
 	statement []datedAmount
 	correct   bool
@@ -138,14 +140,14 @@ func (d *draw) command(row bool) command {
 const chequeAmount = 7
 
 func (d *draw) importStep() step {
-	st := step{correct: d.oneIn(2)}
+	st := step{correct: d.oneIn(2), asserts: d.rules >= juno.RulesHold}
 	for i := range 1 + d.IntN(3) {
 		n := len(d.m.imported) + i
 		date := time.Date(2025, 1, 1+n, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
 		st.statement = append(st.statement,
 			datedAmount{date, oneOf(d.Rand, 1, -1) * (100*(n+1) + d.IntN(100))})
 	}
-	st.byHand = d.rules >= juno.RulesHold && (len(st.statement) > 1 || !st.correct)
+	st.byHand = st.asserts && (len(st.statement) > 1 || !st.correct)
 	return st
 }
 
