@@ -32,7 +32,8 @@ func (f *File) findContradictions() error {
 	ignored := f.Doubt
 	f.Doubt = nil
 	for _, step := range []func() error{
-		f.compareMarks, f.compareDebts, f.compareRepayments, f.findListedBalances,
+		f.compareSignFlags, f.compareMarks, f.compareDebts, f.compareRepayments,
+		f.findListedBalances,
 	} {
 		if f.Doubt != nil {
 			break

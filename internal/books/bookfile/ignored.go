@@ -129,7 +129,8 @@ func (f *File) vetReading() error {
 		}
 	}
 	if err != nil {
-		return cmp.Or(f.Doubt, err) // the column may explain the later fault
+		failed := f.compareSignFlags()
+		return cmp.Or(f.Doubt, err, failed) // the column or the flag may explain the later fault
 	}
 	return nil
 }

@@ -1,0 +1,73 @@
+package bookfile
+
+import (
+	"cmp"
+	"strings"
+)
+
+// A download that has only charges does not show how its bank marks a refund. The flag that was
+// chosen for it stays in the rules file, and may not fit the marks of the next download.
+
+// amountForms has the first cell of each form in a column of amounts.
+type amountForms struct{ unmarked, minus, debit, plus, credit *Cell }
+
+func (f *File) amountForms() (forms amountForms, _ error) {
+	column := f.at[f.mainAmount()]
+	err := f.eachRow(func(r *row) error {
+		first := &forms.unmarked
+		switch n, ok := lexNumber(r.raw(column)); {
+		case !ok || !strings.ContainsAny(n.digits, "123456789"):
+			return nil
+		case n.side == debitSide:
+			first = &forms.debit
+		case n.side == creditSide:
+			first = &forms.credit
+		case n.negative:
+			first = &forms.minus
+		case strings.Contains(r.raw(column), "+"):
+			first = &forms.plus
+		}
+		if *first == nil {
+			*first = new(r.cell(column))
+		}
+		return nil
+	})
+	return forms, err
+}
+
+// compareSignFlags reports the marks that --unmarked and --negate do not fit. They are a doubt if
+// the file also has amounts without a mark, and no further flag says that this is meant.
+func (f *File) compareSignFlags() error {
+	o := &f.options
+	out := o.unmarked == "out"
+	if f.Shape != Statement || !o.negate && !out && !f.signsGiven || f.has(roleDirection) ||
+		f.has(roleDebit) || f.has(roleCredit) {
+		return nil
+	}
+	forms, err := f.amountForms()
+	outgoing, incoming := cmp.Or(forms.minus, forms.debit), cmp.Or(forms.plus, forms.credit)
+	report := func(at *Cell, doubted bool, text string) {
+		if fault := f.Errorf(*at, "%s", text); doubted && forms.unmarked != nil {
+			f.Doubt = fault
+		} else {
+			f.note("%v", fault)
+		}
+	}
+	switch {
+	case out && outgoing != nil && o.minus != minusOut &&
+		(forms.unmarked != nil || incoming == nil):
+		report(outgoing, true, "--unmarked out gives amounts without a mark the direction of this "+
+			"one: leave that flag out, and give --negate if this money comes in; or add --minus "+
+			"out if all of them go out")
+	case o.negate && incoming != nil && outgoing == nil && !f.signsGiven:
+		report(incoming, f.isDebtAccount(), "--negate makes this amount go out, against its mark: "+
+			"if only the amounts without a mark go out, give --unmarked out without --negate")
+	case o.negate && out && forms.unmarked != nil:
+		report(forms.unmarked, f.isDebtAccount(), "--negate cancels --unmarked out, so this "+
+			"amount comes in: give only one of them, or only --unmarked in")
+	case !out && !o.negate && incoming != nil && outgoing == nil && forms.unmarked != nil:
+		report(forms.unmarked, false, "--unmarked in makes this amount come in, as the marked "+
+			"ones do: give --unmarked out if it goes out")
+	}
+	return err
+}
