@@ -44,6 +44,8 @@ type register struct {
 	// opened says that the books explain the opening balance. repeats says that it includes the
 	// entries which the first rows were taken for.
 	opened, repeats bool
+	// rebooked has, for each memo of a reversed entry, the later entries that are linked.
+	rebooked map[string][]*item
 	// transfers has the open items that statements of other accounts have posted, once needed.
 	transfers queues[transferKey]
 
@@ -120,7 +122,7 @@ func (c *checker) registerOf(account, currency string) *register {
 	if g == nil {
 		g = &register{
 			flowKey: flowKey{strings.Clone(account), strings.Clone(currency)},
-			first:   lastDate, returns: lastDate,
+			first:   lastDate, returns: lastDate, rebooked: map[string][]*item{},
 			missingOn: map[journal.Date]int{}, missingSums: map[journal.Date]juno.Amount{},
 		}
 		g.book = imports.NewBook(g.account, g.currency)
@@ -340,6 +342,7 @@ func (c *checker) addItem(g *register, e *entry, near selection) {
 	it.claimed = !c.void[key] && c.chained[origin.Index] == 0 && c.isClaimed(key)
 	it.Matched = it.claimed
 	g.book.Add(&it.Item, origin)
+	g.noteRebooked(it)
 	if it.claimed {
 		g.knownBy = max(g.knownBy, it.By)
 	}

@@ -15,7 +15,22 @@ import (
 // entry is compared with.
 const correctionsMax = 256
 
-// findCorrections gives each reversed entry without a row the open item that seems to correct it.
+// noteRebooked keeps the linked entries that may be corrections. An entry whose correction has
+// cleared must not take the next payment with its memo.
+func (g *register) noteRebooked(it *item) {
+	if it.Memo == "" || !it.isVoid() && len(g.rebooked) == 0 {
+		return
+	}
+	memo := strings.ToLower(it.Memo)
+	switch all, needed := g.rebooked[memo]; {
+	case it.isVoid():
+		g.rebooked[memo] = all
+	case needed && len(it.Links) > 0:
+		g.rebooked[memo] = append(all, it)
+	}
+}
+
+// findCorrections gives each reversed entry without a row the entry that seems to correct it.
 func (g *register) findCorrections() {
 	if !g.hasReversed() {
 		return
@@ -29,6 +44,10 @@ func (g *register) findCorrections() {
 			open, byMemo[memo] = append(open, it), append(byMemo[memo], it)
 		}
 	}
+	dated := func(it *item) int { return ordinalOf(it.Date) }
+	for _, all := range g.rebooked { // order: each by itself
+		slices.SortStableFunc(all, func(p, q *item) int { return int(p.Date) - int(q.Date) })
+	}
 	taken := map[*item]bool{}
 	for _, it := range g.items {
 		if it.Reversal == nil || it.isReversal() {
@@ -40,7 +59,9 @@ func (g *register) findCorrections() {
 			return all[:min(len(all), correctionsMax)]
 		}
 		same := within(byMemo[strings.ToLower(it.Memo)], matchDaysDefault, namedDaysMax)
-		for _, next := range slices.Concat(same, within(open, 0, 0)) {
+		linked := between(g.rebooked[strings.ToLower(it.Memo)], dated, day, day+matchDaysDefault)
+		linked = linked[:min(len(linked), correctionsMax)]
+		for _, next := range slices.Concat(same, within(open, 0, 0), linked) {
 			if next.mayCorrect(it) && !taken[next] &&
 				(it.correction == nil || next.rankFor(it) < it.correction.rankFor(it)) {
 				it.correction = next

@@ -139,8 +139,8 @@ func TestAnyLaterEntryCanCorrectAReversedOne(t *testing.T) {
 			for i, amount := range c.parts {
 				b.book([]string{"b", "c"}[i], "Milk", c.day, amount)
 			}
-			b.want(file, strictly, "line 2 may be…(b)…after a correction")
-			b.want(file, ofBank, "2 added…after a correction")
+			b.want(file, strictly, "line 2 may be…(b)…corrects a reversed entry")
+			b.want(file, ofBank, "2 added…corrects a reversed entry")
 			b.wantObjection(file, "booked twice")
 			b.wantObjection("Date,Memo,Amount,Balance\n2025-08-01,Fee,-2,21\n", "booked twice")
 			b.undo(b.last, "2 reversed")
@@ -185,4 +185,17 @@ func TestAReturnIncludesACharge(t *testing.T) {
 	b.decide(b.plan(file, ofBank), "link", "link")
 	b.want(file, strictly, "0 added…2 matched")
 	b.wantOpen("03-31", "")
+}
+
+func TestASettledCorrectionTakesNoLaterEntry(t *testing.T) {
+	b, file := newOpenedShop(t), march("26,Dairy,-18,6")
+	b.book("a", "Dairy", "03-02", -67)
+	b.do(`Reverse "a" date 2025-03-08`)
+	b.book("b", "Dairy", "03-08", -76)
+	b.want(march("03,Dairy,-76,24"), strictly, "0 added…1 matched")
+	b.book("c", "Dairy", "03-25", -81)
+	b.want(file, strictly, "(c)…mistyped amount")
+	b.do(`Reverse "c" date 2025-04-25`)
+	b.book("d", "Dairy", "04-25", -18)
+	b.want(file, strictly, "0 added…1 matched")
 }

@@ -179,7 +179,7 @@ var (
 	}
 	laterText      = &reason{similar, "equal entry, later date", "%s, with a mistyped date"}
 	reversedEntry  = &reason{similar, "reversed entry", "%s"}
-	correctedEntry = &reason{similar, "corrected entry", "%s, after a correction"}
+	correctedEntry = &reason{similar, "corrected entry", "%s, if that corrects a reversed entry"}
 	uncompared     = &reason{
 		similar, "before the snapshot", "in the books already%s: the ledger begins with a " +
 			"snapshot, and its earlier entries without a reference cannot be compared",
