@@ -256,7 +256,7 @@ func TestFormatIsFixed(t *testing.T) {
 		all += fmt.Sprint(*f)
 	}
 	sum = sha256.Sum256([]byte(all))
-	if got, want := fmt.Sprintf("%.8x", sum), "39c65cdb04bb9921"; got != want {
+	if got, want := fmt.Sprintf("%.8x", sum), "bf65e577a1527159"; got != want {
 		t.Errorf("%s has the hash %s, want %s", formatName(2), got, want)
 	}
 	var b strings.Builder

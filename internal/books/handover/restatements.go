@@ -14,7 +14,8 @@ const (
 	restatementsNamed = 5
 
 	restatedWarning = "restated: entry %d, signed by %s, changed the %s of %+.80q after the " +
-		"books were closed through %s; juno audit --at %d gives the figures as closed"
+		"books were closed through %s; juno audit --at %d gives the figures as closed, for a " +
+		"period that ends by that day"
 	furtherWarning  = "restatements.csv lists further changes of closed periods"
 	noEquityWarning = "closing entries that post to no equity account: %d, the first in entry " +
 		"%d; the income statement leaves them out, see closing_postings.csv"
