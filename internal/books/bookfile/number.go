@@ -341,18 +341,25 @@ func (f *File) amountAt(r *row, column, like int) (amount, error) {
 		}
 		return a, nil
 	}
-	// Where a column marks one side only, the cells without a mark are of the other.
-	if debits, credits := c.sides[debitSide], c.sides[creditSide]; n.side == noSide &&
-		c.negative == 0 && (debits > 0) != (credits > 0) {
-		if n.side = debitSide; debits > 0 {
-			n.side = creditSide
-		}
+	if n.side == noSide {
+		n.side = c.impliedSide()
 	}
 	if f.lowers(n.side) {
 		a.Amount = a.Neg()
 	}
 	a.unit, a.present = n.unit, true
 	return a, nil
+}
+
+// impliedSide returns the side of the cells without a mark, if the column marks only the other.
+func (c *numberColumn) impliedSide() side {
+	switch debits, credits := c.sides[debitSide] > 0, c.sides[creditSide] > 0; {
+	case c.negative > 0 || debits == credits:
+		return noSide
+	case debits:
+		return creditSide
+	}
+	return debitSide
 }
 
 // lowers reports whether a side makes an amount negative. A bank's debit is the customer's credit.

@@ -43,6 +43,7 @@ func unite(files []*File, options Options) (*File, error) {
 	f := new(*newest.File)
 	f.parts, f.rows, f.order, f.chains, f.owed = parts, spool{}, nil, nil, false
 	f.Skipped, f.Notes, f.Doubt, f.LiabilityDoubt = 0, nil, nil, nil
+	f.UnmarkedOut, f.UnmarkedDoubt = false, nil
 	f.SkippedIDs, f.Statements, f.Prices = nil, nil, nil
 	u := newUnion(f)
 	for i, p := range parts {
@@ -120,6 +121,8 @@ func (f *File) adoptPart(p *part) {
 		f.note("%v", inFile(p.name, p.Doubt))
 	}
 	f.LiabilityDoubt = cmp.Or(f.LiabilityDoubt, inFile(p.name, p.LiabilityDoubt))
+	f.UnmarkedOut = f.UnmarkedOut || p.UnmarkedOut
+	f.UnmarkedDoubt = cmp.Or(f.UnmarkedDoubt, inFile(p.name, p.UnmarkedDoubt))
 	f.Skipped, f.SkippedIDs = f.Skipped+p.Skipped, append(f.SkippedIDs, p.SkippedIDs...)
 	f.Statements, f.Prices = append(f.Statements, p.Statements...), append(f.Prices, p.Prices...)
 	f.HasAssignments = f.HasAssignments || p.HasAssignments

@@ -35,15 +35,32 @@ func (f *File) amountForms() (forms amountForms, _ error) {
 	return forms, err
 }
 
+// inferUnmarked sets UnmarkedOut and UnmarkedDoubt for a file without a flag.
+func (f *File) inferUnmarked() {
+	switch c := &f.mainColumn().numbers; {
+	case f.source != nil:
+	case c.impliedSide() == debitSide:
+		f.UnmarkedOut = true
+	case c.positive > c.negative+c.sides[debitSide]:
+		f.UnmarkedDoubt = f.Errorf(Cell{int(f.order[0]), noColumn}, "amounts without a mark come "+
+			"in here, but go out in other downloads of the account: give --unmarked out or "+
+			"--negate in its rules file, or give --unmarked in if the signs are right")
+	}
+}
+
 // compareSignFlags reports the marks that --unmarked and --negate do not fit. They are a doubt if
 // the file also has amounts without a mark, and no further flag says that this is meant.
 func (f *File) compareSignFlags() error {
 	o := &f.options
 	out := o.unmarked == "out"
-	if f.Shape != Statement || !o.negate && !out && !f.signsGiven || f.has(roleDirection) ||
-		f.has(roleDebit) || f.has(roleCredit) {
+	if f.Shape != Statement || f.has(roleDirection) || f.has(roleDebit) || f.has(roleCredit) {
 		return nil
 	}
+	if !o.negate && !out && !f.signsGiven {
+		f.inferUnmarked()
+		return nil
+	}
+	f.UnmarkedOut = out != o.negate && f.source == nil
 	forms, err := f.amountForms()
 	outgoing, incoming := cmp.Or(forms.minus, forms.debit), cmp.Or(forms.plus, forms.credit)
 	report := func(at *Cell, doubted bool, text string) {

@@ -47,7 +47,7 @@ func (c *checker) statementOf(g *register) journal.BankStatement {
 	}
 	s := journal.BankStatement{
 		Account: g.account, Currency: g.currency, BankAccount: short(c.file.BankAccount),
-		From: g.from, Through: g.through, Assumed: g.assumed,
+		From: g.from, Through: g.through, Assumed: g.assumed, UnmarkedOut: c.file.UnmarkedOut,
 	}
 	// Reports are numbered apart from statements, and may repeat each other's rows.
 	if all := c.file.Statements; len(all) > 0 && !all[0].Interim && !c.lastStatement().Interim {

@@ -23,6 +23,9 @@ func (c *checker) judgeIgnoredColumn() error {
 			return err
 		}
 	}
+	if doubt == nil && (c.file.UnmarkedOut || c.books.hadUnmarkedOut(c.account)) {
+		doubt = c.file.UnmarkedDoubt
+	}
 	if doubt == nil || c.options.Strict {
 		return doubt
 	}
@@ -31,6 +34,18 @@ func (c *checker) judgeIgnoredColumn() error {
 	}
 	c.Notes = append(c.Notes, doubt.Error())
 	return nil
+}
+
+// hadUnmarkedOut reports whether a standing import has read unmarked amounts as money out.
+func (b *books) hadUnmarkedOut(account string) bool {
+	for _, r := range b.runs {
+		for _, s := range r.statements {
+			if s.UnmarkedOut && s.Account == account && !r.undone {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // hasRowsOf reports whether a standing entry has the reference of an account's imported row. Below

@@ -52,3 +52,14 @@ func TestReversedSignsAreFoundAmongNegativeRows(t *testing.T) {
 		b.want(march(c[0]), "create; strict; account "+c[1], c[2])
 	}
 }
+
+func TestUnmarkedAmountsKeepTheirDirectionFromMonthToMonth(t *testing.T) {
+	const head = "Date,Memo,Amount\n"
+	for refund, flag := range map[string]string{"9 CR": "", "-9": "; negate"} {
+		b, next := newShop(t), head+"2025-04-03,Hotel,40\n"
+		b.want(head+"2025-03-03,Taxi,20\n2025-03-04,Taxi,"+refund+"\n", strictly+flag, "2 added")
+		b.want(next, strictly, "other downloads")
+		b.want(next, strictly+"; unmarked out", "1 added")
+		b.want(head+"2025-05-03,Hotel,50\n", ofBank, "1 added…other downloads")
+	}
+}

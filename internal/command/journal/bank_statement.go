@@ -37,6 +37,8 @@ type BankStatement struct {
 	// NewReviewed says that no posted row was left as a suspected duplicate. AllReviewed says the
 	// same of the known rows.
 	NewReviewed, AllReviewed bool
+	// UnmarkedOut says that the amounts without a sign or a mark went out.
+	UnmarkedOut bool
 
 	Opening, Closing juno.Amount // at the bank
 	Cleared          []ClearedBalance
@@ -53,7 +55,7 @@ func (s *BankStatement) texts() []*string {
 }
 
 func (s *BankStatement) flags() []*bool {
-	return []*bool{&s.HasBalance, &s.Assumed, &s.NewReviewed, &s.AllReviewed}
+	return []*bool{&s.HasBalance, &s.Assumed, &s.NewReviewed, &s.AllReviewed, &s.UnmarkedOut}
 }
 
 // FormatBankStatements returns statements as base64url without padding. Each has a version (1) and

@@ -16,7 +16,7 @@ var sampleStatement = BankStatement{
 }
 
 func TestBankStatementBytes(t *testing.T) {
-	const golden = "AQFhA0VVUgIyMgExATKFytQJo8rUCQEAAQAAAAEABQGjytQJAQAFgQAC"
+	const golden = "AQFhA0VVUgIyMgExATKFytQJo8rUCQEAAQAAAAABAAUBo8rUCQEABYEAAg"
 	if got := FormatBankStatements(sampleStatement); got != golden {
 		t.Errorf("got %s, want %s", got, golden)
 	}
