@@ -47,5 +47,9 @@ func (i *importCall) writePlan(
 	}
 	fmt.Fprintf(c.Out, "%s: %d to review, %d to link, %d to post, %d known, %d skipped; the "+
 		"ledger is unchanged\n", i.plan, v.Review, v.Link, v.Post, v.Known, v.Skip+file.Skipped)
+	if v.Weak > 0 {
+		fmt.Fprintf(c.Err, "note: %d of the links may be wrong; check their columns reason and "+
+			"candidates\n", v.Weak)
+	}
 	return nil
 }

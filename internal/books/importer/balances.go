@@ -292,7 +292,7 @@ func (c *checker) likelyCause(g *register) (journal.Date, string) {
 	switch {
 	case g.opened:
 		text = "a row is skipped, or its entry is reversed or is not as the file has it"
-	case books.Sign() == 0 && c.file.PostsOpening():
+	case books.Sign() == 0 && (c.file.PostsOpening() || g.version != 0):
 		text += ", so the opening balance is missing (post it by hand)"
 	case books.Sign() == 0:
 		text += ", so the opening balance is missing (--post-opening)"

@@ -26,6 +26,9 @@ func TestEveryInferredLinkIsNamed(t *testing.T) {
 				t.Error(got, err)
 			}
 			b.want(march(c.rows), strictly, "0 added…"+c.want)
+			b.undo(b.last, "unlinked")
+			b.decide(b.plan(march(c.rows), ofBank))
+			b.want(march(c.rows), strictly, "0 added…"+c.want)
 		})
 	}
 }
@@ -68,4 +71,19 @@ func TestAnUnclearedChequeDoesNotDoubleAUsualAmount(t *testing.T) {
 	b.want(march("02,Fee,-1,99"), ofBank, "1 added")
 	b.book("a", "Web shop", "03-27", 30)
 	b.want(march("04,Tom Berg,30,129;28,Sam Cole,30,159"), ofBank, "1 added…line 3 is taken for")
+}
+
+func TestAnUneditedPlanKeepsTheNoteOfAPostedRow(t *testing.T) {
+	b, file := newOpenedShop(t), march("04,Dues Ann,30,130")
+	b.book("a", "Dues Ann", "04-04", 30)
+	b.decide(b.plan(file, ofBank))
+	b.want(file, strictly, "1 added…an entry after the statement")
+}
+
+func TestAReferenceIsFoundWithAndWithoutItsHyphen(t *testing.T) {
+	b := newOpenedShop(t)
+	b.book("INV-103", "Harbour retainer", "03-03", 30)
+	b.book("INV104", "Harbour retainer", "03-03", 40)
+	b.want(march("04,Harbour INV1030,30,130"), strictly, "may be")
+	b.want(march("04,Harbour INV103,30,130;05,Harbour INV-104,40,170"), strictly, "0 added")
 }

@@ -45,6 +45,7 @@ func (c *checker) applyDecisions() (reposts map[usedAt]bool, err error) {
 	if err != nil || len(reposts) > 0 {
 		return reposts, err
 	}
+	rows = c.withoutUnedited(rows)
 	if err := c.withdrawEvidence(rows); err != nil {
 		return nil, err
 	}
@@ -85,6 +86,30 @@ func (c *checker) checkDecision(row *decision, n int) error {
 		return d.errorf(row, "no entry accounts for the row yet: write link, post or skip")
 	}
 	return nil
+}
+
+// withoutUnedited drops the verdicts that only repeat the table's, if these have a note. The plan
+// was written with them, so they do not show that the user has looked at their rows.
+func (c *checker) withoutUnedited(rows []decided) []decided {
+	unedited := map[*evidence]int{}
+	for _, r := range rows {
+		e := c.evidenceOf[r.row.n]
+		switch {
+		case e == nil || r.verdict != e.planned():
+		case e.reason.certainty == distinct,
+			e.reason.certainty == inferred && e.isWeakLink() && e.hasLabels(r.entries):
+			unedited[e]++
+		}
+	}
+	return slices.DeleteFunc(rows, func(r decided) bool {
+		e := c.evidenceOf[r.row.n]
+		return e != nil && unedited[e] == len(e.rows)
+	})
+}
+
+func (e *evidence) hasLabels(given []string) bool {
+	return slices.Equal(slices.Sorted(strings.FieldsSeq(labels(e.entries))),
+		slices.Sorted(slices.Values(given)))
 }
 
 // withdrawEvidence removes the decided rows from the detectors' evidence.

@@ -148,6 +148,7 @@ func (b *bucket) pairNamed(account string, near int, why *reason) {
 		}
 		name := wordsOf(strings.TrimPrefix(it.Reference, prefix))
 		if len(name) > len("ab ") && strings.ContainsAny(name, "0123456789") {
+			name = splitCodes(name)
 			q[name], longest = append(q[name], it), max(longest, strings.Count(name, " "))
 		}
 	}
@@ -156,7 +157,7 @@ func (b *bucket) pairNamed(account string, near int, why *reason) {
 			for end, n := 0, 0; l.item == nil && end < len(rest) &&
 				n < min(longest, nameWordsMax); n++ {
 				end += strings.IndexByte(rest[end:], ' ') + 1
-				name, before, after := rest[:end], anyDays, max(near, namedDaysMax)
+				name, before, after := splitCodes(rest[:end]), anyDays, max(near, namedDaysMax)
 				if q[name] == nil {
 					continue
 				}
@@ -170,6 +171,18 @@ func (b *bucket) pairNamed(account string, near int, why *reason) {
 			}
 		}
 	}
+}
+
+// splitCodes puts a blank between a letter and a digit, so that INV103 is INV-103.
+func splitCodes(words string) string {
+	var split []byte
+	from := 0
+	for i := 1; i < len(words); i++ {
+		if words[i-1] > '9' && '0' <= words[i] && words[i] <= '9' {
+			split, from = append(append(split, words[from:i]...), ' '), i
+		}
+	}
+	return string(split) + words[from:]
 }
 
 // isShortNumbers reports whether all words are numbers of at most four digits.

@@ -25,7 +25,10 @@ const planHeader = "line,date,amount,currency,description,verdict,entries,reason
 const otherCandidatesMax = 3
 
 // Verdicts counts the rows of a plan.
-type Verdicts struct{ Known, Link, Post, Skip, Review int }
+type Verdicts struct {
+	Known, Link, Post, Skip, Review int
+	Weak                            int // the links that may be wrong
+}
 
 // WritePlan writes the verdict on each row of a file as CSV. It changes nothing in the ledger.
 func WritePlan(
@@ -52,6 +55,9 @@ func WritePlan(
 			found = &evidence{reason: isClosed, verdict: verdictRefuse}
 		}
 		*counts[found.planned()]++
+		if found.isWeakLink() {
+			v.Weak++
+		}
 		candidates := slices.Clip(found.entries)
 		for _, it := range open[openKey{flowKey{p.Account, p.Currency}, keyOf(p.Amount)}] {
 			if found.verdict != verdictKnown && !slices.Contains(candidates, it) {

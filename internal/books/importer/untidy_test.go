@@ -314,7 +314,7 @@ func (d *download) balance() string {
 	return fmt.Sprintf("; balance %s; on %s", dollars(d.closing), d.to)
 }
 
-var mislinkedCheque = regexp.MustCompile(`is taken for [^,]*, although only the entry is a cheque`)
+var mislinkedCheque = regexp.MustCompile(`is taken for [^;]*, although only the entry is a cheque`)
 
 // importCarelessly imports without --strict. If repairs is set, each month starts from right books,
 // so that no earlier duplicate hides a missed one.
