@@ -53,7 +53,7 @@ func (f *File) findContradictions() error {
 // reversal is the advice that reverses every sign.
 func (f *File) reversal() string {
 	if f.options.negate {
-		return "leave out --negate"
+		return "leave out --negate (--negate=false overrides the rules)"
 	}
 	return "give --negate"
 }
@@ -133,7 +133,7 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	case err != nil || contrary == 0:
 	case mostly && !f.signsGiven:
 		f.Doubt = f.Errorf(first, "the mark contradicts the sign, by which the money %s: %s if "+
-			"every sign is reversed, or give --unmarked in if the signs are right", way,
+			"every sign is reversed, or give --unmarked in if the money does go that way", way,
 			f.reversal())
 	case mostly || !confirmed:
 		f.note("%v", f.Errorf(first, "the money %s by its sign, against this mark; such rows: %d",
@@ -236,7 +236,7 @@ func (f *File) compareRepayments() error {
 		return err
 	}
 	doubt := f.Errorf(*repayment, "the text says that money came in, and by its sign it goes "+
-		"out: %s if every sign is reversed, or give --unmarked in if the signs are right",
+		"out: %s if every sign is reversed, or give --unmarked in if the money does go that way",
 		f.reversal())
 	if reversed || in >= out || f.isDebtAccount() {
 		f.Doubt = doubt

@@ -61,6 +61,7 @@ func (f *File) compareSignFlags() error {
 		return nil
 	}
 	f.UnmarkedOut = out != o.negate && f.source == nil
+	c := &f.mainColumn().numbers
 	forms, err := f.amountForms()
 	outgoing, incoming := cmp.Or(forms.minus, forms.debit), cmp.Or(forms.plus, forms.credit)
 	report := func(at *Cell, doubted bool, text string) {
@@ -82,6 +83,10 @@ func (f *File) compareSignFlags() error {
 	case o.negate && out && forms.unmarked != nil:
 		report(forms.unmarked, f.isDebtAccount(), "--negate cancels --unmarked out, so this "+
 			"amount comes in: give only one of them, or only --unmarked in")
+	case o.negate && !f.signsGiven &&
+		(f.source != nil || f.isDebtAccount() && c.negative > c.positive):
+		f.note("--negate posts negative amounts as money that comes in: %s if they go out",
+			f.reversal())
 	case !out && !o.negate && incoming != nil && outgoing == nil && forms.unmarked != nil:
 		report(forms.unmarked, false, "--unmarked in makes this amount come in, as the marked "+
 			"ones do: give --unmarked out if it goes out")

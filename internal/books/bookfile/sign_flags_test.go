@@ -40,3 +40,14 @@ func TestAMinusCanGoOutBesideUnmarkedAmounts(t *testing.T) {
 		t.Error(f, err)
 	}
 }
+
+func TestNegateIsReportedForAFormatThatHasItsOwnSigns(t *testing.T) {
+	const row = "D12/25/2025\nT-25.00\nPShop\n^\n"
+	for _, account := range []string{"assets:bank", "liabilities:card"} {
+		_, f, err := entriesOf([]byte("!Type:CCard\n"+row+row),
+			optionsOf(t, "currency EUR; negate; account "+account))
+		if err != nil || !strings.Contains(fmt.Sprint(f.Doubt, f.Notes), "--negate=false") {
+			t.Error(account, err)
+		}
+	}
+}
