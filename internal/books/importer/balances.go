@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/internal/books/bookfile"
@@ -216,7 +217,7 @@ func (c *checker) compareBalances() error {
 		}
 		text, differs := c.compare(g)
 		if differs && c.options.Strict || g.excess.Sign() != 0 && g.missing > 0 && g.repeats {
-			return errors.New(text)
+			return errors.New(strings.TrimSuffix(text+"; "+c.unopened, "; "))
 		}
 		c.Balances = append(c.Balances, Comparison{differs, text})
 	}

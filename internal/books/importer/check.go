@@ -57,6 +57,7 @@ type checker struct {
 	evidence   []*evidence
 	evidenceOf map[int]*evidence // the strongest, by row
 	unsearched bool              // a bounded search has stopped early
+	unopened   string            // why --post-opening had no effect
 	// reviews says that the known rows are examined too, for a plan, decisions or a reconciliation.
 	reviews   bool
 	doubled   []doubled
@@ -220,6 +221,9 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 			juno.CodePeriod, c.books.closed, decision)
 	}
 	c.countCategory(e)
+	if p := &e.Postings[0]; c.file.Shape == bookfile.Statement && !e.IsOpening() {
+		c.registerOf(p.Account, p.Currency).notePosted(journal.Date(e.Date), p.Amount)
+	}
 	if err := c.redirect(e, c.Entries-1); err != nil {
 		return err
 	}

@@ -87,3 +87,18 @@ func TestAReferenceIsFoundWithAndWithoutItsHyphen(t *testing.T) {
 	b.want(march("04,Harbour INV1030,30,130"), strictly, "may be")
 	b.want(march("04,Harbour INV103,30,130;05,Harbour INV-104,40,170"), strictly, "0 added")
 }
+
+func TestATextThatMayFitAnotherPaymentIsReported(t *testing.T) {
+	for _, c := range [][4]string{
+		{"a", "Dues", "04,Sam Cole dues", "0 added…is taken for"},
+		{"a", "Referee Jones", "30,Referee Jones", "0 added…is taken for"},
+		{"chq-101", "Referee Jones", "04,Online Referee Jones", "0 added…is taken for"},
+		{"chq-101", "Referee Jones", "30,Online Referee Jones", "may be…is a cheque"},
+		{"a", "Referee Jones", "04,Online Referee Jones", "0 changed; ; 1 matched"},
+		{"a", "Order 4711", "30,Paid 4711", "0 changed; ; 1 matched"},
+	} {
+		b := newOpenedShop(t)
+		b.book(c[0], c[1], "03-03", -60)
+		b.want(march(c[2]+",-60,40"), strictly, c[3])
+	}
+}

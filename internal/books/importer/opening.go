@@ -47,8 +47,9 @@ func (c *checker) planOpening(e *bookfile.Entry) error {
 	case !used && len(found) == 0, reopens, sameDigest(found, &st):
 		c.file.Prepend(*e)
 	case len(found) == 0:
-		c.Notes = append(c.Notes, fmt.Sprintf("the balance before the first row is not posted, "+
-			"because %s has entries; if they lack it: %s", p.Account, st.String()))
+		c.unopened = fmt.Sprintf("the balance before the first row is not posted, "+
+			"because %s has entries; if they lack it: %s", p.Account, st.String())
+		c.Notes = append(c.Notes, c.unopened)
 	}
 	return err
 }

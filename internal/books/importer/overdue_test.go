@@ -33,3 +33,20 @@ func TestADecisionToPostReportsTheEntriesThatStayOpen(t *testing.T) {
 	b.decide(b.plan(file, ofBank), "post")
 	b.want(file, strictly, "1 added…(a)…(b)…booked twice")
 }
+
+func TestARecentItemIsReportedIfAPostedRowMayIncludeIt(t *testing.T) {
+	b, text := newOpenedShop(t), march("30,Deposit,135,235")
+	b.book("berg", "Dues Berg", "03-29", 45)
+	b.book("nets", "Nets", "03-29", -20)
+	file, o := b.read(text, ofBank)
+	defer file.Close()
+	reconcile := func() {
+		all, err := Reconcile(t.Context(), signed{b, o.As}, file, o.As, o)
+		if got := fmt.Sprint(all); err != nil || strings.Count(got, "check that") != 1 {
+			t.Error(got, err)
+		}
+	}
+	reconcile()
+	b.want(text, strictly, "1 added…still lacks…(berg) of 45.00 USD; if")
+	reconcile()
+}

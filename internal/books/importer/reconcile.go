@@ -100,6 +100,7 @@ func (c *checker) listRows() (map[*register]listedRows, map[usedAt]string, error
 			listed.inferred = append(listed.inferred, row)
 		} else {
 			listed.missing = append(listed.missing, row)
+			g.notePosted(row.Date, row.Amount)
 		}
 		rows[g] = listed
 		return nil
@@ -124,6 +125,8 @@ func (c *checker) reconciliation(
 		switch {
 		case it.Status == imports.Revoked && it.claimed:
 			reversed = append(reversed, it)
+		case it.Status == imports.Posted && it.Date <= g.through:
+			g.notePosted(it.Date, it.Amount)
 		case it.Status == imports.Replaces && openOn(&it.Item).Sign() == 0:
 		case it.Reversed == 0 && it.Date > g.through && (it.Matched || it.Day <= g.through):
 			r.OnlyAtBank = append(r.OnlyAtBank, it.listed(", which is dated later"))
@@ -139,8 +142,8 @@ func (c *checker) reconciliation(
 	for _, it := range g.openItems() {
 		open := it.listed("")
 		open.Doubt = twins[it.Place]
-		if open.Doubt == "" && c.isOverdue(g, it) {
-			open.Doubt = g.ageOf(it) + ", so check that no posted row is this payment"
+		if open.Doubt == "" && c.mayBePosted(g, it) {
+			open.Doubt = g.ageOf(it) + ", so check that no posted row includes this payment"
 		}
 		r.OnlyInBooks = append(r.OnlyInBooks, open)
 	}

@@ -44,6 +44,8 @@ type register struct {
 	// opened says that the books explain the opening balance. repeats says that it includes the
 	// entries which the first rows were taken for.
 	opened, repeats bool
+	// lastPosted has, by sign, the last day of a row that is posted instead of linked.
+	lastPosted map[int]journal.Date
 	// rebooked has, for each memo of a reversed entry, the later entries that are linked.
 	rebooked map[string][]*item
 	// transfers has the open items that statements of other accounts have posted, once needed.
@@ -123,7 +125,8 @@ func (c *checker) registerOf(account, currency string) *register {
 		g = &register{
 			flowKey: flowKey{strings.Clone(account), strings.Clone(currency)},
 			first:   lastDate, returns: lastDate, rebooked: map[string][]*item{},
-			missingOn: map[journal.Date]int{}, missingSums: map[journal.Date]juno.Amount{},
+			lastPosted: map[int]journal.Date{},
+			missingOn:  map[journal.Date]int{}, missingSums: map[journal.Date]juno.Amount{},
 		}
 		g.book = imports.NewBook(g.account, g.currency)
 		for _, r := range c.books.runs {

@@ -108,7 +108,7 @@ func (c *checker) pairWithReversed(g *register, lines []*line, items []*item) ([
 	if err != nil {
 		return nil, err
 	}
-	f := newFindings(found)
+	f := newFindings(c.withoutRebooked(g, found))
 	if lines = f.free(lines); len(lines) == 0 && !g.hasReversed() {
 		return found, nil
 	}
@@ -125,6 +125,21 @@ func (c *checker) pairWithReversed(g *register, lines []*line, items []*item) ([
 	}
 	g.pairLaterTexts(f.free(lines), items, f)
 	return f.list(), err
+}
+
+// withoutRebooked drops the distant pairs with a correction whose reversed entry is near the row.
+// The second search finds them again, with better evidence.
+func (c *checker) withoutRebooked(g *register, found []*evidence) []*evidence {
+	originals := map[*item]*item{}
+	for _, it := range g.items {
+		if it.correction != nil && it.isRebooked() && !it.claimed {
+			originals[it.correction] = it
+		}
+	}
+	return slices.DeleteFunc(found, func(e *evidence) bool {
+		old := originals[e.entries[0]]
+		return e.reason == lateAmount && old != nil && distance(e.rows[0], old) <= c.options.days()
+	})
 }
 
 func (g *register) hasReversed() bool {
@@ -176,7 +191,7 @@ func (e *evidence) resolveReversed(originals map[*item]*item) (counts bool) {
 		return false
 	}
 	day, through := e.rows[0].date, e.register.through
-	fits := e.reason.certainty <= inferred || e.reason == nearAmount || e.reason == runSum
+	fits := e.reason.certainty <= disputed || e.reason == nearAmount || e.reason == runSum
 	for i, copied := range e.entries {
 		it := originals[copied]
 		e.entries[i] = it

@@ -16,7 +16,7 @@ func newOpenedShop(t *testing.T) *bench {
 
 func TestAnEntryIsCorrectedBeforeItsStatement(t *testing.T) {
 	for typed, open := range map[int]string{-76: "", -67: "-67 76"} {
-		for _, day := range []string{"03-30", "04-20"} {
+		for _, day := range []string{"03-21", "03-30", "04-20"} {
 			b, file := newOpenedShop(t), march("05,Paid inv-47,-76,24;31,Fee,-1,23")
 			b.book("inv-47", "Dairy", "03-04", typed)
 			b.do(`Reverse "inv-47" date 2025-` + day)

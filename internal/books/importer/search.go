@@ -239,6 +239,8 @@ func (s *search) reasonOf(l *line) *reason {
 	case (l.reason == byText || l.reason == byReference) && isStale,
 		l.reason == byReference && s.balance == nil && distance(l, it) > s.days:
 		return byDistantReference
+	case l.reason == byText && !it.stated():
+		return s.weighText(l, it)
 	case l.reason != nil && l.reason != lateAmount:
 		return l.reason
 	case it.stated():
@@ -249,6 +251,21 @@ func (s *search) reasonOf(l *line) *reason {
 		return lateTransfer
 	}
 	return cmp.Or(l.reason, nearAmount)
+}
+
+// weighText tells the texts that identify a payment from those that another one can have too.
+func (s *search) weighText(l *line, it *item) *reason {
+	row, memo, near := l.wording(), it.wording(), distance(l, it) <= s.days
+	onlyEntry := it.isWrittenCheque() && !l.mayBeCheque()
+	switch {
+	case row.sharesNumber(memo):
+		return byText
+	case onlyEntry && !near:
+		return againstCheque
+	case near && !onlyEntry && (slices.Equal(row.words, memo.words) || row.sharedWords(memo) > 1):
+		return byText
+	}
+	return byCommonText
 }
 
 func distance(l *line, it *item) int { return max(l.ordinal-it.ordinal, it.ordinal-l.ordinal) }

@@ -66,7 +66,8 @@ var verdicts = [...]struct {
 		verdictLink, verdictLink, "", verdictPost,
 	},
 	inferred: {
-		"Only balances confirm the pair, the named entry is distant, or a transfer has no rule",
+		"Only balances or one word confirm the pair, the entry is distant, or a transfer has " +
+			"no rule",
 		verdictLink, verdictLink, "", verdictPost,
 	},
 	disputed: {
@@ -139,6 +140,9 @@ var (
 	byDistantReference = &reason{
 		inferred, "same amount and reference, distant date",
 		"%s, which its text names, although it is more than --match-days days away",
+	}
+	byCommonText = &reason{
+		inferred, "same amount, common text", "%s, by a text that another payment can have too",
 	}
 	byBareTransfer = &reason{
 		inferred, "transfer without a rule",
