@@ -236,6 +236,11 @@ func (c *checker) compare(g *register) (text string, differs bool) {
 	} else if len(open) > 1 {
 		apart = fmt.Sprintf(" apart from %d open items of %s", len(open), money(sumOf(open)))
 	}
+	booked := plus(g.book.BookedOn(g.through), g.postedThrough(g.through))
+	later := minus(plus(g.clearedOn(g.through), sumOf(open)), booked)
+	if apart != "" && later.Sign() != 0 {
+		apart += ", and " + money(later) + " that are booked on a later day"
+	}
 	difference, since, cause := plus(g.excess, sumOf(open)), g.first, ""
 	switch twice := c.firstDoubled(g); {
 	case twice != nil && difference.Sign() != 0:

@@ -197,5 +197,5 @@ func TestASettledCorrectionTakesNoLaterEntry(t *testing.T) {
 	b.want(file, strictly, "(c)…mistyped amount")
 	b.do(`Reverse "c" date 2025-04-25`)
 	b.book("d", "Dairy", "04-25", -18)
-	b.want(file, strictly, "0 added…1 matched")
+	b.want(file, strictly, "0 added…1 matched…-81.00 USD, and -18.00 USD that are booked on")
 }
