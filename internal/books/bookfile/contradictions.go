@@ -23,10 +23,12 @@ func (f *File) findContradictions() error {
 	if f.Account() == "" || len(f.order) == 0 {
 		return nil
 	}
-	if f.source != nil && f.source.format.Chained { // its signs are the bank's own marks
-		if f.options.negate {
-			f.note("--negate posts the bank's debits as money that comes in")
-		}
+	marked := f.source != nil && f.source.format.Chained // its signs are the bank's own marks
+	sided := f.has(roleDebit) || f.has(roleCredit) || f.has(roleDirection)
+	if f.options.negate && (marked || sided && f.isDebtAccount()) {
+		f.note("--negate posts the bank's debits as money that comes in")
+	}
+	if marked {
 		return nil
 	}
 	ignored := f.Doubt

@@ -31,10 +31,10 @@ type File struct {
 	// LiabilityDoubt is a Doubt if the ledger has the account as a liability, although its name
 	// does not say so.
 	LiabilityDoubt error
-	// UnmarkedOut says that amounts without a mark go out. UnmarkedDoubt is a Doubt if they did in
-	// another download of the account.
-	UnmarkedOut   bool
-	UnmarkedDoubt error
+	// UnmarkedOut says that amounts without a mark go out. UnmarkedDoubt applies if they did in
+	// another download of the account: as a Doubt if the file is MostlyUnmarked, or else as a note.
+	UnmarkedOut, MostlyUnmarked bool
+	UnmarkedDoubt               error
 	// SkippedIDs are the skipped rows with an id that no posted row has.
 	SkippedIDs []SkippedID
 	// Exported says that the file has the postings of a ledger, as juno export writes them.

@@ -122,6 +122,7 @@ func (f *File) adoptPart(p *part) {
 	}
 	f.LiabilityDoubt = cmp.Or(f.LiabilityDoubt, inFile(p.name, p.LiabilityDoubt))
 	f.UnmarkedOut = f.UnmarkedOut || p.UnmarkedOut
+	f.MostlyUnmarked = f.MostlyUnmarked || p.MostlyUnmarked
 	f.UnmarkedDoubt = cmp.Or(f.UnmarkedDoubt, inFile(p.name, p.UnmarkedDoubt))
 	f.Skipped, f.SkippedIDs = f.Skipped+p.Skipped, append(f.SkippedIDs, p.SkippedIDs...)
 	f.Statements, f.Prices = append(f.Statements, p.Statements...), append(f.Prices, p.Prices...)

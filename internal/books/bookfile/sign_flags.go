@@ -41,7 +41,8 @@ func (f *File) inferUnmarked() {
 	case f.source != nil:
 	case c.impliedSide() == debitSide:
 		f.UnmarkedOut = true
-	case c.positive > c.negative+c.sides[debitSide]:
+	case c.sides[debitSide] == 0:
+		f.MostlyUnmarked = c.positive > c.negative
 		f.UnmarkedDoubt = f.Errorf(Cell{int(f.order[0]), noColumn}, "amounts without a mark come "+
 			"in here, but go out in other downloads of the account: give --unmarked out or "+
 			"--negate in its rules file, or give --unmarked in if the signs are right")

@@ -51,3 +51,11 @@ func TestNegateIsReportedForAFormatThatHasItsOwnSigns(t *testing.T) {
 		}
 	}
 }
+
+func TestNegateIsReportedForTheDebitsOfACard(t *testing.T) {
+	got := describe(t, []byte("Date,Debit,Credit\n2025-12-03,5,\n2025-12-04,,2\n"),
+		"currency EUR; negate; account liabilities:card")
+	if !strings.Contains(got, "note: --negate") {
+		t.Error(got)
+	}
+}

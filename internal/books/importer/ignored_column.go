@@ -23,8 +23,12 @@ func (c *checker) judgeIgnoredColumn() error {
 			return err
 		}
 	}
-	if doubt == nil && (c.file.UnmarkedOut || c.books.hadUnmarkedOut(c.account)) {
-		doubt = c.file.UnmarkedDoubt
+	switch f := c.file; {
+	case f.UnmarkedDoubt == nil || !f.UnmarkedOut && !c.books.hadUnmarkedOut(c.account):
+	case doubt == nil && f.MostlyUnmarked:
+		doubt = f.UnmarkedDoubt
+	default:
+		c.Notes = append(c.Notes, f.UnmarkedDoubt.Error())
 	}
 	if doubt == nil || c.options.Strict {
 		return doubt

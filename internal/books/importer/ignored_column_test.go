@@ -61,5 +61,6 @@ func TestUnmarkedAmountsKeepTheirDirectionFromMonthToMonth(t *testing.T) {
 		b.want(next, strictly, "other downloads")
 		b.want(next, strictly+"; unmarked out", "1 added")
 		b.want(head+"2025-05-03,Hotel,50\n", ofBank, "1 added…other downloads")
+		b.want(head+"2025-06-03,Bar,5\n2025-06-04,Bar,-4\n", strictly, "2 added…other downloads")
 	}
 }

@@ -71,9 +71,9 @@ func (c *checker) dateLost(
 		later = minus(later, booked)
 		return nil
 	}, g.through.String(), g.account, g.currency)
-	g.estimated = query.IsMissing(err, query.MissingForReport)
-	if g.estimated {
-		return present, nil
+	if err != nil { // nodes of earlier releases do not tell a missing history from another failure
+		g.estimated = true
+		return present, c.books.ctx.Err()
 	}
 	// The newest reversals are the likeliest to be dated later.
 	slices.SortFunc(undated, func(p, q *entry) int { return q.compare(p.usedAt) })
@@ -82,12 +82,12 @@ func (c *checker) dateLost(
 		rest = minus(rest, itemOf(undated[n], g.currency).Amount)
 	}
 	if rest.Sign() != 0 {
-		return minus(present, later), err
+		return minus(present, later), nil
 	}
 	for _, e := range undated[:n] {
 		e.date = addDays(g.through, 1)
 	}
-	return present, err
+	return present, nil
 }
 
 // findDropped finds out which entries the nodes of a cluster lack. A directory leaves such entries
