@@ -163,6 +163,7 @@ func probes(t *testing.T, a, b *world) (all []string) {
 	arguments := map[string][]string{
 		"date": {"'2023-06-30'", "'2030-01-01'"}, "from, to": {"'2023-01-01', '2030-01-01'"},
 		"index": {"1"}, "start": {"1, 2"}, "json": {"'[1]'"}, "": {""},
+		"from, to, currency": {"'2023-01-01', '2030-01-01', 'USD'"},
 		"unit, from, to": {
 			"'year', '2023-01-01', '2024-12-31'", "'prior year', '2024-01-01', '2024-12-31', 'USD'",
 		},
