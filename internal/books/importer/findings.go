@@ -37,7 +37,9 @@ func (f *findings) free(lines []*line) []*line {
 
 func (f *findings) add(e *evidence) {
 	weak := e.isResemblance()
-	if weak && slices.ContainsFunc(e.rows, func(l *line) bool { return f.byRow[l] != nil }) {
+	// A partial sum explains least, so it also gives way to another resemblance.
+	explained := func(l *line) bool { return f.byRow[l] != nil && f.byRow[l].reason != partialSum }
+	if weak && slices.ContainsFunc(e.rows, explained) {
 		return
 	}
 	f.all = append(f.all, e)

@@ -70,3 +70,15 @@ func TestASharedNameChoosesAmongEqualPayments(t *testing.T) {
 		b.wantCells("SELECT date FROM import_links", "2025-03-07")
 	}
 }
+
+func TestADepositThatIsPartlyBookedIsDoubtful(t *testing.T) {
+	b, file := newOpenedShop(t), march("30,Deposit,135,235")
+	b.book("berg", "Dues Berg", "03-28", 45)
+	b.book("roth", "Dues Roth", "03-29", 45)
+	b.want(file, strictly, "may be the sum of…(berg)…(roth)…not booked")
+	b.want(file, ofBank, "1 added…not booked")
+	b.wantObjection(file, "booked twice")
+	b.undo(b.last, "1 reversed")
+	b.book("cole", "Dues Cole", "03-29", 45)
+	b.want(file, strictly, "0 added…1 matched")
+}

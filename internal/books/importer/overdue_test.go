@@ -35,7 +35,7 @@ func TestADecisionToPostReportsTheEntriesThatStayOpen(t *testing.T) {
 }
 
 func TestARecentItemIsReportedIfAPostedRowMayIncludeIt(t *testing.T) {
-	b, text := newOpenedShop(t), march("30,Deposit,135,235")
+	b, text := newOpenedShop(t), march("30,Branch,135,235")
 	b.book("berg", "Dues Berg", "03-29", 45)
 	b.book("nets", "Nets", "03-29", -20)
 	file, o := b.read(text, ofBank)

@@ -85,6 +85,7 @@ func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidenc
 	}
 	s.withResembling(s.pairMistypedSums)
 	s.withResembling(s.pairLateSums)
+	s.pairPartialSums()
 	return s.collect(), nil
 }
 

@@ -118,6 +118,31 @@ func (s *search) pairLateSums() {
 	}
 }
 
+// pairPartialSums finds a deposit or a batch of which the books have only some payments.
+func (s *search) pairPartialSums() {
+	lines, items := s.leftovers()
+	for _, l := range lines {
+		near := between(items, itemOrdinal, l.ordinal-s.days, l.ordinal)
+		if len(near) == 0 || l.isTaken() || !l.isCollective() || !s.spend(len(near)) {
+			continue
+		}
+		parts := slices.DeleteFunc(slices.Clone(near), func(it *item) bool {
+			return it.line != nil || it.Status != imports.Open || it.Source != "" ||
+				it.Amount.Sign() != l.amount.Sign() || it.Amount.Abs().Cmp(l.amount.Abs()) >= 0 ||
+				it.isWrittenCheque()
+		})
+		if len(parts) > 0 && sumOf(parts).Abs().Cmp(l.amount.Abs()) < 0 {
+			l.pairSum(parts, partialSum)
+		}
+	}
+}
+
+// isCollective reports whether a row calls itself a deposit or a batch.
+func (l *line) isCollective() bool {
+	return slices.ContainsFunc(batchWords, l.wording().has) ||
+		l.amount.Sign() > 0 && slices.ContainsFunc(depositWords, l.wording().has)
+}
+
 func (s *search) splitRow(l *line, near []*item, why *reason) {
 	for _, stated := range []bool{true, false} {
 		if l.isTaken() || len(near) < 2 || !s.spend(len(near)) {

@@ -170,6 +170,7 @@ var (
 	scatteredSum  = &reason{likely, "possible sum", "%s"}
 
 	otherAmount = &reason{similar, "another amount", "%s, with a mistyped amount"}
+	partialSum  = &reason{similar, "partly booked", "%s, with a rest that is not booked"}
 	otherCheque = &reason{similar, "amount of a cheque", "%s, a cheque of the same amount"}
 	feeTransfer = &reason{similar, "transfer with another amount", lateTransfer.claim}
 	rebooked    = &reason{similar, "changed row", "%s with another date, account, amount or text"}
