@@ -10,9 +10,8 @@ import (
 	"unicode/utf8"
 
 	"juno"
-	"juno/internal/command/iso4217"
-
 	"juno/internal/books/conversion"
+	"juno/internal/command/iso4217"
 )
 
 // postOtherSide posts the gross amount of a statement's row to the accounts that it comes from.

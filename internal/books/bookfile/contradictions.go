@@ -24,8 +24,7 @@ func (f *File) findContradictions() error {
 		return nil
 	}
 	marked := f.source != nil && f.source.format.Chained // its signs are the bank's own marks
-	sided := f.has(roleDebit) || f.has(roleCredit) || f.has(roleDirection)
-	if f.options.negate && (marked || sided && f.isDebtAccount()) {
+	if f.options.negate && (marked || f.hasSideColumn() && f.isDebtAccount()) {
 		f.note("--negate posts the bank's debits as money that comes in")
 	}
 	if marked {
@@ -207,8 +206,7 @@ func (f *File) compareRepayments() error {
 	if f.options.negate {
 		in, out = out, in
 	}
-	if f.signsGiven || f.options.positiveBalance == balanceCredit || f.has(roleDebit) ||
-		f.has(roleCredit) || f.has(roleDirection) || out == 0 {
+	if f.signsGiven || f.options.positiveBalance == balanceCredit || f.hasSideColumn() || out == 0 {
 		return nil
 	}
 	var repayment, refund *Cell // the first that go out

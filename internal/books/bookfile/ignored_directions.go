@@ -42,7 +42,7 @@ func (f *File) direction(cell string) side {
 
 // isUnsigned reports a statement of which nothing that is used says which way the money goes.
 func (f *File) isUnsigned() bool {
-	if f.Shape != Statement || f.has(roleDirection) || f.has(roleDebit) || f.has(roleCredit) {
+	if f.Shape != Statement || f.hasSideColumn() {
 		return false
 	}
 	c := &f.columns[f.at[f.mainAmount()]].numbers
@@ -159,7 +159,7 @@ func (f *File) noteRefunds() {
 // vetSigns refuses a statement with positive amounts on both sides of an ignored column of debits
 // and credits. Its few negative amounts are then corrections, and no payments.
 func (f *File) vetSigns() error {
-	if f.Shape != Statement || f.has(roleDirection) || f.has(roleDebit) || f.has(roleCredit) ||
+	if f.Shape != Statement || f.hasSideColumn() ||
 		f.isBalanced() {
 		return nil
 	}
@@ -270,8 +270,8 @@ func (f *File) vetCard() error {
 	account, kind := f.options.account, KindOf(f.options.account)
 	card := cardStems.in(account) && (kind == "" || kind == "liability")
 	inDebt := func(c chain) bool { return c.opening.Sign() < 0 }
-	if f.Shape != Statement || !card && kind != "liability" || f.has(roleDirection) ||
-		f.has(roleDebit) || f.has(roleCredit) || f.options.negate || f.options.unmarked != "" ||
+	if f.Shape != Statement || !card && kind != "liability" || f.hasSideColumn() ||
+		f.options.negate || f.options.unmarked != "" ||
 		f.owed || f.options.positiveBalance == balanceCredit ||
 		slices.ContainsFunc(f.chains, inDebt) {
 		return nil

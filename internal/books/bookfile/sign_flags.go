@@ -54,7 +54,7 @@ func (f *File) inferUnmarked() {
 func (f *File) compareSignFlags() error {
 	o := &f.options
 	out := o.unmarked == "out"
-	if f.Shape != Statement || f.has(roleDirection) || f.has(roleDebit) || f.has(roleCredit) {
+	if f.Shape != Statement || f.hasSideColumn() {
 		return nil
 	}
 	if !o.negate && !out && !f.signsGiven {

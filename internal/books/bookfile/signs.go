@@ -12,6 +12,11 @@ const (
 	minusOut      = "out"      // both columns hold signed amounts
 )
 
+// hasSideColumn reports whether a column says which way the money goes.
+func (f *File) hasSideColumn() bool {
+	return f.has(roleDirection) || f.has(roleDebit) || f.has(roleCredit)
+}
+
 // checkSigns refuses a statement whose credits are all negative. Some banks write every credit so;
 // at others it is a credit that was taken back.
 func (f *File) checkSigns() error {

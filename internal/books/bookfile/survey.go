@@ -252,7 +252,7 @@ func sideOf(cell string) side {
 // it, every payment would be read as a receipt.
 func (f *File) findDirection() {
 	main := f.mainAmount()
-	if f.has(roleDirection) || f.has(roleDebit) || f.has(roleCredit) || f.Shape == Payments ||
+	if f.hasSideColumn() || f.Shape == Payments ||
 		f.columns[f.at[main]].numbers.signed() {
 		return
 	}

@@ -18,8 +18,7 @@ func (it *item) isWrittenCheque() bool { return it.Amount.Sign() < 0 && it.isChe
 
 // mayBeCheque reports whether a row is a cheque, or a deposit, which can consist of cheques.
 func (l *line) mayBeCheque() bool {
-	return l.check != "" || l.wording().isCheque() ||
-		l.amount.Sign() > 0 && slices.ContainsFunc(depositWords, l.wording().has)
+	return l.check != "" || l.wording().isCheque() || l.isDeposit()
 }
 
 // checkNumber returns the last number of a text without leading zeros, as in "CHK-001042"; it is

@@ -230,7 +230,7 @@ func (l *line) mayTotal(b *group[*item]) bool {
 	if l.isTaken() || l.amount.Sign() != b.sign {
 		return false
 	}
-	gap, isBatch := minus(l.amount, b.sum), slices.ContainsFunc(batchWords, l.wording().has)
+	gap, isBatch := minus(l.amount, b.sum), l.isBatch()
 	return slices.ContainsFunc(b.parts, func(it *item) bool {
 		return isBatch && gap.Abs().Cmp(it.Amount.Abs()) <= 0 ||
 			isMistyped(it.Amount, plus(it.Amount, gap))

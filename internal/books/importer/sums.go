@@ -123,7 +123,7 @@ func (s *search) pairPartialSums() {
 	lines, items := s.leftovers()
 	for _, l := range lines {
 		near := between(items, itemOrdinal, l.ordinal-s.days, l.ordinal)
-		if len(near) == 0 || l.isTaken() || !l.isCollective() || !s.spend(len(near)) {
+		if len(near) == 0 || l.isTaken() || !l.isBatch() && !l.isDeposit() || !s.spend(len(near)) {
 			continue
 		}
 		parts := slices.DeleteFunc(slices.Clone(near), func(it *item) bool {
@@ -137,10 +137,10 @@ func (s *search) pairPartialSums() {
 	}
 }
 
-// isCollective reports whether a row calls itself a deposit or a batch.
-func (l *line) isCollective() bool {
-	return slices.ContainsFunc(batchWords, l.wording().has) ||
-		l.amount.Sign() > 0 && slices.ContainsFunc(depositWords, l.wording().has)
+func (l *line) isBatch() bool { return slices.ContainsFunc(batchWords, l.wording().has) }
+
+func (l *line) isDeposit() bool {
+	return l.amount.Sign() > 0 && slices.ContainsFunc(depositWords, l.wording().has)
 }
 
 func (s *search) splitRow(l *line, near []*item, why *reason) {
