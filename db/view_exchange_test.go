@@ -169,3 +169,10 @@ func TestAResultIsTrueOrHasAWarning(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEqualGainDoesNotHideAnInferredLoss(t *testing.T) {
+	e := engineOf(t, closableBooks(), leaves("2021-12-20", "100 USD"),
+		arrives("2021-12-21", "93 EUR"), leaves("2021-12-29", "100 USD"),
+		arrives("2021-12-30", "87 EUR"))
+	checkReportWarnings(t, e, [][2]string{{inEuros2021, "paired by value"}})
+}

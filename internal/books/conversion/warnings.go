@@ -50,6 +50,8 @@ type Summary struct {
 	named         []string
 	further       int
 	paired, total juno.Amount
+	// An earlier side has no gain, so hasPair tells pairs from entries that only write one off.
+	hasGain, hasPair bool
 }
 
 // Add adds a row. It fails only if a sum is too large.
@@ -59,6 +61,7 @@ func (s *Summary) Add(r Row) error {
 	case r.Status == Complete:
 	case r.Status == Paired:
 		s.paired, errPaired = s.paired.Add(r.Gain)
+		s.hasGain, s.hasPair = s.hasGain || r.Gain.Sign() != 0, s.hasPair || r.Gain.Sign() == 0
 	case len(s.named) == namedMax:
 		s.further++
 	case r.Status == Capital:
@@ -71,13 +74,13 @@ func (s *Summary) Add(r Row) error {
 }
 
 // Warnings returns nothing only if the result does not depend on a guess. No entry says whether a
-// rest is the bank's margin or is still to arrive, unless the user has written all of it off.
+// rest is the bank's margin or is still to arrive, even if several rests cancel each other.
 func (s *Summary) Warnings() []string {
 	all := s.named
 	if s.further > 0 {
 		all = append(all, fmt.Sprintf(furtherWarning, s.Source, s.further))
 	}
-	if s.paired.Sign() == 0 || s.total.Sign() == 0 {
+	if !s.hasGain || !s.hasPair && s.total.Sign() == 0 {
 		return all
 	}
 	result := "gain"

@@ -94,7 +94,10 @@ func TestATextThatMayFitAnotherPaymentIsReported(t *testing.T) {
 		{"a", "Referee Jones", "30,Referee Jones", "0 added…is taken for"},
 		{"chq-101", "Referee Jones", "04,Online Referee Jones", "0 added…is taken for"},
 		{"chq-101", "Referee Jones", "30,Online Referee Jones", "may be…is a cheque"},
-		{"a", "Referee Jones", "04,Online Referee Jones", "0 changed; ; 1 matched"},
+		{"a", "Membership dues", "04,Sam Cole membership dues", "0 added…is taken for"},
+		{"a", "Referee Jones", "04,Online Referee Jones", "0 added…is taken for"},
+		{"chq-101", "Jones contract 4711", "30,Online contract 4711", "0 added…is taken for"},
+		{"a", "Referee Jones", "04,Jones referee", "0 changed; ; 1 matched"},
 		{"a", "Order 4711", "30,Paid 4711", "0 changed; ; 1 matched"},
 	} {
 		b := newOpenedShop(t)

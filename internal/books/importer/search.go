@@ -258,13 +258,11 @@ func (s *search) reasonOf(l *line) *reason {
 func (s *search) weighText(l *line, it *item) *reason {
 	row, memo, near := l.wording(), it.wording(), distance(l, it) <= s.days
 	onlyEntry := it.isWrittenCheque() && !l.mayBeCheque()
-	switch {
-	case row.sharesNumber(memo):
+	switch numbered := row.sharesNumber(memo); {
+	case !onlyEntry && (numbered || near && slices.Equal(row.words, memo.words)):
 		return byText
-	case onlyEntry && !near:
+	case onlyEntry && !near && !numbered:
 		return againstCheque
-	case near && !onlyEntry && (slices.Equal(row.words, memo.words) || row.sharedWords(memo) > 1):
-		return byText
 	}
 	return byCommonText
 }

@@ -66,8 +66,8 @@ var verdicts = [...]struct {
 		verdictLink, verdictLink, "", verdictPost,
 	},
 	inferred: {
-		"Only balances or one word confirm the pair, the entry is distant, or a transfer has " +
-			"no rule",
+		"Only balances or a part of the text confirm the pair, the entry is distant, or a " +
+			"transfer has no rule",
 		verdictLink, verdictLink, "", verdictPost,
 	},
 	disputed: {
