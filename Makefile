@@ -25,7 +25,8 @@ export TEST_MODE := strict
 SEED ?= 1
 export RAPID_SEED := $(SEED)
 
-VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
+# What `juno version` prints: the number in internal/cli/release/VERSION, and the commit.
+VERSION ?= $(shell deploy/version)
 
 # Which ZeroMQ implementation `make build` and `make install` use: builtin, in a static program, or
 # libzmq (docs/OPERATIONS.md).

@@ -5,7 +5,8 @@ WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
 COPY . .
-ARG VERSION=unknown
+# The default is the release number. To name the commit too: --build-arg VERSION="$(deploy/version)"
+ARG VERSION=
 RUN CGO_ENABLED=0 go build -buildvcs=false -trimpath -ldflags "-s -w -X main.version=$VERSION" -o /juno ./cmd/juno
 
 FROM docker.io/library/debian:bookworm-slim

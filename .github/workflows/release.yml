@@ -1,4 +1,4 @@
-# Makes a release of every tag such as v1.2.0, once everything that "make check" runs has passed.
+# Makes a release of every tag such as v0.6.0, once everything that "make check" runs has passed.
 name: release
 
 on:
@@ -20,6 +20,8 @@ jobs:
           fetch-depth: 0 # make compat builds the releases from the history
       # The checkout belongs to another user than the container's.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: The tag names the release number
+        run: test "$GITHUB_REF_NAME" = "v$(cat internal/cli/release/VERSION)"
       - uses: mamba-org/setup-micromamba@v2 # .ci/setup installs MinIO, Helm and Ruff with it
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
@@ -27,8 +29,6 @@ jobs:
           generate-run-shell: false
       - run: .ci/run
       - run: make clean packages static
-        env:
-          VERSION: ${{ github.ref_name }}
       - uses: actions/upload-artifact@v4
         with:
           name: release

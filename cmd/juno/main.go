@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"os/signal"
@@ -13,12 +14,14 @@ import (
 	"juno/datadir"
 	"juno/internal/bench"
 	"juno/internal/cli"
+	"juno/internal/cli/release"
 	"juno/internal/demo"
 	"juno/internal/sys/libzmq"
 )
 
-// version is set by the linker, see the Makefile. main adds the version of libzmq, if it is linked.
-var version = "unknown"
+// version is set by the linker (see the Makefile), or else by main, which also adds the version of
+// libzmq, if it is linked.
+var version string
 
 // manualNotes end the man page.
 const manualNotes = `.PP
@@ -56,7 +59,7 @@ func program() *cli.Program {
 }
 
 func main() {
-	version += libzmq.VersionSuffix()
+	version = cmp.Or(version, release.Version()) + libzmq.VersionSuffix()
 	limitGarbage()
 	datadir.SetPassphrasePrompt(askPassphrase)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)

@@ -2,5 +2,6 @@ apiVersion: v2
 name: juno
 description: A ledger database on a cluster that tolerates nodes that lie
 type: application
-version: 0.1.0
-appVersion: "0"
+# Written by: go test ./internal/cli/release -rewrite
+version: "0.6.0"
+appVersion: "0.6.0"

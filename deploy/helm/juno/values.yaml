@@ -1,4 +1,5 @@
-# The image of deploy/Dockerfile, in a registry of yours.
+# The image of deploy/Dockerfile, in a registry of yours. The tag "" stands for the release number
+# of this chart.
 image: { repository: juno, tag: latest, pullPolicy: IfNotPresent }
 
 # How many nodes there are. Each has a Secret of its own, <release>-node1 and so on, which the chart

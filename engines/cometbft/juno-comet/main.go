@@ -3,6 +3,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"os"
@@ -11,11 +12,12 @@ import (
 
 	"juno"
 	"juno/internal/cli"
+	"juno/internal/cli/release"
 	"juno/internal/sys/budget"
 )
 
-// version is set by the linker, see the Makefile.
-var version = "unknown"
+// version is set by the linker (see the Makefile), or else by main.
+var version string
 
 // program returns the command line.
 func program() *cli.Program {
@@ -28,6 +30,7 @@ func program() *cli.Program {
 }
 
 func main() {
+	version = cmp.Or(version, release.Version())
 	budget.OwnProcess(math.MaxInt64)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

@@ -55,6 +55,7 @@ var arrows = map[string]string{
 		"internal/recovery internal/storage/held",
 	"internal/access/caller": ". internal/access/scope",
 	"internal/cli/logqueue":  "",
+	"internal/cli/release":   "",
 	"internal/command/submit": ". datadir internal/command/cost internal/command/syntax " +
 		"internal/keys/keyfile internal/command internal/keys/signing vfs",
 	"internal/command/typed": ". contracts internal/command internal/command/journal " +
