@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -14,17 +15,46 @@ import (
 
 var executionSeeds = flag.Int("execution-seeds", 4, "how many random logs TestExecution applies")
 
-// Random logs of every command under the rules versions 2 to 4 have the results, traces and state
-// hashes that they have in the release, also with a cache that evicts constantly.
+// Random logs of every command under the rules versions from 2 on have the results, traces and
+// state hashes that they have in the releases, also with a cache that evicts constantly.
 func TestExecution(t *testing.T) {
+	if !*withReleases {
+		t.Skip("needs -releases: run make compat")
+	}
 	listTree(t)
-	want := execute(t, buildExecution(t, release("64830f6").source(t)), 0)
+	today := buildExecution(t, moduleRoot)
+	for _, r := range withPayments {
+		t.Run(string(r), func(t *testing.T) { sameExecution(t, r, today) })
+	}
+}
+
+func sameExecution(t *testing.T, r release, today program) {
+	want := execute(t, buildExecution(t, r.source(t)), r, 0)
+	if r == withPayments[0] {
+		coversCommands(t, want)
+	} else {
+		coversRules5(t, want)
+	}
+	for _, cacheBytes := range []int{0, 1} {
+		got := execute(t, today, r, cacheBytes)
+		for i := range min(len(got), len(want)) { // only the last line of each is empty
+			if got[i] != want[i] {
+				t.Fatalf("with CacheBytes %d, line %d:\n got %s\nwant %s", cacheBytes, i+1, got[i],
+					want[i])
+			}
+		}
+	}
+}
+
+// coversCommands requires that the logs apply every command, and extreme values.
+func coversCommands(t *testing.T, lines []string) {
+	t.Helper()
 	verbs := append(syntax.Verbs(), juno.VerbCreateAccount, juno.VerbCreateCurrency,
 		juno.VerbAdjust, juno.VerbObserve, juno.VerbObserveAll, juno.VerbTransfer, "(#transfer",
 		"(do", "(create-account!")
 	for _, verb := range verbs {
 		applied := func(line string) bool { return strings.Contains(line, "\t\"\"\t\""+verb) }
-		if !slices.ContainsFunc(want, applied) {
+		if !slices.ContainsFunc(lines, applied) {
 			t.Errorf("no log applies %s", verb)
 		}
 	}
@@ -34,18 +64,28 @@ func TestExecution(t *testing.T) {
 		posted := func(line string) bool {
 			return strings.Contains(line, "\t\"\"\t\"Post") && strings.Contains(line, rare)
 		}
-		if !slices.ContainsFunc(want, posted) {
+		if !slices.ContainsFunc(lines, posted) {
 			t.Errorf("no log applies a Post with %q", rare)
 		}
 	}
-	today := buildExecution(t, moduleRoot)
-	for _, cacheBytes := range []int{0, 1} {
-		got := execute(t, today, cacheBytes)
-		for i := range min(len(got), len(want)) { // only the last line of each is empty
-			if got[i] != want[i] {
-				t.Fatalf("with CacheBytes %d, line %d:\n got %s\nwant %s", cacheBytes, i+1, got[i],
-					want[i])
-			}
+}
+
+// coversRules5 requires that the logs have each clause of rules version 5, with this error code.
+func coversRules5(t *testing.T, lines []string) {
+	t.Helper()
+	for _, c := range []struct{ code, command string }{
+		{"", `Post.* force debit`},
+		{"", `Capture .* force"`},
+		{"", `Reverse \S+ of `},
+		{"", `Reverse id `},
+		{"", `Group expect \S+ state `},
+		{"E-CONFLICT", `Group expect \S+ state `},
+		{"E-NOENTRY", `Reverse `},
+		{"E-UNDATED", `Assert .* cleared"`}, // TestReconciliation has one that applies.
+	} {
+		pattern := regexp.MustCompile(`\t"` + c.code + `"\t"` + c.command)
+		if !slices.ContainsFunc(lines, pattern.MatchString) {
+			t.Errorf("no result matches %s", pattern)
 		}
 	}
 }
@@ -64,10 +104,16 @@ func buildExecution(t *testing.T, module string) program {
 	return program(binary)
 }
 
-func execute(t *testing.T, p program, cacheBytes int) (lines []string) {
+// execute applies the logs for a release. Those of the first cover three rules versions. A later
+// release adds only one, so it gets half as many.
+func execute(t *testing.T, p program, r release, cacheBytes int) (lines []string) {
 	t.Helper()
-	output, err := tool(".", string(p), "-dir", t.TempDir(), "-seeds", fmt.Sprint(*executionSeeds),
-		"-cache", fmt.Sprint(cacheBytes))
+	seeds := *executionSeeds
+	if r != withPayments[0] {
+		seeds = (seeds + 1) / 2
+	}
+	output, err := tool(".", string(p), "-dir", t.TempDir(), "-seeds", fmt.Sprint(seeds),
+		"-rules", fmt.Sprint(releasedRules[r]), "-cache", fmt.Sprint(cacheBytes))
 	check(t, err)
 	return strings.Split(output, "\n")
 }

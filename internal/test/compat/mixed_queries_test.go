@@ -16,9 +16,10 @@ import (
 var mixedQueries = flag.Int("mixed-queries", 14, "generated queries for a mixed cluster")
 
 // A receipt needs only two signatures, so the rows of both versions are also compared directly.
-func TestMixedClusterSignsAuditQueries(t *testing.T) {
-	t.Parallel()
-	old, now := release("64830f6").program(t), current(t)
+func TestMixedClusterSignsAuditQueries(t *testing.T) { eachOf(t, withPayments, signAuditQueries) }
+
+func signAuditQueries(t *testing.T, r release) {
+	old, now := r.program(t), current(t)
 	c, books := newCluster(t, old), audit.Books{Seed: 1, Entries: 4500, Holds: true}
 	c.start(t, old, 1, 2)
 	c.start(t, now, 3, 4)

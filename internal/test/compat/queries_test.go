@@ -195,7 +195,9 @@ func answersFollowTheRules(t *testing.T, file string) {
 	newer := release("eb8a9c4").recorded(t, file)
 	t.Run("rules 2", func(t *testing.T) {
 		got := c.answersOf(t, current(t), c.of.unpack(t, c.fixture))
-		sameAnswers(t, got, release("64830f6").recorded(t, file))
+		for _, r := range slices.Backward(withPayments) { // a comparison drops the newer columns
+			sameAnswers(t, got, r.recorded(t, file))
+		}
 		sameAnswers(t, got, older, newer)
 	})
 	t.Run("upgraded", func(t *testing.T) {

@@ -62,6 +62,9 @@ func TestRecord(t *testing.T) {
 		check(t, os.WriteFile(r.file("surface.txt"), []byte(text), 0o644))
 	}
 	f := facts{Contracts: s["command hopper"]}
+	copies := map[string]*hashes{
+		"backup": &f.Backup, "held": &f.Held, "rewound": &f.Rewound, "continued": &f.Continued,
+	}
 	for _, file := range rowFiles {
 		if !r.has(file.fixture + ".tar.gz") {
 			continue
@@ -81,6 +84,11 @@ func TestRecord(t *testing.T) {
 			queries, f.Payments = withPayments[0].expected(t, file.name), hashesOf(t, p, dir)
 		case file.fixture == "tiered":
 			queries, f.Tiered = withPayments[0].expected(t, file.name), hashesOf(t, p, dir)
+		case file.fixture == "quarters":
+			queries, f.Quarters = withQuarters[0].expected(t, file.name), hashesOf(t, p, dir)
+		case file.fixture == "copies":
+			queries = withQuarters[0].expected(t, file.name)
+			*copies[file.inside] = hashesOf(t, p, dir)
 		default:
 			queries, f.Recovered = booksQueries, hashesOf(t, p, dir)
 			f.Founded.Ledger = ledgerHash.FindString(p.run(t, "genesis", r.file("founded.genesis")))

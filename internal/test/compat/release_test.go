@@ -20,10 +20,18 @@ import (
 type release string
 
 // releases lists every release, oldest first.
-var releases = []release{"5d3b088", "ddd072e", "eb8a9c4", "64830f6"}
+var releases = []release{"5d3b088", "ddd072e", "eb8a9c4", "64830f6", "d5df7d8"}
+
+// releasedNumbers has the number by which the manual names each release.
+var releasedNumbers = map[release]string{
+	"5d3b088": "0.1.0", "ddd072e": "0.2.0", "eb8a9c4": "0.3.0", "64830f6": "0.4.0",
+	"d5df7d8": "0.5.0",
+}
 
 // releasedRules has the newest rules version of each release.
-var releasedRules = map[release]uint8{"5d3b088": 0, "ddd072e": 2, "eb8a9c4": 3, "64830f6": 4}
+var releasedRules = map[release]uint8{
+	"5d3b088": 0, "ddd072e": 2, "eb8a9c4": 3, "64830f6": 4, "d5df7d8": 5,
+}
 
 var withReleases = flag.Bool("releases", false,
 	"also run the tests that build the releases from the Git history")
@@ -191,6 +199,12 @@ type facts struct {
 	// From 64830f6 on.
 	Payments hashes `json:"payments,omitzero"`
 	Tiered   hashes `json:"tiered,omitzero"`
+	// From d5df7d8 on.
+	Quarters  hashes `json:"quarters,omitzero"`
+	Backup    hashes `json:"backup,omitzero"`
+	Held      hashes `json:"held,omitzero"`
+	Rewound   hashes `json:"rewound,omitzero"`
+	Continued hashes `json:"continued,omitzero"`
 }
 
 type hashes struct {

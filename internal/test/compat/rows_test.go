@@ -43,6 +43,11 @@ var rowFiles = []struct{ name, fixture, inside string }{
 	{"recovered-expected.json", "recovered", "ann"},
 	{"payments-expected.json", "payments", "."},
 	{"tiered-expected.json", "tiered", "ledger"},
+	{"quarters-expected.json", "quarters", "."},
+	{"backup-expected.json", "copies", "backup"},
+	{"held-expected.json", "copies", "held"},
+	{"rewound-expected.json", "copies", "rewound"},
+	{"continued-expected.json", "copies", "continued"},
 }
 
 // corrections returns the release's corrections, oldest first.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno"
 	"juno/internal/test/testenv"
 )
 
@@ -27,8 +28,8 @@ func payAtomically(t *testing.T, at []string) {
 	}
 }
 
-// The upgrade changes no earlier row. A release refuses the ledger afterwards, also if it has
-// to replay the log, and leaves it intact.
+// The upgrade changes no earlier row. A release with older rules refuses the ledger afterwards,
+// also if it has to replay the log, and leaves it intact.
 func TestUpgradeDirectoryToAtomicRules(t *testing.T) {
 	eachRelease(t, func(t *testing.T, r release) {
 		now, dir := current(t), r.unpack(t, "single")
@@ -40,7 +41,7 @@ func TestUpgradeDirectoryToAtomicRules(t *testing.T) {
 		if after := fmt.Sprint(now.shell(t, at, old)); after != before {
 			t.Errorf("the old transfers were %s, and are %s", before, after)
 		}
-		if *withReleases && releasedRules[r] >= 3 {
+		if *withReleases && releasedRules[r] >= 3 && releasedRules[r] < juno.RulesVersion() {
 			pay := append([]string{"shell", "-c", "transfer(alice->bob, 1 USD)"}, at...)
 			r.program(t).refuses(t, "version 7, this program knows 1 to", pay...)
 			check(t, os.RemoveAll(filepath.Join(dir, "state")))

@@ -68,6 +68,9 @@ func (d *draw) group() string {
 }
 
 func (d *draw) statement() string {
+	if d.rules >= 5 && d.oneIn(4) {
+		return d.statement5()
+	}
 	part := d.sometimes(2, " amount %s USD", d.number())
 	switch n := d.IntN(24); {
 	case n < 8:
@@ -135,7 +138,7 @@ func (d *draw) plainPayment() string {
 		return fmt.Sprintf("transfer(%s->%s, %s)", a, b, amount)
 	}
 	names, pending := &d.posted, ""
-	if d.rules == 4 && d.oneIn(10) {
+	if d.rules >= 4 && d.oneIn(10) {
 		names, pending = &d.held, " pending for 1 days"
 	}
 	return fmt.Sprintf("Post ref %q%s debit %q %s, credit %q %[4]s", d.reference(names), pending, a,

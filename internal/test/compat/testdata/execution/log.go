@@ -27,17 +27,19 @@ type draw struct {
 	keys     []juno.PrivateKey
 	requests [3]juno.RequestID
 	client   int
-	// Of each client: the references of its entries and of its pending entries, and its texts.
-	posted, held, sent [3][]string
+	// Of each client: the references of its entries and of its pending entries, its payment ids,
+	// and its texts.
+	posted, held, ids, sent [3][]string
 }
 
-func drawLog(seed uint64) *draw {
+// drawLog draws a log that begins with the newest rules version, or is upgraded to it.
+func drawLog(seed uint64, newest uint8) *draw {
 	d := &draw{Rand: rand.New(rand.NewPCG(seed, 0)), time: 1_750_000_000_000}
-	d.rules = []uint8{4, 3, 2, 4}[seed%4]
+	d.rules = newest - []uint8{0, 1, 2, 0}[seed%4]
 	d.found(seed%3 == 0)
 	d.fund()
 	for len(d.entries) < logEntries {
-		if d.rules < 4 && len(d.entries) > logEntries*int(d.rules+1)/5 {
+		if d.rules < newest && len(d.entries) > logEntries*int(5+d.rules-newest)/5 {
 			d.rules++
 			d.add(juno.EntryMode, (&juno.ModeChange{Rules: d.rules, Nonce: uint64(d.rules)}).Payload())
 		}
@@ -96,6 +98,8 @@ func (d *draw) step() {
 	d.client = max(0, d.IntN(6)-3)
 	d.time += juno.Millis(d.IntN(1 << d.IntN(26)))
 	switch n := d.IntN(100); {
+	case n >= 88 && d.rules >= 5:
+		d.step5()
 	case n < 12:
 		d.add(juno.EntryNoop, nil)
 	case n < 14:
@@ -105,7 +109,7 @@ func (d *draw) step() {
 	case n < 25:
 		d.batch(false, d.texts(1+d.IntN(60), d.command)...)
 	case n < 35:
-		d.batch(d.rules == 4, d.texts(1+d.IntN(3), d.command)...)
+		d.batch(d.rules >= 4, d.texts(1+d.IntN(3), d.command)...)
 	case n < 41:
 		d.client = 0
 		texts := d.texts(1+d.IntN(1<<d.IntN(11)), d.plainPayment)
@@ -113,7 +117,7 @@ func (d *draw) step() {
 			texts[d.IntN(len(texts))] = d.of(d.command(), d.scan(), d.of(texts...))
 		}
 		for range 1 + d.IntN(4)/3 {
-			d.batch(d.rules == 4, texts...)
+			d.batch(d.rules >= 4, texts...)
 		}
 	default:
 		d.single(d.command())

@@ -1,5 +1,5 @@
 // Command execution applies random logs to a ledger, and prints every result, with traces and state
-// hashes. It uses only the API of release 64830f6, so it builds with that release and with today's
+// hashes. It uses only the API of release 64830f6, so it builds with that release and with all later
 // sources.
 package main
 
@@ -22,6 +22,7 @@ import (
 var (
 	dir        = flag.String("dir", "", "an empty directory for the stores")
 	seeds      = flag.Uint64("seeds", 1, "number of logs")
+	rules      = flag.Uint("rules", 4, "the newest rules version of the logs, at least 4")
 	cacheBytes = flag.Int("cache", 0, "db.Options.CacheBytes")
 
 	out = bufio.NewWriter(os.Stdout)
@@ -31,7 +32,7 @@ var (
 func main() {
 	flag.Parse()
 	for seed := range *seeds {
-		execute(seed, drawLog(seed))
+		execute(seed, drawLog(seed, uint8(*rules)))
 	}
 	check(out.Flush())
 }
