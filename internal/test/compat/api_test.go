@@ -20,7 +20,7 @@ import (
 )
 
 // TestAPI compares the Go API with every release's. The incompatible names must be exactly those
-// in the release's section of docs/UPGRADING.md; a release without a section may have none.
+// that the notes in docs/releases list for the release.
 func TestAPI(t *testing.T) {
 	testenv.Long(t)
 	eachRelease(t, func(t *testing.T, r release) {
@@ -32,7 +32,7 @@ func TestAPI(t *testing.T) {
 				return name == pattern || wildcard && strings.HasPrefix(name, prefix)
 			})
 			if len(breaks) == before {
-				t.Errorf("docs/UPGRADING.md lists %s twice, or it is compatible", pattern)
+				t.Errorf("docs/releases lists %s twice, or it is compatible", pattern)
 			}
 		}
 		for _, name := range slices.Sorted(maps.Keys(breaks)) {
@@ -43,21 +43,28 @@ func TestAPI(t *testing.T) {
 
 var codeSpan = regexp.MustCompile("`([^`]+)`")
 
-// documentedBreaks returns the names in the tables of a release's section. The first cell of a row
-// has a package, the second its names, and the third their replacement. A name may end in *.
+// documentedBreaks returns the names of a release that the notes of later ones list as changed. A
+// row has a package, its names, and their replacement. A name may end in *.
 func documentedBreaks(t *testing.T, r release) (names []string) {
 	t.Helper()
-	page, err := os.ReadFile(filepath.Join(moduleRoot, "docs", "UPGRADING.md"))
+	pages, err := filepath.Glob(filepath.Join(moduleRoot, "docs", "releases", "*.md"))
 	check(t, err)
-	_, section, _ := strings.Cut(string(page), "\n### Go names of "+string(r)+" that changed\n")
-	section, _, _ = strings.Cut(section, "\n#")
-	for line := range strings.Lines(section) {
+	var lines []string
+	for _, file := range pages {
+		page, err := os.ReadFile(file)
+		check(t, err)
+		heading := "# Go names of " + releasedNumbers[r] + " that changed\n"
+		_, section, _ := strings.Cut(string(page), heading)
+		section, _, _ = strings.Cut(section, "\n#")
+		lines = slices.AppendSeq(lines, strings.Lines(section))
+	}
+	for _, line := range lines {
 		if !strings.HasPrefix(line, "| `") {
 			continue
 		}
 		cells := strings.Split(line, "|")
 		if len(cells) != 5 || strings.TrimSpace(cells[3]) == "" {
-			t.Fatalf("docs/UPGRADING.md: want package, names and replacement in %s", line)
+			t.Fatalf("docs/releases: want package, names and replacement in %s", line)
 		}
 		for _, name := range submatches(codeSpan, cells[2]) {
 			names = append(names, strings.Trim(cells[1], "` ")+"."+name)

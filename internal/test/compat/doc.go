@@ -11,5 +11,6 @@
 // With -libzmq (make test-libzmq, make compat) they run the program that links libzmq beside the
 // static one and the releases.
 //
-// internal/test/compat/testdata/README.md says how to record a release or a corrected result.
+// internal/test/compat/testdata/README.md says how to record a corrected result, and
+// docs/releases/README.md how to record a release.
 package compat

@@ -1,6 +1,6 @@
 #!/bin/bash
 # make.sh BINARY DIR: writes the data of a set of fixtures into DIR, which must not exist.
-# README.md has the next step. The keys in the fixtures are for tests only.
+# docs/releases/README.md has the next step. The keys in the fixtures are for tests only.
 # Nine loopback ports from PORT (24501) on are used.
 set -euo pipefail
 juno=$(realpath "$1"); mkdir "$2"; out=$(realpath "$2"); port=${PORT:-24501}
@@ -286,7 +286,120 @@ tiered() {
 	pack tiered
 }
 
+# Rules version 5: forced payments, refunds by the payee, pending entries in sorted files, links and open
+# items, a closed and restated period, and a chain of audit packages.
+quarters() {
+	at=(quarters)
+	local far='until "2199-01-01T00:00:00Z"' id
+	pay() { echo "debit \"$1\" $3 USD, credit \"$2\" $3 USD"; }
+	statement() { "$juno" import quarters "quarters/$1" --as bank --account "assets:$2" --currency USD --create "${@:3}"; }
+	"$juno" init quarters --clients bank,ann,shop
+	as bank 'CreateCurrency USD 2' 'CreateCurrency EUR 2' 'Open "assets:cash" kind asset floor none' \
+		'Open "assets:bank" kind asset floor none' 'Open "income:sales" kind income floor none' \
+		'Open "expenses:rent" kind expense floor none' 'Open "expenses:tools" kind expense floor none' 'Open "fees" kind income' \
+		'Open "equity:earnings" kind equity floor none' 'Open "equity:conversion" kind equity floor none' \
+		'Open "ann" kind liability owner "ann"' 'Open "agent" kind liability owner "ann"' \
+		'Open "shop" kind liability owner "shop"' 'Open "card" kind liability' 'Price 2026-01-01 EUR 1.10 USD' \
+		"Post ref \"top-up\" date 2026-01-02 $(pay assets:cash ann 1000)" \
+		"Post ref \"load\" date 2026-01-02 $(pay assets:cash card 50)" \
+		"Post ref \"dinner\" pending $far $(pay card shop 50)" 'Capture "dinner" ref "tip" date 2026-01-05 amount 58 USD force' \
+		"Post ref \"offline\" date 2026-01-06 force $(pay card shop 80)" \
+		"Post ref \"drill\" date 2026-01-07 $(pay expenses:tools assets:cash 75)" \
+		"Post ref \"exchange\" date 2026-01-08 $(pay equity:conversion assets:cash 112), debit \"assets:cash\" 100 EUR, credit \"equity:conversion\" 100 EUR"
+	refused ann "Post force $(pay ann shop 5000)"
+	refused ann 'Reverse "nothing"'
+	as ann "Post ref \"order-1\" date 2026-01-10 $(pay ann shop 30)" "Post id \"pay-2\" date 2026-01-11 $(pay ann shop 12)" \
+		"Post ref \"through\" pending $far $(pay ann agent 20), $(pay agent shop 18), $(pay agent fees 2)" \
+		"Post ref \"hotel\" pending $far holder \"shop\" $(pay ann shop 60)" "Post ref \"taxi\" pending $far $(pay ann shop 9)"
+	as shop 'Reverse "order-1" of "ann" ref "refund-1" date 2026-01-12 amount 20 USD' \
+		'Reverse id "pay-2" ref "refund-2" date 2026-01-13 amount 5 USD' \
+		'Capture "hotel" of "ann" ref "night-1" date 2026-01-14 amount 25 USD keep'
+	as ann 'Reverse "refund-1" of "shop" ref "returned-1" date 2026-01-15'
+	"$juno" shell quarters --as ann --cosign shop -c "Post ref \"swap\" date 2026-01-16 $(pay ann shop 3), $(pay shop fees 1)"
+	# The commit of this transaction has a condition on a pending entry.
+	"$juno" shell quarters --as ann <<-'END'
+		BEGIN ISOLATION LEVEL SERIALIZABLE;
+		SELECT state FROM pending_entries WHERE reference = 'taxi' FOR UPDATE;
+		Void "taxi" ref "no-taxi"
+		Tag "order-1" "case" "47"
+		COMMIT;
+	END
+
+	# One row is linked by its reference, and one as a sum. The cheque stays open, and April has a plan.
+	as bank "Post ref \"inv-101\" date 2026-03-02 $(pay assets:bank income:sales 2000)" \
+		"Post ref \"till-1\" date 2026-03-09 $(pay assets:bank income:sales 31.10)" \
+		"Post ref \"till-2\" date 2026-03-09 $(pay assets:bank income:sales 42.20)" \
+		"Post ref \"cheque-7\" date 2026-03-27 memo \"Rent\" $(pay expenses:rent assets:bank 900)"
+	printf '%s\n' Date,Description,Amount,Balance '2026-03-04,Payment inv-101,2000.00,2000.00' \
+		2026-03-10,Deposit,73.30,2073.30 '2026-03-31,Account fee,-12.00,2061.30' >quarters/march.csv
+	printf '%s\n' Date,Description,Amount '2026-04-03,Rent cheque-7,-900.00' 2026-04-08,Transfer,250.00 >quarters/april.csv
+	statement march.csv bank --strict
+	as bank 'Assert "assets:bank" 2061.30 USD on 2026-03-31 cleared' \
+		"Post ref \"result\" date 2026-03-31 tag \"closing\" \"q1\" $(pay income:sales equity:earnings 2073.30)" 'CloseBooks 2026-02-28'
+	"$juno" audit quarters --from 2026-01-01 --to 2026-03-31 --timezone Europe/Berlin --currency USD -o q1
+	as bank "Post ref \"forgotten\" date 2026-03-20 $(pay expenses:rent assets:cash 15)" 'CloseBooks 2026-03-31' \
+		'SetAccount "expenses:tools" kind asset' 'Price 2026-02-01 EUR 1.25 USD' \
+		"Post ref \"inv-102\" date 2026-04-06 $(pay assets:bank income:sales 250)"
+
+	# Two statements with equal rows, as one import, and then a report whose statement has not come yet.
+	day() { printf '%s\n' ":20:$1" :25:2 ":28C:$1" ":60F:C260413USD$2," ":61:2604130413C$3,NTRFNONREF" ":86:$4" \
+		":62F:C260413USD$(($2 + $3))," - >"quarters/$1.sta"; }
+	day 1 0 20 Dues; day 2 20 20 Dues; day 3 40 17 'Gift for the roof'
+	printf '%s\n' :20:9 :25:2 :28C:3/1 :34F:USD0, :13D:2604131700+0200 :61:2604130413C17,NTRFNONREF :86:Credit \
+		:90C:1USD17, - >quarters/report.sta
+	statement 1.sta savings quarters/2.sta
+	statement report.sta savings
+	statement april.csv bank --plan plan.csv
+	sed s/,review,/,link,/ plan.csv >quarters/decisions.csv
+	"$juno" snapshot create quarters
+	as ann 'Adjust "hotel" ref "longer" amount 45 USD'
+	ls quarters/state/*.pen
+
+	"$juno" audit quarters --after q1 --to 2026-06-30 -o q2
+	mkdir chain; mv q1 q2 chain
+	for id in tip:forced refund-2:refund; do
+		"$juno" receipt quarters "$(value "SELECT log_index FROM journal WHERE reference = '${id%:*}'")" \
+			-o "$out/quarters-${id#*:}-receipt.json"
+	done
+	printf 'ref\ninv-101\ninv-999\n' >list.csv
+	"$juno" receipt quarters -o "$out/quarters-csv-receipt.json" \
+		--query "SELECT l.ref, j.date FROM read_csv('list.csv') l LEFT JOIN journal j ON j.reference = l.ref ORDER BY 1"
+	"$juno" snapshot export quarters "$out/quarters-whole.juno" --whole
+	"$juno" snapshot export quarters "$out/quarters-tail.juno"
+	pack chain
+	pack quarters
+}
+
+# Copies of a ledger that was upgraded from rules version 4, each with two overdue pending entries: a backup,
+# its restore with held deadlines, a restore to an earlier entry, and the ledger that continues from there.
+copies() {
+	at=(original)
+	local point
+	pay() { echo "debit \"cash\" $1 USD, credit \"shop\" $1 USD"; }
+	mkdir copies
+	"$juno" init original --clients bank --rules 4
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"' \
+		"Post ref \"old\" pending until \"2199-01-01T00:00:00Z\" $(pay 3), $(pay 4)"
+	"$juno" upgrade original
+	as bank "Post ref \"rent\" pending for 5 seconds then capture $(pay 900)" "Post ref \"hotel\" pending for 5 seconds $(pay 50)" \
+		"Post ref \"sale\" $(pay 1)" "Post ref \"mistake\" $(pay 70000)"
+	"$juno" backup original copies/backup
+	point=$(value "SELECT log_index FROM journal WHERE reference = 'sale'")
+	sleep 5
+	"$juno" restore copies/backup copies/held --hold-deadlines | grep '1 to be paid, 1 to expire'
+	"$juno" restore copies/backup copies/rewound --to "$point"
+	"$juno" recover continue copies/rewound copies/continued --hold-deadlines
+	at=(copies/continued)
+	as bank "Post ref \"right\" $(pay 70)"
+	"$juno" receipt copies/continued "$(value "SELECT log_index FROM journal WHERE reference = 'right'")" \
+		-o "$out/continued-receipt.json"
+	"$juno" snapshot export copies/continued "$out/continued-whole.juno" --whole
+	"$juno" snapshot export copies/held "$out/held-whole.juno" --whole
+	pack copies
+}
+
 if has import; then books; fi
 if has recover; then consortium; fi
 if has audit; then payments; tiered; fi
+if [[ $("$juno" help restore 2>&1) == *--hold-deadlines* ]]; then quarters; copies; fi
 chmod 644 "$out"/*
