@@ -5,6 +5,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"juno/internal/cli/release"
 )
 
 var withHelm = flag.Bool("helm", false, "render the chart with helm (make test-services)")
@@ -25,6 +27,10 @@ func TestHelm(t *testing.T) {
 		return string(out)
 	}
 	helm("lint", "--strict")
+	image := `image: "juno:` + release.Number() + `"`
+	if !strings.Contains(helm("template", "town", "--set=image.tag="), image) {
+		t.Errorf("an empty tag does not give %s", image)
+	}
 	nodes := 0
 	rendered := helm("template", "--is-upgrade", "town", "--set=serviceAccountName=archive",
 		"--set=env[0].name=JUNO_ARCHIVE,env[0].value=s3://books,envFrom[0].secretRef.name=s3")

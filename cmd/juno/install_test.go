@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -104,6 +105,12 @@ func TestInstall(t *testing.T) {
 	clone, stage := filepath.Join(t.TempDir(), "juno"), t.TempDir()
 	run(t, nil, "git", "clone", "--quiet", "--depth", "1", "file://"+checkout(t), clone)
 	run(t, nil, "make", "-C", clone, "install", "DESTDIR="+stage, "PREFIX=/opt/my ledger")
+	number := run(t, nil, "git", "-C", clone, "show", "HEAD:internal/cli/release/VERSION")
+	commit := run(t, nil, "git", "-C", clone, "rev-parse", "--short=8", "HEAD")
+	want := cmp.Or(os.Getenv("VERSION"), strings.TrimSpace(number)+"+"+strings.TrimSpace(commit))
+	if got := run(t, nil, filepath.Join(clone, "bin/juno"), "version"); got != "juno "+want+"\n" {
+		t.Errorf("juno version prints %q, want %s", got, want)
+	}
 	if err := os.RemoveAll(clone); err != nil {
 		t.Fatal(err)
 	}

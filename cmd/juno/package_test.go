@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"juno/datadir"
+	"juno/internal/cli/release"
 	"juno/internal/sys/launch"
 	"juno/internal/sys/ports"
 	"juno/internal/test/testenv"
@@ -93,6 +94,21 @@ func TestPackage(t *testing.T) {
 	}
 }
 
+// TestPackageVersion checks that both packages have the release number, and that apt takes the deb
+// for an upgrade of the releases that were named by their commits.
+func TestPackageVersion(t *testing.T) {
+	deb := built(t, "*.deb")
+	if os.Getenv("VERSION") != "" {
+		t.Skip("make was given another version")
+	}
+	got := strings.TrimSpace(run(t, nil, "dpkg-deb", "--field", deb, "Version"))
+	if want := release.Number(); got != want {
+		t.Errorf("the deb has version %s, want %s", got, want)
+	}
+	run(t, nil, "dpkg", "--compare-versions", got, "gt", "0.0.0~gitd5df7d85")
+	built(t, "juno-"+release.Number()+"-*.rpm")
+}
+
 // TestPackageRemoval checks that what Python writes into the manual goes with the package.
 func TestPackageRemoval(t *testing.T) {
 	root := filepath.Join(t.TempDir(), "root")
@@ -115,8 +131,12 @@ func TestPackageRPM(t *testing.T) {
 	if err != nil || len(pages) == 0 {
 		t.Fatalf("no pages in docs: %v", err)
 	}
-	names := []string{"/usr/share/doc/juno/docs/"}
-	for _, page := range pages {
+	notes, err := filepath.Glob(filepath.Join(checkout(t), "docs", "releases", "*.md"))
+	if err != nil || len(notes) == 0 {
+		t.Fatalf("no pages in docs/releases: %v", err)
+	}
+	names := []string{"/usr/share/doc/juno/docs/", "/usr/share/doc/juno/docs/releases/"}
+	for _, page := range slices.Concat(pages, notes) {
 		names = append(names, filepath.Base(page))
 	}
 	for _, want := range names {
