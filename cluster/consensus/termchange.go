@@ -201,7 +201,9 @@ type timers struct {
 	leaderHeard uint64 // last message of the leader, or when the base of the term became known
 	entered     uint64 // when the term was entered
 	commit      uint64 // last advance of the commit index, or start of a wait for one
-	backoff     int    // terms that failed in a row
+	backoff     int    // how often the timeouts are doubled
+	kept        int    // the part of backoff that a commit does not reset: terms that timed out
+	needed      uint64 // last tick at which the backoff kept a timer from firing
 	jitter      uint64 // of this term, so that not all nodes time out at once
 	cause       Cause  // of the node's term change
 	root        Cause  // of the newest term change, of any node, that did not join another one
@@ -217,20 +219,25 @@ func (t *timers) noteCause(cause Cause) {
 // enter starts the timers of a new term.
 func (t *timers) enter(c *Core) {
 	t.backoff = min(t.backoff+1, c.limits.BackoffMax)
+	// Any voter can claim another cause, but not hide that a timer of this node has fired.
+	if t.root == CauseTimeout || t.cause == CauseTimeout {
+		t.kept = min(t.kept+1, t.backoff)
+	}
 	t.start(c)
 }
 
 // start restarts all timers.
 func (t *timers) start(c *Core) {
-	t.leaderHeard, t.entered, t.commit = c.ticks, c.ticks, c.ticks
+	t.leaderHeard, t.entered, t.commit, t.needed = c.ticks, c.ticks, c.ticks, c.ticks
 	t.jitter = c.rand.Uint64() % (c.limits.ElectionTicks/4 + 1)
 }
 
-// committed restarts the timers: the term makes progress.
+// committed restarts the timers: the term makes progress. That does not show that the timeouts are
+// long enough, because a leader commits its term-start before the batch on which the last failed.
 func (t *timers) committed(c *Core, inTerm bool) {
 	t.commit = c.ticks
 	if inTerm {
-		t.backoff = 0
+		t.backoff = t.kept
 	}
 }
 
@@ -244,14 +251,31 @@ func (c *Core) tickTimers() {
 	if !c.mayVote() || c.recall.asking || c.epoch.alone() {
 		return // in a cluster of one no other node can lead
 	}
-	patience := c.termTimeout()
+	t := &c.timers
 	switch {
-	case !c.term.known && c.ticks-c.timers.entered > patience, // P4
-		c.term.known && c.role != Leader && c.ticks-c.timers.leaderHeard > patience, // P1
-		c.ticks-c.timers.commit > 2*patience && (c.stalled() || c.timeDisputed()),   // P2
-		c.requestOverdue(): // P3
+	case c.timedOut(t.backoff):
+		t.needed = c.ticks
 		c.requestTerm(c.hard.Term+1, CauseTimeout)
+	case t.backoff == 0:
+	case c.timedOut(0) || c.excused():
+		t.needed = c.ticks
+	case c.ticks-t.needed > backoffTimeouts*c.termTimeout():
+		t.backoff, t.kept = 0, 0
 	}
+}
+
+// backoffTimeouts is for how many timeouts a backoff stays after it was last needed. That time
+// grows with the backoff, since a client may take long to bring its batch to the next leader.
+const backoffTimeouts = 8
+
+// timedOut reports whether one of the timers fires if the timeouts are doubled so often.
+func (c *Core) timedOut(backoff int) bool {
+	t := &c.timers
+	patience := c.limits.ElectionTicks<<backoff + t.jitter
+	return !c.term.known && c.ticks-t.entered > patience || // P4
+		c.term.known && c.role != Leader && c.ticks-t.leaderHeard > patience || // P1
+		c.ticks-t.commit > 2*patience && (c.stalled() || c.timeDisputed()) || // P2
+		c.requestOverdue(backoff) // P3
 }
 
 // stalled reports whether something was accepted that is not committed (P2).
@@ -262,11 +286,11 @@ func (c *Core) stalled() bool {
 // requestOverdue is P3: a request that was forwarded to the leader long ago is still not committed.
 // Every leader gets the full time, counted from the beginning of its term: a request that can never
 // be committed must not depose one leader after the other.
-func (c *Core) requestOverdue() bool {
+func (c *Core) requestOverdue(backoff int) bool {
 	age, ok := c.pool.OldestTicks()
 	age = min(age, c.ticks-c.timers.entered)
 	age -= min(age, c.term.excuse.waited) // N13
-	return ok && !c.hard.Halted && age > c.limits.ComplainTicks<<c.timers.backoff
+	return ok && !c.hard.Halted && age > c.limits.ComplainTicks<<backoff
 }
 
 // forward asks the host to forward old requests to the leader (P3), once per heartbeat.
