@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"hash/maphash"
-	"slices"
 
 	"juno/db/state"
 )
@@ -23,8 +22,9 @@ type Memory struct {
 	blocks [][]byte // the last one is being filled
 	table  []uint64 // open addressing: references; 0 is free. A power of two
 	count  int
-	order  []uint64 // references, sorted by key, of all but the newest elements
-	fresh  []uint64 // references of the newest elements
+	// orders are by the first byte of the key, which is its kind. Most elements are of kinds that
+	// are never scanned, and so never sorted.
+	orders [256]keyOrder
 	// used is how much memory it takes, and bytesMax how much it may take; 0 stands for any.
 	used, bytesMax int64
 	reserve        func(bytes int64) error // see Options.Reserve
@@ -45,7 +45,7 @@ const (
 	// the next one.
 	memoryBlocksSmall = 5
 	memoryKeyMax      = 1<<16 - 1
-	// memoryOrderBytes is what an element takes in order and fresh, and in a copy of both.
+	// memoryOrderBytes is what an element takes in its keyOrder, and in a copy of it.
 	memoryOrderBytes = 24
 	// memoryAdmitsFactor is how many times its own size an element takes elsewhere that a
 	// state.Prefix is made from: keys and windows, decoded and in maps.
@@ -137,7 +137,7 @@ func (m *Memory) Put(key, value []byte) error {
 		}
 		next, err := m.add(key, value)
 		if err == nil {
-			m.replace(ref, next)
+			m.table[i] = next
 		}
 		return err
 	}
@@ -157,23 +157,12 @@ func (m *Memory) Put(key, value []byte) error {
 		return err
 	}
 	m.table[i] = ref
-	m.fresh = append(m.fresh, ref)
+	order := &m.ordersOf(key)[0]
+	order.fresh = append(order.fresh, ref)
 	if m.count++; full {
 		m.grow()
 	}
 	return nil
-}
-
-// replace puts a record in the place of one that is too short for its new value.
-func (m *Memory) replace(old, ref uint64) {
-	m.table[m.slot(keyOf(m.record(ref)))] = ref
-	if i := slices.Index(m.fresh, old); i >= 0 {
-		m.fresh[i] = ref
-		return
-	}
-	if i, found := m.search(keyOf(m.record(ref))); found {
-		m.order[i] = ref
-	}
 }
 
 // add writes a record.
@@ -226,76 +215,4 @@ func (m *Memory) Get(key []byte) ([]byte, error) {
 		return nil, nil
 	}
 	return m.below.Get(key)
-}
-
-// sort brings the newest elements into the order of all.
-func (m *Memory) sort() {
-	if len(m.fresh) == 0 {
-		return
-	}
-	byKey := func(a, b uint64) int {
-		return bytes.Compare(keyOf(m.record(a)), keyOf(m.record(b)))
-	}
-	slices.SortFunc(m.fresh, byKey)
-	all := make([]uint64, 0, len(m.order)+len(m.fresh))
-	old, fresh := m.order, m.fresh
-	for len(old) > 0 && len(fresh) > 0 {
-		if byKey(old[0], fresh[0]) < 0 {
-			all, old = append(all, old[0]), old[1:]
-		} else {
-			all, fresh = append(all, fresh[0]), fresh[1:]
-		}
-	}
-	m.order, m.fresh = append(append(all, old...), fresh...), nil
-}
-
-// search returns the place of the first element in order that is not below key.
-func (m *Memory) search(key []byte) (int, bool) {
-	return slices.BinarySearchFunc(m.order, key, func(ref uint64, key []byte) int {
-		return bytes.Compare(keyOf(m.record(ref)), key)
-	})
-}
-
-// Scan implements state.View.
-func (m *Memory) Scan(prefix, from []byte, yield func(key, value []byte) bool) error {
-	m.sort()
-	at, _ := m.search(slices.MaxFunc([][]byte{prefix, from}, bytes.Compare))
-	own := m.order[at:]
-	stopped, failed := false, error(nil)
-	// giveOwn yields the first of our elements.
-	giveOwn := func() {
-		var value []byte
-		r := m.record(own[0])
-		value, failed = m.overflow.get(valueOf(r))
-		stopped, own = failed != nil || !yield(keyOf(r), value), own[1:]
-	}
-	// give yields our elements below a key, or all that are left, and reports whether to go on.
-	give := func(below []byte) bool {
-		for len(own) > 0 && !stopped {
-			key := keyOf(m.record(own[0]))
-			if !bytes.HasPrefix(key, prefix) || below != nil && bytes.Compare(key, below) >= 0 {
-				break
-			}
-			giveOwn()
-		}
-		return !stopped
-	}
-	if m.below != nil {
-		err := m.below.Scan(prefix, from, func(key, value []byte) bool {
-			if !give(key) {
-				return false
-			}
-			if len(own) > 0 && bytes.Equal(keyOf(m.record(own[0])), key) {
-				giveOwn()
-			} else {
-				stopped = !yield(key, value)
-			}
-			return !stopped
-		})
-		if err != nil {
-			return err
-		}
-	}
-	give(nil)
-	return failed
 }

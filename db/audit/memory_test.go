@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"math/rand"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -66,5 +67,26 @@ func compareScan(t *testing.T, m *Memory, want map[string]string, prefix string,
 	})
 	if err != nil || n != len(keys) {
 		t.Fatalf("%d elements under %q, %v, want %d", n, prefix, err, len(keys))
+	}
+}
+
+// Each deadline scans the queue of deadlines, which grows like the other elements. Sorting
+// allocates what it copies, so allocated bytes measure its work.
+func TestScansBetweenPutsAreNotQuadratic(t *testing.T) {
+	work := func(holds int) uint64 {
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		m := NewMemory(0)
+		for i := range holds {
+			deadline := fmt.Sprintf("q%06d", i*7919%holds)
+			m.Put([]byte(deadline), []byte("hold"))
+			m.Put(fmt.Appendf(nil, "r%d", i), []byte("reference"))
+			compareScan(t, m, map[string]string{deadline: "hold"}, deadline, 1)
+		}
+		runtime.ReadMemStats(&after)
+		return after.TotalAlloc - before.TotalAlloc
+	}
+	if few, many := work(1000), work(10_000); many > 15*few {
+		t.Errorf("%d bytes for 1,000 holds and %d for 10,000, want at most 15 times", few, many)
 	}
 }
