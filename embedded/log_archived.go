@@ -119,7 +119,9 @@ func (l *clusterLog) watchArchive(ctx context.Context) {
 	}
 }
 
-// hasArchiver reports whether juno archive runs beside this node, and keeps the note current.
+// hasArchiver reports whether juno archive runs beside this node, and keeps the note current. It
+// does not if it writes to another archive than that of the settings.
 func (l *clusterLog) hasArchiver() bool {
-	return time.Since(health.Archive.Last(l.options.FS, l.dir.Path).Time.Time()) < 2*consultEvery
+	round := health.Archive.Last(l.options.FS, l.dir.Path)
+	return time.Since(round.Time.Time()) < 2*consultEvery && l.archived() >= round.Index
 }

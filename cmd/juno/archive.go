@@ -40,7 +40,8 @@ are never modified or deleted, so the bucket may forbid both. The archive contai
 those up separately. For S3 settings, see juno help dataset.
 
 With log_kept = archived in juno.conf, it also reads back what it wrote, and records in DIR how many
-entries the node may drop. Nodes with the setting archive read it back themselves.
+entries the node may drop. If the setting archive names another location than --to, it records
+nothing: the node reads that archive back itself, and drops only the entries that it finds there.
 `,
 	Args:  "DIR",
 	Setup: setupArchive,
@@ -83,6 +84,7 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 			return err
 		}
 		shown, record := juno.Index(0), archiveRounds(c, dir.Path)
+		permit := dropPermission(c, dir, settings.Archive, *to)
 		refresh := func() error { return cmp.Or(refuseRetired(dir), refreshReader(c, ledger)) }
 		return repeat(ctx, c, *follow, *every, refresh, func(ctx context.Context) error {
 			bar := shell.NewProgressBar(c.Err, "archiving")
@@ -100,7 +102,7 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 			if settings.LogKept != datadir.KeepUnarchived {
 				return err
 			}
-			noted := noteArchived(ctx, c, &o, dir)
+			noted := readBack(ctx, &o, dir, permit)
 			if noted == nil && errors.Is(err, archive.ErrAhead) {
 				return nil // another node archives there, too, and all that is here was read back
 			}
@@ -130,31 +132,6 @@ func refuseRetired(dir *datadir.Directory) error {
 	}
 	return fmt.Errorf("%s is retired, because its ledger was recovered: archive a node of the "+
 		"recovered ledger", dir.Path)
-}
-
-// noteArchived reads back what was archived, and notes in the directory of a node how much of it
-// the node may drop.
-func noteArchived(
-	ctx context.Context, c cli.Console, o *archive.Options, dir *datadir.Directory,
-) error {
-	after, to, err := archive.Held(ctx, o)
-	if err != nil {
-		return err
-	}
-	before, _ := dir.Archived() // a file that is damaged is written again
-	if err := dir.SetArchived(datadir.Archived{After: after, To: to}); err != nil {
-		return err
-	}
-	if to != before.To {
-		fmt.Fprintf(c.Out, "%s may drop entries up to %d, which were read back\n", dir.Path,
-			to.Index)
-	}
-	last := max(after, to.Index)
-	if certified, err := o.Ledger.Certified(ctx); err != nil || last >= certified {
-		return err
-	}
-	return fmt.Errorf("%s does not give back the entries after %d, so %s keeps them: juno verify "+
-		"%[1]s says more", o.To, last, dir.Path)
 }
 
 // verifyArchive verifies what an archive has, as if it were one export.
