@@ -46,6 +46,7 @@ func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 		defer done()
+		w.Header().Set("X-Accel-Buffering", "no") // or nginx holds entries until its buffer is full
 		_, chosen := r.Context().Value(readingKey{}).(Ledger)
 		if !chosen && !f.payloads && !scope.From(r.Context()).Limited() {
 			f.tail = g.tail

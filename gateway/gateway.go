@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"juno"
@@ -66,10 +67,11 @@ type Gateway struct {
 	followers    chan struct{}
 	reports      chan struct{}
 	largeBatches chan struct{}
-	tail         *tail    // of the log, for followers
-	journalTail  *tail    // for journal=all
-	pendingTail  *tail    // for pending=all
-	admissions   sync.Map // of writes: an *admission for the name of each token
+	tail         *tail        // of the log, for followers
+	journalTail  *tail        // for journal=all
+	pendingTail  *tail        // for pending=all
+	admissions   sync.Map     // of writes: an *admission for the name of each token
+	spooled      atomic.Int64 // bytes in all spools
 	repeats      repeats
 	rules        typed.Rules
 }
@@ -193,9 +195,13 @@ func (g *Gateway) route(r route) http.Handler {
 			out.Header().Set("Juno-Head", shownHead(out.request, g.headFor(&r)).Pos.String())
 			request, err = g.choose(request)
 		}
-		if err == nil && r.role == RoleSubmit {
+		switch {
+		case err != nil:
+		case r.role == RoleSubmit:
 			err = g.serveWrite(out, request, &r)
-		} else if err == nil {
+		case request.Proto == "HTTP/1.0":
+			err = g.serveSpooled(out, request, &r)
+		default:
 			err = r.serve(out, request)
 		}
 		if err == nil {

@@ -1,0 +1,131 @@
+package gateway
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"log/slog"
+	"net/http"
+	"os"
+	"strconv"
+	"strings"
+)
+
+const (
+	// spoolMemoryBytes is how much of a response stays in memory; the rest goes to a file.
+	spoolMemoryBytes = 1 << 20
+	// spoolBytesMax bounds all spooled responses together, so that readers cannot fill the disk.
+	spoolBytesMax int64 = 4 << 30
+)
+
+var errSpoolFull = errors.New("too many bytes are spooled")
+
+// spool holds a response back until it is complete, and sends it with its length. HTTP/1.0, which
+// nginx speaks to its upstream servers by default, ends a response of unknown length by closing the
+// connection. So a CSV file whose query fails at row 9,001 would look like one of 9,000 rows.
+type spool struct {
+	http.ResponseWriter
+	gateway   *Gateway
+	status    int
+	memory    bytes.Buffer
+	file      *os.File // has the bytes that follow those in memory
+	size      int64    // of both
+	streaming bool     // everything so far is sent, and the rest passes through
+}
+
+// serveSpooled serves a request through a spool. After an error the spooled bytes are discarded.
+func (g *Gateway) serveSpooled(w http.ResponseWriter, request *http.Request, r *route) error {
+	s := &spool{ResponseWriter: w, gateway: g, status: http.StatusOK}
+	defer s.release()
+	h := w.Header()
+	if err := r.serve(s, request); err != nil {
+		h.Del("Content-Disposition") // or a browser would save the error as the file
+		return err
+	}
+	for name, values := range h.Clone() { // HTTP/1.0 has no trailers
+		h[strings.TrimPrefix(name, http.TrailerPrefix)] = values
+	}
+	if s.size > 0 {
+		h.Set("Content-Length", strconv.FormatInt(s.size, 10))
+	}
+	return s.send()
+}
+
+// WriteHeader implements http.ResponseWriter.
+func (s *spool) WriteHeader(status int) { s.status = status }
+
+// Write implements http.ResponseWriter. A response that cannot be held is streamed, because
+// refusing it would also stop every download that succeeds.
+func (s *spool) Write(b []byte) (int, error) {
+	if !s.streaming {
+		err := s.hold(b)
+		if err == nil {
+			return len(b), nil
+		}
+		slog.Warn("an HTTP/1.0 response is sent without its length, so its client cannot detect "+
+			"truncation; let the proxy use HTTP/1.1", "cause", err)
+	}
+	if err := s.send(); err != nil {
+		return 0, err
+	}
+	return s.ResponseWriter.Write(b)
+}
+
+// FlushError is for http.ResponseController. Only a feed flushes, and it has no end to wait for.
+func (s *spool) FlushError() error {
+	if err := s.send(); err != nil {
+		return err
+	}
+	return http.NewResponseController(s.ResponseWriter).Flush()
+}
+
+// Unwrap is for http.ResponseController.
+func (s *spool) Unwrap() http.ResponseWriter { return s.ResponseWriter }
+
+func (s *spool) hold(b []byte) (err error) {
+	n := int64(len(b))
+	switch {
+	case s.size+n <= spoolMemoryBytes:
+		s.memory.Write(b)
+	case s.gateway.spooled.Load()+n > spoolBytesMax:
+		err = errSpoolFull
+	default:
+		err = s.writeFile(b)
+	}
+	if err == nil {
+		s.size += n
+		s.gateway.spooled.Add(n)
+	}
+	return err
+}
+
+func (s *spool) writeFile(b []byte) (err error) {
+	if s.file == nil {
+		if s.file, err = os.CreateTemp("", "juno-response-"); err != nil {
+			return err
+		}
+		_ = os.Remove(s.file.Name()) // so that a killed process leaves nothing
+	}
+	_, err = s.file.Write(b)
+	return err
+}
+
+// send writes the header and the bytes that are held, unless it has done so before.
+func (s *spool) send() error {
+	if s.streaming {
+		return nil
+	}
+	s.streaming = true
+	s.ResponseWriter.WriteHeader(s.status)
+	held := io.MultiReader(&s.memory, io.NewSectionReader(s.file, 0, s.size-int64(s.memory.Len())))
+	_, err := io.CopyN(newPatient(s.ResponseWriter, s.gateway.options.StuckAfter), held, s.size)
+	return err
+}
+
+func (s *spool) release() {
+	s.gateway.spooled.Add(-s.size)
+	if s.file != nil {
+		_ = s.file.Close()
+		_ = os.Remove(s.file.Name()) // Windows removes no open file
+	}
+}
