@@ -40,6 +40,8 @@ type ImportOptions struct {
 	// Known is an entry that the export must hold, or begin after; zero for none. See
 	// files.Options.
 	Known juno.Pos
+	// AlsoKnown are further such entries.
+	AlsoKnown []juno.Pos
 	// Keys, if not empty, is a ledger's directory whose keys and settings come along. With the
 	// node's key the new ledger goes on where the export ends: then the old one must never be
 	// written to again, or the two histories part. Without it the new ledger is for reading.
@@ -85,8 +87,8 @@ func ImportFrom(
 	i := &importer{
 		ctx: ctx, fsys: vfs.OS{}, path: path, keys: o.Keys, trust: o.TrustState,
 		audit: files.NewExportAudit(files.Options{
-			Pinned: o.Pinned, Known: o.Known, SkipSignatures: true, SkipReplay: true,
-			StateBytesMax: o.StateBytesMax, StateKept: true,
+			Pinned: o.Pinned, Known: o.Known, AlsoKnown: o.AlsoKnown,
+			SkipSignatures: true, SkipReplay: true, StateBytesMax: o.StateBytesMax, StateKept: true,
 		}),
 	}
 	i.info.Verdict, err = i.audit.Verdict(read(i))

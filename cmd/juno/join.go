@@ -30,7 +30,7 @@ keys make a clients' directory, and are copied.
 }
 
 func setupJoin(set *flag.FlagSet) cli.Action {
-	hash := set.String("ledger", "", "the ledger's `hash`, as agreed with the other parties")
+	hash := ledgerFlag(set, "the ledger's `hash`, as agreed with the other parties")
 	var keys texts
 	set.Var(&keys, "key", "a private key `file` of yours; may be repeated")
 	replace := set.Bool("replace", false,

@@ -216,7 +216,7 @@ func planRecovery(
 }
 
 func setupAdopt(set *flag.FlagSet) cli.Action {
-	hash := set.String("ledger", "", "the new ledger's `hash`, as agreed with the other parties")
+	hash := ledgerFlag(set, "the new ledger's `hash`, as agreed with the other parties")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		if *hash == "" {
 			return cli.Usagef("want --ledger HASH: check the genesis with juno genesis %s, and "+

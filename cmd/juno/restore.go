@@ -76,21 +76,21 @@ func setupImport(set *flag.FlagSet) cli.Action { return restoreAction(set, &rest
 
 // restoreAction adds the flags that juno restore and juno snapshot import share.
 func restoreAction(set *flag.FlagSet, o *restore.Options) cli.Action {
-	ledger := set.String("ledger", "", "require the ledger with this `hash`")
-	known := set.String("known", "", knownUsage)
+	ledger := ledgerFlag(set, "require the ledger with this `hash`")
+	known := knownFlag(set)
 	memory := memoryFlag(set)
 	set.StringVar(&o.Import.Keys, "keys", "",
 		"copy keys and settings from this `directory`, to resume writing")
 	set.BoolVar(&o.Import.TrustState, "trust-state", false,
 		"accept a state that one node has signed and no quorum has certified")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
-		if err := refuseEmpty(set, "ledger", "known", "keys"); err != nil {
+		if err := refuseEmpty(set, "ledger", "keys"); err != nil {
 			return err
 		}
 		if o.Import.Pinned, err = parsePin(*ledger); err != nil {
 			return err
 		}
-		if o.Import.Known, err = parseKnown(*known); err != nil {
+		if o.Import.AlsoKnown, err = parseKnown(*known); err != nil {
 			return err
 		}
 		o.Import.StateBytesMax, o.Sources = memory(), append(words[:1:1], o.Sources...)

@@ -11,7 +11,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"time"
 
@@ -71,8 +70,9 @@ type verifyCall struct {
 	from, to                     uint64
 	memory                       func() int64
 	hashOnly, signatures, replay bool
-	ledger, known, format        string
-	against, genesis             string
+	ledger                       *string
+	known                        *texts
+	format, against, genesis     string
 	witnesses                    witnessFlags
 	manifest                     *dataset.Manifest // of a dataset in a bucket
 }
@@ -96,8 +96,8 @@ func setupVerify(set *flag.FlagSet) cli.Action {
 	set.BoolVar(&v.replay, "replay", true,
 		"replay the log and compare the state hashes")
 	set.BoolVar(&v.state, "state", true, "compare state/ of a directory with the replay")
-	set.StringVar(&v.ledger, "ledger", "", "require the ledger with this `hash`")
-	set.StringVar(&v.known, "known", "", knownUsage)
+	v.ledger = ledgerFlag(set, "require the ledger with this `hash`")
+	v.known = knownFlag(set)
 	set.StringVar(&v.against, "against", "",
 		"compare every row of a dataset or audit package with this `directory`, which is verified "+
 			"first; a package also with an export")
@@ -115,11 +115,11 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 		return err
 	}
 	path := paths[0]
-	pinned, err := parsePin(v.ledger)
+	pinned, err := parsePin(*v.ledger)
 	if err != nil {
 		return err
 	}
-	known, err := parseKnown(v.known)
+	known, err := parseKnown(*v.known)
 	if err != nil {
 		return err
 	}
@@ -147,7 +147,7 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 		return v.verifyReceipt(c, path, pinned, known, witnesses)
 	}
 	o := files.Options{
-		Pinned: pinned, Known: known, HashOnly: v.hashOnly, SkipSignatures: !v.signatures,
+		Pinned: pinned, AlsoKnown: known, HashOnly: v.hashOnly, SkipSignatures: !v.signatures,
 		SkipReplay: !v.replay, From: juno.Index(v.from), To: juno.Index(v.to),
 		StateBytesMax: v.memory(), Witnesses: witnesses, CompareState: v.comparesState(),
 	}
@@ -181,41 +181,6 @@ func (v *verifyCall) verdict(
 			"--signatures=false it takes none", err)
 	}
 	return verdict, err
-}
-
-// parsePin reads the hash of the ledger that somebody expects; empty stands for any.
-func parsePin(text string) (pinned juno.ClusterID, err error) {
-	if text == "" {
-		return pinned, nil
-	}
-	if pinned, err = juno.ParseHash(text); err == nil && pinned == (juno.ClusterID{}) {
-		err = errors.New("no ledger's hash is all zeros")
-	}
-	if err != nil {
-		return pinned, cli.Usagef(
-			"--ledger %q: want the whole hash, which juno status --format json shows (%v)",
-			text, err)
-	}
-	return pinned, nil
-}
-
-const knownUsage = "require this entry, `INDEX/HASH`, such as the head from an earlier run"
-
-// parseKnown reads the position of an entry that somebody knows; empty stands for none.
-func parseKnown(text string) (at juno.Pos, err error) {
-	if text == "" {
-		return at, nil
-	}
-	index, hash, _ := strings.Cut(text, "/")
-	n, err := strconv.ParseUint(index, 10, 64)
-	if err == nil {
-		at.Hash, err = juno.ParseHash(hash)
-	}
-	if at.Index = juno.Index(n); err != nil || n == 0 {
-		return at, cli.Usagef("--known %q: want the index of an entry, a slash and its whole "+
-			"hash, as juno verify shows the head", text)
-	}
-	return at, nil
 }
 
 // refuse prints why nothing could be verified of a path: it is of another ledger or of a later

@@ -26,7 +26,7 @@ func checkPackages(paths []string) error {
 }
 
 func (v *verifyCall) verifyAudit(
-	ctx context.Context, c cli.Console, paths []string, pinned juno.ClusterID, known juno.Pos,
+	ctx context.Context, c cli.Console, paths []string, pinned juno.ClusterID, known []juno.Pos,
 	witnesses *verify.Witnesses,
 ) error {
 	var chain handover.Chain
@@ -43,8 +43,8 @@ func (v *verifyCall) verifyAudit(
 	} else if err != nil {
 		return err
 	}
-	if known.Index != 0 {
-		if err := chain.Known(known); err != nil {
+	for _, at := range known {
+		if err := chain.Known(at); err != nil {
 			return refuse(c, paths[len(paths)-1], err, v.format)
 		}
 	}

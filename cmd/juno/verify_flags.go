@@ -64,7 +64,7 @@ func (v *verifyCall) checkFlags(kind pathKind, path string) error {
 	case (kind == kindDataset || kind == kindAudit) && given["memory"] && v.against == "":
 		return cli.Usagef("--memory applies to %s only with --against", kind)
 	}
-	return refuseEmpty(v.set, "ledger", "known", "against", "checkpoint", "genesis")
+	return refuseEmpty(v.set, "ledger", "against", "checkpoint", "genesis")
 }
 
 // comparesState reports whether state/ is compared with the replay.

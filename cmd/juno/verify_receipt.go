@@ -22,7 +22,8 @@ type receiptReport interface {
 }
 
 func (v *verifyCall) verifyReceipt(
-	c cli.Console, path string, pinned juno.ClusterID, known juno.Pos, witnesses *verify.Witnesses,
+	c cli.Console, path string, pinned juno.ClusterID, known []juno.Pos,
+	witnesses *verify.Witnesses,
 ) error {
 	f, err := os.Open(path)
 	if err != nil {
@@ -47,8 +48,8 @@ func (v *verifyCall) verifyReceipt(
 		pinned, pinnedSuccessor = pinnedSuccessor, pinned
 	}
 	proven, err := proveReceipt(text, pinned)
-	if err == nil && known.Index != 0 {
-		err = proven.Known(known)
+	for i := 0; err == nil && i < len(known); i++ {
+		err = proven.Known(known[i])
 	}
 	if err == nil && witnesses != nil {
 		err = proven.Witness(witnesses)

@@ -109,7 +109,7 @@ func look(ctx context.Context, path string, o Options, once bool) (_ *verify.Ver
 		return nil, err
 	}
 	judgeTail(r.verdict)
-	o.judgeKnown(r.verdict, r.known, r.knows)
+	r.known.judge(r.verdict)
 	if err := r.tables(); err != nil {
 		return nil, err
 	}
@@ -145,8 +145,7 @@ type directory struct {
 	read    []*contents   // the snapshots
 	base    *contents     // where the execution begins, nil for the genesis
 	memory  *audit.Memory // the elements of base
-	known   juno.Hash     // of the entry at options.Known,
-	knows   bool          // if it is held
+	known   knownEntries
 
 	witnessed *witnessed
 	execution *execution // nil unless the comparison of state/ executes for the audit too
@@ -160,7 +159,10 @@ func (d *directory) begin() (err error) {
 	}
 	d.log = r
 	d.verdict.Start, d.verdict.Held = r.Start(), r.Tip()
-	d.known, d.knows = r.HashAt(d.options.Known.Index)
+	d.known = d.options.knownEntries()
+	for i, k := range d.known {
+		d.known[i].found, d.known[i].held = r.HashAt(k.want.Index)
+	}
 	d.witnessed = d.options.witnessed(d.members.Cluster())
 	if err := d.witnessed.read(r); err != nil {
 		return err

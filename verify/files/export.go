@@ -75,8 +75,7 @@ type ExportAudit struct {
 	kept      int64         // bytes of the elements otherwise
 	set       state.SetHash
 	tip       juno.Pos
-	known     juno.Hash // of the entry at options.Known,
-	knows     bool      // if it came
+	known     knownEntries
 	found     []juno.Finding
 	records   records
 	witnessed *witnessed
@@ -91,7 +90,7 @@ func NewExportAudit(o Options) *ExportAudit {
 	if o.HashOnly {
 		o.SkipSignatures, o.SkipReplay = true, true
 	}
-	return &ExportAudit{options: o}
+	return &ExportAudit{options: o, known: o.knownEntries()}
 }
 
 // Genesis implements snapshot.Receiver. It fails with verify.ErrPin where the ledger is another.
@@ -168,9 +167,8 @@ func (x *ExportAudit) Manifest(m *snapshot.Manifest) error {
 
 // pass notes the position that the history has come to.
 func (x *ExportAudit) pass(at juno.Pos) {
-	if x.tip = at; at.Index == x.options.Known.Index {
-		x.known, x.knows = at.Hash, true
-	}
+	x.tip = at
+	x.known.pass(at)
 	x.witnessed.pass(at)
 }
 
@@ -263,7 +261,7 @@ func (x *ExportAudit) Verdict(err error) (*verify.Verdict, error) {
 	if x.auditor != nil {
 		v.Proven = x.auditor.Proven()
 	}
-	x.options.judgeKnown(v, x.known, x.knows)
+	x.known.judge(v)
 	// A state without entries lacks only its proof, which Missing says: nothing in it is wrong.
 	onlyClaimed := v.Missing != nil && v.Held == v.Start
 	if err != nil {

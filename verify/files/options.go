@@ -18,6 +18,8 @@ type Options struct {
 	// earlier verdict named; zero for none. The history has to go through it: then nobody can have
 	// cut it off before, or written it anew, whichever keys he has.
 	Known juno.Pos
+	// AlsoKnown are further positions that the history has to go through.
+	AlsoKnown []juno.Pos
 	// Witnesses are whose cosignatures the caller wants; nil for none. Then the verdict ends with
 	// the newest entry that they have seen, whoever has the keys of the ledger's nodes.
 	Witnesses *verify.Witnesses
@@ -111,24 +113,6 @@ const (
 	checkRecords  = "records"
 	checkKnown    = "known"
 )
-
-// judgeKnown wants the history to go through the position that the caller knows. hash is that of
-// the entry there, if it is held.
-func (o *Options) judgeKnown(v *verify.Verdict, hash juno.Hash, held bool) {
-	if o.Known == (juno.Pos{}) {
-		return
-	}
-	at, found := o.Known.Index, hash.String()
-	if !held {
-		found = fmt.Sprintf("entries %d to %d", v.Start.Index+1, v.Held.Index)
-	}
-	f := juno.Finding{Check: checkKnown, From: at, To: at + 1, Items: 1, OK: true}
-	if !held || hash != o.Known.Hash { // rule: known
-		f = bad(checkKnown, at, o.Known.Hash.String(), found,
-			errors.New("this is not the history that you know, or it is cut off"))
-	}
-	v.Findings, v.Known = append(v.Findings, f), f.OK
-}
 
 // unprovenMax is the longest stretch without a certificate that a crash can leave: what may be in
 // flight, an atomic batch, and the certificates that a node holds back meanwhile.

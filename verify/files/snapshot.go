@@ -46,7 +46,9 @@ func Snapshot(ctx context.Context, path string, o Options) (*verify.Verdict, err
 		if c.manifest != nil {
 			v.Start, v.Held = c.manifest.Pos, c.manifest.Pos
 		}
-		o.judgeKnown(v, v.Held.Hash, v.Held.Index == o.Known.Index)
+		known := o.knownEntries()
+		known.pass(v.Held)
+		known.judge(v)
 		o.witnessed(m.Cluster()).judge(v) // it has no entries that they could have seen
 		return v, nil
 	}
