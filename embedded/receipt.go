@@ -11,6 +11,7 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/command/cost"
 	"juno/internal/query/reading"
+	"juno/internal/storage/copymark"
 	"juno/wal"
 )
 
@@ -42,7 +43,7 @@ func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	}
 	e, err := h.Entry(index)
 	if err != nil {
-		return nil, fmt.Errorf("receipt of entry %d: %w", index, err)
+		return nil, fmt.Errorf("receipt of entry %d: %w%s", index, err, l.overdueHint(index))
 	}
 	if l.node != nil {
 		if err := l.node.Flush(ctx); err != nil {
@@ -89,6 +90,19 @@ func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 		return r, l.addAnswer(r, stepClient, juno.RequestID(index))
 	}
 	return r, l.fillReceipt(ctx, r, signer.Subject)
+}
+
+// overdueHint names the remedy for an entry that queries may show before the log has it. A copy
+// gets none, because its queries show no such entry and a write would fork the ledger.
+func (l *Ledger) overdueHint(index juno.Index) string {
+	if index <= l.Head().Index || copymark.IsSet(l.fsys, l.dir.Path) {
+		return ""
+	}
+	if overdue, err := l.Overdue(); err != nil || !overdue {
+		return ""
+	}
+	return "; deadlines of pending entries have passed, and the log does not have their outcome " +
+		"yet. To record it, run `juno snapshot create " + l.dir.Path + "`"
 }
 
 // stepClient stands for the client in the answer about an entry that no client has sent. The

@@ -34,7 +34,8 @@ func WarnOverdue(o Options, reader *embedded.Ledger) (bool, error) {
 	}
 	path, head := reader.Directory().Path, reader.Head()
 	shown := "Queries show them expired or captured, as the next write will record them. " +
-		"Receipts, exports and audit packages have them as pending until then"
+		"Receipts, exports and audit packages have them as pending until then. " +
+		"To record them now, run `juno snapshot create " + path + "`"
 	if IsCopy(path) {
 		shown = fmt.Sprintf("%s is a copy, so it is read as it was at %s, with them pending. "+
 			"Its first write will expire or capture them", path, head.Time)

@@ -2,6 +2,7 @@ package backend
 
 import (
 	"bytes"
+	"errors"
 	"io"
 	"maps"
 	"os"
@@ -14,6 +15,7 @@ import (
 	"juno/embedded"
 	"juno/shell"
 	"juno/verify"
+	"juno/wal"
 )
 
 func mustSucceed(t *testing.T, err error) {
@@ -113,6 +115,28 @@ func TestAQueryShowsPassedDeadlinesWithoutWriting(t *testing.T) {
 	runShell(t, path, `Open "c"`)
 	if after, warnings := runShell(t, path, queries...); after != before || warnings != "" {
 		t.Errorf("after a write: %s%s\nbefore it: %s", after, warnings, before)
+	}
+}
+
+func TestMessagesSayHowToRecordPassedDeadlines(t *testing.T) {
+	path, backup := overdueLedger(t)
+	// A write would make a second ledger of a backup, so nothing advises one there.
+	for dir, want := range map[string]bool{path: true, backup: false} {
+		var warning strings.Builder
+		l, err := OpenReader(Options{Err: io.Discard}, dir)
+		mustSucceed(t, err)
+		_, err = WarnOverdue(Options{Err: &warning}, l)
+		mustSucceed(t, err)
+		_, err = l.Receipt(t.Context(), l.Head().Index+1)
+		if !errors.Is(err, wal.ErrOutOfRange) {
+			t.Fatalf("the receipt of the payment: %v", err)
+		}
+		for _, text := range []string{warning.String(), err.Error()} {
+			if got := strings.Contains(text, "juno snapshot create "+dir); got != want {
+				t.Errorf("%q names the remedy: %t, want %t", text, got, want)
+			}
+		}
+		mustSucceed(t, l.Close())
 	}
 }
 
