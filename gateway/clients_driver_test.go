@@ -19,9 +19,10 @@ type named map[string]any
 
 // driver is a process that calls a client library: testdata/driver.py or driver.mjs.
 type driver struct {
-	t    *testing.T
-	to   io.Writer
-	from *json.Decoder
+	t       *testing.T
+	to      io.Writer
+	from    *json.Decoder
+	process *os.Process
 }
 
 var drivers = map[string][]string{
@@ -29,9 +30,10 @@ var drivers = map[string][]string{
 	"typescript": {"node", "testdata/driver.mjs"},
 }
 
-func newDriver(t *testing.T, language string) *driver {
+func newDriver(t *testing.T, language string, flags ...string) *driver {
 	t.Helper()
 	c := exec.CommandContext(t.Context(), drivers[language][0], drivers[language][1:]...)
+	c.Args = append(c.Args, flags...)
 	c.Env, c.Stderr = append(os.Environ(), "PYTHONPATH=../clients/python"), os.Stderr
 	to, err := c.StdinPipe()
 	must(t, err)
@@ -39,7 +41,7 @@ func newDriver(t *testing.T, language string) *driver {
 	must(t, err)
 	must(t, c.Start())
 	t.Cleanup(func() { _ = c.Wait() }) // the end of the test's context kills it
-	return &driver{t, to, json.NewDecoder(from)}
+	return &driver{t, to, json.NewDecoder(from), c.Process}
 }
 
 func must(t *testing.T, err error) {

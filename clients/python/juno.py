@@ -27,6 +27,7 @@ import json
 import math
 import os
 import pathlib
+import queue
 import re
 import secrets
 import selectors
@@ -1804,6 +1805,18 @@ def main(check: Callable[..., list[str]] = verify_file) -> int:
 # The gateways of one ledger, and the conditions under which one stands in for another.
 
 
+class GatewayHealth:
+    """What the calls know of one gateway. Times are those of time.monotonic."""
+
+    def __init__(self) -> None:
+        self.answered_at = -math.inf
+        self.probed_at = self.down_at = -math.inf  # when a probe last began, and last failed
+        self.cancellations, self.counted_at = 0, -math.inf  # of calls since the last response
+
+    def answered(self) -> None:
+        self.answered_at, self.cancellations = time.monotonic(), 0
+
+
 class Addresses:
     """Calls use one address until it fails, and then the next."""
 
@@ -1816,9 +1829,15 @@ class Addresses:
                 raise ValueError(f"{url!r} is not a URL such as http://127.0.0.1:7180")
         self.current = self.urls[0]
         self.identities: dict[str, Mapping[str, str]] = {}  # the headers of GET /v1/genesis
+        self.health = {url: GatewayHealth() for url in self.urls}
         self._pinned: dict[str, str] = {}
 
+    def starting_with(self, url: str) -> list[str]:
+        place = self.urls.index(url)
+        return self.urls[place:] + self.urls[:place]
+
     def failed(self, url: str) -> None:
+        self.health[url].cancellations = 0
         self.identities.pop(url, None)  # it may return with other flags
         if self.current == url:
             self.current = self.urls[(self.urls.index(url) + 1) % len(self.urls)]
@@ -2220,20 +2239,24 @@ class Cancellation:
     def __init__(self) -> None:
         self.requested = threading.Event()
         self._lock = threading.Lock()
-        self._socket: socket.socket | None = None
+        self._interrupt: Callable[[], None] | None = None
+        self.observer: Callable[[], None] | None = None
+        self.active_at = time.monotonic()  # when a wait last began or ended
 
     def request(self) -> None:
+        if observer := self.observer:
+            observer()
         with self._lock, contextlib.suppress(OSError):
             self.requested.set()
-            if self._socket:  # SSLSocket.shutdown would free the state that the call is using
-                socket.socket.shutdown(self._socket, socket.SHUT_RDWR)
+            if self._interrupt:
+                self._interrupt()
 
-    def watch(self, sock: socket.socket | None) -> None:
-        """Names the socket that the call waits for. Raises if the call is cancelled."""
+    def watch(self, interrupt: Callable[[], None] | None) -> None:
+        """Says how to end the current wait of the call. Raises if the call is cancelled."""
         with self._lock:
             if self.requested.is_set():
                 raise CallCancelled
-            self._socket = sock
+            self._interrupt, self.active_at = interrupt, time.monotonic()
 
 
 CALL_DEADLINE = contextvars.ContextVar("deadline", default=math.inf)  # as time.monotonic
@@ -2270,18 +2293,41 @@ def seconds_to_wait(most: float) -> float:
     return min(left, most)
 
 
-@contextlib.contextmanager
-def waiting_for(sock: socket.socket, most: float) -> Iterator[None]:
+def waiting_for(sock: socket.socket, most: float) -> contextlib.AbstractContextManager[None]:
     """Surrounds one operation on a socket."""
     sock.settimeout(seconds_to_wait(most))
+    # SSLSocket.shutdown would free the state that the call is using.
+    return interrupted_by(lambda: socket.socket.shutdown(sock, socket.SHUT_RDWR))
+
+
+@contextlib.contextmanager
+def interrupted_by(interrupt: Callable[[], None]) -> Iterator[None]:
+    """Surrounds a wait, which a cancellation ends by calling interrupt."""
     cancellation = CALL_CANCELLATION.get()
     if cancellation:
-        cancellation.watch(sock)
+        cancellation.watch(interrupt)
     try:
         yield
     finally:
         if cancellation:
             cancellation.watch(None)
+
+
+@contextlib.contextmanager
+def on_cancellation(observer: Callable[[], None]) -> Iterator[None]:
+    """Calls observer in the thread that cancels, so that the caller's next call sees its effect."""
+    cancellation = CALL_CANCELLATION.get() or Cancellation()
+    cancellation.observer = observer
+    try:
+        yield
+    finally:
+        cancellation.observer = None
+
+
+def check_cancellation() -> None:
+    cancellation = CALL_CANCELLATION.get()
+    if cancellation and cancellation.requested.is_set():
+        raise CallCancelled
 
 
 def pause(seconds: float) -> None:
@@ -2290,6 +2336,69 @@ def pause(seconds: float) -> None:
         time.sleep(seconds)
     elif cancellation.requested.wait(seconds):
         raise CallCancelled
+
+
+# --- background -----------------------------------------------------------------------------------
+# Steps of a call that run in their own threads, so that the call can stop waiting for them.
+
+
+class BackgroundStep:
+    """Has the deadline of its call, and a cancellation of its own."""
+
+    def __init__(self) -> None:
+        self.cancellation = Cancellation()
+        self.result: Any = None
+        self.error: BaseException | None = None
+
+
+class BackgroundSteps:
+    """The running steps of one call. Leaving the with block cancels them."""
+
+    def __init__(self) -> None:
+        self.running: list[BackgroundStep] = []
+        self._ended: queue.SimpleQueue[BackgroundStep | None] = queue.SimpleQueue()
+
+    def __enter__(self) -> "BackgroundSteps":
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        for step in self.running:
+            step.cancellation.request()
+
+    def start(self, work: Callable[[], object]) -> BackgroundStep:
+        check_cancellation()
+        step, context = BackgroundStep(), contextvars.copy_context()
+        context.run(CALL_CANCELLATION.set, step.cancellation)
+
+        def run() -> None:
+            try:
+                step.result = context.run(work)
+            except BaseException as err:
+                step.error = err
+            self._ended.put(step)
+
+        self.running.append(step)
+        start_daemon(run)
+        return step
+
+    def wait(self, seconds: float | None) -> BackgroundStep | None:
+        """Returns the next step that ends, or None if none does in time."""
+        try:
+            with interrupted_by(lambda: self._ended.put(None)):
+                step = self._ended.get(timeout=seconds)
+        except queue.Empty:
+            return None
+        if step:
+            self.running.remove(step)
+        return step
+
+
+def start_daemon(work: Callable[[], None]) -> None:
+    """Runs work in a thread that does not delay the exit of the process."""
+    try:
+        threading.Thread(target=work, name="juno", daemon=True).start()
+    except RuntimeError:  # Python starts no thread for an atexit handler, or beyond a system limit.
+        work()
 
 
 # --- connections ----------------------------------------------------------------------------------
@@ -2302,6 +2411,9 @@ IDLE_CONNECTIONS_MAX = 64  # for each address; as many as a gateway runs queries
 class DeadlineReader(io.RawIOBase):
     """Reads a socket. A socket's own timeout would never end a response that trickles in."""
 
+    # Replaces the timeout: it is told when a silence began, and raises or grants more seconds.
+    check_silence: Callable[[float], float] | None = None
+
     def __init__(self, sock: socket.socket, raw: io.RawIOBase, timeout: float) -> None:
         self._socket, self._raw, self._timeout = sock, raw, timeout
 
@@ -2309,6 +2421,11 @@ class DeadlineReader(io.RawIOBase):
         return True
 
     def readinto(self, buffer: Any) -> int | None:
+        since = time.monotonic()
+        while self.check_silence:
+            wait = waiting_for(self._socket, self.check_silence(since))
+            with contextlib.suppress(TimeoutError), wait:
+                return self._socket.recv_into(buffer)  # _raw refuses to read after a timeout.
         with waiting_for(self._socket, self._timeout):
             return self._raw.readinto(buffer)
 
@@ -2324,13 +2441,26 @@ class PooledResponse(http.client.HTTPResponse):
 
     def __init__(self, timeout: float, sock: socket.socket, *args: Any, **options: Any) -> None:
         super().__init__(sock, *args, **options)
-        self.fp = io.BufferedReader(DeadlineReader(sock, self.fp.detach(), timeout))
+        self.reader = DeadlineReader(sock, self.fp.detach(), timeout)
+        self.fp = io.BufferedReader(self.reader)
 
     def close(self) -> None:
         complete, release, self.release = self.isclosed(), self.release, None
         super().close()
         if release:
             release(complete)
+
+
+class BufferedResponse(io.BytesIO):
+    """A response whose body has arrived."""
+
+    def __init__(self, response: Any) -> None:
+        self._response = response
+        with response:
+            super().__init__(response.read())
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._response, name)
 
 
 class ConnectionPool:
@@ -2380,12 +2510,20 @@ class ConnectionPool:
         try:
             send_request(c, request)
             response = c.getresponse()
-        except BaseException:
+        except BaseException as err:
             c.close()
+            if isinstance(err, OSError):  # After a host's restart, the others are broken too.
+                self._close_idle(address)
             raise
         response.url, response.msg = request.full_url, response.reason  # as urllib expects them
         response.release = functools.partial(self._release, address, c)
         return response
+
+    def _close_idle(self, address: object) -> None:
+        with self._lock:
+            connections = self._idle.pop(address, [])
+        for connection in connections:
+            connection.close()
 
     def _take(self, address: object) -> http.client.HTTPConnection | None:
         while True:
@@ -2408,11 +2546,30 @@ class ConnectionPool:
         c.close()
 
 
+def connect_cancellably(connection: http.client.HTTPConnection) -> None:
+    """Nothing interrupts name resolution or connecting, so a cancelled call leaves them behind."""
+    if not CALL_CANCELLATION.get():
+        return connection.connect()
+
+    def connect() -> None:
+        connection.connect()
+        try:
+            check_cancellation()
+        except CallCancelled:
+            connection.close()
+
+    with BackgroundSteps() as steps:
+        step = steps.start(connect)
+        steps.wait(None)
+    if step.error:
+        raise step.error
+
+
 def send_request(connection: http.client.HTTPConnection, request: Any) -> None:
     headers = {name.title(): value for name, value in request.header_items()}
     try:
         if not connection.sock:
-            connection.connect()
+            connect_cancellably(connection)
         with waiting_for(connection.sock, request.timeout):
             connection.request(request.get_method(), request.selector, request.data, headers)
     except OSError as err:
@@ -2423,6 +2580,8 @@ def send_request(connection: http.client.HTTPConnection, request: Any) -> None:
 # When a request is sent again.
 
 
+# What a connection that breaks gives, or a gateway that is away.
+LOST = (OSError, http.client.HTTPException, Unavailable)
 ATTEMPTS_DEFAULT = 8  # of a call without a deadline; the pauses between them take about 15 s
 RETRY_AFTER_MAX = 60  # a call without a deadline gives up rather than wait more seconds
 
@@ -2461,12 +2620,142 @@ def back_off(err: Exception, attempts: int, tries: int | None = None) -> bool:
     return True
 
 
+# --- failover -------------------------------------------------------------------------------------
+# Leaves a gateway that hangs, and waits for one that is slow.
+#
+# No probe tells them apart for certain. So a request to a suspect gateway stays open while the next
+# gateway gets it too, and the first response counts. That is as safe as a retry, which can also
+# overtake the request that it repeats.
+
+
+SILENCE_CHECK_SECONDS = 0.5  # Most responses arrive sooner, and cost no probe.
+PROBE_SECONDS = 2  # This allows for a TLS handshake with a lost packet on a slow link.
+FEED_SILENCE_SECONDS = 45  # An idle feed has an empty line every 15 seconds.
+CANCELLATIONS_TO_LEAVE = 3  # Callers also cancel for reasons of their own.
+
+
+class Failover:
+    """Sends one request to one or more of several gateways. livez requests /livez of an address."""
+
+    def __init__(
+        self, addresses: Addresses, livez: Callable[[str], None], timeout: float | None
+    ) -> None:
+        self._addresses, self._livez, self._timeout = addresses, livez, timeout or math.inf
+
+    def send(self, exchange: Callable[[str], Any], writes: bool) -> Any:
+        """Returns the first response that exchange gets from an address."""
+        first = self._addresses.current
+        count = functools.partial(self._count_cancellation, first, time.monotonic())
+        try:
+            with on_cancellation(count), BackgroundSteps() as steps:
+                url, step, repeated = self._race(steps, first, exchange)
+        except TimeoutError:
+            self._addresses.failed(first)
+            raise
+        self._addresses.health[url].answered()
+        if url != first:
+            self._addresses.failed(first)
+        if repeated:
+            self._addresses.current = url
+        if repeated and writes and isinstance(step.error, Problem):
+            raise Unavailable(f"{url} refuses a write that another may execute") from step.error
+        if step.error:
+            raise step.error
+        return step.result
+
+    def send_once(self, exchange: Callable[[str], Any]) -> Any:
+        """Is send for a write that a second gateway would execute again."""
+        url = self._addresses.current
+        try:
+            return exchange(url)
+        except LOST as err:
+            if not is_overload(err):
+                self._addresses.failed(url)
+            raise
+
+    def _race(
+        self, steps: BackgroundSteps, first: str, exchange: Callable[[str], Any]
+    ) -> tuple[str, BackgroundStep, bool]:
+        """Returns the address that has answered, its step, and whether another was tried."""
+        attempts: dict[BackgroundStep, tuple[str, float]] = {}
+        free_at = dict.fromkeys(self._addresses.starting_with(first), -math.inf)
+
+        def start(url: str) -> BackgroundStep:
+            patience = min(self._timeout, seconds_left()) / 2
+            step = steps.start(functools.partial(exchange, url))
+            attempts[step], free_at[url] = (url, patience), math.inf
+            return step
+
+        original, seconds = start(first), 0.0
+        while True:
+            if step := steps.wait(seconds_to_wait(seconds)):
+                url = attempts[step][0]
+                if not isinstance(step.error, LOST):
+                    return url, step, len(attempts) > 1
+                if not is_overload(step.error):
+                    self._addresses.failed(url)
+                if not steps.running:
+                    raise step.error
+                rest = max(requested_pause(step.error), SILENCE_CHECK_SECONDS)
+                free_at[url] = time.monotonic() + rest
+            trust = max(self._trust(*attempts[s], s.cancellation.active_at) for s in steps.running)
+            spare = min(free_at, key=free_at.__getitem__)
+            seconds = min(trust or math.inf, SILENCE_CHECK_SECONDS)
+            # Attempts end with the original one, or two hung gateways would alternate for ever.
+            if not trust and original in steps.running and free_at[spare] <= time.monotonic():
+                start(spare)
+
+    def _trust(self, url: str, patience: float, since: float) -> float:
+        """Returns the seconds until a gateway that is silent since a time becomes suspect. Patience
+        limits them, because /livez also answers while a disk or the cluster hangs."""
+        silence = time.monotonic() - since
+        if silence >= SILENCE_CHECK_SECONDS:
+            self._start_probe(url)
+        return 0 if self._addresses.health[url].down_at > since else max(patience - silence, 0)
+
+    def check_feed(self, url: str, since: float) -> float:
+        """Leaves a suspect gateway and raises, or returns the seconds until the next check."""
+        if self._trust(url, FEED_SILENCE_SECONDS, since):
+            return SILENCE_CHECK_SECONDS
+        self._addresses.failed(url)
+        raise TimeoutError(f"the feed of {url} is silent")
+
+    def _count_cancellation(self, url: str, began: float) -> None:
+        health = self._addresses.health[url]
+        if began >= health.counted_at:  # Calls that are cancelled together count once.
+            health.cancellations, health.counted_at = health.cancellations + 1, time.monotonic()
+        if health.cancellations >= CANCELLATIONS_TO_LEAVE:
+            self._addresses.failed(url)
+        self._start_probe(url)
+
+    def _start_probe(self, url: str) -> None:
+        """All calls share a probe, so it has neither the deadline nor the cancellation of one."""
+        health, now = self._addresses.health[url], time.monotonic()
+        if now >= health.probed_at + PROBE_SECONDS:
+            health.probed_at = now
+            start_daemon(lambda: contextvars.Context().run(self._probe, url, now))
+
+    def _probe(self, url: str, began: float) -> None:
+        health = self._addresses.health[url]
+        if not self._is_live(url) and health.answered_at < began:
+            self._addresses.failed(url)
+            health.down_at = time.monotonic()
+
+    def _is_live(self, url: str) -> bool:
+        try:
+            with deadline_after(PROBE_SECONDS):
+                self._livez(url)
+        except Problem as problem:  # Other statuses come from proxies that do not forward /livez.
+            return problem.status not in (502, 504)
+        except LOST:
+            return False
+        return True
+
+
 # --- gateway --------------------------------------------------------------------------------------
 # HTTP requests to a gateway.
 
 
-# What a connection that breaks gives, or a gateway that is away.
-LOST = (OSError, http.client.HTTPException, Unavailable)
 SILENCE_SECONDS_MAX = 60  # how long a request without a deadline waits for the next byte
 
 Fetched = TypeVar("Fetched")
@@ -2497,28 +2786,49 @@ class Gateway:
     def open(
         self, path: str, body: object = None, method: str | None = None, key: str | None = None
     ) -> BinaryIO:
-        """Sends a request once, a POST if it has a body. key is its Idempotency-Key."""
-        addresses, url = self._addresses, self.url
+        """Sends a request, a POST if it has a body. key is its Idempotency-Key. A failure is not
+        retried, but if a gateway seems to hang, the next one gets an idempotent request too."""
+        addresses = self._addresses
         seconds_to_wait(0)  # a deadline that has passed is no fault of the gateway
-        try:
-            if len(addresses.urls) > 1:
-                addresses.check(url, self._identity(url), signs=key is not None)
-            return cast(BinaryIO, self._request(url + path, body, method, key))
-        except LOST as err:
-            if not is_overload(err):
-                addresses.failed(url)
-            raise
+        if len(addresses.urls) == 1:
+            return cast(BinaryIO, self._request(self.url, path, body, method, key))
+        failover = Failover(addresses, self._livez, self._timeout)
+
+        def exchange(url: str) -> Any:
+            addresses.check(url, self._identity(url), signs=key is not None)
+            response = self._request(url, path, body, method, key)
+            if "follow=1" in path and isinstance(response, PooledResponse):
+                response.reader.check_silence = functools.partial(failover.check_feed, url)
+            elif response.headers.get_content_type() == "application/json":
+                return BufferedResponse(response)  # A gateway can also hang within a body.
+            return response
+
+        writes = bool(body) and not path.startswith("/v1/query")
+        if writes and not key and not is_signed(body):
+            return cast(BinaryIO, failover.send_once(exchange))
+        return cast(BinaryIO, failover.send(exchange, writes))
+
+    def _livez(self, url: str) -> None:
+        with self._request(url, "/livez") as response:
+            response.read()
 
     def _identity(self, url: str) -> Mapping[str, str]:
         identity = self._addresses.identities.get(url)
         if identity is None:
-            with self._request(url + "/v1/genesis", None, None, None) as response:
+            with self._request(url, "/v1/genesis") as response:
                 response.read()
                 identity = {name.title(): value for name, value in response.headers.items()}
             self._addresses.identities[url] = identity
         return identity
 
-    def _request(self, url: str, body: object, method: str | None, key: str | None) -> Any:
+    def _request(
+        self,
+        url: str,
+        path: str,
+        body: object = None,
+        method: str | None = None,
+        key: str | None = None,
+    ) -> Any:
         headers = {"Content-Type": "application/json"}
         if self.token:
             headers["Authorization"] = f"Bearer {self.token}"
@@ -2527,10 +2837,9 @@ class Gateway:
         data = json.dumps(body).encode() if body else None
         timeout: float = SILENCE_SECONDS_MAX
         if self._timeout and seconds_left() <= self._timeout:  # the feed has no deadline
-            # A gateway that hangs must leave time for another.
-            timeout = self._timeout / min(len(self._addresses.urls), 2)
+            timeout = self._timeout
         try:
-            request = urllib.request.Request(url, data, headers, method=method)
+            request = urllib.request.Request(url.rstrip("/") + path, data, headers, method=method)
             return self._pool.open(request, timeout)
         except urllib.error.HTTPError as err:
             with err:
@@ -2595,6 +2904,11 @@ class Gateway:
         answer = self.ask("/v1/query", {**body, "sql": sql, "args": cut})
         warn_caller("this gateway takes times in whole milliseconds")
         return answer
+
+
+def is_signed(body: object) -> bool:
+    """Says whether a body is a signed command or batch, which its request number makes unique."""
+    return isinstance(body, dict) and list(body) in (["command"], ["batch"])
 
 
 def retry_read(gateway: Gateway, read: Callable[[], Fetched]) -> Fetched:

@@ -26,6 +26,14 @@ async function call(ledger, method, args, options) {
       const cosigners = options.cosigners?.map(readKey);
       return call(ledger.withOptions({ ...options, cosigners }), ...args[0]);
     }
+    case "url":
+      return ledger.url;
+    case "query_or_cancel": {
+      const controller = new AbortController();
+      setTimeout(() => controller.abort(), args[1] * 1000);
+      const query = ledger.withOptions({ signal: controller.signal }).query(args[0]);
+      return query.then(Boolean, (err) => (err.name === "AbortError" ? false : Promise.reject(err)));
+    }
     case "dry_run":
       return call(ledger.dryRun, ...args[0]);
     case "postings":

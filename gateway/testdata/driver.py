@@ -1,5 +1,6 @@
 """Calls the Python client for the tests: reads a call from each line, and prints its result."""
 
+import asyncio
 import concurrent.futures
 import dataclasses
 import datetime
@@ -45,6 +46,8 @@ def argument(arg: Any) -> Any:
 
 
 def call(ledger: Any, method: str, args: list[Any], options: dict[str, Any]) -> Any:
+    if method == "url":
+        return ledger.url
     if method == "follow":
         return list(itertools.islice(ledger.follow(args[0], **options), args[1]))
     if method == "with_options":
@@ -88,16 +91,40 @@ def call(ledger: Any, method: str, args: list[Any], options: dict[str, Any]) -> 
     return getattr(ledger, method)(*args, **options)
 
 
+async def call_async(ledger: Any, method: str, args: list[Any], options: dict[str, Any]) -> Any:
+    if method == "url":
+        return ledger._ledger.url
+    if method == "follow":
+        entries = ledger.follow(args[0], **options)
+        return [await anext(entries) for _ in range(args[1])]
+    if method == "query_or_cancel":
+        try:
+            return bool(await asyncio.wait_for(ledger.query(args[0]), args[1]))
+        except TimeoutError:
+            return False
+    return await call(ledger, method, args, options)
+
+
 def main() -> None:
-    ledgers: list[juno.Ledger] = []
+    """With --asyncio, the calls go to an AsyncLedger."""
+    ledgers: list[juno.Ledger | juno.AsyncLedger] = []
+    is_async = "--asyncio" in sys.argv
     for line in sys.stdin.buffer:
         c = json.loads(line)
+        method, args, options = c["method"], c["args"], c["options"]
         try:
-            if c["method"] == "open":
-                ledgers.append(juno.Ledger(*c["args"], **c["options"]))
-                answer: dict[str, Any] = {"result": len(ledgers) - 1}
+            if method == "open":
+                ledgers.append(
+                    asyncio.run(juno.AsyncLedger.open(*args, **options))
+                    if is_async
+                    else juno.Ledger(*args, **options)
+                )
+                result = len(ledgers) - 1
+            elif is_async:
+                result = asyncio.run(call_async(ledgers[c["ledger"]], method, args, options))
             else:
-                answer = {"result": call(ledgers[c["ledger"]], c["method"], c["args"], c["options"])}
+                result = call(ledgers[c["ledger"]], method, args, options)
+            answer: dict[str, Any] = {"result": result}
         except (TypeError, ValueError) as err:
             answer = {"error": f"Invalid: {err}"}
         except (juno.Refused, juno.Problem, juno.Unknown, TimeoutError) as err:

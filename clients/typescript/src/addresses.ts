@@ -2,12 +2,29 @@
 
 import { Unavailable } from "./errors.ts";
 
+/** What the calls know of one gateway. Times are those of performance.now. */
+class Health {
+  answeredAt = -Infinity;
+  /** When a probe last began, and last failed. */
+  probedAt = -Infinity;
+  downAt = -Infinity;
+  /** The cancelled calls since the last response. */
+  cancellations = 0;
+  countedAt = -Infinity;
+
+  answered(): void {
+    this.answeredAt = performance.now();
+    this.cancellations = 0;
+  }
+}
+
 /** Calls use one address until it fails, and then the next. */
 export class Addresses {
   readonly urls: string[];
   current: string;
   /** The headers of GET /v1/genesis. */
   readonly identities = new Map<string, Headers>();
+  private readonly healths: Map<string, Health>;
   private ledger?: string;
   private signer?: string;
 
@@ -17,9 +34,21 @@ export class Addresses {
       throw new TypeError("want the URL of a gateway, or a list of them");
     }
     this.current = this.urls[0]!;
+    this.healths = new Map(this.urls.map((url) => [url, new Health()]));
+  }
+
+  health(url: string): Health {
+    return this.healths.get(url)!;
+  }
+
+  /** Returns the other addresses, in the order in which they are tried. */
+  after(url: string): string[] {
+    const place = this.urls.indexOf(url);
+    return [...this.urls.slice(place + 1), ...this.urls.slice(0, place)];
   }
 
   failed(url: string): void {
+    this.health(url).cancellations = 0;
     this.identities.delete(url); // it may return with other flags
     if (this.current !== url) return;
     this.current = this.urls[(this.urls.indexOf(url) + 1) % this.urls.length]!;

@@ -13,9 +13,9 @@ import {
   withoutIdempotencyKey,
 } from "./feed_journal.ts";
 import { chainHash, readCommand, TYPES } from "./formats.ts";
-import { REQUEST_MILLIS_MAX, type Gateway } from "./gateway.ts";
+import type { Gateway } from "./gateway.ts";
 import type { PendingEntry, PendingPosting } from "./pending.ts";
-import { requestedPause, RETRY_AFTER_MAX, type Limit } from "./retries.ts";
+import { requestedPause, RETRY_AFTER_MAX } from "./retries.ts";
 import { refuseNewerRules } from "./rules.ts";
 import { termText, timeText } from "./texts.ts";
 
@@ -93,7 +93,7 @@ export async function* followLog(
   for (let before = index === 1 ? ledger : undefined; ; ) {
     let millis = 1000;
     try {
-      const response = await gateway.open(`/v1/entries?from=${index}&${options}`);
+      const { url, response } = await gateway.open(`/v1/entries?from=${index}&${options}`);
       if (all && response.headers.get("Juno-Journal") !== "all") {
         await response.body!.cancel();
         throw new Refused("the gateway has postings of journal commands only: upgrade it");
@@ -102,7 +102,7 @@ export async function* followLog(
         await response.body!.cancel();
         throw new Refused("the gateway has no pending_changes: upgrade it and the nodes");
       }
-      for await (const line of lines(response.body!, gateway.limit)) {
+      for await (const line of lines(response, gateway, url)) {
         const entry = refuseMalformed(index, () => checkLink(JSON.parse(line), index, before));
         // An older gateway has the bytes only in receipts.
         const lacking = entry.payload === undefined && entry.type === "command";
@@ -202,11 +202,11 @@ function checkMovements(entry: Entry, all: boolean, signed?: Signed): void {
 }
 
 /** Yields the lines of an answer that are not empty. */
-async function* lines(body: ReadableStream<Uint8Array>, limit: Limit): AsyncGenerator<string> {
-  const [reader, decoder] = [body.getReader(), new TextDecoder()];
+async function* lines(response: Response, gateway: Gateway, url: string): AsyncGenerator<string> {
+  const [reader, decoder] = [response.body!.getReader(), new TextDecoder()];
   try {
     for (let rest = ""; ; ) {
-      const { done, value } = await limit.wait(reader.read(), REQUEST_MILLIS_MAX);
+      const { done, value } = await gateway.failover.readFeed(url, reader.read());
       if (done) return;
       const all = (rest + decoder.decode(value, { stream: true })).split("\n");
       rest = all.pop()!;

@@ -2,15 +2,13 @@
 
 import type { Addresses } from "./addresses.ts";
 import { isLost, Problem, problemOf } from "./errors.ts";
+import { Failover, type Exchange } from "./failover.ts";
 import { isOverload, retryAfterOf, type Limit } from "./retries.ts";
 
 export const toBase64 = (data: Uint8Array) =>
   btoa(Array.from(data, (byte) => String.fromCharCode(byte)).join(""));
 
 export const fromBase64 = (text: string) => Uint8Array.from(atob(text), (c) => c.charCodeAt(0));
-
-/** How long a request without a deadline may take, and how long the feed may be silent. */
-export const REQUEST_MILLIS_MAX = 60_000;
 
 export interface QueryResult {
   head: { index: number };
@@ -32,16 +30,27 @@ export class Gateway {
     return new Gateway(this.addresses, this.token, limit);
   }
 
-  /** Sends a GET once, and returns the response before its body has arrived. */
-  open(path: string): Promise<Response> {
-    return this.attempt(false, (url, signal) => this.request(url + path, { signal }));
+  get failover(): Failover {
+    const livez: Exchange<string> = async (url, signal) =>
+      (await this.request(url, "/livez", { signal })).text();
+    return new Failover(this.addresses, livez, this.limit);
   }
 
-  /** Sends a request once, with a method if it has a body. key is its Idempotency-Key. */
+  /** Sends a GET, and returns the response before its body has arrived, and its gateway. */
+  open(path: string): Promise<{ url: string; response: Response }> {
+    return this.attempt({ signs: false, writes: false }, async (url, signal) => ({
+      url,
+      response: await this.request(url, path, { signal }),
+    }));
+  }
+
+  /** Sends a request, with a method if it has a body. key is its Idempotency-Key. The request must
+   * be idempotent: if a gateway seems to hang, the next one gets it too. */
   async send(path: string, body?: unknown, method = "POST", key?: string) {
     const write = body ? { method, body: JSON.stringify(body) } : {};
-    return this.attempt(key !== undefined, async (url, signal) => {
-      const response = await this.request(url + path, { ...write, signal }, key);
+    const writes = Boolean(body) && !path.startsWith("/v1/query");
+    return this.attempt({ signs: key !== undefined, writes }, async (url, signal) => {
+      const response = await this.request(url, path, { ...write, signal }, key);
       return { headers: response.headers, text: await response.text() };
     });
   }
@@ -51,43 +60,35 @@ export class Gateway {
     return JSON.parse((await this.send(path, body, method, key)).text);
   }
 
-  /** Runs an exchange with the current gateway, and leaves that gateway if it fails. */
-  private async attempt<T>(
-    signs: boolean,
-    exchange: (url: string, signal: AbortSignal) => Promise<T>,
-  ): Promise<T> {
-    const { addresses, limit } = this;
-    const [url, several] = [addresses.current, addresses.urls.length > 1];
-    limit.check();
-    const controller = new AbortController();
-    const checked = async () => {
-      if (several) addresses.check(url, await this.identity(url, controller.signal), signs);
-      return exchange(url, controller.signal);
-    };
-    // A gateway that hangs must leave time for another.
-    const most = limit.timeout ? limit.timeout / (several ? 2 : 1) : REQUEST_MILLIS_MAX;
-    try {
-      return await limit.wait(checked(), most, () => controller.abort());
-    } catch (err) {
-      if (isLost(err) && !isOverload(err)) addresses.failed(url);
-      throw err;
-    }
+  /** Runs an exchange with gateways that may stand in for each other. */
+  private attempt<T>(kind: { signs: boolean; writes: boolean }, exchange: Exchange<T>): Promise<T> {
+    const { addresses } = this;
+    const several = addresses.urls.length > 1;
+    return this.failover.send(async (url, signal) => {
+      if (several) addresses.check(url, await this.identity(url, signal), kind.signs);
+      return exchange(url, signal);
+    }, kind.writes);
   }
 
   private async identity(url: string, signal: AbortSignal): Promise<Headers> {
     const known = this.addresses.identities.get(url);
     if (known) return known;
-    const response = await this.request(url + "/v1/genesis", { signal });
+    const response = await this.request(url, "/v1/genesis", { signal });
     await response.text();
     this.addresses.identities.set(url, response.headers);
     return response.headers;
   }
 
-  private async request(url: string, more: RequestInit, key?: string): Promise<Response> {
+  private async request(
+    url: string,
+    path: string,
+    more: RequestInit,
+    key?: string,
+  ): Promise<Response> {
     const headers: Record<string, string> = { "Content-Type": "application/json" };
     if (this.token) headers.Authorization = `Bearer ${this.token}`;
     if (key) headers["Idempotency-Key"] = key;
-    const response = await fetch(url, { headers, ...more });
+    const response = await fetch(String(url).replace(/\/+$/, "") + path, { headers, ...more });
     if (response.ok) return response;
     const problem = problemOf(response.status, await response.text());
     problem.retryAfter = retryAfterOf(response.headers.get("Retry-After"));

@@ -56,7 +56,7 @@ export class Limit {
     return new Limit(this.timeout, this.signal, Math.min(this.deadline, deadline));
   }
 
-  private get left(): number {
+  get left(): number {
     return this.deadline - performance.now();
   }
 

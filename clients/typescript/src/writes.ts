@@ -345,7 +345,10 @@ export function capture(entry: string, options: CaptureOptions): Write {
   const whole = !c.part(options);
   const unset = PART.find((name) => name in options);
   if (whole && unset) {
-    throw new TypeError(`${unset} is undefined: set it, or leave it out to capture everything`);
+    throw new TypeError(
+      `${unset} is undefined: set it, or leave it out to capture everything. For an optional ` +
+        "amount, write { ...(amount !== undefined && { amount, currency }) }",
+    );
   }
   if (whole && options.keep) {
     throw new RangeError("keep needs an amount or postings: without them nothing is left");

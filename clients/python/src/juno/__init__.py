@@ -52,7 +52,6 @@ from .formats import (
     term_text,
     time_text,
 )
-from .gateway import LOST
 from .journal import (
     Balance,
     Ceiling,
@@ -86,6 +85,7 @@ from .query_receipts import ProvenQuery, verify_query
 from .receipt_json import in_words, present, read_claimed, read_receipt
 from .receipts import ASSUMPTION, WITNESS_ASSUMPTION, check_result, check_signer, owner, verify
 from .recovery import MODE, id_of, prove_epochs, recovery_sentences
+from .retries import LOST
 from .rules import RULES_NEWEST
 from .scratch import Scratch
 from .signatures import (

@@ -1,9 +1,23 @@
 """The gateways of one ledger, and the conditions under which one stands in for another."""
 
+import math
+import time
 import urllib.parse
 from collections.abc import Mapping, Sequence
 
 from .errors import Unavailable
+
+
+class GatewayHealth:
+    """What the calls know of one gateway. Times are those of time.monotonic."""
+
+    def __init__(self) -> None:
+        self.answered_at = -math.inf
+        self.probed_at = self.down_at = -math.inf  # when a probe last began, and last failed
+        self.cancellations, self.counted_at = 0, -math.inf  # of calls since the last response
+
+    def answered(self) -> None:
+        self.answered_at, self.cancellations = time.monotonic(), 0
 
 
 class Addresses:
@@ -18,9 +32,15 @@ class Addresses:
                 raise ValueError(f"{url!r} is not a URL such as http://127.0.0.1:7180")
         self.current = self.urls[0]
         self.identities: dict[str, Mapping[str, str]] = {}  # the headers of GET /v1/genesis
+        self.health = {url: GatewayHealth() for url in self.urls}
         self._pinned: dict[str, str] = {}
 
+    def starting_with(self, url: str) -> list[str]:
+        place = self.urls.index(url)
+        return self.urls[place:] + self.urls[:place]
+
     def failed(self, url: str) -> None:
+        self.health[url].cancellations = 0
         self.identities.pop(url, None)  # it may return with other flags
         if self.current == url:
             self.current = self.urls[(self.urls.index(url) + 1) % len(self.urls)]

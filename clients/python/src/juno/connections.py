@@ -1,5 +1,6 @@
 """Persistent connections for urllib, which by itself opens one for each request."""
 
+import contextlib
 import copy
 import functools
 import http.client
@@ -8,19 +9,30 @@ import os
 import selectors
 import socket
 import threading
+import time
 import urllib.error
 import urllib.request
 import weakref
 from collections.abc import Callable
 from typing import Any
 
-from .timeouts import seconds_to_wait, waiting_for
+from .background import BackgroundSteps
+from .timeouts import (
+    CALL_CANCELLATION,
+    CallCancelled,
+    check_cancellation,
+    seconds_to_wait,
+    waiting_for,
+)
 
 IDLE_CONNECTIONS_MAX = 64  # for each address; as many as a gateway runs queries at once
 
 
 class DeadlineReader(io.RawIOBase):
     """Reads a socket. A socket's own timeout would never end a response that trickles in."""
+
+    # Replaces the timeout: it is told when a silence began, and raises or grants more seconds.
+    check_silence: Callable[[float], float] | None = None
 
     def __init__(self, sock: socket.socket, raw: io.RawIOBase, timeout: float) -> None:
         self._socket, self._raw, self._timeout = sock, raw, timeout
@@ -29,6 +41,11 @@ class DeadlineReader(io.RawIOBase):
         return True
 
     def readinto(self, buffer: Any) -> int | None:
+        since = time.monotonic()
+        while self.check_silence:
+            wait = waiting_for(self._socket, self.check_silence(since))
+            with contextlib.suppress(TimeoutError), wait:
+                return self._socket.recv_into(buffer)  # _raw refuses to read after a timeout.
         with waiting_for(self._socket, self._timeout):
             return self._raw.readinto(buffer)
 
@@ -44,13 +61,26 @@ class PooledResponse(http.client.HTTPResponse):
 
     def __init__(self, timeout: float, sock: socket.socket, *args: Any, **options: Any) -> None:
         super().__init__(sock, *args, **options)
-        self.fp = io.BufferedReader(DeadlineReader(sock, self.fp.detach(), timeout))
+        self.reader = DeadlineReader(sock, self.fp.detach(), timeout)
+        self.fp = io.BufferedReader(self.reader)
 
     def close(self) -> None:
         complete, release, self.release = self.isclosed(), self.release, None
         super().close()
         if release:
             release(complete)
+
+
+class BufferedResponse(io.BytesIO):
+    """A response whose body has arrived."""
+
+    def __init__(self, response: Any) -> None:
+        self._response = response
+        with response:
+            super().__init__(response.read())
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._response, name)
 
 
 class ConnectionPool:
@@ -100,12 +130,20 @@ class ConnectionPool:
         try:
             send_request(c, request)
             response = c.getresponse()
-        except BaseException:
+        except BaseException as err:
             c.close()
+            if isinstance(err, OSError):  # After a host's restart, the others are broken too.
+                self._close_idle(address)
             raise
         response.url, response.msg = request.full_url, response.reason  # as urllib expects them
         response.release = functools.partial(self._release, address, c)
         return response
+
+    def _close_idle(self, address: object) -> None:
+        with self._lock:
+            connections = self._idle.pop(address, [])
+        for connection in connections:
+            connection.close()
 
     def _take(self, address: object) -> http.client.HTTPConnection | None:
         while True:
@@ -128,11 +166,30 @@ class ConnectionPool:
         c.close()
 
 
+def connect_cancellably(connection: http.client.HTTPConnection) -> None:
+    """Nothing interrupts name resolution or connecting, so a cancelled call leaves them behind."""
+    if not CALL_CANCELLATION.get():
+        return connection.connect()
+
+    def connect() -> None:
+        connection.connect()
+        try:
+            check_cancellation()
+        except CallCancelled:
+            connection.close()
+
+    with BackgroundSteps() as steps:
+        step = steps.start(connect)
+        steps.wait(None)
+    if step.error:
+        raise step.error
+
+
 def send_request(connection: http.client.HTTPConnection, request: Any) -> None:
     headers = {name.title(): value for name, value in request.header_items()}
     try:
         if not connection.sock:
-            connection.connect()
+            connect_cancellably(connection)
         with waiting_for(connection.sock, request.timeout):
             connection.request(request.get_method(), request.selector, request.data, headers)
     except OSError as err:

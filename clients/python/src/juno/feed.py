@@ -20,8 +20,8 @@ from .feed_journal import (
     without_idempotency_key,
 )
 from .formats import TYPES, chain_hash, read_command, term_text, time_text
-from .gateway import LOST, Gateway
-from .retries import RETRY_AFTER_MAX, requested_pause
+from .gateway import Gateway
+from .retries import LOST, RETRY_AFTER_MAX, requested_pause
 from .rules import refuse_newer_rules
 from .timeouts import pause
 

@@ -3,7 +3,6 @@
 import contextlib
 import datetime
 import functools
-import http.client
 import json
 import re
 import urllib.error
@@ -15,13 +14,12 @@ from typing import Any, BinaryIO, TypeVar, cast
 
 from .addresses import Addresses
 from .amounts import amount_text
-from .connections import ConnectionPool
+from .connections import BufferedResponse, ConnectionPool, PooledResponse
 from .errors import Problem, Unavailable, warn_caller
-from .retries import back_off, is_overload, retry_after_of
+from .failover import Failover
+from .retries import LOST, back_off, is_overload, retry_after_of
 from .timeouts import checked_timeout, deadline_after, seconds_left, seconds_to_wait
 
-# What a connection that breaks gives, or a gateway that is away.
-LOST = (OSError, http.client.HTTPException, Unavailable)
 SILENCE_SECONDS_MAX = 60  # how long a request without a deadline waits for the next byte
 
 Fetched = TypeVar("Fetched")
@@ -52,28 +50,49 @@ class Gateway:
     def open(
         self, path: str, body: object = None, method: str | None = None, key: str | None = None
     ) -> BinaryIO:
-        """Sends a request once, a POST if it has a body. key is its Idempotency-Key."""
-        addresses, url = self._addresses, self.url
+        """Sends a request, a POST if it has a body. key is its Idempotency-Key. A failure is not
+        retried, but if a gateway seems to hang, the next one gets an idempotent request too."""
+        addresses = self._addresses
         seconds_to_wait(0)  # a deadline that has passed is no fault of the gateway
-        try:
-            if len(addresses.urls) > 1:
-                addresses.check(url, self._identity(url), signs=key is not None)
-            return cast(BinaryIO, self._request(url + path, body, method, key))
-        except LOST as err:
-            if not is_overload(err):
-                addresses.failed(url)
-            raise
+        if len(addresses.urls) == 1:
+            return cast(BinaryIO, self._request(self.url, path, body, method, key))
+        failover = Failover(addresses, self._livez, self._timeout)
+
+        def exchange(url: str) -> Any:
+            addresses.check(url, self._identity(url), signs=key is not None)
+            response = self._request(url, path, body, method, key)
+            if "follow=1" in path and isinstance(response, PooledResponse):
+                response.reader.check_silence = functools.partial(failover.check_feed, url)
+            elif response.headers.get_content_type() == "application/json":
+                return BufferedResponse(response)  # A gateway can also hang within a body.
+            return response
+
+        writes = bool(body) and not path.startswith("/v1/query")
+        if writes and not key and not is_signed(body):
+            return cast(BinaryIO, failover.send_once(exchange))
+        return cast(BinaryIO, failover.send(exchange, writes))
+
+    def _livez(self, url: str) -> None:
+        with self._request(url, "/livez") as response:
+            response.read()
 
     def _identity(self, url: str) -> Mapping[str, str]:
         identity = self._addresses.identities.get(url)
         if identity is None:
-            with self._request(url + "/v1/genesis", None, None, None) as response:
+            with self._request(url, "/v1/genesis") as response:
                 response.read()
                 identity = {name.title(): value for name, value in response.headers.items()}
             self._addresses.identities[url] = identity
         return identity
 
-    def _request(self, url: str, body: object, method: str | None, key: str | None) -> Any:
+    def _request(
+        self,
+        url: str,
+        path: str,
+        body: object = None,
+        method: str | None = None,
+        key: str | None = None,
+    ) -> Any:
         headers = {"Content-Type": "application/json"}
         if self.token:
             headers["Authorization"] = f"Bearer {self.token}"
@@ -82,10 +101,9 @@ class Gateway:
         data = json.dumps(body).encode() if body else None
         timeout: float = SILENCE_SECONDS_MAX
         if self._timeout and seconds_left() <= self._timeout:  # the feed has no deadline
-            # A gateway that hangs must leave time for another.
-            timeout = self._timeout / min(len(self._addresses.urls), 2)
+            timeout = self._timeout
         try:
-            request = urllib.request.Request(url, data, headers, method=method)
+            request = urllib.request.Request(url.rstrip("/") + path, data, headers, method=method)
             return self._pool.open(request, timeout)
         except urllib.error.HTTPError as err:
             with err:
@@ -150,6 +168,11 @@ class Gateway:
         answer = self.ask("/v1/query", {**body, "sql": sql, "args": cut})
         warn_caller("this gateway takes times in whole milliseconds")
         return answer
+
+
+def is_signed(body: object) -> bool:
+    """Says whether a body is a signed command or batch, which its request number makes unique."""
+    return isinstance(body, dict) and list(body) in (["command"], ["batch"])
 
 
 def retry_read(gateway: Gateway, read: Callable[[], Fetched]) -> Fetched:

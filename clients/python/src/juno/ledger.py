@@ -39,7 +39,7 @@ from .errors import (
 )
 from .feed import follow_log
 from .formats import chain_hash, read_genesis
-from .gateway import LOST, Gateway, question_body, retry_read
+from .gateway import Gateway, question_body, retry_read
 from .journal import Balance, JournalEntry, NewEntry, balance_of, journal_entry_of
 from .language import is_idempotent, only_language_of
 from .lists import (
@@ -55,6 +55,7 @@ from .numbering import NUMBERS_LAG_MAX, RequestNumbers
 from .pending import PendingEntry, pending_entry_of
 from .query_binding import fetch_query_receipt
 from .receipts import verify
+from .retries import LOST
 from .rules import RULES_ATOMIC, RULES_JOURNAL, require_atomic
 from .signatures import COMMAND, read_key, to_be_signed
 from .signed_batches import (

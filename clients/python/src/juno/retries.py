@@ -2,13 +2,16 @@
 
 import contextlib
 import email.utils
+import http.client
 import math
 import secrets
 import time
 
-from .errors import Problem
+from .errors import Problem, Unavailable
 from .timeouts import pause, seconds_left
 
+# What a connection that breaks gives, or a gateway that is away.
+LOST = (OSError, http.client.HTTPException, Unavailable)
 ATTEMPTS_DEFAULT = 8  # of a call without a deadline; the pauses between them take about 15 s
 RETRY_AFTER_MAX = 60  # a call without a deadline gives up rather than wait more seconds
 

@@ -1,7 +1,8 @@
 """Compares the rules version of a ledger with what a call needs, and what this library knows."""
 
 from .errors import Problem, coded_problem, too_new
-from .gateway import LOST, Gateway
+from .gateway import Gateway
+from .retries import LOST
 
 RULES_JOURNAL = 3
 RULES_ATOMIC = 4

@@ -16,8 +16,8 @@ from typing import Literal, NotRequired, TypedDict
 from .encoding import sha256, whole
 from .errors import NumberTooOld, NumberUsed, Problem, Refused, Unavailable, Unknown
 from .formats import read_command
-from .gateway import LOST, Fetched, Gateway, question_body
-from .retries import back_off
+from .gateway import Fetched, Gateway, question_body
+from .retries import LOST, back_off
 
 CALL_TAG_MIN = 2**52  # tags stay below 2^53, so that every JSON parser reads receipts exactly
 

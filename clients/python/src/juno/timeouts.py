@@ -6,7 +6,7 @@ import math
 import socket
 import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 
 class CallCancelled(BaseException):
@@ -19,20 +19,24 @@ class Cancellation:
     def __init__(self) -> None:
         self.requested = threading.Event()
         self._lock = threading.Lock()
-        self._socket: socket.socket | None = None
+        self._interrupt: Callable[[], None] | None = None
+        self.observer: Callable[[], None] | None = None
+        self.active_at = time.monotonic()  # when a wait last began or ended
 
     def request(self) -> None:
+        if observer := self.observer:
+            observer()
         with self._lock, contextlib.suppress(OSError):
             self.requested.set()
-            if self._socket:  # SSLSocket.shutdown would free the state that the call is using
-                socket.socket.shutdown(self._socket, socket.SHUT_RDWR)
+            if self._interrupt:
+                self._interrupt()
 
-    def watch(self, sock: socket.socket | None) -> None:
-        """Names the socket that the call waits for. Raises if the call is cancelled."""
+    def watch(self, interrupt: Callable[[], None] | None) -> None:
+        """Says how to end the current wait of the call. Raises if the call is cancelled."""
         with self._lock:
             if self.requested.is_set():
                 raise CallCancelled
-            self._socket = sock
+            self._interrupt, self.active_at = interrupt, time.monotonic()
 
 
 CALL_DEADLINE = contextvars.ContextVar("deadline", default=math.inf)  # as time.monotonic
@@ -69,18 +73,41 @@ def seconds_to_wait(most: float) -> float:
     return min(left, most)
 
 
-@contextlib.contextmanager
-def waiting_for(sock: socket.socket, most: float) -> Iterator[None]:
+def waiting_for(sock: socket.socket, most: float) -> contextlib.AbstractContextManager[None]:
     """Surrounds one operation on a socket."""
     sock.settimeout(seconds_to_wait(most))
+    # SSLSocket.shutdown would free the state that the call is using.
+    return interrupted_by(lambda: socket.socket.shutdown(sock, socket.SHUT_RDWR))
+
+
+@contextlib.contextmanager
+def interrupted_by(interrupt: Callable[[], None]) -> Iterator[None]:
+    """Surrounds a wait, which a cancellation ends by calling interrupt."""
     cancellation = CALL_CANCELLATION.get()
     if cancellation:
-        cancellation.watch(sock)
+        cancellation.watch(interrupt)
     try:
         yield
     finally:
         if cancellation:
             cancellation.watch(None)
+
+
+@contextlib.contextmanager
+def on_cancellation(observer: Callable[[], None]) -> Iterator[None]:
+    """Calls observer in the thread that cancels, so that the caller's next call sees its effect."""
+    cancellation = CALL_CANCELLATION.get() or Cancellation()
+    cancellation.observer = observer
+    try:
+        yield
+    finally:
+        cancellation.observer = None
+
+
+def check_cancellation() -> None:
+    cancellation = CALL_CANCELLATION.get()
+    if cancellation and cancellation.requested.is_set():
+        raise CallCancelled
 
 
 def pause(seconds: float) -> None:
