@@ -43,8 +43,8 @@ PREFIX ?= /usr/local
 
 # The commit that `make check-changed` compares with: the branch's upstream, or else main.
 BASE ?= $(shell git rev-parse --quiet --verify --abbrev-ref '@{upstream}' 2>/dev/null || echo main)
-# The packages of `make test-long`, such as ./wal; empty: all.
-LONG_PACKAGES ?=
+# The packages of `make test-slow` and `make test-long`, such as ./wal; empty: all.
+PACKAGES ?=
 
 # How long each fuzz target runs.
 FUZZTIME ?= 10s
@@ -72,7 +72,7 @@ FAULTS ?= 4
 # simulator is one goroutine by design. `make test-libzmq` covers cluster/zmq.
 RACE = cluster cluster/stream cluster/wire cluster/rpc internal/command/submit server db/internal/columns \
 	shell feed postgres $(RACE_$(RACE_MODE))
-# The tests of these mostly compute, ten times slower under the race detector. The mode quick runs
+# The tests of these mostly compute, ten times slower under the race detector. The mode slow runs
 # only those that use them from several goroutines.
 RACE_strict = $(RACE_SOME) cluster/tls snapshot db/sql wal
 RACE_SOME = client gateway db db/internal/history db/internal/store
@@ -81,8 +81,8 @@ RACE_TESTS = Beside|UnderWrites|CheckpointWaits|Compaction|DropPrefix|SharedKey|
 # sees nothing, and field arithmetic on local variables.
 UNRACED = modernc.org/sqlite/lib github.com/oasisprotocol/curve25519-voi/internal/field
 RACEFLAGS = -race $(foreach package,$(UNRACED),'-gcflags=$(package)=-race=false -dwarf=false')
-# Whether `make race` runs the quick tests, or with strict all of them at their full size.
-RACE_MODE ?= quick
+# Whether `make race` runs the quick and slow tests, or with strict all of them at their full size.
+RACE_MODE ?= slow
 
 # The packages that have files with the build tag libzmq.
 LIBZMQ = ./cluster/zmq ./internal/sys/libzmq
@@ -114,7 +114,7 @@ ASMFILE = $$package/$${package\#\#*/}_amd64.s
 .PHONY: generate help build install build-engines build-libzmq demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim metamorphic rules forge chaos exactly-once worst-case heal upgrade packages static bench \
 	clean picture test-devices setup setup-cc setup-clients \
-	test-long test-mutants test-libzmq lint-scripts setup-check sql-differential \
+	test-slow vet-darwin test-long test-mutants test-libzmq lint-scripts setup-check sql-differential \
 	check-all check-changed check-job check-build check-static check-processes build-tests build-race build-libzmq-tests \
 	build-engines-tests compat-source compat-processes test-campaigns test-sql-clients test-other-clients
 
@@ -138,12 +138,15 @@ build-engines: build ## build bin/juno-comet, for ledgers whose nodes agree by C
 demo: build ## run a cluster of four: load, kill, restart, audit, verify; ends in the shell
 	bin/juno demo
 
-test check check-changed check-job metamorphic: export TMPDIR := $(shell .ci/tmpdir)
-test: setup ## run the quick tests of every package; needs only Go and make
-	TEST_MODE=quick .ci/test all
+test test-slow check check-changed check-job metamorphic: export TMPDIR := $(shell .ci/tmpdir)
+test: setup ## run the quick tests of every product package; needs only Go and make
+	.ci/test quick
 
-test-long: setup-clients ## run the tests that make test skips or shortens: processes, mounts, PostgreSQL
-	.ci/test long $(LONG_PACKAGES)
+test-slow: setup ## run the slower tests that also need only Go and make
+	.ci/test slow $(PACKAGES)
+
+test-long: setup-clients ## run the long tests, and the others at their full size: processes, mounts, PostgreSQL
+	.ci/test long $(PACKAGES)
 
 test-campaigns: setup ## run the simulator, the forger and random contracts at their full size
 	JUNO_SEED=$(SEED) .ci/test campaigns ./verify/forge ./cluster/sim ./db/hopper/soundness
@@ -233,7 +236,7 @@ check: ## everything CI runs, with fixed seeds; prints the time of each phase
 		$(addprefix timed-,check-build check-static $(SERIAL) check-processes)
 
 # The compiler, the linker and the linters need a quarter less time if they collect garbage rarely.
-check-build check-static vet lint build-race: export GOGC = 400
+build check-build check-static vet vet-darwin lint build-race: export GOGC = 400
 check-build:
 	+$(SUBMAKE) $(addprefix timed-,$(BUILT))
 
@@ -245,7 +248,7 @@ check-processes:
 	+$(SUBMAKE) --jobs=3 --output-sync=recurse DONE='$(DONE) $(BUILT)' $(addprefix timed-,$(PROCESSES))
 
 STATIC = test-mutants lint vet lint-scripts peers fmt-check
-SERIAL = packages test race
+SERIAL = packages test test-slow race
 PROCESSES = test-long test-other-clients test-sql-clients test-engines compat-processes test-libzmq \
 	test-services test-devices
 BUILT = build-tests build-libzmq build-libzmq-tests build-engines-tests build-race compat-source
@@ -261,7 +264,7 @@ timed-%:
 # The jobs of .github/workflows/check.yml. The job long takes the rest, so that together they run
 # every target of `make check`.
 JOB_static = $(STATIC) packages
-JOB_quick = test race test-libzmq
+JOB_quick = test test-slow race test-libzmq
 JOB_clients = test-other-clients test-sql-clients compat-processes
 JOB_long = $(filter-out $(JOB_static) $(JOB_quick) $(JOB_clients),$(STATIC) $(SERIAL) $(PROCESSES))
 
@@ -275,16 +278,16 @@ check-job: ## a part of make check, as CI runs it: JOB=static, quick, long or cl
 
 check-changed: ## make test, and the parts of make check whose files differ from BASE (make check-changed BASE=HEAD~3)
 	+@targets=$$(.ci/changed targets '$(BASE)'); \
-	LONG_PACKAGES=$$(.ci/changed packages '$(BASE)'); export LONG_PACKAGES; \
-	echo "changes since $(BASE) select: $$targets $${LONG_PACKAGES:+test-long ($$LONG_PACKAGES)}"; \
-	$(call IN_TURN,$$targets $${LONG_PACKAGES:+test-long})
+	PACKAGES=$$(.ci/changed packages '$(BASE)'); export PACKAGES; \
+	echo "changes since $(BASE) select: $$targets $${PACKAGES:+test-slow test-long ($$PACKAGES)}"; \
+	$(call IN_TURN,$$targets $${PACKAGES:+test-slow test-long})
 
 check-all: ## make check on a disk with a random SEED, then fuzzing and campaigns; CI runs it every night
 	+@seed=$(if $(filter file,$(origin SEED)),$$((RANDOM * 32768 + RANDOM + 1)),$(SEED)); \
 	trap 'echo "to repeat this run: make check-all SEED=$$seed"' EXIT; \
 	TMPDIR=$${TMPDIR:-/tmp} \
 	$(SUBMAKE) --jobs=1 SEED=$$seed RACE_MODE=strict RECEIPTS=2000 FORGERIES=100000 QUERIES=20000 ROUNDS=4 \
-		check $(addprefix timed-,fuzz test-campaigns sim metamorphic forge sql-differential chaos exactly-once); \
+		check $(addprefix timed-,vet-darwin fuzz test-campaigns sim metamorphic forge sql-differential chaos exactly-once); \
 	cat $(TIMES)
 
 setup-check: setup-cc setup-clients clients/typescript/node_modules clients/postgres/node_modules \
@@ -319,10 +322,14 @@ vet: setup
 	go test -tags purego $(addprefix ./,$(ASSEMBLY))
 	for package in $(ASSEMBLY); do $(ASMGEN) | diff - $(ASMFILE); done
 
+vet-darwin: setup ## compile and vet the code and the tests that macOS selects
+	GOOS=darwin GOARCH=arm64 go vet ./...
+
 lint: setup-cc
 	go tool staticcheck ./...
 	go tool staticcheck -tags mutant $(MUTATED)
 	CGO_ENABLED=1 go tool staticcheck -tags libzmq $(LIBZMQ)
+	.ci/lint-engine
 	go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
 
 lint-scripts: setup-clients clients/typescript/node_modules
@@ -332,7 +339,7 @@ lint-scripts: setup-clients clients/typescript/node_modules
 build-race: setup-cc
 	CGO_ENABLED=1 go list $(RACEFLAGS) -export -test -deps $(addprefix ./,$(RACE) $(RACE_SOME)) >/dev/null
 
-race: build-race ## run the tests of the concurrent rooms under the race detector
+race: build-race ## run the tests of the concurrent packages under the race detector
 	$(RACE_TEST) $(addprefix ./,$(RACE))
 	$(if $(RACE_$(RACE_MODE)),,$(RACE_TEST) -run '$(RACE_TESTS)' $(addprefix ./,$(RACE_SOME)))
 
@@ -344,6 +351,7 @@ fuzz: setup ## fuzz every decoder for FUZZTIME each (make fuzz FUZZTIME=10m)
 peers: setup
 	go -C bench vet ./...
 	go -C bench test ./...
+	go -C bench/comet vet -mod=mod .
 	go -C bench/report vet -mod=mod .
 	go -C bench/report test -mod=mod .
 	go -C bench/scale vet -mod=mod .

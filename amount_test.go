@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"juno/internal/test/testenv"
 )
 
 // edgeInts are where 64-bit arithmetic goes wrong.
@@ -403,6 +405,7 @@ func TestMovable(t *testing.T) {
 
 // Every denominator 2^i * 5^j, and the triple of each, against math/big.
 func TestDecimalDenominators(t *testing.T) {
+	testenv.Slow(t)
 	for fives := big.NewInt(1); fives.IsInt64(); fives.Mul(fives, big.NewInt(5)) {
 		for den := fives.Int64(); den > 0; den <<= 1 {
 			for _, num := range []int64{0, 1, -3, 50, -1024, 78125, math.MaxInt64} {

@@ -18,6 +18,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"juno/internal/test/testenv"
 )
 
 func TestUvarintIsMinimal(t *testing.T) {
@@ -446,6 +448,7 @@ func TestHashes(t *testing.T) {
 // TestStrict wants every decoder to refuse all bytes but those that it would write itself: every
 // truncation, every extension, every flipped bit.
 func TestStrict(t *testing.T) {
+	testenv.Slow(t)
 	for _, f := range formats(t) {
 		t.Run(f.name, func(t *testing.T) {
 			again, err := f.again(f.sample)

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"juno/internal/test/testenv"
 )
 
 func testRing(t testing.TB) *Keyring {
@@ -35,6 +37,7 @@ func ringState(k *Keyring) string {
 // TestKeyringUndo makes changes as a log would, and takes them back to every earlier index: the
 // keyring must be the one that it was there.
 func TestKeyringUndo(t *testing.T) {
+	testenv.Slow(t)
 	rapid.Check(t, func(t *rapid.T) {
 		g := testGenesis(4)
 		ring, err := g.Keyring()

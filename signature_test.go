@@ -18,6 +18,8 @@ import (
 	"github.com/oasisprotocol/curve25519-voi/curve/scalar"
 	voi "github.com/oasisprotocol/curve25519-voi/primitives/ed25519"
 	"pgregory.net/rapid"
+
+	"juno/internal/test/testenv"
 )
 
 // Test vectors 1 to 3 of RFC 8032 §7.1: seed, public key, message, signature.
@@ -269,6 +271,7 @@ func mixedOrder(
 // TestEdgeCases is the differential test: this package single, alone in a batch, and in one big
 // batch; the library's own batch; and the reference implementation of ZIP-215.
 func TestEdgeCases(t *testing.T) {
+	testenv.Slow(t)
 	all := edgeCases(t)
 	if len(all) < 196*3 {
 		t.Fatalf("%d vectors, want the 196 of ZIP-215 and more", len(all))

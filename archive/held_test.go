@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/snapshot"
 	"juno/verify/files"
@@ -127,6 +128,7 @@ func TestHeldAgain(t *testing.T) {
 // Where two have archived at once, parts overlap. What is held of them can be restored, whichever
 // are damaged: at most somebody has to remove those that an error names.
 func TestHeldIsRead(t *testing.T) {
+	testenv.Slow(t)
 	b, random := openBooks(t), rand.New(rand.NewPCG(15, 6))
 	disks := [...]*vfs.Mem{vfs.NewMem(), vfs.NewMem()}
 	for range 12 {

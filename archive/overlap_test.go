@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -40,6 +41,7 @@ func TestJunkIsNamed(t *testing.T) {
 // Signed parts of another history are refused, whichever history is longer. Those of the same
 // history are valid, also with a state.
 func TestConflictingHistories(t *testing.T) {
+	testenv.Slow(t)
 	b, disk := openBooks(t), vfs.NewMem()
 	b.update(storeOf(t, disk))
 	fork := b.restored(storeOf(t, disk))

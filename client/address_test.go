@@ -9,11 +9,13 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // All machines have other addresses at once, so that no change of the membership can be agreed on:
 // the setting brings nodes and clients together again.
 func TestAllAddressesChange(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"juno/internal/test/testenv"
 )
 
 // TestNoDatabase: a program that uses a ledger over the network does not contain one.
@@ -37,6 +39,7 @@ const programBytesMax = 8 << 20
 
 // TestProgramIsSmall builds the smallest program that uses package client.
 func TestProgramIsSmall(t *testing.T) {
+	testenv.Slow(t)
 	name := filepath.Join(t.TempDir(), "program")
 	out, err := exec.Command("go", "build", "-ldflags", "-s -w", "-o", name,
 		"./testdata/program").CombinedOutput()

@@ -13,6 +13,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // adder is the sequential machine: an input adds, 0 reads; the output is the sum after it.
@@ -28,6 +29,7 @@ var adder = porcupine.Model{
 // TestHistory lets one client's goroutines add and read in all ways at once, while the leader
 // changes and a node lies, and wants a history that one machine could have made.
 func TestHistory(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(5) {
 		synctest.Test(t, func(t *testing.T) {
 			w := newWorld(t, 4)

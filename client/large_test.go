@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/test/testenv"
 )
 
 // longAdds returns commands that span more than the window, and take more than a frame.
@@ -61,6 +62,7 @@ func (c tapped) Send(frame []byte) bool {
 }
 
 func TestALargeBatchIsSentOnceOverASlowLink(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		w.change(1, func(n *fakeNode) { n.delay = 3 * time.Second })
@@ -77,6 +79,7 @@ func TestALargeBatchIsSentOnceOverASlowLink(t *testing.T) {
 }
 
 func TestALargeBatchGoesToAllIfTheLeaderDropsIt(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		c := w.openAtomic()
@@ -98,6 +101,7 @@ func firstSheet(asked bool) func(rpc.Header, rpc.Response) bool {
 }
 
 func TestLostResultsOfALargeBatchAreAskedFor(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		texts := longAdds()
@@ -109,6 +113,7 @@ func TestLostResultsOfALargeBatchAreAskedFor(t *testing.T) {
 }
 
 func TestOutcomesOfAnAtomicBatchAreAllKnownOrAllUnknown(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		c := newWorld(t, 4).open(tap(func(Node, []byte) {}, firstSheet(false)))
 		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
@@ -126,6 +131,7 @@ func TestOutcomesOfAnAtomicBatchAreAllKnownOrAllUnknown(t *testing.T) {
 }
 
 func TestALongBatchTakesItsTurnAmongOtherCalls(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		c := w.open()

@@ -11,11 +11,13 @@ import (
 	"juno"
 	"juno/client"
 	"juno/cluster/rpc"
+	"juno/internal/test/testenv"
 )
 
 // TestMomentsStay asks a cluster for the state at the present time while others write, in every
 // consistency, and once more when nobody writes: no answer may have changed.
 func TestMomentsStay(t *testing.T) {
+	testenv.Slow(t)
 	// Each takes seconds under the race detector on a busy machine. A ledger in one process answers
 	// thousands of them: see the test of this name in embedded.
 	const questions = 30
@@ -90,6 +92,7 @@ func TestMomentsStay(t *testing.T) {
 // A node is down and nobody writes: that the present moment has not passed yet is what the others
 // say, in every form of the question, and the one that is down is not waited for.
 func TestMomentWithoutANode(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 )
 
 // Two programs act for one client, and make the same payment each. Both are made, whether one of
@@ -123,6 +124,7 @@ func TestReservedNumbers(t *testing.T) {
 // numbers are used. Another one pays later under a number that it reserved meanwhile. All payments
 // are made, and each outcome says so.
 func TestNumbersOfBusyPrograms(t *testing.T) {
+	testenv.Slow(t)
 	dir, err := datadir.Create(filepath.Join(t.TempDir(), "books"), datadir.Options{})
 	if err != nil {
 		t.Fatal(err)

@@ -9,11 +9,13 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/test/testenv"
 )
 
 // TestPrograms: what a program did reaches its client whole, also of several at a time, sent again
 // or asked for later.
 func TestPrograms(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)
@@ -75,6 +77,7 @@ var programsFlag = flag.Int("programs", 100, "TestWorstPrograms: how many, up to
 // TestWorstPrograms gives a cluster a batch of the most expensive programs. While every node
 // computes, the leader stays.
 func TestWorstPrograms(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 3*patience)
 	defer cancel()
 	w := newTown(t, 4)

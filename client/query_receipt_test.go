@@ -11,12 +11,14 @@ import (
 	"juno/client"
 	"juno/datadir"
 	"juno/internal/query"
+	"juno/internal/test/testenv"
 	"juno/verify"
 )
 
 // TestQueryReceipts proves results of a cluster whose membership has changed and that has lost a
 // node.
 func TestQueryReceipts(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)

@@ -9,11 +9,13 @@ import (
 	"juno/client"
 	"juno/cluster/rpc"
 	"juno/internal/query"
+	"juno/internal/test/testenv"
 )
 
 // TestQuorumReadsPendingWrites: voters agree on rows that include uncommitted writes, also where
 // the statement, its arguments and the command are each as long as they may be.
 func TestQuorumReadsPendingWrites(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)

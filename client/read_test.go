@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // sum reads the sum, from an answer of n rows.
@@ -256,6 +257,7 @@ func TestQueryAlone(t *testing.T) {
 // TestMembers follows a change of the membership that is proven: one voter goes, one comes, one
 // has a new key. Without the proof it is not followed.
 func TestMembers(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		c := w.open()

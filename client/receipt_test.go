@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 	"juno/server"
 	"juno/verify"
 )
@@ -28,6 +29,7 @@ func firstOf(ctx context.Context, t *testing.T, s *server.Server) juno.Index {
 // TestReceiptsOfOldEntries asks a cluster for receipts that has dropped the beginning of its log,
 // changed its members and been restarted since: all that is still held is proven, with its result.
 func TestReceiptsOfOldEntries(t *testing.T) {
+	testenv.Slow(t)
 	const checkpointEvery = 100
 	t.Setenv("JUNO_LOG_KEPT", "certified")
 	ctx, cancel := context.WithTimeout(t.Context(), patience)

@@ -6,9 +6,11 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 )
 
 func TestRepeatedReferenceReturnsFirstOutcome(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)

@@ -12,6 +12,7 @@ import (
 	"juno/client"
 	"juno/datadir"
 	"juno/internal/access/scope"
+	"juno/internal/test/testenv"
 	"juno/server"
 	"juno/verify"
 )
@@ -53,6 +54,7 @@ func wantForbidden[T any](t *testing.T, what string) func(T, error) {
 }
 
 func TestLimitedClientOfFourNodes(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	home := filepath.Join(t.TempDir(), "home")

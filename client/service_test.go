@@ -12,6 +12,7 @@ import (
 	"juno/client"
 	"juno/client/api"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 	"juno/server"
 )
 
@@ -120,6 +121,7 @@ func collected[T any](items iter.Seq2[T, error]) (all []T, err error) {
 }
 
 func TestServiceLists(t *testing.T) {
+	testenv.Slow(t)
 	eachServiceClient(t, func(t *testing.T, c serviceClient, _ juno.PrivateKey) {
 		const count = 1001 // more than a page
 		ctx, succeeds := t.Context(), wantRefusal(t, "")

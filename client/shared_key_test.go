@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/test/testenv"
 )
 
 type signer interface {
@@ -48,6 +49,7 @@ func (w *town) stranger(ctx context.Context) *client.Client {
 // Sixteen workers make equal payments through four programs that share only a key, one of them
 // inside a node. Every call pays once, and can be repeated by its number from a new program.
 func TestSharedKey(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience/4)
 	defer cancel()
 	w := newTown(t, 4)

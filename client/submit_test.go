@@ -64,6 +64,7 @@ func wantEvidence(t *testing.T, c *Client, node juno.NodeID, f Fault) {
 }
 
 func TestSubmit(t *testing.T) {
+	testenv.Slow(t)
 	for _, mode := range []juno.Mode{juno.Single, juno.Batch} {
 		for _, n := range []int{1, 3, 1000, 6000} {
 			if testing.Short() && n > 1000 {
@@ -262,6 +263,7 @@ func TestQueue(t *testing.T) {
 // TestSilentLeader has a whole window at a leader that is correct and says nothing for longer than
 // anybody is patient. Others are asked for a few of the commands only, and all have their outcome.
 func TestSilentLeader(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		w.commit = hedgeMax + 700*time.Millisecond
@@ -275,6 +277,7 @@ func TestSilentLeader(t *testing.T) {
 // TestNewLeader lets a leader die with a whole window: what it had goes to the next one, and not
 // to everybody.
 func TestNewLeader(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		w.change(1, func(n *fakeNode) { n.drops = 1 })
@@ -296,6 +299,7 @@ func TestNewLeader(t *testing.T) {
 // TestDrip has a leader that drops all that it is sent, and serves what its followers know of just
 // before they complain. They have to know of everything in time.
 func TestDrip(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		w.change(1, func(n *fakeNode) { n.drops = 1 })
@@ -329,6 +333,7 @@ func TestLeaderOutOfReach(t *testing.T) {
 // TestBusyLiar has a follower that calls itself busy whatever it is asked, and a slow leader: the
 // others are not asked for more because of that.
 func TestBusyLiar(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		w.change(3, func(n *fakeNode) { n.busy = 1 << 30 })
@@ -343,6 +348,7 @@ func TestBusyLiar(t *testing.T) {
 // TestCensor lets the leader drop every third command and answer the others: those are not queued
 // behind anything, and everybody is asked for them soon.
 func TestCensor(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		w.change(1, func(n *fakeNode) { n.drops = 3 })
@@ -359,6 +365,7 @@ func TestCensor(t *testing.T) {
 // TestAgain submits under numbers that were used for the same: the leader says so, and then all are
 // asked at once, not when its patience ends.
 func TestAgain(t *testing.T) {
+	testenv.Slow(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t, 4)
 		c := w.open()

@@ -14,6 +14,7 @@ import (
 	"juno/cluster"
 	"juno/datadir"
 	"juno/internal/sys/ports"
+	"juno/internal/test/testenv"
 	"juno/server"
 )
 
@@ -198,6 +199,7 @@ func (w *town) own(ctx context.Context, c *client.Client) {
 // TestNodeKeyIsRotated draws a key in a node's directory while the node runs: it votes with it
 // from the membership on that names it.
 func TestNodeKeyIsRotated(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)
@@ -271,6 +273,7 @@ func (w *town) change(
 
 // TestHaltedLedgerRefuses wants a command that comes while the ledger is halted to end at once.
 func TestHaltedLedgerRefuses(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)
@@ -343,6 +346,7 @@ func (w *town) adminKey() juno.PrivateKey {
 // TestCarry hands in through one client what another one has signed: it is executed once, whatever
 // is sent again, and a refusal by a quorum is believed.
 func TestCarry(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
@@ -84,6 +85,7 @@ func TestCreate(t *testing.T) {
 // TestCreateFails makes every operation of Create fail, with and without a power failure right
 // after it: there is no ledger then, and Create can be called again, or the ledger is complete.
 func TestCreateFails(t *testing.T) {
+	testenv.Slow(t)
 	for n := 1; ; n++ {
 		mem := vfs.NewMem()
 		disk := vfs.NewFault(mem)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
@@ -29,6 +30,7 @@ var clusters = map[string]struct {
 // The making of a cluster is interrupted at every step, by a kill or a power failure: the same call
 // makes it again, and then every directory is of one ledger.
 func TestInterruptedCreateConverges(t *testing.T) {
+	testenv.Slow(t)
 	for name, c := range clusters {
 		stride := 2*len(c.places) - 1 // a cluster has the same steps for each node
 		for n := 1; ; n += stride {

@@ -16,12 +16,14 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
 // Whatever fails on the way, and whenever the machine loses power: no number that was noted is
 // given away twice, whatever was taken besides.
 func TestReservedRequests(t *testing.T) {
+	testenv.Slow(t)
 	for n := 1; n < 90; n++ {
 		mem := vfs.NewMem()
 		d := create(t, mem)

@@ -16,6 +16,7 @@ import (
 	"github.com/parquet-go/parquet-go/format"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // someTable returns a table with values of every type, many of them NULL, and its file.
@@ -56,6 +57,7 @@ func someTable(t *testing.T, random *rand.Rand, rows int) []byte {
 
 // What WriteParquet writes is read as the library reads it.
 func TestColumns(t *testing.T) {
+	testenv.Slow(t)
 	random := rand.New(rand.NewPCG(15, 4))
 	for _, rows := range []int{0, 1, 7, 63, 64, 65, 129, 1000, 3000, parquetGroupRows + 100} {
 		file := someTable(t, random, rows)
@@ -130,6 +132,7 @@ func readHostile(t *testing.T, what string, file []byte) error {
 
 // Any bytes changed, a file takes little memory, and makes no panic.
 func TestChangedColumns(t *testing.T) {
+	testenv.Slow(t)
 	random := rand.New(rand.NewPCG(15, 5))
 	file := someTable(t, random, 300)
 	footer := int(binary.LittleEndian.Uint32(file[len(file)-8:])) + 8
@@ -213,6 +216,7 @@ func TestHostilePages(t *testing.T) {
 
 // Pages that are large one after the other, each in another column, are in memory together.
 func TestLargePages(t *testing.T) {
+	testenv.Slow(t)
 	packer, err := zstd.NewWriter(nil)
 	if err != nil {
 		t.Fatal(err)

@@ -15,6 +15,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -172,6 +173,7 @@ func replace(t *testing.T, to objects.Store, name string, text []byte) {
 
 // A dataset grows with its ledger, has every entry once, and verifies after every step.
 func TestUpdate(t *testing.T) {
+	testenv.Slow(t)
 	if testing.Short() {
 		t.Skip("the others notice each rule")
 	}
@@ -264,6 +266,7 @@ func TestMoments(t *testing.T) {
 
 // Wherever the power fails, readers of all files find each row once, and the next call goes on.
 func TestCrashes(t *testing.T) {
+	testenv.Slow(t)
 	if testing.Short() {
 		t.Skip("the others notice each rule")
 	}
@@ -307,6 +310,7 @@ func TestCrashes(t *testing.T) {
 // over what he changed, and then the rows of the log still follow from each other or not; the rest
 // takes a ledger to compare with.
 func TestForgeries(t *testing.T) {
+	testenv.Slow(t)
 	if testing.Short() {
 		t.Skip("the others notice each rule")
 	}

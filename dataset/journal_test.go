@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -141,6 +142,7 @@ func TestFilesWithTransit(t *testing.T) {
 
 // A payment by Do has the rows of the plain one, and the retry of a key adds none.
 func TestDo(t *testing.T) {
+	testenv.Slow(t)
 	const (
 		pay   = "rent##CODEtransfer(alice->bob, 3 XXX)"
 		keyed = `Group key "k" { Do "` + pay + `" }`

@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/embedded"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
@@ -34,6 +35,7 @@ func (b *books) reopenAt(now time.Time) {
 
 // A dataset that is continued after each command has the rows of one that is written at the end.
 func TestPendingEntries(t *testing.T) {
+	testenv.Slow(t)
 	b, stepwise := openBooks(t), storeOf(t, vfs.NewMem())
 	const pay = ` debit "alice" 50 XXX, credit "bob" 50 XXX`
 	for _, text := range []string{

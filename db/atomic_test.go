@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/test/testenv"
 )
 
 // atomicWriter returns a log of a payment and an atomic batch of 3,000, from entry 2 on.
@@ -41,6 +42,7 @@ func (w *writer) atomic(texts []string) {
 
 // What was stored of a batch is left behind each time, as a crash would.
 func TestAStopInsideAnAtomicBatchLeavesNoneOfIt(t *testing.T) {
+	testenv.Slow(t)
 	w, dir := atomicWriter(), t.TempDir()
 	whole := mustOpen(t, w.options(t.TempDir()))
 	mustApply(t, whole, w.log.entries...)
@@ -104,6 +106,7 @@ func TestReportsDoNotWaitForALargeBatch(t *testing.T) {
 // The batch fills several batches of the projector. It creates an account, freezes another, limits
 // a client, changes an earlier reference and scans, all of which a refusal must undo.
 func TestAnAtomicBatchInPlaceEqualsOneOnACopy(t *testing.T) {
+	testenv.Slow(t)
 	w := atomicWriter()
 	const pays = `debit "a" 1 XXX, credit "b" 1 XXX`
 	w.text(`Post ref "early" %s`, pays)
@@ -161,6 +164,7 @@ func (s stallingLog) Pos(index juno.Index) (juno.Pos, error) {
 }
 
 func TestWritersDoNotWaitForTheProjectionOfALargeBatch(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const payment = "transfer(source->a, 1 XXX)"
 	w := atomicWriter()

@@ -7,11 +7,13 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // TestCacheAgainstMap puts and gets at random: what the cache returns is the newest value, and
 // what is not projected it always returns.
 func TestCacheAgainstMap(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range int64(20) {
 		rng := rand.New(rand.NewSource(seed))
 		c := newCache(1)
@@ -73,6 +75,7 @@ func TestCacheHoldsWhatIsUsed(t *testing.T) {
 // TestCacheGrows puts more elements than the first buckets are for. None of them is projected, so
 // none may be lost.
 func TestCacheGrows(t *testing.T) {
+	testenv.Slow(t)
 	c := newCache(16 << 20)
 	key := func(i int) []byte { return fmt.Appendf(nil, "account %d", i) }
 	value := func(i int) []byte { return fmt.Appendf(nil, "value %d", i) }

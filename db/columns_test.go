@@ -12,6 +12,7 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 // oddAmounts fit one scale, only another, or none.
@@ -177,6 +178,7 @@ func checkCursors(t *testing.T, l *Ledger, at juno.Index, r sql.Range, rng *rand
 }
 
 func TestBlocksHaveTheRowsOfTheLog(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range int64(5) {
 		w, rng := randomMovements(seed, 250), rand.New(rand.NewSource(seed))
 		l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{7, 1, 16, 40, 1000}[seed]))

@@ -14,6 +14,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/internal/views"
 	"juno/db/state"
+	"juno/internal/test/testenv"
 )
 
 // comparedLog returns a log with busy balances, refusals and every index, applied in batches.
@@ -70,6 +71,7 @@ func forgedCopy(t *testing.T, o Options, r store.Record) (Options, *store.Store)
 
 // Whatever queries read, a changed or added record of it is found.
 func TestCompareWithReplay(t *testing.T) {
+	testenv.Slow(t)
 	w, o, l := comparedLog(t)
 	for range 2 { // the second one is too small to be sealed
 		mustApply(t, l, w.transfer("payer", "payee", 1))

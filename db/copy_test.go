@@ -9,11 +9,13 @@ import (
 
 	"juno"
 	"juno/db/internal/store"
+	"juno/internal/test/testenv"
 )
 
 // A store is copied while it is written, tables are merged and removed. Whatever moment the copy
 // shows, the log brings it to the same state and the same history.
 func TestCopyBesideAWriter(t *testing.T) {
+	testenv.Slow(t)
 	w := newWriter()
 	o := w.options(t.TempDir())
 	o.memTableBytes = 128 << 10

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/test/testenv"
 )
 
 func TestFullDiskStopsTheLedger(t *testing.T) {
@@ -125,6 +126,7 @@ func TestClosedLedger(t *testing.T) {
 // TestReadersBesideTheWriter reads at the head and in the past while entries are applied: what a
 // reader sees at an index never changes, and it never sees less than what was acknowledged.
 func TestReadersBesideTheWriter(t *testing.T) {
+	testenv.Slow(t)
 	w := newWriter()
 	rng := rand.New(rand.NewSource(10))
 	w.someEntries(3000, rng.Intn)

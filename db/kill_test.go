@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // killedDir is the environment variable that makes the test binary the process that is killed.
@@ -60,6 +61,7 @@ func TestKilledProcess(t *testing.T) {
 // TestKill kills a process that applies, over and over at another moment, and looks at what it
 // leaves behind.
 func TestKill(t *testing.T) {
+	testenv.Slow(t)
 	w := killedWriter()
 	want := newModelHashes(t, w)
 	dir := t.TempDir()

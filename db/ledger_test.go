@@ -16,6 +16,7 @@ import (
 	"juno/db/internal/references"
 	"juno/db/internal/store"
 	"juno/db/state"
+	"juno/internal/test/testenv"
 )
 
 // model is the ledger as a plain map, after each entry.
@@ -126,6 +127,7 @@ func (w *writer) someEntries(n int, draw func(n int) int) {
 }
 
 func TestRestartsAndBatchesChangeNothing(t *testing.T) {
+	testenv.Slow(t)
 	rapid.Check(t, func(rt *rapid.T) {
 		w := newWriter()
 		draw := func(n int) int { return rapid.IntRange(0, n-1).Draw(rt, "n") }

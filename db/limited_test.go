@@ -208,6 +208,7 @@ func probes(t *testing.T, a, b *world) (all []string) {
 }
 
 func TestLimitedReadersCannotTellWhatIsOutside(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(testenv.Size(t, 1, 6)) {
 		a, b := newWorld(t, seed, 0), newWorld(t, seed, 1)
 		differ := 0

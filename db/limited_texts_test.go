@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/internal/access/scope"
 	"juno/internal/sql/schema"
+	"juno/internal/test/testenv"
 )
 
 // mixedCommands touch the account "in" beside others. $ is a text that its reader may not see.
@@ -52,6 +53,7 @@ func worldWithSecret(t *testing.T, secret string) *world {
 
 // TestNoColumnDependsOnHiddenTexts also reads the columns that * leaves out.
 func TestNoColumnDependsOnHiddenTexts(t *testing.T) {
+	testenv.Slow(t)
 	a, b := worldWithSecret(t, "hidden"), worldWithSecret(t, "secret")
 	for _, table := range query(t, a.engine, "SELECT name FROM tables") {
 		from := table

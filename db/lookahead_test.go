@@ -129,6 +129,7 @@ func checkDecodedBooks(t *testing.T, d *bookDraw, static bool) {
 
 // A refused atomic batch is decoded for its trial, and again for its refusals.
 func TestDecodingAheadOfAtomicBatches(t *testing.T) {
+	testenv.Slow(t)
 	const commands = 2*windowEntries + 7
 	w := atomicWriter()
 	w.text(`Open "source" floor none`)

@@ -4,11 +4,13 @@ import (
 	"testing"
 
 	"juno/db/internal/store"
+	"juno/internal/test/testenv"
 )
 
 // The node is killed with more in its large memtable than a small one takes, and comes back with a
 // smaller cache.
 func TestLargeMemTableIsFlushed(t *testing.T) {
+	testenv.Slow(t)
 	w := newWriter()
 	o := w.options(t.TempDir())
 	o.memTableBytes, o.CacheBytes = 0, store.LargeMemTablesFrom

@@ -15,6 +15,7 @@ import (
 	"juno/db/internal/history"
 	"juno/db/internal/store"
 	"juno/db/state"
+	"juno/internal/test/testenv"
 )
 
 // oldLog has a balance with several buckets, and others that change rarely.
@@ -125,6 +126,7 @@ func oldOptions(w *writer, dir string) Options {
 
 // The log has lost nearly all entries, so the history can only come from the store.
 func TestMigrationKeepsHistory(t *testing.T) {
+	testenv.Slow(t)
 	w := oldLog()
 	o := oldOptions(w, t.TempDir())
 	l := mustOpen(t, o)
@@ -215,6 +217,7 @@ func migrateInSteps(t *testing.T, options func(dir string) Options) {
 
 // The process is killed before each of its writes, and at some time after it.
 func TestMigrationSurvivesKill(t *testing.T) {
+	testenv.Slow(t)
 	w := oldLog()
 	old := oldOptions(w, t.TempDir())
 	l := mustOpen(t, old)

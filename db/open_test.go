@@ -12,11 +12,13 @@ import (
 
 	"juno"
 	"juno/db/internal/store"
+	"juno/internal/test/testenv"
 )
 
 // TestPowerLoss puts stores together as a power failure may leave them: what was synced is there;
 // of the pages of unsynced files, some are and some are not.
 func TestPowerLoss(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range int64(6) {
 		rng := rand.New(rand.NewSource(seed))
 		w := newWriter()
@@ -361,6 +363,7 @@ func TestDamage(t *testing.T) {
 // A damaged end of a table, which badger does not survive, is an error like any other. So is damage
 // in the middle, after the process has ended without verifying the store.
 func TestDamagedTablesEndNothing(t *testing.T) {
+	testenv.Slow(t)
 	w := newWriter()
 	o := w.options(t.TempDir())
 	l, err := Open(o)

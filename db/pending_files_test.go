@@ -12,6 +12,7 @@ import (
 	"juno/db/internal/references"
 	"juno/db/internal/store"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 var pendingKindPrefix = []byte{journal.PendingKind}
@@ -42,6 +43,7 @@ func logOfHolds() *writer {
 }
 
 func TestPendingFilesSurviveCrashes(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	w := logOfHolds()
 	m := newModel(t, w.genesis, false)
@@ -99,6 +101,7 @@ func TestDamagedPendingFilesAreFound(t *testing.T) {
 func TestProcessMigratingPendingEntries(t *testing.T) { migrateInSteps(t, logOfHolds().options) }
 
 func TestMigrationOfPendingEntriesSurvivesKill(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const process = "TestProcessMigratingPendingEntries"
 	w := logOfHolds()

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	sqlquery "juno/internal/query"
+	"juno/internal/test/testenv"
 )
 
 // positionQueries have $t for a table, and $second for what orders the rows of one entry.
@@ -42,6 +43,7 @@ var bothDialects = []string{juno.DialectJuno, juno.DialectPostgres}
 
 // TestProvisionalPositions: every clause treats uncommitted rows as it does after their commit.
 func TestProvisionalPositions(t *testing.T) {
+	testenv.Slow(t)
 	const two = `tag "k" "v" debit "plain" 2 USD, credit "income" 1 USD, credit "income" 1 USD`
 	w := sqlquery.Writes{Steps: stepsOf("Group { Post "+two+"; Post "+two+" }",
 		"Post "+two, `Open "new"`, "Group { Post "+two+"; Post "+two+" }",

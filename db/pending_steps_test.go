@@ -264,6 +264,7 @@ func randomMovement(r *rand.Rand, names []string) string {
 // TestStateCoversWhatAnAccountShows: rows of an account change only together with its digest, and
 // the precondition holds exactly while the digest stays.
 func TestStateCoversWhatAnAccountShows(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range int64(testenv.Size(t, 1, 4)) {
 		b, r := newStepBooks(t, seed%2 == 1), rand.New(rand.NewSource(seed))
 		names := []string{"bank", "a", "b", "sys:issuance"}
@@ -326,6 +327,7 @@ func payroll(t testing.TB, n int) (*stepBooks, []sqlquery.Step, []string) {
 
 // TestLargestTransaction fits into the default memory of a statement, and into no small one.
 func TestLargestTransaction(t *testing.T) {
+	testenv.Slow(t)
 	n := testenv.Size(t, 5000, juno.AtomicCommandsMax)
 	b, steps, names := payroll(t, n)
 	used := budget.Used()

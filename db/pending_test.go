@@ -260,6 +260,7 @@ EXPLAIN CALL Post debit "plain" 1 USD, credit "income" 1 USD AS alice`
 // TestPendingWritesReadAsCommitted: given the commit time, every row is the same before and after
 // the commit, but for its positions. The snapshots lie on both sides of the end of a block.
 func TestPendingWritesReadAsCommitted(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range int64(testenv.Size(t, 1, 3)) {
 		const rounds = 14
 		d := randomBooks(seed, 40)
@@ -305,6 +306,7 @@ func (r *rehearsal) steps(n int) (w sqlquery.Writes) {
 
 // TestPendingStepsReadAsCommitted: the same holds for many steps, also if they fill index blocks.
 func TestPendingStepsReadAsCommitted(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range int64(testenv.Size(t, 1, 3)) {
 		d := randomBooks(seed, 40)
 		d.text("%s", tally("  "))

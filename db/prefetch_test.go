@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/db/state"
+	"juno/internal/test/testenv"
 )
 
 // reopenedAccounts returns a ledger with a cold cache, whose log has entries that it has not
@@ -32,6 +33,7 @@ func reopenedAccounts(t *testing.T, accounts, cacheBytes int) (*writer, *Ledger)
 
 // A cache that is far too small evicts what was prefetched, and what is not projected yet.
 func TestPrefetchChangesNoResult(t *testing.T) {
+	testenv.Slow(t)
 	w, l := reopenedAccounts(t, 3000, 1)
 	m := &model{machine: state.NewMachine(), elements: newModel(t, w.genesis, false).elements}
 	var fx state.Effects

@@ -166,6 +166,7 @@ func checkAudit(t *testing.T, l *Ledger, seed int64, n int) {
 }
 
 func TestFastPathsKeepRows(t *testing.T) {
+	testenv.Slow(t)
 	for seed := *auditSeed; seed < *auditSeed+int64(*auditLedgers); seed++ {
 		w := auditBooks(seed, 300)
 		l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{40, 7, 150, 23, 1000}[seed%5]))
@@ -322,6 +323,7 @@ func TestFastPathsKeepOddRows(t *testing.T) {
 
 // Whatever a query joins and filters, it parses few commands.
 func TestAuditQueriesReadLittleOfTheLog(t *testing.T) {
+	testenv.Slow(t)
 	defer columns.SetBlockEntries(512)()
 	w := auditBooks(0, 4500)
 	l, _, log := countedLedger(t, w)
@@ -370,6 +372,7 @@ func tightEngine(t *testing.T, l sql.Source) *sql.Engine {
 }
 
 func TestLongStatementIsReadInParts(t *testing.T) {
+	testenv.Slow(t)
 	w := auditBooks(0, 4500)
 	for range 2000 { // more than a part, on one date
 		w.text(`Post date 2021-06-01 debit "assets:bank:0" 1 USD, credit "assets:bank:1" 1 USD`)
@@ -385,6 +388,7 @@ func TestLongStatementIsReadInParts(t *testing.T) {
 }
 
 func TestReportsOfManyAccountsNeedLittleMemory(t *testing.T) {
+	testenv.Slow(t)
 	w := newBookWriter()
 	w.text("CreateCurrency USD 2")
 	w.text(`Open "income" kind income floor none`)

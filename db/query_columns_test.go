@@ -10,6 +10,7 @@ import (
 	"juno/db/internal/views"
 	"juno/db/sql"
 	sqlquery "juno/internal/query"
+	"juno/internal/test/testenv"
 )
 
 // watchedLedger counts the scans by column of statements, or with fromLog allows none.
@@ -45,6 +46,7 @@ func (v watchedView) Columns(t columns.Table, from, to juno.Index) (columns.Scan
 
 // TestQueriesOverBlocks joins the evaluator, which package sql tests at random, to real blocks.
 func TestQueriesOverBlocks(t *testing.T) {
+	testenv.Slow(t)
 	w := randomMovements(1, 300)
 	for i := range 4000 {
 		w.admin("AdjustAccount plain %d.%d USD", i%50, 1+i%7)

@@ -273,6 +273,7 @@ func (c countedAccounts) Next() (*sql.AccountRow, error) {
 }
 
 func TestJoinsReadWhatCanMatch(t *testing.T) {
+	testenv.Slow(t)
 	defer columns.SetBlockEntries(512)()
 	w := auditBooks(0, 4500)
 	for i := range 3000 { // too much for a hash table in little memory
@@ -307,6 +308,7 @@ func TestEachJoinedReportHasItsOwnHashTable(t *testing.T) {
 
 // A join whose hash table does not fit reads its table again and again instead.
 func TestHashTableBeyondMemoryIsNotUsed(t *testing.T) {
+	testenv.Slow(t)
 	const entries = 6000
 	w := newBookWriter()
 	w.text("CreateCurrency USD 2")

@@ -9,10 +9,12 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
+	"juno/internal/test/testenv"
 )
 
 // The ledger keeps both indexes from one statement to the next, while entries are applied.
 func TestLookupsByAccountEqualScans(t *testing.T) {
+	testenv.Slow(t)
 	w, rng := auditBooks(1, 10), rand.New(rand.NewSource(1))
 	start := len(w.log.entries)
 	for range 300 {

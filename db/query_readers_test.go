@@ -11,6 +11,7 @@ import (
 	"juno/db/internal/vector"
 	"juno/internal/access/scope"
 	sqlquery "juno/internal/query"
+	"juno/internal/test/testenv"
 )
 
 // ownWrites has names that no block has, and applies to the books of every generator.
@@ -77,6 +78,7 @@ var readerQueries = []string{
 }
 
 func TestFastPathsKeepRowsOfEveryReader(t *testing.T) {
+	testenv.Slow(t)
 	for seed := *auditSeed; seed < *auditSeed+int64(*auditLedgers); seed++ {
 		rng := rand.New(rand.NewSource(seed))
 		for _, w := range []*writer{auditBooks(seed, 80), randomMovements(3*seed+1, 80)} {
@@ -121,6 +123,7 @@ func TestTransactionReadsBlocksUpToItsSnapshot(t *testing.T) {
 }
 
 func TestNoReaderParsesTheLog(t *testing.T) {
+	testenv.Slow(t)
 	defer columns.SetBlockEntries(512)()
 	l, _, log := countedLedger(t, auditBooks(0, 4500))
 	limits := vector.LimitsOf(l)

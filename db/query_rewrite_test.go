@@ -12,6 +12,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/views"
 	"juno/db/sql"
+	"juno/internal/test/testenv"
 )
 
 // meteredSource counts the rows that statements get of the tables with an ordered key.
@@ -124,6 +125,7 @@ func matchQuery(dialect, text, key, pattern string, constant bool) juno.Query {
 }
 
 func TestPrefixesKeepRows(t *testing.T) {
+	testenv.Slow(t)
 	rng := rand.New(rand.NewSource(1))
 	draw := func(n int, from ...string) (s string) {
 		for range n {

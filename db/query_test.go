@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/test/testenv"
 )
 
 // query runs a statement and prints its rows, cells joined by "|".
@@ -159,6 +160,7 @@ func TestOpenings(t *testing.T) {
 // TestWhoAttestedEachEntry asks for each entry of the log by how many nodes it was attested: it
 // reads about one certificate per entry, and not all of them for each.
 func TestWhoAttestedEachEntry(t *testing.T) {
+	testenv.Slow(t)
 	const entries = 2000
 	w, o := signedLog(t, entries)
 	w.commit() // twice for one position

@@ -92,6 +92,7 @@ func (r *retrier) check(t *testing.T, l *Ledger, piece int) {
 
 // A reference is found wherever it is on its way from execution to the files.
 func TestAReferencePaysOnceUnderAnyLag(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	r := &retrier{writer: atomicWriter(), want: make(map[juno.Index]string)}
 	r.text(`Open "source" floor none`)

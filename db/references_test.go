@@ -14,6 +14,7 @@ import (
 	"juno/db/internal/references"
 	"juno/db/internal/store"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 var referencePrefix = []byte{journal.ReferenceKind}
@@ -64,6 +65,7 @@ func sameRecords(a, b []store.Record) bool { return fmt.Sprint(a) == fmt.Sprint(
 
 // Results and state hashes are those of a plain map, across restarts, crashes and copies.
 func TestReferencesAgreeWithTheModel(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	w, rng := referencedLog(500), rand.New(rand.NewSource(15))
 	m := newModel(t, w.genesis, false)
@@ -324,6 +326,7 @@ func checkMigratedReferences(t *testing.T, w *writer, o Options, want []store.Re
 const migratedEntries = store.TimeBlock + 50
 
 func TestMigrationOfReferences(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	w := referencedLog(migratedEntries)
 	for _, version := range []byte{store.IdentityVersion, store.IdentityVersionFenced} {
@@ -365,6 +368,7 @@ func TestProcessMigratingReferences(t *testing.T) {
 }
 
 func TestMigrationOfReferencesSurvivesKill(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	const process = "TestProcessMigratingReferences"
 	w := referencedLog(migratedEntries)

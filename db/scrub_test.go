@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"juno/db/internal/store"
+	"juno/internal/test/testenv"
 )
 
 // scrubbed runs a pass from a cursor, and returns the bytes that it has reported.
@@ -89,6 +90,7 @@ func TestScrubNamesDamagedFile(t *testing.T) {
 }
 
 func TestScrubRebuildsColumnBlocks(t *testing.T) {
+	testenv.Slow(t)
 	for how := range harms {
 		for _, pattern := range []string{"*.col", "*.dict"} {
 			for _, listed := range []bool{false, true} {
@@ -128,6 +130,7 @@ func TestQueryReportsDamagedColumnBlock(t *testing.T) {
 // A pass goes on after each restart, beside writes and compactions. It finds what no checksum
 // shows.
 func TestScrubBesideWrites(t *testing.T) {
+	testenv.Slow(t)
 	w := newWriter()
 	o := w.options(t.TempDir())
 	o.memTableBytes = 128 << 10

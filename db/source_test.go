@@ -13,6 +13,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/test/testenv"
 )
 
 // oracle computes the rows of the tables the slow and simple way.
@@ -256,6 +257,7 @@ func pick[Row any](
 }
 
 func TestTablesAgreeWithTheOracle(t *testing.T) {
+	testenv.Slow(t)
 	w := newWriter()
 	rng := rand.New(rand.NewSource(6))
 	w.someEntries(700, rng.Intn)

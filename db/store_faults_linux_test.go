@@ -187,6 +187,7 @@ func (p *payments) checkRestart(t *testing.T, dir string, want finalState) {
 
 // TestCompactionLosesTable fails the creation of one table. The ledger goes on with every record.
 func TestCompactionLosesTable(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	s := faultScenario(t)
 	for i, call := range []string{"open", "msync"} {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"juno/db/internal/store"
+	"juno/internal/test/testenv"
 )
 
 // storeCopies returns copies of the store of some payments, each later than the one before: as a
@@ -70,6 +71,7 @@ func openMixed(t *testing.T, p *payments, dir, from string, names ...string) err
 }
 
 func TestFilesOfOtherStores(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	p := newPayments()
 	own, rebuilt := storeCopies(t, p, 3), storeCopies(t, p, 1)

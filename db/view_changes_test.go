@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"juno/internal/test/testenv"
 )
 
 func TestAccountChanges(t *testing.T) {
@@ -45,6 +47,7 @@ func TestAccountChanges(t *testing.T) {
 // TestAccountChangesGiveTheAccounts replays the rows: each must continue the one before, and
 // together they must give the table accounts after every entry.
 func TestAccountChangesGiveTheAccounts(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(4) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		pick := func(all ...string) string { return all[r.IntN(len(all))] }

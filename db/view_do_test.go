@@ -12,6 +12,7 @@ import (
 	"juno/db/sql"
 	"juno/internal/command"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 const counterModule = `(module counter (client-guard "alice")
@@ -117,6 +118,7 @@ func ordinaryCommands(seed uint64) []string {
 }
 
 func TestDoIsThePlainCommand(t *testing.T) {
+	testenv.Slow(t)
 	for seed, open := range []bool{false, true} {
 		texts := ordinaryCommands(uint64(seed))
 		want, plain := runWrapped(t, open, texts, plainText)

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"juno/internal/test/testenv"
 )
 
 func leaves(day, money string) string {
@@ -21,6 +23,7 @@ func expensed(day, money string) string {
 }
 
 func TestMoneyInTransitIsNoExchangeDifference(t *testing.T) {
+	testenv.Slow(t)
 	const sent, eve, next, later = "2021-12-20", "2021-12-30", "2022-01-09", "2022-01-12"
 	const whole = `Post date 2021-12-20 credit "usd" 1000 USD, debit "equity:conversion" ` +
 		`1000 USD, debit "usd" 870 EUR, credit "equity:conversion" 870 EUR`
@@ -145,6 +148,7 @@ func TestEachColumnWarnsOfItsOpenSides(t *testing.T) {
 
 // The exchanges cross each other and arrive in parts, so many are paired wrongly.
 func TestAResultIsTrueOrHasAWarning(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(20) {
 		r, truth := rand.New(rand.NewPCG(seed, 0)), map[int]int{}
 		var entries []string

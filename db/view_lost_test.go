@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 // newestBookWriter is newBookWriter under the newest rules, with USD and the bookAccounts.
@@ -24,6 +25,7 @@ func newestBookWriter() *writer {
 }
 
 func TestReportsWithoutEntriesThatAreDatedAhead(t *testing.T) {
+	testenv.Slow(t)
 	d := &bookDraw{writer: newestBookWriter(), Rand: rand.New(rand.NewSource(5))}
 	d.posted = []string{d.post()}
 	d.text(`Post date 9999-12-31 debit "plain" 7 USD, credit "income" 7 USD`)

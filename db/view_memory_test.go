@@ -11,6 +11,7 @@ import (
 	"juno/db/hopper"
 	"juno/db/sql"
 	"juno/internal/sys/budget"
+	"juno/internal/test/testenv"
 )
 
 // largeResults returns a ledger whose entries 2 to n+1 have 720 KB of effects each.
@@ -49,6 +50,7 @@ func largeResults(t *testing.T, n int) (*Ledger, *sql.Engine) {
 // TestScansOfLargeResults: a scan holds a few large entries, not a fixed number of them, counts
 // them against its statement, and misses none.
 func TestScansOfLargeResults(t *testing.T) {
+	testenv.Slow(t)
 	const n = 30
 	_, e := largeResults(t, n)
 	live := func() int64 {

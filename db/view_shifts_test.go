@@ -12,6 +12,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/internal/views"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 // correctionsOf returns the corrections that are not zero, with so much of the index.
@@ -47,6 +48,7 @@ func awkwardBooks(seed int64) *bookDraw {
 }
 
 func TestShiftsByColumnAgreeWithTheIndex(t *testing.T) {
+	testenv.Slow(t)
 	d := awkwardBooks(1)
 	l, _, _ := countedLedger(t, d.writer)
 	check := func(l *Ledger) {

@@ -12,6 +12,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -21,6 +22,7 @@ func keepUnarchived(name string) (string, bool) { return "archived", name == "JU
 // Whatever the note of an archive says, a node drops no entry that is not in it: an old note, one
 // of another history, of entries that are yet to come, of an archive that begins later, or garbage.
 func TestOnlyArchivedIsDropped(t *testing.T) {
+	testenv.Slow(t)
 	path := filepath.Join(t.TempDir(), "books")
 	o := datadir.Options{Open: true, CheckpointEvery: 50}
 	dir, err := datadir.Create(path, o)
@@ -118,6 +120,7 @@ func TestNoArchiveYet(t *testing.T) {
 // A node that is so far behind that it needs the state of the others deletes its log only if its
 // archive gives that back. No archiver has run beside it.
 func TestLogIsArchivedBeforeItIsReplaced(t *testing.T) {
+	testenv.Slow(t)
 	for _, archived := range []bool{false, true} {
 		t.Run(fmt.Sprint(archived), func(t *testing.T) { testReplacedLog(t, archived) })
 	}

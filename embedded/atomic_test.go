@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/command/submit"
+	"juno/internal/test/testenv"
 )
 
 // payroll returns n payments of 1 from a to b with references.
@@ -103,6 +104,7 @@ func TestAtomicBatchAppliesAllOrNone(t *testing.T) {
 }
 
 func TestNoReaderSeesAPartOfAnAtomicBatch(t *testing.T) {
+	testenv.Slow(t)
 	const n = 20_000
 	l, path := funded(t, n)
 	var reader sync.WaitGroup

@@ -4,12 +4,14 @@ import (
 	"testing"
 
 	"juno/datadir"
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
 
 // Whoever verifies a ledger that is written to is not misled: segments that come, and old ones that
 // go, are no damage.
 func TestVerifyBesideAWriter(t *testing.T) {
+	testenv.Slow(t)
 	path := t.TempDir() + "/books"
 	o := datadir.Options{Open: true, CheckpointEvery: 200}
 	if _, err := datadir.Create(path, o); err != nil {

@@ -7,11 +7,13 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // TestExpensiveBatchesAreExecutedInOrder sends more than the budget of a batch allows: cheap
 // programs first, so that the client takes the batch for larger than the ledger will have it.
 func TestExpensiveBatchesAreExecutedInOrder(t *testing.T) {
+	testenv.Slow(t)
 	l := open(t, newLedger(t, false, "bank", "eve"))
 	const burn = "(len (map (lambda (i) (len (range 0 1000))) (range 0 12)))"
 	texts := slices.Repeat([]string{"(+ 1 1)"}, 30)

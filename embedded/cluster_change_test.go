@@ -9,6 +9,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
 
@@ -95,6 +96,7 @@ func votes(s *cluster.Status) bool {
 }
 
 func TestMembersComeAndGo(t *testing.T) {
+	testenv.Slow(t)
 	w := newTown(t, 4, datadir.Options{Admins: []string{"ann", "bob", "cid"}})
 	w.submit(1, 50, juno.Single)
 	id, dir := w.add()
@@ -132,6 +134,7 @@ func TestMembersComeAndGo(t *testing.T) {
 }
 
 func TestNodeKeyIsRotated(t *testing.T) {
+	testenv.Slow(t)
 	w := newTown(t, 4, datadir.Options{Admins: []string{"ann"}, CheckpointEvery: 40})
 	w.submit(1, 20, juno.Single)
 	const id = 2
@@ -188,6 +191,7 @@ func wantKeysWithoutHistory(t *testing.T, l *Ledger) {
 }
 
 func TestLostDiskIsReplaced(t *testing.T) {
+	testenv.Slow(t)
 	w := newTown(t, 4, datadir.Options{Admins: []string{"ann"}})
 	w.submit(1, 50, juno.Single)
 	const id = 3
@@ -201,6 +205,7 @@ func TestLostDiskIsReplaced(t *testing.T) {
 
 // Where the others have dropped the log a new disk begins with the state that they have signed.
 func TestLostDiskIsReplacedByState(t *testing.T) {
+	testenv.Slow(t)
 	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits(), drops: true}
 	w.limits.CacheEntriesMax = 16
 	w.build(4, datadir.Options{Admins: []string{"ann"}, CheckpointEvery: 100})

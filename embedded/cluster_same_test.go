@@ -12,11 +12,13 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 )
 
 // TestSameRequestThroughEveryNode is a client that asks all nodes for the same at once, as one does
 // that has lost patience: every node gives the same answer, and nothing is executed twice.
 func TestSameRequestThroughEveryNode(t *testing.T) {
+	testenv.Slow(t)
 	w := newTown(t, 4, datadir.Options{})
 	key, err := w.nodes[0].dir.ClientKey("client1")
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/db/state"
+	"juno/internal/test/testenv"
 )
 
 // within bounds every wait of these tests: a machine that is busy is no failure.
@@ -315,6 +316,7 @@ func TestPartitionHeals(t *testing.T) {
 
 // TestStateIsFetched lets a node sleep while the others drop the log that it would need.
 func TestStateIsFetched(t *testing.T) {
+	testenv.Slow(t)
 	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits(), drops: true}
 	w.limits.CacheEntriesMax = 16
 	w.build(4, datadir.Options{CheckpointEvery: 100})
@@ -385,6 +387,7 @@ func (w *town) crash(id juno.NodeID) {
 // TestLeadersAreKilled kills one leader after the other under load, and counts what was
 // acknowledged.
 func TestLeadersAreKilled(t *testing.T) {
+	testenv.Slow(t)
 	w := newTown(t, 4, datadir.Options{})
 	const rounds, each = 3, 30
 	for round := range rounds {

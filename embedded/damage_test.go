@@ -43,6 +43,7 @@ var damageQueries = []string{
 // state, snapshots, keys, settings, everything. The ledger then refuses to open or to answer and
 // says why, or it answers what it did before. It never panics, and never shows another balance.
 func TestDamage(t *testing.T) {
+	testenv.Slow(t)
 	count := testenv.Size(t, 20, *damageCount)
 	closed, killed := damageScene(t)
 	random := rand.New(rand.NewPCG(*damageSeed, 200))

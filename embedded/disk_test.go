@@ -95,6 +95,7 @@ func openOn(t *testing.T, path string, fsys vfs.FS) *Ledger {
 }
 
 func TestTheLogMeetsAFullDisk(t *testing.T) {
+	testenv.Slow(t)
 	path := newLedger(t, true)
 	l := open(t, path)
 	must(t, l, "operator", "CreateAccount a", "CreateAccount b", "AdjustAccount a 100000%1")

@@ -9,6 +9,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 )
 
 // epochs returns what Epochs does, with what was still on its way to the disk of the node.
@@ -23,6 +24,7 @@ func (w *town) epochs(id juno.NodeID, from uint32) ([]juno.EpochChange, error) {
 // Who begins with the genesis must be able to follow the membership, also where the log that the
 // changes are in was dropped.
 func TestEpochsOutliveTheLog(t *testing.T) {
+	testenv.Slow(t)
 	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits(), drops: true}
 	w.build(4, datadir.Options{Admins: []string{"ann"}, CheckpointEvery: 100})
 	w.change(1, juno.Demote(4), nil)
@@ -57,6 +59,7 @@ func TestEpochsOutliveTheLog(t *testing.T) {
 // The file of another node may know more than the log: who has missed that all others have other
 // keys is told to take it. Where the log has dropped epochs it is not for more than those.
 func TestEpochsOfAnotherNode(t *testing.T) {
+	testenv.Slow(t)
 	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits(), drops: true}
 	w.build(5, datadir.Options{Admins: []string{"ann"}, CheckpointEvery: 100})
 	w.change(1, juno.Demote(5), nil)

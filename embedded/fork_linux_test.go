@@ -22,6 +22,7 @@ func TestLocksEndDespiteAFork(t *testing.T) {
 
 // Nor does it make Open fail on a lock that Open itself has taken and released.
 func TestOpenBesideForks(t *testing.T) {
+	testenv.Slow(t)
 	path := newLedger(t, true)
 	var forks sync.WaitGroup
 	done := make(chan struct{})

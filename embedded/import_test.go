@@ -15,6 +15,7 @@ import (
 	"juno/datadir"
 	"juno/db/audit"
 	"juno/db/state"
+	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/verify/files"
 )
@@ -128,6 +129,7 @@ func TestTheSnapshotThatTheLogBeginsBehindIsKept(t *testing.T) {
 // Imports and an init run into each other in one directory: one of them has made it, and it is that
 // one's ledger. What was interrupted before is no hindrance.
 func TestOneMakesADirectoryOfAnExport(t *testing.T) {
+	testenv.Slow(t)
 	path := newLedger(t, true)
 	l := open(t, path)
 	must(t, l, "operator", "CreateAccount a")

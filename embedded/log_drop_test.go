@@ -10,6 +10,7 @@ import (
 	"juno/cluster"
 	"juno/datadir"
 	"juno/db"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
@@ -105,6 +106,7 @@ func runOnce(t *testing.T, path string, o Options) juno.Index {
 }
 
 func TestRetentionSurvivesRestarts(t *testing.T) {
+	testenv.Slow(t)
 	dir, err := datadir.Create(filepath.Join(t.TempDir(), "books"),
 		datadir.Options{Open: true, CheckpointEvery: 500})
 	if err != nil {
@@ -135,6 +137,7 @@ func (d fullDisk) FreeBytes(dir string) (int64, error) {
 }
 
 func TestArchivingFreesAFullDisk(t *testing.T) {
+	testenv.Slow(t)
 	dir, err := datadir.Create(filepath.Join(t.TempDir(), "books"),
 		datadir.Options{Open: true, CheckpointEvery: 500})
 	if err != nil {

@@ -82,6 +82,7 @@ const (
 )
 
 func TestKeeperAsksEveryPeer(t *testing.T) {
+	testenv.Slow(t)
 	w := newMixedTown(t, keepsCertified, keepsCertified, keepsAll, keepsAll)
 	for range testenv.Size(t, 1, 5) { // the first peer is random
 		checkWholeLog(t, w.returnKeeper(w.stopKeeper()+10))
@@ -89,6 +90,7 @@ func TestKeeperAsksEveryPeer(t *testing.T) {
 }
 
 func TestKeeperAsksArchive(t *testing.T) {
+	testenv.Slow(t)
 	vault := t.TempDir()
 	w := newMixedTown(t, keepsArchived, keepsArchived, keepsArchived, keepsAll+"archive = "+vault)
 	w.stopKeeper()
@@ -109,6 +111,7 @@ func TestKeeperAsksArchive(t *testing.T) {
 
 // After the second absence the retained log begins with a snapshot.
 func TestKeeperRetainsHistoryBeforeGap(t *testing.T) {
+	testenv.Slow(t)
 	w := newMixedTown(t, keepsCertified, keepsCertified, keepsCertified,
 		keepsAll+"archive = "+t.TempDir())
 	var gaps []string
@@ -165,6 +168,7 @@ func checkRetained(t *testing.T, old *Ledger, whole bool) {
 
 // A node that crashes between retaining its log and replacing it goes on writing to that log.
 func TestRetainedLogIsIndependent(t *testing.T) {
+	testenv.Slow(t)
 	w := newMixedTown(t, keepsAll, keepsAll, keepsAll, keepsAll)
 	dir := w.nodes[keeper-1].dir
 	last := w.stopKeeper()

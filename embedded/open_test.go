@@ -10,6 +10,7 @@ import (
 
 	"juno/datadir"
 	"juno/db"
+	"juno/internal/test/testenv"
 	"juno/wal"
 )
 
@@ -26,6 +27,7 @@ func contentsOf(t testing.TB, path string) string {
 
 // Whatever the reason is that a ledger cannot be opened: nothing of it has changed afterwards.
 func TestAFailedOpenChangesNothing(t *testing.T) {
+	testenv.Slow(t)
 	path := newLedger(t, true)
 	l := open(t, path)
 	must(t, l, "operator", "CreateAccount a", "CreateAccount b", "AdjustAccount a 1000%1",

@@ -353,6 +353,7 @@ func (r *modelRun) wait() {
 // time, restarts and restores. The model passes no limit, captures without looking at funds, and
 // ends an entry once, so a ledger that agrees with it does too.
 func TestPendingEntriesAgainstAModel(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range testenv.Size[uint64](t, 2, 8) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 	"juno/verify"
 	"juno/verify/files"
 )
@@ -174,6 +175,7 @@ func TestReadingBesideTheWriter(t *testing.T) {
 
 // A node of a cluster is read while it runs: what a certificate in its log proves to be final.
 func TestReadingANodeOfACluster(t *testing.T) {
+	testenv.Slow(t)
 	w := newTown(t, 4, datadir.Options{CheckpointEvery: 100})
 	w.submit(1, 250, juno.Single)
 	w.submitUntil("certified", func(l *Ledger) bool {

@@ -17,6 +17,7 @@ import (
 	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/db"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -117,6 +118,7 @@ func hasAlarm(text string) func(*cluster.Status) bool {
 // One bit in each stopped node: in old entries, in those that the state reads when it opens, and
 // where the state is computed again.
 func TestAllNodesStartDamaged(t *testing.T) {
+	testenv.Slow(t)
 	for _, what := range []string{"old", "recent", "rebuilt"} {
 		t.Run(what, func(t *testing.T) {
 			t.Parallel()
@@ -163,6 +165,7 @@ func TestDamagedVotersServeALaggard(t *testing.T) {
 
 // No node has an intact copy. They say so, and go on.
 func TestNoIntactCopy(t *testing.T) {
+	testenv.Slow(t)
 	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
 	w.limits.CacheEntriesMax = 16
 	w.build(4, datadir.Options{})
@@ -220,6 +223,7 @@ func TestWaitForRepairEnds(t *testing.T) {
 
 // A voter whose promises are lost catches up, and does not vote.
 func TestLostTailObserves(t *testing.T) {
+	testenv.Slow(t)
 	w := newTown(t, 4, datadir.Options{})
 	w.mark()
 	w.settle()

@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db"
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 	"juno/wal"
 )
@@ -143,6 +144,7 @@ func TestKeysThatOthersMayReadAreWarnedOf(t *testing.T) {
 // The log of an open ledger is copied as juno backup does it: DURABLE first, then the segments
 // that there were. What was acknowledged before is in the copy.
 func TestCopyOfAnOpenLedger(t *testing.T) {
+	testenv.Slow(t)
 	path := newLedger(t, true)
 	l := open(t, path)
 	must(t, l, "operator", "CreateAccount a", "CreateAccount b", "AdjustAccount a 1000000%1")

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/vfs"
 )
@@ -26,6 +27,7 @@ func (d *fillingDisk) FreeBytes(string) (int64, error) {
 // A node that sends a state without end fills no disk: the fetch ends while there is room, and
 // nothing of it is left.
 func TestAnEndlessStateFillsNoDisk(t *testing.T) {
+	testenv.Slow(t)
 	l := open(t, newLedger(t, true))
 	r, err := l.receive(snapshot.Manifest{Cluster: l.cluster, Pos: juno.Pos{Index: 7}, Node: l.id})
 	if err != nil {

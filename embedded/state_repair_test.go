@@ -13,6 +13,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
 
@@ -137,6 +138,7 @@ func TestExecutionResumesBehindTheState(t *testing.T) {
 
 // With a shortened log the state begins again at the oldest snapshot, so that one is kept whole.
 func TestVoterRebuildsFromARepairedSnapshot(t *testing.T) {
+	testenv.Slow(t)
 	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits(), drops: true}
 	w.build(4, datadir.Options{CheckpointEvery: 100})
 	must(t, w.nodes[1], "client2", "CreateAccount a2", "CreateAccount b2",

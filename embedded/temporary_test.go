@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
@@ -17,6 +18,7 @@ import (
 // nobody can find the file and nothing is left of it. A disk that is full or fails ends the
 // statement, and the ledger goes on.
 func TestStatementsOnDisk(t *testing.T) {
+	testenv.Slow(t)
 	const large = `SELECT count(*) FROM (SELECT value, printf('%%04000d', value) AS text
 		FROM generate_series(1, %d) ORDER BY text DESC LIMIT 99999)`
 	path := newLedger(t, true)

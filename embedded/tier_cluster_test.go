@@ -16,12 +16,14 @@ import (
 	"juno/cluster/consensus"
 	"juno/datadir"
 	sqlquery "juno/internal/query"
+	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
 
 // All four nodes of a cluster that drops what is archived are replaced, one by one. Then each gives
 // the same answers to the recipes of docs/AUDIT.md as before, and a receipt for entry 2.
 func TestTierOutlivesAllNodes(t *testing.T) {
+	testenv.Slow(t)
 	vault := newVault(t)
 	var clock atomic.Int64
 	clock.Store(time.Date(2024, time.September, 1, 0, 0, 0, 0, time.UTC).UnixMilli())
@@ -106,6 +108,7 @@ func TestTierOutlivesAllNodes(t *testing.T) {
 
 // A node that falls so far behind that it needs a state transfer continues the history that it has.
 func TestTierAfterFallingBehind(t *testing.T) {
+	testenv.Slow(t)
 	vault := newVault(t)
 	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
 	w.limits.CacheEntriesMax = 16

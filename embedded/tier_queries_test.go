@@ -11,6 +11,7 @@ import (
 	"juno/datadir"
 	"juno/internal/bench/audit"
 	sqlquery "juno/internal/query"
+	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/snapshot"
 	"juno/vfs"
@@ -18,6 +19,7 @@ import (
 
 // The books are long enough for column blocks and hash tables under the usual limits.
 func TestFastPathsOverArchivedAndRestoredHistory(t *testing.T) {
+	testenv.Slow(t)
 	vault, path := newVault(t), filepath.Join(t.TempDir(), "books")
 	if _, err := datadir.Create(path, datadir.Options{CheckpointEvery: 1000}); err != nil {
 		t.Fatal(err)

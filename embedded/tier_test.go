@@ -17,6 +17,7 @@ import (
 	"juno/datadir"
 	sqlquery "juno/internal/query"
 	"juno/internal/test/awstest"
+	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/verify"
 	"juno/verify/files"
@@ -199,6 +200,7 @@ func reopen(t testing.TB, l *Ledger, o Options) *Ledger {
 }
 
 func TestTierAnswersAsTheLogDid(t *testing.T) {
+	testenv.Slow(t)
 	vault := newVault(t)
 	l, qs, batched := shortened(t, vault)
 	check := func(l *Ledger) {
@@ -245,6 +247,7 @@ func TestTierAnswersAsTheLogDid(t *testing.T) {
 }
 
 func TestTierWithoutItsArchive(t *testing.T) {
+	testenv.Slow(t)
 	vault := filepath.Join(t.TempDir(), "vault")
 	l, qs, _ := shortened(t, vault)
 	const asOf = "SELECT balance FROM accounts AS OF 4 WHERE name = 'a'"
@@ -324,6 +327,7 @@ func TestTierWithoutItsArchive(t *testing.T) {
 }
 
 func TestTierThatBeginsWithASnapshot(t *testing.T) {
+	testenv.Slow(t)
 	l, _, _ := shortened(t, filepath.Join(t.TempDir(), "vault"))
 	late := filepath.Join(t.TempDir(), "late")
 	l = reopen(t, l, tiered(t, late))
@@ -335,6 +339,7 @@ func TestTierThatBeginsWithASnapshot(t *testing.T) {
 }
 
 func TestTierResumesAfterARestart(t *testing.T) {
+	testenv.Slow(t)
 	vault := filepath.Join(t.TempDir(), "vault")
 	l, qs, _ := shortened(t, vault)
 	err := errors.Join(l.Close(), os.RemoveAll(l.dir.StatePath()), os.Rename(vault, vault+".away"))
@@ -367,6 +372,7 @@ func TestTierResumesAfterARestart(t *testing.T) {
 
 // A scrub does not call a node intact whose history cannot be rebuilt.
 func TestScrubAwaitsTheRebuildOfTheHistory(t *testing.T) {
+	testenv.Slow(t)
 	vault := filepath.Join(t.TempDir(), "vault")
 	l, _, _ := shortened(t, vault)
 	if err := errors.Join(l.Close(), os.RemoveAll(l.dir.StatePath())); err != nil {
@@ -391,6 +397,7 @@ func TestScrubAwaitsTheRebuildOfTheHistory(t *testing.T) {
 
 // A rebuilt state that differs from the node's does not serve.
 func TestTierChecksTheStateHash(t *testing.T) {
+	testenv.Slow(t)
 	vault := filepath.Join(t.TempDir(), "vault")
 	l, _, _ := shortened(t, vault)
 	if err := errors.Join(l.Close(), os.RemoveAll(l.dir.StatePath())); err != nil {
@@ -427,6 +434,7 @@ func TestTierChecksTheStateHash(t *testing.T) {
 }
 
 func TestTierReplacesStateAndSnapshots(t *testing.T) {
+	testenv.Slow(t)
 	vault := newVault(t)
 	l, qs, _ := shortened(t, vault)
 	if err := l.Close(); err != nil {

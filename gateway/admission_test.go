@@ -12,6 +12,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"juno/internal/test/testenv"
 )
 
 // fill starts as many writes as a ledger gets that answers nothing.
@@ -58,6 +60,7 @@ func TestAdmissionBoundaries(t *testing.T) {
 // TestAdmissionKeepsTheRate offers writes at a fixed rate to a model of a ledger, which executes
 // one at a time and answers after a delay.
 func TestAdmissionKeepsTheRate(t *testing.T) {
+	testenv.Slow(t)
 	const length, patience = 5 * time.Second, 2 * time.Second
 	for _, c := range []struct {
 		name                  string

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/embedded"
+	"juno/internal/test/testenv"
 )
 
 // everyType leaves bob 5 USD richer.
@@ -115,6 +116,7 @@ func TestMixedBatchMistakes(t *testing.T) {
 }
 
 func TestEachBoundary(t *testing.T) {
+	testenv.Slow(t)
 	s := signingSite(t)
 	s.expect(eachRoute, repeated(entryOf("0.01", ""), eachEntriesMax+1), 413, "at most 10000")
 	s.wantCell("12.5", bobBalance)

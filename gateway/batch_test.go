@@ -188,6 +188,7 @@ func TestBatchesNeedRules4(t *testing.T) {
 }
 
 func TestLargeInsert(t *testing.T) {
+	testenv.Slow(t)
 	s := signingSite(t)
 	s.newGateway()
 	const route = "POST /v1/commands"

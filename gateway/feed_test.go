@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // follow reads the lines of a feed, without the empty ones.
@@ -81,6 +82,7 @@ func TestFollow(t *testing.T) {
 // TestManyFollow: followers from everywhere in the log, of whom some come late or read slowly, all
 // get every entry once and in order, whatever is kept for them.
 func TestManyFollow(t *testing.T) {
+	testenv.Slow(t)
 	s := newSite(t, Options{})
 	s.tail.bytesMax = 2000 // four entries or so
 	server := httptest.NewServer(s)
@@ -161,6 +163,7 @@ func TestBudgets(t *testing.T) {
 
 // TestCutOff: an answer that fails half-way does not look whole.
 func TestCutOff(t *testing.T) {
+	testenv.Slow(t)
 	s := newSite(t, Options{})
 	server := httptest.NewServer(s)
 	defer server.Close()

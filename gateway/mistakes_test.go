@@ -18,6 +18,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/embedded"
+	"juno/internal/test/testenv"
 )
 
 // awkward are values that callers get wrong.
@@ -56,6 +57,7 @@ func (s *site) mistake(method, path, body string, headers ...string) {
 
 // TestMistakesInURLsAreNoServerErrors tries every awkward value in every place of every route.
 func TestMistakesInURLsAreNoServerErrors(t *testing.T) {
+	testenv.Slow(t)
 	s := provingSite(t)
 	parameters := strings.Fields("after at client currency follow format from lag limit name " +
 		"prefix q read reference sql version before to on table")
@@ -103,6 +105,7 @@ func (s *site) ignores(method, path, parameter string) bool {
 }
 
 func TestMistakesInBodiesAreNoServerErrors(t *testing.T) {
+	testenv.Slow(t)
 	s := newSite(t, Options{Sign: &embedded.Client{}, ParseWrite: sql.ParseWrite})
 	long := strings.Repeat("x", juno.CommandTextBytesMax)
 	for body, want := range map[string]int{

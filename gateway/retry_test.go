@@ -10,6 +10,7 @@ import (
 
 	"juno/db/sql"
 	"juno/embedded"
+	"juno/internal/test/testenv"
 )
 
 func TestUnusableKeyIsRefused(t *testing.T) {
@@ -80,6 +81,7 @@ func (s *site) newGateway() {
 }
 
 func TestRetryOfInsertSelect(t *testing.T) {
+	testenv.Slow(t)
 	for _, durable := range []bool{true, false} {
 		s := newSite(t, Options{})
 		if !durable {

@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/embedded"
+	"juno/internal/test/testenv"
 )
 
 // forgetful executes what it is sent, and does not hear of the outcome, as after a timeout.
@@ -121,6 +122,7 @@ func TestRepeatsAreBounded(t *testing.T) {
 
 // TestSQLIsSigned: values that callers send beside their text stay values.
 func TestSQLIsSigned(t *testing.T) {
+	testenv.Slow(t)
 	s := newSite(t, Options{})
 	s.Gateway = New(s.ledger, Options{Sign: s.alice, ParseWrite: sql.ParseWrite})
 	const insert = `"sql":"INSERT INTO transfers (source, target, amount, currency, memo) ` +

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5/pgproto3"
+
+	"juno/internal/test/testenv"
 )
 
 // copying sends the data of a COPY in messages of the given lengths.
@@ -27,6 +29,7 @@ func copying(lengths ...int) error {
 }
 
 func TestMessageBoundaries(t *testing.T) {
+	testenv.Slow(t)
 	const m = 4 << 20
 	if at, above := copying(m), copying(m+1); at != nil || above == nil {
 		t.Errorf("a message of 4 MiB: %v; one byte more: %v", at, above)
@@ -38,6 +41,7 @@ func TestMessageBoundaries(t *testing.T) {
 }
 
 func TestSessionBoundaries(t *testing.T) {
+	testenv.Slow(t)
 	url := listen(t, paper{}, Options{})
 	for _, c := range []struct {
 		name  string

@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // withTables is a ledger with a fixed schema.
@@ -22,6 +23,7 @@ func (w withTables) Schema(context.Context) (juno.Schema, error) { return w.sche
 // TestDescribeBesideContracts: psql's \d accounts allocates the same beside 220 modules of 50
 // tables as beside one, and a table of a contract is still found.
 func TestDescribeBesideContracts(t *testing.T) {
+	testenv.Slow(t)
 	ledger := open(t)
 	connectBeside := func(modules int) (ask func(string) string) {
 		schema, _ := ledger.Schema(t.Context())

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"juno/internal/access/scope"
+	"juno/internal/test/testenv"
 )
 
 // guarded is a ledger that accepts limited logins.
@@ -19,6 +20,7 @@ func (guarded) Guards(scope.Scope) {}
 
 // TestLimitedLogin: tools call set-returning functions, and read every table that is listed.
 func TestLimitedLogin(t *testing.T) {
+	testenv.Slow(t)
 	secret := sha256.Sum256([]byte("secret"))
 	url := listen(t, guarded{open(t)}, Options{Logins: map[string]Login{
 		"all": {Password: secret}, "cash": {Password: secret, Limit: "accounts=cash"},

@@ -393,6 +393,7 @@ func (s *stage) playAll(t *testing.T, level transaction.Isolation, check bool) (
 
 // Between servers there are no locks, so the preconditions alone keep each level.
 func TestIsolationAmongServers(t *testing.T) {
+	testenv.Slow(t)
 	s := junoStage(t, sessionsAtOnce)
 	for _, level := range isolationLevels {
 		s.playAll(t, level, true)

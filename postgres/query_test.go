@@ -11,6 +11,8 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgproto3"
+
+	"juno/internal/test/testenv"
 )
 
 // simple executes texts as psql does, and returns what comes back: a line for each row, and for
@@ -42,6 +44,7 @@ func simple(t testing.TB, conn *pgx.Conn, text string) string {
 
 // TestSimple: what clients read of each statement, in one session.
 func TestSimple(t *testing.T) {
+	testenv.Slow(t)
 	conn := connect(t, listen(t, open(t), Options{Version: "test"}))
 	for _, c := range []struct{ text, want string }{
 		{"", "\n"},

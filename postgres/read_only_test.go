@@ -7,6 +7,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
+
+	"juno/internal/test/testenv"
 )
 
 var everyWrite = []string{
@@ -42,6 +44,7 @@ var readOnlyWays = [][]string{
 }
 
 func TestReadOnlyRefusesEveryWrite(t *testing.T) {
+	testenv.Slow(t)
 	ledger, alice := shop(t)
 	head := ledger.Head().Index
 	for _, mode := range []string{"atomic", "strict", "immediate"} {

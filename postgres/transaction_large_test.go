@@ -45,6 +45,7 @@ func payer(t *testing.T, funds int) (books, *pgx.Conn) {
 const payerPaid = "SELECT count(*) FROM transfers WHERE source = 'payer'"
 
 func TestLargeTransaction(t *testing.T) {
+	testenv.Slow(t)
 	n := *transactionRows
 	ledger, conn := payer(t, 2*n+1)
 	wantCopy := func(lines, want string) {
@@ -115,6 +116,7 @@ func (m metered) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 }
 
 func TestCostOfATransactionIsLinear(t *testing.T) {
+	testenv.Slow(t)
 	ledger, alice := shop(t)
 	m := metered{ledger, new(atomic.Int64), new(atomic.Int64)}
 	conn := connect(t, listen(t, m, Options{Sign: alice}))
@@ -146,6 +148,7 @@ func TestCostOfATransactionIsLinear(t *testing.T) {
 
 // The error of a pipelined INSERT takes the place of its own answer, and nothing follows it.
 func TestPipelineFailsAtItsStatement(t *testing.T) {
+	testenv.Slow(t)
 	for _, c := range []struct {
 		name, first, last string
 		n, refused        int

@@ -19,6 +19,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 )
 
 // shop returns a ledger in which alice has 87.50 USD, and her signer.
@@ -48,6 +49,7 @@ var shorthands = strings.NewReplacer(
 // and … stands for any text. Sessions are on different servers. A line that begins with a version,
 // and the lines after "only VERSION", are for that version alone; 4 includes 5.
 func TestTransactionScripts(t *testing.T) {
+	testenv.Slow(t)
 	paths, _ := filepath.Glob("testdata/transactions/*.txt")
 	if len(paths) == 0 {
 		t.Fatal("no scripts")
@@ -128,6 +130,7 @@ func TestBrokenConnectionDiscardsWrites(t *testing.T) {
 
 // Below rules version 4 a transaction is one command.
 func TestTransactionSize(t *testing.T) {
+	testenv.Slow(t)
 	ledger, alice := shop(t, setRules(juno.RulesJournal))
 	ledger.send(t, `Open "wallets:000001" floor none`, `Open "wallets:000002"`)
 	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
@@ -194,6 +197,7 @@ func TestCopyInTransaction(t *testing.T) {
 
 // Several Executes before one Sync, as in a JDBC batch.
 func TestPipeline(t *testing.T) {
+	testenv.Slow(t)
 	for _, c := range []struct {
 		rules                          uint8
 		mode, second, message, balance string

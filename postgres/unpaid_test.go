@@ -10,6 +10,8 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgproto3"
+
+	"juno/internal/test/testenv"
 )
 
 // These tests have sequences of messages after which PostgreSQL has written nothing.
@@ -17,6 +19,7 @@ import (
 const unpaid = "87.5\nSELECT 1\n"
 
 func TestReturningAllInBatch(t *testing.T) {
+	testenv.Slow(t)
 	const (
 		pay, refused = "PAY <1> RETURNING *", "PAY <99>"
 		named        = "INSERT INTO transfers (source, target, amount, currency, reference) " +

@@ -14,6 +14,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 const pay = "INSERT INTO transfers (source, target, amount, currency, memo) VALUES "
@@ -53,6 +54,7 @@ var spellings = []string{
 // TestReadersWriteNothing: whatever somebody says who may only read, in whichever protocol, the log
 // gets no entry of it.
 func TestReadersWriteNothing(t *testing.T) {
+	testenv.Slow(t)
 	ledger := open(t)
 	alice, err := ledger.Client("alice")
 	if err != nil {
@@ -104,6 +106,7 @@ func (p *parting) Submit(
 // TestPartOfInsert: if a part of the rows is in the ledger, the client is told so, and not that the
 // statement went wrong: it would send all of them again.
 func TestPartOfInsert(t *testing.T) {
+	testenv.Slow(t)
 	ledger := open(t, setRules(juno.RulesJournal)) // where a statement is not atomic
 	alice, err := ledger.Client("alice")
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
+	"juno/internal/test/testenv"
 )
 
 // town is nodes of one cluster in this process, with real sockets between them.
@@ -125,6 +126,7 @@ func (w *town) rotate(ctx context.Context, id juno.NodeID) {
 
 // TestServers has real sockets between the nodes, and rotates a key on the way.
 func TestServers(t *testing.T) {
+	testenv.Slow(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 2*patience)
 	defer cancel()
 	w := newTown(t, 4)

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/internal/sys/ports"
+	"juno/internal/test/testenv"
 )
 
 // patience is how long a test waits for what must happen.
@@ -192,6 +193,7 @@ func (h *hill) rotated(config *juno.EpochConfig, id juno.NodeID) *juno.EpochConf
 // nobody who needs what it knows reaches it. It speaks under the old one until they know it, too.
 // It used to be cut off for good, and with one more node down so was the cluster.
 func TestOnlyOneKnowsItsNewKey(t *testing.T) {
+	testenv.Slow(t)
 	overEach(t, func(t *testing.T, over juno.Transport) {
 		h, config := newHill(t, over, 4)
 		h.say(2, 1, "first")
@@ -222,6 +224,7 @@ func TestOnlyOneKnowsItsNewKey(t *testing.T) {
 
 // A key that was rotated while the node was down is found among those that it has.
 func TestNewKeyIsFound(t *testing.T) {
+	testenv.Slow(t)
 	overEach(t, func(t *testing.T, over juno.Transport) {
 		h, config := newHill(t, over, 4)
 		next := h.rotated(config, 4)

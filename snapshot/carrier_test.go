@@ -19,6 +19,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // received collects what a carrier brings.
@@ -423,6 +424,7 @@ func TestCarrierVersion1(t *testing.T) {
 // TestEveryByteInsideCounts changes each byte of the contents, where compression has no checksum of
 // its own to notice.
 func TestEveryByteInsideCounts(t *testing.T) {
+	testenv.Slow(t)
 	whole := contents(t, carrier(t, 2, 2))
 	for i := range whole {
 		bad := bytes.Clone(whole)

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 var testNode = juno.NewPrivateKey([32]byte{1})
@@ -161,6 +162,7 @@ func TestManifestGolden(t *testing.T) {
 
 // Every byte of both files counts: flipping any bit is found before an element is believed.
 func TestEveryFlippedByteIsFound(t *testing.T) {
+	testenv.Slow(t)
 	dir := t.TempDir()
 	makeSnapshot(t, dir, 5, 3)
 	all, err := List(dir, testRing(t))
@@ -464,6 +466,7 @@ func TestElementsMayStop(t *testing.T) {
 
 // A state of few and large elements is written in transactions of a bounded size too.
 func TestLargeElements(t *testing.T) {
+	testenv.Slow(t)
 	dir := t.TempDir()
 	large := func(n, size int) iter.Seq2[Element, error] {
 		return func(yield func(Element, error) bool) {

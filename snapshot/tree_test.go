@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"juno/internal/test/testenv"
 )
 
 // stateBytes returns the state file of so many elements.
@@ -42,6 +44,7 @@ func checkTree(t *testing.T, file []byte) error {
 
 // TestHostileTrees reads state files that a lying node has made and signed.
 func TestHostileTrees(t *testing.T) {
+	testenv.Slow(t)
 	rng := rand.New(rand.NewPCG(1, 2))
 	refused := 0
 	for _, n := range []int{0, 1, 5, 3000} {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
@@ -76,6 +77,7 @@ func recovers(t fataler, fsys *vfs.Mem, j *journal, context string) {
 // TestCrashAtEveryStep crashes a run before every single write, sync and rename, in several ways,
 // and some of the recoveries from that at each of their steps again.
 func TestCrashAtEveryStep(t *testing.T) {
+	testenv.Slow(t)
 	skipUnderRace(t)
 	for seed := range uint64(3) {
 		mem := vfs.NewMem()
@@ -130,6 +132,7 @@ func crashRecovery(t *testing.T, mem *vfs.Mem, j *journal, context string) {
 // TestErrorAtEveryStep makes every single operation of a run fail, once. The log must refuse to
 // go on, and lose nothing that it had promised, whether the machine then loses power or not.
 func TestErrorAtEveryStep(t *testing.T) {
+	testenv.Slow(t)
 	for n := 1; ; n++ {
 		mem := vfs.NewMem()
 		fault := vfs.NewFault(mem)

@@ -479,6 +479,7 @@ func TestManySegments(t *testing.T) {
 // TestModel is the log against a slice, under every operation, every end of the process, and
 // every way to open it again.
 func TestModel(t *testing.T) {
+	testenv.Slow(t)
 	rapid.Check(t, func(t *rapid.T) {
 		mem := vfs.NewMem()
 		o := testOptions(mem)

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
@@ -261,6 +262,7 @@ func damageAndHeal(t testing.TB, seed uint64) {
 }
 
 func TestDamageAndHeal(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(300) {
 		damageAndHeal(t, seed)
 	}
@@ -274,6 +276,7 @@ func FuzzDamageAndHeal(f *testing.F) {
 // Without TIP, or with one that a power failure has left out of date, a damaged log has its tip and
 // its state, or says that it may not.
 func TestTailIsKnownOrLost(t *testing.T) {
+	testenv.Slow(t)
 	lost := 0
 	for seed := range uint64(400) {
 		x := newTrial(t, seed)
@@ -328,6 +331,7 @@ func TestStaleTipIsNotTrusted(t *testing.T) {
 
 // Power fails at every step of a repair. No entry that could be read before is lost.
 func TestPowerFailsDuringRepair(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(6) {
 		x := newTrial(t, seed)
 		must(x, x.log.Close())
@@ -469,6 +473,7 @@ func TestScrubIsPacedAndResumable(t *testing.T) {
 }
 
 func TestRepairBesideWriterAndReaders(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(20) {
 		x := newTrial(t, seed)
 		x.floor = x.m.tip().Index

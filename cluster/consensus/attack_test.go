@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // These are the attacks of docs/SPECIFICATION.md §1 that no scenario can show, because they lie
@@ -102,6 +103,7 @@ func TestAttack_B1(t *testing.T) {
 // TestAttack_L8 gives the parser messages whose counts and lengths promise more than there is. What
 // it allocates must be in proportion to what it was given.
 func TestAttack_L8(t *testing.T) {
+	testenv.Slow(t)
 	bombs := [][]byte{
 		{0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff}, // fixed width, everything
 		{0xff, 0xff, 0x7f},             // uvarint 2^21-1

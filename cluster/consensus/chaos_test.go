@@ -20,6 +20,7 @@ var (
 // crash and lose what was not synced. Nothing may fork, and after everything heals all must go
 // on. The simulator of cluster/sim does much more; this is what finds a mistake within seconds.
 func TestChaos(t *testing.T) {
+	testenv.Slow(t)
 	seeds := testenv.Size(t, 15, *chaosSeeds)
 	for seed := *chaosFrom; seed < *chaosFrom+seeds; seed++ {
 		c := newChaos(uint64(seed), noMutant)

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/test/testenv"
 )
 
 // largeWorld is four voters, of which node 1 leads and is handed an atomic batch.
@@ -85,6 +86,7 @@ func (w *largeWorld) want(term juno.Term, committed juno.Index) {
 }
 
 func TestALargeBatchOnASlowLinkIsSentOnceAndDeposesNobody(t *testing.T) {
+	testenv.Slow(t)
 	w := newLargeWorld(t)
 	for i, name := range []string{"a", "b", "c"} { // together they exceed the budget of a term
 		w.node(1).pool.add(atomicOf(name, 120, 100_000)...)
@@ -100,6 +102,7 @@ func TestALargeBatchOnASlowLinkIsSentOnceAndDeposesNobody(t *testing.T) {
 }
 
 func TestNoticesExcuseALeaderForABudget(t *testing.T) {
+	testenv.Slow(t)
 	w := newLargeWorld(t)
 	w.node(1).pool.add(atomicOf("a", 20, 100_000)...)
 	withheld := func(p packet) bool { return p.from != 1 || slowEntries(p) }
@@ -122,6 +125,7 @@ func TestALeaderThatDiesAmidALargeBatchIsReplacedSoon(t *testing.T) {
 // The votes of a node that missed the first append are all at the end of the batch. With them, the
 // certificate for the position before the batch would be too long to be read or written.
 func TestNoCertificateSpansALongBatch(t *testing.T) {
+	testenv.Slow(t)
 	w := newLargeWorld(t)
 	w.node(1).pool.add(juno.Entry{Type: juno.EntryCommand, Payload: []byte("before")})
 	w.node(1).pool.add(atomicOf("a", 70_000, 0)...)
@@ -142,6 +146,7 @@ func TestNoCertificateSpansALongBatch(t *testing.T) {
 }
 
 func TestALostLargeBatchIsSentAgainWhole(t *testing.T) {
+	testenv.Slow(t)
 	w := newLargeWorld(t)
 	w.node(4).crash()
 	w.node(1).pool.add(atomicOf("a", 100, 100_000)...)

@@ -25,6 +25,7 @@ type slowLink struct {
 // TestCatchUpOverASlowLink counts all bytes that pass the link of a node until it has caught up,
 // and the virtual time that this takes. Every message is delayed by 40 ms.
 func TestCatchUpOverASlowLink(t *testing.T) {
+	testenv.Slow(t)
 	const long = juno.CommandTextBytesMax
 	cases := testenv.Size(t, 1, math.MaxInt)
 	for i, l := range []slowLink{

@@ -38,6 +38,7 @@ const (
 // invariants and make progress after healing, give its clients answers that a plain ledger could
 // have given, and happen twice in the same way.
 func TestCampaign(t *testing.T) {
+	testenv.Slow(t)
 	n := *seedsFlag
 	if n == 0 {
 		n = testenv.Size(t, quickSeeds, sliceSeeds)

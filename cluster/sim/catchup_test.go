@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/test/testenv"
 )
 
 // The log that a node has to fetch: client batches, each with its own commit certificate.
@@ -41,6 +42,7 @@ var absences = []absence{
 // TestCatchUp lets a node fetch a log that is longer than the unproven entries that it may keep
 // (Y2). Whatever the size of the entries, it must get there and receive each of them about once.
 func TestCatchUp(t *testing.T) {
+	testenv.Slow(t)
 	for i, size := range []int{20, 300, 4 << 10, juno.CommandTextBytesMax} {
 		for j, tenths := range []int{4, 25} {
 			for k, a := range absences {

@@ -1,6 +1,10 @@
 package sim
 
-import "testing"
+import (
+	"testing"
+
+	"juno/internal/test/testenv"
+)
 
 // regressions are seeds that once found a bug that no scenario of cluster/consensus showed then.
 // Most bugs that the simulator found became scenarios there, which do not depend on how plans are
@@ -44,6 +48,7 @@ func pinnedPlan(seed uint64) Plan {
 
 // TestRegressions runs the seeds again.
 func TestRegressions(t *testing.T) {
+	testenv.Slow(t)
 	for _, r := range regressions {
 		p := pinnedPlan(r.seed)
 		if r.seed < 13_000_000 {
@@ -60,6 +65,7 @@ func TestRegressions(t *testing.T) {
 
 // TestRegressionsOfDamage runs seeds again that found a bug when their logs were damaged.
 func TestRegressionsOfDamage(t *testing.T) {
+	testenv.Slow(t)
 	for seed, bug := range map[uint64]string{
 		207:  "a node with a damaged tail executed half an atomic batch",
 		285:  "a gap of committed entries ended in entries that the others had dropped",
@@ -81,6 +87,7 @@ func TestRegressionsOfDamage(t *testing.T) {
 
 // TestRegressionsOfPlannedDamage runs seeds again whose own plans damage logs, and found a bug.
 func TestRegressionsOfPlannedDamage(t *testing.T) {
+	testenv.Slow(t)
 	for seed, bug := range map[uint64]string{
 		749: "a node whose hard state was older than a repaired epoch record did not start",
 		871: "a node that had lost its newest certificates wrote older ones, which the log refused",

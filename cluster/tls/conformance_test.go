@@ -11,6 +11,7 @@ import (
 	"juno"
 	"juno/cluster/wire"
 	"juno/cluster/wire/wiretest"
+	"juno/internal/test/testenv"
 )
 
 // greeting is how a ClientHello begins.
@@ -21,7 +22,10 @@ var suite = wiretest.Transport{
 	Garbage: []string{greeting + strings.Repeat("\x00", 600)},
 }
 
-func TestConformance(t *testing.T) { wiretest.Run(t, suite) }
+func TestConformance(t *testing.T) {
+	testenv.Slow(t)
+	wiretest.Run(t, suite)
+}
 
 func BenchmarkTransport(b *testing.B) { wiretest.Bench(b, suite) }
 

@@ -19,6 +19,7 @@ import (
 	"juno"
 	"juno/cluster/stream"
 	"juno/cluster/wire"
+	"juno/internal/test/testenv"
 )
 
 func testKey(n byte) juno.PrivateKey { return juno.NewPrivateKey([juno.SeedBytes]byte{n}) }
@@ -79,6 +80,7 @@ func TestStrangers(t *testing.T) {
 // Frames of every length come as they were. One that is longer than allowed, or cut off, is an
 // error, and takes no more memory than has arrived.
 func TestFrames(t *testing.T) {
+	testenv.Slow(t)
 	var line bytes.Buffer
 	s := &channel{out: bufio.NewWriter(&line)}
 	var sent [][]byte

@@ -12,6 +12,7 @@ import (
 
 	"juno/db/sql"
 	"juno/internal/cli"
+	"juno/internal/test/testenv"
 	"juno/internal/test/typist"
 )
 
@@ -27,11 +28,15 @@ var typedAs = regexp.MustCompile(`^([a-z]+)> (.*)$`)
 // reader is the name in a prompt of a shell that acts for nobody.
 const reader = "juno"
 
-func TestCommandsPage(t *testing.T) { typeHere(t, commandsPage) }
+func TestCommandsPage(t *testing.T) {
+	testenv.Slow(t)
+	typeHere(t, commandsPage)
+}
 
 // TestSQLPage: the session of the page is true, its other statements can be executed, and it names
 // every table.
 func TestSQLPage(t *testing.T) {
+	testenv.Slow(t)
 	page, err := os.ReadFile(sqlPage)
 	if err != nil {
 		t.Fatal(err)

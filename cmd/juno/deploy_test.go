@@ -11,6 +11,7 @@ import (
 	"juno"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
+	"juno/internal/test/testenv"
 	"juno/shell"
 )
 
@@ -136,6 +137,7 @@ func TestDeployOverPlantedModule(t *testing.T) {
 }
 
 func TestDeployOverReleasedContract(t *testing.T) {
+	testenv.Slow(t)
 	b := newReleasedBooks(t)
 	b.deploy(bundledModule(t, "hold", false), "", false, "run juno upgrade, then deploy")
 	b.submit("alice", `(hold.place! "h9" "alice" "bob" @2099-01-01 (withdraw! "alice" "USD" 1))`)
@@ -151,6 +153,7 @@ func TestDeployOverReleasedContract(t *testing.T) {
 }
 
 func TestDeployRace(t *testing.T) {
+	testenv.Slow(t)
 	b := newReleasedBooks(t)
 	module := func(name string, adopt bool) moduleText {
 		return moduleText{name: name, text: "(module " + name + " always)", adopt: adopt}

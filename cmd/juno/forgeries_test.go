@@ -7,12 +7,14 @@ import (
 	"testing"
 
 	"juno/internal/cli"
+	"juno/internal/test/testenv"
 )
 
 // TestForgeries shows the program a forgery for each rule of what is proven (verify/forge makes
 // them), and three ledgers that 5d3b088 called verified. None may be verified or imported, whatever
 // is skipped.
 func TestForgeries(t *testing.T) {
+	testenv.Slow(t)
 	top := unpackOld(t, "../forgeries")
 	ledgers, err := os.ReadFile(filepath.Join(top, "ledgers"))
 	if err != nil {

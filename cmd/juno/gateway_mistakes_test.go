@@ -7,11 +7,13 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // TestMistakesAtAClusterAreNoServerErrors covers errors that come back from nodes. Package gateway
 // tries every route and parameter.
 func TestMistakesAtAClusterAreNoServerErrors(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	v := newVillage(t, 4)
 	v.serve("--sign-as", "bank")

@@ -8,10 +8,12 @@ import (
 
 	"juno"
 	"juno/internal/cli"
+	"juno/internal/test/testenv"
 )
 
 // TestInitHint types what juno init suggests. Typed twice, a journal entry is made once.
 func TestInitHint(t *testing.T) {
+	testenv.Slow(t)
 	for rules := uint8(1); rules <= juno.RulesVersion(); rules++ {
 		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) { typeInitHint(t, rules) })
 	}

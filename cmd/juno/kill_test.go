@@ -144,6 +144,7 @@ func parseAcknowledged(line string) (p juno.Pos, err error) {
 // snapshots, by itself and on demand, and rotates a key. After every kill the files as they lie
 // there verify, and everything that was acknowledged in any round is in the log, unchanged.
 func TestKillUpkeep(t *testing.T) {
+	testenv.Slow(t)
 	rounds := testenv.Size(t, 5, *killRounds)
 	path := filepath.Join(t.TempDir(), "books")
 	_, err := datadir.Create(path, datadir.Options{

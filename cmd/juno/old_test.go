@@ -16,6 +16,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/test/testenv"
 )
 
 // oldArchives is where the artefacts of 5d3b088 are. Its README.md says how each was made.
@@ -77,6 +78,7 @@ func wantOld(t *testing.T, code cli.ExitCode, text string, args ...string) {
 
 // TestOldVerify verifies what 5d3b088 has made.
 func TestOldVerify(t *testing.T) {
+	testenv.Slow(t)
 	const verified, proven = ": verified, ledger ", "proven: entry "
 	const unsigned = "signatures that it needs; the entry itself is proven\nproven: entry "
 	tests := []struct {
@@ -213,6 +215,7 @@ var oldStatus = []string{"ledger", "created", "rules", "node", "voters"}
 // TestOldDirectories opens the directories of 5d3b088, whose computed state was left out, and
 // compares the answers with those that it gave. What opened them leaves directories that verify.
 func TestOldDirectories(t *testing.T) {
+	testenv.Slow(t)
 	tests := []struct{ archive, dir string }{
 		{archive: "alone", dir: "books"},
 		{archive: "alone", dir: "moved"},
@@ -268,6 +271,7 @@ func field(text, name string) string {
 
 // TestOldReceipts makes receipts of entries that 5d3b088 has written, and verifies them.
 func TestOldReceipts(t *testing.T) {
+	testenv.Slow(t)
 	tests := []struct {
 		archive, dir string
 		index        int
@@ -309,6 +313,7 @@ func TestOldReceipts(t *testing.T) {
 
 // TestOldImports imports the exports of 5d3b088.
 func TestOldImports(t *testing.T) {
+	testenv.Slow(t)
 	tests := []struct {
 		archive, file string
 		refused       bool // the state is one node's word

@@ -33,11 +33,13 @@ func TestTutorialSession(t *testing.T) {
 
 // TestBooksSession does so with the way from a bank statement to a balance sheet.
 func TestBooksSession(t *testing.T) {
+	testenv.Slow(t)
 	typeSession(t, filepath.Join("..", "..", "docs", "BOOKS.md"))
 }
 
 // TestPendingSession does so with pending entries and their recipes.
 func TestPendingSession(t *testing.T) {
+	testenv.Slow(t)
 	typeHere(t, filepath.Join("..", "..", "docs", "PENDING.md"))
 }
 
@@ -56,11 +58,13 @@ func TestTransactionsSession(t *testing.T) {
 
 // TestReconciliationSession does so with the matching of statements and books.
 func TestReconciliationSession(t *testing.T) {
+	testenv.Slow(t)
 	typeSession(t, filepath.Join("..", "..", "docs", "RECONCILIATION.md"))
 }
 
 // TestImportSession does so with each shape of an imported file.
 func TestImportSession(t *testing.T) {
+	testenv.Slow(t)
 	typeSession(t, filepath.Join("..", "..", "docs", "IMPORT.md"))
 }
 
@@ -76,6 +80,7 @@ func TestPrototypeSession(t *testing.T) {
 
 // TestPrivacySession does so with the page on limited readers.
 func TestPrivacySession(t *testing.T) {
+	testenv.Slow(t)
 	typeSession(t, filepath.Join("..", "..", "docs", "PRIVACY.md"))
 }
 
@@ -105,6 +110,7 @@ func TestRestoredVoterSession(t *testing.T) {
 
 // TestContractsSession does so with the session of the page on contracts.
 func TestContractsSession(t *testing.T) {
+	testenv.Slow(t)
 	typeSession(t, filepath.Join("..", "..", "docs", "CONTRACTS.md"))
 }
 
@@ -122,11 +128,13 @@ func TestKeysSession(t *testing.T) {
 
 // TestArchivesSession does so with that of the page on archives.
 func TestArchivesSession(t *testing.T) {
+	testenv.Slow(t)
 	typeSession(t, filepath.Join("..", "..", "docs", "ARCHIVES.md"))
 }
 
 // TestDatasetsSession does so with that of the page on datasets.
 func TestDatasetsSession(t *testing.T) {
+	testenv.Slow(t)
 	typeSession(t, filepath.Join("..", "..", "docs", "DATASETS.md"))
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/cli"
+	"juno/internal/test/testenv"
 )
 
 func TestReceiptsPage(t *testing.T) {
@@ -19,6 +20,7 @@ func TestReceiptsPage(t *testing.T) {
 // TestReceiptsOfCluster: every receipt that a cluster of four issues verifies, with its result
 // wherever other nodes can be asked.
 func TestReceiptsOfCluster(t *testing.T) {
+	testenv.Slow(t)
 	const refused, none = "proven: its result is refused E-NOACCT", "the receipt holds no result"
 	v := newVillage(t, 4)
 	k, err := connect(t.Context(), cli.Console{Err: t.Output()}, v.paths[0], "alice")

@@ -102,6 +102,7 @@ func (s terminalShell) quit() {
 // TestAuditAtTerminal finds the payments that a supplier's list lacks, keeps them as a view, and
 // writes them out with a receipt. The list is in Windows-1252, as a German Excel saves it.
 func TestAuditAtTerminal(t *testing.T) {
+	testenv.Slow(t)
 	supplierBooks(t)
 	list := []byte("Zahlungseing\xe4nge;;;\r\n;;;\r\nPosten;Firma;Datum;Betrag\r\n" +
 		"0041;M\xfcller;15.01.2026;1.250,50 \x80\r\n0043;M\xfcller;31.03.2026;99,90 \x80\r\n" +
@@ -139,6 +140,7 @@ func TestAuditAtTerminal(t *testing.T) {
 
 // TestIdleShellReleasesLock writes beside a shell that has written, and waits in a transaction.
 func TestIdleShellReleasesLock(t *testing.T) {
+	testenv.Slow(t)
 	supplierBooks(t)
 	s := startTerminalShell(t)
 	s.enter(`Open "first"`, "ok, entry")

@@ -8,10 +8,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"juno/internal/test/testenv"
 )
 
 // TestMemoryAgainstMap compares a state in memory, on top of another one, with a map.
 func TestMemoryAgainstMap(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range int64(10) {
 		rng := rand.New(rand.NewSource(seed))
 		below, m, want := NewMemory(0), NewMemory(0), make(map[string]string)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 const inPostgres = "SET STATEMENT dialect = 'postgres' FOR "
@@ -160,6 +161,7 @@ func TestScansStayNarrow(t *testing.T) {
 }
 
 func TestLongLists(t *testing.T) {
+	testenv.Slow(t)
 	e := smallLedger(t, Options{})
 	var rows, conditions, selects []string
 	for i := range 20_000 {
@@ -183,6 +185,7 @@ func TestLongLists(t *testing.T) {
 // TestSitesAreBounded: functions in Go draw on the time and memory of their statement, and give the
 // memory back.
 func TestSitesAreBounded(t *testing.T) {
+	testenv.Slow(t)
 	const series = " FROM generate_series(1, 1000000000) g"
 	e := smallLedger(t, Options{MemoryBytesMax: 8 << 20})
 	for _, c := range [][2]string{

@@ -100,6 +100,7 @@ func TestEveryFunctionEnds(t *testing.T) {
 
 // TestStraightLine: SQLite looks at the clock between rows only, so one row must not be long.
 func TestStraightLine(t *testing.T) {
+	testenv.Slow(t)
 	e := randomLedger(30, 5, true).engine(t, Options{Timeout: 20 * time.Millisecond})
 	for _, part := range []string{
 		"length(hex(zeroblob(4000000-%d)))", "hex(x) = hex(x || %d)", "upper(x || %d)",
@@ -131,6 +132,7 @@ func TestPatternThatExplodes(t *testing.T) {
 
 // TestAggregatesAreCounted: what aggregates keep in Go's memory is part of the statement's budget.
 func TestAggregatesAreCounted(t *testing.T) {
+	testenv.Slow(t)
 	const budget = 16 << 20
 	e := randomLedger(30, 5, true).engine(t, Options{MemoryBytesMax: statementShare * budget})
 	columns := strings.Repeat("median(exact('1%' || (value * 1000003))), ", 30)

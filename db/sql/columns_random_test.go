@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/test/testenv"
 )
 
 var columnLedgers = flag.Int("column-ledgers", 8, "random ledgers of TestColumnsAgreeWithRows")
@@ -186,6 +187,7 @@ func observe(t testing.TB, e *Engine, q juno.Query) (text string, usedColumns bo
 }
 
 func TestColumnsAgreeWithRows(t *testing.T) {
+	testenv.Slow(t)
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(3))
 	const queries = 60
 	answered, used := 0, 0

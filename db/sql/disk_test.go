@@ -18,6 +18,7 @@ import (
 	"juno"
 	"juno/internal/sql/heap"
 	"juno/internal/sys/budget"
+	"juno/internal/test/testenv"
 
 	"modernc.org/libc"
 )
@@ -119,6 +120,7 @@ var largeQuestions = []string{
 // TestLargerThanMemory: answers are the same whether rows are sorted in memory or on disk, and
 // without a disk the small memory is too small.
 func TestLargerThanMemory(t *testing.T) {
+	testenv.Slow(t)
 	l := randomLedger(30, 5, true)
 	disk := newTestDisk(t)
 	roomy, small := l.engine(t, Options{}), l.engine(t, smallOptions(t, disk))
@@ -184,6 +186,7 @@ func refused(t *testing.T, e *Engine, text, want string) {
 }
 
 func TestDiskQuota(t *testing.T) {
+	testenv.Slow(t)
 	disk := newTestDisk(t)
 	o := smallOptions(t, disk)
 	o.DiskBytesMax = diskShare * 32 << 20
@@ -204,6 +207,7 @@ func TestDiskWithoutRoom(t *testing.T) {
 
 // TestDiskOfAll: statements at once share the disk. Each gets its whole answer or a refusal.
 func TestDiskOfAll(t *testing.T) {
+	testenv.Slow(t)
 	disk := newTestDisk(t)
 	o := smallOptions(t, disk)
 	o.DiskBytesMax, o.RunningMax = 40<<20, 8
@@ -232,6 +236,7 @@ func TestDiskOfAll(t *testing.T) {
 
 // TestDiskFails lets one operation after another fail, by an error and by a panic.
 func TestDiskFails(t *testing.T) {
+	testenv.Slow(t)
 	disk := newTestDisk(t)
 	e := randomLedger(30, 5, true).engine(t, smallOptions(t, disk))
 	text := fmt.Sprintf(largeQuestions[0], 60_000)
@@ -270,6 +275,7 @@ func TestDiskFails(t *testing.T) {
 
 // TestDiskWhenStopped ends a statement in the middle of its files: by its caller, and by its time.
 func TestDiskWhenStopped(t *testing.T) {
+	testenv.Slow(t)
 	disk := newTestDisk(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
@@ -292,6 +298,7 @@ func TestDiskWhenStopped(t *testing.T) {
 
 // TestTemporaryFile compares a file with bytes in memory, over random operations at random places.
 func TestTemporaryFile(t *testing.T) {
+	testenv.Slow(t)
 	disk := newTestDisk(t)
 	tls := libc.NewTLS()
 	defer tls.Close()
@@ -355,6 +362,7 @@ func TestTemporaryFile(t *testing.T) {
 // Nested loops would take hours for this join, whose right side has no index and exceeds the
 // memory.
 func TestJoinLargerThanMemory(t *testing.T) {
+	testenv.Slow(t)
 	text := fmt.Sprintf("SELECT count(*), count(a.value), count(b.text), sum(b.value) FROM "+
 		"generate_series(50001, 150000) a FULL JOIN "+wide+" b ON b.value = a.value", 100_000)
 	disk := newTestDisk(t)

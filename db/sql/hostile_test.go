@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // hostile are statements of somebody who wants to bring the process down. None may hang, crash,
@@ -155,6 +156,7 @@ const hostileTimeMax = 2 * time.Minute
 
 // TestHostile: every hostile statement ends soon, and the engine works afterwards.
 func TestHostile(t *testing.T) {
+	testenv.Slow(t)
 	l := randomLedger(300, 20, true)
 	e := l.engine(t, Options{Timeout: 100 * time.Millisecond, RowsMax: 10_000})
 	before, err := os.ReadDir(".")
@@ -194,6 +196,7 @@ func TestHostile(t *testing.T) {
 
 // TestMutated: statements with bytes dropped, doubled and swapped never bring the engine down.
 func TestMutated(t *testing.T) {
+	testenv.Slow(t)
 	l := randomLedger(50, 5, true)
 	e := l.engine(t, Options{Timeout: 50 * time.Millisecond, RowsMax: 1000})
 	corpus := seeds(t)
@@ -316,6 +319,7 @@ func TestLimits(t *testing.T) {
 
 // TestMemory: a sort that needs more than the cap fails alone.
 func TestMemory(t *testing.T) {
+	testenv.Slow(t)
 	l := newLedger()
 	l.transfer("bank A 1")
 	e := l.engine(t, Options{})

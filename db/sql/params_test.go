@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/sql/resolve"
+	"juno/internal/test/testenv"
 )
 
 // hostileTexts are values that would change a statement if they ever became a part of it.
@@ -231,6 +232,7 @@ func askKinds(e *Engine, text string, args ...juno.Arg) (string, []juno.ValueKin
 
 // TestKinds: every cell of every answer in testdata has the kind that its column promised.
 func TestKinds(t *testing.T) {
+	testenv.Slow(t)
 	l := newLedger()
 	l.transfer("bank A 100", "A B 12.50")
 	l.transfer("B C 1%3")

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/sql/parse"
+	"juno/internal/test/testenv"
 )
 
 // listOf repeats a part with commas between.
@@ -29,6 +30,7 @@ func chainOf(shown string, n int) string {
 // TestExpansionIsRefused: a statement that multiplies its columns, tables, names or text is refused
 // by the planner, before the memory is taken.
 func TestExpansionIsRefused(t *testing.T) {
+	testenv.Slow(t)
 	const columns, parts, steps = "too many columns", "1048576 parts", "steps to resolve"
 	wide := "WITH w AS (SELECT " + listOf("1 x", columnsMax-1) + ", 1 z), v AS (SELECT 1 y) "
 	long := strings.Repeat("n", 100_000)
@@ -110,6 +112,7 @@ func TestLargeStatementsRun(t *testing.T) {
 // TestFlatteningIsBounded: SQLite substitutes the expression of a subquery for every use of its
 // column. The planner cannot know where it will; SQLite's memory limit ends such a statement.
 func TestFlatteningIsBounded(t *testing.T) {
+	testenv.Slow(t)
 	e := newLedger().engine(t, Options{})
 	_, err := ask(e, chainOf("coalesce(x, x, x, x) x", 30)+" SELECT x FROM a30")
 	if err == nil || !strings.Contains(err.Error(), "needs more memory") {

@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/types"
+	"juno/internal/test/testenv"
 )
 
 // formula is a random expression: how it is written, and what it is.
@@ -60,6 +61,7 @@ func drawTree(t *rapid.T, depth int, columns map[string]juno.Amount) formula {
 
 // TestArithmetic: what SQL calculates is what amounts calculate.
 func TestArithmetic(t *testing.T) {
+	testenv.Slow(t)
 	l := newLedger()
 	l.transfer("bank A 12.75", "bank B 1%3")
 	e := l.engine(t, Options{})
@@ -206,6 +208,7 @@ func TestConditions(t *testing.T) {
 // TestSums: exact aggregates over any mixture of amounts are what amounts add up to, also in
 // windows that lose rows again.
 func TestSums(t *testing.T) {
+	testenv.Slow(t)
 	l := newLedger()
 	l.transfer("bank A 1")
 	e := l.engine(t, Options{})

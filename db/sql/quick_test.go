@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // occupy takes all slots of an engine with statements that take long for their first row.
@@ -94,6 +95,7 @@ func TestQuickBesideSlow(t *testing.T) {
 // TestSlowWaits: what is not quick, or has a long answer, waits for its slot and lacks nothing. It
 // leaves the quick ones their slots meanwhile.
 func TestSlowWaits(t *testing.T) {
+	testenv.Slow(t)
 	l := randomLedger(500, 20, false)
 	e := l.engine(t, Options{RunningMax: 2})
 	free := occupy(t, e)

@@ -96,6 +96,7 @@ func postgresRows(t *testing.T, e *Engine, text string) (all [][][]byte, err err
 }
 
 func TestRelational(t *testing.T) {
+	testenv.Slow(t)
 	e := newLedger().engine(t, Options{})
 	queries, answers := relationalQueries(t)
 	for i, query := range queries {

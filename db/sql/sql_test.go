@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // TestSQL runs the files of testdata/sql, which show what users see. Commands:
@@ -28,6 +29,7 @@ import (
 // A refused statement is shown with its place and its hint. To rewrite: go test -rewrite, and read
 // the diff.
 func TestSQL(t *testing.T) {
+	testenv.Slow(t)
 	datadriven.Walk(t, "testdata/sql", func(t *testing.T, path string) {
 		l := newLedger()
 		e := l.engine(t, Options{})

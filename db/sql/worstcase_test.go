@@ -13,6 +13,7 @@ import (
 	"juno"
 	"juno/internal/sql/parse"
 	"juno/internal/sys/budget"
+	"juno/internal/test/testenv"
 	"juno/internal/test/worstcase"
 
 	lite "modernc.org/sqlite/lib"
@@ -33,6 +34,7 @@ func discard(ctx context.Context, e *Engine, text string) error {
 // TestWorstCase: one client fills its query slots with generated statements. Go's heap stays within
 // a small multiple of the client's budget, and every counted byte is given back.
 func TestWorstCase(t *testing.T) {
+	testenv.Slow(t)
 	used := budget.Used()
 	e := randomLedger(100, 10, true).engine(t, Options{Timeout: 15 * time.Millisecond})
 	ctx := budget.WithClient(t.Context(), budget.NewClient())
@@ -199,6 +201,7 @@ func TestUnrelatedContractTables(t *testing.T) {
 
 // TestLimitBoundaries runs a statement at each limit, and one just beyond it.
 func TestLimitBoundaries(t *testing.T) {
+	testenv.Slow(t)
 	e := newLedger().engine(t, Options{})
 	text := func(n int) string { return "printf('%." + itoa(n) + "c', 'a')" }
 	for _, c := range []struct {

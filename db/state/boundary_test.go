@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/test/testenv"
 )
 
 // withGas applies an operator's command, and gives it a gas limit if it has a program.
@@ -125,6 +126,7 @@ func TestEffectsBoundary(t *testing.T) {
 
 // A command that asks for more than the highest gas limit gets that.
 func TestHighestGasLimit(t *testing.T) {
+	testenv.Slow(t)
 	l := books(t, juno.RulesJournal)
 	text := fmt.Sprintf(`(let ((s %q))
 		(fold (lambda ((n Int) i) (do (hash s) n)) 0 (range 0 10000)))`, xs(60_000))

@@ -10,6 +10,7 @@ import (
 	"juno/db/hopper"
 	"juno/internal/command/cost"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 	"juno/internal/test/worstcase"
 )
 
@@ -62,6 +63,7 @@ func TestBatchBudget(t *testing.T) {
 
 // TestEveryCostCounts fills a batch with each kind of expensive command.
 func TestEveryCostCounts(t *testing.T) {
+	testenv.Slow(t)
 	l := books(t, juno.RulesJournal)
 	for _, text := range worstcase.Setup() {
 		if r := l.sendBatch(text)[0]; r.Status != juno.StatusOK {

@@ -8,11 +8,13 @@ import (
 
 	"juno"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 // Whatever the spelling of the payments and whenever the daily sums begin, an Assert is applied
 // only if it is true, and is never undecided about an asset of a ledger that began with them.
 func TestAssertAgreesWithThePostings(t *testing.T) {
+	testenv.Slow(t)
 	accounts := []string{"bank", "card", "plain", "changing"}
 	for seed := range uint64(12) {
 		random, upgraded := rand.New(rand.NewPCG(seed, 0)), seed%3 == 0

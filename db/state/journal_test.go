@@ -15,6 +15,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 // books returns a ledger of a rules version, with USD and EUR. Its day is 2023-11-14.
@@ -253,6 +254,7 @@ func TestAdoptingAModule(t *testing.T) {
 // TestLimitsHold: whichever way money moves, no balance leaves its limits, and a frozen account
 // keeps what it has.
 func TestLimitsHold(t *testing.T) {
+	testenv.Slow(t)
 	forms := []string{
 		`transfer(%[1]s->%[2]s, %[3]d%%1)`,
 		`transfer(%[1]s->%[2]s->bank, %[3]d%%1)`,

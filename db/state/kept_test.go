@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/command/cost"
+	"juno/internal/test/testenv"
 )
 
 const keeper = `(module k always (defrecord R (v Text)) (deftable t R)
@@ -168,6 +169,7 @@ func TestBudgetBoundsWhatABatchKeeps(t *testing.T) {
 }
 
 func TestGroupKeepsAtMostFourMegabytes(t *testing.T) {
+	testenv.Slow(t)
 	l := keeperLedger(t, juno.RulesAtomic)
 	const entries = 130
 	var tags strings.Builder

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 // spellings returns the ways to write one payment. The amount is a ratio.
@@ -79,6 +80,7 @@ func (l *ledger) money() map[string]string {
 
 // TestEverySpellingHasOneOutcome sends each random payment in every spelling to the same state.
 func TestEverySpellingHasOneOutcome(t *testing.T) {
+	testenv.Slow(t)
 	codes := map[juno.Code]int{}
 	for seed := range uint64(3) {
 		rng := rand.New(rand.NewPCG(seed, 4))

@@ -7,10 +7,12 @@ import (
 
 	"juno"
 	"juno/internal/command"
+	"juno/internal/test/testenv"
 )
 
 // Whatever a memo and the names look like, the text is signed and read as that transfer.
 func TestTransferTextIsAlwaysATransfer(t *testing.T) {
+	testenv.Slow(t)
 	r := rand.New(rand.NewPCG(3, 3))
 	parts := []string{"(", ")", ";", `"`, `\`, " ", "x", "(March)", "Post ", "{"}
 	draw := func(most int) (s string) {

@@ -123,6 +123,7 @@ var handedOver = []struct{ name, path, want string }{
 }
 
 func TestPagesToHandOver(t *testing.T) {
+	testenv.Slow(t)
 	r := serveWorkshop(t)
 	for _, page := range handedOver {
 		r.reads(page.path, page.want)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"juno/gateway"
+	"juno/internal/test/testenv"
 )
 
 func serveJournal(t *testing.T) *site {
@@ -67,6 +68,7 @@ func TestJournalPages(t *testing.T) {
 
 // TestPagesOfDo compares the pages of two ledgers with the same payment: plain, and made by Do.
 func TestPagesOfDo(t *testing.T) {
+	testenv.Slow(t)
 	const pay = "rent##CODEtransfer(ann->bob, 12.50 USD)"
 	own := regexp.MustCompile(`[0-9a-f]{16,}|Bytes \d+`) // keys, hashes and sizes differ
 	pages := func(text string) map[string]string {

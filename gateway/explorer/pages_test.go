@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"juno/gateway"
+	"juno/internal/test/testenv"
 )
 
 // sights are pages of every kind. Those with a name are looked at in a browser, too.
@@ -126,6 +127,7 @@ func hostile(page string) bool {
 }
 
 func TestPages(t *testing.T) {
+	testenv.Slow(t)
 	r := newReader(t, gateway.Options{})
 	for _, s := range sights {
 		status, text, _ := r.get(s.path)
@@ -140,6 +142,7 @@ var links = regexp.MustCompile(` (?:href|src|action)="([^"]*)"`)
 // TestLinks follows every link of the site. Each leads to something, and those of a page of
 // the past lead to the same moment.
 func TestLinks(t *testing.T) {
+	testenv.Slow(t)
 	r := newReader(t, gateway.Options{})
 	for _, start := range []string{"/", "/?at=19"} {
 		at := strings.TrimPrefix(start, "/?")

@@ -17,6 +17,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/gateway"
+	"juno/internal/test/testenv"
 )
 
 // servePending serves pending entries in every state. The comments are the log indexes.
@@ -77,6 +78,7 @@ func (r *reader) says(pages map[string][]string) {
 }
 
 func TestPendingPages(t *testing.T) {
+	testenv.Slow(t)
 	r := servePending(t, gateway.Options{})
 	r.says(map[string][]string{
 		"/accounts":               {"ann USD 745.00 7.00 738.00", "cash USD 2,000.00 3.00 asset"},

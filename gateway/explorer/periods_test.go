@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno/gateway"
+	"juno/internal/test/testenv"
 )
 
 // reads wants the parts of a text, between ellipses, on a page.
@@ -74,6 +75,7 @@ func TestJournalByDate(t *testing.T) {
 
 // A page that ends with the only entry of its day must not shorten the next one.
 func TestJournalPagesOfOneEntryADay(t *testing.T) {
+	testenv.Slow(t)
 	r := serveBooks(t)
 	const page = 50
 	for day := range 2*page + 1 {
@@ -107,6 +109,7 @@ func TestOverviewOfBooks(t *testing.T) {
 }
 
 func TestOverviewOfManyAccounts(t *testing.T) {
+	testenv.Slow(t)
 	r := &reader{t: t, site: serveEmpty(t, gateway.Options{})}
 	for group := range 5 {
 		var opens []string

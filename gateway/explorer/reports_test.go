@@ -16,6 +16,7 @@ import (
 	"juno"
 	"juno/contracts"
 	"juno/gateway"
+	"juno/internal/test/testenv"
 	"juno/verify"
 )
 
@@ -133,6 +134,7 @@ func TestReports(t *testing.T) {
 
 // TestFilters checks that a list and its download have the same entries.
 func TestFilters(t *testing.T) {
+	testenv.Slow(t)
 	r := serveBooks(t)
 	entries := regexp.MustCompile(`href="/entries/(\d+)`)
 	for path, want := range map[string]string{
@@ -289,6 +291,7 @@ func TestReportCharts(t *testing.T) {
 
 // TestLongReports pages through reports that have more rows than a page shows.
 func TestLongReports(t *testing.T) {
+	testenv.Slow(t)
 	r := serveBooks(t)
 	var statements []string
 	for i := range 230 {
@@ -320,6 +323,7 @@ func TestLongReports(t *testing.T) {
 
 // TestContractPayments: a payment into a contract is one transfer, to the contract's vault.
 func TestContractPayments(t *testing.T) {
+	testenv.Slow(t)
 	r := serveBooks(t)
 	hold, _ := contracts.Text("hold")
 	for _, text := range []string{

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"runtime"
 	"testing"
 )
 
@@ -83,6 +84,9 @@ func TestCallersAreBounded(t *testing.T) {
 	}
 	if answered("127.0.0.1") {
 		t.Error("an address has more than its connections")
+	}
+	if runtime.GOOS != "linux" {
+		return // other systems have only one loopback address by default
 	}
 	for range 5 {
 		if !answered("127.0.0.2") {

@@ -212,6 +212,7 @@ func wantSame(t *testing.T, token string, a, b *world) {
 }
 
 func TestLimitedTokensCannotTellTwoLedgersApart(t *testing.T) {
+	testenv.Slow(t)
 	a := newPrivate(t, 0, hiddenA).served("shop", false)
 	b := newPrivate(t, 0, hiddenB).served("shop", false)
 	for _, token := range testenv.Size(t, []string{"till"}, []string{"reader", "till", "boss"}) {
@@ -356,6 +357,7 @@ func (w *world) signedBatch(client string, texts ...string) string {
 }
 
 func TestSignedBatches(t *testing.T) {
+	testenv.Slow(t)
 	const cent = `Post debit "shop" 0.01 USD, credit "Café Nord" 0.01 USD`
 	const outside = `Post debit "zebraone" 1 USD, credit "shop" 1 USD`
 	const balance = "GET /v1/accounts/shop"

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // A schema that is too large is refused with a QueryError, so that the port does not try again.
@@ -25,6 +26,7 @@ func TestBuildBoundary(t *testing.T) {
 
 // Temporary tables count as memory, with the overhead of their pages, and do not go to files.
 func TestTemporaryTablesAreCounted(t *testing.T) {
+	testenv.Slow(t)
 	c := mustNew(t, testSchema)
 	for mib, ok := range map[int]bool{24: true, 66: false} {
 		_, err := c.Query(t.Context(), &Session{}, Query{
@@ -38,6 +40,7 @@ func TestTemporaryTablesAreCounted(t *testing.T) {
 }
 
 func TestRowsBoundary(t *testing.T) {
+	testenv.Slow(t)
 	c := mustNew(t, testSchema)
 	for n, ok := range map[int]bool{100_000: true, 100_001: false} {
 		_, err := c.Query(t.Context(), &Session{}, Query{Text: counting(n) + " SELECT i FROM s"})

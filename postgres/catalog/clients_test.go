@@ -86,7 +86,10 @@ func definition(schema juno.Schema) string {
 //
 // accounts, transfers and holds with a $ before them are the oids of these tables. Rows are sorted,
 // and oids of what users make are shown as "oid".
-func TestClients(t *testing.T) { compareClients(t, nil) }
+func TestClients(t *testing.T) {
+	testenv.Slow(t)
+	compareClients(t, nil)
+}
 
 // TestClientsWithPostgreSQL compares with the answers of a real server; -rewrite records them.
 func TestClientsWithPostgreSQL(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/postgres/dialect"
 )
 
@@ -42,6 +43,7 @@ const endsWithin = 2 * time.Minute
 
 // TestHostile: such a query ends in time with an error, and the next one is answered.
 func TestHostile(t *testing.T) {
+	testenv.Slow(t)
 	c, err := New(testSchema, "PostgreSQL")
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/sys/budget"
+	"juno/internal/test/testenv"
 	"juno/postgres/dialect"
 	"juno/postgres/system"
 )
@@ -26,6 +27,7 @@ func mustNew(t *testing.T, schema juno.Schema) *Catalog {
 // TestPublicQueries: what the dialect calls public has the same result without the tables of
 // contracts. That is tried with every relation, and with the queries of all recorded clients.
 func TestPublicQueries(t *testing.T) {
+	testenv.Slow(t)
 	schema := juno.Schema{Tables: slices.Clone(testSchema.Tables)}
 	for _, name := range []string{"public.accounts", "pg_catalog.t", "m.accounts"} {
 		table := testSchema.Tables[2]
@@ -86,6 +88,7 @@ func TestPublicQueries(t *testing.T) {
 
 // TestManyContractTables: the whole catalog of many modules can still be asked.
 func TestManyContractTables(t *testing.T) {
+	testenv.Slow(t)
 	schema := juno.Schema{Tables: slices.Clone(testSchema.Tables)}
 	for i := range 40 * 50 {
 		table := testSchema.Tables[2]
@@ -105,6 +108,7 @@ func TestManyContractTables(t *testing.T) {
 
 // TestPlannerMemory: what SQLite needs to flatten a query of the catalog is counted.
 func TestPlannerMemory(t *testing.T) {
+	testenv.Slow(t)
 	text := "WITH a0 AS (SELECT relname x FROM pg_class)"
 	for i := range 30 {
 		text += fmt.Sprintf(", a%d AS (SELECT coalesce(x, x, x, x) x FROM a%d)", i+1, i)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno/internal/test/testenv"
 	"juno/internal/test/worstcase"
 )
 
@@ -23,6 +24,7 @@ func allocated(text string) (uint64, error) {
 
 // TestExpansionIsRefused: a statement that stands for a huge one is refused while it is resolved.
 func TestExpansionIsRefused(t *testing.T) {
+	testenv.Slow(t)
 	stars := "WITH a0 AS (SELECT 1 x)"
 	for i := range 7 {
 		stars += fmt.Sprintf(", a%d AS (SELECT %s FROM a%d)", i+1, repeated("*", 10), i)

@@ -14,6 +14,7 @@ import (
 	"juno"
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/parse"
+	"juno/internal/test/testenv"
 )
 
 // statements returns those of testdata, as seeds and as material for random ones.
@@ -91,6 +92,7 @@ func FuzzRead(f *testing.F) {
 
 // TestHostile reads texts that grow, nest or repeat without end.
 func TestHostile(t *testing.T) {
+	testenv.Slow(t)
 	const many = 100_000
 	repeat := strings.Repeat
 	for _, text := range []string{
@@ -143,6 +145,7 @@ const allocatedMax = 1 << 30
 // TestAnyArguments calls every function of the list with all numbers of arguments, of
 // many kinds, in every place: each is resolved or refused.
 func TestAnyArguments(t *testing.T) {
+	testenv.Slow(t)
 	names := map[string]bool{}
 	for _, s := range builtin.Signatures() {
 		names[s.Name] = true

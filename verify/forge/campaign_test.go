@@ -91,6 +91,7 @@ func (c *tally) try(t *testing.T, seed uint64, scratch string) {
 // TestForger shows that nothing false is ever called proven. What a seed that fails was missing
 // becomes a rule with a name, and a forgery in ruleForgeries.
 func TestForger(t *testing.T) {
+	testenv.Slow(t)
 	c := &tally{}
 	scratch := scratchDir(t)
 	if *seedFlag != 0 {

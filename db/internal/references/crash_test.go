@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
@@ -41,6 +42,7 @@ func (m *model) run(o *Options, saved func(juno.Pos)) error {
 }
 
 func TestCrashBeforeEveryOperation(t *testing.T) {
+	testenv.Slow(t)
 	type crash struct {
 		disk *vfs.Mem
 		mark juno.Pos

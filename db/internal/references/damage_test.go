@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
@@ -91,6 +92,7 @@ func TestOpenFindsLostAndForeignFiles(t *testing.T) {
 
 // Whichever byte changes under an open set, no read is wrong, and a scrub finds it.
 func TestEveryByteIsVerified(t *testing.T) {
+	testenv.Slow(t)
 	m := newModel(t, 7, 20)
 	disk, mark, paths := m.filled()
 	o := m.options(disk)

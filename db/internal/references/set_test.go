@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
@@ -221,6 +222,7 @@ func (m *model) compare(s *Set) {
 
 // A restart begins at any earlier mark, as that of a copy does, and takes other steps from there.
 func TestModel(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(12) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			m := newModel(t, seed, 300)

@@ -16,6 +16,7 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 const (
@@ -309,6 +310,7 @@ func readNumbered(t *testing.T, s *Store, scan bool, what string) error {
 // Whatever happens to a table of an open store, in its blocks or its index, a read is right or
 // fails, and a scrub names the file.
 func TestDamageWhileOpen(t *testing.T) {
+	testenv.Slow(t)
 	sound, random := numberedStore(t), rand.New(rand.NewPCG(1, 2))
 	for i := range 90 {
 		dir, how := t.TempDir(), []string{"flip", "zero", "truncate"}[i%3]

@@ -12,6 +12,8 @@ import (
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/encoding/unicode/utf32"
+
+	"juno/internal/test/testenv"
 )
 
 func oneRow(t *testing.T, date, amount, options string) (Entry, error) {
@@ -195,6 +197,7 @@ func TestRulesFile(t *testing.T) {
 
 // A file larger than the spool's memory is read from disk, backwards if it is newest first.
 func TestLargeFileNewestFirst(t *testing.T) {
+	testenv.Slow(t)
 	const rows = 3000
 	var b strings.Builder
 	b.WriteString("date,amount,balance,memo\n")

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
+
+	"juno/internal/test/testenv"
 )
 
 // sheetOf returns a workbook whose sheet is written as lines of cells between bars. A line
@@ -75,6 +77,7 @@ func cellOf(cell string) string {
 
 // TestWorkbookCells reads the sheets of testdata/cells.txt. The first line of each has the options.
 func TestWorkbookCells(t *testing.T) {
+	testenv.Slow(t)
 	datadriven.RunTest(t, "testdata/cells.txt", func(t *testing.T, d *datadriven.TestData) string {
 		options, text, _ := strings.Cut(d.Input, "\n")
 		got := describe(t, sheetOf(t, text), options)
@@ -87,6 +90,7 @@ func TestWorkbookCells(t *testing.T) {
 
 // A workbook is refused, or has the entries of the CSV file with the same digits.
 func TestIntegersAreNotRounded(t *testing.T) {
+	testenv.Slow(t)
 	const options = "account bank; currency USD"
 	random := rand.New(rand.NewPCG(1, 2))
 	columns := []string{"ID", "Reference", "Memo", "Payee", "Note", "Type", "Code", "Fee"}

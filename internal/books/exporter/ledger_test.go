@@ -23,6 +23,7 @@ import (
 	"juno/internal/books/bookfile"
 	"juno/internal/books/importer"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 var (
@@ -281,6 +282,7 @@ func hledger(t *testing.T, words ...string) [][]string {
 // TestRandomBooks posts, backdates, reverses and retries at random. The model and balances(date)
 // must agree; with -clients, so must hledger and Ledger, which read the export.
 func TestRandomBooks(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range *seeds {
 		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
 			b := newBooks(t)

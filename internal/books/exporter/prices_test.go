@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // company returns the commands of two years with three currencies. JPY has only inverse prices.
@@ -64,6 +65,7 @@ func (b books) amounts(query string) balances {
 // A converted sheet balances, and its result is that of the income statement but for rounding. With
 // -clients, hledger must compute the same amount for every account from the export.
 func TestConvertedReports(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range *seeds {
 		b := newBooks(t)
 		texts := company(rand.New(rand.NewPCG(seed, 1)))

@@ -11,6 +11,7 @@ import (
 	"juno/embedded"
 	"juno/internal/books/bookfile"
 	"juno/internal/books/importer"
+	"juno/internal/test/testenv"
 )
 
 // bankRow is a movement at the bank, in cents.
@@ -124,6 +125,7 @@ func (b books) importText(ledger importer.Ledger, text string, options ...string
 // A company imports overlapping statements, some of them wrongly at first. Each must then agree
 // with the books, and nothing may be left of the mistakes.
 func TestAYearOfStatements(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range (*seeds + 1) / 2 {
 		random, b := rand.New(rand.NewPCG(seed, 2)), newBooks(t)
 		y := inventYear(random)

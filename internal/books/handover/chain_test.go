@@ -16,6 +16,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/test/testenv"
 )
 
 // company is three years of books, each recorded in its time and packaged in the next January.
@@ -106,6 +107,7 @@ func (c content) columns(f *file, names string) string {
 }
 
 func TestPackagesOmitNothing(t *testing.T) {
+	testenv.Slow(t)
 	c := newCompany(t)
 	for _, w := range []struct {
 		year          int
@@ -179,6 +181,7 @@ func (c *company) statement(t *testing.T, i int, function string) []string {
 }
 
 func TestStatementsAreThoseOfSQL(t *testing.T) {
+	testenv.Slow(t)
 	c := newCompany(t)
 	for i, files := range c.packages {
 		for f, function := range map[*file]string{
@@ -208,6 +211,7 @@ func (c *company) wantRefused(t *testing.T, what string, i int, files content) {
 }
 
 func TestNoEditOfAChainVerifies(t *testing.T) {
+	testenv.Slow(t)
 	c := newCompany(t)
 	chain := must(VerifyChain(t.Context(), c.paths, Checks{Pinned: c.id(), Against: c}))
 	if text := chain.String(); !strings.Contains(text, "the 3 packages are of one history") {
@@ -231,6 +235,7 @@ func TestNoEditOfAChainVerifies(t *testing.T) {
 
 // TestNoOtherPackageFitsAChain exchanges whole packages, each of which has genuine receipts.
 func TestNoOtherPackageFitsAChain(t *testing.T) {
+	testenv.Slow(t)
 	c, twin := newCompany(t), newCompany(t)
 	for i := range c.packages {
 		c.wantRefused(t, "another ledger", i, twin.packages[i])
@@ -281,6 +286,7 @@ func (r rewritten) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 }
 
 func TestAgainstAnotherLedger(t *testing.T) {
+	testenv.Slow(t)
 	c := newCompany(t)
 	for what, ledger := range map[string]Queried{
 		"another history": newCompany(t), "other rows": rewritten{c.Ledger, " rate,", " 2 * rate,"},
@@ -308,6 +314,7 @@ func TestAPackageWarnsOfAnOpenExchange(t *testing.T) {
 }
 
 func TestAPackageWarnsOfPairedSidesAndOfCapital(t *testing.T) {
+	testenv.Slow(t)
 	for account, want := range map[string]string{"fx": "a loss of 30 EUR", "swap": "as capital"} {
 		c := newCompany(t)
 		submit(t, c.Ledger, `Open "`+account+`" kind equity floor none`,

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 var forgeries = flag.Int("forgeries", 300, "number of random edits")
@@ -89,6 +90,7 @@ func sameValues(a, b content) bool {
 }
 
 func TestNoEditVerifies(t *testing.T) {
+	testenv.Slow(t)
 	f := newForger(t)
 	for seed := range uint64(*forgeries) {
 		c := maps.Clone(f.genuine)
@@ -113,6 +115,7 @@ func TestNoEditVerifies(t *testing.T) {
 // TestNoOtherReceiptVerifies replaces each receipt by genuine ones for other questions. Most have
 // the same rows, so the files agree with them, and only the question can give them away.
 func TestNoOtherReceiptVerifies(t *testing.T) {
+	testenv.Slow(t)
 	f, ctx := newForger(t), t.Context()
 	twin := newSample(t, 4)
 	submit(t, f.Ledger, "CreateCurrency JPY 0")
@@ -156,6 +159,7 @@ func TestNoOtherReceiptVerifies(t *testing.T) {
 
 // TestNoConsistentForgeryVerifies makes the same edit in every file, receipts included.
 func TestNoConsistentForgeryVerifies(t *testing.T) {
+	testenv.Slow(t)
 	f := newForger(t)
 	replaced := func(c content, pairs ...string) content {
 		edited := content{}

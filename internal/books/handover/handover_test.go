@@ -20,6 +20,7 @@ import (
 	"juno/embedded"
 	"juno/internal/access/scope"
 	"juno/internal/books/conversion"
+	"juno/internal/test/testenv"
 )
 
 var year = Period{From: 2020_01_01, To: 2020_12_31}
@@ -194,6 +195,7 @@ func (n narrow) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRece
 }
 
 func TestPagesChangeNoFile(t *testing.T) {
+	testenv.Slow(t)
 	s := newSample(t, 2)
 	_, want := written(t, s, Options{Period: year})
 	for _, rows := range []int64{1, 2, 3, 7, pageRows} {

@@ -118,6 +118,7 @@ func TestRefusalNamesTheAccountsCell(t *testing.T) {
 
 // References are those of one client, so they do not keep another from posting the same rows.
 func TestTwoClientsImportAtOnce(t *testing.T) {
+	testenv.Slow(t)
 	const day = "2026-01-10,a,b,3,\n"
 	for first, want := range map[string]string{
 		list("memo", "1, 2,") + day: "0 added, 3 known",

@@ -4,10 +4,13 @@ import (
 	"sort"
 	"strings"
 	"testing"
+
+	"juno/internal/test/testenv"
 )
 
 // A control character takes several bytes in a command, so a memo can fill one.
 func TestEntrySizeBoundary(t *testing.T) {
+	testenv.Slow(t)
 	b := newBench(t)
 	b.do("CreateCurrency USD 2", `Open "suspense" floor none`, `Open "plain"`)
 	run := func(controls, letters int) string {

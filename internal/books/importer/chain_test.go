@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"juno/internal/test/testenv"
 )
 
 // mt940 returns a statement of March 2025. Balances are written like "02USD20", with their day, and
@@ -17,6 +19,7 @@ func mt940(number, opening, closing string, rows ...string) string {
 }
 
 func TestConsecutiveStatementsShareNoRows(t *testing.T) {
+	testenv.Slow(t)
 	for _, id := range []string{"", "//0001"} {
 		in, out := "02C20,NTRFNONREF"+id, "02D20,NTRFNONREF"+id
 		files := []string{
@@ -56,6 +59,7 @@ func TestBalancesAreComparedByStatement(t *testing.T) {
 }
 
 func TestABatchIsKnownAsItsTotalOrItsPayments(t *testing.T) {
+	testenv.Slow(t)
 	for _, id := range []string{"", "B1"} {
 		total := &bankRow{day: 2025_03_02, id: id, cents: 300}
 		detailed := *total

@@ -4,9 +4,12 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"juno/internal/test/testenv"
 )
 
 func TestEveryInferredLinkIsNamed(t *testing.T) {
+	testenv.Slow(t)
 	for name, c := range map[string]struct{ memo, rows, want string }{
 		"no memo": {"", "04,Berg dues,30,130;05,Dorn,45,175", "line 2 …(a)…line 3 …(b)"},
 		"no text": {"Dues", "04,,30,130;05,,45,175", "line 2 …(a)…line 3 …(b)"},
@@ -89,6 +92,7 @@ func TestAReferenceIsFoundWithAndWithoutItsHyphen(t *testing.T) {
 }
 
 func TestATextThatMayFitAnotherPaymentIsReported(t *testing.T) {
+	testenv.Slow(t)
 	for _, c := range [][4]string{
 		{"a", "Dues", "04,Sam Cole dues", "0 added…is taken for"},
 		{"a", "Referee Jones", "30,Referee Jones", "0 added…is taken for"},

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"juno/internal/test/testenv"
 )
 
 // The columns of a plan that tests read or edit.
@@ -173,6 +175,7 @@ func TestDecisionsAsSpreadsheetsSaveThem(t *testing.T) {
 }
 
 func TestDecisionsSizeBoundary(t *testing.T) {
+	testenv.Slow(t)
 	text := planHeader + "\n" + strings.Repeat("x", decisionsBytesMax)
 	for _, extra := range []int{0, 1} {
 		_, err := decisionsText(strings.NewReader(text[:decisionsBytesMax+extra]))
@@ -196,6 +199,7 @@ func TestARowOfAClosedDayNeedsADecision(t *testing.T) {
 }
 
 func TestAMistypedSumIsDoubtful(t *testing.T) {
+	testenv.Slow(t)
 	for _, rows := range []string{
 		"25,SEPA,-3906,-3906", "25,SEPA,-3286,-3286", "25,SEPA,-12951,-12951",
 		"25,SEPA batch,-3333,-3333", "25,X,-1000,-1000;25,Y,-805,-1805",

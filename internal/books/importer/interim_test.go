@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"juno/internal/test/testenv"
 )
 
 // camtBooking returns a credit of 2 March 2025, with a payment for each of some amounts.
@@ -20,6 +22,7 @@ func camtBooking(id, text string, total int, parts ...int) string {
 
 // A report has 30 of the 35 that its statement has, under the same or other ids, texts and dates.
 func TestInterimReportAndItsStatement(t *testing.T) {
+	testenv.Slow(t)
 	const iban = "<Acct><Id><IBAN>DE77</IBAN></Id></Acct>"
 	notice := func(entries ...string) string {
 		return "<Document><BkToCstmrDbtCdtNtfctn><Ntfctn>" + iban + strings.Join(entries, "\n") +

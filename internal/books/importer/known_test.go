@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 func newWallets(t *testing.T) *bench {
@@ -33,6 +34,7 @@ func pay(header string, amount int) string {
 const received = "SELECT balance FROM accounts WHERE name = 'b'"
 
 func TestRowIsKnownUnderEveryIdentity(t *testing.T) {
+	testenv.Slow(t)
 	// A step is the columns, the rows and the outcome of an import, or else a command.
 	type step [3]string
 	for name, steps := range map[string][]step{
@@ -204,6 +206,7 @@ func TestStatementsWithAndWithoutIDs(t *testing.T) {
 
 // The row that names an entry gets it, also if a row without an id is looked up long before.
 func TestALaterChunkNamesTheEqualEntry(t *testing.T) {
+	testenv.Slow(t)
 	b := newWallets(t)
 	b.want(list("id", "5,k"), "", "1 added")
 	rows := "5,, " + strings.Repeat("1,, ", chunkEntries) + "5,k,revised"
@@ -231,6 +234,7 @@ func TestRowsThatWereNumbered(t *testing.T) {
 
 // Whichever parts of a list are imported, the whole list then leaves each payment made once.
 func TestOverlappingFilesPayOnce(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(12) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		b, column, total := newWallets(t), []string{"id", "reference"}[seed%2], 0

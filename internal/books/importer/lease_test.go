@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // newJointAccount returns a ledger in which two clients can pay from a.
@@ -35,6 +36,7 @@ func (b *bench) interrupt(after int, f func()) {
 }
 
 func TestOverlappingImportsWithoutAtomicBatches(t *testing.T) {
+	testenv.Slow(t)
 	for name, overtake := range map[string]func(*bench){
 		"another client": func(b *bench) { b.want(list("memo", "2, 3,"), "as ann", "added") },
 		"other columns":  func(b *bench) { b.want(list("id", "2,k 3,l"), "", "added") },

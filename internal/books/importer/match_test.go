@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 // newShop returns books with two bank accounts.
@@ -45,6 +46,7 @@ func (b *bench) wantBooks(want string) {
 const ofSavings = "create; account assets:savings"
 
 func TestMatching(t *testing.T) {
+	testenv.Slow(t)
 	// A step is the rows, the options and the outcome of an import, or else a command.
 	type step [3]string
 	for name, c := range map[string]struct {

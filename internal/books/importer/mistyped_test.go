@@ -1,8 +1,13 @@
 package importer
 
-import "testing"
+import (
+	"testing"
+
+	"juno/internal/test/testenv"
+)
 
 func TestACloseAmountOfTheSamePartyIsDoubtful(t *testing.T) {
+	testenv.Slow(t)
 	for row, want := range map[string]string{
 		"SMITH LTD,985,1085": "may be entry", "SMITH LTD,100,200": "may be entry",
 		"Webshop,985,1085":  "may be entry", // by its rule

@@ -7,6 +7,7 @@ import (
 	"juno"
 	"juno/internal/books/imports"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 func (b *bench) wantOpen(day, want string) {
@@ -69,6 +70,7 @@ func TestADerivedOpeningBalanceIsNoAgreement(t *testing.T) {
 }
 
 func TestTheSearchForSumsIsBounded(t *testing.T) {
+	testenv.Slow(t)
 	var lines []*line
 	var items []*item
 	for i := range int64(3000) { // no even amounts add up to an odd one

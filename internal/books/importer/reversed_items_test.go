@@ -1,6 +1,10 @@
 package importer
 
-import "testing"
+import (
+	"testing"
+
+	"juno/internal/test/testenv"
+)
 
 func (b *bench) book(reference, memo, day string, amount int) {
 	b.t.Helper()
@@ -15,6 +19,7 @@ func newOpenedShop(t *testing.T) *bench {
 }
 
 func TestAnEntryIsCorrectedBeforeItsStatement(t *testing.T) {
+	testenv.Slow(t)
 	for typed, open := range map[int]string{-76: "", -67: "-67 76"} {
 		for _, day := range []string{"03-21", "03-30", "04-20"} {
 			b, file := newOpenedShop(t), march("05,Paid inv-47,-76,24;31,Fee,-1,23")
@@ -120,6 +125,7 @@ func TestAnEntryOfAnotherYearIsReported(t *testing.T) {
 }
 
 func TestAnyLaterEntryCanCorrectAReversedOne(t *testing.T) {
+	testenv.Slow(t)
 	for name, c := range map[string]struct {
 		typed         int
 		reversed, day string

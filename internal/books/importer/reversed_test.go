@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 const (
@@ -20,6 +21,7 @@ func (b *bench) reverseFirst() {
 }
 
 func TestARowThatWasCorrectedByHandStaysKnown(t *testing.T) {
+	testenv.Slow(t)
 	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic} {
 		for _, first := range []string{rentWithID, rentWithoutID} {
 			b := newBenchWithRules(t, rules)
@@ -70,6 +72,7 @@ func TestARepostedRowIsKnownByItsNewEntry(t *testing.T) {
 }
 
 func TestACorrectionIsNotTakenForAnotherRow(t *testing.T) {
+	testenv.Slow(t)
 	for _, dates := range []struct{ reversal, correction string }{
 		{"", "03-02"},
 		{"", "03-03"},
@@ -90,6 +93,7 @@ func TestACorrectionIsNotTakenForAnotherRow(t *testing.T) {
 }
 
 func TestARebookingClearsInThePlaceOfItsEntry(t *testing.T) {
+	testenv.Slow(t)
 	const first = "10,Timber,-300,-300;15,Fee,-1,-301"
 	for _, linked := range []bool{true, false} {
 		for _, closed := range []bool{true, false} {

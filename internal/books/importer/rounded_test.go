@@ -11,6 +11,7 @@ import (
 
 	"juno/internal/books/bookfile"
 	"juno/internal/command/journal"
+	"juno/internal/test/testenv"
 )
 
 // payment is a row of a statement whose id is a number of 16 digits, given by its last two.
@@ -152,6 +153,7 @@ func TestIDsThatWereTexts(t *testing.T) {
 // The first file of each case is what release eb8a9c4 reads from a workbook with a formula that has
 // no result, a merged cell or a boolean. The second is the corrected one.
 func TestRowsThatWereMisread(t *testing.T) {
+	testenv.Slow(t)
 	const (
 		options = "account bank; create true"
 		head    = "date,amount,fee,payee,memo\n2025-03-01,"
@@ -200,6 +202,7 @@ func TestEntriesThatWereJoined(t *testing.T) {
 
 // The first file of each case is what release eb8a9c4 reads from a workbook.
 func TestRowsThatWereRounded(t *testing.T) {
+	testenv.Slow(t)
 	const (
 		bank     = "account bank; create true"
 		refused  = "line 2…E-REFERENCE…remove the row"

@@ -12,6 +12,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/books/bookfile"
+	"juno/internal/test/testenv"
 )
 
 // withDropped returns a ledger whose log has dropped the entries that a function has added.
@@ -45,6 +46,7 @@ func withDropped(t *testing.T, add func(*bench)) *bench {
 }
 
 func TestDroppedEntriesAfterAStatementAreNotInItsBookBalance(t *testing.T) {
+	testenv.Slow(t)
 	text := march("04,Dues,30,30;05,Sale,45,75")
 	for _, later := range []string{
 		`Reverse "x" date 2025-04-02`, `Reverse "x" ref "y" date 2025-04-02`,

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/test/testenv"
 )
 
 func (b *bench) undo(id, want string) {
@@ -19,6 +20,7 @@ func (b *bench) undo(id, want string) {
 }
 
 func TestAnotherReadingIsUndoneFirst(t *testing.T) {
+	testenv.Slow(t)
 	for _, c := range [][4]string{
 		{"Date,ID,Amount\n03/04/2025,T1,-40\n", "date-order mdy", "date-order dmy", "2025-04-03"},
 		{"Date,Amount\n03/04/2025,-40\n", "date-order mdy", "date-order dmy", "2025-04-03"},

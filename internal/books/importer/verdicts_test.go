@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"juno/embedded"
+	"juno/internal/test/testenv"
 )
 
 var rewrite = flag.Bool("rewrite", false, "rewrite testdata/verdicts.txt and the manual's table")
@@ -133,6 +134,7 @@ func (b *bench) planned(text, options string) (summary string, commands []string
 }
 
 func TestVerdictsArePinned(t *testing.T) {
+	testenv.Slow(t)
 	got := "# Columns: no flag | --strict | --match all | --match none\n"
 	for _, s := range situations {
 		t.Run(s.name, func(t *testing.T) {

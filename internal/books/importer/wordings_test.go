@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"juno/internal/books/bookfile"
+	"juno/internal/test/testenv"
 )
 
 const ofBank = "create; account assets:bank"
 
 func TestCorrectedTextColumnsAddNothing(t *testing.T) {
+	testenv.Slow(t)
 	const file = "Date,Booking text,Town,Amount\n" +
 		"2026-04-03,Paper,Bonn,-40\n2026-04-03,Tea,Ulm,-40\n"
 	readings := []string{

@@ -13,6 +13,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/recovery/salvage"
+	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/vfs"
 	"juno/wal"
@@ -50,6 +51,7 @@ func (w *world) archive(node, to string) {
 }
 
 func TestDamagedSourcesAreCombined(t *testing.T) {
+	testenv.Slow(t)
 	w := newWorld(t, 0, "")
 	w.start(w.nodes...)
 	w.submit(w.home, "CreateAccount cash")

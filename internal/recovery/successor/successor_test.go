@@ -137,6 +137,7 @@ func (w *world) copyLog(old history, to string, r juno.Record) {
 }
 
 func TestPreparedEntriesAreKept(t *testing.T) {
+	testenv.Slow(t)
 	w := stopped(t)
 	g := w.genesis()
 	all := []*Source{w.source(g, w.path("backup"))}
@@ -188,6 +189,7 @@ func TestAHeadInsideABatchIsRefused(t *testing.T) {
 }
 
 func TestCosignerRefuses(t *testing.T) {
+	testenv.Slow(t)
 	w := stopped(t)
 	g, nodes := w.genesis(), w.requests(4)
 	stale, current := w.source(g, w.path("backup")), w.source(g, w.nodes[1])
@@ -236,6 +238,7 @@ func TestCosignerRefuses(t *testing.T) {
 }
 
 func TestBadSources(t *testing.T) {
+	testenv.Slow(t)
 	w := stopped(t)
 	g := w.genesis()
 	must(datadir.Create(w.path("other"), datadir.Options{}))

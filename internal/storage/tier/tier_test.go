@@ -20,6 +20,7 @@ import (
 	"juno/datadir"
 	"juno/internal/query"
 	"juno/internal/storage/partname"
+	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/snapshot"
 	"juno/vfs"
@@ -240,6 +241,7 @@ func bothWays(t *testing.T, test func(t *testing.T, anchored bool)) {
 // Readers of any ranges get the log's entries, positions and certificates from overlapping files,
 // through a cache that holds a tenth of them.
 func TestReadsAreThoseOfTheLog(t *testing.T) {
+	testenv.Slow(t)
 	bothWays(t, func(t *testing.T, anchored bool) {
 		const last = 2000
 		p := newPast(t, last)

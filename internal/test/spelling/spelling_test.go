@@ -12,6 +12,7 @@ import (
 )
 
 func TestEverySpellingInEveryFrontEnd(t *testing.T) {
+	testenv.Slow(t)
 	seeds, lanesMax := testenv.Size[uint64](t, 1, 2), testenv.Size(t, 4, 100)
 	for seed := range 2 * seeds {
 		open := seed%2 == 1

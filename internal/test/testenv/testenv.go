@@ -1,19 +1,22 @@
-// Package testenv divides the tests between make test and make test-long. It is for tests only.
+// Package testenv divides the tests between make test, make test-slow and make test-long. It is for
+// tests only.
 //
 // The environment variable TEST_MODE selects a mode:
 //
-//	quick    make test: long tests are skipped, and campaigns are small
+//	quick    make test: slow and long tests are skipped, and campaigns are small
+//	slow     make test-slow and make race: likewise, but slow tests run
 //	strict   the other make targets: a test fails if a program that it needs is missing
-//	(unset)  plain go test: every test runs, unless a program that it needs is missing
+//	(unset)  plain go test: like quick. With -run, the named tests run at their full size, unless
+//	         a program that they need is missing.
 //
-// make test-long runs exactly those Test functions whose body calls Long or Size, which .ci/test
-// finds in the source, and leaves the largest of them to make test-campaigns. Both fail when they
-// are called from anywhere else, so that no test can be left out by all targets.
+// .ci/test finds the calls of Slow, Long and Size in the source of the Test functions. They fail
+// when they are called from anywhere else, so that no test can be left out by all targets.
 //
 // [Table] keeps a generated table of the manual equal to the code.
 package testenv
 
 import (
+	"flag"
 	"os"
 	"os/exec"
 	"runtime"
@@ -23,16 +26,38 @@ import (
 
 const variable = "TEST_MODE"
 
-// quick reports whether long tests are left out. The flag -short has the same effect, but make
-// test does not use it, because it also shortens every property test.
-func quick() bool { return os.Getenv(variable) == "quick" || testing.Short() }
+const modeQuick, modeSlow, modeStrict = "quick", "slow", "strict"
 
-// Long moves a test from make test to make test-long. It is for tests that take more than about
-// two seconds, or that need more than Go, make and a POSIX system.
+// mode returns the mode that selects the tests. The flag -short means quick too, but make test does
+// not use it, because it also shortens every property test.
+func mode() string {
+	switch set := os.Getenv(variable); {
+	case testing.Short():
+		return modeQuick
+	case set != "":
+		return set
+	case flag.Lookup("test.run").Value.String() != "":
+		return modeStrict
+	}
+	return modeQuick
+}
+
+// Slow moves a test from make test to make test-slow. It is for tests that take more than about a
+// fifth of a second of CPU time. Unlike long tests, they also run in make race.
+func Slow(t testing.TB) {
+	t.Helper()
+	checkCaller(t)
+	if mode() == modeQuick {
+		t.Skip("make test-slow runs it")
+	}
+}
+
+// Long moves a test from make test to make test-long. It is for tests that take many
+// seconds, or that need more than Go, make and a POSIX system.
 func Long(t testing.TB) {
 	t.Helper()
 	checkCaller(t)
-	if quick() {
+	if mode() != modeStrict {
 		t.Skip("make test-long runs it")
 	}
 }
@@ -41,13 +66,13 @@ func Long(t testing.TB) {
 func Size[T any](t testing.TB, small, full T) T {
 	t.Helper()
 	checkCaller(t)
-	if quick() {
+	if mode() != modeStrict {
 		return small
 	}
 	return full
 }
 
-// checkCaller fails unless Long or Size was called by the Test function itself.
+// checkCaller fails unless Slow, Long or Size was called by the Test function itself.
 func checkCaller(t testing.TB) {
 	t.Helper()
 	var callers [1]uintptr
@@ -63,7 +88,7 @@ func checkCaller(t testing.TB) {
 // depend on them: call Long first.
 func Need(t testing.TB, programs ...string) {
 	t.Helper()
-	if os.Getenv(variable) == "quick" {
+	if set := os.Getenv(variable); set == modeQuick || set == modeSlow {
 		t.Fatalf("make test must not need %s; call testenv.Long first", programs)
 	}
 	for _, program := range programs {

@@ -2,6 +2,7 @@ package testenv
 
 import (
 	"errors"
+	"flag"
 	"runtime"
 	"testing"
 )
@@ -22,6 +23,7 @@ func (r *recorder) end(outcome string) {
 	runtime.Goexit()
 }
 
+func slow(t testing.TB) { Slow(t) }
 func long(t testing.TB) { Long(t) }
 
 func sized(t testing.TB) {
@@ -34,30 +36,33 @@ func TestModes(t *testing.T) {
 	if testing.Short() {
 		t.Skip("-short overrides the modes")
 	}
+	setPattern(t, "Test")
 	for _, c := range []struct {
 		name string
 		test func(testing.TB)
-		want [3]string // in the modes quick, strict and unset
+		want [4]string // in the modes quick, slow and strict, and unset with -run
 	}{
-		{"long", long, [3]string{"skip", "run", "run"}},
-		{"sized", sized, [3]string{"small", "run", "run"}},
-		{"long in a helper", long, [3]string{"fail", "fail", "fail"}},
-		{"sized in a helper", sized, [3]string{"fail", "fail", "fail"}},
-		{"present", func(t testing.TB) { Need(t, "sh") }, [3]string{"fail", "run", "run"}},
+		{"slow", slow, [4]string{"skip", "run", "run", "run"}},
+		{"slow in a helper", slow, [4]string{"fail", "fail", "fail", "fail"}},
+		{"long", long, [4]string{"skip", "skip", "run", "run"}},
+		{"sized", sized, [4]string{"small", "small", "run", "run"}},
+		{"long in a helper", long, [4]string{"fail", "fail", "fail", "fail"}},
+		{"sized in a helper", sized, [4]string{"fail", "fail", "fail", "fail"}},
+		{"present", func(t testing.TB) { Need(t, "sh") }, [4]string{"fail", "fail", "run", "run"}},
 		{
 			"absent", func(t testing.TB) { Need(t, "sh", "juno-no-such-program") },
-			[3]string{"fail", "fail", "skip"},
+			[4]string{"fail", "fail", "fail", "skip"},
 		},
 		{
 			"allowed", func(t testing.TB) { Privileged(t, "mount", nil) },
-			[3]string{"run", "run", "run"},
+			[4]string{"run", "run", "run", "run"},
 		},
 		{
 			"denied", func(t testing.TB) { Privileged(t, "mount", errors.New("denied")) },
-			[3]string{"skip", "skip", "skip"},
+			[4]string{"skip", "skip", "skip", "skip"},
 		},
 	} {
-		for i, mode := range []string{"quick", "strict", ""} {
+		for i, mode := range []string{"quick", "slow", "strict", ""} {
 			t.Setenv(variable, mode)
 			r, done := &recorder{TB: t, name: c.name, outcome: "run"}, make(chan struct{})
 			go func() {
@@ -69,5 +74,20 @@ func TestModes(t *testing.T) {
 				t.Errorf("%s in mode %q: %s, want %s", c.name, mode, got, want)
 			}
 		}
+	}
+}
+
+func setPattern(t *testing.T, pattern string) {
+	run := flag.Lookup("test.run").Value
+	before := run.String()
+	t.Cleanup(func() { _ = run.Set(before) })
+	_ = run.Set(pattern) // a string takes any value
+}
+
+func TestPlainGoTestIsQuick(t *testing.T) {
+	t.Setenv(variable, "")
+	setPattern(t, "")
+	if got := mode(); got != modeQuick {
+		t.Errorf("mode %q, want %q", got, modeQuick)
 	}
 }
