@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"juno/db/state"
+	"juno/internal/query/eager"
+	"juno/internal/sys/budget"
 	"juno/internal/test/testenv"
 )
 
@@ -77,5 +79,17 @@ func TestCacheWrapsAcrossParts(t *testing.T) {
 	}
 	if len(c.ring) != 2 {
 		t.Errorf("the ring has %d parts, want 2", len(c.ring))
+	}
+}
+
+func TestOnlyTheSmallestCacheBecomesTiny(t *testing.T) {
+	usual := newCache(cacheBytesDefault).size
+	eager.TinyCache.Store(true)
+	defer eager.TinyCache.Store(false)
+	if got := newCache(budget.CacheBytesMin).size; got < cacheRecordMax || got > 2*cacheRecordMax {
+		t.Errorf("the smallest cache has %d bytes, want one or two of the longest records", got)
+	}
+	if got := newCache(cacheBytesDefault).size; got != usual {
+		t.Errorf("the default cache has %d bytes, want %d", got, usual)
 	}
 }

@@ -65,7 +65,7 @@ func newWorld(t *testing.T, seed, variant uint64) *world {
 	w.commit()
 	w.ledger = mustOpen(t, w.smallBlocks(t.TempDir(), 16))
 	w.results = mustApply(t, w.ledger, w.log.entries...)
-	w.engine = mustEngine(t, tunedLedger{w.ledger, eager})
+	w.engine = mustEngine(t, tunedLedger{w.ledger, eagerLimits})
 	return w
 }
 

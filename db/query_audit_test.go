@@ -27,7 +27,7 @@ var (
 	auditSeed    = flag.Int64("audit-seed", 0, "seed of the first of them")
 )
 
-var eager = vector.Eager
+var eagerLimits = vector.Eager
 
 // comparedEngines are one with the fast paths, and one that only looks up rows in the log.
 type comparedEngines struct{ fast, plain *sql.Engine }
@@ -99,11 +99,13 @@ var aliasedTable = regexp.MustCompile(`\b(postings|journal|journal_tags|accounts
 // leaves more to sieves and hash tables. Two more have so little memory for both that many
 // fragments give up, and hash tables spill.
 func eagerEngines(t *testing.T, l *Ledger) []comparedEngines {
-	rows := eager
+	rows := eagerLimits
 	rows.EntriesMin = 1 << 40
-	all := []comparedEngines{newComparedEngines(t, l, eager), newComparedEngines(t, l, rows)}
+	all := []comparedEngines{
+		newComparedEngines(t, l, eagerLimits), newComparedEngines(t, l, rows),
+	}
 	for _, bytes := range []int64{16 << 10, 160 << 10} {
-		tight := eager
+		tight := eagerLimits
 		tight.BytesMax = bytes
 		fast, err := sql.New(tunedLedger{l, tight}, sql.Options{Disk: folderDisk(t.TempDir())})
 		if err != nil {
@@ -185,7 +187,7 @@ func TestFastPathsKeepReversedRows(t *testing.T) {
 		w.text(`Reverse "%c%d"`, "gm"[i%2], i)
 	}
 	l := mustOpen(t, w.smallBlocks(t.TempDir(), 40))
-	e := newComparedEngines(t, l, eager)
+	e := newComparedEngines(t, l, eagerLimits)
 	for entries := range slices.Chunk(w.log.entries, 23) {
 		mustApply(t, l, entries...)
 		for _, text := range []string{
@@ -296,7 +298,7 @@ func TestFastPathsKeepOddRows(t *testing.T) {
 	defer columns.SetBlockEntries(9)()
 	rng := rand.New(rand.NewSource(*auditSeed))
 	check := func(l *Ledger) {
-		e, failed := newComparedEngines(t, l, eager), 0
+		e, failed := newComparedEngines(t, l, eagerLimits), 0
 		for _, text := range oddQueries {
 			ctx, writes := someReader(t.Context(), rng)
 			_ = e.check(ctx, t, text, writes) // which compares errors too

@@ -43,7 +43,7 @@ func TestEntriesDroppedDuringAStatementAreReported(t *testing.T) {
 	l := mustOpen(t, o)
 	mustApply(t, l, w.log.entries...)
 	query(t, mustEngine(t, l), "SELECT count(*) FROM postings") // which waits for the blocks
-	var source sql.Source = droppingLedger{tunedLedger{l, eager}, func() {
+	var source sql.Source = droppingLedger{tunedLedger{l, eagerLimits}, func() {
 		log.start.Store(new(w.log.suffix(90).Start()))
 	}}
 	e := mustEngine(t, source)

@@ -242,7 +242,7 @@ type countedAccounts struct {
 	counts *countedViews
 }
 
-func (c *countedViews) Limits() vector.Limits { return eager }
+func (c *countedViews) Limits() vector.Limits { return eagerLimits }
 
 func (c *countedViews) View(ctx context.Context, at juno.Index) (sql.View, error) {
 	v, err := c.Ledger.View(ctx, at)

@@ -30,7 +30,7 @@ func TestLookupsByAccountEqualScans(t *testing.T) {
 	}
 	l := mustOpen(t, w.options(t.TempDir()))
 	mustApply(t, l, w.log.entries[:start]...)
-	e, rows := newComparedEngines(t, l, eager), 0
+	e, rows := newComparedEngines(t, l, eagerLimits), 0
 	for entries := range slices.Chunk(w.log.entries[start:], 20) {
 		mustApply(t, l, entries...)
 		for _, pattern := range []string{
@@ -86,7 +86,7 @@ func TestFirstPageByReferenceWarnsOfSerialNumbers(t *testing.T) {
 		w.text(`Post ref "A-%d" debit "expenses:e01" 1 USD, credit "assets:bank:0" 1 USD`, n)
 	}
 	l, _, _ := countedLedger(t, w)
-	e := newComparedEngines(t, l, eager)
+	e := newComparedEngines(t, l, eagerLimits)
 	const text = "SELECT reference FROM journal ORDER BY 1 NULLS LAST LIMIT 2"
 	got, _ := outcome(t.Context(), e.fast, juno.Query{Text: text})
 	if err := e.check(t.Context(), t, text, ""); err != nil || strings.Contains(got, "[]") {

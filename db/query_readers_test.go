@@ -102,7 +102,7 @@ func TestTransactionReadsBlocksUpToItsSnapshot(t *testing.T) {
 	w := auditBooks(1, 100)
 	l := mustOpen(t, w.smallBlocks(t.TempDir(), 7))
 	mustApply(t, l, w.log.entries...)
-	e := newComparedEngines(t, l, eager)
+	e := newComparedEngines(t, l, eagerLimits)
 	query(t, e.fast, "SELECT count(*) FROM postings") // which waits for the blocks
 	own := sqlquery.Writes{Client: "alice", Steps: []sqlquery.Step{{Command: ownWrites}}}
 	for i := range 20 { // several blocks

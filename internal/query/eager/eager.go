@@ -1,8 +1,8 @@
 // Package eager lets tests outside package db give small ledgers the access paths of large ones.
 //
-// A ledger of a few hundred entries fills no column block, and its statements read the log. The
-// whole-product test has only such ledgers, and cannot import the packages that hold the
-// thresholds. The setting changes no result, and the product never sets it.
+// A ledger of a few hundred entries fills no column block and no cache, and its statements read the
+// log. The whole-product test has only such ledgers, and cannot import the packages that hold the
+// thresholds. The settings change no result, and the product never sets them.
 package eager
 
 import "sync/atomic"
@@ -10,3 +10,7 @@ import "sync/atomic"
 // On gives the ledgers that are opened while it is set small column blocks, and makes their
 // statements use blocks, indexes and hash tables at the first chance.
 var On atomic.Bool
+
+// TinyCache leaves room for only a few dozen elements in the cache of a ledger that is opened with
+// the smallest cache_bytes while it is set.
+var TinyCache atomic.Bool

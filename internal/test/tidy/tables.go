@@ -150,7 +150,7 @@ var arrows = map[string]string{
 		"internal/command/effects internal/command internal/command/journal " +
 		"internal/sys/optional internal/query internal/access/scope verify vfs " +
 		"db/internal/decoded db/internal/references db/internal/sethash internal/sys/shabatch " +
-		"db/internal/keysort",
+		"db/internal/keysort internal/query/eager",
 	"db/internal/store": ". db/hopper db/internal/history db/state internal/sys/budget " +
 		"db/internal/references internal/sys/inodes internal/command/journal internal/sys/owner " +
 		"internal/storage/stored vfs db/internal/sethash",
