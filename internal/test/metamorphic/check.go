@@ -1,6 +1,7 @@
 package metamorphic
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/query/eager"
 )
 
 // scriptSteps is how many steps of commands a script has.
@@ -21,14 +23,23 @@ var (
 	trialsMax = flag.Int("metamorphic.trials", 40, "how many runs may minimize a failing script")
 )
 
-// eachSeed runs parallel subtests for n seeds, unless the flags say otherwise.
-func eachSeed(t *testing.T, n int, test func(t *testing.T, seed uint64)) {
-	if *seeds > 0 {
-		n = *seeds
+// consecutive returns n seeds in a row, unless the flags say otherwise.
+func consecutive(n int) (all []uint64) {
+	for i := range cmp.Or(*seeds, n) {
+		all = append(all, *firstSeed+uint64(i))
 	}
-	for seed := *firstSeed; seed < *firstSeed+uint64(n); seed++ {
+	return all
+}
+
+// eachSeed runs a parallel subtest for each seed.
+func eachSeed(t *testing.T, all []uint64, test func(t *testing.T, seed uint64)) {
+	failFast, failed := flag.Lookup("test.failfast").Value.String() == "true", t.Failed
+	for _, seed := range all {
 		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
 			t.Parallel()
+			if failFast && failed() { // for package testing, a waiting subtest has already started
+				t.SkipNow()
+			}
 			test(t, seed)
 		})
 	}
@@ -37,20 +48,39 @@ func eachSeed(t *testing.T, n int, test func(t *testing.T, seed uint64)) {
 // Check tests the properties with n seeds. program is the path of juno. With an engine every seed
 // runs a cluster on it; otherwise every eighth seed runs a cluster on Juno's own.
 func Check(t *testing.T, program string, engine *Engine, n int) {
-	eachSeed(t, n, func(t *testing.T, seed uint64) {
-		r := rand.New(rand.NewPCG(seed, 0))
-		last := juno.RulesVersion()
-		v := vocabulary{oneOf(r, 2, juno.RulesJournal, juno.RulesAtomic, last, last, last), last}
-		c := reference(program, last).vary(r, v, engine != nil || seed%8 == 4)
-		c.engine = engine
-		report(t, seed, drawScript(r, v, scriptSteps), func(s script) *failure {
-			return checkScript(t.Context(), seed, s, c)
-		})
+	checkSeeds(t, program, engine, consecutive(n))
+}
+
+func checkSeeds(t *testing.T, program string, engine *Engine, all []uint64) {
+	eachSeed(t, all, func(t *testing.T, seed uint64) {
+		p := drawPlan(seed, program, engine)
+		report(t, seed, p.script, func(s script) *failure { return p.check(t.Context(), s) })
 	})
 }
 
-// checkScript runs a script in a configuration, as the reference, and with other hidden texts.
-func checkScript(ctx context.Context, seed uint64, s script, c config) *failure {
+// plan is what a seed decides before anything runs.
+type plan struct {
+	seed   uint64
+	config config
+	script script
+	// reads run on the finished reference, where none lacks anything that it needs.
+	reads []read
+}
+
+func drawPlan(seed uint64, program string, engine *Engine) plan {
+	r := rand.New(rand.NewPCG(seed, 0))
+	last := juno.RulesVersion()
+	v := vocabulary{oneOf(r, 2, juno.RulesJournal, juno.RulesAtomic, last, last, last), last}
+	c := reference(program, last).vary(r, v, engine != nil || seed%8 == 4)
+	c.engine = engine
+	s := drawScript(r, v, scriptSteps)
+	return plan{seed, c, s, []read{oneOf(r, reads...), oneOf(r, reads...)}}
+}
+
+// check runs the script, or a part of it: in the configuration, as the reference, and with other
+// hidden texts and amounts.
+func (p plan) check(ctx context.Context, s script) *failure {
+	c, seed := p.config, p.seed
 	plain := reference(c.program, juno.RulesVersion())
 	twin := plain
 	twin.secret = otherSecret
@@ -67,6 +97,9 @@ func checkScript(ctx context.Context, seed uint64, s script, c config) *failure 
 				}
 				w.catchUp()
 				visible[i] = w.observeLimited()
+				if w.isCluster() {
+					w.checkGuestBalances("the guest's connection", w.backend(guest))
+				}
 				if c.secret == secret {
 					w.checkModel()
 					w.checkLives()
@@ -74,8 +107,13 @@ func checkScript(ctx context.Context, seed uint64, s script, c config) *failure 
 					all[i] = w.observeAll(seed)
 				}
 				if c.events {
+					w.checkUndo(w.rules)
 					w.checkTransactions(seed)
 					w.checkNodes()
+				} else if c.secret == secret {
+					w.checkReads(p.reads)
+				} else if eager.On.Load() {
+					w.checkLimitedBlocks()
 				}
 			})
 		})
@@ -88,7 +126,7 @@ func checkScript(ctx context.Context, seed uint64, s script, c config) *failure 
 	}
 	return catch(func() {
 		sameResults.compare("the reference", all[0], c.String(), all[1])
-		hiddenTexts.compare("the reference", visible[0], "the run with other texts", visible[2])
+		hiddenData.compare("the reference", visible[0], "the run with other secrets", visible[2])
 	})
 }
 

@@ -1,6 +1,7 @@
 package metamorphic
 
 import (
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -37,7 +38,7 @@ func drawClosingScript(r *rand.Rand, rules uint8) (s script) {
 		m := *d.m
 		st.predict(&m)
 		if !m.undecided && !m.hasImminent() {
-			st.seed, *d.m = d.Uint64(), m
+			st.seed, st.rules, *d.m = d.Uint64(), d.rules, m
 			s = append(s, st)
 		}
 	}
@@ -143,6 +144,9 @@ func (w *world) readClosed() (all []closedReport) {
 	set := w.ask("SELECT set_index FROM settings WHERE name = 'closed_through'")
 	at := juno.Index(must(strconv.Atoi(set[0])))
 	for _, function := range closedReports {
+		if w.model.closed < quarterEnds[0] && strings.Contains(function, quarterEnds[0]) {
+			continue // its period would end before it begins
+		}
 		text := "SELECT * FROM " + strings.ReplaceAll(function, "DAY", "'"+w.model.closed+"'")
 		all = append(all, closedReport{text, at, w.observe(w.nodes[0], at, []string{text})[text]})
 	}
@@ -152,13 +156,13 @@ func (w *world) readClosed() (all []closedReport) {
 // checkClosed requires the same rows, or a warning that names an operator's restatement and the
 // index at which the query still gives them.
 func (w *world) checkClosed(r closedReport) {
-	now := w.ask(r.text)
-	if slices.Equal(now, r.rows) {
+	w.catchUp()
+	ledger := &warningReader{node: w.nodes[0]}
+	now, _, err := w.query(ledger, juno.Query{Text: r.text})
+	if slices.Equal(must(now, err), r.rows) {
 		return
 	}
-	rows := must(w.nodes[0].Query(w.ctx, juno.Query{Text: r.text}))
-	warnings := strings.Join(query.Wrap(rows).Warnings(), "\n")
-	check(rows.Close())
+	warnings := strings.Join(ledger.warnings, "\n")
 	// A report by periods may also name the closes of its earlier columns.
 	named := regexp.MustCompile(fmt.Sprintf(`restated: entry (\d+), signed by %s, .* AS OF (%d) `,
 		operator, r.at)).FindStringSubmatch(warnings)
@@ -171,6 +175,21 @@ func (w *world) checkClosed(r closedReport) {
 	}
 	staysClosed.compare("as closed", observation{r.text: r.rows}, "AS OF the close",
 		observation{r.text: w.ask(r.text + " AS OF " + named[2])})
+}
+
+// warningReader queries a node, and keeps the warnings of the last query.
+type warningReader struct {
+	node     *node
+	warnings []string
+}
+
+// Query implements backend.Queried.
+func (r *warningReader) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	rows, err := r.node.Query(ctx, q)
+	if err == nil {
+		r.warnings = query.Wrap(rows).Warnings()
+	}
+	return rows, err
 }
 
 // checkChain requires that the packages verify together, and have each posting of the year once.

@@ -1,6 +1,10 @@
 package metamorphic
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
 
 func opening(text, name, owner string, noFloor bool) command {
 	return command{text: text, apply: func(m *model) bool { return m.open(name, owner, noFloor) }}
@@ -41,7 +45,8 @@ func setup(rules uint8) (steps []step) {
 	case 2:
 		add(operator, always(`(define-guard! "ops" (client-guard "bank"))`), always("%s", contract))
 	case 3:
-		add(operator, book("sales", "income"), book(checking, "asset"), book(suspense, "expense"))
+		add(operator, append(privateOpenings(),
+			book("sales", "income"), book(checking, "asset"), book(suspense, "expense"))...)
 	case 4:
 		add(operator, book(till, "asset"), book(conversions, "equity"),
 			always("Price 2023-01-01 EUR 1.1 USD"), always("Price 2023-01-01 XXX 1 USD"))
@@ -129,7 +134,17 @@ func (d *draw) setQuota() command {
 	return always("SetQuota %q %s", oneOf(d.Rand, clients[1:]...), oneOf(d.Rand, "none", "1 GiB"))
 }
 
-func (d *draw) setScope() command { return always(`SetScope "guest" %q`, d.account(false)) }
+func (d *draw) setScope() command {
+	prefixes := slices.Compact([]string{d.account(false), d.account(false)})
+	text := `"` + strings.Join(prefixes, `" "`) + `"`
+	if d.m.scope != nil && d.oneIn(3) {
+		prefixes, text = nil, "none"
+	}
+	return command{text: fmt.Sprintf("SetScope %q %s", guest, text), apply: func(m *model) bool {
+		m.scope = prefixes
+		return true
+	}}
+}
 
 func (d *draw) price() command {
 	return always("Price %s EUR %s", d.date(), money(90+d.IntN(40), "USD"))

@@ -41,8 +41,9 @@ type config struct {
 	retention []string
 	rules     uint8 // at the start
 	events    bool
+	evicts    bool    // the cache is smaller than the state
 	engine    *Engine // nil: Juno's own
-	secret    string  // the end of hidden texts
+	secret    string  // the end of hidden texts; otherSecret changes hidden amounts too
 	program   string  // the juno that runs subcommands
 }
 
@@ -61,6 +62,7 @@ func (c config) vary(r *rand.Rand, v vocabulary, cluster bool) config {
 	c.grouping = oneOf(r, c.front.groupings...)
 	c.rules, c.events = oneOf(r, v.first, v.first, v.first, v.last), true
 	c.retention = []string{oneOf(r, "all", "all", "archived", "certified")}
+	c.evicts = r.IntN(2) == 0
 	if !cluster {
 		return c
 	}
@@ -73,6 +75,6 @@ func (c config) vary(r *rand.Rand, v vocabulary, cluster bool) config {
 
 // String describes the configuration in a failure's report.
 func (c config) String() string {
-	return fmt.Sprintf("front end %s, grouping %s, nodes with log_kept %v, rules %d, events %t",
-		c.front.name, c.grouping, c.retention, c.rules, c.events)
+	return fmt.Sprintf("front end %s, grouping %s, nodes with log_kept %v, rules %d, events %t, "+
+		"tiny cache %t", c.front.name, c.grouping, c.retention, c.rules, c.events, c.evicts)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 
+	"juno"
 	"juno/embedded"
 )
 
@@ -91,4 +92,35 @@ func restoreCopy(w *world, n *node) {
 		check(os.RemoveAll(n.path))
 		n.path, w.home = path, path
 	})
+}
+
+// restoreHeld continues an embedded ledger in a copy that is restored with held deadlines. An
+// imminent deadline has passed by then, and its entry must stay pending until the hold ends.
+func restoreHeld(w *world, n *node) {
+	if w.rules < juno.RulesHold {
+		restoreCopy(w, n)
+		return
+	}
+	path := w.newPath("copy")
+	args := append(w.restoreCommand(n, path), "--hold-deadlines")
+	w.whileStopped(n, func() {
+		w.awaitRealDeadline()
+		w.juno(args...)
+		check(os.RemoveAll(n.path))
+		n.path, w.home, w.lost = path, path, nil
+		w.paused.Store(0)
+	})
+	w.checkHeld(n)
+	w.administer("resume", w.home)
+	w.passTime()
+}
+
+// checkHeld requires that a ledger holds its deadlines, and has ended no overdue entry.
+func (w *world) checkHeld(n *node) {
+	// Without the hold, overdue entries would end before this command.
+	check(w.submit(operator, []string{noEffect}, juno.Single))
+	w.checkModel()
+	if !must(n.Report(w.ctx)).DeadlinesHeld {
+		restores.failf("%s does not hold its deadlines", n.path)
+	}
 }

@@ -4,8 +4,8 @@
 //
 // A script is a seeded list of steps: commands of several clients, imports, an upgrade, and events
 // such as a restart, a backup or a node's absence. A configuration chooses the front end, the
-// grouping of commands, the topology, the log retention and the first rules version. Every script
-// also runs in the plainest configuration, without events, as the reference.
+// grouping of commands, the topology, the log retention, the cache and the first rules version.
+// Every script also runs in the plainest configuration, without events, as the reference.
 //
 // An observation is the rows of every table and report, of generated joins and filters, of the feed
 // and of the audit package. An independent model supplies the verdict of each command, the balances

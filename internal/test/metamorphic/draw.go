@@ -15,6 +15,8 @@ const (
 	// limited is the reader with a scope. It sees its own accounts, and one of another client.
 	limited      = "bob"
 	limitedScope = `"bob" "shared" as "bob"`
+	// guest only reads, with its own key. Scripts change its scope.
+	guest = "guest"
 	// till is an asset whose balances by date are asserted.
 	till = "till"
 	// checking and suspense receive the rows of bank statements, and nothing else.
@@ -22,10 +24,6 @@ const (
 )
 
 var clients = []string{operator, "ann", limited}
-
-// Every text that the limited reader must not see ends in secret. A second run of the script has
-// otherSecret in its place.
-const secret, otherSecret = "-secret", "-confidential"
 
 // draw draws the parts of a client's next command. It looks at the model, so that most commands
 // apply.
@@ -68,7 +66,7 @@ func outOfScope(postings []posting) bool {
 func (d *draw) account(own bool) string {
 	return oneOf(d.Rand, slices.DeleteFunc(slices.Sorted(maps.Keys(d.m.accounts)),
 		func(name string) bool {
-			return name == checking || name == suspense ||
+			return name == checking || name == suspense || isPrivate(name) ||
 				own && d.m.accounts[name].owner != d.client
 		})...)
 }
@@ -82,7 +80,13 @@ func (d *draw) amount() int {
 
 func (d *draw) currency() string { return oneOf(d.Rand, "USD", "USD", "EUR") }
 
-func (d *draw) date() string { return fmt.Sprintf("2024-%02d-%02d", 1+d.IntN(12), 1+d.IntN(28)) }
+// date returns a day of one year, and often the last one that is closed.
+func (d *draw) date() string {
+	if d.m.closed != "" && d.oneIn(6) {
+		return d.m.closed
+	}
+	return fmt.Sprintf("2024-%02d-%02d", 1+d.IntN(12), 1+d.IntN(28))
+}
 
 // pair returns a debit and a credit of two accounts. Many payees are the client's own, because only
 // the owner of the payee can refund a payment.
@@ -101,7 +105,11 @@ func (d *draw) postings() []posting {
 	if !d.oneIn(3) {
 		return all
 	}
-	for range 1 + d.IntN(4) {
+	more := 1 + d.IntN(4)
+	if d.client != limited && d.oneIn(2) {
+		all, more = append(all, d.privatePair(all[0].currency)...), more-1
+	}
+	for range more {
 		all = append(all, d.pair(d.currency())...)
 	}
 	if part := all[1].amount / 3; part > 0 && len(all) < 10 {
@@ -112,9 +120,11 @@ func (d *draw) postings() []posting {
 	return all
 }
 
-// part draws a part of postings, or all. Of many postings it lists some.
+// part draws a part of postings, or all. Of many postings it lists some, but no private ones,
+// whose amounts differ between runs.
 func (d *draw) part(postings []posting, many bool) (part portion) {
-	sums := summed(postings)
+	sums := slices.DeleteFunc(summed(postings),
+		func(p posting) bool { return isPrivate(p.account) })
 	switch {
 	case len(sums) == 0 || d.rules < 4 || many && d.rules < 5 || d.oneIn(3):
 		return part

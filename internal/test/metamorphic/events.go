@@ -23,6 +23,12 @@ type event struct {
 	embedded, cluster func(*world, *node)
 }
 
+// The names of the events that some configurations cannot have.
+const (
+	heldRestore  = "restore with held deadlines"
+	pointRestore = "restore to a point"
+)
+
 var events = []event{
 	{"restart", 2, "", restart, restart},
 	{"loss of state/", 2, "", loseState, loseState},
@@ -30,7 +36,8 @@ var events = []event{
 	{"rotation of a key", 1, "key", rotateKey, rotateKey},
 	{"reading a stopped node", 4, "", readStopped, readStopped},
 	{"copy and restore", 6, "backup snapshot archive restore", restoreCopy, checkCopy},
-	{"restore to a point", 5, "restore recover", restoreToPoint, restoreToPoint},
+	{heldRestore, 2, "restore resume", restoreHeld, checkCopy},
+	{pointRestore, 5, "restore recover", restoreToPoint, restoreToPoint},
 	{"many entries; in a cluster a node is away", 4, "", fillLog, stayAway},
 	{"snapshot; in a cluster freeze and resume", 1, "freeze resume", takeSnapshot, freeze},
 	{"restart; in a cluster a node is replaced", 1, "node", restart, replace},
@@ -89,12 +96,15 @@ func rotateKey(w *world, _ *node) {
 	w.administer("key", "rotate", w.target(), "--as", oneOf(w.rand, clients...))
 }
 
+// noEffect is a command that always applies for the operator.
+const noEffect = "ObserveAccount fees"
+
 // fillLog appends commands without an effect, until every node that may drop entries has dropped
 // the newest entry of now. It gives up after some rounds, because a node keeps its entries for a
 // while after a peer has fetched its state.
 func fillLog(w *world, _ *node) {
 	const roundsMax = 8
-	head, filler := w.catchUp(), slices.Repeat([]string{"ObserveAccount fees"}, checkpointEvery)
+	head, filler := w.catchUp(), slices.Repeat([]string{noEffect}, checkpointEvery)
 	retains := func(n *node) bool { return n.retention != "all" && n.Dropped() <= head }
 	for round := range roundsMax {
 		check(w.submit(operator, filler, juno.Batch))

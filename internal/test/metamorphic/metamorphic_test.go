@@ -4,8 +4,10 @@ import (
 	"math/rand/v2"
 	"os/exec"
 	"regexp"
+	"runtime/debug"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"juno"
@@ -15,8 +17,14 @@ import (
 	"juno/internal/test/testenv"
 )
 
+// Fewer garbage collections save time. Unlike GOGC, the call does not reach the subcommands.
+func TestMain(m *testing.M) {
+	debug.SetGCPercent(300)
+	m.Run()
+}
+
 func TestWholeProduct(t *testing.T) {
-	Check(t, testenv.Juno(t), nil, testenv.Size(t, 3, 24))
+	checkSeeds(t, testenv.Juno(t), nil, seedsOf(t, false, testenv.Size(t, 3, 0)))
 }
 
 // Scripts are too short to fill a column block of the usual size. The setting is the process's, so
@@ -24,12 +32,12 @@ func TestWholeProduct(t *testing.T) {
 func TestWholeProductOverBlocks(t *testing.T) {
 	eager.On.Store(true)
 	t.Cleanup(func() { eager.On.Store(false) })
-	Check(t, testenv.Juno(t), nil, testenv.Size(t, 1, 8))
+	checkSeeds(t, testenv.Juno(t), nil, seedsOf(t, true, testenv.Size(t, 1, 0)))
 }
 
 func TestClosedPeriods(t *testing.T) {
 	program := testenv.Juno(t)
-	eachSeed(t, testenv.Size(t, 1, 5), func(t *testing.T, seed uint64) {
+	eachSeed(t, consecutive(testenv.Size(t, 1, 5)), func(t *testing.T, seed uint64) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		rules := oneOf(r, juno.RulesAtomic, juno.RulesVersion(), juno.RulesVersion())
 		c := reference(program, rules).vary(r, vocabulary{rules, rules}, seed%8 == 4)
@@ -44,7 +52,11 @@ func TestClosedPeriods(t *testing.T) {
 }
 
 // longScript has enough steps to use every generator.
-func longScript() script {
+func longScript() script { return slices.Clone(drawnLongScript()) }
+
+var drawnLongScript = sync.OnceValue(drawLongScript)
+
+func drawLongScript() script {
 	v := vocabulary{juno.RulesVersion(), juno.RulesVersion()}
 	return drawScript(rand.New(rand.NewPCG(1, 0)), v, 600)
 }
@@ -65,7 +77,6 @@ func TestEveryCommandIsGenerated(t *testing.T) {
 		verbs = append(verbs, v.String())
 	}
 	applied, m := map[string]bool{}, newModel()
-	firstWord := regexp.MustCompile(`#?\w+`)
 	for _, st := range longScript() {
 		for i, applies := range st.predict(m) {
 			verb := firstWord.FindString(st.commands[i].text)
@@ -163,7 +174,7 @@ func TestEverySubcommandRuns(t *testing.T) {
 }
 
 func TestASeedDeterminesItsScript(t *testing.T) {
-	if first, second := longScript().String(), longScript().String(); first != second {
+	if first, second := longScript().String(), drawLongScript().String(); first != second {
 		t.Errorf("one seed gave\n%s\nand\n%s", first, second)
 	}
 }

@@ -18,6 +18,7 @@ type model struct {
 	till     []datedAmount      // the changes of the account till in USD
 	closed   string             // the last day of the closed period
 	imported []datedAmount      // the rows of the bank statement so far
+	scope    []string           // the guest's prefixes; nil: it sees everything
 
 	// undecided is set by a command whose verdict depends on details that the model lacks, such as
 	// money that passes through an account without funds. Scripts contain no such command.
@@ -223,12 +224,23 @@ func (m *model) end(of entryName, state string) bool {
 
 // hasImminent reports whether a deadline passes before the next command.
 func (m *model) hasImminent() bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(m.holds)),
-		func(h hold) bool { return h.imminent })
+	return anyValue(m.holds, func(h hold) bool { return h.imminent })
+}
+
+func anyValue[K comparable, V any](all map[K]V, f func(V) bool) bool {
+	for _, value := range all {
+		if f(value) {
+			return true
+		}
+	}
+	return false
 }
 
 // passTime lets the imminent deadlines pass.
 func (m *model) passTime() {
+	if !m.hasImminent() {
+		return
+	}
 	m.try(command{apply: func(m *model) bool {
 		for name, h := range m.holds {
 			if h.imminent && (!h.scheduled || !m.capture(name, name, portion{}, false)) {

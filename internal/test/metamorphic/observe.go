@@ -16,7 +16,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/access/scope"
 	"juno/internal/books/handover"
 	"juno/internal/query"
 	"juno/internal/serve/backend"
@@ -218,36 +217,4 @@ func (w *world) auditPackage() (rows []string) {
 		rows = append(rows, csvRows(text, []string{"committed_at", "log_index", "entry"})...)
 	}
 	return rows
-}
-
-// limitedPrefix makes a query one of the limited reader.
-const limitedPrefix = "SET STATEMENT scope = '" + limitedScope + "' FOR "
-
-// observeLimited returns every table as the limited reader sees it, and requires that no column has
-// a hidden text. Tables that differ between two ledgers of one configuration are only searched.
-func (w *world) observeLimited() observation {
-	o := observation{}
-	for _, s := range w.sources(perNode) {
-		if strings.Contains(s.Name, ".") { // the contract is outside the scope
-			continue
-		}
-		text := limitedPrefix + s.scan(perGrouping)
-		rows, lacks, err := w.query(w.nodes[0], juno.Query{Text: text})
-		if !lacks && !errors.Is(err, scope.ErrForbidden) {
-			check(err)
-		}
-		for _, row := range rows {
-			if strings.Contains(row, w.secret) {
-				hiddenTexts.failf("%s\nshows %s", text, row)
-			}
-		}
-		if s.same <= perGrouping {
-			o[text] = rows
-		}
-	}
-	for _, text := range columnQueries {
-		rows, _, err := w.query(w.nodes[0], juno.Query{Text: limitedPrefix + text})
-		o[text] = append(rows, fmt.Sprint(err))
-	}
-	return o
 }

@@ -108,7 +108,7 @@ func (w *world) sendAgain(n *node, rewound string, lost []lostStep) {
 		for _, st := range lost {
 			again.send(w.front, st.step, st.verdicts)
 		}
-		again.checkModel()
+		again.checkHeld(again.nodes[0])
 		restores.compare("the original", want, "the copy",
 			again.observe(again.nodes[0], 0, queries))
 		again.juno("verify", path)

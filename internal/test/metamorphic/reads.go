@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
 
 	"juno"
 )
@@ -19,31 +18,35 @@ type read struct {
 	args []string
 	// mayFail says that it needs keys, history or accounts that the directory can lack.
 	mayFail bool
+	check   func(output)
 }
 
 var reads = []read{
-	{strings.Fields("status DIR"), false},
-	{strings.Fields("genesis DIR"), false},
-	{strings.Fields("log DIR"), false},
-	{strings.Fields("verify DIR"), false},
-	{strings.Fields("backup DIR NEW"), false},
-	{strings.Fields("snapshot list DIR"), false},
-	{strings.Fields("snapshot export DIR NEW"), false},
-	{strings.Fields("export DIR --table accounts NEW"), false},
-	{strings.Fields("key show DIR"), false},
-	{strings.Fields("hopper repl DIR"), false},
-	{strings.Fields("export DIR --format ledger NEW"), true},
-	{strings.Fields("dataset DIR --to NEW"), true},
-	{strings.Fields("receipt DIR 3"), true},
-	{strings.Fields("audit DIR --from 2024-01-01 --to 2024-12-31 -o NEW"), true},
-	{strings.Fields("import DIR STATEMENT --dry-run"), true},
-	{strings.Fields("reconcile DIR STATEMENT"), true},
-	{[]string{"receipt", "DIR", "--query", balancesQuery}, true},
-	{[]string{"shell", "DIR", "--as", operator, "-c", `EXPLAIN CALL Open "x"`}, true},
-	{[]string{"shell", "DIR", "--as", operator, "-c", rolledBack}, true},
+	{strings.Fields("status DIR"), false, output.showsHead},
+	{strings.Fields("genesis DIR"), false, output.namesLedger},
+	{strings.Fields("log DIR"), false, output.listsEntries},
+	{strings.Fields("verify DIR"), false, output.namesLedger},
+	{strings.Fields("backup DIR NEW"), false, output.hasBalances},
+	{strings.Fields("snapshot list DIR"), false, output.listsSnapshots},
+	{strings.Fields("snapshot export DIR NEW"), false, output.verifies},
+	{strings.Fields("export DIR --table accounts NEW"), false, output.listsBalances},
+	{strings.Fields("key show DIR"), false, output.listsKeys},
+	{strings.Fields("hopper repl DIR"), false, output.isSilent},
+	{strings.Fields("export DIR --format ledger NEW"), true, output.importsAgain},
+	{strings.Fields("dataset DIR --to NEW"), true, output.verifiesAgainstSource},
+	{strings.Fields("receipt DIR 3"), true, output.provesEntry},
+	{strings.Fields("audit DIR --from 2024-01-01 --to 2024-12-31 -o NEW"), true, output.verifies},
+	{strings.Fields("import DIR STATEMENT --dry-run"), true, shows("interest", "0.01 USD")},
+	{strings.Fields("reconcile DIR STATEMENT"), true, shows("interest", "0.01 USD")},
+	{[]string{"receipt", "DIR", "--query", balancesQuery}, true, output.provesBalances},
+	{[]string{"shell", "DIR", "--as", operator, "-c", explained}, true, output.explainsOpen},
+	{[]string{"shell", "DIR", "--as", operator, "-c", rolledBack}, true, shows("ROLLBACK")},
 }
 
-const rolledBack = `BEGIN; CALL Open "x"; ROLLBACK;`
+const (
+	explained  = `EXPLAIN CALL Open "x"`
+	rolledBack = `BEGIN; CALL Open "x"; ROLLBACK;`
+)
 
 func readStopped(w *world, n *node) {
 	w.certify()
@@ -54,10 +57,7 @@ func readStopped(w *world, n *node) {
 // imminent deadline passes first: the queries must show its effect, except on a marked copy.
 func (w *world) read(path string, marked bool) {
 	m := *w.model
-	if m.hasImminent() {
-		deadline := w.now().Time().Add(time.Second)
-		await("the deadline", func() bool { return time.Now().After(deadline) })
-	}
+	w.awaitRealDeadline()
 	if !marked {
 		m.passTime()
 	}
@@ -69,26 +69,46 @@ func (w *world) read(path string, marked bool) {
 	}
 	readOnly.compare("the log before", log, "the log after a query", logDigests(path))
 	sameResults.compare("the model", want, "the shell", got)
+	w.runRead(oneOf(w.rand, reads...), path)
+}
+
+// checkReads runs subcommands on a stopped embedded ledger.
+func (w *world) checkReads(all []read) {
+	w.whileStopped(w.nodes[0], func() {
+		for _, r := range all {
+			w.runRead(r, w.home)
+		}
+	})
+}
+
+// runRead runs a subcommand on a directory that no node has open, and checks its output.
+func (w *world) runRead(r read, path string) {
 	complete := !w.isCluster() && !w.shortened && w.rules >= juno.RulesJournal &&
-		m.accounts[checking].owner != ""
-	r := oneOf(w.rand, reads...)
+		w.model.accounts[checking].owner != ""
 	if w.rules < juno.RulesJournal && slices.Contains(r.args, rolledBack) {
 		return // those rules have no transactions, so the statement is a write
 	}
-	_, err := w.execute(w.program, w.arguments(r, path)...)
+	log, written := logDigests(path), w.newPath("output")
+	text, err := w.execute(w.program, w.arguments(r, path, written)...)
 	if complete || !r.mayFail {
 		check(err)
 	}
 	readOnly.compare("the log before", log, fmt.Sprint("the log after ", r.args), logDigests(path))
+	if err != nil {
+		return
+	}
+	if failed := catch(func() { r.check(output{w, path, written, text}) }); failed != nil {
+		outputs.failf("juno %q: %s", r.args, failed.detail)
+	}
 }
 
-func (w *world) arguments(r read, dir string) (all []string) {
+func (w *world) arguments(r read, dir, written string) (all []string) {
 	for _, arg := range r.args {
 		switch arg {
 		case "DIR":
 			all = append(all, dir)
 		case "NEW":
-			all = append(all, w.newPath("output"))
+			all = append(all, written)
 		case "STATEMENT":
 			sum := 1
 			for _, row := range w.model.imported { // reversals are dated after the statement

@@ -16,7 +16,7 @@ import (
 // CheckRelease runs n scripts in the vocabulary of a release, under its program and under today's.
 // rules is the newest rules version of the release, or 0 if it is older than rules versions.
 func CheckRelease(t *testing.T, program, released string, rules uint8, n int) {
-	eachSeed(t, n, func(t *testing.T, seed uint64) {
+	eachSeed(t, consecutive(n), func(t *testing.T, seed uint64) {
 		r := rand.New(rand.NewPCG(seed, uint64(rules)))
 		v := vocabulary{max(rules, 1), max(rules, 1)}
 		old := reference(released, rules)

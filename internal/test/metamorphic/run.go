@@ -50,10 +50,14 @@ func (w *world) step(st step) {
 	if st.event != nil {
 		if w.events {
 			w.happen(st.event)
+			w.checkRefusals(st.rules)
 		}
 		return
 	}
 	w.passTime()
+	if st.undo && w.events && w.rules >= juno.RulesAtomic {
+		w.checkUndo(st.rules)
+	}
 	verdicts := st.predict(w.model)
 	w.noteLosable(st, verdicts)
 	kill := st.kill && w.events
@@ -75,6 +79,8 @@ func (w *world) step(st step) {
 		w.sendHeld(st, verdicts)
 	case kill:
 		w.sendAndKill(st, verdicts)
+		w.checkRefusals(st.rules)
+		w.checkModel()
 	default:
 		w.send(w.front, st, verdicts)
 	}
@@ -99,6 +105,15 @@ func (w *world) passTime() {
 	await("a deadline", func() bool { return len(w.ask(imminent)) == 0 })
 }
 
+// awaitRealDeadline waits until an imminent deadline has passed for other processes, whose clocks
+// do not stand still.
+func (w *world) awaitRealDeadline() {
+	if w.model.hasImminent() {
+		deadline := w.now().Time().Add(time.Second)
+		await("the deadline", func() bool { return time.Now().After(deadline) })
+	}
+}
+
 // ask returns the rows of a query on the newest state. A world without nodes is a directory that
 // only its shell opens.
 func (w *world) ask(text string) []string {
@@ -121,6 +136,7 @@ func (w *world) checkModel() {
 			got[text] = must(rows, err)
 		}
 		sameResults.compare("the model", want, n.path, got)
+		w.checkGuest(n)
 	}
 }
 
@@ -129,7 +145,7 @@ func (w *world) checkModel() {
 func (w *world) send(f *front, st step, verdicts []bool) {
 	commands := slices.Clone(st.commands)
 	for i, c := range commands {
-		commands[i].text = strings.ReplaceAll(c.text, secret, w.secret)
+		commands[i].text = w.withSecrets(c.text)
 	}
 	if statements := w.together(f, commands); statements != nil {
 		applies := !slices.Contains(verdicts, false)

@@ -20,6 +20,8 @@ type step struct {
 	kill bool
 	// held has deadlines held during the commands, and that of the first pass before the second.
 	held bool
+	// undo has the ledger refuse an atomic batch before the commands.
+	undo bool
 
 	// byHand books the first new row of a statement beforehand, and a cheque that never clears.
 	byHand bool
@@ -31,6 +33,8 @@ type step struct {
 
 	upgrade bool
 	event   *event
+	// rules is the newest rules version whose commands the script may use here.
+	rules uint8
 	// seed decides the details of the step, so that they stay when other steps are removed.
 	seed uint64
 }
@@ -47,7 +51,7 @@ func drawScript(r *rand.Rand, v vocabulary, n int) (s script) {
 	d := &draw{Rand: r, m: newModel()}
 	add := func(steps ...step) {
 		for _, st := range steps {
-			st.seed = d.Uint64()
+			st.seed, st.rules = d.Uint64(), d.rules
 			st.predict(d.m)
 			s = append(s, st)
 		}
@@ -85,11 +89,13 @@ func drawScript(r *rand.Rand, v vocabulary, n int) (s script) {
 
 // weighted returns the index of a random element.
 func weighted[T any](d *draw, all []T, weight func(T) int) int {
-	var indexes []int
+	sums, sum := make([]int, len(all)), 0
 	for i, element := range all {
-		indexes = append(indexes, slices.Repeat([]int{i}, weight(element))...)
+		sum += weight(element)
+		sums[i] = sum
 	}
-	return oneOf(d.Rand, indexes...)
+	i, _ := slices.BinarySearch(sums, 1+d.IntN(sum))
+	return i
 }
 
 // commandStep draws a retry of an earlier command, or new commands of one client.
@@ -103,7 +109,7 @@ func (d *draw) commandStep(earlier script) step {
 		}
 	}
 	d.client = oneOf(d.Rand, operator, operator, clients[1], clients[1], limited)
-	st := step{client: d.client, kill: d.oneIn(60)}
+	st := step{client: d.client, kill: d.oneIn(60), undo: d.oneIn(24)}
 	before, rows := *d.m, d.rules >= juno.RulesJournal && d.oneIn(10)
 	defer func() { *d.m = before }()
 	for n := oneOf(d.Rand, 1, 2, 3, 5); len(st.commands) < n; {
@@ -198,6 +204,9 @@ func (st step) String() string {
 		return fmt.Sprintf("import %v; reverse the last row: %t", st.statement, st.correct)
 	}
 	text := st.client + "> " + strings.Join(textsOf(st.commands), "\n  and ")
+	if st.undo {
+		text += "\n  after a refused atomic batch"
+	}
 	if st.held {
 		text += "\n  while deadlines are held"
 	}

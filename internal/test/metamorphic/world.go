@@ -19,8 +19,10 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/query/eager"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
+	"juno/internal/sys/budget"
 	"juno/internal/sys/ports"
 	"juno/server"
 )
@@ -79,7 +81,10 @@ func (w *world) archivePath() string { return filepath.Join(w.temp, "archive") }
 // create makes the ledger, and starts its nodes.
 func (w *world) create() {
 	w.home, w.shortened = w.newPath("books"), slices.Contains(w.retention, "certified")
-	o := datadir.Options{Clients: clients, Rules: w.rules, CheckpointEvery: checkpointEvery}
+	o := datadir.Options{
+		Clients: append(slices.Clip(clients), guest), Rules: w.rules,
+		CheckpointEvery: checkpointEvery,
+	}
 	if count := len(w.retention); count == 1 {
 		w.nodes = []*node{{path: w.home, retention: w.retention[0]}}
 	} else {
@@ -114,6 +119,10 @@ func (w *world) configure(n *node) {
 	text := fmt.Appendf(must(os.ReadFile(path)), "log_kept = %s\n", n.retention)
 	if n.retention == "archived" {
 		text = fmt.Appendf(text, "archive = %s\n", w.archivePath())
+	}
+	if w.evicts {
+		eager.TinyCache.Store(true) // it stays, because ledgers with other sizes ignore it
+		text = fmt.Appendf(text, "cache_bytes = %d\n", budget.CacheBytesMin)
 	}
 	check(os.WriteFile(path, text, 0o600))
 }
