@@ -60,8 +60,11 @@ func TestEditsOfModule(t *testing.T) {
 	if _, err := editModule(root); err != nil {
 		t.Error(err)
 	}
-	remember := filepath.Join(root, "verify", "forge", "testdata", "remember.edits")
-	if _, err := editFiles(remember); err != nil {
-		t.Error(err)
+	for _, list := range []string{
+		"verify/forge/testdata/remember.edits", "internal/test/metamorphic/testdata/faults.edits",
+	} {
+		if _, err := editFiles(filepath.Join(root, list)); err != nil {
+			t.Error(err)
+		}
 	}
 }
