@@ -143,6 +143,13 @@ func (w *world) checkNodes() {
 	for _, n := range w.nodes[1:] {
 		w.remember(w.nodes[0])(n.path, n)
 	}
+	if w.engine != nil {
+		const leaders = "SELECT leader FROM log WHERE leader IS NOT NULL"
+		for _, n := range w.nodes {
+			sameResults.compare("an engine without leaders", observation{leaders: nil},
+				n.path, w.observe(n, 0, []string{leaders}))
+		}
+	}
 	if bad := w.ask("SELECT * FROM verify_all() WHERE NOT ok"); len(bad) > 0 {
 		noDamage.failf("verify_all() finds %q", bad)
 	}

@@ -116,6 +116,11 @@ func (w *world) sources(same sameness) (all []source) {
 			works.failf("the table %s is not observed: add it to tables, and a generator that "+
 				"gives it rows", info.Name)
 		}
+		if w.engine != nil && info.Name == "log" {
+			// A copy does not know the engine, and names the leaders that Juno's own would have.
+			info.Columns = slices.DeleteFunc(slices.Clone(info.Columns),
+				func(c juno.ColumnInfo) bool { return c.Name == "leader" })
+		}
 		if ok && t.same <= same {
 			all = append(all, source{info, t})
 		}
