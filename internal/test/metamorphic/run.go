@@ -280,7 +280,7 @@ func (w *world) upgrade() {
 
 // administer runs a subcommand that needs a running cluster, or a stopped embedded ledger.
 func (w *world) administer(args ...string) {
-	if w.isCluster() {
+	if w.isCluster() || w.nodes == nil {
 		w.juno(args...)
 		return
 	}
