@@ -114,7 +114,7 @@ ASMFILE = $$package/$${package\#\#*/}_amd64.s
 .PHONY: generate help build install build-engines build-libzmq demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim metamorphic rules forge chaos exactly-once worst-case heal upgrade packages static bench \
 	clean picture test-devices setup setup-cc setup-clients \
-	test-slow vet-darwin test-long test-mutants test-libzmq lint-scripts setup-check sql-differential \
+	test-slow vet-darwin planted-faults test-long test-mutants test-libzmq lint-scripts setup-check sql-differential \
 	check-all check-changed check-job check-build check-static check-processes build-tests build-race build-libzmq-tests \
 	build-engines-tests compat-source compat-processes test-campaigns test-sql-clients test-other-clients
 
@@ -138,7 +138,7 @@ build-engines: build ## build bin/juno-comet, for ledgers whose nodes agree by C
 demo: build ## run a cluster of four: load, kill, restart, audit, verify; ends in the shell
 	bin/juno demo
 
-test test-slow check check-changed check-job metamorphic: export TMPDIR := $(shell .ci/tmpdir)
+test test-slow check check-changed check-job metamorphic planted-faults: export TMPDIR := $(shell .ci/tmpdir)
 test: setup ## run the quick tests of every product package; needs only Go and make
 	.ci/test quick
 
@@ -287,7 +287,7 @@ check-all: ## make check on a disk with a random SEED, then fuzzing and campaign
 	trap 'echo "to repeat this run: make check-all SEED=$$seed"' EXIT; \
 	TMPDIR=$${TMPDIR:-/tmp} \
 	$(SUBMAKE) --jobs=1 SEED=$$seed RACE_MODE=strict RECEIPTS=2000 FORGERIES=100000 QUERIES=20000 ROUNDS=4 \
-		check $(addprefix timed-,vet-darwin fuzz test-campaigns sim metamorphic forge sql-differential chaos exactly-once); \
+		check $(addprefix timed-,vet-darwin fuzz test-campaigns sim metamorphic planted-faults forge sql-differential chaos exactly-once); \
 	cat $(TIMES)
 
 setup-check: setup-cc setup-clients clients/typescript/node_modules clients/postgres/node_modules \
@@ -368,6 +368,9 @@ metamorphic: build-engines-tests ## run SEEDS seeds of the whole-product test, a
 	.ci/test one ./internal/test/metamorphic $(METAMORPHIC) -metamorphic.seeds $(SEEDS)
 	cd engines/cometbft/juno-comet && TEST_PROGRAMS=$(CURDIR)/bin/test $(CURDIR)/bin/engines/juno-comet.test \
 		$(METAMORPHIC) -metamorphic.seeds $$((($(SEEDS) + 49) / 50))
+
+planted-faults: setup ## plant faults in the product, and require the whole-product test to find each
+	.ci/test one ./internal/test/metamorphic -test.run 'TestPlantedFaults$$' -test.v -test.timeout 0 -metamorphic.faults
 
 rules: setup ## remove every rule of what is proven, and of contracts, and want it noticed
 	go run ./internal/test/mutate test -count=1 -v -run 'TestRules$$' ./verify/forge ./db/hopper/soundness \

@@ -24,18 +24,21 @@ func TestMain(m *testing.M) {
 }
 
 func TestWholeProduct(t *testing.T) {
+	testenv.Slow(t)
 	checkSeeds(t, testenv.Juno(t), nil, seedsOf(t, false, testenv.Size(t, 3, 0)))
 }
 
 // Scripts are too short to fill a column block of the usual size. The setting is the process's, so
 // this test is not parallel.
 func TestWholeProductOverBlocks(t *testing.T) {
+	testenv.Slow(t)
 	eager.On.Store(true)
 	t.Cleanup(func() { eager.On.Store(false) })
 	checkSeeds(t, testenv.Juno(t), nil, seedsOf(t, true, testenv.Size(t, 1, 0)))
 }
 
 func TestClosedPeriods(t *testing.T) {
+	testenv.Slow(t)
 	program := testenv.Juno(t)
 	eachSeed(t, consecutive(testenv.Size(t, 1, 5)), func(t *testing.T, seed uint64) {
 		r := rand.New(rand.NewPCG(seed, 0))
@@ -116,6 +119,7 @@ func TestEveryClauseOfAPaymentApplies(t *testing.T) {
 }
 
 func TestEveryTableGetsRows(t *testing.T) {
+	testenv.Slow(t)
 	t.Parallel()
 	// Waiting for deadlines would fill no further table.
 	s := slices.DeleteFunc(longScript()[:220], func(st step) bool {
