@@ -121,7 +121,7 @@ func (l *listener) serve(conn net.Conn) {
 	if old, tells := channel.(optional.LegacyChannel); tells {
 		line.legacy = old.Legacy()
 	}
-	channel = &frames{Channel: measured{channel, socket}}
+	channel = &frames{Channel: measured{l.t.compress(channel), socket}}
 	socket.setLive()
 	done := make(chan struct{})
 	defer close(done)

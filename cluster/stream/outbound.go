@@ -114,7 +114,7 @@ func (c *outbound) attempt(hurried *bool) error {
 		return err
 	}
 	defer release(channel)
-	channel = &frames{Channel: channel}
+	channel = &frames{Channel: c.t.compress(channel)}
 	if err := c.greet(s, channel); err != nil {
 		return err
 	}

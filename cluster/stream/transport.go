@@ -43,6 +43,7 @@ type transport struct {
 	pulse         pulse
 	frameBytesMax int                // of the frames of a client's node
 	outbound      map[*outbound]bool // that were started
+	compressed    compressCache
 }
 
 func newTransport(p *Protocol, key juno.PrivateKey, frameBytesMax int) (*transport, error) {
@@ -51,7 +52,8 @@ func newTransport(p *Protocol, key juno.PrivateKey, frameBytesMax int) (*transpo
 		return nil, err
 	}
 	return &transport{
-		newExecutor(), p, own, pulse{time.Now()}, frameBytesMax, make(map[*outbound]bool),
+		executor: newExecutor(), protocol: p, own: own, pulse: pulse{time.Now()},
+		frameBytesMax: frameBytesMax, outbound: make(map[*outbound]bool),
 	}, nil
 }
 

@@ -13,6 +13,7 @@ import (
 	"juno"
 	"juno/cluster/stream"
 	"juno/cluster/wire"
+	"juno/internal/sys/optional"
 )
 
 const (
@@ -74,12 +75,23 @@ func (h *handshaker) Connect(
 
 // channel implements stream.Channel.
 type channel struct {
-	in  *bufio.Reader
-	out *bufio.Writer
+	conn *tls.Conn
+	in   *bufio.Reader
+	out  *bufio.Writer
 }
 
 func newChannel(c *tls.Conn) *channel {
-	return &channel{bufio.NewReaderSize(c, readBytes), bufio.NewWriterSize(c, writeBytes)}
+	return &channel{c, bufio.NewReaderSize(c, readBytes), bufio.NewWriterSize(c, writeBytes)}
+}
+
+// compressedProtocol is the name by which ALPN negotiates compressed frames.
+const compressedProtocol = "juno-zstd"
+
+var _ optional.CompressingChannel = (*channel)(nil)
+
+// Compresses implements optional.CompressingChannel.
+func (c *channel) Compresses() bool {
+	return c.conn.ConnectionState().NegotiatedProtocol == compressedProtocol
 }
 
 // Read implements stream.Channel.

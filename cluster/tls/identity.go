@@ -37,6 +37,7 @@ func newConfig(own tls.Certificate, admit func(wire.HandshakeKey) error) *tls.Co
 	return &tls.Config{
 		Certificates: []tls.Certificate{own},
 		MinVersion:   tls.VersionTLS13,
+		NextProtos:   []string{compressedProtocol},
 		ClientAuth:   tls.RequireAnyClientCert,
 		// Names, dates and authorities say nothing here. VerifyConnection pins the key.
 		InsecureSkipVerify:          true,

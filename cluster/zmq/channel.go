@@ -55,12 +55,13 @@ var prefixes = [2]string{clientSide: "CurveZMQMESSAGEC", serverSide: "CurveZMQME
 
 // channel implements stream.Channel.
 type channel struct {
-	in     *bufio.Reader
-	out    *bufio.Writer
-	wake   stream.Wake
-	side   side
-	shared curveKey // of this connection alone
-	legacy bool     // the other end has greeted as libzmq does
+	in         *bufio.Reader
+	out        *bufio.Writer
+	wake       stream.Wake
+	side       side
+	shared     curveKey // of this connection alone
+	legacy     bool     // the other end has greeted as libzmq does
+	compresses bool     // the other end has offered compression
 
 	sent     uint64 // number of the last message to the other end
 	received uint64 // and of the last one from there

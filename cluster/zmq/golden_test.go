@@ -103,6 +103,7 @@ func newHandshaker(t testing.TB, n int) *handshaker {
 	if err != nil {
 		t.Fatal(err)
 	}
+	h.(*handshaker).offers = nil // the golden bytes have the properties of ZeroMQ alone
 	return h.(*handshaker)
 }
 

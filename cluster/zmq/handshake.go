@@ -191,11 +191,14 @@ func openNumbered(b []byte, prefix string, shared *curveKey) (plain []byte, n ui
 }
 
 // handshaker implements stream.Handshaker.
-type handshaker struct{ public, secret curveKey }
+type handshaker struct {
+	public, secret curveKey
+	offers         [][2]string // properties beyond those of ZeroMQ
+}
 
 func own(key juno.PrivateKey) (stream.Handshaker, error) {
 	public, err := curvePublic(key.Public())
-	return &handshaker{public, curveSecret(key)}, err
+	return &handshaker{public, curveSecret(key), [][2]string{compression}}, err
 }
 
 // errBox is a command that was not made for this end, or by the end that it names.
@@ -243,7 +246,7 @@ func (h *handshaker) Accept(
 	if err := admit(proof); err != nil {
 		return nil, curveKey{}, errors.Join(err, c.refuse())
 	}
-	ready := c.sealNext(nil, metadata(router), "CurveZMQREADY---", &c.shared)
+	ready := c.sealNext(nil, metadata(router, h.offers...), "CurveZMQREADY---", &c.shared)
 	return c, proof, c.writeCommand(commandReady, ready)
 }
 
@@ -277,7 +280,7 @@ func (c *channel) readInitiate(
 		return curveKey{}, &stream.FrameError{Problem: "an INITIATE whose nonce does not rise"}
 	}
 	c.received = n
-	return proof, checkMetadata(plain[keyBytes+vouchBytes:], router)
+	return proof, c.checkMetadata(plain[keyBytes+vouchBytes:], router)
 }
 
 // Connect implements stream.Handshaker.
@@ -328,7 +331,7 @@ func (h *handshaker) Connect(
 	if plain, c.received, ok = openNumbered(ready, "CurveZMQREADY---", &c.shared); !ok {
 		return nil, wrongKey(errBox)
 	}
-	if err := checkMetadata(plain, dealer); err != nil {
+	if err := c.checkMetadata(plain, dealer); err != nil {
 		return nil, err
 	}
 	return c, nil
@@ -345,7 +348,7 @@ func (h *handshaker) initiate(
 	n := random(longNonce)
 	plain := append(h.public[:len(h.public):len(h.public)], n...)
 	plain = seal(plain, append(ours.public[:], server[:]...), numbered("VOUCH---", n), &shared)
-	plain = append(plain, metadata(dealer)...)
+	plain = append(plain, metadata(dealer, h.offers...)...)
 	return c.sealNext(cookie, plain, "CurveZMQINITIATE", &c.shared), nil
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno/cluster/stream"
+	"juno/internal/sys/optional"
 )
 
 // The socket types of the two ends, and those that each may talk to (ZeroMQ RFC 37).
@@ -20,10 +21,19 @@ var peerTypes = map[string][]string{
 	router: {"REQ", dealer, router},
 }
 
+// compression is the property by which an end offers compressed frames.
+var compression = [2]string{"X-Compression", "zstd"}
+
+var _ optional.CompressingChannel = (*channel)(nil)
+
+// Compresses implements optional.CompressingChannel.
+func (c *channel) Compresses() bool { return c.compresses }
+
 // metadata returns what an end says of its socket.
-func metadata(socketType string) []byte {
+func metadata(socketType string, offers ...[2]string) []byte {
 	var b []byte
-	for _, property := range [][2]string{{"Socket-Type", socketType}, {"Identity", ""}} {
+	properties := [][2]string{{"Socket-Type", socketType}, {"Identity", ""}}
+	for _, property := range append(properties, offers...) {
 		b = append(b, byte(len(property[0])))
 		b = append(b, property[0]...)
 		b = binary.BigEndian.AppendUint32(b, uint32(len(property[1])))
@@ -33,7 +43,7 @@ func metadata(socketType string) []byte {
 }
 
 // checkMetadata parses the peer's properties. Its Socket-Type is optional, but must suit ours.
-func checkMetadata(b []byte, ours string) error {
+func (c *channel) checkMetadata(b []byte, ours string) error {
 	malformed := &stream.FrameError{Problem: "malformed metadata in the handshake"}
 	for len(b) > 0 {
 		nameEnd := 1 + int(b[0])
@@ -51,6 +61,7 @@ func checkMetadata(b []byte, ours string) error {
 				Problem: fmt.Sprintf("a %.20q socket, which cannot talk to a %s", value, ours),
 			}
 		}
+		c.compresses = c.compresses || [2]string{name, value} == compression
 		b = rest[size:]
 	}
 	return nil

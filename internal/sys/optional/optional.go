@@ -79,6 +79,19 @@ type ProgressTransport interface {
 	Incomplete(from juno.NodeID) uint64
 }
 
+// ReconnectingTransport is a cluster.Transport that tells when frames may have been lost.
+type ReconnectingTransport interface {
+	// Connection identifies the present connection for entries and commands to a peer; 0: there is
+	// none. It is cheap, and any goroutine may call it.
+	Connection(to juno.NodeID) uint64
+}
+
+// CompressingChannel is a stream.Channel whose handshake negotiates compression.
+type CompressingChannel interface {
+	// Compresses reports whether both ends have offered it.
+	Compresses() bool
+}
+
 // ProgressLine is a wire.Line that tells the same of its connection.
 type ProgressLine interface {
 	// Incomplete returns the bytes that have come of the next frame. Any goroutine may call it.

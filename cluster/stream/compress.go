@@ -1,0 +1,109 @@
+package stream
+
+import (
+	"bytes"
+	"fmt"
+	"sync"
+	"weak"
+
+	"github.com/klauspost/compress/zstd"
+
+	"juno/internal/sys/optional"
+)
+
+// Where the handshake has negotiated compression, a frame that begins with zstd's magic number is a
+// zstd frame that states its content size. Any other frame is plain.
+
+// compressBytesMin is from which length on a frame is compressed. Shorter ones are mostly hashes
+// and signatures.
+const compressBytesMin = 4 << 10
+
+var zstdMagic = []byte{0x28, 0xb5, 0x2f, 0xfd}
+
+// The options are constant, so the constructors do not fail.
+var (
+	encoder = sync.OnceValue(func() *zstd.Encoder {
+		e, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest),
+			zstd.WithWindowSize(256<<10), zstd.WithSingleSegment(true), zstd.WithEncoderCRC(false))
+		return e
+	})
+	decoder = sync.OnceValue(func() *zstd.Decoder {
+		d, _ := zstd.NewReader(nil, zstd.WithDecodeAllCapLimit(true))
+		return d
+	})
+)
+
+// compressed is a channel whose long frames are compressed.
+type compressed struct {
+	Channel
+	cache *compressCache
+}
+
+// compress returns a channel that compresses, if its handshake has negotiated that.
+func (t *transport) compress(c Channel) Channel {
+	if negotiated, ok := c.(optional.CompressingChannel); ok && negotiated.Compresses() {
+		return compressed{c, &t.compressed}
+	}
+	return c
+}
+
+// Write implements Channel.
+func (c compressed) Write(frame []byte) error {
+	ambiguous := bytes.HasPrefix(frame, zstdMagic)
+	if ambiguous || len(frame) >= compressBytesMin {
+		if packed := c.cache.pack(frame); ambiguous || len(packed) < len(frame) {
+			frame = packed
+		}
+	}
+	return c.Channel.Write(frame)
+}
+
+// Read implements Channel. The limit applies to the frame both before and after decompression.
+func (c compressed) Read(most int) ([]byte, error) {
+	frame, err := c.Channel.Read(most)
+	if err != nil || !bytes.HasPrefix(frame, zstdMagic) {
+		return frame, err
+	}
+	var header zstd.Header
+	if header.Decode(frame) != nil || !header.HasFCS {
+		return nil, &FrameError{"a compressed frame without its size"}
+	}
+	if header.FrameContentSize > uint64(most) {
+		return nil, TooLong(header.FrameContentSize, most)
+	}
+	plain, err := decoder().DecodeAll(frame, make([]byte, 0, header.FrameContentSize))
+	if err != nil {
+		return nil, &FrameError{fmt.Sprintf("a damaged compressed frame (%v)", err)}
+	}
+	return plain, nil
+}
+
+// compressCache lets the connections of a leader share the work for an append, which they all get
+// as the same slice. Its pointers are weak, so that it keeps no frame in memory.
+type compressCache struct {
+	mu     sync.Mutex
+	recent [8]weak.Pointer[compression]
+	next   int
+}
+
+type compression struct {
+	plain  []byte
+	packed func() []byte
+}
+
+func (c *compressCache) pack(frame []byte) []byte { return c.find(frame).packed() }
+
+func (c *compressCache) find(frame []byte) *compression {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, p := range c.recent {
+		if k := p.Value(); k != nil && len(k.plain) == len(frame) && &k.plain[0] == &frame[0] {
+			return k
+		}
+	}
+	k := &compression{frame, sync.OnceValue(func() []byte {
+		return encoder().EncodeAll(frame, make([]byte, 0, len(frame)/2))
+	})}
+	c.recent[c.next], c.next = weak.Make(k), (c.next+1)%len(c.recent)
+	return k
+}
