@@ -7,6 +7,7 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/command/submit"
+	"juno/internal/sys/transit"
 )
 
 // A node answers whoever carries a batch only when it comes a second time, and has no room for two
@@ -28,13 +29,14 @@ func (c *Client) carryBatch(ctx context.Context, payload []byte) (juno.Outcome, 
 	leader := c.leaderLink()
 	b.patience = c.batchPatience(len(payload), u.Count)
 	c.mu.Unlock()
+	inTransit := transit.Time(len(payload), 0)
 	if _, ok := ctx.Deadline(); !ok {
 		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, c.cfg.Timeout+largeCopies*b.patience)
+		ctx, cancel = context.WithTimeout(ctx, c.cfg.Timeout+largeCopies*(b.patience+inTransit))
 		defer cancel()
 	}
 	if leader != nil {
-		within, cancel := context.WithTimeout(ctx, 2*b.patience)
+		within, cancel := context.WithTimeout(ctx, 2*b.patience+inTransit)
 		b.send(within, leader, c.headOf(leader)+juno.Index(u.Count))
 		cancel()
 	}
@@ -81,7 +83,8 @@ func (b *carriedBatch) fan(ctx context.Context, to []*link, take func(*link, rpc
 }
 
 // send gives the batch to a node, and returns its first answer. It returns nil if there is none in
-// time, or once the node has executed more entries than enough, unless that is 0.
+// time. Unless enough is 0, it waits instead until the node has executed more entries than that, or
+// does not lead.
 func (b *carriedBatch) send(ctx context.Context, l *link, enough juno.Index) rpc.Response {
 	c := b.client
 	k, h := c.newCall(l, 0)
@@ -90,17 +93,18 @@ func (b *carriedBatch) send(ctx context.Context, l *link, enough juno.Index) rpc
 	if c.sendParts(l, rpc.AppendRequest(nil, h, b.request), wanted) != nil {
 		return nil
 	}
-	var poll <-chan time.Time
+	var poll, late <-chan time.Time
 	if enough != 0 {
 		poll = time.Tick(executedPoll)
+	} else {
+		late = time.After(b.patience)
 	}
-	late := time.After(b.patience)
 	for {
 		select {
 		case r := <-k.in:
 			return r
 		case <-poll:
-			if c.headOf(l) <= enough {
+			if c.headOf(l) <= enough && c.leads(l) {
 				c.hello(l)
 				continue
 			}
@@ -121,4 +125,10 @@ func (c *Client) headOf(l *link) juno.Index {
 		return 0
 	}
 	return l.info.Head.Index
+}
+
+func (c *Client) leads(l *link) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.leaderLink() == l
 }

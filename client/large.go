@@ -43,7 +43,7 @@ type largeCopy struct {
 
 // prepareLarge encodes a unit once and for all, if it is large.
 func (c *Client) prepareLarge(u *unit) {
-	if !u.atomic || u.count <= batchCommands && rpc.SubmissionBytes(&u.item) <= submitBytesMax {
+	if !u.atomic || u.count <= batchCommands && u.bytes <= submitBytesMax {
 		return
 	}
 	request := c.frame(&rpc.Submit{Items: []rpc.Submission{u.item}}, 0)
@@ -68,7 +68,7 @@ func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 		u.leader, b.toAll = leader.node.ID, now.Add(largeSendingMax*c.patience(u))
 	}
 	// A leader that is down has been replaced after hedgeMax, and the next one takes the only copy.
-	if now.After(b.toAll) ||
+	if now.Sub(b.toAll) > u.transitTime(u.bytes, 0) ||
 		leader != nil && leader.unreachable(now) && now.Sub(leader.down) > hedgeMax {
 		u.attempts = max(1, u.attempts)
 	}
@@ -79,8 +79,9 @@ func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 		switch k := b.copies[l]; {
 		case l.problem != nil:
 			k.next = now // the node may have lost it
+		case k.arrived > 0 && now.Sub(k.next) < u.transitTime(u.bytes, k.arrived-1):
 		case !k.sending && !now.Before(k.next) && (l == leader || u.attempts > 0) && !c.closed:
-			k.sending = true
+			k.sending, u.inTransit = true, true
 			request := b.request
 			c.wait.Go(func() { c.transfer(u, l, k, request) })
 		}
@@ -95,7 +96,8 @@ func (c *Client) transfer(u *unit, l *link, k *largeCopy, request []byte) {
 		defer c.mu.Unlock()
 		if arrived > b.furthest {
 			b.furthest = arrived
-			c.expect(time.Now().Add(c.patience(u) + largeCopies*time.Since(began)))
+			onward := max(largeCopies*time.Since(began), u.transitTime(u.bytes, 0))
+			c.expect(time.Now().Add(c.patience(u) + onward))
 		}
 		return u.left > 0 && u.believed.IsZero()
 	})
@@ -104,6 +106,7 @@ func (c *Client) transfer(u *unit, l *link, k *largeCopy, request []byte) {
 	defer c.mu.Unlock()
 	k.sending, k.next = false, now.Add(max(partsPause, now.Sub(began)))
 	if err != nil {
+		u.inTransit = false
 		return
 	}
 	patience := c.patience(u) + largeCopies*now.Sub(began)

@@ -149,6 +149,9 @@ func (l *link) onChange(problem error) {
 	if l.up && problem != nil {
 		l.down, l.noNotes = time.Now(), false
 	}
+	if l.up != (problem == nil) {
+		l.client.endTransit(l)
+	}
 	l.problem = problem
 	l.client.breakCalls(l, problem)
 	l.client.announce()

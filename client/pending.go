@@ -193,7 +193,7 @@ func (c *Client) onReplay(s *juno.AnswerSheet) {
 	for i := range s.Items {
 		k := c.commands[s.Items[i].Request]
 		if k != nil && !k.settled && k.unit != nil && k.unit.attempts == 0 {
-			k.unit.attempts, k.unit.next = 1, time.Now()
+			k.unit.attempts, k.unit.next, k.unit.inTransit = 1, time.Now(), false
 			c.wakeRetry()
 		}
 	}
@@ -335,7 +335,7 @@ func (c *Client) restart() {
 	}
 	now := time.Now()
 	for _, u := range c.units {
-		u.refusals = nil
+		u.refusals, u.inTransit = nil, false
 		u.attempts, u.next = max(1, u.attempts), now
 	}
 }
@@ -377,6 +377,7 @@ func (c *Client) judge(k *command, voter int, x *rpc.Verdict, upto juno.Index) {
 	if u == nil {
 		return
 	}
+	u.inTransit = false
 	switch codeOf(x) {
 	case rpc.CodeBusy:
 		u.busy = min(u.busy+1, busyShiftMax)

@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/sys/transit"
 )
 
 // Times of sending again.
@@ -41,22 +42,42 @@ const (
 
 // unit is what one signature covers, under way.
 type unit struct {
-	item     rpc.Submission
-	first    juno.RequestID
-	count    int
-	hashes   []juno.Hash // of what is asked for, one for each command
-	left     int         // commands without an outcome
-	sent     time.Time
-	next     time.Time   // to be sent again
-	leader   juno.NodeID // who it was sent to alone
-	attempts int         // 0: for the leader; then for all voters
-	rounds   int         // how often it was sent to all voters, patiently
-	asked    time.Time   // when the last of those rounds began
-	busy     int
-	refusals map[rpc.Code]*voterSet
-	atomic   bool
-	large    *large    // nil unless it is sent in parts
-	believed time.Time // when the newest result of a large one came
+	item      rpc.Submission
+	first     juno.RequestID
+	count     int
+	hashes    []juno.Hash // of what is asked for, one for each command
+	left      int         // commands without an outcome
+	sent      time.Time
+	next      time.Time   // to be sent again
+	leader    juno.NodeID // who it was sent to alone
+	attempts  int         // 0: for the leader; then for all voters
+	rounds    int         // how often it was sent to all voters, patiently
+	asked     time.Time   // when the last of those rounds began
+	busy      int
+	bytes     int  // of its submission
+	inTransit bool // nothing says that its newest copy is lost or refused; see package transit
+	refusals  map[rpc.Code]*voterSet
+	atomic    bool
+	large     *large    // nil unless it is sent in parts
+	believed  time.Time // when the newest result of a large one came
+}
+
+// transitTime returns how much longer than usual the answer to a unit may take, which ends so many
+// bytes on the way to the leader and on to the followers.
+func (u *unit) transitTime(bytes, copies int) time.Duration {
+	if !u.inTransit {
+		return 0
+	}
+	return transit.Time(bytes, copies)
+}
+
+// endTransit notes that what was sent to a node may be lost. The caller holds mu.
+func (c *Client) endTransit(l *link) {
+	for _, u := range c.units {
+		if u.leader == l.node.ID || u.attempts > 0 {
+			u.inTransit = false
+		}
+	}
 }
 
 // hedge is how long the leader is waited for. The caller holds mu.
@@ -140,9 +161,13 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 			asked += u.left
 		}
 	}
+	queued := 0
 	for _, u := range c.units {
+		if u.left == 0 {
+			continue
+		}
+		queued += u.bytes
 		switch {
-		case u.left == 0:
 		case u.large != nil && u.believed.IsZero():
 			c.sendLarge(u, now, leader)
 		case u.large != nil:
@@ -159,9 +184,10 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 		case u.rounds == 0 && leader != nil && u.leader != leader.node.ID:
 			one = append(one, u) // whoever had it does not lead any more
 			u.leader, u.attempts = leader.node.ID, 0
-			u.sent, u.next = now, now.Add(c.hedge())
+			u.sent, u.next, u.inTransit = now, now.Add(c.hedge()), true
+		case now.Sub(u.next) < u.transitTime(queued, u.rounds):
 		case u.attempts == 0 && c.inQueue(u, now), u.rounds == 0 && asked >= u.askedMost(now):
-			u.next = now.Add(retryTick)
+			u.next, u.inTransit = now.Add(retryTick), false
 		default:
 			if u.rounds == 0 {
 				asked += u.left
@@ -180,5 +206,5 @@ func (c *Client) noteAskedAll(u *unit, now time.Time) {
 		u.asked = now
 	}
 	u.attempts++
-	u.next = now.Add(c.again(u.attempts))
+	u.next, u.inTransit = now.Add(c.again(u.attempts)), true
 }

@@ -20,7 +20,7 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 	c.mu.Lock()
 	wasIdle := len(c.units) == 0
 	for _, u := range units {
-		u.sent, u.next = now, now.Add(c.hedge())
+		u.sent, u.next, u.inTransit = now, now.Add(c.hedge()), true
 		for i := range u.count {
 			k := &command{
 				request: u.first + juno.RequestID(i), asked: u.hashes[i], unit: u,
@@ -117,7 +117,7 @@ func (c *Client) sendUnits(to []*link, units []*unit) {
 		n, size := 0, 0
 		s := &rpc.Submit{}
 		for n < len(units) && n < submitItemsMax {
-			size += rpc.SubmissionBytes(&units[n].item)
+			size += units[n].bytes
 			if n > 0 && size > submitBytesMax {
 				break
 			}

@@ -384,6 +384,7 @@ func newUnit(u submit.Unit) *unit {
 		item:  rpc.Submission{Type: u.Type, Payload: u.Payload, Commands: u.Commands},
 		first: u.First, count: u.Count, hashes: make([]juno.Hash, u.Count),
 	}
+	made.bytes = rpc.SubmissionBytes(&made.item)
 	for i := range made.hashes {
 		payload := u.Payload
 		if u.Type == juno.EntryBatchHead {

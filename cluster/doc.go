@@ -24,8 +24,8 @@
 // node's own included. The core receives an entry only if its client's signature was verified on
 // this node (validator.go).
 //
-// A node that does not lead forwards its clients' proposals to the leader, at once and again while
-// they wait; a forwarded proposal is never forwarded again. The tickets end when the entries are
+// A node that does not lead forwards its clients' proposals to the leader, and to all voters once
+// they are overdue; these forward them to the leader only. The tickets end when the entries are
 // executed on this node, whichever leader put them into the log.
 //
 // A node that is too far behind for the log fetches the state of a certified checkpoint from the

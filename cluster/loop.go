@@ -220,7 +220,6 @@ func (n *Node) tick() {
 func (n *Node) enqueue(all []*Proposal) {
 	ring := n.validator.Keyring()
 	now := n.core.Status()
-	leads := now.Role == consensus.Leader
 	for _, p := range all {
 		if now.Superseded && !p.isCommand() {
 			p.ticket.finish(nil, consensus.ErrSuperseded)
@@ -228,10 +227,6 @@ func (n *Node) enqueue(all []*Proposal) {
 		}
 		if err := p.checkSize(); err != nil {
 			p.ticket.finish(nil, err)
-			continue
-		}
-		if p.from != 0 && !leads {
-			p.ticket.finish(nil, ErrNotLeader)
 			continue
 		}
 		if same := n.pool.find(p); same != nil {
@@ -427,8 +422,8 @@ func (n *Node) enter(config *juno.EpochConfig) {
 
 // handleRest carries out the other parts of a Ready.
 func (n *Node) handleRest(rd *consensus.Ready) {
-	if rd.Forward != 0 {
-		n.forwardOld(rd.Forward)
+	if rd.Forward != 0 && n.transport != nil {
+		n.forwardOverdue()
 	}
 	for _, a := range rd.Alarms {
 		n.alarms.add(n.cfg.Clock(), a.Text)

@@ -172,8 +172,8 @@ type loopState struct {
 	coreNumber int        // see restartCore
 	delivered  juno.Index // newest entry that the applier was given
 
-	leader      juno.NodeID // to which proposals were forwarded last
-	unforwarded []*Proposal // of this node's clients, not sent to the leader yet
+	route       route       // on which proposals were forwarded last
+	unforwarded []*Proposal // not sent to the leader yet
 
 	lastWork uint64 // tick of the last write, or of the last entries served
 	listNext uint64 // tick from which on the peers are listed again

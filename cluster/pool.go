@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/sys/transit"
 )
 
 // requestKey names a proposal: the key that signed it and its first request number. Proposals of
@@ -185,9 +186,10 @@ func (p *pool) drop(q *Proposal) {
 	p.refund(q, 0)
 }
 
-// OldestTicks implements consensus.Pool.
+// OldestTicks implements consensus.Pool. The time that a proposal and those before it may be in
+// transit does not count.
 func (p *pool) OldestTicks() (uint64, bool) {
-	oldest := cmp.Or(p.stepsMissed, p.now())
+	oldest, queued := cmp.Or(p.stepsMissed, p.now()), 0
 	for _, a := range p.admitted {
 		if a.tick >= oldest {
 			break
@@ -197,7 +199,8 @@ func (p *pool) OldestTicks() (uint64, bool) {
 		case l == nil:
 			oldest = a.tick
 		default:
-			oldest = min(oldest, max(a.tick+a.proposal.delay(), l.excused))
+			queued += a.proposal.size
+			oldest = min(oldest, max(a.tick+transit.Ticks(queued, 0), l.excused))
 		}
 	}
 	return p.now() - oldest, len(p.admitted) > 0 || p.stepsMissed > 0
@@ -329,14 +332,14 @@ func (p *pool) committed(index juno.Index) []*Proposal {
 // idle reports whether no proposal is on its way through the core.
 func (p *pool) idle() bool { return p.counts[stageTaken] == 0 && p.counts[stagePlaced] == 0 }
 
-// waitingSince returns waiting proposals of this node's clients that were admitted up to a tick.
-func (p *pool) waitingSince(tick uint64, bytesMax int) []*Proposal {
+// oldestWaiting returns waiting proposals until they have so many bytes.
+func (p *pool) oldestWaiting(bytesMax int) []*Proposal {
 	var all []*Proposal
 	for _, s := range p.waiting {
-		if !s.in(stageWaiting) || s.proposal.from != 0 {
+		if !s.in(stageWaiting) {
 			continue
 		}
-		if s.proposal.admitted > tick || bytesMax <= 0 {
+		if bytesMax <= 0 {
 			break
 		}
 		bytesMax -= s.proposal.bytes()

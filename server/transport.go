@@ -39,6 +39,8 @@ type transport struct {
 	// Warn, if not nil, is told of peers that cannot be reached, and why.
 	Warn func(text string)
 
+	connections sync.Map // for each juno.NodeID the result of Connection
+
 	mu       sync.Mutex
 	link     cluster.TransportConfig
 	endpoint *wire.Endpoint
@@ -118,6 +120,7 @@ func (w *transport) listen() error {
 		Deliver: w.link.Deliver, Serve: w.Serve, ServeLegacy: w.ServeLegacy,
 		RequestBytesMax: rpc.FrameBytesMax,
 		OnChange: func(s wire.PeerStatus) {
+			w.noteConnection(&s)
 			if w.Changed != nil {
 				w.Changed(s)
 			}
@@ -327,6 +330,23 @@ func (t outgoing) Incomplete(from juno.NodeID) uint64 {
 		return endpoint.Incomplete(from)
 	}
 	return 0
+}
+
+var _ optional.ReconnectingTransport = outgoing{}
+
+// Connection implements optional.ReconnectingTransport.
+func (t outgoing) Connection(to juno.NodeID) uint64 {
+	stored, _ := t.w.connections.Load(to)
+	connection, _ := stored.(uint64)
+	return connection
+}
+
+func (w *transport) noteConnection(s *wire.PeerStatus) {
+	if s.Connected {
+		w.connections.Store(s.ID, uint64(s.Since.UnixNano()))
+	} else {
+		w.connections.Delete(s.ID)
+	}
 }
 
 // SetMembers implements cluster.Transport. Where the node's own key is another one the endpoint

@@ -87,11 +87,11 @@ func (c *Core) tooEarly(ae *Append) bool {
 	return true
 }
 
-// tooLate reports entries whose time is far behind the node's clock (N14). A large batch has the
-// time at which its leader began to validate it.
+// tooLate reports entries whose time is far behind the node's clock (N14). A batch has the time at
+// which its leader began to validate it, and may then have been in transit.
 func (c *Core) tooLate(entries []juno.Entry) bool {
 	excess := c.now - entries[0].Time - clockBehindMax
-	return excess > 0 && excess > juno.Millis(c.largeTicks(entries))*tickMillis
+	return excess > 0 && excess > juno.Millis(c.transitTicks(entriesBytes(entries)))*tickMillis
 }
 
 // timeAt returns the time of the entry at a position, if its chain is here.
@@ -169,7 +169,7 @@ func (c *Core) measureOffset(ae *Append) {
 	t := &c.term.clock
 	end := max(t.shown, c.term.base.Index)
 	if t.following && ae.Count > 0 && ae.Prev.Index == end &&
-		c.ticks-t.shownAt <= c.termTimeout() && c.largeTicks(ae.Entries) == 0 {
+		c.ticks-t.shownAt <= c.termTimeout() && !c.excused() && !c.isLarge(ae.Entries) {
 		c.offset = offset{ae.Entries[ae.Count-1].Time - c.now, c.ticks}
 	}
 	// A heartbeat names the end of the log; other appends may be old ones that are sent again.

@@ -238,7 +238,8 @@ func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 		c.term.commits += uint64(pos.Index - before.Index)
 	}
 	c.pruneHeaders()
-	for len(c.leading.batches) > 0 && c.leading.batches[0] <= pos.Index {
+	for len(c.leading.batches) > 0 && c.leading.batches[0].last <= pos.Index {
+		c.leading.capacity.measure(c.leading.batches[0], c.ticks, &c.limits)
 		c.leading.batches = c.leading.batches[1:]
 		if len(c.leading.batches) == 0 && !c.epoch.alone() {
 			commands := pos.Index - max(before.Index, c.term.base.Index+1) // after the term-start

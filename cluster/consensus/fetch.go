@@ -364,7 +364,7 @@ const (
 // longest while an append may be arriving.
 func (c *Core) lagLimit() int {
 	if c.ticks < c.sync.appendDue {
-		return lagHeartbeatsMax
+		return int(sourceTimeoutsMax * c.limits.ElectionTicks / c.limits.HeartbeatTicks)
 	}
 	return min(lagHeartbeats<<c.sync.needless, lagHeartbeatsMax)
 }
@@ -393,6 +393,7 @@ func (c *Core) checkLag() {
 	moved := c.log.tip().Index != s.tip || c.commit.Index != s.commit
 	s.tip, s.commit = c.log.tip().Index, c.commit.Index
 	entries, commits := c.othersReach()
+	entries = max(entries, c.term.clock.shown) // a heartbeat arrives after what was not lost
 	behind := entries > s.tip || commits > s.commit || len(c.term.buffered) > 0 || c.logIncomplete()
 	told := s.hinted
 	s.hinted = false

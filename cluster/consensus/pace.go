@@ -22,9 +22,10 @@ func (c *Core) Arriving(peer juno.NodeID) {
 	if i < 0 {
 		return
 	}
-	leads := c.term.known && peer == c.epoch.config.Leader(c.hard.Term)
-	if leads {
-		c.sync.appendDue = c.ticks + syncTimeoutTicks
+	if c.term.known && peer == c.epoch.config.Leader(c.hard.Term) {
+		c.timers.leaderHeard = c.ticks // its heartbeats wait behind the message
+		c.sync.appendDue = c.ticks + c.stallTicks()
+		c.excuseLeader(c.commit.Index, syncTimeoutTicks)
 	}
 	a := &c.sync.peers[i]
 	if a.nonce == 0 {
@@ -33,16 +34,14 @@ func (c *Core) Arriving(peer juno.NodeID) {
 	if a.heard = c.ticks; a.began == 0 {
 		a.began = c.ticks
 	}
-	if leads && !c.overdue(a) {
-		c.timers.leaderHeard = c.ticks // its heartbeats wait behind the reply
-	}
 }
 
-// arriving reports whether the answer to a request is being received. TCP may pause for a while
-// after a loss.
+// stallTicks is how long TCP may pause after a loss.
+func (c *Core) stallTicks() uint64 { return max(c.limits.ElectionTicks, syncTimeoutTicks) }
+
+// arriving reports whether the answer to a request is being received.
 func (c *Core) arriving(a *peerRequest) bool {
-	return a.nonce != 0 && a.heard != 0 &&
-		c.ticks-a.heard < max(c.limits.ElectionTicks, syncTimeoutTicks)
+	return a.nonce != 0 && a.heard != 0 && c.ticks-a.heard < c.stallTicks()
 }
 
 // overdue reports whether a request is too old to keep the node from asking others: a Byzantine

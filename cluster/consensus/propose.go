@@ -18,7 +18,8 @@ func (c *Core) propose() {
 			c.leading.delay.holds(c.pool.Len(), c.ticks, &c.limits) {
 			return
 		}
-		entries := c.pool.Next(c.limits.BatchEntriesMax, c.limits.BatchBytesMax)
+		bytesMax := min(c.limits.BatchBytesMax, c.leading.capacity.flightBytes()/2)
+		entries := c.pool.Next(c.limits.BatchEntriesMax, bytesMax)
 		if len(entries) == 0 {
 			return
 		}
@@ -31,10 +32,8 @@ func (c *Core) mayPropose() bool {
 	if c.role != Leader || c.leading.draining || c.term.endsEpoch || c.holdsBack() {
 		return false
 	}
-	inFlight, waiting := len(c.leading.batches), c.pool.Len()
 	switch {
-	case waiting == 0, inFlight >= c.limits.InFlightMax,
-		inFlight > 0 && waiting < c.limits.BatchTarget,
+	case c.pool.Len() == 0, len(c.leading.batches) > 0 && !c.mayOverlap(),
 		c.log.tip().Index-c.commit.Index >= juno.Index(c.limits.WindowEntriesMax),
 		c.log.unfinal >= c.limits.WindowBytesMax:
 		return false
@@ -106,7 +105,7 @@ func (c *Core) proposeEntry(kind juno.EntryType, payload []byte, payloadHash jun
 // them to all.
 func (c *Core) proposed(before juno.Pos) {
 	tip := c.log.tip()
-	c.leading.batches = append(c.leading.batches, tip.Index)
+	c.leading.batches = append(c.leading.batches, flight{tip.Index, c.ticks, c.log.unfinal})
 	c.offset = offset{c.leading.lastTime - c.now, c.ticks}
 	c.setAccepted(tip)
 	c.broadcast(before)
@@ -151,10 +150,12 @@ func (c *Core) confirmEpochEnd(base juno.Pos) {
 
 // leading is the leader's state of its term.
 type leading struct {
-	batches  []juno.Index // last index of each batch that is not committed yet
-	draining bool         // a Config entry was proposed: nothing may follow it (M2)
+	batches  []flight
+	capacity capacity
+	draining bool // a Config entry was proposed: nothing may follow it (M2)
 	delay    commitDelay
 	large    large
+	slow     slowBatch
 	lastTime juno.Millis // of the newest entry
 	peers    []progress  // parallel to epoch.peers
 }
@@ -171,9 +172,7 @@ type progress struct {
 	since   uint64 // tick since which an answer is due
 	latency uint64 // longest recent time to an answer, in ticks
 	resent  int    // how often entries were sent again since the last answer
-	// A large batch that ends with the entry largeLast is not lost before the tick largeDue.
-	largeLast juno.Index
-	largeDue  uint64
+	transit appendsInTransit
 	// fetches says that the peer is sent no committed entries, because it asks for them (N10).
 	fetches  bool
 	advanced uint64 // tick of the newest vote that showed more entries
@@ -237,12 +236,7 @@ func (c *Core) sendEntries(
 	if !ok || len(ae.Entries) != ae.Count {
 		return // damaged: the peers fetch the entries from others
 	}
-	if ticks := c.largeTicks(ae.Entries); ticks > 0 {
-		for _, id := range to {
-			p := &c.leading.peers[c.peer(id)]
-			p.largeLast, p.largeDue = last, c.ticks+ticks
-		}
-	}
+	c.noteInTransit(to, ae)
 	c.send(to, ae)
 }
 
@@ -291,33 +285,6 @@ func (c *Core) fetchesItself(p *progress) bool {
 	return cutAt(cached, batches*c.limits.BatchBytesMax) < len(cached)
 }
 
-// sending records that entries are sent to the peer now.
-func (p *progress) sending(now uint64) {
-	p.sent = now
-	if p.next == p.accepted+1 || p.since == 0 {
-		p.since = now
-	}
-}
-
-// answered records that the peer has accepted more than before.
-func (p *progress) answered(now uint64) {
-	p.latency = max(now-min(p.since, now), p.latency-p.latency/4)
-	p.since, p.resent = now, 0
-}
-
-// lost reports whether entries for the peer have been unanswered for so long that they are sent
-// again: two heartbeats, or longer if the peer is slow, and longer every time. In a busy cluster
-// every copy makes all peers slower.
-func (p *progress) lost(l *Limits, now uint64) bool {
-	patience := min(max(2*l.HeartbeatTicks, 2*p.latency), l.ElectionTicks)
-	return now-p.sent >= patience<<min(p.resent, resentShiftMax) &&
-		(p.accepted >= p.largeLast || now >= p.largeDue)
-}
-
-// resentShiftMax is how often the resend timeout of a peer doubles. A peer that really lacks
-// entries sends a sync request long before (N10).
-const resentShiftMax = 3
-
 // acknowledged records a voter's progress, and sends it the next entries.
 func (c *Core) acknowledged(v *Vote) {
 	i := c.peer(v.Node)
@@ -362,11 +329,12 @@ func (c *Core) retransmit() {
 		} else {
 			others = append(others, id)
 		}
-		if observes || p.accepted >= tip.Index || !p.lost(&c.limits, c.ticks) {
+		if observes || p.accepted >= tip.Index || !c.lost(p) {
 			continue
 		}
 		p.next, p.unacked = p.accepted+1, 0
 		p.resent++
+		p.transit.forget(tip.Index)
 		if p.accepted == 0 {
 			p.next = max(p.commit, c.term.base.Index) + 1
 		}

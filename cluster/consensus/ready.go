@@ -154,7 +154,7 @@ type Status struct {
 	// Repaired says that a core with Config.RepairOnly has regained something: the start is worth
 	// another attempt.
 	Repaired bool
-	// Excused says that the leader is sending a large batch, and that the election timers wait for
+	// Excused says that the leader is sending a slow batch, and that the election timers wait for
 	// it (N13).
 	Excused bool
 }

@@ -190,6 +190,7 @@ func (c *Core) stepSyncRequest(m *SyncRequest) error {
 	if !c.sync.answered.due(m.Node, c.ticks, 1) {
 		return fmt.Errorf("sync request of %s: one was answered in this tick", m.Node)
 	}
+	c.noteRequest(m)
 	if m.BytesMax == 0 {
 		c.answerRecall(m)
 		return nil

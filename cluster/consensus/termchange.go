@@ -176,8 +176,8 @@ func (c *Core) enterTerm(t juno.Term) {
 	c.hard.Term = t
 	c.out.dirtyHard, c.out.dirtyVote = true, true
 	c.prepared = nil
-	c.term, c.leading = termState{}, leading{}
 	c.timers.enter(c)
+	c.term, c.leading = termState{}, leading{}
 	c.takeRole()
 }
 
@@ -204,6 +204,7 @@ type timers struct {
 	backoff     int    // how often the timeouts are doubled
 	kept        int    // the part of backoff that a commit does not reset: terms that timed out
 	needed      uint64 // last tick at which the backoff kept a timer from firing
+	overruns    int    // the part of kept that is terms whose leader was sending a slow batch (N13)
 	jitter      uint64 // of this term, so that not all nodes time out at once
 	cause       Cause  // of the node's term change
 	root        Cause  // of the newest term change, of any node, that did not join another one
@@ -216,12 +217,15 @@ func (t *timers) noteCause(cause Cause) {
 	}
 }
 
-// enter starts the timers of a new term.
+// enter starts the timers of a new term, while c.term is still that of the old one.
 func (t *timers) enter(c *Core) {
 	t.backoff = min(t.backoff+1, c.limits.BackoffMax)
 	// Any voter can claim another cause, but not hide that a timer of this node has fired.
 	if t.root == CauseTimeout || t.cause == CauseTimeout {
 		t.kept = min(t.kept+1, t.backoff)
+		if c.term.excuse.spent > noticeTimeouts*c.limits.ElectionTicks {
+			t.overruns = min(t.overruns+1, t.kept)
+		}
 	}
 	t.start(c)
 }
@@ -260,7 +264,7 @@ func (c *Core) tickTimers() {
 	case c.timedOut(0) || c.excused():
 		t.needed = c.ticks
 	case c.ticks-t.needed > backoffTimeouts*c.termTimeout():
-		t.backoff, t.kept = 0, 0
+		t.backoff, t.kept, t.overruns = 0, 0, 0
 	}
 }
 
@@ -295,8 +299,10 @@ func (c *Core) requestOverdue(backoff int) bool {
 
 // forward asks the host to forward old requests to the leader (P3), once per heartbeat.
 func (c *Core) forward() {
-	age, ok := c.pool.OldestTicks()
-	if ok && c.role != Leader && age > c.limits.ForwardTicks && c.term.known {
+	if c.role == Leader || !c.term.known {
+		return
+	}
+	if age, ok := c.pool.OldestTicks(); ok && age > c.limits.ForwardTicks {
 		c.out.ready.Forward = c.epoch.config.Leader(c.hard.Term)
 	}
 }
@@ -309,8 +315,8 @@ func (c *Core) heartbeat() {
 			c.sendTermChange()
 		}
 		c.wantNewTerm()
-		c.forward()
 	}
+	c.forward()
 	c.askRecall()
 	switch c.role {
 	case Leader:

@@ -8,9 +8,9 @@ import (
 	"juno/cluster/consensus"
 )
 
-// With a bandwidth, everything that other nodes send to a party passes one bottleneck. As over TCP,
-// each sender has a connection for entries and one for the rest, a connection is a FIFO queue, and
-// the connections share the bottleneck equally.
+// With a bandwidth, each party has one bottleneck: for all that it receives, or with Net.uplinks
+// for all that it sends. As over TCP, a sender has one connection for entries and one for the rest
+// to each receiver, a connection is a FIFO queue, and the connections share the bottleneck equally.
 
 const (
 	// segmentTime is how long a connection has the bottleneck before the next one does.
@@ -21,17 +21,17 @@ const (
 	bandwidthEvery = 6
 )
 
-// bottleneck is the slow link of one receiver.
+// bottleneck is the slow link of one party.
 type bottleneck struct {
 	connections map[route]*connection // never iterated
 	busy        []*connection         // those with packets, in the order of their turns
 	bytes       int                   // that have passed
 }
 
-// route names a connection to a receiver.
+// route names a connection.
 type route struct {
-	from    juno.NodeID
-	entries bool
+	from, to juno.NodeID
+	entries  bool
 }
 
 // connection is a queue before a bottleneck.
@@ -52,6 +52,10 @@ func (p *Plan) fillBandwidth() {
 	}
 	p.Net.bytesPerSecond = 128 << 10 << rng.IntN(7)
 	p.textBytesMax = juno.CommandTextBytesMax >> (2 * rng.IntN(4))
+	p.Net.uplinks, p.Net.stallPermille = rng.IntN(2) == 0, 10*rng.IntN(2)
+	if p.Byzantine > 0 && rng.IntN(4) == 0 {
+		p.Styles[0] = styleTrickling
+	}
 }
 
 // pad lengthens the text of a command until the cluster heals. Each power of two is equally likely.
@@ -65,7 +69,10 @@ func (w *World) pad(text string) string {
 // enqueue sends a packet through the bottleneck of a party, which it reaches after a delay.
 func (w *World) enqueue(p *packet, to juno.NodeID, after Micros) {
 	b := &w.links.bottlenecks[to]
-	r := route{p.from, p.kind == consensus.KindAppend || p.kind == consensus.KindSyncReply}
+	if w.plan.Net.uplinks {
+		b = &w.links.bottlenecks[p.from]
+	}
+	r := route{p.from, to, p.kind == consensus.KindAppend || p.kind == consensus.KindSyncReply}
 	if b.connections == nil {
 		b.connections = make(map[route]*connection)
 	}
@@ -79,18 +86,22 @@ func (w *World) enqueue(p *packet, to juno.NodeID, after Micros) {
 	w.inFlight++
 	c.due, c.bytes = max(c.due, w.now+after), c.bytes+len(p.bytes)
 	w.queue.plan(c.due, func() {
-		if c.packets = append(c.packets, p); len(c.packets) > 1 {
-			return
-		}
-		if b.busy = append(b.busy, c); len(b.busy) == 1 {
-			w.transmit(b, to)
+		if c.packets = append(c.packets, p); len(c.packets) == 1 {
+			w.activate(b, c)
 		}
 	})
 }
 
+// activate gives a connection its turn at a bottleneck.
+func (w *World) activate(b *bottleneck, c *connection) {
+	if b.busy = append(b.busy, c); len(b.busy) == 1 {
+		w.transmit(b)
+	}
+}
+
 // transmit passes one segment of the connection whose turn it is, and goes on while any is busy.
 // After healing, packets take no time.
-func (w *World) transmit(b *bottleneck, to juno.NodeID) {
+func (w *World) transmit(b *bottleneck) {
 	c, rate := b.busy[0], Micros(w.plan.Net.bytesPerSecond)
 	p := c.packets[0]
 	size, takes := len(p.bytes)-c.passed, Micros(0)
@@ -105,16 +116,20 @@ func (w *World) transmit(b *bottleneck, to juno.NodeID) {
 			w.inFlight--
 			c.packets, c.bytes, c.passed = c.packets[1:], c.bytes-len(p.bytes), 0
 		}
-		if len(c.packets) > 0 {
+		switch net := &w.plan.Net; {
+		case len(c.packets) == 0:
+		case !w.links.calm && w.chance(net.stallPermille):
+			w.queue.plan(w.now+2*net.DelayMax, func() { w.activate(b, c) })
+		default:
 			b.busy = append(b.busy, c)
 		}
 		if len(b.busy) > 0 {
-			w.transmit(b, to)
+			w.transmit(b)
 		}
 		if whole {
-			w.deliver(p, to)
+			w.deliver(p, c.to)
 		} else if c.entries {
-			w.arriving(p.from, to)
+			w.arriving(p.from, c.to)
 		}
 	})
 }

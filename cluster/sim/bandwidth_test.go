@@ -101,6 +101,15 @@ func (l slowLink) run(seed uint64) (received, needed int, took Micros) {
 
 // write sends commands with texts of a size to the leader, and returns the number of their entries.
 func (c *client) write(count, size int) juno.Index {
+	entries := c.commands(count, size)
+	if leader := c.w.leader(); leader != nil {
+		c.w.requestFrom(leader.id, newRequest(entries...))
+	}
+	return juno.Index(len(entries))
+}
+
+// commands signs the client's next commands, with texts of a size.
+func (c *client) commands(count, size int) []juno.Entry {
 	const text = "ObserveAccount a"
 	commands := make([]juno.Command, count)
 	for i := range commands {
@@ -110,10 +119,7 @@ func (c *client) write(count, size int) juno.Index {
 	}
 	entries := c.sign(c.next+1, commands)
 	c.next += juno.RequestID(count)
-	if leader := c.w.leader(); leader != nil {
-		c.w.requestFrom(leader.id, newRequest(entries...))
-	}
-	return juno.Index(len(entries))
+	return entries
 }
 
 // committedBytes returns the size of the history after its first entry.

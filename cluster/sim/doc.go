@@ -28,8 +28,8 @@
 //
 // Up to f nodes belong to one adversary. It sees every message that a correct node sends, at once,
 // and signs with the keys of its own nodes only. Its nodes have styles (silent, obedient, twins
-// that share one key, a core with a broken rule, selective, tardy, miser), and besides the
-// adversary makes moves: it leads terms with several elections at a time, votes for every fork,
+// that share one key, a core with a broken rule, selective, tardy, miser, trickling). The adversary
+// also makes moves: it leads terms with several elections at a time, votes for every fork,
 // sends stale or under-claimed certificates, makes up commits, states, evidence and leave messages,
 // answers sync requests with the wrong chain, goes on after the end of an epoch, replays, and
 // sends noise. Cores with a broken rule exist only in the build of internal/test/mutate; otherwise

@@ -38,7 +38,7 @@ type links struct {
 	// cut holds until when a link is cut, by sender and receiver.
 	cut  [][]Micros
 	calm bool // healed: no loss, no delay to speak of
-	// bottlenecks are by receiver. Only a plan with a bandwidth uses them.
+	// bottlenecks are by party. Only a plan with a bandwidth uses them.
 	bottlenecks []bottleneck
 }
 

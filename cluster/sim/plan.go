@@ -57,7 +57,10 @@ type Net struct {
 	// Ready only after the last.
 	CrowdPermille int
 
-	bytesPerSecond int // that a party can receive from the others; 0 for no limit
+	bytesPerSecond int  // that a party can receive from the others; 0 for no limit
+	uplinks        bool // the limit is for what a party sends instead
+	// stallPermille of the segments are lost, which holds their connection up for a round trip.
+	stallPermille int
 }
 
 // Disk configures the disks.
@@ -228,7 +231,7 @@ func (p *Plan) fillFaults(rng *rand.Rand) {
 
 func (p *Plan) fillAdversary(rng *rand.Rand) {
 	for range p.Byzantine {
-		p.Styles = append(p.Styles, style(rng.IntN(int(styles))))
+		p.Styles = append(p.Styles, style(rng.IntN(int(styleTrickling)))) // see fillBandwidth
 	}
 	all := moveNames()
 	rng.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })

@@ -19,11 +19,12 @@ const (
 	styleSelective              // it runs a correct core that serves some of the others only
 	styleTardy                  // it runs a correct core that is slow, just not too slow
 	styleMiser                  // it runs a correct core and answers no sync requests
+	styleTrickling              // as leader it opens its term, and then never completes an append
 	styles
 )
 
 var styleNames = [...]string{
-	"silent", "obedient", "twins", "broken", "selective", "tardy", "miser",
+	"silent", "obedient", "twins", "broken", "selective", "tardy", "miser", "trickling",
 }
 
 // String returns the name that plans show.
@@ -83,6 +84,11 @@ func (a *adversary) sends(n *node, p *packet, out *consensus.Out) {
 	}
 	for _, to := range out.To {
 		if a.contacts[n]>>(to-1)&1 == 0 {
+			continue
+		}
+		ae, _ := out.Message.(*consensus.Append)
+		if a.styles[n.id] == styleTrickling && ae != nil && ae.Prev != n.core.Status().Base {
+			w.queue.plan(w.now, func() { w.arriving(n.id, to) })
 			continue
 		}
 		if a.styles[n.id] == styleTardy {

@@ -161,18 +161,20 @@ var arrows = map[string]string{
 	"db/internal/compare": ". db/internal/columns db/internal/history db/internal/store db/state " +
 		"vfs",
 	"internal/command/ownbatch": ".",
+	"internal/sys/transit":      "",
 	"internal/storage/headers":  ". internal/sys/shabatch",
 
-	"cluster/consensus": ". internal/command/cost internal/sys/optional internal/storage/headers",
+	"cluster/consensus": ". internal/command/cost internal/sys/optional " +
+		"internal/storage/headers internal/sys/transit",
 	"cluster": ". cluster/consensus internal/command/cost internal/sys/sha internal/sys/optional " +
-		"cluster/internal/traffic internal/command/ownbatch",
+		"cluster/internal/traffic internal/command/ownbatch internal/sys/transit",
 	"cluster/wire":          ". internal/sys/libzmq internal/keys/signing internal/sys/optional",
 	"cluster/wire/wiretest": ". cluster/wire internal/sys/ports",
 	"cluster/stream":        ". cluster/wire internal/sys/rawconn internal/sys/optional",
 
 	"cluster/zmq": ". cluster/stream cluster/wire internal/sys/libzmq internal/sys/optional",
 
-	"cluster/tls": ". cluster/stream cluster/wire",
+	"cluster/tls": ". cluster/stream cluster/wire internal/sys/optional",
 	"cluster/rpc": ". internal/sys/budget internal/command/calltag internal/query " +
 		"internal/query/reading internal/access/scope internal/sys/optional",
 	"client/api":       ". internal/command/typed",
@@ -180,7 +182,7 @@ var arrows = map[string]string{
 	"internal/command/service": ". client/api internal/command/calltag internal/command/submit " +
 		"internal/query internal/command/typed internal/keys/signing",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir " +
-		"client/api internal/command/service " +
+		"client/api internal/command/service internal/sys/transit " +
 		"internal/command/submit internal/command/cost internal/command/calltag internal/query " +
 		"internal/command/replay internal/command/typed verify internal/query/reading " +
 		"internal/sql/restate internal/keys/signing internal/access/scope",
@@ -448,6 +450,7 @@ var tenancies = []tenancy{
 	{room: "cmd/juno", module: "github.com/KimMachineGun/automemlimit", file: "cmd/juno/memory.go"},
 	{room: "snapshot", module: "go.etcd.io/bbolt"},
 	{room: "snapshot", module: "github.com/klauspost/compress"},
+	{room: "cluster/stream", module: "github.com/klauspost/compress"},
 	{room: "dataset", module: "github.com/klauspost/compress", file: "dataset/columns.go"},
 	{room: "shell", module: "github.com/chzyer/readline"},
 	{room: "shell", module: "golang.org/x/term"},
@@ -516,7 +519,7 @@ var pureRooms = strings.Fields(`
 	internal/command/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
 	internal/command/statekey db/internal/sethash internal/sys/shabatch internal/storage/headers
-	db/internal/keysort
+	db/internal/keysort internal/sys/transit
 	internal/command/syntax internal/command/written internal/recovery internal/sql/arrays
 	internal/sql/emit internal/sql/jsons internal/sql/parse internal/sql/reach internal/sql/regex
 	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow

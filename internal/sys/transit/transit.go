@@ -1,0 +1,38 @@
+// Package transit says how long a message may be on its way. It is pure.
+//
+// A connection loses nothing while it lasts, so a second copy of a message only waits behind the
+// first and delays everything else. A leader's entries, a follower's forwarded commands and a
+// client's submissions therefore follow one rule: a message is not sent again while it is in
+// transit. It is in transit until there is a new leader, until its sender learns of a loss or a
+// refusal, or until the slowest supported connection would have delivered it. The last case covers
+// a receiver that drops a message silently.
+package transit
+
+import "time"
+
+const (
+	// bytesPerSecond is the rate of the slowest supported connection. TCP reaches about four times
+	// as much with round trips of 100 ms and 1 % loss.
+	bytesPerSecond = 32 << 10
+	// bytesMin is below TCP's initial window. The usual timeouts cover a shorter message.
+	bytesMin = 4 << 10
+	// timeMax bounds how long the size of a command lets a Byzantine leader ignore it.
+	timeMax = 48 * time.Second
+	// doublingsMax is how often the time doubles for a connection that is slower still.
+	doublingsMax = 6
+	// tick is that of package consensus.
+	tick = 10 * time.Millisecond
+)
+
+// Time returns how long so many bytes may be in transit, after so many earlier copies. For example,
+// the first copy of a batch of 640 KiB has 20 seconds, and the second 40.
+func Time(bytes, copies int) time.Duration {
+	if bytes < bytesMin {
+		return 0
+	}
+	first := min(time.Duration(bytes)*time.Second/bytesPerSecond, timeMax)
+	return first << min(copies, doublingsMax)
+}
+
+// Ticks is Time in ticks of package consensus.
+func Ticks(bytes, copies int) uint64 { return uint64(Time(bytes, copies) / tick) }
