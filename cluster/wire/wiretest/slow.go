@@ -1,10 +1,10 @@
 package wiretest
 
 import (
+	"crypto/rand"
 	"io"
 	"net"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -61,7 +61,9 @@ func testSlowLink(t *testing.T, tr Transport) {
 	}
 	w.reaches(1, 2, wire.LaneVotes, "short")
 	start := time.Now()
-	long := strings.Repeat("x", int(wire.HeartbeatTTL.Seconds()+1)*rate)
+	noise := make([]byte, int(wire.HeartbeatTTL.Seconds()+1)*rate) // which nothing compresses
+	_, _ = rand.Read(noise)
+	long := string(noise)
 	w.send(1, 2, wire.LaneEntries, long)
 	w.await("the long frame", func() bool {
 		return slices.ContainsFunc(w.got[2], func(d delivery) bool {

@@ -26,7 +26,7 @@ var (
 	how   = flag.String("how", "cut", "TestHeal: cut, a node without connections, or kill")
 	whom  = flag.Int("whom", 4, "TestHeal: the node that is away; 1 leads at first")
 	pays  = flag.Int("rate", 4000, "TestHeal: payments a second that clients offer")
-	ready = flag.String("juno", "", "TestHeal: program that nodes run; empty: it is built")
+	ready = flag.String("juno", "", "TestHeal, Cities: program that nodes run; empty: it is built")
 	long  = flag.Int("text", 0, "TestHeal: bytes that every payment is made longer by")
 	slow  = flag.Int("slow", 1, "TestHeal: how many times slower the machine is made")
 )
@@ -281,17 +281,23 @@ func (h *healing) say(what string, from, to time.Time) phase {
 	return phase{rate, pause, memory}
 }
 
+// centisecondsOf returns the CPU time of a process.
+func centisecondsOf(pid int) int {
+	text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+	columns := strings.Fields(string(text))
+	if len(columns) <= 14 {
+		return 0
+	}
+	user, _ := strconv.Atoi(columns[13])
+	system, _ := strconv.Atoi(columns[14])
+	return user + system
+}
+
 // processors returns how many processors each node has used since the last call.
 func (h *healing) processors(within time.Duration) string {
 	var said []string
 	for i, n := range h.town.nodes {
-		text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", n.pid()))
-		used := 0
-		if columns := strings.Fields(string(text)); len(columns) > 14 {
-			user, _ := strconv.Atoi(columns[13])
-			system, _ := strconv.Atoi(columns[14])
-			used = user + system // in 1/100 s
-		}
+		used := centisecondsOf(n.pid())
 		said = append(said, fmt.Sprintf("%.2f",
 			float64(used-h.used[i])/100/within.Seconds()))
 		h.used[i] = used

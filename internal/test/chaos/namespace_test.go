@@ -23,20 +23,22 @@ import (
 	"juno/internal/test/testenv"
 )
 
-// Addresses in the two sites of a wan. They exist only in its namespaces.
-const nearHost, farHost = "10.94.0.1", "10.94.0.4"
+// hostOf returns the address of a site of a wan. It exists only in the wan's namespaces.
+func hostOf(site int) string { return fmt.Sprint("10.94.0.", site+1) }
 
-// wan is two sites and the link between them, in three network namespaces of their own:
+// wan is several sites and the network between them, each in a network namespace of its own:
 //
-//	near: eth0 --- near :between: far --- eth0 :far
+//	site 0: eth0 --- site0 :between: site1 --- eth0 :site 1
 //
-// The test process copies the packets between the two devices in the middle, and so delays and
-// drops them: many kernels lack netem. tc limits the rate towards the far site.
+// The test process copies the packets between the devices in the middle, and so delays and drops
+// them: many kernels lack netem. tc limits the rate at which each site sends.
 type wan struct {
-	t                  testing.TB
-	near, between, far namespace
-	delay              atomic.Int64 // each way, a time.Duration
-	loss               atomic.Int64 // percent of the packets, each way
+	t       testing.TB
+	sites   []namespace
+	between namespace
+	broken  atomic.Pointer[[2]int] // sites between which all packets vanish; nil: none
+	delay   atomic.Int64           // each way, a time.Duration
+	loss    atomic.Int64           // percent of the packets, each way
 }
 
 // namespace is the name of a network namespace.
@@ -44,28 +46,31 @@ type namespace string
 
 var namespaces atomic.Int32
 
-// newWAN returns a link without limits. It is removed when the test ends.
-func newWAN(t testing.TB) *wan {
+// newWAN returns a network without limits. It is removed when the test ends.
+func newWAN(t testing.TB, sites int) *wan {
 	testenv.Need(t, "ip", "tc")
-	w := &wan{t: t, near: newNamespace(t), between: newNamespace(t), far: newNamespace(t)}
-	for _, s := range []struct {
-		site         namespace
-		device, host string
-	}{{w.near, "near", nearHost}, {w.far, "far", farHost}} {
-		_, err := w.between.run("ip", "link add %s type veth peer name eth0 netns %s", s.device,
-			s.site)
+	w := &wan{t: t, between: newNamespace(t)}
+	var devices []*os.File
+	for i := range sites {
+		site, device := newNamespace(t), fmt.Sprint("site", i)
+		_, err := w.between.run("ip", "link add %s type veth peer name eth0 netns %s", device, site)
 		testenv.Privileged(t, "make a veth device", err)
-		w.must(w.between.run("ip", "link set %s up", s.device))
-		w.must(s.site.run("ip", "address add %s/24 dev eth0", s.host))
-		w.must(s.site.run("ip", "link set eth0 gso_max_segs 1 up")) // a loss is of one segment
-		w.must(s.site.run("ip", "link set lo up"))
+		w.must(w.between.run("ip", "link set %s up", device))
+		w.must(site.run("ip", "address add %s/24 dev eth0", hostOf(i)))
+		// The hardware address tells relay the site. A loss is of one segment.
+		w.must(site.run("ip", "link set eth0 address 02:00:00:00:00:%02x gso_max_segs 1 up", i))
+		w.must(site.run("ip", "link set lo up"))
+		w.must(site.run("ip", "route replace 10.94.0.0/24 dev eth0 congctl cubic"))
+		w.sites, devices = append(w.sites, site), append(devices, w.packets(device))
 	}
-	near, far := w.packets("near"), w.packets("far")
 	var group sync.WaitGroup
-	group.Go(func() { w.relay(near, far, 1) })
-	group.Go(func() { w.relay(far, near, 2) })
+	for i := range devices {
+		group.Go(func() { w.relay(devices, i) })
+	}
 	t.Cleanup(func() {
-		_, _ = near.Close(), far.Close()
+		for _, device := range devices {
+			_ = device.Close()
+		}
 		group.Wait()
 	})
 	return w
@@ -83,25 +88,27 @@ func newNamespace(t testing.TB) namespace {
 	return namespace(name)
 }
 
-// shape sets the rate towards the far site, and the delay and the loss in both directions.
+// shape sets the rate of every uplink, and the delay and the loss in both directions.
 func (w *wan) shape(megabits int, delay time.Duration, lossPercent int) {
-	_, err := w.between.run("tc", "qdisc replace dev far root tbf rate %dmbit burst 64k "+
-		"latency 100ms", megabits)
-	testenv.Privileged(w.t, "limit a rate with tbf", err)
+	for _, site := range w.sites {
+		_, err := site.run("tc", "qdisc replace dev eth0 root tbf rate %dmbit burst 32k "+
+			"latency 100ms", megabits)
+		testenv.Privileged(w.t, "limit a rate with tbf", err)
+	}
 	w.delay.Store(int64(delay))
 	w.loss.Store(int64(lossPercent))
 }
 
-// received returns the bytes that have reached the far site, with all headers.
-func (w *wan) received() int {
+// traffic returns the bytes that a site has sent and received, with all headers.
+func (w *wan) traffic(site int) (sent, received int) {
 	var devices []struct {
-		Stats64 struct{ RX struct{ Bytes int } }
+		Stats64 struct{ TX, RX struct{ Bytes int } }
 	}
-	said := w.must(w.far.run("ip", "-json -statistics link show eth0"))
+	said := w.must(w.sites[site].run("ip", "-json -statistics link show eth0"))
 	if err := json.Unmarshal(said, &devices); err != nil || len(devices) != 1 {
 		w.t.Fatalf("statistics %s: %v", said, err)
 	}
-	return devices[0].Stats64.RX.Bytes
+	return devices[0].Stats64.TX.Bytes, devices[0].Stats64.RX.Bytes
 }
 
 func (w *wan) must(said []byte, err error) []byte {
@@ -141,8 +148,9 @@ func (w *wan) packets(device string) *os.File {
 	return os.NewFile(uintptr(fd), device)
 }
 
-// relay copies packets until the sockets are closed.
-func (w *wan) relay(from, to *os.File, seed uint64) {
+// relay copies the packets of a site until the sockets are closed.
+func (w *wan) relay(devices []*os.File, from int) {
+	const siteAt, broadcast = 10 + 5, 0xff // the end of the destination, after a virtio_net_hdr
 	type packet struct {
 		bytes []byte
 		due   time.Time
@@ -150,9 +158,9 @@ func (w *wan) relay(from, to *os.File, seed uint64) {
 	queue := make(chan packet, 1<<14)
 	go func() {
 		defer close(queue)
-		rng, buffer := rand.New(rand.NewPCG(seed, 0)), make([]byte, 1<<17)
+		rng, buffer := rand.New(rand.NewPCG(uint64(from), 0)), make([]byte, 1<<17)
 		for {
-			n, err := from.Read(buffer)
+			n, err := devices[from].Read(buffer)
 			if err != nil {
 				return
 			}
@@ -164,7 +172,13 @@ func (w *wan) relay(from, to *os.File, seed uint64) {
 	}()
 	for p := range queue {
 		pause(context.Background(), time.Until(p.due))
-		_, _ = to.Write(p.bytes) // it fails where tbf drops the packet
+		destination, broken := int(p.bytes[siteAt]), w.broken.Load()
+		for to, device := range devices {
+			cut := broken != nil && (*broken == [2]int{from, to} || *broken == [2]int{to, from})
+			if to != from && !cut && (destination == to || destination == broadcast) {
+				_, _ = device.Write(p.bytes) // a packet may be lost
+			}
+		}
 	}
 }
 

@@ -11,15 +11,16 @@ import (
 
 // plan is what a seed decides before a round begins: at most f nodes are faulty for good.
 type plan struct {
-	nodes  int
-	liar   juno.NodeID // 0: nobody
-	broken juno.NodeID // what becomes of its directory is how
-	how    breakage
-	full   juno.NodeID // whose disk is full for a while
-	ill    juno.NodeID // whose clock leaps, and whose disk is slow or hangs, again and again
-	missed juno.NodeID // misses hundreds of megabytes
-	lasts  time.Duration
-	owned  bool // accounts have owners and floors, unlike after juno init --open
+	nodes   int
+	liar    juno.NodeID // 0: nobody
+	broken  juno.NodeID // what becomes of its directory is how
+	how     breakage
+	full    juno.NodeID // whose disk is full for a while
+	ill     juno.NodeID // whose clock leaps, and whose disk is slow or hangs, again and again
+	missed  juno.NodeID // misses hundreds of megabytes
+	lasts   time.Duration
+	distant bool // round trips take 100 ms, and a connection carries 1 Mbit/s
+	owned   bool // accounts have owners and floors, unlike after juno init --open
 }
 
 // breakage is something that makes a node faulty for good.
@@ -41,7 +42,7 @@ const (
 func draw(seed uint64, n int, lasts time.Duration) plan {
 	rng := rand.New(rand.NewPCG(seed, 1<<40))
 	order := rng.Perm(n)
-	p := plan{nodes: n, lasts: lasts}
+	p := plan{nodes: n, lasts: lasts, distant: seed%missedEvery >= missedEvery-2}
 	next := func() juno.NodeID {
 		id := juno.NodeID(order[0] + 1)
 		order = order[1:]

@@ -20,6 +20,8 @@ type line struct {
 	open  chan struct{} // closed while the line lets through
 	cuts  int           // faults that hold it
 	delay time.Duration
+	// bytesPerSecond limits each connection; 0: no limit. It is set before the first.
+	bytesPerSecond int
 }
 
 func newLine() *line {
@@ -179,6 +181,10 @@ func (w *network) pump(l *line, from, to net.Conn) {
 		for {
 			b := make([]byte, pieceBytes)
 			n, err := from.Read(b)
+			if l.bytesPerSecond > 0 {
+				takes := time.Duration(n) * time.Second / time.Duration(l.bytesPerSecond)
+				w.arrive(l, time.Now().Add(takes))
+			}
 			_, delay := l.now()
 			select {
 			case pipe <- piece{b[:n], time.Now().Add(delay)}:

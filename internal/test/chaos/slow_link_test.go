@@ -3,6 +3,8 @@
 package chaos
 
 import (
+	"crypto/rand"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -20,14 +22,16 @@ import (
 // farTown is a cluster with three nodes at the near site of a wan, and node 4 at the far one.
 type farTown struct {
 	*wan
+	near, far  namespace
 	juno, home string
 	running    []*launch.Process // the near nodes
 }
 
 // newFarTown starts the near nodes, and opens the accounts a and b. Node 4 has never run.
 func newFarTown(t testing.TB, settings string) *farTown {
-	w := &farTown{wan: newWAN(t), juno: testenv.Juno(t), home: filepath.Join(t.TempDir(), "books")}
-	listen := fmt.Sprintf("%s:7001,%[1]s:7002,%[1]s:7003,%s:7004", nearHost, farHost)
+	w := &farTown{wan: newWAN(t, 2), juno: testenv.Juno(t)}
+	w.near, w.far, w.home = w.sites[0], w.sites[1], filepath.Join(t.TempDir(), "books")
+	listen := fmt.Sprintf("%s:7001,%[1]s:7002,%[1]s:7003,%s:7004", hostOf(0), hostOf(1))
 	words := []string{
 		"init", w.home, "--nodes", "4", "--clients", "bank", "--checkpoint-every", "500",
 		"--listen", listen,
@@ -47,6 +51,19 @@ func newFarTown(t testing.TB, settings string) *farTown {
 }
 
 func (w *farTown) path(id int) string { return filepath.Join(w.home, fmt.Sprint("node", id)) }
+
+// received returns the bytes that have reached the far site.
+func (w *farTown) received() int {
+	_, received := w.traffic(1)
+	return received
+}
+
+// noise returns a random text, which compression shortens by a quarter at most.
+func noise(bytes int) string {
+	random := make([]byte, bytes)
+	_, _ = rand.Read(random) // it never fails
+	return base64.StdEncoding.EncodeToString(random)[:bytes]
+}
 
 func (w *farTown) startNear() {
 	w.running = nil
@@ -159,7 +176,7 @@ func TestTransferOverRealLinks(t *testing.T) {
 	for i := range lines {
 		lines[i] = fmt.Sprintf(`Open "tagged%d" kind asset`, i)
 		for k := range tags {
-			lines[i] += fmt.Sprintf(` tag "k%d" "%s"`, k, strings.Repeat("v", tagBytes))
+			lines[i] += fmt.Sprintf(` tag "k%d" "%s"`, k, noise(tagBytes))
 		}
 	}
 	w.write(lines...)
@@ -182,7 +199,7 @@ func TestTransferOverRealLinks(t *testing.T) {
 			}
 			return nil
 		}))
-		if strings.Contains(said, "Y5:") || received > 3*accounts*tags*tagBytes {
+		if strings.Contains(said, "Y5:") || received > 3*(accounts*tags*tagBytes*3/4) {
 			t.Errorf("%+v: node4 received %d bytes, and wrote:\n%s", link, received, said)
 		}
 		far.Kill()
@@ -190,11 +207,19 @@ func TestTransferOverRealLinks(t *testing.T) {
 }
 
 // BenchmarkCatchUp has a new node fetch 20 MB of log over 8 Mbit/s with 40 ms of delay each way.
-// The time runs from when it listens. Only memos count as needed, and all headers as received.
+// The time runs from when it listens. Only the random bits of memos count as needed, and all
+// headers as received.
 func BenchmarkCatchUp(b *testing.B) {
 	const megabits, entries, memoBytes = 8, 2000, 10_000
 	w := newFarTown(b, "")
-	w.post(entries, memoBytes)
+	for range entries / 100 {
+		lines := make([]string, 100)
+		for i := range lines {
+			lines[i] = fmt.Sprintf(`Post memo "%s" debit "a" 1 USD, credit "b" 1 USD`,
+				noise(memoBytes*4/3))
+		}
+		w.write(lines...)
+	}
 	w.shape(megabits, 40*time.Millisecond, 0)
 	var took time.Duration
 	needed, before := 0, w.received()

@@ -37,6 +37,11 @@ func found(home string, p plan, b binaries) (*town, error) {
 	n := p.nodes
 	w := &town{home: home, juno: b.honest}
 	w.net = newNetwork(n, w.owner)
+	if p.distant {
+		for _, l := range w.net.lines {
+			l.delay, l.bytesPerSecond = roundTrip/2, 1e6/8
+		}
+	}
 	var addresses, names []string
 	for i := range n {
 		id := juno.NodeID(i + 1)
