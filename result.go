@@ -87,10 +87,11 @@ const (
 	CodeRange    Code = "E-RANGE"       // a number outside what is allowed there
 )
 
-// The refusals that RulesJournal adds.
+// The refusals that RulesJournal adds. Before RulesHold, a Reverse that finds no entry to reverse
+// also gives CodeReference; since then it gives CodeNoEntry.
 const (
 	CodeBalance   Code = "E-BALANCE"   // postings do not sum to zero in a currency
-	CodeReference Code = "E-REFERENCE" // a reference was used for other content, or not at all
+	CodeReference Code = "E-REFERENCE" // a reference was used for other content
 	CodeReversed  Code = "E-REVERSED"  // the entry was reversed already
 	CodePeriod    Code = "E-PERIOD"    // the books are closed for the date, or cannot be yet
 	CodeStatus    Code = "E-STATUS"    // an account is frozen or closed, or cannot be closed
