@@ -92,6 +92,10 @@ type NodeReport struct {
 	// DeadlinesHeld says that no pending entry expires or is captured by time.
 	DeadlinesHeld bool
 	History       HistoryReport
+
+	// CommitLatencyMicros is the median time from the submission of a command at this node to its
+	// result, over the newest ones; 0: not measured.
+	CommitLatencyMicros int64
 }
 
 // HistoryReport says which entries a node holds. It is zero if the node does not report that.
@@ -172,6 +176,8 @@ type PeerReport struct {
 	Committed   Index // that the vote named
 	Refused     uint64
 	Refusal     string // why its newest refused message was refused
+	// RoundTripMicros is how long its answers to probes take; 0: it has not answered lately.
+	RoundTripMicros int64
 }
 
 // AlarmReport is something that an operator should look at.
@@ -259,7 +265,8 @@ func (r *NodeReport) fields() []reportField {
 		{"archived age ms", &r.ArchivedAgeMillis},
 		{"inodes low", &r.InodesLow},
 		{"clock offset ms", &r.ClockOffsetMillis},
-	}, r.Storage.fields(), []reportField{{"deadlines held", &r.DeadlinesHeld}}, r.History.fields())
+	}, r.Storage.fields(), []reportField{{"deadlines held", &r.DeadlinesHeld}}, r.History.fields(),
+		[]reportField{{"commit latency us", &r.CommitLatencyMicros}})
 }
 
 func (h *HistoryReport) fields() []reportField {
@@ -296,6 +303,7 @@ func (p *PeerReport) fields() []reportField {
 		{"commit index", &p.Committed},
 		{"refused", &p.Refused},
 		{"refusal", &p.Refusal},
+		{"round trip us", &p.RoundTripMicros},
 	}
 }
 

@@ -104,6 +104,28 @@ type HeadCache interface {
 	KnownHead() juno.Head
 }
 
+// Replica is a gateway.Ledger or a postgres.Ledger that has the rows of one node.
+type Replica interface {
+	// Confirm waits until queries see every write that any node had acknowledged before the call.
+	// Reads under the returned context are not stale.
+	Confirm(ctx context.Context) (context.Context, error)
+	// Stale returns the warning for a read that may lack acknowledged writes, or "". It is cheap.
+	Stale(ctx context.Context) string
+}
+
+// QuorumNode is an embedded.Node that asks the other voters how far the log is committed.
+type QuorumNode interface {
+	// ReadIndex returns a committed index at or after every entry that any node had committed
+	// before the call.
+	ReadIndex(ctx context.Context) (juno.Index, error)
+}
+
+// ResigningNode is an embedded.Node that can end its term as leader.
+type ResigningNode interface {
+	// Resign returns once another node leads.
+	Resign(ctx context.Context) error
+}
+
 // ArchivedLog is a db.Log that may also read the entries up to its Start.
 type ArchivedLog interface {
 	// Archived reports whether it does. Such a read can fail, and succeed later.
