@@ -335,7 +335,7 @@ func (c *Client) restart() {
 	}
 	now := time.Now()
 	for _, u := range c.units {
-		u.refusals, u.inTransit = nil, false
+		u.refusals, u.halted, u.inTransit = nil, nil, false
 		u.attempts, u.next = max(1, u.attempts), now
 	}
 }
@@ -378,6 +378,7 @@ func (c *Client) judge(k *command, voter int, x *rpc.Verdict, upto juno.Index) {
 		return
 	}
 	u.inTransit = false
+	u.unanswered--
 	switch codeOf(x) {
 	case rpc.CodeBusy:
 		u.busy = min(u.busy+1, busyShiftMax)
@@ -393,7 +394,11 @@ func (c *Client) judge(k *command, voter int, x *rpc.Verdict, upto juno.Index) {
 		}
 		u.refusals[x.Code].add(voter)
 		if m.final(x.Code, u.refusals[x.Code].count()) {
-			c.refuse(u, refusal(x))
+			if x.Code != rpc.CodeHalted {
+				c.refuse(u, refusal(x))
+			} else if u.halted == nil {
+				u.halted = &haltRefusal{refusal(x), now.Add(hedgeMax)}
+			}
 			return
 		}
 		if u.attempts == 0 { // one node alone is not believed: ask all, at once

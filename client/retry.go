@@ -60,6 +60,9 @@ type unit struct {
 	atomic    bool
 	large     *large    // nil unless it is sent in parts
 	believed  time.Time // when the newest result of a large one came
+
+	unanswered int // copies without a verdict
+	halted     *haltRefusal
 }
 
 // transitTime returns how much longer than usual the answer to a unit may take, which ends so many
@@ -144,7 +147,10 @@ func (c *Client) retry() {
 func (c *Client) sendDue(now time.Time) {
 	c.mu.Lock()
 	leader, voters := c.leaderLink(), c.voters()
+	c.refuseHalted(now)
 	one, all := c.due(now, leader)
+	countCopies(one, now, leader)
+	countCopies(all, now, voters...)
 	c.mu.Unlock()
 	if leader != nil {
 		c.sendUnits([]*link{leader}, one)
@@ -163,7 +169,7 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 	}
 	queued := 0
 	for _, u := range c.units {
-		if u.left == 0 {
+		if u.left == 0 || u.halted != nil {
 			continue
 		}
 		queued += u.bytes

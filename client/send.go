@@ -84,6 +84,7 @@ func (c *Client) sendQueued() {
 		if c.closed {
 			to = nil
 		}
+		countCopies(units, now, to...)
 		c.mu.Unlock()
 		c.sendUnits(to, units)
 	}

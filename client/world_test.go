@@ -61,6 +61,7 @@ type fakeNode struct {
 	results []juno.Result
 	hold    []func() // what waits for a later index
 	dead    bool
+	halted  bool
 	stuck   bool          // it answers requests, and executes nothing
 	queued  bool          // it has another command in its queue for every number
 	noNotes bool          // it is of the release before them
@@ -493,6 +494,10 @@ func (n *fakeNode) Submit(s rpc.Submission, done func([]juno.Outcome, error)) {
 	if n.busy > 0 {
 		n.busy--
 		turnAway(juno.ErrBusy)
+		return
+	}
+	if n.halted {
+		turnAway(juno.ErrHalted)
 		return
 	}
 	if n.queued {
