@@ -43,7 +43,7 @@ func (c *Client) cancel(l *link, number uint64) {
 // askAny asks one node after the other until one answers.
 func askAny[T rpc.Response](ctx context.Context, c *Client, r rpc.Request) (answer T, err error) {
 	err = fmt.Errorf("%w: no node at all", ErrNoQuorum)
-	for _, l := range c.byLastHeard() {
+	for _, l := range c.byDistance() {
 		once, cancel := context.WithTimeout(ctx, firstAnswerMax)
 		var a rpc.Response
 		a, err = c.ask(once, l, r)

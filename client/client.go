@@ -30,6 +30,8 @@ type Client struct {
 	queued  chan struct{} // the sending goroutine has; capacity 1
 
 	probing chan struct{} // one element for each read that probes
+	// overtaken says that the last quorum read found entries after the known head.
+	overtaken atomic.Bool
 
 	numbers *datadir.Reservations
 	turns   submit.Turns

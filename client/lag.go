@@ -23,33 +23,26 @@ const (
 	probeAfter = 10 * time.Millisecond
 	// probingMax bounds the reads that probe at a time: a node serves few requests of one session.
 	probingMax = 4
+	// laggedFor is how long a node that has lagged is asked after more distant ones.
+	laggedFor = 10 * time.Second
 )
-
-// sortLinks puts the nodes first that were heard of last, then by their number. The caller holds
-// the client's mu.
-func sortLinks(all []*link) {
-	slices.SortFunc(all, func(a, b *link) int {
-		// In steps, so that of nodes that all answer it is always the same one.
-		at := b.heard.Truncate(helloEvery).Compare(a.heard.Truncate(helloEvery))
-		return cmp.Or(at, cmp.Compare(a.node.ID, b.node.ID))
-	})
-}
-
-// byLastHeard returns all nodes in the order of sortLinks.
-func (c *Client) byLastHeard() []*link {
-	all := c.all()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	sortLinks(all)
-	return all
-}
 
 // sortForReads is sortLinks, but puts nodes last that have lagged, the latest at the end.
 func (c *Client) sortForReads(all []*link) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	sortLinks(all)
-	slices.SortStableFunc(all, func(a, b *link) int { return a.lagged.Compare(b.lagged) })
+	now := time.Now()
+	lately := func(l *link) time.Time {
+		if now.Sub(l.lagged) > laggedFor {
+			return time.Time{}
+		}
+		return l.lagged
+	}
+	slices.SortStableFunc(all, func(a, b *link) int {
+		return cmp.Or(lately(a).Compare(lately(b)), cmp.Compare(a.distance(now), b.distance(now)),
+			a.lagged.Compare(b.lagged))
+	})
 }
 
 // upToDateFirst moves nodes to the back that last reported fewer executed entries than f+1 others

@@ -29,6 +29,7 @@ type link struct {
 	heard    time.Time // when its newest frame came
 	asked    time.Time // when it was last asked for a newer membership
 	lagged   time.Time // when a read last replaced it by a faster node
+	trip     roundTrip
 	gone     bool
 	// problem is why there is no connection; nil while it is up, and before a first try has ended.
 	problem error
@@ -90,8 +91,10 @@ func (c *Client) nodeOf(m *juno.Member) Node {
 func (c *Client) hello(l *link) {
 	c.mu.Lock()
 	h := &rpc.Hello{Epochs: c.epoch(), Genesis: c.members == nil}
+	header := rpc.Header{Session: c.session, Number: c.frameNumber()}
+	l.trip.begin(header.Number)
 	c.mu.Unlock()
-	l.conn.Send(c.frame(h, 0))
+	l.conn.Send(rpc.AppendRequest(nil, header, h))
 }
 
 // callBit is set in the numbers of calls, and clear in those of other requests. A late answer to
@@ -131,7 +134,7 @@ func (l *link) receive(frame []byte) {
 	}
 	switch r := r.(type) {
 	case *rpc.Info:
-		c.onInfo(l, r, frame)
+		c.onInfo(l, h.Number, r, frame)
 	case *rpc.Answers:
 		c.onAnswers(l, r.Sheet, frame)
 		if h.Number != 0 {
@@ -147,7 +150,7 @@ func (l *link) onChange(problem error) {
 	l.client.mu.Lock()
 	defer l.client.mu.Unlock()
 	if l.up && problem != nil {
-		l.down, l.noNotes = time.Now(), false
+		l.down, l.noNotes, l.trip = time.Now(), false, roundTrip{}
 	}
 	if l.up != (problem == nil) {
 		l.client.endTransit(l)
@@ -163,7 +166,7 @@ func (l *link) unreachable(now time.Time) bool {
 	return l == nil || l.problem != nil || l.heard.IsZero() && now.Sub(l.down) > hedgeMin
 }
 
-func (c *Client) onInfo(l *link, i *rpc.Info, frame []byte) {
+func (c *Client) onInfo(l *link, number uint64, i *rpc.Info, frame []byte) {
 	if i.Node != l.node.ID {
 		c.accuse(l.node.ID, BadSignature, [][]byte{frame}, "it calls itself %s", i.Node)
 		return
@@ -171,6 +174,7 @@ func (c *Client) onInfo(l *link, i *rpc.Info, frame []byte) {
 	more, changed := c.learn(l, i, frame)
 	c.mu.Lock()
 	l.term, l.info, l.informed = i.Term, i, time.Now()
+	measureAgain := l.trip.end(number) && l.trip.least >= distanceStep
 	var gone []*link
 	if changed {
 		gone = c.relink()
@@ -186,7 +190,7 @@ func (c *Client) onInfo(l *link, i *rpc.Info, frame []byte) {
 		// Not here: this may be the very link that we are called from.
 		c.spawn(g.conn.Close)
 	}
-	if more {
+	if more || measureAgain {
 		c.hello(l)
 	}
 	if changed {

@@ -10,7 +10,11 @@ import (
 // Newest returns the newest entry that f+1 voters say they have executed, at or after every
 // command that was acknowledged before the call. The log may be empty: then it is the zero Head.
 func (c *Client) Newest(ctx context.Context) (juno.Head, error) {
+	early := c.readEarly(ctx, rpc.Query{Text: probeText, At: c.Head().Index})
 	at, err := c.readIndex(ctx)
+	if early.answers(at) && early.err == nil {
+		return early.rows.Head(), nil
+	}
 	if err != nil || at == 0 {
 		return juno.Head{}, err
 	}

@@ -36,6 +36,18 @@ func (c *Client) hasFreshNumbers() bool {
 		c.next == 0 && c.findNext(now.Add(-numbersIdle))
 }
 
+// numbersFromHellos is hasFreshNumbers, but also accepts what the periodic hellos have told. That
+// suits a single command or atomic batch, which is renumbered after a collision. Several commands
+// could change their order by that, and a reserved number cannot be replaced.
+func (c *Client) numbersFromHellos() bool {
+	if c.hasFreshNumbers() {
+		return true
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.findNext(time.Now().Add(-helloFresh))
+}
+
 // freshNumbers sees to it that the next number is one that nobody has used.
 func (c *Client) freshNumbers(ctx context.Context) error {
 	if c.hasFreshNumbers() {

@@ -42,7 +42,8 @@ type waiting struct {
 type group struct {
 	item  juno.AnswerItem
 	nodes voterSet
-	frame []byte // of the first who said so, as evidence
+	frame []byte   // of the first who said so, as evidence
+	upto  juno.Pos // the least that one of them claims to have executed
 }
 
 // voterSet is a set of places among the voters of an epoch.
@@ -164,7 +165,10 @@ func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *
 	}
 	if mine < 0 {
 		mine = len(k.groups)
-		k.groups = append(k.groups, group{item: *a, frame: frame})
+		k.groups = append(k.groups, group{item: *a, frame: frame, upto: s.Upto})
+	}
+	if g := &k.groups[mine]; s.Upto.Index < g.upto.Index {
+		g.upto = s.Upto
 	}
 	known := k.groups[mine].nodes.has(voter)
 	k.groups[mine].nodes.add(voter)
@@ -180,7 +184,7 @@ func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *
 		for i := 1; i < len(k.groups); i++ {
 			faults = append(faults, contradictions(m, k, i, k.groups[i].nodes)...)
 		}
-		c.believe(k, s)
+		c.believe(k)
 	}
 	return faults
 }
@@ -229,7 +233,7 @@ func say(a *juno.AnswerItem) string {
 }
 
 // believe gives a command the outcome of its first group. The caller holds mu.
-func (c *Client) believe(k *command, s *juno.AnswerSheet) {
+func (c *Client) believe(k *command) {
 	a := &k.groups[0].item
 	o := juno.Outcome{
 		Request: k.request, Index: a.Index, Time: a.Time, Result: a.Result,
@@ -244,8 +248,8 @@ func (c *Client) believe(k *command, s *juno.AnswerSheet) {
 	}
 	if a.Index > c.head.Index {
 		c.head = juno.Head{Pos: juno.Pos{Index: a.Index}, Time: a.Time}
-		if s.Upto.Index >= a.Index {
-			c.head.Pos = s.Upto
+		if upto := k.groups[0].upto; upto.Index >= a.Index {
+			c.head.Pos = upto
 		}
 	}
 	u := k.unit

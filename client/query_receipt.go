@@ -32,11 +32,15 @@ func (c *Client) queryReceipt(
 	if err != nil {
 		return nil, err
 	}
-	question, err := c.question(ctx, d.Query, how)
+	question, err := newQuestion(d.Query)
 	if err != nil {
 		return nil, err
 	}
-	rows, err := c.askSettled(ctx, &question, c.queryAgreed)
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	c.reportDistance(ctx)
+	entryAt := c.entryEarly(ctx, question.At)
+	rows, err := c.askSettled(ctx, &question, how)
 	if errors.Is(err, rpc.ErrMalformed) {
 		return nil, fmt.Errorf("the nodes are too old for query receipts: %w", err)
 	}
@@ -52,7 +56,7 @@ func (c *Client) queryReceipt(
 		return nil, errWithheld
 	}
 	epoch := readings[0].Term.Epoch()
-	entry, err := c.entryAt(ctx, rows.Head().Pos)
+	entry, err := entryAt(rows.Head().Index)
 	if err != nil {
 		return nil, fmt.Errorf("prove the time of entry %d: %w", r.Index, err)
 	}
@@ -64,37 +68,36 @@ func (c *Client) queryReceipt(
 	return r, nil
 }
 
-// witnessedWithin is how long a further node is waited for that may know of witnesses.
+// witnessedWithin is how long further nodes are waited for that may know of witnesses, beyond the
+// round trip to them.
 const witnessedWithin = 250 * time.Millisecond
 
-// entryAt returns a verified receipt of the entry at a position, with cosignatures of witnesses if
-// a node has them. The certificate of a new entry may take a moment to be written.
-func (c *Client) entryAt(ctx context.Context, at juno.Pos) (found *juno.Receipt, err error) {
-	for try := 0; ; try++ {
-		for _, l := range c.byLastHeard() {
-			if !c.connected(l) {
-				continue
-			}
-			patience := firstAnswerMax
-			if found != nil {
-				patience = witnessedWithin
-			}
-			within, cancel := context.WithTimeout(ctx, patience)
-			text, failed := c.receiptOf(within, l, at.Index)
-			cancel()
-			var r *juno.Receipt
-			if failed == nil {
-				r, failed = juno.ParseReceipt(text)
-			}
-			switch {
-			case failed != nil:
-				err = failed
-			case r.Witnessed != nil:
+// entryEarly returns entryAt, which has begun for the expected index unless that is 0.
+func (c *Client) entryEarly(
+	ctx context.Context, expected juno.Index,
+) func(juno.Index) (*juno.Receipt, error) {
+	early := make(chan *juno.Receipt, 1)
+	if expected != 0 {
+		c.spawn(func() {
+			r, _ := c.askEntry(ctx, expected) // entryAt reports a failure that lasts
+			early <- r
+		})
+	}
+	return func(at juno.Index) (*juno.Receipt, error) {
+		if expected != 0 && at == expected {
+			if r := <-early; r != nil {
 				return r, nil
-			case found == nil:
-				found = r
 			}
 		}
+		return c.entryAt(ctx, at)
+	}
+}
+
+// entryAt returns a verified receipt of an entry, with cosignatures of witnesses if a node has
+// them. The certificate of a new entry may take a moment to be written.
+func (c *Client) entryAt(ctx context.Context, at juno.Index) (*juno.Receipt, error) {
+	for try := 0; ; try++ {
+		found, err := c.askEntry(ctx, at)
 		if found != nil {
 			return found, nil
 		}
@@ -107,4 +110,39 @@ func (c *Client) entryAt(ctx context.Context, at juno.Pos) (found *juno.Receipt,
 			return nil, ctx.Err()
 		}
 	}
+}
+
+// askEntry asks all nodes at once. It returns the best receipt, if any, and the last error.
+func (c *Client) askEntry(ctx context.Context, at juno.Index) (found *juno.Receipt, err error) {
+	ctx, cancel := context.WithTimeout(ctx, firstAnswerMax)
+	defer cancel()
+	type answer struct {
+		text []byte
+		err  error
+	}
+	nodes := slices.DeleteFunc(c.all(), func(l *link) bool { return !c.connected(l) })
+	answers := make(chan answer, len(nodes))
+	for _, l := range nodes {
+		c.spawn(func() {
+			text, err := c.receiptOf(ctx, l, at)
+			answers <- answer{text, err}
+		})
+	}
+	for range nodes {
+		a := <-answers
+		var r *juno.Receipt
+		if a.err == nil {
+			r, a.err = juno.ParseReceipt(a.text)
+		}
+		switch {
+		case a.err != nil:
+			err = a.err
+		case r.Witnessed != nil:
+			return r, nil
+		case found == nil:
+			found = r
+			defer time.AfterFunc(witnessedWithin+c.quorumDistance(), cancel).Stop()
+		}
+	}
+	return found, err
 }

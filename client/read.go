@@ -176,8 +176,8 @@ func (c *Client) Query(ctx context.Context, q juno.Query, how Consistency) (*Row
 	return rows, nil
 }
 
-// question checks the text of an encoded request, and chooses the index to read at.
-func (c *Client) question(ctx context.Context, q juno.Query, how Consistency) (rpc.Query, error) {
+// newQuestion checks the text of an encoded request.
+func newQuestion(q juno.Query) (rpc.Query, error) {
 	question := rpc.Query{Text: q.Text, Args: q.Args, RowsMax: q.RowsMax, At: q.At}
 	if len(q.Text) > rpc.QueryBytesMax {
 		text := fmt.Sprintf("a query of %d bytes, at most %d", len(q.Text), rpc.QueryBytesMax)
@@ -186,40 +186,56 @@ func (c *Client) question(ctx context.Context, q juno.Query, how Consistency) (r
 	if !utf8.ValidString(q.Text) {
 		return question, &juno.QueryError{Message: "the query is not UTF-8", Offset: -1}
 	}
-	if q.At != 0 {
-		return question, nil
+	return question, nil
+}
+
+// askOnce asks a question. One without an index gets that of its consistency.
+func (c *Client) askOnce(ctx context.Context, q *rpc.Query, how Consistency) (*Rows, error) {
+	switch how {
+	case Local:
+		return c.queryLocal(ctx, *q)
+	case Quorum:
+		return c.queryNewest(ctx, q)
 	}
-	err := c.chooseIndex(ctx, &question, how)
-	return question, err
+	if err := c.chooseIndex(ctx, q, how); err != nil {
+		return nil, err
+	}
+	return c.queryAgreed(ctx, *q)
 }
 
 // askSettled asks a question, and moves it to a later entry if the log has not passed a time that
 // it names.
 func (c *Client) askSettled(
-	ctx context.Context, question *rpc.Query, ask func(context.Context, rpc.Query) (*Rows, error),
+	ctx context.Context, question *rpc.Query, how Consistency,
 ) (*Rows, error) {
-	rows, err := ask(ctx, *question)
+	rows, err := c.askOnce(ctx, question, how)
 	for range momentTries {
 		if !errors.Is(err, juno.ErrMissing) || ctx.Err() != nil {
 			break
 		}
 		if question.At, err = c.appendLaterEntry(ctx, question, err); err == nil {
-			rows, err = ask(ctx, *question)
+			rows, err = c.askOnce(ctx, question, how)
 		}
 	}
 	return rows, err
 }
 
 func (c *Client) query(ctx context.Context, r query.Request, how Consistency) (*Rows, error) {
-	question, err := c.question(ctx, r.Encode(), how)
+	question, err := newQuestion(r.Encode())
 	if err != nil {
 		return nil, err
 	}
-	ask := c.queryAgreed
-	if how == Local {
-		ask = c.queryLocal
+	if how == Quorum {
+		if rows := c.followHint(ctx, &r, question); rows != nil {
+			return rows, nil
+		}
 	}
-	rows, err := c.askSettled(ctx, &question, ask)
+	if how != Quorum || !repeatable(&r, &question) { // so it is not read early
+		if err := c.chooseIndex(ctx, &question, how); err != nil {
+			return nil, err
+		}
+	}
+	rows, err := c.askSettled(ctx, &question, how)
 	if errors.Is(err, juno.ErrLocal) { // f+1 voters say so
 		question.At = 0
 		if rows, err = c.queryLocal(ctx, question); err == nil {
@@ -237,7 +253,7 @@ func (c *Client) query(ctx context.Context, r query.Request, how Consistency) (*
 		return nil, fmt.Errorf("the nodes take no arguments yet: %w", err)
 	}
 	question.Plain = true
-	return ask(ctx, question)
+	return c.askOnce(ctx, &question, how)
 }
 
 const (
@@ -263,8 +279,11 @@ func (c *Client) appendLaterEntry(
 	return at, nil
 }
 
-// chooseIndex sets the index that a question is read at.
+// chooseIndex sets the index that a question is read at, unless it has one.
 func (c *Client) chooseIndex(ctx context.Context, question *rpc.Query, how Consistency) error {
+	if question.At != 0 {
+		return nil
+	}
 	at, err := juno.Index(0), error(nil)
 	switch how {
 	case Local:

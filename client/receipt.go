@@ -26,7 +26,7 @@ func (c *Client) Receipt(ctx context.Context, index juno.Index) ([]byte, error) 
 		return nil, err
 	}
 	all := receipts{ledger: c.cfg.Cluster}
-	again, err := c.collectReceipts(ctx, &all, c.byLastHeard(), index)
+	again, err := c.collectReceipts(ctx, &all, c.byDistance(), index)
 	for n := 0; n < receiptRetries && len(again) > 0 && all.lackAnswers(); n++ {
 		select {
 		case <-time.After(receiptRetryPause << n):

@@ -79,6 +79,7 @@ func (c *Client) submit(
 		beginning, begun := c.limit(ctx)
 		defer begun()
 		c.askNumbers(beginning) // what is in the log by now is Replayed
+	case (len(texts) == 1 || mode == juno.Atomic) && c.numbersFromHellos():
 	case !c.hasFreshNumbers():
 		beginning, begun := c.limit(ctx)
 		defer begun()

@@ -89,6 +89,7 @@ var arrows = map[string]string{
 	"internal/query":             ". internal/access/scope internal/command/statekey",
 	"internal/command/statekey":  ".",
 	"internal/access/scope":      ".",
+	"internal/query/nearby":      ".",
 	"internal/query/reading":     ". internal/query internal/access/scope",
 	"internal/command/journal": ". internal/command/replay internal/command/syntax " +
 		"internal/access/scope",
@@ -182,7 +183,7 @@ var arrows = map[string]string{
 	"internal/command/service": ". client/api internal/command/calltag internal/command/submit " +
 		"internal/query internal/command/typed internal/keys/signing",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir " +
-		"client/api internal/command/service internal/sys/transit " +
+		"client/api internal/command/service internal/sys/transit internal/query/nearby " +
 		"internal/command/submit internal/command/cost internal/command/calltag internal/query " +
 		"internal/command/replay internal/command/typed verify internal/query/reading " +
 		"internal/sql/restate internal/keys/signing internal/access/scope",

@@ -1,0 +1,84 @@
+package client
+
+import (
+	"context"
+
+	"juno"
+	"juno/cluster/rpc"
+	"juno/internal/query"
+)
+
+// A quorum read takes one round trip for its index and one for its rows. If the voters are distant,
+// it starts at the known head while it asks for the index. Those rows are used only if the index is
+// that head, so they are the ones that it would have read afterwards.
+
+// earlyRead is a read that has begun before its index is known. A nil one has no result.
+type earlyRead struct {
+	at   juno.Index
+	done chan struct{}
+	stop context.CancelFunc
+	rows *Rows
+	err  error
+}
+
+// readEarly starts a read at q.At, or returns nil if that would save no time.
+func (c *Client) readEarly(ctx context.Context, q rpc.Query) *earlyRead {
+	if q.At == 0 || c.quorumDistance() == 0 {
+		return nil
+	}
+	e := &earlyRead{at: q.At, done: make(chan struct{})}
+	ctx, e.stop = context.WithCancel(ctx)
+	c.spawn(func() {
+		defer close(e.done)
+		e.rows, e.err = c.queryAgreed(ctx, q)
+	})
+	return e
+}
+
+// answers ends the read, and reports whether it has the rows or the refusal at an index.
+func (e *earlyRead) answers(at juno.Index) bool {
+	if e == nil {
+		return false
+	}
+	defer e.stop()
+	if e.at != at {
+		return false
+	}
+	<-e.done
+	return e.err == nil || isQueryError(e.err)
+}
+
+// queryNewest is queryAgreed. If the question has no index yet, it gets that of a quorum read.
+func (c *Client) queryNewest(ctx context.Context, q *rpc.Query) (*Rows, error) {
+	if q.At != 0 {
+		return c.queryAgreed(ctx, *q)
+	}
+	guess := *q
+	guess.At = c.Head().Index
+	var early *earlyRead
+	if !c.overtaken.Load() { // on a busy ledger, nodes would run most statements twice
+		early = c.readEarly(ctx, guess)
+	}
+	err := c.chooseIndex(ctx, q, Quorum)
+	c.overtaken.Store(guess.At != 0 && guess.At != q.At)
+	if early.answers(q.At) {
+		return early.rows, early.err
+	}
+	if err != nil {
+		return nil, err
+	}
+	return c.queryAgreed(ctx, *q)
+}
+
+// repeatable reports whether little is lost if a request is sent in vain. A trial uses up the
+// writes that a node has kept, and long writes take more time to send than a round trip.
+func repeatable(r *query.Request, q *rpc.Query) bool {
+	if r.Report != nil && (r.Report.Keep || r.Report.After != juno.Hash{}) {
+		return false
+	}
+	bytes := 0
+	for i := range q.Args {
+		bytes += len(q.Args[i].Value.Text) + len(q.Args[i].Value.Blob)
+	}
+	return bytes <= rpc.QueryBytesMax
+}

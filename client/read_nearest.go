@@ -1,0 +1,62 @@
+package client
+
+import (
+	"context"
+	"time"
+
+	"juno"
+	"juno/cluster/rpc"
+	"juno/internal/query"
+	"juno/internal/query/nearby"
+)
+
+// followHint serves the nearby.Hint of a context. It returns the nearest node's result of a trial,
+// or nil if the voters have to be asked.
+func (c *Client) followHint(ctx context.Context, r *query.Request, q rpc.Query) *Rows {
+	hint, far := c.reportDistance(ctx)
+	if far == 0 || !hint.OneNode || r.Report == nil || !repeatable(r, &q) {
+		return nil
+	}
+	l := c.nearerThan(far / 2)
+	if l == nil {
+		return nil
+	}
+	known := c.Head().Index
+	within, cancel := context.WithTimeout(ctx, far)
+	defer cancel()
+	a := c.gather(within, l, q)
+	if within.Err() != nil && ctx.Err() == nil {
+		c.demote(l)
+	}
+	if a.err != nil || q.At == 0 && a.proof.Head.Index < known {
+		return nil
+	}
+	hint.Unverified.Store(true)
+	// Without a head, no caller can take an index from this node.
+	proof := Proof{Nodes: []juno.NodeID{l.node.ID}}
+	return &Rows{client: c, columns: a.columns, frames: a.frames, proof: proof}
+}
+
+// reportDistance tells the hint of a context whether a quorum is distant, and returns both. The
+// distance is 0 without a hint.
+func (c *Client) reportDistance(ctx context.Context) (*nearby.Hint, time.Duration) {
+	hint := nearby.From(ctx)
+	if hint == nil {
+		return nil, 0
+	}
+	far := c.quorumDistance()
+	hint.Distant.Store(far > 0)
+	return hint, far
+}
+
+// nearerThan returns the node that reads ask first if it is within a distance, or nil.
+func (c *Client) nearerThan(distance time.Duration) *link {
+	nodes := c.all()
+	c.sortForReads(nodes)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if len(nodes) == 0 || nodes[0].distance(time.Now()) >= distance {
+		return nil
+	}
+	return nodes[0]
+}

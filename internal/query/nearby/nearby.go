@@ -1,0 +1,36 @@
+// Package nearby lets a reader save round trips to a distant cluster. The reader and the client of
+// the cluster are separated by released interfaces, so they share a Hint in a context. Any other
+// ledger ignores it.
+//
+// A Prefetcher changes only when queries run. Hint.OneNode is the one thing that weakens a result,
+// and its caller must have that result checked again.
+package nearby
+
+import (
+	"context"
+	"sync/atomic"
+)
+
+// Hint is what a caller allows a client, and what the client reports back. For example, a gateway
+// beside one node, with the others 100 ms away, reports Distant, and Unverified if OneNode is set.
+type Hint struct {
+	// OneNode allows the nearest node alone to answer a trial, if that saves a round trip.
+	OneNode bool
+	// Unverified reports that it did. The rows are that node's claim, and name no entry.
+	Unverified atomic.Bool
+	// Distant reports that a query had to reach other sites.
+	Distant atomic.Bool
+}
+
+type hintKey struct{}
+
+// With returns a context whose queries use a hint.
+func With(ctx context.Context, h *Hint) context.Context {
+	return context.WithValue(ctx, hintKey{}, h)
+}
+
+// From returns the hint of a context, or nil.
+func From(ctx context.Context) *Hint {
+	h, _ := ctx.Value(hintKey{}).(*Hint)
+	return h
+}
