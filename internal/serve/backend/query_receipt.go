@@ -39,7 +39,7 @@ func (l *Local) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRece
 
 // QueryReceipt implements Backend. Nodes would wait for an entry that does not exist.
 func (k *Remote) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
-	if q.At != 0 {
+	if q.At > k.Client.Head().Index {
 		head, err := k.Newest(ctx)
 		if err != nil {
 			return nil, err

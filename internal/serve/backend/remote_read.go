@@ -24,6 +24,7 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	pinned := t != nil && k.how == client.Local
 	var head juno.Head
 	switch {
+	case !pinned && q.At <= k.Client.Head().Index: // the nodes will not wait for it in vain
 	case t != nil && q.At != 0:
 		head = t.reach(ctx, q.At)
 		if _, exists := t.known(); q.At > exists {
