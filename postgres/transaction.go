@@ -212,6 +212,12 @@ func (l signing) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	return l.server.ledger.Query(ctx, q)
 }
 
+// QueriesConcurrently implements transaction.Concurrent.
+func (l signing) QueriesConcurrently() bool {
+	_, several := l.server.ledger.(Cluster)
+	return several
+}
+
 // Tables implements transaction.Ledger.
 func (l signing) Tables(ctx context.Context) []juno.TableInfo {
 	schema, _ := l.ledger().Schema(ctx) // the query reports a ledger that cannot be read

@@ -41,8 +41,8 @@ func (s *Session) transactionTime(ctx context.Context) juno.Millis {
 		return s.now
 	}
 	seen := s.seen
-	if seen.Index == 0 || seen.Index < s.snapshot { // writes move the snapshot, too
-		seen, _ = s.ledger.Head(ctx) // the query reports a ledger that cannot be read
+	if seen.Index == 0 || seen.Index < s.snapshot || s.triedAhead { // writes move the snapshot
+		seen, _ = s.head(ctx) // the query reports a ledger that cannot be read
 	}
 	s.now, s.before = max(s.began, seen.Time+1, s.time), cmp.Or(s.snapshot, seen.Index)
 	if s.now%juno.Millis(time.Minute.Milliseconds()) == 0 {

@@ -4,19 +4,17 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"juno"
 	"juno/internal/command/cost"
 	"juno/internal/command/journal"
 	"juno/internal/command/submit"
+	"juno/internal/query/nearby"
 )
 
-const (
-	// attemptsMax is how often a commit is sent while other writes defeat its preconditions.
-	attemptsMax = 20
-	// expectationsAtOnce is how many preconditions one command of an atomic batch has.
-	expectationsAtOnce = 150
-)
+// expectationsAtOnce is how many preconditions one command of an atomic batch has.
+const expectationsAtOnce = 150
 
 // Commit ends a block, and sends its buffered writes so that all apply or none. The outcome is that
 // of their last command, and zero if there are none. After an error they are not in the ledger,
@@ -160,7 +158,9 @@ func (s *Session) sendChecked(
 		return v, err
 	}
 	defer release()
-	for range attemptsMax {
+	failed := attempts{began: time.Now()}
+	ctx = nearby.With(ctx, &failed.hint)
+	for failed.count < attemptsMax && !(d.whole && failed.hopeless()) {
 		expect, at, err := s.check(ctx, d)
 		if err == nil {
 			v, err = send(expect)
@@ -171,6 +171,7 @@ func (s *Session) sendChecked(
 		if err != nil || v.Result.Code != juno.CodeConflict || v.each != nil && v.culprit != nil {
 			return v, err
 		}
+		failed.add(at, v.Index)
 		// A chosen number is used up now, and under another one a resend could pay twice.
 		if b.request != 0 || s.reads.dropped {
 			break
@@ -181,7 +182,7 @@ func (s *Session) sendChecked(
 			}
 		}
 	}
-	return v, serializationFailure("other writes were committed while its reads were checked")
+	return v, s.reads.overtaken()
 }
 
 // sendItems sends items under preconditions: as one command if they fit, because that can be sent

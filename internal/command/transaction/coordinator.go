@@ -3,6 +3,7 @@ package transaction
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"juno/internal/command/typed"
@@ -14,8 +15,9 @@ const holdMax = 2 * time.Second
 
 // Coordinator is what the sessions of one server share. The zero value is ready to use.
 type Coordinator struct {
-	rules typed.Rules
-	locks lockTable
+	rules    typed.Rules
+	locks    lockTable
+	checkers atomic.Int32 // see checkersMax
 
 	mu      sync.Mutex
 	writing *writers      // those that began since the last exclusive commit

@@ -27,11 +27,11 @@ func (s *Session) Snapshot(ctx context.Context) (juno.Index, error) {
 		return 0, nil
 	}
 	if s.snapshot == 0 || s.moves(&s.buffer) {
-		head, err := s.ledger.Head(ctx)
+		head, err := s.head(ctx)
 		if err != nil {
 			return 0, err
 		}
-		s.snapshot, s.seen = max(s.snapshot, head.Index), head
+		s.snapshot, s.seen, s.triedAhead = max(s.snapshot, head.Index), head, false
 	}
 	return s.snapshot, nil
 }
@@ -175,16 +175,13 @@ func (s *Session) validate(ctx context.Context) (juno.Index, error) {
 	if err != nil {
 		return 0, err
 	}
-	for _, read := range s.reads.queries {
+	return head.Index, s.eachRead(func(read *recorded) error {
 		err := s.repeat(ctx, read, head.Index)
 		if later := s.atCommitTime(read, head); err == nil && later != nil {
 			err = s.repeat(ctx, later, head.Index)
 		}
-		if err != nil {
-			return 0, err
-		}
-	}
-	return head.Index, nil
+		return err
+	})
 }
 
 // atCommitTime returns a serializable read as it would be with now() after the newest entry; nil

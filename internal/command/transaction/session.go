@@ -11,13 +11,14 @@ import (
 	"juno"
 )
 
-// Ledger is a ledger as one client reads and writes it. One goroutine calls it at a time.
+// Ledger is a ledger as one client reads and writes it. One goroutine calls it at a time, unless it
+// is Concurrent.
 type Ledger interface {
 	// Client returns who signs the commands.
 	Client() string
 	// Head returns the entry that a snapshot taken now is at.
 	Head(ctx context.Context) (juno.Head, error)
-	// Query answers at quorum: what it says decides what is signed.
+	// Query answers at quorum: what it says decides what is signed. See also nearby.Hint.
 	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
 	// Tables lists the tables, also those of contracts; nil if it fails.
 	Tables(ctx context.Context) []juno.TableInfo
@@ -73,6 +74,8 @@ type block struct {
 	// blamed is the error of COMMIT after a write has failed because of an earlier one. ROLLBACK TO
 	// would otherwise let the application skip a valid write, as if that had been refused.
 	blamed error
+	// triedAhead says that one node has tried a write, perhaps at an entry after the snapshot.
+	triedAhead bool
 }
 
 type savepoint struct {

@@ -45,7 +45,7 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 		if err != nil {
 			return nil, err
 		}
-		r, err := s.protocol().try(ctx, b, at)
+		r, err := s.try(ctx, b, at)
 		if err != nil {
 			return nil, err
 		}
@@ -184,6 +184,9 @@ func (s *Session) trySteps(
 	}
 	all, err := query.ReadTried(rows)
 	for _, t := range all {
+		if steps := len(before) + len(items); t.Step >= steps {
+			return nil, head, fmt.Errorf("a trial of %d steps reports step %d", steps, t.Step+1)
+		}
 		f := finding{earlier: t.Step < len(before), moves: t.Moves, changes: t.Changes}
 		f.Result, f.keys = t.Result, t.Keys
 		replay.Resolve(&f.Outcome)

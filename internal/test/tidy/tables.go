@@ -104,7 +104,7 @@ var arrows = map[string]string{
 		"internal/command/journal internal/command/lookalike internal/query " +
 		"internal/command/replay internal/sql/parse internal/sql/reach internal/command/submit " +
 		"internal/command/typed internal/command/written db/hopper " +
-		"internal/command/statekey",
+		"internal/query/nearby internal/command/statekey",
 	"internal/sql/reach": ". internal/query internal/sql/parse internal/sql/resolve " +
 		"internal/sql/tree internal/sql/types internal/sql/schema internal/command/statekey " +
 		"internal/command/syntax",
@@ -390,8 +390,8 @@ var testArrows = map[string]string{
 	// They read and write real ledgers.
 	"internal/books/importer":      "embedded internal/bench/stats",
 	"internal/recovery/successor":  "server",
-	"internal/command/transaction": "embedded",
-	"internal/books/handover":      "datadir embedded",
+	"internal/command/transaction": "db/sql embedded",
+	"internal/books/handover":      "datadir embedded internal/test/trips",
 	"internal/books/exporter": "datadir embedded internal/command/journal " +
 		"internal/books/bookfile internal/books/importer",
 	// Its pages are asked for as a browser does.

@@ -1,0 +1,55 @@
+package transaction
+
+import (
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/internal/query"
+	"juno/internal/query/nearby"
+)
+
+const (
+	// attemptsMax is how often a commit is sent while other writes defeat its preconditions.
+	attemptsMax = 20
+	// attemptsDistant is after how many attempts a hopeless commit to distant nodes ends.
+	attemptsDistant = 3
+)
+
+// attempts is the failed attempts of one commit.
+type attempts struct {
+	hint      nearby.Hint
+	began     time.Time
+	count     int
+	overtaken int // entries between their checks and their commands
+}
+
+// add notes an attempt that was checked at one entry and refused at another.
+func (a *attempts) add(checked, refused juno.Index) {
+	a.count++
+	a.overtaken += int(refused) - int(checked) - 1
+}
+
+// hopeless reports whether the ledger is too busy to stay unchanged during an attempt. Within one
+// site attempts are cheap and their times vary widely, so all are made.
+func (a *attempts) hopeless() bool {
+	return a.hint.Distant.Load() && a.count >= attemptsDistant && a.overtaken >= 2*a.count &&
+		time.Since(a.began) >= holdMax
+}
+
+// overtaken returns the error of a commit whose attempts have all failed. It names the first query
+// that makes it depend on the whole ledger.
+func (r *readSet) overtaken() error {
+	e := serializationFailure("other writes were committed while its reads were checked")
+	for _, read := range r.queries {
+		if read.confined {
+			continue
+		}
+		if q, err := query.Decode(read.query); err == nil {
+			e.Message += fmt.Sprintf("; the query %.200q depends on every write", q.Statement())
+			e.Hint += " Name the rows that the query reads, with = or IN."
+			break
+		}
+	}
+	return e
+}

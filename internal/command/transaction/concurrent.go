@@ -1,0 +1,51 @@
+package transaction
+
+import (
+	"cmp"
+	"sync"
+	"sync/atomic"
+)
+
+// checkersMax bounds the additional queries of all commits of a server, because a node serves few
+// requests of one client at a time.
+const checkersMax = 8
+
+// Concurrent is a Ledger that may allow several calls of Query at a time.
+type Concurrent interface {
+	// QueriesConcurrently reports whether it does, and saves round trips by that.
+	QueriesConcurrently() bool
+}
+
+// eachRead checks the recorded reads, and returns the error of the first that fails.
+func (s *Session) eachRead(check func(*recorded) error) error {
+	ledger, ok := s.ledger.(Concurrent)
+	concurrent := ok && ledger.QueriesConcurrently()
+	errs := make([]error, len(s.reads.queries))
+	var running sync.WaitGroup
+	var failed atomic.Bool
+	for i := 0; i < len(errs) && !failed.Load(); i++ {
+		run := func() {
+			if errs[i] = check(s.reads.queries[i]); errs[i] != nil {
+				failed.Store(true)
+			}
+		}
+		if !concurrent || i == len(errs)-1 || !s.coordinator.startChecker(&running, run) {
+			run()
+		}
+	}
+	running.Wait()
+	return cmp.Or(errs...)
+}
+
+// startChecker runs a function in a goroutine, or reports false if there are checkersMax already.
+func (c *Coordinator) startChecker(running *sync.WaitGroup, run func()) bool {
+	if c.checkers.Add(1) > checkersMax {
+		c.checkers.Add(-1)
+		return false
+	}
+	running.Go(func() {
+		defer c.checkers.Add(-1)
+		run()
+	})
+	return true
+}

@@ -1,0 +1,51 @@
+package transaction
+
+import (
+	"context"
+	"slices"
+
+	"juno"
+	"juno/internal/query/nearby"
+)
+
+// try is protocol.try, but accepts the nearest node's claim that plain payments apply. Their result
+// comes from their text, and COMMIT executes them anyway. So a false claim only moves a refusal to
+// COMMIT, as a concurrent write does. Every other finding comes from a quorum.
+func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (report, error) {
+	if !s.commitDecides(b) {
+		return s.protocol().try(ctx, b, at)
+	}
+	hint := &nearby.Hint{OneNode: true}
+	r, err := s.protocol().try(nearby.With(ctx, hint), b, at)
+	if !hint.Unverified.Load() {
+		return r, err
+	}
+	fails := func(f finding) bool { return isRefused(f.Outcome) || f.Replayed }
+	if err != nil || slices.ContainsFunc(r.findings, fails) {
+		return s.protocol().try(ctx, b, at)
+	}
+	s.triedAhead = s.moves(b)
+	return report{upto: r.upto}, nil
+}
+
+// commitDecides reports whether the trial of the next items can only pass them as they are, or fail
+// the whole transaction. A savepoint, ON CONFLICT or a replay would let it go on without them.
+func (s *Session) commitDecides(b *buffer) bool {
+	if s.state != Open || b != &s.buffer || !s.batches() || len(s.savepoints) > 0 ||
+		b.independent || b.request != 0 || b.summarize().exact > 0 {
+		return false
+	}
+	return !slices.ContainsFunc(b.items[b.tried:], func(it *item) bool {
+		return it.entry == nil || it.optional || !it.unique && !it.unnamed
+	})
+}
+
+// head returns the entry for a new snapshot. A session whose reads may be stale must still see the
+// state that its writes were tried on.
+func (s *Session) head(ctx context.Context) (juno.Head, error) {
+	if !s.triedAhead {
+		return s.ledger.Head(ctx)
+	}
+	_, head, err := s.ask(ctx, juno.Query{Text: "SELECT 1"})
+	return head, err
+}
