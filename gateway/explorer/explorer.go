@@ -15,6 +15,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"juno"
@@ -37,15 +38,16 @@ type Ledger interface {
 
 // Explorer serves the pages of one ledger.
 type Explorer struct {
-	ledger Ledger
-	id     string // of the ledger
-	signs  string
+	ledger  Ledger
+	id      string // of the ledger
+	signs   string
+	distant atomic.Bool // the last visit has read from other sites
 }
 
 // New returns the pages of a ledger. Signs is the client whose key the gateway keeps, to sign with
 // it for whoever may submit; empty: none.
 func New(ledger Ledger, signs string) *Explorer {
-	return &Explorer{ledger, ledger.Genesis().ID().String(), signs}
+	return &Explorer{ledger: ledger, id: ledger.Genesis().ID().String(), signs: signs}
 }
 
 //go:embed templates static
@@ -185,6 +187,7 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	defer v.endQueries()
 	path := r.URL.Path
 	if v.index != "" {
 		path = "/entries/{index}"

@@ -108,6 +108,7 @@ func (r *report) Status() int { return r.status }
 // run reads the form and calls build. A value or a statement that is refused is shown below the
 // form, where the reader can correct it.
 func (r *report) run(v *visit, params []string, build func() error) error {
+	v.prefetch(limitedSQL) // for the downloads
 	err := r.readForm(v, params)
 	if err != nil {
 		r.status = http.StatusBadRequest
@@ -274,9 +275,14 @@ func (v *visit) posts(column, account string) (string, error) {
 
 // isParent reports whether there are accounts below a name.
 func (v *visit) isParent(name string) (bool, error) {
-	row, err := v.one("SELECT name FROM accounts WHERE name >= ? AND name < ? LIMIT 1",
-		juno.TextValue(name+separator), juno.TextValue(name+";"))
+	row, err := v.one(childSQL, childRange(name)...)
 	return row != nil, err
+}
+
+const childSQL = "SELECT name FROM accounts WHERE name >= ? AND name < ? LIMIT 1"
+
+func childRange(name string) []juno.Value {
+	return []juno.Value{juno.TextValue(name + separator), juno.TextValue(name + ";")}
 }
 
 // contains returns the condition that a column contains a text, in upper or lower case.

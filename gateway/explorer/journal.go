@@ -241,6 +241,8 @@ func (p *journalPage) read(v *visit, places []place) error {
 		values[i] = fmt.Sprintf("(%d, %d)", at.index, at.number)
 	}
 	list, byPlace := strings.Join(values, ", "), map[place]*journalEntry{}
+	postings := fmt.Sprintf(shownPostingsSQL, list)
+	v.prefetch(postings, juno.IntegerValue(postingsShownMax))
 	atomic, err := v.atomicRules()
 	if err != nil {
 		return err
@@ -268,7 +270,7 @@ func (p *journalPage) read(v *visit, places []place) error {
 	if err != nil {
 		return err
 	}
-	return v.each(fmt.Sprintf(shownPostingsSQL, list), func(row []juno.Value) {
+	return v.each(postings, func(row []juno.Value) {
 		e := byPlace[placeOf(row)]
 		if e == nil {
 			return

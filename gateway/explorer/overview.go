@@ -38,6 +38,9 @@ func buildOverview(v *visit) (any, error) {
 		Supply:  Table{Caption: "Money in circulation", Empty: "There is no currency yet."},
 		Entries: Table{Caption: "Newest entries", Empty: "There is no command yet."},
 	}
+	v.prefetch(kindsSQL, juno.IntegerValue(overviewBalancesMax+1))
+	v.prefetch(issuedSQL)
+	v.prefetch(supplySQL, juno.IntegerValue(overviewRows))
 	limited, err := v.limited()
 	if err != nil {
 		return nil, err
@@ -84,10 +87,12 @@ func buildOverview(v *visit) (any, error) {
 	return o, v.entries(&o.Entries, v.At+1, overviewRows, "term-start")
 }
 
+const issuedSQL = "SELECT 1 FROM currencies WHERE supply <> 0 LIMIT 1"
+
 // readSupply shows the issued money. Books in which none was issued have no such table.
 func (o *overview) readSupply(v *visit) error {
 	if o.Books != nil {
-		if row, err := v.one("SELECT 1 FROM currencies WHERE supply <> 0 LIMIT 1"); row == nil {
+		if row, err := v.one(issuedSQL); row == nil {
 			o.Supply = Table{}
 			return err
 		}
@@ -96,13 +101,15 @@ func (o *overview) readSupply(v *visit) error {
 	return err
 }
 
+const limitedSQL = "SELECT 1 FROM guards LIMIT 1"
+
 // limited reports whether the reader has a scope: its token's, or that of the gateway's key.
 func (v *visit) limited() (bool, error) {
 	if scope.From(v.ctx).Limited() {
 		return true, nil
 	}
 	// Every limited reader is refused this table, and it needs no entry of the log.
-	_, err := v.one("SELECT 1 FROM guards LIMIT 1")
+	_, err := v.one(limitedSQL)
 	if errors.Is(err, scope.ErrForbidden) {
 		return true, nil
 	}

@@ -71,7 +71,7 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 	year := yearStart(today)
 	suspenseSQL := "SELECT currency, sum(net_debit) FROM balances(?1) WHERE " +
 		within("account", journal.Suspense) + " GROUP BY currency"
-	for _, f := range []struct {
+	figures := []struct {
 		bookFigure
 		text string
 		args []juno.Value
@@ -97,7 +97,13 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 			suspenseSQL,
 			[]juno.Value{juno.TextValue(lastDate)},
 		},
-	} {
+	}
+	since := juno.TextValue(yearStart((journal.DateOf(v.Time) - 1_00_00).String()))
+	v.prefetch(reconciledSQL, since, juno.IntegerValue(overviewRows))
+	for _, f := range figures {
+		v.prefetch(f.text, f.args...)
+	}
+	for _, f := range figures {
 		var err error
 		f.Lines, err = v.moneyLines(f.text, f.args)
 		if f.text == resultSQL && len(f.Lines) > 1 && err == nil {
@@ -109,12 +115,11 @@ func (v *visit) bookkeeping() (*bookkeeping, error) {
 			return nil, err
 		}
 	}
-	since := (journal.DateOf(v.Time) - 1_00_00).String()
 	b.Reconciled = Table{
 		Caption: "Last reconciliation", Stack: true,
 		Empty: "No balance of this year or the last is asserted. Assert records a bank's balance.",
 	}
-	_, err := v.table(&b.Reconciled, overviewRows, reconciledSQL, juno.TextValue(yearStart(since)),
+	_, err := v.table(&b.Reconciled, overviewRows, reconciledSQL, since,
 		juno.IntegerValue(overviewRows))
 	return b, unlessRefused(err)
 }

@@ -127,11 +127,14 @@ func (f filter) ofTree(account, section string) string {
 	return c.where()
 }
 
+const closedSQL = "SELECT value FROM settings WHERE name = 'closed_through'"
+
 func (r *treeReport) build(v *visit) (any, error) {
 	p, params := &treePage{}, r.params
 	if r.name == "balance-sheet" && v.values.Get(paramBy) == "" { // which is of one day
 		params = []string{paramAccount, paramTo, paramYear, paramCurrency, paramConvert, paramBy}
 	}
+	v.prefetch(closedSQL)
 	return p, p.run(v, params, func() error {
 		for _, s := range sections[1:] { // only the link to further accounts sets it
 			if s[0] == v.values.Get(paramSection) {
@@ -164,7 +167,7 @@ func (r *treeReport) layout(v *visit, f filter, closedThrough string) (layout, e
 
 func (r *treeReport) fill(v *visit, p *treePage) error {
 	f, closedThrough := p.filter, ""
-	err := v.each("SELECT value FROM settings WHERE name = 'closed_through'",
+	err := v.each(closedSQL,
 		func(row []juno.Value) { closedThrough = row[0].Text })
 	if err != nil {
 		return err

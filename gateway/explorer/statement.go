@@ -66,6 +66,8 @@ func (s *statementPage) read(v *visit, account string) (err error) {
 	s.Subtitle, s.Summary.Caption = s.filter.period(), "Summary"
 	s.Summary.Empty = "Nothing is posted to it in these dates or before them."
 	s.Summary.Stack = true
+	v.prefetch(accountExistsSQL, juno.TextValue(account))
+	v.prefetch(childSQL, childRange(account)...)
 	var c conditions
 	c.compare("s.currency =", s.filter[paramCurrency])
 	if s.bank, err = v.bankView(s.filter); err != nil {
@@ -177,13 +179,15 @@ func (v *visit) parties(array string) Cell {
 	return Cell{Parts: &parts}
 }
 
+const accountExistsSQL = "SELECT name FROM accounts WHERE name = ? LIMIT 1"
+
 // accountTabs returns the links between the pages of an account, or of a parent of accounts.
 func (v *visit) accountTabs(name string) ([]NavLink, error) {
 	tabs := []NavLink{
 		{"Statement", v.dated("/statement", paramAccount, name), v.page == "/statement"},
 		{"Journal", v.dated("/journal", paramAccount, name), false},
 	}
-	row, err := v.one("SELECT name FROM accounts WHERE name = ? LIMIT 1", juno.TextValue(name))
+	row, err := v.one(accountExistsSQL, juno.TextValue(name))
 	if row != nil {
 		tabs = append(tabs, NavLink{"Account", toAccount(v, name), v.page == "/account"})
 	}

@@ -14,6 +14,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/query/nearby"
 )
 
 // visit is one request for a page.
@@ -26,6 +27,8 @@ type visit struct {
 	values url.Values
 	moved  bool           // the moment was just chosen: the address is to name it
 	scales map[string]int // decimal places of the currencies that were looked up
+
+	queries *nearby.Prefetcher[juno.Rows]
 
 	// Newest is the last entry of the ledger, At the one that the page is read at.
 	Newest juno.Head
@@ -65,6 +68,7 @@ func (e *Explorer) visit(ctx context.Context, r *http.Request) (*visit, error) {
 		site: e, ctx: ctx, path: r.URL.Path, index: r.PathValue("index"), values: r.URL.Query(),
 		Newest: e.ledger.Head(),
 	}
+	v.beginQueries()
 	v.At, v.Time = v.Newest.Index, v.Newest.Time
 	if v.values.Has(paramMoment) {
 		v.moved = true
@@ -253,7 +257,7 @@ func (v *visit) query(text string, args ...juno.Value) (juno.Rows, error) {
 // start is query for a statement with settings.
 func (v *visit) start(q juno.Query) (juno.Rows, error) {
 	q.At = v.At
-	rows, err := v.site.ledger.Query(v.ctx, q)
+	rows, err := v.queries.Get(q)
 	if who := query.Wrap(rows).Vouchers(); who != "" {
 		v.Vouchers = who
 	}

@@ -78,7 +78,7 @@ type builder struct {
 func (b *builder) build() (*Report, error) {
 	p := b.report.Period
 	b.books, b.report.figures = newBooks(), figures{}
-	parts := []func() error{b.position, b.checkBegin}
+	parts := []func() error{b.position, b.checkBegin, b.prefetch}
 	if b.report.Version > 1 { // first, so that a ledger which cannot answer them fails early
 		parts = append(parts, b.checkAfter, b.restatements, b.closingPostings, b.converted)
 	}
@@ -158,16 +158,12 @@ func (b *builder) eachIn(
 	head := b.report.Proof.Head.Index
 	for index, name := entries.from, ""; ; {
 		end := min(index+pageEntries, entries.to)
-		q := question{statement: s, at: head}
 		if s.ofLog {
 			b.progress(file, int(index-1), int(head))
-			q.args = append(slices.Clip(args), juno.Named("first", juno.IndexValue(index)),
-				juno.Named("end", juno.IndexValue(end)))
 		} else {
 			b.progress(file, 0, 0)
-			q.args = append(slices.Clip(args), textArg("first", name))
 		}
-		rows, next, err := b.page(&q)
+		rows, next, err := b.page(b.pageOf(s, args, index, end, name))
 		for i := 0; i < len(rows) && err == nil; i++ {
 			err = use(rows[i])
 		}
@@ -182,6 +178,17 @@ func (b *builder) eachIn(
 			return nil
 		}
 	}
+}
+
+// pageOf returns the question for the page of a range of the log, or for that from a name on.
+func (b *builder) pageOf(
+	s statement, args []juno.Arg, first, end juno.Index, name string,
+) *question {
+	bounds := []juno.Arg{textArg("first", name)}
+	if s.ofLog {
+		bounds = []juno.Arg{indexArg("first", first), indexArg("end", end)}
+	}
+	return &question{statement: s, args: slices.Concat(args, bounds), at: b.report.Proof.Head.Index}
 }
 
 func textArg(name, text string) juno.Arg { return juno.Named(name, juno.TextValue(text)) }

@@ -16,6 +16,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/query/nearby"
 	"juno/internal/test/testenv"
 )
 
@@ -258,7 +259,10 @@ func TestNoOtherPackageFitsAChain(t *testing.T) {
 		"before its predecessor's": func(_ *Report, w *writer) { w.at = first.Index - 1 },
 	} {
 		claim := Report{Period: c.reports[1].Period, First: 1, After: first}
-		w := &writer{ledger: c, path: t.TempDir(), rows: pageRows, at: second.Index}
+		w := &writer{
+			receipts: nearby.NewPrefetcher(t.Context(), c.QueryReceipt),
+			path:     t.TempDir(), rows: pageRows, at: second.Index,
+		}
 		change(&claim, w)
 		must(0, os.Mkdir(filepath.Join(w.path, receiptsName), 0o777))
 		must(newBuilder(t.Context(), careless{w}, claim, nil).build())

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/query/nearby"
 	"juno/internal/test/testenv"
 )
 
@@ -210,7 +211,10 @@ func TestNoSkippedEntryVerifies(t *testing.T) {
 	} {
 		path := t.TempDir()
 		must(0, os.Mkdir(filepath.Join(path, receiptsName), 0o777))
-		folder := careless{&writer{ledger: l, path: path, rows: pageRows}}
+		folder := careless{&writer{
+			receipts: nearby.NewPrefetcher(t.Context(), l.QueryReceipt),
+			path:     path, rows: pageRows,
+		}}
 		must(newBuilder(t.Context(), folder, Report{Period: c.period, First: c.skipped + 1}, nil).
 			build())
 		if _, err := Verify(t.Context(), path, juno.ClusterID{}, nil); !errors.Is(err, c.want) {

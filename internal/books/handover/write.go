@@ -12,10 +12,11 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/query/nearby"
 	"juno/vfs"
 )
 
-// Ledger proves queries. Calls are not concurrent.
+// Ledger proves queries. Calls are concurrent only after it has reported nearby.Hint.Distant.
 type Ledger interface {
 	// QueryReceipt returns the receipt of a whole result, which belongs to the caller.
 	QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
@@ -91,7 +92,12 @@ func write(
 	if err := os.Mkdir(receipts, 0o777); err != nil {
 		return nil, err
 	}
-	w := &writer{ledger: ledger, path: partial, at: o.At, rows: cmp.Or(o.pageRows, pageRows)}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	w := &writer{
+		receipts: nearby.NewPrefetcher(ctx, ledger.QueryReceipt), path: partial, at: o.At,
+		rows: cmp.Or(o.pageRows, pageRows),
+	}
 	report, err := newBuilder(ctx, w, claim, o.Progress).build()
 	if err == nil && o.After != nil {
 		err = report.checkContinues(o.After)
@@ -124,10 +130,10 @@ func syncFolder(path string) error { return vfs.OS{}.SyncDir(path) }
 
 // writer is the folder of a new package.
 type writer struct {
-	ledger Ledger
-	path   string
-	at     juno.Index
-	rows   int64
+	receipts *nearby.Prefetcher[*juno.QueryReceipt]
+	path     string
+	at       juno.Index
+	rows     int64
 }
 
 // stateTooLarge is the SQLSTATE of a result that does not fit a receipt.
@@ -135,13 +141,11 @@ const stateTooLarge = "54000"
 
 // receipt asks for fewer rows while they are too long for a receipt, and for more while they all
 // have one key.
-func (w *writer) receipt(
-	ctx context.Context, name string, q *question,
-) (*juno.QueryReceipt, error) {
+func (w *writer) receipt(_ context.Context, name string, q *question) (*juno.QueryReceipt, error) {
 	q.at = cmp.Or(q.at, w.at)
 	for rows, tooFew, tooMany := w.rows, int64(0), int64(0); ; {
 		var text []byte
-		r, err := w.ledger.QueryReceipt(ctx, q.query(rows))
+		r, err := w.receipts.Get(q.query(rows))
 		if err == nil {
 			text, err = juno.FormatQueryReceipt(r)
 		}

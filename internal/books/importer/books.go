@@ -12,6 +12,7 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/books/imports"
 	"juno/internal/command/journal"
+	"juno/internal/query/nearby"
 )
 
 // listBytesMax bounds a list of names, or a command, in a query: a request has at most 64 KiB.
@@ -20,13 +21,24 @@ const listBytesMax = 40 << 10
 // anyScale is the scale of a currency that takes every amount.
 const anyScale = -1
 
+const (
+	scalesSQL     = "SELECT name, ifnull(scale, -1) FROM currencies"
+	referencesSQL = "SELECT 1 FROM entry_references LIMIT 1"
+	derivedSQL    = "SELECT 1 FROM entry_references WHERE reference >= 'import:' AND " +
+		"reference < 'import;' AND NOT starts_with(reference, '" + imports.Prefix + "') LIMIT 1"
+	trialSQL = "SELECT what, item FROM trial WHERE command = ? AND signers = ? " +
+		"AND what IN ('code', 'message')"
+)
+
 // books reads a ledger at one index, so that commands which commit meanwhile, such as those of a
 // killed import, are counted once.
 type books struct {
-	ctx    context.Context
-	ledger Ledger
-	client string
-	at     juno.Index
+	ctx     context.Context
+	ledger  Ledger
+	client  string
+	at      juno.Index
+	queries *nearby.Prefetcher[juno.Rows]
+	first   map[string]int64 // see firstIn
 	// dropped is the last entry that the nodes of a cluster lack; see findDropped.
 	dropped juno.Index
 
@@ -43,14 +55,17 @@ type books struct {
 	batches    []batch // of the runs, in the order of the log
 }
 
-// each calls visit with every row of a query.
-func (b *books) each(query string, visit func([]juno.Value) error, args ...string) error {
+func (b *books) query(text string, args []string) juno.Query {
 	values := make([]juno.Value, len(args))
 	for i, arg := range args {
 		values[i] = juno.TextValue(arg)
 	}
-	q := juno.Query{Text: b.retained(query), Args: juno.Args(values...), At: b.at}
-	rows, err := b.ledger.Query(b.ctx, q)
+	return juno.Query{Text: b.retained(text), Args: juno.Args(values...), At: b.at}
+}
+
+// each calls visit with every row of a query.
+func (b *books) each(query string, visit func([]juno.Value) error, args ...string) error {
+	rows, err := b.prefetcher().Get(b.query(query, args))
 	if err != nil {
 		return fmt.Errorf("read the ledger: %w", err)
 	}
@@ -114,6 +129,7 @@ func (b *books) load() error {
 	if b.rules < juno.RulesJournal {
 		return errors.New("the ledger's rules have no journal entries: run juno upgrade first")
 	}
+	b.prefetchBooks()
 	if err := b.findDropped(); err != nil {
 		return err
 	}
@@ -121,23 +137,21 @@ func (b *books) load() error {
 		return err
 	}
 	b.scales = map[string]int{}
-	err = b.each("SELECT name, ifnull(scale, -1) FROM currencies", func(row []juno.Value) error {
+	err = b.each(scalesSQL, func(row []juno.Value) error {
 		b.scales[row[0].Text] = int(row[1].Integer)
 		return nil
 	})
 	if err != nil {
 		return err
 	}
-	const derived = "SELECT 1 FROM entry_references WHERE reference >= 'import:' AND " +
-		"reference < 'import;' AND NOT starts_with(reference, '" + imports.Prefix + "') LIMIT 1"
-	err = b.each(derived, func([]juno.Value) error {
+	err = b.each(derivedSQL, func([]juno.Value) error {
 		b.derived = true
 		return nil
 	})
 	if err != nil {
 		return err
 	}
-	return b.each("SELECT 1 FROM entry_references LIMIT 1", func([]juno.Value) error {
+	return b.each(referencesSQL, func([]juno.Value) error {
 		b.references = true
 		return nil
 	})
@@ -158,9 +172,7 @@ func (b *books) nameStandIn() error {
 
 // try returns the result that a command would have. The ledger keeps nothing of it.
 func (b *books) try(command string) (code juno.Code, message string, err error) {
-	const query = "SELECT what, item FROM trial WHERE command = ? AND signers = ? " +
-		"AND what IN ('code', 'message')"
-	err = b.each(query, func(row []juno.Value) error {
+	err = b.each(trialSQL, func(row []juno.Value) error {
 		if row[0].Text == "code" {
 			code = juno.Code(row[1].Text)
 		} else if message == "" {

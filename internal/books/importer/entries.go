@@ -284,12 +284,26 @@ func (b *books) eachHeld(query string, indexes []int64, visit func([]juno.Value)
 // firstHeld returns the index of the first entry that can be read, or else the next index.
 func (b *books) firstHeld() (int64, error) { return b.firstIn("postings") }
 
+// firstIn is firstHeld for a table, which it reads only once.
 func (b *books) firstIn(table string) (int64, error) {
+	if first, known := b.first[table]; known {
+		return first, nil
+	}
 	first := int64(b.at) + 1
-	err := b.each("SELECT log_index FROM "+table+" ORDER BY log_index LIMIT 1",
-		func(row []juno.Value) error {
-			first = row[0].Integer
-			return nil
-		})
-	return first, err
+	err := b.each(firstSQL(table), func(row []juno.Value) error {
+		first = row[0].Integer
+		return nil
+	})
+	if err != nil {
+		return first, err
+	}
+	if b.first == nil {
+		b.first = map[string]int64{}
+	}
+	b.first[table] = first
+	return first, nil
+}
+
+func firstSQL(table string) string {
+	return "SELECT log_index FROM " + table + " ORDER BY log_index LIMIT 1"
 }

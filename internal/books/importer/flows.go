@@ -115,6 +115,22 @@ type probe struct {
 
 // tryFlows asks the ledger whether it would accept the lowest and the highest point of each flow.
 func (c *checker) tryFlows() error {
+	if c.books.prefetcher().Distant.Load() { // otherwise the commands would be built in vain
+		for probes, way := range c.eachProbes {
+			command, _ := c.trialCommand(probes, way)
+			c.books.prefetchTrial(command)
+		}
+	}
+	for probes, way := range c.eachProbes {
+		if err := c.tryProbes(probes, way); err != nil {
+			return err
+		}
+	}
+	return c.trySelfPayments()
+}
+
+// eachProbes yields the probes of each trial, and their direction.
+func (c *checker) eachProbes(yield func([]probe, int) bool) {
 	for _, way := range [...]int{up, down} {
 		var probes []probe
 		size := 0
@@ -126,13 +142,12 @@ func (c *checker) tryFlows() error {
 			if size < listBytesMax && i < len(c.flowList)-1 {
 				continue
 			}
-			if err := c.tryProbes(probes, way); err != nil {
-				return err
+			if len(probes) > 0 && !yield(probes, way) {
+				return
 			}
 			probes, size = probes[:0], 0
 		}
 	}
-	return c.trySelfPayments()
 }
 
 // tryProbes returns the fault of the first probe that the ledger refuses.
@@ -192,12 +207,24 @@ func (c *checker) trial(probes []probe, way int) (cause string, err error) {
 	if len(probes) == 0 {
 		return "", nil
 	}
+	command, standsFor := c.trialCommand(probes, way)
+	code, message, err := c.books.try(command)
+	// Limits are checked in the order of the postings, so the other account's floor comes last.
+	if err != nil || code == "" || code == juno.CodeFunds && way == up {
+		return "", err
+	}
+	_, message, _ = journal.Refused(message)
+	return refusal(code, strings.ReplaceAll(message, " "+standInCurrency, " "+standsFor)), nil
+}
+
+// trialCommand returns the command of trial, and the currency that standInCurrency replaces in it.
+func (c *checker) trialCommand(probes []probe, way int) (command, standsFor string) {
 	other := journal.Settings{Name: c.books.standIn, FloorZero: true}
 	group := journal.Command{Group: true}
 	group.Statements = []journal.Statement{{Verb: journal.Open, Account: other}}
 	opened := map[string]bool{}
 	var postings, counter []journal.Posting
-	standsFor := standInCurrency
+	standsFor = standInCurrency
 	for _, p := range probes {
 		a := c.accounts[p.account]
 		if !a.exists && !opened[p.account] {
@@ -223,11 +250,5 @@ func (c *checker) trial(probes []probe, way int) (cause string, err error) {
 	group.Statements = append(group.Statements, journal.Statement{
 		Verb: journal.Post, Entry: journal.Entry{Postings: append(postings, counter...)},
 	})
-	code, message, err := c.books.try(group.String())
-	// Limits are checked in the order of the postings, so the other account's floor comes last.
-	if err != nil || code == "" || code == juno.CodeFunds && way == up {
-		return "", err
-	}
-	_, message, _ = journal.Refused(message)
-	return refusal(code, strings.ReplaceAll(message, " "+standInCurrency, " "+standsFor)), nil
+	return group.String(), standsFor
 }

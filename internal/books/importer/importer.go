@@ -21,6 +21,7 @@ package importer
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"fmt"
 	"maps"
 	"strconv"
@@ -32,7 +33,8 @@ import (
 
 // Ledger is a ledger as one client sees it, embedded or remote.
 type Ledger interface {
-	// Query must see every command that was acknowledged before it.
+	// Query must see every command that was acknowledged before it. Calls are concurrent only
+	// after it has reported nearby.Hint.Distant.
 	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
 	// Submit returns an outcome for each text, or an error if it sent none.
 	Submit(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
@@ -188,6 +190,8 @@ type Plan struct {
 	guards []journal.Expectation
 	turn   int
 	lease  int // the next step of the lease; odd while an import holds it
+
+	probeNonce string // see leaseProbe
 }
 
 // firstEntries is the length of Plan.First.
@@ -267,7 +271,7 @@ func newChecker(
 	c := &checker{
 		Plan: &Plan{
 			ledger: ledger, file: file, client: client, options: o, renamed: map[int]string{},
-			toSuspense: map[int]bool{},
+			toSuspense: map[int]bool{}, probeNonce: rand.Text(),
 		},
 		matching: newMatching(),
 		books:    &books{ctx: ctx, ledger: ledger, client: client},
@@ -286,6 +290,7 @@ func newChecker(
 	if err := c.nameRun(); err != nil {
 		return nil, cmp.Or(file.Doubt, err)
 	}
+	c.prefetchFile()
 	return c, c.judgeIgnoredColumn()
 }
 

@@ -28,9 +28,14 @@ func (p *Plan) defineGuard(step int, guard string) string {
 
 // leaseStep returns the command of a step. The nonce keeps it from being a retry of another
 // process's.
-func (p *Plan) leaseStep(step int) string {
+func (p *Plan) leaseStep(step int) string { return p.leaseCommand(step, rand.Text()) }
+
+// leaseProbe is leaseStep for a trial. Its nonce is fixed, so that it can be prefetched.
+func (p *Plan) leaseProbe(step int) string { return p.leaseCommand(step, p.probeNonce) }
+
+func (p *Plan) leaseCommand(step int, nonce string) string {
 	c := command.Do("(do " + p.defineGuard(step, "never") + p.defineGuard(step+1, "always") + ")")
-	c.Nonce = rand.Text()
+	c.Nonce = nonce
 	return c.String()
 }
 
@@ -40,7 +45,7 @@ func (p *Plan) fence() string { return "Do " + journal.Quote(p.defineGuard(p.lea
 func fenced(entry, fence string) string { return "Group { " + entry + "; " + fence + " }" }
 
 func (p *Plan) isStepTaken(b *books, step int) (bool, error) {
-	code, _, err := b.try(p.leaseStep(step))
+	code, _, err := b.try(p.leaseProbe(step))
 	return code == juno.CodeAuth, err
 }
 

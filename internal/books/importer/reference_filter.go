@@ -21,16 +21,25 @@ type referenceFilter struct {
 	hashes   map[uint64]struct{}
 }
 
-func (c *checker) loadFilter() error {
+func (c *checker) filterPrefixes() []string {
 	if c.file.Rows() < filterRowsMin {
 		return nil
 	}
+	return []string{"import:", c.account + "/"}
+}
+
+func (c *checker) filterLimit() int { return min(filterPerRow*c.file.Rows(), filterMax) }
+
+func (c *checker) filterSQL() string {
+	return fmt.Sprint("SELECT reference FROM entry_references ",
+		"WHERE starts_with(reference, ?) LIMIT ", c.filterLimit())
+}
+
+func (c *checker) loadFilter() error {
 	c.filter.hashes = map[uint64]struct{}{}
-	for _, prefix := range []string{"import:", c.account + "/"} {
-		left := min(filterPerRow*c.file.Rows(), filterMax)
-		query := fmt.Sprint("SELECT reference FROM entry_references ",
-			"WHERE starts_with(reference, ?) LIMIT ", left)
-		err := c.books.each(query, func(row []juno.Value) error {
+	for _, prefix := range c.filterPrefixes() {
+		left := c.filterLimit()
+		err := c.books.each(c.filterSQL(), func(row []juno.Value) error {
 			c.filter.hashes[maphash.String(c.seed, row[0].Text)] = struct{}{}
 			left--
 			return nil

@@ -210,11 +210,12 @@ func (g *register) count(date journal.Date, amount juno.Amount, rows int) {
 	g.missingSums[date] = plus(g.missingSums[date], amount)
 }
 
+const registerSQL = "SELECT currency, balance, version FROM accounts WHERE name = ?"
+
 // loadRegister reads the books of a register.
 func (c *checker) loadRegister(g *register) error {
 	var present juno.Amount
-	const query = "SELECT currency, balance, version FROM accounts WHERE name = ?"
-	err := c.books.each(query, func(row []juno.Value) error {
+	err := c.books.each(registerSQL, func(row []juno.Value) error {
 		_, g.exists = c.books.scales[g.currency]
 		if row[0].Text == g.currency {
 			present, _ = amountOf(row[1])

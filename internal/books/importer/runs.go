@@ -62,11 +62,14 @@ func (b *books) loadRuns() error {
 	return err
 }
 
+func runsSQL(statements string) string {
+	return "SELECT id, file_name, digest, account, signer, selection, undone_by, batches, " +
+		"known, log_index, " + statements + " FROM imports ORDER BY log_index"
+}
+
 func (b *books) readRuns(statements string) error {
 	b.runs, b.batches = nil, nil
-	query := "SELECT id, file_name, digest, account, signer, selection, undone_by, batches, " +
-		"known, log_index, " + statements + " FROM imports ORDER BY log_index"
-	err := b.each(query, func(row []juno.Value) error {
+	err := b.each(runsSQL(statements), func(row []juno.Value) error {
 		r := &run{
 			id: row[0].Text, file: row[1].Text, digest: row[2].Text, account: row[3].Text,
 			signer: row[4].Text, selection: row[5].Text, undone: row[6].Kind != juno.Null,

@@ -26,11 +26,15 @@ func (p *Plan) nextTurn() int { return p.turn + p.parts }
 
 // isTaken asks by a trial, which also finds the turns of clients that this one cannot see.
 func (p *Plan) isTaken(b *books, turn int) (bool, error) {
+	code, _, err := b.try(p.turnProbe(turn))
+	return code == juno.CodeID, err
+}
+
+func (p *Plan) turnProbe(turn int) string {
 	st := journal.Statement{Verb: journal.Do, Text: `(do "")`}
 	st.Entry.ID = p.turnID(turn)
 	probe := journal.Command{Group: true, Statements: []journal.Statement{st}}
-	code, _, err := b.try(probe.String())
-	return code == juno.CodeID, err
+	return probe.String()
 }
 
 // planTurn finds the first turn that is free at the index of the check.

@@ -24,6 +24,7 @@ var arrows = map[string]string{
 	"internal/sys/libzmq":   "",
 	"internal/test/mutate":  "",
 	"internal/test/testenv": "",
+	"internal/test/trips":   ". internal/query/nearby",
 	"internal/test/typist":  "internal/sys/ports",
 	// Only source that internal/test/mutate has edited imports them, and a test.
 	"internal/test/mutate/rules":    "",
@@ -201,7 +202,7 @@ var arrows = map[string]string{
 		"internal/command/transaction internal/access/caller internal/query " +
 		"internal/command/typed internal/access/scope gateway/explorer internal/sys/optional",
 	"gateway/explorer": ". internal/query internal/command/journal internal/access/scope " +
-		"internal/sql/times internal/command/typed",
+		"internal/sql/times internal/command/typed internal/query/nearby",
 	"feed":    ". internal/text/redact vfs",
 	"objects": "internal/text/redact vfs",
 	"dataset": ". internal/query objects verify internal/keys/signing " +
@@ -253,11 +254,11 @@ var arrows = map[string]string{
 		"internal/command/iso4217 internal/command/journal internal/command/lookalike " +
 		"internal/command/payment internal/access/scope internal/command/submit " +
 		"internal/command/syntax internal/query internal/command internal/text/spreadsheet " +
-		"internal/text/textfile",
+		"internal/text/textfile internal/query/nearby",
 	"internal/books/exporter": ". internal/query",
 	"internal/books/handover": ". internal/query internal/text/csvrow internal/command/journal " +
 		"internal/text/newer internal/books/conversion " +
-		"internal/query/reading internal/text/spreadsheet verify vfs",
+		"internal/query/nearby internal/query/reading internal/text/spreadsheet verify vfs",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",
 	"internal/serve/backend": ". client datadir db db/hopper db/sql db/state embedded feed " +
@@ -388,14 +389,14 @@ var testArrows = map[string]string{
 	// Its remote backend reads from a real node.
 	"internal/serve/backend": "server",
 	// They read and write real ledgers.
-	"internal/books/importer":      "embedded internal/bench/stats",
+	"internal/books/importer":      "embedded internal/bench/stats internal/test/trips",
 	"internal/recovery/successor":  "server",
 	"internal/command/transaction": "db/sql embedded",
 	"internal/books/handover":      "datadir embedded internal/test/trips",
 	"internal/books/exporter": "datadir embedded internal/command/journal " +
 		"internal/books/bookfile internal/books/importer",
 	// Its pages are asked for as a browser does.
-	"gateway/explorer": "cluster embedded gateway",
+	"gateway/explorer": "cluster embedded gateway internal/test/trips",
 }
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All

@@ -1,0 +1,27 @@
+package handover
+
+import "juno"
+
+// prefetch lets a writer ask for the first pages of files that depend only on the period. The
+// journal and its details are left out: their pages are the longest.
+func (b *builder) prefetch() error {
+	w, writes := b.folder.(*writer)
+	if !writes {
+		return nil
+	}
+	r := &b.report
+	start := func(s statement, args ...juno.Arg) {
+		q := b.pageOf(s, args, r.First, min(r.First+pageEntries, r.Proof.Head.Index+1), "")
+		w.receipts.Start(q.query(w.rows))
+	}
+	start(balancesStatement, textArg("day", r.dayBefore().String()))
+	start(balancesStatement, textArg("day", r.To.String()))
+	start(accountsStatement)
+	start(signersStatement)
+	start(changesStatement)
+	if r.Version > 1 {
+		start(cosignersStatement, r.args()...)
+		start(pricesStatement, r.args()...)
+	}
+	return nil
+}

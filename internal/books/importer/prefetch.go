@@ -1,0 +1,59 @@
+package importer
+
+import (
+	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/query/nearby"
+)
+
+// A check reads at one index, so it can start a query early without changing its result. The rows
+// of a quorum read are complete in memory, so unused ones need no Close.
+
+func (b *books) prefetcher() *nearby.Prefetcher[juno.Rows] {
+	if b.queries == nil {
+		b.queries = nearby.NewPrefetcher(b.ctx, b.ledger.Query)
+	}
+	return b.queries
+}
+
+// prefetch announces a call of each.
+func (b *books) prefetch(text string, args ...string) { b.prefetcher().Start(b.query(text, args)) }
+
+// prefetchTrial announces a call of try.
+func (b *books) prefetchTrial(command string) { b.prefetch(trialSQL, command, b.client) }
+
+// prefetchBooks starts the queries that need only the settings.
+func (b *books) prefetchBooks() {
+	for _, text := range []string{scalesSQL, derivedSQL, referencesSQL, firstSQL("postings")} {
+		b.prefetch(text)
+	}
+	if b.rules >= juno.RulesAtomic {
+		b.prefetch(runsSQL("statements"))
+	}
+}
+
+// prefetchFile starts the queries that need only the account and the size of the file.
+func (c *checker) prefetchFile() {
+	b := c.books
+	if c.file.Shape == bookfile.Statement {
+		b.prefetch(registerSQL, c.account)
+	}
+	if b.references {
+		for _, prefix := range c.filterPrefixes() {
+			b.prefetch(c.filterSQL(), prefix)
+		}
+	}
+	if c.options.purpose != importing {
+		return
+	}
+	b.prefetchTrial(c.leaseProbe(0))
+	if c.atomic {
+		// The search of firstFree begins with these.
+		for turn := 0; turn <= min(2*len(b.batches), prefetchedTurnMax); turn = 2*turn + 1 {
+			b.prefetchTrial(c.turnProbe(turn))
+		}
+	}
+}
+
+// prefetchedTurnMax limits the early trials of turns to five.
+const prefetchedTurnMax = 15
