@@ -56,6 +56,7 @@ func (c *Core) restore(st *Stored, store Log) error {
 		return err
 	}
 	c.forgetKey()
+	c.muteIfCut()
 	if c.lostVote(c.epoch.config) || c.superseded() {
 		c.epoch.me = -1
 	}
@@ -160,7 +161,7 @@ func (c *Core) checkRestored() error {
 		!c.archived(c.highQC.Pos):
 		return fmt.Errorf("log: the highest certificate is at %s, the log ends at %s",
 			c.highQC.Pos, c.log.tip())
-	case c.hasAccepted() && !c.mayNotAccept() && !c.keepsAccepted() && !c.tail.exists():
+	case c.lacksAccepted():
 		return fmt.Errorf("log: accepted %s, the log ends at %s", c.accepted.Pos, c.log.tip())
 	}
 	if c.highQC.Pos.Index+1 == c.log.lowest() {

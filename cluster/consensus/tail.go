@@ -77,6 +77,19 @@ func (c *Core) reenterEpoch() {
 	}
 }
 
+// lacksAccepted reports whether the log at a start does not lead to the accepted position.
+func (c *Core) lacksAccepted() bool {
+	return c.hasAccepted() && !c.mayNotAccept() && !c.keepsAccepted() && !c.tail.exists()
+}
+
+// muteIfCut gives up an accepted chain that went with the end of the log (X5, F10). That happens
+// if a truncation has survived, and not all that was written after it.
+func (c *Core) muteIfCut() {
+	if c.tailLost && c.lacksAccepted() {
+		c.hard.Muted, c.hard.EverMuted, c.out.dirtyHard = c.hard.Term, true, true
+	}
+}
+
 // forgetKey is X5: a node that may have lost promises does not vote with the key that the
 // membership in force gives it. The record outlasts a log that a state transfer replaces.
 func (c *Core) forgetKey() {

@@ -89,6 +89,8 @@ func TestRegressionsOfDamage(t *testing.T) {
 func TestRegressionsOfPlannedDamage(t *testing.T) {
 	testenv.Slow(t)
 	for seed, bug := range map[uint64]string{
+		323: "a node that had lost its accepted entries with the end of its log did not start",
+		972: "the same, where another chain had begun to replace them",
 		749: "a node whose hard state was older than a repaired epoch record did not start",
 		871: "a node that had lost its newest certificates wrote older ones, which the log refused",
 	} {
