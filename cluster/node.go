@@ -97,6 +97,8 @@ type Node struct {
 	admission   admission
 	stateServer stateServer
 	holds       logHolds
+	prober      *prober
+	latencies   latencies
 	repairer    *repairer // nil if the log survives no damage
 	repairOnly  bool      // see Repair
 	// voteSampling belongs to the goroutine that verifies votes.
@@ -184,6 +186,7 @@ type loopState struct {
 
 	alarms     alarms
 	progress   progress
+	pursuit    pursuit
 	certified  juno.Index
 	quarantine string
 	transfer   transfer
@@ -196,7 +199,7 @@ func newNode(cfg Config) *Node {
 	n := &Node{cfg: cfg, queues: newQueues(), seen: newSeen(), inbox: newInbox()}
 	n.stop, n.quit = make(chan struct{}), make(chan struct{})
 	n.failed, n.ended = make(chan struct{}), make(chan struct{})
-	n.idle = true
+	n.idle, n.prober = true, newProber()
 	n.pool = newPool(func() uint64 { return n.ticks })
 	n.pool.refused = n.reject
 	n.admission.denied, n.admission.verified = cfg.Denied, &n.work.verified
@@ -312,7 +315,7 @@ func (n *Node) newestConfig() *juno.EpochConfig {
 func (n *Node) openTransport() (err error) {
 	n.transport, err = n.cfg.Connect(TransportConfig{
 		ID: n.cfg.ID, Cluster: n.cfg.Cluster, Config: n.newestConfig(), Secret: n.keys.secret,
-		Keys: n.keys.newestFirst, Deliver: n.Receive,
+		Keys: n.keys.newestFirst, Deliver: n.deliver,
 	})
 	if err != nil {
 		return fmt.Errorf("connect %s: %w", n.cfg.ID, err)
@@ -333,6 +336,7 @@ func (n *Node) connect() error {
 	c := &checker{node: n, seen: n.seen, out: n.incoming, stop: n.quit}
 	n.done.Go(c.runUrgent)
 	n.done.Go(c.runBulk)
+	n.done.Go(n.runProbes)
 	n.stateServer = newStateServer(n)
 	if n.cfg.States != nil {
 		n.done.Go(func() { n.stateServer.run(n.quit) })
@@ -418,7 +422,11 @@ func (n *Node) Submit(p *Proposal) (*Ticket, error) {
 	if !n.waiting.take(p.key, size) {
 		return nil, juno.ErrBusy
 	}
+	began := time.Now()
 	p.ticket.finished = func() {
+		if all := p.ticket.outcomes; len(all) > 0 && !all[0].Replayed {
+			n.latencies.add(time.Since(began))
+		}
 		n.waiting.give(p.key, size)
 		n.noteRefusedNumber(p)
 	}

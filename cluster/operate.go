@@ -1,11 +1,13 @@
 package cluster
 
 import (
+	"context"
 	"errors"
 	"fmt"
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/sys/optional"
 )
 
 // requestLater makes the loop run a function after its present work.
@@ -72,6 +74,32 @@ func (n *Node) Revolution(r *consensus.Revolution) error {
 		}
 		return nil
 	})
+}
+
+var _ optional.ResigningNode = (*Node)(nil)
+
+// Resign ends the term of a node that leads, as a shutdown does (E5), and returns once another node
+// leads. The node goes on as a follower. If it does not lead, nothing changes.
+func (n *Node) Resign(ctx context.Context) error {
+	if len(n.status.Load().Config.Voters) == 1 {
+		return errors.New("the ledger has one voter, so no other node can lead")
+	}
+	err := n.call(func() error {
+		if !n.status.Load().Reachable { // the request would take effect at some later time
+			return fmt.Errorf("%w: %s hears too few voters for an election", juno.ErrNoQuorum,
+				n.cfg.ID)
+		}
+		n.core.Resign()
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	err = n.Watch(ctx, func(s *Status) bool { return s.TermKnown && s.Leader != s.ID })
+	if err != nil {
+		return fmt.Errorf("no other leader is elected yet: %w", err)
+	}
+	return nil
 }
 
 // stepSigned passes a message that administrators have signed to the core, as if a peer had sent

@@ -46,6 +46,12 @@ type Status struct {
 	// Stalled says why writes do not complete at this node, whatever the cause; empty if they do.
 	// A halt is no stall.
 	Stalled string
+	// Behind says that the node has not executed what other voters committed seconds ago, or while
+	// it had no quorum.
+	Behind bool
+	// CommitLatency is the median time from Submit to the outcome, over the newest proposals; 0 if
+	// there was none.
+	CommitLatency time.Duration
 
 	progress progress
 }
@@ -70,6 +76,8 @@ type PeerStatus struct {
 	Refusal string
 	// Lost counts frames for it that the transport dropped.
 	Lost uint64
+	// RoundTrip is how long its answers to probes take; 0 if it has not answered lately.
+	RoundTrip time.Duration
 }
 
 // AlarmStatus is an alarm with its time.
@@ -200,11 +208,16 @@ func (n *Node) publish() {
 	old := n.status.Load()
 	s.Reachable = n.peers.reachable(&s, n.ticks)
 	n.observeProgress(&s)
-	if old != nil && n.transport != nil && n.ticks < n.listNext && old.Config == s.Config {
-		s.Peers = old.Peers // a list that is a little old will do
+	if old != nil && n.transport != nil && n.ticks < n.listNext && old.Config == s.Config &&
+		old.Reachable == s.Reachable {
+		// Figures that are a little old will do.
+		s.Peers, s.Behind, s.CommitLatency = old.Peers, old.Behind, old.CommitLatency
 	} else {
 		n.listNext = n.ticks + publishTicks
 		s.Peers = n.peers.list(n.cfg.ID, n.config, n.ticks)
+		n.prober.addRoundTrips(s.Peers)
+		s.Behind = n.pursuit.behind(&s, n.applied.Load().Index, n.ticks)
+		s.CommitLatency = n.latencies.median()
 	}
 	n.status.Store(&s)
 	n.admission.tip.Store(uint64(s.Last.Index))

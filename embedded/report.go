@@ -46,6 +46,7 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 		Stalled: status.Stalled, Voters: len(status.Config.Voters), Quorum: status.Config.Quorum(),
 	}
 	r.ClockOffsetMillis = int64(status.ClockOffset)
+	r.CommitLatencyMicros = status.CommitLatency.Microseconds()
 	_, r.Voter = status.Config.Voter(status.ID)
 	if err != nil {
 		r.Stalled = "the state is damaged, and is being computed again"
@@ -59,7 +60,7 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	for _, p := range status.Peers {
 		r.Peers = append(r.Peers, juno.PeerReport{
 			Node: p.Node, HeardMillis: p.Heard, Committed: p.Committed, Refused: p.Refused,
-			Refusal: p.Refusal,
+			Refusal: p.Refusal, RoundTripMicros: p.RoundTrip.Microseconds(),
 		})
 	}
 	for _, a := range status.Alarms {

@@ -1,0 +1,28 @@
+package cluster
+
+import (
+	"slices"
+	"sync/atomic"
+	"time"
+)
+
+// latencies are the times that the newest proposals took. They are safe for concurrent use.
+type latencies struct {
+	count  atomic.Uint64
+	newest [32]atomic.Int64
+}
+
+func (l *latencies) add(d time.Duration) {
+	l.newest[(l.count.Add(1)-1)%uint64(len(l.newest))].Store(int64(d))
+}
+
+// median returns 0 if there was no proposal.
+func (l *latencies) median() time.Duration {
+	var all [len(l.newest)]int64
+	known := all[:min(l.count.Load(), uint64(len(all)))]
+	for i := range known {
+		known[i] = l.newest[i].Load()
+	}
+	slices.Sort(known)
+	return time.Duration(all[len(known)/2])
+}

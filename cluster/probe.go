@@ -1,0 +1,201 @@
+package cluster
+
+import (
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"time"
+
+	"juno"
+)
+
+// A probe measures the round trip to a peer, and asks how far the log can be committed
+// (docs/SPECIFICATION.md §3.9). The transport authenticates both frames, and nobody else is shown
+// them, so they have no signature. Nodes up to release 0.5.0 drop them.
+//
+//	kind  body
+//	5     a probe: run (8), stamp (8)
+//	6     its echo: the same, and the sender's bound (8)
+const (
+	frameProbe frameKind = 5
+	frameEcho  frameKind = 6
+)
+
+const (
+	// probeEvery is the interval of probes without reads: that of votes at rest.
+	probeEvery = time.Second
+	// probeAgain is the interval while a read waits, whose probes may have been lost.
+	probeAgain = 250 * time.Millisecond
+	// probePause bounds the rate of probes and echoes. Reads that begin meanwhile share a probe.
+	probePause = time.Millisecond
+	// echoLasts is how long a peer counts as answering.
+	echoLasts = 5 * time.Second
+)
+
+// probe identifies a question. run is random, so that no echo to an earlier process counts, and
+// stamp is the time since that run began.
+type probe struct {
+	run   uint64
+	stamp time.Duration
+}
+
+func (p probe) frame(kind frameKind) []byte {
+	return juno.AppendU64(juno.AppendU64([]byte{byte(kind)}, p.run), uint64(p.stamp))
+}
+
+// prober holds the probes of a node. It is safe for concurrent use.
+type prober struct {
+	run   uint64
+	began time.Time
+	wake  chan struct{} // capacity 1
+
+	mu     sync.Mutex
+	sent   time.Duration         // stamp of the newest probe
+	wanted bool                  // a read has begun since
+	asked  map[juno.NodeID]probe // the newest of each peer, whose echo serves its older ones too
+	peers  map[juno.NodeID]*probed
+	reads  map[*quorumRead]struct{}
+}
+
+// probed is what is known of one peer. Its times count from prober.began.
+type probed struct {
+	sent, echoed time.Duration // stamps
+	heard        time.Duration
+	roundTrips   [4]time.Duration // the newest first
+}
+
+func (q *probed) answers(now time.Duration) bool { return q.echoed != 0 && now-q.heard < echoLasts }
+
+func newProber() *prober {
+	return &prober{
+		run: rand.Uint64(), began: time.Now(), wake: make(chan struct{}, 1),
+		peers: make(map[juno.NodeID]*probed), reads: make(map[*quorumRead]struct{}),
+	}
+}
+
+// deliver takes a frame from the transport. Probes bypass the inbox, where many reads could
+// displace a term change.
+func (n *Node) deliver(from juno.NodeID, frame []byte) {
+	if len(frame) == 0 || frameKind(frame[0]) != frameProbe && frameKind(frame[0]) != frameEcho {
+		n.Receive(from, frame)
+	} else if n.prober.take(from, frame) {
+		n.watchers.wake()
+	}
+}
+
+// take takes a probe or an echo, and reports whether a read may be complete now.
+func (p *prober) take(from juno.NodeID, frame []byte) bool {
+	d := juno.NewDecoder(frame[1:])
+	of := probe{d.U64(), time.Duration(d.U64())}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if frameKind(frame[0]) == frameProbe {
+		if p.asked == nil {
+			p.asked = make(map[juno.NodeID]probe)
+		}
+		if d.Done() == nil {
+			p.asked[from] = of
+			p.ring()
+		}
+		return false
+	}
+	bound, q := juno.Index(d.U64()), p.peers[from]
+	if d.Done() != nil || q == nil || of.run != p.run || of.stamp <= q.echoed || of.stamp > q.sent {
+		return false
+	}
+	q.echoed, q.heard = of.stamp, time.Since(p.began)
+	copy(q.roundTrips[1:], q.roundTrips[:])
+	q.roundTrips[0] = max(q.heard-of.stamp, time.Microsecond)
+	for r := range p.reads {
+		if of.stamp > r.after {
+			r.note(from, bound)
+		}
+	}
+	return len(p.reads) > 0
+}
+
+func (p *prober) ring() {
+	select {
+	case p.wake <- struct{}{}:
+	default:
+	}
+}
+
+// runProbes sends probes and echoes until the node ends.
+func (n *Node) runProbes() {
+	ticker := time.NewTicker(probeAgain)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ticker.C:
+		case <-n.prober.wake:
+		case <-n.quit:
+			return
+		}
+		asked := n.prober.takeAsked()
+		s := n.status.Load() // only now: a bound must not be older than its probe
+		for from, of := range asked {
+			echo := juno.AppendU64(of.frame(frameEcho), uint64(s.bound()))
+			n.transport.Send(from, LaneVotes, echo)
+		}
+		next, peers := n.prober.due(s)
+		for _, to := range peers {
+			n.transport.Send(to, LaneVotes, next.frame(frameProbe))
+		}
+		<-time.After(probePause)
+	}
+}
+
+func (p *prober) takeAsked() (asked map[juno.NodeID]probe) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	asked, p.asked = p.asked, nil
+	return asked
+}
+
+// due returns the next probe and the peers that are to get it. Observers do not probe each other:
+// there may be a thousand.
+func (p *prober) due(s *Status) (_ probe, peers []juno.NodeID) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	now := max(time.Since(p.began), p.sent+1)
+	_, voter := s.Config.Voter(s.ID)
+	for i := range s.Peers {
+		peer := &s.Peers[i]
+		q := p.peers[peer.Node]
+		if q == nil {
+			q = &probed{sent: -probeEvery}
+			p.peers[peer.Node] = q
+		}
+		every := probeEvery
+		switch {
+		case !peer.Voting && !voter:
+			continue
+		case peer.Voting && p.wanted && q.answers(now): // probes for a silent one would pile up
+			every = 0
+		case peer.Voting && len(p.reads) > 0:
+			every = probeAgain
+		}
+		if now-q.sent >= every {
+			q.sent, peers = now, append(peers, peer.Node)
+		}
+	}
+	p.sent, p.wanted = now, false
+	return probe{p.run, now}, peers
+}
+
+// addRoundTrips gives each peer the least of its recent round trips: a probe may have waited for a
+// connection or a processor.
+func (p *prober) addRoundTrips(peers []PeerStatus) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for i := range peers {
+		if q := p.peers[peers[i].Node]; q != nil && q.answers(time.Since(p.began)) {
+			known := q.roundTrips[:]
+			if at := slices.Index(known, 0); at > 0 {
+				known = known[:at]
+			}
+			peers[i].RoundTrip = slices.Min(known)
+		}
+	}
+}
