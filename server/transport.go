@@ -6,6 +6,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"syscall"
 	"time"
 
 	"juno"
@@ -130,12 +131,22 @@ func (w *transport) listen() error {
 		},
 	})
 	if err != nil {
-		return err
+		return w.explainListen(listen, err)
 	}
 	w.endpoint, w.address = endpoint, listen
 	w.complain(errors.Join(endpoint.SetPeers(w.peersOf(w.config)), endpoint.SetClients(w.clients),
 		endpoint.SetAdmins(w.admins())))
 	return nil
+}
+
+// explainListen adds advice to the failure to listen on the address in the membership.
+func (w *transport) explainListen(address string, err error) error {
+	_, port, bad := net.SplitHostPort(address)
+	if bad != nil || w.Listen != "" || errors.Is(err, syscall.EADDRINUSE) {
+		return err
+	}
+	return fmt.Errorf("%w; if the address in the membership is not one of this machine, as "+
+		"behind NAT, add --listen 0.0.0.0:%s", err, port)
 }
 
 // ownAddress returns where the node is to listen. The caller holds w.mu.
