@@ -200,6 +200,11 @@ var nodeGauges = []gauge{
 		func(r *juno.NodeReport) float64 { return float64(r.Inbound.Refused()) }, true,
 	},
 	{
+		"juno_commit_latency_seconds",
+		"Median time from submission at this node to the result, of the last 32; -1: none.",
+		func(r *juno.NodeReport) float64 { return measuredSeconds(r.CommitLatencyMicros) }, false,
+	},
+	{
 		"juno_clients_connected", "Connections of clients.",
 		func(r *juno.NodeReport) float64 { return float64(r.Inbound.Clients) }, false,
 	},
@@ -220,6 +225,8 @@ var (
 		[]string{"node"}, nil)
 	peerHeard = prometheus.NewDesc("juno_peer_last_vote_seconds",
 		"Age of the other node's newest vote; -1: none since the start.", []string{"node"}, nil)
+	peerRoundTrip = prometheus.NewDesc("juno_peer_round_trip_seconds",
+		"Round trip to the other node; -1: it has not answered lately.", []string{"node"}, nil)
 )
 
 // Describe implements prometheus.Collector.
@@ -228,7 +235,9 @@ func (c *nodeCollector) Describe(to chan<- *prometheus.Desc) {
 		archiveGauges) {
 		to <- prometheus.NewDesc(g.name, g.help, nil, nil)
 	}
-	for _, d := range []*prometheus.Desc{buildInfo, peerConnected, peerLag, peerHeard} {
+	for _, d := range []*prometheus.Desc{
+		buildInfo, peerConnected, peerLag, peerHeard, peerRoundTrip,
+	} {
 		to <- d
 	}
 }
@@ -269,5 +278,6 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 		one(peerLag, prometheus.GaugeValue,
 			float64(r.Committed-min(r.Committed, p.Committed)), node)
 		one(peerHeard, prometheus.GaugeValue, seconds(p.HeardMillis), node)
+		one(peerRoundTrip, prometheus.GaugeValue, measuredSeconds(p.RoundTripMicros), node)
 	}
 }

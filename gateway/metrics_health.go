@@ -63,3 +63,11 @@ func seconds(millis int64) float64 {
 	}
 	return float64(millis) / 1000
 }
+
+// measuredSeconds converts microseconds, of which 0 stands for no measurement.
+func measuredSeconds(micros int64) float64 {
+	if micros <= 0 {
+		return -1
+	}
+	return float64(micros) / 1e6
+}

@@ -30,7 +30,7 @@ func statusOfCluster(
 	_ = k.AwaitWithin(ctx, backend.StatusWithin)
 	began := time.Now()
 	look := func() *diagnosis.Cluster {
-		nodes, alarmAge := k.Nodes(ctx), diagnosis.AlarmAgeMax
+		nodes, alarmAge := k.DistantNodes(ctx), diagnosis.AlarmAgeMax
 		if wait > 0 { // the caller asks whether the cluster has recovered, not what happened before
 			alarmAge = min(alarmAge, time.Since(began))
 		}

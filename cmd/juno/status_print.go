@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"text/tabwriter"
 
 	"juno"
@@ -20,7 +21,7 @@ var statusFormats = map[string]func(cli.Console, *diagnosis.Cluster) error{
 // statusColumns are the columns of a row for each node.
 var statusColumns = []string{
 	"node", "address", "role", "term", "committed", "behind", "seconds", "state", "clock", "free",
-	"version",
+	"version", "commit_ms", "round_trips_ms",
 }
 
 // statusRow returns the row of a node. One that does not answer has all columns, too.
@@ -49,7 +50,32 @@ func statusRow(n *diagnosis.Node) []string {
 		clock = fmt.Sprintf("%+.1fs", n.ClockOff.Seconds())
 	}
 	return append(row, r.Role, r.Term.String(), fmt.Sprint(r.Committed), fmt.Sprint(n.Behind),
-		fmt.Sprintf("%.1f", n.BehindSeconds), state, clock, free, r.Version)
+		fmt.Sprintf("%.1f", n.BehindSeconds), state, clock, free, r.Version,
+		millisText(r.CommitLatencyMicros), roundTripsText(r.Peers))
+}
+
+// roundTripsText returns those that are known, by node number: "2:98/3:104".
+func roundTripsText(peers []juno.PeerReport) string {
+	var all []string
+	for _, p := range peers {
+		if p.RoundTripMicros > 0 {
+			all = append(all, fmt.Sprintf("%d:%s", p.Node, millisText(p.RoundTripMicros)))
+		}
+	}
+	if len(all) == 0 {
+		return "-"
+	}
+	return strings.Join(all, "/")
+}
+
+func millisText(micros int64) string {
+	switch {
+	case micros <= 0:
+		return "-"
+	case micros < 10_000:
+		return fmt.Sprintf("%.1f", float64(micros)/1000)
+	}
+	return fmt.Sprint(micros / 1000)
 }
 
 func printStatusTable(c cli.Console, s *diagnosis.Cluster) error {

@@ -38,6 +38,9 @@ func Obstacles(r *juno.NodeReport) []string {
 	return all
 }
 
+// Works reports whether a node completes writes, or would but for a halt.
+func Works(r *juno.NodeReport) bool { return len(faults(r)) == 0 }
+
 // faults returns the obstacles other than a halt, which is deliberate.
 func faults(r *juno.NodeReport) []string {
 	all := []string{}

@@ -210,7 +210,10 @@ func (s *Cluster) judgeCluster(state health.Cluster) {
 				"and copy their directories", other.Node.ID, n.Node.ID, at)
 		}
 	}
-	if state.Stalled != "" {
+	if state.Stalled != "" && s.quorumOutOfReach() {
+		s.Notes = append(s.Notes, Problem{Text: "the nodes that answer have a quorum, but this " +
+			"machine reaches too few voters for --connect: use a node's ports or directory"})
+	} else if state.Stalled != "" {
 		s.add(ExitNoQuorum, nil, "no quorum: %s", state.Stalled)
 	}
 	if halted > 0 {

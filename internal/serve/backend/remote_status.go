@@ -13,7 +13,7 @@ import (
 // Status implements Backend: one line for each node.
 func (k *Remote) Status(ctx context.Context) ([]juno.Fact, error) {
 	var facts []juno.Fact
-	all := k.Nodes(ctx)
+	all := k.DistantNodes(ctx)
 	for i := range all {
 		facts = append(facts, juno.TextFact(all[i].Node.ID.String(), NodeLine(&all[i])))
 	}
@@ -40,6 +40,18 @@ func NodeLine(n *client.NodeStatus) string {
 // Nodes asks all members how they are.
 func (k *Remote) Nodes(ctx context.Context) []client.NodeStatus {
 	ctx, cancel := context.WithTimeout(ctx, StatusWithin)
+	defer cancel()
+	return k.Client.Status(ctx)
+}
+
+// DistantNodes is Nodes for a new connection: it waits for members that are only far away.
+func (k *Remote) DistantNodes(ctx context.Context) []client.NodeStatus {
+	all := k.Nodes(ctx)
+	needed := diagnosis.TimeToAnswer(all)
+	if needed <= StatusWithin {
+		return all
+	}
+	ctx, cancel := context.WithTimeout(ctx, min(needed, ConnectWithin))
 	defer cancel()
 	return k.Client.Status(ctx)
 }
