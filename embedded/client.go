@@ -16,6 +16,7 @@ import (
 	"juno/internal/command/submit"
 	"juno/internal/command/typed"
 	"juno/internal/keys/signing"
+	"juno/internal/serve/ownnode"
 )
 
 // underWayMax is how many commands one call keeps in flight.
@@ -30,6 +31,8 @@ type Client struct {
 	rules    typed.Rules
 	turns    submit.Turns
 	session  uint64 // see package calltag
+	// elsewhere, if not nil, is the node of the directory, in another process.
+	elsewhere ownnode.Submitter
 
 	mu   sync.Mutex
 	key  juno.PrivateKey
@@ -134,7 +137,7 @@ func (c *Client) take(
 	ctx context.Context, n int,
 	take func(context.Context, juno.RequestID, int) (juno.RequestID, error),
 ) (juno.RequestID, error) {
-	highest, err := c.ledger.node.Highest(c.name)
+	highest, err := c.node().Highest(c.name)
 	if err != nil {
 		return 0, err
 	}
@@ -175,7 +178,7 @@ func (c *Client) skip(failed juno.RequestID) {
 // none: every answer is this node's own, and says whether it is a replay.
 func (c *Client) tag(first juno.RequestID) juno.Index {
 	switch {
-	case !c.ledger.networked:
+	case !c.ledger.networked && c.elsewhere == nil:
 		return 0
 	case first != 0:
 		return juno.Index(calltag.Chosen(c.session))
@@ -254,7 +257,7 @@ func (c *Client) SubmitSigned(
 	if err := c.pass(ctx, ask.Request+1); err != nil {
 		return juno.Outcome{}, fmt.Errorf("not sent: %w", err)
 	}
-	o, err := c.ledger.SubmitSigned(ctx, kind, payload)
+	o, err := submitSigned(ctx, c.node().Submit, kind, payload)
 	o.Request = ask.Request
 	return o, err
 }
@@ -361,7 +364,7 @@ func (s *submission) send(ctx context.Context, u *signed, from int) {
 			err = fmt.Errorf("not sent: %w", err)
 			break
 		}
-		ticket, err = s.client.ledger.node.Submit(u.proposal)
+		ticket, err = s.client.node().Submit(u.proposal)
 		if !errors.Is(err, juno.ErrBusy) || len(s.waiting) == 0 {
 			break
 		}

@@ -41,11 +41,18 @@ func (l *Ledger) SubmitProposal(p *cluster.Proposal) (*cluster.Ticket, error) {
 func (l *Ledger) SubmitSigned(
 	ctx context.Context, kind juno.EntryType, payload []byte,
 ) (juno.Outcome, error) {
+	return submitSigned(ctx, l.SubmitProposal, kind, payload)
+}
+
+func submitSigned(
+	ctx context.Context, propose func(*cluster.Proposal) (*cluster.Ticket, error),
+	kind juno.EntryType, payload []byte,
+) (juno.Outcome, error) {
 	p, err := proposalOf(kind, payload)
 	if err != nil {
 		return juno.Outcome{}, fmt.Errorf("%w: %w", juno.ErrRefused, err)
 	}
-	ticket, err := l.SubmitProposal(p)
+	ticket, err := propose(p)
 	if err != nil {
 		return juno.Outcome{}, err
 	}

@@ -150,5 +150,6 @@ func (g *Gateway) balances(w http.ResponseWriter, r *http.Request) error {
 		Index    juno.Index    `json:"index"`
 		Balances []balanceJSON `json:"balances"`
 		Next     *string       `json:"next"`
-	}{page.Index, all, orNull(page.Next)})
+		Warnings []string      `json:"warnings,omitempty"`
+	}{page.Index, all, orNull(page.Next), w.Header()[warningHeader]})
 }

@@ -195,6 +195,9 @@ func (g *Gateway) route(r route) http.Handler {
 			out.Header().Set("Juno-Head", shownHead(out.request, g.headFor(&r)).Pos.String())
 			request, err = g.choose(request)
 		}
+		if err == nil && r.role != RoleNone {
+			request, err = g.readReplica(out, request, &r)
+		}
 		switch {
 		case err != nil:
 		case r.role == RoleSubmit:
@@ -253,6 +256,7 @@ func (g *Gateway) choose(r *http.Request) (*http.Request, error) {
 		}
 		view := cluster.Reading(how)
 		return r.WithContext(context.WithValue(r.Context(), readingKey{}, view)), nil
+	case how == ReadQuorum && g.replica() != nil: // see readReplica
 	case how != ReadLocal:
 		return r, bad("This gateway has the answers of one node only",
 			"juno gateway --connect asks several.")

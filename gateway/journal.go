@@ -185,9 +185,10 @@ func (g *Gateway) lookup(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	return answerJSON(w, http.StatusOK, struct {
-		Index   juno.Index   `json:"index"`
-		Entries []postedJSON `json:"entries"`
-	}{index, entries})
+		Index    juno.Index   `json:"index"`
+		Entries  []postedJSON `json:"entries"`
+		Warnings []string     `json:"warnings,omitempty"`
+	}{index, entries, w.Header()[warningHeader]})
 }
 
 // orNull returns nil for a zero value.

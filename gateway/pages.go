@@ -26,6 +26,9 @@ func (g *Gateway) pages() []route {
 		shown := explorer.Problem{
 			Status: p.Status, Title: p.Title, Hint: p.Hint, Bare: g.admit(r, RoleRead) != nil,
 		}
+		if stale := w.Header().Get(warningHeader); stale != "" && p.Status == http.StatusNotFound {
+			shown.Title += "; " + stale
+		}
 		values := r.URL.Query()
 		_, several := g.ledger.(Cluster)
 		late := p.Status == http.StatusGatewayTimeout

@@ -195,7 +195,8 @@ func (g *Gateway) lookupPending(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	return answerJSON(w, http.StatusOK, struct {
-		Index   juno.Index    `json:"index"`
-		Entries []pendingJSON `json:"entries"`
-	}{index, entries})
+		Index    juno.Index    `json:"index"`
+		Entries  []pendingJSON `json:"entries"`
+		Warnings []string      `json:"warnings,omitempty"`
+	}{index, entries, w.Header()[warningHeader]})
 }

@@ -31,7 +31,7 @@ func (g *Gateway) queryReceipt(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	w.Header()[warningHeader] = receipt.Warnings
+	w.Header()[warningHeader] = append(w.Header()[warningHeader], receipt.Warnings...)
 	w.Header().Set("Content-Type", typeJSON)
 	_, _ = w.Write(document) // the caller has gone if this fails
 	return nil

@@ -1,6 +1,11 @@
 package postgres
 
-import "juno"
+import (
+	"context"
+
+	"juno"
+	"juno/internal/sys/optional"
+)
 
 // defaultReading returns the value of juno.read in a new session.
 func (s *session) defaultReading() Reading {
@@ -19,6 +24,9 @@ func (s *session) checkReading(how Reading) error {
 	if how == ReadLocal || s.defaultReading() != ReadLocal {
 		return nil
 	}
+	if _, asks := s.server.ledger.(optional.Replica); asks && how == ReadQuorum {
+		return nil
+	}
 	// The only node of a ledger is a quorum. One node of several is not.
 	rows, err := s.server.ledger.Query(s.context(), juno.Query{Text: "SELECT count(*) FROM nodes"})
 	if err != nil {
@@ -30,4 +38,33 @@ func (s *session) checkReading(how Reading) error {
 			advise("Connect to juno gateway --connect, which asks several nodes.")
 	}
 	return rows.Err()
+}
+
+// confirmed is one node that is read by quorum.
+type confirmed struct {
+	Ledger
+	replica optional.Replica
+}
+
+// Query implements Ledger. An entry that the node has does not change, so it needs no quorum.
+func (l confirmed) Query(ctx context.Context, q juno.Query) (_ juno.Rows, err error) {
+	if q.At == 0 || q.At > l.Head().Index {
+		if ctx, err = l.replica.Confirm(ctx); err != nil {
+			return nil, err
+		}
+	}
+	return l.Ledger.Query(ctx, q)
+}
+
+// confirming is signing for a session that may read one node by quorum.
+type confirming struct{ signing }
+
+// Head implements transaction.Ledger.
+func (l confirming) Head(ctx context.Context) (juno.Head, error) {
+	if node, ok := l.ledger().(confirmed); ok {
+		if _, err := node.replica.Confirm(ctx); err != nil {
+			return juno.Head{}, err
+		}
+	}
+	return l.signing.Head(ctx)
 }

@@ -12,6 +12,7 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
 	"juno/internal/command/transaction"
+	"juno/internal/sys/optional"
 )
 
 // secretBytes is how long the secret is that a client cancels its statements with.
@@ -65,7 +66,7 @@ func newSession(
 		parameters: parameters, settings: newSettings(s.options.Version),
 		statements: make(map[string]*prepared), portals: make(map[string]*portal),
 	}
-	made.tx = transaction.New(signing{made}, s.coordinator)
+	made.tx = transaction.New(confirming{signing{made}}, s.coordinator)
 	return made
 }
 
@@ -279,6 +280,10 @@ func (s *session) cancelable(f func(context.Context) error) error {
 func (s *session) ledger() Ledger {
 	if cluster, several := s.server.ledger.(Cluster); several {
 		return cluster.Reading(Reading(s.settings.get(settingRead)))
+	}
+	replica, ok := s.server.ledger.(optional.Replica)
+	if ok && Reading(s.settings.get(settingRead)) == ReadQuorum {
+		return confirmed{s.server.ledger, replica}
 	}
 	return s.server.ledger
 }

@@ -34,6 +34,7 @@ var nodeVerb = cli.Verb{
   juno node recover books books/node2b 2                    a new disk and key for node2
   juno node remove books 5                                  remove it
   juno node rotate books/node2 --connect books              new key, without a restart
+  juno node resign books/node1                              let another voter lead
   juno node promote books 5 --sign-only change --by ann     sign here, and write it to a file
   juno node promote books 5 --with change --by ben          add a signature, and submit it
 
@@ -85,6 +86,7 @@ The owner runs it on the node's machine, with the node's directory, where the ke
 `,
 			Setup: setupNode(cosign.NodeRotate),
 		},
+		nodeResignVerb,
 	},
 }
 

@@ -80,7 +80,7 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		"request `number` of the first command (default: the next unused)")
 	set.StringVar(&s.read, "read", "quorum",
 		"read consistency with --connect: quorum (f+1 nodes agree), ordered (linearizable) or "+
-			"local (one node)")
+			"local (one node); the directory of a node is read locally unless quorum is given")
 	set.StringVar(&s.options.Transactions, "transactions", "", transaction.ModeUsage)
 	set.StringVar(&s.options.Dialect, "dialect", "", "SQL dialect: juno (default) or postgres")
 	set.StringVar(&s.options.TimeZone, "timezone", "",
@@ -104,7 +104,9 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		if *far != "" || backend.IsClientDirectory(path) {
 			return s.runConnected(ctx, c, path, how)
 		}
-		return s.runHere(ctx, c, path)
+		byQuorum := false
+		set.Visit(func(f *flag.Flag) { byQuorum = byQuorum || f.Name == "read" })
+		return s.runHere(ctx, c, path, byQuorum && how == client.Quorum)
 	}
 }
 
@@ -121,12 +123,17 @@ func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Ses
 }
 
 // runHere runs the shell on a ledger in this process.
-func (s *shellCall) runHere(ctx context.Context, c cli.Console, path string) (err error) {
+func (s *shellCall) runHere(
+	ctx context.Context, c cli.Console, path string, byQuorum bool,
+) (err error) {
 	d, err := backend.OpenSession(backendOptions(c), path, s.name)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, d.Close()) }()
+	if byQuorum {
+		d.ReadByQuorum()
+	}
 	if len(s.texts) == 0 && s.options.File == "" {
 		if err := d.Open(); err != nil { // before there is a prompt
 			return err

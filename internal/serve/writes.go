@@ -14,6 +14,7 @@ import (
 	"juno/internal/command/submit"
 	"juno/internal/command/transaction"
 	"juno/internal/serve/backend"
+	"juno/internal/sys/optional"
 	"juno/postgres"
 )
 
@@ -48,7 +49,15 @@ func (s *Server) logged(ledger gateway.Ledger) gateway.Ledger {
 	if cluster, ok := ledger.(backend.GatewayCluster); ok {
 		return loggedCluster{l, cluster}
 	}
+	if replica, ok := ledger.(optional.Replica); ok {
+		return loggedReplica{l, replica}
+	}
 	return l
+}
+
+type loggedReplica struct {
+	loggedLedger
+	optional.Replica
 }
 
 type loggedLedger struct {

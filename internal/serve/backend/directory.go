@@ -1,6 +1,7 @@
 package backend
 
 import (
+	"context"
 	"errors"
 	"path/filepath"
 
@@ -20,6 +21,10 @@ type directory struct {
 	ledger  *embedded.Ledger // nil until it is needed
 	holder  *holder          // nil unless commands go to another process
 	started bool
+	// node and writer are connections to the cluster node that runs in the directory, or nil.
+	node     *nodeConn
+	writer   *nodeWriter
+	byQuorum bool // see ReadByQuorum
 	// released is the newest entry when the lock was last released.
 	released juno.Head
 	// overdueAt is the newest head at which deadlines were found to have passed, or 0, and copied
@@ -90,6 +95,9 @@ func (s *Session) reading() (Backend, error) {
 			return s.backend, err
 		}
 	}
+	if err := d.readUpTo(context.Background(), d.writer.newest()); err != nil {
+		return s.backend, err
+	}
 	return s.backend, d.noteOverdue()
 }
 
@@ -120,6 +128,9 @@ func (s *Session) signer() (Signer, error) {
 	if d != nil && d.holder != nil && d.holder.conn.Up() {
 		return d.holder, nil
 	}
+	if d != nil && d.writer != nil && d.writer.conn.up() {
+		return d.writer.signer, nil
+	}
 	b, err := s.writing()
 	switch {
 	case err == nil:
@@ -127,9 +138,7 @@ func (s *Session) signer() (Signer, error) {
 	case !errors.Is(err, datadir.ErrLocked):
 		return nil, err
 	case d.holder == nil:
-		if d.holder, err = dialHolder(d.options, d.path, s.name, err); err != nil {
-			return nil, err
-		}
+		return s.heldSigner(err)
 	}
 	return d.holder, nil
 }
@@ -157,5 +166,10 @@ func (s *Session) Close() error {
 	if s.dir == nil || s.dir.ledger == nil {
 		return nil
 	}
+	if s.dir.writer != nil {
+		s.dir.writer.conn.close()
+	}
+	s.dir.node.close()
+	s.dir.node, s.dir.writer = nil, nil
 	return s.dir.ledger.Close()
 }

@@ -37,9 +37,10 @@ type holder struct {
 
 var _ Signer = (*holder)(nil)
 
-// dialHolder connects to the holder of a directory, whose lock has given the error locked.
-func dialHolder(o Options, path, name string, locked error) (*holder, error) {
-	dir, err := datadir.Open(path)
+// heldSigner returns what submits to the process whose lock has given the error locked.
+func (s *Session) heldSigner(locked error) (Signer, error) {
+	d := s.dir
+	dir, err := datadir.Open(d.path)
 	if err != nil {
 		return nil, err
 	}
@@ -52,9 +53,19 @@ func dialHolder(o Options, path, name string, locked error) (*holder, error) {
 		return nil, err
 	}
 	if !votesAlone(all.Newest().Config(), node) {
-		return nil, heldError{locked, "a node of a cluster: write to the cluster, with --connect " +
-			"and its clients' directory"}
+		return s.nodeSigner(dir, locked)
 	}
+	if d.holder, err = dialHolder(d.options, dir, node, s.name, locked); err != nil {
+		return nil, err
+	}
+	return d.holder, nil
+}
+
+// dialHolder connects to the holder of the directory of a ledger's only voter.
+func dialHolder(
+	o Options, dir *datadir.Directory, node juno.NodeID, name string, locked error,
+) (*holder, error) {
+	path := dir.Path
 	key, err := dir.ClientKey(name)
 	if err != nil {
 		return nil, err
@@ -187,17 +198,25 @@ func (h *holder) certify() {
 
 // catchUp waits until a reader of the directory has every command that was acknowledged.
 func (h *holder) catchUp(reader *embedded.Ledger) error {
-	writes, acknowledged := h.writes.Load(), h.client.Head().Index
+	writes := h.writes.Load()
+	err := awaitEntry(reader, h.client.Head().Index)
+	if err == nil {
+		h.read.Store(writes)
+	}
+	return err
+}
+
+// awaitEntry waits until a reader has an entry that another process has acknowledged.
+func awaitEntry(reader *embedded.Ledger, acknowledged juno.Index) error {
 	for end := time.Now().Add(ConnectWithin); reader.Head().Index < acknowledged; {
 		if time.Now().After(end) {
 			return fmt.Errorf("entry %d is committed, but the log of %s does not prove it yet: "+
-				"run the query again when the node runs", acknowledged, h.path)
+				"run the query again when the node runs", acknowledged, reader.Directory().Path)
 		}
 		<-time.After(holderPause)
 		if err := reader.Refresh(); err != nil {
 			return err
 		}
 	}
-	h.read.Store(writes)
 	return nil
 }

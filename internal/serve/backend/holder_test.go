@@ -21,6 +21,7 @@ func holdUntilCommand(t *testing.T, path string, executes bool) (ended <-chan er
 		t.Fatal(err)
 	}
 	port := &sharedPort{Port: nodeport.New(ledger, ledger.Report, func(error) {})}
+	port.node = NewLocal(ledger)
 	port.server = rpc.NewServer(rpc.ServerConfig{
 		Cluster: port.Genesis().ID(), Node: ledger.NodeID(), Key: ledger.NodeKey, Ledger: port,
 	})

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/embedded"
 	"juno/internal/keys/cosign"
+	"juno/internal/serve/nodeport"
 	"juno/shell"
 )
 
@@ -64,7 +65,7 @@ func (s *Session) Identity() shell.Identity { return s.identity }
 
 // Head implements shell.Ledger.
 func (s *Session) Head() juno.Head {
-	if s.dir != nil && s.dir.holder != nil && s.dir.holder.unread() {
+	if s.dir != nil && s.dir.unread() {
 		_, _ = s.reading() // the next query reports what is wrong
 	}
 	if s.backend == nil {
@@ -108,11 +109,19 @@ func (s *Session) Submit(
 
 // Query implements shell.Ledger.
 func (s *Session) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	stale, err := s.freshness(ctx, &q)
+	if err != nil {
+		return nil, err
+	}
 	b, err := s.reading()
 	if err != nil {
 		return nil, err
 	}
-	return b.Query(s.dir.withDeadlines(ctx, &q), q)
+	rows, err := b.Query(s.dir.withDeadlines(ctx, &q), q)
+	if err != nil {
+		return nil, err
+	}
+	return nodeport.Warn(rows, stale), nil
 }
 
 // Accounts implements shell.Ledger.

@@ -1,23 +1,27 @@
 package backend
 
 import (
+	"context"
+	"errors"
 	"slices"
 
 	"juno"
 	"juno/cluster/rpc"
 	"juno/embedded"
 	"juno/internal/serve/nodeport"
+	"juno/internal/serve/ownnode"
 	"juno/internal/serve/socket"
+	"juno/internal/sys/optional"
 )
 
 // Share takes the commands of other programs on the socket of an open ledger's directory, until
-// stop is called. It does so only for a ledger's one voter: no other node's word decides a result.
-// complain is told what cannot be read in the ledger's files.
+// stop is called. complain is told what cannot be read in the ledger's files.
 func Share(ledger *embedded.Ledger, complain func(error)) (stop func(), err error) {
-	if ledger.ReadOnly() || !votesAlone(ledger.Membership(), ledger.NodeID()) {
+	if ledger.ReadOnly() {
 		return func() {}, nil
 	}
 	port := &sharedPort{Port: nodeport.New(ledger, ledger.Report, complain)}
+	port.node = NewNode(Options{}, ledger, ledger.Report)
 	port.server = rpc.NewServer(rpc.ServerConfig{
 		Cluster: ledger.Directory().Genesis.ID(), Node: ledger.NodeID(), Key: ledger.NodeKey,
 		Ledger: port,
@@ -30,6 +34,7 @@ func Share(ledger *embedded.Ledger, complain func(error)) (stop func(), err erro
 	return func() {
 		unlisten()
 		port.server.Close()
+		port.node.Disconnect()
 	}, nil
 }
 
@@ -42,6 +47,7 @@ func votesAlone(members *juno.EpochConfig, node juno.NodeID) bool {
 type sharedPort struct {
 	*nodeport.Port
 	server *rpc.Server
+	node   *Local
 }
 
 // Submit implements rpc.Ledger. The server sends the outcomes that are marked as replayed; the mark
@@ -56,4 +62,25 @@ func (p *sharedPort) Submit(s rpc.Submission, done func([]juno.Outcome, error)) 
 		}
 		done(outcomes, err)
 	})
+}
+
+// Position implements rpc.Ledger. A program at the socket asks no other node, so this one does.
+func (p *sharedPort) Position(ctx context.Context) (juno.Pos, *juno.QuorumCertificate, error) {
+	if _, err := p.node.Confirm(ctx); err != nil {
+		return juno.Pos{}, nil, err
+	}
+	return p.Port.Position(ctx)
+}
+
+// Admin implements rpc.Ledger. A revolution without a payload asks this node to resign. It needs no
+// signature: whoever can open the socket can also stop the node.
+func (p *sharedPort) Admin(ctx context.Context, kind juno.Kind, payload []byte) error {
+	if kind != juno.KindRevolution || len(payload) > 0 {
+		return p.Port.Admin(ctx, kind, payload)
+	}
+	node, ok := ownnode.Of(p.node.Ledger).(optional.ResigningNode)
+	if !ok {
+		return errors.New("the engine of this ledger chooses its leaders by itself")
+	}
+	return node.Resign(ctx)
 }

@@ -3,6 +3,7 @@ package backend
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"juno"
 )
@@ -45,12 +46,15 @@ func OpenDryRun(o Options, path, name string) (_ *Writer, client string, err err
 	if err != nil {
 		return nil, "", errors.Join(err, s.Close())
 	}
+	if stale, _ := s.freshness(context.Background(), &juno.Query{}); stale != "" {
+		fmt.Fprintf(o.Err, "warning: %s\n", stale)
+	}
 	return &Writer{session: s}, client, nil
 }
 
 // Query starts one SQL statement, which sees every command that was acknowledged.
 func (w *Writer) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
-	if h := w.session.dir.holder; h != nil && h.unread() {
+	if w.session.dir.unread() {
 		return w.session.Query(ctx, q)
 	}
 	return w.session.backend.Query(w.session.dir.withDeadlines(ctx, &q), q)

@@ -121,7 +121,10 @@ func (p *Port) Find(ctx context.Context, key juno.KeyID, request juno.RequestID)
 
 // Query implements rpc.Ledger.
 func (p *Port) Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Rows, error) {
-	if at > 0 {
+	stale := ""
+	if at == 0 { // otherwise the client has chosen the entry
+		stale = Stale(p.ledger)
+	} else {
 		if err := p.ledger.AwaitExecuted(ctx, at); err != nil {
 			return nil, err
 		}
@@ -132,7 +135,7 @@ func (p *Port) Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Row
 	if err != nil {
 		return nil, err
 	}
-	return p.withHead(ctx, q, rows), nil
+	return p.withHead(ctx, q, Warn(rows, stale)), nil
 }
 
 // Proof implements rpc.Ledger.

@@ -215,7 +215,7 @@ var arrows = map[string]string{
 		"internal/text/textfile internal/access/caller internal/command/transaction " +
 		"internal/sql/builtin internal/sql/numbers internal/sql/schema internal/query " +
 		"internal/sql/times internal/sql/types internal/sql/parse internal/access/scope " +
-		"internal/command/typed db/sql internal/sql/writes",
+		"internal/command/typed db/sql internal/sql/writes internal/sys/optional",
 	"postgres/dialect": ". postgres/system internal/sql/parse internal/sql/pgcatalog " +
 		"internal/sql/jsons internal/sql/restate internal/sql/resolve internal/sql/schema " +
 		"internal/query internal/sql/tree internal/sql/types internal/sql/writes",
@@ -229,7 +229,7 @@ var arrows = map[string]string{
 		"internal/sys/inodes internal/storage/interim internal/query internal/storage/stored " +
 		"internal/storage/tier snapshot verify verify/files wal witness internal/sys/budget " +
 		"internal/health internal/command/replay internal/command/calltag " +
-		"internal/command/ownbatch " +
+		"internal/command/ownbatch internal/serve/ownnode " +
 		"internal/command/submit vfs internal/command/typed internal/query/reading " +
 		"internal/keys/signing internal/access/scope internal/recovery/logswap internal/recovery " +
 		"internal/sys/optional internal/storage/walport internal/recovery/salvage " +
@@ -239,8 +239,9 @@ var arrows = map[string]string{
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
 		"internal/serve/nodeport internal/sys/optional",
 	"internal/serve/nodeport": ". cluster cluster/rpc embedded internal/sys/optional " +
-		"internal/query internal/query/reading internal/access/scope",
-	"internal/serve/socket": ". cluster/rpc",
+		"internal/query internal/query/reading internal/access/scope internal/serve/ownnode",
+	"internal/serve/ownnode": ". cluster",
+	"internal/serve/socket":  ". cluster/rpc",
 	"internal/books/bookfile": ". internal/command/iso4217 internal/text/textfile " +
 		"internal/books/bookfile/bankfile internal/books/bookfile/plaintext " +
 		"internal/books/conversion",
@@ -267,10 +268,12 @@ var arrows = map[string]string{
 		"internal/command internal/query internal/access/scope internal/command/cost " +
 		"internal/query/reading internal/command/submit postgres shell verify verify/files " +
 		"internal/sys/optional internal/recovery/salvage cluster/rpc internal/serve/nodeport " +
-		"internal/serve/socket vfs internal/storage/copymark",
+		"internal/serve/socket vfs internal/storage/copymark cluster internal/serve/ownnode " +
+		"internal/sys/transit",
 	"internal/serve": ". internal/access/caller internal/sys/rawconn internal/command/submit " +
 		"internal/command/transaction client dataset db/sql gateway internal/serve/backend " +
-		"internal/cli postgres internal/access/scope server internal/command/calltag",
+		"internal/cli postgres internal/access/scope server internal/command/calltag " +
+		"internal/sys/optional",
 	"internal/demo": ". client cluster/consensus cluster/rpc embedded internal/cli " +
 		"internal/serve/backend internal/sys/launch internal/sys/ports internal/serve " +
 		"internal/command/transaction vfs shell",

@@ -1,0 +1,192 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"juno"
+	"juno/cluster"
+	"juno/internal/cli"
+	"juno/internal/serve"
+	"juno/internal/serve/backend"
+	"juno/internal/test/testenv"
+	"juno/server"
+)
+
+// ownNode is a cluster whose first node, which has the clients' keys, serves all front ends.
+type ownNode struct {
+	*village
+	postgres string
+	// deaf drops all frames to that node, and released those that release 0.5.0 does not send.
+	deaf, released atomic.Bool
+}
+
+func newOwnNode(t *testing.T) *ownNode {
+	o := &ownNode{village: newVillage(t, 4)}
+	o.kill(0)
+	s, err := server.Open(o.paths[0], server.Options{Transport: o.filter})
+	o.check(err)
+	o.servers[0] = s
+	for _, s := range o.servers {
+		stop, err := backend.Share(s.Ledger, func(error) {})
+		o.check(err)
+		t.Cleanup(stop)
+	}
+	node := backend.NewNode(backend.Options{}, s.Ledger, s.Report)
+	t.Cleanup(node.Disconnect)
+	ports, err := serve.Start(node, serve.Options{
+		HTTP: "127.0.0.1:0", Flags: serve.Flags{Postgres: "127.0.0.1:0", SignAs: "bank"},
+	})
+	o.check(err)
+	t.Cleanup(func() { _ = ports.Close() })
+	o.url, o.postgres = ports.URL(), ports.PostgresURL()
+	o.until(`"ready":true`, "/readyz")
+	return o
+}
+
+func (o *ownNode) filter(connect cluster.Connector) cluster.Connector {
+	return func(c cluster.TransportConfig) (cluster.Transport, error) {
+		deliver := c.Deliver
+		c.Deliver = func(from juno.NodeID, frame []byte) {
+			if !o.deaf.Load() && (!o.released.Load() || frame[0] <= 4) {
+				deliver(from, frame)
+			}
+		}
+		return connect(c)
+	}
+}
+
+func (o *ownNode) check(err error) {
+	o.t.Helper()
+	if err != nil {
+		o.t.Fatal(err)
+	}
+}
+
+// run wants a subcommand to print something that matches a pattern. Its exit code comes last.
+func (o *ownNode) run(pattern string, words ...string) {
+	o.t.Helper()
+	var out, errs strings.Builder
+	console := cli.Console{In: strings.NewReader(""), Out: &out, Err: &errs}
+	code := program().Run(o.t.Context(), console, words)
+	got := fmt.Sprintf("%s%sexit %d", &out, &errs, code)
+	if !regexp.MustCompile("(?s)" + pattern).MatchString(got) {
+		o.t.Errorf("juno %q: want %s\n%s", words, pattern, got)
+	}
+}
+
+// sql wants a text among the rows, notices and errors of some statements.
+func (o *ownNode) sql(want string, statements ...string) {
+	o.t.Helper()
+	got := ""
+	config, err := pgconn.ParseConfig(o.postgres + "?user=bank&sslmode=disable")
+	o.check(err)
+	config.OnNotice = func(_ *pgconn.PgConn, n *pgconn.Notice) { got += n.Message }
+	conn, err := pgconn.ConnectConfig(o.t.Context(), config)
+	o.check(err)
+	defer conn.Close(o.t.Context())
+	for _, text := range statements {
+		results, err := conn.Exec(o.t.Context(), text).ReadAll()
+		for _, r := range results {
+			got += fmt.Sprintf("%s", r.Rows)
+		}
+		got += fmt.Sprintln(err)
+	}
+	if !strings.Contains(got, want) {
+		o.t.Errorf("%q: want %s\n%s", statements, want, got)
+	}
+}
+
+func TestOwnNodeReads(t *testing.T) {
+	testenv.Long(t)
+	o := newOwnNode(t)
+	const names, quorum = "SELECT name FROM accounts", "SET juno.read = quorum"
+	const stale = "answer may be stale: node1 hears no quorum"
+	dir := o.paths[0]
+	o.deaf.Store(true)
+	o.run("exit 0", "shell", "--connect", dir, "--as", "bank", "-c", "CreateAccount missed")
+	o.until("no quorum of voters", "/readyz")
+	for _, path := range []string{
+		"/v1/journal?reference=r&client=bank", "/v1/pending?reference=r&client=bank",
+		"/v1/balances", "/v1/accounts", "/v1/query?sql=SELECT+1", "/accounts", "/entries",
+	} {
+		o.want(200, stale, path, "")
+	}
+	h := o.want(404, "", "/v1/entries/999", "")
+	if !strings.Contains(h.Get("Juno-Warning"), stale) {
+		t.Errorf("an absent entry has the headers %v", h)
+	}
+	o.want(404, stale, "/entries/999", "")
+	o.sql(stale, names)
+	o.run(stale+".*exit 0", "shell", dir, "-c", names)
+
+	// The node still learns the index as a client, and must not answer before it has that entry.
+	var refused sync.WaitGroup
+	refused.Go(func() {
+		status, text, _ := o.ask("/v1/accounts?read=quorum", "")
+		if status != 503 && status != 429 {
+			t.Errorf("a quorum read: status %d: %s", status, text)
+		}
+	})
+	refused.Go(func() { o.sql("ERROR", quorum, "BEGIN", names) })
+	refused.Go(func() { o.run("node1.*exit 1", "shell", dir, "--read", "quorum", "-c", names) })
+	refused.Wait()
+
+	o.deaf.Store(false)
+	if h := o.want(200, "missed", "/v1/accounts?read=quorum", ""); h.Get("Juno-Warning") != "" {
+		t.Errorf("a quorum read has the headers %v", h)
+	}
+	o.sql("missed", quorum, names)
+	o.sql("missed", quorum, "BEGIN", names)
+	for _, path := range o.paths { // the others have no client's key
+		o.run("missed.*exit 0", "shell", path, "--read", "quorum", "-c", names)
+	}
+	o.released.Store(true)
+	o.want(200, "missed", "/v1/accounts?read=quorum", "")
+}
+
+func TestOwnNodeWrites(t *testing.T) {
+	testenv.Long(t)
+	o := newOwnNode(t)
+	shell := func(pattern string, words ...string) {
+		t.Helper()
+		o.run(pattern, append([]string{"shell", o.paths[0], "--as", "bank"}, words...)...)
+	}
+	shell("TILL.*exit 0", "-c", "CreateAccount till", "-c", "SELECT upper(name) FROM accounts")
+	for range 2 { // a second execution would be refused
+		shell("exit 0", "--request", "9000000000", "-c", "CreateAccount once")
+	}
+	shell("another command.*exit [1-3]", "--request", "9000000000", "-c", "CreateAccount other")
+	shell("exit 0", "--cosign", "alice", "-c", "CreateAccount joint")
+	rows, rules := filepath.Join(t.TempDir(), "bank.csv"), filepath.Join(t.TempDir(), "rules")
+	o.check(os.WriteFile(rows, []byte("date,description,amount\n2025-01-13,Sale,123.00\n"), 0o600))
+	o.check(os.WriteFile(rules, []byte("account assets:bank\ncurrency EUR\ncreate\n"), 0o600))
+	for range 2 {
+		o.run("exit 0", "import", o.paths[0], rows, "--rules", rules, "--as", "bank")
+	}
+	o.want(200, `"book_balance":"123`, "/v1/balances?account=assets:bank", "")
+}
+
+func TestOwnNodeResignsAndMeasures(t *testing.T) {
+	testenv.Long(t)
+	o := newOwnNode(t)
+	o.want(200, `"applied"`, "/v1/commands", `{"text":"CreateAccount a"}`)
+	before := o.servers[0].Ledger.Status()
+	o.run(fmt.Sprintf("%s follows node[^%d].*exit 0", before.Leader, before.Leader), "node",
+		"resign", o.paths[before.Leader-1])
+	o.want(200, `"applied"`, "/v1/commands", `{"text":"CreateAccount b"}`)
+	if got := o.servers[0].Ledger.Status().Term; got <= before.Term {
+		t.Fatalf("the term is still %s", got)
+	}
+	o.until(`juno_peer_round_trip_seconds{node="node2"} 0.`, "/metrics")
+	o.run(`commit_ms,round_trips_ms\nnode1[^\n]*,[\d.]+,2:[\d.]+`, "status", "--connect",
+		o.paths[0], "--as", "bank", "--format", "csv", "--wait", "1m")
+}

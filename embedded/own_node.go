@@ -1,0 +1,51 @@
+package embedded
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+
+	"juno"
+	"juno/internal/serve/ownnode"
+)
+
+func init() {
+	ownnode.Of = func(ledger any) ownnode.Submitter { return ledger.(*Ledger).node }
+	ownnode.Follow = func(ledger any, to juno.Pos) error { return ledger.(*Ledger).followNode(to) }
+	ownnode.Client = func(ledger any, name string, key juno.PrivateKey, to ownnode.Submitter) any {
+		l := ledger.(*Ledger)
+		return &Client{
+			ledger: l, name: name, key: key, reserved: l.dir.Reservations(name),
+			session: rand.Uint64(), elsewhere: to,
+		}
+	}
+}
+
+// node returns what takes the client's commands.
+func (c *Client) node() ownnode.Submitter {
+	if c.elsewhere != nil {
+		return c.elsewhere
+	}
+	return c.ledger.node
+}
+
+// followNode is ownnode.Follow.
+func (l *Ledger) followNode(executed juno.Pos) error {
+	head, log := l.Head().Pos, l.log.wal()
+	if executed.Index <= head.Index {
+		return nil
+	}
+	if _, err := log.Refresh(head); err != nil {
+		return err
+	}
+	held, err := log.Pos(executed.Index)
+	if err != nil || held != executed || l.log.Start().Index > head.Index {
+		return fmt.Errorf("the log of %s does not lead from %s to %s, where its node is: open "+
+			"the ledger again", l.dir.Path, head, executed)
+	}
+	to := max(executed.Index, l.final())
+	if err := l.db().Replay(context.Background(), to, func(_, _ juno.Index) {}); err != nil {
+		return err
+	}
+	return l.readMembers()
+}

@@ -1,0 +1,39 @@
+package gateway
+
+import (
+	"net/http"
+
+	methods "juno/internal/sys/optional"
+)
+
+// replica returns the ledger if it is one node that can ask the others, or nil.
+func (g *Gateway) replica() methods.Replica {
+	if _, several := g.ledger.(Cluster); several {
+		return nil
+	}
+	replica, _ := g.ledger.(methods.Replica)
+	return replica
+}
+
+// readReplica prepares a request to one node. With read=quorum it waits until the node is up to
+// date, once for all queries of the request. Otherwise it warns if the node is stale, in a header,
+// which a 404 has too.
+func (g *Gateway) readReplica(
+	w http.ResponseWriter, r *http.Request, to *route,
+) (*http.Request, error) {
+	replica := g.replica()
+	if replica == nil {
+		return r, nil
+	}
+	if r.URL.RawQuery != "" && Reading(r.URL.Query().Get("read")) == ReadQuorum {
+		ctx, err := replica.Confirm(r.Context())
+		w.Header().Set("Juno-Head", shownHead(ctx, g.ledger.Head()).Pos.String())
+		return r.WithContext(ctx), err
+	}
+	if to.role == RoleRead {
+		if warning := replica.Stale(r.Context()); warning != "" {
+			w.Header().Set(warningHeader, warning)
+		}
+	}
+	return r, nil
+}

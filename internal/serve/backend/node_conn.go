@@ -1,0 +1,186 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"sync"
+	"time"
+
+	"juno"
+	"juno/cluster/rpc"
+	"juno/internal/serve/socket"
+)
+
+var (
+	errNodeGone   = errors.New("the node has stopped")
+	errNodeSilent = errors.New("the node does not answer")
+)
+
+// nodeConn asks the cluster node that runs in a directory. Package client believes only what f+1
+// nodes sign; a member believes its own node, as it believes the files beside the socket. It is
+// safe for concurrent use.
+type nodeConn struct {
+	conn    *socket.Conn
+	session uint64
+	ended   chan struct{} // closed when the first connection has ended
+
+	mu     sync.Mutex
+	number uint64
+	calls  map[uint64]*nodeCall
+}
+
+// nodeCall is a request that waits for its responses.
+type nodeCall struct {
+	header rpc.Header
+	// take is called with each response, until it reports the last one or an error.
+	take func(rpc.Response) (last bool, err error)
+	done chan error // capacity 1
+}
+
+func dialNode(path string, key juno.PublicKey) (*nodeConn, error) {
+	conn, err := socket.Dial(path, key)
+	if err != nil {
+		return nil, err
+	}
+	c := &nodeConn{
+		conn: conn, session: rand.Uint64() | 1, ended: make(chan struct{}),
+		calls: make(map[uint64]*nodeCall),
+	}
+	end := sync.OnceFunc(func() { close(c.ended) })
+	conn.Start(c.receive, func(problem error) {
+		if problem != nil {
+			end()
+		}
+	})
+	go c.keepAlive()
+	return c, nil
+}
+
+func (c *nodeConn) up() bool { return c != nil && c.conn.Breaks() == 0 }
+
+func (c *nodeConn) close() {
+	if c != nil {
+		c.conn.Close()
+	}
+}
+
+// keepAlive renews the session, without which the node would cancel what takes long.
+func (c *nodeConn) keepAlive() {
+	for {
+		select {
+		case <-time.After(rpc.SessionLease / 3):
+			c.conn.Send(rpc.AppendRequest(nil, c.header(), &rpc.Hello{}))
+		case <-c.ended:
+			return
+		}
+	}
+}
+
+func (c *nodeConn) header() rpc.Header {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.number++
+	return rpc.Header{Session: c.session, Number: c.number}
+}
+
+func (c *nodeConn) receive(frame []byte) {
+	h, r, err := rpc.ParseResponse(frame)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	k := c.calls[h.Number]
+	if k == nil || err != nil {
+		return
+	}
+	last := false
+	if refusal, ok := r.(*rpc.Error); ok {
+		err = refusal
+	} else {
+		last, err = k.take(r)
+	}
+	if last || err != nil {
+		delete(c.calls, h.Number)
+		k.done <- err
+	}
+}
+
+// begin sends a request. After an error, nothing of it has taken effect; otherwise end must follow.
+func (c *nodeConn) begin(
+	h rpc.Header, r rpc.Request, take func(rpc.Response) (bool, error),
+) (*nodeCall, error) {
+	frame := rpc.AppendRequest(nil, h, r)
+	if len(frame) > rpc.FrameBytesMax {
+		var err error
+		if frame, err = c.sendFirstParts(frame); err != nil {
+			return nil, err
+		}
+	}
+	k := &nodeCall{header: h, take: take, done: make(chan error, 1)}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !c.up() || !c.conn.Send(frame) {
+		return nil, errNodeGone
+	}
+	c.calls[h.Number] = k
+	return k, nil
+}
+
+// sendFirstParts sends all but the last part of a long request, and returns the frame of that.
+func (c *nodeConn) sendFirstParts(request []byte) ([]byte, error) {
+	h := c.header()
+	for at := 0; ; at += rpc.PartBytes {
+		end := min(at+rpc.PartBytes, len(request))
+		part := &rpc.Part{Length: len(request), Offset: at, Data: request[at:end]}
+		if end == len(request) {
+			return rpc.AppendRequest(nil, h, part), nil
+		}
+		k, err := c.begin(h, part, func(rpc.Response) (bool, error) { return true, nil })
+		if err == nil {
+			err = c.await(context.Background(), k, ConnectWithin)
+			c.end(k)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+}
+
+func (c *nodeConn) await(ctx context.Context, k *nodeCall, within time.Duration) error {
+	select {
+	case err := <-k.done:
+		return err
+	case <-c.ended:
+		if len(k.done) > 0 {
+			return <-k.done
+		}
+		return errNodeGone
+	case <-time.After(within):
+		return errNodeSilent
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+func (c *nodeConn) end(k *nodeCall) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.calls, k.header.Number)
+}
+
+// askNode returns the one response to a request.
+func askNode[R rpc.Response](
+	ctx context.Context, c *nodeConn, r rpc.Request, within time.Duration,
+) (response R, err error) {
+	k, err := c.begin(c.header(), r, func(got rpc.Response) (ok bool, _ error) {
+		if response, ok = got.(R); !ok {
+			return true, fmt.Errorf("the node answers %T with %T", r, got)
+		}
+		return true, nil
+	})
+	if err == nil {
+		err = c.await(ctx, k, within)
+		c.end(k)
+	}
+	return response, err
+}

@@ -1,0 +1,122 @@
+package backend
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"juno"
+	"juno/cluster/rpc"
+	"juno/datadir"
+	"juno/internal/serve/nodeport"
+	"juno/internal/serve/ownnode"
+)
+
+// ReadByQuorum makes the queries of a session on a node's directory see every write that any node
+// has acknowledged, or fail.
+func (s *Session) ReadByQuorum() { s.dir.byQuorum = true }
+
+// dialOwnNode connects to the node of a directory under that node's own key, since reading a
+// directory needs no client's.
+func dialOwnNode(dir *datadir.Directory) (*nodeConn, error) {
+	key, err := dir.NodePublic()
+	if err != nil {
+		return nil, err
+	}
+	conn, err := dialNode(dir.Path, key)
+	if err != nil {
+		return nil, fmt.Errorf("no node of this user runs in %s: %w", dir.Path, err)
+	}
+	return conn, nil
+}
+
+// connectNode sets d.node. The ledger is open.
+func (d *directory) connectNode() error {
+	if d.node.up() {
+		return nil
+	}
+	conn, err := dialOwnNode(d.ledger.Directory())
+	if err == nil {
+		d.node.close()
+		d.node = conn
+	}
+	return err
+}
+
+// freshness prepares a query of a directory, and returns its warning if it may be stale.
+func (s *Session) freshness(ctx context.Context, q *juno.Query) (warning string, err error) {
+	d := s.dir
+	if d == nil || d.started {
+		return "", nil
+	}
+	if d.ledger == nil {
+		if err := s.Open(); err != nil {
+			return "", err
+		}
+	}
+	if votesAlone(d.ledger.Membership(), d.ledger.NodeID()) {
+		return "", nil
+	}
+	if !d.byQuorum {
+		return d.follow(ctx)
+	}
+	if q.At != 0 && q.At <= d.ledger.Head().Index { // the past does not change
+		return "", nil
+	}
+	return "", s.confirm(ctx)
+}
+
+// follow brings the reader up to its node, and returns that node's warning.
+func (d *directory) follow(ctx context.Context) (warning string, _ error) {
+	if d.connectNode() != nil && d.node == nil {
+		return "", nil // a copy, or a stopped node: nobody expects it to move on
+	}
+	ask := &rpc.Query{Text: "SELECT 1", EndOnly: true, Noted: true}
+	end, err := askNode[*rpc.End](ctx, d.node, ask, StatusWithin)
+	if err != nil {
+		return nodeport.StaleBecause(d.ledger.NodeID(), "does not answer"), nil
+	}
+	if end.Notes != nil {
+		warning = strings.Join(end.Notes.Warnings, "; ")
+	}
+	return warning, ownnode.Follow(d.ledger, end.Head.Pos)
+}
+
+// confirm brings the reader to an index that the node has from a quorum.
+func (s *Session) confirm(ctx context.Context) error {
+	d := s.dir
+	if d.ledger == nil {
+		if err := s.Open(); err != nil {
+			return err
+		}
+	}
+	if err := d.connectNode(); err != nil {
+		return fmt.Errorf("%w: %w", juno.ErrNoQuorum, err)
+	}
+	at, err := askNode[*rpc.Positioned](ctx, d.node, &rpc.Position{}, ConnectWithin)
+	if err != nil {
+		return err
+	}
+	return d.readUpTo(ctx, at.Reading.At.Index)
+}
+
+// readUpTo waits until the reader has an entry that the node has committed.
+func (d *directory) readUpTo(ctx context.Context, index juno.Index) error {
+	if d.ledger.Head().Index >= index {
+		return nil
+	}
+	ask := &rpc.Query{Text: "SELECT 1", EndOnly: true, At: index}
+	if end, err := askNode[*rpc.End](ctx, d.node, ask, ConnectWithin); err == nil {
+		if err := ownnode.Follow(d.ledger, end.Head.Pos); err != nil {
+			return err
+		}
+	}
+	return awaitEntry(d.ledger, index)
+}
+
+// unread reports whether another process has executed commands of the session that its reader has
+// not taken in.
+func (d *directory) unread() bool {
+	return d.holder != nil && d.holder.unread() ||
+		d.writer != nil && d.writer.newest() > d.ledger.Head().Index
+}

@@ -1,0 +1,55 @@
+package nodeport
+
+import (
+	"fmt"
+
+	"juno"
+	"juno/embedded"
+	"juno/internal/query"
+	"juno/internal/serve/ownnode"
+)
+
+// Stale returns the warning for reads of a running cluster node that may lack acknowledged writes,
+// or "". All front ends show this text. It has no details, so limited readers may see it.
+func Stale(ledger *embedded.Ledger) string {
+	if ownnode.Of(ledger) == nil {
+		return ""
+	}
+	s, why := ledger.Status(), ""
+	switch {
+	case len(s.Config.Voters) == 1 && s.Config.Voters[0].ID == s.ID:
+		return ""
+	case s.Quarantine != "":
+		why = "is quarantined"
+	case !s.Reachable:
+		why = "hears no quorum of voters"
+	case s.Behind || s.Fetching != 0:
+		why = "is behind the other nodes"
+	case s.Stalled != "":
+		why = "does not complete writes"
+	default:
+		return ""
+	}
+	return StaleBecause(s.ID, why)
+}
+
+// StaleBecause words such a warning.
+func StaleBecause(node juno.NodeID, why string) string {
+	return fmt.Sprintf("the answer may be stale: %s %s", node, why)
+}
+
+// Warn adds a warning to an answer, unless it is empty.
+func Warn(rows juno.Rows, warning string) juno.Rows {
+	if warning == "" {
+		return rows
+	}
+	return warnedRows{query.Wrap(rows), warning}
+}
+
+type warnedRows struct {
+	query.Rows
+	warning string
+}
+
+// Warnings implements query.Warned.
+func (r warnedRows) Warnings() []string { return append(r.Rows.Warnings(), r.warning) }
