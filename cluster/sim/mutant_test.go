@@ -22,14 +22,14 @@ var killers = map[consensus.Mutant]uint64{
 	consensus.MutantVoteEarly:  1, consensus.MutantAdoptUnchecked: 5,
 	consensus.MutantAcceptAfter: 93,
 	consensus.MutantLeaveAlone:  1, consensus.MutantUnthrottled: 8,
-	consensus.MutantOpenGate: 121, consensus.MutantStay: 47, consensus.MutantAnyBase: 1055,
+	consensus.MutantOpenGate: 121, consensus.MutantStay: 47, consensus.MutantAnyBase: 187,
 	consensus.MutantLeadTwice: 73, consensus.MutantNewTermEarly: 10, consensus.MutantNoSeal: 279,
 	consensus.MutantForgetMuted: 13, consensus.MutantAccuseAgain: 1,
 	consensus.MutantClockAlone: 13, consensus.MutantTrustLog: 994,
 	consensus.MutantTrustOldKeys: 1, consensus.MutantAnyEnd: 79, consensus.MutantVoteInherited: 1,
 	consensus.MutantForgetMode: 11, consensus.MutantGoOn: 1,
-	consensus.MutantDamageDiffers: 28, consensus.MutantOnePeer: 1,
-	consensus.MutantTrustProof: 1, consensus.MutantForgetTail: 1, consensus.MutantTrustTail: 45,
+	consensus.MutantDamageDiffers: 219, consensus.MutantOnePeer: 1,
+	consensus.MutantTrustProof: 1, consensus.MutantForgetTail: 1, consensus.MutantTrustTail: 221,
 }
 
 // killersMax is how many seeds from there on may be needed: a change of the core or of the plans
