@@ -91,7 +91,9 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 			o.Progress = bar.Report
 			last, err := archive.Update(ctx, &o)
 			bar.Stop()
-			record(last, err)
+			if *follow || !isElsewhere(settings.Archive, *to) { // a copy would hide a dead archiver
+				record(last, err)
+			}
 			if err == nil && shown == 0 && ledger.Dropped() > 0 {
 				err = noteSnapshotStart(ctx, c, &o)
 			}

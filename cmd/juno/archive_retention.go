@@ -38,11 +38,11 @@ func dropPermission(
 	c cli.Console, dir *datadir.Directory, configured, destination string,
 ) func(datadir.Archived) error {
 	explain := sync.OnceFunc(func() {
-		fmt.Fprintf(c.Err, "note: %s drops only entries that are in %s, the archive of its "+
-			"settings\n", dir.Path, configured)
+		fmt.Fprintf(c.Err, "note: %s drops only entries that are in its configured archive "+
+			"(archive = %s)\n", dir.Path, configured)
 	})
 	return func(held datadir.Archived) error {
-		if configured != "" && !sameLocation(configured, destination) {
+		if isElsewhere(configured, destination) {
 			explain()
 			return nil
 		}
@@ -58,12 +58,13 @@ func dropPermission(
 	}
 }
 
-// sameLocation reports whether two addresses name one directory, or one prefix of a bucket.
-func sameLocation(a, b string) bool {
-	first, errFirst := os.Stat(a)
-	second, errSecond := os.Stat(b)
+// isElsewhere reports whether an archive is configured, and a destination is another directory or
+// another prefix of a bucket.
+func isElsewhere(configured, destination string) bool {
+	first, errFirst := os.Stat(configured)
+	second, errSecond := os.Stat(destination)
 	if errFirst == nil && errSecond == nil {
-		return os.SameFile(first, second)
+		return !os.SameFile(first, second)
 	}
-	return path.Clean(a) == path.Clean(b)
+	return configured != "" && path.Clean(configured) != path.Clean(destination)
 }
