@@ -400,6 +400,7 @@ chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS
 	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./internal/test/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
 	go test -count=1 -timeout 0 -v -run 'TestRot$$' ./internal/test/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
 	go test -count=1 -timeout 0 -v -run 'TestLargeTransactions$$' ./internal/test/chaos -rows $(ROWS) -seed $(SEED) -transport "$(TRANSPORT)"
+	go test -count=1 -timeout 0 -v -run 'TestBetweenCities$$' ./internal/test/chaos -batches 1000,20000 -transport "$(TRANSPORT)"
 
 exactly-once: setup ## pay through gateways and nodes that are killed, for ROUNDS rounds (make exactly-once ROUNDS=20)
 	go test -count=1 -timeout 0 -v -run 'TestExactlyOnce$$' ./internal/test/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
