@@ -30,7 +30,7 @@ const (
 )
 
 var events = []event{
-	{"restart", 2, "", restart, restart},
+	{"restart; in a cluster the leader resigns", 2, "node", restart, restartAndResign},
 	{"loss of state/", 2, "", loseState, loseState},
 	{"scrub", 2, "scrub", scrub, scrub},
 	{"rotation of a key", 1, "key", rotateKey, rotateKey},
