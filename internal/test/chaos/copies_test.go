@@ -95,7 +95,7 @@ func (x *nemesis) copy(n *node) {
 func (x *nemesis) saved(n *node, to string) bool {
 	err := n.kill()
 	if err == nil {
-		err = os.CopyFS(to, os.DirFS(n.path))
+		err = n.copyTo(to)
 	}
 	if err != nil {
 		x.fail(err)
@@ -134,4 +134,12 @@ func (x *nemesis) recognized(ctx context.Context) error {
 		}
 		return fmt.Errorf("nobody notices that %s goes on from a copy", c.processes[0].id)
 	})
+}
+
+// copyTo copies the directory of a killed node, without the socket that it has left.
+func (n *node) copyTo(path string) error {
+	if err := os.RemoveAll(n.path + "/socket"); err != nil {
+		return err
+	}
+	return os.CopyFS(path, os.DirFS(n.path))
 }

@@ -37,7 +37,7 @@ func TestFullDisk(t *testing.T) {
 			t.Fatal(err)
 		}
 		path := filepath.Join(disk, "books")
-		if err := os.CopyFS(path, os.DirFS(n.path)); err != nil {
+		if err := n.copyTo(path); err != nil {
 			t.Fatal(err)
 		}
 		n.path = path
