@@ -117,6 +117,7 @@ func TestOwnNodeReads(t *testing.T) {
 	for _, path := range []string{
 		"/v1/journal?reference=r&client=bank", "/v1/pending?reference=r&client=bank",
 		"/v1/balances", "/v1/accounts", "/v1/query?sql=SELECT+1", "/accounts", "/entries",
+		"/journal", "/pending", "/open-items", "/statement",
 	} {
 		o.want(200, stale, path, "")
 	}

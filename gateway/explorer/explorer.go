@@ -188,6 +188,7 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	defer v.endQueries()
+	v.Stale = w.Header().Get("Juno-Warning")
 	path := r.URL.Path
 	if v.index != "" {
 		path = "/entries/{index}"

@@ -278,7 +278,8 @@ func (v *visit) read(
 		}
 		t.Rows, t.last = append(t.Rows, cells), append(t.last[:0], row...)
 	}
-	t.Warnings = query.Wrap(rows).Warnings()
+	t.Warnings = slices.DeleteFunc(query.Wrap(rows).Warnings(),
+		func(text string) bool { return text == v.Stale })
 	if !more {
 		t.Lacks = query.Wrap(rows).Lacks()
 	}

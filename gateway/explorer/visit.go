@@ -41,6 +41,8 @@ type visit struct {
 	Vouchers string
 	// Notes are the warnings of the statements whose rows are in no Table.
 	Notes []string
+	// Stale is the gateway's warning about the whole page. Every statement repeats it.
+	Stale string
 }
 
 // The parameters of an address that belong to the frame of a page.
@@ -306,6 +308,9 @@ func (v *visit) scan(text string, use func(row []juno.Value) error, args ...juno
 
 func (v *visit) note(rows juno.Rows) {
 	for _, n := range query.Wrap(rows).Notes() {
+		if n.Text == v.Stale {
+			continue
+		}
 		if text := capital(juno.Clean(n.Text)); !slices.Contains(v.Notes, text) {
 			v.Notes = append(v.Notes, text)
 		}
