@@ -13,7 +13,7 @@ import (
 )
 
 // ReadByQuorum makes the queries of a session on a node's directory see every write that any node
-// has acknowledged, or fail.
+// has acknowledged, or fail. If no node of this user runs there, they warn instead.
 func (s *Session) ReadByQuorum() { s.dir.byQuorum = true }
 
 // dialOwnNode connects to the node of a directory under that node's own key, since reading a
@@ -62,6 +62,9 @@ func (s *Session) freshness(ctx context.Context, q *juno.Query) (warning string,
 	}
 	if q.At != 0 && q.At <= d.ledger.Head().Index { // the past does not change
 		return "", nil
+	}
+	if d.connectNode() != nil && d.node == nil { // releases up to 0.5.0 read it without a word
+		return nodeport.StaleBecause(d.ledger.NodeID(), "cannot be asked for a quorum read"), nil
 	}
 	return "", s.confirm(ctx)
 }
