@@ -20,7 +20,7 @@ import (
 // implementation runs the handshakes and channels of Listen and Dial; builtin.go has the other one.
 func implementation(key juno.PrivateKey) (stream.Handshaker, error) {
 	public, err := curvePublic(key.Public())
-	return &library{public, curveSecret(key)}, errors.Join(err, libzmq.Start())
+	return &library{public: public, secret: curveSecret(key)}, errors.Join(err, libzmq.Start())
 }
 
 // library implements stream.Handshaker with libzmq.
