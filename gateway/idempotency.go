@@ -15,6 +15,7 @@ import (
 	"juno/internal/access/caller"
 	"juno/internal/command"
 	"juno/internal/command/journal"
+	"juno/internal/query/nearby"
 )
 
 // idempotencyKeyBytesMax is more than any kind of random identifier has.
@@ -209,7 +210,7 @@ func (g *Gateway) refuseUsedKey(r *http.Request, key scopedKey) error {
 
 // try returns the code that the ledger would refuse a text with now. It logs nothing.
 func (g *Gateway) try(ctx context.Context, text string) (juno.Code, error) {
-	rows, err := g.query(ctx, g.byQuorum(), juno.Query{
+	rows, err := g.query(nearby.Deciding(ctx), g.byQuorum(), juno.Query{
 		Text: "SELECT item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",
 		Args: juno.Args(juno.TextValue(text), juno.TextValue(g.options.Sign.Name())),
 	})

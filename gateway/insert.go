@@ -15,6 +15,7 @@ import (
 	"juno/internal/command/submit"
 	"juno/internal/command/transaction"
 	"juno/internal/query"
+	"juno/internal/query/nearby"
 )
 
 // translate makes commands of the SQL in a submission, which apply all or not at all. An argument
@@ -181,7 +182,7 @@ func (g *Gateway) admitBatch(ctx context.Context, s *submission) error {
 // addRows computes the rows of an INSERT … SELECT. They will be signed, so a cluster is read by
 // quorum whatever the request asks for.
 func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write) error {
-	rows, err := g.query(ctx, g.byQuorum(), *write.Rows)
+	rows, err := g.query(nearby.Deciding(ctx), g.byQuorum(), *write.Rows)
 	if err != nil {
 		return err
 	}

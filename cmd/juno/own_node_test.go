@@ -128,6 +128,9 @@ func TestOwnNodeReads(t *testing.T) {
 	o.want(404, stale, "/entries/999", "")
 	o.sql(stale, names)
 	o.run(stale+".*exit 0", "shell", dir, "-c", names)
+	o.run(stale+".*exit 0", "export", dir, "--format", "ledger", t.TempDir()+"/journal")
+	o.run(stale+".*exit 0", "status", dir)
+	o.sql(stale, "BEGIN", names, "COMMIT")
 
 	// The node still learns the index as a client, and must not answer before it has that entry.
 	var refused sync.WaitGroup
@@ -139,6 +142,15 @@ func TestOwnNodeReads(t *testing.T) {
 	})
 	refused.Go(func() { o.sql("ERROR", quorum, "BEGIN", names) })
 	refused.Go(func() { o.run("node1.*exit 1", "shell", dir, "--read", "quorum", "-c", names) })
+	// The node would refuse this payment, since it lacks the account.
+	const pay = "INSERT INTO transfers (source, target, amount, currency) " +
+		"VALUES ('missed', 'nobody', 1, 'USD')"
+	for _, begin := range []string{"BEGIN", "BEGIN ISOLATION LEVEL SERIALIZABLE"} {
+		refused.Go(func() { o.sql("node1 has not executed", begin, pay, "COMMIT") })
+	}
+	refused.Go(func() {
+		o.run("node1 has not executed", "shell", dir, "--as", "bank", "-c", "BEGIN", "-c", pay)
+	})
 	refused.Wait()
 
 	o.deaf.Store(false)

@@ -11,6 +11,7 @@ import (
 	"juno/internal/command/replay"
 	"juno/internal/command/statekey"
 	"juno/internal/query"
+	"juno/internal/query/nearby"
 )
 
 // One trial takes so many new items, and so many bytes of them, at most.
@@ -254,7 +255,7 @@ func (it *item) probed() *item {
 
 // ask returns a short answer, and where it was read.
 func (s *Session) ask(ctx context.Context, q juno.Query) ([][]juno.Value, juno.Head, error) {
-	rows, err := s.ledger.Query(ctx, q)
+	rows, err := s.ledger.Query(nearby.Deciding(ctx), q)
 	if err != nil {
 		return nil, juno.Head{}, err
 	}

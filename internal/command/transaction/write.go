@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/internal/command/journal"
 	"juno/internal/query"
+	"juno/internal/query/nearby"
 )
 
 // Statement is an INSERT, a COPY or a command, with the settings that it runs under.
@@ -180,7 +181,7 @@ func (s *Session) fill(ctx context.Context, st *Statement) ([]query.Note, error)
 	if st.Query == nil {
 		st.Query = s.ledger.Query
 	}
-	rows, err := st.Query(ctx, q)
+	rows, err := st.Query(nearby.Deciding(ctx), q)
 	if err != nil {
 		return nil, err
 	}

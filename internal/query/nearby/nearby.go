@@ -34,3 +34,14 @@ func From(ctx context.Context) *Hint {
 	h, _ := ctx.Value(hintKey{}).(*Hint)
 	return h
 }
+
+type decidingKey struct{}
+
+// Deciding returns a context for queries whose results decide what is signed or refused. A node of
+// a cluster does not answer them from a state that may lack acknowledged writes.
+func Deciding(ctx context.Context) context.Context {
+	return context.WithValue(ctx, decidingKey{}, true)
+}
+
+// Decides reports whether a context is from Deciding.
+func Decides(ctx context.Context) bool { return ctx.Value(decidingKey{}) != nil }

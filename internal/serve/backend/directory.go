@@ -131,6 +131,11 @@ func (s *Session) signer() (Signer, error) {
 	if d != nil && d.writer != nil && d.writer.conn.up() {
 		return d.writer.signer, nil
 	}
+	if d != nil && !d.started {
+		if dir := clusterNodeDirectory(d.path); dir != nil {
+			return s.nodeSigner(dir)
+		}
+	}
 	b, err := s.writing()
 	switch {
 	case err == nil:

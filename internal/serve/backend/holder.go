@@ -48,13 +48,6 @@ func (s *Session) heldSigner(locked error) (Signer, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := dir.Memberships(dir.Genesis.ID())
-	if err != nil {
-		return nil, err
-	}
-	if !votesAlone(all.Newest().Config(), node) {
-		return s.nodeSigner(dir, locked)
-	}
 	if d.holder, err = dialHolder(d.options, dir, node, s.name, locked); err != nil {
 		return nil, err
 	}

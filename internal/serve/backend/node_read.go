@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/datadir"
+	"juno/embedded"
 	"juno/internal/serve/nodeport"
 	"juno/internal/serve/ownnode"
 )
@@ -58,7 +59,11 @@ func (s *Session) freshness(ctx context.Context, q *juno.Query) (warning string,
 		return "", nil
 	}
 	if !d.byQuorum {
-		return d.follow(ctx)
+		warning, err = d.follow(ctx)
+		if err != nil || d.node == nil || !needsQuorum(ctx, d.ledger, q, warning != "") {
+			return warning, err
+		}
+		return "", s.confirm(ctx)
 	}
 	if q.At != 0 && q.At <= d.ledger.Head().Index { // the past does not change
 		return "", nil
@@ -67,6 +72,21 @@ func (s *Session) freshness(ctx context.Context, q *juno.Query) (warning string,
 		return nodeport.StaleBecause(d.ledger.NodeID(), "cannot be asked for a quorum read"), nil
 	}
 	return "", s.confirm(ctx)
+}
+
+// WarnStale brings a reader up to the cluster node that runs in its directory, if one does, and
+// prints that node's warning.
+func WarnStale(o Options, reader *embedded.Ledger) error {
+	if votesAlone(reader.Membership(), reader.NodeID()) {
+		return nil
+	}
+	d := &directory{ledger: reader}
+	warning, err := d.follow(context.Background())
+	d.node.close()
+	if warning != "" {
+		fmt.Fprintf(o.Err, "warning: %s\n", warning)
+	}
+	return err
 }
 
 // follow brings the reader up to its node, and returns that node's warning.

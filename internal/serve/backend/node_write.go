@@ -33,9 +33,27 @@ type nodeWriter struct {
 
 var _ ownnode.Submitter = (*nodeWriter)(nil)
 
-// nodeSigner returns what submits through the node that holds the directory, whose lock has given
-// the error locked.
-func (s *Session) nodeSigner(dir *datadir.Directory, locked error) (Signer, error) {
+// clusterNodeDirectory returns the directory of a node that cannot commit alone, and nil for any
+// other path. Opening the ledger reports what is wrong with a path.
+func clusterNodeDirectory(path string) *datadir.Directory {
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return nil
+	}
+	node, err := dir.NodeID()
+	if err != nil {
+		return nil
+	}
+	all, err := dir.Memberships(dir.Genesis.ID())
+	if err != nil || votesAlone(all.Newest().Config(), node) {
+		return nil
+	}
+	return dir
+}
+
+// nodeSigner returns what submits through the cluster node that runs in the directory. It never
+// takes the lock, which would keep a stopped node from starting.
+func (s *Session) nodeSigner(dir *datadir.Directory) (Signer, error) {
 	d := s.dir
 	key, err := dir.ClientKey(s.name)
 	if err != nil {
@@ -43,9 +61,9 @@ func (s *Session) nodeSigner(dir *datadir.Directory, locked error) (Signer, erro
 	}
 	conn, err := dialNode(d.path, key.Public())
 	if err != nil {
-		return nil, heldError{locked, fmt.Sprintf("a node of a cluster: write to the cluster, "+
-			"with --connect and its clients' directory, since its socket is not open to this "+
-			"user (%v)", err)}
+		return nil, fmt.Errorf("not sent: %s is a node of a cluster: write to the cluster, with "+
+			"--connect and its clients' directory, or start the node and run this as its user (%v)",
+			d.path, err)
 	}
 	w := &nodeWriter{conn: conn}
 	// Without a quorum it is better to send nothing than to leave the outcome unknown. And an

@@ -2,13 +2,16 @@ package backend
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"time"
 
 	"juno"
 	"juno/cluster"
+	"juno/embedded"
 	"juno/internal/access/scope"
+	"juno/internal/query/nearby"
 	"juno/internal/serve/nodeport"
 	"juno/internal/serve/ownnode"
 	"juno/internal/sys/optional"
@@ -24,17 +27,40 @@ const (
 
 var _, _ optional.Replica = (*Local)(nil), guard{}
 
+var errNoClientKey = errors.New("the node's directory has no client key to ask the others with")
+
 // confirmedKey marks the context of a read that a quorum has confirmed.
 type confirmedKey struct{}
 
 // Query implements Backend.
 func (l *Local) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	stale := l.Stale(ctx) // before the rows, since the node may catch up meanwhile
+	if l.peers != nil && needsQuorum(ctx, l.Ledger, &q, stale != "") {
+		// A healthy node that has no means to ask must still take writes.
+		if _, err := l.Confirm(ctx); err != nil && (stale != "" || !errors.Is(err, errNoClientKey)) {
+			return nil, err
+		}
+		stale = ""
+	}
 	rows, err := l.Ledger.Query(ctx, q)
 	if err != nil {
 		return nil, err
 	}
 	return nodeport.Warn(rows, stale), nil
+}
+
+// needsQuorum reports whether a node must confirm its state before a query that decides a write.
+// It records in the nearby.Hint if the caller lets it answer alone. An entry that the node has does
+// not change, but the snapshot of a stale node is no ground for a refusal.
+func needsQuorum(ctx context.Context, node *embedded.Ledger, q *juno.Query, stale bool) bool {
+	if !nearby.Decides(ctx) || votesAlone(node.Membership(), node.NodeID()) {
+		return false
+	}
+	if hint := nearby.From(ctx); hint != nil && hint.OneNode {
+		hint.Unverified.Store(true)
+		return false
+	}
+	return stale || q.At == 0 || q.At > node.Head().Index
 }
 
 // Stale implements optional.Replica.
@@ -115,8 +141,7 @@ func quorumAnswersProbes(s *cluster.Status) bool {
 func (p *peers) readIndex(ctx context.Context) (juno.Index, error) {
 	c := p.connect(ctx)
 	if c == nil {
-		return 0, fmt.Errorf("%w: the node's directory has no client key to ask the others with",
-			juno.ErrNoQuorum)
+		return 0, fmt.Errorf("%w: %w", juno.ErrNoQuorum, errNoClientKey)
 	}
 	head, err := c.Newest(ctx)
 	return head.Index, err
