@@ -70,7 +70,7 @@ var states = []struct {
 	{juno.ErrReused, "23505", "SHOW juno.request says which number is next."},
 	{juno.ErrHalted, "57P03", ""},
 	{juno.ErrReadOnly, "25006", "Ask a server that has the key of its node."},
-	{juno.ErrNoQuorum, "57P03", "SET juno.read = 'local' asks one node."},
+	{juno.ErrNoQuorum, "57P03", "SET juno.read = 'local' asks one node. Writes need a quorum."},
 	{juno.ErrMissing, "02000", ""},
 	{juno.ErrLocal, "0A000", "SET juno.read = 'local' asks one node."},
 	{context.DeadlineExceeded, "57014", ""},

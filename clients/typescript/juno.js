@@ -2,11 +2,11 @@
 var Yo=Object.defineProperty;var a=(t,e)=>Yo(t,"name",{value:e,configurable:!0});var Sa=(t,e)=>{for(var n in e)Yo(t,n,{get:e[n],enumerable:!0})};var ka=a(t=>t/2**32|0,"fromNumH"),$a=a(t=>t>>>0,"fromNumL");function Zo(t,e,n,r){let o=ka(n),s=$a(n);
 t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(Zo,"setU64FromNum");function dn(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
 ay"&&"BYTES_PER_ELEMENT"in t&&t.BYTES_PER_ELEMENT===1}a(dn,"isBytes");var hn=a(t=>t?`"${t}" `:"","at\
-itle");function Ie(t,e=""){if(typeof t!="number")throw new TypeError(hn(e)+"expected number, got "+typeof t);
+itle");function Pe(t,e=""){if(typeof t!="number")throw new TypeError(hn(e)+"expected number, got "+typeof t);
 if(!Number.isSafeInteger(t)||t<0)throw new RangeError(hn(e)+"expected integer >= 0, got "+t);return t}
-a(Ie,"anumber");function Jo(t,e=""){if(typeof t!="boolean")throw new TypeError(hn(e)+"expected boolean, got type="+typeof t);
+a(Pe,"anumber");function Jo(t,e=""){if(typeof t!="boolean")throw new TypeError(hn(e)+"expected boolean, got type="+typeof t);
 return t}a(Jo,"abool");function Re(t,e,n=""){if(dn(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
-Ie(e,"length");let r=dn(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
+Pe(e,"length");let r=dn(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
 i=hn(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(Re,"abytes");function Er(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
 e='+typeof e);if(t.destroyed)throw new Error("hash was destroyed");if(e&&t.finished)throw new Error(
 "digest() was already called")}a(Er,"aexists");function Qo(t,e){Re(t,void 0,"output");let n=e.outputLen;
@@ -20,19 +20,19 @@ a(Xo,"asciiToBase16");function Ue(t){if(typeof t!="string")throw new TypeError("
 o.message):o}let e=t.length,n=e/2;if(e%2)throw new RangeError("hex string expected, got unpadded hex\
  of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=Xo(t.charCodeAt(s)),c=Xo(
 t.charCodeAt(s+1));if(i===void 0||c===void 0){let u=t[s]+t[s+1];throw new RangeError('hex string exp\
-ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Ue,"hexToBytes");function I(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Re(o),e+=o.length}let n=new Uint8Array(
-e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(I,"concatBytes");function Ar(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
+ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Ue,"hexToBytes");function P(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Re(o),e+=o.length}let n=new Uint8Array(
+e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(P,"concatBytes");function Ar(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
 prototype.hasOwnProperty,u=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((d,l)=>r&&l!==void 0||!i(d)||s(d)!==o||u.call(d)!=="Uint8Array"||c.call(d,"le\
 ngth")||c.call(d,"buffer")||c.call(d,"byteOffset")||c.call(d,"byteLength")||d.length>e?t(d,l):n(d,d.
 length),"oneShot"),t))}a(Ar,"_wrapShortHash");function _a(t,e,n){let r=e(void 0);return t.outputLen=
 r.outputLen,t.blockLen=r.blockLen,t.canXOF=r.canXOF,t.create=o=>e(o),n&&Object.assign(t,n),Object.freeze(
 t)}a(_a,"_initHasher");function Tr(t,e){return _a(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
-throw s.destroy(),i}},"hashC"),t,e)}a(Tr,"_createHasher");function ts(t=32){Ie(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
+throw s.destroy(),i}},"hashC"),t,e)}a(Tr,"_createHasher");function ts(t=32){Pe(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
 getRandomValues!="function")throw new Error("crypto.getRandomValues must be defined");if(t>65536)throw new RangeError(
 `"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(ts,"rando\
 mBytes");var Rr=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var Rt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
-Ie(e,"blockLen"),Ie(n,"outputLen"),Ie(r,"padOffset"),Jo(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
+Pe(e,"blockLen"),Pe(n,"outputLen"),Pe(r,"padOffset"),Jo(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
 padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=Or(this.buffer)}update(e){Er(this),Re(
 e);let{view:n,buffer:r,blockLen:o}=this,s=e.length,i=!1;for(let c=0;c<s;){let u=Math.min(o-this.pos,
 s-c);if(u===o){if(s-c<2*o&&e.byteLength-c>=o){r.set(s===o?e:e.subarray(c,c+o)),this.process(n,0),r.fill(
@@ -60,18 +60,18 @@ f=u,u=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0;let g=p+1&15,y=e[g];if(p>=16){let T=e[g+
 y}d=((f+ns[p+1]|0)+y|0)+(u^i&(c^u))|0,d=d+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,f=u,u=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0}t[0]=n+t[0]|
 0,t[1]=r+t[1]|0,t[2]=o+t[2]|0,t[3]=s+t[3]|0,t[4]=i+t[4]|0,t[5]=c+t[5]|0,t[6]=u+t[6]|0,t[7]=f+t[7]|0}
-a(is,"sha256Compress");function Ia(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
+a(is,"sha256Compress");function Pa(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
 max(0,e-c)),f=0;for(;f+4<=u;f+=4){let m=c+f;o[f>>>2]=t[m]<<24|t[m+1]<<16|t[m+2]<<8|t[m+3]}for(let m=f>>>
 2;m<16;m++)o[m]=0;let d=0,l=24;for(;f<u;f++,l-=8)d|=t[c+f]<<l;e>=c&&u<64&&(o[f>>>2]=d|128<<l);let p=e-
 c<56;if(p&&(o[15]=e*8),is(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)ss(i,c,s[c>>>2]);
-return i}a(Ia,"sha256OneShotCore");function Pa(t,e,n,r){let o=!Br,s=o?pn:new Int32Array(16),i=o?Na:new Int32Array(
-8);o&&(Br=!0);try{return Ia(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
-0;o&&(Br=!1)}}a(Pa,"sha256HashOneShot");function Ca(t,e){let n=t.outputLen;return Ar(t,119,(r,o)=>Pa(
+return i}a(Pa,"sha256OneShotCore");function Ia(t,e,n,r){let o=!Br,s=o?pn:new Int32Array(16),i=o?Na:new Int32Array(
+8);o&&(Br=!0);try{return Pa(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
+0;o&&(Br=!1)}}a(Ia,"sha256HashOneShot");function Ca(t,e){let n=t.outputLen;return Ar(t,119,(r,o)=>Ia(
 r,o,e,n))}a(Ca,"sha256Wrap");var Nr=class extends Rt{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
 64,e,8,!1);let r=new Int32Array(8);r.set(n),this.S=r}get(){return this.S}_cloneInto(e){return(e||=new this.
 constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)pn[r]=e.getInt32(
 n,!1);is(this.S,pn)}roundClean(){for(let e=0;e<16;e++)pn[e]=0}destroy(){this.destroyed=!0,this.buffer.
-fill(0);for(let e=0;e<8;e++)this.S[e]=0}},Ir=class extends Nr{static{a(this,"_SHA256")}constructor(){
+fill(0);for(let e=0;e<8;e++)this.S[e]=0}},Pr=class extends Nr{static{a(this,"_SHA256")}constructor(){
 super(32,kr)}};var rs=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=e(s)<<e(192),f=e(Math.ceil(Math.cbrt(s)*2**40))<<e(24),d;
 do d=f,f=(n*d+u/(d*d))/r;while(f<d);t[i++]=Number(d/o),t[i++]=Number(d%o)}return t})(),gn=new Uint32Array(
@@ -82,9 +82,9 @@ do d=f,f=(n*d+u/(d*d))/r;while(f<d);t[i++]=Number(d/o),t[i++]=Number(d%o)}return
 13^M<<3^j>>>29^M>>>6,le=M<<13^j>>>19^M>>>29^j<<3^M<<26^j>>>6,pe=n[E+9&15]+n[E]+(se>>>0)+(le>>>0);e[E]=
 e[E+9&15]+e[E]+ee+ae+(pe/2**32|0),n[E]=pe}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,R=l<<18^p>>>14^
 l<<14^p>>>18^l>>>9^p<<23,C=(x>>>0)+rs[2*O+1]+n[E]+((y^p&(w^y))>>>0)+(R>>>0),q=T+rs[2*O]+e[E]+(g^l&(m^
-g))+b,N=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,P=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,F=r&s^c&(r^s),D=o&
+g))+b,N=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,I=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,F=r&s^c&(r^s),D=o&
 i^u&(o^i);T=g,x=y,g=m,y=w,m=l,w=p;let B=(d>>>0)+C;l=f+q+(B/2**32|0)|0,p=B|0,f=c,d=u,c=s,u=i,s=r,i=o;
-let S=C+(P>>>0)+(D>>>0);r=q+N+F+(S/2**32|0)|0,o=S|0}let v=(t[1]>>>0)+(o>>>0);t[0]+=r+(v/2**32|0),t[1]=
+let S=C+(I>>>0)+(D>>>0);r=q+N+F+(S/2**32|0)|0,o=S|0}let v=(t[1]>>>0)+(o>>>0);t[0]+=r+(v/2**32|0),t[1]=
 v,v=(t[3]>>>0)+(i>>>0),t[2]+=s+(v/2**32|0),t[3]=v,v=(t[5]>>>0)+(u>>>0),t[4]+=c+(v/2**32|0),t[5]=v,v=
 (t[7]>>>0)+(d>>>0),t[6]+=f+(v/2**32|0),t[7]=v,v=(t[9]>>>0)+(p>>>0),t[8]+=l+(v/2**32|0),t[9]=v,v=(t[11]>>>
 0)+(w>>>0),t[10]+=m+(v/2**32|0),t[11]=v,v=(t[13]>>>0)+(y>>>0),t[12]+=g+(v/2**32|0),t[13]=v,v=(t[15]>>>
@@ -95,14 +95,14 @@ a(os,"sha512PaddedWord");function Ha(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256
 r);for(let f=0;f<r;f+=4)ss(u,f,o[f>>>2]);return u}a(Ha,"sha512OneShotCore");function ja(t,e,n,r){let o=!_r,
 s=o?Ma:new Int32Array(16),i=o?gn:new Uint32Array(16),c=o?mn:new Uint32Array(16);o&&(_r=!0);try{return Ha(
 t,e,n,r,s,i,c)}finally{ln(s,i,c),o&&(_r=!1)}}a(ja,"sha512HashOneShot");function Ua(t,e){let n=t.outputLen;
-return Ar(t,239,(r,o)=>ja(r,o,e,n))}a(Ua,"sha512Wrap");var Pr=class extends Rt{static{a(this,"SHA2_6\
+return Ar(t,239,(r,o)=>ja(r,o,e,n))}a(Ua,"sha512Wrap");var Ir=class extends Rt{static{a(this,"SHA2_6\
 4B")}S;constructor(e,n){super(128,e,16,!1),this.S=new Int32Array(n)}get(){return this.S}_cloneInto(e){
 return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,
 n+=8)gn[r]=e.getUint32(n),mn[r]=e.getUint32(n+4);as(this.S,gn,mn)}roundClean(){ln(gn,mn)}destroy(){this.
-destroyed=!0,ln(this.buffer,this.S)}},Cr=class extends Pr{static{a(this,"_SHA512")}constructor(){super(
-64,$r)}};var St=Ca(Tr(()=>new Ir,Rr(1)),kr);var Mr=Ua(Tr(()=>new Cr,Rr(3)),$r);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Se(e),n)}},Pe=class extends Y{static{
+destroyed=!0,ln(this.buffer,this.S)}},Cr=class extends Ir{static{a(this,"_SHA512")}constructor(){super(
+64,$r)}};var St=Ca(Tr(()=>new Pr,Rr(1)),kr);var Mr=Ua(Tr(()=>new Cr,Rr(3)),$r);var Y=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Se(e),n)}},Ie=class extends Y{static{
 a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function xt(t,e,n){
-let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Pe(
+let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Ie(
 `the format "${t}"`)}a(xt,"refuseNewerFormat");var qa=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
 cs="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",La=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
 Da=new RegExp(`[A-Za-z${cs}]+|[^${qa}]`,"g"),Fa=new RegExp(`^[${cs}]+$`);function Se(t){let e=a(n=>"\
@@ -112,15 +112,15 @@ let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return h(n&&(e??
 "bad hexadecimal digits"),Ue(t)}a(_,"unhex");var H=a(t=>new TextEncoder().encode(t),"utf8"),Ga=new TextDecoder(
 "utf-8",{fatal:!0,ignoreBOM:!0});function Hr(t){try{return Ga.decode(t)}catch{throw new Y("a text th\
 at is not UTF-8")}}a(Hr,"fromUTF8");function L(t,...e){let n=e.map(r=>typeof r=="string"?Ue(r):r);return U(
-St(I(H(t),...n)))}a(L,"hash");function K(t,e){return Ue(BigInt(t).toString(16).padStart(2*e,"0"))}a(
+St(P(H(t),...n)))}a(L,"hash");function K(t,e){return Ue(BigInt(t).toString(16).padStart(2*e,"0"))}a(
 K,"fixed");function te(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
-from([...e,Number(n)])}a(te,"uvarint");var me=a(t=>I(te(t.length),t),"sized"),fe=2n**64n-1n,kt=2n**63n-
+from([...e,Number(n)])}a(te,"uvarint");var me=a(t=>P(te(t.length),t),"sized"),fe=2n**64n-1n,kt=2n**63n-
 1n,ce=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),qe=class{constructor(e){this.data=e}data;static{
 a(this,"Reader")}at=0;bytes(e){return h(e<=this.data.length-this.at,`${e} bytes wanted at ${this.at}\
 , fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return U(this.bytes(e))}u64(e=fe){
 let n=BigInt("0x"+this.hex(8));return h(n<=e,`${n} at ${this.at}, at most ${e}`),n}u32(){return parseInt(
 this.hex(4),16)}byte(...e){let n=this.bytes(1)[0];return h(e.includes(n),`${n} at ${this.at}, this p\
-rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new Pe(
+rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new Ie(
 `version ${n} at ${this.at+1}, after ${r},`);return this.byte(...e)}uvarint(e=fe){let n=0n;for(let r=0n;;r+=
 7n){h(r<70n,"a number that never ends");let o=this.bytes(1)[0];if(n|=BigInt(o&127)<<r,!(o>127))return h(
 n<=e,`${n} at ${this.at}, at most ${e}`),h(o>0||r===0n,"a number that is longer than it has to be"),
@@ -179,7 +179,7 @@ assign(new G(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}a(Bt,"codedProbl
 return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof TypeError||t instanceof ue}a(
 rt,"isLost");var hs=3,ls=4,Lr=5,tc=5;async function ps(t){let e=[];try{({rows:e}=await t.run("SELECT value FROM s\
 ettings WHERE name = 'rules_version'",[]))}catch(n){if(!(n instanceof G)||n.status!==400)return}return Number(
-e?.[0]?.[0]??0)}a(ps,"rulesOf");async function gs(t,e){let n=await ps(t);if(n&&n>tc)throw new Pe(`en\
+e?.[0]?.[0]??0)}a(ps,"rulesOf");async function gs(t,e){let n=await ps(t);if(n&&n>tc)throw new Ie(`en\
 try ${e} cannot be checked: rules version ${n}`)}a(gs,"refuseNewerRules");async function ms(t,e,n){let r=await ps(
 t);if(r===void 0||r>=n)return r!==void 0;throw Bt(422,"E-LANG",`${e} needs rules version ${n}: run j\
 uno upgrade`)}a(ms,"requireRules");var _t="[A-Z][A-Z0-9]{0,31}",On="asset|liability|equity|income|expense",An="open|blocked|frozen|clos\
@@ -200,9 +200,9 @@ paysAgain&&(i.unsetReference||"idempotencyKey"in t));if(!o)return;let s=o.unsetR
  is empty`);if(H(t).length>ys)throw new RangeError(`${e} has more than ${ys} bytes`);if(/\p{Cc}/u.test(
 t))throw new RangeError(`${e} has a control character`);return n}a(Ge,"quoteName");function ye(t,e,n){
 if(typeof t=="string"&&new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(
-0,80)}" is not ${n}`)}a(ye,"bareWord");function It(t){if(ye(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date\
+0,80)}" is not ${n}`)}a(ye,"bareWord");function Pt(t){if(ye(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date\
  such as 2026-01-31"),new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no\
- day ${t}`)}a(It,"dateText");function ws(t){if(Object.prototype.toString.call(t)!=="[object Object]")
+ day ${t}`)}a(Pt,"dateText");function ws(t){if(Object.prototype.toString.call(t)!=="[object Object]")
 throw new TypeError(`want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>U(H(e))<
 U(H(n))?-1:1)}a(ws,"sorted");var Me=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){
 this.words=[e],st(n,r)}write(e,n){let{words:r,body:o,needs:s,rules:i}=this;return{text:r.join(" "),method:e,
@@ -218,7 +218,7 @@ y such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.ch
 for(let[s,i]of ws(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[n,r]of ws(
 e))this.words.push("tag",Ge(n,"the key of a tag"),de(r)),this.body.tags={...e}}header({id:e,reference:n,
 date:r,memo:o,tags:s}){e!==void 0&&this.name("id","id",e),n!==void 0&&this.name("ref","reference",n),
-r!==void 0&&this.words.push("date",this.body.date=It(r)),o!==void 0&&o!==""&&this.words.push("memo",
+r!==void 0&&this.words.push("date",this.body.date=Pt(r)),o!==void 0&&o!==""&&this.words.push("memo",
 de(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entry has no po\
 stings");this.body.postings=e.map(({account:n,side:r,amount:o,currency:s},i)=>{i&&this.words.push(`${this.
 words.pop()},`),this.words.push(ye(r,"debit|credit","debit or credit")),this.words.push(Ge(n,"accoun\
@@ -292,7 +292,7 @@ let n=new Vr(t,[...e]),r=qr.test(n.peek())?n.journal():n.program();if(n.peek())t
 rguments than parameters; none is inside (\u2026) or quotes");return r}a(_s,"bindCommand");function Yr(t){
 if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&"type"in t&&t.type==="amoun\
 t";return Ce(e?t.value:t)}a(Yr,"numberText");function ac(t,e){let n=a(o=>new RegExp(`(^| )(${o.source}\
-)$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?It(r):n(/until/)?de(wn(r)):n(/kind/)?
+)$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Pt(r):n(/until/)?de(wn(r)):n(/kind/)?
 ye(r,On,`one of ${On}`):n(/status/)?ye(r,An,`one of ${An}`):n(/floor|ceiling|batch|SetQuota \?/)&&e===
 "none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?Yr(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?ye(r,
 _t,"a currency such as USD"):n(/floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?/)?
@@ -315,14 +315,14 @@ e.text).length;if(this.all.length===Ns||n>uc)throw new RangeError(`a batch holds
 es, 15 MiB of text`);this.all.push(e),this.size=n}},_n=class extends it{static{a(this,"Batch")}list=new Bn;get length(){
 return this.list.all.length}write(e,n){let r=n();if("idempotencyKey"in e)throw new TypeError("only t\
 he batch has an idempotencyKey");this.list.add(r)}};function Xr(t){if(!(t instanceof _n))throw new TypeError(
-"want a Batch");return[...t.list.all]}a(Xr,"writesOf");function Is(t){let e=new Bn;for(let[n,r]of t.
-entries())e.add(dc(r,n));return e.all}a(Is,"entryWrites");var Ps=a(t=>t.map(e=>Fr(e.text)).join("; "),
-"statements"),Cs=a(t=>!t.some(e=>Dr(e.text))&&H(Ps(t)).length<=fc,"fitsGroup"),Jr=a(t=>({entries:t.map(
+"want a Batch");return[...t.list.all]}a(Xr,"writesOf");function Ps(t){let e=new Bn;for(let[n,r]of t.
+entries())e.add(dc(r,n));return e.all}a(Ps,"entryWrites");var Is=a(t=>t.map(e=>Fr(e.text)).join("; "),
+"statements"),Cs=a(t=>!t.some(e=>Dr(e.text))&&H(Is(t)).length<=fc,"fitsGroup"),Jr=a(t=>({entries:t.map(
 e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function Qr(t){return{
-text:`Group { ${Ps(t)} }`,method:"POST",path:"/v1/batches",body:Jr(t)}}a(Qr,"batchWrite");function Ms(t,e){
+text:`Group { ${Is(t)} }`,method:"POST",path:"/v1/batches",body:Jr(t)}}a(Qr,"batchWrite");function Ms(t,e){
 let{status:n,message:r=""}=t,[o="",s=1]=/^statement (\d+) of the group: /.exec(r)??[];if(n!=="refuse\
 d"||!o&&e>1)return t;let i=Number(s)-1;return{...t,entry:i,message:`entries[${i}]: ${r.slice(o.length)}`}}
-a(Ms,"nameRefusedEntry");var hc=ArrayBuffer,X=Uint8Array,Nn=Uint16Array,lc=Int16Array;var In=Int32Array,eo=a(function(t,e,n){if(X.prototype.slice)return X.prototype.slice.call(t,e,n);(e==
+a(Ms,"nameRefusedEntry");var hc=ArrayBuffer,X=Uint8Array,Nn=Uint16Array,lc=Int16Array;var Pn=Int32Array,eo=a(function(t,e,n){if(X.prototype.slice)return X.prototype.slice.call(t,e,n);(e==
 null||e<0)&&(e=0),(n==null||n>t.length)&&(n=t.length);var r=new X(n-e);return r.set(t.subarray(e,n)),
 r},"slc"),Ct=a(function(t,e,n,r){if(X.prototype.fill)return X.prototype.fill.call(t,e,n,r);for((n==null||
 n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),pc=a(function(t,e,n,r){
@@ -335,14 +335,14 @@ for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),mc=a(function(t,e){ret
 var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&W(0);var u=6-o,f=i==3?4:i,d=Hs(t,u,f);u+=f;var l=c?1<<
 c:o,p=Hs(t,u,l)+(c==1&&256),m=p;if(!o){var w=1<<10+(t[5]>>3);m=w+(w>>3)*(t[5]&7)}m>2145386496&&W(1);
 var g=new X((e==1?p||m:e?0:m)+12);return g[0]=1,g[4]=4,g[8]=8,{b:u+l,y:0,l:0,d,w:e&&e!=1?e:g.subarray(
-12),e:m,o:new In(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return mc(
+12),e:m,o:new Pn(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return mc(
 t,4)+8;W(0)},"rzfh"),at=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),Mt=a(function(t,e,n){
 var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&W(3);for(var s=1<<o,i=s,c=-1,u=-1,f=-1,d=s,l=new hc(512+(s<<2)),p=new lc(
 l,0,256),m=new Nn(l,0,256),w=new Nn(l,512,s),g=512+(s<<1),y=new X(l,g,s),T=new X(l,g+s);c<255&&i>0;){
 var x=at(i+1),v=r>>3,O=(1<<x+1)-1,E=(t[v]|t[v+1]<<8|t[v+2]<<16)>>(r&7)&O,b=(1<<x)-1,R=O-i-1,C=E&b;if(C<
 R?(r+=x,E=C):(r+=x+1,E>b&&(E-=R)),p[++c]=--E,E==-1?(i+=E,y[--d]=c):i-=E,!E)do{var q=r>>3;u=(t[q]|t[q+
-1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&W(0);for(var N=0,P=(s>>1)+(s>>3)+3,F=s-1,D=0;D<=c;++D){
-var B=p[D];if(B<1){m[D]=-B;continue}for(f=0;f<B;++f){y[N]=D;do N=N+P&F;while(N>=d)}}for(N&&W(0),f=0;f<
+1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&W(0);for(var N=0,I=(s>>1)+(s>>3)+3,F=s-1,D=0;D<=c;++D){
+var B=p[D];if(B<1){m[D]=-B;continue}for(f=0;f<B;++f){y[N]=D;do N=N+I&F;while(N>=d)}}for(N&&W(0),f=0;f<
 s;++f){var S=m[y[f]]++,A=T[f]=o-at(S);w[f]=(S<<A)-s}return[r+7>>3,{b:o,s:y,n:T,t:w}]},"rfse"),wc=a(function(t,e){
 var n=0,r=-1,o=new X(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new Nn(o.buffer,268);if(s<
 128){var f=Mt(t,e+1,6),d=f[0],l=f[1];e+=s;var p=d<<3,m=t[e];m||W(0);for(var w=0,g=0,y=l.b,T=y,x=(++e<<
@@ -350,19 +350,19 @@ var n=0,r=-1,o=new X(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new
 v=x>>3,g+=(t[v]|t[v+1]<<8)>>(x&7)&(1<<T)-1,i[++r]=l.s[g],y=l.n[w],w=l.t[w],T=l.n[g],g=l.t[g]}++r>255&&
 W(0)}else{for(r=s-127;n<r;n+=2){var O=t[++e];i[n]=O>>4,i[n+1]=O&15}++e}var E=0;for(n=0;n<r;++n){var b=i[n];
 b>11&&W(0),E+=b&&1<<b-1}var R=at(E)+1,C=1<<R,q=C-E;for(q&q-1&&W(0),i[r++]=at(q)+1,n=0;n<r;++n){var b=i[n];
-++c[i[n]=b&&R+1-b]}var N=new X(C<<1),P=N.subarray(0,C),F=N.subarray(C);for(u[R]=0,n=R;n>0;--n){var D=u[n];
-Ct(F,n,D,u[n-1]=D+c[n]*(1<<R-n))}for(u[0]!=C&&W(0),n=0;n<r;++n){var B=i[n];if(B){var S=u[B];Ct(P,n,S,
-u[B]=S+(1<<R-B))}}return[e,{n:F,b:R,s:P}]},"rhu"),xc=Mt(new X([81,16,99,140,49,198,24,99,12,33,196,24,
+++c[i[n]=b&&R+1-b]}var N=new X(C<<1),I=N.subarray(0,C),F=N.subarray(C);for(u[R]=0,n=R;n>0;--n){var D=u[n];
+Ct(F,n,D,u[n-1]=D+c[n]*(1<<R-n))}for(u[0]!=C&&W(0),n=0;n<r;++n){var B=i[n];if(B){var S=u[B];Ct(I,n,S,
+u[B]=S+(1<<R-B))}}return[e,{n:F,b:R,s:I}]},"rhu"),xc=Mt(new X([81,16,99,140,49,198,24,99,12,33,196,24,
 99,102,102,134,70,146,4]),0,6)[1],bc=Mt(new X([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
 68,68,68,68,68,68,68,68,36,9]),0,6)[1],vc=Mt(new X([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
-Us=a(function(t,e){for(var n=t.length,r=new In(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),to=new X(
-new In([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Ec=Us(to,0),no=new X(
-new In([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),Oc=Us(no,3),
-Pt=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||W(0);for(var u=0,f=n.
+Us=a(function(t,e){for(var n=t.length,r=new Pn(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),to=new X(
+new Pn([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Ec=Us(to,0),no=new X(
+new Pn([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),Oc=Us(no,3),
+It=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||W(0);for(var u=0,f=n.
 b,d=(r<<3)-8+at(s)-f,l=-1;d>c&&l<o;){var p=d>>3,m=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(d&7);u=(u<<f|m)&i,e[++l]=
 n.s[u],d-=f=n.n[u]}(d!=c||l+1!=o)&&W(0)},"dhu"),Ac=a(function(t,e,n){var r=6,o=e.length,s=o+3>>2,i=s<<
-1,c=s+i;Pt(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),Pt(t.subarray(r,r+=t[2]|t[3]<<8),e.subarray(
-s,i),n),Pt(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),Pt(t.subarray(r),e.subarray(c),n)},"dhu4"),
+1,c=s+i;It(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),It(t.subarray(r,r+=t[2]|t[3]<<8),e.subarray(
+s,i),n),It(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),It(t.subarray(r),e.subarray(c),n)},"dhu4"),
 Tc=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
 if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(Ct(n,t[o],e.y,e.y+=c),n):Ct(new X(c),t[o]));if(!(u>t.length)){
 if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):eo(t,o,u);if(i==2){var f=t[o],d=f&3,l=f>>
@@ -370,17 +370,17 @@ if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):eo(t,o,u);if(i==2){
 6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,m=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&63)<<12,m=
 t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var g=n?n.subarray(e.y,e.y+e.m):new X(e.m),y=g.length-p;if(d==0)g.
 set(t.subarray(o,o+=p),y);else if(d==1)Ct(g,t[o++],y);else{var T=e.h;if(d==2){var x=wc(t,o);m+=o-(o=
-x[0]),e.h=T=x[1]}else T||W(0);(w?Ac:Pt)(t.subarray(o,o+=m),g.subarray(y),T)}var v=t[o++];if(v){v==255?
+x[0]),e.h=T=x[1]}else T||W(0);(w?Ac:It)(t.subarray(o,o+=m),g.subarray(y),T)}var v=t[o++];if(v){v==255?
 v=(t[o++]|t[o++]<<8)+32512:v>127&&(v=v-128<<8|t[o++]);var O=t[o++];O&3&&W(0);for(var E=[bc,vc,xc],b=2;b>
 -1;--b){var R=O>>(b<<1)+2&3;if(R==1){var C=new X([0,0,t[o++]]);E[b]={s:C.subarray(2,3),n:C.subarray(
 0,1),t:new Nn(C.buffer,0,1),b:0}}else R==2?(r=Mt(t,o,9-(b&1)),o=r[0],E[b]=r[1]):R==3&&(e.t||W(0),E[b]=
-e.t[b])}var q=e.t=E,N=q[0],P=q[1],F=q[2],D=t[u-1];D||W(0);var B=(u<<3)-8+at(D)-F.b,S=B>>3,A=0,k=(t[S]|
-t[S+1]<<8)>>(B&7)&(1<<F.b)-1;S=(B-=P.b)>>3;var M=(t[S]|t[S+1]<<8)>>(B&7)&(1<<P.b)-1;S=(B-=N.b)>>3;var j=(t[S]|
-t[S+1]<<8)>>(B&7)&(1<<N.b)-1;for(++v;--v;){var ee=F.s[k],se=F.n[k],ae=N.s[j],le=N.n[j],pe=P.s[M],Ne=P.
+e.t[b])}var q=e.t=E,N=q[0],I=q[1],F=q[2],D=t[u-1];D||W(0);var B=(u<<3)-8+at(D)-F.b,S=B>>3,A=0,k=(t[S]|
+t[S+1]<<8)>>(B&7)&(1<<F.b)-1;S=(B-=I.b)>>3;var M=(t[S]|t[S+1]<<8)>>(B&7)&(1<<I.b)-1;S=(B-=N.b)>>3;var j=(t[S]|
+t[S+1]<<8)>>(B&7)&(1<<N.b)-1;for(++v;--v;){var ee=F.s[k],se=F.n[k],ae=N.s[j],le=N.n[j],pe=I.s[M],Ne=I.
 n[M];S=(B-=pe)>>3;var et=1<<pe,ge=et+((t[S]|t[S+1]<<8|t[S+2]<<16|t[S+3]<<24)>>>(B&7)&et-1);S=(B-=no[ae])>>
 3;var je=Oc[ae]+((t[S]|t[S+1]<<8|t[S+2]<<16)>>(B&7)&(1<<no[ae])-1);S=(B-=to[ee])>>3;var tt=Ec[ee]+((t[S]|
 t[S+1]<<8|t[S+2]<<16)>>(B&7)&(1<<to[ee])-1);if(S=(B-=se)>>3,k=F.t[k]+((t[S]|t[S+1]<<8)>>(B&7)&(1<<se)-
-1),S=(B-=le)>>3,j=N.t[j]+((t[S]|t[S+1]<<8)>>(B&7)&(1<<le)-1),S=(B-=Ne)>>3,M=P.t[M]+((t[S]|t[S+1]<<8)>>
+1),S=(B-=le)>>3,j=N.t[j]+((t[S]|t[S+1]<<8)>>(B&7)&(1<<le)-1),S=(B-=Ne)>>3,M=I.t[M]+((t[S]|t[S+1]<<8)>>
 (B&7)&(1<<Ne)-1),ge>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=ge-=3;else{var mt=ge-(tt!=0);mt?(ge=mt==3?e.
 o[0]-1:e.o[mt],mt>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=ge):ge=e.o[0]}for(var b=0;b<tt;++b)g[A+b]=
 g[y+b];A+=tt,y+=tt;var yt=A-ge;if(yt<0){var wt=-yt,Ra=e.e+yt;wt>je&&(wt=je);for(var b=0;b<wt;++b)g[A+
@@ -401,29 +401,29 @@ s.c*4,this.push(u,n);return}}}else n&&W(5)},t})();var Xn={};Sa(Xn,{CONFIG:()=>Ae
 readChange:()=>zt,readCommand:()=>he,readEntry:()=>Be,readGenesis:()=>Te,readHeader:()=>dt,readKeyChange:()=>Wt,
 readMembership:()=>Vn,readModeChange:()=>Eo,readProof:()=>Yn,readResult:()=>Zn});function Cn(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
 for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(Cn,"aarray");var ie=a((t,e,n)=>Re(t,e,n),
-"abytes"),bt=Ie;function Ke(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
+"abytes"),bt=Pe;function Ke(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
 id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Ke,"aobject");var Ls=a(
 (t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function z(t,e){let n=t;if(Ls(n,e))return t[e];
 if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(Ls(r,e)){if(r===
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(z,"_getOwnOption");function ct(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
-: expected function, got ${typeof t}`);return t}a(ct,"afunction");var Fs=U,ro=a((...t)=>I(...t),"con\
-catBytes"),Gs=a(t=>Ue(t),"hexToBytes"),Ht=dn,oo=a(t=>ts(t),"randomBytes"),Pn=BigInt(0),Ds=BigInt(1),
+: expected function, got ${typeof t}`);return t}a(ct,"afunction");var Fs=U,ro=a((...t)=>P(...t),"con\
+catBytes"),Gs=a(t=>Ue(t),"hexToBytes"),Ht=dn,oo=a(t=>ts(t),"randomBytes"),In=BigInt(0),Ds=BigInt(1),
 Rc=a(t=>t?`"${t}" `:"","atitle");function be(t,e=""){if(typeof t!="boolean")throw new TypeError(Rc(e)+
 "expected boolean, got type="+typeof t);return t}a(be,"abool");function Sc(t){if(typeof t=="bigint"){
 if(!ze(t))throw new RangeError("positive bigint expected, got "+t)}else bt(t);return t}a(Sc,"abignum\
 ber");function jt(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(jt,"asafenumber");function Ks(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
-""?Pn:BigInt("0x"+t)}a(Ks,"hexToNumber");function Mn(t){return Ks(U(t))}a(Mn,"bytesToNumberBE");function vt(t){
-return Ks(U(We(Re(t)).reverse()))}a(vt,"bytesToNumberLE");function so(t,e){if(Ie(e),e===0)throw new Error(
+""?In:BigInt("0x"+t)}a(Ks,"hexToNumber");function Mn(t){return Ks(U(t))}a(Mn,"bytesToNumberBE");function vt(t){
+return Ks(U(We(Re(t)).reverse()))}a(vt,"bytesToNumberLE");function so(t,e){if(Pe(e),e===0)throw new Error(
 "zero output length is invalid");t=Sc(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return Ue(r.padStart(n,"0"))}a(so,"numberToBytesBE");function zs(t,e){return so(
-t,e).reverse()}a(zs,"numberToBytesLE");function We(t){return Uint8Array.from(ie(t))}a(We,"copyBytes");function ze(t){return typeof t=="bigint"&&Pn<=t}a(ze,"isPosBig");function io(t,e,n){return ze(t)&&ze(
+t,e).reverse()}a(zs,"numberToBytesLE");function We(t){return Uint8Array.from(ie(t))}a(We,"copyBytes");function ze(t){return typeof t=="bigint"&&In<=t}a(ze,"isPosBig");function io(t,e,n){return ze(t)&&ze(
 e)&&ze(n)&&e<=t&&t<n}a(io,"inRange");function ao(t,e,n,r){if(!io(e,n,r))throw new RangeError("expect\
-ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(ao,"aInRange");function co(t){if(t<Pn)throw new Error(
-"expected non-negative bigint, got "+t);return t===Pn?0:t.toString(2).length}a(co,"bitLen");var Ws=a(t=>(bt(t,"n"),(Ds<<BigInt(t))-Ds),"bitMask");function $e(t,e={},n={},r="object"){Ke(t,r),Ke(e,"fields"),Ke(n,"optFields");function o(i,c,u){let f=r===
+ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(ao,"aInRange");function co(t){if(t<In)throw new Error(
+"expected non-negative bigint, got "+t);return t===In?0:t.toString(2).length}a(co,"bitLen");var Ws=a(t=>(bt(t,"n"),(Ds<<BigInt(t))-Ds),"bitMask");function $e(t,e={},n={},r="object"){Ke(t,r),Ke(e,"fields"),Ke(n,"optFields");function o(i,c,u){let f=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,d;if(!u&&c==="function")d=t[i];else try{d=z(t,
 i)}catch{throw new TypeError(`${f} is invalid: expected own property`)}if(u&&d===void 0)return;let l=typeof d;
 if(l!==c||d===null)throw new TypeError(`${f} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
@@ -444,11 +444,11 @@ ted modulus > 1, got "+e);let n=Q(t,e),r=e,o=re,s=V;for(;n!==re;){let c=r/n,u=r-
 o=s,s=f}if(r!==V)throw new Error("invert: does not exist");return Q(o,e)}a(Vs,"invert");function fo(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(fo,"as\
 sertIsSquare");function ho(t,e){if((t&V)===re)throw new Error(e+": expected odd modulus, got "+t)}a(
 ho,"aoddModulus");function ei(t,e){let n=t,r=(n.ORDER+V)/uo,o=n.pow(e,r);return fo(n,o,e),o}a(ei,"sq\
-rt3mod4");function Ic(t,e){let n=t,r=(n.ORDER-Xs)/Js,o=n.mul(e,ut),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
-n.mul(i,ut),s),u=n.mul(i,n.sub(c,n.ONE));return fo(n,u,e),u}a(Ic,"sqrt5mod8");function Pc(t){let e=Un(
+rt3mod4");function Pc(t,e){let n=t,r=(n.ORDER-Xs)/Js,o=n.mul(e,ut),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
+n.mul(i,ut),s),u=n.mul(i,n.sub(c,n.ONE));return fo(n,u,e),u}a(Pc,"sqrt5mod8");function Ic(t){let e=Un(
 t),n=ti(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+kc)/Qs;return((c,u)=>{let f=c,d=f.pow(u,
 i),l=f.mul(d,r),p=f.mul(d,o),m=f.mul(d,s),w=f.eql(f.sqr(l),u),g=f.eql(f.sqr(p),u);d=f.cmov(d,l,w),l=
-f.cmov(m,p,g);let y=f.eql(f.sqr(l),u),T=f.cmov(d,l,y);return fo(f,T,u),T})}a(Pc,"sqrt9mod16");function ti(t){
+f.cmov(m,p,g);let y=f.eql(f.sqr(l),u),T=f.cmov(d,l,y);return fo(f,T,u),T})}a(Ic,"sqrt9mod16");function ti(t){
 if(t<Zs)throw new Error("sqrt is not defined for small field");ho(t,"tonelliShanks");let e=t-V,n=0;for(;e%
 ut===re;)e/=ut,n++;let r=ut,o=Un(t);for(;Ut(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
  root: probably non-prime P");if(n===1)return ei;let s=o.pow(r,e),i=(e+V)/ut;return a(function(u,f){
@@ -457,7 +457,7 @@ d.ONE,s),m=d.pow(f,e),w=d.pow(f,i);for(;!d.eql(m,d.ONE);){if(d.is0(m))throw new 
 quare root: probably non-prime P");let g=1,y=d.sqr(m);for(;!d.eql(y,d.ONE);)if(g++,y=d.sqr(y),g===l)
 throw new Error("Cannot find square root");let T=V<<BigInt(l-g-1),x=d.pow(p,T);l=g,p=d.sqr(x),m=d.mul(
 m,p),w=d.mul(w,x)}return w},"tonelliSlow")}a(ti,"tonelliShanks");function Cc(t){return ho(t,"Fp.sqrt"),
-t%uo===Zs?ei:t%Js===Xs?Ic:t%Qs===$c?Pc(t):ti(t)}a(Cc,"FpSqrt");var ni=a((t,e)=>(Q(t,e)&V)===V,"isNeg\
+t%uo===Zs?ei:t%Js===Xs?Pc:t%Qs===$c?Ic(t):ti(t)}a(Cc,"FpSqrt");var ni=a((t,e)=>(Q(t,e)&V)===V,"isNeg\
 ativeLE"),Mc=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
 "addN","subN","mulN","sqrN"];function Et(t){if(Ke(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
 'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);jt(t.BYTES,"BYTES"),jt(t.BITS,"BIT\
@@ -570,23 +570,23 @@ ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(O,E,b,R){this.X=w("x",O)
 Z=w("z",b,!0),this.T=w("t",R),Object.freeze(this)}static CURVE(){return i}static fromAffine(O){if(O instanceof
 y)throw new Error("extended point not allowed");let{x:E,y:b}=O||{};return w("x",E),w("y",b),new y(E,
 b,o.ONE,o.mul(E,b))}static fromBytes(O,E=!1){let b=o.BYTES,{a:R,d:C}=i;O=We(ie(O,b,"point")),be(E,"z\
-ip215");let q=We(O),N=O[b-1];q[b-1]=N&-129;let P=vt(q),F=E?d:o.ORDER;ao("point.y",P,Ln,F);let D=o.sqr(
-P),B=o.sub(D,o.ONE),S=o.sub(o.mulN(C,D),R),{isValid:A,value:k}=p(B,S);if(!A)throw new RangeError("ba\
+ip215");let q=We(O),N=O[b-1];q[b-1]=N&-129;let I=vt(q),F=E?d:o.ORDER;ao("point.y",I,Ln,F);let D=o.sqr(
+I),B=o.sub(D,o.ONE),S=o.sub(o.mulN(C,D),R),{isValid:A,value:k}=p(B,S);if(!A)throw new RangeError("ba\
 d point: invalid y coordinate");let M=l(k),j=(N&128)!==0;if(!E&&o.is0(k)&&j)throw new RangeError("ba\
-d point: x=0 and x_0=1");return j!==M&&(k=o.neg(k)),y.fromAffine({x:k,y:E?o.create(P):P})}static fromHex(O,E=!1){
+d point: x=0 and x_0=1");return j!==M&&(k=o.neg(k)),y.fromAffine({x:k,y:E?o.create(I):I})}static fromHex(O,E=!1){
 return y.fromBytes(Gs(O),E)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(O=6,E=!0){
 return be(E,"isLazy"),x.setWindowSize(this,O),E||this.multiply(Dn),this}assertValidity(){let O=this,
-{a:E,d:b}=i;if(O.is0())throw new RangeError("bad point: ZERO");let{X:R,Y:C,Z:q,T:N}=O,P=o.sqr(R),F=o.
-sqr(C),D=o.sqr(q),B=o.sqr(D),S=o.mul(P,E),A=o.mul(o.add(S,F),D),k=o.add(B,o.mul(b,o.mul(P,F)));if(!o.
+{a:E,d:b}=i;if(O.is0())throw new RangeError("bad point: ZERO");let{X:R,Y:C,Z:q,T:N}=O,I=o.sqr(R),F=o.
+sqr(C),D=o.sqr(q),B=o.sqr(D),S=o.mul(I,E),A=o.mul(o.add(S,F),D),k=o.add(B,o.mul(b,o.mul(I,F)));if(!o.
 eql(A,k))throw new RangeError("bad point: equation left != right (1)");let M=o.mul(R,C),j=o.mul(q,N);
 if(!o.eql(M,j))throw new RangeError("bad point: equation left != right (2)")}equals(O){g(O);let{X:E,
-Y:b,Z:R}=this,{X:C,Y:q,Z:N}=O,P=o.mul(E,N),F=o.mul(C,R),D=o.mul(b,N),B=o.mul(q,R);return o.eql(P,F)&&
+Y:b,Z:R}=this,{X:C,Y:q,Z:N}=O,I=o.mul(E,N),F=o.mul(C,R),D=o.mul(b,N),B=o.mul(q,R);return o.eql(I,F)&&
 o.eql(D,B)}is0(){return this.equals(y.ZERO)}negate(){return new y(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:O,Y:E,Z:b}=this,R=o.sqr(O),C=o.sqr(E),q=o.mul(o.sqr(b),Dn),N=m(R),P=o.addN(O,
-E),F=o.sub(o.subN(o.sqr(P),R),C),D=o.addN(N,C),B=o.subN(D,q),S=o.subN(N,C),A=o.mul(F,B),k=o.mul(D,S),
-M=o.mul(F,S),j=o.mul(B,D);return new y(A,k,j,M)}add(O){g(O);let{d:E}=i,{X:b,Y:R,Z:C,T:q}=this,{X:N,Y:P,
-Z:F,T:D}=O,B=o.mul(b,N),S=o.mul(R,P),A=o.mul(o.mulN(q,E),D),k=o.mul(C,F),M=o.sub(o.subN(o.mulN(o.addN(
-b,R),o.addN(N,P)),B),S),j=o.subN(k,A),ee=o.addN(k,A),se=o.sub(S,m(B)),ae=o.mul(M,j),le=o.mul(ee,se),
+this.T))}double(){let{X:O,Y:E,Z:b}=this,R=o.sqr(O),C=o.sqr(E),q=o.mul(o.sqr(b),Dn),N=m(R),I=o.addN(O,
+E),F=o.sub(o.subN(o.sqr(I),R),C),D=o.addN(N,C),B=o.subN(D,q),S=o.subN(N,C),A=o.mul(F,B),k=o.mul(D,S),
+M=o.mul(F,S),j=o.mul(B,D);return new y(A,k,j,M)}add(O){g(O);let{d:E}=i,{X:b,Y:R,Z:C,T:q}=this,{X:N,Y:I,
+Z:F,T:D}=O,B=o.mul(b,N),S=o.mul(R,I),A=o.mul(o.mulN(q,E),D),k=o.mul(C,F),M=o.sub(o.subN(o.mulN(o.addN(
+b,R),o.addN(N,I)),B),S),j=o.subN(k,A),ee=o.addN(k,A),se=o.sub(S,m(B)),ae=o.mul(M,j),le=o.mul(ee,se),
 pe=o.mul(M,se),Ne=o.mul(j,ee);return new y(ae,le,Ne,pe)}subtract(O){return g(O),this.add(O.negate())}multiply(O){
 if(!s.isValidNot0(O))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:E,f:b}=x.
 mulSecret(this,O,c,T);return T([E,b])[0]}multiplyUnsafe(O){if(!s.isValid(O))throw new RangeError("in\
@@ -594,8 +594,8 @@ valid scalar: expected 0 <= sc < curve.n");return O===Ln?y.ZERO:this.is0()||O===
 this,O,T)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return x.mulUnsafe(this,i.
 n).is0()}toAffine(O){let E=this,b=O;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
 expected bigint, got type='+typeof b);let{X:R,Y:C,Z:q}=E,N=E.is0();b==null&&(b=N?o.create(di):o.inv(
-q));let P=o.mul(R,b),F=o.mul(C,b),D=o.mul(q,b);if(N)return{x:o.ZERO,y:o.ONE};if(!o.eql(D,o.ONE))throw new Error(
-"invZ was invalid");return{x:P,y:F}}clearCofactor(){return c===Dt?this:c===Dn?this.double():c===Yc?this.
+q));let I=o.mul(R,b),F=o.mul(C,b),D=o.mul(q,b);if(N)return{x:o.ZERO,y:o.ONE};if(!o.eql(D,o.ONE))throw new Error(
+"invZ was invalid");return{x:I,y:F}}clearCofactor(){return c===Dt?this:c===Dn?this.double():c===Yc?this.
 double().double():c===di?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:O,y:E}=this.
 toAffine(),b=o.toBytes(E);return b[b.length-1]|=l(O)?128:0,b}toHex(){return Fs(this.toBytes())}toString(){
 return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(v=>ii(y,v),"normalize"),x=new qn(y,u);return x.
@@ -607,7 +607,7 @@ ttle-endian");let f=r.outputLen,d=2*c.BYTES;if(f!==void 0&&(jt(f,"hash.outputLen
 `hash.outputLen must be ${d}, got ${f}`);let l=z(o,"randomBytes")??oo,p=z(o,"toMontgomery"),m=z(o,"t\
 oMontgomerySecret"),w=z(o,"adjustScalarBytes"),g=w===void 0?A=>A:w,y=z(o,"domain"),T=y===void 0?(A,k,M)=>{
 if(be(M,"phflag"),k.length||M)throw new Error("Contexts/pre-hash are not supported");return A}:y;function x(A){
-return u.create(vt(A))}a(x,"modN_LE");function v(A){let k=P.secretKey;ie(A,P.secretKey,"secretKey");
+return u.create(vt(A))}a(x,"modN_LE");function v(A){let k=I.secretKey;ie(A,I.secretKey,"secretKey");
 let M=ie(r(A),2*k,"hashedSecretKey"),j=g(M.slice(0,k)),ee=M.slice(k,2*k),se=x(j);return{head:j,prefix:ee,
 scalar:se}}a(v,"getPrivateScalar");function O(A){let{head:k,prefix:M,scalar:j}=v(A),ee=i.multiply(j),
 se=ee.toBytes();return{head:k,prefix:M,scalar:j,point:ee,pointBytes:se}}a(O,"getExtendedPublicKey");
@@ -616,21 +616,21 @@ function E(A){return O(A).pointBytes}a(E,"getPublicKey");function b(A=Uint8Array
 M,{},{},"options"),A=We(ie(A,void 0,"message"));let j=z(M,"context");j!==void 0&&(j=We(ie(j,void 0,"\
 context"))),s&&(A=s(A));let{prefix:ee,scalar:se,pointBytes:ae}=O(k),le=b(j,ee,A),pe=i.multiply(le).toBytes(),
 Ne=b(j,pe,ae,A),et=u.create(le+Ne*se);if(!u.isValid(et))throw new Error("sign failed: invalid s");let ge=ro(
-pe,u.toBytes(et));return ie(ge,P.signature,"result")}a(R,"sign");let C={zip215:z(o,"zip215")};function q(A,k,M,j=C){
-$e(j);let ee=z(j,"context"),se=z(j,"zip215"),ae=se===void 0?!!C.zip215:se,le=P.signature;A=We(ie(A,le,
-"signature")),k=ie(k,void 0,"message"),M=We(ie(M,P.publicKey,"publicKey")),ae!==void 0&&be(ae,"zip21\
+pe,u.toBytes(et));return ie(ge,I.signature,"result")}a(R,"sign");let C={zip215:z(o,"zip215")};function q(A,k,M,j=C){
+$e(j);let ee=z(j,"context"),se=z(j,"zip215"),ae=se===void 0?!!C.zip215:se,le=I.signature;A=We(ie(A,le,
+"signature")),k=ie(k,void 0,"message"),M=We(ie(M,I.publicKey,"publicKey")),ae!==void 0&&be(ae,"zip21\
 5"),T(Uint8Array.of(),ee===void 0?Uint8Array.of():ie(ee,void 0,"context"),!!s),s&&(k=s(k));let pe=le/
 2,Ne=A.subarray(0,pe),et=vt(A.subarray(pe,le)),ge,je,tt;try{ge=t.fromBytes(M,ae),je=t.fromBytes(Ne,ae),
 tt=i.multiplyUnsafe(et)}catch{return!1}if(!ae&&ge.isSmallOrder())return!1;let mt=b(ee,Ne,M,k);return je.
-add(ge.multiplyUnsafe(mt)).subtract(tt).clearCofactor().is0()}a(q,"verify");let N=c.BYTES,P={secretKey:N,
-publicKey:N,signature:2*N,seed:N};function F(A){return A=A===void 0?l(P.seed):A,ie(A,P.seed,"seed")}
-a(F,"randomSecretKey");function D(A){return Ht(A)&&A.length===P.secretKey}a(D,"isValidSecretKey");function B(A,k){
+add(ge.multiplyUnsafe(mt)).subtract(tt).clearCofactor().is0()}a(q,"verify");let N=c.BYTES,I={secretKey:N,
+publicKey:N,signature:2*N,seed:N};function F(A){return A=A===void 0?l(I.seed):A,ie(A,I.seed,"seed")}
+a(F,"randomSecretKey");function D(A){return Ht(A)&&A.length===I.secretKey}a(D,"isValidSecretKey");function B(A,k){
 k!==void 0&&be(k,"zip215");try{return!!t.fromBytes(A,k===void 0?C.zip215:k)}catch{return!1}}a(B,"isV\
 alidPublicKey");let S={getExtendedPublicKey:O,randomSecretKey:F,isValidSecretKey:D,isValidPublicKey:B,
 toMontgomery(A){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(t.fromBytes(A))},toMontgomerySecret(A){if(m===void 0)throw new Error("Montgomery conversion\
- is not supported for this curve");return m(A)}};return Object.freeze(P),Object.freeze(S),Object.freeze(
-{keygen:fi(F,E),getPublicKey:E,sign:R,verify:q,utils:S,Point:t,lengths:P})}a(li,"eddsa");var mo=BigInt(1),pi=BigInt(2);var Xc=BigInt(5),Jc=BigInt(8),yo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+ is not supported for this curve");return m(A)}};return Object.freeze(I),Object.freeze(S),Object.freeze(
+{keygen:fi(F,E),getPublicKey:E,sign:R,verify:q,utils:S,Point:t,lengths:I})}a(li,"eddsa");var mo=BigInt(1),pi=BigInt(2);var Xc=BigInt(5),Jc=BigInt(8),yo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
 fffffed"),Qc={p:yo,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:Jc,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
@@ -651,7 +651,7 @@ KP",crv:"Ed25519",x:Buffer.from(t,"hex").toString("base64url")};try{let s=Fn.cre
 format:"jwk"});if(Fn.verify(null,e,s,n))return!0}catch{}}return Ft.verify(n,e,_(t,32),{zip215:!0})}a(
 Gn,"goodSignature");function ve(t){let e=!1;try{e=!Ft.Point.fromHex(t,!1).isSmallOrder()}catch{}h(e,
 `${t} is no public key, or a weak one`)}a(ve,"checkKey");var Z=a(t=>L("",t).slice(0,16),"keyID"),Kn="\
-0".repeat(16),oe=1,ft=2,wi=3,xi=7,zn=9,bi=10,Gt=11,Wn=15;function vi(t,e,n){return I(H("juno1"),K(t,
+0".repeat(16),oe=1,ft=2,wi=3,xi=7,zn=9,bi=10,Gt=11,Wn=15;function vi(t,e,n){return P(H("juno1"),K(t,
 1),_(e),n)}a(vi,"toBeSigned");function we(t,e,n,r,o,s){let i=Gn(t,vi(e,n,r),o);h(i,`the signature of\
  ${s} is not one of key ${Z(t)}`)}a(we,"checkSignature");function bo(t){let e="this client reads pla\
 in key files only";h(!t.includes("BEGIN OPENSSH PRIVATE KEY"),`this is an encrypted or OpenSSH key; ${e}\
@@ -663,7 +663,7 @@ a(Kt,"sign");var Oe=["","term-start","command","batch","config","key","mode","no
 r]=[t.u64(),t.u64(kt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
 dt,"readHeader");function Be(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(kt)],[o,s]=[t.version(1,2,3,4,5,6,
 7),t.sized(524288)];return h(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:L("",s)}}
-a(Be,"readEntry");function J(t,e,n){let r=I(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return L("ju\
+a(Be,"readEntry");function J(t,e,n){let r=P(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return L("ju\
 no1/entry",t,r,n.payloadHash)}a(J,"chainHash");function Vn(t){let e=t.at;t.version(1);let n=t.u32(),
 r=a(x=>({node:x.u32(),address:x.line(),key:x.hex(32)}),"member"),[o,s]=[t.list(100,r),t.list(1e3,r)],
 i=t.list(100,x=>({name:x.name(),key:x.hex(32)})),[c,u]=[Number(t.uvarint(100n)),t.u32()];h(t.uvarint(),
@@ -713,13 +713,13 @@ Eo,"readModeChange");function he(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.h
 uvarint()],[s,i]=[t.bytes(1)[0],t.text(65536)],c=e===2?t.uvarint():0n,u=e===2?t.list(63,w=>w.hex(8)):
 [];h(e!==2||c||u.length,"a long form without a reason"),h(yn(u)&&!u.includes(n),"cosigners that are \
 not in order"),h(r,"request 0");let f=t.since(0),d=e===1?new Uint8Array:t.bytes(64),l=u.map(()=>t.bytes(
-64)),p=I(f,...l);return{kind:oe,...{form:e,key:n,request:r,expires:o,language:s,text:i,gas:c,cosigners:u},
+64)),p=P(f,...l);return{kind:oe,...{form:e,key:n,request:r,expires:o,language:s,text:i,gas:c,cosigners:u},
 cosigned:f,cosignatures:l,body:p,signature:d}}a(he,"readCommand");function Ve(t){let e=t.version(1,2)===
 2,[n,r,o]=[t.hex(8),t.uvarint(),t.uvarint(e?110000n:4095n)];h(o&&r&&r+o<=fe,"a batch without command\
 s or numbers");let[s,i]=[t.hex(32),t.since(0)];return{kind:ft,atomic:e,key:n,first:r,count:o,root:s,
 body:i,signature:t.bytes(64)}}a(Ve,"readBatchHead");function Wt(t){let e=t.version(1,2),[n,r,o]=[t.byte(
-1,3,e===1?2:4),t.hex(8),t.uvarint()],s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],f=I(H("juno1/re\
-quest"),t.since(s),K(0,1)),d=t.hex(8),l=I(H("juno1/key-approval"),K(n,1),t.since(s)),p=t.since(0),m=t.
+1,3,e===1?2:4),t.hex(8),t.uvarint()],s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],f=P(H("juno1/re\
+quest"),t.since(s),K(0,1)),d=t.hex(8),l=P(H("juno1/key-approval"),K(n,1),t.since(s)),p=t.since(0),m=t.
 bytes(64),w=e===2?Ot(t,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new ke\
 y"),h(m.some(Boolean)===(n!==3),"with or without a proof of possession"),h(d!==Kn==(n!==1),"with or \
 without a key that ends");let g=t.since(0);return{kind:bi,key:r,request:o,...{action:n,client:i,role:c,
@@ -729,7 +729,7 @@ bytes(64)}}a(Wt,"readKeyChange");function Zn(t){let e=t.at,n=t.version(1,2),[r,o
 "juno1/result",t.since(e)),c=t.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).test(o),`status ${r}\
 , code ${o}`),{code:o,value:s,message:c,hash:i}}a(Zn,"readResult");function Oo(t){t.version(1);let[e,
 n,r,o]=[t.u32(),t.name(),t.u64(),t.hex(32)],s=t.position();h(e&&r&&s.index,"an answer of nobody or t\
-o nothing");let i=t.since(0),c=Zn(t),u={node:e,client:n,request:r,command:o,at:s,result:c},f=I(i,_(c.
+o nothing");let i=t.since(0),c=Zn(t),u={node:e,client:n,request:r,command:o,at:s,result:c},f=P(i,_(c.
 hash));return{...u,body:f,key:t.hex(8),signature:t.bytes(64)}}a(Oo,"readAnswer");var Jn="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
 ever has can write another history from there on, and only an entry that you know shows it",xe=a(t=>Number(
 t>>32n),"epochOf");function Vt(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=xe(r.term)+(r.type===Ae?1:
@@ -782,7 +782,7 @@ t,s.term,s.at),Qn(e.predecessor,n,{...s,before:w,first:g}),i=g.type===Ae?{index:
 s.at,[c,u]=[s.term,g.time>u?g.time:u]}h(ce(e.head,i),"a recovery after another entry than the certif\
 ied one"),h(e.term===c&&e.time>=u,"a recovery of another term, or before its head"),h(e.previous===n.
 hash,"a recovery of other members");let f=e.rewound?To(n):n;Ye(e.predecessor,f,zn,_("02"+e.at.hash),
-e.approvals);let d=I(_("0101"),te(fe),me(H(`superseded by ledger ${e.at.hash}`)));Ye(e.predecessor,f,
+e.approvals);let d=P(_("0101"),te(fe),me(H(`superseded by ledger ${e.at.hash}`)));Ye(e.predecessor,f,
 Gt,d,e.halts);let l=i.index;if(s?.prepare){let w=s.votes.map(y=>y.committed.index).sort((y,T)=>y>T?-1:
 +(y<T)),g=w[n.faulty]>r.index?w[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([w])=>e.approvals.
 some(g=>g.id===w)),m={...e,committed:l,names:p.map(([,w])=>w)};return{members:e.next,begin:e.at,time:e.
@@ -813,7 +813,7 @@ signed} commands and changes of keys, each there once`,"not checked: what came o
 executes them again",...nr(o.epochs),Jn];return e||c.push("not proven: that this is the ledger you m\
 ean; compare its hash"),c}a(uu,"verifyExport");var fu=1<<29;function du(t){let e=[],n=0,r=new qs(o=>{
 n+=o.length,h(n<=fu,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
-push(t,!0),I(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(du,"unpa\
+push(t,!0),P(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(du,"unpa\
 ck");var[sr,Ro,So,ko,Ai]=[1,4,5,6,7];function hu(t,e,n){let r=new qe(t),o=e?[sr,Ai,Ro,ko]:[sr,Ro,So,
 ko],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
 hole ledgers are checked here");let f=new qe(r.bytes(r.u32()));r.bytes(4);let d=o.indexOf(e&&u===So?
@@ -900,7 +900,7 @@ urls.map(n=>[n,new No]))}health(e){return this.healths.get(e)}after(e){let n=thi
 delete(e),this.current===e&&(this.current=this.urls[(this.urls.indexOf(e)+1)%this.urls.length])}check(e,n,r){
 let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new ue(`${e} serves another \
 ledger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
-s,s!==this.signer)throw new ue(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var yu=8,wu=864e5,Io=6e4;function Bi(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
+s,s!==this.signer)throw new ue(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var yu=8,wu=864e5,Po=6e4;function Bi(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
 parse(t)-Date.now();return e>0?e:0}a(Bi,"retryAfterOf");var At=a(t=>t instanceof G&&t.status===429,"\
 isOverload");function Tt(t){return At(t)?t.retryAfter:t instanceof Error?Tt(t.cause):0}a(Tt,"request\
 edPause");var ki=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),$i=new WeakMap;
@@ -915,9 +915,9 @@ this.signal?.reason),"aborted"),c=Math.max(Math.min(n,this.left),0),u=c<1/0?setT
 void 0,f=this.signal&&xu(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
 [s,e])}catch(d){throw r?.(),d}finally{clearTimeout(u),f?.delete(i)}}async pause(e){let n,r=new Promise(
 o=>n=setTimeout(o,e));await this.wait(r,1/0,()=>clearTimeout(n))}async backOff(e,n,r){let{left:o}=this,
-s=o===1/0;if(n>=(r??(s?yu:1/0)))return!1;let i=Math.max(50*2**Math.min(n,s?7:5),Tt(e));if(i>(s?Io:o))
-return!1;let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var ar=500,_i=2e3,bu=45e3,vu=3,Ii=6e4,Xt=class{constructor(e,n,r){this.url=e;this.patience=r.started().
-left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??Ii,()=>this.controller.
+s=o===1/0;if(n>=(r??(s?yu:1/0)))return!1;let i=Math.max(50*2**Math.min(n,s?7:5),Tt(e));if(i>(s?Po:o))
+return!1;let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var ar=500,_i=2e3,bu=45e3,vu=3,Pi=6e4,Xt=class{constructor(e,n,r){this.url=e;this.patience=r.started().
+left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??Pi,()=>this.controller.
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
 this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},cr=class{constructor(e,n,r){
 this.addresses=e;this.livez=n;this.limit=r}addresses;livez;limit;static{a(this,"Failover")}async send(e,n){
@@ -932,7 +932,7 @@ d,Math.min(u||1/0,ar));if(!l)continue;let{attempt:p,error:m}=l;if(i=i.filter(g=>
 o.signal?.throwIfAborted(),!rt(m))return{attempt:p,error:m,repeated:c};if(!i.length)throw m;At(m)||r.
 failed(p.url);let w=Math.max(Tt(m),ar);s.push({url:p.url,freeAt:performance.now()+w})}}catch(u){throw rt(
 u)?At(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{for(let u of i)u.controller.
-abort()}}async readFeed(e,n){let r=this.limit.wait(n,Ii);if(this.addresses.urls.length===1)return r;
+abort()}}async readFeed(e,n){let r=this.limit.wait(n,Pi);if(this.addresses.urls.length===1)return r;
 let o=performance.now();do{let s=await Ni(r,ar);if(s)return s}while(this.trust(e,bu,o));throw this.addresses.
 failed(e),new ue(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.now()-r;return o>=ar&&
 this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){let r=this.
@@ -960,12 +960,12 @@ retryAfter=Bi(i.headers.get("Retry-After")),c}async retryRead(e){let n=this.limi
 o=0;;)try{return await e(this.withLimit(n))}catch(s){if(!rt(s))throw s;let i=n.timeout&&!(s instanceof
 G&&s.status===500),c=At(s)?await n.backOff(s,++r):++o<this.addresses.urls.length+ +(s instanceof TypeError)||
 i&&await n.backOff(s,o);if(n.check(),!c)throw s}}get(e,n={}){let o=Object.entries(n).filter(([,s])=>s!==
-void 0).map(([s,i])=>`${s}=${encodeURIComponent(i)}`).join("&");return this.retryRead(s=>s.ask(o?`${e}\
-?${o}`:e))}async run(e,n){let r=en(e,n),o=await this.retryRead(c=>c.ask("/v1/query",r)),{warnings:s=[],
-lacks:i}=o;for(let c of s)console.warn(`juno: ${c}`);return i&&console.warn(`juno: the result lacks \
-entries 1 to ${i}, which are not held there`),o}};function en(t,e){let n=e.map(o=>typeof o=="bigint"?
+void 0).map(([s,i])=>`${s}=${encodeURIComponent(i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){
+return this.read("/v1/query",en(e,n))}async read(e,n){let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
+lacks:s}=r;for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks \
+entries 1 to ${s}, which are not held there`),r}};function en(t,e){let n=e.map(o=>typeof o=="bigint"?
 Eu(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(en,"questionBody");var Eu=a(
-t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Pi=4,Ou=100,Au=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function Tu(t){let e=t[0]===255&&
+t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Ii=4,Ou=100,Au=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function Tu(t){let e=t[0]===255&&
 t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?Hr(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
 16le":"utf-16be",{fatal:!0}).decode(t)}a(Tu,"decode");function Ru(t){h(t.length<=Ou,"a number of mor\
 e than 100 characters");let e=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(t);h(e,`${t}, which no receipt has`);
@@ -974,15 +974,15 @@ s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return h(c>=0n&&c<=fe,`${t} is
  0 to 2^64-1`),c}a(Ru,"exactInteger");function tn(t,e=!1){let n=Tu(t);JSON.parse(n);let r=n.matchAll(
 Au),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let f=JSON.parse(i);return h(!/\p{Surrogate}/u.
 test(f),"an unpaired surrogate"),f}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return Ru(i);if(h(
-c<Pi,`nested more than ${Pi} levels deep`),i==="["){let f=[];for(;(i=o())!=="]";)f.push(s(i,c+1));return f}
+c<Ii,`nested more than ${Ii} levels deep`),i==="["){let f=[];for(;(i=o())!=="]";)f.push(s(i,c+1));return f}
 let u=Object.create(null);for(;(i=o())!=="}";){let f=s(i,c);h(!(f in u),`duplicate key ${JSON.stringify(
 f.slice(0,40))}`),u[f]=s(o(),c+1)}return u}return a(s,"read"),s(o(),0)}a(tn,"parseJSON");function ne(t){
 return typeof t=="string"?JSON.stringify(t):typeof t!="object"||t===null?String(t):Array.isArray(t)?
 `[${t.map(ne)}]`:`{${Object.keys(t).filter(n=>t[n]!==void 0).sort().map(n=>`${ne(n)}:${ne(t[n])}`)}}`}
 a(ne,"canonical");var Ci="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
 f all of them can show another history",Mi=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
-function Po(t){let e="";try{e=atob(t??"")}catch{}return h(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
-e,n=>n.charCodeAt(0))}a(Po,"unbase64");function fr({checkpoint:t,path:e}){h(H(t).length<=65536,"a ch\
+function Io(t){let e="";try{e=atob(t??"")}catch{}return h(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
+e,n=>n.charCodeAt(0))}a(Io,"unbase64");function fr({checkpoint:t,path:e}){h(H(t).length<=65536,"a ch\
 eckpoint of more than 64 KiB"),h(!/[\0-\x09\x0b-\x1f]/.test(t),"a checkpoint with control characters"),
 h(e.length<=64,"a path that is too long"),e.forEach(f=>_(f,32));let n=t.lastIndexOf(`
 
@@ -990,11 +990,11 @@ h(e.length<=64,"a path that is too long"),e.forEach(f=>_(f,32));let n=t.lastInde
 `),o=t.slice(n+2).split(`
 `);h(o.pop()===""&&o.length>0&&o.length<=100,"a note without signatures"),h(r.length>=3&&r.every(Boolean),
 "a checkpoint without origin, size and root"),h(/^(0|[1-9][0-9]{0,18})$/.test(r[1]),"a size that is \
-no number");let[s,i]=[BigInt(r[1]),Po(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
+no number");let[s,i]=[BigInt(r[1]),Io(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
 t be");let c=o.map(f=>{let[d,l,...p]=f.split(" ");h(d==="\u2014"&&l&&!Mi.test(l),"a signature of nob\
-ody");let m=Po(p.join(" "));return h(m.length>=5,"a signature that is none"),{name:l,data:m}});return{
+ody");let m=Io(p.join(" "));return h(m.length>=5,"a signature that is none"),{name:l,data:m}});return{
 text:t.slice(0,n+1),origin:r[0],size:s,root:U(i),signatures:c,path:e}}a(fr,"readSeen");function dr(t){
-let[e,n,...r]=t.split("+"),o=Po(r.join("+"));h(e&&!Mi.test(e)&&o.length===33&&o[0]===4,"no key of a \
+let[e,n,...r]=t.split("+"),o=Io(r.join("+"));h(e&&!Mi.test(e)&&o.length===33&&o[0]===4,"no key of a \
 witness");let s=U(o.subarray(1));return ve(s),h(L(e+`
 `,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(dr,"readWitness");function hr(t,e,n,r,o){
 if(t){h(t.origin==="juno/"+e,"a checkpoint of another ledger"),h(n.index<=t.size,"an entry that witn\
@@ -1038,28 +1038,28 @@ answered as if they did not exist`),(o||!_u(c,u))&&f.push("not proven: that the 
 out the ledger; the statement does not plainly read one of its tables"),c.length&&f.push(`not proven\
 : that these are tables of the ledger, since the statement defines them itself: ${JSON.stringify(c.join(
 ", "))}`),i!=="UTC"&&!i.includes("@")&&f.push("not proven: which version of the time zone data the n\
-odes used"),f}a(Hi,"queryLimits");var Co=["any","integer","text","amount","real","bytes","boolean","index","time"],Nu=Co.slice(1,6),Iu={
+odes used"),f}a(Hi,"queryLimits");var Co=["any","integer","text","amount","real","bytes","boolean","index","time"],Nu=Co.slice(1,6),Pu={
 any:"text",index:"integer",time:"text"};function pr(t){return h(Co.includes(t),"an unknown type"),Uint8Array.
 of(Co.indexOf(t))}a(pr,"typeByte");function nn(t){return h(typeof t=="string","a text that is not a \
-string"),me(H(t))}a(nn,"textBytes");function Pu(t){if(!Number.isFinite(t))return String(t);if(t===0)
+string"),me(H(t))}a(nn,"textBytes");function Iu(t){if(!Number.isFinite(t))return String(t);if(t===0)
 return Object.is(t,-0)?"-0.0":"0.0";let e=Math.abs(t);return e<1e-4||e>=1e16?t.toExponential().replace(
-/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Pu,"realText");function Cu(t){let e=new Uint8Array(
+/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Iu,"realText");function Cu(t){let e=new Uint8Array(
 8),n=new DataView(e.buffer);return t.startsWith("NaN:")?(e.set(_(t.slice(4),8)),h(Number.isNaN(n.getFloat64(
-0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),h(t!=="NaN"&&Pu(Number(t))===t,"a value th\
+0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),h(t!=="NaN"&&Iu(Number(t))===t,"a value th\
 at is not of type real")),e}a(Cu,"realBytes");function Mu(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
 Date.parse(e):NaN,o=!Number.isNaN(r)&&new Date(r).toISOString()===e;return h(o,"a value that is not \
 of type time"),BigInt(r)}let n=/^(0|-?[1-9]\d{0,18})$/.test(e)&&BigInt.asIntN(64,BigInt(e))===BigInt(
 e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(Mu,"integerOf");function ji(t){return h(
 t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(ji,"truth");function Mo(t,e){
 h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");let n=pr(t);return t===
-"text"||t==="amount"?I(n,nn(e)):t==="bytes"?I(n,me(_(e))):t==="real"?I(n,Cu(e)):t==="boolean"?I(n,K(
-ji(e),1)):I(n,K(BigInt.asUintN(64,Mu(t,e)),8))}a(Mo,"valueBytes");var Ho=a(t=>JSON.stringify(Object.
+"text"||t==="amount"?P(n,nn(e)):t==="bytes"?P(n,me(_(e))):t==="real"?P(n,Cu(e)):t==="boolean"?P(n,K(
+ji(e),1)):P(n,K(BigInt.asUintN(64,Mu(t,e)),8))}a(Mo,"valueBytes");var Ho=a(t=>JSON.stringify(Object.
 keys(t).sort()),"fieldsOf");function Ui(t){if(Ho(t)==='["type","value"]')return Mo(t.type,t.value);h(
 Ho(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=_(t.hex),n=new TextDecoder(
-"utf-8",{ignoreBOM:!0}).decode(e);return h(U(H(n))!==t.hex,"UTF-8 in hexadecimal digits"),I(pr(t.type),
+"utf-8",{ignoreBOM:!0}).decode(e);return h(U(H(n))!==t.hex,"UTF-8 in hexadecimal digits"),P(pr(t.type),
 me(e))}a(Ui,"typedBytes");function qi({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
 test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&Ho(e)==='["type"\
-]';return I(nn(t??""),r?Uint8Array.of(0):Ui(e))}a(qi,"argumentBytes");function Li(t,e){let n=Iu[t]??
+]';return P(nn(t??""),r?Uint8Array.of(0):Ui(e))}a(qi,"argumentBytes");function Li(t,e){let n=Pu[t]??
 t;if(e===null)return Uint8Array.of(0);if(typeof e=="string")return n==="boolean"?Mo("integer",String(
 ji(e))):Mo(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
 void 0;return h(Nu.includes(e.type)&&!o,"a cell with a type that it cannot have"),Ui(e)}a(Li,"cellBy\
@@ -1120,10 +1120,10 @@ dialect:"juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t
 gs ${e(n)} and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length}\
  ${t.rows.length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Fi,"querySentenc\
 es");var Xe=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
-n}};function Wu(t){let{status:e,code:n,value:r,message:o}=t,s=I(K(["ok","refused"].indexOf(e)+1,1),mr(
+n}};function Wu(t){let{status:e,code:n,value:r,message:o}=t,s=P(K(["ok","refused"].indexOf(e)+1,1),mr(
 n),mr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=fe,"gas tha\
-t is no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=I(s,te(c),mr(t.at??""),_(t.effects,
-32))),s=I(K(c?2:1,1),s,mr(o)),{...$(s,Zn),status:e,words:i}}a(Wu,"readClaimed");function mr(t){return h(
+t is no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=P(s,te(c),mr(t.at??""),_(t.effects,
+32))),s=P(K(c?2:1,1),s,mr(o)),{...$(s,Zn),status:e,words:i}}a(Wu,"readClaimed");function mr(t){return h(
 typeof t=="string","a field of the result that is not a string"),me(H(t))}a(mr,"text");function Vu(t,e){
 switch(Oe[t]){case"command":return $(e,he);case"batch":return $(e,Ve);case"key":return $(e,Wt)}}a(Vu,
 "readSigned");function Yu(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=$(_(t.entry.bytes),Be),
@@ -1279,13 +1279,13 @@ e gateway has postings of journal commands only: upgrade it");if(o&&d.headers.ge
 s");for await(let l of pf(d,t,f)){let p=Fo(s,()=>df(JSON.parse(l),s,c)),w=p.payload===void 0&&p.type===
 "command"?(await gt(t,e,s)).r:void 0,g=Fo(s,()=>hf(p,w?.entry.payload));try{Fo(s,()=>{lf(o?ia(p):p,r,
 g);let y=o?aa(p,g):!p.pending_changes;h(y,`the content of entry ${s} was altered`)})}catch(y){throw await gs(
-t,s),y}[c,s]=[p.hash,s+1],yield p}}catch(f){if(!rt(f))throw f;u=Math.min(Math.max(Tt(f),u),Io)}await t.
+t,s),y}[c,s]=[p.hash,s+1],yield p}}catch(f){if(!rt(f))throw f;u=Math.min(Math.max(Tt(f),u),Po)}await t.
 limit.pause(u)}}a(fa,"followLog");function Fo(t,e){try{return e()}catch(n){throw n instanceof Y?n:new Y(
 `entry ${t} is malformed: ${n}`)}}a(Fo,"refuseMalformed");function df(t,e,n=t.prev_hash){h(t.index===
 e,`entry ${e} was left out`);let r=(t.prev_hash??(e===1&&n))===n;h(r,`entry ${e} does not follow the\
  one before it`),_(n,32),_(t.payload_hash,32);let[o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,
 BigInt(Date.parse(t.time))],u={term:i,time:c,type:Oe.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Oe.
-length;u.type<0&&l<256;l++)if(t.hash===J(n,BigInt(e),{...u,type:l}))throw new Pe(`the type of entry ${e}`);
+length;u.type<0&&l<256;l++)if(t.hash===J(n,BigInt(e),{...u,type:l}))throw new Ie(`the type of entry ${e}`);
 let f=t.term===ht(i)&&t.time===_e(c),d=t.hash===J(n,BigInt(e),u);return h(f&&d,`entry ${e} was alter\
 ed`),t}a(df,"checkLink");function hf(t,e){let n=`the content of entry ${t.index} was altered`,r=t.payload===
 void 0?e:_(t.payload);if(h(!r||L("",r)===t.payload_hash,n),t.type==="key"&&delete t.command,t.type!==
@@ -1336,8 +1336,8 @@ batch",H(t.join(`
 function yf(t){let e=t.map(n=>L("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
 r+1<e.length?L("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(yf,"rootOf");function wf(t){let e=new Uint8Array(
 t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(wf,"joinAll");function Ea(t,e,n,r){
-let o=_(t.id),s=I(K(257,2),o),i=te(yr()),c=r.map((d,l)=>I(s,te(n+BigInt(l)),i,K(Le(d),1),me(H(d)))),
-u=I(te(n),te(c.length)),f=I(K(Wo,1),o,u,_(yf(c)));return wf([f,Kt(t,ft,e,f),...c.map(me)])}a(Ea,"sig\
+let o=_(t.id),s=P(K(257,2),o),i=te(yr()),c=r.map((d,l)=>P(s,te(n+BigInt(l)),i,K(Le(d),1),me(H(d)))),
+u=P(te(n),te(c.length)),f=P(K(Wo,1),o,u,_(yf(c)));return wf([f,Kt(t,ft,e,f),...c.map(me)])}a(Ea,"sig\
 nBatch");function wa(t){let e=new qe(t);return Ve(e),e.sized(524288)}a(wa,"firstCommand");async function Oa(t,e){
 try{return{...await t.ask("/v1/batches",{batch:Jt(e)}),command:Jt(wa(e))}}catch(n){if(!(n instanceof
 G)||n.status!==409)throw n;let r=an(wa(e));if(!r)throw n;let o=new ke(`409: the gateway says that th\
@@ -1369,10 +1369,10 @@ id<d.id?-1:1),c}withLimit(n){let r=this.gateway.withLimit(n);return Object.assig
 getPrototypeOf(this)),this,{gateway:r})}started(){return this.withLimit(this.gateway.limit.started())}async skipUsedNumbers(n){
 let{numbers:r}=this,o=await this.gateway.ask(`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request??
 o.next_request-1);s-r.next>=n&&(r.next=s+1n+sn()%Ef)}sign(n,r=bn(n),o=0){let{key:s,cosigners:i}=this;
-if(!s)throw new Error("a command has to be signed: open the ledger with a key");let c=I(te(this.numbers.
-next++),te(o||yr())),u=i.map(({id:m})=>_(m)),f=I(K(u.length?258:256,2),_(s.id),c),d=u.length?[te(0),
-te(u.length),...u]:[],l=I(f,K(r,1),me(H(n)),...d),p=i.map(m=>Kt(m,oe,this.hash,l));return I(l,Kt(s,oe,
-this.hash,I(l,...p)),...p)}async submit(n,r){let{gateway:o}=this.started(),s=a(d=>new Fe(n,d),"unkno\
+if(!s)throw new Error("a command has to be signed: open the ledger with a key");let c=P(te(this.numbers.
+next++),te(o||yr())),u=i.map(({id:m})=>_(m)),f=P(K(u.length?258:256,2),_(s.id),c),d=u.length?[te(0),
+te(u.length),...u]:[],l=P(f,K(r,1),me(H(n)),...d),p=i.map(m=>Kt(m,oe,this.hash,l));return P(l,Kt(s,oe,
+this.hash,P(l,...p)),...p)}async submit(n,r){let{gateway:o}=this.started(),s=a(d=>new Fe(n,d),"unkno\
 wn"),i=a(()=>Yi(o,this.hash,n),"taken"),c=n[0]===Wo?Oa:zi,f=await Do(a(()=>c(o,n,i),"attempt"),o.limit,
 s,r);return this.outcomes.push({...f})>Af&&this.outcomes.shift(),f}async send(n,r){let o=this.started(),
 s=a(()=>o.submit(o.sign(n),r),"attempt");return this.turns.take(!1,o.gateway.limit,()=>o.renumbering(
@@ -1390,7 +1390,7 @@ rough several gateways",rules:hs}]);let c=a(u=>new Fe(new Uint8Array,u,s),"unkno
 ask(r,o,n,s),i.limit,c)}get dryRun(){return new $n(async(n,r)=>{let[o,s]=[r(),this.started()];if(Nt(
 n,[o]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules([o]),Aa(
 s.gateway,this.key?[this.key,...this.cosigners]:[],o.text)})}async postAll(n,r={}){return this.started().
-sendAll(Is(n),r,!0)}async applyAll(n,r={}){return this.started().sendAll(Xr(n),r,this.cosigners.length>
+sendAll(Ps(n),r,!0)}async applyAll(n,r={}){return this.started().sendAll(Xr(n),r,this.cosigners.length>
 0)}async sendAll(n,r,o){st(r,[]);let s=Nt(r,n);if(!n.length)throw new RangeError("a batch has no ent\
 ries");if(await this.requireRules(n),!this.key)return this.sendWrite(Qr(n),s);if(o&&Cs(n))return Ms(
 await this.sendWrite(Qr(n),s),n.length);if(this.cosigners.length)throw new RangeError("a cosigned ba\
@@ -1406,7 +1406,7 @@ find(d=>d.currency===r);if(c)return c;let u=(await Ko(s,n,i.index)).rows[0][0];r
 index),{account:n,kind:u,currency:r,balance:"0",book_balance:"0",...{pending_debits:"0",pending_credits:"\
 0",available:"0"}}}async balances(n,r={}){if(n==="")throw new RangeError("account is empty");n===void 0&&
 arguments.length===1&&console.warn("juno: account is undefined, so these are the balances of all acc\
-ounts");let{gateway:o}=this.started(),s=r.date===void 0?void 0:It(r.date),i=[];for(let c=r.at,u;;){let f=await o.
+ounts");let{gateway:o}=this.started(),s=r.date===void 0?void 0:Pt(r.date),i=[];for(let c=r.at,u;;){let f=await o.
 get("/v1/balances",{account:n,date:s,at:c,after:u});if(i.push(...f.balances),f.next===null)break;[c,
 u]=[f.index,f.next]}return n&&!i.length&&!(await o.run(Go,[n])).rows.length&&console.warn(`juno: the\
 re is no account ${JSON.stringify(n)}`),i}postings(n,r={}){return ot(r,["start","at"]),zo(this.gateway,
@@ -1444,7 +1444,7 @@ this.newest.time)}key(e){if(!this.clients.includes(e))throw new RangeError(`ther
  want one of ${this.clients.join(", ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return bo(
 n(`${this.newest.directory}/keys/${e}.key`,"utf8"))}async ledger(e){return fn.open(this.url,{key:this.
 key(e)})}async advance(e){this.gateway.send(`advance ${xn(e)}`),this.newest=await this.gateway.reply()}close(){
-return this.gateway.stop()}};export{_n as Batch,fn as Ledger,Pe as Newer,ke as NumberTooOld,De as NumberUsed,$t as PendingReference,
+return this.gateway.stop()}};export{_n as Batch,fn as Ledger,Ie as Newer,ke as NumberTooOld,De as NumberUsed,$t as PendingReference,
 G as Problem,Y as Refused,Vo as Scratch,ue as Unavailable,Fe as Unknown,Xe as UnprovenResult,mu as credit,
 gu as debit,Xn as formats,Gn as goodSignature,Uo as isQueryReceipt,Le as languageOf,bo as readKey,Je as verify,
 uu as verifyExport,rn as verifyQuery,Se as visible,$ as whole};

@@ -18,6 +18,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/recovery"
 	"juno/internal/recovery/restore"
+	"juno/internal/serve/backend"
 	"juno/internal/storage/partname"
 	"juno/objects"
 	"juno/shell"
@@ -74,6 +75,7 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 			return err
 		}
 		defer func() { err = errors.Join(err, ledger.Close()) }()
+		backend.WarnStale(backendOptions(c), ledger)
 		dir := ledger.Directory()
 		if err := refuseRetired(dir); err != nil {
 			return err

@@ -38,8 +38,8 @@ func dropPermission(
 	c cli.Console, dir *datadir.Directory, configured, destination string,
 ) func(datadir.Archived) error {
 	explain := sync.OnceFunc(func() {
-		fmt.Fprintf(c.Err, "note: %s drops only entries that are in its configured archive "+
-			"(archive = %s)\n", dir.Path, configured)
+		fmt.Fprintf(c.Err, "note: %s drops only entries that are in its configured archive, %s\n",
+			dir.Path, configured)
 	})
 	return func(held datadir.Archived) error {
 		if isElsewhere(configured, destination) {

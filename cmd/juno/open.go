@@ -36,9 +36,7 @@ func openBooks(c cli.Console, path string) (*embedded.Ledger, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := backend.WarnStale(backendOptions(c), ledger); err != nil {
-		return nil, errors.Join(err, ledger.Close())
-	}
+	backend.WarnStale(backendOptions(c), ledger)
 	if _, err := backend.WarnOverdue(backendOptions(c), ledger); err != nil {
 		return nil, errors.Join(err, ledger.Close())
 	}

@@ -130,6 +130,7 @@ func TestOwnNodeReads(t *testing.T) {
 	o.run(stale+".*exit 0", "shell", dir, "-c", names)
 	o.run(stale+".*exit 0", "export", dir, "--format", "ledger", t.TempDir()+"/journal")
 	o.run(stale+".*exit 0", "status", dir)
+	o.run(stale+".*exit 0", "archive", dir, "--to", t.TempDir())
 	o.sql(stale, "BEGIN", names, "COMMIT")
 
 	// The node still learns the index as a client, and must not answer before it has that entry.
@@ -164,6 +165,22 @@ func TestOwnNodeReads(t *testing.T) {
 	}
 	o.released.Store(true)
 	o.want(200, "missed", "/v1/accounts?read=quorum", "")
+}
+
+func TestClientsWarnOfStaleNode(t *testing.T) {
+	if !*clientsFlag {
+		t.Skip("only with -clients: make test-clients")
+	}
+	o := newOwnNode(t)
+	o.deaf.Store(true)
+	o.until("no quorum of voters", "/readyz")
+	for _, call := range []string{"balances()", "lookup('r')"} {
+		runWithLibraries(t, "may be stale", "python3", "-c",
+			fmt.Sprintf("import juno; juno.Ledger(%q).%s", o.url, call))
+		runWithLibraries(t, "may be stale", "node", "--input-type=module", "-e", fmt.Sprintf(
+			"import { Ledger } from '../../clients/typescript/juno.js';"+
+				"await (await Ledger.open(%q)).%s", o.url, call))
+	}
 }
 
 func TestOwnNodeWrites(t *testing.T) {

@@ -47,9 +47,7 @@ func statusHere(ctx context.Context, c cli.Console, path, format string) (err er
 		return err
 	}
 	defer func() { err = errors.Join(err, ledger.Close()) }()
-	if err := backend.WarnStale(backendOptions(c), ledger); err != nil {
-		return err
-	}
+	backend.WarnStale(backendOptions(c), ledger)
 	session, err := backend.NewLocal(ledger).Session("")
 	if err != nil {
 		return err

@@ -120,14 +120,18 @@ export class Gateway {
   get<T>(path: string, parameters: Record<string, string | number | undefined> = {}): Promise<T> {
     const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
     const query = given.map(([name, value]) => `${name}=${encodeURIComponent(value!)}`).join("&");
-    return this.retryRead((gateway) => gateway.ask<T>(query ? `${path}?${query}` : path));
+    return this.read<T>(query ? `${path}?${query}` : path);
   }
 
-  /** Runs a query, and prints its warnings. */
+  /** Runs a query. */
   async run(sql: string | Question, values: unknown[]): Promise<QueryResult> {
-    const body = questionBody(sql, values);
-    const result = await this.retryRead((gateway) => gateway.ask<QueryResult>("/v1/query", body));
-    const { warnings = [], lacks } = result;
+    return this.read<QueryResult>("/v1/query", questionBody(sql, values));
+  }
+
+  /** Returns the JSON of a read, and prints its warnings. */
+  private async read<T>(path: string, body?: unknown): Promise<T> {
+    const result = await this.retryRead((gateway) => gateway.ask<T>(path, body));
+    const { warnings = [], lacks } = result as Partial<QueryResult>;
     for (const text of warnings) {
       console.warn(`juno: ${text}`);
     }

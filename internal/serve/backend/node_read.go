@@ -59,7 +59,8 @@ func (s *Session) freshness(ctx context.Context, q *juno.Query) (warning string,
 		return "", nil
 	}
 	if !d.byQuorum {
-		warning, err = d.follow(ctx)
+		executed, warning := d.nodeHead(ctx)
+		err := ownnode.Follow(d.ledger, executed)
 		if err != nil || d.node == nil || !needsQuorum(ctx, d.ledger, q, warning != "") {
 			return warning, err
 		}
@@ -74,35 +75,33 @@ func (s *Session) freshness(ctx context.Context, q *juno.Query) (warning string,
 	return "", s.confirm(ctx)
 }
 
-// WarnStale brings a reader up to the cluster node that runs in its directory, if one does, and
-// prints that node's warning.
-func WarnStale(o Options, reader *embedded.Ledger) error {
+// WarnStale prints the warning of the cluster node that runs in a reader's directory, if it has
+// one. The reader stays at its entry, since exports and archives need a certified one.
+func WarnStale(o Options, reader *embedded.Ledger) {
 	if votesAlone(reader.Membership(), reader.NodeID()) {
-		return nil
+		return
 	}
 	d := &directory{ledger: reader}
-	warning, err := d.follow(context.Background())
-	d.node.close()
-	if warning != "" {
+	if _, warning := d.nodeHead(context.Background()); warning != "" {
 		fmt.Fprintf(o.Err, "warning: %s\n", warning)
 	}
-	return err
+	d.node.close()
 }
 
-// follow brings the reader up to its node, and returns that node's warning.
-func (d *directory) follow(ctx context.Context) (warning string, _ error) {
+// nodeHead returns the newest entry that the node has executed, if it answers, and its warning.
+func (d *directory) nodeHead(ctx context.Context) (executed juno.Pos, warning string) {
 	if d.connectNode() != nil && d.node == nil {
-		return "", nil // a copy, or a stopped node: nobody expects it to move on
+		return juno.Pos{}, "" // a copy, or a stopped node: nobody expects it to move on
 	}
 	ask := &rpc.Query{Text: "SELECT 1", EndOnly: true, Noted: true}
 	end, err := askNode[*rpc.End](ctx, d.node, ask, StatusWithin)
 	if err != nil {
-		return nodeport.StaleBecause(d.ledger.NodeID(), "does not answer"), nil
+		return juno.Pos{}, nodeport.StaleBecause(d.ledger.NodeID(), "does not answer")
 	}
 	if end.Notes != nil {
 		warning = strings.Join(end.Notes.Warnings, "; ")
 	}
-	return warning, ownnode.Follow(d.ledger, end.Head.Pos)
+	return end.Head.Pos, warning
 }
 
 // confirm brings the reader to an index that the node has from a quorum.

@@ -3,6 +3,7 @@ package backend
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"juno"
 )
@@ -40,13 +41,13 @@ func OpenDryRun(o Options, path, name string) (_ *Writer, client string, err err
 	s.AdvanceDeadlines()
 	err = s.Open()
 	if err == nil {
-		err = WarnStale(o, s.dir.ledger)
-	}
-	if err == nil {
 		client, err = SignerName(s.dir.ledger.Directory(), name)
 	}
 	if err != nil {
 		return nil, "", errors.Join(err, s.Close())
+	}
+	if stale, _ := s.freshness(context.Background(), &juno.Query{}); stale != "" {
+		fmt.Fprintf(o.Err, "warning: %s\n", stale)
 	}
 	return &Writer{session: s}, client, nil
 }

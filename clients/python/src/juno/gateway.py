@@ -204,7 +204,11 @@ def retry_read(gateway: Gateway, read: Callable[[], Fetched]) -> Fetched:
 def run_query(gateway: Gateway, sql: str, args: tuple[object, ...], **options: object) -> Any:
     """Returns the JSON of a query's result, and issues its warnings."""
     body = question_body(sql, args, **options)
-    answer = retry_read(gateway, functools.partial(gateway.ask_query, body, sql, args))
+    return with_warnings(retry_read(gateway, functools.partial(gateway.ask_query, body, sql, args)))
+
+
+def with_warnings(answer: Any) -> Any:
+    """Issues the warnings in the JSON of a read, and returns it."""
     if answer.get("lacks"):
         warn_caller(f"the result lacks entries 1 to {answer['lacks']}, which are not held there")
     for text in answer.get("warnings", ()):

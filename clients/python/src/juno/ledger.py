@@ -39,7 +39,7 @@ from .errors import (
 )
 from .feed import follow_log
 from .formats import chain_hash, read_genesis
-from .gateway import Gateway, question_body, retry_read
+from .gateway import Gateway, question_body, retry_read, with_warnings
 from .journal import Balance, JournalEntry, NewEntry, balance_of, journal_entry_of
 from .language import is_idempotent, only_language_of
 from .lists import (
@@ -322,7 +322,7 @@ class Ledger(Gateway, Commands[Outcome]):
     def _get(self, path: str, **parameters: object) -> Any:
         given = {name: value for name, value in parameters.items() if value is not None}
         target = f"{path}?{urllib.parse.urlencode(given)}" if given else path
-        return retry_read(self, functools.partial(self.ask, target))
+        return with_warnings(retry_read(self, functools.partial(self.ask, target)))
 
     def balance(self, account: str, currency: str, *, at: int | None = None) -> Balance:
         """Returns one balance, which is zero if the account never held the currency. Raises
