@@ -28,11 +28,11 @@ const variable = "TEST_MODE"
 
 const modeQuick, modeSlow, modeStrict = "quick", "slow", "strict"
 
-// mode returns the mode that selects the tests. The flag -short means quick too, but make test does
-// not use it, because it also shortens every property test.
+// mode returns the mode that selects the tests. The flag -short means quick too, unless slow tests
+// are asked for. make test does not use it, because it also shortens every property test.
 func mode() string {
 	switch set := os.Getenv(variable); {
-	case testing.Short():
+	case testing.Short() && set != modeSlow:
 		return modeQuick
 	case set != "":
 		return set

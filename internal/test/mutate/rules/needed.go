@@ -100,6 +100,6 @@ func breakersOf(output string) map[string][]string {
 func runTests(variable string, flags ...string) (output []byte, err error) {
 	test := exec.Command(os.Args[0],
 		append(flags, "-test.short", "-test.skip=^TestRules$", "-test.failfast")...)
-	test.Env = append(os.Environ(), variable)
+	test.Env = append(os.Environ(), variable, "TEST_MODE=slow")
 	return test.CombinedOutput()
 }
