@@ -36,8 +36,9 @@ type confirmedKey struct{}
 func (l *Local) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	stale := l.Stale(ctx) // before the rows, since the node may catch up meanwhile
 	if l.peers != nil && needsQuorum(ctx, l.Ledger, &q, stale != "") {
+		_, err := l.Confirm(ctx)
 		// A healthy node that has no means to ask must still take writes.
-		if _, err := l.Confirm(ctx); err != nil && (stale != "" || !errors.Is(err, errNoClientKey)) {
+		if err != nil && (stale != "" || !errors.Is(err, errNoClientKey)) {
 			return nil, err
 		}
 		stale = ""

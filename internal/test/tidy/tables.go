@@ -200,6 +200,7 @@ var arrows = map[string]string{
 		"internal/text/spreadsheet internal/command internal/command/syntax " +
 		"internal/command/journal internal/command/submit internal/text/textfile " +
 		"internal/command/transaction internal/access/caller internal/query " +
+		"internal/query/nearby " +
 		"internal/command/typed internal/access/scope gateway/explorer internal/sys/optional",
 	"gateway/explorer": ". internal/query internal/command/journal internal/access/scope " +
 		"internal/sql/times internal/command/typed internal/query/nearby",
@@ -269,7 +270,7 @@ var arrows = map[string]string{
 		"internal/query/reading internal/command/submit postgres shell verify verify/files " +
 		"internal/sys/optional internal/recovery/salvage cluster/rpc internal/serve/nodeport " +
 		"internal/serve/socket vfs internal/storage/copymark cluster internal/serve/ownnode " +
-		"internal/sys/transit",
+		"internal/sys/transit internal/query/nearby",
 	"internal/serve": ". internal/access/caller internal/sys/rawconn internal/command/submit " +
 		"internal/command/transaction client dataset db/sql gateway internal/serve/backend " +
 		"internal/cli postgres internal/access/scope server internal/command/calltag " +
