@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -94,7 +95,8 @@ func (o *takeover) tryEverything(t *testing.T, signedEarlier string) {
 		t.Run(line[:strings.Index(line, " DIR")], func(t *testing.T) {
 			t.Parallel()
 			dir := filepath.Join(t.TempDir(), "copy")
-			check(t, os.CopyFS(dir, os.DirFS(o.founder.dir)))
+			// os.CopyFS refuses the sockets of the running nodes.
+			check(t, exec.Command("cp", "-R", o.founder.dir, dir).Run())
 			o.now.refuses(t, why, strings.Fields(strings.ReplaceAll(line, "DIR", dir))...)
 		})
 	}
