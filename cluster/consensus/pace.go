@@ -163,7 +163,8 @@ func (c *Core) lacksMuch(p *progress) bool {
 func (p *progress) reached() juno.Index { return max(p.accepted, p.commit) }
 
 // noteFetched lets the leader send entries again to a follower that fetches, once it accepts
-// appends or would fetch the rest within Te/4: no more than that arrives twice.
+// appends or would fetch the rest within Te/4: no more than that arrives twice. Any other follower
+// that lacks much is fetching, also if it is back before its appends count as lost.
 func (c *Core) noteFetched(p *progress, v *Vote) {
 	reached, accepts := v.Committed.Index, false
 	if v.Accepted != nil && v.Accepted.Index > reached {
@@ -176,6 +177,8 @@ func (c *Core) noteFetched(p *progress, v *Vote) {
 	lacks := uint64(c.commit.Index - min(reached, c.commit.Index))
 	if accepts || 4*lacks*took <= gained*c.limits.ElectionTicks {
 		p.fetches = false
+	} else if !p.fetches && p.next <= c.commit.Index {
+		p.fetches = c.lacksMuch(p)
 	}
 	p.advanced = c.ticks
 }
