@@ -76,7 +76,7 @@ var (
 	noInsert    = exception{"go", "0", "Go has sent no INSERT"}
 	silentCall  = exception{"postgres", "applied", "CALL returns no row, unlike INSERT"}
 	oneNode     = exception{
-		"embedded/http", invalid, "without --connect, a gateway serves only local reads",
+		"embedded/http", invalid, "without --connect, a gateway serves no ordered reads",
 	}
 	twoReadings = exception{"http go", "invalid E-SYNTAX", "the error has a code"}
 	noCSV       = exception{"go", unsupported, "Go returns values"}
@@ -248,7 +248,7 @@ var generalCases = []testCase{
 	{name: "read consistency", long: true, steps: []step{
 		funded,
 		command(pay("", 7), "applied"),
-		{request{query: received, level: "quorum"}, "7", []exception{oneNode}},
+		{request: request{query: received, level: "quorum"}, want: "7"},
 		{request{query: received, level: "ordered"}, "7", []exception{oneNode}},
 		// A local read may be stale, so it asks for what every node has always had.
 		{request: request{query: "SELECT min(log_index) FROM log", level: "local"}, want: "1"},
