@@ -9,6 +9,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
 
@@ -217,6 +218,9 @@ func TestOwnNodeResignsAndMeasures(t *testing.T) {
 		t.Fatalf("the term is still %s", got)
 	}
 	o.until(`juno_peer_round_trip_seconds{node="node2"} 0.`, "/metrics")
+	for i := 0; i < 1000 && o.servers[0].Ledger.Status().CommitLatency == 0; i++ {
+		<-time.After(10 * time.Millisecond) // the figure is refreshed at intervals
+	}
 	o.run(`commit_ms,round_trips_ms\nnode1[^\n]*,[\d.]+,2:[\d.]+`, "status", "--connect",
 		o.paths[0], "--as", "bank", "--format", "csv", "--wait", "1m")
 }
