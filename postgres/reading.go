@@ -55,16 +55,3 @@ func (l confirmed) Query(ctx context.Context, q juno.Query) (_ juno.Rows, err er
 	}
 	return l.Ledger.Query(ctx, q)
 }
-
-// confirming is signing for a session that may read one node by quorum.
-type confirming struct{ signing }
-
-// Head implements transaction.Ledger.
-func (l confirming) Head(ctx context.Context) (juno.Head, error) {
-	if node, ok := l.ledger().(confirmed); ok {
-		if _, err := node.replica.Confirm(ctx); err != nil {
-			return juno.Head{}, err
-		}
-	}
-	return l.signing.Head(ctx)
-}

@@ -66,7 +66,7 @@ func newSession(
 		parameters: parameters, settings: newSettings(s.options.Version),
 		statements: make(map[string]*prepared), portals: make(map[string]*portal),
 	}
-	made.tx = transaction.New(confirming{signing{made}}, s.coordinator)
+	made.tx = transaction.New(signing{made}, s.coordinator)
 	return made
 }
 

@@ -189,6 +189,11 @@ func (l signing) Client() string { return l.server.options.Sign.Name() }
 // Head implements transaction.Ledger. The head that a server of a cluster knows may lack writes
 // that other servers have acknowledged, so a snapshot asks a quorum, unless reads may be stale.
 func (l signing) Head(ctx context.Context) (juno.Head, error) {
+	if node, ok := l.ledger().(confirmed); ok {
+		if _, err := node.replica.Confirm(ctx); err != nil {
+			return juno.Head{}, err
+		}
+	}
 	_, several := l.server.ledger.(Cluster)
 	if !several || Reading(l.settings.get(settingRead)) == ReadLocal {
 		return l.server.ledger.Head(), nil
