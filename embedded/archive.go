@@ -31,7 +31,7 @@ func (l *Ledger) openArchive() {
 		CacheBytes: l.settings.ArchiveCacheBytes,
 	}
 	if l.reader != nil {
-		o.CacheDir, o.ReadOnly = filepath.Join(l.reader.scratch, archiveCacheName), true
+		o.CacheDir, o.ReadOnly = filepath.Join(l.reader.Path, archiveCacheName), true
 	}
 	l.archive = tier.New(o, l.log.Start())
 	l.log.archive = l.archive

@@ -23,6 +23,7 @@ import (
 	"juno/internal/storage/scrub"
 	"juno/internal/storage/tier"
 	"juno/internal/sys/budget"
+	"juno/internal/sys/tempdir"
 	"juno/verify"
 	"juno/vfs"
 	"juno/wal"
@@ -114,7 +115,7 @@ type Ledger struct {
 	damagedKey error
 	temporary  *temporaryFiles
 	// reader is set where the directory is only read, see OpenReader.
-	reader *reader
+	reader *tempdir.Dir
 	// members are in force after the head, for a ledger without a node.
 	members atomic.Pointer[juno.EpochConfig]
 	ready   bool // it was opened to the end
@@ -567,7 +568,7 @@ func (l *Ledger) release() error {
 		errs = append(errs, l.lock.Close())
 	}
 	if l.reader != nil {
-		errs = append(errs, l.reader.close())
+		errs = append(errs, l.reader.Remove())
 	}
 	return errors.Join(errs...)
 }

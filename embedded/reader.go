@@ -5,9 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -16,6 +14,7 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/internal/recovery/logswap"
+	"juno/internal/sys/tempdir"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -46,7 +45,7 @@ func openDirectoryReader(path string, o Options, damaged bool) (_ *Ledger, err e
 	if l.id, err = l.dir.NodeID(); err != nil {
 		return nil, err
 	}
-	if l.reader, err = newReader(); err != nil {
+	if l.reader, err = tempdir.New(); err != nil {
 		return nil, err
 	}
 	defer func() {
@@ -83,57 +82,10 @@ func openDirectoryReader(path string, o Options, damaged bool) (_ *Ledger, err e
 	return l, err
 }
 
-// reader is what belongs to a ledger that was opened for reading.
-type reader struct {
-	scratch string // directory for the computed state
-	lock    io.Closer
-}
-
-const (
-	scratchPrefix = "juno-read-"
-	// scratchKept is how old the scratch directory of a process that was killed must be before the
-	// next one removes it. A younger one may just have been made, and not be locked yet.
-	scratchKept = time.Hour
-)
-
-// newReader makes a scratch directory, and removes those that killed processes left.
-func newReader() (*reader, error) {
-	base := os.TempDir()
-	if left, err := fs.Glob(os.DirFS(base), scratchPrefix+"*"); err == nil {
-		for _, name := range left {
-			removeLeft(filepath.Join(base, name))
-		}
-	}
-	dir, err := os.MkdirTemp(base, scratchPrefix)
-	if err != nil {
-		return nil, fmt.Errorf("make room for the computed state (TMPDIR says where): %w", err)
-	}
-	lock, err := vfs.OS{}.Lock(dir)
-	if err != nil {
-		return nil, errors.Join(err, os.RemoveAll(dir))
-	}
-	return &reader{scratch: dir, lock: lock}, nil
-}
-
-// removeLeft removes a scratch directory that nobody uses. What goes wrong is left to the next one.
-func removeLeft(dir string) {
-	st, err := os.Lstat(dir)
-	if err != nil || !st.IsDir() || time.Since(st.ModTime()) < scratchKept {
-		return
-	}
-	if lock, err := (vfs.OS{}).Lock(dir); err == nil {
-		_ = os.RemoveAll(dir)
-		_ = lock.Close()
-	}
-}
-
-// close removes the scratch directory. The lock goes first: Windows removes no file that is open.
-func (r *reader) close() error { return errors.Join(r.lock.Close(), os.RemoveAll(r.scratch)) }
-
 // statePath returns where the computed state is.
 func (l *Ledger) statePath() string {
 	if l.reader != nil {
-		return filepath.Join(l.reader.scratch, "state")
+		return filepath.Join(l.reader.Path, "state")
 	}
 	return l.dir.StatePath()
 }
@@ -141,7 +93,7 @@ func (l *Ledger) statePath() string {
 // temporaryPath returns where the temporary files of statements are.
 func (l *Ledger) temporaryPath() string {
 	if l.reader != nil {
-		return filepath.Join(l.reader.scratch, "tmp")
+		return filepath.Join(l.reader.Path, "tmp")
 	}
 	return l.dir.TemporaryPath()
 }
@@ -149,7 +101,7 @@ func (l *Ledger) temporaryPath() string {
 // snapshotsPath returns where new snapshots are written.
 func (l *Ledger) snapshotsPath() string {
 	if l.reader != nil {
-		return filepath.Join(l.reader.scratch, "snapshots")
+		return filepath.Join(l.reader.Path, "snapshots")
 	}
 	return l.dir.SnapshotsPath()
 }

@@ -163,6 +163,7 @@ var arrows = map[string]string{
 	"db/internal/compare": ". db/internal/columns db/internal/history db/internal/store db/state " +
 		"vfs",
 	"internal/command/ownbatch": ".",
+	"internal/sys/tempdir":      "vfs",
 	"internal/sys/transit":      "",
 	"internal/storage/headers":  ". internal/sys/shabatch",
 
@@ -230,12 +231,12 @@ var arrows = map[string]string{
 		"internal/sys/inodes internal/storage/interim internal/query internal/storage/stored " +
 		"internal/storage/tier snapshot verify verify/files wal witness internal/sys/budget " +
 		"internal/health internal/command/replay internal/command/calltag " +
-		"internal/command/ownbatch internal/serve/ownnode " +
-		"internal/command/submit vfs internal/command/typed internal/query/reading " +
-		"internal/keys/signing internal/access/scope internal/recovery/logswap internal/recovery " +
-		"internal/sys/optional internal/storage/walport internal/recovery/salvage " +
-		"internal/storage/copymark archive objects client/api internal/command/service " +
-		"internal/storage/scrub internal/storage/held internal/command/cost",
+		"internal/command/ownbatch internal/serve/ownnode internal/command/submit vfs " +
+		"internal/command/typed internal/query/reading internal/keys/signing " +
+		"internal/access/scope internal/recovery/logswap internal/recovery internal/sys/optional " +
+		"internal/storage/walport internal/recovery/salvage internal/storage/copymark archive " +
+		"objects client/api internal/command/service internal/storage/scrub " +
+		"internal/storage/held internal/command/cost internal/sys/tempdir",
 	"server": "internal/health . cluster cluster/consensus cluster/rpc cluster/tls cluster/wire " +
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
 		"internal/serve/nodeport internal/sys/optional",

@@ -1,0 +1,74 @@
+// Package tempdir makes the directories in TMPDIR in which readers and verifiers compute a state.
+// They can be large, so each is locked while it is in use, and a later process removes the ones
+// that killed processes have left.
+package tempdir
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"juno/vfs"
+)
+
+const (
+	// prefix is that of every release, so that each removes the directories of the others.
+	prefix = "juno-read-"
+	// emptyKept is how old an empty directory must be before it is removed. A younger one may just
+	// have been made, and not be locked yet.
+	emptyKept = time.Hour
+)
+
+// Dir is a locked temporary directory.
+type Dir struct {
+	Path string
+	lock io.Closer
+}
+
+// New makes a directory, and removes the abandoned ones.
+func New() (*Dir, error) {
+	base := os.TempDir()
+	if left, err := fs.Glob(os.DirFS(base), prefix+"*"); err == nil {
+		for _, name := range left {
+			removeAbandoned(filepath.Join(base, name))
+		}
+	}
+	path, err := os.MkdirTemp(base, prefix)
+	if err != nil {
+		return nil, fmt.Errorf("make room for the computed state (TMPDIR says where): %w", err)
+	}
+	lock, err := vfs.OS{}.Lock(path)
+	if err != nil {
+		return nil, errors.Join(err, os.RemoveAll(path))
+	}
+	return &Dir{Path: path, lock: lock}, nil
+}
+
+// removeAbandoned removes a directory that nobody uses. After an error the next process tries it.
+func removeAbandoned(path string) {
+	info, err := os.Lstat(path)
+	if err != nil || !info.IsDir() {
+		return
+	}
+	if !hasSubdirectory(path) && time.Since(info.ModTime()) < emptyKept {
+		return
+	}
+	if lock, err := (vfs.OS{}).Lock(path); err == nil {
+		_ = os.RemoveAll(path)
+		_ = lock.Close()
+	}
+}
+
+// hasSubdirectory reports whether the owner has begun its work, and so has taken the lock.
+func hasSubdirectory(path string) bool {
+	entries, _ := os.ReadDir(path)
+	return slices.ContainsFunc(entries, fs.DirEntry.IsDir)
+}
+
+// Remove removes the directory. The lock goes first: Windows removes no file that is open.
+func (d *Dir) Remove() error { return errors.Join(d.lock.Close(), os.RemoveAll(d.Path)) }
