@@ -11,6 +11,7 @@ import (
 	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/db/state"
+	"juno/internal/known"
 	"juno/internal/storage/copymark"
 	"juno/snapshot"
 	"juno/verify"
@@ -258,6 +259,9 @@ func (i *importer) accept() error {
 	v := i.info.Verdict
 	if v.Verified() {
 		return nil
+	}
+	if err := known.Undecided(v.Findings); err != nil {
+		return err
 	}
 	var claim *verify.ClaimError
 	if !errors.As(v.Missing, &claim) {

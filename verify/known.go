@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/known"
 )
 
 // Known requires the receipt to lead from its entry to one that the caller knows. That entry is
@@ -17,13 +18,18 @@ func (r *QueryReport) Known(at juno.Pos) error { return r.place.leadsTo(at) }
 // leadsTo accepts no earlier entry, since anything can be invented after that.
 func (p *place) leadsTo(at juno.Pos) error {
 	last := p.index + juno.Index(len(p.chain)) - 1
-	if at.Index < p.index || at.Index > last {
-		return fmt.Errorf("%w: it has the chain hashes of entries %d to %d, and not of the known "+
-			"entry %d", ErrReceipt, p.index, last, at.Index)
+	chain := known.Log(p.index, last,
+		func(index juno.Index) (juno.Hash, bool) { return p.chain[index-p.index], true })
+	chain.Lack = func(juno.Index) string {
+		has := fmt.Sprintf("hashes of entries %d to %d", p.index, last)
+		if last == p.index {
+			has = fmt.Sprint("hash of entry ", last)
+		}
+		return "it has only the " + has + "; verify it --against a ledger's directory, or an " +
+			"export that was made with --whole"
 	}
-	if has := p.chain[at.Index-p.index]; has != at.Hash {
-		return fmt.Errorf("%w: it is of another history: its entry %d is %s, the known one %s",
-			ErrReceipt, at.Index, has, at.Hash)
+	if err := chain.Judge(at); err != nil {
+		return fmt.Errorf("%w: %w", ErrReceipt, err)
 	}
 	p.known = at.Index
 	return nil

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/known"
 )
 
 // Assumption is what every proof rests upon, of a ledger as of one entry. Of the history up to an
@@ -77,8 +78,11 @@ func (v *Verdict) Problem() string {
 	if v.Missing != nil {
 		return v.Missing.Error()
 	}
+	if err := known.Undecided(v.Findings); err != nil {
+		return err.Error()
+	}
 	for i := range v.Findings {
-		if f := &v.Findings[i]; !f.OK {
+		if f := &v.Findings[i]; !f.OK && !known.IsUndecided(f) {
 			return f.String()
 		}
 	}

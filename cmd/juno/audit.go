@@ -104,7 +104,7 @@ func (a *auditCall) readEarlier(ctx context.Context, c cli.Console) error {
 	defer progress.stop()
 	earlier, err := handover.Verify(ctx, a.after, juno.ClusterID{}, progress.report)
 	if err != nil {
-		return fmt.Errorf("--after %s: %w", a.after, err)
+		return fmt.Errorf("--after %w", err)
 	}
 	a.options.After, a.from = earlier, cmp.Or(a.from, earlier.NextDay().String())
 	given := givenFlags(a.set)

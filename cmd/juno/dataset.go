@@ -185,7 +185,7 @@ func (v *verifyCall) verifyDataset(
 		return err
 	}
 	if v.against != "" {
-		if err := v.verifyAgainst(ctx, c, kindDirectory, pinned); err != nil {
+		if _, err := v.verifyAgainst(ctx, c, kindDirectory, pinned); err != nil {
 			return err
 		}
 	}

@@ -5,14 +5,17 @@ import (
 	"io"
 
 	"juno"
+	"juno/internal/known"
 )
 
 // printFindings prints one line for each check, and three for one that failed. It reports whether
-// one did.
+// one has found something wrong.
 func printFindings(w io.Writer, all []juno.Finding) (wrong bool) {
 	for i := range all {
 		f := &all[i]
 		switch {
+		case known.IsUndecided(f):
+			fmt.Fprintf(w, "?   %-10s cannot tell, %s is not held\n", f.Check, stretch(f))
 		case !f.OK:
 			wrong = true
 			fmt.Fprintf(w, "BAD %-10s %s: %s\n", f.Check, firstBad(f), juno.Clean(f.Detail))

@@ -127,7 +127,7 @@ func explainRestore(c cli.Console, source, path string, err error) error {
 	switch {
 	case errors.As(err, new(*verify.ClaimError)):
 		return refuse(c, source, fmt.Errorf("%w. %s", err, unprovenExportAdvice), "text")
-	case errors.Is(err, verify.ErrPin):
+	case errors.Is(err, verify.ErrPin), isUndecided(err):
 		return refuse(c, source, err, "text")
 	case errors.Is(err, embedded.ErrNotProven):
 		return refuseSource(c, source, err)

@@ -20,6 +20,7 @@ import (
 	"juno/db/audit"
 	"juno/internal/books/handover"
 	"juno/internal/cli"
+	"juno/internal/known"
 	"juno/internal/recovery/restore"
 	"juno/internal/serve/backend"
 	"juno/objects"
@@ -41,21 +42,22 @@ var verifyVerb = cli.Verb{
   juno verify receipt.json --ledger 3fa0…   require this ledger
   juno verify old.json --genesis books      is this receipt's entry in the recovered ledger?
   juno verify books --known 812/77c1…       require the head from an earlier run
-  juno verify audit-2026            a folder that juno audit wrote
+  juno verify audit-2026            a folder that juno audit wrote, or its zip file
   juno verify audit-2026 audit-2027         packages that continue each other, oldest first
   juno verify audit-2026 --against books.juno       run its queries again on a whole export
+  juno verify receipt.json --against copy   is it of the history that your own copy has?
   juno verify s3://bucket/ledgers           an archive
   juno verify data --against books          a dataset, row by row; books is verified first
   juno verify receipt.json --witness KEY --witness KEY --least 1     see juno help witness
 
 Record the head that each run reports, and pass it to the next with --known. Anyone who obtains
 enough old node keys can sign another history, but not one that contains a known entry. --known also
-detects truncation before that entry.
+detects truncation before that entry. A default export, a receipt or a package seldom has that
+entry's hash: the report then says "cannot tell", and --against a ledger with both entries decides.
 
 Exit code 0: verified, up to the head that is reported; later entries are counted, and skipped
-checks are listed. 3: verification failed, or the input is an unverified claim; the report names the
-first bad entry with the expected and actual values, or the claim and its author. 1: the input could
-not be read.
+checks are listed. 3: verification failed, or the input does not decide; the report names the first
+bad entry with the expected and actual values, or what is missing. 1: the input could not be read.
 
 Queries are answered from state/, so it is compared with a replay in TMPDIR, which needs up to three
 times its size; --state=false skips that. A flag that does not apply to PATH is an error.
@@ -99,8 +101,8 @@ func setupVerify(set *flag.FlagSet) cli.Action {
 	v.ledger = ledgerFlag(set, "require the ledger with this `hash`")
 	v.known = knownFlag(set)
 	set.StringVar(&v.against, "against", "",
-		"compare every row of a dataset or audit package with this `directory`, which is verified "+
-			"first; a package also with an export")
+		"compare history and rows with this ledger's `directory`, which is verified first; "+
+			"except for a dataset, it may be an export")
 	set.StringVar(&v.genesis, "genesis", "",
 		"require a receipt's entry to be in the recovered ledger of this `genesis` or directory")
 	set.StringVar(&v.format, "format", "text", "text, or json: one record for each check")
@@ -115,15 +117,7 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 		return err
 	}
 	path := paths[0]
-	pinned, err := parsePin(*v.ledger)
-	if err != nil {
-		return err
-	}
-	known, err := parseKnown(*v.known)
-	if err != nil {
-		return err
-	}
-	witnesses, err := v.witnesses.wanted()
+	want, err := v.requirements()
 	if err != nil {
 		return err
 	}
@@ -138,18 +132,51 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 		return err
 	}
 	if kind == kindDataset {
-		return v.verifyDataset(ctx, c, path, pinned)
+		return v.verifyDataset(ctx, c, path, want.pinned)
 	}
-	if kind == kindAudit {
-		return v.verifyAudit(ctx, c, paths, pinned, known, witnesses)
+	if v.against == "" {
+		return v.check(ctx, c, kind, paths, want)
 	}
-	if kind == kindReceipt {
-		return v.verifyReceipt(c, path, pinned, known, witnesses)
+	pinned := want.pinned
+	if kind == kindReceipt { // it may be of a predecessor, and its chain hash covers its ledger
+		pinned = juno.ClusterID{}
+	}
+	return v.withAgainst(ctx, c, pinned, func(other *otherLedger) (err error) {
+		want.against = other
+		if want.known, err = other.settle(want.known); err != nil {
+			return refuse(c, other.path, err, v.format)
+		}
+		return v.check(ctx, c, kind, paths, want)
+	})
+}
+
+func (v *verifyCall) requirements() (want requirements, err error) {
+	if want.pinned, err = parsePin(*v.ledger); err != nil {
+		return want, err
+	}
+	if want.known, err = parseKnown(*v.known); err != nil {
+		return want, err
+	}
+	want.witnesses, err = v.witnesses.wanted()
+	return want, err
+}
+
+// check verifies paths of any kind but a dataset, and prints the report.
+func (v *verifyCall) check(
+	ctx context.Context, c cli.Console, kind pathKind, paths []string, want requirements,
+) error {
+	path := paths[0]
+	switch kind {
+	case kindAudit:
+		return v.verifyAudit(ctx, c, paths, want)
+	case kindReceipt:
+		return v.verifyReceipt(ctx, c, path, want)
 	}
 	o := files.Options{
-		Pinned: pinned, AlsoKnown: known, HashOnly: v.hashOnly, SkipSignatures: !v.signatures,
-		SkipReplay: !v.replay, From: juno.Index(v.from), To: juno.Index(v.to),
-		StateBytesMax: v.memory(), Witnesses: witnesses, CompareState: v.comparesState(),
+		Pinned: want.pinned, AlsoKnown: want.known, Witnesses: want.witnesses,
+		HashOnly: v.hashOnly, SkipSignatures: !v.signatures, SkipReplay: !v.replay,
+		From: juno.Index(v.from), To: juno.Index(v.to),
+		StateBytesMax: v.memory(), CompareState: v.comparesState(),
 	}
 	if err := v.witnesses.checkpoints(kind, path, &o); err != nil {
 		return err
@@ -158,6 +185,9 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 	verdict, err := v.verdict(ctx, c, kind, path, o)
 	if err != nil {
 		return err
+	}
+	if err := want.against.extend(verdict); err != nil {
+		return refuse(c, path, err, v.format)
 	}
 	return report(c, path, kind, verdict, v.format, time.Since(started))
 }
@@ -184,23 +214,34 @@ func (v *verifyCall) verdict(
 }
 
 // refuse prints why nothing could be verified of a path: it is of another ledger or of a later
-// release, or its bytes are no ledger's.
+// release, its bytes are no ledger's, or it lacks what would decide.
 func refuse(c cli.Console, path string, err error, format string) error {
 	problem, newer := juno.Clean(err.Error()), errors.Is(err, juno.ErrNewer)
 	switch {
 	case format == "json":
 		_ = printJSON(c.Out, struct {
-			Problem  string `json:"problem"`
-			Verified bool   `json:"verified"`
-			Lost     bool   `json:"lost,omitempty"`
-			Newer    bool   `json:"newer,omitempty"`
-		}{Problem: problem, Lost: errors.Is(err, verify.ErrLost), Newer: newer})
+			Problem   string `json:"problem"`
+			Verified  bool   `json:"verified"`
+			Lost      bool   `json:"lost,omitempty"`
+			Newer     bool   `json:"newer,omitempty"`
+			Undecided bool   `json:"undecided,omitempty"`
+		}{
+			Problem: problem, Lost: errors.Is(err, verify.ErrLost), Newer: newer,
+			Undecided: isUndecided(err),
+		})
+	case isUndecided(err):
+		fmt.Fprintf(c.Out, "%s: NOT verified: %s\n", path, problem)
 	case newer:
 		fmt.Fprintf(c.Out, "NEWER %s, NOT verified: %s\n", path, problem)
 	default:
 		fmt.Fprintf(c.Out, "BAD  %s: %s\n", path, problem)
 	}
 	return cli.ExitVerify
+}
+
+// isUndecided reports whether a verification has failed although nothing wrong was found.
+func isUndecided(err error) bool {
+	return errors.Is(err, known.ErrUndecided) || errors.Is(err, verify.ErrUndecided)
 }
 
 func printJSON(w io.Writer, v any) error {
@@ -231,10 +272,10 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 	if err != nil {
 		return 0, err
 	}
+	if handover.Is(path) { // a ledger that was put there must not vouch for its files
+		return kindAudit, nil
+	}
 	if info.IsDir() {
-		if handover.Is(path) { // a ledger that was put there must not vouch for its files
-			return kindAudit, nil
-		}
 		if hasLog(path) { // whatever else was put there
 			return kindDirectory, nil
 		}
@@ -321,7 +362,11 @@ func report(
 ) error {
 	switch {
 	case format == "json":
-		if err := printJSON(c.Out, v.Record()); err != nil {
+		record := struct {
+			verify.VerdictRecord
+			Undecided bool `json:"undecided,omitempty"`
+		}{v.Record(), known.Undecided(v.Findings) != nil}
+		if err := printJSON(c.Out, record); err != nil {
 			return err
 		}
 	default:

@@ -36,9 +36,9 @@ var verifyFlagKinds = map[string][]pathKind{
 	"hash-only":  {kindDirectory, kindCarrier, kindArchive},
 	"signatures": {kindDirectory, kindCarrier, kindArchive},
 	"replay":     {kindDirectory, kindCarrier, kindArchive},
-	"memory":     {kindDirectory, kindCarrier, kindArchive, kindDataset, kindAudit},
+	"memory":     everyKind,
 	"state":      {kindDirectory},
-	"against":    {kindDataset, kindAudit},
+	"against":    everyKind,
 	"genesis":    {kindReceipt},
 }
 
@@ -61,7 +61,7 @@ func (v *verifyCall) checkFlags(kind pathKind, path string) error {
 	case given["state"] && v.state && !v.comparesState():
 		return cli.Usagef("--state needs the whole replay: not with --hash-only, --replay=false, " +
 			"--from or --to")
-	case (kind == kindDataset || kind == kindAudit) && given["memory"] && v.against == "":
+	case given["memory"] && v.against == "" && !slices.Contains(verifyFlagKinds["replay"], kind):
 		return cli.Usagef("--memory applies to %s only with --against", kind)
 	}
 	return refuseEmpty(v.set, "ledger", "against", "checkpoint", "genesis")

@@ -14,8 +14,8 @@ func TestVerifyFlagsByKind(t *testing.T) {
 	applies := map[string]string{
 		"format": "xxxxxxx", "ledger": "xxxxxxx", "known": "xxxxx-x", "witness": "xxx-x-x",
 		"least": "xxx-x-x", "checkpoint": "xxx----", "from": "xxx----", "to": "xxx----",
-		"hash-only": "xxx----", "signatures": "xxx----", "replay": "xxx----", "memory": "xxx--xx",
-		"state": "x------", "against": "-----xx", "genesis": "----x--",
+		"hash-only": "xxx----", "signatures": "xxx----", "replay": "xxx----", "memory": "xxxxxxx",
+		"state": "x------", "against": "xxxxxxx", "genesis": "----x--",
 	}
 	all := flag.NewFlagSet("verify", flag.ContinueOnError)
 	setupVerify(all)

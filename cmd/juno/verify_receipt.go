@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -21,9 +22,15 @@ type receiptReport interface {
 	InheritedBy(*juno.Genesis, juno.ClusterID) error
 }
 
+// provenReceipt is a receipt whose own checks have passed.
+type provenReceipt struct {
+	receiptReport
+	at    juno.Pos
+	query *juno.QueryReceipt // nil in the receipt of an entry
+}
+
 func (v *verifyCall) verifyReceipt(
-	c cli.Console, path string, pinned juno.ClusterID, known []juno.Pos,
-	witnesses *verify.Witnesses,
+	ctx context.Context, c cli.Console, path string, want requirements,
 ) error {
 	f, err := os.Open(path)
 	if err != nil {
@@ -43,16 +50,13 @@ func (v *verifyCall) verifyReceipt(
 		successor = published.Genesis
 	}
 	// With a successor, --ledger names either of the two ledgers.
-	var pinnedSuccessor juno.ClusterID
+	pinned, pinnedSuccessor := want.pinned, juno.ClusterID{}
 	if successor != nil && successor.ID() == pinned {
 		pinned, pinnedSuccessor = pinnedSuccessor, pinned
 	}
 	proven, err := proveReceipt(text, pinned)
-	for i := 0; err == nil && i < len(known); i++ {
-		err = proven.Known(known[i])
-	}
-	if err == nil && witnesses != nil {
-		err = proven.Witness(witnesses)
+	if err == nil && want.witnesses != nil {
+		err = proven.Witness(want.witnesses)
 	}
 	if err == nil && successor != nil {
 		err = proven.InheritedBy(successor, pinnedSuccessor)
@@ -60,28 +64,49 @@ func (v *verifyCall) verifyReceipt(
 	if errors.Is(err, verify.ErrPin) && successor == nil {
 		err = fmt.Errorf("%w%s", err, predecessorAdvice)
 	}
-	if err != nil {
+	if err == nil {
+		err = want.against.checkLineage(proven)
+	}
+	if err == nil {
+		err = want.judge(want.against.shares(proven.at), proven.Known)
+	}
+	var compared string
+	if err == nil && want.against != nil {
+		compared, err = want.against.compareReceipt(ctx, proven)
+	}
+	if ctx.Err() != nil {
+		return ctx.Err()
+	} else if err != nil {
 		return refuse(c, path, err, v.format)
 	}
-	return printReceiptReport(c, proven, v.format)
+	return printReceiptReport(c, proven.receiptReport, compared, v.format)
 }
 
-func proveReceipt(text []byte, pinned juno.ClusterID) (receiptReport, error) {
+func proveReceipt(text []byte, pinned juno.ClusterID) (*provenReceipt, error) {
 	if juno.IsQueryReceipt(text) {
 		r, err := juno.ParseQueryReceipt(text)
 		if err != nil {
 			return nil, err
 		}
-		return verify.QueryReceipt(r, pinned)
+		report, err := verify.QueryReceipt(r, pinned)
+		if err != nil {
+			return nil, err
+		}
+		return &provenReceipt{report, report.Head.Pos, r}, nil
 	}
 	r, err := juno.ParseReceipt(text)
 	if err != nil {
 		return nil, err
 	}
-	return verify.Receipt(r, pinned)
+	report, err := verify.Receipt(r, pinned)
+	if err != nil {
+		return nil, err
+	}
+	return &provenReceipt{report, report.Pos, nil}, nil
 }
 
-func printReceiptReport(c cli.Console, proven receiptReport, format string) (err error) {
+// printReceiptReport prints a report. Its text ends with the lines in compared.
+func printReceiptReport(c cli.Console, proven receiptReport, compared, format string) (err error) {
 	entry, ofEntry := proven.(*verify.Report)
 	switch {
 	case format == "json" && ofEntry:
@@ -89,9 +114,9 @@ func printReceiptReport(c cli.Console, proven receiptReport, format string) (err
 	case format == "json":
 		err = printJSON(c.Out, proven)
 	case ofEntry:
-		_, err = fmt.Fprintln(c.Out, entry)
+		_, err = fmt.Fprintln(c.Out, entry.String()+compared)
 	default:
-		_, err = fmt.Fprint(c.Out, proven)
+		_, err = fmt.Fprint(c.Out, proven, compared)
 	}
 	if err != nil || !ofEntry || entry.Verified() {
 		return err

@@ -1,10 +1,10 @@
 package files
 
 import (
-	"errors"
 	"fmt"
 
 	"juno"
+	"juno/internal/known"
 	"juno/verify"
 )
 
@@ -40,15 +40,20 @@ func (all knownEntries) pass(at juno.Pos) {
 func (all knownEntries) judge(v *verify.Verdict) {
 	v.Known = len(all) > 0
 	for _, k := range all {
-		at, found := k.want.Index, k.found.String()
-		if !k.held {
-			found = fmt.Sprintf("entries %d to %d", v.Start.Index+1, v.Held.Index)
-		}
-		f := juno.Finding{Check: checkKnown, From: at, To: at + 1, Items: 1, OK: true}
-		if !k.held || k.found != k.want.Hash { // rule: known
-			f = bad(checkKnown, at, k.want.Hash.String(), found,
-				errors.New("this is not the history that you know, or it is cut off"))
+		log := known.Log(v.Start.Index, v.Held.Index,
+			func(juno.Index) (juno.Hash, bool) { return k.found, k.held })
+		f := known.Finding(k.want, "", nil)
+		if err := log.Judge(k.want); err != nil { // rule: known
+			f = known.Finding(k.want, k.describe(v), err)
 		}
 		v.Findings, v.Known = append(v.Findings, f), v.Known && f.OK
 	}
+}
+
+// describe says what the history has in the place of the entry.
+func (k *knownEntry) describe(v *verify.Verdict) string {
+	if k.held {
+		return k.found.String()
+	}
+	return fmt.Sprintf("entries %d to %d", v.Start.Index+1, v.Held.Index)
 }

@@ -111,7 +111,6 @@ const (
 	checkFile     = "file"
 	checkEpochs   = "epochs"
 	checkRecords  = "records"
-	checkKnown    = "known"
 )
 
 // unprovenMax is the longest stretch without a certificate that a crash can leave: what may be in

@@ -28,17 +28,11 @@ func (b *builder) compare(name string, q juno.Query, r *juno.QueryReceipt) error
 			"with: it was read at %s, and that ledger has %s", positionText(want),
 			positionText(got)))
 	}
-	got, want := reading.NewRowsHash(r.Columns), reading.NewRowsHash(r.Columns)
-	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		got.Add(row)
-	}
-	if err := rows.Err(); err != nil {
+	same, err := reading.SameRows(r, rows)
+	if err != nil {
 		return uncompared(name, r, err)
 	}
-	for _, row := range r.Rows {
-		want.Add(row)
-	}
-	if got.Sum() != want.Sum() {
+	if !same {
 		return b.folder.wrong(fmt.Errorf("%s: the ledger to compare with gives other rows for %q",
 			name, r.SQL))
 	}

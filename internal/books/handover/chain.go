@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/command/journal"
+	"juno/internal/known"
 	"juno/verify"
 )
 
@@ -106,21 +107,42 @@ type Checks struct {
 	Progress Progress
 }
 
-// VerifyChain checks packages, oldest first. With an error, it returns the packages before the one
-// that has failed.
+// PackageError names the package of a chain that has failed.
+type PackageError struct {
+	Path string
+	Err  error
+}
+
+// Error implements error.
+func (e *PackageError) Error() string { return e.Path + ": " + e.Err.Error() }
+
+// Unwrap returns the cause.
+func (e *PackageError) Unwrap() error { return e.Err }
+
+// VerifyChain checks the packages in folders and zip files, oldest first. An error is a
+// PackageError.
 func VerifyChain(ctx context.Context, paths []string, checks Checks) (chain Chain, _ error) {
-	for i, path := range paths {
+	var all []*checker
+	for _, path := range paths {
+		found, release, err := openPackages(path)
+		if err != nil {
+			return nil, &PackageError{path, err}
+		}
+		defer release()
+		all = append(all, found...)
+	}
+	for i, c := range all {
 		own := checks
-		if i < len(paths)-1 {
+		if i < len(all)-1 {
 			own.Pinned = juno.ClusterID{}
 		}
-		r, err := verifyFolder(ctx, path, own)
+		r, err := c.verify(ctx, own)
 		if err != nil {
-			return chain, err
+			return nil, &PackageError{c.path, err}
 		}
 		if i > 0 {
 			if err := r.checkContinues(chain[i-1]); err != nil {
-				return chain, fmt.Errorf("%w: %w", ErrInvalid, err)
+				return nil, &PackageError{c.path, c.wrong(err)}
 			}
 			r.follows, chain[i-1].continued, chain[i-1].figures = true, true, nil
 		}
@@ -134,13 +156,22 @@ func VerifyChain(ctx context.Context, paths []string, checks Checks) (chain Chai
 
 // Known requires a position to be that of a package, or of the package that the first continues.
 func (c Chain) Known(at juno.Pos) error {
-	has := func(r *Report) bool { return at == r.After || at == r.Proof.Head.Pos }
-	if slices.ContainsFunc(c, has) {
-		return nil
+	return known.Evidence{HashAt: c.hashAt, Lack: func(index juno.Index) string {
+		return fmt.Sprintf("it was read at entry %d; verify it --against a ledger's directory, or "+
+			"an export that was made with --whole, or ask for a package that juno audit wrote "+
+			"with --at %d or --after such a one", c[len(c)-1].Proof.Head.Index, index)
+	}}.Judge(at)
+}
+
+func (c Chain) hashAt(index juno.Index) (juno.Hash, bool) {
+	for _, r := range c {
+		for _, at := range []juno.Pos{r.After, r.Proof.Head.Pos} {
+			if at.Index == index {
+				return at.Hash, true
+			}
+		}
 	}
-	return fmt.Errorf("it was read at entry %s, and proves no other; juno audit --at %d reads at "+
-		"the known one, and --after continues a package that was read there",
-		c[len(c)-1].position(), at.Index)
+	return juno.Hash{}, false
 }
 
 // String says what each package proves, and what they prove together.

@@ -12,6 +12,7 @@ import (
 // Report is what a package proves.
 type Report struct {
 	Period
+	Path  string     // where it was verified
 	First juno.Index // the log is read from this entry on
 	// Proof is that of the first receipt. All others have its ledger and position.
 	Proof                       *verify.QueryReport
@@ -28,6 +29,7 @@ type Report struct {
 	// Reduced says why Write has chosen version 1.
 	Reduced string
 
+	ignored              []string // the files of file managers
 	figures              figures
 	backdated, reversals entryCount
 	// follows and continued say that it was verified with the previous and with the next package,
@@ -97,6 +99,9 @@ func (r *Report) String() string {
 	return b.String()
 }
 
+// ignoredNamed is how many ignored files the text names. macOS can add one for each file.
+const ignoredNamed = 5
+
 // details names the files that version 1 lacks.
 const details = "financial statements, tags, links of reversals and captures, cosigners, " +
 	"pending entries, prices, restatements"
@@ -134,6 +139,10 @@ func (r *Report) describeCoverage(line func(string, ...any)) {
 		line("not checked: the package that it continues, read at %s; name its folder first",
 			positionText(r.After))
 	}
+	if n := len(r.ignored); n > 0 {
+		line("not checked: files of a file manager or a spreadsheet: %d, such as %+.80q", n,
+			r.ignored[:min(n, ignoredNamed)])
+	}
 	if r.compared {
 		line("proven: the ledger to compare with has this history, and gives the same rows")
 	}
@@ -149,6 +158,7 @@ func (r *Report) MarshalJSON() ([]byte, error) {
 		"entries": r.Entries, "lines": r.Lines, "late_entries": r.LateEntries,
 		"version": r.Version, "after": positionText(r.After), "currency": r.Currency,
 		"not_covered": r.uncovered(), "compared": r.compared,
+		"ignored_files": append([]string{}, r.ignored...),
 	}
 	if r.Version > 1 {
 		record["backdated_entries"], record["later_reversals"] = r.backdated.n, r.reversals.n

@@ -9,8 +9,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"os"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -26,31 +24,24 @@ var ErrInvalid = errors.New("not a valid audit package")
 // manifestBytesMax is far above the length of any manifest.
 const manifestBytesMax = 4 << 10
 
-// Is reports whether a folder looks like a package, also one that has lost its manifest.
-func Is(path string) bool {
-	has := func(name string) bool {
-		_, err := os.Lstat(filepath.Join(path, name))
-		return err == nil
-	}
-	return has(manifestName) || has(totalsFile.name) && has(receiptName(1))
-}
-
-// Verify checks a package, offline. pinned is the ledger that it must be of, or zero for any.
+// Verify checks a package, offline. pinned is the ledger that it must be of, or zero for any. Of a
+// zip file with a chain, it returns the last package.
 func Verify(
 	ctx context.Context, path string, pinned juno.ClusterID, progress Progress,
 ) (*Report, error) {
-	return verifyFolder(ctx, path, Checks{Pinned: pinned, Progress: progress})
-}
-
-func verifyFolder(ctx context.Context, path string, checks Checks) (*Report, error) {
-	c := &checker{path: path, unread: map[string]bool{}}
-	if err := c.list("."); err != nil {
+	chain, err := VerifyChain(ctx, []string{path}, Checks{Pinned: pinned, Progress: progress})
+	if err != nil {
 		return nil, err
 	}
+	return chain[len(chain)-1], nil
+}
+
+func (c *checker) verify(ctx context.Context, checks Checks) (*Report, error) {
 	claim, err := c.claim()
 	if err != nil {
 		return nil, err
 	}
+	claim.Path, claim.ignored = c.path, c.ignored
 	b := newBuilder(ctx, c, claim, checks.Progress)
 	b.pinned, b.against, b.report.compared = checks.Pinned, checks.Against, checks.Against != nil
 	report, err := b.build()
@@ -63,33 +54,18 @@ func verifyFolder(ctx context.Context, path string, checks Checks) (*Report, err
 
 // checker is the folder of a package that exists.
 type checker struct {
-	path   string
-	unread map[string]bool // the files that nothing has accounted for yet
+	path    string
+	unread  map[string]opener // the files that nothing has accounted for yet
+	ignored []string          // those of file managers
 }
 
 func (*checker) wrong(err error) error { return fmt.Errorf("%w: %w", ErrInvalid, err) }
 
-// list notes the files of a folder. A link or a pipe could show the next reader something else.
-func (c *checker) list(folder string) error {
-	all, err := os.ReadDir(filepath.Join(c.path, folder))
-	for i := 0; i < len(all) && err == nil; i++ {
-		switch name := filepath.ToSlash(filepath.Join(folder, all[i].Name())); {
-		case name == receiptsName && all[i].IsDir():
-			err = c.list(name)
-		case all[i].Type().IsRegular():
-			c.unread[name] = true
-		default:
-			err = c.wrong(fmt.Errorf("%q is not a regular file", name))
-		}
-	}
-	return err
-}
-
-func (c *checker) open(name string) (*os.File, error) {
-	if !c.unread[name] {
+func (c *checker) open(name string) (io.ReadCloser, error) {
+	if c.unread[name] == nil {
 		return nil, c.wrong(fmt.Errorf("%s is missing", name))
 	}
-	return os.Open(filepath.Join(c.path, name))
+	return c.unread[name]()
 }
 
 // read returns a file, of which it reads at most one byte more than a limit.
@@ -168,7 +144,7 @@ func (c *checker) create(name string) (io.WriteCloser, error) {
 type comparison struct {
 	*checker
 	name  string
-	file  *os.File
+	file  io.ReadCloser
 	lines int // that were equal
 	found []byte
 }
@@ -198,7 +174,7 @@ func (c *comparison) Write(want []byte) (int, error) {
 
 // Close fails if the file goes on.
 func (c *comparison) Close() error {
-	n, err := c.file.Read(make([]byte, 1))
+	n, err := io.ReadFull(c.file, make([]byte, 1))
 	if n > 0 {
 		err = c.wrong(fmt.Errorf("%s, line %d: the receipts give no such line", c.name, c.lines+1))
 	} else if errors.Is(err, io.EOF) {

@@ -143,10 +143,10 @@ var arrows = map[string]string{
 	"internal/sql/heap":       "internal/sys/budget",
 	"internal/test/worstcase": "",
 	"db/audit":                ". db/state verify internal/sys/shabatch internal/storage/headers",
-	"verify":                  ". internal/query/reading",
+	"verify":                  ". internal/query/reading internal/known",
 	"witness":                 ". internal/text/redact internal/text/textfile verify vfs",
 	"verify/files": ". datadir db db/audit db/state internal/sys/optional vfs snapshot verify " +
-		"wal",
+		"wal internal/known",
 	"db": ". db/audit db/internal/columns db/internal/compare db/internal/history " +
 		"db/internal/store db/internal/views db/sql db/state internal/sys/budget " +
 		"internal/command/effects internal/command internal/command/journal " +
@@ -164,6 +164,7 @@ var arrows = map[string]string{
 		"vfs",
 	"internal/command/ownbatch": ".",
 	"internal/sys/tempdir":      "vfs",
+	"internal/known":            ".",
 	"internal/sys/transit":      "",
 	"internal/storage/headers":  ". internal/sys/shabatch",
 
@@ -236,7 +237,7 @@ var arrows = map[string]string{
 		"internal/access/scope internal/recovery/logswap internal/recovery internal/sys/optional " +
 		"internal/storage/walport internal/recovery/salvage internal/storage/copymark archive " +
 		"objects client/api internal/command/service internal/storage/scrub " +
-		"internal/storage/held internal/command/cost internal/sys/tempdir",
+		"internal/storage/held internal/command/cost internal/sys/tempdir internal/known",
 	"server": "internal/health . cluster cluster/consensus cluster/rpc cluster/tls cluster/wire " +
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
 		"internal/serve/nodeport internal/sys/optional",
@@ -260,8 +261,8 @@ var arrows = map[string]string{
 		"internal/text/textfile internal/query/nearby",
 	"internal/books/exporter": ". internal/query",
 	"internal/books/handover": ". internal/query internal/text/csvrow internal/command/journal " +
-		"internal/text/newer internal/books/conversion " +
-		"internal/query/nearby internal/query/reading internal/text/spreadsheet verify vfs",
+		"internal/text/newer internal/books/conversion internal/query/nearby " +
+		"internal/query/reading internal/text/spreadsheet verify vfs internal/known",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",
 	"internal/serve/backend": ". client datadir db db/hopper db/sql db/state embedded feed " +

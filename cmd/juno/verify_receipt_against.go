@@ -1,0 +1,95 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/internal/known"
+	"juno/internal/query"
+	"juno/internal/query/reading"
+	"juno/verify"
+)
+
+// A chain hash covers no result and no row, so --against computes those of a receipt again.
+
+// checkLineage tells the receipt of another ledger, and an entry that a recovery has lost, from a
+// forged history. What the genesis leaves open, the log decides.
+func (o *otherLedger) checkLineage(r *provenReceipt) error {
+	if o == nil || o.judge(r.at) == nil {
+		return nil
+	}
+	g := o.ledger.Directory().Genesis
+	if err := r.InheritedBy(g, juno.ClusterID{}); !errors.Is(err, verify.ErrUndecided) {
+		return err
+	}
+	return nil
+}
+
+// compareReceipt takes a receipt whose position the ledger has, and returns lines for its report.
+func (o *otherLedger) compareReceipt(ctx context.Context, r *provenReceipt) (string, error) {
+	const proven = "proven: the ledger to compare with has this history"
+	var what string
+	var same bool
+	var err error
+	switch entry, _ := r.receiptReport.(*verify.Report); {
+	case entry == nil:
+		what = "rows"
+		same, err = o.sameRows(ctx, r.query)
+	case entry.Result != nil && entry.Request != 0:
+		what = "result"
+		same, err = o.sameResult(ctx, r.at.Index, entry.Result)
+	default:
+		return proven + "\n" + o.describeKnown(), nil
+	}
+	if _, missing := query.AsMissingHistory(err); missing {
+		err = errors.New("it lacks early entries; use an export that was made with --whole")
+	}
+	if err != nil {
+		return "", fmt.Errorf("%w whether %s gives the same %s: %w", known.ErrUndecided, o.path,
+			what, err)
+	}
+	if !same {
+		return "", fmt.Errorf("%s has its entry %d, and does not give the same %s", o.path,
+			r.at.Index, what)
+	}
+	return fmt.Sprintf("%s, and gives the same %s\n%s", proven, what, o.describeKnown()), nil
+}
+
+func (o *otherLedger) sameRows(ctx context.Context, r *juno.QueryReceipt) (bool, error) {
+	settings, err := query.FromMap(r.Settings)
+	if err != nil {
+		return false, err
+	}
+	rows, err := o.ledger.Query(ctx, juno.Query{
+		Text: settings.Prefix() + r.SQL, Args: r.Args, At: r.At, Whole: true, Shared: true,
+	})
+	if err != nil {
+		return false, err
+	}
+	defer rows.Close()
+	return reading.SameRows(r, rows)
+}
+
+// sameResult compares the value of an applied command, or the code of a refusal.
+func (o *otherLedger) sameResult(
+	ctx context.Context, index juno.Index, want *juno.Result,
+) (bool, error) {
+	rows, err := o.ledger.Query(ctx, juno.Query{
+		Text: "SELECT status, error_code, result FROM commands WHERE log_index = :entry",
+		Args: []juno.Arg{juno.Named("entry", juno.IndexValue(index))}, Whole: true,
+	})
+	if err != nil {
+		return false, err
+	}
+	defer rows.Close()
+	row, ok := rows.Next()
+	switch {
+	case !ok:
+		return false, rows.Err()
+	case want.Status == juno.StatusOK:
+		return row[0].Text == "applied" && row[2].Text == want.Value, nil
+	}
+	return row[0].Text == "refused" && row[1].Text == string(want.Code), nil
+}

@@ -1,0 +1,49 @@
+package known
+
+import (
+	"errors"
+
+	"juno"
+)
+
+// check is the name of the findings.
+const check = "known"
+
+// Finding returns the outcome of Judge as one check of a verdict. found is what the evidence has
+// instead of the position.
+func Finding(want juno.Pos, found string, outcome error) juno.Finding {
+	f := juno.Finding{Check: check, From: want.Index, To: want.Index + 1, Items: 1, OK: true}
+	switch {
+	case errors.Is(outcome, ErrUndecided):
+		f.Items = 0
+		f.Fail(want.Index, want.Hash.String(), found, outcome.Error())
+	case outcome != nil:
+		f.Fail(want.Index, want.Hash.String(), found, "this is not the history that you know")
+	}
+	return f
+}
+
+// IsUndecided reports whether a check has failed because it had no hash to compare.
+func IsUndecided(f *juno.Finding) bool { return f.Check == check && !f.OK && f.Items == 0 }
+
+// Undecided returns an ErrUndecided if some checks have failed, and none has found anything wrong.
+func Undecided(all []juno.Finding) (first error) {
+	for i := range all {
+		switch f := &all[i]; {
+		case f.OK:
+		case !IsUndecided(f):
+			return nil
+		case first == nil:
+			first = undecidedError(f.Detail)
+		}
+	}
+	return first
+}
+
+type undecidedError string
+
+// Error implements error.
+func (e undecidedError) Error() string { return string(e) }
+
+// Unwrap returns ErrUndecided.
+func (undecidedError) Unwrap() error { return ErrUndecided }

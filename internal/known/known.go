@@ -1,0 +1,66 @@
+// Package known decides whether evidence has a position that is known from elsewhere, such as the
+// head of last year's audit. Logs, receipts and audit packages all ask here.
+//
+// There are three outcomes. The position is proven if the evidence has its hash, and contradicted
+// if it has another hash at that index. Otherwise nobody can tell. That fails a verification too,
+// but it accuses nobody: honest evidence seldom has the hash of every entry.
+package known
+
+import (
+	"errors"
+	"fmt"
+
+	"juno"
+)
+
+var (
+	// ErrContradicted means that the evidence and the position are of two histories.
+	ErrContradicted = errors.New("it is of another history")
+	// ErrUndecided means that the evidence neither proves nor contradicts what is asked.
+	ErrUndecided = errors.New("cannot tell")
+)
+
+// Evidence is the chain hashes that something proves: for a receipt of entry 7 with a certificate
+// of entry 9, those of the entries 7 to 9.
+type Evidence struct {
+	HashAt func(juno.Index) (hash juno.Hash, held bool)
+	// Lack says why the hash of an entry is missing, and what would decide.
+	Lack func(juno.Index) string
+}
+
+// Judge returns nil if the position is proven, and otherwise ErrContradicted or ErrUndecided.
+func (e Evidence) Judge(want juno.Pos) error {
+	switch found, held := e.HashAt(want.Index); {
+	case !held:
+		return fmt.Errorf("%w whether its history has the known entry %d: %s", ErrUndecided,
+			want.Index, e.Lack(want.Index))
+	case found != want.Hash:
+		return fmt.Errorf("%w: its entry %d is %s, the known one %s", ErrContradicted, want.Index,
+			found, want.Hash)
+	}
+	return nil
+}
+
+// Log is the evidence of a log that begins after the entry start, and ends with last.
+func Log(start, last juno.Index, hashAt func(juno.Index) (juno.Hash, bool)) Evidence {
+	return Evidence{
+		HashAt: func(index juno.Index) (juno.Hash, bool) {
+			if index < start || index > last {
+				return juno.Hash{}, false
+			}
+			return hashAt(index)
+		},
+		Lack: func(index juno.Index) string {
+			switch {
+			case index < start:
+				return fmt.Sprintf("it begins with the state at entry %d; use an export that was "+
+					"made with --whole, or verify it --against a ledger that has both entries",
+					start)
+			case index > last:
+				return fmt.Sprintf("it ends with entry %d, so it is older or was cut off; get a "+
+					"newer copy", last)
+			}
+			return "that entry cannot be read; use another copy"
+		},
+	}
+}
