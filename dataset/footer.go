@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"io"
+	"slices"
 
 	"github.com/parquet-go/parquet-go/encoding/thrift"
 	"github.com/parquet-go/parquet-go/format"
@@ -17,11 +18,28 @@ import (
 // footer large, and are of no use.
 const boundsBytesMax = 256
 
+// magic begins and ends a Parquet file.
+const magic = "PAR1"
+
 // footerWriter writes a Parquet file, whose footer it changes.
 type footerWriter struct {
 	to   io.Writer
-	at   int64         // bytes that were written
+	at   int64         // bytes that the library has written before the tail
 	tail *bytes.Buffer // what comes after the last row group; nil until then
+
+	copied []format.RowGroup // that precede those of the library
+	shift  int64             // their bytes
+	skip   int               // bytes of the library's magic that are still to be left out
+}
+
+// beginWith writes the start of another file, up to the end of some row groups.
+func (f *footerWriter) beginWith(groups []format.RowGroup, content []byte) error {
+	if len(groups) == 0 {
+		return nil
+	}
+	f.copied, f.shift, f.skip = groups, int64(len(content)-len(magic)), len(magic)
+	_, err := f.to.Write(content)
+	return err
 }
 
 // Write implements io.Writer.
@@ -29,9 +47,30 @@ func (f *footerWriter) Write(b []byte) (int, error) {
 	if f.tail != nil {
 		return f.tail.Write(b)
 	}
-	n, err := f.to.Write(b)
-	f.at += int64(n)
-	return n, err
+	return f.forward(b)
+}
+
+func (f *footerWriter) forward(b []byte) (int, error) {
+	skipped := min(f.skip, len(b))
+	n, err := f.to.Write(b[skipped:])
+	f.at, f.skip = f.at+int64(skipped+n), f.skip-skipped
+	return skipped + n, err
+}
+
+// addCopied puts the copied row groups before those of a footer.
+func (f *footerWriter) addCopied(footer *format.FileMetaData) {
+	for i := range footer.RowGroups {
+		g := &footer.RowGroups[i]
+		g.FileOffset += f.shift
+		g.Ordinal += int16(len(f.copied))
+		for j := range g.Columns {
+			g.Columns[j].MetaData.DataPageOffset += f.shift
+		}
+	}
+	for i := range f.copied {
+		footer.NumRows += f.copied[i].NumRows
+	}
+	footer.RowGroups = slices.Insert(footer.RowGroups, 0, f.copied...)
 }
 
 // close ends the file that the library writes to f.
@@ -67,12 +106,13 @@ func (f *footerWriter) close(out interface {
 			}
 		}
 	}
+	f.addCopied(&footer)
 	changed, err := thrift.Marshal(protocol, &footer)
 	if err != nil {
 		return err
 	}
 	b = append(b[:end:end], changed...)
-	b = append(binary.LittleEndian.AppendUint32(b, uint32(len(changed))), "PAR1"...)
-	_, err = f.to.Write(b)
+	b = append(binary.LittleEndian.AppendUint32(b, uint32(len(changed))), magic...)
+	_, err = f.forward(b)
 	return err
 }

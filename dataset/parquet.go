@@ -58,6 +58,24 @@ type Table struct {
 // NAME_decimal has the same amounts as DECIMAL(38, Decimals), NULL where one needs more digits than
 // that. The file says which ledger it is of, and at which entry.
 func WriteParquet(w io.Writer, t Table, rows juno.Rows) (count int64, err error) {
+	return newTableWriter(w, t, rows, 0).finish(rows)
+}
+
+// tableWriter writes one Parquet file.
+type tableWriter struct {
+	file     *footerWriter
+	out      *parquet.Writer
+	recorder *recorder
+	batch    []parquet.Row // that out has not got yet
+	count    int64         // of the rows before the batch
+
+	grouping grouping
+	index    int   // the field with the entry of a row, if there is a grouping
+	current  int64 // the range of the last row
+}
+
+// newTableWriter returns a writer for the columns and the head of a result. It writes nothing yet.
+func newTableWriter(w io.Writer, t Table, rows juno.Rows, g grouping) *tableWriter {
 	fields, schema := parquetSchema(rows.Columns(), t.Decimals)
 	head := rows.Head()
 	file := &footerWriter{to: w}
@@ -70,26 +88,53 @@ func WriteParquet(w io.Writer, t Table, rows juno.Rows) (count int64, err error)
 		parquet.KeyValueMetadata(keyIndex, fmt.Sprint(head.Index)),
 		parquet.KeyValueMetadata("juno.log_hash", head.Hash.String()),
 		parquet.KeyValueMetadata("juno.committed_at", head.Time.String()))
-	r, all := newRecorder(fields, t.Decimals), make([]parquet.Row, 0, parquetWriteRows)
-	for more := true; more; {
-		var row []juno.Value
-		if row, more = rows.Next(); more {
-			record, err := r.record(row)
-			if err != nil {
-				return count, err
-			}
-			all = append(all, record)
-		}
-		if len(all) == cap(all) || !more {
-			if _, err := out.WriteRows(all); err != nil {
-				return count, err
-			}
-			count += int64(len(all))
-			all = all[:0]
-			r.reset()
-		}
+	index, _ := schema.Lookup(indexColumn)
+	return &tableWriter{
+		file: file, out: out, recorder: newRecorder(fields, t.Decimals),
+		grouping: g, index: max(index.ColumnIndex, 0),
 	}
-	return count, errors.Join(rows.Err(), file.close(out))
+}
+
+// finish writes rows and the footer, and returns how many rows the file has.
+func (w *tableWriter) finish(rows juno.Rows) (int64, error) {
+	for row, more := rows.Next(); more; row, more = rows.Next() {
+		var index int64
+		if w.grouping != 0 {
+			index = row[w.recorder.fields[w.index].source].Integer
+		}
+		if err := w.prepare(index); err != nil {
+			return w.count, err
+		}
+		record, err := w.recorder.record(row)
+		if err != nil {
+			return w.count, err
+		}
+		w.batch = append(w.batch, record)
+	}
+	if err := w.writeBatch(); err != nil {
+		return w.count, err
+	}
+	return w.count, errors.Join(rows.Err(), w.file.close(w.out))
+}
+
+// prepare makes space in the batch for a row of an entry, in the row group of that entry's range.
+func (w *tableWriter) prepare(index int64) error {
+	next := w.grouping.rangeOf(index)
+	if next == w.current && len(w.batch) < parquetWriteRows {
+		return nil
+	}
+	if err := w.writeBatch(); err != nil || next == w.current {
+		return err
+	}
+	w.current = next
+	return w.out.Flush()
+}
+
+func (w *tableWriter) writeBatch() error {
+	n, err := w.out.WriteRows(w.batch)
+	w.count, w.batch = w.count+int64(n), w.batch[:0]
+	w.recorder.reset()
+	return err
 }
 
 // parquetSchema gives every column a type. The struct is the library's only way to a schema whose

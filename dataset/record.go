@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"math/big"
 	"math/bits"
+	"slices"
 
 	"github.com/parquet-go/parquet-go"
 
@@ -51,13 +52,31 @@ func (r *recorder) record(row []juno.Value) (parquet.Row, error) {
 		if err != nil {
 			return nil, err
 		}
-		defined := 1
-		if v.IsNull() {
-			defined = 0
-		}
-		r.values = append(r.values, v.Level(0, defined, i))
+		r.add(i, v)
 	}
-	return r.values[first:len(r.values):len(r.values)], nil
+	return slices.Clip(r.values[first:]), nil
+}
+
+// copy returns a row that was read from a file, whose reader uses its memory again.
+func (r *recorder) copy(row parquet.Row) parquet.Row {
+	first := len(r.values)
+	for i, v := range row {
+		if kind := v.Kind(); kind == parquet.ByteArray || kind == parquet.FixedLenByteArray {
+			start := len(r.bytes)
+			r.bytes = append(r.bytes, v.ByteArray()...)
+			v = kind.Value(r.bytes[start:])
+		}
+		r.add(i, v)
+	}
+	return slices.Clip(r.values[first:])
+}
+
+func (r *recorder) add(column int, v parquet.Value) {
+	defined := 1
+	if v.IsNull() {
+		defined = 0
+	}
+	r.values = append(r.values, v.Level(0, defined, column))
 }
 
 // value is a value in the column of a field.

@@ -122,10 +122,7 @@ func fewerColumns(ctx context.Context, ledger Ledger, f *File, transit bool) (ju
 func (v *verifier) compareWithTransit(
 	ctx context.Context, r io.ReaderAt, f *File, differs error,
 ) error {
-	if f.Table != "transfers" && f.Table != "postings" {
-		return differs
-	}
-	old, err := rulesBelow(ctx, v.Against, f.To-1, juno.RulesJournal+1)
+	old, err := mayHaveTransit(ctx, v.Against, f)
 	if err != nil || !old {
 		return cmp.Or(err, differs)
 	}
@@ -137,6 +134,15 @@ func (v *verifier) compareWithTransit(
 		return differs
 	}
 	return err
+}
+
+// mayHaveTransit reports whether the rows of a file may be from a node of release eb8a9c4, and
+// differ from the current ones.
+func mayHaveTransit(ctx context.Context, ledger Ledger, f *File) (bool, error) {
+	if f.Table != "transfers" && f.Table != "postings" {
+		return false, nil
+	}
+	return rulesBelow(ctx, ledger, f.To-1, juno.RulesJournal+1)
 }
 
 // beforeJournal reports whether a ledger had the rules of a release without journal entries.

@@ -19,7 +19,7 @@ import (
 
 const (
 	// EntriesPerFileDefault makes files of some tens of megabytes: few enough to open, and small
-	// enough to write the newest one again and again.
+	// enough to copy the newest one again and again.
 	EntriesPerFileDefault = 250_000
 	// decimalsMin is how many decimal places there are at least: currencies that are made later
 	// have to fit, too.
@@ -102,7 +102,7 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 	}
 	for next := first; next <= certified; next = u.manifest.Head.Index + 1 {
 		begin := u.manifest.fileOf(next)
-		from, to := max(u.manifest.From, begin), begin+juno.Index(u.manifest.EntriesPerFile)
+		from, to := max(u.manifest.From, begin), begin+u.manifest.stepEntries()
 		last, err := wholeAt(ctx, o.Ledger, min(to-1, certified))
 		to = last + 1
 		var state []string
@@ -126,6 +126,22 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 		return u.manifest, u.write(ctx, moments)
 	}
 	return u.manifest, nil
+}
+
+// stepFilesMax bounds the files of one table that are open at a time.
+const stepFilesMax = 64
+
+// stepEntries returns how many entries are written before the next manifest. Each manifest needs
+// the state tables anew, and they grow with the history. So a step has about as many entries as
+// they have rows, which keeps the work of a long run linear.
+func (m *Manifest) stepEntries() juno.Index {
+	var rows uint64
+	for _, table := range slices.Concat(stateTables, pendingTables) {
+		if at := m.find(table + suffix); at >= 0 {
+			rows += uint64(m.Files[at].Rows)
+		}
+	}
+	return juno.Index(min(1+rows/m.EntriesPerFile, stepFilesMax) * m.EntriesPerFile)
 }
 
 // updater is one call of Update.
@@ -272,7 +288,7 @@ func (m *Manifest) pathOf(f *File) string {
 
 // entries returns the files of entries [from, to), and those of some state tables after them.
 func (u *updater) entries(from, to juno.Index, state []string) (all []File) {
-	for from < to { // more than once if an atomic batch goes beyond the end of a file
+	for from < to {
 		end := min(to, u.manifest.fileOf(from)+juno.Index(u.manifest.EntriesPerFile))
 		for _, table := range u.tables {
 			f := File{Table: table, From: from, To: end}
@@ -374,15 +390,12 @@ func (u *updater) fillAll(ctx context.Context, to []objects.Writer, all []File) 
 
 // fill writes the rows of one file; see rowsOf.
 func (u *updater) fill(ctx context.Context, w io.Writer, f *File, cut bool) error {
-	rows, err := rowsOf(ctx, u.Ledger, f, cut)
+	old, err := u.earlierOf(ctx, f)
 	if err != nil {
 		return err
 	}
-	defer rows.Close()
 	sum := &summing{w: w, hash: sha256.New()}
-	f.Rows, err = WriteParquet(sum, Table{
-		Name: f.Table, Ledger: u.ID, Decimals: u.manifest.Decimals, Software: u.Software,
-	}, rows)
+	f.Rows, err = u.extend(ctx, sum, f, old, cut)
 	f.Bytes = sum.bytes
 	sum.hash.Sum(f.SHA256[:0])
 	return err

@@ -38,7 +38,7 @@ func (r cutRows) Head() juno.Head {
 }
 
 // rowsOf returns the rows of a file, with its last entry as their head. cut says that an atomic
-// batch goes on in the next file.
+// batch may go on in the next file.
 func rowsOf(ctx context.Context, l Ledger, f *File, cut bool) (juno.Rows, error) {
 	q, err := f.queryFor(ctx, l)
 	if err != nil {

@@ -1,0 +1,163 @@
+package dataset
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/binary"
+	"errors"
+	"io"
+	"io/fs"
+	"slices"
+
+	"github.com/parquet-go/parquet-go/format"
+
+	"juno"
+	"juno/objects"
+)
+
+// A file that is not full has a row group for each of some fixed ranges of entries. An update
+// copies the bytes of the complete groups, encodes the rows of the last one again, and queries only
+// the new entries. A full file has the large groups that query engines prefer, so its rows are
+// encoded once more. Either way its bytes do not depend on how many updates have written it.
+
+const (
+	// rangesMax and rangeEntriesMin bound the number of those ranges, and with it the footer.
+	rangesMax, rangeEntriesMin = 64, 256
+	// earlierBytesMax bounds a file that is extended. It is read into memory, so that nobody can
+	// change it between the check of its hash and the signature over its successor.
+	earlierBytesMax = 256 << 20
+	indexColumn     = "log_index"
+)
+
+// grouping is the number of entries whose rows share a row group: with 256, entries 1 to 256 are
+// range 0. With 0 there is one range.
+type grouping int64
+
+func (g grouping) rangeOf(index int64) int64 {
+	if g == 0 {
+		return 0
+	}
+	return (index - 1) / int64(g)
+}
+
+// appendOnly reports whether later entries leave the rows of a file as they are.
+func (f *File) appendOnly() bool { return f.From > 0 && slices.Contains(Tables, f.Table) }
+
+func (m *Manifest) groupingOf(f *File) grouping {
+	if full := m.fileOf(f.To) == f.To; full || !f.appendOnly() {
+		return 0
+	}
+	return grouping(max(m.EntriesPerFile/rangesMax, rangeEntriesMin))
+}
+
+// earlier is the version of a file that the manifest lists.
+type earlier struct {
+	*parquetFile
+	content []byte
+	to      juno.Index // the first entry that it lacks
+}
+
+// earlierOf returns the version that a file can begin with, or nil if all rows must be queried:
+// after damage, after a kill before the manifest was written, or if a release may have others.
+func (u *updater) earlierOf(ctx context.Context, f *File) (*earlier, error) {
+	at := u.manifest.find(f.Path)
+	if at < 0 || !f.appendOnly() || u.manifest.Software != u.Software {
+		return nil, nil
+	}
+	listed := &u.manifest.Files[at]
+	if transit, err := mayHaveTransit(ctx, u.Ledger, listed); transit || err != nil {
+		return nil, err
+	}
+	content, err := objects.ReadFile(ctx, u.To, f.Path, min(listed.Bytes, earlierBytesMax))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) && !tooLong(err) {
+		return nil, err
+	}
+	if sha256.Sum256(content) != listed.SHA256 { // rule: extend-hash
+		return nil, nil
+	}
+	in, err := openParquet(bytes.NewReader(content), int64(len(content)))
+	if err != nil {
+		return nil, err
+	}
+	return &earlier{in, content, listed.To}, nil
+}
+
+// takeComplete removes the first row groups, as far as each is of one range that no later entry
+// belongs to. It returns them, and the file up to their end.
+func (e *earlier) takeComplete(g grouping) (groups []format.RowGroup, content []byte) {
+	for ; len(e.groups) > 0; e.groups = e.groups[1:] {
+		next := e.groups[0]
+		first, last, ok := e.entriesOf(&next)
+		end := next.FileOffset + next.TotalCompressedSize
+		complete := g.rangeOf(first) == g.rangeOf(last) && g.rangeOf(last) < g.rangeOf(int64(e.to))
+		if !ok || !complete || end < 0 || end > int64(len(e.content)) {
+			break
+		}
+		groups, content = append(groups, next), e.content[:end]
+	}
+	return groups, content
+}
+
+// entriesOf returns the first and the last entry with a row in a group, if the footer has them.
+func (e *earlier) entriesOf(g *format.RowGroup) (first, last int64, ok bool) {
+	if len(g.Columns) != len(e.kinds) {
+		return 0, 0, false
+	}
+	s := &g.Columns[e.columns[indexColumn]].MetaData.Statistics
+	if len(s.MinValue) != 8 || len(s.MaxValue) != 8 {
+		return 0, 0, false
+	}
+	return int64(binary.LittleEndian.Uint64(s.MinValue)),
+		int64(binary.LittleEndian.Uint64(s.MaxValue)), true
+}
+
+// extend writes a file that begins with the rows of old, which may be nil, and returns the number
+// of all rows. See rowsOf for cut.
+func (u *updater) extend(
+	ctx context.Context, to io.Writer, f *File, old *earlier, cut bool,
+) (int64, error) {
+	rest := *f
+	if old != nil {
+		rest.From = old.to
+	}
+	rows, err := rowsOf(ctx, u.Ledger, &rest, cut)
+	if err != nil {
+		return 0, err
+	}
+	defer rows.Close()
+	t := Table{Name: f.Table, Ledger: u.ID, Decimals: u.manifest.Decimals, Software: u.Software}
+	w := newTableWriter(to, t, rows, u.manifest.groupingOf(f))
+	switch {
+	case old == nil:
+	case old.schema != columnsOf(w.out.Schema()): // the nodes run another release now
+		rows.Close()
+		return u.extend(ctx, to, f, nil, cut)
+	default:
+		if err := w.beginWith(old); err != nil {
+			return 0, err
+		}
+	}
+	return w.finish(rows)
+}
+
+// beginWith writes the rows of an earlier version of the file.
+func (w *tableWriter) beginWith(old *earlier) error {
+	groups, content := old.takeComplete(w.grouping)
+	if err := w.file.beginWith(groups, content); err != nil {
+		return err
+	}
+	for i := range groups {
+		w.count += groups[i].NumRows
+	}
+	for {
+		row, err := old.row()
+		if row == nil {
+			return err
+		}
+		if err := w.prepare(row[w.index].Int64()); err != nil {
+			return err
+		}
+		w.batch = append(w.batch, w.recorder.copy(row))
+	}
+}
