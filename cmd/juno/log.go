@@ -97,6 +97,51 @@ func printLog(c cli.Console, path string, r logRange, asJSON bool) error {
 		}
 		return printEntry(out, e)
 	}
+	whole := r == logRange{}
+	if !whole {
+		err = r.seek(c, dir, printed)
+	}
+	if whole || errors.Is(err, wal.ErrCorrupt) {
+		err = r.scan(c, dir, printed)
+	}
+	return errors.Join(err, out.Flush())
+}
+
+// seek prints the entries through the index of the log, and leaves in r those that it has not.
+func (r *logRange) seek(c cli.Console, dir *datadir.Directory, printed entryPrinter) error {
+	log, err := wal.OpenReader(vfs.OS{}, dir.LogPath(), dir.Genesis.ID())
+	if err != nil {
+		return err
+	}
+	defer log.Close()
+	start, end := log.Start().Index, log.Tip().Index+1
+	if err := r.check(start, end-1); err != nil {
+		return err
+	}
+	r.noteStart(c, start)
+	from, to := max(juno.Index(r.from), start+1), min(cmp.Or(juno.Index(r.to), end), end)
+	for e, err := range log.Chain(from, to) {
+		if err == nil {
+			err = printed(&e)
+		}
+		if err != nil {
+			return err
+		}
+		r.from = uint64(e.Index) + 1
+	}
+	return nil
+}
+
+type entryPrinter func(*juno.Chained) error
+
+func (r logRange) noteStart(c cli.Console, start juno.Index) {
+	if start > 0 && r.from == 0 {
+		fmt.Fprintf(c.Err, "note: entries 1 to %d are not held here\n", start)
+	}
+}
+
+// scan prints the entries while it verifies the whole log, so it gets right up to any damage.
+func (r logRange) scan(c cli.Console, dir *datadir.Directory, printed entryPrinter) error {
 	begun := false
 	options := wal.VerifyOptions{
 		FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: dir.Genesis.ID(), Workers: 1,
@@ -125,10 +170,10 @@ func printLog(c cli.Console, path string, r logRange, asJSON bool) error {
 	if err == nil {
 		err = r.check(report.Start.Index, report.Tip.Index)
 	}
-	if err == nil && report.Start.Index > 0 && r.from == 0 {
-		fmt.Fprintf(c.Err, "note: entries 1 to %d are not held here\n", report.Start.Index)
+	if err == nil {
+		r.noteStart(c, report.Start.Index)
 	}
-	return errors.Join(err, out.Flush())
+	return err
 }
 
 func toLogRow(e *juno.Chained) logRow {
