@@ -74,6 +74,18 @@ var goals = []goal{
 		"Time of `verify` over `verify --state=false`", "verify",
 		"juno/true", "juno/false", atMost, 2, nil,
 	},
+	overPrevious("CPU time to verify the export of aged books, over release 0.5.0", "export", 0.15),
+	overPrevious("The same, to verify their directory", "directory", 1),
+	overPrevious("The same, to restore them", "restore", 1),
+	overPrevious("The same, for last month's audit package", "package", 0.4),
+	overPrevious("The same, for one more day of a dataset", "dataset", 0.1),
+	overPrevious("The same, for one receipt", "receipt", 0.25),
+	overPrevious("The same, for one query", "query", 0.25),
+	overPrevious("Bytes that this query writes, over that release", "query/written", 0.01),
+	{
+		"CPU time of `restore --update` for one day, over a whole restore by that release",
+		"history", "juno/update", "previous/restore", atMost, 0.02, nil,
+	},
 	overComet("Commands/s of four nodes over CometBFT's, 512 in flight", 512),
 	overComet("The same, 2,000 in flight", 2000),
 	{
@@ -99,6 +111,10 @@ const restartGrowth = 1.25
 
 func overTigerBeetle(text, id string, limit float64) goal {
 	return goal{text, "payments", "juno/" + id, "tigerbeetle/" + id, atLeast, limit, nil}
+}
+
+func overPrevious(text, id string, limit float64) goal {
+	return goal{text, "history", "juno/" + id, "previous/" + id, atMost, limit, nil}
 }
 
 func overComet(text string, inFlight int) goal {

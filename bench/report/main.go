@@ -31,6 +31,8 @@ import (
 type settings struct {
 	juno, tigerBeetle string
 	duckDB, baseline  string
+	previous          string
+	aged              int
 	booksDir          string
 	page, files, dir  string
 	trial             bool
@@ -45,6 +47,8 @@ func main() {
 	flag.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
 	flag.StringVar(&s.duckDB, "duckdb", "", "DuckDB's command line program, to compare with")
 	flag.StringVar(&s.baseline, "baseline", "", "a juno binary of release 64830f6 to compare with")
+	flag.StringVar(&s.previous, "previous", "", "a juno binary of release 0.5.0 to compare with")
+	flag.IntVar(&s.aged, "aged", 1_000_000, "payments of the books of the part history")
 	flag.StringVar(&s.booksDir, "books", "", "an absolute path that keeps the generated books")
 	flag.StringVar(&s.dir, "dir", "", "where ledgers are made; default: where temporary files are")
 	flag.BoolVar(&s.trial, "trial", false, "run at tiny sizes, and write only to bin/bench/trial")

@@ -24,6 +24,7 @@ var parts = []part{
 		"-entries 500000 -rounds 5 -out OUT -juno JUNO -duckdb=DUCKDB -baseline=BASELINE"))},
 	{Name: "pages", Minutes: 5, measure: pages},
 	{Name: "verify", Minutes: 10, measure: verify},
+	{Name: "history", Minutes: 20, measure: history},
 	{Name: "comet", Minutes: 4, measure: comet},
 	{Name: "growth", Minutes: 15, measure: results(ofScale("growth"))},
 	{Name: "holds", Minutes: 1, measure: holds},
@@ -159,6 +160,11 @@ func verify(j *job) error {
 		}
 		return err
 	})
+}
+
+func history(j *job) error {
+	flags := fmt.Sprint("-juno JUNO -previous=PREVIOUS -entries ", j.aged)
+	return results(ofBooks("History -out OUT " + flags))(j)
 }
 
 // comet gives each system a new cluster in each turn.

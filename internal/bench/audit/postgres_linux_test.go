@@ -258,18 +258,23 @@ func openLedger(b *testing.B, dir string, books Books) ledger {
 	if missing == nil {
 		return ledger{l, b}
 	}
+	ledger{l, b}.apply(books.Commands())
+	return ledger{l, b}
+}
+
+// apply submits commands of the operator in batches.
+func (l ledger) apply(commands []string) {
 	client, err := l.Client("operator")
-	must(b, err)
-	for texts := range slices.Chunk(books.Commands(), 2000) {
-		outcomes, err := client.Submit(b.Context(), texts, juno.Batch, nil)
-		must(b, err)
+	must(l.b, err)
+	for texts := range slices.Chunk(commands, 2000) {
+		outcomes, err := client.Submit(l.b.Context(), texts, juno.Batch, nil)
+		must(l.b, err)
 		for i, o := range outcomes {
 			if o.Err != nil || o.Result.Status != juno.StatusOK {
-				b.Fatalf("%s: %v, %s", texts[i], o.Err, o.Result.Message)
+				l.b.Fatalf("%s: %v, %s", texts[i], o.Err, o.Result.Message)
 			}
 		}
 	}
-	return ledger{l, b}
 }
 
 func (l ledger) awaitIdle() { process{l.b, os.Getpid()}.awaitIdle() }

@@ -1,0 +1,158 @@
+package audit
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/bench/stats"
+)
+
+var previous = flag.String("previous", "", "the program of release 0.5.0, to compare with")
+
+// chore is a subcommand on aged books. In its words BOOKS is the ledger and YESTERDAY its copy of a
+// day earlier. OUT is a new path, or a copy of what prepare has written there.
+type chore struct {
+	name, prepare, run string
+	tenth              bool // it runs on books of a tenth of the size
+	unreleased         bool // release 0.5.0 cannot do it
+}
+
+var chores = []chore{
+	{name: "query", run: "shell BOOKS -c BALANCE"},
+	{name: "receipt", run: "receipt BOOKS 11000"},
+	{name: "package", run: "audit BOOKS --from FIRST --to LAST -o OUT"},
+	{name: "restore", run: "restore BOOKS OUT"},
+	{
+		name: "update", prepare: "restore YESTERDAY OUT", run: "restore BOOKS OUT --update",
+		unreleased: true,
+	},
+	{
+		name: "dataset", prepare: "dataset YESTERDAY --to OUT", run: "dataset BOOKS --to OUT",
+		tenth: true,
+	},
+	{name: "directory", run: "verify BOOKS"},
+	{name: "export", prepare: "snapshot export BOOKS OUT --whole", run: "verify OUT"},
+}
+
+// choreSeconds is the CPU time after which a chore begins no further round.
+const choreSeconds = 20
+
+// BenchmarkHistory reports the CPU time and the written bytes of the chores whose names match
+// -only, on aged books of -entries payments. Run it with -benchtime 1x.
+func BenchmarkHistory(b *testing.B) {
+	var results stats.Results
+	dirs := map[int]string{}
+	for _, c := range chores {
+		if !regexp.MustCompile(*only).MatchString(c.name) {
+			continue
+		}
+		payments := *entries
+		if c.tenth {
+			payments /= 10
+		}
+		if dirs[payments] == "" {
+			dirs[payments] = writeAged(b, payments)
+		}
+		c.measure(b, dirs[payments], &results)
+		results.Add("books/"+c.name, "payments", float64(payments))
+		if *out != "" { // a later chore may fail
+			must(b, results.WriteFile(*out))
+		}
+	}
+	b.ReportMetric(0, "ns/op")
+}
+
+// writeAged returns a folder with books that end today, and their copy of yesterday.
+func writeAged(b *testing.B, payments int) string {
+	dir, books := b.TempDir(), Aged{Wallets: 10_000, Shops: 200, PerDay: 1000}
+	days := max(payments/books.PerDay, 1)
+	// No deadline passes within five hours from now.
+	books.Start = time.Now().Add(5*time.Hour - time.Duration(days+1)*Day)
+	var now atomic.Int64
+	now.Store(books.Start.UnixMilli())
+	clock := func() juno.Millis { return juno.Millis(now.Load()) }
+	_, err := datadir.Create(dir+"/books", datadir.Options{
+		Clients: []string{"operator"}, Created: clock(), Rules: juno.RulesHold, // those of 0.5.0
+	})
+	must(b, err)
+	write := func(from, to int) {
+		l, err := embedded.Open(dir+"/books", embedded.Options{Clock: clock})
+		must(b, err)
+		for at, texts := range books.Batches(from, to) {
+			now.Store(at.UnixMilli())
+			ledger{l, b}.apply(texts)
+		}
+		ledger{l, b}.awaitIdle()
+		must(b, l.Close())
+	}
+	write(0, days)
+	seconds(b, "cp", "-a", dir+"/books", dir+"/yesterday")
+	write(days, days+1)
+	return dir
+}
+
+// measure runs the programs in turns.
+func (c chore) measure(b *testing.B, dir string, results *stats.Results) {
+	programs := map[string]string{"juno": ownProgram(b)}
+	if *previous != "" && !c.unreleased {
+		programs["previous"] = *previous
+	}
+	sides, work := slices.Sorted(maps.Keys(programs)), b.TempDir()+"/"
+	defer os.RemoveAll(work)
+	for round, total := 0, 0.0; round < *rounds && total < choreSeconds; round++ {
+		for _, side := range sides {
+			must(b, os.RemoveAll(work+"out"))
+			if c.prepare != "" && round == 0 {
+				seconds(b, programs[side], choreWords(c.prepare, dir, work+side)...)
+			}
+			if c.prepare != "" {
+				seconds(b, "cp", "-a", work+side, work+"out")
+			}
+			cpu, bytes := usageOf(b, programs[side], choreWords(c.run, dir, work+"out"))
+			fmt.Printf("%-10s %-8s %8.2f s %10.3f MB\n", c.name, side, cpu, bytes/1e6)
+			results.Add(side+"/"+c.name, "s", cpu)
+			results.Add(side+"/"+c.name+"/written", "bytes", bytes)
+			total += cpu
+		}
+		slices.Reverse(sides)
+	}
+}
+
+func choreWords(line, dir, out string) (words []string) {
+	ago := func(days int) string { return time.Now().AddDate(0, 0, -days).Format(time.DateOnly) }
+	values := strings.NewReplacer("BOOKS", dir+"/books", "YESTERDAY", dir+"/yesterday", "OUT", out,
+		"FIRST", ago(31), "LAST", ago(1),
+		"BALANCE", "SELECT balance FROM accounts WHERE name = '"+shop(7)+"'")
+	for word := range strings.FieldsSeq(line) {
+		words = append(words, values.Replace(word))
+	}
+	return words
+}
+
+// usageOf returns the CPU seconds of a program, and the bytes that its system calls write.
+func usageOf(b *testing.B, program string, args []string) (cpu, bytes float64) {
+	written := func() float64 { // Linux adds the counts of a child that has ended to its parent's
+		n, err := strconv.ParseFloat(stats.Field("/proc/self/io", "wchar"), 64)
+		must(b, err)
+		return n
+	}
+	cmd, before := exec.Command(program, args...), written()
+	if out, err := cmd.CombinedOutput(); err != nil {
+		b.Fatalf("%s: %v\n%s", cmd, err, out)
+	}
+	used := cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
+	return used.Seconds(), written() - before
+}
