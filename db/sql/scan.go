@@ -37,8 +37,11 @@ type condition struct {
 // opLimit is a condition that is none: the LIMIT of the statement, as a hint.
 const opLimit = 'L'
 
-// opReversed is reversed_by IS NOT NULL, which few entries of the journal meet.
-const opReversed = 'R'
+// opRare is IS NOT NULL of a table's column in rareColumns.
+const opRare = 'R'
+
+// rareColumns has for some tables the one column in which few rows have a value.
+var rareColumns = map[string]string{"journal": "reversed_by", "commands": "cosigners"}
 
 // opPrefix is the hint that a pattern gives (rewrite_prefix.go).
 const opPrefix = '^'
@@ -159,11 +162,10 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 
 // takeNullTest takes the i-th condition if it is an IS NOT NULL that narrows a scan.
 func (p *planner) takeNullTest(i int, op uint8, column *columnInfo) bool {
-	if op != lite.SQLITE_INDEX_CONSTRAINT_ISNOTNULL || p.bound.name != "journal" ||
-		column.name != "reversed_by" {
+	if op != lite.SQLITE_INDEX_CONSTRAINT_ISNOTNULL || column.name != rareColumns[p.bound.name] {
 		return false
 	}
-	p.take(i, condition{push: pushReference, op: opReversed}, column.name, false)
+	p.take(i, condition{push: pushReference, op: opRare}, column.name, false)
 	return true
 }
 
@@ -199,7 +201,7 @@ func (p *planner) take(i int, c condition, name string, omit bool) {
 		p.text.WriteString(">=")
 	case opPrefix:
 		p.text.WriteString("^@")
-	case opReversed:
+	case opRare:
 		p.text.WriteString(" IS NOT NULL")
 	case opLimit:
 	default:

@@ -29,7 +29,7 @@ func (s *scan) among(v View) (_ *books.Among, err error) {
 	if !ok || amongMin == 0 || entries <= amongMin {
 		return nil, nil
 	}
-	a := books.Among{Reversed: s.reversed}
+	a := books.Among{Reversed: s.rare}
 	if s.references != (keyRange{}) && s.entries.Reference == "" {
 		rows, err := s.referencesIn(own, s.references)
 		a.Entries, err = shortList(rows, err, amongMin+entries/entriesPerReference,

@@ -72,8 +72,8 @@ func (s *scan) setMoment(r *run, args *arguments, i int) error {
 
 // narrow applies one condition.
 func (s *scan) narrow(r *run, c condition, args *arguments, i int) error {
-	if c.op == opReversed {
-		s.reversed = true
+	if c.op == opRare {
+		s.rare = true
 		return nil
 	}
 	storage := args.storage(i)

@@ -106,7 +106,7 @@ type scan struct {
 	none                 bool // the conditions contradict each other
 	low, high            bool // a condition bounds the stretch of the log from below, from above
 	ofLog                bool // the rows are of entries of the log
-	reversed             bool // only entries that another reverses are wanted
+	rare                 bool // only rows with a value in the column of rareColumns are wanted
 	cut                  bool // entries that are asked for are not held
 	needs                needs
 }

@@ -301,6 +301,11 @@ func settingsTable() *tableInfo {
 	}, func(v View, s *scan) (Cursor[row], error) { return v.Settings() })
 }
 
+// cosignedView is a View that finds the commands with cosigners without reading all others.
+type cosignedView interface {
+	CosignedCommands(CommandScan) (Cursor[CommandRow], error)
+}
+
 // commandsTable: (client, request_id) names at most one command.
 func commandsTable() *tableInfo {
 	type row = CommandRow
@@ -336,7 +341,11 @@ func commandsTable() *tableInfo {
 			"clients that cosigned an applied command, as a JSON array",
 			func(o *result, r *row) { o.text(r.Cosigners) })),
 	}, func(v View, s *scan) (Cursor[row], error) {
-		return v.Commands(CommandScan{
+		open := v.Commands
+		if indexed, ok := v.(cosignedView); ok && s.rare {
+			open = indexed.CosignedCommands
+		}
+		return open(CommandScan{
 			Range: s.Range, Client: s.client, Request: s.request,
 			NoKind: s.omits(needKind), NoBody: s.omits(needBody),
 		})

@@ -192,14 +192,27 @@ func (l *Ledger) leader(entry *juno.Entry) juno.NodeID {
 	return 0
 }
 
+func commandDepth(scan *sql.CommandScan) depth {
+	switch {
+	case !scan.NoKind:
+		return depthCommand
+	case !scan.NoBody:
+		return depthText
+	}
+	return depthResult
+}
+
+// CosignedCommands returns at least those of Commands that have cosigners.
+func (v *View) CosignedCommands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow], error) {
+	if scan.Client != "" {
+		return v.Commands(scan)
+	}
+	return rowsOfRare(v, scan.Range, commandDepth(&scan), v.cosignedEntries, commandRows), nil
+}
+
 // Commands returns the commands of clients, changes of keys among them.
 func (v *View) Commands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow], error) {
-	d := depthCommand
-	if scan.NoKind {
-		if d = depthText; scan.NoBody {
-			d = depthResult
-		}
-	}
+	d := commandDepth(&scan)
 	if scan.Client == "" || scan.Request == 0 {
 		rows := func(rows []sql.CommandRow, e *decoded) ([]sql.CommandRow, error) {
 			if scan.Client != "" && e.actor != scan.Client {

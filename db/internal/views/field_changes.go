@@ -28,7 +28,7 @@ func (v *View) fieldChanges(
 ) (sql.Cursor[books.FieldChange], error) {
 	c := &fieldChanges{v: v, only: name, scope: scope, created: map[string]juno.Index{}}
 	if name == "" {
-		return rowsOfRange(v, r, depthOps, c.ofEntry), nil
+		return rowsOfRare(v, r, depthOps, v.changingEntries, c.ofEntry), nil
 	}
 	a, found, err := v.accountOf(name)
 	if r.From = max(r.From, a.Created); err != nil || !found || r.From >= r.To {

@@ -79,7 +79,8 @@ type Ledger struct {
 	clientKeys atomic.Pointer[clientKeys] // nil until a trial needs them
 	holds      pendingIndexes
 	ownHolds   *uncommittedHolds // of a ledger that ends with an uncommitted entry
-	altered    atomic.Pointer[alteredAccounts]
+	rare       atomic.Pointer[rareEntries]
+	created    atomic.Pointer[creations]
 	kept       keptCache
 	readings   readings
 	modules    moduleTables

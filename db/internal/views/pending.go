@@ -123,8 +123,8 @@ func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	p.next.earlyTags.Store(l.earlyTags.Load())
 	p.next.features.held.Store(l.features.held.Load())
 	p.next.features.annotations.Store(l.features.annotations.Load())
-	if known := l.altered.Load(); known != nil && known.through <= p.log.head {
-		p.next.altered.Store(known)
+	if known := l.rare.Load(); known != nil && known.through <= p.log.head {
+		p.next.rare.Store(known)
 	}
 	p.next.ownHolds = &uncommittedHolds{before: l, at: p.log.head}
 	for i := range p.overlay.Records {

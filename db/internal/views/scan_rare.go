@@ -1,0 +1,71 @@
+package views
+
+import (
+	"slices"
+
+	"juno"
+	"juno/db/sql"
+)
+
+// rowsOfRare is rowsOfRange where few entries have rows. find returns at least those of a range.
+func rowsOfRare[Row any](
+	v *View, r sql.Range, d depth, find func(span) (spans, error),
+	make func([]Row, *decoded) ([]Row, error),
+) sql.Cursor[Row] {
+	if v.fromLog || r.To <= r.From+stretchEntries {
+		return rowsOfRange(v, r, d, make)
+	}
+	r.From = v.firstEntry(r.From)
+	entries := &rareScan{
+		r: r, find: find, size: stretchEntries,
+		current: windowScan{v: v, depth: d, held: v.buffer()},
+	}
+	return rowsOfEntries(v, entries, r.Descending, make)
+}
+
+// rareScan searches a range in parts that double, so a reader that stops early pays for little.
+type rareScan struct {
+	r       sql.Range // what is not searched yet
+	find    func(span) (spans, error)
+	size    juno.Index // of the next part
+	found   spans      // in the direction of the scan
+	current windowScan
+}
+
+func (s *rareScan) next() (*decoded, error) {
+	for {
+		if e, err := s.current.next(); e != nil || err != nil {
+			return e, err
+		}
+		for len(s.found) == 0 {
+			if s.r.From >= s.r.To {
+				return nil, nil
+			}
+			if err := s.search(); err != nil {
+				return nil, err
+			}
+		}
+		r := s.r
+		r.From, r.To, s.found = s.found[0].from, s.found[0].to, s.found[1:]
+		s.current.start(r)
+	}
+}
+
+func (s *rareScan) search() error {
+	n := min(s.size, s.r.To-s.r.From)
+	s.size *= 2
+	part := span{s.r.From, s.r.From + n}
+	if s.r.Descending {
+		part, s.r.To = span{s.r.To - n, s.r.To}, s.r.To-n
+	} else {
+		s.r.From += n
+	}
+	found, err := s.find(part)
+	s.found = found.normalize().intersect(spans{part})
+	if s.r.Descending {
+		slices.Reverse(s.found)
+	}
+	return err
+}
+
+func (s *rareScan) close() { s.current.close() }

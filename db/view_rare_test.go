@@ -1,0 +1,111 @@
+package db
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"juno"
+	"juno/db/sql"
+	sqlquery "juno/internal/query"
+	"juno/internal/test/testenv"
+)
+
+// rareBooks returns an open ledger of payments, among which a few commands make or change an
+// account in every possible way, or have a cosigner.
+func rareBooks(t *testing.T, entries int) *writer {
+	w, r := newBookWriter(), rand.New(rand.NewPCG(1, 0))
+	cosigner := juno.NewPrivateKey([juno.SeedBytes]byte{77})
+	w.genesis.Open = true
+	zoe := w.genesis.Clients[0]
+	zoe.Name, zoe.Public = "zoe", cosigner.Public()
+	w.genesis.Clients = append(w.genesis.Clients, zoe)
+	w.log = newMemoryLog(juno.Pos{Hash: w.genesis.ID()})
+	w.text("CreateCurrency USD 2")
+	w.text(`Group { Open "a" floor none; Open "b" }`)
+	const pay = `Post debit "a" 1 USD, credit "b" 1 USD`
+	for i := 0; len(w.log.entries) < entries; i++ {
+		rotate := fmt.Sprintf(`(rotate-guard! "n%d" (client-guard "bob"))`, i)
+		switch r.IntN(900) {
+		case 0:
+			w.text(`Open "n%d" kind asset`, i)
+		case 1:
+			w.transfer("a", fmt.Sprint("n", i), 1)
+		case 2:
+			w.text(`Post ref "%d" pending debit "a" 1 USD, credit "n%[1]d" 1 USD`, i)
+		case 3:
+			w.text(`Group { SetAccount "b" status frozen; SetAccount "b" status open }`)
+		case 4, 5:
+			w.text(`(create-account! "n%d" (client-guard "alice"))`, i)
+			w.text("%s", []string{rotate, inGroup(rotate)}[i%2])
+		case 6:
+			w.request++
+			c := juno.Command{Request: w.request, Language: juno.LanguageJournal, Text: pay}
+			err := c.NameCosigners(w.client.Public().ID(), zoe.Public.ID())
+			if err = cmp.Or(err, c.Cosign(cosigner, w.genesis.ID())); err != nil {
+				t.Fatal(err)
+			}
+			w.log.append(w.entry(juno.EntryCommand, c.Payload()))
+		default:
+			w.text(pay)
+		}
+	}
+	return w
+}
+
+func rowsFrom(t *testing.T, e *sql.Engine, text string, fromLog bool) (all []string) {
+	t.Helper()
+	r := sqlquery.Request{Query: juno.Query{Text: text}, FromLog: fromLog}
+	rows, err := e.Query(t.Context(), r.Encode())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer rows.Close()
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		all = append(all, fmt.Sprint(row))
+	}
+	if len(all) == 0 || rows.Err() != nil {
+		t.Fatalf("%s: %d rows, %v", text, len(all), rows.Err())
+	}
+	return all
+}
+
+func TestRareEntriesAreIndexed(t *testing.T) {
+	testenv.Slow(t)
+	const entries = 9000
+	_, e, log := countedLedger(t, rareBooks(t, entries))
+	const first = "SELECT * FROM account_changes LIMIT 1"
+	if n := entriesRead(t, e, &log.readLog, first, false); n > entries/4 {
+		t.Errorf("the first row reads %d entries", n)
+	}
+	queries := []string{
+		"SELECT * FROM account_changes %s WHERE true %s",
+		"SELECT * FROM account_changes %s WHERE field = 'guard' AND old_value IS NOT NULL %s",
+		"SELECT *, cosigners FROM commands %s WHERE cosigners IS NOT NULL %s",
+	}
+	// The index is first behind the range, then ends within it, and at last is ahead of the view.
+	for _, c := range [][2]string{
+		{"", "AND log_index > 4000"},
+		{"AS OF 3500", ""},
+		{"", "ORDER BY log_index DESC"},
+		{"AS OF 4200", ""},
+		{"", ""},
+		{"AS OF 7000", "AND log_index > 2000"},
+	} {
+		for _, format := range queries {
+			text := fmt.Sprintf(format, c[0], c[1])
+			got, want := rowsFrom(t, e, text, false), rowsFrom(t, e, text, true)
+			if !slices.Equal(got, want) {
+				t.Errorf("%s\n got %q\nwant %q", text, got, want)
+			}
+		}
+	}
+	for _, format := range queries {
+		text := fmt.Sprintf(format, "", "")
+		if n := entriesRead(t, e, &log.readLog, text, false); n > entries/30 {
+			t.Errorf("%s reads %d entries", text, n)
+		}
+	}
+}
