@@ -125,6 +125,7 @@ func (a *auditCall) write(ctx context.Context, c cli.Console, ledger handover.Le
 	if err != nil {
 		return err
 	}
+	printWarnings(c, handover.Chain{r}.Warnings())
 	if r.First > 1 {
 		fmt.Fprintln(c.Err, "note: the package lacks", r.Omission())
 	}
@@ -132,7 +133,6 @@ func (a *auditCall) write(ctx context.Context, c cli.Console, ledger handover.Le
 		fmt.Fprintf(c.Err, "note: %s, so the package is of version 1; juno verify lists what it "+
 			"does not cover\n", r.Reduced)
 	}
-	printWarnings(c, r.Warnings)
 	_, err = fmt.Fprintf(c.Out, "%s: %s\nto check it: juno verify %s --ledger %s\n", a.out,
 		r.Summary(), strings.TrimSpace(a.after+" "+a.out), r.Proof.Cluster)
 	return err

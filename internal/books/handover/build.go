@@ -77,7 +77,7 @@ type builder struct {
 // build is the format: the order of the queries, and what becomes of their rows.
 func (b *builder) build() (*Report, error) {
 	p := b.report.Period
-	b.books, b.report.figures = newBooks(), figures{}
+	b.books, b.report.figures, b.report.amends = newBooks(), figures{}, newAmendments()
 	parts := []func() error{b.position, b.checkBegin, b.prefetch}
 	if b.report.Version > 1 { // first, so that a ledger which cannot answer them fails early
 		parts = append(parts, b.checkAfter, b.restatements, b.closingPostings, b.converted)
@@ -88,7 +88,7 @@ func (b *builder) build() (*Report, error) {
 		b.checkDebits,
 		func() error { return b.balances(&closingFile, p.To, b.books.close) },
 		b.totals,
-		func() error { return b.copyRows(&accountsFile, accountsStatement) },
+		b.accounts,
 		func() error { return b.copyRows(&signersFile, signersStatement) },
 		func() error { return b.copyRows(&changesFile, changesStatement) },
 	)
@@ -232,6 +232,17 @@ func (b *builder) table(f *file, fill func(*table) error) error {
 func (b *builder) copyRows(f *file, s statement, args ...juno.Arg) error {
 	return b.table(f, func(t *table) error {
 		return b.each(f.name, s, func(row []juno.Value) error { return t.add(row...) }, args...)
+	})
+}
+
+func (b *builder) accounts() error {
+	return b.table(&accountsFile, func(t *table) error {
+		return b.each(accountsFile.name, accountsStatement, func(row []juno.Value) error {
+			if b.report.After.Index != 0 {
+				b.report.amends.noteKind(row[0].Text, row[1].Text)
+			}
+			return t.add(row...)
+		})
 	})
 }
 

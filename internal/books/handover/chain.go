@@ -119,8 +119,8 @@ func (e *PackageError) Error() string { return e.Path + ": " + e.Err.Error() }
 // Unwrap returns the cause.
 func (e *PackageError) Unwrap() error { return e.Err }
 
-// VerifyChain checks the packages in folders and zip files, oldest first. An error is a
-// PackageError.
+// VerifyChain checks the packages in folders and zip files, oldest first. The error of a package is
+// a PackageError.
 func VerifyChain(ctx context.Context, paths []string, checks Checks) (chain Chain, _ error) {
 	var all []*checker
 	for _, path := range paths {
@@ -144,14 +144,16 @@ func VerifyChain(ctx context.Context, paths []string, checks Checks) (chain Chai
 			if err := r.checkContinues(chain[i-1]); err != nil {
 				return nil, &PackageError{c.path, c.wrong(err)}
 			}
-			r.follows, chain[i-1].continued, chain[i-1].figures = true, true, nil
+			r.follows, chain[i-1].continued = true, true
+			chain[i-1].figures = chain[i-1].figures.moved()
 		}
 		chain = append(chain, r)
 	}
 	for _, r := range chain {
 		r.Proof.Pinned = checks.Pinned != juno.ClusterID{}
 	}
-	return chain, nil
+	chain.reviewVerified(ctx, checks.Against)
+	return chain, ctx.Err()
 }
 
 // Known requires a position to be that of a package, or of the package that the first continues.
@@ -174,14 +176,24 @@ func (c Chain) hashAt(index juno.Index) (juno.Hash, bool) {
 	return juno.Hash{}, false
 }
 
-// String says what each package proves, and what they prove together.
+// String begins with the warnings. It then says what each package proves, the limits of all, and
+// what they prove together.
 func (c Chain) String() string {
-	if len(c) == 1 {
-		return c[0].String()
-	}
 	var b strings.Builder
+	for _, warning := range c.Warnings() {
+		fmt.Fprintln(&b, "warning:", juno.Clean(warning))
+	}
+	var limits []string
 	for _, r := range c {
-		fmt.Fprintln(&b, r)
+		b.WriteString(r.describe())
+		limits = appendNew(limits, r.limits()...)
+		if len(c) > 1 {
+			b.WriteByte('\n')
+		}
+	}
+	fmt.Fprintln(&b, strings.Join(limits, "\n"))
+	if len(c) == 1 {
+		return b.String()
 	}
 	last := c[len(c)-1]
 	fmt.Fprintf(&b, "proven: the %d packages are of one history, and cover %s to %s\n", len(c),
@@ -198,8 +210,13 @@ func (c Chain) MarshalJSON() ([]byte, error) {
 	if len(c) == 1 {
 		return json.Marshal(c[0])
 	}
+	changed := []ChangedResult{}
+	for _, r := range c {
+		changed = append(changed, r.Changed...)
+	}
 	return json.Marshal(map[string]any{
 		"verified": true, "from": c[0].From.String(), "to": c[len(c)-1].To.String(),
-		"packages": []*Report(c),
+		"packages": []*Report(c), "changed_results": changed,
+		"warnings": append([]string{}, c.Warnings()...),
 	})
 }

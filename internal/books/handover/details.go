@@ -148,12 +148,12 @@ func postingCells(row []juno.Value) []juno.Value {
 // entryCount counts the entries of rows that begin with a log index and a place.
 type entryCount struct {
 	n    int64
-	last [2]int64
+	last entryPlace
 }
 
 // add reports whether a row begins another entry.
 func (c *entryCount) add(row []juno.Value) bool {
-	entry := [2]int64{row[0].Integer, row[1].Integer}
+	entry := placeOf(row)
 	if entry == c.last {
 		return false
 	}
@@ -164,14 +164,30 @@ func (c *entryCount) add(row []juno.Value) bool {
 func (b *builder) backdatedEntries() error {
 	return b.table(&backdatedFile, func(t *table) error {
 		return b.eachBackdated(backdatedFile.name, journalStatement, func(row []juno.Value) error {
-			b.report.backdated.add(row)
-			f := b.report.figures.of(row[3].Text, row[4].Text)
-			if err := addCell(&f.backdated, row[6], row[5].Text == "D"); err != nil {
+			if err := b.report.noteBackdated(row); err != nil {
 				return b.folder.wrong(fmt.Errorf("%s: %w", backdatedFile.name, err))
 			}
 			return t.add(postingCells(row)...)
 		})
 	})
+}
+
+// noteBackdated takes a row of journalStatement.
+func (r *Report) noteBackdated(row []juno.Value) error {
+	net, err := juno.ParseAmount(row[6].Plain())
+	if err != nil {
+		return err
+	}
+	if row[5].Text != "D" {
+		net = net.Neg()
+	}
+	r.backdated.add(row)
+	if r.After.Index != 0 {
+		r.amends.notePosting(row, net)
+	}
+	f := r.figures.of(row[3].Text, row[4].Text)
+	f.backdated, err = f.backdated.Add(net)
+	return err
 }
 
 func (b *builder) laterReversals() error {
@@ -187,8 +203,10 @@ func (b *builder) laterReversals() error {
 
 func (b *builder) links() error {
 	return b.table(&linksFile, func(t *table) error {
-		return b.eachListed(linksFile.name, linksStatement,
-			func(row []juno.Value) error { return t.add(row...) })
+		return b.eachListed(linksFile.name, linksStatement, func(row []juno.Value) error {
+			b.report.amends.noteLink(row)
+			return t.add(row...)
+		})
 	})
 }
 
@@ -205,6 +223,10 @@ func (b *builder) tags() error {
 			}
 			if err != nil {
 				return b.folder.wrong(fmt.Errorf("%s: %w", tagsFile.name, err))
+			}
+			if e := b.report.amends.entry(row); e != nil {
+				_, e.closing = now[closingTag]
+				_, e.wasPosted = posted[closingTag]
 			}
 			keys := slices.AppendSeq(slices.Collect(maps.Keys(now)), maps.Keys(posted))
 			slices.Sort(keys)

@@ -6,6 +6,7 @@
 // checks that each answers the query that is due, and compares the bytes. So no statement, hash or
 // count in a package is trusted.
 //
-// Memory holds one receipt, and a few amounts for each balance. The queries, the columns, the
-// descriptions and the warnings are the format: a change to any of them needs a new version.
+// Memory holds one receipt, a few amounts for each balance, and the backdated amounts of a chain.
+// The queries, the columns, the descriptions and the warnings of README.txt are the format: a
+// change to any of them needs a new version.
 package handover

@@ -25,10 +25,14 @@ type Report struct {
 	Currency string   // the reporting currency, or ""
 	// Restatements counts the changes of its closed figures, or of those of earlier packages.
 	Restatements int
-	Warnings     []string
+	Warnings     []string // those of README.txt
+	// Changed has the results that are no longer as they were reported.
+	Changed []ChangedResult
 	// Reduced says why Write has chosen version 1.
 	Reduced string
 
+	alerts               []string // further warnings that are in no file
+	amends               amendments
 	ignored              []string // the files of file managers
 	figures              figures
 	backdated, reversals entryCount
@@ -59,8 +63,8 @@ func (r *Report) Omission() string {
 		"which were recorded before the period", r.First-1)
 }
 
-// String says what is proven, and what is not.
-func (r *Report) String() string {
+// describe says what is proven and what is not, without the warnings and the limits.
+func (r *Report) describe() string {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
 	p := r.Proof
@@ -83,21 +87,39 @@ func (r *Report) String() string {
 		line("proven: %s has seen that entry, at %s or before; witnesses do not check rows",
 			juno.Clean(s.Name), s.At)
 	}
-	b.WriteString(p.Recoveries.String())
-	line("assumed: nobody has the keys of a third or more of the voters of any epoch")
 	if r.ClosedThrough >= r.To.String() {
 		line("proven: the books were closed through %s", juno.Clean(r.ClosedThrough))
 	} else if !r.continued {
 		line("not proven: that no later entry is dated in or before the period; it was not closed")
 	}
-	if !p.Pinned {
-		line("not checked: that this is the ledger you mean; anyone can make one, so pass --ledger")
-	}
-	for _, warning := range r.Warnings {
-		line("warning: %s", juno.Clean(warning))
-	}
 	return b.String()
 }
+
+// limits returns the lines that the packages of a chain mostly share.
+func (r *Report) limits() []string {
+	all := []string{
+		"covers: the postings dated in the period, balances, accounts and their changes, and keys",
+	}
+	if r.Version > 1 {
+		all = append(all, "covers: "+details)
+	}
+	all = append(all, "not covered: "+neverCovered)
+	for line := range strings.Lines(r.Proof.Recoveries.String()) {
+		all = append(all, strings.TrimSuffix(line, "\n"))
+	}
+	all = append(all, "assumed: nobody has the keys of a third or more of the voters of any epoch")
+	if !r.Proof.Pinned {
+		all = append(all, "not checked: that this is the ledger you mean; anyone can make one, so "+
+			"pass --ledger")
+	}
+	if r.After.Index != 0 && !r.compared {
+		all = append(all, "not checked: whether a later closing tag or price has changed the "+
+			"result of an open period; pass --against")
+	}
+	return all
+}
+
+const neverCovered = "refused commands, balance assertions, imports and the data of contracts"
 
 // ignoredNamed is how many ignored files the text names. macOS can add one for each file.
 const ignoredNamed = 5
@@ -110,7 +132,7 @@ const details = "financial statements, tags, links of reversals and captures, co
 func (r *Report) uncovered() []string {
 	all := []string{
 		fmt.Sprint("anything recorded after entry ", r.Proof.Head.Index),
-		"refused commands, balance assertions, imports and the data of contracts",
+		neverCovered,
 	}
 	if r.Version == 1 {
 		return append(all, details+", later reversals and backdated entries")
@@ -127,13 +149,13 @@ func (r *Report) uncovered() []string {
 }
 
 func (r *Report) describeCoverage(line func(string, ...any)) {
-	line("covers: the postings dated in the period, balances, accounts and their changes, and keys")
 	if r.Version > 1 {
-		line("covers: %s", details)
 		line("covers: later reversals: %d, backdated entries: %d", r.reversals.n, r.backdated.n)
 	}
 	for _, text := range r.uncovered() {
-		line("not covered: %s", text)
+		if text != neverCovered {
+			line("not covered: %s", text)
+		}
 	}
 	if r.After.Index != 0 && !r.follows {
 		line("not checked: the package that it continues, read at %s; name its folder first",
@@ -158,12 +180,13 @@ func (r *Report) MarshalJSON() ([]byte, error) {
 		"entries": r.Entries, "lines": r.Lines, "late_entries": r.LateEntries,
 		"version": r.Version, "after": positionText(r.After), "currency": r.Currency,
 		"not_covered": r.uncovered(), "compared": r.compared,
-		"ignored_files": append([]string{}, r.ignored...),
+		"ignored_files":   append([]string{}, r.ignored...),
+		"changed_results": append([]ChangedResult{}, r.Changed...),
+		"warnings":        append([]string{}, Chain{r}.Warnings()...),
 	}
 	if r.Version > 1 {
 		record["backdated_entries"], record["later_reversals"] = r.backdated.n, r.reversals.n
 		record["restatements"] = r.Restatements
-		record["warnings"] = append([]string{}, r.Warnings...)
 	}
 	return json.Marshal(record)
 }

@@ -2,6 +2,7 @@ package handover
 
 import (
 	"fmt"
+	"strings"
 
 	"juno"
 )
@@ -53,6 +54,10 @@ func (r *Report) noteRestatement(row []juno.Value) {
 	earlier := r.After.Index != 0 && juno.Index(index) > r.After.Index && first < from
 	if !own && !earlier {
 		return
+	}
+	if change == "closing" && earlier {
+		r.amends.retagged = append(r.amends.retagged,
+			[2]string{strings.Clone(first), strings.Clone(last)})
 	}
 	if change == "closing" {
 		change = "tag closing"

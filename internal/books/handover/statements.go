@@ -47,7 +47,16 @@ type figure struct {
 	opening, closing, backdated, closedOut juno.Amount // the last: by closing entries
 }
 
-func (f *figure) isResult() bool { return f.kind == "income" || f.kind == "expense" }
+func isResult(kind string) bool { return kind == "income" || kind == "expense" }
+
+func (f *figure) isResult() bool { return isResult(f.kind) }
+
+// turnover returns what the period has added to the balance, without the closing entries.
+func (f *figure) turnover() (juno.Amount, error) {
+	change, errChange := f.closing.Sub(f.opening)
+	change, err := change.Sub(f.closedOut)
+	return change, cmp.Or(errChange, err)
+}
 
 type figures map[balance]*figure
 
@@ -60,17 +69,15 @@ func (all figures) of(account, currency string) *figure {
 	return f
 }
 
-// addCell adds the amount in a cell to a sum, or subtracts it.
-func addCell(sum *juno.Amount, cell juno.Value, positive bool) error {
-	amount, err := juno.ParseAmount(cell.Plain())
-	if err != nil {
-		return err
+// moved returns the figures that have a turnover, which is all that later packages can amend.
+func (all figures) moved() figures {
+	kept := figures{}
+	for of, f := range all {
+		if net, err := f.turnover(); err != nil || net.Sign() != 0 {
+			kept[of] = f
+		}
 	}
-	if !positive {
-		amount = amount.Neg()
-	}
-	*sum, err = sum.Add(amount)
-	return err
+	return kept
 }
 
 func (b *builder) closingPostings() error {
@@ -94,6 +101,7 @@ func (b *builder) closingPostings() error {
 			}
 			if count.add(row) || entries == nil {
 				entries = append(entries, kinds{index: row[0].Integer})
+				r.amends.noteClosing(placeOf(row))
 			}
 			if e := &entries[len(entries)-1]; net.Sign() != 0 {
 				e.result, e.equity = e.result || f.isResult(), e.equity || f.kind == "equity"
@@ -153,9 +161,8 @@ func (b *builder) statements() error {
 			continue
 		}
 		sheet.add("retained earnings", total, f.closing)
-		change, errChange := f.closing.Sub(f.opening)
-		change, err := change.Sub(f.closedOut)
-		income.err = cmp.Or(income.err, errChange, err)
+		change, err := f.turnover()
+		income.err = cmp.Or(income.err, err)
 		income.add(f.kind, of, change)
 		income.add("net income", total, change)
 	}

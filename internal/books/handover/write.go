@@ -67,6 +67,7 @@ func Write(ctx context.Context, ledger Ledger, path string, o Options) (*Report,
 	if err != nil {
 		return nil, explainLack(err, claim.First)
 	}
+	report.reviewWritten(ctx, ledger, &o)
 	return report, nil
 }
 

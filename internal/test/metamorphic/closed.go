@@ -138,6 +138,7 @@ func (w *world) runClosing(s script) {
 		}
 	}
 	w.checkChain(paths)
+	w.checkResults(paths)
 }
 
 func (w *world) readClosed() (all []closedReport) {

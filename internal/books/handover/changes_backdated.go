@@ -1,0 +1,183 @@
+package handover
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"unique"
+
+	"juno"
+)
+
+// Without a ledger, today's result of a period is computed from its package and the backdated
+// entries of the later ones, with the accounts' newest kinds.
+
+// closingTag is the key of the tag that keeps an entry out of the income statement.
+const closingTag = "closing"
+
+var errClosingChanged = errors.New("a closing entry may have been tagged or reversed since; " +
+	"--against gives the figure")
+
+// entryPlace is the log index of a journal entry, and its place in that command.
+type entryPlace [2]int64
+
+// wholeCommand is the place that stands for all entries of a command.
+const wholeCommand = -1
+
+func placeOf(row []juno.Value) entryPlace { return entryPlace{row[0].Integer, row[1].Integer} }
+
+// amendments is what a package says about the results of earlier periods.
+type amendments struct {
+	closing map[entryPlace]bool // its closing entries, and their commands
+
+	// The others are kept only of a package that continues one.
+	kinds     map[string]string // of the income, expense and equity accounts
+	backdated []backdatedEntry  // in the order of the log
+	retagged  [][2]string       // the first and last closed day of each changed closing tag
+}
+
+type backdatedEntry struct {
+	at, reverses       entryPlace
+	date               string
+	postings           []backdatedPosting
+	closing, wasPosted bool // whether it has the closing tag, and was posted with it
+}
+
+type backdatedPosting struct {
+	of  unique.Handle[balance]
+	net juno.Amount
+}
+
+func newAmendments() amendments {
+	return amendments{closing: map[entryPlace]bool{}, kinds: map[string]string{}}
+}
+
+func (a *amendments) noteClosing(at entryPlace) {
+	a.closing[at], a.closing[entryPlace{at[0], wholeCommand}] = true, true
+}
+
+func (a *amendments) noteKind(account, kind string) {
+	if isResult(kind) || kind == "equity" {
+		a.kinds[strings.Clone(account)] = strings.Clone(kind)
+	}
+}
+
+// notePosting takes a row of journalStatement, with its debit less its credit.
+func (a *amendments) notePosting(row []juno.Value, net juno.Amount) {
+	if n := len(a.backdated); n == 0 || a.backdated[n-1].at != placeOf(row) {
+		a.backdated = append(a.backdated,
+			backdatedEntry{at: placeOf(row), date: strings.Clone(row[2].Text)})
+	}
+	e := &a.backdated[len(a.backdated)-1]
+	e.postings = append(e.postings,
+		backdatedPosting{unique.Make(balance{row[3].Text, row[4].Text}), net})
+}
+
+// entry returns the backdated entry that a row begins with, or nil.
+func (a *amendments) entry(row []juno.Value) *backdatedEntry {
+	i, found := slices.BinarySearchFunc(a.backdated, placeOf(row),
+		func(e backdatedEntry, at entryPlace) int { return slices.Compare(e.at[:], at[:]) })
+	if !found {
+		return nil
+	}
+	return &a.backdated[i]
+}
+
+// noteLink takes a row of linksStatement.
+func (a *amendments) noteLink(row []juno.Value) {
+	e := a.entry(row)
+	if e == nil || row[2].Kind == juno.Null {
+		return
+	}
+	e.reverses = placeOf(row[2:])
+	if row[3].Kind == juno.Null {
+		e.reverses[1] = wholeCommand
+	}
+}
+
+// fromBackdated returns the changes of a period that the later packages show.
+func (c Chain) fromBackdated(p reported) ([]ChangedResult, error) {
+	last := c[len(c)-1]
+	if last.After.Index < p.at {
+		return nil, nil
+	}
+	sofar := amendments{closing: map[entryPlace]bool{}, kinds: last.amends.kinds}
+	was, now, err := p.ownIncome(sofar.kinds)
+	for _, r := range c {
+		later := r.After.Index >= p.at
+		overlaps := func(days [2]string) bool { return days[0] <= p.to && p.from <= days[1] }
+		if later && slices.ContainsFunc(r.amends.retagged, overlaps) {
+			return nil, errClosingChanged
+		}
+		maps.Copy(sofar.closing, r.amends.closing)
+		for _, e := range r.amends.backdated {
+			switch closing, sure := sofar.classify(&e, r.ClosedThrough); {
+			case !later || !overlaps([2]string{e.date, e.date}):
+			case !sure:
+				return nil, errClosingChanged
+			case !closing:
+				err = cmp.Or(err, e.postTo(now, sofar.kinds))
+			}
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	return p.changes(was, now, false)
+}
+
+// ownIncome returns the net income of the period's package, and that of the same postings with
+// other kinds. was is nil if there is no income statement.
+func (p reported) ownIncome(kinds map[string]string) (was, now income, err error) {
+	if p.by == nil || p.by.Version == 1 {
+		return nil, income{}, nil
+	}
+	was, now = income{}, income{}
+	for of, f := range p.by.figures {
+		net, errNet := f.turnover()
+		if f.isResult() {
+			err = cmp.Or(err, errNet, was.post(of.currency, net))
+		}
+		if isResult(kinds[of.account]) {
+			err = cmp.Or(err, errNet, now.post(of.currency, net))
+		}
+	}
+	return was, now, err
+}
+
+// classify reports whether an entry is a closing entry, and notes it if so. Packages do not show
+// who changed a tag on a closed day, which part of a group's reversal is closing, nor the closing
+// entries before the first package.
+func (a *amendments) classify(e *backdatedEntry, closedThrough string) (closing, sure bool) {
+	closing = e.closing || a.closing[e.reverses]
+	if closing {
+		a.noteClosing(e.at)
+	}
+	var result, equity bool
+	for _, p := range e.postings {
+		kind := a.kinds[p.of.Value().account]
+		result, equity = result || isResult(kind), equity || kind == "equity"
+	}
+	switch {
+	case !result:
+		return closing, true
+	case e.closing != e.wasPosted && e.date <= closedThrough:
+		return closing, false
+	case e.closing || e.reverses == entryPlace{}:
+		return closing, true
+	case closing:
+		return true, e.reverses[1] != wholeCommand
+	}
+	return false, !equity
+}
+
+func (e *backdatedEntry) postTo(sum income, kinds map[string]string) (err error) {
+	for _, p := range e.postings {
+		if of := p.of.Value(); isResult(kinds[of.account]) {
+			err = cmp.Or(err, sum.post(of.currency, p.net))
+		}
+	}
+	return err
+}
