@@ -64,7 +64,7 @@ func WriteParquet(w io.Writer, t Table, rows juno.Rows) (count int64, err error)
 // tableWriter writes one Parquet file.
 type tableWriter struct {
 	file     *footerWriter
-	out      *parquet.Writer
+	out      *parquet.GenericWriter[any]
 	recorder *recorder
 	batch    []parquet.Row // that out has not got yet
 	count    int64         // of the rows before the batch
@@ -79,7 +79,7 @@ func newTableWriter(w io.Writer, t Table, rows juno.Rows, g grouping) *tableWrit
 	fields, schema := parquetSchema(rows.Columns(), t.Decimals)
 	head := rows.Head()
 	file := &footerWriter{to: w}
-	out := parquet.NewWriter(file, schema, parquet.Compression(compression),
+	out := parquet.NewGenericWriter[any](file, schema, parquet.Compression(compression),
 		parquet.MaxRowsPerRowGroup(parquetGroupRows),
 		parquet.DataPageStatistics(false), // those of row groups are what readers use
 		parquet.CreatedBy("juno", t.Software, ""),
