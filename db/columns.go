@@ -8,7 +8,6 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/internal/store"
-	"juno/vfs"
 )
 
 // columnsRoomBytes must be free on the disk for a block to be written, so that the store keeps the
@@ -34,7 +33,7 @@ func newColumnBlocks(l *Ledger) *columnBlocks {
 		done: make(chan struct{}),
 	}
 	c.Store = columns.NewStore(columns.Options{
-		FS: vfs.OS{}, Dir: l.options.Dir, Log: c, BlockEntries: l.options.blockEntries,
+		FS: l.store.FS(), Dir: l.options.Dir, Log: c, BlockEntries: l.options.blockEntries,
 		Writable: c.writable, Damaged: l.options.Rebuilding,
 	})
 	return c

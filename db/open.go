@@ -30,7 +30,7 @@ func Open(o Options) (*Ledger, error) {
 	if err := store.FlushLargeMemTables(o.Dir, o.memTableBytes, o.FreeBytes, o.Warn); err != nil {
 		return nil, err
 	}
-	s, err := store.Open(o.Dir, o.memTableBytes, o.FreeBytes, o.Warn)
+	s, err := o.openStore()
 	if err != nil {
 		return nil, err
 	}

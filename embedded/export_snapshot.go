@@ -2,6 +2,7 @@ package embedded
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -47,6 +48,19 @@ func (l *Ledger) provenSnapshot(ctx context.Context) (*snapshot.Snapshot, error)
 
 // oldestSnapshot is provenSnapshot for an archive, which is to get as much of the log as it can.
 func (l *Ledger) oldestSnapshot(ctx context.Context) (*snapshot.Snapshot, error) {
+	switch s, err := l.oldestStored(); {
+	case err != nil:
+		return nil, err
+	case s != nil:
+		return snapshot.Open(ctx, *s, nil)
+	case l.logOnly():
+		return nil, errors.New("export: the snapshots have changed: open the ledger again")
+	}
+	return l.provenSnapshot(ctx)
+}
+
+// oldestStored returns the oldest snapshot in the directory that can begin an archive, or nil.
+func (l *Ledger) oldestStored() (*snapshot.Listed, error) {
 	all, err := l.provenSnapshots(l.dir.SnapshotsPath())
 	if err != nil {
 		return nil, err
@@ -59,10 +73,10 @@ func (l *Ledger) oldestSnapshot(ctx context.Context) (*snapshot.Snapshot, error)
 		// In an earlier epoch, this node's own signature may not have been a quorum.
 		current := len(epochs) == 0 || s.Index > epochs[len(epochs)-1].Entry.Index
 		if current || len(s.Manifest.Checkpoint) > 0 {
-			return snapshot.Open(ctx, s, nil)
+			return &s, nil
 		}
 	}
-	return l.provenSnapshot(ctx)
+	return nil, nil
 }
 
 // provable returns the newest entry whose state could be proven.

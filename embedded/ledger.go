@@ -23,7 +23,6 @@ import (
 	"juno/internal/storage/scrub"
 	"juno/internal/storage/tier"
 	"juno/internal/sys/budget"
-	"juno/internal/sys/tempdir"
 	"juno/verify"
 	"juno/vfs"
 	"juno/wal"
@@ -115,7 +114,7 @@ type Ledger struct {
 	damagedKey error
 	temporary  *temporaryFiles
 	// reader is set where the directory is only read, see OpenReader.
-	reader *tempdir.Dir
+	reader *reader
 	// members are in force after the head, for a ledger without a node.
 	members atomic.Pointer[juno.EpochConfig]
 	ready   bool // it was opened to the end
@@ -240,7 +239,7 @@ func (l *Ledger) start(o *Options) error {
 		}
 	}
 	if l.readOnly {
-		return l.withSoundState(func() error { return l.readFinal(o) })
+		return l.readFinal(o)
 	}
 	if err := l.fenceForState(); err != nil {
 		return err
@@ -497,6 +496,9 @@ func (l *Ledger) fatal(err error) {
 
 // Query starts one SQL statement. What was acknowledged before is seen by it.
 func (l *Ledger) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	if l.reader != nil {
+		return l.queryReader(ctx, q)
+	}
 	v := l.view.Load()
 	if v.damaged() && l.repairs && l.Err() == nil {
 		return nil, fmt.Errorf("%w: the state is being computed again: %w", juno.ErrBusy,
@@ -515,7 +517,12 @@ func (l *Ledger) db() *db.Ledger { return l.view.Load().state }
 func (l *Ledger) Directory() *datadir.Directory { return l.dir }
 
 // Head returns the newest executed entry.
-func (l *Ledger) Head() juno.Head { return l.db().Head() }
+func (l *Ledger) Head() juno.Head {
+	if l.logOnly() {
+		return juno.Head{Pos: l.reader.final}
+	}
+	return l.db().Head()
+}
 
 // FirstEntry returns the first entry whose history can be queried: 1, or the one after the snapshot
 // that the directory began with, unless the archive of the settings has provided the earlier ones.
@@ -568,7 +575,7 @@ func (l *Ledger) release() error {
 		errs = append(errs, l.lock.Close())
 	}
 	if l.reader != nil {
-		errs = append(errs, l.reader.Remove())
+		errs = append(errs, l.reader.close())
 	}
 	return errors.Join(errs...)
 }

@@ -1,7 +1,6 @@
 package embedded
 
 import (
-	"context"
 	"fmt"
 	"math/rand/v2"
 
@@ -44,7 +43,7 @@ func (l *Ledger) followNode(executed juno.Pos) error {
 			"the ledger again", l.dir.Path, head, executed)
 	}
 	to := max(executed.Index, l.final())
-	if err := l.db().Replay(context.Background(), to, func(_, _ juno.Index) {}); err != nil {
+	if err := l.executeUpTo(to, &Options{}); err != nil {
 		return err
 	}
 	return l.readMembers()

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/internal/recovery/logswap"
+	"juno/internal/storage/readers"
 	"juno/internal/sys/tempdir"
 	"juno/vfs"
 	"juno/wal"
@@ -25,18 +27,59 @@ import (
 // answers is final, and durable. Refresh takes in what came since; whatever would write gives
 // ErrReadOnly.
 //
-// The computed state is copied to the system's directory for temporary files, about 50 bytes for
-// each transfer, and brought forward there; where there is none, it is computed there from the log.
-func OpenReader(path string, o Options) (*Ledger, error) {
+// The computed state is read in place. The entries that it lacks are executed in the system's
+// directory for temporary files, or in memory if that disk is full. Where the state is missing or
+// damaged, all of it is computed there from the log.
+func OpenReader(path string, o Options) (*Ledger, error) { return openForReading(path, o, false) }
+
+func init() {
+	readers.OpenLog = func(path string, o any) (any, error) {
+		return openLogReader(path, o.(Options))
+	}
+}
+
+// openLogReader is readers.OpenLog. A shortened log without a stored snapshot does need the state,
+// to take the one with which a new archive begins.
+func openLogReader(path string, o Options) (*Ledger, error) {
+	l, err := openForReading(path, o, true)
+	if err != nil || l.Dropped() == 0 {
+		return l, err
+	}
+	if first, _ := l.oldestStored(); first != nil { // an error matters only to a new archive
+		return l, nil
+	}
+	if err := l.Close(); err != nil {
+		return nil, err
+	}
+	return OpenReader(path, o)
+}
+
+// reader is what a ledger has whose directory is only read.
+type reader struct {
+	*tempdir.Dir
+	state readers.State // nil if only the log is read
+	final juno.Pos      // the head in that case
+}
+
+func (r *reader) close() error {
+	if r.state != nil {
+		r.state.Close()
+	}
+	return r.Remove()
+}
+
+func (l *Ledger) logOnly() bool { return l.reader != nil && l.reader.state == nil }
+
+func openForReading(path string, o Options, logOnly bool) (*Ledger, error) {
 	// Only a strict attempt tells damage from the work of a writer.
-	l, err := openDirectoryReader(path, o, false)
+	l, err := openDirectoryReader(path, o, logOnly, false)
 	if errors.Is(err, wal.ErrCorrupt) {
-		return openDirectoryReader(path, o, true)
+		return openDirectoryReader(path, o, logOnly, true)
 	}
 	return l, err
 }
 
-func openDirectoryReader(path string, o Options, damaged bool) (_ *Ledger, err error) {
+func openDirectoryReader(path string, o Options, logOnly, damaged bool) (_ *Ledger, err error) {
 	l, err := readDirectory(path, &o)
 	if err != nil {
 		return nil, err
@@ -45,7 +88,8 @@ func openDirectoryReader(path string, o Options, damaged bool) (_ *Ledger, err e
 	if l.id, err = l.dir.NodeID(); err != nil {
 		return nil, err
 	}
-	if l.reader, err = tempdir.New(); err != nil {
+	l.reader = &reader{}
+	if l.reader.Dir, err = tempdir.NewOrName(); err != nil {
 		return nil, err
 	}
 	defer func() {
@@ -63,9 +107,8 @@ func openDirectoryReader(path string, o Options, damaged bool) (_ *Ledger, err e
 	}
 	// In this order: the state must not have seen more than the log.
 	held := l.heldPosition()
-	if err := db.CopyTables(l.dir.StatePath(), l.statePath()); err != nil &&
-		!errors.Is(err, fs.ErrNotExist) {
-		l.warn(fmt.Sprintf("%v; computing the state from the log", err))
+	if !logOnly {
+		l.borrowState()
 	}
 	if err := l.readLog(held, damaged); err != nil {
 		return nil, err
@@ -73,13 +116,44 @@ func openDirectoryReader(path string, o Options, damaged bool) (_ *Ledger, err e
 	if err := l.checkTail(&o); err != nil {
 		return nil, err
 	}
-	if err = l.openState(); err == nil {
+	if logOnly {
+		err = l.executeUpTo(l.final(), &o)
+	} else {
+		err = l.openState()
+	}
+	if err == nil {
 		err = l.readFinal(&o)
 	}
 	if damage := l.log.wal().Damage(); errors.Is(err, wal.ErrCorrupt) && len(damage) > 0 {
 		err = l.explainDamage(err, damage)
 	}
 	return l, err
+}
+
+func (l *Ledger) borrowState() {
+	var err error
+	l.reader.state, err = readers.Borrow(l.dir.StatePath(), l.statePath())
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		l.warn(fmt.Sprintf("%v; computing the state from the log", err))
+	}
+}
+
+// recomputeState begins a reader's state anew, because the directory's is damaged or was replaced.
+func (l *Ledger) recomputeState(cause error) (*db.Ledger, error) {
+	l.warn(fmt.Sprintf("%v; computing the state from the log", cause))
+	if err := os.RemoveAll(l.statePath()); err != nil {
+		return nil, err
+	}
+	return l.findState()
+}
+
+// queryReader is Query for a reader, which has no node that would replace a damaged state.
+func (l *Ledger) queryReader(ctx context.Context, q juno.Query) (rows juno.Rows, err error) {
+	err = l.withSoundState(func() error {
+		rows, err = l.Engine().Query(ctx, q)
+		return err
+	})
+	return rows, err
 }
 
 // statePath returns where the computed state is.
@@ -173,18 +247,28 @@ func (l *Ledger) readFinal(o *Options) error {
 	if err := l.awaitProof(); err != nil {
 		return err
 	}
-	if to := l.final(); to > l.db().Applied() {
+	if err := l.executeUpTo(l.final(), o); err != nil {
+		return err
+	}
+	return l.readMembers()
+}
+
+func (l *Ledger) executeUpTo(to juno.Index, o *Options) (err error) {
+	if l.logOnly() {
+		l.reader.final, err = l.log.wal().Pos(to)
+		return err
+	}
+	return l.withSoundState(func() error {
+		if to <= l.db().Applied() {
+			return nil
+		}
 		ctx := cmp.Or(o.Context, context.Background())
-		err := l.db().Replay(ctx, to, func(done, total juno.Index) {
+		return l.db().Replay(ctx, to, func(done, total juno.Index) {
 			if o.Progress != nil {
 				o.Progress(int(done), int(total))
 			}
 		})
-		if err != nil {
-			return err
-		}
-	}
-	return l.readMembers()
+	})
 }
 
 // readMembers finds out who the members are, for a ledger without a node.
@@ -212,6 +296,12 @@ func (l *Ledger) Refresh() error {
 	}
 	head := l.Head().Pos
 	news, err := l.log.wal().Refresh(head)
+	if err != nil {
+		return err
+	}
+	if v := l.view.Load(); v != nil && v.damaged() {
+		err = l.repairState(v)
+	}
 	if err != nil || !news {
 		return err
 	}

@@ -26,7 +26,18 @@ var ErrNotFinal = errors.New("it is not final yet, or its certificate is not wri
 // does not prove a result; package client collects enough. What witnesses have seen of the entry is
 // in it if AskWitnesses has asked them since. An entry that ended pending entries has a result
 // like a command.
-func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, error) {
+func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (r *juno.Receipt, err error) {
+	if l.reader == nil { // a node's client does not wait for a rebuild
+		return l.receipt(ctx, index)
+	}
+	err = l.withSoundState(func() error {
+		r, err = l.receipt(ctx, index)
+		return err
+	})
+	return r, err
+}
+
+func (l *Ledger) receipt(ctx context.Context, index juno.Index) (*juno.Receipt, error) {
 	if err := scope.CheckResolved(ctx, l.db().AsReader); err != nil {
 		return nil, err
 	}

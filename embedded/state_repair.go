@@ -36,7 +36,7 @@ type derivedRepairs struct {
 
 // noteColumnDamage is db.Options.Rebuilding.
 func (l *Ledger) noteColumnDamage(file string) {
-	if l.reader == nil { // a reader's copy of a file that is being written is often cut short
+	if l.reader == nil { // a reader often sees only a part of a block that is being written
 		l.damage.note(file, file+" is damaged")
 		l.damage.noteRepair(file, file+" was damaged; its column blocks are rebuilt from the log")
 	}
@@ -60,7 +60,7 @@ func (l *Ledger) withSoundState(call func() error) error {
 	for repairs := 0; ; repairs++ {
 		v := l.view.Load()
 		err := call()
-		if err == nil || !v.damaged() || !l.repairs || repairs == repairsMax {
+		if err == nil || !v.damaged() || !l.repairs && l.reader == nil || repairs == repairsMax {
 			return err
 		}
 		if err := l.repairState(v); err != nil {
@@ -119,10 +119,7 @@ func (l *Ledger) replaceState(old *view, cause error) error {
 	}
 	l.retired.finish()
 	_ = old.state.Close() // it returns the damage
-	opened, err := l.rebuildState(l.dbOptions(), cause)
-	if err == nil {
-		opened, err = l.setAside(opened)
-	}
+	opened, err := l.beginState(cause)
 	if err != nil {
 		return err
 	}
@@ -135,6 +132,18 @@ func (l *Ledger) replaceState(old *view, cause error) error {
 	return old.engine.Close()
 }
 
+// beginState returns the successor of a damaged state, before the replay.
+func (l *Ledger) beginState(cause error) (*db.Ledger, error) {
+	if l.reader != nil {
+		return l.recomputeState(cause)
+	}
+	opened, err := l.rebuildState(l.dbOptions(), cause)
+	if err != nil {
+		return nil, err
+	}
+	return l.setAside(opened)
+}
+
 // replayRebuilt executes the log up to an entry. It waits for the repair of damaged entries, unless
 // there are no peers and the sources do not have them.
 func (l *Ledger) replayRebuilt(s *db.Ledger, to juno.Index) error {
@@ -142,7 +151,7 @@ func (l *Ledger) replayRebuilt(s *db.Ledger, to juno.Index) error {
 	for ctx, next := l.derived.ctx, juno.Index(0); ; {
 		var err error
 		next, err = l.replayWhole(ctx, s, next, to, nil)
-		if !errors.Is(err, wal.ErrCorrupt) || s.Err() != nil || err.Error() == asked {
+		if !errors.Is(err, wal.ErrCorrupt) || !l.repairs || s.Err() != nil || err.Error() == asked {
 			return err
 		}
 		if l.alone() {

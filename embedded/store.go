@@ -40,7 +40,7 @@ func (l *Ledger) dbOptions() db.Options {
 }
 
 func (l *Ledger) optionsOfWhole() db.Options {
-	return db.Options{
+	o := db.Options{
 		Dir: l.wholePath(), Genesis: l.dir.Genesis, Log: l.queryHistory(),
 		Base: l.oldestBase, CacheBytes: int(l.settings.CacheBytes), FreeBytes: l.fsys.FreeBytes,
 		Migrating: l.migrationProgress(), Warn: l.warn, Rebuilding: l.noteColumnDamage,
@@ -50,6 +50,10 @@ func (l *Ledger) optionsOfWhole() db.Options {
 			Denied: l.deniedRows,
 		},
 	}
+	if l.reader != nil {
+		l.reader.state.Use(&o)
+	}
+	return o
 }
 
 // migrationProgress reports the beginning and the end of a migration of the state, and its progress
@@ -77,6 +81,14 @@ func (l *Ledger) migrationProgress() juno.Progress {
 // and an operator must know.
 func (l *Ledger) openState() error {
 	l.temporary = newTemporaryFiles(l.fsys, l.temporaryPath())
+	opened, err := l.findState()
+	if err != nil {
+		return err
+	}
+	return l.show(opened)
+}
+
+func (l *Ledger) findState() (*db.Ledger, error) {
 	tiered := l.archive != nil && l.dir.StatePath() == l.wholePath()
 	if !tiered && l.reader != nil {
 		l.recallBackfill()
@@ -84,7 +96,7 @@ func (l *Ledger) openState() error {
 	if tiered && l.reader != nil && l.Dropped() > 0 {
 		opened, err := l.openUpToLog()
 		if err == nil {
-			return l.show(opened)
+			return opened, nil
 		}
 		l.noteBackfill(err)
 	}
@@ -105,9 +117,9 @@ func (l *Ledger) openState() error {
 		opened, err = l.setAside(opened)
 	}
 	if err != nil {
-		return l.explainState(err)
+		return nil, l.explainState(err)
 	}
-	return l.show(opened)
+	return opened, nil
 }
 
 // show makes a computed state the one that is asked.

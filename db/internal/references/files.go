@@ -53,6 +53,7 @@ func (s *Set) openRuns(names []string) error {
 		if err != nil {
 			return err
 		}
+		r.borrowed = s.o.Borrowed
 		s.runs, want.last = append(s.runs, r), r.last
 		if r.span != want || r.name(&s.o) != found || r.last.Index <= r.after.Index {
 			return s.foreign()
@@ -101,50 +102,69 @@ func (s *Set) removeOthers(names []string) error {
 	return s.o.FS.SyncDir(s.o.Dir) // they must not come back beside runs that end elsewhere
 }
 
-// listingsMax bounds how often Copy begins again. Opening the files takes a millisecond.
+// listingsMax bounds how often OpenRuns begins again. Opening the files takes a millisecond.
 const listingsMax = 20
 
-// Copy copies the runs in a directory that may be open elsewhere. They reach to every mark that was
-// there before the call.
-func Copy(from, to string) error {
+// OpenRuns opens the runs in a directory that may be open elsewhere, so that merges cannot take
+// them away. They reach to every mark that was there before the call.
+func OpenRuns(dir string) ([]*os.File, error) {
 	for range listingsMax {
-		if done, err := copyListed(from, to); done || err != nil {
+		files, done, err := openListed(dir)
+		if done {
+			return files, nil
+		}
+		closeAll(files)
+		if err != nil {
+			return nil, err
+		}
+	}
+	return nil, errors.New("its references are written faster than they can be listed")
+}
+
+// openListed reports false if the runs changed meanwhile.
+func openListed(dir string) (files []*os.File, done bool, err error) {
+	names, err := runNames(dir)
+	if err != nil {
+		return nil, false, err
+	}
+	for _, name := range names {
+		f, err := os.Open(filepath.Join(dir, name))
+		if errors.Is(err, fs.ErrNotExist) {
+			return files, false, nil
+		} else if err != nil {
+			return files, false, err
+		}
+		files = append(files, f)
+	}
+	again, err := runNames(dir)
+	return files, err == nil && slices.Equal(again, names), err
+}
+
+func closeAll(files []*os.File) {
+	for _, f := range files {
+		_ = f.Close() // it was only read
+	}
+}
+
+// Copy copies the files of OpenRuns to another directory.
+func Copy(from, to string) error {
+	files, err := OpenRuns(from)
+	if err != nil {
+		return err
+	}
+	defer closeAll(files)
+	for _, in := range files {
+		path := filepath.Join(to, filepath.Base(in.Name()))
+		out, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if err != nil {
+			return err
+		}
+		_, err = io.Copy(out, in)
+		if err := errors.Join(err, out.Close()); err != nil {
 			return err
 		}
 	}
-	return errors.New("its references are written faster than they can be listed")
-}
-
-// copyListed opens all runs before it copies one, so that merges cannot take them away. It reports
-// false if they changed meanwhile.
-func copyListed(from, to string) (done bool, err error) {
-	names, err := runNames(from)
-	if err != nil {
-		return false, err
-	}
-	files := make([]*os.File, len(names))
-	for i, name := range names {
-		if files[i], err = os.Open(filepath.Join(from, name)); errors.Is(err, fs.ErrNotExist) {
-			return false, nil
-		} else if err != nil {
-			return false, err
-		}
-		defer files[i].Close()
-	}
-	if again, err := runNames(from); err != nil || !slices.Equal(again, names) {
-		return false, err
-	}
-	for i, name := range names {
-		out, err := os.OpenFile(filepath.Join(to, name), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-		if err != nil {
-			return false, err
-		}
-		_, err = io.Copy(out, files[i])
-		if err := errors.Join(err, out.Close()); err != nil {
-			return false, err
-		}
-	}
-	return true, nil
+	return nil
 }
 
 func runNames(dir string) ([]string, error) {

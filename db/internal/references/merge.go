@@ -52,7 +52,7 @@ func (s *Set) startMerges() {
 func dueRuns(runs []*run, spare int64) (inputs []*run, size int64) {
 	for from := range runs {
 		var sum, largest int64
-		for to := from; to < len(runs) && !runs[to].merging; to++ {
+		for to := from; to < len(runs) && !runs[to].merging && !runs[to].borrowed; to++ {
 			sum, largest = sum+runs[to].size, max(largest, runs[to].size)
 			if n := to + 1 - from; n >= mergedRuns && n > len(inputs) &&
 				sum >= mergeGrowth*largest && sum <= spare {

@@ -25,6 +25,7 @@ type run struct {
 	path       string
 	file       vfs.File
 	size       int64
+	borrowed   bool   // see Options.Borrowed
 	tail       extent // the root and the footer
 	partitions []partition
 	// heads has the head of each partition's last key after prefix, which they all begin with.

@@ -39,6 +39,8 @@ type Options struct {
 	Dir    string     // may have other files too
 	Suffix string     // of the names of its files; the constant Suffix if empty
 	Base   juno.Index // the entry whose state the history begins with
+	// Borrowed keeps the runs that Open finds out of merges, which would copy them.
+	Borrowed bool
 	// Pos returns the position of an entry after the mark; a zero one if the log ends before it.
 	Pos func(juno.Index) (juno.Pos, error)
 	// CheckDir returns an error if Dir is no longer the directory that was opened.

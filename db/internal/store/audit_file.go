@@ -52,6 +52,22 @@ func parseAuditRecord(b []byte) (auditRecord, error) {
 	return r, d.Done()
 }
 
+// afterAudit returns the record in the bytes of that file, and the changes that it does not cover.
+// The record is zero unless it is one of this manifest.
+func (m manifest) afterAudit(file []byte) (auditRecord, tableChanges) {
+	r, err := parseAuditRecord(file)
+	if err != nil || r.length > uint64(len(m)) ||
+		crc32.Checksum(m[:r.length], castagnoli) != r.sum {
+		r = auditRecord{}
+	}
+	return r, m.changes(int(r.length))
+}
+
+// leavesDoubt reports whether there is a compaction among those changes.
+func (r auditRecord) leavesDoubt(later *tableChanges) bool {
+	return later.compactions > 0 || r.length == 0 && len(later.merged) > 0
+}
+
 // doubt is what speaks against a store whose compactions were not all audited, as those of earlier
 // releases are not.
 type doubt struct {
@@ -73,12 +89,7 @@ func (s *Store) loadAudit() error {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	r, err := parseAuditRecord(b)
-	if err != nil || r.length > uint64(len(now)) ||
-		crc32.Checksum(now[:r.length], castagnoli) != r.sum {
-		r = auditRecord{}
-	}
-	changes := now.changes(int(r.length))
+	r, changes := now.afterAudit(b)
 	interrupted := r.built > 0 && changes.compactions == 1
 	switch a := &s.audit; {
 	case interrupted && changes.outputs < int(r.built):
@@ -87,7 +98,7 @@ func (s *Store) loadAudit() error {
 		if err := verifyInputs(s.dir, now, changes.deleted); err != nil {
 			return err
 		}
-	case changes.compactions > 0 || r.length == 0 && len(changes.merged) > 0:
+	case r.leavesDoubt(&changes):
 		a.doubt = doubt{
 			unaudited: true, unrecorded: b == nil, skippedTable: now.skipsTable(int(r.length)),
 		}

@@ -22,6 +22,9 @@ func placeOf(
 	return place{key: y.ParseKey(stored), version: y.ParseTs(stored)}
 }
 
+// placeAfter returns the place after all records whose keys have a prefix.
+func placeAfter(prefix []byte) place { return place{key: prefix, wide: true} }
+
 // compare orders a key with its version, as a table has it, relative to the place.
 func (p place) compare(stored []byte) int {
 	key := y.ParseKey(stored)

@@ -116,15 +116,14 @@ func (c *Changes) nextFiled() bool {
 	return false
 }
 
-func (c *Changes) load(item *badger.Item) error {
+func (c *Changes) load(item item) error {
 	value, err := c.s.value(item, []byte{})
-	if err != nil || item.Version() == 0 || item.IsDeletedOrExpired() || item.ExpiresAt() != 0 ||
-		item.DiscardEarlierVersions() {
+	if err != nil || !isPlain(item) {
 		return c.s.Damaged(fmt.Errorf("record %.80q is unreadable, deleted or expires",
 			item.Key()))
 	}
 	if !bytes.Equal(item.Key(), c.Key) {
-		c.Key, c.newer = item.KeyCopy(nil), math.MaxUint64
+		c.Key, c.newer = bytes.Clone(item.Key()), math.MaxUint64
 	}
 	c.record = Change{IndexOf(item.Version()), value}
 	if c.record.Index >= c.newer { // written twice, around a crash

@@ -40,7 +40,7 @@ func (s *Store) chunkable(r *Record) bool {
 		(s.memTable <= SmallMemTableBytes || len(r.Value) > wholeBytesMax)
 }
 
-func isChunked(item *badger.Item) bool {
+func isChunked(item item) bool {
 	return item.UserMeta() == chunkedMeta || item.UserMeta() == chunkedLastMeta
 }
 
@@ -108,19 +108,17 @@ func (s *Store) writeChunks(records []Record, mark byte) ([]Record, []byte, erro
 }
 
 // valueBytes returns the length of an item's value.
-func valueBytes(item *badger.Item) int64 {
+func valueBytes(item item) int64 {
 	n := uint64(item.ValueSize())
 	if isChunked(item) {
-		_ = item.Value(func(length []byte) error { // Store.value reports an error
-			n, _ = binary.Uvarint(length)
-			return nil
-		})
+		length, _ := item.ValueCopy(nil) // Store.value reports an error
+		n, _ = binary.Uvarint(length)
 	}
 	return int64(min(n, valueBytesMax))
 }
 
 // value returns a copy of an item's value, in the memory of b if that is enough.
-func (s *Store) value(item *badger.Item, b []byte) ([]byte, error) {
+func (s *Store) value(item item, b []byte) ([]byte, error) {
 	if !isChunked(item) {
 		return item.ValueCopy(b)
 	}
@@ -133,13 +131,11 @@ func (s *Store) value(item *badger.Item, b []byte) ([]byte, error) {
 	defer it.Close()
 	b = slices.Grow(b[:0], want)
 	for it.Rewind(); it.Valid() && len(b) < want; it.Next() {
-		err := it.Item().Value(func(chunk []byte) error {
-			b = append(b, chunk...)
-			return nil
-		})
+		chunk, err := it.Item().ValueCopy(b[len(b):]) // in place, unless it is too long
 		if err != nil {
 			return nil, err
 		}
+		b = append(b, chunk...)
 	}
 	if it.err != nil {
 		return nil, it.err

@@ -66,7 +66,7 @@ type verifier struct {
 // openTables returns an error if a table cannot be opened. It verifies all of them if they are
 // small, or if the file StartsName asks for it.
 func (s *Store) openTables() error {
-	if err := s.checkManifest(); err != nil {
+	if err := checkManifest(s.dir); err != nil {
 		return err
 	}
 	now, err := readManifest(s.dir)
@@ -94,10 +94,10 @@ func (s *Store) openTables() error {
 }
 
 // checkManifest returns an error if badger would refuse the manifest, or delete tables without one.
-func (s *Store) checkManifest() error {
-	list, err := os.Open(filepath.Join(s.dir, ManifestName))
+func checkManifest(dir string) error {
+	list, err := os.Open(filepath.Join(dir, ManifestName))
 	if errors.Is(err, fs.ErrNotExist) {
-		tables, errList := filesOf(vfs.OS{}, s.dir, tableSuffix)
+		tables, errList := filesOf(vfs.OS{}, dir, tableSuffix)
 		if len(tables) > 0 {
 			return err
 		}
@@ -107,7 +107,7 @@ func (s *Store) checkManifest() error {
 		return err
 	}
 	defer list.Close()
-	_, _, err = badger.ReplayManifestFile(list, 0, s.options())
+	_, _, err = badger.ReplayManifestFile(list, 0, badger.Options{})
 	return err
 }
 
@@ -215,6 +215,11 @@ func (s *Store) verifyOnce(quit <-chan struct{}) error {
 func (s *Store) Check() error {
 	if err := s.followTables(); err != nil {
 		return err
+	}
+	if s.loan != nil {
+		if err := s.loan.read(func(set *lentSet) error { return set.verify(true) }); err != nil {
+			return s.loanError(err)
+		}
 	}
 	if !s.Verified() {
 		return cmp.Or(s.verifyOnce(nil), s.log.err())

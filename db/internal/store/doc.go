@@ -11,7 +11,8 @@
 // badger's.
 //
 // A [Record] is one version of a key, as it is written, and a [Change] as it is read. An [Overlay]
-// puts the records of uncommitted entries on top of a store, in memory.
+// puts the records of uncommitted entries on top of a store, in memory. A reader's store is on top
+// of a [Loan], which reads the files of another store in place.
 //
 // # Format
 //

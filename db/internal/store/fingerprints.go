@@ -107,13 +107,10 @@ func (s *Store) checkFingerprints() error {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	recorded, prints := parseFingerprints(b), make(map[uint64]tablePrint)
-	newest := slices.Max(append(s.tables.known.changes(0).created, 0))
-	for _, p := range recorded.tables {
-		if p.id > newest {
-			return fmt.Errorf("%s: %w", filepath.Join(s.dir, ManifestName), errOldManifest)
-		}
-		prints[p.id] = p
+	recorded := parseFingerprints(b)
+	prints, err := recorded.byNumber(s.dir, s.tables.known)
+	if err != nil {
+		return err
 	}
 	for _, t := range s.tables.current.Load().all {
 		if p, found := prints[t.id]; !found {
@@ -128,6 +125,18 @@ func (s *Store) checkFingerprints() error {
 		s.recorder.unknown = append(s.recorder.unknown, paths...)
 	}
 	return err
+}
+
+// byNumber returns the prints of the tables, or an error if the manifest is older than they are.
+func (f fingerprints) byNumber(dir string, m manifest) (map[uint64]tablePrint, error) {
+	prints, newest := make(map[uint64]tablePrint), slices.Max(append(m.changes(0).created, 0))
+	for _, p := range f.tables {
+		if p.id > newest {
+			return nil, fmt.Errorf("%s: %w", filepath.Join(dir, ManifestName), errOldManifest)
+		}
+		prints[p.id] = p
+	}
+	return prints, nil
 }
 
 func (t *tableCheck) checkPrint(p tablePrint) error {
@@ -252,6 +261,9 @@ func (s *Store) recordLastFiles() {
 // writeFingerprints does not sync. s.recorder.mu is held.
 func (s *Store) writeFingerprints() (err error) {
 	s.recorder.last.Store(new(s.tables.events()))
+	if s.memory != nil {
+		return nil
+	}
 	if err := cmp.Or(s.log.err(), s.CheckPath()); err != nil || len(s.recorder.unknown) > 0 {
 		return err
 	}

@@ -20,6 +20,8 @@ const (
 	// IdentityVersionHold is version 6 under juno.RulesHold (see Ledger.fence), or with pending
 	// entries in files of their own.
 	IdentityVersionHold = 7
+
+	identityVersionNewest = IdentityVersionHold
 )
 
 // Identity says what ledger a store is of. Bytes: version (1), cluster (32), base position (40).
@@ -42,9 +44,9 @@ func (s *Store) Identity() (*Identity, error) {
 	}
 	d := juno.NewDecoder(value)
 	id := &Identity{Version: d.U8()}
-	if id.Version > IdentityVersionHold {
+	if id.Version > identityVersionNewest {
 		return nil, fmt.Errorf("%w: %s has version %d, this program knows %d to %d", ErrVersion,
-			s.dir, id.Version, identityVersionFirst, IdentityVersionHold)
+			s.dir, id.Version, identityVersionFirst, identityVersionNewest)
 	}
 	id.Cluster, id.Base = d.Hash(), d.Pos()
 	if id.Version < identityVersionFirst {

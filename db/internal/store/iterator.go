@@ -29,7 +29,8 @@ type iterator struct {
 	set     *tableSet
 	version uint64
 	end     place
-	err     error // why it is not valid
+	err     error      // why it is not valid
+	merge   *loanMerge // nil in a store without a loan
 
 	cursors []blockCursor
 	horizon []byte // the least first key of the blocks of the cursors; empty if there is none
@@ -40,15 +41,15 @@ type iterator struct {
 
 // iterate returns an iterator over the records with o.Prefix, as of a version. It must be closed.
 func (s *Store) iterate(version uint64, o badger.IteratorOptions) (*iterator, error) {
-	end := place{key: o.Prefix, wide: true}
-	return s.iterateBy(end, version, func(txn *badger.Txn) *badger.Iterator {
+	end := placeAfter(o.Prefix)
+	return s.iterateBy(end, version, o.AllVersions, func(txn *badger.Txn) *badger.Iterator {
 		return txn.NewIterator(o)
 	})
 }
 
 // iterateKey is iterate over all versions of one key.
 func (s *Store) iterateKey(key []byte, version uint64) (*iterator, error) {
-	return s.iterateBy(place{key: key}, version, func(txn *badger.Txn) *badger.Iterator {
+	return s.iterateBy(place{key: key}, version, true, func(txn *badger.Txn) *badger.Iterator {
 		return txn.NewKeyIterator(key, badger.IteratorOptions{})
 	})
 }
@@ -56,7 +57,7 @@ func (s *Store) iterateKey(key []byte, version uint64) (*iterator, error) {
 // iterateBy is iterate for an iterator that open makes. An iterator keeps the tables that it began
 // with, so they need to be whole only then.
 func (s *Store) iterateBy(
-	end place, version uint64, open func(*badger.Txn) *badger.Iterator,
+	end place, version uint64, allVersions bool, open func(*badger.Txn) *badger.Iterator,
 ) (*iterator, error) {
 	it := &iterator{raw: rawIterator{txn: s.begin(version)}, s: s, version: version, end: end}
 	it.cursors, it.horizon = it.inlineCursors[:0], it.inlineKeys[0][:0]
@@ -76,6 +77,9 @@ func (s *Store) iterateBy(
 		return nil, err
 	}
 	it.set = set
+	if s.loan != nil {
+		it.merge = &loanMerge{it: it, allVersions: allVersions}
+	}
 	return it, nil
 }
 
@@ -83,10 +87,20 @@ func (s *Store) iterateBy(
 func (it *iterator) Close() { it.raw.Close() }
 
 // Valid reports whether the iterator stands on a record. If not, err says whether it is at its end.
-func (it *iterator) Valid() bool { return it.err == nil && it.raw.Valid() }
+func (it *iterator) Valid() bool {
+	if it.merge != nil {
+		return it.err == nil && it.merge.shown != nil
+	}
+	return it.err == nil && it.raw.Valid()
+}
 
 // Item returns the record, until the iterator moves.
-func (it *iterator) Item() *badger.Item { return it.raw.Item() }
+func (it *iterator) Item() item {
+	if it.merge != nil {
+		return it.merge.shown
+	}
+	return it.raw.Item()
+}
 
 // Rewind goes to the first record.
 func (it *iterator) Rewind() { it.Seek(nil) }
@@ -115,6 +129,9 @@ func (it *iterator) Seek(key []byte) {
 	if it.err == nil {
 		it.verify(catch(func() { it.raw.Seek(key) }))
 	}
+	if it.err == nil && it.merge != nil {
+		it.merge.seek(key)
+	}
 }
 
 // begin seeks with a cursor. An iterator over one key leaves out a table by its Bloom filter.
@@ -133,6 +150,14 @@ func (it *iterator) begin(c *blockCursor, from place) error {
 
 // Next goes to the next record.
 func (it *iterator) Next() {
+	if it.merge != nil {
+		it.merge.next()
+	} else {
+		it.nextOwn()
+	}
+}
+
+func (it *iterator) nextOwn() {
 	if it.err = cmp.Or(it.err, it.s.verifier.err()); it.err != nil {
 		return
 	}

@@ -8,8 +8,6 @@ import (
 	"fmt"
 	"slices"
 
-	badger "github.com/dgraph-io/badger/v4"
-
 	"juno"
 	"juno/db/internal/history"
 	"juno/db/internal/references"
@@ -58,11 +56,7 @@ func (s *Store) OpenParts(o *PartOptions, held *Identity, point *Point) (err err
 	base, at := held.Base.Index, point.Pos.Index
 	p := &pages{s: s, stopped: o.Stopped}
 	converted, err := history.Exists(p, base)
-	old := [][]byte{
-		{byte(state.KindBalance)},
-		{SpaceBucket},
-		fileSets[References].prefix, fileSets[Pending].prefix,
-	}
+	old := migratedPrefixes()
 	migrating := !converted || slices.ContainsFunc(old, s.Holds)
 	if err == nil && migrating {
 		err = s.Check() // badger would skip what is damaged
@@ -94,6 +88,15 @@ func (s *Store) OpenParts(o *PartOptions, held *Identity, point *Point) (err err
 		return fmt.Errorf("db: remove the converted records of %s: %w", s.dir, err)
 	}
 	return s.Sync()
+}
+
+// migratedPrefixes returns how the keys begin that only an older store has.
+func migratedPrefixes() [][]byte {
+	return [][]byte{
+		{byte(state.KindBalance)},
+		{SpaceBucket},
+		fileSets[References].prefix, fileSets[Pending].prefix,
+	}
 }
 
 // convertFiled writes the elements of a set that an older store has under their own keys to
@@ -235,7 +238,7 @@ func (s *Store) eachOldKey(
 	var key []byte
 	var changes []Change
 	for w.it.Rewind(); w.it.Valid() && err == nil; {
-		key, changes = w.it.Item().KeyCopy(key), changes[:0]
+		key, changes = append(key[:0], w.it.Item().Key()...), changes[:0]
 		// A crash leaves runs that overlap newer records, which say the same.
 		for end := at + 1; w.it.Valid() && bytes.Equal(w.it.Item().Key(), key); w.it.Next() {
 			if changes, err = s.appendOldRecord(changes, w.it.Item(), end); err != nil {
@@ -253,7 +256,7 @@ func (s *Store) eachOldKey(
 
 // appendOldRecord appends the changes of a record before the entry end, newest first.
 func (s *Store) appendOldRecord(
-	all []Change, item *badger.Item, end juno.Index,
+	all []Change, item item, end juno.Index,
 ) ([]Change, error) {
 	value, err := s.value(item, nil)
 	if err != nil {

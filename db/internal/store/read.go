@@ -18,9 +18,9 @@ func (s *Store) Get(key []byte, version uint64) (value []byte, at uint64, err er
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	txn := s.begin(version)
 	defer txn.Discard()
-	var item *badger.Item
+	var newest item
 	for verified := false; !verified; {
-		set, panicked, errWhole := s.readWhole(func() { item, err = txn.Get(key) })
+		set, panicked, errWhole := s.readWhole(func() { newest, err = txn.Get(key) })
 		if errWhole != nil {
 			return nil, 0, errWhole
 		}
@@ -36,15 +36,18 @@ func (s *Store) Get(key []byte, version uint64) (value []byte, at uint64, err er
 		}
 	}
 	if errors.Is(err, badger.ErrKeyNotFound) {
-		return nil, 0, nil
+		newest, err = nil, nil
 	}
 	if err == nil {
-		value, err = s.value(item, nil)
+		if newest, err = s.newerLent(newest, key, version); err != nil || newest == nil {
+			return nil, 0, err
+		}
+		value, err = s.value(newest, nil)
 	}
 	if err != nil {
 		return nil, 0, fmt.Errorf("db: read %.40q of %s: %w", key, s.dir, err)
 	}
-	return value, item.Version(), nil
+	return value, newest.Version(), nil
 }
 
 // begin begins every read. Get and iterator verify what it has read before they return anything.

@@ -162,7 +162,7 @@ func (r *restorer) copyMissing(before, after *rawIterator, gap keyRange) error {
 }
 
 // compareItems orders records as iterators do: by key, and then the newest first.
-func compareItems(a, b *badger.Item) int {
+func compareItems(a, b item) int {
 	return cmp.Or(bytes.Compare(a.Key(), b.Key()), cmp.Compare(b.Version(), a.Version()))
 }
 

@@ -74,18 +74,29 @@ type Store struct {
 	compacted time.Time
 	// overlay, if set, answers the reads of views in the place of badger, which is nil.
 	overlay *Overlay
+	fsys    vfs.FS // see FS
+	// Both are nil except in a reader's store (OpenTemporary).
+	loan   *Loan
+	memory *memoryUse
+}
+
+func newStore(
+	dir string, memTable int64, free func(string) (int64, error), warn func(string),
+) *Store {
+	s := &Store{dir: dir, memTable: memTable, free: free, warning: warn, fsys: vfs.OS{}}
+	s.log = newStoreLog(s)
+	s.verifier.closing, s.tables.tables = make(chan struct{}), make(map[uint64]*tableCheck)
+	s.tables.publish()
+	s.plenty.Store(new(time.Time))
+	return s
 }
 
 // Open opens or creates the store in dir.
 func Open(
 	dir string, memTable int64, free func(string) (int64, error), warn func(string),
 ) (*Store, error) {
-	s := &Store{dir: dir, memTable: memTable, free: free, warning: warn}
-	s.log = newStoreLog(s)
-	s.verifier.closing, s.tables.tables = make(chan struct{}), make(map[uint64]*tableCheck)
-	s.tables.publish()
+	s := newStore(dir, memTable, free, warn)
 	s.tables.flushes.Store(1) // of the memtables that a crash has left
-	s.plenty.Store(new(time.Time))
 	err := vfs.OS{}.MkdirAll(dir)
 	if err == nil {
 		s.opened, err = os.Stat(dir)
@@ -253,6 +264,10 @@ func (s *Store) Close() error {
 			set.Close()
 		}
 	}
+	s.endLoan()
+	if s.memory != nil {
+		return s.badger.Close()
+	}
 	if err := s.CheckPath(); err != nil {
 		return fmt.Errorf("db: close %s: %w", s.dir, err)
 	}
@@ -297,7 +312,12 @@ func (s *Store) closeBadger() error {
 }
 
 // Damaged returns an error for a record that is not what was written.
-func (s *Store) Damaged(err error) error { return Damaged(s.dir, err) }
+func (s *Store) Damaged(err error) error {
+	if s.loan != nil {
+		return Damaged(s.loan.dir, fmt.Errorf("%w; if this recurs, run juno scrub", err))
+	}
+	return Damaged(s.dir, err)
+}
 
 // Dir returns where the store is.
 func (s *Store) Dir() string { return s.dir }
@@ -310,6 +330,9 @@ func (s *Store) OnFailure(failed func(error)) { s.log.failed.Store(&failed) }
 
 // Again empties the store.
 func (s *Store) Again() (*Store, error) {
+	if s.memory != nil { // nothing was left in it
+		return s, nil
+	}
 	if err := s.Close(); err != nil {
 		return nil, err
 	}

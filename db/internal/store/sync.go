@@ -26,6 +26,9 @@ const failedName = "FAILED"
 
 // Sync makes durable what was written. A failure is final.
 func (s *Store) Sync() error {
+	if s.memory != nil {
+		return s.log.err()
+	}
 	if err := s.syncFiles(); err != nil {
 		s.log.fail(err)
 	}
@@ -85,6 +88,9 @@ func (s *Store) keepOwner() error {
 // CheckPath returns an error if the directory is not the one that was opened. Badger creates and
 // removes files by their paths, and would do so in another store.
 func (s *Store) CheckPath() error {
+	if s.memory != nil {
+		return nil
+	}
 	now, err := os.Stat(s.dir)
 	if err == nil && !os.SameFile(now, s.opened) {
 		err = errors.New("the directory was replaced while it was open")
@@ -94,7 +100,7 @@ func (s *Store) CheckPath() error {
 
 // markFailed keeps later processes from using the store, and reports whether the disk allowed it.
 func (s *Store) markFailed() bool {
-	if s.CheckPath() != nil {
+	if s.memory != nil || s.CheckPath() != nil {
 		return false
 	}
 	f, err := vfs.OS{}.Create(filepath.Join(s.dir, failedName))

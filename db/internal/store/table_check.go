@@ -178,9 +178,11 @@ func (e indexEntry) sum() uint16 {
 	return uint16(sum ^ sum>>16)
 }
 
-func (t *tableCheck) uncheckedEntry(i int) indexEntry {
+func (t *tableCheck) uncheckedEntry(i int) indexEntry { return entryOf(t.index, i) }
+
+func entryOf(index *fb.TableIndex, i int) indexEntry {
 	var b fb.BlockOffset
-	t.index.Offsets(&b, i)
+	index.Offsets(&b, i)
 	return indexEntry{b.KeyBytes(), b.Offset(), b.Len()}
 }
 

@@ -123,8 +123,8 @@ func (s *Store) followTables() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	now, err := readManifest(s.dir)
-	if s.CheckPath() != nil {
-		return nil // the store writes nothing any more, and this manifest is not its own
+	if s.memory != nil || s.CheckPath() != nil {
+		return nil // the store writes nothing there, and this manifest is not its own
 	}
 	if err == nil {
 		err = l.follow(s.dir, now)

@@ -43,10 +43,7 @@ func (s *Store) Write(records []Record) error {
 	defer s.noticeFiles()
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	if err := cmp.Or(s.memTableError(), s.room()); err != nil {
-		return err
-	}
-	if err := s.awaitDescriptor(); err != nil {
+	if err := cmp.Or(s.memTableError(), s.admit(records)); err != nil {
 		return err
 	}
 	records, marks, err := s.writeChunks(records, mark)

@@ -13,6 +13,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/readers"
 	"juno/shell"
 )
 
@@ -50,6 +51,14 @@ func OpenResuming(o Options, path string, resume *juno.ModeChange) (*embedded.Le
 // leaves them as they are.
 func OpenReader(o Options, path string) (*embedded.Ledger, error) {
 	return openWith(o, path, embedded.OpenReader)
+}
+
+// OpenLog is OpenReader without a state: see readers.OpenLog.
+func OpenLog(o Options, path string) (*embedded.Ledger, error) {
+	return openWith(o, path, func(path string, o embedded.Options) (*embedded.Ledger, error) {
+		ledger, err := readers.OpenLog(path, o)
+		return ledger.(*embedded.Ledger), err
+	})
 }
 
 // OpenRepairing is OpenLedger with sources for what the log has lost. One that is no copy of this

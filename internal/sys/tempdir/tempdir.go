@@ -1,9 +1,12 @@
 // Package tempdir makes the directories in TMPDIR in which readers and verifiers compute a state.
 // They can be large, so each is locked while it is in use, and a later process removes the ones
 // that killed processes have left.
+//
+// Nothing in such a directory is opened again after its process has ended.
 package tempdir
 
 import (
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
@@ -47,6 +50,17 @@ func New() (*Dir, error) {
 		return nil, errors.Join(err, os.RemoveAll(path))
 	}
 	return &Dir{Path: path, lock: lock}, nil
+}
+
+// NewOrName is New for a caller that can do without files. On a full disk it returns an unused name
+// in the place of a directory.
+func NewOrName() (*Dir, error) {
+	d, err := New()
+	if errors.Is(err, vfs.ErrNoSpace) {
+		path := filepath.Join(os.TempDir(), prefix+rand.Text())
+		return &Dir{Path: path, lock: io.NopCloser(nil)}, nil
+	}
+	return d, err
 }
 
 // removeAbandoned removes a directory that nobody uses. After an error the next process tries it.

@@ -152,10 +152,10 @@ var arrows = map[string]string{
 		"internal/command/effects internal/command internal/command/journal " +
 		"internal/sys/optional internal/query internal/access/scope verify vfs " +
 		"db/internal/decoded db/internal/references db/internal/sethash internal/sys/shabatch " +
-		"db/internal/keysort internal/query/eager",
+		"db/internal/keysort internal/query/eager internal/storage/readers",
 	"db/internal/store": ". db/hopper db/internal/history db/state internal/sys/budget " +
 		"db/internal/references internal/sys/inodes internal/command/journal internal/sys/owner " +
-		"internal/storage/stored vfs db/internal/sethash",
+		"internal/storage/stored vfs db/internal/sethash db/internal/pinned",
 	"db/internal/views": ". db/hopper db/internal/books db/internal/columns db/internal/store " +
 		"db/sql db/state internal/sys/budget internal/command/cost internal/command/effects " +
 		"internal/command/journal internal/books/imports internal/query internal/command/replay " +
@@ -165,6 +165,8 @@ var arrows = map[string]string{
 	"internal/command/ownbatch": ".",
 	"internal/sys/tempdir":      "vfs",
 	"internal/known":            ".",
+	"db/internal/pinned":        "vfs",
+	"internal/storage/readers":  "",
 	"internal/sys/transit":      "",
 	"internal/storage/headers":  ". internal/sys/shabatch",
 
@@ -237,7 +239,8 @@ var arrows = map[string]string{
 		"internal/access/scope internal/recovery/logswap internal/recovery internal/sys/optional " +
 		"internal/storage/walport internal/recovery/salvage internal/storage/copymark archive " +
 		"objects client/api internal/command/service internal/storage/scrub " +
-		"internal/storage/held internal/command/cost internal/sys/tempdir internal/known",
+		"internal/storage/held internal/command/cost internal/sys/tempdir internal/known " +
+		"internal/storage/readers",
 	"server": "internal/health . cluster cluster/consensus cluster/rpc cluster/tls cluster/wire " +
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
 		"internal/serve/nodeport internal/sys/optional",
@@ -272,7 +275,7 @@ var arrows = map[string]string{
 		"internal/query/reading internal/command/submit postgres shell verify verify/files " +
 		"internal/sys/optional internal/recovery/salvage cluster/rpc internal/serve/nodeport " +
 		"internal/serve/socket vfs internal/storage/copymark cluster internal/serve/ownnode " +
-		"internal/sys/transit internal/query/nearby",
+		"internal/sys/transit internal/query/nearby internal/storage/readers",
 	"internal/serve": ". internal/access/caller internal/sys/rawconn internal/command/submit " +
 		"internal/command/transaction client dataset db/sql gateway internal/serve/backend " +
 		"internal/cli postgres internal/access/scope server internal/command/calltag " +

@@ -1,0 +1,55 @@
+package store
+
+import (
+	badger "github.com/dgraph-io/badger/v4"
+	"github.com/dgraph-io/badger/v4/y"
+)
+
+// item is a record as it is read: a *badger.Item or a *lentItem.
+type item interface {
+	Key() []byte
+	Version() uint64
+	UserMeta() byte
+	ValueSize() int64
+	ValueCopy(buffer []byte) ([]byte, error)
+}
+
+// isPlain reports whether a record uses none of badger's features that a store leaves alone.
+func isPlain(record item) bool {
+	own, ok := record.(*badger.Item) // a cursor returns only plain lent ones
+	return !ok || own.Version() != 0 && !own.IsDeletedOrExpired() && own.ExpiresAt() == 0 &&
+		!own.DiscardEarlierVersions()
+}
+
+// lentItem is a record of a lentTable.
+type lentItem struct {
+	stored []byte // the key with its version
+	value  y.ValueStruct
+}
+
+// transactionBits are the only flags of badger's that a plain record may have.
+const transactionBits = 3 << 6
+
+// set takes a record as a block has it, and reports whether it is plain.
+func (r *lentItem) set(stored, value []byte) bool {
+	r.stored = stored
+	r.value.Decode(value)
+	return r.Version() != 0 && r.value.Meta&^transactionBits == 0 && r.value.ExpiresAt == 0
+}
+
+// Key implements item.
+func (r *lentItem) Key() []byte { return y.ParseKey(r.stored) }
+
+// Version implements item.
+func (r *lentItem) Version() uint64 { return y.ParseTs(r.stored) }
+
+// UserMeta implements item.
+func (r *lentItem) UserMeta() byte { return r.value.UserMeta }
+
+// ValueSize implements item.
+func (r *lentItem) ValueSize() int64 { return int64(len(r.value.Value)) }
+
+// ValueCopy implements item.
+func (r *lentItem) ValueCopy(buffer []byte) ([]byte, error) {
+	return y.SafeCopy(buffer, r.value.Value), nil
+}

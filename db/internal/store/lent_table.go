@@ -1,0 +1,260 @@
+package store
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"os"
+	"sort"
+	"sync/atomic"
+	"weak"
+
+	"github.com/dgraph-io/badger/v4/fb"
+	"github.com/dgraph-io/badger/v4/table"
+	"github.com/dgraph-io/badger/v4/y"
+
+	"juno/vfs"
+)
+
+// lentTable reads an uncompressed table that another process may empty at any time. So it maps
+// nothing, and uses only bytes that it has verified in its own memory. tableCheck has the format.
+// It is safe for concurrent use. Bytes with a right checksum and no meaning make it panic.
+type lentTable struct {
+	listedTable
+	file        *os.File
+	info        os.FileInfo
+	first, last []byte // keys, with versions
+	indexAt     int64
+	indexSum    uint32 // of the file from indexAt on
+	// cachedIndex is weak, because the indexes of all tables grow with the history.
+	cachedIndex atomic.Pointer[weak.Pointer[fb.TableIndex]]
+	cachedBlock atomic.Pointer[lentBlock]
+}
+
+// tableEndBytes covers the length of an index, its checksum, and the length of that.
+const tableEndBytes = 4 + blockEndBytes
+
+func openLentTable(dir string, listed listedTable) (*lentTable, error) {
+	t := &lentTable{listedTable: listed}
+	err := vfs.Patiently(func() (err error) {
+		t.file, err = os.Open(table.NewFilename(listed.id, dir))
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	if err := guarded(t.load); err != nil {
+		return nil, errors.Join(err, t.file.Close())
+	}
+	return t, nil
+}
+
+// guarded returns the error or the panic of a read.
+func guarded(read func() error) (err error) {
+	if panicked := catch(func() { err = read() }); panicked != nil {
+		return panicked
+	}
+	return err
+}
+
+func (t *lentTable) load() (err error) {
+	if t.info, err = t.file.Stat(); err != nil {
+		return err
+	}
+	endAt := t.info.Size() - tableEndBytes
+	end, err := t.read(endAt, tableEndBytes)
+	if err != nil {
+		return err
+	}
+	rest, _ := cutLast(end)
+	lengthAt := len(rest) - 4
+	if lengthAt < 0 {
+		return t.damaged(errTableEnd)
+	}
+	t.indexAt = endAt + int64(lengthAt) - int64(binary.BigEndian.Uint32(rest[lengthAt:]))
+	index, sum, err := t.readIndex()
+	if err != nil {
+		return err
+	}
+	t.indexSum = sum
+	t.cachedIndex.Store(new(weak.Make(index)))
+	b, err := t.block(index, index.OffsetsLength()-1)
+	if err != nil {
+		return err
+	}
+	t.first = bytes.Clone(entryOf(index, 0).key)
+	t.last, _ = b.record(b.records()-1, nil)
+	return nil
+}
+
+func (t *lentTable) damaged(err error) error { return fmt.Errorf("%s: %w", t.file.Name(), err) }
+
+func (t *lentTable) read(offset, length int64) ([]byte, error) {
+	if offset < 0 || offset+length > t.info.Size() {
+		return nil, t.damaged(errTableRead)
+	}
+	b := make([]byte, length)
+	if _, err := t.file.ReadAt(b, offset); err != nil {
+		return nil, t.damaged(fmt.Errorf("%w: %w", errTableRead, err))
+	}
+	return b, nil
+}
+
+func (t *lentTable) readIndex() (_ *fb.TableIndex, sum uint32, _ error) {
+	tail, err := t.read(t.indexAt, t.info.Size()-t.indexAt)
+	if err != nil {
+		return nil, 0, err
+	}
+	rest, checksum := cutLast(tail)
+	rest, index := cutLast(rest)
+	if rest == nil || !hasChecksum(index, checksum) {
+		return nil, 0, t.damaged(errTableIndex)
+	}
+	return fb.GetRootAsTableIndex(index, 0), crc32.Checksum(tail, castagnoli), nil
+}
+
+func (t *lentTable) index() (*fb.TableIndex, error) {
+	if index := t.cachedIndex.Load().Value(); index != nil {
+		return index, nil
+	}
+	index, sum, err := t.readIndex()
+	if err != nil {
+		return nil, err
+	}
+	if sum != t.indexSum {
+		return nil, t.damaged(errOtherTable)
+	}
+	t.cachedIndex.Store(new(weak.Make(index)))
+	return index, nil
+}
+
+func (t *lentTable) block(index *fb.TableIndex, number int) (*lentBlock, error) {
+	if b := t.cachedBlock.Load(); b != nil && b.number == number {
+		return b, nil
+	}
+	e := entryOf(index, number)
+	stored, err := t.read(int64(e.offset), int64(e.length))
+	if err != nil {
+		return nil, err
+	}
+	b := parseBlock(stored, number)
+	if b == nil || !bytes.Equal(b.firstKey, e.key) {
+		return nil, t.damaged(fmt.Errorf("block %d is damaged", number))
+	}
+	t.cachedBlock.Store(b)
+	return b, nil
+}
+
+// verify reads all blocks, and returns their sum for a tablePrint.
+func (t *lentTable) verify() (sum uint32, err error) {
+	index, err := t.index()
+	if err != nil {
+		return 0, err
+	}
+	for number := range index.OffsetsLength() {
+		b, err := t.block(index, number)
+		if err != nil {
+			return 0, err
+		}
+		sum = crc32.Update(sum, castagnoli, b.stored[len(b.stored)-blockEndBytes:])
+	}
+	return sum, nil
+}
+
+// lentBlock is a verified block: its records, their offsets (4 each) and their number (4). A record
+// is how many bytes its key shares with the first one (2), how many follow (2), those bytes, and
+// the value. Badger writes the offsets and those lengths in the byte order of the machine.
+type lentBlock struct {
+	number                          int
+	stored, data, offsets, firstKey []byte
+}
+
+// parseBlock returns nil if the checksum is wrong.
+func parseBlock(stored []byte, number int) *lentBlock {
+	body, checksum := cutLast(stored)
+	if body == nil || !hasChecksum(body, checksum) {
+		return nil
+	}
+	countAt := len(body) - 4
+	offsetsAt := countAt - 4*int(binary.BigEndian.Uint32(body[countAt:]))
+	return &lentBlock{
+		number: number, stored: stored, data: body[:offsetsAt], offsets: body[offsetsAt:countAt],
+		firstKey: body[4:][:binary.NativeEndian.Uint16(body[2:])],
+	}
+}
+
+func (b *lentBlock) records() int { return len(b.offsets) / 4 }
+
+// record returns a key with its version, in the memory of buffer, and its encoded value.
+func (b *lentBlock) record(i int, buffer []byte) (key, value []byte) {
+	order, r := binary.NativeEndian, b.data
+	if i+1 < b.records() {
+		r = r[:order.Uint32(b.offsets[4*(i+1):])]
+	}
+	r = r[order.Uint32(b.offsets[4*i:]):]
+	shared, valueAt := order.Uint16(r), 4+int(order.Uint16(r[2:]))
+	return append(append(buffer[:0], b.firstKey[:shared]...), r[4:valueAt]...), r[valueAt:]
+}
+
+// runCursor stands on a record of some tables that do not overlap.
+type runCursor struct {
+	lentItem
+	tables []*lentTable // the record is in the first; empty at the end
+	index  *fb.TableIndex
+	block  *lentBlock
+	at     int
+}
+
+// seek goes to the first record of a run at or after a place. It may go to the end instead if that
+// record is after another place.
+func (c *runCursor) seek(run []*lentTable, from, end place) (err error) {
+	c.tables = nil
+	run = run[sort.Search(len(run), func(i int) bool { return from.compare(run[i].last) >= 0 }):]
+	if len(run) == 0 || end.compare(run[0].first) > 0 {
+		return nil
+	}
+	if c.index, err = run[0].index(); err != nil {
+		return err
+	}
+	filter := y.Filter(c.index.BloomFilterBytes())
+	if !end.wide && len(filter) > 0 && !filter.MayContain(y.Hash(end.key)) {
+		return nil
+	}
+	after := sort.Search(c.index.OffsetsLength(), func(i int) bool {
+		return from.compare(entryOf(c.index, i).key) > 0
+	})
+	if c.block, err = run[0].block(c.index, max(after, 1)-1); err != nil {
+		return err
+	}
+	c.tables = run
+	return c.goTo(sort.Search(c.block.records(), func(i int) bool {
+		c.stored, _ = c.block.record(i, c.stored)
+		return from.compare(c.stored) >= 0
+	}))
+}
+
+// goTo goes to a record of the block, or to the one that follows its last.
+func (c *runCursor) goTo(i int) (err error) {
+	c.at = i
+	if i == c.block.records() {
+		number := c.block.number + 1
+		if number == c.index.OffsetsLength() {
+			if c.tables, number = c.tables[1:], 0; len(c.tables) == 0 {
+				return nil
+			}
+			if c.index, err = c.tables[0].index(); err != nil {
+				return err
+			}
+		}
+		if c.block, err = c.tables[0].block(c.index, number); err != nil {
+			return err
+		}
+		c.at = 0
+	}
+	if !c.set(c.block.record(c.at, c.stored)) {
+		return c.tables[0].damaged(fmt.Errorf("record %.80q is deleted or expires", c.Key()))
+	}
+	return nil
+}

@@ -1,0 +1,94 @@
+package store
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"sync/atomic"
+
+	"juno/db/internal/pinned"
+	"juno/vfs"
+)
+
+// OpenTemporary is Open for the store of a reader, which nobody opens again. It takes over a loan,
+// which may be nil, and holds only what is written on top of that. On a full disk it is in memory.
+func OpenTemporary(
+	dir string, loan *Loan, memTable int64, free func(string) (int64, error), warn func(string),
+) (*Store, error) {
+	s, err := Open(dir, memTable, free, warn)
+	if err != nil && (errors.Is(err, ErrFull) || lacksRoom(err)) {
+		s, err = openInMemory(dir, memTable, warn)
+	}
+	if err != nil || loan == nil {
+		loan.Close()
+		return s, err
+	}
+	files := pinned.New(s.fsys)
+	s.loan, s.fsys, s.recorder.unknown = loan, files, loan.unknown
+	for _, f := range loan.files {
+		if err := files.Pin(filepath.Join(dir, filepath.Base(f.Name())), f); err != nil {
+			return nil, errors.Join(err, s.Close())
+		}
+	}
+	return s, nil
+}
+
+// FS returns the file system of the sorted files and column blocks.
+func (s *Store) FS() vfs.FS { return s.fsys }
+
+func (s *Store) endLoan() {
+	if files, ok := s.fsys.(*pinned.FS); ok {
+		files.Close()
+	}
+	s.loan.Close()
+}
+
+// memoryBytesMax bounds the records of a store in memory. That is several times what the tables of
+// a stopped writer lack.
+const memoryBytesMax = 128 << 20
+
+// memoryUse counts the bytes of those records.
+type memoryUse struct{ bytes atomic.Int64 }
+
+// openInMemory returns an empty store that has no file to verify, audit or sync.
+func openInMemory(dir string, memTable int64, warn func(string)) (_ *Store, err error) {
+	s := newStore(dir, memTable, nil, warn)
+	s.memory, s.fsys = &memoryUse{}, vfs.NewMem()
+	s.verifier.done.Store(true)
+	if err := s.fsys.MkdirAll(dir); err != nil {
+		return nil, err
+	}
+	o := s.options().WithDir("").WithValueDir("").WithInMemory(true).WithLogger(nil)
+	if s.badger, err = openBadger(o); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// admit returns an error if the store cannot take some records now.
+func (s *Store) admit(records []Record) error {
+	if s.memory == nil {
+		if err := s.room(); err != nil {
+			return err
+		}
+		return s.awaitDescriptor()
+	}
+	for i := range records {
+		s.memory.bytes.Add(int64(len(records[i].Key) + len(records[i].Value)))
+	}
+	used := s.memory.bytes.Load()
+	files := s.fsys
+	if p, ok := files.(*pinned.FS); ok {
+		files = p.FS
+	}
+	names, _ := files.List(s.dir)
+	for _, name := range names {
+		info, _ := files.Stat(filepath.Join(s.dir, name)) // a merge may have removed it
+		used += info.Bytes
+	}
+	if used > memoryBytesMax {
+		return fmt.Errorf("%w: %s has no space for the state; set TMPDIR to another disk", ErrFull,
+			s.dir)
+	}
+	return nil
+}
