@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"juno"
@@ -41,8 +40,8 @@ are never modified or deleted, so the bucket may forbid both. The archive contai
 those up separately. For S3 settings, see juno help dataset.
 
 With log_kept = archived in juno.conf, it also reads back what it wrote, and records in DIR how many
-entries the node may drop. If the setting archive names another location than --to, it records
-nothing: the node reads that archive back itself, and drops only the entries that it finds there.
+entries the node may drop. Only the regular archive counts for that: the one that the setting
+archive names, or else the first one that was read back. Any other --to gives a warning.
 `,
 	Args:  "DIR",
 	Setup: setupArchive,
@@ -60,7 +59,7 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 		if err := checkFollow(set, *follow); err != nil {
 			return err
 		}
-		if *limit < 0 || *limit > 0 && !strings.Contains(*to, "://") {
+		if *limit < 0 || *limit > 0 && !isBucket(*to) {
 			return cli.Usagef("--limit applies to a bucket only, and cannot be negative")
 		}
 		o := archive.Options{}
@@ -70,7 +69,7 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 		if *limit > 0 {
 			objects.Limit(o.To, *limit)
 		}
-		ledger, err := openReader(c, words[0])
+		ledger, err := backend.OpenLog(backendOptions(c), words[0])
 		if err != nil {
 			return err
 		}
@@ -85,34 +84,59 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		shown, record := juno.Index(0), archiveRounds(c, dir.Path)
-		permit := dropPermission(c, dir, settings.Archive, *to)
+		a := &archiver{
+			c: c, o: &o, follow: *follow, record: archiveRounds(c, dir.Path),
+			to: destination{address: absolute(*to), dir: dir, settings: &settings},
+		}
 		refresh := func() error { return cmp.Or(refuseRetired(dir), refreshReader(c, ledger)) }
-		return repeat(ctx, c, *follow, *every, refresh, func(ctx context.Context) error {
-			bar := shell.NewProgressBar(c.Err, "archiving")
-			o.Progress = bar.Report
-			last, err := archive.Update(ctx, &o)
-			bar.Stop()
-			if *follow || !isElsewhere(settings.Archive, *to) { // a copy would hide a dead archiver
-				record(last, err)
-			}
-			if err == nil && shown == 0 && ledger.Dropped() > 0 {
-				err = noteSnapshotStart(ctx, c, &o)
-			}
-			if err == nil && last != shown {
-				shown = last
-				fmt.Fprintf(c.Out, "%s has ledger %s up to entry %d\n", o.To, o.ID, last)
-			}
-			if settings.LogKept != datadir.KeepUnarchived {
-				return err
-			}
-			noted := readBack(ctx, &o, dir, permit)
-			if noted == nil && errors.Is(err, archive.ErrAhead) {
-				return nil // another node archives there, too, and all that is here was read back
-			}
-			return errors.Join(err, noted)
-		})
+		return repeat(ctx, c, *follow, *every, refresh, a.round)
 	}
+}
+
+// archiver is one run of juno archive.
+type archiver struct {
+	c      cli.Console
+	o      *archive.Options
+	to     destination
+	follow bool
+	record func(last juno.Index, err error)
+	shown  juno.Index
+	warned bool
+}
+
+func (a *archiver) round(ctx context.Context) error {
+	c, o := a.c, a.o
+	if err := a.to.identify(ctx, o); err != nil {
+		return err
+	}
+	bar := shell.NewProgressBar(c.Err, "archiving")
+	o.Progress = bar.Report
+	last, err := archive.Update(ctx, o)
+	bar.Stop()
+	objection := a.to.objection(o.To.String())
+	regular := objection == ""
+	if !regular && !a.warned {
+		a.warned = true
+		fmt.Fprintf(c.Err, "warning: %s\n", objection)
+	}
+	if a.follow || regular { // a copy would hide a dead archiver
+		a.record(last, err)
+	}
+	if err == nil && a.shown == 0 && o.Ledger.Dropped() > 0 {
+		err = noteSnapshotStart(ctx, c, o)
+	}
+	if err == nil && last != a.shown {
+		a.shown = last
+		fmt.Fprintf(c.Out, "%s has ledger %s up to entry %d\n", o.To, o.ID, last)
+	}
+	if !a.to.drops() {
+		return err
+	}
+	noted := a.readBack(ctx, regular)
+	if noted == nil && errors.Is(err, archive.ErrAhead) {
+		return nil // another node archives there, too, and all that is here was read back
+	}
+	return errors.Join(err, noted)
 }
 
 // noteSnapshotStart says if no part of an archive has the first entries of the ledger.

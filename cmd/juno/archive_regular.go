@@ -1,0 +1,147 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/archive"
+	"juno/datadir"
+	"juno/internal/storage/partname"
+	"juno/vfs"
+)
+
+// Only a node's regular archive lets it drop entries: a copy for an auditor may be gone tomorrow.
+// That is the archive of its settings, or else the first one that gave the permission.
+
+const (
+	// destinationsName is the file beside the permission, whose own format earlier releases fix.
+	destinationsName     = "archived.to"
+	destinationsBytesMax = 1 << 20
+	otherDestinationsMax = 100
+)
+
+// destinations is the content of that file.
+type destinations struct {
+	Regular string `json:"regular,omitempty"`
+	// Others are remembered, because from their second round on they look like a moved archive.
+	Others []string `json:"others,omitempty"`
+}
+
+// destination is where one juno archive writes.
+type destination struct {
+	address  string // a directory's is absolute
+	dir      *datadir.Directory
+	settings *datadir.Settings
+
+	stored, known destinations
+}
+
+func (d *destination) path() string { return filepath.Join(d.dir.Path, destinationsName) }
+
+func (d *destination) drops() bool { return d.settings.LogKept == datadir.KeepUnarchived }
+
+// identify finds out which archive this is, before a round adds to it.
+func (d *destination) identify(ctx context.Context, o *archive.Options) error {
+	if !d.drops() || d.settings.Archive != "" || slices.ContainsFunc(d.known.Others, d.is) {
+		return nil
+	}
+	d.stored = destinations{}
+	if b, err := vfs.ReadFile(vfs.OS{}, d.path(), destinationsBytesMax); err == nil {
+		_ = json.Unmarshal(b, &d.stored) // a damaged file names nothing, as under earlier releases
+	}
+	d.known = d.stored
+	if d.is(d.known.Regular) || slices.ContainsFunc(d.known.Others, d.is) {
+		return nil
+	}
+	regular, err := d.takesOver(ctx, o)
+	if err != nil {
+		return err
+	}
+	if regular {
+		d.known.Regular = d.address
+		return nil
+	}
+	kept := d.known.Others[max(len(d.known.Others)-otherDestinationsMax+1, 0):]
+	d.known.Others = append(kept, d.address)
+	_ = d.save() // a copy needs no write permission, and without that it permits nothing either
+	return nil
+}
+
+// takesOver reports whether a new address is that of the regular archive: of the first one, of one
+// that an earlier release has written, or of a directory that was moved.
+func (d *destination) takesOver(ctx context.Context, o *archive.Options) (bool, error) {
+	permitted, _ := d.dir.Archived() // a damaged file permits nothing
+	named := d.known.Regular
+	if named == "" && permitted.To.Index == 0 {
+		return true, nil
+	}
+	if _, err := os.Stat(named); err == nil || isBucket(named) {
+		return false, nil
+	}
+	names, err := o.To.List(ctx)
+	return slices.ContainsFunc(names, func(name string) bool {
+		ledger, part, ok := partname.Parse(name)
+		return ok && ledger == o.ID && part.To > permitted.To.Index
+	}), err
+}
+
+// save writes what identify has changed.
+func (d *destination) save() error {
+	if d.known.Regular == d.stored.Regular && slices.Equal(d.known.Others, d.stored.Others) {
+		return nil
+	}
+	b, err := json.Marshal(d.known)
+	if err != nil {
+		return err
+	}
+	return vfs.WriteFile(vfs.OS{}, d.path(), append(b, '\n'))
+}
+
+// objection says why this is not the regular archive; nothing if it is, or if there is none.
+func (d *destination) objection(to string) string {
+	const dropsNothing = ", so it lets the node drop no entry"
+	switch configured := d.settings.Archive; {
+	case d.is(configured), configured == "" && (!d.drops() || d.is(d.known.Regular)):
+		return ""
+	case configured != "":
+		text := fmt.Sprintf("%s is not the configured archive of %s, %s", to, d.dir.Path,
+			configured)
+		if d.drops() {
+			text += dropsNothing
+		}
+		return text
+	}
+	text := fmt.Sprintf("%s is not the regular archive of %s", to, d.dir.Path)
+	if d.known.Regular != "" {
+		text += ", " + juno.Clean(d.known.Regular)
+	}
+	return fmt.Sprintf("%s%s; if it replaces that archive, add `archive = %s` to %s", text,
+		dropsNothing, d.address, filepath.Join(d.dir.Path, "juno.conf"))
+}
+
+// is reports whether an address names the same directory, or the same prefix of a bucket.
+func (d *destination) is(address string) bool {
+	first, errFirst := os.Stat(address)
+	second, errSecond := os.Stat(d.address)
+	if errFirst == nil && errSecond == nil {
+		return os.SameFile(first, second)
+	}
+	return address != "" && path.Clean(absolute(address)) == path.Clean(d.address)
+}
+
+func isBucket(address string) bool { return strings.Contains(address, "://") }
+
+// absolute returns an address that does not depend on the working directory.
+func absolute(address string) string {
+	if full, err := filepath.Abs(address); err == nil && !isBucket(address) {
+		return full
+	}
+	return address
+}
