@@ -4,6 +4,8 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"net/url"
+	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -12,6 +14,7 @@ import (
 
 	"juno"
 	"juno/internal/access/caller"
+	"juno/internal/access/proxy"
 	"juno/internal/command/typed"
 	methods "juno/internal/sys/optional"
 )
@@ -105,7 +108,23 @@ func New(ledger Ledger, o Options) *Gateway {
 }
 
 // ServeHTTP implements http.Handler.
-func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) { g.handler.ServeHTTP(w, r) }
+func (g *Gateway) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	r, err := proxy.Resolve(r)
+	if err != nil {
+		refuse(w, bad(err.Error(), "Check the configuration of the proxy."))
+		return
+	}
+	// The mux would redirect a path such as //journal to one outside the prefix.
+	if prefix := proxy.OriginOf(r).Prefix; prefix != "" {
+		given := r.URL.EscapedPath()
+		if clean := path.Clean("/" + given); clean != given {
+			parameters := url.URL{RawQuery: r.URL.RawQuery}
+			http.Redirect(w, r, prefix+clean+parameters.String(), http.StatusTemporaryRedirect)
+			return
+		}
+	}
+	g.handler.ServeHTTP(w, r)
+}
 
 // route is one thing that can be asked for.
 type route struct {
@@ -186,6 +205,9 @@ func (g *Gateway) route(r route) http.Handler {
 			request, done, err = g.identify(request, r.role)
 			defer done()
 		}
+		if err == nil && r.role == RoleRead && request.Method != http.MethodPost {
+			logRead(request, juno.Query{}) // readQuestion logs a POST, with its body
+		}
 		if err == nil {
 			err = g.admitLimited(request.Context(), &r)
 		}
@@ -222,6 +244,10 @@ func (g *Gateway) route(r route) http.Handler {
 		}
 		refuse(out, problemOf(err))
 	})
+}
+
+func logRead(r *http.Request, q juno.Query) {
+	caller.From(r.Context()).LogRead(r.RequestURI, q.Text, q.Args)
 }
 
 // headFor returns the head for the header of a route's answer. Right after a write, a cluster has

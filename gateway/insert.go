@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/access/caller"
 	"juno/internal/command"
 	"juno/internal/command/submit"
 	"juno/internal/command/transaction"
@@ -37,6 +38,9 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	write, err := g.options.ParseWrite(q.Text, args)
 	if err != nil {
 		return q.Locate(err)
+	}
+	if write.Rows != nil {
+		caller.From(ctx).LogRead("", s.SQL, args)
 	}
 	if write.Rows == nil || s.key == "" {
 		return q.Locate(g.setCommands(ctx, s, write))

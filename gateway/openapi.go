@@ -2,7 +2,10 @@ package gateway
 
 import (
 	_ "embed"
+	"fmt"
 	"net/http"
+
+	"juno/internal/access/proxy"
 )
 
 // document describes every request and answer, in OpenAPI 3.0.
@@ -10,8 +13,12 @@ import (
 //go:embed openapi.json
 var document []byte
 
-func openAPI(w http.ResponseWriter, _ *http.Request) error {
+func openAPI(w http.ResponseWriter, r *http.Request) error {
 	w.Header().Set("Content-Type", typeJSON)
-	_, _ = w.Write(document)
+	text := document
+	if prefix := proxy.OriginOf(r).Prefix; prefix != "" { // the default server is the root
+		text = fmt.Appendf(nil, `{"servers":[{"url":%q}],%s`, prefix, document[1:])
+	}
+	_, _ = w.Write(text)
 	return nil
 }

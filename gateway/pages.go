@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/gateway/explorer"
+	"juno/internal/access/caller"
 )
 
 // pages are what people see. They are admitted and limited as the API is, and differ in how they
@@ -24,7 +25,7 @@ func (g *Gateway) pages() []route {
 			return
 		}
 		shown := explorer.Problem{
-			Status: p.Status, Title: p.Title, Hint: p.Hint, Bare: g.admit(r, RoleRead) != nil,
+			Status: p.Status, Title: p.Title, Hint: p.Hint, Bare: !g.mayRead(r),
 		}
 		if stale := w.Header().Get(warningHeader); stale != "" && p.Status == http.StatusNotFound {
 			shown.Title += "; " + stale
@@ -39,10 +40,16 @@ func (g *Gateway) pages() []route {
 			values.Set("read", string(ReadLocal))
 			shown.OneNode = r.URL.Path + "?" + values.Encode()
 		}
-		site.Refuse(w, shown)
+		// A browser withholds the cookie when it follows a link from another site.
+		denied := p == errOtherSite || p.Status == http.StatusUnauthorized
+		site.Refuse(caller.ErrorPage{
+			ResponseWriter: w, Request: r, Page: requestedPage(r),
+			Linked: denied && r.Method == http.MethodGet && fromOtherSite(r),
+		}, shown)
 	}
 	all := []route{
-		{"POST " + tokenPath, RoleNone, g.keepToken, refusePage, false},
+		{"POST /token", RoleNone, g.signIn, refusePage, false},
+		{"POST /sign-out", RoleNone, g.signOut, refusePage, false},
 		{"GET /sql.csv", RoleRead, g.download, refusePage, false},
 		{"/", RoleNone, nothing, refusePage, true},
 	}
@@ -89,29 +96,3 @@ func (l limited) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	}
 	return rows, err
 }
-
-// tokenPath is where a browser hands in the token of its reader.
-const tokenPath = "/token"
-
-// keepToken is POST /token: a browser cannot put a token into the head of a request by itself, and
-// sends it as a cookie from then on.
-func (g *Gateway) keepToken(w http.ResponseWriter, r *http.Request) error {
-	if err := r.ParseForm(); err != nil {
-		return bad("The form cannot be read", "")
-	}
-	given := strings.TrimSpace(r.PostForm.Get("token"))
-	if g.options.Tokens != nil && g.options.Tokens.role(given) < RoleRead {
-		return &problem{
-			Status: http.StatusUnauthorized, Title: "The gateway does not know this token",
-		}
-	}
-	http.SetCookie(w, &http.Cookie{
-		Name: g.cookieName(), Value: given, Path: "/", HttpOnly: true, Secure: r.TLS != nil,
-		SameSite: http.SameSiteStrictMode,
-	})
-	http.Redirect(w, r, "/", http.StatusSeeOther)
-	return nil
-}
-
-// cookieName differs from ledger to ledger: a browser keeps one jar for all ports of a machine.
-func (g *Gateway) cookieName() string { return "juno-" + g.id[:8] }

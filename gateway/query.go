@@ -66,7 +66,7 @@ func (g *Gateway) queryJSON(w http.ResponseWriter, r *http.Request) error {
 	return g.answerRows(w, r, q)
 }
 
-// readQuestion reads the body of a request as a statement.
+// readQuestion reads the body of a request as a statement, and logs it.
 func readQuestion(r *http.Request) (juno.Query, error) {
 	var q question
 	if err := readJSON(r, &q); err != nil {
@@ -79,10 +79,12 @@ func readQuestion(r *http.Request) (juno.Query, error) {
 	if q.RowsMax < 0 {
 		return juno.Query{}, bad("rows_max is negative", "")
 	}
-	return juno.Query{
+	asked := juno.Query{
 		Text: q.SQL, Args: args, At: q.At, RowsMax: q.RowsMax,
 		Dialect: q.Dialect, TimeZone: q.TimeZone,
-	}, nil
+	}
+	logRead(r, asked)
+	return asked, nil
 }
 
 // linkForms are what a link can ask for, which cannot say what it accepts.

@@ -13,8 +13,7 @@ import (
 // A reader may follow a link from there to a page. What needs no token tells nothing.
 func checkSite(r *http.Request, to *route) error {
 	if unsafeRequests.Check(r) == nil {
-		switch r.Header.Get("Sec-Fetch-Site") {
-		case "", "none", "same-origin": // no browser, its address bar, a page of the gateway
+		if !fromOtherSite(r) {
 			return nil
 		}
 		if reads := r.Method == http.MethodGet || r.Method == http.MethodHead; reads &&
@@ -22,10 +21,20 @@ func checkSite(r *http.Request, to *route) error {
 			return nil
 		}
 	}
-	return &problem{
-		Status: http.StatusForbidden, Title: "This was asked for by a page of another site",
-		Hint: "Copy the address into a new tab.",
+	return errOtherSite
+}
+
+var errOtherSite = &problem{
+	Status: http.StatusForbidden, Title: "This was asked for by a page of another site",
+	Hint: "Copy the address into a new tab.",
+}
+
+func fromOtherSite(r *http.Request) bool {
+	switch r.Header.Get("Sec-Fetch-Site") {
+	case "", "none", "same-origin": // no browser, its address bar, a page of the gateway
+		return false
 	}
+	return true
 }
 
 // unsafeRequests knows requests that change something by their Origin, too, which older browsers

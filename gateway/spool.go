@@ -9,6 +9,7 @@ import (
 	"os"
 	"strconv"
 	"strings"
+	"time"
 )
 
 const (
@@ -16,16 +17,25 @@ const (
 	spoolMemoryBytes = 1 << 20
 	// spoolBytesMax bounds all spooled responses together, so that readers cannot fill the disk.
 	spoolBytesMax int64 = 4 << 30
+	// spoolWithin is half of the time for which nginx waits for a response by default.
+	spoolWithin = 30 * time.Second
 )
 
-var errSpoolFull = errors.New("too many bytes are spooled")
+var (
+	errSpoolFull = errors.New("too many bytes are spooled")
+	errSpoolLate = errors.New("the proxy would stop waiting")
+)
 
 // spool holds a response back until it is complete, and sends it with its length. HTTP/1.0, which
 // nginx speaks to its upstream servers by default, ends a response of unknown length by closing the
 // connection. So a CSV file whose query fails at row 9,001 would look like one of 9,000 rows.
+//
+// A response that cannot be held is streamed, and package serve aborts its connection if it fails.
+// A length is better, because a TCP relay in between may turn a reset into an orderly close.
 type spool struct {
 	http.ResponseWriter
 	gateway   *Gateway
+	started   time.Time
 	status    int
 	memory    bytes.Buffer
 	file      *os.File // has the bytes that follow those in memory
@@ -35,12 +45,17 @@ type spool struct {
 
 // serveSpooled serves a request through a spool. After an error the spooled bytes are discarded.
 func (g *Gateway) serveSpooled(w http.ResponseWriter, request *http.Request, r *route) error {
-	s := &spool{ResponseWriter: w, gateway: g, status: http.StatusOK}
+	s := &spool{ResponseWriter: w, gateway: g, started: time.Now(), status: http.StatusOK}
 	defer s.release()
 	h := w.Header()
 	if err := r.serve(s, request); err != nil {
 		h.Del("Content-Disposition") // or a browser would save the error as the file
 		return err
+	}
+	if s.streaming { // the response counts as finished on return, so nothing may stay in a buffer
+		if err := s.FlushError(); !errors.Is(err, http.ErrNotSupported) {
+			return err
+		}
 	}
 	for name, values := range h.Clone() { // HTTP/1.0 has no trailers
 		h[strings.TrimPrefix(name, http.TrailerPrefix)] = values
@@ -62,8 +77,8 @@ func (s *spool) Write(b []byte) (int, error) {
 		if err == nil {
 			return len(b), nil
 		}
-		slog.Warn("an HTTP/1.0 response is sent without its length, so its client cannot detect "+
-			"truncation; let the proxy use HTTP/1.1", "cause", err)
+		slog.Warn("an HTTP/1.0 response is sent without its length; let the proxy use HTTP/1.1",
+			"cause", err)
 	}
 	if err := s.send(); err != nil {
 		return 0, err
@@ -85,6 +100,8 @@ func (s *spool) Unwrap() http.ResponseWriter { return s.ResponseWriter }
 func (s *spool) hold(b []byte) (err error) {
 	n := int64(len(b))
 	switch {
+	case time.Since(s.started) > spoolWithin:
+		err = errSpoolLate
 	case s.size+n <= spoolMemoryBytes:
 		s.memory.Write(b)
 	case s.gateway.spooled.Load()+n > spoolBytesMax:

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 )
 
 // askAsProxy sends a request in HTTP/1.0, as nginx does by default.
@@ -103,5 +104,17 @@ func TestSpoolBoundary(t *testing.T) {
 		if got := s.spooled.Load(); got != others {
 			t.Errorf("%d bytes stay counted", got-others)
 		}
+	}
+}
+
+func TestSlowHTTP10ResponseBeginsBeforeTheProxyGivesUp(t *testing.T) {
+	w := httptest.NewRecorder()
+	s := &spool{ResponseWriter: w, gateway: &Gateway{}, started: time.Now(), status: http.StatusOK}
+	fmt.Fprint(s, "a")
+	early := w.Body.String()
+	s.started = s.started.Add(-spoolWithin - 1)
+	fmt.Fprint(s, "b")
+	if early != "" || w.Body.String() != "ab" {
+		t.Errorf("sent %q at first, and then %q", early, w.Body)
 	}
 }

@@ -46,6 +46,10 @@ type token struct {
 	accounts scope.Scope
 }
 
+func (t token) sameRights(other token) bool {
+	return t.role == other.role && t.accounts == other.accounts
+}
+
 // ReadTokens reads a file of tokens: a line for each, with a name, the SHA-256 of the token in
 // hexadecimal digits, optionally the accounts= and the client= that it is limited to, and read or
 // submit. For other protocols than HTTP a line can end with what they check the token against.
@@ -70,8 +74,7 @@ func ReadTokens(r io.Reader) (*Tokens, error) {
 		if err != nil {
 			return nil, fmt.Errorf("tokens, line %d: %w", n, err)
 		}
-		if before, twice := seen[one.hash]; twice &&
-			(before.role != one.role || before.accounts != one.accounts) {
+		if before, twice := seen[one.hash]; twice && !before.sameRights(one) {
 			return nil, fmt.Errorf("tokens, line %d: the token has another role or "+
 				"limit on an earlier line: keep one line", n)
 		}
@@ -146,11 +149,6 @@ func (t *Tokens) current() []token {
 	return t.all
 }
 
-// role returns what a token allows.
-func (t *Tokens) role(given string) Role {
-	return find(t.current(), sha256.Sum256([]byte(given))).role
-}
-
 // find returns the first token with a hash, or one that allows nothing. It takes as long for a hash
 // that is nearly right.
 func find(all []token, hash [sha256.Size]byte) (found token) {
@@ -162,18 +160,6 @@ func find(all []token, hash [sha256.Size]byte) (found token) {
 	return found
 }
 
-// presented returns the token of a request, and the most that it can allow in that place.
-func (g *Gateway) presented(r *http.Request) (given string, most Role) {
-	if given, found := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); found {
-		return given, RoleSubmit
-	}
-	if cookie, err := r.Cookie(g.cookieName()); err == nil {
-		// A browser sends it with whatever a page makes it ask for: enough to read, not to submit.
-		return cookie.Value, RoleRead
-	}
-	return "", RoleNone
-}
-
 // admit reports whether a request may do what needs a role.
 func (g *Gateway) admit(r *http.Request, needs Role) error {
 	if needs == RoleNone {
@@ -182,22 +168,27 @@ func (g *Gateway) admit(r *http.Request, needs Role) error {
 	if g.options.Tokens == nil {
 		return g.checkHost(r)
 	}
-	given, most := g.presented(r)
-	role := min(g.options.Tokens.role(given), most)
+	given := g.credentialOf(r)
+	role := given.lookup(g.options.Tokens.current()).role
 	switch {
 	case role >= needs:
 		return nil
 	case role == RoleNone:
-		return &problem{
-			Status: http.StatusUnauthorized, Title: "This needs a token that the gateway knows",
-			Hint: "Authorization: Bearer TOKEN",
-		}
+		return given.reject(r)
 	}
 	return &problem{
 		Status: http.StatusForbidden,
 		Title: fmt.Sprintf("The token allows to %s, and this needs one to %s", roleNames[role],
 			roleNames[needs]),
 	}
+}
+
+// mayRead is admit for a request that is already refused, and so logs nothing.
+func (g *Gateway) mayRead(r *http.Request) bool {
+	if g.options.Tokens == nil {
+		return g.checkHost(r) == nil
+	}
+	return g.credentialOf(r).lookup(g.options.Tokens.current()).role >= RoleRead
 }
 
 // admitReading reports whether a request may read in a way. An ordered reading is a command, too.

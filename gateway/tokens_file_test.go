@@ -26,3 +26,7 @@ func TestTokenFilesAreReadOrRefused(t *testing.T) {
 		}
 	}
 }
+
+func (t *Tokens) role(secret string) Role {
+	return credential{secret: secret}.lookup(t.current()).role
+}

@@ -2,7 +2,6 @@ package gateway
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"net/http"
 
@@ -12,7 +11,7 @@ import (
 
 // running is a request that a token has admitted, and that has not ended.
 type running struct {
-	hash   [sha256.Size]byte
+	given  credential
 	needs  Role
 	sees   scope.Scope
 	caller *caller.Caller
@@ -27,7 +26,7 @@ func (t *Tokens) Replace(next *Tokens) {
 	defer t.mu.Unlock()
 	t.all = all
 	for r := range t.running {
-		if now := find(all, r.hash); now.role < r.needs || !caller.Within(r.sees, now.accounts) {
+		if now := r.given.lookup(all); now.role < r.needs || !caller.Within(r.sees, now.accounts) {
 			r.revoke()
 		}
 	}
@@ -43,16 +42,16 @@ func (r *running) revoke() {
 // identify puts the caller of an admitted request and its scope into its context, and has Replace
 // check the request until done is called.
 func (g *Gateway) identify(r *http.Request, needs Role) (_ *http.Request, done func(), _ error) {
-	who := &caller.Caller{Port: "http", Address: r.RemoteAddr}
+	given := g.credentialOf(r)
+	who := given.caller(r, "")
 	ctx, t := caller.With(r.Context(), who), g.options.Tokens
 	if t == nil || needs == RoleNone {
 		return r.WithContext(ctx), func() {}, nil
 	}
-	given, _ := g.presented(r)
-	this := &running{hash: sha256.Sum256([]byte(given)), needs: needs, caller: who}
+	this := &running{given: given, needs: needs, caller: who}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	found := find(t.all, this.hash)
+	found := given.lookup(t.all)
 	if found.role < needs { // replaced since it was admitted
 		return r, func() {}, caller.ErrRevoked
 	}

@@ -118,11 +118,30 @@ func (s *session) authenticate() error {
 	if logins == nil {
 		return nil
 	}
-	s.caller.Token = user
+	if known { // an unknown name may be a token in the wrong field, and is not logged
+		s.caller.Token = user
+	}
 	if known && login.Verifier == "" {
 		return s.askPassword(user, &login)
 	}
 	return s.askProof(user, &login)
+}
+
+// logLogin logs the result of authentication. A client that hangs up has not failed: psql does so
+// before it asks for the password.
+func (s *session) logLogin(err error) {
+	refusal, refused := errors.AsType[*failure](err)
+	switch {
+	case err == nil:
+		s.caller.LogLogin()
+	case !refused:
+	case s.caller.Token == "":
+		s.caller.LogFailedLogin("unknown user")
+	case refusal.state == "28P01":
+		s.caller.LogFailedLogin("wrong password")
+	default:
+		s.caller.LogFailedLogin("SQLSTATE " + refusal.state)
+	}
 }
 
 func refusePassword(user string) error {

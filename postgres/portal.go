@@ -217,6 +217,7 @@ func (s *session) open(p *portal) error {
 func (s *session) answering(p *portal, f func() error) error {
 	s.tx.NoteQuery()
 	if p.answer.ask == nil {
+		s.caller.LogRead("", p.of.text, juno.Args(p.args...))
 		p.answer.ask = s.asking(p)
 	}
 	ctx, cancel := p.answer.context(s.context())

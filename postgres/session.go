@@ -61,8 +61,10 @@ func newSession(
 		out: &writer{
 			conn: conn, stuckAfter: s.options.StuckAfter, traffic: s.options.Traffic,
 		},
-		caller: &caller.Caller{Port: "postgres", Address: raw.RemoteAddr().String()},
-		texts:  &s.texts, catalogs: &s.catalogs,
+		caller: &caller.Caller{
+			Port: "postgres", Address: raw.RemoteAddr().String(), Log: caller.LogOf(raw),
+		},
+		texts: &s.texts, catalogs: &s.catalogs,
 		parameters: parameters, settings: newSettings(s.options.Version),
 		statements: make(map[string]*prepared), portals: make(map[string]*portal),
 	}
@@ -78,6 +80,7 @@ func (s *session) begin() bool {
 	if err == nil {
 		err = s.limit()
 	}
+	s.logLogin(err)
 	if err == nil {
 		s.out.send(&pgproto3.AuthenticationOk{}) // before any notice, which drivers expect nowhere
 		err = s.start()

@@ -85,6 +85,9 @@ func (s *session) write(p *portal) error {
 		p.columns = s.returned(w)
 		s.out.send(describe(p.columns))
 	}
+	if w.Rows != nil { // its query is a read, even if the write is rolled back
+		s.caller.LogRead("", p.of.text, juno.Args(p.args...))
+	}
 	r, err := s.submit(w, c.Locking, true)
 	if err != nil {
 		return p.of.place(err)

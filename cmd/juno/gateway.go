@@ -28,7 +28,10 @@ On a loopback address, any local process may read and submit signed commands. On
 callers must authenticate with a token. juno token creates one, and its line for the --tokens file.
 
 Tokens and certificates are reloaded when their files change, and on SIGHUP. Every write is logged
-to standard error with the name of its token.
+to standard error with the name of its token; --access-log adds reads and logins.
+
+Behind a reverse proxy, --trusted-proxy takes the client's address, the scheme and a path prefix
+from the proxy's headers. docs/HTTP.md has a configuration for nginx.
 
 With --scratch it prints its address as JSON. A line such as "advance 7 days" on standard input
 moves the ledger's clock, and the end of the input deletes the ledger.

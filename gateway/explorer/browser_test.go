@@ -38,7 +38,7 @@ type browser struct {
 	said map[string][]string // on the console, by the address that it is about
 }
 
-func openBrowser(t *testing.T) *browser {
+func openBrowser(t *testing.T, more ...chromedp.ExecAllocatorOption) *browser {
 	t.Helper()
 	if !*browserFlag {
 		t.Skip("only with -browser: make test-clients")
@@ -49,7 +49,7 @@ func openBrowser(t *testing.T) *browser {
 	}
 	b := &browser{t: t, said: make(map[string][]string)}
 	var cancel context.CancelFunc
-	b.ctx, cancel = chromedp.NewExecAllocator(t.Context(), o...)
+	b.ctx, cancel = chromedp.NewExecAllocator(t.Context(), append(o, more...)...)
 	t.Cleanup(cancel)
 	b.ctx, cancel = chromedp.NewContext(b.ctx)
 	t.Cleanup(cancel)

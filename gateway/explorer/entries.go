@@ -136,7 +136,7 @@ func buildEntry(v *visit) (any, error) {
 	}
 	at, most := juno.IndexValue(index), juno.IntegerValue(partsMax)
 	e := &entryPage{
-		Index: index, Receipt: "/v1/entries/" + indexText(index) + "/receipt",
+		Index: index, Receipt: v.Prefix + "/v1/entries/" + indexText(index) + "/receipt",
 		Transfers:  Table{Caption: "Money that moved", Stack: true},
 		Changes:    Table{Caption: "What it changed"},
 		Signatures: Table{Caption: "Signatures of nodes"},

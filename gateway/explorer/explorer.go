@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/access/caller"
+	"juno/internal/access/proxy"
 	"juno/internal/access/scope"
 )
 
@@ -284,7 +286,16 @@ func (e *Explorer) Refuse(w http.ResponseWriter, p Problem) {
 		v.Newest = e.ledger.Head()
 		v.At, v.Time = v.Newest.Index, v.Newest.Time
 	}
-	if err := answer(w, p.Status, "problem", frame{v, http.StatusText(p.Status), p}); err != nil {
+	refusal, known := w.(caller.ErrorPage)
+	if known {
+		v.ctx, v.Prefix = refusal.Request.Context(), proxy.OriginOf(refusal.Request).Prefix
+	}
+	shown := frame{v, http.StatusText(p.Status), struct {
+		Problem
+		Page   string
+		Linked bool
+	}{p, refusal.Page, refusal.Linked}}
+	if err := answer(w, p.Status, "problem", shown); err != nil {
 		http.Error(w, p.Title, p.Status)
 	}
 }

@@ -44,9 +44,11 @@ func (v *visit) export(name string, q juno.Query) (*exportLinks, error) {
 	body, err := json.Marshal(request)
 	query := values.Encode()
 	e := &exportLinks{
-		Spreadsheet: "/sql.csv?name=" + name + "&" + query, CSV: "/v1/query?format=csv&" + query,
-		JSON: "/v1/query?" + query, Receipt: string(body), Name: name, At: v.At,
-		ReceiptFile: file + ".receipt.json",
+		Spreadsheet: v.Prefix + "/sql.csv?name=" + name + "&" + query,
+		CSV:         v.Prefix + "/v1/query?format=csv&" + query,
+		JSON:        v.Prefix + "/v1/query?" + query,
+
+		Receipt: string(body), Name: name, At: v.At, ReceiptFile: file + ".receipt.json",
 	}
 	if v.page != "/sql" {
 		e.Console = v.Link("/sql", "sql", q.Text)

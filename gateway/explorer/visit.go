@@ -13,6 +13,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/access/caller"
+	"juno/internal/access/proxy"
 	"juno/internal/query"
 	"juno/internal/query/nearby"
 )
@@ -29,6 +31,9 @@ type visit struct {
 	scales map[string]int // decimal places of the currencies that were looked up
 
 	queries *nearby.Prefetcher[juno.Rows]
+
+	// Prefix is the path under which a proxy serves the pages. Every link begins with it.
+	Prefix string
 
 	// Newest is the last entry of the ledger, At the one that the page is read at.
 	Newest juno.Head
@@ -68,7 +73,7 @@ func stays(name string) bool {
 func (e *Explorer) visit(ctx context.Context, r *http.Request) (*visit, error) {
 	v := &visit{
 		site: e, ctx: ctx, path: r.URL.Path, index: r.PathValue("index"), values: r.URL.Query(),
-		Newest: e.ledger.Head(),
+		Newest: e.ledger.Head(), Prefix: proxy.OriginOf(r).Prefix,
 	}
 	v.beginQueries()
 	v.At, v.Time = v.Newest.Index, v.Newest.Time
@@ -172,7 +177,7 @@ func (v *visit) address(path string, values url.Values, pairs []string) string {
 	if read := v.values.Get(paramRead); read != "" {
 		values.Set(paramRead, read)
 	}
-	return (&url.URL{Path: path, RawQuery: values.Encode()}).String()
+	return v.Prefix + (&url.URL{Path: path, RawQuery: values.Encode()}).String()
 }
 
 // present returns the same visit at the newest entry: what a node is like now was never written
@@ -186,8 +191,19 @@ func (v *visit) present() *visit {
 // Now returns the address of this page in the present.
 func (v *visit) Now() string { return v.present().here() }
 
-// Path returns the path of this page.
-func (v *visit) Path() string { return v.path }
+// Path returns the path of this page, as the browser has it.
+func (v *visit) Path() string { return v.Prefix + v.path }
+
+// Unfiltered returns the address of this page without its own parameters.
+func (v *visit) Unfiltered() string { return v.Link(v.path) }
+
+// SignedIn returns the name of the token that the reader has signed in with, if any.
+func (v *visit) SignedIn() string {
+	if who := caller.From(v.ctx); who.Cookie {
+		return juno.Clean(who.Token)
+	}
+	return ""
+}
 
 // Read returns how the reader asked the nodes to be read; empty is the default.
 func (v *visit) Read() string { return v.values.Get(paramRead) }

@@ -31,6 +31,9 @@ func newAccess(o Options) (*access, error) {
 	if o.RequireTLS && o.Cert == "" {
 		return nil, cli.Usagef("--require-tls needs --tls-cert and --tls-key")
 	}
+	if o.Trust.UserHeader != "" && (len(o.Trust.Proxies) == 0 || o.Tokens == "") {
+		return nil, cli.Usagef("--user-header needs --trusted-proxy and --tokens")
+	}
 	a := &access{options: o}
 	if o.Tokens != "" {
 		a.tokens = &gateway.Tokens{}

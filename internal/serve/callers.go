@@ -2,9 +2,11 @@ package serve
 
 import (
 	"crypto/tls"
+	"log/slog"
 	"net"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -18,6 +20,7 @@ const callersMax = 8192
 type Callers struct {
 	net.Listener
 	max, eachMax int
+	accessLog    *slog.Logger // nil: none
 
 	mu   sync.Mutex
 	open map[*connection]struct{}
@@ -40,6 +43,19 @@ type connection struct {
 	of      *Callers
 	address string
 	idle    time.Time // since when; zero while it is asking
+
+	unfinished atomic.Bool // an HTTP/1.0 response is under way
+}
+
+// AccessLog implements caller.Logged.
+func (c *connection) AccessLog() *slog.Logger { return c.of.accessLog }
+
+// withoutTLS returns a connection as the listener has accepted it.
+func withoutTLS(conn net.Conn) net.Conn {
+	if secure, ok := conn.(*tls.Conn); ok {
+		return secure.NetConn()
+	}
+	return conn
 }
 
 // Accept implements net.Listener.
@@ -111,10 +127,7 @@ func (l *Callers) Note(conn net.Conn, state http.ConnState) {
 
 // NoteIdle is told by a server when a connection begins to be idle, and when it no longer is.
 func (l *Callers) NoteIdle(conn net.Conn, idle bool) {
-	if secure, ok := conn.(*tls.Conn); ok {
-		conn = secure.NetConn()
-	}
-	c, ok := conn.(*connection)
+	c, ok := withoutTLS(conn).(*connection)
 	if !ok {
 		return
 	}

@@ -3,6 +3,7 @@ package serve
 import (
 	"flag"
 
+	"juno/internal/access/proxy"
 	"juno/internal/command/transaction"
 )
 
@@ -17,6 +18,10 @@ type Flags struct {
 	RequireTLS bool
 	// Transactions is the setting juno.transactions of new PostgreSQL sessions.
 	Transactions transaction.Mode
+	// Trust names the reverse proxies in front of the HTTP port.
+	Trust proxy.Trust
+	// AccessLog adds reads and logins to the log.
+	AccessLog bool
 }
 
 // Add defines the flags.
@@ -33,6 +38,11 @@ func (f *Flags) Add(set *flag.FlagSet) {
 	set.StringVar(&f.SignAs, "sign-as", "",
 		"sign unsigned commands as this `client`; any caller with write access can spend its funds")
 	set.Var(&f.Transactions, "transactions", transaction.ModeUsage)
+	set.Var(&f.Trust.Proxies, "trusted-proxy",
+		"accept X-Forwarded headers from these `addresses`, such as 127.0.0.1,10.0.0.0/24")
+	set.Var(&f.Trust.UserHeader, "user-header",
+		"`header` in which a trusted proxy names the user, a line of the tokens file")
+	set.BoolVar(&f.AccessLog, "access-log", false, "also log reads, logins and failed logins")
 }
 
 // AddToNode defines the flags of a node, which serves HTTP only where --gateway says.

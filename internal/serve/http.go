@@ -15,6 +15,8 @@ import (
 	"juno/dataset"
 	"juno/db/sql"
 	"juno/gateway"
+	"juno/internal/access/caller"
+	"juno/internal/access/proxy"
 	"juno/internal/serve/backend"
 )
 
@@ -27,12 +29,16 @@ func (s *Server) startHTTP() (*port, error) {
 	if err != nil {
 		return nil, err
 	}
-	listener := Limit(socket)
+	listener := s.callers(socket)
+	handler := gateway.New(s.logged(backend.Gateway(s.backend)), s.gatewayOptions())
 	server := &http.Server{
-		Handler:           gateway.New(s.logged(backend.Gateway(s.backend)), s.gatewayOptions()),
+		Handler:           abortUnfinished(handler),
 		ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,
 		IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10, ConnState: listener.Note,
 		TLSConfig: s.access.tlsConfig(),
+		ConnContext: func(ctx context.Context, conn net.Conn) context.Context {
+			return proxy.With(caller.WithConn(ctx, withoutTLS(conn)), s.options.Trust)
+		},
 	}
 	scheme, run := "http", server.Serve
 	if server.TLSConfig != nil {
@@ -48,6 +54,7 @@ func (s *Server) startHTTP() (*port, error) {
 		ctx, cancel := context.WithTimeout(context.Background(), httpClosesWithin)
 		defer cancel()
 		if err := server.Shutdown(ctx); err != nil {
+			listener.abortAll(scheme == "https")
 			return server.Close()
 		}
 		return nil

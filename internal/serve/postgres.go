@@ -14,7 +14,7 @@ func (s *Server) startPostgres() (*port, error) {
 	if err != nil {
 		return nil, err
 	}
-	listener := Limit(rawconn.Listener(socket))
+	listener := s.callers(rawconn.Listener(socket))
 	var config *tls.Config
 	if pair := s.access.pair.Load(); pair != nil { // SCRAM binds to it, so it is given by value
 		config = &tls.Config{Certificates: []tls.Certificate{*pair}}

@@ -130,6 +130,15 @@ func (s *Server) listen(flag, address string) (net.Listener, error) {
 	return listener, nil
 }
 
+// callers returns the listener of a port.
+func (s *Server) callers(socket net.Listener) *Callers {
+	l := Limit(socket)
+	if s.options.AccessLog {
+		l.accessLog = s.options.Log
+	}
+	return l
+}
+
 // URL returns the address of the HTTP port, which must be served.
 func (s *Server) URL() string { return s.http.url }
 

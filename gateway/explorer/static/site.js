@@ -2,6 +2,9 @@
 // slider that moves the page while it is held, Ctrl+Enter in the console.
 "use strict";
 
+// prefix is the path under which a proxy serves the gateway.
+const prefix = document.body.dataset.prefix;
+
 // follow waits for the next entry, or ten seconds, then asks the page for what may have changed.
 async function follow() {
 	let failed = 0;
@@ -12,7 +15,7 @@ async function follow() {
 		if (live && !document.hidden && !busy && button.ariaPressed === "true") {
 			const next = Number(live.dataset.newest) + 1;
 			try {
-				const answer = await fetch(`/v1/entries?from=${next}&limit=1&follow=1`,
+				const answer = await fetch(`${prefix}/v1/entries?from=${next}&limit=1&follow=1`,
 					{signal: AbortSignal.timeout(10_000)});
 				if (!answer.ok) throw new Error(answer.statusText);
 				await answer.text();
@@ -130,7 +133,7 @@ async function saveReceipt(button) {
 	const status = button.parentElement.querySelector("[role=status]");
 	status.textContent = "Asking for signatures …";
 	try {
-		const answer = await fetch("/v1/query/receipt",
+		const answer = await fetch(`${prefix}/v1/query/receipt`,
 			{method: "POST", headers: {"Content-Type": "application/json"}, body: button.value});
 		if (!answer.ok) {
 			const {title, hint} = await answer.json();

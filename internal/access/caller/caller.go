@@ -9,6 +9,7 @@ package caller
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"sync"
 )
 
@@ -19,7 +20,11 @@ var ErrRevoked = errors.New("the token was revoked, or its permissions were redu
 type Caller struct {
 	Token   string // the token's name, never its secret; empty without authentication
 	Port    string // "http" or "postgres"
-	Address string // of the other end of the connection
+	Address string // of the client
+	Cookie  bool   // the token came from a browser that has signed in
+	Secret  string // the token, if the port knows it; the access log masks it
+
+	Log *slog.Logger // of reads and logins; nil: none
 
 	mu      sync.Mutex
 	revoked bool

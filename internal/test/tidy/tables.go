@@ -54,6 +54,7 @@ var arrows = map[string]string{
 	"internal/recovery/salvage": ". datadir internal/storage/partname internal/text/redact " +
 		"objects snapshot verify verify/files vfs wal internal/storage/walport " +
 		"internal/recovery internal/storage/held",
+	"internal/access/proxy":  "",
 	"internal/access/caller": ". internal/access/scope",
 	"internal/cli/logqueue":  "",
 	"internal/cli/release":   "",
@@ -204,10 +205,11 @@ var arrows = map[string]string{
 		"internal/text/spreadsheet internal/command internal/command/syntax " +
 		"internal/command/journal internal/command/submit internal/text/textfile " +
 		"internal/command/transaction internal/access/caller internal/query " +
-		"internal/query/nearby " +
-		"internal/command/typed internal/access/scope gateway/explorer internal/sys/optional",
+		"internal/query/nearby internal/command/typed internal/access/scope gateway/explorer " +
+		"internal/sys/optional internal/access/proxy",
 	"gateway/explorer": ". internal/query internal/command/journal internal/access/scope " +
-		"internal/sql/times internal/command/typed internal/query/nearby",
+		"internal/sql/times internal/command/typed internal/query/nearby internal/access/proxy " +
+		"internal/access/caller",
 	"feed":    ". internal/text/redact vfs",
 	"objects": "internal/text/redact vfs",
 	"dataset": ". internal/query objects verify internal/keys/signing " +
@@ -279,7 +281,7 @@ var arrows = map[string]string{
 	"internal/serve": ". internal/access/caller internal/sys/rawconn internal/command/submit " +
 		"internal/command/transaction client dataset db/sql gateway internal/serve/backend " +
 		"internal/cli postgres internal/access/scope server internal/command/calltag " +
-		"internal/sys/optional",
+		"internal/sys/optional internal/access/proxy",
 	"internal/demo": ". client cluster/consensus cluster/rpc embedded internal/cli " +
 		"internal/serve/backend internal/sys/launch internal/sys/ports internal/serve " +
 		"internal/command/transaction vfs shell",

@@ -1,0 +1,91 @@
+package gateway
+
+import (
+	"crypto/sha256"
+	"net/http"
+	"strings"
+
+	"juno/internal/access/caller"
+	"juno/internal/access/proxy"
+)
+
+// credential is what selects a line of the token file: a token, or a name such as ann@example.com
+// that a trusted proxy has authenticated. The zero value is that of an anonymous request.
+type credential struct {
+	user   string
+	secret string
+	cookie bool // the secret came from the sign-in form
+}
+
+// credentialOf prefers the proxy's user, because such a proxy may forward its own bearer token.
+func (g *Gateway) credentialOf(r *http.Request) credential {
+	if user := proxy.OriginOf(r).User; user != "" {
+		return credential{user: user}
+	}
+	if secret, found := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); found {
+		return credential{secret: secret}
+	}
+	if cookie, err := r.Cookie(g.cookieName()); err == nil {
+		return credential{secret: cookie.Value, cookie: true}
+	}
+	return credential{}
+}
+
+// lookup returns the credential's line, or one that allows nothing.
+func (c credential) lookup(all []token) token {
+	switch {
+	case c == credential{}:
+		return token{}
+	case c.user != "":
+		return findUser(all, c.user)
+	}
+	found := find(all, sha256.Sum256([]byte(c.secret)))
+	if c.cookie { // a browser sends it with whatever a page makes it ask for
+		found.role = min(found.role, RoleRead)
+	}
+	return found
+}
+
+// findUser returns the line of a name. A name has two lines while its token is rotated; if their
+// rights differ, the user gets neither.
+func findUser(all []token, name string) (found token) {
+	for _, one := range all {
+		if one.name != name {
+			continue
+		}
+		if found.name != "" && !found.sameRights(one) {
+			return token{}
+		}
+		found = one
+	}
+	return found
+}
+
+// caller returns the sender of a request. Name is that of its line, if it has one.
+func (c credential) caller(r *http.Request, name string) *caller.Caller {
+	return &caller.Caller{
+		Token: name, Port: "http", Address: proxy.OriginOf(r).Address,
+		Cookie: c.cookie, Secret: c.secret, Log: caller.LogOf(caller.ConnFrom(r.Context())),
+	}
+}
+
+// reject logs and refuses a credential that selects no line.
+func (c credential) reject(r *http.Request) *problem {
+	// The wrong secret is left out, or masking it in the reason would show a short one.
+	who := credential{}.caller(r, c.user)
+	if c.user != "" {
+		who.LogFailedLogin("unknown user")
+		return &problem{
+			Status: http.StatusForbidden,
+			Title:  "The gateway does not know the user " + clip(c.user),
+			Hint:   "Its token file needs exactly one line with this name.",
+		}
+	}
+	if c != (credential{}) {
+		who.LogFailedLogin("unknown token")
+	}
+	return &problem{
+		Status: http.StatusUnauthorized, Title: "This needs a token that the gateway knows",
+		Hint: "Authorization: Bearer TOKEN",
+	}
+}

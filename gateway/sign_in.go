@@ -1,0 +1,63 @@
+package gateway
+
+import (
+	"net/http"
+	"net/url"
+	"path"
+	"strings"
+
+	"juno/internal/access/proxy"
+)
+
+// signIn is POST /token. A browser cannot put a token into a header by itself, so it gets a cookie.
+func (g *Gateway) signIn(w http.ResponseWriter, r *http.Request) error {
+	if err := r.ParseForm(); err != nil {
+		return bad("The form cannot be read", "")
+	}
+	given := credential{secret: strings.TrimSpace(r.PostForm.Get("token")), cookie: true}
+	if g.options.Tokens != nil {
+		found := given.lookup(g.options.Tokens.current())
+		if found.role == RoleNone {
+			p := given.reject(r)
+			p.Title, p.Hint = "The gateway does not know this token", ""
+			return p
+		}
+		given.caller(r, found.name).LogLogin()
+	}
+	http.SetCookie(w, g.cookie(r, given.secret))
+	http.Redirect(w, r, proxy.OriginOf(r).Prefix+requestedPage(r), http.StatusSeeOther)
+	return nil
+}
+
+// signOut is POST /sign-out.
+func (g *Gateway) signOut(w http.ResponseWriter, r *http.Request) error {
+	expired := g.cookie(r, "")
+	expired.MaxAge = -1
+	http.SetCookie(w, expired)
+	http.Redirect(w, r, proxy.OriginOf(r).Prefix+"/", http.StatusSeeOther)
+	return nil
+}
+
+func (g *Gateway) cookie(r *http.Request, secret string) *http.Cookie {
+	origin := proxy.OriginOf(r)
+	return &http.Cookie{
+		Name: g.cookieName(), Value: secret, Path: origin.Prefix + "/", HttpOnly: true,
+		Secure: origin.Secure, SameSite: http.SameSiteStrictMode,
+	}
+}
+
+// cookieName differs from ledger to ledger: a browser keeps one jar for all ports of a machine.
+func (g *Gateway) cookieName() string { return "juno-" + g.id[:8] }
+
+// requestedPage returns the path and parameters that a reader has asked for, without the prefix.
+// The sign-in form carries them along. Whatever it sends, the result stays within the gateway.
+func requestedPage(r *http.Request) string {
+	page := r.URL
+	if r.Method == http.MethodPost {
+		var err error
+		if page, err = url.Parse(r.PostForm.Get("next")); err != nil || page.Host != "" {
+			return "/"
+		}
+	}
+	return (&url.URL{Path: path.Clean("/" + page.Path), RawQuery: page.RawQuery}).String()
+}

@@ -1,0 +1,12 @@
+package caller
+
+import "net/http"
+
+// ErrorPage is the response to a browser whose request was refused, with what the page needs to
+// lead it on: for example a sign-in form that returns to /journal?account=cash.
+type ErrorPage struct {
+	http.ResponseWriter
+	Request *http.Request
+	Page    string // the requested path and parameters, without a proxy's prefix
+	Linked  bool   // the request may succeed if a page of the gateway makes it, not another site
+}

@@ -1,0 +1,92 @@
+package caller
+
+import (
+	"context"
+	"log/slog"
+	"net"
+	"strconv"
+	"strings"
+
+	"juno"
+)
+
+// fieldBytesMax bounds each text of the access log, so that a few long queries cannot fill the
+// queue that it shares with the write log.
+const fieldBytesMax = 8 << 10
+
+// Logged is a connection whose reads and logins are logged.
+type Logged interface {
+	// AccessLog returns the log, or nil if there is none.
+	AccessLog() *slog.Logger
+}
+
+// LogOf returns the access log of a connection, or nil. The connection may be nil.
+func LogOf(conn net.Conn) *slog.Logger {
+	if logged, ok := conn.(Logged); ok {
+		return logged.AccessLog()
+	}
+	return nil
+}
+
+type connKey struct{}
+
+// WithConn returns the context of the HTTP requests on a connection.
+func WithConn(ctx context.Context, conn net.Conn) context.Context {
+	return context.WithValue(ctx, connKey{}, conn)
+}
+
+// ConnFrom returns the connection of an HTTP request, or nil if its server has not named it.
+func ConnFrom(ctx context.Context) net.Conn {
+	conn, _ := ctx.Value(connKey{}).(net.Conn)
+	return conn
+}
+
+// LogLogin records that the caller has signed in, or has opened a session.
+func (c *Caller) LogLogin() { c.log(slog.LevelInfo, "login") }
+
+// LogFailedLogin records that the caller's credentials were refused.
+func (c *Caller) LogFailedLogin(why string) { c.log(slog.LevelWarn, "login_failed", "why", why) }
+
+// LogRead records a read before it runs, because a feed may never end. The path is that of an HTTP
+// request with its parameters. Either it or the query may be empty.
+func (c *Caller) LogRead(path, query string, args []juno.Arg) {
+	if c.Log == nil {
+		return
+	}
+	values := make([]string, len(args))
+	for i, arg := range args {
+		values[i] = strconv.Quote(arg.Value.Plain())
+		if arg.Value.Kind == juno.Null {
+			values[i] = "NULL"
+		}
+		if arg.Name != "" {
+			values[i] = arg.Name + "=" + values[i]
+		}
+	}
+	c.log(slog.LevelInfo, "read", "path", path, "sql", query, "args", strings.Join(values, ", "))
+}
+
+// log writes an event. Pairs are names and values; empty values are left out.
+func (c *Caller) log(level slog.Level, event string, pairs ...string) {
+	if c.Log == nil {
+		return
+	}
+	fields := []any{"event", event, "token", clip(c.Token), "port", c.Port, "address", c.Address}
+	for i := 0; i < len(pairs); i += 2 {
+		value := pairs[i+1]
+		if c.Secret != "" {
+			value = strings.ReplaceAll(value, c.Secret, "[token]")
+		}
+		if value != "" {
+			fields = append(fields, pairs[i], clip(value))
+		}
+	}
+	c.Log.Log(context.Background(), level, event, fields...)
+}
+
+func clip(text string) string {
+	if len(text) <= fieldBytesMax {
+		return text
+	}
+	return strings.ToValidUTF8(text[:fieldBytesMax], "") + "…"
+}
