@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/sys/optional"
 	"juno/objects"
 	"juno/snapshot"
 )
@@ -327,3 +328,6 @@ func (j *joined) End() error {
 	}
 	return nil
 }
+
+// Checkpoint implements optional.CheckpointReceiver.
+func (j *joined) Checkpoint(k *juno.CheckpointCertificate) { optional.ShowCheckpoint(j.to, k) }

@@ -62,6 +62,7 @@ func CompareWithReplay(
 	}
 	if w, ok := o.Log.(optional.WatchedLog); ok {
 		c.Stops, c.Reached = w.Stops(), func(p store.Point) { w.Reached(p.Pos, p.StateHash) }
+		c.Executed = w.Executed
 	}
 	err = compare.Run(ctx, c, &f)
 	return f, err

@@ -42,8 +42,9 @@ func (c *prepared) release() {
 
 // decoder decodes commands. They point into its memory until it is reset.
 type decoder struct {
-	rules uint8
-	seed  maphash.Seed // of the cache
+	rules   uint8
+	seed    maphash.Seed // of the cache
+	noMoves bool         // the ledger answers no queries
 
 	moves, keys []byte
 	elements    []element
@@ -115,7 +116,7 @@ func (d *decoder) decodeJournal(c *prepared) {
 		}
 	}
 	c.Moved, c.Captures = fromLog+captures == 0, fromLog == 0 && captures > 0
-	if !c.Moved {
+	if !c.Moved || d.noMoves {
 		return
 	}
 	d.statements = slices.Grow(d.statements[:0], len(j.Statements))[:len(j.Statements)]

@@ -159,7 +159,9 @@ func begin(
 	s.OnFailure(func(err error) { _ = l.fail(err) })
 	l.startColumns()
 	go l.projector.run()
-	s.VerifyInBackground()
+	if l.answersQueries() {
+		s.VerifyInBackground()
+	}
 	return l, nil
 }
 

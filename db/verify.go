@@ -15,6 +15,7 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/access/scope"
+	"juno/internal/storage/executor"
 	"juno/verify"
 )
 
@@ -123,6 +124,9 @@ func (l *Ledger) auditOptions(ctx context.Context, r sql.VerifyRequest) (*audit.
 		o.Balances, o.Results = l.balancesAt(r.To-1), l.store.Results
 	case sql.VerifyAll:
 		o.Signatures, o.Proofs, o.Replay, o.Balances = true, true, true, l.balancesAt(r.To-1)
+		if executor.IsElsewhere(ctx) {
+			o.Replay, o.Results = false, l.store.Results
+		}
 		var err error
 		if o.Recorded, err = l.recorded(ctx, r.To); err != nil {
 			return nil, err
@@ -244,6 +248,10 @@ func (l *Ledger) audit(
 		return nil, err
 	}
 	defer release()
+	if replay := l.openReplay(o); replay != nil {
+		defer replay.Close()
+		o.State = executor.State{View: replay.store.StateAt(o.Start.Index), Executor: replay}
+	}
 	a, err := audit.New(*o)
 	if err != nil {
 		return nil, err

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
+	"juno/internal/storage/walport"
 	"juno/snapshot"
 	"juno/vfs"
 )
@@ -74,6 +75,7 @@ func (l *Ledger) ExportPart(ctx context.Context, w io.Writer, after, to juno.Ind
 		h, records = h.local(), after // they prove that entry
 	}
 	c.Entries, c.Records = h.Entries(after+1, to+1), h.proofs(records, to+1)
+	c.Checkpoints = walport.Checkpoints(h.Log, after+1, to+1)
 	return snapshot.Export(ctx, w, c)
 }
 
@@ -133,6 +135,7 @@ func (l *Ledger) export(
 	cargo := snapshot.Cargo{
 		Genesis: l.dir.Genesis, Epochs: epochs, Snapshot: s, Fenced: l.log.wal().Fenced(),
 		Entries: h.Entries(info.From, info.To), Records: proofs,
+		Checkpoints: walport.Checkpoints(h.Log, info.From, info.To),
 	}
 	info.Bytes, err = write(cargo)
 	return info, err

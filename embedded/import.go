@@ -10,9 +10,9 @@ import (
 	"juno"
 	"juno/cluster/consensus"
 	"juno/datadir"
-	"juno/db/state"
 	"juno/internal/known"
 	"juno/internal/storage/copymark"
+	"juno/internal/storage/held"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
@@ -215,11 +215,6 @@ func (i *importer) flush() error {
 	if len(i.batch.Entries) == 0 && len(i.batch.Records) == 0 {
 		return nil
 	}
-	i.batch.Tip = i.log.Tip()
-	for n := range i.batch.Entries {
-		e := &i.batch.Entries[n]
-		i.batch.Tip = juno.Pos{Index: e.Index, Hash: e.ChainHash(i.batch.Tip.Hash)}
-	}
 	if err := fenceBefore(i.log, i.dir.Genesis, i.batch.Entries); err != nil {
 		return err
 	}
@@ -314,6 +309,10 @@ func (i *importer) finish() error {
 		return err
 	}
 	i.log = nil
+	// The audit has verified the chain, so opening the log need not.
+	if err := held.Write(i.fsys, i.path, i.info.Cluster, i.info.Tip); err != nil {
+		return err
+	}
 	if all := i.audit.Epochs(); len(all) > 0 {
 		if err := i.dir.NoteEpochs(all); err != nil {
 			return err
@@ -334,10 +333,9 @@ func (i *importer) close() error {
 }
 
 // stateFiller turns the elements that come one by one into a snapshot file, in a goroutine of its
-// own, and checks their state hash.
+// own. The audit checks their state hash.
 type stateFiller struct {
 	manifest *snapshot.Manifest
-	set      state.SetHash
 	in       chan snapshot.Element
 	done     chan error
 	made     *snapshot.Manifest // after done
@@ -368,7 +366,6 @@ func newStateFiller(ctx context.Context, dir string, m *snapshot.Manifest) *stat
 }
 
 func (f *stateFiller) put(e snapshot.Element) error {
-	f.set.Add(e.Key, e.Value)
 	f.in <- snapshot.Element{Key: bytes.Clone(e.Key), Value: bytes.Clone(e.Value)}
 	return nil
 }
@@ -380,10 +377,6 @@ func (f *stateFiller) end() error {
 	f.in = nil
 	if err := <-f.done; err != nil {
 		return err
-	}
-	if got := f.set.Hash(); got != f.manifest.StateHash {
-		return fmt.Errorf("%w: the elements give state hash %s, the manifest names %s",
-			snapshot.ErrCorrupt, got.Short(), f.manifest.StateHash.Short())
 	}
 	if f.made.FileHash != f.manifest.FileHash {
 		return fmt.Errorf("%w: the elements give the file %s, the manifest names %s",

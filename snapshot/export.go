@@ -30,6 +30,9 @@ type Cargo struct {
 	// Fenced writes format 3, which programs that do not know juno.RulesJournal refuse. A genesis
 	// of these rules implies it.
 	Fenced bool
+	// Checkpoints are the state hashes that voters have signed for these entries, ascending. A
+	// verifier compares them with its execution. Of more than 8 MiB, the oldest are left out.
+	Checkpoints []*juno.CheckpointCertificate
 }
 
 // Export writes a carrier to w. It writes much and in small pieces; the caller brings the buffer
@@ -40,7 +43,7 @@ func Export(ctx context.Context, w io.Writer, c Cargo) error {
 	if c.Fenced || c.Genesis.Contracts >= juno.RulesJournal {
 		magic = carrierMagic3
 	}
-	f, err := newFrameWriter(w, magic)
+	f, err := newFrameWriter(w, string(appendCheckpoints([]byte(magic), c.Checkpoints)))
 	if err != nil {
 		return fmt.Errorf("export: %w", err)
 	}

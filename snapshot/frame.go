@@ -121,7 +121,8 @@ type frameReader struct {
 	length int64  // of that frame
 	before []byte // the sum over all frames before the one that was read last
 	// version is that of the format.
-	version int
+	version     int
+	checkpoints []*juno.CheckpointCertificate
 }
 
 func newFrameReader(r io.Reader) (*frameReader, error) {
@@ -140,13 +141,19 @@ func newFrameReader(r io.Reader) (*frameReader, error) {
 		return nil, fmt.Errorf("%w: not a Juno carrier: it begins with %q, want %q", ErrCorrupt,
 			magic, carrierMagic)
 	}
-	z, err := zstd.NewReader(r, zstd.WithDecoderMaxWindow(windowBytesMax),
+	buffered := bufio.NewReader(r)
+	checkpoints, err := readCheckpoints(buffered)
+	if err != nil {
+		return nil, fmt.Errorf("%w: carrier before its contents: %w", ErrCorrupt, err)
+	}
+	z, err := zstd.NewReader(buffered, zstd.WithDecoderMaxWindow(windowBytesMax),
 		zstd.WithDecoderConcurrency(1))
 	if err != nil {
 		return nil, err
 	}
 	return &frameReader{
 		r: bufio.NewReaderSize(z, 1<<16), zstd: z, sum: sha256.New(), version: version,
+		checkpoints: checkpoints,
 	}, nil
 }
 

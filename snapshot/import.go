@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"io"
 
+	"juno/internal/sys/optional"
+
 	bolt "go.etcd.io/bbolt"
 
 	"juno"
@@ -53,6 +55,9 @@ func Continue(
 		return fmt.Errorf("import: %w", err)
 	}
 	defer frames.close()
+	for _, k := range frames.checkpoints {
+		optional.ShowCheckpoint(to, k)
+	}
 	i := &importer{frames: frames, to: to, progress: progress, next: after + 1}
 	for !i.done {
 		if err := ctx.Err(); err != nil {

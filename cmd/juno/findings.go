@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 
@@ -22,7 +23,8 @@ func printFindings(w io.Writer, all []juno.Finding) (wrong bool) {
 			fmt.Fprintf(w, "    %-10s expected %s\n", "", juno.Clean(f.Expected))
 			fmt.Fprintf(w, "    %-10s found    %s\n", "", juno.Clean(f.Actual))
 		case f.Items == 0:
-			fmt.Fprintf(w, "ok  %-10s nothing to check\n", f.Check)
+			fmt.Fprintf(w, "ok  %-10s %s\n", f.Check,
+				cmp.Or(juno.Clean(f.Detail), "nothing to check"))
 		default:
 			fmt.Fprintf(w, "ok  %-10s %d checked, %s%s\n", f.Check, f.Items, stretch(f),
 				behind(juno.Clean(f.Detail)))

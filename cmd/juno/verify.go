@@ -24,7 +24,6 @@ import (
 	"juno/internal/recovery/restore"
 	"juno/internal/serve/backend"
 	"juno/objects"
-	"juno/shell"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
@@ -83,8 +82,13 @@ type verifyCall struct {
 // gives its value in bytes.
 func memoryFlag(set *flag.FlagSet) func() int64 {
 	memory := set.Uint64("memory", files.StateBytesDefault>>30,
-		"memory limit for the replayed state, in `GiB`")
-	return func() int64 { return int64(min(*memory, 1<<20) << 30) }
+		"memory for the replay, in `GiB`; if given, also the largest state in an export")
+	return func() int64 {
+		if !givenFlags(set)["memory"] {
+			return 0
+		}
+		return int64(min(*memory, 1<<20) << 30)
+	}
 }
 
 func setupVerify(set *flag.FlagSet) cli.Action {
@@ -197,10 +201,10 @@ func (v *verifyCall) check(
 func (v *verifyCall) verdict(
 	ctx context.Context, c cli.Console, kind pathKind, path string, o files.Options,
 ) (*verify.Verdict, error) {
-	bar := shell.NewProgressBar(c.Err, "verifying")
-	o.Progress = func(done, total int64) { bar.Report(int(done>>10), int(total>>10)) }
+	bar := startPhase(c, "verifying")
+	o.Progress = func(done, total int64) { bar.report(int(done>>10), int(total>>10)) }
 	verdict, err := verifyPath(ctx, kind, path, o)
-	bar.Stop()
+	bar.stop()
 	if errors.Is(err, snapshot.ErrCorrupt) || errors.Is(err, juno.ErrMalformed) ||
 		errors.Is(err, wal.ErrCluster) || errors.Is(err, verify.ErrPin) ||
 		errors.Is(err, verify.ErrEvidence) || errors.Is(err, juno.ErrNewer) {

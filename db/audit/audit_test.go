@@ -136,7 +136,7 @@ func (l *ledger) replayed(t *testing.T) *Memory {
 	if _, err := a.Finish(); err != nil {
 		t.Fatal(err)
 	}
-	return a.replay.state
+	return a.replay.executor.(*memoryExecutor).state
 }
 
 // members returns the membership of epoch 0.

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/db/state"
+	"juno/internal/storage/executor"
 	"juno/internal/storage/headers"
 	"juno/internal/sys/shabatch"
 	"juno/verify"
@@ -172,7 +173,7 @@ func (a *Auditor) Entries(entries []juno.Chained) {
 		e := &entries[i]
 		link := headers.With(&e.Entry, hash)
 		a.link(e, &link)
-		a.atomicEnd = max(a.atomicEnd, atomicEnd(&e.Entry))
+		a.atomicEnd = max(a.atomicEnd, executor.AtomicEnd(&e.Entry))
 		if a.valid != nil && e.Index > o.StateAt.Index && o.before(e.Index) {
 			a.valid.entry(&e.Entry)
 		}
@@ -368,5 +369,5 @@ func (a *Auditor) StateHash() juno.Hash {
 	if a.replay == nil || !a.options.Replay {
 		return juno.Hash{}
 	}
-	return a.replay.hash.Hash()
+	return a.replay.hash
 }

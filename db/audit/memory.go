@@ -28,7 +28,6 @@ type Memory struct {
 	// used is how much memory it takes, and bytesMax how much it may take; 0 stands for any.
 	used, bytesMax int64
 	reserve        func(bytes int64) error // see Options.Reserve
-	overflow       overflow                // its bytes count as memory too
 }
 
 // ErrMemory is returned where a state would take more memory than it may.
@@ -112,22 +111,12 @@ func (m *Memory) slot(key []byte) uint64 {
 
 // Put notes the value of an element. It copies both. Bytes that Get returned for the key may
 // change. It panics for a key of more than 65,535 bytes: no element has one. The error is
-// ErrMemory, or one of the temporary file that long values go to.
+// ErrMemory.
 func (m *Memory) Put(key, value []byte) error {
 	if len(key) > memoryKeyMax {
 		panic(fmt.Sprintf("element with a key of %d bytes, at most %d", len(key), memoryKeyMax))
 	}
 	i := m.slot(key)
-	if m.overflow.wants(value, m.used) {
-		var stored []byte
-		if ref := m.table[i]; ref != 0 {
-			stored = valueOf(m.record(ref))
-		}
-		var err error
-		if value, err = m.overflow.put(value, stored, m.take); err != nil {
-			return err
-		}
-	}
 	if ref := m.table[i]; ref != 0 {
 		r := m.record(ref)
 		if len(value) <= int(binary.LittleEndian.Uint32(r[6:])) {
@@ -209,7 +198,7 @@ func (m *Memory) grow() {
 // Get returns the value of an element, nil if there is none. It may change with the next Put.
 func (m *Memory) Get(key []byte) ([]byte, error) {
 	if ref := m.table[m.slot(key)]; ref != 0 {
-		return m.overflow.get(valueOf(m.record(ref)))
+		return valueOf(m.record(ref)), nil
 	}
 	if m.below == nil {
 		return nil, nil

@@ -2,11 +2,14 @@ package audit
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 
 	"juno"
 	"juno/db/state"
+	"juno/internal/storage/executor"
 )
 
 // CheckState is the name of the check of state hashes.
@@ -15,24 +18,25 @@ const CheckState = "state"
 const (
 	// chunksAhead bounds the entries that wait for the replay.
 	chunksAhead = 4
+	// runEntries and runBytes bound what the executor gets at a time, besides an atomic batch.
+	runEntries, runBytes = 4096, 1 << 20
 )
 
 // replay executes the entries once more and keeps the books, in a goroutine of its own. If results
 // are given it only keeps the books.
 type replay struct {
-	finding  juno.Finding
-	execute  bool
-	state    *Memory
-	hash     state.SetHash
-	changes  state.Changes
-	machine  *state.Machine
-	effects  state.Effects
-	recorded []RecordedState // what is still to be met, in order
-	books    *books          // nil if the balances are not asked for
+	finding     juno.Finding
+	executor    executor.Executor // nil if results are given
+	checkpoints *executor.Checkpoints
+	hash        juno.Hash       // the newest state hash that was computed
+	recorded    []RecordedState // what is still to be met, in order
+	books       *books          // nil if the balances are not asked for
 
-	// atomic holds the entries of an atomic batch until the one at atomicEnd has come.
-	atomic    []juno.Entry
-	atomicEnd juno.Index
+	// waiting is not executed yet. The entries from whole on are a part of an atomic batch, which
+	// ends at atomicEnd.
+	waiting     []juno.Entry
+	whole, size int
+	atomicEnd   juno.Index
 
 	chunks chan chunk
 	done   chan struct{}
@@ -43,14 +47,13 @@ type replay struct {
 
 // chunk is a run of entries, with the results of those that gave more than OK if they are known.
 type chunk struct {
-	entries []juno.Entry
+	entries []juno.Chained
 	results map[juno.Index]juno.Result
 }
 
 func newReplay(view state.View, o *Options) (*replay, error) {
 	r := &replay{
 		finding: juno.Finding{Check: CheckState, From: max(o.From, o.StateAt.Index+1), OK: true},
-		execute: o.Replay,
 		chunks:  make(chan chunk, chunksAhead), done: make(chan struct{}),
 	}
 	if o.Balances != nil {
@@ -66,23 +69,22 @@ func newReplay(view state.View, o *Options) (*replay, error) {
 }
 
 // begin prepares the execution.
-func (r *replay) begin(view state.View, o *Options) error {
-	r.state, r.machine = o.newMemory(o.StateBytesMax), state.NewMachine()
-	r.state.below, r.recorded = view, slices.Clone(o.Recorded)
+func (r *replay) begin(view state.View, o *Options) (err error) {
+	given, _ := view.(executor.State)
+	r.executor, r.checkpoints = given.Executor, cmp.Or(given.Checkpoints, &executor.Checkpoints{})
+	if r.executor == nil {
+		if r.executor, err = newMemoryExecutor(view, o); err != nil {
+			return err
+		}
+	}
+	r.recorded = slices.DeleteFunc(slices.Clone(o.Recorded), func(s RecordedState) bool {
+		return s.Index < o.StateAt.Index
+	})
 	slices.SortFunc(r.recorded, func(a, b RecordedState) int {
 		return cmp.Compare(a.Index, b.Index)
 	})
-	for _, kind := range state.AllKinds() {
-		err := view.Scan([]byte{byte(kind)}, nil, func(key, value []byte) bool {
-			r.hash.Add(key, value)
-			return true
-		})
-		if err != nil {
-			return fmt.Errorf("audit: state at the start: %w", err)
-		}
-	}
-	r.meet(o.StateAt.Index)
-	return nil
+	r.meet(o.StateAt)
+	return r.failed
 }
 
 // give hands a copy of entries to the goroutine.
@@ -92,9 +94,8 @@ func (r *replay) give(all []juno.Chained, results map[juno.Index]juno.Result) {
 		size += len(all[i].Payload)
 	}
 	payloads := make([]byte, 0, size)
-	c := chunk{make([]juno.Entry, len(all)), results}
+	c := chunk{slices.Clone(all), results}
 	for i := range all {
-		c.entries[i] = all[i].Entry
 		start := len(payloads)
 		payloads = append(payloads, all[i].Payload...)
 		c.entries[i].Payload = payloads[start:len(payloads):len(payloads)]
@@ -112,113 +113,86 @@ func (r *replay) stop() error {
 	return r.failed
 }
 
+func (r *replay) running() bool { return !r.broken && r.failed == nil }
+
 func (r *replay) run() {
 	defer close(r.done)
 	for c := range r.chunks {
-		for i := range c.entries {
-			if r.broken || r.failed != nil {
-				break
-			}
-			if r.execute {
-				r.take(&c.entries[i])
+		for i := 0; i < len(c.entries) && r.running(); i++ {
+			e := &c.entries[i]
+			if r.executor != nil {
+				r.take(e)
 				continue
 			}
-			result, ok := c.results[c.entries[i].Index]
+			result, ok := c.results[e.Index]
 			if !ok {
 				result = juno.Result{Status: juno.StatusOK}
 			}
-			r.failed = r.books.entry(&c.entries[i], &result)
+			r.failed = r.books.entry(&e.Entry, &result)
 		}
 	}
-	r.changes.Flush(&r.hash)
-	if r.execute && r.finding.OK && r.finding.Items > 0 {
-		r.finding.Detail = fmt.Sprintf("the state hash at the end is %s", r.hash.Hash())
+	if r.executor != nil && r.computeHash() && r.finding.OK && r.finding.Items > 0 {
+		r.finding.Detail = fmt.Sprintf("the state hash at the end is %s", r.hash)
 	}
 }
 
-// take executes an entry, and an atomic batch once all of it is there.
-func (r *replay) take(e *juno.Entry) {
-	if r.atomic == nil {
-		r.atomicEnd = atomicEnd(e)
-	}
+// take collects an entry for the executor, which gets an atomic batch once all of it is there.
+func (r *replay) take(e *juno.Chained) {
+	r.waiting, r.size = append(r.waiting, e.Entry), r.size+len(e.Payload)
 	if e.Index > r.atomicEnd {
-		r.entry(e)
-		return
+		r.atomicEnd = executor.AtomicEnd(&e.Entry)
 	}
-	r.atomic = append(r.atomic, *e)
 	if e.Index < r.atomicEnd {
 		return
 	}
-	all := r.atomic
-	r.atomic = nil
-	err := r.machine.Decide(r.state, func(yield func(*juno.Entry) bool) {
-		for i := range all {
-			if !yield(&all[i]) {
-				return
-			}
+	r.whole = len(r.waiting)
+	r.meet(e.Pos())
+	if r.whole >= runEntries || r.size >= runBytes {
+		r.execute()
+	}
+}
+
+// execute executes the entries that wait.
+func (r *replay) execute() {
+	for rest := r.waiting[:r.whole]; len(rest) > 0 && r.running(); {
+		results, err := r.executor.ApplySome(rest)
+		if bad, ok := errors.AsType[*executor.EntryError](err); ok {
+			r.broken = true
+			keep(&r.finding,
+				fault{bad.Index, "an entry that can be executed", "an error", bad.Error()})
+			break
 		}
-	})
-	if err != nil {
-		r.stopAt(all[0].Index, err)
-	}
-	for i := 0; i < len(all) && !r.broken && r.failed == nil; i++ {
-		r.entry(&all[i])
-	}
-}
-
-// atomicEnd returns the last entry of the atomic batch that e is the head of, or 0.
-func atomicEnd(e *juno.Entry) juno.Index {
-	if e.Type == juno.EntryBatchHead {
-		if h, err := juno.ParseBatchHead(e.Payload); err == nil && h.Atomic {
-			return e.Index + juno.Index(h.Count)
+		r.failed = err
+		for i := 0; i < len(results) && r.books != nil && r.failed == nil; i++ {
+			r.failed = r.books.entry(&rest[i], &results[i])
 		}
+		r.finding.Items, rest = r.finding.Items+uint64(len(results)), rest[len(results):]
 	}
-	return 0
+	clear(r.waiting)
+	r.waiting, r.whole, r.size = r.waiting[:0], 0, 0
 }
 
-// stopAt ends the replay at an entry that cannot be executed.
-func (r *replay) stopAt(index juno.Index, err error) {
-	r.broken = true
-	keep(&r.finding, fault{index, "an entry that can be executed", "an error", err.Error()})
+// computeHash executes the entries that wait, and reports whether there is a hash of their state.
+func (r *replay) computeHash() bool {
+	r.execute()
+	if r.running() {
+		_, r.hash, r.failed = r.executor.StateHash(context.Background())
+	}
+	return r.running()
 }
 
-// entry executes one entry.
-func (r *replay) entry(e *juno.Entry) {
-	result, err := r.machine.Apply(r.state, e, &r.effects)
-	if err != nil {
-		r.stopAt(e.Index, err)
+// meet compares the state after an entry with what was recorded of it. An atomic batch has no state
+// before its end, so a record from inside of one differs.
+func (r *replay) meet(at juno.Pos) {
+	due := func() bool { return len(r.recorded) > 0 && r.recorded[0].Index <= at.Index }
+	if !due() && !r.checkpoints.Wants(at.Index) || !r.computeHash() {
 		return
 	}
-	// Before Put: the values before the entry are in the memory that it writes to.
-	r.changes.Fold(&r.effects)
-	for i := range r.effects.Writes {
-		w := &r.effects.Writes[i]
-		if r.failed = r.state.Put(w.Key, w.After); r.failed != nil {
-			return
-		}
-	}
-	if r.changes.Full() {
-		r.changes.Flush(&r.hash)
-	}
-	if r.books != nil {
-		r.failed = r.books.entry(e, &result)
-	}
-	r.finding.Items++
-	r.meet(e.Index)
-}
-
-// meet compares the state with what was recorded of it.
-func (r *replay) meet(index juno.Index) {
-	for len(r.recorded) > 0 && r.recorded[0].Index <= index {
-		want := r.recorded[0]
-		r.recorded = r.recorded[1:]
-		if want.Index != index {
-			continue
-		}
-		r.changes.Flush(&r.hash)
-		if got := r.hash.Hash(); got != want.Hash {
+	r.checkpoints.Reached(at, r.hash)
+	for ; due(); r.recorded = r.recorded[1:] {
+		if want := r.recorded[0]; want.Hash != r.hash || want.Index != at.Index {
 			keep(&r.finding, fault{
-				index, want.Hash.String(), got.String(),
+				want.Index, want.Hash.String(), r.hash.String(),
 				"the entries give another state than the " + want.Where + " says",
 			})
 		}

@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db/audit"
+	"juno/internal/storage/executor"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/vfs"
@@ -24,10 +25,7 @@ import (
 func Directory(ctx context.Context, path string, o Options) (*verify.Verdict, error) {
 	for n := 1; ; n++ {
 		before := filesOf(path)
-		v, err := look(ctx, path, o, true)
-		if errors.Is(err, errUnconfirmed) {
-			v, err = look(ctx, path, o, false)
-		}
+		v, err := look(ctx, path, o)
 		missing := errors.Is(err, fs.ErrNotExist) || errors.Is(err, wal.ErrOutOfRange) ||
 			err == nil && v.Problem() != ""
 		moved := errors.Is(err, errMoved) || missing && anyGone(before, filesOf(path))
@@ -73,9 +71,8 @@ func anyGone(before, now [2][]string) bool {
 	return false
 }
 
-// look verifies a directory once. With once it leaves the execution to the comparison of state/, if
-// there is one, and may return errUnconfirmed.
-func look(ctx context.Context, path string, o Options, once bool) (_ *verify.Verdict, err error) {
+// look verifies a directory once.
+func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err error) {
 	d, m, err := open(path, o.Pinned)
 	if err != nil {
 		return nil, err
@@ -103,7 +100,7 @@ func look(ctx context.Context, path string, o Options, once bool) (_ *verify.Ver
 	if err == nil && o.HashOnly {
 		err = r.hashOnly()
 	} else if err == nil {
-		err = r.whole(once)
+		err = r.whole()
 	}
 	if err != nil {
 		return nil, err
@@ -116,10 +113,11 @@ func look(ctx context.Context, path string, o Options, once bool) (_ *verify.Ver
 	if errors.Is(r.verdict.Missing, errMoved) {
 		return nil, errMoved
 	}
-	if err := r.execution.conclude(r.verdict); err != nil {
+	if err := r.concludeExecution(); err != nil {
 		return nil, err
 	}
 	r.witnessed.judge(r.verdict)
+	addCheckpoints(r.verdict, m, &r.checkpoints)
 	return r.verdict, nil
 }
 
@@ -142,13 +140,13 @@ type directory struct {
 	verdict *verify.Verdict
 	log     *wal.Reader // nil if it cannot be read
 	states  *States
-	read    []*contents   // the snapshots
-	base    *contents     // where the execution begins, nil for the genesis
-	memory  *audit.Memory // the elements of base
+	read    []*contents // the snapshots
+	base    *contents   // where the execution begins, nil for the genesis
 	known   knownEntries
 
-	witnessed *witnessed
-	execution *execution // nil unless the comparison of state/ executes for the audit too
+	witnessed   *witnessed
+	checkpoints executor.Checkpoints
+	execution   *execution // nil unless the comparison of state/ executes for the audit too
 }
 
 // begin reads where the log begins, and the ends of epochs that are in it.
@@ -292,149 +290,6 @@ func (d *directory) judgeEnds(ends []juno.Chained) {
 				fmt.Sprintf("the proven end of epoch %d", e.Term.Epoch()), "another entry",
 				errors.New("no quorum of the epoch committed the entry that names the next "+
 					"members")))
-		}
-	}
-}
-
-// whole reads the log once, in order, into an auditor.
-func (d *directory) whole(once bool) error {
-	v, o := d.verdict, d.options
-	if err := d.snapshots(); err != nil {
-		return err
-	}
-	options := audit.Options{
-		Genesis: d.dir.Genesis, Start: v.Start, From: o.From, To: o.To, Members: d.members,
-		Signatures: !o.SkipSignatures, Proofs: true, Replay: !o.SkipReplay,
-		StateBytesMax: o.roomFor(d.memory),
-	}
-	d.chooseBase(&options)
-	if once && options.Replay && o.From == 0 && o.To == 0 && o.CompareState && d.hasTables() {
-		d.execution, options.Replay = newExecution(&options), false
-	}
-	a, err := audit.New(options)
-	if err != nil {
-		return err
-	}
-	var seen records
-	r, err := wal.Verify(wal.VerifyOptions{
-		FS: vfs.OS{}, Dir: d.dir.LogPath(), Cluster: d.members.Cluster(), Workers: 1,
-		Progress: o.Progress,
-		Visit: func(entries []juno.Chained) error {
-			a.Entries(entries)
-			return d.ctx.Err()
-		},
-		Record: func(r juno.Record) error {
-			seen.show(a, r)
-			return nil
-		},
-	})
-	var corrupt *wal.CorruptError
-	if errors.As(err, &corrupt) {
-		a.Damage(max(corrupt.Index, a.Head().Index+1), err)
-		err = nil
-	}
-	findings, errFinish := a.Finish()
-	if err = errors.Join(err, errFinish); err != nil {
-		return err
-	}
-	for i := range findings {
-		if f := &findings[i]; corrupt != nil && f.Detail == corrupt.Error() {
-			damage(f, corrupt)
-		}
-	}
-	if r.Start.Index > v.Start.Index {
-		return errMoved
-	}
-	v.Start, v.Held, v.Proven = r.Start, a.Head(), a.Proven()
-	d.execution.audited(findings, v.Held)
-	if seen.lie != nil {
-		v.Findings = append(v.Findings, *seen.lie)
-	}
-	v.Findings = append(findings, v.Findings...)
-	for _, c := range d.read {
-		v.Findings = append(v.Findings, c.finding)
-	}
-	return nil
-}
-
-// snapshots verifies the files of all snapshots.
-func (d *directory) snapshots() error {
-	all, err := snapshot.List(d.dir.SnapshotsPath(), nil)
-	if err != nil {
-		return err
-	}
-	for _, l := range all {
-		begins := d.holds(l.Index) && (d.base == nil || d.base.state == nil)
-		var memory *audit.Memory
-		if begins && d.options.executes() {
-			memory = audit.NewMemory(d.options.roomFor(d.memory))
-		}
-		c, err := d.states.readSnapshot(d.ctx, l, memory)
-		if err != nil {
-			return err
-		}
-		d.read = append(d.read, c)
-		if begins && c.manifest != nil && (d.base == nil || c.state != nil) {
-			// The oldest that is proven; before there is one, the oldest that is claimed.
-			d.base, d.memory = c, memory
-		}
-	}
-	return nil
-}
-
-// holds reports whether the log goes through an entry, and does not begin with the genesis: then a
-// snapshot of the entry can be where the execution begins. One of an entry that is not held says
-// nothing about the entries that are.
-func (d *directory) holds(index juno.Index) bool {
-	v, to := d.verdict, d.options.To
-	if index > v.Held.Index || to > 0 && index >= to { // rule: base-held
-		return false
-	}
-	return v.Start.Index > 0 && index >= v.Start.Index
-}
-
-// noBase says that there is nothing from which the state could be computed.
-func (d *directory) noBase() error {
-	return fmt.Errorf("the log begins after entry %d, and there is no snapshot of that entry or a "+
-		"later one in %s: the ledger cannot be opened, and client signatures and states cannot be "+
-		"checked; put that folder back from where the log comes from",
-		d.verdict.Start.Index, d.dir.SnapshotsPath())
-}
-
-// chooseBase tells the audit where the execution begins: with the genesis, or with the oldest
-// proven snapshot that the log goes through. The chain must go through all of them, and the
-// execution give their states.
-func (d *directory) chooseBase(o *audit.Options) {
-	v := d.verdict
-	for _, c := range d.read {
-		if c.manifest == nil {
-			continue
-		}
-		if c.manifest.Pos.Index == v.Start.Index && c.manifest.Pos != v.Start { // rule: base-start
-			c.finding.Fail(v.Start.Index, v.Start.String(), c.manifest.Pos.String(),
-				"the log begins after another entry than the snapshot is of")
-		}
-		o.Known = append(o.Known, c.manifest.Pos)
-		o.Recorded = append(o.Recorded, audit.RecordedState{
-			Index: c.manifest.Pos.Index, Hash: c.manifest.StateHash,
-			Where: fmt.Sprintf("snapshot %d", c.manifest.Pos.Index),
-		})
-	}
-	switch {
-	case v.Start.Index == 0:
-		v.Base = d.members.Genesis()
-	case d.base == nil:
-		v.Missing = d.noBase()
-		o.Signatures, o.Replay = false, false
-	default:
-		o.StateAt = d.base.manifest.Pos
-		if d.memory != nil {
-			o.State = d.memory
-		}
-		v.Base, v.Missing = d.base.state, d.base.claim
-		if d.base.manifest.Pos.Index > v.Start.Index {
-			v.Skipped = append(v.Skipped, fmt.Sprintf("entries before %d but for chain and "+
-				"certificates", d.base.manifest.Pos.Index+1))
 		}
 	}
 }

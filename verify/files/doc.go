@@ -12,7 +12,8 @@
 // # Guarantees
 //
 // Nothing is written or locked there: a ledger may be open elsewhere, and then what was
-// written last is left out. Memory is bounded by the state of the ledger.
+// written last is left out. Entries are executed as in a node, on a state in the directory for
+// temporary files, so memory does not grow with the history.
 //
 // # What it does not do
 //

@@ -1,28 +1,22 @@
 package files
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
 
 	"juno"
 	"juno/db/audit"
-	"juno/verify"
+	"juno/internal/sys/optional"
 )
 
-// errUnconfirmed says that the comparison of state/ has not met all recorded state hashes: it did
-// not run, or not to the end, or one of them is wrong. The audit then executes the log itself, and
-// says what is wrong. So only a ledger that is in order is executed once.
-var errUnconfirmed = errors.New("the state hashes are not confirmed")
-
-// execution makes the finding audit.CheckState of the replay that state/ is compared with. Its
-// methods do nothing if it is nil.
+// execution takes the finding audit.CheckState from the replay that state/ is compared with, so
+// that the log is executed once.
 type execution struct {
-	base     juno.Index // the entry after which it begins
-	recorded []audit.RecordedState
-	held     juno.Pos // the last entry of the audit
-	place    int      // of the finding
+	directory *directory
+	options   audit.Options // of an audit that would execute the log itself
+	place     int           // of the finding
+	logBytes  int64
 	// reached has the positions and state hashes that the replay has reported.
 	reached map[juno.Index]standing
 }
@@ -32,64 +26,93 @@ type standing struct {
 	state juno.Hash
 }
 
-// newExecution stands in for the replay of an audit.
-func newExecution(o *audit.Options) *execution {
-	return &execution{
-		base: o.StateAt.Index, recorded: slices.Clone(o.Recorded),
-		reached: make(map[juno.Index]standing),
+var _ optional.WatchedLog = (*execution)(nil)
+
+func newExecution(d *directory, o audit.Options) *execution {
+	o.Signatures, o.Proofs = false, false
+	return &execution{directory: d, options: o, reached: make(map[juno.Index]standing)}
+}
+
+// read reports the progress of the audit, which is the first of two readings of the log.
+func (x *execution) read(done, total int64) {
+	x.logBytes = total
+	if progress := x.directory.options.Progress; progress != nil {
+		progress(done, 2*total)
 	}
 }
 
-// audited notes the findings of the audit, and how far it has come.
-func (x *execution) audited(findings []juno.Finding, held juno.Pos) {
-	if x == nil {
-		return
+// Executed implements optional.WatchedLog.
+func (x *execution) Executed(index juno.Index) {
+	v := x.directory.verdict
+	share := float64(index-v.Start.Index) / float64(max(v.Held.Index-v.Start.Index, 1))
+	x.read(x.logBytes+int64(min(share, 1)*float64(x.logBytes)), x.logBytes)
+}
+
+// audited notes the findings of the audit. It does nothing if x is nil.
+func (x *execution) audited(findings []juno.Finding) {
+	if x != nil {
+		x.place = len(findings)
 	}
-	x.place, x.held = len(findings), held
-	x.recorded = slices.DeleteFunc(x.recorded, func(r audit.RecordedState) bool {
-		return r.Index < x.base || r.Index > held.Index
-	})
+}
+
+// covers reports whether the state after an entry is among the audited ones.
+func (x *execution) covers(index juno.Index) bool {
+	return x.options.StateAt.Index <= index && index <= x.directory.verdict.Held.Index
 }
 
 // Stops implements optional.WatchedLog.
 func (x *execution) Stops() []juno.Index {
-	if x == nil {
-		return nil
+	d := x.directory
+	stops := slices.AppendSeq([]juno.Index{d.verdict.Held.Index}, maps.Keys(d.states.points))
+	for _, r := range x.options.Recorded {
+		stops = append(stops, r.Index)
 	}
-	stops := map[juno.Index]bool{x.held.Index: true}
-	for _, r := range x.recorded {
-		stops[r.Index] = true
-	}
-	return slices.Sorted(maps.Keys(stops))
+	slices.Sort(stops)
+	return slices.DeleteFunc(slices.Compact(stops), func(i juno.Index) bool { return !x.covers(i) })
 }
 
 // Reached implements optional.WatchedLog.
 func (x *execution) Reached(pos juno.Pos, state juno.Hash) {
 	x.reached[pos.Index] = standing{pos, state}
+	x.directory.checkpoints.Reached(pos, state)
 }
 
-// conclude adds the finding to a verdict, or returns errUnconfirmed.
-func (x *execution) conclude(v *verify.Verdict) error {
-	if x == nil {
-		return nil
-	}
-	// The replay reads the files again, so it must end at the entry that the audit ended at.
-	end, ended := x.reached[x.held.Index]
-	if !ended || end.pos != x.held {
-		return errUnconfirmed
-	}
-	for _, r := range x.recorded {
-		if got, met := x.reached[r.Index]; !met || got.state != r.Hash {
-			return errUnconfirmed
-		}
+// confirmed returns the finding, if the replay has met every recorded state hash.
+func (x *execution) confirmed() (juno.Finding, bool) {
+	base, held := x.options.StateAt.Index, x.directory.verdict.Held
+	differs := func(r audit.RecordedState) bool {
+		got, met := x.reached[r.Index]
+		return x.covers(r.Index) && (!met || got.state != r.Hash)
 	}
 	f := juno.Finding{
-		Check: audit.CheckState, From: x.base + 1, To: x.held.Index + 1,
-		Items: uint64(x.held.Index - x.base), OK: true,
+		Check: audit.CheckState, From: base + 1, To: held.Index + 1,
+		Items: uint64(held.Index - base), OK: true,
 	}
+	end := x.reached[held.Index]
 	if f.Items > 0 {
 		f.Detail = fmt.Sprintf("the state hash at the end is %s", end.state)
 	}
-	v.Findings = slices.Insert(v.Findings, x.place, f)
+	// The replay reads the files again, so it must end at the entry that the audit ended at.
+	return f, end.pos == held && !slices.ContainsFunc(x.options.Recorded, differs)
+}
+
+// concludeExecution adds the finding of the execution, if that was left to the comparison. In a
+// directory that is not in order the comparison ends early or does not run, and the audit executes.
+func (d *directory) concludeExecution() error {
+	x := d.execution
+	if x == nil {
+		return nil
+	}
+	f, confirmed := x.confirmed()
+	findings := []juno.Finding{f}
+	if !confirmed {
+		x.options.To = d.verdict.Held.Index + 1
+		_, all, err := d.audit(x.options, d.options.Progress)
+		if err != nil {
+			return err
+		}
+		findings = all[1:] // the chain has its finding
+	}
+	d.verdict.Findings = slices.Insert(d.verdict.Findings, x.place, findings...)
 	return nil
 }

@@ -9,8 +9,11 @@ import (
 	"os"
 
 	"juno"
+	"juno/db"
 	"juno/db/audit"
 	"juno/db/state"
+	"juno/internal/storage/executor"
+	"juno/internal/storage/headers"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -71,8 +74,9 @@ type ExportAudit struct {
 	audit     audit.Options
 	auditor   *audit.Auditor
 	manifest  *snapshot.Manifest
-	memory    *audit.Memory // the elements, if anything is executed
-	kept      int64         // bytes of the elements otherwise
+	loader    *stateLoader // until ManifestEnd, if a state is needed
+	start     *startState
+	kept      int64 // bytes of the elements
 	set       state.SetHash
 	tip       juno.Pos
 	known     knownEntries
@@ -81,6 +85,8 @@ type ExportAudit struct {
 	witnessed *witnessed
 	noEpochs  bool // the end of an epoch is not proven, and none after it
 	epochs    []juno.EpochChange
+
+	checkpoints executor.Checkpoints
 }
 
 var _ snapshot.Receiver = (*ExportAudit)(nil)
@@ -142,8 +148,7 @@ func (x *ExportAudit) Manifest(m *snapshot.Manifest) error {
 	x.pass(m.Pos)
 	x.audit.Start, v.Start, v.Base = m.Pos, m.Pos, nil
 	if x.options.executes() {
-		x.memory = audit.NewMemory(x.options.roomFor(nil))
-		x.audit.State = x.memory
+		x.loader = x.options.newStateLoader(x.audit.Genesis, m.Pos)
 	}
 	states := &States{members: x.members}
 	base, err := states.Prove(m)
@@ -175,14 +180,15 @@ func (x *ExportAudit) pass(at juno.Pos) {
 // Element implements snapshot.Receiver.
 func (x *ExportAudit) Element(e snapshot.Element) error {
 	x.set.Add(e.Key, e.Value)
-	if x.memory != nil {
-		return x.memory.Put(e.Key, e.Value)
-	}
 	x.kept += int64(len(e.Key) + len(e.Value))
-	if most := x.options.roomFor(nil); x.options.StateKept && x.kept > most {
+	stored := x.options.StateKept || x.loader != nil
+	if most := x.options.StateBytesMax; stored && 0 < most && most < x.kept {
 		return fmt.Errorf("%w: %d MiB", audit.ErrMemory, most>>20)
 	}
-	return nil
+	if x.loader == nil {
+		return nil
+	}
+	return x.loader.put(state.Element{Key: e.Key, Value: e.Value})
 }
 
 // ManifestEnd implements snapshot.Receiver.
@@ -195,17 +201,45 @@ func (x *ExportAudit) ManifestEnd() error {
 		f = bad(checkSnapshot, m.Pos.Index, m.StateHash.String(), got.String(),
 			errors.New("the elements give another state hash than the manifest names"))
 	}
+	err := x.endState()
+	if f.OK && errors.Is(err, db.ErrBase) {
+		f = badState(m.Pos.Index, err)
+	}
+	if !f.OK && err != nil {
+		x.audit.Signatures, x.audit.Replay, err = false, false, nil
+	}
 	x.found = append(x.found, f)
-	return nil
+	return err
 }
 
-func (x *ExportAudit) begin() (err error) {
-	if x.auditor == nil {
-		x.audit.StateBytesMax = x.options.roomFor(x.memory)
-		x.auditor, err = audit.New(x.audit)
+// endState ends the loading of the state, if that has begun.
+func (x *ExportAudit) endState() (err error) {
+	if x.loader != nil {
+		x.start, err = x.loader.end()
+		x.loader = nil
 	}
 	return err
 }
+
+func (x *ExportAudit) begin() (err error) {
+	if x.auditor != nil {
+		return nil
+	}
+	if x.manifest == nil && x.start == nil && x.options.executes() {
+		if x.start, err = x.options.loadState(x.audit.Genesis, nil, x.audit.Replay); err != nil {
+			return err
+		}
+	}
+	if x.start != nil {
+		x.start.give(&x.audit, &x.options, &x.checkpoints)
+	}
+	x.auditor, err = audit.New(x.audit)
+	return err
+}
+
+// Checkpoint takes a checkpoint certificate, before its entry comes. Its state hash is compared
+// with that of the execution.
+func (x *ExportAudit) Checkpoint(k *juno.CheckpointCertificate) { x.checkpoints.Add(k) }
 
 // Entries implements snapshot.Receiver.
 func (x *ExportAudit) Entries(all []juno.Entry) error {
@@ -213,8 +247,8 @@ func (x *ExportAudit) Entries(all []juno.Entry) error {
 		return err
 	}
 	chained := make([]juno.Chained, len(all))
-	for i := range all {
-		x.pass(juno.Pos{Index: all[i].Index, Hash: all[i].ChainHash(x.tip.Hash)})
+	for i, header := range headers.Of(all) {
+		x.pass(juno.Pos{Index: all[i].Index, Hash: header.Chain(x.tip.Hash, all[i].Index)})
 		chained[i] = juno.Chained{Entry: all[i], Hash: x.tip.Hash}
 	}
 	x.auditor.Entries(chained)
@@ -236,6 +270,8 @@ func (x *ExportAudit) End() error { return x.begin() }
 // Verdict ends the audit. err is how reading ended: bytes that are not an export are a finding,
 // other errors are returned.
 func (x *ExportAudit) Verdict(err error) (*verify.Verdict, error) {
+	_ = x.endState() // err says why the elements have ended early
+	defer x.start.close()
 	var findings []juno.Finding
 	if x.auditor != nil {
 		if err != nil {
@@ -277,5 +313,6 @@ func (x *ExportAudit) Verdict(err error) (*verify.Verdict, error) {
 			errors.New("an export ends where its newest certificate does")))
 	}
 	x.witnessed.judge(v)
+	addCheckpoints(v, x.members, &x.checkpoints)
 	return v, nil
 }

@@ -34,8 +34,10 @@ type Options struct {
 	HashOnly bool
 	// From and To bound what is reported, [From, To); 0 stands for the ends.
 	From, To juno.Index
-	// StateBytesMax is how much memory the state may take, which is executed from. A small file may
-	// unpack into a huge one. 0 stands for StateBytesDefault.
+	// StateBytesMax is the memory of the verification; 0 stands for StateBytesDefault. The state is
+	// computed in the directory for temporary files, with a cache of a 32nd of this. The keys of
+	// clients must fit, and the whole state if that directory cannot be written. Unless it is 0, it
+	// also bounds the state in an export: a small file may unpack into a huge one.
 	StateBytesMax int64
 	// StateKept says that the caller keeps the state of an export, so that StateBytesMax bounds it
 	// even if nothing is executed.
@@ -44,13 +46,12 @@ type Options struct {
 	// the directory for temporary files. Without it the verdict says that state/ was not checked.
 	// HashOnly excludes it.
 	CompareState bool
-	// Progress is told how many bytes were read, of how many; 0 where that is not known. May be
-	// nil.
+	// Progress is told how many bytes were read, of how many; 0 where that is not known. With
+	// CompareState the log is read twice. May be nil.
 	Progress func(done, total int64)
 }
 
-// StateBytesDefault is the memory that a state may take where the caller does not say. It is enough
-// for some ten million accounts.
+// StateBytesDefault is the memory that a verification may take where the caller does not say.
 const StateBytesDefault = 4 << 30
 
 // executes reports whether a state is needed: to execute entries, or to know whose keys were valid.

@@ -34,7 +34,7 @@ func Snapshot(ctx context.Context, path string, o Options) (*verify.Verdict, err
 		if fmt.Sprintf("%020d", l.Index) != name {
 			continue
 		}
-		c, err := (&States{members: m}).readSnapshot(ctx, l, nil)
+		c, err := (&States{members: m}).readSnapshot(ctx, l)
 		if err != nil {
 			return nil, err
 		}

@@ -7,7 +7,6 @@ import (
 	"iter"
 
 	"juno"
-	"juno/db/audit"
 	"juno/db/state"
 	"juno/snapshot"
 	"juno/verify"
@@ -75,11 +74,8 @@ type contents struct {
 }
 
 // readSnapshot verifies a snapshot's signature, its file, its elements against its state hash, and
-// how its state is proven. The elements are put into memory, if that is not nil. The error says
-// that it could not be carried out.
-func (s *States) readSnapshot(
-	ctx context.Context, l snapshot.Listed, memory *audit.Memory,
-) (*contents, error) {
+// how its state is proven. The error says that it could not be carried out.
+func (s *States) readSnapshot(ctx context.Context, l snapshot.Listed) (*contents, error) {
 	c := &contents{listed: l}
 	if l.Err == nil {
 		l.Err = s.checkSigner(l.Manifest)
@@ -93,12 +89,9 @@ func (s *States) readSnapshot(
 		return c, nil
 	}
 	defer opened.Close()
-	hash, err := load(opened, memory)
-	if errors.Is(err, audit.ErrMemory) {
-		return nil, fmt.Errorf("snapshot %d: %w", l.Index, err)
-	}
+	hash, err := hashOf(opened)
 	if err != nil {
-		c.finding = bad(checkSnapshot, l.Index, "elements of a state", "other bytes", err)
+		c.finding = badState(l.Index, err)
 		return c, nil
 	}
 	m := opened.Manifest
@@ -143,14 +136,10 @@ func (s *States) checkSigner(of *snapshot.Manifest) error {
 	return err
 }
 
-// load returns the state hash of a snapshot's elements, and puts them into memory, if that is not
-// nil.
-func load(s *snapshot.Snapshot, memory *audit.Memory) (juno.Hash, error) {
+// hashOf returns the state hash of a snapshot's elements.
+func hashOf(s *snapshot.Snapshot) (juno.Hash, error) {
 	var set state.SetHash
 	for e, err := range s.Elements() {
-		if err == nil && memory != nil {
-			err = memory.Put(e.Key, e.Value)
-		}
 		if err != nil {
 			return juno.Hash{}, err
 		}

@@ -10,7 +10,7 @@ import (
 	"juno"
 	"juno/db"
 	"juno/db/state"
-	"juno/internal/sys/optional"
+	"juno/internal/sys/tempdir"
 	"juno/snapshot"
 	"juno/vfs"
 	"juno/wal"
@@ -21,10 +21,6 @@ const skippedTables = "state/, the tables computed from the log"
 
 // ErrNotCompared is the Missing of a verdict where Options.CompareState could not be carried out.
 var ErrNotCompared = errors.New("state/ could not be compared with the replay")
-
-// scratchPrefix is also that of embedded's readers, which remove unlocked directories that killed
-// processes have left.
-const scratchPrefix = "juno-read-"
 
 // hasTables reports whether there is a state/ that is not known to be empty.
 func (d *directory) hasTables() bool {
@@ -68,22 +64,17 @@ func (d *directory) tables() error {
 }
 
 func (d *directory) compare() (_ juno.Finding, err error) {
-	scratch, err := os.MkdirTemp("", scratchPrefix)
+	scratch, err := tempdir.New()
 	if err != nil {
-		return juno.Finding{}, fmt.Errorf("make a directory in TMPDIR: %w", err)
+		return juno.Finding{}, err
 	}
 	var ends []func() error
 	defer func() {
 		for _, end := range ends {
 			err = errors.Join(err, end())
 		}
-		err = errors.Join(err, os.RemoveAll(scratch))
+		err = errors.Join(err, scratch.Remove())
 	}()
-	lock, err := vfs.OS{}.Lock(scratch)
-	if err != nil {
-		return juno.Finding{}, err
-	}
-	ends = append(ends, lock.Close)
 	head := d.verdict.Head()
 	open := func() (db.Options, error) {
 		log, err := wal.OpenReadOnly(wal.Options{
@@ -96,16 +87,23 @@ func (d *directory) compare() (_ juno.Finding, err error) {
 		if log.Start() != d.verdict.Start {
 			return db.Options{}, errMoved
 		}
-		return db.Options{
-			Genesis: d.dir.Genesis, Log: entryLog{log, d.execution}, Base: d.replayBase,
-			FreeBytes: vfs.OS{}.FreeBytes,
-		}, nil
+		o := db.Options{
+			Genesis: d.dir.Genesis, Log: entryLog{log}, FreeBytes: vfs.OS{}.FreeBytes,
+			Base: func() (*db.Base, error) { return d.replayBase(), nil },
+		}
+		if d.execution != nil {
+			o.Log = watchedLog{entryLog{log}, d.execution}
+		}
+		return o, nil
 	}
-	return db.CompareWithReplay(d.ctx, d.dir.StatePath(), scratch, head.Index, open)
+	return db.CompareWithReplay(d.ctx, d.dir.StatePath(), scratch.Path, head.Index, open)
 }
 
-// replayBase returns the snapshot that the execution began with.
-func (d *directory) replayBase() (*db.Base, error) {
+// replayBase returns the snapshot that the execution begins with; nil for the genesis.
+func (d *directory) replayBase() *db.Base {
+	if d.base == nil {
+		return nil
+	}
 	m := d.base.manifest
 	elements := func(yield func(state.Element, error) bool) {
 		s, err := snapshot.Open(d.ctx, d.base.listed, nil)
@@ -120,16 +118,17 @@ func (d *directory) replayBase() (*db.Base, error) {
 			}
 		}
 	}
-	return &db.Base{Pos: m.Pos, StateHash: m.StateHash, Elements: elements}, nil
+	return &db.Base{Pos: m.Pos, StateHash: m.StateHash, Elements: elements}
 }
 
 // entryLog is the log of a replay, which stores nothing about certificates or the ends of epochs.
-type entryLog struct {
-	*wal.Log
+type entryLog struct{ *wal.Log }
+
+// watchedLog is an optional.WatchedLog.
+type watchedLog struct {
+	entryLog
 	*execution
 }
-
-var _ optional.WatchedLog = entryLog{}
 
 // Epochs implements db.Log.
 func (entryLog) Epochs() ([]juno.EpochChange, error) { return nil, nil }

@@ -49,13 +49,14 @@ func TestOneExecution(t *testing.T) {
 	must(t, b.Close())
 	sameFindings(t, dir.Path)
 
-	// The limit holds the genesis, and stops an execution in memory.
-	o := files.Options{StateBytesMax: 60_000}
-	if _, err := files.Directory(t.Context(), dir.Path, o); !errors.Is(err, audit.ErrMemory) {
-		t.Errorf("without state/: %v, want ErrMemory", err)
-	}
-	o.CompareState = true
+	// A second execution would read the log from its beginning again.
+	var read []int64
+	o := files.Options{CompareState: true}
+	o.Progress = func(done, _ int64) { read = append(read, done) }
 	b.verified("with state/")(files.Directory(t.Context(), dir.Path, o))
+	if len(read) < 2 || !slices.IsSorted(read) {
+		t.Errorf("the progress is %v", read)
+	}
 
 	at := forgeSnapshot(t, dir)
 	wrong := func(f juno.Finding) bool { return f.Check == audit.CheckState && f.FirstBad == at }
@@ -99,4 +100,32 @@ func forgeSnapshot(t *testing.T, dir *datadir.Directory) juno.Index {
 		})
 	must(t, err)
 	return m.Pos.Index
+}
+
+// The state is on disk, and in memory only where TMPDIR cannot be written. Both give the same
+// findings, and leave no file.
+func TestExecutionOnDiskAndInMemory(t *testing.T) {
+	b := newRealBooks(t, 1)
+	var texts []string
+	for i := range 1000 {
+		texts = append(texts, fmt.Sprintf(`Open "customer %d"`, i))
+	}
+	b.send("bank", texts...)
+	path, temporary := b.Directory().Path, t.TempDir()
+	must(t, b.Close())
+
+	small := files.Options{StateBytesMax: 60_000} // it holds the genesis
+	t.Setenv("TMPDIR", temporary)
+	onDisk, err := files.Directory(t.Context(), path, small)
+	b.verified("on disk")(onDisk, err)
+	must(t, os.Remove(temporary)) // which fails unless it is empty
+
+	if _, err := files.Directory(t.Context(), path, small); !errors.Is(err, audit.ErrMemory) {
+		t.Errorf("in memory: %v, want ErrMemory", err)
+	}
+	inMemory, err := files.Directory(t.Context(), path, files.Options{})
+	must(t, err)
+	if !slices.Equal(onDisk.Findings, inMemory.Findings) {
+		t.Errorf("on disk: %+v\nin memory: %+v", onDisk.Findings, inMemory.Findings)
+	}
 }

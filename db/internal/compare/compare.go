@@ -56,11 +56,16 @@ type Options struct {
 	// to the last of them also after a difference, if it has begun.
 	Stops   []juno.Index
 	Reached func(store.Point)
+	// Executed, unless nil, is told often how far the replay has come.
+	Executed func(juno.Index)
 }
 
 // Run compares, and fills in a finding that is OK so far.
 func Run(ctx context.Context, o *Options, f *juno.Finding) (err error) {
 	c := &comparison{ctx: ctx, to: o.Head, stops: o.Stops, reached: o.Reached}
+	if o.Executed != nil {
+		c.progress = func(_, _ juno.Index) { o.Executed(c.replay.Applied()) }
+	}
 	defer func() { err = errors.Join(err, c.close()) }()
 	err = c.run(o)
 	if c.replay != nil && (err == nil || errors.As(err, new(*difference))) {
@@ -142,8 +147,9 @@ type comparison struct {
 	reworded int      // refusals whose messages differ
 	damaged  []string // files of column blocks with wrong checksums
 
-	stops   []juno.Index // those of Options that are still to come
-	reached func(store.Point)
+	stops    []juno.Index // those of Options that are still to come
+	reached  func(store.Point)
+	progress func(done, total juno.Index) // of the replay; may be nil
 }
 
 func (c *comparison) run(o *Options) (err error) {
@@ -216,7 +222,7 @@ func (c *comparison) stopUpTo(to juno.Index) error {
 		if c.stops[0] < c.replay.Applied() {
 			continue // before the base, or inside an atomic batch
 		}
-		if err := c.replay.Replay(c.ctx, c.stops[0], nil); err != nil {
+		if err := c.replay.Replay(c.ctx, c.stops[0], c.progress); err != nil {
 			return err
 		}
 		at, err := c.replay.Standing(c.ctx, c.replay.Applied())
@@ -276,7 +282,7 @@ func (c *comparison) points() error {
 		if err := c.stopUpTo(at); err != nil {
 			return err
 		}
-		if err := c.replay.Replay(c.ctx, max(at, c.replay.Applied()), nil); err != nil {
+		if err := c.replay.Replay(c.ctx, max(at, c.replay.Applied()), c.progress); err != nil {
 			return err
 		}
 		want, err := c.replay.Standing(c.ctx, at)

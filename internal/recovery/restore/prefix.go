@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/recovery"
+	"juno/internal/sys/optional"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -254,4 +255,9 @@ func (p *prefix) finish(err error) error {
 			"%[1]d, or add a newer source with --from", p.last.Index, p.time, p.point)
 	}
 	return p.Receiver.End()
+}
+
+// Checkpoint implements optional.CheckpointReceiver.
+func (p *prefix) Checkpoint(k *juno.CheckpointCertificate) {
+	optional.ShowCheckpoint(p.Receiver, k)
 }

@@ -22,6 +22,7 @@ import (
 	"juno/internal/keys/cosign"
 	"juno/internal/recovery/successor"
 	"juno/internal/storage/copymark"
+	"juno/internal/sys/optional"
 	"juno/snapshot"
 	"juno/vfs"
 )
@@ -259,4 +260,9 @@ func (c *counter) Element(e snapshot.Element) error {
 func (c *counter) Entries(all []juno.Entry) error {
 	c.add(len(all))
 	return c.Receiver.Entries(all)
+}
+
+// Checkpoint implements optional.CheckpointReceiver.
+func (c *counter) Checkpoint(k *juno.CheckpointCertificate) {
+	optional.ShowCheckpoint(c.Receiver, k)
 }

@@ -20,6 +20,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/storage/partname"
+	"juno/internal/sys/optional"
 	"juno/internal/text/redact"
 	"juno/objects"
 	"juno/snapshot"
@@ -240,3 +241,8 @@ func (c *carrier) Record(r juno.Record) error {
 
 // End implements snapshot.Receiver.
 func (*carrier) End() error { return nil }
+
+// Checkpoint implements optional.CheckpointReceiver.
+func (c *carrier) Checkpoint(k *juno.CheckpointCertificate) {
+	optional.ShowCheckpoint(c.Receiver, k)
+}

@@ -8,6 +8,8 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/storage/headers"
+	"juno/internal/sys/optional"
 	"juno/snapshot"
 )
 
@@ -175,10 +177,11 @@ func (s *splicer) epochsIn(after, last juno.Index) (all []juno.Record) {
 
 // Entries implements snapshot.Receiver.
 func (s *splicer) Entries(all []juno.Entry) error {
-	for _, e := range all {
-		if e.Index < s.next() {
-			continue
-		}
+	for len(all) > 0 && all[0].Index < s.next() {
+		all = all[1:]
+	}
+	for i, header := range headers.Of(all) {
+		e := all[i]
 		if e.Index > s.next() {
 			if s.resumes == 0 || e.Index < s.resumes {
 				s.resumes = e.Index
@@ -189,7 +192,7 @@ func (s *splicer) Entries(all []juno.Entry) error {
 		if n := len(s.pending); n > 0 {
 			before = s.pending[n-1].Hash
 		}
-		s.pending = append(s.pending, juno.Chained{Entry: e, Hash: e.ChainHash(before)})
+		s.pending = append(s.pending, juno.Chained{Entry: e, Hash: header.Chain(before, e.Index)})
 		if !slices.Contains(s.senders, s.source) {
 			s.senders = append(s.senders, s.source)
 		}
@@ -273,3 +276,6 @@ func (s *splicer) show(proven []juno.Chained, proof juno.Record) error {
 	}
 	return nil
 }
+
+// Checkpoint implements optional.CheckpointReceiver.
+func (s *splicer) Checkpoint(k *juno.CheckpointCertificate) { optional.ShowCheckpoint(s.to, k) }

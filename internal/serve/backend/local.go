@@ -7,11 +7,8 @@ import (
 
 	"juno"
 	"juno/datadir"
-	"juno/db"
 	"juno/embedded"
 	"juno/internal/health"
-	"juno/verify"
-	"juno/verify/files"
 )
 
 // Local is a ledger in this process.
@@ -83,32 +80,6 @@ func (l *Local) Carry(ctx context.Context, payload []byte) (juno.Outcome, error)
 
 // Report implements Backend.
 func (l *Local) Report(ctx context.Context) (*juno.NodeReport, error) { return l.report(ctx) }
-
-// Verify implements Backend. Of the whole history it also compares state/ with the replay.
-func (l *Local) Verify(
-	ctx context.Context, from, to juno.Index, progress juno.Progress,
-) ([]juno.Finding, error) {
-	all, err := l.Ledger.Verify(ctx, from, to, progress)
-	failed := slices.ContainsFunc(all, func(f juno.Finding) bool { return !f.OK })
-	if err != nil || failed || len(all) == 0 || from > l.Ledger.Dropped()+1 || to != 0 {
-		return all, err
-	}
-	v, err := files.Directory(ctx, l.Ledger.Directory().Path, files.Options{
-		SkipSignatures: true, SkipReplay: true, CompareState: true,
-	})
-	if err != nil {
-		return nil, err
-	}
-	for _, f := range v.Findings {
-		if f.Check == db.CheckTables || !f.OK {
-			all = append(all, f)
-		}
-	}
-	if errors.As(v.Missing, new(*verify.ClaimError)) {
-		return all, nil // the operator has imported that state on trust
-	}
-	return all, v.Missing
-}
 
 // Status implements Backend.
 func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {

@@ -139,6 +139,8 @@ type WatchedLog interface {
 	Stops() []juno.Index
 	// Reached is told the state hash at a position.
 	Reached(pos juno.Pos, state juno.Hash)
+	// Executed is told often how far the replay has come.
+	Executed(index juno.Index)
 }
 
 // RebuildingSource is a sql.Source that is yet to get the history before its first entry.

@@ -1,0 +1,77 @@
+package audit
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/db/state"
+	"juno/internal/storage/executor"
+)
+
+// memoryExecutor executes on a Memory, for an audit that was given no executor. It shares only the
+// state machine with a node, so tests compare the two.
+type memoryExecutor struct {
+	state   *Memory
+	hash    state.SetHash
+	changes state.Changes
+	machine *state.Machine
+	effects state.Effects
+}
+
+func newMemoryExecutor(view state.View, o *Options) (*memoryExecutor, error) {
+	x := &memoryExecutor{state: o.newMemory(o.StateBytesMax), machine: state.NewMachine()}
+	x.state.below = view
+	for _, kind := range state.AllKinds() {
+		err := view.Scan([]byte{byte(kind)}, nil, func(key, value []byte) bool {
+			x.hash.Add(key, value)
+			return true
+		})
+		if err != nil {
+			return nil, fmt.Errorf("audit: state at the start: %w", err)
+		}
+	}
+	return x, nil
+}
+
+// ApplySome implements executor.Executor. It executes one entry.
+func (x *memoryExecutor) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
+	result, err := x.apply(entries)
+	if err != nil {
+		return nil, &executor.EntryError{Index: entries[0].Index, Err: err}
+	}
+	// Before Put: the values before the entry are in the memory that it writes to.
+	x.changes.Fold(&x.effects)
+	for i := range x.effects.Writes {
+		w := &x.effects.Writes[i]
+		if err := x.state.Put(w.Key, w.After); err != nil {
+			return nil, err
+		}
+	}
+	if x.changes.Full() {
+		x.changes.Flush(&x.hash)
+	}
+	return []juno.Result{result}, nil
+}
+
+func (x *memoryExecutor) apply(entries []juno.Entry) (juno.Result, error) {
+	if last := executor.AtomicEnd(&entries[0]); last > 0 {
+		err := x.machine.Decide(x.state, func(yield func(*juno.Entry) bool) {
+			for i := range entries {
+				if entries[i].Index > last || !yield(&entries[i]) {
+					return
+				}
+			}
+		})
+		if err != nil {
+			return juno.Result{}, err
+		}
+	}
+	return x.machine.Apply(x.state, &entries[0], &x.effects)
+}
+
+// StateHash implements executor.Executor. It knows no position.
+func (x *memoryExecutor) StateHash(context.Context) (juno.Pos, juno.Hash, error) {
+	x.changes.Flush(&x.hash)
+	return juno.Pos{}, x.hash.Hash(), nil
+}

@@ -1,0 +1,143 @@
+package db
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"iter"
+	"math"
+	"path/filepath"
+
+	"juno"
+	"juno/internal/storage/executor"
+	"juno/internal/sys/tempdir"
+	"juno/vfs"
+)
+
+// OpenTemporary opens a ledger in the directory for temporary files, for an audit: it executes
+// entries that are in no log, and gives their results and state hashes. It answers no query, so it
+// keeps no results, indexes or column blocks. Atomic batches must be whole in each call of Apply.
+// Close removes it.
+//
+// If o.Dir is not empty, it begins at a sync point of that store, which stays unchanged, and whose
+// log is o.Log. Otherwise it begins with o.Base, or without one with the genesis.
+func OpenTemporary(o Options) (_ *Ledger, err error) {
+	dir, err := tempdir.New()
+	if err != nil {
+		return nil, err
+	}
+	defer func() {
+		if err != nil {
+			err = errors.Join(explainTemporary(dir, err), dir.Remove())
+		}
+	}()
+	if o.Log == nil {
+		if o.Log, err = emptyLogOf(&o); err != nil {
+			return nil, err
+		}
+	}
+	path := filepath.Join(dir.Path, "state")
+	if o.Dir != "" {
+		source, err := borrow(o.Dir, path)
+		if err != nil {
+			return nil, err
+		}
+		defer source.Close()
+		source.Use(&o)
+	}
+	o.Dir, o.Log, o.FreeBytes = path, continuedLog{o.Log}, vfs.OS{}.FreeBytes
+	o.PointEvery, o.noColumns, o.temporary = math.MaxInt, true, dir
+	return Open(o)
+}
+
+// answersQueries reports whether the ledger keeps more than execution reads.
+func (l *Ledger) answersQueries() bool { return l.options.temporary == nil }
+
+// discard closes a temporary ledger, also one that has failed, and removes it.
+func (l *Ledger) discard() error {
+	_ = l.projector.stop() // the caller has seen the failures that matter
+	l.closed.Store(true)
+	// Only a failure of the store can leave a goroutine in badger for ever.
+	if l.store.Err() == nil {
+		<-l.projector.done
+		l.projector.savers.Wait()
+		_ = l.store.Close()
+	}
+	return l.options.temporary.Remove()
+}
+
+// explainTemporary says which disk a temporary ledger has failed on. The remedy of a node, whose
+// entries are in its log, does not apply.
+func explainTemporary(dir *tempdir.Dir, err error) error {
+	if errors.Is(err, ErrBase) {
+		return err
+	}
+	if errors.Is(err, ErrFull) {
+		err = ErrFull
+	}
+	return fmt.Errorf("compute the state in %s (TMPDIR says where): %w",
+		filepath.Dir(dir.Path), err)
+}
+
+// unexecutable blames an entry for an error of the machine, unless the store has caused it.
+func (l *Ledger) unexecutable(index juno.Index, err error) error {
+	if l.store.Err() != nil || errors.Is(err, ErrDamaged) || errors.As(err, new(*fs.PathError)) {
+		return err
+	}
+	return &executor.EntryError{Index: index, Err: err}
+}
+
+// continuedLog is a log with entries after its end. Their chain hashes only let a store that is
+// opened again recognize its log, so a temporary one does without them.
+type continuedLog struct{ Log }
+
+// Pos implements Log.
+func (c continuedLog) Pos(index juno.Index) (juno.Pos, error) {
+	if index > c.LastIndex() {
+		return juno.Pos{Index: index}, nil
+	}
+	return c.Log.Pos(index)
+}
+
+// emptyLog has a start and no entry.
+type emptyLog struct{ start juno.Pos }
+
+func emptyLogOf(o *Options) (Log, error) {
+	if o.Base == nil {
+		return emptyLog{start: juno.Pos{Hash: o.Genesis.Origin()}}, nil
+	}
+	base, err := o.Base()
+	if err != nil {
+		return nil, err
+	}
+	o.Base = func() (*Base, error) { return base, nil }
+	return emptyLog{start: base.Pos}, nil
+}
+
+// Start implements Log.
+func (e emptyLog) Start() juno.Pos { return e.start }
+
+// LastIndex implements Log.
+func (e emptyLog) LastIndex() juno.Index { return e.start.Index }
+
+// Pos implements Log.
+func (e emptyLog) Pos(juno.Index) (juno.Pos, error) { return e.start, nil }
+
+// Entry implements Log.
+func (emptyLog) Entry(juno.Index) (juno.Entry, error) { return juno.Entry{}, ErrRange }
+
+// Entries implements Log.
+func (emptyLog) Entries(_, _ juno.Index) iter.Seq2[juno.Entry, error] { return yieldNothing }
+
+// Chain implements Log.
+func (emptyLog) Chain(_, _ juno.Index) iter.Seq2[juno.Chained, error] { return yieldNothing }
+
+// Certificates implements Log.
+func (emptyLog) Certificates(_, _ juno.Index) iter.Seq2[*juno.QuorumCertificate, error] {
+	return yieldNothing
+}
+
+// Epochs implements Log.
+func (emptyLog) Epochs() ([]juno.EpochChange, error) { return nil, nil }
+
+func yieldNothing[T any](func(T, error) bool) {}

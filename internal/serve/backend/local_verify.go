@@ -1,0 +1,53 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"juno"
+	"juno/db"
+	"juno/db/audit"
+	"juno/internal/storage/executor"
+	"juno/verify"
+	"juno/verify/files"
+)
+
+// Verify implements Backend. Of the whole history it also compares state/ with the replay.
+func (l *Local) Verify(
+	ctx context.Context, from, to juno.Index, progress juno.Progress,
+) ([]juno.Finding, error) {
+	if from > l.Ledger.Dropped()+1 || to != 0 {
+		return l.Ledger.Verify(ctx, from, to, progress)
+	}
+	// The comparison executes the local log. Only the ledger can read the entries before that.
+	o := files.Options{SkipSignatures: true, SkipReplay: l.Ledger.Dropped() > 0, CompareState: true}
+	if !o.SkipReplay {
+		ctx = executor.Elsewhere(ctx)
+	}
+	all, err := l.Ledger.Verify(ctx, from, to, progress)
+	if err != nil || len(all) == 0 || slices.ContainsFunc(all, isFailed) {
+		return all, err
+	}
+	if progress != nil {
+		o.Progress = func(done, total int64) { progress(int(done>>10), int(total>>10)) }
+	}
+	v, err := files.Directory(ctx, l.Ledger.Directory().Path, o)
+	if err != nil {
+		return nil, err
+	}
+	balances := len(all) - 1
+	for _, f := range v.Findings {
+		if f.Check == audit.CheckState {
+			all = slices.Insert(all, balances, f)
+		} else if f.Check == db.CheckTables || !f.OK {
+			all = append(all, f)
+		}
+	}
+	if errors.As(v.Missing, new(*verify.ClaimError)) {
+		return all, nil // the operator has imported that state on trust
+	}
+	return all, v.Missing
+}
+
+func isFailed(f juno.Finding) bool { return !f.OK }

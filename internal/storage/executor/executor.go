@@ -1,0 +1,67 @@
+// Package executor connects an audit to the executor of a node, which keeps the state on disk.
+// Package db imports package audit, and the options of an audit are released, so the two meet in a
+// [State].
+package executor
+
+import (
+	"context"
+
+	"juno"
+	"juno/db/state"
+)
+
+// Executor executes entries. A *db.Ledger is one.
+type Executor interface {
+	// ApplySome executes the first of some entries, among which atomic batches are whole, and
+	// returns their results. Only an *EntryError says anything about the entries.
+	ApplySome(entries []juno.Entry) ([]juno.Result, error)
+	// StateHash returns the hash of the state after the newest entry.
+	StateHash(ctx context.Context) (juno.Pos, juno.Hash, error)
+}
+
+// State is an audit.Options.State that brings its executor.
+type State struct {
+	// View is the state at the start. Beside an Executor it needs only the elements that admit
+	// commands, unless balances are compared.
+	state.View
+	// Executor stands at that state. If it is nil, the audit executes in memory.
+	Executor Executor
+	// Checkpoints, unless nil, is told the state hashes that it wants.
+	Checkpoints *Checkpoints
+}
+
+// EntryError is an entry that cannot be executed on the state before it, as opposed to a failure of
+// the machine, such as a full disk.
+type EntryError struct {
+	Index juno.Index
+	Err   error
+}
+
+// Error implements error.
+func (e *EntryError) Error() string { return e.Err.Error() }
+
+// Unwrap serves errors.Is.
+func (e *EntryError) Unwrap() error { return e.Err }
+
+// AtomicEnd returns the last entry of the atomic batch that e is the head of, or 0.
+func AtomicEnd(e *juno.Entry) juno.Index {
+	if e.Type != juno.EntryBatchHead {
+		return 0
+	}
+	h, err := juno.ParseBatchHead(e.Payload) // the machine refuses a head that is none
+	if err != nil || !h.Atomic {
+		return 0
+	}
+	return e.Index + juno.Index(h.Count)
+}
+
+type elsewhereKey struct{}
+
+// Elsewhere returns a context for a db.Ledger.Audit whose caller executes the log itself, and
+// compares the stored results. The audit takes its postings from these results.
+func Elsewhere(ctx context.Context) context.Context {
+	return context.WithValue(ctx, elsewhereKey{}, true)
+}
+
+// IsElsewhere reports whether a context is from Elsewhere.
+func IsElsewhere(ctx context.Context) bool { return ctx.Value(elsewhereKey{}) != nil }

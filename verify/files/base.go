@@ -1,0 +1,167 @@
+package files
+
+import (
+	"cmp"
+	"errors"
+	"iter"
+	"slices"
+
+	"juno"
+	"juno/db"
+	"juno/db/audit"
+	"juno/db/state"
+	"juno/internal/storage/executor"
+	"juno/internal/sys/budget"
+	"juno/verify"
+)
+
+// cacheShare is how many times smaller than the memory of a verification its cache is.
+const cacheShare = 32
+
+// cacheBytes returns the size of the executor's cache.
+func (o *Options) cacheBytes() int {
+	return int(min(max(o.roomFor(nil)/cacheShare, budget.CacheBytesMin), cacheBytesMax))
+}
+
+// cacheBytesMax holds some 25 million balances, and fits an int on every platform.
+const cacheBytesMax = 1 << 30
+
+// startState is the state that an audit begins with.
+type startState struct {
+	// memory has the elements that admit commands, and all others too if there is no ledger to
+	// execute on.
+	memory *audit.Memory
+	ledger *db.Ledger // may be nil
+}
+
+// loadState reads a snapshot, or the genesis if base is nil. With execute it opens the executor of
+// a node. Where TMPDIR is missing, read-only or full, as in many containers, the state stays in
+// memory. The error is db.ErrBase if the elements are not a state.
+func (o *Options) loadState(g *juno.Genesis, base *db.Base, execute bool) (*startState, error) {
+	s := &startState{memory: audit.NewMemory(o.roomFor(nil))}
+	elements := genesisElements(g)
+	options := db.Options{Genesis: g, CacheBytes: o.cacheBytes()}
+	read := false
+	var failed error
+	if base != nil {
+		elements = base.Elements
+		options.Base = func() (*db.Base, error) {
+			return &db.Base{Pos: base.Pos, Elements: func(yield func(state.Element, error) bool) {
+				read = true
+				failed = s.read(elements, false, yield)
+			}}, nil
+		}
+	}
+	var errOpen error
+	if execute {
+		s.ledger, errOpen = db.OpenTemporary(options)
+	}
+	if read {
+		failed = cmp.Or(failed, errOpen)
+	} else {
+		failed = s.read(elements, errOpen != nil, func(state.Element, error) bool { return true })
+	}
+	if failed != nil {
+		return nil, errors.Join(failed, s.close())
+	}
+	return s, nil
+}
+
+// read yields elements, and keeps all of them in memory or those that admit commands.
+func (s *startState) read(
+	elements iter.Seq2[state.Element, error], all bool, yield func(state.Element, error) bool,
+) error {
+	for e, err := range elements {
+		if err == nil && (all || state.KindOf(e.Key).Admits()) {
+			err = s.memory.Put(e.Key, e.Value)
+		}
+		if !yield(e, err) || err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func genesisElements(g *juno.Genesis) iter.Seq2[state.Element, error] {
+	return func(yield func(state.Element, error) bool) {
+		all, err := state.Genesis(g)
+		if err != nil {
+			yield(state.Element{}, err)
+		}
+		for _, e := range all {
+			if !yield(e, nil) {
+				return
+			}
+		}
+	}
+}
+
+// give lets an audit begin with the state.
+func (s *startState) give(to *audit.Options, o *Options, checkpoints *executor.Checkpoints) {
+	given := executor.State{View: s.memory, Checkpoints: checkpoints}
+	if s.ledger != nil {
+		given.Executor = s.ledger
+	}
+	to.State, to.StateBytesMax = given, o.roomFor(s.memory)
+}
+
+// close removes the files of the executor. The state may be nil.
+func (s *startState) close() error {
+	if s == nil || s.ledger == nil {
+		return nil
+	}
+	return s.ledger.Close()
+}
+
+// stateLoader is loadState for elements that come one by one.
+type stateLoader struct {
+	element state.Element
+	resume  func() (struct{}, bool)
+	stop    func()
+
+	state *startState
+	err   error
+}
+
+func (o *Options) newStateLoader(g *juno.Genesis, at juno.Pos) *stateLoader {
+	l := &stateLoader{}
+	l.resume, l.stop = iter.Pull(func(await func(struct{}) bool) {
+		elements := func(yield func(state.Element, error) bool) {
+			for await(struct{}{}) {
+				if !yield(l.element, nil) {
+					return
+				}
+			}
+		}
+		l.state, l.err = o.loadState(g, &db.Base{Pos: at, Elements: elements}, !o.SkipReplay)
+	})
+	l.resume()
+	return l
+}
+
+// put loads an element. That the elements are no state is left to end.
+func (l *stateLoader) put(e state.Element) error {
+	l.element = e
+	if _, loading := l.resume(); loading || errors.Is(l.err, db.ErrBase) {
+		return nil
+	}
+	return l.err
+}
+
+func (l *stateLoader) end() (*startState, error) {
+	l.stop()
+	return l.state, l.err
+}
+
+// badState is the finding of elements that give their hash, and yet are not the state of an entry.
+func badState(at juno.Index, err error) juno.Finding {
+	return bad(checkSnapshot, at, "elements of a state", "other bytes", err)
+}
+
+// addCheckpoints adds the comparison with the signed checkpoints, if entries were executed.
+func addCheckpoints(v *verify.Verdict, m *verify.Memberships, c *executor.Checkpoints) {
+	executed := func(f juno.Finding) bool { return f.Check == audit.CheckState }
+	if i := slices.IndexFunc(v.Findings, executed); i >= 0 {
+		v.Findings = append(v.Findings, c.Finding(m, v.Findings[i].From, v.Findings[i].To))
+	}
+}

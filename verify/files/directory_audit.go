@@ -1,0 +1,186 @@
+package files
+
+import (
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/db"
+	"juno/db/audit"
+	"juno/snapshot"
+	"juno/vfs"
+	"juno/wal"
+)
+
+// whole verifies the snapshots and the log.
+func (d *directory) whole() error {
+	v, o := d.verdict, d.options
+	if err := d.snapshots(); err != nil {
+		return err
+	}
+	options := audit.Options{
+		Genesis: d.dir.Genesis, Start: v.Start, From: o.From, To: o.To, Members: d.members,
+		Signatures: !o.SkipSignatures, Proofs: true, Replay: !o.SkipReplay,
+	}
+	d.chooseBase(&options)
+	progress := o.Progress
+	if options.Replay && o.From == 0 && o.To == 0 && o.CompareState && d.hasTables() {
+		d.execution = newExecution(d, options)
+		options.Replay, progress = false, d.execution.read
+	}
+	a, findings, err := d.audit(options, progress)
+	if err != nil {
+		return err
+	}
+	v.Held, v.Proven = a.Head(), a.Proven()
+	d.execution.audited(findings)
+	v.Findings = append(findings, v.Findings...)
+	for _, c := range d.read {
+		v.Findings = append(v.Findings, c.finding)
+	}
+	return nil
+}
+
+// startState gives an audit the state that it needs, if any. The caller closes it.
+func (d *directory) startState(o *audit.Options) (*startState, error) {
+	if !o.Signatures && !o.Replay {
+		return nil, nil
+	}
+	s, err := d.options.loadState(o.Genesis, d.replayBase(), o.Replay)
+	if errors.Is(err, db.ErrBase) {
+		d.verdict.Findings = append(d.verdict.Findings, badState(o.StateAt.Index, err))
+		o.Signatures, o.Replay = false, false
+		return nil, nil
+	}
+	if err == nil {
+		s.give(o, &d.options, &d.checkpoints)
+	}
+	return s, err
+}
+
+// audit reads the log, in order, into an auditor, and returns it with its findings.
+func (d *directory) audit(
+	o audit.Options, progress func(done, total int64),
+) (*audit.Auditor, []juno.Finding, error) {
+	start, err := d.startState(&o)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer start.close()
+	a, err := audit.New(o)
+	if err != nil {
+		return nil, nil, err
+	}
+	var seen records
+	r, err := wal.Verify(wal.VerifyOptions{
+		FS: vfs.OS{}, Dir: d.dir.LogPath(), Cluster: d.members.Cluster(), Workers: 1,
+		Progress: progress,
+		Visit: func(entries []juno.Chained) error {
+			a.Entries(entries)
+			return d.ctx.Err()
+		},
+		Record: func(r juno.Record) error {
+			seen.show(a, r)
+			return nil
+		},
+	})
+	var corrupt *wal.CorruptError
+	if errors.As(err, &corrupt) {
+		a.Damage(max(corrupt.Index, a.Head().Index+1), err)
+		err = nil
+	}
+	findings, errFinish := a.Finish()
+	if err = errors.Join(err, errFinish); err != nil {
+		return nil, nil, err
+	}
+	for i := range findings {
+		if f := &findings[i]; corrupt != nil && f.Detail == corrupt.Error() {
+			damage(f, corrupt)
+		}
+	}
+	if r.Start.Index > d.verdict.Start.Index {
+		return nil, nil, errMoved
+	}
+	if seen.lie != nil && o.Proofs {
+		d.verdict.Findings = append(d.verdict.Findings, *seen.lie)
+	}
+	return a, findings, nil
+}
+
+// snapshots verifies the files of all snapshots.
+func (d *directory) snapshots() error {
+	all, err := snapshot.List(d.dir.SnapshotsPath(), nil)
+	if err != nil {
+		return err
+	}
+	for _, l := range all {
+		begins := d.holds(l.Index) && (d.base == nil || d.base.state == nil)
+		c, err := d.states.readSnapshot(d.ctx, l)
+		if err != nil {
+			return err
+		}
+		d.read = append(d.read, c)
+		if begins && c.manifest != nil && (d.base == nil || c.state != nil) {
+			// The oldest that is proven; before there is one, the oldest that is claimed.
+			d.base = c
+		}
+	}
+	return nil
+}
+
+// holds reports whether the log goes through an entry, and does not begin with the genesis: then a
+// snapshot of the entry can be where the execution begins. One of an entry that is not held says
+// nothing about the entries that are.
+func (d *directory) holds(index juno.Index) bool {
+	v, to := d.verdict, d.options.To
+	if index > v.Held.Index || to > 0 && index >= to { // rule: base-held
+		return false
+	}
+	return v.Start.Index > 0 && index >= v.Start.Index
+}
+
+// noBase says that there is nothing from which the state could be computed.
+func (d *directory) noBase() error {
+	return fmt.Errorf("the log begins after entry %d, and there is no snapshot of that entry or a "+
+		"later one in %s: the ledger cannot be opened, and client signatures and states cannot be "+
+		"checked; put that folder back from where the log comes from",
+		d.verdict.Start.Index, d.dir.SnapshotsPath())
+}
+
+// chooseBase tells the audit where the execution begins: with the genesis, or with the oldest
+// proven snapshot that the log goes through. The chain must go through all of them, and the
+// execution give their states.
+func (d *directory) chooseBase(o *audit.Options) {
+	v := d.verdict
+	for _, c := range d.read {
+		if c.manifest == nil {
+			continue
+		}
+		if c.manifest.Pos.Index == v.Start.Index && c.manifest.Pos != v.Start { // rule: base-start
+			c.finding.Fail(v.Start.Index, v.Start.String(), c.manifest.Pos.String(),
+				"the log begins after another entry than the snapshot is of")
+		}
+		o.Known = append(o.Known, c.manifest.Pos)
+		o.Recorded = append(o.Recorded, audit.RecordedState{
+			Index: c.manifest.Pos.Index, Hash: c.manifest.StateHash,
+			Where: fmt.Sprintf("snapshot %d", c.manifest.Pos.Index),
+		})
+	}
+	for _, k := range d.states.points {
+		d.checkpoints.Add(k)
+	}
+	switch {
+	case v.Start.Index == 0:
+		v.Base = d.members.Genesis()
+	case d.base == nil:
+		v.Missing = d.noBase()
+		o.Signatures, o.Replay = false, false
+	default:
+		o.StateAt = d.base.manifest.Pos
+		v.Base, v.Missing = d.base.state, d.base.claim
+		if d.base.manifest.Pos.Index > v.Start.Index {
+			v.Skipped = append(v.Skipped, fmt.Sprintf("entries before %d but for chain and "+
+				"certificates", d.base.manifest.Pos.Index+1))
+		}
+	}
+}
