@@ -44,7 +44,7 @@ func (r *reader) overlaps(chain, sound []Part) (damaged []string, err error) {
 	for _, p := range r.listing.all {
 		if !intact[p.Name] {
 			damaged = append(damaged, p.Name)
-		} else if !used[p.Name] && p.From <= end {
+		} else if !used[p.Name] && p.From <= end && !r.skips(p) {
 			others = append(others, p)
 		}
 	}
@@ -90,12 +90,16 @@ func conflict(chain, conflicting []Part) error {
 // the chain's state have none.
 func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, error) {
 	t := &tracer{wanted: map[juno.Index]bool{}, hashes: map[juno.Index]juno.Hash{}}
+	t.given = r.after
 	for _, p := range others {
 		last := min(p.To, chain[len(chain)-1].To) - 1
 		t.wanted[p.From-1], t.wanted[last], t.last = true, true, max(t.last, last)
 	}
 	for i := 0; i < len(chain) && chain[i].From <= t.last; i++ {
 		p := &chain[i]
+		if r.skips(*p) {
+			continue
+		}
 		if err := r.part(p, &joined{to: t, ledger: r.ledger, part: p}, nil); err != nil {
 			return nil, err
 		}
@@ -107,7 +111,8 @@ func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, e
 func (r *reader) agrees(p *Part, last juno.Index, hashes map[juno.Index]juno.Hash) (bool, error) {
 	t := &tracer{wanted: map[juno.Index]bool{last: true}, hashes: map[juno.Index]juno.Hash{}}
 	before, anchored := hashes[p.From-1]
-	t.at = juno.Pos{Index: p.From - 1, Hash: before}
+	t.at, t.given = juno.Pos{Index: p.From - 1, Hash: before}, r.after
+	anchored = anchored || p.From <= r.after.Index
 	if err := r.part(p, &joined{to: t, ledger: r.ledger, part: p}, nil); err != nil {
 		return false, err
 	}
@@ -126,12 +131,16 @@ func (r *reader) agrees(p *Part, last juno.Index, hashes map[juno.Index]juno.Has
 type tracer struct {
 	nobody
 	at     juno.Pos
+	given  juno.Pos   // the chain goes on from here, whatever came before; may be zero
 	last   juno.Index // highest wanted entry
 	wanted map[juno.Index]bool
 	hashes map[juno.Index]juno.Hash
 }
 
 func (t *tracer) pass(at juno.Pos) {
+	if at.Index > 0 && at.Index == t.given.Index {
+		at = t.given
+	}
 	if t.at = at; t.wanted[at.Index] {
 		t.hashes[at.Index] = at.Hash
 	}

@@ -39,7 +39,11 @@ func ReadPartial(
 
 func (r *reader) show(to snapshot.Receiver, partial bool, progress func(n uint64)) error {
 	ledger := r.ledger
+	r.after = optional.After(to)
 	parts, all, err := r.sound(false, func(all []Part, i int, alone bool) error {
+		if r.skips(all[i]) {
+			return nil
+		}
 		if alone {
 			return nil // if it is damaged, nothing can be done about it: the receiver gets to know
 		}
@@ -64,6 +68,9 @@ func (r *reader) show(to snapshot.Receiver, partial bool, progress func(n uint64
 	err = r.part(&parts[len(parts)-1], &prologue{Receiver: to, ledger: ledger}, nil)
 	if !errors.Is(err, errPrologue) {
 		return err
+	}
+	for len(parts) > 1 && r.skips(parts[0]) {
+		parts = parts[1:]
 	}
 	before := uint64(0)
 	for i := range parts {
@@ -137,7 +144,11 @@ type reader struct {
 	// proves last.
 	read    map[string]juno.Pos
 	listing *listing
+	after   juno.Pos // the last entry that the receiver has already
 }
+
+// skips reports whether a part ends before the history of the receiver does.
+func (r *reader) skips(p Part) bool { return p.To <= r.after.Index }
 
 func newReader(ctx context.Context, from objects.Store, ledger juno.ClusterID) *reader {
 	return &reader{

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -76,44 +77,18 @@ func (c *Client) connected(l *link) bool {
 }
 
 func (c *Client) receiptOf(ctx context.Context, l *link, index juno.Index) ([]byte, error) {
-	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
-	defer cancel()
-	k, number, ok := c.begin(l, &rpc.Receipt{Index: index}, requestTimeout)
-	if !ok {
-		return nil, fmt.Errorf("%s: %w", l.node.ID, juno.ErrBusy)
-	}
-	defer c.end(number)
 	var text []byte
-	for place := 0; ; place++ {
-		select {
-		case r := <-k.in:
-			if e, failed := r.(*rpc.Error); failed && e.Code == rpc.CodeQuery {
-				return nil, fmt.Errorf("%s: %w", l.node.ID, refusedReceipt{e})
-			} else if failed {
-				return nil, fmt.Errorf("%s: %w", l.node.ID, e)
-			}
-			chunk, ok := r.(*rpc.Chunk)
-			if !ok || chunk.Place != place || len(text)+len(chunk.Data) > juno.ReceiptBytesMax {
-				c.cancel(l, number)
-				return nil, fmt.Errorf("%s: a part of the receipt is missing: ask again", l.node.ID)
-			}
-			text = append(text, chunk.Data...)
-			if chunk.Last {
-				return text, c.checkReceipt(l, index, text)
-			}
-			l.conn.Send(c.frame(&rpc.Credit{Of: number, Frames: 1}, 0))
-		case <-k.lost:
-			if len(k.in) == 0 {
-				return nil, fmt.Errorf("%s: the connection broke: %w", l.node.ID, ErrNoQuorum)
-			}
-			place-- // what came before the break is taken first
-		case <-ctx.Done():
-			c.cancel(l, number)
-			return nil, ctx.Err()
-		case <-c.stop.Done():
-			return nil, ErrClosed
+	err := c.download(ctx, l, &rpc.Receipt{Index: index}, requestTimeout, func(data []byte) error {
+		text = append(text, data...)
+		if len(text) > juno.ReceiptBytesMax {
+			return fmt.Errorf("a receipt of more than %d bytes", juno.ReceiptBytesMax)
 		}
+		return nil
+	})
+	if err != nil {
+		return nil, cmp.Or(ctx.Err(), err)
 	}
+	return text, c.checkReceipt(l, index, text)
 }
 
 // requestTimeout is how long a node has for a receipt.
@@ -137,12 +112,3 @@ func (c *Client) checkReceipt(l *link, index juno.Index, text []byte) error {
 	}
 	return fmt.Errorf("%s: %w", l.node.ID, err)
 }
-
-// refusedReceipt is a node's error that is also a *juno.QueryError, as that of an embedded ledger.
-type refusedReceipt struct{ from *rpc.Error }
-
-// Error implements error.
-func (e refusedReceipt) Error() string { return e.from.Error() }
-
-// Unwrap serves errors.As.
-func (e refusedReceipt) Unwrap() []error { return []error{e.from, e.from.AsQuery()} }

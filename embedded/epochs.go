@@ -11,6 +11,7 @@ import (
 	"juno/cluster/consensus"
 	"juno/internal/storage/walport"
 	"juno/internal/sys/optional"
+	"juno/wal"
 )
 
 // Epochs returns the proofs of the ends of all epochs from one on, in order.
@@ -60,16 +61,9 @@ func (l *clusterLog) epochs() ([]juno.EpochChange, error) {
 // readEpochs returns the ends of epochs in the log, and before them those that it has dropped, from
 // the file. That may be another node's, and know of changes that the log has not come to.
 func (l *clusterLog) readEpochs() ([]juno.EpochChange, error) {
-	var all []juno.EpochChange
-	for r, err := range walport.Records(l.wal(), juno.RecordEpoch, 0, 0) {
-		if err != nil {
-			return nil, err
-		}
-		e, err := juno.ParseEpochRecord(r.Bytes)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, e.Change())
+	all, err := loggedEpochs(l.wal())
+	if err != nil {
+		return nil, err
 	}
 	start := l.wal().Start().Index
 	if start == 0 {
@@ -86,6 +80,20 @@ func (l *clusterLog) readEpochs() ([]juno.EpochChange, error) {
 		}
 	}
 	return append(dropped, all...), nil
+}
+
+func loggedEpochs(log *wal.Log) (all []juno.EpochChange, _ error) {
+	for r, err := range walport.Records(log, juno.RecordEpoch, 0, 0) {
+		if err != nil {
+			return nil, err
+		}
+		e, err := juno.ParseEpochRecord(r.Bytes)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, e.Change())
+	}
+	return all, nil
 }
 
 // noteEpochs brings the file up to date.

@@ -2,6 +2,7 @@ package embedded
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -77,6 +78,32 @@ func (l *Ledger) ExportPart(ctx context.Context, w io.Writer, after, to juno.Ind
 	c.Entries, c.Records = h.Entries(after+1, to+1), h.proofs(records, to+1)
 	c.Checkpoints = walport.Checkpoints(h.Log, after+1, to+1)
 	return snapshot.Export(ctx, w, c)
+}
+
+// ExportAfter is ExportPart for whoever keeps a copy: it waits for the entry upto, and ends with
+// the first certificate from there on. It has the records of the entry after too, and begins with a
+// state only if not even the archive has entry 1.
+func (l *Ledger) ExportAfter(ctx context.Context, w io.Writer, after, upto juno.Index) error {
+	if err := scope.Refuse(ctx, "an export"); err != nil {
+		return err
+	}
+	if err := l.AwaitExecuted(ctx, upto); err != nil {
+		return err
+	}
+	proof, err := l.Proof(ctx, upto)
+	if proof == nil {
+		return cmp.Or(err, fmt.Errorf("%w: entry %d has no certificate yet", juno.ErrBusy, upto))
+	}
+	h := l.history(ctx)
+	if _, err := h.Entry(after + 1); err != nil && after < h.Start().Index {
+		return l.ExportPart(ctx, w, after, proof.Pos.Index)
+	}
+	end := proof.Pos.Index + 1
+	return snapshot.Export(ctx, w, snapshot.Cargo{
+		Genesis: l.dir.Genesis, After: after, Fenced: h.Fenced(),
+		Entries: h.Entries(after+1, end), Records: h.proofs(after, end),
+		Checkpoints: walport.Checkpoints(h.Log, after+1, end),
+	})
 }
 
 // epochsBefore returns the ends of all epochs that ended before an entry.

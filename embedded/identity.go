@@ -14,8 +14,8 @@ import (
 
 // readIdentity reads who the node is, and its keys. One that was drawn for it and is not in force
 // yet comes along. Without its key the node says nothing, and the ledger can be read.
-func (l *Ledger) readIdentity() (err error) {
-	if l.id, err = l.dir.NodeID(); err != nil {
+func (l *Ledger) readIdentity(keyless bool) (err error) {
+	if l.id, err = l.dir.NodeID(); err != nil || keyless {
 		return err
 	}
 	if l.lookForDamagedKey(); l.damagedKey != nil {

@@ -2,13 +2,11 @@ package embedded
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 
 	"juno"
-	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/internal/known"
 	"juno/internal/storage/copymark"
@@ -32,6 +30,8 @@ type ImportInfo struct {
 	Verdict *verify.Verdict
 	// CanWrite says that the node's key was given, so that the ledger goes on from here.
 	CanWrite bool
+	// Kept is the last entry that the directory had before an update.
+	Kept juno.Index
 }
 
 // ImportOptions say what an import wants and is given.
@@ -62,6 +62,19 @@ type ImportOptions struct {
 	// files there. If it returns a change, that is logged as Options.Resume. An error ends the
 	// import, and nothing is left.
 	Prepare func(*Ledger) (resume *juno.ModeChange, err error)
+	// Update also verifies the client signatures and the signed checkpoints, and accepts a
+	// directory that has a copy already: a backup, or an import in which no node has run. It then
+	// verifies and appends only the entries after those of the copy, and does not check the earlier
+	// ones of the export. An export that is forged, forked or shorter appends nothing.
+	Update bool
+}
+
+func (o *ImportOptions) auditOptions() files.Options {
+	return files.Options{
+		Pinned: o.Pinned, Known: o.Known, AlsoKnown: o.AlsoKnown,
+		SkipSignatures: !o.Update, SkipReplay: !o.Update,
+		StateBytesMax: o.StateBytesMax, StateKept: true,
+	}
 }
 
 // Import makes a ledger of an export in path, which must be empty or absent. Everything is verified
@@ -85,18 +98,20 @@ func Import(
 func ImportFrom(
 	ctx context.Context, path string, o ImportOptions, read func(to snapshot.Receiver) error,
 ) (info ImportInfo, err error) {
+	if dir, err := datadir.Open(path); o.Update && err == nil {
+		return updateCopy(ctx, dir, o, read)
+	}
 	i := &importer{
 		ctx: ctx, fsys: vfs.OS{}, path: path, keys: o.Keys, trust: o.TrustState,
-		audit: files.NewExportAudit(files.Options{
-			Pinned: o.Pinned, Known: o.Known, AlsoKnown: o.AlsoKnown,
-			SkipSignatures: true, SkipReplay: true, StateBytesMax: o.StateBytesMax, StateKept: true,
-		}),
+		audit: files.NewExportAudit(o.auditOptions()),
 	}
 	i.info.Verdict, err = i.audit.Verdict(read(i))
 	if err == nil {
 		err = i.finish()
 	}
-	if err == nil {
+	if err == nil && o.Update {
+		err = copymark.Write(i.fsys, path, copymark.Notes{Verified: i.info.Tip.Index})
+	} else if err == nil {
 		err = copymark.Set(i.fsys, path)
 	}
 	if err = errors.Join(err, i.close()); err == nil {
@@ -131,6 +146,10 @@ type importer struct {
 	proof  *juno.QuorumCertificate // the newest
 	batch  wal.Batch
 	size   int
+
+	logPath      string
+	segmentBytes int64
+	checkpoints  map[juno.Index]*juno.CheckpointCertificate // not verified
 }
 
 // importBatchBytes is how much is synced at a time.
@@ -149,6 +168,7 @@ func (i *importer) Genesis(g *juno.Genesis) error {
 	if i.dir, err = datadir.Begin(i.path, g); err != nil {
 		return fmt.Errorf("import into %s: %w", i.path, err)
 	}
+	i.logPath = i.dir.LogPath()
 	i.room, err = newRoom(i.fsys, i.path)
 	return err
 }
@@ -204,7 +224,7 @@ func (i *importer) Entries(all []juno.Entry) error {
 func (i *importer) openLog() (err error) {
 	if i.log == nil {
 		i.log, err = wal.Create(wal.Options{
-			FS: i.fsys, Dir: i.dir.LogPath(),
+			FS: i.fsys, Dir: i.logPath, SegmentBytes: i.segmentBytes,
 			Cluster: i.info.Cluster, Origin: i.dir.Genesis.Origin(), Fenced: i.fenced,
 		}, i.start)
 	}
@@ -227,6 +247,9 @@ func (i *importer) flush() error {
 func (i *importer) Record(r juno.Record) error {
 	if err := errors.Join(i.audit.Record(r), i.openLog()); err != nil {
 		return err
+	}
+	if r.Kind == juno.RecordProof && i.proof != nil && r.Index < i.proof.Pos.Index {
+		return nil // a log keeps its records in order, and the newer one proves more
 	}
 	switch r.Kind {
 	case juno.RecordProof:
@@ -298,12 +321,16 @@ func (i *importer) finish() error {
 		return err
 	}
 	i.info.Tip = i.log.Tip()
-	// After the last entry of an epoch, such as a recovery, the node has promised nothing yet.
-	if i.info.CanWrite && i.proof != nil && i.proof.Head.Type != juno.EntryConfig {
-		i.batch.Records = append(i.batch.Records, consensus.AloneRecords(i.proof)...)
-		if err := i.flush(); err != nil {
-			return err
-		}
+	checkpoints, err := i.signedCheckpoints()
+	if err != nil {
+		return err
+	}
+	i.batch.Records = checkpoints
+	if i.info.CanWrite {
+		i.batch.Records = append(i.batch.Records, promisesAt(i.proof)...)
+	}
+	if err := i.flush(); err != nil {
+		return err
 	}
 	if err := i.log.Close(); err != nil {
 		return err
@@ -313,12 +340,7 @@ func (i *importer) finish() error {
 	if err := held.Write(i.fsys, i.path, i.info.Cluster, i.info.Tip); err != nil {
 		return err
 	}
-	if all := i.audit.Epochs(); len(all) > 0 {
-		if err := i.dir.NoteEpochs(all); err != nil {
-			return err
-		}
-	}
-	return nil
+	return i.noteEpochs()
 }
 
 func (i *importer) close() error {
@@ -330,67 +352,4 @@ func (i *importer) close() error {
 		err = errors.Join(err, i.log.Close())
 	}
 	return err
-}
-
-// stateFiller turns the elements that come one by one into a snapshot file, in a goroutine of its
-// own. The audit checks their state hash.
-type stateFiller struct {
-	manifest *snapshot.Manifest
-	in       chan snapshot.Element
-	done     chan error
-	made     *snapshot.Manifest // after done
-	ended    bool
-}
-
-func newStateFiller(ctx context.Context, dir string, m *snapshot.Manifest) *stateFiller {
-	in := make(chan snapshot.Element, 256)
-	f := &stateFiller{manifest: m, in: in, done: make(chan error, 1)}
-	go func() {
-		made, err := snapshot.Create(ctx, dir, *m, func(yield func(snapshot.Element, error) bool) {
-			for e := range in {
-				if !yield(e, nil) {
-					return
-				}
-			}
-			if !f.ended {
-				yield(snapshot.Element{}, errors.New("the carrier was not complete"))
-			}
-		}, func([]byte) (juno.KeyID, juno.Signature) { return m.Key, m.Signature })
-		f.made = made
-		f.done <- err
-		for range in { // let put go on until end sees the error
-			continue
-		}
-	}()
-	return f
-}
-
-func (f *stateFiller) put(e snapshot.Element) error {
-	f.in <- snapshot.Element{Key: bytes.Clone(e.Key), Value: bytes.Clone(e.Value)}
-	return nil
-}
-
-// end finishes the snapshot. Its file must be, byte for byte, the one that was signed.
-func (f *stateFiller) end() error {
-	f.ended = true
-	close(f.in)
-	f.in = nil
-	if err := <-f.done; err != nil {
-		return err
-	}
-	if f.made.FileHash != f.manifest.FileHash {
-		return fmt.Errorf("%w: the elements give the file %s, the manifest names %s",
-			snapshot.ErrCorrupt, f.made.FileHash.Short(), f.manifest.FileHash.Short())
-	}
-	return nil
-}
-
-func (f *stateFiller) abort() error {
-	if f.in == nil {
-		return nil
-	}
-	close(f.in)
-	f.in = nil
-	<-f.done // it wrote into the directory
-	return nil
 }

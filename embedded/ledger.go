@@ -64,7 +64,8 @@ type Options struct {
 	// a log has several, and can drop some.
 	SegmentBytes int64
 
-	spoil func(*juno.Hash) // makes the node claim a wrong state, in a test
+	spoil   func(*juno.Hash) // makes the node claim a wrong state, in a test
+	keyless bool             // the node's key is not read, so it needs no passphrase
 	// Limits are the constants of the protocol; nil stands for consensus.DefaultLimits.
 	Limits *consensus.Limits
 	// Answer, if not nil, is told what was executed: see cluster.Config.
@@ -192,7 +193,7 @@ func (l *Ledger) startAll(o Options) (err error) {
 	if err := l.warnOfSharedKeys(); err != nil {
 		return err
 	}
-	if err := l.readIdentity(); err != nil {
+	if err := l.readIdentity(o.keyless); err != nil {
 		return err
 	}
 	l.prepareSources(&o)

@@ -1,7 +1,6 @@
 package embedded
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"sync"
@@ -181,8 +180,7 @@ func (l *clusterLog) Stored() (*consensus.Stored, error) {
 	return st, nil
 }
 
-// newestHistory returns the last record of a kind of history. It looks at longer and longer ends
-// of the log: proofs are never far from the end, checkpoints may be anywhere.
+// newestHistory returns the last record of a kind of history.
 func (l *clusterLog) newestHistory(k juno.RecordKind) (juno.Record, bool) {
 	return l.newestBefore(k, 0)
 }
@@ -191,22 +189,9 @@ func (l *clusterLog) newestHistory(k juno.RecordKind) (juno.Record, bool) {
 func (l *clusterLog) newestBefore(
 	k juno.RecordKind, end juno.Index,
 ) (newest juno.Record, found bool) {
-	last := cmp.Or(end, l.wal().LastIndex())
-	for reach := juno.Index(1024); !found; reach *= 16 {
-		from := juno.Index(0)
-		if reach < last {
-			from = last - reach
-		}
-		for r, err := range walport.Records(l.wal(), k, from, end) {
-			if err != nil {
-				l.readFailed(err)
-				return juno.Record{}, false
-			}
-			newest, found = r, true
-		}
-		if from == 0 {
-			break
-		}
+	newest, found, err := walport.Newest(l.wal(), k, end)
+	if err != nil {
+		l.readFailed(err)
 	}
 	return newest, found
 }

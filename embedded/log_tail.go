@@ -15,9 +15,10 @@ import (
 	"juno/internal/recovery/logswap"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/copymark"
+	"juno/internal/storage/executor"
 	"juno/internal/storage/held"
-	"juno/internal/storage/walport"
 	"juno/snapshot"
+	"juno/verify/files"
 	"juno/wal"
 )
 
@@ -128,7 +129,7 @@ func (l *Ledger) completeLog(ctx context.Context, named bool) (err error) {
 	}
 	o := l.logOptions()
 	o.Observer = nil // the start reports the damage
-	t := salvage.Tail{Dir: l.dir, Tip: juno.Pos{Hash: o.Origin}, Held: o.Held}
+	had := o.Held
 	log, err := wal.OpenUnmended(o)
 	o.Held = juno.Pos{}
 	if errors.Is(err, wal.ErrDiverged) {
@@ -142,55 +143,103 @@ func (l *Ledger) completeLog(ctx context.Context, named bool) (err error) {
 			err = errors.Join(err, log.Close())
 		}
 	}()
-	if log != nil {
-		t.Tip = log.Tip()
-		for r, err := range walport.Records(log, juno.RecordEpoch, 0, 0) {
-			if err != nil {
-				return err
-			}
-			t.Epochs = append(t.Epochs, r)
-		}
-	}
-	t.Append = func(b *wal.Batch, proof *juno.QuorumCertificate) (err error) {
-		if log == nil {
-			log, err = wal.Create(o, t.Tip)
-		}
+	return l.withSources(ctx, func(sources []*salvage.Source) (err error) {
+		x, err := l.chooseTail(ctx, log, had, sources)
 		if err != nil {
 			return err
 		}
-		return l.appendCertified(log, b, proof)
-	}
-	return l.withSources(ctx, func(sources []*salvage.Source) error {
-		if err := t.Complete(ctx, sources); err != nil || log == nil {
+		defer func() { err = errors.Join(err, x.discard()) }()
+		if log == nil && x.info.Tip != x.start {
+			log, err = wal.Create(o, x.start)
+		}
+		if err != nil || log == nil {
 			return err
 		}
-		if t.Held.Index > 0 && t.Held.Hash == (juno.Hash{}) { // see refuseEarlyEnd
+		if err := x.appendTo(log, true); err != nil {
+			return err
+		}
+		if had.Index > 0 && had.Hash == (juno.Hash{}) { // see refuseEarlyEnd
 			if err := held.Write(l.fsys, l.dir.Path, l.cluster, log.Tip()); err != nil {
 				return err
 			}
 		}
-		if last := log.LastIndex(); last > t.Tip.Index {
-			lacked := fmt.Sprintf("%s lacked %s", o.Dir, salvage.Entries(t.Tip.Index+1, last))
+		if last := log.LastIndex(); last > x.start.Index {
+			lacked := fmt.Sprintf("%s lacked %s", o.Dir, salvage.Entries(x.start.Index+1, last))
 			l.damage.note("", lacked)
 			l.damage.noteRepair("", "repaired the log: "+lacked)
 		}
 		// Nothing proves where such a log ended, so only an operator may settle for the sources.
-		if named && log.TailLost() && t.Held.Index > 0 {
+		if named && log.TailLost() && had.Index > 0 {
 			return l.settleTail(ctx, log, sources)
 		}
 		return nil
 	})
 }
 
-func (l *Ledger) appendCertified(log *wal.Log, b *wal.Batch, proof *juno.QuorumCertificate) error {
-	if err := log.Mend(); err != nil {
-		return err
+// chooseTail is stageTail that tells by the position had which of several histories is right.
+func (l *Ledger) chooseTail(
+	ctx context.Context, log *wal.Log, had juno.Pos, sources []*salvage.Source,
+) (*extension, error) {
+	x, err := l.stageTail(ctx, log, had, sources)
+	_, gap := errors.AsType[*salvage.Gap](err)
+	if err == nil || gap || had.Index <= x.start.Index || len(sources) < 2 {
+		return x, err
 	}
-	if err := fenceBefore(log, l.dir.Genesis, b.Entries); err != nil {
-		return err
+	for i, s := range sources {
+		if x, failed := l.stageTail(ctx, log, had, sources[i:i+1]); failed == nil {
+			l.warn(fmt.Sprintf("%s: only this source is used: %v", s.Name, err))
+			return x, nil
+		}
 	}
-	b.Records = append(b.Records, consensus.AloneRecords(proof)...)
-	return log.AppendSync(b)
+	return nil, err
+}
+
+// stageTail verifies the chain and the certificates of what sources have after a log, which may be
+// nil. They must lead to had, a position that may be zero, in the log, or without its hash. If a
+// source tells of later entries that none has, that is a *salvage.Gap.
+func (l *Ledger) stageTail(
+	ctx context.Context, log *wal.Log, had juno.Pos, sources []*salvage.Source,
+) (*extension, error) {
+	tip := juno.Pos{Hash: l.dir.Genesis.Origin()}
+	if log != nil {
+		tip = log.Tip()
+	}
+	x, err := l.newExtension(log, tip, files.Options{HashOnly: true})
+	if err != nil {
+		return x, err
+	}
+	executor.Continue(x.audit, &executor.Copy{Start: tip, Head: tip, Verified: tip})
+	gap, err := salvage.Longest(ctx, sources, x)
+	err = x.conclude(err)
+	if gap != nil {
+		err = gap
+	}
+	if err == nil {
+		err = x.checkTail(had)
+	}
+	if err != nil {
+		return x, errors.Join(err, x.discard())
+	}
+	return x, nil
+}
+
+// checkTail wants the staged entries to lead to a position, and to have one voter.
+func (x *extension) checkTail(had juno.Pos) error {
+	if last := x.info.Tip.Index; last < had.Index {
+		return &salvage.Gap{First: last + 1, Last: had.Index}
+	}
+	at, _ := x.log.Pos(had.Index)
+	if had.Index > x.start.Index && had.Hash != (juno.Hash{}) && at != had {
+		return errors.New("it has a different history than this directory had")
+	}
+	epochs, err := loggedEpochs(x.log)
+	for _, e := range epochs {
+		change, _ := juno.ParseConfigChange(e.Entry.Payload) // the audit has accepted it
+		if len(change.Next.Voters) > 1 {
+			return fmt.Errorf("the ledger has several voters after entry %d", e.Entry.Index)
+		}
+	}
+	return err
 }
 
 // settleTail ends wal.Log.TailLost, if the sources have every entry and the proof of the last.
@@ -213,7 +262,7 @@ func (l *Ledger) settleTail(ctx context.Context, log *wal.Log, sources []*salvag
 	if err != nil {
 		return err
 	}
-	if err := l.appendCertified(log, &wal.Batch{}, proof); err != nil {
+	if err := log.AppendSync(&wal.Batch{Records: consensus.AloneRecords(proof)}); err != nil {
 		return err
 	}
 	if err := log.AcceptTailLoss(); err != nil {

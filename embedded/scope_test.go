@@ -40,7 +40,8 @@ func TestEveryReadHonoursAScope(t *testing.T) {
 		"Export":  errorOf(l.Export(ctx, filepath.Join(t.TempDir(), "x"), true)),
 		"Request": request, "ExportTo": errorOf(l.ExportTo(ctx, io.Discard, false)),
 		"ExportPart": l.ExportPart(ctx, io.Discard, 0, at), "ProjectedHash": projected,
-		"Receipt": errorOf(l.Receipt(ctx, at)), "Snapshot": errorOf(l.Snapshot(ctx, nil)),
+		"ExportAfter": l.ExportAfter(ctx, io.Discard, 0, at),
+		"Receipt":     errorOf(l.Receipt(ctx, at)), "Snapshot": errorOf(l.Snapshot(ctx, nil)),
 		"Verify": errorOf(l.Verify(ctx, 0, 0, nil)), "StartScrub": errorOf(l.StartScrub(ctx)),
 	}
 	for name, err := range refused {

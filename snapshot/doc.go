@@ -48,7 +48,11 @@
 // # Carrier, to the byte
 //
 // The 16 bytes "juno carrier 2\n\x00" (3 in place of 2 if it is fenced, see [Cargo]),
-// then one zstd stream of frames. A frame is type (1), length
+// then one zstd stream. If there are checkpoints, it begins with a skippable frame: 0x184D2A5A and
+// the length of the rest (4 each, little-endian), version 1 (1), certificates (each uvarint length
+// and juno.AppendCheckpointCertificate), CRC-32C over all that (4).
+//
+// The contents of the stream are frames. A frame is type (1), length
 // of the body (4, big-endian), body, CRC-32C over all that (4). In this order:
 //
 //	type  body

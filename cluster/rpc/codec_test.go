@@ -144,6 +144,7 @@ func samples() []sample {
 		&Admin{Kind: juno.KindMode, Payload: []byte("signed")},
 		&Snapshots{},
 		&Scrub{},
+		&Export{After: 7, Upto: 9},
 	} {
 		name := strings.TrimPrefix(fmt.Sprintf("%T", r), "*rpc.")
 		all = append(all, sample{"request " + name, AppendRequest(nil, h, r), requestAgain})

@@ -33,7 +33,7 @@
 //
 // # Streams
 //
-// Rows and the bytes of a receipt come as a stream: frames of at most about StreamFrameBytes,
+// Rows, receipts and exports come as a stream: frames of at most about StreamFrameBytes,
 // counted from 0, then an End or an Error. The server sends as many frames as it has been granted
 // with Credit, CreditFirst to begin with. A gap in the count means that a frame was lost, and the
 // client asks again. Cancel ends a stream early.

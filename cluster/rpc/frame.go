@@ -30,6 +30,7 @@ const (
 	KindPart       RequestKind = 14
 	KindScrub      RequestKind = 15
 	KindNotedQuery RequestKind = 16 // a client asks older nodes with KindQuery
+	KindExport     RequestKind = 17
 )
 
 // ResponseKind is the kind of a response.
@@ -53,7 +54,7 @@ const (
 )
 
 // Request is what a client sends: *Hello, *Submit, *Ask, *Query, *Credit, *Cancel, *Position,
-// *Complete, *Receipt, *Status, *Admin, *Snapshots, *Part or *Scrub.
+// *Complete, *Receipt, *Status, *Admin, *Snapshots, *Part, *Scrub or *Export.
 type Request interface {
 	requestKind() RequestKind
 	appendTo(b []byte) []byte
@@ -164,6 +165,7 @@ var requestDecoders = map[RequestKind]func(*juno.Decoder) Request{
 	KindPart:       func(d *juno.Decoder) Request { return decodePart(d) },
 	KindScrub:      func(*juno.Decoder) Request { return &Scrub{} },
 	KindNotedQuery: func(d *juno.Decoder) Request { return decodeNotedQuery(d) },
+	KindExport:     func(d *juno.Decoder) Request { return decodeExport(d) },
 }
 
 var responseDecoders = map[ResponseKind]func(*juno.Decoder) Response{

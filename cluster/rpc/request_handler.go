@@ -62,6 +62,8 @@ func (h *requestHandler) answer(r Request) error {
 		return h.send(&Done{})
 	case *Scrub:
 		return h.scrub()
+	case *Export:
+		return h.export(r)
 	case *Snapshots:
 		all, err := ledger.Snapshots(h.ctx)
 		if err != nil {
@@ -298,14 +300,9 @@ func (h *requestHandler) receipt(r *Receipt) error {
 	if err != nil {
 		return err
 	}
-	for place := 0; ; place++ {
-		if err := h.await(); err != nil {
-			return err
-		}
-		n := min(len(text), StreamFrameBytes)
-		err := h.send(&Chunk{Place: place, Last: n == len(text), Data: text[:n]})
-		if text = text[n:]; len(text) == 0 || err != nil {
-			return err
-		}
+	w := &chunkWriter{handler: h}
+	if _, err := w.Write(text); err != nil {
+		return err
 	}
+	return w.Close()
 }

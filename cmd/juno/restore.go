@@ -26,10 +26,19 @@ var restoreVerb = cli.Verb{
   juno restore s3://bucket/ledgers books --keys saved    an archive, to write to
   juno restore books.juno copy                           an export, read-only
   juno restore books before --to 2027-03-31T14:05:00Z    a point in time, read-only
+  juno restore books standby --update                    only the entries that standby lacks
+  juno restore --connect auditor copy --update           the same from a cluster
 
 SOURCE is a backup, a node's directory, an archive or an export, and is not changed. DIR must be
 absent or empty. The history is verified and executed, so DIR is ready to be queried. The command
 prints the last entry, its time, and the pending entries that are overdue now.
+
+--update makes DIR, or brings it up to date if it is a backup or a restored copy. It checks the new
+entries as juno verify does, against the copy's own state in TMPDIR, and only then appends them. A
+source that is forged, forked or shorter appends nothing, and gives exit code 3.
+
+--connect takes the place of SOURCE, for a client that may read everything. A quorum names the head,
+and if the entries of one node do not verify, those of the next are used.
 
 --to names the last entry, or a time, which is UTC unless it has a zone. A point inside a batch
 moves to before the batch. Such a copy is read-only; juno recover continues it under a new identity.
@@ -41,7 +50,7 @@ A source with a gap, damage or conflicting histories is refused with exit code 3
 missing, damaged and newer entries from another source. --partial restores the entries before a gap,
 and skips damaged files whose entries other files have.
 `,
-	Args:  "SOURCE DIR",
+	Args:  "[SOURCE] DIR",
 	Setup: setupRestore,
 }
 
@@ -57,8 +66,16 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 		o.To, err = restore.ParsePoint(text)
 		return err
 	})
+	set.BoolVar(&o.Import.Update, "update", false,
+		"verify and append only the entries that the copy DIR lacks")
+	set.String("connect", "", "restore from the cluster of this client `directory`")
+	readerFlag(set)
 	run := restoreAction(set, &o)
 	return func(ctx context.Context, c cli.Console, words []string) error {
+		words, err := restoreWords(set, words)
+		if err != nil {
+			return err
+		}
 		info, err := os.Stat(words[0])
 		if err == nil && info.Mode().IsRegular() && restore.KindOf(words[0]) != restore.Export {
 			return fmt.Errorf("%s is no backup, archive or export of a ledger; to book a bank "+
@@ -70,6 +87,33 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 		}
 		return err
 	}
+}
+
+// restoreWords returns the source and the directory, and refuses flags that exclude each other.
+func restoreWords(set *flag.FlagSet, words []string) ([]string, error) {
+	given := givenFlags(set)
+	for _, pair := range [][2]string{
+		{"update", "to"},
+		{"update", "hold-deadlines"},
+		{"connect", "to"},
+		{"connect", "keys"},
+		{"connect", "hold-deadlines"},
+		{"connect", "from"},
+		{"connect", "partial"},
+		{"connect", "trust-state"},
+	} {
+		if given[pair[0]] && given[pair[1]] {
+			return nil, cli.Usagef("--%s does not go with --%s: make the copy first, and restore "+
+				"that with --%[1]s", pair[1], pair[0])
+		}
+	}
+	if given["connect"] {
+		words = append([]string{set.Lookup("connect").Value.String()}, words...)
+	}
+	if len(words) != 2 {
+		return nil, cli.Usagef("want SOURCE DIR, or --connect CLIENTS DIR")
+	}
+	return words, errors.Join(refuseEmpty(set, "connect"), checkReader(set))
 }
 
 func setupImport(set *flag.FlagSet) cli.Action { return restoreAction(set, &restore.Options{}) }
@@ -94,6 +138,17 @@ func restoreAction(set *flag.FlagSet, o *restore.Options) cli.Action {
 			return err
 		}
 		o.Import.StateBytesMax, o.Sources = memory(), append(words[:1:1], o.Sources...)
+		if givenFlags(set)["connect"] {
+			cluster, err := connect(ctx, c, words[0], set.Lookup("as").Value.String())
+			if err != nil {
+				return err
+			}
+			defer cluster.Close()
+			if _, err := verify.FromGenesis(cluster.Genesis(), o.Import.Pinned); err != nil {
+				return refuse(c, words[0], err, "text")
+			}
+			o.Cluster, o.Import.Pinned = cluster.Client, cluster.Genesis().ID()
+		}
 		return runRestore(ctx, c, words[1], *o)
 	}
 }
@@ -110,8 +165,13 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 	}
 	r.Result, err = restore.Run(ctx, path, o)
 	progress.stop()
-	if err != nil {
+	if err != nil && o.Import.Update && restore.KindOf(path) == restore.Directory {
+		return explainUpdate(c, o.Sources[0], path, err)
+	} else if err != nil {
 		return explainRestore(c, o.Sources[0], path, err)
+	}
+	if o.Import.Update || o.Cluster != nil {
+		r.printUpdate(c)
 	}
 	r.print(c)
 	return nil
@@ -135,12 +195,16 @@ func explainRestore(c cli.Console, source, path string, err error) error {
 		return fmt.Errorf("%w; --memory raises that", err)
 	case errors.Is(err, datadir.ErrExists):
 		return fmt.Errorf("%w; name a new directory, or move %s away", err, path)
-	case errors.Is(err, syscall.ENOSPC), errors.Is(err, db.ErrFull),
-		errors.Is(err, embedded.ErrNoRoom):
+	case isFull(err):
 		return fmt.Errorf("%w\nnothing was restored: free space for %s, or use another disk, and "+
 			"repeat the command", err, path)
 	}
 	return err
+}
+
+func isFull(err error) bool {
+	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, db.ErrFull) ||
+		errors.Is(err, embedded.ErrNoRoom)
 }
 
 func refuseSource(c cli.Console, source string, err error) error {

@@ -87,6 +87,7 @@ type ExportAudit struct {
 	epochs    []juno.EpochChange
 
 	checkpoints executor.Checkpoints
+	continued   *executor.Copy // nil without executor.Continue
 }
 
 var _ snapshot.Receiver = (*ExportAudit)(nil)
@@ -225,7 +226,7 @@ func (x *ExportAudit) begin() (err error) {
 	if x.auditor != nil {
 		return nil
 	}
-	if x.manifest == nil && x.start == nil && x.options.executes() {
+	if x.manifest == nil && x.continued == nil && x.options.executes() {
 		if x.start, err = x.options.loadState(x.audit.Genesis, nil, x.audit.Replay); err != nil {
 			return err
 		}
@@ -300,6 +301,9 @@ func (x *ExportAudit) Verdict(err error) (*verify.Verdict, error) {
 	x.known.judge(v)
 	// A state without entries lacks only its proof, which Missing says: nothing in it is wrong.
 	onlyClaimed := v.Missing != nil && v.Held == v.Start
+	if x.continued != nil {
+		x.narrow(v)
+	}
 	if err != nil {
 		v.Findings = append(v.Findings, bad(checkFile, x.tip.Index+1, "a complete export",
 			"a damaged one", err))

@@ -1,5 +1,6 @@
 // Package restore makes a ledger's directory from any copy of its history: an archive, an export,
-// a backup or a node's directory, up to its end or to a [Point].
+// a backup, a node's directory or a [Cluster], up to its end or to a [Point]. It also brings such a
+// directory up to date.
 //
 // Every kind of source becomes one stream of entries and certificates, which embedded.ImportFrom
 // verifies and executes. No source is trusted or changed, and a restore that fails leaves nothing
@@ -22,8 +23,8 @@ import (
 	"juno/internal/keys/cosign"
 	"juno/internal/recovery/successor"
 	"juno/internal/storage/copymark"
-	"juno/internal/sys/optional"
 	"juno/snapshot"
+	"juno/verify"
 	"juno/vfs"
 )
 
@@ -31,6 +32,8 @@ import (
 type Options struct {
 	// Sources are the source, and others that supply its missing, damaged and newer entries.
 	Sources []string
+	// Cluster, unless nil, is the only source. Its ledger must be Import.Pinned.
+	Cluster Cluster
 	To      Point
 	// Partial accepts a history that ends at a gap.
 	Partial       bool
@@ -65,14 +68,19 @@ type run struct {
 	genesis *juno.Genesis
 	// failure is how the newest reading has ended.
 	failure error
+	copy    *datadir.Directory // that is updated, or nil
 }
 
-// Run restores a ledger to a directory that is absent or empty.
+// Run restores a ledger to a directory that is absent or empty, or with Import.Update a copy.
 func Run(ctx context.Context, path string, o Options) (Result, error) {
 	r := &run{Options: o, path: path}
 	r.result.Rewound, r.result.Held = o.To != Point{}, o.HoldDeadlines
 	if err := r.plan(ctx); err != nil {
 		return Result{}, err
+	}
+	if o.Cluster != nil {
+		err := r.fromCluster(ctx)
+		return r.result, err
 	}
 	if len(o.Sources) == 1 && r.dir == nil {
 		err := r.importFrom(ctx, r.read)
@@ -90,8 +98,16 @@ func Run(ctx context.Context, path string, o Options) (Result, error) {
 
 // plan finds the ledger and its keys, and refuses what needs no long reading to refuse.
 func (r *run) plan(ctx context.Context) (err error) {
-	if KindOf(r.path) != Unknown { // the import would say that a running ledger is in use
+	if kind := KindOf(r.path); kind == Directory && r.Import.Update {
+		if r.copy, err = datadir.Open(r.path); err != nil {
+			return err
+		}
+	} else if kind != Unknown { // the import would say that a running ledger is in use
 		return fmt.Errorf("import into %s: %w", r.path, datadir.ErrExists)
+	}
+	if r.Cluster != nil {
+		r.ledger, r.Import.Update = r.Import.Pinned, true
+		return nil
 	}
 	if source := r.Sources[0]; isInside(r.path, source) {
 		return fmt.Errorf("%s is inside the source %s: name another directory", r.path, source)
@@ -108,6 +124,11 @@ func (r *run) plan(ctx context.Context) (err error) {
 	}
 	if err != nil {
 		return err
+	}
+	if r.copy != nil && r.ledger != r.copy.Genesis.ID() {
+		return fmt.Errorf("%w: it is of ledger %s, and %s of ledger %s; another ledger, also a "+
+			"successor, needs a copy of its own", verify.ErrPin, r.ledger, r.path,
+			r.copy.Genesis.ID())
 	}
 	if r.dir != nil {
 		r.inheritFromDirectory()
@@ -131,9 +152,20 @@ var errHoldNeedsKey = errors.New("--hold-deadlines writes to the ledger, which n
 // inheritFromDirectory takes over what a directory has besides its history. The key of a cluster's
 // node stays behind, because a voter must never start from a copy.
 func (r *run) inheritFromDirectory() {
+	if r.copy != nil { // it stays what it is: a standby with keys, or a copy without
+		_, errCopy := r.copy.NodePublic()
+		if errCopy == nil {
+			r.inheritKeys()
+		}
+		return
+	}
 	if notes := copymark.Read(vfs.OS{}, r.dir.Path); notes.Rewound && len(r.Sources) == 1 {
 		r.result.Rewound, r.result.Held = true, r.result.Held || notes.HoldDeadlines
 	}
+	r.inheritKeys()
+}
+
+func (r *run) inheritKeys() {
 	_, errKey := r.dir.NodePublic()
 	members, err := r.dir.Memberships(r.ledger)
 	if err == nil && errKey == nil && len(members.Newest().Config().Voters) == 1 && r.keys == nil {
@@ -185,7 +217,8 @@ func (r *run) prepare(ctx context.Context, l *embedded.Ledger) (*juno.ModeChange
 			return nil, err
 		}
 	}
-	notes := copymark.Notes{Rewound: r.result.Rewound, HoldDeadlines: r.result.Held}
+	notes := copymark.Read(vfs.OS{}, dir.Path)
+	notes.Rewound, notes.HoldDeadlines = r.result.Rewound, r.result.Held
 	if r.dir != nil && members.AdminThreshold > 0 {
 		notes.Halt = successor.HaltOf(r.dir)
 	}
@@ -214,8 +247,7 @@ func (r *run) prepare(ctx context.Context, l *embedded.Ledger) (*juno.ModeChange
 // copyExtras copies what a backup has beside the history and the keys that an import takes.
 func (r *run) copyExtras(to *datadir.Directory) error {
 	if r.dir != nil && !r.result.Rewound && !r.Partial {
-		err := os.CopyFS(to.WitnessesPath(), os.DirFS(r.dir.WitnessesPath()))
-		if err != nil && !errors.Is(err, os.ErrNotExist) {
+		if err := copyWitnesses(to, r.dir); err != nil {
 			return err
 		}
 	}
@@ -223,6 +255,19 @@ func (r *run) copyExtras(to *datadir.Directory) error {
 		return nil
 	}
 	return successor.CopyAdminKeys(to, r.keys)
+}
+
+// copyWitnesses replaces the cosigned checkpoints of a copy, if the source has any.
+func copyWitnesses(to, from *datadir.Directory) error {
+	next := to.WitnessesPath() + ".next"
+	if _, err := os.Stat(from.WitnessesPath()); errors.Is(err, os.ErrNotExist) {
+		return nil
+	}
+	err := errors.Join(os.RemoveAll(next), os.CopyFS(next, os.DirFS(from.WitnessesPath())))
+	if err != nil && !errors.Is(err, os.ErrNotExist) { // a running node replaces its files
+		return err
+	}
+	return errors.Join(os.RemoveAll(to.WitnessesPath()), os.Rename(next, to.WitnessesPath()))
 }
 
 // CheckHold refuses to hold the deadlines of a copy whose rules cannot. An upgrade would not help:
@@ -234,35 +279,4 @@ func CheckHold(ctx context.Context, l *embedded.Ledger) error {
 			"at entry %d", juno.RulesHold, report.Rules, l.Head().Index)
 	}
 	return err
-}
-
-// counter is a receiver that reports how many elements and entries it has handed on.
-type counter struct {
-	snapshot.Receiver
-	progress func(uint64) // may be nil
-	count    uint64
-}
-
-func (c *counter) add(n int) {
-	c.count += uint64(n)
-	if c.progress != nil {
-		c.progress(c.count)
-	}
-}
-
-// Element implements snapshot.Receiver.
-func (c *counter) Element(e snapshot.Element) error {
-	c.add(1)
-	return c.Receiver.Element(e)
-}
-
-// Entries implements snapshot.Receiver.
-func (c *counter) Entries(all []juno.Entry) error {
-	c.add(len(all))
-	return c.Receiver.Entries(all)
-}
-
-// Checkpoint implements optional.CheckpointReceiver.
-func (c *counter) Checkpoint(k *juno.CheckpointCertificate) {
-	optional.ShowCheckpoint(c.Receiver, k)
 }

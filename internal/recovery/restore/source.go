@@ -12,6 +12,7 @@ import (
 	"juno/archive"
 	"juno/datadir"
 	"juno/internal/recovery/salvage"
+	"juno/internal/sys/optional"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
@@ -52,8 +53,8 @@ func (r *run) identify(ctx context.Context) error {
 
 func (r *run) identifyArchive(ctx context.Context, path string) error {
 	from, ledger, err := OpenArchive(ctx, path, r.Import.Pinned)
-	if errors.Is(err, errSeveral) && r.keys != nil {
-		from, ledger, err = OpenArchive(ctx, path, r.keys.Genesis.ID())
+	if own := cmp.Or(r.copy, r.keys); errors.Is(err, errSeveral) && own != nil {
+		from, ledger, err = OpenArchive(ctx, path, own.Genesis.ID())
 	}
 	if errors.Is(err, archive.ErrNone) {
 		return fmt.Errorf("%w; nor is it a backup, which has a file genesis", err)
@@ -122,7 +123,7 @@ func (r *run) findConflict() error {
 func (r *run) splice(ctx context.Context, to snapshot.Receiver) error {
 	var whole, shortened []*salvage.Source
 	for i, place := range r.Sources {
-		s, err := salvage.Open(ctx, place, r.ledger, r.Warn)
+		s, err := salvage.OpenAfter(ctx, place, r.ledger, optional.After(to), r.Warn)
 		if errors.Is(err, verify.ErrPin) {
 			return errors.New(err.Error()) // a wrong name is no verdict on the first source
 		} else if err != nil {

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/storage/walport"
+	"juno/internal/sys/optional"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/vfs"
@@ -16,11 +17,17 @@ import (
 
 // OpenLog opens the log of a directory for reading, whatever is damaged in it, and verifies its
 // chain.
-func OpenLog(dir *datadir.Directory) (*wal.Log, error) {
+func OpenLog(dir *datadir.Directory) (*wal.Log, error) { return openLog(dir, juno.Pos{}) }
+
+// openLog verifies only the chain after a position, if the log has it.
+func openLog(dir *datadir.Directory, after juno.Pos) (*wal.Log, error) {
 	log, err := wal.OpenReadOnly(wal.Options{
 		FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: dir.Genesis.ID(), Origin: dir.Genesis.Origin(),
-		Tolerant: true,
+		Tolerant: true, Held: after,
 	})
+	if errors.Is(err, wal.ErrDiverged) && after != (juno.Pos{}) {
+		return OpenLog(dir)
+	}
 	if errors.Is(err, wal.ErrNoLog) {
 		err = errors.New("it has no log: name a node's directory, a backup of one, an export or " +
 			"an archive")
@@ -28,16 +35,20 @@ func OpenLog(dir *datadir.Directory) (*wal.Log, error) {
 	return log, err
 }
 
-func (s *Source) openDirectory(dir *datadir.Directory) error {
+func (s *Source) openDirectory(dir *datadir.Directory, after juno.Pos) error {
 	if id := dir.Genesis.ID(); id != s.ledger {
 		return fmt.Errorf("%w: it is of ledger %s, expected %s", verify.ErrPin, id, s.ledger)
 	}
 	s.held = heldBy(dir) // before the log, which a running node has written up to there
-	log, err := OpenLog(dir)
+	log, err := openLog(dir, after)
 	if err != nil {
 		return err
 	}
-	s.dir, s.log = dir, log
+	proof, _, err := walport.Newest(log, juno.RecordProof, 0)
+	if err != nil {
+		return errors.Join(err, log.Close())
+	}
+	s.dir, s.log, s.proven = dir, log, max(proof.Index, log.Start().Index)
 	s.closer, s.had = log, lastUnproven(log)
 	s.read = func(ctx context.Context, want Wanted, to snapshot.Receiver) error {
 		for _, d := range log.Damage() {
@@ -48,6 +59,9 @@ func (s *Source) openDirectory(dir *datadir.Directory) error {
 		}
 		if err := showRecords(log, juno.RecordEpoch, 0, 0, to); err != nil {
 			return err
+		}
+		for _, k := range walport.Checkpoints(log, after.Index+1, 0) {
+			optional.ShowCheckpoint(to, k)
 		}
 		return showLog(ctx, log, want, to)
 	}

@@ -10,7 +10,6 @@ import (
 	"juno/datadir"
 	"juno/internal/recovery"
 	"juno/internal/storage/held"
-	"juno/internal/storage/walport"
 	"juno/snapshot"
 	"juno/vfs"
 )
@@ -30,13 +29,7 @@ func (s *Source) IncludeTail() error {
 	if s.log == nil {
 		return nil
 	}
-	tip, proven := s.log.Tip(), s.log.Start().Index
-	for r, err := range walport.Records(s.log, juno.RecordProof, 0, 0) {
-		if err != nil {
-			return err
-		}
-		proven = max(proven, r.Index)
-	}
+	tip, proven := s.log.Tip(), s.proven
 	if s.held > tip.Index { // its log is older than the rest of it
 		s.had = max(s.had, s.held)
 	}

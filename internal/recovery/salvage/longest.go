@@ -5,13 +5,19 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/sys/optional"
 	"juno/snapshot"
 )
 
 // Longest is Splice up to the newest entry that any of the sources tells of. A source with another
-// history is an error that names it, and is a snapshot.ErrCorrupt.
+// history is an error that names it, and is a snapshot.ErrCorrupt. An
+// optional.ContinuingReceiver is shown what follows its history.
 func Longest(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap, error) {
-	return newSplicer(to).longest(ctx, sources)
+	s := newSplicer(to)
+	if after := optional.After(to); after != (juno.Pos{}) {
+		s.begun, s.proven, s.shown = true, true, after
+	}
+	return s.longest(ctx, sources)
 }
 
 // end is the newest position that a source claims to be committed.
@@ -19,6 +25,7 @@ type end struct {
 	ignorer
 	source *Source
 	pos    juno.Pos
+	proof  juno.Record // the last one
 }
 
 // Manifest implements snapshot.Receiver.
@@ -34,6 +41,7 @@ func (e *end) Record(r juno.Record) error {
 	}
 	if c, err := juno.ParseProof(r.Bytes); err == nil {
 		e.reach(c.Pos)
+		e.proof = r
 	}
 	return nil
 }
@@ -48,9 +56,14 @@ func (s *splicer) longest(ctx context.Context, sources []*Source) (*Gap, error) 
 	claims := juno.Index(0)
 	for _, source := range sources {
 		e := &end{source: source}
-		newest := func(_, last juno.Index) bool { return last >= source.claims }
+		newest := func(_, last juno.Index) bool { return last >= max(source.claims, source.proven) }
 		if err := source.Read(ctx, newest, e); err != nil {
 			return nil, err
+		}
+		if 0 < e.proof.Index && e.proof.Index <= s.shown.Index {
+			if err := s.to.Record(e.proof); err != nil {
+				return nil, err
+			}
 		}
 		s.ends, claims = append(s.ends, e), max(claims, source.claims, source.had, e.pos.Index)
 	}

@@ -20,6 +20,9 @@ func (s *Source) RunsAfter(
 	return err
 }
 
+// appendBytes is how much is appended at a time, at least.
+const appendBytes = 1 << 20
+
 // runCutter cuts the output of a splicer into runs of about appendBytes.
 type runCutter struct {
 	ignorer

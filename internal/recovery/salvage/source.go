@@ -3,7 +3,6 @@
 // A [Source] is a node's directory or a backup, an export, or an archive. Any of them may be
 // damaged or lie. [Fill] gives a damaged log what it lacks, and the log's chain hashes prove it.
 // [Splice] makes one history of several sources, for a receiver that verifies it.
-// [Tail.Complete] continues a log that ends too early.
 package salvage
 
 import (
@@ -42,9 +41,10 @@ type Source struct {
 	claims juno.Index // the last entry that the names of an archive's files tell of
 	had    juno.Index // the last entry that a directory may have acknowledged without a proof here
 
-	dir  *datadir.Directory // nil unless the source is one
-	log  *wal.Log           // of dir
-	held juno.Index         // the newest entry that dir remembers
+	dir    *datadir.Directory // nil unless the source is one
+	log    *wal.Log           // of dir
+	held   juno.Index         // the newest entry that dir remembers
+	proven juno.Index         // the newest entry that has a certificate in log, or its start
 }
 
 // Wanted reports whether any of the entries first to last, both included, is wanted.
@@ -56,6 +56,13 @@ type Wanted func(first, last juno.Index) bool
 func Open(
 	ctx context.Context, path string, ledger juno.ClusterID, warn func(string),
 ) (*Source, error) {
+	return OpenAfter(ctx, path, ledger, juno.Pos{}, warn)
+}
+
+// OpenAfter is Open for a caller that has the history up to a position, which is not read again.
+func OpenAfter(
+	ctx context.Context, path string, ledger juno.ClusterID, after juno.Pos, warn func(string),
+) (*Source, error) {
 	s := &Source{Name: NameOf(path), ledger: ledger, warn: warn, warned: map[string]bool{}}
 	info, statErr := os.Stat(path)
 	dir, err := datadir.Open(path)
@@ -63,7 +70,7 @@ func Open(
 	case statErr == nil && !info.IsDir():
 		s.read, err = s.readExport, nil
 	case err == nil:
-		err = s.openDirectory(dir)
+		err = s.openDirectory(dir, after)
 	case statErr != nil || errors.Is(err, datadir.ErrNoLedger):
 		err = s.openArchive(ctx, path)
 	}

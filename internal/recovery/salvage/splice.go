@@ -117,7 +117,7 @@ func (s *splicer) Genesis(g *juno.Genesis) error {
 	if s.inState {
 		return errEnough
 	}
-	if s.genesis == nil {
+	if s.genesis == nil && !s.begun {
 		s.genesis, s.shown.Hash = g, g.Origin()
 	}
 	return nil

@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"time"
 
@@ -190,4 +191,9 @@ func (p *Port) Snapshots(ctx context.Context) ([]juno.SnapshotInfo, error) {
 	}
 	all, err := embedded.Snapshots(p.ledger.Directory())
 	return slices.DeleteFunc(all, func(s juno.SnapshotInfo) bool { return s.Err != nil }), err
+}
+
+// ExportAfter implements optional.ExportedLedger.
+func (p *Port) ExportAfter(ctx context.Context, w io.Writer, after, upto juno.Index) error {
+	return codeOf(p.ledger.ExportAfter(ctx, w, after, upto))
 }

@@ -12,18 +12,22 @@ import (
 	"io/fs"
 	"path/filepath"
 
+	"juno"
+
 	"juno/vfs"
 )
 
 const name = "COPY"
 
-// Notes are what a restore leaves in the mark, for the recovery that continues the copy.
+// Notes are what a restore leaves in the mark, for the update or recovery that continues the copy.
 type Notes struct {
 	// Rewound says that the copy was restored to a point in time.
 	Rewound       bool `json:"rewound,omitempty"`
 	HoldDeadlines bool `json:"hold_deadlines,omitempty"`
 	// Halt is the number of the halt that was in force in the source; 0 if none was.
 	Halt uint64 `json:"halt,omitempty"`
+	// Verified is the last entry that an update has audited.
+	Verified juno.Index `json:"verified,omitempty"`
 }
 
 // Write marks a directory, with notes.

@@ -1,6 +1,8 @@
 // Package executor connects an audit to the executor of a node, which keeps the state on disk.
 // Package db imports package audit, and the options of an audit are released, so the two meet in a
-// [State].
+// [State]. [Checkpoints] compares an execution with the state hashes that voters have signed.
+//
+// The package executes nothing itself, and reads no files.
 package executor
 
 import (
@@ -65,3 +67,20 @@ func Elsewhere(ctx context.Context) context.Context {
 
 // IsElsewhere reports whether a context is from Elsewhere.
 func IsElsewhere(ctx context.Context) bool { return ctx.Value(elsewhereKey{}) != nil }
+
+// Copy is a ledger's directory whose history an audit continues. The audit is shown the directory's
+// own entries after Start and up to Head, and then new ones.
+type Copy struct {
+	Start, Head juno.Pos
+	// State is the state at StateAt, which lies between them. It is zero if nothing is executed.
+	State   State
+	StateAt juno.Pos
+	// Verified is the last entry that needs no verification.
+	Verified juno.Pos
+	// HashAt returns the chain hash of an entry up to Head.
+	HashAt func(juno.Index) (hash juno.Hash, held bool)
+}
+
+// Continue makes a *files.ExportAudit one of the entries after those of a copy. It follows the
+// genesis and the copy's own ends of epochs. Package files sets it.
+var Continue func(audit any, c *Copy)

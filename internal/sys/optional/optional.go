@@ -8,6 +8,7 @@ package optional
 
 import (
 	"context"
+	"io"
 
 	"juno"
 )
@@ -124,6 +125,12 @@ type QuorumNode interface {
 type ResigningNode interface {
 	// Resign returns once another node leads.
 	Resign(ctx context.Context) error
+}
+
+// ExportedLedger is an rpc.Ledger that answers rpc.Export.
+type ExportedLedger interface {
+	// ExportAfter writes the carrier.
+	ExportAfter(ctx context.Context, w io.Writer, after, upto juno.Index) error
 }
 
 // ArchivedLog is a db.Log that may also read the entries up to its Start.

@@ -14,3 +14,18 @@ func ShowCheckpoint(receiver any, k *juno.CheckpointCertificate) {
 		r.Checkpoint(k)
 	}
 }
+
+// ContinuingReceiver is a snapshot.Receiver that has a history already. A source may leave out
+// earlier entries, but shows its newest commit certificate in any case.
+type ContinuingReceiver interface {
+	// After returns the last entry of that history.
+	After() juno.Pos
+}
+
+// After returns the last entry that a snapshot.Receiver has already, or zero.
+func After(receiver any) juno.Pos {
+	if r, ok := receiver.(ContinuingReceiver); ok {
+		return r.After()
+	}
+	return juno.Pos{}
+}

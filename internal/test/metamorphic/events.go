@@ -55,6 +55,7 @@ func (w *world) happen(e *event) {
 	w.checkModel()
 	same("the node after the event", n)
 	w.checkUndamaged()
+	w.updateAuditCopy(n, same)
 }
 
 func (w *world) checkUndamaged() {

@@ -45,6 +45,8 @@ type world struct {
 	paths int    // how many names in temp are taken
 	home  string // the directory with the clients' keys
 	nodes []*node
+	// happened counts the events.
+	happened int
 	// shortened says that the operator has allowed a loss of history, so that a result may say
 	// that it lacks entries.
 	shortened bool

@@ -33,7 +33,7 @@ var arrows = map[string]string{
 	"internal/sys/inodes":           "",
 	"internal/test/sysfault":        "",
 	"internal/health":               ". vfs",
-	"internal/storage/copymark":     "vfs",
+	"internal/storage/copymark":     "vfs .",
 	"internal/storage/held":         ". vfs",
 	"internal/storage/scrub":        ". vfs",
 	"internal/health/diagnosis":     ". client internal/cli internal/health",
@@ -50,10 +50,10 @@ var arrows = map[string]string{
 		"wal internal/keys/keyfile internal/storage/copymark",
 	"internal/recovery/restore": ". archive datadir embedded internal/keys/cosign objects vfs " +
 		"internal/recovery internal/recovery/salvage internal/recovery/successor snapshot " +
-		"internal/storage/copymark verify verify/files",
+		"internal/storage/copymark verify verify/files internal/sys/optional",
 	"internal/recovery/salvage": ". datadir internal/storage/partname internal/text/redact " +
-		"objects snapshot verify verify/files vfs wal internal/storage/walport " +
-		"internal/recovery internal/storage/held",
+		"objects snapshot verify verify/files vfs wal internal/storage/walport internal/recovery " +
+		"internal/storage/held internal/storage/headers internal/sys/optional",
 	"internal/access/proxy":  "",
 	"internal/access/caller": ". internal/access/scope",
 	"internal/cli/logqueue":  "",
@@ -64,7 +64,7 @@ var arrows = map[string]string{
 		"internal/command/rules2 internal/access/scope internal/sql/writes " +
 		"internal/command/submit internal/command/syntax internal/query",
 	"wal":      ". vfs internal/sys/shabatch internal/storage/headers",
-	"snapshot": ". internal/text/newer internal/sys/owner vfs",
+	"snapshot": ". internal/text/newer internal/sys/owner vfs internal/sys/optional",
 	"datadir": "internal/storage/held . internal/sys/budget internal/sys/owner " +
 		"internal/text/redact internal/text/textfile internal/keys/keyfile " +
 		"internal/storage/interim verify wal vfs internal/storage/copymark",
@@ -143,17 +143,20 @@ var arrows = map[string]string{
 	"internal/sys/budget":     ".",
 	"internal/sql/heap":       "internal/sys/budget",
 	"internal/test/worstcase": "",
-	"db/audit":                ". db/state verify internal/sys/shabatch internal/storage/headers",
-	"verify":                  ". internal/query/reading internal/known",
-	"witness":                 ". internal/text/redact internal/text/textfile verify vfs",
+	"db/audit": ". db/state verify internal/sys/shabatch internal/storage/headers " +
+		"internal/storage/executor",
+	"verify":  ". internal/query/reading internal/known",
+	"witness": ". internal/text/redact internal/text/textfile verify vfs",
 	"verify/files": ". datadir db db/audit db/state internal/sys/optional vfs snapshot verify " +
-		"wal internal/known",
+		"wal internal/known internal/storage/executor internal/storage/headers " +
+		"internal/sys/budget internal/sys/tempdir",
 	"db": ". db/audit db/internal/columns db/internal/compare db/internal/history " +
 		"db/internal/store db/internal/views db/sql db/state internal/sys/budget " +
 		"internal/command/effects internal/command internal/command/journal " +
 		"internal/sys/optional internal/query internal/access/scope verify vfs " +
 		"db/internal/decoded db/internal/references db/internal/sethash internal/sys/shabatch " +
-		"db/internal/keysort internal/query/eager internal/storage/readers",
+		"db/internal/keysort internal/query/eager internal/storage/readers " +
+		"internal/storage/executor internal/sys/tempdir",
 	"db/internal/store": ". db/hopper db/internal/history db/state internal/sys/budget " +
 		"db/internal/references internal/sys/inodes internal/command/journal internal/sys/owner " +
 		"internal/storage/stored vfs db/internal/sethash db/internal/pinned",
@@ -168,6 +171,7 @@ var arrows = map[string]string{
 	"internal/known":            ".",
 	"db/internal/pinned":        "vfs",
 	"internal/storage/readers":  "",
+	"internal/storage/executor": ". db/state verify",
 	"internal/sys/transit":      "",
 	"internal/storage/headers":  ". internal/sys/shabatch",
 
@@ -214,7 +218,8 @@ var arrows = map[string]string{
 	"objects": "internal/text/redact vfs",
 	"dataset": ". internal/query objects verify internal/keys/signing " +
 		"internal/text/newer",
-	"archive":                   ". datadir internal/storage/partname objects snapshot",
+	"archive": ". " +
+		"datadir internal/storage/partname objects snapshot internal/sys/optional",
 	"internal/storage/partname": ".",
 	"internal/storage/interim":  "vfs",
 	"internal/storage/tier":     ". internal/storage/partname internal/query objects snapshot vfs",
@@ -242,10 +247,10 @@ var arrows = map[string]string{
 		"internal/storage/walport internal/recovery/salvage internal/storage/copymark archive " +
 		"objects client/api internal/command/service internal/storage/scrub " +
 		"internal/storage/held internal/command/cost internal/sys/tempdir internal/known " +
-		"internal/storage/readers",
+		"internal/storage/readers internal/storage/executor",
 	"server": "internal/health . cluster cluster/consensus cluster/rpc cluster/tls cluster/wire " +
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
-		"internal/serve/nodeport internal/sys/optional",
+		"internal/serve/nodeport internal/sys/optional internal/test/typist",
 	"internal/serve/nodeport": ". cluster cluster/rpc embedded internal/sys/optional " +
 		"internal/query internal/query/reading internal/access/scope internal/serve/ownnode",
 	"internal/serve/ownnode": ". cluster",
@@ -277,7 +282,8 @@ var arrows = map[string]string{
 		"internal/query/reading internal/command/submit postgres shell verify verify/files " +
 		"internal/sys/optional internal/recovery/salvage cluster/rpc internal/serve/nodeport " +
 		"internal/serve/socket vfs internal/storage/copymark cluster internal/serve/ownnode " +
-		"internal/sys/transit internal/query/nearby internal/storage/readers",
+		"internal/sys/transit internal/query/nearby internal/storage/readers db/audit " +
+		"internal/storage/executor",
 	"internal/serve": ". internal/access/caller internal/sys/rawconn internal/command/submit " +
 		"internal/command/transaction client dataset db/sql gateway internal/serve/backend " +
 		"internal/cli postgres internal/access/scope server internal/command/calltag " +

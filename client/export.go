@@ -1,0 +1,38 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"juno"
+	"juno/cluster/rpc"
+	"juno/internal/access/scope"
+)
+
+// ExportAfter writes what one node sends for rpc.Export: the entries after one index and up to at
+// least another, with their certificates. Nothing in it is verified; see
+// embedded.ImportOptions.Update. A node ends the stream after rpc.TimeoutMax.
+func (c *Client) ExportAfter(
+	ctx context.Context, w io.Writer, node juno.NodeID, after, upto juno.Index,
+) error {
+	if err := scope.Refuse(ctx, "an export"); err != nil {
+		return err
+	}
+	c.mu.Lock()
+	l := c.links[node]
+	c.mu.Unlock()
+	if l == nil || !c.connected(l) {
+		return fmt.Errorf("%s: no connection: %w", node, ErrNoQuorum)
+	}
+	err := c.download(ctx, l, &rpc.Export{After: after, Upto: upto}, rpc.TimeoutMax,
+		func(data []byte) error {
+			_, err := w.Write(data)
+			return err
+		})
+	if refusal, ok := errors.AsType[*rpc.Error](err); ok && refusal.Code == rpc.CodeMalformed {
+		return fmt.Errorf("%s: %w: sending the log needs release 0.6.0", node, rpc.ErrUnsupported)
+	}
+	return err
+}

@@ -1,0 +1,72 @@
+package rpc
+
+import (
+	"fmt"
+
+	"juno"
+	"juno/internal/sys/optional"
+)
+
+// Export asks for the entries after After, up to the first commit certificate of Upto or a later
+// entry, once the node has executed that. The answer is a stream of Chunks: a carrier of package
+// snapshot that continues After. If After is 0 and the node lacks entry 1, it begins with a state.
+// A client with a scope is refused.
+//
+// Body: After (uvarint), Upto (uvarint).
+type Export struct{ After, Upto juno.Index }
+
+func (*Export) requestKind() RequestKind { return KindExport }
+
+func (e *Export) appendTo(b []byte) []byte {
+	return juno.AppendUvarint(juno.AppendUvarint(b, uint64(e.After)), uint64(e.Upto))
+}
+
+func decodeExport(d *juno.Decoder) *Export {
+	e := &Export{After: juno.Index(d.Uvarint()), Upto: juno.Index(d.Uvarint())}
+	if d.Err() == nil && e.Upto < max(e.After, 1) {
+		d.Fail("export of the entries after %d up to %d", e.After, e.Upto)
+	}
+	return e
+}
+
+func (h *requestHandler) export(e *Export) error {
+	l, ok := h.server.cfg.Ledger.(optional.ExportedLedger)
+	if !ok {
+		return fmt.Errorf("%w: exports", ErrUnsupported)
+	}
+	w := &chunkWriter{handler: h}
+	if err := l.ExportAfter(h.ctx, w, e.After, e.Upto); err != nil {
+		return err
+	}
+	return w.Close()
+}
+
+// chunkWriter sends bytes as a stream. Every Chunk but the last has StreamFrameBytes.
+type chunkWriter struct {
+	handler *requestHandler
+	place   int
+	unsent  []byte
+}
+
+// Write implements io.Writer.
+func (w *chunkWriter) Write(b []byte) (int, error) {
+	w.unsent = append(w.unsent, b...)
+	for len(w.unsent) > StreamFrameBytes {
+		if err := w.send(StreamFrameBytes); err != nil {
+			return 0, err
+		}
+	}
+	return len(b), nil
+}
+
+// Close sends the last Chunk.
+func (w *chunkWriter) Close() error { return w.send(len(w.unsent)) }
+
+func (w *chunkWriter) send(n int) error {
+	if err := w.handler.await(); err != nil {
+		return err
+	}
+	chunk := &Chunk{Place: w.place, Last: n == len(w.unsent), Data: w.unsent[:n]}
+	w.place, w.unsent = w.place+1, w.unsent[n:]
+	return w.handler.send(chunk)
+}

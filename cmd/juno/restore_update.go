@@ -1,0 +1,52 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+
+	"juno"
+	"juno/db"
+	"juno/db/audit"
+	"juno/embedded"
+	"juno/internal/cli"
+	"juno/internal/recovery/salvage"
+	"juno/snapshot"
+	"juno/verify"
+)
+
+// explainUpdate is explainRestore for a copy that stays.
+func explainUpdate(c cli.Console, source, path string, err error) error {
+	switch {
+	case isFull(err):
+		return fmt.Errorf("%w\n%s is intact, and may lack entries: free space, and repeat the "+
+			"command", err, path)
+	case errors.Is(err, db.ErrDamaged):
+		return fmt.Errorf("%w\nthe state of the copy is damaged: delete %s, and repeat the command",
+			err, filepath.Join(path, "state"))
+	case errors.Is(err, embedded.ErrNotProven), errors.Is(err, snapshot.ErrCorrupt),
+		errors.Is(err, verify.ErrPin), errors.Is(err, juno.ErrNewer), isUndecided(err):
+		code := refuse(c, source, err, "text")
+		fmt.Fprintf(c.Out, "nothing was appended to %s\n", path)
+		return code
+	}
+	return err
+}
+
+// printUpdate says what was verified, and what was not.
+func (r *restored) printUpdate(c cli.Console) {
+	checked := func(f juno.Finding) bool { return f.Check == audit.CheckChain && f.Items > 0 }
+	if slices.ContainsFunc(r.Verdict.Findings, checked) {
+		printFindings(c.Out, r.Verdict.Findings)
+	}
+	if first := max(r.Kept, r.State) + 1; first <= r.Tip.Index {
+		fmt.Fprintf(c.Out, "verified and appended %s\n", salvage.Entries(first, r.Tip.Index))
+	} else {
+		fmt.Fprintln(c.Out, "the source has no new entries")
+	}
+	if r.Kept > 0 {
+		fmt.Fprintf(c.Out, "not checked: the source's own bytes of %s, and its state\n",
+			salvage.Entries(1, r.Kept))
+	}
+}

@@ -1,0 +1,169 @@
+package embedded
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/datadir"
+	"juno/db"
+	"juno/internal/known"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/executor"
+	"juno/internal/storage/walport"
+	"juno/snapshot"
+)
+
+// An update is the audit of an export that begins in the middle: at the copy's own state, which
+// earlier updates have verified. So by induction, updates accept what one verification accepts. The
+// audit executes on a temporary state, because the copy's cannot take an entry back.
+
+// updateCopy is ImportFrom for a directory that has a ledger.
+func updateCopy(
+	ctx context.Context, dir *datadir.Directory, o ImportOptions,
+	read func(snapshot.Receiver) error,
+) (_ ImportInfo, err error) {
+	o.Open.Context, o.Open.ReadOnly, o.Open.keyless = ctx, true, true
+	l, err := openCopy(dir, &o.Open)
+	if err != nil {
+		return ImportInfo{}, err
+	}
+	defer func() { err = errors.Join(err, l.Close()) }()
+	x, err := l.newExtension(l.log.wal(), l.Head().Pos, o.auditOptions())
+	if err != nil {
+		return ImportInfo{}, err
+	}
+	defer func() { err = errors.Join(err, x.discard()) }()
+	x.keys, x.info.State, x.info.Kept = o.Keys, l.FirstEntry()-1, x.start.Index
+	if err = x.findKeys(); err == nil {
+		err = l.verifyUpdate(x, &o.Open, read)
+	}
+	if err == nil {
+		err = l.applyUpdate(x, &o)
+	}
+	return x.info, err
+}
+
+// openCopy locks and opens a directory that has had no entry of its own.
+func openCopy(dir *datadir.Directory, o *Options) (*Ledger, error) {
+	l, err := ledgerIn(dir, o)
+	if err != nil {
+		return nil, err
+	}
+	l.lock, err = dir.Lock()
+	switch {
+	case !copymark.IsSet(l.fsys, dir.Path):
+		err = fmt.Errorf("%s is a ledger in which a node has run, and only a backup or a restored "+
+			"copy can be updated: name a new directory", dir.Path)
+	case copymark.Read(l.fsys, dir.Path).Rewound:
+		err = fmt.Errorf("%s was restored to a point in time, and stays there: name a new "+
+			"directory", dir.Path)
+	case err == nil:
+		return l.openLocked(*o)
+	}
+	return nil, errors.Join(err, l.release())
+}
+
+// verifyUpdate audits and stages what a source has after the head. A backup or a plain restore was
+// never audited, so its first update also audits its own entries.
+func (l *Ledger) verifyUpdate(x *extension, o *Options, read func(snapshot.Receiver) error) error {
+	options, c := l.dbOptions(), &executor.Copy{Verified: x.start, HashAt: x.hashAt}
+	options.Migrating, options.Warn = nil, nil
+	if copymark.Read(l.fsys, l.dir.Path).Verified < x.start.Index {
+		options.Dir, c.Verified = "", x.own.Start()
+	}
+	trial, err := db.OpenTemporary(options)
+	if err != nil {
+		return err
+	}
+	defer trial.Close()
+	c.State, c.Head = executor.State{View: trial.State(), Executor: trial}, x.start
+	// The audit also gets the entry of its state, whose term and time the next one must follow.
+	if c.StateAt, err = x.own.Pos(trial.Applied()); err == nil {
+		c.Start, err = x.own.Pos(max(c.StateAt.Index, x.own.FirstIndex()) - 1)
+	}
+	if err != nil {
+		return err
+	}
+	executor.Continue(x.audit, c)
+	if err = x.auditOwn(o, c); err == nil {
+		err = read(x)
+	}
+	err = x.conclude(err)
+	if err := cmp.Or(x.checkSame(x.source), err); err != nil {
+		return err
+	}
+	if x.info.Tip == x.start && x.source.Index < x.start.Index {
+		return fmt.Errorf("%w whether it has the history of the copy: it ends with entry %d and "+
+			"the copy with %d, so it is older or was cut off; get a newer source",
+			known.ErrUndecided, x.source.Index, x.start.Index)
+	}
+	return nil
+}
+
+// auditOwn shows the audit the entries of the copy that lead from its start to the head.
+func (x *extension) auditOwn(o *Options, c *executor.Copy) error {
+	const entriesMax, bytesMax = 4096, 1 << 20
+	first, end := c.Start.Index+1, c.Head.Index+1
+	for _, k := range walport.Checkpoints(x.own, first, end) {
+		x.audit.Checkpoint(k)
+	}
+	for from := first; from < end; {
+		all, err := walport.Entries(x.own, from, min(from+entriesMax, end), bytesMax)
+		if err == nil {
+			err = cmp.Or(o.Context.Err(), x.audit.Entries(all))
+		}
+		if err != nil {
+			return err
+		}
+		next := from + juno.Index(len(all))
+		for r, err := range x.own.Records(juno.RecordProof, from, next) {
+			if err == nil {
+				err = x.audit.Record(r)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		from = next
+		if o.Progress != nil {
+			o.Progress(int(from-first), int(end-first))
+		}
+	}
+	return nil
+}
+
+// applyUpdate appends and executes the verified entries.
+func (l *Ledger) applyUpdate(x *extension, o *ImportOptions) error {
+	// The mark goes first: whatever part of the entries a kill leaves in the log is verified.
+	notes := copymark.Read(l.fsys, l.dir.Path)
+	notes.Verified = x.info.Tip.Index
+	if err := copymark.Write(l.fsys, l.dir.Path, notes); err != nil {
+		return err
+	}
+	_, errKey := l.dir.NodePublic()
+	if x.info.CanWrite && errKey != nil {
+		return fmt.Errorf("%s was restored without the node's key, and stays read-only: restore "+
+			"it to a new directory with --keys", l.dir.Path)
+	}
+	x.info.CanWrite = errKey == nil
+	if x.keyDir != nil { // the new entries may have replaced keys
+		if _, err := l.dir.CopyKeys(x.keyDir); err != nil {
+			return err
+		}
+	}
+	err := x.appendTo(x.own, x.info.CanWrite && l.mayComplete())
+	if err == nil {
+		err = l.readFinal(&o.Open)
+	}
+	if err != nil || o.Prepare == nil {
+		return err
+	}
+	resume, err := o.Prepare(l)
+	if resume != nil {
+		return errors.New("an update logs no resume, which would fork the copy from its source")
+	}
+	return err
+}

@@ -1,0 +1,41 @@
+package restore
+
+import (
+	"juno"
+	"juno/internal/sys/optional"
+	"juno/snapshot"
+)
+
+// counter is a receiver that reports how many elements and entries it has handed on.
+type counter struct {
+	snapshot.Receiver
+	progress func(uint64) // may be nil
+	count    uint64
+}
+
+func (c *counter) add(n int) {
+	c.count += uint64(n)
+	if c.progress != nil {
+		c.progress(c.count)
+	}
+}
+
+// Element implements snapshot.Receiver.
+func (c *counter) Element(e snapshot.Element) error {
+	c.add(1)
+	return c.Receiver.Element(e)
+}
+
+// Entries implements snapshot.Receiver.
+func (c *counter) Entries(all []juno.Entry) error {
+	c.add(len(all))
+	return c.Receiver.Entries(all)
+}
+
+// Checkpoint implements optional.CheckpointReceiver.
+func (c *counter) Checkpoint(k *juno.CheckpointCertificate) {
+	optional.ShowCheckpoint(c.Receiver, k)
+}
+
+// After implements optional.ContinuingReceiver.
+func (c *counter) After() juno.Pos { return optional.After(c.Receiver) }

@@ -1,0 +1,190 @@
+package restore
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+
+	"juno"
+	"juno/internal/sys/optional"
+	"juno/snapshot"
+)
+
+// overshootMax is how far after the wanted entry an honest node's next certificate can be: the
+// entries in flight, and an atomic batch.
+const overshootMax = 2 * (65_536 + juno.AtomicCommandsMax)
+
+var errOnlyState = errors.New("it has a state in the place of the first entries")
+
+// download shows a receiver the entries of a cluster as one carrier. Where the stream of a node
+// breaks, that of the next one continues it.
+type download struct {
+	snapshot.Receiver
+	cluster     Cluster
+	nodes       []juno.NodeID
+	upto        juno.Index
+	acceptState bool
+
+	node    juno.NodeID           // that is read
+	senders []juno.NodeID         // whose data the receiver has got
+	failed  map[juno.NodeID]error // why the last stream of a node broke
+	refused error                 // by the receiver
+
+	// The beginning of a carrier waits until it is known whether a state follows.
+	genesis *juno.Genesis
+	epochs  []*juno.EpochChange
+	inState bool
+	// last is the newest entry that the receiver has, and records the same for each kind of record.
+	last    juno.Index
+	records map[juno.RecordKind]juno.Index
+}
+
+func (d *download) read(ctx context.Context, to snapshot.Receiver) error {
+	after := min(optional.After(to).Index, d.upto)
+	d.Receiver, d.last = to, after
+	d.failed, d.records = map[juno.NodeID]error{}, map[juno.RecordKind]juno.Index{}
+	for turn, idle := 0, 0; idle < len(d.nodes); turn++ {
+		d.node, d.epochs = d.nodes[turn%len(d.nodes)], nil
+		last := d.last
+		// Records follow their entries, so the ones after the newest certificate may be missing.
+		err := d.stream(ctx, min(max(after, d.records[juno.RecordProof]), d.upto))
+		if err == nil || d.refused != nil || d.inState || ctx.Err() != nil {
+			return cmp.Or(ctx.Err(), d.refused, err)
+		}
+		d.failed[d.node] = err
+		idle++
+		if d.last > last {
+			idle = 0
+		}
+	}
+	all := []error{errors.New("no node has sent the entries")}
+	for _, node := range d.nodes {
+		all = append(all, d.failed[node])
+	}
+	return errors.Join(all...)
+}
+
+// failures says why nodes were left.
+func (d *download) failures() (all []string) {
+	for _, node := range slices.Sorted(maps.Keys(d.failed)) {
+		all = append(all, d.failed[node].Error())
+	}
+	return all
+}
+
+// stream reads one node's entries after an index.
+func (d *download) stream(ctx context.Context, after juno.Index) error {
+	ctx, cancel := context.WithCancel(ctx)
+	r, w := io.Pipe()
+	sent := make(chan error, 1)
+	go func() {
+		err := d.cluster.ExportAfter(ctx, w, d.node, after, d.upto)
+		if ctx.Err() != nil {
+			err = nil // the reader has given up first
+		}
+		sent <- err
+		_ = w.Close()
+	}()
+	err := snapshot.Continue(ctx, r, after, d, nil)
+	cancel()
+	_ = r.Close()
+	broken := <-sent
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, errOnlyState):
+		return fmt.Errorf("%s: %w", d.node, errOnlyState)
+	case broken != nil:
+		return broken
+	}
+	// One node's bytes are no verdict on the ledger, so the error is not wrapped.
+	return fmt.Errorf("%s: %v", d.node, err)
+}
+
+// pass makes a call of the receiver, after the genesis.
+func (d *download) pass(call func() error) error {
+	if len(d.senders) == 0 {
+		d.refused = d.Receiver.Genesis(d.genesis)
+	}
+	if !slices.Contains(d.senders, d.node) {
+		d.senders = append(d.senders, d.node)
+	}
+	if d.refused == nil {
+		d.refused = call()
+	}
+	return d.refused
+}
+
+// Genesis implements snapshot.Receiver.
+func (d *download) Genesis(g *juno.Genesis) error {
+	d.genesis = g
+	return nil
+}
+
+// Epoch implements snapshot.Receiver. Entries bring the ends of their epochs as records.
+func (d *download) Epoch(e *juno.EpochChange) error {
+	if len(d.epochs) <= int(d.cluster.Members().Epoch) {
+		d.epochs = append(d.epochs, e)
+	}
+	return nil
+}
+
+// Manifest implements snapshot.Receiver.
+func (d *download) Manifest(m *snapshot.Manifest) error {
+	if d.last > 0 {
+		return errors.New("it sent a state instead of the entries")
+	}
+	if !d.acceptState {
+		return errOnlyState
+	}
+	d.inState, d.last = true, m.Pos.Index
+	return d.pass(func() error {
+		for _, e := range d.epochs {
+			if err := d.Receiver.Epoch(e); err != nil {
+				return err
+			}
+		}
+		return d.Receiver.Manifest(m)
+	})
+}
+
+// ManifestEnd implements snapshot.Receiver.
+func (d *download) ManifestEnd() error {
+	d.inState = false
+	return d.pass(d.Receiver.ManifestEnd)
+}
+
+// Entries implements snapshot.Receiver.
+func (d *download) Entries(all []juno.Entry) error {
+	last := all[len(all)-1].Index
+	if last > d.upto+overshootMax {
+		return fmt.Errorf("it sent entry %d, and was asked for those up to %d", last, d.upto)
+	}
+	if last <= d.last {
+		return nil
+	}
+	all = all[len(all)-min(len(all), int(last-d.last)):]
+	d.last = last
+	return d.pass(func() error { return d.Receiver.Entries(all) })
+}
+
+// Record implements snapshot.Receiver.
+func (d *download) Record(r juno.Record) error {
+	if r.Index <= d.records[r.Kind] {
+		return nil
+	}
+	d.records[r.Kind] = r.Index
+	return d.pass(func() error { return d.Receiver.Record(r) })
+}
+
+// Checkpoint implements optional.CheckpointReceiver.
+func (d *download) Checkpoint(k *juno.CheckpointCertificate) {
+	optional.ShowCheckpoint(d.Receiver, k)
+}
+
+// End implements snapshot.Receiver.
+func (d *download) End() error { return d.pass(d.Receiver.End) }

@@ -1,0 +1,40 @@
+package walport
+
+import (
+	"cmp"
+
+	"juno"
+	"juno/wal"
+)
+
+// Checkpoints returns the checkpoint certificates of the entries [from, to) that can be read,
+// ascending; to 0 is no end. The history does not depend on them, so a damaged one is left out.
+func Checkpoints(log *wal.Log, from, to juno.Index) (all []*juno.CheckpointCertificate) {
+	for r := range Records(log, juno.RecordCheckpoint, from, to) {
+		if k, err := juno.ParseCheckpointCertificate(r.Bytes); err == nil {
+			all = append(all, k)
+		}
+	}
+	return all
+}
+
+// Newest returns the last record of a kind of history, of the entries before end unless that is 0.
+// It looks at longer and longer ends of the log: proofs are never far from the end, checkpoints may
+// be anywhere.
+func Newest(
+	log *wal.Log, k juno.RecordKind, end juno.Index,
+) (newest juno.Record, found bool, _ error) {
+	last := cmp.Or(end, log.LastIndex())
+	for reach := juno.Index(1024); ; reach *= 16 {
+		from := last - min(reach, last)
+		for r, err := range Records(log, k, from, end) {
+			if err != nil {
+				return juno.Record{}, false, err
+			}
+			newest, found = r, true
+		}
+		if found || from == 0 {
+			return newest, found, nil
+		}
+	}
+}
