@@ -211,8 +211,8 @@ func (s *Cluster) judgeCluster(state health.Cluster) {
 		}
 	}
 	if state.Stalled != "" && s.quorumOutOfReach() {
-		s.Notes = append(s.Notes, Problem{Text: "the nodes that answer have a quorum, but this " +
-			"machine reaches too few voters for --connect: use a node's ports or directory"})
+		s.add(ExitNoQuorum, nil, "the nodes that answer have a quorum, but this machine reaches "+
+			"too few voters for --connect: use a node's ports or directory")
 	} else if state.Stalled != "" {
 		s.add(ExitNoQuorum, nil, "no quorum: %s", state.Stalled)
 	}

@@ -1,6 +1,8 @@
 package diagnosis
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -27,12 +29,10 @@ func TestCallerThatReachesOneNode(t *testing.T) {
 		"stalled":     {Reachable: true, Quorum: 3, Stalled: "disk"},
 		"old release": {Reachable: true},
 	} {
-		want := ExitNoQuorum
-		if name == "healthy" {
-			want = ExitNodeDown
-		}
-		if s := New(juno.ClusterID{}, config, onlyFirstAnswers(report), 0); s.Code() != want {
-			t.Errorf("%s: %v, want code %d", name, s.Problems, want)
+		s := New(juno.ClusterID{}, config, onlyFirstAnswers(report), 0)
+		ownFault := strings.Contains(fmt.Sprint(s.Problems), "this machine reaches too few")
+		if s.Code() != ExitNoQuorum || ownFault != (name == "healthy") {
+			t.Errorf("%s: code %d, %v", name, s.Code(), s.Problems)
 		}
 	}
 }
