@@ -113,7 +113,8 @@ func TestOwnNodeReads(t *testing.T) {
 	const stale = "answer may be stale: node1 hears no quorum"
 	dir := o.paths[0]
 	o.deaf.Store(true)
-	o.run("exit 0", "shell", "--connect", dir, "--as", "bank", "-c", "CreateAccount missed")
+	o.run("exit 0", "shell", "--connect", dir, "--as", "bank", "-c", "CreateAccount missed",
+		"-c", "CreateCurrency USD 2")
 	o.until("no quorum of voters", "/readyz")
 	for _, path := range []string{
 		"/v1/journal?reference=r&client=bank", "/v1/pending?reference=r&client=bank",
@@ -135,7 +136,7 @@ func TestOwnNodeReads(t *testing.T) {
 	o.sql(stale, "BEGIN", names, "COMMIT")
 
 	// The node still learns the index as a client, and must not answer before it has that entry.
-	var refused sync.WaitGroup
+	var refused, waiting sync.WaitGroup
 	refused.Go(func() {
 		status, text, _ := o.ask("/v1/accounts?read=quorum", "")
 		if status != 503 && status != 429 {
@@ -144,18 +145,19 @@ func TestOwnNodeReads(t *testing.T) {
 	})
 	refused.Go(func() { o.sql("ERROR", quorum, "BEGIN", names) })
 	refused.Go(func() { o.run("node1.*exit 1", "shell", dir, "--read", "quorum", "-c", names) })
-	// The node would refuse this payment, since it lacks the account.
+	// The node would refuse this payment, since it lacks the payer. A transaction on its port
+	// waits, and is then refused for the payee, or has to be repeated.
 	const pay = "INSERT INTO transfers (source, target, amount, currency) " +
 		"VALUES ('missed', 'nobody', 1, 'USD')"
-	for _, begin := range []string{"BEGIN", "BEGIN ISOLATION LEVEL SERIALIZABLE"} {
-		refused.Go(func() { o.sql("node1 has not executed", begin, pay, "COMMIT") })
-	}
+	waiting.Go(func() { o.sql("nobody", "BEGIN", pay, "COMMIT") })
+	waiting.Go(func() { o.sql("40001", "BEGIN ISOLATION LEVEL SERIALIZABLE", pay, "COMMIT") })
 	refused.Go(func() {
 		o.run("node1 has not executed", "shell", dir, "--as", "bank", "-c", "BEGIN", "-c", pay)
 	})
 	refused.Wait()
 
 	o.deaf.Store(false)
+	waiting.Wait()
 	if h := o.want(200, "missed", "/v1/accounts?read=quorum", ""); h.Get("Juno-Warning") != "" {
 		t.Errorf("a quorum read has the headers %v", h)
 	}

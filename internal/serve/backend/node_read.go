@@ -11,6 +11,8 @@ import (
 	"juno/embedded"
 	"juno/internal/serve/nodeport"
 	"juno/internal/serve/ownnode"
+	"juno/internal/storage/copymark"
+	"juno/vfs"
 )
 
 // ReadByQuorum makes the queries of a session on a node's directory see every write that any node
@@ -60,11 +62,17 @@ func (s *Session) freshness(ctx context.Context, q *juno.Query) (warning string,
 	}
 	if !d.byQuorum {
 		executed, warning := d.nodeHead(ctx)
+		if d.node == nil && expectsNode(d.ledger.Directory()) {
+			warning = nodeport.StaleBecause(d.ledger.NodeID(), "is stopped, or cannot be asked")
+		}
 		err := ownnode.Follow(d.ledger, executed)
 		if err != nil || d.node == nil || !needsQuorum(ctx, d.ledger, q, warning != "") {
 			return warning, err
 		}
-		return "", s.confirm(ctx)
+		if err := s.confirm(ctx); err != nil {
+			return "", err
+		}
+		return "", checkSnapshot(d.ledger, q, warning)
 	}
 	if q.At != 0 && q.At <= d.ledger.Head().Index { // the past does not change
 		return "", nil
@@ -73,6 +81,12 @@ func (s *Session) freshness(ctx context.Context, q *juno.Query) (warning string,
 		return nodeport.StaleBecause(d.ledger.NodeID(), "cannot be asked for a quorum read"), nil
 	}
 	return "", s.confirm(ctx)
+}
+
+// expectsNode reports whether a directory is that of a node, and no copy of one.
+func expectsNode(dir *datadir.Directory) bool {
+	_, err := dir.NodePublic()
+	return err == nil && !copymark.IsSet(vfs.OS{}, dir.Path)
 }
 
 // WarnStale prints the warning of the cluster node that runs in a reader's directory, if it has
@@ -91,7 +105,7 @@ func WarnStale(o Options, reader *embedded.Ledger) {
 // nodeHead returns the newest entry that the node has executed, if it answers, and its warning.
 func (d *directory) nodeHead(ctx context.Context) (executed juno.Pos, warning string) {
 	if d.connectNode() != nil && d.node == nil {
-		return juno.Pos{}, "" // a copy, or a stopped node: nobody expects it to move on
+		return juno.Pos{}, "" // a copy, or a stopped node
 	}
 	ask := &rpc.Query{Text: "SELECT 1", EndOnly: true, Noted: true}
 	end, err := askNode[*rpc.End](ctx, d.node, ask, StatusWithin)

@@ -21,6 +21,8 @@ const (
 	// confirmWithin is how long a quorum read of a node waits for the other voters: longer than an
 	// election.
 	confirmWithin = 10 * time.Second
+	// confirmPause is the time between two attempts of a write.
+	confirmPause = 200 * time.Millisecond
 	// askAsClientAfter is how long it relies on probes alone, if enough voters answer those.
 	askAsClientAfter = 2 * time.Second
 )
@@ -36,9 +38,10 @@ type confirmedKey struct{}
 func (l *Local) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	stale := l.Stale(ctx) // before the rows, since the node may catch up meanwhile
 	if l.peers != nil && needsQuorum(ctx, l.Ledger, &q, stale != "") {
-		_, err := l.Confirm(ctx)
-		// A healthy node that has no means to ask must still take writes.
-		if err != nil && (stale != "" || !errors.Is(err, errNoClientKey)) {
+		if err := l.awaitQuorum(ctx); err != nil {
+			return nil, err
+		}
+		if err := checkSnapshot(l.Ledger, &q, stale); err != nil {
 			return nil, err
 		}
 		stale = ""
@@ -48,6 +51,24 @@ func (l *Local) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		return nil, err
 	}
 	return nodeport.Warn(rows, stale), nil
+}
+
+// awaitQuorum is Confirm for a query that decides a write. It outlasts an outage as the write does.
+func (l *Local) awaitQuorum(ctx context.Context) error {
+	for {
+		_, err := l.Confirm(ctx)
+		if errors.Is(err, errNoClientKey) && l.Stale(ctx) == "" {
+			return nil // a healthy node that has no means to ask must still take writes
+		}
+		if !errors.Is(err, juno.ErrNoQuorum) && !errors.Is(err, juno.ErrBusy) || l.Err() != nil {
+			return err
+		}
+		select {
+		case <-time.After(confirmPause):
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		}
+	}
 }
 
 // needsQuorum reports whether a node must confirm its state before a query that decides a write.
@@ -62,6 +83,17 @@ func needsQuorum(ctx context.Context, node *embedded.Ledger, q *juno.Query, stal
 		return false
 	}
 	return stale || q.At == 0 || q.At > node.Head().Index
+}
+
+// checkSnapshot fails a transaction whose node was stale, and has caught up past its snapshot.
+func checkSnapshot(node *embedded.Ledger, q *juno.Query, stale string) error {
+	if stale == "" || q.At == 0 || q.At >= node.Head().Index {
+		return nil
+	}
+	return &juno.QueryError{
+		Code: "40001", Offset: -1, Hint: "repeat the transaction",
+		Message: "could not serialize access: the snapshot is that of a node that was behind",
+	}
 }
 
 // Stale implements optional.Replica.
