@@ -1,9 +1,11 @@
 package snapshot
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"crypto/sha256"
+	"encoding/binary"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -652,6 +654,28 @@ func FuzzFrames(f *testing.F) {
 		for i := 1; i < len(got.entries); i++ {
 			if got.entries[i].Index != got.entries[i-1].Index+1 {
 				t.Fatalf("entry %d follows %d", got.entries[i].Index, got.entries[i-1].Index)
+			}
+		}
+	})
+}
+
+func FuzzCheckpoints(f *testing.F) {
+	k := &juno.CheckpointCertificate{Index: 9, Votes: []juno.CheckpointVote{{Node: 1}}}
+	frame := appendCheckpoints(nil, []*juno.CheckpointCertificate{k, k})
+	f.Add(frame[8 : len(frame)-4])
+	f.Fuzz(func(t *testing.T, body []byte) {
+		b := binary.LittleEndian.AppendUint32(bytes.Clone(frame[:4]), uint32(len(body)+4))
+		b = append(b, body...)
+		b = juno.AppendU32(b, crc32.Checksum(b, castagnoli))
+		all, err := readCheckpoints(bufio.NewReader(bytes.NewReader(b)))
+		if (err == nil || bytes.Equal(b, frame)) && !bytes.Equal(appendCheckpoints(nil, all), b) {
+			t.Errorf("%x gives %v, %v", b, all, err)
+		}
+		for bit := range 8 * min(len(b), 300) {
+			flipped := bytes.Clone(b)
+			flipped[bit/8] ^= 1 << (bit % 8)
+			if all, _ := readCheckpoints(bufio.NewReader(bytes.NewReader(flipped))); all != nil {
+				t.Errorf("bit %d of %x is not checked", bit, b)
 			}
 		}
 	})
