@@ -75,7 +75,8 @@ func rowsFrom(t *testing.T, e *sql.Engine, text string, fromLog bool) (all []str
 func TestRareEntriesAreIndexed(t *testing.T) {
 	testenv.Slow(t)
 	const entries = 9000
-	_, e, log := countedLedger(t, rareBooks(t, entries))
+	l, e, log := countedLedger(t, rareBooks(t, entries))
+	l.columns.stop() // building blocks in the background reads the log too
 	const first = "SELECT * FROM account_changes LIMIT 1"
 	if n := entriesRead(t, e, &log.readLog, first, false); n > entries/4 {
 		t.Errorf("the first row reads %d entries", n)
