@@ -259,8 +259,8 @@ func (c *changeRows) ofEntry(
 ) ([]sql.AccountChangeRow, error) {
 	c.carried.begin()
 	for _, of := range e.touched() {
-		if len(e.moves) > 0 && len(e.statements) == 0 {
-			row, err := c.ofVerb(e, of)
+		if e.showsChange(of.account) {
+			row, err := c.ofPostings(e, of)
 			if err != nil {
 				return nil, err
 			}
@@ -293,8 +293,32 @@ func (c *changeRows) ofEntry(
 	return rows, nil
 }
 
-// ofVerb returns the row of a balance that a verb changed. Its movements say all that has changed.
-func (c *changeRows) ofVerb(e *decoded, of balanceOf) (row sql.AccountChangeRow, err error) {
+// shownPostingsMax bounds the postings that are searched for each account of an entry.
+const shownPostingsMax = 16
+
+// showsChange reports whether the postings of an entry say how it changed an account, so that the
+// state need not be read. Those of a verb do, and an account's only posting in a Post or a Capture.
+func (e *decoded) showsChange(account string) bool {
+	if len(e.statements) == 0 {
+		return len(e.moves) > 0
+	}
+	st := &e.statements[0]
+	plain := (st.Verb == journal.Post || st.Verb == journal.Capture) && len(st.Ops) == 0
+	if !plain || len(e.statements) > 1 || len(e.moves) != 1 ||
+		e.moves[0].PostingCount() > shownPostingsMax {
+		return false
+	}
+	postings, moved := 0, false
+	for l := range e.moves[0].Postings() {
+		if l.Account == account {
+			postings, moved = postings+1, l.Amount.Sign() != 0
+		}
+	}
+	return postings == 1 && moved
+}
+
+// ofPostings returns the row of a balance whose change an entry shows.
+func (c *changeRows) ofPostings(e *decoded, of balanceOf) (row sql.AccountChangeRow, err error) {
 	a, err := c.accountOf(of.account, e.Index)
 	if err != nil {
 		return row, err
