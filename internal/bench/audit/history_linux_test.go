@@ -36,8 +36,8 @@ var chores = []chore{
 	{name: "package", run: "audit BOOKS --from FIRST --to LAST -o OUT"},
 	{name: "restore", run: "restore BOOKS OUT"},
 	{
-		name: "update", prepare: "restore YESTERDAY OUT", run: "restore BOOKS OUT --update",
-		unreleased: true,
+		name: "update", prepare: "restore YESTERDAY OUT --update",
+		run: "restore BOOKS OUT --update", unreleased: true,
 	},
 	{
 		name: "dataset", prepare: "dataset YESTERDAY --to OUT", run: "dataset BOOKS --to OUT",
