@@ -166,7 +166,8 @@ func (v *verifyCall) withAgainst(
 		return err
 	}
 	err = use(&otherLedger{
-		path: v.against, ledger: ledger, start: verdict.Start.Index, head: verdict.Held.Index,
+		path: v.against, ledger: ledger, start: verdict.Start.Index,
+		head: min(verdict.Held.Index, ledger.Head().Index), // a later one may never be committed
 	})
 	return cmp.Or(err, ledger.Close())
 }
