@@ -160,7 +160,9 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 	o.Import.Open = embedded.Options{Warn: o.Warn, Progress: progress.of("executing")}
 	o.Inspect = func(l *embedded.Ledger) (err error) {
 		r.time, r.first = l.Head().Time, l.FirstEntry()
-		r.overdue, err = findOverdue(ctx, l)
+		if !o.Import.Update { // the source goes on, and ends its overdue entries itself
+			r.overdue, err = findOverdue(ctx, l)
+		}
 		return err
 	}
 	r.Result, err = restore.Run(ctx, path, o)

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/storage/held"
 	"juno/internal/storage/walport"
 	"juno/internal/sys/optional"
 	"juno/snapshot"
@@ -39,8 +40,13 @@ func (s *Source) openDirectory(dir *datadir.Directory, after juno.Pos) error {
 	if id := dir.Genesis.ID(); id != s.ledger {
 		return fmt.Errorf("%w: it is of ledger %s, expected %s", verify.ErrPin, id, s.ledger)
 	}
-	s.held = heldBy(dir) // before the log, which a running node has written up to there
-	log, err := openLog(dir, after)
+	// This is read before the log, which a running node has written up to there.
+	verified := held.Read(vfs.OS{}, dir.Path, s.ledger)
+	s.held = verified.Index
+	if after.Index == 0 || after.Index > verified.Index {
+		verified = after
+	}
+	log, err := openLog(dir, verified) // the receiver verifies the new entries in any case
 	if err != nil {
 		return err
 	}

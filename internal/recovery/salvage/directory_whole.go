@@ -9,9 +9,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/recovery"
-	"juno/internal/storage/held"
 	"juno/snapshot"
-	"juno/vfs"
 )
 
 // Shortened reports whether the source is a directory whose log does not begin with entry 1.
@@ -58,11 +56,6 @@ func (s *Source) IncludeTail() error {
 		return to.Record(proof.Record())
 	}
 	return nil
-}
-
-// heldBy returns the newest entry that a directory remembers having had.
-func heldBy(dir *datadir.Directory) juno.Index {
-	return held.Read(vfs.OS{}, dir.Path, dir.Genesis.ID()).Index
 }
 
 // IncludeBase makes a Shortened source begin with its oldest provable snapshot, as an export does.
