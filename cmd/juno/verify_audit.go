@@ -30,7 +30,7 @@ func (v *verifyCall) verifyAudit(
 	chain, err := handover.VerifyChain(ctx, paths, checks)
 	progress.stop()
 	e, ok := errors.AsType[*handover.PackageError](err)
-	if ok && errors.Is(e, handover.ErrInvalid) {
+	if ok && (errors.Is(e, handover.ErrInvalid) || isUndecided(e)) {
 		return refuse(c, e.Path, e.Err, v.format)
 	} else if err != nil {
 		return err

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/known"
 	"juno/internal/query"
 	"juno/internal/query/reading"
 )
@@ -17,6 +18,11 @@ type Queried interface {
 
 // compare runs the query of a verified receipt on the other ledger, and requires the same answer.
 func (b *builder) compare(name string, q juno.Query, r *juno.QueryReceipt) error {
+	if other, ok := b.against.(interface{ Head() juno.Head }); ok && other.Head().Index < r.At {
+		return fmt.Errorf("%w whether its entry %d continues the ledger to compare with, which "+
+			"ends with entry %d; compare it with a newer copy", known.ErrUndecided, r.At,
+			other.Head().Index)
+	}
 	q.At, q.Whole = r.At, true
 	rows, err := b.against.Query(b.ctx, q)
 	if err != nil {
@@ -41,8 +47,8 @@ func (b *builder) compare(name string, q juno.Query, r *juno.QueryReceipt) error
 
 func uncompared(name string, r *juno.QueryReceipt, err error) error {
 	if _, missing := query.AsMissingHistory(err); missing {
-		return fmt.Errorf("the ledger to compare with lacks the history that %s needs; use an "+
-			"export that was made with --whole", name)
+		return fmt.Errorf("%w: the ledger to compare with lacks the history that %s needs; use "+
+			"an export that was made with --whole", known.ErrUndecided, name)
 	}
 	return fmt.Errorf("the ledger to compare with cannot answer %s at entry %d: %w", name, r.At,
 		err)
