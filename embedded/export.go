@@ -63,7 +63,8 @@ func (l *Ledger) ExportPart(ctx context.Context, w io.Writer, after, to juno.Ind
 	}
 	h, records := l.history(ctx), after+1
 	if start := h.Start().Index; after > 0 && after+1 < h.first() {
-		return fmt.Errorf("export: entries %d to %d are not held here any more", after+1, start)
+		return fmt.Errorf("export: entries %d to %d are not held here any more; take them from "+
+			"an archive", after+1, start)
 	} else if after == 0 && start > 0 {
 		if c.Snapshot, err = l.oldestSnapshot(ctx); err != nil {
 			return err

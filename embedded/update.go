@@ -149,14 +149,12 @@ func (l *Ledger) applyUpdate(x *extension, o *ImportOptions) error {
 			"it to a new directory with --keys", l.dir.Path)
 	}
 	x.info.CanWrite = errKey == nil
-	if x.keyDir != nil { // the new entries may have replaced keys
-		if _, err := l.dir.CopyKeys(x.keyDir); err != nil {
-			return err
-		}
-	}
 	err := x.appendTo(x.own, x.info.CanWrite && l.mayComplete())
 	if err == nil {
 		err = l.readFinal(&o.Open)
+	}
+	if err == nil && x.keyDir != nil {
+		err = l.refreshKeys(x.keyDir)
 	}
 	if err != nil || o.Prepare == nil {
 		return err

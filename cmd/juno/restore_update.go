@@ -46,7 +46,7 @@ func (r *restored) printUpdate(c cli.Console) {
 		fmt.Fprintln(c.Out, "the source has no new entries")
 	}
 	if r.Kept > 0 {
-		fmt.Fprintf(c.Out, "not checked: the source's own bytes of %s, and its state\n",
-			salvage.Entries(1, r.Kept))
+		fmt.Fprintf(c.Out, "not checked again: %s and the state, in the source and in the "+
+			"copy; juno verify does that\n", salvage.Entries(1, r.Kept))
 	}
 }

@@ -137,11 +137,18 @@ func TestUpdateFromEveryKindOfSource(t *testing.T) {
 func TestStandby(t *testing.T) {
 	b, path := newBooks(t), filepath.Join(t.TempDir(), "standby")
 	must(Run(t.Context(), path, from(b.path, 0)))
+	old := t.TempDir() + "/old"
+	must(Run(t.Context(), old, from(b.path, 0)))
 	must(must(b.Client("operator")).Rotate(t.Context()))
 	b.pay(3)
 	r := must(update(t, b.path, path))
 	if n := checked(r.Verdict, "state"); n != int(r.Tip.Index) || !r.CanWrite {
 		t.Errorf("the first update has executed %d entries: %+v", n, r)
+	}
+	o := from(b.path, 0)
+	o.Import.Update, o.Import.Keys = true, old
+	if _, err := Run(t.Context(), path, o); err == nil {
+		t.Error("the retired keys were accepted")
 	}
 	standby := openBooks(t, path)
 	standby.pay(1)
