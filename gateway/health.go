@@ -1,15 +1,19 @@
 package gateway
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strconv"
+	"strings"
 	"time"
 
 	"juno"
 	"juno/internal/health"
+	methods "juno/internal/sys/optional"
 )
 
 // live is GET /livez: the process answers. Whoever restarts it for more than that stops a node that
@@ -32,26 +36,72 @@ func defaultLag(r *juno.NodeReport) uint64 {
 	return lagDefault + uint64(min(r.Last-min(r.Last, r.Executed), juno.AtomicCommandsMax))
 }
 
-// ready is GET /readyz[?lag=N]: writes complete here, and queries see what is new.
-func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
-	lag, text := uint64(0), r.URL.Query().Get("lag")
-	if text != "" {
-		var err error
-		if lag, err = strconv.ParseUint(text, 10, 63); err != nil {
-			return bad("lag: want a number of entries", "")
+// readiness is what a probe asks for: check=writes,vote&lag=5 sets all fields but signer.
+type readiness struct {
+	writes bool // writes complete here, and queries see what is new
+	signer bool // the key is available, if the gateway signs
+	vote   bool // the node signs votes, if it is a voter
+	lag    func(*juno.NodeReport) uint64
+}
+
+func parseReadiness(query url.Values) (readiness, error) {
+	want := readiness{lag: defaultLag}
+	if text := query.Get("lag"); text != "" {
+		lag, err := strconv.ParseUint(text, 10, 63)
+		if err != nil {
+			return want, bad("lag: want a number of entries", "")
+		}
+		want.lag = func(*juno.NodeReport) uint64 { return lag }
+	}
+	checks := cmp.Or(strings.Join(query["check"], ","), "writes,signer")
+	for check := range strings.SplitSeq(checks, ",") {
+		switch check {
+		case "writes":
+			want.writes = true
+		case "signer":
+			want.signer = true
+		case "vote":
+			want.vote = true
+		default:
+			return want, bad("check="+clip(check)+": want writes, signer or vote", "")
 		}
 	}
-	var reasons []string
-	if report, err := g.report(r.Context()); err != nil {
-		reasons = []string{"the node cannot report its state: " + err.Error()}
-	} else {
+	return want, nil
+}
+
+// unmet returns why a node with this report is not ready.
+func (want readiness) unmet(report *juno.NodeReport) (reasons []string) {
+	if want.writes {
 		reasons = health.Obstacles(report)
-		if text == "" {
-			lag = defaultLag(report)
-		}
-		if behind := health.Lag(report); behind > lag {
+		if behind, lag := health.Lag(report), want.lag(report); behind > lag {
 			reasons = append(reasons, fmt.Sprintf(
 				"%d committed entries are to be executed, more than %d", behind, lag))
+		}
+	}
+	if want.vote && report.Voter && !health.Votes(report) {
+		reasons = append(reasons, "the node is a voter and does not vote; juno status says why")
+	}
+	return reasons
+}
+
+// ready is GET /readyz[?check=A,B][&lag=N].
+func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
+	want, err := parseReadiness(r.URL.Query())
+	if err != nil {
+		return err
+	}
+	reasons := []string{}
+	if want.writes || want.vote {
+		if report, err := g.report(r.Context()); err != nil {
+			reasons = append(reasons, "the node cannot report its state: "+err.Error())
+		} else {
+			reasons = append(reasons, want.unmet(report)...)
+		}
+	}
+	// A second check that hangs would double the wait for the same result.
+	if want.signer && len(reasons) == 0 {
+		if err := g.checkSigner(r.Context()); err != nil {
+			reasons = append(reasons, "the gateway cannot sign: "+err.Error())
 		}
 	}
 	status := http.StatusOK
@@ -73,29 +123,47 @@ const (
 
 var errNoReport = errors.New("no answer within " + reportWithin.String())
 
-// report returns the node's report in time, also if that blocks in a call that cannot be cancelled.
+// report returns the node's report in time.
 func (g *Gateway) report(ctx context.Context) (*juno.NodeReport, error) {
+	var report *juno.NodeReport
+	err := g.inTime(ctx, func(ctx context.Context) (err error) {
+		report, err = g.ledger.Report(ctx)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return report, nil
+}
+
+// checkSigner returns in time why the gateway's key cannot be used, if it has one.
+func (g *Gateway) checkSigner(ctx context.Context) error {
+	signer, ok := g.options.Sign.(methods.KeyChecker)
+	if !ok {
+		return nil
+	}
+	return g.inTime(ctx, signer.CheckKey)
+}
+
+// inTime stops waiting for ask after reportWithin, also if that cannot be cancelled.
+func (g *Gateway) inTime(ctx context.Context, ask func(context.Context) error) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, reportWithin, errNoReport)
 	defer cancel()
 	select {
 	case g.reports <- struct{}{}:
 	case <-ctx.Done():
-		return nil, context.Cause(ctx)
+		return context.Cause(ctx)
 	}
-	var (
-		report *juno.NodeReport
-		err    error
-	)
-	done := make(chan struct{})
+	done := make(chan error, 1)
 	go func() {
-		report, err = g.ledger.Report(ctx)
+		err := ask(ctx)
 		<-g.reports
-		close(done)
+		done <- err
 	}()
 	select {
-	case <-done:
-		return report, err
+	case err := <-done:
+		return err
 	case <-ctx.Done():
-		return nil, context.Cause(ctx)
+		return context.Cause(ctx)
 	}
 }

@@ -32,6 +32,40 @@ func TestFailedNodeIsNotWritable(t *testing.T) {
 	}
 }
 
+func TestReadinessChecks(t *testing.T) {
+	voting := juno.NodeReport{Node: 1, Reachable: true, Voter: true}
+	forgotten, halted, observer := voting, voting, voting
+	forgotten.Forgotten, halted.Halted = true, true
+	observer.Voter, observer.Role = false, "observer"
+	s := newSite(t, Options{})
+	for _, c := range []struct {
+		report juno.NodeReport
+		query  string
+		status int
+		says   string
+	}{
+		{voting, "check=writes,signer,vote", 200, `"reasons":[]`},
+		{forgotten, "", 200, `"reasons":[]`},
+		{forgotten, "check=writes,vote", 503, "does not vote"},
+		{forgotten, "check=writes&check=vote", 503, "does not vote"},
+		{observer, "check=writes,vote", 200, `"reasons":[]`},
+		{halted, "check=writes,vote", 503, "halted"},
+		{halted, "check=signer", 200, `"reasons":[]`},
+		{voting, "check=votes", 400, "want writes, signer or vote"},
+	} {
+		report := func() (*juno.NodeReport, error) { return &c.report, nil }
+		s.Gateway = New(reporting{s.ledger, report}, Options{})
+		s.expect("GET /readyz?"+c.query, "", c.status, c.says)
+	}
+}
+
+func TestRuntimeMetrics(t *testing.T) {
+	s := newSite(t, Options{})
+	for _, name := range []string{"go_goroutines", "process_cpu_seconds_total"} {
+		s.expect("GET /metrics", "", http.StatusOK, "\n"+name+" ")
+	}
+}
+
 func TestALargeBatchIsNoLag(t *testing.T) {
 	const most = juno.AtomicCommandsMax + lagDefault
 	for _, c := range []struct {

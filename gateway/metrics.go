@@ -10,9 +10,11 @@ import (
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/collectors"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"juno"
+	"juno/internal/health"
 )
 
 // metrics are what Prometheus reads. Names that begin with juno_ are stable: a change of one is a
@@ -42,7 +44,9 @@ func newMetrics(g *Gateway) *metrics {
 			Help: "Commands handed on by this gateway, by what became of them.",
 		}, []string{"outcome", "code"}),
 	}
-	m.registry.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g})
+	m.registry.MustRegister(m.requests, m.seconds, m.commands, &nodeCollector{g},
+		collectors.NewGoCollector(),
+		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	if g.options.Postgres != nil {
 		m.registry.MustRegister(&postgresCollector{g.options.Postgres})
 	}
@@ -89,7 +93,6 @@ func yes(b bool) float64 {
 
 // gauges are the figures without labels.
 var gauges = []gauge{
-	writable,
 	{
 		"juno_head_index", "Newest entry of the log.",
 		func(r *juno.NodeReport) float64 { return float64(r.Last) }, false,
@@ -236,7 +239,7 @@ func (c *nodeCollector) Describe(to chan<- *prometheus.Desc) {
 		to <- prometheus.NewDesc(g.name, g.help, nil, nil)
 	}
 	for _, d := range []*prometheus.Desc{
-		buildInfo, peerConnected, peerLag, peerHeard, peerRoundTrip,
+		writable, buildInfo, peerConnected, peerLag, peerHeard, peerRoundTrip,
 	} {
 		to <- d
 	}
@@ -249,9 +252,11 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 	}
 	version := strings.ToValidUTF8(c.gateway.options.Version, "?")
 	one(buildInfo, prometheus.GaugeValue, 1, version, runtime.Version())
-	r, err := c.gateway.report(context.Background())
+	ctx := context.Background()
+	r, err := c.gateway.report(ctx)
+	commits := err == nil && len(health.Obstacles(r)) == 0
+	one(writable, prometheus.GaugeValue, yes(commits && c.gateway.checkSigner(ctx) == nil))
 	if err != nil {
-		one(prometheus.NewDesc(writable.name, writable.help, nil, nil), prometheus.GaugeValue, 0)
 		return
 	}
 	figures := slices.Clone(gauges)

@@ -1,15 +1,15 @@
 package gateway
 
 import (
+	"github.com/prometheus/client_golang/prometheus"
+
 	"juno"
 	"juno/internal/health"
 )
 
 // writable is also reported, as 0, for a node that gives no report.
-var writable = gauge{
-	"juno_writable", "1 if a write that is sent here can commit and be executed.",
-	func(r *juno.NodeReport) float64 { return yes(len(health.Obstacles(r)) == 0) }, false,
-}
+var writable = prometheus.NewDesc("juno_writable",
+	"1 if a write that is sent here can commit and be executed.", nil, nil)
 
 // voterGauges describe a node's part in the quorum.
 var voterGauges = []gauge{

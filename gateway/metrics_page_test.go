@@ -25,6 +25,10 @@ func TestMetricsTable(t *testing.T) {
 	g := &Gateway{}
 	g.options.Postgres = func() juno.PostgresReport { return juno.PostgresReport{} }
 	rows := metricRows(t, newMetrics(g).registry)
+	// The metrics of the runtime depend on the system, and the page only names their prefixes.
+	maps.DeleteFunc(rows, func(name string, _ []string) bool {
+		return strings.HasPrefix(name, "go_") || strings.HasPrefix(name, "process_")
+	})
 	// A metric belongs to the first section that has it.
 	section := func(heading string, names []string) {
 		table := [][]string{{"Metric", "Meaning"}}
@@ -45,7 +49,7 @@ func TestMetricsTable(t *testing.T) {
 	collected := func(c prometheus.Collector) []string {
 		return slices.Collect(maps.Keys(metricRows(t, c)))
 	}
-	section("Ledger", append(listed(gauges), "juno_build_info"))
+	section("Ledger", append(listed(gauges), "juno_build_info", "juno_writable"))
 	section("Witnesses", listed(witnessGauges))
 	section("Archive", listed(archiveGauges))
 	section("Node", collected(&nodeCollector{}))

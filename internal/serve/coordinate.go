@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/internal/command/transaction"
+	"juno/internal/sys/optional"
 	"juno/postgres"
 )
 
@@ -33,14 +34,17 @@ func (s *Server) httpSigner() postgres.Signer {
 	if s.signer == nil {
 		return nil
 	}
-	return admittedSigner{s.signer, &s.coordinator}
+	return admittedSigner{s.signer, s.keyCheck, &s.coordinator}
 }
 
 // admittedSigner waits for serializable commits before it writes.
 type admittedSigner struct {
 	postgres.Signer
+	optional.KeyChecker
 	coordinator *transaction.Coordinator
 }
+
+var _ optional.KeyChecker = admittedSigner{}
 
 // Submit implements postgres.Signer.
 func (s admittedSigner) Submit(

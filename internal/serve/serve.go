@@ -54,6 +54,7 @@ type Server struct {
 
 	coordinator transaction.Coordinator // of the writes of both ports
 	shared      sharedKey
+	keyCheck    backend.KeyCheck // of signer
 
 	http, postgres *port // nil: not served
 }
@@ -85,6 +86,9 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 		signer, err = backend.Guard(b).Signer(o.SignAs)
 		s.shared.client = o.SignAs
 		s.signer = markingSigner{loggedSigner{signer, o.Log}, &s.shared}
+		if err == nil {
+			s.keyCheck, err = backend.NewKeyCheck(b, o.SignAs)
+		}
 	}
 	if err == nil && o.HTTP != "" {
 		s.http, err = s.startHTTP()

@@ -113,12 +113,21 @@ func findInAgent(fingerprint string) (ssh.PublicKey, error) {
 	return keys[i], nil
 }
 
+// CheckAgent returns an error unless the SSH agent holds a key. It asks for no signature.
+func CheckAgent(public juno.PublicKey) error {
+	key, err := ssh.NewPublicKey(ed25519.PublicKey(public[:]))
+	if err == nil {
+		_, err = findInAgent(ssh.FingerprintSHA256(key))
+	}
+	return err
+}
+
 // agentKey returns the key of a file of the form Agent.
 func (f *File) agentKey() (juno.PrivateKey, error) {
 	public := ed25519.PublicKey(f.Public[:])
 	key, err := ssh.NewPublicKey(public)
 	if err == nil {
-		_, err = findInAgent(ssh.FingerprintSHA256(key))
+		err = CheckAgent(f.Public)
 	}
 	if err != nil {
 		return juno.PrivateKey{}, fmt.Errorf("%s: %w: %w", f.Path, juno.ErrSigner, err)

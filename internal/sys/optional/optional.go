@@ -173,3 +173,10 @@ type ContinuableLog interface {
 		adopt func([]juno.Entry, *juno.QuorumCertificate) error,
 	) error
 }
+
+// KeyChecker is a gateway.Signer whose key can become unusable.
+type KeyChecker interface {
+	// CheckKey returns why the key cannot be used now. It signs nothing, because a person may have
+	// to confirm each signature.
+	CheckKey(ctx context.Context) error
+}

@@ -283,7 +283,7 @@ var arrows = map[string]string{
 		"internal/sys/optional internal/recovery/salvage cluster/rpc internal/serve/nodeport " +
 		"internal/serve/socket vfs internal/storage/copymark cluster internal/serve/ownnode " +
 		"internal/sys/transit internal/query/nearby internal/storage/readers db/audit " +
-		"internal/storage/executor",
+		"internal/storage/executor internal/keys/keyfile",
 	"internal/serve": ". internal/access/caller internal/sys/rawconn internal/command/submit " +
 		"internal/command/transaction client dataset db/sql gateway internal/serve/backend " +
 		"internal/cli postgres internal/access/scope server internal/command/calltag " +
