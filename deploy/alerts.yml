@@ -1,5 +1,6 @@
 # What an operator of a Juno cluster is woken for. Each node is scraped at /metrics of its gateway
-# (juno server DIR --gateway ADDRESS). docs/OPERATIONS.md says what to do about each.
+# (juno server DIR --gateway ADDRESS). The gateways of the cluster are in the same job, with the
+# label part="gateway". docs/OPERATIONS.md says what to do about each.
 groups:
   - name: juno
     rules:
@@ -36,11 +37,27 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not complete writes; its /readyz says why."
       - alert: JunoNodeDown
-        expr: up{job=~"juno.*"} == 0
+        expr: up{job=~"juno.*", part!="gateway"} == 0
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} does not answer; the cluster bears one failure less."
+      - alert: JunoGatewayDown
+        expr: up{job=~"juno.*", part="gateway"} == 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The gateway {{ $labels.instance }} does not answer."
+      # Service discovery drops the target of a deleted pod, so the rule looks back.
+      - alert: JunoNoGateway
+        expr: |
+          max by (job) (juno_writable) == 1
+          and count by (job) (count_over_time(up{job=~"juno.*", part="gateway"}[1h]))
+          unless max by (job) (juno_writable{part="gateway"}) == 1
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: The nodes of {{ $labels.job }} work, but no gateway completes writes.
       - alert: JunoNodeBehind
         expr: max by (job) (juno_commit_index) - on (job) group_right () juno_applied_index > 100000
         for: 10m

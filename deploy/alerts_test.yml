@@ -156,3 +156,29 @@ tests:
           - exp_labels: { severity: ticket, job: juno, instance: n1 }
             exp_annotations:
               summary: n1 has not completed a scrub for three days.
+
+  # One gateway dies, and the other loses its signer. Then both targets vanish, and the node fails.
+  - interval: 1m
+    input_series:
+      - { series: 'juno_writable{job="juno",instance="n1"}', values: '1x39 0x10' }
+      - { series: 'up{job="juno",instance="g1",part="gateway"}', values: '1 0x18 stale' }
+      - { series: 'up{job="juno",instance="g2",part="gateway"}', values: '1x19 stale' }
+      - series: 'juno_writable{job="juno",instance="g2",part="gateway"}'
+        values: '1x9 0x9 stale'
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: JunoGatewayDown
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: g1, part: gateway }
+            exp_annotations:
+              summary: The gateway g1 does not answer.
+      - { eval_time: 8m, alertname: JunoNodeDown, exp_alerts: [] }
+      - { eval_time: 8m, alertname: JunoNoGateway, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: JunoNoGateway
+        exp_alerts: &noGateway
+          - exp_labels: { severity: page, job: juno }
+            exp_annotations:
+              summary: The nodes of juno work, but no gateway completes writes.
+      - { eval_time: 35m, alertname: JunoNoGateway, exp_alerts: *noGateway }
+      - { eval_time: 45m, alertname: JunoNoGateway, exp_alerts: [] }

@@ -27,6 +27,7 @@ const stageMinutes = 15
 type watched struct {
 	*village
 	gateways [4]*serve.Server
+	cluster  string              // the URL of the gateway of the whole cluster
 	series   map[string][]string // by name and labels, the value in each stage; "" where missing
 	stages   []stage
 }
@@ -47,6 +48,8 @@ func TestAlerts(t *testing.T) {
 	for i := range w.gateways {
 		w.open(i)
 	}
+	w.serve()
+	w.cluster = w.url
 	down := func(node string) string {
 		return `alertname="JunoNodeDown", instance="` + node + `", severity="ticket"`
 	}
@@ -193,14 +196,19 @@ func (w *watched) scrape(name string, firing ...string) {
 		all[len(w.stages)] = value
 		w.series[name+"{"+labels+"}"] = all
 	}
+	w.awaitClusterGateway(strings.Join(firing, " "))
+	urls := map[string]string{`job="juno", instance="gateway", part="gateway"`: w.cluster}
 	for i, g := range w.gateways {
 		target := fmt.Sprintf(`job="juno", instance="node%d"`, i+1)
 		if g == nil {
 			note("up", target, "0")
 			continue
 		}
+		urls[target] = g.URL()
+	}
+	for target, url := range urls {
 		note("up", target, "1")
-		w.url = g.URL()
+		w.url = url
 		_, text, _ := w.ask("/metrics", "")
 		for _, m := range sample.FindAllStringSubmatch(text, -1) {
 			if known := machine[m[1]]; known != "" {
@@ -210,6 +218,21 @@ func (w *watched) scrape(name string, firing ...string) {
 		}
 	}
 	w.stages = append(w.stages, stage{name, firing})
+}
+
+// awaitClusterGateway waits until the gateway, which polls the nodes, agrees with the alerts.
+func (w *watched) awaitClusterGateway(firing string) {
+	w.t.Helper()
+	w.url = w.cluster
+	fires := func(alert string) int { return strings.Count(firing, alert) }
+	for metric, value := range map[string]int{
+		"juno_halted":         fires("JunoHalted"),
+		"juno_deadlines_held": fires("JunoDeadlinesHeld"),
+		"juno_has_quorum":     1 - fires("JunoNoQuorum"),
+		"juno_writable":       1 - fires("JunoNotWritable") - fires("JunoHalted"),
+	} {
+		w.until(fmt.Sprintf("\n%s %d\n", metric, value), "/metrics")
+	}
 }
 
 // test returns what promtool reads.
