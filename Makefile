@@ -111,7 +111,7 @@ ASSEMBLY = db/internal/lanes internal/sys/cpuid internal/sys/sha internal/sys/sh
 ASMGEN = go -C internal/sys/asmgen run ./$${package\#\#*/}
 ASMFILE = $$package/$${package\#\#*/}_amd64.s
 
-.PHONY: generate help build install build-engines build-libzmq demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
+.PHONY: generate help build install build-engines build-libzmq demo test test-clients test-services test-kubernetes test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim metamorphic rules forge chaos exactly-once worst-case heal upgrade packages static bench \
 	clean picture test-devices setup setup-cc setup-clients \
 	test-slow vet-darwin planted-faults test-long test-mutants test-libzmq lint-scripts setup-check sql-differential \
@@ -195,13 +195,17 @@ clients/%/node_modules: clients/%/package-lock.json | setup-clients
 	@touch $@
 
 # Where .ci/setup installs the programs that Debian does not have.
-test-services lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
-test-services: ## test against MinIO on loopback, and render the Helm chart
+test-services test-kubernetes lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
+test-services: ## test against MinIO on loopback, and run the Helm chart's pods as processes
 	@.ci/setup services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./objects -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./archive -test.run Cold -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./embedded -test.run Tier -services
-	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run 'TestHelm' -helm
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/test/chart -helm
+
+test-kubernetes: ## install and upgrade the Helm chart on a Kubernetes API server on loopback
+	@.ci/setup kubernetes
+	PATH="$$SERVICES_DIR/bin:$$PATH" .ci/test one ./internal/test/chart -test.run TestAPIServer -kubernetes
 
 # With -mod=mod a module that Juno gets new need not be written down there, too.
 build-engines-tests: setup
@@ -287,7 +291,7 @@ check-all: ## make check on a disk with a random SEED, then fuzzing and campaign
 	trap 'echo "to repeat this run: make check-all SEED=$$seed"' EXIT; \
 	TMPDIR=$${TMPDIR:-/tmp} \
 	$(SUBMAKE) --jobs=1 SEED=$$seed RACE_MODE=strict RECEIPTS=2000 FORGERIES=100000 QUERIES=20000 ROUNDS=4 \
-		check $(addprefix timed-,vet-darwin fuzz test-campaigns sim metamorphic planted-faults forge sql-differential chaos exactly-once); \
+		check $(addprefix timed-,vet-darwin test-kubernetes fuzz test-campaigns sim metamorphic planted-faults forge sql-differential chaos exactly-once); \
 	cat $(TIMES)
 
 setup-check: setup-cc setup-clients clients/typescript/node_modules clients/postgres/node_modules \

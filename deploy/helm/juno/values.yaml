@@ -1,31 +1,84 @@
+# docs/KUBERNETES.md describes installation, upgrades and recovery.
+
 # The image of deploy/Dockerfile, in a registry of yours. The tag "" stands for the release number
 # of this chart.
 image: { repository: juno, tag: latest, pullPolicy: IfNotPresent }
+imagePullSecrets: []
 
-# How many nodes there are. Each has a Secret of its own, <release>-node1 and so on, which the chart
-# does not make: see templates/NOTES.txt. The number cannot be changed by itself: docs/OPERATIONS.md
-# says how members come and go. There is no autoscaling of a quorum.
+# The number of node pods. It does not change the membership: see juno node add and juno node remove.
 nodes: 4
 
-# Where the volume of each node comes from. Never bring one back from a snapshot of the volume: the
-# node has forgotten what it has signed since (juno node recover).
+# The numbers of nodes whose next pods mount their volumes and do not start Juno.
+maintenance: []
+
+# The volume of each node. Never restore one from a snapshot: the node would forget what it has
+# signed since. Use juno node recover.
 storage: { size: 50Gi, className: "" }
 
+# Nodes and gateways are spread over this label. With topology.kubernetes.io/zone, a zone may fail.
+topologyKey: kubernetes.io/hostname
+
+# The pods of the nodes. Each value is written as in a pod or a container.
 resources:
   requests: { cpu: "1", memory: 2Gi }
   limits: { memory: 4Gi }
-
-# The environment of every node, written as in a container: settings such as JUNO_ARCHIVE, and the
-# AWS variables of an archive in S3. docs/OPERATIONS.md has an example.
+extraArgs: []
 env: []
 envFrom: []
-
-# An existing service account for the nodes, where the cloud grants access to a bucket by identity.
 serviceAccountName: ""
+podAnnotations: {}
+podLabels: {}
+podSecurityContext: {} # replaces single fields, such as runAsUser
+nodeSelector: {}
+tolerations: []
+affinity: {}
+priorityClassName: ""
+extraVolumes: []
+extraVolumeMounts: []
+extraInitContainers: []
+extraContainers: []
 
-# Nodes on different machines; with one of zones beside it, a zone may fail.
-topologyKey: kubernetes.io/hostname
+# The gateway of the whole cluster. Its genesis and key come from the Secret <release>-clients.
+gateway:
+  enabled: true
+  replicas: 1
+  strategy: {} # by default, a new pod is ready before an old one stops
+  # Replaces single fields of image, so that the gateway can be upgraded after the nodes.
+  image: {}
+  # The client that signs JSON and SQL writes. Without one, callers sign their own commands.
+  signAs: ""
+  # Serves the PostgreSQL protocol on port 7132.
+  postgres: false
+  # A Secret of the type kubernetes.io/tls. Both ports then require TLS.
+  tlsSecret: ""
+  service: { type: "", annotations: {} }
 
-# HTTP for the cluster as a whole, from the Secret <release>-clients. One at a time: reads that are
-# ordered (read=ordered) are commands, which one program alone can number for a client.
-gateway: { enabled: true }
+  # The pods of the gateway. They inherit nothing from those of the nodes.
+  resources:
+    requests: { cpu: 100m, memory: 256Mi }
+    limits: { memory: 4Gi }
+  extraArgs: []
+  env: []
+  envFrom: []
+  serviceAccountName: ""
+  podAnnotations: {}
+  podLabels: {}
+  podSecurityContext: {}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}
+  priorityClassName: ""
+  extraVolumes: []
+  extraVolumeMounts: []
+  extraInitContainers: []
+  extraContainers: []
+
+# PodMonitors of the Prometheus Operator, for the nodes and the gateway.
+podMonitor:
+  enabled: false
+  # A Secret whose key "token" has an unlimited read token.
+  tokenSecret: ""
+  labels: {}
+  # How Prometheus verifies gateway.tlsSecret. By default it expects the name
+  # <release>-gateway.<namespace>.svc, and trusts that Secret's ca.crt.
+  tlsConfig: {}

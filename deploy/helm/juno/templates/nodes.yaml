@@ -1,6 +1,7 @@
 {{- $root := . }}
 {{- range $number := untilStep 1 (int (add1 .Values.nodes)) 1 }}
 {{- $name := printf "%s-node%d" $root.Release.Name $number }}
+{{- $pod := dict "root" $root "values" $root.Values "labels" (dict "juno/node" $name "juno/part" "node") }}
 ---
 # Others reach the node before it is ready: they bring it up to date.
 apiVersion: v1
@@ -16,7 +17,7 @@ spec:
     - { name: juno, port: 7101 }
     - { name: http, port: 7180 }
 ---
-# One for each node, because each has a key that no other may see.
+# One for each node, because each has its own address in the membership.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -29,16 +30,9 @@ spec:
   updateStrategy: { type: OnDelete }
   selector: { matchLabels: { juno/node: {{ $name }} } }
   template:
-    metadata:
-      labels:
-        {{- include "juno.labels" $root | nindent 8 }}
-        juno/node: {{ $name }}
-        juno/part: node
+    metadata: {{- include "juno.podMetadata" $pod | nindent 6 }}
     spec:
-      {{- include "juno.pod" $root | nindent 6 }}
-      {{- with $root.Values.serviceAccountName }}
-      serviceAccountName: {{ quote . }}
-      {{- end }}
+      {{- include "juno.pod" $pod | nindent 6 }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: {{ $root.Values.topologyKey }}
@@ -46,16 +40,22 @@ spec:
           labelSelector:
             matchLabels: { app.kubernetes.io/instance: {{ $root.Release.Name }}, juno/part: node }
       initContainers:
-        # The first time only: afterwards the volume is newer than the Secret.
-        - name: unpack
-          {{- include "juno.image" $root | nindent 10 }}
-          command: [sh, -c, "test -e node/genesis || { mkdir -p node && tar -xf /secret/node.tar -C node; }"]
+        - name: volume
+          {{- include "juno.container" $pod | nindent 10 }}
+          command: [sh, /scripts/wait]
+          env:
+            - { name: NODE, value: {{ quote $number }} }
+            - { name: POD, value: {{ $name }}-0 }
+            - { name: NAMESPACE, value: {{ quote $root.Release.Namespace }} }
+            - { name: MAINTENANCE, value: {{ toStrings $root.Values.maintenance | has (toString $number) | quote }} }
           volumeMounts:
             - { name: data, mountPath: /var/lib/juno }
-            - { name: secret, mountPath: /secret, readOnly: true }
+            - { name: scripts, mountPath: /scripts, readOnly: true }
+            - { name: tmp, mountPath: /tmp }
+        {{- with $root.Values.extraInitContainers }}{{ toYaml . | nindent 8 }}{{ end }}
       containers:
         - name: juno
-          {{- include "juno.image" $root | nindent 10 }}
+          {{- include "juno.container" $pod | nindent 10 }}
           args:
             - server
             - node
@@ -63,25 +63,24 @@ spec:
             - --gateway=0.0.0.0:7180
             - --tokens=/tokens/tokens
             - --log-format=json
-          {{- with $root.Values.env }}
-          env: {{- toYaml . | nindent 12 }}
-          {{- end }}
-          {{- with $root.Values.envFrom }}
-          envFrom: {{- toYaml . | nindent 12 }}
-          {{- end }}
+            {{- with $root.Values.extraArgs }}{{ toYaml . | nindent 12 }}{{ end }}
+          {{- include "juno.fields" (pick $root.Values "env" "envFrom") | indent 10 }}
           ports:
             - { name: juno, containerPort: 7101 }
             - { name: http, containerPort: 7180 }
-          {{- include "juno.probes" "/readyz" | nindent 10 }}
-          resources: {{- toYaml $root.Values.resources | nindent 12 }}
+          # The disruption budget counts ready pods, so a voter that does not vote must not be one.
+          {{- include "juno.probes" (dict "checks" "writes,vote" "scheme" "HTTP") | nindent 10 }}
           volumeMounts:
             - { name: data, mountPath: /var/lib/juno }
             - { name: tokens, mountPath: /tokens, readOnly: true }
             - { name: tmp, mountPath: /tmp }
+            {{- with $root.Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
+        {{- with $root.Values.extraContainers }}{{ toYaml . | nindent 8 }}{{ end }}
       volumes:
-        - { name: secret, secret: { secretName: {{ $name }} } }
+        - { name: scripts, configMap: { name: {{ $root.Release.Name }}-scripts } }
         - { name: tokens, secret: { secretName: {{ $root.Release.Name }}-tokens } }
         - { name: tmp, emptyDir: {} }
+        {{- with $root.Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
   volumeClaimTemplates:
     - metadata: { name: data }
       spec:

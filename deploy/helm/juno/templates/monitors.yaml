@@ -1,0 +1,35 @@
+{{- $values := .Values.podMonitor | default dict }}
+{{- if $values.enabled }}
+{{- range $part := list "node" "gateway" }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: {{ $.Release.Name }}-{{ $part }}
+  labels: {{- merge (include "juno.labels" $ | fromYaml) ($values.labels | default dict) | toYaml | nindent 4 }}
+spec:
+  selector:
+    matchLabels: { app.kubernetes.io/instance: {{ $.Release.Name }}, juno/part: {{ $part }} }
+  podMetricsEndpoints:
+    - port: http
+      authorization:
+        credentials:
+          name: {{ required "podMonitor.tokenSecret must name a Secret with a read token" $values.tokenSecret | quote }}
+          key: token
+      {{- if and (eq $part "gateway") $.Values.gateway.tlsSecret }}
+      scheme: https
+      {{- with $values.tlsConfig }}
+      tlsConfig: {{ toJson . }}
+      {{- else }}
+      tlsConfig:
+        serverName: {{ $.Release.Name }}-gateway.{{ $.Release.Namespace }}.svc
+        ca: { secret: { name: {{ quote $.Values.gateway.tlsSecret }}, key: ca.crt } }
+      {{- end }}
+      {{- end }}
+      # The labels that deploy/alerts.yml expects.
+      relabelings:
+        - { action: replace, targetLabel: job, replacement: juno/{{ $.Release.Namespace }}/{{ $.Release.Name }} }
+        - { action: replace, targetLabel: part, replacement: {{ $part }} }
+        - { action: replace, targetLabel: instance, sourceLabels: [__meta_kubernetes_pod_name] }
+{{- end }}
+{{- end }}

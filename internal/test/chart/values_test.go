@@ -1,0 +1,56 @@
+package chart
+
+import (
+	"fmt"
+	"path/filepath"
+	"testing"
+
+	"juno/internal/cli/release"
+)
+
+// allValues returns the flags for the manual's values and every setting of a pod.
+func (w *workstation) allValues() string {
+	path, err := filepath.Abs("testdata/pod.yaml")
+	w.must(err)
+	return fmt.Sprintf("-f values.yaml -f %q", path)
+}
+
+func TestValues(t *testing.T) {
+	w := newWorkstation(t, *withHelm)
+	w.sh("helm lint --strict " + chartPath)
+	objects := w.render(chartPath, w.allValues()+" --set nodes=7,gateway.image.tag=0.5.0")
+	node, gateway := objects["StatefulSet/town-node7"].json, objects["Deployment/town-gateway"].json
+	for _, pod := range []string{node, gateway} {
+		w.contains(pod, `"memory":"3Gi"`, `"--access-log"]`, `"value":"s3://books"`,
+			`"envFrom":[{"secretRef":{"name":"s3"}}]`, `"serviceAccountName":"archive"`,
+			`"annotations":{"owner":"treasury"}`, `"runAsUser":1000`, `"disk":"ssd"`,
+			`"tolerations":[{"key":"ledger"`, `"topologyKey":"rack"`, `"mountPath":"/agent"`,
+			`"priorityClassName":"ledger"`, `{"emptyDir":{},"name":"agent"}`, `"name":"first"`,
+			`"name":"sidecar"`, `"imagePullSecrets":[{"name":"registry"}]`,
+			`"fsGroupChangePolicy":"OnRootMismatch"`, `"mountPath":"/tmp"`)
+	}
+	w.contains(node, `"updateStrategy":{"type":"OnDelete"}`, "/juno:"+release.Number(),
+		`"juno/part":"node","team":"books"`)
+	w.contains(gateway, "/juno:0.5.0", `"juno/part":"gateway","team":"books"`)
+	w.contains(objects["Service/town-gateway"].json, "LoadBalancer", "internal", `"port":7132`)
+	w.contains(objects["PodDisruptionBudget/town-nodes"].json, `"maxUnavailable":2`)
+	w.contains(objects["PodDisruptionBudget/town-gateway"].json, `"maxUnavailable":1`)
+}
+
+func TestPodMonitors(t *testing.T) {
+	w := newWorkstation(t, *withHelm)
+	w.write("monitor.yaml", w.manual("Monitoring", "yaml"))
+	objects := w.render(chartPath, "-f values.yaml -f monitor.yaml")
+	for _, part := range []string{"node", "gateway"} {
+		w.contains(objects["PodMonitor/town-"+part].json, `"juno/part":"`+part,
+			`"juno/books/town","targetLabel":"job"`, part+`","targetLabel":"part"`, "town-metrics")
+	}
+	w.contains(objects["PodMonitor/town-gateway"].json, "https", "town-gateway.books.svc")
+	w.refused("helm template "+chartPath+" --set podMonitor.enabled=true", "tokenSecret must name")
+}
+
+func TestNotesAgreeWithTheManual(t *testing.T) {
+	w := newWorkstation(t, *withHelm)
+	w.contains(w.notes(chartPath, ""), w.manual("Install", "sh")+w.manual("Seed the volumes", "sh"))
+	w.contains(w.notes(chartPath, "--is-upgrade"), w.manual("Upgrade", "sh"))
+}
