@@ -546,33 +546,6 @@ var pureRooms = strings.Fields(`
 	internal/sql/resolve internal/sql/schema internal/sys/sha internal/text/csvrow
 	internal/text/newer internal/text/spreadsheet postgres/dialect postgres/system verify`)
 
-// impure is what a pure room may not import, packages below it included.
-// time is not here: formatting and parsing an instant is pure, see clockFuncs.
-var impure = map[string]string{
-	"context":      "cancel between steps, in the room that calls",
-	"crypto/rand":  "take a seed or a key as an input",
-	"hash/maphash": "use a hash with a fixed key: crypto/sha256, hash/crc32",
-	"log":          "return what happened; the caller logs",
-	"math/rand":    "take a seed as an input and step a generator of your own",
-	"net":          "return messages; the caller sends them",
-	"os":           "take bytes as an input; the caller reads files",
-	"runtime":      "return what happened; the caller measures",
-	"sync":         "one goroutine owns the value; the caller locks",
-	"syscall":      "take the value as an input",
-	"unsafe":       "use encoding/binary and copies",
-}
-
-// harmless excuses packages below those of impure, with the reason.
-var harmless = map[string]string{
-	"net/netip": "addresses as values: it opens no socket and looks no name up",
-	"sync":      "OnceValue makes a constant when it is first needed; Purity refuses the rest",
-}
-
-// clockFuncs are the functions of package time that read a clock, start one, or ask for the
-// zone of the machine.
-var clockFuncs = strings.Fields(
-	"Now Since Until Sleep After AfterFunc Tick NewTimer NewTicker LoadLocation")
-
 // floatFiles may mention floating point in a pure room, with the reason.
 var floatFiles = map[string]string{
 	"internal/sql/resolve/clock_arguments.go": "it compares a constant with the range of times",
