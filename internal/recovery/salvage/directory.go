@@ -20,6 +20,12 @@ import (
 // chain.
 func OpenLog(dir *datadir.Directory) (*wal.Log, error) { return openLog(dir, juno.Pos{}) }
 
+// OpenLogEnd is OpenLog for a reader of the newest records. It does not verify again what the
+// directory's node has verified.
+func OpenLogEnd(dir *datadir.Directory) (*wal.Log, error) {
+	return openLog(dir, held.Read(vfs.OS{}, dir.Path, dir.Genesis.ID()))
+}
+
 // openLog verifies only the chain after a position, if the log has it.
 func openLog(dir *datadir.Directory, after juno.Pos) (*wal.Log, error) {
 	log, err := wal.OpenReadOnly(wal.Options{

@@ -10,6 +10,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/recovery"
+	"juno/internal/recovery/salvage"
 	"juno/internal/storage/copymark"
 	"juno/snapshot"
 	"juno/vfs"
@@ -47,12 +48,12 @@ func modeOfDirectory(dir *datadir.Directory, log *wal.Log) (recovery.Mode, uint6
 
 // HaltOf returns the number of the halt that is in force in a directory; 0 if none is.
 func HaltOf(dir *datadir.Directory) uint64 {
-	log, err := openLog(dir)
+	log, err := salvage.OpenLogEnd(dir)
 	if err != nil {
 		return 0
 	}
 	defer log.Close()
-	if mode, nonce := modeOfDirectory(dir, log.Log); mode.Halted {
+	if mode, nonce := modeOfDirectory(dir, log); mode.Halted {
 		return nonce
 	}
 	return 0
