@@ -1,8 +1,8 @@
 package metamorphic
 
 import (
+	"fmt"
 	"math/rand/v2"
-	"os/exec"
 	"regexp"
 	"runtime/debug"
 	"slices"
@@ -11,10 +11,13 @@ import (
 	"testing"
 
 	"juno"
+	"juno/dataset"
 	"juno/db/state"
 	"juno/internal/command/journal"
 	"juno/internal/query/eager"
 	"juno/internal/test/testenv"
+	"juno/objects"
+	"juno/vfs"
 )
 
 // Fewer garbage collections save time. Unlike GOGC, the call does not reach the subcommands.
@@ -133,11 +136,50 @@ func TestEveryTableGetsRows(t *testing.T) {
 		w.run(s)
 		w.checkLives()
 		w.feed()
+		// A scan of all accounts adds up postings, and one of a single account reads the state.
+		const history = "SELECT * FROM accounts_history WHERE name%s = '%s' " +
+			"ORDER BY log_index, currency"
+		for name := range w.model.accounts {
+			sameResults.compare(
+				"a scan", observation{name: w.ask(fmt.Sprintf(history, "||''", name))},
+				"a lookup", observation{name: w.ask(fmt.Sprintf(history, "", name))})
+		}
 		for _, s := range w.sources(perLedger) {
 			if empty := len(w.ask(s.scan(perLedger))) == 0; empty != (s.empty != "") {
 				t.Errorf("the table %s needs either a generator of rows or a reason", s.Name)
 			}
 		}
+	})
+	if failed != nil {
+		t.Fatal(failed)
+	}
+}
+
+// An update keeps the rows of earlier entries, so no later command may change one.
+func TestUpdatedDatasetEqualsANewOne(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	v := vocabulary{juno.RulesAtomic, juno.RulesVersion()}
+	failed := inWorld(t.Context(), reference(testenv.Juno(t), v.first), func(w *world) {
+		w.create()
+		update := func(path string) observation {
+			w.certify()
+			m := must(dataset.Update(w.ctx, dataset.Options{
+				Ledger: w.backend(operator), To: must(objects.Open(path, vfs.OS{})),
+			}))
+			files := observation{}
+			for _, f := range m.Files {
+				files[f.Path] = []string{f.SHA256.String()}
+			}
+			return files
+		}
+		path := w.newPath("dataset")
+		for steps := range slices.Chunk(drawScript(rand.New(rand.NewPCG(1, 0)), v, 150), 20) {
+			w.run(steps)
+			update(path)
+			rotateKey(w, w.nodes[0])
+		}
+		outputs.compare("the updated dataset", update(path), "a new one", update(w.newPath("new")))
 	})
 	if failed != nil {
 		t.Fatal(failed)
@@ -158,11 +200,6 @@ var otherSubcommands = map[string]string{
 }
 
 func TestEverySubcommandRuns(t *testing.T) {
-	help, err := exec.Command(testenv.Juno(t), "help").Output()
-	all := regexp.MustCompile(`(?m)^  juno (\S+)`).FindAllStringSubmatch(string(help), -1)
-	if err != nil || len(all) == 0 {
-		t.Fatalf("juno help: %v\n%s", err, help)
-	}
 	var run []string
 	for _, e := range events {
 		run = append(run, strings.Fields(e.subcommands)...)
@@ -170,8 +207,8 @@ func TestEverySubcommandRuns(t *testing.T) {
 	for _, r := range reads {
 		run = append(run, r.args[0])
 	}
-	for _, match := range all {
-		if name := match[1]; slices.Contains(run, name) == listed(otherSubcommands, name) {
+	for _, name := range subcommandsOf(t) {
+		if slices.Contains(run, name) == listed(otherSubcommands, name) {
 			t.Errorf("juno %s needs an event or a read, or else a reason in otherSubcommands", name)
 		}
 	}
