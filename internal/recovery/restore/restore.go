@@ -219,8 +219,7 @@ func (r *run) prepare(ctx context.Context, l *embedded.Ledger) (*juno.ModeChange
 	}
 	notes := copymark.Read(vfs.OS{}, dir.Path)
 	notes.Rewound, notes.HoldDeadlines = r.result.Rewound, r.result.Held
-	// An updated copy ends where its source does, so its own log shows a halt.
-	if r.dir != nil && members.AdminThreshold > 0 && !r.Import.Update {
+	if r.dir != nil && members.AdminThreshold > 0 {
 		notes.Halt = successor.HaltOf(r.dir)
 	}
 	if err := copymark.Write(vfs.OS{}, dir.Path, notes); err != nil {
