@@ -154,7 +154,9 @@ func (n *Node) settled() bool {
 		n.core.Resign()
 		n.advance(true)
 	}
-	final := n.pool.idle() && s.Committed.Index == s.Last.Index
+	// The only voter certifies a checkpoint by a request, and then by a message to itself.
+	certifying := len(n.requests) > 0 || n.unsent > 0
+	final := n.pool.idle() && s.Committed.Index == s.Last.Index && !certifying
 	if others {
 		nobody := !n.peers.reachable(&Status{Status: s}, n.ticks)
 		final = n.pool.idle() && (s.Role != consensus.Leader || nobody)
@@ -324,6 +326,9 @@ func (n *Node) persisted() {
 		}
 		for i := range w.jobs {
 			rd := w.jobs[i].ready
+			if rd != nil {
+				n.unsent -= len(rd.After)
+			}
 			if rd == nil || w.jobs[i].coreNumber != n.coreNumber {
 				continue
 			}
@@ -391,6 +396,7 @@ func (n *Node) handle(rd *consensus.Ready) {
 		n.enter(config)
 	}
 	n.unsynced = append(n.unsynced, rd)
+	n.unsent += len(rd.After)
 	n.writes.put(writeJob{ready: rd, coreNumber: n.coreNumber, reset: durable})
 	n.send(rd.Now)
 	for i := range rd.Committed {
@@ -399,7 +405,10 @@ func (n *Node) handle(rd *consensus.Ready) {
 	n.handleRest(rd)
 }
 
-func changesKeys(e juno.Entry) bool { return e.Type == juno.EntryKeyOp }
+// changesKeys includes memberships, because the first one of a sandbox replaces all keys.
+func changesKeys(e juno.Entry) bool {
+	return e.Type == juno.EntryKeyOp || e.Type == juno.EntryConfig
+}
 
 // enter switches to a membership that came into force.
 func (n *Node) enter(config *juno.EpochConfig) {

@@ -169,6 +169,7 @@ type loopState struct {
 	ticks     uint64
 
 	unsynced   []*consensus.Ready // written, and not known to be on disk
+	unsent     int                // messages that wait for the writer
 	config     *juno.EpochConfig
 	observing  bool
 	coreNumber int        // see restartCore
@@ -354,6 +355,7 @@ func (n *Node) run() {
 		config: n.config, fail: n.fail, executed: n.executed, stopped: n.failed,
 		index: n.applied.Load().Index, hash: n.applied.Load().Hash,
 		applied: n.setApplied, stepping: &n.due.took, batchDeadline: &n.batchDeadline,
+		due: n.missedCheckpoint(),
 	}
 	if n.cfg.Answer != nil {
 		a.answer = func(upto juno.Pos, entries []juno.Entry, results []juno.Result) {
@@ -368,6 +370,14 @@ func (n *Node) run() {
 		n.done.Go(func() { n.repairer.run(n.quit) })
 	}
 	go n.end()
+}
+
+// missedCheckpoint reports whether the only voter has ended an earlier run before it certified its
+// last checkpoint. It takes one at the next entry instead, which several voters could not agree on.
+func (n *Node) missedCheckpoint() bool {
+	voters, every := n.config.Voters, juno.Index(n.config.CheckpointEvery)
+	return len(voters) == 1 && voters[0].ID == n.cfg.ID &&
+		n.applied.Load().Index/every > n.certified/every
 }
 
 // end refuses proposals that were handed over after admission and loop had ended.

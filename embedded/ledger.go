@@ -540,11 +540,7 @@ func (l *Ledger) Close() error {
 		if l.stopWatch != nil {
 			l.stopWatch()
 		}
-		l.snapshots.stop()
-		var failure error
-		if l.node != nil {
-			failure = l.node.Stop()
-		}
+		failure := l.stopNode()
 		l.quitting.Wait()
 		l.backfill.control.Lock()
 		l.backfill.stop()

@@ -9,11 +9,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"sync"
-	"time"
 
 	"juno"
-	"juno/cluster"
 	"juno/datadir"
 	"juno/db"
 	"juno/db/state"
@@ -330,95 +327,5 @@ func stateElements(s *snapshot.Snapshot) iter.Seq2[state.Element, error] {
 				return
 			}
 		}
-	}
-}
-
-// snapshotter writes snapshots at checkpoints, and puts into it what a quorum signs about it.
-type snapshotter struct {
-	mu     sync.Mutex // held while a snapshot is written or certified
-	work   chan func(context.Context)
-	cancel context.CancelFunc
-	done   chan struct{}
-	beside sync.WaitGroup // what must not hold up the others
-	ledger *Ledger
-	// The goroutine of work has these: see wanted.
-	rested time.Time  // when the next automatic snapshot may begin
-	last   juno.Index // of the newest one
-}
-
-// snapshotsWaiting is how many checkpoints may wait for those before them to be written. Where the
-// disk is slower than that, some are left out.
-const snapshotsWaiting = 4
-
-// prepare makes room for what the node will ask for before start.
-func (s *snapshotter) prepare(l *Ledger) {
-	s.ledger, s.work = l, make(chan func(context.Context), snapshotsWaiting)
-}
-
-func (s *snapshotter) start() {
-	ctx, cancel := context.WithCancel(context.Background())
-	s.cancel, s.done = cancel, make(chan struct{})
-	go func() {
-		defer close(s.done)
-		for {
-			select {
-			case <-ctx.Done():
-				return
-			case run := <-s.work:
-				run(ctx)
-			}
-		}
-	}()
-}
-
-func (s *snapshotter) put(run func(context.Context)) {
-	select {
-	case s.work <- run:
-	default:
-	}
-}
-
-// due asks for a snapshot at a checkpoint.
-func (s *snapshotter) due(point db.Point) {
-	s.put(func(ctx context.Context) {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		wanted, err := s.wanted(point.Pos.Index)
-		if wanted {
-			begun := time.Now()
-			var info juno.SnapshotInfo
-			info, err = s.ledger.writeSnapshot(ctx, point, nil)
-			s.rested = time.Now().Add(restAfter(info.Elements, time.Since(begun)))
-			s.last = max(s.last, info.Index)
-		}
-		if err != nil && ctx.Err() == nil && !errors.Is(err, cluster.ErrStopped) {
-			s.ledger.warn(fmt.Sprintf("automatic snapshot: %v", err))
-		}
-	})
-}
-
-// certified puts a quorum's signatures into the snapshot that they are about, if it was written.
-func (s *snapshotter) certified(k *juno.CheckpointCertificate) {
-	s.put(func(ctx context.Context) {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		l := s.ledger
-		ring, err := l.nodeKeys()
-		if err == nil {
-			_, err = snapshot.Certify(l.dir.SnapshotsPath(), k.Index, ring,
-				juno.AppendCheckpointCertificate(nil, k),
-				l.signSnapshot)
-		}
-		if err != nil && ctx.Err() == nil && !errors.Is(err, fs.ErrNotExist) {
-			l.warn(fmt.Sprintf("certify snapshot %d: %v", k.Index, err))
-		}
-	})
-}
-
-func (s *snapshotter) stop() {
-	if s.cancel != nil {
-		s.cancel()
-		<-s.done
-		s.beside.Wait()
 	}
 }

@@ -1,0 +1,176 @@
+package embedded
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"sync"
+	"time"
+
+	"juno"
+	"juno/cluster"
+	"juno/db"
+	"juno/snapshot"
+)
+
+// snapshotter writes snapshots at checkpoints, and puts into it what a quorum signs about it.
+type snapshotter struct {
+	mu     sync.Mutex // held while a snapshot is written or certified
+	work   chan func(context.Context)
+	cancel context.CancelFunc
+	done   chan struct{}
+	beside sync.WaitGroup // what must not hold up the others
+	ledger *Ledger
+	// The goroutine of work has these: see wanted.
+	rested time.Time  // when the next automatic snapshot may begin
+	last   juno.Index // of the newest one
+}
+
+// snapshotsWaiting is how many checkpoints may wait for those before them to be written. Where the
+// disk is slower than that, some are left out.
+const snapshotsWaiting = 4
+
+// prepare makes room for what the node will ask for before start.
+func (s *snapshotter) prepare(l *Ledger) {
+	s.ledger, s.work = l, make(chan func(context.Context), snapshotsWaiting+1)
+	if newest, found := l.log.newestHistory(juno.RecordCheckpoint); found {
+		s.put(func(ctx context.Context) { s.report(ctx, s.makeUp(ctx, newest)) })
+	}
+}
+
+func (s *snapshotter) start() {
+	ctx, cancel := context.WithCancel(context.Background())
+	s.cancel, s.done = cancel, make(chan struct{})
+	go func() {
+		defer close(s.done)
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case run := <-s.work:
+				run(ctx)
+			}
+		}
+	}()
+}
+
+func (s *snapshotter) put(run func(context.Context)) {
+	select {
+	case s.work <- run:
+	default:
+	}
+}
+
+// due asks for a snapshot at a checkpoint.
+func (s *snapshotter) due(point db.Point) {
+	s.put(func(ctx context.Context) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		wanted, err := s.wanted(point.Pos.Index)
+		if wanted {
+			begun := time.Now()
+			var info juno.SnapshotInfo
+			info, err = s.ledger.writeSnapshot(ctx, point, nil)
+			s.rested = time.Now().Add(restAfter(info.Elements, time.Since(begun)))
+			s.last = max(s.last, info.Index)
+		}
+		s.report(ctx, err)
+	})
+}
+
+func (s *snapshotter) report(ctx context.Context, err error) {
+	if err != nil && ctx.Err() == nil && !errors.Is(err, cluster.ErrStopped) {
+		s.ledger.warn(fmt.Sprintf("automatic snapshot: %v", err))
+	}
+}
+
+// makeUp writes the snapshot of a certified checkpoint, if an earlier run has ended without it.
+func (s *snapshotter) makeUp(ctx context.Context, checkpoint juno.Record) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	l := s.ledger
+	k, err := juno.ParseCheckpointCertificate(checkpoint.Bytes)
+	if err != nil {
+		return err
+	}
+	there, err := l.snapshotFrom(k.Index)
+	if err != nil {
+		return err
+	}
+	if there != nil { // beside a newer one, it might be pruned and written again at every start
+		if there.Index == k.Index && there.Err == nil && len(there.Manifest.Checkpoint) == 0 {
+			return l.certifySnapshot(k)
+		}
+		return nil
+	}
+	if wanted, err := s.wanted(k.Index); !wanted || err != nil {
+		return err
+	}
+	m, err := l.manifestAgain(&snapshot.Listed{Index: k.Index})
+	if err != nil || m == nil || m.StateHash != k.StateRoot {
+		return err
+	}
+	point := db.Point{Pos: m.Pos, Time: m.Time, StateHash: m.StateHash}
+	if _, err := l.writeSnapshot(ctx, point, nil); err != nil {
+		return err
+	}
+	return l.certifySnapshot(k)
+}
+
+// certified puts a quorum's signatures into the snapshot that they are about, if it was written.
+func (s *snapshotter) certified(k *juno.CheckpointCertificate) {
+	s.put(func(ctx context.Context) {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		err := s.ledger.certifySnapshot(k)
+		if err != nil && ctx.Err() == nil && !errors.Is(err, fs.ErrNotExist) {
+			s.ledger.warn(fmt.Sprintf("certify snapshot %d: %v", k.Index, err))
+		}
+	})
+}
+
+func (l *Ledger) certifySnapshot(k *juno.CheckpointCertificate) error {
+	ring, err := l.nodeKeys()
+	if err != nil {
+		return err
+	}
+	_, err = snapshot.Certify(l.dir.SnapshotsPath(), k.Index, ring,
+		juno.AppendCheckpointCertificate(nil, k), l.signSnapshot)
+	return err
+}
+
+// stopNode stops the snapshots and the node. The only voter of a ledger may never run for longer
+// than a command, so it finishes those that are due. Any other node leaves them to its next start.
+func (l *Ledger) stopNode() error {
+	if l.node == nil {
+		return nil
+	}
+	if len(l.Membership().Voters) > 1 || l.node.Err() != nil {
+		l.snapshots.stop()
+		return l.node.Stop()
+	}
+	l.snapshots.drain() // writing one needs the node
+	err := l.node.Stop()
+	l.snapshots.drain() // its certificate has come by now
+	l.snapshots.stop()
+	return err
+}
+
+// drain waits for the work that was asked for so far.
+func (s *snapshotter) drain() {
+	if s.cancel == nil {
+		return
+	}
+	reached := make(chan struct{})
+	s.work <- func(context.Context) { close(reached) }
+	<-reached
+}
+
+func (s *snapshotter) stop() {
+	if s.cancel != nil {
+		s.cancel()
+		<-s.done
+		s.beside.Wait()
+	}
+}
