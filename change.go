@@ -127,7 +127,7 @@ func (c *EpochConfig) publicKeys() map[KeyID]PublicKey {
 //
 // The change of a Recovery has version 2, and the predecessor (32) and its head (40) in place of
 // the two lists. Version 3 is version 2 with flags (1, not 0) at the end: 1 for Halted, 2 for
-// HoldDeadlines and 4 for Rewound.
+// HoldDeadlines, 4 for Rewound and 8 for Sandbox. With the last, Clients follow as in a Genesis.
 type ConfigChange struct {
 	Previous  Hash // EpochConfig.Hash of the membership that it ends
 	Next      EpochConfig
@@ -141,11 +141,15 @@ type ConfigChange struct {
 	Halted, HoldDeadlines bool
 	// Rewound says that a point-in-time restore chose Head, and left any later entries behind.
 	Rewound bool
+	// Sandbox says that a copy for tests begins, which nobody has approved and which does not
+	// succeed Predecessor. All keys of clients end, and Clients take their place.
+	Sandbox bool
+	Clients []ClientKey
 }
 
 // recoveryFlags returns the fields that are bits of the flags, lowest first.
 func (c *ConfigChange) recoveryFlags() []*bool {
-	return []*bool{&c.Halted, &c.HoldDeadlines, &c.Rewound}
+	return []*bool{&c.Halted, &c.HoldDeadlines, &c.Rewound, &c.Sandbox}
 }
 
 const configChangeVersion = 1
@@ -182,7 +186,11 @@ func (c *ConfigChange) Payload() []byte {
 		return b
 	}
 	b[0] = recoveryFlagsVersion
-	return append(b, flags)
+	b = append(b, flags)
+	if c.Sandbox {
+		b = appendClients(b, c.Clients)
+	}
+	return b
 }
 
 // Recovers reports whether the change is that of a Recovery.
@@ -212,6 +220,9 @@ func ParseConfigChange(payload []byte) (*ConfigChange, error) {
 		for bit, set := range fields {
 			*set = flags&(1<<bit) != 0
 		}
+	}
+	if c.Sandbox {
+		c.Clients = d.clients()
 	}
 	if err := d.Done(); err != nil {
 		return nil, fmt.Errorf("membership change: %w", err)

@@ -137,11 +137,7 @@ func appendOrigin(b []byte, g *Genesis) []byte {
 	nonce := g.nonce()
 	b = AppendBool(append(b, nonce[:]...), g.Open)
 	b = AppendConfig(b, &g.Config)
-	b = AppendUvarint(b, uint64(len(g.Clients)))
-	for _, c := range g.Clients {
-		b = append(AppendText(b, c.Name), byte(c.Role))
-		b = append(b, c.Public[:]...)
-	}
+	b = appendClients(b, g.Clients)
 	if g.Contracts != 0 {
 		b = append(b, min(g.Contracts, ContractsVersion))
 	}
@@ -188,14 +184,7 @@ func (d *Decoder) origin(version uint8) *Genesis {
 	}
 	g := &Genesis{Created: Millis(d.U64()), Nonce: d.Hash(), Open: d.Bool()}
 	g.Config = *d.Config()
-	for range d.Count(genesisClientsMax) {
-		if d.err != nil {
-			return g
-		}
-		c := ClientKey{Name: d.Name(), Role: Role(d.U8())}
-		copy(c.Public[:], d.Fixed(PublicKeyBytes))
-		g.Clients = append(g.Clients, c)
-	}
+	g.Clients = d.clients()
 	if version == programsVersion {
 		if g.Contracts = d.U8(); g.Contracts == 0 || g.Contracts > ContractsVersion {
 			d.fail("contracts of version %d, this program knows 1 and 2", g.Contracts)
@@ -230,22 +219,8 @@ func (g *Genesis) Check() error {
 	if err := g.checkProtect(); err != nil {
 		return err
 	}
-	names := make(map[string]bool, len(g.Clients))
-	for _, c := range g.Clients {
-		if err := CheckName(c.Name); err != nil {
-			return fmt.Errorf("genesis: client: %w", err)
-		}
-		if names[c.Name] {
-			return fmt.Errorf("genesis: client %q is there twice", c.Name)
-		}
-		if c.Role != RoleClient && c.Role != RoleOperator {
-			return fmt.Errorf("genesis: client %s has role %s, want client or operator",
-				c.Name, c.Role)
-		}
-		if err := c.Public.Check(); err != nil {
-			return fmt.Errorf("genesis: client %s: %w", c.Name, err)
-		}
-		names[c.Name] = true
+	if err := checkClients(g.Clients); err != nil {
+		return err
 	}
 	if _, err := g.Keyring(); err != nil {
 		return err
@@ -275,4 +250,46 @@ func (g *Genesis) Keyring() (*Keyring, error) {
 		}
 	}
 	return NewKeyring(g.Origin(), records)
+}
+
+func appendClients(b []byte, all []ClientKey) []byte {
+	b = AppendUvarint(b, uint64(len(all)))
+	for _, c := range all {
+		b = append(AppendText(b, c.Name), byte(c.Role))
+		b = append(b, c.Public[:]...)
+	}
+	return b
+}
+
+func (d *Decoder) clients() (all []ClientKey) {
+	for range d.Count(genesisClientsMax) {
+		if d.err != nil {
+			return all
+		}
+		c := ClientKey{Name: d.Name(), Role: Role(d.U8())}
+		copy(c.Public[:], d.Fixed(PublicKeyBytes))
+		all = append(all, c)
+	}
+	return all
+}
+
+func checkClients(all []ClientKey) error {
+	names := make(map[string]bool, len(all))
+	for _, c := range all {
+		if err := CheckName(c.Name); err != nil {
+			return fmt.Errorf("genesis: client: %w", err)
+		}
+		if names[c.Name] {
+			return fmt.Errorf("genesis: client %q is there twice", c.Name)
+		}
+		if c.Role != RoleClient && c.Role != RoleOperator {
+			return fmt.Errorf("genesis: client %s has role %s, want client or operator",
+				c.Name, c.Role)
+		}
+		if err := c.Public.Check(); err != nil {
+			return fmt.Errorf("genesis: client %s: %w", c.Name, err)
+		}
+		names[c.Name] = true
+	}
+	return nil
 }

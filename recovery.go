@@ -146,7 +146,7 @@ func (g *Genesis) checkRecoveries() error {
 		r := &g.Recoveries[i]
 		next := &r.Change.Next
 		epoch += len(r.Epochs)
-		err := errors.Join(next.Check(), next.checkKeys())
+		err := errors.Join(next.Check(), next.checkKeys(), checkClients(r.Change.Clients))
 		switch {
 		case err != nil:
 		case r.Change.Predecessor != predecessor:
@@ -154,6 +154,8 @@ func (g *Genesis) checkRecoveries() error {
 		case int64(r.Term.Epoch()) != int64(epoch) || int64(next.Epoch) != int64(epoch)+1:
 			err = fmt.Errorf("term %s and epoch %d, want the end of epoch %d", r.Term, next.Epoch,
 				epoch)
+		case len(r.Change.Clients) > genesisClientsMax:
+			err = fmt.Errorf("%d clients, at most %d", len(r.Change.Clients), genesisClientsMax)
 		case r.Time < 0 || r.Change.Head.Index >= math.MaxInt64:
 			err = fmt.Errorf("time %d after entry %d", r.Time, r.Change.Head.Index)
 		}
@@ -195,9 +197,10 @@ func (g *Genesis) FirstConfig() *EpochConfig {
 }
 
 // Predecessor returns the genesis of the ledger that this one continues; nil if there is none.
+// A sandbox has none.
 func (g *Genesis) Predecessor() *Genesis {
 	n := len(g.Recoveries)
-	if n == 0 {
+	if n == 0 || g.Recoveries[n-1].Change.Sandbox {
 		return nil
 	}
 	p := *g

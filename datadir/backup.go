@@ -10,8 +10,10 @@ import (
 
 	"juno"
 	"juno/internal/keys/keyfile"
+	"juno/internal/recovery"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/held"
+	"juno/internal/storage/walport"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -67,6 +69,7 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 	if err := d.copyAll(source, witnessesName); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return 0, err
 	}
+	source.awaitProof()
 	start, tip, err := wal.Copy(d.fsys, source.LogPath(), d.LogPath(), d.Genesis.ID())
 	if err == nil {
 		err = checkReaches(tip.Index, known)
@@ -81,6 +84,18 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 		}
 	}
 	return tip.Index, d.copyChangedKeys(source)
+}
+
+// awaitProof gives a running node the time to write its last certificate, unless a restore can
+// sign that itself. What is wrong with the log, the copy reports.
+func (d *Directory) awaitProof() {
+	if _, err := d.NodePublic(); err == nil && recovery.Alone(d.Genesis) {
+		return
+	}
+	if log, err := walport.OpenUnverified(d.fsys, d.LogPath(), d.Genesis); err == nil {
+		_, _ = walport.AwaitProof(log, log.Tip())
+		_ = log.Close()
+	}
 }
 
 // checkReaches refuses an older log: its copy would not know that it lacks anything.

@@ -277,7 +277,9 @@ func (d *Directory) DropKey(name string) error {
 }
 
 // CopyKeys copies the keys of clients and of the node, as far as they are there, from another
-// directory of the same ledger. withNode says that the node's was among them. Next keys come along:
+// directory of the same ledger. withNode says that the node's was among them and intact.
+//
+// Next keys come along:
 // after a change that was interrupted, one may be the only valid key of its client. So do the ends
 // of reserved request numbers, and replaced keys.
 func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
@@ -297,7 +299,9 @@ func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
 	for _, suffix := range []string{nextSuffix + keySuffix, keySuffix} {
 		for _, name := range names {
 			f, err := loadKey(from.fsys, from.Path, name, suffix)
-			if errors.Is(err, ErrNoKey) {
+			lostNodeKey := name == nodeKeyName && suffix == keySuffix &&
+				errors.Is(err, ErrDamagedKey)
+			if errors.Is(err, ErrNoKey) || lostNodeKey {
 				continue
 			}
 			if err == nil {

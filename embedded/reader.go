@@ -9,13 +9,13 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"time"
 
 	"juno"
 	"juno/datadir"
 	"juno/db"
 	"juno/internal/recovery/logswap"
 	"juno/internal/storage/readers"
+	"juno/internal/storage/walport"
 	"juno/internal/sys/tempdir"
 	"juno/vfs"
 	"juno/wal"
@@ -219,26 +219,12 @@ func (l *Ledger) final() juno.Index {
 	return l.proven()
 }
 
-// proofWithin is how long after an entry a running node has written its certificate, with a margin.
-const proofWithin = 1500 * time.Millisecond
-
-// awaitProof waits for the certificate of the newest entry, if a node may be about to write it:
-// without one, an acknowledged command is in no archive, export or dataset.
+// awaitProof lets a reader see what the node of its directory has just acknowledged.
 func (l *Ledger) awaitProof() error {
-	log := l.log.wal()
-	last := log.LastIndex()
-	if l.reader == nil || l.settings.Engine != datadir.OwnEngine || l.proven() >= last {
+	if l.reader == nil || l.settings.Engine != datadir.OwnEngine {
 		return nil
 	}
-	e, err := log.Entry(last)
-	if err != nil {
-		return err
-	}
-	deadline := time.UnixMilli(min(int64(e.Time), time.Now().UnixMilli())).Add(proofWithin)
-	for err == nil && l.proven() < last && time.Now().Before(deadline) {
-		<-time.After(proofWithin / 30)
-		_, err = log.Refresh(l.Head().Pos)
-	}
+	_, err := walport.AwaitProof(l.log.wal(), l.Head().Pos)
 	return err
 }
 

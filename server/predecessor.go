@@ -73,7 +73,7 @@ func (s *Server) awaitsHistory(last juno.Index) string {
 // watchPredecessor raises an alarm while a voter of the predecessor runs, until ctx ends.
 func (s *Server) watchPredecessor(ctx context.Context) {
 	g := s.Ledger.Directory().Genesis
-	if len(g.Recoveries) == 0 {
+	if g.Predecessor() == nil {
 		return
 	}
 	members, err := verify.FromGenesis(g, juno.ClusterID{})

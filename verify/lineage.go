@@ -21,6 +21,9 @@ type Recovery struct {
 	// Rewound says that a point-in-time restore chose Head. If the ledger has no administrators,
 	// its voters approved.
 	Rewound bool
+	// SandboxOf, unless zero, is the ledger of which Successor is a copy for tests. Nobody has
+	// approved that, and Predecessor is zero.
+	SandboxOf juno.ClusterID
 
 	end *juno.QuorumCertificate // of the recovery's entry, without votes
 	// committed is the index up to which the predecessor is known to have committed the inherited
@@ -28,8 +31,15 @@ type Recovery struct {
 	committed juno.Index
 }
 
+func (r *Recovery) isSandbox() bool { return r != nil && r.SandboxOf != juno.ClusterID{} }
+
 // String says in one sentence what is proven.
 func (r Recovery) String() string {
+	if r.isSandbox() {
+		return fmt.Sprintf("ledger %s is a SANDBOX, which anybody can make: a copy for tests of "+
+			"ledger %s up to entry %d, and not its successor", r.Successor, r.SandboxOf,
+			r.Head.Index)
+	}
 	approval := fmt.Sprintf("these administrators of epoch %d approved: %s", r.Epoch,
 		juno.Clean(strings.Join(r.Administrators, ", ")))
 	if r.Rewound {
@@ -51,7 +61,7 @@ func (all Recoveries) String() string {
 	for _, r := range all {
 		fmt.Fprintf(&b, "proven: %s\n", r)
 	}
-	if len(all) > 0 {
+	if len(all) > 0 && !all[len(all)-1].isSandbox() {
 		b.WriteString("not proven: that a recovery lost no entries, or that no other ledger " +
 			"continues the same one\n")
 	}
@@ -67,6 +77,7 @@ type RecoveryRecord struct {
 	Epoch          uint32    `json:"epoch"`
 	Administrators []string  `json:"administrators"`
 	Rewound        bool      `json:"rewound,omitempty"`
+	SandboxOf      string    `json:"sandbox_of,omitempty"`
 }
 
 // Records returns the JSON form; nil without a recovery.
@@ -77,6 +88,9 @@ func (all Recoveries) Records() (records []RecoveryRecord) {
 			Head: posRecord(r.Head), Time: r.Time.String(), Epoch: r.Epoch, Rewound: r.Rewound,
 			Administrators: []string{},
 		}
+		if r.isSandbox() {
+			record.Predecessor, record.SandboxOf = "", r.SandboxOf.String()
+		}
 		for _, name := range r.Administrators {
 			record.Administrators = append(record.Administrators, juno.Clean(name))
 		}
@@ -85,9 +99,13 @@ func (all Recoveries) Records() (records []RecoveryRecord) {
 	return records
 }
 
-// Recoveries returns those of the genesis.
+// Recoveries returns those of the genesis. Those of a sandbox begin with its own, because it does
+// not continue the predecessors of its original either.
 func (m *Memberships) Recoveries() (all Recoveries) {
 	for _, of := range m.all {
+		if of.recovery.isSandbox() {
+			all = nil
+		}
 		if of.recovery != nil {
 			all = append(all, *of.recovery)
 		}

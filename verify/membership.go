@@ -3,6 +3,7 @@ package verify
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"juno"
 )
@@ -137,8 +138,11 @@ func FromGenesis(g *juno.Genesis, pinned juno.ClusterID) (*Memberships, error) {
 // otherLedger is the error for a genesis that is not the pinned one.
 func otherLedger(g *juno.Genesis, pinned juno.ClusterID) error {
 	err := fmt.Errorf("%w: it is of ledger %s, expected %s", ErrPin, g.ID(), pinned)
-	for i := range g.Recoveries {
-		if c := &g.Recoveries[i].Change; c.Predecessor == pinned {
+	for _, r := range slices.Backward(g.Recoveries) {
+		if r.Change.Sandbox {
+			return fmt.Errorf("%w; it is a sandbox, a copy for tests", err)
+		}
+		if c := &r.Change; c.Predecessor == pinned {
 			return fmt.Errorf("%w; it claims to continue that ledger after entry %d, by a "+
 				"recovery: confirm the new identity with the parties before you pin it", err,
 				c.Head.Index)

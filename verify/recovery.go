@@ -23,8 +23,10 @@ func (m *Memberships) inherit(r *juno.Recovery) error {
 	if r.Change.Previous != present.config.Hash() { // rule: recovery-previous
 		return fmt.Errorf("it does not follow the membership of epoch %d", present.config.Epoch)
 	}
-	if err := r.CheckApprovals(present.config); err != nil { // rule: recovery-approvals
-		return err
+	if !r.Change.Sandbox { // anybody may make one, since it succeeds nothing
+		if err := r.CheckApprovals(present.config); err != nil { // rule: recovery-approvals
+			return err
+		}
 	}
 	at := r.Pos()
 	next, err := newMembership(at.Hash, &r.Change.Next, at, r.Time)
@@ -57,6 +59,9 @@ func provenRecovery(r *juno.Recovery, present *ProvenMembership) *Recovery {
 		slices.Sort(known)
 		certain := max(known[len(known)-present.CorrectMin()], present.begin.Index)
 		p.committed = min(p.committed, certain)
+	}
+	if r.Change.Sandbox {
+		p.SandboxOf, p.Predecessor, p.Administrators = p.Predecessor, juno.ClusterID{}, nil
 	}
 	return p
 }

@@ -101,6 +101,11 @@ func (m *Memberships) Checkpoint(k *juno.CheckpointCertificate) (*ProvenState, e
 // single proves a state by the signature of the only voter.
 func (m *Memberships) single(s *StateClaim) (*ProvenState, error) {
 	of := m.At(s.Pos.Index)
+	for _, later := range m.all[of.config.Epoch+1:] {
+		if later.recovery.isSandbox() { // it proves nothing of its original
+			of = later
+		}
+	}
 	voters := of.config.Voters
 	if len(voters) > 1 { // rule: single-voter
 		return nil, &ClaimError{

@@ -505,7 +505,7 @@ def read_genesis(r: Reader) -> Thing:
     want(founding < 3, "a recovered genesis inside another")
     _, nonce, _ = r.number(8, TIME_MAX), r.fixed(32), r.number(1, 1)  # created, nonce, open
     g.membership = read_membership(r)
-    g.clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
+    g.clients = read_clients(r)
     contracts = r.number(1) if founding == 2 else None
     want(contracts in (None, 1, 2), "contracts of a version that this program does not know")
     g.upgraded = contracts == 2 and nonce.startswith(b"juno1/rules") and nonce[11] >= 3
@@ -522,13 +522,20 @@ def read_genesis(r: Reader) -> Thing:
             want(epoch_of(each.term) + 1 == each.next.epoch == epoch, "a recovery of another epoch")
             g.ledger = each.at[1]
     want(g.membership.epoch == 0, "a genesis of a later epoch")
-    want(all(role in (1, 2) for _, role, _ in g.clients), "a client that is no client")
-    want(len({name for name, _, _ in g.clients}) == len(g.clients), "a client that is there twice")
     ids = {key_id(key) for _, _, key in g.clients}
     want(len(ids) == len(g.clients) and bytes(8) not in ids, "a client's key that is there twice")
-    for key in [*g.membership.keys.values(), *(key for _, _, key in g.clients)]:
+    for key in g.membership.keys.values():
         check_key(key)
     return g
+
+
+def read_clients(r: Reader) -> list[tuple[str, int, bytes]]:
+    clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
+    want(all(role in (1, 2) for _, role, _ in clients), "a client that is no client")
+    want(len({name for name, _, _ in clients}) == len(clients), "a client that is there twice")
+    for _, _, key in clients:
+        check_key(key)
+    return clients
 
 
 def read_recovery(r: Reader) -> Thing:
@@ -541,9 +548,10 @@ def read_recovery(r: Reader) -> Thing:
     flagged = p.version(2, 3) == 3
     x.previous, x.next = p.fixed(32), read_membership(p)
     x.predecessor, x.head = p.fixed(32), p.position()
-    flags = p.number(1, 7) if flagged else 0
+    flags = p.number(1, 15) if flagged else 0
     want(flags or not flagged, "a recovery of version 3 without flags")
-    x.halted, x.rewound = bool(flags & 1), bool(flags & 4)
+    x.halted, x.rewound, x.sandbox = bool(flags & 1), bool(flags & 4), bool(flags & 8)
+    x.clients = read_clients(p) if x.sandbox else []
     want(p.at == len(payload), "bytes left over in a recovery")
     want(x.head[0] < 2**63 - 1, "a recovery after too many entries")
     for key in x.next.keys.values():
@@ -1283,9 +1291,10 @@ def recovered_epoch(epochs: Sequence[Thing], r: Thing) -> Thing:
     if r.rewound and not members.threshold:  # without administrators, all voters approve
         voters = {key_id(key): key for key in members.voters.values()}
         approvers = Thing(admins=voters, threshold=len(voters))
-    check_approvals(r.predecessor, approvers, MEMBERSHIP, approved)
     halt = b"\1\1" + uvarint(U64) + sized(f"superseded by ledger {r.at[1].hex()}".encode())
-    check_approvals(r.predecessor, approvers, MODE, Thing(body=halt, approvals=r.halts))
+    if not r.sandbox:  # anybody may make one, since it succeeds nothing
+        check_approvals(r.predecessor, approvers, MEMBERSHIP, approved)
+        check_approvals(r.predecessor, approvers, MODE, Thing(body=halt, approvals=r.halts))
 
     committed = head[0]  # so far the predecessor is known to have committed the same entries
     if c and c.prepare:  # of any f+1 voters one is correct
@@ -1297,7 +1306,20 @@ def recovered_epoch(epochs: Sequence[Thing], r: Thing) -> Thing:
 
 
 def recoveries_of(epochs: Sequence[Thing]) -> list[Thing]:
-    return [epoch.recovery for epoch in epochs if hasattr(epoch, "recovery")]
+    """Returns those by which the ledger continues others. A sandbox continues none."""
+    found: list[Thing] = []
+    for r in (epoch.recovery for epoch in epochs if hasattr(epoch, "recovery")):
+        found = [] if r.sandbox else [*found, r]
+    return found
+
+
+def sandbox_sentences(epochs: Sequence[Thing]) -> list[str]:
+    return [
+        f"proven: ledger {r.at[1].hex()} is a SANDBOX, which anybody can make: a copy for tests of "
+        f"ledger {r.predecessor.hex()} up to entry {r.head[0]}, and not its successor"
+        for r in (epoch.recovery for epoch in epochs if hasattr(epoch, "recovery"))
+        if r.sandbox
+    ][-1:]
 
 
 def recovery_sentences(epochs: Sequence[Thing]) -> list[str]:
@@ -1313,7 +1335,7 @@ def recovery_sentences(epochs: Sequence[Thing]) -> list[str]:
         for r in recoveries_of(epochs)
     ]
     unknown = "that a recovery lost no entries, or that no other ledger continues the same one"
-    return said and [*said, "not proven: " + unknown]
+    return sandbox_sentences(epochs) + (said and [*said, "not proven: " + unknown])
 
 
 def ascii_names(names: Sequence[str]) -> str:

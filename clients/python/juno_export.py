@@ -200,6 +200,7 @@ class Log:
     def recover(self, e, r):
         """Wants the entry that the genesis names. It ends the predecessor's permanent halt."""
         want(chain_hash(self.tip[1], e.index, e) == r.at[1], "another entry than the recovery")
+        want(not r.sandbox, "a sandbox, whose exports only juno verify checks")
         self.signing, self.members = r.at[1], r.next
         if self.nonce == juno.U64:
             self.halted, self.nonce = 0, 0

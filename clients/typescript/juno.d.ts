@@ -411,6 +411,7 @@ declare function readGenesis(r: Reader): {
 		head: Position;
 		halted: boolean;
 		rewound: boolean;
+		sandbox: boolean;
 		ends: {
 			before: string;
 			entry: {
@@ -531,6 +532,7 @@ declare function readRecovery(r: Reader): {
 	head: Position;
 	halted: boolean;
 	rewound: boolean;
+	sandbox: boolean;
 	ends: {
 		before: string;
 		entry: {

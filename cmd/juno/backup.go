@@ -6,6 +6,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/keys/inventory"
 )
 
 var backupVerb = cli.Verb{
@@ -21,17 +22,32 @@ be rebuilt by replay. juno restore makes a ledger of it again.
 	Setup: cli.NoFlags(backup),
 }
 
-func backup(_ context.Context, c cli.Console, words []string) error {
+func backup(ctx context.Context, c cli.Console, words []string) error {
 	d, last, err := datadir.Backup(words[0], words[1])
 	if err != nil {
 		return err
+	}
+	keys := "and its keys"
+	if warnOfKeys(ctx, c, d) {
+		if _, err := d.NodePublic(); err != nil {
+			keys = "but no node key"
+		}
 	}
 	if last == 0 {
 		fmt.Fprintf(c.Out, "%s has the keys of ledger %s, and no entries\n", d.Path,
 			d.Genesis.ID().Short())
 		return nil
 	}
-	fmt.Fprintf(c.Out, "%s has ledger %s up to entry %d, and its keys; check it with: juno verify "+
-		"%s\n", d.Path, d.Genesis.ID().Short(), last, shellWord(d.Path))
+	fmt.Fprintf(c.Out, "%s has ledger %s up to entry %d, %s; check it with: juno verify "+
+		"%s\n", d.Path, d.Genesis.ID().Short(), last, keys, shellWord(d.Path))
 	return nil
+}
+
+// warnOfKeys names the key files of a directory that cannot sign, and reports whether it has any.
+func warnOfKeys(ctx context.Context, c cli.Console, dir *datadir.Directory) bool {
+	problems := inventory.Compare(ctx, dir, dir, 0)
+	for _, text := range problems {
+		warnTo(c)(text)
+	}
+	return len(problems) > 0
 }

@@ -93,7 +93,7 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 			case action == "show":
 				return showKeys(c, path)
 			}
-			return changeKey(ctx, c, path, *name, *far != "",
+			err = changeKey(ctx, c, path, *name, *far != "",
 				func(k keyClient) (juno.Outcome, error) {
 					if action == "new" {
 						return k.Register(ctx, word, role)
@@ -103,6 +103,11 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 					}
 					return k.Rotate(ctx)
 				})
+			if err == nil && action == "rotate" {
+				fmt.Fprintf(c.Err, "note: no earlier backup has the new key: juno backup %s COPY\n",
+					shellWord(path))
+			}
+			return err
 		}
 	}
 }

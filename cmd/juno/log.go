@@ -15,6 +15,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/recovery"
 	"juno/internal/serve/backend"
 	"juno/vfs"
 	"juno/wal"
@@ -204,7 +205,7 @@ func printEntry(w io.Writer, e *juno.Chained) error {
 	}
 	if e.Type == juno.EntryConfig {
 		if change, err := juno.ParseConfigChange(e.Payload); err == nil && change.Recovers() {
-			what = "recovery of ledger " + change.Predecessor.String()
+			what = recovery.Describe(change)
 		}
 	}
 	if m, err := juno.ParseModeChange(e.Payload); e.Type == juno.EntryMode && err == nil &&

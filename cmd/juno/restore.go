@@ -28,6 +28,7 @@ var restoreVerb = cli.Verb{
   juno restore books before --to 2027-03-31T14:05:00Z    a point in time, read-only
   juno restore books standby --update                    only the entries that standby lacks
   juno restore --connect auditor copy --update           the same from a cluster
+  juno restore monday staging --sandbox                  a writable copy for tests
 
 SOURCE is a backup, a node's directory, an archive or an export, and is not changed. DIR must be
 absent or empty. The history is verified and executed, so DIR is ready to be queried. The command
@@ -42,6 +43,9 @@ and if the entries of one node do not verify, those of the next are used.
 
 --to names the last entry, or a time, which is UTC unless it has a zone. A point inside a batch
 moves to before the batch. Such a copy is read-only; juno recover continues it under a new identity.
+
+--sandbox makes a ledger of one node with the same history, a new identity, default settings, and
+new keys for all clients and administrators. Nothing that is done there counts in the original.
 
 --hold-deadlines keeps overdue entries pending until juno resume, so that lost commands can be sent
 again first.
@@ -68,11 +72,13 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 	})
 	set.BoolVar(&o.Import.Update, "update", false,
 		"verify and append only the entries that the copy DIR lacks")
+	set.BoolVar(&o.Sandbox, "sandbox", false,
+		"make a writable copy for tests, with an identity and keys of its own")
 	set.String("connect", "", "restore from the cluster of this client `directory`")
 	readerFlag(set)
 	run := restoreAction(set, &o)
 	return func(ctx context.Context, c cli.Console, words []string) error {
-		words, err := restoreWords(set, words)
+		words, err := restoreWords(set, words, o.Sandbox)
 		if err != nil {
 			return err
 		}
@@ -90,10 +96,11 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 }
 
 // restoreWords returns the source and the directory, and refuses flags that exclude each other.
-func restoreWords(set *flag.FlagSet, words []string) ([]string, error) {
+func restoreWords(set *flag.FlagSet, words []string, sandbox bool) ([]string, error) {
 	given := givenFlags(set)
 	for _, pair := range [][2]string{
 		{"update", "to"},
+		{"update", "sandbox"},
 		{"update", "hold-deadlines"},
 		{"connect", "to"},
 		{"connect", "keys"},
@@ -102,7 +109,9 @@ func restoreWords(set *flag.FlagSet, words []string) ([]string, error) {
 		{"connect", "partial"},
 		{"connect", "trust-state"},
 	} {
-		if given[pair[0]] && given[pair[1]] {
+		// A sandbox is made of a temporary copy, to which these can be applied.
+		later := sandbox && pair[0] == "connect" && (pair[1] == "to" || pair[1] == "hold-deadlines")
+		if given[pair[0]] && given[pair[1]] && !later {
 			return nil, cli.Usagef("--%s does not go with --%s: make the copy first, and restore "+
 				"that with --%[1]s", pair[1], pair[0])
 		}
@@ -172,7 +181,7 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 	} else if err != nil {
 		return explainRestore(c, o.Sources[0], path, err)
 	}
-	if o.Import.Update || o.Cluster != nil {
+	if o.Import.Update || o.Cluster != nil && !o.Sandbox {
 		r.printUpdate(c)
 	}
 	r.print(c)
@@ -232,8 +241,11 @@ func (r *restored) print(c cli.Console) {
 	if !r.Verdict.Pinned {
 		pinned = " (not pinned)"
 	}
-	fmt.Fprintf(c.Out, "ledger %s%s in %s, up to %d/%s\n", r.Cluster, pinned, r.path, r.Tip.Index,
-		r.Tip.Hash)
+	what := "ledger " + r.Cluster.String()
+	if r.Original != (juno.ClusterID{}) {
+		what = fmt.Sprintf("sandbox %s of ledger %s", r.Cluster, r.Original)
+	}
+	fmt.Fprintf(c.Out, "%s%s in %s, up to %d/%s\n", what, pinned, r.path, r.Tip.Index, r.Tip.Hash)
 	if missing := r.Verdict.Missing; missing != nil {
 		fmt.Fprintf(c.Out, "trusted, not proven: %s\n", juno.Clean(missing.Error()))
 	}

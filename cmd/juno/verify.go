@@ -193,6 +193,9 @@ func (v *verifyCall) check(
 	if err := want.against.extend(verdict); err != nil {
 		return refuse(c, path, err, v.format)
 	}
+	if dir, err := datadir.Open(path); err == nil && verdict.Verified() {
+		warnOfKeys(ctx, c, dir)
+	}
 	return report(c, path, kind, verdict, v.format, time.Since(started))
 }
 

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"fmt"
 
 	"juno"
@@ -32,7 +33,11 @@ func (p *Prefix) recover(r *juno.Recovery, e *juno.Entry, u *undo) error {
 		return fmt.Errorf("%w: ledger %s ends at entry %d, where ledger %s continues it",
 			ErrPayload, r.Change.Predecessor.Short(), r.Change.Head.Index, id.Short())
 	}
-	ring, err := juno.NewKeyring(id, p.ring.Records())
+	records := p.ring.Records()
+	if r.Change.Sandbox {
+		records = sandboxKeys(records, &r.Change)
+	}
+	ring, err := juno.NewKeyring(id, records)
 	if err != nil {
 		return err
 	}
@@ -57,6 +62,11 @@ func (m Mode) recovered(c *juno.ConfigChange, rules uint8) Mode {
 
 // recover gives the ledger the identity of its successor.
 func (r *run) recover(c *juno.ConfigChange) error {
+	if c.Sandbox {
+		if err := r.replaceKeys(c); err != nil {
+			return err
+		}
+	}
 	before, err := r.view.Get(keyLedger)
 	if err != nil {
 		return err
@@ -79,4 +89,43 @@ func (r *run) recover(c *juno.ConfigChange) error {
 		r.fx.write(keyMode, before, AppendMode(r.m.value[:0], after))
 	}
 	return err
+}
+
+// sandboxKeys returns the keys after the entry that begins a sandbox: the earlier ones, all ended
+// and in the same order, and then its own.
+func sandboxKeys(before []juno.KeyRecord, c *juno.ConfigChange) (all []juno.KeyRecord) {
+	from := c.Head.Index + 2
+	for _, k := range before {
+		k.Until = cmp.Or(k.Until, from)
+		all = append(all, k)
+	}
+	for _, k := range c.Clients {
+		all = append(all, juno.KeyRecord{
+			ID: k.Public.ID(), Subject: k.Name, Role: k.Role, Public: k.Public, From: from,
+		})
+	}
+	return all
+}
+
+// replaceKeys writes sandboxKeys to the state.
+func (r *run) replaceKeys(c *juno.ConfigChange) error {
+	var valid []juno.KeyRecord
+	err := scan(r.view, KindKey, func(_, value []byte) error {
+		k, err := ParseKeyRecord(value)
+		if k.Until == 0 {
+			valid = append(valid, k)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	for i, k := range sandboxKeys(valid, c) {
+		var before []byte
+		if i < len(valid) {
+			before = AppendKeyRecord(nil, valid[i])
+		}
+		r.fx.write(AppendKeyKey(r.m.key[:0], k.ID), before, AppendKeyRecord(r.m.value[:0], k))
+	}
+	return nil
 }

@@ -3,6 +3,8 @@ package explorer
 import (
 	"fmt"
 
+	"juno/internal/recovery"
+
 	"juno"
 )
 
@@ -64,7 +66,7 @@ func (v *visit) epochs() (Table, *juno.EpochConfig, error) {
 		}
 		what := members.Differences(&change.Next)
 		if change.Recovers() {
-			what = fmt.Sprintf("recovery of ledger %s: %s", change.Predecessor, what)
+			what = recovery.Describe(change) + ": " + what
 		}
 		members = &change.Next
 		add(e.Index, e.Time, what)

@@ -35,6 +35,26 @@ func Draft(g *juno.Genesis, h *Head, voters []juno.Member, now juno.Millis) (*ju
 	if err != nil {
 		return nil, err
 	}
+	return Extend(g, h, change, now)
+}
+
+// Describe names a change that begins another ledger.
+func Describe(c *juno.ConfigChange) string {
+	if c.Sandbox {
+		return "sandbox of ledger " + c.Predecessor.String()
+	}
+	return "recovery of ledger " + c.Predecessor.String()
+}
+
+// IsSandbox reports whether a ledger is a copy for tests, or continues one.
+func IsSandbox(g *juno.Genesis) bool {
+	return slices.ContainsFunc(g.Recoveries, func(r juno.Recovery) bool { return r.Change.Sandbox })
+}
+
+// Extend returns the genesis of the ledger that begins with a change after a head of g.
+func Extend(
+	g *juno.Genesis, h *Head, change *juno.ConfigChange, now juno.Millis,
+) (*juno.Genesis, error) {
 	change.Predecessor, change.Head = g.ID(), h.Pos
 	change.Halted, change.HoldDeadlines = h.Mode.Halted, h.Mode.HoldDeadlines
 	change.Rewound = h.Mode.Rewound

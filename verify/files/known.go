@@ -1,7 +1,9 @@
 package files
 
 import (
+	"errors"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/internal/known"
@@ -46,8 +48,20 @@ func (all knownEntries) judge(v *verify.Verdict) {
 		if err := log.Judge(k.want); err != nil { // rule: known
 			f = known.Finding(k.want, k.describe(v), err)
 		}
+		if f.OK && isOfOriginal(v, k.want) {
+			f = known.Finding(k.want, "a sandbox", errSandbox)
+		}
 		v.Findings, v.Known = append(v.Findings, f), v.Known && f.OK
 	}
+}
+
+var errSandbox = errors.New("this is a sandbox, and does not continue the ledger of that entry")
+
+// isOfOriginal reports whether an entry would vouch for a sandbox that the caller has not pinned.
+func isOfOriginal(v *verify.Verdict, at juno.Pos) bool {
+	return !v.Pinned && slices.ContainsFunc(v.Recoveries, func(r verify.Recovery) bool {
+		return r.SandboxOf != juno.ClusterID{} && at.Index <= r.Head.Index
+	})
 }
 
 // describe says what the history has in the place of the entry.

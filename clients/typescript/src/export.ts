@@ -225,6 +225,7 @@ class Log {
   private recover(e: Entry, r: formats.Recovery): void {
     want(!this.batch, "a batch that is not complete");
     want(chainHash(this.tip.hash, e.index, e) === r.at.hash, "another entry than the recovery");
+    want(!r.sandbox, "a sandbox, whose exports only juno verify checks");
     [this.signing, this.members] = [r.at.hash, r.next];
     if (this.mode.nonce === U64) this.mode = { halted: false, nonce: 0n };
     if (r.halted && this.rules >= 5) this.mode = { halted: true, nonce: this.mode.nonce || 1n };

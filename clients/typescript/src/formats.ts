@@ -84,8 +84,7 @@ export function readGenesis(r: Reader) {
   const nonce = r.bytes(32);
   const open = r.byte(0, 1) === 1;
   const membership = readMembership(r);
-  const client = (r: Reader) => ({ name: r.name(), role: r.byte(1, 2), key: r.hex(32) });
-  const clients = r.list(10000, client);
+  const clients = readClients(r);
   const contracts = version === 2 ? r.byte(1, 2) : 0;
   const tag = (from: number, to: number) => String.fromCharCode(...nonce.subarray(from, to));
   const upgraded = contracts === 2 && tag(0, 11) === "juno1/rules" && nonce[11]! >= 3;
@@ -93,10 +92,9 @@ export function readGenesis(r: Reader) {
   const protects = upgraded && tag(12, 20) === "/protect";
   want(!protects || membership.threshold, "client protection without administrators");
   want(membership.epoch === 0, "a genesis of a later epoch");
-  want(new Set(clients.map((c) => c.name)).size === clients.length, "a client twice");
   const ids = new Set(clients.map((c) => keyID(c.key)));
   want(ids.size === clients.length && !ids.has(NO_KEY), "a client's key that is there twice");
-  for (const key of [...membership.keys.values(), ...clients.map((c) => c.key)]) checkKey(key);
+  for (const key of membership.keys.values()) checkKey(key);
   const origin = hash("juno1/genesis", r.since(start));
   const recoveries = outer === 3 ? r.list(64, readRecovery) : [];
   want(outer !== 3 || recoveries.length, "a recovered ledger without a recovery");
@@ -108,6 +106,13 @@ export function readGenesis(r: Reader) {
     ledger = at.hash;
   }
   return { ledger, open, membership, clients, upgraded, rules, protects, origin, recoveries };
+}
+
+function readClients(r: Reader) {
+  const clients = r.list(10000, (r) => ({ name: r.name(), role: r.byte(1, 2), key: r.hex(32) }));
+  want(new Set(clients.map((c) => c.name)).size === clients.length, "a client twice");
+  for (const { key } of clients) checkKey(key);
+  return clients;
 }
 
 /** One entry after a certified head. Its chain hash is the name of the recovered ledger. */
@@ -123,8 +128,10 @@ function readRecovery(r: Reader) {
     const flagged = r.version(2, 3) === 3;
     const [previous, next] = [r.hex(32), readMembership(r)];
     const [predecessor, head] = [r.hex(32), r.position()];
-    const flags = flagged ? r.byte(1, 2, 3, 4, 5, 6, 7) : 0;
-    return { previous, next, predecessor, head, halted: !!(flags & 1), rewound: !!(flags & 4) };
+    const flags = flagged ? r.byte(...Array.from({ length: 15 }, (_, i) => i + 1)) : 0;
+    const [halted, rewound, sandbox] = [!!(flags & 1), !!(flags & 4), !!(flags & 8)];
+    if (sandbox) readClients(r);
+    return { previous, next, predecessor, head, halted, rewound, sandbox };
   });
   const { head, next } = change;
   want(head.index < 2n ** 63n - 1n, "a recovery after too many entries");

@@ -60,9 +60,12 @@ function recoveredEpoch(epochs: Epoch[], r: Recovery): Epoch {
   want(r.term === term && r.time >= time, "a recovery of another term, or before its head");
   want(r.previous === members.hash, "a recovery of other members");
   const approvers = r.rewound ? adminsOrVoters(members) : members;
-  checkApprovals(r.predecessor, approvers, MEMBERSHIP, unhex("02" + r.at.hash), r.approvals);
   const halt = join(unhex("0101"), uvarint(U64), sized(utf8(`superseded by ledger ${r.at.hash}`)));
-  checkApprovals(r.predecessor, approvers, MODE, halt, r.halts);
+  // Anybody may make a sandbox, since it succeeds nothing.
+  if (!r.sandbox) {
+    checkApprovals(r.predecessor, approvers, MEMBERSHIP, unhex("02" + r.at.hash), r.approvals);
+    checkApprovals(r.predecessor, approvers, MODE, halt, r.halts);
+  }
 
   let committed = head.index;
   if (c?.prepare) {
@@ -76,7 +79,20 @@ function recoveredEpoch(epochs: Epoch[], r: Recovery): Epoch {
   return { members: r.next, begin: r.at, time: r.time, recovery };
 }
 
-const recoveriesOf = (epochs: Epoch[]) => epochs.flatMap((epoch) => epoch.recovery ?? []);
+/** Returns those by which the ledger continues others. A sandbox continues none. */
+function recoveriesOf(epochs: Epoch[]): ProvenRecovery[] {
+  const all = epochs.flatMap((epoch) => epoch.recovery ?? []);
+  return all.slice(all.map((r) => r.sandbox).lastIndexOf(true) + 1);
+}
+
+function sandboxSentences(epochs: Epoch[]): string[] {
+  const r = epochs.filter((epoch) => epoch.recovery?.sandbox).at(-1)?.recovery;
+  if (!r) return [];
+  return [
+    `proven: ledger ${r.at.hash} is a SANDBOX, which anybody can make: a copy for tests of ` +
+      `ledger ${r.predecessor} up to entry ${r.head.index}, and not its successor`,
+  ];
+}
 
 export function recoverySentences(epochs: Epoch[]): string[] {
   const said = recoveriesOf(epochs).map(
@@ -89,7 +105,8 @@ export function recoverySentences(epochs: Epoch[]): string[] {
       (r.rewound ? "; a point-in-time restore left any later entries behind" : ""),
   );
   const unknown = "that a recovery lost no entries, or that no other ledger continues the same one";
-  return said.length ? [...said, `not proven: ${unknown}`] : [];
+  if (said.length) said.push(`not proven: ${unknown}`);
+  return [...sandboxSentences(epochs), ...said];
 }
 
 /** Reads the genesis of a successor, and wants the pinned ledger to be that or the receipt's. */

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/recovery"
 	"juno/verify"
 )
 
@@ -52,8 +53,12 @@ func Summarize(g *juno.Genesis) (*Summary, error) {
 		CheckpointEvery: c.CheckpointEvery, FirstLeader: c.FirstLeader.String(),
 		Threshold: c.AdminThreshold, Warnings: append([]string{}, Warnings(c)...), config: c,
 	}
-	if n := len(g.Recoveries); n > 0 {
-		r := &g.Recoveries[n-1].Change
+	if recovery.IsSandbox(g) {
+		s.Warnings = append(s.Warnings, "this is a sandbox, a copy for tests that anybody can "+
+			"make; the clients shown are those that its original began with")
+	}
+	if g.Predecessor() != nil {
+		r := &g.Recoveries[len(g.Recoveries)-1].Change
 		s.Continues, s.After = r.Predecessor.String(), fmt.Sprint(r.Head.Index, "/", r.Head.Hash)
 	}
 	s.faulty = all.Newest().CorrectMin() - 1

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"juno"
 	"juno/archive"
+	"juno/internal/recovery"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -25,6 +27,9 @@ func OpenArchive(
 		return at, pinned, err
 	}
 	all, err := archive.Ledgers(ctx, at)
+	if len(all) > 1 {
+		all = withoutSandboxes(ctx, path, all)
+	}
 	switch {
 	case err != nil:
 		return nil, pinned, err
@@ -47,6 +52,19 @@ func OpenArchive(
 			strings.Join(names, ", "))
 	}
 	return at, all[0], nil
+}
+
+// withoutSandboxes leaves out the sandboxes of an archive, unless it has nothing else. One that was
+// archived beside its original must not get in the way of a restore.
+func withoutSandboxes(ctx context.Context, path string, all []juno.ClusterID) []juno.ClusterID {
+	originals := slices.DeleteFunc(slices.Clone(all), func(id juno.ClusterID) bool {
+		g := archivedGenesis(ctx, path, id)
+		return g != nil && recovery.IsSandbox(g)
+	})
+	if len(originals) == 0 {
+		return all
+	}
+	return originals
 }
 
 // SplitLedgerFolder splits a place that ends in the hash of a ledger, as an archive's folders do.

@@ -38,6 +38,8 @@ type Options struct {
 	// Partial accepts a history that ends at a gap.
 	Partial       bool
 	HoldDeadlines bool
+	// Sandbox makes a writable copy for tests, with an identity and keys of its own.
+	Sandbox bool
 	// Import is passed on. Without Keys, a directory of a ledger of one voter supplies its own.
 	Import embedded.ImportOptions
 	Warn   func(string)
@@ -53,6 +55,8 @@ type Result struct {
 	// Held says that deadlines are held, or for a rewound copy that its recovery will hold them.
 	Held   bool
 	Voters int
+	// Original is the ledger that a sandbox was made of; zero for any other restore.
+	Original juno.ClusterID
 }
 
 // run is one restore.
@@ -78,22 +82,29 @@ func Run(ctx context.Context, path string, o Options) (Result, error) {
 	if err := r.plan(ctx); err != nil {
 		return Result{}, err
 	}
-	if o.Cluster != nil {
-		err := r.fromCluster(ctx)
-		return r.result, err
+	restore := r.restore
+	if o.Sandbox {
+		restore = r.sandbox
 	}
-	if len(o.Sources) == 1 && r.dir == nil {
+	err := restore(ctx)
+	return r.result, err
+}
+
+func (r *run) restore(ctx context.Context) error {
+	if r.Cluster != nil {
+		return r.fromCluster(ctx)
+	}
+	if len(r.Sources) == 1 && r.dir == nil {
 		err := r.importFrom(ctx, r.read)
 		damaged := errors.Is(r.failure, snapshot.ErrCorrupt) &&
 			!errors.Is(r.failure, archive.ErrConflict)
-		if !damaged || !o.Partial && !r.result.Rewound {
-			return r.result, err
+		if !damaged || !r.Partial && !r.result.Rewound {
+			return err
 		}
 	} else if err := r.findConflict(); err != nil {
-		return Result{}, err
+		return err
 	}
-	err := r.importFrom(ctx, func(to snapshot.Receiver) error { return r.splice(ctx, to) })
-	return r.result, err
+	return r.fromSources(ctx)
 }
 
 // plan finds the ledger and its keys, and refuses what needs no long reading to refuse.
@@ -132,6 +143,9 @@ func (r *run) plan(ctx context.Context) (err error) {
 	}
 	if r.dir != nil {
 		r.inheritFromDirectory()
+	}
+	if r.Sandbox { // it needs no key, and cannot bring back an abandoned history
+		return nil
 	}
 	if r.result.Held && !r.result.Rewound && r.keys == nil {
 		return errHoldNeedsKey
@@ -187,6 +201,13 @@ func (r *run) importFrom(ctx context.Context, read reader) (err error) {
 		return r.failure
 	}
 	r.result.ImportInfo, err = embedded.ImportFrom(ctx, r.path, o, show)
+	if err != nil || r.Sandbox {
+		return err
+	}
+	restored, err := datadir.Open(r.path)
+	if err == nil {
+		r.checkKeys(ctx, restored)
+	}
 	return err
 }
 
@@ -209,13 +230,16 @@ func (r *run) prepare(ctx context.Context, l *embedded.Ledger) (*juno.ModeChange
 	if err := r.Inspect(l); err != nil {
 		return nil, err
 	}
-	if err := r.copyExtras(dir); err != nil {
-		return nil, err
-	}
 	if r.result.Held {
 		if err := CheckHold(ctx, l); err != nil {
 			return nil, err
 		}
+	}
+	if r.Sandbox {
+		return nil, nil
+	}
+	if err := r.copyExtras(dir); err != nil {
+		return nil, err
 	}
 	notes := copymark.Read(vfs.OS{}, dir.Path)
 	notes.Rewound, notes.HoldDeadlines = r.result.Rewound, r.result.Held

@@ -120,7 +120,7 @@ func (r *run) findConflict() error {
 }
 
 // splice shows a receiver the longest history that the intact parts of all sources give.
-func (r *run) splice(ctx context.Context, to snapshot.Receiver) error {
+func (r *run) splice(ctx context.Context, early *dropped, to snapshot.Receiver) error {
 	var whole, shortened []*salvage.Source
 	for i, place := range r.Sources {
 		s, err := salvage.OpenAfter(ctx, place, r.ledger, optional.After(to), r.Warn)
@@ -146,9 +146,20 @@ func (r *run) splice(ctx context.Context, to snapshot.Receiver) error {
 			whole = append(whole, s)
 		}
 	}
+	if early.place != "" && len(shortened) > 0 && optional.After(to).Index < shortened[0].Start() {
+		s, err := r.openDropped(ctx, early, shortened[0].Start())
+		if err != nil {
+			return err
+		}
+		defer s.Close()
+		whole = append(whole, s)
+	}
 	gap, err := salvage.Longest(ctx, append(whole, shortened...), to)
 	if err != nil || gap == nil {
 		return err
+	}
+	if early.tried { // the directory's own snapshot may lie beyond the gap
+		return gap
 	}
 	if !r.Partial {
 		return fmt.Errorf("%w; --partial restores the entries before the gap", gap)

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/recovery"
+	"juno/internal/storage/walport"
 	"juno/snapshot"
 )
 
@@ -35,10 +36,10 @@ func (s *Source) IncludeTail() error {
 		return nil
 	}
 	g := s.dir.Genesis
-	if _, err := s.dir.NodePublic(); errors.Is(err, datadir.ErrNoKey) || !recovery.Alone(g) {
-		s.warnf("it has no commit certificate for %s, which only another source can supply",
-			Entries(proven+1, tip.Index))
-		return nil
+	_, err := s.dir.NodePublic()
+	keyless := errors.Is(err, datadir.ErrNoKey) || errors.Is(err, datadir.ErrDamagedKey)
+	if keyless || !recovery.Alone(g) {
+		return s.awaitProof()
 	}
 	key, err := s.dir.NodeKey()
 	if err != nil {
@@ -56,6 +57,17 @@ func (s *Source) IncludeTail() error {
 		return to.Record(proof.Record())
 	}
 	return nil
+}
+
+// awaitProof waits for the certificate that a running node has deferred, or warns of its lack.
+func (s *Source) awaitProof() (err error) {
+	last := s.log.LastIndex()
+	committed, _ := s.log.Pos(s.proven) // the zero position only costs more hashing
+	if s.proven, err = walport.AwaitProof(s.log, committed); err == nil && s.proven < last {
+		s.warnf("it has no commit certificate for %s, which only another source can supply",
+			Entries(s.proven+1, last))
+	}
+	return err
 }
 
 // IncludeBase makes a Shortened source begin with its oldest provable snapshot, as an export does.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
-	"slices"
 
 	"juno"
 	"juno/datadir"
@@ -17,13 +16,12 @@ import (
 // Ends returns the recovery with which a successor ended another ledger; nil if it does not
 // continue that one.
 func Ends(successor *juno.Genesis, ledger juno.ClusterID) *juno.Recovery {
-	i := slices.IndexFunc(successor.Recoveries, func(r juno.Recovery) bool {
-		return r.Change.Predecessor == ledger
-	})
-	if i < 0 {
-		return nil
+	for g := successor; g.Predecessor() != nil; g = g.Predecessor() {
+		if r := &g.Recoveries[len(g.Recoveries)-1]; r.Change.Predecessor == ledger {
+			return r
+		}
 	}
-	return &successor.Recoveries[i]
+	return nil
 }
 
 // Supersedes returns the recovery with which g has taken the place of another ledger; nil if it

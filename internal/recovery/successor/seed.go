@@ -144,7 +144,8 @@ func (*continuation) Epoch(*juno.EpochChange) error { return nil }
 
 // Manifest implements snapshot.Receiver. The snapshot becomes this node's, as a fetched state does.
 func (c *continuation) Manifest(m *snapshot.Manifest) error {
-	if len(m.Checkpoint) == 0 || m.Pos.Index > c.recovery.Change.Head.Index {
+	certified := len(m.Checkpoint) > 0
+	if !certified && !c.recovery.Change.Sandbox || m.Pos.Index > c.recovery.Change.Head.Index {
 		return fmt.Errorf("it begins with the state at entry %d: want a source that begins with "+
 			"entry 1, or with a certified state not after entry %d", m.Pos.Index,
 			c.recovery.Change.Head.Index)
@@ -153,8 +154,10 @@ func (c *continuation) Manifest(m *snapshot.Manifest) error {
 	if err != nil {
 		return err
 	}
-	if c.checkpoint, err = juno.ParseCheckpointCertificate(m.Checkpoint); err != nil {
-		return err
+	if certified {
+		if c.checkpoint, err = juno.ParseCheckpointCertificate(m.Checkpoint); err != nil {
+			return err
+		}
 	}
 	own := *m
 	own.Node, own.Cluster = c.node, c.genesis.ID()

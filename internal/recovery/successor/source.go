@@ -44,7 +44,7 @@ func OpenSource(
 	ctx context.Context, g *juno.Genesis, path string, warn func(string), others ...string,
 ) (s *Source, err error) {
 	others = slices.DeleteFunc(slices.Clone(others), func(p string) bool { return p == path })
-	o := &opening{g, path, others, warn}
+	o := &opening{g: g, path: path, others: others, warn: warn}
 	defer func() { o.warn = func(string) {} }() // the source is read again, and has said it all
 	info, statErr := os.Stat(path)
 	switch dir, errDir := datadir.Open(path); {
@@ -83,6 +83,8 @@ type opening struct {
 	path   string
 	others []string // that may have what is damaged in it
 	warn   func(string)
+	// verified says that a restore has just accepted the state that the source begins with.
+	verified bool
 }
 
 // withSources calls f with those of some places that are sources of the ledger. Why the others are

@@ -115,7 +115,7 @@ func (o *opening) stretch(
 	if hash, held := log.HashAt(s.Pos.Index); !held || hash != s.Pos.Hash {
 		return nil, fmt.Errorf("its log does not hold %s", s.Pos)
 	}
-	base, err := baseOf(ctx, dir, log, s.Pos.Index)
+	base, err := o.baseOf(ctx, dir, log, s.Pos.Index)
 	if base != nil {
 		s.Start, err = base.Manifest.Pos.Index, base.Close()
 	}
@@ -126,7 +126,7 @@ func (o *opening) stretch(
 		}
 		defer again.Close()
 		again.after, again.last = log.after, log.last
-		return readDirectory(ctx, dir, again, s.Head, to)
+		return o.readDirectory(ctx, dir, again, s.Head, to)
 	}
 	return s, err
 }
@@ -204,14 +204,14 @@ func certificatesOf(
 
 // baseOf opens the oldest certified snapshot that a shortened log continues; nil if the log begins
 // with entry 1.
-func baseOf(
+func (o *opening) baseOf(
 	ctx context.Context, dir *datadir.Directory, log history, head juno.Index,
 ) (*snapshot.Snapshot, error) {
 	if log.after == 0 {
 		return nil, nil
 	}
 	log.last = head
-	base, err := salvage.Base(ctx, dir, log, false)
+	base, err := salvage.Base(ctx, dir, log, o.verified)
 	if err != nil {
 		return nil, fmt.Errorf("its log begins after entry %d, and %w", log.after, err)
 	}
@@ -219,12 +219,12 @@ func baseOf(
 }
 
 // readDirectory shows a receiver the history of a directory up to a head, as an export would.
-func readDirectory(
+func (o *opening) readDirectory(
 	ctx context.Context, dir *datadir.Directory, log history, head *recovery.Head,
 	to snapshot.Receiver,
 ) (err error) {
 	c := snapshot.Cargo{Genesis: dir.Genesis, Epochs: head.Epochs}
-	if c.Snapshot, err = baseOf(ctx, dir, log, head.Pos.Index); err != nil {
+	if c.Snapshot, err = o.baseOf(ctx, dir, log, head.Pos.Index); err != nil {
 		return err
 	}
 	after, end := juno.Index(0), head.Pos.Index+1

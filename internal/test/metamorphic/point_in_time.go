@@ -86,7 +86,20 @@ func (w *world) restoreTo(n *node, point string, last juno.Index) string {
 	})
 	restores.compare("the original", w.observe(n, last, queries), "its copy up to "+point,
 		w.observe(copied, last, queries))
+	w.checkSandbox(n, path, last, queries)
 	return path
+}
+
+// checkSandbox requires that a sandbox of a copy has the original's history, and can be written.
+func (w *world) checkSandbox(n *node, source string, last juno.Index, queries []string) {
+	path := source + "-sandbox"
+	w.juno("restore", source, path, "--sandbox")
+	w.juno("key", "rotate", path, "--as", operator)
+	w.juno("verify", path)
+	sandbox := must(embedded.OpenReader(path, embedded.Options{}))
+	defer sandbox.Close()
+	restores.compare("the original", w.observe(n, last, queries), "its sandbox",
+		w.observe(sandbox, last, queries))
 }
 
 // sendAgain continues a rewound copy after an outage in which deadlines have passed, and requires

@@ -40,17 +40,18 @@ var arrows = map[string]string{
 	"internal/keys/cosign": ". client datadir internal/keys/enrol internal/keys/keyfile " +
 		"internal/keys/signing internal/command verify vfs",
 	"internal/keys/enrol": ". datadir internal/keys/keyfile internal/keys/signing " +
-		"internal/text/textfile verify vfs",
+		"internal/text/textfile verify vfs internal/recovery",
 	"internal/recovery":         ". verify",
 	"internal/recovery/logswap": "vfs",
-	"internal/storage/walport":  ". internal/sys/optional wal",
+	"internal/storage/walport":  ". internal/sys/optional wal vfs",
 	"internal/recovery/successor": "internal/storage/walport . archive client cluster/consensus " +
 		"datadir embedded internal/keys/cosign internal/keys/enrol internal/recovery/logswap " +
 		"internal/recovery internal/recovery/salvage objects snapshot verify verify/files vfs " +
-		"wal internal/keys/keyfile internal/storage/copymark",
+		"wal internal/keys/keyfile internal/storage/copymark internal/keys/inventory",
 	"internal/recovery/restore": ". archive datadir embedded internal/keys/cosign objects vfs " +
 		"internal/recovery internal/recovery/salvage internal/recovery/successor snapshot " +
-		"internal/storage/copymark verify verify/files internal/sys/optional",
+		"internal/storage/copymark verify verify/files internal/sys/optional " +
+		"internal/keys/inventory internal/sys/tempdir",
 	"internal/recovery/salvage": ". datadir internal/storage/partname internal/text/redact " +
 		"objects snapshot verify verify/files vfs wal internal/storage/walport internal/recovery " +
 		"internal/storage/held internal/storage/headers internal/sys/optional",
@@ -67,7 +68,8 @@ var arrows = map[string]string{
 	"snapshot": ". internal/text/newer internal/sys/owner vfs internal/sys/optional",
 	"datadir": "internal/storage/held . internal/sys/budget internal/sys/owner " +
 		"internal/text/redact internal/text/textfile internal/keys/keyfile " +
-		"internal/storage/interim verify wal vfs internal/storage/copymark",
+		"internal/storage/interim verify wal vfs internal/storage/copymark internal/recovery " +
+		"internal/storage/walport",
 	"db/hopper":                  ". db/hopper/hoplite internal/command/payment",
 	"db/hopper/hoplite":          ".",
 	"db/hopper/script":           ". db/hopper internal/command/iso4217",
@@ -172,8 +174,10 @@ var arrows = map[string]string{
 	"db/internal/pinned":        "vfs",
 	"internal/storage/readers":  "",
 	"internal/storage/executor": ". db/state verify",
-	"internal/sys/transit":      "",
-	"internal/storage/headers":  ". internal/sys/shabatch",
+	"internal/keys/inventory": ". datadir db/state internal/keys/keyfile internal/recovery " +
+		"internal/storage/walport snapshot vfs",
+	"internal/sys/transit":     "",
+	"internal/storage/headers": ". internal/sys/shabatch",
 
 	"cluster/consensus": ". internal/command/cost internal/sys/optional " +
 		"internal/storage/headers internal/sys/transit",
@@ -213,7 +217,7 @@ var arrows = map[string]string{
 		"internal/sys/optional internal/access/proxy",
 	"gateway/explorer": ". internal/query internal/command/journal internal/access/scope " +
 		"internal/sql/times internal/command/typed internal/query/nearby internal/access/proxy " +
-		"internal/access/caller",
+		"internal/access/caller internal/recovery",
 	"feed":    ". internal/text/redact vfs",
 	"objects": "internal/text/redact vfs",
 	"dataset": ". internal/query objects verify internal/keys/signing " +

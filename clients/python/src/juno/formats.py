@@ -84,7 +84,7 @@ def read_genesis(r: Reader) -> Thing:
     want(founding < 3, "a recovered genesis inside another")
     _, nonce, _ = r.number(8, TIME_MAX), r.fixed(32), r.number(1, 1)  # created, nonce, open
     g.membership = read_membership(r)
-    g.clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
+    g.clients = read_clients(r)
     contracts = r.number(1) if founding == 2 else None
     want(contracts in (None, 1, 2), "contracts of a version that this program does not know")
     g.upgraded = contracts == 2 and nonce.startswith(b"juno1/rules") and nonce[11] >= 3
@@ -101,13 +101,20 @@ def read_genesis(r: Reader) -> Thing:
             want(epoch_of(each.term) + 1 == each.next.epoch == epoch, "a recovery of another epoch")
             g.ledger = each.at[1]
     want(g.membership.epoch == 0, "a genesis of a later epoch")
-    want(all(role in (1, 2) for _, role, _ in g.clients), "a client that is no client")
-    want(len({name for name, _, _ in g.clients}) == len(g.clients), "a client that is there twice")
     ids = {key_id(key) for _, _, key in g.clients}
     want(len(ids) == len(g.clients) and bytes(8) not in ids, "a client's key that is there twice")
-    for key in [*g.membership.keys.values(), *(key for _, _, key in g.clients)]:
+    for key in g.membership.keys.values():
         check_key(key)
     return g
+
+
+def read_clients(r: Reader) -> list[tuple[str, int, bytes]]:
+    clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
+    want(all(role in (1, 2) for _, role, _ in clients), "a client that is no client")
+    want(len({name for name, _, _ in clients}) == len(clients), "a client that is there twice")
+    for _, _, key in clients:
+        check_key(key)
+    return clients
 
 
 def read_recovery(r: Reader) -> Thing:
@@ -120,9 +127,10 @@ def read_recovery(r: Reader) -> Thing:
     flagged = p.version(2, 3) == 3
     x.previous, x.next = p.fixed(32), read_membership(p)
     x.predecessor, x.head = p.fixed(32), p.position()
-    flags = p.number(1, 7) if flagged else 0
+    flags = p.number(1, 15) if flagged else 0
     want(flags or not flagged, "a recovery of version 3 without flags")
-    x.halted, x.rewound = bool(flags & 1), bool(flags & 4)
+    x.halted, x.rewound, x.sandbox = bool(flags & 1), bool(flags & 4), bool(flags & 8)
+    x.clients = read_clients(p) if x.sandbox else []
     want(p.at == len(payload), "bytes left over in a recovery")
     want(x.head[0] < 2**63 - 1, "a recovery after too many entries")
     for key in x.next.keys.values():

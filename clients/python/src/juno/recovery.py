@@ -59,9 +59,10 @@ def recovered_epoch(epochs: Sequence[Thing], r: Thing) -> Thing:
     if r.rewound and not members.threshold:  # without administrators, all voters approve
         voters = {key_id(key): key for key in members.voters.values()}
         approvers = Thing(admins=voters, threshold=len(voters))
-    check_approvals(r.predecessor, approvers, MEMBERSHIP, approved)
     halt = b"\1\1" + uvarint(U64) + sized(f"superseded by ledger {r.at[1].hex()}".encode())
-    check_approvals(r.predecessor, approvers, MODE, Thing(body=halt, approvals=r.halts))
+    if not r.sandbox:  # anybody may make one, since it succeeds nothing
+        check_approvals(r.predecessor, approvers, MEMBERSHIP, approved)
+        check_approvals(r.predecessor, approvers, MODE, Thing(body=halt, approvals=r.halts))
 
     committed = head[0]  # so far the predecessor is known to have committed the same entries
     if c and c.prepare:  # of any f+1 voters one is correct
@@ -73,7 +74,20 @@ def recovered_epoch(epochs: Sequence[Thing], r: Thing) -> Thing:
 
 
 def recoveries_of(epochs: Sequence[Thing]) -> list[Thing]:
-    return [epoch.recovery for epoch in epochs if hasattr(epoch, "recovery")]
+    """Returns those by which the ledger continues others. A sandbox continues none."""
+    found: list[Thing] = []
+    for r in (epoch.recovery for epoch in epochs if hasattr(epoch, "recovery")):
+        found = [] if r.sandbox else [*found, r]
+    return found
+
+
+def sandbox_sentences(epochs: Sequence[Thing]) -> list[str]:
+    return [
+        f"proven: ledger {r.at[1].hex()} is a SANDBOX, which anybody can make: a copy for tests of "
+        f"ledger {r.predecessor.hex()} up to entry {r.head[0]}, and not its successor"
+        for r in (epoch.recovery for epoch in epochs if hasattr(epoch, "recovery"))
+        if r.sandbox
+    ][-1:]
 
 
 def recovery_sentences(epochs: Sequence[Thing]) -> list[str]:
@@ -89,7 +103,7 @@ def recovery_sentences(epochs: Sequence[Thing]) -> list[str]:
         for r in recoveries_of(epochs)
     ]
     unknown = "that a recovery lost no entries, or that no other ledger continues the same one"
-    return said and [*said, "not proven: " + unknown]
+    return sandbox_sentences(epochs) + (said and [*said, "not proven: " + unknown])
 
 
 def ascii_names(names: Sequence[str]) -> str:

@@ -1,0 +1,84 @@
+// Package inventory compares the key files of a directory with the valid keys of its ledger, so
+// that a copy which could never be written to is noticed before it is needed.
+//
+// It reads public keys only, and needs no passphrase. Its findings are warnings: a right directory
+// may have an outdated file, or lack the key of a client who keeps it elsewhere.
+package inventory
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/keys/keyfile"
+	"juno/internal/recovery"
+	"juno/vfs"
+)
+
+// Compare returns one sentence for each key file in keys that cannot sign at the end of the log in
+// ledger, which may be the same directory. after is as in [Read]. Without a readable log it finds
+// only damaged files.
+func Compare(
+	ctx context.Context, keys, ledger *datadir.Directory, after juno.Index,
+) (problems []string) {
+	clients, _ := keys.ClientNames() // an auditor may not be allowed to list them
+	admins, _ := keys.AdminNames()
+	isNode := exists(keys.NodeKeyPath()) || keys.LogBegun()
+	if !isNode && len(clients)+len(admins) == 0 {
+		return nil
+	}
+	valid, err := Read(ctx, ledger, after)
+	if err != nil {
+		valid = &Valid{Members: &juno.EpochConfig{}}
+	}
+	check := func(role juno.Role, name string, want juno.PublicKey) {
+		if err := checkFile(keys, role, name, want); err != nil {
+			problems = append(problems, fmt.Sprintf("%s cannot sign: %v; take the file from "+
+				"another copy, or see Lost keys in docs/RECOVERY.md", juno.Clean(name), err))
+		}
+	}
+	if isNode && !exists(keys.NodeKeyPath()+recovery.RetiredSuffix) {
+		id, _ := keys.NodeID() // an unknown node is compared with nothing
+		member, _, _ := valid.Members.Member(id)
+		check(juno.RoleNode, "the node", member.Public)
+	}
+	for _, name := range clients {
+		check(juno.RoleClient, name, valid.Clients[name].Public)
+	}
+	adminKeys := map[string]juno.PublicKey{}
+	for _, a := range valid.Members.Admins {
+		adminKeys[a.Name] = a.Public
+	}
+	for _, name := range admins {
+		check(juno.RoleAdmin, name, adminKeys[name])
+	}
+	return problems
+}
+
+// checkFile accepts any key where want is zero, and the next key of an interrupted rotation.
+func checkFile(dir *datadir.Directory, role juno.Role, name string, want juno.PublicKey) error {
+	next, err := keyfile.Public(vfs.OS{}, dir.KeyPath(role, name, true))
+	if err == nil && next == want {
+		return nil
+	}
+	path := dir.KeyPath(role, name, false)
+	switch got, err := keyfile.Public(vfs.OS{}, path); {
+	case errors.Is(err, fs.ErrPermission):
+	case errors.Is(err, fs.ErrNotExist):
+		return fmt.Errorf("%s is missing", path)
+	case err != nil:
+		return err
+	case got != want && want != (juno.PublicKey{}):
+		return fmt.Errorf("%s has key %s, and the valid key is %s", path, got.ID(), want.ID())
+	}
+	return nil
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}

@@ -1,0 +1,122 @@
+package inventory
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"juno"
+	"juno/datadir"
+	"juno/db/state"
+	"juno/internal/storage/walport"
+	"juno/snapshot"
+	"juno/vfs"
+)
+
+// Valid are the keys in force at the end of a log, such as the key that alice has rotated to.
+type Valid struct {
+	Clients map[string]juno.ClientKey // by name
+	Members *juno.EpochConfig
+}
+
+// Read follows the changes of keys in the log of a directory, without executing or verifying it.
+// Unless after is 0, it reads only later entries, and knows only the clients that they name.
+func Read(ctx context.Context, dir *datadir.Directory, after juno.Index) (*Valid, error) {
+	log, err := walport.OpenUnverified(vfs.OS{}, dir.LogPath(), dir.Genesis)
+	if err != nil {
+		return nil, err
+	}
+	defer log.Close()
+	v := &Valid{Clients: map[string]juno.ClientKey{}, Members: &dir.Genesis.Config}
+	switch start := log.Start().Index; {
+	case after > 0:
+		v.Members = &juno.EpochConfig{}
+	case start == 0:
+		v.replaceClients(dir.Genesis.Clients)
+	default:
+		if after, err = v.readSnapshot(ctx, dir, start, log.LastIndex()); err != nil {
+			return nil, err
+		}
+	}
+	for e, err := range log.Entries(after+1, log.LastIndex()+1) {
+		if err == nil {
+			err = v.apply(&e)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return v, nil
+}
+
+func (v *Valid) replaceClients(all []juno.ClientKey) {
+	clear(v.Clients)
+	for _, c := range all {
+		v.Clients[c.Name] = c
+	}
+}
+
+// apply relies on a client having one valid key at most.
+func (v *Valid) apply(e *juno.Entry) error {
+	switch e.Type {
+	case juno.EntryKeyOp:
+		o, err := juno.ParseKeyOp(e.Payload)
+		if err != nil {
+			return err
+		}
+		delete(v.Clients, o.Subject)
+		if o.Action != juno.KeyRevoke {
+			v.Clients[o.Subject] = juno.ClientKey{Name: o.Subject, Role: o.Role, Public: o.Public}
+		}
+	case juno.EntryConfig:
+		c, err := juno.ParseConfigChange(e.Payload)
+		if err != nil {
+			return err
+		}
+		v.Members = &c.Next
+		if c.Sandbox {
+			v.replaceClients(c.Clients)
+		}
+	}
+	return nil
+}
+
+// readSnapshot takes the keys of the newest intact snapshot in a range, and returns its index.
+func (v *Valid) readSnapshot(
+	ctx context.Context, dir *datadir.Directory, first, last juno.Index,
+) (juno.Index, error) {
+	all, err := snapshot.List(dir.SnapshotsPath(), nil)
+	if err != nil {
+		return 0, err
+	}
+	for _, listed := range slices.Backward(all) {
+		if listed.Index < first || listed.Index > last {
+			continue
+		}
+		if s, err := snapshot.Open(ctx, listed, nil); err == nil {
+			return listed.Index, errors.Join(v.readElements(s), s.Close())
+		}
+	}
+	return 0, errors.New("the log is shortened, and no intact snapshot leads into it")
+}
+
+func (v *Valid) readElements(s *snapshot.Snapshot) error {
+	for e, err := range s.Elements() {
+		switch {
+		case err != nil || len(e.Key) == 0:
+		case state.Kind(e.Key[0]) == state.KindConfig:
+			v.Members, err = state.ParseConfig(e.Value)
+		case state.Kind(e.Key[0]) == state.KindKey:
+			var r juno.KeyRecord
+			if r, err = state.ParseKeyRecord(e.Value); r.Until == 0 {
+				v.Clients[r.Subject] = juno.ClientKey{
+					Name: r.Subject, Role: r.Role, Public: r.Public,
+				}
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,36 @@
+package restore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"juno/datadir"
+	"juno/internal/keys/inventory"
+	"juno/internal/recovery/successor"
+)
+
+// checkKeys warns of the keys that a restored ledger was meant to get, and that cannot sign in it.
+// A single node that has lost its own key passes on the others, so that only that file is lacking.
+func (r *run) checkKeys(ctx context.Context, restored *datadir.Directory) {
+	from := r.keys
+	keyless := from == nil && r.copy == nil && r.result.Voters == 1
+	if keyless {
+		from = r.dir
+	}
+	if from == nil {
+		return
+	}
+	problems := inventory.Compare(ctx, from, restored, r.result.Kept)
+	for _, text := range problems {
+		r.Warn(text)
+	}
+	if !keyless || len(problems) == 0 {
+		return
+	}
+	_, err := restored.CopyKeys(from)
+	err = errors.Join(err, restored.CopySettings(from), successor.CopyAdminKeys(restored, from))
+	if err != nil {
+		r.Warn(fmt.Sprintf("not all keys and settings were restored: %v", err))
+	}
+}

@@ -1,0 +1,130 @@
+package successor
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/keys/inventory"
+	"juno/internal/keys/keyfile"
+	"juno/internal/recovery"
+	"juno/internal/storage/copymark"
+	"juno/snapshot"
+	"juno/vfs"
+)
+
+// SandboxOptions say how a sandbox is made.
+type SandboxOptions struct {
+	HoldDeadlines bool
+	// StateBytesMax and Open are as in embedded.ImportOptions.
+	StateBytesMax int64
+	Open          embedded.Options
+	Warn          func(string)
+}
+
+// Sandbox makes in path a ledger for tests that begins with the history of a verified copy. Its
+// node, administrators and clients get new keys, and it needs none of the original's.
+func Sandbox(
+	ctx context.Context, original *datadir.Directory, path string, o SandboxOptions,
+) (info embedded.ImportInfo, err error) {
+	open := &opening{g: original.Genesis, path: original.Path, warn: o.Warn, verified: true}
+	from, err := open.directory(ctx, original)
+	if err != nil {
+		return info, err
+	}
+	valid, err := inventory.Read(ctx, original, 0)
+	if err != nil {
+		return info, err
+	}
+	keys := &sandboxKeys{warn: o.Warn}
+	change := keys.draft(from.Members, valid)
+	if keys.err != nil {
+		return info, keys.err
+	}
+	from.Mode = recovery.Mode{HoldDeadlines: o.HoldDeadlines}
+	now := juno.Millis(time.Now().UnixMilli())
+	g, err := recovery.Extend(original.Genesis, from.Head, change, now)
+	if err != nil {
+		return info, err
+	}
+	c := &continuation{
+		genesis: g, recovery: &g.Recoveries[len(g.Recoveries)-1], node: sandboxNode,
+		key: keys.drawn[0].Key,
+	}
+	if n := len(c.recovery.Change.Payload()); n > juno.EntryPayloadBytesMax {
+		return info, fmt.Errorf("the keys of %d clients take %d bytes, at most %d",
+			len(change.Clients), n, juno.EntryPayloadBytesMax)
+	}
+	install := func(l *embedded.Ledger) (*juno.ModeChange, error) {
+		return nil, keys.install(l.Directory())
+	}
+	return embedded.ImportFrom(ctx, path,
+		embedded.ImportOptions{Open: o.Open, StateBytesMax: o.StateBytesMax, Prepare: install},
+		func(to snapshot.Receiver) error {
+			c.Receiver = to
+			return from.read(ctx, c)
+		})
+}
+
+const sandboxNode juno.NodeID = 1
+
+// sandboxKeys are the keys of a sandbox before its directory exists. The node's is the first.
+type sandboxKeys struct {
+	drawn []drawnKey
+	warn  func(string)
+	err   error // of drawing
+}
+
+type drawnKey struct {
+	*keyfile.File
+	role juno.Role
+	name string
+}
+
+// draft returns the change that keeps the names and roles of all parties, and none of their keys.
+func (k *sandboxKeys) draft(members *juno.EpochConfig, valid *inventory.Valid) *juno.ConfigChange {
+	c := &juno.ConfigChange{Previous: members.Hash(), Next: *members, Sandbox: true}
+	next := &c.Next
+	next.Epoch++
+	next.Voters = []juno.Member{{ID: sandboxNode, Public: k.draw(juno.RoleNode, "")}}
+	next.Observers, next.FirstLeader, next.Admins = nil, sandboxNode, slices.Clone(next.Admins)
+	for i := range next.Admins {
+		next.Admins[i].Public = k.draw(juno.RoleAdmin, next.Admins[i].Name)
+	}
+	for _, name := range slices.Sorted(maps.Keys(valid.Clients)) {
+		client := valid.Clients[name]
+		client.Public = k.draw(client.Role, name)
+		c.Clients = append(c.Clients, client)
+	}
+	return c
+}
+
+func (k *sandboxKeys) draw(role juno.Role, name string) juno.PublicKey {
+	f, err := keyfile.Generate(name, false)
+	if err != nil {
+		k.err = errors.Join(k.err, err)
+		return juno.PublicKey{}
+	}
+	k.drawn = append(k.drawn, drawnKey{f, role, name})
+	return f.Public
+}
+
+func (k *sandboxKeys) install(dir *datadir.Directory) error {
+	for _, key := range k.drawn {
+		// The names come from the log, and must not choose a path.
+		if err := datadir.CheckClientName(key.name); err != nil && key.role != juno.RoleNode {
+			k.warn(fmt.Sprintf("the sandbox has no key file for the %v", err))
+			continue
+		}
+		if err := key.Save(vfs.OS{}, dir.KeyPath(key.role, key.name, false)); err != nil {
+			return err
+		}
+	}
+	return copymark.Clear(vfs.OS{}, dir.Path)
+}

@@ -1,0 +1,44 @@
+package walport
+
+import (
+	"time"
+
+	"juno"
+	"juno/vfs"
+	"juno/wal"
+)
+
+// proofWithin is how long after an entry a running node has written its certificate, with a margin.
+const proofWithin = 1500 * time.Millisecond
+
+// AwaitProof refreshes a read-only log until its last entry has a certificate, if a node may be
+// about to write one: without it, an acknowledged command is in no copy of the ledger. It returns
+// the newest certified entry, or the start of the log. held is as in wal.Log.Refresh.
+func AwaitProof(log *wal.Log, held juno.Pos) (proven juno.Index, err error) {
+	last, began := log.LastIndex(), time.Now().UnixMilli()
+	e, _ := log.Entry(last) // one that cannot be read has the time 0, and is not waited for
+	deadline := time.UnixMilli(min(int64(e.Time), began)).Add(proofWithin)
+	for {
+		proof, _, err := Newest(log, juno.RecordProof, 0)
+		proven = max(proof.Index, log.Start().Index)
+		if err != nil || proven >= last || time.Now().After(deadline) {
+			return proven, err
+		}
+		<-time.After(proofWithin / 30)
+		if _, err := log.Refresh(held); err != nil {
+			return proven, err
+		}
+	}
+}
+
+// OpenUnverified opens a log for reading without hashing its entries.
+func OpenUnverified(fsys vfs.FS, dir string, g *juno.Genesis) (*wal.Log, error) {
+	r, err := wal.OpenReader(fsys, dir, g.ID())
+	if err != nil {
+		return nil, err
+	}
+	defer r.Close()
+	return wal.OpenReadOnly(wal.Options{
+		FS: fsys, Dir: dir, Cluster: g.ID(), Origin: g.Origin(), Held: r.Tip(),
+	})
+}
