@@ -15,7 +15,7 @@
 //
 // LEDGER is the hash that names the ledger, so one place can have several. The name of a part that
 // begins with a state ends in .state.juno. A part is never changed or removed: the place may forbid
-// both.
+// both. An object LEDGER/writer-FIRST-ID says that a copy of the ledger took over with that entry.
 //
 // # Guarantees
 //

@@ -3,11 +3,11 @@ package archive
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
 	"juno"
+	"juno/internal/storage/partname"
 	"juno/objects"
 )
 
@@ -19,11 +19,6 @@ const listedFor = 24 * time.Hour
 // noticed at once. They fit one request.
 const listedParts = 500
 
-// afterLister is a store that can list the end of a folder, as those of package objects can.
-type afterLister interface {
-	ListAfter(ctx context.Context, folder, after string) ([]string, error)
-}
-
 // partsOf returns all parts that a store has of a ledger, by their names.
 func partsOf(ctx context.Context, at objects.Store, ledger juno.ClusterID) ([]Part, error) {
 	return partsFrom(ctx, at, ledger, 0)
@@ -33,12 +28,7 @@ func partsOf(ctx context.Context, at objects.Store, ledger juno.ClusterID) ([]Pa
 func partsFrom(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, from juno.Index,
 ) (all []Part, err error) {
-	var names []string
-	if s, ok := at.(afterLister); ok {
-		names, err = s.ListAfter(ctx, ledger.String(), fmt.Sprintf("%s/%012d", ledger, from))
-	} else {
-		names, err = at.List(ctx)
-	}
+	names, err := partname.List(ctx, at, ledger, from)
 	if err != nil {
 		return nil, err
 	}

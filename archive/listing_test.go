@@ -86,3 +86,7 @@ func TestListingFindsOtherArchivers(t *testing.T) {
 		t.Errorf("%v; the parts %q became %q", err, before, after)
 	}
 }
+
+type afterLister interface {
+	ListAfter(ctx context.Context, folder, after string) ([]string, error)
+}

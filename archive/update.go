@@ -74,6 +74,9 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 	if err := o.continues(at, certified); err != nil {
 		return last, err
 	}
+	if err := o.recordWriters(ctx, last, certified); err != nil {
+		return last, err
+	}
 	for begun := last; last < certified; {
 		to, err := o.writeNext(ctx, last, certified)
 		if err != nil {

@@ -13,6 +13,7 @@ import (
 	"juno/internal/recovery"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/held"
+	"juno/internal/storage/lineage"
 	"juno/internal/storage/walport"
 	"juno/vfs"
 	"juno/wal"
@@ -36,7 +37,9 @@ func backupOn(fsys vfs.FS, from, to string) (*Directory, juno.Index, error) {
 	}
 	last, err := d.fill(source)
 	if err == nil && last > 0 {
-		err = copymark.Write(fsys, d.Path, copymark.Read(fsys, from))
+		notes := copymark.Read(fsys, from)
+		notes.Backup = true
+		err = copymark.Write(fsys, d.Path, notes)
 	}
 	if err == nil {
 		err = d.Finish()
@@ -52,7 +55,7 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 	if err := d.fsys.Remove(filepath.Join(d.Path, settingsName)); err != nil {
 		return 0, err
 	}
-	for _, name := range []string{settingsName, nodeFileName, epochsName} {
+	for _, name := range []string{settingsName, nodeFileName, epochsName, lineage.FileName} {
 		err := vfs.Copy(d.fsys, filepath.Join(source.Path, name), filepath.Join(d.Path, name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return 0, err

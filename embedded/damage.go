@@ -71,6 +71,9 @@ func (l *Ledger) storageReport() (s juno.StorageReport) {
 	if problem := l.backfillDamage(); problem != "" {
 		open = append(open, problem)
 	}
+	if problem := l.guard.Problem(); problem != "" {
+		open = append(open, problem)
+	}
 	r := &l.damage
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -19,8 +19,8 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/recovery/logswap"
-	"juno/internal/storage/copymark"
 	"juno/internal/storage/scrub"
+	"juno/internal/storage/takeover"
 	"juno/internal/storage/tier"
 	"juno/internal/sys/budget"
 	"juno/verify"
@@ -98,6 +98,7 @@ type Ledger struct {
 	lock         io.Closer
 	log          *clusterLog
 	archive      *tier.Tier // nil without the setting
+	guard        *takeover.Guard
 	witnessed    *witness.Ledger
 	// view is the computed state and what asks it. One that was fetched from others replaces it.
 	view atomic.Pointer[view]
@@ -153,6 +154,9 @@ type Ledger struct {
 // datadir.ErrLocked. OpenReader needs no lock. An Open that fails changes nothing but what can be
 // computed again or was damaged. If the start needs entries that are damaged, Open waits until the
 // other nodes have supplied them; without a Transport it fails with wal.ErrCorrupt.
+//
+// A backup takes over the ledger when Open starts its node; use OpenReader to look at one. The
+// backup of a cluster's voter opens read-only.
 func Open(path string, o Options) (*Ledger, error) {
 	l, err := readDirectory(path, &o)
 	if err != nil {
@@ -196,6 +200,10 @@ func (l *Ledger) startAll(o Options) (err error) {
 	if err := l.readIdentity(o.keyless); err != nil {
 		return err
 	}
+	if err := takeover.KeepBackup(l.fsys, l.dir.Path); err != nil {
+		return err
+	}
+	l.readOnly = l.readOnly || l.checkVoter() != nil
 	l.prepareSources(&o)
 	if err := l.startComplete(&o); err != nil {
 		return err
@@ -223,6 +231,7 @@ func (l *Ledger) startBackground() {
 	l.snapshots.start()
 	l.stopWatch = l.watchLog()
 	l.sources.watching.Go(func() { l.log.watchArchive(l.derived.ctx) })
+	l.sources.watching.Go(func() { l.guard.Watch(l.derived.ctx, l.warn) })
 	l.entered()
 }
 
@@ -290,6 +299,7 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	if l.settings, err = dir.Settings(o.Lookup); err != nil {
 		return nil, err
 	}
+	l.guard = l.newGuard()
 	if err := budget.Confine(l.settings.MemoryBytes); err != nil {
 		return nil, err
 	}
@@ -375,7 +385,7 @@ func (l *Ledger) startNode(o *Options) error {
 	if err := l.checkResume(o.Resume, prefix); err != nil {
 		return err
 	}
-	if err := copymark.Clear(l.fsys, l.dir.Path); err != nil {
+	if err := l.guard.Begin(l.log.wal().LastIndex()); err != nil {
 		return err
 	}
 	if err := l.finishKeyChanges(prefix.Keyring()); err != nil {

@@ -17,6 +17,7 @@ const sourcesRetry = 5 * time.Minute
 // archive of the settings, and Options.RepairFrom.
 type logSources struct {
 	addresses []string
+	named     []string      // those of Options.RepairFrom
 	peers     bool          // other nodes are asked too, so the core decides when to give up
 	damaged   chan struct{} // has a value when there is new damage
 	asking    sync.Mutex
@@ -25,7 +26,7 @@ type logSources struct {
 
 func (l *Ledger) prepareSources(o *Options) {
 	s := &l.sources
-	s.damaged, s.addresses = make(chan struct{}, 1), o.RepairFrom
+	s.damaged, s.addresses, s.named = make(chan struct{}, 1), o.RepairFrom, o.RepairFrom
 	if l.settings.Archive != "" {
 		s.addresses = append([]string{l.settings.Archive}, s.addresses...)
 	}

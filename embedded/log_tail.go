@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"time"
 
 	"juno"
 	"juno/cluster/consensus"
@@ -17,6 +16,7 @@ import (
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/executor"
 	"juno/internal/storage/held"
+	"juno/internal/storage/takeover"
 	"juno/snapshot"
 	"juno/verify/files"
 	"juno/wal"
@@ -41,10 +41,13 @@ func (l *Ledger) startComplete(o *Options) error {
 		return start()
 	}
 	ctx := cmp.Or(o.Context, context.Background())
+	claimedOnly := false // nothing proves that the log lacks entries
 	if len(o.RepairFrom) == 0 {
 		err := l.openLog()
 		if err == nil {
-			err = l.checkArchiveEnd(ctx)
+			c := l.guard.Check(ctx)
+			claimedOnly = !c.Behind()
+			err = l.obey(c)
 		}
 		if err == nil {
 			err = l.startRepaired(o)
@@ -63,7 +66,8 @@ func (l *Ledger) startComplete(o *Options) error {
 		}
 	}
 	err := l.completeLog(ctx, len(o.RepairFrom) > 0)
-	if gap, ok := errors.AsType[*salvage.Gap](err); ok && gap.First > l.heldPosition().Index {
+	gap, ok := errors.AsType[*salvage.Gap](err)
+	if ok && !claimedOnly && gap.First > l.heldPosition().Index {
 		return l.refuseEarlyEnd(gap, len(o.RepairFrom) > 0)
 	}
 	if errors.Is(err, snapshot.ErrCorrupt) { // the ledger has forked, which needs a person
@@ -88,30 +92,19 @@ func (l *Ledger) refuseEarlyEnd(gap *salvage.Gap, named bool) error {
 		"give them up %s", l.dir.LogPath(), gap, remedy)}
 }
 
-// archiveEndWithin bounds how long an archive that does not answer delays a start.
-const archiveEndWithin = 5 * time.Second
-
-// checkArchiveEnd returns wal.ErrDiverged if the archive goes on after the log. The directory is an
-// older copy then, and its first new entry would fork the ledger.
-func (l *Ledger) checkArchiveEnd(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, archiveEndWithin)
-	defer cancel()
-	s, err := salvage.Open(ctx, l.settings.Archive, l.cluster, l.warn)
-	if err != nil {
-		if none, ok := errors.AsType[salvage.NoSource](err); ok {
-			err = fmt.Errorf("it has no file of ledger %s", none.Ledger.Short())
-		}
-		if l.log.wal().LastIndex() > 0 {
-			l.warn(fmt.Sprintf("the archive cannot show whether %s is the newest copy of the "+
-				"ledger; unless nothing was archived yet, an older one would fork it: %v",
-				l.dir.Path, err))
-		}
-		return nil
+// obey returns wal.ErrDiverged if the start must first append the archive's later entries.
+func (l *Ledger) obey(c *takeover.Comparison) error {
+	catchUp, err := c.Start()
+	switch {
+	case catchUp:
+		return wal.ErrDiverged
+	case err != nil && !l.readOnly:
+		return err
 	}
-	if s.Claims() > l.log.wal().LastIndex() {
-		err = wal.ErrDiverged
+	if text := c.Describe(); text != "" {
+		l.warn(text)
 	}
-	return errors.Join(err, s.Close())
+	return nil
 }
 
 // mayComplete reports whether this node is the only voter.
@@ -149,6 +142,9 @@ func (l *Ledger) completeLog(ctx context.Context, named bool) (err error) {
 			return err
 		}
 		defer func() { err = errors.Join(err, x.discard()) }()
+		if err := l.acceptWriters(ctx, x, had); err != nil {
+			return err
+		}
 		if log == nil && x.info.Tip != x.start {
 			log, err = wal.Create(o, x.start)
 		}
@@ -174,6 +170,18 @@ func (l *Ledger) completeLog(ctx context.Context, named bool) (err error) {
 		}
 		return nil
 	})
+}
+
+// acceptWriters records who wrote the staged entries. Those of another writer come only from a
+// source that an operator has named.
+func (l *Ledger) acceptWriters(ctx context.Context, x *extension, had juno.Pos) error {
+	if x.info.Tip == x.start {
+		return nil
+	}
+	if err := l.guard.CheckAppend(ctx, l.sources.named, max(x.start.Index, had.Index)); err != nil {
+		return err
+	}
+	return l.guard.Inherit(ctx, l.sources.addresses, x.info.Tip.Index)
 }
 
 // chooseTail is stageTail that tells by the position had which of several histories is right.
@@ -216,6 +224,9 @@ func (l *Ledger) stageTail(
 	}
 	if err == nil {
 		err = x.checkTail(had)
+		if err != nil && len(sources) == 1 {
+			err = fmt.Errorf("source %s: %w", sources[0].Name, err)
+		}
 	}
 	if err != nil {
 		return x, errors.Join(err, x.discard())

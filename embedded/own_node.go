@@ -5,12 +5,23 @@ import (
 	"math/rand/v2"
 
 	"juno"
+	"juno/cluster"
+	"juno/db/state"
 	"juno/internal/serve/ownnode"
 )
 
 func init() {
 	ownnode.Of = func(ledger any) ownnode.Submitter { return ledger.(*Ledger).node }
 	ownnode.Follow = func(ledger any, to juno.Pos) error { return ledger.(*Ledger).followNode(to) }
+	ownnode.Prefix = func(ledger any) (*state.Prefix, error) {
+		return state.LoadPrefix(ledger.(*Ledger).db().State())
+	}
+	ownnode.CheckWritable = func(ledger any) error {
+		if l := ledger.(*Ledger); l.readOnly {
+			return l.notWritable()
+		}
+		return nil
+	}
 	ownnode.Client = func(ledger any, name string, key juno.PrivateKey, to ownnode.Submitter) any {
 		l := ledger.(*Ledger)
 		return &Client{
@@ -25,7 +36,20 @@ func (c *Client) node() ownnode.Submitter {
 	if c.elsewhere != nil {
 		return c.elsewhere
 	}
-	return c.ledger.node
+	return guardedNode{c.ledger}
+}
+
+// guardedNode is the ledger's node, behind the checks of SubmitProposal.
+type guardedNode struct{ ledger *Ledger }
+
+// Submit implements ownnode.Submitter.
+func (n guardedNode) Submit(p *cluster.Proposal) (*cluster.Ticket, error) {
+	return n.ledger.SubmitProposal(p)
+}
+
+// Highest implements ownnode.Submitter.
+func (n guardedNode) Highest(client string) (juno.RequestID, error) {
+	return n.ledger.node.Highest(client)
 }
 
 // followNode is ownnode.Follow.

@@ -14,6 +14,7 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/health"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/takeover"
 	"juno/internal/sys/inodes"
 )
 
@@ -50,6 +51,9 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	_, r.Voter = status.Config.Voter(status.ID)
 	if err != nil {
 		r.Stalled = "the state is damaged, and is being computed again"
+	}
+	if l.guard.Problem() != "" { // Storage.Damage has the entries and the remedies
+		r.Stalled = takeover.Differs
 	}
 	if err := l.Err(); err != nil {
 		r.Stalled = "the node has stopped: " + err.Error()

@@ -42,6 +42,7 @@ func (l *Ledger) scrubOptions() scrub.Options {
 			{Name: "state", Bytes: l.stateScrubBytes, Step: l.scrubState},
 			{Name: "snapshots", Bytes: l.snapshotScrubBytes, Step: l.scrubSnapshot},
 			{Name: "history", Bytes: func() int64 { return 0 }, Step: l.awaitHistory},
+			{Name: "archive", Bytes: func() int64 { return 0 }, Step: l.scrubArchive},
 		},
 	}
 }

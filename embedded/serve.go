@@ -32,6 +32,9 @@ func (l *Ledger) SubmitProposal(p *cluster.Proposal) (*cluster.Ticket, error) {
 	if l.node == nil {
 		return nil, l.notWritable()
 	}
+	if err := l.guard.CheckWrite(); err != nil {
+		return nil, err
+	}
 	return l.node.Submit(p)
 }
 

@@ -15,6 +15,7 @@ import (
 	"juno/db"
 	"juno/db/state"
 	"juno/internal/access/scope"
+	"juno/internal/storage/takeover"
 	"juno/snapshot"
 	"juno/verify/files"
 	"juno/vfs"
@@ -40,7 +41,8 @@ func (l *Ledger) Snapshot(ctx context.Context, progress juno.Progress) (juno.Sna
 	if err := scope.Refuse(ctx, "a snapshot"); err != nil {
 		return juno.SnapshotInfo{}, err
 	}
-	if l.readOnly {
+	signsPassively := l.repairs && takeover.IsBackup(l.fsys, l.dir.Path)
+	if l.readOnly && !signsPassively {
 		return juno.SnapshotInfo{}, l.notWritable()
 	}
 	return l.takeSnapshot(ctx, progress)

@@ -28,6 +28,9 @@ func (l *Ledger) notWritable() error {
 		return fmt.Errorf("%w: it was restored to a point in time; juno recover continues it "+
 			"under a new identity", ErrReadOnly)
 	}
+	if err := l.checkVoter(); err != nil && l.repairs {
+		return err
+	}
 	return fmt.Errorf("%w: this directory has no node key", ErrReadOnly)
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/storage/lineage"
 	"juno/internal/text/redact"
 	"juno/vfs"
 )
@@ -46,10 +47,19 @@ type Message struct {
 	Ledger      string // its id
 	First, Last juno.Index
 	Lines       []byte // an entry each, as JSON
+
+	writers lineage.Writers
 }
 
-// ID names the message. One that is sent again has the same.
-func (m *Message) ID() string { return fmt.Sprintf("%s-%d-%d", m.Ledger, m.First, m.Last) }
+// ID names the message. One that is sent again has the same. A copy that has taken over a ledger
+// may use indexes again, so the id of a message with its entries also names that writer.
+func (m *Message) ID() string {
+	id := fmt.Sprintf("%s-%d-%d", m.Ledger, m.First, m.Last)
+	if w, ok := m.writers.Of(m.Last); ok {
+		id += fmt.Sprintf("-%016x", w.ID)
+	}
+	return id
+}
 
 const (
 	entriesMaxDefault = 100
@@ -157,6 +167,7 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 		return nil, "", errAll
 	}
 	m, hash = &Message{Ledger: f.reading.ledger, First: f.at.Next, Last: f.at.Next - 1}, f.at.Hash
+	m.writers = f.reading.writers
 	for f.more(m) {
 		e := f.ahead
 		if f.ahead = nil; e == nil {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/storage/lineage"
 	"juno/internal/text/redact"
 )
 
@@ -48,6 +49,7 @@ type reading struct {
 	head    juno.Index // the newest entry when the answer began
 	journal string     // the parameter journal, if the gateway knows it
 	pending string     // likewise
+	writers lineage.Writers
 	body    io.ReadCloser
 	lines   *bufio.Reader
 	alive   *time.Timer
@@ -101,6 +103,7 @@ func (s *Source) open(ctx context.Context, at *cursor) (*reading, error) {
 	}
 	r.head, r.journal = juno.Index(number), answer.Header.Get("Juno-Journal")
 	r.pending = answer.Header.Get("Juno-Pending")
+	r.writers = lineage.Parse(answer.Header.Get(lineage.Header))
 	r.lines = bufio.NewReaderSize(r.body, 256<<10)
 	return r, nil
 }

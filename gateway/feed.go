@@ -10,6 +10,8 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
+	"juno/internal/storage/lineage"
+	methods "juno/internal/sys/optional"
 )
 
 // entriesDefault and entriesMax are how many entries one answer has that does not follow the log.
@@ -57,8 +59,18 @@ func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 			}
 		}
 	}
+	if f.writers = writersOf(f.ledger); f.writers != "" {
+		w.Header().Set(lineage.Header, f.writers)
+	}
 	w.Header().Set("Content-Type", form)
 	return orGone(f.run())
+}
+
+func writersOf(l Ledger) string {
+	if replica, ok := l.(methods.Replica); ok {
+		return replica.Writers()
+	}
+	return ""
 }
 
 // entry is GET /v1/entries/{index}.
@@ -105,6 +117,8 @@ type feed struct {
 	end    juno.Index // 0: none
 	b      []byte
 	lineForm
+
+	writers string // as the response has named them
 }
 
 // lineForm says what the lines of a feed have. Those of one form never change.
@@ -184,6 +198,9 @@ func (f *feed) readJournal(w http.ResponseWriter, r *http.Request) error {
 func (f *feed) run() error {
 	for {
 		to := f.ledger.Head().Index + 1
+		if f.follow && writersOf(f.ledger) != f.writers {
+			return nil // the follower connects again, and learns of the takeover
+		}
 		if f.end > 0 {
 			to = min(to, f.end)
 		}

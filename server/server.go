@@ -16,6 +16,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -29,6 +30,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/serve/nodeport"
+	"juno/internal/storage/takeover"
 	"juno/vfs"
 )
 
@@ -119,8 +121,7 @@ func Open(path string, o Options) (*Server, error) {
 		return nil, err
 	}
 	if ledger.ReadOnly() {
-		return nil, errors.Join(fmt.Errorf("serve %s: it has no node key that it "+
-			"could use: %w", path, embedded.ErrReadOnly), ledger.Close())
+		return nil, errors.Join(whyReadOnly(ledger), ledger.Close())
 	}
 	s.Ledger = ledger
 	port := nodeport.New(ledger, s.Report, s.complain)
@@ -140,6 +141,12 @@ func Open(path string, o Options) (*Server, error) {
 	s.watching.Go(func() { s.watchPredecessor(watching) })
 	s.watching.Go(func() { ledger.KeepWitnessed(watching, s.witnessed) })
 	return s, nil
+}
+
+func whyReadOnly(ledger *embedded.Ledger) error {
+	path := ledger.Directory().Path
+	return cmp.Or(takeover.CheckVoter(vfs.OS{}, path, ledger.Membership(), ledger.NodeID()),
+		fmt.Errorf("serve %s: it has no node key that it could use: %w", path, juno.ErrReadOnly))
 }
 
 // serve hands on the request of a client. Before the ledger is open there is nobody to answer it,

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"strings"
 
+	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
@@ -65,17 +66,39 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 		if *far != "" || backend.IsClientDirectory(path) {
 			return gatewayToCluster(ctx, c, path, o)
 		}
-		ledger, err := openLedger(c, path)
+		return gatewayToDirectory(ctx, c, path, o)
+	}
+}
+
+// gatewayToDirectory serves an embedded ledger. The node of a backup starts with the first write.
+func gatewayToDirectory(
+	ctx context.Context, c cli.Console, path string, o serve.Options,
+) (err error) {
+	attach := func(ledger *embedded.Ledger) (detach func()) {
+		unshare, unwitness := share(o.Log, ledger), keepWitnessed(ctx, c, ledger)
+		return func() {
+			unwitness()
+			unshare()
+		}
+	}
+	if backend.IsBackup(path) {
+		standby, err := backend.OpenStandby(backendOptions(c), path, attach)
 		if err != nil {
 			return err
 		}
-		defer func() { err = errors.Join(err, ledger.Close()) }()
-		defer share(o.Log, ledger)()
-		defer keepWitnessed(ctx, c, ledger)()
-		node := backend.NewNode(backendOptions(c), ledger, ledger.Report)
-		defer node.Disconnect()
-		return runGateway(ctx, c, node, o)
+		fmt.Fprintf(c.Err, "note: %s is a backup, and is served passively: no pending entry "+
+			"expires or is captured before it takes over\n", path)
+		return errors.Join(runGateway(ctx, c, standby, o), standby.Close())
 	}
+	ledger, err := openLedger(c, path)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, ledger.Close()) }()
+	defer attach(ledger)()
+	node := backend.NewNode(backendOptions(c), ledger, ledger.Report)
+	defer node.Disconnect()
+	return runGateway(ctx, c, node, o)
 }
 
 // gatewayToCluster serves the cluster of a client directory. Without a quorum it serves all the

@@ -167,6 +167,7 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 	o.Warn = warnTo(c)
 	o.Import.Progress = func(n uint64) { progress.report("reading", int(n), 0) }
 	o.Import.Open = embedded.Options{Warn: o.Warn, Progress: progress.of("executing")}
+	o.Confirm = func(doubt string) error { return confirmTakeover(c, doubt) }
 	o.Inspect = func(l *embedded.Ledger) (err error) {
 		r.time, r.first = l.Head().Time, l.FirstEntry()
 		if !o.Import.Update { // the source goes on, and ends its overdue entries itself

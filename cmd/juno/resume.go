@@ -24,6 +24,8 @@ var resumeVerb = cli.Verb{
 It lists the pending entries whose deadline has passed. While deadlines are held, those can still be
 voided or captured. DIR is the clients' directory of a cluster, or an embedded ledger that no
 process has open. Administrators approve; in a ledger that has none, the key of its node does.
+
+A backup of an embedded ledger takes over with this command, as with its first write.
 `,
 	Args:  "DIR",
 	Setup: setupMode(false),
@@ -67,10 +69,17 @@ func resumeDirectory(
 		return err
 	}
 	o, err := findOverdue(ctx, reader)
+	if err == nil {
+		err = checkTakeover(ctx, c, reader)
+	}
 	if err = errors.Join(err, reader.Close()); err != nil {
 		return err
 	}
 	if !o.held && !change.HoldDeadlines && party.Members().AdminThreshold == 0 {
+		if backend.IsBackup(path) {
+			o.print(c.Out)
+			return resumeBackup(c, path)
+		}
 		fmt.Fprintf(c.Out, "deadlines are not held in %s; nothing was changed\n", path)
 		return nil
 	}

@@ -14,6 +14,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/health/diagnosis"
 	"juno/internal/serve/backend"
+	"juno/internal/storage/takeover"
 	"juno/wal"
 )
 
@@ -27,7 +28,8 @@ var scrubVerb = cli.Verb{
 It rereads the log, the state and the snapshots. Damaged entries are fetched from other nodes, the
 archive of the settings and each SOURCE, and are proven by the hash chain; the rest is rebuilt. A
 single node also appends the certified entries that a SOURCE has after the end of its log. The exit
-code is 0 if everything is intact or was repaired, and 3 if damage remains.
+code is 0 if everything is intact or was repaired, and 3 if damage remains or the log has forked
+from the archive of the settings.
 `,
 	Args:  "[DIR]",
 	Setup: setupScrub,
@@ -96,6 +98,15 @@ func scrubDirectory(ctx context.Context, c cli.Console, path string, sources []s
 		return err
 	}
 	fmt.Fprintf(c.Out, "%s: %s\n", path, scrubOutcome(&r.Storage, 0))
+	guard := takeover.Of(ledger)
+	if guard.Last().Problem() != "" { // it has its own remedies
+		return cli.ExitVerify
+	}
+	for _, source := range sources {
+		if found := guard.Compare(ctx, source); found.Fork > 0 {
+			fmt.Fprintf(c.Err, "warning: %s\n", found.Describe())
+		}
+	}
 	if r.Storage.Damage == "" {
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/serve/backend"
 	"juno/shell"
 )
 
@@ -88,7 +89,7 @@ func setupExportLedger(set *flag.FlagSet) cli.Action {
 }
 
 func createSnapshot(ctx context.Context, c cli.Console, words []string) (err error) {
-	ledger, err := openLedger(c, words[0])
+	ledger, err := openForSnapshot(ctx, c, words[0])
 	if err != nil {
 		return err
 	}
@@ -101,6 +102,14 @@ func createSnapshot(ctx context.Context, c cli.Console, words []string) (err err
 	}
 	printSnapshot(c, info)
 	return nil
+}
+
+// openForSnapshot starts the node, which records passed deadlines, except in a backup.
+func openForSnapshot(ctx context.Context, c cli.Console, path string) (*embedded.Ledger, error) {
+	if backend.IsBackup(path) {
+		return backend.OpenRepairing(ctx, backendOptions(c), path, nil)
+	}
+	return openLedger(c, path)
 }
 
 func printSnapshot(c cli.Console, s juno.SnapshotInfo) {

@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"flag"
+	"fmt"
 
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
+	"juno/internal/storage/takeover"
 	"juno/shell"
 )
 
@@ -52,8 +54,16 @@ func statusHere(ctx context.Context, c cli.Console, path, format string) (err er
 	if err != nil {
 		return err
 	}
-	return cli.Exit(shell.Run(ctx, shell.Options{
+	found := takeover.Of(ledger).Check(ctx)
+	if text := found.Describe(); text != "" && found.Problem() == "" {
+		fmt.Fprintf(c.Err, "warning: %s\n", text)
+	}
+	code := shell.Run(ctx, shell.Options{
 		Ledger: session, Commands: []string{`\status`},
 		Format: format, Stdin: c.In, Stdout: c.Out, Stderr: c.Err,
-	}))
+	})
+	if code == 0 && found.Problem() != "" {
+		return cli.ExitVerify
+	}
+	return cli.Exit(code)
 }

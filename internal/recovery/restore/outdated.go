@@ -11,9 +11,10 @@ import (
 
 	"juno"
 	"juno/archive"
-	"juno/datadir"
+	"juno/embedded"
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/successor"
+	"juno/internal/storage/takeover"
 	"juno/objects"
 	"juno/snapshot"
 	"juno/verify"
@@ -75,30 +76,30 @@ func (r *run) successorIn(ctx context.Context, place string) (newest *juno.Genes
 	return newest
 }
 
-// checkArchiveEnd tells of the later entries in the archive of a restored ledger's settings, which
-// its first write would append. A hold is such a write, and would outdate the reported position.
-func (r *run) checkArchiveEnd(ctx context.Context, dir *datadir.Directory, last juno.Index) error {
-	ctx, cancel := context.WithTimeout(ctx, searchWithin)
-	defer cancel()
-	settings, err := dir.Settings(os.LookupEnv)
-	if err != nil || settings.Archive == "" {
+// compareWithArchive tells how a restored ledger differs from the archive of its settings. A hold
+// is a write, which would append the archive's later entries and outdate the reported position.
+func (r *run) compareWithArchive(ctx context.Context, l *embedded.Ledger) error {
+	guard := takeover.Of(l)
+	if err := guard.Inherit(ctx, r.Sources, l.Head().Index); err != nil {
 		return err
 	}
-	s, err := salvage.Open(ctx, settings.Archive, r.ledger, r.Warn)
-	if err != nil {
-		return nil // the first write warns of that
+	c := guard.Check(ctx)
+	found, outdated := c.Describe(), c.Behind() && c.Fork == 0
+	if outdated && c.Other.First == 0 {
+		found += ", which the first write appends: to restore them now, add --from " +
+			salvage.NameOf(guard.Archive)
+	} else if outdated {
+		found += ", or restore with that --from"
 	}
-	defer s.Close()
-	if s.Claims() <= last {
-		return nil
-	}
-	found := fmt.Sprintf("the sources end with entry %d, and the archive of the settings has "+
-		"entries up to %d, which the first write appends: to restore them now, add --from %s", last,
-		s.Claims(), s.Name)
-	if r.result.Held {
+	switch {
+	case found == "":
+	case !r.result.Held:
+		r.Warn(found)
+	case outdated:
 		return errors.New(found)
+	case r.Confirm != nil: // the takeover itself warns
+		return r.Confirm(found)
 	}
-	r.Warn(found)
 	return nil
 }
 

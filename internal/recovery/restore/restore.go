@@ -43,6 +43,8 @@ type Options struct {
 	// Import is passed on. Without Keys, a directory of a ledger of one voter supplies its own.
 	Import embedded.ImportOptions
 	Warn   func(string)
+	// Confirm, unless nil, is asked before a hold takes over a ledger in doubt. An error ends it.
+	Confirm func(doubt string) error
 	// Inspect gets the restored ledger before deadlines are held. An error ends the restore.
 	Inspect func(*embedded.Ledger) error
 }
@@ -252,7 +254,7 @@ func (r *run) prepare(ctx context.Context, l *embedded.Ledger) (*juno.ModeChange
 	if r.result.Rewound { // an entry after the point would fork the ledger
 		return nil, successor.RetireKeys(dir)
 	}
-	if err := r.checkArchiveEnd(ctx, dir, l.Head().Index); err != nil || !r.result.Held {
+	if err := r.compareWithArchive(ctx, l); err != nil || !r.result.Held {
 		return nil, err
 	}
 	if _, err := dir.NodePublic(); err != nil || len(members.Voters) > 1 {

@@ -101,6 +101,9 @@ func (s *Session) reading() (Backend, error) {
 	return s.backend, d.noteOverdue()
 }
 
+// passive reports whether the directory is a backup that has not taken over.
+func (d *directory) passive() bool { return d != nil && !d.started && IsBackup(d.path) }
+
 // writing returns the backend with its node running.
 func (s *Session) writing() (Backend, error) {
 	d := s.dir
@@ -131,7 +134,7 @@ func (s *Session) signer() (Signer, error) {
 	if d != nil && d.writer != nil && d.writer.conn.up() {
 		return d.writer.signer, nil
 	}
-	if d != nil && !d.started {
+	if d != nil && !d.started && !d.passive() {
 		if dir := clusterNodeDirectory(d.path); dir != nil {
 			return s.nodeSigner(dir)
 		}

@@ -18,7 +18,7 @@ const keyLookupWithin = 500 * time.Millisecond
 type KeyCheck struct {
 	key juno.PrivateKey
 	// local is nil for a cluster. Its nodes disconnect a key that has ended, which Report shows.
-	local *Local
+	local Queried
 }
 
 var _ optional.KeyChecker = KeyCheck{}
@@ -29,6 +29,8 @@ func NewKeyCheck(b Backend, client string) (c KeyCheck, err error) {
 	switch b := b.(type) {
 	case *Local:
 		c.local, dir = b, b.Directory()
+	case *Standby:
+		c.local, dir = b, b.dir
 	case *Remote:
 		dir, err = datadir.Open(b.Path)
 	}

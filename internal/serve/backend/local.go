@@ -9,6 +9,8 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/health"
+	"juno/internal/storage/lineage"
+	"juno/vfs"
 )
 
 // Local is a ledger in this process.
@@ -17,13 +19,15 @@ type Local struct {
 	report  func(context.Context) (*juno.NodeReport, error)
 	peers   *peers // nil: receipts are made without other nodes
 	schemas schemas
+	writers string // they do not change while a ledger is open
 }
 
 var _ Backend = (*Local)(nil)
 
 // NewLocal returns the backend of an open ledger.
 func NewLocal(ledger *embedded.Ledger) *Local {
-	return &Local{Ledger: ledger, report: ledger.Report}
+	writers := lineage.Read(vfs.OS{}, ledger.Directory().Path)
+	return &Local{Ledger: ledger, report: ledger.Report, writers: writers.String()}
 }
 
 // NewNode returns the backend of a running node, which describes itself with report and asks the
@@ -31,11 +35,13 @@ func NewLocal(ledger *embedded.Ledger) *Local {
 func NewNode(
 	o Options, ledger *embedded.Ledger, report func(context.Context) (*juno.NodeReport, error),
 ) *Local {
-	return &Local{
-		Ledger: ledger, report: report,
-		peers: &peers{path: ledger.Directory().Path, software: o.software()},
-	}
+	l := NewLocal(ledger)
+	l.report, l.peers = report, &peers{path: ledger.Directory().Path, software: o.software()}
+	return l
 }
+
+// Writers implements optional.Replica.
+func (l *Local) Writers() string { return l.writers }
 
 // Signer implements Backend.
 func (l *Local) Signer(name string) (Signer, error) {
@@ -129,5 +135,9 @@ func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
 	if r.WitnessProblem != "" {
 		facts = append(facts, text("witness problem", r.WitnessProblem))
 	}
-	return slices.Concat(facts, health.RoundFacts(r), health.HistoryFacts(&r.History)), nil
+	facts = slices.Concat(facts, health.RoundFacts(r), health.HistoryFacts(&r.History))
+	if l.writers != "" {
+		facts = append(facts, text("takeovers", l.writers))
+	}
+	return append(facts, l.copyFacts()...), nil
 }

@@ -195,3 +195,11 @@ func (g guard) Stale(ctx context.Context) string {
 	}
 	return ""
 }
+
+// Writers implements optional.Replica. Positions in the log are not private.
+func (g guard) Writers() string {
+	if replica, ok := g.backend.(optional.Replica); ok {
+		return replica.Writers()
+	}
+	return ""
+}

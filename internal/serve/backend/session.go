@@ -90,6 +90,13 @@ func (s *Session) Cosigned() bool { return s.Cosign.Needed() }
 func (s *Session) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
+	if s.dir.passive() && s.unsigned == nil && onlyObserves(texts...) {
+		b, err := s.reading()
+		if err != nil {
+			return nil, err
+		}
+		return observeAll(ctx, b, s.name, texts)
+	}
 	signer, err := s.signer()
 	if err != nil {
 		return nil, err
@@ -155,6 +162,9 @@ func (s *Session) Verify(
 
 // Snapshot implements shell.Ledger.
 func (s *Session) Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error) {
+	if s.dir.passive() {
+		return snapshotBackup(ctx, s.dir.options, s.dir.path, progress)
+	}
 	b, err := s.writing()
 	if err != nil {
 		return juno.SnapshotInfo{}, err

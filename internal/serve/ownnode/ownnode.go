@@ -8,6 +8,7 @@ package ownnode
 import (
 	"juno"
 	"juno/cluster"
+	"juno/db/state"
 )
 
 // Submitter is the part of embedded.Node that a client needs. It is safe for concurrent use.
@@ -28,3 +29,9 @@ var Client func(ledger any, name string, key juno.PrivateKey, node Submitter) an
 // Follow brings a ledger that is open for reading up to a position that the directory's node has
 // executed. The log may have no certificate of it yet (N9c).
 var Follow func(ledger any, executed juno.Pos) error
+
+// Prefix returns the keys and request numbers of a ledger that has just been opened for reading.
+var Prefix func(ledger any) (*state.Prefix, error)
+
+// CheckWritable returns why a ledger runs no node, or nil.
+var CheckWritable func(ledger any) error

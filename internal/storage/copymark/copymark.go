@@ -19,8 +19,10 @@ import (
 
 const name = "COPY"
 
-// Notes are what a restore leaves in the mark, for the update or recovery that continues the copy.
+// Notes are what a backup or a restore leaves in the mark, for whatever continues the copy.
 type Notes struct {
+	// Backup says that the copy is kept for later, and is not meant to run now.
+	Backup bool `json:"backup,omitempty"`
 	// Rewound says that the copy was restored to a point in time.
 	Rewound       bool `json:"rewound,omitempty"`
 	HoldDeadlines bool `json:"hold_deadlines,omitempty"`

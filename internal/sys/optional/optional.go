@@ -107,6 +107,8 @@ type HeadCache interface {
 
 // Replica is a gateway.Ledger or a postgres.Ledger that has the rows of one node.
 type Replica interface {
+	// Writers returns the takeovers of the ledger, as package lineage writes them.
+	Writers() string
 	// Confirm waits until queries see every write that any node had acknowledged before the call.
 	// Reads under the returned context are not stale.
 	Confirm(ctx context.Context) (context.Context, error)

@@ -51,7 +51,7 @@ var arrows = map[string]string{
 	"internal/recovery/restore": ". archive datadir embedded internal/keys/cosign objects vfs " +
 		"internal/recovery internal/recovery/salvage internal/recovery/successor snapshot " +
 		"internal/storage/copymark verify verify/files internal/sys/optional " +
-		"internal/keys/inventory internal/sys/tempdir",
+		"internal/keys/inventory internal/sys/tempdir internal/storage/takeover",
 	"internal/recovery/salvage": ". datadir internal/storage/partname internal/text/redact " +
 		"objects snapshot verify verify/files vfs wal internal/storage/walport internal/recovery " +
 		"internal/storage/held internal/storage/headers internal/sys/optional",
@@ -69,7 +69,7 @@ var arrows = map[string]string{
 	"datadir": "internal/storage/held . internal/sys/budget internal/sys/owner " +
 		"internal/text/redact internal/text/textfile internal/keys/keyfile " +
 		"internal/storage/interim verify wal vfs internal/storage/copymark internal/recovery " +
-		"internal/storage/walport",
+		"internal/storage/walport internal/storage/lineage",
 	"db/hopper":                  ". db/hopper/hoplite internal/command/payment",
 	"db/hopper/hoplite":          ".",
 	"db/hopper/script":           ". db/hopper internal/command/iso4217",
@@ -176,6 +176,10 @@ var arrows = map[string]string{
 	"internal/storage/executor": ". db/state verify",
 	"internal/keys/inventory": ". datadir db/state internal/keys/keyfile internal/recovery " +
 		"internal/storage/walport snapshot vfs",
+	"internal/storage/lineage": ". vfs",
+	"internal/storage/takeover": ". internal/recovery/salvage internal/storage/copymark " +
+		"internal/storage/held internal/storage/lineage internal/storage/partname objects " +
+		"snapshot verify vfs",
 	"internal/sys/transit":     "",
 	"internal/storage/headers": ". internal/sys/shabatch",
 
@@ -214,16 +218,16 @@ var arrows = map[string]string{
 		"internal/command/journal internal/command/submit internal/text/textfile " +
 		"internal/command/transaction internal/access/caller internal/query " +
 		"internal/query/nearby internal/command/typed internal/access/scope gateway/explorer " +
-		"internal/sys/optional internal/access/proxy",
+		"internal/sys/optional internal/access/proxy internal/storage/lineage",
 	"gateway/explorer": ". internal/query internal/command/journal internal/access/scope " +
 		"internal/sql/times internal/command/typed internal/query/nearby internal/access/proxy " +
 		"internal/access/caller internal/recovery",
-	"feed":    ". internal/text/redact vfs",
+	"feed":    ". internal/text/redact vfs internal/storage/lineage",
 	"objects": "internal/text/redact vfs",
 	"dataset": ". internal/query objects verify internal/keys/signing " +
 		"internal/text/newer",
-	"archive": ". " +
-		"datadir internal/storage/partname objects snapshot internal/sys/optional",
+	"archive": ". datadir internal/storage/partname objects snapshot internal/sys/optional " +
+		"internal/storage/lineage vfs",
 	"internal/storage/partname": ".",
 	"internal/storage/interim":  "vfs",
 	"internal/storage/tier":     ". internal/storage/partname internal/query objects snapshot vfs",
@@ -251,13 +255,14 @@ var arrows = map[string]string{
 		"internal/storage/walport internal/recovery/salvage internal/storage/copymark archive " +
 		"objects client/api internal/command/service internal/storage/scrub " +
 		"internal/storage/held internal/command/cost internal/sys/tempdir internal/known " +
-		"internal/storage/readers internal/storage/executor",
+		"internal/storage/readers internal/storage/executor internal/storage/takeover",
 	"server": "internal/health . cluster cluster/consensus cluster/rpc cluster/tls cluster/wire " +
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
-		"internal/serve/nodeport internal/sys/optional internal/test/typist",
+		"internal/serve/nodeport internal/sys/optional internal/test/typist " +
+		"internal/storage/takeover",
 	"internal/serve/nodeport": ". cluster cluster/rpc embedded internal/sys/optional " +
 		"internal/query internal/query/reading internal/access/scope internal/serve/ownnode",
-	"internal/serve/ownnode": ". cluster",
+	"internal/serve/ownnode": ". cluster db/state",
 	"internal/serve/socket":  ". cluster/rpc",
 	"internal/books/bookfile": ". internal/command/iso4217 internal/text/textfile " +
 		"internal/books/bookfile/bankfile internal/books/bookfile/plaintext " +
@@ -287,7 +292,8 @@ var arrows = map[string]string{
 		"internal/sys/optional internal/recovery/salvage cluster/rpc internal/serve/nodeport " +
 		"internal/serve/socket vfs internal/storage/copymark cluster internal/serve/ownnode " +
 		"internal/sys/transit internal/query/nearby internal/storage/readers db/audit " +
-		"internal/storage/executor internal/keys/keyfile",
+		"internal/storage/executor internal/keys/keyfile internal/command/typed " +
+		"internal/storage/held internal/storage/lineage internal/storage/takeover",
 	"internal/serve": ". internal/access/caller internal/sys/rawconn internal/command/submit " +
 		"internal/command/transaction client dataset db/sql gateway internal/serve/backend " +
 		"internal/cli postgres internal/access/scope server internal/command/calltag " +

@@ -1,0 +1,54 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"juno/embedded"
+	"juno/internal/cli"
+	"juno/internal/serve/backend"
+	"juno/internal/serve/ownnode"
+	"juno/internal/storage/takeover"
+	"juno/shell"
+)
+
+// confirmTakeover asks a person whether a copy is to take over in spite of a doubt. A script goes
+// on, because an archive that is lost too must not prevent a recovery.
+func confirmTakeover(c cli.Console, doubt string) error {
+	if !shell.IsTerminal(c.In) || !shell.IsTerminal(c.Err) {
+		return nil
+	}
+	fmt.Fprintf(c.Err, "%s\nTake over all the same? [y/N] ", doubt)
+	line, _ := bufio.NewReader(c.In).ReadString('\n') // the end of the input means no
+	if answer := strings.ToLower(strings.TrimSpace(line)); answer == "y" || answer == "yes" {
+		return nil
+	}
+	return errors.New("the copy has not taken over")
+}
+
+// checkTakeover is confirmTakeover for the reader of a copy that its archive cannot confirm.
+func checkTakeover(ctx context.Context, c cli.Console, reader *embedded.Ledger) error {
+	if !backend.IsCopy(reader.Directory().Path) {
+		return nil
+	}
+	if found := takeover.Of(reader).Check(ctx); found.Err != nil || found.Fork > 0 {
+		return confirmTakeover(c, found.Describe())
+	}
+	return nil
+}
+
+// resumeBackup lets a backup take over, which ends its overdue entries.
+func resumeBackup(c cli.Console, path string) error {
+	ledger, err := openLedger(c, path)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(ownnode.CheckWritable(ledger), ledger.Close()); err != nil {
+		return err
+	}
+	fmt.Fprintf(c.Out, "resumed; %s has taken over the ledger\n", path)
+	return nil
+}

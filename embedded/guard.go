@@ -1,0 +1,60 @@
+package embedded
+
+import (
+	"context"
+	"math"
+
+	"juno"
+	"juno/internal/storage/scrub"
+	"juno/internal/storage/takeover"
+	"juno/verify"
+)
+
+func init() {
+	takeover.Of = func(ledger any) *takeover.Guard { return ledger.(*Ledger).guard }
+}
+
+// newGuard connects the ledger to the package that decides whether it may write.
+func (l *Ledger) newGuard() *takeover.Guard {
+	return &takeover.Guard{
+		FS: l.fsys, Dir: l.dir.Path, Ledger: l.cluster, Archive: l.settings.Archive,
+		Committed: l.committedRange, Alone: l.mayComplete, Reach: l.reach,
+		Locked: func() bool { return l.lock != nil },
+		Pos:    func(index juno.Index) (juno.Pos, error) { return l.log.wal().Pos(index) },
+		Members: func() (*verify.Memberships, error) {
+			return l.dir.Memberships(l.cluster)
+		},
+	}
+}
+
+func (l *Ledger) committedRange() (start, tip juno.Index) {
+	start, tip = l.log.Start().Index, l.final()
+	if l.node != nil { // it writes certificates only when it is idle
+		tip = max(tip, min(l.node.Status().Committed.Index, l.log.wal().LastIndex()))
+	}
+	return start, max(start, tip)
+}
+
+func (l *Ledger) reach() (last juno.Index, heard bool) {
+	if !l.log.ownEngine { // other engines do not tell how far the peers are
+		return math.MaxInt64, false
+	}
+	s := l.node.Status()
+	last = s.Last.Index
+	for _, p := range s.Peers {
+		last = max(last, p.Committed)
+	}
+	return last, s.Reachable && !s.Recalling
+}
+
+// checkVoter fails for the backup of a cluster's voter.
+func (l *Ledger) checkVoter() error {
+	members, _ := l.knownMembers() // startNode reports it
+	return takeover.CheckVoter(l.fsys, l.dir.Path, members, l.id)
+}
+
+// scrubArchive compares the log with the archive. The ledger's report has the result.
+func (l *Ledger) scrubArchive(ctx context.Context, _ []byte, _ scrub.Pace) ([]byte, error) {
+	l.guard.Scrub(ctx)
+	return nil, nil
+}

@@ -1,0 +1,75 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"juno"
+	"juno/db/state"
+	"juno/internal/command/typed"
+	"juno/internal/query"
+	"juno/internal/storage/takeover"
+	"juno/vfs"
+)
+
+// Observations and snapshots change nothing, but elsewhere they start the node. This file does both
+// for a backup, which must stay passive.
+
+// IsBackup reports whether a directory is a backup or a standby that has not taken over.
+func IsBackup(path string) bool { return takeover.IsBackup(vfs.OS{}, path) }
+
+// onlyObserves reports whether all commands are ObserveAccount or ObserveAccounts.
+func onlyObserves(texts ...string) bool {
+	return !slices.ContainsFunc(texts, func(text string) bool {
+		st, refusal := state.Parse(juno.CommandLanguage(text), text)
+		return refusal != nil || st.Verb != state.VerbObserve && st.Verb != state.VerbObserveAll
+	})
+}
+
+// observe answers an observation by a dry run. The outcome has the entry that it was read at.
+func observe(ctx context.Context, b Backend, client, text string) (juno.Outcome, error) {
+	rows, at, err := typed.Query(b.Query).All(ctx, 0,
+		"SELECT what, item FROM trial WHERE command = ? AND signers = ?",
+		juno.TextValue(text), juno.TextValue(client))
+	return juno.Outcome{Index: at, Time: b.Head().Time, Result: query.TrialResult(rows)}, err
+}
+
+func observeAll(
+	ctx context.Context, b Backend, client string, texts []string,
+) (_ []juno.Outcome, err error) {
+	all := make([]juno.Outcome, len(texts))
+	for i, text := range texts {
+		if all[i], err = observe(ctx, b, client, text); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// snapshotBackup writes a snapshot without starting the node.
+func snapshotBackup(
+	ctx context.Context, o Options, path string, progress juno.Progress,
+) (juno.SnapshotInfo, error) {
+	ledger, err := OpenRepairing(ctx, o, path, nil)
+	if err != nil {
+		return juno.SnapshotInfo{}, err
+	}
+	info, err := ledger.Snapshot(ctx, progress)
+	return info, errors.Join(err, ledger.Close())
+}
+
+// copyFacts returns the line of the status that says what kind of copy a directory is, if any.
+func (l *Local) copyFacts() []juno.Fact {
+	dir := l.Directory()
+	if !IsBackup(dir.Path) {
+		return nil
+	}
+	text := "a backup, passive until its first write or juno resume"
+	if _, err := dir.NodePublic(); err != nil {
+		text = "a backup, passive: it has no node key"
+	} else if takeover.CheckVoter(vfs.OS{}, dir.Path, l.Membership(), l.NodeID()) != nil {
+		text = "a backup of a cluster's voter, passive: it never votes"
+	}
+	return []juno.Fact{juno.TextFact("copy", text)}
+}

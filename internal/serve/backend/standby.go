@@ -1,0 +1,192 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/db/state"
+	"juno/embedded"
+	"juno/internal/serve/ownnode"
+	"juno/internal/storage/held"
+	"juno/internal/storage/takeover"
+	"juno/vfs"
+)
+
+// standbyPoll is how often a Standby looks for an update, or a takeover by another process.
+const standbyPoll = 200 * time.Millisecond
+
+// Standby is the backend of a service on a backup. Until the first write it only reads, holds no
+// lock, and follows the updates of the directory. From then on it runs the node.
+type Standby struct {
+	options Options
+	dir     *datadir.Directory
+	attach  func(*embedded.Ledger) (detach func())
+	failed  chan struct{}
+	stop    context.CancelFunc
+	working sync.WaitGroup
+
+	changing sync.Mutex // held while the next opening is made
+	failing  bool       // the last attempt to make one has failed, which was reported
+
+	mu      sync.RWMutex // keeps an opening from being replaced while it gains a user
+	current atomic.Pointer[opening]
+}
+
+// opening is the directory as it was opened once. A reader cannot move on under open queries, so an
+// update gets a new opening, and the old one is closed after its last user.
+type opening struct {
+	*Local
+	held     juno.Pos      // what the directory's file of that name had before
+	prefix   *state.Prefix // the keys and request numbers of a reader; nil with a node
+	detach   func()
+	users    sync.WaitGroup
+	replaced chan struct{}
+}
+
+// OpenStandby opens a backup. attach starts what runs beside its node, after the takeover.
+func OpenStandby(
+	o Options, path string, attach func(*embedded.Ledger) (detach func()),
+) (_ *Standby, err error) {
+	s := &Standby{options: o, attach: attach, failed: make(chan struct{})}
+	if s.dir, err = datadir.Open(path); err != nil {
+		return nil, err
+	}
+	if err := s.openReader(); err != nil {
+		return nil, err
+	}
+	ctx, stop := context.WithCancel(context.Background())
+	s.stop = stop
+	s.working.Go(func() { s.watch(ctx) })
+	return s, nil
+}
+
+func (s *Standby) held() juno.Pos { return held.Read(vfs.OS{}, s.dir.Path, s.dir.Genesis.ID()) }
+
+func (s *Standby) openReader() error {
+	next := &opening{held: s.held(), detach: func() {}}
+	ledger, err := OpenReader(s.options, s.dir.Path)
+	if err != nil {
+		return err
+	}
+	if next.prefix, err = ownnode.Prefix(ledger); err != nil {
+		return errors.Join(err, ledger.Close())
+	}
+	next.Local = NewLocal(ledger)
+	s.replace(next)
+	return nil
+}
+
+func (s *Standby) startNode() error {
+	ledger, err := OpenLedger(s.options, s.dir.Path)
+	if err != nil {
+		return err
+	}
+	if err := ownnode.CheckWritable(ledger); err != nil {
+		return errors.Join(err, ledger.Close())
+	}
+	s.replace(&opening{Local: NewNode(s.options, ledger, ledger.Report), detach: s.attach(ledger)})
+	return nil
+}
+
+func (s *Standby) replace(next *opening) {
+	next.replaced = make(chan struct{})
+	s.mu.Lock()
+	old := s.current.Swap(next)
+	s.mu.Unlock()
+	if old == nil {
+		return
+	}
+	close(old.replaced)
+	s.working.Go(func() {
+		old.users.Wait()
+		_ = old.Close() // a reader has nothing to save
+	})
+}
+
+// use returns the current opening, which stays open until done is called.
+func (s *Standby) use() (_ *opening, done func()) {
+	s.mu.RLock()
+	defer s.mu.RUnlock()
+	o := s.current.Load()
+	if !o.ReadOnly() { // it is never replaced
+		return o, func() {}
+	}
+	o.users.Add(1)
+	return o, o.users.Done
+}
+
+func (s *Standby) passive() bool { return s.current.Load().ReadOnly() }
+
+// takeOver returns the ledger with its node running.
+func (s *Standby) takeOver() (*Local, error) {
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	if !s.passive() {
+		return s.current.Load().Local, nil
+	}
+	err := s.startNode()
+	if errors.Is(err, datadir.ErrLocked) { // by an update, for example
+		err = fmt.Errorf("%w: %w", juno.ErrBusy, err)
+	}
+	return s.current.Load().Local, err
+}
+
+// follow takes in what other processes have done to the directory. After a failure the last opening
+// still answers.
+func (s *Standby) follow() {
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	var err error
+	if s.passive() && !IsCopy(s.dir.Path) {
+		err = s.startNode()
+	}
+	if s.passive() && s.held() != s.current.Load().held {
+		err = s.openReader()
+	}
+	failing := err != nil && !errors.Is(err, datadir.ErrLocked)
+	if failing && !s.failing {
+		fmt.Fprintf(s.options.Err, "warning: follow %s: %v\n", s.dir.Path, err)
+	}
+	s.failing = failing
+}
+
+// watch follows the directory, and after the takeover waits for a failure of the node.
+func (s *Standby) watch(ctx context.Context) {
+	var compared *opening
+	for poll := time.Tick(standbyPoll); s.passive(); s.follow() {
+		o, done := s.use()
+		if o != compared {
+			takeover.Of(o.Ledger).Check(ctx)
+		}
+		compared = o
+		done()
+		select {
+		case <-ctx.Done():
+			return
+		case <-poll:
+		}
+	}
+	select {
+	case <-ctx.Done():
+	case <-s.current.Load().Failed():
+		close(s.failed)
+	}
+}
+
+// Close closes the directory. The ports must be closed first.
+func (s *Standby) Close() error {
+	s.stop()
+	s.working.Wait()
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	o := s.current.Load()
+	o.Disconnect()
+	o.detach()
+	return o.Close()
+}

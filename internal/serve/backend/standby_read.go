@@ -1,0 +1,186 @@
+package backend
+
+import (
+	"context"
+	"sync"
+
+	"juno"
+	"juno/internal/query"
+	"juno/internal/sys/optional"
+)
+
+var (
+	_ Backend          = (*Standby)(nil)
+	_ optional.Replica = (*Standby)(nil)
+)
+
+// Query implements Backend.
+func (s *Standby) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	if o := s.current.Load(); !o.ReadOnly() {
+		return o.Query(ctx, q)
+	}
+	s.follow() // so that it sees an update that has just ended
+	o, done := s.use()
+	rows, err := o.Query(ctx, q)
+	if err != nil {
+		done()
+		return nil, err
+	}
+	return standbyRows{query.Wrap(rows), sync.OnceFunc(done)}, nil
+}
+
+// standbyRows keep their opening open.
+type standbyRows struct {
+	query.Rows
+	done func()
+}
+
+// Close implements juno.Rows.
+func (r standbyRows) Close() error {
+	defer r.done()
+	return r.Rows.Close()
+}
+
+// AwaitExecuted implements Backend.
+func (s *Standby) AwaitExecuted(ctx context.Context, index juno.Index) error {
+	for {
+		o := s.current.Load()
+		if !o.ReadOnly() {
+			return o.AwaitExecuted(ctx, index)
+		}
+		if s.Head().Index >= index {
+			return nil
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-o.replaced:
+		}
+	}
+}
+
+// Report implements Backend. A passive backup is ready, or a load balancer would send it nothing.
+func (s *Standby) Report(ctx context.Context) (*juno.NodeReport, error) {
+	o, done := s.use()
+	defer done()
+	r, err := o.Report(ctx)
+	if err == nil && o.ReadOnly() {
+		r.Reachable = true
+	}
+	return r, err
+}
+
+// Genesis implements Backend.
+func (s *Standby) Genesis() *juno.Genesis { return s.dir.Genesis }
+
+// Failed implements Backend.
+func (s *Standby) Failed() <-chan struct{} { return s.failed }
+
+// Head implements Backend.
+func (s *Standby) Head() juno.Head {
+	o, done := s.use()
+	defer done()
+	return o.Head()
+}
+
+// Err implements Backend.
+func (s *Standby) Err() error {
+	o, done := s.use()
+	defer done()
+	return o.Err()
+}
+
+// Schema implements Backend.
+func (s *Standby) Schema(ctx context.Context) (juno.Schema, error) {
+	o, done := s.use()
+	defer done()
+	return o.Schema(ctx)
+}
+
+// Describe implements Backend.
+func (s *Standby) Describe(
+	ctx context.Context, text string, given []juno.ValueKind,
+) ([]juno.ValueKind, []juno.Column, error) {
+	o, done := s.use()
+	defer done()
+	return o.Describe(ctx, text, given)
+}
+
+// Accounts implements Backend.
+func (s *Standby) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
+	o, done := s.use()
+	defer done()
+	return o.Accounts(ctx, prefix, limit)
+}
+
+// Certified implements Backend.
+func (s *Standby) Certified(ctx context.Context) (juno.Index, error) {
+	o, done := s.use()
+	defer done()
+	return o.Certified(ctx)
+}
+
+// Receipt implements Backend.
+func (s *Standby) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
+	o, done := s.use()
+	defer done()
+	return o.Receipt(ctx, index)
+}
+
+// QueryReceipt implements Backend.
+func (s *Standby) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
+	o, done := s.use()
+	defer done()
+	return o.QueryReceipt(ctx, q)
+}
+
+// Epochs implements Backend.
+func (s *Standby) Epochs(from uint32) ([]juno.EpochChange, error) {
+	o, done := s.use()
+	defer done()
+	return o.Epochs(from)
+}
+
+// Verify implements Backend.
+func (s *Standby) Verify(
+	ctx context.Context, from, to juno.Index, progress juno.Progress,
+) ([]juno.Finding, error) {
+	o, done := s.use()
+	defer done()
+	return o.Verify(ctx, from, to, progress)
+}
+
+// Snapshot implements Backend.
+func (s *Standby) Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error) {
+	o, done := s.use()
+	defer done()
+	return o.Snapshot(ctx, progress)
+}
+
+// Status implements Backend.
+func (s *Standby) Status(ctx context.Context) ([]juno.Fact, error) {
+	o, done := s.use()
+	defer done()
+	return o.Status(ctx)
+}
+
+// Confirm implements optional.Replica.
+func (s *Standby) Confirm(ctx context.Context) (context.Context, error) {
+	o, done := s.use()
+	defer done()
+	return o.Confirm(ctx)
+}
+
+// Stale implements optional.Replica.
+func (s *Standby) Stale(ctx context.Context) string {
+	o, done := s.use()
+	defer done()
+	return o.Stale(ctx)
+}
+
+// Writers implements optional.Replica.
+func (s *Standby) Writers() string {
+	o, done := s.use()
+	defer done()
+	return o.Writers()
+}

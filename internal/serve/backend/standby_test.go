@@ -1,0 +1,117 @@
+package backend
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/embedded"
+	"juno/feed"
+	"juno/internal/health"
+	"juno/internal/test/testenv"
+)
+
+func openStandby(t *testing.T, path string) (*Standby, Signer) {
+	attach := func(*embedded.Ledger) func() { return func() {} }
+	s, err := OpenStandby(Options{Err: io.Discard}, path, attach)
+	mustSucceed(t, err)
+	t.Cleanup(func() { mustSucceed(t, s.Close()) })
+	signer, err := s.Signer("ann")
+	mustSucceed(t, err)
+	return s, signer
+}
+
+func wantPending(t *testing.T, s *Standby, want int64) {
+	t.Helper()
+	q := juno.Query{Text: "SELECT count(*) FROM pending_entries WHERE state = 'pending'"}
+	if got, err := OneInteger(t.Context(), s, q); err != nil || got != want {
+		t.Fatalf("%d pending entries, want %d: %v", got, want, err)
+	}
+}
+
+func TestStandbyIsPassiveUntilASignedWrite(t *testing.T) {
+	testenv.Slow(t)
+	_, backup := overdueLedger(t)
+	ctx, unchanged := t.Context(), keepsLog(t, backup)
+	s, ann := openStandby(t, backup)
+	seen, err := ann.Submit(ctx, []string{"ObserveAccount a"}, juno.Single, nil)
+	if err != nil || !strings.Contains(seen[0].Result.Value, "100") {
+		t.Errorf("observed %+v: %v", seen, err)
+	}
+	if r, err := s.Report(ctx); err != nil || !health.Works(r) {
+		t.Errorf("not ready: %+v, %v", r, err)
+	}
+	key, err := s.dir.ClientKey("ann")
+	mustSucceed(t, err)
+	c := juno.Command{Text: "CreateAccount c"}
+	c.Request, err = ann.Reserve(ctx, 1)
+	mustSucceed(t, err)
+	c.Sign(key, juno.ClusterID{})
+	if _, err := s.Carry(ctx, c.Payload()); !errors.Is(err, juno.ErrRefused) {
+		t.Errorf("a command for another ledger: %v", err)
+	}
+	wantPending(t, s, 2)
+	unchanged()
+	c.Sign(key, s.Genesis().ID())
+	if o, err := s.Carry(ctx, c.Payload()); err != nil || o.Result.Status != juno.StatusOK {
+		t.Errorf("the first write: %+v, %v", o, err)
+	}
+	wantPending(t, s, 0)
+}
+
+func TestStandbyFollowsUpdatesUnderOpenQueries(t *testing.T) {
+	testenv.Slow(t)
+	path, backup := overdueLedger(t)
+	s, _ := openStandby(t, backup)
+	rows, err := s.Query(t.Context(), juno.Query{Text: "SELECT * FROM log"})
+	mustSucceed(t, err)
+	defer rows.Close()
+	original, err := embedded.Open(path, embedded.Options{})
+	mustSucceed(t, err)
+	export := filepath.Join(t.TempDir(), "export")
+	_, err = original.Export(t.Context(), export, true)
+	mustSucceed(t, errors.Join(err, original.Close()))
+	_, err = embedded.Import(t.Context(), export, backup, embedded.ImportOptions{Update: true})
+	mustSucceed(t, err)
+	wantPending(t, s, 0)
+	if _, ok := rows.Next(); !ok || !IsBackup(backup) {
+		t.Errorf("the earlier query: %v; still a backup: %t", rows.Err(), IsBackup(backup))
+	}
+}
+
+type sinkFunc func(*feed.Message)
+
+func (f sinkFunc) Send(_ context.Context, m *feed.Message) error {
+	f(m)
+	return nil
+}
+
+func (sinkFunc) Close() error { return nil }
+
+func TestFeedIDsChangeWithTheTakeover(t *testing.T) {
+	testenv.Slow(t)
+	_, backup := overdueLedger(t)
+	s, ann := openStandby(t, backup)
+	last := s.Head().Index
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	sink := sinkFunc(func(m *feed.Message) {
+		plain := fmt.Sprintf("%s-%d-%d", m.Ledger, m.First, m.Last)
+		if (m.ID() == plain) != (m.Last <= last) {
+			t.Errorf("id %s, with a takeover after entry %d", m.ID(), last)
+		}
+		if m.Last == last {
+			_, err := ann.Submit(ctx, []string{`Open "c"`}, juno.Single, nil)
+			mustSucceed(t, err)
+		} else if m.Last > last {
+			cancel()
+		}
+	})
+	cursor := filepath.Join(t.TempDir(), "cursor")
+	mustSucceed(t, feed.Run(ctx, feed.Options{Source: Feed(s), To: sink, Cursor: cursor}))
+}

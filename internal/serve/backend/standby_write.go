@@ -1,0 +1,153 @@
+package backend
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/internal/command/submit"
+)
+
+// Carry implements Backend. Anybody may send a payload, so only a valid signature takes over.
+func (s *Standby) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
+	if prefix := s.current.Load().prefix; prefix != nil {
+		signer, text, err := openPayload(prefix.Keyring(), prefix.Last()+1, payload)
+		if err != nil {
+			return juno.Outcome{}, fmt.Errorf("%w: %w", juno.ErrRefused, err)
+		}
+		if onlyObserves(text) {
+			return observe(ctx, s, signer, text)
+		}
+	}
+	l, err := s.takeOver()
+	if err != nil {
+		return juno.Outcome{}, err
+	}
+	return l.Carry(ctx, payload)
+}
+
+// openPayload returns the client that has signed a payload, and the text of a single command.
+func openPayload(ring *juno.Keyring, at juno.Index, payload []byte) (client, text string, _ error) {
+	envelope, text, err := envelopeOf(payload)
+	if err != nil {
+		return "", "", err
+	}
+	_, err = ring.Open(envelope, at)
+	record, _ := ring.Lookup(envelope.Key)
+	return record.Subject, text, err
+}
+
+func envelopeOf(payload []byte) (_ juno.Envelope, text string, _ error) {
+	if !submit.IsSignedBatch(payload) {
+		c, err := juno.ParseCommand(payload)
+		return c.Envelope(), c.Text, err
+	}
+	batch, err := submit.ParseSignedBatch(payload)
+	if err != nil {
+		return juno.Envelope{}, "", err
+	}
+	head, err := juno.ParseBatchHead(batch.Payload)
+	return head.Envelope(), "", err
+}
+
+// ClientOf implements Backend.
+func (s *Standby) ClientOf(ctx context.Context, key juno.KeyID) (string, error) {
+	o := s.current.Load()
+	if o.prefix == nil {
+		return o.ClientOf(ctx, key)
+	}
+	record, _ := o.prefix.Keyring().Lookup(key)
+	return record.Subject, nil
+}
+
+// NextRequest implements Backend.
+func (s *Standby) NextRequest(ctx context.Context, key juno.KeyID) (juno.RequestID, error) {
+	o := s.current.Load()
+	if o.prefix == nil {
+		return o.NextRequest(ctx, key)
+	}
+	record, _ := o.prefix.Keyring().Lookup(key)
+	return o.prefix.Highest(record.Subject) + 1, nil
+}
+
+// Signer implements Backend.
+func (s *Standby) Signer(name string) (Signer, error) {
+	if _, err := s.dir.ClientKey(name); err != nil {
+		return nil, err
+	}
+	return standbySigner{s, name}, nil
+}
+
+// standbySigner takes over with its first command that can change something.
+type standbySigner struct {
+	standby *Standby
+	name    string
+}
+
+func (s standbySigner) takeOver() (Signer, error) {
+	l, err := s.standby.takeOver()
+	if err != nil {
+		return nil, err
+	}
+	return l.Signer(s.name)
+}
+
+// Name implements Signer.
+func (s standbySigner) Name() string { return s.name }
+
+// Submit implements Signer.
+func (s standbySigner) Submit(
+	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
+) ([]juno.Outcome, error) {
+	return s.submit(ctx, texts, func(to Signer) ([]juno.Outcome, error) {
+		return to.Submit(ctx, texts, mode, progress)
+	})
+}
+
+// SubmitAt implements Signer.
+func (s standbySigner) SubmitAt(
+	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
+	progress juno.Progress,
+) ([]juno.Outcome, error) {
+	return s.submit(ctx, texts, func(to Signer) ([]juno.Outcome, error) {
+		return to.SubmitAt(ctx, first, texts, mode, progress)
+	})
+}
+
+func (s standbySigner) submit(
+	ctx context.Context, texts []string, send func(Signer) ([]juno.Outcome, error),
+) ([]juno.Outcome, error) {
+	if s.standby.passive() && onlyObserves(texts...) {
+		return observeAll(ctx, s.standby, s.name, texts)
+	}
+	signer, err := s.takeOver()
+	if err != nil {
+		return nil, err
+	}
+	return send(signer)
+}
+
+// Reserve implements Signer. A number may never be used, so it is no reason to take over.
+func (s standbySigner) Reserve(ctx context.Context, count int) (juno.RequestID, error) {
+	if prefix := s.standby.current.Load().prefix; prefix != nil {
+		// The takeover may append entries from the archive, which have used the next numbers.
+		from := submit.FarAhead(prefix.Highest(s.name) + 1)
+		return s.standby.dir.Reservations(s.name).Reserve(ctx, from, count)
+	}
+	signer, err := s.takeOver()
+	if err != nil {
+		return 0, err
+	}
+	return signer.Reserve(ctx, count)
+}
+
+// SubmitSigned implements Signer.
+func (s standbySigner) SubmitSigned(
+	ctx context.Context, kind juno.EntryType, payload []byte,
+) (juno.Outcome, error) {
+	signer, err := s.takeOver()
+	if err != nil {
+		return juno.Outcome{}, err
+	}
+	return signer.SubmitSigned(ctx, kind, payload)
+}

@@ -1,0 +1,124 @@
+// Package lineage records which directory has written which entries of a single-node ledger.
+//
+// All copies of such a ledger have the same key, so signatures do not tell them apart. A copy that
+// takes over draws an id, much like a timeline of PostgreSQL. The first writer has none. Ids are
+// unsigned claims: they never make an entry acceptable, and never prove a fork.
+package lineage
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/vfs"
+)
+
+const (
+	// FileName is the file of a ledger's directory that holds its Writers.
+	FileName = "writers"
+	// Header is the HTTP header in which a gateway tells them to the readers of its feed.
+	Header = "Juno-Writers"
+	// writersMax keeps that header within the buffers of proxies.
+	writersMax = 64
+)
+
+// Writer is one takeover. For example, "5-00c0ffee00c0ffee" has written the entries from 5 on.
+type Writer struct {
+	First juno.Index
+	ID    uint64
+}
+
+// Draw returns a new writer.
+func Draw(first juno.Index) Writer { return Writer{first, rand.Uint64()} }
+
+// String returns FIRST-ID.
+func (w Writer) String() string { return fmt.Sprintf("%d-%016x", w.First, w.ID) }
+
+func parseWriter(text string) (w Writer, ok bool) {
+	_, err := fmt.Sscanf(text, "%d-%x", &w.First, &w.ID)
+	return w, err == nil && w.First > 0 && w.String() == text
+}
+
+// ObjectName returns the name under which an archive records the writer.
+func (w Writer) ObjectName(ledger juno.ClusterID) string {
+	return objectPrefix(ledger) + w.String()
+}
+
+func objectPrefix(ledger juno.ClusterID) string { return ledger.String() + "/writer-" }
+
+// Writers are the takeovers of one history, oldest first.
+type Writers []Writer
+
+// InArchive returns the writers among the names of an archive's objects.
+func InArchive(ledger juno.ClusterID, names []string) Writers {
+	var texts []string
+	prefix := objectPrefix(ledger)
+	for _, name := range names {
+		if text, ok := strings.CutPrefix(name, prefix); ok {
+			texts = append(texts, text)
+		}
+	}
+	return parseAll(texts)
+}
+
+// Parse reads the result of String, and skips anything else.
+func Parse(text string) Writers { return parseAll(strings.Fields(text)) }
+
+func parseAll(texts []string) Writers {
+	var all Writers
+	for _, text := range texts {
+		if w, ok := parseWriter(text); ok {
+			all = append(all, w)
+		}
+	}
+	return all.With(nil)
+}
+
+// String separates the writers by blanks.
+func (ws Writers) String() string {
+	texts := make([]string, len(ws))
+	for i, w := range ws {
+		texts[i] = w.String()
+	}
+	return strings.Join(texts, " ")
+}
+
+// With returns the union. Of two writers with the same first entry, that of ws counts.
+func (ws Writers) With(others Writers) Writers {
+	all := slices.Concat(ws, others)
+	slices.SortStableFunc(all, func(a, b Writer) int { return cmp.Compare(a.First, b.First) })
+	return slices.CompactFunc(all, func(a, b Writer) bool { return a.First == b.First })
+}
+
+// UpTo returns the writers of the entries up to one.
+func (ws Writers) UpTo(last juno.Index) Writers {
+	return slices.DeleteFunc(slices.Clone(ws), func(w Writer) bool { return w.First > last })
+}
+
+// Of returns the writer of an entry; false for the ledger's first writer.
+func (ws Writers) Of(index juno.Index) (Writer, bool) {
+	if before := ws.UpTo(index); len(before) > 0 {
+		return before[len(before)-1], true
+	}
+	return Writer{}, false
+}
+
+// Read returns the writers that a directory knows of.
+func Read(fsys vfs.FS, dir string) Writers {
+	const bytesMax = 64 * writersMax
+	b, _ := vfs.ReadFile(fsys, filepath.Join(dir, FileName), bytesMax) // most ledgers have none
+	return Parse(string(b))
+}
+
+// Write stores the newest writers in a directory, durably.
+func (ws Writers) Write(fsys vfs.FS, dir string) error {
+	kept := ws[max(0, len(ws)-writersMax):]
+	if slices.Equal(kept, Read(fsys, dir)) {
+		return nil
+	}
+	return vfs.WriteFile(fsys, filepath.Join(dir, FileName), []byte(kept.String()+"\n"))
+}

@@ -1,0 +1,77 @@
+package takeover
+
+import (
+	"fmt"
+
+	"juno"
+	"juno/internal/storage/lineage"
+)
+
+// Comparison is how a log relates to an archive. For example, with Tip 9, Proven 7 and Fork 5, both
+// have the same entries up to 4, and then go on differently.
+type Comparison struct {
+	// Tip is the last committed entry of the log.
+	Tip juno.Index
+	// Claimed is the archive's last entry by the names of its files, and Proven the last whose
+	// certificate was verified.
+	Claimed, Proven juno.Index
+	// Fork is the first entry that is proven to differ; 0 if none is.
+	Fork juno.Index
+	// Other is the first writer that took over after Tip; zero if none did.
+	Other lineage.Writer
+	// Err says why the archive could not be compared.
+	Err error
+
+	dir, archive  string
+	alone, copied bool
+	writers       lineage.Writers // of the archive
+	ahead         *evidence       // of entries after Tip, or nil
+	listFrom      juno.Index      // the files that begin earlier need not be listed again
+}
+
+// Behind reports whether the archive is proven to go on after the log.
+func (c *Comparison) Behind() bool { return c.Proven > c.Tip }
+
+// superseded reports whether a copy has taken over from a directory that is itself a writer.
+func (c *Comparison) superseded() bool {
+	return c.alone && !c.copied && c.Behind() && c.Other.First > 0
+}
+
+// Problem says why the ledger is not healthy; nothing if it is.
+func (c *Comparison) Problem() string {
+	if c.Fork == 0 && !c.superseded() {
+		return ""
+	}
+	return c.Describe()
+}
+
+// Describe says how the two differ, and what to do; nothing if they agree.
+func (c *Comparison) Describe() string {
+	switch {
+	case c.Fork > 0:
+		return fmt.Sprintf("forked from the archive %s: entries %d to %d here differ from its "+
+			"entries %d to %d. %s", c.archive, c.Fork, c.Tip, c.Fork, c.Claimed, c.waysOut())
+	case c.Behind() && c.Other.First > 0:
+		return fmt.Sprintf("another copy has taken over: the archive %s has entries %d to %d of "+
+			"writer %s, and %s ends with entry %d. %s. To keep the archive's, stop that copy and "+
+			"run, before any write here: juno scrub %s --from %s", c.archive, c.Other.First,
+			c.Claimed, c.Other, c.dir, c.Tip, keep, c.dir, c.archive)
+	case c.Behind():
+		return fmt.Sprintf("%s ends with entry %d, and the archive of the settings has entries up "+
+			"to %d", c.dir, c.Tip, c.Claimed)
+	case c.Err != nil && c.Tip > 0:
+		return fmt.Sprintf("the archive cannot show whether %s is the newest copy of the ledger; "+
+			"unless nothing was archived yet, an older one would fork it: %v", c.dir, c.Err)
+	}
+	return ""
+}
+
+const keep = "To keep this history, set archive to a new location and restart"
+
+func (c *Comparison) waysOut() string {
+	adopt := "juno restore " + c.archive + " NEWDIR --keys " + c.dir
+	if !c.alone {
+		adopt = "juno recover, with the archive as the only source"
+	}
+	return keep + ". To keep the archive's: " + adopt
+}

@@ -1,0 +1,155 @@
+package takeover
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"io"
+	"slices"
+	"sort"
+
+	"juno"
+	"juno/internal/storage/partname"
+	"juno/snapshot"
+)
+
+// hashesMax bounds the memory for one file, at several times the entries that an archiver puts in.
+const hashesMax = 1 << 20
+
+// evidence is the chain hashes of consecutive entries that a certificate in an archive proves.
+type evidence struct {
+	first  juno.Index
+	hashes []juno.Hash
+}
+
+func (e *evidence) last() juno.Index { return e.first + juno.Index(len(e.hashes)) - 1 }
+
+// firstDifference returns the first of the entries start to tip that has another hash in the log,
+// or 0. decided is false if none could be compared.
+func (e *evidence) firstDifference(g *Guard, start, tip juno.Index) (_ juno.Index, decided bool) {
+	from, to := max(e.first, start), min(e.last(), tip)
+	if from > to {
+		return 0, false
+	}
+	if at, err := g.Pos(to); err != nil || at.Hash == e.hashes[to-e.first] {
+		return 0, err == nil
+	}
+	same := sort.Search(int(to-from), func(n int) bool {
+		at, err := g.Pos(from + juno.Index(n))
+		return err == nil && at.Hash != e.hashes[at.Index-e.first]
+	})
+	return from + juno.Index(same), true
+}
+
+// read returns what a file proves: all its hashes if its entries lead from the log to its
+// certificate, and otherwise only the hash in that certificate.
+func (s *search) read(ctx context.Context, p partname.Part) (*evidence, error) {
+	file, err := s.store.Open(ctx, p.Name, partname.BytesMax)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	size, err := file.Size()
+	if err != nil {
+		return nil, err
+	}
+	r := &chainer{search: s}
+	in := bufio.NewReaderSize(io.NewSectionReader(file, 0, size), int(min(size, 1<<20)))
+	if err := snapshot.Continue(ctx, in, p.From-1, r, nil); err != nil {
+		return nil, err
+	}
+	at, err := r.proven()
+	if err != nil {
+		return nil, err
+	}
+	if at.Index != p.To-1 {
+		return nil, errors.New("its certificate is not that of its last entry")
+	}
+	if e := &r.chain; len(e.hashes) > 0 && e.hashes[len(e.hashes)-1] == at.Hash {
+		return e, nil
+	}
+	return &evidence{at.Index, []juno.Hash{at.Hash}}, nil
+}
+
+// chainer hashes the entries of a file, from the first that follows an entry of the log.
+type chainer struct {
+	search *search
+	chain  evidence
+	epochs []juno.EpochChange
+	newest juno.Record
+}
+
+// proven verifies the newest certificate.
+func (r *chainer) proven() (juno.Pos, error) {
+	c, err := certificateOf(r.newest)
+	if err != nil {
+		return juno.Pos{}, err
+	}
+	members, err := r.search.guard.Members()
+	if err != nil {
+		return juno.Pos{}, err
+	}
+	_ = members.ExtendAll(r.epochs) // a certificate of an unproven epoch fails below
+	_, err = members.Position(c, nil)
+	return c.Pos, err
+}
+
+func certificateOf(r juno.Record) (*juno.QuorumCertificate, error) {
+	if r.Kind != juno.RecordEpoch {
+		return juno.ParseProof(r.Bytes)
+	}
+	end, err := juno.ParseEpochRecord(r.Bytes)
+	if err != nil {
+		return nil, err
+	}
+	return end.Certificate, nil
+}
+
+// Entries implements snapshot.Receiver.
+func (r *chainer) Entries(all []juno.Entry) error {
+	s, c := r.search, &r.chain
+	for i := range all {
+		e := &all[i]
+		if len(c.hashes) == 0 && e.Index > s.start && e.Index <= s.Tip+1 {
+			before, err := s.guard.Pos(e.Index - 1)
+			if err != nil {
+				return err
+			}
+			c.first, c.hashes = before.Index, []juno.Hash{before.Hash}
+		}
+		if n := len(c.hashes); n > 0 && n < hashesMax {
+			c.hashes = append(c.hashes, e.ChainHash(c.hashes[n-1]))
+		}
+	}
+	return nil
+}
+
+// Record implements snapshot.Receiver.
+func (r *chainer) Record(record juno.Record) error {
+	if record.Index >= r.newest.Index {
+		r.newest = record
+		r.newest.Bytes = slices.Clone(record.Bytes)
+	}
+	return nil
+}
+
+// Epoch implements snapshot.Receiver.
+func (r *chainer) Epoch(e *juno.EpochChange) error {
+	r.epochs = append(r.epochs, *e)
+	return nil
+}
+
+// Genesis implements snapshot.Receiver. The certificate of another ledger does not verify.
+func (*chainer) Genesis(*juno.Genesis) error { return nil }
+
+// Manifest implements snapshot.Receiver.
+func (*chainer) Manifest(*snapshot.Manifest) error { return nil }
+
+// Element implements snapshot.Receiver.
+func (*chainer) Element(snapshot.Element) error { return nil }
+
+// ManifestEnd implements snapshot.Receiver.
+func (*chainer) ManifestEnd() error { return nil }
+
+// End implements snapshot.Receiver.
+func (*chainer) End() error { return nil }

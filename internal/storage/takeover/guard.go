@@ -1,0 +1,120 @@
+package takeover
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"juno"
+	"juno/verify"
+	"juno/vfs"
+)
+
+// Guard keeps the newest comparison of an open ledger with the archive of its settings. It is safe
+// for concurrent use.
+type Guard struct {
+	FS      vfs.FS
+	Dir     string
+	Ledger  juno.ClusterID
+	Archive string // empty: there is none
+	// Committed returns the entry before the log's first, and its last committed one.
+	Committed func() (start, tip juno.Index)
+	// Pos returns the chain hash at those entries, and between them.
+	Pos func(juno.Index) (juno.Pos, error)
+	// Members returns the proven memberships, which the caller may extend.
+	Members func() (*verify.Memberships, error)
+	// Reach returns the last entry that the running node has or a peer has committed, and whether
+	// it has heard a quorum.
+	Reach func() (last juno.Index, heard bool)
+	// Alone reports whether the directory is that of the only voter.
+	Alone func() bool
+	// Locked reports whether this process may write to the directory.
+	Locked func() bool
+
+	noting  sync.Mutex // held while the file agreedName is written
+	last    atomic.Pointer[Comparison]
+	atStart atomic.Pointer[Comparison] // of a cluster's node
+}
+
+// Of returns the guard of an *embedded.Ledger. That package sets it.
+var Of func(ledger any) *Guard
+
+// Check compares the log with the archive now. It skips a file that was found to agree before.
+func (g *Guard) Check(ctx context.Context) *Comparison {
+	return g.keep(g.compare(ctx, g.Archive, 0, g.readAgreed()))
+}
+
+// Scrub is Check that relies on no earlier result.
+func (g *Guard) Scrub(ctx context.Context) *Comparison { return g.keep(g.Compare(ctx, g.Archive)) }
+
+// Compare compares the log with any archive. The result does not affect the ledger's health.
+func (g *Guard) Compare(ctx context.Context, address string) *Comparison {
+	return g.compare(ctx, address, 0, "")
+}
+
+// keep stores a result. An outage of the archive does not end a proven problem.
+func (g *Guard) keep(c *Comparison) *Comparison {
+	if last := g.Last(); c.Err != nil && c.Problem() == "" && last.Problem() != "" {
+		return last
+	}
+	g.last.Store(c)
+	return c
+}
+
+var uncompared Comparison
+
+// Last returns the newest result, without asking the archive. If that was ahead, the entries that
+// were committed since are compared too.
+func (g *Guard) Last() *Comparison {
+	last := g.last.Load()
+	if last == nil {
+		return &uncompared
+	}
+	if !last.Behind() && last.Fork == 0 {
+		return last
+	}
+	c := *last
+	start, tip := g.Committed()
+	if tip <= c.Tip {
+		return last
+	}
+	c.Tip = tip
+	if c.Fork == 0 && c.ahead != nil {
+		c.Fork, _ = c.ahead.firstDifference(g, start, tip)
+	}
+	if c.Fork > 0 || !c.Behind() {
+		c.ahead = nil
+	}
+	g.last.CompareAndSwap(last, &c)
+	return &c
+}
+
+// watchEvery is how often a running node compares: as often as an archiver adds a file.
+const watchEvery = time.Minute
+
+// Watch compares periodically until ctx ends, and warns when a problem begins.
+func (g *Guard) Watch(ctx context.Context, warn func(string)) {
+	if g.Archive == "" {
+		return
+	}
+	told := g.Last().Problem() != "" // by the start
+	if g.last.Load() == nil {
+		g.atStart.Store(g.Check(ctx))
+	}
+	for {
+		problem := g.Problem()
+		if problem != "" && !told {
+			warn(problem)
+		}
+		told = problem != ""
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(watchEvery):
+		}
+		if last := g.Last(); last.Fork == 0 { // a fork does not heal, since files never change
+			g.keep(g.compare(ctx, g.Archive, last.listFrom, g.readAgreed()))
+		}
+	}
+}

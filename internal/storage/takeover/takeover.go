@@ -1,0 +1,127 @@
+// Package takeover decides whether a directory may write to its ledger.
+//
+// A backup is passive until its first write, the takeover, and that of a cluster's voter for ever.
+// A [Guard] compares a log with its archive by chain hashes. Only certificates count as evidence,
+// so an archive that is forged or cannot be read stops nothing. See docs/adr/0099-one-writer.md.
+package takeover
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+
+	"juno"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/held"
+	"juno/internal/storage/lineage"
+	"juno/vfs"
+)
+
+// IsBackup reports whether a directory is a backup or a standby that has not taken over.
+func IsBackup(fsys vfs.FS, dir string) bool {
+	if !copymark.IsSet(fsys, dir) {
+		return false
+	}
+	if notes := copymark.Read(fsys, dir); notes.Backup || notes.Verified > 0 {
+		return true
+	}
+	// Release 0.5.0 gave backups and restores the same mark, but only restores this file.
+	_, err := fsys.Stat(filepath.Join(dir, held.Name))
+	return errors.Is(err, fs.ErrNotExist)
+}
+
+// KeepBackup completes the mark of an earlier release's backup, before files are added to it.
+func KeepBackup(fsys vfs.FS, dir string) error {
+	if !IsBackup(fsys, dir) {
+		return nil
+	}
+	notes := copymark.Read(fsys, dir)
+	if notes.Backup || notes.Verified > 0 {
+		return nil
+	}
+	notes.Backup = true
+	return copymark.Write(fsys, dir, notes)
+}
+
+// CheckVoter returns juno.ErrReadOnly for the backup of one voter among several. It has forgotten
+// its later votes, so it could help to fork the cluster.
+func CheckVoter(fsys vfs.FS, dir string, members *juno.EpochConfig, node juno.NodeID) error {
+	if _, votes := members.Voter(node); !votes || len(members.Voters) == 1 || !IsBackup(fsys, dir) {
+		return nil
+	}
+	return fmt.Errorf("%w: %s is a backup of a cluster's voter, and never votes; replace the node "+
+		"with juno node recover, or a lost quorum with juno recover", juno.ErrReadOnly, dir)
+}
+
+// Begin is called before a node starts on a log that ends with an entry. A copy then ceases to be
+// one, and that of the only voter becomes a new writer.
+func (g *Guard) Begin(last juno.Index) error {
+	if copymark.IsSet(g.FS, g.Dir) && g.Alone() {
+		known := lineage.Read(g.FS, g.Dir)
+		if c := g.Last(); c.Fork == 0 {
+			known = known.With(c.writers)
+		}
+		// After a crash before the mark is gone, the next takeover replaces this writer.
+		if err := append(known.UpTo(last), lineage.Draw(last+1)).Write(g.FS, g.Dir); err != nil {
+			return err
+		}
+	}
+	return copymark.Clear(g.FS, g.Dir)
+}
+
+// Start decides what the only voter does before it writes: go on, first append the archive's later
+// entries, or fail.
+func (c *Comparison) Start() (catchUp bool, err error) {
+	switch {
+	case c.Fork > 0 || c.Claimed <= c.Tip:
+		return false, nil
+	case c.Other.First == 0:
+		return true, nil
+	case !c.Behind(), c.superseded() && c.Other.First == c.Tip+1:
+		// The original has all that it ever acknowledged, and a copy must not be able to stop it.
+		return false, nil
+	}
+	return false, fmt.Errorf("%w: %s", juno.ErrReadOnly, c.Describe())
+}
+
+// Problem says why the ledger is not healthy; nothing if it is.
+func (g *Guard) Problem() string {
+	c := g.Last()
+	if first, sure := g.lacking(); first > 0 && sure && c.Fork == 0 {
+		return fmt.Sprintf("the nodes have lost entries %d to %d, which the archive %s has. %s",
+			first, g.atStart.Load().Proven, c.archive, c.waysOut())
+	}
+	return c.Problem()
+}
+
+// lacking returns the first entry that the archive had at the node's start, and that neither the
+// node nor a peer has; 0 if there is none. sure says that a quorum was heard.
+func (g *Guard) lacking() (first juno.Index, sure bool) {
+	c := g.atStart.Load()
+	if c == nil || c.alone || !c.Behind() || !g.Last().Behind() {
+		return 0, false
+	}
+	if last, heard := g.Reach(); last < c.Proven {
+		return last + 1, heard
+	}
+	return 0, false
+}
+
+// CheckWrite refuses commands in a cluster that differs from its archive. No backup votes, so such
+// a cluster has lost committed entries. A single node goes on: it may be the victim of a copy.
+func (g *Guard) CheckWrite() error {
+	if g.Last().alone {
+		return nil
+	}
+	if g.Problem() != "" {
+		return fmt.Errorf("%w: %s", juno.ErrRefused, Differs)
+	}
+	if first, _ := g.lacking(); first > 0 {
+		return fmt.Errorf("%w: the node lacks entries that its archive has", juno.ErrBusy)
+	}
+	return nil
+}
+
+// Differs stands for any Problem where clients can read it, who must not learn of locations.
+const Differs = "the history differs from the archive's; juno status says what to do"
