@@ -255,11 +255,11 @@ var arrows = map[string]string{
 		"internal/storage/walport internal/recovery/salvage internal/storage/copymark archive " +
 		"objects client/api internal/command/service internal/storage/scrub " +
 		"internal/storage/held internal/command/cost internal/sys/tempdir internal/known " +
-		"internal/storage/readers internal/storage/executor internal/storage/takeover",
+		"internal/storage/readers internal/storage/executor internal/storage/takeover " +
+		"internal/keys/keyfile",
 	"server": "internal/health . cluster cluster/consensus cluster/rpc cluster/tls cluster/wire " +
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
-		"internal/serve/nodeport internal/sys/optional internal/test/typist " +
-		"internal/storage/takeover",
+		"internal/serve/nodeport internal/sys/optional internal/storage/takeover",
 	"internal/serve/nodeport": ". cluster cluster/rpc embedded internal/sys/optional " +
 		"internal/query internal/query/reading internal/access/scope internal/serve/ownnode",
 	"internal/serve/ownnode": ". cluster db/state",
@@ -425,6 +425,8 @@ var testArrows = map[string]string{
 		"internal/books/bookfile internal/books/importer",
 	// Its pages are asked for as a browser does.
 	"gateway/explorer": "cluster embedded gateway internal/test/trips",
+
+	"server": "internal/test/typist",
 }
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
