@@ -385,7 +385,7 @@ func (l *Ledger) startNode(o *Options) error {
 	if err := l.checkResume(o.Resume, prefix); err != nil {
 		return err
 	}
-	if err := l.guard.Begin(l.log.wal().LastIndex()); err != nil {
+	if err := l.guard.Begin(l.log.wal().LastIndex(), o.Resume != nil); err != nil {
 		return err
 	}
 	if err := l.finishKeyChanges(prefix.Keyring()); err != nil {

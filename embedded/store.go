@@ -186,7 +186,7 @@ func (m machine) Lag() (juno.Index, int) { return m.db().Lag() }
 func (m machine) Due() (juno.Millis, bool) {
 	resuming := m.resuming.Load() // first, because the state must not be older than this
 	at, pending := m.db().Due()
-	return at, pending && !resuming
+	return at, pending && !resuming && !m.guard.DefersDeadlines()
 }
 
 // Result implements cluster.Machine.

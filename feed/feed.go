@@ -177,7 +177,8 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 		}
 		if e.Index != m.Last+1 || hash != "" && !e.Limited && e.PrevHash != hash {
 			return nil, "", permanentError{fmt.Errorf("%w: entry %d follows %.16s, want entry %d "+
-				"behind %.16s", ErrOther, e.Index, e.PrevHash, m.Last+1, hash)}
+				"behind %.16s; after a restore, begin a new cursor with --from and the entry "+
+				"after the restored one", ErrOther, e.Index, e.PrevHash, m.Last+1, hash)}
 		}
 		if len(m.Lines) > 0 && f.at.Until == 0 && len(m.Lines)+len(e.line) > messageBytesMax {
 			f.ahead = e

@@ -141,6 +141,10 @@ func (w *transport) listen() error {
 
 // explainListen adds advice to the failure to listen on the address in the membership.
 func (w *transport) explainListen(address string, err error) error {
+	if address == "" {
+		return fmt.Errorf("%w; the membership gives this node no address: add --listen HOST:PORT, "+
+			"or serve the directory with juno gateway", err)
+	}
 	_, port, bad := net.SplitHostPort(address)
 	if bad != nil || w.Listen != "" || errors.Is(err, syscall.EADDRINUSE) {
 		return err

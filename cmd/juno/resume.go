@@ -92,6 +92,11 @@ func resumeDirectory(
 	} else if err != nil {
 		return err
 	}
+	if change.HoldDeadlines { // the start may have appended entries from the archive
+		if o, err = findOverdue(ctx, ledger); err != nil {
+			return errors.Join(err, ledger.Close())
+		}
+	}
 	o.print(c.Out)
 	if change.HoldDeadlines {
 		o.advise(c.Out, path, true)

@@ -9,10 +9,12 @@ import (
 
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/keys/inventory"
 	"juno/internal/serve/backend"
 	"juno/internal/serve/ownnode"
 	"juno/internal/storage/takeover"
 	"juno/shell"
+	"juno/vfs"
 )
 
 // confirmTakeover asks a person whether a copy is to take over in spite of a doubt. A script goes
@@ -34,6 +36,9 @@ func checkTakeover(ctx context.Context, c cli.Console, reader *embedded.Ledger) 
 	if !backend.IsCopy(reader.Directory().Path) {
 		return nil
 	}
+	for _, problem := range inventory.Compare(ctx, reader.Directory(), reader.Directory(), 0) {
+		warnTo(c)(problem)
+	}
 	if found := takeover.Of(reader).Check(ctx); found.Err != nil || found.Fork > 0 {
 		return confirmTakeover(c, found.Describe())
 	}
@@ -42,6 +47,9 @@ func checkTakeover(ctx context.Context, c cli.Console, reader *embedded.Ledger) 
 
 // resumeBackup lets a backup take over, which ends its overdue entries.
 func resumeBackup(c cli.Console, path string) error {
+	if err := takeover.Order(vfs.OS{}, path); err != nil {
+		return err
+	}
 	ledger, err := openLedger(c, path)
 	if err != nil {
 		return err

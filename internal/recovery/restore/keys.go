@@ -14,6 +14,9 @@ import (
 // A single node that has lost its own key passes on the others, so that only that file is lacking.
 func (r *run) checkKeys(ctx context.Context, restored *datadir.Directory) {
 	from := r.keys
+	if r.copy != nil && r.result.CanWrite {
+		from = r.copy
+	}
 	keyless := from == nil && r.copy == nil && r.result.Voters == 1
 	if keyless {
 		from = r.dir

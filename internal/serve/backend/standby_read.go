@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/serve/nodeport"
 	"juno/internal/sys/optional"
 )
 
@@ -26,7 +27,7 @@ func (s *Standby) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		done()
 		return nil, err
 	}
-	return standbyRows{query.Wrap(rows), sync.OnceFunc(done)}, nil
+	return standbyRows{query.Wrap(nodeport.Warn(rows, s.Stale(ctx))), sync.OnceFunc(done)}, nil
 }
 
 // standbyRows keep their opening open.
@@ -175,6 +176,9 @@ func (s *Standby) Confirm(ctx context.Context) (context.Context, error) {
 func (s *Standby) Stale(ctx context.Context) string {
 	o, done := s.use()
 	defer done()
+	if o.ReadOnly() {
+		return "the answer may be stale: this is a passive backup, in which no deadline passes"
+	}
 	return o.Stale(ctx)
 }
 

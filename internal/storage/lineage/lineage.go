@@ -30,15 +30,26 @@ const (
 type Writer struct {
 	First juno.Index
 	ID    uint64
+	// Resumed says that an operator has ordered the takeover, so it was no stray write to a copy.
+	Resumed bool
 }
 
-// Draw returns a new writer.
-func Draw(first juno.Index) Writer { return Writer{first, rand.Uint64()} }
+const resumedSuffix = "-resumed"
 
-// String returns FIRST-ID.
-func (w Writer) String() string { return fmt.Sprintf("%d-%016x", w.First, w.ID) }
+// Draw returns a new writer.
+func Draw(first juno.Index, resumed bool) Writer { return Writer{first, rand.Uint64(), resumed} }
+
+// String returns FIRST-ID or FIRST-ID-resumed.
+func (w Writer) String() string {
+	text := fmt.Sprintf("%d-%016x", w.First, w.ID)
+	if w.Resumed {
+		text += resumedSuffix
+	}
+	return text
+}
 
 func parseWriter(text string) (w Writer, ok bool) {
+	w.Resumed = strings.HasSuffix(text, resumedSuffix)
 	_, err := fmt.Sscanf(text, "%d-%x", &w.First, &w.ID)
 	return w, err == nil && w.First > 0 && w.String() == text
 }

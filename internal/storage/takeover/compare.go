@@ -54,7 +54,8 @@ func (g *Guard) compare(
 		return c
 	}
 	c.Claimed, c.writers = s.parts[0].To-1, s.recorded
-	c.Other = s.otherWriter(lineage.Read(g.FS, g.Dir), c.Tip)
+	c.own = lineage.Read(g.FS, g.Dir)
+	c.Other = s.otherWriter(c.own, c.Tip)
 	within := answerWithin
 	if c.Claimed > c.Tip {
 		within = proveWithin

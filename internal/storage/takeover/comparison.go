@@ -2,6 +2,7 @@ package takeover
 
 import (
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/internal/storage/lineage"
@@ -25,6 +26,7 @@ type Comparison struct {
 	dir, archive  string
 	alone, copied bool
 	writers       lineage.Writers // of the archive
+	own           lineage.Writers // of the directory
 	ahead         *evidence       // of entries after Tip, or nil
 	listFrom      juno.Index      // the files that begin earlier need not be listed again
 }
@@ -37,9 +39,23 @@ func (c *Comparison) superseded() bool {
 	return c.alone && !c.copied && c.Behind() && c.Other.First > 0
 }
 
+func (c *Comparison) differs() bool { return c.Fork > 0 || c.superseded() }
+
+// fenced reports whether the archive's other history is that of a writer whom an operator has
+// resumed since the directory's own began.
+func (c *Comparison) fenced() bool {
+	if !c.alone || !c.differs() {
+		return false
+	}
+	own, _ := c.own.Of(c.Tip + 1)
+	return slices.ContainsFunc(c.writers, func(w lineage.Writer) bool {
+		return w.Resumed && w != own && own.First <= w.First && w.First <= c.Proven
+	})
+}
+
 // Problem says why the ledger is not healthy; nothing if it is.
 func (c *Comparison) Problem() string {
-	if c.Fork == 0 && !c.superseded() {
+	if !c.differs() {
 		return ""
 	}
 	return c.Describe()

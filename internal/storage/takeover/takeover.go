@@ -54,16 +54,24 @@ func CheckVoter(fsys vfs.FS, dir string, members *juno.EpochConfig, node juno.No
 		"with juno node recover, or a lost quorum with juno recover", juno.ErrReadOnly, dir)
 }
 
+// Order notes in a backup that an operator wants it to take over, without a resume in its log.
+func Order(fsys vfs.FS, dir string) error {
+	notes := copymark.Read(fsys, dir)
+	notes.Backup, notes.Resumed = true, true
+	return copymark.Write(fsys, dir, notes)
+}
+
 // Begin is called before a node starts on a log that ends with an entry. A copy then ceases to be
-// one, and that of the only voter becomes a new writer.
-func (g *Guard) Begin(last juno.Index) error {
+// one, and that of the only voter becomes a new writer. resuming says that it will log a resume.
+func (g *Guard) Begin(last juno.Index, resuming bool) error {
 	if copymark.IsSet(g.FS, g.Dir) && g.Alone() {
 		known := lineage.Read(g.FS, g.Dir)
 		if c := g.Last(); c.Fork == 0 {
 			known = known.With(c.writers)
 		}
+		writer := lineage.Draw(last+1, resuming || copymark.Read(g.FS, g.Dir).Resumed)
 		// After a crash before the mark is gone, the next takeover replaces this writer.
-		if err := append(known.UpTo(last), lineage.Draw(last+1)).Write(g.FS, g.Dir); err != nil {
+		if err := append(known.UpTo(last), writer).Write(g.FS, g.Dir); err != nil {
 			return err
 		}
 	}
@@ -74,12 +82,13 @@ func (g *Guard) Begin(last juno.Index) error {
 // entries, or fail.
 func (c *Comparison) Start() (catchUp bool, err error) {
 	switch {
+	case c.fenced():
 	case c.Fork > 0 || c.Claimed <= c.Tip:
 		return false, nil
 	case c.Other.First == 0:
 		return true, nil
 	case !c.Behind(), c.superseded() && c.Other.First == c.Tip+1:
-		// The original has all that it ever acknowledged, and a copy must not be able to stop it.
+		// The original has all that it ever acknowledged, and a stray copy must not stop it.
 		return false, nil
 	}
 	return false, fmt.Errorf("%w: %s", juno.ErrReadOnly, c.Describe())
@@ -109,9 +118,10 @@ func (g *Guard) lacking() (first juno.Index, sure bool) {
 }
 
 // CheckWrite refuses commands in a cluster that differs from its archive. No backup votes, so such
-// a cluster has lost committed entries. A single node goes on: it may be the victim of a copy.
+// a cluster has lost committed entries. A single node may be the victim of a test copy, so it goes
+// on unless an operator has put another writer in its place.
 func (g *Guard) CheckWrite() error {
-	if g.Last().alone {
+	if c := g.Last(); c.alone && !c.fenced() {
 		return nil
 	}
 	if g.Problem() != "" {
@@ -121,6 +131,13 @@ func (g *Guard) CheckWrite() error {
 		return fmt.Errorf("%w: the node lacks entries that its archive has", juno.ErrBusy)
 	}
 	return nil
+}
+
+// DefersDeadlines reports whether a single node must append nothing by itself: the other history
+// may have voided the payments that are due here. It does not call the ledger.
+func (g *Guard) DefersDeadlines() bool {
+	c := g.last.Load()
+	return c != nil && c.alone && c.differs()
 }
 
 // Differs stands for any Problem where clients can read it, who must not learn of locations.
