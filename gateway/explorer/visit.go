@@ -17,6 +17,7 @@ import (
 	"juno/internal/access/proxy"
 	"juno/internal/query"
 	"juno/internal/query/nearby"
+	"juno/internal/recovery"
 )
 
 // visit is one request for a page.
@@ -210,6 +211,9 @@ func (v *visit) Read() string { return v.values.Get(paramRead) }
 
 // Ledger returns the id of the ledger.
 func (v *visit) Ledger() string { return v.site.id }
+
+// Sandbox reports whether the ledger is a copy for tests.
+func (v *visit) Sandbox() bool { return recovery.IsSandbox(v.site.ledger.Genesis()) }
 
 // RecoveredGenesis returns the genesis in hexadecimal, if the ledger continues another one.
 func (v *visit) RecoveredGenesis() string {
