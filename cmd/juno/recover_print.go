@@ -102,20 +102,31 @@ func printApprovals(
 		file, p.Genesis.ID(), transport)
 }
 
+var errLostEntries = errors.New("entries of the superseded ledger were lost: tell their clients")
+
 // printLost compares a source of a predecessor with the recovery that ended it. It returns an error
 // if the source has certified entries that the successor lacks.
 func printLost(ctx context.Context, c cli.Console, r *juno.Recovery, s *successor.Source) error {
 	lost, err := s.Lost(ctx, r)
+	var fork juno.Index
+	if !lost.HasHead {
+		fork = forkFromArchive(ctx, c, s.Source)
+	}
 	switch {
 	case err != nil:
 		return err
+	case fork > 0:
+		fmt.Fprintf(c.Out, "%s: entries %d to %d differ from its archive, may have been "+
+			"acknowledged, and are NOT in a ledger that was recovered from there; list them with "+
+			"juno log\n", s.Source, fork, s.Pos.Index)
+		err = errLostEntries
 	case lost.From == 0:
 		fmt.Fprintf(c.Out, "%s has no certified entry that the recovered ledger lacks\n", s.Source)
 	default:
 		fmt.Fprintf(c.Out, "%s: entries %d to %d are certified, may have been acknowledged, and "+
 			"are NOT in the recovered ledger; list them with juno log\n", s.Source, lost.From,
 			lost.To)
-		err = errors.New("entries of the superseded ledger were lost: tell their clients")
+		err = errLostEntries
 	}
 	if from := max(s.Pos.Index, r.Change.Head.Index) + 1; s.Held >= from {
 		fmt.Fprintf(c.Out, "%s: entries %d to %d are not recovered either; it has no certificate "+

@@ -5,7 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
+
+	"juno"
 
 	"juno/embedded"
 	"juno/internal/cli"
@@ -59,4 +62,17 @@ func resumeBackup(c cli.Console, path string) error {
 	}
 	fmt.Fprintf(c.Out, "resumed; %s has taken over the ledger\n", path)
 	return nil
+}
+
+// forkFromArchive returns the first entry in which a directory is proven to differ from the archive
+// of its settings; 0 if there is none, or the path is no directory.
+func forkFromArchive(ctx context.Context, c cli.Console, path string) juno.Index {
+	quiet := backendOptions(c)
+	quiet.Err = io.Discard
+	log, err := backend.OpenLog(quiet, path)
+	if err != nil {
+		return 0
+	}
+	defer log.Close()
+	return takeover.Of(log).Check(ctx).Fork
 }

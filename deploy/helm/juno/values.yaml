@@ -15,7 +15,8 @@ maintenance: []
 # signed since. Use juno node recover.
 storage: { size: 50Gi, className: "" }
 
-# Nodes and gateways are spread over this label. With topology.kubernetes.io/zone, a zone may fail.
+# Nodes and gateways are spread over this label. With topology.kubernetes.io/zone, a zone may fail
+# if it has fewer than a third of the nodes: four nodes need four zones.
 topologyKey: kubernetes.io/hostname
 
 # The pods of the nodes. Each value is written as in a pod or a container.

@@ -9,6 +9,9 @@ import (
 // Loss is a range of certified entries of a predecessor that its successor lacks. From is 0 if
 // there are none.
 type Loss struct {
+	// HasHead says that the source goes through the head of the recovery. Otherwise only its terms
+	// tell which entries were kept, and nodes that were all rolled back use a term twice.
+	HasHead  bool
 	From, To juno.Index
 	Time     juno.Millis // of the last one
 }
@@ -17,7 +20,8 @@ type Loss struct {
 // entries after its head, and those of a later term, which has abandoned a head that was only
 // prepared.
 func (s *Source) Lost(ctx context.Context, r *juno.Recovery) (loss Loss, err error) {
-	err = s.walk(ctx, func(e *juno.Entry, _ juno.Hash) {
+	err = s.walk(ctx, func(e *juno.Entry, hash juno.Hash) {
+		loss.HasHead = loss.HasHead || r.Change.Head == juno.Pos{Index: e.Index, Hash: hash}
 		kept := e.Index <= r.Change.Head.Index && e.Term <= r.Term
 		if e.Index <= s.Pos.Index && !kept && changes(e) {
 			if loss.From == 0 {

@@ -14,6 +14,7 @@ import (
 	"juno/embedded"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/readers"
+	"juno/internal/storage/takeover"
 	"juno/shell"
 )
 
@@ -43,6 +44,9 @@ func OpenResuming(o Options, path string, resume *juno.ModeChange) (*embedded.Le
 	if err == nil && copied && !ledger.ReadOnly() {
 		fmt.Fprintf(o.Err, "note: %s was a copy, and now continues the ledger; writing to the "+
 			"original as well would fork it\n", path)
+		if takeover.Of(ledger).Archive != "" {
+			fmt.Fprintln(o.Err, "note: run juno archive now, so that the original learns of this")
+		}
 	}
 	return ledger, err
 }

@@ -122,7 +122,7 @@ func (p *Port) Find(ctx context.Context, key juno.KeyID, request juno.RequestID)
 
 // Query implements rpc.Ledger.
 func (p *Port) Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Rows, error) {
-	stale := ""
+	stale := forked(p.ledger)
 	if at == 0 { // otherwise the client has chosen the entry
 		stale = Stale(p.ledger)
 	} else {

@@ -7,6 +7,7 @@ import (
 	"juno/embedded"
 	"juno/internal/query"
 	"juno/internal/serve/ownnode"
+	"juno/internal/storage/takeover"
 )
 
 // Stale returns the warning for reads of a running cluster node that may lack acknowledged writes,
@@ -14,6 +15,9 @@ import (
 func Stale(ledger *embedded.Ledger) string {
 	if ownnode.Of(ledger) == nil {
 		return ""
+	}
+	if warning := forked(ledger); warning != "" {
+		return warning
 	}
 	s, why := ledger.Status(), ""
 	switch {
@@ -31,6 +35,15 @@ func Stale(ledger *embedded.Ledger) string {
 		return ""
 	}
 	return StaleBecause(s.ID, why)
+}
+
+// forked returns the warning of a node that differs from its archive, or "". No quorum makes up for
+// that, since all nodes may have lost the same entries.
+func forked(ledger *embedded.Ledger) string {
+	if takeover.Of(ledger).Problem() == "" {
+		return ""
+	}
+	return "the answer may be stale: the history differs from the archive's"
 }
 
 // StaleBecause words such a warning.

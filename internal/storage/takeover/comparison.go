@@ -89,5 +89,9 @@ func (c *Comparison) waysOut() string {
 	if !c.alone {
 		adopt = "juno recover, with the archive as the only source"
 	}
+	if c.fenced() {
+		return "Another copy has taken over with juno resume, so do not write here. To fail " +
+			"back, stop that copy: " + adopt + ". Only if that copy was a mistake: " + keep
+	}
 	return keep + ". To keep the archive's: " + adopt
 }

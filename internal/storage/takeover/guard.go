@@ -35,6 +35,8 @@ type Guard struct {
 	noting  sync.Mutex // held while the file agreedName is written
 	last    atomic.Pointer[Comparison]
 	atStart atomic.Pointer[Comparison] // of a cluster's node
+	// comparing says that such a node has started, so that Watch will store a first comparison.
+	comparing atomic.Bool
 }
 
 // Of returns the guard of an *embedded.Ledger. That package sets it.
@@ -93,6 +95,9 @@ func (g *Guard) Last() *Comparison {
 // watchEvery is how often a running node compares: as often as an archiver adds a file.
 const watchEvery = time.Minute
 
+// catchUpPoll is how often a node looks whether it has caught up with the archive.
+const catchUpPoll = 100 * time.Millisecond
+
 // Watch compares periodically until ctx ends, and warns when a problem begins.
 func (g *Guard) Watch(ctx context.Context, warn func(string)) {
 	if g.Archive == "" {
@@ -102,16 +107,22 @@ func (g *Guard) Watch(ctx context.Context, warn func(string)) {
 	if g.last.Load() == nil {
 		g.atStart.Store(g.Check(ctx))
 	}
-	for {
+	for tick := time.Tick(watchEvery); ; {
 		problem := g.Problem()
 		if problem != "" && !told {
 			warn(problem)
 		}
 		told = problem != ""
+		var poll <-chan time.Time
+		if g.catchesUp(g.Last()) {
+			poll = time.After(catchUpPoll)
+		}
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(watchEvery):
+		case <-poll:
+			continue
+		case <-tick:
 		}
 		if last := g.Last(); last.Fork == 0 { // a fork does not heal, since files never change
 			g.keep(g.compare(ctx, g.Archive, last.listFrom, g.readAgreed()))

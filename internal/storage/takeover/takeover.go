@@ -64,6 +64,7 @@ func Order(fsys vfs.FS, dir string) error {
 // Begin is called before a node starts on a log that ends with an entry. A copy then ceases to be
 // one, and that of the only voter becomes a new writer. resuming says that it will log a resume.
 func (g *Guard) Begin(last juno.Index, resuming bool) error {
+	g.comparing.Store(g.Archive != "" && !g.Alone())
 	if copymark.IsSet(g.FS, g.Dir) && g.Alone() {
 		known := lineage.Read(g.FS, g.Dir)
 		if c := g.Last(); c.Fork == 0 {
@@ -133,12 +134,21 @@ func (g *Guard) CheckWrite() error {
 	return nil
 }
 
-// DefersDeadlines reports whether a single node must append nothing by itself: the other history
-// may have voided the payments that are due here. It does not call the ledger.
+// DefersDeadlines reports whether a node must append nothing by itself, because entries that only
+// the archive has may have voided the payments that are due here. It does not call the ledger.
 func (g *Guard) DefersDeadlines() bool {
 	c := g.last.Load()
-	return c != nil && c.alone && c.differs()
+	if c == nil {
+		return g.comparing.Load()
+	}
+	return c.differs() || g.catchesUp(c)
+}
+
+// catchesUp reports whether a cluster's node has started behind its archive, and is behind it now.
+func (g *Guard) catchesUp(now *Comparison) bool {
+	c := g.atStart.Load()
+	return !now.alone && now.Behind() && (c == nil || c.Behind())
 }
 
 // Differs stands for any Problem where clients can read it, who must not learn of locations.
-const Differs = "the history differs from the archive's; juno status says what to do"
+const Differs = "the history differs from the archive's; juno status DIR names the entries"

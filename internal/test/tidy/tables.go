@@ -261,7 +261,8 @@ var arrows = map[string]string{
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
 		"internal/serve/nodeport internal/sys/optional internal/storage/takeover",
 	"internal/serve/nodeport": ". cluster cluster/rpc embedded internal/sys/optional " +
-		"internal/query internal/query/reading internal/access/scope internal/serve/ownnode",
+		"internal/query internal/query/reading internal/access/scope internal/serve/ownnode " +
+		"internal/storage/takeover",
 	"internal/serve/ownnode": ". cluster db/state",
 	"internal/serve/socket":  ". cluster/rpc",
 	"internal/books/bookfile": ". internal/command/iso4217 internal/text/textfile " +
