@@ -12,7 +12,7 @@ import (
 // fact that one side does not know is left out.
 //
 // The names of the facts, with underscores for spaces, are those of juno status --format json, and
-// do not change. docs/OPERATIONS.md explains them.
+// do not change. docs/METRICS.md explains them.
 type NodeReport struct {
 	Node    NodeID
 	Version string // of its program

@@ -1,6 +1,6 @@
 # What an operator of a Juno cluster is woken for. Each node is scraped at /metrics of its gateway
 # (juno server DIR --gateway ADDRESS). The gateways of the cluster are in the same job, with the
-# label part="gateway". docs/OPERATIONS.md says what to do about each.
+# label part="gateway". docs/METRICS.md says what to do about each.
 groups:
   - name: juno
     rules:

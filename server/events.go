@@ -9,7 +9,7 @@ import (
 )
 
 // Event names a kind of thing that happens to a node, in the field "event" of its log. The names do
-// not change, so that programs can look for them; the texts beside them may. docs/OPERATIONS.md has
+// not change, so that programs can look for them; the texts beside them may. docs/METRICS.md has
 // the same list, with the fields of each.
 type Event string
 

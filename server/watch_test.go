@@ -171,7 +171,7 @@ func TestEventsAreDocumented(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile(filepath.Join("..", "docs", "OPERATIONS.md"))
+	page, err := os.ReadFile(filepath.Join("..", "docs", "METRICS.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -181,7 +181,7 @@ func TestEventsAreDocumented(t *testing.T) {
 	}
 	for _, name := range names {
 		if !bytes.Contains(page, fmt.Appendf(nil, "`%s`", name[1])) {
-			t.Errorf("docs/OPERATIONS.md does not name the event %s", name[1])
+			t.Errorf("docs/METRICS.md does not name the event %s", name[1])
 		}
 	}
 }

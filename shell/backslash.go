@@ -301,7 +301,7 @@ func (s *session) help(context.Context, []string) error {
 	for _, v := range taughtVerbs {
 		helpLine(out, helpColumns+4, v.example, v.help)
 	}
-	fmt.Fprint(out, "  docs/PROTOTYPE.md has the 2016 prototype's commands, and load tests.\n\n")
+	fmt.Fprint(out, "  docs/COMMANDS.md has the 2016 prototype's commands, and load tests.\n\n")
 	fmt.Fprintf(out, "%s\n%s\n", st.bold("SQL, on one or more lines, ending with a semicolon"),
 		helpSQL)
 	fmt.Fprintf(out, "%s\n", st.bold("Shell"))

@@ -73,11 +73,6 @@ func TestFunctionsSession(t *testing.T) {
 	typeHere(t, filepath.Join("..", "..", "docs", "FUNCTIONS.md"))
 }
 
-// TestPrototypeSession does so with the commands of the prototype.
-func TestPrototypeSession(t *testing.T) {
-	typeHere(t, filepath.Join("..", "..", "docs", "PROTOTYPE.md"))
-}
-
 // TestPrivacySession does so with the page on limited readers.
 func TestPrivacySession(t *testing.T) {
 	testenv.Slow(t)

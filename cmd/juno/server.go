@@ -19,7 +19,7 @@ var serverVerb = cli.Verb{
 
 The node runs until SIGINT or SIGTERM, and then shuts down cleanly. SIGHUP reloads tokens and
 certificates. It logs to standard error, one line per event with the time, the level and the field
-event, whose values docs/OPERATIONS.md lists. Under systemd with Type=notify, it reports readiness
+event, whose values docs/METRICS.md lists. Under systemd with Type=notify, it reports readiness
 and pings the watchdog.
 `,
 	Args:  "DIR",
