@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"io"
 	"slices"
 
 	"juno/internal/bench/stats"
@@ -50,7 +51,7 @@ var goals = []goal{
 		"juno/growth", "", atMost, 2, greatest,
 	},
 	{
-		"Window queries over release 64830f6, geometric mean", "everyday",
+		"Window queries over release 0.4.0, geometric mean", "everyday",
 		"juno/windows", "", atMost, 0.25, stats.GeometricMean,
 	},
 	{
@@ -129,6 +130,14 @@ func sum(samples []float64) (total float64) {
 		total += sample
 	}
 	return total
+}
+
+// printGoals prints the table of goals, which includes the comparisons with earlier releases.
+func printGoals(out io.Writer, p page) {
+	fmt.Fprintln(out, "| Measure | Measured | Goal | Result |\n|---|--:|--:|---|")
+	for _, g := range goals {
+		fmt.Fprintln(out, g.row(p))
+	}
 }
 
 // row renders the goal as a row of the table.

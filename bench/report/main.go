@@ -6,7 +6,8 @@
 //	make bench BENCHFLAGS=-trial      tiny sizes, to check the benchmarks themselves
 //
 // The parts run one after the other, and want an otherwise idle Linux machine. Their samples are
-// kept beside the page. Logs and profiles go to bin/bench.
+// kept beside the page. Logs and profiles go to bin/bench. The goals, and the comparisons with
+// earlier releases, go to standard output.
 package main
 
 import (
@@ -15,6 +16,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"os/signal"
@@ -46,7 +48,7 @@ func main() {
 	flag.StringVar(&s.juno, "juno", "bin/juno", "the juno binary")
 	flag.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
 	flag.StringVar(&s.duckDB, "duckdb", "", "DuckDB's command line program, to compare with")
-	flag.StringVar(&s.baseline, "baseline", "", "a juno binary of release 64830f6 to compare with")
+	flag.StringVar(&s.baseline, "baseline", "", "a juno binary of release 0.4.0 to compare with")
 	flag.StringVar(&s.previous, "previous", "", "a juno binary of release 0.5.0 to compare with")
 	flag.IntVar(&s.aged, "aged", 1_000_000, "payments of the books of the part history")
 	flag.StringVar(&s.booksDir, "books", "", "an absolute path that keeps the generated books")
@@ -122,15 +124,17 @@ func (s settings) run(ctx context.Context, wanted []part) (err error) {
 	if err := errors.Join(os.MkdirAll(s.files, 0o755), os.Chmod(s.dir, 0o755)); err != nil {
 		return err
 	}
-	return s.measure(ctx, wanted)
+	return s.measure(ctx, os.Stdout, wanted)
 }
 
-// measure writes the page after each part, and goes on after one that fails.
-func (s settings) measure(ctx context.Context, wanted []part) (failed error) {
+// measure writes the page after each part, and goes on after one that fails. At the end it prints
+// the goals.
+func (s settings) measure(ctx context.Context, out io.Writer, wanted []part) (failed error) {
 	page, err := readPage(s.page)
 	if err != nil {
 		return err
 	}
+	defer printGoals(out, page)
 	if len(wanted) == 0 {
 		return page.write(s.page)
 	}

@@ -61,10 +61,29 @@ func (r record) Mean(key string) string {
 // Note prints the note of a result.
 func (r record) Note(key string) string { return cmp.Or(r.Find(key).Note, stats.Missing) }
 
-// Loop prints the cells of a closed loop: its rate, and p50 and p99 in ms.
-func (r record) Loop(key string) string {
+// Greatest prints the greatest sample of a result.
+func (r record) Greatest(key string) string {
+	if samples := r.Find(key).Samples; len(samples) > 0 {
+		return figure(greatest(samples))
+	}
+	return stats.Missing
+}
+
+// Count prints the sum of a result's samples, which may be 0.
+func (r record) Count(key string) string {
+	if samples := r.Find(key).Samples; len(samples) > 0 {
+		return fmt.Sprint(sum(samples))
+	}
+	return stats.Missing
+}
+
+// Loop prints the cells of a closed loop: its rate and its latency.
+func (r record) Loop(key string) string { return r.Interval(key) + " | " + r.Latency(key) }
+
+// Latency prints the cells for p50 and p99, in ms.
+func (r record) Latency(key string) string {
 	found := r.Find(key)
-	return r.Interval(key) + " | " + figure(found.P50/1e3) + " | " + figure(found.P99/1e3)
+	return figure(found.P50/1e3) + " | " + figure(found.P99/1e3)
 }
 
 // Origin says at which commit, when and where the part was measured.
@@ -90,6 +109,14 @@ func figure(x float64) string {
 		return stats.Missing
 	}
 	return stats.Figure(x)
+}
+
+// over prints the ratio of two results' medians.
+func over(a, b stats.Result) string {
+	if b.Median() == 0 {
+		return stats.Missing
+	}
+	return figure(a.Median() / b.Median())
 }
 
 // page has the records by the names of their parts. Its text is made from them alone.
@@ -157,18 +184,11 @@ func (p page) First() record {
 	return record{}
 }
 
-// Goals returns the rows of the table of goals.
-func (p page) Goals() (rows []string) {
-	for _, g := range goals {
-		rows = append(rows, g.row(p))
-	}
-	return rows
-}
-
 //go:embed page.tmpl
 var pageText string
 
 var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"parts": func() []part { return parts },
 	"list":  func(items ...any) []any { return items },
+	"over":  over,
 }).Parse(pageText))

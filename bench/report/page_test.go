@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -24,12 +25,13 @@ func TestPartsAreKept(t *testing.T) {
 	}
 	refused := errors.New("refused")
 	first := []part{giving("payments", nil, "juno/applier", 9), giving("pages", nil, "juno/failed", 7)}
-	if err := s.measure(t.Context(), first); err != nil {
+	if err := s.measure(t.Context(), io.Discard, first); err != nil {
 		t.Fatal(err)
 	}
-	err := s.measure(t.Context(), []part{
+	var printed strings.Builder
+	err := s.measure(t.Context(), &printed, []part{
 		giving("queries", refused, "juno/worst", 1, 31, 2), giving("pages", nil, "juno/failed", 0),
-		giving("datasets", nil, "juno/write", 3),
+		giving("datasets", nil, "juno/write", 3), giving("history", nil, "juno/export", 4),
 	})
 	if !errors.Is(err, refused) {
 		t.Errorf("got %v, want the error of the part", err)
@@ -40,6 +42,14 @@ func TestPartsAreKept(t *testing.T) {
 		"above 10 ms | 31.0 (1.00–31.0) | at most 30 | **missed** |",
 		"Pages that fail | 0 | at most 0 | reached |",
 		"100,000 accounts | – | at least 1.2 | not measured |",
+	} {
+		if !strings.Contains(printed.String(), want) || strings.Contains(string(text), want) {
+			t.Errorf("want %q printed, and not on the page; printed:\n%s", want, &printed)
+		}
+	}
+	for _, want := range []string{
+		"9.00 % of the node's", "above 10 ms | 31.0 |", "; 0 failed", "; – failed",
+		"|---|--:|--:|--:|\n| `juno verify` of a whole export | – | 4.00 | – |\n|",
 		"PARTS=queries` | 0.0, **with a failure**", "PARTS=verify` | not measured |",
 		"### Datasets",
 	} {

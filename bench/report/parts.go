@@ -16,7 +16,7 @@ type part struct {
 	measure func(*job) error
 }
 
-// parts are those of the page. The goals come first.
+// parts are those of the page. Those with goals come first.
 var parts = []part{
 	{Name: "payments", Minutes: 45, measure: payments},
 	{Name: "queries", Minutes: 12, measure: queries},
