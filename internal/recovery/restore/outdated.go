@@ -11,9 +11,11 @@ import (
 
 	"juno"
 	"juno/archive"
+	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/successor"
+	"juno/internal/storage/lineage"
 	"juno/internal/storage/takeover"
 	"juno/objects"
 	"juno/snapshot"
@@ -44,7 +46,8 @@ func (r *run) checkSuperseded(ctx context.Context) error {
 			r.ledger.Short(), salvage.NameOf(place), g.ID())
 		if r.keys != nil && !r.result.Rewound && r.Import.Pinned != r.ledger {
 			return fmt.Errorf("%s: restore that archive with --keys of the successor, or read the "+
-				"old ledger with --to", found)
+				"old ledger with --to. If that recovery was only a rehearsal, add --ledger %s",
+				found, r.ledger)
 		}
 		r.Warn(found)
 		break
@@ -80,7 +83,7 @@ func (r *run) successorIn(ctx context.Context, place string) (newest *juno.Genes
 // is a write, which would append the archive's later entries and outdate the reported position.
 func (r *run) compareWithArchive(ctx context.Context, l *embedded.Ledger) error {
 	guard := takeover.Of(l)
-	if err := guard.Inherit(ctx, r.Sources, l.Head().Index); err != nil {
+	if err := r.inheritWriters(ctx, guard, l.Head().Index); err != nil {
 		return err
 	}
 	c := guard.Check(ctx)
@@ -99,6 +102,28 @@ func (r *run) compareWithArchive(ctx context.Context, l *embedded.Ledger) error 
 		return errors.New(found)
 	case r.Confirm != nil: // the takeover itself warns
 		return r.Confirm(found)
+	}
+	return nil
+}
+
+// inheritWriters records who wrote the restored entries. It warns of a new writer that no operator
+// has ordered, because an archive cannot tell a test copy from the original's replacement.
+func (r *run) inheritWriters(ctx context.Context, guard *takeover.Guard, last juno.Index) error {
+	known := lineage.Read(guard.FS, guard.Dir)
+	for _, dir := range []*datadir.Directory{r.dir, r.keys} {
+		if dir != nil {
+			known = known.With(lineage.Read(vfs.OS{}, dir.Path))
+		}
+	}
+	if err := guard.Inherit(ctx, r.Sources, last); err != nil {
+		return err
+	}
+	for _, w := range lineage.Read(guard.FS, guard.Dir) {
+		if !w.Resumed && !slices.Contains(known, w) {
+			r.Warn(fmt.Sprintf("the entries from %d on were written by a copy that took over "+
+				"without juno resume (writer %s). If it was a test copy, restore a backup of the "+
+				"original instead, or this source with --to %d", w.First, w, w.First-1))
+		}
 	}
 	return nil
 }

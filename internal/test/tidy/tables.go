@@ -51,7 +51,8 @@ var arrows = map[string]string{
 	"internal/recovery/restore": ". archive datadir embedded internal/keys/cosign objects vfs " +
 		"internal/recovery internal/recovery/salvage internal/recovery/successor snapshot " +
 		"internal/storage/copymark verify verify/files internal/sys/optional " +
-		"internal/keys/inventory internal/sys/tempdir internal/storage/takeover",
+		"internal/keys/inventory internal/sys/tempdir internal/storage/takeover " +
+		"internal/storage/lineage",
 	"internal/recovery/salvage": ". datadir internal/storage/partname internal/text/redact " +
 		"objects snapshot verify verify/files vfs wal internal/storage/walport internal/recovery " +
 		"internal/storage/held internal/storage/headers internal/sys/optional",
