@@ -84,5 +84,12 @@ func hasSubdirectory(path string) bool {
 	return slices.ContainsFunc(entries, fs.DirEntry.IsDir)
 }
 
-// Remove removes the directory. The lock goes first: Windows removes no file that is open.
-func (d *Dir) Remove() error { return errors.Join(d.lock.Close(), os.RemoveAll(d.Path)) }
+// Remove removes the directory while it is locked, or another process could take it for abandoned
+// and put its own lock file there.
+func (d *Dir) Remove() error {
+	if err := os.RemoveAll(d.Path); err == nil {
+		return d.lock.Close()
+	}
+	// Windows does not remove the lock file while it is open.
+	return errors.Join(d.lock.Close(), os.RemoveAll(d.Path))
+}

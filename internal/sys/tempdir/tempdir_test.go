@@ -1,8 +1,10 @@
 package tempdir
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 )
 
@@ -31,4 +33,24 @@ func TestOnlyAbandonedDirectoriesAreRemoved(t *testing.T) {
 			t.Errorf("%s: %v, want that it exists: %v", path, err, want)
 		}
 	}
+}
+
+func TestRemoveSucceedsBesideOtherReaders(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	var readers sync.WaitGroup
+	for range 8 {
+		readers.Go(func() {
+			for range 100 {
+				d, err := New()
+				if err == nil {
+					err = errors.Join(os.Mkdir(d.Path+"/state", 0o700), d.Remove())
+				}
+				if err != nil {
+					t.Error(err)
+					return
+				}
+			}
+		})
+	}
+	readers.Wait()
 }
