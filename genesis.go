@@ -57,10 +57,13 @@ const (
 	// RulesHold is the rules version since which deadlines can be held (ModeChange.HoldDeadlines),
 	// captures and refunds keep their lines as written, and payments can be forced.
 	RulesHold = 5
+	// RulesParties is the rules version for parties who hold their own keys. It only accepts more
+	// than RulesHold, or corrects it; docs/UPGRADING.md lists how.
+	RulesParties = 6
 )
 
 // RulesVersion returns the newest rules version that this program executes.
-func RulesVersion() uint8 { return RulesHold }
+func RulesVersion() uint8 { return RulesParties }
 
 // rulesTag begins the nonce of a genesis of RulesJournal or later, and the rules version follows
 // it. The version is not in a field of its own, so that clients and verifiers of receipts, which

@@ -33,7 +33,10 @@ func (l *Ledger) fence() error {
 	if err != nil {
 		return err
 	}
-	if rules >= juno.RulesHold {
+	switch {
+	case rules >= juno.RulesParties:
+		return l.store.Raise(held, store.IdentityVersionParties)
+	case rules >= juno.RulesHold:
 		return l.store.Raise(held, store.IdentityVersionHold)
 	}
 	return l.store.Raise(held, store.IdentityVersionFenced)

@@ -207,7 +207,7 @@ export function readChange(r: Reader) {
 export function readModeChange(r: Reader) {
   const version = r.version(1, 2, 3, 4);
   const [upgrade, holds] = [version === 2, version === 4];
-  const rules = upgrade ? r.version(3, 4, 5) : 0;
+  const rules = upgrade ? r.version(3, 4, 5, 6) : 0;
   const [flag, nonce] = [!upgrade && !holds && r.byte(0, 1) === 1, r.uvarint()];
   const [halted, protects] = version === 3 ? [false, flag] : [flag, undefined];
   r.text(1024); // why

@@ -7,7 +7,8 @@ import type { Gateway } from "./gateway.ts";
 export const RULES_JOURNAL = 3;
 export const RULES_ATOMIC = 4;
 export const RULES_PAYMENTS = 5;
-const RULES_NEWEST = 5;
+export const RULES_PARTIES = 6;
+const RULES_NEWEST = RULES_PARTIES;
 
 /** Returns the rules version, or undefined if the gateway does not say. */
 async function rulesOf(gateway: Gateway): Promise<number | undefined> {

@@ -20,8 +20,10 @@ const (
 	// IdentityVersionHold is version 6 under juno.RulesHold (see Ledger.fence), or with pending
 	// entries in files of their own.
 	IdentityVersionHold = 7
+	// IdentityVersionParties is version 7 under juno.RulesParties (see Ledger.fence).
+	IdentityVersionParties = 8
 
-	identityVersionNewest = IdentityVersionHold
+	identityVersionNewest = IdentityVersionParties
 )
 
 // Identity says what ledger a store is of. Bytes: version (1), cluster (32), base position (40).

@@ -177,15 +177,15 @@ a(this,"Unknown")}};function ds(t,e){let n=[408,429].includes(t)||t>=500?ue:G,r=
 r.status=t;try{r.details={...JSON.parse(e)}}catch{}return r}a(ds,"problemOf");function Bt(t,e,n){return Object.
 assign(new G(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}a(Bt,"codedProblem");function rt(t){
 return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof TypeError||t instanceof ue}a(
-rt,"isLost");var hs=3,ls=4,Lr=5,nc=5;async function ps(t){let e=[];try{({rows:e}=await t.run("SELECT value FROM s\
-ettings WHERE name = 'rules_version'",[]))}catch(n){if(!(n instanceof G)||n.status!==400)return}return Number(
-e?.[0]?.[0]??0)}a(ps,"rulesOf");async function gs(t,e){let n=await ps(t);if(n&&n>nc)throw new Ie(`en\
-try ${e} cannot be checked: rules version ${n}`)}a(gs,"refuseNewerRules");async function ms(t,e,n){let r=await ps(
-t);if(r===void 0||r>=n)return r!==void 0;throw Bt(422,"E-LANG",`${e} needs rules version ${n}: run j\
-uno upgrade`)}a(ms,"requireRules");var _t="[A-Z][A-Z0-9]{0,31}",On="asset|liability|equity|income|expense",An="open|blocked|frozen|clos\
-ed",rc={'"':'\\"',"\\":"\\\\","\n":"\\n"};function de(t){if(typeof t!="string")throw new TypeError(`\
+rt,"isLost");var hs=3,ls=4,Lr=5,nc=6,rc=nc;async function ps(t){let e=[];try{({rows:e}=await t.run("SELECT value \
+FROM settings WHERE name = 'rules_version'",[]))}catch(n){if(!(n instanceof G)||n.status!==400)return}
+return Number(e?.[0]?.[0]??0)}a(ps,"rulesOf");async function gs(t,e){let n=await ps(t);if(n&&n>rc)throw new Ie(
+`entry ${e} cannot be checked: rules version ${n}`)}a(gs,"refuseNewerRules");async function ms(t,e,n){
+let r=await ps(t);if(r===void 0||r>=n)return r!==void 0;throw Bt(422,"E-LANG",`${e} needs rules vers\
+ion ${n}: run juno upgrade`)}a(ms,"requireRules");var _t="[A-Z][A-Z0-9]{0,31}",On="asset|liability|equity|income|expense",An="open|blocked|frozen|clos\
+ed",oc={'"':'\\"',"\\":"\\\\","\n":"\\n"};function de(t){if(typeof t!="string")throw new TypeError(`\
 want a string, not ${t}`);if(/\p{Surrogate}/u.test(t))throw new RangeError("a text has an unpaired s\
-urrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>rc[n]??
+urrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>oc[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${t.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
 e)}"`}a(de,"quote");var Dr=a(t=>t.startsWith("Group")&&Le(t)===3,"isGroup"),Fr=a(t=>Le(t)===3?t:`Do ${de(
 t)}`,"asStatement");function Gr(t,e){return Dr(e)?t+e.slice(5):`${t} { ${Fr(e)} }`}a(Gr,"inGroup");var Tn=a(
@@ -268,21 +268,21 @@ ounts")}a(ks,"openAccount");function $s(t,e){let n=`SetAccount ${Ge(t,"name")}`,
 "status"]);if(r.choice("status",e.status,An),e.status==="blocked"&&(r.needs="the status blocked"),r.
 settings(e),!Object.keys(r.body).length)throw new RangeError("no setting to change");let o=r.write("\
 PATCH",`/v1/accounts/${encodeURIComponent(t)}`);return t!=="."&&t!==".."?o:{...o,method:"POST",path:"\
-/v1/commands",body:{text:o.text}}}a($s,"setAccount");var oc=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,sc=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
-ic=["id","ref","date","memo","kind","owner","status","of","holder","until"],ac={"\n":"\\n","#":"\\u{2\
+/v1/commands",body:{text:o.text}}}a($s,"setAccount");var sc=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,ic=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
+ac=["id","ref","date","memo","kind","owner","status","of","holder","until"],cc={"\n":"\\n","#":"\\u{2\
 3}"},Wr=a(t=>t==="?"||t.length>1&&t[0]==="'","isValue"),Vr=class{constructor(e,n){this.rest=e;this.args=
-n}rest;args;static{a(this,"Template")}peek(){return oc.exec(this.rest)?.[0]??""}take(){let e=this.peek();
+n}rest;args;static{a(this,"Template")}peek(){return sc.exec(this.rest)?.[0]??""}take(){let e=this.peek();
 return this.rest=this.rest.trimStart().slice(e.length),e}value(e){if(e!=="?")return e.slice(1,-1).replaceAll(
 "''","'");if(!this.args.length)throw new RangeError("there are more parameters than arguments");return this.
 args.shift()}journal(){let e=[],n=[];for(let r=this.take();r;r=this.take()){if(Wr(r)){let o=this.value(
-r),s=ic.includes(e.at(-1))&&e.at(-2)!=="Reverse";if(o===null&&s){e.pop(),n.pop();continue}e.push(cc(
+r),s=ac.includes(e.at(-1))&&e.at(-2)!=="Reverse";if(o===null&&s){e.pop(),n.pop();continue}e.push(uc(
 n.slice(-4).join(" "),o))}else if(/^(".*"|[{},;]|[A-Za-z0-9.%-]+)$/s.test(r))e.push(r==="run"?`run ${this.
 program()}`:r);else throw new RangeError(`syntax error near ${r.slice(0,80)}; a parameter is ?`);n.push(
 Wr(r)||r[0]==='"'?"?":r)}return e.reduce((r,o)=>r+(",;".includes(o)?"":" ")+o)}program(){if(this.peek()!==
 "("){let r=this.argument();if(r[0]!=="(")throw new RangeError("want a call such as module.function!(\
-?, 12.50)");return r}let e=this.rest.trimStart(),n=0;for(let{0:r,index:o}of e.matchAll(sc))if(n+=+(r===
+?, 12.50)");return r}let e=this.rest.trimStart(),n=0;for(let{0:r,index:o}of e.matchAll(ic))if(n+=+(r===
 "(")-+(r===")"),!n)return this.rest=e.slice(o+1),e.slice(0,o+1);throw new RangeError("a parenthesis \
-is not closed")}argument(){let e=this.take();if(Wr(e))return uc(this.value(e));if(/^-?\d/.test(e))return Ce(
+is not closed")}argument(){let e=this.take();if(Wr(e))return fc(this.value(e));if(/^-?\d/.test(e))return Ce(
 e);if(ye(e,"[A-Za-z_][\\w.!?>-]*","a function, a number, a 'text' or a parameter ?"),this.peek()!=="\
 (")return/^(null|true|false)$/i.test(e)?e.toLowerCase().replace("null","none"):e;this.take();let n=[
 e];for(;this.peek()!==")";){if(n.length>1&&this.take()!==",")throw new RangeError(`want a comma or )\
@@ -291,59 +291,59 @@ let n=new Vr(t,[...e]),r=qr.test(n.peek())?n.journal():n.program();if(n.peek())t
 `syntax error near ${n.peek().slice(0,80)}`);if(n.args.length)throw new RangeError("there are more a\
 rguments than parameters; none is inside (\u2026) or quotes");return r}a(_s,"bindCommand");function Yr(t){
 if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&"type"in t&&t.type==="amoun\
-t";return Ce(e?t.value:t)}a(Yr,"numberText");function cc(t,e){let n=a(o=>new RegExp(`(^| )(${o.source}\
+t";return Ce(e?t.value:t)}a(Yr,"numberText");function uc(t,e){let n=a(o=>new RegExp(`(^| )(${o.source}\
 )$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Pt(r):n(/until/)?de(wn(r)):n(/kind/)?
 ye(r,On,`one of ${On}`):n(/status/)?ye(r,An,`one of ${An}`):n(/floor|ceiling|batch|SetQuota \?/)&&e===
 "none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?Yr(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?ye(r,
 _t,"a currency such as USD"):n(/floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?/)?
 Yr(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?ye(r,_t,"a curre\
-ncy such as USD"):n(/SetQuota \? [^ ]+/)?ye(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):de(r)}a(cc,"fieldTe\
-xt");function uc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${U(
+ncy such as USD"):n(/SetQuota \? [^ ]+/)?ye(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):de(r)}a(uc,"fieldTe\
+xt");function fc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${U(
 t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?Yr(t):(de(t),`"${t.replace(/["\\\n#]/g,
-e=>ac[e]??`\\${e}`)}"`)}a(uc,"programText");var it=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>Sn(e,n))}call(e,...n){let r=typeof e==
+e=>cc[e]??`\\${e}`)}"`)}a(fc,"programText");var it=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>Sn(e,n))}call(e,...n){let r=typeof e==
 "string"?{text:e}:e;return this.write(r,()=>(st(r,["text"]),zr(_s(r.text,n))))}command(e,n={}){return this.
 write(n,()=>(st(n,[]),de(e),zr(bn(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(n,()=>vs(
 e,n))}refund(e,n){return this.write(n,()=>Es(e,n))}tag(e,n,r,o={}){return this.write(o,()=>Os(e,n,r,
 o))}postPending(e,n){return this.write(n,()=>As(e,n))}capture(e,n={}){return this.write(n,()=>Ts(e,n))}adjust(e,n){
 return this.write(n,()=>Rs(e,n))}void(e,n={}){return this.write(n,()=>Ss(e,n))}openAccount(e,n={}){return this.
 write(n,()=>ks(e,n))}setAccount(e,n){return this.write(n,()=>$s(e,n))}},$n=class extends it{constructor(n){
-super();this.write=n}write;static{a(this,"ForwardedCommands")}};var Ns=11e4,Zr=1e4,fc=15<<20,dc=65e3;function hc(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
+super();this.write=n}write;static{a(this,"ForwardedCommands")}};var Ns=11e4,Zr=1e4,dc=15<<20,hc=65e3;function lc(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
 "want an object with postings");if("idempotencyKey"in r)throw new TypeError("only the batch has an i\
 dempotencyKey");return Sn(n,r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.message}`),
-n}}a(hc,"entryWrite");var Bn=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.size+H(
-e.text).length;if(this.all.length===Ns||n>fc)throw new RangeError(`a batch holds at most ${Ns} entri\
+n}}a(lc,"entryWrite");var Bn=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.size+H(
+e.text).length;if(this.all.length===Ns||n>dc)throw new RangeError(`a batch holds at most ${Ns} entri\
 es, 15 MiB of text`);this.all.push(e),this.size=n}},_n=class extends it{static{a(this,"Batch")}list=new Bn;get length(){
 return this.list.all.length}write(e,n){let r=n();if("idempotencyKey"in e)throw new TypeError("only t\
 he batch has an idempotencyKey");this.list.add(r)}};function Xr(t){if(!(t instanceof _n))throw new TypeError(
 "want a Batch");return[...t.list.all]}a(Xr,"writesOf");function Ps(t){let e=new Bn;for(let[n,r]of t.
-entries())e.add(hc(r,n));return e.all}a(Ps,"entryWrites");var Is=a(t=>t.map(e=>Fr(e.text)).join("; "),
-"statements"),Cs=a(t=>!t.some(e=>Dr(e.text))&&H(Is(t)).length<=dc,"fitsGroup"),Jr=a(t=>({entries:t.map(
+entries())e.add(lc(r,n));return e.all}a(Ps,"entryWrites");var Is=a(t=>t.map(e=>Fr(e.text)).join("; "),
+"statements"),Cs=a(t=>!t.some(e=>Dr(e.text))&&H(Is(t)).length<=hc,"fitsGroup"),Jr=a(t=>({entries:t.map(
 e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function Qr(t){return{
 text:`Group { ${Is(t)} }`,method:"POST",path:"/v1/batches",body:Jr(t)}}a(Qr,"batchWrite");function Ms(t,e){
 let{status:n,message:r=""}=t,[o="",s=1]=/^statement (\d+) of the group: /.exec(r)??[];if(n!=="refuse\
 d"||!o&&e>1)return t;let i=Number(s)-1;return{...t,entry:i,message:`entries[${i}]: ${r.slice(o.length)}`}}
-a(Ms,"nameRefusedEntry");var lc=ArrayBuffer,X=Uint8Array,Nn=Uint16Array,pc=Int16Array;var Pn=Int32Array,eo=a(function(t,e,n){if(X.prototype.slice)return X.prototype.slice.call(t,e,n);(e==
+a(Ms,"nameRefusedEntry");var pc=ArrayBuffer,X=Uint8Array,Nn=Uint16Array,gc=Int16Array;var Pn=Int32Array,eo=a(function(t,e,n){if(X.prototype.slice)return X.prototype.slice.call(t,e,n);(e==
 null||e<0)&&(e=0),(n==null||n>t.length)&&(n=t.length);var r=new X(n-e);return r.set(t.subarray(e,n)),
 r},"slc"),Ct=a(function(t,e,n,r){if(X.prototype.fill)return X.prototype.fill.call(t,e,n,r);for((n==null||
-n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),gc=a(function(t,e,n,r){
+n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),mc=a(function(t,e,n,r){
 if(X.prototype.copyWithin)return X.prototype.copyWithin.call(t,e,n,r);for((n==null||n<0)&&(n=0),(r==
-null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var mc=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
- high","match distance too far back","unexpected EOF"],W=a(function(t,e,n){var r=new Error(e||mc[t]);
+null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var yc=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
+ high","match distance too far back","unexpected EOF"],W=a(function(t,e,n){var r=new Error(e||yc[t]);
 if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,W),!n)throw r;return r},"err"),Hs=a(function(t,e,n){
-for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),yc=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
-2]<<16|t[e+3]<<24)>>>0},"b4"),wc=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
+for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),wc=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
+2]<<16|t[e+3]<<24)>>>0},"b4"),xc=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
 var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&W(0);var u=6-o,f=i==3?4:i,d=Hs(t,u,f);u+=f;var l=c?1<<
 c:o,p=Hs(t,u,l)+(c==1&&256),m=p;if(!o){var x=1<<10+(t[5]>>3);m=x+(x>>3)*(t[5]&7)}m>2145386496&&W(1);
 var g=new X((e==1?p||m:e?0:m)+12);return g[0]=1,g[4]=4,g[8]=8,{b:u+l,y:0,l:0,d,w:e&&e!=1?e:g.subarray(
-12),e:m,o:new Pn(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return yc(
+12),e:m,o:new Pn(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return wc(
 t,4)+8;W(0)},"rzfh"),at=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),Mt=a(function(t,e,n){
-var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&W(3);for(var s=1<<o,i=s,c=-1,u=-1,f=-1,d=s,l=new lc(512+(s<<2)),p=new pc(
+var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&W(3);for(var s=1<<o,i=s,c=-1,u=-1,f=-1,d=s,l=new pc(512+(s<<2)),p=new gc(
 l,0,256),m=new Nn(l,0,256),x=new Nn(l,512,s),g=512+(s<<1),w=new X(l,g,s),T=new X(l,g+s);c<255&&i>0;){
 var y=at(i+1),O=r>>3,E=(1<<y+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<y)-1,S=E-i-1,C=v&b;if(C<
 S?(r+=y,v=C):(r+=y+1,v>b&&(v-=S)),p[++c]=--v,v==-1?(i+=v,w[--d]=c):i-=v,!v)do{var q=r>>3;u=(t[q]|t[q+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&W(0);for(var N=0,P=(s>>1)+(s>>3)+3,F=s-1,L=0;L<=c;++L){
 var B=p[L];if(B<1){m[L]=-B;continue}for(f=0;f<B;++f){w[N]=L;do N=N+P&F;while(N>=d)}}for(N&&W(0),f=0;f<
-s;++f){var R=m[w[f]]++,A=T[f]=o-at(R);x[f]=(R<<A)-s}return[r+7>>3,{b:o,s:w,n:T,t:x}]},"rfse"),xc=a(function(t,e){
+s;++f){var R=m[w[f]]++,A=T[f]=o-at(R);x[f]=(R<<A)-s}return[r+7>>3,{b:o,s:w,n:T,t:x}]},"rfse"),bc=a(function(t,e){
 var n=0,r=-1,o=new X(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new Nn(o.buffer,268);if(s<
 128){var f=Mt(t,e+1,6),d=f[0],l=f[1];e+=s;var p=d<<3,m=t[e];m||W(0);for(var x=0,g=0,w=l.b,T=w,y=(++e<<
 3)-8+at(m);y-=w,!(y<p);){var O=y>>3;if(x+=(t[O]|t[O+1]<<8)>>(y&7)&(1<<w)-1,i[++r]=l.s[x],y-=T,y<p)break;
@@ -352,33 +352,33 @@ W(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var v=0;f
 b>11&&W(0),v+=b&&1<<b-1}var S=at(v)+1,C=1<<S,q=C-v;for(q&q-1&&W(0),i[r++]=at(q)+1,n=0;n<r;++n){var b=i[n];
 ++c[i[n]=b&&S+1-b]}var N=new X(C<<1),P=N.subarray(0,C),F=N.subarray(C);for(u[S]=0,n=S;n>0;--n){var L=u[n];
 Ct(F,n,L,u[n-1]=L+c[n]*(1<<S-n))}for(u[0]!=C&&W(0),n=0;n<r;++n){var B=i[n];if(B){var R=u[B];Ct(P,n,R,
-u[B]=R+(1<<S-B))}}return[e,{n:F,b:S,s:P}]},"rhu"),bc=Mt(new X([81,16,99,140,49,198,24,99,12,33,196,24,
-99,102,102,134,70,146,4]),0,6)[1],vc=Mt(new X([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
-68,68,68,68,68,68,68,68,36,9]),0,6)[1],Ec=Mt(new X([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
+u[B]=R+(1<<S-B))}}return[e,{n:F,b:S,s:P}]},"rhu"),vc=Mt(new X([81,16,99,140,49,198,24,99,12,33,196,24,
+99,102,102,134,70,146,4]),0,6)[1],Ec=Mt(new X([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
+68,68,68,68,68,68,68,68,36,9]),0,6)[1],Oc=Mt(new X([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
 Us=a(function(t,e){for(var n=t.length,r=new Pn(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),to=new X(
-new Pn([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Oc=Us(to,0),no=new X(
-new Pn([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),Ac=Us(no,3),
+new Pn([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Ac=Us(to,0),no=new X(
+new Pn([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),Tc=Us(no,3),
 It=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||W(0);for(var u=0,f=n.
 b,d=(r<<3)-8+at(s)-f,l=-1;d>c&&l<o;){var p=d>>3,m=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(d&7);u=(u<<f|m)&i,e[++l]=
-n.s[u],d-=f=n.n[u]}(d!=c||l+1!=o)&&W(0)},"dhu"),Tc=a(function(t,e,n){var r=6,o=e.length,s=o+3>>2,i=s<<
+n.s[u],d-=f=n.n[u]}(d!=c||l+1!=o)&&W(0)},"dhu"),Rc=a(function(t,e,n){var r=6,o=e.length,s=o+3>>2,i=s<<
 1,c=s+i;It(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),It(t.subarray(r,r+=t[2]|t[3]<<8),e.subarray(
 s,i),n),It(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),It(t.subarray(r),e.subarray(c),n)},"dhu4"),
-Rc=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
+Sc=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
 if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(Ct(n,t[o],e.y,e.y+=c),n):Ct(new X(c),t[o]));if(!(u>t.length)){
 if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):eo(t,o,u);if(i==2){var f=t[o],d=f&3,l=f>>
 2&3,p=f>>4,m=0,x=0;d<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=f>>3:(x=l,l<2?(p|=(t[++o]&63)<<4,m=t[o]>>
 6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,m=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&63)<<12,m=
 t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var g=n?n.subarray(e.y,e.y+e.m):new X(e.m),w=g.length-p;if(d==0)g.
-set(t.subarray(o,o+=p),w);else if(d==1)Ct(g,t[o++],w);else{var T=e.h;if(d==2){var y=xc(t,o);m+=o-(o=
-y[0]),e.h=T=y[1]}else T||W(0);(x?Tc:It)(t.subarray(o,o+=m),g.subarray(w),T)}var O=t[o++];if(O){O==255?
-O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&W(0);for(var v=[vc,Ec,bc],b=2;b>
+set(t.subarray(o,o+=p),w);else if(d==1)Ct(g,t[o++],w);else{var T=e.h;if(d==2){var y=bc(t,o);m+=o-(o=
+y[0]),e.h=T=y[1]}else T||W(0);(x?Rc:It)(t.subarray(o,o+=m),g.subarray(w),T)}var O=t[o++];if(O){O==255?
+O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&W(0);for(var v=[Ec,Oc,vc],b=2;b>
 -1;--b){var S=E>>(b<<1)+2&3;if(S==1){var C=new X([0,0,t[o++]]);v[b]={s:C.subarray(2,3),n:C.subarray(
 0,1),t:new Nn(C.buffer,0,1),b:0}}else S==2?(r=Mt(t,o,9-(b&1)),o=r[0],v[b]=r[1]):S==3&&(e.t||W(0),v[b]=
 e.t[b])}var q=e.t=v,N=q[0],P=q[1],F=q[2],L=t[u-1];L||W(0);var B=(u<<3)-8+at(L)-F.b,R=B>>3,A=0,k=(t[R]|
 t[R+1]<<8)>>(B&7)&(1<<F.b)-1;R=(B-=P.b)>>3;var M=(t[R]|t[R+1]<<8)>>(B&7)&(1<<P.b)-1;R=(B-=N.b)>>3;var j=(t[R]|
 t[R+1]<<8)>>(B&7)&(1<<N.b)-1;for(++O;--O;){var ee=F.s[k],se=F.n[k],ae=N.s[j],le=N.n[j],pe=P.s[M],Ne=P.
 n[M];R=(B-=pe)>>3;var et=1<<pe,ge=et+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(B&7)&et-1);R=(B-=no[ae])>>
-3;var je=Ac[ae]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(B&7)&(1<<no[ae])-1);R=(B-=to[ee])>>3;var tt=Oc[ee]+((t[R]|
+3;var je=Tc[ae]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(B&7)&(1<<no[ae])-1);R=(B-=to[ee])>>3;var tt=Ac[ee]+((t[R]|
 t[R+1]<<8|t[R+2]<<16)>>(B&7)&(1<<to[ee])-1);if(R=(B-=se)>>3,k=F.t[k]+((t[R]|t[R+1]<<8)>>(B&7)&(1<<se)-
 1),R=(B-=le)>>3,j=N.t[j]+((t[R]|t[R+1]<<8)>>(B&7)&(1<<le)-1),R=(B-=Ne)>>3,M=P.t[M]+((t[R]|t[R+1]<<8)>>
 (B&7)&(1<<Ne)-1),ge>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=ge-=3;else{var mt=ge-(tt!=0);mt?(ge=mt==3?e.
@@ -391,10 +391,10 @@ e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");va
 t.prototype.push=function(e,n){if(typeof this.s=="number"){var r=Math.min(e.length,this.s);e=e.subarray(
 r),this.s-=r}var o=e.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new X(0),!0);return}s<5&&
 W(5)}else if(s<18){this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=js(this.c,s),this.c=[],
-this.l=0),typeof(this.s=wc(e))=="number")return this.push(e,n)}if(typeof this.s!="number"){if(s<(this.
+this.l=0),typeof(this.s=xc(e))=="number")return this.push(e,n)}if(typeof this.s!="number"){if(s<(this.
 z||3)){n&&W(5),this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=js(this.c,s),this.c=[],this.
 l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[this.s.b+2]<<13))){n&&W(
-5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=Rc(e,this.s);if(i)this.ondata(i,!1),gc(
+5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=Sc(e,this.s);if(i)this.ondata(i,!1),mc(
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&W(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
 s.c*4,this.push(u,n);return}}}else n&&W(5)},t})();var Xn={};ka(Xn,{CONFIG:()=>Ae,TYPES:()=>Oe,chainHash:()=>J,readAnswer:()=>Oo,readBatchHead:()=>Ve,readCertificate:()=>He,
@@ -410,15 +410,15 @@ Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: ex
 a(z,"_getOwnOption");function ct(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
 : expected function, got ${typeof t}`);return t}a(ct,"afunction");var Fs=U,ro=a((...t)=>I(...t),"con\
 catBytes"),Gs=a(t=>Ue(t),"hexToBytes"),Ht=dn,oo=a(t=>ts(t),"randomBytes"),In=BigInt(0),Ds=BigInt(1),
-Sc=a(t=>t?`"${t}" `:"","atitle");function ve(t,e=""){if(typeof t!="boolean")throw new TypeError(Sc(e)+
-"expected boolean, got type="+typeof t);return t}a(ve,"abool");function kc(t){if(typeof t=="bigint"){
-if(!ze(t))throw new RangeError("positive bigint expected, got "+t)}else bt(t);return t}a(kc,"abignum\
+kc=a(t=>t?`"${t}" `:"","atitle");function ve(t,e=""){if(typeof t!="boolean")throw new TypeError(kc(e)+
+"expected boolean, got type="+typeof t);return t}a(ve,"abool");function $c(t){if(typeof t=="bigint"){
+if(!ze(t))throw new RangeError("positive bigint expected, got "+t)}else bt(t);return t}a($c,"abignum\
 ber");function jt(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
 "expected safe integer, got "+t)}}a(jt,"asafenumber");function Ks(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
 ""?In:BigInt("0x"+t)}a(Ks,"hexToNumber");function Mn(t){return Ks(U(t))}a(Mn,"bytesToNumberBE");function vt(t){
 return Ks(U(We(Re(t)).reverse()))}a(vt,"bytesToNumberLE");function so(t,e){if(Pe(e),e===0)throw new Error(
-"zero output length is invalid");t=kc(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
+"zero output length is invalid");t=$c(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return Ue(r.padStart(n,"0"))}a(so,"numberToBytesBE");function zs(t,e){return so(
 t,e).reverse()}a(zs,"numberToBytesLE");function We(t){return Uint8Array.from(ie(t))}a(We,"copyBytes");function ze(t){return typeof t=="bigint"&&In<=t}a(ze,"isPosBig");function io(t,e,n){return ze(t)&&ze(
 e)&&ze(n)&&e<=t&&t<n}a(io,"inRange");function ao(t,e,n,r){if(!io(e,n,r))throw new RangeError("expect\
@@ -428,15 +428,15 @@ ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(ao,"aInRange");function co(t){if(
 i)}catch{throw new TypeError(`${f} is invalid: expected own property`)}if(u&&d===void 0)return;let l=typeof d;
 if(l!==c||d===null)throw new TypeError(`${f} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
 let s=a((i,c)=>Object.entries(i).forEach(([u,f])=>o(u,f,c)),"iter");s(e,!1),s(n,!0)}a($e,"validateOb\
-ject");var re=BigInt(0),V=BigInt(1),ut=BigInt(2),Zs=BigInt(3),uo=BigInt(4),Xs=BigInt(5),$c=BigInt(7),Js=BigInt(
-8),Bc=BigInt(9),_c=BigInt(15),Qs=BigInt(16),Nc=BigInt("0x10000000000000000");function Q(t,e){if(e<=re)
-throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=re?n:e+n}a(Q,"mod");function Pc(t,e,n){
+ject");var re=BigInt(0),V=BigInt(1),ut=BigInt(2),Zs=BigInt(3),uo=BigInt(4),Xs=BigInt(5),Bc=BigInt(7),Js=BigInt(
+8),_c=BigInt(9),Nc=BigInt(15),Qs=BigInt(16),Pc=BigInt("0x10000000000000000");function Q(t,e){if(e<=re)
+throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=re?n:e+n}a(Q,"mod");function Ic(t,e,n){
 if(n<=V)throw new Error("pow: expected modulus > 1, got "+n);if(typeof e!="bigint")throw new TypeError(
 "invalid exponent: expected bigint, got "+typeof e);if(e<re)throw new Error("invalid exponent, negat\
-ives unsupported");if(e===re)return V;if(e===V)return t;let r=t%n;if(r<re&&(r+=n),e<Nc){let c=V;for(;e>
-re;)e&V&&(c=c*r%n),r=r*r%n,e>>=V;return c}let o=[];for(;e>re;)o.push(Number(e&_c)),e>>=uo;let s=new Array(
+ives unsupported");if(e===re)return V;if(e===V)return t;let r=t%n;if(r<re&&(r+=n),e<Pc){let c=V;for(;e>
+re;)e&V&&(c=c*r%n),r=r*r%n,e>>=V;return c}let o=[];for(;e>re;)o.push(Number(e&Nc)),e>>=uo;let s=new Array(
 16);s[0]=V,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];for(let c=o.length-2;c>=
-0;c--){i=i*i%n,i=i*i%n,i=i*i%n,i=i*i%n;let u=o[c];u!==0&&(i=i*s[u]%n)}return i}a(Pc,"pow");function Ee(t,e,n){
+0;c--){i=i*i%n,i=i*i%n,i=i*i%n,i=i*i%n;let u=o[c];u!==0&&(i=i*s[u]%n)}return i}a(Ic,"pow");function Ee(t,e,n){
 if(n<=V)throw new Error("pow2: expected modulus > 1, got "+n);if(e<re)throw new Error("pow2: expecte\
 d non-negative exponent, got "+e);let r=t;for(;e-- >re;)r*=r,r%=n;return r}a(Ee,"pow2");function Vs(t,e){
 if(t===re)throw new Error("invert: expected non-zero number");if(e<=V)throw new Error("invert: expec\
@@ -444,11 +444,11 @@ ted modulus > 1, got "+e);let n=Q(t,e),r=e,o=re,s=V;for(;n!==re;){let c=r/n,u=r-
 o=s,s=f}if(r!==V)throw new Error("invert: does not exist");return Q(o,e)}a(Vs,"invert");function fo(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(fo,"as\
 sertIsSquare");function ho(t,e){if((t&V)===re)throw new Error(e+": expected odd modulus, got "+t)}a(
 ho,"aoddModulus");function ei(t,e){let n=t,r=(n.ORDER+V)/uo,o=n.pow(e,r);return fo(n,o,e),o}a(ei,"sq\
-rt3mod4");function Ic(t,e){let n=t,r=(n.ORDER-Xs)/Js,o=n.mul(e,ut),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
-n.mul(i,ut),s),u=n.mul(i,n.sub(c,n.ONE));return fo(n,u,e),u}a(Ic,"sqrt5mod8");function Cc(t){let e=Un(
-t),n=ti(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+$c)/Qs;return((c,u)=>{let f=c,d=f.pow(u,
+rt3mod4");function Cc(t,e){let n=t,r=(n.ORDER-Xs)/Js,o=n.mul(e,ut),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
+n.mul(i,ut),s),u=n.mul(i,n.sub(c,n.ONE));return fo(n,u,e),u}a(Cc,"sqrt5mod8");function Mc(t){let e=Un(
+t),n=ti(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+Bc)/Qs;return((c,u)=>{let f=c,d=f.pow(u,
 i),l=f.mul(d,r),p=f.mul(d,o),m=f.mul(d,s),x=f.eql(f.sqr(l),u),g=f.eql(f.sqr(p),u);d=f.cmov(d,l,x),l=
-f.cmov(m,p,g);let w=f.eql(f.sqr(l),u),T=f.cmov(d,l,w);return fo(f,T,u),T})}a(Cc,"sqrt9mod16");function ti(t){
+f.cmov(m,p,g);let w=f.eql(f.sqr(l),u),T=f.cmov(d,l,w);return fo(f,T,u),T})}a(Mc,"sqrt9mod16");function ti(t){
 if(t<Zs)throw new Error("sqrt is not defined for small field");ho(t,"tonelliShanks");let e=t-V,n=0;for(;e%
 ut===re;)e/=ut,n++;let r=ut,o=Un(t);for(;Ut(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
  root: probably non-prime P");if(n===1)return ei;let s=o.pow(r,e),i=(e+V)/ut;return a(function(u,f){
@@ -456,36 +456,36 @@ let d=u;if(d.is0(f))return f;if(Ut(d,f)!==1)throw new Error("Cannot find square 
 d.ONE,s),m=d.pow(f,e),x=d.pow(f,i);for(;!d.eql(m,d.ONE);){if(d.is0(m))throw new Error("Cannot find s\
 quare root: probably non-prime P");let g=1,w=d.sqr(m);for(;!d.eql(w,d.ONE);)if(g++,w=d.sqr(w),g===l)
 throw new Error("Cannot find square root");let T=V<<BigInt(l-g-1),y=d.pow(p,T);l=g,p=d.sqr(y),m=d.mul(
-m,p),x=d.mul(x,y)}return x},"tonelliSlow")}a(ti,"tonelliShanks");function Mc(t){return ho(t,"Fp.sqrt"),
-t%uo===Zs?ei:t%Js===Xs?Ic:t%Qs===Bc?Cc(t):ti(t)}a(Mc,"FpSqrt");var ni=a((t,e)=>(Q(t,e)&V)===V,"isNeg\
-ativeLE"),Hc=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
+m,p),x=d.mul(x,y)}return x},"tonelliSlow")}a(ti,"tonelliShanks");function Hc(t){return ho(t,"Fp.sqrt"),
+t%uo===Zs?ei:t%Js===Xs?Cc:t%Qs===_c?Mc(t):ti(t)}a(Hc,"FpSqrt");var ni=a((t,e)=>(Q(t,e)&V)===V,"isNeg\
+ativeLE"),jc=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
 "addN","subN","mulN","sqrN"];function Et(t){if(Ke(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
 'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);jt(t.BYTES,"BYTES"),jt(t.BITS,"BIT\
-S");for(let e of Hc)ct(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
+S");for(let e of jc)ct(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(t.ORDER<=V)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
 return t}a(Et,"validateField");function jn(t,e,n=!1){Et(t),Cn(e,"nums"),ve(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
 void 0),s=e.reduce((c,u,f)=>r.is0(u)?c:(o[f]=c,r.mul(c,u)),r.ONE),i=r.inv(s);return e.reduceRight((c,u,f)=>r.
 is0(u)?c:(o[f]=r.mul(c,o[f]),r.mul(c,u)),i),o}a(jn,"FpInvertBatch");function Ut(t,e){Et(t);let n=t;ho(n.ORDER,"FpLegendre");let r=(n.ORDER-V)/ut,o=n.pow(e,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
-bol result");return s?1:i?0:-1}a(Ut,"FpLegendre");function jc(t,e){if(e!==void 0&&bt(e),t<=re)throw new Error("invalid n length: expected positive n, \
+bol result");return s?1:i?0:-1}a(Ut,"FpLegendre");function Uc(t,e){if(e!==void 0&&bt(e),t<=re)throw new Error("invalid n length: expected positive n, \
 got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive bit length, got "+e);
 let n=co(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
-en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(jc,"nLengt\
+en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(Uc,"nLengt\
 h");var Ys=new WeakMap,Hn=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=re;ONE=V;_lengths;_mod;constructor(e,n={}){
 if(e<=V)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,$e(n,{},{BITS:"\
 number",sqrt:"function",isLE:"boolean",allowedLengths:"object",modFromBytes:"boolean"});let o=z(n,"B\
 ITS"),s=z(n,"sqrt"),i=z(n,"isLE"),c=z(n,"allowedLengths"),u=z(n,"modFromBytes");typeof o=="number"&&
 (r=o),typeof s=="function"&&Object.defineProperty(this,"sqrt",{value:s,enumerable:!0}),typeof i=="bo\
 olean"&&(this.isLE=i),c&&(this._lengths=Object.freeze(c.slice())),typeof u=="boolean"&&(this._mod=u);
-let{nBitLength:f,nByteLength:d}=jc(e,r);if(d>2048)throw new Error("invalid field: expected ORDER of \
+let{nBitLength:f,nByteLength:d}=Uc(e,r);if(d>2048)throw new Error("invalid field: expected ORDER of \
 <= 2048 bytes");this.ORDER=e,this.BITS=f,this.BYTES=d,Object.freeze(this)}create(e){return Q(e,this.
 ORDER)}isValid(e){if(typeof e!="bigint")throw new TypeError("invalid field element: expected bigint,\
  got "+typeof e);return re<=e&&e<this.ORDER}is0(e){return e===re}isValidNot0(e){return!this.is0(e)&&
 this.isValid(e)}isOdd(e){return(e&V)===V}neg(e){return Q(-e,this.ORDER)}eql(e,n){return e===n}sqr(e){
 return Q(e*e,this.ORDER)}add(e,n){return Q(e+n,this.ORDER)}sub(e,n){return Q(e-n,this.ORDER)}mul(e,n){
-return Q(e*n,this.ORDER)}pow(e,n){return Pc(e,n,this.ORDER)}div(e,n){return Q(e*Vs(n,this.ORDER),this.
+return Q(e*n,this.ORDER)}pow(e,n){return Ic(e,n,this.ORDER)}div(e,n){return Q(e*Vs(n,this.ORDER),this.
 ORDER)}sqrN(e){return e*e}addN(e,n){return e+n}subN(e,n){return e-n}mulN(e,n){return e*n}inv(e){return Vs(
-e,this.ORDER)}sqrt(e){let n=Ys.get(this);return n||Ys.set(this,n=Mc(this.ORDER)),n(this,e)}toBytes(e){
+e,this.ORDER)}sqrt(e){let n=Ys.get(this);return n||Ys.set(this,n=Hc(this.ORDER)),n(this,e)}toBytes(e){
 return this.isLE?zs(e,this.BYTES):so(e,this.BYTES)}fromBytes(e,n=!1){ie(e),ve(n,"skipValidation");let{
 _lengths:r,BYTES:o,isLE:s,ORDER:i,_mod:c}=this;if(r){if(e.length<1||!r.includes(e.length)||e.length>
 o)throw new Error("Field.fromBytes: expected "+r+" bytes, got "+e.length);let f=new Uint8Array(o);f.
@@ -493,32 +493,32 @@ set(e,s?0:f.length-e.length),e=f}if(e.length!==o)throw new Error("Field.fromByte
 tes, got "+e.length);let u=s?vt(e):Mn(e);if(c&&(u=Q(u,i)),!n&&!this.isValid(u))throw new Error("inva\
 lid field element: outside of range 0..ORDER");return u}invertBatch(e){return jn(this,e,!0)}cmov(e,n,r){
 return ve(r,"condition"),r?n:e}};function Un(t,e={}){return Object.freeze(Hn.prototype),new Hn(t,e)}
-a(Un,"Field");var go=BigInt(0),qt=BigInt(1),Uc=BigInt(4),lo=16,ri=128,qc=5,oi=2**31;function Lt(t){let e=t;if(typeof e!=
+a(Un,"Field");var go=BigInt(0),qt=BigInt(1),qc=BigInt(4),lo=16,ri=128,Lc=5,oi=2**31;function Lt(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);ct(e.fromAffine,"\
 Point.fromAffine"),ct(e.fromBytes,"Point.fromBytes"),ct(e.fromHex,"Point.fromHex"),Ke(e.BASE,"Point.\
 BASE"),Ke(e.ZERO,"Point.ZERO"),Et(e.Fp),Et(e.Fn)}a(Lt,"validatePointCons");function ii(t,e){Lt(t),ai(
 e,t);let n=jn(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(ii,"normaliz\
-eZ");function Lc(t,e,n=1){if(bt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
-expected ["+n+".."+e+"], got W="+t)}a(Lc,"validateW");function Dc(t,e){let n=t*(4*e+128);if(n>oi)throw new RangeError(
-"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+oi/2**20+" MiB")}a(Dc,"val\
-idateTableBytes");function Fc(t,e){if(t!==void 0){ct(t,"randomBytes");try{let n=t(e);if(!Ht(n)||n.length!==
-e)return}catch{return}return t}}a(Fc,"probeRandomBytes");function ai(t,e){Cn(t,"points"),t.forEach((n,r)=>{
-if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(ai,"validateMSMPoints");function Gc(t,e,n){
+eZ");function Dc(t,e,n=1){if(bt(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
+expected ["+n+".."+e+"], got W="+t)}a(Dc,"validateW");function Fc(t,e){let n=t*(4*e+128);if(n>oi)throw new RangeError(
+"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+oi/2**20+" MiB")}a(Fc,"val\
+idateTableBytes");function Gc(t,e){if(t!==void 0){ct(t,"randomBytes");try{let n=t(e);if(!Ht(n)||n.length!==
+e)return}catch{return}return t}}a(Gc,"probeRandomBytes");function ai(t,e){Cn(t,"points"),t.forEach((n,r)=>{
+if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(ai,"validateMSMPoints");function Kc(t,e,n){
 if(!Array.isArray(t))throw new Error("array of scalars expected");t.forEach((r,o)=>{if(!(n===void 0?
-e.isValid(r):ze(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(Gc,"validateMSMScalars");
-var ci=new WeakMap;function po(t){return ci.get(t)||1}a(po,"getWindowSize");function Kc(t,e){let n=t.
-double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(Kc,"oddMultiples");function zc(t,e){
+e.isValid(r):ze(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(Kc,"validateMSMScalars");
+var ci=new WeakMap;function po(t){return ci.get(t)||1}a(po,"getWindowSize");function zc(t,e){let n=t.
+double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(zc,"oddMultiples");function Wc(t,e){
 let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>go;){let i=0;t&qt&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
-i)),s.push(i),t>>=qt}return s}a(zc,"wnafDigits");function Wc(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
+i)),s.push(i),t>>=qt}return s}a(Wc,"wnafDigits");function Vc(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
 e),c=[];for(let u=0;u<n;u++){let f=Number(t&s);t>>=i,f>o&&(f-=r,t+=qt),c.push(f)}if(t!==go)throw new Error(
-"invalid wnaf");return c}a(Wc,"signedWindowDigits");function Vc(t,e,n){let r=0;for(let s of n)r=Math.
+"invalid wnaf");return c}a(Vc,"signedWindowDigits");function Yc(t,e,n){let r=0;for(let s of n)r=Math.
 max(r,s.length);let o=t;for(let s=r-1;s>=0;s--){s!==r-1&&(o=o.double());for(let i=0;i<n.length;i++){
-let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(Vc,"wnafWalk");
+let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(Yc,"wnafWalk");
 var qn=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
-Lt(e),this.randomBytes=Fc(n,lo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
+Lt(e),this.randomBytes=Gc(n,lo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=e;for(let u=0;u<o;u++){let f=c;for(let d=0;d<s;d++)i.push(f),
 f=f.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(e,n){let{W:r,windows:o,
-comp:s}=e,i=2**(r-1),c=Wc(n,r,o),u=this.ZERO,f=this.BASE;for(let d=0;d<o;d++){let l=c[d],p=d*i,m=Math.
+comp:s}=e,i=2**(r-1),c=Vc(n,r,o),u=this.ZERO,f=this.BASE;for(let d=0;d<o;d++){let l=c[d],p=d*i,m=Math.
 abs(l)-1,x=s[p];for(let w=1;w<i;w++)x=w===m?s[p+w]:x;let g=x.negate();l===0?f=f.add(s[p]):u=u.add(l<
 0?g:x)}return{p:u,f}}getWnafPrecomputes(e,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.W===
 e&&c.bits===r);return i||(i=this.buildWnafTable(n,e,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
@@ -530,19 +530,19 @@ validateMulInput(e,n),this.runCT(e,n,this.bits,r)}mulCTBlinded(e,n,r){if(this.va
 this.randomBytes===void 0)throw new Error("randomBytes is required for scalar blinding");let o=this.
 Point.Fn.BITS+ri,s=this.randomBytes(lo);if(!Ht(s)||s.length!==lo)throw new Error("randomBytes return\
 ed invalid byte array");s[0]=s[0]&63|128;let i=n+Mn(s)*this.Point.Fn.ORDER;return this.runCT(e,i,o,r)}fixedWindowCT(e,n,r){
-let o=qc,s=1<<o,i=Ws(o),c=new Array(s);c[0]=this.ZERO;for(let d=1;d<s;d++)c[d]=c[d-1].add(e);let u=Math.
+let o=Lc,s=1<<o,i=Ws(o),c=new Array(s);c[0]=this.ZERO;for(let d=1;d<s;d++)c[d]=c[d-1].add(e);let u=Math.
 ceil(r/o),f=this.ZERO;for(let d=u-1;d>=0;d--){if(d!==u-1)for(let m=0;m<o;m++)f=f.double();let l=Number(
 n>>BigInt(d*o)&i),p=c[0];for(let m=1;m<s;m++)p=m===l?c[m]:p;f=f.add(p)}return{p:f,f}}shouldBlind(e,n){
 return this.randomBytes===void 0?!1:n===qt?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
 baseCanBeBlinded=this.mulUnsafe(this.BASE,this.Point.Fn.ORDER).is0()),this.baseCanBeBlinded)}mulSecret(e,n,r,o){
 return this.shouldBlind(e,r)?this.mulCTBlinded(e,n,o):this.mulCT(e,n,o)}mulUnsafe(e,n,r){if(this.assertPoint(
-e),!ze(n))throw new Error("invalid scalar");let o=po(e);if(o===1||n>=this.Point.Fn.ORDER)return Yc(this.
+e),!ze(n))throw new Error("invalid scalar");let o=po(e);if(o===1||n>=this.Point.Fn.ORDER)return Zc(this.
 Point,[e],[n],!0);let s=this.getWnafPrecomputes(o,e,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(e,n){
-this.assertPoint(e),Lc(n,this.bits);let r=Math.ceil((this.bits+ri)/n)+1;Dc(r*2**(n-1),this.Point.Fp.
-BYTES),ci.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return po(e)!==1}};function Yc(t,e,n,r=!1){
-if(Lt(t),ai(e,t),ve(r,"allowOversized"),Gc(n,t.Fn,r?t.Fn.ORDER**Uc:void 0),e.length!==n.length)throw new Error(
-"arrays of points and scalars must have equal length");let o=e.map(i=>Kc(i,4)),s=n.map(i=>zc(i,4));return Vc(
-t.ZERO,o,s)}a(Yc,"mulAddUnsafe");function si(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
+this.assertPoint(e),Dc(n,this.bits);let r=Math.ceil((this.bits+ri)/n)+1;Fc(r*2**(n-1),this.Point.Fp.
+BYTES),ci.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return po(e)!==1}};function Zc(t,e,n,r=!1){
+if(Lt(t),ai(e,t),ve(r,"allowOversized"),Kc(n,t.Fn,r?t.Fn.ORDER**qc:void 0),e.length!==n.length)throw new Error(
+"arrays of points and scalars must have equal length");let o=e.map(i=>zc(i,4)),s=n.map(i=>Wc(i,4));return Yc(
+t.ZERO,o,s)}a(Zc,"mulAddUnsafe");function si(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
 = n");return Et(e),e}else return Un(t,{isLE:n})}a(si,"createField");function ui(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
@@ -551,8 +551,8 @@ void 0&&(s[u]=f)}for(let u of["p","n","h"]){let f=s[u];if(!(ze(f)&&f!==go))throw
  must be positive bigint`)}let i=si(s.p,z(n,"Fp"),r),c=si(s.n,z(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
 Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(ui,"createCurveFields");function fi(t,e){return a(function(r){
-let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(fi,"createKeygen");var Ln=BigInt(0),Dt=BigInt(1),Dn=BigInt(2),Zc=BigInt(4),di=BigInt(8);function Xc(t,e,n,r){let o=t.sqr(
-n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(Xc,"i\
+let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(fi,"createKeygen");var Ln=BigInt(0),Dt=BigInt(1),Dn=BigInt(2),Xc=BigInt(4),di=BigInt(8);function Jc(t,e,n,r){let o=t.sqr(
+n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(Jc,"i\
 sEdValidXY");function hi(t,e={}){$e(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=ui("edwards",t,n,
 z(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(Ut(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
 st be a square in Fp for complete addition formulas");if(Ut(o,i.d)!==-1)throw new Error("edwards: CU\
@@ -561,7 +561,7 @@ function"});let u=z(n,"randomBytes")??oo,f=z(n,"uvRatio"),d=Dn<<BigInt(o.BYTES*8
 "edwards: Fp must be little-endian");if(o.ORDER>=d>>Dt)throw new RangeError("edwards: Fp needs a spa\
 re top bit for the sign of x, use wider Fp");function l(O){if(!o.isOdd)throw new Error("Field does n\
 ot have .isOdd()");return o.isOdd(O)}a(l,"isOdd");let p=f===void 0?(O,E)=>{try{return{isValid:!0,value:o.
-sqrt(o.div(O,E))}}catch{return{isValid:!1,value:Ln}}}:f;if(!Xc(o,i,i.Gx,i.Gy))throw new Error("bad c\
+sqrt(o.div(O,E))}}catch{return{isValid:!1,value:Ln}}}:f;if(!Jc(o,i,i.Gx,i.Gy))throw new Error("bad c\
 urve params: generator point");let m=o.eql(i.a,o.neg(o.ONE))?O=>o.neg(O):o.eql(i.a,o.ONE)?O=>O:O=>o.
 mul(i.a,O);function x(O,E,v=!1){let b=v?Dt:Ln;return ao("coordinate "+O,E,b,o.ORDER),E}a(x,"acoord");
 function g(O){if(!(O instanceof w))throw new Error("EdwardsPoint expected")}a(g,"aedpoint");class w{static{
@@ -595,7 +595,7 @@ this,E,T)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){retur
 n).is0()}toAffine(E){let v=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
 expected bigint, got type='+typeof b);let{X:S,Y:C,Z:q}=v,N=v.is0();b==null&&(b=N?o.create(di):o.inv(
 q));let P=o.mul(S,b),F=o.mul(C,b),L=o.mul(q,b);if(N)return{x:o.ZERO,y:o.ONE};if(!o.eql(L,o.ONE))throw new Error(
-"invZ was invalid");return{x:P,y:F}}clearCofactor(){return c===Dt?this:c===Dn?this.double():c===Zc?this.
+"invZ was invalid");return{x:P,y:F}}clearCofactor(){return c===Dt?this:c===Dn?this.double():c===Xc?this.
 double().double():c===di?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
 toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return Fs(this.toBytes())}toString(){
 return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>ii(w,O),"normalize"),y=new qn(w,u);return y.
@@ -630,22 +630,22 @@ alidPublicKey");let R={getExtendedPublicKey:E,randomSecretKey:F,isValidSecretKey
 toMontgomery(A){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(t.fromBytes(A))},toMontgomerySecret(A){if(m===void 0)throw new Error("Montgomery conversion\
  is not supported for this curve");return m(A)}};return Object.freeze(P),Object.freeze(R),Object.freeze(
-{keygen:fi(F,v),getPublicKey:v,sign:S,verify:q,utils:R,Point:t,lengths:P})}a(li,"eddsa");var mo=BigInt(1),pi=BigInt(2);var Jc=BigInt(5),Qc=BigInt(8),yo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
-fffffed"),eu={p:yo,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:Qc,
+{keygen:fi(F,v),getPublicKey:v,sign:S,verify:q,utils:R,Point:t,lengths:P})}a(li,"eddsa");var mo=BigInt(1),pi=BigInt(2);var Qc=BigInt(5),eu=BigInt(8),yo=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+fffffed"),tu={p:yo,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:eu,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
-666666666666658")};function tu(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=yo,c=t*t%
-s*t%s,u=Ee(c,pi,s)*c%s,f=Ee(u,mo,s)*t%s,d=Ee(f,Jc,s)*f%s,l=Ee(d,e,s)*d%s,p=Ee(l,n,s)*l%s,m=Ee(p,r,s)*
-p%s,x=Ee(m,o,s)*m%s,g=Ee(x,o,s)*m%s,w=Ee(g,e,s)*d%s;return{pow_p_5_8:Ee(w,pi,s)*t%s,b2:c}}a(tu,"ed25\
+666666666666658")};function nu(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=yo,c=t*t%
+s*t%s,u=Ee(c,pi,s)*c%s,f=Ee(u,mo,s)*t%s,d=Ee(f,Qc,s)*f%s,l=Ee(d,e,s)*d%s,p=Ee(l,n,s)*l%s,m=Ee(p,r,s)*
+p%s,x=Ee(m,o,s)*m%s,g=Ee(x,o,s)*m%s,w=Ee(g,e,s)*d%s;return{pow_p_5_8:Ee(w,pi,s)*t%s,b2:c}}a(nu,"ed25\
 519_pow_2_252_3");function yi(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(yi,"adjustScalarBytes");var gi=BigInt(
-"19681161376707505956807079304988542015446066515923890162744021073123829784752");function nu(t,e){let n=yo,
-r=Q(e*e*e,n),o=Q(r*r*e,n),s=tu(t*o).pow_p_5_8,i=Q(t*r*s,n),c=Q(e*i*i,n),u=i,f=Q(i*gi,n),d=c===t,l=c===
+"19681161376707505956807079304988542015446066515923890162744021073123829784752");function ru(t,e){let n=yo,
+r=Q(e*e*e,n),o=Q(r*r*e,n),s=nu(t*o).pow_p_5_8,i=Q(t*r*s,n),c=Q(e*i*i,n),u=i,f=Q(i*gi,n),d=c===t,l=c===
 Q(-t,n),p=c===Q(-t*gi,n);return d&&(i=u),(l||p)&&(i=f),ni(i,n)&&(i=Q(-i,n)),{isValid:d||l,value:i}}a(
-nu,"uvRatio");var wo=hi(eu,{uvRatio:nu}),mi=wo.Fp;function ru(t){let{y:e}=t;return mi.toBytes(mi.div(
-mo+e,mo-e))}a(ru,"toMontgomery");function ou(t){let e=wo.Fp.BYTES;return Re(t,e),yi(Mr(t.subarray(0,
-e))).slice(0,e)}a(ou,"toMontgomerySecret");function su(t){return li(wo,Mr,Object.assign({adjustScalarBytes:yi,toMontgomery:ru,toMontgomerySecret:ou,
-zip215:!0},t))}a(su,"ed");var Ft=su({});var Fn=globalThis.process?.versions?.node?await import("node:crypto"):void 0,xo=a(t=>Fn?.randomBytes(
+ru,"uvRatio");var wo=hi(tu,{uvRatio:ru}),mi=wo.Fp;function ou(t){let{y:e}=t;return mi.toBytes(mi.div(
+mo+e,mo-e))}a(ou,"toMontgomery");function su(t){let e=wo.Fp.BYTES;return Re(t,e),yi(Mr(t.subarray(0,
+e))).slice(0,e)}a(su,"toMontgomerySecret");function iu(t){return li(wo,Mr,Object.assign({adjustScalarBytes:yi,toMontgomery:ou,toMontgomerySecret:su,
+zip215:!0},t))}a(iu,"ed");var Ft=iu({});var Fn=globalThis.process?.versions?.node?await import("node:crypto"):void 0,xo=a(t=>Fn?.randomBytes(
 t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function Gn(t,e,n){if(Fn){let o={kty:"O\
 KP",crv:"Ed25519",x:Buffer.from(t,"hex").toString("base64url")};try{let s=Fn.createPublicKey({key:o,
 format:"jwk"});if(Fn.verify(null,e,s,n))return!0}catch{}}return Ft.verify(n,e,_(t,32),{zip215:!0})}a(
@@ -681,12 +681,12 @@ fromCharCode(...o.subarray(y,O)),"tag"),d=u===2&&f(0,11)==="juno1/rules"&&o[11]>
 f(12,20)==="/protect";h(!p||i.threshold,"client protection without administrators"),h(i.epoch===0,"a\
  genesis of a later epoch");let m=new Set(c.map(y=>Z(y.key)));h(m.size===c.length&&!m.has(Kn),"a cli\
 ent's key that is there twice");for(let y of i.keys.values())we(y);let x=D("juno1/genesis",t.since(n)),
-g=e===3?t.list(64,iu):[];h(e!==3||g.length,"a recovered ledger without a recovery");let[w,T]=[x,0];for(let{
+g=e===3?t.list(64,au):[];h(e!==3||g.length,"a recovered ledger without a recovery");let[w,T]=[x,0];for(let{
 ends:y,predecessor:O,term:E,next:v,at:b}of g)T+=y.length+1,h(O===w,"a recovery of another ledger"),h(
 Number(E>>32n)+1===T&&v.epoch===T,"a recovery of another epoch"),w=b.hash;return{ledger:w,open:s,membership:i,
 clients:c,upgraded:d,rules:l,protects:p,origin:x,recoveries:g}}a(Te,"readGenesis");function Ei(t){let e=t.
 list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));h(new Set(e.map(n=>n.name)).size===e.length,
-"a client twice");for(let{key:n}of e)we(n);return e}a(Ei,"readClients");function iu(t){let e=a(y=>({
+"a client twice");for(let{key:n}of e)we(n);return e}a(Ei,"readClients");function au(t){let e=a(y=>({
 before:y.hex(32),entry:Be(y),certificate:vo(y)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(kt),
 t.sized(524288)],i=t.byte(0,1)?vo(t):void 0,[c,u]=[Ot(t,100),Ot(t,100)],f=$(s,y=>{let O=y.version(2,
 3)===3,[E,v]=[y.hex(32),Vn(y)],[b,S]=[y.hex(32),y.position()],C=O?y.byte(...Array.from({length:15},(F,L)=>L+
@@ -694,21 +694,21 @@ t.sized(524288)],i=t.byte(0,1)?vo(t):void 0,[c,u]=[Ot(t,100),Ot(t,100)],f=$(s,y=
 rewound:N,sandbox:P}}),{head:d,next:l}=f;h(d.index<2n**63n-1n,"a recovery after too many entries");for(let y of l.
 keys.values())we(y);let[p,m]=[d.index+1n,D("",s)],x={index:p,hash:J(d.hash,p,{term:r,time:o,type:Ae,
 payloadHash:m})},g=a(y=>U(K(y,8)),"u64"),w=`${g(r)}${g(o)}04${m}`,T=`010201${g(r)}${g(p)}${x.hash}00${d.
-hash}${w}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...f,at:x,end:T}}a(iu,"re\
-adRecovery");function au(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
+hash}${w}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...f,at:x,end:T}}a(au,"re\
+adRecovery");function cu(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
 1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();h(r,"a vote of node 0");let u=t.since(
 e);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:u,key:t.hex(8),signature:t.bytes(64)}}
-a(au,"readVote");function He(t){let e=Yn(t);return h(e.before&&e.first,"a certificate that does not \
+a(cu,"readVote");function He(t){let e=Yn(t);return h(e.before&&e.first,"a certificate that does not \
 stand alone"),{...e,before:e.before,first:e.first}}a(He,"readCertificate");function Yn(t){let e=vo(t);
 return h(!e.prepare,"no commit certificate"),e}a(Yn,"readProof");function vo(t){let e=t.at;t.version(
-1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,au)];if(!r)return{
+1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,cu)];if(!r)return{
 term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),dt(t)],f=[u,...t.list(
 65536,dt)];return{term:o,at:s,votes:i,before:c,first:u,headers:f,prepare:n,bytes:t.since(e)}}a(vo,"r\
 eadAny");function Ot(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(yn(
 n.map(r=>r.id)),"approvals that are not in order"),n}a(Ot,"readApprovals");function zt(t){t.version(
 1);let[e,n]=[t.hex(32),Vn(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:Ot(t),approvals:Ot(
 t)}}a(zt,"readChange");function Eo(t){let e=t.version(1,2,3,4),[n,r]=[e===2,e===4],o=n?t.version(3,4,
-5):0,[s,i]=[!n&&!r&&t.byte(0,1)===1,t.uvarint()],[c,u]=e===3?[!1,s]:[s,void 0];t.text(1024);let f=t.
+5,6):0,[s,i]=[!n&&!r&&t.byte(0,1)===1,t.uvarint()],[c,u]=e===3?[!1,s]:[s,void 0];t.text(1024);let f=t.
 since(0);return{upgrade:n,rules:o,halted:c,holds:r,protects:u,nonce:i,body:f,approvals:Ot(t,100)}}a(
 Eo,"readModeChange");function he(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.
 uvarint()],[s,i]=[t.bytes(1)[0],t.text(65536)],c=e===2?t.uvarint():0n,u=e===2?t.list(63,x=>x.hex(8)):
@@ -775,9 +775,9 @@ e)<=be(r.term))?.predecessor??t.ledger}a(Zt,"idOf");function lt(t,e=[]){let n=[O
 s.entry.index,s.entry)+U(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
 entry:c,certificate:u}of s.ends){h(u.before&&u.first,"a certificate that does not stand alone");let f={
 before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(Yt(s.predecessor,n.at(-1),
-f)),o.push(r(f))}n.push(cu(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
+f)),o.push(r(f))}n.push(uu(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
 Yt(t.ledger,n.at(-1),s)):h(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(lt,"pro\
-veEpochs");function cu(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
+veEpochs");function uu(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
 n.epoch)<<32n,o];if(s){let{before:x,first:g}=s;h(x&&g,"a certificate that does not stand alone"),Ze(
 t,s.term,s.at),Qn(e.predecessor,n,{...s,before:x,first:g}),i=g.type===Ae?{index:s.at.index-1n,hash:x}:
 s.at,[c,u]=[s.term,g.time>u?g.time:u]}h(ce(e.head,i),"a recovery after another entry than the certif\
@@ -787,48 +787,48 @@ hash,"a recovery of other members");let f=e.rewound?To(n):n,d=I(_("0101"),te(fe)
 f,Gt,d,e.halts));let l=i.index;if(s?.prepare){let x=s.votes.map(w=>w.committed.index).sort((w,T)=>w>
 T?-1:+(w<T)),g=x[n.faulty]>r.index?x[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([x])=>e.
 approvals.some(g=>g.id===x)),m={...e,committed:l,names:p.map(([,x])=>x)};return{members:e.next,begin:e.
-at,time:e.time,recovery:m}}a(cu,"recoveredEpoch");function Ai(t){let e=t.flatMap(n=>n.recovery??[]);
-return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(Ai,"recoveriesOf");function uu(t){let e=t.filter(
+at,time:e.time,recovery:m}}a(uu,"recoveredEpoch");function Ai(t){let e=t.flatMap(n=>n.recovery??[]);
+return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(Ai,"recoveriesOf");function fu(t){let e=t.filter(
 n=>n.recovery?.sandbox).at(-1)?.recovery;return e?[`proven: ledger ${e.at.hash} is a SANDBOX, which \
 anybody can make: a copy for tests of ledger ${e.predecessor} up to entry ${e.head.index}, and not i\
-ts successor`]:[]}a(uu,"sandboxSentences");function nr(t){let e=Ai(t).map(r=>`proven: ledger ${r.at.
+ts successor`]:[]}a(fu,"sandboxSentences");function nr(t){let e=Ai(t).map(r=>`proven: ledger ${r.at.
 hash} continues ledger ${r.predecessor} after entry ${r.head.index}/${r.head.hash}, by a recovery da\
 ted ${_e(r.time)} that `+(r.names.length?`these administrators of epoch ${be(r.term)} approved: ${Se(
 r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time restore left any later e\
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
- other ledger continues the same one"),[...uu(t),...e]}a(nr,"recoverySentences");function rr(t,e,n){
+ other ledger continues the same one"),[...fu(t),...e]}a(nr,"recoverySentences");function rr(t,e,n){
 let r=e&&$(e,Te),o=[void 0,t.ledger,r?.ledger].includes(n);return h(o,`it is of ledger ${t.ledger}`),
 r}a(rr,"readSuccessor");function or(t,e,n){if(!e)return nr(t.epochs);let r=lt(e);if(e.ledger!==t.ledger){
 let s=Ai(r).find(u=>u.predecessor===t.ledger);h(s,`it is of ledger ${t.ledger}, which the successor \
 does not continue`);let c=t.epochs.slice(0,be(s.term)+1).every((u,f)=>ce(u.begin,r[f].begin));h(c,"t\
-wo histories: an epoch with two ends"),fu(t,s)}let o=[`proven: entry ${t.index} is in the history of\
+wo histories: an epoch with two ends"),du(t,s)}let o=[`proven: entry ${t.index} is in the history of\
  ledger ${e.ledger}`];return n!==e.ledger&&o.push("not proven: that this is the successor you mean; \
-compare its hash"),[...o,...nr(r)]}a(or,"lineage");function fu(t,e){let n=t.chain[Number(e.head.index-
+compare its hash"),[...o,...nr(r)]}a(or,"lineage");function du(t,e){let n=t.chain[Number(e.head.index-
 t.index)];n!==e.head.hash&&(h(t.index<e.head.index&&t.term<=e.term,`lost in the recovery: the receip\
 t proves entry ${t.index} of ledger ${t.ledger}, and ledger ${e.at.hash} does not have it: that one \
 continues after entry ${e.head.index}/${e.head.hash}`),h(t.index<=e.committed||!n&&t.committedIn<=e.
 term,`the genesis does not show whether the entry is inherited: the entries after ${e.committed} wer\
 e only prepared when ledger ${t.ledger} was recovered; verify the successor's directory or export wi\
-th --known ${t.index}/${t.chain[0]}`))}a(fu,"checkInherited");function du(t,e){let n=new TextDecoder().decode(t.subarray(0,16));xt(n.split(`
-`)[0],"juno carrier",3);let r=/^juno carrier ([123])\n\0$/.exec(n);h(r,"this is no export");let o=pu(
-lu(t.subarray(16)),r[1]!=="1",e),{ledger:s,tip:i}=o;o.settle(!0),h(ce(o.proven,i),`nothing proves th\
+th --known ${t.index}/${t.chain[0]}`))}a(du,"checkInherited");function hu(t,e){let n=new TextDecoder().decode(t.subarray(0,16));xt(n.split(`
+`)[0],"juno carrier",3);let r=/^juno carrier ([123])\n\0$/.exec(n);h(r,"this is no export");let o=gu(
+pu(t.subarray(16)),r[1]!=="1",e),{ledger:s,tip:i}=o;o.settle(!0),h(ce(o.proven,i),`nothing proves th\
 e entries behind ${o.proven.index}`);let c=[`proven: entries 1 to ${i.index} are in ledger ${s}, and\
  none is missing`,`proven: the chain hash of the last one is ${i.hash}`,`proven: clients signed ${o.
 signed} commands and changes of keys, each there once`,"not checked: what came of them; juno verify \
 executes them again",...nr(o.epochs),Jn];return e||c.push("not proven: that this is the ledger you m\
-ean; compare its hash"),c}a(du,"verifyExport");var hu=1<<29;function lu(t){let e=[],n=0,r=new qs(o=>{
-n+=o.length,h(n<=hu,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
-push(t,!0),I(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(lu,"unpa\
-ck");var[sr,Ro,So,ko,Ti]=[1,4,5,6,7];function pu(t,e,n){let r=new qe(t),o=e?[sr,Ti,Ro,ko]:[sr,Ro,So,
+ean; compare its hash"),c}a(hu,"verifyExport");var lu=1<<29;function pu(t){let e=[],n=0,r=new qs(o=>{
+n+=o.length,h(n<=lu,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
+push(t,!0),I(...e)}catch(o){throw o instanceof Y?o:new Y(`this export is damaged: ${o}`)}}a(pu,"unpa\
+ck");var[sr,Ro,So,ko,Ti]=[1,4,5,6,7];function gu(t,e,n){let r=new qe(t),o=e?[sr,Ti,Ro,ko]:[sr,Ro,So,
 ko],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a state: only w\
 hole ledgers are checked here");let f=new qe(r.bytes(r.u32()));r.bytes(4);let d=o.indexOf(e&&u===So?
 Ro:u),l=d>i||d===i&&u!==sr;if(h(f.data.length&&l,`a frame of type ${u} in the wrong place`),i=d,u===
 sr){let p=$(f.data,Te);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new Bo(p);continue}
 if(h(s,"an export without a genesis"),u===ko){let[p,m,x]=[f.u64(),f.u64(),f.hex(32)],g=!p&&m===s.tip.
 index&&f.at===f.data.length;return h(g&&x===D("",t.subarray(0,c)),"an export that was changed"),h(r.
-at===t.length,"something behind the end"),s}if(u===Ti)s.end($(f.data,gu));else if(u===So)s.record(f,
-e);else for(;f.at<f.data.length;)s.append(Be(f))}}a(pu,"readFrames");function gu(t){let[e,n]=[t.hex(
-32),Be(t)];return{before:e,entry:n,certificate:He(t)}}a(gu,"readEnd");var $o=2,Ri=4096n,Bo=class{constructor(e){
+at===t.length,"something behind the end"),s}if(u===Ti)s.end($(f.data,mu));else if(u===So)s.record(f,
+e);else for(;f.at<f.data.length;)s.append(Be(f))}}a(gu,"readFrames");function mu(t){let[e,n]=[t.hex(
+32),Be(t)];return{before:e,entry:n,certificate:He(t)}}a(mu,"readEnd");var $o=2,Ri=4096n,Bo=class{constructor(e){
 this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=lt(e),this.tip=this.proven={index:0n,
 hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.upgraded=e.upgraded,this.rules=
 e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of e.clients)this.keys.
@@ -873,7 +873,7 @@ if(h(!n.expires||n.expires>=e.index,"a command that came too late"),this.use(r.c
 form===1==!!this.batch,"a command in no batch, or in that of others"),!this.batch)return this.check(
 r,n);let{head:o,leaves:s}=this.batch,i=n.key===o.key&&n.request===o.first+BigInt(s.length);h(i,"a co\
 mmand that is not the next one of its batch"),h(!o.atomic||e.time===this.headers.at(-1)?.time,"an at\
-omic batch of two times"),s.push(D("\0",e.payload)),!(s.length<o.count)&&(h(mu(s)===o.root,"a batch \
+omic batch of two times"),s.push(D("\0",e.payload)),!(s.length<o.count)&&(h(yu(s)===o.root,"a batch \
 of other commands than were signed"),this.batch=void 0)}signer(e,n){let r=this.keys.get(e);return h(
 r&&n.index<=(r.until??n.index),`entry ${n.index} by key ${e}`),r}check(e,n){xe(e.key,n.kind,this.signing,
 n.body,n.signature,e.client)}use(e,n){let r=this.requests.get(e)??{highest:0n,used:[]},o=Number(n%Ri),
@@ -891,9 +891,9 @@ let o=n.client===e.client;if(h(!(o&&e.action===4),"a key that its own client rep
 length)Ye(this.signing,this.members,e.kind,e.approved,e.approvals);else if(e.action===2)h(o&&n.role===
 e.role,"a key that somebody else rotated");else if(!(o&&e.action===3)){h(n.role===$o,"a key that a c\
 lient changed for another");let s=e.action===3?r?.role===$o:r||e.role===$o;h(!(this.protection.on&&s),
-"a key change that administrators must approve")}}};function mu(t){for(;t.length>1;){let e=[];for(let n=0;n<
-t.length;n+=2){let[r,o]=[t[n],t[n+1]];e.push(o===void 0?r:D("",r,o))}t=e}return t[0]}a(mu,"rootOf");function yu(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(yu,"debit");function wu(t,e,n){
-return{account:t,side:"credit",amount:e,currency:n}}a(wu,"credit");function Si(t){let e=typeof t.debit==
+"a key change that administrators must approve")}}};function yu(t){for(;t.length>1;){let e=[];for(let n=0;n<
+t.length;n+=2){let[r,o]=[t[n],t[n+1]];e.push(o===void 0?r:D("",r,o))}t=e}return t[0]}a(yu,"rootOf");function wu(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(wu,"debit");function xu(t,e,n){
+return{account:t,side:"credit",amount:e,currency:n}}a(xu,"credit");function Si(t){let e=typeof t.debit==
 "string"?"debit":"credit";return{account:t.account,side:e,amount:t[e],currency:t.currency}}a(Si,"pos\
 tingOf");function _o(t){return t?{life:t.map(e=>({...e,postings:e.postings.map(Si)}))}:{}}a(_o,"life\
 Of");function ki({life:t,...e}){return{...e,tags:e.tags??{},postings:e.postings.map(Si),..._o(t)}}a(
@@ -906,23 +906,23 @@ urls.map(n=>[n,new No]))}health(e){return this.healths.get(e)}after(e){let n=thi
 delete(e),this.current===e&&(this.current=this.urls[(this.urls.indexOf(e)+1)%this.urls.length])}check(e,n,r){
 let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new ue(`${e} serves another \
 ledger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
-s,s!==this.signer)throw new ue(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var xu=8,bu=864e5,Po=6e4;function _i(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
+s,s!==this.signer)throw new ue(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var bu=8,vu=864e5,Po=6e4;function _i(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
 parse(t)-Date.now();return e>0?e:0}a(_i,"retryAfterOf");var At=a(t=>t instanceof G&&t.status===429,"\
 isOverload");function Tt(t){return At(t)?t.retryAfter:t instanceof Error?Tt(t.cause):0}a(Tt,"request\
 edPause");var $i=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),Bi=new WeakMap;
-function vu(t){let e=Bi.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
-r=>r())),Bi.set(t,n),n}a(vu,"waitersOf");var pt=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
-n;this.deadline=r;if(e!==void 0&&(typeof e!="number"||!(e>0&&e<=bu)))throw new RangeError(`timeout i\
+function Eu(t){let e=Bi.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
+r=>r())),Bi.set(t,n),n}a(Eu,"waitersOf");var pt=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
+n;this.deadline=r;if(e!==void 0&&(typeof e!="number"||!(e>0&&e<=vu)))throw new RangeError(`timeout i\
 s ${e}: want more than 0 ms, and at most a day`)}timeout;signal;deadline;static{a(this,"Limit")}started(){
 let e=performance.now()+(this.timeout??1/0);return new t(this.timeout,this.signal,Math.min(this.deadline,
 e))}get left(){return this.deadline-performance.now()}check(){if(this.signal?.throwIfAborted(),this.
 left<=0)throw $i()}async wait(e,n=1/0,r){let o=a(()=>{},"fail"),s=new Promise((d,l)=>o=l),i=a(()=>o(
 this.signal?.reason),"aborted"),c=Math.max(Math.min(n,this.left),0),u=c<1/0?setTimeout(()=>o($i()),c):
-void 0,f=this.signal&&vu(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
+void 0,f=this.signal&&Eu(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
 [s,e])}catch(d){throw r?.(),d}finally{clearTimeout(u),f?.delete(i)}}async pause(e){let n,r=new Promise(
 o=>n=setTimeout(o,e));await this.wait(r,1/0,()=>clearTimeout(n))}async backOff(e,n,r){let{left:o}=this,
-s=o===1/0;if(n>=(r??(s?xu:1/0)))return!1;let i=Math.max(50*2**Math.min(n,s?7:5),Tt(e));if(i>(s?Po:o))
-return!1;let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var ar=500,Ni=2e3,Eu=45e3,Ou=3,Ii=6e4,Xt=class{constructor(e,n,r){this.url=e;this.patience=r.started().
+s=o===1/0;if(n>=(r??(s?bu:1/0)))return!1;let i=Math.max(50*2**Math.min(n,s?7:5),Tt(e));if(i>(s?Po:o))
+return!1;let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var ar=500,Ni=2e3,Ou=45e3,Au=3,Ii=6e4,Xt=class{constructor(e,n,r){this.url=e;this.patience=r.started().
 left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??Ii,()=>this.controller.
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
 this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},cr=class{constructor(e,n,r){
@@ -939,11 +939,11 @@ o.signal?.throwIfAborted(),!rt(m))return{attempt:p,error:m,repeated:c};if(!i.len
 failed(p.url);let x=Math.max(Tt(m),ar);s.push({url:p.url,freeAt:performance.now()+x})}}catch(u){throw rt(
 u)?At(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{for(let u of i)u.controller.
 abort()}}async readFeed(e,n){let r=this.limit.wait(n,Ii);if(this.addresses.urls.length===1)return r;
-let o=performance.now();do{let s=await Pi(r,ar);if(s)return s}while(this.trust(e,Eu,o));throw this.addresses.
+let o=performance.now();do{let s=await Pi(r,ar);if(s)return s}while(this.trust(e,Ou,o));throw this.addresses.
 failed(e),new ue(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.now()-r;return o>=ar&&
 this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){let r=this.
 addresses.health(e);n>=r.countedAt&&(r.cancellations++,r.countedAt=performance.now()),r.cancellations>=
-Ou&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
+Au&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
 now()];if(r<n.probedAt+Ni)return;n.probedAt=r;let{error:o}=await new Xt(e,this.livez,new pt(Ni)).ended;
 (o instanceof G?![502,504].includes(o.status):!o)||n.answeredAt>=r||(this.addresses.failed(e),n.downAt=
 performance.now())}};function Pi(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.
@@ -970,16 +970,16 @@ void 0).map(([s,i])=>`${s}=${encodeURIComponent(i)}`).join("&");return this.read
 return this.read("/v1/query",en(e,n))}async read(e,n){let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
 lacks:s}=r;for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks \
 entries 1 to ${s}, which are not held there`),r}};function en(t,e){let n=e.map(o=>typeof o=="bigint"?
-Au(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(en,"questionBody");var Au=a(
-t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Ci=4,Tu=100,Ru=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function Su(t){let e=t[0]===255&&
+Tu(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(en,"questionBody");var Tu=a(
+t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Ci=4,Ru=100,Su=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function ku(t){let e=t[0]===255&&
 t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?Hr(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
-16le":"utf-16be",{fatal:!0}).decode(t)}a(Su,"decode");function ku(t){h(t.length<=Tu,"a number of mor\
+16le":"utf-16be",{fatal:!0}).decode(t)}a(ku,"decode");function $u(t){h(t.length<=Ru,"a number of mor\
 e than 100 characters");let e=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(t);h(e,`${t}, which no receipt has`);
 let[,n="",r="",o]=e,s=(n+r).replace(/0+$/,"");if(s===""||s==="-")return 0n;let i=Number(o)+n.length-
 s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return h(c>=0n&&c<=fe,`${t} is not an integer from\
- 0 to 2^64-1`),c}a(ku,"exactInteger");function tn(t,e=!1){let n=Su(t);JSON.parse(n);let r=n.matchAll(
-Ru),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let f=JSON.parse(i);return h(!/\p{Surrogate}/u.
-test(f),"an unpaired surrogate"),f}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return ku(i);if(h(
+ 0 to 2^64-1`),c}a($u,"exactInteger");function tn(t,e=!1){let n=ku(t);JSON.parse(n);let r=n.matchAll(
+Su),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let f=JSON.parse(i);return h(!/\p{Surrogate}/u.
+test(f),"an unpaired surrogate"),f}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return $u(i);if(h(
 c<Ci,`nested more than ${Ci} levels deep`),i==="["){let f=[];for(;(i=o())!=="]";)f.push(s(i,c+1));return f}
 let u=Object.create(null);for(;(i=o())!=="}";){let f=s(i,c);h(!(f in u),`duplicate key ${JSON.stringify(
 f.slice(0,40))}`),u[f]=s(o(),c+1)}return u}return a(s,"read"),s(o(),0)}a(tn,"parseJSON");function ne(t){
@@ -1020,14 +1020,14 @@ nt the index of an entry, a slash and its whole hash");let r=BigInt(e.slice(0,-6
 t.chain.length-1),s=`the receipt has the chain hashes of entries ${t.index} to ${o}`;h(t.index<=r&&r<=
 o,`${s}, and not of the known entry ${r}`);let i=t.chain[Number(r-t.index)]===e.slice(-64);return h(
 i,`a receipt of another history: its entry ${r} is not the known one`),[`proven: entry ${t.index} is\
- in the history that leads to the entry ${r} that you know`]}a(lr,"checkKnown");var $u=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
-Bu=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,_u=`
+ in the history that leads to the entry ${r} that you know`]}a(lr,"checkKnown");var Bu=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
+_u=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,Nu=`
   account_changes account_statement accounts accounts_history assertions balance
   balance_sheet balance_sheet_by balances commands currencies diffs entry_references events
   guards import_links imports income_statement income_statement_by journal journal_tags keys
   log modules operations pending_changes pending_entries pending_postings postings prices proofs
   settings statement transfers trial_balance trial_balance_for open_items closing_postings
-  restatements conversions`.match(/\w+/g);function Nu(t){let e=a(u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",
+  restatements conversions`.match(/\w+/g);function Pu(t){let e=a(u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",
 selects:!1}],[s,i]=[0,0];t.forEach((u,f)=>{let[d,l]=[o.at(-1),e(f-1)];if([".",":","@","#"].includes(
 l)&&u!=="("&&u!==")")return;let p=u==="from"&&d.selects&&l!=="distinct";if(u==="as")i=l===")"?s-1:f-
 1;else if(u==="("&&["as","materialized"].includes(l)){o.push({owner:e(i),selects:!1});let m=e(i).replace(
@@ -1035,111 +1035,111 @@ l)&&u!=="("&&u!==")")return;let p=u==="from"&&d.selects&&l!=="distinct";if(u==="
 owner,selects:!1}),s=f):u===")"&&o.length>1?o.pop():u==="select"?d.selects=!0:u==="balance"&&e(f+1)===
 "("&&["select",","].includes(l)?r.push([d.owner,"balance("]):(p||u==="join"||u==="table")&&r.push([d.
 owner,e(f+1)+(e(f+2)==="("?"(":"")])});let c=new Set([""]);for(let[u,f]of r.reverse())c.has(u)&&c.add(
-f);return{own:n,used:c}}a(Nu,"outline");function Pu(t,e){let n=a(r=>[r,`${r}(`,`"${r}"`].some(o=>e.has(
-o))&&!t.includes(r),"isUsed");return new Set(t).size===t.length&&_u.some(n)}a(Pu,"readsLedger");function ji(t,e){
-let n=t.match($u)??[],r=n.filter(d=>!/^(?:--|\/\*|[`[\]])/.test(d)).map(d=>d.toLowerCase()),o=r[0]===
-"explain"||n.some(d=>Bu.test(d)),{scope:s,timezone:i="UTC"}=e,{own:c,used:u}=Nu(r),f=[];return s&&f.
+f);return{own:n,used:c}}a(Pu,"outline");function Iu(t,e){let n=a(r=>[r,`${r}(`,`"${r}"`].some(o=>e.has(
+o))&&!t.includes(r),"isUsed");return new Set(t).size===t.length&&Nu.some(n)}a(Iu,"readsLedger");function ji(t,e){
+let n=t.match(Bu)??[],r=n.filter(d=>!/^(?:--|\/\*|[`[\]])/.test(d)).map(d=>d.toLowerCase()),o=r[0]===
+"explain"||n.some(d=>_u.test(d)),{scope:s,timezone:i="UTC"}=e,{own:c,used:u}=Pu(r),f=[];return s&&f.
 push(`not proven: anything about accounts outside the scope ${JSON.stringify(s)}; the statement was \
-answered as if they did not exist`),(o||!Pu(c,u))&&f.push("not proven: that the rows say anything ab\
+answered as if they did not exist`),(o||!Iu(c,u))&&f.push("not proven: that the rows say anything ab\
 out the ledger; the statement does not plainly read one of its tables"),c.length&&f.push(`not proven\
 : that these are tables of the ledger, since the statement defines them itself: ${JSON.stringify(c.join(
 ", "))}`),i!=="UTC"&&!i.includes("@")&&f.push("not proven: which version of the time zone data the n\
-odes used"),f}a(ji,"queryLimits");var Co=["any","integer","text","amount","real","bytes","boolean","index","time"],Iu=Co.slice(1,6),Cu={
+odes used"),f}a(ji,"queryLimits");var Co=["any","integer","text","amount","real","bytes","boolean","index","time"],Cu=Co.slice(1,6),Mu={
 any:"text",index:"integer",time:"text"};function pr(t){return h(Co.includes(t),"an unknown type"),Uint8Array.
 of(Co.indexOf(t))}a(pr,"typeByte");function nn(t){return h(typeof t=="string","a text that is not a \
-string"),me(H(t))}a(nn,"textBytes");function Mu(t){if(!Number.isFinite(t))return String(t);if(t===0)
+string"),me(H(t))}a(nn,"textBytes");function Hu(t){if(!Number.isFinite(t))return String(t);if(t===0)
 return Object.is(t,-0)?"-0.0":"0.0";let e=Math.abs(t);return e<1e-4||e>=1e16?t.toExponential().replace(
-/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Mu,"realText");function Hu(t){let e=new Uint8Array(
+/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Hu,"realText");function ju(t){let e=new Uint8Array(
 8),n=new DataView(e.buffer);return t.startsWith("NaN:")?(e.set(_(t.slice(4),8)),h(Number.isNaN(n.getFloat64(
-0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),h(t!=="NaN"&&Mu(Number(t))===t,"a value th\
-at is not of type real")),e}a(Hu,"realBytes");function ju(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
+0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),h(t!=="NaN"&&Hu(Number(t))===t,"a value th\
+at is not of type real")),e}a(ju,"realBytes");function Uu(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
 Date.parse(e):NaN,o=!Number.isNaN(r)&&new Date(r).toISOString()===e;return h(o,"a value that is not \
 of type time"),BigInt(r)}let n=/^(0|-?[1-9]\d{0,18})$/.test(e)&&BigInt.asIntN(64,BigInt(e))===BigInt(
-e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(ju,"integerOf");function Ui(t){return h(
+e);return h(n,`a value that is not of type ${t}`),BigInt(e)}a(Uu,"integerOf");function Ui(t){return h(
 t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(Ui,"truth");function Mo(t,e){
 h(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");let n=pr(t);return t===
-"text"||t==="amount"?I(n,nn(e)):t==="bytes"?I(n,me(_(e))):t==="real"?I(n,Hu(e)):t==="boolean"?I(n,K(
-Ui(e),1)):I(n,K(BigInt.asUintN(64,ju(t,e)),8))}a(Mo,"valueBytes");var Ho=a(t=>JSON.stringify(Object.
+"text"||t==="amount"?I(n,nn(e)):t==="bytes"?I(n,me(_(e))):t==="real"?I(n,ju(e)):t==="boolean"?I(n,K(
+Ui(e),1)):I(n,K(BigInt.asUintN(64,Uu(t,e)),8))}a(Mo,"valueBytes");var Ho=a(t=>JSON.stringify(Object.
 keys(t).sort()),"fieldsOf");function qi(t){if(Ho(t)==='["type","value"]')return Mo(t.type,t.value);h(
 Ho(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=_(t.hex),n=new TextDecoder(
 "utf-8",{ignoreBOM:!0}).decode(e);return h(U(H(n))!==t.hex,"UTF-8 in hexadecimal digits"),I(pr(t.type),
 me(e))}a(qi,"typedBytes");function Li({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
 test(t);h(n,"an argument with a name that no parameter has");let r=e.type==="null"&&Ho(e)==='["type"\
-]';return I(nn(t??""),r?Uint8Array.of(0):qi(e))}a(Li,"argumentBytes");function Di(t,e){let n=Cu[t]??
+]';return I(nn(t??""),r?Uint8Array.of(0):qi(e))}a(Li,"argumentBytes");function Di(t,e){let n=Mu[t]??
 t;if(e===null)return Uint8Array.of(0);if(typeof e=="string")return n==="boolean"?Mo("integer",String(
 Ui(e))):Mo(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
-void 0;return h(Iu.includes(e.type)&&!o,"a cell with a type that it cannot have"),qi(e)}a(Di,"cellBy\
-tes");var gr="juno query receipt 1",Uu=18,qu=1e6,Fi=["dialect","timezone","quotients","parameters","user",
-"database","scope"],jo=/^[ \t\r\n]*set/i,Lu="assumed: nobody has the keys of a third or more of the \
+void 0;return h(Cu.includes(e.type)&&!o,"a cell with a type that it cannot have"),qi(e)}a(Di,"cellBy\
+tes");var gr="juno query receipt 1",qu=18,Lu=1e6,Fi=["dialect","timezone","quotients","parameters","user",
+"database","scope"],jo=/^[ \t\r\n]*set/i,Du="assumed: nobody has the keys of a third or more of the \
 voters of any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an inv\
 ented one";function Uo(t){try{let e=typeof t=="string"?H(t):t;return e.length>32<<20?!1:tn(e,!0).format.
-startsWith(gr.slice(0,-1))}catch{return!1}}a(Uo,"isQueryReceipt");function Du(t){let e=t.at;t.version(
+startsWith(gr.slice(0,-1))}catch{return!1}}a(Uo,"isQueryReceipt");function Fu(t){let e=t.at;t.version(
 1);let n={node:t.u32(),term:t.u64(),asked:t.hex(32),at:t.position()};return h(n.node,"a reading of n\
-o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(Du,"readReadin\
-g");function Fu({sql:t,settings:e,args:n,at:r}){let o=a(([u,f])=>Fi.includes(u)&&f!=="","known"),s=typeof e==
+o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(Fu,"readReadin\
+g");function Gu({sql:t,settings:e,args:n,at:r}){let o=a(([u,f])=>Fi.includes(u)&&f!=="","known"),s=typeof e==
 "object"&&!Array.isArray(e);h(s&&Object.entries(e).every(o),"a bad setting"),h(typeof t=="string"&&!jo.
 test(t),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
 t asked at an entry");let i=Fi.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
 ", "),c=St.create().update(H("juno1/typed-query"));return c.update(nn(i?`SET STATEMENT ${i} FOR ${t}`:
 t)),c.update(te(0)).update(K(r,8)).update(te(n.length)),n.forEach(u=>c.update(Li(u))),U(c.digest())}
-a(Fu,"questionHash");function Gu({columns:t,rows:e}){h(t.length&&e.length*t.length<=qu,"no columns, \
+a(Gu,"questionHash");function Ku({columns:t,rows:e}){h(t.length&&e.length*t.length<=Lu,"no columns, \
 or too many cells");let n=St.create().update(H("juno1/rows")).update(te(t.length));return t.forEach(
 ({name:r,type:o})=>n.update(nn(r)).update(pr(o))),e.forEach(r=>{h(Array.isArray(r)&&r.length===t.length,
 "a row of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(Di(t[s].type,o)))}),U(
-n.update(Uint8Array.of(0)).update(K(e.length,8)).digest())}a(Gu,"rowsHash");function Ku(t){xt(t.format,
+n.update(Uint8Array.of(0)).update(K(e.length,8)).digest())}a(Ku,"rowsHash");function zu(t){xt(t.format,
 "juno query receipt",1),h(t.format===gr,`this program knows the format "${gr}"`),h(t.epochs.length<=
 4096&&t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;
 h(typeof e=="bigint","an index that is no number");let r=$(_(t.position.header),dt);return{words:t,genesis:$(
 _(t.genesis),Te),ends:t.epochs.map(o=>({before:U(_(o.previous_hash,32)),entry:$(_(o.entry),Be),certificate:$(
-_(o.certificate),He)})),header:r,asked:Fu(t.query),at:{index:e,hash:J(U(_(n,32)),e,r)},answer:Gu(t),
-readings:t.readings.map(o=>$(_(o.bytes),Du)),seen:t.witnessed===void 0?void 0:fr(t.witnessed)}}a(Ku,
-"readParts");function zu(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
+_(o.certificate),He)})),header:r,asked:Gu(t.query),at:{index:e,hash:J(U(_(n,32)),e,r)},answer:Ku(t),
+readings:t.readings.map(o=>$(_(o.bytes),Fu)),seen:t.witnessed===void 0?void 0:fr(t.witnessed)}}a(zu,
+"readParts");function Wu(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
 position,[u,f]=[ht(t.header.term),_e(t.header.time)];return{format:gr,cluster:t.genesis.ledger,query:{
 sql:n,settings:r,args:o,at:s},columns:e.columns.map(({name:d,type:l})=>({name:d,type:l})),rows:e.rows,
 position:{...t.at,term:u,time:f,previous_hash:i,header:c},readings:t.readings.map((d,l)=>({node:`nod\
 e${d.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:d,entry:l,certificate:p},m)=>({
 index:t.ends[m].entry.index,previous_hash:d,entry:l,certificate:p})),genesis:e.genesis,witnessed:e.witnessed&&
-{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(zu,"inWords");function Wu(t){h(t.length<=
-32<<20,"a receipt of more than 32 MiB");try{let e=tn(t,!0),n=Ku(e);return h(ne(e)===ne(zu(n)),"words\
+{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(Wu,"inWords");function Vu(t){h(t.length<=
+32<<20,"a receipt of more than 32 MiB");try{let e=tn(t,!0),n=zu(e);return h(ne(e)===ne(Wu(n)),"words\
  that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this is no query receipt\
-: ${e}`)}}a(Wu,"readQueryReceipt");function Vu(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
+: ${e}`)}}a(Vu,"readQueryReceipt");function Yu(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
 e${o.node}`,e.voters.get(o.node)];h(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),
 h(be(o.term)===e.epoch,`${s} signed in another epoch`),h(o.key===Z(i),`a signature under a key that \
-is not that of ${s}`),xe(i,Uu,t.genesis.ledger,o.body,o.signature,s),h(o.asked===t.asked,`${s} signe\
+is not that of ${s}`),xe(i,qu,t.genesis.ledger,o.body,o.signature,s),h(o.asked===t.asked,`${s} signe\
 d another statement, setting, argument or index`),h(ce(o.at,t.at),`${s} signed another position`),h(
 o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+
-1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(Vu,"checkRe\
-adings");function rn(t,e,n=[],r=n.length,o,s){let i=Wu(typeof t=="string"?H(t):t),{query:c,columns:u,
+1} voter signatures`;return h(n.length>e.faulty,`the result has ${r} that it needs`),n}a(Yu,"checkRe\
+adings");function rn(t,e,n=[],r=n.length,o,s){let i=Vu(typeof t=="string"?H(t):t),{query:c,columns:u,
 rows:f,position:d}=i.words,[l,{index:p,hash:m}]=[i.genesis.ledger,i.at],x=rr(i.genesis,o,e),g=lt(i.genesis,
 i.ends);h(p>=c.at,"a position before the entry that was asked for");let w=p>1n||d.previous_hash===i.
 genesis.origin;h(w,"a first entry that follows no genesis"),h(i.header.time>=Ze(g,i.header.term,i.at).
-time,"an entry older than its epoch");let[T,y]=[g.at(-1).members,_e(i.header.time)],O=Vu(i,T),E=hr(i.
+time,"an entry older than its epoch");let[T,y]=[g.at(-1).members,_e(i.header.time)],O=Yu(i,T),E=hr(i.
 seen,l,i.at,n.map(dr),r),v={ledger:l,epochs:g,index:p,term:i.header.term,chain:[m],committedIn:fe},b=[
 `proven: that is the result at entry ${p} of ${y} in ledger ${l}`,`because ${O.length} of the ${T.voters.
 size} voters of epoch ${T.epoch} signed that, and it takes ${T.faulty+1}: ${O.join(", ")}`,`proven: \
 the chain hash of entry ${p} is ${m}`,...ji(c.sql,c.settings),...lr(v,s),...E.map(S=>`${S}; witnesse\
 s check the entry, and not the rows`),...or(v,x,e),`assumed: at most ${T.faulty} of those ${T.voters.
-size} voters lie`,Lu,"not proven: that later entries have not changed the result"];return e||b.push(
+size} voters lie`,Du,"not proven: that later entries have not changed the result"];return e||b.push(
 "not proven: that this is the ledger you mean; compare its hash"),{ledger:l,...c,index:p,hash:m,time:y,
 columns:u,rows:f,proven:b.map(Se)}}a(rn,"verifyQuery");function Gi(t){let e=a(r=>Se(ne(r)),"json"),n={
 dialect:"juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`with settin\
 gs ${e(n)} and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length}\
  ${t.rows.length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(Gi,"querySentenc\
 es");var Xe=class extends Y{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
-n}};function Yu(t){let{status:e,code:n,value:r,message:o}=t,s=I(K(["ok","refused"].indexOf(e)+1,1),mr(
+n}};function Zu(t){let{status:e,code:n,value:r,message:o}=t,s=I(K(["ok","refused"].indexOf(e)+1,1),mr(
 n),mr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(h(c>0n&&c<=fe,"gas tha\
 t is no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=I(s,te(c),mr(t.at??""),_(t.effects,
-32))),s=I(K(c?2:1,1),s,mr(o)),{...$(s,Zn),status:e,words:i}}a(Yu,"readClaimed");function mr(t){return h(
-typeof t=="string","a field of the result that is not a string"),me(H(t))}a(mr,"text");function Zu(t,e){
-switch(Oe[t]){case"command":return $(e,he);case"batch":return $(e,Ve);case"key":return $(e,Wt)}}a(Zu,
-"readSigned");function Xu(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=$(_(t.entry.bytes),Be),
+32))),s=I(K(c?2:1,1),s,mr(o)),{...$(s,Zn),status:e,words:i}}a(Zu,"readClaimed");function mr(t){return h(
+typeof t=="string","a field of the result that is not a string"),me(H(t))}a(mr,"text");function Xu(t,e){
+switch(Oe[t]){case"command":return $(e,he);case"batch":return $(e,Ve);case"key":return $(e,Wt)}}a(Xu,
+"readSigned");function Ju(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=$(_(t.entry.bytes),Be),
 i=a(c=>({before:on(c.previous_hash),entry:$(_(c.entry),Be),certificate:$(_(c.certificate),He)}),"rea\
 dEnd");return h(r.length<=131072&&t.epochs.length<=4096,"too many links or epochs"),{entry:s,before:on(
-t.entry.previous_hash),signed:Zu(s.type,s.payload),signer:t.signer===void 0?void 0:on(t.signer),cosigners:(t.
-cosigners??[]).map(on),head:e&&$(_(e.head),Ve),path:(e?.path??[]).map(on),result:t.result&&Yu(t.result),
+t.entry.previous_hash),signed:Xu(s.type,s.payload),signer:t.signer===void 0?void 0:on(t.signer),cosigners:(t.
+cosigners??[]).map(on),head:e&&$(_(e.head),Ve),path:(e?.path??[]).map(on),result:t.result&&Zu(t.result),
 answers:n.map(c=>$(_(c.bytes),Oo)),links:r.map(c=>$(_(c),dt)),certificate:$(_(o.bytes),He),ends:t.epochs.
-map(i),genesis:$(_(t.genesis),Te),seen:t.witnessed===void 0?void 0:fr(t.witnessed)}}a(Xu,"readParts");
-function on(t){return _(t,32),t}a(on,"hex32");var Ki=a(t=>t.length?t:void 0,"unlessEmpty");function Ju(t,e){
+map(i),genesis:$(_(t.genesis),Te),seen:t.witnessed===void 0?void 0:fr(t.witnessed)}}a(Ju,"readParts");
+function on(t){return _(t,32),t}a(on,"hex32");var Ki=a(t=>t.length?t:void 0,"unlessEmpty");function Qu(t,e){
 let{entry:n,certificate:r,signed:o,head:s}=t,i;if(o?.kind===oe){let{key:d,request:l,expires:p,language:m,
 text:x}=o;i={key:d,request:l,expires:p,language:m,text:x},i={...i,gas:o.gas||void 0,cosigners:Ki(o.cosigners)}}
 let c=s&&o?.kind===oe?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.
@@ -1150,9 +1150,9 @@ t.cosigners),batch:u,result:t.result?.words,answers:t.answers.map((d,l)=>({node:
 answers[l].bytes})),links:e.links,certificate:{index:r.at.index,term:ht(r.term),nodes:f,bytes:e.certificate.
 bytes},epochs:t.ends.map(({entry:d},l)=>{let{previous_hash:p,entry:m,certificate:x}=e.epochs[l];return{
 index:d.index,previous_hash:p,entry:m,certificate:x}}),genesis:e.genesis,witnessed:t.seen&&{checkpoint:e.
-witnessed.checkpoint,path:e.witnessed.path}}}a(Ju,"inWords");function qo(t){h(t.length<=32<<20,"a re\
-ceipt of more than 32 MiB");try{let e=tn(t);xt(e.format,"juno receipt",2);let n=Xu(e);return h(ne(e)===
-ne(Ju(n,e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this i\
+witnessed.checkpoint,path:e.witnessed.path}}}a(Qu,"inWords");function qo(t){h(t.length<=32<<20,"a re\
+ceipt of more than 32 MiB");try{let e=tn(t);xt(e.format,"juno receipt",2);let n=Ju(e);return h(ne(e)===
+ne(Qu(n,e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof Y?e:new Y(`this i\
 s no receipt: ${e}`)}}a(qo,"readReceipt");function Je(t,e,n=[],r=n.length,o,s){if(Uo(t))return Gi(rn(
 t,e,n,r,o,s));let i=qo(typeof t=="string"?H(t):t),{entry:c,certificate:u,links:f}=i,d=i.genesis.ledger,
 l=rr(i.genesis,o,e),p=lt(i.genesis,i.ends),{members:m,voted:x}=er(Zt(i.genesis,u.term),p,u);h(c.index>
@@ -1161,7 +1161,7 @@ i.before,c.index,c)};Ze(p,c.term,g);let w=[g.hash];if(ce(g,u.at))h(!f.length,"li
 e");else{let S=g;for(let q of f){let N=S.index+1n;S={index:N,hash:J(S.hash,N,q)},Ze(p,q.term,S),w.push(
 S.hash)}let C=S.index+1n===u.at.index&&S.hash===u.before;h(C,"a chain that does not lead to the cert\
 ificate"),Vt([c,...f,u.first]),w.push(u.at.hash)}let T=`entry ${c.index} (${Oe[c.type]}) of ${_e(c.time)}`,
-y=Qu(i),{result:O,problem:E}=ef(i,g,p.at(-1).members),v={ledger:d,epochs:p,index:c.index,term:c.term,
+y=ef(i),{result:O,problem:E}=tf(i,g,p.at(-1).members),v={ledger:d,epochs:p,index:c.index,term:c.term,
 chain:w,committedIn:u.term},b=[`proven: ${T} is in ledger ${d}`,`proven: its chain hash is ${g.hash}\
 , and with it everything before it`,x.length?`because ${x.length} of the ${m.voters.size} voters of \
 epoch ${m.epoch} signed that entry ${u.at.index} is final: ${x.map(S=>`node${S}`).join(", ")}`:`beca\
@@ -1171,7 +1171,7 @@ ttests that entry`,...y,...O,...hr(i.seen,d,g,n.map(dr),r),...lr(v,s),...or(v,l,
 is is the ledger you mean; compare its hash"),E)throw new Xe(E,b.map(Se));return b.map(Se)}a(Je,"ver\
 ify");function zi(t,e){let n=t.genesis.clients.find(r=>r.key===e)?.name;return n?`proven: the genesi\
 s says that this is a key of ${JSON.stringify(n)}`:"attested only: whose key that is; the genesis do\
-es not know it, the voters accepted it"}a(zi,"owner");function Qu(t){let{signed:e,signer:n,head:r}=t,
+es not know it, the voters accepted it"}a(zi,"owner");function ef(t){let{signed:e,signer:n,head:r}=t,
 o=Zt(t.genesis,t.entry.term);if(!e)return h(!n&&!t.cosigners.length&&!r,"a signer, of an entry that \
 has none"),[];let s=e;if(e.kind===oe&&e.form===1){h(r&&r.key===e.key,"a command of a batch, without \
 the head of its batch");let f=e.request-r.first;h(f>=0n&&f<r.count,"a command that is not in its bat\
@@ -1182,7 +1182,7 @@ request}, ${JSON.stringify(e.text)}`:"it",c=[`proven: key ${s.key} signed ${i}`,
 return e.kind===oe&&e.cosigners.forEach((f,d)=>{let l=u[0];if(!l||Z(l)!==f){c.push(`not proven: that\
  key ${f} signed it, which it names`);return}we(l),xe(l,oe,o,e.cosigned,e.cosignatures[d],"a cosigne\
 r"),c.push(`proven: key ${f} signed it too`,zi(t,l)),u.shift()}),h(!u.length,"a key of no cosigner"),
-c}a(Qu,"checkSigner");function ef(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return h(!s.length,
+c}a(ef,"checkSigner");function tf(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return h(!s.length,
 "answers without a result"),{result:r?["not claimed: what came of it"+(r.kind===oe?"; the receipt ho\
 lds no result, and the command may have been refused":"")]:[]};let i=["noop","term-start"].includes(
 Oe[t.entry.type]??"")&&o.words.gas;h(i||r&&r.kind!==ft,"a result of an entry that has none");let c=r&&
@@ -1196,18 +1196,18 @@ g.body,g.signature,w),f.add(g.node)}let d=s.some(g=>g.result.message===o.message
 1} voter signatures that it needs`;return{result:[],problem:`the result is not proven: ${g}; the ent\
 ry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].filter(Boolean).join(
 " "),m=`${f.size}, it takes ${n.faulty+1}`,x=`voters of epoch ${n.epoch} who signed that`;return{result:[
-`proven: its result is ${p}; ${x}: ${m}`]}}a(ef,"checkResult");var Lo=2n**52n,sn=a(()=>BigInt("0x"+U(xo(8))),"random64"),yr=a(()=>Lo+sn()%Lo,"newCallTag"),wr=a(()=>U(
+`proven: its result is ${p}; ${x}: ${m}`]}}a(tf,"checkResult");var Lo=2n**52n,sn=a(()=>BigInt("0x"+U(xo(8))),"random64"),yr=a(()=>Lo+sn()%Lo,"newCallTag"),wr=a(()=>U(
 xo(16)),"newIdempotencyKey");function an(t){try{let{expires:e,request:n}=$(t,he);return e/Lo===1n?n:
 void 0}catch(e){if(e instanceof Y)return;throw e}}a(an,"taggedRequest");async function xr(t,e,n){let o=en(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
 ery",o)).rows;if(!s)throw new ue(`the gateway does not show request ${n} of ${e} yet`);return Number(
-s[0])}a(xr,"findRequest");async function tf(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
+s[0])}a(xr,"findRequest");async function nf(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
 ries/${s}`)).payload_hash===D("",r)}return a(o,"isAt"),!e.replayed&&await o(e.index)?!0:o(await xr(t,
-e.client,n))}a(tf,"isOwn");var nf=a(({details:{reason:t,title:e}})=>t?t==="number_too_old":String(e).
+e.client,n))}a(nf,"isOwn");var rf=a(({details:{reason:t,title:e}})=>t?t==="number_too_old":String(e).
 includes("too old"),"isTooOld");async function Wi(t,e,n){let[r,o]=[Jt(e),an(e)],s=await t.ask("/v1/c\
-ommands",{command:r}).catch(i=>{if(!o||!(i instanceof G)||i.status!==409)throw i;if(!nf(i))return;let c=new ke(
+ommands",{command:r}).catch(i=>{if(!o||!(i instanceof G)||i.status!==409)throw i;if(!rf(i))return;let c=new ke(
 `409: the gateway says that request ${o} is too old, which cannot be verified: check that the comman\
-d is not in the log before you send it again`);throw c.details=i.details,c});try{if(s&&(!o||await tf(
+d is not in the log before you send it again`);throw c.details=i.details,c});try{if(s&&(!o||await nf(
 t,s,o,e)))return{...s,command:r};await n()}catch(i){let c=`the outcome of request ${o} cannot be con\
 firmed: ${i}`;throw new ue(c,{cause:i})}throw new De(`409: request ${o} is that of another command`)}
 a(Wi,"submitOnce");async function Do(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
@@ -1217,13 +1217,13 @@ genesis.ledger===e,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.ind
 receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(gt,"fetchReceipt");function Vi({entry:t,
 signed:e},n){if(an(n)||e?.kind!==oe)return t.payloadHash===D("",n);let r=a(s=>`${s.key} ${s.request}\
  ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=$(n,he);return r(e)===r(o)&&e.text===o.text}a(Vi,
-"isOfPayload");async function rf(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===oe&&s.request-
+"isOfPayload");async function of(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===oe&&s.request-
 o.first===BigInt(r);h(c,`entry ${i.index} is not command ${r} of a batch`);let u=await gt(t,e,Number(
-i.index)-r);return Je(u.text,e),u.r}a(rf,"firstOfBatch");async function of(t,e,n,r){let[o,s]=[Qt(r.command),
+i.index)-r);return Je(u.text,e),u.r}a(of,"firstOfBatch");async function sf(t,e,n,r){let[o,s]=[Qt(r.command),
 n.entry.index],i=`entry ${s} is not the command that was sent`;if(!Vi(n,o)){h(r.replayed,i);let c=await xr(
 t,r.client,$(o,he).request),{text:u,r:f}=await gt(t,e,c);Je(u,e),h(Vi(f,o)&&f.result&&!f.result.words.
-gas,i),h(f.result.value.startsWith(`replay of entry ${s} at `),i)}}a(of,"checkSent");async function Yi(t,e,n,r){
-let[o,s]=[n.entry.index,r.entry],c=s&&$(Qt(r.command),he).form===1?await rf(t,e,n,s):n;if(await of(t,
+gas,i),h(f.result.value.startsWith(`replay of entry ${s} at `),i)}}a(sf,"checkSent");async function Yi(t,e,n,r){
+let[o,s]=[n.entry.index,r.entry],c=s&&$(Qt(r.command),he).form===1?await of(t,e,n,s):n;if(await sf(t,
 e,c,r),!n.result)return;let{status:u,code:f,value:d}=n.result,l=f===(r.code??"")&&d===(r.value??""),
 p=r.status===(u==="ok"?"applied":"refused");h(l&&p,`entry ${o} has another result`)}a(Yi,"checkOutco\
 me");async function Zi(t,e,n){let r=$(n,he),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await xr(t,
@@ -1231,12 +1231,12 @@ o,r.request),{text:i,r:c}=await gt(t,e,s),{answers:u}=c;try{Je(i,e)}catch(p){if(
 u=[]}let{signed:f}=c;if(h(f?.kind===oe,`entry ${s} is not a command`),h(f.request===r.request,`entry\
  ${s} has another request number`),h(f.expires!==r.expires,`entry ${s} is the command that was sent`),
 f.key===r.key)return;let d=a(p=>c.genesis.clients.find(m=>Z(m.key)===p)?.name,"owner"),l=u[0]?.client??
-d(f.key);h(l&&l===d(r.key),`entry ${s} is not proven to be this client's`)}a(Zi,"proveTaken");var Xi=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,sf=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
-af={n:`
-`,r:"\r",t:"	"},cf=["Do","Post","Reverse","Capture","Adjust","Void"],un={pending:"placed",Adjust:"ad\
+d(f.key);h(l&&l===d(r.key),`entry ${s} is not proven to be this client's`)}a(Zi,"proveTaken");var Xi=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,af=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
+cf={n:`
+`,r:"\r",t:"	"},uf=["Do","Post","Reverse","Capture","Adjust","Void"],un={pending:"placed",Adjust:"ad\
 justed",Void:"voided"},Qe=a(t=>t.slice(1,-1).replace(/\\u\{(\w+)\}|\\(.)/g,(e,n,r="")=>n?String.fromCodePoint(
-parseInt(n,16)):af[r]??r),"unquote");function Ji(t){let e=t.match(Xi)??[];return e[0]==="Group"&&e.slice(
-0,e.indexOf("{")).includes("key")}a(Ji,"hasIdempotencyKey");function Qi(t){let[,e,n=t]=sf.exec(t)??[];
+parseInt(n,16)):cf[r]??r),"unquote");function Ji(t){let e=t.match(Xi)??[];return e[0]==="Group"&&e.slice(
+0,e.indexOf("{")).includes("key")}a(Ji,"hasIdempotencyKey");function Qi(t){let[,e,n=t]=af.exec(t)??[];
 return e?Qe(e):n}a(Qi,"withoutIdempotencyKey");function ea(t,e,n,r){let o=0;for(let s of br(t,r)){if(s.
 verb==="Do")return!0;if(un[s.verb])continue;let i=e[o++];if(!i||!oa(s,i,n))return!1;if(s.runs)return!0}
 return o===e.length}a(ea,"journalMatches");function ta(t,e,n){let r=0;for(let{verb:o,target:s,of:i,header:c,
@@ -1249,62 +1249,62 @@ reference=r.captures;let s=a(i=>r.postings.filter(c=>c.side===i),"side");return 
 dit"),"currency")&&oa(o,r,n)}a(ra,"isDeadlineStep");function oa(t,e,n){let r={date:n,...t.header},{tags:o}=t;
 return t.verb==="Reverse"&&(r.reverses=t.target??e.reverses),t.verb==="Capture"&&([r.captures,r.captures_actor]=
 [t.target,t.of],r.memo??=e.memo,o=[...new Map([...Object.entries(e.tags??{}),...o])].filter(([,i])=>i)),
-o.length&&(r.tags=Object.fromEntries(o)),ne({...e,postings:void 0})===ne(r)&&uf(t,e.postings)}a(oa,"\
-entryMatches");function uf({verb:t,amount:e,postings:n},r){if(e){let s=["debit","credit"].map(i=>({...e,
+o.length&&(r.tags=Object.fromEntries(o)),ne({...e,postings:void 0})===ne(r)&&ff(t,e.postings)}a(oa,"\
+entryMatches");function ff({verb:t,amount:e,postings:n},r){if(e){let s=["debit","credit"].map(i=>({...e,
 side:i,account:""}));return cn(r,s,"side","currency")}if(!n.length)return!0;if(t!=="Post")return cn(
 r,n,"account","side","currency");let o=r.map(s=>({...s,amount:Ce(s.amount)}));return ne(o)===ne(n)}a(
-uf,"postingsMatch");function cn(t,e,...n){let r=new Map;for(let[o,s]of[...t,...e].entries()){let i=JSON.
+ff,"postingsMatch");function cn(t,e,...n){let r=new Map;for(let[o,s]of[...t,...e].entries()){let i=JSON.
 stringify(n.map(g=>s[g])),[c,u]=r.get(i)??[0n,1n],[f="",d="1"]=Ce(s.amount).split("%"),[l="",p=""]=f.
 split("."),[m,x]=[BigInt(l+p),BigInt(d)*10n**BigInt(p.length)];r.set(i,[c*x+(o<t.length?m:-m)*u,u*x])}
 return[...r.values()].every(([o])=>o===0n)}a(cn,"sameTotals");function sa(t,e,n){return{verb:t,target:e,
 of:n,header:{},tags:[],postings:[]}}a(sa,"newStatement");function*br(t,e){let n=t.matchAll(Xi),r=a(()=>n.
-next().value?.[0]??"","next");for(let o=r();o;o=r()){if(!cf.includes(o))continue;let s=o==="Do"||o===
+next().value?.[0]??"","next");for(let o=r();o;o=r()){if(!uf.includes(o))continue;let s=o==="Do"||o===
 "Post"?"":r(),i=s.startsWith('"')?Qe(s):void 0,c=sa(o,i,e);for(let u=r();!c.runs&&!["",";","}"].includes(
-u);u=r())ff(c,u,r);yield c}}a(br,"readStatements");function ff(t,e,n){if(e==="run"&&(t.runs=!0),e===
+u);u=r())df(c,u,r);yield c}}a(br,"readStatements");function df(t,e,n){if(e==="run"&&(t.runs=!0),e===
 "force"&&(t.force=!0),e==="pending"&&(t.verb=e),e==="of"&&(t.of=Qe(n())),e==="date"&&(t.header.date=
 n()),e==="ref"&&(t.header.reference=Qe(n())),e==="memo"&&(t.header.memo=Qe(n())||void 0),e==="tag"&&
 t.tags.push([Qe(n()),Qe(n())]),e==="amount"&&(t.amount={amount:n(),currency:n()}),e==="debit"||e==="\
 credit"){let[r,o,s]=[Qe(n()),Ce(n()),n()];t.postings.push({account:r,side:e,amount:o,currency:s})}}a(
-ff,"readClause");var ia={...un,Capture:"captured"};function aa(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
+df,"readClause");var ia={...un,Capture:"captured"};function aa(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
 command&&r.date<e?e:r.date;return{...r,date:o,force:void 0,reverses_actor:void 0}});return{...t,journal:n,
 pending_changes:void 0}}a(aa,"withoutAdditions");function ca(t,e){let[n,r]=[t.journal??[],t.pending_changes??
 []];if(e?.language!==3){let c=(t.pending??[]).map(f=>["expired",f.reference,f.actor]);return e||c.push(
 ...n.map(f=>["captured",f.captures,f.captures_actor])),n.every(f=>!("force"in f||"reverses_actor"in f))&&
 ua(r.map(fa),c)}if(!n.length&&!t.pending)return!r.length;let{client:o}=t.command,[s,i]=[0,0];for(let c of br(
-e.text,o)){if(c.runs||c.verb==="Do")return!0;if(!un[c.verb]&&!df(c,n[s++],o)||ia[c.verb]&&!hf(c,r[i++]))
+e.text,o)){if(c.runs||c.verb==="Do")return!0;if(!un[c.verb]&&!hf(c,n[s++],o)||ia[c.verb]&&!lf(c,r[i++]))
 return!1}return i===r.length}a(ca,"additionsMatch");var ua=a((t,e)=>JSON.stringify(t)===JSON.stringify(
-e),"same"),fa=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"nameOf");function df(t,e,n){
+e),"same"),fa=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"nameOf");function hf(t,e,n){
 let r=t.verb==="Reverse",o=r&&t.target===void 0,s=(e?.reverses_actor??n)===(r?t.of:n);return e?.force===
-t.force&&(o||s)}a(df,"addedFieldsMatch");function hf(t,e){let{verb:n,target:r=t.header.reference,of:o,
+t.force&&(o||s)}a(hf,"addedFieldsMatch");function lf(t,e){let{verb:n,target:r=t.header.reference,of:o,
 postings:s}=t;return!e||!ua(fa(e),[ia[n],r,o])?!1:n!=="pending"?!0:e.postings.every(c=>c.delta===c.amount)&&
-cn(e.postings,s,"account","side","currency")}a(hf,"changeMatches");async function*da(t,e,n,r,o){let s=Number(n),i=`follow=1&payload=1${r?"&journal=all":""}${o?"&pendin\
+cn(e.postings,s,"account","side","currency")}a(lf,"changeMatches");async function*da(t,e,n,r,o){let s=Number(n),i=`follow=1&payload=1${r?"&journal=all":""}${o?"&pendin\
 g=all":""}`;for(let c=s===1?e:void 0;;){let u=1e3;try{let{url:f,response:d}=await t.open(`/v1/entrie\
 s?from=${s}&${i}`);if(r&&d.headers.get("Juno-Journal")!=="all")throw await d.body.cancel(),new Y("th\
 e gateway has postings of journal commands only: upgrade it");if(o&&d.headers.get("Juno-Pending")!==
 "all")throw await d.body.cancel(),new Y("the gateway has no pending_changes: upgrade it and the node\
-s");for await(let l of mf(d,t,f)){let p=Fo(s,()=>lf(JSON.parse(l),s,c)),x=p.payload===void 0&&p.type===
-"command"?(await gt(t,e,s)).r:void 0,g=Fo(s,()=>pf(p,x?.entry.payload));try{Fo(s,()=>{gf(o?aa(p):p,r,
+s");for await(let l of yf(d,t,f)){let p=Fo(s,()=>pf(JSON.parse(l),s,c)),x=p.payload===void 0&&p.type===
+"command"?(await gt(t,e,s)).r:void 0,g=Fo(s,()=>gf(p,x?.entry.payload));try{Fo(s,()=>{mf(o?aa(p):p,r,
 g);let w=o?ca(p,g):!p.pending_changes;h(w,`the content of entry ${s} was altered`)})}catch(w){throw await gs(
 t,s),w}[c,s]=[p.hash,s+1],yield p}}catch(f){if(!rt(f))throw f;u=Math.min(Math.max(Tt(f),u),Po)}await t.
 limit.pause(u)}}a(da,"followLog");function Fo(t,e){try{return e()}catch(n){throw n instanceof Y?n:new Y(
-`entry ${t} is malformed: ${n}`)}}a(Fo,"refuseMalformed");function lf(t,e,n=t.prev_hash){h(t.index===
+`entry ${t} is malformed: ${n}`)}}a(Fo,"refuseMalformed");function pf(t,e,n=t.prev_hash){h(t.index===
 e,`entry ${e} was left out`);let r=(t.prev_hash??(e===1&&n))===n;h(r,`entry ${e} does not follow the\
  one before it`),_(n,32),_(t.payload_hash,32);let[o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,
 BigInt(Date.parse(t.time))],u={term:i,time:c,type:Oe.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Oe.
 length;u.type<0&&l<256;l++)if(t.hash===J(n,BigInt(e),{...u,type:l}))throw new Ie(`the type of entry ${e}`);
 let f=t.term===ht(i)&&t.time===_e(c),d=t.hash===J(n,BigInt(e),u);return h(f&&d,`entry ${e} was alter\
-ed`),t}a(lf,"checkLink");function pf(t,e){let n=`the content of entry ${t.index} was altered`,r=t.payload===
+ed`),t}a(pf,"checkLink");function gf(t,e){let n=`the content of entry ${t.index} was altered`,r=t.payload===
 void 0?e:_(t.payload);if(h(!r||D("",r)===t.payload_hash,n),t.type==="key"&&delete t.command,t.type!==
 "command"){h(!t.command,n);return}let[o,s]=[$(r,he),t.command];return h(s.key===o.key&&BigInt(s.request)===
-o.request,n),(s.text??"")!==o.text&&(h(o.language===3&&Ji(o.text),n),s.text=Qi(o.text)),o}a(pf,"chec\
-kContent");function gf(t,e,n){let r=`the content of entry ${t.index} was altered`,o=t.time.slice(0,10);
+o.request,n),(s.text??"")!==o.text&&(h(o.language===3&&Ji(o.text),n),s.text=Qi(o.text)),o}a(gf,"chec\
+kContent");function mf(t,e,n){let r=`the content of entry ${t.index} was altered`,o=t.time.slice(0,10);
 if(t.type==="noop"||t.type==="term-start")return h(ra(t,o),r);if(!n)return h(!t.journal&&!t.pending,
 r);let s=t.command;if(t.pending){let c=n.language===3&&s.status==="applied";h(c&&ta(n.text,t.pending,
 s.client),r)}if(!t.journal)return;let i=n.language===3?ea(n.text,t.journal,o,s.client):e&&na(t.journal,
-o);h(i&&s.status==="applied",r)}a(gf,"checkMovements");async function*mf(t,e,n){let[r,o]=[t.body.getReader(),
+o);h(i&&s.status==="applied",r)}a(mf,"checkMovements");async function*yf(t,e,n){let[r,o]=[t.body.getReader(),
 new TextDecoder];try{for(let s="";;){let{done:i,value:c}=await e.failover.readFeed(n,r.read());if(i)
 return;let u=(s+o.decode(c,{stream:!0})).split(`
-`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(mf,"lines");var ha=1e3,Go="SELECT kind FROM accounts WHERE name = ? LIMIT 1",la={sql:a(t=>`SELECT log_index, op,\
+`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(yf,"lines");var ha=1e3,Go="SELECT kind FROM accounts WHERE name = ? LIMIT 1",la={sql:a(t=>`SELECT log_index, op,\
  side, amount, currency, balance_after, actor, reference, date, memo, committed_at FROM postings WHE\
 RE account = ? AND log_index >= ? ${t}`,"sql"),key:["log_index","op"],fields:"index _ side amount cu\
 rrency balance_after client reference date memo committed_at"},pa={sql:a(t=>`SELECT log_index, refer\
@@ -1320,14 +1320,14 @@ Ge(o,"account");let i=(await Ko(t,o,s.at)).head.index,c=r.split(" ");for(let u=[
 `AND (${n}) > (${n.map(()=>"?")})`:"",d={sql:`${e(f)} ORDER BY ${n} LIMIT ${ha}`,at:i},{rows:l}=await t.
 run(d,[o,u[0]??s.start??1,...u]);for(let p of l){let m=Object.fromEntries(c.map((x,g)=>[x,p[g]]));delete m.
 _,yield{...m,side:m.side==="D"?"debit":"credit"}}if(l.length<ha)return;u=l.at(-1).slice(0,n.length)}}
-a(zo,"accountRows");function yf(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
+a(zo,"accountRows");function wf(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
 "boolean"?"boolean":"text",value:String(t)}:{type:Number.isInteger(t)&&Math.abs(t)<2**63?"integer":"\
-amount",value:`${t}`}}a(yf,"typed");function ma(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
+amount",value:`${t}`}}a(wf,"typed");function ma(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
 exec(t.replaceAll(",",""))??[];if(e)return[BigInt(e+n),BigInt(r)*10n**BigInt(n.length)]}a(ma,"ratio");
-function wf(t,e){if(t.type==="null"||t.type==="any")return e.type==="null";let[n,r]=[t.value,e.value];
+function xf(t,e){if(t.type==="null"||t.type==="any")return e.type==="null";let[n,r]=[t.value,e.value];
 if(t.type!==e.type||n===void 0||r===void 0)return!1;if(t.type==="real")return Number(n)===Number(r);
 if(t.type==="bytes")return n.toLowerCase()===r;if(!["integer","index","amount"].includes(t.type))return n===
-r;let[o,s]=[ma(n),ma(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(wf,"sameArgument");async function ya(t,e,n,r){
+r;let[o,s]=[ma(n),ma(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(xf,"sameArgument");async function ya(t,e,n,r){
 if(jo.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
 ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Warning");i&&console.warn(
 `juno: ${i}`);let c=rn(s,e),u=a(w=>w.replace(/^[ \t\r\n]+/,""),"trimmed");h(u(c.sql)===u(n.sql),"the\
@@ -1335,32 +1335,32 @@ ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Wa
 !l,"the receipt is limited to some accounts; pass limited: true to accept that");let m=f===(n.dialect||
 "juno")&&d===(n.timezone??"");h(m&&!Object.keys(p).length,"the receipt has other settings"),h(!n.at||
 c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let x=JSON.parse(JSON.stringify(n.args)).
-map(yf),g=x.length===c.args.length&&c.args.every((w,T)=>w.name===void 0&&wf(x[T],w));return h(g,"the\
+map(wf),g=x.length===c.args.length&&c.args.every((w,T)=>w.name===void 0&&xf(x[T],w));return h(g,"the\
  receipt has other arguments"),s}a(ya,"fetchQueryReceipt");var Wo=2,ba=1025,wa=1n<<22n,va=a(t=>t+wa+sn()%wa,"farAhead");function Ea(t,e){let n=D("juno1/client-\
 batch",H(t.join(`
 `))).slice(0,32);return[Gr(`Group key ${de(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(Ea,"keyedTexts");
-function xf(t){let e=t.map(n=>D("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
-r+1<e.length?D("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(xf,"rootOf");function bf(t){let e=new Uint8Array(
-t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(bf,"joinAll");function Oa(t,e,n,r){
+function bf(t){let e=t.map(n=>D("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
+r+1<e.length?D("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(bf,"rootOf");function vf(t){let e=new Uint8Array(
+t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(vf,"joinAll");function Oa(t,e,n,r){
 let o=_(t.id),s=I(K(257,2),o),i=te(yr()),c=r.map((d,l)=>I(s,te(n+BigInt(l)),i,K(Le(d),1),me(H(d)))),
-u=I(te(n),te(c.length)),f=I(K(Wo,1),o,u,_(xf(c)));return bf([f,Kt(t,ft,e,f),...c.map(me)])}a(Oa,"sig\
+u=I(te(n),te(c.length)),f=I(K(Wo,1),o,u,_(bf(c)));return vf([f,Kt(t,ft,e,f),...c.map(me)])}a(Oa,"sig\
 nBatch");function xa(t){let e=new qe(t);return Ve(e),e.sized(524288)}a(xa,"firstCommand");async function Aa(t,e){
 try{return{...await t.ask("/v1/batches",{batch:Jt(e)}),command:Jt(xa(e))}}catch(n){if(!(n instanceof
 G)||n.status!==409)throw n;let r=an(xa(e));if(!r)throw n;let o=new ke(`409: the gateway says that th\
 e requests from ${r} on are used or too old, which cannot be verified: check that the batch is not i\
-n the log before you send it again`);throw o.details=n.details,o}}a(Aa,"submitBatchOnce");var vf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?";async function Ef(t,e){
+n the log before you send it again`);throw o.details=n.details,o}}a(Aa,"submitBatchOnce");var Ef="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?";async function Of(t,e){
 let n=a(async({id:o})=>(await t.ask(`/v1/keys/${o}`)).client,"owner");if(e.length)return Promise.all(
 e.map(n));let r=(await t.send("/v1/genesis")).headers.get("Juno-Signer");if(r)return new URLSearchParams(
 r).getAll("client");throw new G("the gateway names no client that it signs as: open the ledger with \
-a key")}a(Ef,"signerNames");async function Ta(t,e,n){let r=await t.retryRead(c=>Ef(c,e)),{rows:o}=await t.
-run(vf,[n,r.join(",")]),s=["status","code","message","value"].flatMap(c=>{let u=o.filter(([f])=>f===
+a key")}a(Of,"signerNames");async function Ta(t,e,n){let r=await t.retryRead(c=>Of(c,e)),{rows:o}=await t.
+run(Ef,[n,r.join(",")]),s=["status","code","message","value"].flatMap(c=>{let u=o.filter(([f])=>f===
 c).map(([,f])=>f);return u.length?[[c,u.join(`
 `)]]:[]}),i=o.filter(([c])=>c==="change").map(([,c,u,f])=>({item:c,before:u,after:f}));return{...Object.
 fromEntries(s),changes:i}}a(Ta,"tryCommand");var vr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
-e),this.running.add(e),e.begin()}}};var Ra=63,Of=64,Af=256n,Tf=2048n,Rf=1024,fn=class t extends it{constructor(n,r,o){super();this.gateway=
+e),this.running.add(e),e.begin()}}};var Ra=63,Af=64,Tf=256n,Rf=2048n,Sf=1024,fn=class t extends it{constructor(n,r,o){super();this.gateway=
 n;this.key=r;this.hash=o}gateway;key;hash;static{a(this,"Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new vr;cosigners=[];static async open(n,r={}){
 let o=new ur(new ir(n),r.token,new pt(r.timeout)),s=o.withLimit(o.limit.started()),{genesis:i}=await s.
 get("/v1/genesis"),c=$(Qt(i),Te).ledger,u=new t(o,r.key,c);if(h((r.ledger??c)===c,`${u.url} serves l\
@@ -1374,16 +1374,16 @@ y from readKey");if(new Set([this.key,...i].map(f=>f.id)).size<=i.length||i.leng
 id<d.id?-1:1),c}withLimit(n){let r=this.gateway.withLimit(n);return Object.assign(Object.create(Object.
 getPrototypeOf(this)),this,{gateway:r})}started(){return this.withLimit(this.gateway.limit.started())}async skipUsedNumbers(n){
 let{numbers:r}=this,o=await this.gateway.ask(`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request??
-o.next_request-1);s-r.next>=n&&(r.next=s+1n+sn()%Af)}sign(n,r=bn(n),o=0){let{key:s,cosigners:i}=this;
+o.next_request-1);s-r.next>=n&&(r.next=s+1n+sn()%Tf)}sign(n,r=bn(n),o=0){let{key:s,cosigners:i}=this;
 if(!s)throw new Error("a command has to be signed: open the ledger with a key");let c=I(te(this.numbers.
 next++),te(o||yr())),u=i.map(({id:m})=>_(m)),f=I(K(u.length?258:256,2),_(s.id),c),d=u.length?[te(0),
 te(u.length),...u]:[],l=I(f,K(r,1),me(H(n)),...d),p=i.map(m=>Kt(m,oe,this.hash,l));return I(l,Kt(s,oe,
 this.hash,I(l,...p)),...p)}async submit(n,r){let{gateway:o}=this.started(),s=a(d=>new Fe(n,d),"unkno\
 wn"),i=a(()=>Zi(o,this.hash,n),"taken"),c=n[0]===Wo?Aa:Wi,f=await Do(a(()=>c(o,n,i),"attempt"),o.limit,
-s,r);return this.outcomes.push({...f})>Rf&&this.outcomes.shift(),f}async send(n,r){let o=this.started(),
+s,r);return this.outcomes.push({...f})>Sf&&this.outcomes.shift(),f}async send(n,r){let o=this.started(),
 s=a(()=>o.submit(o.sign(n),r),"attempt");return this.turns.take(!1,o.gateway.limit,()=>o.renumbering(
-n,s))}async renumbering(n,r){for(let o=1;;o++){let s=o===1?Tf:0n;this.key&&await this.skipUsedNumbers(
-s).catch(()=>{});try{return await r()}catch(i){if(!(i instanceof De||i instanceof ke&&vn(n))||o===Of)
+n,s))}async renumbering(n,r){for(let o=1;;o++){let s=o===1?Rf:0n;this.key&&await this.skipUsedNumbers(
+s).catch(()=>{});try{return await r()}catch(i){if(!(i instanceof De||i instanceof ke&&vn(n))||o===Af)
 throw i}}}sendBatch(n,r,o){let{numbers:s}=this,i=Ea(r,o??wr()),c=i.length>=ba,u=a(async()=>{let f=c?
 va(s.next):s.next,d=f+BigInt(i.length);c||(s.next=d);let l=await this.submit(Oa(n,this.hash,f,i));return s.
 next<d&&(s.next=d),l},"attempt");return this.turns.take(c,this.gateway.limit,()=>this.renumbering(i[0],
@@ -1435,25 +1435,25 @@ s,this.hash,r,o);if(!i.result)throw new Xe("the receipt holds no result",c);retu
 pending:o}={}){if(r!==void 0&&r!=="all")throw new TypeError('journal: want "all"');if(o!==void 0&&o!==
 "all")throw new TypeError('pending: want "all"');return da(this.gateway,this.hash,n,!!(r??o),!!o)}async proveEntry(n,r=[],o){
 let{text:s,r:i}=await this.agreeingReceipt(n.index,[]),c=J(i.before,i.entry.index,i.entry)===n.hash;
-return h(c,`entry ${n.index} of the feed is not the ledger's`),Je(s,this.hash,r,o)}};function Sf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node 20.16 \
+return h(c,`entry ${n.index} of the feed is not the ledger's`),Je(s,this.hash,r,o)}};function kf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node 20.16 \
 or later");let n=process.getBuiltinModule("node:child_process").spawn(t,e),{createInterface:r}=process.
 getBuiltinModule("node:readline"),o=r({input:n.stdout})[Symbol.asyncIterator](),s="",i=a(u=>s=(s+u).
 slice(-2e3),"note");n.on("error",i),n.stdin.on("error",i),n.stderr.on("data",i);let c=new Promise(u=>n.
 on("close",u));return{send:a(u=>{n.stdin.write(u+`
 `)},"send"),async reply(){let{done:u,value:f}=await o.next();if(!u)return JSON.parse(f);throw await c,
-new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a(Sf,"spawnG\
+new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a(kf,"spawnG\
 ateway");var Vo=class t{constructor(e,n,r){this.gateway=e;this.clients=n;this.newest=r}gateway;clients;newest;static{
 a(this,"Scratch")}static async start(e=["operator"],{program:n="juno"}={}){if(!Array.isArray(e)||!e.
 length)throw new TypeError("want a list of clients");let r=["gateway","--scratch",e.join(","),"--sig\
-n-as",e[0]],o=Sf(n,r);return new t(o,e,await o.reply())}get url(){return this.newest.url}get now(){return new Date(
+n-as",e[0]],o=kf(n,r);return new t(o,e,await o.reply())}get url(){return this.newest.url}get now(){return new Date(
 this.newest.time)}key(e){if(!this.clients.includes(e))throw new RangeError(`there is no client ${e}:\
  want one of ${this.clients.join(", ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return bo(
 n(`${this.newest.directory}/keys/${e}.key`,"utf8"))}async ledger(e){return fn.open(this.url,{key:this.
 key(e)})}async advance(e){this.gateway.send(`advance ${xn(e)}`),this.newest=await this.gateway.reply()}close(){
 return this.gateway.stop()}};export{_n as Batch,fn as Ledger,Ie as Newer,ke as NumberTooOld,De as NumberUsed,$t as PendingReference,
-G as Problem,Y as Refused,Vo as Scratch,ue as Unavailable,Fe as Unknown,Xe as UnprovenResult,wu as credit,
-yu as debit,Xn as formats,Gn as goodSignature,Uo as isQueryReceipt,Le as languageOf,bo as readKey,Je as verify,
-du as verifyExport,rn as verifyQuery,Se as visible,$ as whole};
+G as Problem,Y as Refused,Vo as Scratch,ue as Unavailable,Fe as Unknown,Xe as UnprovenResult,xu as credit,
+wu as debit,Xn as formats,Gn as goodSignature,Uo as isQueryReceipt,Le as languageOf,bo as readKey,Je as verify,
+hu as verifyExport,rn as verifyQuery,Se as visible,$ as whole};
 /*! Bundled license information:
 
 @noble/curves/utils.js:

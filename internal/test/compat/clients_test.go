@@ -173,7 +173,7 @@ func TestVerifiersOnNewRules(t *testing.T) {
 		now.run(t, "snapshot", "export", dir, file, "--whole")
 		proves("juno_export.py", file)
 		for line := range strings.Lines(now.run(t, "log", dir)) {
-			if strings.Contains(line, "upgrade to rules version 5") {
+			if strings.Contains(line, "upgrade to rules version 6") {
 				upgrades++
 				receipt := now.run(t, "receipt", dir, strings.Fields(line)[0])
 				check(t, os.WriteFile(file, []byte(receipt), 0o600))

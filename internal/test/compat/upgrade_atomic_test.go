@@ -43,7 +43,7 @@ func TestUpgradeDirectoryToAtomicRules(t *testing.T) {
 		}
 		if *withReleases && releasedRules[r] >= 3 && releasedRules[r] < juno.RulesVersion() {
 			pay := append([]string{"shell", "-c", "transfer(alice->bob, 1 USD)"}, at...)
-			r.program(t).refuses(t, "version 7, this program knows 1 to", pay...)
+			r.program(t).refuses(t, "version 8, this program knows 1 to", pay...)
 			check(t, os.RemoveAll(filepath.Join(dir, "state")))
 			r.program(t).refuses(t, "this program knows", pay...)
 			if got := fmt.Sprint(now.shell(t, at, old)); got != before {
@@ -67,7 +67,7 @@ func TestUpgradeLargeDirectory(t *testing.T) {
 }
 
 // A cluster of eb8a9c4 is upgraded node by node under the load of its client, and then to rules
-// version 5. No payment is lost or repeated.
+// version 6. No payment is lost or repeated.
 func TestUpgradeClusterToAtomicRules(t *testing.T) {
 	testenv.Long(t)
 	old, now := release("eb8a9c4").program(t), current(t)
@@ -81,12 +81,12 @@ func TestUpgradeClusterToAtomicRules(t *testing.T) {
 	stop := payUntil(t, old, c)
 	for n := 1; n <= 4; n++ {
 		if n == 4 {
-			now.refuses(t, "cannot run rules version 5", "upgrade", "--connect", c.dir)
+			now.refuses(t, "cannot run rules version 6", "upgrade", "--connect", c.dir)
 		}
 		c.start(t, now, n)
 		c.status(t, now)
 	}
-	if got := now.run(t, "upgrade", "--connect", c.dir); !strings.Contains(got, "version 5") {
+	if got := now.run(t, "upgrade", "--connect", c.dir); !strings.Contains(got, "version 6") {
 		t.Errorf("juno upgrade: %s", got)
 	}
 	useCluster(t, old, c, 0, old, now)

@@ -66,8 +66,8 @@ func TestUpgradeDirectory(t *testing.T) {
 			r.program(t).shell(t, []string{dir, "--as", "alice"}, "transfer(alice->bob, 1 USD)")
 		}
 		for _, want := range []string{
-			"upgraded to rules version 5",
-			"has rules version 5 already",
+			"upgraded to rules version 6",
+			"has rules version 6 already",
 		} {
 			if got := now.run(t, "upgrade", dir); !strings.Contains(got, want) {
 				t.Errorf("got %q, want %q", got, want)
@@ -174,7 +174,7 @@ func TestUpgradeCluster(t *testing.T) {
 			refusesLedger(t, old, c.node(1))
 		} else { // it reads the log, up to the upgrade
 			now.run(t, "verify", c.node(1))
-			old.refuses(t, fmt.Sprint("rules version 5, this program knows ", releasedRules[r]),
+			old.refuses(t, fmt.Sprint("rules version 6, this program knows ", releasedRules[r]),
 				"verify", c.node(1))
 		}
 	})

@@ -7,7 +7,8 @@ from .retries import LOST
 RULES_JOURNAL = 3
 RULES_ATOMIC = 4
 RULES_PAYMENTS = 5
-RULES_NEWEST = 5
+RULES_PARTIES = 6
+RULES_NEWEST = RULES_PARTIES
 
 
 def rules_of(gateway: Gateway) -> int | None:
