@@ -19,6 +19,7 @@ import (
 	"juno/internal/recovery/restore"
 	"juno/internal/serve/backend"
 	"juno/internal/storage/partname"
+	"juno/internal/storage/takeover"
 	"juno/objects"
 	"juno/shell"
 	"juno/verify"
@@ -86,7 +87,8 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 		}
 		a := &archiver{
 			c: c, o: &o, follow: *follow, record: archiveRounds(c, dir.Path),
-			to: destination{address: absolute(*to), dir: dir, settings: &settings},
+			to:    destination{address: absolute(*to), dir: dir, settings: &settings},
+			guard: takeover.Of(ledger),
 		}
 		refresh := func() error { return cmp.Or(refuseRetired(dir), refreshReader(c, ledger)) }
 		return repeat(ctx, c, *follow, *every, refresh, a.round)
@@ -98,6 +100,7 @@ type archiver struct {
 	c      cli.Console
 	o      *archive.Options
 	to     destination
+	guard  *takeover.Guard
 	follow bool
 	record func(last juno.Index, err error)
 	shown  juno.Index
@@ -113,6 +116,9 @@ func (a *archiver) round(ctx context.Context) error {
 	o.Progress = bar.Report
 	last, err := archive.Update(ctx, o)
 	bar.Stop()
+	if err != nil && a.guard.Alone() {
+		err = cmp.Or(a.guard.Dispute(ctx, a.to.address), err)
+	}
 	objection := a.to.objection(o.To.String())
 	regular := objection == ""
 	if !regular && !a.warned {

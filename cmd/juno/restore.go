@@ -74,6 +74,8 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 		"verify and append only the entries that the copy DIR lacks")
 	set.BoolVar(&o.Sandbox, "sandbox", false,
 		"make a writable copy for tests, with an identity and keys of its own")
+	set.StringVar(&o.Writer, "writer", "",
+		"after a fork, keep the archive's entries of the writer with this `id`")
 	set.String("connect", "", "restore from the cluster of this client `directory`")
 	readerFlag(set)
 	run := restoreAction(set, &o)

@@ -106,15 +106,34 @@ func (r *run) compareWithArchive(ctx context.Context, l *embedded.Ledger) error 
 	return nil
 }
 
+// chosenWriters returns the writers that the operator has named, by id or by their directories.
+func (r *run) chosenWriters() lineage.Writers {
+	chosen := lineage.Parse(r.Writer)
+	for _, dir := range []*datadir.Directory{r.dir, r.keys} {
+		if dir != nil {
+			chosen = chosen.With(lineage.Read(vfs.OS{}, dir.Path))
+		}
+	}
+	return chosen
+}
+
+// checkUndisputed refuses to make a writable ledger from one side of a recorded fork.
+func (r *run) checkUndisputed(ctx context.Context) error {
+	for _, source := range r.Sources {
+		if r.keys == nil || r.result.Rewound || KindOf(source) != Archive {
+			continue
+		}
+		if err := takeover.CheckUndisputed(ctx, source, r.ledger, r.chosenWriters()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // inheritWriters records who wrote the restored entries. It warns of a new writer that no operator
 // has ordered, because an archive cannot tell a test copy from the original's replacement.
 func (r *run) inheritWriters(ctx context.Context, guard *takeover.Guard, last juno.Index) error {
-	known := lineage.Read(guard.FS, guard.Dir)
-	for _, dir := range []*datadir.Directory{r.dir, r.keys} {
-		if dir != nil {
-			known = known.With(lineage.Read(vfs.OS{}, dir.Path))
-		}
-	}
+	known := lineage.Read(guard.FS, guard.Dir).With(r.chosenWriters())
 	if err := guard.Inherit(ctx, r.Sources, last); err != nil {
 		return err
 	}

@@ -40,6 +40,8 @@ type Options struct {
 	HoldDeadlines bool
 	// Sandbox makes a writable copy for tests, with an identity and keys of its own.
 	Sandbox bool
+	// Writer is the id of a disputed writer whose entries the operator has chosen.
+	Writer string
 	// Import is passed on. Without Keys, a directory of a ledger of one voter supplies its own.
 	Import embedded.ImportOptions
 	Warn   func(string)
@@ -151,6 +153,9 @@ func (r *run) plan(ctx context.Context) (err error) {
 	}
 	if r.result.Held && !r.result.Rewound && r.keys == nil {
 		return errHoldNeedsKey
+	}
+	if err := r.checkUndisputed(ctx); err != nil {
+		return err
 	}
 	return r.checkSuperseded(ctx)
 }

@@ -59,6 +59,12 @@ func (w Writer) ObjectName(ledger juno.ClusterID) string {
 	return objectPrefix(ledger) + w.String()
 }
 
+// DisputeName returns the name under which an archive records that another directory has other
+// entries in place of this writer's.
+func (w Writer) DisputeName(ledger juno.ClusterID) string {
+	return w.ObjectName(ledger) + "-disputed"
+}
+
 func objectPrefix(ledger juno.ClusterID) string { return ledger.String() + "/writer-" }
 
 // Writers are the takeovers of one history, oldest first.
@@ -74,6 +80,13 @@ func InArchive(ledger juno.ClusterID, names []string) Writers {
 		}
 	}
 	return parseAll(texts)
+}
+
+// Disputed returns the writers of InArchive that have a DisputeName among the names.
+func Disputed(ledger juno.ClusterID, names []string) Writers {
+	return slices.DeleteFunc(InArchive(ledger, names), func(w Writer) bool {
+		return !slices.Contains(names, w.DisputeName(ledger))
+	})
 }
 
 // Parse reads the result of String, and skips anything else.

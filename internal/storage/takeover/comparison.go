@@ -86,6 +86,9 @@ const keep = "To keep this history, set archive to a new location and restart"
 
 func (c *Comparison) waysOut() string {
 	adopt := "juno restore " + c.archive + " NEWDIR --keys " + c.dir
+	if w, taken := c.writers.Of(c.Fork); taken && !w.Resumed {
+		adopt += " --writer " + w.String()
+	}
 	if !c.alone {
 		adopt = "juno recover, with the archive as the only source"
 	}

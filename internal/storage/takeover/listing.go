@@ -18,6 +18,7 @@ type listing struct {
 	store    objects.Store
 	parts    []partname.Part // at least one, the newest first
 	recorded lineage.Writers
+	disputed lineage.Writers
 }
 
 // list lists the writers, and the files that begin with an entry or a later one.
@@ -35,6 +36,7 @@ func list(
 		return nil, err
 	}
 	l := &listing{store: store, recorded: lineage.InArchive(ledger, names)}
+	l.disputed = lineage.Disputed(ledger, names)
 	for _, name := range names {
 		if of, p, ok := partname.Parse(name); ok && of == ledger {
 			l.parts = append(l.parts, p)
