@@ -5,7 +5,9 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"slices"
 
+	"juno/internal/command/calltag"
 	"juno/internal/text/newer"
 )
 
@@ -14,6 +16,8 @@ import (
 const (
 	receiptFormat          = "juno receipt 1"
 	receiptFormatWitnessed = "juno receipt 2"
+	// receiptFormatDeal keeps earlier verifiers from calling the cosignatures of a deal forged.
+	receiptFormatDeal = "juno receipt 3"
 )
 
 // The text of a receipt is one JSON object with the fields below, in any order. What is proven
@@ -115,6 +119,11 @@ func FormatReceipt(r *Receipt) ([]byte, error) {
 	if p := r.Witnessed; p != nil {
 		w.Format, w.Witnessed = receiptFormatWitnessed, &receiptWitnessed{
 			Checkpoint: p.Checkpoint, Path: hashTexts(p.Path),
+		}
+	}
+	if c := w.Entry.Command; c != nil && len(c.Cosigners) > 0 {
+		if _, deal := calltag.Deadline(uint64(c.Expires)); deal {
+			w.Format = receiptFormatDeal
 		}
 	}
 	if r.Signer != (PublicKey{}) {
@@ -244,7 +253,7 @@ func ParseReceipt(text []byte) (*Receipt, error) {
 	var w receiptJSON
 	got, err := entryReceiptSyntax.values(text)
 	if err == nil {
-		err = newer.Format(formatOf(got), receiptFormatWitnessed)
+		err = newer.Format(formatOf(got), receiptFormatDeal)
 	}
 	if err == nil {
 		err = setFields(&w, got)
@@ -252,9 +261,10 @@ func ParseReceipt(text []byte) (*Receipt, error) {
 	if err != nil {
 		return nil, receiptError("%w: %w", ErrMalformed, err)
 	}
-	if w.Format != receiptFormat && w.Format != receiptFormatWitnessed {
-		return nil, receiptError("%w: format %.40q, this program knows %q and %q", ErrMalformed,
-			w.Format, receiptFormat, receiptFormatWitnessed)
+	if !slices.Contains([]string{receiptFormat, receiptFormatWitnessed, receiptFormatDeal},
+		w.Format) {
+		return nil, receiptError("%w: format %.40q, this program knows %q to %q", ErrMalformed,
+			w.Format, receiptFormat, receiptFormatDeal)
 	}
 	r, err := w.read()
 	if err != nil {

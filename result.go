@@ -113,6 +113,9 @@ const (
 	CodeDeadline Code = "E-DEADLINE" // the deadline of the pending entry has passed
 )
 
+// CodeWithdrawn refuses a deal that its sender has withdrawn.
+const CodeWithdrawn Code = "E-WITHDRAWN"
+
 const (
 	resultVersion  = 1
 	programVersion = 2 // of the result of a program

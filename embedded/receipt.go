@@ -10,6 +10,7 @@ import (
 	"juno/db"
 	"juno/internal/access/scope"
 	"juno/internal/command/cost"
+	"juno/internal/command/deal"
 	"juno/internal/query/reading"
 	"juno/internal/storage/copymark"
 	"juno/wal"
@@ -173,12 +174,13 @@ func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string
 			return err
 		}
 	}
+	cosigned, ledger := deal.Cosigned(&c), l.dir.Genesis.IDOf(r.Entry.Term.Epoch())
 	for i := range c.Cosigners {
 		record, known, err := l.db().Key(ctx, c.Cosigners[i].Key)
 		if err != nil {
 			return err
 		}
-		if known && c.CosignedBy(i, record.Public, l.dir.Genesis.IDOf(r.Entry.Term.Epoch())) {
+		if known && cosigned.CosignedBy(i, record.Public, ledger) {
 			r.Cosigners = append(r.Cosigners, record.Public)
 		}
 	}

@@ -74,6 +74,6 @@ func (c *Client) service() service.Client {
 	defer c.mu.Unlock()
 	return service.Client{
 		Sender: c, Query: c.queryTyped, Rules: &c.rules, Key: c.key, Cluster: c.ledger.cluster,
-		Skip: c.skip,
+		Genesis: c.ledger.dir.Genesis, Skip: c.skip,
 	}
 }

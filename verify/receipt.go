@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"juno/internal/command/deal"
+
 	"juno"
 )
 
@@ -272,6 +274,7 @@ func (v *receiptVerifier) clientOf(key juno.PublicKey) string {
 func (v *receiptVerifier) cosigners() error {
 	keys, report := v.receipt.Cosigners, v.report
 	if c := report.Command; c != nil {
+		c = deal.Cosigned(c)
 		for i := range c.Cosigners {
 			by := Cosigner{Key: c.Cosigners[i].Key}
 			if len(keys) > 0 && keys[0].ID() == by.Key {

@@ -1,5 +1,5 @@
 // Package api has the arguments and results that the clients of packages client and embedded share
-// for batches, dry runs, cosigned commands and lists.
+// for batches, dry runs, cosigned commands, deals and lists.
 //
 // A [Command] is a write that has not been sent:
 //

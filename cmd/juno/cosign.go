@@ -2,15 +2,19 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
 	"strings"
+	"time"
 
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/command/cost"
+	"juno/internal/command/deal"
+	"juno/internal/command/journal"
 	"juno/internal/keys/cosign"
 	"juno/internal/serve/backend"
 )
@@ -21,6 +25,8 @@ type terms struct {
 	others   string // names or key ids of the cosigners
 	signOnly string // write the command to this file
 	with     string // go on with the command in this file
+	until    string // the deadline of a deal
+	withdraw string // the file of a deal to withdraw
 }
 
 func (t *terms) flags(set *flag.FlagSet) {
@@ -31,6 +37,9 @@ func (t *terms) flags(set *flag.FlagSet) {
 		"write the signed command to this `file` for the cosigners, without submitting it")
 	set.StringVar(&t.with, "with", "",
 		"sign the command in this `file`, or submit it if it is yours and complete")
+	set.StringVar(&t.until, "until", "",
+		"`deadline` of a deal, such as 2027-01-08T12:00:00Z or '3 days' (default: none)")
+	set.StringVar(&t.withdraw, "withdraw", "", "withdraw your deal in this `file`")
 }
 
 // write signs one command, and writes it to a file for the others.
@@ -50,11 +59,55 @@ func (t *terms) write(
 	case w != nil:
 		text = w.Texts[0]
 	}
-	command, missing, err := t.Begin(ctx, l, request, text)
+	command, missing, err := t.sign(ctx, c, l, request, text)
 	if err != nil {
 		return err
 	}
 	return t.save(c, command.Payload(), missing)
+}
+
+// sign begins a deal where the rules and the text allow one, and otherwise a numbered command.
+func (t *terms) sign(
+	ctx context.Context, c cli.Console, l cosign.Ledger, request juno.RequestID, text string,
+) (_ *juno.Command, missing []string, _ error) {
+	if request != 0 || len(t.Cosigners) == 0 {
+		if t.until != "" {
+			return nil, nil, cli.Usagef("--until: a deal has --cosign, and no --request")
+		}
+		return t.Begin(ctx, l, request, text)
+	}
+	deadline, err := t.deadline()
+	if err != nil {
+		return nil, nil, err
+	}
+	err = t.CheckDeal(ctx, l, text)
+	if refusal, ok := errors.AsType[*juno.RefusalError](err); ok && t.until == "" {
+		fmt.Fprintf(c.Err, "note: this file cannot wait while %s sends other commands, because it "+
+			"is no deal: %s\n", t.Name, refusal.Message)
+		return t.Begin(ctx, l, request, text)
+	} else if err != nil {
+		return nil, nil, err
+	}
+	return t.Propose(ctx, l, deadline, text)
+}
+
+// deadline parses --until.
+func (t *terms) deadline() (juno.Millis, error) {
+	if t.until == "" {
+		return deal.Never, nil
+	}
+	now := juno.Millis(time.Now().Unix() * 1000)
+	if duration, err := journal.ParseDuration(t.until); err == nil {
+		return now + duration, nil
+	}
+	at, err := journal.ParseTime(t.until)
+	if err != nil {
+		return 0, cli.Usagef("--until: %v, and no duration, such as '3 days'", err)
+	}
+	if at <= now {
+		return 0, cli.Usagef("--until: %s has passed", t.until)
+	}
+	return at, nil
 }
 
 // save writes a command to the file that was asked for.
@@ -84,16 +137,38 @@ func (t *terms) begin(
 			cost.ProgramMax)
 	}
 	t.Cosigners = words(t.others)
-	if !t.Needed() && t.signOnly == "" && t.with == "" {
+	signs := t.Needed() || t.signOnly != "" || t.with != ""
+	switch {
+	case t.until != "" && (t.signOnly == "" || t.with != ""):
+		return false, cli.Usagef("--until: the sender gives the deadline, with --sign-only")
+	case t.withdraw != "" && (signs || len(*texts) > 0):
+		return false, cli.Usagef("--withdraw takes no command and no further signature")
+	case t.withdraw == "" && !signs:
 		return false, nil
 	}
 	if t.Dir, err = datadir.Open(path); err == nil {
 		t.Name, err = backend.SignerName(t.Dir, name)
 	}
-	if err != nil || t.with == "" {
-		return false, err
+	switch {
+	case err == nil && t.withdraw != "":
+		return false, t.withdrawal(texts)
+	case err == nil && t.with != "":
+		return t.resume(ctx, c, texts)
 	}
-	return t.resume(ctx, c, texts)
+	return false, err
+}
+
+// withdrawal makes the withdrawal of a deal the shell's command.
+func (t *terms) withdrawal(texts *texts) error {
+	file, err := readChange(t.withdraw)
+	if err != nil {
+		return err
+	}
+	text, err := t.Withdrawal(file)
+	if err != nil {
+		return fmt.Errorf("%s: %w", t.withdraw, err)
+	}
+	return texts.Set(text)
 }
 
 // resume goes on with the command in a file. If it is the sender's and complete, it is submitted
@@ -107,7 +182,7 @@ func (t *terms) resume(ctx context.Context, c cli.Console, texts *texts) (done b
 	if err != nil {
 		return false, fmt.Errorf("%s: %w", t.with, err)
 	}
-	complete, missing, err := t.Resume(ctx, t.with, &command, *texts)
+	complete, missing, err := t.Resume(ctx, t.with, &command, *texts, c.Err)
 	if err != nil {
 		return false, err
 	}

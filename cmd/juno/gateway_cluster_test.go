@@ -40,6 +40,11 @@ type village struct {
 
 func newVillage(t *testing.T, nodes int) *village {
 	t.Helper()
+	return newVillageOf(t, nodes, "bank", "alice", "bob")
+}
+
+func newVillageOf(t *testing.T, nodes int, clients ...string) *village {
+	t.Helper()
 	v := &village{t: t}
 	root := t.TempDir()
 	var places []datadir.Place
@@ -53,7 +58,7 @@ func newVillage(t *testing.T, nodes int) *village {
 		places = append(places, datadir.Place{Path: path, Address: address})
 	}
 	if _, err := datadir.CreateCluster(places, datadir.Options{
-		Clients: []string{"bank", "alice", "bob"}, Admins: []string{"admin"},
+		Clients: clients, Admins: []string{"admin"},
 	}); err != nil {
 		t.Fatal(err)
 	}

@@ -52,6 +52,9 @@ func (r *run) journal(c *juno.Command) (juno.Result, error) {
 	if first != nil {
 		return first.Replay(), nil
 	}
+	if err == nil && r.deal != nil {
+		err = j.admitDeal()
+	}
 	if err == nil {
 		err = j.statements()
 	}

@@ -21,6 +21,9 @@ func (j *journalRun) payForced(postings []journal.Posting) error {
 		if !s.debited {
 			continue
 		}
+		if !j.scope.Covers(s.name) { // a cosigner allows only an ordinary debit
+			return refuse(juno.CodeAuth, "force debits no account outside the sender's scope")
+		}
 		err := j.checkMayLift(s.name, s.currency)
 		if refusal, ok := errors.AsType[*Refusal](err); ok && refusal.Code == juno.CodeAuth {
 			return refuse(refusal.Code, "force needs signers who could lift the floor and the "+

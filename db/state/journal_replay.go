@@ -12,11 +12,7 @@ import (
 // reference is new. A use of that reference for other content is refused.
 func (j *journalRun) repeats() (*journal.Reference, error) {
 	c := j.parsed
-	j.lead = c.Reference
-	for i := range c.Statements {
-		j.lead = cmp.Or(j.lead, c.Statements[i].Entry.Reference)
-	}
-	if j.lead == "" {
+	if j.lead = c.Lead(); j.lead == "" {
 		return nil, nil
 	}
 	var written journal.Digest
@@ -36,6 +32,14 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 		return nil, err
 	case c.Group && first.Group != nil && (*first.Group == *j.group || *first.Group == written):
 		return first, nil
+	case j.deal != nil && j.isWithdrawal(first):
+		return nil, refuse(juno.CodeWithdrawn, "the deal %q was withdrawn by entry %d", j.lead,
+			first.Index)
+	case c.Withdraws():
+		return nil, refuse(juno.CodeReference, "%q cannot be withdrawn: entry %d was applied "+
+			"under that reference", j.lead, first.Index)
+	case j.progress.follows(juno.RulesParties) && j.isWithdrawal(first):
+		return nil, j.refuseOther(j.lead, first, "it was withdrawn")
 	case byStatement && c.Reference == "":
 		return j.repeatsStatements(first)
 	case c.Sole() != nil:

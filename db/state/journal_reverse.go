@@ -55,7 +55,9 @@ func (j *journalRun) reverse(i int, st *effects.Applied) error {
 // the refusal names none.
 func (j *journalRun) checkReversalScope(name string, postings []journal.Posting) error {
 	for _, p := range postings {
-		if !j.scope.Covers(p.Account) && (p.Debit || !j.unified()) {
+		if allowed, err := j.scopeAllows(&p); err != nil {
+			return err
+		} else if !allowed || !j.unified() && !j.scope.Covers(p.Account) {
 			return refuse(juno.CodeAuth, "%q has postings outside the sender's scope", name)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -14,6 +15,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/command/deal"
 	"juno/internal/command/journal"
 	"juno/internal/test/testenv"
 )
@@ -35,8 +37,15 @@ var signersByName = map[string]juno.PrivateKey{
 
 // send executes a text as a current client signs it, and checks what holds for every command.
 // signers are names with + between them; the first is the sender.
+// After them, @N makes it a deal whose deadline is N seconds after the genesis.
 func (l *ledger) send(signers, text string) juno.Result {
 	l.t.Helper()
+	return l.sendSigned(l.sign(signers, text))
+}
+
+func (l *ledger) sign(signers, text string) juno.Command {
+	l.t.Helper()
+	signers, seconds, isDeal := strings.Cut(signers, "@")
 	var keys []juno.PrivateKey
 	var ids []juno.KeyID
 	for name := range strings.SplitSeq(signers, "+") {
@@ -46,13 +55,22 @@ func (l *ledger) send(signers, text string) juno.Result {
 	c := l.command(keys[0], text)
 	c.Language = juno.CommandLanguage(text)
 	err := c.NameCosigners(ids[0], ids[1:]...)
+	if n, _ := strconv.Atoi(seconds); isDeal {
+		c = *deal.New(c, l.genesis.Created+juno.Millis(n*1000)).Numbered(c.Request)
+	}
 	for i := 1; i < len(keys) && err == nil; i++ {
-		err = c.Cosign(keys[i], l.genesis.ID())
+		err = deal.Cosigned(&c).Cosign(keys[i], l.genesis.ID())
 	}
 	if err != nil {
 		l.t.Fatal(err)
 	}
 	c.Sign(keys[0], l.genesis.ID())
+	return c
+}
+
+func (l *ledger) sendSigned(c juno.Command) juno.Result {
+	l.t.Helper()
+	text := c.Text
 	before := maps.Clone(l.view)
 	result := l.apply(juno.EntryCommand, c.Payload())
 	if _, replayed := journal.Replayed(&result); replayed || result.Status != juno.StatusOK {

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/access/scope"
+	"juno/internal/command/deal"
 	"juno/internal/command/journal"
 	"juno/internal/sys/sha"
 )
@@ -170,7 +171,8 @@ type run struct {
 	signer   *juno.KeyRecord
 	// cosigners signed the command, too; their signatures were checked.
 	cosigners []*juno.KeyRecord
-	scope     scope.Scope // of the sender, and of whoever asks for a trial
+	deal      *deal.Proposal // nil unless the command is a deal
+	scope     scope.Scope    // of the sender, and of whoever asks for a trial
 
 	cost      int64      // of the command, as far as its result and its writes do not show it
 	guardGas  int64      // left for the guards that the command tests outside of programs

@@ -1,6 +1,8 @@
 package state
 
 import (
+	"cmp"
+	"errors"
 	"strings"
 
 	"juno"
@@ -71,10 +73,8 @@ func (r *run) admitPosting(p *journal.Posting, checked bool) (*slot, error) {
 	if e := payment.CheckAccount(p.Account, ""); e != nil {
 		return nil, refusalOf(e)
 	}
-	if p.Debit {
-		if err := within(r.scope, "debit account", p.Account); err != nil {
-			return nil, err
-		}
+	if allowed, err := r.scopeAllows(p); !allowed {
+		return nil, cmp.Or(err, within(r.scope, "debit account", p.Account))
 	}
 	if !checked {
 		if err := r.currency(p.Currency, p.Amount, false); err != nil {
@@ -203,13 +203,15 @@ func (r *run) checkPayments() error {
 // checkFunds refuses a debit of an account that is not open, or that lacks the money at that
 // moment. A floor above zero and a ceiling apply only after the whole entry (checkChange).
 func (r *run) checkFunds(c *balanceChange) error {
-	if err := checkStatus(c.account, c.terms, true); err != nil {
-		return err
+	err := checkStatus(c.account, c.terms, true)
+	if err == nil && c.floor && available(c.after, c.held).Sign() < 0 && c.after.Cmp(c.before) < 0 {
+		err = r.checkFloor(c)
 	}
-	if !c.floor || available(c.after, c.held).Sign() >= 0 || c.after.Cmp(c.before) >= 0 {
-		return nil
+	refusal, refused := errors.AsType[*Refusal](err)
+	if refused && !r.scope.Covers(c.account) && r.progress.follows(juno.RulesParties) {
+		return refuse(refusal.Code, "an account outside the sender's scope cannot make the payment")
 	}
-	return r.checkFloor(c)
+	return err
 }
 
 // payRoute is pay for each hop of a transfer, and checkPayments.

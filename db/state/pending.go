@@ -269,7 +269,9 @@ func (j *journalRun) raise(p *pendingEntry, raised []journal.Posting) error {
 // refusal names none.
 func (j *journalRun) checkPayersInScope(p *pendingEntry, postings []journal.Posting) error {
 	for _, l := range postings {
-		if l.Debit && !j.scope.Covers(l.Account) {
+		if allowed, err := j.scopeAllows(&l); err != nil {
+			return err
+		} else if !allowed {
 			return refuse(juno.CodeAuth, "%q debits an account outside the sender's scope",
 				p.name.Reference)
 		}

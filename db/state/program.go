@@ -164,36 +164,6 @@ func (r *run) env() (*hopper.Env, error) {
 	return env, nil
 }
 
-// cosigned checks the signatures of a command besides its sender's. Nothing but the keyring at the
-// entry and the command itself decides, so all nodes say the same.
-func (r *run) cosigned(c *juno.Command) (*Refusal, error) {
-	value, err := r.view.Get(keyLedger)
-	if err != nil {
-		return nil, err
-	}
-	ledger, err := ParseLedger(value)
-	if err != nil {
-		return nil, err
-	}
-	for i := range c.Cosigners {
-		record, err := r.m.signer(r.view, c.Cosigners[i].Key)
-		if err != nil {
-			return nil, err
-		}
-		if record == nil || !record.ValidAt(r.entry.Index) {
-			return refuse(juno.CodeKey, "cosigner %s is not registered, or not valid for entry %d",
-				c.Cosigners[i].Key, r.entry.Index), nil
-		}
-		if !c.CosignedBy(i, record.Public, ledger.Cluster) {
-			return refuse(CodeSignature,
-				"the signature of cosigner %s is not one over this command",
-				c.Cosigners[i].Key), nil
-		}
-		r.cosigners = append(r.cosigners, record)
-	}
-	return nil, nil
-}
-
 // satisfied reports whether the signers may do what a guard guards.
 func (r *run) satisfied(g *hopper.Guard) (bool, error) {
 	if r.progress.Journal() {

@@ -14,9 +14,9 @@ import (
 	"juno/internal/command/payment"
 )
 
-// A command of a limited sender may credit any account. All else that it does with an account or a
-// module outside its scope is refused before the state is looked at, and its result says nothing of
-// the accounts that it credits (docs/PRIVACY.md).
+// A command of a limited sender may credit any account, and debit those of its cosigners. All else
+// that it does with an account or a module outside its scope is refused before the state is looked
+// at, and its result says nothing of the accounts outside the scope (docs/PRIVACY.md).
 
 func appendScopeKey(b []byte, client string) []byte {
 	return append(append(b, journal.ScopePrefix...), client...)
@@ -24,19 +24,26 @@ func appendScopeKey(b []byte, client string) []byte {
 
 // loadScope narrows the scope of the run by that of its sender.
 func (r *run) loadScope() error {
-	value, err := r.view.Get(appendScopeKey(r.m.key[:0], r.client))
+	s, err := r.scopeOf(r.client)
+	if s.Limited() {
+		r.scope = r.scope.Intersect(s)
+	}
+	return err
+}
+
+func (r *run) scopeOf(client string) (scope.Scope, error) {
+	value, err := r.view.Get(appendScopeKey(r.m.key[:0], client))
 	if value == nil || err != nil {
-		return err
+		return scope.Scope{}, err
 	}
 	if known := &r.m.scope; known.value != string(value) {
 		s, err := journal.ParseScope(value)
 		if err != nil {
-			return err
+			return scope.Scope{}, err
 		}
 		*known = knownScope{string(value), s}
 	}
-	r.scope = r.scope.Intersect(r.m.scope.scope)
-	return nil
+	return r.m.scope.scope, nil
 }
 
 // knownScope is the scope that was decoded last, and the bytes it was decoded from.

@@ -62,7 +62,7 @@ func TestOpinionsOnLaterReleases(t *testing.T) {
 		ask(name, "export/", f.p.exportFile(), true)
 	})
 	for _, c := range [][3]string{
-		{"receipt/", `{"format": "juno receipt 3"}`, `{"format": "juno receipt 2"}`},
+		{"receipt/", `{"format": "juno receipt 4"}`, `{"format": "juno receipt 2"}`},
 		{"receipt/", `{"format": "juno query receipt 2"}`, `{"format": "juno query receipt 0"}`},
 		{"export/", "juno carrier 4\n\x00", "juno carrier x\n\x00"},
 		{"batch_head", "\x03", "\x00"},

@@ -7,13 +7,14 @@
 //	Expires              meaning
 //	2^52 + session       the program picked the number: it repeats only a command of that session
 //	2^51 + session       the caller chose the number: it repeats any command with that text
+//	5 * 2^48 + time      with cosigners, the deadline of a deal; compared as a chosen number is
 //	any other value      no tag; compared as a chosen number is
 //
 // The session is the low 51 bits of the id. Nodes send the result of a tagged command only to that
 // session, because a result names the number and the text but not the tag. Everyone else learns it
 // by sending the command again.
 //
-// Tags affect only how nodes answer. The state machine sees an expiry that never comes, so they
+// Sessions affect only how nodes answer. The state machine sees an expiry that never comes, so they
 // work under every rules version. The package is pure.
 package calltag
 
@@ -55,4 +56,17 @@ func AudienceOf(expires uint64) Audience {
 // Includes reports whether a session belongs to the audience.
 func (a Audience) Includes(session uint64) bool {
 	return a == 0 || a == Audience(Chosen(session))
+}
+
+// DeadlineMax is the latest deadline of a deal, in milliseconds: the end of the year 9999.
+const DeadlineMax = 253_402_300_799_999
+
+const deal = 5 << 48
+
+// Deal returns the tag of a deal with a deadline.
+func Deal(deadline uint64) uint64 { return deal + deadline }
+
+// Deadline is the inverse of Deal. ok is false for any other number.
+func Deadline(tag uint64) (deadline uint64, ok bool) {
+	return tag - deal, deal < tag && tag <= deal+DeadlineMax
 }

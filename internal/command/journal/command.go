@@ -19,7 +19,7 @@ const (
 // Command is the text of a command, parsed. Its strings may be parts of that text.
 type Command struct {
 	// Statements apply in order and atomically. There is exactly one unless Group is set. A group
-	// with a precondition may have none.
+	// with a precondition or a reference may have none.
 	Statements []Statement
 	Group      bool
 	Reference  string // of a group; optional

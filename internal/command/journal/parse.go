@@ -76,6 +76,10 @@ func (s *scanner) group(c *Command) {
 	if s.atomic() && c.Conditional() && s.take('}') {
 		return
 	}
+	if c.Reference != "" && s.take('}') {
+		s.needs(juno.RulesParties, "a group without statements")
+		return
+	}
 	for s.err == nil {
 		c.Statements = append(c.Statements, Statement{})
 		s.statement(&c.Statements[len(c.Statements)-1], true)

@@ -26,26 +26,17 @@ func (c cosigning) Submit(
 	if err != nil {
 		return nil, err
 	}
-	run := func(s *submit.Submission, _ juno.Progress) []juno.Outcome {
-		outcomes := make([]juno.Outcome, len(s.Commands))
-		for i := range outcomes {
-			outcomes[i] = c.submit(ctx, s.Commands[i])
-		}
-		return outcomes
+	outcomes := make([]juno.Outcome, len(commands))
+	for i, command := range commands {
+		outcomes[i] = c.sendCosigned(ctx, func(request juno.RequestID) (*juno.Command, error) {
+			command.Request = request
+			return &command, c.cosign(ctx, &command)
+		})
 	}
-	return submit.Renumbering(ctx, run, c.Skip)(&submit.Submission{Commands: commands}, nil), nil
+	return outcomes, nil
 }
 
-func (c cosigning) submit(ctx context.Context, command juno.Command) juno.Outcome {
-	if err := c.sign(ctx, &command); err != nil {
-		return juno.Outcome{Err: fmt.Errorf("not sent: %w", err)}
-	}
-	o, err := c.Sender.SubmitSigned(ctx, juno.EntryCommand, command.Payload())
-	o.Err = cmp.Or(o.Err, err)
-	return o
-}
-
-func (c cosigning) sign(ctx context.Context, command *juno.Command) (err error) {
+func (c cosigning) cosign(ctx context.Context, command *juno.Command) error {
 	ids := make([]juno.KeyID, len(c.keys))
 	for i, key := range c.keys {
 		ids[i] = key.Public().ID()
@@ -54,18 +45,43 @@ func (c cosigning) sign(ctx context.Context, command *juno.Command) (err error) 
 		return err
 	}
 	command.Expires = juno.Index(calltag.Automatic(rand.Uint64()))
-	if command.Request, err = c.Sender.Reserve(ctx, 1); err != nil {
-		return err
-	}
 	for _, key := range c.keys {
-		failed := signing.Do(ctx, key, func(k juno.PrivateKey) {
-			err = command.Cosign(k, c.Cluster)
-		})
-		if failed != nil || err != nil {
-			return cmp.Or(failed, err)
+		if err := AddCosignature(ctx, command, key, c.Cluster); err != nil {
+			return err
 		}
 	}
-	return signing.Do(ctx, c.Key, func(k juno.PrivateKey) { command.Sign(k, c.Cluster) })
+	return nil
+}
+
+// numbering returns a command that has a request number, and all its cosignatures.
+type numbering func(juno.RequestID) (*juno.Command, error)
+
+// sendCosigned signs and submits a command, under further numbers if its number proves unusable.
+func (c Client) sendCosigned(ctx context.Context, number numbering) juno.Outcome {
+	run := func(*submit.Submission, juno.Progress) []juno.Outcome {
+		payload, err := c.signNext(ctx, number)
+		if err != nil {
+			return []juno.Outcome{{Err: fmt.Errorf("not sent: %w", err)}}
+		}
+		o, err := c.Sender.SubmitSigned(ctx, juno.EntryCommand, payload)
+		o.Err = cmp.Or(o.Err, err)
+		return []juno.Outcome{o}
+	}
+	one := &submit.Submission{Commands: make([]juno.Command, 1)}
+	return submit.Renumbering(ctx, run, c.Skip)(one, nil)[0]
+}
+
+func (c Client) signNext(ctx context.Context, number numbering) ([]byte, error) {
+	request, err := c.Sender.Reserve(ctx, 1)
+	if err != nil {
+		return nil, err
+	}
+	command, err := number(request)
+	if err != nil {
+		return nil, err
+	}
+	err = signing.Do(ctx, c.Key, func(k juno.PrivateKey) { command.Sign(k, c.Cluster) })
+	return command.Payload(), err
 }
 
 // owners returns the client of each key.

@@ -18,6 +18,7 @@ type Client struct {
 	Rules   *typed.Rules
 	Key     juno.PrivateKey
 	Cluster juno.ClusterID
+	Genesis *juno.Genesis // may be nil
 	// Skip moves the next request number past those of a program that has used the failed one.
 	Skip func(failed juno.RequestID)
 }

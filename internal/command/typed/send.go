@@ -99,6 +99,11 @@ func (r *Rules) Require(ctx context.Context, query Query) error {
 		juno.RulesJournal)}
 }
 
+// RequireDeals returns a *juno.RefusalError unless the ledger has deals.
+func (r *Rules) RequireDeals(ctx context.Context, query Query) error {
+	return r.require(ctx, query, juno.RulesParties, "a deal")
+}
+
 // Submitter signs and submits commands.
 type Submitter interface {
 	// Submit returns an outcome for each text. An error means that nothing was sent.
@@ -132,7 +137,11 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 	if err != nil {
 		return juno.Outcome{Err: err}, err
 	}
-	o := outcomes[0]
+	return Verdict(outcomes[0])
+}
+
+// Verdict adds to an outcome an error that is nil only if the command was applied.
+func Verdict(o juno.Outcome) (juno.Outcome, error) {
 	if o.Err == nil && o.Result.Status != juno.StatusOK {
 		return o, &juno.RefusalError{Code: o.Result.Code, Message: o.Result.Message}
 	}

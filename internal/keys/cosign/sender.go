@@ -1,15 +1,17 @@
 package cosign
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 
 	"juno"
 	"juno/datadir"
 	"juno/internal/command"
+	"juno/internal/command/deal"
+	"juno/internal/command/service"
 	"juno/internal/keys/signing"
 )
 
@@ -21,20 +23,16 @@ type Sender struct {
 	Gas       uint64
 
 	signed []byte // the payload of a resumed command that is complete
+	deal   []byte // likewise, the file of a deal
 }
 
 // Needed reports whether commands have anything besides text and sender. s may be nil.
 func (s *Sender) Needed() bool {
-	return s != nil && (len(s.Cosigners) > 0 || s.Gas != 0 || s.signed != nil)
+	return s != nil && (len(s.Cosigners) > 0 || s.Gas != 0 || s.signed != nil || s.deal != nil)
 }
 
 // Author numbers and submits the sender's commands: an embedded or a network client.
-type Author interface {
-	// Reserve takes request numbers that nobody else gets, and returns the first.
-	Reserve(ctx context.Context, count int) (juno.RequestID, error)
-	// SubmitSigned sends a signed payload and waits for its outcome.
-	SubmitSigned(ctx context.Context, kind juno.EntryType, payload []byte) (juno.Outcome, error)
-}
+type Author = service.Sender
 
 // Ledger is where keys are looked up and commands are sent. Neither method is called unless it is
 // needed, so that a command can be signed offline.
@@ -53,6 +51,9 @@ func (s *Sender) Submit(
 	a, err := l.Author()
 	if err != nil {
 		return nil, err
+	}
+	if s.deal != nil {
+		return s.submitDeal(ctx, a)
 	}
 	outcomes := make([]juno.Outcome, len(texts))
 	for i, text := range texts {
@@ -127,11 +128,20 @@ func (s *Sender) Begin(
 			return nil, nil, fmt.Errorf("%w; --request N takes a number of your choice", err)
 		}
 	}
+	c = &juno.Command{Language: language, Text: text, Request: request, Gas: s.Gas}
+	missing, err = s.signHere(ctx, l, c, c.Begin)
+	return c, missing, err
+}
+
+// signHere names the signers of a command, and signs it with every key that is here: with the
+// sender's by calling begin. It returns the other cosigners.
+func (s *Sender) signHere(
+	ctx context.Context, l Ledger, c *juno.Command, begin func(juno.PrivateKey, juno.ClusterID),
+) (missing []string, err error) {
 	key, err := s.Dir.ClientKey(s.Name)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	c = &juno.Command{Language: language, Text: text, Request: request, Gas: s.Gas}
 	var ids []juno.KeyID
 	var here []juno.PrivateKey
 	for _, name := range s.Cosigners {
@@ -140,66 +150,33 @@ func (s *Sender) Begin(
 		switch {
 		case errors.Is(err, datadir.ErrNoKey):
 			missing = append(missing, name)
-			id, err = keyOf(ctx, l, name)
+			id, err = s.reader(l).KeyOf(ctx, name)
 		case err == nil:
 			here, id = append(here, k), k.Public().ID()
 		}
 		if err != nil {
-			return nil, nil, fmt.Errorf("cosigner %s: %w", name, err)
+			return nil, fmt.Errorf("cosigner %s: %w", name, err)
 		}
 		ids = append(ids, id)
 	}
 	if err := errors.Join(c.NameCosigners(key.Public().ID(), ids...), c.Check()); err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	for _, k := range here {
-		if err := s.cosign(ctx, c, k); err != nil {
-			return nil, nil, err
+		if err := service.AddCosignature(ctx, c, k, s.Dir.Genesis.ID()); err != nil {
+			return nil, err
 		}
 	}
-	err = signing.Do(ctx, key, func(k juno.PrivateKey) { c.Begin(k, s.Dir.Genesis.ID()) })
-	if err != nil {
-		return nil, nil, err
-	}
-	return c, missing, nil
-}
-
-// cosign adds a cosigner's signature.
-func (s *Sender) cosign(ctx context.Context, c *juno.Command, key juno.PrivateKey) error {
-	var unnamed error
-	err := signing.Do(ctx, key, func(k juno.PrivateKey) {
-		unnamed = c.Cosign(k, s.Dir.Genesis.ID())
-	})
-	return cmp.Or(err, unnamed)
-}
-
-// keyOf returns the key of a client as the ledger knows it.
-func keyOf(ctx context.Context, l Ledger, name string) (id juno.KeyID, err error) {
-	if id, err := juno.ParseKeyID(name); err == nil {
-		return id, nil
-	}
-	rows, err := l.Query(ctx, juno.Query{
-		Text: "SELECT key_id FROM keys WHERE subject = ? AND role IN ('client', 'operator') " +
-			"AND valid_to_index IS NULL",
-		Args: juno.Args(juno.TextValue(name)),
-	})
-	if err != nil {
-		return id, err
-	}
-	defer rows.Close()
-	row, ok := rows.Next()
-	if !ok {
-		return id, errors.Join(rows.Err(), juno.ErrUnknownKey)
-	}
-	return juno.ParseKeyID(row[0].Text)
+	return missing, signing.Do(ctx, key, func(k juno.PrivateKey) { begin(k, s.Dir.Genesis.ID()) })
 }
 
 // Resume continues a command that was read from a file, and returns the keys that have yet to sign.
 // A cosigner adds its signature to c, but only if it has stated the text that it agreed to. If c is
-// the sender's own, it must be fully cosigned; complete is then true, and Submit sends it.
-func (s *Sender) Resume(ctx context.Context, file string, c *juno.Command, agreed []string) (
-	complete bool, missing []string, err error,
-) {
+// the sender's own, it must be fully cosigned; complete is then true, and Submit sends it. The
+// terms of another's deal are written to terms.
+func (s *Sender) Resume(
+	ctx context.Context, file string, c *juno.Command, agreed []string, terms io.Writer,
+) (complete bool, missing []string, err error) {
 	if len(agreed) > 1 || len(agreed) == 1 && agreed[0] != c.Text {
 		return false, nil, fmt.Errorf("%s holds another command than that of -c: %s", file,
 			juno.Clean(c.Text))
@@ -209,21 +186,10 @@ func (s *Sender) Resume(ctx context.Context, file string, c *juno.Command, agree
 		return false, nil, err
 	}
 	if c.Key == public.ID() {
-		for g := s.Dir.Genesis.Predecessor(); g != nil; g = g.Predecessor() {
-			if c.BegunBy(public, g.ID()) {
-				return false, nil, fmt.Errorf("%s was signed for ledger %s, which a recovery has "+
-					"superseded: begin the command again with --sign-only, and have it cosigned "+
-					"again", file, g.ID())
-			}
-		}
-		if missing := unsigned(c); len(missing) > 0 {
-			return false, nil, fmt.Errorf("%s: not signed yet by %s", file,
-				strings.Join(missing, ", "))
-		}
-		if s.signed, err = s.finish(ctx, c); err != nil {
-			return false, nil, fmt.Errorf("%s: %w", file, err)
-		}
-		return true, nil, nil
+		return true, nil, s.resumeOwn(ctx, file, c, public)
+	}
+	if err := s.show(ctx, c.Payload(), terms); err != nil {
+		return false, nil, fmt.Errorf("%s: %w", file, err)
 	}
 	if len(agreed) == 0 {
 		return false, nil, fmt.Errorf("%s holds, from key %s: %s\nto sign it, give the same "+
@@ -231,20 +197,36 @@ func (s *Sender) Resume(ctx context.Context, file string, c *juno.Command, agree
 	}
 	key, err := s.Dir.ClientKey(s.Name)
 	if err == nil {
-		err = s.cosign(ctx, c, key)
+		err = service.AddCosignature(ctx, c, key, s.Dir.Genesis.ID())
 	}
 	if err != nil {
 		return false, nil, fmt.Errorf("%s: %w", file, err)
 	}
-	return false, unsigned(c), nil
+	return false, deal.Unsigned(c), nil
 }
 
-// unsigned returns the keys that a command names and whose signatures are not there yet.
-func unsigned(c *juno.Command) (missing []string) {
-	for i := range c.Cosigners {
-		if c.Cosigners[i].Signature == (juno.Signature{}) {
-			missing = append(missing, c.Cosigners[i].Key.String())
+// resumeOwn prepares Submit for a command or a deal that the sender has begun.
+func (s *Sender) resumeOwn(
+	ctx context.Context, file string, c *juno.Command, public juno.PublicKey,
+) (err error) {
+	p, _ := deal.Parse(c.Payload()) // nil for a command with a request number
+	for g := s.Dir.Genesis.Predecessor(); g != nil; g = g.Predecessor() {
+		if c.BegunBy(public, g.ID()) || p != nil && p.CheckProposed(public, g.ID()) == nil {
+			return fmt.Errorf("%s was signed for ledger %s, which a recovery has superseded: "+
+				"begin the command again with --sign-only, and have it cosigned again", file,
+				g.ID())
 		}
 	}
-	return missing
+	switch missing := deal.Unsigned(c); {
+	case len(missing) > 0:
+		err = fmt.Errorf("not signed yet by %s", strings.Join(missing, ", "))
+	case p != nil:
+		s.deal, err = c.Payload(), p.CheckProposed(public, s.Dir.Genesis.ID())
+	default:
+		s.signed, err = s.finish(ctx, c)
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w", file, err)
+	}
+	return nil
 }

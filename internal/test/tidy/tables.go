@@ -38,7 +38,8 @@ var arrows = map[string]string{
 	"internal/storage/scrub":        ". vfs",
 	"internal/health/diagnosis":     ". client internal/cli internal/health",
 	"internal/keys/cosign": ". client datadir internal/keys/enrol internal/keys/keyfile " +
-		"internal/keys/signing internal/command verify vfs",
+		"internal/keys/signing internal/command verify vfs client/api internal/command/deal " +
+		"internal/command/journal internal/command/service internal/command/typed",
 	"internal/keys/enrol": ". datadir internal/keys/keyfile internal/keys/signing " +
 		"internal/text/textfile verify vfs internal/recovery",
 	"internal/recovery":         ". verify",
@@ -115,9 +116,10 @@ var arrows = map[string]string{
 		"internal/command/syntax",
 	"db/state": ". db/hopper internal/command/cost internal/command/effects " +
 		"internal/command/iso4217 internal/command/journal internal/command/lookalike " +
-		"internal/command/replay internal/sys/sha internal/command/syntax " +
-		"db/internal/lanes internal/command internal/command/payment internal/access/scope " +
-		"db/internal/decoded internal/command/statekey db/internal/sethash internal/sys/shabatch",
+		"internal/command/replay internal/sys/sha internal/command/syntax db/internal/lanes " +
+		"internal/command internal/command/payment internal/access/scope db/internal/decoded " +
+		"internal/command/statekey db/internal/sethash internal/sys/shabatch " +
+		"internal/command/deal",
 	"db/internal/sethash":   "db/internal/lanes internal/sys/sha internal/sys/shabatch",
 	"internal/sys/shabatch": "internal/sys/cpuid internal/sys/sha",
 	"db/internal/decoded":   ". internal/command/effects internal/command/journal",
@@ -148,7 +150,7 @@ var arrows = map[string]string{
 	"internal/test/worstcase": "",
 	"db/audit": ". db/state verify internal/sys/shabatch internal/storage/headers " +
 		"internal/storage/executor",
-	"verify":  ". internal/query/reading internal/known",
+	"verify":  ". internal/query/reading internal/known internal/command/deal",
 	"witness": ". internal/text/redact internal/text/textfile verify vfs",
 	"verify/files": ". datadir db db/audit db/state internal/sys/optional vfs snapshot verify " +
 		"wal internal/known internal/storage/executor internal/storage/headers " +
@@ -181,6 +183,7 @@ var arrows = map[string]string{
 	"internal/storage/takeover": ". internal/recovery/salvage internal/storage/copymark " +
 		"internal/storage/held internal/storage/lineage internal/storage/partname objects " +
 		"snapshot verify vfs",
+	"internal/command/deal":    ". internal/command/calltag",
 	"internal/sys/transit":     "",
 	"internal/storage/headers": ". internal/sys/shabatch",
 
@@ -200,7 +203,8 @@ var arrows = map[string]string{
 	"client/api":       ". internal/command/typed",
 	"embedded/scratch": ". client/api datadir embedded",
 	"internal/command/service": ". client/api internal/command/calltag internal/command/submit " +
-		"internal/query internal/command/typed internal/keys/signing",
+		"internal/query internal/command/typed internal/keys/signing internal/command/deal " +
+		"internal/command/journal",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir " +
 		"client/api internal/command/service internal/sys/transit internal/query/nearby " +
 		"internal/command/submit internal/command/cost internal/command/calltag internal/query " +
@@ -257,7 +261,7 @@ var arrows = map[string]string{
 		"objects client/api internal/command/service internal/storage/scrub " +
 		"internal/storage/held internal/command/cost internal/sys/tempdir internal/known " +
 		"internal/storage/readers internal/storage/executor internal/storage/takeover " +
-		"internal/keys/keyfile",
+		"internal/keys/keyfile internal/command/deal",
 	"server": "internal/health . cluster cluster/consensus cluster/rpc cluster/tls cluster/wire " +
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
 		"internal/serve/nodeport internal/sys/optional internal/storage/takeover",
@@ -551,6 +555,7 @@ var testModules = strings.Fields(`
 var pureRooms = strings.Fields(`
 	. cluster/consensus db/hopper db/hopper/hoplite db/internal/books db/internal/decoded db/state
 	db/internal/lanes internal/command internal/command/calltag internal/command/cost
+	internal/command/deal
 	internal/command/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
 	internal/command/statekey db/internal/sethash internal/sys/shabatch internal/storage/headers

@@ -1,0 +1,29 @@
+package api
+
+import (
+	"time"
+
+	"juno"
+)
+
+// Deal is everything that the cosigner of a deal signs (docs/DEALS.md).
+type Deal struct {
+	Ledger    juno.ClusterID
+	Sender    Party
+	Cosigners []Party
+	Text      string
+	// Reference is the first one in Text. It belongs to the sender, and the deal uses it once.
+	Reference string
+	// Until is the deadline. A deal without one has the end of the year 9999.
+	Until time.Time
+	Gas   uint64 // 0 is the ledger's default limit
+}
+
+// Party is a signer of a deal.
+type Party struct {
+	Key juno.KeyID
+	// Client is empty if neither the table keys nor the genesis shows the key to this reader. The
+	// party's signature was then not verified.
+	Client string
+	Signed bool
+}

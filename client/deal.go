@@ -1,0 +1,39 @@
+package client
+
+import (
+	"context"
+	"time"
+
+	"juno"
+	"juno/client/api"
+)
+
+// Propose returns the file of a deal: a command with a reference, which others cosign with their
+// own keys before a deadline (docs/DEALS.md). A cosigner is a client's name or a key id.
+func (c *Client) Propose(
+	ctx context.Context, command api.Command, until time.Time, cosigners ...string,
+) ([]byte, error) {
+	return c.service(ctx).Propose(ctx, command, until, cosigners)
+}
+
+// ReadDeal returns everything that Cosign would sign. Check the sender and the deadline.
+func (c *Client) ReadDeal(ctx context.Context, file []byte) (api.Deal, error) {
+	return c.service(ctx).ReadDeal(ctx, file)
+}
+
+// Cosign returns the file with the client's cosignature, if the deal has exactly the agreed text.
+func (c *Client) Cosign(ctx context.Context, file []byte, agreed api.Command) ([]byte, error) {
+	return c.service(ctx).Cosign(ctx, file, agreed)
+}
+
+// SubmitDeal sends the client's deal once all have cosigned, and returns what Post returns. It can
+// be repeated after any error: a deal is executed at most once.
+func (c *Client) SubmitDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
+	return c.service(ctx).SubmitDeal(ctx, file)
+}
+
+// WithdrawDeal uses up the reference of the client's deal. The error is nil only if the deal was
+// not executed, and never will be.
+func (c *Client) WithdrawDeal(ctx context.Context, file []byte) (juno.Outcome, error) {
+	return c.service(ctx).WithdrawDeal(ctx, file)
+}

@@ -1,0 +1,97 @@
+package cosign
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"juno"
+	"juno/client/api"
+	"juno/internal/command/deal"
+	"juno/internal/command/journal"
+	"juno/internal/command/service"
+	"juno/internal/command/typed"
+)
+
+// reader returns the sender's client without its key. Without a ledger it works offline.
+func (s *Sender) reader(l Ledger) service.Client {
+	g := s.Dir.Genesis
+	c := service.Client{Rules: new(typed.Rules), Genesis: g, Cluster: g.ID()}
+	if l != nil {
+		c.Query = l.Query
+	}
+	return c
+}
+
+// CheckDeal returns a *juno.RefusalError that says why a text cannot be a deal.
+func (s *Sender) CheckDeal(ctx context.Context, l Ledger, text string) error {
+	return s.reader(l).CheckDeal(ctx, text)
+}
+
+// Propose is Begin for a deal.
+func (s *Sender) Propose(
+	ctx context.Context, l Ledger, deadline juno.Millis, text string,
+) (c *juno.Command, missing []string, err error) {
+	p := deal.New(juno.Command{Language: juno.LanguageJournal, Text: text, Gas: s.Gas}, deadline)
+	missing, err = s.signHere(ctx, l, &p.Command, p.Propose)
+	return &p.Command, missing, err
+}
+
+// show writes everything that the cosigner of a deal signs, and nothing for another command.
+func (s *Sender) show(ctx context.Context, file []byte, to io.Writer) error {
+	d, err := s.reader(nil).ReadDeal(ctx, file)
+	if errors.Is(err, deal.ErrNumbered) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	text := fmt.Sprintf("ledger    %s\nsender    %s\n", d.Ledger, partyText(d.Sender))
+	for _, p := range d.Cosigners {
+		text += fmt.Sprintf("cosigner  %s\n", partyText(p))
+	}
+	switch until := juno.Millis(d.Until.UnixMilli()); {
+	case until == deal.Never:
+		text += "deadline  none: the sender can submit it at any time\n"
+	case d.Until.Before(time.Now()):
+		text += fmt.Sprintf("deadline  %s, which has passed\n", journal.FormatTime(until))
+	default:
+		text += fmt.Sprintf("deadline  %s\n", journal.FormatTime(until))
+	}
+	if d.Gas != 0 {
+		text += fmt.Sprintf("gas       %d\n", d.Gas)
+	}
+	_, err = fmt.Fprintf(to, "%scommand   %s\n", text, juno.Clean(d.Text))
+	return err
+}
+
+func partyText(p api.Party) string {
+	text := fmt.Sprintf("key %s, which is not in the genesis", p.Key)
+	if p.Client != "" {
+		text = fmt.Sprintf("%s, key %s", juno.Clean(p.Client), p.Key)
+	}
+	if !p.Signed {
+		text += "; not signed yet"
+	}
+	return text
+}
+
+// Withdrawal returns the command that withdraws a deal of the sender.
+func (s *Sender) Withdrawal(file []byte) (_ string, err error) {
+	c := s.reader(nil)
+	if c.Key, err = s.Dir.ClientKey(s.Name); err != nil {
+		return "", err
+	}
+	return c.Withdrawal(file)
+}
+
+func (s *Sender) submitDeal(ctx context.Context, a Author) (_ []juno.Outcome, err error) {
+	c := s.reader(nil)
+	c.Sender, c.Skip = a, func(juno.RequestID) {} // a new process has fresh numbers
+	if c.Key, err = s.Dir.ClientKey(s.Name); err != nil {
+		return nil, err
+	}
+	outcome, _ := c.SubmitDeal(ctx, s.deal) // the outcome has the error or the refusal
+	return []juno.Outcome{outcome}, nil
+}
