@@ -68,6 +68,7 @@ from typing import Concatenate
 from typing import Generic
 from typing import IO
 from typing import Literal
+from typing import NamedTuple
 from typing import NotRequired
 from typing import ParamSpec
 from typing import TypeVar
@@ -437,6 +438,7 @@ def read_key(path: str | os.PathLike[str]) -> tuple[Ed25519PrivateKey, bytes]:
 
 TYPES = (None, "term-start", "command", "batch", "config", "key", "mode", "noop")
 TIME_MAX = 2**63 - 1
+DEAL_TAG = 5 << 48  # the expiry index of a deal is this number plus its deadline
 
 
 def read_type(r: Reader) -> int:
@@ -623,19 +625,31 @@ def read_change(r: Reader) -> Thing:
     return change
 
 
+def is_deal_tag(number: int) -> bool:
+    return 0 < number - DEAL_TAG < 253_402_300_800_000
+
+
+def cosigned_body(key: bytes, request: int, expires: int, terms: bytes) -> bytes:
+    """Returns a command of form 2 without signatures. terms are its bytes from the language on."""
+    return b"\1\2" + key + uvarint(request) + uvarint(expires) + terms
+
+
 def read_command(r: Reader) -> Thing:
     r.version(1)
     c = Thing(kind=COMMAND, form=r.number(1, 2), key=r.fixed(8), request=r.uvarint())
-    c.expires, c.language, c.text = r.uvarint(), r.number(1), r.text(64 << 10)
+    c.expires, start, c.language, c.text = r.uvarint(), r.at, r.number(1), r.text(64 << 10)
     c.gas, c.cosigners = 0, []
     if c.form == 2:
         c.gas, c.cosigners = r.uvarint(), r.list(63, lambda r: r.fixed(8))
         want(c.gas or c.cosigners, "a long form without a reason")
         want(c.cosigners == sorted({*c.cosigners} - {c.key}), "cosigners that are not in order")
-    c.cosigned = r.since(0)
+    c.cosigned, c.terms = r.since(0), r.since(start)
     c.signature = r.fixed(64) if c.form != 1 else None
     c.cosignatures = [r.fixed(64) for _ in c.cosigners]
     c.body = c.cosigned + b"".join(c.cosignatures)  # the sender signs last
+    c.deal = bool(c.cosigners) and is_deal_tag(c.expires)
+    if c.deal:
+        c.cosigned = cosigned_body(c.key, c.expires, 1, c.terms)
     want(c.request, "request 0")
     return c
 
@@ -1170,7 +1184,7 @@ def read_receipt(text: bytes | str) -> Thing:
     want(len(text) <= 32 << 20, "a receipt of more than 32 MiB")
     try:
         w = parse_json(text)
-        refuse_newer_format(w["format"], "juno receipt", 2)
+        refuse_newer_format(w["format"], "juno receipt", 3)
         entry, batch, result = w["entry"], w.get("batch"), w.get("result")
         r = Thing(genesis=whole(unhex(w["genesis"]), read_genesis))
         r.before = unhex(entry["previous_hash"], 32)
@@ -1223,7 +1237,7 @@ def in_words(r: Thing, w: Any) -> dict[str, Any]:
         epochs.append({"index": last.index} | hexadecimal)
     seen = r.seen and {"checkpoint": w["witnessed"]["checkpoint"], "path": [h.hex() for h in r.way]}
     return {
-        "format": "juno receipt 2" if seen else "juno receipt 1",
+        "format": f"juno receipt {3 if getattr(s, 'deal', False) else 2 if seen else 1}",
         "cluster": r.genesis.ledger.hex(),
         "entry": entry,
         **present(signer=r.signer and w["signer"], cosigners=[key.hex() for key in r.cosigners]),
@@ -4248,6 +4262,177 @@ def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str
     return entry, word
 
 
+# --- deals ----------------------------------------------------------------------------------------
+# Deals: commands that several parties sign with their own keys, one after the other.
+#
+# The file of a deal is a command with the deadline in place of the request number (docs/FORMATS.md).
+
+
+COSIGNERS_MAX = 63
+UNSIGNED = bytes(64)
+DEAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]', re.DOTALL)
+DEAL_PROGRAM_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|;[^\n]*|[()]', re.DOTALL)
+CLIENT_KEY_SQL = (
+    "SELECT subject, public_key FROM keys WHERE role IN ('client', 'operator') AND {} = ? "
+    "ORDER BY valid_to_index IS NOT NULL, key_id LIMIT 1"
+)
+
+
+class Party(NamedTuple):
+    """A signer of a deal. client is None if neither the table keys nor the genesis shows the key
+    to this reader; the party's signature was then not verified."""
+
+    key: str
+    client: str | None
+    signed: bool
+
+
+class Deal(NamedTuple):
+    """Everything that a cosigner signs. A deal without a deadline lasts until the year 9999."""
+
+    ledger: str
+    sender: Party
+    cosigners: list[Party]
+    text: str
+    reference: str
+    until: datetime.datetime
+    gas: int
+
+
+def deal_text(command: str | Batch) -> str:
+    if isinstance(command, str):
+        return command
+    writes = writes_of(command)
+    if len(writes) != 1 and not fits_group(writes):
+        raise ValueError("a deal is one Group: at most 65,000 bytes, no groups")
+    return writes[0].text if len(writes) == 1 else batch_write(writes).text
+
+
+def deal_reference(text: str) -> str:
+    """Returns the first reference of a command, outside its programs."""
+    at, depth, before = 0, 0, ""
+    while token := (DEAL_PROGRAM_TOKEN if depth else DEAL_TOKEN).search(text, at):
+        if before == "ref" and token[0].startswith('"') and language_of(text) == 3:
+            return unquote(token[0])
+        at, before = token.end(), token[0]
+        depth += (before == "(") - (before == ")")
+    raise ValueError('a deal needs a reference: write Post ref "NAME" …, or Group ref "NAME" { … }')
+
+
+def read_proposal(file: bytes) -> Thing | None:
+    """Returns the command in the file of a deal, or None for any other bytes."""
+    try:
+        c: Thing = whole(file, read_command)
+    except Refused:
+        return None
+    return c if c.cosigners and c.expires == 1 and is_deal_tag(c.request) else None
+
+
+def want_proposal(file: bytes) -> Thing:
+    if not isinstance(file, bytes | bytearray):
+        raise TypeError(f"want the bytes of a deal's file, not a {type(file).__name__}")
+    if proposal := read_proposal(bytes(file)):
+        return proposal
+    raise Refused("the file holds no deal: it is damaged, or a command with a request number")
+
+
+class Dealer:
+    """Reads and signs the deals of one ledger."""
+
+    def __init__(self, gateway: Gateway, genesis: Thing, key: tuple[Any, bytes] | None) -> None:
+        self._gateway, self._genesis, self._key = gateway, genesis, key
+
+    def _signer(self) -> tuple[Any, bytes]:
+        if not self._key:
+            raise TypeError("a deal has to be signed: open the ledger with a key")
+        return self._key
+
+    def _sign(self, body: bytes) -> bytes:
+        return bytes(self._signer()[0].sign(to_be_signed(COMMAND, self._genesis.ledger, body)))
+
+    def _find_key(self, column: str, value: str) -> tuple[str, bytes] | None:
+        """A limited reader finds the keys of other clients only in the genesis."""
+        for name, public in self._gateway.query(CLIENT_KEY_SQL.format(column), value):
+            return name, bytes.fromhex(public)
+        for name, _, public in self._genesis.clients:
+            if value == (name if column == "subject" else key_id(public).hex()):
+                return name, public
+        return None
+
+    def _key_of(self, cosigner: str) -> bytes:
+        if re.fullmatch("[0-9a-f]{16}", cosigner):
+            return bytes.fromhex(cosigner)
+        if found := self._find_key("subject", cosigner):
+            return key_id(found[1])
+        raise ValueError(f"no client {cosigner!r} is visible; a limited sender gives the key id")
+
+    def _altered(self, id: bytes) -> str:
+        return (
+            f"bad signature of key {id.hex()}: the deal was altered, or is for another ledger than "
+            f"{self._genesis.ledger.hex()}"
+        )
+
+    def _party(self, id: bytes, body: bytes, signature: bytes | None) -> Party:
+        found = self._find_key("key_id", id.hex())
+        if found and signature:
+            message = to_be_signed(COMMAND, self._genesis.ledger, body)
+            want(good_signature(found[1], message, signature), self._altered(id))
+        return Party(id.hex(), found[0] if found else None, bool(signature))
+
+    def _own(self, file: bytes) -> Thing:
+        p, id = want_proposal(file), self._signer()[1]
+        want(p.key == id, f"the sender of the deal is key {p.key.hex()}, not {id.hex()}")
+        # Ed25519 is deterministic.
+        want(p.signature == self._sign(p.cosigned + b"deal"), self._altered(id))
+        return p
+
+    def propose(self, text: str, cosigners: Sequence[str], until: datetime.datetime | str) -> bytes:
+        if isinstance(cosigners, str):
+            raise TypeError("cosigners is a list of client names or key ids")
+        deal_reference(text)
+        if len(text.encode()) > 64 << 10:
+            raise ValueError("the text of a deal has at most 64 KiB")
+        since = datetime.datetime.fromisoformat(until_text(until)) - DEADLINE_EPOCH
+        tag = DEAL_TAG + since // datetime.timedelta(milliseconds=1)
+        id = self._signer()[1]
+        ids = sorted({self._key_of(cosigner) for cosigner in cosigners} - {id})
+        if not 0 < len(ids) == len(cosigners) <= COSIGNERS_MAX:
+            raise ValueError(f"want 1 to {COSIGNERS_MAX} different cosigners besides the sender")
+        terms = b"\3" + sized(text.encode()) + uvarint(0) + uvarint(len(ids)) + b"".join(ids)
+        body = cosigned_body(id, tag, 1, terms)
+        return body + self._sign(body + b"deal") + UNSIGNED * len(ids)
+
+    def read(self, file: bytes) -> Deal:
+        p = want_proposal(file)
+        sender = self._party(p.key, p.cosigned + b"deal", p.signature)
+        cosigners = [
+            self._party(id, p.cosigned, None if signature == UNSIGNED else signature)
+            for id, signature in zip(p.cosigners, p.cosignatures)
+        ]
+        until = DEADLINE_EPOCH + datetime.timedelta(milliseconds=p.request - DEAL_TAG)
+        ledger = self._genesis.ledger.hex()
+        return Deal(ledger, sender, cosigners, p.text, deal_reference(p.text), until, p.gas)
+
+    def cosign(self, file: bytes, agreed: str) -> bytes:
+        p, id = want_proposal(file), self._signer()[1]
+        same = self.read(file).text == agreed
+        want(same, f"the deal has another text than the agreed one: {p.text!r}")
+        want(id in p.cosigners, f"the sender has not named key {id.hex()} as a cosigner")
+        p.cosignatures[p.cosigners.index(id)] = self._sign(p.cosigned)
+        return b"".join([p.cosigned, p.signature, *p.cosignatures])
+
+    def numbered(self, file: bytes, request: int) -> bytes:
+        """Returns the signed command of the client's own deal."""
+        p = self._own(file)
+        missing = [id.hex() for id, s in zip(p.cosigners, p.cosignatures) if s == UNSIGNED]
+        want(not missing, f"the deal is not signed yet by {', '.join(missing)}")
+        body, others = cosigned_body(p.key, request, p.request, p.terms), b"".join(p.cosignatures)
+        return body + self._sign(body + others) + others
+
+    def withdrawal(self, file: bytes) -> str:
+        return f"Group ref {quote(deal_reference(self._own(file).text))} {{ }}"
+
+
 # --- feed_changes ---------------------------------------------------------------------------------
 # Checks the fields that pending=all adds to a line of the feed, as far as its command states them.
 #
@@ -4855,7 +5040,6 @@ class Turns:
 
 
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
-COSIGNERS_MAX = 63
 OUTCOMES_KEPT = 1024  # receipt(index) knows the commands of so many outcomes
 
 
@@ -4886,7 +5070,8 @@ class Ledger(Gateway, Commands[Outcome]):
         self._outcomes: collections.deque[Outcome] = collections.deque(maxlen=OUTCOMES_KEPT)
         with deadline_after(timeout):
             genesis = base64.b64decode(self._get("/v1/genesis")["genesis"])
-            self.hash: bytes = whole(genesis, read_genesis).ledger
+            self._genesis = whole(genesis, read_genesis)
+            self.hash: bytes = self._genesis.ledger
             want(pinned in (None, self.hash), f"{self.url} serves ledger {self.hash.hex()}")
             if self.key:
                 with contextlib.suppress(Problem, *LOST):  # the key may be enrolled later
@@ -4953,8 +5138,10 @@ class Ledger(Gateway, Commands[Outcome]):
         return body + secret.sign(to_be_signed(COMMAND, self.hash, body + others)) + others
 
     def submit(self, payload: bytes, tries: int | None = None) -> Outcome:
-        """Returns what became of a signed command or batch: its status is applied or refused.
+        """Returns what became of a signed command, batch or deal: its status is applied or refused.
         Raises Problem if it is not in the log, and Unknown if nobody answers in time."""
+        if read_proposal(payload):
+            return self._submit_deal(payload, tries)
         taken = functools.partial(prove_taken, self, self.hash, payload)
         attempt = functools.partial(submit_once, self, payload, taken)
         if payload.startswith(ATOMIC_HEAD):
@@ -5007,6 +5194,47 @@ class Ledger(Gateway, Commands[Outcome]):
 
         with self._turns.take(alone=long):
             return self._renumbering(texts[0], attempt)
+
+    @property
+    def _dealer(self) -> Dealer:
+        return Dealer(self, self._genesis, self.key)
+
+    def propose(
+        self, command: str | Batch, *, cosigners: Sequence[str], until: datetime.datetime | str
+    ) -> bytes:
+        """Returns the file of a deal: a command with a reference, which others cosign with their
+        own keys, and which submit then sends. A cosigner is a client's name or a key id."""
+        with deadline_after(self._timeout):
+            self._require_rules("a deal", RULES_PARTIES)
+            return self._dealer.propose(deal_text(command), cosigners, until)
+
+    def read_deal(self, file: bytes) -> Deal:
+        """Returns everything that cosign would sign. Check the sender and the deadline."""
+        with deadline_after(self._timeout):
+            return self._dealer.read(file)
+
+    def cosign(self, file: bytes, agreed: str | Batch) -> bytes:
+        """Returns the file with the client's cosignature. Raises Refused for any other text."""
+        with deadline_after(self._timeout):
+            return self._dealer.cosign(file, deal_text(agreed))
+
+    def withdraw_deal(self, file: bytes) -> Outcome:
+        """Uses up the reference of the client's deal. If that is applied, the deal never is."""
+        return self.send(self._dealer.withdrawal(file))
+
+    def _submit_deal(self, file: bytes, tries: int | None) -> Outcome:
+        def attempt() -> Outcome:
+            if self.key and not self.next:
+                self._skip_used_numbers(self.key[1])
+            try:
+                return self.submit(self._dealer.numbered(file, self._numbers.take(1)), tries)
+            except Problem as err:
+                if err.status != NumberUsed.status or self._numbers.explicit:
+                    raise
+                raise NumberUsed(str(err)) from err  # a deal executes once under any numbers
+
+        with deadline_after(self._timeout), self._turns.take(alone=False):
+            return self._renumbering("", attempt)
 
     def _require_rules(self, what: str, least: int) -> None:
         if what and least not in self._rules and require_atomic(self, what, least):
@@ -5375,6 +5603,10 @@ class AsyncLedger(Commands[Coroutine[Any, Any, Outcome]]):
     sign = as_coroutine(Ledger.sign)
     submit = as_coroutine(Ledger.submit)
     send = as_coroutine(Ledger.send)
+    propose = as_coroutine(Ledger.propose)
+    read_deal = as_coroutine(Ledger.read_deal)
+    cosign = as_coroutine(Ledger.cosign)
+    withdraw_deal = as_coroutine(Ledger.withdraw_deal)
     post_all = as_coroutine(Ledger.post_all)
     apply_all = as_coroutine(Ledger.apply_all)
     apply_each = as_coroutine(Ledger.apply_each)

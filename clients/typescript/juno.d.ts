@@ -331,9 +331,6 @@ declare class Reader {
 }
 /** Reads one thing, and wants nothing behind it. */
 export declare function whole<T>(data: Uint8Array, read: (r: Reader) => T): T;
-/** Returns the sentences that an export proves, or throws Refused. ledger is the hash of the ledger
- * that it must be of. */
-export declare function verifyExport(file: Uint8Array, ledger?: Hex): string[];
 declare const TYPES: string[];
 declare const CONFIG = 4;
 interface Header {
@@ -729,6 +726,8 @@ declare function readCommand(r: Reader): {
 	cosignatures: Uint8Array[];
 	body: Uint8Array;
 	signature: Uint8Array;
+	terms: Uint8Array;
+	deal: boolean;
 	form: number;
 	key: string;
 	request: bigint;
@@ -795,6 +794,41 @@ declare function readAnswer(r: Reader): {
 		hash: string;
 	};
 };
+export declare function goodSignature(key: Hex, message: Uint8Array, signature: Uint8Array): boolean;
+/** A client's key: the secret seed, and the id of the public key. */
+export interface Key {
+	secret: Uint8Array;
+	id: Hex;
+}
+/** Reads the text of a key file. */
+export declare function readKey(text: string): Key;
+/** A signer of a deal. */
+export interface Party {
+	key: Hex;
+	/** Undefined if neither the table keys nor the genesis shows the key to this reader. The party's
+	 * signature was then not verified. */
+	client?: string;
+	signed: boolean;
+}
+/** Everything that a cosigner signs. */
+export interface Deal {
+	ledger: Hex;
+	sender: Party;
+	cosigners: Party[];
+	text: string;
+	reference: string;
+	/** A deal without a deadline lasts until the year 9999. */
+	until: Date;
+	gas: number;
+}
+export interface DealOptions {
+	/** Client names or key ids. */
+	cosigners: readonly string[];
+	until: Date | string;
+}
+/** Returns the sentences that an export proves, or throws Refused. ledger is the hash of the ledger
+ * that it must be of. */
+export declare function verifyExport(file: Uint8Array, ledger?: Hex): string[];
 /** Returns the number of the language to sign a command with. */
 export declare function languageOf(command: string): number;
 interface Entry$1 {
@@ -888,14 +922,6 @@ export interface OpenHold {
 	holder: string | null;
 	expires_at: string | null;
 }
-export declare function goodSignature(key: Hex, message: Uint8Array, signature: Uint8Array): boolean;
-/** A client's key: the secret seed, and the id of the public key. */
-export interface Key {
-	secret: Uint8Array;
-	id: Hex;
-}
-/** Reads the text of a key file. */
-export declare function readKey(text: string): Key;
 /** The result that a command would have now. */
 export interface Trial {
 	status: "applied" | "refused";
@@ -929,6 +955,7 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	private readonly gateway;
 	private readonly key;
 	readonly hash: Hex;
+	private readonly genesis;
 	private readonly numbers;
 	private readonly rules;
 	private readonly outcomes;
@@ -949,8 +976,8 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	private skipUsedNumbers;
 	/** Returns the bytes of a command. They can be submitted again and again, and run once. */
 	sign(text: string, language?: number, expires?: number): Uint8Array;
-	/** Returns what became of a signed command or batch. Throws Problem if it is not in the log, and
-	 * Unknown if nobody answers in time. */
+	/** Returns what became of a signed command, batch or deal. Throws Problem if it is not in the
+	 * log, and Unknown if nobody answers in time. */
 	submit(payload: Uint8Array, tries?: number): Promise<Outcome>;
 	/** Signs a command and submits it. It signs again only if that cannot execute the command twice:
 	 * another one provably has its number, or it has a reference. */
@@ -959,6 +986,17 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	private renumbering;
 	/** Is send for an atomic batch. */
 	private sendBatch;
+	private get dealer();
+	/** Returns the file of a deal: a command with a reference, which others cosign with their own
+	 * keys, and which submit then sends. */
+	propose(command: string | Batch, options: DealOptions): Promise<Uint8Array>;
+	/** Returns everything that cosign would sign. Check the sender and the deadline. */
+	readDeal(file: Uint8Array): Promise<Deal>;
+	/** Returns the file with the client's cosignature. Throws Refused for any other text. */
+	cosign(file: Uint8Array, agreed: string | Batch): Promise<Uint8Array>;
+	/** Uses up the reference of the client's deal. If that is applied, the deal never is. */
+	withdrawDeal(file: Uint8Array): Promise<Outcome>;
+	private submitDeal;
 	private requireRules;
 	protected write(options: Keyed, make: () => Write): Promise<Outcome>;
 	private sendWrite;

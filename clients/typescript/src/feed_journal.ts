@@ -35,7 +35,7 @@ export interface Statement {
   force?: boolean;
 }
 
-const unquote = (token: string) =>
+export const unquote = (token: string) =>
   token
     .slice(1, -1)
     .replace(/\\u\{(\w+)\}|\\(.)/g, (_, digits?: string, c = "") =>

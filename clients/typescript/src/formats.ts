@@ -3,6 +3,7 @@
 // thing, so nothing is written again.
 
 import { ascend, fixed, hash, hex, join, Reader, TIME_MAX, U64, unhex, utf8 } from "./bytes.ts";
+import { cosignedBody, isDealTag } from "./deal_format.ts";
 import { want, whole } from "./bytes.ts";
 import type { Hex } from "./bytes.ts";
 import { BATCH, checkKey, COMMAND, KEY_CHANGE, keyID, NO_KEY } from "./signatures.ts";
@@ -220,18 +221,20 @@ export type Command = ReturnType<typeof readCommand>;
 export function readCommand(r: Reader) {
   r.version(1);
   const [form, key, request, expires] = [r.byte(0, 1, 2), r.hex(8), r.uvarint(), r.uvarint()];
-  const [language, text] = [r.bytes(1)[0]!, r.text(64 << 10)];
+  const [start, language, text] = [r.at, r.bytes(1)[0]!, r.text(64 << 10)];
   const gas = form === 2 ? r.uvarint() : 0n;
   const cosigners = form === 2 ? r.list(63, (r) => r.hex(8)) : [];
   want(form !== 2 || gas || cosigners.length, "a long form without a reason");
   want(ascend(cosigners) && !cosigners.includes(key), "cosigners that are not in order");
   want(request, "request 0");
-  const cosigned = r.since(0);
+  const [unsigned, terms] = [r.since(0), r.since(start)];
+  const deal = cosigners.length > 0 && isDealTag(expires);
+  const cosigned = deal ? cosignedBody(key, expires, 1n, terms) : unsigned;
   const signature = form === 1 ? new Uint8Array() : r.bytes(64);
   const cosignatures = cosigners.map(() => r.bytes(64));
-  const body = join(cosigned, ...cosignatures); // the sender signs last
+  const body = join(unsigned, ...cosignatures); // the sender signs last
   const words = { form, key, request, expires, language, text, gas, cosigners };
-  return { kind: COMMAND, ...words, cosigned, cosignatures, body, signature };
+  return { kind: COMMAND, ...words, cosigned, cosignatures, body, signature, terms, deal };
 }
 
 /** One signature over many commands, by the root of a Merkle tree. */

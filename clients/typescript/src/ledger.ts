@@ -6,9 +6,11 @@ import { nameRefusedEntry, writesOf, type Batch } from "./batches.ts";
 import { checkOutcome, fetchReceipt, proveTaken } from "./binding.ts";
 import { fixed, join, sized, unhex, utf8, uvarint, want, whole, type Hex } from "./bytes.ts";
 import { Commands, ForwardedCommands } from "./commands.ts";
+import { COSIGNERS_MAX, Dealer, dealText, readProposal } from "./deals.ts";
+import type { Deal, DealOptions } from "./deals.ts";
 import { NumberTooOld, NumberUsed, PendingReference, Problem, Unknown } from "./errors.ts";
 import { followLog, type Entry } from "./feed.ts";
-import { chainHash, readGenesis } from "./formats.ts";
+import { chainHash, readGenesis, type Genesis } from "./formats.ts";
 import { fromBase64, Gateway, questionBody, type Question } from "./gateway.ts";
 import { lifeOf, postedEntry, type Balance, type EntryJSON } from "./journal.ts";
 import type { Keyed, Kind, NewEntry, PostedEntry } from "./journal.ts";
@@ -19,7 +21,7 @@ import type { PendingEntry } from "./pending.ts";
 import { fetchQueryReceipt } from "./query_binding.ts";
 import { UnprovenResult, verify } from "./receipt.ts";
 import { Limit } from "./retries.ts";
-import { requireRules, RULES_ATOMIC, RULES_JOURNAL } from "./rules.ts";
+import { requireRules, RULES_ATOMIC, RULES_JOURNAL, RULES_PARTIES } from "./rules.ts";
 import { COMMAND, sign, type Key } from "./signatures.ts";
 import { ATOMIC_HEAD, farAhead, keyedTexts, LONG_BATCH_MIN } from "./signed_batches.ts";
 import { signBatch, submitBatchOnce } from "./signed_batches.ts";
@@ -48,7 +50,6 @@ export interface CallOptions extends Pick<Options, "timeout"> {
   cosigners?: readonly Key[];
 }
 
-const COSIGNERS_MAX = 63;
 const RENUMBERINGS_MAX = 64; // how often one call is signed before it gives up
 const NUMBERS_JITTER = 256n; // workers that met under one number continue up to this far apart
 const NUMBERS_LAG_MAX = 2048n; // how far a worker may fall behind: half of the ledger's window
@@ -70,6 +71,7 @@ export class Ledger extends Commands<Promise<Outcome>> {
     private readonly gateway: Gateway,
     private readonly key: Key | undefined,
     readonly hash: Hex,
+    private readonly genesis: Genesis,
   ) {
     super();
   }
@@ -79,8 +81,9 @@ export class Ledger extends Commands<Promise<Outcome>> {
     const gateway = new Gateway(new Addresses(url), options.token, new Limit(options.timeout));
     const opening = gateway.withLimit(gateway.limit.started());
     const { genesis } = await opening.get<{ genesis: string }>("/v1/genesis");
-    const hash = whole(fromBase64(genesis), readGenesis).ledger;
-    const ledger = new Ledger(gateway, options.key, hash);
+    const parsed = whole(fromBase64(genesis), readGenesis);
+    const hash = parsed.ledger;
+    const ledger = new Ledger(gateway, options.key, hash, parsed);
     want((options.ledger ?? hash) === hash, `${ledger.url} serves ledger ${hash}`);
     if (!options.key) return ledger;
     const known = await opening.get<Numbers>(`/v1/keys/${options.key.id}`);
@@ -142,9 +145,10 @@ export class Ledger extends Commands<Promise<Outcome>> {
     return join(body, sign(key, COMMAND, this.hash, join(body, ...others)), ...others);
   }
 
-  /** Returns what became of a signed command or batch. Throws Problem if it is not in the log, and
-   * Unknown if nobody answers in time. */
+  /** Returns what became of a signed command, batch or deal. Throws Problem if it is not in the
+   * log, and Unknown if nobody answers in time. */
   async submit(payload: Uint8Array, tries?: number): Promise<Outcome> {
+    if (readProposal(payload)) return this.started().submitDeal(payload, tries);
     const { gateway } = this.started();
     const unknown = (cause: unknown) => new Unknown(payload, cause);
     const taken = () => proveTaken(gateway, this.hash, payload);
@@ -191,6 +195,43 @@ export class Ledger extends Commands<Promise<Outcome>> {
       return outcome;
     };
     return this.turns.take(long, this.gateway.limit, () => this.renumbering(texts[0]!, attempt));
+  }
+
+  private get dealer(): Dealer {
+    return new Dealer(this.gateway, this.genesis, this.key);
+  }
+
+  /** Returns the file of a deal: a command with a reference, which others cosign with their own
+   * keys, and which submit then sends. */
+  async propose(command: string | Batch, options: DealOptions): Promise<Uint8Array> {
+    writes.checkNames(options, ["cosigners", "until"]);
+    const call = this.started();
+    await call.requireRules([{ needs: "a deal", rules: RULES_PARTIES }]);
+    return call.dealer.propose(dealText(command), options);
+  }
+
+  /** Returns everything that cosign would sign. Check the sender and the deadline. */
+  async readDeal(file: Uint8Array): Promise<Deal> {
+    return this.started().dealer.read(file);
+  }
+
+  /** Returns the file with the client's cosignature. Throws Refused for any other text. */
+  async cosign(file: Uint8Array, agreed: string | Batch): Promise<Uint8Array> {
+    return this.started().dealer.cosign(file, dealText(agreed));
+  }
+
+  /** Uses up the reference of the client's deal. If that is applied, the deal never is. */
+  async withdrawDeal(file: Uint8Array): Promise<Outcome> {
+    return this.send(this.dealer.withdrawal(file));
+  }
+
+  private submitDeal(file: Uint8Array, tries?: number): Promise<Outcome> {
+    const attempt = (): Promise<Outcome> =>
+      this.submit(this.dealer.numbered(file, this.numbers.next++), tries).catch((err) => {
+        // A deal executes once under any numbers.
+        throw err instanceof Problem && err.status === 409 ? new NumberUsed(err.message) : err;
+      });
+    return this.turns.take(false, this.gateway.limit, () => this.renumbering("", attempt));
   }
 
   private async requireRules(all: readonly Pick<Write, "needs" | "rules">[]) {

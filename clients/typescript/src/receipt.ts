@@ -112,7 +112,7 @@ function inWords(r: Receipt, w: any): Fields {
   const batch = head && { place, count: head.count, head: w.batch.head, path: w.batch.path };
   const nodes = c.votes.map((v) => `node${v.node}`);
   return {
-    format: r.seen ? "juno receipt 2" : "juno receipt 1",
+    format: `juno receipt ${s?.kind === COMMAND && s.deal ? 3 : r.seen ? 2 : 1}`,
     cluster: r.genesis.ledger,
     entry: {
       index: e.index,
@@ -145,7 +145,7 @@ export function readReceipt(data: Uint8Array): Receipt {
   want(data.length <= 32 << 20, "a receipt of more than 32 MiB");
   try {
     const w = parseJSON(data);
-    refuseNewerFormat((w as { format?: unknown }).format, "juno receipt", 2);
+    refuseNewerFormat((w as { format?: unknown }).format, "juno receipt", 3);
     const receipt = readParts(w);
     want(canonical(w) === canonical(inWords(receipt, w)), "words that are not those of its bytes");
     return receipt;

@@ -14,6 +14,7 @@ from .amounts import Amount, parse_amount
 from .asynchronous import AsyncLedger
 from .batches import Batch
 from .cli import main, verify_file
+from .deals import Deal, Party
 from .deprecated import compact, to_json
 from .encoding import U64, Reader, sha256, sized, unhex, uvarint, whole
 from .errors import (
@@ -137,6 +138,6 @@ __all__ = [
     "to_be_signed", "to_json", "unbase64", "unhex", "uvarint", "verify", "verify_file", "want",
     "whole", "ProvenQuery", "verify_query", "MODE", "id_of", "prove_epochs", "recovery_sentences",
     "Currencies", "PendingEntry", "PendingPosting", "PendingReference", "AccountPosting",
-    "AsyncLedger", "Batch", "OpenHold", "PaymentEvent", "Scratch", "Trial",
+    "AsyncLedger", "Batch", "OpenHold", "PaymentEvent", "Scratch", "Trial", "Deal", "Party",
 ]
 # fmt: on

@@ -10,12 +10,13 @@ import struct
 from types import SimpleNamespace as Thing
 from typing import Any
 
-from .encoding import U64, Reader, sha256
+from .encoding import U64, Reader, sha256, uvarint
 from .errors import too_new, want
 from .signatures import BATCH, COMMAND, KEY_CHANGE, check_key, key_id
 
 TYPES = (None, "term-start", "command", "batch", "config", "key", "mode", "noop")
 TIME_MAX = 2**63 - 1
+DEAL_TAG = 5 << 48  # the expiry index of a deal is this number plus its deadline
 
 
 def read_type(r: Reader) -> int:
@@ -202,19 +203,31 @@ def read_change(r: Reader) -> Thing:
     return change
 
 
+def is_deal_tag(number: int) -> bool:
+    return 0 < number - DEAL_TAG < 253_402_300_800_000
+
+
+def cosigned_body(key: bytes, request: int, expires: int, terms: bytes) -> bytes:
+    """Returns a command of form 2 without signatures. terms are its bytes from the language on."""
+    return b"\1\2" + key + uvarint(request) + uvarint(expires) + terms
+
+
 def read_command(r: Reader) -> Thing:
     r.version(1)
     c = Thing(kind=COMMAND, form=r.number(1, 2), key=r.fixed(8), request=r.uvarint())
-    c.expires, c.language, c.text = r.uvarint(), r.number(1), r.text(64 << 10)
+    c.expires, start, c.language, c.text = r.uvarint(), r.at, r.number(1), r.text(64 << 10)
     c.gas, c.cosigners = 0, []
     if c.form == 2:
         c.gas, c.cosigners = r.uvarint(), r.list(63, lambda r: r.fixed(8))
         want(c.gas or c.cosigners, "a long form without a reason")
         want(c.cosigners == sorted({*c.cosigners} - {c.key}), "cosigners that are not in order")
-    c.cosigned = r.since(0)
+    c.cosigned, c.terms = r.since(0), r.since(start)
     c.signature = r.fixed(64) if c.form != 1 else None
     c.cosignatures = [r.fixed(64) for _ in c.cosigners]
     c.body = c.cosigned + b"".join(c.cosignatures)  # the sender signs last
+    c.deal = bool(c.cosigners) and is_deal_tag(c.expires)
+    if c.deal:
+        c.cosigned = cosigned_body(c.key, c.expires, 1, c.terms)
     want(c.request, "request 0")
     return c
 

@@ -26,6 +26,7 @@ from .batches import (
 )
 from .binding import check_outcome, fetch_receipt, prove_taken
 from .commands import Commands, ForwardedCommands
+from .deals import COSIGNERS_MAX, Deal, Dealer, deal_text, read_proposal
 from .encoding import sized, uvarint, whole
 from .errors import (
     NumberTooOld,
@@ -56,7 +57,7 @@ from .pending import PendingEntry, pending_entry_of
 from .query_binding import fetch_query_receipt
 from .receipts import verify
 from .retries import LOST
-from .rules import RULES_ATOMIC, RULES_JOURNAL, require_atomic
+from .rules import RULES_ATOMIC, RULES_JOURNAL, RULES_PARTIES, require_atomic
 from .signatures import COMMAND, read_key, to_be_signed
 from .signed_batches import (
     ATOMIC_HEAD,
@@ -73,7 +74,6 @@ from .turns import Turns
 from .writes import Write, check_idempotency_key, date_text, in_group, quote, quote_name
 
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
-COSIGNERS_MAX = 63
 OUTCOMES_KEPT = 1024  # receipt(index) knows the commands of so many outcomes
 
 
@@ -104,7 +104,8 @@ class Ledger(Gateway, Commands[Outcome]):
         self._outcomes: collections.deque[Outcome] = collections.deque(maxlen=OUTCOMES_KEPT)
         with deadline_after(timeout):
             genesis = base64.b64decode(self._get("/v1/genesis")["genesis"])
-            self.hash: bytes = whole(genesis, read_genesis).ledger
+            self._genesis = whole(genesis, read_genesis)
+            self.hash: bytes = self._genesis.ledger
             want(pinned in (None, self.hash), f"{self.url} serves ledger {self.hash.hex()}")
             if self.key:
                 with contextlib.suppress(Problem, *LOST):  # the key may be enrolled later
@@ -171,8 +172,10 @@ class Ledger(Gateway, Commands[Outcome]):
         return body + secret.sign(to_be_signed(COMMAND, self.hash, body + others)) + others
 
     def submit(self, payload: bytes, tries: int | None = None) -> Outcome:
-        """Returns what became of a signed command or batch: its status is applied or refused.
+        """Returns what became of a signed command, batch or deal: its status is applied or refused.
         Raises Problem if it is not in the log, and Unknown if nobody answers in time."""
+        if read_proposal(payload):
+            return self._submit_deal(payload, tries)
         taken = functools.partial(prove_taken, self, self.hash, payload)
         attempt = functools.partial(submit_once, self, payload, taken)
         if payload.startswith(ATOMIC_HEAD):
@@ -225,6 +228,47 @@ class Ledger(Gateway, Commands[Outcome]):
 
         with self._turns.take(alone=long):
             return self._renumbering(texts[0], attempt)
+
+    @property
+    def _dealer(self) -> Dealer:
+        return Dealer(self, self._genesis, self.key)
+
+    def propose(
+        self, command: str | Batch, *, cosigners: Sequence[str], until: datetime.datetime | str
+    ) -> bytes:
+        """Returns the file of a deal: a command with a reference, which others cosign with their
+        own keys, and which submit then sends. A cosigner is a client's name or a key id."""
+        with deadline_after(self._timeout):
+            self._require_rules("a deal", RULES_PARTIES)
+            return self._dealer.propose(deal_text(command), cosigners, until)
+
+    def read_deal(self, file: bytes) -> Deal:
+        """Returns everything that cosign would sign. Check the sender and the deadline."""
+        with deadline_after(self._timeout):
+            return self._dealer.read(file)
+
+    def cosign(self, file: bytes, agreed: str | Batch) -> bytes:
+        """Returns the file with the client's cosignature. Raises Refused for any other text."""
+        with deadline_after(self._timeout):
+            return self._dealer.cosign(file, deal_text(agreed))
+
+    def withdraw_deal(self, file: bytes) -> Outcome:
+        """Uses up the reference of the client's deal. If that is applied, the deal never is."""
+        return self.send(self._dealer.withdrawal(file))
+
+    def _submit_deal(self, file: bytes, tries: int | None) -> Outcome:
+        def attempt() -> Outcome:
+            if self.key and not self.next:
+                self._skip_used_numbers(self.key[1])
+            try:
+                return self.submit(self._dealer.numbered(file, self._numbers.take(1)), tries)
+            except Problem as err:
+                if err.status != NumberUsed.status or self._numbers.explicit:
+                    raise
+                raise NumberUsed(str(err)) from err  # a deal executes once under any numbers
+
+        with deadline_after(self._timeout), self._turns.take(alone=False):
+            return self._renumbering("", attempt)
 
     def _require_rules(self, what: str, least: int) -> None:
         if what and least not in self._rules and require_atomic(self, what, least):

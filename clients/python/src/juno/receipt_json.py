@@ -84,7 +84,7 @@ def read_receipt(text: bytes | str) -> Thing:
     want(len(text) <= 32 << 20, "a receipt of more than 32 MiB")
     try:
         w = parse_json(text)
-        refuse_newer_format(w["format"], "juno receipt", 2)
+        refuse_newer_format(w["format"], "juno receipt", 3)
         entry, batch, result = w["entry"], w.get("batch"), w.get("result")
         r = Thing(genesis=whole(unhex(w["genesis"]), read_genesis))
         r.before = unhex(entry["previous_hash"], 32)
@@ -137,7 +137,7 @@ def in_words(r: Thing, w: Any) -> dict[str, Any]:
         epochs.append({"index": last.index} | hexadecimal)
     seen = r.seen and {"checkpoint": w["witnessed"]["checkpoint"], "path": [h.hex() for h in r.way]}
     return {
-        "format": "juno receipt 2" if seen else "juno receipt 1",
+        "format": f"juno receipt {3 if getattr(s, 'deal', False) else 2 if seen else 1}",
         "cluster": r.genesis.ledger.hex(),
         "entry": entry,
         **present(signer=r.signer and w["signer"], cosigners=[key.hex() for key in r.cosigners]),

@@ -1,0 +1,185 @@
+"""Deals: commands that several parties sign with their own keys, one after the other.
+
+The file of a deal is a command with the deadline in place of the request number (docs/FORMATS.md).
+"""
+
+import datetime
+import re
+from collections.abc import Sequence
+from types import SimpleNamespace as Thing
+from typing import Any, NamedTuple
+
+from .batches import Batch, batch_write, fits_group, writes_of
+from .deadlines import DEADLINE_EPOCH, until_text
+from .encoding import sized, uvarint, whole
+from .errors import Refused, want
+from .feed_journal import unquote
+from .formats import DEAL_TAG, cosigned_body, is_deal_tag, read_command
+from .gateway import Gateway
+from .language import language_of
+from .signatures import COMMAND, good_signature, key_id, to_be_signed
+from .writes import quote
+
+COSIGNERS_MAX = 63
+UNSIGNED = bytes(64)
+DEAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]', re.DOTALL)
+DEAL_PROGRAM_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|;[^\n]*|[()]', re.DOTALL)
+CLIENT_KEY_SQL = (
+    "SELECT subject, public_key FROM keys WHERE role IN ('client', 'operator') AND {} = ? "
+    "ORDER BY valid_to_index IS NOT NULL, key_id LIMIT 1"
+)
+
+
+class Party(NamedTuple):
+    """A signer of a deal. client is None if neither the table keys nor the genesis shows the key
+    to this reader; the party's signature was then not verified."""
+
+    key: str
+    client: str | None
+    signed: bool
+
+
+class Deal(NamedTuple):
+    """Everything that a cosigner signs. A deal without a deadline lasts until the year 9999."""
+
+    ledger: str
+    sender: Party
+    cosigners: list[Party]
+    text: str
+    reference: str
+    until: datetime.datetime
+    gas: int
+
+
+def deal_text(command: str | Batch) -> str:
+    if isinstance(command, str):
+        return command
+    writes = writes_of(command)
+    if len(writes) != 1 and not fits_group(writes):
+        raise ValueError("a deal is one Group: at most 65,000 bytes, no groups")
+    return writes[0].text if len(writes) == 1 else batch_write(writes).text
+
+
+def deal_reference(text: str) -> str:
+    """Returns the first reference of a command, outside its programs."""
+    at, depth, before = 0, 0, ""
+    while token := (DEAL_PROGRAM_TOKEN if depth else DEAL_TOKEN).search(text, at):
+        if before == "ref" and token[0].startswith('"') and language_of(text) == 3:
+            return unquote(token[0])
+        at, before = token.end(), token[0]
+        depth += (before == "(") - (before == ")")
+    raise ValueError('a deal needs a reference: write Post ref "NAME" …, or Group ref "NAME" { … }')
+
+
+def read_proposal(file: bytes) -> Thing | None:
+    """Returns the command in the file of a deal, or None for any other bytes."""
+    try:
+        c: Thing = whole(file, read_command)
+    except Refused:
+        return None
+    return c if c.cosigners and c.expires == 1 and is_deal_tag(c.request) else None
+
+
+def want_proposal(file: bytes) -> Thing:
+    if not isinstance(file, bytes | bytearray):
+        raise TypeError(f"want the bytes of a deal's file, not a {type(file).__name__}")
+    if proposal := read_proposal(bytes(file)):
+        return proposal
+    raise Refused("the file holds no deal: it is damaged, or a command with a request number")
+
+
+class Dealer:
+    """Reads and signs the deals of one ledger."""
+
+    def __init__(self, gateway: Gateway, genesis: Thing, key: tuple[Any, bytes] | None) -> None:
+        self._gateway, self._genesis, self._key = gateway, genesis, key
+
+    def _signer(self) -> tuple[Any, bytes]:
+        if not self._key:
+            raise TypeError("a deal has to be signed: open the ledger with a key")
+        return self._key
+
+    def _sign(self, body: bytes) -> bytes:
+        return bytes(self._signer()[0].sign(to_be_signed(COMMAND, self._genesis.ledger, body)))
+
+    def _find_key(self, column: str, value: str) -> tuple[str, bytes] | None:
+        """A limited reader finds the keys of other clients only in the genesis."""
+        for name, public in self._gateway.query(CLIENT_KEY_SQL.format(column), value):
+            return name, bytes.fromhex(public)
+        for name, _, public in self._genesis.clients:
+            if value == (name if column == "subject" else key_id(public).hex()):
+                return name, public
+        return None
+
+    def _key_of(self, cosigner: str) -> bytes:
+        if re.fullmatch("[0-9a-f]{16}", cosigner):
+            return bytes.fromhex(cosigner)
+        if found := self._find_key("subject", cosigner):
+            return key_id(found[1])
+        raise ValueError(f"no client {cosigner!r} is visible; a limited sender gives the key id")
+
+    def _altered(self, id: bytes) -> str:
+        return (
+            f"bad signature of key {id.hex()}: the deal was altered, or is for another ledger than "
+            f"{self._genesis.ledger.hex()}"
+        )
+
+    def _party(self, id: bytes, body: bytes, signature: bytes | None) -> Party:
+        found = self._find_key("key_id", id.hex())
+        if found and signature:
+            message = to_be_signed(COMMAND, self._genesis.ledger, body)
+            want(good_signature(found[1], message, signature), self._altered(id))
+        return Party(id.hex(), found[0] if found else None, bool(signature))
+
+    def _own(self, file: bytes) -> Thing:
+        p, id = want_proposal(file), self._signer()[1]
+        want(p.key == id, f"the sender of the deal is key {p.key.hex()}, not {id.hex()}")
+        # Ed25519 is deterministic.
+        want(p.signature == self._sign(p.cosigned + b"deal"), self._altered(id))
+        return p
+
+    def propose(self, text: str, cosigners: Sequence[str], until: datetime.datetime | str) -> bytes:
+        if isinstance(cosigners, str):
+            raise TypeError("cosigners is a list of client names or key ids")
+        deal_reference(text)
+        if len(text.encode()) > 64 << 10:
+            raise ValueError("the text of a deal has at most 64 KiB")
+        since = datetime.datetime.fromisoformat(until_text(until)) - DEADLINE_EPOCH
+        tag = DEAL_TAG + since // datetime.timedelta(milliseconds=1)
+        id = self._signer()[1]
+        ids = sorted({self._key_of(cosigner) for cosigner in cosigners} - {id})
+        if not 0 < len(ids) == len(cosigners) <= COSIGNERS_MAX:
+            raise ValueError(f"want 1 to {COSIGNERS_MAX} different cosigners besides the sender")
+        terms = b"\3" + sized(text.encode()) + uvarint(0) + uvarint(len(ids)) + b"".join(ids)
+        body = cosigned_body(id, tag, 1, terms)
+        return body + self._sign(body + b"deal") + UNSIGNED * len(ids)
+
+    def read(self, file: bytes) -> Deal:
+        p = want_proposal(file)
+        sender = self._party(p.key, p.cosigned + b"deal", p.signature)
+        cosigners = [
+            self._party(id, p.cosigned, None if signature == UNSIGNED else signature)
+            for id, signature in zip(p.cosigners, p.cosignatures)
+        ]
+        until = DEADLINE_EPOCH + datetime.timedelta(milliseconds=p.request - DEAL_TAG)
+        ledger = self._genesis.ledger.hex()
+        return Deal(ledger, sender, cosigners, p.text, deal_reference(p.text), until, p.gas)
+
+    def cosign(self, file: bytes, agreed: str) -> bytes:
+        p, id = want_proposal(file), self._signer()[1]
+        same = self.read(file).text == agreed
+        want(same, f"the deal has another text than the agreed one: {p.text!r}")
+        want(id in p.cosigners, f"the sender has not named key {id.hex()} as a cosigner")
+        p.cosignatures[p.cosigners.index(id)] = self._sign(p.cosigned)
+        return b"".join([p.cosigned, p.signature, *p.cosignatures])
+
+    def numbered(self, file: bytes, request: int) -> bytes:
+        """Returns the signed command of the client's own deal."""
+        p = self._own(file)
+        missing = [id.hex() for id, s in zip(p.cosigners, p.cosignatures) if s == UNSIGNED]
+        want(not missing, f"the deal is not signed yet by {', '.join(missing)}")
+        body, others = cosigned_body(p.key, request, p.request, p.terms), b"".join(p.cosignatures)
+        return body + self._sign(body + others) + others
+
+    def withdrawal(self, file: bytes) -> str:
+        return f"Group ref {quote(deal_reference(self._own(file).text))} {{ }}"
