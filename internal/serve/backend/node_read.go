@@ -57,7 +57,7 @@ func (s *Session) freshness(ctx context.Context, q *juno.Query) (warning string,
 			return "", err
 		}
 	}
-	if votesAlone(d.ledger.Membership(), d.ledger.NodeID()) {
+	if nodeport.VotesAlone(d.ledger.Membership(), d.ledger.NodeID()) {
 		return "", nil
 	}
 	if !d.byQuorum {
@@ -92,7 +92,7 @@ func expectsNode(dir *datadir.Directory) bool {
 // WarnStale prints the warning of the cluster node that runs in a reader's directory, if it has
 // one. The reader stays at its entry, since exports and archives need a certified one.
 func WarnStale(o Options, reader *embedded.Ledger) {
-	if votesAlone(reader.Membership(), reader.NodeID()) {
+	if nodeport.VotesAlone(reader.Membership(), reader.NodeID()) {
 		return
 	}
 	d := &directory{ledger: reader}

@@ -13,6 +13,7 @@ import (
 	"juno/cluster/rpc"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/serve/nodeport"
 	"juno/internal/serve/ownnode"
 	"juno/internal/sys/transit"
 )
@@ -45,7 +46,7 @@ func clusterNodeDirectory(path string) *datadir.Directory {
 		return nil
 	}
 	all, err := dir.Memberships(dir.Genesis.ID())
-	if err != nil || votesAlone(all.Newest().Config(), node) {
+	if err != nil || nodeport.VotesAlone(all.Newest().Config(), node) {
 		return nil
 	}
 	return dir

@@ -75,7 +75,7 @@ func (l *Local) awaitQuorum(ctx context.Context) error {
 // It records in the nearby.Hint if the caller lets it answer alone. An entry that the node has does
 // not change, but the snapshot of a stale node is no ground for a refusal.
 func needsQuorum(ctx context.Context, node *embedded.Ledger, q *juno.Query, stale bool) bool {
-	if !nearby.Decides(ctx) || votesAlone(node.Membership(), node.NodeID()) {
+	if !nearby.Decides(ctx) || nodeport.VotesAlone(node.Membership(), node.NodeID()) {
 		return false
 	}
 	if hint := nearby.From(ctx); hint != nil && hint.OneNode {
@@ -106,7 +106,7 @@ func (l *Local) Stale(ctx context.Context) string {
 
 // Confirm implements optional.Replica.
 func (l *Local) Confirm(ctx context.Context) (context.Context, error) {
-	if ctx.Value(confirmedKey{}) != nil || votesAlone(l.Membership(), l.NodeID()) {
+	if ctx.Value(confirmedKey{}) != nil || nodeport.VotesAlone(l.Membership(), l.NodeID()) {
 		return ctx, nil
 	}
 	if l.peers == nil {

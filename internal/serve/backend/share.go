@@ -38,10 +38,6 @@ func Share(ledger *embedded.Ledger, complain func(error)) (stop func(), err erro
 	}, nil
 }
 
-func votesAlone(members *juno.EpochConfig, node juno.NodeID) bool {
-	return len(members.Voters) == 1 && members.Voters[0].ID == node
-}
-
 // sharedPort answers each submission to its sender. A node on the network must look at all that it
 // executes, since another node may have taken it in. Here that would only slow the holder's writes.
 type sharedPort struct {

@@ -21,7 +21,7 @@ func Stale(ledger *embedded.Ledger) string {
 	}
 	s, why := ledger.Status(), ""
 	switch {
-	case len(s.Config.Voters) == 1 && s.Config.Voters[0].ID == s.ID:
+	case VotesAlone(s.Config, s.ID):
 		return ""
 	case s.Quarantine != "":
 		why = "is quarantined"
@@ -44,6 +44,11 @@ func forked(ledger *embedded.Ledger) string {
 		return ""
 	}
 	return "the answer may be stale: the history differs from the archive's"
+}
+
+// VotesAlone reports whether a node is the only voter, whose answers need no quorum.
+func VotesAlone(members *juno.EpochConfig, node juno.NodeID) bool {
+	return len(members.Voters) == 1 && members.Voters[0].ID == node
 }
 
 // StaleBecause words such a warning.
