@@ -71,10 +71,6 @@ var goals = []goal{
 		"juno/1", "postgres/1", atMost, 5, nil,
 	},
 	{"Pages that fail", "pages", "juno/failed", "", atMost, 0, sum},
-	{
-		"Time of `verify` over `verify --state=false`", "verify",
-		"juno/true", "juno/false", atMost, 2, nil,
-	},
 	overPrevious("CPU time to verify the export of aged books, over release 0.5.0", "export", 0.15),
 	overPrevious("The same, to verify their directory", "directory", 1),
 	overPrevious("The same, to restore them", "restore", 1),

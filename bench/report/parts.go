@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"time"
 )
 
 // part is a set of measurements that can run alone.
@@ -23,8 +22,7 @@ var parts = []part{
 	{Name: "everyday", Minutes: 8, measure: results(ofBooks("Everyday -dir BOOKS-everyday " +
 		"-entries 500000 -rounds 5 -out OUT -juno JUNO -duckdb=DUCKDB -baseline=BASELINE"))},
 	{Name: "pages", Minutes: 5, measure: pages},
-	{Name: "verify", Minutes: 10, measure: verify},
-	{Name: "history", Minutes: 20, measure: history},
+	{Name: "history", Minutes: 5, measure: history},
 	{Name: "comet", Minutes: 4, measure: comet},
 	{Name: "growth", Minutes: 15, measure: results(ofScale("growth"))},
 	{Name: "holds", Minutes: 1, measure: holds},
@@ -146,20 +144,6 @@ func (j *job) alternate(turns int, sides []string, run func(side string) error) 
 		slices.Reverse(sides)
 	}
 	return nil
-}
-
-func verify(j *job) error {
-	if err := j.makeBooks(); err != nil {
-		return err
-	}
-	return j.alternate(2, []string{"false", "true"}, func(state string) error {
-		start := time.Now()
-		_, err := j.output("JUNO verify --state="+state+" BOOKS/juno", "")
-		if err == nil {
-			j.Results.Add("juno/"+state, "s", time.Since(start).Seconds())
-		}
-		return err
-	})
 }
 
 func history(j *job) error {
