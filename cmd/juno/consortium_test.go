@@ -52,7 +52,7 @@ func (c *consortium) followGuide(behind string) {
 	c.follow(turns[:disaster])
 	if behind != "" {
 		c.must(behind, "kill $(jobs -p); wait; tail -f /dev/null &") // a job for the guide to stop
-		c.must("ann", "juno shell books --as ann -c 'AdjustAccount ben 7%1'")
+		c.must("ann", "juno shell books --as ann-ops -c 'AdjustAccount ben 7%1'")
 	}
 	before := c.must("ben", "juno shell books --as ben --read ordered "+booksQueries)
 	for _, want := range []string{"assets:bank,-750", "2026-01-05,Dues", "2026-01-09,Rent"} {
@@ -223,16 +223,16 @@ func (c *consortium) checkOldAdministrator() {
 	c.mustFail("dan", "juno join old --key dan.admin --replace", "was retired")
 	c.must("dan", "cp dan.admin old/keys/dan.admin")
 	c.mustFail("dan", "juno admin threshold old 2 --sign-only approval", "no administrator's key")
-	c.must("dan", "mv old/keys/dan.admin old/keys/dan.key")
+	c.must("dan", "mv old/keys/dan.admin old/keys/dan-ops.key")
 	c.mustFail("dan", "juno shell old -c 'SELECT count(*) FROM journal'", "not admitted")
 }
 
 // checkLeaksAreFound shows that the search for secrets can fail.
 func (c *consortium) checkLeaksAreFound() {
-	// Four keys of administrators and of nodes, one replacement of each, two operators', the
-	// client's, and four of new nodes.
-	if n := len(c.secrets.keys); n != 17 {
-		c.t.Errorf("found %d keys, want 17", n)
+	// Four keys of administrators and of nodes, one replacement of each, two operators', two
+	// clients', and four of new nodes.
+	if n := len(c.secrets.keys); n != 18 {
+		c.t.Errorf("found %d keys, want 18", n)
 	}
 	key, err := os.ReadFile(filepath.Join(c.root, "ann", "ann.admin"))
 	c.check(err)
