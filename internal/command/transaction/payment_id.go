@@ -41,6 +41,20 @@ func idUsedTwice(id string) juno.Outcome {
 	return refusal(juno.CodeID, "id %q is used twice in the transaction", id)
 }
 
+// identifyReturned gives ids to the payments of a statement that commits by itself, if RETURNING
+// names them: Reverse takes no position. Drivers add RETURNING * unasked, and a statement with a
+// request number must be the same command when it is sent again.
+func (s *Session) identifyReturned(ctx context.Context, st *Statement, b *buffer) error {
+	if !returns(st.Write, idColumn) || ReturnsAll(st.Write) || b.request != 0 {
+		return nil
+	}
+	err := s.learnRules(ctx)
+	if s.returnsIDs() {
+		b.identify()
+	}
+	return err
+}
+
 // nameReplays makes RETURNING give the id of the payment that a row repeats. The row's own id was
 // not used then.
 func (s *Session) nameReplays(ctx context.Context, r *Result) error {

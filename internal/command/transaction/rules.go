@@ -26,6 +26,9 @@ func (s *Session) groups() bool { return s.rules >= juno.RulesJournal }
 // batches reports whether the ledger executes atomic batches and keeps payment ids.
 func (s *Session) batches() bool { return s.rules >= juno.RulesAtomic }
 
+// returnsIDs reports whether RETURNING gives a payment an id also outside a transaction.
+func (s *Session) returnsIDs() bool { return s.rules >= juno.RulesParties }
+
 // learnRules finds out the rules version of the ledger, once for each transaction.
 func (s *Session) learnRules(ctx context.Context) error {
 	if s.rules != 0 {

@@ -278,6 +278,8 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	}
 	if s.batches() && identifies {
 		b.identify()
+	} else if err := s.identifyReturned(ctx, st, b); err != nil {
+		return err
 	}
 	if err := checkEach(b.items[first:]); err != nil {
 		return err

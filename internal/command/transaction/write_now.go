@@ -17,6 +17,9 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if err := b.addStatement(st, 0); err != nil {
 		return nil, err
 	}
+	if err := s.identifyReturned(ctx, st, b); err != nil {
+		return nil, err
+	}
 	if err := cmp.Or(checkEach(b.items), s.checkRepeated(st, b, b.items)); err != nil {
 		return nil, err
 	}
