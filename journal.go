@@ -21,7 +21,7 @@ type JournalEntry struct {
 	// rules version 4.
 	ID string
 	// Force lets the payers go below their floors, and pay while they are blocked. The signers must
-	// also be able to change those settings. It needs rules version 5.
+	// also be able to change those settings. It needs rules version 5, and in a reversal 6.
 	Force bool
 }
 
@@ -80,6 +80,9 @@ type AccountSettings struct {
 	Floor   AccountLimit
 	Ceiling AccountLimit
 	Tags    map[string]string // an empty value removes a tag
+	// IfNotExists lets OpenAccount succeed, and change nothing, if the account exists with the same
+	// owner. It needs rules version 6.
+	IfNotExists bool
 }
 
 // AccountLimit is the floor or the ceiling of an account's stored balances.
@@ -169,9 +172,13 @@ type Amendment struct {
 	For   time.Duration
 
 	// Force lets a Capture exceed what is pending, or follow the expiry, as JournalEntry.Force.
+	// A forced Refund, such as a chargeback, never exceeds its entry, and needs rules version 6.
 	Force bool
 	// ByID says that a Refund names the earlier entry by its ID. It needs rules version 5.
 	ByID bool
+	// Index is that of the earlier entry in the log. In a Refund or a Void it takes the place of an
+	// Of that a limited client may not see. It needs rules version 6.
+	Index Index
 }
 
 // PendingEntry is a pending entry in the ledger, also after it has ended.

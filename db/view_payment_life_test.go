@@ -61,3 +61,55 @@ func TestTablesOfAPaymentsLife(t *testing.T) {
 		{"SELECT book_balance FROM balances(" + placedOn + ") WHERE account = 'fees'", "1"},
 	})
 }
+
+func TestTablesOfRefundsBetweenParties(t *testing.T) {
+	w := newWriter()
+	w.genesis.Open, w.genesis.Contracts = false, juno.RulesParties
+	w.log = newMemoryLog(juno.Pos{Hash: w.genesis.ID()})
+	const pay = ` debit "ann" 50 USD, credit "bob" 50 USD`
+	w.text(`CreateCurrency USD 2`)
+	w.text(`Group { Open "ann" floor none; Open "seller"; Open "fees"; Open "bob" owner "bob"; ` +
+		`SetScope "bob" "bob" }`)
+	w.text(`Post id "fee" debit "ann" 100 USD, credit "seller" 100 USD, debit "seller" 3 USD, ` +
+		`credit "fees" 3 USD`)
+	w.text(`Reverse id "fee" force`)
+	w.text(`Post ref "sale"` + pay) // 5
+	w.asBob(`Reverse "sale" amount 20 USD`)
+	w.text(`Group { Post ref "h" pending holder "bob"` + pay + `; Post ref "p" pending` + pay +
+		`; Post ref "open" pending` + pay + ` }`)
+	w.asBob(`Capture "h" of "alice"`)
+	w.asBob(`Reverse "h" of "alice"`)
+	w.asBob(`Void "p" index 7`) // 10
+	w.text(`Group { Open "fees" kind income if not exists; Open "new" if not exists }`)
+	for range 20 * views.PointCost { // so that lookups use the indexes and the blocks
+		w.text(`Post` + pay)
+	}
+	l := mustOpen(t, w.smallBlocks(t.TempDir(), 4))
+	mustApply(t, l, w.log.entries...)
+	const asBob = `SET STATEMENT scope = '"bob" as "bob"' FOR `
+	checkQueries(t, mustEngine(t, l), []queryCase{
+		{
+			"SELECT log_index, reverses, reverses_reference, reverses_actor FROM journal " +
+				"WHERE reverses IS NOT NULL",
+			"4|3|NULL|alice;6|5|sale|alice;9|8|h|alice",
+		},
+		{"SELECT log_index FROM journal WHERE forced", "4"},
+		{"SELECT log_index FROM journal WHERE reverses = 8", "9"},
+		{"SELECT log_index, reversed_by FROM journal WHERE reversed_by IS NOT NULL", "3|4;8|9"},
+		{"SELECT log_index, refunded FROM journal WHERE refunded > 0", "3|100;5|20;8|50"},
+		{"SELECT reference FROM entry_references", "h;open;p;sale"},
+		{"SELECT DISTINCT actor, event FROM pending_changes WHERE log_index = 10", "alice|voided"},
+		{"SELECT value FROM operations WHERE log_index = 10", `"alice"`},
+		{asBob + "SELECT name, value FROM operations WHERE log_index = 10", "p|NULL"},
+		{asBob + "SELECT DISTINCT actor FROM pending_changes WHERE log_index = 10", "NULL"},
+		{asBob + "SELECT reverses_actor FROM journal WHERE log_index = 6", "NULL"},
+		{
+			"SELECT item FROM trial WHERE what = 'operation' AND signers = 'bob' AND " +
+				`command = 'Void "open" index 7'`,
+			"void open",
+		},
+		{"SELECT kind, account FROM operations WHERE log_index = 11", "exists|fees;account|new"},
+		{"SELECT DISTINCT account FROM account_changes WHERE log_index = 11", "new"},
+		{"SELECT name FROM accounts_history WHERE log_index = 11", "new"},
+	})
+}

@@ -74,12 +74,14 @@ func readLimit(field string, text json.RawMessage) (l juno.AccountLimit, err err
 // newAccountJSON is the body of POST /v1/accounts.
 type newAccountJSON struct {
 	settingsJSON
-	Name  string   `json:"name"`
-	Owner optional `json:"owner"`
+	Name        string   `json:"name"`
+	Owner       optional `json:"owner"`
+	IfNotExists bool     `json:"if_not_exists"`
 }
 
 func (j *newAccountJSON) write() (typed.Write, error) {
 	settings, err := j.settings(j.Owner, optional{})
+	settings.IfNotExists = j.IfNotExists
 	return typed.OpenAccount(j.Name, settings, j.Currencies...), err
 }
 

@@ -68,6 +68,12 @@ func TestClientsFormatPendingAsGoDoes(t *testing.T) {
 			a = juno.Amendment{ID: name, Date: "2026-01-31", Tags: tags, Postings: e.Postings}
 			options = named{"id": name, "date": a.Date, "tags": tags, "postings": lines}
 			same(typed.Refund(name, a), "refund", name, options)
+			same(typed.RefundAll(name, juno.Amendment{Index: 7, Memo: memo, Force: true}),
+				"reverse", name, named{"index": 7, "memo": memo, "force": true})
+			same(typed.Void(name, juno.Amendment{Of: name, Index: 7}),
+				"void", name, named{"of": name, "index": 7})
+			same(typed.OpenAccount(name, juno.AccountSettings{Tags: tags, IfNotExists: true}),
+				"open_account", name, named{"tags": tags, "if_not_exists": true})
 			a.Of, a.Keep, options["of"], options["keep"] = name, true, name, true
 			same(typed.Capture(name, a), "capture", name, options)
 			same(typed.OpenAccount(name, juno.AccountSettings{Tags: tags}, "USD", "EUR"),

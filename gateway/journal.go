@@ -3,6 +3,7 @@ package gateway
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -85,21 +86,36 @@ func (e *journalEntryJSON) write() (typed.Write, error) {
 // reversalJSON is the body of POST /v1/journal/reversals.
 type reversalJSON struct {
 	headerJSON
-	Reverses  string   `json:"reverses"`
-	Of        optional `json:"of"`
-	PaymentID optional `json:"payment_id"`
+	Reverses  string     `json:"reverses"`
+	Of        optional   `json:"of"`
+	PaymentID optional   `json:"payment_id"`
+	Index     entryIndex `json:"index"`
+	Force     bool       `json:"force"`
 }
 
 func (j *reversalJSON) write() (typed.Write, error) {
 	e, err := j.entry()
-	if err != nil || !j.Of.given && !j.PaymentID.given {
+	e.Force = j.Force
+	if err != nil || !j.Of.given && !j.PaymentID.given && j.Index == 0 {
 		return typed.Reverse(j.Reverses, e), err
 	}
 	name, err := reversedName(j.Reverses, j.Of, j.PaymentID)
 	return typed.RefundAll(name, juno.Amendment{
 		Of: j.Of.text, ByID: j.PaymentID.given, Reference: e.Reference, Memo: e.Memo, ID: e.ID,
-		Date: e.Date, Tags: e.Tags,
+		Date: e.Date, Tags: e.Tags, Force: j.Force, Index: juno.Index(j.Index),
 	}), err
+}
+
+// entryIndex is the log index of an earlier entry. It is 0 only if it is absent, since an unset
+// variable must not name another entry.
+type entryIndex juno.Index
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (i *entryIndex) UnmarshalJSON(text []byte) error {
+	if json.Unmarshal(text, (*uint64)(i)) != nil || *i == 0 {
+		return errors.New("index: want the log index of the entry as a number, or leave it out")
+	}
+	return nil
 }
 
 // reversedName returns the reference or the payment id that names the entry of a Reverse.

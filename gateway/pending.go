@@ -46,9 +46,10 @@ func (j *newPendingJSON) write() (typed.Write, error) {
 type amendmentJSON struct {
 	journalEntryJSON
 	deadlineJSON
-	Entry string   `json:"entry"`
-	Of    optional `json:"of"`
-	Keep  bool     `json:"keep"`
+	Entry string     `json:"entry"`
+	Of    optional   `json:"of"`
+	Index entryIndex `json:"index"`
+	Keep  bool       `json:"keep"`
 	// Without these a capture takes everything, so null does not stand for leaving one out.
 	Amount   notNull[optional]      `json:"amount"`
 	Currency notNull[optional]      `json:"currency"`
@@ -76,7 +77,7 @@ func (j *amendmentJSON) amendment() (juno.Amendment, error) {
 	a := juno.Amendment{
 		Of: j.Of.text, Reference: e.Reference, Memo: e.Memo, ID: e.ID, Date: e.Date, Tags: e.Tags,
 		Currency: currency.text, Postings: e.Postings, Keep: j.Keep, Until: until, For: after,
-		Force: j.Force,
+		Force: j.Force, Index: juno.Index(j.Index),
 	}
 	empty := notEmpty(map[string]optional{"of": j.Of, "amount": amount, "currency": currency})
 	if err := cmp.Or(errEntry, errDeadline, empty); err != nil {

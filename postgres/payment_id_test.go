@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/jackc/pgx/v5"
+
 	"juno"
 )
 
@@ -51,4 +53,23 @@ func TestPaymentIDsBeforeTheUpgrade(t *testing.T) {
 	}
 	wantAnswer(t, conn, "ROLLBACK; BEGIN; "+payWithID+"(NULL, 'alice', 'bob', 1, 'USD') "+
 		"RETURNING payment_id; COMMIT", "ROLLBACK\nBEGIN\n….0\nINSERT 0 1\nCOMMIT\n")
+}
+
+func TestReturnedPaymentIDCanBeReversed(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	wantAnswer(t, conn, `CALL Open "till" if not exists`, "…CALL\n")
+	const insert = "INSERT INTO transfers (source, target, amount, currency) " +
+		"VALUES ('alice', 'till', 1, 'USD') RETURNING payment_id"
+	for _, mode := range []pgx.QueryExecMode{
+		pgx.QueryExecModeSimpleProtocol, pgx.QueryExecModeDescribeExec,
+	} {
+		var id string
+		if err := conn.QueryRow(t.Context(), insert, mode).Scan(&id); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := conn.Exec(t.Context(), "CALL Reverse id $1 force", id); err != nil {
+			t.Errorf("%s: %v", mode, err)
+		}
+	}
 }

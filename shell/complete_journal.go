@@ -11,15 +11,17 @@ import (
 
 // journalClauses are the keywords of each verb.
 var journalClauses = map[string][]string{
-	"Open":       {"kind", "owner", "floor", "ceiling", "currencies", "tag"},
+	"Open":       {"kind", "owner", "floor", "ceiling", "currencies", "tag", "if"},
 	"SetAccount": {"status", "kind", "floor", "ceiling", "currencies", "tag"},
 	"Post":       {"ref", "date", "memo", "tag", "force", "pending", "debit", "credit", "run"},
-	"Reverse":    {"of", "ref", "date", "memo", "tag", "amount", "debit", "credit"},
+	"Reverse": {
+		"of", "index", "ref", "date", "memo", "tag", "amount", "debit", "credit", "force",
+	},
 	"Capture": {
 		"of", "ref", "date", "memo", "tag", "amount", "debit", "credit", "keep", "force",
 	},
 	"Adjust": {"of", "ref", "memo", "amount", "debit", "credit", "until", "for"},
-	"Void":   {"of", "ref", "memo"},
+	"Void":   {"of", "index", "ref", "memo"},
 	"Tag":    {"of", "ref", "memo"},
 	"Price":  {"ref", "memo"},
 	"Assert": {"on", "cleared", "ref", "memo"},
@@ -44,7 +46,7 @@ var journalValues = map[string][]string{
 	"Open": nil, "Reverse": nil, "CloseBooks": nil, "SetQuota": nil, "SetScope": nil,
 	"Do": nil, "}": nil, "Capture": nil, "Adjust": nil, "Void": nil, "Tag": nil,
 	"of": nil, "holder": nil, "until": nil, "for": nil, "amount": nil, "then": {"capture"},
-	"Price": nil, "on": nil, "id": nil,
+	"Price": nil, "on": nil, "id": nil, "index": nil, "if": {"not"}, "not": {"exists"},
 }
 
 // beforeAccount are the tokens that the name of an existing account follows.

@@ -3241,10 +3241,23 @@ class Clauses:
             self.words.append(words)
             self.body[field] = True
 
-    def force(self, given: bool) -> None:
-        self.flag("force", "force", given)
+    def later_flag(self, words: str, field: str, given: bool, rules: int) -> None:
+        """Is flag for words that a rules version adds."""
+        self.flag(words, field, given)
         if given:
-            self.needs, self.rules = "force", RULES_PAYMENTS
+            self.needs, self.rules = words, rules
+
+    def force(self, given: bool, rules: int = RULES_PAYMENTS) -> None:
+        self.later_flag("force", "force", given, rules)
+
+    def index(self, index: int | None) -> None:
+        if index is None:
+            return
+        if type(index) is not int or "payment_id" in self.body:
+            raise TypeError("index is an int, and goes with the entry's reference")
+        self.words += ["index", bare_word(str(index), "[1-9][0-9]{0,17}", "a log index")]
+        self.body["index"] = index
+        self.needs, self.rules = "naming an entry by its index", RULES_PARTIES
 
     def reversed_entry(
         self, field: str, reference: str | None, payment_id: str | None, of: str | None
@@ -3468,7 +3481,7 @@ def field_text(before: str, value: Any) -> str:
         return amount_text(value)
     if follows(r"Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
-    if follows(r"floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?"):
+    if follows(r"floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?"):
         return amount_text(value)
     if follows(r"(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
@@ -3556,19 +3569,24 @@ class Commands(Generic[Written]):
         reverses: str | None = None,
         *,
         of: str | None = None,
+        index: int | None = None,
         payment_id: str | None = None,
         id: str | None = None,
         reference: str | None = None,
         date: datetime.date | str | None = None,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
+        force: bool = False,
         idempotency_key: str | None = None,
     ) -> Written:
         """Posts the entry whose reference is reverses, with debit and credit swapped. of is the
-        client that posted it, by default this one. payment_id names an entry in place of both."""
+        client that posted it, by default this one. index, its log index, stands in for a hidden
+        client. payment_id names an entry by itself. force is as for post."""
         c = Clauses("Reverse")
         c.reversed_entry("reverses", reverses, payment_id, of)
+        c.index(index)
         c.header(id, reference, date, memo, tags)
+        c.force(force, RULES_PARTIES)
         return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
 
     def refund(
@@ -3576,6 +3594,7 @@ class Commands(Generic[Written]):
         entry: str | None = None,
         *,
         of: str | None = None,
+        index: int | None = None,
         payment_id: str | None = None,
         amount: Amount | None = None,
         currency: str | None = None,
@@ -3585,6 +3604,7 @@ class Commands(Generic[Written]):
         date: datetime.date | str | None = None,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
+        force: bool = False,
         idempotency_key: str | None = None,
     ) -> Written:
         """Reverses a part of an entry: an amount, or postings with the sides of the refund. The
@@ -3592,9 +3612,11 @@ class Commands(Generic[Written]):
         c = Clauses("Reverse")
         c.needs = "reversing a part of an entry"
         c.reversed_entry("entry", entry, payment_id, of)
+        c.index(index)
         c.header(id, given_reference(reference, id or idempotency_key), date, memo, tags)
         if not c.part(amount, currency, postings):
             raise ValueError("a refund has an amount or postings; reverse takes back all")
+        c.force(force, RULES_PARTIES)
         return self._write(c.write("POST", "/v1/journal/refunds"), idempotency_key)
 
     def tag(
@@ -3707,6 +3729,7 @@ class Commands(Generic[Written]):
         entry: str,
         *,
         of: str | None = None,
+        index: int | None = None,
         reference: str | None = None,
         memo: str | None = None,
         idempotency_key: str | None = None,
@@ -3714,6 +3737,7 @@ class Commands(Generic[Written]):
         """Releases all that is left of a pending entry."""
         c = amendment("Void", entry)
         c.of(of)
+        c.index(index)
         c.header(None, reference, None, memo, None)
         return self._write(c.write("POST", "/v1/pending/voids"), idempotency_key)
 
@@ -3727,14 +3751,17 @@ class Commands(Generic[Written]):
         ceiling: Ceiling | None = None,
         currencies: Currencies | None = None,
         tags: Mapping[str, str] | None = None,
+        if_not_exists: bool = False,
         idempotency_key: str | None = None,
     ) -> Written:
-        """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0"."""
+        """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0".
+        With if_not_exists, an account of the same owner is no error, and stays as it is."""
         c = Clauses("Open")
         c.name("", "name", name)
         if owner is not None:
             c.name("owner", "owner", owner)
         c.settings(kind, floor, ceiling, currencies, tags)
+        c.later_flag("if not exists", "if_not_exists", if_not_exists, RULES_PARTIES)
         return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
 
     def set_account(
@@ -4126,10 +4153,18 @@ def pending_matches(text: str, events: list[dict[str, Any]], client: str | None)
             return True
         if event := PENDING_EVENTS.get(statement.verb):
             reference = statement.target or statement.header["reference"]
-            expected = {"event": event, "reference": reference, "actor": statement.of}
-            if next(rest, None) != expected:
+            told = next(rest, {})
+            actor = expected_actor(statement, told.get("actor"))
+            if {"actor": None} | told != {"event": event, "reference": reference, "actor": actor}:
                 return False
     return next(rest, None) is None
+
+
+def expected_actor(statement: Thing, told: str | None) -> str | None:
+    """Returns the client of the entry that a statement is about. Without of, only execution finds
+    that of a Reverse, and of an entry that is named by its index."""
+    found = (statement.verb == "Reverse" or statement.has_index) and not statement.has_of
+    return told if found else statement.of
 
 
 def is_plain_entry(entries: list[dict[str, Any]], day: str) -> bool:
@@ -4196,6 +4231,7 @@ def new_statement(verb: str, target: str | None, of: str | None) -> Thing:
     """target is the reference of the entry that it is about, and of the client of that entry."""
     statement = Thing(verb=verb, target=target, of=of, header={}, tags={}, postings=[])
     statement.amount, statement.runs, statement.force = None, False, False
+    statement.has_of, statement.has_index = False, False
     return statement
 
 
@@ -4222,7 +4258,9 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
     elif word == "pending":
         statement.verb = word
     elif word == "of":
-        statement.of = unquote(next(tokens, ""))
+        statement.of, statement.has_of = unquote(next(tokens, "")), True
+    elif word == "index":
+        statement.has_index = True
     elif word == "date":
         statement.header["date"] = next(tokens, "")
     elif word in HEADER_FIELDS:
@@ -4482,15 +4520,15 @@ def change_name(change: Any) -> tuple[str, str, str]:
 
 
 def added_fields_match(statement: Thing, told: Any, client: str | None) -> bool:
-    reverses = statement.verb == "Reverse"
-    by_id = reverses and statement.target is None
-    actor = told.get("reverses_actor", client) == (statement.of if reverses else client)
-    return told.get("force", False) is statement.force and (by_id or bool(actor))
+    actor = told.get("reverses_actor", client)
+    expected = expected_actor(statement, actor) if statement.verb == "Reverse" else client
+    return told.get("force", False) is statement.force and bool(actor == expected)
 
 
 def change_matches(statement: Thing, told: Any) -> bool:
     reference = statement.target or statement.header["reference"]
-    if not told or change_name(told) != (CHANGE_EVENTS[statement.verb], reference, statement.of):
+    actor = expected_actor(statement, told and told["actor"])
+    if not told or change_name(told) != (CHANGE_EVENTS[statement.verb], reference, actor):
         return False
     if statement.verb != "pending":
         return True

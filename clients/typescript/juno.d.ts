@@ -49,6 +49,8 @@ interface AccountSettings extends WriteOptions {
 }
 export interface NewAccount extends AccountSettings {
 	owner?: string;
+	/** An account of the same owner is no error, and stays as it is. */
+	ifNotExists?: boolean;
 }
 export interface AccountChange extends AccountSettings {
 	status?: "open" | "blocked" | "frozen" | "closed";
@@ -147,7 +149,13 @@ export interface AdjustOptions extends Amendment, Part, Deadline {
 type EntryName = string | {
 	paymentId: string;
 };
-export interface ReverseOptions extends Amendment, EntryOptions {
+export interface VoidOptions extends Amendment {
+	/** The log index of the earlier entry, in place of a client that is hidden. */
+	index?: number;
+}
+export interface ReverseOptions extends VoidOptions, EntryOptions {
+	/** Passes the floor and the status blocked of the debited accounts, as for a chargeback. */
+	force?: boolean;
 }
 export interface RefundOptions extends ReverseOptions, Part {
 }
@@ -209,7 +217,7 @@ declare abstract class Commands<T> {
 	/** Sets what is pending of an entry from now on, its deadline, or both. */
 	adjust(entry: string, options: AdjustOptions): T;
 	/** Releases all that is left of a pending entry. */
-	void(entry: string, options?: Amendment): T;
+	void(entry: string, options?: VoidOptions): T;
 	/** Creates an account. */
 	openAccount(name: string, options?: NewAccount): T;
 	/** Changes the given settings of an account. A tag with an empty value is removed. */

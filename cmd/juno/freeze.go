@@ -150,7 +150,7 @@ func haltOrResume(
 	ctx context.Context, c cli.Console, k *backend.Remote, change *juno.ModeChange,
 ) error {
 	if !change.Halted {
-		listOverdue(ctx, c, k)
+		listOverdue(ctx, c, k, change.HoldDeadlines)
 	}
 	said, err := submitMode(ctx, k, change)
 	if err != nil {

@@ -20,17 +20,18 @@ type overdue struct {
 	lines            []string // of the first ones, scheduled payments first
 	rules            int64
 	held             bool
+	modules          int64
 }
 
 // findOverdue reads the committed state, and compares it with this machine's clock.
 func findOverdue(ctx context.Context, ledger backend.Queried) (o overdue, err error) {
 	row, err := oneRow(ctx, ledger, juno.Query{Text: `SELECT CAST(value AS INTEGER),
-		(SELECT count(*) FROM settings WHERE name = 'deadlines_held_at')
-		FROM settings WHERE name = 'rules_version'`}, 2)
+		(SELECT count(*) FROM settings WHERE name = 'deadlines_held_at'),
+		(SELECT count(*) FROM modules) FROM settings WHERE name = 'rules_version'`}, 3)
 	if row == nil {
 		return o, err
 	}
-	o.rules, o.held = row[0].Integer, row[1].Integer > 0
+	o.rules, o.held, o.modules = row[0].Integer, row[1].Integer > 0, row[2].Integer
 	if o.rules < juno.RulesAtomic {
 		return o, nil
 	}
@@ -67,6 +68,15 @@ func (o *overdue) print(w io.Writer) {
 	}
 	if o.count > overdueShownMax {
 		fmt.Fprintf(w, "  to list all: SELECT *%snow()\n", overdueFrom)
+	}
+}
+
+// warnOfContracts says so if a hold, which is about to begin or has begun, misses deadlines.
+func (o *overdue) warnOfContracts(w io.Writer, holds bool) {
+	if holds && o.rules == juno.RulesHold && o.modules > 0 {
+		fmt.Fprintf(w, "warning: the deadlines of contracts are not held, so a call that is sent "+
+			"again may have another outcome; they are from rules version %d on (juno upgrade)\n",
+			juno.RulesParties)
 	}
 }
 

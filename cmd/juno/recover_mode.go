@@ -53,6 +53,7 @@ func (m *recoveryMode) choose(
 			juno.RulesHold)
 	}
 	o.print(c.Out)
+	o.warnOfContracts(c.Err, mode.HoldDeadlines)
 	best.Mode = mode
 	return o, nil
 }

@@ -282,5 +282,6 @@ func (r *restored) printNext(c cli.Console) {
 			r.path)
 	case r.CanWrite:
 		r.overdue.advise(c.Out, r.path, r.Held)
+		r.overdue.warnOfContracts(c.Err, r.Held)
 	}
 }

@@ -35,7 +35,7 @@ A backup of an embedded ledger takes over with this command, as with its first w
 const overdueWithin = 10 * time.Second
 
 // listOverdue prints the overdue entries of a cluster. A failure must not prevent a resume.
-func listOverdue(ctx context.Context, c cli.Console, k *backend.Remote) {
+func listOverdue(ctx context.Context, c cli.Console, k *backend.Remote, holds bool) {
 	ctx, cancel := context.WithTimeout(ctx, overdueWithin)
 	defer cancel()
 	o, err := findOverdue(ctx, k.Reading(client.Local)) // a halt can prevent a quorum read
@@ -43,6 +43,7 @@ func listOverdue(ctx context.Context, c cli.Console, k *backend.Remote) {
 		fmt.Fprintf(c.Err, "warning: the overdue pending entries cannot be listed: %v\n", err)
 	}
 	o.print(c.Out)
+	o.warnOfContracts(c.Err, holds)
 }
 
 // isEmbedded reports whether a party's directory is that of a ledger's only node, which no
@@ -98,6 +99,7 @@ func resumeDirectory(
 		}
 	}
 	o.print(c.Out)
+	o.warnOfContracts(c.Err, change.HoldDeadlines)
 	if change.HoldDeadlines {
 		o.advise(c.Out, path, true)
 	} else {

@@ -37,14 +37,31 @@ type verdict struct {
 	culprit juno.Index
 	// own is the result of the culprit, and others that of every other command.
 	own, others juno.Result
+	// retry is set once the batch is known to be one, if it restates accounts.
+	retry repetition
+	// deferred is the refusal of the first command that applies only if the batch is a retry.
+	deferred juno.Outcome
 }
 
 // Decide finds out whether an atomic batch applies, by executing it on a copy of what it changes.
 // The entries are its head and its commands, and the view is the state before them. Apply, which
 // then gets the same entries, applies all commands or refuses all. Errors are those of Apply.
+// Decide may read the entries twice.
 func (m *Machine) Decide(view View, entries iter.Seq[*juno.Entry]) error {
 	t := attempt{state: newAttemptView(view)}
 	m.verdict = verdict{}
+	err := t.decide(m, entries)
+	if err != nil || m.verdict.culprit != 0 || !t.restates || t.first.entry == 0 {
+		return err
+	}
+	t.state.discard() // the commands that restate accounts have other results in a retry
+	m.verdict = verdict{retry: t.first}
+	t = attempt{state: &attemptView{overlay: newOverlay(view)}}
+	return t.decide(m, entries)
+}
+
+// decide executes the entries until the verdict of m is final.
+func (t *attempt) decide(m *Machine, entries iter.Seq[*juno.Entry]) error {
 	for e := range entries {
 		if err := t.try(m, e); err != nil {
 			m.verdict = verdict{}
@@ -69,8 +86,8 @@ type attempt struct {
 	result      juno.Result // here, so that a keeper can be given its address without an allocation
 	resultBytes int
 	changed     bool       // a command has changed something
-	repeating   juno.Index // the first command that repeats an earlier entry
-	repeated    juno.Index // that entry
+	restates    bool       // a command has restated an account
+	first       repetition // of the first command that repeats an earlier entry
 }
 
 // try executes the next entry, and notes in the verdict of m if that ends the batch.
@@ -107,16 +124,22 @@ func (t *attempt) try(m *Machine, e *juno.Entry) error {
 		v.blame(e.Index, result)
 	case t.state.exceeds(atomicBytesMax - t.resultBytes):
 		v.blame(e.Index, refuseAtomicBytes.Result())
+	case m.run.restated != nil:
+		t.restates = true
 	case !replayed:
 		t.changed = t.changed || m.run.progress.quiet == e.Index+1
-	case t.repeating == 0:
-		t.repeating, t.repeated = e.Index, first.Index
+	case t.first.entry == 0:
+		t.first = repetition{entry: e.Index, of: first.Index, time: first.Time}
 	}
-	// If the batch is a retry, its commands without a reference would be paid a second time.
-	if v.culprit == 0 && t.changed && t.repeating != 0 {
-		v.blame(t.repeating, refuse(juno.CodeReference, "the reference was used by entry %d for "+
+	noRetry := v.culprit != 0 || t.changed || m.BatchLeft() == 0 && t.first.entry == 0
+	switch {
+	case v.deferred.Index != 0 && noRetry:
+		v.blame(v.deferred.Index, v.deferred.Result)
+	case v.culprit == 0 && t.changed && t.first.entry != 0:
+		// If the batch is a retry, its commands without a reference would be paid a second time.
+		v.blame(t.first.entry, refuse(juno.CodeReference, "the reference was used by entry %d for "+
 			"the same content, and other commands of the atomic batch are new",
-			t.repeated).Result())
+			t.first.of).Result())
 	}
 	return nil
 }
@@ -151,7 +174,11 @@ func (r *run) member(c *juno.Command) (juno.Result, error) {
 	case r.progress.spent >= v.budget:
 		return refuseAtomicBudget(v.budget).Result(), nil
 	}
-	return r.statement(c)
+	result, err := r.statement(c)
+	if r.restated != nil && err == nil {
+		result = r.restate(c, result)
+	}
+	return result, err
 }
 
 // abort refuses a command of an atomic batch. An idempotency key keeps its meaning: it gives its

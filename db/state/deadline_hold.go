@@ -49,6 +49,16 @@ func (r *run) hasPassed(deadline juno.Millis) (bool, error) {
 	return mode.HeldAt == 0 || deadline <= mode.HeldAt, err
 }
 
+// readHeldAt gives programs and guards the time of a hold, since they have deadlines too.
+func (r *run) readHeldAt() error {
+	if !r.progress.follows(juno.RulesParties) {
+		return nil
+	}
+	mode, err := r.readMode()
+	r.heldAt = mode.HeldAt
+	return err
+}
+
 func (r *run) readMode() (Mode, error) {
 	value, err := r.view.Get(keyMode)
 	if err != nil {

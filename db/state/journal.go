@@ -125,6 +125,7 @@ func (j *journalRun) statements() error {
 		j.fx.statements = slices.Grow(j.fx.statements, 1)[:i+1] // in place: a statement is large
 		j.fx.statements[i].Statement, j.fx.statements[i].Ops = j.parsed.Statements[i], nil
 		j.fx.statements[i].Refunded = journal.Name{}
+		j.fx.statements[i].Resolved = effects.Resolved{}
 		if err := j.step(i, &j.fx.statements[i]); err != nil {
 			return err
 		}
@@ -139,7 +140,11 @@ func (j *journalRun) statements() error {
 }
 
 func (j *journalRun) step(i int, st *effects.Applied) error {
-	if err := j.claimID(i, &st.Entry); err != nil {
+	if st.Verb == journal.Capture && st.Entry.Reference == "" &&
+		j.progress.follows(juno.RulesParties) {
+		st.Stored = journal.CaptureName(st.TargetName(j.client), j.entry.Index, i)
+	}
+	if err := j.claimID(i, st); err != nil {
 		return err
 	}
 	if j.dated = st.Entry.Date; j.dated != 0 && (j.dated == j.today() || !j.unified()) {
@@ -152,7 +157,7 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 		}
 		return j.keepByID(i, st)
 	case journal.Open:
-		return j.openAccount(&st.Account)
+		return j.openAccount(i, st)
 	case journal.SetAccount:
 		return j.setAccount(&st.Account)
 	case journal.CloseBooks:
@@ -167,7 +172,7 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 
 // record adds the operations of a statement to those that the result carries.
 func (j *journalRun) record(i int, ops []hopper.Op) error {
-	j.did.Ops = append(j.did.Ops, j.fx.statements[i].Heading(i))
+	j.did.Ops = j.fx.statements[i].AppendHeading(j.did.Ops, i)
 	if j.did.Ops = append(j.did.Ops, ops...); len(j.did.Ops) > journalOpsMax {
 		return refuse(juno.CodeSize, "programs and reversals with more than %d operations in one "+
 			"command", journalOpsMax)

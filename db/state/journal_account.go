@@ -1,6 +1,7 @@
 package state
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/command/cost"
+	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 
@@ -26,7 +28,8 @@ func (j *journalRun) existing(name string) (*Account, error) {
 var refuseMarkedName = refuse(juno.CodeName, "%s is not allowed in the name of an account",
 	juno.CodeMark)
 
-func (j *journalRun) openAccount(s *journal.Settings) error {
+func (j *journalRun) openAccount(i int, st *effects.Applied) error {
+	s := &st.Account
 	if reserved(s.Name) {
 		return refuseReserved(s.Name)
 	}
@@ -36,7 +39,7 @@ func (j *journalRun) openAccount(s *journal.Settings) error {
 	if a, err := j.account(s.Name); err != nil {
 		return err
 	} else if a != nil {
-		return refuse(juno.CodeExists, "account %s exists already", s.Name)
+		return j.openExisting(i, st, a)
 	}
 	open, err := j.open()
 	if err != nil {
@@ -54,6 +57,40 @@ func (j *journalRun) openAccount(s *journal.Settings) error {
 		return err
 	}
 	return j.configure(&a, s)
+}
+
+// openExisting executes the i-th statement, an Open of an account that exists. "if not exists"
+// requires the same owner, because the sender would go on to pay whoever took the name first.
+func (j *journalRun) openExisting(i int, st *effects.Applied, a *Account) error {
+	s := &st.Account
+	if !s.IfNotExists {
+		return j.refuseExisting(s.Name, s.Owner, a)
+	}
+	if err := within(j.scope, "open account", s.Name); err != nil {
+		return err
+	}
+	if !j.wouldOwn(s.Owner, a) {
+		return refuse(juno.CodeExists, "account %s exists already, and has another owner", s.Name)
+	}
+	st.Existed, j.restated = true, a
+	return j.record(i, nil)
+}
+
+// wouldOwn reports whether an account has the owner that the sender would give it. owner is the one
+// that it names, if any.
+func (r *run) wouldOwn(owner string, a *Account) bool {
+	if a.Public {
+		return owner == ""
+	}
+	return a.Owner == cmp.Or(owner, r.client)
+}
+
+// refuseExisting refuses to create an account again, and notes whether that may be a retry.
+func (r *run) refuseExisting(name, owner string, a *Account) *Refusal {
+	if r.scope.Covers(name) && r.wouldOwn(owner, a) {
+		r.restated = a
+	}
+	return refuse(juno.CodeExists, "account %s exists already", name)
 }
 
 // checkClient refuses a name that no key was ever registered under.
@@ -188,10 +225,15 @@ func (j *journalRun) configure(a *Account, s *journal.Settings) error {
 	a.terms, a.Floor = t, a.Floor || s.FloorZero
 	key := AppendAccountKey(j.m.key[:0], s.Name)
 	before, err := j.view.Get(key)
-	if err == nil {
-		j.m.staged.put(key, before, AppendAccount(j.m.value[:0], a))
+	if err != nil {
+		return err
 	}
-	return err
+	after := AppendAccount(j.m.value[:0], a)
+	if bytes.Equal(before, after) {
+		j.restated = a
+	}
+	j.m.staged.put(key, before, after)
+	return nil
 }
 
 // checkLimits refuses limits that do not fit their currency, and a negative floor without the

@@ -9,8 +9,8 @@ import (
 )
 
 // claimID records the id of the i-th statement, if it has one, and refuses one that is in use.
-func (j *journalRun) claimID(i int, e *journal.Entry) error {
-	id := e.ID
+func (j *journalRun) claimID(i int, st *effects.Applied) error {
+	id := st.Entry.ID
 	if id == "" {
 		return nil
 	}
@@ -22,7 +22,7 @@ func (j *journalRun) claimID(i int, e *journal.Entry) error {
 	if value == nil {
 		use := journal.IDUse{Index: j.entry.Index, Statement: i}
 		if j.progress.follows(juno.RulesHold) {
-			use.Name = journal.Name{Reference: e.Reference, Client: j.client}
+			use.Reference, use.Client = cmp.Or(st.Entry.Reference, st.Stored), j.client
 		}
 		j.m.staged.put(key, nil, journal.AppendIDUse(j.m.value[:0], use))
 		return nil
@@ -31,10 +31,11 @@ func (j *journalRun) claimID(i int, e *journal.Entry) error {
 	return refuse(juno.CodeID, "the id %q is in use", id)
 }
 
-// keepByID stores the i-th statement, which has no reference, so that it can be reversed by its id.
-// A program whose postings are too large for that applies all the same.
+// keepByID stores the i-th statement, which has no reference, so that it can be reversed by its id,
+// or by the pending entry that it captures. One whose postings are too large for that applies all
+// the same.
 func (j *journalRun) keepByID(i int, st *effects.Applied) error {
-	if st.Entry.ID == "" || !j.progress.follows(juno.RulesHold) {
+	if st.StoredName() == "" || !j.progress.follows(juno.RulesHold) {
 		return nil
 	}
 	ref := j.newReference(i, st)
@@ -45,7 +46,7 @@ func (j *journalRun) keepByID(i int, st *effects.Applied) error {
 	if len(journal.AppendReference(j.m.value[:0], &ref)) > referenceBytesMax {
 		ref.Postings, ref.Refunds = nil, nil
 	}
-	return j.writeReference(st.Entry.StoredName(), &ref)
+	return j.writeReference(st.StoredName(), &ref)
 }
 
 // entryWithID returns the entry that was given an id under juno.RulesHold, or nil.

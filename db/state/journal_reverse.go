@@ -14,7 +14,7 @@ import (
 func (j *journalRun) reverse(i int, st *effects.Applied) error {
 	e := &st.Entry
 	name := cmp.Or(e.Reverses, e.ReversesID)
-	original, err := j.findReversed(e)
+	original, err := j.findReversed(st)
 	if err != nil {
 		return err
 	}
@@ -44,12 +44,22 @@ func (j *journalRun) reverse(i int, st *effects.Applied) error {
 	if err := j.checkReversalScope(name, e.Postings); err != nil {
 		return err
 	}
+	if original.name.Client != j.client && !slices.ContainsFunc(e.Postings, isDebit) &&
+		j.progress.follows(juno.RulesParties) { // only a debit needs anybody's authority
+		return refuse(juno.CodeAuth, "%q is the entry of another client, so its reversal must "+
+			"debit an account", name)
+	}
 	j.chargeReversal(e.Postings)
 	if err := j.record(i, st.Recorded()); err != nil {
 		return err
 	}
+	if e.Force {
+		return j.payForced(e.Postings)
+	}
 	return j.post(e.Postings)
 }
+
+func isDebit(p journal.Posting) bool { return p.Debit }
 
 // checkReversalScope refuses postings outside the sender's scope. They may come from the state, so
 // the refusal names none.
@@ -62,31 +72,6 @@ func (j *journalRun) checkReversalScope(name string, postings []journal.Posting)
 		}
 	}
 	return nil
-}
-
-// findReversed returns the entry that a Reverse names. A limited sender finds another client's
-// entry only if it has a posting in the scope.
-func (j *journalRun) findReversed(e *journal.Entry) (found *storedEntry, err error) {
-	client := cmp.Or(e.ReversesOf, j.client)
-	if e.ReversesID != "" {
-		found, err = j.entryWithID(e.ReversesID)
-	} else {
-		found, err = j.storedEntry(journal.Name{Reference: e.Reverses, Client: client})
-	}
-	covered := func(p journal.Posting) bool { return j.scope.Covers(p.Account) }
-	visible := found != nil && (!j.hides(found) || slices.ContainsFunc(found.Postings, covered))
-	advice := ""
-	switch {
-	case err != nil || visible && (e.ReversesOf == "" || found.name.Client == client):
-		return found, err
-	case e.ReversesID != "":
-		return nil, refuse(juno.CodeNoEntry, "no entry has the%s; one from before rules version "+
-			"%d is found only by its reference", e.AppendReversed(nil), juno.RulesHold)
-	case e.ReversesOf == "" && j.progress.follows(juno.RulesHold):
-		advice = `; name that of another client with of "CLIENT", and a payment id with Reverse id`
-	}
-	return nil, refuse(j.codeNoEntry(), "%s has no entry with the reference %q%s", client,
-		e.Reverses, advice)
 }
 
 // hides reports whether an entry may have postings that the sender must not learn of.
@@ -229,7 +214,7 @@ func (j *journalRun) keepGroup() error {
 		}
 		name := e.Reference
 		if j.progress.follows(juno.RulesHold) {
-			name = j.fx.statements[e.Place].Entry.StoredName()
+			name = j.fx.statements[e.Place].StoredName()
 		}
 		if name != "" && e.PostingCount() > 0 {
 			ref.Members = append(ref.Members, name)

@@ -126,6 +126,7 @@ func (l *ledger) checkMovements(text string) {
 //	step OPERATION, …            what a noop entry does
 //	rules N                      begins a new ledger; the first has the newest rules
 //	upgrade [N]                  to rules version 3, or N
+//	resume [held]                with or without held deadlines
 //	protect on|off
 //	enrol NAME [=> WANT]         ops enrols a client
 //	approve NAME                 administrators replace its key by that of the signer NAME2
@@ -158,6 +159,9 @@ func (l *ledger) scriptLine(line string) (got, want string) {
 		*l = *books(l.t, rest[0]-'0')
 	case "upgrade":
 		l.upgradeTo((rest + "3")[0] - '0')
+	case "resume":
+		change := juno.ModeChange{HoldDeadlines: rest == "held", Nonce: uint64(l.last)}
+		l.apply(juno.EntryMode, change.Payload())
 	case "protect", "enrol", "approve":
 		_, want, _ = strings.Cut(rest, " => ")
 		r := l.protectionStep(word, args[0])

@@ -377,12 +377,12 @@ func (r *run) createAccount(name string) error {
 	if reserved(name) {
 		return refuseReserved(name)
 	}
-	value, err := r.view.Get(AppendAccountKey(r.m.key[:0], name))
+	existing, err := r.account(name)
 	if err != nil {
 		return err
 	}
-	if value != nil {
-		return refuse(juno.CodeExists, "account %s exists already", name)
+	if existing != nil {
+		return r.refuseExisting(name, "", existing)
 	}
 	open, err := r.open()
 	if err != nil {

@@ -131,6 +131,11 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 	r := &m.run
 	*r = run{m: m, view: view, entry: e, fx: fx, progress: progress}
 	r.slots, _ = view.(slotSource)
+	if progress.held {
+		if err := r.readHeldAt(); err != nil {
+			return juno.Result{}, err
+		}
+	}
 	result, err := r.dispatch()
 	if err == nil && r.stepDue(&progress) {
 		err = r.claimStep(&progress)
@@ -187,6 +192,10 @@ type run struct {
 	// dated is the accounting date of the running statement under juno.RulesAtomic, if that is not
 	// the commit day.
 	dated journal.Date
+	// heldAt is Mode.HeldAt since juno.RulesParties.
+	heldAt juno.Millis
+	// restated is an account that the command has found as it wants it; see restate.
+	restated *Account
 
 	client       string // whose window changes; empty for none
 	windowBefore []byte

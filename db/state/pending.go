@@ -2,6 +2,7 @@ package state
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"juno"
@@ -104,23 +105,17 @@ func (j *journalRun) setDeadline(i int, p *pendingEntry, d journal.Deadline) err
 	}
 	p.Expires = at
 	j.enqueue(journal.Place{Time: at, Index: j.entry.Index, Statement: i}, p.name)
+	if j.heldAt != 0 && at > j.entry.Time { // the ledger cannot tell a new quote from a resent one
+		return j.warn(i, "deadlines are held, so this one does not pass before juno resume")
+	}
 	return nil
 }
 
 // settle executes a Capture, an Adjust or a Void, the i-th statement.
 func (j *journalRun) settle(i int, st *effects.Applied) error {
-	name := st.Target.Name(j.client)
-	p, err := j.pendingEntry(name)
+	p, err := j.findPending(st)
 	if err != nil {
 		return err
-	}
-	if p == nil || !j.mayKnow(p) {
-		advice := ""
-		if st.Target.Client == "" {
-			advice = `; name that of another client with of "CLIENT"`
-		}
-		return refuse(juno.CodeNoEntry, "%s has no pending entry with the reference %q%s",
-			name.Client, name.Reference, advice)
 	}
 	j.cost += int64(scannedCost * len(p.Postings))
 	if err := j.chargeElement(p.before); err != nil {
@@ -134,10 +129,14 @@ func (j *journalRun) settle(i int, st *effects.Applied) error {
 	default:
 		err = j.void(p)
 	}
-	if err == nil {
-		j.putPending(p)
+	if err != nil {
+		return err
 	}
-	return err
+	j.putPending(p)
+	if st.Found != "" {
+		return j.record(i, nil)
+	}
+	return nil
 }
 
 // mayKnow reports whether the signers may learn that a pending entry exists.
@@ -187,13 +186,42 @@ func (j *journalRun) checkOpen(p *pendingEntry) error {
 }
 
 func (j *journalRun) void(p *pendingEntry) error {
-	if err := j.checkHolder(p, hopper.OperatorGuard(), "void"); err != nil {
+	if err := j.checkMayVoid(p); err != nil {
 		return err
 	}
 	if err := j.checkOpen(p); err != nil {
 		return err
 	}
 	return j.end(p, journal.StateVoided)
+}
+
+// checkMayVoid refuses signers other than the holder, an operator and the sole payee.
+func (j *journalRun) checkMayVoid(p *pendingEntry) error {
+	err := j.checkHolder(p, hopper.OperatorGuard(), "void")
+	if _, refused := errors.AsType[*Refusal](err); refused &&
+		j.progress.follows(juno.RulesParties) {
+		if payee, err := j.isSolePayee(p); payee || err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// isSolePayee reports whether the signers own every account that an entry credits, and none that it
+// debits: a payer could otherwise take back what it has pledged between its own accounts.
+func (j *journalRun) isSolePayee(p *pendingEntry) (receives bool, _ error) {
+	j.chargeReversal(p.Postings)
+	for _, l := range journal.WithoutZeros(p.Postings) {
+		a, err := j.account(l.Account)
+		if a == nil || err != nil || !l.Debit && !j.scope.Covers(l.Account) {
+			return false, err
+		}
+		if owns, err := j.authorized(a.DebitGuard()); owns == l.Debit || err != nil {
+			return false, err
+		}
+		receives = receives || !l.Debit
+	}
+	return receives, nil
 }
 
 // end releases what is still pending of an entry, and makes its state final.

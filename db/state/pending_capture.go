@@ -76,7 +76,9 @@ func (j *journalRun) inheritTags(p *pendingEntry, e *journal.Entry) error {
 	for _, a := range later {
 		tags = journal.MergeTags(tags, []journal.Tag{a.Tag})
 	}
-	if e.Tags = journal.MergeTags(tags, e.Tags); len(e.Tags) > journal.TagsMax {
+	e.Tags = journal.MergeTags(tags, e.Tags)
+	// Each of the three sources is bounded. With a bound on all, a payer could prevent the capture.
+	if len(e.Tags) > journal.TagsMax && !j.progress.follows(juno.RulesParties) {
 		return refuse(juno.CodeSize, "with those of %q the entry has more than %d tags; "+
 			"tag KEY \"\" leaves one out", p.name.Reference, journal.TagsMax)
 	}
@@ -88,7 +90,7 @@ func (j *journalRun) inheritTags(p *pendingEntry, e *journal.Entry) error {
 // nothing is written.
 func (r *run) payPending(p *pendingEntry, part, lines []journal.Posting) error {
 	left := slices.Clone(p.Postings)
-	if err := deduct(p.name.Reference, left, part, "pending"); err != nil {
+	if err := r.deductPending(p, left, part); err != nil {
 		return err
 	}
 	var sum sums
@@ -122,6 +124,24 @@ func (r *run) payPending(p *pendingEntry, part, lines []journal.Posting) error {
 		return err
 	}
 	return r.writeSlots()
+}
+
+// deductPending is deduct, with a refusal that quotes no amount which the sender may not see.
+func (r *run) deductPending(p *pendingEntry, left, part []journal.Posting) error {
+	err := deduct(p.name.Reference, left, part, "pending")
+	if err == nil || p.name.Client == r.client {
+		return err
+	}
+	hidden := 0
+	for _, l := range left {
+		if !r.scope.Covers(l.Account) {
+			hidden++
+		}
+	}
+	if hidden == 0 || hidden == 1 && len(left) == 2 { // then the other posting has the amount
+		return err
+	}
+	return refuse(juno.CodeExcess, "a posting is more than is pending of %q", p.name.Reference)
 }
 
 // capturedWith returns the captured amounts after one more part.
@@ -160,7 +180,7 @@ func (j *journalRun) forcePending(p *pendingEntry, part, lines []journal.Posting
 			covered[i].Amount = left[i].Amount
 		}
 	}
-	if err := deduct(p.name.Reference, left, covered, "pending"); err != nil {
+	if err := j.deductPending(p, left, covered); err != nil {
 		return err
 	}
 	var sum sums

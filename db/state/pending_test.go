@@ -68,7 +68,7 @@ func (l *ledger) checkHeld(text string) {
 		if !strings.HasPrefix(key, journal.PendingPrefix) || p.State != journal.StatePending {
 			continue
 		}
-		if err != nil || p.Expires != 0 && (!some || p.Expires < due) {
+		if err != nil || p.Expires != 0 && (!some && !l.progress().held || p.Expires < due) {
 			l.t.Errorf("%s: %q expires at %d, next due is %d, %v", text, key, p.Expires, due, err)
 		}
 		for _, line := range p.Postings {

@@ -35,7 +35,7 @@ func (r *run) programState() hopper.State {
 // that does not enforce its rules and its scope.
 func (r *run) baseEnv() hopper.Env {
 	env := hopper.Env{
-		Time: hopper.Time(r.entry.Time) * 1000, Index: r.entry.Index,
+		Time: hopper.Time(cmp.Or(r.heldAt, r.entry.Time)) * 1000, Index: r.entry.Index,
 		Rules: r.progress.knownRules(), Limited: r.scope.Limited(),
 	}
 	if !r.progress.Journal() {

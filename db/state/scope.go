@@ -177,11 +177,14 @@ func (r *run) concealDiff(all []hopper.Change) {
 }
 
 // concealPostings removes the postings outside the scope from the operations that a dry run shows
-// of a Reverse or a Capture. They come from the state, and would tell a payee who has paid.
+// of a Reverse or a Capture, and the client that a Void has found. They come from the state, and
+// would tell a payee who has paid.
 func (j *journalRun) concealPostings() {
 	hidden := func(p journal.Posting) bool { return !j.scope.Covers(p.Account) }
 	for i := 0; j.trying && j.scope.Limited() && i < len(j.fx.statements); i++ {
-		if st := &j.fx.statements[i]; st.Verb == journal.Reverse || st.Verb == journal.Capture {
+		st := &j.fx.statements[i]
+		st.Found = ""
+		if st.Verb == journal.Reverse || st.Verb == journal.Capture {
 			st.Entry.Postings = slices.DeleteFunc(slices.Clone(st.Entry.Postings), hidden)
 		}
 	}

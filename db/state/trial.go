@@ -87,7 +87,10 @@ func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
 		r.progress.setRules(version, 0)
 		r.progress.quotas, r.progress.scopes = true, true
 	}
-	return r, err
+	if err != nil {
+		return nil, err
+	}
+	return r, r.readHeldAt()
 }
 
 // item returns the item of programs that an element is.

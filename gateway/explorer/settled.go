@@ -114,6 +114,14 @@ func (e *entryPage) noteStatements(v *visit, command string) error {
 		switch {
 		case st.Entry.Hold != nil:
 			name.Reference = st.Entry.Reference
+		case st.Target != nil && st.Entry.OfIndex != 0:
+			placed, err := v.one("SELECT actor FROM pending_entries WHERE reference = ? AND "+
+				"log_index = ?", juno.TextValue(st.Target.Reference),
+				juno.IndexValue(st.Entry.OfIndex))
+			if placed == nil || err != nil {
+				return err
+			}
+			name = journal.Name{Reference: st.Target.Reference, Client: placed[0].Text}
 		case st.Target != nil:
 			name.Reference, name.Client = st.Target.Reference, cmp.Or(st.Target.Client, name.Client)
 		default:

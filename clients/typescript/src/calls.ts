@@ -152,7 +152,7 @@ function fieldText(before: string, value: Argument): string {
   if (follows(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)) {
     return bareWord(text, CURRENCY, "a currency such as USD");
   }
-  if (follows(/floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?/)) {
+  if (follows(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)) {
     return numberText(value);
   }
   if (follows(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)) {

@@ -4,7 +4,7 @@ import { bindCommand, type Argument, type Call } from "./calls.ts";
 import type { AccountChange, Keyed, NewAccount, Posting, PostOptions } from "./journal.ts";
 import { onlyLanguageOf } from "./language.ts";
 import type { AdjustOptions, Amendment, CaptureOptions, EntryName } from "./pending.ts";
-import type { PendingOptions, RefundOptions, ReverseOptions } from "./pending.ts";
+import type { PendingOptions, RefundOptions, ReverseOptions, VoidOptions } from "./pending.ts";
 import * as writes from "./writes.ts";
 import type { Write } from "./writes.ts";
 
@@ -67,7 +67,7 @@ export abstract class Commands<T> {
   }
 
   /** Releases all that is left of a pending entry. */
-  void(entry: string, options: Amendment = {}): T {
+  void(entry: string, options: VoidOptions = {}): T {
     return this.write(options, () => writes.voidEntry(entry, options));
   }
 

@@ -3,7 +3,8 @@
 // The amounts of a change depend on the state, so only those of a new pending entry are compared.
 
 import type { Entry, JournalEntry, PendingChange } from "./feed.ts";
-import { PENDING_EVENTS, readStatements, sameTotals, type Statement } from "./feed_journal.ts";
+import type { Statement } from "./feed_journal.ts";
+import { expectedActor, PENDING_EVENTS, readStatements, sameTotals } from "./feed_journal.ts";
 
 const CHANGE_EVENTS: Record<string, string> = { ...PENDING_EVENTS, Capture: "captured" };
 
@@ -44,14 +45,14 @@ const same = (a: unknown[], b: unknown[]) => JSON.stringify(a) === JSON.stringif
 const nameOf = (c: PendingChange) => [c.event.replace("failed", "expired"), c.reference, c.actor];
 
 function addedFieldsMatch(statement: Statement, told?: JournalEntry, client?: string): boolean {
-  const reverses = statement.verb === "Reverse";
-  const byID = reverses && statement.target === undefined;
-  const actor = (told?.reverses_actor ?? client) === (reverses ? statement.of : client);
-  return told?.force === statement.force && (byID || actor);
+  const actor = told?.reverses_actor ?? client;
+  const expected = statement.verb === "Reverse" ? expectedActor(statement, actor) : client;
+  return told?.force === statement.force && actor === expected;
 }
 
 function changeMatches(statement: Statement, told?: PendingChange): boolean {
-  const { verb, target = statement.header.reference, of, postings } = statement;
+  const { verb, target = statement.header.reference, postings } = statement;
+  const of = expectedActor(statement, told?.actor);
   if (!told || !same(nameOf(told), [CHANGE_EVENTS[verb], target, of])) return false;
   if (verb !== "pending") return true;
   const isNew = told.postings.every((p) => p.delta === p.amount);

@@ -27,6 +27,8 @@ export interface Statement {
   /** The reference of the entry that it is about, and the client of that entry. */
   target?: string;
   of?: string;
+  hasOf?: boolean;
+  hasIndex?: boolean;
   header: { date?: string; reference?: string; memo?: string };
   tags: [string, string][];
   postings: Posting[];
@@ -75,13 +77,22 @@ export function journalMatches(
 /** Says whether events are what a command of a client does to pending entries. */
 export function pendingMatches(text: string, events: PendingEvent[], client?: string): boolean {
   let count = 0;
-  for (const { verb, target, of, header, runs } of readStatements(text, client)) {
+  for (const statement of readStatements(text, client)) {
+    const { verb, target, header, runs } = statement;
     if (runs) return true;
     const event = PENDING_EVENTS[verb];
-    const expected = { event, reference: target ?? header.reference, actor: of };
+    const actor = expectedActor(statement, events[count]?.actor);
+    const expected = { event, reference: target ?? header.reference, actor };
     if (event && canonical({ ...events[count++] }) !== canonical(expected)) return false;
   }
   return count === events.length;
+}
+
+/** Returns the client of the entry that a statement is about. Without of, only execution finds that
+ * of a Reverse, and of an entry that is named by its index. */
+export function expectedActor(statement: Statement, told?: string): string | undefined {
+  const found = (statement.verb === "Reverse" || statement.hasIndex) && !statement.hasOf;
+  return found ? told : statement.of;
 }
 
 /** Says whether entries can be those of a command of another language: one, of the commit day,
@@ -172,7 +183,8 @@ function readClause(statement: Statement, word: string, next: () => string): voi
   if (word === "run") statement.runs = true;
   if (word === "force") statement.force = true;
   if (word === "pending") statement.verb = word;
-  if (word === "of") statement.of = unquote(next());
+  if (word === "of") [statement.of, statement.hasOf] = [unquote(next()), true];
+  if (word === "index") statement.hasIndex = true;
   if (word === "date") statement.header.date = next();
   if (word === "ref") statement.header.reference = unquote(next());
   if (word === "memo") statement.header.memo = unquote(next()) || undefined;

@@ -64,6 +64,8 @@ export interface AccountSettings extends WriteOptions {
 
 export interface NewAccount extends AccountSettings {
   owner?: string;
+  /** An account of the same owner is no error, and stays as it is. */
+  ifNotExists?: boolean;
 }
 
 export interface AccountChange extends AccountSettings {

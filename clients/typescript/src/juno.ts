@@ -23,6 +23,7 @@ export { Ledger, type CallOptions, type Options } from "./ledger.ts";
 export type { AccountPosting, OpenHold } from "./lists.ts";
 export type { AdjustOptions, Amendment, CaptureOptions, PendingEntry } from "./pending.ts";
 export type { PendingOptions, PendingPosting, RefundOptions, ReverseOptions } from "./pending.ts";
+export type { VoidOptions } from "./pending.ts";
 export { isQueryReceipt, verifyQuery, type ProvenQuery } from "./query_receipt.ts";
 export type { Cell, TypedValue } from "./query_values.ts";
 export { Scratch } from "./scratch.ts";

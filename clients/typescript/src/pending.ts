@@ -45,7 +45,15 @@ export interface AdjustOptions extends Amendment, Part, Deadline {}
 /** The reference of an entry, or the id of one of its payments. */
 export type EntryName = string | { paymentId: string };
 
-export interface ReverseOptions extends Amendment, EntryOptions {}
+export interface VoidOptions extends Amendment {
+  /** The log index of the earlier entry, in place of a client that is hidden. */
+  index?: number;
+}
+
+export interface ReverseOptions extends VoidOptions, EntryOptions {
+  /** Passes the floor and the status blocked of the debited accounts, as for a chargeback. */
+  force?: boolean;
+}
 
 export interface RefundOptions extends ReverseOptions, Part {}
 

@@ -9,7 +9,8 @@ import type { Keyed, NewAccount, Posting, PostOptions } from "./journal.ts";
 import { isIdempotent, languageOf } from "./language.ts";
 import type { AdjustOptions, Amendment, CaptureOptions, Deadline, Part } from "./pending.ts";
 import type { EntryName, PendingOptions, RefundOptions, ReverseOptions } from "./pending.ts";
-import { RULES_PAYMENTS } from "./rules.ts";
+import type { VoidOptions } from "./pending.ts";
+import { RULES_PARTIES, RULES_PAYMENTS } from "./rules.ts";
 
 export interface Write {
   text: string; // if the client signs
@@ -135,9 +136,23 @@ class Clauses {
     return { ...this.write("POST", path), paysAgain, unsetReference };
   }
 
-  force(given?: boolean) {
-    this.flag("force", "force", given);
-    if (given) [this.needs, this.rules] = ["force", RULES_PAYMENTS];
+  /** Is flag for words that a rules version adds. */
+  laterFlag(words: string, field: string, given: boolean | undefined, rules: number) {
+    this.flag(words, field, given);
+    if (given) [this.needs, this.rules] = [words, rules];
+  }
+
+  force(given?: boolean, rules = RULES_PAYMENTS) {
+    this.laterFlag("force", "force", given, rules);
+  }
+
+  index(index: number) {
+    if (typeof index !== "number" || "payment_id" in this.body) {
+      throw new TypeError("index is a number, and goes with the entry's reference");
+    }
+    this.words.push("index", bareWord(String(index), "[1-9]\\d{0,14}", "a log index"));
+    this.body.index = index;
+    [this.needs, this.rules] = ["naming an entry by its index", RULES_PARTIES];
   }
 
   /** Names the entry of a Reverse, and adds the header. */
@@ -231,8 +246,9 @@ class Clauses {
     return until !== undefined || duration !== undefined;
   }
 
-  amendment(options: Amendment) {
+  amendment(options: VoidOptions) {
     if (options.of !== undefined) this.name("of", "of", options.of);
+    if (options.index !== undefined) this.index(options.index);
     this.header(options);
   }
 
@@ -294,8 +310,9 @@ export function command(text: string): Write {
 }
 
 export function reverse(reverses: EntryName, options: ReverseOptions): Write {
-  const c = new Clauses("Reverse", options, [...HEADER, "of"]);
+  const c = new Clauses("Reverse", options, [...HEADER, "of", "index", "force"]);
   c.reversal("reverses", reverses, options);
+  c.force(options.force, RULES_PARTIES);
   return c.write("POST", "/v1/journal/reversals");
 }
 
@@ -308,10 +325,11 @@ function about(verb: string, entry: string, options: object, known: string[]): C
 }
 
 export function refund(entry: EntryName, options: RefundOptions): Write {
-  const c = new Clauses("Reverse", options, [...HEADER, ...PART, "of"]);
+  const c = new Clauses("Reverse", options, [...HEADER, ...PART, "of", "index", "force"]);
   c.needs = "reversing a part of an entry";
   c.reversal("entry", entry, options);
   if (!c.part(options)) throw new RangeError("a refund has an amount or postings; reverse takes back all");
+  c.force(options.force, RULES_PARTIES);
   return c.payment("/v1/journal/refunds", options);
 }
 
@@ -369,17 +387,18 @@ export function adjust(entry: string, options: AdjustOptions): Write {
   return c.write("POST", "/v1/pending/adjustments");
 }
 
-export function voidEntry(entry: string, options: Amendment): Write {
-  const c = about("Void", entry, options, AMENDMENT);
+export function voidEntry(entry: string, options: VoidOptions): Write {
+  const c = about("Void", entry, options, [...AMENDMENT, "index"]);
   c.amendment(options);
   return c.write("POST", "/v1/pending/voids");
 }
 
 export function openAccount(name: string, options: NewAccount): Write {
-  const c = new Clauses("Open", options, [...SETTINGS, "owner"]);
+  const c = new Clauses("Open", options, [...SETTINGS, "owner", "ifNotExists"]);
   c.name("", "name", name);
   if (options.owner !== undefined) c.name("owner", "owner", options.owner);
   c.settings(options);
+  c.laterFlag("if not exists", "if_not_exists", options.ifNotExists, RULES_PARTIES);
   return c.write("POST", "/v1/accounts");
 }
 

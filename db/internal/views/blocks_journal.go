@@ -59,9 +59,9 @@ func (e *blockEntries) nextEntry() (*books.Entry, error) {
 	e.start(i)
 	r := &e.row
 	mark := markOf(e.bytes(columns.Mark, i))
-	r.Forced = mark == effects.Forced
+	r.Forced = mark.Has(effects.Forced)
 	if len(e.bytes(columns.Reverses, i))+len(e.bytes(columns.Captures, i)) > 0 ||
-		mark == effects.ReversesOther || !e.q.NoTags && e.isRetagged() {
+		mark.Has(effects.ReversesOther) || !e.q.NoTags && e.isRetagged() {
 		return e.readLog()
 	}
 	mayBe, err := e.mayBeReversed()

@@ -136,7 +136,7 @@ func (c *fieldChanges) steps(e *decoded) (steps []accountStep, _ error) {
 	}
 	for i := range e.statements {
 		st := &e.statements[i]
-		if st.Verb == journal.Open || st.Verb == journal.SetAccount {
+		if st.Verb == journal.Open && !st.Existed || st.Verb == journal.SetAccount {
 			add(accountStep{name: st.Account.Name, settings: &st.Account})
 		}
 		for j := range st.Ops {

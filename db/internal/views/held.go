@@ -174,7 +174,7 @@ const heldItem = "pending/"
 func (v *View) appendHeldDiffs(rows []sql.DiffRow, e *decoded) ([]sql.DiffRow, error) {
 	var seen map[balanceOf]bool
 	for i := range e.statements {
-		name, ok := pendingOf(&e.statements[i].Statement, e.actor)
+		name, ok := pendingOf(&e.statements[i], e.actor)
 		if !ok {
 			continue
 		}

@@ -430,7 +430,7 @@ func (e *decoded) touched() []balanceOf {
 func (e *decoded) opened() (names []string) {
 	for i := range e.statements {
 		st := &e.statements[i]
-		if st.Verb == journal.Open {
+		if st.Verb == journal.Open && !st.Existed {
 			names = append(names, st.Account.Name)
 		}
 		if st.Entry.Hold != nil { // an open ledger creates its accounts

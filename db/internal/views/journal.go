@@ -2,6 +2,7 @@ package views
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -79,7 +80,7 @@ func (v *View) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.E
 		row := books.Entry{
 			LogIndex: e.Index, Entry: uint32(m.Place), Actor: e.actor, CommittedAt: e.Time,
 			Date: v.dateOf(m.Date, e.Time), Reference: m.Reference, Memo: m.Memo,
-			ReversesReference: m.Reverses, Original: m.Tags, Forced: m.Mark == effects.Forced,
+			ReversesReference: m.Reverses, Original: m.Tags, Forced: m.Mark.Has(effects.Forced),
 		}
 		if m.Captures != "" {
 			row.Captures = e.statements[m.Place].Target.Name(e.actor)
@@ -104,12 +105,16 @@ func (v *View) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.E
 
 // fillReverses fills in the entry that one reverses, if it is a reversal.
 func (v *View) fillReverses(row *books.Entry, m *effects.Entry, e *decoded) error {
-	if m.Reverses == "" && m.Mark != effects.ReversesOther {
+	if m.Reverses == "" && !m.Mark.Has(effects.ReversesOther) {
 		return nil
 	}
-	name := e.statements[m.Place].Reversed(e.actor)
+	st := &e.statements[m.Place]
+	name := st.Reversed(e.actor)
 	reversed, err := v.reference(name.Reference, name.Client)
 	row.Reverses, row.ReversesActor = reversed.Entry(), name.Client
+	if st.Entry.Reverses != "" { // it may be that of a pending entry, which another has captured
+		row.ReversesActor = cmp.Or(st.Entry.ReversesOf, st.Found, e.actor)
+	}
 	switch {
 	case reversed.Posted != 0: // a step captures one scheduled payment
 		row.ReversesEntry = 1
@@ -155,7 +160,7 @@ func (e *decoded) storedName(m *effects.Entry) string {
 	if len(e.statements) == 0 {
 		return m.Reference
 	}
-	return e.statements[m.Place].Entry.StoredName()
+	return e.statements[m.Place].StoredName()
 }
 
 // groupReference returns the reference of the entry's group, "" if it has none.
@@ -172,28 +177,46 @@ func (e *decoded) groupReference() string {
 	return c.Reference
 }
 
-// refunded returns the debits of an entry that reversals have taken back, and their currency. It
-// returns nil if the entry is in several currencies, or no amount can hold the sum.
+// refunded returns what the payers of an entry got back by reversals, and its currency. Money that
+// passes through an account, as a seller's fee does, counts once. It returns nil if the entry is in
+// several currencies, or no amount can hold the sum.
 func refunded(ref *journal.Reference) (_ *juno.Amount, currency string) {
-	var sum juno.Amount
-	for i, postings := range [][]journal.Posting{ref.Postings, ref.Reversible()} {
-		for _, p := range postings {
-			var err error
-			currency = p.Currency
-			switch {
-			case p.Currency != ref.Postings[0].Currency:
-				return nil, ""
-			case p.Debit && i == 0:
-				sum, err = sum.Add(p.Amount)
-			case p.Debit:
-				sum, err = sum.Sub(p.Amount)
-			}
-			if err != nil {
-				return nil, ""
-			}
+	for _, p := range ref.Postings {
+		if currency = p.Currency; currency != ref.Postings[0].Currency {
+			return nil, ""
 		}
 	}
-	return &sum, currency
+	var total juno.Amount
+	if ref.ReversedBy == 0 && len(ref.Left) == 0 {
+		return &total, currency
+	}
+	var failed error
+	add := func(a, b juno.Amount) juno.Amount {
+		sum, err := a.Add(b)
+		failed = cmp.Or(failed, err)
+		return sum
+	}
+	back := make(map[string]juno.Amount)
+	nets := len(ref.Postings) > 2 // a mere payment to oneself keeps its amount
+	for _, p := range ref.Postings {
+		if p.Debit || nets {
+			back[p.Account] = add(back[p.Account], p.Change().Neg())
+		}
+	}
+	for _, p := range ref.Reversible() {
+		if p.Debit || nets {
+			back[p.Account] = add(back[p.Account], p.Change())
+		}
+	}
+	for _, amount := range back { // order: a sum of positive amounts
+		if amount.Sign() > 0 {
+			total = add(total, amount)
+		}
+	}
+	if failed != nil {
+		return nil, ""
+	}
+	return &total, currency
 }
 
 // reference returns what a client used a reference for; nothing if the reference is empty.

@@ -11,6 +11,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/sql"
 	"juno/internal/access/scope"
+	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 	sqlquery "juno/internal/query"
 )
@@ -378,7 +379,8 @@ func (l *limitedView) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], e
 // reader sees, and what else the reader's own commands did that names no account.
 func (l *limitedView) Operations(r sql.Range, kind string) (sql.Cursor[sql.OperationRow], error) {
 	return l.v.operations(r, kind, func(r *sql.OperationRow, o *hopper.Op) (bool, error) {
-		if name, is := pendingOfOperation(o, r.Actor); is && !l.scope.Owns(r.Actor) {
+		namedByReader := l.scope.Owns(r.Actor) && !effects.HasFoundClient(o)
+		if name, is := pendingOfOperation(o, r.Actor); is && !namedByReader {
 			return l.maskPendingOperation(r, name)
 		}
 		shown := sql.OperationRow{

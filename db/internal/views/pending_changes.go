@@ -66,7 +66,7 @@ func (v *View) pendingChanges(
 	followed := map[journal.Name]*journal.Pending{}
 	for i := range e.statements {
 		st := &e.statements[i].Statement
-		name, ok := pendingOf(st, e.actor)
+		name, ok := pendingOf(&e.statements[i], e.actor)
 		if !ok {
 			continue
 		}

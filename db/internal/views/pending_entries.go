@@ -10,6 +10,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/db/sql"
+	"juno/internal/command/effects"
 	"juno/internal/command/journal"
 )
 
@@ -60,12 +61,12 @@ func (v *View) pendingEntry(q journal.Name, at juno.Index) (journal.Pending, boo
 }
 
 // pendingOf returns the pending entry that a statement places, adjusts or ends, if there is one.
-func pendingOf(st *journal.Statement, actor string) (journal.Name, bool) {
+func pendingOf(st *effects.Applied, actor string) (journal.Name, bool) {
 	switch {
 	case st.Entry.Hold != nil:
 		return journal.Name{Reference: st.Entry.Reference, Client: actor}, true
 	case st.Target != nil && st.Verb != journal.Annotate:
-		return st.Target.Name(actor), true
+		return st.TargetName(actor), true
 	}
 	return journal.Name{}, false
 }

@@ -112,7 +112,7 @@ func (v *View) reversedNames(from juno.Index, limit int) (names []journal.Name, 
 			return nil, false, err
 		}
 		for row := range b.Rows {
-			if markOf(b.Texts[columns.Mark].At(row)) == effects.ReversesOther {
+			if markOf(b.Texts[columns.Mark].At(row)).Has(effects.ReversesOther) {
 				e, err := v.entryAt(depthOps, juno.Index(b.Ints[columns.LogIndex][row]))
 				if err != nil {
 					return nil, false, err

@@ -1,6 +1,7 @@
 package effects
 
 import (
+	"cmp"
 	"fmt"
 
 	"juno"
@@ -12,8 +13,14 @@ import (
 // OpStatement precedes the operations of a Reverse, a Capture or a program in the effects of a
 // result. Its Version is the place of the statement in the command. The postings of other
 // statements follow from the text, and a command that has only such statements has no effects.
-// Its Name and Value are Applied.Refunded, if that is set.
+// Its Name and Value are Applied.Refunded, if that is set; the Name of a Capture is its Stored.
 const OpStatement hopper.OpKind = "statement"
+
+// Operations that follow an OpStatement since juno.RulesParties. Each has a field of Applied.
+const (
+	opFound  hopper.OpKind = "found"
+	opExists hopper.OpKind = "exists"
+)
 
 // Operations that only Applied.Operations gives.
 const (
@@ -36,6 +43,23 @@ type Applied struct {
 	Ops []hopper.Op // of Entry.Program, or of a Do
 	// Refunded has the stored name of the entry that a Reverse has found, since juno.RulesHold.
 	Refunded journal.Name
+	Resolved
+}
+
+// Resolved is what only the execution of a statement tells, since juno.RulesParties. For example,
+// Void "order-1" index 128 has found the client "ann".
+type Resolved struct {
+	Found   string // Reverse, Void: the client of the reference, unless the text tells it
+	Stored  string // Capture without a reference: its journal.CaptureName
+	Existed bool   // Open: it has changed nothing
+}
+
+// StoredName returns the name under which the state has the statement; it is empty for none.
+func (a *Applied) StoredName() string { return cmp.Or(a.Stored, a.Entry.StoredName()) }
+
+// TargetName returns the name of the Target in a statement that a client has sent.
+func (a *Applied) TargetName(sender string) journal.Name {
+	return a.Target.Name(cmp.Or(a.Found, sender))
 }
 
 // Reversed returns the stored name of the entry that a statement of a sender reverses. Its
@@ -47,13 +71,20 @@ func (a *Applied) Reversed(sender string) journal.Name {
 	return journal.Name{Reference: a.Entry.Reverses, Client: sender}
 }
 
-// Heading returns the OpStatement of the statement at a place.
-func (a *Applied) Heading(place int) hopper.Op {
-	o := hopper.Op{Kind: OpStatement, Version: place}
+// AppendHeading appends the OpStatement of the statement at a place, and what it has resolved.
+func (a *Applied) AppendHeading(ops []hopper.Op, place int) []hopper.Op {
+	o := hopper.Op{Kind: OpStatement, Version: place, Name: a.Stored}
 	if a.Refunded.Client != "" {
 		o.Name, o.Value = a.Refunded.Reference, hopper.Text(a.Refunded.Client)
 	}
-	return o
+	ops = append(ops, o)
+	switch {
+	case a.Found != "":
+		return append(ops, hopper.Op{Kind: opFound, Name: a.Found})
+	case a.Existed:
+		return append(ops, hopper.Op{Kind: opExists})
+	}
+	return ops
 }
 
 // VerbReader returns the memo and the operations of a command that was applied and is neither a
@@ -116,12 +147,17 @@ func distribute(all []Applied, effects string) error {
 				current.Entry.Postings = nil // the text may give a part, in another order
 			}
 			if current.Verb == journal.Capture {
-				current.Entry.Tags = nil
+				current.Entry.Tags, current.Stored = nil, o.Name
+				continue
 			}
 			client, _ := o.Value.(hopper.Text)
 			current.Refunded = journal.Name{Reference: o.Name, Client: string(client)}
 		case o.Kind == OpStatement || current == nil:
 			return fmt.Errorf("%w: operation %s of no statement", juno.ErrMalformed, o)
+		case o.Kind == opFound:
+			current.Found = o.Name
+		case o.Kind == opExists:
+			current.Existed = true
 		case current.Verb == journal.Do:
 			current.Ops = append(current.Ops, o)
 		case current.Verb == journal.Capture:
@@ -142,7 +178,7 @@ func distribute(all []Applied, effects string) error {
 func RefundsWithin(all []Applied, place int, sender string) (refunds bool) {
 	if of := all[place].Refunded; of.Client != "" {
 		for i := 0; i < place && of.Client == sender && !refunds; i++ {
-			refunds = all[i].Entry.StoredName() == of.Reference
+			refunds = all[i].StoredName() == of.Reference
 		}
 		return refunds
 	}
@@ -188,6 +224,8 @@ func AppendPostings(all []journal.Posting, o *hopper.Op) []journal.Posting {
 // Operations returns what the statement did, as the operations of a program.
 func (a *Applied) Operations() []hopper.Op {
 	switch {
+	case a.Existed:
+		return []hopper.Op{{Kind: opExists, Account: a.Account.Name}}
 	case a.Verb == journal.Open:
 		return []hopper.Op{{Kind: hopper.OpAccount, Account: a.Account.Name}}
 	case a.Verb == journal.SetAccount:

@@ -26,17 +26,20 @@ type Entry struct {
 	Lines []Line
 }
 
-// Mark is a rare property of an entry; 0 is none. The numbers are part of the format of column
+// Mark is a set of rare properties of an entry. The numbers are part of the format of column
 // blocks, and no name begins with one.
 type Mark uint8
 
 // The marks.
 const (
-	Forced Mark = iota + 1
-	// ReversesOther is that of a Reverse with "of" or by id. Reverses and the sender do not name
-	// the entry that it reverses.
+	Forced Mark = 1 << iota
+	// ReversesOther is that of a Reverse whose entry the state may not have under Reverses and the
+	// sender, such as one with "of" or by id.
 	ReversesOther
 )
+
+// Has reports whether a mark is in the set.
+func (m Mark) Has(mark Mark) bool { return m&mark != 0 }
 
 // Postings yields the postings in order.
 func (e *Entry) Postings() iter.Seq[Line] {

@@ -1,6 +1,7 @@
 package effects
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -101,7 +102,7 @@ func (m *Movements) Of(statements []Applied) []Entry {
 			m.entries = append(m.entries, Entry{
 				Place: i, Date: a.Entry.Date, Reference: a.Entry.Reference, Memo: a.Entry.Memo,
 				Tags: a.Entry.Tags, Captures: a.captures(), Mark: a.mark(),
-				Reverses: journal.VisibleName(a.Reversed("").Reference),
+				Reverses: cmp.Or(a.Entry.Reverses, journal.VisibleName(a.Refunded.Reference)),
 				Payments: m.payments[payments:], Lines: m.lines[lines:],
 			})
 		}
@@ -109,14 +110,15 @@ func (m *Movements) Of(statements []Applied) []Entry {
 	return m.entries
 }
 
-func (a *Applied) mark() Mark {
-	switch e := &a.Entry; {
-	case e.Force:
-		return Forced
-	case e.ReversesID != "" || e.ReversesOf != "":
-		return ReversesOther
+func (a *Applied) mark() (m Mark) {
+	if a.Entry.Force {
+		m |= Forced
 	}
-	return 0
+	otherName := a.Refunded.Client != "" && a.Refunded.Reference != a.Entry.Reverses
+	if otherName || a.Entry.ReversesOf != "" || a.Found != "" {
+		m |= ReversesOther
+	}
+	return m
 }
 
 func (a *Applied) captures() string {

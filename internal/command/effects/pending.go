@@ -47,13 +47,22 @@ func (a *Applied) takeCaptured(o *hopper.Op) {
 	}
 }
 
+const foundVersion = 1
+
+// HasFoundClient reports whether an operation names a client that its sender has not named, and so
+// may not know.
+func HasFoundClient(o *hopper.Op) bool { return o.Kind == opVoid && o.Version == foundVersion }
+
 // targetOp returns the operation of a statement about another entry that moves no money. Its Name
 // is the reference of that entry. Its Value is the client of the reference if the statement names
-// one, after the key and the value of a tag.
+// or has found one, after the key and the value of a tag.
 func (a *Applied) targetOp() hopper.Op {
 	o := hopper.Op{Name: a.Target.Reference}
-	if a.Target.Client != "" {
-		o.Value = hopper.Text(a.Target.Client)
+	if client := a.TargetName("").Client; client != "" {
+		o.Value = hopper.Text(client)
+	}
+	if a.Found != "" {
+		o.Version = foundVersion
 	}
 	switch a.Verb {
 	case journal.Adjust:

@@ -131,7 +131,10 @@ type Entry struct {
 	ReversesID string // id of an earlier entry
 
 	ReversesOf string // the client of that entry; empty for the sender, or for any with an id
-	Force      bool   // Post, Capture: the payers may pass their floors and the status blocked
+	// OfIndex is the log index of the earlier entry of a Reverse or a Void; optional. It stands in
+	// for a client that the sender may not see, as in Reverse "order-1" index 128.
+	OfIndex juno.Index
+	Force   bool // Post, Capture, Reverse: the payers may pass their floors and the status blocked
 
 	Hold *Hold // makes a Post pending
 	// Amount, or else Postings, is the part of another entry that a Reverse or a Capture posts, or
@@ -172,6 +175,7 @@ type Settings struct {
 	// Currencies, sorted, replace those that the account takes. AnyCurrency removes the list.
 	Currencies  []string
 	AnyCurrency bool
+	IfNotExists bool // Open only: an existing account of the same owner stays as it is
 }
 
 // ChangesLimits reports whether the settings say anything about floors, ceilings or currencies.

@@ -10,13 +10,14 @@
 //	member     = statement | "Do" [ "id" TEXT ] TEXT
 //	expect     = "expect" ( TEXT CURRENCY "version" N | TEXT "state" TEXT
 //	           | "unchanged" "since" N | "moves" TEXT )
-//	statement  = "Open" TEXT { setting | "owner" TEXT }
+//	statement  = "Open" TEXT { setting | "owner" TEXT | "if" "not" "exists" }
 //	           | "SetAccount" TEXT { setting | "status" STATUS }
 //	           | "Post" { header | hold | "force" } ( postings | "run" PROGRAM )
-//	           | "Reverse" ( TEXT | "id" ( TEXT | DIGITS ) ) { header | "of" TEXT | part }
+//	           | "Reverse" ( TEXT | "id" ( TEXT | DIGITS ) )
+//	             { header | "of" TEXT | "index" DIGITS | part | "force" }
 //	           | "Capture" TEXT { header | "of" TEXT | part | "keep" | "force" }
 //	           | "Adjust" TEXT { header | "of" TEXT | part | deadline }
-//	           | "Void" TEXT { header | "of" TEXT }
+//	           | "Void" TEXT { header | "of" TEXT | "index" DIGITS }
 //	           | "Tag" TEXT TEXT TEXT { header | "of" TEXT }
 //	           | "Price" DATE CURRENCY amount { header }
 //	           | "Assert" TEXT amount [ "cleared" ] "on" DATE [ "cleared" ] { header }
@@ -43,5 +44,6 @@
 // What the parser accepts, and the code with which it refuses, is part of the rules. Version 4 adds
 // "id", "batch", "expect moves", "state", groups without members, holds, parts, "currencies",
 // "blocked", "ahead" and the verbs Capture, Adjust, Void, Tag, Price and Assert. Version 5 adds
-// "force", "cleared", and to Reverse "of" and the id in place of the reference.
+// "force", "cleared", and to Reverse "of" and the id in place of the reference. Version 6 adds
+// "index", "if not exists", and to Reverse "force".
 package journal

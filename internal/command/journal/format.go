@@ -92,6 +92,9 @@ func (st *Statement) appendClauses(b []byte, nonces bool) []byte {
 		}
 		b = appendClause(b, " of ", t.Client)
 	}
+	if e.OfIndex != 0 {
+		b = strconv.AppendUint(append(b, " index "...), uint64(e.OfIndex), 10)
+	}
 	if nonces {
 		b = appendClause(b, " id ", e.ID)
 	}
@@ -183,7 +186,11 @@ func (s *Settings) appendText(b []byte) []byte {
 	} else if len(s.Currencies) > 0 {
 		b = append(b, " currencies "+strings.Join(s.Currencies, ", ")...)
 	}
-	return appendTags(b, s.Tags)
+	b = appendTags(b, s.Tags)
+	if s.IfNotExists {
+		b = append(b, " if not exists"...)
+	}
+	return b
 }
 
 // appendClause appends a keyword and its text, unless the text is empty.

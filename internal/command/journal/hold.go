@@ -91,7 +91,7 @@ func (s *scanner) holdClause(h *Hold) bool {
 var targetClauses = map[Verb]string{
 	Capture:  "of, ref, date, memo, tag, amount, debit, credit, keep or force",
 	Adjust:   "of, ref, memo, amount, debit, credit, until or for",
-	Void:     "of, ref or memo",
+	Void:     "of, index, ref or memo",
 	Annotate: "of, ref or memo",
 }
 
@@ -133,6 +133,11 @@ func (s *scanner) clauses(st *Statement, wanted string) {
 			s.needs(juno.RulesHold, "reversing the entry of another client")
 			s.once(word, e.ReversesOf != "")
 			e.ReversesOf = s.name("a client")
+		case word == "index" && (st.Verb == Reverse || st.Verb == Void):
+			s.ofIndex(e)
+		case word == "force" && st.Verb == Reverse:
+			s.needs(juno.RulesParties, "forcing a reversal")
+			s.force(e)
 		case word == "force" && st.Verb == Capture:
 			s.force(e)
 		case parts && (word == "amount" || word == "debit" || word == "credit"):
@@ -145,6 +150,18 @@ func (s *scanner) clauses(st *Statement, wanted string) {
 		default:
 			s.want(wanted)
 		}
+	}
+}
+
+func (s *scanner) ofIndex(e *Entry) {
+	s.needs(juno.RulesParties, "naming an entry by its index")
+	s.once("index", e.OfIndex != 0)
+	if e.ReversesID != "" {
+		s.fail(juno.CodeSyntax, "an id names its entry without an index")
+	}
+	e.OfIndex = juno.Index(s.count("a log index"))
+	if e.OfIndex == 0 {
+		s.want("a log index, from 1")
 	}
 }
 

@@ -2,6 +2,7 @@ package journal
 
 import (
 	"cmp"
+	"encoding/base64"
 	"fmt"
 	"strings"
 
@@ -34,7 +35,7 @@ func (s *scanner) reversed(e *Entry) {
 	}
 	if err := CheckID(e.ReversesID); err != nil {
 		s.fail(juno.CodeSyntax, "want the id that an entry was given, not %.80q: %v; name the "+
-			"entry by its reference", e.ReversesID, err)
+			"entry by its reference, as in Reverse \"REFERENCE\" index 17", e.ReversesID, err)
 	}
 }
 
@@ -49,6 +50,18 @@ func (e *Entry) StoredName() string {
 		return e.Reference
 	}
 	return IDMark + e.ID
+}
+
+// CapturesPrefix begins the stored names of the captures of a pending entry that have no reference,
+// since juno.RulesParties.
+func CapturesPrefix(pending Name) string {
+	digest := DigestOf(AppendName(nil, pending))
+	return IDMark + base64.RawURLEncoding.EncodeToString(digest[:]) + "#"
+}
+
+// CaptureName returns the stored name of such a capture. No id ends as it does; see CheckID.
+func CaptureName(pending Name, index juno.Index, statement int) string {
+	return fmt.Sprintf("%s%d#%d", CapturesPrefix(pending), uint64(index), statement)
 }
 
 // VisibleName returns the reference that a stored name is, or "" if it stands for an id.
@@ -79,6 +92,7 @@ type IDUse struct {
 	Index     juno.Index
 	Statement int // place in the command, from 0
 	// Name has the client of the statement since juno.RulesHold, and its reference if it has one.
+	// A capture without one has its CaptureName since juno.RulesParties.
 	Name
 }
 

@@ -149,7 +149,7 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 		s.body(&st.Entry)
 	case Reverse:
 		s.reversed(&st.Entry)
-		s.clauses(st, "of, ref, date, memo, tag, amount, debit or credit")
+		s.clauses(st, "of, index, ref, date, memo, tag, amount, debit, credit or force")
 	case Capture, Adjust, Void, Annotate:
 		s.target(st)
 	case SetPrice:
@@ -300,7 +300,7 @@ func compareLimits(a, b Limit) int { return cmp.Compare(a.Currency, b.Currency) 
 
 func (s *scanner) settings(verb Verb, a *Settings) {
 	a.Name = s.name("an account")
-	clauses := "kind, owner, floor, ceiling, currencies or tag"
+	clauses := "kind, owner, floor, ceiling, currencies, tag or if not exists"
 	if verb == SetAccount {
 		clauses = "status, kind, floor, ceiling, currencies or tag"
 		if s.ended() {
@@ -318,6 +318,8 @@ func (s *scanner) settings(verb Verb, a *Settings) {
 		case word == "owner" && verb == Open:
 			s.once(word, a.Owner != "")
 			a.Owner = s.name("a client")
+		case word == "if" && verb == Open:
+			s.ifNotExists(a)
 		case word == "status" && verb == SetAccount:
 			s.once(word, a.Status != 0)
 			a.Status = Status(s.oneOf(statusNames, "open, blocked, frozen or closed"))
@@ -338,6 +340,16 @@ func (s *scanner) settings(verb Verb, a *Settings) {
 		default:
 			s.want(clauses)
 		}
+	}
+}
+
+func (s *scanner) ifNotExists(a *Settings) {
+	const clause = "if not exists"
+	s.needs(juno.RulesParties, clause)
+	s.once(clause, a.IfNotExists)
+	a.IfNotExists = s.takeWord("not") && s.takeWord("exists")
+	if !a.IfNotExists {
+		s.want(clause)
 	}
 }
 

@@ -77,7 +77,7 @@ func TestErrors(t *testing.T) {
 		`Post debit "a" 1 usd`:          "want a currency code",
 		`Post run (f`:                   "not closed",
 		`Post run (f) ; x`:              "want the end of the command",
-		`Reverse "a" keep`:              "want of, ref, date, memo, tag, amount",
+		`Reverse "a" keep`:              "want of, index, ref, date, memo, tag, amount",
 		`Group { Open "a" `:             "want ; or }",
 		"Open \"a\"\x00":                "E-SYNTAX",
 	} {

@@ -49,7 +49,7 @@ func TestPendingErrors(t *testing.T) {
 		`Capture "r" amount 1 USD` + pay:                    "want one amount",
 		`Adjust "r"`:                                        "needs an amount",
 		`Adjust "r" for 1 day until "2027-01-08T12:00:00Z"`: "given twice",
-		`Void "r" amount 1 USD`:                             "want of, ref or memo",
+		`Void "r" amount 1 USD`:                             "want of, index, ref or memo",
 		`Tag "r" "k" "v" date 2027-01-01`:                   "no id, date or tag",
 		`Open "a" currencies USD, USD`:                      "given twice",
 		`Group { Expire "r" }`:                              "want Do, Open",

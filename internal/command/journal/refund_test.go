@@ -25,6 +25,25 @@ func TestWordsOfRules5(t *testing.T) {
 	}
 }
 
+func TestWordsOfRules6(t *testing.T) {
+	for _, text := range []string{
+		`Reverse "a" of "ann" ref "r" amount 20 USD force`, `Reverse "a" index 7 ref "r"`,
+		`Void "a" index 7 memo "m"`, `Open "a" kind asset currencies USD if not exists`,
+	} {
+		if c, err := Parse(text); err != nil || c.String() != text {
+			t.Errorf("%s: read as %v, %v", text, c, err)
+		}
+		err := new(Command).ParseUnder(juno.RulesHold, text)
+		if err == nil || err.Code != juno.CodeSyntax || !strings.Contains(err.Cause, "version 6") {
+			t.Errorf("%s under rules version 5: %v", text, err)
+		}
+	}
+	const golden = IDMark + "iWzhGy7k96Goa1WRDjVjfTrbYVo#7#1"
+	if got := CaptureName(Name{"r", "c"}, 7, 1); got != golden || CheckID(got[1:]) == nil {
+		t.Errorf("the name of a capture is %q, want %q, which is no id", got, golden)
+	}
+}
+
 // checkElement compares an element with its golden bytes, and requires that no damaged form of
 // them is read in a way that is written differently.
 func checkElement[T any](

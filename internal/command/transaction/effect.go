@@ -50,7 +50,7 @@ func effectOf(it *item) effect {
 
 func effectOfStatement(st *journal.Statement) (e effect) {
 	switch {
-	case st.Verb == journal.Open:
+	case st.Verb == journal.Open && !st.Account.IfNotExists:
 		e.plain, e.opens = true, st.Account.Name
 	case st.Verb == journal.Post && st.Entry.Program == "" && st.Entry.Hold == nil:
 		e.plain = !st.Entry.Force // the sum of plain payments must keep within the floor

@@ -87,6 +87,7 @@ func (b *builder) amendment(
 	e := b.header(&juno.JournalEntry{
 		ID: a.ID, Reference: a.Reference, Date: a.Date, Memo: a.Memo, Tags: a.Tags, Force: a.Force,
 	})
+	e.OfIndex = a.Index
 	if a.ByID && verb != journal.Reverse {
 		b.fail(juno.CodeSyntax, "entry", "%s names it by its reference, and not by an id", verb)
 	}

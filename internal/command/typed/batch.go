@@ -18,6 +18,7 @@ type Batch struct {
 	size   int
 	unique bool
 	newest command.Parsed // the command that needs the latest rules version
+	rules  uint8          // that version
 }
 
 // Add appends a write, unless it is invalid or the batch is full.
@@ -33,8 +34,8 @@ func (b *Batch) Add(w Write) error {
 	if err := checkSize(text); err != nil {
 		return AtEntry(len(b.Texts), err)
 	}
-	if w.command.NeedsRulesHold() != "" || b.newest.Text == "" && w.command.Needs() != "" {
-		b.newest = w.command
+	if rules, _ := w.command.NeedsRules(); rules > b.rules {
+		b.newest, b.rules = w.command, rules
 	}
 	b.Texts, b.size = append(b.Texts, text), b.size+len(text)
 	return submit.CheckAtomic(len(b.Texts), b.size)

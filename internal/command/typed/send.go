@@ -75,16 +75,14 @@ func (r *Rules) require(ctx context.Context, query Query, version int64, what st
 		"%s needs rules version %d: run juno upgrade", what, version)}
 }
 
-// RequireWords returns a *juno.RefusalError if a command has words of rules version 4 or 5 and the
-// ledger has earlier rules, under which it would be logged as a syntax error.
+// RequireWords returns a *juno.RefusalError if a command has words of rules version 4 or later and
+// the ledger has earlier rules, under which it would be logged as a syntax error.
 func (r *Rules) RequireWords(ctx context.Context, query Query, c command.Parsed) error {
-	if what := c.NeedsRulesHold(); what != "" {
-		return r.require(ctx, query, juno.RulesHold, what)
+	version, what := c.NeedsRules()
+	if version == 0 {
+		return nil
 	}
-	if what := c.Needs(); what != "" {
-		return r.requireAtomic(ctx, query, what)
-	}
-	return nil
+	return r.require(ctx, query, int64(version), what)
 }
 
 // Require returns a *juno.RefusalError unless the ledger has rules version 3. Under earlier rules a

@@ -99,9 +99,15 @@ func (d *draw) captureForced() command {
 }
 
 func (d *draw) void() command {
+	payeesDecline := d.rules >= 6
 	return d.onHold("Void", func(of, as entryName) (string, func(*model) bool) {
 		return "", func(m *model) bool {
-			return (m.holds[of].holder == as.client || as.client == operator) && m.end(of, "voided")
+			h := m.holds[of]
+			byHolder := h.holder == as.client || as.client == operator
+			declines := !byHolder && h.state == "pending" && m.isSolePayee(as.client, h.postings)
+			// The ledger may have later rules than the script.
+			m.undecided = m.undecided || declines && !payeesDecline
+			return (byHolder || declines) && m.end(of, "voided")
 		}
 	})
 }

@@ -32,7 +32,7 @@ func (w *world) checkLives() {
 		if got := own(lines); want != nil && !slices.Equal(got, normalize(want)) {
 			paymentLife.failf("the postings are %q, want %q", got, want)
 		}
-		want = []string{fmt.Sprint(name.reference, "|", e.amount-total(e.left))}
+		want = []string{fmt.Sprint(name.reference, "|", e.refunded())}
 		got := own(refunded)
 		// An entry in several currencies has no such sum.
 		if (len(got) > 0 || !e.many && !e.whole) && !slices.Equal(got, want) {

@@ -56,12 +56,12 @@ type entry struct {
 	whole, many bool
 	hasID       bool
 	refunds     entryName // the entry that it reverses, if any
-	amount      int       // the total that it was posted with
+	posted      []posting
 	lines       []posting // as they were written; nil if they are the rest of another entry
 }
 
 func newEntry(postings []posting) entry {
-	return entry{left: postings, many: len(postings) > 2, amount: total(postings), lines: postings}
+	return entry{left: postings, many: len(postings) > 2, posted: postings, lines: postings}
 }
 
 // hold is a pending entry.

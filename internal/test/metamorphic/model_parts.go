@@ -65,7 +65,7 @@ func (m *model) reverse(client string, of entryName, given portion) (entry, bool
 	e := m.entries[of]
 	part, _, ok := take(e.left, given.postings)
 	refund := entry{
-		left: swapped(part), whole: e.whole, many: e.many, refunds: of, amount: total(part),
+		left: swapped(part), whole: e.whole, many: e.many, refunds: of, posted: swapped(part),
 		lines: swapped(given.lines()),
 	}
 	// A refund of a refund gives back to the first entry, the next takes from it again, and so on.
@@ -136,4 +136,26 @@ func (m *model) force(client string, postings []posting) bool {
 	allowed := m.pay(client, postings, "")
 	m.accounts = accounts
 	return allowed && client == operator
+}
+
+// refunded returns what the accounts of an entry have got back, less what each has given back.
+func (e entry) refunded() (sum int) {
+	if len(e.posted) == 2 { // also a payment to oneself
+		return total(e.posted) - total(e.left)
+	}
+	back := map[balanceKey]int{}
+	for _, p := range slices.Concat(swapped(e.posted), e.left) {
+		back[p.balanceKey] += p.amount
+	}
+	for _, amount := range back {
+		sum += max(amount, 0)
+	}
+	return sum
+}
+
+// isSolePayee reports whether a client owns all accounts that postings credit, and no other.
+func (m *model) isSolePayee(client string, postings []posting) bool {
+	return !slices.ContainsFunc(postings, func(p posting) bool {
+		return (m.accounts[p.account].owner == client) != (p.amount > 0)
+	})
 }

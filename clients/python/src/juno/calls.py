@@ -137,7 +137,7 @@ def field_text(before: str, value: Any) -> str:
         return amount_text(value)
     if follows(r"Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
-    if follows(r"floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?"):
+    if follows(r"floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?"):
         return amount_text(value)
     if follows(r"(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")

@@ -12,6 +12,7 @@ from .calls import bind_command
 from .errors import warn_caller
 from .journal import Ceiling, Currencies, Floor, Kind, NewEntry, Posting, Status
 from .language import only_language_of
+from .rules import RULES_PARTIES
 from .writes import Clauses, Write, amendment, entry_write, quote, quote_name, text_write
 
 Written = TypeVar("Written")
@@ -69,19 +70,24 @@ class Commands(Generic[Written]):
         reverses: str | None = None,
         *,
         of: str | None = None,
+        index: int | None = None,
         payment_id: str | None = None,
         id: str | None = None,
         reference: str | None = None,
         date: datetime.date | str | None = None,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
+        force: bool = False,
         idempotency_key: str | None = None,
     ) -> Written:
         """Posts the entry whose reference is reverses, with debit and credit swapped. of is the
-        client that posted it, by default this one. payment_id names an entry in place of both."""
+        client that posted it, by default this one. index, its log index, stands in for a hidden
+        client. payment_id names an entry by itself. force is as for post."""
         c = Clauses("Reverse")
         c.reversed_entry("reverses", reverses, payment_id, of)
+        c.index(index)
         c.header(id, reference, date, memo, tags)
+        c.force(force, RULES_PARTIES)
         return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
 
     def refund(
@@ -89,6 +95,7 @@ class Commands(Generic[Written]):
         entry: str | None = None,
         *,
         of: str | None = None,
+        index: int | None = None,
         payment_id: str | None = None,
         amount: Amount | None = None,
         currency: str | None = None,
@@ -98,6 +105,7 @@ class Commands(Generic[Written]):
         date: datetime.date | str | None = None,
         memo: str | None = None,
         tags: Mapping[str, str] | None = None,
+        force: bool = False,
         idempotency_key: str | None = None,
     ) -> Written:
         """Reverses a part of an entry: an amount, or postings with the sides of the refund. The
@@ -105,9 +113,11 @@ class Commands(Generic[Written]):
         c = Clauses("Reverse")
         c.needs = "reversing a part of an entry"
         c.reversed_entry("entry", entry, payment_id, of)
+        c.index(index)
         c.header(id, given_reference(reference, id or idempotency_key), date, memo, tags)
         if not c.part(amount, currency, postings):
             raise ValueError("a refund has an amount or postings; reverse takes back all")
+        c.force(force, RULES_PARTIES)
         return self._write(c.write("POST", "/v1/journal/refunds"), idempotency_key)
 
     def tag(
@@ -220,6 +230,7 @@ class Commands(Generic[Written]):
         entry: str,
         *,
         of: str | None = None,
+        index: int | None = None,
         reference: str | None = None,
         memo: str | None = None,
         idempotency_key: str | None = None,
@@ -227,6 +238,7 @@ class Commands(Generic[Written]):
         """Releases all that is left of a pending entry."""
         c = amendment("Void", entry)
         c.of(of)
+        c.index(index)
         c.header(None, reference, None, memo, None)
         return self._write(c.write("POST", "/v1/pending/voids"), idempotency_key)
 
@@ -240,14 +252,17 @@ class Commands(Generic[Written]):
         ceiling: Ceiling | None = None,
         currencies: Currencies | None = None,
         tags: Mapping[str, str] | None = None,
+        if_not_exists: bool = False,
         idempotency_key: str | None = None,
     ) -> Written:
-        """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0"."""
+        """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0".
+        With if_not_exists, an account of the same owner is no error, and stays as it is."""
         c = Clauses("Open")
         c.name("", "name", name)
         if owner is not None:
             c.name("owner", "owner", owner)
         c.settings(kind, floor, ceiling, currencies, tags)
+        c.later_flag("if not exists", "if_not_exists", if_not_exists, RULES_PARTIES)
         return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
 
     def set_account(

@@ -6,7 +6,7 @@ The amounts of a change depend on the state, so only those of a new pending entr
 from types import SimpleNamespace as Thing
 from typing import Any
 
-from .feed_journal import PENDING_EVENTS, read_statements, totals
+from .feed_journal import PENDING_EVENTS, expected_actor, read_statements, totals
 
 CHANGE_EVENTS = PENDING_EVENTS | {"Capture": "captured"}
 ADDED_FIELDS = "force", "reverses_actor"
@@ -51,15 +51,15 @@ def change_name(change: Any) -> tuple[str, str, str]:
 
 
 def added_fields_match(statement: Thing, told: Any, client: str | None) -> bool:
-    reverses = statement.verb == "Reverse"
-    by_id = reverses and statement.target is None
-    actor = told.get("reverses_actor", client) == (statement.of if reverses else client)
-    return told.get("force", False) is statement.force and (by_id or bool(actor))
+    actor = told.get("reverses_actor", client)
+    expected = expected_actor(statement, actor) if statement.verb == "Reverse" else client
+    return told.get("force", False) is statement.force and bool(actor == expected)
 
 
 def change_matches(statement: Thing, told: Any) -> bool:
     reference = statement.target or statement.header["reference"]
-    if not told or change_name(told) != (CHANGE_EVENTS[statement.verb], reference, statement.of):
+    actor = expected_actor(statement, told and told["actor"])
+    if not told or change_name(told) != (CHANGE_EVENTS[statement.verb], reference, actor):
         return False
     if statement.verb != "pending":
         return True

@@ -71,10 +71,18 @@ def pending_matches(text: str, events: list[dict[str, Any]], client: str | None)
             return True
         if event := PENDING_EVENTS.get(statement.verb):
             reference = statement.target or statement.header["reference"]
-            expected = {"event": event, "reference": reference, "actor": statement.of}
-            if next(rest, None) != expected:
+            told = next(rest, {})
+            actor = expected_actor(statement, told.get("actor"))
+            if {"actor": None} | told != {"event": event, "reference": reference, "actor": actor}:
                 return False
     return next(rest, None) is None
+
+
+def expected_actor(statement: Thing, told: str | None) -> str | None:
+    """Returns the client of the entry that a statement is about. Without of, only execution finds
+    that of a Reverse, and of an entry that is named by its index."""
+    found = (statement.verb == "Reverse" or statement.has_index) and not statement.has_of
+    return told if found else statement.of
 
 
 def is_plain_entry(entries: list[dict[str, Any]], day: str) -> bool:
@@ -141,6 +149,7 @@ def new_statement(verb: str, target: str | None, of: str | None) -> Thing:
     """target is the reference of the entry that it is about, and of the client of that entry."""
     statement = Thing(verb=verb, target=target, of=of, header={}, tags={}, postings=[])
     statement.amount, statement.runs, statement.force = None, False, False
+    statement.has_of, statement.has_index = False, False
     return statement
 
 
@@ -167,7 +176,9 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
     elif word == "pending":
         statement.verb = word
     elif word == "of":
-        statement.of = unquote(next(tokens, ""))
+        statement.of, statement.has_of = unquote(next(tokens, "")), True
+    elif word == "index":
+        statement.has_index = True
     elif word == "date":
         statement.header["date"] = next(tokens, "")
     elif word in HEADER_FIELDS:

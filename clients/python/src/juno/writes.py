@@ -13,7 +13,7 @@ from .amounts import Amount, amount_text
 from .deadlines import duration_text, until_text
 from .journal import Ceiling, Currencies, Floor, Kind, NewEntry, Posting
 from .language import language_of
-from .rules import RULES_ATOMIC, RULES_PAYMENTS
+from .rules import RULES_ATOMIC, RULES_PARTIES, RULES_PAYMENTS
 
 CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
 NAME_BYTES_MAX = 256
@@ -173,10 +173,23 @@ class Clauses:
             self.words.append(words)
             self.body[field] = True
 
-    def force(self, given: bool) -> None:
-        self.flag("force", "force", given)
+    def later_flag(self, words: str, field: str, given: bool, rules: int) -> None:
+        """Is flag for words that a rules version adds."""
+        self.flag(words, field, given)
         if given:
-            self.needs, self.rules = "force", RULES_PAYMENTS
+            self.needs, self.rules = words, rules
+
+    def force(self, given: bool, rules: int = RULES_PAYMENTS) -> None:
+        self.later_flag("force", "force", given, rules)
+
+    def index(self, index: int | None) -> None:
+        if index is None:
+            return
+        if type(index) is not int or "payment_id" in self.body:
+            raise TypeError("index is an int, and goes with the entry's reference")
+        self.words += ["index", bare_word(str(index), "[1-9][0-9]{0,17}", "a log index")]
+        self.body["index"] = index
+        self.needs, self.rules = "naming an entry by its index", RULES_PARTIES
 
     def reversed_entry(
         self, field: str, reference: str | None, payment_id: str | None, of: str | None

@@ -1,0 +1,50 @@
+package gateway
+
+import (
+	"testing"
+
+	"juno"
+	"juno/embedded"
+)
+
+func TestClientsRefundAndDecline(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		for _, signs := range []bool{true, false} {
+			s := signingSite(t)
+			l := d.open(s, s, signs)
+			l.once("apply_all", inner("open_account", "ben", named{"owner": "bob"}),
+				inner("post", pay("alice", "ben", "20"), named{"reference": "welcome"}))
+			for range 2 {
+				l.applied("open_account", "shop", named{"if_not_exists": true})
+			}
+			const toShop = ` debit "ben" 5 USD, credit "shop" 5 USD`
+			s.applyAs(t, "bob", `Group { Post ref "o"`+toShop+`; Post ref "p" pending`+toShop+` }`)
+			index := s.count(logLength)
+			l.applied("call", "Reverse ? index ? amount 1 USD", "o", index)
+			l.applied("post", pay("shop", "alice", "4"))
+			l.returns(`{*"code":"E-FUNDS"*}`, "reverse", "o", named{"index": index})
+			l.fails("Invalid", "reverse", "o", named{"index": 0})
+			l.applied("refund", "o", usd("1", named{"index": index, "force": true}))
+			l.once("reverse", "o", named{"index": index, "reference": "cb", "force": true})
+			l.applied("void", "p", named{"index": index})
+			s.wantCell("20", "SELECT available FROM accounts WHERE name = 'ben'")
+			l.get(new([]any), "follow", 1, s.count(logLength), named{"pending": "all"})
+		}
+	})
+}
+
+func TestClausesOfRules6AreRefusedByName(t *testing.T) {
+	s := newSiteUnder(t, juno.RulesHold, Options{Sign: &embedded.Client{}})
+	before := s.count(logLength)
+	for route, body := range map[string]string{
+		"/v1/journal/reversals": `{"reverses":"o","force":true}`,
+		"/v1/pending/voids":     `{"entry":"p","index":3}`,
+		"/v1/accounts":          `{"name":"a","if_not_exists":true}`,
+	} {
+		s.expect("POST "+route, body, 422, "needs rules version 6")
+	}
+	s.expect("POST /v1/journal/reversals", `{"reverses":"o","index":null}`, 400, "index")
+	if after := s.count(logLength); after != before {
+		t.Errorf("the log went from entry %d to %d", before, after)
+	}
+}
