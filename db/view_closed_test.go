@@ -12,9 +12,11 @@ import (
 
 // closableBooks returns books whose year 2021 has sales of 2000 USD and an expense of 700 EUR,
 // which bob has posted. The next entry is 8.
-func closableBooks() *writer {
+func closableBooks() *writer { return closableBooksUnder(juno.RulesVersion()) }
+
+func closableBooksUnder(rules uint8) *writer {
 	w := newBookWriter()
-	w.genesis.Contracts = juno.RulesVersion()
+	w.genesis.Contracts = rules
 	w.log = newMemoryLog(juno.Pos{Hash: w.genesis.ID()})
 	for _, text := range []string{
 		"CreateCurrency USD 2", "CreateCurrency EUR 2",

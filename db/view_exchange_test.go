@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno"
 	"juno/internal/test/testenv"
 )
 
@@ -179,4 +180,25 @@ func TestAnEqualGainDoesNotHideAnInferredLoss(t *testing.T) {
 		arrives("2021-12-21", "93 EUR"), leaves("2021-12-29", "100 USD"),
 		arrives("2021-12-30", "87 EUR"))
 	checkReportWarnings(t, e, [][2]string{{inEuros2021, "paired by value"}})
+}
+
+func TestAMarginOfDaysThatWereClosedUnderRules4IsReported(t *testing.T) {
+	testenv.Slow(t)
+	const whole = `Post date %s credit "usd" 1000 USD, debit "equity:conversion" 1000 USD, ` +
+		`debit "usd" 870 EUR, credit "equity:conversion" 870 EUR`
+	for rules, want := range map[uint8]string{
+		juno.RulesAtomic: "2021-01-01 to 2021-09-30 includes -30 EUR", juno.RulesHold: "",
+	} {
+		e := engineOf(t, closableBooksUnder(rules), fmt.Sprintf(whole, "2021-07-01"),
+			"CloseBooks 2021-09-30", fmt.Sprintf(whole, "2021-11-01"))
+		checkQueries(t, e, []queryCase{{netIncome, "1040"}})
+		checkReportWarnings(t, e, [][2]string{
+			{inEuros2021, want},
+			{"balance_sheet('2021-12-31', 'EUR')", want},
+			{"income_statement_by('quarter', '2021-01-01', '2021-12-31', 'EUR')", want},
+			{"income_statement('2021-01-01', '2021-06-30', 'EUR')", ""},
+			{"income_statement('2021-10-01', '2021-12-31', 'EUR')", ""},
+			{income2021, ""},
+		})
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"juno"
 	"juno/db/internal/books"
 	"juno/internal/books/conversion"
 	"juno/internal/command/journal"
@@ -160,7 +161,31 @@ func (r *report) warnOfConversions(reporter *books.Reporter, periods ...books.Pe
 	if warned > 0 && r.run.first > 1 {
 		r.warnf("the other side of an exchange may be among the entries that are not held")
 	}
-	return nil
+	return r.warnOfEarlierRules(reporter, periods)
+}
+
+// warnOfEarlierRules warns of the gain of exchanges on days that were closed before RulesHold. The
+// reports of that time had it in equity, and may have been filed.
+func (r *report) warnOfEarlierRules(reporter *books.Reporter, periods []books.Period) error {
+	closes, err := r.books.Closes()
+	var last books.Close
+	for _, c := range closes {
+		if c.Rules < juno.RulesHold {
+			last = c
+		}
+	}
+	l := reporter.Ledger.(*reportLedger)
+	p := books.Period{From: periods[0].From, To: min(periods[len(periods)-1].To, last.Through)}
+	if err != nil || p.To == 0 || p.To < p.From {
+		return err
+	}
+	// The report does not need the balances of the closing day, so it must not fail without them.
+	if gain, err := reporter.Margin(p); err == nil && gain.Sign() != 0 {
+		r.warnf("the result from %s to %s includes %s %s from conversion accounts; these days "+
+			"were closed under rules version %d, and Juno 0.4.0 reported that amount as equity",
+			p.From, p.To, gain, l.currency, last.Rules)
+	}
+	return r.run.ctx.Err()
 }
 
 // warnOfColumns gives the warnings of a balance sheet or an income statement by periods.

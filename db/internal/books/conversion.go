@@ -61,12 +61,14 @@ func (s *side) row(status string, exchange int) ConversionRow {
 // Exchanges returns the exchanges that are completed in a period, and the sides that are open at
 // its end. The reporter must have rates.
 func (r *Reporter) Exchanges(p Period) ([]ConversionRow, error) {
-	all, err := r.sides()
+	margin, err := r.margin(p)
 	if err != nil {
 		return nil, err
 	}
+	// What the pairs leave of the margin is from the entries that have both sides.
+	rest := new(big.Rat).Set(margin)
 	rows, exchange := conversionRows{rates: r.Rates}, 0
-	for _, s := range all {
+	for _, s := range r.pairing.all {
 		switch {
 		case s.isOpenOn(p.To):
 			rows.add(s.row(conversion.Open, 0), s.value, nil)
@@ -78,16 +80,11 @@ func (r *Reporter) Exchanges(p Period) ([]ConversionRow, error) {
 				rows.add(other.row(conversion.Paired, exchange), other.value, nil)
 			}
 			rows.add(s.row(conversion.Paired, exchange), s.value, gain)
+			rest.Sub(rest, gain)
 		}
 	}
-	gain := new(big.Rat)
-	for _, s := range r.pairing.complete {
-		if p.Covers(s.Date) {
-			gain.Add(gain, s.value)
-		}
-	}
-	if gain.Sign() != 0 {
-		rows.add(ConversionRow{Row: conversion.Row{Status: conversion.Complete}}, gain, gain)
+	if rest.Sign() != 0 {
+		rows.add(ConversionRow{Row: conversion.Row{Status: conversion.Complete}}, rest, rest)
 	}
 	return rows.all, rows.err
 }

@@ -5,6 +5,7 @@ import (
 	"math/big"
 	"slices"
 
+	"juno"
 	"juno/internal/command/journal"
 )
 
@@ -51,8 +52,6 @@ func (s *side) isOpenOn(day journal.Date) bool {
 // results of successive periods add up.
 type pairing struct {
 	all, open []*side
-	// complete has the movements whose entries have both sides.
-	complete []*side
 	// transit is the value of the open sides, and margin that of all other conversions.
 	transit, margin big.Rat
 	// Accounts that have only ever had one currency may have their names for another reason.
@@ -68,9 +67,6 @@ func (p *pairing) add(c Conversion, value *big.Rat) {
 	p.firstCurrency = cmp.Or(p.firstCurrency, c.Currency)
 	p.exchanges = p.exchanges || c.Currency != p.firstCurrency
 	s := &side{Movement: c.Movement, value: value}
-	if c.Role == Complete {
-		p.complete = append(p.complete, s)
-	}
 	if c.Role < OneSide {
 		p.margin.Add(&p.margin, value)
 		return
@@ -139,7 +135,7 @@ func (r *Reporter) sides() ([]*side, error) {
 		if err != nil {
 			return nil, err
 		}
-		r.pairing = new(pairing)
+		r.pairing, r.margins = new(pairing), map[Period]*big.Rat{}
 		for _, c := range all {
 			// An income statement needs no prices for the years before it.
 			value, err := r.Rates.value(c.Stored.Rat(), c.Currency, c.Date)
@@ -173,13 +169,29 @@ func (r *Reporter) openSides(day journal.Date) (open []Movement, _ error) {
 	return open, err
 }
 
-// margin returns the gain of the exchanges that are completed in a period.
+// Margin returns the rounded gain of the exchanges that are completed in a period. The reporter
+// must have rates.
+func (r *Reporter) Margin(p Period) (juno.Amount, error) {
+	gain, err := r.margin(p)
+	if err != nil {
+		return juno.Amount{}, err
+	}
+	return r.Rates.round(gain)
+}
+
+// margin is Margin without rounding. The caller does not change the result.
 func (r *Reporter) margin(p Period) (*big.Rat, error) {
+	if gain := r.margins[p]; gain != nil {
+		return gain, nil
+	}
 	all, err := r.sides()
 	if err != nil {
 		return nil, err
 	}
 	posted := r.result(p, IsConversion)
+	if posted.err != nil {
+		return nil, posted.err
+	}
 	gain := posted.total()
 	for _, s := range all {
 		switch before, after := s.isOpenOn(p.eve()), s.isOpenOn(p.To); {
@@ -189,5 +201,6 @@ func (r *Reporter) margin(p Period) (*big.Rat, error) {
 			gain.Sub(gain, s.value)
 		}
 	}
-	return gain, posted.err
+	r.margins[p] = gain
+	return gain, nil
 }

@@ -2,6 +2,7 @@ package books
 
 import (
 	"cmp"
+	"math/big"
 	"slices"
 
 	"juno/internal/command/journal"
@@ -43,7 +44,8 @@ type Reporter struct {
 	Ledger Ledger
 	Rates  *Rates // nil: each currency has its own lines
 
-	pairing *pairing // nil until the conversions are read
+	pairing *pairing            // nil until the conversions are read
+	margins map[Period]*big.Rat // likewise
 }
 
 // BalanceSheet returns assets, liabilities, equity, retained earnings (income less expenses),

@@ -14,6 +14,7 @@ import (
 type Close struct {
 	Through journal.Date
 	Index   juno.Index // 0: before the retained history
+	Rules   uint8      // the rules version at that entry, or where that history begins
 }
 
 // Closes are in the order of the log, which is also that of their dates.

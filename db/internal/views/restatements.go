@@ -37,7 +37,12 @@ func (v *View) Closes() (books.Closes, error) {
 		if err != nil {
 			return nil, v.l.store.Damaged(err)
 		}
-		all = append(all, books.Close{Through: through, Index: v.held(c.Index)})
+		rules, _, err := v.rulesAt(max(c.Index, v.l.base))
+		if err != nil {
+			return nil, err
+		}
+		all = append(all,
+			books.Close{Through: through, Index: v.held(c.Index), Rules: uint8(rules)})
 	}
 	v.closes = all
 	return all, nil
