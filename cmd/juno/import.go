@@ -42,8 +42,8 @@ is missing. A statement's rows are matched with the open items of the books, and
 compared with their cleared balance. A row that may be a duplicate is posted and reported, or
 refused under --strict; decide it with --plan and --decisions. The table imports lists the ids that
 --undo takes.
-docs/IMPORT.md describes columns, rules files, references and limits, and docs/RECONCILIATION.md
-matching and what --strict refuses.
+docs/IMPORT.md describes columns, rules files, matching and limits, and docs/RECONCILIATION.md
+open items and what --strict refuses.
 `,
 	Args:  "[DIR] [FILE]...",
 	Setup: setupImportFile,
@@ -250,7 +250,9 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 	if err != nil {
 		return fmt.Errorf("%s: %w; nothing was written", name, err)
 	}
-	if printPlan(c.Out, file, plan, o.DryRun); o.DryRun {
+	printTurnovers(c.Err, file, plan)
+	printPlan(c.Out, file, plan, o.DryRun)
+	if o.DryRun {
 		return nil
 	}
 	phase = startPhase(c, "posting entries")
@@ -327,6 +329,18 @@ func (i *importCall) open(
 		return nil, "", nil, err
 	}
 	return w, client, w.Close, nil
+}
+
+func printTurnovers(w io.Writer, file *bookfile.File, plan *importer.Plan) {
+	unit := "new posting"
+	if file.Shape == bookfile.Statement {
+		unit = "row"
+	}
+	for _, t := range plan.Turnovers {
+		fmt.Fprintf(w, "money in: %s (%s); out: %s (%s)\n",
+			bookfile.Money(t.In.Amount, t.Currency), counted(t.In.Count, unit, unit+"s"),
+			bookfile.Money(t.Out.Amount, t.Currency), counted(t.Out.Count, unit, unit+"s"))
+	}
 }
 
 func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun bool) {

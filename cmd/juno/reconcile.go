@@ -60,7 +60,7 @@ func (i *importCall) reconcile(ctx context.Context, c cli.Console, words []strin
 	return err
 }
 
-// printReconciliation reports whether the account is reconciled.
+// printReconciliation reports whether the lists explain the difference.
 func printReconciliation(w io.Writer, r *importer.Reconciliation) bool {
 	money := func(a juno.Amount) string { return bookfile.Money(a, r.Currency) }
 	const balance = "%-12s %16s"
@@ -90,7 +90,7 @@ func printReconciliation(w io.Writer, r *importer.Reconciliation) bool {
 	}
 	if r.Objection != "" {
 		fmt.Fprintf(w, "not reconciled: %s\n", printable(r.Objection))
-		return false
+		return r.Unconfirmed
 	}
 	fmt.Fprintln(w, "reconciled")
 	return true

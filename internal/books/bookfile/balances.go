@@ -19,8 +19,8 @@ type chain struct {
 	// balances counts the rows that have one, and positive the positive less the negative ones.
 	balances, positive int
 
-	derived, late bool // see Opening
-	through       Date
+	derived, late, sameDay bool // see Opening
+	through                Date
 }
 
 // reading is one way in which rows and balances can belong together.

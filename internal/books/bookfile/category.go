@@ -19,7 +19,7 @@ func (b *builder) postOtherSide(r *row, found string) error {
 	m := &b.moved
 	rest, from := m.gross.Neg(), r.cell(m.gross.column)
 	if r.raw(b.at[roleCounterAccount]) != "" {
-		return b.postTo(r, roleCounterAccount, rest, m.currency, from.column)
+		return b.postTo(r, b.counterRole(r), rest, m.currency, from.column)
 	}
 	b.cells = append(b.cells[:0], r.text(b.at[roleType]))
 	for _, i := range b.texts {

@@ -133,14 +133,22 @@ func (f *File) compareColumn(column int, marks map[string]side) error {
 	switch {
 	case err != nil || contrary == 0:
 	case mostly && !f.signsGiven:
-		f.Doubt = f.Errorf(first, "the mark contradicts the sign, by which the money %s: %s if "+
-			"every sign is reversed, or give --unmarked in if the money does go that way", way,
-			f.reversal())
+		f.doubtSigns(f.Errorf(first, "the mark contradicts the sign, by which the money %s: %s "+
+			"if every sign is reversed, or give --unmarked in if the money does go that way", way,
+			f.reversal()))
 	case mostly || !confirmed:
 		f.note("%v", f.Errorf(first, "the money %s by its sign, against this mark; such rows: %d",
 			way, contrary))
 	}
 	return err
+}
+
+func (f *File) doubtSigns(doubt error) {
+	if f.isDebtAccount() {
+		f.Doubt = doubt
+	} else if f.SignDoubt == nil {
+		f.SignDoubt = doubt
+	}
 }
 
 // isDebtAccount reports whether the file or the account's name says that it is normally in debt.
@@ -239,7 +247,7 @@ func (f *File) compareRepayments() error {
 		"out: %s if every sign is reversed, or give --unmarked in if the money does go that way",
 		f.reversal())
 	if reversed || in >= out || f.isDebtAccount() {
-		f.Doubt = doubt
+		f.doubtSigns(doubt)
 	} else if f.LiabilityDoubt == nil {
 		f.LiabilityDoubt = doubt
 	}

@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/csv"
 	"errors"
 	"fmt"
@@ -30,13 +31,17 @@ func (f *File) readText(data *io.SectionReader, separatorOf func(head string) ru
 	if !errors.As(err, &syntax) {
 		return err
 	}
-	// Banks leave quotation marks in a text as they are. That is unambiguous within one line.
-	if err := f.rows.reset(); err != nil {
-		return err
-	}
-	f.strayQuotes = true
-	if err = f.readRecords(text, separator, true); !errors.Is(err, errSpansLines) {
-		return err
+	// Editors leave blanks after a closing quotation mark. Banks leave quotation marks in a text as
+	// they are, which is unambiguous within one line.
+	f.trimmed = true
+	for _, f.strayQuotes = range []bool{false, true} {
+		if err := f.rows.reset(); err != nil {
+			return err
+		}
+		err = f.readRecords(text, separator, f.strayQuotes)
+		if !errors.As(err, &syntax) && !errors.Is(err, errSpansLines) {
+			return err
+		}
 	}
 	return &Error{Line: syntax.StartLine, Cause: "a quotation mark is not closed, or is not " +
 		"doubled inside a quoted cell"}
@@ -53,6 +58,10 @@ func newCSV(r io.Reader, separator rune, lazy bool) *csv.Reader {
 
 func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 	source := &rowLimit{r: text.open()}
+	if f.trimmed {
+		blanks := strings.ReplaceAll(" \t", string(separator), "")
+		source.r = &trimmedLines{in: bufio.NewReaderSize(source.r, csvBuffer), blanks: blanks}
+	}
 	in := newCSV(source, separator, lazy)
 	in.ReuseRecord, f.widths = true, nil
 	for width, short := 0, false; ; {
@@ -85,6 +94,30 @@ func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 			f.widths = append(f.widths, uint16(min(width, columnsMax)))
 		}
 	}
+}
+
+// trimmedLines leaves out the blanks at the end of each line.
+type trimmedLines struct {
+	in     *bufio.Reader
+	blanks string
+	rest   []byte // of the current line
+}
+
+func (t *trimmedLines) Read(p []byte) (int, error) {
+	if len(t.rest) == 0 {
+		line, err := t.in.ReadSlice('\n')
+		switch t.rest = bytes.TrimRight(line, t.blanks+"\n"); {
+		case err == nil:
+			t.rest = append(t.rest, '\n')
+		case err == bufio.ErrBufferFull:
+			t.rest = line
+		case err != io.EOF || len(t.rest) == 0:
+			return 0, err
+		}
+	}
+	n := copy(p, t.rest)
+	t.rest = t.rest[n:]
+	return n, nil
 }
 
 // rowLimit stops a CSV reader before it has buffered much more than the longest row.

@@ -46,6 +46,8 @@ type Opening struct {
 	// Late says that the balance may include rows after those of the file. It confirms books that
 	// agree with it, but a difference is no fault. A late opening is also derived.
 	Late bool
+	// sameDay says that such rows can only be of the last day, so --post-opening is obeyed.
+	sameDay bool
 }
 
 // Openings returns those that follow from the balances of a statement.
@@ -57,7 +59,7 @@ func (f *File) Openings() (all []Opening, err error) {
 		if c.known {
 			all = append(all, Opening{
 				Account: c.account, Currency: c.currency, Amount: c.opening, Through: c.through,
-				Derived: c.derived, Late: c.late,
+				Derived: c.derived, Late: c.late, sameDay: c.sameDay,
 			})
 		}
 	}
@@ -100,3 +102,6 @@ func (f *File) IsUncategorized(e *Entry) bool { return e.Category == len(f.optio
 
 // IsOpening reports whether an entry is the opening balance of a statement.
 func (e *Entry) IsOpening() bool { return e.opening != "" }
+
+// Counter returns the other account of a statement's row; the last one if the row is split.
+func (e *Entry) Counter() string { return e.Postings[len(e.Postings)-1].Account }

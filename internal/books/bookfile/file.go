@@ -31,6 +31,9 @@ type File struct {
 	// LiabilityDoubt is a Doubt if the ledger has the account as a liability, although its name
 	// does not say so.
 	LiabilityDoubt error
+	// SignDoubt is a LiabilityDoubt that is reported for any other account. A seller's "Purchase"
+	// comes in, and "Payment received" lowers a receivable.
+	SignDoubt error
 	// UnmarkedOut says that amounts without a mark go out. UnmarkedDoubt applies if they did in
 	// another download of the account: as a Doubt if the file is MostlyUnmarked, or else as a note.
 	UnmarkedOut, MostlyUnmarked bool
@@ -72,6 +75,7 @@ type File struct {
 
 	decoded     *textFile // of a CSV or TSV file
 	separator   rune
+	trimmed     bool     // blanks at the ends of lines were left out
 	strayQuotes bool     // some quotation marks were taken as text
 	widths      []uint16 // fields of each row of a text file, with the empty ones at its end
 

@@ -149,7 +149,7 @@ func (f *File) vetStatuses() error {
 	for i, c := range f.columns {
 		statuses := 0
 		for _, v := range c.profile.values {
-			if f.statusOf(v.text) != unknownStatus {
+			if f.statusIn(i, v.text) != unknownStatus {
 				statuses++
 			}
 		}
@@ -157,7 +157,7 @@ func (f *File) vetStatuses() error {
 			continue
 		}
 		for _, v := range c.profile.values {
-			switch status := f.statusOf(v.text); {
+			switch status := f.statusIn(i, v.text); {
 			case status == failedStatus && fold(v.text) != "memo":
 				return f.refuseIgnored(Cell{v.row, i}, "the column is not used, but may say that "+
 					"the row moved no money", f.roleFlag(i, roleStatus))

@@ -11,7 +11,7 @@ func (f *File) ImpliedOpenings() (all []Entry, err error) {
 		return nil, nil
 	}
 	for _, c := range f.chains {
-		if !c.known || c.late || c.opening.Sign() == 0 {
+		if !c.known || c.late && !c.sameDay || c.opening.Sign() == 0 {
 			continue
 		}
 		var r row

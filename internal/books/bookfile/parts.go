@@ -43,7 +43,7 @@ func unite(files []*File, options Options) (*File, error) {
 	f := new(*newest.File)
 	f.parts, f.rows, f.order, f.chains, f.owed = parts, spool{}, nil, nil, false
 	f.Skipped, f.Notes, f.Doubt, f.LiabilityDoubt = 0, nil, nil, nil
-	f.UnmarkedOut, f.UnmarkedDoubt = false, nil
+	f.UnmarkedOut, f.UnmarkedDoubt, f.SignDoubt = false, nil, nil
 	f.SkippedIDs, f.Statements, f.Prices = nil, nil, nil
 	u := newUnion(f)
 	for i, p := range parts {
@@ -120,6 +120,7 @@ func (f *File) adoptPart(p *part) {
 	} else if p.Doubt != nil {
 		f.note("%v", inFile(p.name, p.Doubt))
 	}
+	f.SignDoubt = cmp.Or(f.SignDoubt, inFile(p.name, p.SignDoubt))
 	f.LiabilityDoubt = cmp.Or(f.LiabilityDoubt, inFile(p.name, p.LiabilityDoubt))
 	f.UnmarkedOut = f.UnmarkedOut || p.UnmarkedOut
 	f.MostlyUnmarked = f.MostlyUnmarked || p.MostlyUnmarked

@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -34,8 +35,8 @@ func entriesOf(data []byte, o Options) (all []Entry, f *File, err error) {
 		return nil, nil, err
 	}
 	defer f.Close()
-	if f.Doubt != nil {
-		return nil, nil, f.Doubt
+	if doubt := cmp.Or(f.SignDoubt, f.Doubt); doubt != nil {
+		return nil, nil, doubt
 	}
 	err = f.Each(func(e *Entry) error {
 		all = append(all, e.Clone())

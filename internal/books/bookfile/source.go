@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"juno"
 	"juno/internal/books/bookfile/bankfile"
 	"juno/internal/books/bookfile/plaintext"
 )
@@ -32,10 +33,15 @@ type source struct {
 	bank     bool
 	proven   bool // balances confirm that every row moved its money
 	late     bool // see bankfile.Account.Late
+	sameDay  bool // see bankfile.Account.SameDay
 	batches  bool // see bankfile.File.Batches
 	card     bool // see bankfile.Account.Card
 	exported bool
 	scales   map[string]string
+	// itemized has the totals that gave way to their payments: see bankfile.File.Itemized.
+	itemized map[[2]string]bool
+	// classed has the categories with a class, and says whether it stays in the account's name.
+	classed map[string]bool
 }
 
 // field is a column that a format can have.
@@ -247,6 +253,11 @@ func (s *source) isProven() bool { return s != nil && s.proven }
 // HasBankIDs reports whether the ids are those of a bank's own format, which lists every row of
 // the days that it covers.
 func (f *File) HasBankIDs() bool { return f.source != nil && f.source.bank && f.uniqueIDs }
+
+// Itemizes reports whether the file has a report's payments in the place of a statement's row.
+func (f *File) Itemizes(day Date, total juno.Amount) bool {
+	return f.source != nil && f.source.itemized[[2]string{day.String(), total.String()}]
+}
 
 // Scale returns what an export says of a currency: its decimal places, "any", or "".
 func (f *File) Scale(currency string) string {

@@ -131,6 +131,8 @@ func (f *File) readBank(file *bankfile.File) error {
 	f.Notes = append(f.Notes, file.Notes...)
 	f.source.bank, f.source.proven, f.source.card = true, account.Proven, account.Card
 	f.source.batches, f.source.late = file.Batches, account.Late
+	f.source.sameDay, f.source.itemized = account.SameDay, file.Itemized
+	f.source.classed = map[string]bool{}
 	f.noteBalances(account)
 	return f.addBankRows(account.Rows, file.Loose)
 }
@@ -174,6 +176,9 @@ func (f *File) addBankRows(rows []bankfile.Row, loose bool) error {
 			fields[1].role = roleNet
 		}
 		for _, part := range append([]bankfile.Row{r}, r.Parts...) {
+			if part.Category != "" && part.Category != part.Type {
+				f.source.classed[accountName(cleanCell(part.Type))] = false
+			}
 			for i, value := range bankValues(&part, loose) {
 				filled[i] = filled[i] || value != ""
 			}

@@ -22,6 +22,8 @@ type Assignment struct {
 	Account, Currency string
 	Inclusive         bool // with the accounts below it
 	Before            juno.Amount
+	// Asserted says that the journal only asserts the balance, and Before is unset.
+	Asserted bool
 }
 
 // codeOf returns the currency of a journal's commodity, or "". Only postings decide which symbol
@@ -64,7 +66,7 @@ func (f *File) assignmentsOf(x *plaintext.Transaction) (all []Assignment) {
 			currency = f.codeOf(x.Postings[0].Commodity)
 		}
 		account := strings.Clone(accountName(cleanCell(a.Account)))
-		all = append(all, Assignment{account, currency, a.Inclusive, a.Before.Quantity})
+		all = append(all, Assignment{account, currency, a.Inclusive, a.Before.Quantity, a.Asserted})
 		f.HasAssignments = true
 	}
 	return all

@@ -28,6 +28,22 @@ func (f *File) statusOf(cell string) status {
 	return unknownStatus
 }
 
+// The values of a column that is itself named like a status, such as "pending".
+var trueWords, falseWords = keywords("true, yes, y, 1"), keywords("false, no, n, 0")
+
+// statusIn is statusOf for a cell of a column.
+func (f *File) statusIn(column int, cell string) status {
+	word, name := fold(cell), strings.TrimPrefix(fold(f.columns[column].name), "is")
+	switch _, given := f.options.statuses[word]; {
+	case given || !pendingWords[name]:
+	case trueWords[word]:
+		return pendingStatus
+	case falseWords[word]:
+		return postedStatus
+	}
+	return f.statusOf(cell)
+}
+
 // isPending reports a cell that stands for the date of a row that is not booked yet.
 func isPending(cell string) bool { return len(cell) < 32 && pendingWords[fold(cell)] }
 
@@ -37,7 +53,8 @@ func (f *File) statusKind(r *row) (rowKind, error) {
 	if cell == "" {
 		return dataRow, nil
 	}
-	switch f.statuses.get(cell, f.statusOf) {
+	statusOf := func(cell string) status { return f.statusIn(f.at[roleStatus], cell) }
+	switch f.statuses.get(cell, statusOf) {
 	case postedStatus:
 		return dataRow, nil
 	case pendingStatus:

@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"cmp"
+	"fmt"
 	"hash/maphash"
 	"regexp"
 	"slices"
@@ -215,14 +216,14 @@ func (f *File) surveyRow(r *row) error {
 	if d, ok := f.dates.lex(cell); ok {
 		f.dates.survey(d, r.index)
 	} else if cell != "" {
-		return f.fault(r, f.at[roleDate], "not a date")
+		return f.fault(r, f.at[roleDate], "not a date%s", f.roleHint(f.at[roleDate]))
 	} else if f.undated = true; r.raw(f.at[roleAccount]) == "" {
 		return f.fault(r, f.at[roleDate], "the date is missing")
 	}
 	for _, i := range f.money {
 		if cell := r.raw(i); !isBlank(cell) {
 			if n, ok := lexNumber(cell); !ok || !f.columns[i].numbers.survey(&n, r.index) {
-				return f.fault(r, i, "not a number")
+				return f.fault(r, i, "not a number%s", f.roleHint(i))
 			}
 		}
 	}
@@ -235,6 +236,15 @@ func (f *File) surveyRow(r *row) error {
 		}
 	}
 	return nil
+}
+
+// roleHint names the remedy for a column that fails in its first row, if its role is a guess.
+func (f *File) roleHint(i int) string {
+	if c := &f.columns[i]; len(f.order) <= 1 && !c.given {
+		return fmt.Sprintf("; if the column is not the %s, give %s", roleNames[c.role],
+			f.roleFlag(i, roleNone))
+	}
+	return ""
 }
 
 // sideOf returns the side that a cell of a direction column names.

@@ -142,7 +142,7 @@ func (u *union) joinBalances(p *part, flows map[*span]flow) error {
 		switch {
 		case !s.known || s.late:
 			s.opening, s.known, s.derived, s.late = implied, true, o.Derived, o.Late
-			s.through, s.source = o.Through, p
+			s.through, s.source, s.sameDay = o.Through, p, o.sameDay
 		case implied.Equal(s.opening):
 			s.through, s.source, s.derived = o.Through, p, s.derived && o.Derived
 		case !o.Late:

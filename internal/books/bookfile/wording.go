@@ -236,7 +236,9 @@ func (f *File) listOtherWordings() error {
 // OtherWordings returns the references that an entry has if other columns describe it.
 func (f *File) OtherWordings(e *Entry) (all []Series, err error) {
 	f, e = f.local(e)
-	if !e.Derived || len(f.otherWordings) == 0 {
+	// Before a final blank, earlier releases took the closing quotation mark for text.
+	quoted := f.trimmed && e.DateCell.row == f.rows.count()-1
+	if !e.Derived || len(f.otherWordings) == 0 && !quoted {
 		return nil, nil
 	}
 	var r row
@@ -245,13 +247,21 @@ func (f *File) OtherWordings(e *Entry) (all []Series, err error) {
 	}
 	var h hasher
 	seen := []string{e.Description()}
-	for _, w := range f.otherWordings {
+	add := func(w wording) {
 		if description, _, _ := w.describe(&r, f.Shape); !slices.Contains(seen, description) {
 			seen = append(seen, description)
 			all = append(all, h.series(&builder{
 				File: f, entry: *e, id: e.ID, description: description,
 			}))
 		}
+	}
+	for _, w := range f.otherWordings {
+		add(w)
+	}
+	if quoted { // the last cell may have been empty, and is then not among the cells
+		r.cells = append(r.cells, make([]string, max(0, len(f.columns)-len(r.cells)))...)
+		r.cells[len(r.cells)-1] += `"`
+		add(f.wording)
 	}
 	return all, nil
 }

@@ -2,18 +2,21 @@ package importer
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
 	"juno"
 	"juno/internal/books/bookfile"
 	"juno/internal/books/imports"
+	"juno/internal/command/journal"
 )
 
 // A balance assignment, such as "assets:cash  = 80 USD", gets its amount from the journal alone. If
-// the books have postings that the journal lacks, that amount gives another balance.
+// the books have postings that the journal lacks, that amount gives another balance. A balance
+// assertion is then false in the books, as when each year's file has an opening entry.
 
-// assignedBalance is a balance that a missing entry assigns.
+// assignedBalance is a balance that a missing entry assigns or asserts.
 type assignedBalance struct {
 	account, currency string
 	inclusive         bool
@@ -26,6 +29,7 @@ type assignedChange struct {
 	amount  juno.Amount
 	known   bool
 	assumed *juno.Amount // the balance before it, if it assigns one
+	asserts bool
 }
 
 func (b assignedBalance) has(account, currency string) bool {
@@ -33,7 +37,8 @@ func (b assignedBalance) has(account, currency string) bool {
 		(account == b.account || b.inclusive && imports.Covers(b.account, account))
 }
 
-// checkAssignments refuses a balance assignment that the books contradict.
+// checkAssignments refuses a balance assignment that the books contradict, and reports such an
+// assertion.
 func (c *checker) checkAssignments() error {
 	if !c.file.HasAssignments {
 		return nil
@@ -55,7 +60,12 @@ func (c *checker) checkAssignments() error {
 	}
 	changes, err := c.changesOf(balances)
 	for i := 0; err == nil && i < len(balances); i++ {
-		err = c.checkAssigned(balances[i], changes[i])
+		slices.SortStableFunc(changes[i], func(p, q assignedChange) int {
+			return cmp.Compare(p.date, q.date)
+		})
+		if err = c.checkAssigned(balances[i], changes[i]); err == nil {
+			err = c.checkAsserted(balances[i], changes[i])
+		}
 	}
 	return err
 }
@@ -66,18 +76,22 @@ func (c *checker) changesOf(balances []assignedBalance) ([][]assignedChange, err
 	return changes, c.file.Each(func(e *bookfile.Entry) error {
 		n++
 		for i, b := range balances {
-			change := assignedChange{date: e.Date, known: c.known[n]}
+			change := assignedChange{date: e.Date, cell: e.DateCell, known: c.known[n]}
 			for _, p := range e.Postings {
 				if b.has(p.Account, p.Currency) {
 					change.amount, change.cell = plus(change.amount, p.Amount), p.AccountCell
 				}
 			}
 			for _, a := range e.Assignments {
-				if b == (assignedBalance{a.Account, a.Currency, a.Inclusive}) {
+				switch {
+				case b != assignedBalance{a.Account, a.Currency, a.Inclusive}:
+				case a.Asserted:
+					change.asserts = !change.known
+				default:
 					change.assumed = &a.Before
 				}
 			}
-			if change.assumed != nil || change.amount.Sign() != 0 {
+			if change.assumed != nil || change.asserts || change.amount.Sign() != 0 {
 				changes[i] = append(changes[i], change)
 			}
 		}
@@ -86,9 +100,6 @@ func (c *checker) changesOf(balances []assignedBalance) ([][]assignedChange, err
 }
 
 func (c *checker) checkAssigned(b assignedBalance, changes []assignedChange) error {
-	slices.SortStableFunc(changes, func(p, q assignedChange) int {
-		return cmp.Compare(p.date, q.date)
-	})
 	var added juno.Amount
 	for i, change := range changes {
 		if change.known {
@@ -100,10 +111,8 @@ func (c *checker) checkAssigned(b assignedBalance, changes []assignedChange) err
 			continue
 		}
 		booked, err := c.balanceThrough(b, change.date)
-		if err != nil { // a ledger that begins at a snapshot may not know the balance of that day
-			c.Notes = append(c.Notes, fmt.Sprintf("the balance assignments of %s are not compared "+
-				"with the books: %v", b.account, err))
-			return c.books.ctx.Err()
+		if err != nil {
+			return c.noteUncompared(b, "assignments", err)
 		}
 		before = plus(before, booked)
 		for j := i + 1; j < len(changes) && changes[j].date == change.date; j++ {
@@ -120,6 +129,51 @@ func (c *checker) checkAssigned(b assignedBalance, changes []assignedChange) err
 		}
 	}
 	return nil
+}
+
+// checkAsserted compares the last new assertion of a balance. It holds within the file, so it holds
+// in the books if they have just the file's known entries. Others of its day may precede or follow.
+func (c *checker) checkAsserted(b assignedBalance, changes []assignedChange) error {
+	asserting := without(changes, func(change assignedChange) bool { return !change.asserts })
+	if len(asserting) == 0 || !c.books.limit.Covers(b.account) {
+		return nil
+	}
+	last := asserting[len(asserting)-1]
+	var inFile, inBooks juno.Amount
+	eve := bookfile.Date(addDays(journal.Date(last.date), -1))
+	for _, day := range []bookfile.Date{eve, last.date} {
+		booked, err := c.balanceThrough(b, day)
+		if err != nil {
+			return c.noteUncompared(b, "assertions", err)
+		}
+		inFile, inBooks = zero, booked
+		for i := 0; i < len(changes) && changes[i].date <= day; i++ {
+			inFile = plus(inFile, changes[i].amount)
+			if !changes[i].known {
+				inBooks = plus(inBooks, changes[i].amount)
+			}
+		}
+		if inFile.Equal(inBooks) {
+			return nil
+		}
+	}
+	text := fmt.Sprintf("the balance assertion on line %s fails in the books: the file has %s for "+
+		"%s on %s, and with it the books have %s; if an opening entry repeats an earlier file, "+
+		"give it the verdict skip with --plan and --decisions", c.lineOf(last.cell),
+		bookfile.Money(inFile, b.currency), b.account, last.date,
+		bookfile.Money(inBooks, b.currency))
+	if c.options.Strict {
+		return errors.New(text)
+	}
+	c.Balances = append(c.Balances, Comparison{true, text})
+	return nil
+}
+
+// noteUncompared is for a ledger that begins at a snapshot, and lacks the balances of earlier days.
+func (c *checker) noteUncompared(b assignedBalance, what string, cause error) error {
+	c.Notes = append(c.Notes, fmt.Sprintf("the balance %s of %s are not compared with the books: "+
+		"%v", what, b.account, cause))
+	return c.books.ctx.Err()
 }
 
 func (c *checker) balanceThrough(b assignedBalance, day bookfile.Date) (juno.Amount, error) {

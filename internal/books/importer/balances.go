@@ -75,8 +75,13 @@ func (c *checker) settleOpening(g *register) {
 		}
 		g.opened = g.explain(excess, before).Sign() == 0
 	}
+	var covered journal.Date
+	if !g.opened && c.options.Match != matchAll {
+		covered = g.book.CoveredSince(g.from, c.transferDays())
+	}
 	for _, it := range g.items {
 		it.presumed = it.Status == imports.Presumed
+		it.beforeGap = it.isOpen() && it.Day < covered && it.Source == "" && !it.isCheque()
 	}
 }
 
@@ -221,7 +226,7 @@ func (c *checker) compareBalances() error {
 		}
 		c.Balances = append(c.Balances, Comparison{differs, text})
 	}
-	if c.options.Strict && len(c.Balances) == 0 {
+	if c.options.Strict && len(c.Balances) == 0 && !c.file.HasAssignments {
 		c.Notes = append(c.Notes, "the file has no balance for --strict to compare")
 	}
 	return nil

@@ -3,6 +3,7 @@ package importer
 import (
 	"fmt"
 
+	"juno"
 	"juno/internal/books/bookfile"
 )
 
@@ -48,4 +49,13 @@ func (c *checker) reportCategories() {
 				`%s: %s; \b before a pattern makes it begin a word`, name, inside))
 		}
 	}
+}
+
+// keepClasses lets the rows of a QIF file go to the existing accounts that are named with a class.
+func (c *checker) keepClasses() error {
+	const query = "SELECT name FROM accounts WHERE name" + inList
+	return eachIn(c.books, query, c.file.ClassedAccounts(), func(row []juno.Value) error {
+		c.file.KeepClass(row[0].Text)
+		return nil
+	})
 }

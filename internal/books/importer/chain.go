@@ -52,6 +52,8 @@ func (c *checker) statementOf(g *register) journal.BankStatement {
 	// Reports are numbered apart from statements, and may repeat each other's rows.
 	if all := c.file.Statements; len(all) > 0 && !all[0].Interim && !c.lastStatement().Interim {
 		s.FirstNumber, s.LastNumber = short(all[0].Number), short(c.lastStatement().Number)
+	} else if len(all) > 0 && g.balance == nil {
+		s.LastNumber = short(reportMark + c.lastStatement().Number)
 	}
 	if g.balance != nil {
 		s.HasBalance, s.Opening, s.Closing = true, g.balance.Amount, g.closing

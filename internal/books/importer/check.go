@@ -222,7 +222,9 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 	}
 	c.countCategory(e)
 	if p := &e.Postings[0]; c.file.Shape == bookfile.Statement && !e.IsOpening() {
-		c.registerOf(p.Account, p.Currency).notePosted(journal.Date(e.Date), p.Amount)
+		c.registerOf(p.Account, p.Currency).notePosted(journal.Date(e.Date), p.Amount, e.Counter())
+	} else if c.file.Shape != bookfile.Statement {
+		c.Turnovers.addEntry(e)
 	}
 	if err := c.redirect(e, c.Entries-1); err != nil {
 		return err

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-func (w *wording) isCheque() bool { return slices.ContainsFunc(chequeWords, w.has) }
+func (w *wording) isCheque() bool { return slices.ContainsFunc(chequeWords, w.Has) }
 
 // isCheque reports whether the memo or the reference of an entry calls it a cheque.
 func (it *item) isCheque() bool {
@@ -16,9 +16,9 @@ func (it *item) isCheque() bool {
 // isWrittenCheque reports whether an entry is a cheque that goes out. The bank pays each by itself.
 func (it *item) isWrittenCheque() bool { return it.Amount.Sign() < 0 && it.isCheque() }
 
-// mayBeCheque reports whether a row is a cheque, or a deposit, which can consist of cheques.
-func (l *line) mayBeCheque() bool {
-	return l.check != "" || l.wording().isCheque() || l.isDeposit()
+// lacksCheque reports whether an entry is a cheque, and a row is neither a cheque nor a deposit.
+func (l *line) lacksCheque(it *item) bool {
+	return it.isCheque() && l.check == "" && !l.wording().isCheque() && !l.isDeposit()
 }
 
 // checkNumber returns the last number of a text without leading zeros, as in "CHK-001042"; it is
@@ -49,7 +49,7 @@ func checkNumberIn(words string) string {
 func (l *line) hasOtherNumber(it *item) bool {
 	number := checkNumber(it.Reference)
 	return l.check != "" && number != "" && number != l.check && l.wording().isCheque() &&
-		!it.wording().has(l.check)
+		!it.wording().Has(l.check)
 }
 
 // contradicts reports whether an entry is a cheque, and a row a charge or another cheque.
@@ -62,9 +62,9 @@ func contradicts(l *line, it *item) bool {
 	}
 	row, memo := l.wording(), it.wording()
 	if !row.isCheque() {
-		return slices.ContainsFunc(chargeWords, row.has) &&
-			!slices.ContainsFunc(chargeWords, memo.has)
+		return slices.ContainsFunc(chargeWords, row.Has) &&
+			!slices.ContainsFunc(chargeWords, memo.Has)
 	}
 	return len(row.numbers) > 0 && len(memo.numbers) > 0 &&
-		!slices.ContainsFunc(row.numbers, memo.has)
+		!slices.ContainsFunc(row.numbers, memo.Has)
 }

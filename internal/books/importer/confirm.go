@@ -81,23 +81,18 @@ const runPairsMin = 3
 
 // confirmByBalances confirms the pairs of the days on which the books move as the bank does. The
 // cleared balance alone proves only that no row is counted twice: it agrees with the bank whether a
-// row is linked with an open item or posted beside it.
-func (c *checker) confirmByBalances(g *register) {
-	if g.balance == nil {
-		return
-	}
+// row is linked with an open item or posted beside it. Through whole, the book balance agrees.
+func (c *checker) confirmByBalances(g *register, whole journal.Date) {
 	var carried journal.Date
 	for _, s := range g.book.Statements {
 		if s.Through < g.through {
 			carried = max(carried, s.Through)
 		}
 	}
-	whole, _ := g.agreesThrough(func(*item) bool { return false })
 	agreed, breaks := g.agreesThrough(func(it *item) bool { return it.Day <= carried })
-	// A cheque, an entry of the last days and a mistyped one each have a reason to be open.
-	inTransit := addDays(g.last, -c.options.days())
+	// A mistyped entry has a reason to be open too, and so has a cheque that is not paid in yet.
 	explained, _ := g.agreesThrough(func(it *item) bool {
-		return it.Day <= carried || it.Day > inTransit || it.line != nil || it.wording().isCheque()
+		return it.Day <= carried || c.isInTransit(g, it) || it.line != nil || it.isCheque()
 	})
 	runs := map[int][]*evidence{}
 	for _, e := range g.matches {
@@ -136,61 +131,52 @@ func (c *checker) confirmByBalances(g *register) {
 
 // disputeBalances doubts the pairs that only balances confirm, if something else speaks against
 // them. Balances also agree if a new payment happens to have the amount of an open item.
-func (c *checker) disputeBalances(g *register, lines []*line) error {
-	whole, _ := g.agreesThrough(func(*item) bool { return false })
-	dispute := func(e *evidence, why reason) {
-		// Earlier releases link such a pair only if the book balance agrees as it is.
-		if max(e.rows[0].date, e.entries[len(e.entries)-1].Day) > whole {
-			why.certainty = likely
+func (c *checker) disputeBalances(g *register, lines []*line, whole journal.Date) error {
+	var ruled []*item
+	hasRule := func(l *line) bool { return l.other != "" }
+	for _, e := range g.matches {
+		if e.reason == byBalances && slices.ContainsFunc(e.rows, hasRule) {
+			ruled = append(ruled, e.entries...)
 		}
-		e.reason = &why
 	}
-	var ruled []*evidence
-	var items []*item
+	err := c.loadAccounts(ruled)
 	usual := sync.OnceValue(func() map[amountKey]*line { return usualRows(lines) })
 	for _, e := range g.matches {
-		switch {
-		case e.reason != byBalances || e.entries[0].stated():
-		case slices.ContainsFunc(e.entries, (*item).isCheque) && !e.rows[0].mayBeCheque():
-			dispute(e, *againstCheque)
-		case len(e.rows) == 1 && len(e.entries) == 1 && e.entries[0].Source == "" &&
-			imports.Conflict(e.rows[0].words[:e.rows[0].described], e.entries[0].Memo):
-			dispute(e, *againstText)
-		case isNumber(e.entries[0].Reference) && e.rows[0].hasOtherNumber(e.entries[0]):
-			dispute(e, *againstNumber)
-		case slices.ContainsFunc(e.rows, func(l *line) bool { return l.other != "" }):
-			ruled, items = append(ruled, e), append(items, e.entries...)
+		l, it := e.rows[0], e.entries[0]
+		isPairByHand := len(e.rows)+len(e.entries) == 2 && it.Source == ""
+		dispute := func(why reason) {
+			// Earlier releases link such a pair only if the book balance agrees as it is.
+			if max(l.date, e.entries[len(e.entries)-1].Day) > whole {
+				why.certainty = likely
+			}
+			e.reason = &why
 		}
-		near := distance(e.rows[0], e.entries[0]) <= c.options.days()
-		if e.reason == byBalances && near && e.hasUnrelatedTexts() {
-			other := usual()[keyOf(e.rows[0].amount)]
-			if other != nil && other.wording().hasOtherNames(e.rows[0].wording()) {
+		switch {
+		case e.reason != byBalances || it.stated():
+		case slices.ContainsFunc(e.entries, l.lacksCheque):
+			dispute(*againstCheque)
+		case isPairByHand && l.conflicts(it):
+			dispute(*againstText)
+		case isNumber(it.Reference) && l.hasOtherNumber(it):
+			dispute(*againstNumber)
+		case slices.ContainsFunc(e.rows, func(l *line) bool {
+			return hasRule(l) && !slices.ContainsFunc(e.entries, l.fitsAccounts)
+		}):
+			dispute(*againstRule)
+		case isPairByHand && distance(l, it) <= c.options.days() && l.isUnrelatedTo(it):
+			other := usual()[keyOf(l.amount)]
+			if other != nil && other.wording().Differ(l.wording().Words, false) {
 				e.reason = againstUsual
 			}
 		}
 	}
-	if err := c.loadAccounts(items); err != nil {
-		return err
-	}
-	for _, e := range ruled {
-		for _, l := range e.rows {
-			if l.other != "" && !slices.ContainsFunc(e.entries, l.fitsAccounts) {
-				dispute(e, *againstRule)
-			}
-		}
-	}
-	return nil
+	return err
 }
 
-// hasUnrelatedTexts reports whether one row and one entry by hand have no word in common.
-func (e *evidence) hasUnrelatedTexts() bool {
-	it := e.entries[0]
-	return len(e.rows)+len(e.entries) == 2 && it.Source == "" &&
-		it.wording().differs(e.rows[0].wording()) && e.sharedWords() == 0
-}
-
-func (e *evidence) sharedWords() int {
-	return e.rows[0].wording().sharedWords(e.entries[0].wording())
+// isUnrelatedTo reports whether a row and an entry both have a text, but no word in common.
+func (l *line) isUnrelatedTo(it *item) bool {
+	row, memo := l.wording(), it.wording()
+	return row.says() && memo.says() && !row.agrees(memo) && l.sharedNames(it) == nil
 }
 
 // usualRows returns for each amount a row that is new, or whose entry names its party. It shows
@@ -199,7 +185,7 @@ func usualRows(lines []*line) map[amountKey]*line {
 	usual := map[amountKey]*line{}
 	for _, l := range lines {
 		if !l.isTaken() || l.item != nil && l.reason != byReference &&
-			l.wording().sharedWords(l.item.wording()) > 0 {
+			l.sharedNames(l.item) != nil {
 			usual[keyOf(l.amount)] = l
 		}
 	}

@@ -35,7 +35,7 @@ func (g *register) reviewOf(it *item) (last review) {
 
 // findDoubled returns the suspected duplicates through the last day of the file.
 func (c *checker) findDoubled(g *register) (all []doubled, err error) {
-	var open, posted []*item
+	var open []*item
 	for _, it := range g.items {
 		if (it.Status == imports.Open || it.Reversal != nil) && !it.Matched && it.Date <= g.last {
 			it.presumed, open = false, append(open, it)
@@ -45,11 +45,9 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 		return nil, nil
 	}
 	from := addDays(open[0].Date, -max(namedDaysMax, c.transferDays()))
-	for _, it := range g.items {
-		if it.Status == imports.Posted && from <= it.Day && it.Day <= g.last {
-			posted = append(posted, it)
-		}
-	}
+	posted := without(g.items, func(it *item) bool {
+		return it.Status != imports.Posted || it.Day < from || it.Day > g.last
+	})
 	if slices.ContainsFunc(open, func(it *item) bool { return it.Source != "" }) {
 		if err := c.loadAccounts(posted); err != nil {
 			return nil, err
@@ -68,7 +66,7 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 		// A review has seen the entries of its time. Of later ones, only a backdated one or a
 		// transfer can repeat its rows.
 		reach := addDays(r.through, c.options.days())
-		unseen := slices.DeleteFunc(slices.Clone(open), func(it *item) bool {
+		unseen := without(open, func(it *item) bool {
 			return it.isVoid() ||
 				r.index != 0 && (it.Index < r.index || it.Date > reach && it.Source == "")
 		})
@@ -97,6 +95,8 @@ func (c *checker) findDoubled(g *register) (all []doubled, err error) {
 // mayRepeat reports whether the entries of some evidence may repeat a posted row with a review.
 func (c *checker) mayRepeat(e *evidence, row *item, r review) bool {
 	switch it := e.entries[0]; {
+	case e.reason == otherPayment:
+		return false
 	case e.isCancelled(), slices.ContainsFunc(e.entries, func(it *item) bool { return it.Matched }):
 		return false // reversing an entry is the remedy for a duplicate
 	case it.Index > row.Index && (e.reason == correctedEntry || it.Date > e.register.last):
@@ -122,20 +122,16 @@ func (c *checker) isDoubtedTransfer(it *item) bool {
 // import of the other account has posted one of the two, and has left a doubt.
 func (c *checker) findDoubledTransfers(g *register) map[imports.Place]*item {
 	isOpen := func(it *item) bool { return it.isOpen() && it.Date <= g.through }
-	day := func(it *item) int { return ordinalOf(it.Date) }
-	byAmount, twins := map[amountKey][]*item{}, map[imports.Place]*item{}
-	for _, it := range g.items {
-		if it.Reversed == 0 {
-			byAmount[keyOf(it.Amount)] = append(byAmount[keyOf(it.Amount)], it)
-		}
-	}
-	for _, equal := range byAmount {
+	twins := map[imports.Place]*item{}
+	standing := without(g.items, func(it *item) bool { return it.Reversed != 0 })
+	for _, equal := range groupBy(standing, itemKey) {
 		slices.SortStableFunc(equal, func(p, q *item) int { return cmp.Compare(p.Date, q.Date) })
 		for _, it := range equal {
 			if !c.isDoubtedTransfer(it) {
 				continue
 			}
-			for _, other := range between(equal, day, day(it)-c.transferDays(), day(it)) {
+			day := itemDate(it)
+			for _, other := range between(equal, itemDate, day-c.transferDays(), day) {
 				switch {
 				case other.Index > c.books.runAt(it.Index, it.actor).index:
 				case isOpen(it):
@@ -155,6 +151,7 @@ func postedLine(it *item, n int) *line {
 	l.n, l.described, l.check = n, len(l.words), checkNumberIn(l.words)
 	if len(it.accounts) > 0 {
 		l.other = it.accounts[len(it.accounts)-1]
+		l.counter = l.other
 	}
 	return l
 }
@@ -163,7 +160,7 @@ func postedLine(it *item, n int) *line {
 func (c *checker) reviewKnown() error {
 	c.doubledAt = map[usedAt]*evidence{}
 	for _, g := range c.registerList {
-		c.settle(g, slices.DeleteFunc(slices.Clone(c.evidence), func(e *evidence) bool {
+		c.settle(g, without(c.evidence, func(e *evidence) bool {
 			return e.register != g || e.verdict != verdictLink
 		}))
 		found, err := c.findDoubled(g)

@@ -49,44 +49,33 @@ func (e *evidence) claim() string {
 
 // refuseDoubts returns the first refusal among the verdicts.
 func (c *checker) refuseDoubts() error {
-	refused := slices.DeleteFunc(c.doubts(), func(e *evidence) bool {
-		return e.verdict != verdictRefuse
-	})
+	refused := without(c.evidence, func(e *evidence) bool { return e.verdict != verdictRefuse })
 	if len(refused) == 0 {
 		return nil
 	}
-	e, more, flags := refused[0], "", "--match none posts all such rows"
-	if e.fault != nil {
-		return e.fault
-	}
+	e, more := refused[0], ""
 	if len(refused) > 1 {
 		more = fmt.Sprintf(" (further doubts: %d)", len(refused)-1)
 	}
-	if e.reason.certainty <= likely {
-		flags = "--match all links all such rows, and --match none posts them"
-	}
-	return fmt.Errorf("line %s may be %s%s: %s; %s", c.lineOf(e.rows[0].cell), e.claim(), more,
-		planRemedy, flags)
+	return cmp.Or(e.fault, fmt.Errorf("line %s may be %s%s: %s", c.lineOf(e.rows[0].cell),
+		e.claim(), more, planRemedy))
 }
 
-// noteVerdicts reports the doubtful rows, and counts the others whose reason has a note.
+// noteVerdicts reports the doubtful rows and links, and counts the others whose reason has a note.
 func (c *checker) noteVerdicts() {
-	c.noteDoubts(c.doubts())
-	c.noteWeakLinks()
-	c.noteOverdue()
-	var reasons []*reason
-	tallies := map[*reason]*tally{}
-	for _, e := range c.evidence {
-		if e.reason.certainty != distinct || c.known[e.rows[0].n] {
-			continue
+	posted := slices.Concat(c.doubts(), c.evidenceBy(otherPayment))
+	c.noteEach(posted, "is posted, and may be", "so are %d further rows",
+		"if such rows are already in the books, "+c.remedy("reverse one entry of each pair"))
+	c.noteEach(c.weakLinks(), "is taken for", "%d further links may be wrong too; juno reconcile "+
+		"lists all of them while the file is not imported",
+		"if such a row is another payment, "+c.remedy("post it by hand"))
+	c.noteOverdue(posted)
+	for _, why := range []*reason{nextPayment, otherID, otherBankID, exchanged} {
+		var rows tally
+		for _, e := range c.evidenceBy(why) {
+			rows.addCell(e.rows[0].cell)
 		}
-		if tallies[e.reason] == nil {
-			tallies[e.reason], reasons = new(tally), append(reasons, e.reason)
-		}
-		tallies[e.reason].addCell(e.rows[0].cell)
-	}
-	for _, r := range reasons {
-		c.noteTally(*tallies[r], r.claim, "")
+		c.noteTally(rows, why.claim, "")
 	}
 	if c.unsearched {
 		c.Notes = append(c.Notes, unsearchedNote)
@@ -97,17 +86,23 @@ func (c *checker) noteVerdicts() {
 	}
 }
 
-func (c *checker) noteDoubts(doubts []*evidence) {
-	for _, e := range doubts[:min(len(doubts), doubtsMax)] {
-		c.Notes = append(c.Notes, fmt.Sprintf("line %s is posted, and may be %s",
-			c.lineOf(e.rows[0].cell), e.claim()))
+// evidenceBy returns the evidence of one reason whose rows are posted.
+func (c *checker) evidenceBy(r *reason) []*evidence {
+	return without(c.evidence, func(e *evidence) bool {
+		return e.reason != r || c.known[e.rows[0].n]
+	})
+}
+
+// noteEach names the first rows of some evidence, counts the rest, and gives a remedy.
+func (c *checker) noteEach(all []*evidence, what, rest, remedy string) {
+	for _, e := range all[:min(len(all), doubtsMax)] {
+		c.Notes = append(c.Notes, "line "+c.lineOf(e.rows[0].cell)+" "+what+" "+e.claim())
 	}
-	if more := len(doubts) - doubtsMax; more > 0 {
-		c.Notes = append(c.Notes, fmt.Sprintf("so are %d further rows", more))
+	if len(all) > doubtsMax {
+		c.Notes = append(c.Notes, fmt.Sprintf(rest, len(all)-doubtsMax))
 	}
-	if len(doubts) > 0 {
-		c.Notes = append(c.Notes, "if such rows are already in the books, "+
-			c.remedy("reverse one entry of each pair"))
+	if len(all) > 0 {
+		c.Notes = append(c.Notes, remedy)
 	}
 }
 
@@ -126,32 +121,13 @@ func (e *evidence) isWeakLink() bool {
 	return e.verdict == verdictLink && e.reason.certainty.isReported()
 }
 
-// noteWeakLinks names the links that may be wrong: first those that --strict would have refused,
-// and then those with the fewest shared words.
-func (c *checker) noteWeakLinks() {
-	type link struct {
-		*evidence
-		shared int
-	}
-	var links []link
-	for _, e := range c.evidence {
-		if e.isWeakLink() {
-			links = append(links, link{e, e.sharedWords()})
-		}
-	}
-	if len(links) == 0 {
-		return
-	}
-	slices.SortStableFunc(links, func(a, b link) int {
-		return cmp.Or(cmp.Compare(b.reason.certainty, a.reason.certainty), a.shared-b.shared)
+// weakLinks returns the links that may be wrong: first those that --strict would have refused, and
+// then those with the fewest shared words.
+func (c *checker) weakLinks() []*evidence {
+	links := without(c.evidence, func(e *evidence) bool { return !e.isWeakLink() })
+	shared := func(e *evidence) int { return len(e.rows[0].sharedNames(e.entries[0])) }
+	slices.SortStableFunc(links, func(a, b *evidence) int {
+		return cmp.Or(cmp.Compare(b.reason.certainty, a.reason.certainty), shared(a)-shared(b))
 	})
-	for _, e := range links[:min(len(links), doubtsMax)] {
-		c.Notes = append(c.Notes, fmt.Sprintf("line %s is taken for %s", c.lineOf(e.rows[0].cell),
-			e.claim()))
-	}
-	if more := len(links) - doubtsMax; more > 0 {
-		c.Notes = append(c.Notes, fmt.Sprintf("%d further links may be wrong too; juno reconcile "+
-			"lists all of them while the file is not imported", more))
-	}
-	c.Notes = append(c.Notes, "if such a row is another payment, "+c.remedy("post it by hand"))
+	return links
 }

@@ -32,7 +32,7 @@ func (e *evidence) isResemblance() bool {
 func (f *findings) isFree(l *line) bool { return f.byRow[l] == nil || f.byRow[l].isResemblance() }
 
 func (f *findings) free(lines []*line) []*line {
-	return slices.DeleteFunc(slices.Clone(lines), func(l *line) bool { return !f.isFree(l) })
+	return without(lines, func(l *line) bool { return !f.isFree(l) })
 }
 
 func (f *findings) add(e *evidence) {

@@ -14,14 +14,21 @@ import (
 // download must not stop at its first row with a fee.
 func (c *checker) judgeIgnoredColumn() error {
 	doubt := c.file.Doubt
-	if doubt == nil && c.file.LiabilityDoubt != nil {
+	if ofDebt := cmp.Or(c.file.SignDoubt, c.file.LiabilityDoubt); doubt == nil && ofDebt != nil {
 		const query = "SELECT 1 FROM accounts WHERE name = ? AND kind = 'liability'"
 		if err := c.books.each(query, func([]juno.Value) error {
-			doubt = c.file.LiabilityDoubt
+			doubt = ofDebt
 			return nil
 		}, c.account); err != nil {
 			return err
 		}
+	}
+	switch signs := c.file.SignDoubt; {
+	case signs == nil || signs == doubt:
+	case c.options.Strict:
+		return signs
+	default:
+		c.Notes = append(c.Notes, signs.Error())
 	}
 	switch f := c.file; {
 	case f.UnmarkedDoubt == nil || !f.UnmarkedOut && !c.books.hadUnmarkedOut(c.account):

@@ -62,6 +62,9 @@ type Options struct {
 
 	purpose  purpose
 	reposted map[usedAt]bool // the reversed entries whose rows a decision posts again
+	// What an earlier round of judge has found: see findRenewed and findEarlierPages.
+	renewed map[usedAt]bool
+	pages   map[int64]int
 	// The user has given the bank's balance, or its number for the account.
 	givesBalance, namesBankAccount bool
 
@@ -163,6 +166,8 @@ type Plan struct {
 	Notes []string
 	// Categories count the missing rows of a statement by rule.
 	Categories []Category
+	// Turnovers sum all rows of a statement, or the missing entries of any other file.
+	Turnovers Turnovers
 
 	ledger  Ledger
 	file    *bookfile.File
@@ -211,8 +216,8 @@ func Check(
 		return nil, err
 	}
 	err = inTurn(c.refuseDoubts, func() error { return c.checkEntries(progress) },
-		c.compareBalances, c.planStatements, c.planLinks, c.planMoves, c.planAccounts, c.planTurn,
-		c.planLease, c.checkAssignments, c.planPrices)
+		c.compareBalances, c.planStatements, c.planLinks, c.planMoves, c.planItemized,
+		c.planAccounts, c.planTurn, c.planLease, c.checkAssignments, c.planPrices)
 	if err != nil {
 		return nil, err
 	}
@@ -249,6 +254,15 @@ func judge(
 			return judge(ctx, ledger, file, client, o, progress)
 		}
 	}
+	if err == nil && len(o.renewed)+len(o.pages) == 0 {
+		o.renewed, err = c.findRenewed()
+		if err == nil {
+			o.pages, err = c.findEarlierPages()
+		}
+		if err == nil && len(o.renewed)+len(o.pages) > 0 {
+			return judge(ctx, ledger, file, client, o, progress)
+		}
+	}
 	if err == nil && o.Decisions != nil {
 		var reposts map[usedAt]bool
 		reposts, err = c.applyDecisions()
@@ -261,7 +275,8 @@ func judge(
 	if err != nil {
 		return nil, err
 	}
-	c.options.reposted = nil // a new plan checks the decisions again
+	// A new plan checks the decisions and the books again.
+	c.options.reposted, c.options.renewed, c.options.pages = nil, nil, nil
 	return c, c.applyVerdicts()
 }
 
@@ -280,6 +295,7 @@ func newChecker(
 		registers:  map[flowKey]*register{}, suspended: map[string]suspended{},
 	}
 	c.evidenceOf, c.reviews = map[int]*evidence{}, o.purpose != importing || o.Decisions != nil
+	maps.Copy(c.chained, o.pages)
 	if o.Recategorize || c.reviews {
 		c.entryOf, c.corrections = map[int]usedAt{}, corrections{}
 	}
@@ -291,7 +307,7 @@ func newChecker(
 		return nil, cmp.Or(file.Doubt, err)
 	}
 	c.prefetchFile()
-	return c, c.judgeIgnoredColumn()
+	return c, inTurn(c.keepClasses, c.judgeIgnoredColumn)
 }
 
 func (c *checker) checkOptions() error {

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
 
@@ -22,26 +24,17 @@ func (s *search) isCounterpart(l *line, it *item) bool {
 		return false
 	}
 	// An entry counts as a statement's once any statement has it, and else as a report's.
-	runs := []*run{s.c.books.runAt(it.Index, it.actor)}
-	for _, link := range it.Links {
-		isLinker := func(r *run) bool { return r.index == link.By }
-		if at := slices.IndexFunc(s.c.books.runs, isLinker); at >= 0 {
-			runs = append(runs, s.c.books.runs[at])
-		}
-	}
 	inStatement, inReport := false, false
-	for _, r := range runs {
-		for i := 0; r != nil && i < len(r.statements); i++ {
-			if b := &r.statements[i]; b.Account == s.account && b.BankAccount != "" &&
-				sameBankAccount(b.BankAccount, s.c.file.BankAccount) {
-				inStatement, inReport = inStatement || b.HasBalance, inReport || !b.HasBalance
-			}
+	for _, b := range s.book.Statements {
+		isLinker := func(l imports.Link) bool { return l.By == b.Index }
+		if (b.Index == it.By || slices.ContainsFunc(it.Links, isLinker)) && b.BankAccount != "" &&
+			sameBankAccount(b.BankAccount, s.c.file.BankAccount) {
+			inStatement, inReport = inStatement || b.HasBalance, inReport || !b.HasBalance
 		}
 	}
-	if isReport {
-		return inStatement
-	}
-	return inReport && !inStatement
+	// A statement that is imported with a report has that one's payments in the place of a total.
+	isItemized := (l.parts != nil || l.items != nil) && bookfile.IsDerived(it.Reference)
+	return inStatement && (isReport || isItemized) || inReport && !inStatement && !isReport
 }
 
 // pairValueDates pairs the rows of a report that has only value dates with their counterparts.

@@ -82,3 +82,21 @@ func TestInterimReportsWithoutAgreeingBalances(t *testing.T) {
 		"C\n:86:Late\n:62F:C250302USD591,\n", options, "2 added, 2 known")
 	b.want(report+":61:250303C30,NTRFNONREF//N1\n", options, "1 added")
 }
+
+func TestPaymentsLeaveSuspenseWithTheirReport(t *testing.T) {
+	testenv.Slow(t)
+	const options = strictly + "; match invoice 1 -> sales"
+	notice := "<Document><BkToCstmrDbtCdtNtfctn><Ntfctn><Acct><Id><IBAN>77</IBAN></Id></Acct>" +
+		camtBooking("N", "", 30, 10, 20) + "</Ntfctn></BkToCstmrDbtCdtNtfctn></Document>"
+	b := newShop(t)
+	b.want(":20:S\n:25:77\n:60F:C250301USD0,\n:61:250302C30,NTRF\n:62F:C250302USD30,\n", options,
+		"1 added")
+	statement := b.last
+	b.want(notice, options, "0 added…2 matched, 1 moved")
+	b.undo(b.last, "1 reversed")
+	b.wantBooks("bank 30 suspense -30")
+	b.want(notice, options, "1 moved")
+	b.wantBooks("bank 30 sales -10 suspense -20")
+	b.undo(statement, "2 reversed")
+	b.wantBooks("")
+}

@@ -108,7 +108,7 @@ func (c *checker) claimFor(n int, at usedAt) bool {
 		c.entryOf[n] = at
 	}
 	if c.known[n] && c.cancelled[at] {
-		c.kept = append(c.kept, at)
+		c.kept = append(c.kept, keptRow{at, n})
 	}
 	return c.known[n]
 }

@@ -64,14 +64,12 @@ type openEntries struct {
 }
 
 func newOpenEntries(g *register, taken map[*imports.Item]bool) *openEntries {
-	o := &openEntries{byAmount: map[amountKey][]*item{}, taken: taken}
-	o.inLog = slices.DeleteFunc(slices.Clone(g.items), func(it *item) bool {
+	o := &openEntries{taken: taken}
+	o.inLog = without(g.items, func(it *item) bool {
 		return it.Status != imports.Open || it.claimed || it.Source != "" || taken[&it.Item]
 	})
 	slices.SortStableFunc(o.inLog, func(p, q *item) int { return cmp.Compare(p.Index, q.Index) })
-	for _, it := range o.inLog {
-		o.byAmount[keyOf(it.Amount)] = append(o.byAmount[keyOf(it.Amount)], it)
-	}
+	o.byAmount = groupBy(o.inLog, itemKey)
 	return o
 }
 

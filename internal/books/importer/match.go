@@ -28,6 +28,7 @@ type line struct {
 	// text and id are the hashes that a link has.
 	text, id string
 	other    string // its other account; empty if nothing chose one
+	counter  string // the same, or else that of --counter-account
 	// The first row of a batch has the number of its rows, and the hash of its id.
 	batchSize int
 	batchID   string
@@ -48,8 +49,6 @@ type pairing struct {
 }
 
 func pair(l *line, it *item, certain bool) { l.item, it.line, l.certain = it, l, certain }
-
-func (l *line) unpair() { l.item.line, l.item = nil, nil }
 
 // prove pairs a line for good.
 func (l *line) prove(it *item, why *reason) {
@@ -76,8 +75,9 @@ func (c *checker) matchRows() (all []*evidence, err error) {
 		return nil, nil
 	}
 	c.countMissing()
+	examinesKnown := c.reviews || c.options.Recategorize || len(c.kept) > 0
 	for _, g := range c.registerList {
-		if g.missing == 0 && g.balance == nil && !c.reviews && !c.options.Recategorize {
+		if g.missing == 0 && g.balance == nil && !examinesKnown {
 			continue
 		}
 		if err := c.loadRegister(g); err != nil {
@@ -99,7 +99,7 @@ func (c *checker) matchRows() (all []*evidence, err error) {
 func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error) {
 	c.settleOpening(g)
 	oldest := addDays(g.first, -max(namedDaysMax, c.options.days()))
-	items := slices.DeleteFunc(slices.Clone(g.items), func(it *item) bool {
+	items := without(g.items, func(it *item) bool {
 		return it.claimed || it.apart ||
 			it.Status != imports.Open && !it.stated() && (!it.presumed || it.Day < oldest)
 	})
@@ -117,15 +117,17 @@ func (c *checker) matchRegister(g *register, lines []*line) ([]*evidence, error)
 		c.settle(g, linkable(found))
 	}
 	g.confirmOverlap()
-	c.confirmByBalances(g)
-	return found, c.disputeBalances(g, lines)
+	if g.balance == nil {
+		return found, nil
+	}
+	whole, _ := g.agreesThrough(func(*item) bool { return false })
+	c.confirmByBalances(g, whole)
+	return found, c.disputeBalances(g, lines, whole)
 }
 
 // linkable returns the evidence whose rows and entries have the same sum.
 func linkable(all []*evidence) []*evidence {
-	return slices.DeleteFunc(slices.Clone(all), func(e *evidence) bool {
-		return e.reason.certainty > likely
-	})
+	return without(all, func(e *evidence) bool { return e.reason.certainty > likely })
 }
 
 // oddLinesMax bounds the memory for rows whose amount no entry has.
@@ -183,8 +185,9 @@ func (c *checker) newLine(e *bookfile.Entry, n int) *line {
 	if e.Batch.Size > 1 && e.Batch.Place == 0 {
 		l.batchSize, l.batchID = e.Batch.Size, shortHash(e.Batch.ID)
 	}
+	l.counter = strings.Clone(e.Counter())
 	if !c.file.IsUncategorized(e) {
-		l.other = strings.Clone(e.Postings[len(e.Postings)-1].Account)
+		l.other = l.counter
 	}
 	return l
 }

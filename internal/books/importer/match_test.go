@@ -122,13 +122,13 @@ func TestMatching(t *testing.T) {
 		}, "bank -60 savings 30 sales 30"},
 		"a batch is one row or several": {[]step{
 			{booked("", "03-08", -30)},
-			{"08,Fee,-1;08,Ann,-10;08,Bob,-20", "strict", "one of 2 rows…--match none"},
+			{"08,Fee,-1;08,Ann,-10;08,Bob,-20", "strict", "one of 2 rows…--plan"},
 			{"30,Ann,-10;30,Bob,-20", "strict", "2 added"},
 			{"30,Payroll,-30", "match-days 0", "1 added…line 2 is posted, and may be the sum"},
 		}, "bank -90 sales 30 suspense 60"},
 		"it may be a second payment": {[]step{
 			{booked(`ref "p"`, "03-08", 50)},
-			{"10,Ann,50", "strict", "line 2 may be entry…(p)…--match all…--match none"},
+			{"10,Ann,50", "strict", "line 2 may be entry…(p)…--plan"},
 			{"10,Ann,50", "", "1 added…line 2 is posted, and may be…(p)…--undo…--plan"},
 			{"11,Bob,50", "strict; match none", "1 added"},
 		}, "bank 150 sales -50 suspense -100"},

@@ -17,29 +17,28 @@ const typedScale = 3
 // pairSimilar gives each open item the nearest row that resembles it, but has another amount.
 func (s *search) pairSimilar() error {
 	lines, items := s.leftovers()
-	if len(lines) == 0 {
-		return nil
-	}
 	items = slices.DeleteFunc(items, (*item).stated)
-	s.pairNearest(lines, items, s.resembles)
+	s.pairNearest(lines, items, otherAmount, s.resembles)
 	// A close amount counts only beside the same party or account, and accounts must be read first.
 	var near []*item
-	s.pairNearest(lines, items, func(l *line, it *item) bool {
+	s.pairNearest(lines, items, otherAmount, func(l *line, it *item) bool {
 		isClose := s.isClose(l, it)
 		if isClose && l.other != "" && (near == nil || near[len(near)-1] != it) {
 			near = append(near, it)
 		}
-		return isClose && it.wording().sharedWords(l.wording()) > 0
+		return isClose && l.sharedNames(it) != nil
 	})
 	err := s.c.loadAccounts(near)
-	s.pairNearest(lines, near, func(l *line, it *item) bool {
+	s.pairNearest(lines, near, otherAmount, func(l *line, it *item) bool {
 		return s.isClose(l, it) && l.fitsAccounts(it)
 	})
 	addDifferences(lines, items)
 	return err
 }
 
-func (s *search) pairNearest(lines []*line, items []*item, fits func(*line, *item) bool) {
+func (s *search) pairNearest(
+	lines []*line, items []*item, why *reason, fits func(*line, *item) bool,
+) {
 	const stepsOfComparison = 4
 	slow := s.c.transferDays()
 	s.work = searchStepsMax
@@ -58,12 +57,10 @@ func (s *search) pairNearest(lines []*line, items []*item, fits func(*line, *ite
 				best = l
 			}
 		}
-		switch {
-		case best == nil:
-		case it.Source != "":
+		if best != nil && it.Source != "" {
 			best.prove(it, feeTransfer)
-		default:
-			best.prove(it, otherAmount)
+		} else if best != nil {
+			best.prove(it, why)
 		}
 	}
 }
@@ -71,17 +68,22 @@ func (s *search) pairNearest(lines []*line, items []*item, fits func(*line, *ite
 // closeShare is the inverse of the largest charge or discount by which two amounts are close.
 const closeShare = 20
 
-// isClose reports whether a near row has an entry's amount, but for one slip, a charge or a
-// discount. Any two small amounts can be that close, so it is no evidence by itself.
-func (s *search) isClose(l *line, it *item) bool {
-	if distance(l, it) > s.days || it.Source != "" || it.presumed || it.Day > s.last ||
-		l.amount.Sign() != it.Amount.Sign() {
-		return false
-	}
-	gap, okGap := minus(l.amount, it.Amount).Abs().Minor(typedScale)
+// areClose reports whether a row has an entry's amount, but for one slip, a charge or a discount.
+// Any two small amounts can be that close, so it is no evidence by itself.
+func areClose(l *line, it *item) bool {
+	gap, okGap := minus(l.amount.Abs(), it.Amount.Abs()).Abs().Minor(typedScale)
 	size, ok := it.Amount.Abs().Minor(typedScale)
-	return (okGap && ok && gap <= size/closeShare || isMistyped(l.amount, it.Amount)) &&
-		(l.mayBeCheque() || !it.isCheque()) && !contradicts(l, it)
+	return okGap && ok && gap <= size/closeShare || isMistyped(l.amount, it.Amount)
+}
+
+func (s *search) isClose(l *line, it *item) bool {
+	return s.isNear(l, it) && !it.presumed && it.Day <= s.last && areClose(l, it) &&
+		!l.lacksCheque(it) && !contradicts(l, it)
+}
+
+// isNear reports whether an entry by hand is near a row, and has its direction.
+func (s *search) isNear(l *line, it *item) bool {
+	return distance(l, it) <= s.days && it.Source == "" && l.amount.Sign() == it.Amount.Sign()
 }
 
 // addDifferences completes each pair of different amounts by a later entry of their difference.
@@ -107,10 +109,11 @@ func (s *search) resembles(l *line, it *item) bool {
 	case l.amount.Sign() != it.Amount.Sign() && !l.amount.Equal(it.Amount.Neg()):
 		return false
 	case it.Source != "":
-		return l.amount.Sign() == it.Amount.Sign() && imports.Covers(it.Source, l.other) &&
+		return l.amount.Sign() == it.Amount.Sign() && imports.Covers(it.Source, l.counter) &&
 			distance(l, it) <= s.c.transferDays()
 	case distance(l, it) <= s.days:
-		return it.wording().agrees(l.wording()) || isTransposed(l.amount, it.Amount) ||
+		return isTransposed(l.amount, it.Amount) || it.wording().agrees(l.wording()) &&
+			(areClose(l, it) || it.text.sharesNumber(l.parsed) || it.isVoid()) ||
 			len(it.Reference) >= 3 && strings.Contains(" "+l.words, " "+wordsOf(it.Reference))
 	}
 	return l.ordinal > it.ordinal && it.wording().agrees(l.wording()) &&

@@ -74,7 +74,7 @@ func (g *register) claimLinks(
 	amountOf := func(k *linkedItem) juno.Amount { return k.link.Amount }
 	parts := all[:min(len(all), 1)]
 	if len(parts) == 0 || !amountOf(parts[0]).Equal(l.amount) {
-		parts = imports.Subset(slices.DeleteFunc(slices.Clone(all), isUsed), amountOf, l.amount, 1)
+		parts = imports.Subset(without(all, isUsed), amountOf, l.amount, 1)
 	}
 	for _, k := range parts {
 		k.used, k.claimed, claimedBy[k.item] = true, true, k.link.By
@@ -107,7 +107,7 @@ func (s *search) pairBatchIDs(lines []*line) {
 		}
 	}
 	for _, l := range lines {
-		items := slices.DeleteFunc(slices.Clone(byID[l.id]), func(it *item) bool {
+		items := without(byID[l.id], func(it *item) bool {
 			return it.line != nil || it.Date != l.date
 		})
 		if len(items) > 0 && sumOf(items).Equal(l.amount) {

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
 
@@ -13,29 +14,38 @@ import (
 // and the entry never clears. So every such duplicate shows as an item that is open for too long.
 // The books may be closed before then, so a recent item is reported too if a row may include it.
 
-// isOverdue reports whether the bank should have had an open item by the statement's last day. An
-// interim report need not list every payment.
+// isInTransit reports whether the bank can still lack an item on the statement's last day.
+func (c *checker) isInTransit(g *register, it *item) bool {
+	age := daysBetween(it.Date, g.through)
+	return age <= 2*c.options.days() || it.Source != "" && age <= c.transferDays() ||
+		it.Source == "" && age <= namedDaysMax && it.isWrittenCheque()
+}
+
+// isOverdue reports whether an open item is late. An interim report need not list every payment.
 func (c *checker) isOverdue(g *register, it *item) bool {
-	switch age := daysBetween(it.Date, g.through); {
-	case !it.isOpen() || age <= 2*c.options.days() || c.lastStatement().Interim:
-		return false
-	case it.Source != "":
-		return age > c.transferDays()
-	default:
-		return age > namedDaysMax || !it.isWrittenCheque()
-	}
+	return it.isOpen() && !c.isInTransit(g, it) && !c.lastStatement().Interim
 }
 
-// mayBePosted reports whether a posted row may be, or include, an open item. Cheques and transfers
-// have rows of their own.
+// mayBePosted reports whether a posted row may be, or include, an open item. A cheque has a row of
+// its own. That of a transfer goes to the other account or to suspense, whatever fee it has lost.
 func (c *checker) mayBePosted(g *register, it *item) bool {
-	return c.isOverdue(g, it) || it.isOpen() && it.Source == "" && it.Date <= g.through &&
-		addDays(it.Date, -c.options.days()) <= g.lastPosted[it.Amount.Sign()] &&
-		!it.isWrittenCheque()
+	last := func(to string) journal.Date { return g.lastPosted[transferKey{to, it.Amount.Sign()}] }
+	near := addDays(it.Date, -c.options.days())
+	switch {
+	case c.isOverdue(g, it):
+		return true
+	case it.Source == "":
+		return it.isOpen() && it.Date <= g.through && near <= last("") && !it.isWrittenCheque()
+	}
+	unproven := it.Status == imports.Presumed && daysBetween(it.Date, g.first) <= c.transferDays()
+	return (it.isOpen() || unproven) &&
+		near <= max(last(it.Source), last(bookfile.DefaultCounterAccount))
 }
 
-func (g *register) notePosted(day journal.Date, amount juno.Amount) {
-	g.lastPosted[amount.Sign()] = max(g.lastPosted[amount.Sign()], day)
+func (g *register) notePosted(day journal.Date, amount juno.Amount, counter string) {
+	for _, key := range [...]transferKey{{"", amount.Sign()}, {counter, amount.Sign()}} {
+		g.lastPosted[key] = max(g.lastPosted[key], day)
+	}
 }
 
 func (g *register) ageOf(it *item) string {
@@ -46,42 +56,31 @@ func (g *register) ageOf(it *item) string {
 }
 
 // noteOverdue reports the open items that may be posted twice, unless a doubt names them.
-func (c *checker) noteOverdue() {
+// It names the newest, because earlier imports have reported the others.
+func (c *checker) noteOverdue(doubts []*evidence) {
 	doubted := map[*item]bool{}
-	for _, e := range c.doubts() {
+	for _, e := range doubts {
 		for _, it := range e.entries {
 			doubted[it] = true
 		}
 	}
 	for _, g := range c.registerList {
-		var all []*item
+		var names []string
 		for _, it := range g.items {
 			if g.missing > 0 && !doubted[it] &&
 				(it.overruled && it.isOpen() || c.mayBePosted(g, it)) {
-				all = append(all, it)
+				names = append(names, it.name()+" of "+bookfile.Money(it.Amount, g.currency))
+				if c.isOverdue(g, it) {
+					names[len(names)-1] += ", " + g.ageOf(it)
+				}
 			}
 		}
-		if len(all) > 0 {
-			c.Notes = append(c.Notes, fmt.Sprintf("the bank still lacks %s; if a posted row is "+
-				"or includes such a payment, it is booked twice: reverse the entry",
-				c.describeOpen(g, all)))
+		if n := len(names) - doubtsMax; n > 0 {
+			names = append(names[n:], fmt.Sprint(n, " older ones, which juno reconcile lists"))
+		}
+		if len(names) > 0 {
+			c.Notes = append(c.Notes, "the bank still lacks "+strings.Join(names, ", and ")+"; if "+
+				"a posted row is or includes such a payment, it is booked twice: reverse the entry")
 		}
 	}
-}
-
-// describeOpen names the newest items, because earlier imports have reported the others.
-func (c *checker) describeOpen(g *register, all []*item) string {
-	older := max(0, len(all)-doubtsMax)
-	var names []string
-	for _, it := range all[older:] {
-		name := fmt.Sprintf("%s of %s", it.name(), bookfile.Money(it.Amount, g.currency))
-		if c.isOverdue(g, it) {
-			name += ", " + g.ageOf(it)
-		}
-		names = append(names, name)
-	}
-	if older > 0 {
-		names = append(names, fmt.Sprintf("%d older ones, which juno reconcile lists", older))
-	}
-	return strings.Join(names, ", and ")
 }

@@ -109,7 +109,7 @@ func preferEarlier(lines []*line, items []*item, days int) {
 		}
 		items = skipBefore(items, l.ordinal-days)
 		if len(items) > 0 && items[0].ordinal <= l.ordinal {
-			l.unpair()
+			l.item.line = nil
 			pair(l, items[0], false)
 		}
 	}
@@ -118,7 +118,7 @@ func preferEarlier(lines []*line, items []*item, days int) {
 // pairByRules pairs the lines of each category among themselves. Of rows with one amount, an entry
 // takes that whose rule names the entry's other account, or else one that no rule fits.
 func (b *bucket) pairByRules(days int, due func(*item) bool) {
-	byOther := b.linesByOther()
+	byOther := groupBy(b.lines, func(l *line) string { return l.other })
 	others := slices.Sorted(maps.Keys(byOther))
 	for _, other := range slices.Backward(others) {
 		b.extend(byOther[other], days, func(it *item) bool {
@@ -150,15 +150,22 @@ func (b *bucket) extend(lines []*line, days int, fits func(*item) bool) {
 	if len(open) == len(held) {
 		return
 	}
-	pairNear(open, slices.DeleteFunc(slices.Clone(b.items), func(it *item) bool {
+	pairNear(open, without(b.items, func(it *item) bool {
 		return !held[it] && (it.line != nil || !fits(it))
 	}), days)
 }
 
-func (b *bucket) linesByOther() map[string][]*line {
-	all := map[string][]*line{}
-	for _, l := range b.lines {
-		all[l.other] = append(all[l.other], l)
+// groupBy returns the elements of a list under their keys, in their order.
+func groupBy[T any, K comparable](all []T, key func(T) K) map[K][]T {
+	groups := map[K][]T{}
+	for _, x := range all {
+		k := key(x)
+		groups[k] = append(groups[k], x)
 	}
-	return all
+	return groups
+}
+
+// without returns a copy of a list that lacks some elements.
+func without[T any](all []T, unwanted func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), unwanted)
 }

@@ -52,15 +52,18 @@ func (c *checker) planPrices() error {
 	if err != nil {
 		return err
 	}
-	var causes []string
+	var causes, beside []string
 	left := map[string][]bookfile.Price{}
 	for _, p := range missing {
 		cause := obstacle
 		if cause == "" {
-			_, replaces := stored[keyOfPrice(p)]
+			_, replaces := stored.rates[keyOfPrice(p)]
 			cause = c.planPrice(p, replaces)
 		}
 		if cause == "" {
+			if stored.byHand[[2]string{p.Currency, p.Quote}] && c.options.Prices != pricesAll {
+				beside = append(beside, priceCommand(p))
+			}
 			continue
 		}
 		if left[cause] == nil {
@@ -72,21 +75,40 @@ func (c *checker) planPrices() error {
 		c.Notes = append(c.Notes, fmt.Sprintf("prices that are not set: %d, such as %q; %s",
 			len(left[cause]), priceCommand(left[cause][0]), cause))
 	}
+	if len(beside) > 0 {
+		c.Notes = append(c.Notes, fmt.Sprintf("new prices beside rates that were set by hand: %d, "+
+			"such as %q; they change converted reports, and --prices none leaves them out",
+			len(beside), beside[0]))
+	}
 	return nil
+}
+
+// storedPrices are those of the ledger.
+type storedPrices struct {
+	rates map[priceKey]juno.Amount
+	// byHand has the pairs with a price that no import has set, in both directions.
+	byHand map[[2]string]bool
 }
 
 // missingPrices returns the last price of each pair and day in the file, unless the ledger has that
 // rate, and the rates of the ledger.
-func (c *checker) missingPrices() ([]bookfile.Price, map[priceKey]juno.Amount, error) {
-	stored, seen := map[priceKey]juno.Amount{}, map[priceKey]bool{}
-	err := c.books.each("SELECT date, base, quote, rate FROM prices", func(row []juno.Value) error {
-		stored[priceKey{dateOf(row[0]), row[1].Text, row[2].Text}], _ = amountOf(row[3])
+func (c *checker) missingPrices() ([]bookfile.Price, storedPrices, error) {
+	stored := storedPrices{map[priceKey]juno.Amount{}, map[[2]string]bool{}}
+	seen := map[priceKey]bool{}
+	const query = "SELECT date, base, quote, rate, log_index FROM prices"
+	err := c.books.each(query, func(row []juno.Value) error {
+		base, quote := row[1].Text, row[2].Text
+		stored.rates[priceKey{dateOf(row[0]), base, quote}], _ = amountOf(row[3])
+		if c.books.runAround(row[4].Integer) == nil {
+			stored.byHand[[2]string{base, quote}] = true
+			stored.byHand[[2]string{quote, base}] = true
+		}
 		return nil
 	})
 	var missing []bookfile.Price
 	for _, p := range slices.Backward(c.file.Prices) {
 		key := keyOfPrice(p)
-		rate, found := stored[key]
+		rate, found := stored.rates[key]
 		// An export rounds a rate such as 1/3 to 18 places.
 		off := minus(rate, p.Rate).Abs().Rat()
 		if !seen[key] && (!found || off.Cmp(big.NewRat(1, 1e18)) >= 0) {

@@ -75,8 +75,10 @@ func (c *checker) planMoves() error {
 		return errors.New("--recategorize applies the rules of a statement, and the file is none")
 	}
 	moves, errMoves := c.books.loadMoves()
-	linked, err := c.linkedElsewhere()
-	if err = errors.Join(errMoves, err); err != nil {
+	itemized, errItemized := c.linkedEntries(
+		"account = ? GROUP BY log_index, import_id HAVING count(*) > 1")
+	linked, err := c.linkedEntries("account <> ?")
+	if err = errors.Join(errMoves, errItemized, err); err != nil {
 		return err
 	}
 	n := 0
@@ -91,7 +93,8 @@ func (c *checker) planMoves() error {
 		err := c.books.storedUnder(references, func(s *entry) { entries[s.usedAt] = s })
 		for i := 0; err == nil && i < len(chunk); i++ {
 			s := entries[c.entryOf[n+i]]
-			if s == nil || !c.isEntryOfRow(s, &chunk[i]) {
+			if s == nil || !c.isEntryOfRow(s, &chunk[i]) ||
+				itemized[s.index] && c.file.IsUncategorized(&chunk[i]) {
 				continue
 			}
 			earlier := movesOf(s.usedAt, moves)
@@ -154,8 +157,13 @@ func (c *checker) planMove(e *bookfile.Entry, s *entry, earlier []*entry) error 
 	if err := c.checkMovedTransfer(e, s); err != nil {
 		return err
 	}
+	return c.addMove(e, s, len(earlier)+1, postings)
+}
+
+// addMove plans the nth move of an entry, for a row.
+func (c *checker) addMove(e *bookfile.Entry, s *entry, n int, postings []bookfile.Posting) error {
 	m := &bookfile.Entry{
-		Reference: fmt.Sprint(moveStem(s.usedAt), len(earlier)+1), Memo: e.Memo, Postings: postings,
+		Reference: fmt.Sprint(moveStem(s.usedAt), n), Memo: e.Memo, Postings: postings,
 		Date: bookfile.Date(c.books.openDate(journal.Date(e.Date))), DateCell: e.DateCell,
 	}
 	var st journal.Statement
@@ -178,7 +186,7 @@ func (c *checker) planMove(e *bookfile.Entry, s *entry, earlier []*entry) error 
 
 // checkMovedTransfer refuses to make a row the transfer that the other statement has posted.
 func (c *checker) checkMovedTransfer(e *bookfile.Entry, s *entry) error {
-	it := c.takeTransfer(e)
+	it := c.openTransfer(e)
 	if it == nil {
 		found, err := c.otherSideHas(e, true, c.options.days())
 		if found {

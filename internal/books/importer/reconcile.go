@@ -32,6 +32,8 @@ type Reconciliation struct {
 	Unexplained juno.Amount
 	// Objection says why the account is not reconciled. It is empty if it is.
 	Objection string
+	// Unconfirmed says that the only objection is a balance which agrees whatever the rows are.
+	Unconfirmed bool
 }
 
 // OpenItem is a row that the books lack, or an entry that the bank lacks.
@@ -92,7 +94,7 @@ func (c *checker) listRows() (map[*register]listedRows, map[usedAt]string, error
 			Name: "line " + c.lineOf(e.DateCell), Date: journal.Date(e.Date),
 			Amount: e.Postings[0].Amount, Memo: strings.Clone(e.Memo),
 		}
-		if found.isDoubt() {
+		if found.isDoubt() || found.reason == otherPayment {
 			row.Doubt = "may be " + found.claim()
 		}
 		if c.known[n] {
@@ -100,7 +102,7 @@ func (c *checker) listRows() (map[*register]listedRows, map[usedAt]string, error
 			listed.inferred = append(listed.inferred, row)
 		} else {
 			listed.missing = append(listed.missing, row)
-			g.notePosted(row.Date, row.Amount)
+			g.notePosted(row.Date, row.Amount, e.Counter())
 		}
 		rows[g] = listed
 		return nil
@@ -126,7 +128,7 @@ func (c *checker) reconciliation(
 		case it.Status == imports.Revoked && it.claimed:
 			reversed = append(reversed, it)
 		case it.Status == imports.Posted && it.Date <= g.through:
-			g.notePosted(it.Date, it.Amount)
+			g.notePosted(it.Date, it.Amount, "")
 		case it.Status == imports.Replaces && openOn(&it.Item).Sign() == 0:
 		case it.Reversed == 0 && it.Date > g.through && (it.Matched || it.Day <= g.through):
 			r.OnlyAtBank = append(r.OnlyAtBank, it.listed(", which is dated later"))
@@ -154,6 +156,9 @@ func (c *checker) reconciliation(
 		r.Bank = &g.closing
 	}
 	r.Objection = c.objection(g, &r, twins)
+	if r.Objection == "" && g.assumed {
+		r.Objection, r.Unconfirmed = "the file has one balance, and "+assumedNote, true
+	}
 	return r
 }
 
@@ -208,8 +213,6 @@ func (c *checker) objection(g *register, r *Reconciliation, twins map[imports.Pl
 		return "a row may be in the books; with juno import, " + planRemedy
 	case c.unsearched:
 		return unsearchedNote
-	case g.assumed:
-		return "the file has one balance, and " + assumedNote
 	}
 	return ""
 }

@@ -107,7 +107,8 @@ func (c *checker) planStatements() error {
 		}
 		s := c.statementOf(g)
 		s.NewReviewed = !c.unsearched && !slices.ContainsFunc(c.evidence, func(e *evidence) bool {
-			return e.register == g && e.verdict != verdictLink && e.reason != byDecision
+			return e.register == g && e.verdict != verdictLink && e.reason != byDecision &&
+				e.reason != otherPayment
 		})
 		has := func(v verdict) bool {
 			return slices.ContainsFunc(c.doubled, func(d doubled) bool {

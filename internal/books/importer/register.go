@@ -44,12 +44,12 @@ type register struct {
 	// opened says that the books explain the opening balance. repeats says that it includes the
 	// entries which the first rows were taken for.
 	opened, repeats bool
-	// lastPosted has, by sign, the last day of a row that is posted instead of linked.
-	lastPosted map[int]journal.Date
+	// lastPosted has the last day of a row that is posted to an account; under "", to any account.
+	lastPosted map[transferKey]journal.Date
 	// rebooked has, for each memo of a reversed entry, the later entries that are linked.
 	rebooked map[string][]*item
 	// transfers has the open items that statements of other accounts have posted, once needed.
-	transfers queues[transferKey]
+	transfers []*item
 
 	exists, loaded bool
 	version        uint64
@@ -69,6 +69,8 @@ type item struct {
 	apart   bool // the balances show that it belongs to another statement
 	// presumed says that it counts as cleared before the file, although nothing proves that.
 	presumed bool
+	// beforeGap says that it may have cleared on days for which no statement was imported.
+	beforeGap bool
 	// overruled says that a decision posts a row that may have been the item. Another row may be it
 	// instead.
 	overruled bool
@@ -125,7 +127,7 @@ func (c *checker) registerOf(account, currency string) *register {
 		g = &register{
 			flowKey: flowKey{strings.Clone(account), strings.Clone(currency)},
 			first:   lastDate, returns: lastDate, rebooked: map[string][]*item{},
-			lastPosted: map[int]journal.Date{},
+			lastPosted: map[transferKey]journal.Date{},
 			missingOn:  map[journal.Date]int{}, missingSums: map[journal.Date]juno.Amount{},
 		}
 		g.book = imports.NewBook(g.account, g.currency)
@@ -162,6 +164,9 @@ func (c *checker) readRegisters() error {
 		date, amount := journal.Date(e.Date), e.Postings[0].Amount
 		g.first, g.last = min(g.first, date), max(g.last, date)
 		c.amounts = append(c.amounts, rowAmount{g, date, amount})
+		if !e.IsOpening() {
+			c.Turnovers.add(g.currency, amount)
+		}
 		if n < c.file.Prepended() { // the opening balance counts as a row
 			g.balance.Amount, g.assumed = minus(g.balance.Amount, amount), g.balance.Derived
 		} else {

@@ -15,9 +15,15 @@ type reversals struct {
 	// void has those that account for no row, and cancelled those that can.
 	void, cancelled map[usedAt]bool
 	// kept has the cancelled entries that account for a row.
-	kept []usedAt
+	kept []keptRow
 	// reversedRows has the rows whose own reference is that of an entry reversed by hand.
 	reversedRows []rowAt
+}
+
+// keptRow is the nth row of the file, with the reversed entry that accounts for it.
+type keptRow struct {
+	usedAt
+	n int
 }
 
 // addReversed decides what a reversed entry means for its row, and reports whether it is cancelled.
@@ -35,7 +41,9 @@ func (c *checker) addReversed(at usedAt, undone bool) bool {
 }
 
 // reposts reports whether the row of an entry that was reversed by hand is to be posted again.
-func (c *checker) reposts(at usedAt) bool { return c.options.Repost || c.options.reposted[at] }
+func (c *checker) reposts(at usedAt) bool {
+	return c.options.Repost || c.options.reposted[at] || c.options.renewed[at]
+}
 
 // standingFirst orders candidates so that a row that was posted again finds its new entry.
 func standingFirst(a, b *candidate) int {

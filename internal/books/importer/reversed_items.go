@@ -44,7 +44,6 @@ func (g *register) findCorrections() {
 			open, byMemo[memo] = append(open, it), append(byMemo[memo], it)
 		}
 	}
-	dated := func(it *item) int { return ordinalOf(it.Date) }
 	for _, all := range g.rebooked { // order: each by itself
 		slices.SortStableFunc(all, func(p, q *item) int { return int(p.Date) - int(q.Date) })
 	}
@@ -59,7 +58,7 @@ func (g *register) findCorrections() {
 			return all[:min(len(all), correctionsMax)]
 		}
 		same := within(byMemo[strings.ToLower(it.Memo)], matchDaysDefault, namedDaysMax)
-		linked := between(g.rebooked[strings.ToLower(it.Memo)], dated, day, day+matchDaysDefault)
+		linked := between(g.rebooked[strings.ToLower(it.Memo)], itemDate, day, day+matchDaysDefault)
 		linked = linked[:min(len(linked), correctionsMax)]
 		for _, next := range slices.Concat(same, within(open, 0, 0), linked) {
 			if next.mayCorrect(it) && !taken[next] &&
@@ -151,9 +150,7 @@ func (g *register) hasReversed() bool {
 func (g *register) beforeReversals(
 	items []*item, taken map[*imports.Item]bool,
 ) ([]*item, map[*item]*item) {
-	reversed := slices.DeleteFunc(slices.Clone(g.items), func(it *item) bool {
-		return it.Reversal == nil
-	})
+	reversed := without(g.items, func(it *item) bool { return it.Reversal == nil })
 	if len(reversed) == 0 {
 		return nil, nil
 	}

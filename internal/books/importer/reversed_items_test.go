@@ -107,7 +107,7 @@ func TestChequesOfSeveralWeeksAreOneDeposit(t *testing.T) {
 }
 
 func TestConflictingTextsAreDoubtful(t *testing.T) {
-	for _, row := range []string{"04,Dues Carl Berg", "28,Carl Dorn dues"} {
+	for _, row := range []string{"04,Dues Carl Dorn", "28,Dues Dorn"} {
 		b := newOpenedShop(t)
 		b.book("a", "Dues Anna Berg", "03-03", 30)
 		b.wantNothingListed(march("04,Transfer Berg,30,130"))
@@ -204,4 +204,12 @@ func TestASettledCorrectionTakesNoLaterEntry(t *testing.T) {
 	b.do(`Reverse "c" date 2025-04-25`)
 	b.book("d", "Dairy", "04-25", -18)
 	b.want(file, strictly, "0 added…1 matched…-81.00 USD, and -18.00 USD that are booked on")
+}
+
+func TestACorrectionCanNameThePayee(t *testing.T) {
+	b := newShop(t)
+	b.want("Date,ID,Memo,Amount\n2025-03-02,T7,FPO TIMBER YARD AC 55,-450\n", ofBank, "1 added")
+	b.do(`Reverse "assets:bank/T7" date 2025-04-20`)
+	b.book("a", "Timber Yard, February account", "04-20", -450)
+	b.wantOpen("04-30", "")
 }

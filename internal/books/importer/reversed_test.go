@@ -165,3 +165,19 @@ func TestALinkedRowIsNotPostedAgainInSilence(t *testing.T) {
 	b.wantNothingListed(file)
 	b.want(march("25,Fee,-1,-301"), strictly, "has reversed the row")
 }
+
+func TestAReversedRowFollowsEachNewRule(t *testing.T) {
+	testenv.Slow(t)
+	for _, file := range []string{rentWithID, rentWithoutID, march("02,Rent,-450,-450")} {
+		b := newShop(t)
+		for _, rule := range []string{"", "; match rent -> sales", "; counter-account rent"} {
+			b.decide(b.plan(file, ofBank+rule))
+			b.want(file, strictly+rule, "1 added")
+			b.decisions = ""
+			b.want(file, strictly+rule, "0 added")
+			b.do(fmt.Sprintf("Reverse %q date 2025-03-02",
+				b.cells("SELECT reference FROM journal ORDER BY log_index DESC LIMIT 1")))
+			b.want(file, ofBank+rule, "0 added…stays known")
+		}
+	}
+}

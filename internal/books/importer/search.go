@@ -51,6 +51,8 @@ func keyOf(a juno.Amount) amountKey {
 	return amountKey{large: a.String()}
 }
 
+func itemKey(it *item) amountKey { return keyOf(it.Amount) }
+
 // pairAll returns the evidence that some rows, in the order of their file, are some entries.
 func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidence, error) {
 	if len(lines) == 0 || len(items) == 0 {
@@ -86,6 +88,11 @@ func (c *checker) pairAll(g *register, lines []*line, items []*item) ([]*evidenc
 	s.withResembling(s.pairMistypedSums)
 	s.withResembling(s.pairLateSums)
 	s.pairPartialSums()
+	lines, items = s.leftovers()
+	items = slices.DeleteFunc(items, (*item).stated)
+	s.pairNearest(lines, items, otherPayment, func(l *line, it *item) bool {
+		return s.isNear(l, it) && it.wording().agrees(l.wording())
+	})
 	return s.collect(), nil
 }
 
@@ -136,6 +143,7 @@ func (s *search) buckets(lines []*line) (all []*bucket) {
 // pairEqual pairs lines with the items of their amount that they name, or that are near.
 func (s *search) pairEqual(lines []*line) error {
 	buckets := s.buckets(lines)
+	var contested []*item // by rows of different categories
 	for _, b := range buckets {
 		b.pairChecks()
 		b.pairNamed(s.account, s.days, byReference)
@@ -143,9 +151,13 @@ func (s *search) pairEqual(lines []*line) error {
 		b.items = slices.DeleteFunc(b.items, (*item).stated)
 		b.pairTexts(s.days, s.last)
 		b.lines = slices.DeleteFunc(b.lines, (*line).isTaken)
+		if slices.ContainsFunc(b.lines, func(l *line) bool { return l.other != b.lines[0].other }) {
+			contested = append(contested, b.items...)
+		}
 	}
+	contested = without(contested, func(it *item) bool { return it.line != nil || it.Source != "" })
 	buckets = slices.DeleteFunc(buckets, func(b *bucket) bool { return len(b.lines) == 0 })
-	if err := s.c.loadOthers(buckets); err != nil {
+	if err := s.c.loadAccounts(contested); err != nil {
 		return err
 	}
 	// No balance can confirm an entry after the file, so no other pair makes way for it.
@@ -170,9 +182,7 @@ func (s *search) pairLate(lines []*line) {
 	for _, b := range s.buckets(lines) {
 		b.pairNamed(s.account, namedDaysMax, lateAmount)
 		pairNext := func(before, after int, takes func(*line) bool, fits func(*item) bool) {
-			items := slices.DeleteFunc(slices.Clone(b.items), func(it *item) bool {
-				return !fits(it)
-			})
+			items := without(b.items, func(it *item) bool { return !fits(it) })
 			for _, l := range b.lines {
 				items = skipBefore(items, l.ordinal-before)
 				for _, it := range items[:min(len(items), textCandidatesMax)] {
@@ -233,6 +243,11 @@ func (s *search) reasonOf(l *line) *reason {
 	switch it := l.item; {
 	case s.isReported(l):
 		return byReport
+	case it.beforeGap && l.ordinal-it.ordinal > s.c.transferDays() && l.reason != byReference:
+		if l.reason == byText && !isStale && l.wording().sharesNumber(it.wording()) {
+			return byCommonText
+		}
+		return otherPayment
 	case l.reason == byText && l.hasOtherNumber(it) && contradicts(l, it):
 		return otherCheque
 	case l.reason == byText && isStale && !it.isCheque():
@@ -257,30 +272,17 @@ func (s *search) reasonOf(l *line) *reason {
 // weighText tells the texts that identify a payment from those that another one can have too.
 func (s *search) weighText(l *line, it *item) *reason {
 	row, memo, near := l.wording(), it.wording(), distance(l, it) <= s.days
-	onlyEntry := it.isWrittenCheque() && !l.mayBeCheque()
+	onlyEntry := l.lacksCheque(it)
 	switch numbered := row.sharesNumber(memo); {
-	case !onlyEntry && (numbered || near && slices.Equal(row.words, memo.words)):
+	case !onlyEntry && (numbered || near && slices.Equal(row.Words, memo.Words)):
 		return byText
-	case onlyEntry && !near && !numbered:
+	case onlyEntry && !near && !numbered && it.Amount.Sign() < 0: // it gets a row of its own
 		return againstCheque
 	}
 	return byCommonText
 }
 
 func distance(l *line, it *item) int { return max(l.ordinal-it.ordinal, it.ordinal-l.ordinal) }
-
-// loadOthers reads the accounts of the entries for which rows of different categories compete.
-func (c *checker) loadOthers(buckets []*bucket) error {
-	var items []*item
-	for _, b := range buckets {
-		if slices.ContainsFunc(b.lines, func(l *line) bool { return l.other != b.lines[0].other }) {
-			items = append(items, b.items...)
-		}
-	}
-	return c.loadAccounts(slices.DeleteFunc(items, func(it *item) bool {
-		return it.line != nil || it.Source != ""
-	}))
-}
 
 // loadAccounts sets item.accounts, from the log or else from the state.
 func (c *checker) loadAccounts(items []*item) error {

@@ -62,10 +62,8 @@ func (s *search) spend(steps int) bool {
 // leftovers returns the rows and the entries without a partner, and starts a bounded search.
 func (s *search) leftovers() ([]*line, []*item) {
 	s.work = searchStepsMax
-	return slices.DeleteFunc(slices.Clone(s.lines), (*line).isTaken),
-		slices.DeleteFunc(slices.Clone(s.items), func(it *item) bool {
-			return it.line != nil || it.presumed && s.opened
-		})
+	return without(s.lines, (*line).isTaken),
+		without(s.items, func(it *item) bool { return it.line != nil || it.presumed && s.opened })
 }
 
 // between returns the part of a list by day that lies between two days.
@@ -76,6 +74,7 @@ func between[T any](all []T, ordinal func(T) int, first, last int) []T {
 
 func lineOrdinal(l *line) int  { return l.ordinal }
 func itemOrdinal(it *item) int { return it.ordinal }
+func itemDate(it *item) int    { return ordinalOf(it.Date) }
 
 // pairSums finds a row that is several entries, and an entry that is several rows of one day.
 // Successive parts are likelier than scattered ones, and are tried first. Cheques wait to be paid
@@ -126,7 +125,7 @@ func (s *search) pairPartialSums() {
 		if len(near) == 0 || l.isTaken() || !l.isBatch() && !l.isDeposit() || !s.spend(len(near)) {
 			continue
 		}
-		parts := slices.DeleteFunc(slices.Clone(near), func(it *item) bool {
+		parts := without(near, func(it *item) bool {
 			return it.line != nil || it.Status != imports.Open || it.Source != "" ||
 				it.Amount.Sign() != l.amount.Sign() || it.Amount.Abs().Cmp(l.amount.Abs()) >= 0 ||
 				it.isWrittenCheque()
@@ -137,10 +136,10 @@ func (s *search) pairPartialSums() {
 	}
 }
 
-func (l *line) isBatch() bool { return slices.ContainsFunc(batchWords, l.wording().has) }
+func (l *line) isBatch() bool { return slices.ContainsFunc(batchWords, l.wording().Has) }
 
 func (l *line) isDeposit() bool {
-	return l.amount.Sign() > 0 && slices.ContainsFunc(depositWords, l.wording().has)
+	return l.amount.Sign() > 0 && slices.ContainsFunc(depositWords, l.wording().Has)
 }
 
 func (s *search) splitRow(l *line, near []*item, why *reason) {
@@ -148,7 +147,7 @@ func (s *search) splitRow(l *line, near []*item, why *reason) {
 		if l.isTaken() || len(near) < 2 || !s.spend(len(near)) {
 			return
 		}
-		parts := slices.DeleteFunc(slices.Clone(near), func(it *item) bool {
+		parts := without(near, func(it *item) bool {
 			return it.line != nil || it.stated() != stated || stated && it.Day != l.date
 		})
 		if why == scatteredSum {
@@ -174,7 +173,7 @@ func (s *search) splitEntry(it *item, lines []*line, why *reason) {
 		day := between(near, lineOrdinal, near[0].ordinal, near[0].ordinal)
 		near = near[len(day):]
 		s.spend(len(day))
-		parts := slices.DeleteFunc(slices.Clone(day), (*line).isTaken)
+		parts := without(day, (*line).isTaken)
 		if found := findParts(s, parts, lineAmount, it.Amount, why); found != nil {
 			total := totalOf(found)
 			total.prove(it, why)

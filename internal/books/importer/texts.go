@@ -13,8 +13,8 @@ import (
 
 // wording is a memo, or the text of a row, as the two are compared.
 type wording struct {
-	// words is sorted. numbers has the words that are numbers, without leading zeros.
-	words, numbers []string
+	imports.Words
+	numbers []string // the words that are numbers, without leading zeros
 }
 
 var (
@@ -28,16 +28,16 @@ var (
 
 // newWording takes a result of wordsOf.
 func newWording(words string) *wording {
-	w := &wording{words: make([]string, 0, strings.Count(words, " "))}
+	w := &wording{Words: make([]string, 0, strings.Count(words, " "))}
 	for word := range strings.FieldsSeq(words) {
 		if isNumber(word) {
 			word = word[min(len(word)-len(strings.TrimLeft(word, "0")), len(word)-1):]
 			w.numbers = append(w.numbers, word)
 		}
-		w.words = append(w.words, word)
+		w.Words = append(w.Words, word)
 	}
-	slices.Sort(w.words)
-	w.words = slices.Compact(w.words)
+	slices.Sort(w.Words)
+	w.Words = slices.Compact(w.Words)
 	return w
 }
 
@@ -59,64 +59,36 @@ func (l *line) wording() *wording {
 	return l.parsed
 }
 
-func (w *wording) has(word string) bool {
-	_, found := slices.BinarySearch(w.words, word)
-	return found
-}
-
 func (w *wording) hasAll(words []string) bool {
-	return !slices.ContainsFunc(words, func(word string) bool { return !w.has(word) })
+	return !slices.ContainsFunc(words, func(word string) bool { return !w.Has(word) })
 }
 
 // says reports whether the text has a word that is not there by chance.
 func (w *wording) says() bool {
-	return slices.ContainsFunc(w.words, func(word string) bool {
-		return len(word) >= 3 && utf8.RuneCountInString(word) > 1 && !isYear(word)
+	return slices.ContainsFunc(w.Words, func(word string) bool {
+		return len(word) >= 3 && utf8.RuneCountInString(word) > 1 && !imports.IsYear(word)
 	})
 }
-
-func isYear(word string) bool { return len(word) == 4 && "2000" <= word && word < "2100" }
 
 // agrees reports whether one text has all words of the other, or both name the same document. One
 // shared word is not enough: "Rent January" is not "Rent February".
 func (w *wording) agrees(other *wording) bool {
-	return w.hasAll(other.words) && other.says() || other.hasAll(w.words) && w.says() ||
+	return w.hasAll(other.Words) && other.says() || other.hasAll(w.Words) && w.says() ||
 		w.sharesNumber(other)
 }
 
-func (w *wording) differs(other *wording) bool {
-	return w.says() && other.says() && !w.agrees(other)
+func (l *line) sharedNames(it *item) []string {
+	return l.wording().SharedNames(it.wording().Words)
 }
 
-// sharedWords counts the words of both texts that may be part of the other party's name.
-func (w *wording) sharedWords(other *wording) (n int) {
-	for _, word := range w.words {
-		if other.hasName(word) {
-			n++
-		}
-	}
-	return n
-}
-
-func (w *wording) hasName(word string) bool {
-	return len(word) >= 3 && w.has(word) && !isYear(word) && !imports.IsFiller(word)
-}
-
-// hasOtherNames reports whether each text has a word without digits that the other lacks.
-func (w *wording) hasOtherNames(other *wording) bool {
-	lacks := func(a, b *wording) bool {
-		return slices.ContainsFunc(a.words, func(word string) bool {
-			return a.hasName(word) && !b.has(word) && !strings.ContainsAny(word, "0123456789")
-		})
-	}
-	return lacks(w, other) && lacks(other, w)
-}
+func (l *line) conflicts(it *item) bool { return imports.Conflict(l.words[:l.described], it.Memo) }
 
 // sharesNumber reports whether both texts have a number such as that of an invoice or a cheque, and
 // one of them has all numbers of the other.
 func (w *wording) sharesNumber(other *wording) bool {
 	return slices.ContainsFunc(w.numbers, func(n string) bool {
-		return len(n) >= 3 && other.has(n) && (!isYear(n) || w.isCheque() && other.isCheque())
+		return len(n) >= 3 && other.Has(n) &&
+			(!imports.IsYear(n) || w.isCheque() && other.isCheque())
 	}) && (w.hasAll(other.numbers) || other.hasAll(w.numbers))
 }
 
@@ -133,7 +105,7 @@ func (b *bucket) pairTexts(days int, last journal.Date) {
 	var described []*item
 	for _, it := range b.items {
 		if it.line == nil && it.Memo != "" && it.wording().says() {
-			key := strings.Join(it.text.words, " ")
+			key := strings.Join(it.text.Words, " ")
 			if equal[key] == nil {
 				equal[key] = new(bucket)
 			}
@@ -144,7 +116,7 @@ func (b *bucket) pairTexts(days int, last journal.Date) {
 		return
 	}
 	for _, l := range b.lines {
-		if same := equal[strings.Join(l.wording().words, " ")]; same != nil && l.item == nil {
+		if same := equal[strings.Join(l.wording().Words, " ")]; same != nil && l.item == nil {
 			same.lines = append(same.lines, l)
 		}
 	}
@@ -158,6 +130,8 @@ func (b *bucket) pairTexts(days int, last journal.Date) {
 	}
 	agree := func(l *line, it *item) bool { return l.parsed.agrees(it.text) }
 	b.pairWords(described, days, days, agree, byText)
+	recent := func(l *line, it *item) bool { return !it.beforeGap && agree(l, it) }
+	b.pairWords(described, anyDays, days, recent, byText)
 	b.pairWords(described, anyDays, days, agree, byText)
 	b.pairNames(slices.DeleteFunc(described, func(it *item) bool {
 		return it.line != nil || it.Source != "" || it.Day > last
@@ -172,17 +146,16 @@ func (b *bucket) pairNames(items []*item, days int) {
 	}
 	rowsWith := map[string]int{}
 	for _, l := range b.lines {
-		for _, word := range l.parsed.words {
+		for _, word := range l.parsed.Words {
 			rowsWith[word]++
 		}
 	}
 	for shared := nameWordsShared; shared > 0; shared-- {
 		for _, rowsMax := range []int{len(b.lines) / 2, len(b.lines)} {
+			rare := func(word string) bool { return rowsWith[word] <= rowsMax }
 			b.pairWords(items, days, days, func(l *line, it *item) bool {
-				rare := func(w string) bool { return it.text.hasName(w) && rowsWith[w] <= rowsMax }
-				return l.parsed.sharedWords(it.text) >= shared &&
-					slices.ContainsFunc(l.parsed.words, rare) &&
-					(shared > 1 || !imports.Conflict(l.words[:l.described], it.Memo))
+				names := l.sharedNames(it)
+				return len(names) >= shared && slices.ContainsFunc(names, rare) && !l.conflicts(it)
 			}, nil)
 		}
 	}
@@ -194,9 +167,9 @@ func (b *bucket) pairWords(
 ) {
 	q := queues[string]{}
 	for _, it := range items {
-		for i := 0; it.line == nil && i < len(it.text.words); i++ {
+		for i := 0; it.line == nil && i < len(it.text.Words); i++ {
 			// A monthly payment before the first statement is probably cleared, whatever its text.
-			if word := it.text.words[i]; !it.presumed || before == after || isNumber(word) {
+			if word := it.text.Words[i]; !it.presumed || before == after || isNumber(word) {
 				q[word] = append(q[word], it)
 			}
 		}
@@ -206,7 +179,7 @@ func (b *bucket) pairWords(
 			continue
 		}
 		var best *item
-		for _, word := range l.wording().words {
+		for _, word := range l.wording().Words {
 			all := q.from(word, l.ordinal-before)
 			for _, it := range all[:min(len(all), textCandidatesMax)] {
 				if it.line == nil && it.ordinal <= l.ordinal+after &&

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/imports"
 	"juno/internal/command/journal"
 )
 
@@ -31,8 +32,7 @@ func (c *checker) otherSideHas(e *bookfile.Entry, categorized bool, apart int) (
 	rows, read := c.suspended[other.Account]
 	if !read {
 		var err error
-		g := c.registers[flowKey{own.Account, own.Currency}]
-		if rows, err = c.loadSuspended(other.Account, g); err != nil {
+		if rows, err = c.loadSuspended(other.Account, own.Account); err != nil {
 			return false, err
 		}
 		c.suspended[strings.Clone(other.Account)] = rows
@@ -81,14 +81,13 @@ func (c *checker) findCrossed() (all []*evidence, _ error) {
 	return all, err
 }
 
-func (c *checker) loadSuspended(account string, g *register) (suspended, error) {
-	if account == g.account || account == bookfile.DefaultCounterAccount ||
-		!slices.ContainsFunc(c.books.runs, func(r *run) bool {
-			return !r.undone && r.isOf(account)
-		}) {
+func (c *checker) loadSuspended(account, importing string) (suspended, error) {
+	isOfAccount := func(r *run) bool { return !r.undone && r.isOf(account) }
+	if account == importing || account == bookfile.DefaultCounterAccount ||
+		!slices.ContainsFunc(c.books.runs, isOfAccount) {
 		return nil, nil
 	}
-	first, last := g.first, g.last
+	first, last := lastDate, firstDate
 	for _, g := range c.registerList {
 		first, last = min(first, g.first), max(last, g.last)
 	}
@@ -104,7 +103,7 @@ func (c *checker) loadSuspended(account string, g *register) (suspended, error) 
 			c.books.runAt(s.index, s.actor) == nil {
 			return
 		}
-		if other := otherAccount(s, moves); other != g.account {
+		if other := otherAccount(s, moves); other != importing {
 			key := rowKind{
 				own.Currency, own.Change().Neg().String(), other != bookfile.DefaultCounterAccount,
 			}
@@ -133,32 +132,24 @@ type transferKey struct {
 	sign   int
 }
 
-// takeTransfer returns a transfer in the direction of a row that the statement of the row's other
+// openTransfer returns a transfer in the direction of a row that the statement of the row's other
 // account has posted, and that no row accounts for; or nil. Fees and slow banks keep such a
 // transfer from being matched, so its amount does not count.
-func (c *checker) takeTransfer(e *bookfile.Entry) *item {
+func (c *checker) openTransfer(e *bookfile.Entry) *item {
 	own, day := e.Postings[0], ordinalOf(journal.Date(e.Date))
 	g := c.registers[flowKey{own.Account, own.Currency}]
 	if g == nil || c.options.Match == matchNone {
 		return nil
 	}
 	if g.transfers == nil {
-		g.transfers = queues[transferKey]{}
-		for _, it := range g.items {
-			if it.Source != "" && !it.Matched && it.Reversed == 0 && !it.stated() {
-				it.line, it.ordinal = nil, ordinalOf(it.Day)
-				key := transferKey{it.Source, it.Amount.Sign()}
-				g.transfers[key] = append(g.transfers[key], it)
-			}
-		}
+		g.transfers = without(g.items, func(it *item) bool {
+			return it.Source == "" || it.Matched || it.Reversed != 0 || it.stated()
+		})
 	}
-	for source := e.Postings[len(e.Postings)-1].Account; len(g.transfers) > 0 && source != ""; {
-		key := transferKey{source, own.Amount.Sign()}
-		if it := g.transfers.take(key, day-c.transferDays(), day+c.transferDays()); it != nil {
-			g.transfers[key] = g.transfers[key][1:]
+	for _, it := range between(g.transfers, itemDate, day-c.transferDays(), day+c.transferDays()) {
+		if it.Amount.Sign() == own.Amount.Sign() && imports.Covers(it.Source, e.Counter()) {
 			return it
 		}
-		source = source[:max(0, strings.LastIndexByte(source, ':'))]
 	}
 	return nil
 }
@@ -174,10 +165,10 @@ func (c *checker) noteTransfers() {
 	c.noteTally(c.movedAcross, "is moved, and may be "+fmt.Sprintf(crossed.claim, ""), "")
 }
 
-// linkedElsewhere returns the entries with which rows of other accounts are linked.
-func (c *checker) linkedElsewhere() (map[int64]bool, error) {
+// linkedEntries returns the entries whose links meet a condition on the file's account.
+func (c *checker) linkedEntries(where string) (map[int64]bool, error) {
 	linked := map[int64]bool{}
-	const query = "SELECT log_index FROM import_links WHERE account <> ?"
+	query := "SELECT log_index FROM import_links WHERE " + where
 	return linked, c.books.each(query, func(row []juno.Value) error {
 		linked[row[0].Integer] = true
 		return nil

@@ -50,11 +50,17 @@ func (y *untidyYear) book(p *truth, memo string, cents int) {
 		`%s "sales" %[6]s USD`, reference, p.day, memo, side, checking, size, other))
 }
 
+// framed adds what a bank writes around the payer's own text.
+func (y *untidyYear) framed(text string) string {
+	frames := []string{"%s", "FPO %s LTD AC 55210", "SEPA %s LEEDS GB", "ONLINE PAYMENT %s REF X7K"}
+	return fmt.Sprintf(frames[len(y.payments)%len(frames)], strings.ToUpper(text))
+}
+
 // clear gives a payment its row, at most some days later.
 func (y *untidyYear) clear(p *truth, account, text string, days int) *bankRow {
 	r := &bankRow{
-		day: addDays(p.day, y.IntN(days+1)), id: fmt.Sprint("T", len(y.payments)), text: text,
-		cents: p.cents, of: p,
+		day: addDays(p.day, y.IntN(days+1)), id: fmt.Sprint("T", len(y.payments)),
+		text: y.framed(text), cents: p.cents, of: p,
 	}
 	y.rows[account] = append(y.rows[account], r)
 	return r
@@ -109,8 +115,8 @@ func (y *untidyYear) invent(day journal.Date) {
 		p.cents = []int{-1200, p.cents}[min(y.IntN(12), 1)]
 		y.book(p, fmt.Sprintf("Cheque %d to %s", number, name), p.cents)
 		y.clear(p, checking, fmt.Sprintf("CHECK 00%d", number), []int{20, 20, 200}[y.IntN(3)])
-	case kind < 86: // the texts have nothing in common
-		y.book(p, []string{"", "Supplies"}[y.IntN(2)], p.cents)
+	case kind < 86: // the texts have at most the payee in common
+		y.book(p, []string{"", "Supplies", name + ", office supplies"}[y.IntN(2)+number%2], p.cents)
 		y.clear(p, checking, "Direct debit "+name, 3)
 	case kind < 91:
 		y.book(p, "Wages", p.cents)
@@ -215,7 +221,7 @@ func (y *untidyYear) hasEachOnce(d *download) map[string]bool {
 	return right
 }
 
-// review decides the doubtful rows of a plan by the truth, and no others.
+// review decides the doubtful and the reported rows of a plan by the truth, and no others.
 func (y *untidyYear) review(d *download, text, options string) {
 	y.reversed = false
 	judged, decided := y.decidePlan(d, y.plan(text, options))
@@ -238,7 +244,7 @@ func (y *untidyYear) decidePlan(d *download, plan [][]string) (judged, decided i
 			if planned != verdictKnown {
 				judged++
 			}
-			if planned == verdictReview {
+			if planned == verdictReview || slices.Contains(plan[len(edits)+1], otherPayment.name) {
 				edit = y.truthAbout(r, plan[len(edits)+1])
 				decided++
 			}

@@ -2,11 +2,10 @@ package importer
 
 import (
 	"fmt"
-	"slices"
 )
 
 // Detectors return evidence that the ledger has a row. Only the table verdicts, or the user's
-// decision, says what becomes of the row.
+// decision, says what becomes of the row. The detectors and their reasons are frozen (ADR 0103).
 
 // evidence says that some rows may be some entries. Either list can have several, but not both.
 type evidence struct {
@@ -51,7 +50,7 @@ const (
 	verdictReview verdict = "review"
 )
 
-// verdicts is also the source of the table in docs/RECONCILIATION.md. An empty cell leaves the
+// verdicts is also the source of the table in docs/IMPORT.md. An empty cell leaves the
 // decision to the first two columns.
 var verdicts = [...]struct {
 	evidence                    string
@@ -89,7 +88,8 @@ var verdicts = [...]struct {
 		verdictRefuse, verdictRefuse, "", verdictPost,
 	},
 	distinct: {
-		"An equal entry has another id, day and month exchanged, or a date after the statement",
+		"An equal entry has another id, day and month exchanged, or a date that no statement " +
+			"covers; or an entry has only the row's text",
 		verdictReport, verdictReport, "", "",
 	},
 	unrelated: {"None", verdictPost, verdictPost, "", ""},
@@ -112,8 +112,8 @@ func (o *Options) verdictOn(c certainty) verdict {
 type reason struct {
 	certainty
 	name string // in a plan
-	// claim follows "may be" in a message, with the entries in the place of %s. For evidence that
-	// is distinct, it is a whole note.
+	// claim follows "may be" in a message, with the entries in the place of %s. Without %s, it
+	// is a whole note.
 	claim string
 }
 
@@ -192,9 +192,10 @@ var (
 
 	ignoredAmount = &reason{conflicting, "amount of an ignored column", "%s"}
 
-	otherID     = &reason{distinct, "equal entry with another id", twinNote + twinRemedy}
-	otherBankID = &reason{distinct, otherID.name, twinNote + bankTwinRemedy}
-	nextPayment = &reason{
+	otherPayment = &reason{distinct, "probably another payment", "%s"}
+	otherID      = &reason{distinct, "equal entry with another id", twinNote + twinRemedy}
+	otherBankID  = &reason{distinct, otherID.name, twinNote + bankTwinRemedy}
+	nextPayment  = &reason{
 		distinct, laterText.name, "is posted, although an entry after the statement has " +
 			"its amount and text: if it is the same payment, reverse that entry",
 	}
@@ -240,9 +241,7 @@ func (e *evidence) isDoubt() bool {
 }
 
 func (c *checker) doubts() []*evidence {
-	return slices.DeleteFunc(slices.Clone(c.evidence), func(e *evidence) bool {
-		return !e.isDoubt()
-	})
+	return without(c.evidence, func(e *evidence) bool { return !e.isDoubt() })
 }
 
 // applyVerdicts makes the rows known that are not posted, and computes the cleared balances.

@@ -177,7 +177,7 @@ func wantFile(t *testing.T, path, got string) {
 }
 
 func TestTheManualHasTheTableOfVerdicts(t *testing.T) {
-	path := filepath.Join("..", "..", "..", "docs", "RECONCILIATION.md")
+	path := filepath.Join("..", "..", "..", "docs", "IMPORT.md")
 	const header = "| Evidence | Default | `--strict` | `--match all` | `--match none` |\n"
 	page, err := os.ReadFile(path)
 	if err != nil {

@@ -9,28 +9,53 @@ import (
 // IsSeparator reports whether a character ends a word of a memo.
 func IsSeparator(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 
+// fillers tell no payments apart.
 var fillers = strings.Fields("ltd limited inc llc plc corp gmbh ag sarl bv payment order " +
 	"transfer zahlung überweisung paiement virement from for the and")
 
-// IsFiller reports whether a word in lower case tells no payments apart, as a legal form does not.
-func IsFiller(word string) bool { return slices.Contains(fillers, word) }
+// IsYear reports whether a word is a year of this century.
+func IsYear(word string) bool { return len(word) == 4 && "2000" <= word && word < "2100" }
 
-// Conflict reports whether two texts describe different payments of one kind, as "Rent January" and
-// "Rent February" do. Each needs a word of its own if they begin alike, and otherwise two. Texts
-// without a common word prove nothing, because a bank and a bookkeeper word a payment differently.
-func Conflict(a, b string) bool {
-	x := strings.FieldsFunc(strings.ToLower(a), IsSeparator)
-	y := strings.FieldsFunc(strings.ToLower(b), IsSeparator)
-	own := min(countLacking(x, y), countLacking(y, x))
-	shares := slices.ContainsFunc(x, func(word string) bool { return slices.Contains(y, word) })
-	return shares && (own > 1 || own == 1 && x[0] == y[0])
+// Words are those of a text, in lower case and sorted, such as {"ltd", "timber", "yard"}.
+type Words []string
+
+// Has reports whether the text has a word.
+func (w Words) Has(word string) bool {
+	_, found := slices.BinarySearch(w, word)
+	return found
 }
 
-func countLacking(words, in []string) (n int) {
-	for _, word := range words {
-		if !slices.Contains(in, word) && !IsFiller(word) {
-			n++
+// SharedNames returns the words of both texts that may be part of the other party's name.
+func (w Words) SharedNames(other Words) (names []string) {
+	for _, word := range w {
+		if len(word) >= 3 && other.Has(word) && !IsYear(word) && !slices.Contains(fillers, word) {
+			names = append(names, word)
 		}
 	}
-	return n
+	return names
+}
+
+// Differ reports whether each text has a name that the other lacks, or each a code such as "q4".
+func (w Words) Differ(other Words, inCodes bool) bool {
+	hasOwn := func(a, b Words) bool {
+		return slices.ContainsFunc(a, func(word string) bool {
+			isCode := len(word) < 3 || strings.ContainsAny(word, "0123456789")
+			return isCode == inCodes && !b.Has(word) && !slices.Contains(fillers, word)
+		})
+	}
+	return hasOwn(w, other) && hasOwn(other, w)
+}
+
+// Conflict reports whether two texts describe different payments of one kind, as "Rent January" and
+// "Rent February" do. Their first word names that kind. A shared later word, or a second one, is
+// rather the payee, whom a bank and a bookkeeper surround with different words.
+func Conflict(a, b string) bool {
+	x := Words(strings.FieldsFunc(strings.ToLower(a), IsSeparator))
+	y := Words(strings.FieldsFunc(strings.ToLower(b), IsSeparator))
+	if len(x) == 0 || len(y) == 0 || x[0] != y[0] {
+		return false
+	}
+	slices.Sort(x)
+	slices.Sort(y)
+	return len(slices.Compact(x.SharedNames(y))) < 2 && (x.Differ(y, false) || x.Differ(y, true))
 }

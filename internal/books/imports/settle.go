@@ -103,3 +103,23 @@ func (b *Book) explainBy(excess juno.Amount, day journal.Date, guess bool) bool 
 	b.guessed = true
 	return true
 }
+
+// CoveredSince returns the end of the last gap of more than some days between the statements up to
+// one that begins on a day, or 0. Imports that recorded no statement cover the days of their rows.
+func (b *Book) CoveredSince(day journal.Date, gapDays int) (since journal.Date) {
+	ends := map[journal.Date]journal.Date{day: day}
+	for c := range b.cleared { // order: a set
+		ends[c.day] = c.day
+	}
+	for _, s := range b.Statements {
+		ends[s.From] = max(ends[s.From], s.Through)
+	}
+	var through journal.Date
+	for _, from := range slices.Sorted(maps.Keys(ends)) {
+		if through != 0 && from <= day && from > AddDays(through, gapDays) {
+			since = from
+		}
+		through = max(through, ends[from])
+	}
+	return since
+}

@@ -283,7 +283,7 @@ var arrows = map[string]string{
 		"internal/command/iso4217 internal/command/journal internal/command/lookalike " +
 		"internal/command/payment internal/access/scope internal/command/submit " +
 		"internal/command/syntax internal/query internal/command internal/text/spreadsheet " +
-		"internal/text/textfile internal/query/nearby",
+		"internal/text/textfile internal/query/nearby internal/books/bookfile/bankfile",
 	"internal/books/exporter": ". internal/query",
 	"internal/books/handover": ". internal/query internal/text/csvrow internal/command/journal " +
 		"internal/text/newer internal/books/conversion internal/query/nearby " +

@@ -21,7 +21,8 @@ type Account struct {
 	// Proven says that opening and closing balances confirm that every row moved its money.
 	Proven bool
 	// Late says that the last balance is not that of the end of the rows, so no row has it.
-	Late bool
+	// SameDay says that it is late by only some hours of the last day.
+	Late, SameDay bool
 	// Card says that the file calls the account a credit card or a credit line.
 	Card bool
 }
@@ -69,6 +70,7 @@ func (f *File) Select(name string) (*Account, error) {
 	slices.SortStableFunc(chosen, func(s, t *statement) int {
 		return cmp.Compare(s.end(), t.end())
 	})
+	f.itemize(chosen)
 	chosen = f.dropRepeats(f.dropSuperseded(chosen))
 	a.Proven = isProven(chosen)
 	if err := checkSequence(chosen); err != nil {
@@ -199,7 +201,7 @@ func (a *Account) gather(all []*statement) {
 			}
 		}
 		for i := range s.rows {
-			s.rows[i].Statement, s.rows[i].File = len(a.Statements), s.file
+			s.rows[i].Statement, s.rows[i].File = len(a.Statements), cmp.Or(s.rows[i].File, s.file)
 		}
 		a.Statements = append(a.Statements, Statement{s.number, s.interim, s.opening, s.closing})
 		a.Rows = append(a.Rows, s.rows...)
@@ -226,6 +228,7 @@ func (a *Account) addBalances(all []*statement) {
 		a.Late = true
 		for i := len(a.Rows) - 1; i >= 0 && s.closing != nil; i-- {
 			if r := &a.Rows[i]; !r.Pending && r.Currency == s.closing.Currency {
+				a.SameDay = s.sameDay && r.Date <= s.closing.Date
 				if a.Late = s.late || r.Date > s.closing.Date; !a.Late {
 					r.Balance = &s.closing.Amount
 				}

@@ -58,6 +58,8 @@ type File struct {
 	Loose bool
 	// Batches says that one id can stand for a batch's total, or for its first payment.
 	Batches bool
+	// Itemized has the dates and amounts of the totals that gave way to the payments of a report.
+	Itemized map[[2]string]bool
 
 	options    Options
 	statements []*statement
@@ -78,7 +80,8 @@ type statement struct {
 	opening, closing *Balance
 	rows             []Row
 	// late says that the closing balance may include rows which the statement does not list.
-	late bool
+	// sameDay says that these can only be of its last day.
+	late, sameDay bool
 	// refusal says why the statement cannot be read. Those of other accounts still can.
 	refusal error
 }

@@ -156,12 +156,13 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 		report int // its line
 	}
 	kept, listed, last := map[payment]int{}, map[listing]int{}, map[string]*statement{}
-	total := 0
+	total, pages := 0, new(reportPages)
 	for _, s := range all {
 		currency, repeated := s.currency(), false
 		before := last[currency]
 		// A statement whose rows add up to zero also continues a copy of itself.
 		further := s.continues(before) && (s.number != before.number || !before.continues(s))
+		isNextPage := pages.add(s)
 		dropped := s.drop(func(r *Row) bool {
 			if r.Batch.Place > 0 {
 				return repeated
@@ -171,7 +172,8 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 				l.report = s.line
 			}
 			listed[l]++
-			if repeated = !further && listed[l] <= kept[l.payment]; !repeated {
+			repeated = !further && (!isNextPage || r.ID != "") && listed[l] <= kept[l.payment]
+			if !repeated {
 				kept[l.payment]++
 			}
 			return repeated

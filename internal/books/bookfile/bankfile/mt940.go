@@ -102,7 +102,7 @@ func (m *mt940Reader) read(f field) (err error) {
 		return m.unclosed(f.line)
 	case tag == "20":
 		m.describeLast()
-		m.currency, m.report = "", report{}
+		m.currency, m.report = "", report{announced: map[bool]juno.Amount{}}
 		m.statement, err = m.begin(f.line)
 	case tag == "86" && (s == nil || len(s.rows) == 0 || m.report.totalled):
 		m.note("the statement says on line %d %.400q", f.line, unwrap(f.lines))
@@ -111,6 +111,10 @@ func (m *mt940Reader) read(f field) (err error) {
 	case tag == "86" || tag == "NS":
 		if m.details = append(m.details, f.lines...); len(m.details) > fieldLinesMax {
 			return tooManyLines(f.line)
+		}
+	case tag == "13":
+		if created, ok := day(swiftDate, strings.TrimSpace(f.lines[0])); ok {
+			m.report.created = created
 		}
 	case tag == "28" && s != nil:
 		s.number = strings.TrimSpace(f.lines[0])
@@ -180,9 +184,11 @@ func (m *mt940Reader) readLine(f field) error {
 	if r.Date, ok = bookingDay(parts[1], strings.TrimSpace(parts[2])); !ok {
 		return fault(f.line, ":61: begins with %q: there is no such day", parts[1]+parts[2])
 	}
-	if value, ok := day(swiftDate, parts[1]); ok && value != r.Date {
+	value, ok := day(swiftDate, parts[1])
+	if ok && value != r.Date {
 		r.tag(ValueDateTag, value)
 	}
+	m.noteAnnounced(&r, value)
 	own, banks, _ := strings.Cut(parts[6]+parts[7], "//")
 	// The bank's reference has 16 characters, and many banks begin again each day.
 	if id := identifier(banks); id != "" {

@@ -2,6 +2,7 @@ package bankfile
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 
 	"juno"
@@ -9,8 +10,11 @@ import (
 
 // report is what an MT942 interim report has in the place of the balances of MT940.
 type report struct {
-	partial  bool // it leaves out the amounts below a limit
-	totalled bool // a total has ended its rows
+	partial  bool   // it leaves out the amounts below a limit
+	totalled bool   // a total has ended its rows
+	created  string // its day, or ""
+	// announced has the sums of the plain rows with a later value date, by whether they go out.
+	announced map[bool]juno.Amount
 }
 
 var (
@@ -34,7 +38,17 @@ func (m *mt940Reader) readFloor(f field) error {
 	return nil
 }
 
-// readTotal compares :90D: or :90C: with the rows. Banks differ in whether expected rows count.
+// noteAnnounced makes a row pending if it takes effect after the day of its report. Some banks mark
+// such a row as booked, and their statement then has it on the later day.
+func (m *mt940Reader) noteAnnounced(r *Row, valueDate string) {
+	if m.statement.interim && !r.Pending && m.report.created != "" && valueDate > m.report.created {
+		out := r.Amount.Sign() < 0
+		r.Pending, m.report.announced[out] = true, plus(m.report.announced[out], r.Amount.Abs())
+	}
+}
+
+// readTotal compares :90D: or :90C: with the rows. Banks differ in whether expected rows count,
+// and those of earlier reports.
 func (m *mt940Reader) readTotal(f field) error {
 	m.report.totalled = true
 	if m.options.IgnoreBalances || m.report.partial {
@@ -46,16 +60,23 @@ func (m *mt940Reader) readTotal(f field) error {
 			f.lines[0], hintBalances)
 	}
 	var all, booked juno.Amount
+	unlisted, _ := strconv.Atoi(parts[1])
 	for _, r := range m.statement.rows {
 		if (r.Amount.Sign() < 0) != (f.tag == "90D") {
 			continue
 		}
-		all = plus(all, r.Amount.Abs())
+		all, unlisted = plus(all, r.Amount.Abs()), unlisted-1
 		if !r.Pending {
 			booked = plus(booked, r.Amount.Abs())
 		}
 	}
-	if stated, _ := swiftAmount(parts[2]); !stated.Equal(all) && !stated.Equal(booked) {
+	plain := plus(booked, m.report.announced[f.tag == "90D"])
+	switch stated, _ := swiftAmount(parts[2]); {
+	case stated.Equal(all), stated.Equal(booked), stated.Equal(plain):
+	case unlisted > 0 && stated.Cmp(all) > 0:
+		m.note("the total on line %d includes rows that only earlier reports can have: %d", f.line,
+			unlisted)
+	default:
 		return fault(f.line, "wrong total %s in :%s:, as the rows add up to %s%s", stated, f.tag,
 			all, hintBalances)
 	}

@@ -258,6 +258,8 @@ func (o *ofxReader) endStatement() {
 	s := o.statement
 	o.statement = nil
 	s.late = s.closing != nil && o.isBalanceLate(s)
+	lastDay, _ := day(ofxDate, o.listEnd)
+	s.sameDay = s.late && s.closing.Date <= lastDay
 	isDebit := func(r Row) bool { return slices.Contains(ofxDebits, strings.ToUpper(r.Type)) }
 	isCredit := func(r Row) bool { return strings.EqualFold(r.Type, "CREDIT") }
 	first := slices.IndexFunc(s.rows, func(r Row) bool { return isDebit(r) && r.Amount.Sign() > 0 })

@@ -58,7 +58,14 @@ func (p *parser) settle() error {
 		t := &p.Transactions[i]
 		order = append(order, t)
 		for _, posting := range t.Postings {
-			asserted = asserted || posting.assertion != nil
+			a := posting.assertion
+			asserted = asserted || a != nil
+			if a != nil && !posting.elided {
+				t.Assignments = append(t.Assignments, Assignment{
+					Account: posting.Account, Inclusive: a.inclusive, Asserted: true,
+					Before: Amount{Commodity: cmp.Or(a.Commodity, posting.Commodity)},
+				})
+			}
 		}
 		if slices.ContainsFunc(t.Postings, isAssignment) {
 			assigned = true
@@ -151,7 +158,8 @@ func (p *parser) assign(t *Transaction, b books) error {
 	for _, posting := range t.Postings {
 		if a := posting.assertion; isAssignment(posting) {
 			before := Amount{Quantity: b.of(&posting)[a.Commodity], Commodity: a.Commodity}
-			t.Assignments = append(t.Assignments, Assignment{posting.Account, a.inclusive, before})
+			t.Assignments = append(t.Assignments,
+				Assignment{Account: posting.Account, Inclusive: a.inclusive, Before: before})
 		}
 	}
 	var all []Posting

@@ -87,6 +87,8 @@ type Assignment struct {
 	Account   string
 	Inclusive bool // with the accounts below it
 	Before    Amount
+	// Asserted says that the balance is only asserted. Before then has just its commodity.
+	Asserted bool
 }
 
 // Posting moves an amount of one account. A positive amount is a debit.
@@ -139,6 +141,10 @@ var (
 	// A time or a separator after the date is that of a table.
 	dateLine = regexp.MustCompile(
 		`^\d{1,4}[-/.]\d\d?(?:[-/.]\d\d?)?(?:=\S+)?(?: *$| +(?:[^\s\d,|]|\d+(?:[^\d:]|$)))`)
+	// A table has further cells after a tab, and no account with an amount on the next lines.
+	tabbedDateLine = regexp.MustCompile(
+		`^\d{1,4}[-/.]\d\d?(?:[-/.]\d\d?)?(?:=\S+)? *\t[\s*!]*(?:\(.*\)\s*)?[^\t]*\s*(?:;.*)?$`)
+	postingLine   = regexp.MustCompile(`^\s+\S.*(?:\t|  ).*\d`)
 	beancountLine = regexp.MustCompile(`^(?:(?:option|plugin|include) +"|\d{4}-\d\d-\d\d +` +
 		`(?:(?:open|close|balance|pad) +\p{Lu}\S*:\S+(?:$| +[-\dA-Z;"])|txn +"|[*!] +"[^"]*" +"))`)
 )
@@ -150,21 +156,25 @@ func isIndented(line string) bool { return line[0] == ' ' || line[0] == '\t' }
 // Detect reports whether a text that begins with head is a journal: directives up to a date with a
 // posting below it, or directives alone, of which none can be a row of a table.
 func Detect(head string) bool {
-	dated, declared, tabular := false, false, false
+	dated, tabbed, declared, tabular := false, false, false, false
 	for line := range strings.Lines(head) {
 		text := strings.TrimSpace(line)
 		switch line = strings.TrimRight(line, "\n"); {
 		case text == "" || isComment(line) || text[0] == ';':
 		case isIndented(line):
-			if dated {
+			if dated && (!tabbed || postingLine.MatchString(line)) {
 				return true
 			}
 		case text == "comment" || beancountLine.MatchString(line):
 			return true
 		case dateLine.MatchString(line):
-			dated = true
+			dated, tabbed = true, false
+		case tabbedDateLine.MatchString(line):
+			dated, tabbed = true, true
 		case directiveLine.MatchString(line):
 			dated, declared, tabular = false, true, tabular || tableRow.MatchString(line)
+		case directiveLine.MatchString(strings.ReplaceAll(line, "\t", " ")):
+			dated, tabular = false, true
 		default:
 			return false
 		}

@@ -1,0 +1,92 @@
+package bankfile
+
+import (
+	"slices"
+	"strconv"
+
+	"juno"
+)
+
+// A statement often has only the total of a batch, and a notification has its payers.
+
+// itemize replaces such totals with their payments. A total has the batch's day and amount, and
+// either its id, or no rival in its statement.
+func (f *File) itemize(all []*statement) {
+	batches := reportedBatches(all)
+	if len(batches) == 0 {
+		return
+	}
+	f.Itemized = map[[2]string]bool{}
+	for _, s := range all {
+		if s.interim {
+			continue
+		}
+		equal := map[payment]int{}
+		for i := range s.rows {
+			equal[paymentOf(&s.rows[i]).unnamed()]++
+		}
+		var rows []Row
+		for _, r := range s.rows {
+			key := paymentOf(&r)
+			var parts []Row
+			if equal[key.unnamed()] == 1 {
+				parts = batches[key.unnamed()]
+			} else if r.ID != "" {
+				parts = batches[key]
+			}
+			if parts == nil || r.Batch.Size > 0 || !hasFeeOf(parts, &r) {
+				rows = append(rows, r)
+				continue
+			}
+			f.Itemized[[2]string{key.date, key.amount}] = true
+			rows = append(rows, asPartsOf(parts, &r)...)
+		}
+		s.rows = rows
+	}
+}
+
+func (p payment) unnamed() payment {
+	p.name = ""
+	return p
+}
+
+// reportedBatches returns the payments of each batch of the reports, with and without its name.
+func reportedBatches(all []*statement) map[payment][]Row {
+	batches := map[payment][]Row{}
+	for _, s := range all {
+		for i := 0; s.interim && i < len(s.rows); i++ {
+			if r := &s.rows[i]; r.Batch.Size > 0 && r.Batch.Place == 0 {
+				parts := slices.Clone(s.rows[i:][:r.Batch.Size])
+				for n := range parts {
+					parts[n].File = s.file
+				}
+				batches[paymentOf(r)], batches[paymentOf(r).unnamed()] = parts, parts
+			}
+		}
+	}
+	return batches
+}
+
+// hasFeeOf reports whether no charges of a total are lost with it.
+func hasFeeOf(parts []Row, total *Row) bool {
+	var fee juno.Amount
+	for i := range parts {
+		fee = plus(fee, parts[i].Fee)
+	}
+	return total.Fee.Sign() == 0 || fee.Equal(total.Fee)
+}
+
+// asPartsOf gives payments the ids that the statement would, so that it is known if it is imported
+// alone. They keep the total's text as a note, for the rules that match it.
+func asPartsOf(parts []Row, total *Row) []Row {
+	parts = slices.Clone(parts)
+	for i := range parts {
+		r := &parts[i]
+		r.ID, r.Batch.ID = total.ID, total.ID
+		if i > 0 && r.ID != "" {
+			r.ID += "/" + strconv.Itoa(i+1)
+		}
+		r.Note = join(" ", r.Note, total.Payee, total.Memo, total.Note)
+	}
+	return parts
+}

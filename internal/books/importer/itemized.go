@@ -1,0 +1,67 @@
+package importer
+
+import (
+	"slices"
+
+	"juno/internal/books/bookfile"
+)
+
+// A statement may have posted the total of a batch to suspense before a report lists its payments.
+// Each payment is then linked with the total, and moved to the account of its own rule.
+
+func (c *checker) planItemized() error {
+	totals, err := c.suspendedTotals()
+	if len(totals) == 0 || err != nil {
+		return err
+	}
+	moved := map[*entry]int{}
+	moves, err := c.books.loadMoves()
+	if err != nil {
+		return err
+	}
+	byHand, err := c.books.loadCorrections(bookfile.DefaultCounterAccount)
+	if err != nil {
+		return err
+	}
+	var left tally
+	err = c.eachRow(func(_ *register, e *bookfile.Entry, n int) error {
+		total := totals[n]
+		if total == nil || c.file.IsUncategorized(e) {
+			return nil
+		}
+		earlier := movesOf(total.usedAt, moves)
+		if total.date <= c.books.closed || doubtCorrections(byHand, []*entry{total}) != nil ||
+			slices.ContainsFunc(earlier, func(m *entry) bool { return m.reversedBy == 0 }) {
+			left.add(e)
+			return nil
+		}
+		postings := slices.Clone(e.Postings)
+		postings[0].Account = bookfile.DefaultCounterAccount
+		moved[total]++
+		return c.addMove(e, total, len(earlier)+moved[total], postings)
+	})
+	c.noteTally(left, "is not moved to the account of its rule, since the total of its batch may "+
+		"have left suspense, or its day is closed", "")
+	return err
+}
+
+// suspendedTotals returns the entries of such totals, by the rows of their payments.
+func (c *checker) suspendedTotals() (map[int]*entry, error) {
+	rows := map[usedAt][]*line{}
+	var references []string
+	for _, e := range c.evidence {
+		if c.atomic && e.verdict == verdictLink && len(e.rows) > 1 && e.entries[0].stated() &&
+			e.rows[0].statement != nil && e.rows[0].statement.Interim {
+			rows[e.entries[0].claimKey()] = e.rows
+			references = append(references, e.entries[0].Reference)
+		}
+	}
+	totals := map[int]*entry{}
+	return totals, c.books.storedUnder(references, func(s *entry) {
+		for _, l := range rows[s.usedAt] {
+			if len(s.postings) == 2 && s.hasSuspense() {
+				totals[l.n] = s
+			}
+		}
+	})
+}
