@@ -6,7 +6,8 @@
 // columns must still exist, and their queries must give the recorded results.
 //
 // With -releases (make compat) they also build the releases from the Git history, compare the Go
-// API, and run released programs against current ones.
+// API, and run released programs against current ones. Import jobs must give the same amounts and
+// exit codes with both.
 //
 // With -libzmq (make test-libzmq, make compat) they run the program that links libzmq beside the
 // static one and the releases.

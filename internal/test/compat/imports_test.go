@@ -1,0 +1,144 @@
+package compat
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+
+	"juno/internal/test/testenv"
+)
+
+// withMatching are the releases that match rows with the books.
+var withMatching = releases[3:]
+
+// importJob is a folder with the ledger b, in which the steps of testdata/imports.txt run.
+type importJob struct {
+	*testing.T
+	dir   string
+	codes []int  // of the steps that ran juno import or juno reconcile
+	said  string // by those steps
+}
+
+func newImportJob(t *testing.T, p program) *importJob {
+	j := &importJob{T: t, dir: t.TempDir()}
+	p.run(t, "init", j.books()[0])
+	p.shell(t, j.books(), "CreateCurrency USD 2", `Open "assets:bank" kind asset floor none`,
+		`Open "costs" kind expense floor none`)
+	return j
+}
+
+func (j *importJob) books() []string { return []string{filepath.Join(j.dir, "b")} }
+
+func (j *importJob) copy(t *testing.T) *importJob {
+	c := &importJob{T: t, dir: t.TempDir(), codes: slices.Clone(j.codes)}
+	_, err := tool(j.dir, "cp", "-Rp", ".", c.dir)
+	check(t, err)
+	return c
+}
+
+func (j *importJob) run(p program, steps ...string) *importJob {
+	for _, step := range steps {
+		verb, rest, _ := strings.Cut(step, " ")
+		switch words := strings.Fields(rest); verb {
+		case "file":
+			_, text, _ := strings.Cut(strings.ReplaceAll(rest, "|", "\n"), " ")
+			check(j.T, os.WriteFile(filepath.Join(j.dir, words[0]), []byte(text), 0o600))
+		case "pay":
+			p.shell(j.T, j.books(), fmt.Sprintf(`Post date %s memo %q debit "costs" %s USD, `+
+				`credit "assets:bank" %[3]s USD`, words[0], strings.Join(words[2:], " "), words[1]))
+		case "import":
+			j.juno(p, "import b --account assets:bank --currency USD --create "+rest)
+		case "juno":
+			j.juno(p, rest)
+		default:
+			p.shell(j.T, j.books(), step)
+		}
+	}
+	return j
+}
+
+func (j *importJob) juno(p program, args string) {
+	cmd := exec.CommandContext(j.Context(), string(p), strings.Fields(args)...)
+	cmd.Dir = j.dir
+	r := capture(cmd)
+	j.codes, j.said = append(j.codes, r.code), j.said+r.stdout+r.stderr
+}
+
+func (j *importJob) balances(p program) (text string) {
+	const query = "SELECT account, net_debit FROM balances('2199-01-01') ORDER BY account"
+	for _, r := range p.shell(j.T, j.books(), query)[0] {
+		text += fmt.Sprintln(r["account"], r["net_debit"])
+	}
+	return text
+}
+
+func (j *importJob) outcome(p program) string {
+	return fmt.Sprintln("exit codes", j.codes) + j.balances(p)
+}
+
+// Rules versions do not cover the importer, so its jobs are compared by amounts and exit codes.
+func TestImportJobs(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	now, empty := current(t), map[program]*importJob{}
+	begin := func(sub *testing.T, p program) *importJob {
+		if empty[p] == nil {
+			empty[p] = newImportJob(t, p)
+		}
+		return empty[p].copy(sub)
+	}
+	const path = "testdata/imports.txt"
+	datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+		input, says, _ := strings.Cut(strings.ReplaceAll(d.Input, "\n  ", ""), "\nsays ")
+		steps := strings.Split(input, "\n")
+		j := begin(t, now).run(now, steps...)
+		want := j.outcome(now)
+		if !strings.Contains(j.said, says) {
+			t.Errorf("%s: want %q in\n%s", d.Pos, says, j.said)
+		}
+		j.repeat(d, steps[len(steps)-1])
+		for i := 0; *withReleases && i < len(withMatching); i++ {
+			r := withMatching[i]
+			begin(t, r.program(t)).compare(d, r, steps, want)
+		}
+		return want
+	})
+}
+
+// compare runs a job with a release, and once more with an upgrade before its last step.
+func (j *importJob) compare(d *datadriven.TestData, r release, steps []string, want string) {
+	now, old, last := current(j.T), r.program(j.T), len(steps)-1
+	upgraded := j.run(old, steps[:last]...).copy(j.T)
+	got := j.run(old, steps[last]).outcome(old)
+	agrees := !d.HasArg("unlike-" + releasedNumbers[r])
+	if agrees != (got == want) {
+		j.Errorf("%s: %s gives\n%sand this version\n%s", d.Pos, releasedNumbers[r], got, want)
+	}
+	if agrees {
+		if got := upgraded.run(now, steps[last]).outcome(now); got != want {
+			j.Errorf("%s: after %s:\n%s%s", d.Pos, releasedNumbers[r], got, upgraded.said)
+		}
+	}
+	if agrees || !d.HasArg("completed") {
+		j.repeat(d, steps[last])
+	}
+}
+
+// repeat requires that the last step, if it has succeeded, does so again and changes no balance.
+func (j *importJob) repeat(d *datadriven.TestData, last string) {
+	if j.codes[len(j.codes)-1] != 0 {
+		return
+	}
+	now := current(j.T)
+	before := j.balances(now)
+	after := j.run(now, last).balances(now)
+	if after != before || j.codes[len(j.codes)-1] != 0 {
+		j.Errorf("%s: the repeated step turns\n%sinto\n%s%s", d.Pos, before, after, j.said)
+	}
+}
