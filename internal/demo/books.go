@@ -20,7 +20,9 @@ func (d *clusterRun) books(ctx context.Context) error {
 		return err
 	}
 	d.printf("$ juno import --connect cluster %s --create --currency USD", filepath.Base(file))
-	err := d.tools.Call(ctx, d.inner(), "import", "--connect", d.path, file, "--create",
+	console := d.inner()
+	console.Err = console.Out // the money in and out is part of the show
+	err := d.tools.Call(ctx, console, "import", "--connect", d.path, file, "--create",
 		"--currency", "USD")
 	if err != nil {
 		return err
