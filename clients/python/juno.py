@@ -4153,7 +4153,7 @@ def pending_matches(text: str, events: list[dict[str, Any]], client: str | None)
             return True
         if event := PENDING_EVENTS.get(statement.verb):
             reference = statement.target or statement.header["reference"]
-            told = next(rest, {})
+            told: dict[str, Any] = next(rest, {})
             actor = expected_actor(statement, told.get("actor"))
             if {"actor": None} | told != {"event": event, "reference": reference, "actor": actor}:
                 return False
