@@ -228,6 +228,13 @@ func (c *clearing) eachItem(b *imports.Book, use func(*imports.Item, imports.Ori
 		if it == nil {
 			return nil
 		}
+		if b.ClaimsRow(it, origin) {
+			ok, err := c.books.SpeaksFor(juno.Index(it.Index), c.account)
+			if err != nil {
+				return err
+			}
+			origin.ThirdParty = !ok
+		}
 		return use(it, origin)
 	}
 	from := b.From().String()

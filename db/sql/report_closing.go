@@ -99,6 +99,9 @@ func (s *closingSearch) addTagged() error {
 	})
 	maps.Copy(closing, counted)
 	for _, at := range slices.SortedFunc(maps.Keys(closing), books.Position.Compare) {
+		if _, decided := counted[at]; !decided && err == nil {
+			closing[at], err = s.books.PostedClosing(at)
+		}
 		if closing[at] && err == nil {
 			_, err = s.add(at)
 		}

@@ -43,6 +43,10 @@ type bookView interface {
 	Restatements(r Range, in books.Inputs) (Cursor[books.Restatement], error)
 	// CountedClosing says of some entries whether they are closing entries, whatever their tags.
 	CountedClosing() (map[books.Position]bool, error)
+	// PostedClosing reports whether a retained entry was a closing entry when it was posted.
+	PostedClosing(at books.Position) (bool, error)
+	// SpeaksFor reports whether the signers of a retained entry could assert an account's balance.
+	SpeaksFor(index juno.Index, account string) (bool, error)
 	// DatedAfter returns the last entry whose references lack their accounting dates.
 	DatedAfter() (juno.Index, error)
 }

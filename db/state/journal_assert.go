@@ -48,10 +48,8 @@ func (a *Account) kind() journal.Kind {
 }
 
 func (j *journalRun) checkMayAssert(name string, a *Account) error {
-	for _, g := range []*hopper.Guard{hopper.OperatorGuard(), a.DebitGuard()} {
-		if ok, err := j.authorized(g); ok || err != nil {
-			return err
-		}
+	if ok, err := j.speaksFor(name, a); ok || err != nil {
+		return err
 	}
 	return refuse(juno.CodeAuth, "only its owner or an operator may assert a balance of %s", name)
 }

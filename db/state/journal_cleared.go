@@ -30,7 +30,10 @@ func (j *journalRun) checkCleared(asserted *journal.Assertion, a *Account) error
 		return err
 	}
 	const remedy = "import the statement with --balance and --on "
-	recorded := clearedOn(all, j.client, asserted.Date)
+	recorded, err := j.clearedOn(all, asserted.Date)
+	if err != nil {
+		return err
+	}
 	if recorded.Date == 0 {
 		return refuse(journal.CodeUndated, "no import of this client has recorded the cleared "+
 			"balance of %s on %s: %s%s", asserted.Account, asserted.Date, remedy, asserted.Date)
@@ -50,23 +53,50 @@ func (j *journalRun) checkCleared(asserted *journal.Assertion, a *Account) error
 	return nil
 }
 
-// clearedOn returns the last balance that a client has recorded through a day, unless a statement
+// clearedOn returns the last balance that the sender has recorded through a day, unless a statement
 // may have rows between the two days.
-func clearedOn(all []importedStatement, client string, day journal.Date) journal.ClearedBalance {
-	var last journal.ClearedBalance
+func (j *journalRun) clearedOn(
+	all []importedStatement, day journal.Date,
+) (last journal.ClearedBalance, _ error) {
 	for i := range all {
 		for _, c := range all[i].Cleared {
-			if all[i].client == client && last.Date <= c.Date && c.Date <= day {
+			if all[i].client == j.client && last.Date <= c.Date && c.Date <= day {
 				last = c
 			}
 		}
 	}
-	if last.Date < day && slices.ContainsFunc(all, func(s importedStatement) bool {
-		return s.From <= day && last.Date < s.Through
-	}) {
-		return journal.ClearedBalance{}
+	for i := range all {
+		if s := &all[i]; last.Date < day && s.From <= day && last.Date < s.Through {
+			if counts, err := j.counts(s); counts || err != nil {
+				return journal.ClearedBalance{}, err
+			}
+		}
 	}
-	return last
+	return last, nil
+}
+
+// counts reports whether the importer of a statement speaks for its account. The state has no
+// earlier guards, so today's decides.
+func (j *journalRun) counts(s *importedStatement) (bool, error) {
+	if s.client == j.client || !j.progress.follows(juno.RulesParties) {
+		return true, nil
+	}
+	var keys []*juno.KeyRecord
+	err := scan(j.view, KindKey, func(_, value []byte) error {
+		k, err := ParseKeyRecord(value)
+		if err != nil {
+			return err
+		}
+		if k.Subject == s.client && k.ValidAt(s.index) {
+			keys = append(keys, &k)
+		}
+		return j.chargeDated(scannedCost)
+	})
+	speaks := false
+	for i := 0; i < len(keys) && !speaks && err == nil; i++ {
+		speaks, err = j.wouldSpeakFor(keys[i:i+1], s.Account)
+	}
+	return speaks, err
 }
 
 // statementsOf returns the statements of a balance whose imports are not undone, in log order.

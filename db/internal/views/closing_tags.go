@@ -13,8 +13,9 @@ import (
 	"juno/internal/sys/budget"
 )
 
-// The state has the newest value of the tag closing, whoever set it. Reports count a change on a
-// closed day only if an operator signed it, so they replay the Tag statements with that key.
+// The state has the newest value of the tag closing, whoever set it. Reports count a change only if
+// its author spoke for the accounts, and on a closed day only an operator's. So they replay the Tag
+// statements with that key.
 
 // closingTags is the result of that replay.
 type closingTags struct {
@@ -31,11 +32,9 @@ type tagRestatement struct {
 
 // closingTag is one Tag statement with the key closing.
 type closingTag struct {
-	target  journal.Name
-	set     bool // false: it removes the tag
-	index   juno.Index
-	actor   string
-	signers []juno.KeyID
+	target journal.Name
+	set    bool // false: it removes the tag
+	author
 }
 
 // CountedClosing says of some entries whether they are closing entries, whatever tags they show.
@@ -54,9 +53,6 @@ func (v *View) closingTags() (*closingTags, error) {
 	t := &v.closing
 	if t.counted != nil || !v.l.features.annotations.Load() {
 		return t, nil
-	}
-	if closes, err := v.Closes(); len(closes) == 0 {
-		return t, err
 	}
 	t.counted, t.held.Account = map[books.Position]bool{}, v.memory
 	all, err := v.readClosingTags()
@@ -83,10 +79,6 @@ func (v *View) readClosingTags() (all []closingTag, _ error) {
 		if err = cmp.Or(err, v.ctx.Err()); e == nil || err != nil {
 			return all, err
 		}
-		signers := []juno.KeyID{e.command.Key}
-		for _, c := range e.command.Cosigners {
-			signers = append(signers, c.Key)
-		}
 		for i := range e.statements {
 			st := &e.statements[i].Statement
 			if st.Verb != journal.Annotate || st.Entry.Tags[0].Key != books.ClosingTag {
@@ -94,8 +86,7 @@ func (v *View) readClosingTags() (all []closingTag, _ error) {
 			}
 			name := st.Target.Name(e.actor)
 			name.Reference, name.Client = strings.Clone(name.Reference), strings.Clone(name.Client)
-			all = append(all,
-				closingTag{name, st.Entry.Tags[0].Value != "", e.Index, e.actor, signers})
+			all = append(all, closingTag{name, st.Entry.Tags[0].Value != "", authorOf(e)})
 		}
 		if err := hold(&v.closing.held, restatementBytes*int64(len(all))); err != nil {
 			return nil, err
@@ -108,7 +99,7 @@ func (v *View) replayClosingTag(tag *closingTag) error {
 	if err = cmp.Or(err, v.ctx.Err()); err != nil || len(ref.Postings) == 0 {
 		return err // a pending entry is in no report
 	}
-	r := tagRestatement{Restatement: books.Restatement{LogIndex: tag.index, Actor: tag.actor}}
+	r := tagRestatement{Restatement: books.Restatement{LogIndex: tag.index, Actor: tag.client}}
 	r.Change, r.Name = books.ChangeClosing, tag.target.Reference
 	if r.Close, err = v.closeBefore(tag.index); err != nil {
 		return err
@@ -117,9 +108,14 @@ func (v *View) replayClosingTag(tag *closingTag) error {
 	if err != nil {
 		return err
 	}
-	counts, closed := true, r.Days.Overlaps(books.Period{To: r.Close.Through})
+	for _, p := range ref.Postings {
+		r.accounts = append(r.accounts, p.Account)
+	}
+	counts, closed := false, r.Days.Overlaps(books.Period{To: r.Close.Through})
 	if closed {
-		counts, err = v.hasOperator(tag.signers)
+		counts, err = v.hasOperator(tag.keys)
+	} else {
+		counts, err = v.mayClose(tag.author, r.accounts)
 	}
 	is := was
 	if counts {
@@ -130,9 +126,6 @@ func (v *View) replayClosingTag(tag *closingTag) error {
 	}
 	if closed && is != was {
 		r.Old, r.New, r.Days.To = closingText(was), closingText(is), min(r.Days.To, r.Close.Through)
-		for _, p := range ref.Postings {
-			r.accounts = append(r.accounts, p.Account)
-		}
 		v.closing.restating = append(v.closing.restating, r)
 	}
 	return err
@@ -163,12 +156,11 @@ func (v *View) describeTagged(
 		if m := &e.moves[i]; m.Reference == tag.target.Reference {
 			day := cmp.Or(m.Date, journal.DateOf(e.Time))
 			r.Tagged.Entry, r.Days = uint32(m.Place), books.Period{From: day, To: day}
-			was = books.HasClosingTag(m.Tags)
 		}
 	}
 	if counted, known := v.closing.counted[r.Tagged]; known {
 		was = counted
-	} else if was, err = v.closingBefore(tag, was); err != nil {
+	} else if was, err = v.closingAsPosted(r.Tagged, min(index, tag.index)-1); err != nil {
 		return false, err
 	}
 	if index > tag.index { // a scheduled payment that was still pending
@@ -176,20 +168,6 @@ func (v *View) describeTagged(
 		return was, nil
 	}
 	return was, v.addReversalDays(r)
-}
-
-// closingBefore reports whether an entry had the tag before its first retained Tag. A scheduled
-// payment can have got it from a Tag that is not retained.
-func (v *View) closingBefore(tag *closingTag, posted bool) (bool, error) {
-	key := journal.AppendPairKey(nil, journal.AnnotationsPrefix, tag.target.Reference,
-		tag.target.Client)
-	earlier, _, err := store.Parsed(v.l.store, key, tag.index-1, journal.ParseAnnotations)
-	for _, a := range earlier {
-		if a.Key == books.ClosingTag {
-			return a.Value != "", nil
-		}
-	}
-	return posted, err
 }
 
 // addReversalDays extends the days of a tagged entry to its earlier reversals, which reports

@@ -1,6 +1,7 @@
 package views
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -12,10 +13,12 @@ import (
 	"juno/internal/command/journal"
 )
 
-// ImportRecords returns the records of imports, those of one id together.
+// ImportRecords returns the records of imports, those of one id together. They lack whatever they
+// say about accounts for which their signers did not speak.
 func (v *View) ImportRecords() (sql.Cursor[books.ImportRecord], error) {
 	prefix := append([]byte{journal.ReferenceKind}, imports.Prefix...)
 	w := v.walkKeys(prefix, books.Keys{}, v.at)
+	filter := importFilter{v: v}
 	next := func() (*books.ImportRecord, error) {
 		for v.ctx.Err() == nil {
 			if more, err := w.advance(); !more {
@@ -26,15 +29,73 @@ func (v *View) ImportRecords() (sql.Cursor[books.ImportRecord], error) {
 				return nil, v.l.store.Damaged(fmt.Errorf("reference %.80q: %w", w.Key, err))
 			}
 			reference, client, _ := strings.Cut(string(w.Key[1:]), "\x00")
-			if r, ok := imports.Parse(reference, ref.Value); ok {
-				return &books.ImportRecord{
-					Record: r, Signer: client, LogIndex: ref.Index, CommittedAt: ref.Time,
-				}, nil
+			parsed, ok := imports.Parse(reference, ref.Value)
+			if !ok {
+				continue
+			}
+			r := &books.ImportRecord{
+				Record: parsed, Signer: client, LogIndex: ref.Index, CommittedAt: ref.Time,
+			}
+			if keep, err := filter.apply(r); keep || err != nil {
+				return r, err
 			}
 		}
 		return nil, v.ctx.Err()
 	}
 	return &cursor[books.ImportRecord]{ctx: v.ctx, next: next, end: w.Close}, nil
+}
+
+// importFilter takes the records of imports in the order of their keys.
+type importFilter struct {
+	v  *View
+	id string
+	// accounts has, by signer, an account about which the import with that id says something.
+	accounts map[string]string
+}
+
+// apply removes the statements, the links and the account of a record unless its signer spoke for
+// them. The rest stays, so that the signer can undo its payments. It reports false for an undo by a
+// signer who no longer spoke for the account.
+func (f *importFilter) apply(r *books.ImportRecord) (keep bool, err error) {
+	if r.ID != f.id {
+		f.id, f.accounts = r.ID, map[string]string{}
+	}
+	by := author{client: r.Signer, index: r.LogIndex}
+	if account := f.accounts[r.Signer]; r.Part == imports.UndoPart && account != "" {
+		return f.v.speaksFor(by, account)
+	}
+	accounts, err := f.v.subjectsOf(&r.Record)
+	for _, account := range accounts {
+		if ok, err := f.v.speaksFor(by, account); !ok || err != nil {
+			r.Account, r.Statements, r.Links = "", nil, nil
+			return true, err
+		}
+	}
+	if len(accounts) > 0 {
+		f.accounts[r.Signer] = accounts[0]
+	}
+	return true, err
+}
+
+// subjectsOf returns the accounts that a record says something about. Its own account may be just
+// the name above those of a file's statements.
+func (v *View) subjectsOf(r *imports.Record) (all []string, _ error) {
+	for i := range r.Statements {
+		all = append(all, r.Statements[i].Account)
+	}
+	if r.Account == "" {
+		r.Links = nil
+		return all, nil
+	}
+	if len(r.Links) == 0 && len(all) > 0 && imports.Covers(r.Account, all[0]) {
+		return all, nil
+	}
+	_, exists, err := v.storedAccount(r.Account)
+	if exists || len(r.Links) > 0 || err != nil {
+		return append(all, r.Account), err
+	}
+	below, err := v.FirstAccount(books.Keys{From: r.Account + ":", To: r.Account + ";"})
+	return append(all, cmp.Or(below, r.Account)), err
 }
 
 // DatedAfter returns the last entry whose references lack their accounting dates.

@@ -66,8 +66,8 @@ type clientKeys struct {
 	byClient map[string][]juno.KeyID
 }
 
-// signerOf is keyOf at the index of the view. It reads only the keys of that client.
-func (v *View) signerOf(client string) (newest *juno.KeyRecord, err error) {
+// keyIDsOf returns the ids of all keys that a client has had, also after the view.
+func (v *View) keyIDsOf(client string) []juno.KeyID {
 	signers, keys := v.l.signers.Load(), v.l.clientKeys.Load()
 	if keys == nil || keys.of != signers {
 		keys = &clientKeys{signers, make(map[string][]juno.KeyID)}
@@ -76,7 +76,12 @@ func (v *View) signerOf(client string) (newest *juno.KeyRecord, err error) {
 		}
 		v.l.clientKeys.Store(keys)
 	}
-	for _, id := range keys.byClient[client] {
+	return keys.byClient[client]
+}
+
+// signerOf is keyOf at the index of the view. It reads only the keys of that client.
+func (v *View) signerOf(client string) (newest *juno.KeyRecord, err error) {
+	for _, id := range v.keyIDsOf(client) {
 		k, found, err := store.Parsed(v.l.store, state.AppendKeyKey(nil, id), v.at,
 			state.ParseKeyRecord)
 		if err != nil {

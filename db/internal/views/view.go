@@ -54,6 +54,7 @@ type View struct {
 	hasTail   bool
 	issuers   map[issuance]bool // right after the entry issuersAt
 	issuersAt juno.Index
+	debited   map[[2]string]bool // the results of debitedBeforeBase
 }
 
 // Index returns the index that the view shows.

@@ -89,7 +89,7 @@ func (b *builder) build() (*Report, error) {
 		func() error { return b.balances(&closingFile, p.To, b.books.close) },
 		b.totals,
 		b.accounts,
-		func() error { return b.copyRows(&signersFile, signersStatement) },
+		b.signers,
 		func() error { return b.copyRows(&changesFile, changesStatement) },
 	)
 	if b.report.Version > 1 {
@@ -240,6 +240,17 @@ func (b *builder) accounts() error {
 		return b.each(accountsFile.name, accountsStatement, func(row []juno.Value) error {
 			if b.report.After.Index != 0 {
 				b.report.amends.noteKind(row[0].Text, row[1].Text)
+			}
+			return t.add(row...)
+		})
+	})
+}
+
+func (b *builder) signers() error {
+	return b.table(&signersFile, func(t *table) error {
+		return b.each(signersFile.name, signersStatement, func(row []juno.Value) error {
+			if row[1].Text == juno.RoleOperator.String() {
+				b.report.amends.operators[strings.Clone(row[0].Text)] = true
 			}
 			return t.add(row...)
 		})

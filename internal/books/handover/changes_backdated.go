@@ -34,13 +34,14 @@ type amendments struct {
 
 	// The others are kept only of a package that continues one.
 	kinds     map[string]string // of the income, expense and equity accounts
-	backdated []backdatedEntry  // in the order of the log
-	retagged  [][2]string       // the first and last closed day of each changed closing tag
+	operators map[string]bool
+	backdated []backdatedEntry // in the order of the log
+	retagged  [][2]string      // the first and last closed day of each changed closing tag
 }
 
 type backdatedEntry struct {
 	at, reverses       entryPlace
-	date               string
+	date, actor        string
 	postings           []backdatedPosting
 	closing, wasPosted bool // whether it has the closing tag, and was posted with it
 }
@@ -51,7 +52,9 @@ type backdatedPosting struct {
 }
 
 func newAmendments() amendments {
-	return amendments{closing: map[entryPlace]bool{}, kinds: map[string]string{}}
+	return amendments{
+		closing: map[entryPlace]bool{}, kinds: map[string]string{}, operators: map[string]bool{},
+	}
 }
 
 func (a *amendments) noteClosing(at entryPlace) {
@@ -67,8 +70,9 @@ func (a *amendments) noteKind(account, kind string) {
 // notePosting takes a row of journalStatement, with its debit less its credit.
 func (a *amendments) notePosting(row []juno.Value, net juno.Amount) {
 	if n := len(a.backdated); n == 0 || a.backdated[n-1].at != placeOf(row) {
-		a.backdated = append(a.backdated,
-			backdatedEntry{at: placeOf(row), date: strings.Clone(row[2].Text)})
+		a.backdated = append(a.backdated, backdatedEntry{
+			at: placeOf(row), date: strings.Clone(row[2].Text), actor: strings.Clone(row[9].Text),
+		})
 	}
 	e := &a.backdated[len(a.backdated)-1]
 	e.postings = append(e.postings,
@@ -103,7 +107,8 @@ func (c Chain) fromBackdated(p reported) ([]ChangedResult, error) {
 	if last.After.Index < p.at {
 		return nil, nil
 	}
-	sofar := amendments{closing: map[entryPlace]bool{}, kinds: last.amends.kinds}
+	sofar := newAmendments()
+	sofar.kinds, sofar.operators = last.amends.kinds, last.amends.operators
 	was, now, err := p.ownIncome(sofar.kinds)
 	for _, r := range c {
 		later := r.After.Index >= p.at
@@ -148,22 +153,24 @@ func (p reported) ownIncome(kinds map[string]string) (was, now income, err error
 }
 
 // classify reports whether an entry is a closing entry, and notes it if so. Packages do not show
-// who changed a tag on a closed day, which part of a group's reversal is closing, nor the closing
-// entries before the first package.
+// who changed a tag on a closed day, whether a client speaks for an account that it only credits,
+// which part of a group's reversal is closing, nor the closing entries before the first package.
 func (a *amendments) classify(e *backdatedEntry, closedThrough string) (closing, sure bool) {
 	closing = e.closing || a.closing[e.reverses]
 	if closing {
 		a.noteClosing(e.at)
 	}
-	var result, equity bool
+	var result, equity, credited bool
 	for _, p := range e.postings {
 		kind := a.kinds[p.of.Value().account]
 		result, equity = result || isResult(kind), equity || kind == "equity"
+		credited = credited || isResult(kind) && p.net.Sign() <= 0
 	}
 	switch {
 	case !result:
 		return closing, true
-	case e.closing != e.wasPosted && e.date <= closedThrough:
+	case e.closing != e.wasPosted && e.date <= closedThrough,
+		e.closing && credited && !a.operators[e.actor]:
 		return closing, false
 	case e.closing || e.reverses == entryPlace{}:
 		return closing, true

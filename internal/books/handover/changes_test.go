@@ -2,9 +2,12 @@ package handover
 
 import (
 	"fmt"
+	"path/filepath"
 	"strings"
 	"testing"
 
+	"juno"
+	"juno/datadir"
 	"juno/internal/test/testenv"
 )
 
@@ -66,5 +69,26 @@ func TestChangedResults(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestPackagesDoNotTrustAPayersClosingTag(t *testing.T) {
+	testenv.Slow(t)
+	for client, unsure := range map[string]bool{"bank": false, "ann": true} {
+		path := filepath.Join(t.TempDir(), "books")
+		must(datadir.Create(path, datadir.Options{Clients: []string{"bank", "ann"}}))
+		l := openLedger(t, path)
+		submit(t, l, companyYears[0][0][0], companyYears[0][0][3],
+			`Open "own" kind equity owner "`+client+`" floor none`)
+		paths := []string{t.TempDir(), t.TempDir()}
+		first := must(Write(t.Context(), l, paths[0], Options{Period: year}))
+		text := `Post date 2020-12-31 tag "closing" "y" debit "own" 9 EUR, credit "sales" 9 EUR`
+		must(must(l.Client(client)).Submit(t.Context(), []string{text}, juno.Single, nil))
+		must(Write(t.Context(), l, paths[1],
+			Options{Period: Period{From: 2021_01_01, To: 2021_12_31}, After: first}))
+		alone := must(VerifyChain(t.Context(), paths, Checks{})).String()
+		if strings.Contains(alone, "cannot tell") != unsure {
+			t.Errorf("%s:\n%s", client, alone)
+		}
 	}
 }

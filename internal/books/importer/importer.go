@@ -217,7 +217,7 @@ func Check(
 	}
 	err = inTurn(c.refuseDoubts, func() error { return c.checkEntries(progress) },
 		c.compareBalances, c.planStatements, c.planLinks, c.planMoves, c.planItemized,
-		c.planAccounts, c.planTurn, c.planLease, c.checkAssignments, c.planPrices)
+		c.planAccounts, c.planTurn, c.planLease, c.checkAssignments, c.planPrices, c.noteThirdParty)
 	if err != nil {
 		return nil, err
 	}

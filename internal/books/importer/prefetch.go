@@ -47,6 +47,9 @@ func (c *checker) prefetchFile() {
 		return
 	}
 	b.prefetchTrial(c.leaseProbe(0))
+	if c.atomic && c.account != "" {
+		b.prefetchTrial(assertProbe(c.account))
+	}
 	if c.atomic {
 		// The search of firstFree begins with these.
 		for turn := 0; turn <= min(2*len(b.batches), prefetchedTurnMax); turn = 2*turn + 1 {

@@ -50,6 +50,8 @@ type register struct {
 	rebooked map[string][]*item
 	// transfers has the open items that statements of other accounts have posted, once needed.
 	transfers []*item
+	// open has the rows of open_items, once needed.
+	open map[imports.Place]bool
 
 	exists, loaded bool
 	version        uint64
@@ -348,6 +350,7 @@ func (c *checker) addItem(g *register, e *entry, near selection) {
 	}
 	origin := c.books.runAt(e.index, e.actor).origin()
 	origin.Undone = origin.Undone || c.void[key] && c.reposts(key)
+	origin.ThirdParty = c.isThirdParty(g, it, origin)
 	it.claimed = !c.void[key] && c.chained[origin.Index] == 0 && c.isClaimed(key)
 	it.Matched = it.claimed
 	g.book.Add(&it.Item, origin)

@@ -92,7 +92,7 @@ func (u *undoing) plan(id string) error {
 		u.Notes = append(u.Notes, "import "+id+" was undone before")
 		return nil
 	}
-	if err := errors.Join(u.planReversals(), u.planUnlinking()); err != nil {
+	if err := inTurn(u.refuseThirdParty, u.planReversals, u.planUnlinking); err != nil {
 		return err
 	}
 	record := imports.Record{ID: id, Part: imports.UndoPart, Account: u.run.account}

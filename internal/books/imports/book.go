@@ -136,16 +136,9 @@ func (b *Book) plus(x, y juno.Amount) juno.Amount {
 // Add gives an item its status. Items come in log order. Posted and Linked are final.
 func (b *Book) Add(it *Item, o Origin) {
 	it.Day, b.booked[it.Date] = it.Date, b.plus(b.booked[it.Date], it.Amount)
-	isRow := false
-	switch {
-	case o.Index == 0: // below juno.RulesAtomic only the reference tells
-		isRow = strings.HasPrefix(it.Reference, b.Account+"/") ||
-			it.Leads && strings.HasPrefix(it.Reference, "import:")
-	case o.Account == "":
-	case !it.Leads || strings.HasPrefix(it.Reference, MovePrefix):
+	isRow := b.looksLikeRow(it, o) && !o.ThirdParty
+	if o.Account != "" && !it.leadsRow() {
 		it.Source = o.Account
-	default:
-		isRow = !o.Undone
 	}
 	if isRow {
 		it.Day, it.By = b.dayOf(it.Date, o.Index), o.Index
@@ -157,6 +150,22 @@ func (b *Book) Add(it *Item, o Origin) {
 	}
 	it.Links = b.linksOf(it)
 	b.addStanding(it, isRow)
+}
+
+func (it *Item) leadsRow() bool { return it.Leads && !strings.HasPrefix(it.Reference, MovePrefix) }
+
+func (b *Book) looksLikeRow(it *Item, o Origin) bool {
+	if o.Index == 0 { // below juno.RulesAtomic only the reference tells
+		return strings.HasPrefix(it.Reference, b.Account+"/") ||
+			it.Leads && strings.HasPrefix(it.Reference, "import:")
+	}
+	return o.Account != "" && it.leadsRow() && !o.Undone
+}
+
+// ClaimsRow reports whether an item looks like a row of a statement, although anybody could have
+// posted it. Only then must the caller set Origin.ThirdParty.
+func (b *Book) ClaimsRow(it *Item, o Origin) bool {
+	return b.looksLikeRow(it, o) && it.Amount.Sign() <= 0 && o.Account != b.Account
 }
 
 func (b *Book) addStanding(it *Item, isRow bool) {
@@ -188,7 +197,7 @@ func (b *Book) clear(day journal.Date, by int64, amount juno.Amount) {
 	b.cleared[key] = b.plus(b.cleared[key], amount)
 }
 
-// linksOf returns the links of an item, oldest import first. Any client can write a link, so the
+// linksOf returns the links of an item, oldest import first. The ledger does not check them, so the
 // links of an import count only if they add up to the item.
 func (b *Book) linksOf(it *Item) (valid []Link) {
 	all := b.links[it.Key()]

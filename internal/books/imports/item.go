@@ -40,6 +40,8 @@ type Origin struct {
 	Index   int64  // of its first record
 	Account string // of its statement
 	Undone  bool
+	// ThirdParty says that the signer of the entry did not speak for the account of the book.
+	ThirdParty bool
 }
 
 // Item is what one journal entry does to the balance of a [Book].

@@ -3,7 +3,7 @@
 //
 // A record is the value of a command with a reference. The state keeps such a value so that a retry
 // can repeat it, and so a ledger that was restored from a snapshot has every record. Any client can
-// write one: a record says what its signer did, and proves nothing.
+// write one, so the tables show what it says about an account only if the signer spoke for that.
 //
 // The value is a Hopper string of words that blanks separate: the fields as the query of a URL, and
 // then the links.

@@ -1,0 +1,108 @@
+package views
+
+import (
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/internal/command/effects"
+	"juno/internal/command/journal"
+)
+
+// This file finds who has given an entry the tag closing, and whether that counts.
+
+// mayClose reports whether an author spoke for those accounts of an entry whose reports the tag
+// changes.
+func (v *View) mayClose(by author, accounts []string) (bool, error) {
+	for _, name := range accounts {
+		a, _, err := v.storedAccount(name)
+		if err != nil {
+			return false, err
+		}
+		terms, err := v.termsOf(&a)
+		if err != nil {
+			return false, err
+		}
+		if !books.IsResult(terms.Kind) &&
+			!books.IsConversion(books.Balance{Account: name, Kind: terms.Kind}) {
+			continue
+		}
+		if ok, err := v.speaksFor(by, name); !ok || err != nil {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+// PostedClosing reports whether a retained entry was a closing entry when it was posted.
+func (v *View) PostedClosing(at books.Position) (bool, error) {
+	return v.closingAsPosted(at, at.LogIndex-1)
+}
+
+// PostedClosing only classifies an entry, which a report then reads through the scope.
+func (l *limitedView) PostedClosing(at books.Position) (bool, error) {
+	return l.v.PostedClosing(at)
+}
+
+// closingAsPosted is PostedClosing. A capture has the tags of its pending entry after an index.
+func (v *View) closingAsPosted(at books.Position, tagsAt juno.Index) (bool, error) {
+	e, err := v.entryAt(depthOps, at.LogIndex)
+	if err != nil {
+		return false, err
+	}
+	i := slices.IndexFunc(e.moves, func(m effects.Entry) bool { return m.Place == int(at.Entry) })
+	if i < 0 {
+		return false, nil
+	}
+	m, accounts := &e.moves[i], []string(nil)
+	tagged := books.HasClosingTag(m.Tags)
+	if !tagged && e.isCommand { // only a scheduled payment is posted without its later tags
+		return false, nil
+	}
+	for line := range m.Postings() {
+		accounts = append(accounts, strings.Clone(line.Account))
+	}
+	if m.Captures == "" || writesClosingTag(e, m.Place) {
+		return v.mayClose(authorOf(e), accounts)
+	}
+	pending := e.statements[m.Place].Target.Name(e.actor)
+	by, tagged, err := v.pendingTagger(pending, tagsAt, tagged)
+	if !tagged || err != nil {
+		return false, err
+	}
+	return v.mayClose(by, accounts)
+}
+
+// writesClosingTag reports whether the text of a statement has the tag.
+func writesClosingTag(e *decoded, place int) bool {
+	if !e.isCommand {
+		return false
+	}
+	c, err := journal.Parse(e.command.Text)
+	return err == nil && books.HasClosingTag(c.Statements[place].Entry.Tags)
+}
+
+// pendingTagger returns who has last set or removed the tag of a pending entry through an index,
+// and which of the two. Without a Tag, that is whoever placed it.
+func (v *View) pendingTagger(
+	name journal.Name, at juno.Index, placedWithTag bool,
+) (by author, set bool, _ error) {
+	key := journal.AppendPairKey(nil, journal.AnnotationsPrefix, name.Reference, name.Client)
+	later, _, err := store.Parsed(v.l.store, key, at, journal.ParseAnnotations)
+	if err != nil {
+		return by, false, err
+	}
+	for _, a := range later {
+		if a.Key == books.ClosingTag {
+			by, err = v.authorAt(a.Signer, a.Index)
+			return by, a.Value != "", err
+		}
+	}
+	ref, err := v.reference(name.Reference, name.Client)
+	if err == nil {
+		by, err = v.authorAt(name.Client, ref.Index)
+	}
+	return by, placedWithTag, err
+}

@@ -1,0 +1,56 @@
+package state
+
+import (
+	"errors"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/access/scope"
+)
+
+// This file has the rule for who may say something about an account: assert its balance, record its
+// statements and links, or call its postings a closing entry (docs/CONCEPTS.md).
+
+// speaksFor reports whether the signers are an operator or may debit an account, which may be nil.
+func (r *run) speaksFor(name string, a *Account) (bool, error) {
+	if !r.scope.Covers(name) {
+		return false, nil
+	}
+	if ok, err := r.authorized(hopper.OperatorGuard()); ok || err != nil || a == nil {
+		return ok, err
+	}
+	return r.authorized(a.DebitGuard())
+}
+
+// SpeaksFor reports whether a command in entry e could assert a balance of an account, if these
+// clients signed it, the first as its sender.
+func (m *Machine) SpeaksFor(
+	view View, e *juno.Entry, signers []*juno.KeyRecord, account string,
+) (bool, error) {
+	r, err := m.trial(view, e)
+	if err != nil {
+		return false, err
+	}
+	ok, err := r.wouldSpeakFor(signers, account)
+	if _, outOfGas := errors.AsType[*Refusal](err); outOfGas {
+		return false, nil
+	}
+	return ok, err
+}
+
+// wouldSpeakFor is speaksFor for other signers than those of the run, which pays for the test.
+func (r *run) wouldSpeakFor(signers []*juno.KeyRecord, name string) (bool, error) {
+	other := *r
+	other.signer, other.cosigners, other.client = signers[0], signers[1:], signers[0].Subject
+	other.scope = scope.Scope{}
+	a, err := other.account(name)
+	if err == nil {
+		err = other.loadScope()
+	}
+	if err != nil {
+		return false, err
+	}
+	ok, err := other.speaksFor(name, a)
+	r.guardGas, r.cost = other.guardGas, other.cost
+	return ok, err
+}

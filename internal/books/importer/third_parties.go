@@ -1,0 +1,70 @@
+package importer
+
+import (
+	"fmt"
+
+	"juno"
+	"juno/internal/books/imports"
+	"juno/internal/command/journal"
+)
+
+// The ledger decides who speaks for an account, and its tables leave out what others have recorded.
+
+// noteThirdParty says so if the ledger will ignore the statement and the links of this import.
+func (c *checker) noteThirdParty() error {
+	for _, g := range c.registerList {
+		if !c.atomic || !g.exists || g.missing+len(g.matches) == 0 && !c.restates {
+			continue
+		}
+		code, _, err := c.books.try(assertProbe(g.account))
+		if err != nil {
+			return err
+		}
+		if code == juno.CodeAuth {
+			c.Notes = append(c.Notes, fmt.Sprintf("this import clears nothing, because %s may not "+
+				"debit %s: import the statement as its owner or an operator", c.client, g.account))
+			break
+		}
+	}
+	return nil
+}
+
+// refuseThirdParty refuses an undo that the ledger would ignore.
+func (u *undoing) refuseThirdParty() error {
+	account := u.run.account
+	if len(u.run.statements) > 0 {
+		account = u.run.statements[0].Account
+	}
+	if account == "" {
+		return nil
+	}
+	code, _, err := u.books.try(assertProbe(account))
+	if code == juno.CodeAuth {
+		return fmt.Errorf("%s %s may no longer debit %s, and so cannot undo its statements; "+
+			"nothing was written", code, u.books.client, account)
+	}
+	return err
+}
+
+// assertProbe returns a command that fails with E-AUTH unless its sender speaks for an account.
+func assertProbe(account string) string {
+	return "Assert " + journal.Quote(account) + " 0 XTS on 2000-01-01"
+}
+
+// isThirdParty reports whether an entry only looks like a row of the account's statement. A scope
+// can hide its signer, so open_items decides.
+func (c *checker) isThirdParty(g *register, it *item, o imports.Origin) bool {
+	if it.actor == c.client || !g.book.ClaimsRow(&it.Item, o) {
+		return false
+	}
+	if g.open == nil {
+		g.open = map[imports.Place]bool{}
+		const query = "SELECT log_index, entry, reference FROM open_items(?, ?)"
+		// Nodes of an earlier release, or without the whole log, cannot tell.
+		_ = c.books.each(query, func(row []juno.Value) error {
+			g.open[placeIn(row)] = true
+			return nil
+		}, g.account, lastDate.String())
+	}
+	return g.open[it.Place]
+}
