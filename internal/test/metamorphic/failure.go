@@ -27,6 +27,7 @@ const (
 	outputs      property = "the output of a subcommand agrees with the ledger"
 	staysClosed  property = "closed reports stay or warn, and chained packages hold each entry"
 	oneWriter    property = "a copy never changes its original's log, and a fork is not healthy"
+	ownBooks     property = "a client without a right to an account can only pay into it"
 	noDamage     property = "an undamaged node reports no damage"
 	sameReleases property = "a release moves the same money, and verifies today's ledger"
 )
