@@ -8,6 +8,8 @@
 package reach
 
 import (
+	"slices"
+
 	"juno"
 	"juno/internal/command/statekey"
 	"juno/internal/query"
@@ -65,16 +67,27 @@ func (q *Query) Keys() ([]statekey.Key, bool) {
 	if !q.Valid() || !q.resolved.Ledger {
 		return nil, q.Valid()
 	}
-	if q.reads.everything {
+	if q.reads.everything || q.reads.currencies {
 		return nil, false
 	}
 	return q.reads.keys, true
 }
 
-// Accounts is Keys for a query that confines one table to some accounts.
+// issuance is the account whose balances are the supplies of the currencies.
+const issuance = "sys:issuance"
+
+// Accounts returns the accounts that a query can show, if it reads only currencies and one table
+// that it confines to some accounts.
 func (q *Query) Accounts() ([]statekey.Key, bool) {
-	keys, ok := q.Keys()
-	return keys, ok && q.reads.tables <= 1 && statekey.AreAccounts(keys)
+	if !q.Valid() || !q.resolved.Ledger {
+		return nil, q.Valid()
+	}
+	r := &q.reads
+	keys := slices.Clip(r.keys)
+	if r.supply {
+		keys = append(keys, statekey.Account.Key(issuance))
+	}
+	return keys, !r.everything && r.tables <= 1 && statekey.AreAccounts(keys)
 }
 
 // Balances returns the accounts of a query that only their net changes affect: it reads the table

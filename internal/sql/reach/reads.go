@@ -16,6 +16,9 @@ type reads struct {
 	tables     int
 	everything bool
 	history    bool // it reads more than the present amounts and settings of accounts
+	// currencies says that it reads that table, which counts in none of the fields above. Only its
+	// column supply shows a balance.
+	currencies, supply bool
 	// byEntry is the tables that are not confined to accounts alone.
 	byEntry []*tree.Source
 }
@@ -46,7 +49,9 @@ func (r *reads) source(s *tree.Source, conditions []*tree.Expr) {
 		r.source(j.Left, left)
 		r.source(j.Right, right)
 	}
-	if s.Table != nil {
+	if isCurrencies(s) {
+		r.currencies = true
+	} else if s.Table != nil {
 		keys, confined := r.confine(s, conditions)
 		r.keys, r.everything = append(r.keys, keys...), r.everything || !confined || s.AsOf != nil
 		r.tables, r.history = r.tables+1, r.history || s.Table.Name != "accounts"
@@ -56,17 +61,20 @@ func (r *reads) source(s *tree.Source, conditions []*tree.Expr) {
 	}
 }
 
+func isCurrencies(s *tree.Source) bool { return s.Table != nil && s.Table.Name == "currencies" }
+
 // note adds the reads of an expression without its operands.
 func (r *reads) note(e *tree.Expr) {
 	switch {
 	case e.Op == tree.OpColumn:
 		c := e.Source.Columns[e.Index]
 		r.history = r.history || c.Name == "version" || c.Kind == juno.LogIndex
+		r.supply = r.supply || isCurrencies(e.Source) && c.Name == "supply"
 		// In an uncommitted posting this column changes with every payment of the account.
 		r.everything = r.everything ||
 			c.Name == "balance_after" && slices.Contains(r.byEntry, e.Source)
 	case e.Source != nil:
-		r.history = true
+		r.history, r.supply = true, r.supply || isCurrencies(e.Source)
 	case e.Func != nil && e.Func.Flags&types.ReadsLedger != 0:
 		r.everything = true
 	}
