@@ -24,6 +24,8 @@ type Report struct {
 	From     int
 	// Keys says that Accounts are keys, or asks for a row with its keys for every step.
 	Keys bool
+	// Sums, which needs Keys, adds the sums of each step to its row.
+	Sums bool
 	// Keep, which needs Keys, asks the nodes to keep the writes of the steps before From. After
 	// names kept writes that precede all steps; a node that lacks them refuses the query.
 	Keep  bool
@@ -46,6 +48,8 @@ func (r *Report) Columns() []juno.Column {
 		names = keyStateColumns
 	case r.States:
 		names = stateColumns
+	case r.Sums:
+		names = slices.Concat(names, keySetColumns, []string{"sums"})
 	case r.Keys:
 		names = slices.Concat(names, keySetColumns)
 	}
@@ -81,6 +85,7 @@ type Tried struct {
 	// Changes are the net changes of a program or a reversal, one for each balance that it wrote.
 	Changes []Change
 	Keys    *statekey.Sets // as read from KeyCells; nil without Report.Keys
+	Sums    []Sum          // as read from SumsCell
 }
 
 // Row returns the cells of the report.
@@ -107,7 +112,13 @@ func ReadTried(rows [][]juno.Value) ([]Tried, error) {
 	return all, nil
 }
 
-func (t *Tried) read(row []juno.Value) error {
+func (t *Tried) read(row []juno.Value) (err error) {
+	if n := len(triedColumns) + len(keySetColumns); len(row) == n+1 {
+		if t.Sums, err = readSums(row[n].Text); err != nil {
+			return err
+		}
+		row = row[:n]
+	}
 	if n := len(triedColumns); len(row) == n+len(keySetColumns) {
 		t.Keys = &statekey.Sets{
 			Read: splitKeys(row[n]), Created: splitKeys(row[n+1]), Written: splitKeys(row[n+2]),

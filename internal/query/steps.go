@@ -40,11 +40,14 @@ func appendSteps(b []byte, steps []Step) []byte {
 			panic("query: a step has both a command and changes")
 		}
 		for _, c := range s.Changes {
-			b = juno.AppendText(juno.AppendText(b, c.Account), c.Currency)
-			b = juno.AppendAmount(b, c.Amount)
+			b = appendChange(b, c)
 		}
 	}
 	return b
+}
+
+func appendChange(b []byte, c Change) []byte {
+	return juno.AppendAmount(juno.AppendText(juno.AppendText(b, c.Account), c.Currency), c.Amount)
 }
 
 // stepsBytes returns about how long the encoding of steps is.

@@ -23,9 +23,10 @@ func blobOf(q juno.Query) []byte { return q.Args[len(q.Args)-1].Value.Blob }
 func withBlob(b []byte) juno.Query { return juno.Query{Args: appendArg(nil, WritesArg, b)} }
 
 func TestGoldenBytes(t *testing.T) {
+	one := Writes{Client: "al", Command: "x", Time: 7}
 	const steps = " 03 0178 0001 0161 03555344 810005 0000"
 	for want, q := range map[string]juno.Query{
-		"0000000000000007 02616c 78":                Writes{"al", "x", 7, nil}.Attach(juno.Query{}),
+		"0000000000000007 02616c 78":                one.Attach(juno.Query{}),
 		"0000000000000007 0001 02616c" + steps:      someSteps.Attach(juno.Query{}),
 		"0000000000000007 0002 02616c 02" + steps:   someSteps.Try(2, 0),
 		"0000000000000000 0003 02616c 02 0161 0162": States("al", []string{"a", "b"}, 0),
@@ -101,7 +102,7 @@ func TestBadSteps(t *testing.T) {
 		"0 bytes, want":     States("c", []string{""}, 0),
 		"need a client":     Writes{}.Try(0, 0),
 		"cannot be read":    someSteps.Try(-1, 0),
-		"unknown form":      withBlob(append(make([]byte, 9), 7, 1, 'c')),
+		"unknown form":      withBlob(append(make([]byte, 9), 99, 1, 'c')),
 	} {
 		if _, err := Decode(q); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)
@@ -114,6 +115,9 @@ func FuzzWrites(f *testing.F) {
 	f.Add(blobOf(Attach(juno.Query{}, "al", "x")))
 	f.Add(blobOf(someSteps.Attach(juno.Query{})))
 	f.Add(blobOf(someSteps.Try(1, 0)))
+	f.Add(blobOf(someSteps.Ask(&Report{Keys: true, Sums: true, Keep: true}, 0)))
+	sums := []Sum{{Change{"a", "USD", juno.NewAmount(-3)}, PendingDebits}}
+	f.Add(blobOf(Writes{Client: "al", Steps: []Step{{}}, Sums: sums}.Attach(juno.Query{})))
 	f.Add(blobOf(States("al", []string{"a", "b"}, 0)))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		r, err := Decode(withBlob(b))

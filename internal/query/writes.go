@@ -14,11 +14,13 @@ import (
 //	8       time
 //	1       0, which is no length of a client: earlier releases refuse it
 //	1       form: 1 steps to read, 2 a trial of steps, 3 the states of accounts,
-//	        4 a trial with keys, 5 such a trial that is kept, 6 the states of keys
+//	        4 a trial with keys, 5 such a trial that is kept, 6 the states of keys,
+//	        7, 8 and 9 as 1, 4 and 5 with sums
 //	text    client
-//	32      in form 5: Report.After
+//	32      in forms 5 and 9: Report.After
 //	uvarint in a trial: the first step to report on
 //	…       the steps (appendSteps), or the number of accounts (uvarint) and their names (text)
+//	…       in form 7: the sums (appendSums)
 const WritesArg = "juno.pending"
 
 const (
@@ -28,6 +30,9 @@ const (
 	formKeyTrial
 	formKeptTrial
 	formKeyStates
+	formSums
+	formSumTrial
+	formKeptSumTrial
 )
 
 // WritesBytesMax bounds its value. That does not count against juno.ArgsBytesMax, nor the
@@ -47,6 +52,8 @@ type Writes struct {
 	Time juno.Millis
 	// Steps would be an atomic batch. Nodes of earlier releases refuse them.
 	Steps []Step
+	// Sums are added in the entry of the last step, which is empty. A report takes none.
+	Sums []Sum
 }
 
 // All returns the steps, of which Command is the only one if it is set.
@@ -81,12 +88,18 @@ func (w *Writes) encode(r *Report) []byte {
 	switch {
 	case r == nil && w.Command != "":
 		return append(juno.AppendText(b, w.Client), w.Command...)
+	case r == nil && len(w.Sums) > 0:
+		return appendSums(appendSteps(head(formSums), steps), w.Sums)
 	case r == nil:
 		return appendSteps(head(formSteps), steps)
 	case r.States && r.Keys:
 		b = head(formKeyStates)
 	case r.States:
 		b = head(formStates)
+	case r.Keep && r.Sums:
+		b = append(head(formKeptSumTrial), r.After[:]...)
+	case r.Sums:
+		b = head(formSumTrial)
 	case r.Keep:
 		b = append(head(formKeptTrial), r.After[:]...)
 	case r.Keys:
@@ -146,8 +159,17 @@ func (r *Request) decodeForm(d *decoder) error {
 		if w.Steps = d.steps(); len(w.Steps) == 0 {
 			d.Fail("no steps")
 		}
-	case formTrial, formKeyTrial, formKeptTrial:
-		r.Report = &Report{Keys: form != formTrial, Keep: form == formKeptTrial}
+	case formSums:
+		w.Steps, w.Sums = d.steps(), d.sums()
+		if n := len(w.Steps) - 1; n < 0 || len(w.Sums) == 0 ||
+			w.Steps[n].Command != "" || w.Steps[n].Changes != nil {
+			d.Fail("no sums, or no empty step for them")
+		}
+	case formTrial, formKeyTrial, formKeptTrial, formSumTrial, formKeptSumTrial:
+		r.Report = &Report{
+			Keys: form != formTrial, Sums: form >= formSumTrial,
+			Keep: form == formKeptTrial || form == formKeptSumTrial,
+		}
 		if r.Report.Keep {
 			r.Report.After = d.Hash()
 		}

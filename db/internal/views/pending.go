@@ -49,7 +49,7 @@ func (v *View) WithPending(w *sqlquery.Writes) (sql.Source, error) {
 				return err
 			}
 		}
-		return nil
+		return p.addSums(v, r, w.Sums)
 	})
 	if err != nil {
 		return nil, err

@@ -52,6 +52,10 @@ func (v *View) Report(w *sqlquery.Writes, r *sqlquery.Report, add func([]string)
 // report executes the i-th step, adds its row if it has one, and says whether the trial goes on.
 func (r *stepRun) report(i int, of *sqlquery.Report, add func([]string) error) (bool, error) {
 	result, err := r.step(i, nil)
+	var sums []sqlquery.Sum
+	if of.Sums && err == nil {
+		sums, err = r.sums()
+	}
 	applied := result.Status == juno.StatusOK
 	if err != nil || applied && (i < of.From || result == store.Accepted && !of.Keys) {
 		return true, err
@@ -67,6 +71,9 @@ func (r *stepRun) report(i int, of *sqlquery.Report, add func([]string) error) (
 	row := t.Row()
 	if of.Keys {
 		row = append(row, sqlquery.KeyCells(r.Keys())...)
+	}
+	if of.Sums {
+		row = append(row, sqlquery.SumsCell(sums))
 	}
 	return applied || i >= of.From && sqlquery.Continues(result.Code), add(row)
 }

@@ -21,6 +21,8 @@ type stepRun struct {
 	ctx  context.Context
 	log  *pendingLog
 	held budget.Buffer
+	// totals has the elements that sums has seen. A write overwrites the bytes of an earlier one.
+	totals map[string]totals
 }
 
 // rehearse calls run to execute the steps of a log right after the view.

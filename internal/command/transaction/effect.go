@@ -19,10 +19,12 @@ type effect struct {
 	changes []query.Change
 
 	// The rest comes from its trial.
-	value string
-	gas   uint64
-	moves string         // the digest of what its programs moved
-	keys  *statekey.Sets // nil if it is plain, or no trial has reported them
+	value   string
+	gas     uint64
+	moves   string         // the digest of what its programs moved
+	keys    *statekey.Sets // nil if it is plain, or no trial has reported them
+	sums    []query.Sum
+	triedAt juno.Index
 }
 
 // effectOf returns what the text of an item tells.

@@ -16,7 +16,7 @@ import (
 // bank is a session on a real ledger in which the account a has 100 USD.
 type bank struct {
 	*embedded.Ledger
-	t       *testing.T
+	t       testing.TB
 	session *Session
 	// delay is how long after its last check a command is executed.
 	delay atomic.Int64
@@ -35,7 +35,7 @@ func eachBank(t *testing.T, test func(*bank)) {
 	}
 }
 
-func newBank(t *testing.T, rules uint8) *bank {
+func newBank(t testing.TB, rules uint8) *bank {
 	o := datadir.Options{Clients: []string{"bank"}, Rules: rules}
 	dir := must(datadir.Create(t.TempDir(), o))
 	b := &bank{t: t}

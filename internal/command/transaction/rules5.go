@@ -30,7 +30,8 @@ func (p keyProtocol) try(ctx context.Context, b *buffer, at juno.Index) (report,
 		keys := slices.ContainsFunc(items, func(it *item) bool { return !it.plain })
 		m := b.summarize()
 		if len(items) == 0 || m.exact <= repeatedMax && (!keys || b.tried <= repeatedMax) {
-			return p.trySteps(ctx, query.Report{Keys: keys}, b.stepsBefore(items), items, at)
+			r := query.Report{Keys: keys, Sums: keys && p.reportsSums()}
+			return p.trySteps(ctx, r, b.stepsBefore(items), items, at)
 		}
 		resumed := m.kept.upto > 0
 		found, head, err := p.tryAfterKept(ctx, b, items, at)
@@ -47,7 +48,9 @@ func (p keyProtocol) tryAfterKept(
 ) ([]finding, juno.Head, error) {
 	k := &b.summary.kept
 	before := stepsOf(complete(b.items[k.upto:b.tried]))
-	r := query.Report{Keys: true, Keep: true, After: k.name, From: len(before)}
+	r := query.Report{
+		Keys: true, Sums: p.reportsSums(), Keep: true, After: k.name, From: len(before),
+	}
 	*k = kept{}
 	found, head, err := p.trySteps(ctx, r, before, items, at)
 	if err == nil {
@@ -71,9 +74,12 @@ func (p keyProtocol) attach(
 	ctx context.Context, q juno.Query, of *reach.Query,
 ) (juno.Query, error) {
 	b := &p.buffer
-	keys, confined := of.Keys()
-	if confined && !b.untried && b.summarize().exact > repeatedMax && !b.writesAny(keys) {
+	long := !b.untried && b.summarize().exact > repeatedMax
+	if keys, confined := of.Keys(); long && confined && !b.writesAny(keys) {
 		return q, nil
+	}
+	if accounts, ok := of.Balances(); long && ok && p.reportsSums() {
+		return p.attachSums(ctx, q, accounts), nil
 	}
 	return p.batchProtocol.attach(ctx, q, of)
 }

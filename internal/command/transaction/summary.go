@@ -21,7 +21,8 @@ type summary struct {
 	changes map[string][]query.Change // by account
 	opened  map[string]*item          // by the skeleton of the name
 
-	kept kept
+	kept    kept
+	amounts amounts
 	// written has the locks of all keys that so many items write or create.
 	written      map[statekey.Key]bool
 	writtenItems int

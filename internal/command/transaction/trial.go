@@ -33,6 +33,7 @@ type finding struct {
 	moves   string
 	changes []query.Change
 	keys    *statekey.Sets
+	sums    []query.Sum
 
 	// The payments of all items that were tried together, and tests of the balances after them.
 	payments, balances []string
@@ -83,6 +84,7 @@ func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index)
 		if it != nil && !it.plain && !f.earlier {
 			it.value, it.gas, it.moves = f.Result.Value, f.Result.Gas, f.moves
 			it.changes, it.keys = append(it.changes, f.changes...), f.keys
+			it.sums, it.triedAt = f.sums, at
 		}
 	case f.earlier:
 		s.blamed = serializationFailure("a statement failed because a concurrent write had made " +
@@ -189,7 +191,7 @@ func (s *Session) trySteps(
 			return nil, head, fmt.Errorf("a trial of %d steps reports step %d", steps, t.Step+1)
 		}
 		f := finding{earlier: t.Step < len(before), moves: t.Moves, changes: t.Changes}
-		f.Result, f.keys = t.Result, t.Keys
+		f.Result, f.keys, f.sums = t.Result, t.Keys, t.Sums
 		replay.Resolve(&f.Outcome)
 		f.repeats = f.Replayed
 		if !f.earlier {

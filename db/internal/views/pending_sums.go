@@ -1,0 +1,148 @@
+package views
+
+import (
+	"bytes"
+	"cmp"
+	"strings"
+
+	"juno"
+	"juno/db/state"
+	"juno/internal/access/scope"
+	"juno/internal/command/journal"
+	sqlquery "juno/internal/query"
+)
+
+// A trial reports what each command adds to the amounts of accounts. A later query of those amounts
+// brings the sums in place of the commands, so its cost does not grow with the transaction.
+
+// totals are the amounts of an account in one currency, by sqlquery.Total.
+type totals [3]juno.Amount
+
+// totalsOf reads the element of a balance or of pending sums, which may be missing.
+func totalsOf(key, value []byte) (totals, error) {
+	if value == nil {
+		return totals{}, nil
+	}
+	if isHeld(key) {
+		h, err := journal.ParseHeld(value)
+		return totals{sqlquery.PendingDebits: h.Debits, sqlquery.PendingCredits: h.Credits}, err
+	}
+	b, err := state.ParseBalance(value)
+	return totals{sqlquery.Balance: b.Amount}, err
+}
+
+// sums returns those of the last command that the reader may see. It must follow every command.
+func (r *stepRun) sums() (all []sqlquery.Sum, _ error) {
+	if r.totals == nil {
+		r.totals = make(map[string]totals)
+	}
+	for _, w := range r.Writes() {
+		name, held := bytes.CutPrefix(w.Key, []byte(journal.HeldPrefix))
+		parts := []sqlquery.Total{sqlquery.PendingDebits, sqlquery.PendingCredits}
+		if state.KindOf(w.Key) == state.KindBalance {
+			name, parts = w.Key[1:], []sqlquery.Total{sqlquery.Balance}
+		} else if !held {
+			continue
+		}
+		var s sqlquery.Sum
+		s.Account, s.Currency, _ = strings.Cut(string(name), "\x00")
+		if !scope.From(r.ctx).Covers(s.Account) {
+			continue
+		}
+		after, err := totalsOf(w.Key, w.After)
+		before, seen := r.totals[string(w.Key)]
+		if !seen && err == nil {
+			before, err = totalsOf(w.Key, w.Before)
+		}
+		if err != nil {
+			return nil, err
+		}
+		r.totals[string(w.Key)] = after
+		for _, s.Of = range parts {
+			if s.Amount, err = after[s.Of].Sub(before[s.Of]); err != nil {
+				return nil, err
+			}
+			all = append(all, s)
+		}
+	}
+	return all, nil
+}
+
+// addSums adds sums to the state after the last step. Their commands have passed a trial, and
+// COMMIT checks them again, so no limit is checked.
+func (p *pendingSource) addSums(v *View, r *stepRun, sums []sqlquery.Sum) error {
+	if len(sums) == 0 {
+		return nil
+	}
+	records := make(map[string]int) // the newest of each element
+	for i, record := range p.overlay.Records {
+		records[string(record.Key)] = i
+	}
+	e, _ := p.log.entry(len(p.log.steps) - 1)
+	values := make(map[string][]byte)
+	for _, s := range sums {
+		if !scope.From(v.ctx).Covers(s.Account) {
+			continue
+		}
+		key, err := r.elementOf(&e, s, values)
+		value := values[string(key)]
+		if i, written := records[string(key)]; value == nil && written {
+			value = p.overlay.Records[i].Value
+		} else if value == nil && err == nil {
+			value, _, err = v.l.store.Element(key, v.at)
+		}
+		if err == nil {
+			values[string(key)], err = withSum(key, value, s)
+		}
+		if err = cmp.Or(err, v.ctx.Err()); err != nil {
+			return err
+		}
+	}
+	for key, value := range values { // order: the overlay is sorted later
+		p.add(e.Index, []state.Write{{Key: []byte(key), After: value}})
+	}
+	return nil
+}
+
+// elementOf returns the key of the element of a sum, if its account and its currency exist. In an
+// open ledger a payment makes its accounts, which are added to values.
+func (r *stepRun) elementOf(
+	e *juno.Entry, s sqlquery.Sum, values map[string][]byte,
+) ([]byte, error) {
+	result, err := r.Add(e, state.Change{Account: s.Account, Currency: s.Currency})
+	if err != nil {
+		return nil, err
+	}
+	if result.Status != juno.StatusOK {
+		return nil, sqlquery.Refusal(result.Code, result.Message)
+	}
+	for _, w := range r.Writes() {
+		if state.KindOf(w.Key) == state.KindAccount {
+			values[string(w.Key)] = w.After
+		}
+	}
+	key := state.AppendBalanceKey(nil, s.Account, s.Currency)
+	if s.Of != sqlquery.Balance {
+		key = journal.AppendPairKey(nil, journal.HeldPrefix, s.Account, s.Currency)
+	}
+	return key, reserve(&r.held, r.Bytes())
+}
+
+var errSums = sqlquery.Refusal(juno.CodeConflict, "another command has changed their amounts")
+
+// withSum returns an element after a sum. The version of a balance is not kept.
+func withSum(key, value []byte, s sqlquery.Sum) ([]byte, error) {
+	t, err := totalsOf(key, value)
+	if err != nil {
+		return nil, err
+	}
+	t[s.Of], err = t[s.Of].Add(s.Amount)
+	switch {
+	case err != nil, s.Of != sqlquery.Balance && t[s.Of].Sign() < 0:
+		return nil, errSums
+	case s.Of == sqlquery.Balance:
+		return state.AppendBalance(nil, state.Balance{Amount: t[s.Of], Changes: 1}), nil
+	}
+	held := journal.Held{Debits: t[sqlquery.PendingDebits], Credits: t[sqlquery.PendingCredits]}
+	return journal.AppendHeld(nil, held), nil
+}

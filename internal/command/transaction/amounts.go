@@ -1,0 +1,129 @@
+package transaction
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"juno"
+	"juno/internal/command/statekey"
+	"juno/internal/query"
+)
+
+// amounts stands for the tried items of a buffer in a query of balances, as summary does in a
+// trial. Such a query needs only the sums of a capture, a refund or a program.
+type amounts struct {
+	upto int // how many items it is of
+	// exact is the place after the last item that sums cannot stand for.
+	exact int
+	// Of the items from exact on:
+	sums   map[string][]query.Sum // by account
+	opened map[string]*item
+	// pending has the pending entries that they change, each with the entry after which it was
+	// first tried. No other command has changed one of them through the entry checked.
+	pending map[statekey.Key]juno.Index
+	checked juno.Index
+}
+
+// restart makes queries execute the first n items.
+func (a *amounts) restart(n int) {
+	*a = amounts{
+		upto: n, exact: n, sums: map[string][]query.Sum{}, opened: map[string]*item{},
+		pending: map[statekey.Key]juno.Index{},
+	}
+}
+
+// sumUp brings the amounts up to the tried items.
+func (b *buffer) sumUp() *amounts {
+	a := &b.summarize().amounts
+	if a.sums == nil {
+		a.restart(0)
+	}
+	for a.upto < b.tried {
+		it := b.items[a.upto]
+		a.upto++
+		if it.dropped == 0 && !it.incomplete() && !a.add(it) {
+			a.restart(a.upto)
+		}
+	}
+	return a
+}
+
+// add adds an item, and reports whether sums can stand for it.
+func (a *amounts) add(it *item) bool {
+	sums := it.sums
+	switch {
+	case it.opens != "":
+		a.opened[it.opens] = it
+	case it.plain:
+		for c := range it.eachChange {
+			sums = append(sums, query.Sum{Change: c})
+		}
+	case it.keys == nil || !a.addKeys(it):
+		return false
+	}
+	for _, s := range sums {
+		all := a.sums[s.Account]
+		i := slices.IndexFunc(all,
+			func(t query.Sum) bool { return t.Currency == s.Currency && t.Of == s.Of })
+		if i < 0 {
+			a.sums[s.Account] = append(all, s)
+			continue
+		}
+		var err error
+		if all[i].Amount, err = all[i].Amount.Add(s.Amount); err != nil {
+			return false
+		}
+	}
+	return true
+}
+
+// addKeys notes the pending entries of an item. It reports false if the item can change more of an
+// account's row than its amounts.
+func (a *amounts) addKeys(it *item) bool {
+	for _, k := range slices.Concat(it.keys.Created, it.keys.Written) {
+		switch kind := k.Kind(); {
+		case kind == statekey.Settings, kind == statekey.Element && k != statekey.Labels:
+			return false
+		case kind == statekey.Pending && a.pending[k] == 0:
+			a.pending[k], a.checked = it.triedAt, min(cmp.Or(a.checked, it.triedAt), it.triedAt)
+		}
+	}
+	return true
+}
+
+// attachSums returns a query of some accounts' amounts with the buffered writes.
+func (s *Session) attachSums(ctx context.Context, q juno.Query, accounts []string) juno.Query {
+	b := &s.buffer
+	a := b.sumUp()
+	if s.outdated(ctx, a, q.At) {
+		a.restart(a.upto)
+	}
+	w := s.writes(nil, complete(b.items[:a.exact]))
+	for _, account := range slices.Compact(slices.Sorted(slices.Values(accounts))) {
+		if it := a.opened[account]; it != nil {
+			w.Steps = append(w.Steps, query.Step{Command: it.Text})
+		}
+		w.Sums = append(w.Sums, a.sums[account]...)
+	}
+	w.Steps = append(w.Steps, query.Step{}) // sums need an entry
+	return w.Attach(q)
+}
+
+// outdated reports whether another command may have changed one of the pending entries through an
+// entry. A command is held to the payments of its trial, but not to the amount that it releases.
+func (s *Session) outdated(ctx context.Context, a *amounts, at juno.Index) bool {
+	if len(a.pending) == 0 || at <= a.checked {
+		return false
+	}
+	rows, _, err := s.ask(ctx, juno.Query{
+		Text: "SELECT reference, max(log_index) FROM pending_changes " +
+			"WHERE log_index > ? GROUP BY reference",
+		Args: juno.Args(juno.IndexValue(a.checked)), At: at,
+	})
+	a.checked = at
+	return err != nil || slices.ContainsFunc(rows, func(row []juno.Value) bool {
+		tried := a.pending[statekey.Pending.Key(row[0].Text)]
+		return tried != 0 && tried < juno.Index(row[1].Integer)
+	})
+}
