@@ -17,7 +17,7 @@ import (
 // same payload: a command is executed once. Where nothing is known when ctx ends, the error is
 // juno.ErrUnknown.
 //
-// The payload may also be a signed atomic batch (docs/FORMATS.md). The outcome is then that of its
+// The payload may also be a signed batch (docs/FORMATS.md). The outcome is then that of its
 // first command.
 func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
 	if submit.IsSignedBatch(payload) {

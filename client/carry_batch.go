@@ -16,7 +16,7 @@ import (
 // executedPoll is how often a node is asked for its head while it executes a batch.
 const executedPoll = 50 * time.Millisecond
 
-// carryBatch is Carry for a signed atomic batch.
+// carryBatch is Carry for a signed batch.
 func (c *Client) carryBatch(ctx context.Context, payload []byte) (juno.Outcome, error) {
 	u, err := submit.ParseSignedBatch(payload)
 	if err != nil {
@@ -43,7 +43,7 @@ func (c *Client) carryBatch(ctx context.Context, payload []byte) (juno.Outcome, 
 	return (&carried{client: c, ask: ask, fan: b.fan}).await(ctx)
 }
 
-// carriedBatch is the atomic batch of another client on its way.
+// carriedBatch is the batch of another client on its way.
 type carriedBatch struct {
 	client   *Client
 	request  *rpc.Submit

@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -9,6 +10,7 @@ import (
 	"juno"
 	"juno/internal/access/caller"
 	"juno/internal/command/journal"
+	"juno/internal/command/submit"
 	"juno/internal/command/typed"
 )
 
@@ -20,12 +22,28 @@ const (
 
 // applyEach is POST /v1/batches/each.
 func (g *Gateway) applyEach(w http.ResponseWriter, r *http.Request) error {
-	if g.options.Sign == nil {
-		return errSignsNothing
-	}
 	s := submission{place: place{places: g.largeBatches}}
 	defer s.place.leave()
-	all, key, err := s.readEach(r)
+	switch body, field, err := openBatch(r); {
+	case field == "batch":
+		err := s.readSigned(body, submit.IsIndependent, "batch of independent commands")
+		if err != nil {
+			return err
+		}
+		return g.relayEach(w, r, s.signed)
+	case g.options.Sign == nil:
+		return errSignsNothing
+	case field == "entries":
+		return g.signEach(w, r, &s, body)
+	default:
+		return cmp.Or[error](err, errBatchForm)
+	}
+}
+
+func (g *Gateway) signEach(
+	w http.ResponseWriter, r *http.Request, s *submission, body entryReader,
+) error {
+	all, key, err := s.readEach(r, body)
 	if err != nil {
 		return err
 	}
@@ -47,12 +65,14 @@ func (g *Gateway) applyEach(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return g.answerEach(w, r, outcomes, s.notes)
+	return g.answerEach(w, r, g.options.Sign.Name(), outcomes, s.notes)
 }
 
 // readEach reads independent commands. Any of them may be missing from the log after a failure, so
 // each gets its own key: the Idempotency-Key and its position, apart by a byte that no header has.
-func (s *submission) readEach(r *http.Request) (all *typed.Batch, key scopedKey, err error) {
+func (s *submission) readEach(
+	r *http.Request, body entryReader,
+) (all *typed.Batch, key scopedKey, err error) {
 	header, err := keyHeader(r)
 	if err != nil {
 		return nil, key, err
@@ -60,13 +80,6 @@ func (s *submission) readEach(r *http.Request) (all *typed.Batch, key scopedKey,
 	token := caller.From(r.Context()).Token
 	if key, err = scopeKey(token, header); err != nil {
 		return nil, key, err
-	}
-	body, field, err := openBatch(r)
-	if err != nil {
-		return nil, key, err
-	}
-	if field != "entries" {
-		return nil, key, bad(`The body is to be {"entries": […]}`, describedHint)
 	}
 	all, err = body.entries(&s.place, func(i int, write typed.Write) (typed.Write, error) {
 		if i == eachEntriesMax {
@@ -98,7 +111,7 @@ func (g *Gateway) claimKey(r *http.Request, key scopedKey) error {
 }
 
 func (g *Gateway) answerEach(
-	w http.ResponseWriter, r *http.Request, all []juno.Outcome, warnings []string,
+	w http.ResponseWriter, r *http.Request, client string, all []juno.Outcome, warnings []string,
 ) error {
 	keyed := r.Header.Get("Idempotency-Key") != ""
 	answers := make([]*outcome, len(all))
@@ -110,7 +123,7 @@ func (g *Gateway) answerEach(
 		if o.Result.Status != juno.StatusOK {
 			g.completeReplay(r, o) // for the first message
 		}
-		answers[i] = outcomeOf(g.options.Sign.Name(), o)
+		answers[i] = outcomeOf(client, o)
 		g.metrics.command(answers[i].Status, string(answers[i].Code))
 	}
 	return answerJSON(w, http.StatusOK, struct {

@@ -56,7 +56,7 @@ func (s *submission) readBatch(r *http.Request) (*typed.Batch, error) {
 	case field == "entries":
 		return s.readEntries(body)
 	case field == "batch":
-		return nil, s.readSigned(body)
+		return nil, s.readSigned(body, submit.IsAtomic, "atomic batch")
 	}
 	return nil, errBatchForm
 }
@@ -80,7 +80,7 @@ func openBatch(r *http.Request) (entryReader, json.Token, error) {
 var errBatchForm = bad(`The body is to be {"entries": […]} or {"batch": "…"}`, describedHint)
 
 // readSigned reads a batch that its client has signed.
-func (s *submission) readSigned(body entryReader) error {
+func (s *submission) readSigned(body entryReader, isKind func([]byte) bool, kind string) error {
 	in := &placedReader{Reader: body.limit.R, place: &s.place}
 	body.limit.R, body.limit.N = in, math.MaxInt64 // the limit of the route remains
 	err := body.Decode(&s.signed)
@@ -89,8 +89,8 @@ func (s *submission) readSigned(body entryReader) error {
 	} else {
 		err = body.want(json.Delim('}'), nil)
 	}
-	if err == nil && !submit.IsSignedBatch(s.signed) {
-		return bad("batch: want a signed atomic batch in base64", describedHint)
+	if err == nil && !isKind(s.signed) {
+		return bad("batch: want a signed "+kind+" in base64", describedHint)
 	}
 	return cmp.Or(in.refusal, err)
 }

@@ -108,7 +108,7 @@ func TestMixedBatchMistakes(t *testing.T) {
 		s.expect(route, batchOf(), 400, "at least one")
 	}
 	s.expect("POST /v1/journal", entryOf("1", `"type":"post_pending",`), 400, "unknown field")
-	s.expect(eachRoute, `{"batch":"AA=="}`, 400, "entries")
+	s.expect(eachRoute, `{"batch":"AA=="}`, 400, "want a signed batch")
 	if got := s.count(logLength); got != before {
 		t.Errorf("the log has grown from %d to %d entries", before, got)
 	}

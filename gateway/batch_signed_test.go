@@ -63,6 +63,10 @@ func TestSignedBatchMistakes(t *testing.T) {
 			t.Errorf("%.60s: %d %s, want %d with %q", c.body, got.Code, got.Body, c.status, c.says)
 		}
 	}
+	s.expect(eachRoute, signedBody(good), 400, "want a signed batch of independent commands")
+	s.expect(eachRoute, signedBody(append([]byte{0, 1}, good[1:]...)), 422, "signature")
+	s.expect(eachRoute, signedBody([]byte{0, 1}), 422, "batch head")
+	s.expect(batchRoute, signedBody([]byte{0, 1}), 400, "want a signed atomic batch")
 	if logged := s.count(logLength) - before; logged != 0 {
 		t.Errorf("%d entries were logged", logged)
 	}

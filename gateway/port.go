@@ -23,7 +23,7 @@ type Ledger interface {
 
 	// Submit hands on the payload of a command that its client has signed, and waits for what
 	// became of it. The errors are those of package juno (ErrBusy, ErrUnknown, …). A ledger
-	// that takes a signed atomic batch here (docs/FORMATS.md) returns its first command's outcome.
+	// that takes a signed batch here (docs/FORMATS.md) returns its first command's outcome.
 	Submit(ctx context.Context, payload []byte) (juno.Outcome, error)
 
 	// ClientOf returns whose key that is; "" for a key of nobody.

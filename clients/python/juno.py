@@ -4916,13 +4916,16 @@ def fetch_query_receipt(
 
 
 # --- signed_batches -------------------------------------------------------------------------------
-# Atomic batches that the client signs (docs/FORMATS.md).
+# Batches that the client signs (docs/FORMATS.md).
 #
 # A conflict may be about any of a batch's request numbers, and is not proven. Instead the first
-# command has an idempotency key, so the batch is applied once however often it is signed.
+# command has an idempotency key, so the batch is applied once however often it is signed. Of
+# independent commands, each has one.
 
 
 ATOMIC_HEAD = b"\2"  # the version of the head; a command begins with 1
+EACH_HEAD = b"\0\1"  # a mark, and the version of the head of independent commands
+EACH_TEXT_BYTES_MAX = 512 << 10  # a gateway takes only few larger batches at once
 LONG_BATCH_MIN = 1025  # more commands than fit beside others in the ledger's window of numbers
 LONG_BATCH_GAP = 1 << 22  # more numbers than other workers use while such a batch is on its way
 
@@ -4948,29 +4951,49 @@ def root_of(payloads: Sequence[bytes]) -> bytes:
 
 
 def sign_batch(
-    key: tuple[Any, bytes], ledger: bytes, first: int, tag: int, texts: Sequence[str]
+    key: tuple[Any, bytes],
+    ledger: bytes,
+    first: int,
+    tag: int,
+    texts: Sequence[str],
+    head: bytes = ATOMIC_HEAD,
 ) -> bytes:
-    """Returns the bytes of an atomic batch of commands, numbered from first."""
+    """Returns the bytes of a batch of commands, numbered from first."""
     secret, id = key
     start, expires = b"\1\1" + id, uvarint(tag)
     commands = [
         start + uvarint(number) + expires + bytes([language_of(text)]) + sized(text.encode())
         for number, text in enumerate(texts, first)
     ]
-    body = ATOMIC_HEAD + id + uvarint(first) + uvarint(len(commands)) + root_of(commands)
-    return b"".join([body, secret.sign(to_be_signed(BATCH, ledger, body)), *map(sized, commands)])
+    body = head[-1:] + id + uvarint(first) + uvarint(len(commands)) + root_of(commands)
+    signature = secret.sign(to_be_signed(BATCH, ledger, body))
+    return b"".join([head[:-1], body, signature, *map(sized, commands)])
+
+
+def first_texts(texts: Sequence[str], most: int) -> Sequence[str]:
+    """Returns the independent commands that make the next batch. A program begins one, because only
+    the first outcome can have a notice beside its value."""
+    most, size = min(most, LONG_BATCH_MIN - 1), 0
+    for i, text in enumerate(texts[:most]):
+        if size > EACH_TEXT_BYTES_MAX or (i and re.search(r'\b(Do|run)\s*"[^A-Za-z]', text)):
+            return texts[:i]
+        size += len(text.encode())
+    return texts[:most]
+
+
+def first_commands(payload: bytes, count: int) -> list[bytes]:
+    r = Reader(payload.removeprefix(EACH_HEAD[:1]))
+    read_batch_head(r)
+    return [r.sized(512 << 10) for _ in range(count)]
 
 
 def first_command(payload: bytes) -> bytes:
-    r = Reader(payload)
-    read_batch_head(r)
-    return r.sized(512 << 10)
+    return first_commands(payload, 1)[0]
 
 
-def submit_batch_once(gateway: Gateway, payload: bytes) -> Outcome:
-    """The command of the outcome is the first of the batch."""
+def post_batch(gateway: Gateway, path: str, payload: bytes) -> Any:
     try:
-        outcome: Outcome = gateway.ask("/v1/batches", {"batch": base64.b64encode(payload).decode()})
+        return gateway.ask(path, {"batch": base64.b64encode(payload).decode()})
     except Problem as err:
         first = tagged_request(first_command(payload)) if err.status == 409 else None
         if first is None:
@@ -4982,6 +5005,23 @@ def submit_batch_once(gateway: Gateway, payload: bytes) -> Outcome:
         )
         old.details = err.details
         raise old from None
+
+
+def submit_each_once(gateway: Gateway, payload: bytes, count: int) -> list[Outcome]:
+    """Returns the outcomes up to the first command for which the batch's budget did not suffice."""
+    outcomes: list[Outcome] = post_batch(gateway, "/v1/batches/each", payload)["outcomes"]
+    if len(outcomes) != count:
+        raise Unavailable(f"the gateway has {len(outcomes)} outcomes for {count} commands")
+    for i, command in enumerate(first_commands(payload, count)):
+        if i and outcomes[i].get("code") == "E-BATCH":
+            return outcomes[:i]
+        outcomes[i]["command"] = base64.b64encode(command).decode()
+    return outcomes
+
+
+def submit_batch_once(gateway: Gateway, payload: bytes) -> Outcome:
+    """The command of the outcome is the first of the batch."""
+    outcome: Outcome = post_batch(gateway, "/v1/batches", payload)
     outcome["command"] = base64.b64encode(first_command(payload)).decode()
     return outcome
 
@@ -5195,7 +5235,7 @@ class Ledger(Gateway, Commands[Outcome]):
         with deadline_after(self._timeout), self._turns.take(alone=False):
             return self._renumbering(text, lambda: self.submit(self.sign(text), tries))
 
-    def _renumbering(self, text: str, attempt: Callable[[], Outcome]) -> Outcome:
+    def _renumbering(self, text: str, attempt: Callable[[], Fetched]) -> Fetched:
         """Repeats an attempt, which signs and submits what begins with text, as send describes."""
         lag, signed = NUMBERS_LAG_MAX, 0
         while True:
@@ -5273,6 +5313,35 @@ class Ledger(Gateway, Commands[Outcome]):
 
         with deadline_after(self._timeout), self._turns.take(alone=False):
             return self._renumbering("", attempt)
+
+    def _send_first(self, signer: tuple[Any, bytes], texts: Sequence[str]) -> list[Outcome]:
+        """Is send for a batch of independent commands with keys. It may leave out the last ones."""
+
+        def attempt() -> list[Outcome]:
+            first, tag = self._numbers.take(len(texts)), new_call_tag()
+            payload = sign_batch(signer, self.hash, first, tag, texts, EACH_HEAD)
+            once = functools.partial(submit_each_once, self, payload, len(texts))
+            return until_known(once, None, Unknown(b""))
+
+        with self._turns.take(alone=False):
+            outcomes = self._renumbering(texts[0], attempt)
+        self._outcomes.extend(outcome.copy() for outcome in outcomes)
+        return outcomes
+
+    def _send_each(self, texts: Sequence[str], outcomes: list[Outcome]) -> None:
+        """Adds the outcome of each command to an empty list, as soon as it is known."""
+        # A batch has no cosigners, and could not repeat just some of the caller's numbers.
+        signer, most = None if self._cosigners or self._numbers.explicit else self.key, len(texts)
+        try:
+            while signer and len(outcomes) < len(texts):
+                known = self._send_first(signer, first_texts(texts[len(outcomes) :], most))
+                outcomes += known
+                most = 2 * len(known)
+        except Problem as err:
+            if err.status not in (400, 403, 404):  # as from a gateway of an earlier release
+                raise
+        for text in texts[len(outcomes) :]:
+            outcomes.append(self.send(text))
 
     def _require_rules(self, what: str, least: int) -> None:
         if what and least not in self._rules and require_atomic(self, what, least):
@@ -5359,8 +5428,8 @@ class Ledger(Gateway, Commands[Outcome]):
                     claim = self.send(in_group(f"Group key {quote(key)}", "(now)"))
                     if claim.get("code") == "E-IDEMPOTENCY":
                         return [claim] * len(writes)
-                for i, write in enumerate(writes):  # no key of a caller has a space
-                    outcomes.append(self.send(write.with_key(f"{key} {i}")))
+                # No key of a caller has a space.
+                self._send_each([w.with_key(f"{key} {i}") for i, w in enumerate(writes)], outcomes)
             except (Unknown, Problem, *LOST) as err:
                 if outcomes or isinstance(err, Unknown):
                     raise Unknown(b"", key) from err

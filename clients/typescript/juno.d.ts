@@ -987,6 +987,7 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	/** Returns what became of a signed command, batch or deal. Throws Problem if it is not in the
 	 * log, and Unknown if nobody answers in time. */
 	submit(payload: Uint8Array, tries?: number): Promise<Outcome>;
+	private remember;
 	/** Signs a command and submits it. It signs again only if that cannot execute the command twice:
 	 * another one provably has its number, or it has a reference. */
 	send(text: string, tries?: number): Promise<Outcome>;
@@ -1005,6 +1006,10 @@ export declare class Ledger extends Commands<Promise<Outcome>> {
 	/** Uses up the reference of the client's deal. If that is applied, the deal never is. */
 	withdrawDeal(file: Uint8Array): Promise<Outcome>;
 	private submitDeal;
+	/** Is send for a batch of independent commands with keys. It may leave out the last ones. */
+	private sendFirst;
+	/** Adds the outcome of each command to an empty list, as soon as it is known. */
+	private sendEach;
 	private requireRules;
 	protected write(options: Keyed, make: () => Write): Promise<Outcome>;
 	private sendWrite;

@@ -1,228 +1,228 @@
 // Built of src by: npm run build
-var us=Object.defineProperty;var a=(t,e)=>us(t,"name",{value:e,configurable:!0});var qa=(t,e)=>{for(var n in e)us(t,n,{get:e[n],enumerable:!0})};var La=a(t=>t/2**32|0,"fromNumH"),Da=a(t=>t>>>0,"fromNumL");function fs(t,e,n,r){let o=La(n),s=Da(n);
-t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(fs,"setU64FromNum");function xn(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
+var hs=Object.defineProperty;var a=(t,e)=>hs(t,"name",{value:e,configurable:!0});var Ka=(t,e)=>{for(var n in e)hs(t,n,{get:e[n],enumerable:!0})};var za=a(t=>t/2**32|0,"fromNumH"),Wa=a(t=>t>>>0,"fromNumL");function ls(t,e,n,r){let o=za(n),s=Wa(n);
+t.setUint32(e,r?s:o,r),t.setUint32(e+4,r?o:s,r)}a(ls,"setU64FromNum");function xn(t){return t instanceof Uint8Array||ArrayBuffer.isView(t)&&t.constructor.name==="Uint8Arr\
 ay"&&"BYTES_PER_ELEMENT"in t&&t.BYTES_PER_ELEMENT===1}a(xn,"isBytes");var bn=a(t=>t?`"${t}" `:"","at\
 itle");function Ce(t,e=""){if(typeof t!="number")throw new TypeError(bn(e)+"expected number, got "+typeof t);
 if(!Number.isSafeInteger(t)||t<0)throw new RangeError(bn(e)+"expected integer >= 0, got "+t);return t}
-a(Ce,"anumber");function hs(t,e=""){if(typeof t!="boolean")throw new TypeError(bn(e)+"expected boolean, got type="+typeof t);
-return t}a(hs,"abool");function Re(t,e,n=""){if(xn(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
+a(Ce,"anumber");function gs(t,e=""){if(typeof t!="boolean")throw new TypeError(bn(e)+"expected boolean, got type="+typeof t);
+return t}a(gs,"abool");function Re(t,e,n=""){if(xn(t)&&(e===void 0||t.length===e))return t;e!==void 0&&
 Ce(e,"length");let r=xn(t),o=e!==void 0?` of length ${e}`:"",s=r?`length=${t.length}`:`type=${typeof t}`,
-i=bn(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(Re,"abytes");function Pr(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
+i=bn(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(Re,"abytes");function Ir(t,e=!0){if(e!==!0&&e!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
 e='+typeof e);if(t.destroyed)throw new Error("hash was destroyed");if(e&&t.finished)throw new Error(
-"digest() was already called")}a(Pr,"aexists");function ls(t,e){Re(t,void 0,"output");let n=e.outputLen;
-if(!(t.length>=n))throw new RangeError('"output" expected length >= '+n)}a(ls,"aoutput");function vn(...t){for(let e=0;e<t.length;e++)t[e].fill(0)}a(vn,"clean");function Ir(t){return new DataView(
-t.buffer,t.byteOffset,t.byteLength)}a(Ir,"createView");var ps=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",Fa=Array.
-from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function H(t){if(Re(t),ps)return t.toHex();
-let e=[],n="";for(let r of t)e.push(Fa[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
-"")}a(H,"bytesToHex");function ds(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
-a(ds,"asciiToBase16");function De(t){if(typeof t!="string")throw new TypeError("hex string expected,\
- got "+typeof t);if(ps)try{return Uint8Array.fromHex(t)}catch(o){throw o instanceof SyntaxError?new RangeError(
+"digest() was already called")}a(Ir,"aexists");function ms(t,e){Re(t,void 0,"output");let n=e.outputLen;
+if(!(t.length>=n))throw new RangeError('"output" expected length >= '+n)}a(ms,"aoutput");function vn(...t){for(let e=0;e<t.length;e++)t[e].fill(0)}a(vn,"clean");function Cr(t){return new DataView(
+t.buffer,t.byteOffset,t.byteLength)}a(Cr,"createView");var ys=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",Va=Array.
+from({length:256},(t,e)=>e.toString(16).padStart(2,"0"));function H(t){if(Re(t),ys)return t.toHex();
+let e=[],n="";for(let r of t)e.push(Va[r]),e.length===4096&&(n+=e.join(""),e.length=0);return n+e.join(
+"")}a(H,"bytesToHex");function ps(t){return t>=48&&t<=57?t-48:t>=65&&t<=70?t-55:t>=97&&t<=102?t-87:void 0}
+a(ps,"asciiToBase16");function Fe(t){if(typeof t!="string")throw new TypeError("hex string expected,\
+ got "+typeof t);if(ys)try{return Uint8Array.fromHex(t)}catch(o){throw o instanceof SyntaxError?new RangeError(
 o.message):o}let e=t.length,n=e/2;if(e%2)throw new RangeError("hex string expected, got unpadded hex\
- of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=ds(t.charCodeAt(s)),c=ds(
+ of length "+e);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=ps(t.charCodeAt(s)),c=ps(
 t.charCodeAt(s+1));if(i===void 0||c===void 0){let u=t[s]+t[s+1];throw new RangeError('hex string exp\
-ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(De,"hexToBytes");function S(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Re(o),e+=o.length}let n=new Uint8Array(
-e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(S,"concatBytes");function Cr(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
+ected, got non-hex character "'+u+'" at index '+s)}r[o]=i*16+c}return r}a(Fe,"hexToBytes");function S(...t){let e=0;for(let r=0;r<t.length;r++){let o=t[r];Re(o),e+=o.length}let n=new Uint8Array(
+e);for(let r=0,o=0;r<t.length;r++){let s=t[r];n.set(s,o),o+=s.length}return n}a(S,"concatBytes");function Ur(t,e,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
 prototype.hasOwnProperty,u=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((h,l)=>r&&l!==void 0||!i(h)||s(h)!==o||u.call(h)!=="Uint8Array"||c.call(h,"le\
 ngth")||c.call(h,"buffer")||c.call(h,"byteOffset")||c.call(h,"byteLength")||h.length>e?t(h,l):n(h,h.
-length),"oneShot"),t))}a(Cr,"_wrapShortHash");function Ga(t,e,n){let r=e(void 0);return t.outputLen=
+length),"oneShot"),t))}a(Ur,"_wrapShortHash");function Ya(t,e,n){let r=e(void 0);return t.outputLen=
 r.outputLen,t.blockLen=r.blockLen,t.canXOF=r.canXOF,t.create=o=>e(o),n&&Object.assign(t,n),Object.freeze(
-t)}a(Ga,"_initHasher");function Mr(t,e){return Ga(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
-throw s.destroy(),i}},"hashC"),t,e)}a(Mr,"_createHasher");function gs(t=32){Ce(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
+t)}a(Ya,"_initHasher");function Mr(t,e){return Ya(a((r,o)=>{let s=t(o);try{return s.update(r).digest()}catch(i){
+throw s.destroy(),i}},"hashC"),t,e)}a(Mr,"_createHasher");function ws(t=32){Ce(t,"bytesLength");let e=typeof globalThis=="object"?globalThis.crypto:null;if(typeof e?.
 getRandomValues!="function")throw new Error("crypto.getRandomValues must be defined");if(t>65536)throw new RangeError(
-`"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(gs,"rando\
-mBytes");var Ur=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var Bt=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
-Ce(e,"blockLen"),Ce(n,"outputLen"),Ce(r,"padOffset"),hs(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
-padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=Ir(this.buffer)}update(e){Pr(this),Re(
+`"bytesLength" expected <= 65536, got ${t}`);return e.getRandomValues(new Uint8Array(t))}a(ws,"rando\
+mBytes");var Hr=a(t=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,t])}),"oidNist");var _t=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(e,n,r,o){
+Ce(e,"blockLen"),Ce(n,"outputLen"),Ce(r,"padOffset"),gs(o,"isLE"),this.blockLen=e,this.outputLen=n,this.
+padOffset=r,this.isLE=o,this.buffer=new Uint8Array(e),this.view=Cr(this.buffer)}update(e){Ir(this),Re(
 e);let{view:n,buffer:r,blockLen:o}=this,s=e.length,i=!1;for(let c=0;c<s;){let u=Math.min(o-this.pos,
 s-c);if(u===o){if(s-c<2*o&&e.byteLength-c>=o){r.set(s===o?e:e.subarray(c,c+o)),this.process(n,0),r.fill(
-0),c+=o,i=!0;continue}let f=Ir(e);for(;o<=s-c;c+=o)this.process(f,c);i=!0;continue}r.set(c===0&&u===
+0),c+=o,i=!0;continue}let f=Cr(e);for(;o<=s-c;c+=o)this.process(f,c);i=!0;continue}r.set(c===0&&u===
 s?e:e.subarray(c,c+u),this.pos),this.pos+=u,c+=u,this.pos===o&&(this.process(n,0),this.pos=0,i=!0)}return this.
-length+=e.length,i&&this.roundClean(),this}digestInto(e){Pr(this),ls(e,this),this.finished=!0;let{buffer:n,
+length+=e.length,i&&this.roundClean(),this}digestInto(e){Ir(this),ms(e,this),this.finished=!0;let{buffer:n,
 view:r,blockLen:o,isLE:s}=this,{pos:i}=this;n[i++]=128,n.fill(0,i),this.padOffset>o-i&&(this.process(
-r,0),n.fill(0)),fs(r,o-8,this.length*8,s),this.process(r,0),this.roundClean();let c=this.outputLen,u=c/
+r,0),n.fill(0)),ls(r,o-8,this.length*8,s),this.process(r,0),this.roundClean();let c=this.outputLen,u=c/
 4,f=this.get();if(c%4||u>f.length)throw new Error("invalid outputLen");for(let h=0,l=0;h<u;h++,l+=4){
 let p=f[h];s?(e[l]=p,e[l+1]=p>>>8,e[l+2]=p>>>16,e[l+3]=p>>>24):(e[l]=p>>>24,e[l+1]=p>>>16,e[l+2]=p>>>
 8,e[l+3]=p)}}digest(){let{buffer:e,outputLen:n}=this;this.digestInto(e);let r=e.slice(0,n);return this.
 destroy(),r}_cloneIntoMeta(e){let{buffer:n,length:r,finished:o,destroyed:s,pos:i}=this;return e.destroyed=
-s,e.finished=o,e.length=r,e.pos=i,i&&e.buffer.set(n),e}clone(){return this._cloneInto()}};function Hr(t,e,n){
+s,e.finished=o,e.length=r,e.pos=i,i&&e.buffer.set(n),e}clone(){return this._cloneInto()}};function jr(t,e,n){
 let r=0;for(let o=2,s=0;s<t.length;o++){let i=2;for(;o%i;)i++;if(i===o){let c=e(o)%1*4294967296|0;t[s++]=
-c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(Hr,"_primeRoots");var jr=Hr(
-new Uint32Array(8),Math.sqrt,-1516613119);var qr=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
-1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var ms=Hr(new Int32Array(64),Math.cbrt,-366505483),En=new Int32Array(new ArrayBuffer(64)),Lr=!1;function xs(t,e,n){
-t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a(xs,"setBig32");var Ka=new Int32Array(8);function bs(t,e){
+c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return t}a(jr,"_primeRoots");var qr=jr(
+new Uint32Array(8),Math.sqrt,-1516613119);var Lr=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
+1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var xs=jr(new Int32Array(64),Math.cbrt,-366505483),En=new Int32Array(new ArrayBuffer(64)),Dr=!1;function Es(t,e,n){
+t[e]=n>>>24,t[e+1]=n>>>16,t[e+2]=n>>>8,t[e+3]=n}a(Es,"setBig32");var Za=new Int32Array(8);function Os(t,e){
 let n=t[0],r=t[1],o=t[2],s=t[3],i=t[4],c=t[5],u=t[6],f=t[7],h=0,l=0;for(let p=0;p<64;p+=2){let m=p&15,
 x=e[m];if(p>=16){let T=e[m+1&15],y=e[m+14&15];x=(x+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[m+9&15]+
-((y>>>17|y<<15)^(y>>>19|y<<13)^y>>>10)|0)|0,e[m]=x}h=((f+ms[p]|0)+x|0)+(u^i&(c^u))|0,h=h+((i>>>6|i<<
+((y>>>17|y<<15)^(y>>>19|y<<13)^y>>>10)|0)|0,e[m]=x}h=((f+xs[p]|0)+x|0)+(u^i&(c^u))|0,h=h+((i>>>6|i<<
 26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,
 f=u,u=c,c=i,i=s+h|0,s=o,o=r,r=n,n=h+l|0;let g=p+1&15,w=e[g];if(p>=16){let T=e[g+1&15],y=e[g+14&15];w=
 (w+((T>>>7|T<<25)^(T>>>18|T<<14)^T>>>3)|0)+(e[g+9&15]+((y>>>17|y<<15)^(y>>>19|y<<13)^y>>>10)|0)|0,e[g]=
-w}h=((f+ms[p+1]|0)+w|0)+(u^i&(c^u))|0,h=h+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
+w}h=((f+xs[p+1]|0)+w|0)+(u^i&(c^u))|0,h=h+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,f=u,u=c,c=i,i=s+h|0,s=o,o=r,r=n,n=h+l|0}t[0]=n+t[0]|
 0,t[1]=r+t[1]|0,t[2]=o+t[2]|0,t[3]=s+t[3]|0,t[4]=i+t[4]|0,t[5]=c+t[5]|0,t[6]=u+t[6]|0,t[7]=f+t[7]|0}
-a(bs,"sha256Compress");function za(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
+a(Os,"sha256Compress");function Xa(t,e,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
 max(0,e-c)),f=0;for(;f+4<=u;f+=4){let m=c+f;o[f>>>2]=t[m]<<24|t[m+1]<<16|t[m+2]<<8|t[m+3]}for(let m=f>>>
 2;m<16;m++)o[m]=0;let h=0,l=24;for(;f<u;f++,l-=8)h|=t[c+f]<<l;e>=c&&u<64&&(o[f>>>2]=h|128<<l);let p=e-
-c<56;if(p&&(o[15]=e*8),bs(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)xs(i,c,s[c>>>2]);
-return i}a(za,"sha256OneShotCore");function Wa(t,e,n,r){let o=!Lr,s=o?En:new Int32Array(16),i=o?Ka:new Int32Array(
-8);o&&(Lr=!0);try{return za(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
-0;o&&(Lr=!1)}}a(Wa,"sha256HashOneShot");function Va(t,e){let n=t.outputLen;return Cr(t,119,(r,o)=>Wa(
-r,o,e,n))}a(Va,"sha256Wrap");var Fr=class extends Bt{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
+c<56;if(p&&(o[15]=e*8),Os(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)Es(i,c,s[c>>>2]);
+return i}a(Xa,"sha256OneShotCore");function Ja(t,e,n,r){let o=!Dr,s=o?En:new Int32Array(16),i=o?Za:new Int32Array(
+8);o&&(Dr=!0);try{return Xa(t,e,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
+0;o&&(Dr=!1)}}a(Ja,"sha256HashOneShot");function Qa(t,e){let n=t.outputLen;return Ur(t,119,(r,o)=>Ja(
+r,o,e,n))}a(Qa,"sha256Wrap");var Gr=class extends _t{static{a(this,"SHA2_32B")}S;constructor(e,n){super(
 64,e,8,!1);let r=new Int32Array(8);r.set(n),this.S=r}get(){return this.S}_cloneInto(e){return(e||=new this.
 constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,n+=4)En[r]=e.getInt32(
-n,!1);bs(this.S,En)}roundClean(){for(let e=0;e<16;e++)En[e]=0}destroy(){this.destroyed=!0,this.buffer.
-fill(0);for(let e=0;e<8;e++)this.S[e]=0}},Gr=class extends Fr{static{a(this,"_SHA256")}constructor(){
-super(32,jr)}};var ys=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
+n,!1);Os(this.S,En)}roundClean(){for(let e=0;e<16;e++)En[e]=0}destroy(){this.destroyed=!0,this.buffer.
+fill(0);for(let e=0;e<8;e++)this.S[e]=0}},Kr=class extends Gr{static{a(this,"_SHA256")}constructor(){
+super(32,qr)}};var bs=(()=>{let t=new Uint32Array(160),e=BigInt,n=e(2),r=e(3),o=e(2**32);for(let s=2,i=0;i<160;s++){
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=e(s)<<e(192),f=e(Math.ceil(Math.cbrt(s)*2**40))<<e(24),h;
 do h=f,f=(n*h+u/(h*h))/r;while(f<h);t[i++]=Number(h/o),t[i++]=Number(h%o)}return t})(),On=new Uint32Array(
-16),An=new Uint32Array(16),Ya=new Int32Array(16),Dr=!1;function vs(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
+16),An=new Uint32Array(16),ec=new Int32Array(16),Fr=!1;function As(t,e,n){let r=t[0]|0,o=t[1]|0,s=t[2]|
 0,i=t[3]|0,c=t[4]|0,u=t[5]|0,f=t[6]|0,h=t[7]|0,l=t[8]|0,p=t[9]|0,m=t[10]|0,x=t[11]|0,g=t[12]|0,w=t[13]|
-0,T=t[14]|0,y=t[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let A=e[v+1&15],_=n[v+1&15],U=e[v+14&
-15],j=n[v+14&15],ne=A>>>1^_<<31^A>>>8^_<<24^A>>>7,se=A<<31^_>>>1^A<<24^_>>>8^A<<25^_>>>7,ue=U>>>19^j<<
-13^U<<3^j>>>29^U>>>6,ge=U<<13^j>>>19^U>>>29^j<<3^U<<26^j>>>6,me=n[v+9&15]+n[v]+(se>>>0)+(ge>>>0);e[v]=
-e[v+9&15]+e[v]+ne+ue+(me/2**32|0),n[v]=me}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,k=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,M=(y>>>0)+ys[2*E+1]+n[v]+((w^p&(x^w))>>>0)+(k>>>0),q=T+ys[2*E]+e[v]+(g^l&(m^
+0,T=t[14]|0,y=t[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let A=e[v+1&15],_=n[v+1&15],M=e[v+14&
+15],j=n[v+14&15],ne=A>>>1^_<<31^A>>>8^_<<24^A>>>7,ie=A<<31^_>>>1^A<<24^_>>>8^A<<25^_>>>7,fe=M>>>19^j<<
+13^M<<3^j>>>29^M>>>6,ge=M<<13^j>>>19^M>>>29^j<<3^M<<26^j>>>6,me=n[v+9&15]+n[v]+(ie>>>0)+(ge>>>0);e[v]=
+e[v+9&15]+e[v]+ne+fe+(me/2**32|0),n[v]=me}let b=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,k=l<<18^p>>>14^
+l<<14^p>>>18^l>>>9^p<<23,U=(y>>>0)+bs[2*E+1]+n[v]+((w^p&(x^w))>>>0)+(k>>>0),q=T+bs[2*E]+e[v]+(g^l&(m^
 g))+b,P=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,I=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,F=r&s^c&(r^s),L=o&
-i^u&(o^i);T=g,y=w,g=m,w=x,m=l,x=p;let N=(h>>>0)+M;l=f+q+(N/2**32|0)|0,p=N|0,f=c,h=u,c=s,u=i,s=r,i=o;
-let R=M+(I>>>0)+(L>>>0);r=q+P+F+(R/2**32|0)|0,o=R|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
+i^u&(o^i);T=g,y=w,g=m,w=x,m=l,x=p;let N=(h>>>0)+U;l=f+q+(N/2**32|0)|0,p=N|0,f=c,h=u,c=s,u=i,s=r,i=o;
+let R=U+(I>>>0)+(L>>>0);r=q+P+F+(R/2**32|0)|0,o=R|0}let O=(t[1]>>>0)+(o>>>0);t[0]+=r+(O/2**32|0),t[1]=
 O,O=(t[3]>>>0)+(i>>>0),t[2]+=s+(O/2**32|0),t[3]=O,O=(t[5]>>>0)+(u>>>0),t[4]+=c+(O/2**32|0),t[5]=O,O=
 (t[7]>>>0)+(h>>>0),t[6]+=f+(O/2**32|0),t[7]=O,O=(t[9]>>>0)+(p>>>0),t[8]+=l+(O/2**32|0),t[9]=O,O=(t[11]>>>
 0)+(x>>>0),t[10]+=m+(O/2**32|0),t[11]=O,O=(t[13]>>>0)+(w>>>0),t[12]+=g+(O/2**32|0),t[13]=O,O=(t[15]>>>
-0)+(y>>>0),t[14]+=T+(O/2**32|0),t[15]=O}a(vs,"sha512Compress");function ws(t,e,n){if(n+4<=e)return t[n]<<
+0)+(y>>>0),t[14]+=T+(O/2**32|0),t[15]=O}a(As,"sha512Compress");function vs(t,e,n){if(n+4<=e)return t[n]<<
 24|t[n+1]<<16|t[n+2]<<8|t[n+3];let r=0;for(let o=0;o<4&&n+o<=e;o++)r|=(n+o<e?t[n+o]:128)<<24-8*o;return r}
-a(ws,"sha512PaddedWord");function Za(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256;for(let f=0;f<c;f+=
-128){for(let h=0;h<16;h++)s[h]=ws(t,e,f+h*8),i[h]=ws(t,e,f+h*8+4);f+128===c&&(i[15]=e*8),vs(o,s,i)}let u=new Uint8Array(
-r);for(let f=0;f<r;f+=4)xs(u,f,o[f>>>2]);return u}a(Za,"sha512OneShotCore");function Xa(t,e,n,r){let o=!Dr,
-s=o?Ya:new Int32Array(16),i=o?On:new Uint32Array(16),c=o?An:new Uint32Array(16);o&&(Dr=!0);try{return Za(
-t,e,n,r,s,i,c)}finally{vn(s,i,c),o&&(Dr=!1)}}a(Xa,"sha512HashOneShot");function Ja(t,e){let n=t.outputLen;
-return Cr(t,239,(r,o)=>Xa(r,o,e,n))}a(Ja,"sha512Wrap");var Kr=class extends Bt{static{a(this,"SHA2_6\
+a(vs,"sha512PaddedWord");function tc(t,e,n,r,o,s,i){o.set(n);let c=e<112?128:256;for(let f=0;f<c;f+=
+128){for(let h=0;h<16;h++)s[h]=vs(t,e,f+h*8),i[h]=vs(t,e,f+h*8+4);f+128===c&&(i[15]=e*8),As(o,s,i)}let u=new Uint8Array(
+r);for(let f=0;f<r;f+=4)Es(u,f,o[f>>>2]);return u}a(tc,"sha512OneShotCore");function nc(t,e,n,r){let o=!Fr,
+s=o?ec:new Int32Array(16),i=o?On:new Uint32Array(16),c=o?An:new Uint32Array(16);o&&(Fr=!0);try{return tc(
+t,e,n,r,s,i,c)}finally{vn(s,i,c),o&&(Fr=!1)}}a(nc,"sha512HashOneShot");function rc(t,e){let n=t.outputLen;
+return Ur(t,239,(r,o)=>nc(r,o,e,n))}a(rc,"sha512Wrap");var zr=class extends _t{static{a(this,"SHA2_6\
 4B")}S;constructor(e,n){super(128,e,16,!1),this.S=new Int32Array(n)}get(){return this.S}_cloneInto(e){
 return(e||=new this.constructor).S.set(this.S),this._cloneIntoMeta(e)}process(e,n){for(let r=0;r<16;r++,
-n+=8)On[r]=e.getUint32(n),An[r]=e.getUint32(n+4);vs(this.S,On,An)}roundClean(){vn(On,An)}destroy(){this.
-destroyed=!0,vn(this.buffer,this.S)}},zr=class extends Kr{static{a(this,"_SHA512")}constructor(){super(
-64,qr)}};var _t=Va(Mr(()=>new Gr,Ur(1)),jr);var Wr=Ja(Mr(()=>new zr,Ur(3)),qr);var V=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Se(e),n)}},Me=class extends V{static{
+n+=8)On[r]=e.getUint32(n),An[r]=e.getUint32(n+4);As(this.S,On,An)}roundClean(){vn(On,An)}destroy(){this.
+destroyed=!0,vn(this.buffer,this.S)}},Wr=class extends zr{static{a(this,"_SHA512")}constructor(){super(
+64,Lr)}};var Nt=Qa(Mr(()=>new Kr,Hr(1)),qr);var Vr=rc(Mr(()=>new Wr,Hr(3)),Lr);var V=class extends Error{static{a(this,"Refused")}constructor(e,n){super(e&&Se(e),n)}},Ue=class extends V{static{
 a(this,"Newer")}constructor(e){super(`${e} is newer than this program: upgrade it`)}};function vt(t,e,n){
-let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Me(
-`the format "${t}"`)}a(vt,"refuseNewerFormat");var Qa=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
-Es="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",ec=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
-tc=new RegExp(`[A-Za-z${Es}]+|[^${Qa}]`,"g"),nc=new RegExp(`^[${Es}]+$`);function Se(t){let e=a(n=>"\
-\\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(tc,n=>nc.test(n)&&ec.test(
+let r=typeof t=="string"&&new RegExp(`^${e} ([1-9]\\d{0,8})$`).exec(t);if(r&&Number(r[1])>n)throw new Ue(
+`the format "${t}"`)}a(vt,"refuseNewerFormat");var oc=" -~\xA3\xA5\xA7\xB0\u20AC\xC0-\xD6\xD8-\xF6\xF8-\u0130\u0134-\u0137\u0139-\u013E\u0141-\u0148\u014A-\u017E\u0218-\u021B\u3041-\u3096\u30A1-\u30FA\u4E00-\u9FFF\uAC00-\uD7A3",
+Ts="\u0386\u0388-\u038A\u038C\u038E-\u03A1\u03A3-\u03CE\u0400-\u045F\u0490\u0491",sc=/[ΔΘΛΞΣΨΩάέήίδζθλξπςφψωόύώБГДЖИЙЛПФЦЧШЩЪЫЭЮЯбвджзийлмнтфцчшщъыэюя]/,
+ic=new RegExp(`[A-Za-z${Ts}]+|[^${oc}]`,"g"),ac=new RegExp(`^[${Ts}]+$`);function Se(t){let e=a(n=>"\
+\\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return t.replace(ic,n=>ac.test(n)&&sc.test(
 n)?n:n.replace(/[^ -~]/g,e))}a(Se,"visible");function d(t,e){if(!t)throw new V(e)}a(d,"want");function B(t,e){
 let n=typeof t=="string"&&t.length%2===0&&/^[0-9a-f]*$/.test(t);return d(n&&(e??t.length/2)*2===t.length,
-"bad hexadecimal digits"),De(t)}a(B,"unhex");var C=a(t=>new TextEncoder().encode(t),"utf8"),rc=new TextDecoder(
-"utf-8",{fatal:!0,ignoreBOM:!0});function Vr(t){try{return rc.decode(t)}catch{throw new V("a text th\
-at is not UTF-8")}}a(Vr,"fromUTF8");function D(t,...e){let n=e.map(r=>typeof r=="string"?De(r):r);return H(
-_t(S(C(t),...n)))}a(D,"hash");function G(t,e){return De(BigInt(t).toString(16).padStart(2*e,"0"))}a(
-G,"fixed");function z(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
-from([...e,Number(n)])}a(z,"uvarint");var fe=a(t=>S(z(t.length),t),"sized"),le=2n**64n-1n,Nt=2n**63n-
-1n,de=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),Fe=class{constructor(e){this.data=e}data;static{
+"bad hexadecimal digits"),Fe(t)}a(B,"unhex");var C=a(t=>new TextEncoder().encode(t),"utf8"),cc=new TextDecoder(
+"utf-8",{fatal:!0,ignoreBOM:!0});function Yr(t){try{return cc.decode(t)}catch{throw new V("a text th\
+at is not UTF-8")}}a(Yr,"fromUTF8");function D(t,...e){let n=e.map(r=>typeof r=="string"?Fe(r):r);return H(
+Nt(S(C(t),...n)))}a(D,"hash");function K(t,e){return Fe(BigInt(t).toString(16).padStart(2*e,"0"))}a(
+K,"fixed");function z(t){let e=[],n=BigInt(t);for(;n>=128n;n>>=7n)e.push(Number(n&127n)|128);return Uint8Array.
+from([...e,Number(n)])}a(z,"uvarint");var de=a(t=>S(z(t.length),t),"sized"),le=2n**64n-1n,Pt=2n**63n-
+1n,he=a((t,e)=>t.index===e.index&&t.hash===e.hash,"same"),Ge=class{constructor(e){this.data=e}data;static{
 a(this,"Reader")}at=0;bytes(e){return d(e<=this.data.length-this.at,`${e} bytes wanted at ${this.at}\
 , fewer are left`),this.at+=e,this.data.subarray(this.at-e,this.at)}hex(e){return H(this.bytes(e))}u64(e=le){
 let n=BigInt("0x"+this.hex(8));return d(n<=e,`${n} at ${this.at}, at most ${e}`),n}u32(){return parseInt(
 this.hex(4),16)}byte(...e){let n=this.bytes(1)[0];return d(e.includes(n),`${n} at ${this.at}, this p\
-rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new Me(
+rogram knows ${e}`),n}version(...e){let[n,r]=[this.data[this.at]??0,Math.max(...e)];if(n>r)throw new Ue(
 `version ${n} at ${this.at+1}, after ${r},`);return this.byte(...e)}uvarint(e=le){let n=0n;for(let r=0n;;r+=
 7n){d(r<70n,"a number that never ends");let o=this.bytes(1)[0];if(n|=BigInt(o&127)<<r,!(o>127))return d(
 n<=e,`${n} at ${this.at}, at most ${e}`),d(o>0||r===0n,"a number that is longer than it has to be"),
-n}}sized(e){return this.bytes(Number(this.uvarint(BigInt(e))))}text(e){return Vr(this.sized(e))}line(){
+n}}sized(e){return this.bytes(Number(this.uvarint(BigInt(e))))}text(e){return Yr(this.sized(e))}line(){
 let e=this.text(256);return d(!/[\0-\x1f\x7f-\x9f]/.test(e),"a name with control characters"),e}name(){
 let e=this.line();return d(e,"an empty name"),e}position(){return{index:this.u64(),hash:this.hex(32)}}list(e,n){
 let r=[];for(let o=this.uvarint(BigInt(e));o>0n;o--)r.push(n(this));return r}since(e){return this.data.
-subarray(e,this.at)}};function $(t,e){let n=new Fe(t),r=e(n);return d(n.at===t.length,`${t.length-n.
+subarray(e,this.at)}};function $(t,e){let n=new Ge(t),r=e(n);return d(n.at===t.length,`${t.length-n.
 at} bytes left over`),r}a($,"whole");function Tn(t){let e=t.map(n=>H(C(n)));return e.every((n,r)=>r===
-0||e[r-1]<n)}a(Tn,"ascend");var oc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var Os=a((t,e)=>e?Os(e,t%e):t,"gcd");function Ue(t){if(typeof t!="string"&&typeof t!="bigint")throw new TypeError(
-`an amount is a string or a bigint, not the ${typeof t} ${t}`);let e=String(t),n=e.length<=1e3&&oc.exec(
+0||e[r-1]<n)}a(Tn,"ascend");var uc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var Rs=a((t,e)=>e?Rs(e,t%e):t,"gcd");function Me(t){if(typeof t!="string"&&typeof t!="bigint")throw new TypeError(
+`an amount is a string or a bigint, not the ${typeof t} ${t}`);let e=String(t),n=e.length<=1e3&&uc.exec(
 e);if(!n)throw new RangeError(`"${e.slice(0,80)}" is not an amount such as 12.50 or 1%3`);let[,r="",
 o="",s]=n,i=BigInt(r.replace("-","")+o),c=s?BigInt(s):10n**BigInt(o.length),[u,f]=[i&&e[0]==="-"?"-":
-"",Os(i,c)];[i,c]=[i/f,c/f];for(let h=0,l=1n;1n<<BigInt(h)<=c;h++,l*=10n){if(l%c)continue;let p=String(
-i*l/c).padStart(h+1,"0");return u+(h?`${p.slice(0,-h)}.${p.slice(-h)}`:p)}return`${u}${i}%${c}`}a(Ue,
-"amountText");var sc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var Yr={day:86400,hour:3600,minute:60,second:1};function ic(t){let[,e,n,r="",o="+00",s="00"]=sc.exec(
+"",Rs(i,c)];[i,c]=[i/f,c/f];for(let h=0,l=1n;1n<<BigInt(h)<=c;h++,l*=10n){if(l%c)continue;let p=String(
+i*l/c).padStart(h+1,"0");return u+(h?`${p.slice(0,-h)}.${p.slice(-h)}`:p)}return`${u}${i}%${c}`}a(Me,
+"amountText");var fc=/^(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?(?:Z|([+-](?:[01]\d|2[0-3]))(?::?([0-5]\d))?)$/;var Zr={day:86400,hour:3600,minute:60,second:1};function dc(t){let[,e,n,r="",o="+00",s="00"]=fc.exec(
 t)??[];if(!e||!new Date(e).toJSON()?.startsWith(e))throw new RangeError(`"${t.slice(0,80)}" is no ti\
 me with its zone: want 2027-01-08T12:00:00Z`);let i=Number(r.padEnd(9,"0"));return Date.parse(`${e}T${n}${o}\
-:${s}`)+Math.ceil(i/1e6)}a(ic,"parseTime");function Et(t){if(typeof t!="string"&&!(t instanceof Date))
-throw new TypeError(`a deadline is a Date or a string, not ${t}`);let e=typeof t=="string"?ic(t):t.getTime();
+:${s}`)+Math.ceil(i/1e6)}a(dc,"parseTime");function Et(t){if(typeof t!="string"&&!(t instanceof Date))
+throw new TypeError(`a deadline is a Date or a string, not ${t}`);let e=typeof t=="string"?dc(t):t.getTime();
 if(e>0&&e<=0xe677d21fdbff)return new Date(e).toISOString().replace(/\.?0*Z/,"Z");throw new RangeError(
 `${t} is not in the years 1970 to 9999`)}a(Et,"untilText");function Rn(t){let e=typeof t=="string"&&
 /^(\d+) +(day|hour|minute|second)s?$/.exec(t);if(!e)throw new RangeError(`"${String(t).slice(0,80)}"\
- is not a duration such as "7 days"`);let n=Number(e[1])*Yr[e[2]];if(n===0||n>36500*Yr.day)throw new RangeError(
-`${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(Yr).find(([,s])=>n%s===
-0);return`${n/o} ${r}s`}a(Rn,"durationText");var ot="##CODE",ac=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
-Xr=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)([ \t\r\n"{]|$)/,
-cc=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function ke(t){let e=t.replace(/^[ \t\r\n]+/,""),
-n=e.includes(ot);if(Xr.test(e)&&(!n||As(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&As(e,!0))return 2;if(ac.
-test(e))return 0;let r=[...e.matchAll(cc)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
-a(ke,"languageOf");var uc=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
-fc=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
+ is not a duration such as "7 days"`);let n=Number(e[1])*Zr[e[2]];if(n===0||n>36500*Zr.day)throw new RangeError(
+`${t}: want a duration from 1 second to 36500 days`);let[r,o]=Object.entries(Zr).find(([,s])=>n%s===
+0);return`${n/o} ${r}s`}a(Rn,"durationText");var ot="##CODE",hc=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
+Jr=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)([ \t\r\n"{]|$)/,
+lc=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;function ke(t){let e=t.replace(/^[ \t\r\n]+/,""),
+n=e.includes(ot);if(Jr.test(e)&&(!n||Ss(e,!1)))return 3;if(n&&/^[(;]/.test(e)&&Ss(e,!0))return 2;if(hc.
+test(e))return 0;let r=[...e.matchAll(lc)].some(o=>o[1]);return e.startsWith("transfer(")||n||r?1:2}
+a(ke,"languageOf");var pc=/^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag|Price|Assert)(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)[ \t\r\n"{(])))/,
+gc=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
 function Sn(t){let e=ke(t),[n,r]=[t.indexOf(ot),t.lastIndexOf(ot)];if(n<0)return e;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
-test(t.slice(n+ot.length));if(e===1&&!o&&dc(t.slice(0,n))||(e!==1||r>n)&&hc(t.slice(r+ot.length)))throw new TypeError(
+test(t.slice(n+ot.length));if(e===1&&!o&&mc(t.slice(0,n))||(e!==1||r>n)&&yc(t.slice(r+ot.length)))throw new TypeError(
 `the text has two readings: ${ot} may end a memo, or be part of a comment or a string; write such a \
-memo with post()`);return e}a(Sn,"onlyLanguageOf");function dc(t){let e=uc.exec(t);if(!e)return!1;let{
-quoted:n,comment:r,loose:o}=Zr(t,e[1]?-1/0:1);return e[1]&&o?!1:n||r&&!Zr(t,1/0).closed}a(dc,"opensC\
-ode");function hc(t){let e=fc.exec(t);return e!==null&&(!e[1]||Zr(t,-1/0).closed)}a(hc,"isWhole");function Zr(t,e){
+memo with post()`);return e}a(Sn,"onlyLanguageOf");function mc(t){let e=pc.exec(t);if(!e)return!1;let{
+quoted:n,comment:r,loose:o}=Xr(t,e[1]?-1/0:1);return e[1]&&o?!1:n||r&&!Xr(t,1/0).closed}a(mc,"opensC\
+ode");function yc(t){let e=gc.exec(t);return e!==null&&(!e[1]||Xr(t,-1/0).closed)}a(yc,"isWhole");function Xr(t,e){
 let[n,r,o,s]=[0,!1,!1,!1];for(let i=0;i<t.length;i++){let c=t[i];o?o=c!==`
 `:r&&c==="\\"?i++:r?r=c!=='"':c===";"?o=n>=e:c==="("?n++:c===")"?n--:` 	\r
-`.includes(c)||([r,s]=[c==='"',s||n<=0])}return{closed:n===0&&!r,quoted:r,comment:o,loose:s}}a(Zr,"o\
-penAtEnd");function As(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let i=t[s];if(o)o=i!==`\
+`.includes(c)||([r,s]=[c==='"',s||n<=0])}return{closed:n===0&&!r,quoted:r,comment:o,loose:s}}a(Xr,"o\
+penAtEnd");function Ss(t,e){let[n,r,o]=[0,!1,!1];for(let s=0;s<t.length;s++){let i=t[s];if(o)o=i!==`\
 
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=e||n>0;else if(i==="(")
-n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(ot,s))return!1}}return!r&&n===0}a(As,"marksAr\
-eText");var lc=/^[ \t\r\n]*(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
-kn=a(t=>lc.test(t)&&ke(t)===3,"isIdempotent");var K=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},he=class extends K{static{
-a(this,"Unavailable")}},He=class extends K{static{a(this,"NumberUsed")}status=409},$e=class extends K{static{
-a(this,"NumberTooOld")}status=409},Pt=class extends K{static{a(this,"PendingReference")}status=409},
-Ge=class extends Error{constructor(n,r,o){let i=`call again with the same reference, or if it has no\
+n++;else if(i===")")n--;else if(i==="\\"||t.startsWith(ot,s))return!1}}return!r&&n===0}a(Ss,"marksAr\
+eText");var wc=/^[ \t\r\n]*(Post|Group|(Reverse( +id)?|Capture|Adjust|Void) +"([^"\\]|\\.)*"|Tag( +"([^"\\]|\\.)*"){3}|Price( +[0-9A-Z.%-]+){4}|Assert +"([^"\\]|\\.)*"( +[0-9A-Z.%-]+){2}( +cleared)? +on +[0-9-]+( +cleared)?)( +(of|id) +"([^"\\]|\\.)*")* +(ref|key) +"[^"]/,
+kn=a(t=>wc.test(t)&&ke(t)===3,"isIdempotent");var G=class extends Error{static{a(this,"Problem")}status=0;details={};retryAfter=0},se=class extends G{static{
+a(this,"Unavailable")}},He=class extends G{static{a(this,"NumberUsed")}status=409},$e=class extends G{static{
+a(this,"NumberTooOld")}status=409},It=class extends G{static{a(this,"PendingReference")}status=409},
+je=class extends Error{constructor(n,r,o){let i=`call again with the same reference, or if it has no\
 ne, ${o?`repeat the call with the idempotency key ${JSON.stringify(o)}`:"submit the same payload aga\
 in"}`;super(`the command may be in the ledger: ${i}`,{cause:r});this.payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{
-a(this,"Unknown")}};function Ts(t,e){let n=[408,429].includes(t)||t>=500?he:K,r=new n(`${t}: ${e}`);
-r.status=t;try{r.details={...JSON.parse(e)}}catch{}return r}a(Ts,"problemOf");function It(t,e,n){return Object.
-assign(new K(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}a(It,"codedProblem");function st(t){
-return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof TypeError||t instanceof he}a(
-st,"isLost");var Rs=3,Ss=4,Jr=5,Ke=6,pc=Ke;async function ks(t){let e=[];try{({rows:e}=await t.run("SELECT value \
-FROM settings WHERE name = 'rules_version'",[]))}catch(n){if(!(n instanceof K)||n.status!==400)return}
-return Number(e?.[0]?.[0]??0)}a(ks,"rulesOf");async function $s(t,e){let n=await ks(t);if(n&&n>pc)throw new Me(
-`entry ${e} cannot be checked: rules version ${n}`)}a($s,"refuseNewerRules");async function Bs(t,e,n){
-let r=await ks(t);if(r===void 0||r>=n)return r!==void 0;throw It(422,"E-LANG",`${e} needs rules vers\
-ion ${n}: run juno upgrade`)}a(Bs,"requireRules");var Ct="[A-Z][A-Z0-9]{0,31}",Bn="asset|liability|equity|income|expense",_n="open|blocked|frozen|clos\
-ed",gc={'"':'\\"',"\\":"\\\\","\n":"\\n"};function ie(t){if(typeof t!="string")throw new TypeError(`\
+a(this,"Unknown")}};function ks(t,e){let n=[408,429].includes(t)||t>=500?se:G,r=new n(`${t}: ${e}`);
+r.status=t;try{r.details={...JSON.parse(e)}}catch{}return r}a(ks,"problemOf");function Ct(t,e,n){return Object.
+assign(new G(`${t}: ${n}`),{status:t,details:{title:n,code:e}})}a(Ct,"codedProblem");function st(t){
+return t instanceof DOMException&&t.name==="TimeoutError"||t instanceof TypeError||t instanceof se}a(
+st,"isLost");var $s=3,Bs=4,Qr=5,Ke=6,xc=Ke;async function _s(t){let e=[];try{({rows:e}=await t.run("SELECT value \
+FROM settings WHERE name = 'rules_version'",[]))}catch(n){if(!(n instanceof G)||n.status!==400)return}
+return Number(e?.[0]?.[0]??0)}a(_s,"rulesOf");async function Ns(t,e){let n=await _s(t);if(n&&n>xc)throw new Ue(
+`entry ${e} cannot be checked: rules version ${n}`)}a(Ns,"refuseNewerRules");async function Ps(t,e,n){
+let r=await _s(t);if(r===void 0||r>=n)return r!==void 0;throw Ct(422,"E-LANG",`${e} needs rules vers\
+ion ${n}: run juno upgrade`)}a(Ps,"requireRules");var Ut="[A-Z][A-Z0-9]{0,31}",Bn="asset|liability|equity|income|expense",_n="open|blocked|frozen|clos\
+ed",bc={'"':'\\"',"\\":"\\\\","\n":"\\n"};function ae(t){if(typeof t!="string")throw new TypeError(`\
 want a string, not ${t}`);if(/\p{Surrogate}/u.test(t))throw new RangeError("a text has an unpaired s\
-urrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>gc[n]??
+urrogate");if(t.includes("\0"))throw new RangeError("a text contains a zero byte");let e=a(n=>bc[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${t.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
-e)}"`}a(ie,"quote");var Qr=a(t=>t.startsWith("Group")&&ke(t)===3,"isGroup"),eo=a(t=>ke(t)===3?t:`Do ${ie(
-t)}`,"asStatement");function to(t,e){return Qr(e)?t+e.slice(5):`${t} { ${eo(e)} }`}a(to,"inGroup");var Nn=a(
-(t,e)=>to(`Group key ${ie(e)}`,t),"withKey");function We(t,e){if(Object.prototype.toString.call(t)!==
+e)}"`}a(ae,"quote");var eo=a(t=>t.startsWith("Group")&&ke(t)===3,"isGroup"),to=a(t=>ke(t)===3?t:`Do ${ae(
+t)}`,"asStatement");function no(t,e){return eo(e)?t+e.slice(5):`${t} { ${to(e)} }`}a(no,"inGroup");var Nn=a(
+(t,e)=>no(`Group key ${ae(e)}`,t),"withKey");function We(t,e){if(Object.prototype.toString.call(t)!==
 "[object Object]")throw new TypeError(`want an object of options, not ${t}`);for(let n of Object.keys(
 t))if(!e.includes(n))throw new TypeError(`there is no option ${n}`)}a(We,"checkNames");var it=a((t,e)=>We(
 t,[...e,"idempotencyKey"]),"checkOptions");function Mt(t,e){let n=t.idempotencyKey,r="an idempotency\
  key: 1 to 200 visible ASCII characters";if(n!==void 0)return pe(n,"[!-~]{1,200}",r);let o=e.find(i=>i.
 paysAgain&&(i.unsetReference||"idempotencyKey"in t));if(!o)return;let s=o.unsetReference?"reference":
 "idempotencyKey";console.warn(`juno: ${s} is undefined, so a retry would pay again: set it, or leave\
- it out`)}a(Mt,"keyOf");var _s=256;function ze(t,e){let n=ie(t);if(t==="")throw new RangeError(`${e}\
- is empty`);if(C(t).length>_s)throw new RangeError(`${e} has more than ${_s} bytes`);if(/\p{Cc}/u.test(
+ it out`)}a(Mt,"keyOf");var Is=256;function ze(t,e){let n=ae(t);if(t==="")throw new RangeError(`${e}\
+ is empty`);if(C(t).length>Is)throw new RangeError(`${e} has more than ${Is} bytes`);if(/\p{Cc}/u.test(
 t))throw new RangeError(`${e} has a control character`);return n}a(ze,"quoteName");function pe(t,e,n){
 if(typeof t=="string"&&new RegExp(`^(${e})$`).test(t))return t;throw new RangeError(`"${String(t).slice(
-0,80)}" is not ${n}`)}a(pe,"bareWord");function Ut(t){if(pe(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date\
+0,80)}" is not ${n}`)}a(pe,"bareWord");function Ht(t){if(pe(t,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date\
  such as 2026-01-31"),new Date(t).toJSON()?.startsWith(t))return t;throw new RangeError(`there is no\
- day ${t}`)}a(Ut,"dateText");function Ns(t){if(Object.prototype.toString.call(t)!=="[object Object]")
+ day ${t}`)}a(Ht,"dateText");function Cs(t){if(Object.prototype.toString.call(t)!=="[object Object]")
 throw new TypeError(`want a plain object, not ${t}`);return Object.entries(t).sort(([e],[n])=>H(C(e))<
-H(C(n))?-1:1)}a(Ns,"sorted");var je=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){
+H(C(n))?-1:1)}a(Cs,"sorted");var qe=class{static{a(this,"Clauses")}words;body={};needs;rules;constructor(e,n,r){
 this.words=[e],it(n,r)}write(e,n){let{words:r,body:o,needs:s,rules:i}=this;return{text:r.join(" "),method:e,
 path:n,body:o,needs:s,rules:i}}payment(e,n){let r=n.reference===void 0&&n.id===void 0,o="reference"in
 n&&n.reference===void 0;return{...this.write("POST",e),paysAgain:r,unsetReference:o}}laterFlag(e,n,r,o){
-this.flag(e,n,r),r&&([this.needs,this.rules]=[e,o])}force(e,n=Jr){this.laterFlag("force","force",e,n)}index(e){
+this.flag(e,n,r),r&&([this.needs,this.rules]=[e,o])}force(e,n=Qr){this.laterFlag("force","force",e,n)}index(e){
 if(typeof e!="number"||"payment_id"in this.body)throw new TypeError("index is a number, and goes wit\
 h the entry's reference");this.words.push("index",pe(String(e),"[1-9]\\d{0,14}","a log index")),this.
 body.index=e,[this.needs,this.rules]=["naming an entry by its index",Ke]}reversal(e,n,r){let[o,s]=[typeof n==
 "object",r.of!==void 0];if(o&&s)throw new TypeError("a payment id names an entry without of");(o||s)&&
-([this.needs,this.rules]=["Reverse with of or a payment id",Jr]),typeof n=="object"?(We(n,["paymentI\
+([this.needs,this.rules]=["Reverse with of or a payment id",Qr]),typeof n=="object"?(We(n,["paymentI\
 d"]),this.name("id","payment_id",n.paymentId)):this.name("",e,n),this.amendment(r)}name(e,n,r){this.
 words.push(`${e} ${ze(r,n)}`.trimStart()),this.body[n]=r}choice(e,n,r){n!==void 0&&(this.words.push(
-e,pe(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Ue(e);return this.words.push(r,pe(n,Ct,"a \
+e,pe(n,r,`one of ${r}`)),this.body[e]=n)}money(e,n){let r=Me(e);return this.words.push(r,pe(n,Ut,"a \
 currency such as USD")),r}limit(e,n,r){if(n===void 0||typeof n=="string")return this.choice(e,n,r);let o={};
-for(let[s,i]of Ns(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[n,r]of Ns(
-e))this.words.push("tag",ze(n,"the key of a tag"),ie(r)),this.body.tags={...e}}header({id:e,reference:n,
+for(let[s,i]of Cs(n))this.words.push(e),o[s]=this.money(i,s),this.body[e]=o}tags(e={}){for(let[n,r]of Cs(
+e))this.words.push("tag",ze(n,"the key of a tag"),ae(r)),this.body.tags={...e}}header({id:e,reference:n,
 date:r,memo:o,tags:s}){e!==void 0&&this.name("id","id",e),n!==void 0&&this.name("ref","reference",n),
-r!==void 0&&this.words.push("date",this.body.date=Ut(r)),o!==void 0&&o!==""&&this.words.push("memo",
-ie(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entry has no po\
+r!==void 0&&this.words.push("date",this.body.date=Ht(r)),o!==void 0&&o!==""&&this.words.push("memo",
+ae(this.body.memo=o)),this.tags(s)}postings(e){if(!e.length)throw new RangeError("an entry has no po\
 stings");this.body.postings=e.map(({account:n,side:r,amount:o,currency:s},i)=>{i&&this.words.push(`${this.
 words.pop()},`),this.words.push(pe(r,"debit|credit","debit or credit")),this.words.push(ze(n,"accoun\
 t"));let c=this.money(o,s);if(c[0]!=="-")return{account:n,[r]:c,currency:s};throw new RangeError(`${c}\
@@ -238,439 +238,439 @@ r!==void 0)throw new RangeError("want an amount with its currency, or else posti
 assign(this.body,{amount:o,currency:n}),!0}currencies(e){if(e===void 0)return;if(this.needs="the set\
 ting currencies",e==="any")return this.choice("currencies",e,"any");if(!Array.isArray(e)||!e.length||
 new Set(e).size<e.length)throw new RangeError('currencies: want "any", or a list of one or more diff\
-erent currencies');let n=e.map(r=>pe(r,Ct,"a currency such as USD")).sort();this.words.push("currenc\
+erent currencies');let n=e.map(r=>pe(r,Ut,"a currency such as USD")).sort();this.words.push("currenc\
 ies",n.join(", ")),this.body.currencies=n}settings({kind:e,floor:n,ceiling:r,currencies:o,tags:s}){this.
 choice("kind",e,Bn),this.limit("floor",n,"none|0"),this.limit("ceiling",r,"none"),this.currencies(o),
-this.tags(s)}},Pn=["id","reference","date","memo","tags"],Ps=["kind","floor","ceiling","currencies",
-"tags"],no=["of","reference","memo"],$n=["amount","currency","postings"],Is=["until","duration"];function In(t,e){
-let n=new je("Post",e,[...Pn,"force"]);return n.header(e),n.force(e.force),n.postings(t),n.payment("\
-/v1/journal",e)}a(In,"post");function ro(t){let e=!kn(t);return{text:t,method:"POST",path:"/v1/comma\
-nds",body:{text:t},paysAgain:e}}a(ro,"command");function Cs(t,e){let n=new je("Reverse",e,[...Pn,"of",
+this.tags(s)}},Pn=["id","reference","date","memo","tags"],Us=["kind","floor","ceiling","currencies",
+"tags"],ro=["of","reference","memo"],$n=["amount","currency","postings"],Ms=["until","duration"];function In(t,e){
+let n=new qe("Post",e,[...Pn,"force"]);return n.header(e),n.force(e.force),n.postings(t),n.payment("\
+/v1/journal",e)}a(In,"post");function oo(t){let e=!kn(t);return{text:t,method:"POST",path:"/v1/comma\
+nds",body:{text:t},paysAgain:e}}a(oo,"command");function Hs(t,e){let n=new qe("Reverse",e,[...Pn,"of",
 "index","force"]);return n.reversal("reverses",t,e),n.force(e.force,Ke),n.write("POST","/v1/journal/\
-reversals")}a(Cs,"reverse");function Cn(t,e,n,r){let o=new je(t,n,r);return o.name("","entry",e),o.needs=
-t,o}a(Cn,"about");function Ms(t,e){let n=new je("Reverse",e,[...Pn,...$n,"of","index","force"]);if(n.
+reversals")}a(Hs,"reverse");function Cn(t,e,n,r){let o=new qe(t,n,r);return o.name("","entry",e),o.needs=
+t,o}a(Cn,"about");function js(t,e){let n=new qe("Reverse",e,[...Pn,...$n,"of","index","force"]);if(n.
 needs="reversing a part of an entry",n.reversal("entry",t,e),!n.part(e))throw new RangeError("a refu\
 nd has an amount or postings; reverse takes back all");return n.force(e.force,Ke),n.payment("/v1/jou\
-rnal/refunds",e)}a(Ms,"refund");function Us(t,e,n,r){let o=Cn("Tag",t,r,no);return o.name("","key",e),
-o.word(ie(o.body.value=n)),o.amendment(r),o.write("POST","/v1/journal/tags")}a(Us,"tag");function Hs(t,e){
+rnal/refunds",e)}a(js,"refund");function qs(t,e,n,r){let o=Cn("Tag",t,r,ro);return o.name("","key",e),
+o.word(ae(o.body.value=n)),o.amendment(r),o.write("POST","/v1/journal/tags")}a(qs,"tag");function Ls(t,e){
 if(e?.reference===void 0)throw new RangeError("a pending entry needs a reference");let n=["reference",
-"memo","tags",...Is,"holder","scheduled"],r=new je("Post",e,n);if(r.needs="a pending entry",r.header(
+"memo","tags",...Ms,"holder","scheduled"],r=new qe("Post",e,n);if(r.needs="a pending entry",r.header(
 e),r.word("pending"),!r.deadline(e)&&e.scheduled)throw new RangeError("a scheduled payment needs unt\
 il or duration");return e.holder!==void 0&&r.name("holder","holder",e.holder),r.flag("then capture",
-"scheduled",e.scheduled),r.postings(t),r.write("POST","/v1/pending")}a(Hs,"postPending");function js(t,e){
+"scheduled",e.scheduled),r.postings(t),r.write("POST","/v1/pending")}a(Ls,"postPending");function Ds(t,e){
 let n=Cn("Capture",t,e,[...Pn,...$n,"of","keep","force"]);n.amendment(e);let r=!n.part(e),o=$n.find(
 i=>i in e);if(r&&o)throw new TypeError(`${o} is undefined: set it, or leave it out to capture everyt\
 hing. For an optional amount, write { ...(amount !== undefined && { amount, currency }) }`);if(r&&e.
 keep)throw new RangeError("keep needs an amount or postings: without them nothing is left");n.flag("\
 keep","keep",e.keep),n.force(e.force);let s="/v1/pending/captures";return e.keep||e.force?n.payment(
-s,e):n.write("POST",s)}a(js,"capture");function qs(t,e){let n=Cn("Adjust",t,e,[...no,...$n,...Is]);n.
+s,e):n.write("POST",s)}a(Ds,"capture");function Fs(t,e){let n=Cn("Adjust",t,e,[...ro,...$n,...Ms]);n.
 amendment(e);let r=n.part(e);if(!n.deadline(e)&&!r)throw new RangeError("adjust needs an amount, pos\
-tings or a deadline");return n.write("POST","/v1/pending/adjustments")}a(qs,"adjust");function Ls(t,e){
-let n=Cn("Void",t,e,[...no,"index"]);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(Ls,
-"voidEntry");function Ds(t,e){let n=new je("Open",e,[...Ps,"owner","ifNotExists"]);return n.name("",
+tings or a deadline");return n.write("POST","/v1/pending/adjustments")}a(Fs,"adjust");function Gs(t,e){
+let n=Cn("Void",t,e,[...ro,"index"]);return n.amendment(e),n.write("POST","/v1/pending/voids")}a(Gs,
+"voidEntry");function Ks(t,e){let n=new qe("Open",e,[...Us,"owner","ifNotExists"]);return n.name("",
 "name",t),e.owner!==void 0&&n.name("owner","owner",e.owner),n.settings(e),n.laterFlag("if not exists",
-"if_not_exists",e.ifNotExists,Ke),n.write("POST","/v1/accounts")}a(Ds,"openAccount");function Fs(t,e){
-let n=`SetAccount ${ze(t,"name")}`,r=new je(n,e,[...Ps,"status"]);if(r.choice("status",e.status,_n),
+"if_not_exists",e.ifNotExists,Ke),n.write("POST","/v1/accounts")}a(Ks,"openAccount");function zs(t,e){
+let n=`SetAccount ${ze(t,"name")}`,r=new qe(n,e,[...Us,"status"]);if(r.choice("status",e.status,_n),
 e.status==="blocked"&&(r.needs="the status blocked"),r.settings(e),!Object.keys(r.body).length)throw new RangeError(
 "no setting to change");let o=r.write("PATCH",`/v1/accounts/${encodeURIComponent(t)}`);return t!=="."&&
-t!==".."?o:{...o,method:"POST",path:"/v1/commands",body:{text:o.text}}}a(Fs,"setAccount");var mc=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,yc=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
-wc=["id","ref","date","memo","kind","owner","status","of","holder","until"],xc={"\n":"\\n","#":"\\u{2\
-3}"},oo=a(t=>t==="?"||t.length>1&&t[0]==="'","isValue"),so=class{constructor(e,n){this.rest=e;this.args=
-n}rest;args;static{a(this,"Template")}peek(){return mc.exec(this.rest)?.[0]??""}take(){let e=this.peek();
+t!==".."?o:{...o,method:"POST",path:"/v1/commands",body:{text:o.text}}}a(zs,"setAccount");var vc=/"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s,Ec=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs,
+Oc=["id","ref","date","memo","kind","owner","status","of","holder","until"],Ac={"\n":"\\n","#":"\\u{2\
+3}"},so=a(t=>t==="?"||t.length>1&&t[0]==="'","isValue"),io=class{constructor(e,n){this.rest=e;this.args=
+n}rest;args;static{a(this,"Template")}peek(){return vc.exec(this.rest)?.[0]??""}take(){let e=this.peek();
 return this.rest=this.rest.trimStart().slice(e.length),e}value(e){if(e!=="?")return e.slice(1,-1).replaceAll(
 "''","'");if(!this.args.length)throw new RangeError("there are more parameters than arguments");return this.
-args.shift()}journal(){let e=[],n=[];for(let r=this.take();r;r=this.take()){if(oo(r)){let o=this.value(
-r),s=wc.includes(e.at(-1))&&e.at(-2)!=="Reverse";if(o===null&&s){e.pop(),n.pop();continue}e.push(bc(
+args.shift()}journal(){let e=[],n=[];for(let r=this.take();r;r=this.take()){if(so(r)){let o=this.value(
+r),s=Oc.includes(e.at(-1))&&e.at(-2)!=="Reverse";if(o===null&&s){e.pop(),n.pop();continue}e.push(Tc(
 n.slice(-4).join(" "),o))}else if(/^(".*"|[{},;]|[A-Za-z0-9.%-]+)$/s.test(r))e.push(r==="run"?`run ${this.
 program()}`:r);else throw new RangeError(`syntax error near ${r.slice(0,80)}; a parameter is ?`);n.push(
-oo(r)||r[0]==='"'?"?":r)}return e.reduce((r,o)=>r+(",;".includes(o)?"":" ")+o)}program(){if(this.peek()!==
+so(r)||r[0]==='"'?"?":r)}return e.reduce((r,o)=>r+(",;".includes(o)?"":" ")+o)}program(){if(this.peek()!==
 "("){let r=this.argument();if(r[0]!=="(")throw new RangeError("want a call such as module.function!(\
-?, 12.50)");return r}let e=this.rest.trimStart(),n=0;for(let{0:r,index:o}of e.matchAll(yc))if(n+=+(r===
+?, 12.50)");return r}let e=this.rest.trimStart(),n=0;for(let{0:r,index:o}of e.matchAll(Ec))if(n+=+(r===
 "(")-+(r===")"),!n)return this.rest=e.slice(o+1),e.slice(0,o+1);throw new RangeError("a parenthesis \
-is not closed")}argument(){let e=this.take();if(oo(e))return vc(this.value(e));if(/^-?\d/.test(e))return Ue(
+is not closed")}argument(){let e=this.take();if(so(e))return Rc(this.value(e));if(/^-?\d/.test(e))return Me(
 e);if(pe(e,"[A-Za-z_][\\w.!?>-]*","a function, a number, a 'text' or a parameter ?"),this.peek()!=="\
 (")return/^(null|true|false)$/i.test(e)?e.toLowerCase().replace("null","none"):e;this.take();let n=[
 e];for(;this.peek()!==")";){if(n.length>1&&this.take()!==",")throw new RangeError(`want a comma or )\
- after an argument of ${e}`);n.push(this.argument())}return this.take(),`(${n.join(" ")})`}};function Ks(t,e){
-let n=new so(t,[...e]),r=Xr.test(n.peek())?n.journal():n.program();if(n.peek())throw new RangeError(
+ after an argument of ${e}`);n.push(this.argument())}return this.take(),`(${n.join(" ")})`}};function Vs(t,e){
+let n=new io(t,[...e]),r=Jr.test(n.peek())?n.journal():n.program();if(n.peek())throw new RangeError(
 `syntax error near ${n.peek().slice(0,80)}`);if(n.args.length)throw new RangeError("there are more a\
-rguments than parameters; none is inside (\u2026) or quotes");return r}a(Ks,"bindCommand");function io(t){
+rguments than parameters; none is inside (\u2026) or quotes");return r}a(Vs,"bindCommand");function ao(t){
 if(Number.isSafeInteger(t))return String(t);let e=typeof t=="object"&&t&&"type"in t&&t.type==="amoun\
-t";return Ue(e?t.value:t)}a(io,"numberText");function bc(t,e){let n=a(o=>new RegExp(`(^| )(${o.source}\
-)$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Ut(r):n(/until/)?ie(Et(r)):n(/kind/)?
+t";return Me(e?t.value:t)}a(ao,"numberText");function Tc(t,e){let n=a(o=>new RegExp(`(^| )(${o.source}\
+)$`).test(t),"follows"),r=e;return n(/date|CloseBooks|Price|on/)?Ht(r):n(/until/)?ae(Et(r)):n(/kind/)?
 pe(r,Bn,`one of ${Bn}`):n(/status/)?pe(r,_n,`one of ${_n}`):n(/floor|ceiling|batch|SetQuota \?/)&&e===
-"none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?io(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?pe(r,
-Ct,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
-io(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?pe(r,Ct,"a curre\
-ncy such as USD"):n(/SetQuota \? [^ ]+/)?pe(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):ie(r)}a(bc,"fieldTe\
-xt");function vc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${H(
-t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?io(t):(ie(t),`"${t.replace(/["\\\n#]/g,
-e=>xc[e]??`\\${e}`)}"`)}a(vc,"programText");var at=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>In(e,n))}call(e,...n){let r=typeof e==
-"string"?{text:e}:e;return this.write(r,()=>(it(r,["text"]),ro(Ks(r.text,n))))}command(e,n={}){return this.
-write(n,()=>(it(n,[]),ie(e),ro(Sn(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(n,()=>Cs(
-e,n))}refund(e,n){return this.write(n,()=>Ms(e,n))}tag(e,n,r,o={}){return this.write(o,()=>Us(e,n,r,
-o))}postPending(e,n){return this.write(n,()=>Hs(e,n))}capture(e,n={}){return this.write(n,()=>js(e,n))}adjust(e,n){
-return this.write(n,()=>qs(e,n))}void(e,n={}){return this.write(n,()=>Ls(e,n))}openAccount(e,n={}){return this.
-write(n,()=>Ds(e,n))}setAccount(e,n){return this.write(n,()=>Fs(e,n))}},Mn=class extends at{constructor(n){
-super();this.write=n}write;static{a(this,"ForwardedCommands")}};var zs=11e4,ao=1e4,Ec=15<<20,Oc=65e3;function Ac(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
+"none"?e:n(/Price [^ ]+ [^ ]+|Assert \?/)?ao(e):n(/Price [^ ]+( [^ ]+ [^ ]+)?|Assert \? [^ ]+/)?pe(r,
+Ut,"a currency such as USD"):n(/floor|ceiling|batch|version|since|index|amount|for|(SetQuota|debit|credit) \?/)?
+ao(e):n(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)?pe(r,Ut,"a curre\
+ncy such as USD"):n(/SetQuota \? [^ ]+/)?pe(r,"[KMGT]iB","KiB, MiB, GiB or TiB"):ae(r)}a(Tc,"fieldTe\
+xt");function Rc(t){return t===null?"none":typeof t=="boolean"?String(t):t instanceof Uint8Array?`0h${H(
+t)}`:t instanceof Date?`@${t.toISOString()}`:typeof t!="string"?ao(t):(ae(t),`"${t.replace(/["\\\n#]/g,
+e=>Ac[e]??`\\${e}`)}"`)}a(Rc,"programText");var at=class{static{a(this,"Commands")}post(e,n={}){return this.write(n,()=>In(e,n))}call(e,...n){let r=typeof e==
+"string"?{text:e}:e;return this.write(r,()=>(it(r,["text"]),oo(Vs(r.text,n))))}command(e,n={}){return this.
+write(n,()=>(it(n,[]),ae(e),oo(Sn(e)===3?e.trimStart():e)))}reverse(e,n={}){return this.write(n,()=>Hs(
+e,n))}refund(e,n){return this.write(n,()=>js(e,n))}tag(e,n,r,o={}){return this.write(o,()=>qs(e,n,r,
+o))}postPending(e,n){return this.write(n,()=>Ls(e,n))}capture(e,n={}){return this.write(n,()=>Ds(e,n))}adjust(e,n){
+return this.write(n,()=>Fs(e,n))}void(e,n={}){return this.write(n,()=>Gs(e,n))}openAccount(e,n={}){return this.
+write(n,()=>Ks(e,n))}setAccount(e,n){return this.write(n,()=>zs(e,n))}},Un=class extends at{constructor(n){
+super();this.write=n}write;static{a(this,"ForwardedCommands")}};var Ys=11e4,co=1e4,Sc=15<<20,kc=65e3;function $c(t,e){try{let{postings:n,...r}=t;if(!n)throw new TypeError(
 "want an object with postings");if("idempotencyKey"in r)throw new TypeError("only the batch has an i\
 dempotencyKey");return In(n,r)}catch(n){throw n instanceof Error&&(n.message=`entries[${e}]: ${n.message}`),
-n}}a(Ac,"entryWrite");var Un=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.size+C(
-e.text).length;if(this.all.length===zs||n>Ec)throw new RangeError(`a batch holds at most ${zs} entri\
-es, 15 MiB of text`);this.all.push(e),this.size=n}},Hn=class extends at{static{a(this,"Batch")}list=new Un;get length(){
+n}}a($c,"entryWrite");var Mn=class{static{a(this,"WriteList")}all=[];size=0;add(e){let n=this.size+C(
+e.text).length;if(this.all.length===Ys||n>Sc)throw new RangeError(`a batch holds at most ${Ys} entri\
+es, 15 MiB of text`);this.all.push(e),this.size=n}},Hn=class extends at{static{a(this,"Batch")}list=new Mn;get length(){
 return this.list.all.length}write(e,n){let r=n();if("idempotencyKey"in e)throw new TypeError("only t\
-he batch has an idempotencyKey");this.list.add(r)}};function Ht(t){if(!(t instanceof Hn))throw new TypeError(
-"want a Batch");return[...t.list.all]}a(Ht,"writesOf");function Ws(t){let e=new Un;for(let[n,r]of t.
-entries())e.add(Ac(r,n));return e.all}a(Ws,"entryWrites");var Vs=a(t=>t.map(e=>eo(e.text)).join("; "),
-"statements"),jn=a(t=>!t.some(e=>Qr(e.text))&&C(Vs(t)).length<=Oc,"fitsGroup"),co=a(t=>({entries:t.map(
-e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function jt(t){return{
-text:`Group { ${Vs(t)} }`,method:"POST",path:"/v1/batches",body:co(t)}}a(jt,"batchWrite");function Ys(t,e){
+he batch has an idempotencyKey");this.list.add(r)}};function jt(t){if(!(t instanceof Hn))throw new TypeError(
+"want a Batch");return[...t.list.all]}a(jt,"writesOf");function Zs(t){let e=new Mn;for(let[n,r]of t.
+entries())e.add($c(r,n));return e.all}a(Zs,"entryWrites");var Xs=a(t=>t.map(e=>to(e.text)).join("; "),
+"statements"),jn=a(t=>!t.some(e=>eo(e.text))&&C(Xs(t)).length<=kc,"fitsGroup"),uo=a(t=>({entries:t.map(
+e=>e.path==="/v1/journal"?e.body:{type:"command",text:e.text})}),"batchBody");function qt(t){return{
+text:`Group { ${Xs(t)} }`,method:"POST",path:"/v1/batches",body:uo(t)}}a(qt,"batchWrite");function Js(t,e){
 let{status:n,message:r=""}=t,[o="",s=1]=/^statement (\d+) of the group: /.exec(r)??[];if(n!=="refuse\
 d"||!o&&e>1)return t;let i=Number(s)-1;return{...t,entry:i,message:`entries[${i}]: ${r.slice(o.length)}`}}
-a(Ys,"nameRefusedEntry");var Tc=ArrayBuffer,J=Uint8Array,qn=Uint16Array,Rc=Int16Array;var Ln=Int32Array,uo=a(function(t,e,n){if(J.prototype.slice)return J.prototype.slice.call(t,e,n);(e==
+a(Js,"nameRefusedEntry");var Bc=ArrayBuffer,J=Uint8Array,qn=Uint16Array,_c=Int16Array;var Ln=Int32Array,fo=a(function(t,e,n){if(J.prototype.slice)return J.prototype.slice.call(t,e,n);(e==
 null||e<0)&&(e=0),(n==null||n>t.length)&&(n=t.length);var r=new J(n-e);return r.set(t.subarray(e,n)),
-r},"slc"),Lt=a(function(t,e,n,r){if(J.prototype.fill)return J.prototype.fill.call(t,e,n,r);for((n==null||
-n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),Sc=a(function(t,e,n,r){
+r},"slc"),Dt=a(function(t,e,n,r){if(J.prototype.fill)return J.prototype.fill.call(t,e,n,r);for((n==null||
+n<0)&&(n=0),(r==null||r>t.length)&&(r=t.length);n<r;++n)t[n]=e;return t},"fill"),Nc=a(function(t,e,n,r){
 if(J.prototype.copyWithin)return J.prototype.copyWithin.call(t,e,n,r);for((n==null||n<0)&&(n=0),(r==
-null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var kc=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
- high","match distance too far back","unexpected EOF"],Z=a(function(t,e,n){var r=new Error(e||kc[t]);
-if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,Z),!n)throw r;return r},"err"),Zs=a(function(t,e,n){
-for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),$c=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
-2]<<16|t[e+3]<<24)>>>0},"b4"),Bc=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
-var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&Z(0);var u=6-o,f=i==3?4:i,h=Zs(t,u,f);u+=f;var l=c?1<<
-c:o,p=Zs(t,u,l)+(c==1&&256),m=p;if(!o){var x=1<<10+(t[5]>>3);m=x+(x>>3)*(t[5]&7)}m>2145386496&&Z(1);
+null||r>t.length)&&(r=t.length);n<r;)t[e++]=t[n++]},"cpw");var Pc=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
+ high","match distance too far back","unexpected EOF"],Z=a(function(t,e,n){var r=new Error(e||Pc[t]);
+if(r.code=t,Error.captureStackTrace&&Error.captureStackTrace(r,Z),!n)throw r;return r},"err"),Qs=a(function(t,e,n){
+for(var r=0,o=0;r<n;++r)o|=t[e++]<<(r<<3);return o},"rb"),Ic=a(function(t,e){return(t[e]|t[e+1]<<8|t[e+
+2]<<16|t[e+3]<<24)>>>0},"b4"),Cc=a(function(t,e){var n=t[0]|t[1]<<8|t[2]<<16;if(n==3126568&&t[3]==253){
+var r=t[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&Z(0);var u=6-o,f=i==3?4:i,h=Qs(t,u,f);u+=f;var l=c?1<<
+c:o,p=Qs(t,u,l)+(c==1&&256),m=p;if(!o){var x=1<<10+(t[5]>>3);m=x+(x>>3)*(t[5]&7)}m>2145386496&&Z(1);
 var g=new J((e==1?p||m:e?0:m)+12);return g[0]=1,g[4]=4,g[8]=8,{b:u+l,y:0,l:0,d:h,w:e&&e!=1?e:g.subarray(
-12),e:m,o:new Ln(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return $c(
-t,4)+8;Z(0)},"rzfh"),ct=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),Dt=a(function(t,e,n){
-var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&Z(3);for(var s=1<<o,i=s,c=-1,u=-1,f=-1,h=s,l=new Tc(512+(s<<2)),p=new Rc(
+12),e:m,o:new Ln(g.buffer,0,3),u:p,c:s,m:Math.min(131072,m)}}else if((n>>4|t[3]<<20)==25481893)return Ic(
+t,4)+8;Z(0)},"rzfh"),ct=a(function(t){for(var e=0;1<<e<=t;++e);return e-1},"msb"),Ft=a(function(t,e,n){
+var r=(e<<3)+4,o=(t[e]&15)+5;o>n&&Z(3);for(var s=1<<o,i=s,c=-1,u=-1,f=-1,h=s,l=new Bc(512+(s<<2)),p=new _c(
 l,0,256),m=new qn(l,0,256),x=new qn(l,512,s),g=512+(s<<1),w=new J(l,g,s),T=new J(l,g+s);c<255&&i>0;){
-var y=ct(i+1),O=r>>3,E=(1<<y+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<y)-1,k=E-i-1,M=v&b;if(M<
-k?(r+=y,v=M):(r+=y+1,v>b&&(v-=k)),p[++c]=--v,v==-1?(i+=v,w[--h]=c):i-=v,!v)do{var q=r>>3;u=(t[q]|t[q+
+var y=ct(i+1),O=r>>3,E=(1<<y+1)-1,v=(t[O]|t[O+1]<<8|t[O+2]<<16)>>(r&7)&E,b=(1<<y)-1,k=E-i-1,U=v&b;if(U<
+k?(r+=y,v=U):(r+=y+1,v>b&&(v-=k)),p[++c]=--v,v==-1?(i+=v,w[--h]=c):i-=v,!v)do{var q=r>>3;u=(t[q]|t[q+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&Z(0);for(var P=0,I=(s>>1)+(s>>3)+3,F=s-1,L=0;L<=c;++L){
 var N=p[L];if(N<1){m[L]=-N;continue}for(f=0;f<N;++f){w[P]=L;do P=P+I&F;while(P>=h)}}for(P&&Z(0),f=0;f<
-s;++f){var R=m[w[f]]++,A=T[f]=o-ct(R);x[f]=(R<<A)-s}return[r+7>>3,{b:o,s:w,n:T,t:x}]},"rfse"),_c=a(function(t,e){
+s;++f){var R=m[w[f]]++,A=T[f]=o-ct(R);x[f]=(R<<A)-s}return[r+7>>3,{b:o,s:w,n:T,t:x}]},"rfse"),Uc=a(function(t,e){
 var n=0,r=-1,o=new J(292),s=t[e],i=o.subarray(0,256),c=o.subarray(256,268),u=new qn(o.buffer,268);if(s<
-128){var f=Dt(t,e+1,6),h=f[0],l=f[1];e+=s;var p=h<<3,m=t[e];m||Z(0);for(var x=0,g=0,w=l.b,T=w,y=(++e<<
+128){var f=Ft(t,e+1,6),h=f[0],l=f[1];e+=s;var p=h<<3,m=t[e];m||Z(0);for(var x=0,g=0,w=l.b,T=w,y=(++e<<
 3)-8+ct(m);y-=w,!(y<p);){var O=y>>3;if(x+=(t[O]|t[O+1]<<8)>>(y&7)&(1<<w)-1,i[++r]=l.s[x],y-=T,y<p)break;
 O=y>>3,g+=(t[O]|t[O+1]<<8)>>(y&7)&(1<<T)-1,i[++r]=l.s[g],w=l.n[x],x=l.t[x],T=l.n[g],g=l.t[g]}++r>255&&
 Z(0)}else{for(r=s-127;n<r;n+=2){var E=t[++e];i[n]=E>>4,i[n+1]=E&15}++e}var v=0;for(n=0;n<r;++n){var b=i[n];
-b>11&&Z(0),v+=b&&1<<b-1}var k=ct(v)+1,M=1<<k,q=M-v;for(q&q-1&&Z(0),i[r++]=ct(q)+1,n=0;n<r;++n){var b=i[n];
-++c[i[n]=b&&k+1-b]}var P=new J(M<<1),I=P.subarray(0,M),F=P.subarray(M);for(u[k]=0,n=k;n>0;--n){var L=u[n];
-Lt(F,n,L,u[n-1]=L+c[n]*(1<<k-n))}for(u[0]!=M&&Z(0),n=0;n<r;++n){var N=i[n];if(N){var R=u[N];Lt(I,n,R,
-u[N]=R+(1<<k-N))}}return[e,{n:F,b:k,s:I}]},"rhu"),Nc=Dt(new J([81,16,99,140,49,198,24,99,12,33,196,24,
-99,102,102,134,70,146,4]),0,6)[1],Pc=Dt(new J([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
-68,68,68,68,68,68,68,68,36,9]),0,6)[1],Ic=Dt(new J([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
-Js=a(function(t,e){for(var n=t.length,r=new Ln(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),fo=new J(
-new Ln([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Cc=Js(fo,0),ho=new J(
-new Ln([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),Mc=Js(ho,3),
-qt=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||Z(0);for(var u=0,f=n.
+b>11&&Z(0),v+=b&&1<<b-1}var k=ct(v)+1,U=1<<k,q=U-v;for(q&q-1&&Z(0),i[r++]=ct(q)+1,n=0;n<r;++n){var b=i[n];
+++c[i[n]=b&&k+1-b]}var P=new J(U<<1),I=P.subarray(0,U),F=P.subarray(U);for(u[k]=0,n=k;n>0;--n){var L=u[n];
+Dt(F,n,L,u[n-1]=L+c[n]*(1<<k-n))}for(u[0]!=U&&Z(0),n=0;n<r;++n){var N=i[n];if(N){var R=u[N];Dt(I,n,R,
+u[N]=R+(1<<k-N))}}return[e,{n:F,b:k,s:I}]},"rhu"),Mc=Ft(new J([81,16,99,140,49,198,24,99,12,33,196,24,
+99,102,102,134,70,146,4]),0,6)[1],Hc=Ft(new J([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
+68,68,68,68,68,68,68,68,36,9]),0,6)[1],jc=Ft(new J([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
+ti=a(function(t,e){for(var n=t.length,r=new Ln(n),o=0;o<n;++o)r[o]=e,e+=1<<t[o];return r},"b2bl"),ho=new J(
+new Ln([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),qc=ti(ho,0),lo=new J(
+new Ln([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),Lc=ti(lo,3),
+Lt=a(function(t,e,n){var r=t.length,o=e.length,s=t[r-1],i=(1<<n.b)-1,c=-n.b;s||Z(0);for(var u=0,f=n.
 b,h=(r<<3)-8+ct(s)-f,l=-1;h>c&&l<o;){var p=h>>3,m=(t[p]|t[p+1]<<8|t[p+2]<<16)>>(h&7);u=(u<<f|m)&i,e[++l]=
-n.s[u],h-=f=n.n[u]}(h!=c||l+1!=o)&&Z(0)},"dhu"),Uc=a(function(t,e,n){var r=6,o=e.length,s=o+3>>2,i=s<<
-1,c=s+i;qt(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),qt(t.subarray(r,r+=t[2]|t[3]<<8),e.subarray(
-s,i),n),qt(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),qt(t.subarray(r),e.subarray(c),n)},"dhu4"),
-Hc=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
-if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(Lt(n,t[o],e.y,e.y+=c),n):Lt(new J(c),t[o]));if(!(u>t.length)){
-if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):uo(t,o,u);if(i==2){var f=t[o],h=f&3,l=f>>
+n.s[u],h-=f=n.n[u]}(h!=c||l+1!=o)&&Z(0)},"dhu"),Dc=a(function(t,e,n){var r=6,o=e.length,s=o+3>>2,i=s<<
+1,c=s+i;Lt(t.subarray(r,r+=t[0]|t[1]<<8),e.subarray(0,s),n),Lt(t.subarray(r,r+=t[2]|t[3]<<8),e.subarray(
+s,i),n),Lt(t.subarray(r,r+=t[4]|t[5]<<8),e.subarray(i,c),n),Lt(t.subarray(r),e.subarray(c),n)},"dhu4"),
+Fc=a(function(t,e,n){var r,o=e.b,s=t[o],i=s>>1&3;e.l=s&1;var c=s>>3|t[o+1]<<5|t[o+2]<<13,u=(o+=3)+c;
+if(i==1)return o>=t.length?void 0:(e.b=o+1,n?(Dt(n,t[o],e.y,e.y+=c),n):Dt(new J(c),t[o]));if(!(u>t.length)){
+if(i==0)return e.b=u,n?(n.set(t.subarray(o,u),e.y),e.y+=c,n):fo(t,o,u);if(i==2){var f=t[o],h=f&3,l=f>>
 2&3,p=f>>4,m=0,x=0;h<2?l&1?p|=t[++o]<<4|(l&2&&t[++o]<<12):p=f>>3:(x=l,l<2?(p|=(t[++o]&63)<<4,m=t[o]>>
 6|t[++o]<<2):l==2?(p|=t[++o]<<4|(t[++o]&3)<<12,m=t[o]>>2|t[++o]<<6):(p|=t[++o]<<4|(t[++o]&63)<<12,m=
 t[o]>>6|t[++o]<<2|t[++o]<<10)),++o;var g=n?n.subarray(e.y,e.y+e.m):new J(e.m),w=g.length-p;if(h==0)g.
-set(t.subarray(o,o+=p),w);else if(h==1)Lt(g,t[o++],w);else{var T=e.h;if(h==2){var y=_c(t,o);m+=o-(o=
-y[0]),e.h=T=y[1]}else T||Z(0);(x?Uc:qt)(t.subarray(o,o+=m),g.subarray(w),T)}var O=t[o++];if(O){O==255?
-O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&Z(0);for(var v=[Pc,Ic,Nc],b=2;b>
--1;--b){var k=E>>(b<<1)+2&3;if(k==1){var M=new J([0,0,t[o++]]);v[b]={s:M.subarray(2,3),n:M.subarray(
-0,1),t:new qn(M.buffer,0,1),b:0}}else k==2?(r=Dt(t,o,9-(b&1)),o=r[0],v[b]=r[1]):k==3&&(e.t||Z(0),v[b]=
+set(t.subarray(o,o+=p),w);else if(h==1)Dt(g,t[o++],w);else{var T=e.h;if(h==2){var y=Uc(t,o);m+=o-(o=
+y[0]),e.h=T=y[1]}else T||Z(0);(x?Dc:Lt)(t.subarray(o,o+=m),g.subarray(w),T)}var O=t[o++];if(O){O==255?
+O=(t[o++]|t[o++]<<8)+32512:O>127&&(O=O-128<<8|t[o++]);var E=t[o++];E&3&&Z(0);for(var v=[Hc,jc,Mc],b=2;b>
+-1;--b){var k=E>>(b<<1)+2&3;if(k==1){var U=new J([0,0,t[o++]]);v[b]={s:U.subarray(2,3),n:U.subarray(
+0,1),t:new qn(U.buffer,0,1),b:0}}else k==2?(r=Ft(t,o,9-(b&1)),o=r[0],v[b]=r[1]):k==3&&(e.t||Z(0),v[b]=
 e.t[b])}var q=e.t=v,P=q[0],I=q[1],F=q[2],L=t[u-1];L||Z(0);var N=(u<<3)-8+ct(L)-F.b,R=N>>3,A=0,_=(t[R]|
-t[R+1]<<8)>>(N&7)&(1<<F.b)-1;R=(N-=I.b)>>3;var U=(t[R]|t[R+1]<<8)>>(N&7)&(1<<I.b)-1;R=(N-=P.b)>>3;var j=(t[R]|
-t[R+1]<<8)>>(N&7)&(1<<P.b)-1;for(++O;--O;){var ne=F.s[_],se=F.n[_],ue=P.s[j],ge=P.n[j],me=I.s[U],Ie=I.
-n[U];R=(N-=me)>>3;var nt=1<<me,ye=nt+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(N&7)&nt-1);R=(N-=ho[ue])>>
-3;var Le=Mc[ue]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(N&7)&(1<<ho[ue])-1);R=(N-=fo[ne])>>3;var rt=Cc[ne]+((t[R]|
-t[R+1]<<8|t[R+2]<<16)>>(N&7)&(1<<fo[ne])-1);if(R=(N-=se)>>3,_=F.t[_]+((t[R]|t[R+1]<<8)>>(N&7)&(1<<se)-
-1),R=(N-=ge)>>3,j=P.t[j]+((t[R]|t[R+1]<<8)>>(N&7)&(1<<ge)-1),R=(N-=Ie)>>3,U=I.t[U]+((t[R]|t[R+1]<<8)>>
+t[R+1]<<8)>>(N&7)&(1<<F.b)-1;R=(N-=I.b)>>3;var M=(t[R]|t[R+1]<<8)>>(N&7)&(1<<I.b)-1;R=(N-=P.b)>>3;var j=(t[R]|
+t[R+1]<<8)>>(N&7)&(1<<P.b)-1;for(++O;--O;){var ne=F.s[_],ie=F.n[_],fe=P.s[j],ge=P.n[j],me=I.s[M],Ie=I.
+n[M];R=(N-=me)>>3;var nt=1<<me,ye=nt+((t[R]|t[R+1]<<8|t[R+2]<<16|t[R+3]<<24)>>>(N&7)&nt-1);R=(N-=lo[fe])>>
+3;var De=Lc[fe]+((t[R]|t[R+1]<<8|t[R+2]<<16)>>(N&7)&(1<<lo[fe])-1);R=(N-=ho[ne])>>3;var rt=qc[ne]+((t[R]|
+t[R+1]<<8|t[R+2]<<16)>>(N&7)&(1<<ho[ne])-1);if(R=(N-=ie)>>3,_=F.t[_]+((t[R]|t[R+1]<<8)>>(N&7)&(1<<ie)-
+1),R=(N-=ge)>>3,j=P.t[j]+((t[R]|t[R+1]<<8)>>(N&7)&(1<<ge)-1),R=(N-=Ie)>>3,M=I.t[M]+((t[R]|t[R+1]<<8)>>
 (N&7)&(1<<Ie)-1),ye>3)e.o[2]=e.o[1],e.o[1]=e.o[0],e.o[0]=ye-=3;else{var wt=ye-(rt!=0);wt?(ye=wt==3?e.
 o[0]-1:e.o[wt],wt>1&&(e.o[2]=e.o[1]),e.o[1]=e.o[0],e.o[0]=ye):ye=e.o[0]}for(var b=0;b<rt;++b)g[A+b]=
-g[w+b];A+=rt,w+=rt;var xt=A-ye;if(xt<0){var bt=-xt,ja=e.e+xt;bt>Le&&(bt=Le);for(var b=0;b<bt;++b)g[A+
-b]=e.w[ja+b];A+=bt,Le-=bt,xt=0}for(var b=0;b<Le;++b)g[A+b]=g[xt+b];A+=Le}if(A!=w)for(;w<g.length;)g[A++]=
-g[w++];else A=g.length;n?e.y+=A:g=uo(g,0,A)}else if(n){if(e.y+=p,w)for(var b=0;b<p;++b)g[b]=g[w+b]}else
-w&&(g=uo(g,w));return e.b=u,g}Z(2)}},"rzb"),Xs=a(function(t,e){if(t.length==1)return t[0];for(var n=new J(
-e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var Qs=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
+g[w+b];A+=rt,w+=rt;var xt=A-ye;if(xt<0){var bt=-xt,Ga=e.e+xt;bt>De&&(bt=De);for(var b=0;b<bt;++b)g[A+
+b]=e.w[Ga+b];A+=bt,De-=bt,xt=0}for(var b=0;b<De;++b)g[A+b]=g[xt+b];A+=De}if(A!=w)for(;w<g.length;)g[A++]=
+g[w++];else A=g.length;n?e.y+=A:g=fo(g,0,A)}else if(n){if(e.y+=p,w)for(var b=0;b<p;++b)g[b]=g[w+b]}else
+w&&(g=fo(g,w));return e.b=u,g}Z(2)}},"rzb"),ei=a(function(t,e){if(t.length==1)return t[0];for(var n=new J(
+e),r=0,o=0;r<t.length;++r){var s=t[r];n.set(s,o),o+=s.length}return n},"cct");var ni=(function(){function t(e){this.ondata=e,this.c=[],this.l=0,this.z=0}return a(t,"Decompress"),
 t.prototype.push=function(e,n){if(typeof this.s=="number"){var r=Math.min(e.length,this.s);e=e.subarray(
 r),this.s-=r}var o=e.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new J(0),!0);return}s<5&&
-Z(5)}else if(s<18){this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=Xs(this.c,s),this.c=[],
-this.l=0),typeof(this.s=Bc(e))=="number")return this.push(e,n)}if(typeof this.s!="number"){if(s<(this.
-z||3)){n&&Z(5),this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=Xs(this.c,s),this.c=[],this.
+Z(5)}else if(s<18){this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=ei(this.c,s),this.c=[],
+this.l=0),typeof(this.s=Cc(e))=="number")return this.push(e,n)}if(typeof this.s!="number"){if(s<(this.
+z||3)){n&&Z(5),this.c.push(e),this.l=s;return}if(this.l&&(this.c.push(e),e=ei(this.c,s),this.c=[],this.
 l=0),!this.z&&s<(this.z=e[this.s.b]&2?4:3+(e[this.s.b]>>3|e[this.s.b+1]<<5|e[this.s.b+2]<<13))){n&&Z(
-5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=Hc(e,this.s);if(i)this.ondata(i,!1),Sc(
+5),this.c.push(e),this.l=s;return}else this.z=0;for(;;){var i=Fc(e,this.s);if(i)this.ondata(i,!1),Nc(
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&Z(5);var c=e.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var u=e.subarray(this.s.b);this.s=this.
-s.c*4,this.push(u,n);return}}}else n&&Z(5)},t})();var ir={};qa(ir,{CONFIG:()=>Ae,TYPES:()=>Oe,chainHash:()=>Q,readAnswer:()=>No,readBatchHead:()=>Xe,readCertificate:()=>qe,
-readChange:()=>Qt,readCommand:()=>ce,readEntry:()=>_e,readGenesis:()=>Te,readHeader:()=>lt,readKeyChange:()=>en,
-readMembership:()=>rr,readModeChange:()=>_o,readProof:()=>or,readResult:()=>sr});var Ft=5n<<48n,Dn=a(t=>t>Ft&&t-Ft<253402300800000n,"isDealTag");function Gt(t,e,n,r){return S(G(258,
-2),B(t),z(e),z(n),r)}a(Gt,"cosignedBody");function Gn(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
-for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(Gn,"aarray");var ae=a((t,e,n)=>Re(t,e,n),
+s.c*4,this.push(u,n);return}}}else n&&Z(5)},t})();var ir={};Ka(ir,{CONFIG:()=>Ae,TYPES:()=>Oe,chainHash:()=>Q,readAnswer:()=>Po,readBatchHead:()=>Xe,readCertificate:()=>Le,
+readChange:()=>en,readCommand:()=>ue,readEntry:()=>_e,readGenesis:()=>Te,readHeader:()=>lt,readKeyChange:()=>tn,
+readMembership:()=>rr,readModeChange:()=>No,readProof:()=>or,readResult:()=>sr});var Gt=5n<<48n,Dn=a(t=>t>Gt&&t-Gt<253402300800000n,"isDealTag");function Kt(t,e,n,r){return S(K(258,
+2),B(t),z(e),z(n),r)}a(Kt,"cosignedBody");function Gn(t,e,n=()=>{}){if(!Array.isArray(t))throw new TypeError(`"${e}" expected array, got type=${typeof t}`);
+for(let r=0;r<t.length;r++)n(t[r],`${e}[${r}]`);return t}a(Gn,"aarray");var ce=a((t,e,n)=>Re(t,e,n),
 "abytes"),Ot=Ce;function Ve(t,e="object"){if(t===null||typeof t!="object"||Array.isArray(t)||ArrayBuffer.isView(t)||
 Object.prototype.toString.call(t)!=="[object Object]")throw new TypeError(e==="object"?"expected val\
-id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Ve,"aobject");var ei=a(
-(t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Y(t,e){let n=t;if(ei(n,e))return t[e];
-if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(ei(r,e)){if(r===
+id options object":`"${e}" expected object, got type=${typeof t}`);return t}a(Ve,"aobject");var ri=a(
+(t,e)=>Object.prototype.hasOwnProperty.call(t,e),"hasOwn");function Y(t,e){let n=t;if(ri(n,e))return t[e];
+if(e in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(ri(r,e)){if(r===
 Object.prototype)return;throw new TypeError(`param "${String(e)}" is invalid: expected own property`)}}}
 a(Y,"_getOwnOption");function ut(t,e){if(typeof t!="function")throw new TypeError(`"${e}" is invalid\
-: expected function, got ${typeof t}`);return t}a(ut,"afunction");var ni=H,lo=a((...t)=>S(...t),"con\
-catBytes"),ri=a(t=>De(t),"hexToBytes"),Kt=xn,po=a(t=>gs(t),"randomBytes"),Fn=BigInt(0),ti=BigInt(1),
-jc=a(t=>t?`"${t}" `:"","atitle");function ve(t,e=""){if(typeof t!="boolean")throw new TypeError(jc(e)+
-"expected boolean, got type="+typeof t);return t}a(ve,"abool");function qc(t){if(typeof t=="bigint"){
-if(!Ye(t))throw new RangeError("positive bigint expected, got "+t)}else Ot(t);return t}a(qc,"abignum\
-ber");function zt(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
+: expected function, got ${typeof t}`);return t}a(ut,"afunction");var si=H,po=a((...t)=>S(...t),"con\
+catBytes"),ii=a(t=>Fe(t),"hexToBytes"),zt=xn,go=a(t=>ws(t),"randomBytes"),Fn=BigInt(0),oi=BigInt(1),
+Gc=a(t=>t?`"${t}" `:"","atitle");function ve(t,e=""){if(typeof t!="boolean")throw new TypeError(Gc(e)+
+"expected boolean, got type="+typeof t);return t}a(ve,"abool");function Kc(t){if(typeof t=="bigint"){
+if(!Ye(t))throw new RangeError("positive bigint expected, got "+t)}else Ot(t);return t}a(Kc,"abignum\
+ber");function Wt(t,e=""){if(typeof t!="number"){let n=e&&`"${e}" `;throw new TypeError(n+"expected \
 number, got type="+typeof t)}if(!Number.isSafeInteger(t)){let n=e&&`"${e}" `;throw new RangeError(n+
-"expected safe integer, got "+t)}}a(zt,"asafenumber");function oi(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
-""?Fn:BigInt("0x"+t)}a(oi,"hexToNumber");function Kn(t){return oi(H(t))}a(Kn,"bytesToNumberBE");function At(t){
-return oi(H(Ze(Re(t)).reverse()))}a(At,"bytesToNumberLE");function go(t,e){if(Ce(e),e===0)throw new Error(
-"zero output length is invalid");t=qc(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
-"number is too large");return De(r.padStart(n,"0"))}a(go,"numberToBytesBE");function si(t,e){return go(
-t,e).reverse()}a(si,"numberToBytesLE");function Ze(t){return Uint8Array.from(ae(t))}a(Ze,"copyBytes");function Ye(t){return typeof t=="bigint"&&Fn<=t}a(Ye,"isPosBig");function mo(t,e,n){return Ye(t)&&Ye(
-e)&&Ye(n)&&e<=t&&t<n}a(mo,"inRange");function yo(t,e,n,r){if(!mo(e,n,r))throw new RangeError("expect\
-ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(yo,"aInRange");function wo(t){if(t<Fn)throw new Error(
-"expected non-negative bigint, got "+t);return t===Fn?0:t.toString(2).length}a(wo,"bitLen");var ii=a(t=>(Ot(t,"n"),(ti<<BigInt(t))-ti),"bitMask");function Be(t,e={},n={},r="object"){Ve(t,r),Ve(e,"fields"),Ve(n,"optFields");function o(i,c,u){let f=r===
+"expected safe integer, got "+t)}}a(Wt,"asafenumber");function ai(t){if(typeof t!="string")throw new TypeError("hex string expected, got "+typeof t);return t===
+""?Fn:BigInt("0x"+t)}a(ai,"hexToNumber");function Kn(t){return ai(H(t))}a(Kn,"bytesToNumberBE");function At(t){
+return ai(H(Ze(Re(t)).reverse()))}a(At,"bytesToNumberLE");function mo(t,e){if(Ce(e),e===0)throw new Error(
+"zero output length is invalid");t=Kc(t);let n=e*2,r=t.toString(16);if(r.length>n)throw new RangeError(
+"number is too large");return Fe(r.padStart(n,"0"))}a(mo,"numberToBytesBE");function ci(t,e){return mo(
+t,e).reverse()}a(ci,"numberToBytesLE");function Ze(t){return Uint8Array.from(ce(t))}a(Ze,"copyBytes");function Ye(t){return typeof t=="bigint"&&Fn<=t}a(Ye,"isPosBig");function yo(t,e,n){return Ye(t)&&Ye(
+e)&&Ye(n)&&e<=t&&t<n}a(yo,"inRange");function wo(t,e,n,r){if(!yo(e,n,r))throw new RangeError("expect\
+ed valid "+t+": "+n+" <= n < "+r+", got "+e)}a(wo,"aInRange");function xo(t){if(t<Fn)throw new Error(
+"expected non-negative bigint, got "+t);return t===Fn?0:t.toString(2).length}a(xo,"bitLen");var ui=a(t=>(Ot(t,"n"),(oi<<BigInt(t))-oi),"bitMask");function Be(t,e={},n={},r="object"){Ve(t,r),Ve(e,"fields"),Ve(n,"optFields");function o(i,c,u){let f=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,h;if(!u&&c==="function")h=t[i];else try{h=Y(t,
 i)}catch{throw new TypeError(`${f} is invalid: expected own property`)}if(u&&h===void 0)return;let l=typeof h;
 if(l!==c||h===null)throw new TypeError(`${f} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
 let s=a((i,c)=>Object.entries(i).forEach(([u,f])=>o(u,f,c)),"iter");s(e,!1),s(n,!0)}a(Be,"validateOb\
-ject");var oe=BigInt(0),X=BigInt(1),ft=BigInt(2),ui=BigInt(3),xo=BigInt(4),fi=BigInt(5),Lc=BigInt(7),di=BigInt(
-8),Dc=BigInt(9),Fc=BigInt(15),hi=BigInt(16),Gc=BigInt("0x10000000000000000");function te(t,e){if(e<=
+ject");var oe=BigInt(0),X=BigInt(1),ft=BigInt(2),hi=BigInt(3),bo=BigInt(4),li=BigInt(5),zc=BigInt(7),pi=BigInt(
+8),Wc=BigInt(9),Vc=BigInt(15),gi=BigInt(16),Yc=BigInt("0x10000000000000000");function te(t,e){if(e<=
 oe)throw new Error("mod: expected positive modulus, got "+e);let n=t%e;return n>=oe?n:e+n}a(te,"mod");
-function Kc(t,e,n){if(n<=X)throw new Error("pow: expected modulus > 1, got "+n);if(typeof e!="bigint")
+function Zc(t,e,n){if(n<=X)throw new Error("pow: expected modulus > 1, got "+n);if(typeof e!="bigint")
 throw new TypeError("invalid exponent: expected bigint, got "+typeof e);if(e<oe)throw new Error("inv\
 alid exponent, negatives unsupported");if(e===oe)return X;if(e===X)return t;let r=t%n;if(r<oe&&(r+=n),
-e<Gc){let c=X;for(;e>oe;)e&X&&(c=c*r%n),r=r*r%n,e>>=X;return c}let o=[];for(;e>oe;)o.push(Number(e&Fc)),
-e>>=xo;let s=new Array(16);s[0]=X,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];
+e<Yc){let c=X;for(;e>oe;)e&X&&(c=c*r%n),r=r*r%n,e>>=X;return c}let o=[];for(;e>oe;)o.push(Number(e&Vc)),
+e>>=bo;let s=new Array(16);s[0]=X,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];
 for(let c=o.length-2;c>=0;c--){i=i*i%n,i=i*i%n,i=i*i%n,i=i*i%n;let u=o[c];u!==0&&(i=i*s[u]%n)}return i}
-a(Kc,"pow");function Ee(t,e,n){if(n<=X)throw new Error("pow2: expected modulus > 1, got "+n);if(e<oe)
+a(Zc,"pow");function Ee(t,e,n){if(n<=X)throw new Error("pow2: expected modulus > 1, got "+n);if(e<oe)
 throw new Error("pow2: expected non-negative exponent, got "+e);let r=t;for(;e-- >oe;)r*=r,r%=n;return r}
-a(Ee,"pow2");function ai(t,e){if(t===oe)throw new Error("invert: expected non-zero number");if(e<=X)
+a(Ee,"pow2");function fi(t,e){if(t===oe)throw new Error("invert: expected non-zero number");if(e<=X)
 throw new Error("invert: expected modulus > 1, got "+e);let n=te(t,e),r=e,o=oe,s=X;for(;n!==oe;){let c=r/
 n,u=r-n*c,f=o-s*c;r=n,n=u,o=s,s=f}if(r!==X)throw new Error("invert: does not exist");return te(o,e)}
-a(ai,"invert");function bo(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(bo,"as\
-sertIsSquare");function vo(t,e){if((t&X)===oe)throw new Error(e+": expected odd modulus, got "+t)}a(
-vo,"aoddModulus");function li(t,e){let n=t,r=(n.ORDER+X)/xo,o=n.pow(e,r);return bo(n,o,e),o}a(li,"sq\
-rt3mod4");function zc(t,e){let n=t,r=(n.ORDER-fi)/di,o=n.mul(e,ft),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
-n.mul(i,ft),s),u=n.mul(i,n.sub(c,n.ONE));return bo(n,u,e),u}a(zc,"sqrt5mod8");function Wc(t){let e=Vn(
-t),n=pi(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+Lc)/hi;return((c,u)=>{let f=c,h=f.pow(u,
+a(fi,"invert");function vo(t,e,n){let r=t;if(!r.eql(r.sqr(e),n))throw new Error("Cannot find square root")}a(vo,"as\
+sertIsSquare");function Eo(t,e){if((t&X)===oe)throw new Error(e+": expected odd modulus, got "+t)}a(
+Eo,"aoddModulus");function mi(t,e){let n=t,r=(n.ORDER+X)/bo,o=n.pow(e,r);return vo(n,o,e),o}a(mi,"sq\
+rt3mod4");function Xc(t,e){let n=t,r=(n.ORDER-li)/pi,o=n.mul(e,ft),s=n.pow(o,r),i=n.mul(e,s),c=n.mul(
+n.mul(i,ft),s),u=n.mul(i,n.sub(c,n.ONE));return vo(n,u,e),u}a(Xc,"sqrt5mod8");function Jc(t){let e=Vn(
+t),n=yi(t),r=n(e,e.neg(e.ONE)),o=n(e,r),s=n(e,e.neg(r)),i=(t+zc)/gi;return((c,u)=>{let f=c,h=f.pow(u,
 i),l=f.mul(h,r),p=f.mul(h,o),m=f.mul(h,s),x=f.eql(f.sqr(l),u),g=f.eql(f.sqr(p),u);h=f.cmov(h,l,x),l=
-f.cmov(m,p,g);let w=f.eql(f.sqr(l),u),T=f.cmov(h,l,w);return bo(f,T,u),T})}a(Wc,"sqrt9mod16");function pi(t){
-if(t<ui)throw new Error("sqrt is not defined for small field");vo(t,"tonelliShanks");let e=t-X,n=0;for(;e%
-ft===oe;)e/=ft,n++;let r=ft,o=Vn(t);for(;Wt(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
- root: probably non-prime P");if(n===1)return li;let s=o.pow(r,e),i=(e+X)/ft;return a(function(u,f){
-let h=u;if(h.is0(f))return f;if(Wt(h,f)!==1)throw new Error("Cannot find square root");let l=n,p=h.mul(
+f.cmov(m,p,g);let w=f.eql(f.sqr(l),u),T=f.cmov(h,l,w);return vo(f,T,u),T})}a(Jc,"sqrt9mod16");function yi(t){
+if(t<hi)throw new Error("sqrt is not defined for small field");Eo(t,"tonelliShanks");let e=t-X,n=0;for(;e%
+ft===oe;)e/=ft,n++;let r=ft,o=Vn(t);for(;Vt(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
+ root: probably non-prime P");if(n===1)return mi;let s=o.pow(r,e),i=(e+X)/ft;return a(function(u,f){
+let h=u;if(h.is0(f))return f;if(Vt(h,f)!==1)throw new Error("Cannot find square root");let l=n,p=h.mul(
 h.ONE,s),m=h.pow(f,e),x=h.pow(f,i);for(;!h.eql(m,h.ONE);){if(h.is0(m))throw new Error("Cannot find s\
 quare root: probably non-prime P");let g=1,w=h.sqr(m);for(;!h.eql(w,h.ONE);)if(g++,w=h.sqr(w),g===l)
 throw new Error("Cannot find square root");let T=X<<BigInt(l-g-1),y=h.pow(p,T);l=g,p=h.sqr(y),m=h.mul(
-m,p),x=h.mul(x,y)}return x},"tonelliSlow")}a(pi,"tonelliShanks");function Vc(t){return vo(t,"Fp.sqrt"),
-t%xo===ui?li:t%di===fi?zc:t%hi===Dc?Wc(t):pi(t)}a(Vc,"FpSqrt");var gi=a((t,e)=>(te(t,e)&X)===X,"isNe\
-gativeLE"),Yc=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
+m,p),x=h.mul(x,y)}return x},"tonelliSlow")}a(yi,"tonelliShanks");function Qc(t){return Eo(t,"Fp.sqrt"),
+t%bo===hi?mi:t%pi===li?Xc:t%gi===Wc?Jc(t):yi(t)}a(Qc,"FpSqrt");var wi=a((t,e)=>(te(t,e)&X)===X,"isNe\
+gativeLE"),eu=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
 "addN","subN","mulN","sqrN"];function Tt(t){if(Ve(t,"field"),typeof t.ORDER!="bigint")throw new TypeError(
-'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);zt(t.BYTES,"BYTES"),zt(t.BITS,"BIT\
-S");for(let e of Yc)ut(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
+'param "ORDER" is invalid: expected bigint, got '+typeof t.ORDER);Wt(t.BYTES,"BYTES"),Wt(t.BITS,"BIT\
+S");for(let e of eu)ut(t[e],"field."+e);if(t.BYTES<1||t.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(t.ORDER<=X)throw new Error("invalid field: expected ORDER > 1, got "+t.ORDER);
 return t}a(Tt,"validateField");function Wn(t,e,n=!1){Tt(t),Gn(e,"nums"),ve(n,"passZero");let r=t,o=new Array(e.length).fill(n?r.ZERO:
 void 0),s=e.reduce((c,u,f)=>r.is0(u)?c:(o[f]=c,r.mul(c,u)),r.ONE),i=r.inv(s);return e.reduceRight((c,u,f)=>r.
-is0(u)?c:(o[f]=r.mul(c,o[f]),r.mul(c,u)),i),o}a(Wn,"FpInvertBatch");function Wt(t,e){Tt(t);let n=t;vo(n.ORDER,"FpLegendre");let r=(n.ORDER-X)/ft,o=n.pow(e,r),s=n.eql(o,
+is0(u)?c:(o[f]=r.mul(c,o[f]),r.mul(c,u)),i),o}a(Wn,"FpInvertBatch");function Vt(t,e){Tt(t);let n=t;Eo(n.ORDER,"FpLegendre");let r=(n.ORDER-X)/ft,o=n.pow(e,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
-bol result");return s?1:i?0:-1}a(Wt,"FpLegendre");function Zc(t,e){if(e!==void 0&&Ot(e),t<=oe)throw new Error("invalid n length: expected positive n, \
+bol result");return s?1:i?0:-1}a(Vt,"FpLegendre");function tu(t,e){if(e!==void 0&&Ot(e),t<=oe)throw new Error("invalid n length: expected positive n, \
 got "+t);if(e!==void 0&&e<1)throw new Error("invalid n length: expected positive bit length, got "+e);
-let n=wo(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
-en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(Zc,"nLengt\
-h");var ci=new WeakMap,zn=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=oe;ONE=X;_lengths;_mod;constructor(e,n={}){
+let n=xo(t);if(e!==void 0&&e<n)throw new Error(`invalid n length: expected nBitLength (${e}) >= bitL\
+en(n) (${n})`);let r=e!==void 0?e:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(tu,"nLengt\
+h");var di=new WeakMap,zn=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=oe;ONE=X;_lengths;_mod;constructor(e,n={}){
 if(e<=X)throw new Error("invalid field: expected ORDER > 1, got "+e);let r;this.isLE=!1,Be(n,{},{BITS:"\
 number",sqrt:"function",isLE:"boolean",allowedLengths:"object",modFromBytes:"boolean"});let o=Y(n,"B\
 ITS"),s=Y(n,"sqrt"),i=Y(n,"isLE"),c=Y(n,"allowedLengths"),u=Y(n,"modFromBytes");typeof o=="number"&&
 (r=o),typeof s=="function"&&Object.defineProperty(this,"sqrt",{value:s,enumerable:!0}),typeof i=="bo\
 olean"&&(this.isLE=i),c&&(this._lengths=Object.freeze(c.slice())),typeof u=="boolean"&&(this._mod=u);
-let{nBitLength:f,nByteLength:h}=Zc(e,r);if(h>2048)throw new Error("invalid field: expected ORDER of \
+let{nBitLength:f,nByteLength:h}=tu(e,r);if(h>2048)throw new Error("invalid field: expected ORDER of \
 <= 2048 bytes");this.ORDER=e,this.BITS=f,this.BYTES=h,Object.freeze(this)}create(e){return te(e,this.
 ORDER)}isValid(e){if(typeof e!="bigint")throw new TypeError("invalid field element: expected bigint,\
  got "+typeof e);return oe<=e&&e<this.ORDER}is0(e){return e===oe}isValidNot0(e){return!this.is0(e)&&
 this.isValid(e)}isOdd(e){return(e&X)===X}neg(e){return te(-e,this.ORDER)}eql(e,n){return e===n}sqr(e){
 return te(e*e,this.ORDER)}add(e,n){return te(e+n,this.ORDER)}sub(e,n){return te(e-n,this.ORDER)}mul(e,n){
-return te(e*n,this.ORDER)}pow(e,n){return Kc(e,n,this.ORDER)}div(e,n){return te(e*ai(n,this.ORDER),this.
-ORDER)}sqrN(e){return e*e}addN(e,n){return e+n}subN(e,n){return e-n}mulN(e,n){return e*n}inv(e){return ai(
-e,this.ORDER)}sqrt(e){let n=ci.get(this);return n||ci.set(this,n=Vc(this.ORDER)),n(this,e)}toBytes(e){
-return this.isLE?si(e,this.BYTES):go(e,this.BYTES)}fromBytes(e,n=!1){ae(e),ve(n,"skipValidation");let{
+return te(e*n,this.ORDER)}pow(e,n){return Zc(e,n,this.ORDER)}div(e,n){return te(e*fi(n,this.ORDER),this.
+ORDER)}sqrN(e){return e*e}addN(e,n){return e+n}subN(e,n){return e-n}mulN(e,n){return e*n}inv(e){return fi(
+e,this.ORDER)}sqrt(e){let n=di.get(this);return n||di.set(this,n=Qc(this.ORDER)),n(this,e)}toBytes(e){
+return this.isLE?ci(e,this.BYTES):mo(e,this.BYTES)}fromBytes(e,n=!1){ce(e),ve(n,"skipValidation");let{
 _lengths:r,BYTES:o,isLE:s,ORDER:i,_mod:c}=this;if(r){if(e.length<1||!r.includes(e.length)||e.length>
 o)throw new Error("Field.fromBytes: expected "+r+" bytes, got "+e.length);let f=new Uint8Array(o);f.
 set(e,s?0:f.length-e.length),e=f}if(e.length!==o)throw new Error("Field.fromBytes: expected "+o+" by\
 tes, got "+e.length);let u=s?At(e):Kn(e);if(c&&(u=te(u,i)),!n&&!this.isValid(u))throw new Error("inv\
 alid field element: outside of range 0..ORDER");return u}invertBatch(e){return Wn(this,e,!0)}cmov(e,n,r){
 return ve(r,"condition"),r?n:e}};function Vn(t,e={}){return Object.freeze(zn.prototype),new zn(t,e)}
-a(Vn,"Field");var Ao=BigInt(0),Vt=BigInt(1),Xc=BigInt(4),Eo=16,mi=128,Jc=5,yi=2**31;function Yt(t){let e=t;if(typeof e!=
+a(Vn,"Field");var To=BigInt(0),Yt=BigInt(1),nu=BigInt(4),Oo=16,xi=128,ru=5,bi=2**31;function Zt(t){let e=t;if(typeof e!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof t);ut(e.fromAffine,"\
 Point.fromAffine"),ut(e.fromBytes,"Point.fromBytes"),ut(e.fromHex,"Point.fromHex"),Ve(e.BASE,"Point.\
-BASE"),Ve(e.ZERO,"Point.ZERO"),Tt(e.Fp),Tt(e.Fn)}a(Yt,"validatePointCons");function xi(t,e){Yt(t),bi(
-e,t);let n=Wn(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(xi,"normaliz\
-eZ");function Qc(t,e,n=1){if(Ot(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
-expected ["+n+".."+e+"], got W="+t)}a(Qc,"validateW");function eu(t,e){let n=t*(4*e+128);if(n>yi)throw new RangeError(
-"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+yi/2**20+" MiB")}a(eu,"val\
-idateTableBytes");function tu(t,e){if(t!==void 0){ut(t,"randomBytes");try{let n=t(e);if(!Kt(n)||n.length!==
-e)return}catch{return}return t}}a(tu,"probeRandomBytes");function bi(t,e){Gn(t,"points"),t.forEach((n,r)=>{
-if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(bi,"validateMSMPoints");function nu(t,e,n){
+BASE"),Ve(e.ZERO,"Point.ZERO"),Tt(e.Fp),Tt(e.Fn)}a(Zt,"validatePointCons");function Ei(t,e){Zt(t),Oi(
+e,t);let n=Wn(t.Fp,e.map(r=>r.Z));return e.map((r,o)=>t.fromAffine(r.toAffine(n[o])))}a(Ei,"normaliz\
+eZ");function ou(t,e,n=1){if(Ot(t,"windowSize"),t<n||t>e)throw new RangeError("invalid window size, \
+expected ["+n+".."+e+"], got W="+t)}a(ou,"validateW");function su(t,e){let n=t*(4*e+128);if(n>bi)throw new RangeError(
+"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+bi/2**20+" MiB")}a(su,"val\
+idateTableBytes");function iu(t,e){if(t!==void 0){ut(t,"randomBytes");try{let n=t(e);if(!zt(n)||n.length!==
+e)return}catch{return}return t}}a(iu,"probeRandomBytes");function Oi(t,e){Gn(t,"points"),t.forEach((n,r)=>{
+if(!(n instanceof e))throw new Error("invalid point at index "+r)})}a(Oi,"validateMSMPoints");function au(t,e,n){
 if(!Array.isArray(t))throw new Error("array of scalars expected");t.forEach((r,o)=>{if(!(n===void 0?
-e.isValid(r):Ye(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(nu,"validateMSMScalars");
-var vi=new WeakMap;function Oo(t){return vi.get(t)||1}a(Oo,"getWindowSize");function ru(t,e){let n=t.
-double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(ru,"oddMultiples");function ou(t,e){
-let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>Ao;){let i=0;t&Vt&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
-i)),s.push(i),t>>=Vt}return s}a(ou,"wnafDigits");function su(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
-e),c=[];for(let u=0;u<n;u++){let f=Number(t&s);t>>=i,f>o&&(f-=r,t+=Vt),c.push(f)}if(t!==Ao)throw new Error(
-"invalid wnaf");return c}a(su,"signedWindowDigits");function iu(t,e,n){let r=0;for(let s of n)r=Math.
+e.isValid(r):Ye(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(au,"validateMSMScalars");
+var Ai=new WeakMap;function Ao(t){return Ai.get(t)||1}a(Ao,"getWindowSize");function cu(t,e){let n=t.
+double(),r=[t];for(let o=1;o<e;o++)r.push(r[o-1].add(n));return r}a(cu,"oddMultiples");function uu(t,e){
+let n=2**e,r=n/2,o=BigInt(n-1),s=[];for(;t>To;){let i=0;t&Yt&&(i=Number(t&o),i>=r&&(i-=n),t-=BigInt(
+i)),s.push(i),t>>=Yt}return s}a(uu,"wnafDigits");function fu(t,e,n){let r=2**e,o=r/2,s=BigInt(r-1),i=BigInt(
+e),c=[];for(let u=0;u<n;u++){let f=Number(t&s);t>>=i,f>o&&(f-=r,t+=Yt),c.push(f)}if(t!==To)throw new Error(
+"invalid wnaf");return c}a(fu,"signedWindowDigits");function du(t,e,n){let r=0;for(let s of n)r=Math.
 max(r,s.length);let o=t;for(let s=r-1;s>=0;s--){s!==r-1&&(o=o.double());for(let i=0;i<n.length;i++){
-let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(iu,"wnafWalk");
+let c=n[i][s];if(c){let u=e[i][Math.abs(c)-1>>1];o=o.add(c<0?u.negate():u)}}}return o}a(du,"wnafWalk");
 var Yn=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(e,n){
-Yt(e),this.randomBytes=tu(n,Eo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
+Zt(e),this.randomBytes=iu(n,Oo),this.Point=e,this.BASE=e.BASE,this.ZERO=e.ZERO,this.bits=e.Fn.BITS}buildWnafTable(e,n,r){
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=e;for(let u=0;u<o;u++){let f=c;for(let h=0;h<s;h++)i.push(f),
 f=f.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(e,n){let{W:r,windows:o,
-comp:s}=e,i=2**(r-1),c=su(n,r,o),u=this.ZERO,f=this.BASE;for(let h=0;h<o;h++){let l=c[h],p=h*i,m=Math.
+comp:s}=e,i=2**(r-1),c=fu(n,r,o),u=this.ZERO,f=this.BASE;for(let h=0;h<o;h++){let l=c[h],p=h*i,m=Math.
 abs(l)-1,x=s[p];for(let w=1;w<i;w++)x=w===m?s[p+w]:x;let g=x.negate();l===0?f=f.add(s[p]):u=u.add(l<
 0?g:x)}return{p:u,f}}getWnafPrecomputes(e,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.W===
 e&&c.bits===r);return i||(i=this.buildWnafTable(n,e,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
 s||(s=[],this.wnafPrecomputes.set(n,s)),s.push(i)),i}assertPoint(e){if(!(e instanceof this.Point))throw new TypeError(
 '"point" expected Point instance, got type='+typeof e)}validateMulInput(e,n){if(this.assertPoint(e),
-!mo(n,Vt,this.Point.Fn.ORDER))throw new Error("invalid scalar")}runCT(e,n,r,o){let s=Oo(e);return s===
+!yo(n,Yt,this.Point.Fn.ORDER))throw new Error("invalid scalar")}runCT(e,n,r,o){let s=Ao(e);return s===
 1?this.fixedWindowCT(e,n,r):this.wnafCachedCT(this.getWnafPrecomputes(s,e,r,o),n)}mulCT(e,n,r){return this.
 validateMulInput(e,n),this.runCT(e,n,this.bits,r)}mulCTBlinded(e,n,r){if(this.validateMulInput(e,n),
 this.randomBytes===void 0)throw new Error("randomBytes is required for scalar blinding");let o=this.
-Point.Fn.BITS+mi,s=this.randomBytes(Eo);if(!Kt(s)||s.length!==Eo)throw new Error("randomBytes return\
+Point.Fn.BITS+xi,s=this.randomBytes(Oo);if(!zt(s)||s.length!==Oo)throw new Error("randomBytes return\
 ed invalid byte array");s[0]=s[0]&63|128;let i=n+Kn(s)*this.Point.Fn.ORDER;return this.runCT(e,i,o,r)}fixedWindowCT(e,n,r){
-let o=Jc,s=1<<o,i=ii(o),c=new Array(s);c[0]=this.ZERO;for(let h=1;h<s;h++)c[h]=c[h-1].add(e);let u=Math.
+let o=ru,s=1<<o,i=ui(o),c=new Array(s);c[0]=this.ZERO;for(let h=1;h<s;h++)c[h]=c[h-1].add(e);let u=Math.
 ceil(r/o),f=this.ZERO;for(let h=u-1;h>=0;h--){if(h!==u-1)for(let m=0;m<o;m++)f=f.double();let l=Number(
 n>>BigInt(h*o)&i),p=c[0];for(let m=1;m<s;m++)p=m===l?c[m]:p;f=f.add(p)}return{p:f,f}}shouldBlind(e,n){
-return this.randomBytes===void 0?!1:n===Vt?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
+return this.randomBytes===void 0?!1:n===Yt?!0:e!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
 baseCanBeBlinded=this.mulUnsafe(this.BASE,this.Point.Fn.ORDER).is0()),this.baseCanBeBlinded)}mulSecret(e,n,r,o){
 return this.shouldBlind(e,r)?this.mulCTBlinded(e,n,o):this.mulCT(e,n,o)}mulUnsafe(e,n,r){if(this.assertPoint(
-e),!Ye(n))throw new Error("invalid scalar");let o=Oo(e);if(o===1||n>=this.Point.Fn.ORDER)return au(this.
+e),!Ye(n))throw new Error("invalid scalar");let o=Ao(e);if(o===1||n>=this.Point.Fn.ORDER)return hu(this.
 Point,[e],[n],!0);let s=this.getWnafPrecomputes(o,e,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(e,n){
-this.assertPoint(e),Qc(n,this.bits);let r=Math.ceil((this.bits+mi)/n)+1;eu(r*2**(n-1),this.Point.Fp.
-BYTES),vi.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Oo(e)!==1}};function au(t,e,n,r=!1){
-if(Yt(t),bi(e,t),ve(r,"allowOversized"),nu(n,t.Fn,r?t.Fn.ORDER**Xc:void 0),e.length!==n.length)throw new Error(
-"arrays of points and scalars must have equal length");let o=e.map(i=>ru(i,4)),s=n.map(i=>ou(i,4));return iu(
-t.ZERO,o,s)}a(au,"mulAddUnsafe");function wi(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
-= n");return Tt(e),e}else return Vn(t,{isLE:n})}a(wi,"createField");function Ei(t,e,n={},r){if(t!=="\
+this.assertPoint(e),ou(n,this.bits);let r=Math.ceil((this.bits+xi)/n)+1;su(r*2**(n-1),this.Point.Fp.
+BYTES),Ai.set(e,n),this.wnafPrecomputes.delete(e)}hasWindowSize(e){return Ao(e)!==1}};function hu(t,e,n,r=!1){
+if(Zt(t),Oi(e,t),ve(r,"allowOversized"),au(n,t.Fn,r?t.Fn.ORDER**nu:void 0),e.length!==n.length)throw new Error(
+"arrays of points and scalars must have equal length");let o=e.map(i=>cu(i,4)),s=n.map(i=>uu(i,4));return du(
+t.ZERO,o,s)}a(hu,"mulAddUnsafe");function vi(t,e,n){if(e){if(e.ORDER!==t)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
+= n");return Tt(e),e}else return Vn(t,{isLE:n})}a(vi,"createField");function Ti(t,e,n={},r){if(t!=="\
 weierstrass"&&t!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=t==="edwards"),!e||typeof e!="object")throw new Error(`expected valid ${t} CURVE object`);
 Be(n);let o=t==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let f=Y(e,u);f!==
-void 0&&(s[u]=f)}for(let u of["p","n","h"]){let f=s[u];if(!(Ye(f)&&f!==Ao))throw new Error(`CURVE.${u}\
- must be positive bigint`)}let i=wi(s.p,Y(n,"Fp"),r),c=wi(s.n,Y(n,"Fn"),r);for(let u of["Gx","Gy","a",
+void 0&&(s[u]=f)}for(let u of["p","n","h"]){let f=s[u];if(!(Ye(f)&&f!==To))throw new Error(`CURVE.${u}\
+ must be positive bigint`)}let i=vi(s.p,Y(n,"Fp"),r),c=vi(s.n,Y(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return e=
-Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(Ei,"createCurveFields");function Oi(t,e){return a(function(r){
-let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(Oi,"createKeygen");var Zn=BigInt(0),Zt=BigInt(1),Xn=BigInt(2),cu=BigInt(4),Ai=BigInt(8);function uu(t,e,n,r){let o=t.sqr(
-n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(uu,"i\
-sEdValidXY");function Ti(t,e={}){Be(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=Ei("edwards",t,n,
-Y(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(Wt(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
-st be a square in Fp for complete addition formulas");if(Wt(o,i.d)!==-1)throw new Error("edwards: CU\
+Object.freeze({...e,...s}),{CURVE:e,Fp:i,Fn:c}}a(Ti,"createCurveFields");function Ri(t,e){return a(function(r){
+let o=t(r);return{secretKey:o,publicKey:e(o)}},"keygen")}a(Ri,"createKeygen");var Zn=BigInt(0),Xt=BigInt(1),Xn=BigInt(2),lu=BigInt(4),Si=BigInt(8);function pu(t,e,n,r){let o=t.sqr(
+n),s=t.sqr(r),i=t.add(t.mul(e.a,o),s),c=t.add(t.ONE,t.mul(e.d,t.mul(o,s)));return t.eql(i,c)}a(pu,"i\
+sEdValidXY");function ki(t,e={}){Be(e,{},{FpFnLE:"boolean"},"extraOpts");let n=e,r=Ti("edwards",t,n,
+Y(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(Vt(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
+st be a square in Fp for complete addition formulas");if(Vt(o,i.d)!==-1)throw new Error("edwards: CU\
 RVE.d must be a non-square in Fp for complete addition formulas");Be(n,{},{uvRatio:"function",randomBytes:"\
-function"});let u=Y(n,"randomBytes")??po,f=Y(n,"uvRatio"),h=Xn<<BigInt(o.BYTES*8)-Zt;if(!o.isLE)throw new RangeError(
-"edwards: Fp must be little-endian");if(o.ORDER>=h>>Zt)throw new RangeError("edwards: Fp needs a spa\
+function"});let u=Y(n,"randomBytes")??go,f=Y(n,"uvRatio"),h=Xn<<BigInt(o.BYTES*8)-Xt;if(!o.isLE)throw new RangeError(
+"edwards: Fp must be little-endian");if(o.ORDER>=h>>Xt)throw new RangeError("edwards: Fp needs a spa\
 re top bit for the sign of x, use wider Fp");function l(O){if(!o.isOdd)throw new Error("Field does n\
 ot have .isOdd()");return o.isOdd(O)}a(l,"isOdd");let p=f===void 0?(O,E)=>{try{return{isValid:!0,value:o.
-sqrt(o.div(O,E))}}catch{return{isValid:!1,value:Zn}}}:f;if(!uu(o,i,i.Gx,i.Gy))throw new Error("bad c\
+sqrt(o.div(O,E))}}catch{return{isValid:!1,value:Zn}}}:f;if(!pu(o,i,i.Gx,i.Gy))throw new Error("bad c\
 urve params: generator point");let m=o.eql(i.a,o.neg(o.ONE))?O=>o.neg(O):o.eql(i.a,o.ONE)?O=>O:O=>o.
-mul(i.a,O);function x(O,E,v=!1){let b=v?Zt:Zn;return yo("coordinate "+O,E,b,o.ORDER),E}a(x,"acoord");
+mul(i.a,O);function x(O,E,v=!1){let b=v?Xt:Zn;return wo("coordinate "+O,E,b,o.ORDER),E}a(x,"acoord");
 function g(O){if(!(O instanceof w))throw new Error("EdwardsPoint expected")}a(g,"aedpoint");class w{static{
 a(this,"Point")}static BASE=new w(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new w(o.ZERO,o.ONE,o.
 ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,b,k){this.X=x("x",E),this.Y=x("y",v),this.
 Z=x("z",b,!0),this.T=x("t",k),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 w)throw new Error("extended point not allowed");let{x:v,y:b}=E||{};return x("x",v),x("y",b),new w(v,
-b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:k,d:M}=i;E=Ze(ae(E,b,"point")),ve(v,"z\
-ip215");let q=Ze(E),P=E[b-1];q[b-1]=P&-129;let I=At(q),F=v?h:o.ORDER;yo("point.y",I,Zn,F);let L=o.sqr(
-I),N=o.sub(L,o.ONE),R=o.sub(o.mulN(M,L),k),{isValid:A,value:_}=p(N,R);if(!A)throw new RangeError("ba\
-d point: invalid y coordinate");let U=l(_),j=(P&128)!==0;if(!v&&o.is0(_)&&j)throw new RangeError("ba\
-d point: x=0 and x_0=1");return j!==U&&(_=o.neg(_)),w.fromAffine({x:_,y:v?o.create(I):I})}static fromHex(E,v=!1){
-return w.fromBytes(ri(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
+b,o.ONE,o.mul(v,b))}static fromBytes(E,v=!1){let b=o.BYTES,{a:k,d:U}=i;E=Ze(ce(E,b,"point")),ve(v,"z\
+ip215");let q=Ze(E),P=E[b-1];q[b-1]=P&-129;let I=At(q),F=v?h:o.ORDER;wo("point.y",I,Zn,F);let L=o.sqr(
+I),N=o.sub(L,o.ONE),R=o.sub(o.mulN(U,L),k),{isValid:A,value:_}=p(N,R);if(!A)throw new RangeError("ba\
+d point: invalid y coordinate");let M=l(_),j=(P&128)!==0;if(!v&&o.is0(_)&&j)throw new RangeError("ba\
+d point: x=0 and x_0=1");return j!==M&&(_=o.neg(_)),w.fromAffine({x:_,y:v?o.create(I):I})}static fromHex(E,v=!1){
+return w.fromBytes(ii(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
 return ve(v,"isLazy"),y.setWindowSize(this,E),v||this.multiply(Xn),this}assertValidity(){let E=this,
-{a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:k,Y:M,Z:q,T:P}=E,I=o.sqr(k),F=o.
-sqr(M),L=o.sqr(q),N=o.sqr(L),R=o.mul(I,v),A=o.mul(o.add(R,F),L),_=o.add(N,o.mul(b,o.mul(I,F)));if(!o.
-eql(A,_))throw new RangeError("bad point: equation left != right (1)");let U=o.mul(k,M),j=o.mul(q,P);
-if(!o.eql(U,j))throw new RangeError("bad point: equation left != right (2)")}equals(E){g(E);let{X:v,
-Y:b,Z:k}=this,{X:M,Y:q,Z:P}=E,I=o.mul(v,P),F=o.mul(M,k),L=o.mul(b,P),N=o.mul(q,k);return o.eql(I,F)&&
+{a:v,d:b}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:k,Y:U,Z:q,T:P}=E,I=o.sqr(k),F=o.
+sqr(U),L=o.sqr(q),N=o.sqr(L),R=o.mul(I,v),A=o.mul(o.add(R,F),L),_=o.add(N,o.mul(b,o.mul(I,F)));if(!o.
+eql(A,_))throw new RangeError("bad point: equation left != right (1)");let M=o.mul(k,U),j=o.mul(q,P);
+if(!o.eql(M,j))throw new RangeError("bad point: equation left != right (2)")}equals(E){g(E);let{X:v,
+Y:b,Z:k}=this,{X:U,Y:q,Z:P}=E,I=o.mul(v,P),F=o.mul(U,k),L=o.mul(b,P),N=o.mul(q,k);return o.eql(I,F)&&
 o.eql(L,N)}is0(){return this.equals(w.ZERO)}negate(){return new w(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:E,Y:v,Z:b}=this,k=o.sqr(E),M=o.sqr(v),q=o.mul(o.sqr(b),Xn),P=m(k),I=o.addN(E,
-v),F=o.sub(o.subN(o.sqr(I),k),M),L=o.addN(P,M),N=o.subN(L,q),R=o.subN(P,M),A=o.mul(F,N),_=o.mul(L,R),
-U=o.mul(F,R),j=o.mul(N,L);return new w(A,_,j,U)}add(E){g(E);let{d:v}=i,{X:b,Y:k,Z:M,T:q}=this,{X:P,Y:I,
-Z:F,T:L}=E,N=o.mul(b,P),R=o.mul(k,I),A=o.mul(o.mulN(q,v),L),_=o.mul(M,F),U=o.sub(o.subN(o.mulN(o.addN(
-b,k),o.addN(P,I)),N),R),j=o.subN(_,A),ne=o.addN(_,A),se=o.sub(R,m(N)),ue=o.mul(U,j),ge=o.mul(ne,se),
-me=o.mul(U,se),Ie=o.mul(j,ne);return new w(ue,ge,Ie,me)}subtract(E){return g(E),this.add(E.negate())}multiply(E){
+this.T))}double(){let{X:E,Y:v,Z:b}=this,k=o.sqr(E),U=o.sqr(v),q=o.mul(o.sqr(b),Xn),P=m(k),I=o.addN(E,
+v),F=o.sub(o.subN(o.sqr(I),k),U),L=o.addN(P,U),N=o.subN(L,q),R=o.subN(P,U),A=o.mul(F,N),_=o.mul(L,R),
+M=o.mul(F,R),j=o.mul(N,L);return new w(A,_,j,M)}add(E){g(E);let{d:v}=i,{X:b,Y:k,Z:U,T:q}=this,{X:P,Y:I,
+Z:F,T:L}=E,N=o.mul(b,P),R=o.mul(k,I),A=o.mul(o.mulN(q,v),L),_=o.mul(U,F),M=o.sub(o.subN(o.mulN(o.addN(
+b,k),o.addN(P,I)),N),R),j=o.subN(_,A),ne=o.addN(_,A),ie=o.sub(R,m(N)),fe=o.mul(M,j),ge=o.mul(ne,ie),
+me=o.mul(M,ie),Ie=o.mul(j,ne);return new w(fe,ge,Ie,me)}subtract(E){return g(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:b}=y.
 mulSecret(this,E,c,T);return T([v,b])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
-valid scalar: expected 0 <= sc < curve.n");return E===Zn?w.ZERO:this.is0()||E===Zt?this:y.mulUnsafe(
+valid scalar: expected 0 <= sc < curve.n");return E===Zn?w.ZERO:this.is0()||E===Xt?this:y.mulUnsafe(
 this,E,T)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return y.mulUnsafe(this,i.
 n).is0()}toAffine(E){let v=this,b=E;if(b!=null&&typeof b!="bigint")throw new TypeError('"invertedZ" \
-expected bigint, got type='+typeof b);let{X:k,Y:M,Z:q}=v,P=v.is0();b==null&&(b=P?o.create(Ai):o.inv(
-q));let I=o.mul(k,b),F=o.mul(M,b),L=o.mul(q,b);if(P)return{x:o.ZERO,y:o.ONE};if(!o.eql(L,o.ONE))throw new Error(
-"invZ was invalid");return{x:I,y:F}}clearCofactor(){return c===Zt?this:c===Xn?this.double():c===cu?this.
-double().double():c===Ai?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
-toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return ni(this.toBytes())}toString(){
-return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>xi(w,O),"normalize"),y=new Yn(w,u);return y.
-bits>=6&&w.BASE.precompute(6),Object.freeze(w.prototype),Object.freeze(w),w}a(Ti,"edwards");function Ri(t,e,n={}){if(Yt(t),typeof e!="function")throw new Error('"hash" function param is requir\
+expected bigint, got type='+typeof b);let{X:k,Y:U,Z:q}=v,P=v.is0();b==null&&(b=P?o.create(Si):o.inv(
+q));let I=o.mul(k,b),F=o.mul(U,b),L=o.mul(q,b);if(P)return{x:o.ZERO,y:o.ONE};if(!o.eql(L,o.ONE))throw new Error(
+"invZ was invalid");return{x:I,y:F}}clearCofactor(){return c===Xt?this:c===Xn?this.double():c===lu?this.
+double().double():c===Si?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
+toAffine(),b=o.toBytes(v);return b[b.length-1]|=l(E)?128:0,b}toHex(){return si(this.toBytes())}toString(){
+return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let T=a(O=>Ei(w,O),"normalize"),y=new Yn(w,u);return y.
+bits>=6&&w.BASE.precompute(6),Object.freeze(w.prototype),Object.freeze(w),w}a(ki,"edwards");function $i(t,e,n={}){if(Zt(t),typeof e!="function")throw new Error('"hash" function param is requir\
 ed');let r=e,o=n;Be(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=Y(o,"prehash"),{BASE:i,Fp:c,Fn:u}=t;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
-ttle-endian");let f=r.outputLen,h=2*c.BYTES;if(f!==void 0&&(zt(f,"hash.outputLen"),f!==h))throw new Error(
-`hash.outputLen must be ${h}, got ${f}`);let l=Y(o,"randomBytes")??po,p=Y(o,"toMontgomery"),m=Y(o,"t\
-oMontgomerySecret"),x=Y(o,"adjustScalarBytes"),g=x===void 0?A=>A:x,w=Y(o,"domain"),T=w===void 0?(A,_,U)=>{
-if(ve(U,"phflag"),_.length||U)throw new Error("Contexts/pre-hash are not supported");return A}:w;function y(A){
-return u.create(At(A))}a(y,"modN_LE");function O(A){let _=I.secretKey;ae(A,I.secretKey,"secretKey");
-let U=ae(r(A),2*_,"hashedSecretKey"),j=g(U.slice(0,_)),ne=U.slice(_,2*_),se=y(j);return{head:j,prefix:ne,
-scalar:se}}a(O,"getPrivateScalar");function E(A){let{head:_,prefix:U,scalar:j}=O(A),ne=i.multiply(j),
-se=ne.toBytes();return{head:_,prefix:U,scalar:j,point:ne,pointBytes:se}}a(E,"getExtendedPublicKey");
-function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),..._){let U=lo(
-..._);return y(r(T(U,ae(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function k(A,_,U={}){Be(
-U,{},{},"options"),A=Ze(ae(A,void 0,"message"));let j=Y(U,"context");j!==void 0&&(j=Ze(ae(j,void 0,"\
-context"))),s&&(A=s(A));let{prefix:ne,scalar:se,pointBytes:ue}=E(_),ge=b(j,ne,A),me=i.multiply(ge).toBytes(),
-Ie=b(j,me,ue,A),nt=u.create(ge+Ie*se);if(!u.isValid(nt))throw new Error("sign failed: invalid s");let ye=lo(
-me,u.toBytes(nt));return ae(ye,I.signature,"result")}a(k,"sign");let M={zip215:Y(o,"zip215")};function q(A,_,U,j=M){
-Be(j);let ne=Y(j,"context"),se=Y(j,"zip215"),ue=se===void 0?!!M.zip215:se,ge=I.signature;A=Ze(ae(A,ge,
-"signature")),_=ae(_,void 0,"message"),U=Ze(ae(U,I.publicKey,"publicKey")),ue!==void 0&&ve(ue,"zip21\
-5"),T(Uint8Array.of(),ne===void 0?Uint8Array.of():ae(ne,void 0,"context"),!!s),s&&(_=s(_));let me=ge/
-2,Ie=A.subarray(0,me),nt=At(A.subarray(me,ge)),ye,Le,rt;try{ye=t.fromBytes(U,ue),Le=t.fromBytes(Ie,ue),
-rt=i.multiplyUnsafe(nt)}catch{return!1}if(!ue&&ye.isSmallOrder())return!1;let wt=b(ne,Ie,U,_);return Le.
+ttle-endian");let f=r.outputLen,h=2*c.BYTES;if(f!==void 0&&(Wt(f,"hash.outputLen"),f!==h))throw new Error(
+`hash.outputLen must be ${h}, got ${f}`);let l=Y(o,"randomBytes")??go,p=Y(o,"toMontgomery"),m=Y(o,"t\
+oMontgomerySecret"),x=Y(o,"adjustScalarBytes"),g=x===void 0?A=>A:x,w=Y(o,"domain"),T=w===void 0?(A,_,M)=>{
+if(ve(M,"phflag"),_.length||M)throw new Error("Contexts/pre-hash are not supported");return A}:w;function y(A){
+return u.create(At(A))}a(y,"modN_LE");function O(A){let _=I.secretKey;ce(A,I.secretKey,"secretKey");
+let M=ce(r(A),2*_,"hashedSecretKey"),j=g(M.slice(0,_)),ne=M.slice(_,2*_),ie=y(j);return{head:j,prefix:ne,
+scalar:ie}}a(O,"getPrivateScalar");function E(A){let{head:_,prefix:M,scalar:j}=O(A),ne=i.multiply(j),
+ie=ne.toBytes();return{head:_,prefix:M,scalar:j,point:ne,pointBytes:ie}}a(E,"getExtendedPublicKey");
+function v(A){return E(A).pointBytes}a(v,"getPublicKey");function b(A=Uint8Array.of(),..._){let M=po(
+..._);return y(r(T(M,ce(A,void 0,"context"),!!s)))}a(b,"hashDomainToScalar");function k(A,_,M={}){Be(
+M,{},{},"options"),A=Ze(ce(A,void 0,"message"));let j=Y(M,"context");j!==void 0&&(j=Ze(ce(j,void 0,"\
+context"))),s&&(A=s(A));let{prefix:ne,scalar:ie,pointBytes:fe}=E(_),ge=b(j,ne,A),me=i.multiply(ge).toBytes(),
+Ie=b(j,me,fe,A),nt=u.create(ge+Ie*ie);if(!u.isValid(nt))throw new Error("sign failed: invalid s");let ye=po(
+me,u.toBytes(nt));return ce(ye,I.signature,"result")}a(k,"sign");let U={zip215:Y(o,"zip215")};function q(A,_,M,j=U){
+Be(j);let ne=Y(j,"context"),ie=Y(j,"zip215"),fe=ie===void 0?!!U.zip215:ie,ge=I.signature;A=Ze(ce(A,ge,
+"signature")),_=ce(_,void 0,"message"),M=Ze(ce(M,I.publicKey,"publicKey")),fe!==void 0&&ve(fe,"zip21\
+5"),T(Uint8Array.of(),ne===void 0?Uint8Array.of():ce(ne,void 0,"context"),!!s),s&&(_=s(_));let me=ge/
+2,Ie=A.subarray(0,me),nt=At(A.subarray(me,ge)),ye,De,rt;try{ye=t.fromBytes(M,fe),De=t.fromBytes(Ie,fe),
+rt=i.multiplyUnsafe(nt)}catch{return!1}if(!fe&&ye.isSmallOrder())return!1;let wt=b(ne,Ie,M,_);return De.
 add(ye.multiplyUnsafe(wt)).subtract(rt).clearCofactor().is0()}a(q,"verify");let P=c.BYTES,I={secretKey:P,
-publicKey:P,signature:2*P,seed:P};function F(A){return A=A===void 0?l(I.seed):A,ae(A,I.seed,"seed")}
-a(F,"randomSecretKey");function L(A){return Kt(A)&&A.length===I.secretKey}a(L,"isValidSecretKey");function N(A,_){
-_!==void 0&&ve(_,"zip215");try{return!!t.fromBytes(A,_===void 0?M.zip215:_)}catch{return!1}}a(N,"isV\
+publicKey:P,signature:2*P,seed:P};function F(A){return A=A===void 0?l(I.seed):A,ce(A,I.seed,"seed")}
+a(F,"randomSecretKey");function L(A){return zt(A)&&A.length===I.secretKey}a(L,"isValidSecretKey");function N(A,_){
+_!==void 0&&ve(_,"zip215");try{return!!t.fromBytes(A,_===void 0?U.zip215:_)}catch{return!1}}a(N,"isV\
 alidPublicKey");let R={getExtendedPublicKey:E,randomSecretKey:F,isValidSecretKey:L,isValidPublicKey:N,
 toMontgomery(A){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(t.fromBytes(A))},toMontgomerySecret(A){if(m===void 0)throw new Error("Montgomery conversion\
  is not supported for this curve");return m(A)}};return Object.freeze(I),Object.freeze(R),Object.freeze(
-{keygen:Oi(F,v),getPublicKey:v,sign:k,verify:q,utils:R,Point:t,lengths:I})}a(Ri,"eddsa");var To=BigInt(1),Si=BigInt(2);var fu=BigInt(5),du=BigInt(8),Ro=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
-fffffed"),hu={p:Ro,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:du,
+{keygen:Ri(F,v),getPublicKey:v,sign:k,verify:q,utils:R,Point:t,lengths:I})}a($i,"eddsa");var Ro=BigInt(1),Bi=BigInt(2);var gu=BigInt(5),mu=BigInt(8),So=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+fffffed"),yu={p:So,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:mu,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
-666666666666658")};function lu(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=Ro,c=t*t%
-s*t%s,u=Ee(c,Si,s)*c%s,f=Ee(u,To,s)*t%s,h=Ee(f,fu,s)*f%s,l=Ee(h,e,s)*h%s,p=Ee(l,n,s)*l%s,m=Ee(p,r,s)*
-p%s,x=Ee(m,o,s)*m%s,g=Ee(x,o,s)*m%s,w=Ee(g,e,s)*h%s;return{pow_p_5_8:Ee(w,Si,s)*t%s,b2:c}}a(lu,"ed25\
-519_pow_2_252_3");function Bi(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(Bi,"adjustScalarBytes");var ki=BigInt(
-"19681161376707505956807079304988542015446066515923890162744021073123829784752");function pu(t,e){let n=Ro,
-r=te(e*e*e,n),o=te(r*r*e,n),s=lu(t*o).pow_p_5_8,i=te(t*r*s,n),c=te(e*i*i,n),u=i,f=te(i*ki,n),h=c===t,
-l=c===te(-t,n),p=c===te(-t*ki,n);return h&&(i=u),(l||p)&&(i=f),gi(i,n)&&(i=te(-i,n)),{isValid:h||l,value:i}}
-a(pu,"uvRatio");var So=Ti(hu,{uvRatio:pu}),$i=So.Fp;function gu(t){let{y:e}=t;return $i.toBytes($i.div(
-To+e,To-e))}a(gu,"toMontgomery");function mu(t){let e=So.Fp.BYTES;return Re(t,e),Bi(Wr(t.subarray(0,
-e))).slice(0,e)}a(mu,"toMontgomerySecret");function yu(t){return Ri(So,Wr,Object.assign({adjustScalarBytes:Bi,toMontgomery:gu,toMontgomerySecret:mu,
-zip215:!0},t))}a(yu,"ed");var Xt=yu({});var Jn=globalThis.process?.versions?.node?await import("node:crypto"):void 0,ko=a(t=>Jn?.randomBytes(
+666666666666658")};function wu(t){let e=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=So,c=t*t%
+s*t%s,u=Ee(c,Bi,s)*c%s,f=Ee(u,Ro,s)*t%s,h=Ee(f,gu,s)*f%s,l=Ee(h,e,s)*h%s,p=Ee(l,n,s)*l%s,m=Ee(p,r,s)*
+p%s,x=Ee(m,o,s)*m%s,g=Ee(x,o,s)*m%s,w=Ee(g,e,s)*h%s;return{pow_p_5_8:Ee(w,Bi,s)*t%s,b2:c}}a(wu,"ed25\
+519_pow_2_252_3");function Pi(t){return t[0]&=248,t[31]&=127,t[31]|=64,t}a(Pi,"adjustScalarBytes");var _i=BigInt(
+"19681161376707505956807079304988542015446066515923890162744021073123829784752");function xu(t,e){let n=So,
+r=te(e*e*e,n),o=te(r*r*e,n),s=wu(t*o).pow_p_5_8,i=te(t*r*s,n),c=te(e*i*i,n),u=i,f=te(i*_i,n),h=c===t,
+l=c===te(-t,n),p=c===te(-t*_i,n);return h&&(i=u),(l||p)&&(i=f),wi(i,n)&&(i=te(-i,n)),{isValid:h||l,value:i}}
+a(xu,"uvRatio");var ko=ki(yu,{uvRatio:xu}),Ni=ko.Fp;function bu(t){let{y:e}=t;return Ni.toBytes(Ni.div(
+Ro+e,Ro-e))}a(bu,"toMontgomery");function vu(t){let e=ko.Fp.BYTES;return Re(t,e),Pi(Vr(t.subarray(0,
+e))).slice(0,e)}a(vu,"toMontgomerySecret");function Eu(t){return $i(ko,Vr,Object.assign({adjustScalarBytes:Pi,toMontgomery:bu,toMontgomerySecret:vu,
+zip215:!0},t))}a(Eu,"ed");var Jt=Eu({});var Jn=globalThis.process?.versions?.node?await import("node:crypto"):void 0,$o=a(t=>Jn?.randomBytes(
 t)??crypto.getRandomValues(new Uint8Array(t)),"randomBytes");function Rt(t,e,n){if(Jn){let o={kty:"O\
 KP",crv:"Ed25519",x:Buffer.from(t,"hex").toString("base64url")};try{let s=Jn.createPublicKey({key:o,
-format:"jwk"});if(Jn.verify(null,e,s,n))return!0}catch{}}return Xt.verify(n,e,B(t,32),{zip215:!0})}a(
-Rt,"goodSignature");function we(t){let e=!1;try{e=!Xt.Point.fromHex(t,!1).isSmallOrder()}catch{}d(e,
+format:"jwk"});if(Jn.verify(null,e,s,n))return!0}catch{}}return Jt.verify(n,e,B(t,32),{zip215:!0})}a(
+Rt,"goodSignature");function we(t){let e=!1;try{e=!Jt.Point.fromHex(t,!1).isSmallOrder()}catch{}d(e,
 `${t} is no public key, or a weak one`)}a(we,"checkKey");var W=a(t=>D("",t).slice(0,16),"keyID"),Qn="\
-0".repeat(16),ee=1,dt=2,_i=3,Ni=7,er=9,Pi=10,Jt=11,tr=15;function nr(t,e,n){return S(C("juno1"),G(t,
+0".repeat(16),ee=1,dt=2,Ii=3,Ci=7,er=9,Ui=10,Qt=11,tr=15;function nr(t,e,n){return S(C("juno1"),K(t,
 1),B(e),n)}a(nr,"toBeSigned");function xe(t,e,n,r,o,s){let i=Rt(t,nr(e,n,r),o);d(i,`the signature of\
- ${s} is not one of key ${W(t)}`)}a(xe,"checkSignature");function $o(t){let e="this client reads pla\
+ ${s} is not one of key ${W(t)}`)}a(xe,"checkSignature");function Bo(t){let e="this client reads pla\
 in key files only";d(!t.includes("BEGIN OPENSSH PRIVATE KEY"),`this is an encrypted or OpenSSH key; ${e}\
 : see juno key decrypt`),d(!t.includes("signer ssh-agent"),`this file names a key in an SSH agent; ${e}`);
 let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.exec(t);d(n,"this is no key fil\
-e");let r=B(n[2]),o=H(Xt.getPublicKey(r));return d(o===n[1],"the public key in the file is not that \
-of the secret"),{secret:r,id:W(o)}}a($o,"readKey");function ht(t,e,n,r){return Xt.sign(nr(e,n,r),t.secret)}
+e");let r=B(n[2]),o=H(Jt.getPublicKey(r));return d(o===n[1],"the public key in the file is not that \
+of the secret"),{secret:r,id:W(o)}}a(Bo,"readKey");function ht(t,e,n,r){return Jt.sign(nr(e,n,r),t.secret)}
 a(ht,"sign");var Oe=["","term-start","command","batch","config","key","mode","noop"],Ae=4;function lt(t){let[e,n,
-r]=[t.u64(),t.u64(Nt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
-lt,"readHeader");function _e(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(Nt)],[o,s]=[t.version(1,2,3,4,5,6,
+r]=[t.u64(),t.u64(Pt),t.version(1,2,3,4,5,6,7)];return{term:e,time:n,type:r,payloadHash:t.hex(32)}}a(
+lt,"readHeader");function _e(t){let[e,n,r]=[t.u64(),t.u64(),t.u64(Pt)],[o,s]=[t.version(1,2,3,4,5,6,
 7),t.sized(524288)];return d(e,"entry 0"),{index:e,term:n,time:r,type:o,payload:s,payloadHash:D("",s)}}
-a(_e,"readEntry");function Q(t,e,n){let r=S(G(e,8),G(n.term,8),G(n.time,8),G(n.type,1));return D("ju\
+a(_e,"readEntry");function Q(t,e,n){let r=S(K(e,8),K(n.term,8),K(n.time,8),K(n.type,1));return D("ju\
 no1/entry",t,r,n.payloadHash)}a(Q,"chainHash");function rr(t){let e=t.at;t.version(1);let n=t.u32(),
 r=a(y=>({node:y.u32(),address:y.line(),key:y.hex(32)}),"member"),[o,s]=[t.list(100,r),t.list(1e3,r)],
 i=t.list(100,y=>({name:y.name(),key:y.hex(32)})),[c,u]=[Number(t.uvarint(100n)),t.u32()];d(t.uvarint(),
@@ -683,182 +683,182 @@ rators"),d(l.has(u),"a first leader who does not vote");let m=new Map(i.map(y=>[
 i.map(y=>[W(y.key),y.name])),g=Math.floor((o.length-1)/3),w=Math.ceil((o.length+g+1)/2),T=D("juno1/c\
 onfig",t.since(e));return{epoch:n,voters:l,admins:m,names:x,keys:h,threshold:c,faulty:g,quorum:w,hash:T}}
 a(rr,"readMembership");function Te(t){let e=t.version(1,2,3),n=e===3?t.at:t.at-1,r=e===3?t.byte(1,2):
-e;t.u64(Nt);let o=t.bytes(32),s=t.byte(0,1)===1,i=rr(t),c=Ii(t),u=r===2?t.byte(1,2):0,f=a((y,O)=>String.
+e;t.u64(Pt);let o=t.bytes(32),s=t.byte(0,1)===1,i=rr(t),c=Mi(t),u=r===2?t.byte(1,2):0,f=a((y,O)=>String.
 fromCharCode(...o.subarray(y,O)),"tag"),h=u===2&&f(0,11)==="juno1/rules"&&o[11]>=3,l=h?o[11]:0,p=h&&
 f(12,20)==="/protect";d(!p||i.threshold,"client protection without administrators"),d(i.epoch===0,"a\
  genesis of a later epoch");let m=new Set(c.map(y=>W(y.key)));d(m.size===c.length&&!m.has(Qn),"a cli\
 ent's key that is there twice");for(let y of i.keys.values())we(y);let x=D("juno1/genesis",t.since(n)),
-g=e===3?t.list(64,wu):[];d(e!==3||g.length,"a recovered ledger without a recovery");let[w,T]=[x,0];for(let{
+g=e===3?t.list(64,Ou):[];d(e!==3||g.length,"a recovered ledger without a recovery");let[w,T]=[x,0];for(let{
 ends:y,predecessor:O,term:E,next:v,at:b}of g)T+=y.length+1,d(O===w,"a recovery of another ledger"),d(
 Number(E>>32n)+1===T&&v.epoch===T,"a recovery of another epoch"),w=b.hash;return{ledger:w,open:s,membership:i,
-clients:c,upgraded:h,rules:l,protects:p,origin:x,recoveries:g}}a(Te,"readGenesis");function Ii(t){let e=t.
+clients:c,upgraded:h,rules:l,protects:p,origin:x,recoveries:g}}a(Te,"readGenesis");function Mi(t){let e=t.
 list(1e4,n=>({name:n.name(),role:n.byte(1,2),key:n.hex(32)}));d(new Set(e.map(n=>n.name)).size===e.length,
-"a client twice");for(let{key:n}of e)we(n);return e}a(Ii,"readClients");function wu(t){let e=a(y=>({
-before:y.hex(32),entry:_e(y),certificate:Bo(y)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(Nt),
-t.sized(524288)],i=t.byte(0,1)?Bo(t):void 0,[c,u]=[St(t,100),St(t,100)],f=$(s,y=>{let O=y.version(2,
-3)===3,[E,v]=[y.hex(32),rr(y)],[b,k]=[y.hex(32),y.position()],M=O?y.byte(...Array.from({length:15},(F,L)=>L+
-1)):0,[q,P,I]=[!!(M&1),!!(M&4),!!(M&8)];return I&&Ii(y),{previous:E,next:v,predecessor:b,head:k,halted:q,
+"a client twice");for(let{key:n}of e)we(n);return e}a(Mi,"readClients");function Ou(t){let e=a(y=>({
+before:y.hex(32),entry:_e(y),certificate:_o(y)}),"end"),n=t.list(65536,e),[r,o,s]=[t.u64(),t.u64(Pt),
+t.sized(524288)],i=t.byte(0,1)?_o(t):void 0,[c,u]=[St(t,100),St(t,100)],f=$(s,y=>{let O=y.version(2,
+3)===3,[E,v]=[y.hex(32),rr(y)],[b,k]=[y.hex(32),y.position()],U=O?y.byte(...Array.from({length:15},(F,L)=>L+
+1)):0,[q,P,I]=[!!(U&1),!!(U&4),!!(U&8)];return I&&Mi(y),{previous:E,next:v,predecessor:b,head:k,halted:q,
 rewound:P,sandbox:I}}),{head:h,next:l}=f;d(h.index<2n**63n-1n,"a recovery after too many entries");for(let y of l.
 keys.values())we(y);let[p,m]=[h.index+1n,D("",s)],x={index:p,hash:Q(h.hash,p,{term:r,time:o,type:Ae,
-payloadHash:m})},g=a(y=>H(G(y,8)),"u64"),w=`${g(r)}${g(o)}04${m}`,T=`010201${g(r)}${g(p)}${x.hash}00${h.
-hash}${w}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...f,at:x,end:T}}a(wu,"re\
-adRecovery");function xu(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
+payloadHash:m})},g=a(y=>H(K(y,8)),"u64"),w=`${g(r)}${g(o)}04${m}`,T=`010201${g(r)}${g(p)}${x.hash}00${h.
+hash}${w}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:u,...f,at:x,end:T}}a(Ou,"re\
+adRecovery");function Au(t){let e=t.at;t.version(1);let[n,r,o]=[t.u64(),t.u32(),t.byte(0,1,2,3)],s=o&
 1?t.position():void 0,i=o&2?t.position():void 0,c=t.position();d(r,"a vote of node 0");let u=t.since(
 e);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:u,key:t.hex(8),signature:t.bytes(64)}}
-a(xu,"readVote");function qe(t){let e=or(t);return d(e.before&&e.first,"a certificate that does not \
-stand alone"),{...e,before:e.before,first:e.first}}a(qe,"readCertificate");function or(t){let e=Bo(t);
-return d(!e.prepare,"no commit certificate"),e}a(or,"readProof");function Bo(t){let e=t.at;t.version(
-1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,xu)];if(!r)return{
+a(Au,"readVote");function Le(t){let e=or(t);return d(e.before&&e.first,"a certificate that does not \
+stand alone"),{...e,before:e.before,first:e.first}}a(Le,"readCertificate");function or(t){let e=_o(t);
+return d(!e.prepare,"no commit certificate"),e}a(or,"readProof");function _o(t){let e=t.at;t.version(
+1);let[n,r]=[t.byte(1,2)===1,t.byte(0,1)],[o,s,i]=[t.u64(),t.position(),t.list(100,Au)];if(!r)return{
 term:o,at:s,votes:i,headers:[],prepare:n,bytes:t.since(e)};let[c,u]=[t.hex(32),lt(t)],f=[u,...t.list(
-65536,lt)];return{term:o,at:s,votes:i,before:c,first:u,headers:f,prepare:n,bytes:t.since(e)}}a(Bo,"r\
+65536,lt)];return{term:o,at:s,votes:i,before:c,first:u,headers:f,prepare:n,bytes:t.since(e)}}a(_o,"r\
 eadAny");function St(t,e=1200){let n=t.list(e,r=>({id:r.hex(8),signature:r.bytes(64)}));return d(Tn(
-n.map(r=>r.id)),"approvals that are not in order"),n}a(St,"readApprovals");function Qt(t){t.version(
+n.map(r=>r.id)),"approvals that are not in order"),n}a(St,"readApprovals");function en(t){t.version(
 1);let[e,n]=[t.hex(32),rr(t)],r=t.since(0);return{previous:e,next:n,body:r,possessed:St(t),approvals:St(
-t)}}a(Qt,"readChange");function _o(t){let e=t.version(1,2,3,4),[n,r]=[e===2,e===4],o=n?t.version(3,4,
+t)}}a(en,"readChange");function No(t){let e=t.version(1,2,3,4),[n,r]=[e===2,e===4],o=n?t.version(3,4,
 5,6):0,[s,i]=[!n&&!r&&t.byte(0,1)===1,t.uvarint()],[c,u]=e===3?[!1,s]:[s,void 0];t.text(1024);let f=t.
 since(0);return{upgrade:n,rules:o,halted:c,holds:r,protects:u,nonce:i,body:f,approvals:St(t,100)}}a(
-_o,"readModeChange");function ce(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.
+No,"readModeChange");function ue(t){t.version(1);let[e,n,r,o]=[t.byte(0,1,2),t.hex(8),t.uvarint(),t.
 uvarint()],[s,i,c]=[t.at,t.bytes(1)[0],t.text(65536)],u=e===2?t.uvarint():0n,f=e===2?t.list(63,y=>y.
 hex(8)):[];d(e!==2||u||f.length,"a long form without a reason"),d(Tn(f)&&!f.includes(n),"cosigners t\
-hat are not in order"),d(r,"request 0");let[h,l]=[t.since(0),t.since(s)],p=f.length>0&&Dn(o),m=p?Gt(
+hat are not in order"),d(r,"request 0");let[h,l]=[t.since(0),t.since(s)],p=f.length>0&&Dn(o),m=p?Kt(
 n,o,1n,l):h,x=e===1?new Uint8Array:t.bytes(64),g=f.map(()=>t.bytes(64)),w=S(h,...g);return{kind:ee,...{
 form:e,key:n,request:r,expires:o,language:i,text:c,gas:u,cosigners:f},cosigned:m,cosignatures:g,body:w,
-signature:x,terms:l,deal:p}}a(ce,"readCommand");function Xe(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(
+signature:x,terms:l,deal:p}}a(ue,"readCommand");function Xe(t){let e=t.version(1,2)===2,[n,r,o]=[t.hex(
 8),t.uvarint(),t.uvarint(e?110000n:4095n)];d(o&&r&&r+o<=le,"a batch without commands or numbers");let[
 s,i]=[t.hex(32),t.since(0)];return{kind:dt,atomic:e,key:n,first:r,count:o,root:s,body:i,signature:t.
-bytes(64)}}a(Xe,"readBatchHead");function en(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),
+bytes(64)}}a(Xe,"readBatchHead");function tn(t){let e=t.version(1,2),[n,r,o]=[t.byte(1,3,e===1?2:4),
 t.hex(8),t.uvarint()],s=t.at,[i,c,u]=[t.name(),t.byte(1,2),t.hex(32)],f=S(C("juno1/request"),t.since(
-s),G(0,1)),h=t.hex(8),l=S(C("juno1/key-approval"),G(n,1),t.since(s)),p=t.since(0),m=t.bytes(64),x=e===
+s),K(0,1)),h=t.hex(8),l=S(C("juno1/key-approval"),K(n,1),t.since(s)),p=t.since(0),m=t.bytes(64),x=e===
 2?St(t,100):[];d(o,"request 0"),d(/[^0]/.test(u)===(n!==3),"with or without a new key"),d(m.some(Boolean)===
 (n!==3),"with or without a proof of possession"),d(h!==Qn==(n!==1),"with or without a key that ends");
-let g=t.since(0);return{kind:Pi,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:h,unsigned:p,
-possessed:m},...{version:e,requested:f,approved:l,approvals:x},body:g,signature:t.bytes(64)}}a(en,"r\
+let g=t.since(0);return{kind:Ui,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:h,unsigned:p,
+possessed:m},...{version:e,requested:f,approved:l,approvals:x},body:g,signature:t.bytes(64)}}a(tn,"r\
 eadKeyChange");function sr(t){let e=t.at,n=t.version(1,2),[r,o,s]=[t.byte(1,2),t.text(32),t.text(65536)];
 n===2&&(d(t.uvarint(),"a program that cost nothing"),t.text(128),t.bytes(32));let i=D("juno1/result",
 t.since(e)),c=t.text(65536);return d((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).test(o),`status ${r}, code ${o}`),
-{code:o,value:s,message:c,hash:i}}a(sr,"readResult");function No(t){t.version(1);let[e,n,r,o]=[t.u32(),
+{code:o,value:s,message:c,hash:i}}a(sr,"readResult");function Po(t){t.version(1);let[e,n,r,o]=[t.u32(),
 t.name(),t.u64(),t.hex(32)],s=t.position();d(e&&r&&s.index,"an answer of nobody or to nothing");let i=t.
 since(0),c=sr(t),u={node:e,client:n,request:r,command:o,at:s,result:c},f=S(i,B(c.hash));return{...u,
-body:f,key:t.hex(8),signature:t.bytes(64)}}a(No,"readAnswer");var ar="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
+body:f,key:t.hex(8),signature:t.bytes(64)}}a(Po,"readAnswer");var ar="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
 ever has can write another history from there on, and only an entry that you know shows it",be=a(t=>Number(
-t>>32n),"epochOf");function tn(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=be(r.term)+(r.type===Ae?1:
+t>>32n),"epochOf");function nn(t){t.slice(1).forEach((e,n)=>{let r=t[n],o=be(r.term)+(r.type===Ae?1:
 0);d(be(e.term)===o,"an entry of another epoch"),d(e.term>=r.term&&e.time>=r.time,"a term or a time \
-that goes back")})}a(tn,"checkOrder");function cr(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
+that goes back")})}a(nn,"checkOrder");function cr(t,e,n){let r=[];for(let i of n.headers){let c=n.at.
 index+BigInt(r.length);if(c>>64n)break;r.push(Q(r.at(-1)??n.before,c,i))}d(n.at.index&&r[0]===n.at.hash,
-"a certificate of another entry than it brings"),tn(n.headers);let o=n.first.type===Ae&&be(n.first.term)===
+"a certificate of another entry than it brings"),nn(n.headers);let o=n.first.type===Ae&&be(n.first.term)===
 be(n.term);d(n.first.term===n.term||o,"a certificate of another term than its entry"),d(be(n.term)===
 e.epoch,`a certificate not of epoch ${e.epoch}`);let s=[];for(let i of n.votes){let[c,u]=[`node${i.node}`,
 e.voters.get(i.node)],f=u&&!s.includes(i.node)&&i.term===n.term;d(f,`a vote of ${c} that does not co\
 unt`),s.push(i.node);let h=a(l=>l&&r[Number(l.index-n.at.index)]===l.hash,"on");d(h(i.prepared)||n.prepare&&
 h(i.accepted),`a vote of ${c} for something else`),d(i.key===W(u),`a vote under a key that is not th\
-at of ${c}`),xe(u,_i,t,i.body,i.signature,c)}return d(s.length>=e.quorum,`${s.length} votes, ${e.quorum}\
- are a quorum`),s}a(cr,"checkCertificate");function Ci(t){return{members:t.membership,begin:{index:0n,
-hash:t.origin},time:0n}}a(Ci,"firstEpoch");function nn(t,e,n){let{entry:r,before:o,certificate:s}=n,
-i=e.members,c={index:r.index,hash:Q(o,r.index,r)};d(r.type===Ae&&de(c,s.at),"an epoch that ends with\
+at of ${c}`),xe(u,Ii,t,i.body,i.signature,c)}return d(s.length>=e.quorum,`${s.length} votes, ${e.quorum}\
+ are a quorum`),s}a(cr,"checkCertificate");function Hi(t){return{members:t.membership,begin:{index:0n,
+hash:t.origin},time:0n}}a(Hi,"firstEpoch");function rn(t,e,n){let{entry:r,before:o,certificate:s}=n,
+i=e.members,c={index:r.index,hash:Q(o,r.index,r)};d(r.type===Ae&&he(c,s.at),"an epoch that ends with\
  another entry");let u=r.index>e.begin.index&&r.time>=e.time;d(u,"an epoch that ends too early"),d(r.
 index>1n||o===e.begin.hash,"a first entry that follows no genesis"),d(!s.prepare,"an epoch whose end\
- is not committed"),cr(t,i,s);let f=$(r.payload,Qt);return Po(t,i,f),{members:f.next,begin:c,time:r.
-time}}a(nn,"nextEpoch");function Po(t,e,n){let{next:r,approvals:o,possessed:s,body:i}=n;d(n.previous===
+ is not committed"),cr(t,i,s);let f=$(r.payload,en);return Io(t,i,f),{members:f.next,begin:c,time:r.
+time}}a(rn,"nextEpoch");function Io(t,e,n){let{next:r,approvals:o,possessed:s,body:i}=n;d(n.previous===
 e.hash,"a change of other members"),d(r.epoch===e.epoch+1,"an epoch that is not the next one"),Je(t,
 e,er,i,o);let c=[...r.keys.keys()].filter(u=>!e.keys.has(u));d(c.length===s.length,"not one proof of\
  possession for each new key");for(let{id:u,signature:f}of s){let h=r.keys.get(u);d(h&&c.includes(u),
-"a proof of possession of a key that is not new"),we(h),xe(h,tr,t,i,f,"a proof of possession")}}a(Po,
+"a proof of possession of a key that is not new"),we(h),xe(h,tr,t,i,f,"a proof of possession")}}a(Io,
 "checkChange");function Je(t,e,n,r,o){let s=e.threshold>0&&o.length>=e.threshold;d(s,"a change that \
 too few approved");for(let{id:i,signature:c}of o){let u=e.admins.get(i);d(u,`an approval by ${i}, wh\
 o is no administrator`),xe(u,n,t,r,c,"an approval")}}a(Je,"checkApprovals");function ur(t,e,n){let r=Qe(
 e,n.term,n.at),o=e[r.members.epoch+1];if(o?.recovery){if(H(n.bytes)===o.recovery.end)return{members:r.
 members,voted:[]};d(n.term<=o.recovery.term,"a certificate of a later term than the ledger was recov\
-ered from")}let s=cr(t,r.members,n),i=!o||n.first.type!==Ae||de(n.at,o.begin);return d(i,"an epoch w\
+ered from")}let s=cr(t,r.members,n),i=!o||n.first.type!==Ae||he(n.at,o.begin);return d(i,"an epoch w\
 ith two ends"),d(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,voted:s}}a(
 ur,"checkFinal");function Qe(t,e,n){let r=be(e),[o,s]=[t[r],t[r+1]];d(o,`epoch ${r}, whose members a\
 re not proven`),d(n.index>o.begin.index,`an entry of epoch ${r} before it began`);let i=!s||n.index<
-s.begin.index||de(n,s.begin);return d(i,`an entry of epoch ${r} after it ended`),o}a(Qe,"inForce");function fr(t,e,n,r){
+s.begin.index||he(n,s.begin);return d(i,`an entry of epoch ${r} after it ended`),o}a(Qe,"inForce");function fr(t,e,n,r){
 let[o,s]=[t,0];for(;n>1n;e/=2n,n=(n+1n)/2n){if((e^1n)>=n)continue;let i=r[s++];d(i!==void 0,"a path \
 that is too short"),o=e%2n===0n?D("",o,i):D("",i,o)}return d(s===r.length,"a path that is too long"),
 o}a(fr,"merkleRoot");function Ne(t){let e=146097n*86400000n,n=new Date(Number(t%e)).toISOString();return(BigInt(n.slice(0,
 4))+400n*(t/e)).toString().padStart(4,"0")+n.slice(4)}a(Ne,"timeText");var pt=a(t=>`${t>>32n}.${t&0xffffffffn}`,
-"termText");function Io(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[W(n),n]));return{
-...t,admins:e,threshold:e.size}}a(Io,"adminsOrVoters");function rn(t,e){return t.recoveries.find(r=>be(
-e)<=be(r.term))?.predecessor??t.ledger}a(rn,"idOf");function gt(t,e=[]){let n=[Ci(t)],r=a(s=>Q(s.before,
+"termText");function Co(t){if(t.threshold)return t;let e=new Map([...t.voters.values()].map(n=>[W(n),n]));return{
+...t,admins:e,threshold:e.size}}a(Co,"adminsOrVoters");function on(t,e){return t.recoveries.find(r=>be(
+e)<=be(r.term))?.predecessor??t.ledger}a(on,"idOf");function gt(t,e=[]){let n=[Hi(t)],r=a(s=>Q(s.before,
 s.entry.index,s.entry)+H(s.certificate.bytes),"name"),o=[];for(let s of t.recoveries){for(let{before:i,
 entry:c,certificate:u}of s.ends){d(u.before&&u.first,"a certificate that does not stand alone");let f={
-before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(nn(s.predecessor,n.at(-1),
-f)),o.push(r(f))}n.push(bu(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
-nn(t.ledger,n.at(-1),s)):d(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(gt,"pro\
-veEpochs");function bu(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
+before:i,entry:c,certificate:{...u,before:u.before,first:u.first}};n.push(rn(s.predecessor,n.at(-1),
+f)),o.push(r(f))}n.push(Tu(n,s)),o.push(s.at.hash+s.end)}return e.forEach((s,i)=>{i>=o.length?n.push(
+rn(t.ledger,n.at(-1),s)):d(r(s)===o[i],"an end of an epoch that is not the genesis's")}),n}a(gt,"pro\
+veEpochs");function Tu(t,e){let[{members:n,begin:r,time:o},s]=[t.at(-1),e.certificate],[i,c,u]=[r,BigInt(
 n.epoch)<<32n,o];if(s){let{before:x,first:g}=s;d(x&&g,"a certificate that does not stand alone"),Qe(
 t,s.term,s.at),cr(e.predecessor,n,{...s,before:x,first:g}),i=g.type===Ae?{index:s.at.index-1n,hash:x}:
-s.at,[c,u]=[s.term,g.time>u?g.time:u]}d(de(e.head,i),"a recovery after another entry than the certif\
+s.at,[c,u]=[s.term,g.time>u?g.time:u]}d(he(e.head,i),"a recovery after another entry than the certif\
 ied one"),d(e.term===c&&e.time>=u,"a recovery of another term, or before its head"),d(e.previous===n.
-hash,"a recovery of other members");let f=e.rewound?Io(n):n,h=S(B("0101"),z(le),fe(C(`superseded by \
+hash,"a recovery of other members");let f=e.rewound?Co(n):n,h=S(B("0101"),z(le),de(C(`superseded by \
 ledger ${e.at.hash}`)));e.sandbox||(Je(e.predecessor,f,er,B("02"+e.at.hash),e.approvals),Je(e.predecessor,
-f,Jt,h,e.halts));let l=i.index;if(s?.prepare){let x=s.votes.map(w=>w.committed.index).sort((w,T)=>w>
+f,Qt,h,e.halts));let l=i.index;if(s?.prepare){let x=s.votes.map(w=>w.committed.index).sort((w,T)=>w>
 T?-1:+(w<T)),g=x[n.faulty]>r.index?x[n.faulty]:r.index;g<l&&(l=g)}let p=[...n.names].filter(([x])=>e.
 approvals.some(g=>g.id===x)),m={...e,committed:l,names:p.map(([,x])=>x)};return{members:e.next,begin:e.
-at,time:e.time,recovery:m}}a(bu,"recoveredEpoch");function Mi(t){let e=t.flatMap(n=>n.recovery??[]);
-return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(Mi,"recoveriesOf");function vu(t){let e=t.filter(
+at,time:e.time,recovery:m}}a(Tu,"recoveredEpoch");function ji(t){let e=t.flatMap(n=>n.recovery??[]);
+return e.slice(e.map(n=>n.sandbox).lastIndexOf(!0)+1)}a(ji,"recoveriesOf");function Ru(t){let e=t.filter(
 n=>n.recovery?.sandbox).at(-1)?.recovery;return e?[`proven: ledger ${e.at.hash} is a SANDBOX, which \
 anybody can make: a copy for tests of ledger ${e.predecessor} up to entry ${e.head.index}, and not i\
-ts successor`]:[]}a(vu,"sandboxSentences");function dr(t){let e=Mi(t).map(r=>`proven: ledger ${r.at.
+ts successor`]:[]}a(Ru,"sandboxSentences");function dr(t){let e=ji(t).map(r=>`proven: ledger ${r.at.
 hash} continues ledger ${r.predecessor} after entry ${r.head.index}/${r.head.hash}, by a recovery da\
 ted ${Ne(r.time)} that `+(r.names.length?`these administrators of epoch ${be(r.term)} approved: ${Se(
 r.names.join(", "))}`:"every voter approved")+(r.rewound?"; a point-in-time restore left any later e\
 ntries behind":""));return e.length&&e.push("not proven: that a recovery lost no entries, or that no\
- other ledger continues the same one"),[...vu(t),...e]}a(dr,"recoverySentences");function hr(t,e,n){
+ other ledger continues the same one"),[...Ru(t),...e]}a(dr,"recoverySentences");function hr(t,e,n){
 let r=e&&$(e,Te),o=[void 0,t.ledger,r?.ledger].includes(n);return d(o,`it is of ledger ${t.ledger}`),
 r}a(hr,"readSuccessor");function lr(t,e,n){if(!e)return dr(t.epochs);let r=gt(e);if(e.ledger!==t.ledger){
-let s=Mi(r).find(u=>u.predecessor===t.ledger);d(s,`it is of ledger ${t.ledger}, which the successor \
-does not continue`);let c=t.epochs.slice(0,be(s.term)+1).every((u,f)=>de(u.begin,r[f].begin));d(c,"t\
-wo histories: an epoch with two ends"),Eu(t,s)}let o=[`proven: entry ${t.index} is in the history of\
+let s=ji(r).find(u=>u.predecessor===t.ledger);d(s,`it is of ledger ${t.ledger}, which the successor \
+does not continue`);let c=t.epochs.slice(0,be(s.term)+1).every((u,f)=>he(u.begin,r[f].begin));d(c,"t\
+wo histories: an epoch with two ends"),Su(t,s)}let o=[`proven: entry ${t.index} is in the history of\
  ledger ${e.ledger}`];return n!==e.ledger&&o.push("not proven: that this is the successor you mean; \
-compare its hash"),[...o,...dr(r)]}a(lr,"lineage");function Eu(t,e){let n=t.chain[Number(e.head.index-
+compare its hash"),[...o,...dr(r)]}a(lr,"lineage");function Su(t,e){let n=t.chain[Number(e.head.index-
 t.index)];n!==e.head.hash&&(d(t.index<e.head.index&&t.term<=e.term,`lost in the recovery: the receip\
 t proves entry ${t.index} of ledger ${t.ledger}, and ledger ${e.at.hash} does not have it: that one \
 continues after entry ${e.head.index}/${e.head.hash}`),d(t.index<=e.committed||!n&&t.committedIn<=e.
 term,`the genesis does not show whether the entry is inherited: the entries after ${e.committed} wer\
 e only prepared when ledger ${t.ledger} was recovered; verify the successor's directory or export wi\
-th --known ${t.index}/${t.chain[0]}`))}a(Eu,"checkInherited");function Ou(t,e){let n=new TextDecoder().decode(t.subarray(0,16));vt(n.split(`
-`)[0],"juno carrier",3);let r=/^juno carrier ([123])\n\0$/.exec(n);d(r,"this is no export");let o=Ru(
-Tu(t.subarray(16)),r[1]!=="1",e),{ledger:s,tip:i}=o;o.settle(!0),d(de(o.proven,i),`nothing proves th\
+th --known ${t.index}/${t.chain[0]}`))}a(Su,"checkInherited");function ku(t,e){let n=new TextDecoder().decode(t.subarray(0,16));vt(n.split(`
+`)[0],"juno carrier",3);let r=/^juno carrier ([123])\n\0$/.exec(n);d(r,"this is no export");let o=_u(
+Bu(t.subarray(16)),r[1]!=="1",e),{ledger:s,tip:i}=o;o.settle(!0),d(he(o.proven,i),`nothing proves th\
 e entries behind ${o.proven.index}`);let c=[`proven: entries 1 to ${i.index} are in ledger ${s}, and\
  none is missing`,`proven: the chain hash of the last one is ${i.hash}`,`proven: clients signed ${o.
 signed} commands and changes of keys, each there once`,"not checked: what came of them; juno verify \
 executes them again",...dr(o.epochs),ar];return e||c.push("not proven: that this is the ledger you m\
-ean; compare its hash"),c}a(Ou,"verifyExport");var Au=1<<29;function Tu(t){let e=[],n=0,r=new Qs(o=>{
-n+=o.length,d(n<=Au,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
-push(t,!0),S(...e)}catch(o){throw o instanceof V?o:new V(`this export is damaged: ${o}`)}}a(Tu,"unpa\
-ck");var[pr,Co,Mo,Uo,Ui]=[1,4,5,6,7];function Ru(t,e,n){let r=new Fe(t),o=e?[pr,Ui,Co,Uo]:[pr,Co,Mo,
-Uo],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);d(u!==2&&u!==3,"it begins with a state: only w\
-hole ledgers are checked here");let f=new Fe(r.bytes(r.u32()));r.bytes(4);let h=o.indexOf(e&&u===Mo?
-Co:u),l=h>i||h===i&&u!==pr;if(d(f.data.length&&l,`a frame of type ${u} in the wrong place`),i=h,u===
-pr){let p=$(f.data,Te);d((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new jo(p);continue}
-if(d(s,"an export without a genesis"),u===Uo){let[p,m,x]=[f.u64(),f.u64(),f.hex(32)],g=!p&&m===s.tip.
+ean; compare its hash"),c}a(ku,"verifyExport");var $u=1<<29;function Bu(t){let e=[],n=0,r=new ni(o=>{
+n+=o.length,d(n<=$u,"more than 512 MiB of contents, which juno verify can check"),e.push(o)});try{return r.
+push(t,!0),S(...e)}catch(o){throw o instanceof V?o:new V(`this export is damaged: ${o}`)}}a(Bu,"unpa\
+ck");var[pr,Uo,Mo,Ho,qi]=[1,4,5,6,7];function _u(t,e,n){let r=new Ge(t),o=e?[pr,qi,Uo,Ho]:[pr,Uo,Mo,
+Ho],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);d(u!==2&&u!==3,"it begins with a state: only w\
+hole ledgers are checked here");let f=new Ge(r.bytes(r.u32()));r.bytes(4);let h=o.indexOf(e&&u===Mo?
+Uo:u),l=h>i||h===i&&u!==pr;if(d(f.data.length&&l,`a frame of type ${u} in the wrong place`),i=h,u===
+pr){let p=$(f.data,Te);d((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new qo(p);continue}
+if(d(s,"an export without a genesis"),u===Ho){let[p,m,x]=[f.u64(),f.u64(),f.hex(32)],g=!p&&m===s.tip.
 index&&f.at===f.data.length;return d(g&&x===D("",t.subarray(0,c)),"an export that was changed"),d(r.
-at===t.length,"something behind the end"),s}if(u===Ui)s.end($(f.data,Su));else if(u===Mo)s.record(f,
-e);else for(;f.at<f.data.length;)s.append(_e(f))}}a(Ru,"readFrames");function Su(t){let[e,n]=[t.hex(
-32),_e(t)];return{before:e,entry:n,certificate:qe(t)}}a(Su,"readEnd");var Ho=2,Hi=4096n,jo=class{constructor(e){
+at===t.length,"something behind the end"),s}if(u===qi)s.end($(f.data,Nu));else if(u===Mo)s.record(f,
+e);else for(;f.at<f.data.length;)s.append(_e(f))}}a(_u,"readFrames");function Nu(t){let[e,n]=[t.hex(
+32),_e(t)];return{before:e,entry:n,certificate:Le(t)}}a(Nu,"readEnd");var jo=2,Li=4096n,qo=class{constructor(e){
 this.genesis=e;this.ledger=e.ledger,this.signing=e.origin,this.epochs=gt(e),this.tip=this.proven={index:0n,
 hash:e.origin},this.hashes=[e.origin],this.members=e.membership,this.upgraded=e.upgraded,this.rules=
 e.rules,this.protection={on:e.protects,nonce:0n};for(let{name:n,role:r,key:o}of e.clients)this.keys.
 set(W(o),{client:n,role:r,key:o}),this.lines.set(n,[W(o)])}genesis;static{a(this,"Log")}ledger;epochs;tip;proven;signed=0;hashes;headers=[
 void 0];waiting=[];keys=new Map;requests=new Map;members;mode={halted:!1,nonce:0n};upgraded;rules;protection;lines=new Map;batch;signing;end(e){
-let n=Number(e.certificate.term>>32n),r=this.epochs[n+1];if(!r){this.epochs.push(nn(this.ledger,this.
-epochs.at(-1),e));return}let{index:o}=e.entry,s={index:o,hash:Q(e.before,o,e.entry)};d(de(r.begin,s),
+let n=Number(e.certificate.term>>32n),r=this.epochs[n+1];if(!r){this.epochs.push(rn(this.ledger,this.
+epochs.at(-1),e));return}let{index:o}=e.entry,s={index:o,hash:Q(e.before,o,e.entry)};d(he(r.begin,s),
 `epoch ${n} with two ends`)}record(e,n){let[r,o]=[e.bytes(1)[0],e.u64()],s=e.bytes(e.data.length-e.at);
 if(d(!n||o<=this.tip.index,"a record before its entry"),r===32){let i=$(s,or);d(i.at.index===o,"a re\
 cord that speaks of another entry"),this.waiting.push(i),this.settle(!1)}else if(r===33){let[i,c]=$(
-s,l=>(l.version(1),[l.sized(524288),qe(l)])),{first:u,before:f}=c,h=u.type===Ae&&u.payloadHash===D("",
+s,l=>(l.version(1),[l.sized(524288),Le(l)])),{first:u,before:f}=c,h=u.type===Ae&&u.payloadHash===D("",
 i);d(h&&c.at.index===o,"a record that speaks of another entry"),this.end({before:f,certificate:c,entry:{
 index:o,payload:i,...u}})}}settle(e){for(;this.waiting.length;){let n=this.waiting[0],o=n.votes.map(
 l=>l.prepared?.index??0n).reduce((l,p)=>l>p?l:p,n.at.index);if(!(o<=this.tip.index&&Number(n.term>>32n)<
 this.epochs.length)&&!e)return;this.waiting.shift();let i=Number(n.at.index);d(this.hashes[i]===n.at.
 hash&&i,`a certificate of an entry ${i} that is not there`);let c=n.before??this.hashes[i-1],u=n.first??
-this.headers[i],f=this.headers.slice(i,Number(o)+1),h=n.first?n.headers:f;ur(rn(this.genesis,n.term),
+this.headers[i],f=this.headers.slice(i,Number(o)+1),h=n.first?n.headers:f;ur(on(this.genesis,n.term),
 this.epochs,{...n,before:c,first:u,headers:h}),n.at.index>this.proven.index&&(this.proven=n.at)}if(e){
 d(!this.batch?.head.atomic,"an atomic batch that is not complete");for(let{begin:n}of this.epochs){let r=this.
 hashes[Number(n.index)];d((r??n.hash)===n.hash,"an epoch that ended with another entry")}}}append(e){
 d(e.index===this.tip.index+1n,`entry ${e.index} behind entry ${this.tip.index}`);let n=this.headers.
-at(-1);n&&tn([n,e]);let r=this.genesis.recoveries.find(i=>i.at.index===e.index);r?this.recover(e,r):
+at(-1);n&&nn([n,e]);let r=this.genesis.recoveries.find(i=>i.at.index===e.index);r?this.recover(e,r):
 this.judge(e);let{payload:o,...s}=e;this.headers.push(s),this.tip={index:e.index,hash:Q(this.tip.hash,
 e.index,e)},this.hashes.push(this.tip.hash)}recover(e,n){d(!this.batch,"a batch that is not complete"),
 d(Q(this.tip.hash,e.index,e)===n.at.hash,"another entry than the recovery"),d(!n.sandbox,"a sandbox,\
@@ -868,25 +868,25 @@ nonce||1n})}judge(e){let n=Oe[e.type];if(n==="command")return this.command(e);if
 tch that is not complete"),n==="batch"){let r=$(e.payload,Xe);d(!this.mode.halted,"a batch while the\
  ledger is halted"),d(this.rules>=4||!r.atomic,"an atomic batch before rules version 4"),this.check(
 this.signer(r.key,e),r),this.batch={head:r,leaves:[]}}else if(n==="key")this.changeKey(e);else if(n===
-"config"){let r=$(e.payload,Qt);Po(this.signing,this.members,r),this.members=r.next}else if(n==="mod\
-e"){let r=$(e.payload,_o);if(r.protects!==void 0){d(this.upgraded,"client protection before rules ve\
+"config"){let r=$(e.payload,en);Io(this.signing,this.members,r),this.members=r.next}else if(n==="mod\
+e"){let r=$(e.payload,No);if(r.protects!==void 0){d(this.upgraded,"client protection before rules ve\
 rsion 3"),d(r.nonce>this.protection.nonce,"a change of protection that was there before"),Je(this.signing,
-this.members,Jt,r.body,r.approvals),this.protection={on:r.protects,nonce:r.nonce};return}d(r.nonce>this.
+this.members,Qt,r.body,r.approvals),this.protection={on:r.protects,nonce:r.nonce};return}d(r.nonce>this.
 mode.nonce,"a halt or resume that was there before"),d(this.rules>=5||!r.holds,"held deadlines befor\
-e rules version 5");let s=r.upgrade||this.rules>=5&&!r.halted?Io(this.members):this.members;Je(this.
-signing,s,Jt,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.rules=Math.max(this.rules,
+e rules version 5");let s=r.upgrade||this.rules>=5&&!r.halted?Co(this.members):this.members;Je(this.
+signing,s,Qt,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.rules=Math.max(this.rules,
 r.rules)}else d(e.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(e){let n=$(
-e.payload,ce);d(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,e);
+e.payload,ue);d(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,e);
 if(d(!n.expires||n.expires>=e.index,"a command that came too late"),this.use(r.client,n.request),d(n.
 form===1==!!this.batch,"a command in no batch, or in that of others"),!this.batch)return this.check(
 r,n);let{head:o,leaves:s}=this.batch,i=n.key===o.key&&n.request===o.first+BigInt(s.length);d(i,"a co\
 mmand that is not the next one of its batch"),d(!o.atomic||e.time===this.headers.at(-1)?.time,"an at\
-omic batch of two times"),s.push(D("\0",e.payload)),!(s.length<o.count)&&(d(ku(s)===o.root,"a batch \
+omic batch of two times"),s.push(D("\0",e.payload)),!(s.length<o.count)&&(d(Pu(s)===o.root,"a batch \
 of other commands than were signed"),this.batch=void 0)}signer(e,n){let r=this.keys.get(e);return d(
 r&&n.index<=(r.until??n.index),`entry ${n.index} by key ${e}`),r}check(e,n){xe(e.key,n.kind,this.signing,
-n.body,n.signature,e.client)}use(e,n){let r=this.requests.get(e)??{highest:0n,used:[]},o=Number(n%Hi),
-s=r.highest-n<Hi&&r.used[o]!==n;d(n>r.highest||s,`request ${n} of ${e} is there twice`),r.used[o]=n,
-n>r.highest&&(r.highest=n),this.requests.set(e,r),this.signed++}changeKey(e){let n=$(e.payload,en),r=this.
+n.body,n.signature,e.client)}use(e,n){let r=this.requests.get(e)??{highest:0n,used:[]},o=Number(n%Li),
+s=r.highest-n<Li&&r.used[o]!==n;d(n>r.highest||s,`request ${n} of ${e} is there twice`),r.used[o]=n,
+n>r.highest&&(r.highest=n),this.requests.set(e,r),this.signed++}changeKey(e){let n=$(e.payload,tn),r=this.
 signer(n.key,e);this.check(r,n),d(n.version===1||this.upgraded,"a key change of version 2 before rul\
 es version 3");let o=this.lines.get(n.client)??[],s=this.keys.get(o.at(-1)??""),i=s&&s.until===void 0;
 if(n.action===1)d(!s||n.version===1&&!i,"a name that is taken");else{let h=n.version===2?o.includes(
@@ -897,65 +897,65 @@ d(!this.keys.has(c),"a new key that is not new");let[u,f]=n.version===1?[this.si
 role:n.role,key:n.fresh}),n.action===2?o.push(c):this.lines.set(n.client,[c])}checkAuthority(e,n,r){
 let o=n.client===e.client;if(d(!(o&&e.action===4),"a key that its own client replaced"),e.approvals.
 length)Je(this.signing,this.members,e.kind,e.approved,e.approvals);else if(e.action===2)d(o&&n.role===
-e.role,"a key that somebody else rotated");else if(!(o&&e.action===3)){d(n.role===Ho,"a key that a c\
-lient changed for another");let s=e.action===3?r?.role===Ho:r||e.role===Ho;d(!(this.protection.on&&s),
-"a key change that administrators must approve")}}};function ku(t){for(;t.length>1;){let e=[];for(let n=0;n<
-t.length;n+=2){let[r,o]=[t[n],t[n+1]];e.push(o===void 0?r:D("",r,o))}t=e}return t[0]}a(ku,"rootOf");function $u(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a($u,"debit");function Bu(t,e,n){
-return{account:t,side:"credit",amount:e,currency:n}}a(Bu,"credit");function ji(t){let e=typeof t.debit==
-"string"?"debit":"credit";return{account:t.account,side:e,amount:t[e],currency:t.currency}}a(ji,"pos\
-tingOf");function qo(t){return t?{life:t.map(e=>({...e,postings:e.postings.map(ji)}))}:{}}a(qo,"life\
-Of");function qi({life:t,...e}){return{...e,tags:e.tags??{},postings:e.postings.map(ji),...qo(t)}}a(
-qi,"postedEntry");var Lo=class{static{a(this,"Health")}answeredAt=-1/0;probedAt=-1/0;downAt=-1/0;cancellations=0;countedAt=-1/0;answered(){
+e.role,"a key that somebody else rotated");else if(!(o&&e.action===3)){d(n.role===jo,"a key that a c\
+lient changed for another");let s=e.action===3?r?.role===jo:r||e.role===jo;d(!(this.protection.on&&s),
+"a key change that administrators must approve")}}};function Pu(t){for(;t.length>1;){let e=[];for(let n=0;n<
+t.length;n+=2){let[r,o]=[t[n],t[n+1]];e.push(o===void 0?r:D("",r,o))}t=e}return t[0]}a(Pu,"rootOf");function Iu(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(Iu,"debit");function Cu(t,e,n){
+return{account:t,side:"credit",amount:e,currency:n}}a(Cu,"credit");function Di(t){let e=typeof t.debit==
+"string"?"debit":"credit";return{account:t.account,side:e,amount:t[e],currency:t.currency}}a(Di,"pos\
+tingOf");function Lo(t){return t?{life:t.map(e=>({...e,postings:e.postings.map(Di)}))}:{}}a(Lo,"life\
+Of");function Fi({life:t,...e}){return{...e,tags:e.tags??{},postings:e.postings.map(Di),...Lo(t)}}a(
+Fi,"postedEntry");var Do=class{static{a(this,"Health")}answeredAt=-1/0;probedAt=-1/0;downAt=-1/0;cancellations=0;countedAt=-1/0;answered(){
 this.answeredAt=performance.now(),this.cancellations=0}},gr=class{static{a(this,"Addresses")}urls;current;identities=new Map;healths;ledger;signer;constructor(e){
 if(this.urls=Array.isArray(e)?[...new Set(e)]:[e],!this.urls.length||this.urls.some(n=>n==null))throw new TypeError(
 "want the URL of a gateway, or a list of them");this.current=this.urls[0],this.healths=new Map(this.
-urls.map(n=>[n,new Lo]))}health(e){return this.healths.get(e)}after(e){let n=this.urls.indexOf(e);return[
+urls.map(n=>[n,new Do]))}health(e){return this.healths.get(e)}after(e){let n=this.urls.indexOf(e);return[
 ...this.urls.slice(n+1),...this.urls.slice(0,n)]}failed(e){this.health(e).cancellations=0,this.identities.
 delete(e),this.current===e&&(this.current=this.urls[(this.urls.indexOf(e)+1)%this.urls.length])}check(e,n,r){
-let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new he(`${e} serves another \
+let o=n.get("Juno-Ledger")??"";if(this.ledger??=o,o!==this.ledger)throw new se(`${e} serves another \
 ledger, ${o}`);if(!r)return;let s=n.get("Juno-Signer")??`the unnamed signer of ${e}`;if(this.signer??=
-s,s!==this.signer)throw new he(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var _u=8,Nu=864e5,Do=6e4;function Fi(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
-parse(t)-Date.now();return e>0?e:0}a(Fi,"retryAfterOf");var kt=a(t=>t instanceof K&&t.status===429,"\
+s,s!==this.signer)throw new se(`${e} could pay again: it signs as ${s}, not as ${this.signer}`)}};var Uu=8,Mu=864e5,Fo=6e4;function zi(t){if(t===null)return 0;let e=/^\d+$/.test(t)?Number(t)*1e3:Date.
+parse(t)-Date.now();return e>0?e:0}a(zi,"retryAfterOf");var kt=a(t=>t instanceof G&&t.status===429,"\
 isOverload");function $t(t){return kt(t)?t.retryAfter:t instanceof Error?$t(t.cause):0}a($t,"request\
-edPause");var Li=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),Di=new WeakMap;
-function Pu(t){let e=Di.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
-r=>r())),Di.set(t,n),n}a(Pu,"waitersOf");var mt=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
-n;this.deadline=r;if(e!==void 0&&(typeof e!="number"||!(e>0&&e<=Nu)))throw new RangeError(`timeout i\
+edPause");var Gi=a(()=>new DOMException("the call has timed out","TimeoutError"),"timedOut"),Ki=new WeakMap;
+function Hu(t){let e=Ki.get(t);if(e)return e;let n=new Set;return t.addEventListener("abort",()=>n.forEach(
+r=>r())),Ki.set(t,n),n}a(Hu,"waitersOf");var mt=class t{constructor(e,n,r=1/0){this.timeout=e;this.signal=
+n;this.deadline=r;if(e!==void 0&&(typeof e!="number"||!(e>0&&e<=Mu)))throw new RangeError(`timeout i\
 s ${e}: want more than 0 ms, and at most a day`)}timeout;signal;deadline;static{a(this,"Limit")}started(){
 let e=performance.now()+(this.timeout??1/0);return new t(this.timeout,this.signal,Math.min(this.deadline,
 e))}get left(){return this.deadline-performance.now()}check(){if(this.signal?.throwIfAborted(),this.
-left<=0)throw Li()}async wait(e,n=1/0,r){let o=a(()=>{},"fail"),s=new Promise((h,l)=>o=l),i=a(()=>o(
-this.signal?.reason),"aborted"),c=Math.max(Math.min(n,this.left),0),u=c<1/0?setTimeout(()=>o(Li()),c):
-void 0,f=this.signal&&Pu(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
+left<=0)throw Gi()}async wait(e,n=1/0,r){let o=a(()=>{},"fail"),s=new Promise((h,l)=>o=l),i=a(()=>o(
+this.signal?.reason),"aborted"),c=Math.max(Math.min(n,this.left),0),u=c<1/0?setTimeout(()=>o(Gi()),c):
+void 0,f=this.signal&&Hu(this.signal).add(i);this.signal?.aborted&&i();try{return await Promise.race(
 [s,e])}catch(h){throw r?.(),h}finally{clearTimeout(u),f?.delete(i)}}async pause(e){let n,r=new Promise(
 o=>n=setTimeout(o,e));await this.wait(r,1/0,()=>clearTimeout(n))}async backOff(e,n,r){let{left:o}=this,
-s=o===1/0;if(n>=(r??(s?_u:1/0)))return!1;let i=Math.max(50*2**Math.min(n,s?7:5),$t(e));if(i>(s?Do:o))
-return!1;let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var mr=500,Gi=2e3,Iu=45e3,Cu=3,zi=6e4,on=class{constructor(e,n,r){this.url=e;this.patience=r.started().
-left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??zi,()=>this.controller.
+s=o===1/0;if(n>=(r??(s?Uu:1/0)))return!1;let i=Math.max(50*2**Math.min(n,s?7:5),$t(e));if(i>(s?Fo:o))
+return!1;let c=Math.min(i/4,(o-i)/2)*Math.random();return this.pause(i+c).then(()=>!0,()=>!1)}};var mr=500,Wi=2e3,ju=45e3,qu=3,Yi=6e4,sn=class{constructor(e,n,r){this.url=e;this.patience=r.started().
+left/2;let[o,s]=[n(e,this.controller.signal),r.timeout];this.result=r.wait(o,s??Yi,()=>this.controller.
 abort()),this.ended=this.result.then(()=>({attempt:this}),i=>({attempt:this,error:i}))}url;static{a(
 this,"Attempt")}began=performance.now();controller=new AbortController;patience;result;ended},yr=class{constructor(e,n,r){
 this.addresses=e;this.livez=n;this.limit=r}addresses;livez;limit;static{a(this,"Failover")}async send(e,n){
-let{addresses:r,limit:o}=this;o.check();let s=new on(r.current,e,o);if(r.urls.length===1)return s.result;
+let{addresses:r,limit:o}=this;o.check();let s=new sn(r.current,e,o);if(r.urls.length===1)return s.result;
 let{attempt:i,error:c,repeated:u}=await this.race(s,e);if(r.health(i.url).answered(),i!==s&&r.failed(
-s.url),u&&(r.current=i.url),u&&n&&c instanceof K){let f=`${i.url} refuses a write that another may e\
-xecute`;throw new he(f,{cause:c})}return i.result}async race(e,n){let{addresses:r,limit:o}=this,s=r.
+s.url),u&&(r.current=i.url),u&&n&&c instanceof G){let f=`${i.url} refuses a write that another may e\
+xecute`;throw new se(f,{cause:c})}return i.result}async race(e,n){let{addresses:r,limit:o}=this,s=r.
 after(e.url).map(u=>({url:u,freeAt:0})),[i,c]=[[e],!1];try{for(;;){let u=Math.max(...i.map(g=>this.trust(
 g.url,g.patience,g.began))),f=s.findIndex(({freeAt:g})=>g<=performance.now());!u&&i.includes(e)&&f>=
-0&&(o.check(),i.push(new on(s.splice(f,1)[0].url,n,o)),c=!0);let h=Promise.race(i.map(g=>g.ended)),l=await Ki(
+0&&(o.check(),i.push(new sn(s.splice(f,1)[0].url,n,o)),c=!0);let h=Promise.race(i.map(g=>g.ended)),l=await Vi(
 h,Math.min(u||1/0,mr));if(!l)continue;let{attempt:p,error:m}=l;if(i=i.filter(g=>g!==p),"error"in l&&
 o.signal?.throwIfAborted(),!st(m))return{attempt:p,error:m,repeated:c};if(!i.length)throw m;kt(m)||r.
 failed(p.url);let x=Math.max($t(m),mr);s.push({url:p.url,freeAt:performance.now()+x})}}catch(u){throw st(
 u)?kt(u)||r.failed(e.url):this.countCancellation(e.url,e.began),u}finally{for(let u of i)u.controller.
-abort()}}async readFeed(e,n){let r=this.limit.wait(n,zi);if(this.addresses.urls.length===1)return r;
-let o=performance.now();do{let s=await Ki(r,mr);if(s)return s}while(this.trust(e,Iu,o));throw this.addresses.
-failed(e),new he(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.now()-r;return o>=mr&&
+abort()}}async readFeed(e,n){let r=this.limit.wait(n,Yi);if(this.addresses.urls.length===1)return r;
+let o=performance.now();do{let s=await Vi(r,mr);if(s)return s}while(this.trust(e,ju,o));throw this.addresses.
+failed(e),new se(`the feed of ${e} is silent`)}trust(e,n,r){let o=performance.now()-r;return o>=mr&&
 this.probe(e),this.addresses.health(e).downAt>r?0:Math.max(n-o,0)}countCancellation(e,n){let r=this.
 addresses.health(e);n>=r.countedAt&&(r.cancellations++,r.countedAt=performance.now()),r.cancellations>=
-Cu&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
-now()];if(r<n.probedAt+Gi)return;n.probedAt=r;let{error:o}=await new on(e,this.livez,new mt(Gi)).ended;
-(o instanceof K?![502,504].includes(o.status):!o)||n.answeredAt>=r||(this.addresses.failed(e),n.downAt=
-performance.now())}};function Ki(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.
-race([t,r]).finally(()=>clearTimeout(n))}a(Ki,"within");var sn=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),an=a(t=>Uint8Array.from(
+qu&&this.addresses.failed(e),this.probe(e)}async probe(e){let[n,r]=[this.addresses.health(e),performance.
+now()];if(r<n.probedAt+Wi)return;n.probedAt=r;let{error:o}=await new sn(e,this.livez,new mt(Wi)).ended;
+(o instanceof G?![502,504].includes(o.status):!o)||n.answeredAt>=r||(this.addresses.failed(e),n.downAt=
+performance.now())}};function Vi(t,e){let n,r=new Promise(o=>{n=setTimeout(()=>o(void 0),e+1)});return Promise.
+race([t,r]).finally(()=>clearTimeout(n))}a(Vi,"within");var Bt=a(t=>btoa(Array.from(t,e=>String.fromCharCode(e)).join("")),"toBase64"),an=a(t=>Uint8Array.from(
 atob(t),e=>e.charCodeAt(0)),"fromBase64"),wr=class t{constructor(e,n,r){this.addresses=e;this.token=
 n;this.limit=r}addresses;token;limit;static{a(this,"Gateway")}withLimit(e){return new t(this.addresses,
 this.token,e)}get failover(){let e=a(async(n,r)=>(await this.request(n,"/livez",{signal:r})).text(),
@@ -969,34 +969,34 @@ identity(s,i),e.signs),n(s,i)),e.writes)}async identity(e,n){let r=this.addresse
 if(r)return r;let o=await this.request(e,"/v1/genesis",{signal:n});return await o.text(),this.addresses.
 identities.set(e,o.headers),o.headers}async request(e,n,r,o){let s={"Content-Type":"application/json"};
 this.token&&(s.Authorization=`Bearer ${this.token}`),o&&(s["Idempotency-Key"]=o);let i=await fetch(String(
-e).replace(/\/+$/,"")+n,{headers:s,...r});if(i.ok)return i;let c=Ts(i.status,await i.text());throw c.
-retryAfter=Fi(i.headers.get("Retry-After")),c}async retryRead(e){let n=this.limit.started();for(let r=0,
+e).replace(/\/+$/,"")+n,{headers:s,...r});if(i.ok)return i;let c=ks(i.status,await i.text());throw c.
+retryAfter=zi(i.headers.get("Retry-After")),c}async retryRead(e){let n=this.limit.started();for(let r=0,
 o=0;;)try{return await e(this.withLimit(n))}catch(s){if(!st(s))throw s;let i=n.timeout&&!(s instanceof
-K&&s.status===500),c=kt(s)?await n.backOff(s,++r):++o<this.addresses.urls.length+ +(s instanceof TypeError)||
+G&&s.status===500),c=kt(s)?await n.backOff(s,++r):++o<this.addresses.urls.length+ +(s instanceof TypeError)||
 i&&await n.backOff(s,o);if(n.check(),!c)throw s}}get(e,n={}){let o=Object.entries(n).filter(([,s])=>s!==
 void 0).map(([s,i])=>`${s}=${encodeURIComponent(i)}`).join("&");return this.read(o?`${e}?${o}`:e)}async run(e,n){
 return this.read("/v1/query",cn(e,n))}async read(e,n){let r=await this.retryRead(i=>i.ask(e,n)),{warnings:o=[],
 lacks:s}=r;for(let i of o)console.warn(`juno: ${i}`);return s&&console.warn(`juno: the result lacks \
 entries 1 to ${s}, which are not held there`),r}};function cn(t,e){let n=e.map(o=>typeof o=="bigint"?
-Mu(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(cn,"questionBody");var Mu=a(
-t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Wi=4,Uu=100,Hu=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function ju(t){let e=t[0]===255&&
-t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?Vr(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
-16le":"utf-16be",{fatal:!0}).decode(t)}a(ju,"decode");function qu(t){d(t.length<=Uu,"a number of mor\
+Lu(o):o),r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(cn,"questionBody");var Lu=a(
+t=>({type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");var Zi=4,Du=100,Fu=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function Gu(t){let e=t[0]===255&&
+t[1]===254,n=t[0]===254&&t[1]===255;return!e&&!n?Yr(t).replace(/^\ufeff/,""):new TextDecoder(e?"utf-\
+16le":"utf-16be",{fatal:!0}).decode(t)}a(Gu,"decode");function Ku(t){d(t.length<=Du,"a number of mor\
 e than 100 characters");let e=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(t);d(e,`${t}, which no receipt has`);
 let[,n="",r="",o]=e,s=(n+r).replace(/0+$/,"");if(s===""||s==="-")return 0n;let i=Number(o)+n.length-
 s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return d(c>=0n&&c<=le,`${t} is not an integer from\
- 0 to 2^64-1`),c}a(qu,"exactInteger");function un(t,e=!1){let n=ju(t);JSON.parse(n);let r=n.matchAll(
-Hu),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let f=JSON.parse(i);return d(!/\p{Surrogate}/u.
-test(f),"an unpaired surrogate"),f}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return qu(i);if(d(
-c<Wi,`nested more than ${Wi} levels deep`),i==="["){let f=[];for(;(i=o())!=="]";)f.push(s(i,c+1));return f}
+ 0 to 2^64-1`),c}a(Ku,"exactInteger");function un(t,e=!1){let n=Gu(t);JSON.parse(n);let r=n.matchAll(
+Fu),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let f=JSON.parse(i);return d(!/\p{Surrogate}/u.
+test(f),"an unpaired surrogate"),f}if(e&&i==="null")return null;if(i!=="{"&&i!=="[")return Ku(i);if(d(
+c<Zi,`nested more than ${Zi} levels deep`),i==="["){let f=[];for(;(i=o())!=="]";)f.push(s(i,c+1));return f}
 let u=Object.create(null);for(;(i=o())!=="}";){let f=s(i,c);d(!(f in u),`duplicate key ${JSON.stringify(
 f.slice(0,40))}`),u[f]=s(o(),c+1)}return u}return a(s,"read"),s(o(),0)}a(un,"parseJSON");function re(t){
 return typeof t=="string"?JSON.stringify(t):typeof t!="object"||t===null?String(t):Array.isArray(t)?
 `[${t.map(re)}]`:`{${Object.keys(t).filter(n=>t[n]!==void 0).sort().map(n=>`${re(n)}:${re(t[n])}`)}}`}
-a(re,"canonical");var Vi="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
-f all of them can show another history",Yi=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
-function Fo(t){let e="";try{e=atob(t??"")}catch{}return d(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
-e,n=>n.charCodeAt(0))}a(Fo,"unbase64");function xr({checkpoint:t,path:e}){d(C(t).length<=65536,"a ch\
+a(re,"canonical");var Xi="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
+f all of them can show another history",Ji=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
+function Go(t){let e="";try{e=atob(t??"")}catch{}return d(t&&btoa(e)===t,"bad base64"),Uint8Array.from(
+e,n=>n.charCodeAt(0))}a(Go,"unbase64");function xr({checkpoint:t,path:e}){d(C(t).length<=65536,"a ch\
 eckpoint of more than 64 KiB"),d(!/[\0-\x09\x0b-\x1f]/.test(t),"a checkpoint with control characters"),
 d(e.length<=64,"a path that is too long"),e.forEach(f=>B(f,32));let n=t.lastIndexOf(`
 
@@ -1004,11 +1004,11 @@ d(e.length<=64,"a path that is too long"),e.forEach(f=>B(f,32));let n=t.lastInde
 `),o=t.slice(n+2).split(`
 `);d(o.pop()===""&&o.length>0&&o.length<=100,"a note without signatures"),d(r.length>=3&&r.every(Boolean),
 "a checkpoint without origin, size and root"),d(/^(0|[1-9][0-9]{0,18})$/.test(r[1]),"a size that is \
-no number");let[s,i]=[BigInt(r[1]),Fo(r[2])];d(s<2n**63n&&i.length===32,"a size or a root that canno\
-t be");let c=o.map(f=>{let[h,l,...p]=f.split(" ");d(h==="\u2014"&&l&&!Yi.test(l),"a signature of nob\
-ody");let m=Fo(p.join(" "));return d(m.length>=5,"a signature that is none"),{name:l,data:m}});return{
+no number");let[s,i]=[BigInt(r[1]),Go(r[2])];d(s<2n**63n&&i.length===32,"a size or a root that canno\
+t be");let c=o.map(f=>{let[h,l,...p]=f.split(" ");d(h==="\u2014"&&l&&!Ji.test(l),"a signature of nob\
+ody");let m=Go(p.join(" "));return d(m.length>=5,"a signature that is none"),{name:l,data:m}});return{
 text:t.slice(0,n+1),origin:r[0],size:s,root:H(i),signatures:c,path:e}}a(xr,"readSeen");function br(t){
-let[e,n,...r]=t.split("+"),o=Fo(r.join("+"));d(e&&!Yi.test(e)&&o.length===33&&o[0]===4,"no key of a \
+let[e,n,...r]=t.split("+"),o=Go(r.join("+"));d(e&&!Ji.test(e)&&o.length===33&&o[0]===4,"no key of a \
 witness");let s=H(o.subarray(1));return we(s),d(D(e+`
 `,o).slice(0,8)===n,`a part of the key of ${e} is wrong`),{name:e,id:n,key:s}}a(br,"readWitness");function vr(t,e,n,r,o){
 if(t){d(t.origin==="juno/"+e,"a checkpoint of another ledger"),d(n.index<=t.size,"an entry that witn\
@@ -1028,14 +1028,14 @@ nt the index of an entry, a slash and its whole hash");let r=BigInt(e.slice(0,-6
 t.chain.length-1),s=`the receipt has the chain hashes of entries ${t.index} to ${o}`;d(t.index<=r&&r<=
 o,`${s}, and not of the known entry ${r}`);let i=t.chain[Number(r-t.index)]===e.slice(-64);return d(
 i,`a receipt of another history: its entry ${r} is not the known one`),[`proven: entry ${t.index} is\
- in the history that leads to the entry ${r} that you know`]}a(Er,"checkKnown");var Lu=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
-Du=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,Fu=`
+ in the history that leads to the entry ${r} that you know`]}a(Er,"checkKnown");var zu=/--[^\n]*|\/\*.*?(?:\*\/|$)|'[^']*'|"[^"]*"|[eE]'|[uU]&|\$\d+\b|[\w\P{ASCII}]+|[^ \t\r\n]/gsu,
+Wu=/^(?:[`[$]$|[eE]'|[uU]&|\/\*.*\/\*|--.*\r.)/s,Vu=`
   account_changes account_statement accounts accounts_history assertions balance
   balance_sheet balance_sheet_by balances commands currencies diffs entry_references events
   guards import_links imports income_statement income_statement_by journal journal_tags keys
   log modules operations pending_changes pending_entries pending_postings postings prices proofs
   settings statement transfers trial_balance trial_balance_for open_items closing_postings
-  restatements conversions`.match(/\w+/g);function Gu(t){let e=a(u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",
+  restatements conversions`.match(/\w+/g);function Yu(t){let e=a(u=>t[u]??"","at"),n=[],r=[],o=[{owner:"",
 selects:!1}],[s,i]=[0,0];t.forEach((u,f)=>{let[h,l]=[o.at(-1),e(f-1)];if([".",":","@","#"].includes(
 l)&&u!=="("&&u!==")")return;let p=u==="from"&&h.selects&&l!=="distinct";if(u==="as")i=l===")"?s-1:f-
 1;else if(u==="("&&["as","materialized"].includes(l)){o.push({owner:e(i),selects:!1});let m=e(i).replace(
@@ -1043,248 +1043,248 @@ l)&&u!=="("&&u!==")")return;let p=u==="from"&&h.selects&&l!=="distinct";if(u==="
 owner,selects:!1}),s=f):u===")"&&o.length>1?o.pop():u==="select"?h.selects=!0:u==="balance"&&e(f+1)===
 "("&&["select",","].includes(l)?r.push([h.owner,"balance("]):(p||u==="join"||u==="table")&&r.push([h.
 owner,e(f+1)+(e(f+2)==="("?"(":"")])});let c=new Set([""]);for(let[u,f]of r.reverse())c.has(u)&&c.add(
-f);return{own:n,used:c}}a(Gu,"outline");function Ku(t,e){let n=a(r=>[r,`${r}(`,`"${r}"`].some(o=>e.has(
-o))&&!t.includes(r),"isUsed");return new Set(t).size===t.length&&Fu.some(n)}a(Ku,"readsLedger");function Zi(t,e){
-let n=t.match(Lu)??[],r=n.filter(h=>!/^(?:--|\/\*|[`[\]])/.test(h)).map(h=>h.toLowerCase()),o=r[0]===
-"explain"||n.some(h=>Du.test(h)),{scope:s,timezone:i="UTC"}=e,{own:c,used:u}=Gu(r),f=[];return s&&f.
+f);return{own:n,used:c}}a(Yu,"outline");function Zu(t,e){let n=a(r=>[r,`${r}(`,`"${r}"`].some(o=>e.has(
+o))&&!t.includes(r),"isUsed");return new Set(t).size===t.length&&Vu.some(n)}a(Zu,"readsLedger");function Qi(t,e){
+let n=t.match(zu)??[],r=n.filter(h=>!/^(?:--|\/\*|[`[\]])/.test(h)).map(h=>h.toLowerCase()),o=r[0]===
+"explain"||n.some(h=>Wu.test(h)),{scope:s,timezone:i="UTC"}=e,{own:c,used:u}=Yu(r),f=[];return s&&f.
 push(`not proven: anything about accounts outside the scope ${JSON.stringify(s)}; the statement was \
-answered as if they did not exist`),(o||!Ku(c,u))&&f.push("not proven: that the rows say anything ab\
+answered as if they did not exist`),(o||!Zu(c,u))&&f.push("not proven: that the rows say anything ab\
 out the ledger; the statement does not plainly read one of its tables"),c.length&&f.push(`not proven\
 : that these are tables of the ledger, since the statement defines them itself: ${JSON.stringify(c.join(
 ", "))}`),i!=="UTC"&&!i.includes("@")&&f.push("not proven: which version of the time zone data the n\
-odes used"),f}a(Zi,"queryLimits");var Go=["any","integer","text","amount","real","bytes","boolean","index","time"],zu=Go.slice(1,6),Wu={
-any:"text",index:"integer",time:"text"};function Or(t){return d(Go.includes(t),"an unknown type"),Uint8Array.
-of(Go.indexOf(t))}a(Or,"typeByte");function fn(t){return d(typeof t=="string","a text that is not a \
-string"),fe(C(t))}a(fn,"textBytes");function Vu(t){if(!Number.isFinite(t))return String(t);if(t===0)
+odes used"),f}a(Qi,"queryLimits");var Ko=["any","integer","text","amount","real","bytes","boolean","index","time"],Xu=Ko.slice(1,6),Ju={
+any:"text",index:"integer",time:"text"};function Or(t){return d(Ko.includes(t),"an unknown type"),Uint8Array.
+of(Ko.indexOf(t))}a(Or,"typeByte");function fn(t){return d(typeof t=="string","a text that is not a \
+string"),de(C(t))}a(fn,"textBytes");function Qu(t){if(!Number.isFinite(t))return String(t);if(t===0)
 return Object.is(t,-0)?"-0.0":"0.0";let e=Math.abs(t);return e<1e-4||e>=1e16?t.toExponential().replace(
-/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Vu,"realText");function Yu(t){let e=new Uint8Array(
+/([+-])(\d)$/,"$10$2"):Number.isInteger(t)?`${t}.0`:String(t)}a(Qu,"realText");function ef(t){let e=new Uint8Array(
 8),n=new DataView(e.buffer);return t.startsWith("NaN:")?(e.set(B(t.slice(4),8)),d(Number.isNaN(n.getFloat64(
-0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),d(t!=="NaN"&&Vu(Number(t))===t,"a value th\
-at is not of type real")),e}a(Yu,"realBytes");function Zu(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
+0)),"a NaN that is a number")):(n.setFloat64(0,Number(t)),d(t!=="NaN"&&Qu(Number(t))===t,"a value th\
+at is not of type real")),e}a(ef,"realBytes");function tf(t,e){if(t==="time"){let r=/^\d{4}-/.test(e)?
 Date.parse(e):NaN,o=!Number.isNaN(r)&&new Date(r).toISOString()===e;return d(o,"a value that is not \
 of type time"),BigInt(r)}let n=/^(0|-?[1-9]\d{0,18})$/.test(e)&&BigInt.asIntN(64,BigInt(e))===BigInt(
-e);return d(n,`a value that is not of type ${t}`),BigInt(e)}a(Zu,"integerOf");function Xi(t){return d(
-t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(Xi,"truth");function Ko(t,e){
+e);return d(n,`a value that is not of type ${t}`),BigInt(e)}a(tf,"integerOf");function ea(t){return d(
+t==="true"||t==="false","a value that is not of type boolean"),+(t==="true")}a(ea,"truth");function zo(t,e){
 d(typeof e=="string"&&t!=="any","a value that is not a string, or has no type");let n=Or(t);return t===
-"text"||t==="amount"?S(n,fn(e)):t==="bytes"?S(n,fe(B(e))):t==="real"?S(n,Yu(e)):t==="boolean"?S(n,G(
-Xi(e),1)):S(n,G(BigInt.asUintN(64,Zu(t,e)),8))}a(Ko,"valueBytes");var zo=a(t=>JSON.stringify(Object.
-keys(t).sort()),"fieldsOf");function Ji(t){if(zo(t)==='["type","value"]')return Ko(t.type,t.value);d(
-zo(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=B(t.hex),n=new TextDecoder(
+"text"||t==="amount"?S(n,fn(e)):t==="bytes"?S(n,de(B(e))):t==="real"?S(n,ef(e)):t==="boolean"?S(n,K(
+ea(e),1)):S(n,K(BigInt.asUintN(64,tf(t,e)),8))}a(zo,"valueBytes");var Wo=a(t=>JSON.stringify(Object.
+keys(t).sort()),"fieldsOf");function ta(t){if(Wo(t)==='["type","value"]')return zo(t.type,t.value);d(
+Wo(t)==='["hex","type"]'&&["text","amount"].includes(t.type),"a bad value");let e=B(t.hex),n=new TextDecoder(
 "utf-8",{ignoreBOM:!0}).decode(e);return d(H(C(n))!==t.hex,"UTF-8 in hexadecimal digits"),S(Or(t.type),
-fe(e))}a(Ji,"typedBytes");function Qi({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
-test(t);d(n,"an argument with a name that no parameter has");let r=e.type==="null"&&zo(e)==='["type"\
-]';return S(fn(t??""),r?Uint8Array.of(0):Ji(e))}a(Qi,"argumentBytes");function ea(t,e){let n=Wu[t]??
-t;if(e===null)return Uint8Array.of(0);if(typeof e=="string")return n==="boolean"?Ko("integer",String(
-Xi(e))):Ko(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
-void 0;return d(zu.includes(e.type)&&!o,"a cell with a type that it cannot have"),Ji(e)}a(ea,"cellBy\
-tes");var Ar="juno query receipt 1",Xu=18,Ju=1e6,ta=["dialect","timezone","quotients","parameters","user",
-"database","scope"],Wo=/^[ \t\r\n]*set/i,Qu="assumed: nobody has the keys of a third or more of the \
+de(e))}a(ta,"typedBytes");function na({name:t,...e}){let n=t===void 0||t!==null&&/^[A-Za-z_]\w{0,63}$/.
+test(t);d(n,"an argument with a name that no parameter has");let r=e.type==="null"&&Wo(e)==='["type"\
+]';return S(fn(t??""),r?Uint8Array.of(0):ta(e))}a(na,"argumentBytes");function ra(t,e){let n=Ju[t]??
+t;if(e===null)return Uint8Array.of(0);if(typeof e=="string")return n==="boolean"?zo("integer",String(
+ea(e))):zo(n,e);let o=n==="boolean"&&e.type==="integer"&&/^[01]$/.test(e.value??"")||e.type===n&&e.value!==
+void 0;return d(Xu.includes(e.type)&&!o,"a cell with a type that it cannot have"),ta(e)}a(ra,"cellBy\
+tes");var Ar="juno query receipt 1",nf=18,rf=1e6,oa=["dialect","timezone","quotients","parameters","user",
+"database","scope"],Vo=/^[ \t\r\n]*set/i,of="assumed: nobody has the keys of a third or more of the \
 voters of any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an inv\
-ented one";function Vo(t){try{let e=typeof t=="string"?C(t):t;return e.length>32<<20?!1:un(e,!0).format.
-startsWith(Ar.slice(0,-1))}catch{return!1}}a(Vo,"isQueryReceipt");function ef(t){let e=t.at;t.version(
+ented one";function Yo(t){try{let e=typeof t=="string"?C(t):t;return e.length>32<<20?!1:un(e,!0).format.
+startsWith(Ar.slice(0,-1))}catch{return!1}}a(Yo,"isQueryReceipt");function sf(t){let e=t.at;t.version(
 1);let n={node:t.u32(),term:t.u64(),asked:t.hex(32),at:t.position()};return d(n.node,"a reading of n\
-o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(ef,"readReadin\
-g");function tf({sql:t,settings:e,args:n,at:r}){let o=a(([u,f])=>ta.includes(u)&&f!=="","known"),s=typeof e==
-"object"&&!Array.isArray(e);d(s&&Object.entries(e).every(o),"a bad setting"),d(typeof t=="string"&&!Wo.
+o node"),{...n,answer:t.hex(32),body:t.since(e),key:t.hex(8),signature:t.bytes(64)}}a(sf,"readReadin\
+g");function af({sql:t,settings:e,args:n,at:r}){let o=a(([u,f])=>oa.includes(u)&&f!=="","known"),s=typeof e==
+"object"&&!Array.isArray(e);d(s&&Object.entries(e).every(o),"a bad setting"),d(typeof t=="string"&&!Vo.
 test(t),"a statement with settings in its text"),d(typeof r=="bigint"&&r>0n,"a statement that was no\
-t asked at an entry");let i=ta.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
-", "),c=_t.create().update(C("juno1/typed-query"));return c.update(fn(i?`SET STATEMENT ${i} FOR ${t}`:
-t)),c.update(z(0)).update(G(r,8)).update(z(n.length)),n.forEach(u=>c.update(Qi(u))),H(c.digest())}a(
-tf,"questionHash");function nf({columns:t,rows:e}){d(t.length&&e.length*t.length<=Ju,"no columns, or\
- too many cells");let n=_t.create().update(C("juno1/rows")).update(z(t.length));return t.forEach(({name:r,
+t asked at an entry");let i=oa.filter(u=>u in e).map(u=>`${u} = '${e[u].replaceAll("'","''")}'`).join(
+", "),c=Nt.create().update(C("juno1/typed-query"));return c.update(fn(i?`SET STATEMENT ${i} FOR ${t}`:
+t)),c.update(z(0)).update(K(r,8)).update(z(n.length)),n.forEach(u=>c.update(na(u))),H(c.digest())}a(
+af,"questionHash");function cf({columns:t,rows:e}){d(t.length&&e.length*t.length<=rf,"no columns, or\
+ too many cells");let n=Nt.create().update(C("juno1/rows")).update(z(t.length));return t.forEach(({name:r,
 type:o})=>n.update(fn(r)).update(Or(o))),e.forEach(r=>{d(Array.isArray(r)&&r.length===t.length,"a ro\
-w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(ea(t[s].type,o)))}),H(n.update(
-Uint8Array.of(0)).update(G(e.length,8)).digest())}a(nf,"rowsHash");function rf(t){vt(t.format,"juno \
+w of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(ra(t[s].type,o)))}),H(n.update(
+Uint8Array.of(0)).update(K(e.length,8)).digest())}a(cf,"rowsHash");function uf(t){vt(t.format,"juno \
 query receipt",1),d(t.format===Ar,`this program knows the format "${Ar}"`),d(t.epochs.length<=4096&&
 t.readings.length<=100,"too many epochs or readings");let{index:e,previous_hash:n}=t.position;d(typeof e==
 "bigint","an index that is no number");let r=$(B(t.position.header),lt);return{words:t,genesis:$(B(t.
 genesis),Te),ends:t.epochs.map(o=>({before:H(B(o.previous_hash,32)),entry:$(B(o.entry),_e),certificate:$(
-B(o.certificate),qe)})),header:r,asked:tf(t.query),at:{index:e,hash:Q(H(B(n,32)),e,r)},answer:nf(t),
-readings:t.readings.map(o=>$(B(o.bytes),ef)),seen:t.witnessed===void 0?void 0:xr(t.witnessed)}}a(rf,
-"readParts");function of(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
+B(o.certificate),Le)})),header:r,asked:af(t.query),at:{index:e,hash:Q(H(B(n,32)),e,r)},answer:cf(t),
+readings:t.readings.map(o=>$(B(o.bytes),sf)),seen:t.witnessed===void 0?void 0:xr(t.witnessed)}}a(uf,
+"readParts");function ff(t){let e=t.words,{sql:n,settings:r,args:o,at:s}=e.query,{previous_hash:i,header:c}=e.
 position,[u,f]=[pt(t.header.term),Ne(t.header.time)];return{format:Ar,cluster:t.genesis.ledger,query:{
 sql:n,settings:r,args:o,at:s},columns:e.columns.map(({name:h,type:l})=>({name:h,type:l})),rows:e.rows,
 position:{...t.at,term:u,time:f,previous_hash:i,header:c},readings:t.readings.map((h,l)=>({node:`nod\
 e${h.node}`,bytes:e.readings[l].bytes})),epochs:e.epochs.map(({previous_hash:h,entry:l,certificate:p},m)=>({
 index:t.ends[m].entry.index,previous_hash:h,entry:l,certificate:p})),genesis:e.genesis,witnessed:e.witnessed&&
-{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(of,"inWords");function sf(t){d(t.length<=
-32<<20,"a receipt of more than 32 MiB");try{let e=un(t,!0),n=rf(e);return d(re(e)===re(of(n)),"words\
+{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(ff,"inWords");function df(t){d(t.length<=
+32<<20,"a receipt of more than 32 MiB");try{let e=un(t,!0),n=uf(e);return d(re(e)===re(ff(n)),"words\
  that are not those of its bytes"),n}catch(e){throw e instanceof V?e:new V(`this is no query receipt\
-: ${e}`)}}a(sf,"readQueryReceipt");function af(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
+: ${e}`)}}a(df,"readQueryReceipt");function hf(t,e){let n=[];for(let o of t.readings){let[s,i]=[`nod\
 e${o.node}`,e.voters.get(o.node)];d(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),
 d(be(o.term)===e.epoch,`${s} signed in another epoch`),d(o.key===W(i),`a signature under a key that \
-is not that of ${s}`),xe(i,Xu,t.genesis.ledger,o.body,o.signature,s),d(o.asked===t.asked,`${s} signe\
-d another statement, setting, argument or index`),d(de(o.at,t.at),`${s} signed another position`),d(
+is not that of ${s}`),xe(i,nf,t.genesis.ledger,o.body,o.signature,s),d(o.asked===t.asked,`${s} signe\
+d another statement, setting, argument or index`),d(he(o.at,t.at),`${s} signed another position`),d(
 o.answer===t.answer,`${s} signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${e.faulty+
-1} voter signatures`;return d(n.length>e.faulty,`the result has ${r} that it needs`),n}a(af,"checkRe\
-adings");function dn(t,e,n=[],r=n.length,o,s){let i=sf(typeof t=="string"?C(t):t),{query:c,columns:u,
+1} voter signatures`;return d(n.length>e.faulty,`the result has ${r} that it needs`),n}a(hf,"checkRe\
+adings");function dn(t,e,n=[],r=n.length,o,s){let i=df(typeof t=="string"?C(t):t),{query:c,columns:u,
 rows:f,position:h}=i.words,[l,{index:p,hash:m}]=[i.genesis.ledger,i.at],x=hr(i.genesis,o,e),g=gt(i.genesis,
 i.ends);d(p>=c.at,"a position before the entry that was asked for");let w=p>1n||h.previous_hash===i.
 genesis.origin;d(w,"a first entry that follows no genesis"),d(i.header.time>=Qe(g,i.header.term,i.at).
-time,"an entry older than its epoch");let[T,y]=[g.at(-1).members,Ne(i.header.time)],O=af(i,T),E=vr(i.
+time,"an entry older than its epoch");let[T,y]=[g.at(-1).members,Ne(i.header.time)],O=hf(i,T),E=vr(i.
 seen,l,i.at,n.map(br),r),v={ledger:l,epochs:g,index:p,term:i.header.term,chain:[m],committedIn:le},b=[
 `proven: that is the result at entry ${p} of ${y} in ledger ${l}`,`because ${O.length} of the ${T.voters.
 size} voters of epoch ${T.epoch} signed that, and it takes ${T.faulty+1}: ${O.join(", ")}`,`proven: \
-the chain hash of entry ${p} is ${m}`,...Zi(c.sql,c.settings),...Er(v,s),...E.map(k=>`${k}; witnesse\
+the chain hash of entry ${p} is ${m}`,...Qi(c.sql,c.settings),...Er(v,s),...E.map(k=>`${k}; witnesse\
 s check the entry, and not the rows`),...lr(v,x,e),`assumed: at most ${T.faulty} of those ${T.voters.
-size} voters lie`,Qu,"not proven: that later entries have not changed the result"];return e||b.push(
+size} voters lie`,of,"not proven: that later entries have not changed the result"];return e||b.push(
 "not proven: that this is the ledger you mean; compare its hash"),{ledger:l,...c,index:p,hash:m,time:y,
-columns:u,rows:f,proven:b.map(Se)}}a(dn,"verifyQuery");function na(t){let e=a(r=>Se(re(r)),"json"),n={
+columns:u,rows:f,proven:b.map(Se)}}a(dn,"verifyQuery");function sa(t){let e=a(r=>Se(re(r)),"json"),n={
 dialect:"juno",timezone:"UTC",...t.settings};return[`proven: the statement ${e(t.sql)}`,`with settin\
 gs ${e(n)} and arguments ${e(t.args)}`,`has the columns ${e(t.columns)}`,`and exactly ${t.rows.length}\
- ${t.rows.length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(na,"querySentenc\
+ ${t.rows.length===1?"row":"rows"}:`,...t.rows.map(r=>`    ${e(r)}`),...t.proven]}a(sa,"querySentenc\
 es");var et=class extends V{static{a(this,"UnprovenResult")}proven;constructor(e,n){super(e),this.proven=
-n}};function cf(t){let{status:e,code:n,value:r,message:o}=t,s=S(G(["ok","refused"].indexOf(e)+1,1),Tr(
+n}};function lf(t){let{status:e,code:n,value:r,message:o}=t,s=S(K(["ok","refused"].indexOf(e)+1,1),Tr(
 n),Tr(r)),i={status:e,code:n,value:r,message:o},c=BigInt(t.gas??0);return c&&(d(c>0n&&c<=le,"gas tha\
 t is no number"),i={...i,gas:c,at:t.at||void 0,effects:t.effects},s=S(s,z(c),Tr(t.at??""),B(t.effects,
-32))),s=S(G(c?2:1,1),s,Tr(o)),{...$(s,sr),status:e,words:i}}a(cf,"readClaimed");function Tr(t){return d(
-typeof t=="string","a field of the result that is not a string"),fe(C(t))}a(Tr,"text");function uf(t,e){
-switch(Oe[t]){case"command":return $(e,ce);case"batch":return $(e,Xe);case"key":return $(e,en)}}a(uf,
-"readSigned");function ff(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=$(B(t.entry.bytes),_e),
-i=a(c=>({before:hn(c.previous_hash),entry:$(B(c.entry),_e),certificate:$(B(c.certificate),qe)}),"rea\
+32))),s=S(K(c?2:1,1),s,Tr(o)),{...$(s,sr),status:e,words:i}}a(lf,"readClaimed");function Tr(t){return d(
+typeof t=="string","a field of the result that is not a string"),de(C(t))}a(Tr,"text");function pf(t,e){
+switch(Oe[t]){case"command":return $(e,ue);case"batch":return $(e,Xe);case"key":return $(e,tn)}}a(pf,
+"readSigned");function gf(t){let{batch:e,answers:n,links:r,certificate:o}=t,s=$(B(t.entry.bytes),_e),
+i=a(c=>({before:hn(c.previous_hash),entry:$(B(c.entry),_e),certificate:$(B(c.certificate),Le)}),"rea\
 dEnd");return d(r.length<=131072&&t.epochs.length<=4096,"too many links or epochs"),{entry:s,before:hn(
-t.entry.previous_hash),signed:uf(s.type,s.payload),signer:t.signer===void 0?void 0:hn(t.signer),cosigners:(t.
-cosigners??[]).map(hn),head:e&&$(B(e.head),Xe),path:(e?.path??[]).map(hn),result:t.result&&cf(t.result),
-answers:n.map(c=>$(B(c.bytes),No)),links:r.map(c=>$(B(c),lt)),certificate:$(B(o.bytes),qe),ends:t.epochs.
-map(i),genesis:$(B(t.genesis),Te),seen:t.witnessed===void 0?void 0:xr(t.witnessed)}}a(ff,"readParts");
-function hn(t){return B(t,32),t}a(hn,"hex32");var ra=a(t=>t.length?t:void 0,"unlessEmpty");function df(t,e){
+t.entry.previous_hash),signed:pf(s.type,s.payload),signer:t.signer===void 0?void 0:hn(t.signer),cosigners:(t.
+cosigners??[]).map(hn),head:e&&$(B(e.head),Xe),path:(e?.path??[]).map(hn),result:t.result&&lf(t.result),
+answers:n.map(c=>$(B(c.bytes),Po)),links:r.map(c=>$(B(c),lt)),certificate:$(B(o.bytes),Le),ends:t.epochs.
+map(i),genesis:$(B(t.genesis),Te),seen:t.witnessed===void 0?void 0:xr(t.witnessed)}}a(gf,"readParts");
+function hn(t){return B(t,32),t}a(hn,"hex32");var ia=a(t=>t.length?t:void 0,"unlessEmpty");function mf(t,e){
 let{entry:n,certificate:r,signed:o,head:s}=t,i;if(o?.kind===ee){let{key:h,request:l,expires:p,language:m,
-text:x}=o;i={key:h,request:l,expires:p,language:m,text:x},i={...i,gas:o.gas||void 0,cosigners:ra(o.cosigners)}}
+text:x}=o;i={key:h,request:l,expires:p,language:m,text:x},i={...i,gas:o.gas||void 0,cosigners:ia(o.cosigners)}}
 let c=s&&o?.kind===ee?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:e.batch.head,path:e.batch.
 path},f=r.votes.map(h=>`node${h.node}`);return{format:`juno receipt ${o?.kind===ee&&o.deal?3:t.seen?
 2:1}`,cluster:t.genesis.ledger,entry:{index:n.index,hash:Q(t.before,n.index,n),term:pt(n.term),time:Ne(
 n.time),type:Oe[n.type],command:i,previous_hash:e.entry.previous_hash,bytes:e.entry.bytes},signer:e.
-signer,cosigners:ra(t.cosigners),batch:u,result:t.result?.words,answers:t.answers.map((h,l)=>({node:`\
+signer,cosigners:ia(t.cosigners),batch:u,result:t.result?.words,answers:t.answers.map((h,l)=>({node:`\
 node${h.node}`,bytes:e.answers[l].bytes})),links:e.links,certificate:{index:r.at.index,term:pt(r.term),
 nodes:f,bytes:e.certificate.bytes},epochs:t.ends.map(({entry:h},l)=>{let{previous_hash:p,entry:m,certificate:x}=e.
 epochs[l];return{index:h.index,previous_hash:p,entry:m,certificate:x}}),genesis:e.genesis,witnessed:t.
-seen&&{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(df,"inWords");function Yo(t){d(t.
-length<=32<<20,"a receipt of more than 32 MiB");try{let e=un(t);vt(e.format,"juno receipt",3);let n=ff(
-e);return d(re(e)===re(df(n,e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof
-V?e:new V(`this is no receipt: ${e}`)}}a(Yo,"readReceipt");function tt(t,e,n=[],r=n.length,o,s){if(Vo(
-t))return na(dn(t,e,n,r,o,s));let i=Yo(typeof t=="string"?C(t):t),{entry:c,certificate:u,links:f}=i,
-h=i.genesis.ledger,l=hr(i.genesis,o,e),p=gt(i.genesis,i.ends),{members:m,voted:x}=ur(rn(i.genesis,u.
+seen&&{checkpoint:e.witnessed.checkpoint,path:e.witnessed.path}}}a(mf,"inWords");function Zo(t){d(t.
+length<=32<<20,"a receipt of more than 32 MiB");try{let e=un(t);vt(e.format,"juno receipt",3);let n=gf(
+e);return d(re(e)===re(mf(n,e)),"words that are not those of its bytes"),n}catch(e){throw e instanceof
+V?e:new V(`this is no receipt: ${e}`)}}a(Zo,"readReceipt");function tt(t,e,n=[],r=n.length,o,s){if(Yo(
+t))return sa(dn(t,e,n,r,o,s));let i=Zo(typeof t=="string"?C(t):t),{entry:c,certificate:u,links:f}=i,
+h=i.genesis.ledger,l=hr(i.genesis,o,e),p=gt(i.genesis,i.ends),{members:m,voted:x}=ur(on(i.genesis,u.
 term),p,u);d(c.index>1n||i.before===i.genesis.origin,"a first entry that follows no genesis");let g={
-index:c.index,hash:Q(i.before,c.index,c)};Qe(p,c.term,g);let w=[g.hash];if(de(g,u.at))d(!f.length,"l\
+index:c.index,hash:Q(i.before,c.index,c)};Qe(p,c.term,g);let w=[g.hash];if(he(g,u.at))d(!f.length,"l\
 inks that lead nowhere");else{let k=g;for(let q of f){let P=k.index+1n;k={index:P,hash:Q(k.hash,P,q)},
-Qe(p,q.term,k),w.push(k.hash)}let M=k.index+1n===u.at.index&&k.hash===u.before;d(M,"a chain that doe\
-s not lead to the certificate"),tn([c,...f,u.first]),w.push(u.at.hash)}let T=`entry ${c.index} (${Oe[c.
-type]}) of ${Ne(c.time)}`,y=hf(i),{result:O,problem:E}=lf(i,g,p.at(-1).members),v={ledger:h,epochs:p,
+Qe(p,q.term,k),w.push(k.hash)}let U=k.index+1n===u.at.index&&k.hash===u.before;d(U,"a chain that doe\
+s not lead to the certificate"),nn([c,...f,u.first]),w.push(u.at.hash)}let T=`entry ${c.index} (${Oe[c.
+type]}) of ${Ne(c.time)}`,y=yf(i),{result:O,problem:E}=wf(i,g,p.at(-1).members),v={ledger:h,epochs:p,
 index:c.index,term:c.term,chain:w,committedIn:u.term},b=[`proven: ${T} is in ledger ${h}`,`proven: i\
 ts chain hash is ${g.hash}, and with it everything before it`,x.length?`because ${x.length} of the ${m.
 voters.size} voters of epoch ${m.epoch} signed that entry ${u.at.index} is final: ${x.map(k=>`node${k}`).
 join(", ")}`:`because the chain leads to the recovery at index ${u.at.index}, which the ledger's id \
 covers; no voter attests that entry`,...y,...O,...vr(i.seen,h,g,n.map(br),r),...Er(v,s),...lr(v,l,e),
-`assumed: at most ${m.faulty} of those ${m.voters.size} voters lie`,n.length?Vi:ar];if(e||b.push("no\
+`assumed: at most ${m.faulty} of those ${m.voters.size} voters lie`,n.length?Xi:ar];if(e||b.push("no\
 t proven: that this is the ledger you mean; compare its hash"),E)throw new et(E,b.map(Se));return b.
-map(Se)}a(tt,"verify");function oa(t,e){let n=t.genesis.clients.find(r=>r.key===e)?.name;return n?`p\
+map(Se)}a(tt,"verify");function aa(t,e){let n=t.genesis.clients.find(r=>r.key===e)?.name;return n?`p\
 roven: the genesis says that this is a key of ${JSON.stringify(n)}`:"attested only: whose key that i\
-s; the genesis does not know it, the voters accepted it"}a(oa,"owner");function hf(t){let{signed:e,signer:n,
-head:r}=t,o=rn(t.genesis,t.entry.term);if(!e)return d(!n&&!t.cosigners.length&&!r,"a signer, of an e\
+s; the genesis does not know it, the voters accepted it"}a(aa,"owner");function yf(t){let{signed:e,signer:n,
+head:r}=t,o=on(t.genesis,t.entry.term);if(!e)return d(!n&&!t.cosigners.length&&!r,"a signer, of an e\
 ntry that has none"),[];let s=e;if(e.kind===ee&&e.form===1){d(r&&r.key===e.key,"a command of a batch\
 , without the head of its batch");let f=e.request-r.first;d(f>=0n&&f<r.count,"a command that is not \
 in its batch");let h=fr(D("\0",t.entry.payload),f,r.count,t.path);d(h===r.root,"a command that is no\
 t in its batch"),s=r}else d(!r,"a batch, of an entry that is in none");d(n&&W(n)===s.key,"the key of\
  somebody who did not sign"),we(n),xe(n,s.kind,o,s.body,s.signature,"the client");let i=e.kind===ee?
-`request ${e.request}, ${JSON.stringify(e.text)}`:"it",c=[`proven: key ${s.key} signed ${i}`,oa(t,n)],
+`request ${e.request}, ${JSON.stringify(e.text)}`:"it",c=[`proven: key ${s.key} signed ${i}`,aa(t,n)],
 u=[...t.cosigners];return e.kind===ee&&e.cosigners.forEach((f,h)=>{let l=u[0];if(!l||W(l)!==f){c.push(
 `not proven: that key ${f} signed it, which it names`);return}we(l),xe(l,ee,o,e.cosigned,e.cosignatures[h],
-"a cosigner"),c.push(`proven: key ${f} signed it too`,oa(t,l)),u.shift()}),d(!u.length,"a key of no \
-cosigner"),c}a(hf,"checkSigner");function lf(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return d(
+"a cosigner"),c.push(`proven: key ${f} signed it too`,aa(t,l)),u.shift()}),d(!u.length,"a key of no \
+cosigner"),c}a(yf,"checkSigner");function wf(t,e,n){let{signed:r,result:o,answers:s}=t;if(!o)return d(
 !s.length,"answers without a result"),{result:r?["not claimed: what came of it"+(r.kind===ee?"; the \
 receipt holds no result, and the command may have been refused":"")]:[]};let i=["noop","term-start"].
 includes(Oe[t.entry.type]??"")&&o.words.gas;d(i||r&&r.kind!==dt,"a result of an entry that has none");
 let c=r&&r.kind!==dt?r.request:t.entry.index,u=t.genesis.clients.find(g=>g.key===t.signer)?.name??s[0]?.
 client,f=new Set;for(let g of s){let[w,T]=[`node${g.node}`,n.voters.get(g.node)],y=g.client===u&&g.request===
-c&&de(g.at,e);d(y&&g.command===t.entry.payloadHash,"an answer about something else"),d(g.result.hash===
+c&&he(g.at,e);d(y&&g.command===t.entry.payloadHash,"an answer about something else"),d(g.result.hash===
 o.hash,"an answer with another result"),d(T&&!f.has(g.node),`an answer of ${w}, who is no voter or a\
-nswered twice`),d(g.key===W(T),`an answer under a key that is not that of ${w}`),xe(T,Ni,t.genesis.ledger,
+nswered twice`),d(g.key===W(T),`an answer under a key that is not that of ${w}`),xe(T,Ci,t.genesis.ledger,
 g.body,g.signature,w),f.add(g.node)}let h=s.some(g=>g.result.message===o.message);if(d(h||!s.length,
 "a message that is not that of any answer"),f.size<=n.faulty){let g=`it has ${f.size} of the ${n.faulty+
 1} voter signatures that it needs`;return{result:[],problem:`the result is not proven: ${g}; the ent\
 ry itself is proven`}}let l=o.value&&JSON.stringify(o.value),p=[o.status,o.code,l].filter(Boolean).join(
 " "),m=`${f.size}, it takes ${n.faulty+1}`,x=`voters of epoch ${n.epoch} who signed that`;return{result:[
-`proven: its result is ${p}; ${x}: ${m}`]}}a(lf,"checkResult");var Zo=2n**52n,ln=a(()=>BigInt("0x"+H(ko(8))),"random64"),Rr=a(()=>Zo+ln()%Zo,"newCallTag"),Sr=a(()=>H(
-ko(16)),"newIdempotencyKey");function pn(t){try{let{expires:e,request:n}=$(t,ce);return e/Zo===1n?n:
+`proven: its result is ${p}; ${x}: ${m}`]}}a(wf,"checkResult");var Xo=2n**52n,ln=a(()=>BigInt("0x"+H($o(8))),"random64"),Rr=a(()=>Xo+ln()%Xo,"newCallTag"),Sr=a(()=>H(
+$o(16)),"newIdempotencyKey");function pn(t){try{let{expires:e,request:n}=$(t,ue);return e/Xo===1n?n:
 void 0}catch(e){if(e instanceof V)return;throw e}}a(pn,"taggedRequest");async function kr(t,e,n){let o=cn(
 "SELECT log_index FROM commands WHERE client = ? AND request_id = ?",[e,n]),[s]=(await t.ask("/v1/qu\
-ery",o)).rows;if(!s)throw new he(`the gateway does not show request ${n} of ${e} yet`);return Number(
-s[0])}a(kr,"findRequest");async function pf(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
+ery",o)).rows;if(!s)throw new se(`the gateway does not show request ${n} of ${e} yet`);return Number(
+s[0])}a(kr,"findRequest");async function xf(t,e,n,r){async function o(s){return(await t.ask(`/v1/ent\
 ries/${s}`)).payload_hash===D("",r)}return a(o,"isAt"),!e.replayed&&await o(e.index)?!0:o(await kr(t,
-e.client,n))}a(pf,"isOwn");var gf=a(({details:{reason:t,title:e}})=>t?t==="number_too_old":String(e).
-includes("too old"),"isTooOld");async function sa(t,e,n){let[r,o]=[sn(e),pn(e)],s=await t.ask("/v1/c\
-ommands",{command:r}).catch(i=>{if(!o||!(i instanceof K)||i.status!==409)throw i;if(!gf(i))return;let c=new $e(
+e.client,n))}a(xf,"isOwn");var bf=a(({details:{reason:t,title:e}})=>t?t==="number_too_old":String(e).
+includes("too old"),"isTooOld");async function ca(t,e,n){let[r,o]=[Bt(e),pn(e)],s=await t.ask("/v1/c\
+ommands",{command:r}).catch(i=>{if(!o||!(i instanceof G)||i.status!==409)throw i;if(!bf(i))return;let c=new $e(
 `409: the gateway says that request ${o} is too old, which cannot be verified: check that the comman\
-d is not in the log before you send it again`);throw c.details=i.details,c});try{if(s&&(!o||await pf(
+d is not in the log before you send it again`);throw c.details=i.details,c});try{if(s&&(!o||await xf(
 t,s,o,e)))return{...s,command:r};await n()}catch(i){let c=`the outcome of request ${o} cannot be con\
-firmed: ${i}`;throw new he(c,{cause:i})}throw new He(`409: request ${o} is that of another command`)}
-a(sa,"submitOnce");async function Xo(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
-K&&!(s instanceof he);if(s instanceof He||s instanceof $e||i&&!o)throw s;if(i||!await e.backOff(s,++o,
-r))throw n(s)}}a(Xo,"untilKnown");async function yt(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=Yo(C(r));return d(o.
+firmed: ${i}`;throw new se(c,{cause:i})}throw new He(`409: request ${o} is that of another command`)}
+a(ca,"submitOnce");async function $r(t,e,n,r){for(let o=0;;)try{return await t()}catch(s){let i=s instanceof
+G&&!(s instanceof se);if(s instanceof He||s instanceof $e||i&&!o)throw s;if(i||!await e.backOff(s,++o,
+r))throw n(s)}}a($r,"untilKnown");async function yt(t,e,n){let{text:r}=await t.send(`/v1/entries/${n}/receipt`),o=Zo(C(r));return d(o.
 genesis.ledger===e,`the receipt is of ledger ${o.genesis.ledger}`),d(o.entry.index===BigInt(n),`the \
-receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(yt,"fetchReceipt");function ia({entry:t,
+receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(yt,"fetchReceipt");function ua({entry:t,
 signed:e},n){if(pn(n)||e?.kind!==ee)return t.payloadHash===D("",n);let r=a(s=>`${s.key} ${s.request}\
- ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=$(n,ce);return r(e)===r(o)&&e.text===o.text}a(ia,
-"isOfPayload");async function mf(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===ee&&s.request-
+ ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=$(n,ue);return r(e)===r(o)&&e.text===o.text}a(ua,
+"isOfPayload");async function vf(t,e,n,r){let{head:o,signed:s,entry:i}=n,c=o&&s?.kind===ee&&s.request-
 o.first===BigInt(r);d(c,`entry ${i.index} is not command ${r} of a batch`);let u=await yt(t,e,Number(
-i.index)-r);return tt(u.text,e),u.r}a(mf,"firstOfBatch");async function yf(t,e,n,r){let[o,s]=[an(r.command),
-n.entry.index],i=`entry ${s} is not the command that was sent`;if(!ia(n,o)){d(r.replayed,i);let c=await kr(
-t,r.client,$(o,ce).request),{text:u,r:f}=await yt(t,e,c);tt(u,e),d(ia(f,o)&&f.result&&!f.result.words.
-gas,i),d(f.result.value.startsWith(`replay of entry ${s} at `),i)}}a(yf,"checkSent");async function aa(t,e,n,r){
-let[o,s]=[n.entry.index,r.entry],c=s&&$(an(r.command),ce).form===1?await mf(t,e,n,s):n;if(await yf(t,
+i.index)-r);return tt(u.text,e),u.r}a(vf,"firstOfBatch");async function Ef(t,e,n,r){let[o,s]=[an(r.command),
+n.entry.index],i=`entry ${s} is not the command that was sent`;if(!ua(n,o)){d(r.replayed,i);let c=await kr(
+t,r.client,$(o,ue).request),{text:u,r:f}=await yt(t,e,c);tt(u,e),d(ua(f,o)&&f.result&&!f.result.words.
+gas,i),d(f.result.value.startsWith(`replay of entry ${s} at `),i)}}a(Ef,"checkSent");async function fa(t,e,n,r){
+let[o,s]=[n.entry.index,r.entry],c=s&&$(an(r.command),ue).form===1?await vf(t,e,n,s):n;if(await Ef(t,
 e,c,r),!n.result)return;let{status:u,code:f,value:h}=n.result,l=f===(r.code??"")&&h===(r.value??""),
-p=r.status===(u==="ok"?"applied":"refused");d(l&&p,`entry ${o} has another result`)}a(aa,"checkOutco\
-me");async function ca(t,e,n){let r=$(n,ce),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await kr(t,
+p=r.status===(u==="ok"?"applied":"refused");d(l&&p,`entry ${o} has another result`)}a(fa,"checkOutco\
+me");async function da(t,e,n){let r=$(n,ue),{client:o}=await t.ask(`/v1/keys/${r.key}`),s=await kr(t,
 o,r.request),{text:i,r:c}=await yt(t,e,s),{answers:u}=c;try{tt(i,e)}catch(p){if(!(p instanceof et))throw p;
 u=[]}let{signed:f}=c;if(d(f?.kind===ee,`entry ${s} is not a command`),d(f.request===r.request,`entry\
  ${s} has another request number`),d(f.expires!==r.expires,`entry ${s} is the command that was sent`),
 f.key===r.key)return;let h=a(p=>c.genesis.clients.find(m=>W(m.key)===p)?.name,"owner"),l=u[0]?.client??
-h(f.key);d(l&&l===h(r.key),`entry ${s} is not proven to be this client's`)}a(ca,"proveTaken");var ua=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,wf=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
-xf={n:`
-`,r:"\r",t:"	"},bf=["Do","Post","Reverse","Capture","Adjust","Void"],mn={pending:"placed",Adjust:"ad\
+h(f.key);d(l&&l===h(r.key),`entry ${s} is not proven to be this client's`)}a(da,"proveTaken");var ha=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Of=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
+Af={n:`
+`,r:"\r",t:"	"},Tf=["Do","Post","Reverse","Capture","Adjust","Void"],mn={pending:"placed",Adjust:"ad\
 justed",Void:"voided"},Pe=a(t=>t.slice(1,-1).replace(/\\u\{(\w+)\}|\\(.)/g,(e,n,r="")=>n?String.fromCodePoint(
-parseInt(n,16)):xf[r]??r),"unquote");function fa(t){let e=t.match(ua)??[];return e[0]==="Group"&&e.slice(
-0,e.indexOf("{")).includes("key")}a(fa,"hasIdempotencyKey");function da(t){let[,e,n=t]=wf.exec(t)??[];
-return e?Pe(e):n}a(da,"withoutIdempotencyKey");function ha(t,e,n,r){let o=0;for(let s of Br(t,r)){if(s.
-verb==="Do")return!0;if(mn[s.verb])continue;let i=e[o++];if(!i||!ma(s,i,n))return!1;if(s.runs)return!0}
-return o===e.length}a(ha,"journalMatches");function la(t,e,n){let r=0;for(let o of Br(t,n)){let{verb:s,
-target:i,header:c,runs:u}=o;if(u)return!0;let f=mn[s],h=$r(o,e[r]?.actor),l={event:f,reference:i??c.
-reference,actor:h};if(f&&re({...e[r++]})!==re(l))return!1}return r===e.length}a(la,"pendingMatches");
-function $r(t,e){return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a($r,"expectedActor");function pa(t,e){
-let n={...t[0],memo:void 0,postings:void 0};return t.length===1&&re(n)===re({date:e})}a(pa,"isPlainE\
-ntry");function ga({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:i})=>i==="expired");let[
-r]=t;if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=ya("Capture",r.captures,r.captures_actor);
+parseInt(n,16)):Af[r]??r),"unquote");function la(t){let e=t.match(ha)??[];return e[0]==="Group"&&e.slice(
+0,e.indexOf("{")).includes("key")}a(la,"hasIdempotencyKey");function pa(t){let[,e,n=t]=Of.exec(t)??[];
+return e?Pe(e):n}a(pa,"withoutIdempotencyKey");function ga(t,e,n,r){let o=0;for(let s of _r(t,r)){if(s.
+verb==="Do")return!0;if(mn[s.verb])continue;let i=e[o++];if(!i||!xa(s,i,n))return!1;if(s.runs)return!0}
+return o===e.length}a(ga,"journalMatches");function ma(t,e,n){let r=0;for(let o of _r(t,n)){let{verb:s,
+target:i,header:c,runs:u}=o;if(u)return!0;let f=mn[s],h=Br(o,e[r]?.actor),l={event:f,reference:i??c.
+reference,actor:h};if(f&&re({...e[r++]})!==re(l))return!1}return r===e.length}a(ma,"pendingMatches");
+function Br(t,e){return(t.verb==="Reverse"||t.hasIndex)&&!t.hasOf?e:t.of}a(Br,"expectedActor");function ya(t,e){
+let n={...t[0],memo:void 0,postings:void 0};return t.length===1&&re(n)===re({date:e})}a(ya,"isPlainE\
+ntry");function wa({journal:t,pending:e},n){if(!t)return(e??[]).every(({event:i})=>i==="expired");let[
+r]=t;if(e||t.length!==1||!r?.captures||!r.captures_actor)return!1;let o=ba("Capture",r.captures,r.captures_actor);
 o.header.reference=r.captures;let s=a(i=>r.postings.filter(c=>c.side===i),"side");return gn(s("debit"),
-s("credit"),"currency")&&ma(o,r,n)}a(ga,"isDeadlineStep");function ma(t,e,n){let r={date:n,...t.header},
+s("credit"),"currency")&&xa(o,r,n)}a(wa,"isDeadlineStep");function xa(t,e,n){let r={date:n,...t.header},
 {tags:o}=t;return t.verb==="Reverse"&&(r.reverses=t.target??e.reverses),t.verb==="Capture"&&([r.captures,
 r.captures_actor]=[t.target,t.of],r.memo??=e.memo,o=[...new Map([...Object.entries(e.tags??{}),...o])].
-filter(([,i])=>i)),o.length&&(r.tags=Object.fromEntries(o)),re({...e,postings:void 0})===re(r)&&vf(t,
-e.postings)}a(ma,"entryMatches");function vf({verb:t,amount:e,postings:n},r){if(e){let s=["debit","c\
+filter(([,i])=>i)),o.length&&(r.tags=Object.fromEntries(o)),re({...e,postings:void 0})===re(r)&&Rf(t,
+e.postings)}a(xa,"entryMatches");function Rf({verb:t,amount:e,postings:n},r){if(e){let s=["debit","c\
 redit"].map(i=>({...e,side:i,account:""}));return gn(r,s,"side","currency")}if(!n.length)return!0;if(t!==
-"Post")return gn(r,n,"account","side","currency");let o=r.map(s=>({...s,amount:Ue(s.amount)}));return re(
-o)===re(n)}a(vf,"postingsMatch");function gn(t,e,...n){let r=new Map;for(let[o,s]of[...t,...e].entries()){
-let i=JSON.stringify(n.map(g=>s[g])),[c,u]=r.get(i)??[0n,1n],[f="",h="1"]=Ue(s.amount).split("%"),[l="",
+"Post")return gn(r,n,"account","side","currency");let o=r.map(s=>({...s,amount:Me(s.amount)}));return re(
+o)===re(n)}a(Rf,"postingsMatch");function gn(t,e,...n){let r=new Map;for(let[o,s]of[...t,...e].entries()){
+let i=JSON.stringify(n.map(g=>s[g])),[c,u]=r.get(i)??[0n,1n],[f="",h="1"]=Me(s.amount).split("%"),[l="",
 p=""]=f.split("."),[m,x]=[BigInt(l+p),BigInt(h)*10n**BigInt(p.length)];r.set(i,[c*x+(o<t.length?m:-m)*
-u,u*x])}return[...r.values()].every(([o])=>o===0n)}a(gn,"sameTotals");function ya(t,e,n){return{verb:t,
-target:e,of:n,header:{},tags:[],postings:[]}}a(ya,"newStatement");function*Br(t,e){let n=t.matchAll(
-ua),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=r()){if(!bf.includes(o))continue;let s=o===
-"Do"||o==="Post"?"":r(),i=s.startsWith('"')?Pe(s):void 0,c=ya(o,i,e);for(let u=r();!c.runs&&!["",";",
-"}"].includes(u);u=r())Ef(c,u,r);yield c}}a(Br,"readStatements");function Ef(t,e,n){if(e==="run"&&(t.
+u,u*x])}return[...r.values()].every(([o])=>o===0n)}a(gn,"sameTotals");function ba(t,e,n){return{verb:t,
+target:e,of:n,header:{},tags:[],postings:[]}}a(ba,"newStatement");function*_r(t,e){let n=t.matchAll(
+ha),r=a(()=>n.next().value?.[0]??"","next");for(let o=r();o;o=r()){if(!Tf.includes(o))continue;let s=o===
+"Do"||o==="Post"?"":r(),i=s.startsWith('"')?Pe(s):void 0,c=ba(o,i,e);for(let u=r();!c.runs&&!["",";",
+"}"].includes(u);u=r())Sf(c,u,r);yield c}}a(_r,"readStatements");function Sf(t,e,n){if(e==="run"&&(t.
 runs=!0),e==="force"&&(t.force=!0),e==="pending"&&(t.verb=e),e==="of"&&([t.of,t.hasOf]=[Pe(n()),!0]),
 e==="index"&&(t.hasIndex=!0),e==="date"&&(t.header.date=n()),e==="ref"&&(t.header.reference=Pe(n())),
 e==="memo"&&(t.header.memo=Pe(n())||void 0),e==="tag"&&t.tags.push([Pe(n()),Pe(n())]),e==="amount"&&
-(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[Pe(n()),Ue(n()),n()];t.postings.
-push({account:r,side:e,amount:o,currency:s})}}a(Ef,"readClause");var yn=63;function ts(t){if(typeof t=="string")return t;let e=Ht(t);if(e.length===1)return e[0].text;
-if(!jn(e))throw new RangeError("a deal is one Group: at most 65,000 bytes, no groups");return jt(e).
+(t.amount={amount:n(),currency:n()}),e==="debit"||e==="credit"){let[r,o,s]=[Pe(n()),Me(n()),n()];t.postings.
+push({account:r,side:e,amount:o,currency:s})}}a(Sf,"readClause");var yn=63;function ts(t){if(typeof t=="string")return t;let e=jt(t);if(e.length===1)return e[0].text;
+if(!jn(e))throw new RangeError("a deal is one Group: at most 65,000 bytes, no groups");return qt(e).
 text}a(ts,"dealText");function Jo(t){let e=/"(?:[^"\\]|\\.)*"|[A-Za-z]+|[^ \t\r\n]/gs,n=/"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs;
 for(let r=0,o=0,s="";;){let i=Object.assign(o?n:e,{lastIndex:r}),c=i.exec(t)?.[0];if(!c)break;if(s===
 "ref"&&c[0]==='"'&&ke(t)===3)return Pe(c);[r,s]=[i.lastIndex,c],o+=+(c==="(")-+(c===")")}throw new RangeError(
 'a deal needs a reference: write Post ref "NAME" \u2026, or Group ref "NAME" { \u2026 }')}a(Jo,"deal\
-Reference");function ns(t){try{let e=$(t,ce);return e.cosigners.length&&e.expires===1n&&Dn(e.request)?
+Reference");function ns(t){try{let e=$(t,ue);return e.cosigners.length&&e.expires===1n&&Dn(e.request)?
 e:void 0}catch(e){if(e instanceof V)return;throw e}}a(ns,"readProposal");function Qo(t){if(!(t instanceof
 Uint8Array))throw new TypeError("want the bytes of a deal's file");let e=ns(t);return d(e,"the file \
 holds no deal: it is damaged, or a command with a request number"),e}a(Qo,"wantProposal");var es=a(t=>S(
-t,C("deal")),"proposed"),wa=a(t=>t.some(Boolean),"isSigned"),_r=class{constructor(e,n,r){this.gateway=
+t,C("deal")),"proposed"),va=a(t=>t.some(Boolean),"isSigned"),Nr=class{constructor(e,n,r){this.gateway=
 e;this.genesis=n;this.key=r}gateway;genesis;key;static{a(this,"Dealer")}get signer(){if(!this.key)throw new TypeError(
 "a deal has to be signed: open the ledger with a key");return this.key}sign(e){return ht(this.signer,
 ee,this.genesis.ledger,e)}async findKey(e,n){let r=`SELECT subject, public_key FROM keys WHERE role \
@@ -1299,116 +1299,123 @@ client:o?.name,signed:!!r}}own(e){let[n,{id:r}]=[Qo(e),this.signer];return d(n.k
 f the deal is key ${n.key}, not ${r}`),d(H(n.signature)===H(this.sign(es(n.cosigned))),this.altered(
 r)),n}async propose(e,{cosigners:n,until:r}){if(!Array.isArray(n)||n.some(f=>typeof f!="string"))throw new TypeError(
 "cosigners is a list of client names or key ids");if(Jo(e),C(e).length>65536)throw new RangeError("t\
-he text of a deal has at most 64 KiB");let[o,{id:s}]=[Ft+BigInt(Date.parse(Et(r))),this.signer],i=(await Promise.
+he text of a deal has at most 64 KiB");let[o,{id:s}]=[Gt+BigInt(Date.parse(Et(r))),this.signer],i=(await Promise.
 all(n.map(f=>this.keyOf(f)))).sort();if(!i.length||i.length>yn||new Set([s,...i]).size<=i.length)throw new RangeError(
-`want 1 to ${yn} different cosigners besides the sender`);let c=S(z(i.length),B(i.join(""))),u=Gt(s,
-o,1n,S(z(3),fe(C(e)),z(0),c));return S(u,this.sign(es(u)),new Uint8Array(64*i.length))}async read(e){
-let n=Qo(e),r=a((o,s)=>this.party(n.cosigners[s],n.cosigned,wa(o)?o:void 0),"cosigner");return{ledger:this.
+`want 1 to ${yn} different cosigners besides the sender`);let c=S(z(i.length),B(i.join(""))),u=Kt(s,
+o,1n,S(z(3),de(C(e)),z(0),c));return S(u,this.sign(es(u)),new Uint8Array(64*i.length))}async read(e){
+let n=Qo(e),r=a((o,s)=>this.party(n.cosigners[s],n.cosigned,va(o)?o:void 0),"cosigner");return{ledger:this.
 genesis.ledger,sender:await this.party(n.key,es(n.cosigned),n.signature),cosigners:await Promise.all(
-n.cosignatures.map(r)),text:n.text,reference:Jo(n.text),until:new Date(Number(n.request-Ft)),gas:Number(
+n.cosignatures.map(r)),text:n.text,reference:Jo(n.text),until:new Date(Number(n.request-Gt)),gas:Number(
 n.gas)}}async cosign(e,n){let[r,{id:o}]=[Qo(e),this.signer],{text:s}=await this.read(e);return d(s===
 n,`the deal has another text than the agreed one: ${s}`),d(r.cosigners.includes(o),`the sender has n\
 ot named key ${o} as a cosigner`),r.cosignatures[r.cosigners.indexOf(o)]=this.sign(r.cosigned),S(r.cosigned,
-r.signature,...r.cosignatures)}numbered(e,n){let r=this.own(e),o=r.cosigners.filter((i,c)=>!wa(r.cosignatures[c]));
-d(!o.length,`the deal is not signed yet by ${o.join(", ")}`);let s=Gt(r.key,n,r.request,r.terms);return S(
-s,this.sign(S(s,...r.cosignatures)),...r.cosignatures)}withdrawal(e){return`Group ref ${ie(Jo(this.own(
-e).text))} { }`}};var xa={...mn,Capture:"captured"};function ba(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
+r.signature,...r.cosignatures)}numbered(e,n){let r=this.own(e),o=r.cosigners.filter((i,c)=>!va(r.cosignatures[c]));
+d(!o.length,`the deal is not signed yet by ${o.join(", ")}`);let s=Kt(r.key,n,r.request,r.terms);return S(
+s,this.sign(S(s,...r.cosignatures)),...r.cosignatures)}withdrawal(e){return`Group ref ${ae(Jo(this.own(
+e).text))} { }`}};var Ea={...mn,Capture:"captured"};function Oa(t){let e=t.time.slice(0,10),n=t.journal?.map(r=>{let o=!t.
 command&&r.date<e?e:r.date;return{...r,date:o,force:void 0,reverses_actor:void 0}});return{...t,journal:n,
-pending_changes:void 0}}a(ba,"withoutAdditions");function va(t,e){let[n,r]=[t.journal??[],t.pending_changes??
+pending_changes:void 0}}a(Oa,"withoutAdditions");function Aa(t,e){let[n,r]=[t.journal??[],t.pending_changes??
 []];if(e?.language!==3){let c=(t.pending??[]).map(f=>["expired",f.reference,f.actor]);return e||c.push(
 ...n.map(f=>["captured",f.captures,f.captures_actor])),n.every(f=>!("force"in f||"reverses_actor"in f))&&
-Ea(r.map(Oa),c)}if(!n.length&&!t.pending)return!r.length;let{client:o}=t.command,[s,i]=[0,0];for(let c of Br(
-e.text,o)){if(c.runs||c.verb==="Do")return!0;if(!mn[c.verb]&&!Of(c,n[s++],o)||xa[c.verb]&&!Af(c,r[i++]))
-return!1}return i===r.length}a(va,"additionsMatch");var Ea=a((t,e)=>JSON.stringify(t)===JSON.stringify(
-e),"same"),Oa=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"nameOf");function Of(t,e,n){
-let r=e?.reverses_actor??n,o=t.verb==="Reverse"?$r(t,r):n;return e?.force===t.force&&r===o}a(Of,"add\
-edFieldsMatch");function Af(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=$r(t,e?.actor);
-return!e||!Ea(Oa(e),[xa[n],r,s])?!1:n!=="pending"?!0:e.postings.every(c=>c.delta===c.amount)&&gn(e.postings,
-o,"account","side","currency")}a(Af,"changeMatches");async function*Aa(t,e,n,r,o){let s=Number(n),i=`follow=1&payload=1${r?"&journal=all":""}${o?"&pendin\
+Ta(r.map(Ra),c)}if(!n.length&&!t.pending)return!r.length;let{client:o}=t.command,[s,i]=[0,0];for(let c of _r(
+e.text,o)){if(c.runs||c.verb==="Do")return!0;if(!mn[c.verb]&&!kf(c,n[s++],o)||Ea[c.verb]&&!$f(c,r[i++]))
+return!1}return i===r.length}a(Aa,"additionsMatch");var Ta=a((t,e)=>JSON.stringify(t)===JSON.stringify(
+e),"same"),Ra=a(t=>[t.event.replace("failed","expired"),t.reference,t.actor],"nameOf");function kf(t,e,n){
+let r=e?.reverses_actor??n,o=t.verb==="Reverse"?Br(t,r):n;return e?.force===t.force&&r===o}a(kf,"add\
+edFieldsMatch");function $f(t,e){let{verb:n,target:r=t.header.reference,postings:o}=t,s=Br(t,e?.actor);
+return!e||!Ta(Ra(e),[Ea[n],r,s])?!1:n!=="pending"?!0:e.postings.every(c=>c.delta===c.amount)&&gn(e.postings,
+o,"account","side","currency")}a($f,"changeMatches");async function*Sa(t,e,n,r,o){let s=Number(n),i=`follow=1&payload=1${r?"&journal=all":""}${o?"&pendin\
 g=all":""}`;for(let c=s===1?e:void 0;;){let u=1e3;try{let{url:f,response:h}=await t.open(`/v1/entrie\
 s?from=${s}&${i}`);if(r&&h.headers.get("Juno-Journal")!=="all")throw await h.body.cancel(),new V("th\
 e gateway has postings of journal commands only: upgrade it");if(o&&h.headers.get("Juno-Pending")!==
 "all")throw await h.body.cancel(),new V("the gateway has no pending_changes: upgrade it and the node\
-s");for await(let l of kf(h,t,f)){let p=rs(s,()=>Tf(JSON.parse(l),s,c)),x=p.payload===void 0&&p.type===
-"command"?(await yt(t,e,s)).r:void 0,g=rs(s,()=>Rf(p,x?.entry.payload));try{rs(s,()=>{Sf(o?ba(p):p,r,
-g);let w=o?va(p,g):!p.pending_changes;d(w,`the content of entry ${s} was altered`)})}catch(w){throw await $s(
-t,s),w}[c,s]=[p.hash,s+1],yield p}}catch(f){if(!st(f))throw f;u=Math.min(Math.max($t(f),u),Do)}await t.
-limit.pause(u)}}a(Aa,"followLog");function rs(t,e){try{return e()}catch(n){throw n instanceof V?n:new V(
-`entry ${t} is malformed: ${n}`)}}a(rs,"refuseMalformed");function Tf(t,e,n=t.prev_hash){d(t.index===
+s");for await(let l of Pf(h,t,f)){let p=rs(s,()=>Bf(JSON.parse(l),s,c)),x=p.payload===void 0&&p.type===
+"command"?(await yt(t,e,s)).r:void 0,g=rs(s,()=>_f(p,x?.entry.payload));try{rs(s,()=>{Nf(o?Oa(p):p,r,
+g);let w=o?Aa(p,g):!p.pending_changes;d(w,`the content of entry ${s} was altered`)})}catch(w){throw await Ns(
+t,s),w}[c,s]=[p.hash,s+1],yield p}}catch(f){if(!st(f))throw f;u=Math.min(Math.max($t(f),u),Fo)}await t.
+limit.pause(u)}}a(Sa,"followLog");function rs(t,e){try{return e()}catch(n){throw n instanceof V?n:new V(
+`entry ${t} is malformed: ${n}`)}}a(rs,"refuseMalformed");function Bf(t,e,n=t.prev_hash){d(t.index===
 e,`entry ${e} was left out`);let r=(t.prev_hash??(e===1&&n))===n;d(r,`entry ${e} does not follow the\
  one before it`),B(n,32),B(t.payload_hash,32);let[o,s]=t.term.split(".").map(BigInt),[i,c]=[o<<32n|s,
 BigInt(Date.parse(t.time))],u={term:i,time:c,type:Oe.indexOf(t.type),payloadHash:t.payload_hash};for(let l=Oe.
-length;u.type<0&&l<256;l++)if(t.hash===Q(n,BigInt(e),{...u,type:l}))throw new Me(`the type of entry ${e}`);
+length;u.type<0&&l<256;l++)if(t.hash===Q(n,BigInt(e),{...u,type:l}))throw new Ue(`the type of entry ${e}`);
 let f=t.term===pt(i)&&t.time===Ne(c),h=t.hash===Q(n,BigInt(e),u);return d(f&&h,`entry ${e} was alter\
-ed`),t}a(Tf,"checkLink");function Rf(t,e){let n=`the content of entry ${t.index} was altered`,r=t.payload===
+ed`),t}a(Bf,"checkLink");function _f(t,e){let n=`the content of entry ${t.index} was altered`,r=t.payload===
 void 0?e:B(t.payload);if(d(!r||D("",r)===t.payload_hash,n),t.type==="key"&&delete t.command,t.type!==
-"command"){d(!t.command,n);return}let[o,s]=[$(r,ce),t.command];return d(s.key===o.key&&BigInt(s.request)===
-o.request,n),(s.text??"")!==o.text&&(d(o.language===3&&fa(o.text),n),s.text=da(o.text)),o}a(Rf,"chec\
-kContent");function Sf(t,e,n){let r=`the content of entry ${t.index} was altered`,o=t.time.slice(0,10);
-if(t.type==="noop"||t.type==="term-start")return d(ga(t,o),r);if(!n)return d(!t.journal&&!t.pending,
-r);let s=t.command;if(t.pending){let c=n.language===3&&s.status==="applied";d(c&&la(n.text,t.pending,
-s.client),r)}if(!t.journal)return;let i=n.language===3?ha(n.text,t.journal,o,s.client):e&&pa(t.journal,
-o);d(i&&s.status==="applied",r)}a(Sf,"checkMovements");async function*kf(t,e,n){let[r,o]=[t.body.getReader(),
+"command"){d(!t.command,n);return}let[o,s]=[$(r,ue),t.command];return d(s.key===o.key&&BigInt(s.request)===
+o.request,n),(s.text??"")!==o.text&&(d(o.language===3&&la(o.text),n),s.text=pa(o.text)),o}a(_f,"chec\
+kContent");function Nf(t,e,n){let r=`the content of entry ${t.index} was altered`,o=t.time.slice(0,10);
+if(t.type==="noop"||t.type==="term-start")return d(wa(t,o),r);if(!n)return d(!t.journal&&!t.pending,
+r);let s=t.command;if(t.pending){let c=n.language===3&&s.status==="applied";d(c&&ma(n.text,t.pending,
+s.client),r)}if(!t.journal)return;let i=n.language===3?ga(n.text,t.journal,o,s.client):e&&ya(t.journal,
+o);d(i&&s.status==="applied",r)}a(Nf,"checkMovements");async function*Pf(t,e,n){let[r,o]=[t.body.getReader(),
 new TextDecoder];try{for(let s="";;){let{done:i,value:c}=await e.failover.readFeed(n,r.read());if(i)
 return;let u=(s+o.decode(c,{stream:!0})).split(`
-`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(kf,"lines");var Ta=1e3,os="SELECT kind FROM accounts WHERE name = ? LIMIT 1",Ra={sql:a(t=>`SELECT log_index, op,\
+`);s=u.pop(),yield*u.filter(Boolean)}}finally{await r.cancel()}}a(Pf,"lines");var ka=1e3,os="SELECT kind FROM accounts WHERE name = ? LIMIT 1",$a={sql:a(t=>`SELECT log_index, op,\
  side, amount, currency, balance_after, actor, reference, date, memo, committed_at FROM postings WHE\
 RE account = ? AND log_index >= ? ${t}`,"sql"),key:["log_index","op"],fields:"index _ side amount cu\
-rrency balance_after client reference date memo committed_at"},Sa={sql:a(t=>`SELECT log_index, refer\
+rrency balance_after client reference date memo committed_at"},Ba={sql:a(t=>`SELECT log_index, refer\
 ence, side, p.currency, sum(p.amount), p.actor, holder, expires_at FROM pending_postings p JOIN pend\
 ing_entries USING (reference, log_index) WHERE account = ? AND p.state = 'pending' AND log_index >= \
 ? ${t} GROUP BY 1, 2, 3, 4, 6, 7, 8`,"sql"),key:["log_index","reference","side","p.currency"],fields:"\
 index reference side currency amount client holder expires_at"};async function ss(t,e,n){let r=await t.
-run({sql:os,at:n},[e]);if(r.rows.length)return r;throw It(404,"E-NOACCT",`there is no account ${JSON.
-stringify(e)}`)}a(ss,"requireAccount");async function ka(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
- 1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw It(404,"E-CURRENCY",`there is no cu\
-rrency ${JSON.stringify(e)}`)}a(ka,"requireCurrency");async function*is(t,{sql:e,key:n,fields:r},o,s){
+run({sql:os,at:n},[e]);if(r.rows.length)return r;throw Ct(404,"E-NOACCT",`there is no account ${JSON.
+stringify(e)}`)}a(ss,"requireAccount");async function _a(t,e,n){let{rows:r}=await t.run({sql:"SELECT\
+ 1 FROM currencies WHERE name = ?",at:n},[e]);if(!r.length)throw Ct(404,"E-CURRENCY",`there is no cu\
+rrency ${JSON.stringify(e)}`)}a(_a,"requireCurrency");async function*is(t,{sql:e,key:n,fields:r},o,s){
 ze(o,"account");let i=(await ss(t,o,s.at)).head.index,c=r.split(" ");for(let u=[];;){let f=u.length?
-`AND (${n}) > (${n.map(()=>"?")})`:"",h={sql:`${e(f)} ORDER BY ${n} LIMIT ${Ta}`,at:i},{rows:l}=await t.
+`AND (${n}) > (${n.map(()=>"?")})`:"",h={sql:`${e(f)} ORDER BY ${n} LIMIT ${ka}`,at:i},{rows:l}=await t.
 run(h,[o,u[0]??s.start??1,...u]);for(let p of l){let m=Object.fromEntries(c.map((x,g)=>[x,p[g]]));delete m.
-_,yield{...m,side:m.side==="D"?"debit":"credit"}}if(l.length<Ta)return;u=l.at(-1).slice(0,n.length)}}
-a(is,"accountRows");function $f(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
+_,yield{...m,side:m.side==="D"?"debit":"credit"}}if(l.length<ka)return;u=l.at(-1).slice(0,n.length)}}
+a(is,"accountRows");function If(t){return t===null?{type:"null"}:typeof t=="object"?t:typeof t!="number"?{type:typeof t==
 "boolean"?"boolean":"text",value:String(t)}:{type:Number.isInteger(t)&&Math.abs(t)<2**63?"integer":"\
-amount",value:`${t}`}}a($f,"typed");function $a(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
-exec(t.replaceAll(",",""))??[];if(e)return[BigInt(e+n),BigInt(r)*10n**BigInt(n.length)]}a($a,"ratio");
-function Bf(t,e){if(t.type==="null"||t.type==="any")return e.type==="null";let[n,r]=[t.value,e.value];
+amount",value:`${t}`}}a(If,"typed");function Na(t){let[,e,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
+exec(t.replaceAll(",",""))??[];if(e)return[BigInt(e+n),BigInt(r)*10n**BigInt(n.length)]}a(Na,"ratio");
+function Cf(t,e){if(t.type==="null"||t.type==="any")return e.type==="null";let[n,r]=[t.value,e.value];
 if(t.type!==e.type||n===void 0||r===void 0)return!1;if(t.type==="real")return Number(n)===Number(r);
 if(t.type==="bytes")return n.toLowerCase()===r;if(!["integer","index","amount"].includes(t.type))return n===
-r;let[o,s]=[$a(n),$a(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(Bf,"sameArgument");async function Ba(t,e,n,r){
-if(Wo.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
+r;let[o,s]=[Na(n),Na(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(Cf,"sameArgument");async function Pa(t,e,n,r){
+if(Vo.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
 ent");let{headers:o,text:s}=await t.send("/v1/query/receipt",n),i=o.get("Juno-Warning");i&&console.warn(
 `juno: ${i}`);let c=dn(s,e),u=a(w=>w.replace(/^[ \t\r\n]+/,""),"trimmed");d(u(c.sql)===u(n.sql),"the\
  receipt is of another statement");let{dialect:f="juno",timezone:h="",scope:l,...p}=c.settings;d(r||
 !l,"the receipt is limited to some accounts; pass limited: true to accept that");let m=f===(n.dialect||
 "juno")&&h===(n.timezone??"");d(m&&!Object.keys(p).length,"the receipt has other settings"),d(!n.at||
 c.at===BigInt(n.at),`the receipt was asked at entry ${c.at}`);let x=JSON.parse(JSON.stringify(n.args)).
-map($f),g=x.length===c.args.length&&c.args.every((w,T)=>w.name===void 0&&Bf(x[T],w));return d(g,"the\
- receipt has other arguments"),s}a(Ba,"fetchQueryReceipt");var as=2,Pa=1025,_a=1n<<22n,Ia=a(t=>t+_a+ln()%_a,"farAhead");function Ca(t,e){let n=D("juno1/client-\
-batch",C(t.join(`
-`))).slice(0,32);return[to(`Group key ${ie(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(Ca,"keyedTexts");
-function _f(t){let e=t.map(n=>D("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
-r+1<e.length?D("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(_f,"rootOf");function Nf(t){let e=new Uint8Array(
-t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(Nf,"joinAll");function Ma(t,e,n,r){
-let o=B(t.id),s=S(G(257,2),o),i=z(Rr()),c=r.map((h,l)=>S(s,z(n+BigInt(l)),i,G(ke(h),1),fe(C(h)))),u=S(
-z(n),z(c.length)),f=S(G(as,1),o,u,B(_f(c)));return Nf([f,ht(t,dt,e,f),...c.map(fe)])}a(Ma,"signBatch");
-function Na(t){let e=new Fe(t);return Xe(e),e.sized(524288)}a(Na,"firstCommand");async function Ua(t,e){
-try{return{...await t.ask("/v1/batches",{batch:sn(e)}),command:sn(Na(e))}}catch(n){if(!(n instanceof
-K)||n.status!==409)throw n;let r=pn(Na(e));if(!r)throw n;let o=new $e(`409: the gateway says that th\
-e requests from ${r} on are used or too old, which cannot be verified: check that the batch is not i\
-n the log before you send it again`);throw o.details=n.details,o}}a(Ua,"submitBatchOnce");var Pf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?";async function If(t,e){
+map(If),g=x.length===c.args.length&&c.args.every((w,T)=>w.name===void 0&&Cf(x[T],w));return d(g,"the\
+ receipt has other arguments"),s}a(Pa,"fetchQueryReceipt");var as=2,cs=1,Uf=524288,us=1025,Ia=1n<<22n,Ca=a(t=>t+Ia+ln()%Ia,"farAhead");function Ua(t,e){let n=D(
+"juno1/client-batch",C(t.join(`
+`))).slice(0,32);return[no(`Group key ${ae(e)} digest "${n}"`,t[0]),...t.slice(1)]}a(Ua,"keyedTexts");
+function Mf(t){let e=t.map(n=>D("\0",n));for(;e.length>1;){let n=[];for(let r=0;r<e.length;r+=2)n.push(
+r+1<e.length?D("",e[r],e[r+1]):e[r]);e=n}return e[0]}a(Mf,"rootOf");function Hf(t){let e=new Uint8Array(
+t.reduce((r,o)=>r+o.length,0)),n=0;for(let r of t)e.set(r,n),n+=r.length;return e}a(Hf,"joinAll");function fs(t,e,n,r,o=as){
+let s=B(t.id),i=S(K(257,2),s),c=z(Rr()),u=r.map((p,m)=>S(i,z(n+BigInt(m)),c,K(ke(p),1),de(C(p)))),f=S(
+z(n),z(u.length)),h=S(K(o,1),s,f,B(Mf(u))),l=new Uint8Array(o===cs?1:0);return Hf([l,h,ht(t,dt,e,h),
+...u.map(de)])}a(fs,"signBatch");function Ma(t,e){let n=[],r=0;for(let o of t.slice(0,Math.min(e,us-
+1))){if(r>Uf||r&&/\b(Do|run)\s*"[^A-Za-z]/.test(o))break;n.push(o),r+=C(o).length}return n}a(Ma,"fir\
+stTexts");function Ha(t,e){let n=new Ge(t[0]?t:t.subarray(1));return Xe(n),Array.from({length:e},()=>n.
+sized(524288))}a(Ha,"firstCommands");var ja=a(t=>Ha(t,1)[0],"firstCommand");async function qa(t,e){return{
+...await Da(t,"/v1/batches",e),command:Bt(ja(e))}}a(qa,"submitBatchOnce");async function La(t,e,n){let r="\
+/v1/batches/each",{outcomes:o}=await Da(t,r,e);if(o.length!==n)throw new se(`the gateway has ${o.length}\
+ outcomes for ${n} commands`);let s=o.findIndex(({code:c},u)=>u>0&&c==="E-BATCH");return Ha(e,s<0?n:
+s).map((c,u)=>({...o[u],command:Bt(c)}))}a(La,"submitEachOnce");async function Da(t,e,n){try{return await t.
+ask(e,{batch:Bt(n)})}catch(r){if(!(r instanceof G)||r.status!==409)throw r;let o=pn(ja(n));if(!o)throw r;
+let s=new $e(`409: the gateway says that the requests from ${o} on are used or too old, which cannot\
+ be verified: check that the batch is not in the log before you send it again`);throw s.details=r.details,
+s}}a(Da,"postBatch");var jf="SELECT what, item, before, after FROM trial WHERE command = ? AND signers = ?";async function qf(t,e){
 let n=a(async({id:o})=>(await t.ask(`/v1/keys/${o}`)).client,"owner");if(e.length)return Promise.all(
 e.map(n));let r=(await t.send("/v1/genesis")).headers.get("Juno-Signer");if(r)return new URLSearchParams(
-r).getAll("client");throw new K("the gateway names no client that it signs as: open the ledger with \
-a key")}a(If,"signerNames");async function Ha(t,e,n){let r=await t.retryRead(c=>If(c,e)),{rows:o}=await t.
-run(Pf,[n,r.join(",")]),s=["status","code","message","value"].flatMap(c=>{let u=o.filter(([f])=>f===
+r).getAll("client");throw new G("the gateway names no client that it signs as: open the ledger with \
+a key")}a(qf,"signerNames");async function Fa(t,e,n){let r=await t.retryRead(c=>qf(c,e)),{rows:o}=await t.
+run(jf,[n,r.join(",")]),s=["status","code","message","value"].flatMap(c=>{let u=o.filter(([f])=>f===
 c).map(([,f])=>f);return u.length?[[c,u.join(`
 `)]]:[]}),i=o.filter(([c])=>c==="change").map(([,c,u,f])=>({item:c,before:u,after:f}));return{...Object.
-fromEntries(s),changes:i}}a(Ha,"tryCommand");var Nr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
+fromEntries(s),changes:i}}a(Fa,"tryCommand");var Pr=class{static{a(this,"Turns")}waiting=new Set;running=new Set;async take(e,n,r){let o={alone:e,
 begin:a(()=>{},"begin")},s=new Promise(i=>o.begin=i);this.waiting.add(o),this.admit();try{return await n.
 wait(s),await r()}finally{this.waiting.delete(o),this.running.delete(o),this.admit()}}admit(){for(let e of this.
 waiting){let[n]=this.running;if(n&&(n.alone||e.alone||this.running.size===256))return;this.waiting.delete(
-e),this.running.add(e),e.begin()}}};var Cf=64,Mf=256n,Uf=2048n,Hf=1024,wn=class t extends at{constructor(n,r,o,s){super();this.gateway=n;
-this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;genesis;static{a(this,"Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new Nr;cosigners=[];static async open(n,r={}){
+e),this.running.add(e),e.begin()}}};var Lf=64,Df=256n,Ff=2048n,Gf=1024,wn=class t extends at{constructor(n,r,o,s){super();this.gateway=n;
+this.key=r;this.hash=o;this.genesis=s}gateway;key;hash;genesis;static{a(this,"Ledger")}numbers={next:1n};rules=new Set;outcomes=[];turns=new Pr;cosigners=[];static async open(n,r={}){
 let o=new wr(new gr(n),r.token,new mt(r.timeout)),s=o.withLimit(o.limit.started()),{genesis:i}=await s.
 get("/v1/genesis"),c=$(an(i),Te),u=c.ledger,f=new t(o,r.key,u,c);if(d((r.ledger??u)===u,`${f.url} se\
 rves ledger ${u}`),!r.key)return f;let h=await s.get(`/v1/keys/${r.key.id}`);return f.numbers.next=BigInt(
@@ -1421,92 +1428,98 @@ y from readKey");if(new Set([this.key,...i].map(f=>f.id)).size<=i.length||i.leng
 id<h.id?-1:1),c}withLimit(n){let r=this.gateway.withLimit(n);return Object.assign(Object.create(Object.
 getPrototypeOf(this)),this,{gateway:r})}started(){return this.withLimit(this.gateway.limit.started())}async skipUsedNumbers(n){
 let{numbers:r}=this,o=await this.gateway.ask(`/v1/keys/${this.key.id}`),s=BigInt(o.highest_request??
-o.next_request-1);s-r.next>=n&&(r.next=s+1n+ln()%Mf)}sign(n,r=Sn(n),o=0){let{key:s,cosigners:i}=this;
+o.next_request-1);s-r.next>=n&&(r.next=s+1n+ln()%Df)}sign(n,r=Sn(n),o=0){let{key:s,cosigners:i}=this;
 if(!s)throw new Error("a command has to be signed: open the ledger with a key");let c=S(z(this.numbers.
-next++),z(o||Rr())),u=i.map(({id:m})=>B(m)),f=S(G(u.length?258:256,2),B(s.id),c),h=u.length?[z(0),z(
-u.length),...u]:[],l=S(f,G(r,1),fe(C(n)),...h),p=i.map(m=>ht(m,ee,this.hash,l));return S(l,ht(s,ee,this.
+next++),z(o||Rr())),u=i.map(({id:m})=>B(m)),f=S(K(u.length?258:256,2),B(s.id),c),h=u.length?[z(0),z(
+u.length),...u]:[],l=S(f,K(r,1),de(C(n)),...h),p=i.map(m=>ht(m,ee,this.hash,l));return S(l,ht(s,ee,this.
 hash,S(l,...p)),...p)}async submit(n,r){if(ns(n))return this.started().submitDeal(n,r);let{gateway:o}=this.
-started(),s=a(h=>new Ge(n,h),"unknown"),i=a(()=>ca(o,this.hash,n),"taken"),c=n[0]===as?Ua:sa,f=await Xo(
-a(()=>c(o,n,i),"attempt"),o.limit,s,r);return this.outcomes.push({...f})>Hf&&this.outcomes.shift(),f}async send(n,r){
-let o=this.started(),s=a(()=>o.submit(o.sign(n),r),"attempt");return this.turns.take(!1,o.gateway.limit,
-()=>o.renumbering(n,s))}async renumbering(n,r){for(let o=1;;o++){let s=o===1?Uf:0n;this.key&&await this.
-skipUsedNumbers(s).catch(()=>{});try{return await r()}catch(i){if(!(i instanceof He||i instanceof $e&&
-kn(n))||o===Cf)throw i}}}sendBatch(n,r,o){let{numbers:s}=this,i=Ca(r,o??Sr()),c=i.length>=Pa,u=a(async()=>{
-let f=c?Ia(s.next):s.next,h=f+BigInt(i.length);c||(s.next=h);let l=await this.submit(Ma(n,this.hash,
-f,i));return s.next<h&&(s.next=h),l},"attempt");return this.turns.take(c,this.gateway.limit,()=>this.
-renumbering(i[0],u))}get dealer(){return new _r(this.gateway,this.genesis,this.key)}async propose(n,r){
-We(r,["cosigners","until"]);let o=this.started();return await o.requireRules([{needs:"a deal",rules:Ke}]),
-o.dealer.propose(ts(n),r)}async readDeal(n){return this.started().dealer.read(n)}async cosign(n,r){return this.
-started().dealer.cosign(n,ts(r))}async withdrawDeal(n){return this.send(this.dealer.withdrawal(n))}submitDeal(n,r){
-let o=a(()=>this.submit(this.dealer.numbered(n,this.numbers.next++),r).catch(s=>{throw s instanceof K&&
-s.status===409?new He(s.message):s}),"attempt");return this.turns.take(!1,this.gateway.limit,()=>this.
-renumbering("",o))}async requireRules(n){let r=new Map(n.filter(o=>o.needs).map(o=>[o.rules,o.needs]));
-for(let[o=Ss,s]of r)this.rules.has(o)||await Bs(this.gateway,s,o)&&this.rules.add(o)}async write(n,r){
-let o=r();return this.started().sendWrite(o,Mt(n,[o]))}async sendWrite(n,r){return await this.requireRules(
-[n]),this.key?this.send(r?Nn(n.text,r):n.text):this.haveSigned(n,r??Sr())}async haveSigned({method:n,
-path:r,body:o},s){let{gateway:i}=this;i.addresses.urls.length>1&&await this.requireRules([{needs:"an\
- unsigned write through several gateways",rules:Rs}]);let c=a(u=>new Ge(new Uint8Array,u,s),"unknown");
-return Xo(()=>i.ask(r,o,n,s),i.limit,c)}get dryRun(){return new Mn(async(n,r)=>{let[o,s]=[r(),this.started()];
-if(Mt(n,[o]))throw new TypeError("a dry run takes no idempotencyKey");return await s.requireRules([o]),
-Ha(s.gateway,this.key?[this.key,...this.cosigners]:[],o.text)})}async postAll(n,r={}){return this.started().
-sendAll(Ws(n),r,!0)}async applyAll(n,r={}){return this.started().sendAll(Ht(n),r,this.cosigners.length>
-0)}async sendAll(n,r,o){it(r,[]);let s=Mt(r,n);if(!n.length)throw new RangeError("a batch has no ent\
-ries");if(await this.requireRules(n),!this.key)return this.sendWrite(jt(n),s);if(o&&jn(n))return Ys(
-await this.sendWrite(jt(n),s),n.length);if(this.cosigners.length)throw new RangeError("a cosigned ba\
-tch is one Group: at most 65,000 bytes, no groups");let i=n.map(c=>c.text);return this.sendBatch(this.
-key,i,s)}async applyEach(n,r={}){it(r,[]);let[o,s]=[Ht(n),this.started()],i=Mt(r,o)??Sr();if(o.length>
-ao)throw new RangeError(`applyEach takes at most ${ao} commands`);if(await s.requireRules(o),o.length&&
-!this.key){let u={method:"POST",path:"/v1/batches/each",body:co(o)};return(await s.haveSigned(u,i)).
-outcomes}let c=[];try{if(o.length){let u=await s.send(Nn("(now)",i));if(u.code==="E-IDEMPOTENCY")return o.
-map(()=>u)}for(let[u,{text:f}]of o.entries())c.push(await s.send(Nn(f,`${i} ${u}`)))}catch(u){throw!c.
-length&&!(u instanceof Ge)?u:new Ge(new Uint8Array,u,i)}return c}async balance(n,r,o={}){We(o,["at"]),
+started(),s=a(f=>new je(n,f),"unknown"),i=a(()=>da(o,this.hash,n),"taken"),c=n[0]===as?qa:ca,u=a(()=>c(
+o,n,i),"attempt");return this.remember(await $r(u,o.limit,s,r))}remember(n){return this.outcomes.push(
+{...n})>Gf&&this.outcomes.shift(),n}async send(n,r){let o=this.started(),s=a(()=>o.submit(o.sign(n),
+r),"attempt");return this.turns.take(!1,o.gateway.limit,()=>o.renumbering(n,s))}async renumbering(n,r){
+for(let o=1;;o++){let s=o===1?Ff:0n;this.key&&await this.skipUsedNumbers(s).catch(()=>{});try{return await r()}catch(i){
+if(!(i instanceof He||i instanceof $e&&kn(n))||o===Lf)throw i}}}sendBatch(n,r,o){let{numbers:s}=this,
+i=Ua(r,o??Sr()),c=i.length>=us,u=a(async()=>{let f=c?Ca(s.next):s.next,h=f+BigInt(i.length);c||(s.next=
+h);let l=await this.submit(fs(n,this.hash,f,i));return s.next<h&&(s.next=h),l},"attempt");return this.
+turns.take(c,this.gateway.limit,()=>this.renumbering(i[0],u))}get dealer(){return new Nr(this.gateway,
+this.genesis,this.key)}async propose(n,r){We(r,["cosigners","until"]);let o=this.started();return await o.
+requireRules([{needs:"a deal",rules:Ke}]),o.dealer.propose(ts(n),r)}async readDeal(n){return this.started().
+dealer.read(n)}async cosign(n,r){return this.started().dealer.cosign(n,ts(r))}async withdrawDeal(n){
+return this.send(this.dealer.withdrawal(n))}submitDeal(n,r){let o=a(()=>this.submit(this.dealer.numbered(
+n,this.numbers.next++),r).catch(s=>{throw s instanceof G&&s.status===409?new He(s.message):s}),"atte\
+mpt");return this.turns.take(!1,this.gateway.limit,()=>this.renumbering("",o))}sendFirst(n,r){let{gateway:o,
+numbers:s}=this,i=a(()=>{let c=fs(n,this.hash,s.next,r,cs);return s.next+=BigInt(r.length),$r(a(()=>La(
+o,c,r.length),"once"),o.limit,f=>new je(new Uint8Array,f))},"attempt");return this.turns.take(!1,o.limit,
+()=>this.renumbering(r[0],i))}async sendEach(n,r){let o=this.cosigners.length?void 0:this.key,s=n.length;
+try{for(;o&&r.length<n.length;){let i=await this.sendFirst(o,Ma(n.slice(r.length),s));r.push(...i.map(
+c=>this.remember(c))),s=2*i.length}}catch(i){if(!(i instanceof G&&[400,403,404].includes(i.status)))
+throw i}for(let i of n.slice(r.length))r.push(await this.send(i))}async requireRules(n){let r=new Map(
+n.filter(o=>o.needs).map(o=>[o.rules,o.needs]));for(let[o=Bs,s]of r)this.rules.has(o)||await Ps(this.
+gateway,s,o)&&this.rules.add(o)}async write(n,r){let o=r();return this.started().sendWrite(o,Mt(n,[o]))}async sendWrite(n,r){
+return await this.requireRules([n]),this.key?this.send(r?Nn(n.text,r):n.text):this.haveSigned(n,r??Sr())}async haveSigned({
+method:n,path:r,body:o},s){let{gateway:i}=this;i.addresses.urls.length>1&&await this.requireRules([{
+needs:"an unsigned write through several gateways",rules:$s}]);let c=a(u=>new je(new Uint8Array,u,s),
+"unknown");return $r(()=>i.ask(r,o,n,s),i.limit,c)}get dryRun(){return new Un(async(n,r)=>{let[o,s]=[
+r(),this.started()];if(Mt(n,[o]))throw new TypeError("a dry run takes no idempotencyKey");return await s.
+requireRules([o]),Fa(s.gateway,this.key?[this.key,...this.cosigners]:[],o.text)})}async postAll(n,r={}){
+return this.started().sendAll(Zs(n),r,!0)}async applyAll(n,r={}){return this.started().sendAll(jt(n),
+r,this.cosigners.length>0)}async sendAll(n,r,o){it(r,[]);let s=Mt(r,n);if(!n.length)throw new RangeError(
+"a batch has no entries");if(await this.requireRules(n),!this.key)return this.sendWrite(qt(n),s);if(o&&
+jn(n))return Js(await this.sendWrite(qt(n),s),n.length);if(this.cosigners.length)throw new RangeError(
+"a cosigned batch is one Group: at most 65,000 bytes, no groups");let i=n.map(c=>c.text);return this.
+sendBatch(this.key,i,s)}async applyEach(n,r={}){it(r,[]);let[o,s]=[jt(n),this.started()],i=Mt(r,o)??
+Sr();if(o.length>co)throw new RangeError(`applyEach takes at most ${co} commands`);if(await s.requireRules(
+o),o.length&&!this.key){let u={method:"POST",path:"/v1/batches/each",body:uo(o)};return(await s.haveSigned(
+u,i)).outcomes}let c=[];try{if(o.length){let f=await s.send(Nn("(now)",i));if(f.code==="E-IDEMPOTENC\
+Y")return o.map(()=>f)}let u=o.map(({text:f},h)=>Nn(f,`${i} ${h}`));await s.sendEach(u,c)}catch(u){throw!c.
+length&&!(u instanceof je)?u:new je(new Uint8Array,u,i)}return c}async balance(n,r,o={}){We(o,["at"]),
 ze(n,"account");let{gateway:s}=this.started(),i=await s.get("/v1/balances",{account:n,...o}),c=i.balances.
-find(h=>h.currency===r);if(c)return c;let u=(await ss(s,n,i.index)).rows[0][0];return await ka(s,r,i.
+find(h=>h.currency===r);if(c)return c;let u=(await ss(s,n,i.index)).rows[0][0];return await _a(s,r,i.
 index),{account:n,kind:u,currency:r,balance:"0",book_balance:"0",...{pending_debits:"0",pending_credits:"\
 0",available:"0"}}}async balances(n,r={}){if(n==="")throw new RangeError("account is empty");n===void 0&&
 arguments.length===1&&console.warn("juno: account is undefined, so these are the balances of all acc\
-ounts");let{gateway:o}=this.started(),s=r.date===void 0?void 0:Ut(r.date),i=[];for(let c=r.at,u;;){let f=await o.
+ounts");let{gateway:o}=this.started(),s=r.date===void 0?void 0:Ht(r.date),i=[];for(let c=r.at,u;;){let f=await o.
 get("/v1/balances",{account:n,date:s,at:c,after:u});if(i.push(...f.balances),f.next===null)break;[c,
 u]=[f.index,f.next]}return n&&!i.length&&!(await o.run(os,[n])).rows.length&&console.warn(`juno: the\
 re is no account ${JSON.stringify(n)}`),i}postings(n,r={}){return We(r,["start","at"]),is(this.gateway,
-Ra,n,r)}openHolds(n,r={}){return We(r,["at"]),is(this.gateway,Sa,n,r)}async lookup(n,{client:r,at:o}={}){
-try{let{entries:s}=await this.gateway.get("/v1/journal",{reference:n,client:r,at:o});return s.map(qi)}catch(s){
-if(!(s instanceof K)||s.status!==409)throw s;let i=`409: ${JSON.stringify(n)} is a pending entry: se\
-e lookupPending`;throw Object.assign(new Pt(i),{details:s.details})}}async lookupPending(n,{client:r,
+$a,n,r)}openHolds(n,r={}){return We(r,["at"]),is(this.gateway,Ba,n,r)}async lookup(n,{client:r,at:o}={}){
+try{let{entries:s}=await this.gateway.get("/v1/journal",{reference:n,client:r,at:o});return s.map(Fi)}catch(s){
+if(!(s instanceof G)||s.status!==409)throw s;let i=`409: ${JSON.stringify(n)} is a pending entry: se\
+e lookupPending`;throw Object.assign(new It(i),{details:s.details})}}async lookupPending(n,{client:r,
 at:o}={}){let s=this.started();await s.requireRules([{needs:"a pending entry"}]);let{entries:i}=await s.
 gateway.get("/v1/pending",{reference:n,client:r,at:o});return i.map(({life:c,...u})=>({...u,tags:u.tags??
-{},...qo(c)}))}async query(n,...r){return(await this.gateway.run(n,r)).rows}async rows(n,...r){let{columns:o,
+{},...Lo(c)}))}async query(n,...r){return(await this.gateway.run(n,r)).rows}async rows(n,...r){let{columns:o,
 rows:s}=await this.gateway.run(n,r),i=o.map(({name:u})=>u),c=i.find((u,f)=>i.indexOf(u)<f);if(c!==void 0)
 throw new RangeError(`two columns are named ${JSON.stringify(c)}: rename one with AS`);return s.map(
 u=>Object.fromEntries(i.map((f,h)=>[f,u[h]])))}async queryReceipt(n,...r){let o=typeof n!="string"&&
-n.limited===!0,s=cn(n,r);return this.gateway.retryRead(i=>Ba(i,this.hash,s,o))}async receipt(n){let r=this.
+n.limited===!0,s=cn(n,r);return this.gateway.retryRead(i=>Pa(i,this.hash,s,o))}async receipt(n){let r=this.
 outcomes.filter(o=>Number(o.index)===Number(n));return(await this.agreeingReceipt(n,r)).text}agreeingReceipt(n,r){
-return this.gateway.retryRead(async o=>{let s=await yt(o,this.hash,n);for(let i of r)await aa(o,this.
+return this.gateway.retryRead(async o=>{let s=await yt(o,this.hash,n);for(let i of r)await fa(o,this.
 hash,s.r,i);return s})}async prove(n,r=[],o){if(!n.command)throw new RangeError("the gateway signed \
 this command: verify its receipt instead");let{text:s,r:i}=await this.agreeingReceipt(n.index,[n]),c=tt(
 s,this.hash,r,o);if(!i.result)throw new et("the receipt holds no result",c);return c}follow(n=1,{journal:r,
 pending:o}={}){if(r!==void 0&&r!=="all")throw new TypeError('journal: want "all"');if(o!==void 0&&o!==
-"all")throw new TypeError('pending: want "all"');return Aa(this.gateway,this.hash,n,!!(r??o),!!o)}async proveEntry(n,r=[],o){
+"all")throw new TypeError('pending: want "all"');return Sa(this.gateway,this.hash,n,!!(r??o),!!o)}async proveEntry(n,r=[],o){
 let{text:s,r:i}=await this.agreeingReceipt(n.index,[]),c=Q(i.before,i.entry.index,i.entry)===n.hash;
-return d(c,`entry ${n.index} of the feed is not the ledger's`),tt(s,this.hash,r,o)}};function jf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node 20.16 \
+return d(c,`entry ${n.index} of the feed is not the ledger's`),tt(s,this.hash,r,o)}};function Kf(t,e){if(!globalThis.process?.getBuiltinModule)throw new Error("Scratch needs Node 20.16 \
 or later");let n=process.getBuiltinModule("node:child_process").spawn(t,e),{createInterface:r}=process.
 getBuiltinModule("node:readline"),o=r({input:n.stdout})[Symbol.asyncIterator](),s="",i=a(u=>s=(s+u).
 slice(-2e3),"note");n.on("error",i),n.stdin.on("error",i),n.stderr.on("data",i);let c=new Promise(u=>n.
 on("close",u));return{send:a(u=>{n.stdin.write(u+`
 `)},"send"),async reply(){let{done:u,value:f}=await o.next();if(!u)return JSON.parse(f);throw await c,
-new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a(jf,"spawnG\
-ateway");var cs=class t{constructor(e,n,r){this.gateway=e;this.clients=n;this.newest=r}gateway;clients;newest;static{
+new Error(`the scratch ledger has stopped: ${s}`)},async stop(){n.stdin.end(),await c}}}a(Kf,"spawnG\
+ateway");var ds=class t{constructor(e,n,r){this.gateway=e;this.clients=n;this.newest=r}gateway;clients;newest;static{
 a(this,"Scratch")}static async start(e=["operator"],{program:n="juno"}={}){if(!Array.isArray(e)||!e.
 length)throw new TypeError("want a list of clients");let r=["gateway","--scratch",e.join(","),"--sig\
-n-as",e[0]],o=jf(n,r);return new t(o,e,await o.reply())}get url(){return this.newest.url}get now(){return new Date(
+n-as",e[0]],o=Kf(n,r);return new t(o,e,await o.reply())}get url(){return this.newest.url}get now(){return new Date(
 this.newest.time)}key(e){if(!this.clients.includes(e))throw new RangeError(`there is no client ${e}:\
- want one of ${this.clients.join(", ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return $o(
+ want one of ${this.clients.join(", ")}`);let{readFileSync:n}=process.getBuiltinModule("node:fs");return Bo(
 n(`${this.newest.directory}/keys/${e}.key`,"utf8"))}async ledger(e){return wn.open(this.url,{key:this.
 key(e)})}async advance(e){this.gateway.send(`advance ${Rn(e)}`),this.newest=await this.gateway.reply()}close(){
-return this.gateway.stop()}};export{Hn as Batch,wn as Ledger,Me as Newer,$e as NumberTooOld,He as NumberUsed,Pt as PendingReference,
-K as Problem,V as Refused,cs as Scratch,he as Unavailable,Ge as Unknown,et as UnprovenResult,Bu as credit,
-$u as debit,ir as formats,Rt as goodSignature,Vo as isQueryReceipt,ke as languageOf,$o as readKey,tt as verify,
-Ou as verifyExport,dn as verifyQuery,Se as visible,$ as whole};
+return this.gateway.stop()}};export{Hn as Batch,wn as Ledger,Ue as Newer,$e as NumberTooOld,He as NumberUsed,It as PendingReference,
+G as Problem,V as Refused,ds as Scratch,se as Unavailable,je as Unknown,et as UnprovenResult,Cu as credit,
+Iu as debit,ir as formats,Rt as goodSignature,Yo as isQueryReceipt,ke as languageOf,Bo as readKey,tt as verify,
+ku as verifyExport,dn as verifyQuery,Se as visible,$ as whole};
 /*! Bundled license information:
 
 @noble/curves/utils.js:

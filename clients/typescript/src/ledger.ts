@@ -23,8 +23,8 @@ import { UnprovenResult, verify } from "./receipt.ts";
 import { Limit } from "./retries.ts";
 import { requireRules, RULES_ATOMIC, RULES_JOURNAL, RULES_PARTIES } from "./rules.ts";
 import { COMMAND, sign, type Key } from "./signatures.ts";
-import { ATOMIC_HEAD, farAhead, keyedTexts, LONG_BATCH_MIN } from "./signed_batches.ts";
-import { signBatch, submitBatchOnce } from "./signed_batches.ts";
+import { ATOMIC_HEAD, EACH_HEAD, farAhead, keyedTexts, LONG_BATCH_MIN } from "./signed_batches.ts";
+import { firstTexts, signBatch, submitBatchOnce, submitEachOnce } from "./signed_batches.ts";
 import { newCallTag, newIdempotencyKey, random64, submitOnce } from "./submission.ts";
 import { untilKnown, type Outcome } from "./submission.ts";
 import { tryCommand, type Trial } from "./trials.ts";
@@ -154,7 +154,10 @@ export class Ledger extends Commands<Promise<Outcome>> {
     const taken = () => proveTaken(gateway, this.hash, payload);
     const once = payload[0] === ATOMIC_HEAD ? submitBatchOnce : submitOnce;
     const attempt = () => once(gateway, payload, taken);
-    const outcome = await untilKnown(attempt, gateway.limit, unknown, tries);
+    return this.remember(await untilKnown(attempt, gateway.limit, unknown, tries));
+  }
+
+  private remember(outcome: Outcome): Outcome {
     if (this.outcomes.push({ ...outcome }) > OUTCOMES_KEPT) this.outcomes.shift();
     return outcome;
   }
@@ -168,7 +171,7 @@ export class Ledger extends Commands<Promise<Outcome>> {
   }
 
   /** Repeats an attempt, which signs and submits what begins with text, as send describes. */
-  private async renumbering(text: string, attempt: () => Promise<Outcome>): Promise<Outcome> {
+  private async renumbering<T>(text: string, attempt: () => Promise<T>): Promise<T> {
     for (let signed = 1; ; signed++) {
       const lag = signed === 1 ? NUMBERS_LAG_MAX : 0n;
       if (this.key) await this.skipUsedNumbers(lag).catch(() => {}); // submit reports failures
@@ -232,6 +235,35 @@ export class Ledger extends Commands<Promise<Outcome>> {
         throw err instanceof Problem && err.status === 409 ? new NumberUsed(err.message) : err;
       });
     return this.turns.take(false, this.gateway.limit, () => this.renumbering("", attempt));
+  }
+
+  /** Is send for a batch of independent commands with keys. It may leave out the last ones. */
+  private sendFirst(key: Key, texts: string[]): Promise<Outcome[]> {
+    const { gateway, numbers } = this;
+    const attempt = () => {
+      const payload = signBatch(key, this.hash, numbers.next, texts, EACH_HEAD);
+      numbers.next += BigInt(texts.length);
+      const once = () => submitEachOnce(gateway, payload, texts.length);
+      return untilKnown(once, gateway.limit, (cause) => new Unknown(new Uint8Array(), cause));
+    };
+    return this.turns.take(false, gateway.limit, () => this.renumbering(texts[0]!, attempt));
+  }
+
+  /** Adds the outcome of each command to an empty list, as soon as it is known. */
+  private async sendEach(texts: string[], outcomes: Outcome[]): Promise<void> {
+    const key = this.cosigners.length ? undefined : this.key; // a batch has no cosigners
+    let most = texts.length;
+    try {
+      while (key && outcomes.length < texts.length) {
+        const known = await this.sendFirst(key, firstTexts(texts.slice(outcomes.length), most));
+        outcomes.push(...known.map((outcome) => this.remember(outcome)));
+        most = 2 * known.length;
+      }
+    } catch (err) {
+      // A gateway of an earlier release answers so.
+      if (!(err instanceof Problem && [400, 403, 404].includes(err.status))) throw err;
+    }
+    for (const text of texts.slice(outcomes.length)) outcomes.push(await this.send(text));
   }
 
   private async requireRules(all: readonly Pick<Write, "needs" | "rules">[]) {
@@ -326,10 +358,9 @@ export class Ledger extends Commands<Promise<Outcome>> {
         const claim = await call.send(writes.withKey("(now)", key));
         if (claim.code === "E-IDEMPOTENCY") return all.map(() => claim);
       }
-      for (const [i, { text }] of all.entries()) {
-        // No key of a caller has a space.
-        outcomes.push(await call.send(writes.withKey(text, `${key} ${i}`)));
-      }
+      // No key of a caller has a space.
+      const texts = all.map(({ text }, i) => writes.withKey(text, `${key} ${i}`));
+      await call.sendEach(texts, outcomes);
     } catch (err) {
       if (!outcomes.length && !(err instanceof Unknown)) throw err;
       throw new Unknown(new Uint8Array(), err, key);

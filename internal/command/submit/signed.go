@@ -1,23 +1,31 @@
 package submit
 
 import (
+	"bytes"
 	"fmt"
 
 	"juno"
 )
 
-// A signed atomic batch travels wherever the payload of a signed command does, and its first
-// command stands for it. Its bytes are those of its head, and then each command as a byte string.
-// The version of the head tells the two apart.
+// A signed batch travels wherever the payload of a signed command does, and its first command
+// stands for it. Its bytes are those of its head, and then each command as a byte string. The head
+// of a batch that is not atomic begins like a command, so a mark precedes it.
 
-const atomicHeadVersion = 2
+const independentMark, atomicHeadVersion = 0, 2
 
-// IsSignedBatch reports whether a payload is to be read as a signed atomic batch.
-func IsSignedBatch(payload []byte) bool {
-	return len(payload) > 0 && payload[0] == atomicHeadVersion
+// IsSignedBatch reports whether a payload is to be read as a signed batch.
+func IsSignedBatch(payload []byte) bool { return IsAtomic(payload) || IsIndependent(payload) }
+
+// IsAtomic is IsSignedBatch for an atomic batch.
+func IsAtomic(payload []byte) bool { return len(payload) > 0 && payload[0] == atomicHeadVersion }
+
+// IsIndependent is IsSignedBatch for a batch of independent commands.
+func IsIndependent(payload []byte) bool {
+	const headVersion = 1
+	return bytes.HasPrefix(payload, []byte{independentMark, headVersion})
 }
 
-// SignerOf returns the key and the first request number of a signed command or atomic batch.
+// SignerOf returns the key and the first request number of a signed command or batch.
 func SignerOf(payload []byte) (juno.KeyID, juno.RequestID, error) {
 	if IsSignedBatch(payload) {
 		h, _, err := readHead(juno.NewDecoder(payload), payload)
@@ -27,7 +35,7 @@ func SignerOf(payload []byte) (juno.KeyID, juno.RequestID, error) {
 	return c.Key, c.Request, err
 }
 
-// ParseSignedBatch returns the head and the commands of a signed atomic batch, which share the
+// ParseSignedBatch returns the head and the commands of a signed batch, which share the
 // memory of the payload. It checks that they belong together, but not the signature.
 func ParseSignedBatch(payload []byte) (Unit, error) {
 	d := juno.NewDecoder(payload)
@@ -50,7 +58,11 @@ func ParseSignedBatch(payload []byte) (Unit, error) {
 
 // readHead reads the head that the payload of a new decoder begins with, and returns its bytes too.
 func readHead(d *juno.Decoder, payload []byte) (juno.BatchHead, []byte, error) {
-	d.Version(atomicHeadVersion, "batch head")
+	if IsIndependent(payload) {
+		d.U8()
+	}
+	start := d.Offset()
+	d.U8() // the version, which ParseBatchHead checks
 	d.Fixed(juno.KeyIDBytes)
 	d.Uvarint()
 	d.Uvarint()
@@ -59,7 +71,7 @@ func readHead(d *juno.Decoder, payload []byte) (juno.BatchHead, []byte, error) {
 	if err := d.Err(); err != nil {
 		return juno.BatchHead{}, nil, fmt.Errorf("batch head: %w", err)
 	}
-	head := payload[:d.Offset()]
+	head := payload[start:d.Offset()]
 	h, err := juno.ParseBatchHead(head)
 	return h, head, err
 }

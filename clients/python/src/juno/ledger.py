@@ -40,7 +40,7 @@ from .errors import (
 )
 from .feed import follow_log
 from .formats import chain_hash, read_genesis
-from .gateway import Gateway, question_body, retry_read, with_warnings
+from .gateway import Fetched, Gateway, question_body, retry_read, with_warnings
 from .journal import Balance, JournalEntry, NewEntry, balance_of, journal_entry_of
 from .language import is_idempotent, only_language_of
 from .lists import (
@@ -61,11 +61,14 @@ from .rules import RULES_ATOMIC, RULES_JOURNAL, RULES_PARTIES, require_atomic
 from .signatures import COMMAND, read_key, to_be_signed
 from .signed_batches import (
     ATOMIC_HEAD,
+    EACH_HEAD,
     LONG_BATCH_MIN,
     far_ahead,
+    first_texts,
     keyed_texts,
     sign_batch,
     submit_batch_once,
+    submit_each_once,
 )
 from .submission import Outcome, new_call_tag, submit_once, until_known
 from .timeouts import checked_timeout, deadline_after
@@ -191,7 +194,7 @@ class Ledger(Gateway, Commands[Outcome]):
         with deadline_after(self._timeout), self._turns.take(alone=False):
             return self._renumbering(text, lambda: self.submit(self.sign(text), tries))
 
-    def _renumbering(self, text: str, attempt: Callable[[], Outcome]) -> Outcome:
+    def _renumbering(self, text: str, attempt: Callable[[], Fetched]) -> Fetched:
         """Repeats an attempt, which signs and submits what begins with text, as send describes."""
         lag, signed = NUMBERS_LAG_MAX, 0
         while True:
@@ -269,6 +272,35 @@ class Ledger(Gateway, Commands[Outcome]):
 
         with deadline_after(self._timeout), self._turns.take(alone=False):
             return self._renumbering("", attempt)
+
+    def _send_first(self, signer: tuple[Any, bytes], texts: Sequence[str]) -> list[Outcome]:
+        """Is send for a batch of independent commands with keys. It may leave out the last ones."""
+
+        def attempt() -> list[Outcome]:
+            first, tag = self._numbers.take(len(texts)), new_call_tag()
+            payload = sign_batch(signer, self.hash, first, tag, texts, EACH_HEAD)
+            once = functools.partial(submit_each_once, self, payload, len(texts))
+            return until_known(once, None, Unknown(b""))
+
+        with self._turns.take(alone=False):
+            outcomes = self._renumbering(texts[0], attempt)
+        self._outcomes.extend(outcome.copy() for outcome in outcomes)
+        return outcomes
+
+    def _send_each(self, texts: Sequence[str], outcomes: list[Outcome]) -> None:
+        """Adds the outcome of each command to an empty list, as soon as it is known."""
+        # A batch has no cosigners, and could not repeat just some of the caller's numbers.
+        signer, most = None if self._cosigners or self._numbers.explicit else self.key, len(texts)
+        try:
+            while signer and len(outcomes) < len(texts):
+                known = self._send_first(signer, first_texts(texts[len(outcomes) :], most))
+                outcomes += known
+                most = 2 * len(known)
+        except Problem as err:
+            if err.status not in (400, 403, 404):  # as from a gateway of an earlier release
+                raise
+        for text in texts[len(outcomes) :]:
+            outcomes.append(self.send(text))
 
     def _require_rules(self, what: str, least: int) -> None:
         if what and least not in self._rules and require_atomic(self, what, least):
@@ -355,8 +387,8 @@ class Ledger(Gateway, Commands[Outcome]):
                     claim = self.send(in_group(f"Group key {quote(key)}", "(now)"))
                     if claim.get("code") == "E-IDEMPOTENCY":
                         return [claim] * len(writes)
-                for i, write in enumerate(writes):  # no key of a caller has a space
-                    outcomes.append(self.send(write.with_key(f"{key} {i}")))
+                # No key of a caller has a space.
+                self._send_each([w.with_key(f"{key} {i}") for i, w in enumerate(writes)], outcomes)
             except (Unknown, Problem, *LOST) as err:
                 if outcomes or isinstance(err, Unknown):
                     raise Unknown(b"", key) from err
