@@ -286,7 +286,8 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 	text := r.text(column)
 	switch {
 	case !slices.ContainsFunc(r.columns, func(c WrittenColumn) bool { return c.Name == column }):
-		if v.Kind != Null {
+		// Rails sets updated_at unasked. The ledger overrides it, as a trigger would.
+		if v.Kind != Null && column != "updated_at" {
 			err = errors.New("the ledger fills this column")
 		}
 	case column == "amount":

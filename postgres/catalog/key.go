@@ -5,33 +5,75 @@ import (
 	"strconv"
 	"strings"
 
+	"juno"
 	"juno/internal/sql/texts"
 )
 
-// key adds the constraint that some columns tell the rows of a table apart, and its index. kind is
-// "p" for a primary key, "u" for one whose columns can be NULL.
+// The kinds of unique indexes. The first two are values of pg_constraint.contype.
+const (
+	primaryKey = "p"
+	uniqueKey  = "u" // its columns can be NULL
+	// conflictTarget has no constraint: an INSERT observes it, but rows may repeat its value, as
+	// two clients may use one reference. PostgreSQL calls that invalid, and does not dump it.
+	conflictTarget = "conflict"
+)
+
+// keys adds the keys of a table. A payment has no position before its commit, so an ORM has to know
+// it by its id. Nodes of earlier releases have none.
+func (b *builder) keys(r *relation, t *juno.TableInfo) {
+	id := r.writable.ID
+	if r.place(id) < 0 {
+		b.key(r, t.Key, primaryKey)
+		b.key(r, t.Unique, uniqueKey)
+		return
+	}
+	b.key(r, []string{id}, primaryKey)
+	b.key(r, t.Key, uniqueKey)
+	for _, column := range r.writable.Conflicts {
+		if column != id && r.place(column) >= 0 {
+			b.index(r, r.name+"_"+column+"_idx", []string{column}, conflictTarget)
+		}
+	}
+}
+
+// place returns the position of a column, from 0, or -1.
+func (r *relation) place(column string) int {
+	return slices.IndexFunc(r.columns, func(a attribute) bool { return a.name == column })
+}
+
+// spell returns the numbers of some columns, and their names as a definition lists them.
+func (r *relation) spell(key []string) (places []string, list string) {
+	var quoted []string
+	for _, column := range key {
+		places = append(places, strconv.Itoa(r.place(column)+1))
+		quoted = append(quoted, texts.QuoteIdent(column))
+	}
+	return places, "(" + strings.Join(quoted, ", ") + ")"
+}
+
+// equatesNulls reports whether a key needs NULLS NOT DISTINCT, which Rails before 7.1 cannot read.
+func (r *relation) equatesNulls(key []string, kind string) bool {
+	return kind == uniqueKey && slices.ContainsFunc(key, func(column string) bool {
+		return !r.columns[r.place(column)].notNull
+	})
+}
+
+// key adds the constraint that some columns tell the rows of a table apart, and its index.
 func (b *builder) key(r *relation, key []string, kind string) {
 	if key == nil {
 		return
 	}
-	name, definition := r.name+"_pkey", "PRIMARY KEY ("
-	if kind == "u" {
-		name, definition = r.name+"_"+strings.Join(key, "_")+"_key", "UNIQUE NULLS NOT DISTINCT ("
+	name, definition := r.name+"_pkey", "PRIMARY KEY "
+	if kind == uniqueKey {
+		name, definition = r.name+"_"+strings.Join(key, "_")+"_key", "UNIQUE "
 	}
-	index := relation{
-		oid: b.oid("index " + r.schema + "." + name), schema: r.schema, name: name, kind: "i",
-		namespace: r.namespace,
+	distinct := map[string]any{uniqueKey: "YES"}[kind]
+	if r.equatesNulls(key, kind) {
+		definition, distinct = definition+"NULLS NOT DISTINCT ", "NO"
 	}
+	index := b.index(r, name, key, kind)
 	constraint := b.oid("constraint " + r.schema + "." + name)
-	var places, quoted []string
 	for i, column := range key {
-		place := slices.IndexFunc(r.columns, func(a attribute) bool { return a.name == column })
-		a := r.columns[place]
-		a.notNull = false
-		index.columns = append(index.columns, a)
-		places = append(places, strconv.Itoa(place+1))
-		quoted = append(quoted, texts.QuoteIdent(column))
-		b.define("column", index.oid, i+1, texts.QuoteIdent(column))
 		b.insert("information_schema.key_column_usage", row{
 			"constraint_schema": r.schema, "constraint_name": name, "table_schema": r.schema,
 			"table_name": r.name, "column_name": column, "ordinal_position": i + 1,
@@ -41,24 +83,32 @@ func (b *builder) key(r *relation, key []string, kind string) {
 			"constraint_schema": r.schema, "constraint_name": name,
 		})
 	}
-	b.index(r, &index, places, kind)
+	places, columns := r.spell(key)
 	b.insert("pg_constraint", row{
 		"oid": constraint, "conname": name, "connamespace": r.namespace, "contype": kind,
-		"convalidated": true, "conrelid": r.oid, "conindid": index.oid, "conislocal": true,
+		"convalidated": true, "conrelid": r.oid, "conindid": index, "conislocal": true,
 		"connoinherit": true, "conkey": "{" + strings.Join(places, ",") + "}", "confupdtype": " ",
 		"confdeltype": " ", "confmatchtype": " ",
 	})
 	b.insert("information_schema.table_constraints", row{
 		"constraint_schema": r.schema, "constraint_name": name, "table_schema": r.schema,
 		"table_name":      r.name,
-		"constraint_type": map[string]string{"p": "PRIMARY KEY", "u": "UNIQUE"}[kind],
+		"constraint_type": map[string]string{primaryKey: "PRIMARY KEY", uniqueKey: "UNIQUE"}[kind],
 		"is_deferrable":   "NO", "initially_deferred": "NO", "enforced": "YES",
-		"nulls_distinct": map[string]any{"u": "NO"}[kind],
+		"nulls_distinct": distinct,
 	})
-	columns := strings.Join(quoted, ", ") + ")"
 	b.define("constraint", constraint, 0, definition+columns)
-	before, after := "CREATE UNIQUE INDEX "+texts.QuoteIdent(name)+" ON ", " USING btree ("+columns
-	if kind == "u" {
+}
+
+// index adds a unique index, and returns its oid.
+func (b *builder) index(r *relation, name string, key []string, kind string) uint32 {
+	index := &relation{
+		oid: b.oid("index " + r.schema + "." + name), schema: r.schema, name: name, kind: "i",
+		namespace: r.namespace,
+	}
+	places, columns := r.spell(key)
+	before, after := "CREATE UNIQUE INDEX "+texts.QuoteIdent(name)+" ON ", " USING btree "+columns
+	if r.equatesNulls(key, kind) {
 		after += " NULLS NOT DISTINCT"
 	}
 	table := texts.QuoteIdent(r.schema) + "." + texts.QuoteIdent(r.name)
@@ -68,28 +118,27 @@ func (b *builder) key(r *relation, key []string, kind string) {
 	b.insert("pg_indexes", row{
 		"schemaname": r.schema, "tablename": r.name, "indexname": name, "indexdef": text,
 	})
-}
-
-// index adds the index of a key.
-func (b *builder) index(r, index *relation, places []string, kind string) {
 	b.insert("pg_class", row{
 		"oid": index.oid, "relname": index.name, "relnamespace": r.namespace, "relowner": ownerOID,
 		"relam": 403, "relfilenode": index.oid, "relnatts": len(places), "relpersistence": "p",
 		"relpages": 1, "relkind": "i", "relispopulated": true, "relreplident": "n",
 	})
-	for i, a := range index.columns {
-		b.attribute(index, i+1, a)
-	}
 	zeros := strings.TrimSpace(strings.Repeat("0 ", len(places)))
 	var collations []string
-	for _, a := range index.columns {
+	for i, column := range key {
+		a := r.columns[r.place(column)]
+		a.notNull = false
+		b.attribute(index, i+1, a)
+		b.define("column", index.oid, i+1, texts.QuoteIdent(column))
 		collations = append(collations, a.typ.Field("typcollation"))
 	}
 	b.insert("pg_index", row{
 		"indexrelid": index.oid, "indrelid": r.oid, "indnatts": len(places),
-		"indnkeyatts": len(places), "indisunique": true, "indnullsnotdistinct": kind == "u",
-		"indisprimary": kind == "p", "indimmediate": true, "indisvalid": true, "indisready": true,
+		"indnkeyatts": len(places), "indisunique": true,
+		"indisprimary": kind == primaryKey, "indimmediate": true, "indisready": true,
 		"indislive": true, "indkey": strings.Join(places, " "), "indoption": zeros,
 		"indcollation": strings.Join(collations, " "), "indclass": zeros,
+		"indisvalid": kind != conflictTarget, "indnullsnotdistinct": r.equatesNulls(key, kind),
 	})
+	return index.oid
 }

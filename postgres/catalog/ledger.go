@@ -1,12 +1,12 @@
 package catalog
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
 	"juno"
 	"juno/internal/command/journal"
+	"juno/internal/sql/schema"
 	"juno/postgres/system"
 )
 
@@ -19,6 +19,7 @@ type relation struct {
 	indexed      bool
 	doc          string
 	columns      []attribute
+	writable     schema.Writable
 }
 
 // attribute is a column of a relation.
@@ -81,7 +82,7 @@ func typeNamed(name string) *system.Type {
 func (b *builder) ledgerTable(t *juno.TableInfo, namespaces map[string]uint32) {
 	r := relation{
 		oid: b.oid("table " + t.Name), schema: "public", name: t.Name, kind: "r", doc: t.Doc,
-		indexed: t.Key != nil || t.Unique != nil,
+		indexed: t.Key != nil || t.Unique != nil, writable: schema.WritableOf(t.Name),
 	}
 	if module, name, found := strings.Cut(t.Name, "."); found {
 		r.schema, r.name = module, name
@@ -116,20 +117,7 @@ func (b *builder) ledgerTable(t *juno.TableInfo, namespaces map[string]uint32) {
 		}
 		b.insert(statistics, values)
 	}
-	primary, unique := keysOf(t)
-	b.key(&r, primary, "p")
-	b.key(&r, unique, "u")
-}
-
-// keysOf returns the primary key of a table, and its unique columns. A payment has no position
-// before its commit, so an ORM has to know it by its id. Nodes of earlier releases have none.
-func keysOf(t *juno.TableInfo) (primary, unique []string) {
-	const id = "payment_id"
-	isID := func(c juno.ColumnInfo) bool { return c.Name == id }
-	if t.Name == "transfers" && slices.ContainsFunc(t.Columns, isID) {
-		return []string{id}, t.Key
-	}
-	return t.Key, t.Unique
+	b.keys(&r, t)
 }
 
 // relation adds a table with its columns, and the type of its rows.
@@ -157,7 +145,7 @@ func (b *builder) relation(r *relation) {
 	kind := map[string]string{"r": "BASE TABLE", "v": "VIEW"}[r.kind]
 	b.insert("information_schema.tables", row{
 		"table_schema": r.schema, "table_name": r.name, "table_type": kind,
-		"is_insertable_into": yesNo(r.kind == "r"), "is_typed": "NO",
+		"is_insertable_into": yesNo(r.writable.Given != nil), "is_typed": "NO",
 	})
 	for _, table := range []string{"table_privileges", "role_table_grants"} {
 		b.insert("information_schema."+table, row{
@@ -224,7 +212,8 @@ func informationColumn(r *relation, place int, a attribute) row {
 		"ordinal_position": place, "is_nullable": yesNo(!a.notNull), "data_type": typ,
 		"udt_schema": "pg_catalog", "udt_name": a.typ.Name, "dtd_identifier": strconv.Itoa(place),
 		"is_self_referencing": "NO", "is_identity": "NO", "identity_cycle": "NO",
-		"is_generated": "NEVER", "is_updatable": yesNo(r.kind == "r"),
+		// Tools that copy a table leave out generated columns, so only is_updatable tells them.
+		"is_generated": "NEVER", "is_updatable": yesNo(r.writable.Takes(a.name)),
 	}
 	if strings.HasPrefix(a.typ.Name, "_") {
 		values["data_type"] = "ARRAY"

@@ -109,12 +109,14 @@ func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
 	if o.Replayed {
 		o.Result.Value = it.ownValue(o.Result.Value)
 	}
-	for _, row := range it.rows {
+	for n, row := range it.rows {
 		values := r.write.Row(row, &o)
 		for i, c := range r.write.Returning {
 			unknown := r.Buffered && (c.Of == "status" || c.Of == "replayed")
 			if unknown || c.Of == "request" && o.Request == 0 {
 				values[i] = juno.Value{}
+			} else if c.Of == "op" && it.placedBy(&o) {
+				values[i] = juno.IntegerValue(int64(op + it.earlierRows() + n))
 			} else if values[i].Kind == juno.Null {
 				if text := generated(c.Of, it, &o, op, client); text != "" {
 					values[i] = juno.TextValue(text)
@@ -170,6 +172,21 @@ func (r *Result) sorted() *Result {
 	return r
 }
 
+// placedBy reports whether an outcome says where the item is in the log. After a replay, the first
+// use of a reference may be anywhere in its command.
+func (it *item) placedBy(o *juno.Outcome) bool {
+	return o.Err == nil && !isRefused(*o) && o.Index != 0 &&
+		(!o.Replayed || it.entry == nil || it.unnamed)
+}
+
+// earlierRows counts the postings that earlier statements gave to the item's entry.
+func (it *item) earlierRows() int {
+	if !it.postings {
+		return 0
+	}
+	return len(it.entry.Postings) - len(it.rows)
+}
+
 // generated returns the value of a column that a row did not give, "" for NULL.
 func generated(column string, it *item, o *juno.Outcome, op int, client string) string {
 	switch {
@@ -178,9 +195,8 @@ func generated(column string, it *item, o *juno.Outcome, op int, client string) 
 		return client
 	case column == "payment_id" && it.id != "" && (!o.Replayed || it.entry == nil || it.unnamed):
 		return it.id
-	case (column == "transfer_id" || column == "payment_id") && o.Index != 0 &&
-		(!o.Replayed || it.entry == nil || it.unnamed):
-		return fmt.Sprintf("%d.%d", o.Index, op) // the first use of a reference may be anywhere
+	case (column == "transfer_id" || column == "payment_id") && it.placedBy(o):
+		return fmt.Sprintf("%d.%d", o.Index, op)
 	case it.entry == nil:
 	case column == "reference":
 		return it.entry.Reference
@@ -211,7 +227,7 @@ func ReturnsAll(w *juno.Write) bool {
 // needsCommit returns a column of RETURNING that only a commit knows, "" if there is none.
 func needsCommit(w *juno.Write) string {
 	for _, r := range w.Returning {
-		if r.Of == "transfer_id" || slices.ContainsFunc(juno.ReturnedColumns,
+		if r.Of == "transfer_id" || r.Of == "op" || slices.ContainsFunc(juno.ReturnedColumns,
 			func(c juno.ColumnInfo) bool { return c.Name == r.Of }) {
 			return r.Of
 		}

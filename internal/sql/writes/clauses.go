@@ -7,18 +7,17 @@ import (
 	"juno"
 	"juno/internal/command/written"
 	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
 )
 
 // The clauses of an INSERT that ORMs write: DEFAULT, ON CONFLICT, and RETURNING of columns that the
 // statement does not give.
 
-// checkGenerated refuses a column that the ledger generates, unless every row says DEFAULT or NULL.
-// Tags, ids and currencies that no row gives count as such a column, which RETURNING * leaves out.
-func (p *parser) checkGenerated() {
-	for i, kind := range p.kinds {
-		name := p.write.Columns[i]
-		optional := name == "tags" || name == "payment_id" || name == "currencies"
-		if kind != juno.Null && !optional {
+// noteOmitted lets tags, ids and currencies count as generated columns, which RETURNING * leaves
+// out, if every row says DEFAULT or NULL.
+func (p *parser) noteOmitted() {
+	for i, name := range p.write.Columns {
+		if name != "tags" && name != "payment_id" && name != "currencies" {
 			continue
 		}
 		rows := p.values()
@@ -31,25 +30,13 @@ func (p *parser) checkGenerated() {
 		})
 		if !given {
 			p.kinds[i] = juno.Null
-		} else if kind == juno.Null {
-			p.failUnwritten(p.columns[i])
 		}
 	}
 }
 
-func (p *parser) failUnwritten(column parse.Ident) {
-	fail(column.Start, "it takes "+p.writtenColumns(), "%s of %s cannot be written", column.Text,
-		p.write.Into)
-}
-
-// uniqueColumns are those that ON CONFLICT can name.
-var uniqueColumns = map[string][]string{
-	"accounts": {"name"}, "postings": {"reference"}, "transfers": {"reference", "payment_id"},
-}
-
 // onConflict reads CONFLICT [(key)] DO NOTHING, after ON.
 func (p *parser) onConflict() {
-	keys := uniqueColumns[p.write.Into]
+	keys := p.table.Conflicts
 	hint := "ON CONFLICT (" + keys[0] + ") DO NOTHING"
 	p.WantWord("conflict")
 	if p.Symbol("(") {
@@ -69,17 +56,11 @@ func (p *parser) onConflict() {
 
 // returnedByName lists what RETURNING can name although * leaves it out.
 func (p *parser) returnedByName() []juno.ColumnInfo {
-	if p.write.Into == "accounts" {
-		return nil
-	}
-	names := []string{"memo", "reference", "date", "actor"}
-	if p.write.Into == "transfers" {
-		names = append(names, "transfer_id", "payment_id")
-	}
 	var all []juno.ColumnInfo
-	for _, name := range names {
+	t := schema.Ledger(p.write.Into)
+	for _, name := range p.table.Returned {
 		if i := slices.Index(p.write.Columns, name); i < 0 || p.kinds[i] == juno.Null {
-			all = append(all, juno.ColumnInfo{Name: name, Kind: juno.Text})
+			all = append(all, juno.ColumnInfo{Name: name, Kind: t.Columns[t.Column(name)].Kind})
 		}
 	}
 	return all

@@ -32,7 +32,7 @@ func (p *parser) insert() {
 	}
 	p.head[1] = p.Peek().Start
 	p.query = p.ReadInsertedAfter(with)
-	p.checkGenerated()
+	p.noteOmitted()
 	if p.Word("on") {
 		p.onConflict()
 	}
@@ -49,7 +49,8 @@ func (p *parser) into() {
 		table = &parse.Ident{Text: module.Text + "." + table.Text, Start: module.Start}
 	}
 	p.write.Into = strings.ToLower(table.Text)
-	if juno.WrittenTables[p.write.Into] == nil {
+	p.table = schema.WritableOf(p.write.Into)
+	if p.table.Given == nil {
 		fail(table.Start, "INSERT INTO transfers moves money, INSERT INTO accounts makes accounts",
 			"%s cannot be written: it follows from the log", table.Text)
 	}
@@ -58,23 +59,24 @@ func (p *parser) into() {
 	}
 	if !p.IsSymbol(0, "(") {
 		fail(p.Peek().Start, "INSERT INTO "+p.write.Into+" ("+
-			p.writtenColumns()+") VALUES …",
+			givenNames(p.table)+") VALUES …",
 			"the columns have to be named")
 	}
 }
 
-// writtenColumns lists the columns of the table that an INSERT can give.
-func (p *parser) writtenColumns() string {
+// givenNames lists the columns of the table that an INSERT can give.
+func givenNames(table schema.Writable) string {
 	var names []string
-	for _, c := range juno.WrittenTables[p.write.Into] {
+	for _, c := range table.Given {
 		names = append(names, c.Name)
 	}
 	return strings.Join(names, ", ")
 }
 
-// columnList reads the names of the columns, after their bracket.
+// columnList reads the names of the columns, after their bracket. Tools also name those that the
+// ledger fills, and bind NULL, which Write.Add checks.
 func (p *parser) columnList() {
-	table := juno.WrittenTables[p.write.Into]
+	table := p.table.Given
 	p.columns = p.NameList()
 	for _, c := range p.columns {
 		i := slices.IndexFunc(table, func(w juno.WrittenColumn) bool {
@@ -85,7 +87,8 @@ func (p *parser) columnList() {
 		case i >= 0:
 			column = table[i]
 		case schema.Ledger(p.write.Into).Column(column.Name) < 0:
-			p.failUnwritten(c)
+			fail(c.Start, "it takes "+givenNames(p.table), "%s of %s cannot be written", c.Text,
+				p.write.Into)
 		}
 		if slices.Contains(p.write.Columns, column.Name) {
 			fail(c.Start, "", "%s is there twice", c.Text)
@@ -206,11 +209,14 @@ func add(w *juno.Write, row []*parse.Expr, cells []juno.Value) {
 	if err == nil {
 		return
 	}
-	at, cell := row[0].Start, (*juno.CellError)(nil)
+	at, hint, cell := row[0].Start, "", (*juno.CellError)(nil)
 	if errors.As(err, &cell) {
 		at = row[slices.Index(w.Columns, cell.Column)].Start
+		if table := schema.WritableOf(w.Into); !table.Takes(cell.Column) {
+			hint = w.Into + " takes " + givenNames(table)
+		}
 	}
-	fail(at, "", "%v", err)
+	fail(at, hint, "%v", err)
 }
 
 // values returns the rows of a VALUES that has nothing but rows, and nil for all other queries.

@@ -14,6 +14,7 @@ import (
 	"juno"
 	"juno/internal/command"
 	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
 )
 
 // Is reports whether a statement is an INSERT or a CALL.
@@ -83,7 +84,8 @@ func (s *statement) newWrite() *juno.Write {
 type parser struct {
 	*parse.Parser
 	*statement
-	columns []parse.Ident // of an INSERT
+	table   schema.Writable // of an INSERT
+	columns []parse.Ident   // likewise
 }
 
 // read parses a statement, unless it has been parsed recently.
