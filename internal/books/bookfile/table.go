@@ -39,26 +39,28 @@ type tableReader struct {
 	table Table
 }
 
-// ReadTable reads the bytes of a CSV or TSV file. Unlike [Open], it needs no date and no amount.
+// ReadTable reads the bytes of a CSV, TSV or xlsx file. Unlike [Open], it needs no date and no
+// amount.
 func ReadTable(ctx context.Context, content []byte, o TableOptions) (_ *Table, err error) {
-	if bytes.HasPrefix(content, []byte("PK\x03\x04")) || refuseOtherFormats(content) != nil {
-		return nil, errors.New("the file is not CSV or TSV text: save it as CSV")
+	if err := refuseOtherFormats(content); err != nil {
+		return nil, err
 	}
 	f := &File{options: o.shared, rows: spool{ctx: ctx}, headWidths: map[int]int{}}
-	f.options.inSQL = true
+	f.options.inSQL, f.workbook = true, bytes.HasPrefix(content, []byte("PK\x03\x04"))
 	defer func() { err = errors.Join(err, f.Close()) }()
 	t := &tableReader{File: f, given: o}
 	data := io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content)))
 	for _, step := range []func() error{
-		func() error { return f.readText(data, t.separatorOf) },
+		func() error { return t.readRows(data) },
 		func() error { return f.hash(data) },
 		f.rows.finish, t.load, t.cutTitle, t.cutHeader, t.cutFooter, f.checkStrayQuotes, t.fill,
-		t.chooseTypes, t.checkTotals, t.noteDoubts,
+		t.checkSheet, t.chooseTypes, t.checkTotals, t.noteDoubts,
 	} {
 		if err := step(); err != nil {
 			return nil, err
 		}
 	}
+	t.removeMarks()
 	t.table.Warnings, t.table.Digest = f.Notes, f.Digest
 	return &t.table, nil
 }
@@ -111,8 +113,7 @@ func (t *tableReader) load() error {
 			return err
 		}
 		declaration := i == 0 && strings.HasPrefix(strings.ToLower(r.raw(0)), "sep=")
-		skipped := t.given.skip != nil && r.line <= *t.given.skip
-		if !declaration && !skipped && !t.given.omitted[r.line] {
+		if !declaration && !t.given.leavesOut(r.line) {
 			t.data = append(t.data, r)
 		}
 	}
@@ -162,7 +163,7 @@ func (t *tableReader) cutHeader() error {
 	}
 	header, taken := row{cells: t.header}, map[string]bool{}
 	for i := range min(width, used) {
-		base := strings.Join(strings.Fields(header.raw(i)), " ")
+		base := strings.Join(strings.Fields(header.text(i)), " ")
 		if base == "" {
 			base = "column" + strconv.Itoa(i+1)
 		}

@@ -39,6 +39,9 @@ func (t *tableReader) noteDoubts() error {
 }
 
 func (t *tableReader) noteGuessedEncoding() error {
+	if t.workbook {
+		return nil
+	}
 	sample, err := t.decoded.guessedWords()
 	if sample == "" {
 		return err

@@ -95,5 +95,5 @@ func misreadBySQL(cell string, mark int) (numberText, bool) {
 		return numberText{}, false
 	}
 	n, ok := lexQuantity(cell)
-	return n, ok && n.fits(mark) && n.unit == "" && n.side == noSide
+	return n, ok && !n.typed && n.fits(mark) && n.unit == "" && n.side == noSide
 }

@@ -37,7 +37,7 @@ func (l *optionList) has(item string) bool {
 // Set sets an option by its name in SQL.
 func (o *TableOptions) Set(name, value string) (err error) {
 	switch name {
-	case "decimal", "encoding", "date_order":
+	case "decimal", "encoding", "date_order", "sheet":
 		err = o.shared.Set(strings.ReplaceAll(name, "_", "-"), value)
 	case "delim":
 		runes := []rune(strings.ReplaceAll(value, `\t`, "\t"))
@@ -62,7 +62,7 @@ func (o *TableOptions) Set(name, value string) (err error) {
 		err = o.omit(value)
 	default:
 		err = errors.New("no such option: there are delim, decimal, date_order, encoding, " +
-			"header, skip, footer, omit, nullstr, numeric and text")
+			"header, skip, footer, omit, nullstr, numeric, text and sheet")
 	}
 	return err
 }
@@ -76,6 +76,10 @@ func lineCount(value string) (*int, error) {
 }
 
 func (o *TableOptions) headerless() bool { return o.header != nil && !*o.header }
+
+func (o *TableOptions) leavesOut(line int) bool {
+	return o.skip != nil && line <= *o.skip || o.omitted[line]
+}
 
 func (o *TableOptions) omit(value string) error {
 	o.omitted = map[int]bool{}

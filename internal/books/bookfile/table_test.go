@@ -80,7 +80,7 @@ func TestReadTable(t *testing.T) {
 		{"a;b\nx;1\nTotal;1\n", "footer=0", "[[x 1] [Total 1]] []"},
 		{"a;b\nx;1\ny", "", "line 3, lacks cells"},
 		{"\n", "", "the file is empty"},
-		{"PK\x03\x04", "", "save it as CSV"},
+		{"PK\x03\x04", "", "workbook is damaged"},
 	} {
 		var o TableOptions
 		if name, value, given := strings.Cut(c.option, "="); given {

@@ -35,16 +35,21 @@ func (f *File) readWorkbook(data *io.SectionReader) (err error) {
 	if err != nil {
 		return damaged(err)
 	}
-	w := workbook{book, parts}
-	sheet, err := f.chooseSheet(w)
-	if err != nil {
-		return err
-	}
 	properties, err := book.GetWorkbookProps()
 	if err != nil {
 		return damaged(err)
 	}
 	f.since1904 = properties.Date1904 != nil && *properties.Date1904
+	w := workbook{File: book, parts: parts, inSQL: f.options.inSQL, since1904: f.since1904}
+	if w.inSQL {
+		if w.dateStyles, err = parts.dateStyles(); err != nil {
+			return err
+		}
+	}
+	sheet, err := f.chooseSheet(w)
+	if err != nil {
+		return err
+	}
 	f.format = fmt.Sprintf("workbook, sheet %q", sheet)
 	f.cells, err = w.each(sheet, func(line int, cells []string) (bool, error) {
 		return true, f.rows.add(line, cells)
@@ -57,6 +62,10 @@ func damaged(err error) error { return fmt.Errorf("the workbook is damaged: %w",
 type workbook struct {
 	*excelize.File
 	parts *cellParts
+
+	// These are for tableCell.
+	inSQL, since1904 bool
+	dateStyles       map[string]bool
 }
 
 // chooseSheet returns the sheet that the option names, or the only visible one with a table.
@@ -93,16 +102,18 @@ func (f *File) chooseSheet(w workbook) (string, error) {
 			tables = append(tables, name)
 		}
 	}
-	if len(tables) == 0 {
+	if len(tables) == 0 || w.inSQL { // any columns are a table for SQL
 		tables = filled
 	}
 	switch {
 	case f.options.sheet != "":
-		return "", fmt.Errorf("--sheet %q: the workbook has the sheets %q", f.options.sheet, all)
+		return "", fmt.Errorf("%s %q: the workbook has the sheets %q",
+			f.options.spell("sheet", ""), f.options.sheet, all)
 	case len(tables) == 0:
 		return "", errEmpty
 	case len(tables) > 1:
-		return "", fmt.Errorf("the sheets %q all hold tables: choose one with --sheet", tables)
+		return "", fmt.Errorf("the sheets %q all hold tables: choose one with %s", tables,
+			f.options.spell("sheet", ""))
 	}
 	return tables[0], nil
 }
@@ -115,7 +126,7 @@ func (w workbook) each(
 	if part == nil {
 		return nil, fmt.Errorf("sheet %q has no cells", sheet)
 	}
-	scan, err := scanPart(part, "row", rowBytesMax)
+	scan, err := scanPart(part, "row", rowBytesMax, w.dateStyles)
 	if err != nil {
 		return nil, fmt.Errorf("sheet %q: %w", sheet, err)
 	}
@@ -140,6 +151,8 @@ func (w workbook) each(
 			cells[i] = cellText(cell, scan.cells.numeric.has(line, i))
 			if scan.cells.uncomputed.has(line, i) {
 				cells[i] = ""
+			} else if w.inSQL {
+				cells[i] = w.tableCell(cells[i], &scan.cells, line, i)
 			}
 		}
 		if more, err = visit(line, cells); err != nil {

@@ -13,6 +13,7 @@ import (
 type sheetCells struct {
 	numeric, boolean, failed cellSet // by the type of the value; failed is an error such as #N/A
 	uncomputed               cellSet // formulas without a stored result
+	dated                    cellSet // numbers in one of the scan's dateStyles
 	merges                   []merge
 }
 

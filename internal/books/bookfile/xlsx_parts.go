@@ -113,7 +113,7 @@ func (p *cellParts) find() error {
 		}
 	}
 	if part := p.all[shared]; part != nil {
-		_, err = scanPart(part, "si", 2*cellBytesMax)
+		_, err = scanPart(part, "si", 2*cellBytesMax, nil)
 	}
 	return err
 }

@@ -31,6 +31,8 @@ type partScan struct {
 
 	line, column, values int
 	kind                 string // of the cell
+	dated                bool   // its style is one of dateStyles
+	dateStyles           map[string]bool
 
 	cells        sheetCells
 	lines        int             // up to the last one with a value
@@ -41,13 +43,15 @@ type partScan struct {
 }
 
 // scanPart checks a part and returns what it has found.
-func scanPart(part *zip.File, item string, itemBytesMax int) (*partScan, error) {
+func scanPart(
+	part *zip.File, item string, itemBytesMax int, dateStyles map[string]bool,
+) (*partScan, error) {
 	r, err := part.Open()
 	if err != nil {
 		return nil, damaged(err)
 	}
 	defer r.Close()
-	s := partScan{item: item}
+	s := partScan{item: item, dateStyles: dateStyles}
 	in := bufio.NewReaderSize(r, 2*cellBytesMax)
 	_, err = in.ReadSlice('<')
 	for err == nil {
@@ -108,6 +112,7 @@ func (s *partScan) tag(piece []byte) error {
 			s.column, _, _ = excelize.CellNameToCoordinates(string(ref))
 		}
 		s.kind = string(attribute(tag, "t"))
+		s.dated = s.dateStyles != nil && s.dateStyles[string(attribute(tag, "s"))]
 	case string(name) == "f":
 		return s.formula(tag)
 	case string(name) == "v" || string(name) == "is":
@@ -219,6 +224,9 @@ func (s *partScan) value() error {
 	switch s.kind {
 	case "", "n":
 		s.cells.numeric.add(s.line, s.column-1)
+		if s.dated {
+			s.cells.dated.add(s.line, s.column-1)
+		}
 	case "b":
 		s.cells.boolean.add(s.line, s.column-1)
 	case "e":

@@ -1,0 +1,94 @@
+package bookfile
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+)
+
+// A sheet becomes a Table as the CSV file would that a spreadsheet saves of it, except that its
+// numbers and dates have only one reading.
+
+// sheetBytesMax bounds the cells of a sheet, which a Table holds in memory.
+const sheetBytesMax = 64 << 20
+
+// readRows fills the spool.
+func (t *tableReader) readRows(data *io.SectionReader) error {
+	if !t.workbook {
+		return t.readText(data, t.separatorOf)
+	}
+	if err := t.readWorkbook(data); err != nil {
+		return err
+	}
+	if t.rows.flushed > sheetBytesMax {
+		return fmt.Errorf("the sheet has more than %d MiB of cells: split it", sheetBytesMax>>20)
+	}
+	t.widths = slices.Repeat([]uint16{columnsMax}, t.rows.count()) // no row of a sheet lacks cells
+	return t.checkFormulas()
+}
+
+// tableCell returns a cell of the spool as a Table needs it. Only a number with a fraction keeps
+// typedMark, which says that its point is the decimal mark.
+func (w workbook) tableCell(cell string, of *sheetCells, line, column int) string {
+	number, typed := strings.CutPrefix(cell, typedMark)
+	switch {
+	case of.boolean.has(line, column) && cell == "0":
+		return "FALSE"
+	case of.boolean.has(line, column) && cell == "1":
+		return "TRUE"
+	case typed && of.dated.has(line, column):
+		return serialText(number, w.since1904)
+	case strings.Contains(number, "."):
+		return cell
+	}
+	return number
+}
+
+// checkSheet looks for cells that do not hold what a spreadsheet shows in their place.
+func (t *tableReader) checkSheet() error {
+	if !t.workbook || len(t.data) == 0 {
+		return nil
+	}
+	first, last := t.data[0].line, t.data[len(t.data)-1].line
+	if i := slices.IndexFunc(t.cells.merges, func(m merge) bool {
+		return int(m.bottom) >= first && int(m.top) <= last
+	}); i >= 0 {
+		m := t.cells.merges[i]
+		t.note("cell %s is merged with others, which do not get its value",
+			cellName(int(m.top), int(m.left)))
+	}
+	for i := range t.columns {
+		if slices.ContainsFunc(t.data, func(r row) bool {
+			return t.cells.numeric.has(r.line, i) && allDigits(r.raw(i)) &&
+				len(r.raw(i)) > shownDigits
+		}) {
+			t.note("column %s has numbers of more than %d digits, of which a spreadsheet keeps "+
+				"only the first", t.columnName(i), shownDigits)
+		}
+	}
+	return nil
+}
+
+// checkFormulas refuses a formula without a result, which would be read as NULL.
+func (t *tableReader) checkFormulas() error {
+	for line := 1; line <= len(t.cells.uncomputed); line++ {
+		for i := range columnsMax {
+			if t.cells.uncomputed.has(line, i) && !t.given.leavesOut(line) {
+				return fmt.Errorf("cell %s has a formula without a stored result: recalculate and "+
+					"save the workbook in a spreadsheet program, or give omit => %d",
+					cellName(line, i), line)
+			}
+		}
+	}
+	return nil
+}
+
+// removeMarks leaves no typedMark in the columns that have stayed text.
+func (t *tableReader) removeMarks() {
+	for _, cells := range t.table.Rows {
+		for i := range cells {
+			cells[i] = strings.TrimPrefix(cells[i], typedMark)
+		}
+	}
+}
