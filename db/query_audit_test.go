@@ -67,7 +67,10 @@ func outcome(ctx context.Context, e *sql.Engine, q juno.Query) (string, error) {
 		b.WriteByte('\n')
 	}
 	more := sqlquery.Wrap(rows)
-	return fmt.Sprint(&b, more.Lacks(), more.Warnings(), rows.Err()), rows.Err()
+	// Whether any row reaches a NOT IN depends on the order of the conditions.
+	warnings := slices.DeleteFunc(more.Warnings(),
+		func(text string) bool { return strings.HasPrefix(text, "NOT IN") })
+	return fmt.Sprint(&b, more.Lacks(), warnings, rows.Err()), rows.Err()
 }
 
 // check compares the rows, their order and the error of a statement, which it returns. With writes

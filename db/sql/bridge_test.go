@@ -102,7 +102,7 @@ func TestBridge(t *testing.T) {
 		{"SELECT count(*) OVER (ORDER BY amount RANGE 1 PRECEDING) FROM transfers", "0A000"},
 		{
 			"SELECT count(*) OVER (ORDER BY date RANGE '1 mon' PRECEDING) FROM transfers",
-			"0A000",
+			"4 4 4 4",
 		},
 		{inPostgres + "SELECT (SELECT 1 WHERE count(l.hash) > 0) FROM log l", "0A000"},
 		{"SELECT 1 FROM log l LEFT JOIN (log a JOIN abs(l.log_index) ON true) ON true", "0A000"},

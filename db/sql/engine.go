@@ -325,6 +325,7 @@ func (e *Engine) begin(
 	r.low, _ = e.source.Held()
 	r.rebuilding, _ = e.source.(optional.RebuildingSource)
 	r.usesChanges = p.usesChanges
+	r.indexHint = p.indexHint
 	for _, text := range p.warnings {
 		r.doubts.Warn(text)
 	}

@@ -34,6 +34,8 @@ type plan struct {
 	// domainTests and sentinels are those of tree.Statement.
 	domainTests []tree.DomainTest
 	sentinels   []string
+
+	indexHint, currencyWarning string // likewise
 	// usesChanges is what the function of that name says.
 	usesChanges bool
 	// contracts are those whose tables it reads; nil: none.
@@ -108,6 +110,7 @@ func makePlanWithin(
 		}
 	}
 	p.warnings, p.domainTests, p.sentinels = s.Warnings, s.DomainTests, s.Sentinels
+	p.indexHint, p.currencyWarning = s.IndexHint, s.CurrencyWarning
 	p.hasSides = !s.Explain && !s.Catalog && partsOf(s.Query).sides != nil
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {

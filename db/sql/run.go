@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync/atomic"
@@ -63,6 +64,7 @@ type run struct {
 
 	env        types.Env
 	doubts     types.Doubts
+	indexHint  string             // see tree.Statement
 	session    *pgcatalog.Session // of a statement of the catalog
 	sites      []site
 	groups     []*group // of aggregates
@@ -135,11 +137,13 @@ func (r *run) heldIndex(n int64) (juno.Index, error) {
 		return 0, refuse("without AS OF a statement sees the writes of its transaction",
 			"index %d is not committed yet: %s", n, r.held())
 	case n > int64(r.head.Index):
-		return 0, refuse("", "index %d does not exist yet: %s", n, r.held())
+		return 0, refuse(r.indexHint, "index %d does not exist yet: %s", n, r.held())
 	case n > 0 && n < int64(r.low) && r.rebuilding != nil:
 		return 0, r.lacks()
 	case n < int64(r.low):
-		return 0, query.NoStateAtIndex(n, r.held())
+		refusal := query.NoStateAtIndex(n, r.held())
+		refusal.Hint = cmp.Or(r.indexHint, refusal.Hint)
+		return 0, refusal
 	}
 	if n == int64(r.head.Index) {
 		return r.head.Index, nil

@@ -60,6 +60,32 @@ func TestWarnings(t *testing.T) {
 	}
 }
 
+func TestPitfalls(t *testing.T) {
+	l := newLedger()
+	fill(l, "bank A 100 USD\nbank A 7 EUR\n")
+	e := l.engine(t, Options{})
+	const (
+		joined = " FROM postings p JOIN accounts a ON a.name = p.account WHERE p.currency = 'EUR'"
+		some   = "(SELECT nullif(currency, 'EUR') FROM transfers"
+	)
+	for text, want := range map[string]string{
+		"sum(amount)" + joined: "join by currency too",
+		"count(*)" + joined:    "join by currency too",
+		"sum(amount)" + joined + " AND a.currency = p.currency": "",
+		"count(DISTINCT p.log_index)" + joined:                  "",
+
+		"'a' NOT IN " + some + ")":                          "returns a NULL",
+		"1 WHERE 'a' <> ALL " + some + ")":                  "returns a NULL",
+		"'a' IN " + some + ")":                              "",
+		"'a' NOT IN " + some + " WHERE currency <> 'EUR')":  "",
+		"NULL NOT IN " + some + " WHERE currency <> 'EUR')": "",
+	} {
+		for _, prefix := range []string{"", inPostgres} {
+			wantWarning(t, e, prefix+"SELECT "+text, want)
+		}
+	}
+}
+
 // TestDatesWithTwoReadings wants a warning in both dialects.
 func TestDatesWithTwoReadings(t *testing.T) {
 	l := newLedger()

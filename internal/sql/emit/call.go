@@ -54,6 +54,9 @@ func (w *writer) helper(f *types.Signature, args ...string) string {
 }
 
 func (w *writer) call(e *tree.Expr) string {
+	if choice := w.byMonthLengths(e); choice != nil {
+		return w.expr(choice)
+	}
 	f := e.Func
 	if f.Flags&types.Volatile != 0 {
 		w.volatiles++

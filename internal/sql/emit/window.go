@@ -2,12 +2,13 @@ package emit
 
 import (
 	"errors"
+	"math"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"juno"
+	"juno/internal/sql/times"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -138,7 +139,7 @@ func (w *writer) rangeInIntegers(d *tree.Window, offset int) {
 	case types.Int2, types.Int4, types.Int8, types.Float8, types.Dynamic:
 		return
 	case types.Date, types.Timestamp, types.Timestamptz:
-		wholeDays := t != types.Timestamptz || w.env.Zone == time.UTC
+		wholeDays := w.hasWholeDays(t)
 		d.From.Offset = microseconds(d.From.Offset, wholeDays)
 		d.To.Offset = microseconds(d.To.Offset, wholeDays)
 		key.Expr = callOf(epochMicroseconds, key.Expr)
@@ -150,6 +151,12 @@ func (w *writer) rangeInIntegers(d *tree.Window, offset int) {
 	}
 }
 
+// hasWholeDays reports whether a type has days, and all of them have 24 hours.
+func (w *writer) hasWholeDays(t types.Type) bool {
+	return t == types.Date || t == types.Timestamp ||
+		t == types.Timestamptz && w.env.Zone == time.UTC
+}
+
 // microseconds returns the length of an interval, or nil for nil.
 func microseconds(e *tree.Expr, wholeDays bool) *tree.Expr {
 	if e == nil {
@@ -157,36 +164,26 @@ func microseconds(e *tree.Expr, wholeDays bool) *tree.Expr {
 	}
 	length := callOf(&types.Signature{
 		Name: "RANGE", Result: types.Int8,
-		Scalar: func(c *types.Call, args []types.Value) (types.Value, error) {
-			text, _ := c.Output(c.Args[0], args[0]) // an empty text is refused
-			return intervalLength(text, wholeDays)
+		Scalar: func(_ *types.Call, args []types.Value) (types.Value, error) {
+			return intervalLength(args[0], wholeDays)
 		},
 	}, e)
 	length.Offset = e.Offset
 	return length
 }
 
-// intervalLength counts the microseconds in the text of an interval. Months have no length, and
-// days only if all of them have 24 hours.
-func intervalLength(text string, wholeDays bool) (types.Value, error) {
-	length, ok := time.Duration(0), text != ""
-	if fields := strings.Fields(text); len(fields) >= 2 && strings.HasPrefix(fields[1], "day") {
-		days, err := strconv.ParseInt(fields[0], 10, 17)
-		ok = err == nil && wholeDays
-		length, text = time.Duration(days)*24*time.Hour, strings.Join(fields[2:], " ")
-	}
-	if text != "" {
-		clock, err := time.ParseDuration(
-			strings.Replace(strings.Replace(text, ":", "h", 1), ":", "m", 1) + "s")
-		ok = ok && err == nil && clock.Abs() < 1<<61
-		length += clock
-	}
-	if !ok {
+// intervalLength counts the microseconds in an interval. Months have no length, and days only if
+// all of them have 24 hours.
+func intervalLength(v types.Value, wholeDays bool) (types.Value, error) {
+	const dayMicros, microsMax = 24 * 60 * 60 * 1e6, 1 << 60 // no sum overflows
+	i, err := times.IntervalOf(v)
+	if err != nil || i.Months != 0 || i.Days != 0 && !wholeDays ||
+		math.Abs(float64(i.Days))*dayMicros+math.Abs(float64(i.Micros)) > microsMax {
 		err := types.Unsupported("a RANGE offset that is no interval of a fixed length")
-		err.Hint = "write it in hours, or in days if the time zone is UTC"
+		err.Hint = "write months as a literal; outside UTC, order by x::timestamp or x::date"
 		return types.Value{}, err
 	}
-	return types.Int(length.Microseconds()), nil
+	return types.Int(int64(i.Days)*dayMicros + i.Micros), nil
 }
 
 // epochMicroseconds counts the microseconds from 1970 to a date or timestamp.

@@ -62,7 +62,7 @@ func codecs() []*types.Codec {
 			return null, types.Unsupported("the xid %.40q", text)
 		},
 		Output: func(e *types.Env, v value) (string, error) { return e.Output(types.Oid, v) },
-	}}
+	}, {Type: types.Regprocedure, Input: readProcedure, Output: showProcedure}}
 	for _, t := range identifierTypes {
 		all = append(all, &types.Codec{
 			Type: t,
@@ -85,7 +85,9 @@ func casts() (all []*types.Cast) {
 		}
 		return types.Int(int64(uint32(a[0].Int))), nil
 	}
-	for _, t := range identifierTypes {
+	add(types.Regproc, types.Regprocedure, types.Implicit, nil)
+	add(types.Regprocedure, types.Regproc, types.Implicit, nil)
+	for _, t := range append([]types.Type{types.Regprocedure}, identifierTypes...) {
 		add(types.Oid, t, types.Implicit, nil)
 		add(t, types.Oid, types.Implicit, nil)
 		add(t, types.Int8, types.Explicit, nil)

@@ -22,6 +22,7 @@ var lookups = sync.OnceValue(func() map[string]bool {
 
 func objectFunctions() (l list) {
 	l.reads("format_type(oid int4) text", "the SQL name of a type", types.TakesNull, formatType)
+	l.reads("oidvectortypes(oidvector) text", "the SQL names of several types", 0, vectorTypes)
 	l.reads("pg_get_constraintdef(oid bool?) text", "the definition of a constraint", 0,
 		definition("constraint"))
 	l.reads("pg_get_indexdef(oid) text", "", 0, definition("index"))

@@ -53,7 +53,34 @@ func sessionFunctions() (l list) {
 	l.reads("set_config(text text bool) text", "changes a setting, and returns its new value",
 		types.TakesNull|types.Volatile, setConfig)
 	l.reads("pg_sleep(float8) void", "waits for some seconds", types.Volatile, sleep)
+	l.view("pg_show_all_settings", "pg_settings", `name text setting text unit text category text
+		short_desc text extra_desc text context text vartype text source text min_val text
+		max_val text enumvals _text boot_val text reset_val text sourcefile text sourceline int4
+		pending_restart bool`)
+	l.view("pg_available_extensions", "pg_available_extensions",
+		"name name default_version text comment text")
 	return l
+}
+
+// view lists the function that PostgreSQL defines a view with. Here it reads that view.
+func (l *list) view(function, view, namesAndTypes string) {
+	shown := columns(namesAndTypes)
+	l.rows(function+"() record", "the rows of "+view, shown,
+		func(c *types.Call, _ []value) ([][]value, error) {
+			s, err := sessionOf(c.Env)
+			if err != nil {
+				return nil, err
+			}
+			t := s.Table(catalog + "." + view)
+			rows := make([][]value, t.Len())
+			for i := range rows {
+				for _, column := range shown {
+					rows[i] = append(rows[i], row{s, t, i}.get(column.Name))
+				}
+			}
+			return rows, nil
+		})
+	(*l)[len(*l)-1].Flags |= types.ReadsCatalog
 }
 
 func currentSetting(s *Session, _ *types.Call, a []value) (value, error) {

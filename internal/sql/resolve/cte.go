@@ -150,7 +150,8 @@ func (r *resolver) readCTE(
 	e *cte, s *parse.Source, name parse.Ident, sc *scope,
 ) (*tree.Source, *item) {
 	if s.Call != nil || s.AsOf != nil {
-		r.fail(stateWrongObject, name.Start, "write AS OF where WITH "+name.Text+" reads a table",
+		r.fail(stateWrongObject, name.Start,
+			"write AS OF where "+name.Text+" reads a table, or SET juno.as_of for the session",
 			"%s is no table of the ledger", name.Text)
 	}
 	rel := e.assumed

@@ -17,7 +17,7 @@ func (r *resolver) expr(e *parse.Expr, sc *scope) value {
 	r.scan(e.Start, e.Text)
 	v := r.operation(e, sc)
 	if v.src = e; v.Type == types.Regclass || v.Type == types.Regnamespace ||
-		v.Type == types.Regrole {
+		v.Type == types.Regrole || v.Type == types.Regprocedure {
 		r.needCatalog(e.Start, v.Type.String())
 	}
 	return v

@@ -199,6 +199,9 @@ func (r *resolver) quantifiedQuery(e *parse.Expr, operator string, all bool, sc 
 	v := r.queryNode(op, types.Bool, e, rel, values...)
 	v.Name, rel.outer = operator, sc
 	r.meetings[v.Expr], r.relations[v.Query] = meeting{amounts: allIn(values, ofNumber)}, rel
+	if negated || e.Op == parse.OpIn && e.Not {
+		v = r.watchNotIn(v)
+	}
 	return notIf(negated, v)
 }
 

@@ -87,6 +87,7 @@ func inRelease(
 	result := r.settled(r.withNewer(r.query(s.Query, nil, nil, nil)))
 	r.refuseMixed(result)
 	all := r.partsOf(result.query)
+	r.watchAccountJoins(all)
 	r.watchAmounts(all)
 	r.watchKeys(all)
 	r.finishParameters()

@@ -1,6 +1,7 @@
 package resolve
 
 import (
+	"cmp"
 	"strings"
 
 	"juno/internal/sql/parse"
@@ -271,13 +272,16 @@ func (r *resolver) failName(e *parse.Expr, sc *scope) {
 	n := len(e.Names)
 	last := e.Names[n-1]
 	var tables, names []string
-	known := n == 1
+	known, hint := n == 1, ""
 	for s := sc; s != nil; s = s.outer {
 		for _, it := range s.items[s.firstItem:] {
 			if tables = append(tables, it.name); n > 1 && !r.isNamed(it, e.Names[:n-1]) {
 				continue
 			}
 			known = true
+			if it.table != nil {
+				hint = cmp.Or(hint, columnHints[it.table.Name+"."+r.folded(last.Text)])
+			}
 			for _, c := range it.columns {
 				names = append(names, c.name)
 			}
@@ -297,7 +301,7 @@ func (r *resolver) failName(e *parse.Expr, sc *scope) {
 		}
 		shown, format = table.Text+"."+last.Text, "column %.80s does not exist"
 	}
-	hint := parse.Nearest(last.Text, names)
+	hint = cmp.Or(hint, parse.Nearest(last.Text, names))
 	if last.Quoted && hint == "" {
 		hint = "text stands in 'single quotes'"
 	}

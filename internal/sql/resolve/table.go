@@ -74,7 +74,7 @@ func (r *resolver) failTable(qualifier, table string, at int) {
 			known = r.options.Contracts.Names()
 		}
 	}
-	hint := parse.Nearest(name, known)
+	hint := cmp.Or(tableHints[r.folded(name)], parse.Nearest(name, known))
 	switch {
 	case r.SQLiteTokens && (strings.HasPrefix(table, "pg_") || qualifier == "information_schema"):
 		hint = "only the PostgreSQL port has the catalog: see the tables named tables and columns"
@@ -161,7 +161,7 @@ func (r *resolver) readTable(
 	money := false
 	for i, a := range args {
 		if money = money || a.money; t.Flags&schema.Past != 0 {
-			source.AsOf = r.logIndex(a, "remove the parentheses, and "+asOfHint).Expr
+			source.AsOf = r.pointArgument(a)
 		} else {
 			source.Args = append(source.Args, r.tableArgument(t, t.Args[i], a).Expr)
 		}
@@ -268,8 +268,7 @@ func (r *resolver) asOf(t *schema.Table, a *parse.AsOf, sc *scope) *tree.Expr {
 			t.Name)
 	}
 	e := a.Moment
-	if e.Op == parse.OpWord && e.Text == "current_timestamp" ||
-		e.Op == parse.OpCall && r.folded(e.Call.Name.Text) == "now" {
+	if r.isNow(e) {
 		return nil
 	}
 	defer sc.enter(clause{name: "AS OF"})()
@@ -288,11 +287,33 @@ func (r *resolver) asOf(t *schema.Table, a *parse.AsOf, sc *scope) *tree.Expr {
 		r.warn(query.BareDateWarning(day) +
 			": write AS OF DATE for the end, or AS OF TIMESTAMP for the start")
 	}
+	return r.indexAt(v, day, e.Start)
+}
+
+// pointArgument resolves the argument of accounts(x), which is AS OF x for tools that parse their
+// SQL themselves. A date is the end of its day.
+func (r *resolver) pointArgument(v value) *tree.Expr {
+	switch moment := r.momentType(v); {
+	case r.isNow(v.src):
+		return nil
+	case moment.Category() == 'D':
+		return r.indexAt(v, moment == types.Date, v.start())
+	}
+	return r.logIndex(v, "cast it: append ::date or ::timestamptz").Expr
+}
+
+func (r *resolver) isNow(e *parse.Expr) bool {
+	return e.Op == parse.OpWord && e.Text == "current_timestamp" ||
+		e.Op == parse.OpCall && r.folded(e.Call.Name.Text) == "now"
+}
+
+// indexAt returns the last entry at a time, or at the end of its day.
+func (r *resolver) indexAt(v value, day bool, at int) *tree.Expr {
 	v = r.instant(v)
 	if day {
-		v = r.fold(r.scalar("end_of_day", endOfDay, 0, types.Timestamptz, e.Start, v))
+		v = r.fold(r.scalar("end_of_day", endOfDay, 0, types.Timestamptz, at, v))
 	}
-	return r.invoke("index_at", e.Start, v).Expr
+	return r.invoke("index_at", at, v).Expr
 }
 
 const asOfHint = "write AS OF DATE before a day, or AS OF TIMESTAMP before a time"
@@ -371,8 +392,9 @@ var unquotedDate = regexp.MustCompile(
 // warnOfUnquotedDate checks a log index. It refuses nothing, because 2026-12-31 is a valid one.
 func (r *resolver) warnOfUnquotedDate(v value) {
 	if written := r.written(v.src); unquotedDate.MatchString(written) {
-		r.warn(written + " is arithmetic that gives a log index: " +
-			"write a date in quotes, as '2026-03-31'")
+		r.out.IndexHint = written + " is arithmetic that gives a log index: " +
+			"write a date in quotes, as '2026-03-31'"
+		r.warn(r.out.IndexHint)
 	}
 }
 

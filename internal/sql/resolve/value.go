@@ -249,7 +249,7 @@ func isAlias(t types.Type) bool {
 		t = t.Element()
 	}
 	return t == types.Regproc || t == types.Regclass || t == types.Regtype ||
-		t == types.Regnamespace || t == types.Regrole
+		t == types.Regnamespace || t == types.Regrole || t == types.Regprocedure
 }
 
 // noun names a type in the messages of Juno's dialect.

@@ -106,6 +106,26 @@ func (v Interval) String() string {
 	return strings.Join(parts, " ")
 }
 
+// ISO8601 returns the text form in IntervalStyle iso_8601.
+func (v Interval) ISO8601() string {
+	field := func(n int64, unit string) string {
+		if n == 0 {
+			return ""
+		}
+		return strconv.FormatInt(n, 10) + unit
+	}
+	text := "P" + field(int64(v.Months/12), "Y") + field(int64(v.Months%12), "M") +
+		field(int64(v.Days), "D")
+	if v.Micros == 0 && text != "P" {
+		return text
+	}
+	text += "T" + field(v.Micros/microsPerHour, "H") + field(v.Micros/microsPerMinute%60, "M")
+	if rest := v.Micros % microsPerMinute; rest != 0 || v.Micros == 0 {
+		text += strconv.FormatFloat(float64(rest)/microsPerSecond, 'f', -1, 64) + "S" // 8 digits
+	}
+	return text
+}
+
 // clockText prints hours, minutes and seconds, without trailing zeros in the fraction.
 func clockText(micros uint64) string {
 	s := fmt.Sprintf("%02d:%02d:%02d.%06d", micros/microsPerHour, micros/microsPerMinute%60,

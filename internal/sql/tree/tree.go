@@ -32,6 +32,10 @@ type Statement struct {
 	Unlike bool
 	// Warnings hold for every execution.
 	Warnings []string
+	// IndexHint is the advice for a log index that cannot be read, or "".
+	IndexHint string
+	// CurrencyWarning holds if the ledger has several currencies; "" is none.
+	CurrencyWarning string
 	// DomainTests are checked by each execution, which warns of a value that can never match.
 	DomainTests []DomainTest
 	// Sentinels are the texts that a parameter is compared with, as in $1 = 'all' OR side = $1.

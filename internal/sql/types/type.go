@@ -56,6 +56,7 @@ const (
 	Regtype      Type = 2206
 	Regnamespace Type = 4089
 	Regrole      Type = 4096
+	Regprocedure Type = 2202
 
 	// Unknown is the type of a quoted literal, of NULL and of a parameter before its context has
 	// given it one. No resolved expression has it.
@@ -115,6 +116,7 @@ var infos = []info{
 	{Regtype, "regtype", "", 'N', false, 2211},
 	{Regnamespace, "regnamespace", "", 'N', false, 4090},
 	{Regrole, "regrole", "", 'N', false, 4097},
+	{Regprocedure, "regprocedure", "", 'N', false, 2207},
 	{Unknown, "unknown", "", 'X', false, 0},
 	{Dynamic, "dynamic", "", 'U', false, 0},
 	{Any, "any", `"any"`, 'P', false, 0},

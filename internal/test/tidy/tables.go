@@ -184,6 +184,8 @@ var arrows = map[string]string{
 		"internal/storage/held internal/storage/lineage internal/storage/partname objects " +
 		"snapshot verify vfs",
 	"internal/command/deal":    ". internal/command/calltag",
+	"internal/sys/home":        "",
+	"internal/text/fraction":   "",
 	"internal/sys/transit":     "",
 	"internal/storage/headers": ". internal/sys/shabatch",
 
@@ -217,7 +219,8 @@ var arrows = map[string]string{
 		"internal/command/transaction internal/command/journal internal/query " +
 		"internal/sql/restate internal/sql/times postgres/dialect internal/sys/optional " +
 		"internal/sql/expand internal/sql/parse internal/sql/schema internal/sql/types " +
-		"internal/text/spreadsheet",
+		"internal/text/spreadsheet internal/command/typed internal/sys/home " +
+		"internal/text/fraction",
 	"gateway": ". internal/text/csvrow internal/health internal/command/replay " +
 		"internal/text/spreadsheet internal/command internal/command/syntax " +
 		"internal/command/journal internal/command/submit internal/text/textfile " +
@@ -226,7 +229,7 @@ var arrows = map[string]string{
 		"internal/sys/optional internal/access/proxy internal/storage/lineage",
 	"gateway/explorer": ". internal/query internal/command/journal internal/access/scope " +
 		"internal/sql/times internal/command/typed internal/query/nearby internal/access/proxy " +
-		"internal/access/caller internal/recovery",
+		"internal/access/caller internal/recovery internal/text/fraction",
 	"feed":    ". internal/text/redact vfs internal/storage/lineage",
 	"objects": "internal/text/redact vfs",
 	"dataset": ". internal/query objects verify internal/keys/signing " +
@@ -348,7 +351,7 @@ var arrows = map[string]string{
 	"internal/sql/parse": ". internal/query internal/sql/types internal/command/syntax",
 
 	"internal/sql/expand": ". internal/books/bookfile internal/query internal/sql/parse " +
-		"internal/sql/schema",
+		"internal/sql/schema internal/sys/home",
 
 	"internal/sql/schema": ". internal/sql/types postgres/system",
 
@@ -356,7 +359,8 @@ var arrows = map[string]string{
 		"internal/sql/builtin internal/sql/jsons internal/sql/parse internal/sql/schema " +
 		"internal/query internal/sql/times internal/sql/tree internal/sql/types",
 
-	"internal/sql/emit": "internal/sql/arrays . internal/sql/tree internal/sql/types",
+	"internal/sql/emit": "internal/sql/arrays . internal/sql/tree internal/sql/types " +
+		"internal/sql/times",
 
 	"internal/sql/builtin": "internal/sql/pgcatalog internal/sql/arrays internal/sql/jsons " +
 		"internal/sql/native internal/sql/numbers internal/sql/texts internal/sql/times " +
