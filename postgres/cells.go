@@ -24,6 +24,7 @@ type column struct {
 	oid    uint32 // of its type
 	binary bool
 	zone   *types.Env // in which a timestamptz is shown; nil: UTC
+	iso    bool       // it has intervals, which are shown in ISO 8601
 }
 
 // columnsOf returns the columns of the ledger as PostgreSQL's types: those that PostgreSQL would
@@ -67,6 +68,7 @@ var sizes = map[uint32]int16{
 	catalog.Timestamp: 8, catalog.Date: 4, catalog.Name: 64, catalog.Regproc: 4,
 	catalog.Regclass: 4, catalog.Regtype: 4, catalog.UUID: 16, catalog.Time: 8,
 	catalog.Interval: 16, uint32(types.Regnamespace): 4, uint32(types.Regrole): 4,
+	uint32(types.Regprocedure): 4,
 }
 
 // describe returns the message that names columns.
@@ -159,6 +161,9 @@ func appendText(out []byte, c *column, v *juno.Value) ([]byte, error) {
 	case juno.Blob:
 		return hex.AppendEncode(append(out, `\x`...), v.Blob), nil
 	case juno.Text:
+		if c.iso {
+			return appendISO(out, types.Type(c.oid), v.Text)
+		}
 		if c.oid == catalog.Timestamptz && isInstant(v.Text) {
 			return appendInstant(out, c.zone, v.Text)
 		}

@@ -7,11 +7,10 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"juno"
 	"juno/internal/command/transaction"
-	"juno/internal/query"
+	"juno/internal/command/typed"
 	"juno/internal/sql/parse"
 	"juno/postgres/dialect"
 
@@ -163,7 +162,7 @@ func (s *session) set(c *dialect.Statement) error {
 	if reset {
 		value = s.initial.get(name)
 	}
-	if reset && name == "juno.as_of" && !c.Local { // its time is in the session's first zone
+	if reset && name == typed.AsOfSetting && !c.Local { // its time is in the session's first zone
 		to := s.settings.with(name, value)
 		to.asOf = s.initial.asOf
 		s.restore(to.scoped(name, c.Local, s.settings))
@@ -224,12 +223,15 @@ func (s *session) change(to settings, name, value string) (settings, error) {
 	}
 	of, found := known[name]
 	switch {
-	case name == "juno.as_of":
+	case name == typed.AsOfSetting:
 		return s.travel(to, value)
 	case !found && strings.HasPrefix(name, "juno."):
 		return to, unknownSetting(name)
 	case !found:
 		s.notice("NOTICE", "00000", "setting "+name+" does nothing here", "")
+	case name == settingIntervalStyle &&
+		(strings.EqualFold(value, stylePostgres) || strings.EqualFold(value, styleISO)):
+		value = strings.ToLower(value)
 	case of.fixed:
 		if now := to.get(name); !means(value, now) {
 			s.notice("NOTICE", "00000", name+" stays "+now, "")
@@ -274,56 +276,20 @@ const (
 
 // travel makes an entry of the past the newest one for all statements.
 func (s *session) travel(to settings, value string) (settings, error) {
-	value = strings.TrimSpace(value)
-	if value == "" || strings.EqualFold(value, "now") {
-		to = to.with("juno.as_of", "")
-		to.asOf = 0
-		return to, nil
+	asOf := typed.AsOf{
+		Query: s.ledger().Query, Rules: &s.server.rules, Newest: s.server.ledger.Head().Index,
+		Warn: func(text, hint string) { s.notice("WARNING", "01000", text, hint) },
 	}
-	index, err := strconv.ParseInt(value, 10, 64)
-	if err != nil {
-		if index, err = s.indexAt(value, to); err != nil {
-			return to, err
-		}
+	if to.zone != nil {
+		asOf.Zone = to.get("timezone")
 	}
-	if newest := s.server.ledger.Head().Index; index < 1 || juno.Index(index) > newest {
-		return to, fail("22023", "juno.as_of: there is no entry %d, the newest is %d", index,
-			newest)
+	index, err := asOf.Index(s.context(), value)
+	if index == 0 {
+		value = ""
 	}
-	to = to.with("juno.as_of", value)
-	to.asOf = juno.Index(index)
-	return to, nil
-}
-
-// indexAt returns the last entry at or before a time, which is in the zone of the settings. A
-// date stands for the start or the end of its day, as in AS OF (date).
-func (s *session) indexAt(value string, in settings) (int64, error) {
-	q := juno.Query{Text: "SELECT index_at(?)", Args: juno.Args(juno.TextValue(value))}
-	if _, err := time.Parse(time.DateOnly, value); err == nil {
-		rules, err := s.server.rules.At(s.context(), s.ledger().Query, 0)
-		if err != nil {
-			return 0, err
-		}
-		end := rules >= juno.RulesAtomic
-		if end {
-			q.Text = "SELECT index_at(end_of_day(?))"
-		}
-		s.notice("WARNING", "01000", query.BareDateWarning(end), "Give juno.as_of a time of day.")
-	}
-	if in.zone != nil {
-		q.TimeZone = in.get("timezone")
-	}
-	rows, err := s.ledger().Query(s.context(), q)
-	if err != nil {
-		return 0, fail("22023", "juno.as_of %.60q: %v", value, err).
-			advise("It is the number of an entry, or a time such as '2026-03-31 23:59:59'.")
-	}
-	defer rows.Close()
-	row, ok := rows.Next()
-	if !ok || row[0].Kind != juno.Integer {
-		return 0, fail("22023", "juno.as_of %.60q: the ledger has no entry before that", value)
-	}
-	return row[0].Integer, nil
+	to = to.with(typed.AsOfSetting, strings.TrimSpace(value))
+	to.asOf = index
+	return to, err
 }
 
 // show is SHOW.
@@ -425,14 +391,14 @@ func (s *session) start() error {
 		if on, _ := readBoolean(g[1]); on && g[0] == settingAccess {
 			g[0] = settingReadOnly // there is no transaction yet, so it can only mean them all
 		}
-		if g[0] == "juno.as_of" { // it comes last, because it depends on the time zone
+		if g[0] == typed.AsOfSetting { // it comes last, because it depends on the time zone
 			asOf = g[1]
 		} else if to, err = s.change(to, g[0], g[1]); err != nil {
 			return err
 		}
 	}
 	if asOf != "" {
-		if to, err = s.change(to, "juno.as_of", asOf); err != nil {
+		if to, err = s.change(to, typed.AsOfSetting, asOf); err != nil {
 			return err
 		}
 	}

@@ -301,7 +301,7 @@ func (s *session) stream(p *portal, rowsMax int64, write rowWriter) (
 	count int64, more bool, err error,
 ) {
 	err = s.answering(p, func() error {
-		s.inZone(p.columns)
+		s.setStyles(p.columns)
 		for rowsMax == 0 || count < rowsMax {
 			row, ok := p.answer.next()
 			if !ok {
@@ -322,10 +322,12 @@ func (s *session) stream(p *portal, rowsMax int64, write rowWriter) (
 	return count, more, err
 }
 
-// inZone makes columns show times in the zone that the session has now.
-func (s *session) inZone(columns []column) {
+// setStyles makes columns show times and intervals as the session wants them now.
+func (s *session) setStyles(columns []column) {
 	for i := range columns {
 		columns[i].zone = s.settings.zone
+		columns[i].iso = hasIntervals(types.Type(columns[i].oid)) &&
+			s.settings.get(settingIntervalStyle) == styleISO
 	}
 }
 

@@ -44,7 +44,7 @@ func (s *session) awaitsCommit(st *transaction.Statement) (bool, error) {
 
 // sendReturned adds the rows of RETURNING to the output.
 func (s *session) sendReturned(r *transaction.Result, columns []column) (err error) {
-	s.inZone(columns)
+	s.setStyles(columns)
 	h := heldRows{result: r, columns: columns, start: len(s.out.out)}
 	s.out.out, err = h.appendTo(s.out.out)
 	h.end = len(s.out.out)

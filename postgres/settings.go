@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/command/transaction"
+	"juno/internal/command/typed"
 	"juno/internal/sql/times"
 	"juno/internal/sql/types"
 )
@@ -36,7 +37,7 @@ var known = map[string]setting{
 	settingIdleSession:            {value: "0", read: checkTimeout},
 	"in_hot_standby":              {value: "off", fixed: true},
 	"integer_datetimes":           {value: "on", fixed: true},
-	"intervalstyle":               {value: "postgres", fixed: true},
+	settingIntervalStyle:          {value: stylePostgres, fixed: true},
 	"is_superuser":                {value: "off", fixed: true},
 	"lock_timeout":                {value: "0", read: readTimeout},
 	"max_identifier_length":       {value: "63", fixed: true},
@@ -53,7 +54,7 @@ var known = map[string]setting{
 	"timezone":                    {value: "UTC", read: readZone},
 	settingIsolation:              {value: "read committed", read: readIsolation},
 	settingAccess:                 {read: readSwitch},
-	"juno.as_of":                  {},
+	typed.AsOfSetting:             {},
 	settingDialect:                {value: juno.DialectPostgres, read: readDialect},
 	"juno.exact":                  {value: exactNumeric, read: readExact},
 	"juno.head":                   {fixed: true},
@@ -196,7 +197,7 @@ func (s settings) scoped(name string, local bool, before settings) settings {
 // committed returns the settings without the effects of SET LOCAL.
 func (s settings) committed() settings {
 	for name, h := range s.hidden { // order: each by itself
-		if s = s.with(name, h.value); name == "juno.as_of" {
+		if s = s.with(name, h.value); name == typed.AsOfSetting {
 			s.asOf = h.asOf
 		}
 	}

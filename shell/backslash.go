@@ -182,7 +182,7 @@ func settings() []*backslashCommand {
 		},
 		{
 			name: "places", usage: "[on|off]", most: 1, argument: argumentWord, words: onOff,
-			help: "pad amounts to their currency's decimal places", run: (*session).setPlaces,
+			help: "pad amounts, and show fractions as decimals", run: (*session).setPlaces,
 		},
 		{
 			name: "pager", usage: "[on|off]", help: "show results in $PAGER", most: 1,

@@ -64,6 +64,9 @@ func (t *tally) refusals() int {
 
 // bulk runs `batch test:N` or `many test:N`.
 func (s *session) bulk(ctx context.Context, u unit) error {
+	if err := s.checkPresent(); err != nil {
+		return err
+	}
 	b := u.bulk
 	if err := s.misread(b.text, u.line); err != nil {
 		return err

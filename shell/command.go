@@ -24,7 +24,9 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	if err := s.misread(u.text, u.line); err != nil {
 		return err
 	}
-	if (s.ledger.Identity().Client == "" || s.txn.State() != transaction.Idle) && reads(u.text) {
+	sends := s.ledger.Identity().Client != "" && s.txn.State() == transaction.Idle &&
+		s.asOf.index == 0
+	if !sends && reads(u.text) {
 		return s.evaluate(ctx, u.text)
 	}
 	started := s.now()
@@ -224,12 +226,15 @@ func outcomeRow(o *juno.Outcome) []juno.Value {
 	}
 }
 
-// changes prints the accounts that an entry touched, before and after: the prototype's previous
-// and new ledger.
+// changes prints the book balances of the accounts that an entry touched, before and after.
 func (s *session) changes(ctx context.Context, index juno.Index) error {
 	s.readPlaces(ctx, FormatTable)
+	text := changesText
+	if s.hasBooks(ctx) {
+		text = bookChangesText
+	}
 	rows, err := s.ledger.Query(ctx,
-		juno.Query{Text: changesText, Args: juno.Args(juno.IndexValue(index))})
+		juno.Query{Text: text, Args: juno.Args(juno.IndexValue(index))})
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"path/filepath"
@@ -11,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"juno"
+	"juno/internal/sys/home"
 )
 
 // Limits of completion.
@@ -99,14 +101,13 @@ type verb struct{ begins, example, help string }
 // verbs are what Tab completes, and what a text is compared with that is no command.
 var verbs = slices.Concat(taughtVerbs, prototypeVerbs)
 
+const postExample = `Post ref "inv-17" debit "a" 12.50 USD, credit "b" 12.50 USD`
+
 // taughtVerbs are what \? shows.
 var taughtVerbs = []verb{
 	{"CreateCurrency ", "CreateCurrency USD 2", "create a currency with 2 decimal places"},
-	{"Open ", `Open "cash" kind asset`, "an account; also owner, floor, ceiling, tag"},
-	{
-		"Post ", `Post ref "inv-17" debit "a" 12.50 USD, credit "b" 12.50 USD`,
-		"pay; sent again with that ref, it is applied once",
-	},
+	{"Open ", `Open "cash" kind asset floor none`, "an account; also owner, ceiling, tag"},
+	{"Post ", postExample, "pay; sent again with that ref, it is applied once"},
 	{"AdjustAccount ", "AdjustAccount alice 100 USD", "issue money; -100 USD redeems it"},
 	{"Reverse ", `Reverse "inv-17"`, "undo an entry; with amount, a part of it"},
 	{"Capture ", `Capture "r" amount 5 USD`, "post all or part of a Post … pending"},
@@ -123,10 +124,11 @@ var taughtVerbs = []verb{
 	{"(", `(transfer! "bob" "eve" "USD" 5)`, "a Hopper program, on one or more lines"},
 }
 
-// prototypeVerbs have no reference, so the help only names their page.
+// prototypeVerbs have no reference, so the help only names their page, and hints show the
+// command that replaces them.
 var prototypeVerbs = []verb{
-	{begins: "CreateAccount ", example: "CreateAccount alice"},
-	{begins: "transfer(", example: "transfer(alice->bob, 12.50 USD)"},
+	{begins: "CreateAccount ", example: `Open "alice"`},
+	{begins: "transfer(", example: postExample},
 	{begins: "ObserveAccount ", example: "ObserveAccount alice"},
 	{begins: "ObserveAccounts", example: "ObserveAccounts"},
 	{begins: "batch test:", example: "batch test:8000 COMMAND"},
@@ -409,10 +411,7 @@ func (c *completer) backslash(text string) completion {
 // fileNames returns the files that begin with a word; a directory ends in a slash.
 func fileNames(word string) []string {
 	dir, prefix := filepath.Split(word)
-	entries, err := os.ReadDir(filepath.Join(".", dir))
-	if filepath.IsAbs(dir) {
-		entries, err = os.ReadDir(dir)
-	}
+	entries, err := os.ReadDir(cmp.Or(home.Expand(dir), "."))
 	if err != nil {
 		return nil
 	}

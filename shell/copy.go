@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/sys/home"
 )
 
 // copyCommand is \copy, which is COPY on one line.
@@ -65,6 +66,10 @@ func (s *session) copyRows(c *copyStatement, rows juno.Rows) error {
 		s.note("note: " + count(e.Count, "text cell", "text cells") + " that a spreadsheet would " +
 			"evaluate got a leading apostrophe; the option RAW writes the exact text")
 	}
+	if n.fractions > 0 {
+		s.note("note: " + count(n.fractions, "row has", "rows have") + " an exact fraction, such " +
+			"as 1%3 for a third; round(x, 2) writes a decimal")
+	}
 	if c.path == "" {
 		return nil
 	}
@@ -74,7 +79,7 @@ func (s *session) copyRows(c *copyStatement, rows juno.Rows) error {
 // writeTo calls write with a file, or for an empty path with the usual output.
 func (s *session) writeTo(path string, write func(*output) error) error {
 	if path != "" {
-		return replaceFile(path, func(w io.Writer) error {
+		return replaceFile(home.Expand(path), func(w io.Writer) error {
 			return write(&output{Writer: bufio.NewWriter(w), look: look{now: s.now}})
 		})
 	}

@@ -323,7 +323,7 @@ func (f *fakeLedger) Query(ctx context.Context, q juno.Query) (juno.Rows, error)
 		t.Add(textValue("USD"), juno.Value{})
 		return t, nil
 	}
-	if q.Text == changesText {
+	if q.Text == changesText || q.Text == bookChangesText {
 		t := table("name", "currency", "change", "delta", "balance")
 		t.Cells, t.At = f.changes[juno.Index(q.Args[0].Value.Integer)], f.head
 		return t, nil

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"juno/internal/sys/home"
 )
 
 // This file has the commands that people know from psql and sqlite3.
@@ -112,7 +114,7 @@ func (s *session) send(ctx context.Context, u unit) (err error) {
 	if u.sending.file == "" {
 		return s.query(ctx, u)
 	}
-	if s.file, err = os.Create(u.sending.file); err != nil {
+	if s.file, err = os.Create(home.Expand(u.sending.file)); err != nil {
 		return err
 	}
 	err = s.query(ctx, u)

@@ -130,9 +130,30 @@ func (s *session) describeFunctions(_ context.Context, args []string) error {
 	return s.answer(t)
 }
 
+// hasBooks reports whether the ledger has kinds and book balances. Nodes of the first releases do
+// not.
+func (s *session) hasBooks(ctx context.Context) bool {
+	probe := juno.Query{Text: "SELECT book_balance FROM accounts LIMIT 0"}
+	s.books = s.books || !s.ledger.Identity().Remote || s.collect(ctx, table(), probe) == nil
+	return s.books
+}
+
+// onScreen reports whether results are tables on a terminal, whose columns no program relies on.
+func (s *session) onScreen() bool {
+	return s.screen.outTerminal && s.file == nil && s.format == FormatTable
+}
+
 // accounts is \accounts.
 func (s *session) accounts(ctx context.Context, args []string) error {
-	const all = "SELECT name, currency, balance, status, updated_index, updated_at FROM accounts "
+	columns := "name, currency, balance, status, updated_index, updated_at"
+	switch {
+	case !s.hasBooks(ctx):
+	case s.onScreen():
+		columns = "name, kind, currency, book_balance, status, updated_at"
+	default:
+		columns += ", kind, book_balance"
+	}
+	all := "SELECT " + columns + " FROM accounts "
 	if len(args) == 0 {
 		return s.ask(ctx, all+"ORDER BY name, currency", s.format)
 	}
@@ -152,18 +173,19 @@ func (s *session) log(ctx context.Context, args []string) error {
 			return err
 		}
 	}
-	columns := "log_index, kind, leader, term, bytes, hash, committed_at"
-	if s.interactive && s.format == FormatTable {
-		columns = "log_index, kind, committed_at" // the command needs the width; \tx has the rest
+	of := func(column string) string {
+		return "(SELECT " + column + " FROM commands c WHERE c.log_index = l.log_index)"
 	}
-	return s.ask(ctx, fmt.Sprintf(logText, columns), s.format, juno.Args(integerValue(n))...)
+	command := of("client") + " AS signer, " + of("body") + " AS command"
+	columns := "log_index, kind, leader, term, bytes, hash, committed_at, " + command + ", " +
+		of("status") + " AS status"
+	if s.onScreen() { // the command needs the width; \tx has the rest
+		columns = "log_index, coalesce(" + of("status") + ", kind) AS status, committed_at, " +
+			command
+	}
+	return s.ask(ctx, "SELECT "+columns+" FROM log l ORDER BY log_index DESC LIMIT ?", s.format,
+		juno.Args(integerValue(n))...)
 }
-
-// logText asks for some columns of the newest entries, and for the commands in them.
-const logText = "SELECT %s, " +
-	"(SELECT client FROM commands c WHERE c.log_index = l.log_index) AS signer, " +
-	"(SELECT body FROM commands c WHERE c.log_index = l.log_index) AS command " +
-	"FROM log l ORDER BY log_index DESC LIMIT ?"
 
 // parseIndex reads a positive whole number, with or without commas.
 func parseIndex(arg string) (uint64, error) {
@@ -230,6 +252,11 @@ func (s *session) last(ctx context.Context) (juno.Index, error) {
 // changesText asks what an entry did to accounts.
 const changesText = "SELECT name, currency, change, delta, balance FROM accounts_history " +
 	"WHERE log_index = ?"
+
+// bookChangesText is changesText with the signs of the books.
+const bookChangesText = "SELECT name, currency, change, " +
+	"CASE WHEN kind IN ('asset', 'expense') THEN -delta ELSE delta END, book_balance " +
+	"FROM accounts_history WHERE log_index = ?"
 
 // partRowsMax bounds what one entry can have done; a program has at most 10,000 steps.
 const partRowsMax = 10_000

@@ -2,9 +2,11 @@ package shell
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"juno"
+	"juno/internal/text/fraction"
 )
 
 // places shows amounts with the decimal places of their currency, 12.50 for 12.5 USD, to people.
@@ -93,7 +95,7 @@ const placesMax = 8
 // withPlaces appends zeros to an amount until it has n decimal places. A fraction such as 1%3 has
 // none.
 func withPlaces(amount string, n int) string {
-	if n <= 0 || n > placesMax || strings.Contains(amount, "%") {
+	if n <= 0 || n > placesMax || fraction.Is(amount) {
 		return amount
 	}
 	_, digits, decimal := strings.Cut(amount, ".")
@@ -104,4 +106,17 @@ func withPlaces(amount string, n int) string {
 		amount += "."
 	}
 	return amount + strings.Repeat("0", n-len(digits))
+}
+
+func isFraction(v juno.Value) bool { return v.Kind == juno.Exact && fraction.Is(v.Text) }
+
+// withDecimals returns a row with marked decimals in place of its fractions.
+func withDecimals(row []juno.Value) []juno.Value {
+	row = slices.Clone(row)
+	for i := range row {
+		if isFraction(row[i]) {
+			row[i].Text = fraction.Readable(row[i].Text)
+		}
+	}
+	return row
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -94,8 +95,9 @@ func (s *session) answer(rows juno.Rows) error {
 
 // shown counts what was printed of one answer.
 type shown struct {
-	rows    int64
-	flushed time.Time
+	rows      int64
+	fractions int64 // rows that have one
+	flushed   time.Time
 }
 
 // show prints an answer row by row and then how long it is. The bar runs until the first row.
@@ -169,6 +171,12 @@ func (s *session) rows(rows juno.Rows, p printer, out *output, bar *ProgressBar,
 		}
 		if currency >= 0 {
 			values = s.places.fill(values, currency)
+		}
+		if slices.ContainsFunc(values, isFraction) {
+			n.fractions++
+			if out.look.terminal && p.forPeople() && !s.places.off {
+				values = withDecimals(values)
+			}
 		}
 		if !begun {
 			if err := begin(); err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/sql/restate"
+	"juno/internal/sys/home"
 )
 
 // queryProver is a Ledger that makes query receipts.
@@ -64,7 +65,7 @@ func (s *session) receipt(ctx context.Context, args []string) error {
 	if len(args) == 0 {
 		return s.printReceipt(document)
 	}
-	if err := os.WriteFile(args[0], document, 0o644); err != nil {
+	if err := os.WriteFile(home.Expand(args[0]), document, 0o644); err != nil {
 		return err
 	}
 	s.remark(fmt.Sprintf("%s proves %s at entry %d", clean(args[0]),

@@ -15,13 +15,15 @@ import (
 	"juno/internal/command/transaction"
 	"juno/internal/query"
 	"juno/internal/sql/expand"
+	"juno/internal/sys/home"
 )
 
 // session is one run of the shell: its settings, and what it writes to.
 type session struct {
 	sql         query.Settings // of the statements that the user writes
 	initialZone string         // that RESET returns to
-	unexpanded  Format         // that \x off returns to
+	asOf        past
+	unexpanded  Format // that \x off returns to
 
 	ledger Ledger
 	screen *screen
@@ -50,6 +52,7 @@ type session struct {
 	bindings   *bindings // of --arg and \bind
 	views      expand.Views
 	places     places
+	books      bool   // see hasBooks
 	preset     string // what the next prompt begins with, after \e
 
 	// waiting guards the ledger while the shell waits for input: Tab and release both use it then.
@@ -123,7 +126,7 @@ func (s *session) include(ctx context.Context, name string) error {
 	if s.depth >= includeDepthMax {
 		return fmt.Errorf("%s: \\i within \\i, more than %d deep", name, includeDepthMax)
 	}
-	f, err := os.Open(name)
+	f, err := os.Open(home.Expand(name))
 	if err != nil {
 		s.txn.Fail()
 		s.problem(unit{}, err)
@@ -366,7 +369,11 @@ func (s *session) greet() {
 // prompt shows the last entry of the ledger; a statement that goes on gets dots in its place.
 func (s *session) prompt() string {
 	marks := [...]string{transaction.Open: "*", transaction.Failed: "!"}
-	p := fmt.Sprintf("juno@%d%s> ", s.ledger.Head().Index, marks[s.txn.State()])
+	p := fmt.Sprintf("juno@%d", s.ledger.Head().Index)
+	if s.asOf.index != 0 {
+		p += fmt.Sprintf(" as of %d", s.asOf.index)
+	}
+	p += marks[s.txn.State()] + "> "
 	if s.assembler.open() {
 		return strings.Repeat(" ", max(0, len(p)-5)) + "...> "
 	}

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"juno/internal/sys/home"
 )
 
 // toggle sets a switch to on or off, or turns it where nothing is said.
@@ -103,7 +105,7 @@ func (s *session) setExpanded(_ context.Context, args []string) error {
 func (s *session) setOutput(_ context.Context, args []string) error {
 	var next *os.File
 	if len(args) > 0 {
-		f, err := os.Create(args[0])
+		f, err := os.Create(home.Expand(args[0]))
 		if err != nil {
 			return err
 		}

@@ -10,7 +10,7 @@ import (
 // keeps them before all others, in this order.
 var essentialColumns = strings.Fields(`
 	name account source target amount delta debit credit currency side date committed_at
-	actor client signer command balance reference memo log_index`)
+	actor client signer command balance book_balance reference memo status log_index`)
 
 // byPriority returns the positions of columns, beginning with those that are left out last. The
 // first column leads, unless it is only a position in the log.

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/command/transaction"
+	"juno/internal/command/typed"
 	"juno/internal/query"
 	"juno/internal/sys/optional"
 	"juno/postgres/dialect"
@@ -93,6 +94,9 @@ func (s *session) cosigned() bool {
 
 // submit executes or buffers a statement that writes.
 func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Result, error) {
+	if err := s.checkPresent(); err != nil {
+		return nil, err
+	}
 	st := transaction.Statement{Write: w, Mode: s.mode, Request: s.nextRequest()}
 	st.Untried = s.cosigned()
 	if s.ledger.Identity().Client == "" {
@@ -107,6 +111,11 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 // read starts a query, which in a transaction sees its snapshot and its writes.
 func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	ctx = s.txn.Timed(ctx, q, false)
+	if s.asOf.index != 0 && s.txn.State() != transaction.Failed {
+		q.At = s.asOf.index
+		s.provable.started = q
+		return s.ledger.Query(ctx, q)
+	}
 	// Without a trial nobody knows which balances a program changes, so the reads are checked.
 	if s.cosigned() && s.txn.Isolation() == transaction.RepeatableRead {
 		s.txn.Lock()
@@ -144,7 +153,8 @@ func readControl(text string) (*dialect.Statement, error) {
 		dialect.RollbackTo, dialect.Lock:
 		return c, nil
 	case dialect.Set, dialect.Reset, dialect.Show:
-		if c.Name == transaction.ModeSetting || c.Name == timeZoneSetting {
+		if c.Name == transaction.ModeSetting || c.Name == timeZoneSetting ||
+			c.Name == typed.AsOfSetting {
 			return c, nil
 		}
 	}
@@ -158,7 +168,7 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 		return s.finish(ctx, c)
 	case c.Verb == dialect.RollbackTo:
 		if err = s.txn.RollbackTo(c.Name); err == nil {
-			s.sql.TimeZone = s.block.zones[s.txn.Savepoints()]
+			s.restore(s.block.saved[s.txn.Savepoints()])
 		}
 	case s.txn.State() == transaction.Failed:
 		err = transaction.ErrAborted
@@ -166,7 +176,7 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 		err = s.begin(c)
 	case c.Verb == dialect.Savepoint:
 		if err = s.txn.Savepoint(c.Name, s.nextRequest()); err == nil {
-			s.block.zones = append(s.block.zones[:s.txn.Savepoints()], s.sql.TimeZone)
+			s.block.saved = append(s.block.saved[:s.txn.Savepoints()], s.save())
 		}
 	case c.Verb == dialect.Release:
 		err = s.txn.Release(c.Name)
@@ -175,6 +185,8 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 		s.note("warning: " + transaction.TableNotLocked)
 	case c.Name == timeZoneSetting:
 		return s.timeZone(c)
+	case c.Name == typed.AsOfSetting:
+		return s.travel(ctx, c)
 	case c.Verb == dialect.Show:
 		return s.showMode(ctx)
 	default:
@@ -192,7 +204,7 @@ func (s *session) begin(c *dialect.Statement) error {
 	case idle && c.Name == "":
 		s.txn.Start(false)
 		s.txn.Begin(transaction.ReadCommitted)
-		s.block = block{modeBefore: s.mode, zones: []string{s.sql.TimeZone}}
+		s.block = block{modeBefore: s.mode, saved: []savedSettings{s.save()}}
 	case idle:
 		return errors.New("SET TRANSACTION can only be used in transaction blocks")
 	case c.Name == "":
@@ -210,9 +222,19 @@ func (s *session) begin(c *dialect.Statement) error {
 type block struct {
 	modeBefore transaction.Mode
 	keepMode   bool // it was set without LOCAL
-	// zones has the time zone at BEGIN, and then that at each savepoint.
-	zones []string
+	// saved has the settings at BEGIN, and then those at each savepoint.
+	saved []savedSettings
 }
+
+// savedSettings are those that a rollback restores.
+type savedSettings struct {
+	zone string
+	asOf past
+}
+
+func (s *session) save() savedSettings { return savedSettings{s.sql.TimeZone, s.asOf} }
+
+func (s *session) restore(to savedSettings) { s.sql.TimeZone, s.asOf = to.zone, to.asOf }
 
 // finish is COMMIT and ROLLBACK.
 func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
@@ -222,8 +244,9 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 		return s.tag(c.Tag)
 	}
 	defer s.txn.Start(false)
-	mode, zone := s.mode, s.sql.TimeZone
-	s.mode, s.sql.TimeZone, s.block = ended.modeBefore, ended.zones[0], block{}
+	mode, settings := s.mode, s.save()
+	s.mode, s.block = ended.modeBefore, block{}
+	s.restore(ended.saved[0])
 	if c.Verb == dialect.Rollback || state == transaction.Failed {
 		if err := s.txn.Rollback(); err != nil {
 			return err
@@ -233,7 +256,7 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	started := s.now()
 	o, err := s.txn.Commit(ctx)
 	if err == nil {
-		s.sql.TimeZone = zone
+		s.restore(settings)
 	}
 	if err == nil && ended.keepMode {
 		s.mode = mode

@@ -184,8 +184,12 @@ func createTable(name string, table *juno.TableInfo) string {
 	if key != nil {
 		fmt.Fprintf(&text, ", PRIMARY KEY (%s)", strings.Join(key, ", "))
 	}
-	if unique != nil {
+	if slices.ContainsFunc(table.Columns, func(c juno.ColumnInfo) bool {
+		return !c.NotNull && slices.Contains(unique, c.Name)
+	}) {
 		fmt.Fprintf(&text, ", UNIQUE NULLS NOT DISTINCT (%s)", strings.Join(unique, ", "))
+	} else if unique != nil {
+		fmt.Fprintf(&text, ", UNIQUE (%s)", strings.Join(unique, ", "))
 	}
 	text.WriteString(");")
 	if table.Doc != "" {
@@ -246,6 +250,11 @@ func fillPostgres(t *testing.T, s *server, dir string, past juno.Index) {
 		GRANT CREATE ON DATABASE books TO auditor;
 		SET ROLE auditor`)
 	copyBooks(t, books, "public", dir, 0)
+	must(t, books, `
+		CREATE UNIQUE INDEX ON transfers (reference);
+		RESET ROLE;
+		UPDATE pg_index SET indisvalid = false
+			WHERE indexrelid = 'transfers_reference_idx'::regclass`)
 	travel := s.connect(t, "travel")
 	defer travel.Close(context.Background())
 	must(t, travel, "CREATE SCHEMA past; GRANT USAGE ON SCHEMA past TO auditor")

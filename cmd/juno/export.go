@@ -49,6 +49,10 @@ identifies the ledger and the entry.
 
 ledger writes all entries as a journal for hledger and Ledger, and takes no --table. xlsx has typed
 cells, and without --table holds the postings. docs/IMPORT.md describes both.
+
+Other subcommands copy more: juno snapshot export writes the ledger as one verifiable file, juno
+backup copies it with its keys, juno archive keeps its log, juno dataset writes its history as
+Parquet files, and juno audit a period's books with proofs.
 `,
 	Args:  "DIR FILE",
 	Setup: setupExport,
@@ -184,6 +188,9 @@ func (e *exportCall) query() (string, error) {
 		return exporter.PostingsQuery, nil
 	case e.format == "ledger":
 		return "", cli.Usagef("--format ledger writes all entries, and takes no --table")
+	case e.table == "":
+		return "", cli.Usagef("for the whole ledger in one file, use juno snapshot export; "+
+			"for a table, give --table with one of %s", strings.Join(tableNames(), ", "))
 	case !isTable(e.table):
 		return "", cli.Usagef("--table %q: want one of %s", e.table,
 			strings.Join(tableNames(), ", "))

@@ -39,6 +39,7 @@ func program() *cli.Program {
 		About:   "Juno is a verifiable ledger database with point-in-time SQL queries.",
 		Notes:   manualNotes,
 		Unknown: []error{juno.ErrUnknown},
+		Suggest: suggest,
 	}
 	tools := demo.Tools{Call: p.Call, Version: version, HistoryFile: historyFile()}
 	p.Verbs = slices.Concat(

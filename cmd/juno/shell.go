@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"flag"
+	"fmt"
 	"os"
 	"path/filepath"
 
@@ -13,6 +14,7 @@ import (
 	"juno/internal/command/transaction"
 	"juno/internal/serve/backend"
 	"juno/shell"
+	"juno/wal"
 )
 
 var shellVerb = cli.Verb{
@@ -136,7 +138,10 @@ func (s *shellCall) runHere(
 		d.ReadByQuorum()
 	}
 	if len(s.texts) == 0 && s.options.File == "" {
-		if err := d.Open(); err != nil { // before there is a prompt
+		switch err := d.Open(); { // before there is a prompt
+		case errors.Is(err, wal.ErrCorrupt):
+			fmt.Fprintf(c.Err, "warning: %v; \\verify finds the first bad entry\n", err)
+		case err != nil:
 			return err
 		}
 	}

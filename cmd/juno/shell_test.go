@@ -138,6 +138,24 @@ func TestAuditAtTerminal(t *testing.T) {
 	}
 }
 
+// TestFiguresAtTerminal wants the signs of the books, decimals, and refusals that stand out.
+func TestFiguresAtTerminal(t *testing.T) {
+	testenv.Slow(t)
+	supplierBooks(t)
+	s := startTerminalShell(t)
+	s.enter("SELECT avg(amount) FROM transfers;", "≈866.966667")
+	s.enter(`Post debit "assets:bank" 3000 EUR, credit "Müller" 3000 EUR`,
+		"assets:bank", "-2600.90", " 399.10")
+	s.enter(`\accounts assets`, "book_balance", " 399.10")
+	s.enter(`Open "assets:bank"`, "refused")
+	s.enter(`\log`, "status", "refused", "applied")
+	s.enter("SET juno.as_of = 7;", "SET")
+	s.await(" as of 7> ")
+	s.enter(`\places off`)
+	s.enter("SELECT avg(amount) FROM transfers;", "26009%30")
+	s.quit()
+}
+
 // TestIdleShellReleasesLock writes beside a shell that has written, and waits in a transaction.
 func TestIdleShellReleasesLock(t *testing.T) {
 	testenv.Slow(t)

@@ -12,12 +12,14 @@ import (
 // listRows is how many rows a list shows at once.
 const listRows = 50
 
-// The entries from the newest to the oldest, each with its command where it holds one, except for
-// those of one kind that did nothing. It takes what an entry without a command did.
+// The entries from the newest to the oldest, each with its command where it holds one. A parameter
+// says whether to show the starts of terms that did nothing. It takes what an entry without a
+// command did.
 const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, " +
 	"coalesce(c.body, l.kind || %[1]s) AS body, coalesce(c.error_code, c.status) AS status " +
 	"FROM log l LEFT JOIN commands c ON c.log_index = l.log_index " +
-	"WHERE l.log_index < ? AND (l.kind <> ? OR %[1]s <> '') ORDER BY l.log_index DESC LIMIT ?"
+	"WHERE l.log_index < ? AND (l.kind <> 'term-start' OR ? OR %[1]s <> '') " +
+	"ORDER BY l.log_index DESC LIMIT ?"
 
 // dueSQL says what the entry l did at a deadline.
 const dueSQL = "coalesce(CASE WHEN l.kind IN ('noop', 'term-start') THEN coalesce(" +
@@ -37,7 +39,7 @@ type list struct {
 // search is a field that narrows a list.
 type search struct{ Name, Label, Value string }
 
-func (v *visit) entries(t *Table, before juno.Index, count int, except string) error {
+func (v *visit) entries(t *Table, before juno.Index, count int, idle bool) error {
 	t.Stack = true
 	atomic, err := v.atomicRules()
 	if err != nil {
@@ -48,7 +50,7 @@ func (v *visit) entries(t *Table, before juno.Index, count int, except string) e
 		due = dueSQL
 	}
 	_, err = v.table(t, count, fmt.Sprintf(entriesSQL, due), juno.IndexValue(before),
-		juno.TextValue(except), juno.IntegerValue(int64(count)))
+		juno.BooleanValue(idle), juno.IntegerValue(int64(count)))
 	return err
 }
 
@@ -62,7 +64,7 @@ func buildEntries(v *visit) (any, error) {
 		before = min(n, before)
 	}
 	l := &list{Table: Table{Caption: "Entries, the newest first"}, Live: !v.Past && before > v.At}
-	if err := v.entries(&l.Table, before, listRows, ""); err != nil {
+	if err := v.entries(&l.Table, before, listRows, true); err != nil {
 		return nil, err
 	}
 	if before <= v.At {

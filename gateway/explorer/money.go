@@ -4,20 +4,20 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/text/fraction"
 )
 
 // grouped returns a number with thousands separators. It works on the digits, so nothing is
-// rounded; a fraction such as 1%3 is returned as it is.
+// rounded but a fraction such as 1%3, which gets a mark.
 func grouped(number string) string {
-	digits, negative := strings.CutPrefix(number, "-")
+	number = fraction.Readable(number)
+	digits := strings.TrimLeft(number, fraction.Mark+"-")
 	whole, _, _ := strings.Cut(digits, ".")
 	if strings.Trim(whole, "0123456789") != "" {
 		return number
 	}
 	var b strings.Builder
-	if negative {
-		b.WriteByte('-')
-	}
+	b.WriteString(strings.TrimSuffix(number, digits))
 	for i := range len(whole) {
 		if i > 0 && (len(whole)-i)%3 == 0 {
 			b.WriteByte(',')

@@ -84,7 +84,7 @@ func buildOverview(v *visit) (any, error) {
 		return nil, err
 	}
 	// Every start of an embedded ledger and every election adds a term-start.
-	return o, v.entries(&o.Entries, v.At+1, overviewRows, "term-start")
+	return o, v.entries(&o.Entries, v.At+1, overviewRows, false)
 }
 
 const issuedSQL = "SELECT 1 FROM currencies WHERE supply <> 0 LIMIT 1"

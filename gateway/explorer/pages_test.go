@@ -62,6 +62,8 @@ var sights = []struct {
 	{"long", "/account?name=" + longName, 200, longName},
 	{"sql", "/sql", 200, "accounts_history"},
 	{"answer", "/sql?sql=SELECT+*+FROM+transfers", 200, "Rent for March"},
+	{"", "/sql?sql=SELECT+-4000.0/3", 200, "≈-1,333.333333"},
+	{"", "/sql?sql=SELECT+'1%25'||3", 200, "<bdi>1%3<"},
 	{"mistake", "/sql?sql=SELECT+nam+FROM+accounts", 200, "<mark>nam</mark>"},
 	{"", "/sql?sql=DELETE+FROM+accounts", 200, "DELETE is refused"},
 	{"nowhere", "/nowhere", 404, "There is nothing at"},
@@ -110,12 +112,17 @@ func (r *reader) get(path string) (status int, text, led string) {
 		if strings.Contains(string(body), " style=") {
 			r.t.Errorf("%s: a style that the policy forbids", path)
 		}
+		if !strings.HasPrefix(path, "/sql") && ownWarning.Match(body) {
+			r.t.Errorf("%s warns of its own query: %s", path, ownWarning.Find(body))
+		}
 		if hostile(string(body)) {
 			r.t.Errorf("%s: what a client has written stands in the page as it is", path)
 		}
 	}
 	return answer.StatusCode, string(body), answer.Request.URL.RequestURI()
 }
+
+var ownWarning = regexp.MustCompile(`Warning: .*`)
 
 // carried is what a form carries on, or the reader edits: it is not shown, or shown as it is.
 var carried = regexp.MustCompile(`(?s)value="[^"]*"|<textarea.*?</textarea>`)

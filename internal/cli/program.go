@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"strings"
 )
 
 // Program is a command line.
@@ -18,6 +19,8 @@ type Program struct {
 	Notes string
 	// Unknown are the errors that say that the outcome of a command is not known: ExitUnknown.
 	Unknown []error
+	// Suggest returns advice for a word that names no verb, or "". It may be nil.
+	Suggest func(word string, verbs []Verb) string
 }
 
 // Run runs the verb that the arguments name, prints its error, and returns the exit code. A verb
@@ -58,7 +61,7 @@ func (p *Program) call(ctx context.Context, c Console, args []string) (path stri
 	path = p.Name
 	v := find(p.Verbs, args[0])
 	if v == nil {
-		return path, Usagef("no subcommand %.40q", args[0])
+		return path, Usagef("no subcommand %.40q%s", args[0], p.suggestion(args[0]))
 	}
 	path += " " + v.Name
 	for args = args[1:]; len(v.Verbs) > 0; {
@@ -86,6 +89,13 @@ func (p *Program) call(ctx context.Context, c Console, args []string) (path stri
 		return path, err
 	}
 	return path, action(ctx, c, words)
+}
+
+func (p *Program) suggestion(word string) string {
+	if p.Suggest == nil {
+		return ""
+	}
+	return strings.TrimSuffix("; "+p.Suggest(word, p.Verbs), "; ")
 }
 
 // help prints the help of the program, or of the verb that the words name.

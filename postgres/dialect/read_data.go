@@ -142,7 +142,7 @@ func (p *parser) copy(s *Statement) {
 		p.copyFrom()
 	} else {
 		p.WantWord("to")
-		if !p.Word("stdout") {
+		if !p.clientStream() {
 			parse.Refuse(p.Peek().Start, "COPY … TO STDOUT, or \\copy in psql",
 				"the server writes no files")
 		}
@@ -177,8 +177,11 @@ func (p *parser) copyTable(s *Statement) {
 
 func (p *parser) copyFrom() {
 	p.WantWord("from")
-	if !p.Word("stdin") {
+	if !p.clientStream() {
 		parse.Refuse(p.Peek().Start, "COPY … FROM STDIN, or \\copy in psql",
 			"the server reads no files")
 	}
 }
+
+// clientStream reads STDIN or STDOUT, which are synonyms in PostgreSQL. PDO copies TO STDIN.
+func (p *parser) clientStream() bool { return p.Word("stdin") || p.Word("stdout") }

@@ -51,3 +51,13 @@ func (l *Local) Verify(
 }
 
 func isFailed(f juno.Finding) bool { return !f.OK }
+
+// findDamage verifies the files of a directory that could not be opened. If it finds no fault, it
+// returns the error of that attempt.
+func findDamage(ctx context.Context, path string, unopened error) ([]juno.Finding, error) {
+	v, err := files.Directory(ctx, path, files.Options{})
+	if err != nil || !slices.ContainsFunc(v.Findings, isFailed) {
+		return nil, unopened
+	}
+	return v.Findings, nil
+}

@@ -155,7 +155,7 @@ func (s *Session) Verify(
 ) ([]juno.Finding, error) {
 	b, err := s.reading()
 	if err != nil {
-		return nil, err
+		return findDamage(ctx, s.dir.path, err)
 	}
 	return b.Verify(ctx, from, to, progress)
 }

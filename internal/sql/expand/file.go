@@ -14,6 +14,7 @@ import (
 	"juno"
 	"juno/internal/books/bookfile"
 	"juno/internal/sql/parse"
+	"juno/internal/sys/home"
 )
 
 const readCSV = "read_csv"
@@ -110,7 +111,7 @@ func (e *expander) constant(x *parse.Expr, at int) string {
 }
 
 func (e *expander) readFile(path string, o bookfile.TableOptions) (*bookfile.Table, error) {
-	f, err := os.Open(path)
+	f, err := os.Open(home.Expand(path))
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,76 @@
+package typed
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/internal/query"
+)
+
+// AsOfSetting makes a session of the shell or of the PostgreSQL port read the past.
+const AsOfSetting = "juno.as_of"
+
+// AsOf reads values of AsOfSetting, such as 1200 or 2026-03-31.
+type AsOf struct {
+	Query  Query
+	Rules  *Rules
+	Zone   string     // of times; "" is UTC
+	Newest juno.Index // the ledger's last entry
+	Warn   func(text, hint string)
+}
+
+// Index returns the entry that a value names, or 0 for the present.
+func (a AsOf) Index(ctx context.Context, value string) (juno.Index, error) {
+	value = strings.TrimSpace(value)
+	if value == "" || strings.EqualFold(value, "now") {
+		return 0, nil
+	}
+	index, err := strconv.ParseInt(value, 10, 64)
+	if err != nil {
+		return a.indexAt(ctx, value)
+	}
+	if index < 1 || juno.Index(index) > a.Newest {
+		return 0, invalidAsOf("", ": there is no entry %d, the newest is %d", index, a.Newest)
+	}
+	return juno.Index(index), nil
+}
+
+// indexAt returns the last entry at or before a time. A date stands for the start or the end of its
+// day, as in AS OF (date).
+func (a AsOf) indexAt(ctx context.Context, value string) (juno.Index, error) {
+	q := juno.Query{
+		Text: "SELECT index_at(?)", Args: juno.Args(juno.TextValue(value)), TimeZone: a.Zone,
+	}
+	if _, err := time.Parse(time.DateOnly, value); err == nil {
+		rules, err := a.Rules.At(ctx, a.Query, 0)
+		if err != nil {
+			return 0, err
+		}
+		end := rules >= juno.RulesAtomic
+		if end {
+			q.Text = "SELECT index_at(end_of_day(?))"
+		}
+		a.Warn(query.BareDateWarning(end), "Give juno.as_of a time of day.")
+	}
+	rows, err := a.Query(ctx, q)
+	if err != nil {
+		const hint = "It is the number of an entry, or a time such as '2026-03-31 23:59:59'."
+		return 0, invalidAsOf(hint, " %.60q: %v", value, err)
+	}
+	defer rows.Close()
+	row, ok := rows.Next()
+	if !ok || row[0].Kind != juno.Integer {
+		return 0, invalidAsOf("", " %.60q: the ledger has no entry before that", value)
+	}
+	return juno.Index(row[0].Integer), nil
+}
+
+func invalidAsOf(hint, format string, args ...any) error {
+	return &juno.QueryError{
+		Code: "22023", Offset: -1, Hint: hint, Message: AsOfSetting + fmt.Sprintf(format, args...),
+	}
+}

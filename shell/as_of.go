@@ -1,0 +1,65 @@
+package shell
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/internal/command/typed"
+	"juno/postgres/dialect"
+)
+
+// past is the setting juno.as_of, such as "2026-03-31" with its entry. Zero is the present.
+type past struct {
+	value string
+	index juno.Index
+}
+
+// travel is SET, RESET and SHOW of juno.as_of.
+func (s *session) travel(ctx context.Context, c *dialect.Statement) (err error) {
+	switch {
+	case c.Verb == dialect.Show:
+		t := table(typed.AsOfSetting)
+		t.Add(textValue(s.asOf.value))
+		return s.answer(t)
+	case c.Local:
+		return &juno.QueryError{
+			Message: "SET LOCAL juno.as_of is not supported in the shell", Offset: -1,
+			Hint: "SET it, and RESET it afterwards",
+		}
+	}
+	var to past
+	if c.Verb == dialect.Set && !c.Default {
+		if to, err = s.findPast(ctx, c.Value); err != nil {
+			return err
+		}
+	}
+	s.asOf = to
+	return s.tag(c.Tag)
+}
+
+func (s *session) findPast(ctx context.Context, value string) (past, error) {
+	newest, err := s.last(ctx)
+	if err != nil {
+		return past{}, err
+	}
+	index, err := typed.AsOf{
+		Query: s.ledger.Query, Rules: new(typed.Rules), Zone: s.sql.TimeZone, Newest: newest,
+		Warn: func(text, _ string) { s.note("warning: " + text) },
+	}.Index(ctx, value)
+	if index == 0 {
+		return past{}, err
+	}
+	return past{value, index}, nil
+}
+
+// checkPresent refuses a write while the session reads the past, which would not show it.
+func (s *session) checkPresent() error {
+	if s.asOf.index == 0 {
+		return nil
+	}
+	return &juno.QueryError{
+		Message: fmt.Sprintf("cannot write at entry %d", s.asOf.index), Offset: -1,
+		Hint: "RESET juno.as_of returns to the present",
+	}
+}
