@@ -114,7 +114,7 @@ ASMFILE = $$package/$${package\#\#*/}_amd64.s
 .PHONY: generate help build install build-engines build-libzmq demo test test-clients test-services test-kubernetes test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim metamorphic rules forge chaos exactly-once worst-case heal upgrade packages static bench \
 	clean picture test-devices setup setup-cc setup-clients \
-	test-slow vet-darwin planted-faults test-long test-mutants test-libzmq lint-scripts setup-check sql-differential \
+	test-slow vet-darwin planted-faults test-long test-mutants test-libzmq lint-scripts setup-check sql-differential joins \
 	check-all check-changed check-job check-build check-static check-processes build-tests build-race build-libzmq-tests \
 	build-engines-tests compat-source compat-processes test-campaigns test-sql-clients test-other-clients
 
@@ -291,7 +291,7 @@ check-all: ## make check on a disk with a random SEED, then fuzzing and campaign
 	trap 'echo "to repeat this run: make check-all SEED=$$seed"' EXIT; \
 	TMPDIR=$${TMPDIR:-/tmp} \
 	$(SUBMAKE) --jobs=1 SEED=$$seed RACE_MODE=strict RECEIPTS=2000 FORGERIES=100000 QUERIES=20000 ROUNDS=4 \
-		check $(addprefix timed-,vet-darwin test-kubernetes fuzz test-campaigns sim metamorphic planted-faults forge sql-differential chaos exactly-once); \
+		check $(addprefix timed-,vet-darwin test-kubernetes fuzz test-campaigns sim metamorphic planted-faults forge sql-differential joins chaos exactly-once); \
 	cat $(TIMES)
 
 setup-check: setup-cc setup-clients clients/typescript/node_modules clients/postgres/node_modules \
@@ -396,6 +396,10 @@ heal: setup ## measure what it costs clients that a node was away for AWAY (make
 
 sql-differential: setup-clients ## compare QUERIES generated statements with PostgreSQL (make sql-differential QUERIES=200000)
 	go test -count=1 -timeout 0 -v -run 'TestGenerated$$' ./internal/sql/oracle -queries $(QUERIES) -seed $(SEED)
+
+joins: setup ## compare generated joins with the fast paths off, and with the nodes of the last release
+	go test -count=1 -timeout 0 -run 'KeepJoinedRows$$' ./db -audit-ledgers 100 -audit-queries 1000 -audit-seed $(SEED)
+	go test -count=1 -timeout 0 -run 'AgreesOnJoins$$' ./internal/test/compat -releases -mixed-joins 2000
 
 worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB for LASTS (make worst-case LASTS=1m)
 	go test -count=1 -timeout 0 -v -run 'TestWorstCase$$' ./internal/test/chaos -worst $(LASTS)

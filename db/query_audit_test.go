@@ -46,7 +46,7 @@ type tunedLedger struct {
 func (l tunedLedger) Limits() vector.Limits { return l.limits }
 
 func newComparedEngines(t *testing.T, l *Ledger, limits vector.Limits) comparedEngines {
-	never := vector.Limits{EntriesMin: 1 << 40, EntriesPerRow: 1}
+	never := vector.Limits{EntriesMin: 1 << 40, EntriesPerRow: 1, EntriesPerLookup: 1}
 	return comparedEngines{
 		mustEngine(t, tunedLedger{l, limits}), mustEngine(t, tunedLedger{l, never}),
 	}
@@ -85,7 +85,8 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 	}
 	got, _ := outcome(ctx, e.fast, fast)
 	want, err := outcome(ctx, e.plain, plain)
-	if strings.Contains(text, " t1") || strings.Contains(text, "reference >") {
+	if strings.Contains(text, " t1") || strings.Contains(text, "reference >") ||
+		strings.Contains(text, "reference DESC") {
 		got, want = comparisonWarning.ReplaceAllString(got, ""),
 			comparisonWarning.ReplaceAllString(want, "")
 	}
@@ -260,6 +261,15 @@ var oddQueries = []string{
 	"SELECT op FROM transfers WHERE memo REGEXP '(?i)ME' OR memo REGEXP '(?i)ſ'",
 	"SELECT a.kind, count(*), count(DISTINCT a.version) FROM postings p JOIN accounts a " +
 		"ON a.name = p.account AND a.as_of = p.log_index GROUP BY 1",
+	"SELECT reverses_reference, captures_reference, reversed_by FROM journal",
+	"SELECT reverses, reversed_by FROM journal",
+	"SELECT * FROM accounts_history WHERE name LIKE 'a%'",
+	"SELECT name, currency, balance, delta, change, log_index, actor, committed_at " +
+		"FROM accounts_history",
+	"SELECT name, currency, delta FROM accounts_history WHERE log_index < 90 AND name > 'b'",
+	"SELECT h.balance, h.delta, h.change, h.log_index FROM accounts a " +
+		"CROSS JOIN accounts_history h WHERE h.name = a.name",
+	"SELECT h.name, h.balance, j.memo FROM accounts_history h JOIN journal j USING (log_index)",
 	"SELECT * FROM journal_tags",
 	"SELECT * FROM journal_tags WHERE key = 'k1' AND value >= 'v1' ORDER BY log_index DESC",
 	"SELECT log_index, key, value FROM journal_tags WHERE value > '1' ORDER BY log_index DESC",

@@ -2,7 +2,6 @@ package db
 
 import (
 	"context"
-	"fmt"
 	"math/rand"
 	"slices"
 	"strings"
@@ -14,198 +13,19 @@ import (
 	"juno/db/internal/vector"
 	"juno/db/internal/views"
 	"juno/db/sql"
-	sqlquery "juno/internal/query"
+	"juno/internal/bench/audit"
 	"juno/internal/test/testenv"
 )
-
-// joinedTable is what the generator of joins knows of a table. @ stands for its alias.
-type joinedTable struct {
-	name string
-	// keys has its columns by what they can be equated with.
-	keys       map[string]string
-	conditions []string
-	shown      []string
-}
-
-func withEntryKeys(keys map[string]string) map[string]string {
-	keys["index"], keys["number"], keys["date"] = "@.log_index", "@.entry", "@.date"
-	keys["text"] = "@.reference"
-	return keys
-}
-
-var entryConditions = []string{
-	"@.log_index BETWEEN 60 AND 110", "@.log_index > 140", "@.date < '2021-09-01'",
-	"@.memo LIKE '%1%'", "@.reference LIKE 'r%'", "@.entry = 0", "@.reference IS NULL",
-}
-
-var moneyConditions = append([]string{
-	"@.amount > 5", "@.amount < 300", "@.currency = 'USD'", "@.currency <> 'USD'",
-}, entryConditions...)
-
-var joinedTables = []joinedTable{
-	{
-		"postings", withEntryKeys(map[string]string{
-			"account": "@.account", "currency": "@.currency", "amount": "@.amount",
-			"side": "@.side", "memo": "@.memo",
-		}),
-		append([]string{
-			"@.account LIKE 'ex%'", "@.account IN ('plain', 'assets:bank:1')", "@.side = 'D'",
-		}, moneyConditions...),
-		[]string{"@.side", "@.account", "@.date", "@.op"},
-	},
-	{
-		"transfers", withEntryKeys(map[string]string{
-			"account": "@.target", "currency": "@.currency", "amount": "@.amount",
-			"memo": "lower(@.memo)",
-		}),
-		append([]string{"@.source LIKE 'ex%'", "@.target = 'assets:bank:1'"}, moneyConditions...),
-		[]string{"@.kind", "@.source", "@.memo"},
-	},
-	{
-		"journal", withEntryKeys(map[string]string{"memo": "@.memo"}),
-		append([]string{
-			"@.tags LIKE '%c%'", "@.reversed_by IS NOT NULL", "@.reverses IS NOT NULL",
-			"@.memo REGEXP '(?i)TRAVEL'", "@.memo REGEXP 'm2'",
-		}, entryConditions...),
-		[]string{"@.tags", "@.date", "@.reversed_by", "@.reverses", "@.memo"},
-	},
-	{
-		"journal_tags",
-		map[string]string{"index": "@.log_index", "number": "@.entry", "text": "@.value"},
-		[]string{
-			"@.key = 'cc'", "@.key = 'k1'", "@.key = 'disputed'", "@.value LIKE '%1'",
-			"@.key = 'cc' AND @.value = 'cc1'", "@.key <> 'cc'",
-		},
-		[]string{"@.key", "@.value", "@.tagged_index"},
-	},
-	{
-		"accounts",
-		map[string]string{"account": "@.name", "currency": "@.currency", "amount": "@.balance"},
-		[]string{"@.kind = 'expense'", "@.balance > 0", "@.name LIKE 'a%'"},
-		[]string{"@.kind", "@.tags"},
-	},
-	{
-		"pending_postings",
-		map[string]string{
-			"account": "@.account", "currency": "@.currency", "amount": "@.captured",
-			"index": "@.log_index", "side": "@.side",
-		},
-		[]string{"@.state = 'pending'", "@.account = 'assets:bank:2'", "@.reference > 'hold-0'"},
-		[]string{"@.state", "@.reference"},
-	},
-}
-
-// joinDraw writes random joins.
-type joinDraw struct {
-	*rand.Rand
-	dialect string
-}
-
-func (d joinDraw) pick(list ...string) string { return list[d.Intn(len(list))] }
-
-// joinSide is a table of a join.
-type joinSide struct {
-	*joinedTable
-	alias string
-}
-
-func (s joinSide) own(text string) string { return strings.ReplaceAll(text, "@", s.alias) }
-
-// side returns a table, its item of FROM, and some conditions of its own.
-func (d joinDraw) side(alias string) (s joinSide, item string, conditions []string) {
-	s = joinSide{&joinedTables[d.Intn(len(joinedTables))], alias}
-	item = s.name + d.pick("", "", "", "", "", "", " AS OF 120",
-		" AS OF (SELECT max(log_index) FROM postings WHERE amount < 40)") + " " + alias
-	for n := d.Intn(3); n > 0; n-- {
-		c := s.own(d.pick(s.conditions...))
-		if d.dialect == juno.DialectPostgres {
-			c = strings.Replace(c, " REGEXP ", " ~ ", 1)
-		}
-		conditions = append(conditions, c)
-	}
-	if !strings.Contains(item, "AS OF") && d.Intn(16) == 0 {
-		conditions = append(conditions, alias+".as_of = 100")
-	}
-	return s, item, conditions
-}
-
-// equalities returns those of a join. The first leaves few pairs of rows; without it there is none.
-func (d joinDraw) equalities(a, b joinSide) (list []string) {
-	for _, key := range []string{
-		d.pick("index", "index", "account", "amount", "text", "memo"),
-		d.pick("number", "currency", "date", "side", "amount"), d.pick("currency", "", "", "index"),
-	} {
-		if a.keys[key] != "" && b.keys[key] != "" {
-			list = append(list, a.own(a.keys[key])+" = "+b.own(b.keys[key]))
-		} else if list == nil {
-			return nil
-		}
-	}
-	if a.keys["index"] != "" && b.keys["index"] != "" && d.Intn(5) == 0 {
-		list = append(list, a.alias+".log_index < "+b.alias+".log_index")
-	}
-	if a.keys["index"] != "" && b.name == "accounts" && d.Intn(2) == 0 {
-		list = append(list, b.alias+".as_of = "+a.alias+".log_index")
-	}
-	return list
-}
-
-func (d joinDraw) query() string {
-	first, from, where := d.side("a")
-	sides, and := []joinSide{first}, func(c []string) string { return strings.Join(c, " AND ") }
-	shown := []string{first.own(d.pick(first.shown...))}
-	for n := 1 + d.Intn(5)/4; n > 0; {
-		s, item, own := d.side(fmt.Sprint("t", n))
-		on := d.equalities(sides[d.Intn(len(sides))], s)
-		if on == nil {
-			continue
-		}
-		n--
-		switch kind := d.Intn(8); kind {
-		case 0, 1:
-			where = append(where, d.pick("", "NOT ")+"EXISTS (SELECT 1 FROM "+item+" WHERE "+
-				and(append(on, own...))+")")
-		case 2:
-			left, right, _ := strings.Cut(on[0], " = ")
-			where = append(where, left+" IN (SELECT "+right+" FROM "+item+" WHERE "+
-				and(append(own, "true"))+")")
-		default:
-			if d.Intn(3) == 0 {
-				where, own = append(where, own...), nil
-			}
-			join := d.pick(" JOIN ", " JOIN ", " LEFT JOIN ")
-			if kind == 3 && !strings.Contains(and(slices.Concat(on, own, where)), "as_of") {
-				join = d.pick(" FULL JOIN ", " RIGHT JOIN ")
-				item = d.pick(item, "(SELECT * FROM "+item+") "+s.alias,
-					"(SELECT * FROM "+item+" LIMIT 200) "+s.alias)
-			}
-			from += join + item + " ON " + and(append(on, own...))
-			sides, shown = append(sides, s), append(shown, s.own(d.pick(s.shown...)))
-		}
-	}
-	body := " FROM " + from + " WHERE " + and(append(where, "true"))
-	if d.Intn(2) == 0 {
-		return "SELECT " + strings.Join(shown, ", ") + body + " LIMIT 3000"
-	}
-	last, key := sides[len(sides)-1], d.pick(shown...)
-	aggregates := "count(*), count(DISTINCT " + d.pick(shown...) + ")"
-	if amount := last.keys["amount"]; amount != "" && d.Intn(2) == 0 {
-		key += ", " + last.own(last.keys["currency"])
-		aggregates += ", max(" + last.own(amount) + ")"
-	}
-	return "SELECT " + key + ", " + aggregates + body + " GROUP BY " + key
-}
 
 // checkJoins compares random joins with and without the fast paths.
 func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 	t.Helper()
 	engines, rng, failed := eagerEngines(t, l), rand.New(rand.NewSource(seed)), 0
 	for range n {
-		d := joinDraw{rng, []string{juno.DialectPostgres, juno.DialectJuno}[rng.Intn(2)]}
-		text := sqlquery.Settings{Dialect: d.dialect}.Prefix() + d.query()
+		text := audit.Join(rng)
 		ctx, writes := someReader(t.Context(), rng)
 		if err := engines[rng.Intn(len(engines))].check(ctx, t, text, writes); err != nil {
-			t.Log(text, err)
+			t.Log(err)
 			failed++
 		}
 	}
@@ -217,10 +37,14 @@ func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 func TestFastPathsKeepJoinedRows(t *testing.T) {
 	testenv.Long(t)
 	for seed := *auditSeed; seed < *auditSeed+int64(*auditLedgers); seed++ {
-		for _, w := range []*writer{auditBooks(seed, 150), randomMovements(3*seed+1, 150)} {
+		books := auditBooks(seed, 50)
+		for _, text := range audit.JoinedCommands() {
+			books.text("%s", text)
+		}
+		for i, w := range []*writer{books, randomMovements(3*seed+1, 100)} {
 			l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{40, 7, 150}[seed%3]))
 			mustApply(t, l, w.log.entries...)
-			checkJoins(t, l, seed, 60)
+			checkJoins(t, l, 2*seed+int64(i), *auditQueries/2)
 		}
 	}
 }
@@ -335,5 +159,49 @@ func TestHashTableBeyondMemoryIsNotUsed(t *testing.T) {
 	got, _ := outcome(t.Context(), tight, juno.Query{Text: joined + " GROUP BY p.side"})
 	if !strings.Contains(got, "needs more memory than the 4 MiB") {
 		t.Errorf("groups beyond the memory: %.200s", got)
+	}
+}
+
+// Each of these reads its inner table again for every outer row, unless that is stored.
+func TestJoinsByComputedKeysScanFewTimes(t *testing.T) {
+	testenv.Slow(t)
+	l, _, _ := countedLedger(t, auditBooks(0, 60))
+	counts := &countedViews{Ledger: l}
+	e := comparedEngines{mustEngine(t, counts), newComparedEngines(t, l, eagerLimits).plain}
+	const key, number = "upper(p.memo) = upper(j.memo)", "substr(j.reference, 5)::int"
+	for _, text := range []string{
+		"SELECT j.memo, p.op FROM journal j CROSS JOIN postings p WHERE " + key,
+		"SELECT j.memo, p.op FROM journal j LEFT JOIN postings p ON p.side = 'D' AND " + key,
+		"SELECT j.memo, p.op FROM journal j FULL JOIN postings p ON p.side = 'D' AND " + key,
+		"SELECT memo FROM journal j WHERE NOT EXISTS (SELECT 1 FROM postings p WHERE " + key + ")",
+		"SELECT (SELECT op FROM postings p WHERE " + key + " ORDER BY log_index DESC LIMIT 1) " +
+			"FROM journal j",
+		"SELECT p.op FROM journal j LEFT JOIN postings p ON j.reference LIKE 'inv%' AND " +
+			"p.log_index - 50 = " + number,
+		"SELECT p.op FROM journal j LEFT JOIN postings p ON p.memo = j.memo AND " +
+			"p.reference <= j.reference",
+		"WITH x AS (SELECT upper(memo) k, op FROM postings) SELECT * FROM x JOIN x y USING (k)",
+	} {
+		counts.scans = 0
+		if err := e.check(t.Context(), t, text, ""); err != nil || counts.scans > 6 {
+			t.Errorf("%s: %d scans, %v", text, counts.scans, err)
+		}
+	}
+}
+
+func TestStoredSidesKeepErrors(t *testing.T) {
+	l, _, _ := countedLedger(t, auditBooks(0, 1))
+	e := newComparedEngines(t, l, eagerLimits)
+	const with = "WITH s(n) AS (SELECT * FROM generate_series(1, 20)) SELECT a.n FROM s a "
+	for text, fails := range map[string]bool{ // order: each by itself
+		"LEFT JOIN s b ON b.n + 0 = 100 / (a.n - 15)":                                        true,
+		"LEFT JOIN s b ON b.n > 100 / (a.n - 15) AND b.n + 99 = a.n":                         true,
+		"LEFT JOIN s b ON 1 / (a.n - b.n - 15) > 0 AND b.n + 0 = a.n":                        true,
+		"LEFT JOIN s b ON b.n * 2 = a.n AND b.n + 0 = 100 / (a.n - 15)":                      false,
+		"WHERE a.n < 15 AND NOT EXISTS (SELECT 1 FROM s b WHERE b.n + 0 / (b.n - 15) = a.n)": false,
+	} {
+		if err := e.check(t.Context(), t, with+text, ""); fails != (err != nil) {
+			t.Errorf("%s: %v", text, err)
+		}
 	}
 }

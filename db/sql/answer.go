@@ -120,7 +120,7 @@ func (a *answer) Next() ([]juno.Value, bool) {
 // advance moves SQLite to the next row, except before the first one, where it stands already. It
 // has a slot only meanwhile: a reader may wait for another statement before it asks for the next
 // row.
-func (a *answer) advance() (err error) {
+func (a *answer) advance() error {
 	if a.count == 0 {
 		return nil
 	}
@@ -128,8 +128,7 @@ func (a *answer) advance() (err error) {
 		return err
 	}
 	defer a.lane.leave()
-	a.more, err = a.conn.step(a.stmt)
-	return err
+	return a.step()
 }
 
 // readRow reads the row SQLite stands on.

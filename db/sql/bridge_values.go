@@ -24,6 +24,7 @@ type executable struct {
 	hints   []hint
 	env     *types.Env
 	params  []types.Type
+	width   int          // of its rows
 	times   []*tree.Expr // tree.Statement.Moments
 	// results and resultTypes describe the columns that SQLite returns, except for hidden ones.
 	results     []juno.Column
@@ -46,6 +47,7 @@ func compile(s *tree.Statement, direct bool) (executable, error) {
 		number := tree.Column{Type: types.Int8, Kind: juno.Integer}
 		columns = []tree.Column{number, number, number, {Type: types.Text, Kind: juno.Text}}
 	}
+	x.width = len(columns)
 	for _, c := range columns {
 		if direct && c.Written != "" { // such results have always been named as they are written
 			c.Name = c.Written
@@ -168,11 +170,12 @@ func (a *answer) startProgram(args []juno.Arg) error {
 }
 
 // runProgram makes a.stmt the program of a plan, and runs it to its first row.
-func (a *answer) runProgram(plan *plan, args []juno.Arg) (err error) {
-	if err = a.bindProgram(plan, args); err == nil {
-		a.more, err = a.conn.step(a.stmt)
+func (a *answer) runProgram(plan *plan, args []juno.Arg) error {
+	if err := a.bindProgram(plan, args); err != nil {
+		return err
 	}
-	return err
+	a.watchRescans(plan, args)
+	return a.step()
 }
 
 // bindProgram is runProgram without the first step.

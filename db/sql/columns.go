@@ -47,7 +47,7 @@ func (e *Engine) rowsBeforeColumns(r *run) int {
 func (a *answer) startAdaptively(args []juno.Arg) error {
 	r := a.run
 	var err error
-	if !a.plan.hasSides || r.limits.HashCostMin == 0 {
+	if !a.plan.hasSides {
 		r.watcher, r.rowsLeft = a, a.engine.rowsBeforeColumns(r)
 		err = a.startProgram(args)
 		if r.watcher = nil; !errors.Is(r.err, errUseColumns) {
@@ -70,8 +70,9 @@ func (a *answer) startAdaptively(args []juno.Arg) error {
 	return a.startProgram(args)
 }
 
-// abandonAttempt ends a program that has returned no row.
+// abandonAttempt ends a program that another one follows.
 func (a *answer) abandonAttempt() {
+	a.run.rescans = nil
 	if a.stmt != nil {
 		a.run.closing = true
 		a.conn.reset(a.stmt)
@@ -93,9 +94,7 @@ func (r *run) closeColumns() {
 	for _, result := range r.results {
 		r.drop(result.Bytes)
 	}
-	for _, f := range r.sides {
-		f.close()
-	}
+	r.closeSides(0)
 	r.columnUse = columnUse{}
 }
 
@@ -193,7 +192,7 @@ func (a *answer) computeFragments(args []juno.Arg) error {
 		return nil // it has become too long, so the first plan stays
 	}
 	x.results = a.plan.results
-	a.plan = &plan{executable: x}
+	a.plan = &plan{executable: x, statement: r.statement, mayRescan: a.plan.mayRescan}
 	return r.take(int64(x.size()))
 }
 
@@ -234,8 +233,14 @@ func (a *answer) selectPart(
 		return err
 	}
 	defer a.abandonAttempt()
-	c, row := a.conn, make([]types.Value, len(q.Columns))
-	for err = a.runProgram(&plan{executable: x}, args); a.more && err == nil; {
+	own := &plan{executable: x, statement: &part, mayRescan: a.plan.mayRescan}
+	return a.eachRow(own, args, each)
+}
+
+// eachRow runs a program to its end.
+func (a *answer) eachRow(p *plan, args []juno.Arg, each func([]types.Value) error) (err error) {
+	c, row := a.conn, make([]types.Value, p.width)
+	for err = a.runProgram(p, args); a.more && err == nil; {
 		for i := range row {
 			cell := lite.Xsqlite3_column_value(c.tls, a.stmt.handle, int32(i))
 			if !readValue(c.tls, cell, &row[i]) {
@@ -243,7 +248,7 @@ func (a *answer) selectPart(
 			}
 		}
 		if err = each(row); err == nil {
-			a.more, err = c.step(a.stmt)
+			err = a.step()
 		}
 	}
 	return err

@@ -359,16 +359,21 @@ func TestTemporaryFile(t *testing.T) {
 	}
 }
 
-// Nested loops would take hours for this join, whose right side has no index and exceeds the
+// Nested loops would take hours for these joins, whose right side has no index and exceeds the
 // memory.
 func TestJoinLargerThanMemory(t *testing.T) {
 	testenv.Slow(t)
+	checkLargeJoin(t, "FULL", "b.value = a.value", "150000|100000|100000|5000050000")
+	checkLargeJoin(t, "LEFT", "b.value + 1 = a.value", "100000|100000|50001|3750075000")
+}
+
+func checkLargeJoin(t *testing.T, kind, on, want string) {
 	text := fmt.Sprintf("SELECT count(*), count(a.value), count(b.text), sum(b.value) FROM "+
-		"generate_series(50001, 150000) a FULL JOIN "+wide+" b ON b.value = a.value", 100_000)
+		"generate_series(50001, 150000) a %s JOIN "+wide+" b ON %s", kind, 100_000, on)
 	disk := newTestDisk(t)
 	e := randomLedger(30, 5, true).engine(t, smallOptions(t, disk))
 	got, err := ask(e, text)
-	if !strings.Contains(got, "150000|100000|100000|5000050000") {
+	if !strings.Contains(got, want) {
 		t.Errorf("got %q, %v", got, err)
 	}
 	checkDisk(t, e)

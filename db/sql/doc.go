@@ -106,7 +106,8 @@
 // A statement that meets a long scan of a table with column blocks begins again, with the parts
 // that package vector computes from them (columns.go). Where SQLite reads rows, a scan of blocks
 // drops those that the table's conditions exclude (hints.go), and a scan that is repeated is
-// answered from a hash table (hash_join.go).
+// answered from a hash table (hash_join.go). A side of a join whose keys are computed is
+// stored for that first (join_restart.go).
 //
 // # Memory and disk
 //

@@ -27,7 +27,7 @@ import (
 
 // Costs count the time of a row from column blocks.
 const (
-	lookupCost     = 32 // of starting a scan
+	lookupCost     = 32 // of starting a scan, and of an entry that an index names
 	storedRowCost  = 8  // of a row from the log or the state
 	entriesPerCost = 8  // whose columns are searched
 	surveyCost     = 2  // how many times as long the survey of a partner takes (sieve.go)
@@ -42,12 +42,20 @@ func isHashable(table string) bool {
 }
 
 func (t *boundTable) canHash(plan *scanPlan) bool {
-	return (isHashable(t.name) || t.computed) && len(plan.conditions) <= 64 &&
+	byName := func(c condition) bool { return c.isKey() && c.push == pushName }
+	inOneOrder := isHashable(t.name) || t.reorders && !slices.ContainsFunc(plan.conditions, byName)
+	return (inOneOrder || t.computed) && len(plan.conditions) <= 64 &&
 		len(t.columns) < 64 && slices.ContainsFunc(plan.conditions, condition.isKey)
 }
 
 // isKey reports whether a condition is an equality that SQLite checks again.
 func (c condition) isKey() bool { return c.op == '=' && c.push != pushAsOf && c.push != pushArg }
+
+// canVary reports whether one hash table serves all values of a condition. It finds a range of the
+// log, and dates have no better index.
+func (c condition) canVary() bool {
+	return c.isKey() || c.push == pushIndex || c.push == pushTime || c.push == pushDate
+}
 
 // considerKey takes the i-th condition if it equates a join key that has no index, or a column
 // whose index must not change SQLite's plan.
@@ -142,7 +150,7 @@ func (cur *cursor) probe(r *run, plan *scanPlan, args *arguments) (bool, error) 
 	// Cells that are read directly are not known to the plan, and one scan needs no table. Nor do
 	// keys that were counted to be few.
 	if !plan.hashes || r.plan.direct != nil || r.started == 1 || r.limits.HashCostMin == 0 ||
-		r.part != nil && r.part.Keys != nil {
+		r.part != nil && r.part.Keys != nil && cur.table.side.keys == 0 {
 		cur.probed = nil
 		return false, nil
 	}
@@ -208,14 +216,12 @@ func (p *probed) compare(r *run, plan *scanPlan, args *arguments) bool {
 				v.Text = strings.Clone(v.Text)
 				p.first = append(p.first, v)
 			}
-			if v == p.first[i] {
+			if v == p.first[i] && p.owner.table.side.keys == 0 { // a digest narrows no scan
 				continue
 			}
 			p.varied |= 1 << i
 			r.dropTables(p)
-			// A hash table finds a range of the log, and dates have no better index.
-			p.never = p.never ||
-				!c.isKey() && c.push != pushIndex && c.push != pushTime && c.push != pushDate
+			p.never = p.never || !c.canVary()
 		}
 		keyed = keyed || c.isKey()
 	}

@@ -110,7 +110,7 @@ func (t *hashedRows) add(rows reader, out *result) bool {
 		case v.Kind == juno.Text:
 			t.row[i] = types.Str(unsafe.String(unsafe.SliceData(text), len(text)))
 		default:
-			return false
+			t.row[i] = types.Bytes(string(v.Blob))
 		}
 	}
 	for i, k := range t.keys {

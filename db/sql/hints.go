@@ -22,8 +22,9 @@ type hint struct {
 	sieve *vector.Fragment // of its own conditions; may be nil
 	// partner has keys that its rows must match; it may be nil.
 	partner *vector.Partner
-	// byReference says that only the first rows in that order matter (scan_ordered.go).
-	byReference, nullsFirst bool
+	page    // of which alone the rows matter
+	// skips says that the history may leave out other accounts, as no condition can fail for those.
+	skips bool
 }
 
 // hintsMax bounds the hints of a statement, and hintConditionsMax the conditions searched for them.
@@ -43,8 +44,9 @@ func (h *hint) bytes() (n int) {
 
 // programUse is the state of a run that belongs to the program that SQLite runs.
 type programUse struct {
-	plan   *plan
-	params []types.Value
+	plan    *plan
+	params  []types.Value
+	rescans *rescans // may be nil
 	hashUse
 	ranking
 }
@@ -173,11 +175,29 @@ func (h *hinter) source(s *tree.Source, place **tree.Expr, conditions []*tree.Ex
 		} else if j.Right.Join == nil {
 			h.source(j.Right, &j.On, h.conjuncts(j.On))
 		}
-	case s.Table != nil && !s.Table.Catalog && isHashable(s.Table.Name) && asOfIndex(s) >= 0:
+	case s.Table != nil && !s.Table.Catalog && asOfIndex(s) >= 0:
 		h.sources, h.places = append(h.sources, s), append(h.places, place)
 		h.holding = append(h.holding, conditions)
 		h.hints = append(h.hints, hint{sieve: vector.Sifting(s, conditions)})
+		if t := findTable(s.Table.Name); t != nil && t.reorders {
+			h.hints[len(h.hints)-1].skips = namesComeFirst(s, t, conditions)
+		}
 	}
+}
+
+// namesComeFirst reports whether a table has conditions on its names, and SQLite computes none that
+// can fail before the last of them.
+func namesComeFirst(s *tree.Source, t *tableInfo, conditions []*tree.Expr) bool {
+	isName := func(e *tree.Expr) bool {
+		e = unlabelled(e)
+		return e.Source == s && t.columns[e.Index].push == pushName
+	}
+	for i, e := range slices.Backward(conditions) {
+		if slices.ContainsFunc(e.Args, isName) {
+			return vector.CannotFail(conditions[:i]...)
+		}
+	}
+	return false
 }
 
 // outerSources notes the right tables of outer joins, whose own ON is all that is known to hold
@@ -206,19 +226,14 @@ func (h *hinter) noteKey(e *tree.Expr) {
 	s := e.Source
 	if i := slices.Index(h.sources, s); i >= 0 {
 		t := findTable(s.Table.Name)
-		if e.Index < keyColumnsMax && (t == nil || t.columns[e.Index].push.isUnplanned()) {
+		if isHashable(s.Table.Name) && e.Index < keyColumnsMax &&
+			(t == nil || t.columns[e.Index].push.isUnplanned()) {
 			h.hints[i].keys |= 1 << e.Index
 		}
 		return
 	}
-	q := s.Query
-	if s.CTE != nil && !s.CTE.Recursive {
-		q = s.CTE.Query
-	}
-	if q != nil && q.Select != nil && e.Index < len(q.Select.Results) {
-		if inner := unlabelled(q.Select.Results[e.Index]); inner.Op == tree.OpColumn {
-			h.noteKey(inner)
-		}
+	if result := resultOf(e); result != nil && unlabelled(result).Op == tree.OpColumn {
+		h.noteKey(unlabelled(result))
 	}
 }
 

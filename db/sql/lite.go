@@ -81,6 +81,7 @@ type conn struct {
 	contracts *contractSet    // whose tables it knows
 	learned   map[string]bool // those of them that were named
 	provided  map[string]bool // the names of sites and collations that it has
+	outlined  *[]scanFacts    // gets the plans of scans while an outline is made
 }
 
 // openConn opens a hardened connection with all tables and functions on it.
@@ -208,9 +209,9 @@ func (c *conn) harden() error {
 // word is the address by which callbacks find their connection; it is pinned.
 func (c *conn) word() uintptr { return uintptr(unsafe.Pointer(c)) }
 
-// progress stops a statement whose context is done.
+// progress stops a statement whose context is done, or whose program is to be replaced.
 func progress(_ *libc.TLS, word uintptr) int32 {
-	if r := at[conn](word).run; r != nil && r.stopped() {
+	if r := at[conn](word).run; r != nil && (r.stopped() || r.rescans.interrupts()) {
 		return 1
 	}
 	return 0
@@ -330,6 +331,20 @@ func (c *conn) prepare(text string) (p *prepared, offset int, err error) {
 	if p, ok := c.prepared.get(key); ok {
 		return p, 0, nil
 	}
+	if p, offset, err = c.prepareOnce(text); err != nil {
+		return nil, offset, err
+	}
+	p.bytes = int64(len(text))
+	c.account.Add(p.bytes)
+	if old, evicted := c.prepared.put(key, p); evicted {
+		lite.Xsqlite3_finalize(c.tls, old.handle)
+		c.account.Add(-old.bytes)
+	}
+	return p, 0, nil
+}
+
+// prepareOnce is prepare for a statement that the caller finalizes.
+func (c *conn) prepareOnce(text string) (p *prepared, offset int, err error) {
 	z, err := libc.CString(text)
 	if err != nil {
 		return nil, -1, err
@@ -343,16 +358,10 @@ func (c *conn) prepare(text string) (p *prepared, offset int, err error) {
 		return nil, offset, &liteError{rc, c.message()}
 	}
 	p = &prepared{handle: *at[uintptr](handle)}
-	p.bytes = int64(len(text))
-	c.account.Add(p.bytes)
 	p.columns = int(lite.Xsqlite3_column_count(c.tls, p.handle))
 	for i := range p.columns {
 		p.names = append(p.names, libc.GoString(
 			lite.Xsqlite3_column_name(c.tls, p.handle, int32(i))))
-	}
-	if old, evicted := c.prepared.put(key, p); evicted {
-		lite.Xsqlite3_finalize(c.tls, old.handle)
-		c.account.Add(-old.bytes)
 	}
 	return p, 0, nil
 }

@@ -44,7 +44,11 @@ type plan struct {
 	// whole is vector.Whole, and rowsOnly says that vector.Find is known to find nothing.
 	whole    bool
 	rowsOnly atomic.Bool
-	hasSides bool // see join_sides.go
+	hasSides bool // see isStoredFirst
+	// mayRescan says that it may have sides to store (join_restart.go).
+	mayRescan bool
+	// statement is the tree of a plan that was made during a run, and has no text.
+	statement *tree.Statement
 }
 
 // bytes returns about how much memory a plan takes.
@@ -111,7 +115,10 @@ func makePlanWithin(
 	}
 	p.warnings, p.domainTests, p.sentinels = s.Warnings, s.DomainTests, s.Sentinels
 	p.indexHint, p.currencyWarning = s.IndexHint, s.CurrencyWarning
-	p.hasSides = !s.Explain && !s.Catalog && partsOf(s.Query).sides != nil
+	if !s.Explain && !s.Catalog {
+		parts := partsOf(s.Query)
+		p.hasSides, p.mayRescan = parts.sides != nil, parts.compares && len(parts.columns) > 1
+	}
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {
 		return nil, err

@@ -15,8 +15,8 @@ func rewrite(s *tree.Statement, contracts map[string]*tableInfo) {
 	if !s.Ledger {
 		return
 	}
-	if q := s.Query; referenceOrder(q) != nil { // whose sort gives the warning instead
-		q.Select.Where = resolve.WithoutTextWatches(q.Select.Where)
+	if page, _ := pageOf(s.Query); page.byReference { // whose sort gives the warning instead
+		s.Query.Select.Where = resolve.WithoutTextWatches(s.Query.Select.Where)
 	}
 	p := partsOf(s.Query)
 	p.pruneColumns()
@@ -64,7 +64,8 @@ func partsOf(q *tree.Query) *treeParts {
 // treeParts are the SELECTs of a statement, and the references to the columns of each source.
 type treeParts struct {
 	selects   []*tree.Select
-	sides     []*tree.Source // see join_sides.go
+	sides     []*tree.Source // see isStoredFirst
+	compares  bool           // see mayNeedSide
 	nullTests []*tree.Expr
 	ctes      []*tree.CTE
 	readers   map[*tree.CTE][]*tree.Source
@@ -80,7 +81,7 @@ func (p *treeParts) addQuery(q *tree.Query) bool {
 }
 
 func (p *treeParts) addSource(s *tree.Source) {
-	if s.Join != nil && hasUnindexedSide(s.Join) {
+	if s.Join != nil && isStoredFirst(s.Join) {
 		p.sides = append(p.sides, s.Join.Right)
 	}
 	if s.CTE != nil {
@@ -92,6 +93,7 @@ func (p *treeParts) addExpr(e *tree.Expr) bool {
 	if e.Op == tree.OpColumn {
 		p.columns[e.Source] = append(p.columns[e.Source], e)
 	}
+	p.compares = p.compares || mayNeedSide(e)
 	if isNullTest(e) {
 		p.nullTests = append(p.nullTests, e)
 	}

@@ -218,12 +218,8 @@ func (r *prefixRewriter) isOrderedKey(e *tree.Expr) bool {
 		return t != nil && !s.Table.Catalog &&
 			(t.isOrderedKey(e.Index) || r.alternatives == 0 && t.takesPrefix(e.Index))
 	}
-	q := s.Query
-	if s.CTE != nil && !s.CTE.Recursive {
-		q = s.CTE.Query
-	}
-	return q != nil && q.Select != nil && e.Index < len(q.Select.Results) &&
-		r.isOrderedKey(q.Select.Results[e.Index])
+	result := resultOf(e)
+	return result != nil && r.isOrderedKey(result)
 }
 
 // patternNodesMax bounds the expression of a pattern, which a hint computes once more.

@@ -51,7 +51,8 @@ type run struct {
 	// rebuilding is set if those entries are yet to come. Then no answer may lack them.
 	rebuilding optional.RebuildingSource
 	views      []*openView
-	shown      needs // by the columns that are read directly
+	moments    map[int64]juno.Index // recent results of heldIndex, which a join asks for each row
+	shown      needs                // by the columns that are read directly
 	allowance
 	columnUse
 	programUse
@@ -132,6 +133,20 @@ func (r *run) checkDropped() error {
 
 // heldIndex checks a log index that a user wrote. One inside an atomic batch stands for its end.
 func (r *run) heldIndex(n int64) (juno.Index, error) {
+	if at, known := r.moments[n]; known {
+		return at, nil
+	}
+	at, err := r.findIndex(n)
+	if err == nil {
+		if r.moments == nil || len(r.moments) == viewsMax {
+			r.moments = map[int64]juno.Index{}
+		}
+		r.moments[n] = at
+	}
+	return at, err
+}
+
+func (r *run) findIndex(n int64) (juno.Index, error) {
 	switch {
 	case r.isPending(n):
 		return 0, refuse("without AS OF a statement sees the writes of its transaction",

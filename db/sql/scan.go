@@ -73,6 +73,12 @@ type planner struct {
 func bestIndex(tls *libc.TLS, table, words uintptr) int32 {
 	bound := at[boundTable](at[liteTable](table).bound)
 	p := planner{bound: bound, info: at[lite.Sqlite3_index_info](words), equal: map[string]bool{}}
+	if bound.side.keys > 0 {
+		if !p.takeProbes() {
+			return lite.SQLITE_CONSTRAINT
+		}
+		return p.finish(tls, words)
+	}
 	all := true
 	p.takeHint(tls, words)
 	for i := range int(p.info.FnConstraint) {
@@ -88,7 +94,7 @@ func bestIndex(tls *libc.TLS, table, words uintptr) int32 {
 	}
 	p.noteNeeds()
 	p.estimate()
-	return p.finish(tls)
+	return p.finish(tls, words)
 }
 
 // consider looks at the i-th condition. possible is false for a plan that cannot work: a table
@@ -109,7 +115,9 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 	if op == opPrefix {
 		if used = c.Fusable != 0 && p.bound.takesPrefix(int(c.FiColumn)); used {
 			p.take(i, condition{push: column.push, op: op}, column.name, true)
-			p.low, p.high = true, true
+			if !p.bound.reorders { // whose estimate released nodes make without it
+				p.low, p.high = true, true
+			}
 		}
 		return used || column.push == pushAsOf, true
 	}
@@ -321,7 +329,7 @@ func (p *planner) hasLookup() bool {
 }
 
 // finish stores the plan under a number that comes back in the scan.
-func (p *planner) finish(tls *libc.TLS) int32 {
+func (p *planner) finish(tls *libc.TLS, words uintptr) int32 {
 	text := p.text.String()
 	p.plan.used = p.info.FcolUsed
 	name := fmt.Sprint(text, p.plan.used, len(p.plan.conditions))
@@ -338,6 +346,9 @@ func (p *planner) finish(tls *libc.TLS) int32 {
 		p.bound.byName[name] = number
 	}
 	p.info.FidxNum = int32(number)
+	if scans := p.bound.conn.outlined; scans != nil {
+		text, *scans = "#"+itoa(len(*scans)), append(*scans, p.facts(tls, words))
+	}
 	z := cString(tls, text)
 	if z == 0 {
 		return lite.SQLITE_NOMEM

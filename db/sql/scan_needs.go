@@ -1,21 +1,35 @@
 package sql
 
+import "slices"
+
 // needs is a set of the parts of a row that a source computes only if the statement reads them.
-type needs uint8
+type needs uint16
 
 const (
-	needCostly  needs = 1 << iota // the column tableInfo.costly
-	needDetails                   // of an account: what its balance lacks; of an entry: refunded
-	needUpdated                   // the time of an account's last change
-	needKind                      // of a command, or of the account of a dated balance
-	needBody                      // of a command
-	needTags                      // of an entry
+	needCostly   needs = 1 << iota // the column tableInfo.costly
+	needDetails                    // of an account: what its balance lacks; of an entry: refunded
+	needUpdated                    // the time of an account's last change
+	needKind                       // of a command, or of the account of a dated balance
+	needBody                       // of a command
+	needTags                       // of an entry
+	needReverses                   // more than the reference of what an entry reverses
+	needCaptures                   // or captures
+	needEntry                      // the actor and the time of a change
 )
 
 // needing marks a column as one that a source may leave out.
 func needing[R any](n needs, of field[R]) field[R] {
 	of.needs = n
 	return of
+}
+
+// allNeeding marks some columns by their names.
+func allNeeding[R any](n needs, fields []field[R], names ...string) {
+	for i := range fields {
+		if slices.Contains(names, fields[i].name) {
+			fields[i].needs |= n
+		}
+	}
 }
 
 // needsOf returns what some columns need. Bit i of used stands for column i, and the last bit for

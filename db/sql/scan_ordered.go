@@ -1,93 +1,13 @@
 package sql
 
 import (
-	"cmp"
-	"slices"
 	"strings"
 
 	"juno"
 	"juno/db/internal/books"
-	"juno/db/internal/vector"
-	"juno/internal/sql/resolve"
-	"juno/internal/sql/tree"
-	"juno/internal/sql/types"
 )
 
-// A statement that wants the first rows of a table by reference reads it along the index of
-// references, and stops once enough rows have reached SQLite's sorter. That still sorts them, and
-// ties still arrive in the order of the log, so the result is that of a whole scan.
-
-// countRanked is a last sort key that is the same for all rows. Its arguments are a column, LIMIT
-// and OFFSET.
-var countRanked = &types.Signature{
-	Name: "ranked", Native: "ranked", Result: types.Bool,
-	Args: []types.Type{types.Text, types.Int8, types.Int8},
-}
-
-// ranking counts the rows that a scan has brought to the sorter.
-type ranking struct {
-	ranked int64
-	enough bool
-}
-
-func countRankedFunc(c *conn, a *arguments, o *result) error {
-	r, limit, offset := c.run, a.integer(1), max(a.integer(2), 0)
-	r.ranked++
-	r.enough = limit > 0 && r.ranked-offset >= limit
-	o.bool(true)
-	return nil
-}
-
-// referenceOrder returns the column of references by which a query wants its first rows, or nil.
-func referenceOrder(q *tree.Query) *tree.Expr {
-	s := q.Select
-	isPlain := func(e *tree.Expr) bool {
-		for e != nil && len(e.Args) == 1 && e.Op != tree.OpAny { // a cast
-			e = e.Args[0]
-		}
-		return e == nil || e.Op == tree.OpConst || e.Op == tree.OpParam
-	}
-	if s == nil || s.Grouped || s.Distinct || s.DistinctOn != nil || q.WithTies || q.Limit == nil ||
-		len(q.Order) == 0 || q.Order[0].Descending || !isPlain(q.Limit) || !isPlain(q.Offset) {
-		return nil
-	}
-	computed := append(vector.Conjuncts(resolve.WithoutTextWatches(s.Where)), s.Results...)
-	for _, o := range q.Order {
-		computed = append(computed, o.Expr)
-	}
-	for i, e := range computed {
-		computed[i] = cmp.Or(resolve.SortKeyOf(e), e)
-	}
-	key := q.Order[0].Expr
-	if key.Op == tree.OpOutput {
-		key = s.Results[key.Index]
-	}
-	key = resolve.SortKeyOf(key)
-	if key == nil || key.Op != tree.OpColumn || key.Source != s.From || s.From.Table == nil ||
-		!vector.CannotFail(computed...) {
-		return nil
-	}
-	t := findTable(s.From.Table.Name)
-	if t == nil || t.columns[key.Index].push != pushReference || !t.takesPrefix(key.Index) {
-		return nil
-	}
-	return key
-}
-
-// noteOrder gives a query that has a referenceOrder its hint and its last sort key.
-func (h *hinter) noteOrder(q *tree.Query) {
-	key := referenceOrder(q)
-	if key == nil || !slices.Contains(h.sources, key.Source) {
-		return
-	}
-	own := &h.hints[slices.Index(h.sources, key.Source)]
-	own.byReference, own.nullsFirst = true, q.Order[0].NullsFirst
-	args := []*tree.Expr{key, q.Limit, cmp.Or(q.Offset, &tree.Expr{Type: types.Int8})}
-	count := &tree.Expr{Op: tree.OpCall, Type: types.Bool, Func: countRanked, Args: args}
-	q.Order = append(slices.Clip(q.Order), tree.Order{Expr: count, NullsFirst: true})
-}
-
-// orderedRows reads a scan one reference at a time.
+// orderedRows reads the scan of a page (scan_ranked.go) one reference at a time.
 type orderedRows struct {
 	reader // of the rows with the reference last; may be nil
 	table  *tableInfo
@@ -106,8 +26,8 @@ type orderedRows struct {
 
 // openOrdered returns nil unless a scan should be read along the index of references.
 func (r *run) openOrdered(t *tableInfo, s *scan) (reader, error) {
-	if s.hint == nil || !s.hint.byReference || r.watcher == nil || r.limits.AmongMin == 0 ||
-		s.To < s.From+r.limits.EntriesMin || s.hint.nullsFirst && s.references == (keyRange{}) {
+	if r.watcher == nil || s.To < s.From+r.limits.EntriesMin ||
+		s.hint.nullsFirst && s.references == (keyRange{}) {
 		return nil, nil
 	}
 	others := *s
@@ -126,17 +46,27 @@ func (r *run) openOrdered(t *tableInfo, s *scan) (reader, error) {
 	c := &orderedRows{table: t, scan: *s, answer: r.watcher, view: v}
 	r.watcher, r.ranking = nil, ranking{} // the reader decides when to turn to columns
 	c.left = r.limits.AmongMin + int(s.To-s.From)/entriesPerReference
-	if err := c.seek(""); err != nil {
+	if s.hint.descending {
+		c.index = &backwardReferences{open: c.openIndex, ranges: []keyRange{s.references}}
+		c.ahead, err = c.index.Next()
+	} else {
+		err = c.seek("")
+	}
+	if err != nil {
 		c.close()
 		return nil, err
 	}
 	return c, nil
 }
 
+func (c *orderedRows) openIndex(keys keyRange) (Cursor[books.Reference], error) {
+	return c.scan.referencesIn(c.view.View.(amongView), keys)
+}
+
 func (c *orderedRows) seek(from string) error {
 	keys := c.scan.references
 	keys.narrowName('g', from)
-	index, err := c.scan.referencesIn(c.view.View.(amongView), keys)
+	index, err := c.openIndex(keys)
 	if err != nil {
 		return err
 	}
@@ -171,6 +101,8 @@ func (c *orderedRows) goesOn() (bool, error) {
 	r := c.scan.run
 	c.left--
 	switch {
+	case r.enough && c.left >= 0 && c.scan.hint.descending:
+		return c.skipToLonger()
 	case r.enough && c.left >= 0:
 		return c.skipToWitness()
 	case c.left < 0, c.ahead == nil && c.scan.references == (keyRange{}): // NULL comes next
@@ -193,6 +125,16 @@ func (c *orderedRows) skipToWitness() (_ bool, err error) {
 		c.witnessed, err = ranked, c.seek(prefixEnd(c.last[:len(c.series)+1]))
 	}
 	return c.ahead != nil && c.ahead.Reference < prefixEnd(c.series+"9"), err
+}
+
+// skipToLonger is skipToWitness for a descending page: after INV-999 it finds INV-1000.
+func (c *orderedRows) skipToLonger() (_ bool, err error) {
+	if c.witnessed == 0 {
+		c.series, c.witnessed = strings.TrimRight(c.last, "0123456789"), c.scan.run.ranked
+		c.scan.references.narrowName('<', c.last)
+		err = c.seek(c.series + "1" + strings.Repeat("0", len(c.last)-len(c.series)))
+	}
+	return c.ahead != nil && c.scan.run.ranked == c.witnessed, err
 }
 
 // openNext opens the rows of the reference ahead, which several clients may have used.

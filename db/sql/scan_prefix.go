@@ -42,7 +42,7 @@ func (t *tableInfo) isOrderedKey(column int) bool {
 func (t *tableInfo) takesPrefix(column int) bool {
 	push := t.columns[column].push
 	return t.isOrderedKey(column) || push == pushAccount && t.name == "postings" ||
-		push == pushReference && t.name != "transfers"
+		push == pushReference && t.name != "transfers" || push == pushName && t.reorders
 }
 
 // appendSpellings appends the runes that fold to r, ascending.

@@ -39,6 +39,9 @@ type tableInfo struct {
 	// computed says that even a narrow scan may cost as much as all rows. So the second one builds
 	// a hash table, by any column and without a hint.
 	computed bool
+	side     storedSide // of the table of one
+	// reorders says that the rows of one name and entry come by currency, unlike among all names.
+	reorders bool
 }
 
 // columnInfo is one column.

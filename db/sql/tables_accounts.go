@@ -142,16 +142,33 @@ func accountChangesTable() *tableInfo {
 		f("committed_at", kindInstant, pushTime, "commit time of the entry",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
 	)
+	allNeeding(needDetails, fields, "version", "updated_index", "updated_at")
+	allNeeding(needCostly, fields, "balance")
+	allNeeding(needEntry, fields, "actor", "committed_at")
 	return table(tableInfo{
 		name: "accounts_history", doc: "every change of every balance, one row each",
 		key: accountKeyColumn + ", log_index, as_of", order: []string{"log_index"},
-		backward: true, perEntry: 2, few: 100,
+		backward: true, perEntry: 2, few: 100, reorders: true,
 	}, fields, func(v View, s *scan) (Cursor[row], error) {
-		return v.AccountChanges(AccountChangeScan{
-			Range: s.Range, Name: s.name,
-			Currency: s.currency,
-		})
+		scan := AccountChangeScan{Range: s.Range, Name: s.name, Currency: s.currency}
+		own, ok := v.(changesView)
+		if !ok {
+			return v.AccountChanges(scan)
+		}
+		wanted := books.ChangeScan{
+			NoDetails: s.omits(needDetails), NoBalance: s.omits(needCostly),
+			NoEntry: s.omits(needEntry),
+		}
+		if s.hint != nil && s.hint.skips {
+			wanted.Names = books.Keys{From: s.nameFrom, To: s.nameTo}
+		}
+		return own.AccountChangesFor(scan, wanted)
 	})
+}
+
+// changesView is a View that reads only the needed columns and accounts of the history.
+type changesView interface {
+	AccountChangesFor(AccountChangeScan, books.ChangeScan) (Cursor[AccountChangeRow], error)
 }
 
 func currenciesTable() *tableInfo {

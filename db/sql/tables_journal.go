@@ -107,8 +107,9 @@ func journalTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.Memo) }),
 		needing(needTags, f("tags", kindText, pushNone, tagsDoc,
 			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Tags))) })),
-		f("reverses", kindIndex, pushReverses, "log index of the entry that it reverses",
-			func(o *result, r *row) { o.index(r.Reverses) }),
+		needing(needReverses, f("reverses", kindIndex, pushReverses,
+			"log index of the entry that it reverses",
+			func(o *result, r *row) { o.index(r.Reverses) })),
 		f("reversed_by", kindIndex, pushNone, "log index of the entry that reverses it",
 			func(o *result, r *row) { o.index(r.ReversedBy) }),
 		f("committed_at", kindInstant, pushTime, "commit time of the entry",
@@ -119,8 +120,9 @@ func journalTable() *tableInfo {
 		f("captures_reference", kindText, pushCaptures,
 			"reference of the pending entry that it captures",
 			func(o *result, r *row) { o.text(r.Captures.Reference) }),
-		f("captures_actor", kindText, pushNone, "client that placed that pending entry",
-			func(o *result, r *row) { o.text(r.Captures.Client) }),
+		needing(needCaptures, f("captures_actor", kindText, pushNone,
+			"client that placed that pending entry",
+			func(o *result, r *row) { o.text(r.Captures.Client) })),
 		needing(needCostly|needDetails, f("refunded", kindExact, pushNone,
 			"what reversals have taken back; NULL: no reference or id, or several currencies",
 			func(o *result, r *row) {
@@ -135,9 +137,10 @@ func journalTable() *tableInfo {
 			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Original))) }))),
 		hidden(needing(needCostly|needDetails, f("refunded_currency", kindText, pushNone,
 			"what refunded is in", func(o *result, r *row) { o.text(r.RefundedCurrency) }))),
-		f("reverses_actor", kindText, pushNone, "client of the entry that it reverses",
-			func(o *result, r *row) { o.text(r.ReversesActor) }),
-		f("reverses_entry", kindInteger, pushNone,
+		needing(needReverses, f("reverses_actor", kindText, pushNone,
+			"client of the entry that it reverses",
+			func(o *result, r *row) { o.text(r.ReversesActor) })),
+		needing(needReverses, f("reverses_entry", kindInteger, pushNone,
 			"place of that entry in its command; NULL: it reverses a whole group",
 			func(o *result, r *row) {
 				if r.ReversesEntry == 0 {
@@ -145,11 +148,12 @@ func journalTable() *tableInfo {
 				} else {
 					o.integer(int64(r.ReversesEntry - 1))
 				}
-			}),
+			})),
 		f("forced", kindBoolean, pushNone, "it was posted or captured with force",
 			func(o *result, r *row) { o.bool(r.Forced) }),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		s.entries.NoReversedBy, s.entries.NoTags = s.omits(needCostly), s.omits(needTags)
+		s.entries.NoReverses, s.entries.NoCaptures = s.omits(needReverses), s.omits(needCaptures)
 		s.entries.NoRefunded = s.omits(needDetails)
 		return openJournal(v, s)
 	})

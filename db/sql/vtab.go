@@ -38,6 +38,8 @@ type cursor struct {
 	plan   *scanPlan // of reader
 	end    bool
 	row    int64 // how many rows were read
+	// useful is how many of them do not count as wasted (join_restart.go).
+	useful int64
 	scan   scan
 	// probed is told what the scan costs, rowCost for each row; it may be nil.
 	probed  *probed
@@ -218,23 +220,26 @@ func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
 	if err != nil {
 		return err
 	}
+	opening := 0
 	if !hashed && !cur.restart(plan) {
 		cur.closeReader()
-		reader, err := cur.openReader(r)
+		reader, err := cur.openReader(r, plan)
 		if err != nil {
 			return err
 		}
 		cur.reader, cur.plan = reader, plan
-		var opening int
 		opening, cur.rowCost = r.sift(cur.table, reader, plan, &cur.scan, false)
+		if cur.rowCost == storedRowCost && cur.scan.ofLog && cur.scan.looksUp() {
+			cur.rowCost = lookupCost
+		}
 		cur.probed.spend(opening)
 	}
-	cur.row = 0
+	cur.row, cur.useful = 0, r.rescans.begin(plan, opening)
 	return cur.advance(r)
 }
 
-func (cur *cursor) openReader(r *run) (reader, error) {
-	if rows, err := r.openOrdered(cur.table.tableInfo, &cur.scan); rows != nil || err != nil {
+func (cur *cursor) openReader(r *run, plan *scanPlan) (reader, error) {
+	if rows, err := r.openPage(cur.table, plan, &cur.scan); rows != nil || err != nil {
 		return rows, err
 	}
 	if err := r.watch(cur, true); err != nil {
@@ -259,6 +264,9 @@ func (cur *cursor) advance(r *run) error {
 	more, err := cur.reader.next()
 	cur.end = !more
 	cur.row++
+	if r.rescans != nil && cur.row > cur.useful {
+		r.rescans.wasted++
+	}
 	cur.probed.spend(cur.rowCost)
 	if cur.end && cur.scan.cut && err == nil {
 		return r.lack()

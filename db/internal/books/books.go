@@ -26,6 +26,17 @@ type EntryScan struct {
 	NoTags bool
 	// Among, if not nil, has all that is wanted.
 	Among *Among
+	// NoReverses and NoCaptures say that only the reference is read of an entry that another
+	// reverses or captures.
+	NoReverses, NoCaptures bool
+}
+
+// ChangeScan says what a reader of the history of balances does not need.
+type ChangeScan struct {
+	Names Keys // other accounts may be left out
+	// NoDetails leaves of an account only its name, currency and balance.
+	NoDetails, NoBalance bool
+	NoEntry              bool // neither the actor nor the commit time is read
 }
 
 // Among is what a range of references or of accounts comes to, where that is little.

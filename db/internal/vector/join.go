@@ -165,7 +165,7 @@ func (p *joinPlanner) plan() bool {
 		return false
 	}
 	for _, j := range p.joins {
-		if !p.supports(j.probes...) || !standsAlone(j.query) {
+		if !p.supports(j.probes...) || !StandsAlone(j.query) {
 			return false
 		}
 	}
@@ -302,7 +302,7 @@ func (p *joinPlanner) withoutScalars(e *tree.Expr) *tree.Expr {
 			return nil
 		}
 		q := selection(nil, nil, []*tree.Expr{e})
-		if !standsAlone(q) {
+		if !StandsAlone(q) {
 			return e
 		}
 		p.scalars = append(p.scalars, q)
@@ -310,26 +310,13 @@ func (p *joinPlanner) withoutScalars(e *tree.Expr) *tree.Expr {
 	}).expr(e)
 }
 
-// standsAlone reports whether a query has the same rows by itself as in its statement, and gives it
+// StandsAlone reports whether a query has the same rows by itself as in its statement, and gives it
 // the WITH queries that it reads.
-func standsAlone(q *tree.Query) bool {
+func StandsAlone(q *tree.Query) bool {
 	w := newWalker()
 	w.Query(q)
 	q.With = w.needed
 	return !w.unstable && w.outer() == nil
-}
-
-// Alone returns a query for the rows of a derived table, or nil if they depend on its place.
-func Alone(s *tree.Source) *tree.Query {
-	own := *s
-	q := selection(&own, nil, nil)
-	for i, c := range s.Columns {
-		addResult(q, &tree.Expr{Op: tree.OpColumn, Type: c.Type, Source: &own, Index: i})
-	}
-	if !standsAlone(q) {
-		return nil
-	}
-	return q
 }
 
 // widen replaces the source by one that has the joined columns too, and reports whether all

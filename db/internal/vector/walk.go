@@ -23,7 +23,7 @@ type walker struct {
 	sources []*tree.Source // that were declared
 	columns []*tree.Expr
 	// unstable says that there is a volatile call or a collation.
-	unstable bool
+	unstable, volatile bool
 	// With follows, the WITH queries that are read are visited too. needed are those of them that
 	// are not defined, each after those that it reads.
 	follows         bool
@@ -54,6 +54,14 @@ func (w *walker) outer() (list []*tree.Source) {
 		}
 	}
 	return list
+}
+
+// SourcesOf returns the sources that an expression reads outside its own subqueries, and whether it
+// has a volatile call.
+func SourcesOf(e *tree.Expr) (_ []*tree.Source, volatile bool) {
+	w := newWalker()
+	w.Exprs(e)
+	return w.outer(), w.volatile
 }
 
 // ReadsArgument reports whether a query reads as_of, or the argument of a table-valued function. A
@@ -100,7 +108,7 @@ func (w *walker) addExpr(e *tree.Expr) bool {
 	if e.Op == tree.OpColumn && w.follows {
 		w.columns = append(w.columns, e)
 	}
-	w.unstable = w.unstable || e.Op == tree.OpCollate ||
-		e.Func != nil && e.Func.Flags&types.Volatile != 0
+	w.volatile = w.volatile || e.Func != nil && e.Func.Flags&types.Volatile != 0
+	w.unstable = w.unstable || w.volatile || e.Op == tree.OpCollate
 	return true
 }

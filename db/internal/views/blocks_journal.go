@@ -60,13 +60,16 @@ func (e *blockEntries) nextEntry() (*books.Entry, error) {
 	r := &e.row
 	mark := markOf(e.bytes(columns.Mark, i))
 	r.Forced = mark.Has(effects.Forced)
-	if len(e.bytes(columns.Reverses, i))+len(e.bytes(columns.Captures, i)) > 0 ||
-		mark.Has(effects.ReversesOther) || !e.q.NoTags && e.isRetagged() {
-		return e.readLog()
-	}
+	r.ReversesReference = string(e.bytes(columns.Reverses, i))
+	r.Captures.Reference = string(e.bytes(columns.Captures, i))
 	mayBe, err := e.mayBeReversed()
 	if err != nil {
 		return nil, err
+	}
+	whole := mayBe || e.q.reader != nil
+	if r.ReversesReference != "" && (whole || !e.q.NoReverses) || mark.Has(effects.ReversesOther) ||
+		r.Captures.Reference != "" && (whole || !e.q.NoCaptures) || !e.q.NoTags && e.isRetagged() {
+		return e.readLog()
 	}
 	if mayBe {
 		own, err := e.v.reference(r.Reference, r.Actor)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/internal/books"
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/db/state"
@@ -18,16 +19,29 @@ import (
 func (v *View) AccountChanges(
 	scan sql.AccountChangeScan,
 ) (sql.Cursor[sql.AccountChangeRow], error) {
+	return v.AccountChangesFor(scan, books.ChangeScan{})
+}
+
+// AccountChangesFor is AccountChanges for a reader that wants less.
+func (v *View) AccountChangesFor(
+	scan sql.AccountChangeScan, wanted books.ChangeScan,
+) (sql.Cursor[sql.AccountChangeRow], error) {
+	if v.fromLog {
+		wanted = books.ChangeScan{}
+	}
+	c := &changeRows{v: v, ChangeScan: wanted}
 	if scan.Name == "" {
+		c.carried = newCarried(v, !scan.Descending)
+		if rows, err := c.blockChangesOf(scan.Range); rows != nil || err != nil {
+			return rows, err
+		}
 		entries := v.newEntryScan(scan.Range, depthOps)
-		c := &changeRows{v: v, carried: newCarried(v, !scan.Descending)}
 		return rowsOfEntries(v, c.carried.along(entries), scan.Descending, c.ofEntry), nil
 	}
 	m, err := v.balanceChanges(scan.Name, scan.Currency, scan.Range)
 	if err != nil {
 		return nil, err
 	}
-	c := &changeRows{v: v}
 	if c.account, _, err = v.accountOf(scan.Name); err != nil {
 		return nil, err
 	}
@@ -186,10 +200,12 @@ func (m *indexMerge) next() (juno.Index, bool, error) {
 
 // changeRows makes the rows of accounts_history.
 type changeRows struct {
+	books.ChangeScan
 	v        *View
 	account  state.Account // of all rows, if actors is set
 	opening  bool          // the account's opening is still to be shown
 	actors   *actors
+	unread   decoded
 	row      sql.AccountChangeRow
 	accounts map[string]accountVersion
 
@@ -206,7 +222,7 @@ func (c *changeRows) ofAccount(name string, m *indexMerge) (*sql.AccountChangeRo
 		c.opening = false
 	case next == nil || !m.descending:
 		c.opening = false
-		e, err := c.actors.at(made)
+		e, err := c.entryAt(made)
 		if err != nil {
 			return nil, err
 		}
@@ -217,7 +233,16 @@ func (c *changeRows) ofAccount(name string, m *indexMerge) (*sql.AccountChangeRo
 		c.row = c.newRow(e, name, "")
 		return &c.row, c.fill(&c.row, a, store.Change{Index: made}, nil)
 	}
-	return c.ofChange(m)
+	return c.ofChange(name, m)
+}
+
+// entryAt returns what is read of the entry of one account's change.
+func (c *changeRows) entryAt(index juno.Index) (*decoded, error) {
+	if !c.NoEntry {
+		return c.actors.at(index)
+	}
+	c.unread.Index = index
+	return &c.unread, nil
 }
 
 func (c *changeRows) newRow(e *decoded, name, currency string) sql.AccountChangeRow {
@@ -227,7 +252,7 @@ func (c *changeRows) newRow(e *decoded, name, currency string) sql.AccountChange
 }
 
 // ofChange returns the row of the next change of a history.
-func (c *changeRows) ofChange(m *indexMerge) (*sql.AccountChangeRow, error) {
+func (c *changeRows) ofChange(name string, m *indexMerge) (*sql.AccountChangeRow, error) {
 	s := m.first()
 	if s == nil {
 		return nil, nil
@@ -236,19 +261,15 @@ func (c *changeRows) ofChange(m *indexMerge) (*sql.AccountChangeRow, error) {
 	if err := s.advance(); err != nil {
 		return nil, err
 	}
-	e, err := c.actors.at(at.Index)
+	e, err := c.entryAt(at.Index)
 	if err != nil {
 		return nil, err
 	}
-	k, err := c.v.l.store.KeyOfElement(s.Key)
+	a, err := c.accountOf(name, at.Index)
 	if err != nil {
 		return nil, err
 	}
-	a, err := c.accountOf(k.Name, at.Index)
-	if err != nil {
-		return nil, err
-	}
-	c.row = c.newRow(e, k.Name, k.Currency)
+	c.row = c.newRow(e, name, s.currency)
 	return &c.row, c.fill(&c.row, a, at, s.before(earlier))
 }
 
@@ -259,6 +280,9 @@ func (c *changeRows) ofEntry(
 ) ([]sql.AccountChangeRow, error) {
 	c.carried.begin()
 	for _, of := range e.touched() {
+		if !c.Names.Covers(of.account) {
+			continue
+		}
 		if e.showsChange(of.account) {
 			row, err := c.ofPostings(e, of)
 			if err != nil {
@@ -323,12 +347,8 @@ func (c *changeRows) ofPostings(e *decoded, of balanceOf) (row sql.AccountChange
 	if err != nil {
 		return row, err
 	}
-	b, err := c.carried.before(e.Index, of)
-	if err != nil {
-		return row, err
-	}
 	row = c.newRow(e, of.account, of.currency)
-	if err := c.v.fill(&row.AccountRow, a, nil, 0, e.Index); err != nil {
+	if err := c.fill(&row, a, store.Change{Index: e.Index}, nil); err != nil {
 		return row, err
 	}
 	for l := range e.moves[0].Postings() {
@@ -337,18 +357,28 @@ func (c *changeRows) ofPostings(e *decoded, of balanceOf) (row sql.AccountChange
 		}
 	}
 	if err == nil {
-		b.Amount, err = b.Amount.Add(row.Delta)
+		row.Scale, err = c.v.scale(of.currency)
 	}
+	if err == nil {
+		err = c.carry(&row)
+	}
+	return row, err
+}
+
+// carry gives a row that has its delta the balance after it.
+func (c *changeRows) carry(row *sql.AccountChangeRow) error {
+	if c.NoBalance && c.NoDetails {
+		return nil
+	}
+	b, err := c.carried.before(row.LogIndex, balanceOf{row.Name, row.Currency})
 	if err != nil {
-		return row, err
+		return err
 	}
 	b.Changes++
-	row.Balance, row.Version, row.UpdatedIndex, row.UpdatedAt = b.Amount, b.Changes, e.Index, e.Time
-	if row.Change = changeChanged; a.Created == e.Index {
-		row.Change = changeCreated
-	}
-	row.Scale, err = c.v.scale(of.currency)
-	return row, err
+	b.Amount, err = b.Amount.Add(row.Delta)
+	row.Balance, row.Version = b.Amount, b.Changes
+	row.UpdatedIndex, row.UpdatedAt = row.LogIndex, row.CommittedAt
+	return err
 }
 
 // accountVersion is an account as it was right after each of the entries [from, to].
@@ -360,6 +390,9 @@ type accountVersion struct {
 // accountOf returns an account as it was right after an entry. Most never change, and are read
 // once.
 func (c *changeRows) accountOf(name string, at juno.Index) (*state.Account, error) {
+	if c.NoDetails { // only its creation matters, which never changes
+		at = c.v.at
+	}
 	known := c.accounts[name]
 	if c.accounts == nil || len(c.accounts) >= carriedMax {
 		c.accounts = make(map[string]accountVersion)
@@ -452,7 +485,13 @@ func (e *decoded) opened() (names []string) {
 func (c *changeRows) fill(
 	row *sql.AccountChangeRow, a *state.Account, at store.Change, before []byte,
 ) error {
-	if err := c.v.fill(&row.AccountRow, a, at.Value, at.Index, at.Index); err != nil {
+	var err error
+	if !c.NoDetails {
+		err = c.v.fill(&row.AccountRow, a, at.Value, at.Index, at.Index)
+	} else if at.Value != nil {
+		err = c.v.fillBalance(&row.AccountRow, at.Value, 0)
+	}
+	if err != nil {
 		return err
 	}
 	row.Change, row.Delta = changeChanged, row.Balance
@@ -463,7 +502,6 @@ func (c *changeRows) fill(
 		return nil
 	}
 	if before == nil {
-		var err error
 		key := state.AppendBalanceKey(nil, row.Name, row.Currency)
 		if before, _, err = c.v.l.store.Element(key, at.Index-1); err != nil {
 			return err

@@ -120,10 +120,17 @@ func (l *limitedView) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[boo
 func (l *limitedView) AccountChanges(
 	scan sql.AccountChangeScan,
 ) (sql.Cursor[sql.AccountChangeRow], error) {
+	return l.AccountChangesFor(scan, books.ChangeScan{})
+}
+
+// AccountChangesFor is AccountChanges for a reader that wants less.
+func (l *limitedView) AccountChangesFor(
+	scan sql.AccountChangeScan, wanted books.ChangeScan,
+) (sql.Cursor[sql.AccountChangeRow], error) {
 	if l.outside(scan.Name) {
 		return noRows[sql.AccountChangeRow](l)
 	}
-	rows, err := l.v.AccountChanges(scan)
+	rows, err := l.v.AccountChangesFor(scan, wanted)
 	return filtered(l, rows, err, func(r *sql.AccountChangeRow) (sql.AccountChangeRow, bool) {
 		return sql.AccountChangeRow{
 			AccountRow: ownAccount(&r.AccountRow), Change: r.Change, Delta: r.Delta,

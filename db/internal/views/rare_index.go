@@ -171,7 +171,8 @@ const creationsShare = 16
 func (v *View) creations(to juno.Index) (*creations, error) {
 	stored := v.l.created.Load()
 	known := cmp.Or(stored, &creations{})
-	if to <= known.through+1+max(stretchEntries, known.through/creationsShare) {
+	few := max(min(stretchEntries, v.l.blockEntries), known.through/creationsShare)
+	if to <= known.through+1+few {
 		return known, nil
 	}
 	all, err := v.findCreations()

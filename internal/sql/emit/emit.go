@@ -89,7 +89,14 @@ func IsSite(name string) bool {
 }
 
 // Statement writes a statement. The error is a *juno.QueryError.
-func Statement(s *tree.Statement) (p *Program, err error) {
+func Statement(s *tree.Statement) (*Program, error) { return Outline(s, nil, nil) }
+
+// Outline writes a statement so that its plan tells the sources apart. The alias of each is a path
+// such as ".3.7": the names of the subqueries around it, and its own. The merged readers of WITH
+// queries become such subqueries.
+func Outline(
+	s *tree.Statement, names map[*tree.Source]string, merged map[*tree.Source]bool,
+) (p *Program, err error) {
 	defer func() {
 		switch r := recover().(type) {
 		case nil:
@@ -100,7 +107,7 @@ func Statement(s *tree.Statement) (p *Program, err error) {
 		}
 	}()
 	w := &writer{env: s.Env, sources: map[*tree.Source]*binding{}, oldest: math.MaxInt}
-	w.params = len(s.Params)
+	w.params, w.names, w.merged = len(s.Params), names, merged
 	w.program.Text = w.query(s.Query)
 	if s.Explain {
 		w.program.Text = "EXPLAIN QUERY PLAN " + w.program.Text
@@ -122,6 +129,10 @@ type writer struct {
 	ctes    map[*tree.CTE]string
 	serial  int // counts the sources and common table expressions so far
 	oldest  int // the lowest serial that was referred to; see correlated
+
+	names  map[*tree.Source]string // nil except for Outline
+	merged map[*tree.Source]bool
+	path   string
 
 	level
 	volatiles int  // counts the volatile calls so far

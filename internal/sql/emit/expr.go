@@ -50,6 +50,11 @@ func (w *writer) operation(e *tree.Expr) string {
 	case tree.OpOr:
 		return chain(w.exprs(e.Args), " OR ", "0")
 	case tree.OpNot:
+		if in := e.Args[0]; in.Op == tree.OpAny && len(in.Args) > 1 && in.Name == "=" {
+			all := *in
+			all.Op, all.Name = tree.OpAll, "<>"
+			return w.quantified(&all)
+		}
 		return "(NOT " + w.expr(e.Args[0]) + ")"
 	case tree.OpIn:
 		operands := w.compared(e.Args...)

@@ -22,7 +22,8 @@ type binding struct {
 // alias returns a quoted name that no source in scope has, and takes it.
 func (w *writer) alias(wanted string) string {
 	w.serial++
-	if wanted == "" || len(wanted) > aliasBytesMax || strings.IndexByte(wanted, 0) >= 0 {
+	if wanted == "" || len(wanted) > aliasBytesMax && w.names == nil ||
+		strings.IndexByte(wanted, 0) >= 0 {
 		wanted = "subquery"
 	}
 	name := wanted
@@ -60,7 +61,9 @@ func (w *writer) from(s *tree.Source, nullable bool) string {
 
 func (w *writer) declare(s *tree.Source, text string, nullable bool) string {
 	wanted := s.Alias
-	if wanted == "" && s.Table != nil {
+	if w.names != nil {
+		wanted = w.path + "." + w.names[s]
+	} else if wanted == "" && s.Table != nil {
 		wanted = s.Table.Name
 	}
 	b := &binding{alias: w.alias(wanted), nullable: nullable}
@@ -72,7 +75,13 @@ func (w *writer) declare(s *tree.Source, text string, nullable bool) string {
 }
 
 func (w *writer) source(s *tree.Source) string {
+	if w.names != nil {
+		defer func(outer string) { w.path = outer }(w.path)
+		w.path += "." + w.names[s]
+	}
 	switch {
+	case w.merged[s]:
+		return w.subquery(s.CTE.Query)
 	case s.Table != nil:
 		return w.table(s)
 	case s.CTE != nil:

@@ -1,6 +1,8 @@
 package emit
 
 import (
+	"strings"
+
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -59,15 +61,7 @@ func (w *writer) quantified(e *tree.Expr) string {
 		q = selectAll(q, len(e.Args))
 	}
 	if !all && e.Name == "=" || all && e.Name == "<>" {
-		left := make([]string, len(e.Args))
-		for i, a := range e.Args {
-			left[i] = w.collated(a)
-		}
-		operator := ") IN ("
-		if all {
-			operator = ") NOT IN ("
-		}
-		return "((" + commas(left) + operator + w.query(q) + "))"
+		return w.membership(e.Args, q, all)
 	}
 	left := w.expr(e.Args[0])
 	if len(e.Args) > 1 || w.namedCollation(e.Args[0]) != "" {
@@ -76,6 +70,33 @@ func (w *writer) quantified(e *tree.Expr) string {
 	summary := w.site(Site{Func: summarize, Result: types.Bytea}, e.Args)
 	test := w.site(Site{Func: quantifier(e.Name, all), Result: types.Bool}, e.Args)
 	return test + "(" + left + ", (SELECT " + summary + "(c1) FROM (" + w.query(q) + ")))"
+}
+
+// repeatedBytesMax bounds the operands that membership writes several times.
+const repeatedBytesMax = 2 << 10
+
+// membership writes IN or NOT IN. For each row of several values that a subquery lacks, SQLite's
+// NOT IN searches all of it for one that may be equal. Only a row with a NULL can, on either side.
+func (w *writer) membership(row []*tree.Expr, q *tree.Query, not bool) string {
+	volatiles := w.volatiles
+	var left, columns []string
+	for i, e := range row {
+		left, columns = append(left, w.collated(e)), append(columns, columnName(i))
+	}
+	var rows string
+	correlated := w.correlated(func() { rows = w.query(q) })
+	in := func(rows string) string { return "((" + commas(left) + ") IN (" + rows + "))" }
+	switch {
+	case !not:
+		return in(rows)
+	case len(row) == 1, correlated, w.volatiles > volatiles, len(in(rows)) > repeatedBytesMax:
+		return "(NOT " + in(rows) + ")"
+	}
+	hasNull := func(list []string) string { return strings.Join(list, " IS NULL OR ") + " IS NULL" }
+	computed := "SELECT * FROM (" + rows + ")" + barrier
+	withNull := "SELECT * FROM (" + computed + ") WHERE " + hasNull(columns)
+	cases := []string{hasNull(left), in(rows), in(rows), "1", in(withNull)}
+	return "(NOT " + choice("", cases) + ")"
 }
 
 var summarize = &types.Signature{

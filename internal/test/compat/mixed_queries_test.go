@@ -1,8 +1,11 @@
 package compat
 
 import (
+	"errors"
 	"flag"
 	"fmt"
+	"math/rand"
+	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -13,24 +16,18 @@ import (
 	"juno/internal/bench/audit"
 )
 
-var mixedQueries = flag.Int("mixed-queries", 14, "generated queries for a mixed cluster")
+var (
+	mixedQueries = flag.Int("mixed-queries", 14, "generated queries for a mixed cluster")
+	mixedJoins   = flag.Int("mixed-joins", 40, "generated joins for a mixed cluster")
+)
 
 // A receipt needs only two signatures, so the rows of both versions are also compared directly.
 func TestMixedClusterSignsAuditQueries(t *testing.T) { eachOf(t, withPayments, signAuditQueries) }
 
 func signAuditQueries(t *testing.T, r release) {
 	old, now := r.program(t), current(t)
-	c, books := newCluster(t, old), audit.Books{Seed: 1, Entries: 4500, Holds: true}
-	c.start(t, old, 1, 2)
-	c.start(t, now, 3, 4)
-	bank, err := client.Connect(t.Context(), c.dir, client.Options{Name: "bank"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer bank.Close()
-	if _, err := bank.Submit(t.Context(), books.Commands(), juno.Batch, nil); err != nil {
-		t.Fatal(err)
-	}
+	books := audit.Books{Seed: 1, Entries: 4500, Holds: true}
+	c, _ := mixedBooks(t, old, now, books.Commands())
 	everyday, _ := books.Everyday()
 	shell := []string{"shell", "--dialect", juno.DialectPostgres, "--format", "csv"}
 	for _, q := range append(everyday, books.Queries(1, *mixedQueries)...) {
@@ -55,4 +52,58 @@ func signAuditQueries(t *testing.T, r release) {
 			t.Fatalf("line %d is %q, want %q", i+1, got, line)
 		}
 	}
+}
+
+func TestMixedClusterAgreesOnJoins(t *testing.T) { eachOf(t, releases[4:], agreeOnJoins) }
+
+func agreeOnJoins(t *testing.T, r release) {
+	old, now := r.program(t), current(t)
+	books := audit.Books{Seed: 1, Entries: 50, Holds: true}
+	c, bank := mixedBooks(t, old, now, append(books.Commands(), audit.JoinedCommands()...))
+	rng, texts := rand.New(rand.NewSource(1)), make([]string, *mixedJoins)
+	var at juno.Index // nodes go on with elections while they are stopped one by one
+	for i := range texts {
+		texts[i] = audit.Join(rng)
+		rows, err := bank.Query(t.Context(), juno.Query{Text: texts[i]}, client.Quorum)
+		if err == nil {
+			at = rows.Head().Index
+			err = rows.Close()
+		}
+		if _, refused := errors.AsType[*juno.QueryError](err); err != nil && !refused {
+			t.Errorf("%s: %v", texts[i], err)
+		}
+	}
+	c.stop(t, 1, 2, 3, 4)
+	ours, theirs := now.gateway(t, c.node(3)), old.gateway(t, c.node(1))
+	failed := 0
+	for _, text := range texts {
+		ask := func(url string) string {
+			question := string(encode(t, row{"sql": text, "at": at}))
+			status, body := request(t, "POST", url+"/v1/query", question)
+			if status != http.StatusOK {
+				failed++
+				return body
+			}
+			return string(encode(t, decodeAll[row](t, body)[0]["rows"]))
+		}
+		if got, want := ask(ours), ask(theirs); got != want {
+			t.Errorf("%s\n got %.500s\nwant %.500s", text, got, want)
+		}
+	}
+	if failed > len(texts)/2 {
+		t.Errorf("%d of %d requests failed", failed, 2*len(texts))
+	}
+}
+
+// mixedBooks returns a cluster of two old and two new nodes that has applied some commands.
+func mixedBooks(t *testing.T, old, now program, commands []string) (*cluster, *client.Client) {
+	c := newCluster(t, old)
+	c.start(t, old, 1, 2)
+	c.start(t, now, 3, 4)
+	bank, err := client.Connect(t.Context(), c.dir, client.Options{Name: "bank"})
+	check(t, err)
+	t.Cleanup(func() { bank.Close() })
+	_, err = bank.Submit(t.Context(), commands, juno.Batch, nil)
+	check(t, err)
+	return c, bank
 }
