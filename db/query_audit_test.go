@@ -30,7 +30,10 @@ var (
 var eagerLimits = vector.Eager
 
 // comparedEngines are one with the fast paths, and one that only looks up rows in the log.
-type comparedEngines struct{ fast, plain *sql.Engine }
+type comparedEngines struct {
+	fast, plain *sql.Engine
+	unhashed    *sql.Engine // is fast without hash tables and stored sides; may be nil
+}
 
 // comparisonWarning matches the warnings that depend on which rows are compared, and so on the
 // method of a join, or on whether a sort follows an index.
@@ -48,7 +51,7 @@ func (l tunedLedger) Limits() vector.Limits { return l.limits }
 func newComparedEngines(t *testing.T, l *Ledger, limits vector.Limits) comparedEngines {
 	never := vector.Limits{EntriesMin: 1 << 40, EntriesPerRow: 1, EntriesPerLookup: 1}
 	return comparedEngines{
-		mustEngine(t, tunedLedger{l, limits}), mustEngine(t, tunedLedger{l, never}),
+		fast: mustEngine(t, tunedLedger{l, limits}), plain: mustEngine(t, tunedLedger{l, never}),
 	}
 }
 
@@ -90,7 +93,7 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 		got, want = comparisonWarning.ReplaceAllString(got, ""),
 			comparisonWarning.ReplaceAllString(want, "")
 	}
-	if got != want {
+	if got != want && !e.differsAsReleased(ctx, fast, got, want, err) {
 		t.Errorf("%s\nwrites %q, scope %v\n got %.700s\nwant %.700s", text, writes, scope.From(ctx),
 			got, want)
 	}
@@ -116,7 +119,7 @@ func eagerEngines(t *testing.T, l *Ledger) []comparedEngines {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { fast.Close() })
-		all = append(all, comparedEngines{fast, all[0].plain})
+		all = append(all, comparedEngines{fast: fast, plain: all[0].plain})
 	}
 	return all
 }

@@ -2,6 +2,7 @@ package db
 
 import (
 	"context"
+	"errors"
 	"math/rand"
 	"slices"
 	"strings"
@@ -21,6 +22,11 @@ import (
 func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 	t.Helper()
 	engines, rng, failed := eagerEngines(t, l), rand.New(rand.NewSource(seed)), 0
+	limits := eagerLimits
+	limits.HashCostMin = 0
+	for i := range engines {
+		engines[i].unhashed = mustEngine(t, tunedLedger{l, limits})
+	}
 	for range n {
 		text := audit.Join(rng)
 		ctx, writes := someReader(t.Context(), rng)
@@ -32,6 +38,26 @@ func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 	if failed > n/2 {
 		t.Errorf("%d of %d statements failed", failed, n)
 	}
+}
+
+// differsAsReleased reports whether a join differs from the plain one only as it does on released
+// nodes, and not through a hash table. An index or a fragment may skip a row whose key fails, and
+// SQLite may join the result of a fragment in another order.
+func (e comparedEngines) differsAsReleased(
+	ctx context.Context, q juno.Query, got, want string, wantErr error,
+) bool {
+	if e.unhashed == nil {
+		return false
+	}
+	unhashed, err := outcome(ctx, e.unhashed, q)
+	if err != nil || comparisonWarning.ReplaceAllString(unhashed, "") != got {
+		return false
+	}
+	const dataException = "22"
+	if failure, ok := errors.AsType[*juno.QueryError](wantErr); ok {
+		return strings.HasPrefix(failure.Code, dataException)
+	}
+	return slices.Equal(slices.Sorted(strings.Lines(got)), slices.Sorted(strings.Lines(want)))
 }
 
 func TestFastPathsKeepJoinedRows(t *testing.T) {
@@ -167,7 +193,8 @@ func TestJoinsByComputedKeysScanFewTimes(t *testing.T) {
 	testenv.Slow(t)
 	l, _, _ := countedLedger(t, auditBooks(0, 60))
 	counts := &countedViews{Ledger: l}
-	e := comparedEngines{mustEngine(t, counts), newComparedEngines(t, l, eagerLimits).plain}
+	e := newComparedEngines(t, l, eagerLimits)
+	e.fast = mustEngine(t, counts)
 	const key, number = "upper(p.memo) = upper(j.memo)", "substr(j.reference, 5)::int"
 	for _, text := range []string{
 		"SELECT j.memo, p.op FROM journal j CROSS JOIN postings p WHERE " + key,

@@ -229,7 +229,8 @@ func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
 		}
 		cur.reader, cur.plan = reader, plan
 		opening, cur.rowCost = r.sift(cur.table, reader, plan, &cur.scan, false)
-		if cur.rowCost == storedRowCost && cur.scan.ofLog && cur.scan.looksUp() {
+		scattered := cur.scan.ofLog && cur.scan.looksUp() && !cur.scan.isOfOneEntry()
+		if scattered && cur.rowCost == storedRowCost {
 			cur.rowCost = lookupCost
 		}
 		cur.probed.spend(opening)
