@@ -90,9 +90,9 @@ func (c *completer) journal(text string, skip int) completion {
 	case slices.Contains(beforeAccount, last) && (last != "expect" || strings.HasPrefix(word, `"`)):
 		return c.quotedAccounts(start-skip, word)
 	case last == "currencies":
-		return choose(start-skip, word, append(c.names("SELECT code FROM currencies"), "any"))
+		return choose(start-skip, word, append(c.names(placesText), "any"))
 	case last == "," && slices.Contains(statement, "currencies"):
-		return choose(start-skip, word, c.names("SELECT code FROM currencies"))
+		return choose(start-skip, word, c.names(placesText))
 	case isValue:
 	case verb == "Post" && slices.Contains(statement, "run"):
 		return c.program(text[skip:])
@@ -100,7 +100,7 @@ func (c *completer) journal(text string, skip int) completion {
 		candidates = []string{"seconds", "minutes", "hours", "days"}
 	case last[0] >= '0' && last[0] <= '9' && !slices.Contains(beforeDate, tokens[len(tokens)-2]) ||
 		last[0] == '-':
-		return choose(start-skip, word, c.names("SELECT code FROM currencies"))
+		return choose(start-skip, word, c.names(placesText))
 	case len(tokens) > 1 && slices.Contains([]string{"debit", "credit"}, tokens[len(tokens)-2]):
 	case verb == "Post" && slices.Contains(statement, "pending"):
 		candidates = pendingClauses

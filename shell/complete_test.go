@@ -45,6 +45,7 @@ func TestComplete(t *testing.T) {
 		{"", `Capture "r" of `, ""},
 		{"", `Adjust "r" u`, "until "},
 		{"", `Reverse "r" a`, "amount "},
+		{"", `Open "a" currencies U`, "USD"},
 		{"", `Open "a" currencies an`, "any"},
 		{"", `SetAccount "bob" status b`, "blocked "},
 		{"Group {", `Open "a"; V`, "Void "},
