@@ -28,6 +28,7 @@ import (
 
 	"juno"
 	"juno/internal/books/bookfile"
+	"juno/internal/books/bookfile/bankfile"
 	"juno/internal/command/journal"
 )
 
@@ -296,6 +297,9 @@ func newChecker(
 	}
 	c.evidenceOf, c.reviews = map[int]*evidence{}, o.purpose != importing || o.Decisions != nil
 	maps.Copy(c.chained, o.pages)
+	if len(o.pages) > 0 {
+		c.Notes = append(c.Notes, bankfile.FurtherPayments)
+	}
 	if o.Recategorize || c.reviews {
 		c.entryOf, c.corrections = map[int]usedAt{}, corrections{}
 	}

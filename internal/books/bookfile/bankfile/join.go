@@ -156,7 +156,7 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 		report int // its line
 	}
 	kept, listed, last := map[payment]int{}, map[listing]int{}, map[string]*statement{}
-	total, pages := 0, new(reportPages)
+	total, again, pages := 0, false, new(reportPages)
 	for _, s := range all {
 		currency, repeated := s.currency(), false
 		before := last[currency]
@@ -172,7 +172,9 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 				l.report = s.line
 			}
 			listed[l]++
-			repeated = !further && (!isNextPage || r.ID != "") && listed[l] <= kept[l.payment]
+			equal := !further && listed[l] <= kept[l.payment]
+			repeated = equal && (!isNextPage || r.ID != "")
+			again = again || equal && !repeated
 			if !repeated {
 				kept[l.payment]++
 			}
@@ -182,6 +184,9 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 		if dropped == 0 || len(s.rows) > 0 {
 			rest, last[currency] = append(rest, s), s
 		}
+	}
+	if again {
+		f.note("%s", FurtherPayments)
 	}
 	if total > 0 {
 		f.note("rows that are listed more than once, and count once: %d", total)

@@ -5,6 +5,10 @@ import (
 	"strings"
 )
 
+// FurtherPayments is the note for rows that count again, since a bank may only have repeated them.
+const FurtherPayments = "rows without ids that an earlier page of the report has too count as " +
+	"further payments; if the bank has only repeated them, reverse their entries"
+
 // FollowsPage reports whether a number such as "5/2" is a later page of the report with another.
 func FollowsPage(number, earlier string) bool {
 	report, page, _ := strings.Cut(number, "/")
