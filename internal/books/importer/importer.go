@@ -218,7 +218,8 @@ func Check(
 	}
 	err = inTurn(c.refuseDoubts, func() error { return c.checkEntries(progress) },
 		c.compareBalances, c.planStatements, c.planLinks, c.planMoves, c.planItemized,
-		c.planAccounts, c.planTurn, c.planLease, c.checkAssignments, c.planPrices, c.noteThirdParty)
+		c.planAccounts, c.planTurn, c.planLease, c.checkAssignments, c.planPrices,
+		c.checkThirdParty)
 	if err != nil {
 		return nil, err
 	}

@@ -10,8 +10,9 @@ import (
 
 // The ledger decides who speaks for an account, and its tables leave out what others have recorded.
 
-// noteThirdParty says so if the ledger will ignore the statement and the links of this import.
-func (c *checker) noteThirdParty() error {
+// checkThirdParty refuses an import whose links the ledger would ignore. One without links only
+// pays, which any client may do, and gets a note.
+func (c *checker) checkThirdParty() error {
 	for _, g := range c.registerList {
 		if !c.atomic || !g.exists || g.missing+len(g.matches) == 0 && !c.restates {
 			continue
@@ -20,11 +21,17 @@ func (c *checker) noteThirdParty() error {
 		if err != nil {
 			return err
 		}
-		if code == juno.CodeAuth {
-			c.Notes = append(c.Notes, fmt.Sprintf("this import clears nothing, because %s may not "+
-				"debit %s: import the statement as its owner or an operator", c.client, g.account))
-			break
+		if code != juno.CodeAuth {
+			continue
 		}
+		why := fmt.Sprintf("%s may not debit %s: import the statement as its owner or an operator",
+			c.client, g.account)
+		if len(g.matches) > 0 {
+			return fmt.Errorf("%s rows match entries of the books, but %s", code, why)
+		}
+		c.Notes = append(c.Notes, "this import clears nothing, and its rows are payments that "+
+			"--undo cannot take back, because "+why)
+		break
 	}
 	return nil
 }

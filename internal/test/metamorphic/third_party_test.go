@@ -224,7 +224,10 @@ func recordText(r imports.Record) string {
 
 // importAsThirdParty imports every kind of file, and sends records as commands. It pays twice.
 func (w *world) importAsThirdParty() {
-	w.importRows("ann", "ann", "2024-03-28,chq-207,-900\n")
+	linking := catch(func() { w.importRows("ann", "ann", "2024-03-28,chq-207,-900\n") })
+	if linking == nil || !strings.Contains(linking.detail, "E-AUTH rows match") {
+		works.failf("a third party's import of the open cheque: %v", linking)
+	}
 	w.importRows("ann", "ann", "2024-05-09,Gift,-7\n")
 	for extension, text := range map[string]string{
 		".csv":     "date,source,target,amount,currency\n2024-04-02,bob:sales,bob:rent,1,USD\n",
