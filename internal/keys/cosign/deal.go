@@ -40,7 +40,7 @@ func (s *Sender) Propose(
 }
 
 // show writes everything that the cosigner of a deal signs, and nothing for another command.
-func (s *Sender) show(ctx context.Context, file []byte, to io.Writer) error {
+func (s *Sender) show(ctx context.Context, file []byte, own juno.KeyID, to io.Writer) error {
 	d, err := s.reader(nil).ReadDeal(ctx, file)
 	if errors.Is(err, deal.ErrNumbered) {
 		return nil
@@ -49,6 +49,9 @@ func (s *Sender) show(ctx context.Context, file []byte, to io.Writer) error {
 	}
 	text := fmt.Sprintf("ledger    %s\nsender    %s\n", d.Ledger, partyText(d.Sender))
 	for _, p := range d.Cosigners {
+		if p.Key == own {
+			p.Client = s.Name
+		}
 		text += fmt.Sprintf("cosigner  %s\n", partyText(p))
 	}
 	switch until := juno.Millis(d.Until.UnixMilli()); {
@@ -67,7 +70,7 @@ func (s *Sender) show(ctx context.Context, file []byte, to io.Writer) error {
 }
 
 func partyText(p api.Party) string {
-	text := fmt.Sprintf("key %s, which is not in the genesis", p.Key)
+	text := fmt.Sprintf("key %s (compare it with that party's juno key show)", p.Key)
 	if p.Client != "" {
 		text = fmt.Sprintf("%s, key %s", juno.Clean(p.Client), p.Key)
 	}

@@ -188,7 +188,7 @@ func (s *Sender) Resume(
 	if c.Key == public.ID() {
 		return true, nil, s.resumeOwn(ctx, file, c, public)
 	}
-	if err := s.show(ctx, c.Payload(), terms); err != nil {
+	if err := s.show(ctx, c.Payload(), public.ID(), terms); err != nil {
 		return false, nil, fmt.Errorf("%s: %w", file, err)
 	}
 	if len(agreed) == 0 {
