@@ -10,8 +10,8 @@ import (
 
 // The ledger decides who speaks for an account, and its tables leave out what others have recorded.
 
-// checkThirdParty refuses an import whose links the ledger would ignore. One without links only
-// pays, which any client may do, and gets a note.
+// checkThirdParty says so if the ledger will ignore the statement and the links of this import. It
+// refuses one that would link some rows in vain and pay for the others.
 func (c *checker) checkThirdParty() error {
 	for _, g := range c.registerList {
 		if !c.atomic || !g.exists || g.missing+len(g.matches) == 0 && !c.restates {
@@ -26,11 +26,11 @@ func (c *checker) checkThirdParty() error {
 		}
 		why := fmt.Sprintf("%s may not debit %s: import the statement as its owner or an operator",
 			c.client, g.account)
-		if len(g.matches) > 0 {
+		if len(g.matches) > 0 && c.Known < c.Entries {
 			return fmt.Errorf("%s rows match entries of the books, but %s", code, why)
 		}
-		c.Notes = append(c.Notes, "this import clears nothing, and its rows are payments that "+
-			"--undo cannot take back, because "+why)
+		c.Notes = append(c.Notes, "this import clears nothing, and --undo cannot take back "+
+			"any row that it pays, because "+why)
 		break
 	}
 	return nil

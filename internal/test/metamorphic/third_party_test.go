@@ -224,7 +224,9 @@ func recordText(r imports.Record) string {
 
 // importAsThirdParty imports every kind of file, and sends records as commands. It pays twice.
 func (w *world) importAsThirdParty() {
-	linking := catch(func() { w.importRows("ann", "ann", "2024-03-28,chq-207,-900\n") })
+	const cheque = "2024-03-28,chq-207,-900\n"
+	w.importRows("ann", "ann", cheque)
+	linking := catch(func() { w.importRows("ann", "ann", cheque+"2024-05-08,Tea,-3\n") })
 	if linking == nil || !strings.Contains(linking.detail, "E-AUTH rows match") {
 		works.failf("a third party's import of the open cheque: %v", linking)
 	}
