@@ -36,7 +36,7 @@
 //
 // A result has times in UTC, as 2026-03-31T23:59:59.000Z, and accounting dates as the text
 // 2026-03-31. The reports by date are functions whose column as_of follows their arguments
-// (tables_books.go).
+// (tables_books.go). Package db/internal/books computes them from a view (report*.go).
 //
 // # Parameters
 //

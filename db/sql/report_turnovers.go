@@ -2,6 +2,7 @@ package sql
 
 import (
 	"juno"
+	"juno/db/internal/books"
 	"juno/db/internal/columns"
 	"juno/db/internal/vector"
 	"juno/internal/sql/types"
@@ -10,10 +11,9 @@ import (
 // turnoversShare is the part of a statement's memory that the sums of a report may take.
 const turnoversShare = 4
 
-// eachTurnover calls use with a posting for each sum that the column executor computes, and the
-// number of its terms. If ok is false, it has not called it, and the caller reads rows.
-func (r *report) eachTurnover(
-	t vector.Turnovers, use func(sum *PostingRow, terms int64) error,
+// EachTurnover implements books.Source with the column executor.
+func (r *reportSource) EachTurnover(
+	t books.TurnoverScan, use func(sum *books.Posting, terms int64) error,
 ) (ok bool, _ error) {
 	source, ok := r.view.View.(columns.Source)
 	if !ok || r.at < r.run.limits.EntriesMin {
@@ -28,13 +28,13 @@ func (r *report) eachTurnover(
 	host.BytesMax = r.run.options.statementBytes() / turnoversShare
 	// A report is exact in every dialect.
 	host.Env.Profile, host.Env.ExactQuotients = types.ProfileOf(juno.DialectJuno), true
-	sums, err := t.Fragment().Run(host, scan)
+	sums, err := vector.Turnovers(t).Fragment().Run(host, scan)
 	if err != nil {
 		return false, nil // the scan of rows will meet it again, if it matters
 	}
 	defer r.run.drop(sums.Bytes)
 	var row [6]types.Value
-	var p PostingRow
+	var p books.Posting
 	for i := range sums.Rows {
 		if err := sums.Read(i, row[:]); err != nil {
 			return true, err

@@ -122,9 +122,9 @@ func (c *orderedRows) skipToWitness() (_ bool, err error) {
 		if c.series == c.last {
 			return false, nil
 		}
-		c.witnessed, err = ranked, c.seek(prefixEnd(c.last[:len(c.series)+1]))
+		c.witnessed, err = ranked, c.seek(books.PrefixEnd(c.last[:len(c.series)+1]))
 	}
-	return c.ahead != nil && c.ahead.Reference < prefixEnd(c.series+"9"), err
+	return c.ahead != nil && c.ahead.Reference < books.PrefixEnd(c.series+"9"), err
 }
 
 // skipToLonger is skipToWitness for a descending page: after INV-999 it finds INV-1000.

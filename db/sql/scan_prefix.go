@@ -108,16 +108,6 @@ func (p keyPrefix) follow(key string) (has bool, next string) {
 	return true, ""
 }
 
-// prefixEnd returns the first text after all that have a prefix, "" if there is none.
-func prefixEnd(prefix string) string {
-	for i := len(prefix) - 1; i >= 0; i-- {
-		if prefix[i] < 0xff {
-			return prefix[:i] + string([]byte{prefix[i] + 1})
-		}
-	}
-	return ""
-}
-
 // narrowPrefix bounds the ordered key by the spellings of a prefix.
 func (s *keyRange) narrowPrefix(p keyPrefix) {
 	if p.text == "" {
@@ -125,7 +115,7 @@ func (s *keyRange) narrowPrefix(p keyPrefix) {
 	}
 	first, last := p.folding.spell(p.text, false), p.folding.spell(p.text, true)
 	s.narrowName('g', first)
-	s.narrowName('<', prefixEnd(last))
+	s.narrowName('<', books.PrefixEnd(last))
 	if first != last && len(p.text) > len(s.prefix.text) {
 		s.prefix = p
 	}

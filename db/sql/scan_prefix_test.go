@@ -56,13 +56,3 @@ func TestFollowPrefix(t *testing.T) {
 		}
 	}
 }
-
-func TestPrefixEnd(t *testing.T) {
-	for prefix, want := range map[string]string{ // order: each by itself
-		"": "", "ab": "ac", "a\x7f": "a\x80", "a\xff\xff": "b", "\xff": "",
-	} {
-		if got := prefixEnd(prefix); got != want {
-			t.Errorf("prefixEnd(%q) = %q, want %q", prefix, got, want)
-		}
-	}
-}

@@ -49,7 +49,7 @@ func accountFields[R any](of func(*R) *AccountRow) []field[R] {
 		needing(needDetails, f("kind", kindText, pushNone, kindDoc,
 			func(o *result, r *R) { o.text(of(r).Kind) })),
 		needing(needDetails, f("book_balance", kindExact, pushNone, bookBalanceDoc,
-			func(o *result, r *R) { o.amount(bookBalance(of(r).Kind, of(r).Balance)) })),
+			func(o *result, r *R) { o.amount(books.BookBalance(of(r).Kind, of(r).Balance)) })),
 		needing(needDetails, f("ceiling", kindExact, pushNone,
 			"the balance never rises above it; NULL: no ceiling",
 			func(o *result, r *R) { o.optional(of(r).Ceiling, of(r).HasCeiling) })),

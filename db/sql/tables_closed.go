@@ -22,7 +22,7 @@ func restatementsTable() *tableInfo {
 		f("new_value", kindText, pushNone, "the value after the change",
 			func(o *result, r *row) { o.text(r.New) }),
 		f("first_day", kindDate, pushNone, "first closed day that it concerns; NULL: all",
-			func(o *result, r *row) { o.text(dateText(r.Days.From)) }),
+			func(o *result, r *row) { o.text(books.DateText(r.Days.From)) }),
 		f("last_day", kindDate, pushNone, "last closed day that it concerns",
 			func(o *result, r *row) { o.string(r.Days.To.String()) }),
 		f("actor", kindText, pushNone, "who signed the command",
@@ -40,7 +40,7 @@ func restatementsTable() *tableInfo {
 		if err != nil {
 			return nil, err
 		}
-		ever := books.Period{To: lastDate}
+		ever := books.Period{To: books.LastDate}
 		rows, err := b.Restatements(s.Range, books.Inputs{Closing: ever, Kinds: ever, Prices: ever})
 		return &restatementRows{rows, s.run, s.entries.DateFrom}, err
 	})
@@ -62,14 +62,8 @@ func (c *restatementRows) Next() (*books.Restatement, error) {
 	return r, err
 }
 
-// closingPosting is a posting of a closing entry.
-type closingPosting struct {
-	books.Position
-	books.Movement
-}
-
 func closingPostingsTable() *tableInfo {
-	type row = closingPosting
+	type row = books.ClosingPosting
 	return reportTable(tableInfo{
 		name: "closing_postings", usage: "closing_postings(from, to)", args: [2]int{2, 2},
 		takes: []kind{kindDate, kindDate},
@@ -89,21 +83,11 @@ func closingPostingsTable() *tableInfo {
 			func(o *result, r *row) { o.string(r.Currency) }),
 		f("net_debit", kindExact, pushNone, "the amount; negative for a credit",
 			func(o *result, r *row) { o.amount(r.Stored.Neg()) }),
-	}, func(r *report) (rows []row, _ error) {
+	}, func(r *report) ([]row, error) {
 		from, to, err := r.period("closing_postings", 0, false)
 		if err != nil {
 			return nil, err
 		}
-		p := books.Period{From: from, To: to}
-		if err := r.warnOfInputs(p, books.Inputs{Closing: p, Kinds: p}); err != nil {
-			return nil, err
-		}
-		entries, err := r.ledger(p).closingEntries(p)
-		for _, c := range entries {
-			for _, m := range c.movements {
-				rows = append(rows, row{c.Position, m})
-			}
-		}
-		return rows, err
+		return r.reader.ClosingPostings(books.Period{From: from, To: to})
 	})
 }

@@ -1,10 +1,6 @@
 package sql
 
-import (
-	"cmp"
-
-	"juno/db/internal/books"
-)
+import "juno/db/internal/books"
 
 func conversionsTable() *tableInfo {
 	type row = books.ConversionRow
@@ -51,26 +47,9 @@ func (r *report) conversions() ([]books.ConversionRow, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := books.Period{From: from, To: to}
-	reporter, err := r.reporter(p, 2)
-	if err != nil || reporter.Rates == nil { // a report without a currency converts nothing
+	rates, err := r.rates(2)
+	if err != nil || rates == nil { // a report without a currency converts nothing
 		return nil, err
 	}
-	// The statement fails for a missing price, whereas the pairing leaves the side out.
-	if _, err := reporter.IncomeStatement(p); err != nil {
-		return nil, err
-	}
-	accounts, err := reporter.Ledger.(*reportLedger).exchangeAccounts()
-	if err == nil && len(accounts.conversion) > 0 && r.run.first > 1 {
-		err = r.run.lack()
-	}
-	if err == nil {
-		err = r.warnOfRestated(reporter, books.IncomeInputs, p)
-	}
-	if err != nil {
-		return nil, err
-	}
-	rows, errRows := reporter.Exchanges(p)
-	unmarked, err := reporter.UnmarkedConversions(p)
-	return append(rows, unmarked...), cmp.Or(errRows, err, r.keep(len(rows)*reportRowBytes))
+	return r.reader.ConversionRows(books.Period{From: from, To: to}, rates)
 }

@@ -1,9 +1,7 @@
 package sql
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"juno"
@@ -12,26 +10,14 @@ import (
 	"juno/internal/command/journal"
 )
 
-// importRun is the records of one import, in the order of the log.
-type importRun []books.ImportRecord
-
-func (r importRun) sum(count func(*books.ImportRecord) int) (n int64) {
+func sumOfImport(r books.ImportRun, count func(*books.ImportRecord) int) (n int64) {
 	for i := range r {
 		n += int64(count(&r[i]))
 	}
 	return n
 }
 
-func (r importRun) undoneBy() juno.Index {
-	for i := range r {
-		if r[i].Part == imports.UndoPart {
-			return r[i].LogIndex
-		}
-	}
-	return 0
-}
-
-func (r importRun) batches() string {
+func batchesOfImport(r books.ImportRun) string {
 	var all []string
 	for i := range r {
 		if at, n := r[i].LogIndex, juno.Index(r[i].Commands); n > 0 {
@@ -41,55 +27,24 @@ func (r importRun) batches() string {
 	return "[" + strings.Join(all, ",") + "]"
 }
 
-// importRuns joins records to imports. An id belongs to its signer, as a reference does.
-type importRuns struct {
-	Cursor[books.ImportRecord]
-	ready, ahead []books.ImportRecord // the records of one id, and of the next one
-}
-
-// Next implements Cursor.
-func (c *importRuns) Next() (*importRun, error) {
-	for len(c.ready) == 0 {
-		r, err := c.Cursor.Next()
-		if err != nil || r == nil && c.ahead == nil {
-			return nil, err
-		}
-		if r == nil || c.ahead != nil && r.ID != c.ahead[0].ID {
-			c.ready, c.ahead = c.ahead, nil
-			slices.SortFunc(c.ready, func(a, b books.ImportRecord) int {
-				return cmp.Or(cmp.Compare(a.Signer, b.Signer), cmp.Compare(a.LogIndex, b.LogIndex))
-			})
-		}
-		if r != nil {
-			c.ahead = append(c.ahead, *r)
-		}
-	}
-	n := 1
-	for n < len(c.ready) && c.ready[n].Signer == c.ready[0].Signer {
-		n++
-	}
-	run := importRun(c.ready[:n])
-	c.ready = c.ready[n:]
-	return &run, nil
-}
-
-func openImports(v View, _ *scan) (Cursor[importRun], error) {
+func openImports(v View, _ *scan) (Cursor[books.ImportRun], error) {
 	b, err := booksOf(v)
 	if err != nil {
 		return nil, err
 	}
 	records, err := b.ImportRecords()
-	return &importRuns{Cursor: records}, err
+	return books.ImportRuns(records), err
 }
 
 func importsTable() *tableInfo {
-	type row = importRun
+	type row = books.ImportRun
 	type record = books.ImportRecord
 	first := func(name string, k kind, doc string, get func(*result, *record)) field[row] {
 		return f(name, k, pushNone, doc, func(o *result, r *row) { get(o, &(*r)[0]) })
 	}
 	count := func(name, doc string, of func(*record) int) field[row] {
-		return f(name, kindInteger, pushNone, doc, func(o *result, r *row) { o.integer(r.sum(of)) })
+		return f(name, kindInteger, pushNone, doc,
+			func(o *result, r *row) { o.integer(sumOfImport(*r, of)) })
 	}
 	return table(tableInfo{
 		name: "imports", doc: "runs of juno import, as their signers have recorded them",
@@ -117,11 +72,11 @@ func importsTable() *tableInfo {
 		first("committed_at", kindInstant, "commit time of that entry",
 			func(o *result, r *record) { o.time(r.CommittedAt) }),
 		f("undone_by", kindIndex, pushNone, "log entry that completed its undo",
-			func(o *result, r *row) { o.index(r.undoneBy()) }),
+			func(o *result, r *row) { o.index(r.UndoneBy()) }),
 		hidden(first("selection", kindText, "sheet or bank account that an option chose",
 			func(o *result, r *record) { o.text(r.Selection) })),
 		hidden(f("batches", kindText, pushNone, "its ranges of log indexes, as a JSON array",
-			func(o *result, r *row) { o.string(r.batches()) })),
+			func(o *result, r *row) { o.string(batchesOfImport(*r)) })),
 		hidden(first("statements", kindText, "days and balances of its statement, encoded",
 			func(o *result, r *record) { o.text(journal.FormatBankStatements(r.Statements...)) })),
 	}, openImports)
@@ -136,8 +91,8 @@ type linkRow struct {
 
 // linkRows makes a row of each link of the imports that are not undone.
 type linkRows struct {
-	Cursor[importRun]
-	rest importRun
+	Cursor[books.ImportRun]
+	rest books.ImportRun
 	n    int // of the next link of the first of those records
 }
 
@@ -152,7 +107,7 @@ func (c *linkRows) Next() (*linkRow, error) {
 		if run == nil || err != nil {
 			return nil, err
 		}
-		if run.undoneBy() == 0 {
+		if run.UndoneBy() == 0 {
 			c.rest = *run
 		}
 	}

@@ -243,7 +243,7 @@ func referencesTable() *tableInfo {
 			func(o *result, r *row) { o.hex(r.Digest[:]) }),
 		hidden(needing(needDetails, f("date", kindDate, pushNone,
 			"accounting date of its entry; NULL: the state lacks it",
-			func(o *result, r *row) { o.text(dateText(r.Date)) }))),
+			func(o *result, r *row) { o.text(books.DateText(r.Date)) }))),
 		hidden(f("postings", kindText, pushNone, "postings of its entry, as a JSON array",
 			func(o *result, r *row) { o.text(postingsJSON(r.Postings)) })),
 	}, func(v View, s *scan) (Cursor[row], error) {

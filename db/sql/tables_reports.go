@@ -1,6 +1,9 @@
 package sql
 
-import "juno"
+import (
+	"juno"
+	"juno/db/internal/books"
+)
 
 // The reports that every audit begins with. They are computed from the tables of the ledger, and
 // say so where the two do not agree.
@@ -172,8 +175,7 @@ func (c *accountStatement) begin() (err error) {
 		return err
 	}
 	if !exists {
-		return refuse("SELECT DISTINCT name FROM accounts lists those that there are",
-			"no account %.80q at entry %d", c.account, last)
+		return advised(&books.NoAccountError{Account: c.account, At: last})
 	}
 	for _, a := range opened {
 		c.balances[a.currency] = a.balance

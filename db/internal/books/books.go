@@ -125,6 +125,16 @@ func (k Keys) Prefix() string {
 	return k.From[:n]
 }
 
+// PrefixEnd returns the first text after all that have a prefix, "" if there is none.
+func PrefixEnd(prefix string) string {
+	for i := len(prefix) - 1; i >= 0; i-- {
+		if prefix[i] < 0xff {
+			return prefix[:i] + string([]byte{prefix[i] + 1})
+		}
+	}
+	return ""
+}
+
 // Sums are the debits and the credits of one balance with one date, of entries that were committed
 // before it.
 type Sums struct {

@@ -131,7 +131,7 @@ func gap(a, b *big.Rat) *big.Rat {
 // sides returns the sides that are entries of their own, in order of date.
 func (r *Reporter) sides() ([]*side, error) {
 	if r.pairing == nil {
-		all, err := r.Ledger.Conversions()
+		all, err := r.ledger.Conversions()
 		if err != nil {
 			return nil, err
 		}

@@ -7,6 +7,17 @@ import (
 	"juno/internal/command/journal"
 )
 
+// LastDate is the end of a period that has none.
+const LastDate journal.Date = 9999_12_31
+
+// DateText returns a date as YYYY-MM-DD, and "" for 0.
+func DateText(date journal.Date) string {
+	if date == 0 {
+		return ""
+	}
+	return date.String()
+}
+
 // Period is the accounting dates From to To, both included. From is 0 if it has no beginning.
 type Period struct{ From, To journal.Date }
 

@@ -22,26 +22,9 @@ type Movement struct {
 	Date journal.Date
 }
 
-// Ledger is what financial statements are computed from. Callers do not change what it returns.
-type Ledger interface {
-	// Balances returns those that are not zero at the end of a date, and none for the date 0.
-	Balances(date journal.Date) ([]Balance, error)
-	// Results is Balances of the accounts of income and expenses, which are far fewer.
-	Results(date journal.Date) ([]Balance, error)
-	// Closing returns the postings of closing entries and of their reversals: at least those of a
-	// period.
-	Closing(p Period) ([]Movement, error)
-	// Foreign returns the postings of a period that are not in the reporting currency, in order of
-	// date.
-	Foreign(p Period) ([]Movement, error)
-	// Conversions returns the movements of the conversion accounts from the first held entry to the
-	// report's last day, in order of date and role.
-	Conversions() ([]Conversion, error)
-}
-
 // Reporter computes financial statements.
 type Reporter struct {
-	Ledger Ledger
+	ledger *reportLedger
 	Rates  *Rates // nil: each currency has its own lines
 
 	pairing *pairing            // nil until the conversions are read
@@ -88,7 +71,7 @@ func (r *Reporter) IncomeStatement(p Period) ([]Line, error) {
 }
 
 func (r *Reporter) sheet(year Period) ([]Balance, error) {
-	all, err := r.Ledger.Balances(year.To)
+	all, err := r.ledger.Balances(year.To)
 	if year.From == 0 || err != nil {
 		return all, err
 	}
@@ -102,7 +85,7 @@ func (r *Reporter) sheet(year Period) ([]Balance, error) {
 }
 
 func (r *Reporter) income(p Period) ([]Balance, error) {
-	all, errChanges := changes(p, r.Ledger.Results)
+	all, errChanges := changes(p, r.ledger.Results)
 	closing, err := r.reopened(p, isResult)
 	for _, m := range closing {
 		all = append(all, m.Balance)
@@ -127,7 +110,7 @@ func changes(p Period, balances func(journal.Date) ([]Balance, error)) ([]Balanc
 
 // reopened returns the opposite of what the closing entries of a period did to some accounts.
 func (r *Reporter) reopened(p Period, of func(Balance) bool) (all []Movement, _ error) {
-	closing, err := r.Ledger.Closing(p)
+	closing, err := r.ledger.Closing(p)
 	for _, m := range closing {
 		if of(m.Balance) && p.Covers(m.Date) {
 			m.Stored = m.Stored.Neg()

@@ -80,8 +80,8 @@ func isResult(b Balance) bool { return IsResult(b.Kind) }
 // movements returns the postings of a period to some accounts. Sums without a date stand for the
 // postings in the reporting currency.
 func (r *Reporter) movements(p Period, of func(Balance) bool) (all []Movement, _ error) {
-	changed, errChanges := changes(p, r.Ledger.Balances)
-	foreign, err := r.Ledger.Foreign(p)
+	changed, errChanges := changes(p, r.ledger.Balances)
+	foreign, err := r.ledger.Foreign(p)
 	for _, b := range changed {
 		if of(b) && b.Currency == r.Rates.currency {
 			all = append(all, Movement{Balance: b})
@@ -120,9 +120,9 @@ func (r *Reporter) result(p Period, of func(Balance) bool) *valuation {
 // revaluation returns what the accounts that are valued at the closing rate have gained in a period
 // by changes of the rates.
 func (r *Reporter) revaluation(p Period) (*big.Rat, error) {
-	before, errBefore := r.Ledger.Balances(p.eve())
-	after, errAfter := r.Ledger.Balances(p.To)
-	foreign, err := r.Ledger.Foreign(p)
+	before, errBefore := r.ledger.Balances(p.eve())
+	after, errAfter := r.ledger.Balances(p.To)
+	foreign, err := r.ledger.Foreign(p)
 	if err = cmp.Or(errBefore, errAfter, err); err != nil {
 		return nil, err
 	}
@@ -188,7 +188,7 @@ func (r *Reporter) convertedSheet(year Period) ([]Balance, error) {
 	}
 	current := r.result(year, isResult)
 	margin, errMargin := r.margin(year)
-	balances, errBalances := r.Ledger.Balances(year.To)
+	balances, errBalances := r.ledger.Balances(year.To)
 	for _, b := range balances {
 		if AtClosingRate(b.Kind) {
 			accounts.add(b, year.To)

@@ -128,7 +128,7 @@ var arrows = map[string]string{
 	"internal/sys/sha":      "internal/sys/cpuid",
 
 	"db/internal/books": ". internal/books/imports internal/books/conversion " +
-		"internal/command/journal",
+		"internal/command/journal internal/query",
 	"db/internal/keysort":    "",
 	"db/internal/history":    ". db/internal/keysort",
 	"db/internal/references": ". db/internal/keysort internal/storage/stored vfs",
@@ -139,7 +139,6 @@ var arrows = map[string]string{
 		"internal/sql/emit internal/sql/numbers internal/sql/tree internal/sql/types " +
 		"internal/query/eager",
 	"db/sql": ". db/internal/books db/internal/columns db/internal/vector internal/sys/budget " +
-		"internal/books/conversion " +
 		"internal/sql/heap internal/books/imports internal/command/journal internal/sys/optional " +
 		"internal/query internal/sql/builtin internal/sql/emit internal/sql/parse " +
 		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/times " +

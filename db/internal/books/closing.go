@@ -1,4 +1,4 @@
-package sql
+package books
 
 import (
 	"cmp"
@@ -6,14 +6,13 @@ import (
 	"slices"
 
 	"juno"
-	"juno/db/internal/books"
 )
 
 // closingEntry is a journal entry that counts as tagged closing, or one that reverses a closing
 // entry. Of the reversal of a whole group, it is the part that takes back one closing entry.
 type closingEntry struct {
-	books.Position
-	movements []books.Movement
+	Position
+	movements []Movement
 	reversed  *closingEntry // nil unless it reverses a closing entry
 	reversals []*closingEntry
 }
@@ -24,11 +23,32 @@ type closingSearch struct {
 	all     []*closingEntry
 	byIndex map[juno.Index][]*closingEntry // without the parts of groups' reversals
 	// reversals has the entries that reverse a part of each command that was looked up.
-	reversals map[juno.Index][]books.Entry
+	reversals map[juno.Index][]Entry
 }
 
-// Closing implements books.Ledger.
-func (l *reportLedger) Closing(p books.Period) (all []books.Movement, _ error) {
+// ClosingPosting is a posting of a closing entry.
+type ClosingPosting struct {
+	Position
+	Movement
+}
+
+// ClosingPostings returns those of a period, in the order of the log.
+func (r *Reader) ClosingPostings(p Period) (rows []ClosingPosting, _ error) {
+	if err := r.warnOfInputs(p, Inputs{Closing: p, Kinds: p}); err != nil {
+		return nil, err
+	}
+	entries, err := r.ledger(p).closingEntries(p)
+	for _, c := range entries {
+		for _, m := range c.movements {
+			rows = append(rows, ClosingPosting{c.Position, m})
+		}
+	}
+	return rows, err
+}
+
+// Closing returns the postings of closing entries and of their reversals: at least those of a
+// period.
+func (l *reportLedger) Closing(p Period) (all []Movement, _ error) {
 	entries, err := l.closingEntries(p)
 	for _, c := range entries {
 		l.warnOfClosing(c)
@@ -38,7 +58,7 @@ func (l *reportLedger) Closing(p books.Period) (all []books.Movement, _ error) {
 }
 
 // closingEntries returns the closing entries of a period, in the order of the log.
-func (l *reportLedger) closingEntries(p books.Period) (dated []*closingEntry, _ error) {
+func (l *reportLedger) closingEntries(p Period) (dated []*closingEntry, _ error) {
 	if err := l.checkLostClosing(p); err != nil {
 		return nil, err
 	}
@@ -56,7 +76,7 @@ func (l *reportLedger) heldClosing() ([]*closingEntry, error) {
 	if l.closing == nil {
 		s := &closingSearch{
 			reportLedger: l, byIndex: map[juno.Index][]*closingEntry{},
-			reversals: map[juno.Index][]books.Entry{},
+			reversals: map[juno.Index][]Entry{},
 		}
 		if err := s.find(); err != nil {
 			return nil, err
@@ -83,24 +103,24 @@ func (s *closingSearch) find() error {
 }
 
 func (s *closingSearch) addTagged() error {
-	counted, err := s.books.CountedClosing()
+	counted, err := s.Source.CountedClosing()
 	if err != nil {
 		return err
 	}
-	closing := map[books.Position]bool{}
-	tagged, err := s.books.Journal(Range{From: 1, To: s.at + 1},
-		books.EntryScan{TagKey: books.ClosingTag, Tagged: true, NoReversedBy: true})
-	err = forEach(tagged, err, func(e *books.Entry) error {
-		if !books.HasClosingTag(e.Tags) {
+	closing := map[Position]bool{}
+	tagged, err := s.Source.Journal(Range{From: 1, To: s.At + 1},
+		EntryScan{TagKey: ClosingTag, Tagged: true, NoReversedBy: true})
+	err = ForEach(tagged, err, func(e *Entry) error {
+		if !HasClosingTag(e.Tags) {
 			return nil
 		}
 		closing[e.Position()] = true
 		return s.keep(0)
 	})
 	maps.Copy(closing, counted)
-	for _, at := range slices.SortedFunc(maps.Keys(closing), books.Position.Compare) {
+	for _, at := range slices.SortedFunc(maps.Keys(closing), Position.Compare) {
 		if _, decided := counted[at]; !decided && err == nil {
-			closing[at], err = s.books.PostedClosing(at)
+			closing[at], err = s.Source.PostedClosing(at)
 		}
 		if closing[at] && err == nil {
 			_, err = s.add(at)
@@ -110,7 +130,7 @@ func (s *closingSearch) addTagged() error {
 }
 
 // entryAt returns the closing entry at a position, or nil.
-func (s *closingSearch) entryAt(at books.Position) *closingEntry {
+func (s *closingSearch) entryAt(at Position) *closingEntry {
 	for _, c := range s.byIndex[at.LogIndex] {
 		if c.Position == at {
 			return c
@@ -121,7 +141,7 @@ func (s *closingSearch) entryAt(at books.Position) *closingEntry {
 
 // add makes an entry a closing entry, unless it is one. One outside the reader's scope has no
 // movements.
-func (s *closingSearch) add(at books.Position) (c *closingEntry, err error) {
+func (s *closingSearch) add(at Position) (c *closingEntry, err error) {
 	if c = s.entryAt(at); c != nil {
 		return c, nil
 	}
@@ -154,13 +174,13 @@ func (s *closingSearch) readReversals(index juno.Index) error {
 		return nil
 	}
 	s.reversals[index] = nil
-	later, err := s.books.Journal(Range{From: index, To: s.at + 1},
-		books.EntryScan{Reverses: index, NoReversedBy: true, NoTags: true})
-	return forEach(later, err, func(e *books.Entry) error {
+	later, err := s.Source.Journal(Range{From: index, To: s.At + 1},
+		EntryScan{Reverses: index, NoReversedBy: true, NoTags: true})
+	return ForEach(later, err, func(e *Entry) error {
 		if e.Reverses != index {
 			return nil
 		}
-		s.reversals[index] = append(s.reversals[index], books.Entry{
+		s.reversals[index] = append(s.reversals[index], Entry{
 			LogIndex: e.LogIndex, Entry: e.Entry, ReversesEntry: e.ReversesEntry,
 		})
 		return s.keep(0)
@@ -200,8 +220,8 @@ func (s *closingSearch) addGroupReversals(c *closingEntry) error {
 
 // left adds to sums the movements of an entry and of its reversals before a position.
 func (c *closingEntry) left(
-	sums []books.Movement, before books.Position,
-) (_ []books.Movement, err error) {
+	sums []Movement, before Position,
+) (_ []Movement, err error) {
 	for _, m := range c.movements {
 		if sums, err = addToBalance(sums, m); err != nil {
 			return nil, err
@@ -216,7 +236,7 @@ func (c *closingEntry) left(
 }
 
 // addToBalance adds a movement to the sum of its account and currency.
-func addToBalance(sums []books.Movement, m books.Movement) (_ []books.Movement, err error) {
+func addToBalance(sums []Movement, m Movement) (_ []Movement, err error) {
 	i := indexOfBalance(sums, m)
 	if i < 0 {
 		return append(sums, m), nil
@@ -225,20 +245,19 @@ func addToBalance(sums []books.Movement, m books.Movement) (_ []books.Movement, 
 	return sums, err
 }
 
-func indexOfBalance(all []books.Movement, of books.Movement) int {
+func indexOfBalance(all []Movement, of Movement) int {
 	return slices.IndexFunc(all,
-		func(m books.Movement) bool { return m.Account == of.Account && m.Currency == of.Currency })
+		func(m Movement) bool { return m.Account == of.Account && m.Currency == of.Currency })
 }
 
-func (l *reportLedger) movementsAt(at books.Position) (all []books.Movement, _ error) {
-	postings, err := l.view.Postings(PostingScan{
+func (l *reportLedger) movementsAt(at Position) (all []Movement, _ error) {
+	postings, err := l.Source.Postings(PostingScan{
 		Range: Range{From: at.LogIndex, To: at.LogIndex + 1}, Entry: int(at.Entry) + 1,
-		NoBalance: true,
 	})
-	err = forEach(postings, err, func(p *PostingRow) error {
+	err = ForEach(postings, err, func(p *Posting) error {
 		m, err := l.movement(p)
 		all = append(all, m)
 		return err
 	})
-	return all, cmp.Or(err, l.run.ctx.Err())
+	return all, cmp.Or(err, l.Host.Err())
 }

@@ -1,4 +1,4 @@
-package sql
+package books
 
 import (
 	"cmp"
@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/db/internal/books"
 	"juno/internal/command/journal"
 )
 
@@ -14,33 +13,34 @@ import (
 type conversionSearch struct {
 	*reportLedger
 	accounts map[string]bool
-	closing  map[books.Position]bool
-	all      []books.Conversion
+	closing  map[Position]bool
+	all      []Conversion
 	places   map[conversionKey][]int // in all
 
 	// The entry that is being read, its postings to conversion accounts, and its other accounts.
-	entry  books.Position
-	own    []books.Movement
+	entry  Position
+	own    []Movement
 	others []string
 }
 
 type conversionKey struct {
 	account, currency string
 	date              journal.Date
-	role              books.ConversionRole
+	role              ConversionRole
 }
 
 // conversionGapMax is how many log entries between two conversions are read, to save a scan.
 const conversionGapMax = 16
 
-// Conversions implements books.Ledger.
-func (l *reportLedger) Conversions() ([]books.Conversion, error) {
+// Conversions returns the movements of the conversion accounts from the first held entry to the
+// report's last day, in order of date and role.
+func (l *reportLedger) Conversions() ([]Conversion, error) {
 	accounts, err := l.exchangeAccounts()
 	if err != nil {
 		return nil, err
 	}
 	s := &conversionSearch{
-		reportLedger: l, accounts: accounts.conversion, closing: map[books.Position]bool{},
+		reportLedger: l, accounts: accounts.conversion, closing: map[Position]bool{},
 		places: map[conversionKey][]int{},
 	}
 	indexes, err := s.findIndexes()
@@ -60,25 +60,25 @@ func (l *reportLedger) Conversions() ([]books.Conversion, error) {
 		indexes = indexes[n:]
 	}
 	err = cmp.Or(err, s.endEntry())
-	slices.SortStableFunc(s.all, func(a, b books.Conversion) int {
+	slices.SortStableFunc(s.all, func(a, b Conversion) int {
 		return cmp.Or(cmp.Compare(a.Date, b.Date), cmp.Compare(a.Role, b.Role))
 	})
 	return s.all, err
 }
 
-func (s *conversionSearch) scan(r Range, account string, use func(*PostingRow) error) error {
-	postings, err := s.view.Postings(PostingScan{
-		Range: r, Account: account, DateTo: dateText(s.span.To), NoBalance: true,
+func (s *conversionSearch) scan(r Range, account string, use func(*Posting) error) error {
+	postings, err := s.Source.Postings(PostingScan{
+		Range: r, Account: account, DateTo: DateText(s.span.To),
 	})
-	return cmp.Or(forEach(postings, err, use), s.run.ctx.Err())
+	return cmp.Or(ForEach(postings, err, use), s.Host.Err())
 }
 
 // findIndexes returns the log entries that post to conversion accounts, in order.
 func (s *conversionSearch) findIndexes() (indexes []juno.Index, _ error) {
 	const indexBytes, perTake = 8, 1024
-	held := Range{From: max(s.run.first, 1), To: s.at + 1}
+	held := Range{From: max(s.First, 1), To: s.At + 1}
 	for account := range s.accounts { // order: sorted below
-		err := s.scan(held, account, func(p *PostingRow) error {
+		err := s.scan(held, account, func(p *Posting) error {
 			if len(indexes) > 0 && indexes[len(indexes)-1] == p.LogIndex {
 				return nil
 			}
@@ -96,8 +96,8 @@ func (s *conversionSearch) findIndexes() (indexes []juno.Index, _ error) {
 	return indexes, nil
 }
 
-func (s *conversionSearch) addPosting(p *PostingRow) error {
-	if at := (books.Position{LogIndex: p.LogIndex, Entry: p.Entry}); at != s.entry {
+func (s *conversionSearch) addPosting(p *Posting) error {
+	if at := (Position{LogIndex: p.LogIndex, Entry: p.Entry}); at != s.entry {
 		if err := s.endEntry(); err != nil {
 			return err
 		}
@@ -121,9 +121,9 @@ func (s *conversionSearch) endEntry() error {
 		m := s.own[i]
 		key := conversionKey{m.Account, m.Currency, m.Date, role}
 		places := s.places[key]
-		if len(places) == 0 || role == books.OneSide && len(places) < books.SidesMax {
+		if len(places) == 0 || role == OneSide && len(places) < SidesMax {
 			s.places[key] = append(places, len(s.all))
-			s.all = append(s.all, books.Conversion{Movement: m, Role: role})
+			s.all = append(s.all, Conversion{Movement: m, Role: role})
 			err = s.keep(len(m.Account))
 		} else {
 			sum := &s.all[places[len(places)-1]].Stored
@@ -133,18 +133,18 @@ func (s *conversionSearch) endEntry() error {
 	return err
 }
 
-func (s *conversionSearch) role() (books.ConversionRole, error) {
-	differs := func(m books.Movement) bool { return m.Currency != s.own[0].Currency }
+func (s *conversionSearch) role() (ConversionRole, error) {
+	differs := func(m Movement) bool { return m.Currency != s.own[0].Currency }
 	if s.closing[s.entry] {
-		return books.Closing, nil
+		return Closing, nil
 	}
 	if len(s.own) == 0 || slices.ContainsFunc(s.own, differs) {
-		return books.Complete, nil
+		return Complete, nil
 	}
 	for _, account := range s.others {
-		if kind, err := s.kindOf(account); books.AtClosingRate(kind) || err != nil {
-			return books.OneSide, err
+		if kind, err := s.kindOf(account); AtClosingRate(kind) || err != nil {
+			return OneSide, err
 		}
 	}
-	return books.Adjustment, nil
+	return Adjustment, nil
 }

@@ -1,4 +1,4 @@
-package sql
+package books
 
 import (
 	"cmp"
@@ -9,8 +9,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/db/internal/vector"
-	"juno/internal/sys/budget"
 )
 
 // The postings of a statement come in the order of the log, and are shown in that of their dates.
@@ -23,6 +21,8 @@ const (
 	sliceEntries = 256
 	// lineBytes is about what a line takes in a slice that grows, without its texts.
 	lineBytes = 2 * reportRowBytes
+	// heldStepBytes is the step in which the memory of lines is counted.
+	heldStepBytes = 64 << 10
 )
 
 // statementPart is the postings from one date and entry to another, both inclusive.
@@ -46,22 +46,22 @@ func (p linePlace) compare(other linePlace) int {
 type statementLines struct {
 	*datedStatement
 	running   map[string]*juno.Amount // the stored balances after the last line
-	lostLines []datedRow              // that are still to come
+	lostLines []StatementLine         // that are still to come
 	parts     []statementPart         // that are still to be read
 	lineSurvey
 
-	totalLines []datedRow
-	lines      []datedRow // of the current part
-	order      []int32    // of those that are still to come
-	held       budget.Buffer
+	totalLines []StatementLine
+	lines      []StatementLine // of the current part
+	order      []int32         // of those that are still to come
+	held       Buffer
 	closed     bool // the closing balances were made
 }
 
-func (l *statementLines) placeOf(p *PostingRow) linePlace {
+func (l *statementLines) placeOf(p *Posting) linePlace {
 	return linePlace{p.Date, p.LogIndex / l.slice}
 }
 
-func bytesOfLine(p *PostingRow) int64 {
+func bytesOfLine(p *Posting) int64 {
 	return int64(lineBytes + len(p.Account) + len(p.Reference) + len(p.Memo))
 }
 
@@ -74,17 +74,16 @@ type lineSurvey struct {
 }
 
 // errOtherWay ends a survey that the other kind does better.
-var errOtherWay = errors.New("sql: the postings of a statement are surveyed in another way")
+var errOtherWay = errors.New("books: the postings of a statement are surveyed in another way")
 
 func (l *statementLines) partBytesMax() int64 {
-	return l.run.workBytes() / statementPartShare
+	return l.WorkBytes / statementPartShare
 }
 
 // survey returns the balances that the postings lead to. It keeps the postings if they are few, and
 // otherwise plans the parts.
 func (l *statementLines) survey() (map[string]*juno.Amount, error) {
-	l.held.Account = l.run.memory
-	err := l.surveyRows(l.run.limits.RowsMin)
+	err := l.surveyRows(l.RowsMin)
 	if errors.Is(err, errOtherWay) {
 		err = l.surveySums()
 	}
@@ -102,12 +101,12 @@ func (l *statementLines) beginSurvey(slice juno.Index) (err error) {
 		l.ending[currency] = new(*sum)
 	}
 	for i := 0; i < len(l.lostLines) && err == nil; i++ {
-		err = l.count(&l.lostLines[i].PostingRow)
+		err = l.count(&l.lostLines[i].Posting)
 	}
 	return err
 }
 
-func (l *statementLines) count(p *PostingRow) error {
+func (l *statementLines) count(p *Posting) error {
 	if l.ending[p.Currency] == nil {
 		currency := strings.Clone(p.Currency)
 		l.ending[currency], l.running[currency] = new(juno.Amount), new(juno.Amount)
@@ -116,7 +115,7 @@ func (l *statementLines) count(p *PostingRow) error {
 }
 
 // note counts a posting or a sum whose lines take some bytes.
-func (l *statementLines) note(p *PostingRow, bytes int64) (err error) {
+func (l *statementLines) note(p *Posting, bytes int64) (err error) {
 	place := l.placeOf(p)
 	if l.sizes[place] == 0 {
 		err = l.keep(0)
@@ -128,11 +127,11 @@ func (l *statementLines) note(p *PostingRow, bytes int64) (err error) {
 // surveyRows reads the postings one by one, unless there are more than a limit.
 func (l *statementLines) surveyRows(limit int) error {
 	// A slice grows with the log, so that a date has a bounded number of them.
-	if err := l.beginSurvey(max(sliceEntries, l.at/sliceEntries)); err != nil {
+	if err := l.beginSurvey(max(sliceEntries, l.At/sliceEntries)); err != nil {
 		return err
 	}
-	bytes, bytesMax, whole := int64(0), l.partBytesMax(), Range{From: 1, To: l.at + 1}
-	err := l.eachPosting(whole, dateText(l.from), dateText(l.to), func(p *PostingRow) (err error) {
+	bytes, bytesMax, whole := int64(0), l.partBytesMax(), Range{From: 1, To: l.At + 1}
+	err := l.eachPosting(whole, DateText(l.from), DateText(l.to), func(p *Posting) (err error) {
 		limit, bytes = limit-1, bytes+bytesOfLine(p)
 		switch {
 		case limit < 0:
@@ -155,13 +154,13 @@ func (l *statementLines) surveyRows(limit int) error {
 // surveySums has the column executor sum the postings of each date, if those fit into a part.
 func (l *statementLines) surveySums() error {
 	const textBytes = 256 // of a line, generously
-	if err := l.beginSurvey(l.at + 1); err != nil {
+	if err := l.beginSurvey(l.At + 1); err != nil {
 		return err
 	}
-	summed, err := l.eachTurnover(vector.Turnovers{
-		From: dateText(l.from), To: dateText(l.to), Wants: l.covers, Together: true,
+	summed, err := l.Source.EachTurnover(TurnoverScan{
+		From: DateText(l.from), To: DateText(l.to), Wants: l.covers, Together: true,
 		Period: func(date string) string { return date },
-	}, func(sum *PostingRow, terms int64) error {
+	}, func(sum *Posting, terms int64) error {
 		err := l.note(sum, terms*(lineBytes+textBytes))
 		if l.sizes[l.placeOf(sum)] > l.partBytesMax() {
 			return errOtherWay
@@ -175,7 +174,7 @@ func (l *statementLines) surveySums() error {
 	return nil
 }
 
-func addPosting(sum *juno.Amount, p *PostingRow) (err error) {
+func addPosting(sum *juno.Amount, p *Posting) (err error) {
 	if p.Side == 'D' {
 		*sum, err = sum.Sub(p.Amount)
 	} else {
@@ -190,7 +189,7 @@ func (l *statementLines) planParts() {
 	sizes, bytesMax := l.sizes, l.partBytesMax()/firstShare
 	for _, place := range slices.SortedFunc(maps.Keys(sizes), linePlace.compare) {
 		from := max(place.slice*l.slice, 1)
-		to := min((place.slice+1)*l.slice, l.at+1)
+		to := min((place.slice+1)*l.slice, l.At+1)
 		if n := len(l.parts); n == 0 || l.parts[n-1].bytes+sizes[place] > bytesMax {
 			l.parts = append(l.parts, statementPart{first: place, entries: Range{From: from}})
 		}
@@ -204,14 +203,14 @@ func (l *statementLines) planParts() {
 }
 
 // addLine adds a posting, with which the lines take some bytes.
-func (l *statementLines) addLine(p *PostingRow, bytes int64) error {
-	row := datedRow{PostingRow: *p, line: statementPosting}
+func (l *statementLines) addLine(p *Posting, bytes int64) error {
+	row := StatementLine{Posting: *p, Line: statementPosting}
 	// Copies, which keep no stretch of the log in memory.
 	for _, text := range []*string{&row.Account, &row.Currency, &row.Reference, &row.Memo} {
 		*text = strings.Clone(*text)
 	}
 	l.lines = append(l.lines, row)
-	return l.held.Grow((bytes/smallBytes + 1) * smallBytes)
+	return l.held.Grow((bytes/heldStepBytes + 1) * heldStepBytes)
 }
 
 // sortLines orders the lines by date, and within a date as in the log.
@@ -233,7 +232,7 @@ func (l *statementLines) sortLines() {
 func (l *statementLines) readPart() error {
 	part, bytes := &l.parts[0], int64(0)
 	l.parts, l.lines = l.parts[1:], l.lines[:0]
-	err := l.eachPosting(part.entries, part.first.date, part.last.date, func(p *PostingRow) error {
+	err := l.eachPosting(part.entries, part.first.date, part.last.date, func(p *Posting) error {
 		if place := l.placeOf(p); place.compare(part.first) < 0 || place.compare(part.last) > 0 {
 			return nil
 		}
@@ -245,7 +244,7 @@ func (l *statementLines) readPart() error {
 }
 
 // Next implements Cursor.
-func (l *statementLines) Next() (row *datedRow, _ error) {
+func (l *statementLines) Next() (row *StatementLine, _ error) {
 	for len(l.totalLines)+len(l.order) == 0 && len(l.parts) > 0 {
 		if err := l.readPart(); err != nil {
 			return nil, err
@@ -267,8 +266,8 @@ func (l *statementLines) Next() (row *datedRow, _ error) {
 		return l.Next()
 	}
 	sum := l.running[row.Currency]
-	err := addPosting(sum, &row.PostingRow)
-	row.balance = bookBalance(l.kind, *sum)
+	err := addPosting(sum, &row.Posting)
+	row.Balance = BookBalance(l.kind, *sum)
 	return row, err
 }
 

@@ -1,4 +1,4 @@
-package sql
+package books
 
 import (
 	"cmp"
@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"juno"
-	"juno/db/internal/books"
 	"juno/internal/books/conversion"
 	"juno/internal/command/journal"
 )
@@ -16,36 +15,36 @@ import (
 // namedMax is how many entries or accounts the warnings of one kind name in a report.
 const namedMax = 3
 
-func (r *report) warnf(format string, args ...any) {
-	r.run.doubts.Warn(fmt.Sprintf(format, args...))
+func (r *Reader) warnf(format string, args ...any) {
+	r.Host.Warn(fmt.Sprintf(format, args...))
 }
 
 // warnOfRestatements warns if the inputs of a report were changed after one of its periods was
 // closed. The periods ascend, and one that has no beginning stands for balances.
-func (r *report) warnOfRestatements(
-	inputs func(books.Period) books.Inputs, periods ...books.Period,
+func (r *Reader) warnOfRestatements(
+	inputs func(Period) Inputs, periods ...Period,
 ) error {
-	closes, err := r.books.Closes()
+	closes, err := r.Source.Closes()
 	first, closed := closes.Of(periods[0])
 	if !closed || err != nil {
 		return err
 	}
-	var all []books.Restatement
+	var all []Restatement
 	widest := inputs(periods[0]).Through(inputs(periods[len(periods)-1]))
-	rows, err := r.books.Restatements(Range{From: first.Index + 1, To: r.at + 1}, widest)
-	err = forEach(rows, err, func(row *books.Restatement) error {
+	rows, err := r.Source.Restatements(Range{From: first.Index + 1, To: r.At + 1}, widest)
+	err = ForEach(rows, err, func(row *Restatement) error {
 		all = append(all, *row)
 		return r.keep(len(row.Name))
 	})
 	// The newest period comes first: at its close, all earlier ones are complete too.
-	named := map[books.Position]bool{}
+	named := map[Position]bool{}
 	for _, p := range slices.Backward(periods) {
 		c, closed := closes.Of(p)
 		if !closed || len(all) == 0 || len(named) > namedMax {
 			continue
 		}
 		for _, change := range inputs(periods[0]).Through(inputs(p)).ChangedSince(c, all) {
-			at := books.Position{LogIndex: change.LogIndex, Entry: change.Step}
+			at := Position{LogIndex: change.LogIndex, Entry: change.Step}
 			if !named[at] && len(named) < namedMax {
 				r.warnOfRestatement(&change, c)
 			}
@@ -58,15 +57,15 @@ func (r *report) warnOfRestatements(
 	return err
 }
 
-func (r *report) warnOfRestatement(change *books.Restatement, c books.Close) {
+func (r *Reader) warnOfRestatement(change *Restatement, c Close) {
 	by := fmt.Sprint("entry ", change.LogIndex)
-	if r.run.isPending(int64(change.LogIndex)) {
+	if r.Host.IsPending(change.LogIndex) {
 		by = "this transaction"
 	} else if change.Actor != "" {
 		by += ", signed by " + change.Actor + ","
 	}
 	remedy := ""
-	if c.Index != 0 && !r.run.isPending(int64(c.Index)) {
+	if c.Index != 0 && !r.Host.IsPending(c.Index) {
 		remedy = fmt.Sprintf("; AS OF %d gives the figures as closed", c.Index)
 	}
 	r.warnf("restated: %s changed %s after the books were closed through %s%s", by, change.Subject,
@@ -74,50 +73,45 @@ func (r *report) warnOfRestatement(change *books.Restatement, c books.Close) {
 }
 
 // warnOfInputs is warnOfRestatements for one period.
-func (r *report) warnOfInputs(p books.Period, in books.Inputs) error {
+func (r *Reader) warnOfInputs(p Period, in Inputs) error {
 	if in.Closing.To == 0 && in.Kinds.To == 0 && in.Prices.To == 0 {
 		return nil
 	}
-	return r.warnOfRestatements(func(books.Period) books.Inputs { return in }, p)
+	return r.warnOfRestatements(func(Period) Inputs { return in }, p)
 }
 
 // warnOfAccount warns if the kind of an account or of a subaccount has changed, which gives the
 // balances of a statement their sign.
-func (r *report) warnOfAccount() error {
-	_, to, err := r.period("account_statement", 1, true)
-	root := r.arguments[0].text
-	if err != nil || root == "" {
-		return err
-	}
-	days := books.Period{To: cmp.Or(to, lastDate)}
-	err = r.warnOfInputs(days, books.Inputs{Kinds: days, Accounts: books.Only(root)})
+func (r *Reader) warnOfAccount(root string, to journal.Date) error {
+	days := Period{To: cmp.Or(to, LastDate)}
+	err := r.warnOfInputs(days, Inputs{Kinds: days, Accounts: Only(root)})
 	if err != nil {
 		return err
 	}
-	below := books.Keys{From: root + books.Separator, To: prefixEnd(root + books.Separator)}
-	return r.warnOfInputs(days, books.Inputs{Kinds: days, Accounts: below})
+	below := Keys{From: root + Separator, To: PrefixEnd(root + Separator)}
+	return r.warnOfInputs(days, Inputs{Kinds: days, Accounts: below})
 }
 
 // kindsUpTo returns the days whose postings a list of balances classifies: none if the statement
 // reads no column that depends on a kind.
-func (r *report) kindsUpTo(day journal.Date) books.Period {
-	if r.omits(needKind) {
-		return books.Period{}
+func (r *Reader) kindsUpTo(day journal.Date) Period {
+	if r.NoKind {
+		return Period{}
 	}
-	return books.Period{To: day}
+	return Period{To: day}
 }
 
 // warnOfRestated is warnOfRestatements for a financial statement.
-func (r *report) warnOfRestated(
-	reporter *books.Reporter, inputs func(books.Period, string) books.Inputs,
-	periods ...books.Period,
+func (r *Reader) warnOfRestated(
+	reporter *Reporter, inputs func(Period, string) Inputs,
+	periods ...Period,
 ) error {
-	l := reporter.Ledger.(*reportLedger)
+	l := reporter.ledger
 	paired, err := reporter.HasSides()
 	if err != nil {
 		return err
 	}
-	return r.warnOfRestatements(func(p books.Period) books.Inputs {
+	return r.warnOfRestatements(func(p Period) Inputs {
 		in := inputs(p, l.currency)
 		if paired {
 			in.Prices.From, in.Closing.From = 0, 0
@@ -127,11 +121,11 @@ func (r *report) warnOfRestated(
 }
 
 // warnOfConversions warns of the guesses in the converted results of some ascending periods.
-func (r *report) warnOfConversions(reporter *books.Reporter, periods ...books.Period) error {
+func (r *Reader) warnOfConversions(reporter *Reporter, periods ...Period) error {
 	if reporter.Rates == nil {
 		return nil
 	}
-	l, warned := reporter.Ledger.(*reportLedger), 0
+	l, warned := reporter.ledger, 0
 	unmarked, err := reporter.UnmarkedConversions(l.span)
 	if err != nil {
 		return err
@@ -155,10 +149,10 @@ func (r *report) warnOfConversions(reporter *books.Reporter, periods ...books.Pe
 			break
 		}
 		for _, text := range warnings {
-			r.run.doubts.Warn(text)
+			r.Host.Warn(text)
 		}
 	}
-	if warned > 0 && r.run.first > 1 {
+	if warned > 0 && r.First > 1 {
 		r.warnf("the other side of an exchange may be among the entries that are not held")
 	}
 	return r.warnOfEarlierRules(reporter, periods)
@@ -166,16 +160,16 @@ func (r *report) warnOfConversions(reporter *books.Reporter, periods ...books.Pe
 
 // warnOfEarlierRules warns of the gain of exchanges on days that were closed before RulesHold. The
 // reports of that time had it in equity, and may have been filed.
-func (r *report) warnOfEarlierRules(reporter *books.Reporter, periods []books.Period) error {
-	closes, err := r.books.Closes()
-	var last books.Close
+func (r *Reader) warnOfEarlierRules(reporter *Reporter, periods []Period) error {
+	closes, err := r.Source.Closes()
+	var last Close
 	for _, c := range closes {
 		if c.Rules < juno.RulesHold {
 			last = c
 		}
 	}
-	l := reporter.Ledger.(*reportLedger)
-	p := books.Period{From: periods[0].From, To: min(periods[len(periods)-1].To, last.Through)}
+	l := reporter.ledger
+	p := Period{From: periods[0].From, To: min(periods[len(periods)-1].To, last.Through)}
 	if err != nil || p.To == 0 || p.To < p.From {
 		return err
 	}
@@ -185,23 +179,23 @@ func (r *report) warnOfEarlierRules(reporter *books.Reporter, periods []books.Pe
 			"were closed under rules version %d, and Juno 0.4.0 reported that amount as equity",
 			p.From, p.To, gain, l.currency, last.Rules)
 	}
-	return r.run.ctx.Err()
+	return r.Host.Err()
 }
 
 // warnOfColumns gives the warnings of a balance sheet or an income statement by periods.
-func (r *report) warnOfColumns(reporter *books.Reporter, columns []books.Column, sheet bool) error {
-	var periods, results []books.Period
+func (r *Reader) warnOfColumns(reporter *Reporter, columns []Column, sheet bool) error {
+	var periods, results []Period
 	for _, c := range columns {
 		p, result := c.Period, c.Period
 		if sheet {
-			p.From, result = 0, books.YearTo(p.To)
+			p.From, result = 0, YearTo(p.To)
 		}
 		periods, results = append(periods, p), append(results, result)
 	}
-	inputs := books.IncomeInputs
+	inputs := IncomeInputs
 	if sheet {
-		inputs = func(p books.Period, currency string) books.Inputs {
-			return books.SheetInputs(books.YearTo(p.To), currency)
+		inputs = func(p Period, currency string) Inputs {
+			return SheetInputs(YearTo(p.To), currency)
 		}
 	}
 	if err := r.warnOfRestated(reporter, inputs, periods...); err != nil {
@@ -214,11 +208,11 @@ func (r *report) warnOfColumns(reporter *books.Reporter, columns []books.Column,
 // moving them to equity. A limited reader may not see the posting to equity.
 func (l *reportLedger) warnOfClosing(c *closingEntry) {
 	has := func(kinds ...journal.Kind) bool {
-		return slices.ContainsFunc(c.movements, func(m books.Movement) bool {
+		return slices.ContainsFunc(c.movements, func(m Movement) bool {
 			return slices.Contains(kinds, m.Kind) && m.Stored.Sign() != 0
 		})
 	}
-	if l.run.limited || c.reversed != nil || has(journal.Equity) ||
+	if l.Limited || c.reversed != nil || has(journal.Equity) ||
 		!has(journal.Income, journal.Expense) || slices.Contains(l.doubted, c) {
 		return
 	}
@@ -228,9 +222,19 @@ func (l *reportLedger) warnOfClosing(c *closingEntry) {
 	}
 	l.doubted = append(l.doubted, c)
 	entry := fmt.Sprint("entry ", c.LogIndex)
-	if l.run.isPending(int64(c.LogIndex)) {
+	if l.Host.IsPending(c.LogIndex) {
 		entry = "an entry of this transaction"
 	}
 	l.warnf("%s is left out of the result as a closing entry, but posts to no equity account; "+
 		"if it is an ordinary entry, an operator removes its tag closing", entry)
+}
+
+// WarnOfBalances warns if the balances of some accounts at the end of a date were restated. The
+// rates may be nil.
+func (r *Reader) WarnOfBalances(date journal.Date, accounts Keys, rates *Rates) error {
+	in := Inputs{Kinds: r.kindsUpTo(date), Accounts: accounts}
+	if rates != nil {
+		in.Prices, in.Currency = Period{From: date, To: date}, rates.Currency()
+	}
+	return r.warnOfInputs(Period{To: date}, in)
 }

@@ -1,12 +1,10 @@
-package sql
+package books
 
 import (
 	"cmp"
 	"slices"
 	"sort"
 
-	"juno/db/internal/books"
-	"juno/db/internal/vector"
 	"juno/internal/command/journal"
 )
 
@@ -14,12 +12,12 @@ import (
 // over the postings gives all of them, where each date by itself would take one.
 type resultSeries struct {
 	ends     []journal.Date
-	balances []books.Balance  // before the first period
-	changes  []books.Movement // dated at the end of their period
+	balances []Balance  // before the first period
+	changes  []Movement // dated at the end of their period
 }
 
 // at returns the balances that are not zero at the end of a period, in order.
-func (s *resultSeries) at(end journal.Date) (sums []books.Balance, err error) {
+func (s *resultSeries) at(end journal.Date) (sums []Balance, err error) {
 	all := slices.Clone(s.balances)
 	for i := range s.changes {
 		if s.changes[i].Date <= end {
@@ -34,30 +32,30 @@ func (s *resultSeries) at(end journal.Date) (sums []books.Balance, err error) {
 			return nil, err
 		}
 	}
-	return slices.DeleteFunc(sums, func(b books.Balance) bool { return b.Stored.Sign() == 0 }), nil
+	return slices.DeleteFunc(sums, func(b Balance) bool { return b.Stored.Sign() == 0 }), nil
 }
 
-func compareBalances(a, b books.Balance) int {
+func compareBalances(a, b Balance) int {
 	return cmp.Or(cmp.Compare(a.Account, b.Account), cmp.Compare(a.Currency, b.Currency))
 }
 
 // readSeries makes Results answer for the ends of some periods from a resultSeries, if the ledger
 // holds all postings and the series takes little memory.
-func (l *reportLedger) readSeries(periods []books.Column) error {
-	if len(periods) <= 2 || l.run.first > 1 || l.at < l.run.limits.EntriesMin {
+func (l *reportLedger) readSeries(periods []Column) error {
+	if len(periods) <= 2 || l.First > 1 || l.At < l.EntriesMin {
 		return nil
 	}
 	s, kinds := &resultSeries{}, map[string]journal.Kind{}
 	for _, p := range periods {
 		s.ends = append(s.ends, p.To)
 	}
-	before, bytesMax := l.taken, l.run.options.statementBytes()/statementPartShare
+	before, bytesMax := l.taken, l.BytesMax/statementPartShare
 	fits := func(text string) bool { return l.taken-before < bytesMax && l.keep(len(text)) == nil }
-	complete, scan := true, books.BalanceScan{Date: books.DayBefore(l.span.From)}
-	err := l.books.EachKind(func(account string, kind journal.Kind) {
-		if books.IsResult(kind) && complete {
+	complete, scan := true, BalanceScan{Date: DayBefore(l.span.From)}
+	err := l.Source.EachKind(func(account string, kind journal.Kind) {
+		if IsResult(kind) && complete {
 			kinds[account], complete = kind, fits(account)
-			scan.From, scan.To = cmp.Or(scan.From, account), books.Only(account).To
+			scan.From, scan.To = cmp.Or(scan.From, account), Only(account).To
 		}
 	})
 	if err == nil && complete {
@@ -67,7 +65,7 @@ func (l *reportLedger) readSeries(periods []books.Column) error {
 		l.giveBack(l.taken - before)
 		return err
 	}
-	s.balances, err = l.readBalances(scan, books.IsResult)
+	s.balances, err = l.readBalances(scan, IsResult)
 	s.ends, l.series = append(s.ends, scan.Date), s
 	return err
 }
@@ -77,14 +75,14 @@ func (s *resultSeries) readChanges(
 	l *reportLedger, kinds map[string]journal.Kind, fits func(string) bool,
 ) (bool, error) {
 	complete := true
-	summed, err := l.eachTurnover(vector.Turnovers{
-		From: dateText(l.span.From), To: dateText(l.span.To),
+	summed, err := l.Source.EachTurnover(TurnoverScan{
+		From: DateText(l.span.From), To: DateText(l.span.To),
 		Wants: func(account string) bool { return kinds[account] != 0 },
 		Period: func(date string) string {
 			reaches := func(i int) bool { return s.ends[i].String() >= date }
 			return s.ends[sort.Search(len(s.ends)-1, reaches)].String()
 		},
-	}, func(p *PostingRow, _ int64) error {
+	}, func(p *Posting, _ int64) error {
 		complete = complete && fits(p.Account)
 		if !complete {
 			return nil

@@ -1,4 +1,4 @@
-package sql
+package books
 
 import (
 	"cmp"
@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"juno"
-	"juno/db/internal/books"
 	"juno/internal/query"
 )
 
@@ -14,12 +13,12 @@ import (
 // closing entry. That matters to a period in which it is dated or reversed.
 
 // checkLostClosing notes that entries are lacking, if the result of a period depends on their tags.
-func (l *reportLedger) checkLostClosing(p books.Period) error {
-	if l.run.first <= 1 {
+func (l *reportLedger) checkLostClosing(p Period) error {
+	if l.First <= 1 {
 		return nil
 	}
 	if l.lostClosing == nil {
-		lost, err := l.books.LostTag(books.ClosingTag)
+		lost, err := l.Source.LostTag(ClosingTag)
 		if err != nil {
 			return err
 		}
@@ -36,21 +35,21 @@ func (l *reportLedger) checkLostClosing(p books.Period) error {
 		return err
 	}
 	l.lostClosing.MayHave = false // it is said once for all periods
-	return l.run.lack()
+	return l.Host.Lack()
 }
 
 // hasLostResults reports whether entries that are not held may have income or expenses in a period.
-func (l *reportLedger) hasLostResults(p books.Period) (found bool, _ error) {
-	sums, err := l.books.LostAfter(books.BalanceScan{Date: books.DayBefore(p.From)})
+func (l *reportLedger) hasLostResults(p Period) (found bool, _ error) {
+	sums, err := l.Source.LostAfter(BalanceScan{Date: DayBefore(p.From)})
 	if query.IsMissing(err, query.MissingForReport) {
 		return true, nil // the balances of the period come from the index
 	}
-	err = forEach(sums, err, func(s *books.Sums) error {
+	err = ForEach(sums, err, func(s *Sums) error {
 		if found || !p.Covers(s.Date) {
 			return nil
 		}
 		kind, err := l.kindOf(strings.Clone(s.Account))
-		found = books.IsResult(kind)
+		found = IsResult(kind)
 		return err
 	})
 	return found, err
@@ -58,14 +57,14 @@ func (l *reportLedger) hasLostResults(p books.Period) (found bool, _ error) {
 
 // reversesLostResults reports whether a period has income or expenses from the reversal of an entry
 // that is not held.
-func (l *reportLedger) reversesLostResults(p books.Period) (found bool, _ error) {
-	if l.at < l.run.first {
+func (l *reportLedger) reversesLostResults(p Period) (found bool, _ error) {
+	if l.At < l.First {
 		return false, nil
 	}
-	entries, err := l.books.Journal(Range{From: l.run.first, To: l.at + 1}, books.EntryScan{
-		DateFrom: dateText(p.From), DateTo: dateText(p.To), NoReversedBy: true, NoTags: true,
+	entries, err := l.Source.Journal(Range{From: l.First, To: l.At + 1}, EntryScan{
+		DateFrom: DateText(p.From), DateTo: DateText(p.To), NoReversedBy: true, NoTags: true,
 	})
-	err = forEach(entries, err, func(e *books.Entry) error {
+	err = ForEach(entries, err, func(e *Entry) error {
 		if found || e.Reverses == 0 {
 			return nil
 		}
@@ -74,7 +73,7 @@ func (l *reportLedger) reversesLostResults(p books.Period) (found bool, _ error)
 		}
 		all, err := l.movementsAt(e.Position())
 		found = slices.ContainsFunc(all,
-			func(m books.Movement) bool { return books.IsResult(m.Kind) && p.Covers(m.Date) })
+			func(m Movement) bool { return IsResult(m.Kind) && p.Covers(m.Date) })
 		return err
 	})
 	return found, err
@@ -85,18 +84,18 @@ func (l *reportLedger) reversesLostResults(p books.Period) (found bool, _ error)
 func (l *reportLedger) leadsToLost(index juno.Index) (bool, error) {
 	seen := map[juno.Index]bool{0: true, index: true}
 	for rest := []juno.Index{index}; len(rest) > 0; rest = rest[1:] {
-		if rest[0] < l.run.first {
+		if rest[0] < l.First {
 			return true, nil
 		}
-		entries, err := l.books.Journal(Range{From: rest[0], To: rest[0] + 1},
-			books.EntryScan{NoReversedBy: true, NoTags: true})
-		err = forEach(entries, err, func(e *books.Entry) error {
+		entries, err := l.Source.Journal(Range{From: rest[0], To: rest[0] + 1},
+			EntryScan{NoReversedBy: true, NoTags: true})
+		err = ForEach(entries, err, func(e *Entry) error {
 			if !seen[e.Reverses] {
 				seen[e.Reverses], rest = true, append(rest, e.Reverses)
 			}
 			return nil
 		})
-		if err = cmp.Or(err, l.run.ctx.Err()); err != nil {
+		if err = cmp.Or(err, l.Host.Err()); err != nil {
 			return false, err
 		}
 	}

@@ -1,4 +1,4 @@
-package sql
+package books
 
 import (
 	"cmp"
@@ -7,52 +7,61 @@ import (
 	"strings"
 
 	"juno"
-	"juno/db/internal/books"
-	"juno/db/internal/columns"
 	"juno/internal/command/journal"
+)
+
+// StatementLine is a line of a statement by accounting date. A balance has no side or log index.
+type StatementLine struct {
+	Posting
+	Line    string      // opening, posting or closing
+	Balance juno.Amount // of all the accounts after the line, with the sign of their kind
+}
+
+const (
+	statementOpening = "opening"
+	statementPosting = "posting"
+	statementClosing = "closing"
 )
 
 // datedStatement computes account_statement. It reads the balances before and after the period and
 // the postings within it separately, and refuses an answer in which they disagree.
 type datedStatement struct {
-	*report
+	*Reader
 	root     string
 	accounts []string // root and those below it
 	kind     string   // of the first of them that has one
 	from, to journal.Date
 }
 
-const (
-	// lastDate is the end of a period that has none.
-	lastDate journal.Date = 9999_12_31
-	// accountScansMax is up to how many accounts are read one by one. Of more, all postings of the
-	// period are read.
-	accountScansMax = 16
-)
+// accountScansMax is up to how many accounts are read one by one. Of more, all postings of the
+// period are read.
+const accountScansMax = 16
 
 func (c *datedStatement) covers(account string) bool {
 	rest, ok := strings.CutPrefix(account, c.root)
-	return ok && (rest == "" || strings.HasPrefix(rest, books.Separator))
+	return ok && (rest == "" || strings.HasPrefix(rest, Separator))
 }
 
-func (c *datedStatement) open() (_ Cursor[datedRow], err error) {
-	if c.root = c.arguments[0].text; c.root == "" {
-		return nil, refuse("", "account_statement wants the name of an account")
-	}
-	if c.from, c.to, err = c.period("account_statement", 1, true); err != nil {
+// AccountStatement returns the statement of an account and those below it. Either date may be 0.
+// held counts the memory of the lines.
+func (r *Reader) AccountStatement(
+	root string, from, to journal.Date, held Buffer,
+) (_ Cursor[StatementLine], err error) {
+	if err := r.warnOfAccount(root, to); err != nil {
 		return nil, err
 	}
+	c := &datedStatement{Reader: r, root: root, from: from, to: to}
 	if err := c.findAccounts(); err != nil {
 		return nil, err
 	}
-	lines := &statementLines{datedStatement: c}
+	lines := &statementLines{datedStatement: c, held: held}
 	if lines.lostLines, err = c.lost(); err != nil {
 		return nil, err
 	}
-	if lines.running, err = c.sums(books.DayBefore(c.from)); err != nil {
+	if lines.running, err = c.sums(DayBefore(c.from)); err != nil {
 		return nil, err
 	}
-	closing, err := c.sums(cmp.Or(c.to, lastDate))
+	closing, err := c.sums(cmp.Or(c.to, LastDate))
 	if err != nil {
 		return nil, err
 	}
@@ -65,22 +74,21 @@ func (c *datedStatement) open() (_ Cursor[datedRow], err error) {
 
 // check compares what the postings lead to with the closing balances.
 func (c *datedStatement) check(sums, closing map[string]*juno.Amount) error {
+	// order: sorted below
 	currencies := slices.AppendSeq(slices.Collect(maps.Keys(sums)), maps.Keys(closing))
 	for _, currency := range slices.Sorted(slices.Values(currencies)) {
 		zero := new(juno.Amount)
 		got, want := cmp.Or(sums[currency], zero), cmp.Or(closing[currency], zero)
 		if !got.Equal(*want) {
-			return refuseAs(stateCorrupt, "juno verify finds the first entry that is wrong",
-				"the postings of %.80q in %s add up to %s, and its balance is %s", c.root,
-				currency, got, want)
+			return &MismatchError{c.root, currency, *got, *want}
 		}
 	}
 	return nil
 }
 
 func (c *datedStatement) findAccounts() error {
-	accounts, err := c.view.Accounts(AccountScan{
-		NameFrom: c.root, NameTo: c.root + ";", NoOwner: true, // ; follows the separator
+	accounts, err := c.Source.Accounts(AccountScan{
+		NameFrom: c.root, NameTo: c.root + ";", // ; follows the separator
 	})
 	if err != nil {
 		return err
@@ -92,8 +100,7 @@ func (c *datedStatement) findAccounts() error {
 		case err != nil:
 			return err
 		case row == nil && len(c.accounts) == 0:
-			return refuse("SELECT DISTINCT name FROM accounts lists those that there are",
-				"no account %.80q at entry %d", c.root, c.at)
+			return &NoAccountError{c.root, c.At}
 		case row == nil:
 			return nil
 		case !c.covers(row.Name):
@@ -124,9 +131,9 @@ func (c *datedStatement) sums(date journal.Date) (map[string]*juno.Amount, error
 const lostMemo = "sum of postings whose entries are not retained"
 
 // lost returns those lines of the period: the debits and the credits of each date and balance.
-func (c *datedStatement) lost() (rows []datedRow, err error) {
-	sums, err := c.books.LostAfter(books.BalanceScan{
-		Keys: books.Keys{From: c.root, To: c.root + ";"}, Date: books.DayBefore(c.from),
+func (c *datedStatement) lost() (rows []StatementLine, err error) {
+	sums, err := c.Source.LostAfter(BalanceScan{
+		Keys: Keys{From: c.root, To: c.root + ";"}, Date: DayBefore(c.from),
 	})
 	if err != nil {
 		return nil, err
@@ -134,7 +141,7 @@ func (c *datedStatement) lost() (rows []datedRow, err error) {
 	defer sums.Close()
 	for {
 		s, err := sums.Next()
-		if s == nil || err != nil || s.Date > cmp.Or(c.to, lastDate) {
+		if s == nil || err != nil || s.Date > cmp.Or(c.to, LastDate) {
 			return rows, err
 		}
 		if !c.covers(s.Account) {
@@ -143,7 +150,7 @@ func (c *datedStatement) lost() (rows []datedRow, err error) {
 		if err := c.keep(2*reportRowBytes + len(s.Account)); err != nil {
 			return nil, err
 		}
-		debit := datedRow{line: statementPosting, PostingRow: PostingRow{
+		debit := StatementLine{Line: statementPosting, Posting: Posting{
 			Account: s.Account, Currency: s.Currency, Date: s.Date.String(), Memo: lostMemo,
 		}}
 		credit := debit
@@ -158,22 +165,15 @@ func (c *datedStatement) lost() (rows []datedRow, err error) {
 }
 
 // eachPosting calls use for the postings of some entries and dates, account by account.
-func (c *datedStatement) eachPosting(r Range, from, to string, use func(*PostingRow) error) error {
-	scan := PostingScan{Range: r, NoBalance: true, DateFrom: from, DateTo: to}
+func (c *datedStatement) eachPosting(r Range, from, to string, use func(*Posting) error) error {
+	scan := PostingScan{Range: r, DateFrom: from, DateTo: to, ForLines: true}
 	accounts := c.accounts
-	read := columns.All &^ (1<<columns.TransferOp | 1<<columns.Actor | 1<<columns.CommittedAt)
-	if c.omits(needDetails) {
-		read &^= 1<<columns.Reference | 1<<columns.Memo
-	}
 	if len(accounts) > accountScansMax {
 		accounts = []string{""}
 	}
 	for _, scan.Account = range accounts {
-		postings, err := c.view.Postings(scan)
-		if blocks, ok := postings.(columns.Cursor); ok {
-			blocks.Narrow(read, nil)
-		}
-		err = forEach(postings, err, func(p *PostingRow) error {
+		postings, err := c.Source.Postings(scan)
+		err = ForEach(postings, err, func(p *Posting) error {
 			if !c.covers(p.Account) {
 				return nil
 			}
@@ -188,22 +188,15 @@ func (c *datedStatement) eachPosting(r Range, from, to string, use func(*Posting
 
 // totals appends a balance for each currency.
 func (c *datedStatement) totals(
-	rows []datedRow, line string, date journal.Date, sums map[string]*juno.Amount,
-) []datedRow {
+	rows []StatementLine, line string, date journal.Date, sums map[string]*juno.Amount,
+) []StatementLine {
 	for _, currency := range slices.Sorted(maps.Keys(sums)) {
-		rows = append(rows, datedRow{
-			PostingRow: PostingRow{Account: c.root, Currency: currency, Date: dateText(date)},
-			line:       line, balance: bookBalance(c.kind, *sums[currency]),
+		rows = append(rows, StatementLine{
+			Posting: Posting{Account: c.root, Currency: currency, Date: DateText(date)},
+			Line:    line, Balance: BookBalance(c.kind, *sums[currency]),
 		})
 	}
 	return rows
-}
-
-func dateText(date journal.Date) string {
-	if date == 0 {
-		return ""
-	}
-	return date.String()
 }
 
 // kindNamed returns the kind of account with a name, 0 for "".
@@ -216,7 +209,7 @@ func kindNamed(name string) journal.Kind {
 	return 0
 }
 
-// bookBalance returns a stored balance with the sign of a kind of account, given by its name.
-func bookBalance(kind string, stored juno.Amount) juno.Amount {
+// BookBalance returns a stored balance with the sign of a kind of account, given by its name.
+func BookBalance(kind string, stored juno.Amount) juno.Amount {
 	return kindNamed(kind).Book(stored)
 }

@@ -1,0 +1,59 @@
+package books
+
+import (
+	"cmp"
+
+	"juno/internal/command/journal"
+)
+
+// BalanceSheet is Reporter.BalanceSheet with its warnings. The start of the year may be 0, and the
+// rates nil.
+func (r *Reader) BalanceSheet(start, date journal.Date, rates *Rates) ([]Line, error) {
+	reporter := r.reporter(Period{To: date}, rates)
+	if start == 0 && rates != nil {
+		start = YearTo(date).From
+	}
+	year := Period{From: start, To: date}
+	inputs := func(_ Period, currency string) Inputs {
+		return SheetInputs(year, currency)
+	}
+	if err := r.warnOfRestated(reporter, inputs, Period{To: date}); err != nil {
+		return nil, err
+	}
+	if err := r.warnOfConversions(reporter, year); err != nil {
+		return nil, err
+	}
+	return reporter.BalanceSheet(year)
+}
+
+// IncomeStatement is Reporter.IncomeStatement with its warnings. The rates may be nil.
+func (r *Reader) IncomeStatement(p Period, rates *Rates) ([]Line, error) {
+	reporter := r.reporter(p, rates)
+	if err := r.warnOfColumns(reporter, []Column{{Period: p}}, false); err != nil {
+		return nil, err
+	}
+	return reporter.IncomeStatement(p)
+}
+
+// ConversionRows returns the exchanges in the converted income statement of a period, and the open
+// sides.
+func (r *Reader) ConversionRows(p Period, rates *Rates) ([]ConversionRow, error) {
+	reporter := r.reporter(p, rates)
+	// The statement fails for a missing price, whereas the pairing leaves the side out.
+	if _, err := reporter.IncomeStatement(p); err != nil {
+		return nil, err
+	}
+	accounts, err := reporter.ledger.exchangeAccounts()
+	if err == nil && len(accounts.conversion) > 0 && r.First > 1 {
+		err = r.Host.Lack()
+	}
+	if err == nil {
+		err = r.warnOfRestated(reporter, IncomeInputs, p)
+	}
+	if err != nil {
+		return nil, err
+	}
+	rows, errRows := reporter.Exchanges(p)
+	unmarked, err := reporter.UnmarkedConversions(p)
+	return append(rows, unmarked...), cmp.Or(errRows, err, r.keep(len(rows)*reportRowBytes))
+}

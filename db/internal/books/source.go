@@ -1,0 +1,144 @@
+package books
+
+import (
+	"juno"
+	"juno/internal/command/journal"
+)
+
+// Source is the ledger right after one log entry. Package db/sql implements it over a view.
+type Source interface {
+	// Accounts returns the accounts in byte order of name and currency.
+	Accounts(scan AccountScan) (Cursor[Account], error)
+	// EachKind calls use for every account, in byte order.
+	EachKind(use func(account string, kind journal.Kind)) error
+	// Balances returns the balances that are not zero, in byte order of account and currency.
+	Balances(scan BalanceScan) (Cursor[Balance], error)
+	// Prices returns the prices in order of currency, quote currency and date.
+	Prices() (Cursor[Price], error)
+
+	// Journal returns the journal entries in order of log index and place.
+	Journal(r Range, scan EntryScan) (Cursor[Entry], error)
+	// Postings returns the postings in the order of the log.
+	Postings(scan PostingScan) (Cursor[Posting], error)
+	// EachTurnover calls use with a posting for each sum, and the number of its terms. If ok is
+	// false, it has not called it, and the caller reads postings.
+	EachTurnover(scan TurnoverScan, use func(sum *Posting, terms int64) error) (ok bool, _ error)
+	// LostAfter returns the sums of the postings with a later date whose entries are not held, in
+	// order of date, or an error if they are unknown.
+	LostAfter(scan BalanceScan) (Cursor[Sums], error)
+	// LostTag says what the entries that are not held may have to do with the key of a tag.
+	LostTag(key string) (LostTag, error)
+
+	// Closes returns the changes of the closing date.
+	Closes() (Closes, error)
+	// Restatements returns at least the restatements of some inputs in a range, ascending.
+	Restatements(r Range, in Inputs) (Cursor[Restatement], error)
+	// CountedClosing says of some entries whether they are closing entries, whatever their tags.
+	CountedClosing() (map[Position]bool, error)
+	// PostedClosing reports whether a retained entry was a closing entry when it was posted.
+	PostedClosing(at Position) (bool, error)
+
+	// ImportRecords returns the records of imports, those of one id together.
+	ImportRecords() (Cursor[ImportRecord], error)
+	// SpeaksFor reports whether the signers of a retained entry could assert an account's balance.
+	SpeaksFor(index juno.Index, account string) (bool, error)
+}
+
+// Host is the query that a report is computed for.
+type Host interface {
+	// Take counts memory, or fails if the query may not have it.
+	Take(bytes int64) error
+	// Drop gives back memory.
+	Drop(bytes int64)
+	// Err returns an error once the query is cancelled.
+	Err() error
+	// Lack notes that the result depends on entries that are not held, or fails if it must not.
+	Lack() error
+	// Warn adds a warning to the result.
+	Warn(text string)
+	// IsPending reports whether an entry belongs to the query's uncommitted transaction.
+	IsPending(index juno.Index) bool
+}
+
+// Buffer counts memory that is reused, at its largest size.
+type Buffer interface {
+	// Grow makes the buffer count as at least some bytes.
+	Grow(bytes int64) error
+	// Release gives back all of it.
+	Release()
+}
+
+// Cursor reads rows one by one.
+type Cursor[R any] interface {
+	// Next returns the next row, nil at the end. The row is valid until the next call.
+	Next() (*R, error)
+	// Close releases the cursor. It is called exactly once.
+	Close()
+}
+
+// ForEach calls use for each row of a cursor that was opened with an error, and closes it.
+func ForEach[R any](rows Cursor[R], err error, use func(*R) error) error {
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	for {
+		row, err := rows.Next()
+		if row == nil || err != nil {
+			return err
+		}
+		if err := use(row); err != nil {
+			return err
+		}
+	}
+}
+
+// Range is the log entries [From, To).
+type Range struct{ From, To juno.Index }
+
+// AccountScan narrows accounts. Empty fields do not narrow.
+type AccountScan struct {
+	Name             string
+	NameFrom, NameTo string // [NameFrom, NameTo) in byte order
+	NoUpdated        bool   // the source need not look up the last change of an account
+	NoEmpty          bool   // nobody wants the accounts that never held anything
+}
+
+// Account is one account in one currency.
+type Account struct {
+	Name, Currency, Kind string
+	Balance              juno.Amount // credits less debits
+}
+
+// PostingScan narrows postings. Empty fields do not narrow.
+type PostingScan struct {
+	Range
+	Account          string
+	DateFrom, DateTo string // YYYY-MM-DD, both inclusive
+	Entry            int    // 1 more than the place of the journal entry in its command
+	// ForLines says that nobody reads more than the query wants of a StatementLine.
+	ForLines bool
+}
+
+// Posting is a debit or a credit.
+type Posting struct {
+	LogIndex          juno.Index
+	Op, Entry         uint32 // its place in the command and that of its journal entry, from 0
+	Account, Currency string
+	Side              byte // 'D' or 'C'
+	Amount            juno.Amount
+	Date              string // YYYY-MM-DD
+
+	Actor, Reference, Memo string
+}
+
+// TurnoverScan asks for the sums of postings by account, currency, side and period.
+type TurnoverScan struct {
+	From, To string // accounting dates, both inclusive; either may be empty
+	// Wants selects accounts; nil selects all.
+	Wants func(account string) bool
+	// Together says that all accounts are summed as one.
+	Together bool
+	// Period returns the date under which the postings of a date are summed.
+	Period func(date string) string
+}
