@@ -84,7 +84,9 @@ func TestPageModels(t *testing.T) {
 	_, section, _ := strings.Cut(string(text), "\n## ORMs\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	pieces := strings.Split(section, "```")
-	programs := []string{"with_django.py", "with_sqlalchemy_orm.py", "with_drizzle.js"}
+	programs := []string{
+		"with_django.py", "with_sqlalchemy_orm.py", "with_drizzle.js", "../check_activerecord.rb",
+	}
 	if len(pieces) != 2*len(programs)+1 {
 		t.Fatalf("%d code blocks, want %d", len(pieces)/2, len(programs))
 	}
