@@ -267,7 +267,7 @@ func (l *Ledger) oldestBase() (*db.Base, error) {
 			continue
 		}
 		if i >= len(all)-claims {
-			l.warn(fmt.Sprintf("the state begins with snapshot %d, which is %s's word only",
+			l.warn(fmt.Sprintf("the state begins with snapshot %d, which is signed only by %s",
 				listed.Index, s.Manifest.Node))
 		}
 		m := s.Manifest

@@ -53,7 +53,7 @@ type ClaimError struct {
 
 // Error implements error.
 func (e *ClaimError) Error() string {
-	return fmt.Sprintf("%s is %s's word only: want %s", e.What, e.By, e.Want)
+	return fmt.Sprintf("%s is signed only by %s: want %s", e.What, e.By, e.Want)
 }
 
 // State proves a state: by its checkpoint certificate, or, where the epoch that the entry lies in

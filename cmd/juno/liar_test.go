@@ -23,7 +23,7 @@ import (
 func TestStateOfALiar(t *testing.T) {
 	dir := filepath.Join(unpackOld(t, "certified"), "node3")
 	addLie(t, dir)
-	wantOld(t, cli.ExitOK, "node3's word only", "verify", dir)
+	wantOld(t, cli.ExitOK, "signed only by node3", "verify", dir)
 	code, out, says := runOld("shell", dir, "--format", "csv", "-c",
 		"SELECT name, balance FROM accounts WHERE name IN ('001', '003') ORDER BY name")
 	if want := "name,balance\n001,480\n003,1\n"; code != cli.ExitOK || plainLines(out) != want {

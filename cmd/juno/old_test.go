@@ -106,19 +106,19 @@ func TestOldVerify(t *testing.T) {
 		{archive: "cluster", path: "node2", want: verified},
 		{archive: "cluster", path: "node4", want: verified},
 		{archive: "cluster", path: "whole.juno", want: verified},
-		{archive: "cluster", path: "part.juno", claimed: "node1's word only"},
-		{archive: "cluster", path: "reader", claimed: "node1's word only"},
+		{archive: "cluster", path: "part.juno", claimed: "signed only by node1"},
+		{archive: "cluster", path: "reader", claimed: "signed only by node1"},
 		{
 			archive: "cluster", path: "loose/00000000000000000384.manifest",
-			claimed: "node1's word only",
+			claimed: "signed only by node1",
 		},
 		// Signed with a key that a change of the membership introduced, which neither file carries.
 		{
-			archive: "cluster", path: "rotated.juno", claimed: "node2's word only",
+			archive: "cluster", path: "rotated.juno", claimed: "signed only by node2",
 		},
 		{
 			archive: "cluster", path: "loose-rotated/00000000000000000384.manifest",
-			claimed: "node2's word only",
+			claimed: "signed only by node2",
 		},
 		{archive: "cluster", path: "first-single.json", want: proven + "6 (command)"},
 		{archive: "cluster", path: "first-batched.json", want: proven + "11 (command)"},
@@ -134,7 +134,7 @@ func TestOldVerify(t *testing.T) {
 		{archive: "cluster", path: "dir-last-single.json", claimed: unsigned},
 
 		{archive: "certified", path: "node3", want: verified, more: true},
-		{archive: "certified", path: "part.juno", claimed: "node1's word only"},
+		{archive: "certified", path: "part.juno", claimed: "signed only by node1"},
 		{archive: "certified", path: "newest.json", want: proven + "1387 (command)"},
 		{archive: "certified", path: "dir-newest.json", claimed: unsigned + "1387 (command)"},
 		{archive: "certified", path: "held.json", claimed: unsigned + "1200 (command)"},
@@ -335,7 +335,7 @@ func TestOldImports(t *testing.T) {
 				return
 			}
 			code, out, says := runOld("snapshot", "import", file, dir)
-			if code == cli.ExitOK || !strings.Contains(out+says, "node1's word only") {
+			if code == cli.ExitOK || !strings.Contains(out+says, "signed only by node1") {
 				t.Errorf("exit code %d, want a refusal: %s%s", code, out, says)
 			}
 			if _, err := os.Stat(dir); !errors.Is(err, os.ErrNotExist) {

@@ -49,7 +49,7 @@ func TestUnprovenExport(t *testing.T) {
 	if code, got, says := runOld("shell", dir, "-c", balances); code != cli.ExitOK || got != want {
 		t.Errorf("exit code %d: %s\ngot\n%s\nwant\n%s", code, says, got, want)
 	}
-	wantOld(t, cli.ExitVerify, "node1's word only", "verify", dir)
+	wantOld(t, cli.ExitVerify, "signed only by node1", "verify", dir)
 }
 
 // forgedSigner spoils the signature of the manifest on its way to a receiver.

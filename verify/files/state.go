@@ -100,7 +100,7 @@ func (s *States) readSnapshot(ctx context.Context, l snapshot.Listed) (*contents
 			errors.New("the elements give another state hash than the manifest names"))
 		return c, nil
 	}
-	how := fmt.Sprintf("%s's word only", m.Node)
+	how := fmt.Sprintf("signed only by %s", m.Node)
 	c.state, err = s.Prove(m)
 	var claim *verify.ClaimError
 	switch {
