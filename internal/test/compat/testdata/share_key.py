@@ -14,8 +14,13 @@ def main(url: str, program: str, directory: str) -> None:
     postings = [juno.debit("alice", "0.01", "USD"), juno.credit("bob", "0.01", "USD")]
     ledger.post(postings)
     subprocess.run([program, "shell", directory, "--as", "alice", "-c", INSERT], check=True)
-    ledger.post(postings, reference="beside the shell")
-    for n in range(398):  # past a marker, and the batches after it
+    # The shell skips reserved numbers, so its batch can lie further ahead than the next call.
+    [(last,)] = ledger.query("SELECT max(request_id) FROM commands WHERE client = 'alice'")
+    paid = 1
+    while ledger.next <= int(last):
+        ledger.post(postings, reference=f"beside the shell {paid}")
+        paid += 1
+    for n in range(400 - paid):  # past a marker, and the batches after it
         if n % 50 < 2:
             assert ledger.ask("/v1/commands", {"sql": INSERT})["status"] == "applied"
         ledger.post(postings)
