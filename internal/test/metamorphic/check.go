@@ -159,8 +159,9 @@ func (w *world) checkNodes() {
 func report(t *testing.T, seed uint64, s script, run func(script) *failure) {
 	if failed := run(s); failed != nil {
 		s, failed = minimize(s, failed, *trialsMax, run)
-		t.Fatalf("%v\nthe minimized script:\n%sto repeat it: -metamorphic.seed %d "+
-			"-metamorphic.seeds 1", failed, s, seed)
+		// The violation comes last, where the end of a shortened log still has it.
+		t.Fatalf("the minimized script:\n%s%v\nto repeat it: -metamorphic.seed %d "+
+			"-metamorphic.seeds 1", s, failed, seed)
 	}
 }
 

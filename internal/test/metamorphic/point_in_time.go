@@ -150,14 +150,18 @@ func (d *draw) heldStep() step {
 	return st
 }
 
-// sendHeld sends the commands of a held step.
+// sendHeld sends the commands of a held step. The deadline passes within the step, because even a
+// voided entry's deadline appends a noop, which must not fall between two compared reads.
 func (w *world) sendHeld(st step, verdicts []bool) {
 	w.administer("resume", w.home, "--hold-deadlines")
 	for i := range st.commands {
 		w.send(w.front, step{client: st.client, commands: st.commands[i : i+1]}, verdicts[i:i+1])
-		if i == 0 && w.events {
-			deadline := time.Now().Add(time.Second)
-			await("the deadline", func() bool { return time.Now().After(deadline) })
+		if i > 0 {
+			continue
+		}
+		deadline := time.Now().Add(time.Second)
+		await("the deadline", func() bool { return time.Now().After(deadline) })
+		if w.events {
 			restart(w, oneOf(w.rand, w.nodes...))
 		}
 	}
