@@ -65,7 +65,7 @@ type Options struct {
 	reposted map[usedAt]bool // the reversed entries whose rows a decision posts again
 	// What an earlier round of judge has found: see findRenewed and findEarlierPages.
 	renewed map[usedAt]bool
-	pages   map[int64]int
+	pages   *earlierPages
 	// The user has given the bank's balance, or its number for the account.
 	givesBalance, namesBankAccount bool
 
@@ -256,12 +256,12 @@ func judge(
 			return judge(ctx, ledger, file, client, o, progress)
 		}
 	}
-	if err == nil && len(o.renewed)+len(o.pages) == 0 {
+	if err == nil && len(o.renewed) == 0 && o.pages == nil {
 		o.renewed, err = c.findRenewed()
 		if err == nil {
 			o.pages, err = c.findEarlierPages()
 		}
-		if err == nil && len(o.renewed)+len(o.pages) > 0 {
+		if err == nil && (len(o.renewed) > 0 || o.pages != nil) {
 			return judge(ctx, ledger, file, client, o, progress)
 		}
 	}
@@ -297,9 +297,9 @@ func newChecker(
 		registers:  map[flowKey]*register{}, suspended: map[string]suspended{},
 	}
 	c.evidenceOf, c.reviews = map[int]*evidence{}, o.purpose != importing || o.Decisions != nil
-	maps.Copy(c.chained, o.pages)
-	if len(o.pages) > 0 {
-		c.Notes = append(c.Notes, bankfile.FurtherPayments)
+	if o.pages != nil {
+		maps.Copy(c.chained, o.pages.imports)
+		c.Notes = append(c.Notes, bankfile.FurtherPayments(o.pages.equalLines))
 	}
 	if o.Recategorize || c.reviews {
 		c.entryOf, c.corrections = map[int]usedAt{}, corrections{}

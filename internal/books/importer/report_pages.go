@@ -14,9 +14,15 @@ import (
 // reportMark begins the recorded number of a report, so that no statement seems to continue it.
 const reportMark = "R"
 
-// findEarlierPages returns the imports of the report's earlier pages, by index, if rows of the file
-// were taken for theirs although they are further payments.
-func (c *checker) findEarlierPages() (map[int64]int, error) {
+// earlierPages are the imported pages of the file's report.
+type earlierPages struct {
+	imports    map[int64]int // by index
+	equalLines []string      // of the file's rows that they have too
+}
+
+// findEarlierPages returns nil unless rows of the file were taken for the rows of earlier pages,
+// although they are further payments.
+func (c *checker) findEarlierPages() (*earlierPages, error) {
 	if !c.lastStatement().Interim || len(c.registerList) != 1 || !slices.Contains(c.known, true) {
 		return nil, nil
 	}
@@ -40,7 +46,13 @@ func (c *checker) findEarlierPages() (map[int64]int, error) {
 		}
 	}
 	if repeated > 0 && !byID && !bankfile.IsCumulative(len(c.known), rows, repeated) {
-		return pages, nil
+		found := &earlierPages{imports: pages}
+		return found, c.eachRow(func(_ *register, e *bookfile.Entry, n int) error {
+			if c.known[n] {
+				found.equalLines = append(found.equalLines, c.lineOf(e.DateCell))
+			}
+			return nil
+		})
 	}
 	if doubtful {
 		c.Notes = append(c.Notes, "rows without ids that another interim report has too count "+

@@ -156,7 +156,8 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 		report int // its line
 	}
 	kept, listed, last := map[payment]int{}, map[listing]int{}, map[string]*statement{}
-	total, again, pages := 0, false, new(reportPages)
+	total, pages := 0, new(reportPages)
+	var again []string
 	for _, s := range all {
 		currency, repeated := s.currency(), false
 		before := last[currency]
@@ -174,7 +175,9 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 			listed[l]++
 			equal := !further && listed[l] <= kept[l.payment]
 			repeated = equal && (!isNextPage || r.ID != "")
-			again = again || equal && !repeated
+			if equal && !repeated {
+				again = append(again, s.lineOf(r))
+			}
 			if !repeated {
 				kept[l.payment]++
 			}
@@ -185,8 +188,8 @@ func (f *File) dropRepeats(all []*statement) (rest []*statement) {
 			rest, last[currency] = append(rest, s), s
 		}
 	}
-	if again {
-		f.note("%s", FurtherPayments)
+	if again != nil {
+		f.note("%s", FurtherPayments(again))
 	}
 	if total > 0 {
 		f.note("rows that are listed more than once, and count once: %d", total)

@@ -5,9 +5,21 @@ import (
 	"strings"
 )
 
-// FurtherPayments is the note for rows that count again, since a bank may only have repeated them.
-const FurtherPayments = "rows without ids that an earlier page of the report has too count as " +
-	"further payments; if the bank has only repeated them, reverse their entries"
+// FurtherPayments returns the note for the lines whose rows count again. It names each, because
+// the file cannot show whether the bank has only repeated them.
+func FurtherPayments(lines []string) string {
+	return "rows without ids that an earlier page of the report has too count as further " +
+		"payments: line " + strings.Join(lines, ", line ") +
+		"; if the bank has only repeated them, reverse their entries"
+}
+
+// lineOf returns the line of a row, with its file if there are several.
+func (s *statement) lineOf(r *Row) string {
+	if s.file == "" {
+		return strconv.Itoa(r.Line)
+	}
+	return strconv.Itoa(r.Line) + " of " + s.file
+}
 
 // FollowsPage reports whether a number such as "5/2" is a later page of the report with another.
 func FollowsPage(number, earlier string) bool {
