@@ -55,8 +55,6 @@ const (
 	programStepsMax = 50000 // of a prepared statement
 	liteDepthMax    = 3*parse.ExprDepthMax + 100
 	liteParserMax   = 2500
-	lookasideBytes  = 1200
-	lookasideSlots  = 100
 	// progressInterval is how many steps of the virtual machine lie between two looks at the clock.
 	// SQLite looks at the end of a loop's body only, and one step can be a function of a long text.
 	progressInterval = 20
@@ -352,7 +350,10 @@ func (c *conn) prepareOnce(text string) (p *prepared, offset int, err error) {
 	defer libc.Xfree(c.tls, z)
 	handle := libc.Xcalloc(c.tls, 1, 8)
 	defer libc.Xfree(c.tls, handle)
-	rc := lite.Xsqlite3_prepare_v2(c.tls, c.db, z, int32(len(text)+1), handle, 0)
+	// Cached statements would otherwise fill SQLite's lookaside memory, and every short value that
+	// a program copies would go through the allocator and its lock.
+	const flags = lite.SQLITE_PREPARE_PERSISTENT
+	rc := lite.Xsqlite3_prepare_v3(c.tls, c.db, z, int32(len(text)+1), flags, handle, 0)
 	if rc != lite.SQLITE_OK {
 		offset = int(lite.Xsqlite3_error_offset(c.tls, c.db))
 		return nil, offset, &liteError{rc, c.message()}

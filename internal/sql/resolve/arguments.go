@@ -37,6 +37,16 @@ func formOf(v *juno.Value) types.Type {
 
 // isDecimal reports whether a text is digits with an optional point.
 func isDecimal(text string) bool {
-	digits := strings.Replace(text, ".", "", 1)
-	return digits != "" && strings.Trim(digits, "0123456789") == ""
+	rest := trimDigits(strings.TrimSuffix(trimDigits(text), "."))
+	return rest == "" && text != "" && text != "."
+}
+
+// trimDigits removes the digits at the end of a text. It runs for each row of a sort, where
+// strings.TrimRight would build its set of characters each time.
+func trimDigits(text string) string {
+	end := len(text)
+	for end > 0 && '0' <= text[end-1] && text[end-1] <= '9' {
+		end--
+	}
+	return text[:end]
 }

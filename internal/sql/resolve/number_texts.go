@@ -121,14 +121,13 @@ const serialPlaces = 256
 
 // warnOfSerials warns once a key has had two texts such as 'INV-9' and 'INV-10'.
 func warnOfSerials(c *types.Call, place int64, v types.Value) {
-	prefixOf := func(v types.Value) string { return strings.TrimRight(v.Text, "0123456789") }
-	prefix := prefixOf(v)
+	prefix := trimDigits(v.Text)
 	if v.Class != types.String || prefix == v.Text || len(v.Text) > spellingBytesMax {
 		return
 	}
 	slot := int64(crc32.ChecksumIEEE([]byte(prefix))%serialPlaces) + 1
 	first, _ := c.First(-place-slot<<32, v)
-	if prefixOf(first) == prefix && len(first.Text) != len(v.Text) {
+	if len(first.Text) != len(v.Text) && trimDigits(first.Text) == prefix {
 		c.Doubts.Warn(sortedAsTexts)
 	}
 }
