@@ -46,6 +46,7 @@ rolled back: 12.5
 PG::CheckViolation: 12.5
 PG::UniqueViolation: 12.5
 skipped one: 1 14.5
+without a target: 1 17.5
 opened: liability
 interval: 3 days
 `
