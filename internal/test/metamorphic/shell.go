@@ -31,6 +31,7 @@ func (w *world) checkShell() {
 	}
 	if !w.shortened {
 		w.checkDomains()
+		w.checkPast()
 	}
 }
 
@@ -93,6 +94,12 @@ func (w *world) checkRestoredList(create string, want []string) {
 	w.juno(w.restoreCommand(w.nodes[0], path)...)
 	got := must(w.shellProcess([]string{create, joinedList}, path))
 	compareList("the view on a restored copy", want, got[0])
+	workbook := w.newPath("list") + ".xlsx"
+	w.juno("export", path, "--table", "accounts", workbook)
+	create = "CREATE TEMP VIEW list AS SELECT name AS account, currency, balance " +
+		"FROM read_csv('" + workbook + "') WHERE balance <> 0 AND name NOT LIKE 'sys:%'"
+	got = must(runShell(w, operator, []string{create, joinedList}))
+	compareList("the view of the copy's workbook", want, got[0])
 }
 
 func (w *world) checkDomains() {
