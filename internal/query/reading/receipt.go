@@ -14,7 +14,7 @@ import (
 // The errors of statements and ledgers that cannot give a receipt. Each is a *juno.QueryError.
 var (
 	// ErrOneNode means that the signature of this node is not enough.
-	ErrOneNode = unprovable("one node of a cluster cannot prove a query",
+	ErrOneNode = unprovable("a copy or one node of a cluster cannot prove a query",
 		"ask the cluster: use --connect with a client directory")
 	// ErrNoKey means that a directory lacks the key of a voter.
 	ErrNoKey = unprovable("the directory has no key of a voter to sign the result with",
