@@ -142,8 +142,8 @@ func accountChangesTable() *tableInfo {
 		f("committed_at", kindInstant, pushTime, "commit time of the entry",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
 	)
-	allNeeding(needDetails, fields, "version", "updated_index", "updated_at")
-	allNeeding(needCostly, fields, "balance")
+	allNeeding(needDetails, fields, "updated_index", "updated_at")
+	allNeeding(needCostly, fields, "balance", "version")
 	allNeeding(needEntry, fields, "actor", "committed_at")
 	return table(tableInfo{
 		name: "accounts_history", doc: "every change of every balance, one row each",

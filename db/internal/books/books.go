@@ -34,7 +34,7 @@ type EntryScan struct {
 // ChangeScan says what a reader of the history of balances does not need.
 type ChangeScan struct {
 	Names Keys // other accounts may be left out
-	// NoDetails leaves of an account only its name, currency and balance.
+	// NoDetails leaves of an account only its name, currency, balance and version.
 	NoDetails, NoBalance bool
 	NoEntry              bool // neither the actor nor the commit time is read
 }

@@ -51,14 +51,33 @@ func (c *carried) begin() {
 	if c.bytes >= c.counted+stepBytes && c.v.memory.Spare() && c.held.Resize(c.bytes) == nil {
 		c.counted = c.bytes
 	}
-	if !c.ordered || len(c.balances) > carriedMax || c.bytes >= c.counted+stepBytes {
-		if c.bytes >= stepBytes {
+	if !c.ordered || len(c.balances) > carriedMax {
+		if max(c.bytes, c.counted) >= stepBytes {
 			c.balances = make(map[balanceOf]*state.Balance) // a cleared map keeps its size
 		}
 		clear(c.balances)
 		c.held.Release()
 		c.bytes, c.counted = 0, 0
 	}
+	if c.bytes >= c.counted+stepBytes {
+		c.shrink()
+	}
+}
+
+// shrink forgets the balances beyond the memory that is held. It keeps the others, because a sort
+// or a join over the scan soon leaves no memory to spare.
+func (c *carried) shrink() {
+	for of := range c.balances { // order: any balance can be read again
+		if c.bytes <= c.counted {
+			return
+		}
+		c.forget(of)
+	}
+}
+
+func (of balanceOf) bytes() int64 {
+	const balanceBytes = 160
+	return int64(balanceBytes + len(of.account))
 }
 
 // before returns a balance as it was before an entry. The caller makes it the one after it.
@@ -69,10 +88,14 @@ func (c *carried) before(index juno.Index, of balanceOf) (*state.Balance, error)
 	key := state.AppendBalanceKey(nil, of.account, of.currency)
 	b, _, err := store.Parsed(c.v.l.store, key, index-1, state.ParseBalance)
 	c.balances[balanceOf{strings.Clone(of.account), strings.Clone(of.currency)}] = &b
-	const balanceBytes = 160
-	c.bytes += int64(balanceBytes + len(of.account))
+	c.bytes += of.bytes()
 	return &b, err
 }
 
 // forget is called where an entry has changed a balance in a way that is not known here.
-func (c *carried) forget(of balanceOf) { delete(c.balances, of) }
+func (c *carried) forget(of balanceOf) {
+	if c.balances[of] != nil {
+		delete(c.balances, of)
+		c.bytes -= of.bytes()
+	}
+}

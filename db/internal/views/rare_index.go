@@ -34,7 +34,8 @@ type alteration struct {
 // rareMax bounds each list that a ledger keeps so. Later entries are read each time.
 const rareMax = 1 << 20
 
-// rareEntries returns the ledger's index. It first extends that over a range which continues it.
+// rareEntries returns the ledger's index. It first extends that over a range which continues it, or
+// over a later one once the view has read as many entries without the index as that takes.
 func (v *View) rareEntries(over span) (*rareEntries, error) {
 	stored, first := v.l.rare.Load(), v.l.FirstEntry()
 	known := stored
@@ -42,7 +43,11 @@ func (v *View) rareEntries(over span) (*rareEntries, error) {
 		known = &rareEntries{first: first, through: first - 1}
 	}
 	from := max(known.through+1, first)
-	if from >= over.to || over.from > from {
+	if from >= over.to {
+		return known, nil
+	}
+	if over.from > from+v.rareMisses {
+		v.rareMisses += over.to - over.from
 		return known, nil
 	}
 	longer, err := v.findRare(*known, span{from, over.to})

@@ -43,6 +43,8 @@ type View struct {
 	keys    map[string][]juno.KeyRecord // of clients, by name
 	// attested is the stretch that the last certificate read covers.
 	attested sql.Range
+	// rareMisses counts the entries that were read because rareEntries lacked them.
+	rareMisses juno.Index
 
 	closes    books.Closes // nil until they are read
 	closing   closingTags
