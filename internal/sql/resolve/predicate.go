@@ -274,7 +274,7 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 	amounts := []value{x, array.in(either)}
 	meets := isFraction(element.Type) && ofNumber(x) != nil && hasCurrency(amounts[1])
 	if !meets && (e.Text == "=" && !all || e.Text == "<>" && all) {
-		if v, ok := r.membership(x, array, e.At); ok {
+		if v, ok := r.membership(e, x, array); ok {
 			return notIf(all, v)
 		}
 	}
@@ -292,8 +292,9 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 }
 
 // membership returns x = ANY (array) in a form that a scan can use, if there is one.
-func (r *resolver) membership(x, array value, at int) (_ value, ok bool) {
-	values := []value{x}
+func (r *resolver) membership(e *parse.Expr, x, array value) (_ value, ok bool) {
+	values, at := []value{x}, e.At
+	ofQuery := e.Args[1].Op == parse.OpArray && e.Args[1].Query != nil // which is never NULL
 	switch {
 	case array.Op == tree.OpConst && array.Value.IsNull():
 		return null(types.Bool, at), true
@@ -311,15 +312,37 @@ func (r *resolver) membership(x, array value, at int) (_ value, ok bool) {
 	case !r.contains(array.Expr, func(e *tree.Expr) bool { // a parameter, which is never NULL
 		return e.Op != tree.OpParam && (e.Op != tree.OpCall || !r.arrayCasts[e.Func])
 	}):
-		column := []tree.Column{x.column("unnest")}
-		source := &tree.Source{Call: r.invoke("unnest", at, array).Expr, Columns: column}
-		v := node(tree.OpAny, types.Bool, at, x)
-		v.Name, v.Query = "=", &tree.Query{Columns: column, Select: &tree.Select{
-			From: source, Results: []*tree.Expr{columnOf(source, 0, at)},
-		}}
-		return v, true
+		return r.inArray(x, array, at), true
+	case ofQuery && r.isUncorrelated(array.Expr) && !r.contains(x.Expr, isCollate):
+		// The coalesce keeps it from an index, which would change the order of the rows.
+		in := r.inArray(x, array, at)
+		return node(tree.OpCoalesce, types.Bool, at, in, null(types.Bool, at)), true
 	default:
 		return x, false
 	}
 	return r.among(at, values), true
+}
+
+func isCollate(e *tree.Expr) bool { return e.Op == tree.OpCollate }
+
+// isUncorrelated reports whether an expression reads only the sources of its own subqueries.
+func (r *resolver) isUncorrelated(e *tree.Expr) bool {
+	own := map[*tree.Source]bool{}
+	w := r.walker(func(*tree.Expr) bool { return true })
+	w.OnSource = func(s *tree.Source) { own[s] = true }
+	w.Exprs(e)
+	return !r.contains(e, func(c *tree.Expr) bool {
+		return c.Op == tree.OpGroupKey || c.Op == tree.OpColumn && !own[c.Source]
+	})
+}
+
+// inArray returns x IN (SELECT unnest(array)), which reads the array once and not for each row.
+func (r *resolver) inArray(x, array value, at int) value {
+	column := []tree.Column{x.column("unnest")}
+	source := &tree.Source{Call: r.invoke("unnest", at, array).Expr, Columns: column}
+	v := node(tree.OpAny, types.Bool, at, x)
+	v.Name, v.Query = "=", &tree.Query{Columns: column, Select: &tree.Select{
+		From: source, Results: []*tree.Expr{columnOf(source, 0, at)},
+	}}
+	return v
 }
