@@ -38,7 +38,7 @@ type comparedEngines struct {
 // comparisonWarning matches the warnings that depend on which rows are compared, and so on the
 // method of a join, or on whether a sort follows an index.
 var comparisonWarning = regexp.MustCompile(
-	`(amounts in \w+ and \w+ are compared without|numbers are sorted as texts)[^]]*`)
+	`(amounts in \w+ and \w+ are [a-z ]+ without|numbers are sorted as texts)[^]]*`)
 
 // tunedLedger gives its engines other limits.
 type tunedLedger struct {
@@ -93,7 +93,17 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 		got, want = comparisonWarning.ReplaceAllString(got, ""),
 			comparisonWarning.ReplaceAllString(want, "")
 	}
-	if got != want && !e.differsAsReleased(ctx, fast, got, want, err) {
+	switch {
+	case got == want:
+	case e.differsAsReleased(ctx, fast, got, want, err):
+		t.Logf("differs as on released nodes (%v): %s", err, text)
+	default:
+		for line := range strings.Lines(got) { // to show the first rows that differ
+			if !strings.HasPrefix(want, line) {
+				break
+			}
+			got, want = got[len(line):], want[len(line):]
+		}
 		t.Errorf("%s\nwrites %q, scope %v\n got %.700s\nwant %.700s", text, writes, scope.From(ctx),
 			got, want)
 	}
@@ -267,6 +277,7 @@ var oddQueries = []string{
 	"SELECT reverses_reference, captures_reference, reversed_by FROM journal",
 	"SELECT reverses, reversed_by FROM journal",
 	"SELECT * FROM accounts_history WHERE name LIKE 'a%'",
+	"SELECT log_index, name, currency, version FROM accounts_history",
 	"SELECT name, currency, balance, delta, change, log_index, actor, committed_at " +
 		"FROM accounts_history",
 	"SELECT name, currency, delta FROM accounts_history WHERE log_index < 90 AND name > 'b'",

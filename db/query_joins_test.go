@@ -1,6 +1,7 @@
 package db
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"math/rand"
@@ -21,7 +22,7 @@ import (
 // checkJoins compares random joins with and without the fast paths.
 func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 	t.Helper()
-	engines, rng, failed := eagerEngines(t, l), rand.New(rand.NewSource(seed)), 0
+	engines, rng, failed := eagerEngines(t, l), rand.New(rand.NewSource(seed)), []error{}
 	limits := eagerLimits
 	limits.HashCostMin = 0
 	for i := range engines {
@@ -31,12 +32,11 @@ func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 		text := audit.Join(rng)
 		ctx, writes := someReader(t.Context(), rng)
 		if err := engines[rng.Intn(len(engines))].check(ctx, t, text, writes); err != nil {
-			t.Log(err)
-			failed++
+			failed = append(failed, err)
 		}
 	}
-	if failed > n/2 {
-		t.Errorf("%d of %d statements failed", failed, n)
+	if len(failed) > n/2 {
+		t.Errorf("%d of %d statements failed:\n%v", len(failed), n, errors.Join(failed...))
 	}
 }
 
@@ -50,11 +50,11 @@ func (e comparedEngines) differsAsReleased(
 		return false
 	}
 	unhashed, err := outcome(ctx, e.unhashed, q)
-	if err != nil || comparisonWarning.ReplaceAllString(unhashed, "") != got {
+	if comparisonWarning.ReplaceAllString(unhashed, "") != got {
 		return false
 	}
 	const dataException = "22"
-	if failure, ok := errors.AsType[*juno.QueryError](wantErr); ok {
+	if failure, ok := errors.AsType[*juno.QueryError](cmp.Or(err, wantErr)); ok {
 		return strings.HasPrefix(failure.Code, dataException)
 	}
 	return slices.Equal(slices.Sorted(strings.Lines(got)), slices.Sorted(strings.Lines(want)))
@@ -208,6 +208,14 @@ func TestJoinsByComputedKeysScanFewTimes(t *testing.T) {
 		"SELECT p.op FROM journal j LEFT JOIN postings p ON p.memo = j.memo AND " +
 			"p.reference <= j.reference",
 		"WITH x AS (SELECT upper(memo) k, op FROM postings) SELECT * FROM x JOIN x y USING (k)",
+		"SELECT p.op FROM journal j LEFT JOIN postings p ON j.memo IN (p.memo, p.reference)",
+		"SELECT p.op FROM journal j FULL JOIN postings p ON p.side = 'D' AND (" + key +
+			" OR p.log_index + 1 = j.log_index AND p.amount > 5)",
+		"SELECT p.op FROM journal j LEFT JOIN postings p ON p.memo = j.memo OR " +
+			"j.memo IS NULL AND p.memo IS NULL",
+		"SELECT memo FROM journal j WHERE EXISTS (SELECT 1 FROM (SELECT memo FROM postings) p " +
+			"WHERE " + key + ")",
+		"SELECT (SELECT avg(op) FROM postings p WHERE p.entry >= j.entry) FROM journal j",
 	} {
 		counts.scans = 0
 		if err := e.check(t.Context(), t, text, ""); err != nil || counts.scans > 6 {
@@ -224,11 +232,44 @@ func TestStoredSidesKeepErrors(t *testing.T) {
 		"LEFT JOIN s b ON b.n + 0 = 100 / (a.n - 15)":                                        true,
 		"LEFT JOIN s b ON b.n > 100 / (a.n - 15) AND b.n + 99 = a.n":                         true,
 		"LEFT JOIN s b ON 1 / (a.n - b.n - 15) > 0 AND b.n + 0 = a.n":                        true,
+		"LEFT JOIN s b ON 9 / (a.n - 15) NOT IN (SELECT 7) AND b.n + 99 = a.n":               true,
 		"LEFT JOIN s b ON b.n * 2 = a.n AND b.n + 0 = 100 / (a.n - 15)":                      false,
 		"WHERE a.n < 15 AND NOT EXISTS (SELECT 1 FROM s b WHERE b.n + 0 / (b.n - 15) = a.n)": false,
 	} {
 		if err := e.check(t.Context(), t, with+text, ""); fails != (err != nil) {
 			t.Errorf("%s: %v", text, err)
 		}
+	}
+}
+
+func TestStoredSidesKeepOrder(t *testing.T) {
+	l, _, _ := countedLedger(t, auditBooks(0, 10))
+	e := eagerEngines(t, l)[1] // which computes no fragments
+	const operand = "SELECT DISTINCT ON (2) log_index AS i, memo FROM journal"
+	for _, text := range []string{
+		// SQLite runs this join once for each pair of operands.
+		"WITH u AS (" + operand + " UNION ALL " + operand + ") " +
+			"SELECT b.i FROM u a JOIN u b ON upper(a.memo) = upper(b.memo)",
+		// It moves the ORDER BY of u into the subquery that reads u.
+		"WITH u AS (SELECT log_index + 1 AS i, step FROM account_changes AS OF " +
+			"(SELECT max(log_index) FROM postings WHERE amount > 1) ORDER BY 1 DESC) " +
+			"SELECT (SELECT i FROM u WHERE u.step + 0 = p.entry LIMIT 1) " +
+			"FROM postings p ORDER BY 1",
+	} {
+		if err := e.check(t.Context(), t, text, ""); err != nil {
+			t.Errorf("%s: %v", text, err)
+		}
+	}
+}
+
+// Each short range would be read from the log, unless the index of changes is built.
+func TestJoinedRangesOfChangesUseTheIndex(t *testing.T) {
+	const entries = 400
+	_, e, log := countedLedger(t, auditBooks(0, entries))
+	const text = "SELECT (SELECT count(*) FROM account_changes c WHERE c.account = t.source AND " +
+		"c.log_index BETWEEN t.log_index - 50 AND t.log_index) FROM transfers t " +
+		"WHERE t.log_index > 200"
+	if n := entriesRead(t, e, &log.readLog, text, false); n > 5*entries {
+		t.Errorf("%d entries are read of %d", n, entries)
 	}
 }

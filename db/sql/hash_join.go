@@ -216,7 +216,8 @@ func (p *probed) compare(r *run, plan *scanPlan, args *arguments) bool {
 				v.Text = strings.Clone(v.Text)
 				p.first = append(p.first, v)
 			}
-			if v == p.first[i] && p.owner.table.side.keys == 0 { // a digest narrows no scan
+			// A digest narrows no scan, so it is a key even while it stays the same.
+			if c.op == 0 || v == p.first[i] && p.owner.table.side.keys == 0 {
 				continue
 			}
 			p.varied |= 1 << i

@@ -15,12 +15,16 @@ import (
 type side struct {
 	source *tree.Source
 	keys   []sideKey
-	plain  []int // the columns that are keys as they are
+	// alternatives has the bits of the keys that are operands of one OR.
+	alternatives uint64
+	plain        []int // the columns that are keys as they are
 	// where has its own conditions. Between them it computes what SQLite would for the rows that
 	// match nothing, so that an error in one of those is not lost.
 	where []*tree.Expr
 	// checks do that for the other sources. They match every row.
 	checks []sideKey
+	// exists is the query of an EXISTS that reads only this side, or nil.
+	exists *tree.Query
 }
 
 // sideKey has the digests of the operands of an equality.
@@ -45,26 +49,38 @@ func mayNeedSide(e *tree.Expr) bool {
 	isComputed := func(a *tree.Expr) bool {
 		return a.Op != tree.OpColumn || a.Source.Table == nil || !isHashable(a.Source.Table.Name)
 	}
-	return e.Op == tree.OpCompare && !slices.ContainsFunc(e.Args, isGiven) &&
-		(e.Name != "=" || slices.ContainsFunc(e.Args, isComputed))
+	compares := func(c *tree.Expr) bool {
+		return c.Op == tree.OpCompare && !slices.ContainsFunc(c.Args, isGiven)
+	}
+	if e.Op == tree.OpOr || e.Op == tree.OpIn {
+		return slices.ContainsFunc(vector.Conjuncts(vector.Alternatives(e)...), compares)
+	}
+	return compares(e) && (e.Name != "=" || slices.ContainsFunc(e.Args, isComputed))
 }
 
 // sidesOf returns the sides of a statement, each after those that it reads.
 func sidesOf(s *tree.Statement) []*side {
-	f := sideFinder{env: s.Env, left: 4 * hintConditionsMax}
+	f := sideFinder{env: s.Env, left: 4 * hintConditionsMax, exists: map[*tree.Source]*tree.Query{}}
 	w := tree.Walker{Once: true, AfterQuery: func(q *tree.Query) {
 		if q.Select != nil && q.Select.From != nil {
 			f.source(q.Select.From, "INNER", conjunctsAt(&q.Select.Where), nil)
 		}
 	}}
+	w.OnExpr = func(e *tree.Expr) bool {
+		if e.Op == tree.OpExists && e.Query.Select != nil {
+			f.exists[e.Query.Select.From] = e.Query
+		}
+		return true
+	}
 	w.Query(s.Query)
 	return f.sides
 }
 
 type sideFinder struct {
-	env   *types.Env
-	sides []*side
-	left  int // conditions that may still be examined
+	env    *types.Env
+	sides  []*side
+	left   int // conditions that may still be examined
+	exists map[*tree.Source]*tree.Query
 }
 
 func conjunctsAt(place **tree.Expr) (list []conjunct) {
@@ -113,7 +129,7 @@ func (f *sideFinder) add(source *tree.Source, kind string, conditions []conjunct
 	if f.left -= len(conditions); f.left < 0 {
 		return
 	}
-	s := &side{source: source}
+	s := &side{source: source, exists: f.exists[source]}
 	var guards [readsBoth][]*tree.Expr // the conditions so far that read one part of the join
 	var risks []conjunct               // the operands since the last key
 	var keyChecks []*tree.Expr         // which are needed only before a further condition
@@ -122,23 +138,27 @@ func (f *sideFinder) add(source *tree.Source, kind string, conditions []conjunct
 	}
 	closed := false // no later key may drop a pair of rows
 	for _, c := range conditions {
-		own, probe := s.equated(c.Expr)
+		equalities := f.equalities(s, c.Expr)
 		switch reads := s.reads(c.Expr); {
-		case own != nil && !closed && digestOf(f.env, c.Expr) != nil:
+		case equalities != nil && !closed:
 			for _, risk := range risks {
 				s.check(risk, digest(alwaysTrue, risk.Expr))
 			}
-			function := digestOf(f.env, c.Expr)
-			key := sideKey{digest(function, own), digest(function, probe), c.place}
-			s.keys = append(s.keys, key)
-			if column := unlabelled(own); column.Op == tree.OpColumn {
-				s.plain = append(s.plain, column.Index)
-			}
-			if mayFail(own) {
-				keyChecks = append(keyChecks, digest(alwaysTrue, own))
+			for _, e := range equalities {
+				own, probe := s.equated(e)
+				if len(equalities) > 1 {
+					s.alternatives |= 1 << len(s.keys)
+				} else if column := unlabelled(own); column.Op == tree.OpColumn {
+					s.plain = append(s.plain, column.Index)
+				}
+				by := digestOf(f.env, e)
+				s.keys = append(s.keys, sideKey{digest(by, own), digest(by, probe), c.place})
+				if mayFail(own) {
+					keyChecks = append(keyChecks, digest(alwaysTrue, own))
+				}
 			}
 			risks, closed = nil, len(s.keys) == sideKeysMax
-		case hasSubquery(c.Expr) && c.Op != tree.OpAny: // which SQLite computes last
+		case hasCorrelatedQuery(c.Expr) && c.Op != tree.OpAny: // which SQLite computes last
 		case reads == readsSide && (kind == "INNER" || kind == "LEFT"):
 			s.where, keyChecks = append(append(s.where, keyChecks...), c.Expr), nil
 		case reads == readsBoth:
@@ -150,6 +170,27 @@ func (f *sideFinder) add(source *tree.Source, kind string, conditions []conjunct
 	if s.keys != nil && len(s.checks) <= sideKeysMax {
 		f.sides = append(f.sides, s)
 	}
+}
+
+// equalities returns one that can be a further key of a side for each alternative of a condition,
+// or nil. Nothing else in the condition can fail, so no error is lost with the skipped rows.
+func (f *sideFinder) equalities(s *side, condition *tree.Expr) (list []*tree.Expr) {
+	isKey := func(e *tree.Expr) bool {
+		own, _ := s.equated(e)
+		return own != nil && digestOf(f.env, e) != nil
+	}
+	for _, alternative := range vector.Alternatives(condition) {
+		all := vector.Conjuncts(alternative)
+		i := slices.IndexFunc(all, isKey)
+		if i < 0 || slices.ContainsFunc(slices.Concat(all[:i], all[i+1:]), mayFail) {
+			return nil
+		}
+		list = append(list, all[i])
+	}
+	if len(s.keys)+len(list) > sideKeysMax || len(list) > 1 && s.alternatives != 0 {
+		return nil
+	}
+	return list
 }
 
 // check adds a test that computes an operand, and is true or NULL.
@@ -257,8 +298,9 @@ func resultOf(column *tree.Expr) *tree.Expr {
 	return q.Select.Results[column.Index]
 }
 
-func hasSubquery(e *tree.Expr) bool {
-	return e.Query != nil || slices.ContainsFunc(e.Args, hasSubquery)
+func hasCorrelatedQuery(e *tree.Expr) bool {
+	outer, _ := vector.SourcesOf(&tree.Expr{Query: e.Query})
+	return outer != nil || slices.ContainsFunc(e.Args, hasCorrelatedQuery)
 }
 
 // guarded returns an expression that is NULL unless some conditions hold.

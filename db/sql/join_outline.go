@@ -23,7 +23,8 @@ type outline []*nest
 type nest struct {
 	loops   []loop
 	depth   int
-	repeats bool // it runs for each row of another
+	repeats bool  // it runs for each row of another
+	whole   *nest // of which it is a part, in the result of runsOf
 }
 
 // loop reads one source, or sorts.
@@ -180,6 +181,7 @@ type outlineBuilder struct {
 
 var (
 	loopDetail      = regexp.MustCompile(`^(?:SCAN|SEARCH) \.([^ _]*)(?:.*:#(\d+))?`)
+	unionDetail     = regexp.MustCompile(`^(COMPOUND QUERY|LEFT-MOST|UNION ALL|MERGE|LEFT$|RIGHT$)`)
 	automaticColumn = regexp.MustCompile(`c(\d+)=\?`)
 )
 
@@ -190,6 +192,9 @@ func (b *outlineBuilder) add(id, parent, logCost int, detail string) {
 	}
 	repeats := strings.HasPrefix(detail, "CORRELATED") || detail == "RECURSIVE STEP"
 	b.nests[id] = &nest{depth: in.depth + 1, repeats: in.repeats || repeats}
+	if unionDetail.MatchString(detail) { // SQLite nests the operands of a UNION ALL unevenly
+		b.nests[id].depth--
+	}
 	l, isUnion := b.loopOf(detail), detail == "MULTI-INDEX OR"
 	l.logCost = logCost
 	switch union := b.unions[parent]; {
@@ -263,6 +268,20 @@ func (o outline) within(other outline, describe func(loop) string) bool {
 	return !slices.ContainsFunc(o, func(n *nest) bool { return !known[text(n)] })
 }
 
+// keeps reports whether an outline in which a source is stored has the order of the one before. The
+// nests that read the source are compared by themselves too, because a nest inside it may look like
+// one. They are counted, because SQLite may run a join once for each operand of a UNION ALL.
+func (o outline) keeps(before outline, name string) bool {
+	readers := func(of outline) (all outline) {
+		for _, run := range of.runsOf(name) {
+			all = append(all, run.whole)
+		}
+		return all
+	}
+	now, then, describe := readers(o), readers(before), apartFrom(name)
+	return len(now) >= len(then) && now.within(then, describe) && o.within(before, describe)
+}
+
 // runsOf returns the loops that read a source, for each place where it is read. Those of a subquery
 // that SQLite has merged into its parent are the outermost ones inside it.
 func (o outline) runsOf(name string) (runs outline) {
@@ -274,7 +293,7 @@ func (o outline) runsOf(name string) (runs outline) {
 				continue
 			}
 			if run == nil || place(run.loops[0]) != place(l) {
-				run = &nest{depth: n.depth, repeats: n.repeats || i > 0}
+				run = &nest{depth: n.depth, repeats: n.repeats || i > 0, whole: n}
 				runs = append(runs, run)
 			}
 			run.loops = append(run.loops, l)

@@ -23,7 +23,7 @@ type rescans struct {
 	args             []juno.Arg
 	written, running *plan
 	found            *rewritten // what the running program is interrupted for; may be nil
-	stored           int        // sides that it reads
+	stored           int        // sides and memos that it reads
 	firstSide        int        // where its own begin in run.sides
 	examined         bool       // its sides without any index are among them
 	unrepeatable     bool       // it may return other rows the next time
@@ -33,7 +33,6 @@ type rescans struct {
 	wasted, due int
 	// idle counts the calls of interrupts since the cost was last seen to grow.
 	idle, seen int
-	automatic  int // 1 once SQLite has built an index
 
 	returned int
 	checksum uint64 // of those rows
@@ -59,15 +58,14 @@ func (a *answer) watchRescans(p *plan, args []juno.Arg) {
 }
 
 // countSubqueries adds what SQLite has read of subqueries since the last call. It does not count
-// the rows from an automatic index, so once it has built one, all its work may be wasted.
+// the rows from an automatic index, so all the work of a program with one may be wasted.
 func (w *rescans) countSubqueries() {
+	const reset, counter = 1, lite.SQLITE_STMTSTATUS_FULLSCAN_STEP
 	a := w.answer
-	count := func(counter int32) int {
-		const reset = 1
-		return int(lite.Xsqlite3_stmt_status(a.conn.tls, a.stmt.handle, counter, reset))
+	w.wasted += int(lite.Xsqlite3_stmt_status(a.conn.tls, a.stmt.handle, counter, reset))
+	if a.stmt.buildsIndex {
+		w.wasted++
 	}
-	w.automatic = min(1, w.automatic+count(lite.SQLITE_STMTSTATUS_AUTOINDEX))
-	w.wasted += w.automatic + count(lite.SQLITE_STMTSTATUS_FULLSCAN_STEP)
 }
 
 // begin is told what the start of a scan has cost, and returns after how many rows it is wasteful.
@@ -121,8 +119,8 @@ func (w *rescans) examine() {
 		return
 	}
 	found := w.answer.conn.rewriteSides(s, w.examined)
-	if found != nil && len(found.sides) > w.stored {
-		w.found, w.stored = found, len(found.sides)
+	if found != nil && len(found.sides)+found.memos > w.stored {
+		w.found, w.stored = found, len(found.sides)+found.memos
 	}
 	if !w.examined {
 		w.examined, w.due = true, 2*w.wasted+2*int(r.head.Index)

@@ -16,6 +16,7 @@ import (
 // rewritten is a statement that reads stored sides.
 type rewritten struct {
 	sides []*plan // for the rows of each, in the order of run.sides
+	memos int     // subqueries whose results it caches (join_memo.go)
 	plan  *plan
 }
 
@@ -25,13 +26,14 @@ type sideRewriter struct {
 	rewritten
 	current outline
 	// indexed says to store even a side that has an index for some of its conditions.
-	indexed bool
+	indexed   bool
+	memoBytes int64
 }
 
-// rewriteSides returns nil if a statement has no side to store. It leaves the tree as it was.
+// rewriteSides returns nil if a statement has nothing to store. It leaves the tree as it was.
 func (c *conn) rewriteSides(s *tree.Statement, indexed bool) *rewritten {
-	sides := sidesOf(s)
-	if sides == nil {
+	sides, subqueries := sidesOf(s), partsOf(s.Query).aggregates
+	if sides == nil && subqueries == nil {
 		return nil
 	}
 	w := sideRewriter{outliner: newOutliner(c, s), indexed: indexed}
@@ -44,7 +46,12 @@ func (c *conn) rewriteSides(s *tree.Statement, indexed bool) *rewritten {
 			defer undo()
 		}
 	}
-	if w.sides == nil {
+	for _, e := range subqueries[:min(len(subqueries), sidesMax)] {
+		if undo := w.memoize(e); undo != nil {
+			defer undo()
+		}
+	}
+	if len(w.sides)+w.memos == 0 {
 		return nil
 	}
 	x, err := compile(s, false)
@@ -136,7 +143,7 @@ func (w *sideRewriter) fit(s *side, read []int, logCost int) (*tableInfo, outlin
 		{cost: cost, rows: cost, partly: true},
 		{cost: 2, rows: 1},
 	} {
-		o.keys, o.checks = len(s.keys), len(s.checks)
+		o.keys, o.checks, o.alternatives = len(s.keys), len(s.checks), s.alternatives<<len(read)
 		t := sideTable(len(w.conn.run.sides)+len(w.sides), kinds, o)
 		if w.conn.provideTable(t) != nil {
 			break
@@ -144,7 +151,7 @@ func (w *sideRewriter) fit(s *side, read []int, logCost int) (*tableInfo, outlin
 		undo := s.readFrom(t, read)
 		next, err := w.of(w.statement.Query)
 		undo()
-		if err == nil && next.within(w.current, apartFrom(w.names[s.source])) {
+		if err == nil && next.keeps(w.current, w.names[s.source]) {
 			return t, next
 		}
 	}
@@ -174,7 +181,7 @@ func (s *side) query(read []int, used uint64) *tree.Query {
 // readFrom replaces a side by a table that has some of its columns, until undo is called. Each key
 // gets the condition match(probe, digest), which SQLite offers to the scan.
 func (s *side) readFrom(t *tableInfo, read []int) (undo func()) {
-	source, conditions := *s.source, map[**tree.Expr]*tree.Expr{}
+	source, replaced := *s.source, map[**tree.Expr]*tree.Expr{}
 	derived := source.Table == nil
 	*s.source = tree.Source{
 		Alias: source.Alias, Columns: slices.Clone(source.Columns),
@@ -187,15 +194,19 @@ func (s *side) readFrom(t *tableInfo, read []int) (undo func()) {
 	for n, key := range slices.Concat(s.keys, s.checks) {
 		s.source.Columns = append(s.source.Columns,
 			tree.Column{Name: t.columns[len(read)+n].name, Type: types.Int8})
-		if conditions[key.place] == nil {
-			conditions[key.place] = *key.place
+		if replaced[key.place] == nil {
+			replaced[key.place] = *key.place
 		}
 		probe := callOf(prefixHint, key.probe, columnOf(s.source, len(source.Columns)+n))
 		*key.place = conjunction([]*tree.Expr{*key.place, probe})
 	}
+	// SQLite makes a join of an EXISTS that reads one table and has no LIMIT.
+	if q := s.exists; q != nil && q.Limit == nil && (source.Query != nil || source.CTE != nil) {
+		replaced[&q.Limit], q.Limit = nil, &tree.Expr{Type: types.Int8, Value: types.Int(1)}
+	}
 	return func() {
 		*s.source = source
-		for place, e := range conditions { // order: each by itself
+		for place, e := range replaced { // order: each by itself
 			*place = e
 		}
 	}

@@ -22,12 +22,16 @@ const sidesMax, sideWidthMax = 16, 56
 // storedSide describes the table of a side whose last columns are digests.
 type storedSide struct {
 	keys, checks int
+	// alternatives has the bits of the key columns of which only one needs to match.
+	alternatives uint64
 	// SQLite is told what it knew of the side: its estimates, and that it has the wanted order.
 	cost, rows int64
 	sorted     bool
 	// partly says that some of the sources that it is joined with may be read after it.
 	partly bool
 }
+
+func (s storedSide) isAlternative(column int) bool { return s.alternatives>>column&1 != 0 }
 
 // The beginnings of the names of those columns.
 const keyColumn, checkColumn = "key", "check"
@@ -61,18 +65,28 @@ func sideTable(n int, kinds []kind, stored storedSide) *tableInfo {
 func (p *planner) takeProbes() bool {
 	side, columns := p.bound.side, p.bound.columns
 	firstCheck, lacks, keyed := len(columns)-side.checks, false, false
+	var usable []int
+	missing := side.alternatives
+	constraint := func(i int) *lite.Tsqlite3_index_constraint {
+		return element[lite.Tsqlite3_index_constraint](p.info.FaConstraint, i)
+	}
 	for i := range int(p.info.FnConstraint) {
-		c := element[lite.Tsqlite3_index_constraint](p.info.FaConstraint, i)
-		column := int(c.FiColumn)
-		if column < firstCheck-side.keys || conditionOps[c.Fop] != opPrefix {
-			continue
+		switch c := constraint(i); {
+		case int(c.FiColumn) < firstCheck-side.keys || conditionOps[c.Fop] != opPrefix:
+		case c.Fusable == 0:
+			lacks = true
+		default:
+			usable, missing = append(usable, i), missing&^(1<<c.FiColumn)
 		}
-		lacks = lacks || c.Fusable == 0
-		if c.Fusable != 0 {
-			keyed = keyed || column < firstCheck
-			p.take(i, condition{op: '=', takes: classInteger, column: column}, columns[column].name,
-				true)
+	}
+	for _, i := range usable {
+		column := int(constraint(i).FiColumn)
+		if missing != 0 && side.isAlternative(column) {
+			continue // a row may match only the missing alternative
 		}
+		keyed = keyed || column < firstCheck
+		key := condition{op: '=', takes: classInteger, column: column}
+		p.take(i, key, columns[column].name, true)
 	}
 	if side.sorted {
 		p.info.ForderByConsumed = 1

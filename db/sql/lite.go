@@ -320,6 +320,20 @@ type prepared struct {
 	bytes   int64 // of its text, which the cache keeps
 	columns int
 	names   []string
+	// buildsIndex says that it has an automatic index.
+	buildsIndex bool
+}
+
+// hasAutomaticIndex reads the instructions of a statement, because SQLite's counter of automatic
+// indexes omits each that a co-routine fills.
+func hasAutomaticIndex(handle uintptr) bool {
+	program := at[lite.TVdbe](handle)
+	for i := range int(program.FnOp) {
+		if element[lite.TVdbeOp](program.FaOp, i).Fopcode == lite.OP_OpenAutoindex {
+			return true
+		}
+	}
+	return false
 }
 
 // prepare compiles a text, or finds it compiled. offset is where in the text an error lies, -1 if
@@ -359,6 +373,7 @@ func (c *conn) prepareOnce(text string) (p *prepared, offset int, err error) {
 		return nil, offset, &liteError{rc, c.message()}
 	}
 	p = &prepared{handle: *at[uintptr](handle)}
+	p.buildsIndex = p.handle != 0 && hasAutomaticIndex(p.handle)
 	p.columns = int(lite.Xsqlite3_column_count(c.tls, p.handle))
 	for i := range p.columns {
 		p.names = append(p.names, libc.GoString(

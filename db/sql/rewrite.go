@@ -63,13 +63,14 @@ func partsOf(q *tree.Query) *treeParts {
 
 // treeParts are the SELECTs of a statement, and the references to the columns of each source.
 type treeParts struct {
-	selects   []*tree.Select
-	sides     []*tree.Source // see isStoredFirst
-	compares  bool           // see mayNeedSide
-	nullTests []*tree.Expr
-	ctes      []*tree.CTE
-	readers   map[*tree.CTE][]*tree.Source
-	columns   map[*tree.Source][]*tree.Expr
+	selects    []*tree.Select
+	sides      []*tree.Source // see isStoredFirst
+	compares   bool           // see mayNeedSide
+	aggregates []*tree.Expr   // see isAggregateSubquery
+	nullTests  []*tree.Expr
+	ctes       []*tree.CTE
+	readers    map[*tree.CTE][]*tree.Source
+	columns    map[*tree.Source][]*tree.Expr
 }
 
 func (p *treeParts) addQuery(q *tree.Query) bool {
@@ -94,6 +95,9 @@ func (p *treeParts) addExpr(e *tree.Expr) bool {
 		p.columns[e.Source] = append(p.columns[e.Source], e)
 	}
 	p.compares = p.compares || mayNeedSide(e)
+	if isAggregateSubquery(e) && !slices.Contains(p.aggregates, e) {
+		p.aggregates, p.compares = append(p.aggregates, e), true
+	}
 	if isNullTest(e) {
 		p.nullTests = append(p.nullTests, e)
 	}

@@ -23,6 +23,8 @@ type scanPlan struct {
 	used uint64
 	// hashes says that repeated scans may be answered from a hash table (hash_join.go).
 	hashes bool
+	// alternatives, if any, are the scans whose rows it merges (join_alternatives.go).
+	alternatives []*scanPlan
 }
 
 // condition is one condition whose right side SQLite passes to the scan.
@@ -342,6 +344,7 @@ func (p *planner) finish(tls *libc.TLS, words uintptr) int32 {
 				!slices.Contains([]push{pushNone, pushIndex, pushTime, pushAsOf}, c.push)
 		})
 		plan.hashes = p.bound.canHash(&plan)
+		plan.alternatives = p.bound.planAlternatives(plan)
 		p.bound.plans = append(p.bound.plans, &plan)
 		p.bound.byName[name] = number
 	}

@@ -207,6 +207,9 @@ func filterCursor(tls *libc.TLS, p uintptr, plan int32, _ uintptr, count int32,
 }
 
 func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
+	if plan.alternatives != nil {
+		return cur.openAlternatives(r, plan, args)
+	}
 	if err := r.admit(cur.table.name); err != nil {
 		return err
 	}
@@ -313,10 +316,16 @@ func readColumn(_ *libc.TLS, p, context uintptr, column int32) int32 {
 // rowID numbers the rows of tables without a key. Those are always read from end to end, so the
 // number tells rows apart across scans.
 func rowID(_ *libc.TLS, p, out uintptr) int32 {
-	cur := at[cursor](at[liteCursor](p).bound)
-	*at[int64](out) = cur.row
-	if m := &cur.matches; cur.reader == m {
-		*at[int64](out) = m.value(len(m.table.columns) - 1).Int
-	}
+	*at[int64](out) = at[cursor](at[liteCursor](p).bound).rowNumber()
 	return lite.SQLITE_OK
+}
+
+func (cur *cursor) rowNumber() int64 {
+	switch rows := cur.reader.(type) {
+	case *matches:
+		return rows.value(len(rows.table.columns) - 1).Int
+	case *mergedRows:
+		return rows.number
+	}
+	return cur.row
 }

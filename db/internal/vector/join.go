@@ -190,6 +190,25 @@ func (k *keys) add(e *tree.Expr, own, ready []*tree.Source) bool {
 	return false
 }
 
+// addImplied adds the keys that the other conditions of a join imply, because those that it has may
+// match most rows, as a currency does. It reports false for an OR of keys, which only the executor
+// can hash.
+func (k *keys) addImplied(others []*tree.Expr, s *tree.Source, ready []*tree.Source) bool {
+	if is(k.probes[0], columns.LogIndex) {
+		return true
+	}
+	own := []*tree.Source{s}
+	isKey := func(e *tree.Expr) bool { return new(keys).add(e, own, ready) }
+	for _, e := range others {
+		if list := Alternatives(e); len(list) == 1 {
+			k.add(withoutNulls(list[0]), own, ready)
+		} else if all(list, isKey) {
+			return false
+		}
+	}
+	return true
+}
+
 // isKeyPair reports whether two values are equal only if a hash table takes them for one key.
 func isKeyPair(built, probe *tree.Expr) bool {
 	t := probe.Type
@@ -239,7 +258,7 @@ func (p *joinPlanner) addJoin(l leaf) bool {
 			others = append(others, e)
 		}
 	}
-	if k.built == nil || l.left && others != nil {
+	if k.built == nil || l.left && others != nil || !k.addImplied(others, l.source, p.ready) {
 		return false
 	}
 	p.ready = append(p.ready, l.source)

@@ -120,7 +120,7 @@ func equal(a, b *tree.Expr) bool {
 	}
 	if a.Op != b.Op || a.Type != b.Type || a.Index != b.Index || a.Source != b.Source ||
 		a.Func != b.Func || a.Op != tree.OpParam && a.Name != b.Name || a.Value != b.Value ||
-		a.Window != b.Window || !slices.EqualFunc(a.Args, b.Args, equal) {
+		a.Query != b.Query || a.Window != b.Window || !slices.EqualFunc(a.Args, b.Args, equal) {
 		return false
 	}
 	x, y := a.Aggregate, b.Aggregate

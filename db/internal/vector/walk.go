@@ -64,6 +64,33 @@ func SourcesOf(e *tree.Expr) (_ []*tree.Source, volatile bool) {
 	return w.outer(), w.volatile
 }
 
+// OuterColumns returns the columns of enclosing queries that a subquery reads, each once. It
+// returns nil if its result may depend on more, such as an aggregate of an enclosing query.
+func OuterColumns(q *tree.Query) (list []*tree.Expr) {
+	w := newWalker()
+	var aggregates []*tree.Expr
+	w.OnExpr = func(e *tree.Expr) bool {
+		w.unstable = w.unstable || e.Op == tree.OpGroupKey
+		if e.Aggregate != nil {
+			aggregates = append(aggregates, e)
+		}
+		return w.addExpr(e)
+	}
+	w.Query(q)
+	outer := w.outer()
+	isOuter := func(e *tree.Expr) bool { return readsOnly(e, outer...) }
+	if w.unstable || slices.ContainsFunc(aggregates, isOuter) {
+		return nil
+	}
+	for _, e := range w.columns {
+		same := func(other *tree.Expr) bool { return equal(e, other) }
+		if slices.Contains(outer, e.Source) && !slices.ContainsFunc(list, same) {
+			list = append(list, e)
+		}
+	}
+	return list
+}
+
 // ReadsArgument reports whether a query reads as_of, or the argument of a table-valued function. A
 // condition on those chooses which rows a table has, so the table cannot be read by itself.
 func ReadsArgument(q *tree.Query) bool {

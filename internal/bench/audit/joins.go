@@ -149,11 +149,20 @@ func (d *joinDraw) equality(key string, a, b joinSide) string {
 	return operand(a) + " = " + operand(b)
 }
 
-// mixed returns the conditions of a join in any order. Some equalities let NULL match.
-func (d *joinDraw) mixed(on, own []string) string {
+// mixed returns the conditions of a join in any order. Some equalities let NULL match, and some
+// have an alternative among others.
+func (d *joinDraw) mixed(on, own, others []string) string {
 	all := slices.Concat(on, own)
-	if d.Intn(12) == 0 {
-		all[0] = "(" + strings.Replace(all[0], " = ", " IS NOT DISTINCT FROM ", 1) + ")"
+	a, b, _ := strings.Cut(on[0], " = ")
+	switch kind := d.Intn(20); {
+	case kind < 2:
+		all[0] = "(" + a + " IS NOT DISTINCT FROM " + b + ")"
+	case kind == 2:
+		all[0] = fmt.Sprintf("(%s OR (%s) IS NULL AND (%s) IS NULL)", on[0], a, b)
+	case kind == 3:
+		all[0] = fmt.Sprintf("%s IN (%s, coalesce(%[2]s, %[2]s))", a, b)
+	case kind < 8 && others != nil && !strings.Contains(and(others), "as_of"):
+		all[0] = "(" + on[0] + " OR " + and(others) + ")"
 	}
 	d.Shuffle(len(all), func(i, k int) { all[i], all[k] = all[k], all[i] })
 	return and(all)
@@ -182,16 +191,20 @@ func (d *joinDraw) query() string {
 			continue
 		}
 		n--
-		switch kind, value := d.Intn(9), s.own(d.pick(s.shown...)); kind {
+		others := d.equalities(sides[d.Intn(len(sides))], s)
+		switch kind, value := d.Intn(10), s.own(d.pick(s.shown...)); kind {
 		case 0, 1:
 			where = append(where, d.pick("", "NOT ")+"EXISTS (SELECT 1 FROM "+item+" WHERE "+
-				d.mixed(on, own)+")")
+				d.mixed(on, own, others)+")")
 		case 2:
 			where = append(where, d.membership(item, on, own))
 		case 3:
 			order := " ORDER BY " + s.own(cmp.Or(s.keys["index"], value))
-			shown = append(shown, "(SELECT "+value+" FROM "+item+" WHERE "+d.mixed(on, own)+
+			shown = append(shown, "(SELECT "+value+" FROM "+item+" WHERE "+d.mixed(on, own, others)+
 				d.pick("", order, order+" DESC")+" LIMIT 1)")
+		case 9:
+			shown = append(shown, "(SELECT "+d.pick("count", "max")+"("+value+") FROM "+item+
+				" WHERE "+d.mixed(on, own, others)+")")
 		default:
 			if d.Intn(3) == 0 {
 				where, own = append(where, own...), nil
@@ -200,7 +213,7 @@ func (d *joinDraw) query() string {
 			if kind == 4 && !strings.Contains(and(slices.Concat(on, own, where)), "as_of") {
 				join = d.pick(" FULL JOIN ", " RIGHT JOIN ")
 			}
-			from += join + item + " ON " + d.mixed(on, own)
+			from += join + item + " ON " + d.mixed(on, own, others)
 			sides, shown = append(sides, s), append(shown, value)
 		}
 	}

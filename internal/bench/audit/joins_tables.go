@@ -86,6 +86,7 @@ var joinedTables = []joinedTable{
 // otherTables have a line each: a table, its keys, and after bars its conditions.
 const otherTables = `
 accounts_history index=log_index account=name currency amount=delta | @.name LIKE 'assets:%'
+accounts_history index=version account=name currency | @.version > 1
 accounts_history index=log_index account=name currency amount=balance text=actor | @.delta < 0
 account_changes index=log_index account text=new_value number=step | @.field = 'tag/region'
 assertions index=log_index account currency amount=asserted date | @.holds
