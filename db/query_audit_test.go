@@ -40,6 +40,8 @@ type comparedEngines struct {
 var comparisonWarning = regexp.MustCompile(
 	`(amounts in \w+ and \w+ are [a-z ]+ without|numbers are sorted as texts)[^]]*`)
 
+var joinOrPage = regexp.MustCompile(` t[12]|reference (>|DESC)`)
+
 // tunedLedger gives its engines other limits.
 type tunedLedger struct {
 	*Ledger
@@ -88,8 +90,7 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 	}
 	got, _ := outcome(ctx, e.fast, fast)
 	want, err := outcome(ctx, e.plain, plain)
-	if strings.Contains(text, " t1") || strings.Contains(text, "reference >") ||
-		strings.Contains(text, "reference DESC") {
+	if joinOrPage.MatchString(text) {
 		got, want = comparisonWarning.ReplaceAllString(got, ""),
 			comparisonWarning.ReplaceAllString(want, "")
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"math/rand"
 	"slices"
 	"strings"
@@ -68,9 +69,12 @@ func TestFastPathsKeepJoinedRows(t *testing.T) {
 			books.text("%s", text)
 		}
 		for i, w := range []*writer{books, randomMovements(3*seed+1, 100)} {
-			l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{40, 7, 150}[seed%3]))
-			mustApply(t, l, w.log.entries...)
-			checkJoins(t, l, 2*seed+int64(i), *auditQueries/2)
+			// A subtest closes its engines, whose idle connections share the memory of the process.
+			t.Run(fmt.Sprint("seed", seed, "-", i), func(t *testing.T) {
+				l := mustOpen(t, w.smallBlocks(t.TempDir(), []int{40, 7, 150}[seed%3]))
+				mustApply(t, l, w.log.entries...)
+				checkJoins(t, l, 2*seed+int64(i), *auditQueries/2)
+			})
 		}
 	}
 }
