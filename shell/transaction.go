@@ -158,6 +158,12 @@ func readControl(text string) (*dialect.Statement, error) {
 			return c, nil
 		}
 	}
+	if c.Verb == dialect.Set {
+		return nil, &juno.QueryError{
+			Message: "the shell has no setting " + c.Name, Offset: -1,
+			Hint: `\? lists its commands, such as \quorum and \dialect`,
+		}
+	}
 	return nil, nil
 }
 

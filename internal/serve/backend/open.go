@@ -137,6 +137,10 @@ func WantEntries(path string) error {
 	if !IsClientDirectory(path) {
 		return nil
 	}
+	example := ""
+	if _, err := os.Stat(filepath.Join(path, "node1")); err == nil {
+		example = ", such as " + filepath.Join(path, "node1")
+	}
 	return fmt.Errorf("%s has the keys of a cluster's clients, and no entries: name the directory "+
-		"of a node, such as %s, or what was imported from one", path, filepath.Join(path, "node1"))
+		"of a node%s, or what was imported from one", path, example)
 }

@@ -125,7 +125,7 @@ func (r *resolver) tableFunction(s *parse.Source, sc *scope) (*tree.Source, *ite
 	if t.Name == "trial_balance" && len(args) > 0 && (len(args) > 1 || isDateLike(args[0])) {
 		r.fail(stateMismatch, args[0].start(), "for accounting dates, write balances("+
 			r.written(args[0].src)+") or trial_balance_for(from, to)",
-			"trial_balance takes a log index, as AS OF does")
+			"trial_balance takes a log index, such as index_at(time)")
 	}
 	if len(args) < t.ArgsMin || len(args) > most {
 		r.fail(stateNoFunction, call.Name.End, "", "%s takes other arguments: %s", t.Name, t.Usage)
