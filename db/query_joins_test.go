@@ -254,6 +254,10 @@ func TestStoredSidesKeepOrder(t *testing.T) {
 		// SQLite runs this join once for each pair of operands.
 		"WITH u AS (" + operand + " UNION ALL " + operand + ") " +
 			"SELECT b.i FROM u a JOIN u b ON upper(a.memo) = upper(b.memo)",
+		// It would move an ORDER BY of the stored side before the LIMIT.
+		"WITH u AS (SELECT -log_index AS i, currency FROM postings LIMIT 12) SELECT count(*) " +
+			"FROM u a CROSS JOIN generate_series(1, 200) WHERE EXISTS (SELECT 1 FROM u b " +
+			"WHERE b.currency = a.currency AND b.i * 2 = a.i * 2 + 0 * generate_series)",
 		// It moves the ORDER BY of u into the subquery that reads u.
 		"WITH u AS (SELECT log_index + 1 AS i, step FROM account_changes AS OF " +
 			"(SELECT max(log_index) FROM postings WHERE amount > 1) ORDER BY 1 DESC) " +

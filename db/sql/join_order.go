@@ -41,15 +41,19 @@ func (w *sideRewriter) keepOrder(q *tree.Query, s *side, joined *nest) *loop {
 // readAlone gives the query of a side a FROM for which SQLite plans only wanted loops, and those
 // that the statement has. It returns the total of the side's loops, or nil. In a join SQLite may
 // ignore the ORDER BY of a subquery, and index it by a constant, so the side is also joined with
-// one row.
+// one row. A side with a LIMIT always is, or SQLite might sort its rows before it limits them.
 func (w *sideRewriter) readAlone(q *tree.Query, s *tree.Source, wanted ...*nest) *loop {
 	one := &tree.Source{Call: callOf(alwaysTrue), Columns: make([]tree.Column, 1)}
 	w.names[one] = oneRow
-	for _, from := range []*tree.Source{
+	forms := []*tree.Source{
 		s,
 		{Join: &tree.Join{Kind: "CROSS", Left: s, Right: one}},
 		{Join: &tree.Join{Kind: "CROSS", Left: one, Right: s}},
-	} {
+	}
+	if hasLimit(s) {
+		forms = forms[1:]
+	}
+	for _, from := range forms {
 		q.Select.From = from
 		alone, err := w.of(q)
 		runs := alone.runsOf(w.names[s])
@@ -58,6 +62,15 @@ func (w *sideRewriter) readAlone(q *tree.Query, s *tree.Source, wanted ...*nest)
 		}
 	}
 	return nil
+}
+
+func hasLimit(s *tree.Source) (found bool) {
+	w := tree.Walker{Once: true, ReadCTEs: true, OnQuery: func(q *tree.Query) bool {
+		found = found || q.Limit != nil
+		return !found
+	}}
+	w.Source(s)
+	return found
 }
 
 // sortAsIndex gives the query of a side the order that its automatic index, if any, has for equal
