@@ -38,7 +38,7 @@ type comparedEngines struct {
 // comparisonWarning matches the warnings that depend on which rows are compared, and so on the
 // method of a join, or on whether a sort follows an index.
 var comparisonWarning = regexp.MustCompile(
-	`(amounts in \w+ and \w+ are [a-z ]+ without|numbers are sorted as texts)[^]]*`)
+	` ?(amounts in \w+ and \w+ are [a-z ]+ without|numbers are sorted as texts)[^]]*`)
 
 var joinOrPage = regexp.MustCompile(` t[12]|reference (>|DESC)`)
 

@@ -111,7 +111,7 @@ func (d *joinDraw) table(alias string) (s joinSide, item string, conditions []st
 }
 
 // equalities returns those of a join. The first leaves few pairs of rows; without it there is none.
-func (d *joinDraw) equalities(a, b joinSide) (list []string) {
+func (d *joinDraw) equalities(a, b joinSide) (list []string, mayFail bool) {
 	for _, key := range []string{
 		d.pick("index", "index", "account", "amount", "text", "memo", "date"),
 		d.pick("number", "currency", "date", "side", "amount", "", ""),
@@ -122,11 +122,11 @@ func (d *joinDraw) equalities(a, b joinSide) (list []string) {
 			// Beside a key that is a plain column, it depends on the hash table which rows get
 			// there.
 			if strings.Contains(e, "!") {
-				return []string{strings.ReplaceAll(e, "!", "")}
+				return []string{strings.ReplaceAll(e, "!", "")}, true
 			}
 			list = append(list, e)
 		} else if list == nil {
-			return nil
+			return nil, false
 		}
 	}
 	if a.keys["index"] != "" && b.keys["index"] != "" && d.Intn(5) == 0 {
@@ -135,7 +135,7 @@ func (d *joinDraw) equalities(a, b joinSide) (list []string) {
 	if a.keys["index"] != "" && b.name == "accounts" && d.Intn(2) == 0 {
 		list = append(list, b.alias+".as_of = "+a.own(a.keys["index"]))
 	}
-	return list
+	return list, false
 }
 
 func (d *joinDraw) equality(key string, a, b joinSide) string {
@@ -186,12 +186,15 @@ func (d *joinDraw) query() string {
 	sides, shown := []joinSide{first}, []string{first.own(d.pick(first.shown...))}
 	for n := 1 + d.Intn(5)/4; n > 0; {
 		s, item, own := d.side(fmt.Sprint("t", n))
-		on := d.equalities(sides[d.Intn(len(sides))], s)
+		on, _ := d.equalities(sides[d.Intn(len(sides))], s)
 		if on == nil {
 			continue
 		}
 		n--
-		others := d.equalities(sides[d.Intn(len(sides))], s)
+		others, mayFail := d.equalities(sides[d.Intn(len(sides))], s)
+		for i := 1; mayFail && i < len(on); i++ {
+			on[i] = "true" // a plain key would decide which rows reach the failing one
+		}
 		switch kind, value := d.Intn(10), s.own(d.pick(s.shown...)); kind {
 		case 0, 1:
 			where = append(where, d.pick("", "NOT ")+"EXISTS (SELECT 1 FROM "+item+" WHERE "+
