@@ -75,9 +75,9 @@ func (c *carried) shrink() {
 	}
 }
 
-func (of balanceOf) bytes() int64 {
+func (a balanceOf) bytes() int64 {
 	const balanceBytes = 160
-	return int64(balanceBytes + len(of.account))
+	return int64(balanceBytes + len(a.account))
 }
 
 // before returns a balance as it was before an entry. The caller makes it the one after it.
