@@ -56,12 +56,17 @@ func (c *checker) planPrices() error {
 	left := map[string][]bookfile.Price{}
 	for _, p := range missing {
 		cause := obstacle
+		byHand := stored.byHand[[2]string{p.Currency, p.Quote}] && c.options.Prices != pricesAll
+		// Release 0.4.0 imported no prices and 0.5.0 all, so the rules version decides.
+		if cause == "" && byHand && c.books.rules < juno.RulesHold {
+			cause = "the pair has rates that were set by hand: give --prices all"
+		}
 		if cause == "" {
 			_, replaces := stored.rates[keyOfPrice(p)]
 			cause = c.planPrice(p, replaces)
 		}
 		if cause == "" {
-			if stored.byHand[[2]string{p.Currency, p.Quote}] && c.options.Prices != pricesAll {
+			if byHand {
 				beside = append(beside, priceCommand(p))
 			}
 			continue
