@@ -34,6 +34,21 @@ func TestPricesOfAJournal(t *testing.T) {
 	newBenchWithRules(t, juno.RulesJournal).want(journal, "create", "1 added…have no prices")
 }
 
+func TestPricesBesideRatesByHand(t *testing.T) {
+	const journal = "P 2025-03-01 USD 0.8 EUR\n2025-03-02 Sale\n  bank  10 USD\n  sales\n"
+	check := func(b *bench, options, want string) {
+		t.Helper()
+		b.do("CreateCurrency USD 2", "CreateCurrency EUR 2", "Price 2025-01-01 USD 0.9 EUR")
+		b.want(journal, options, "1 added")
+		if got := b.cells("SELECT rate FROM prices ORDER BY date"); got != want {
+			t.Errorf("the rates are %q, want %q", got, want)
+		}
+	}
+	check(newBenchWithRules(t, juno.RulesAtomic), "create", "0.9")
+	check(newBenchWithRules(t, juno.RulesAtomic), "create; prices all", "0.9 0.8")
+	check(newBenchWithRules(t, juno.RulesHold), "create", "0.9 0.8")
+}
+
 func TestAssignmentsAreComparedWithTheBooks(t *testing.T) {
 	const march = "2025-03-01 Open\n  assets:cash:till  100 USD\n  equity:open\n"
 	const april = "2025-04-01 Count\n  assets:cash:till  = 80 USD\n  expenses:misc\n"
