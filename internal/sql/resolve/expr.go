@@ -275,7 +275,7 @@ func (r *resolver) collate(e *parse.Expr, v value) value {
 			v = relabel(v, types.Text)
 		}
 		v = v.with(node(tree.OpCollate, v.Type, e.At, v).Expr)
-		v.Name = upper
+		v.Name, r.collates = upper, true
 		return v
 	}
 	r.fail(stateNoObject, e.Start, "BINARY, NOCASE, RTRIM or EXACT", "no such collation: %.40s",

@@ -313,7 +313,9 @@ func (r *resolver) membership(e *parse.Expr, x, array value) (_ value, ok bool) 
 		return e.Op != tree.OpParam && (e.Op != tree.OpCall || !r.arrayCasts[e.Func])
 	}):
 		return r.inArray(x, array, at), true
-	case ofQuery && r.isUncorrelated(array.Expr) && !r.contains(x.Expr, isCollate):
+	case r.collates || x.Type == types.Dynamic: // IN would use a collation that ANY ignores
+		return x, false
+	case ofQuery && r.isUncorrelated(array.Expr):
 		// The coalesce keeps it from an index, which would change the order of the rows.
 		in := r.inArray(x, array, at)
 		return node(tree.OpCoalesce, types.Bool, at, in, null(types.Bool, at)), true
@@ -322,8 +324,6 @@ func (r *resolver) membership(e *parse.Expr, x, array value) (_ value, ok bool) 
 	}
 	return r.among(at, values), true
 }
-
-func isCollate(e *tree.Expr) bool { return e.Op == tree.OpCollate }
 
 // isUncorrelated reports whether an expression reads only the sources of its own subqueries.
 func (r *resolver) isUncorrelated(e *tree.Expr) bool {

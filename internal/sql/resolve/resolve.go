@@ -128,6 +128,8 @@ type resolver struct {
 	arrayCasts map[*types.Signature]bool // those of made that convert arrays
 	unlike     unlike
 	asOfUses   int // references to a hidden column as_of
+	// collates says that the statement has named one of SQLite's collations so far.
+	collates bool
 }
 
 // The SQLSTATEs of the resolver.
