@@ -399,7 +399,7 @@ sql-differential: setup-clients ## compare QUERIES generated statements with Pos
 
 joins: setup ## compare generated joins with the fast paths off, and with the nodes of the last release
 	go test -count=1 -timeout 0 -run 'KeepJoinedRows$$' ./db -audit-ledgers 100 -audit-queries 1000 -audit-seed $(SEED)
-	go test -count=1 -timeout 0 -run 'AgreesOnJoins$$' ./internal/test/compat -releases -mixed-joins 2000
+	go test -count=1 -timeout 0 -run 'AgreesOnJoins$$' ./internal/test/compat -releases -mixed-joins 2000 -mixed-seed $(SEED)
 
 worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB for LASTS (make worst-case LASTS=1m)
 	go test -count=1 -timeout 0 -v -run 'TestWorstCase$$' ./internal/test/chaos -worst $(LASTS)

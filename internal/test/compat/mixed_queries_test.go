@@ -19,6 +19,7 @@ import (
 var (
 	mixedQueries = flag.Int("mixed-queries", 14, "generated queries for a mixed cluster")
 	mixedJoins   = flag.Int("mixed-joins", 40, "generated joins for a mixed cluster")
+	mixedSeed    = flag.Int64("mixed-seed", 1, "seed of the generated joins and their ledger")
 )
 
 // A receipt needs only two signatures, so the rows of both versions are also compared directly.
@@ -58,9 +59,9 @@ func TestMixedClusterAgreesOnJoins(t *testing.T) { eachOf(t, releases[4:], agree
 
 func agreeOnJoins(t *testing.T, r release) {
 	old, now := r.program(t), current(t)
-	books := audit.Books{Seed: 1, Entries: 50, Holds: true}
+	books := audit.Books{Seed: uint64(*mixedSeed), Entries: 50, Holds: true}
 	c, bank := mixedBooks(t, old, now, append(books.Commands(), audit.JoinedCommands()...))
-	rng, texts := rand.New(rand.NewSource(1)), make([]string, *mixedJoins)
+	rng, texts := rand.New(rand.NewSource(*mixedSeed)), make([]string, *mixedJoins)
 	var at juno.Index // nodes go on with elections while they are stopped one by one
 	for i := range texts {
 		texts[i] = audit.Join(rng)
