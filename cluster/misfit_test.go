@@ -49,6 +49,15 @@ func TestMisfit(t *testing.T) {
 			{pos(12, 1), pos(11, 1), wrong},
 			{pos(12, 1), pos(12, 1), wrong},
 		}, true},
+		"replaced, and then idle": {[]step{
+			{pos(9, 2), pos(8, 1), wrong}, {pos(9, 1), pos(9, 1), wrong},
+		}, true},
+		"truncated, and then idle": {[]step{
+			{pos(12, 2), pos(8, 1), wrong}, {pos(9, 1), pos(9, 1), wrong},
+		}, true},
+		"replaced, not final": {[]step{
+			{pos(9, 2), pos(8, 1), wrong}, {pos(10, 1), pos(9, 1), wrong},
+		}, false},
 		"it fits meanwhile": {[]step{
 			{pos(9, 1), pos(8, 1), wrong},
 			{pos(10, 1), pos(8, 1), nil},

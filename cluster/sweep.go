@@ -72,7 +72,8 @@ func (n *Node) noteMisfit(p *Proposal, now *consensus.Status, wrong error) {
 		p.misfitAt = juno.Pos{}
 		return
 	}
-	if p.misfitAt == (juno.Pos{}) {
+	// An election may have removed the recorded entry, and an idle log never grows beyond it.
+	if p.misfitAt == (juno.Pos{}) || now.Last == now.Committed {
 		p.misfitAt = now.Last
 	}
 	final := p.misfitAt == now.Committed
