@@ -42,3 +42,40 @@ func TestAdminDoesNotWaitForADeadVoter(t *testing.T) {
 		}
 	})
 }
+
+// Voters refuse a change that was committed before their copy arrived.
+func TestChangeModeAwaitsACommittedChange(t *testing.T) {
+	committed := juno.NodeReport{ModeChange: 2}
+	executed := juno.NodeReport{ModeChange: 2, DeadlinesHeld: true}
+	halted := juno.NodeReport{ModeChange: 1, Halted: true}
+	type reports = [4]juno.NodeReport
+	inForce := reports{executed, executed, executed, executed}
+	allCommitted := reports{committed, committed, committed, committed}
+	for name, test := range map[string]struct {
+		first, later reports
+		refused      bool
+	}{
+		"not executed yet":    {allCommitted, inForce, false},
+		"two voters lag":      {reports{executed, executed, halted, halted}, inForce, false},
+		"one voter claims it": {reports{executed, halted, halted, halted}, inForce, true},
+		"its number is taken": {allCommitted, allCommitted, true},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			w := newWorld(t, 4)
+			show := func(all reports) {
+				for i, r := range all {
+					r.Node = juno.NodeID(i + 1)
+					w.change(r.Node, func(n *fakeNode) { n.report = &r })
+				}
+			}
+			show(test.first)
+			defer time.AfterFunc(heardWithin/2, func() { show(test.later) }).Stop()
+			ctx, cancel := context.WithTimeout(t.Context(), 2*heardWithin)
+			defer cancel()
+			_, err := w.open().ChangeMode(ctx, &juno.ModeChange{Nonce: 2, HoldDeadlines: true})
+			if test.refused != (err != nil) || ctx.Err() != nil {
+				t.Errorf("%s: got %v, and the context says %v", name, err, ctx.Err())
+			}
+		})
+	}
+}

@@ -211,13 +211,15 @@ func (c *Client) ChangeMode(ctx context.Context, change *juno.ModeChange) (voter
 		c.mu.Lock()
 		m := c.members
 		c.mu.Unlock()
+		// Voters also refuse a change that was committed before their copy arrived.
+		uncommitted := m.Quorum(said.voters) && !m.Correct(said.inForce+said.unexecuted)
 		switch {
 		case m.Quorum(voters):
 			return voters, nil
 		case m.Correct(said.overtaken):
 			return voters, fmt.Errorf("%w: change %d of the mode is in force, this one was %d",
 				ErrOvertaken, said.newest, change.Nonce)
-		case handed != nil && (m.Quorum(said.voters) || time.Since(asked) > heardWithin):
+		case handed != nil && (uncommitted || time.Since(asked) > heardWithin):
 			return voters, handed
 		}
 		pause := time.NewTimer(modeLook)
@@ -237,10 +239,10 @@ func (c *Client) ChangeMode(ctx context.Context, change *juno.ModeChange) (voter
 
 // modes are what the voters that answer say of a change of the mode. inForce have the mode that it
 // brings, by this change or by a later one that wants the same; overtaken have the other one by a
-// later change, of which newest is the highest number.
+// later change, of which newest is the highest number; unexecuted have only committed it.
 type modes struct {
-	voters, inForce, overtaken int
-	newest                     uint64
+	voters, inForce, unexecuted, overtaken int
+	newest                                 uint64
 }
 
 // countModes asks the voters for their mode, which have so long to answer.
@@ -261,7 +263,8 @@ func (c *Client) countModes(
 		case r.ModeChange < change.Nonce:
 		case r.Halted == change.Halted && !otherHold:
 			m.inForce++
-		case r.Halted == change.Halted && r.ModeChange == change.Nonce: // it is not executed yet
+		case r.Halted == change.Halted && r.ModeChange == change.Nonce:
+			m.unexecuted++
 		default:
 			m.overtaken++
 			m.newest = max(m.newest, r.ModeChange)

@@ -88,6 +88,7 @@ type fakeNode struct {
 	ahead juno.RequestID // what it knows to be used, and others do not
 	// behind: its log does not hold yet what makes the client's key valid.
 	behind bool
+	report *juno.NodeReport // its status; nil: only its name and version
 }
 
 func testGenesis(n int) *juno.Genesis {
@@ -810,6 +811,11 @@ func (n *fakeNode) Receipt(context.Context, juno.Index) ([]byte, error) {
 
 // Status implements rpc.Ledger.
 func (n *fakeNode) Status(context.Context) ([]juno.Fact, error) {
+	n.w.mu.Lock()
+	defer n.w.mu.Unlock()
+	if n.report != nil {
+		return n.report.Facts(), nil
+	}
 	return []juno.Fact{
 		{Name: "node", Value: juno.TextValue(n.id.String())},
 		{Name: "version", Value: juno.TextValue(n.release)},
