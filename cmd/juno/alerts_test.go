@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"juno"
 	"juno/internal/serve"
@@ -27,8 +28,7 @@ const stageMinutes = 15
 type watched struct {
 	*village
 	gateways [4]*serve.Server
-	cluster  string              // the URL of the gateway of the whole cluster
-	series   map[string][]string // by name and labels, the value in each stage; "" where missing
+	cluster  string // the URL of the gateway of the whole cluster
 	stages   []stage
 }
 
@@ -36,6 +36,7 @@ type watched struct {
 type stage struct {
 	name   string
 	firing []string
+	values map[string]string // of the metrics, by name and labels
 }
 
 // TestAlerts kills nodes of a cluster, and wants the rules in deploy to say what is wrong, and
@@ -44,7 +45,7 @@ func TestAlerts(t *testing.T) {
 	if !*promtoolFlag {
 		t.Skip("only with -promtool: make test-clients")
 	}
-	w := &watched{village: newVillage(t, 4), series: make(map[string][]string)}
+	w := &watched{village: newVillage(t, 4)}
 	for i := range w.gateways {
 		w.open(i)
 	}
@@ -98,24 +99,17 @@ func TestAlerts(t *testing.T) {
 	}
 	w.scrape("two voters run from old backups", noQuorum, notWritable, notVoting("node3"),
 		notVoting("node4"))
-
-	rules, err := filepath.Abs(filepath.Join("..", "..", "deploy", "alerts.yml"))
-	if err != nil {
-		t.Fatal(err)
+	if err := promtool(t, "test", "rules", "../../deploy/alerts_test.yml"); err != nil {
+		t.Error(err)
 	}
-	file := filepath.Join(t.TempDir(), "test.yml")
-	if err := os.WriteFile(file, []byte(w.test(rules)), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	promtool(t, "test", "rules", file, filepath.Join("..", "..", "deploy", "alerts_test.yml"))
 }
 
-func promtool(t *testing.T, words ...string) {
-	t.Helper()
+func promtool(t *testing.T, words ...string) error {
 	out, err := exec.CommandContext(t.Context(), "promtool", words...).CombinedOutput()
 	if err != nil {
-		t.Errorf("promtool %s: %v\n%s", strings.Join(words, " "), err, out)
+		return fmt.Errorf("promtool %s: %w\n%s", strings.Join(words, " "), err, out)
 	}
+	return nil
 }
 
 // TestDashboard wants every expression of the dashboard to be one that Prometheus reads.
@@ -145,7 +139,9 @@ func TestDashboard(t *testing.T) {
 	if err := os.WriteFile(file, []byte(rules), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	promtool(t, "check", "rules", file)
+	if err := promtool(t, "check", "rules", file); err != nil {
+		t.Error(err)
+	}
 }
 
 // open serves a node's metrics.
@@ -187,16 +183,43 @@ var machine = map[string]string{
 
 var sample = regexp.MustCompile(`(?m)^(juno_\w+)(?:\{(.*)\})? (\S+)$`)
 
-// scrape notes what all nodes say, and which alerts are to fire when that has lasted.
+// scrape adds a stage, and samples the cluster until exactly the given alerts fire. One sample
+// stands for the whole stage, so it must not be from a transition that the rules would wait out:
+// after an outage, for example, a node can be ready and then stall until an election ends.
 func (w *watched) scrape(name string, firing ...string) {
 	w.t.Helper()
-	note := func(name, labels, value string) {
-		all := w.series[name+"{"+labels+"}"]
-		all = append(all, make([]string, len(w.stages)+1-len(all))...)
-		all[len(w.stages)] = value
-		w.series[name+"{"+labels+"}"] = all
-	}
 	w.awaitClusterGateway(strings.Join(firing, " "))
+	w.stages = append(w.stages, stage{name: name, firing: firing})
+	for end := time.Now().Add(awaitMost); ; {
+		w.stages[len(w.stages)-1].values = w.sampleAll()
+		err := w.evaluateRules()
+		if err == nil {
+			return
+		}
+		if time.Now().After(end) {
+			w.t.Fatalf("%s: %v", name, err)
+		}
+	}
+}
+
+// evaluateRules returns an error unless each stage fires its alerts and no others.
+func (w *watched) evaluateRules() error {
+	rules, err := filepath.Abs("../../deploy/alerts.yml")
+	if err != nil {
+		return err
+	}
+	file := filepath.Join(w.t.TempDir(), "test.yml")
+	if err := os.WriteFile(file, []byte(w.test(rules)), 0o600); err != nil {
+		return err
+	}
+	return promtool(w.t, "test", "rules", file)
+}
+
+// sampleAll returns the metrics of all nodes and of the gateway, by name and labels.
+func (w *watched) sampleAll() map[string]string {
+	w.t.Helper()
+	values := make(map[string]string)
+	note := func(name, labels, value string) { values[name+"{"+labels+"}"] = value }
 	urls := map[string]string{`job="juno", instance="gateway", part="gateway"`: w.cluster}
 	for i, g := range w.gateways {
 		target := fmt.Sprintf(`job="juno", instance="node%d"`, i+1)
@@ -217,7 +240,7 @@ func (w *watched) scrape(name string, firing ...string) {
 			note(m[1], strings.TrimPrefix(m[2]+", "+target, ", "), m[3])
 		}
 	}
-	w.stages = append(w.stages, stage{name, firing})
+	return values
 }
 
 // awaitClusterGateway waits until the gateway, which polls the nodes, agrees with the alerts.
@@ -240,12 +263,15 @@ func (w *watched) test(rules string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "rule_files: [%q]\nevaluation_interval: 1m\ntests:\n"+
 		"  - interval: 1m\n    input_series:\n", rules)
-	for _, name := range slices.Sorted(maps.Keys(w.series)) {
+	series := make(map[string]string)
+	for _, s := range w.stages {
+		maps.Copy(series, s.values)
+	}
+	for _, name := range slices.Sorted(maps.Keys(series)) {
 		fmt.Fprintf(&b, "      - series: '%s'\n        values: '", name)
-		all := w.series[name]
-		for i := range w.stages {
-			if i < len(all) && all[i] != "" {
-				fmt.Fprintf(&b, "%sx%d ", all[i], stageMinutes-1)
+		for _, s := range w.stages {
+			if value, ok := s.values[name]; ok {
+				fmt.Fprintf(&b, "%sx%d ", value, stageMinutes-1)
 			} else {
 				fmt.Fprintf(&b, "stale _x%d ", stageMinutes-1)
 			}
