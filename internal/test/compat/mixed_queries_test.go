@@ -62,7 +62,7 @@ func agreeOnJoins(t *testing.T, r release) {
 	books := audit.Books{Seed: uint64(*mixedSeed), Entries: 50, Holds: true}
 	c, bank := mixedBooks(t, old, now, append(books.Commands(), audit.JoinedCommands()...))
 	rng, texts := rand.New(rand.NewSource(*mixedSeed)), make([]string, *mixedJoins)
-	var at juno.Index // nodes go on with elections while they are stopped one by one
+	var at juno.Index // of the last answer, in case an election follows
 	for i := range texts {
 		texts[i] = audit.Join(rng)
 		rows, err := bank.Query(t.Context(), juno.Query{Text: texts[i]}, client.Quorum)
@@ -74,7 +74,9 @@ func agreeOnJoins(t *testing.T, r release) {
 			t.Errorf("%s: %v", texts[i], err)
 		}
 	}
-	c.stop(t, 1, 2, 3, 4)
+	// The leader stops last, so no election lengthens one log: some indexes serve only the head,
+	// and hide rows whose keys would fail.
+	c.stop(t, 4, 3, 2, 1)
 	ours, theirs := now.gateway(t, c.node(3)), old.gateway(t, c.node(1))
 	failed := 0
 	for _, text := range texts {
