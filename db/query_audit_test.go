@@ -38,7 +38,7 @@ type comparedEngines struct {
 // comparisonWarning matches the warnings that depend on which rows are compared, and so on the
 // method of a join, or on whether a sort follows an index.
 var comparisonWarning = regexp.MustCompile(
-	` ?(amounts in \w+ and \w+ are [a-z ]+ without|numbers are sorted as texts)[^]]*`)
+	`(amounts in \w+ and \w+ are [a-z ]+ without|numbers are sorted as texts).*\n`)
 
 var joinOrPage = regexp.MustCompile(` t[12]|reference (>|DESC)`)
 
@@ -72,10 +72,13 @@ func outcome(ctx context.Context, e *sql.Engine, q juno.Query) (string, error) {
 		b.WriteByte('\n')
 	}
 	more := sqlquery.Wrap(rows)
-	// Whether any row reaches a NOT IN depends on the order of the conditions.
-	warnings := slices.DeleteFunc(more.Warnings(),
-		func(text string) bool { return strings.HasPrefix(text, "NOT IN") })
-	return fmt.Sprint(&b, more.Lacks(), warnings, rows.Err()), rows.Err()
+	for _, warning := range more.Warnings() {
+		// Whether any row reaches a NOT IN depends on the order of the conditions.
+		if !strings.HasPrefix(warning, "NOT IN") {
+			fmt.Fprintln(&b, warning)
+		}
+	}
+	return fmt.Sprint(&b, more.Lacks(), rows.Err()), rows.Err()
 }
 
 // check compares the rows, their order and the error of a statement, which it returns. With writes

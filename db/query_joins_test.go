@@ -219,12 +219,28 @@ func TestJoinsByComputedKeysScanFewTimes(t *testing.T) {
 			"j.memo IS NULL AND p.memo IS NULL",
 		"SELECT memo FROM journal j WHERE EXISTS (SELECT 1 FROM (SELECT memo FROM postings) p " +
 			"WHERE " + key + ")",
+		"SELECT p.op FROM journal k LEFT JOIN (journal j LEFT JOIN postings p ON " + key + ") " +
+			"ON k.log_index = j.log_index",
+		"SELECT p.op FROM journal j LEFT JOIN (journal_tags g JOIN commands USING (log_index)) " +
+			"USING (log_index) LEFT JOIN postings p ON " + key,
 		"SELECT (SELECT avg(op) FROM postings p WHERE p.entry >= j.entry) FROM journal j",
 	} {
 		counts.scans = 0
 		if err := e.check(t.Context(), t, text, ""); err != nil || counts.scans > 6 {
 			t.Errorf("%s: %d scans, %v", text, counts.scans, err)
 		}
+	}
+}
+
+// Nested loops would compare ten billion pairs, and run into the limit of a statement.
+func TestParenthesizedJoinIsStored(t *testing.T) {
+	testenv.Slow(t)
+	_, e, _ := countedLedger(t, auditBooks(0, 1))
+	got := query(t, e, "WITH s(n) AS (SELECT * FROM generate_series(1, 100000)) "+
+		"SELECT count(b.n) FROM s a LEFT JOIN (s b JOIN currencies c ON c.name = 'USD') "+
+		"ON b.n * 2 = a.n")
+	if !slices.Equal(got, []string{"50000"}) {
+		t.Errorf("got %q", got)
 	}
 }
 
@@ -247,10 +263,21 @@ func TestStoredSidesKeepErrors(t *testing.T) {
 }
 
 func TestStoredSidesKeepOrder(t *testing.T) {
-	l, _, _ := countedLedger(t, auditBooks(0, 10))
+	l, _, _ := countedLedger(t, auditBooks(0, 60))
 	e := eagerEngines(t, l)[1] // which computes no fragments
 	const operand = "SELECT DISTINCT ON (2) log_index AS i, memo FROM journal"
+	const indexed = "WITH u AS MATERIALIZED (SELECT -log_index AS d, log_index AS i, side " +
+		"FROM postings), v AS (SELECT sum(d) FROM u) SELECT array_agg(b.i) FROM journal j " +
+		"LEFT JOIN "
 	for _, text := range []string{
+		// The automatic index of b is sorted by d, which the statement does not use.
+		indexed + "(u a JOIN u b USING (side)) ON a.i + 0 = j.log_index + 0",
+		indexed + "(SELECT a.i AS k, b.* FROM u a JOIN u b USING (side)) b " +
+			"ON k + 0 = j.log_index + 0",
+		// Only the inner reader of u gets an automatic index, which sorts its rows.
+		"WITH u AS (SELECT DISTINCT ON (log_index) -log_index AS i, side FROM postings) " +
+			"SELECT (SELECT i FROM u b WHERE b.i % 3 = a.i % 3 AND b.side || '' = a.side || '' " +
+			"LIMIT 1) FROM u a",
 		// SQLite runs this join once for each pair of operands.
 		"WITH u AS (" + operand + " UNION ALL " + operand + ") " +
 			"SELECT b.i FROM u a JOIN u b ON upper(a.memo) = upper(b.memo)",

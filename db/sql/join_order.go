@@ -25,7 +25,12 @@ func (w *sideRewriter) keepOrder(q *tree.Query, s *side, joined *nest) *loop {
 	switch {
 	case t == nil && first.name() == w.names[s.source]: // SQLite stores the subquery itself
 		plain := &nest{loops: []loop{{path: first.path}}}
-		if w.readAlone(q, s.source, plain) == nil || !sortAsIndex(q, s.source, first.automatic) {
+		alone := w.readAlone(q, s.source, plain)
+		if alone != nil && alone.automatic != nil {
+			nameAllColumns(q, s.source)
+			alone = w.readAlone(q, s.source, plain)
+		}
+		if alone == nil || !sortAsIndex(q, s.source, first.automatic) {
 			return nil
 		}
 		fixed := len(first.automatic) - s.keysAmong(first.automatic)
@@ -53,15 +58,51 @@ func (w *sideRewriter) readAlone(q *tree.Query, s *tree.Source, wanted ...*nest)
 	if hasLimit(s) {
 		forms = forms[1:]
 	}
+	wanted = append(wanted, w.withoutOtherReaders(s)...)
 	for _, from := range forms {
 		q.Select.From = from
 		alone, err := w.of(q)
 		runs := alone.runsOf(w.names[s])
-		if err == nil && runs != nil && alone.within(append(wanted, w.current...), bySource) {
+		if err == nil && runs != nil && alone.within(wanted, bySource) {
 			return new(runs[0].total())
 		}
 	}
 	return nil
+}
+
+// withoutOtherReaders returns the statement's outline without the WITH queries that SQLite has
+// merged into readers outside a side. It plans each copy by itself, perhaps in another order.
+func (w *sideRewriter) withoutOtherReaders(side *tree.Source) outline {
+	others := map[string]bool{}
+	for s, name := range w.names { // order: a set
+		others[name] = s.CTE != nil && name != oneRow
+	}
+	own := tree.Walker{Once: true, ReadCTEs: true}
+	own.OnSource = func(s *tree.Source) { delete(others, w.names[s]) }
+	own.Source(side)
+	isOther := func(l loop) bool {
+		return !slices.Contains(l.path, w.names[side]) &&
+			slices.ContainsFunc(l.path, func(name string) bool { return others[name] })
+	}
+	return slices.DeleteFunc(slices.Clone(w.current),
+		func(n *nest) bool { return slices.ContainsFunc(n.loops, isOther) })
+}
+
+// nameAllColumns makes the query of a side refer to all its columns, without computing them. An
+// automatic index inside a materialized subquery is sorted by unused columns too, which SQLite
+// drops when it merges the subquery into this query.
+func nameAllColumns(q *tree.Query, s *tree.Source) {
+	args := []*tree.Expr{callOf(alwaysTrue), callOf(alwaysTrue, allColumnsOf(s)...)}
+	all := append(vector.Conjuncts(q.Select.Where),
+		&tree.Expr{Op: tree.OpCoalesce, Type: types.Bool, Args: args})
+	q.Select.Where = conjunction(all)
+}
+
+func allColumnsOf(s *tree.Source) (all []*tree.Expr) {
+	for i := range s.Columns {
+		all = append(all, columnOf(s, i))
+	}
+	return all
 }
 
 func hasLimit(s *tree.Source) (found bool) {
@@ -84,10 +125,7 @@ func sortAsIndex(q *tree.Query, s *tree.Source, keys []int) bool {
 	case s.Query == nil, s.Query.Select == nil, s.Query.Select.DistinctOn != nil, s.Query.WithTies:
 		return false
 	case computesAllColumns(s.Query.Select):
-		covered = nil
-		for i := range s.Columns {
-			covered = append(covered, columnOf(s, i))
-		}
+		covered = allColumnsOf(s)
 	case s.Query.Order != nil:
 		return false
 	}

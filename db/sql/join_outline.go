@@ -180,9 +180,9 @@ type outlineBuilder struct {
 }
 
 var (
-	loopDetail      = regexp.MustCompile(`^(?:SCAN|SEARCH) \.([^ _]*)(?:.*:#(\d+))?`)
+	loopDetail      = regexp.MustCompile(`^(?:SCAN|SEARCH) /([^ _]*)(?:.*:#(\d+))?`)
 	unionDetail     = regexp.MustCompile(`^(COMPOUND QUERY|LEFT-MOST|UNION ALL|MERGE|LEFT$|RIGHT$)`)
-	automaticColumn = regexp.MustCompile(`c(\d+)=\?`)
+	automaticColumn = regexp.MustCompile(`(?:c(\d+))?=\?`)
 )
 
 func (b *outlineBuilder) add(id, parent, logCost int, detail string) {
@@ -221,12 +221,12 @@ func (b *outlineBuilder) loopOf(detail string) (l loop) {
 		}
 		return l
 	}
-	l.path = strings.Split(match[1], ".")
+	l.path = strings.Split(match[1], "/")
 	if n, err := strconv.Atoi(match[2]); err == nil {
 		l.scanFacts = b.scans[n]
 	}
 	for _, column := range automaticColumn.FindAllStringSubmatch(detail, -1) {
-		n, _ := strconv.Atoi(column[1]) // it has only digits
+		n, _ := strconv.Atoi(column[1]) // 0 for a named column of a parenthesized join
 		l.automatic, l.keys, l.lookups = append(l.automatic, n-1), l.keys+1, l.lookups+1
 	}
 	return l
@@ -312,6 +312,7 @@ func (n *nest) total() (sum loop) {
 	for _, l := range n.loops {
 		sum.logCost, sum.bounds = sum.logCost+l.logCost, sum.bounds+l.bounds
 		sum.keys, sum.lookups = sum.keys+l.keys, sum.lookups+l.lookups
+		sum.automatic = append(sum.automatic, l.automatic...)
 	}
 	return sum
 }

@@ -32,8 +32,8 @@ type sideRewriter struct {
 
 // rewriteSides returns nil if a statement has nothing to store. It leaves the tree as it was.
 func (c *conn) rewriteSides(s *tree.Statement, indexed bool) *rewritten {
-	sides, subqueries := sidesOf(s), partsOf(s.Query).aggregates
-	if sides == nil && subqueries == nil {
+	parts := partsOf(s.Query)
+	if parts.aggregates == nil && parts.nested == nil && sidesOf(s) == nil {
 		return nil
 	}
 	w := sideRewriter{outliner: newOutliner(c, s), indexed: indexed}
@@ -41,6 +41,14 @@ func (c *conn) rewriteSides(s *tree.Statement, indexed bool) *rewritten {
 	if w.current, err = w.of(s.Query); err != nil {
 		return nil
 	}
+	for i, join := range slices.Backward(parts.nested) {
+		undo, ok := w.asSubquery(join)
+		defer undo()
+		if !ok || i >= sidesMax {
+			return nil
+		}
+	}
+	sides, subqueries := sidesOf(s), parts.aggregates
 	for _, side := range sides[:min(len(sides), 2*sidesMax)] {
 		if undo := w.replace(side); undo != nil {
 			defer undo()

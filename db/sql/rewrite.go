@@ -65,7 +65,8 @@ func partsOf(q *tree.Query) *treeParts {
 type treeParts struct {
 	selects    []*tree.Select
 	sides      []*tree.Source // see isStoredFirst
-	compares   bool           // see mayNeedSide
+	nested     []*tree.Source // the joins to the right of a JOIN
+	compares   bool           // see mayNeedSide; nested joins and aggregates count too
 	aggregates []*tree.Expr   // see isAggregateSubquery
 	nullTests  []*tree.Expr
 	ctes       []*tree.CTE
@@ -84,6 +85,9 @@ func (p *treeParts) addQuery(q *tree.Query) bool {
 func (p *treeParts) addSource(s *tree.Source) {
 	if s.Join != nil && isStoredFirst(s.Join) {
 		p.sides = append(p.sides, s.Join.Right)
+	}
+	if s.Join != nil && s.Join.Right.Join != nil {
+		p.nested, p.compares = append(p.nested, s.Join.Right), true
 	}
 	if s.CTE != nil {
 		p.readers[s.CTE] = append(p.readers[s.CTE], s)

@@ -51,6 +51,9 @@ func (d *joinDraw) side(alias string) (s joinSide, item string, conditions []str
 	return s, s.name + " " + alias, []string{s.own(d.pick(s.conditions...))}
 }
 
+// indexedSubquery gets an automatic index, whose order for one key depends on the columns in use.
+const indexedSubquery = "(SELECT log_index, account AS memo, op AS entry FROM postings LIMIT 200)"
+
 // derived returns a subquery or a WITH query whose columns are the keys of a table.
 func (d *joinDraw) derived() *joinedTable {
 	s, from, where := d.table("x")
@@ -63,7 +66,11 @@ func (d *joinDraw) derived() *joinedTable {
 		t.shown = append(t.shown, t.keys[key])
 	}
 	if s.keys["index"] != "" && d.Intn(6) == 0 {
-		from += " JOIN journal y ON y.log_index = " + s.own(s.keys["index"])
+		from += " JOIN " + d.pick("journal", indexedSubquery) + " y ON y.log_index = " +
+			s.own(s.keys["index"])
+		results = append(results, "y.memo", "y.entry")
+		positions = append(positions, fmt.Sprint(len(results)-1), fmt.Sprint(len(results)))
+		t.shown = append(t.shown, "@.entry", "@.entry")
 	}
 	if d.Intn(5) == 0 {
 		results = append(results, "row_number() OVER () % 2 AS n")
@@ -181,10 +188,23 @@ func (d *joinDraw) membership(item string, on, own []string) string {
 		strings.Join(results, ", ") + " FROM " + item + " WHERE " + and(append(own, "true")) + ")"
 }
 
+// parenthesized joins a side with a further one in parentheses, if they have a common key. It
+// returns the new item of FROM, and a column of either side.
+func (d *joinDraw) parenthesized(s joinSide, item, value string) (string, string) {
+	partner, other, own := d.side(s.alias + "p")
+	on, _ := d.equalities(s, partner)
+	if on == nil {
+		return item, value
+	}
+	item += d.pick(" JOIN ", " LEFT JOIN ") + other + " ON " + d.mixed(on, own, nil)
+	return "(" + item + ")", d.pick(value, partner.own(d.pick(partner.shown...)))
+}
+
 func (d *joinDraw) query() string {
 	first, from, where := d.side("a")
 	sides, shown := []joinSide{first}, []string{first.own(d.pick(first.shown...))}
-	for n := 1 + d.Intn(5)/4; n > 0; {
+	joins := 1 + d.Intn(5)/4
+	for n := joins; n > 0; {
 		s, item, own := d.side(fmt.Sprint("t", n))
 		on, _ := d.equalities(sides[d.Intn(len(sides))], s)
 		if on == nil {
@@ -213,8 +233,12 @@ func (d *joinDraw) query() string {
 				where, own = append(where, own...), nil
 			}
 			join := d.pick(" JOIN ", " LEFT JOIN ")
-			if kind == 4 && !strings.Contains(and(slices.Concat(on, own, where)), "as_of") {
+			present := !strings.Contains(and(slices.Concat(on, own, where)), "as_of")
+			if kind == 4 && present {
 				join = d.pick(" FULL JOIN ", " RIGHT JOIN ")
+			}
+			if joins == 1 && present && d.Intn(5) == 0 { // four tables take the plain path too long
+				item, value = d.parenthesized(s, item, value)
 			}
 			from += join + item + " ON " + d.mixed(on, own, others)
 			sides, shown = append(sides, s), append(shown, value)

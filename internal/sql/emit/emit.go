@@ -92,8 +92,8 @@ func IsSite(name string) bool {
 func Statement(s *tree.Statement) (*Program, error) { return Outline(s, nil, nil) }
 
 // Outline writes a statement so that its plan tells the sources apart. The alias of each is a path
-// such as ".3.7": the names of the subqueries around it, and its own. The merged readers of WITH
-// queries become such subqueries.
+// such as "/3/7": the names of the subqueries and parenthesized joins around it, and its own. The
+// merged readers of WITH queries become such subqueries.
 func Outline(
 	s *tree.Statement, names map[*tree.Source]string, merged map[*tree.Source]bool,
 ) (p *Program, err error) {

@@ -62,7 +62,7 @@ func (w *writer) from(s *tree.Source, nullable bool) string {
 func (w *writer) declare(s *tree.Source, text string, nullable bool) string {
 	wanted := s.Alias
 	if w.names != nil {
-		wanted = w.path + "." + w.names[s]
+		wanted = w.pathOf(s)
 	} else if wanted == "" && s.Table != nil {
 		wanted = s.Table.Name
 	}
@@ -74,11 +74,21 @@ func (w *writer) declare(s *tree.Source, text string, nullable bool) string {
 	return text + " AS " + b.alias
 }
 
-func (w *writer) source(s *tree.Source) string {
+// pathOf returns the alias of a source in an outline. SQLite cannot resolve an alias with a dot
+// inside a parenthesized join.
+func (w *writer) pathOf(s *tree.Source) string { return w.path + "/" + w.names[s] }
+
+// enter adds a source to the paths of an outline, and returns the path before.
+func (w *writer) enter(s *tree.Source) (outer string) {
+	outer = w.path
 	if w.names != nil {
-		defer func(outer string) { w.path = outer }(w.path)
-		w.path += "." + w.names[s]
+		w.path = w.pathOf(s)
 	}
+	return outer
+}
+
+func (w *writer) source(s *tree.Source) string {
+	defer func(outer string) { w.path = outer }(w.enter(s))
 	switch {
 	case w.merged[s]:
 		return w.subquery(s.CTE.Query)
@@ -117,10 +127,15 @@ func (w *writer) join(j *tree.Join, nullable bool) string {
 	case r.Call != nil && keepsRight: // SQLite finds unmatched rows by a scan without arguments
 		right = w.declare(r, "(SELECT * FROM "+w.source(r)+barrier+")", nullable)
 	case r.Join != nil:
+		outer := w.enter(r)
 		// Within parentheses, SQLite lets nothing refer to the left side.
 		lateral := w.correlated(func() { right = w.from(r, nullable) })
+		w.path = outer
 		if !associates(j) || j.On != nil && !lateral {
 			right = "(" + right + ")"
+			if w.names != nil {
+				right += " AS " + w.alias(w.pathOf(r))
+			}
 		} else if j.On != nil {
 			right += " JOIN (SELECT 1)" // to which ON can belong
 		}
