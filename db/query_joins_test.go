@@ -266,6 +266,9 @@ func TestStoredSidesKeepOrder(t *testing.T) {
 	l, _, _ := countedLedger(t, auditBooks(0, 60))
 	e := eagerEngines(t, l)[1] // which computes no fragments
 	const operand = "SELECT DISTINCT ON (2) log_index AS i, memo FROM journal"
+	const firstRows = "(SELECT DISTINCT ON (log_index) -log_index AS i, side FROM postings) "
+	const firstMatch = "SELECT (SELECT i FROM u b WHERE b.i % 3 = a.i % 3 AND " +
+		"b.side || '' = a.side || '' LIMIT 1) FROM "
 	const indexed = "WITH u AS MATERIALIZED (SELECT -log_index AS d, log_index AS i, side " +
 		"FROM postings), v AS (SELECT sum(d) FROM u) SELECT array_agg(b.i) FROM journal j " +
 		"LEFT JOIN "
@@ -275,9 +278,8 @@ func TestStoredSidesKeepOrder(t *testing.T) {
 		indexed + "(SELECT a.i AS k, b.* FROM u a JOIN u b USING (side)) b " +
 			"ON k + 0 = j.log_index + 0",
 		// Only the inner reader of u gets an automatic index, which sorts its rows.
-		"WITH u AS (SELECT DISTINCT ON (log_index) -log_index AS i, side FROM postings) " +
-			"SELECT (SELECT i FROM u b WHERE b.i % 3 = a.i % 3 AND b.side || '' = a.side || '' " +
-			"LIMIT 1) FROM u a",
+		"WITH u AS " + firstRows + firstMatch + "u a",
+		"WITH u AS " + firstRows + firstMatch + firstRows + "a",
 		// SQLite runs this join once for each pair of operands.
 		"WITH u AS (" + operand + " UNION ALL " + operand + ") " +
 			"SELECT b.i FROM u a JOIN u b ON upper(a.memo) = upper(b.memo)",

@@ -1,6 +1,7 @@
 package emit
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -75,8 +76,19 @@ func (w *writer) declare(s *tree.Source, text string, nullable bool) string {
 }
 
 // pathOf returns the alias of a source in an outline. SQLite cannot resolve an alias with a dot
-// inside a parenthesized join.
-func (w *writer) pathOf(s *tree.Source) string { return w.path + "/" + w.names[s] }
+// inside a parenthesized join. A subquery that the writer adds, as for DISTINCT ON, is named after
+// the first source in it, such as "s7", so that its loop is not taken for another one.
+func (w *writer) pathOf(s *tree.Source) string {
+	path, named := w.path+"/", false
+	first := tree.Walker{Once: true, OnQuery: func(*tree.Query) bool { return !named }}
+	first.OnSource = func(s *tree.Source) {
+		if !named {
+			path, named = path+cmp.Or(w.names[s], "s"), w.names[s] != ""
+		}
+	}
+	first.Source(s)
+	return path
+}
 
 // enter adds a source to the paths of an outline, and returns the path before.
 func (w *writer) enter(s *tree.Source) (outer string) {
