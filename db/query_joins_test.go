@@ -232,6 +232,24 @@ func TestJoinsByComputedKeysScanFewTimes(t *testing.T) {
 	}
 }
 
+func TestParenthesesKeepAnInnerJoin(t *testing.T) {
+	l, _, _ := countedLedger(t, auditBooks(0, 30))
+	e := newComparedEngines(t, l, eagerLimits)
+	const count, where = "SELECT count(*), sum(x.log_index) FROM ", " WHERE x.log_index % 3 > 0"
+	for _, c := range []struct{ join, on string }{
+		{"postings x JOIN journal j USING (memo)", "x.account = a.name AND x.amount > 5"},
+		{"postings x LEFT JOIN journal j USING (memo)", "x.account = a.name AND x.amount > 5"},
+		{"postings x CROSS JOIN journal j", "x.account = a.name AND j.memo = x.memo"},
+		{"accounts_history x JOIN journal USING (log_index)", "x.name = a.name AND x.name > 'b'"},
+	} {
+		got := query(t, e.fast, count+"accounts a JOIN ("+c.join+") ON "+c.on+where)
+		want := query(t, e.plain, count+c.join+" JOIN accounts a ON "+c.on+where)
+		if !slices.Equal(got, want) || want[0][0] == '0' {
+			t.Errorf("%s: got %q, want %q", c.join, got, want)
+		}
+	}
+}
+
 // Nested loops would compare ten billion pairs, and run into the limit of a statement.
 func TestParenthesizedJoinIsStored(t *testing.T) {
 	testenv.Slow(t)

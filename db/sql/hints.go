@@ -95,7 +95,7 @@ func addHints(s *tree.Statement) (hints []hint, remove func()) {
 	var changed []**tree.Expr
 	var before []*tree.Expr
 	for i, place := range h.places {
-		if h.hints[i] == (hint{}) || len(hints) == hintsMax {
+		if place == nil || h.hints[i] == (hint{}) || len(hints) == hintsMax {
 			continue
 		}
 		number := types.Int(int64(h.hints[i].keys*hintsMax) + int64(len(hints)))
@@ -166,11 +166,19 @@ func readsOther(e *tree.Expr, s *tree.Source) bool {
 		slices.ContainsFunc(e.Args, func(a *tree.Expr) bool { return readsOther(a, s) })
 }
 
-// source notes the tables of an item of FROM, whose rows matter only if some conditions hold.
+// source notes the tables of an item of FROM, whose rows matter only if some conditions hold. Their
+// hints go into place, or if that is nil, into the ON of an inner join.
 func (h *hinter) source(s *tree.Source, place **tree.Expr, conditions []*tree.Expr) {
 	switch j := s.Join; {
 	case j != nil:
-		if h.source(j.Left, place, conditions); j.Kind != "LEFT" {
+		if place == nil && j.Kind != "LEFT" && j.On != nil {
+			place = &j.On
+		}
+		h.source(j.Left, place, conditions)
+		if hidesColumns(j) {
+			place = nil
+		}
+		if j.Kind != "LEFT" {
 			h.source(j.Right, place, conditions)
 		} else if j.Right.Join == nil {
 			h.source(j.Right, &j.On, h.conjuncts(j.On))
@@ -183,6 +191,15 @@ func (h *hinter) source(s *tree.Source, place **tree.Expr, conditions []*tree.Ex
 			h.hints[len(h.hints)-1].skips = namesComeFirst(s, t, conditions)
 		}
 	}
+}
+
+// hidesColumns reports whether the right side of an inner join is written in parentheses. Outside
+// them SQLite knows no hidden column, such as the one that a hint names.
+func hidesColumns(j *tree.Join) bool {
+	if j.Right.Join == nil || j.On == nil {
+		return false
+	}
+	return !hasCorrelatedQuery(&tree.Expr{Query: &tree.Query{Select: &tree.Select{From: j.Right}}})
 }
 
 // namesComeFirst reports whether a table has conditions on its names, and SQLite computes none that

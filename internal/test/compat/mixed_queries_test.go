@@ -89,7 +89,9 @@ func agreeOnJoins(t *testing.T, r release) {
 			}
 			return string(encode(t, decodeAll[row](t, body)[0]["rows"]))
 		}
-		if got, want := ask(ours), ask(theirs); got != want {
+		const unsupported = `"sqlstate":"0A000"` // which a later release may answer
+		got, want := ask(ours), ask(theirs)
+		if got != want && !strings.Contains(want, unsupported) {
 			t.Errorf("%s\n got %.500s\nwant %.500s", text, got, want)
 		}
 	}
