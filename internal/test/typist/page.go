@@ -146,7 +146,7 @@ func otherPorts(t *testing.T, text, first string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	address := regexp.MustCompile(`127\.0\.0\.1:(7[12]0\d|7180)`)
+	address := regexp.MustCompile(`127\.0\.0\.1:(71\d\d|720\d)`)
 	return address.ReplaceAllStringFunc(text, func(a string) string {
 		number, _ := strconv.Atoi(a[strings.LastIndexByte(a, ':')+1:])
 		return net.JoinHostPort(host, strconv.Itoa(from+number-7101))
