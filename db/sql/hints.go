@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"juno/db/internal/vector"
+	"juno/internal/sql/emit"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 
@@ -196,10 +197,8 @@ func (h *hinter) source(s *tree.Source, place **tree.Expr, conditions []*tree.Ex
 // hidesColumns reports whether the right side of an inner join is written in parentheses. Outside
 // them SQLite knows no hidden column, such as the one that a hint names.
 func hidesColumns(j *tree.Join) bool {
-	if j.Right.Join == nil || j.On == nil {
-		return false
-	}
-	return !hasCorrelatedQuery(&tree.Expr{Query: &tree.Query{Select: &tree.Select{From: j.Right}}})
+	right := &tree.Expr{Query: &tree.Query{Select: &tree.Select{From: j.Right}}}
+	return j.Right.Join != nil && emit.Parenthesizes(j, hasCorrelatedQuery(right))
 }
 
 // namesComeFirst reports whether a table has conditions on its names, and SQLite computes none that

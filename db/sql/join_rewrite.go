@@ -32,8 +32,8 @@ type sideRewriter struct {
 
 // rewriteSides returns nil if a statement has nothing to store. It leaves the tree as it was.
 func (c *conn) rewriteSides(s *tree.Statement, indexed bool) *rewritten {
-	parts := partsOf(s.Query)
-	if parts.aggregates == nil && parts.nested == nil && sidesOf(s) == nil {
+	parts, sides := partsOf(s.Query), sidesOf(s)
+	if parts.aggregates == nil && parts.nested == nil && sides == nil {
 		return nil
 	}
 	w := sideRewriter{outliner: newOutliner(c, s), indexed: indexed}
@@ -48,13 +48,15 @@ func (c *conn) rewriteSides(s *tree.Statement, indexed bool) *rewritten {
 			return nil
 		}
 	}
-	sides, subqueries := sidesOf(s), parts.aggregates
+	if parts.nested != nil {
+		sides = sidesOf(s) // The new subqueries are sides, too.
+	}
 	for _, side := range sides[:min(len(sides), 2*sidesMax)] {
 		if undo := w.replace(side); undo != nil {
 			defer undo()
 		}
 	}
-	for _, e := range subqueries[:min(len(subqueries), sidesMax)] {
+	for _, e := range parts.aggregates[:min(len(parts.aggregates), sidesMax)] {
 		if undo := w.memoize(e); undo != nil {
 			defer undo()
 		}

@@ -143,7 +143,7 @@ func (w *writer) join(j *tree.Join, nullable bool) string {
 		// Within parentheses, SQLite lets nothing refer to the left side.
 		lateral := w.correlated(func() { right = w.from(r, nullable) })
 		w.path = outer
-		if !associates(j) || j.On != nil && !lateral {
+		if Parenthesizes(j, lateral) {
 			right = "(" + right + ")"
 			if w.names != nil {
 				right += " AS " + w.alias(w.pathOf(r))
@@ -159,6 +159,12 @@ func (w *writer) join(j *tree.Join, nullable bool) string {
 		text += " ON " + w.expr(j.On)
 	}
 	return text
+}
+
+// Parenthesizes reports whether a join that is the right side of j is written in parentheses. It is
+// lateral if it refers to a source outside itself.
+func Parenthesizes(j *tree.Join, lateral bool) bool {
+	return !associates(j) || j.On != nil && !lateral
 }
 
 // associates reports whether a join of a join means the same without parentheses.
