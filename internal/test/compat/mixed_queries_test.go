@@ -89,7 +89,8 @@ func agreeOnJoins(t *testing.T, r release) {
 			}
 			return string(encode(t, decodeAll[row](t, body)[0]["rows"]))
 		}
-		const unsupported = `"sqlstate":"0A000"` // which a later release may answer
+		// Release 0.5.0 refuses most conditions on the tables of a parenthesized join.
+		const unsupported = "a reference to this table from within a nested join"
 		got, want := ask(ours), ask(theirs)
 		if got != want && !strings.Contains(want, unsupported) {
 			t.Errorf("%s\n got %.500s\nwant %.500s", text, got, want)
