@@ -58,6 +58,7 @@ func throughPipe(cmd *exec.Cmd) (io.Reader, error) {
 	if err != nil {
 		return nil, err
 	}
+	cmd.Stderr = cmd.Stdout
 	return out, cmd.Start()
 }
 
