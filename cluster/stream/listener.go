@@ -47,6 +47,11 @@ func (t *transport) listen(door *wire.Listener) (address string, err error) {
 	l.timer = time.AfterFunc(time.Hour, func() { t.Post(func() { l.Tick(time.Now()) }) })
 	door.WakeAt = func(at time.Time) { l.timer.Reset(time.Until(at)) }
 	t.running.Go(l.run)
+	// Closing the transport waits for this goroutine, so that the port is free afterwards.
+	t.running.Go(func() {
+		<-t.ctx.Done()
+		_ = l.socket.Close()
+	})
 	return l.socket.Addr().String(), nil
 }
 
@@ -78,7 +83,6 @@ func localAddress(listen string) (network, address string, err error) {
 // run accepts until the transport closes.
 func (l *listener) run() {
 	defer l.timer.Stop()
-	defer context.AfterFunc(l.t.ctx, func() { _ = l.socket.Close() })()
 	for l.t.ctx.Err() == nil {
 		conn, err := l.socket.Accept()
 		if err == nil {

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/cluster/wire"
+	"juno/internal/sys/ports"
 )
 
 // OpenFiles returns the number of open descriptors of this process, if the system lists them.
@@ -79,6 +80,26 @@ func testCloseLeavesNothing(t *testing.T, tr Transport) {
 	}
 	settles(t, "open files", files, func() int { return OpenFiles(t) })
 	settles(t, "goroutines", goroutines, runtime.NumGoroutine)
+}
+
+// A program that restarts its node listens on the same address at once.
+func testCloseFreesThePort(t *testing.T, tr Transport) {
+	address, err := ports.Free(1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for restarts := range 100 {
+		e, err := tr.Listen(wire.Config{
+			Cluster: testCluster, ID: 1, Key: testKey(1), Listen: address,
+			Deliver: func(juno.NodeID, []byte) {},
+		})
+		if err != nil {
+			t.Fatalf("after %d restarts: %v", restarts, err)
+		}
+		if err := e.Close(); err != nil {
+			t.Fatal(err)
+		}
+	}
 }
 
 func testListenErrors(t *testing.T, tr Transport) {

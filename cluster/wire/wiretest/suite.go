@@ -57,6 +57,7 @@ func Run(t *testing.T, tr Transport) {
 		{"SignedHellos", testSignedHellos},
 		{"ClientGetsTooMuch", testClientGetsTooMuch},
 		{"CloseLeavesNothing", testCloseLeavesNothing},
+		{"CloseFreesThePort", testCloseFreesThePort},
 		{"ListenErrors", testListenErrors},
 		{"PeerChangesItsKey", testPeerChangesItsKey},
 		{"PeerLeavesAndReturns", testPeerLeavesAndReturns},
