@@ -50,6 +50,8 @@ func newOwnNode(t *testing.T) *ownNode {
 	t.Cleanup(func() { _ = ports.Close() })
 	o.url, o.postgres = ports.URL(), ports.PostgresURL()
 	o.until(`"ready":true`, "/readyz")
+	// A node can be ready before the first entry, and a transaction then has no snapshot to take.
+	o.check(s.Ledger.AwaitExecuted(t.Context(), 1))
 	return o
 }
 
