@@ -67,6 +67,10 @@ func TestPartsAreCutByBytes(t *testing.T) {
 // A part that cannot be cut is written whole, as long as it can be read.
 func TestPartThatCannotBeCut(t *testing.T) {
 	b, to := openBooks(t), storeOf(t, vfs.NewMem())
+	// Parts end at certificates, and a short part must come before the longest.
+	if _, err := b.Certified(t.Context()); err != nil {
+		t.Fatal(err)
+	}
 	b.payLong(2)
 	if err := b.updateWithin(to, 1, 0); err != nil {
 		t.Fatal(err)
