@@ -12,7 +12,6 @@ import (
 
 	"juno"
 	"juno/cluster/wire"
-	"juno/internal/sys/ports"
 )
 
 // OpenFiles returns the number of open descriptors of this process, if the system lists them.
@@ -84,10 +83,7 @@ func testCloseLeavesNothing(t *testing.T, tr Transport) {
 
 // A program that restarts its node listens on the same address at once.
 func testCloseFreesThePort(t *testing.T, tr Transport) {
-	address, err := ports.Free(1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	address := freeAddress(t)
 	for restarts := range 100 {
 		e, err := tr.Listen(wire.Config{
 			Cluster: testCluster, ID: 1, Key: testKey(1), Listen: address,
