@@ -45,7 +45,8 @@ func startShell(t *testing.T, cmd *exec.Cmd) *shell {
 	}
 	writing.Close()
 	t.Cleanup(func() {
-		fmt.Fprintln(input, "kill $(jobs -p) 2>/dev/null; wait; exit 0")
+		// A suspended job handles its signal only after it continues.
+		fmt.Fprintln(input, "{ kill -CONT $(jobs -p); kill $(jobs -p); } 2>/dev/null; wait; exit 0")
 		go io.Copy(io.Discard, reading)
 		if err := cmd.Wait(); err != nil {
 			t.Errorf("the shell ended: %v", err)
