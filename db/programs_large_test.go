@@ -51,16 +51,23 @@ func TestLargeEffects(t *testing.T) {
 }
 
 // TestLargeWritesTakeBoundedMemory replays a short log, without a batch budget, whose commands
-// write 100 MB.
+// write 200 MB.
 func TestLargeWritesTakeBoundedMemory(t *testing.T) {
 	testenv.Long(t)
+	// When they are full, the projector's queue holds 30 MiB, the cache 20 and the changes of the
+	// set hash 16. The rest is for garbage that is made during a collection. Without its limit,
+	// each of the three would hold 100 MB or more.
+	const heapBytesMax = 96 << 20
+	// At the default rate, the estimate of the heap is off by up to 15 MiB.
+	defer func(rate int) { runtime.MemProfileRate = rate }(runtime.MemProfileRate)
+	runtime.MemProfileRate = 4 << 10
 	w := newWriter()
 	o := w.options(t.TempDir())
 	o.memTableBytes, o.CacheBytes = store.SmallMemTableBytes, 1<<20
 	l := mustOpen(t, o)
 	w.admin("EnableContracts")
 	texts := []string{worstcase.Setup()[0]}
-	for i := range 150 {
+	for i := range 300 {
 		texts = append(texts, fmt.Sprintf(`(z.big! "k%[1]d-" "%[1]d")`, i))
 	}
 	for _, text := range texts {
@@ -76,8 +83,9 @@ func TestLargeWritesTakeBoundedMemory(t *testing.T) {
 	if r, err := l.Result(l.Applied()); err != nil || len(r.Program) < 300<<10 {
 		t.Fatalf("the last command: %s %s, %d bytes, %v", r.Code, r.Message, len(r.Program), err)
 	}
-	if most > 64<<20 || calls < 6 {
-		t.Errorf("%d MiB more are in use, in %d steps; want at most 64", most>>20, calls)
+	if most > heapBytesMax || calls < 12 {
+		t.Errorf("%d MiB more are in use, in %d steps; want at most %d", most>>20, calls,
+			heapBytesMax>>20)
 	}
 }
 
