@@ -3,7 +3,6 @@ package postgres
 import (
 	"context"
 	"crypto/tls"
-	"time"
 
 	"github.com/xdg-go/scram"
 
@@ -29,7 +28,7 @@ func (s *Server) SetLogins(logins map[string]Login) {
 		if writing := of.caller.Revoke(); !writing {
 			of.cancel(errRevoked)
 		}
-		_ = of.raw.SetReadDeadline(time.Unix(1, 0)) // wakes it if it is idle
+		of.in.interrupt()
 	}
 }
 

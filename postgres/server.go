@@ -131,9 +131,10 @@ func (s *Server) Close() error {
 	}
 	for _, session := range s.sessions { // order: each by itself
 		session.cancel(errClosing)
+		session.in.interrupt()
 	}
 	for conn := range s.conns { // order: each by itself
-		_ = conn.SetReadDeadline(time.Unix(1, 0)) // what is being answered is answered
+		_ = conn.SetReadDeadline(time.Unix(1, 0)) // for connections without a session yet
 	}
 	s.mu.Unlock()
 	late := time.AfterFunc(closesWithin, func() {

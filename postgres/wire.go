@@ -5,7 +5,9 @@ import (
 	"encoding/binary"
 	"io"
 	"net"
+	"os"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/jackc/pgx/v5/pgproto3"
@@ -31,6 +33,8 @@ type reader struct {
 	hurried    bool      // there is a time by which bytes have to come
 	strict     bool      // nobody knows who the client is: it has one time for all, and says little
 	idle       idleLimit // for the next message
+
+	interrupted atomic.Bool
 }
 
 func newReader(conn net.Conn, o *Options) *reader {
@@ -96,6 +100,13 @@ func (r *reader) next() (kind byte, body []byte, err error) {
 	return kind, r.body, err
 }
 
+// interrupt ends the current and every later wait for a message. Any goroutine may call it. The
+// deadline alone would be lost if the session cleared a deadline of its own at the same time.
+func (r *reader) interrupt() {
+	r.interrupted.Store(true)
+	_ = r.conn.SetReadDeadline(time.Unix(1, 0))
+}
+
 // await waits until the next message has begun to come.
 func (r *reader) await() error {
 	limit := r.idle
@@ -106,9 +117,12 @@ func (r *reader) await() error {
 	if err := r.hurry(false); err != nil {
 		return err
 	}
+	if r.interrupted.Load() {
+		return os.ErrDeadlineExceeded
+	}
 	var timer *time.Timer
 	if limit.within > 0 { // a future deadline would replace the past one of a server that closes
-		timer = time.AfterFunc(limit.within, func() { _ = r.conn.SetReadDeadline(time.Unix(1, 0)) })
+		timer = time.AfterFunc(limit.within, r.interrupt)
 	}
 	_, err := r.in.Peek(1)
 	if timer != nil && !timer.Stop() {
