@@ -209,13 +209,17 @@ func (b *browser) press(keys string, o ...chromedp.KeyOption) {
 	}
 }
 
-// await waits until an expression is true in the page.
+// await waits until an expression is true in the page. chromedp.Poll would use a cached execution
+// context, which right after a navigation can still be that of the previous page.
 func (b *browser) await(expression string) {
 	b.t.Helper()
-	poll := chromedp.Poll[bool](expression, chromedp.WithPollingTimeout(browserTime/4))
-	if _, err := chromedp.Run(b.ctx, poll); err != nil {
-		b.t.Fatalf("waiting for %s: %v; the page is\n%s", expression, err,
-			eval[string](b, "location.href + document.body.innerText"))
+	deadline := time.Now().Add(browserTime / 4)
+	for !eval[bool](b, expression) {
+		if time.Now().After(deadline) {
+			b.t.Fatalf("timed out waiting for %s; the page is\n%s", expression,
+				eval[string](b, "location.href + document.body.innerText"))
+		}
+		eval[any](b, "new Promise(requestAnimationFrame)")
 	}
 }
 
