@@ -151,6 +151,7 @@ func (a *admission) filter(_ p2p.IPeerSet, p p2p.Peer) error {
 		return errNoMember
 	}
 	p.Set(introductionKey, who)
+	go closeOnQuit(p, a.node.comet.Quit())
 	a.mu.Lock()
 	if from, ok := netip.AddrFromSlice(p.RemoteIP()); ok && len(a.newcomers[accounted(from)]) > 0 {
 		a.newcomers[accounted(from)] = a.newcomers[accounted(from)][1:]
@@ -163,6 +164,17 @@ func (a *admission) filter(_ p2p.IPeerSet, p p2p.Peer) error {
 	a.mu.Unlock()
 	time.Sleep(pause) // of the goroutine that has dialled
 	return nil
+}
+
+// closeOnQuit closes the connection of a peer that outlives CometBFT. Peers reconnect as soon as a
+// shutdown disconnects them, and CometBFT leaks the connections that arrive then. Until a ping
+// timed out, the peers would refuse the restarted node as a duplicate.
+func closeOnQuit(p p2p.Peer, quit <-chan struct{}) {
+	select {
+	case <-p.Quit():
+	case <-quit:
+		_ = p.CloseConn() // CometBFT may have closed it already.
+	}
 }
 
 // admits reports whether a peer may be connected.

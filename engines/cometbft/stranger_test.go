@@ -65,9 +65,9 @@ func (r *reader) answer(text string) {
 	}
 }
 
-// read connects to a validator and returns what came of it. name gets the ID of the peer, and
+// dial connects a reader to a validator, and returns its answers. name gets the ID of the peer, and
 // returns how it introduces itself.
-func read(t *testing.T, n *Node, name func(p2p.ID) string) string {
+func dial(t *testing.T, n *Node, name func(p2p.ID) string) <-chan string {
 	t.Helper()
 	key := &p2p.NodeKey{PrivKey: ed25519.GenPrivKey()}
 	info := n.comet.NodeInfo().(p2p.DefaultNodeInfo)
@@ -85,17 +85,11 @@ func read(t *testing.T, n *Node, name func(p2p.ID) string) string {
 	if err := lines.Start(); err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _, _ = lines.Stop(), transport.Close() }()
+	t.Cleanup(func() { _, _ = lines.Stop(), transport.Close() })
 	if err := lines.DialPeerWithAddress(n.comet.Switch().(*p2p.Switch).NetAddress()); err != nil {
-		return nothingCame
+		r.answer(nothingCame)
 	}
-	select {
-	case answer := <-r.answers:
-		return answer
-	case <-t.Context().Done():
-		t.Fatal(t.Context().Err())
-		return ""
-	}
+	return r.answers
 }
 
 // TestStrangers: who is no member gets no block from a validator and takes nobody's place, whatever
@@ -126,21 +120,21 @@ func TestStrangers(t *testing.T) {
 		},
 	}
 	for who, name := range names {
-		if got := read(t, n, name); got != nothingCame {
+		if got := <-dial(t, n, name); got != nothingCame {
 			t.Errorf("a stranger with %s gets %s", who, got)
 		}
 	}
 	if count := n.comet.Switch().Peers().Size(); count > 0 {
 		t.Errorf("%d strangers are connected", count)
 	}
-	if got := read(t, n, member); got != blockCame {
+	if got := <-dial(t, n, member); got != blockCame {
 		t.Errorf("a member gets %s", got)
 	}
 	liar := func(id p2p.ID) string {
 		n.admission.ban(id)
 		return member(id)
 	}
-	if got := read(t, n, liar); got != nothingCame {
+	if got := <-dial(t, n, liar); got != nothingCame {
 		t.Errorf("a member that has sent a wrong part of a state gets %s", got)
 	}
 }
