@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sync"
 	"testing"
+	"time"
 
 	"juno"
 	"juno/internal/query/eager"
@@ -158,17 +159,29 @@ func (w *world) checkNodes() {
 // report fails the test with a minimized script if a script fails.
 func report(t *testing.T, seed uint64, s script, run func(script) *failure) {
 	if failed := run(s); failed != nil {
-		s, failed = minimize(s, failed, *trialsMax, run)
+		s, failed = minimize(s, failed, trialBudget(t.Deadline()), run)
 		// The violation comes last, where the end of a shortened log still has it.
 		t.Fatalf("the minimized script:\n%s%v\nto repeat it: -metamorphic.seed %d "+
 			"-metamorphic.seeds 1", s, failed, seed)
 	}
 }
 
+// trialBudget returns a function that reports whether another run may minimize a script. Runs start
+// only in the first quarter of the remaining time, because a timeout would hide the failure.
+func trialBudget(deadline time.Time, limited bool) func() bool {
+	trials, end := 0, time.Now().Add(time.Until(deadline)/4)
+	return func() bool {
+		trials++
+		return trials <= *trialsMax && (!limited || time.Now().Before(end))
+	}
+}
+
 // minimize removes ever shorter ranges of steps while the script violates the same property.
-func minimize(s script, failed *failure, trials int, run func(script) *failure) (script, *failure) {
+func minimize(
+	s script, failed *failure, mayTry func() bool, run func(script) *failure,
+) (script, *failure) {
 	for size := len(s) / 2; size > 0; size /= 2 {
-		for end := len(s); end > 0 && trials > 0; end -= size {
+		for end := len(s); end > 0; end -= size {
 			start := max(end-size, 0)
 			kept := slices.DeleteFunc(slices.Clone(s[start:end]),
 				func(st step) bool { return !st.setup })
@@ -176,7 +189,9 @@ func minimize(s script, failed *failure, trials int, run func(script) *failure) 
 			if len(shorter) == len(s) || !shorter.decided() {
 				continue
 			}
-			trials--
+			if !mayTry() {
+				return s, failed
+			}
 			if again := run(shorter); again != nil && again.property == failed.property {
 				s, failed = shorter, again
 			}

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"juno"
 	"juno/dataset"
@@ -229,7 +230,12 @@ func TestMinimize(t *testing.T) {
 		}
 		return &failure{property: works}
 	}
-	if got, _ := minimize(s, run(s), 40, run); got.String() != culprit.String()+"\n" {
+	got, _ := minimize(s, run(s), trialBudget(time.Time{}, false), run)
+	if got.String() != culprit.String()+"\n" {
 		t.Errorf("got\n%swant only %s", got, culprit)
+	}
+	got, failed := minimize(s, run(s), trialBudget(time.Now(), true), run)
+	if len(got) != len(s) || failed.property != noDamage {
+		t.Errorf("at the deadline: %d steps and %v, want the original failure", len(got), failed)
 	}
 }
