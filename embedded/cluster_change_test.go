@@ -9,7 +9,9 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/recovery/salvage"
 	"juno/internal/test/testenv"
+	"juno/snapshot"
 	"juno/verify/files"
 )
 
@@ -229,10 +231,33 @@ func TestLostDiskIsReplacedByState(t *testing.T) {
 	w.openWithout(id)
 	w.settle()
 	w.close(id)
-	v, err := files.Directory(w.context(), w.places[id-1].Path, files.Options{})
-	if err != nil || !v.Verified() {
-		t.Errorf("verify node%d: %v, %+v", id, err, v)
+	// The snapshot is older than the membership that names its signer.
+	for _, path := range []string{w.places[id-1].Path, w.restoreDirectory(id)} {
+		v, err := files.Directory(w.context(), path, files.Options{})
+		if err != nil || !v.Verified() {
+			t.Errorf("verify %s: %v, %+v", path, err, v)
+		}
 	}
+}
+
+// restoreDirectory copies a node with a shortened log as juno restore does, and returns the path.
+func (w *town) restoreDirectory(id juno.NodeID) string {
+	w.t.Helper()
+	ctx, path := w.context(), filepath.Join(w.t.TempDir(), "copy")
+	source, err := salvage.Open(ctx, w.places[id-1].Path, w.nodes[0].cluster, func(string) {})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	defer source.Close()
+	source.IncludeBase()
+	_, err = ImportFrom(ctx, path, ImportOptions{}, func(to snapshot.Receiver) error {
+		_, err := salvage.Longest(ctx, []*salvage.Source{source}, to)
+		return err
+	})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return path
 }
 
 // replaceDisk gives a node that is down a new directory and another key, and waits until it votes.

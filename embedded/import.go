@@ -332,15 +332,15 @@ func (i *importer) finish() error {
 	if err := i.flush(); err != nil {
 		return err
 	}
+	if err := i.noteEpochs(); err != nil {
+		return err
+	}
 	if err := i.log.Close(); err != nil {
 		return err
 	}
 	i.log = nil
 	// The audit has verified the chain, so opening the log need not.
-	if err := held.Write(i.fsys, i.path, i.info.Cluster, i.info.Tip); err != nil {
-		return err
-	}
-	return i.noteEpochs()
+	return held.Write(i.fsys, i.path, i.info.Cluster, i.info.Tip)
 }
 
 func (i *importer) close() error {

@@ -56,12 +56,20 @@ func endsOfEpochs(dir *datadir.Directory, log *wal.Log) ([]juno.EpochChange, err
 	return append(all, logged...), err
 }
 
-// noteEpochs writes the file of epochs.
+// noteEpochs writes the file of epochs. It includes the epochs that end among the imported entries,
+// because a new node signs a snapshot that is older than the membership with its key.
 func (i *importer) noteEpochs() error {
-	if all := i.audit.Epochs(); len(all) > 0 {
-		return i.dir.NoteEpochs(all)
+	logged, err := loggedEpochs(i.log)
+	if err != nil {
+		return err
 	}
-	return nil
+	all := slices.Clip(i.audit.Epochs())
+	for _, e := range logged {
+		if int(e.Certificate.Term.Epoch()) == len(all) {
+			all = append(all, e)
+		}
+	}
+	return i.dir.NoteEpochs(all)
 }
 
 // promisesAt returns the records of the only voter whose log ends with a certificate, which may be
