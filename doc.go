@@ -1,5 +1,21 @@
-// Package juno defines the types that all packages of the Juno ledger share, with their canonical
-// encodings, hashes and signatures.
+// Package juno defines the values that an application exchanges with a Juno ledger, and the
+// canonical encodings, hashes and signatures that all of Juno's packages share.
+//
+// # Writing an application
+//
+// An application imports this package for its types, and one or two of these:
+//
+//   - [juno/embedded] opens a ledger directory in the application's own process.
+//   - [juno/client] connects to a cluster.
+//   - [juno/datadir] creates a ledger directory.
+//   - [juno/verify] checks a receipt without access to the ledger.
+//
+// A payment is a [JournalEntry] of two or more [Posting] values, each with an exact [Amount] (see
+// [ParseAmount]). A [Hold] reserves funds for a later payment. The ledger returns a [PostedEntry],
+// or a [RefusalError] with a [Code]. A [BalanceQuery] reads balances, and a [Query] runs SQL and
+// returns [Rows]. docs/CLIENTS.md has examples.
+//
+// The sections below are for authors of verifiers, and for Juno's maintainers.
 //
 // # Concepts
 //
@@ -43,26 +59,26 @@
 // A [Decoder] refuses everything that the encoder would not have written: longer forms, other
 // versions, numbers and lengths beyond their limits, trailing bytes, booleans other than 0 and 1,
 // and text that is not UTF-8. Lengths are checked before memory is allocated. Bytes that are the
-// payload of an entry, or are signed, begin with a version.
+// payload of an entry, or are signed, begin with a version; docs/FORMATS.md lists the versions.
 //
-//	what          layout at          payload of, or read by     version
-//	Entry         AppendEntry        Decoder.Entry              (the log's)
-//	EntryHeader   AppendEntryHeader  Decoder.EntryHeader        (49 bytes)
-//	Pos           AppendPos          Decoder.Pos                (40 bytes)
-//	Command       Command            EntryCommand               1
-//	BatchHead     BatchHead          EntryBatchHead             1, 2
-//	KeyOp         KeyOp              EntryKeyOp                 1, 2
-//	ConfigChange  ConfigChange       EntryConfig                1, 2
-//	ModeChange    ModeChange         EntryMode                  1 to 3
-//	Genesis       AppendGenesis      ParseGenesis               1 to 3
-//	EpochConfig   AppendConfig       Decoder.Config             1
-//	KeyRecord     AppendKeyRecord    Decoder.KeyRecord          (the reader's)
-//	Vote          Vote.Body          Decoder.SignedVote         1
-//	Certificate   AppendCertificate  Decoder.Certificate        1
-//	Result        AppendResult       Decoder.Result             1
-//	Answer        Answer             Decoder.Answer             1
-//	Amount        AppendAmount       Decoder.Amount             (one form for ever)
-//	Receipt       FormatReceipt      ParseReceipt               "juno receipt 1"
+//	what          layout at          payload of, or read by
+//	Entry         AppendEntry        Decoder.Entry
+//	EntryHeader   AppendEntryHeader  Decoder.EntryHeader
+//	Pos           AppendPos          Decoder.Pos
+//	Command       Command            EntryCommand
+//	BatchHead     BatchHead          EntryBatchHead
+//	KeyOp         KeyOp              EntryKeyOp
+//	ConfigChange  ConfigChange       EntryConfig
+//	ModeChange    ModeChange         EntryMode
+//	Genesis       AppendGenesis      ParseGenesis
+//	EpochConfig   AppendConfig       Decoder.Config
+//	KeyRecord     AppendKeyRecord    Decoder.KeyRecord
+//	Vote          Vote.Body          Decoder.SignedVote
+//	Certificate   AppendCertificate  Decoder.Certificate
+//	Result        AppendResult       Decoder.Result
+//	Answer        Answer             Decoder.Answer
+//	Amount        AppendAmount       Decoder.Amount
+//	Receipt       FormatReceipt      ParseReceipt
 //
 // The payload of [EntryTermStart] is the hash of the proof that its leader was elected; that of
 // [EntryNoop] is empty.
