@@ -120,7 +120,7 @@ func (c *EpochConfig) Check() error {
 		return fmt.Errorf("membership: %d of %d admins can never sign",
 			c.AdminThreshold, len(c.Admins))
 	case c.voterIndex(c.FirstLeader) < 0:
-		return fmt.Errorf("membership: first leader %s is no voter", c.FirstLeader)
+		return fmt.Errorf("membership: first leader %s is not a voter", c.FirstLeader)
 	case c.CheckpointEvery == 0:
 		return fmt.Errorf("membership: checkpoints every 0 entries")
 	case !sortedMembers(c.Voters) || !sortedMembers(c.Observers) || !c.sortedAdmins():
@@ -309,7 +309,7 @@ func Demote(id NodeID) ConfigEdit {
 	return func(next *EpochConfig) error {
 		m, voting, ok := next.Member(id)
 		if !ok || !voting {
-			return fmt.Errorf("demote %s: it is no voter", id)
+			return fmt.Errorf("demote %s: it is not a voter", id)
 		}
 		next.Voters = withoutMember(next.Voters, id)
 		next.Observers = insertMember(next.Observers, m)

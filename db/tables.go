@@ -7,7 +7,7 @@ import (
 	"juno/db/sql"
 )
 
-// Tables are what other rooms know and SQL shows. Every function may be nil; the table is empty
+// Tables are what other packages know and SQL shows. Every function may be nil; the table is empty
 // then. The rows that they return are the ledger's to change.
 type Tables struct {
 	// Nodes returns what this node knows of the members now. Only members are shown.

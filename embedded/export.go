@@ -154,7 +154,7 @@ func (l *Ledger) export(
 	}
 	info.From, info.To = info.State+1, certified+1
 	if info.To < info.From || info.To == 1 {
-		return info, errors.New("export: nothing is final yet")
+		return info, errors.New("export: no entry is committed yet")
 	}
 	epochs, err := l.epochsBefore(info.To)
 	if err != nil {

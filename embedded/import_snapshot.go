@@ -31,7 +31,7 @@ func newStateFiller(ctx context.Context, dir string, m *snapshot.Manifest) *stat
 				}
 			}
 			if !f.ended {
-				yield(snapshot.Element{}, errors.New("the carrier was not complete"))
+				yield(snapshot.Element{}, errors.New("the export file is incomplete"))
 			}
 		}, func([]byte) (juno.KeyID, juno.Signature) { return m.Key, m.Signature })
 		f.made = made

@@ -2,7 +2,7 @@
 // connects it to the other members and to clients over ZeroMQ or TLS (packages cluster/zmq and
 // cluster/tls), and answers clients (package cluster/rpc).
 //
-// It is a room of its own, beside embedded, because who embeds a ledger needs no network.
+// It is separate from package embedded, because an embedded ledger needs no network.
 //
 // # Guarantees
 //

@@ -138,13 +138,13 @@ func newFrameReader(r io.Reader) (*frameReader, error) {
 		if err := newer.Format(name, newest); err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrCorrupt, err)
 		}
-		return nil, fmt.Errorf("%w: not a Juno carrier: it begins with %q, want %q", ErrCorrupt,
+		return nil, fmt.Errorf("%w: not a Juno export: it begins with %q, want %q", ErrCorrupt,
 			magic, carrierMagic)
 	}
 	buffered := bufio.NewReader(r)
 	checkpoints, err := readCheckpoints(buffered)
 	if err != nil {
-		return nil, fmt.Errorf("%w: carrier before its contents: %w", ErrCorrupt, err)
+		return nil, fmt.Errorf("%w: export before its contents: %w", ErrCorrupt, err)
 	}
 	z, err := zstd.NewReader(buffered, zstd.WithDecoderMaxWindow(windowBytesMax),
 		zstd.WithDecoderConcurrency(1))
@@ -160,7 +160,7 @@ func newFrameReader(r io.Reader) (*frameReader, error) {
 func (r *frameReader) close() { r.zstd.Close() }
 
 func (r *frameReader) corrupt(format string, args ...any) error {
-	return fmt.Errorf("%w: carrier at byte %d of its contents: %w", ErrCorrupt, r.offset,
+	return fmt.Errorf("%w: export at byte %d of its contents: %w", ErrCorrupt, r.offset,
 		fmt.Errorf(format, args...))
 }
 

@@ -161,7 +161,7 @@ func (m *ProvenMembership) checkReadings(r *juno.QueryReceipt) ([]juno.NodeID, e
 	for i := range r.Readings {
 		by := &r.Readings[i]
 		if _, votes := m.config.Voter(by.Node); !votes { // rule: reading-voter
-			return nil, fmt.Errorf("%s is no voter of epoch %d", by.Node, m.config.Epoch)
+			return nil, fmt.Errorf("%s is not a voter of epoch %d", by.Node, m.config.Epoch)
 		}
 		if by.Term.Epoch() != m.config.Epoch { // rule: reading-epoch
 			return nil, fmt.Errorf("%s signed in epoch %d, the receipt proves epoch %d", by.Node,

@@ -1,4 +1,4 @@
-// Package vfs is the file system as the rooms that write files see it: the real one, one in
+// Package vfs is the file system as the packages that write files see it: the real one, one in
 // memory that can lose power, and a wrapper that makes either of them fail.
 //
 // # Concepts

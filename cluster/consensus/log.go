@@ -286,7 +286,7 @@ func cutAt(entries []juno.Entry, bytesMax int) int {
 }
 
 // errFinal reports a chain that contradicts the commit index.
-var errFinal = errors.New("contradicts what is final")
+var errFinal = errors.New("contradicts a committed entry")
 
 // refusedEntry reports an entry that the validator refuses.
 type refusedEntry struct {

@@ -154,7 +154,7 @@ func (c *outbound) handshake(conn net.Conn) (Channel, error) {
 func (c *outbound) refused() error {
 	release := ""
 	if c.Hello.Signature != (juno.Signature{}) {
-		release = " Releases up to ddd072e refuse every key of an agent or another external signer."
+		release = " Releases up to 0.2.0 refuse every key of an agent or another external signer."
 	}
 	return fmt.Errorf("%w: the node refused key %s; is it the key of a member or of a registered "+
 		"client there?%s", wire.ErrNotAdmitted, c.Hello.Key.ID(), release)

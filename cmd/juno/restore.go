@@ -192,7 +192,7 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 }
 
 // unprovenExportAdvice is for an export in which nothing is wrong, and whose state lacks a proof.
-const unprovenExportAdvice = "Default exports of clusters of release 5d3b088 are like this. " +
+const unprovenExportAdvice = "Default exports of clusters of release 0.1.0 are like this. " +
 	"Export again from an upgraded node. If this file is all you have and you trust its source: " +
 	"juno snapshot import --trust-state"
 

@@ -159,7 +159,7 @@ func (d decoder) rest() int { return d.Rest() }
 
 func (d decoder) value(depth int) Value {
 	if depth > valueDepthMax+2 { // effects have options around values
-		d.Fail("values within values beyond %d", valueDepthMax)
+		d.Fail("values are nested more than %d deep", valueDepthMax)
 		return Unit{}
 	}
 	switch tag := d.U8(); tag {

@@ -15,7 +15,7 @@ import (
 )
 
 // result hands one value to SQLite: a column of a table or the value of a function. It is the
-// hottest code of the room: nothing here allocates.
+// hottest code of the package: nothing here allocates.
 type result struct {
 	tls     *libc.TLS
 	context uintptr

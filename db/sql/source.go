@@ -6,7 +6,7 @@ import (
 	"juno"
 )
 
-// Source is the ledger as the tables read it; the db room implements it. All methods may be
+// Source is the ledger as the tables read it; package db implements it. All methods may be
 // called from many goroutines at once. Nothing behind this port ever writes.
 //
 // The engine pins one log index per statement: it calls Head once, opens a View there, and one

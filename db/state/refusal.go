@@ -7,7 +7,7 @@ import (
 	"juno"
 )
 
-// Codes of refusals that the vocabulary does not name, because only this room gives them.
+// Codes of refusals that the vocabulary does not name, because only this package gives them.
 const (
 	CodeUsed   juno.Code = "E-USED" // the request id was used before, or is too old to know
 	CodeDivide juno.Code = "E-DIV0" // (% n 0) as an argument of #transfer

@@ -44,7 +44,7 @@ func (p *Program) Run(ctx context.Context, c Console, args []string) ExitCode {
 	return Code(err, p.Unknown...)
 }
 
-// Call runs a verb as part of another one: its error is returned and not printed.
+// Call runs a subcommand as part of another one: its error is returned and not printed.
 func (p *Program) Call(ctx context.Context, c Console, args ...string) error {
 	_, err := p.call(ctx, c, args)
 	return err

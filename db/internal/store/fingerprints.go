@@ -97,7 +97,7 @@ func (l *tableList) events() fileEvents {
 
 var (
 	errOtherTable  = errors.New("it is not the table that was written under this name")
-	errOldManifest = errors.New("it is older than the store, or of another one")
+	errOldManifest = errors.New("it is older than the store, or belongs to another store")
 )
 
 // checkFingerprints returns an error for a file that is not the recorded one. Badger is not running

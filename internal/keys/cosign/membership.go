@@ -144,7 +144,7 @@ func (p *Party) Review(r Request, file string, payload []byte) (*Change, error) 
 	}
 	before := p.all.Of(epoch - 1).Config()
 	if begun.Previous != before.Hash() {
-		return nil, fmt.Errorf("%s does not follow epoch %d of this ledger: it is of another one",
+		return nil, fmt.Errorf("%s does not follow epoch %d: it belongs to another ledger",
 			file, before.Epoch)
 	}
 	var key juno.PublicKey

@@ -59,7 +59,7 @@ func TestReviewRefusesWhatItCannotCheck(t *testing.T) {
 	p, asked := newParty(t), Request{Action: NodeRemove, Node: 2}
 	for why, alter := range map[string]func(*juno.ConfigChange){
 		"cannot be checked":     func(c *juno.ConfigChange) { c.Next.Epoch++ },
-		"it is of another one":  func(c *juno.ConfigChange) { c.Previous[0]++ },
+		"to another ledger":     func(c *juno.ConfigChange) { c.Previous[0]++ },
 		"holds no change":       func(c *juno.ConfigChange) { c.Next.Epoch = 0 },
 		"is no administrator's": func(c *juno.ConfigChange) { c.Approvals[0].Key[0]++ },
 		"bad signature":         func(c *juno.ConfigChange) { c.Approvals[0].Signature[0]++ },

@@ -303,7 +303,7 @@ func (r *resolver) failName(e *parse.Expr, sc *scope) {
 	}
 	hint = cmp.Or(hint, parse.Nearest(last.Text, names))
 	if last.Quoted && hint == "" {
-		hint = "text stands in 'single quotes'"
+		hint = "write a string in 'single quotes'"
 	}
 	r.fail(stateNoColumn, e.Start, hint, r.wording("no such column: %.80s", format), shown)
 }
