@@ -31,7 +31,7 @@ var ErrAmountRange = errors.New("amount out of range: more than 512 bits")
 var ErrDivideByZero = errors.New("amount: division by zero")
 
 // Amount is an exact rational number in lowest terms. The zero value is 0. Amounts are values:
-// no method changes its receiver. Compare with Equal or Cmp, never with ==.
+// only unmarshalling changes one. Compare with Equal or Cmp, never with ==.
 //
 // Numbers that fit int64/int64 cost no allocation, nor does arithmetic on them as long as the
 // result and the products on the way to it fit too; larger ones are held as a big.Rat.

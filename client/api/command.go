@@ -18,6 +18,18 @@ func (c Command) Text() (string, error) {
 	return c.write.Command().Text, nil
 }
 
+// MarshalText returns the result of Text, so a command is a string in JSON.
+func (c Command) MarshalText() ([]byte, error) {
+	text, err := c.Text()
+	return []byte(text), err
+}
+
+// UnmarshalText reads a command as the function Text does, and returns the error of an invalid one.
+func (c *Command) UnmarshalText(text []byte) error {
+	*c = Text(string(text))
+	return c.write.Err()
+}
+
 // Post posts a journal entry.
 func Post(entry juno.JournalEntry) Command { return Command{typed.Post(entry)} }
 
