@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/storage/halt"
 	"juno/objects"
 )
 
@@ -47,6 +48,8 @@ type Options struct {
 	lastHeld datadir.Archived // the last result of Held
 	archiver bool             // Update was called, so Held may write too
 
+	recordedHalt halt.State
+
 	listing listing
 	// fitting is how many entries a part of this round has, once a longer one had too many bytes.
 	fitting juno.Index
@@ -72,6 +75,9 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 		return last, err
 	}
 	if err := o.continues(at, certified); err != nil {
+		return last, err
+	}
+	if err := o.recordHalt(ctx); err != nil {
 		return last, err
 	}
 	if err := o.recordWriters(ctx, last, certified); err != nil {

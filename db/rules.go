@@ -26,3 +26,16 @@ func (l *Ledger) ProtectNonce(ctx context.Context) (uint64, error) {
 	}
 	return state.ProtectNonce(l.store.StateAt(at))
 }
+
+// Mode returns the mode that the applied entries have set.
+func (l *Ledger) Mode(ctx context.Context) (state.Mode, error) {
+	at := l.Applied()
+	if err := l.projector.await(ctx, at); err != nil {
+		return state.Mode{}, err
+	}
+	value, err := l.store.StateAt(at).Get([]byte{byte(state.KindMode)})
+	if err != nil {
+		return state.Mode{}, err
+	}
+	return state.ParseMode(value)
+}

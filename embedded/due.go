@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"context"
 	"time"
 
 	"juno"
@@ -35,6 +36,9 @@ func (l *Ledger) rehearseDeadlines(visit func([]state.Write) bool) error {
 	}
 	if m := l.Membership(); len(m.Voters) > 1 || m.Voters[0].ID != l.id {
 		return nil
+	}
+	if halted, _, err := l.Halted(context.Background()); halted || err != nil {
+		return err
 	}
 	h, err := state.NewMachine().Rehearse(l.db().State(), &juno.KeyRecord{}, 0)
 	if err != nil {

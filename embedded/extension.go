@@ -10,6 +10,7 @@ import (
 	"juno/internal/known"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/executor"
+	"juno/internal/storage/halt"
 	"juno/internal/sys/optional"
 	"juno/snapshot"
 	"juno/verify"
@@ -173,6 +174,7 @@ func (x *extension) appendTo(log *wal.Log, alone bool) error {
 		if b, err = x.stagedBatch(from, alone); err != nil {
 			return err
 		}
+		halt.Keep(log, b.Records)
 		b.Truncate, b.TruncateTo = log.LastIndex() >= from, from-1
 		from = b.Tip.Index + 1
 		for ; len(checkpoints) > 0 && checkpoints[0].Index < from; checkpoints = checkpoints[1:] {

@@ -385,6 +385,9 @@ func (l *Ledger) startNode(o *Options) error {
 	if err := l.checkResume(o.Resume, prefix); err != nil {
 		return err
 	}
+	if err := l.inheritHalt(prefix); err != nil {
+		return err
+	}
 	if err := l.guard.Begin(l.log.wal().LastIndex(), o.Resume != nil); err != nil {
 		return err
 	}

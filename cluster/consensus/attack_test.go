@@ -59,6 +59,7 @@ func signedMessages() []Message {
 		&Checkpoint{Checkpoint: juno.Checkpoint{Node: 2, Index: 10}},
 		&Leave{Node: 2, Reason: LeaveState},
 		&notice{term: 1, leader: 2},
+		&haltReport{node: 2, nonce: 1},
 	}
 }
 

@@ -63,7 +63,8 @@ type Core struct {
 	timers         timers
 	sync           syncing
 	checkpoints    checkpointState
-	lastHalt       *Halt               // the halt obeyed last, unless that was before a restart
+	lastHalt       *Halt               // the order in force, if this process has received it
+	reportedHalts  []uint64            // highest number that each voter has reported
 	accused        map[accusation]bool // in the present epoch; never iterated
 	recall         recall
 	repair         repairing
@@ -165,6 +166,8 @@ func (c *Core) step(in Message) error {
 		return c.stepLeave(m)
 	case *Halt:
 		return c.stepHalt(m)
+	case *haltReport:
+		return c.stepHaltReport(m)
 	case *Revolution:
 		return c.stepRevolution(m)
 	case *notice:
@@ -195,6 +198,9 @@ func (c *Core) Tick(now juno.Millis) {
 	c.tickTimers()
 	if c.ticks%c.limits.HeartbeatTicks == 0 {
 		c.heartbeat()
+	}
+	if c.ticks%c.limits.ElectionTicks == 0 {
+		c.reportHalt(c.epoch.peers...)
 	}
 	c.tickSync()
 	c.propose()

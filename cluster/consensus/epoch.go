@@ -153,6 +153,7 @@ func (c *Core) openRound0() {
 func (c *Core) resetPeers() {
 	c.requestedTerms = make([]juno.Term, len(c.epoch.voters))
 	c.votes = make([]voterVotes, len(c.epoch.voters))
+	c.reportedHalts = make([]uint64, len(c.epoch.voters))
 	c.repair.passes = nil
 	c.sync.peers = make([]peerRequest, len(c.epoch.peers))
 	c.sync.fragments, c.sync.lagging, c.sync.source = nil, 0, source{}

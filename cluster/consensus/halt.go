@@ -78,15 +78,19 @@ func (c *Core) stepHalt(h *Halt) error {
 		c.supersede(h.Change)
 		return nil
 	}
-	c.setMode(true, h.Change.Nonce)
+	c.obeyHalt(h.Change.Nonce)
 	c.lastHalt = h
-	if c.role == Leader && c.hasCommandsInFlight() {
-		c.requestTerm(c.hard.Term+1, CauseHalt) // see refuseWhileHalted
-	}
 	if len(c.epoch.peers) > 0 {
 		c.sendAfter(c.epoch.peers, h, false) // it acknowledges the halt, so it waits for the disk
 	}
 	return nil
+}
+
+func (c *Core) obeyHalt(nonce uint64) {
+	c.setMode(true, nonce)
+	if c.role == Leader && c.hasCommandsInFlight() {
+		c.requestTerm(c.hard.Term+1, CauseHalt) // see refuseWhileHalted
+	}
 }
 
 // refuseWhileHalted refuses commands on a halted node. It sends the halt to the leader, which may
@@ -120,7 +124,7 @@ func (c *Core) checkAdmins(all []juno.Approval) error {
 }
 
 func (c *Core) setMode(halted bool, nonce uint64) {
-	c.hard.Halted, c.hard.ModeNonce = halted, nonce
+	c.hard.Halted, c.hard.ModeNonce, c.lastHalt = halted, nonce, nil
 	c.out.dirtyHard = true
 }
 

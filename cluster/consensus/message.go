@@ -30,7 +30,7 @@ var kindNames = [...]string{
 	KindTermChange: "term-change", KindNewTerm: "new-term", KindAppend: "append",
 	KindVote: "vote", KindSyncRequest: "sync-request", KindSyncReply: "sync-reply",
 	KindCheckpoint: "checkpoint", KindEvidence: "evidence", KindLeave: "leave", KindHalt: "halt",
-	KindRevolution: "revolution", kindNotice: "notice",
+	KindRevolution: "revolution", kindNotice: "notice", kindHaltReport: "halt-report",
 }
 
 // String returns the name that traces show.
@@ -43,7 +43,7 @@ func (k MessageKind) String() string {
 
 // Message is a message between nodes about consensus. The types are TermChange, NewTerm, Append,
 // Vote, SyncRequest, SyncReply, Checkpoint, Evidence, Leave, Halt and Revolution, all by pointer,
-// and the notice of a large batch, which only the core reads.
+// and the notice of a large batch and the report of a halt, which only the core reads.
 type Message interface {
 	// Kind returns the kind of the message.
 	Kind() MessageKind
@@ -171,6 +171,7 @@ var decoders = [...]func(*juno.Decoder) Message{
 	KindSyncRequest: decodeSyncRequest, KindSyncReply: decodeSyncReply,
 	KindCheckpoint: decodeCheckpoint, KindEvidence: decodeEvidence, KindLeave: decodeLeave,
 	KindHalt: decodeHalt, KindRevolution: decodeRevolution, kindNotice: decodeNotice,
+	kindHaltReport: decodeHaltReport,
 }
 
 // Decode reads exactly what Encode wrote and rejects everything else. The message aliases b. Its
@@ -222,6 +223,8 @@ func Describe(m Message) string {
 		return fmt.Sprintf("leave of %d: %s", m.Node, m.Reason)
 	case *Halt:
 		return fmt.Sprintf("halt %d", m.Change.Nonce)
+	case *haltReport:
+		return fmt.Sprintf("halt report of %d: halt %d", m.node, m.nonce)
 	case *Revolution:
 		return fmt.Sprintf("revolution against %d in %s", m.Leader, m.Term)
 	case *notice:

@@ -279,7 +279,7 @@ func (c *Core) stateRecords() {
 		if c.commit.Index > o.durable { // a hint must not point beyond what a crash leaves
 			c.hard.Committed, _ = c.posAt(o.durable)
 		}
-		o.records = append(o.records, c.hard.record())
+		o.records = append(o.records, c.hard.Record())
 	}
 	if o.dirtyAccepted {
 		o.records = append(o.records, c.accepted.record())

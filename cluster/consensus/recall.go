@@ -60,7 +60,8 @@ var errRecalling = errors.New("this node does not know yet what it has signed")
 
 // heedsWhileRecalling reports messages that cannot make the node forget even more.
 func heedsWhileRecalling(k MessageKind) bool {
-	return k == KindSyncRequest || k == KindSyncReply || k == KindHalt || k == KindLeave
+	return k == KindSyncRequest || k == KindSyncReply || k == KindHalt || k == kindHaltReport ||
+		k == KindLeave
 }
 
 // mayNotSign reports whether the node may not sign anything yet that binds it: it does not know

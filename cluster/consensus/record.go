@@ -64,7 +64,8 @@ const (
 	hardStateFinal     = 16
 )
 
-func (h *HardState) record() juno.Record {
+// Record returns the record of the log that ParseHardState reads.
+func (h *HardState) Record() juno.Record {
 	flags := byte(0)
 	if h.EverLed {
 		flags |= hardStateLed
@@ -329,6 +330,8 @@ func messageEpoch(m Message) uint32 {
 		return m.Term.Epoch()
 	case *Append:
 		return m.Term.Epoch()
+	case *haltReport:
+		return m.epoch
 	case *notice:
 		return m.term.Epoch()
 	case *SyncRequest:

@@ -237,5 +237,5 @@ func AloneRecords(proof *juno.QuorumCertificate) []juno.Record {
 		Rank: proof.Rank(), Pos: proof.Pos,
 		Certificate: proof,
 	}
-	return []juno.Record{hard.record(), accepted.record(), high.record()}
+	return []juno.Record{hard.Record(), accepted.record(), high.record()}
 }

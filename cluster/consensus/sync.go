@@ -191,6 +191,7 @@ func (c *Core) stepSyncRequest(m *SyncRequest) error {
 		return fmt.Errorf("sync request of %s: one was answered in this tick", m.Node)
 	}
 	c.noteRequest(m)
+	c.reportHalt(m.Node) // a node that starts or returns must know it before it takes commands
 	if m.BytesMax == 0 {
 		c.answerRecall(m)
 		return nil

@@ -106,6 +106,7 @@ func samples() map[string]Message {
 			AppendHeader: testAppendHeader(2), Entries: testEntries(2),
 			Election: testElection(),
 		},
+		"halt-report":      &haltReport{node: 2, epoch: 1, nonce: 7, signed: testSigned(3)},
 		"notice":           &notice{term: 9, leader: 2, after: 7, signed: testSigned(3)},
 		"append-heartbeat": &Append{AppendHeader: testAppendHeader(0)},
 		"sync-request": &SyncRequest{
@@ -281,8 +282,8 @@ func recordSamples() []juno.Record {
 		ModeNonce: 300, Committed: testPos(2),
 	}
 	return []juno.Record{
-		hard.record(), (&HardState{}).record(),
-		(&HardState{Halted: true, ModeNonce: juno.FinalNonce, FinalHalt: "order"}).record(),
+		hard.Record(), (&HardState{}).Record(),
+		(&HardState{Halted: true, ModeNonce: juno.FinalNonce, FinalHalt: "order"}).Record(),
 		(&Accepted{Term: 3, Pos: testPos(4)}).record(),
 		(&HighQC{
 			Rank: juno.Rank{Term: juno.TermOf(1, 2), Index: 7}, Pos: testPos(7),
@@ -302,7 +303,7 @@ func rewriteRecord(r juno.Record) (juno.Record, error) {
 	switch r.Kind {
 	case juno.RecordHardState:
 		h, err := ParseHardState(r.Bytes)
-		return h.record(), err
+		return h.Record(), err
 	case juno.RecordAccepted:
 		a, err := ParseAccepted(r.Bytes)
 		return a.record(), err

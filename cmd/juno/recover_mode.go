@@ -30,7 +30,7 @@ func (m *recoveryMode) choose(
 	ctx context.Context, c cli.Console, best *successor.Source, all []*successor.Source,
 ) (o overdue, err error) {
 	mode := successor.ModeOf(best, all)
-	mode.Halted, mode.HoldDeadlines = mode.Halted && !m.resume, mode.HoldDeadlines || m.hold
+	mode.HoldDeadlines = mode.HoldDeadlines || m.hold
 	var refusal error
 	err = best.Inspect(ctx, func(l *embedded.Ledger) (err error) {
 		if mode.HoldDeadlines {
@@ -39,6 +39,7 @@ func (m *recoveryMode) choose(
 		o, err = findOverdue(ctx, l)
 		return err
 	})
+	mode.Halted = successor.ModeOf(best, all).Halted && !m.resume
 	switch {
 	case refusal != nil:
 		return o, refusal

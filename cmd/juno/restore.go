@@ -263,6 +263,9 @@ func (r *restored) print(c cli.Console) {
 	if r.Tip.Index > 0 {
 		fmt.Fprintf(c.Out, "entry %d was committed at %s\n", r.Tip.Index, r.time)
 	}
+	if r.Halted {
+		fmt.Fprintln(c.Err, "note: the ledger is halted, and the copy stays so until juno resume")
+	}
 	r.overdue.print(c.Out)
 	r.printNext(c)
 }

@@ -6,62 +6,62 @@ import (
 	"os"
 
 	"juno"
-	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/recovery"
 	"juno/internal/recovery/salvage"
-	"juno/internal/storage/copymark"
+	"juno/internal/storage/halt"
+	"juno/objects"
 	"juno/snapshot"
 	"juno/vfs"
-	"juno/wal"
 )
 
 // ModeOf returns the mode in which the sources say that a successor after the best one should
-// begin. A halt takes effect without consensus, so it is in no log, and only directories know of
-// it.
+// begin. It knows of a resume that only the entries have once their source is inspected.
 func ModeOf(best *Source, all []*Source) recovery.Mode {
-	mode, newest := recovery.Mode{}, uint64(0)
+	mode, newest := recovery.Mode{}, halt.State{}
 	for _, s := range all {
-		if s.modeNonce > newest && s.modeNonce != juno.FinalNonce {
-			mode.Halted, newest = s.mode.Halted, s.modeNonce
-		}
-		if s.Pos == best.Pos && s.mode.Rewound {
-			mode.Rewound, mode.HoldDeadlines = true, mode.HoldDeadlines || s.mode.HoldDeadlines
+		newest = newest.Or(s.halt)
+		if s.Pos == best.Pos && s.notes.Rewound {
+			mode.Rewound, mode.HoldDeadlines = true, mode.HoldDeadlines || s.notes.HoldDeadlines
 		}
 	}
+	mode.Halted = newest.Halted
 	return mode
 }
 
-// modeOfDirectory returns what a directory says of its mode, and the number of its newest halt or
-// resume.
-func modeOfDirectory(dir *datadir.Directory, log *wal.Log) (recovery.Mode, uint64) {
-	notes := copymark.Read(vfs.OS{}, dir.Path)
-	hard := consensus.HardState{Halted: notes.Halt != 0, ModeNonce: notes.Halt}
-	if r, ok := log.Newest(juno.RecordHardState); ok && !hard.Halted {
-		hard, _ = consensus.ParseHardState(r.Bytes) // one that cannot be read knows of no halt
+// HaltOf returns what a directory or an archive records of a ledger's halts. An export records
+// nothing, and the reader of a source's entries reports its failures.
+func HaltOf(ctx context.Context, source string, ledger juno.ClusterID) (s halt.State) {
+	dir, err := datadir.Open(source)
+	if err != nil {
+		if store, err := objects.Open(source, vfs.OS{}); err == nil {
+			s, _ = halt.InArchive(ctx, store, ledger)
+		}
+		return s
 	}
-	return recovery.Mode{
-		Halted: hard.Halted, HoldDeadlines: notes.HoldDeadlines, Rewound: notes.Rewound,
-	}, hard.ModeNonce
-}
-
-// HaltOf returns the number of the halt that is in force in a directory; 0 if none is.
-func HaltOf(dir *datadir.Directory) uint64 {
+	if dir.Genesis.ID() != ledger {
+		return s
+	}
 	log, err := salvage.OpenLogEnd(dir)
 	if err != nil {
-		return 0
+		return s
 	}
 	defer log.Close()
-	if mode, nonce := modeOfDirectory(dir, log); mode.Halted {
-		return nonce
-	}
-	return 0
+	return halt.InDirectory(vfs.OS{}, dir.Path, log)
 }
 
-// Inspect calls f with the committed state of a source. An export or an archive is restored to a
-// temporary directory for that.
-func (s *Source) Inspect(ctx context.Context, f func(*embedded.Ledger) error) error {
+// Inspect calls inspect with the committed state of a source. An export or an archive is restored
+// to a temporary directory for that.
+func (s *Source) Inspect(ctx context.Context, inspect func(*embedded.Ledger) error) error {
+	f := func(l *embedded.Ledger) error {
+		_, number, err := l.Halted(ctx) // a successor inherits a logged halt without being told
+		if err != nil {
+			return err
+		}
+		s.halt = s.halt.Or(halt.State{Number: number})
+		return inspect(l)
+	}
 	if _, err := datadir.Open(s.Source); err == nil {
 		l, err := embedded.OpenReader(s.Source, embedded.Options{Context: ctx})
 		if err != nil {

@@ -14,6 +14,8 @@ import (
 	"juno/datadir"
 	"juno/internal/recovery"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/halt"
 	"juno/objects"
 	"juno/snapshot"
 	"juno/verify/files"
@@ -30,9 +32,8 @@ type Source struct {
 	// there is none after the head. TailLost says that it may have had still later ones.
 	Damaged  juno.Index
 	TailLost bool
-	// mode is what a directory says of itself, and modeNonce numbers its newest halt or resume.
-	mode      recovery.Mode
-	modeNonce uint64
+	notes    copymark.Notes // of a directory
+	halt     halt.State
 	// read shows the history up to the head to a receiver.
 	read func(ctx context.Context, to snapshot.Receiver) error
 }
@@ -119,6 +120,9 @@ func (o *opening) archive(ctx context.Context) (*Source, error) {
 	})
 	if errors.Is(err, archive.ErrNone) {
 		return nil, salvage.NoSource{Ledger: o.g.ID()}
+	}
+	if err == nil {
+		s.halt, err = halt.InArchive(ctx, store, o.g.ID())
 	}
 	return s, err
 }

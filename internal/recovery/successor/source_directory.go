@@ -13,9 +13,12 @@ import (
 	"juno/datadir"
 	"juno/internal/recovery"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/halt"
 	"juno/internal/storage/walport"
 	"juno/snapshot"
 	"juno/verify"
+	"juno/vfs"
 	"juno/wal"
 )
 
@@ -108,7 +111,8 @@ func (o *opening) stretch(
 		return nil, err
 	}
 	s := &Source{Start: log.after, Held: log.last, TailLost: log.TailLost()}
-	s.mode, s.modeNonce = modeOfDirectory(dir, log.Log)
+	s.notes = copymark.Read(vfs.OS{}, dir.Path)
+	s.halt = halt.InDirectory(vfs.OS{}, dir.Path, log.Log)
 	if s.Head, err = recovery.Prove(o.g, claim); err != nil {
 		return nil, err
 	}

@@ -18,5 +18,6 @@ type State interface {
 var Borrow func(from, to string) (State, error)
 
 // OpenLog is embedded.OpenReader, given embedded.Options, for a ledger that opens no state. It has
-// the methods of archive.Ledger, and Refresh, Head, Directory, Membership, NodeID and Close.
+// the methods of archive.Ledger, and Refresh, Head, Halted, Directory, Membership, NodeID and
+// Close.
 var OpenLog func(path string, options any) (ledger any, err error)

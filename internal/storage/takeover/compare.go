@@ -53,7 +53,7 @@ func (g *Guard) compare(
 	if c.Err != nil {
 		return c
 	}
-	c.Claimed, c.writers = s.parts[0].To-1, s.recorded
+	c.Claimed, c.writers, c.Halt = s.parts[0].To-1, s.recorded, s.halt
 	c.own = lineage.Read(g.FS, g.Dir)
 	c.Other = s.otherWriter(c.own, c.Tip)
 	within := answerWithin

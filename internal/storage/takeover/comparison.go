@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
 )
 
@@ -20,6 +21,8 @@ type Comparison struct {
 	Fork juno.Index
 	// Other is the first writer that took over after Tip; zero if none did.
 	Other lineage.Writer
+	// Halt is the newest halt or resume that the archive records.
+	Halt halt.State
 	// Err says why the archive could not be compared.
 	Err error
 

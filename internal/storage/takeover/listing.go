@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
 	"juno/internal/storage/partname"
 	"juno/objects"
@@ -19,6 +20,7 @@ type listing struct {
 	parts    []partname.Part // at least one, the newest first
 	recorded lineage.Writers
 	disputed lineage.Writers
+	halt     halt.State
 }
 
 // list lists the writers, and the files that begin with an entry or a later one.
@@ -36,7 +38,7 @@ func list(
 		return nil, err
 	}
 	l := &listing{store: store, recorded: lineage.InArchive(ledger, names)}
-	l.disputed = lineage.Disputed(ledger, names)
+	l.disputed, l.halt = lineage.Disputed(ledger, names), halt.InNames(ledger, names)
 	for _, name := range names {
 		if of, p, ok := partname.Parse(name); ok && of == ledger {
 			l.parts = append(l.parts, p)

@@ -45,15 +45,16 @@ var arrows = map[string]string{
 	"internal/recovery":         ". verify",
 	"internal/recovery/logswap": "vfs",
 	"internal/storage/walport":  ". internal/sys/optional wal vfs",
-	"internal/recovery/successor": "internal/storage/walport . archive client cluster/consensus " +
-		"datadir embedded internal/keys/cosign internal/keys/enrol internal/recovery/logswap " +
-		"internal/recovery internal/recovery/salvage objects snapshot verify verify/files vfs " +
-		"wal internal/keys/keyfile internal/storage/copymark internal/keys/inventory",
-	"internal/recovery/restore": ". archive datadir embedded internal/keys/cosign objects vfs " +
-		"internal/recovery internal/recovery/salvage internal/recovery/successor snapshot " +
+	"internal/recovery/successor": "internal/storage/walport . archive client " +
+		"cluster/consensus datadir embedded internal/keys/cosign internal/keys/enrol " +
+		"internal/recovery/logswap internal/recovery internal/recovery/salvage objects " +
+		"snapshot verify verify/files vfs wal internal/keys/keyfile internal/storage/copymark " +
+		"internal/keys/inventory internal/storage/halt",
+	"internal/recovery/restore": ". archive datadir embedded internal/keys/cosign objects " +
+		"vfs internal/recovery internal/recovery/salvage internal/recovery/successor snapshot " +
 		"internal/storage/copymark verify verify/files internal/sys/optional " +
 		"internal/keys/inventory internal/sys/tempdir internal/storage/takeover " +
-		"internal/storage/lineage",
+		"internal/storage/lineage internal/storage/halt",
 	"internal/recovery/salvage": ". datadir internal/storage/partname internal/text/redact " +
 		"objects snapshot verify verify/files vfs wal internal/storage/walport internal/recovery " +
 		"internal/storage/held internal/storage/headers internal/sys/optional",
@@ -181,7 +182,7 @@ var arrows = map[string]string{
 	"internal/storage/lineage": ". vfs",
 	"internal/storage/takeover": ". internal/recovery/salvage internal/storage/copymark " +
 		"internal/storage/held internal/storage/lineage internal/storage/partname objects " +
-		"snapshot verify vfs",
+		"snapshot verify vfs internal/storage/halt",
 	"internal/command/deal":    ". internal/command/calltag",
 	"internal/sys/home":        "",
 	"internal/text/fraction":   "",
@@ -234,7 +235,7 @@ var arrows = map[string]string{
 	"dataset": ". internal/query objects verify internal/keys/signing " +
 		"internal/text/newer",
 	"archive": ". datadir internal/storage/partname objects snapshot internal/sys/optional " +
-		"internal/storage/lineage vfs",
+		"internal/storage/lineage vfs internal/storage/halt",
 	"internal/storage/partname": ".",
 	"internal/storage/interim":  "vfs",
 	"internal/storage/tier":     ". internal/storage/partname internal/query objects snapshot vfs",
@@ -258,12 +259,13 @@ var arrows = map[string]string{
 		"internal/health internal/command/replay internal/command/calltag " +
 		"internal/command/ownbatch internal/serve/ownnode internal/command/submit vfs " +
 		"internal/command/typed internal/query/reading internal/keys/signing " +
-		"internal/access/scope internal/recovery/logswap internal/recovery internal/sys/optional " +
-		"internal/storage/walport internal/recovery/salvage internal/storage/copymark archive " +
-		"objects client/api internal/command/service internal/storage/scrub " +
-		"internal/storage/held internal/command/cost internal/sys/tempdir internal/known " +
-		"internal/storage/readers internal/storage/executor internal/storage/takeover " +
-		"internal/keys/keyfile internal/command/deal",
+		"internal/access/scope internal/recovery/logswap internal/recovery " +
+		"internal/sys/optional internal/storage/walport internal/recovery/salvage " +
+		"internal/storage/copymark archive objects client/api internal/command/service " +
+		"internal/storage/scrub internal/storage/held internal/command/cost " +
+		"internal/sys/tempdir internal/known internal/storage/readers " +
+		"internal/storage/executor internal/storage/takeover internal/keys/keyfile " +
+		"internal/command/deal internal/storage/halt",
 	"server": "internal/health . cluster cluster/consensus cluster/rpc cluster/tls cluster/wire " +
 		"cluster/zmq internal/sys/inodes datadir embedded verify vfs witness " +
 		"internal/serve/nodeport internal/sys/optional internal/storage/takeover",
@@ -379,6 +381,8 @@ var arrows = map[string]string{
 	"verify/forge": everything,
 	// Tests only: the attacker of db/hopper.
 	"db/hopper/soundness": everything,
+	"internal/storage/halt": ". internal/storage/partname cluster/consensus " +
+		"internal/storage/copymark vfs wal",
 }
 
 // testArrows says what the tests of a package import besides what the package reaches through

@@ -1,0 +1,68 @@
+package archive
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/storage/halt"
+	"juno/internal/storage/lineage"
+	"juno/vfs"
+)
+
+// recordWriters records the takeovers among the entries after one, up to another. That comes before
+// the entries, so that the previous writer never takes them for its own.
+func (o *Options) recordWriters(ctx context.Context, after, to juno.Index) error {
+	ledger, ok := o.Ledger.(interface{ Directory() *datadir.Directory })
+	if !ok {
+		return nil
+	}
+	all := lineage.Read(vfs.OS{}, ledger.Directory().Path).UpTo(to)
+	for _, w := range all[len(all.UpTo(after)):] {
+		if err := o.mark(ctx, w.ObjectName(o.ID), w); err != nil && !errors.Is(err, fs.ErrExist) {
+			return fmt.Errorf("record writer %s: %w", w, err)
+		}
+	}
+	return nil
+}
+
+// haltable is a Ledger that knows of halts, as embedded.Ledger does.
+type haltable interface {
+	Halted(ctx context.Context) (halted bool, number uint64, err error)
+}
+
+// recordHalt records a halt, which is among no entries, and later its end.
+func (o *Options) recordHalt(ctx context.Context) (err error) {
+	var s halt.State
+	if ledger, ok := o.Ledger.(haltable); ok {
+		s.Halted, s.Number, err = ledger.Halted(ctx)
+	}
+	if err != nil || s == o.recordedHalt {
+		return err
+	}
+	archived, err := halt.InArchive(ctx, o.To, o.ID)
+	if err == nil && s.Number > archived.Number && (s.Halted || archived.Halted) {
+		err = o.mark(ctx, s.ObjectName(o.ID), s.Number)
+	}
+	if err != nil && !errors.Is(err, fs.ErrExist) {
+		return fmt.Errorf("record halt or resume %d: %w", s.Number, err)
+	}
+	o.recordedHalt = s
+	return nil
+}
+
+// mark creates an object of which only the name counts.
+func (o *Options) mark(ctx context.Context, name string, content any) error {
+	file, err := o.To.CreateNew(ctx, name)
+	if err != nil {
+		return err
+	}
+	defer file.Abort()
+	if _, err := fmt.Fprintln(file, content); err != nil {
+		return err
+	}
+	return file.Commit()
+}

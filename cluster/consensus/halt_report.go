@@ -1,0 +1,93 @@
+package consensus
+
+import (
+	"fmt"
+	"slices"
+
+	"juno"
+)
+
+// A halt is in no log, so a node that was away, restored or added must learn it from its peers
+// (H1). The administrators' order alone cannot teach it: their keys may have been replaced since,
+// and a replaced key must not halt anything. So halted nodes also report the halt under their own
+// keys, and the reports of f+1 voters count like the order.
+
+// kindHaltReport is unknown to releases before 0.7.0, which drop such a message.
+const kindHaltReport MessageKind = 13
+
+// haltReport says that a node obeys the halt with a number.
+//
+// Signed bytes, as a statement of kind juno.KindLeave: 2 (1), node (4), epoch (4), number (8). A
+// leave begins with 1.
+type haltReport struct {
+	node  juno.NodeID
+	epoch uint32
+	nonce uint64
+	signed
+}
+
+const haltReportVersion = leaveVersion + 1
+
+// Kind implements Message.
+func (*haltReport) Kind() MessageKind { return kindHaltReport }
+
+// Sender implements Message.
+func (r *haltReport) Sender() juno.NodeID { return r.node }
+
+func (r *haltReport) body() []byte {
+	b := juno.AppendU32([]byte{haltReportVersion}, uint32(r.node))
+	return juno.AppendU64(juno.AppendU32(b, r.epoch), r.nonce)
+}
+
+func (r *haltReport) statements(all []Statement) []Statement {
+	return append(all, Statement{
+		Epoch: r.epoch, Node: r.node, Envelope: r.envelope(juno.KindLeave, r.body()),
+	})
+}
+
+func (r *haltReport) signBy(s Signer) { r.sign(s, juno.KindLeave, r.body()) }
+
+func (r *haltReport) appendTo(b []byte) []byte { return r.signed.appendTo(append(b, r.body()...)) }
+
+func decodeHaltReport(d *juno.Decoder) Message {
+	d.Version(haltReportVersion, "halt report")
+	r := &haltReport{node: juno.NodeID(d.U32()), epoch: d.U32(), nonce: d.U64()}
+	if d.Err() == nil && (r.node == 0 || r.nonce == juno.FinalNonce) {
+		d.Fail("report of halt %d by %s", r.nonce, r.node)
+	}
+	r.decode(d)
+	return r
+}
+
+// reportHalt tells peers that this voter is halted. A voter that has not reported the same halt
+// also gets the order, which convinces it without a second report.
+func (c *Core) reportHalt(to ...juno.NodeID) {
+	if !c.hard.Halted || !c.epoch.votes() || len(to) == 0 {
+		return
+	}
+	c.send(to, &haltReport{node: c.id, epoch: c.epoch.config.Epoch, nonce: c.hard.ModeNonce})
+	unaware := slices.DeleteFunc(slices.Clone(to), func(id juno.NodeID) bool {
+		voter := c.epoch.voter(id)
+		return voter < 0 || c.reportedHalts[voter] >= c.hard.ModeNonce
+	})
+	if c.lastHalt != nil && len(unaware) > 0 {
+		c.sendAfter(unaware, c.lastHalt, false)
+	}
+}
+
+// stepHaltReport obeys the highest number that f+1 voters have reached. A correct voter obeys a
+// halt with at least that number, so the resume that ends its halt also ends this one.
+func (c *Core) stepHaltReport(r *haltReport) error {
+	voter := c.epoch.voter(r.node)
+	// The keys of a membership that is known to have ended may have been stolen.
+	outdated := c.known != nil && c.known.Epoch > r.epoch
+	if voter < 0 || r.epoch != c.epoch.config.Epoch || outdated {
+		return fmt.Errorf("halt report of %s in epoch %d: not a current voter", r.node, r.epoch)
+	}
+	c.reportedHalts[voter] = max(c.reportedHalts[voter], r.nonce)
+	sorted := slices.Sorted(slices.Values(c.reportedHalts))
+	if nonce := sorted[len(sorted)-1-c.epoch.faulty]; nonce > c.hard.ModeNonce {
+		c.obeyHalt(nonce)
+	}
+	return nil
+}

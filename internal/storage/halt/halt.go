@@ -1,0 +1,74 @@
+// Package halt carries a halt from a ledger to its copies.
+//
+// A halt takes effect without consensus, so it is no entry of the log. A node has it in its hard
+// state, a restored copy in its mark, and an archive in the name of an object. Every halt and
+// resume has a higher number than those before it, so the newest [State] of all sources decides.
+// See docs/adr/0104-halts-and-refusals.md.
+package halt
+
+import (
+	"juno"
+	"juno/cluster/consensus"
+	"juno/internal/storage/copymark"
+	"juno/vfs"
+	"juno/wal"
+)
+
+// State is the newest halt or resume that a source knows of. For example, {7, true} lasts until a
+// resume with a number above 7. The zero State knows of none.
+type State struct {
+	Number uint64
+	Halted bool
+}
+
+// Or returns other if it is newer, and otherwise s. The permanent halt of a superseded ledger is
+// not passed on, because its copies are the sources of recoveries and rehearsals.
+func (s State) Or(other State) State {
+	if other.Number > s.Number && other.Number != juno.FinalNonce {
+		return other
+	}
+	return s
+}
+
+// InDirectory returns the state of a ledger's directory, whose log is open.
+func InDirectory(fsys vfs.FS, dir string, log *wal.Log) State {
+	number := copymark.Read(fsys, dir).Halt
+	return inLog(log).Or(State{number, true})
+}
+
+func inLog(log *wal.Log) State {
+	r, _ := log.Newest(juno.RecordHardState)
+	hard, _ := consensus.ParseHardState(r.Bytes) // one that cannot be read knows of no halt
+	return State{}.Or(State{hard.ModeNonce, hard.Halted})
+}
+
+// Keep copies the state of a log into the hard state among records that will replace its own.
+func Keep(log *wal.Log, records []juno.Record) {
+	s := inLog(log)
+	for i, r := range records {
+		if r.Kind == juno.RecordHardState {
+			hard, _ := consensus.ParseHardState(r.Bytes) // the caller has just made it
+			records[i] = s.record(hard)
+		}
+	}
+}
+
+// Store makes a halt durable in the log of a node that is about to start in an epoch.
+func (s State) Store(log *wal.Log, epoch uint32) (err error) {
+	if !s.Halted {
+		return nil
+	}
+	hard := consensus.HardState{Term: juno.TermOf(epoch, 0)}
+	if r, ok := log.Newest(juno.RecordHardState); ok {
+		hard, err = consensus.ParseHardState(r.Bytes)
+	}
+	if err != nil || hard.ModeNonce >= s.Number {
+		return err
+	}
+	return log.AppendSync(&wal.Batch{Records: []juno.Record{s.record(hard)}})
+}
+
+func (s State) record(hard consensus.HardState) juno.Record {
+	hard.ModeNonce, hard.Halted = s.Number, s.Halted
+	return hard.Record()
+}
