@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+
+	"juno/internal/command/outcome"
 )
 
 // Status says what became of a command.
@@ -201,9 +203,9 @@ var (
 	// ErrBusy: too much is waiting already. Nothing was accepted.
 	ErrBusy = errors.New("busy: too much is waiting; try again in a moment")
 	// ErrUnknown: the submission may be in the log, or get there later. Sending it again with the
-	// same reference or request number applies it once.
-	ErrUnknown = errors.New(
-		"outcome unknown: resend it only with the same reference or request number")
+	// same reference or request number applies it once. Test for it first: such an error also
+	// wraps its cause, such as ErrHalted.
+	ErrUnknown = outcome.ErrUnknown
 	// ErrReused: the log holds another command under this request number.
 	ErrReused = errors.New("request number was used for another command")
 	// ErrTooOld: nothing is in the log under the request number, and it is too far below the newest

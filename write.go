@@ -10,6 +10,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"juno/internal/command/outcome"
 	"juno/internal/command/syntax"
 	"juno/internal/command/written"
 )
@@ -193,7 +194,7 @@ func (w *Write) cell(i int, o *Outcome, of string) Value {
 		}
 		return IntegerValue(int64(o.Index))
 	case "status":
-		return TextValue(o.status())
+		return TextValue(string(outcome.Of(o.Err, o.Result.Status == StatusOK)))
 	case "error_code":
 		return text(string(o.Result.Code))
 	case "message":
@@ -218,19 +219,6 @@ func (w *Write) cell(i int, o *Outcome, of string) Value {
 		}
 	}
 	return Value{}
-}
-
-// status says what became of a command, in the words of the table commands where it is in the log.
-func (o *Outcome) status() string {
-	switch {
-	case errors.Is(o.Err, ErrUnknown):
-		return "unknown"
-	case o.Err != nil:
-		return "failed"
-	case o.Result.Status == StatusOK:
-		return "applied"
-	}
-	return "refused"
 }
 
 // CellError is a value that cannot be in the column that it was given for.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"iter"
 	"time"
 
 	"juno"
@@ -32,11 +33,11 @@ func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error
 	// A node answers the sessions of whoever signed a command, and those that hand it in again.
 	// The second of these two comes again as soon as the first is there.
 	item := rpc.Submission{Type: juno.EntryCommand, Payload: payload}
-	request := &rpc.Submit{Items: []rpc.Submission{item, item}}
-	fan := func(ctx context.Context, to []*link, take func(*link, rpc.Response) bool) {
-		_ = c.fan(ctx, to, request, take) // it ends after hedgeMax, and another round follows
+	k := &carried{
+		client: c, ask: ask, request: &rpc.Submit{Items: []rpc.Submission{item, item}},
+		patience: hedgeMax,
 	}
-	return (&carried{client: c, ask: ask, fan: fan}).await(ctx)
+	return k.await(ctx)
 }
 
 // await goes through rounds until it is clear what becomes of the command, or ctx ends.
@@ -53,13 +54,15 @@ func (k *carried) await(ctx context.Context) (juno.Outcome, error) {
 	}
 }
 
-// carried is the command of another client on its way.
+// carried is the command or the batch of another client on its way.
 type carried struct {
-	client  *Client
-	ask     juno.Ask
-	outcome juno.Outcome
-	// fan sends the command to voters, and gives their answers to take until that returns true.
-	fan func(ctx context.Context, to []*link, take func(*link, rpc.Response) bool)
+	client   *Client
+	ask      juno.Ask
+	request  *rpc.Submit
+	inParts  bool
+	patience time.Duration // how long a node that has it may take to answer
+	copies   copies
+	outcome  juno.Outcome
 }
 
 // round hands the command to all voters, so that the fastest f+1 decide, and reports whether it is
@@ -67,44 +70,128 @@ type carried struct {
 func (k *carried) round(ctx context.Context) (done bool, err error) {
 	c := k.client
 	c.mu.Lock()
-	m, to := c.members, c.voters()
+	m, to := c.members, reachable(time.Now(), c.voters()...)
 	c.mu.Unlock()
 	var said []juno.AnswerItem
-	refusals := make(map[rpc.Code]int)
-	k.fan(ctx, to, func(l *link, r rpc.Response) bool {
-		switch r := r.(type) {
-		case *rpc.Answers:
-			item, ok := k.open(l, m, r.Sheet)
+	k.copies.refusals, k.copies.refusal = nil, nil // the voters may have changed
+	for l, r := range k.fan(ctx, to) {
+		if a, ok := r.(*rpc.Answers); ok {
+			item, ok := k.open(l, m, a.Sheet)
 			if !ok {
-				return false
+				continue
 			}
 			said = append(said, item)
-			if done = m.Correct(agreeing(said, &item)); done {
+			if m.Correct(agreeing(said, &item)) {
 				k.outcome = juno.Outcome{
 					Request: item.Request, Index: item.Index, Time: item.Time, Result: item.Result,
 				}
 				replay.Resolve(&k.outcome)
-			}
-		case *rpc.Verdicts:
-			if len(r.Items) == 0 {
-				return false
-			}
-			x := &r.Items[0]
-			code := codeOf(x)
-			refusals[code]++
-			if done = m.final(code, refusals[code]); done {
-				err = refusal(x)
+				return true, nil
 			}
 		}
-		return done
-	})
-	if !done { // they may have answered at once: busy, or in an election
-		select {
-		case <-time.After(noLeaderPause):
-		case <-ctx.Done():
+		k.hear(m, l, r)
+		if err := k.copies.failure(k.patience); err != nil {
+			return true, err
 		}
 	}
-	return done, err
+	if err := k.copies.failure(0); err != nil {
+		return true, err
+	}
+	select { // they may have answered at once: busy, or in an election
+	case <-time.After(noLeaderPause):
+	case <-ctx.Done():
+	}
+	return false, nil
+}
+
+// hear takes in a voter's response, if it has verdicts.
+func (k *carried) hear(m *members, l *link, r rpc.Response) {
+	if v, ok := r.(*rpc.Verdicts); ok {
+		for i := range v.Items {
+			k.copies.hear(m, l, &v.Items[i])
+		}
+	}
+}
+
+// fan sends the request to voters, and yields the response of each that answers in time.
+func (k *carried) fan(ctx context.Context, to []*link) iter.Seq2[*link, rpc.Response] {
+	type answer struct {
+		l *link
+		r rpc.Response
+	}
+	return func(yield func(*link, rpc.Response) bool) {
+		ctx, cancel := context.WithCancel(ctx)
+		defer cancel()
+		for range k.request.Items {
+			k.copies.sentTo(to...)
+		}
+		answers := make(chan answer, len(to))
+		for _, l := range to {
+			k.client.spawn(func() { answers <- answer{l, k.send(ctx, l, 0)} })
+		}
+		var late <-chan time.Time // a faulty minority must not hold up the next round
+		for heard := range to {
+			if late == nil && 3*heard > 2*len(to) {
+				late = time.After(k.patience)
+			}
+			select {
+			case a := <-answers:
+				if !yield(a.l, a.r) {
+					return
+				}
+			case <-late:
+				return
+			case <-ctx.Done():
+				return
+			case <-k.client.stop.Done():
+				return
+			}
+		}
+	}
+}
+
+// send gives the request to a node, and returns its first answer, or the verdicts that have
+// come in time. Unless enough is 0, it waits instead until the node has executed more entries than
+// that, or does not lead.
+func (k *carried) send(ctx context.Context, l *link, enough juno.Index) rpc.Response {
+	c := k.client
+	call, h := c.newCall(l, 0)
+	defer c.end(h.Number)
+	frame := rpc.AppendRequest(nil, h, k.request)
+	wanted := func(int) bool { return ctx.Err() == nil }
+	if k.inParts && c.sendParts(l, frame, wanted) != nil || !k.inParts && !l.conn.Send(frame) {
+		return nil
+	}
+	var poll, late <-chan time.Time
+	if enough != 0 {
+		poll = time.Tick(executedPoll)
+	} else {
+		late = time.After(k.patience)
+	}
+	for all := new(rpc.Verdicts); ; {
+		select {
+		case r := <-call.in:
+			v, ok := r.(*rpc.Verdicts)
+			if !ok || len(v.Items) == 0 {
+				return r
+			}
+			all.Items = append(all.Items, v.Items...)
+			if len(all.Items) < len(k.request.Items) { // each may come in a frame of its own
+				late = time.After(hedgeMin)
+				continue
+			}
+		case <-poll:
+			if c.headOf(l) <= enough && c.leads(l) {
+				c.hello(l)
+				continue
+			}
+		case <-late:
+		case <-call.lost:
+		case <-ctx.Done():
+		case <-c.stop.Done():
+		}
+		return all
+	}
 }
 
 func agreeing(said []juno.AnswerItem, item *juno.AnswerItem) (n int) {
@@ -131,19 +218,4 @@ func (k *carried) open(l *link, m *members, s *juno.AnswerSheet) (juno.AnswerIte
 		}
 	}
 	return juno.AnswerItem{}, false
-}
-
-// final reports whether so many voters that refuse a command with a code are enough to believe that
-// it is not in the log, and will not be.
-func (m *members) final(code rpc.Code, voters int) bool {
-	switch code {
-	case rpc.CodeReused, rpc.CodeTooOld:
-		return m.Correct(voters)
-	case rpc.CodeRefused, rpc.CodeHalted:
-		// Some may not have heard yet of the halt, or of the entry that makes a key valid, and one
-		// of them together with liars is no reason to believe. What a quorum neither has nor takes
-		// is not final, and will not be while that lasts.
-		return m.Quorum(voters)
-	}
-	return false
 }

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"errors"
 	"slices"
 	"time"
 
@@ -82,6 +83,7 @@ func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 		case k.arrived > 0 && now.Sub(k.next) < u.transitTime(u.bytes, k.arrived-1):
 		case !k.sending && !now.Before(k.next) && (l == leader || u.attempts > 0) && !c.closed:
 			k.sending, u.inTransit = true, true
+			u.copies.sentTo(l)
 			request := b.request
 			c.wait.Go(func() { c.transfer(u, l, k, request) })
 		}
@@ -105,6 +107,9 @@ func (c *Client) transfer(u *unit, l *link, k *largeCopy, request []byte) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	k.sending, k.next = false, now.Add(max(partsPause, now.Sub(began)))
+	if errors.Is(err, juno.ErrBusy) { // the node has not got all parts
+		u.copies.answered(l)
+	}
 	if err != nil {
 		u.inTransit = false
 		return

@@ -1,14 +1,13 @@
 package client
 
 import (
-	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/command/replay"
+	"juno/internal/command/verdict"
 )
 
 // command is a request that an outcome is wanted for, or that had one lately.
@@ -339,7 +338,7 @@ func (c *Client) restart() {
 	}
 	now := time.Now()
 	for _, u := range c.units {
-		u.refusals, u.halted, u.inTransit = nil, nil, false
+		u.copies.refusals, u.copies.refusal, u.inTransit = nil, nil, false
 		u.attempts, u.next = max(1, u.attempts), now
 	}
 }
@@ -347,15 +346,11 @@ func (c *Client) restart() {
 // onVerdicts takes in what a node does not take.
 func (c *Client) onVerdicts(l *link, v *rpc.Verdicts) {
 	c.mu.Lock()
-	voter := -1
-	if c.members != nil {
-		voter = c.members.place(l.node.ID)
-	}
-	if voter >= 0 {
+	if c.members != nil && c.members.place(l.node.ID) >= 0 {
 		for i := range v.Items {
 			x := &v.Items[i]
 			if k := c.commands[x.First]; k != nil && !k.settled {
-				c.judge(k, voter, x, v.Upto)
+				c.judge(k, l, x, v.Upto)
 			}
 		}
 		c.trim()
@@ -366,10 +361,11 @@ func (c *Client) onVerdicts(l *link, v *rpc.Verdicts) {
 }
 
 // judge takes in one verdict on a command. The caller holds mu.
-func (c *Client) judge(k *command, voter int, x *rpc.Verdict, upto juno.Index) {
+func (c *Client) judge(k *command, l *link, x *rpc.Verdict, upto juno.Index) {
 	m, u, now := c.members, k.unit, time.Now()
 	if x.Code == rpc.CodeMissing {
-		if k.missing.add(voter); u == nil && m.Quorum(k.missing.count()) {
+		k.missing.add(m.place(l.node.ID))
+		if u == nil && m.Quorum(k.missing.count()) {
 			c.settle(k, juno.Outcome{
 				Request: k.request,
 				Err: fmt.Errorf("request %d: %w up to index %d", k.request, juno.ErrMissing,
@@ -382,59 +378,21 @@ func (c *Client) judge(k *command, voter int, x *rpc.Verdict, upto juno.Index) {
 		return
 	}
 	u.inTransit = false
-	u.unanswered--
-	switch codeOf(x) {
+	u.copies.hear(m, l, x)
+	if c.endRefused(u) {
+		return
+	}
+	switch verdict.Code(x) {
 	case rpc.CodeBusy:
 		u.busy = min(u.busy+1, busyShiftMax)
 		u.next = now.Add(busyPause << u.busy)
 	case rpc.CodeNoLeader:
 		u.attempts, u.next = max(1, u.attempts), now.Add(noLeaderPause)
 	case rpc.CodeRefused, rpc.CodeReused, rpc.CodeTooOld, rpc.CodeHalted:
-		if u.refusals == nil {
-			u.refusals = make(map[rpc.Code]*voterSet)
-		}
-		if u.refusals[x.Code] == nil {
-			u.refusals[x.Code] = &voterSet{}
-		}
-		u.refusals[x.Code].add(voter)
-		if m.final(x.Code, u.refusals[x.Code].count()) {
-			if x.Code != rpc.CodeHalted {
-				c.refuse(u, refusal(x))
-			} else if u.halted == nil {
-				u.halted = &haltRefusal{refusal(x), now.Add(hedgeMax)}
-			}
-			return
-		}
 		if u.attempts == 0 { // one node alone is not believed: ask all, at once
 			u.attempts, u.next = 1, now
 		}
 	}
-}
-
-// codeOf returns what a verdict means for the command. A node also reports a number as reused while
-// the other command is only in its queue. The leader may still commit ours, so that decides
-// nothing. Released nodes mark the case only by these words.
-func codeOf(x *rpc.Verdict) rpc.Code {
-	if x.Code == rpc.CodeReused && strings.HasSuffix(x.Text, "it is on its way") {
-		return rpc.CodeBusy
-	}
-	return x.Code
-}
-
-// refusal is the error that enough equal verdicts make.
-func refusal(x *rpc.Verdict) error {
-	err := &rpc.Error{Code: x.Code, Text: x.Text, Offset: -1}
-	kind := juno.ErrRefused
-	switch x.Code {
-	case rpc.CodeReused:
-		kind = juno.ErrReused
-	case rpc.CodeTooOld:
-		return err // it says all
-	}
-	if errors.Is(err, kind) && strings.HasPrefix(x.Text, kind.Error()) {
-		return err // it need not be said twice
-	}
-	return fmt.Errorf("%w: %w", kind, err)
 }
 
 // refuse gives all commands of a unit that error. The caller holds mu.

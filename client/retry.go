@@ -56,13 +56,10 @@ type unit struct {
 	busy      int
 	bytes     int  // of its submission
 	inTransit bool // nothing says that its newest copy is lost or refused; see package transit
-	refusals  map[rpc.Code]*voterSet
+	copies    copies
 	atomic    bool
 	large     *large    // nil unless it is sent in parts
 	believed  time.Time // when the newest result of a large one came
-
-	unanswered int // copies without a verdict
-	halted     *haltRefusal
 }
 
 // transitTime returns how much longer than usual the answer to a unit may take, which ends so many
@@ -146,16 +143,20 @@ func (c *Client) retry() {
 // sendDue sends the units whose time has come.
 func (c *Client) sendDue(now time.Time) {
 	c.mu.Lock()
-	leader, voters := c.leaderLink(), c.voters()
-	c.refuseHalted(now)
-	one, all := c.due(now, leader)
-	countCopies(one, now, leader)
-	countCopies(all, now, voters...)
-	c.mu.Unlock()
-	if leader != nil {
-		c.sendUnits([]*link{leader}, one)
+	refused := false
+	for _, u := range c.units {
+		refused = c.endRefused(u) || refused
 	}
-	c.sendUnits(voters, all)
+	if refused {
+		c.trim()
+		c.announce()
+	}
+	leader := c.leaderLink()
+	one, all := c.due(now, leader)
+	toOne, toAll := address(one, now, leader), address(all, now, c.voters()...)
+	c.mu.Unlock()
+	c.sendUnits(toOne, one)
+	c.sendUnits(toAll, all)
 }
 
 // due returns the units that are to be sent to the leader, and those to all voters. The caller
@@ -169,7 +170,7 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 	}
 	queued := 0
 	for _, u := range c.units {
-		if u.left == 0 || u.halted != nil {
+		if u.left == 0 || u.copies.refusal != nil {
 			continue
 		}
 		queued += u.bytes

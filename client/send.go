@@ -37,6 +37,7 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 				k.wanted = append(k.wanted, old.wanted...)
 				if old.unit != nil {
 					old.unit.left--
+					u.copies.escaped = true
 				}
 			}
 			c.commands[k.request] = k
@@ -84,7 +85,7 @@ func (c *Client) sendQueued() {
 		if c.closed {
 			to = nil
 		}
-		countCopies(units, now, to...)
+		to = address(units, now, to...)
 		c.mu.Unlock()
 		c.sendUnits(to, units)
 	}

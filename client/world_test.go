@@ -62,21 +62,23 @@ type fakeNode struct {
 	hold    []func() // what waits for a later index
 	dead    bool
 	halted  bool
-	stuck   bool          // it answers requests, and executes nothing
-	queued  bool          // it has another command in its queue for every number
-	noNotes bool          // it is of the release before them
-	refused int           // queries that it did not know
-	ran     int           // statements other than probes
-	delay   time.Duration // of its network
-	busy    int           // submissions to be turned away
-	asked   int           // submissions that came
-	looked  int           // requests that were looked up
-	slow    time.Duration // of looking one up
-	drops   int           // every so manieth of them is dropped; 0: none
-	lie     func(*juno.Entry, *juno.Result)
-	liesSQL bool
-	release string
-	slowSQL time.Duration // before the first row
+	// forwarded is the error with which a halt ends a copy that the node has passed on.
+	forwarded error
+	stuck     bool          // it answers requests, and executes nothing
+	queued    bool          // it has another command in its queue for every number
+	noNotes   bool          // it is of the release before them
+	refused   int           // queries that it did not know
+	ran       int           // statements other than probes
+	delay     time.Duration // of its network
+	busy      int           // submissions to be turned away
+	asked     int           // submissions that came
+	looked    int           // requests that were looked up
+	slow      time.Duration // of looking one up
+	drops     int           // every so manieth of them is dropped; 0: none
+	lie       func(*juno.Entry, *juno.Result)
+	liesSQL   bool
+	release   string
+	slowSQL   time.Duration // before the first row
 	// localSQL: it says that every statement is about itself.
 	localSQL bool
 	falseQC  bool
@@ -495,6 +497,10 @@ func (n *fakeNode) Submit(s rpc.Submission, done func([]juno.Outcome, error)) {
 	if n.busy > 0 {
 		n.busy--
 		turnAway(juno.ErrBusy)
+		return
+	}
+	if n.forwarded != nil {
+		turnAway(n.forwarded)
 		return
 	}
 	if n.halted {

@@ -121,7 +121,7 @@ func (n *Node) forward(to juno.NodeID, all []*Proposal) {
 		}
 	}
 	for _, p := range send {
-		p.sent = max(n.ticks, 1)
+		p.sent, p.shared = max(n.ticks, 1), true
 		if to == n.route.via {
 			p.inTransit = queued
 		}
@@ -139,7 +139,7 @@ func (n *Node) takeForwarded(from juno.NodeID, all []*Proposal) {
 		if !n.forwarded.take(from, count) {
 			return
 		}
-		p.from = from
+		p.from, p.shared = from, true
 		p.ticket.finished = func() { n.forwarded.give(from, count) }
 		select {
 		case n.admission.in <- p:

@@ -153,7 +153,7 @@ func (n *Node) release(q *Proposal, now *consensus.Status) bool {
 	l := q.lane
 	if now.Halted && q.isCommand() {
 		n.pool.drop(q)
-		q.ticket.finish(nil, q.halted())
+		q.giveUp(juno.ErrHalted)
 		return true
 	}
 	if l.cost > 0 && l.cost+q.cost > cost.Budget {

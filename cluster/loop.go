@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -8,6 +9,7 @@ import (
 	"juno"
 	"juno/cluster/consensus"
 	"juno/cluster/internal/traffic"
+	"juno/internal/command/outcome"
 )
 
 // loop owns the core. It processes one input at a time, and then carries out the Readies of the
@@ -171,10 +173,10 @@ func (n *Node) abandon() {
 	for _, p := range n.pool.all() {
 		switch {
 		case p.stage == stageNone: // final
-		case p.stage == stageHeld, p.stage == stageWaiting && p.sent == 0:
+		case p.shared, p.stage == stageTaken: // ErrStopped would say that nothing was accepted
+			p.ticket.finish(nil, outcome.InDoubt(cmp.Or(n.Err(), juno.ErrUnknown)))
+		default:
 			p.ticket.finish(nil, n.stopReason())
-		default: // in the log, or with the leader
-			p.ticket.finish(nil, n.unknown())
 		}
 	}
 }
@@ -188,13 +190,6 @@ func (n *Node) turnAwayAdmitted() {
 			return
 		}
 	}
-}
-
-func (n *Node) unknown() error {
-	if err := n.Err(); err != nil {
-		return fmt.Errorf("%w (%w)", juno.ErrUnknown, err)
-	}
-	return juno.ErrUnknown
 }
 
 func (n *Node) tick() {
@@ -239,7 +234,7 @@ func (n *Node) enqueue(all []*Proposal) {
 			continue
 		}
 		if now.Halted && p.isCommand() {
-			p.ticket.finish(nil, p.halted())
+			p.giveUp(juno.ErrHalted)
 			continue
 		}
 		if p.byAdmins() {

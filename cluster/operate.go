@@ -162,15 +162,11 @@ func (n *Node) deliverAgain() error {
 func (n *Node) endSuperseded() {
 	committed := n.core.Status().Committed.Index
 	for _, p := range n.pool.all() {
-		err := consensus.ErrSuperseded
 		if p.stage == stageNone || p.stage == stagePlaced && p.last() <= committed {
 			continue // it is final
 		}
-		if p.stage == stageTaken || p.stage == stagePlaced || p.sent > 0 {
-			err = fmt.Errorf("%w: %w", juno.ErrUnknown, err)
-		}
 		n.pool.drop(p)
-		p.ticket.finish(nil, err)
+		p.giveUp(consensus.ErrSuperseded)
 	}
 }
 

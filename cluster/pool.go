@@ -236,7 +236,7 @@ func (p *pool) appended(entries []juno.Entry) {
 		if q == nil {
 			continue
 		}
-		q.first = e.Index
+		q.first, q.shared = e.Index, true
 		p.placed = append(p.placed, p.move(q, stagePlaced))
 		i += len(q.entries) - 1
 	}

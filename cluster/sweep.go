@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"errors"
 	"fmt"
 
 	"juno"
@@ -52,7 +53,7 @@ func (n *Node) sweep() {
 			n.replay(p, signer.Subject, at)
 		} else if now.Halted && p.isCommand() {
 			n.pool.drop(p)
-			p.ticket.finish(nil, p.halted())
+			p.giveUp(juno.ErrHalted)
 		} else if n.ticks-max(p.admitted, p.checked) >= n.cfg.Limits.ForwardTicks+p.sweepPause() {
 			p.checked = n.ticks
 			n.noteMisfit(p, &now, n.validateNext(p, tip))
@@ -89,15 +90,6 @@ func (n *Node) noteMisfit(p *Proposal, now *consensus.Status, wrong error) {
 	}
 }
 
-// halted returns the error of a proposal that a halt stops. One that was forwarded may have reached
-// the leader before.
-func (p *Proposal) halted() error {
-	if p.sent > 0 {
-		return fmt.Errorf("%w: %w", juno.ErrUnknown, juno.ErrHalted)
-	}
-	return juno.ErrHalted
-}
-
 // validateNext validates a proposal as the next entries of the log.
 func (n *Node) validateNext(p *Proposal, tip juno.Index) error {
 	defer n.validator.TruncateTo(tip)
@@ -119,6 +111,12 @@ func (n *Node) reject(p *Proposal, reason error) {
 			n.replay(p, signer.Subject, at)
 			return
 		}
+	}
+	// A halt ends, and an election may remove the uncommitted entry that is in the way.
+	now := n.core.Status()
+	if p.shared && (errors.Is(reason, juno.ErrHalted) || now.Last != now.Committed) {
+		p.giveUp(reason)
+		return
 	}
 	p.ticket.finish(nil, fmt.Errorf("%w: %w", juno.ErrRefused, reason))
 }

@@ -11,6 +11,7 @@ import (
 	"juno"
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
+	writeoutcome "juno/internal/command/outcome"
 	"juno/internal/query"
 )
 
@@ -83,10 +84,6 @@ var problems = []struct {
 	{juno.ErrSigner, http.StatusServiceUnavailable, "Nothing was sent.", time.Second},
 	{scope.ErrForbidden, http.StatusForbidden, "", 0},
 	{juno.ErrBusy, http.StatusTooManyRequests, "", time.Second},
-	{
-		juno.ErrUnknown, http.StatusGatewayTimeout,
-		"Send the same bytes again: they are executed once.", time.Second,
-	},
 	{juno.ErrReused, http.StatusConflict, "GET /v1/keys/{key} says which number is free.", 0},
 	{juno.ErrPending, http.StatusConflict, "GET /v1/pending has its state.", 0},
 	{juno.ErrHalted, http.StatusServiceUnavailable, "", time.Minute},
@@ -115,6 +112,11 @@ func problemOf(err error) *problem {
 	switch {
 	case errors.As(err, &p):
 		return p
+	case writeoutcome.IsUnknown(err):
+		return &problem{
+			Status: http.StatusGatewayTimeout, Title: err.Error(), after: time.Second,
+			Hint: "Send the same bytes again: they are executed once.",
+		}
 	case errors.As(err, &q):
 		p = bad(q.Message, q.Hint)
 		if p.SQLState = q.Code; q.Offset >= 0 {

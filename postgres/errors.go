@@ -8,14 +8,15 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/jackc/pgx/v5/pgproto3"
+
 	"juno"
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
+	"juno/internal/command/outcome"
 	"juno/internal/command/transaction"
 	"juno/internal/query"
 	"juno/postgres/dialect"
-
-	"github.com/jackc/pgx/v5/pgproto3"
 )
 
 // failure is an error as a client of PostgreSQL reads it.
@@ -66,7 +67,6 @@ var states = []struct {
 	{juno.ErrSigner, "58000", "Nothing was sent. Try again when the key is available."},
 	{scope.ErrForbidden, scope.StateForbidden, ""},
 	{juno.ErrBusy, "53400", "Try again in a moment."},
-	{juno.ErrUnknown, "08007", "It may have been applied, or be applied later."},
 	{juno.ErrReused, "23505", "SHOW juno.request says which number is next."},
 	{juno.ErrHalted, "57P03", ""},
 	{juno.ErrReadOnly, "25006", "Ask a server that has the key of its node."},
@@ -90,6 +90,9 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 		note = c.Note() + note
 	}
 	switch {
+	case outcome.IsUnknown(err):
+		r.Code, r.Message = "08007", err.Error()
+		r.Hint = "It may have been applied, or be applied later."
 	case errors.As(transaction.Explain(err), &t):
 		r.Code, r.Message, r.Detail, r.Hint = t.State, t.Message, t.Detail, t.Hint
 	case errors.As(err, &f):

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/command/outcome"
 	"juno/internal/command/transaction"
 )
 
@@ -29,14 +30,14 @@ func (t *tally) add(outcomes []juno.Outcome) {
 	for i := range outcomes {
 		o := &outcomes[i]
 		t.sent++
-		switch {
-		case errors.Is(o.Err, juno.ErrUnknown):
+		switch outcome.Of(o.Err, o.Result.Status == juno.StatusOK) {
+		case outcome.Unknown:
 			t.unknown++
-		case o.Err != nil:
+		case outcome.NotSent:
 			t.failed++
-		case o.Result.Status == juno.StatusOK:
+		case outcome.Applied:
 			t.ok++
-		default:
+		case outcome.Refused:
 			if t.refused[o.Result.Code]++; t.refused[o.Result.Code] == 1 {
 				t.why[o.Result.Code] = o.Result.Message
 			}

@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/command/journal"
+	"juno/internal/command/outcome"
 	"juno/internal/command/transaction"
 )
 
@@ -207,11 +208,8 @@ func outcomeRows(outcomes []juno.Outcome) *juno.FixedRows {
 
 func outcomeRow(o *juno.Outcome) []juno.Value {
 	status, message := o.Result.Status.String(), o.Result.Message
-	switch {
-	case errors.Is(o.Err, juno.ErrUnknown):
-		status, message = "unknown", o.Err.Error()
-	case o.Err != nil:
-		status, message = "failed", o.Err.Error()
+	if o.Err != nil {
+		status, message = string(outcome.Of(o.Err, false)), o.Err.Error()
 	}
 	replayed, at := int64(0), juno.Value{}
 	if o.Replayed {

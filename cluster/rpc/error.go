@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
+	"juno/internal/command/outcome"
 )
 
 // Code says why a request failed.
@@ -95,9 +96,9 @@ type errorCode struct {
 // vocabulary are the errors that a code stands for on both sides. Of several that an error wraps
 // the first counts.
 var vocabulary = []errorCode{
-	{juno.ErrHalted, CodeHalted}, // before ErrUnknown: a client believes only a quorum of these
-	{juno.ErrBusy, CodeBusy},
 	{juno.ErrUnknown, CodeUnknown},
+	{juno.ErrHalted, CodeHalted},
+	{juno.ErrBusy, CodeBusy},
 	{juno.ErrTooOld, CodeTooOld}, // before ErrReused, which it is, too
 	{juno.ErrReused, CodeReused},
 	{juno.ErrRefused, CodeRefused},
@@ -177,6 +178,7 @@ func ErrorOf(err error) *Error {
 	var own *Error
 	var query *juno.QueryError
 	switch {
+	case outcome.IsUnknown(err): // whatever its cause is
 	case errors.As(err, &own):
 		e := *own
 		e.Text = err.Error()

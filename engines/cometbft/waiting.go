@@ -1,11 +1,13 @@
 package cometbft
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
 	"juno"
 	"juno/cluster"
+	"juno/internal/command/outcome"
 )
 
 // waiting are the proposals that clients of this node wait for, by transaction.
@@ -50,6 +52,9 @@ func (a *application) refuse(t *transaction, err error) {
 		}
 		delete(a.waiting, t.key)
 		return
+	}
+	if errors.Is(err, juno.ErrHalted) { // a peer's mempool may keep its copy until after the resume
+		err = outcome.InDoubt(err)
 	}
 	a.waiting.end(t.key, nil, err)
 }

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/internal/books/bookfile"
 	"juno/internal/command/journal"
+	"juno/internal/command/outcome"
 )
 
 // idleRoundsMax is how often commands are submitted again without one of them getting through. A
@@ -178,12 +179,15 @@ func (p *Plan) submit(ctx context.Context, c *chunk, r *Result) error {
 		places[i] = i
 	}
 	texts, unknown := c.texts, map[int]bool{}
-	for idle := 0; len(texts) > 0; {
+	for idle, doubt := 0, false; len(texts) > 0; {
 		outcomes, err := p.ledger.Submit(ctx, texts, juno.Batch, nil)
 		again := places
 		if err == nil {
 			again, err = c.count(outcomes, places, unknown, r)
 		}
+		doubt = doubt || slices.ContainsFunc(outcomes, func(o juno.Outcome) bool {
+			return outcome.IsUnknown(o.Err)
+		})
 		if idle++; len(again) < len(places) {
 			idle = 0
 		}
@@ -191,9 +195,9 @@ func (p *Plan) submit(ctx context.Context, c *chunk, r *Result) error {
 		case len(again) == 0:
 			return nil
 		case ctx.Err() != nil:
-			return ctx.Err()
+			return outcome.AfterRetry(ctx.Err(), doubt)
 		case !mayPass(err, idle) || idle == idleRoundsMax:
-			return err
+			return outcome.AfterRetry(err, doubt)
 		}
 		places, texts = again, make([]string, len(again))
 		for i, place := range again {

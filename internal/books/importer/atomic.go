@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/command/outcome"
 	"juno/internal/command/submit"
 )
 
@@ -98,17 +99,17 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 
 // decide returns the outcomes of a chunk as an atomic batch, none of which has an error.
 func (p *Plan) decide(ctx context.Context, c *chunk, r *Result) ([]juno.Outcome, error) {
-	for round := 1; ; round++ {
+	for round, doubt := 1, false; ; round++ {
 		outcomes, err := p.ledger.Submit(ctx, c.texts, juno.Atomic, nil)
 		i := slices.IndexFunc(outcomes, func(o juno.Outcome) bool { return o.Err != nil })
 		if i >= 0 {
 			err = outcomes[i].Err
 		}
 		if errors.Is(err, juno.ErrUnknown) {
-			r.Unknown = len(c.texts)
+			r.Unknown, doubt = len(c.texts), true
 		}
 		if err == nil || ctx.Err() != nil || !mayPass(err, round) || round == idleRoundsMax {
-			return outcomes, err
+			return outcomes, outcome.AfterRetry(err, doubt)
 		}
 	}
 }

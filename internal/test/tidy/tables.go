@@ -13,8 +13,9 @@ const everything = "*"
 // without a package, and an arrow that no file needs. docs/ARCHITECTURE.md explains the
 // groups.
 var arrows = map[string]string{
-	".": "internal/text/newer internal/command/calltag internal/sys/sha internal/command/syntax " +
-		"internal/command/written internal/sys/shabatch",
+	".": "internal/text/newer internal/command/calltag internal/sys/sha " +
+		"internal/command/syntax internal/command/written internal/sys/shabatch " +
+		"internal/command/outcome",
 	"vfs":                   "internal/sys/owner",
 	"internal/sys/owner":    "",
 	"internal/test/tidy":    "",
@@ -191,8 +192,9 @@ var arrows = map[string]string{
 
 	"cluster/consensus": ". internal/command/cost internal/sys/optional " +
 		"internal/storage/headers internal/sys/transit",
-	"cluster": ". cluster/consensus internal/command/cost internal/sys/sha internal/sys/optional " +
-		"cluster/internal/traffic internal/command/ownbatch internal/sys/transit",
+	"cluster": ". cluster/consensus internal/command/cost internal/sys/sha " +
+		"internal/sys/optional cluster/internal/traffic internal/command/ownbatch " +
+		"internal/sys/transit internal/command/outcome",
 	"cluster/wire":          ". internal/sys/libzmq internal/keys/signing internal/sys/optional",
 	"cluster/wire/wiretest": ". cluster/wire internal/sys/ports",
 	"cluster/stream":        ". cluster/wire internal/sys/rawconn internal/sys/optional",
@@ -201,17 +203,19 @@ var arrows = map[string]string{
 
 	"cluster/tls": ". cluster/stream cluster/wire internal/sys/optional",
 	"cluster/rpc": ". internal/sys/budget internal/command/calltag internal/query " +
-		"internal/query/reading internal/access/scope internal/sys/optional",
+		"internal/query/reading internal/access/scope internal/sys/optional " +
+		"internal/command/outcome",
 	"client/api":       ". internal/command/typed",
 	"embedded/scratch": ". client/api datadir embedded",
 	"internal/command/service": ". client/api internal/command/calltag internal/command/submit " +
 		"internal/query internal/command/typed internal/keys/signing internal/command/deal " +
 		"internal/command/journal",
-	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir " +
-		"client/api internal/command/service internal/sys/transit internal/query/nearby " +
-		"internal/command/submit internal/command/cost internal/command/calltag internal/query " +
-		"internal/command/replay internal/command/typed verify internal/query/reading " +
-		"internal/sql/restate internal/keys/signing internal/access/scope",
+	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir client/api " +
+		"internal/command/service internal/sys/transit internal/query/nearby " +
+		"internal/command/submit internal/command/cost internal/command/calltag " +
+		"internal/query internal/command/replay internal/command/typed verify " +
+		"internal/query/reading internal/sql/restate internal/keys/signing " +
+		"internal/access/scope internal/command/outcome internal/command/verdict",
 	"cluster/internal/traffic": ". cluster/consensus",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state internal/recovery verify " +
 		"wal vfs cluster/internal/traffic internal/sys/optional internal/storage/walport",
@@ -220,13 +224,14 @@ var arrows = map[string]string{
 		"internal/sql/restate internal/sql/times postgres/dialect internal/sys/optional " +
 		"internal/sql/expand internal/sql/parse internal/sql/schema internal/sql/types " +
 		"internal/text/spreadsheet internal/command/typed internal/sys/home " +
-		"internal/text/fraction",
+		"internal/text/fraction internal/command/outcome",
 	"gateway": ". internal/text/csvrow internal/health internal/command/replay " +
 		"internal/text/spreadsheet internal/command internal/command/syntax " +
 		"internal/command/journal internal/command/submit internal/text/textfile " +
 		"internal/command/transaction internal/access/caller internal/query " +
 		"internal/query/nearby internal/command/typed internal/access/scope gateway/explorer " +
-		"internal/sys/optional internal/access/proxy internal/storage/lineage",
+		"internal/sys/optional internal/access/proxy internal/storage/lineage " +
+		"internal/command/outcome",
 	"gateway/explorer": ". internal/query internal/command/journal internal/access/scope " +
 		"internal/sql/times internal/command/typed internal/query/nearby internal/access/proxy " +
 		"internal/access/caller internal/recovery internal/text/fraction",
@@ -243,7 +248,8 @@ var arrows = map[string]string{
 		"internal/text/textfile internal/access/caller internal/command/transaction " +
 		"internal/sql/builtin internal/sql/numbers internal/sql/schema internal/query " +
 		"internal/sql/times internal/sql/types internal/sql/parse internal/access/scope " +
-		"internal/command/typed db/sql internal/sql/writes internal/sys/optional",
+		"internal/command/typed db/sql internal/sql/writes internal/sys/optional " +
+		"internal/command/outcome",
 	"postgres/dialect": ". postgres/system internal/sql/parse internal/sql/pgcatalog " +
 		"internal/sql/jsons internal/sql/restate internal/sql/resolve internal/sql/schema " +
 		"internal/query internal/sql/tree internal/sql/types internal/sql/writes",
@@ -287,7 +293,8 @@ var arrows = map[string]string{
 		"internal/command/iso4217 internal/command/journal internal/command/lookalike " +
 		"internal/command/payment internal/access/scope internal/command/submit " +
 		"internal/command/syntax internal/query internal/command internal/text/spreadsheet " +
-		"internal/text/textfile internal/query/nearby internal/books/bookfile/bankfile",
+		"internal/text/textfile internal/query/nearby internal/books/bookfile/bankfile " +
+		"internal/command/outcome",
 	"internal/books/exporter": ". internal/query",
 	"internal/books/handover": ". internal/query internal/text/csvrow internal/command/journal " +
 		"internal/text/newer internal/books/conversion internal/query/nearby " +
@@ -303,11 +310,12 @@ var arrows = map[string]string{
 		"internal/serve/socket vfs internal/storage/copymark cluster internal/serve/ownnode " +
 		"internal/sys/transit internal/query/nearby internal/storage/readers db/audit " +
 		"internal/storage/executor internal/keys/keyfile internal/command/typed " +
-		"internal/storage/held internal/storage/lineage internal/storage/takeover",
+		"internal/storage/held internal/storage/lineage internal/storage/takeover " +
+		"internal/command/outcome internal/command/verdict",
 	"internal/serve": ". internal/access/caller internal/sys/rawconn internal/command/submit " +
 		"internal/command/transaction client dataset db/sql gateway internal/serve/backend " +
 		"internal/cli postgres internal/access/scope server internal/command/calltag " +
-		"internal/sys/optional internal/access/proxy",
+		"internal/sys/optional internal/access/proxy internal/command/outcome",
 	"internal/demo": ". client cluster/consensus cluster/rpc embedded internal/cli " +
 		"internal/serve/backend internal/sys/launch internal/sys/ports internal/serve " +
 		"internal/command/transaction vfs shell",
@@ -383,6 +391,8 @@ var arrows = map[string]string{
 	"db/hopper/soundness": everything,
 	"internal/storage/halt": ". internal/storage/partname cluster/consensus " +
 		"internal/storage/copymark vfs wal",
+	"internal/command/outcome": "",
+	"internal/command/verdict": ". cluster/rpc",
 }
 
 // testArrows says what the tests of a package import besides what the package reaches through
@@ -562,7 +572,7 @@ var testModules = strings.Fields(`
 var pureRooms = strings.Fields(`
 	. cluster/consensus db/hopper db/hopper/hoplite db/internal/books db/internal/decoded db/state
 	db/internal/lanes internal/command internal/command/calltag internal/command/cost
-	internal/command/deal
+	internal/command/deal internal/command/outcome
 	internal/command/effects internal/command/iso4217 internal/command/journal
 	internal/command/lookalike internal/command/payment internal/command/replay
 	internal/command/statekey db/internal/sethash internal/sys/shabatch internal/storage/headers

@@ -1,0 +1,120 @@
+package client
+
+import (
+	"slices"
+	"time"
+
+	"juno"
+	"juno/cluster/rpc"
+	"juno/internal/command/outcome"
+	"juno/internal/command/verdict"
+)
+
+// copies accounts for the copies of one signed submission, and decides whether it is refused.
+//
+// A halt does not make a command invalid: a copy that a node still has after the resume is
+// executed. So a quorum's "halted" is a refusal only once every copy has been rejected by a node
+// that has not passed it on. Otherwise the outcome is unknown.
+type copies struct {
+	unanswered []juno.NodeID // has a node once for each copy without a verdict
+	escaped    bool          // there may be a copy that no verdict will account for
+	refusals   map[rpc.Code]*voterSet
+	// refusal is the verdict that enough voters have given, at the time refused. No further copy is
+	// sent then.
+	refusal *rpc.Verdict
+	refused time.Time
+}
+
+// sentTo notes a copy for each of some nodes.
+func (s *copies) sentTo(links ...*link) {
+	for _, l := range links {
+		s.unanswered = append(s.unanswered, l.node.ID)
+	}
+}
+
+// answered notes that a node has got rid of one copy.
+func (s *copies) answered(l *link) {
+	if i := slices.Index(s.unanswered, l.node.ID); i >= 0 {
+		s.unanswered = slices.Delete(s.unanswered, i, i+1)
+	}
+}
+
+// hear takes in a voter's verdict on one copy.
+func (s *copies) hear(m *members, l *link, v *rpc.Verdict) {
+	code := verdict.Code(v)
+	s.answered(l)
+	s.escaped = s.escaped || code == rpc.CodeUnknown
+	if s.refusals == nil {
+		s.refusals = make(map[rpc.Code]*voterSet)
+	}
+	if s.refusals[code] == nil {
+		s.refusals[code] = &voterSet{}
+	}
+	s.refusals[code].add(m.place(l.node.ID))
+	if s.refusal == nil && m.final(code, s.refusals[code].count()) {
+		s.refusal, s.refused = v, time.Now()
+	}
+}
+
+// failure returns the error that the submission ends with, or nil while it goes on. Copies without
+// a verdict are waited for only so long, because a node may never answer.
+func (s *copies) failure(patience time.Duration) error {
+	switch {
+	case s.refusal == nil:
+		return nil
+	case s.refusal.Code != rpc.CodeHalted, len(s.unanswered) == 0 && !s.escaped:
+		return verdict.Refusal(s.refusal)
+	case len(s.unanswered) > 0 && time.Since(s.refused) < patience:
+		return nil
+	}
+	return outcome.InDoubt(&rpc.Error{Code: rpc.CodeHalted, Offset: -1, Text: haltedInDoubt})
+}
+
+const haltedInDoubt = "the ledger is halted, and a node may execute its copy after the resume"
+
+// final reports whether so many voters that refuse a command with a code are enough to believe that
+// it is not in the log.
+func (m *members) final(code rpc.Code, voters int) bool {
+	switch code {
+	case rpc.CodeReused, rpc.CodeTooOld:
+		return m.Correct(voters)
+	case rpc.CodeRefused, rpc.CodeHalted:
+		// Some may not have heard yet of the halt, or of the entry that makes a key valid, and one
+		// of them together with Byzantine nodes is no reason to believe. What a quorum neither has
+		// nor takes is not committed, and will not be while that lasts.
+		return m.Quorum(voters)
+	}
+	return false
+}
+
+// reachable leaves out the nodes without a connection. A transport would keep their copies, and
+// deliver them at any later time. The caller holds the client's mu.
+func reachable(now time.Time, links ...*link) []*link {
+	return slices.DeleteFunc(slices.Clone(links), func(l *link) bool { return l.unreachable(now) })
+}
+
+// address returns the nodes that get a copy of some units, and notes the copies. The caller holds
+// the client's mu.
+func address(units []*unit, now time.Time, to ...*link) []*link {
+	to = reachable(now, to...)
+	for _, u := range units {
+		u.copies.sentTo(to...)
+	}
+	return to
+}
+
+// endRefused ends a unit if its verdicts suffice, and reports whether they do. The caller holds mu.
+func (c *Client) endRefused(u *unit) bool {
+	if u.left == 0 || u.copies.refusal == nil {
+		return false
+	}
+	patience := hedgeMax
+	if u.large != nil {
+		patience += c.patience(u)
+	}
+	err := u.copies.failure(patience)
+	if err != nil {
+		c.refuse(u, err)
+	}
+	return err != nil
+}

@@ -1,0 +1,62 @@
+// Package outcome decides what a caller is told of a write.
+//
+// An error that does not wrap [ErrUnknown] is a promise: no copy of the request is executed, now or
+// later. So whatever has handed a copy on, and cannot account for it, passes its error through
+// [InDoubt], and every front end asks [Of] before it looks for any other cause.
+package outcome
+
+import (
+	"errors"
+	"fmt"
+)
+
+// ErrUnknown is juno.ErrUnknown. It is declared here because package juno reports outcomes too.
+var ErrUnknown = errors.New(
+	"outcome unknown: resend it only with the same reference or request number")
+
+// Kind is what became of a write, as the column status names it. For example, a payment that
+// overdraws its account is Refused, and one that every node of a halted ledger rejects is NotSent.
+type Kind string
+
+// The kinds. All but Unknown are final.
+const (
+	Applied Kind = "applied"
+	Refused Kind = "refused" // by the rules of the ledger
+	NotSent Kind = "failed"  // it is in no log, and will be in none
+	Unknown Kind = "unknown" // it may have been executed, or be executed later
+)
+
+// Of returns the kind of a write that has ended with an error, or else with a result that is ok or
+// not.
+func Of(err error, ok bool) Kind {
+	switch {
+	case errors.Is(err, ErrUnknown):
+		return Unknown
+	case err != nil:
+		return NotSent
+	case ok:
+		return Applied
+	}
+	return Refused
+}
+
+// IsUnknown reports whether a write that has ended with an error may still take effect.
+func IsUnknown(err error) bool { return Of(err, false) == Unknown }
+
+// InDoubt returns the error of a request of which some copy may still be executed. cause is why the
+// other copies were not.
+func InDoubt(cause error) error {
+	if IsUnknown(cause) {
+		return cause
+	}
+	return fmt.Errorf("%w: %w", ErrUnknown, cause)
+}
+
+// AfterRetry returns the error of a request whose last attempt has ended with err, which may be
+// nil. A failure says nothing about an earlier attempt that is in doubt.
+func AfterRetry(err error, doubt bool) error {
+	if err == nil || !doubt {
+		return err
+	}
+	return InDoubt(err)
+}

@@ -1,0 +1,54 @@
+// Package verdict reads why a node has not taken a submission, for the client of a cluster and for
+// that of a node's socket.
+//
+// A verdict is about one copy of a submission. For example, "halted" says that this node has
+// rejected its copy and has shared it with nobody. A client that has sent several adds them up.
+package verdict
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"juno"
+	"juno/cluster/rpc"
+)
+
+// Code returns what a verdict means. Released nodes mark two cases only by their words:
+//
+//   - A number is also reported as reused while the other command is only in the node's queue. The
+//     leader may still commit ours, so that decides nothing.
+//   - Up to release 0.6.0, a halted node gives the code of a refusal for a copy that it has
+//     forwarded.
+func Code(v *rpc.Verdict) rpc.Code {
+	switch {
+	case v.Code == rpc.CodeReused && strings.HasSuffix(v.Text, "it is on its way"):
+		return rpc.CodeBusy
+	case strings.HasPrefix(v.Text, "outcome unknown"):
+		return rpc.CodeUnknown
+	}
+	return v.Code
+}
+
+// Error returns the error of a submission whose only copy has got a verdict.
+func Error(v *rpc.Verdict) error {
+	if Code(v) == rpc.CodeUnknown {
+		return &rpc.Error{Code: rpc.CodeUnknown, Text: v.Text, Offset: -1}
+	}
+	return &rpc.Error{Code: v.Code, Text: v.Text, Offset: -1}
+}
+
+// Refusal returns the error that enough equal verdicts make.
+func Refusal(v *rpc.Verdict) error {
+	err, kind := Error(v), juno.ErrRefused
+	switch v.Code {
+	case rpc.CodeReused:
+		kind = juno.ErrReused
+	case rpc.CodeTooOld:
+		return err // it says all
+	}
+	if errors.Is(err, kind) && strings.HasPrefix(v.Text, kind.Error()) {
+		return err // it need not be said twice
+	}
+	return fmt.Errorf("%w: %w", kind, err)
+}
