@@ -30,7 +30,9 @@ type ownNode struct {
 	deaf, released atomic.Bool
 }
 
-func newOwnNode(t *testing.T) *ownNode {
+func newOwnNode(t *testing.T) *ownNode { return newOwnNodeWith(t, serve.Flags{}) }
+
+func newOwnNodeWith(t *testing.T, flags serve.Flags) *ownNode {
 	o := &ownNode{village: newVillage(t, 4)}
 	o.kill(0)
 	s, err := server.Open(o.paths[0], server.Options{Transport: o.filter})
@@ -43,9 +45,8 @@ func newOwnNode(t *testing.T) *ownNode {
 	}
 	node := backend.NewNode(backend.Options{}, s.Ledger, s.Report)
 	t.Cleanup(node.Disconnect)
-	ports, err := serve.Start(node, serve.Options{
-		HTTP: "127.0.0.1:0", Flags: serve.Flags{Postgres: "127.0.0.1:0", SignAs: "bank"},
-	})
+	flags.Postgres, flags.SignAs = "127.0.0.1:0", "bank"
+	ports, err := serve.Start(node, serve.Options{HTTP: "127.0.0.1:0", Flags: flags})
 	o.check(err)
 	t.Cleanup(func() { _ = ports.Close() })
 	o.url, o.postgres = ports.URL(), ports.PostgresURL()
@@ -208,6 +209,22 @@ func TestOwnNodeWrites(t *testing.T) {
 		o.run("exit 0", "import", o.paths[0], rows, "--rules", rules, "--as", "bank")
 	}
 	o.want(200, `"book_balance":"123`, "/v1/balances?account=assets:bank", "")
+}
+
+func TestOwnNodeWriteTimeout(t *testing.T) {
+	testenv.Long(t)
+	o := newOwnNodeWith(t, serve.Flags{WriteTimeout: 300 * time.Millisecond})
+	o.kill(2)
+	o.kill(3)
+	o.until("no quorum of voters", "/readyz")
+	o.want(503, "nothing was sent", "/v1/commands", `{"text":"CreateAccount http"}`)
+	o.sql("nothing was sent: too few nodes answer within 300ms (SQLSTATE 57P03)",
+		"CALL CreateAccount sql")
+	o.sql("57P03", "BEGIN", "CALL CreateAccount transaction", "COMMIT")
+	o.sql("57P03", "INSERT INTO transfers (source, target, amount) SELECT 'a', 'b', 1")
+	if waiting := o.servers[0].Ledger.Status().Waiting; waiting != 0 {
+		t.Errorf("the node holds %d commands", waiting)
+	}
 }
 
 func TestOwnNodeResignsAndMeasures(t *testing.T) {

@@ -2,6 +2,7 @@ package serve
 
 import (
 	"flag"
+	"time"
 
 	"juno/internal/access/proxy"
 	"juno/internal/command/transaction"
@@ -22,6 +23,8 @@ type Flags struct {
 	Trust proxy.Trust
 	// AccessLog adds reads and logins to the log.
 	AccessLog bool
+	// WriteTimeout limits how long a write waits for a quorum and for its outcome; 0: no limit.
+	WriteTimeout time.Duration
 }
 
 // Add defines the flags.
@@ -43,6 +46,8 @@ func (f *Flags) Add(set *flag.FlagSet) {
 	set.Var(&f.Trust.UserHeader, "user-header",
 		"`header` in which a trusted proxy names the user, a line of the tokens file")
 	set.BoolVar(&f.AccessLog, "access-log", false, "also log reads, logins and failed logins")
+	set.DurationVar(&f.WriteTimeout, "write-timeout", 0,
+		"end a write after this `duration`, and send none without a quorum; 0 is no limit")
 }
 
 // AddToNode defines the flags of a node, which serves HTTP only where --gateway says.

@@ -78,6 +78,12 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 	if o.HTTP == "" && o.Postgres == "" {
 		return s, nil
 	}
+	if o.WriteTimeout < 0 {
+		return nil, cli.Usagef("--write-timeout %s: want a positive duration, or 0", o.WriteTimeout)
+	}
+	if node, ok := b.(*backend.Local); ok && o.WriteTimeout > 0 {
+		node.QuorumWithin = o.WriteTimeout
+	}
 	if s.access, err = newAccess(o); err != nil {
 		return nil, err
 	}
@@ -85,7 +91,7 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 		var signer backend.Signer
 		signer, err = backend.Guard(b).Signer(o.SignAs)
 		s.shared.client = o.SignAs
-		s.signer = markingSigner{loggedSigner{signer, o.Log}, &s.shared}
+		s.signer = markingSigner{loggedSigner{signer, s}, &s.shared}
 		if err == nil {
 			s.keyCheck, err = backend.NewKeyCheck(b, o.SignAs)
 		}

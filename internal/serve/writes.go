@@ -3,7 +3,6 @@ package serve
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"log/slog"
 
@@ -11,8 +10,8 @@ import (
 	"juno/gateway"
 	"juno/internal/access/caller"
 	"juno/internal/access/scope"
+	"juno/internal/command/outcome"
 	"juno/internal/command/submit"
-	"juno/internal/command/transaction"
 	"juno/internal/serve/backend"
 	"juno/internal/sys/optional"
 	"juno/postgres"
@@ -21,14 +20,14 @@ import (
 // loggedSigner is what both ports sign with. It refuses revoked callers, and logs every write.
 type loggedSigner struct {
 	postgres.Signer
-	log *slog.Logger
+	server *Server
 }
 
 // Submit implements postgres.Signer.
 func (s loggedSigner) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	return write(ctx, s.log, s.Name(), func() ([]juno.Outcome, error) {
+	return s.server.write(ctx, s.Name(), func(ctx context.Context) ([]juno.Outcome, error) {
 		return s.Signer.Submit(ctx, texts, mode, progress)
 	})
 }
@@ -38,14 +37,14 @@ func (s loggedSigner) SubmitAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	return write(ctx, s.log, s.Name(), func() ([]juno.Outcome, error) {
+	return s.server.write(ctx, s.Name(), func(ctx context.Context) ([]juno.Outcome, error) {
 		return s.Signer.SubmitAt(ctx, first, texts, mode, progress)
 	})
 }
 
 // logged returns a ledger that does the same for commands that their clients have signed.
 func (s *Server) logged(ledger gateway.Ledger) gateway.Ledger {
-	l := loggedLedger{ledger, s.options.Log, &s.coordinator, &s.shared}
+	l := loggedLedger{ledger, s}
 	if cluster, ok := ledger.(backend.GatewayCluster); ok {
 		return loggedCluster{l, cluster}
 	}
@@ -62,9 +61,7 @@ type loggedReplica struct {
 
 type loggedLedger struct {
 	gateway.Ledger
-	log         *slog.Logger
-	coordinator *transaction.Coordinator
-	shared      *sharedKey
+	server *Server
 }
 
 // Guards implements caller.Guarded: the ledger is a view of package backend.
@@ -80,13 +77,13 @@ func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcom
 	if err != nil {
 		return o, err
 	}
-	release, err := l.coordinator.Admit(ctx)
+	release, err := l.server.coordinator.Admit(ctx)
 	if err != nil {
 		return o, err
 	}
 	defer release()
-	_, err = write(ctx, l.log, client, func() (_ []juno.Outcome, err error) {
-		o, err = l.shared.relay(ctx, l.Ledger, client, payload)
+	_, err = l.server.write(ctx, client, func(ctx context.Context) (_ []juno.Outcome, err error) {
+		o, err = l.server.shared.relay(ctx, l.Ledger, client, payload)
 		o.Request = request
 		return []juno.Outcome{o}, err
 	})
@@ -105,17 +102,26 @@ func (l loggedCluster) KnownHead() juno.Head { return l.cluster.KnownHead() }
 
 // Reading implements gateway.Cluster.
 func (l loggedCluster) Reading(how gateway.Reading) gateway.Ledger {
-	return loggedLedger{l.cluster.Reading(how), l.log, l.coordinator, l.shared}
+	return loggedLedger{l.cluster.Reading(how), l.server}
 }
 
 // write calls submit unless the caller has been revoked, and logs one line for the call. The line
 // has no command text and no message of a refusal: the ledger has those, under the index.
-func write(
-	ctx context.Context, log *slog.Logger, client string, submit func() ([]juno.Outcome, error),
+func (s *Server) write(
+	ctx context.Context, client string, submit func(context.Context) ([]juno.Outcome, error),
 ) (outcomes []juno.Outcome, err error) {
 	who := caller.From(ctx)
-	if err = who.BeginWrite(); err == nil {
-		outcomes, err = submit()
+	if limit := s.options.WriteTimeout; limit > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = backend.WithWriteTimeout(ctx, limit)
+		defer cancel()
+		err = backend.AwaitWritable(ctx, s.backend)
+	}
+	if err == nil {
+		err = who.BeginWrite()
+	}
+	if err == nil {
+		outcomes, err = submit(ctx)
 	}
 	fields := append(make([]slog.Attr, 0, 16),
 		slog.String("event", "write"), slog.String("token", who.Token),
@@ -131,7 +137,7 @@ func write(
 	default:
 		fields = appendBatch(fields, outcomes)
 	}
-	log.LogAttrs(ctx, slog.LevelInfo, "write", fields...)
+	s.options.Log.LogAttrs(ctx, slog.LevelInfo, "write", fields...)
 	return outcomes, err
 }
 
@@ -139,17 +145,10 @@ func write(
 var outcomeNames = []string{"applied", "replayed", "refused", "unknown", "failed"}
 
 func outcomeName(o *juno.Outcome) string {
-	switch {
-	case errors.Is(o.Err, juno.ErrUnknown):
-		return "unknown"
-	case o.Err != nil:
-		return "failed"
-	case o.Replayed:
+	if o.Err == nil && o.Replayed {
 		return "replayed"
-	case o.Result.Status != juno.StatusOK:
-		return "refused"
 	}
-	return "applied"
+	return string(outcome.Of(o.Err, o.Result.Status == juno.StatusOK))
 }
 
 func appendOutcome(fields []slog.Attr, o *juno.Outcome) []slog.Attr {

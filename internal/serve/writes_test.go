@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"context"
 	"encoding/base64"
 	"fmt"
 	"log/slog"
@@ -67,8 +68,9 @@ func TestLogLineOfSeveralOutcomes(t *testing.T) {
 		"index=0 outcome=failed why=":            {{Err: juno.ErrHalted}},
 	} {
 		var line strings.Builder
-		_, err := write(t.Context(), slog.New(slog.NewTextHandler(&line, nil)), "alice",
-			func() ([]juno.Outcome, error) { return outcomes, nil })
+		s := Server{options: Options{Log: slog.New(slog.NewTextHandler(&line, nil))}}
+		_, err := s.write(t.Context(), "alice",
+			func(context.Context) ([]juno.Outcome, error) { return outcomes, nil })
 		if err != nil || !strings.Contains(line.String(), want) {
 			t.Errorf("%v, %s: want %s", err, &line, want)
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"juno"
 	"juno/datadir"
@@ -16,6 +17,9 @@ import (
 // Local is a ledger in this process.
 type Local struct {
 	*embedded.Ledger
+	// QuorumWithin limits how long a query that decides a write waits for a quorum; 0: no limit.
+	QuorumWithin time.Duration
+
 	report  func(context.Context) (*juno.NodeReport, error)
 	peers   *peers // nil: receipts are made without other nodes
 	schemas schemas

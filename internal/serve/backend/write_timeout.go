@@ -1,0 +1,37 @@
+package backend
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/internal/health/diagnosis"
+)
+
+// WithWriteTimeout returns the context of a write that may wait so long. Its cause is the error of
+// a write that has found no quorum by then.
+func WithWriteTimeout(
+	ctx context.Context, limit time.Duration,
+) (context.Context, context.CancelFunc) {
+	return context.WithTimeoutCause(ctx, limit,
+		fmt.Errorf("nothing was sent: %w within %s", juno.ErrNoQuorum, limit))
+}
+
+// AwaitWritable waits while a backend is known to have no quorum. A command that was sent meanwhile
+// would have an unknown outcome, and be executed after its caller has gone.
+func AwaitWritable(ctx context.Context, b Backend) error {
+	switch b := b.(type) {
+	case *Local:
+		if b.Stale(ctx) != "" {
+			return b.awaitQuorum(ctx)
+		}
+	case *Remote:
+		for !diagnosis.Health(b.Members(), b.recentNodes(ctx)).Quorum {
+			if !pause(ctx) {
+				return context.Cause(ctx)
+			}
+		}
+	}
+	return nil
+}
