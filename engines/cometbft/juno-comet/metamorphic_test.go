@@ -16,7 +16,11 @@ import (
 	"juno/internal/test/testenv"
 )
 
-func TestWholeProduct(t *testing.T) {
+func TestWholeProduct(t *testing.T) { metamorphic.Check(t, testenv.Juno(t), productEngine(t), 2) }
+
+func TestHalts(t *testing.T) { metamorphic.CheckHalts(t, testenv.Juno(t), productEngine(t)) }
+
+func productEngine(t *testing.T) *metamorphic.Engine {
 	call := func(args ...string) error {
 		var out bytes.Buffer
 		if code := program().Run(t.Context(), cli.Console{Out: &out, Err: &out}, args); code != 0 {
@@ -24,7 +28,7 @@ func TestWholeProduct(t *testing.T) {
 		}
 		return nil
 	}
-	engine := &metamorphic.Engine{
+	return &metamorphic.Engine{
 		Init: func(dir string, apart int) error {
 			return call("init", dir, "--apart", fmt.Sprint(apart))
 		},
@@ -40,5 +44,4 @@ func TestWholeProduct(t *testing.T) {
 			return cmd
 		},
 	}
-	metamorphic.Check(t, testenv.Juno(t), engine, 2)
 }

@@ -172,10 +172,8 @@ func stayAway(w *world, n *node) {
 func freeze(w *world, n *node) {
 	w.juno("freeze", w.home, "--reason", "a drill")
 	restart(w, n)
-	w.juno("resume", w.home)
-	for _, n := range w.nodes {
-		await("the end of the halt", func() bool { return !n.Status().Halted })
-	}
+	w.awaitHalted(true)
+	w.resume()
 }
 
 // replace gives a voter a new key and an empty directory.

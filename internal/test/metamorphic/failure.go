@@ -28,6 +28,8 @@ const (
 	staysClosed  property = "closed reports stay or warn, and chained packages hold each entry"
 	oneWriter    property = "a copy never changes its original's log, and a fork is not healthy"
 	ownBooks     property = "a client without a right to an account can only pay into it"
+	trueOutcomes property = "a refused or unsent request never takes effect, and an applied one has"
+	haltLasts    property = "only juno resume ends a halt"
 	noDamage     property = "an undamaged node reports no damage"
 	sameReleases property = "a release moves the same money, and verifies today's ledger"
 )

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/cluster"
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/query/eager"
@@ -65,8 +66,9 @@ type world struct {
 type node struct {
 	*embedded.Ledger // nil while it is stopped
 	path, retention  string
-	address, spare   string // spare is for another engine
-	lostState        bool   // so it has reason to report a repair
+	address, spare   string      // spare is for another engine
+	lostState        bool        // so it has reason to report a repair
+	cutOff           atomic.Bool // it exchanges no frames with other nodes; clients still reach it
 	close            func() error
 }
 
@@ -141,6 +143,8 @@ func (w *world) start(n *node) {
 		o := server.Options{Listen: n.address, SegmentBytes: segmentBytes}
 		if w.engine != nil {
 			o.Engine = w.engine.Open(n.path, must(datadir.Open(n.path)).Genesis)
+		} else {
+			o.Transport = w.dropCutOff(n)
 		}
 		s := must(server.Open(n.path, o))
 		n.Ledger, n.close = s.Ledger, s.Close
@@ -152,6 +156,21 @@ func (w *world) start(n *node) {
 	n.close = func() error {
 		unshare()
 		return errors.Join(w.disconnect(), l.Close())
+	}
+}
+
+// dropCutOff makes the transport of a node obey node.cutOff.
+func (w *world) dropCutOff(n *node) func(cluster.Connector) cluster.Connector {
+	return func(connect cluster.Connector) cluster.Connector {
+		return func(c cluster.TransportConfig) (cluster.Transport, error) {
+			deliver, nodes := c.Deliver, w.nodes
+			c.Deliver = func(from juno.NodeID, frame []byte) {
+				if !n.cutOff.Load() && !nodes[from-1].cutOff.Load() {
+					deliver(from, frame)
+				}
+			}
+			return connect(c)
+		}
 	}
 }
 
