@@ -8,13 +8,6 @@ import (
 // Arrows reports every import of one file that the tables do not allow.
 func Arrows(s *Source) []Fault {
 	var faults []Fault
-	if _, known := arrows[s.Room]; !known {
-		faults = append(faults, Fault{
-			File: s.Path, Line: 1,
-			What: "package " + s.Room + " has no line in the table of arrows",
-			Fix:  "add the line in internal/test/tidy/tables.go",
-		})
-	}
 	for _, spec := range s.AST.Imports {
 		name := importPath(spec)
 		room, ours := roomOf(name)
@@ -42,38 +35,23 @@ func roomOf(name string) (room string, ours bool) {
 	return room, ours
 }
 
-// mayImport says whether the arrows allow the file to import one of our rooms. A test may reach
-// as far as the rooms below it reach, may use the file systems of vfs and what
-// internal/sys/ports finds, and, as an external test package, imports the room it tests.
+// mayImport says whether the file may import one of our packages.
 func mayImport(s *Source, room string) bool {
-	if arrows[s.Room] == everything || hasArrow(arrows, s.Room, room) {
-		return true
-	}
-	if !s.Test {
+	if !s.Test && slices.Contains(pureRooms, s.Room) && !slices.Contains(pureRooms, room) &&
+		!slices.ContainsFunc(pureImports, func(folder string) bool { return under(room, folder) }) {
 		return false
 	}
-	return room == s.Room || room == "vfs" || room == "internal/sys/ports" ||
-		room == "internal/test/testenv" || room == "internal/sys/launch" ||
-		below(s.Room)[room] || hasArrow(testArrows, s.Room, room)
-}
-
-// hasArrow says whether a table has an arrow.
-func hasArrow(table map[string]string, from, to string) bool {
-	return slices.Contains(strings.Fields(table[from]), to)
-}
-
-// below returns every room that can be reached from a room.
-func below(room string) map[string]bool {
-	reached := make(map[string]bool)
-	for queue := []string{room}; len(queue) > 0; queue = queue[1:] {
-		for _, next := range strings.Fields(arrows[queue[0]]) {
-			if !reached[next] {
-				reached[next] = true
-				queue = append(queue, next)
-			}
-		}
+	from, _, _ := strings.Cut(s.Room, "/")
+	to, _, _ := strings.Cut(room, "/")
+	if from == to || !slices.Contains(independent, from) ||
+		!slices.Contains(independent, to) && !slices.Contains(connecting, to) {
+		return true
 	}
-	return reached
+	allowed := crossings[s.Room]
+	if s.Test {
+		allowed += " " + crossings[s.Room+"_test"]
+	}
+	return slices.Contains(strings.Fields(allowed), room)
 }
 
 // refuseModule says why a file may not import a third-party package, or "".

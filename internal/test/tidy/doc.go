@@ -7,10 +7,8 @@
 //
 // # The rules
 //
-//   - Arrows (arrows.go): which room may import which, as one table. A package without a line
-//     in the table fails: a new room is a decision, not an accident. A line without a package and
-//     an arrow that no file needs fail too. The same tables say which third-party module lives in
-//     which room, some of them in one file only.
+//   - Arrows (arrows.go): five folders do not import each other, and pure packages import pure
+//     ones. A table says which packages may import a third-party module, some in one file only.
 //   - Purity (purity.go): the pure rooms are functions of their inputs. No clock, goroutine,
 //     channel, entropy, I/O or logging, no floating point, and no result that depends on the
 //     iteration order of a map.

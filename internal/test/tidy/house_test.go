@@ -61,7 +61,6 @@ func TestHouseIsRead(t *testing.T) {
 
 func TestArrows(t *testing.T) {
 	sources := readHouse(t).sources
-	report(t, StaleArrows(sources))
 	report(t, StaleTenancies(sources))
 	for _, s := range sources {
 		report(t, Arrows(s))
@@ -159,7 +158,7 @@ func TestModules(t *testing.T) {
 }
 
 func TestRooms(t *testing.T) {
-	report(t, Rooms(page(t, "ARCHITECTURE.md")))
+	report(t, Rooms(page(t, "ARCHITECTURE.md"), readHouse(t).sources))
 }
 
 // page reads one page of the documents.

@@ -1,7 +1,6 @@
 package tidy
 
 import (
-	"fmt"
 	"go/importer"
 	"go/token"
 	"io"
@@ -80,9 +79,12 @@ import "crypto/ed25519" // want ` + "`db may not import crypto/ed25519`" + `
 import "juno/db/sql"
 import "juno/vfs"
 `,
-		"client/town_test.go": `package client
-import "juno/server"
-import "juno/cluster/sim" // want ` + "`client may not import cluster/sim`" + `
+		"cluster/node_test.go": `package cluster
+import "juno/db/state"
+import "juno/embedded" // want ` + "`cluster may not import embedded`" + `
+`,
+		"cluster/node.go": `package cluster
+import "juno/db/state" // want ` + "`cluster may not import db/state`" + `
 `,
 		"cluster/consensus/raft.go": `package consensus
 import "juno/wal" // want ` + "`cluster/consensus may not import wal`" + `
@@ -99,8 +101,6 @@ import "crypto/sha256"
 `,
 		"keyring_test.go": `package juno
 import "crypto/ed25519"
-`,
-		"attic/attic.go": `package attic // want ` + "`no line in the table`" + `
 `,
 		"cmd/juno/main.go": `package main
 import "juno/cluster/consensus"
@@ -143,34 +143,6 @@ func TestPureRooms(t *testing.T) {
 	})
 	if want := []string{".", "attic", "hall", "yard"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
-func TestStaleArrowsRule(t *testing.T) {
-	restore(t, &testArrows, map[string]string{"attic": "cellar"})
-	restore(t, &arrows, map[string]string{"attic": "hall", "hall": "", "cellar": everything})
-	if got := StaleArrows(attic(t)); len(got) > 0 {
-		t.Errorf("got %v, want no fault", got)
-	}
-	testArrows = map[string]string{"attic": "cellar garage hall", "cellar": "attic"}
-	arrows = map[string]string{
-		"attic": "hall nowhere cellar", "hall": "", "cellar": "attic", "garage": everything,
-	}
-	got := fmt.Sprint(StaleArrows(attic(t)))
-	for _, part := range []string{
-		"the line of garage describes no package",
-		"the line of attic names nowhere",
-		"no file of attic imports cellar",
-		"no file of cellar imports attic",
-		"room attic can be reached from itself",
-		"room cellar can be reached from itself",
-		"no test of attic needs an arrow of its own to garage",
-		"no test of attic needs an arrow of its own to hall",
-		"no test of cellar needs an arrow of its own to attic",
-	} {
-		if !strings.Contains(got, part) {
-			t.Errorf("got %s, want %q in it", got, part)
-		}
 	}
 }
 
@@ -415,20 +387,21 @@ func TestModulesRule(t *testing.T) {
 }
 
 func TestRoomsRule(t *testing.T) {
-	restore(t, &arrows, map[string]string{
-		".": "", "db": ". db/sql", "db/sql": "", "dbx": "", "internal/keys/file": everything,
-	})
+	var sources []*Source
+	for _, room := range strings.Fields(". db db/sql dbx internal/keys/file") {
+		sources = append(sources, &Source{Room: room})
+	}
 	const fine = "| Folder | Purpose |\n|---|---|\n| root | Words. |\n| `db` | Tables. |\n" +
 		"| `db/sql` | Queries. |\n| `dbx` | More. |\n| `internal/keys` | Keys. |\n"
-	expect(t, fine, Rooms(fine))
+	expect(t, fine, Rooms(fine, sources))
 	text := fine + "| `db` | want `second row of db` |\n" +
 		"| `attic` | want `row of attic` |\n| `internal` | want `row of internal` |\n"
-	expect(t, text, Rooms(text))
+	expect(t, text, Rooms(text, sources))
 	for row, want := range map[string]int{
 		"root": 1, "`db`": 1, "`db/sql`": 0, "`dbx`": 1, "`internal/keys`": 1,
 	} {
 		text := strings.Replace(fine, "| "+row+" |", "|  |", 1)
-		if got := Rooms(text); len(got) != want {
+		if got := Rooms(text, sources); len(got) != want {
 			t.Errorf("without %s: got %v, want %d faults", row, got, want)
 		}
 	}
