@@ -17,7 +17,7 @@ import (
 )
 
 // A package continues an earlier one by proving the chain hash at that package's position, and by
-// listing all entries after it that are dated before its own period (ADR 0093).
+// listing all entries after it that are dated before its own period (ADR 0060).
 
 // hashStatement reads the hash from the next entry if the log begins right after :after.
 var hashStatement = statement{

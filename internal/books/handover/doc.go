@@ -1,5 +1,5 @@
 // Package handover writes and verifies audit packages: the books of a period as CSV files, with the
-// query receipts that prove them (docs/FORMATS.md, ADRs 0060 and 0093).
+// query receipts that prove them (docs/FORMATS.md, ADR 0060).
 //
 // One function, builder.build, turns the answers to a fixed series of queries into the files. Write
 // gets the answers from a ledger and stores the bytes. Verify gets them from the stored receipts,
