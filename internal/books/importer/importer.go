@@ -1,21 +1,3 @@
-// Package importer posts the entries of a file to a ledger. docs/IMPORT.md is its manual.
-//
-// [Check] reads the ledger at one index and decides which entries are missing and whether the
-// ledger would accept all of them. It writes nothing. [Plan.Apply] then creates what is needed and
-// submits the missing entries in order.
-//
-// Every entry has a reference, so that submitting it twice is harmless. That is the whole of crash
-// recovery: the importer keeps no state outside the ledger, and a second run finds what the first
-// one posted.
-//
-// A statement is also evidence. Its missing rows are matched with the open items of the books, and
-// its balance is compared with their cleared balance; [Reconcile] does only that. One table, in
-// verdict.go, decides about each suspected duplicate. [WritePlan] lists its verdicts, and
-// [Decisions] overrule them. [Undo] takes an import back.
-//
-// An import is one atomic batch, or several if it is past the limit of one. If another client
-// changes a balance, a status or the closed period after the check, the ledger may refuse a batch;
-// the import stops there and can be run again. Below juno.RulesAtomic each entry applies by itself.
 package importer
 
 import (

@@ -1,0 +1,124 @@
+// Package importer posts the entries of a file to a ledger. docs/IMPORT.md is its manual.
+//
+// [Check] reads the ledger at one index and decides which entries are missing and whether the
+// ledger would accept all of them. It writes nothing. [Plan.Apply] then creates what is needed and
+// submits the missing entries in order.
+//
+// Every entry has a reference, so that submitting it twice is harmless. That is the whole of crash
+// recovery: the importer keeps no state outside the ledger, and a second run finds what the first
+// one posted.
+//
+// A statement is also evidence. Its missing rows are matched with the open items of the books, and
+// its balance is compared with their cleared balance; [Reconcile] does only that. One table, in
+// verdict.go, decides about each suspected duplicate. [WritePlan] lists its verdicts, and
+// [Decisions] overrule them. [Undo] takes an import back.
+//
+// An import is one atomic batch, or several if it is past the limit of one. If another client
+// changes a balance, a status or the closed period after the check, the ledger may refuse a batch;
+// the import stops there and can be run again. Below juno.RulesAtomic each entry applies by itself.
+//
+// # Links
+//
+// An entry is near a row if their dates are at most --match-days apart. A pair is linked by:
+//
+//   - Reference: the row's text, id or check number has the entry's reference, ignoring case and
+//     punctuation. The reference needs three characters, including a digit. A short number, such as
+//     101, counts only for a near entry. Beyond 183 days the link gets a note.
+//   - Cheque number: the row's check number, or the number in a text such as "CHEQUE 1042", ends
+//     the entry's reference, such as chq-1042.
+//   - Text: the entry is near or earlier, and one text has all words of the other, or both have a
+//     number such as 1041. "Rent" agrees with "RENT MARCH", but "Rent January" does not. Beyond 183
+//     days only a cheque is linked, because the year may be mistyped.
+//   - Transfer: the entry is near, a statement of another account has posted it, and the row's rule
+//     names that account or no rule fits.
+//   - Balances: the file's balances confirm the pair.
+//   - Overlap: another download has the row on that day, and the balances agree, or consecutive
+//     rows of several days all pair up.
+//   - Interim report: a camt.054 or MT942 file and a statement of the same bank account have the
+//     amount on the same day.
+//
+// A link by text gets a note, unless the texts share a number, or are equal and near. Two cases
+// need more evidence:
+//
+//   - Your cheque "Rent" and a bank transfer "RENT" three weeks later may be two payments. --strict
+//     refuses the file until you choose link or post.
+//   - You import January and March, and book February by hand. February's "Rent" has probably
+//     cleared, so March's is posted, with a note. This applies if statements are missing for more
+//     than 21 days, no balance shows the entry to be open, and it is more than 21 days before the
+//     row. A reference, a common number or a cheque's number still links them.
+//
+// Any other pair of equal amounts is doubtful. So is a row that may be:
+//
+//   - the sum of several entries, or with other rows of its day the parts of one;
+//   - an open item with the row's reference or document number and another amount, or with two
+//     digits exchanged;
+//   - a near open item whose amount differs by at most 5 % or by one digit, if it has a word of the
+//     row or the account of the row's rule;
+//   - an open item with the row's amount and text, up to 62 days later;
+//   - a sum of one day, in which one entry has a typing error, such as one salary of a batch;
+//   - a deposit or a batch, by its text, of which near earlier entries are only a part. Book the
+//     rest, and import the file again;
+//   - a cheque of its amount, although the row is a bank's charge or another cheque. An entry is a
+//     cheque if its memo or reference has a word such as "cheque", "check" or "chq";
+//   - a transfer that the other statement has posted with another amount, or to a third account;
+//   - a changed version of an imported row, in a file without balances;
+//   - an entry before the ledger's snapshot. Such entries are matched only if they have a
+//     reference, and their memos are not known.
+//
+// A near entry with the row's text and a quite different amount, such as another purchase at the
+// same shop, only gets a note.
+//
+// # Links by balances
+//
+// Other open items, such as an uncleared cheque, keep the two balances apart. The likelier a pair
+// is, the more of them the comparison ignores:
+//
+//   - An entry up to 62 days before its row: none.
+//   - A near entry, or a near sum of successive entries or rows: those that an earlier statement
+//     left open.
+//   - The same with an amount that has cents, or a transfer within 21 days: also cheques, mistyped
+//     entries, and all that are not overdue.
+//   - One of at least three successive entries that each have a near row: all.
+//
+// If you set --match-days, balances confirm no single entry beyond it.
+//
+// Every such link is reported, also under --strict and if a plan has proposed it. The import names
+// the ten with the fewest common words, and counts the others.
+//
+//   - strict refuses such a link if something speaks against it:
+//
+//   - The row's rule names an account that the entry does not post to. Example: The rule says
+//     expenses:rent, and the entry pays a plumber.
+//   - Only the entry is a cheque. Example: "Cheque 501" and "Direct debit".
+//   - The texts conflict: they begin with the same word, share no second one, and each has its own
+//     name or its own number. Example: "Dues Berg" and "Dues Dorn"; but not "Timber Yard, February"
+//     and "TIMBER YARD LEEDS". Words such as "Ltd" and "payment" do not count.
+//   - The texts share no word, and other parties pay that amount too. Example: Members pay 30 each.
+//     The row "Tom Berg" has the entry "Dues Tom Berg", so the row "Sam Cole" is probably not "Dues
+//     Eva Roth".
+//
+// Without --strict the row is linked with a note. In the first three cases it is posted instead if
+// another item is open.
+//
+// Among near rows of one amount, an entry is paired with the row that shares the most words with
+// it. Ties go to a word that at most half of these rows have, then to the rows' rules, and then to
+// the date.
+//
+// # Search limits
+//
+//   - An entry that is dated after its row: 21 days; 62 if the row has its reference or text.
+//   - An entry before the first statement that no balance shows to be open: 21 days; 62 if the row
+//     has its reference, or the opening balance differs.
+//   - The parts of a sum: any number of successive ones, two of the nearest 64, or three of the
+//     nearest 24.
+//   - The age of those entries: twice --match-days; any age if at most 12 items of the row's
+//     direction are open.
+//   - The correction of an entry that was reversed before its statement: 256 entries with the same
+//     memo, and 256 on the day of the reversal.
+//   - A correction with another memo and day, or in several parts: the 12 open items that were
+//     booked just before and after the reversal.
+//   - The parts of a mistyped sum: all unmatched entries or rows of one day and direction, or those
+//     of them whose texts begin with the same word.
+//   - Sums, and mistyped amounts: 8,388,608 steps each, among 200,000 unmatched rows. Beyond that
+//     the import has a note, and the statement is not called reconciled.
+package importer
