@@ -86,24 +86,6 @@ func (r record) Latency(key string) string {
 	return figure(found.P50/1e3) + " | " + figure(found.P99/1e3)
 }
 
-// Origin says at which commit, when and where the part was measured.
-func (r record) Origin() string {
-	load, _, _ := strings.Cut(r.Machine.Load, " ")
-	return fmt.Sprintf("commit %s, on %s: %s, load average %s at the start", r.Commit,
-		r.Machine.Date.Format("2006-01-02"), r.Machine, load)
-}
-
-// Unlike says what differs from the origin of another record.
-func (r record) Unlike(other record) (text string) {
-	if r.Commit != other.Commit {
-		text = ", at commit " + r.Commit
-	}
-	if r.Machine.String() != other.Machine.String() {
-		text += ", on " + r.Machine.String()
-	}
-	return text
-}
-
 func figure(x float64) string {
 	if x == 0 {
 		return stats.Missing
@@ -174,7 +156,27 @@ func (p page) Measured(name string) *record {
 	return nil
 }
 
-// First returns the record whose origin the page states for all that have the same.
+// Origins lists the measured parts by machine and commit, each as in "`payments` (39.6)".
+func (p page) Origins() map[string]map[string][]string {
+	origins := map[string]map[string][]string{}
+	for _, name := range names(parts) {
+		r, measured := p[name]
+		if !measured {
+			continue
+		}
+		text, machine := fmt.Sprintf("`%s` (%.1f)", name, r.Minutes), r.Machine.String()
+		if r.Failed {
+			text += " **with a failure**"
+		}
+		if origins[machine] == nil {
+			origins[machine] = map[string][]string{}
+		}
+		origins[machine][r.Commit] = append(origins[machine][r.Commit], text)
+	}
+	return origins
+}
+
+// First returns the record of the first part that was measured.
 func (p page) First() record {
 	for _, name := range names(parts) {
 		if r, measured := p[name]; measured {
@@ -191,4 +193,5 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"parts": func() []part { return parts },
 	"list":  func(items ...any) []any { return items },
 	"over":  over,
+	"join":  strings.Join,
 }).Parse(pageText))

@@ -50,7 +50,7 @@ func TestPartsAreKept(t *testing.T) {
 	for _, want := range []string{
 		"9.00 % of the node's", "above 10 ms | 31.0 |", "; 0 failed", "; – failed",
 		"|---|--:|--:|--:|\n| `juno verify` of a whole export | – | 4.00 | – |\n|",
-		"PARTS=queries` | 0.0, **with a failure**", "PARTS=comet` | not measured |",
+		"`queries` (0.0) **with a failure**", "| not measured | `comet` |",
 		"### Datasets",
 	} {
 		if !strings.Contains(string(text), want) {

@@ -85,7 +85,7 @@
 // Every such link is reported, also under --strict and if a plan has proposed it. The import names
 // the ten with the fewest common words, and counts the others.
 //
-//   - strict refuses such a link if something speaks against it:
+// The option --strict refuses such a link if something speaks against it:
 //
 //   - The row's rule names an account that the entry does not post to. Example: The rule says
 //     expenses:rent, and the entry pays a plumber.
