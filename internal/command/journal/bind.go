@@ -99,7 +99,10 @@ func (s *scanner) wordOrValue(as Use, sample string) string {
 	if s.atValue() {
 		return s.value(as, sample)
 	}
-	return s.word()
+	if s.atString() {
+		return s.singleQuoted("a value")
+	}
+	return s.exactWord()
 }
 
 // takeLimit is takeWord for the words that stand for a limit without an amount. It also skips a
@@ -124,7 +127,13 @@ func (s *scanner) takeLimit(w string, as Use) bool {
 }
 
 // atCurrency reports whether a currency or a value comes next.
-func (s scanner) atCurrency() bool { return s.atValue() || juno.ValidCurrency(s.word()) }
+func (s scanner) atCurrency() bool {
+	if s.atValue() || s.atString() {
+		return true
+	}
+	word := s.exactWord()
+	return juno.ValidCurrency(word) && (!s.relaxed() || !isKeyword(word))
+}
 
 // omits takes a clause with one optional value, if that value is null.
 func (s *scanner) omits() bool {

@@ -45,6 +45,11 @@ func (s *scanner) hold(e *Entry) {
 	for s.header(e); s.holdClause(e.Hold); {
 		s.header(e)
 	}
+	s.checkHold(e, pending)
+}
+
+// checkHold refuses clauses that contradict the word pending, which is at an offset.
+func (s *scanner) checkHold(e *Entry, pending int) {
 	switch s.token = pending; {
 	case e.Reference == "":
 		s.fail(juno.CodeSyntax, "a pending entry needs a ref, by which it is captured or voided")

@@ -144,9 +144,7 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 	case Open, SetAccount:
 		s.settings(st.Verb, &st.Account)
 	case Post:
-		s.header(&st.Entry)
-		s.hold(&st.Entry)
-		s.body(&st.Entry)
+		s.post(&st.Entry)
 	case Reverse:
 		s.reversed(&st.Entry)
 		s.clauses(st, "of, index, ref, date, memo, tag, amount, debit, credit or force")
@@ -169,7 +167,8 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 
 // oneOf takes one of names[1:], and returns its index.
 func (s *scanner) oneOf(names []string, what string) int {
-	i := slices.Index(names, s.wordOrValue(AsWord, names[1]))
+	word := s.wordOrValue(AsWord, names[1])
+	i := slices.IndexFunc(names, func(name string) bool { return s.spells(word, name) })
 	if i <= 0 {
 		s.want(what)
 	}
@@ -233,6 +232,19 @@ func (s *scanner) header(e *Entry) {
 	}
 }
 
+func (s *scanner) post(e *Entry) {
+	if s.relaxed() {
+		s.postInAnyOrder(e)
+		return
+	}
+	s.header(e)
+	s.hold(e)
+	s.body(e)
+	if len(e.Postings) > 0 && !s.ended() {
+		s.want("a comma and the next posting; all other clauses precede the postings")
+	}
+}
+
 func (s *scanner) body(e *Entry) {
 	if e.Hold == nil && s.takeWord("run") {
 		if e.Force {
@@ -242,9 +254,6 @@ func (s *scanner) body(e *Entry) {
 		return
 	}
 	s.postings(e)
-	if !s.ended() {
-		s.want("a comma and the next posting; all other clauses precede the postings")
-	}
 }
 
 func (s *scanner) postings(e *Entry) {
@@ -355,7 +364,8 @@ func (s *scanner) ifNotExists(a *Settings) {
 
 func (s *scanner) currencies(a *Settings) {
 	s.once("currencies", a.AnyCurrency || a.Currencies != nil)
-	a.AnyCurrency = s.takeWord("any")
+	ahead := *s
+	a.AnyCurrency = ahead.exactWord() != "ANY" && s.takeWord("any") // ANY may be a currency
 	for more := !a.AnyCurrency; more && s.err == nil; more = s.take(',') {
 		code := s.currency()
 		at, given := slices.BinarySearch(a.Currencies, code)

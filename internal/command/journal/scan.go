@@ -36,6 +36,8 @@ type scanner struct {
 	rules uint8
 	// binding is set for the text of a Template.
 	binding *binding
+	// relaxedSource is the text with its comments. Only Respell sets it.
+	relaxedSource string
 	// The amount that was read last, and its text. Most entries have the same one twice.
 	lastAmount juno.Amount
 	lastNumber string
@@ -85,8 +87,21 @@ func (s *scanner) take(c byte) bool {
 	return true
 }
 
-// word takes everything up to a blank or a delimiter; it may be empty.
+// word is exactWord for a keyword, whose case the relaxed spelling ignores.
 func (s *scanner) word() string {
+	if s.relaxed() {
+		return strings.ToLower(s.exactWord())
+	}
+	return s.exactWord()
+}
+
+// spells reports whether a word is a keyword.
+func (s *scanner) spells(word, keyword string) bool {
+	return word == keyword || s.relaxed() && strings.EqualFold(word, keyword)
+}
+
+// exactWord takes everything up to a blank or a delimiter; it may be empty.
+func (s *scanner) exactWord() string {
 	s.peek()
 	s.at += runBefore(s.text[s.at:], endsWord)
 	return s.text[s.token:s.at]
@@ -118,7 +133,7 @@ func runBefore(text string, ends *byteSet) (n int) {
 
 // takeWord skips the word w, which is not empty, if it comes next.
 func (s *scanner) takeWord(w string) bool {
-	if s.peek() == w[0] && s.word() == w {
+	if (s.peek() == w[0] || s.relaxed()) && s.spells(s.exactWord(), w) {
 		return true
 	}
 	s.at = s.token
@@ -129,6 +144,9 @@ func (s *scanner) takeWord(w string) bool {
 func (s *scanner) quoted(what string) string {
 	if s.atValue() && !s.anyByte { // the text of a Do would be read as syntax
 		return s.distinctValue(AsText)
+	}
+	if s.atString() {
+		return s.singleQuoted(what)
 	}
 	if !s.take('"') {
 		s.want(what + " in double quotes")
@@ -181,7 +199,7 @@ func (s *scanner) escape() rune {
 
 // name takes a quoted text that has to be a name.
 func (s *scanner) name(what string) string {
-	name := s.quoted(what)
+	name := s.quotedOrBare(what)
 	if len(name) > juno.NameBytesMax {
 		s.fail(juno.CodeSize, "%s has %d bytes, at most %d", what, len(name), juno.NameBytesMax)
 	} else if err := juno.CheckName(name); err != nil {
@@ -229,10 +247,17 @@ func (s *scanner) amount() (juno.Amount, string) {
 
 func (s *scanner) currency() string {
 	var code string
-	if s.atValue() {
+	switch {
+	case s.atValue():
 		code = s.distinctValue(AsWord)
-	} else {
-		code = s.word()
+	case s.atString():
+		code = s.singleQuoted("a currency")
+	default:
+		code = s.exactWord()
+		if s.relaxed() && juno.ValidCurrency(code) && isKeyword(code) {
+			s.fail(juno.CodeSyntax, "%s may be a keyword or a currency: write the keyword in "+
+				"lower case, or the currency in single quotes", code)
+		}
 	}
 	switch {
 	case juno.ValidCurrency(code):

@@ -62,11 +62,16 @@ type Command struct {
 // quotes, braces and programs. If the source begins with another word, or with a memo that begins
 // with such a verb, ok is false.
 func Cut(source string) (c Command, ok bool) {
-	verb := Verb(source)
+	s := cutter{source: source}
+	return s.cut(Verb(source))
+}
+
+func (s *cutter) cut(verb string) (c Command, ok bool) {
 	if verb == "" {
 		return c, false
 	}
-	s := cutter{source: source, bodiless: verb == "Post" || verb == "Group"}
+	source := s.source
+	s.bodiless = verb == "Post" || verb == "Group"
 	for s.at < len(source) && (source[s.at] != ';' || s.braces > 0 || s.parens > 0) {
 		if strings.HasPrefix(source[s.at:], Mark) {
 			return c, false
@@ -103,6 +108,7 @@ type cutter struct {
 	braces, parens int
 	unclosed       bool // a quote or a comment
 	bodiless       bool
+	relaxed        bool
 	comments       [][2]int
 }
 
@@ -126,13 +132,19 @@ func (s *cutter) token() {
 		s.at += lineLength(rest, "\n")
 	case c == '"':
 		s.quoted()
+	case s.relaxed && s.parens == 0 && c == '\'':
+		_, after, closed := CutString(rest)
+		s.at, s.unclosed = len(s.source)-len(after), !closed
+	case s.relaxed && relaxedWordLength(rest) > 0:
+		n := relaxedWordLength(rest)
+		s.bodiless = s.bodiless && !beginsBody(strings.ToLower(rest[:n]))
+		s.at += n
 	case isLetter(c):
 		n := 1
 		for n < len(rest) && isLetter(rest[n]) {
 			n++
 		}
-		word := rest[:n]
-		s.bodiless = s.bodiless && word != "debit" && word != "credit" && word != "run"
+		s.bodiless = s.bodiless && !beginsBody(rest[:n])
 		s.at += n
 	default:
 		s.bracket(c)
@@ -140,6 +152,8 @@ func (s *cutter) token() {
 	}
 	s.last = s.at
 }
+
+func beginsBody(word string) bool { return word == "debit" || word == "credit" || word == "run" }
 
 func (s *cutter) comment(n int) {
 	s.comments = append(s.comments, [2]int{s.at, s.at + n})

@@ -1,0 +1,154 @@
+package journal
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"juno"
+	"juno/internal/command/syntax"
+)
+
+// The shell also reads a relaxed spelling, with the habits of SQL:
+//
+//	POST DEBIT cash 5 USD, CREDIT 'Ann''s' 5 USD MEMO 'rent'
+//
+// It signs the canonical text, so no ledger sees that spelling, and no rules version covers it.
+
+// keywords are, with the verbs, the words that need quotes to be a name or a currency. Otherwise
+// "Post ref pending …" would pay at once because its reference was forgotten.
+var keywords = strings.Fields(`amount any batch ceiling cleared credit currencies date debit digest
+	do expect floor for force holder id if index keep key kind memo moves nonce none null of on
+	owner pending ref run state status then unchanged until version`)
+
+func isKeyword(word string) bool {
+	return slices.Contains(keywords, strings.ToLower(word)) || syntax.RelaxedVerb(word) != ""
+}
+
+// Respell returns the text to sign for the command that a source begins with: the command itself if
+// the ledger reads it, and otherwise the canonical text of its relaxed spelling.
+func Respell(source string) (string, *Error) {
+	text := source
+	if cut, ok := syntax.CutRelaxed(source); ok {
+		text = cut.Text
+	}
+	if _, err := Parse(text); err == nil {
+		return text, nil
+	}
+	c, s := new(Command), scanner{text: text, rules: juno.RulesVersion(), relaxedSource: source}
+	s.command(c, nil)
+	if s.err != nil {
+		return text, s.err
+	}
+	return c.String(), nil
+}
+
+// BeginsRelaxed reports whether a line begins a command in the relaxed spelling. A memo before a
+// juno.CodeMark does not, as in "open 'til late##CODEtransfer(a->b, 1 USD)".
+func BeginsRelaxed(line string) bool {
+	before, _, marked := strings.Cut(line, juno.CodeMark)
+	verb := syntax.RelaxedVerb(line)
+	if verb == "" || !marked {
+		return verb != ""
+	}
+	_, unclosed := Respell(before)
+	if unclosed == nil || unclosed.Offset >= len(before) {
+		return false
+	}
+	closer, opens := map[byte]string{'\'': "x'", '"': `x"`, '(': "\n)"}[before[unclosed.Offset]]
+	if _, err := Respell(line); !opens || err == nil {
+		return opens
+	}
+	// After a clause, a string with the mark stays text even if the command has a mistake.
+	_, err := Respell(before + closer)
+	return (err == nil || err.Offset != unclosed.Offset) &&
+		slices.ContainsFunc(strings.Fields(before[len(verb):unclosed.Offset]), isKeyword)
+}
+
+// Continues reports whether a line that begins like a command has clauses of the preceding one. For
+// example, "tag k 'v'" is a clause, and "tag r k 'v'" is a command.
+func Continues(command, line string) bool {
+	_, joined := Respell(command + "\n" + line)
+	switch {
+	case syntax.Verb(line) != "":
+		cut, _ := syntax.CutRelaxed(line)
+		_, alone := Parse(cut.Text)
+		return joined == nil && alone != nil && alone.Offset < len(cut.Text)
+	case joined == nil:
+		return true
+	case syntax.RelaxedVerb(line) == Annotate.String():
+		_, alone := Respell(line)
+		return alone != nil // a mistake in a clause must keep the command from being sent
+	}
+	return joined.Offset > len(command)+1
+}
+
+func (s *scanner) relaxed() bool { return s.relaxedSource != "" }
+
+// atString reports whether a text in single quotes comes next, and is allowed.
+func (s *scanner) atString() bool { return s.relaxed() && s.peek() == '\'' }
+
+// singleQuoted takes the string of SQL that comes next.
+func (s *scanner) singleQuoted(what string) string {
+	text, rest, closed := syntax.CutString(s.text[s.at:])
+	s.at = len(s.text) - len(rest)
+	switch {
+	case !closed:
+		s.fail(juno.CodeSyntax, "%s has no closing quote", what)
+	case !s.anyByte && strings.Contains(text, "\x00"):
+		s.fail(juno.CodeSyntax, "%s contains a zero byte", what)
+	}
+	return text
+}
+
+// quotedOrBare takes a name, which in the relaxed spelling may be a word such as assets:bank.
+func (s *scanner) quotedOrBare(what string) string {
+	if !s.relaxed() || s.peek() == '"' || s.atString() {
+		return s.quoted(what)
+	}
+	name := s.exactWord()
+	after := s.relaxedSource[s.at:] // a--b may be one name, or a name and a comment
+	switch {
+	case isKeyword(name):
+		s.fail(juno.CodeSyntax, "want %s, found the keyword %s; as a name it needs quotes", what,
+			name)
+	case !isBareName(name), strings.HasPrefix(after, "--"), strings.HasPrefix(after, "/*"):
+		s.want(what + " in double quotes")
+	}
+	return name
+}
+
+func isBareName(word string) bool {
+	for i, r := range word {
+		inner := unicode.IsMark(r) || strings.ContainsRune(":.-/@", r)
+		if !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '_' && (i == 0 || !inner) {
+			return false
+		}
+	}
+	return word != ""
+}
+
+// postInAnyOrder takes the clauses of a Post, both before and after its postings or program.
+func (s *scanner) postInAnyOrder(e *Entry) {
+	pending, hasBody := 0, false
+	for s.header(e); !s.ended() || !hasBody; s.header(e) {
+		switch {
+		case e.Program == "" && s.takeWord("force"):
+			s.force(e)
+		case e.Program == "" && s.takeWord("pending"):
+			s.once("pending", e.Hold != nil)
+			pending, e.Hold = s.token, new(Hold)
+		case e.Hold != nil && s.holdClause(e.Hold):
+		case !hasBody:
+			s.body(e)
+			hasBody = true
+		case e.Program != "":
+			s.want("the end of the command")
+		default:
+			s.want("a comma and the next posting, or a clause such as memo")
+		}
+	}
+	if e.Hold != nil {
+		s.checkHold(e, pending)
+	}
+}
