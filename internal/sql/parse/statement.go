@@ -69,8 +69,8 @@ var writes = wordSet(`insert update delete replace create drop alter attach deta
 const writeHint = "the ledger changes only through signed commands, such as " +
 	"INSERT INTO transfers …"
 
-const createHint = "name a query with WITH; juno shell also has CREATE TEMP VIEW name AS …, " +
-	"and read_csv('FILE') for outside data"
+const createHint = `Open "NAME" creates an account; name a query with WITH; ` +
+	"juno shell also has CREATE TEMP VIEW name AS …, and read_csv('FILE') for outside data"
 
 const signHint = "a write is signed: use a write method of the client library, " +
 	"POST /v1/commands, or juno shell --as NAME"
@@ -91,7 +91,9 @@ func (p *Parser) refuseWrite() {
 	case word == "INSERT" || word == "CALL":
 		Refuse(t.Start, signHint, "SQL here only reads: %s is refused", word)
 	case word == "CREATE":
-		Refuse(t.Start, createHint, "SQL here only reads: %s is refused", word)
+		Refuse(t.Start, createHint, "CREATE is refused: the ledger's tables are fixed")
+	case word == "ALTER" || word == "DROP":
+		Refuse(t.Start, writeHint, "%s is refused: the ledger's tables are fixed", word)
 	default:
 		Refuse(t.Start, writeHint, "SQL here only reads: %s is refused", word)
 	}
