@@ -428,7 +428,8 @@ func (v *receiptVerifier) answers() error {
 	for i := range r.Answers {
 		a := &r.Answers[i]
 		if _, votes := of.config.Voter(a.Node); !votes { // rule: answer-voter
-			return fmt.Errorf("answer %d: %s is not a voter of epoch %d", i, a.Node, of.config.Epoch)
+			return fmt.Errorf("answer %d: %s is not a voter of epoch %d", i, a.Node,
+				of.config.Epoch)
 		}
 		if seen[a.Node] { // rule: answer-twice
 			return fmt.Errorf("answer %d: %s answers twice", i, a.Node)

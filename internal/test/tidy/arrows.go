@@ -14,11 +14,11 @@ func Arrows(s *Source) []Fault {
 		switch {
 		case ours && !mayImport(s, room):
 			faults = append(faults, s.fault(spec.Pos(),
-				"declare the interface you need in your own room and let cmd/juno wire it",
+				"declare the interface you need in your own package and let cmd/juno wire it",
 				"%s may not import %s", s.Room, room))
 		case !ours && (thirdParty(name) || hasTenancy(name)):
 			if why := refuseModule(s, name); why != "" {
-				faults = append(faults, s.fault(spec.Pos(), "move the code into the room that "+
+				faults = append(faults, s.fault(spec.Pos(), "move the code into the package that "+
 					"owns the module, or do without", "%s", why))
 			}
 		}

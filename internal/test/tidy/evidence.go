@@ -27,7 +27,7 @@ func Evidence(s *Source, asking map[string]bool) []Fault {
 		}
 		faults = append(faults, s.fault(n.Pos(),
 			"ask a verify.ProvenMembership: Quorum, Correct",
-			"room %s asks for %s() and counts by itself", s.Room, called.Sel.Name))
+			"package %s asks for %s() and counts by itself", s.Room, called.Sel.Name))
 		return true
 	})
 	return faults

@@ -47,7 +47,7 @@ func TestHouseIsRead(t *testing.T) {
 	}
 	for _, room := range []string{".", "internal/test/tidy"} {
 		if !slices.Contains(rooms, room) {
-			t.Errorf("no file of room %s was read: the rules look at the wrong directory", room)
+			t.Errorf("no file of %s was read: the rules look at the wrong directory", room)
 		}
 	}
 	for _, s := range m.sources {

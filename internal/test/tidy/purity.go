@@ -66,7 +66,7 @@ type purityCheck struct {
 }
 
 func (c *purityCheck) fault(n ast.Node, fix, format string, args ...any) {
-	what := c.source.Room + " is a pure room: " + fmt.Sprintf(format, args...)
+	what := c.source.Room + " is a pure package: " + fmt.Sprintf(format, args...)
 	c.faults = append(c.faults, c.source.fault(n.Pos(), fix, "%s", what))
 }
 
@@ -271,7 +271,7 @@ func orderReasons(s *Source) map[int]bool {
 // impure is what a pure room may not import, packages below it included.
 // time is not here: formatting and parsing an instant is pure, see clockFuncs.
 var impure = map[string]string{
-	"context":      "cancel between steps, in the room that calls",
+	"context":      "cancel between steps, in the caller",
 	"crypto/rand":  "take a seed or a key as an input",
 	"hash/maphash": "use a hash with a fixed key: crypto/sha256, hash/crc32",
 	"log":          "return what happened; the caller logs",

@@ -20,7 +20,7 @@ func Shape(s *Source, used map[string]bool) []Fault {
 		faults = append(faults, Fault{
 			File: s.Path, Line: len(lines),
 			What: fmt.Sprintf("%d lines, at most %d", len(lines), most),
-			Fix:  "a file is one noun: split it by message or verb",
+			Fix:  "split it, so that each file has one topic",
 		})
 	}
 	for i, line := range lines {
