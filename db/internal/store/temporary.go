@@ -3,6 +3,7 @@ package store
 import (
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"sync/atomic"
 
@@ -11,12 +12,18 @@ import (
 )
 
 // OpenTemporary is Open for the store of a reader, which nobody opens again. It takes over a loan,
-// which may be nil, and holds only what is written on top of that. On a full disk it is in memory.
+// which may be nil, and holds only what is written on top of that. It is in memory if the disk is
+// full, or the parent of dir does not exist.
 func OpenTemporary(
 	dir string, loan *Loan, memTable int64, free func(string) (int64, error), warn func(string),
 ) (*Store, error) {
-	s, err := Open(dir, memTable, free, warn)
-	if err != nil && (errors.Is(err, ErrFull) || lacksRoom(err)) {
+	var s *Store
+	_, err := os.Stat(filepath.Dir(dir))
+	missing := errors.Is(err, os.ErrNotExist)
+	if !missing {
+		s, err = Open(dir, memTable, free, warn)
+	}
+	if missing || err != nil && (errors.Is(err, ErrFull) || lacksRoom(err)) {
 		s, err = openInMemory(dir, memTable, warn)
 	}
 	if err != nil || loan == nil {

@@ -43,7 +43,7 @@ func New() (*Dir, error) {
 	}
 	path, err := os.MkdirTemp(base, prefix)
 	if err != nil {
-		return nil, fmt.Errorf("make room for the computed state (TMPDIR says where): %w", err)
+		return nil, fmt.Errorf("create a directory in TMPDIR: %w", err)
 	}
 	lock, err := vfs.OS{}.Lock(path)
 	if err != nil {
@@ -52,11 +52,11 @@ func New() (*Dir, error) {
 	return &Dir{Path: path, lock: lock}, nil
 }
 
-// NewOrName is New for a caller that can do without files. On a full disk it returns an unused name
-// in the place of a directory.
+// NewOrName is New for a caller that can do without files. If TMPDIR is full or missing, it returns
+// an unused name in the place of a directory.
 func NewOrName() (*Dir, error) {
 	d, err := New()
-	if errors.Is(err, vfs.ErrNoSpace) {
+	if errors.Is(err, vfs.ErrNoSpace) || errors.Is(err, fs.ErrNotExist) {
 		path := filepath.Join(os.TempDir(), prefix+rand.Text())
 		return &Dir{Path: path, lock: io.NopCloser(nil)}, nil
 	}
