@@ -6,6 +6,49 @@ import (
 	"juno"
 )
 
+// codeNames are the standard terms for the codes of docs/COMMANDS.md.
+var codeNames = map[juno.Code]string{
+	"E-ACCT-EXISTS": "already exists",
+	"E-AMOUNT":      "invalid amount",
+	"E-ASSERT":      "assertion failed",
+	"E-ATOMIC":      "batch aborted",
+	"E-AUTH":        "permission denied",
+	"E-BALANCE":     "unbalanced entry",
+	"E-BATCH":       "batch budget exceeded",
+	"E-CEILING":     "balance limit exceeded",
+	"E-CONFLICT":    "precondition failed",
+	"E-CURRENCY":    "invalid currency",
+	"E-DEADLINE":    "deadline passed",
+	"E-DIV0":        "division by zero",
+	"E-EXCESS":      "remaining amount exceeded",
+	"E-EXPIRED":     "request expired",
+	"E-FUNDS":       "insufficient funds",
+	"E-ID":          "duplicate payment id",
+	"E-IDEMPOTENCY": "idempotency key reused",
+	"E-KEY":         "invalid key",
+	"E-LANG":        "unsupported command",
+	"E-LITERAL":     "invalid literal",
+	"E-NAME":        "invalid name",
+	"E-NOACCT":      "unknown account",
+	"E-NOENTRY":     "unknown entry",
+	"E-NUM-SIZE":    "numeric overflow",
+	"E-PERIOD":      "invalid accounting period",
+	"E-QUOTA":       "quota exceeded",
+	"E-RANGE":       "out of range",
+	"E-REFERENCE":   "duplicate reference",
+	"E-RESERVED":    "reserved name",
+	"E-REVERSED":    "already reversed",
+	"E-SCALE":       "too many decimal places",
+	"E-SETTLED":     "already settled",
+	"E-SIG":         "invalid signature",
+	"E-SIZE":        "size limit exceeded",
+	"E-STATUS":      "invalid account status",
+	"E-SYNTAX":      "syntax error",
+	"E-UNDATED":     "balance unknown",
+	"E-USED":        "duplicate request",
+	"E-WITHDRAWN":   "deal withdrawn",
+}
+
 // advices say what to do about a refusal.
 var advices = map[juno.Code]string{
 	juno.CodeBalance: "Debits must equal credits in each currency. An exchange goes through a " +

@@ -69,7 +69,7 @@ func (s *session) bulk(ctx context.Context, u unit) error {
 		return err
 	}
 	b := u.bulk
-	if err := s.misread(b.text, u.line); err != nil {
+	if err := s.misread(unit{text: b.text, line: u.line}); err != nil {
 		return err
 	}
 	if s.txn.State() != transaction.Idle {

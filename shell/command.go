@@ -22,7 +22,10 @@ func (s *session) command(ctx context.Context, u unit) error {
 
 // call is command for the write that the text of a unit stands for.
 func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
-	if err := s.misread(u.text, u.line); err != nil {
+	if err := s.misread(u); err != nil {
+		return err
+	}
+	if err := s.confirm(ctx, u.text); err != nil {
 		return err
 	}
 	sends := s.ledger.Identity().Client != "" && s.txn.State() == transaction.Idle &&
@@ -45,7 +48,11 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	if r.Buffered {
 		return s.buffered(&o)
 	}
-	return s.committed(ctx, &o, s.now().Sub(started))
+	err = s.committed(ctx, &o, s.now().Sub(started))
+	if hint := s.similarAccount(ctx, &o.Result, w.Texts); hint != "" {
+		s.say(s.screen.errStyle.hint("hint:"), hint)
+	}
+	return err
 }
 
 // buffered tells people of a command that waits for COMMIT. Programs get only the outcome of that.
@@ -77,16 +84,23 @@ func (s *session) committed(ctx context.Context, o *juno.Outcome, elapsed time.D
 
 // misread refuses a command that no ledger can read, before it is signed. It begins at a line of
 // the input, while the positions in a message count from the beginning of the command.
-func (s *session) misread(text string, line int) error {
-	result := s.ledger.Misread(text)
+func (s *session) misread(u unit) error {
+	result := s.ledger.Misread(u.text)
+	if e := u.invalid; e != nil {
+		result = &juno.Result{Status: juno.StatusRefused, Code: e.Code, Message: e.Error()}
+	}
 	if result == nil {
 		return nil
 	}
-	if s.source != "" && line > 1 && juno.CommandLanguage(text) == juno.LanguageJournal {
-		result.Message += fmt.Sprintf(" (the command begins at line %d of %s)", line, s.source)
+	isJournal := u.invalid != nil || juno.CommandLanguage(u.text) == juno.LanguageJournal
+	if s.source != "" && u.line > 1 && isJournal {
+		result.Message += fmt.Sprintf(" (the command begins at line %d of %s)", u.line, s.source)
 	}
 	if err := s.tell(&juno.Outcome{Result: *result}, 0); err != nil {
 		return err
+	}
+	if u.invalid != nil && s.screen.errTerminal {
+		s.write(s.screen.errs, snippet(u.text, u.invalid.Offset, s.screen.width(), 0))
 	}
 	return errFailed
 }
@@ -178,21 +192,24 @@ func (s *session) sentence(o *juno.Outcome, st style, elapsed time.Duration) str
 	}
 	line := word + st.dim(rest)
 	if o.Result.Status != juno.StatusOK {
-		line += ": " + refusal(&o.Result)
+		line += ": " + refusal(&o.Result, s.screen.outTerminal && s.file == nil)
 	} else if o.Result.Message != "" {
 		line += ": " + cleanLines(o.Result.Message)
 	}
 	return line
 }
 
-// refusal is the code and the message of a refused command, the code once.
-func refusal(r *juno.Result) string {
+// refusal is the code and the message of a refused command, the code once. Programs parse that, so
+// only a terminal also gets the name of the code.
+func refusal(r *juno.Result, terminal bool) string {
 	code, message := clean(string(r.Code)), cleanLines(r.Message)
 	switch {
 	case message == "":
 		return code
 	case strings.HasPrefix(message, code):
 		return message
+	case terminal && codeNames[r.Code] != "":
+		return code + " (" + codeNames[r.Code] + ") " + message
 	}
 	return code + " " + message
 }

@@ -8,6 +8,7 @@
 //   - What Text.Detect calls a command is sent to the ledger: one line, or as many as a program
 //     leaves brackets open. A semicolon at the end of the line is dropped, since people get used to
 //     it; one in the middle of a verb's line is refused, not made part of a name.
+//     Keywords in any case, single quotes and bare names are signed in the ledger's spelling.
 //   - `batch test:N` and `many test:N` send N commands, under one signature per client batch or
 //     each signed by itself: the prototype's one-dollar transfer, or the command that follows N.
 //   - What begins as SQL goes on to its semicolon. The rest is a mistake, and ends with its line.

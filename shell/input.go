@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command/journal"
 	"juno/internal/command/syntax"
 )
 
@@ -34,6 +35,8 @@ type unit struct {
 	bulk bulk
 	// sending is set for SQL that ends with \g or \gx.
 	sending sending
+	// invalid is set for a journal command that parses in no spelling.
+	invalid *journal.Error
 }
 
 // assembler makes units of lines. It tells the three languages apart by their text alone:
@@ -46,6 +49,8 @@ type assembler struct {
 	escapes bool
 	// ahead says that the line after the one that is added can be read without waiting.
 	ahead bool
+	// piped says that ahead depends on the speed of another program.
+	piped bool
 
 	line    int    // how many lines were added
 	pending string // what is not complete yet
@@ -152,6 +157,7 @@ func (a *assembler) take(text string, more bool) ([]unit, error) {
 func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 	line, _, _ := strings.Cut(text, "\n")
 	u := unit{line: a.begins}
+	verb, _ := cutLineVerb(line)
 	switch {
 	case text[0] == ';':
 		return nil, len(line) - len(a.afterSemicolons(line)), nil
@@ -166,10 +172,17 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 			return nil, 0, err
 		}
 		u.kind, u.text, u.bulk = unitBulk, line, b
-	case a.reader.Detect(line).Language == juno.LanguageJournal:
+	case a.beginsJournal(line):
 		return a.journalCommand(text, more)
-	case a.reader.Detect(line).Command:
+	case verb != "", a.reader.Detect(line).Command:
 		return a.command(line, more)
+	case describing.MatchString(line):
+		found := describing.FindStringSubmatch(line)
+		u.kind, u.text = unitDot, ".tables"
+		if found[1] != "" {
+			u.text = ".schema " + found[1]
+		}
+		return []unit{u}, len(found[0]), nil
 	case isDot(line):
 		u.kind, u.text = unitDot, line
 	case !beginsSQL(text):
@@ -210,7 +223,11 @@ func (a *assembler) statements(text string, more bool) (units []unit, n int, err
 
 // command takes the ledger command in a line. If it is a program with an open bracket, it waits in
 // a.pending for the lines that belong to it.
-func (a *assembler) command(line string, more bool) ([]unit, int, error) {
+func (a *assembler) command(typed string, more bool) ([]unit, int, error) {
+	line, err := a.respelled(typed)
+	if err != nil {
+		return nil, 0, err
+	}
 	if err := checkComments(line); err != nil {
 		return nil, 0, err
 	}
@@ -222,18 +239,23 @@ func (a *assembler) command(line string, more bool) ([]unit, int, error) {
 	if i := strings.IndexByte(body, ';'); i >= 0 && !strings.ContainsAny(body, "(#") {
 		return nil, 0, fmt.Errorf("%q holds a semicolon; write one command per line", clip(body))
 	}
-	return []unit{{kind: unitCommand, text: body, line: a.begins}}, len(line), nil
+	return []unit{{kind: unitCommand, text: body, line: a.begins}}, len(typed), nil
 }
 
 // journalCommand takes the journal command that a text begins with, and the semicolons after it.
 // If it is not complete, it waits in a.pending.
 func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) {
-	c, ok := syntax.Cut(text)
-	switch {
-	case ok && c.Open && more:
+	c, ok := syntax.CutRelaxed(text)
+	if ok && c.Open && more {
 		a.pending, a.program, a.journal = text, true, true
 		return nil, 0, nil
-	case !ok || juno.CommandLanguage(c.Text) != juno.LanguageJournal: // it would be a memo
+	}
+	u := unit{kind: unitCommand, line: a.begins}
+	u.text, u.invalid = journal.Respell(text)
+	readsAsMemo := strings.Contains(u.text, juno.CodeMark) &&
+		juno.CommandLanguage(u.text) != juno.LanguageJournal
+	switch {
+	case !ok || readsAsMemo && (u.invalid == nil || c.Open):
 		return nil, 0, fmt.Errorf("the command from line %d is not complete before its %s",
 			a.begins, juno.CodeMark)
 	case more && c.End == len(text) && a.awaitsClauses(text):
@@ -241,7 +263,7 @@ func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) 
 		return nil, 0, nil
 	}
 	rest := strings.TrimLeft(text[c.End:], "; \t")
-	return []unit{{kind: unitCommand, text: c.Text, line: a.begins}}, len(text) - len(rest), nil
+	return []unit{u}, len(text) - len(rest), nil
 }
 
 // goOn adds a line to the program in a.pending, all of whose lines left a bracket open.
@@ -253,7 +275,11 @@ func (a *assembler) goOn(line string) ([]unit, error) {
 			a.begins, juno.CommandTextBytesMax)
 	}
 	if a.journal {
+		err := a.checkLateClause(line)
 		a.clear()
+		if err != nil {
+			return nil, err
+		}
 		return a.take(text, true)
 	}
 	if a.reader.Detect(text).Open {
@@ -312,14 +338,22 @@ func neither(line string) error {
 			break
 		}
 	}
-	if slices.Contains([]string{"show", "describe", "desc"}, strings.ToLower(word)) {
+	switch strings.ToLower(withoutHabit(word)) {
+	case "show", "describe", "desc":
 		hint = `\d lists the tables, and \d accounts the columns of one`
+	case "balance", "balances":
+		hint = `\accounts` + clip(withoutHabit(line[len(word):])) + " shows balances"
+	case "pay", "send":
+		hint = "a payment is written as in " + postExample
+	case "export", "import", "backup", "restore":
+		hint = "outside the shell, see juno help " + strings.ToLower(withoutHabit(word)) +
+			" and juno help snapshot"
 	}
 	if b := findBackslash(strings.ToLower(withoutHabit(word))); b != nil && len(b.name) > 2 {
 		hint = "the shell's command is " + b.synopsis()
 	}
 	return &failedStatement{line, &juno.QueryError{
-		Message: clip(word) + " begins neither a ledger command nor SQL", Hint: hint,
+		Message: `unknown command "` + clip(word) + `"`, Hint: hint,
 	}}
 }
 

@@ -57,3 +57,16 @@ func TestCommandsDoNotWaitForLinesThatAreNotThere(t *testing.T) {
 		}
 	}
 }
+
+func TestTrailingClausesInAPipe(t *testing.T) {
+	a := &assembler{reader: journalReader{newFakeLedger()}, piped: true}
+	got := units(a, "post ref r debit a 1 USD", "pending")
+	if want := `command@1 Post ref "r" pending debit "a" 1 USD`; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	a.ahead = true
+	got = units(a, `Post ref "r" debit "a" 1 USD`, "pending")
+	if !strings.Contains(got, "neither was sent") || strings.Contains(got, "command@") {
+		t.Errorf("a clause that a slower pipe would lose gives %s", got)
+	}
+}

@@ -69,7 +69,7 @@ func (q *quoteState) scan(text string, kind syntaxKind) bool {
 		rest, step := text[q.scanned:], 1
 		program := kind == syntaxProgram || kind == syntaxJournal && q.depth > 0
 		switch c := rest[0]; {
-		case q.quoted() && kind != syntaxSQL && c == '\\':
+		case q.closer == `"` && kind != syntaxSQL && c == '\\':
 			step = 2
 		case q.closer != "":
 			if strings.HasPrefix(rest, q.closer) {
@@ -79,7 +79,7 @@ func (q *quoteState) scan(text string, kind syntaxKind) bool {
 			q.closer = "\n"
 		case !program && strings.HasPrefix(rest, "/*"):
 			step, q.closer = 2, "*/"
-		case c == '"', c == '\'' && kind == syntaxSQL:
+		case c == '"', c == '\'' && !program:
 			q.closer = rest[:1]
 		case c == '(':
 			q.depth++

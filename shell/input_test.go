@@ -67,7 +67,7 @@ func TestAssembler(t *testing.T) {
 		},
 		{
 			"mistake ends with its line", "select_ 1|SELECT 1;",
-			`error select_ begins neither a ledger command nor SQL (\? shows what can be typed)|` +
+			`error unknown command "select_" (\? shows what can be typed)|` +
 				"sql@2 SELECT 1",
 		},
 		{

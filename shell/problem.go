@@ -126,7 +126,8 @@ func (s *session) transactionProblem(where string, e *transaction.Error, err err
 	style := s.screen.errStyle
 	label, text := "error:", e.Message
 	if o := e.Refusal; o != nil {
-		label, text = "refused:", refusal(&juno.Result{Code: o.Result.Code, Message: text})
+		label = "refused:"
+		text = refusal(&juno.Result{Code: o.Result.Code, Message: text}, s.screen.errTerminal)
 		if o.Index != 0 {
 			text = fmt.Sprintf("entry %d: %s", o.Index, text)
 		}

@@ -140,8 +140,8 @@ func (s *session) include(ctx context.Context, name string) error {
 
 // run reads lines and runs what they say, until something fails.
 func (s *session) run(ctx context.Context, r io.Reader) error {
-	a := assembler{reader: s.ledger}
 	source := newLookahead(r)
+	a := assembler{reader: s.ledger, piped: !source.stored}
 	in := newLines(source)
 	for {
 		line, err := s.awaitInput(in.next)
@@ -336,7 +336,6 @@ func (s *session) guardedUnit(ctx context.Context, u unit) error {
 // courtesy understands what people type into shells of other makers.
 var courtesy = map[string]string{
 	"help": `\?`, "help;": `\?`, "?": `\?`,
-	"show tables": `\d`, "show tables;": `\d`,
 	"quit": `\q`, "quit;": `\q`, "exit": `\q`, "exit;": `\q`,
 }
 

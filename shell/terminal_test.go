@@ -275,10 +275,10 @@ func TestTerminal(t *testing.T) {
 		next.await(prompt0)
 		next.typed("\x1b[A\x1b[A\x01\x1b[3~\x1b[3~S\x05\x7f\x7f\x7f 11;\r") // two back, changed
 		// The terminal itself echoes keys that arrive before the prompt.
-		next.await("error: SLECT")
+		next.await(`error: unknown command "SLECT"`)
 		next.await(prompt0)
 		next.typed("\x1b[A\r")
-		next.await("error: SLECT")
+		next.await(`error: unknown command "SLECT"`)
 		next.await(prompt0)
 		next.typed("\\history\r")
 		text := next.await("\\history\r\n")

@@ -105,7 +105,11 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 	if s.txn.State() == transaction.Idle {
 		s.txn.Start(false)
 	}
-	return s.txn.Write(ctx, st)
+	r, err := s.txn.Write(ctx, st)
+	if e, ok := errors.AsType[*transaction.Error](err); ok && e.Refusal != nil && e.Hint == "" {
+		e.Hint = s.similarAccount(ctx, &e.Refusal.Result, w.Texts)
+	}
+	return r, err
 }
 
 // read starts a query, which in a transaction sees its snapshot and its writes.

@@ -61,7 +61,8 @@ func (s *session) inserted(w *juno.Write, r *transaction.Result) error {
 			place += fmt.Sprint(", entry ", row.Index)
 		}
 		if refused++; refused <= refusalsShown {
-			s.say(s.screen.errStyle.bad("refused:"), place+": "+refusal(&row.Result))
+			why := refusal(&row.Result, s.screen.errTerminal)
+			s.say(s.screen.errStyle.bad("refused:"), place+": "+why)
 		}
 	}
 	if more := refused - refusalsShown; more > 0 {

@@ -130,6 +130,9 @@ func listSnapshots(c cli.Console, path string) error {
 	if err != nil {
 		return err
 	}
+	if len(all) == 0 {
+		fmt.Fprintf(c.Err, "no snapshots yet; create one with: juno snapshot create %s\n", path)
+	}
 	for _, s := range all {
 		printSnapshot(c, s)
 	}

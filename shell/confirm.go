@@ -1,0 +1,40 @@
+package shell
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// confirm warns of a valid command that probably does not mean what was intended. At a prompt it
+// asks before a currency is created without a scale, which cannot be corrected.
+func (s *session) confirm(ctx context.Context, text string) error {
+	verb, rest := cutLineVerb(text)
+	label := s.screen.errStyle.bad("warning:")
+	if slices.Contains(verbsWithName, verb) && strings.HasPrefix(rest, "'") {
+		s.say(label, verb+" takes single quotes as part of the name; use double quotes, or none")
+	}
+	if verb != juno.VerbCreateCurrency || !juno.ValidCurrency(rest) {
+		return nil
+	}
+	s.say(label, fmt.Sprintf("without a number of decimal places, %s permanently allows amounts "+
+		"such as 1.005; write CreateCurrency %[1]s 2 for cents, or CreateCurrency %[1]s any", rest))
+	if !s.interactive || s.depth > 0 {
+		return nil
+	}
+	answer, err := s.awaitInput(func() (string, error) {
+		return s.editor.ReadLine(ctx, "Create it with any number of decimal places? (y/N) ", "")
+	})
+	if err != nil && !errors.Is(err, io.EOF) {
+		return err
+	}
+	if !slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(answer))) {
+		return errors.New("the currency was not created")
+	}
+	return nil
+}

@@ -1,0 +1,70 @@
+package shell
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command/journal"
+	"juno/internal/command/syntax"
+)
+
+// Commands may follow the habits of SQL. Package journal respells its own, and this file the
+// commands that take one line, such as CreateCurrency.
+
+var (
+	verbsWithName = []string{juno.VerbAdjust, juno.VerbCreateAccount, juno.VerbObserve}
+	lineVerbs     = append([]string{
+		juno.VerbCreateCurrency, juno.VerbObserveAll, juno.VerbContracts,
+	}, verbsWithName...)
+)
+
+// beginsJournal reports whether a line begins a journal command in any spelling.
+func (a *assembler) beginsJournal(line string) bool {
+	return a.reader.Detect(line).Language == juno.LanguageJournal || journal.BeginsRelaxed(line)
+}
+
+// cutLineVerb returns the one of lineVerbs that a line begins with, in any case, and the rest.
+func cutLineVerb(line string) (verb, rest string) {
+	word := firstWord(line)
+	rest = withoutHabit(line[len(word):])
+	for _, verb := range lineVerbs {
+		if strings.EqualFold(verb, word) && (rest == "" || syntax.IsBlank(rest[0])) {
+			return verb, syntax.SkipBlanks(rest)
+		}
+	}
+	return "", ""
+}
+
+// respelled returns a line with one of lineVerbs as the ledger takes it. Any other line stays, and
+// so does one that the ledger can read.
+func (a *assembler) respelled(line string) (string, error) {
+	verb, rest := cutLineVerb(line)
+	if verb == "" || strings.Contains(line, juno.CodeMark) ||
+		a.reader.Detect(line).Command && a.reader.Misread(withoutHabit(line)) == nil {
+		return line, nil
+	}
+	if strings.HasPrefix(rest, "'") {
+		value, after, closed := syntax.CutString(rest)
+		if !closed || after != "" && !syntax.IsBlank(after[0]) {
+			return "", &failedStatement{line, &juno.QueryError{
+				Message: "unterminated quoted string", Offset: strings.IndexByte(line, '\''),
+				Hint: "double a quote inside a name, as in 'O''Brien'",
+			}}
+		}
+		if slices.Contains(verbsWithName, verb) {
+			rest = syntax.Quote(value) + after
+		} else if juno.ValidCurrency(value) {
+			rest = value + after
+		}
+	}
+	if words := strings.Fields(rest); verb == juno.VerbCreateCurrency && len(words) == 2 {
+		rest = words[0] + " " + strings.ToLower(words[1]) // ANY
+	}
+	return strings.TrimSuffix(verb+" "+rest, " "), nil
+}
+
+// describing matches MySQL's SHOW TABLES, and its DESCRIBE with the table as a submatch.
+var describing = regexp.MustCompile(
+	`^(?i:show\s+tables|desc(?:ribe)?\s+([\w.-]+))\s*(?:;|--.*|$)`)

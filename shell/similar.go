@@ -1,0 +1,78 @@
+package shell
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/db/state"
+	"juno/internal/command/journal"
+	"juno/internal/sql/parse"
+)
+
+// A hint must not delay a refusal, so the search for a similar account is bounded.
+const (
+	similarNamesMax    = 8    // of the refused commands
+	similarAccountsMax = 1000 // that are read for one prefix
+	similarWithin      = time.Second
+)
+
+// similarAccount returns a hint for commands that were refused for a missing account, such as
+// "instead of Alice, did you mean alice?", or "". It finds only accounts that the client may read.
+func (s *session) similarAccount(ctx context.Context, r *juno.Result, texts []string) string {
+	if r.Code != juno.CodeAccount || !s.format.forPeople() || len(texts) > similarNamesMax {
+		return ""
+	}
+	ctx, cancel := context.WithTimeout(ctx, similarWithin)
+	defer cancel()
+	var names []string
+	for _, text := range texts {
+		names = append(names, accountsOf(text)...)
+	}
+	for _, name := range names[:min(len(names), similarNamesMax)] {
+		known, err := s.ledger.Accounts(ctx, name, similarAccountsMax)
+		if err != nil || slices.Contains(known, name) {
+			continue
+		}
+		letters := []rune(name)
+		half := string(letters[:(len(letters)+1)/2])
+		initial := string(letters[:1])
+		prefixes := []string{
+			half, strings.ToLower(half), strings.ToLower(initial), strings.ToUpper(initial),
+		}
+		for _, prefix := range slices.Compact(prefixes) {
+			more, _ := s.ledger.Accounts(ctx, prefix, similarAccountsMax) // at worst no hint
+			known = append(known, more...)
+		}
+		if hint := parse.Nearest(name, known); hint != "" {
+			return "instead of " + name + ", " + hint
+		}
+	}
+	return ""
+}
+
+// accountsOf returns the accounts that a command expects to exist.
+func accountsOf(text string) (names []string) {
+	c, err := journal.Parse(text)
+	if err != nil {
+		st, _ := state.Parse(juno.CommandLanguage(text), text) // a program gives no names
+		return st.Accounts
+	}
+	var opened []string
+	for _, st := range c.Statements {
+		switch st.Verb {
+		case journal.Open:
+			opened = append(opened, st.Account.Name)
+		case journal.SetAccount:
+			names = append(names, st.Account.Name)
+		case journal.Assert:
+			names = append(names, st.Assertion.Account)
+		}
+		for _, p := range st.Entry.Postings {
+			names = append(names, p.Account)
+		}
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(opened, name) })
+}
