@@ -205,6 +205,7 @@ func (c *Core) begin(recalls bool) {
 		c.askRecall()
 	}
 	c.resume()
+	c.finishEpoch()
 }
 
 // resume takes the role that follows from the restored state.

@@ -77,6 +77,15 @@ func (c *Core) reenterEpoch() {
 	}
 }
 
+// finishEpoch enters the next epoch if the log was cut between the certificate of a membership
+// change and its epoch record (X5). No peer would send an entry again that is committed here.
+func (c *Core) finishEpoch() {
+	head, ok := c.log.entry(c.commit.Index)
+	if proof := c.newestProof; ok && c.isEpochEnd(&head) && proof != nil && proof.Pos == c.commit {
+		c.enterEpoch(c.commit, &head, proof)
+	}
+}
+
 // lacksAccepted reports whether the log at a start does not lead to the accepted position.
 func (c *Core) lacksAccepted() bool {
 	return c.hasAccepted() && !c.mayNotAccept() && !c.keepsAccepted() && !c.tail.exists()
