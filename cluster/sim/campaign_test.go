@@ -24,8 +24,8 @@ var (
 )
 
 const (
-	// sliceSeeds is what make test-long runs: half a minute on two cores.
-	sliceSeeds = 400
+	// sliceSeeds meet even the rarest kind of event about ten times, from any first seed.
+	sliceSeeds = 1000
 	// quickSeeds is what make test runs: too few to meet every kind of event.
 	quickSeeds = 30
 	// failuresMax is how many failures a campaign shows before it gives up.
@@ -53,7 +53,7 @@ func TestCampaign(t *testing.T) {
 		}
 	}
 	t.Logf("\n%s", c.summary())
-	if *seedsFlag == 0 && n == sliceSeeds {
+	if n >= sliceSeeds && !narrowed() {
 		c.checkCounts()
 	}
 }

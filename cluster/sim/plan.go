@@ -90,13 +90,21 @@ type Faults struct {
 
 // PlanOf derives a plan from a seed: the size of the cluster, the limits of the core, the faults
 // and the adversary are all drawn at random.
-func PlanOf(seed uint64) Plan {
+func PlanOf(seed uint64) Plan { return PlanFor(seed, votersOf(seed)) }
+
+func votersOf(seed uint64) int {
 	sizes := []int{4, 4, 4, 4, 4, 4, 4, 4, 5, 5, 6, 6, 7, 7, 7, 10, 1, 4, 4, 7}
-	return PlanFor(seed, sizes[seed%uint64(len(sizes))])
+	return sizes[seed%uint64(len(sizes))]
 }
 
 // PlanFor is PlanOf for a cluster of n voters.
 func PlanFor(seed uint64, n int) Plan {
+	p := drawPlan(seed, n)
+	p.fillNodeFault()
+	return p
+}
+
+func drawPlan(seed uint64, n int) Plan {
 	rng := rand.New(rand.NewPCG(seed, 0x706c616e))
 	p := Plan{Seed: seed, Limit: 60 * second}.fill(rng, n)
 	p.fillBandwidth()

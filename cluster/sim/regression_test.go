@@ -41,7 +41,7 @@ var regressions = []struct {
 // pinnedPlan returns the plan of a seed that was chosen for its schedule, which a search for
 // entries (Y6) would change.
 func pinnedPlan(seed uint64) Plan {
-	p := PlanOf(seed)
+	p := drawPlan(seed, votersOf(seed))
 	p.Limits.SearchTimeouts = 0
 	return p
 }
@@ -98,5 +98,14 @@ func TestRegressionsOfPlannedDamage(t *testing.T) {
 		if err := result.check(); err != nil {
 			t.Errorf("seed %d, once %s: %v", seed, bug, err)
 		}
+	}
+}
+
+// A log is cut between the certificate that ends an epoch and the record of that end.
+func TestLogCutAtEndOfEpoch(t *testing.T) {
+	testenv.Slow(t)
+	r := Run(PlanOf(7051), false)
+	if err := r.check(); err != nil || *r.Stats.at(tailsLost) == 0 {
+		t.Errorf("%d logs were cut: %v", *r.Stats.at(tailsLost), err)
 	}
 }

@@ -55,6 +55,9 @@ func planOf(t *testing.T, seed uint64) Plan {
 	return p
 }
 
+// narrowed reports whether a flag keeps some events out of all plans.
+func narrowed() bool { return *sizeFlag > 0 || *disasterFlag || *rotFlag || *mutantFlag != "" }
+
 // rotAlways damages the logs, in place of the faults that exclude it.
 func (p *Plan) rotAlways() {
 	if !*disasterFlag {

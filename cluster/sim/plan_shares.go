@@ -1,0 +1,42 @@
+package sim
+
+import (
+	"cmp"
+
+	"juno"
+)
+
+// nodeFaults exclude each other, because each makes one more node faulty. Left to chance, every new
+// kind would displace the older ones, so each has a fixed share of the seeds.
+var nodeFaults = []func(*Plan){
+	func(p *Plan) { p.Faults.LoseDisk = true },
+	func(p *Plan) { p.Faults.LoseDisk, p.WAL = true, true },                 // a flipped bit
+	func(p *Plan) { p.Faults.LoseDisk, p.rotEvery = true, 250*millisecond }, // the end of the log
+	func(p *Plan) { p.Faults.Corrupt = true },
+	func(p *Plan) { p.Faults.PutBack, p.Recall = true, true },
+	func(p *Plan) { p.Faults.Twin, p.Recall = true, true },
+}
+
+// nodeFaultShares is the number of shares. It is a prime, so that a kind meets every cluster size.
+const nodeFaultShares = 19
+
+// fillNodeFault gives a plan the fault of its share, if any, in place of a Byzantine node.
+func (p *Plan) fillNodeFault() {
+	share, tolerated := int(p.Seed%nodeFaultShares), juno.Faulty(p.Voters)
+	if share >= len(nodeFaults) || tolerated == 0 || p.Disaster != nil {
+		return
+	}
+	p.Byzantine = min(p.Byzantine, tolerated-1)
+	p.Styles = p.Styles[:p.Byzantine]
+	if p.Byzantine == 0 {
+		p.Moves = nil
+	}
+	f := &p.Faults
+	f.LoseDisk, f.Corrupt, f.PutBack, f.Twin = false, false, false, false
+	p.WAL, p.rotEvery = false, 0
+	p.CheckpointEvery = min(p.CheckpointEvery, 32) // so that damage comes to light
+	nodeFaults[share](p)
+	if f.LoseDisk { // only a new membership gives the node its vote back
+		f.EpochEvery = cmp.Or(f.EpochEvery, 500*millisecond)
+	}
+}
