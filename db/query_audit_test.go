@@ -33,6 +33,7 @@ var eagerLimits = vector.Eager
 type comparedEngines struct {
 	fast, plain *sql.Engine
 	unhashed    *sql.Engine // is fast without hash tables and stored sides; may be nil
+	tolerated   *int        // counts the statements that only differsAsReleased accepts
 }
 
 // comparisonWarning matches the warnings that depend on which rows are compared, and so on the
@@ -100,6 +101,7 @@ func (e comparedEngines) check(ctx context.Context, t *testing.T, text, writes s
 	switch {
 	case got == want:
 	case e.differsAsReleased(ctx, fast, got, want, err):
+		*e.tolerated++
 		t.Logf("differs as on released nodes (%v): %s", err, text)
 	default:
 		for line := range strings.Lines(got) { // to show the first rows that differ

@@ -26,8 +26,10 @@ func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 	engines, rng, failed := eagerEngines(t, l), rand.New(rand.NewSource(seed)), []error{}
 	limits := eagerLimits
 	limits.HashCostMin = 0
+	tolerated := 0
 	for i := range engines {
 		engines[i].unhashed = mustEngine(t, tunedLedger{l, limits})
+		engines[i].tolerated = &tolerated
 	}
 	for range n {
 		text := audit.Join(rng)
@@ -35,6 +37,9 @@ func checkJoins(t *testing.T, l *Ledger, seed int64, n int) {
 		if err := engines[rng.Intn(len(engines))].check(ctx, t, text, writes); err != nil {
 			failed = append(failed, err)
 		}
+	}
+	if tolerated > 1+n/200 { // about one in 8,000 does
+		t.Errorf("%d of %d statements differ as on released nodes", tolerated, n)
 	}
 	if len(failed) > n/2 {
 		t.Errorf("%d of %d statements failed:\n%v", len(failed), n, errors.Join(failed...))
