@@ -1,4 +1,4 @@
-# Juno. `make` alone lists the targets. `make build`, `make demo` and `make test` need only Go and
+# Juno. `make` lists the everyday targets. `make build`, `make demo` and `make test` need only Go and
 # make. The other targets install the system packages that they need and that are missing, and do
 # not touch the network when nothing is missing.
 
@@ -17,7 +17,8 @@ export PATH := $(PATH):/usr/local/go/bin
 export GOFLAGS := $(strip -timeout=30m -vet=off -gcflags=all=-dwarf=false $(GOFLAGS) -buildvcs=false -trimpath)
 # Tests that link the NATS server or Chromium's driver have a build tag, so that `make test` alone
 # compiles neither. The tag changes the compilation of no other package.
-check check-changed check-job build-race race vet lint test-other-clients picture: GOFLAGS += -tags=integration
+CHECKS = check check-changed check-job check-release check-all
+$(CHECKS) build-race race race-all vet lint test-other-clients test-browser picture: GOFLAGS += -tags=integration
 export CGO_ENABLED := 0
 # A test fails if a program that it needs is missing (go doc juno/internal/test/testenv).
 export TEST_MODE := strict
@@ -41,7 +42,7 @@ endif
 # Where `make install` puts Juno. DESTDIR, if set, is put before it.
 PREFIX ?= /usr/local
 
-# The commit that `make check-changed` compares with: the branch's upstream, or else main.
+# The commit that `make check` and `check-changed` compare with: the branch's upstream, or else main.
 BASE ?= $(shell git rev-parse --quiet --verify --abbrev-ref '@{upstream}' 2>/dev/null || echo main)
 # The packages of `make test-slow` and `make test-long`, such as ./wal; empty: all.
 PACKAGES ?=
@@ -111,15 +112,12 @@ ASSEMBLY = db/internal/lanes internal/sys/cpuid internal/sys/sha internal/sys/sh
 ASMGEN = go -C internal/sys/asmgen run ./$${package\#\#*/}
 ASMFILE = $$package/$${package\#\#*/}_amd64.s
 
-.PHONY: generate help build install build-engines build-libzmq demo test test-clients test-services test-kubernetes test-engines compat check fmt fmt-check vet lint race \
-	fuzz peers sim metamorphic rules forge chaos exactly-once worst-case heal upgrade packages static bench \
-	clean picture test-devices setup setup-cc setup-clients \
-	test-slow vet-darwin planted-faults test-long test-mutants test-libzmq lint-scripts setup-check sql-differential joins \
-	check-all check-changed check-job check-build check-static check-processes build-tests build-race build-libzmq-tests \
-	build-engines-tests compat-source compat-processes test-campaigns test-sql-clients test-other-clients
+# No target with such a name is a file.
+.PHONY: $(shell sed -nE 's/^([a-z-]+):.*/\1/p' Makefile)
 
-help: ## list the targets
+help:
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@echo "docs/TESTING.md describes the targets of the other suites and campaigns."
 
 build: $(if $(filter libzmq,$(ZMQ)),setup-cc,setup) ## build bin/juno; with ZMQ=libzmq it links libzmq
 	@mkdir -p bin
@@ -138,7 +136,7 @@ build-engines: build ## build bin/juno-comet, for ledgers whose nodes agree by C
 demo: build ## run a cluster of four: load, kill, restart, audit, verify; ends in the shell
 	bin/juno demo
 
-test test-slow check check-changed check-job metamorphic planted-faults: export TMPDIR := $(shell .ci/tmpdir)
+test test-slow check check-changed check-job check-release metamorphic planted-faults: export TMPDIR := $(shell .ci/tmpdir)
 test: setup ## run the quick tests of every product package; needs only Go and make
 	.ci/test quick
 
@@ -148,13 +146,18 @@ test-slow: setup ## run the slower tests that also need only Go and make
 test-long: setup-clients ## run the long tests, and the others at their full size: processes, mounts, PostgreSQL
 	.ci/test long $(PACKAGES)
 
-test-campaigns: setup ## run the simulator, the forger and random contracts at their full size
-	JUNO_SEED=$(SEED) .ci/test campaigns ./verify/forge ./cluster/sim ./db/hopper/soundness
+test-campaigns: FORGERIES = 20000
+test-campaigns: sim forge soundness
+
+# Run random and mutated contracts.
+soundness: setup
+	JUNO_SEED=$(SEED) .ci/test one ./db/hopper/soundness -test.run 'Test(Random|Mutated)Programs$$'
 
 build-tests: setup
 	.ci/test build
 
-test-mutants: setup ## break each rule of the protocol and of verification, and require a test to fail
+# Break each rule of the protocol and of verification, and require a test to fail.
+test-mutants: setup
 	go run ./internal/test/mutate test -run 'Test(Mutants|Rules)$$' $(MUTATED)
 
 build-libzmq-tests: build-libzmq
@@ -163,14 +166,16 @@ build-libzmq-tests: build-libzmq
 	.ci/test build ./internal/test/compat
 
 # These tests mostly wait for timeouts, so they run in four processes at once.
-test-libzmq: build-libzmq-tests ## test both ZeroMQ implementations under the race detector, and a cluster of both
+# Test both ZeroMQ implementations under the race detector, and a cluster of both.
+test-libzmq: build-libzmq-tests
 	trap wait EXIT; \
 	.ci/test one ./internal/test/compat -test.run TestLibzmqMixedCluster -libzmq $(CURDIR)/bin/juno-libzmq & \
 	cd cluster/zmq; printf -- '-test.%s\n' run=TestConformance run=LibzmqConformance skip=Conformance | \
 		xargs -n 1 -P 3 ../../bin/zmq.test -test.timeout=30m -test.parallel=8; \
 	wait $$!
 
-test-clients: test-sql-clients test-other-clients ## test clients, with RECEIPTS receipts, deploy, and pages in Chromium
+# Test clients, with RECEIPTS receipts, deploy, and pages in Chromium.
+test-clients: test-sql-clients test-other-clients
 
 test-sql-clients: setup-clients clients/postgres/node_modules
 	.ci/test one ./clients/postgres -test.run 'TestClients' -clients $(if $(WRITE),-write)
@@ -187,7 +192,11 @@ test-other-clients: setup-clients clients/typescript/node_modules clients/datase
 	.ci/test one ./verify/forge -test.v -test.run 'TestOpinions' -opinions $(RECEIPTS)
 	.ci/test one ./cmd/juno -test.run 'TestScriptsLong/^(successor|restore|sandbox)$$' -clients
 
-test-devices: setup-clients ## test failed syncs and a frozen volume on loop devices; skipped without root
+test-browser: setup-clients clients/typescript/node_modules
+	.ci/test one ./gateway/explorer -test.run 'TestBrowserPages$$' -browser
+
+# Test failed syncs and a frozen volume on loop devices; skipped without root.
+test-devices: setup-clients
 	.ci/test one ./embedded -test.v -test.run 'TestDevice' -loop
 
 clients/%/node_modules: clients/%/package-lock.json | setup-clients
@@ -196,14 +205,16 @@ clients/%/node_modules: clients/%/package-lock.json | setup-clients
 
 # Where .ci/setup installs the programs that Debian does not have.
 test-services test-kubernetes lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
-test-services: ## test against MinIO on loopback, and run the Helm chart's pods as processes
+# Test against MinIO on loopback, and run the Helm chart's pods as processes.
+test-services:
 	@.ci/setup services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./objects -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./archive -test.run Cold -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./embedded -test.run Tier -services
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./internal/test/chart -helm
 
-test-kubernetes: ## install and upgrade the Helm chart on a Kubernetes API server on loopback
+# Install and upgrade the Helm chart on a Kubernetes API server on loopback.
+test-kubernetes:
 	@.ci/setup kubernetes
 	PATH="$$SERVICES_DIR/bin:$$PATH" .ci/test one ./internal/test/chart -test.run TestAPIServer -kubernetes
 
@@ -212,104 +223,72 @@ build-engines-tests: setup
 	go -C engines/cometbft vet -mod=mod ./...
 	go -C engines/cometbft test -mod=mod -c -ldflags '-s -w' -o $(CURDIR)/bin/engines/ . ./juno-comet
 
-test-engines: build-engines-tests ## test ledgers on CometBFT: the same states, crashes, and validators through FAULTS faults
+# Test ledgers on CometBFT: the same states, crashes, and validators through FAULTS faults.
+test-engines: build-engines-tests
 	cd engines/cometbft && $(CURDIR)/bin/engines/cometbft.test -test.timeout=30m -seed $(SEED)
 	cd engines/cometbft/juno-comet && $(CURDIR)/bin/engines/juno-comet.test -test.timeout=30m -test.v \
 		-seed $(SEED) -rounds $(FAULTS)
 
-compat: compat-source compat-processes ## test against the releases: data, Go API, and their programs with today's
-
 # These tests compile, and build the releases from the Git history; 5d3b088 links libzmq.
 COMPILING = ^Test(API|Execution|GoPrograms|ReleasedPrograms)$$
-compat-source: setup-cc
-	CGO_ENABLED=1 .ci/test one ./internal/test/compat -releases -test.run '$(COMPILING)'
+COMPAT = CGO_ENABLED=1 .ci/test one ./internal/test/compat -releases
 
-compat-processes: compat-source build-libzmq
+compat: compat-source build-libzmq ## test against the releases: data, Go API, and their programs with today's
 	@.ci/setup python
-	CGO_ENABLED=1 .ci/test one ./internal/test/compat -releases -libzmq $(CURDIR)/bin/juno-libzmq \
-		-test.skip '$(COMPILING)|TestLibzmqMixedCluster'
+	$(COMPAT) -libzmq $(CURDIR)/bin/juno-libzmq -test.skip '$(COMPILING)|TestLibzmqMixedCluster'
 
-# The phases run one after the other, so that no node with real timeouts competes with a compiler or
-# with the race detector. Within check-static and check-processes several targets run at a time, the
-# longest first, so that one computes while another waits.
-check: ## everything CI runs, with fixed seeds; prints the time of each phase
-	@mkdir -p bin; rm -f $(TIMES)
-	+@trap 'echo; cat $(TIMES)' EXIT; \
-	$(SUBMAKE) timed-setup-check; \
-	$(SUBMAKE) --jobs=1 DONE='setup setup-cc setup-clients' \
-		$(addprefix timed-,check-build check-static $(SERIAL) check-processes)
+compat-source: setup-cc
+	$(COMPAT) -test.run '$(COMPILING)'
+
+# The stored data of all releases, and the programs of only the last.
+compat-last: compat-source-last
+	@.ci/setup python
+	$(COMPAT) -last -test.skip '$(COMPILING)'
+
+compat-source-last: setup-cc
+	$(COMPAT) -last -test.run '$(COMPILING)'
 
 # The compiler, the linker and the linters need a quarter less time if they collect garbage rarely.
-build check-build check-static vet vet-darwin lint build-race: export GOGC = 400
-check-build:
-	+$(SUBMAKE) $(addprefix timed-,$(BUILT))
+build vet vet-darwin lint peers test-mutants build-race build-libzmq build-engines-tests: export GOGC = 400
 
-check-static:
-	+$(SUBMAKE) --jobs=2 --output-sync=recurse $(addprefix timed-,$(STATIC))
+# .ci/suites lists the suites. JOB names some of them, or a job of the workflow check.
+CHECK = MAKE='$(MAKE)' BASE='$(BASE)' JOB='$(JOB)' .ci/check
 
-check-processes: export TEST_PROGRAMS = $(CURDIR)/bin/test
-check-processes:
-	+$(SUBMAKE) --jobs=3 --output-sync=recurse DONE='$(DONE) $(BUILT)' $(addprefix timed-,$(PROCESSES))
+check: ## what CI runs on a push: the main suites, and others whose files differ from BASE
+	@$(CHECK) push
 
-STATIC = test-mutants lint vet lint-scripts peers fmt-check
-SERIAL = packages test test-slow race
-PROCESSES = test-long test-other-clients test-sql-clients test-engines compat-processes test-libzmq \
-	test-services test-devices
-BUILT = build-tests build-libzmq build-libzmq-tests build-engines-tests build-race compat-source
-SUBMAKE = $(MAKE) --no-print-directory
-TIMES = bin/check-times
+check-job: check
 
-# timed-TARGET makes a target, without the prerequisites in DONE, and records its time. The targets
-# of a phase are indented, and come before it.
-timed-%:
-	+@TIMEFORMAT="$$(printf '%*s%-*s' $(MAKELEVEL) '' $$((26 - $(MAKELEVEL))) $*) %0lR, CPU %0lU user + %0lS system"; \
-	{ time $(SUBMAKE) $(addprefix --assume-old=,$(DONE)) $* 2>&3; } 3>&2 2>>$(TIMES)
+check-changed: ## make test, and only the suites whose files differ from BASE (BASE=HEAD~3)
+	@$(CHECK) changed
 
-# The jobs of .github/workflows/check.yml. The job long takes the rest, so that together they run
-# every target of `make check`.
-JOB_static = $(STATIC) packages
-JOB_quick = test test-slow race test-libzmq
-JOB_clients = test-other-clients test-sql-clients compat-processes
-JOB_long = $(filter-out $(JOB_static) $(JOB_quick) $(JOB_clients),$(STATIC) $(SERIAL) $(PROCESSES))
+check-release: ## all suites but the nightly ones
+	@$(CHECK) release
 
-# $(call IN_TURN,TARGETS) makes targets one after the other, and prints their times.
-IN_TURN = mkdir -p bin; : >$(TIMES); trap 'echo; cat $(TIMES)' EXIT; \
-	for target in $(1); do $(SUBMAKE) --jobs=1 timed-$$target; done
-
-check-job: ## a part of make check, as CI runs it: JOB=static, quick, long or clients
-	$(if $(JOB_$(JOB)),,$(error JOB is "$(JOB)"; expected static, quick, long or clients))
-	+@$(call IN_TURN,$(JOB_$(JOB)))
-
-check-changed: ## make test, and the parts of make check whose files differ from BASE (make check-changed BASE=HEAD~3)
-	+@targets=$$(.ci/changed targets '$(BASE)'); \
-	PACKAGES=$$(.ci/changed packages '$(BASE)'); export PACKAGES; \
-	echo "changes since $(BASE) select: $$targets $${PACKAGES:+test-slow test-long ($$PACKAGES)}"; \
-	$(call IN_TURN,$$targets $${PACKAGES:+test-slow test-long})
-
-check-all: ## make check on a disk with a random SEED, then fuzzing and campaigns; CI runs it every night
-	+@seed=$(if $(filter file,$(origin SEED)),$$((RANDOM * 32768 + RANDOM + 1)),$(SEED)); \
-	trap 'echo "to repeat this run: make check-all SEED=$$seed"' EXIT; \
-	TMPDIR=$${TMPDIR:-/tmp} \
-	$(SUBMAKE) --jobs=1 SEED=$$seed RACE_MODE=strict RECEIPTS=2000 FORGERIES=100000 QUERIES=20000 ROUNDS=4 \
-		check $(addprefix timed-,vet-darwin test-kubernetes fuzz test-campaigns sim metamorphic planted-faults forge sql-differential joins chaos exactly-once); \
-	cat $(TIMES)
+# The sizes are in the environment, so that the command line overrides them.
+check-all: ## all suites and campaigns, on a disk, with a random SEED; CI runs it every night
+	@seed=$(if $(filter file,$(origin SEED)),$$((RANDOM * 32768 + RANDOM + 1)),$(SEED)); \
+	echo "to repeat this run: make check-all SEED=$$seed $(if $(JOB),JOB='$(JOB)')"; \
+	TMPDIR=$${TMPDIR:-/tmp} SEED=$$seed RAPID_SEED=$$seed TEST_PRIVILEGED=required \
+	RACE_MODE=strict RECEIPTS=2000 FORGERIES=100000 QUERIES=20000 ROUNDS=4 $(CHECK) all
 
 setup-check: setup-cc setup-clients clients/typescript/node_modules clients/postgres/node_modules \
 	clients/dataset/node_modules
 	@.ci/setup services
 	@.ci/setup ruff
 
-picture: setup-clients ## make the README's picture of the pages anew
+# Make the README's picture of the pages anew.
+picture: setup-clients
 	go test -count=1 -run 'TestBrowserPicture' ./gateway/explorer -browser -picture $(CURDIR)/docs/explorer.png
 
 fmt: setup ## format the code
 	go tool gofumpt -l -w .
 
-generate: setup ## write the assembly that internal/sys/asmgen describes
+# Write the assembly that internal/sys/asmgen describes.
+generate: setup
 	for package in $(ASSEMBLY); do $(ASMGEN) > $(ASMFILE); done
 
 # One package at a time, because two of them write the same page.
-.PHONY: references
 references: setup ## write the manual's tables of functions, metrics, routes, shell commands, settings and limits
 	go test -p 1 ./internal/sql/resolve ./gateway ./shell ./datadir ./internal/test/tidy \
 		-run '^Test((Functions|Metrics|Routes|Settings)Table|CommandTables|Limits)$$' -rewrite
@@ -326,7 +305,8 @@ vet: setup
 	go test -tags purego $(addprefix ./,$(ASSEMBLY))
 	for package in $(ASSEMBLY); do $(ASMGEN) | diff - $(ASMFILE); done
 
-vet-darwin: setup ## compile and vet the code and the tests that macOS selects
+# Compile and vet the code and the tests that macOS selects.
+vet-darwin: setup
 	GOOS=darwin GOARCH=arm64 go vet ./...
 
 lint: setup-cc
@@ -343,13 +323,23 @@ lint-scripts: setup-clients clients/typescript/node_modules
 build-race: setup-cc
 	CGO_ENABLED=1 go list $(RACEFLAGS) -export -test -deps $(addprefix ./,$(RACE) $(RACE_SOME)) >/dev/null
 
-race: build-race ## run the tests of the concurrent packages under the race detector
+# Run the tests of the concurrent packages under the race detector.
+race: build-race
 	$(RACE_TEST) $(addprefix ./,$(RACE))
 	$(if $(RACE_$(RACE_MODE)),,$(RACE_TEST) -run '$(RACE_TESTS)' $(addprefix ./,$(RACE_SOME)))
 
+# Every package that starts a goroutine, by its source.
+CONCURRENT = $(shell git grep -lE '^\s*go [a-z]|\.Go\b|AfterFunc' -- '*.go' ':!*_test.go' ':!*/testdata/*' \
+	':!bench' ':!engines' | xargs -n 1 dirname | sort -u | sed 's|^|./|')
+# Run the quick and slow tests of PACKAGES, or of all concurrent ones, under the race detector.
+race-all: setup-cc
+	TEST_MODE=slow CGO_ENABLED=1 go test $(RACEFLAGS) $(or $(PACKAGES),./embedded ./internal/serve/... $(CONCURRENT))
+	$(if $(PACKAGES),,CGO_ENABLED=1 go -C engines/cometbft test -mod=mod $(RACEFLAGS) . -seed $(SEED))
+
 RACE_TEST = TEST_MODE=$(RACE_MODE) CGO_ENABLED=1 go test -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(RACEFLAGS)
 
-fuzz: setup ## fuzz every decoder for FUZZTIME each (make fuzz FUZZTIME=10m)
+# Fuzz every decoder for FUZZTIME each (make fuzz FUZZTIME=10m).
+fuzz: setup
 	.ci/fuzz $(FUZZTIME)
 
 peers: setup
@@ -361,56 +351,68 @@ peers: setup
 	go -C bench/scale vet -mod=mod .
 	go -C bench/scale test -mod=mod .
 
-sim: setup ## run SEEDS seeds of the simulator (make sim SEEDS=10000)
+# Run SEEDS seeds of the simulator (make sim SEEDS=10000).
+sim: setup
 	go run ./internal/test/mutate test -count=1 -timeout 0 -v -run 'TestCampaign$$' ./cluster/sim \
 		-seeds $(SEEDS) -from $(SEED)
 
 # Seeds wait for deadlines and timeouts, so more of them run at once than there are cores.
 METAMORPHIC = -test.run 'TestWholeProduct$$' -test.timeout 0 -metamorphic.seed $(SEED) \
 	-test.parallel $$((2 * $$(getconf _NPROCESSORS_ONLN)))
-metamorphic: build-engines-tests ## run SEEDS seeds of the whole-product test, and a fiftieth of them on CometBFT
+# Run SEEDS seeds of the whole-product test, and a fiftieth of them on CometBFT.
+metamorphic: build-engines-tests
 	.ci/test one ./internal/test/metamorphic $(METAMORPHIC) -metamorphic.seeds $(SEEDS)
 	cd engines/cometbft/juno-comet && TEST_PROGRAMS=$(CURDIR)/bin/test $(CURDIR)/bin/engines/juno-comet.test \
 		$(METAMORPHIC) -metamorphic.seeds $$((($(SEEDS) + 49) / 50))
 
-planted-faults: setup ## plant faults in the product, and require the whole-product test to find each
+# Plant faults in the product, and require the whole-product test to find each.
+planted-faults: setup
 	.ci/test one ./internal/test/metamorphic -test.run 'TestPlantedFaults$$' -test.v -test.timeout 0 -metamorphic.faults
 
-rules: setup ## remove every rule of what is proven, and of contracts, and want it noticed
+# Remove every rule of what is proven, and of contracts, and want it noticed.
+rules: setup
 	go run ./internal/test/mutate test -count=1 -v -run 'TestRules$$' ./verify/forge ./db/hopper/soundness \
 	./witness ./archive ./dataset
 
-forge: setup ## show FORGERIES forged ledgers and receipts to the verifier (make forge FORGERIES=20000)
+# Show FORGERIES forged ledgers and receipts to the verifier (make forge FORGERIES=20000).
+forge: setup
 	$(REMEMBER) test -count=1 -run 'RFC8032|TestEdgeCases|BatchAnswers|BatchFindsBad|KeyCheck' .
 	GOGC=400 $(REMEMBER) test -count=1 -timeout 0 -v -run 'TestForger$$' ./verify/forge \
 		-mutations $(FORGERIES) -from $(SEED)
 
-upgrade: setup-cc ## upgrade a cluster under load, node by node, from commit FROM (make upgrade FROM=HEAD~5)
+# Upgrade a cluster under load, node by node, from commit FROM (make upgrade FROM=HEAD~5).
+upgrade: setup-cc
 	old=$$(mktemp -d); trap 'rm -rf "$$old"' EXIT; \
 	git archive $(FROM) | tar -x -C "$$old"; \
 	CGO_ENABLED=1 go -C "$$old" build -o before ./cmd/juno; \
 	go test -count=1 -v -run 'TestRollingUpgrade$$' ./internal/test/chaos -before "$$old/before"
 
-heal: setup ## measure what it costs clients that a node was away for AWAY (make heal AWAY=5m)
+# Measure what it costs clients that a node was away for AWAY (make heal AWAY=5m).
+heal: setup
 	go test -count=1 -timeout 0 -v -run 'TestHeal$$' ./internal/test/chaos -how kill -away $(AWAY)
 
-sql-differential: setup-clients ## compare QUERIES generated statements with PostgreSQL (make sql-differential QUERIES=200000)
+# Compare QUERIES generated statements with PostgreSQL (make sql-differential QUERIES=200000).
+sql-differential: setup-clients
 	go test -count=1 -timeout 0 -v -run 'TestGenerated$$' ./internal/sql/oracle -queries $(QUERIES) -seed $(SEED)
 
-joins: setup ## compare generated joins with the fast paths off, and with the nodes of the last release
+# Compare generated joins with the fast paths off, and with the nodes of the last release.
+joins: setup
 	go test -count=1 -timeout 0 -run 'KeepJoinedRows$$' ./db -audit-ledgers 100 -audit-queries 1000 -audit-seed $(SEED)
 	go test -count=1 -timeout 0 -run 'AgreesOnJoins$$' ./internal/test/compat -releases -mixed-joins 2000 -mixed-seed $(SEED)
 
-worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB for LASTS (make worst-case LASTS=1m)
+# Send worst-case queries and contracts to four nodes of 1 GB for LASTS (make worst-case LASTS=1m).
+worst-case: setup
 	go test -count=1 -timeout 0 -v -run 'TestWorstCase$$' ./internal/test/chaos -worst $(LASTS)
 
-chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS=100)
+# Break clusters of processes for ROUNDS rounds (make chaos ROUNDS=100).
+chaos: setup
 	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./internal/test/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
 	go test -count=1 -timeout 0 -v -run 'TestRot$$' ./internal/test/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
 	go test -count=1 -timeout 0 -v -run 'TestLargeTransactions$$' ./internal/test/chaos -rows $(ROWS) -seed $(SEED) -transport "$(TRANSPORT)"
 	go test -count=1 -timeout 0 -v -run 'TestBetweenCities$$' ./internal/test/chaos -batches 1000,20000 -transport "$(TRANSPORT)"
 
-exactly-once: setup ## pay through gateways and nodes that are killed, for ROUNDS rounds (make exactly-once ROUNDS=20)
+# Pay through gateways and nodes that are killed, for ROUNDS rounds (make exactly-once ROUNDS=20).
+exactly-once: setup
 	go test -count=1 -timeout 0 -v -run 'TestExactlyOnce$$' ./internal/test/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
 
 packages: build setup-clients ## make a deb, an rpm, a list of their modules and checksums in dist/, and look into them
@@ -418,7 +420,8 @@ packages: build setup-clients ## make a deb, an rpm, a list of their modules and
 	deploy/package "$(VERSION)" packages
 	go test -count=1 -v -run 'Test(Package.*|BillOfMaterials|Install|GoModule)$$' ./cmd/juno -package $(CURDIR)/dist
 
-static: setup ## make programs for Linux, macOS and Windows in dist/
+# Make programs for Linux, macOS and Windows in dist/.
+static: setup
 	$(if $(filter libzmq,$(ZMQ)),$(error a static program cannot link libzmq: omit ZMQ=libzmq))
 	deploy/package "$(VERSION)" static
 	go test -count=1 -v -run 'TestStatic$$' ./cmd/juno -package $(CURDIR)/dist

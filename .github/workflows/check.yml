@@ -1,4 +1,4 @@
-# Runs all of `make check`, in four parallel jobs that the Makefile defines.
+# Runs `make check`, in the parallel jobs that .ci/suites defines.
 name: check
 
 on:
@@ -9,13 +9,23 @@ permissions:
   contents: read
 
 jobs:
+  list:
+    runs-on: ubuntu-latest
+    outputs:
+      matrix: ${{ steps.list.outputs.matrix }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "matrix=$(.ci/check jobs)" >>"$GITHUB_OUTPUT"
+
   check:
+    needs: list
     runs-on: ubuntu-latest
     timeout-minutes: 60 # with cold caches
     strategy:
       fail-fast: false
       matrix:
-        job: [static, quick, long, clients]
+        job: ${{ fromJSON(needs.list.outputs.matrix) }}
     # The machine that README names: Debian with Go, git and make.
     container: docker.io/library/golang:1.26-bookworm
     steps:
@@ -42,4 +52,4 @@ jobs:
             ~/.npm
           key: ${{ matrix.job }}-${{ hashFiles('**/go.sum', 'Makefile') }}-${{ github.sha }}
           restore-keys: ${{ matrix.job }}-${{ hashFiles('**/go.sum', 'Makefile') }}-
-      - run: make check-job JOB=${{ matrix.job }}
+      - run: make check JOB=${{ matrix.job }} BASE=${{ github.event.pull_request.base.sha || github.event.before }}

@@ -1,4 +1,4 @@
-# Runs `make check-all` every night: the check with a random seed, fuzzing and campaigns.
+# Runs `make check-all` every night: each suite of .ci/suites is a job, with a random seed.
 name: nightly
 
 on:
@@ -10,11 +10,29 @@ permissions:
   contents: read
 
 jobs:
+  list:
+    runs-on: ubuntu-latest
+    outputs:
+      matrix: ${{ steps.list.outputs.matrix }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "matrix=$(.ci/check nightly)" >>"$GITHUB_OUTPUT"
+
   check-all:
+    needs: list
+    name: ${{ matrix.suite }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include: ${{ fromJSON(needs.list.outputs.matrix) }}
     runs-on: ubuntu-latest
     timeout-minutes: 240
     # The machine of check.yml.
-    container: docker.io/library/golang:1.26-bookworm
+    container:
+      image: docker.io/library/golang:1.26-bookworm
+      # Mounts, loop devices and network namespaces need privileges.
+      options: ${{ matrix.root && '--init --privileged --volume /dev:/dev' || '--init' }}
     steps:
       - uses: actions/checkout@v4
         with:
@@ -26,4 +44,4 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
           generate-run-shell: false
-      - run: make check-all
+      - run: make check-all JOB=${{ matrix.suite }}

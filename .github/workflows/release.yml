@@ -1,4 +1,4 @@
-# Makes a release of every tag such as v0.6.0, once everything that "make check" runs has passed.
+# Makes a release of every tag such as v0.6.0, once "make check-release" has passed.
 name: release
 
 on:
@@ -27,7 +27,7 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
           generate-run-shell: false
-      - run: .ci/run
+      - run: make check-release
       - run: make clean packages static
       - uses: actions/upload-artifact@v4
         with:

@@ -51,6 +51,8 @@ func eachOf(t *testing.T, some []release, test func(*testing.T, release)) {
 	}
 }
 
+var onlyLast = flag.Bool("last", false, "with -releases, build and run only the last release")
+
 // current returns the juno program of the working tree.
 func current(t *testing.T) program {
 	t.Helper()
@@ -88,6 +90,9 @@ func (r release) source(t *testing.T) string {
 	t.Helper()
 	if !*withReleases {
 		t.Skip("needs -releases: run make compat")
+	}
+	if *onlyLast && r != releases[len(releases)-1] {
+		t.Skip("needs an earlier release: run make compat")
 	}
 	return once(t, "source "+string(r), func() (string, error) {
 		cache, err := os.UserCacheDir()

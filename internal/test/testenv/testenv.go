@@ -109,9 +109,12 @@ func Missing(t testing.TB, what string) {
 }
 
 // Privileged skips a test if err, the result of an operation that only root may do, is not nil.
-// make check prints these skips.
+// make check prints these skips. make check-all sets TEST_PRIVILEGED, which makes them failures.
 func Privileged(t testing.TB, operation string, err error) {
 	t.Helper()
+	if err != nil && os.Getenv("TEST_PRIVILEGED") == "required" {
+		t.Fatalf("needs root and permission to %s: %v", operation, err)
+	}
 	if err != nil {
 		t.Skipf("needs root and permission to %s: %v", operation, err)
 	}
