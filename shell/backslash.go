@@ -121,7 +121,7 @@ func inspections() []*backslashCommand {
 		{name: "status", help: "show the ledger's status", run: (*session).status},
 		{
 			name: "snapshot", usage: "[list]", help: "create a snapshot, or list the snapshots",
-			most: 1, argument: argumentWord, words: []string{"list"}, run: (*session).snapshot,
+			most: 3, argument: argumentWord, words: []string{"list"}, run: (*session).snapshot,
 			where: here,
 		},
 	}
@@ -311,6 +311,8 @@ func (s *session) help(context.Context, []string) error {
 		}
 		helpLine(out, helpColumns, b.synopsis(), b.help)
 	}
+	fmt.Fprintf(out, "\n%s\n", st.bold("Outside the shell; juno help lists more"))
+	fmt.Fprintln(out, "  "+snapshotExport+"\n  "+snapshotImport)
 	return errors.Join(out.Flush(), out.close())
 }
 
@@ -322,6 +324,11 @@ func helpLine(out io.Writer, width int, head, help string) {
 	}
 	fmt.Fprintf(out, "  %-*s  %s\n", width, head, help)
 }
+
+const (
+	snapshotExport = "juno snapshot export DIR FILE --whole"
+	snapshotImport = "juno snapshot import FILE NEW_DIR"
+)
 
 // helpColumns is where the explanations begin.
 const helpColumns = 28

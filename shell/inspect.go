@@ -331,8 +331,9 @@ func (s *session) status(ctx context.Context, _ []string) error {
 // snapshot is \snapshot.
 func (s *session) snapshot(ctx context.Context, args []string) error {
 	if len(args) > 0 {
-		if args[0] != "list" {
-			return errors.New(`usage: \snapshot [list]`)
+		if args[0] != "list" || len(args) > 1 {
+			return fmt.Errorf(`usage: \snapshot [list]; outside the shell, run %s, and then %s`,
+				snapshotExport, snapshotImport)
 		}
 		return s.ask(ctx, "SELECT snapshot_index, created_at, bytes, signers, state_hash, path "+
 			"FROM snapshots ORDER BY snapshot_index", s.format)
