@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strconv"
 
 	"juno"
 	"juno/embedded"
@@ -61,7 +62,8 @@ func (d *aloneRun) create(ctx context.Context) error {
 	d.say("A ledger: one directory, no server")
 	quiet := d.Console
 	quiet.Out = io.Discard // it says what to do next, which here the demo does
-	err := d.tools.Call(ctx, quiet, "init", d.path, "--clients", clientName, "--open")
+	err := d.tools.Call(ctx, quiet, "init", d.path, "--clients", clientName, "--open",
+		"--checkpoint-every", strconv.Itoa(checkpointEvery))
 	if err != nil {
 		return err
 	}
@@ -106,8 +108,8 @@ func (d *aloneRun) load(ctx context.Context) error {
 }
 
 func (d *aloneRun) audit(ctx context.Context) error {
-	d.say("Audit: SQL over every moment of the past")
-	return d.run(ctx,
+	d.say("Audit: SQL over any point in time")
+	err := d.run(ctx,
 		fmt.Sprintf("SELECT %d AS at, name, balance FROM accounts AS OF %d WHERE name = '000' "+
 			"UNION ALL SELECT %d, name, balance FROM accounts AS OF %d WHERE name = '000' "+
 			"UNION ALL SELECT last_index(), name, balance FROM accounts WHERE name = '000'",
@@ -117,4 +119,8 @@ func (d *aloneRun) audit(ctx context.Context) error {
 		"SELECT s.value AS at, sum(a.balance) AS books FROM generate_series(1000, last_index(), "+
 			"1000) s JOIN accounts a ON a.as_of = s.value GROUP BY s.value ORDER BY 1 LIMIT 5",
 		`\verify`)
+	if err == nil {
+		d.conclude(useAudit, "SQL read a balance as of entries %d and %d", d.early, d.middle)
+	}
+	return err
 }

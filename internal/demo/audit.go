@@ -1,7 +1,6 @@
 package demo
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -13,7 +12,7 @@ import (
 
 // audit asks about the past, and proves an entry to somebody who has nothing but the ledger's id.
 func (d *clusterRun) audit(ctx context.Context) error {
-	d.say("Audit: any moment of the past, in rows that f+1 nodes have signed")
+	d.say("Audit: any point in time, in rows that f+1 nodes have signed")
 	err := d.show(ctx, d.shell,
 		fmt.Sprintf("SELECT %d AS at, name, balance FROM accounts AS OF %d WHERE name = '001' "+
 			"UNION ALL SELECT %d, name, balance FROM accounts AS OF %d WHERE name = '001' "+
@@ -25,7 +24,12 @@ func (d *clusterRun) audit(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return d.receipt(ctx)
+	if err := d.receipt(ctx); err != nil {
+		return err
+	}
+	d.conclude(useAudit, "SQL read a balance as of entries %d and %d", d.early, d.middle)
+	d.conclude(useAudit, "a receipt proved one payment, offline")
+	return nil
 }
 
 func (d *clusterRun) receipt(ctx context.Context) error {
@@ -56,23 +60,15 @@ func (d *clusterRun) verify(ctx context.Context) error {
 		return err
 	}
 	d.printf("%d processes ended with exit code 0", len(d.nodes))
-	for _, n := range d.nodes {
-		var said bytes.Buffer
-		c := d.inner()
-		fmt.Fprintln(d.Out)
-		d.printf("juno verify %s", n.id)
-		shown := c.Out
-		if n != d.nodes[0] {
-			c.Out = &said // one is shown in full
-		}
-		if err := d.tools.Call(ctx, c, "verify", n.path); err != nil {
-			return errors.Join(err, errors.New(said.String()))
-		}
-		lines := bytes.Split(bytes.TrimSpace(said.Bytes()), []byte("\n"))
-		if last := lines[len(lines)-1]; len(last) > 0 {
-			fmt.Fprintf(shown, "%s\n", last)
+	if err := d.call(ctx, d.path, "verify", d.nodes[0].path); err != nil {
+		return err
+	}
+	for _, n := range d.nodes[1:] {
+		if err := d.quietly(ctx, d.path, "verify", n.path); err != nil {
+			return err
 		}
 	}
+	d.conclude(useAudit, "the directories of all %d nodes were verified, offline", len(d.nodes))
 	return nil
 }
 

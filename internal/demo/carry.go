@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -31,12 +32,15 @@ func (d *aloneRun) carry(ctx context.Context) error {
 // carry exports a node that has stopped.
 func (d *clusterRun) carry(ctx context.Context) error {
 	n := d.nodes[0]
-	d.say("A snapshot of %s with its history: export, import elsewhere, verify both", n.id)
+	d.say("Restart from the newest snapshot of %s; then copy its whole history", n.id)
 	return d.exportAndImport(ctx, n.path)
 }
 
-// exportAndImport exports a directory, imports the file beside it, and verifies both.
+// exportAndImport copies a directory from its snapshot, and then with its whole history.
 func (s *stage) exportAndImport(ctx context.Context, path string) error {
+	if err := s.restartFromSnapshot(ctx, path); err != nil {
+		return err
+	}
 	file, elsewhere := path+".juno", path+"-imported"
 	for _, words := range [][]string{
 		{"snapshot", "export", path, file, "--whole"},
@@ -44,17 +48,35 @@ func (s *stage) exportAndImport(ctx context.Context, path string) error {
 		{"verify", file},
 		{"verify", elsewhere},
 	} {
-		if err := s.call(ctx, filepath.Dir(path), words...); err != nil {
+		if err := s.quietly(ctx, filepath.Dir(path), words...); err != nil {
 			return err
 		}
 	}
+	s.conclude(useSnapshots, "the whole history was exported, imported and verified")
 	return nil
+}
+
+// quietly is call without the output of a success, which would repeat hashes and assumptions.
+func (s *stage) quietly(ctx context.Context, dir string, words ...string) error {
+	var output, messages bytes.Buffer
+	c := s.Console
+	c.Out, c.Err = &output, &messages
+	if err := s.tools.Call(ctx, c, words...); err != nil {
+		s.printf("%s: failed\n%s%s", typedIn(dir, words), &output, &messages)
+		return err
+	}
+	s.printf("%s: ok", typedIn(dir, words))
+	return nil
+}
+
+func typedIn(dir string, words []string) string {
+	return "juno " + strings.ReplaceAll(strings.Join(words, " "), dir+"/", "")
 }
 
 // call runs a subcommand, and shows it as somebody in a directory would type it.
 func (s *stage) call(ctx context.Context, dir string, words ...string) error {
 	c := s.inner()
-	fmt.Fprintf(c.Out, "\njuno %s\n", strings.ReplaceAll(strings.Join(words, " "), dir+"/", ""))
+	fmt.Fprintf(c.Out, "\n%s\n", typedIn(dir, words))
 	return s.tools.Call(ctx, c, words...)
 }
 
@@ -90,5 +112,6 @@ func (s *stage) flip(ctx context.Context, path, bad string) error {
 	if !errors.Is(err, cli.ExitVerify) {
 		return fmt.Errorf("the verifier did not notice: %w", err)
 	}
+	s.conclude(useAudit, "the verifier found one flipped bit")
 	return nil
 }

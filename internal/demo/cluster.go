@@ -22,6 +22,8 @@ import (
 
 const (
 	clusterNodes = 4
+	// checkpointEvery is small enough for the prototype's payments alone to reach a snapshot.
+	checkpointEvery = 2 * commands
 	// patience bounds every wait for the cluster; nothing takes so long unless it is broken.
 	patience = time.Minute
 	// lookWithin is how long nodes have to report their status, and lookEvery how often they are
@@ -39,8 +41,7 @@ type clusterRun struct {
 	shell  shell.Ledger // a session on it
 	load   *load
 
-	setup  int        // payments before the load
-	paid   int        // all payments that were acknowledged, once they are counted
+	paid   int        // payments of the load that were acknowledged, once they are counted
 	early  juno.Index // moments for the audit
 	middle juno.Index
 }
@@ -60,8 +61,8 @@ func runCluster(ctx context.Context, s stage, dir string, ends bool) (err error)
 			err = errors.Join(err, os.RemoveAll(filepath.Dir(d.path)))
 		}
 	}()
-	err = d.play(ctx, d.create, d.prototype, d.crash, d.restart, d.cutOff, d.compare, d.pending,
-		d.audit, d.books, d.verify, d.carry, d.tamper)
+	err = d.play(ctx, d.create, d.prototype, d.snapshot, d.crash, d.restart, d.cutOff, d.compare,
+		d.pending, d.audit, d.books, d.verify, d.carry, d.tamper)
 	if err != nil {
 		return errors.Join(err, d.dead())
 	}
@@ -92,7 +93,8 @@ func (d *clusterRun) create(ctx context.Context) error {
 	quiet := d.Console
 	quiet.Out = io.Discard // it says what to do next, which here the demo does
 	err = d.tools.Call(ctx, quiet, "init", d.path, "--nodes", strconv.Itoa(clusterNodes),
-		"--listen", listen, "--clients", clientName, "--open")
+		"--listen", listen, "--clients", clientName, "--open",
+		"--checkpoint-every", strconv.Itoa(checkpointEvery))
 	if err != nil {
 		return err
 	}
@@ -211,7 +213,6 @@ func (d *clusterRun) prototype(ctx context.Context) error {
 		return err
 	}
 	d.middle = d.ledger.Head().Index
-	d.setup = 1 + 2*commands
 	return d.show(ctx, d.shell, manyOf("many"))
 }
 
@@ -240,7 +241,7 @@ func (d *clusterRun) compare(ctx context.Context) error {
 	w := tabwriter.NewWriter(&indent{w: d.Out, text: "   "}, 0, 0, 2, ' ', 0)
 	for _, n := range all {
 		fmt.Fprintf(w, "%s\t%s\tentry %d\tstate %s\n", n.Node.ID, n.Report.Role,
-			n.Report.StateAt, n.Report.State)
+			n.Report.StateAt, n.Report.State.Short())
 	}
 	if err := w.Flush(); err != nil {
 		return err
@@ -252,6 +253,9 @@ func (d *clusterRun) compare(ctx context.Context) error {
 		}
 	}
 	d.printf("equal")
+	d.conclude(usePayments, "%d payments during the failures: none lost, none applied twice",
+		d.paid)
+	d.conclude(usePayments, "all %d nodes reached the same state", len(all))
 	return nil
 }
 

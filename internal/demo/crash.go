@@ -77,6 +77,7 @@ func (d *aloneRun) crash(ctx context.Context) error {
 	}
 	d.printf("opened again at entry %d: everything that was acknowledged is there, unchanged",
 		head.Index)
+	d.conclude(usePayments, "all %d acknowledged entries survived kill -9", acknowledged.Index)
 	return nil
 }
 

@@ -105,6 +105,8 @@ type stage struct {
 	cli.Console
 	tools Tools
 	step  int
+
+	conclusions map[use][]string
 }
 
 // play runs the steps of a demo.
@@ -115,6 +117,7 @@ func (s *stage) play(ctx context.Context, steps ...func(context.Context) error) 
 			return err
 		}
 	}
+	s.summarize()
 	fmt.Fprintf(s.Out, "\nAll of it in %s.\n", time.Since(started).Round(100*time.Millisecond))
 	return nil
 }

@@ -1,7 +1,7 @@
 // Package demo is juno demo: it makes a ledger, puts it under load, kills and restarts what keeps
-// it, compares the states, audits the past, and verifies all of it offline. Each step prints what
-// it does and what came of it; a step that does not find what it expects ends the demo with an
-// error.
+// it, compares the states, audits the past, restarts from a signed snapshot, and verifies all of it
+// offline. A step that does not find what it expects ends the demo with an error. Otherwise the
+// demo ends with a summary.
 //
 // By default the ledger is a cluster of four processes of juno server on this machine, with one
 // client in this process. With --alone it is one directory without a server, and the process that

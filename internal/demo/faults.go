@@ -22,6 +22,13 @@ const (
 // crash kills the leader under load, and counts what is there afterwards.
 func (d *clusterRun) crash(ctx context.Context) error {
 	d.say("kill -9 of the leader, under load")
+	err := d.show(ctx, d.shell, "CreateCurrency USD 2", `Group { Open "customer"; Open "shop" }`,
+		"AdjustAccount customer 10000000 USD")
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(d.Out)
+	d.printf("the load: %s", loadPayment)
 	d.load = startLoad(ctx, d.ledger.Client)
 	if _, err := d.awaitPaid(ctx); err != nil {
 		return fmt.Errorf("no payment is acknowledged: %w", err)
@@ -76,6 +83,7 @@ func (d *clusterRun) recovery(ctx context.Context, old juno.NodeID) error {
 	}
 	d.printf("the first payment made after that was acknowledged %s after the kill: %s leads "+
 		"in term %s", brief(took), leader.Node.ID, leader.Report.Term)
+	d.conclude(usePayments, "payments resumed %s after kill -9 of the leader", brief(took))
 	return nil
 }
 
@@ -121,16 +129,16 @@ func (d *clusterRun) count(ctx context.Context) error {
 		}
 	}
 	d.paid += len(all)
-	balance, err := d.one(ctx, "SELECT balance FROM accounts WHERE name = '001'")
+	balance, err := d.one(ctx, "SELECT balance FROM accounts WHERE name = 'shop'")
 	if err != nil {
 		return err
 	}
-	if want := fmt.Sprint(d.setup + d.paid); balance != want {
-		return fmt.Errorf("001 has %s dollars, %s payments of one were acknowledged", balance, want)
+	if want := fmt.Sprint(d.paid); balance != want {
+		return fmt.Errorf("shop has %s USD, %s payments of one were acknowledged", balance, want)
 	}
 	d.printf("%d payments were acknowledged in this step (%d of them asked for again): every one",
 		len(all), d.load.again)
-	d.printf("is at the entry that its answer named, and 001 has %s dollars, one for each so far:",
+	d.printf("is at the entry that its answer named, and shop has %s USD, one for each so far:",
 		balance)
 	d.printf("nothing was lost, nothing ran twice")
 	return nil

@@ -17,6 +17,8 @@ const (
 	loadTills = 4
 	loadBatch = 40
 	loadEvery = 40 * time.Millisecond
+
+	loadPayment = `Post debit "customer" 1 USD, credit "shop" 1 USD`
 )
 
 // paid is a payment that was acknowledged.
@@ -70,7 +72,7 @@ func (l *load) fail(err error) {
 func (l *load) pay(ctx context.Context) error {
 	texts := make([]string, loadBatch)
 	for i := range texts {
-		texts[i] = payment
+		texts[i] = loadPayment
 	}
 	every := time.NewTicker(loadEvery)
 	defer every.Stop()
@@ -105,7 +107,7 @@ func (l *load) settle(ctx context.Context, outcomes []juno.Outcome) error {
 			once, err := l.client.SubmitAt(
 				ctx,
 				o.Request,
-				[]string{payment},
+				[]string{loadPayment},
 				juno.Single,
 				nil,
 			)
