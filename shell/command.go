@@ -49,9 +49,7 @@ func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 		return s.buffered(&o)
 	}
 	err = s.committed(ctx, &o, s.now().Sub(started))
-	if hint := s.similarAccount(ctx, &o.Result, w.Texts); hint != "" {
-		s.say(s.screen.errStyle.hint("hint:"), hint)
-	}
+	s.hintAtAccount(ctx, &o.Result, w.Texts)
 	return err
 }
 

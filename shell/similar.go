@@ -7,8 +7,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/db/state"
-	"juno/internal/command/journal"
+	"juno/internal/command/transaction"
 	"juno/internal/sql/parse"
 )
 
@@ -18,6 +17,12 @@ const (
 	similarAccountsMax = 1000 // that are read for one prefix
 	similarWithin      = time.Second
 )
+
+func (s *session) hintAtAccount(ctx context.Context, r *juno.Result, texts []string) {
+	if hint := s.similarAccount(ctx, r, texts); hint != "" {
+		s.say(s.screen.errStyle.hint("hint:"), hint)
+	}
+}
 
 // similarAccount returns a hint for commands that were refused for a missing account, such as
 // "instead of Alice, did you mean alice?", or "". It finds only accounts that the client may read.
@@ -29,7 +34,7 @@ func (s *session) similarAccount(ctx context.Context, r *juno.Result, texts []st
 	defer cancel()
 	var names []string
 	for _, text := range texts {
-		names = append(names, accountsOf(text)...)
+		names = append(names, transaction.AccountsOf(text)...)
 	}
 	for _, name := range names[:min(len(names), similarNamesMax)] {
 		known, err := s.ledger.Accounts(ctx, name, similarAccountsMax)
@@ -51,28 +56,4 @@ func (s *session) similarAccount(ctx context.Context, r *juno.Result, texts []st
 		}
 	}
 	return ""
-}
-
-// accountsOf returns the accounts that a command expects to exist.
-func accountsOf(text string) (names []string) {
-	c, err := journal.Parse(text)
-	if err != nil {
-		st, _ := state.Parse(juno.CommandLanguage(text), text) // a program gives no names
-		return st.Accounts
-	}
-	var opened []string
-	for _, st := range c.Statements {
-		switch st.Verb {
-		case journal.Open:
-			opened = append(opened, st.Account.Name)
-		case journal.SetAccount:
-			names = append(names, st.Account.Name)
-		case journal.Assert:
-			names = append(names, st.Assertion.Account)
-		}
-		for _, p := range st.Entry.Postings {
-			names = append(names, p.Account)
-		}
-	}
-	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(opened, name) })
 }

@@ -30,12 +30,12 @@ func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 	if err != nil {
 		return &failedStatement{u.text, err}
 	}
-	return s.inserted(w, r)
+	return s.inserted(ctx, w, r)
 }
 
 // inserted prints what became of the rows, and returns why not all of them are in the ledger. A
 // script ends at any refused row.
-func (s *session) inserted(w *juno.Write, r *transaction.Result) error {
+func (s *session) inserted(ctx context.Context, w *juno.Write, r *transaction.Result) error {
 	for _, note := range r.Notes {
 		s.note(note.String())
 	}
@@ -63,6 +63,9 @@ func (s *session) inserted(w *juno.Write, r *transaction.Result) error {
 		if refused++; refused <= refusalsShown {
 			why := refusal(&row.Result, s.screen.errTerminal)
 			s.say(s.screen.errStyle.bad("refused:"), place+": "+why)
+		}
+		if refused == 1 {
+			s.hintAtAccount(ctx, &row.Result, w.Texts)
 		}
 	}
 	if more := refused - refusalsShown; more > 0 {

@@ -1,0 +1,33 @@
+package transaction
+
+import (
+	"slices"
+
+	"juno"
+	"juno/db/state"
+	"juno/internal/command/journal"
+)
+
+// AccountsOf returns the accounts that a command expects to exist.
+func AccountsOf(text string) (names []string) {
+	c, err := journal.Parse(text)
+	if err != nil {
+		st, _ := state.Parse(juno.CommandLanguage(text), text) // a program gives no names
+		return st.Accounts
+	}
+	var opened []string
+	for _, st := range c.Statements {
+		switch st.Verb {
+		case journal.Open:
+			opened = append(opened, st.Account.Name)
+		case journal.SetAccount:
+			names = append(names, st.Account.Name)
+		case journal.Assert:
+			names = append(names, st.Assertion.Account)
+		}
+		for _, p := range st.Entry.Postings {
+			names = append(names, p.Account)
+		}
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return slices.Contains(opened, name) })
+}
