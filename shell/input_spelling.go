@@ -22,7 +22,14 @@ var (
 
 // beginsJournal reports whether a line begins a journal command in any spelling.
 func (a *assembler) beginsJournal(line string) bool {
-	return a.reader.Detect(line).Language == juno.LanguageJournal || journal.BeginsRelaxed(line)
+	if a.reader.Detect(line).Language == juno.LanguageJournal {
+		return true
+	}
+	memo, _, marked := strings.Cut(line, juno.CodeMark)
+	if _, closed := syntax.CutRelaxed(line); marked && !closed && syntax.OpensCode(memo) {
+		return false // Misread refuses it for its two readings, as every front end does
+	}
+	return journal.BeginsRelaxed(line)
 }
 
 // cutLineVerb returns the one of lineVerbs that a line begins with, in any case, and the rest.
