@@ -221,7 +221,8 @@ func TestOwnNodeWriteTimeout(t *testing.T) {
 	o.sql("nothing was sent: too few nodes answer within 300ms (SQLSTATE 57P03)",
 		"CALL CreateAccount sql")
 	o.sql("57P03", "BEGIN", "CALL CreateAccount transaction", "COMMIT")
-	o.sql("57P03", "INSERT INTO transfers (source, target, amount) SELECT 'a', 'b', 1")
+	o.sql("57P03", "INSERT INTO transfers (source, target, amount, currency) "+
+		"SELECT 'a', 'b', 1, 'USD'")
 	if waiting := o.servers[0].Ledger.Status().Waiting; waiting != 0 {
 		t.Errorf("the node holds %d commands", waiting)
 	}

@@ -2,7 +2,6 @@ package metamorphic
 
 import (
 	"fmt"
-	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -28,10 +27,8 @@ func CheckHalts(t *testing.T, program string, engine *Engine) {
 			setup = append(setup, fmt.Sprintf("Open %q owner %[1]q floor none", client))
 		}
 		check(w.submit(operator, setup, juno.Batch))
-		p := &payments{told: map[string]told{}}
-		defer p.running.Wait()
-		w.haltDuringPayments(p)
-		w.replaceWhileHalted(p)
+		w.haltDuringPayments()
+		w.replaceWhileHalted()
 	})
 	if failed != nil {
 		t.Fatalf("seed %d: %v", *firstSeed, failed)
@@ -56,20 +53,24 @@ func (w *world) resume() {
 
 // haltDuringPayments halts while a node that is cut off holds payments, and resumes before that
 // node returns.
-func (w *world) haltDuringPayments(p *payments) {
+func (w *world) haltDuringPayments() {
 	n, payers := oneOf(w.rand, w.nodes...), w.clusterPayers()
 	own, stop := w.nodePayers(n)
 	defer stop()
-	maps.Copy(own, payers)
-	p.pay(own, toldPaid)
+	var p, throughNode payments
+	p.pay(payers, toldPaid)
+	throughNode.pay(own, toldPaid)
 
 	n.cutOff.Store(w.engine == nil) // another engine has its own connections
-	p.begin(own, toldPaid, toldNotPaid, toldUnknown)
+	throughNode.begin(own, toldPaid, toldNotPaid, toldUnknown)
+	p.begin(payers, toldPaid, toldNotPaid, toldUnknown)
 	w.juno("freeze", w.home)
 	p.wait()
 	w.resume()
 	n.cutOff.Store(false)
+	throughNode.wait() // a leader answers for the entries in its log only now
 	w.awaitHalted(false)
+	w.catchUp()
 
 	// This order does not reach that node, which therefore accepts every payment.
 	n.cutOff.Store(w.engine == nil)
@@ -80,6 +81,7 @@ func (w *world) haltDuringPayments(p *payments) {
 	w.resume()
 	n.cutOff.Store(false)
 	p.check(w)
+	throughNode.check(w)
 }
 
 // nodePayers returns the ways to pay through one node.
@@ -112,7 +114,8 @@ func (w *world) signHalt() *juno.ModeChange {
 }
 
 // replaceWhileHalted leaves no node that has received the order, and no key that has signed it.
-func (w *world) replaceWhileHalted(p *payments) {
+func (w *world) replaceWhileHalted() {
+	p := payments{sent: 1000} // after the references that are used
 	order, away := w.signHalt(), w.rand.IntN(len(w.nodes))
 	w.whileStopped(w.nodes[away], func() { // it returns with the disk of before the halt
 		check(w.running()[0].Halt(order))

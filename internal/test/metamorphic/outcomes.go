@@ -58,6 +58,9 @@ type payments struct {
 
 // begin starts a payment by each payer, which must reach one of the allowed conclusions.
 func (p *payments) begin(payers map[string]payer, allowed ...told) {
+	if p.told == nil {
+		p.told = map[string]told{}
+	}
 	for name, pay := range payers {
 		p.sent++
 		reference := fmt.Sprint(name, " ", p.sent)
