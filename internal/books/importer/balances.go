@@ -77,12 +77,22 @@ func (c *checker) settleOpening(g *register) {
 	}
 	var covered journal.Date
 	if !g.opened && c.options.Match != matchAll {
-		covered = g.book.CoveredSince(g.from, c.transferDays())
+		covered = g.book.CoveredSince(g.from, c.lacksStatement)
 	}
 	for _, it := range g.items {
 		it.presumed = it.Status == imports.Presumed
 		it.beforeGap = it.isOpen() && it.Day < covered && it.Source == "" && !it.isCheque()
 	}
+}
+
+// lacksStatement reports whether a statement is missing between the last day of one and the first
+// day of the next. Release 0.5.0 linked rows across the quiet weeks of consecutive months, so under
+// its rules version the gap must hold a whole calendar month.
+func (c *checker) lacksStatement(through, from journal.Date) bool {
+	month := func(day journal.Date) int { return 12*day.Time().Year() + int(day.Time().Month()) }
+	skipsMonth := month(from)-month(through) > 1
+	return from > addDays(through, c.transferDays()) &&
+		(skipsMonth || c.books.rules != juno.RulesHold)
 }
 
 // settle compares the cleared balance with the bank's, if all missing rows but some are posted.

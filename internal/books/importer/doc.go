@@ -45,7 +45,8 @@
 //   - You import January and March, and book February by hand. February's "Rent" has probably
 //     cleared, so March's is posted, with a note. This applies if statements are missing for more
 //     than 21 days, no balance shows the entry to be open, and it is more than 21 days before the
-//     row. A reference, a common number or a cheque's number still links them.
+//     row. A reference, a common number or a cheque's number still links them. Under rules version
+//     5, a whole calendar month must be missing.
 //
 // Any other pair of equal amounts is doubtful. So is a row that may be:
 //

@@ -3,16 +3,19 @@ package importer
 import (
 	"slices"
 
+	"juno"
 	"juno/internal/books/bookfile"
 	"juno/internal/books/imports"
 )
 
 // A person who reverses a row's entry, books nothing in its place, and gives the row another
-// account wants it posted again.
+// account wants it posted again. Under rules version 5 the row stays known, as release 0.5.0
+// promised.
 
 // findRenewed returns the reversed entries of such rows.
 func (c *checker) findRenewed() (map[usedAt]bool, error) {
-	if len(c.kept) == 0 || c.file.Shape != bookfile.Statement || c.options.Recategorize {
+	if len(c.kept) == 0 || c.file.Shape != bookfile.Statement || c.options.Recategorize ||
+		c.books.rules == juno.RulesHold {
 		return nil, nil
 	}
 	moves, err := c.books.loadMoves()

@@ -104,9 +104,11 @@ func (b *Book) explainBy(excess juno.Amount, day journal.Date, guess bool) bool 
 	return true
 }
 
-// CoveredSince returns the end of the last gap of more than some days between the statements up to
-// one that begins on a day, or 0. Imports that recorded no statement cover the days of their rows.
-func (b *Book) CoveredSince(day journal.Date, gapDays int) (since journal.Date) {
+// CoveredSince returns the end of the last gap between the statements up to one that begins on a
+// day, or 0. Imports that recorded no statement cover the days of their rows.
+func (b *Book) CoveredSince(
+	day journal.Date, isGap func(through, from journal.Date) bool,
+) (since journal.Date) {
 	ends := map[journal.Date]journal.Date{day: day}
 	for c := range b.cleared { // order: a set
 		ends[c.day] = c.day
@@ -116,7 +118,7 @@ func (b *Book) CoveredSince(day journal.Date, gapDays int) (since journal.Date) 
 	}
 	var through journal.Date
 	for _, from := range slices.Sorted(maps.Keys(ends)) {
-		if through != 0 && from <= day && from > AddDays(through, gapDays) {
+		if through != 0 && from <= day && isGap(through, from) {
 			since = from
 		}
 		through = max(through, ends[from])

@@ -25,9 +25,9 @@ type importJob struct {
 	said  string // by those steps
 }
 
-func newImportJob(t *testing.T, p program) *importJob {
+func newImportJob(t *testing.T, p program, flags ...string) *importJob {
 	j := &importJob{T: t, dir: t.TempDir()}
-	p.run(t, "init", j.books()[0])
+	p.run(t, slices.Concat([]string{"init"}, j.books(), flags)...)
 	p.shell(t, j.books(), "CreateCurrency USD 2", `Open "assets:bank" kind asset floor none`,
 		`Open "costs" kind expense floor none`)
 	return j
@@ -82,32 +82,54 @@ func (j *importJob) outcome(p program) string {
 	return fmt.Sprintln("exit codes", j.codes) + j.balances(p)
 }
 
-// Rules versions do not cover the importer, so its jobs are compared by amounts and exit codes.
-func TestImportJobs(t *testing.T) {
-	testenv.Long(t)
-	t.Parallel()
-	now, empty := current(t), map[program]*importJob{}
-	begin := func(sub *testing.T, p program) *importJob {
-		if empty[p] == nil {
-			empty[p] = newImportJob(t, p)
-		}
-		return empty[p].copy(sub)
-	}
+// importJobs runs each job of testdata/imports.txt. says is a part of its output.
+func importJobs(
+	t *testing.T,
+	run func(t *testing.T, d *datadriven.TestData, steps []string, says string) string,
+) {
 	const path = "testdata/imports.txt"
 	datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 		input, says, _ := strings.Cut(strings.ReplaceAll(d.Input, "\n  ", ""), "\nsays ")
-		steps := strings.Split(input, "\n")
-		j := begin(t, now).run(now, steps...)
-		want := j.outcome(now)
+		return run(t, d, strings.Split(input, "\n"), says)
+	})
+}
+
+// underRules5 precedes a job's outcome under rules version 5, if that differs.
+const underRules5 = "under rules version 5:\n"
+
+// No state hash covers the importer, so its jobs are compared by amounts and exit codes.
+func TestImportJobs(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	now := current(t)
+	newest, rules5 := newImportJob(t, now), newImportJob(t, now, "--rules", "5")
+	importJobs(t, func(t *testing.T, d *datadriven.TestData, steps []string, says string) string {
+		j := newest.copy(t).run(now, steps...)
+		got := j.outcome(now)
 		if !strings.Contains(j.said, says) {
 			t.Errorf("%s: want %q in\n%s", d.Pos, says, j.said)
 		}
 		j.repeat(d, steps[len(steps)-1])
-		for i := 0; *withReleases && i < len(withMatching); i++ {
-			r := withMatching[i]
-			begin(t, r.program(t)).compare(d, r, steps, want)
+		if other := rules5.copy(t).run(now, steps...).outcome(now); other != got {
+			got += underRules5 + other
 		}
-		return want
+		return got
+	})
+}
+
+// Each release runs the jobs under its own rules version.
+func TestImportJobsOfReleases(t *testing.T) {
+	testenv.Long(t)
+	eachOf(t, withMatching, func(t *testing.T, r release) {
+		empty := newImportJob(t, r.program(t))
+		importJobs(t, func(t *testing.T, d *datadriven.TestData, steps []string, _ string) string {
+			want, other, differs := strings.Cut(d.Expected, underRules5)
+			if differs && releasedRules[r] == 5 {
+				want = other
+			}
+			empty.copy(t).compare(d, r, steps, want)
+			return d.Expected
+		})
 	})
 }
 
