@@ -3,11 +3,10 @@ package compat
 import (
 	"fmt"
 	"path/filepath"
-	"regexp"
 	"testing"
 )
 
-// Exports and archives carry checkpoints, and the last release still reads them and a copy.
+// Exports and archives carry checkpoints, and 0.5.0, which skips them, reads both and a copy.
 func TestReleaseReadsCheckpoints(t *testing.T) {
 	old, now, top := release("d5df7d8").program(t), current(t), t.TempDir()
 	t.Parallel()
@@ -23,11 +22,8 @@ func TestReleaseReadsCheckpoints(t *testing.T) {
 		now.run(t, "restore", at("archive"), at("copy"), "--update")
 	}
 	now.run(t, "snapshot", "export", at("books"), at("export"), "--whole")
-	compared := regexp.MustCompile(`ok  checkpoint [1-9] checked`)
 	for _, name := range []string{"export", "archive", "copy"} {
-		if got := now.run(t, "verify", at(name)); !compared.MatchString(got) {
-			t.Errorf("%s: %s", name, got)
-		}
+		hasCheckpoints(t, at(name))
 		old.run(t, "verify", at(name))
 		old.run(t, "restore", at(name), at(name+"-restored"))
 	}

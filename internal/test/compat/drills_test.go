@@ -12,10 +12,15 @@ import (
 // Operators have copied the drills of a release's manual into their runbooks.
 func TestRecoveryDrills(t *testing.T) {
 	eachOf(t, withQuarters, func(t *testing.T, r release) {
-		page := filepath.Join(r.source(t), "docs", "RECOVERY.md")
-		bin := t.TempDir()
+		docs, bin := filepath.Join(r.source(t), "docs"), t.TempDir()
 		check(t, os.Symlink(string(current(t)), filepath.Join(bin, "juno")))
-		typist.Session(t, page, bin)
+		pages := []string{"RECOVERY.md"}
+		if r.opens("52fd91d") {
+			pages = append(pages, "ARCHIVES.md", "OPERATIONS.md", "KEYS.md")
+		}
+		for _, page := range pages {
+			t.Run(page, func(t *testing.T) { typist.Session(t, filepath.Join(docs, page), bin) })
+		}
 	})
 }
 

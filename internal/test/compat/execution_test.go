@@ -33,7 +33,7 @@ func sameExecution(t *testing.T, r release, today program) {
 	if r == withPayments[0] {
 		coversCommands(t, want)
 	} else {
-		coversRules5(t, want)
+		coversClauses(t, want, releasedRules[r])
 	}
 	for _, cacheBytes := range []int{0, 1} {
 		got := execute(t, today, r, cacheBytes)
@@ -70,10 +70,9 @@ func coversCommands(t *testing.T, lines []string) {
 	}
 }
 
-// coversRules5 requires that the logs have each clause of rules version 5, with this error code.
-func coversRules5(t *testing.T, lines []string) {
-	t.Helper()
-	for _, c := range []struct{ code, command string }{
+// addedClauses has the clauses that each rules version added, with an error code that they get.
+var addedClauses = map[uint8][]struct{ code, command string }{
+	5: {
 		{"", `Post.* force debit`},
 		{"", `Capture .* force"`},
 		{"", `Reverse \S+ of `},
@@ -82,7 +81,23 @@ func coversRules5(t *testing.T, lines []string) {
 		{"E-CONFLICT", `Group expect \S+ state `},
 		{"E-NOENTRY", `Reverse `},
 		{"E-UNDATED", `Assert .* cleared"`}, // TestReconciliation has one that applies.
-	} {
+	},
+	6: {
+		{"", `Open .* if not exists`},
+		{"", `Reverse .* force"`},
+		{"", `Reverse \S+ index `},
+		{"", `Void \S+ index `},
+		{"", `Group ref \S+ { }`},
+		{"", `Post ref ..deal-`},
+		{"E-DEADLINE", `Post ref ..deal-`},
+		{"E-WITHDRAWN", `Post ref ..deal-`},
+	},
+}
+
+// coversClauses requires that the logs have each clause that a rules version added.
+func coversClauses(t *testing.T, lines []string, rules uint8) {
+	t.Helper()
+	for _, c := range addedClauses[rules] {
 		pattern := regexp.MustCompile(`\t"` + c.code + `"\t"` + c.command)
 		if !slices.ContainsFunc(lines, pattern.MatchString) {
 			t.Errorf("no result matches %s", pattern)

@@ -8,10 +8,10 @@ import (
 )
 
 // Every quorum of two released and two current nodes has both kinds. The batch and its rows are
-// long enough to be compressed, which only current programs may do among themselves.
+// long enough to be compressed, which 0.5.0 cannot read and later releases can.
 func TestHalfOfTheNodesAreReleased(t *testing.T) {
 	testenv.Long(t)
-	eachOf(t, releases[len(releases)-1:], func(t *testing.T, r release) {
+	eachOf(t, []release{"d5df7d8", releases[len(releases)-1]}, func(t *testing.T, r release) {
 		programs := []program{r.program(t), current(t)}
 		for _, transport := range []string{"zmq", "tls"} {
 			for i, leader := range []string{"released", "current"} {

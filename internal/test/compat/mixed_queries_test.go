@@ -92,7 +92,7 @@ func agreeOnJoins(t *testing.T, r release) {
 		// Release 0.5.0 refuses most conditions on the tables of a parenthesized join.
 		const unsupported = "a reference to this table from within a nested join"
 		got, want := ask(ours), ask(theirs)
-		if got != want && !strings.Contains(want, unsupported) {
+		if got != want && (r != "d5df7d8" || !strings.Contains(want, unsupported)) {
 			t.Errorf("%s\n got %.500s\nwant %.500s", text, got, want)
 		}
 	}

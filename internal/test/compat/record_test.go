@@ -64,6 +64,7 @@ func TestRecord(t *testing.T) {
 	f := facts{Contracts: s["command hopper"]}
 	copies := map[string]*hashes{
 		"backup": &f.Backup, "held": &f.Held, "rewound": &f.Rewound, "continued": &f.Continued,
+		"second": &f.Second, "standby": &f.Standby, "auditor": &f.Auditor, "sandbox": &f.Sandbox,
 	}
 	for _, file := range rowFiles {
 		if !r.has(file.fixture + ".tar.gz") {
@@ -88,6 +89,11 @@ func TestRecord(t *testing.T) {
 			queries, f.Quarters = withQuarters[0].expected(t, file.name), hashesOf(t, p, dir)
 		case file.fixture == "copies":
 			queries = withQuarters[0].expected(t, file.name)
+			*copies[file.inside] = hashesOf(t, p, dir)
+		case file.fixture == "parties":
+			queries, f.Parties = withParties[0].expected(t, file.name), hashesOf(t, p, dir)
+		case file.fixture == "sites":
+			queries = withParties[0].expected(t, file.name)
 			*copies[file.inside] = hashesOf(t, p, dir)
 		default:
 			queries, f.Recovered = booksQueries, hashesOf(t, p, dir)

@@ -20,17 +20,17 @@ import (
 type release string
 
 // releases lists every release, oldest first.
-var releases = []release{"5d3b088", "ddd072e", "eb8a9c4", "64830f6", "d5df7d8"}
+var releases = []release{"5d3b088", "ddd072e", "eb8a9c4", "64830f6", "d5df7d8", "52fd91d"}
 
 // releasedNumbers has the number by which the manual names each release.
 var releasedNumbers = map[release]string{
 	"5d3b088": "0.1.0", "ddd072e": "0.2.0", "eb8a9c4": "0.3.0", "64830f6": "0.4.0",
-	"d5df7d8": "0.5.0",
+	"d5df7d8": "0.5.0", "52fd91d": "0.6.0",
 }
 
 // releasedRules has the newest rules version of each release.
 var releasedRules = map[release]uint8{
-	"5d3b088": 0, "ddd072e": 2, "eb8a9c4": 3, "64830f6": 4, "d5df7d8": 5,
+	"5d3b088": 0, "ddd072e": 2, "eb8a9c4": 3, "64830f6": 4, "d5df7d8": 5, "52fd91d": 6,
 }
 
 var withReleases = flag.Bool("releases", false,
@@ -210,6 +210,12 @@ type facts struct {
 	Held      hashes `json:"held,omitzero"`
 	Rewound   hashes `json:"rewound,omitzero"`
 	Continued hashes `json:"continued,omitzero"`
+	// From 52fd91d on.
+	Parties hashes `json:"parties,omitzero"`
+	Second  hashes `json:"second,omitzero"`
+	Standby hashes `json:"standby,omitzero"`
+	Auditor hashes `json:"auditor,omitzero"`
+	Sandbox hashes `json:"sandbox,omitzero"`
 }
 
 type hashes struct {

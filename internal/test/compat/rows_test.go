@@ -48,6 +48,11 @@ var rowFiles = []struct{ name, fixture, inside string }{
 	{"held-expected.json", "copies", "held"},
 	{"rewound-expected.json", "copies", "rewound"},
 	{"continued-expected.json", "copies", "continued"},
+	{"parties-expected.json", "parties", "."},
+	{"second-expected.json", "sites", "second"},
+	{"standby-expected.json", "sites", "standby"},
+	{"auditor-expected.json", "sites", "auditor"},
+	{"sandbox-expected.json", "sites", "sandbox"},
 }
 
 // corrections returns the release's corrections, oldest first.

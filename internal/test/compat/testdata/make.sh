@@ -117,7 +117,7 @@ books() {
 # A genesis made from the keys of its members, then a recovery of that ledger onto new nodes.
 consortium() {
 	local p i=0 old=() new=() admins=() hash
-	hash_of() { "$juno" genesis "$1" | grep -oE -m1 '[0-9a-f]{64}'; }
+	hash_of() { "$juno" genesis "$1" | grep -oE '[0-9a-f]{64}' | sed -n 1p; }
 	start() { for p in ann ben cem dan; do "$juno" server "$1/$p" &>"$1-$p.log" & done; }
 	for p in ann ben cem dan; do
 		"$juno" key generate $p.node --name $p --role node --address "127.0.0.1:$((port + 5 + i))"
@@ -398,8 +398,104 @@ copies() {
 	pack copies
 }
 
+# Rules version 6, after an upgrade from 5: deals in every stage, a chargeback, refunds by a limited payee and
+# of a capture without a reference, and an export with checkpoints.
+parties() {
+	at=(parties)
+	local far='until "2199-01-01T00:00:00Z"' name id
+	pay() { echo "debit \"$1\" $3 USD, credit \"$2\" $3 USD"; }
+	swap() { echo "Post ref \"$1\" date 2026-05-04 $(pay north south 10), debit \"south\" $2 EUR, credit \"north\" $2 EUR"; }
+	propose() {
+		swap "$1" "$2" >"parties/$1.txt"
+		"$juno" shell parties --as north --cosign south --sign-only "parties/$1.deal" "${@:3}" -c "$(<"parties/$1.txt")"
+	}
+	cosign() { "$juno" shell south --as south --with "parties/$1.deal" -c "$(<"parties/$1.txt")"; }
+	submit() { "$juno" shell parties --as north --with "parties/$1.deal"; }
+	"$juno" init parties --clients bank,north,south,kiosk --rules 5 --checkpoint-every 20
+	as bank 'CreateCurrency USD 2' 'CreateCurrency EUR 2' 'Open "cash" kind asset floor none' 'Open "seller"' \
+		'Open "north" owner "north"' 'Open "south" owner "south"' 'Open "kiosk" owner "kiosk"' 'SetScope "kiosk" "kiosk"' \
+		"Post ref \"top-up\" date 2026-05-01 $(pay cash north 1000), debit \"cash\" 100 EUR, credit \"south\" 100 EUR"
+	"$juno" upgrade parties
+
+	mkdir -p south/keys; cp parties/genesis south; mv parties/keys/south.key south/keys
+	propose expired 9 --until '15 seconds'
+	cosign expired
+	for name in executed withdrawn signed half; do propose $name 9 --until 2199-01-01T00:00:00Z; done
+	propose unfunded 500
+	for name in executed withdrawn signed unfunded; do cosign $name; done
+	mv south/keys/south.key parties/keys
+	submit executed
+	"$juno" shell parties --as north --withdraw parties/withdrawn.deal
+	if submit unfunded; then exit 1; fi
+
+	as bank "Post ref \"sale\" date 2026-05-05 $(pay cash seller 40)" "Post date 2026-05-05 $(pay seller cash 40)" \
+		'Reverse "sale" ref "chargeback" date 2026-05-06 amount 25 USD force' 'Open "seller" if not exists'
+	as north "Post ref \"snack\" date 2026-05-07 $(pay north kiosk 6)" "Post ref \"offer\" pending $far $(pay north kiosk 2)" \
+		"Post ref \"room\" pending $far holder \"south\" $(pay north south 50)"
+	as kiosk 'Reverse "snack" ref "refund-1" date 2026-05-08 amount 1 USD' \
+		"Void \"offer\" index $(value "SELECT log_index FROM pending_entries WHERE reference = 'offer'")" \
+		"Reverse \"snack\" index $(value "SELECT log_index FROM journal WHERE reference = 'snack'") ref \"refund-2\" amount 2 USD"
+	as south 'Capture "room" of "north" date 2026-05-09 amount 30 USD' 'Reverse "room" of "north" ref "refund-3" amount 4 USD'
+	as bank "INSERT INTO transfers (source, target, amount, currency, memo) VALUES ('cash', 'seller', 30, 'USD', 'returning')
+		RETURNING payment_id"
+	"$juno" snapshot create parties
+	as bank "Post ref \"last\" date 2026-05-10 $(pay cash seller 100)"
+	sleep 15
+
+	for id in executed:deal chargeback:chargeback refund-1:refund; do
+		"$juno" receipt parties "$(value "SELECT log_index FROM journal WHERE reference = '${id%:*}'")" \
+			-o "$out/parties-${id#*:}-receipt.json"
+	done
+	grep '"juno receipt 3"' "$out/parties-deal-receipt.json"
+	"$juno" snapshot export parties "$out/parties-whole.juno" --whole
+	"$juno" snapshot export parties "$out/parties-tail.juno"
+	"$juno" verify "$out/parties-whole.juno" | grep 'checkpoint [1-9]'
+	pack parties
+}
+
+# One ledger in several places. "second" has taken over from "first" with juno resume, and "standby" and "auditor"
+# are updatable copies that lack its last payment. In the archive "forked", a stray copy's writer is disputed.
+sites() {
+	pay() { "$juno" shell "$1" --as bank -c "Post ref \"$2\" date 2026-06-01 debit \"cash\" $3 USD, credit \"shop\" $3 USD"; }
+	mkdir sites; cd sites
+	at=(first)
+	"$juno" init first --clients bank --checkpoint-every 5
+	as bank 'CreateCurrency USD 2' 'Open "cash" kind asset floor none' 'Open "shop"'
+	pay first one 1
+	"$juno" snapshot create first
+	"$juno" backup first stray
+	"$juno" archive first --to forked
+	"$juno" archive first --to vault
+	echo 'archive = ../vault' >>first/juno.conf
+	"$juno" restore first second --update
+	pay first two 2
+	"$juno" archive first --to vault
+	pay stray test 70000
+	"$juno" archive stray --to forked
+	if "$juno" archive first --to forked; then exit 1; fi
+	"$juno" restore first second --update
+	"$juno" resume second
+	pay second three 4
+	"$juno" archive second --to vault
+	"$juno" restore second standby --update
+	"$juno" restore vault auditor --update
+	"$juno" restore second sandbox --sandbox
+	pay second four 8
+	"$juno" archive second --to vault
+	pay sandbox trial 1000
+	at=(sandbox)
+	"$juno" receipt sandbox "$(value "SELECT log_index FROM journal WHERE reference = 'trial'")" -o "$out/sandbox-receipt.json"
+	"$juno" snapshot export sandbox "$out/sandbox-whole.juno" --whole
+	"$juno" verify vault | grep 'checkpoint [1-9]'
+	ls vault/*/writer-*-resumed forked/*/writer-*-disputed second/writers second/archive.agreed
+	rm -r stray
+	cd ..
+	pack sites
+}
+
 if has import; then books; fi
 if has recover; then consortium; fi
 if has audit; then payments; tiered; fi
 if [[ $("$juno" help restore 2>&1) == *--hold-deadlines* ]]; then quarters; copies; fi
+if [[ $("$juno" help restore 2>&1) == *--sandbox* ]]; then parties; sites; fi
 chmod 644 "$out"/*

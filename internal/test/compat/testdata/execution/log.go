@@ -100,6 +100,8 @@ func (d *draw) step() {
 	switch n := d.IntN(100); {
 	case n >= 88 && d.rules >= 5:
 		d.step5()
+	case n >= 70 && d.rules >= 6:
+		d.step6()
 	case n < 12:
 		d.add(juno.EntryNoop, nil)
 	case n < 14:
