@@ -158,6 +158,15 @@ func (t *terms) begin(
 	return false, err
 }
 
+// noteOpenDeal follows the refusal of a deal. The refusal's own message cannot say this, because
+// receipts and audit packages hold it.
+func (t *terms) noteOpenDeal(c cli.Console) {
+	if t.RefusedDealIsOpen() {
+		fmt.Fprintf(c.Err, "note: the deal in %s stays valid until it expires or is withdrawn, "+
+			"and may execute if you submit it again; --withdraw %[1]s ends it\n", t.with)
+	}
+}
+
 // withdrawal makes the withdrawal of a deal the shell's command.
 func (t *terms) withdrawal(texts *texts) error {
 	file, err := readChange(t.withdraw)

@@ -122,6 +122,7 @@ func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Ses
 	session.SetRequest(juno.RequestID(s.request))
 	s.options.Ledger = session.Shell()
 	s.options.Stdin, s.options.Stdout, s.options.Stderr = c.In, c.Out, c.Err
+	defer s.terms.noteOpenDeal(c)
 	return cli.Exit(shell.Run(ctx, s.options))
 }
 

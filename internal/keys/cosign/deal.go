@@ -96,5 +96,17 @@ func (s *Sender) submitDeal(ctx context.Context, a Author) (_ []juno.Outcome, er
 		return nil, err
 	}
 	outcome, _ := c.SubmitDeal(ctx, s.deal) // the outcome has the error or the refusal
+	s.refusal = outcome.Result.Code
 	return []juno.Outcome{outcome}, nil
+}
+
+// RefusedDealIsOpen reports whether Submit has sent a deal that was refused, and that may execute
+// if it is sent again. docs/DEALS.md lists the refusals that end a deal.
+func (s *Sender) RefusedDealIsOpen() bool {
+	const forged = "E-SIG" // state.CodeSignature, which a client does not import
+	switch s.refusal {
+	case "", juno.CodeDeadline, juno.CodeWithdrawn, juno.CodeReference, juno.CodeKey, forged:
+		return false
+	}
+	return true
 }

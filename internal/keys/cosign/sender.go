@@ -24,6 +24,8 @@ type Sender struct {
 
 	signed []byte // the payload of a resumed command that is complete
 	deal   []byte // likewise, the file of a deal
+
+	refusal juno.Code // of that deal, once it is submitted
 }
 
 // Needed reports whether commands have anything besides text and sender. s may be nil.
