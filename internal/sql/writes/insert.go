@@ -55,7 +55,7 @@ func (p *parser) into() {
 			"%s cannot be written: it follows from the log", table.Text)
 	}
 	if p.Word("as") {
-		parse.Refuse(p.Peek().Start, "", "an alias for the table of an INSERT is not supported")
+		p.WantName("an alias") // only RETURNING can use it, which ignores qualifiers
 	}
 	if !p.IsSymbol(0, "(") {
 		fail(p.Peek().Start, "INSERT INTO "+p.write.Into+" ("+

@@ -15,6 +15,7 @@ func TestCommands(t *testing.T) {
 		{berlin + into + `(E'a', $$b$$, 1.005::numeric(5,2), 'USD')`, "transfer(a->b, 1.01 USD)"},
 		{berlin + "CALL Mod.f!('2099-01-01'::date)", "(Mod.f! @2098-12-31T23:00:00.000Z)"},
 		{berlin + "CALL /* by a driver */ (f @2099-01-01T00:00:00Z)", "(f @2099-01-01T00:00:00Z)"},
+		{`INSERT INTO accounts AS "A" (name) VALUES ('a') RETURNING "A".name`, "CreateAccount a"},
 		{"CALL f('##CODE(g) ;')", `(f "\u{23}\u{23}CODE(g) ;")`},
 	} {
 		text, want := c[0], c[1]
