@@ -22,7 +22,8 @@ func (g *Gateway) credentialOf(r *http.Request) credential {
 	if user := proxy.OriginOf(r).User; user != "" {
 		return credential{user: user}
 	}
-	if secret, found := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); found {
+	scheme, secret, found := strings.Cut(r.Header.Get("Authorization"), " ")
+	if found && strings.EqualFold(scheme, "Bearer") {
 		return credential{secret: secret}
 	}
 	if cookie, err := r.Cookie(g.cookieName()); err == nil {

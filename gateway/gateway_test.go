@@ -374,7 +374,7 @@ func TestTokens(t *testing.T) {
 		reads, sends int
 	}{{"", 401, 401}, {"wrong", 401, 401}, {"secret", 200, 403}, {"testpassword", 200, 400}} {
 		reads := s.ask("GET", "/v1/head", "", "Authorization: Bearer "+c.token)
-		sends := s.ask("POST", "/v1/commands", "{}", "Authorization: Bearer "+c.token)
+		sends := s.ask("POST", "/v1/commands", "{}", "Authorization: bearer "+c.token) // any case
 		if reads.Code != c.reads || sends.Code != c.sends {
 			t.Errorf("token %q: reading %d, want %d; sending %d, want %d", c.token, reads.Code,
 				c.reads, sends.Code, c.sends)
