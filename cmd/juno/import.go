@@ -11,6 +11,7 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
 
 	"juno/internal/books/bookfile"
@@ -173,6 +174,15 @@ func (i *importCall) read(
 	if i.connect != "" {
 		o.Place = "--connect " + o.Place
 	}
+	o.File.Scales = sync.OnceValues(func() (map[string]int, error) {
+		readOnly := importer.Options{As: o.As, DryRun: true}
+		ledger, _, closeLedger, err := i.open(ctx, c, path, &readOnly)
+		if err != nil {
+			return nil, err
+		}
+		scales, err := importer.Scales(ctx, ledger)
+		return scales, errors.Join(err, closeLedger())
+	})
 	defer startPhase(c, "reading "+name).stop()
 	if name == "-" {
 		file, err = bookfile.Read(ctx, c.In, o.File)

@@ -69,6 +69,7 @@ type File struct {
 	format     string
 	workbook   bool
 	cells      *sheetCells // of a workbook
+	places     *int        // see findPlaces
 	since1904  bool        // the workbook counts days from 1904
 	lastRowCut bool        // the last row is short and has no line end
 	headWidths map[int]int // cells of the first lines, with the empty ones at their end
@@ -200,8 +201,8 @@ func newFile(ctx context.Context, options Options) *File {
 func (f *File) settle(fill func() error) (*File, error) {
 	for _, step := range []func() error{
 		fill, f.finishRows, f.findLayout, f.alignRows, f.findExport, f.findPaymentIDs,
-		f.classifyRows, f.vetReading, f.adoptBalance, f.findContradictions, f.surveyIDs,
-		f.listOtherWordings, f.noteConversionAccount,
+		f.findPlaces, f.classifyRows, f.vetReading, f.adoptBalance, f.findContradictions,
+		f.surveyIDs, f.listOtherWordings, f.noteConversionAccount,
 	} {
 		if err := step(); err != nil {
 			return nil, cmp.Or(f.Close(), err)

@@ -29,6 +29,7 @@ func (f *File) adoptCurrency() error {
 	if a, err := f.signedAmount(&r); err == nil {
 		if _, err := f.currency(&r, a, roleCurrency); err != nil {
 			f.columns[found[0]].role, f.at[roleCurrency] = roleCurrency, found[0]
+			return f.findPlaces()
 		}
 	}
 	return nil

@@ -323,7 +323,7 @@ func (f *File) amountAt(r *row, column, like int) (amount, error) {
 		return a, nil
 	}
 	c := &f.columns[like].numbers
-	n, ok := lexNumber(cell)
+	n, ok := f.lexAmount(cell)
 	if !ok || !n.fits(c.mark) {
 		return a, f.fault(r, column, "not a number")
 	}

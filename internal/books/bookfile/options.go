@@ -18,6 +18,10 @@ import (
 
 // Options say what a file does not. The zero value detects everything; [Options.Set] changes it.
 type Options struct {
+	// Scales, if not nil, returns the decimal places of the ledger's currencies; -1 stands for any.
+	// Other currencies have those of ISO 4217. Only a workbook with long fractions needs them.
+	Scales func() (map[string]int, error)
+
 	account, counterAccount, feeAccount, conversionAccount string
 
 	minus, unmarked, balanceRows, payments string

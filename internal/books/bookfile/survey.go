@@ -222,7 +222,7 @@ func (f *File) surveyRow(r *row) error {
 	}
 	for _, i := range f.money {
 		if cell := r.raw(i); !isBlank(cell) {
-			if n, ok := lexNumber(cell); !ok || !f.columns[i].numbers.survey(&n, r.index) {
+			if n, ok := f.lexAmount(cell); !ok || !f.columns[i].numbers.survey(&n, r.index) {
 				return f.fault(r, i, "not a number%s", f.roleHint(i))
 			}
 		}

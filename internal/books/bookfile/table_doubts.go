@@ -34,6 +34,9 @@ func (t *tableReader) noteDoubts() error {
 		if c.Type == typeText && !t.given.texts.has(c.Name) {
 			t.noteDoubtfulText(i)
 		}
+		if c.Type == typeNumeric && t.workbook {
+			t.noteSheetNumbers(i)
+		}
 	}
 	return t.noteGuessedEncoding()
 }

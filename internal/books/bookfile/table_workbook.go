@@ -3,6 +3,7 @@ package bookfile
 import (
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -68,6 +69,39 @@ func (t *tableReader) checkSheet() error {
 		}
 	}
 	return nil
+}
+
+// nearShorter matches a decimal that is very near a shorter one.
+var nearShorter = regexp.MustCompile(`\.\d*(0{4}|9{4})\d+$`)
+
+// hasFloatError reports whether such a decimal is also longer than a person would type it: it has
+// all the digits of a spreadsheet, or more places than an amount of bitcoin.
+func hasFloatError(number string) bool {
+	const typedPlacesMax = 8
+	_, fraction, _ := strings.Cut(number, ".")
+	long := len(fraction) > typedPlacesMax || wholeDigits(number)+len(fraction) >= shownDigits
+	return long && nearShorter.MatchString(number)
+}
+
+// noteSheetNumbers warns of a numeric column whose values are not those that a spreadsheet shows.
+func (t *tableReader) noteSheetNumbers(i int) {
+	name := t.table.Columns[i].Name
+	if t.given.numerics.has(name) {
+		return
+	}
+	if k := slices.IndexFunc(t.data, func(r row) bool {
+		return t.cells.numeric.has(r.line, i) && hasFloatError(r.text(i))
+	}); k >= 0 {
+		t.note("column %s has numbers such as %s, which may have a floating-point error: use "+
+			"round(x, 2) for cents; numeric => '%s' confirms them", t.columnName(i),
+			t.data[k].text(i), name)
+	}
+	if k := slices.IndexFunc(t.data, func(r row) bool {
+		return !t.cells.numeric.has(r.line, i) && !isBlank(r.raw(i))
+	}); k >= 0 && !t.holdsMoney(i) && !t.namesDocument(i) {
+		t.note("column %s has text cells such as %q, and is read as numbers: give text => '%s', "+
+			"or confirm it with numeric => '%[3]s'", t.columnName(i), t.data[k].text(i), name)
+	}
 }
 
 // checkFormulas refuses a formula without a result, which would be read as NULL.

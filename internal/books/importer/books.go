@@ -107,6 +107,21 @@ func eachIn[T any](
 	return nil
 }
 
+// Scales returns the decimal places of a ledger's currencies, for [bookfile.Options].
+func Scales(ctx context.Context, ledger Ledger) (map[string]int, error) {
+	b := &books{ctx: ctx, ledger: ledger}
+	err := b.loadScales()
+	return b.scales, err
+}
+
+func (b *books) loadScales() error {
+	b.scales = map[string]int{}
+	return b.each(scalesSQL, func(row []juno.Value) error {
+		b.scales[row[0].Text] = int(row[1].Integer)
+		return nil
+	})
+}
+
 func (b *books) load() error {
 	err := b.each("SELECT name, value FROM settings", func(row []juno.Value) (err error) {
 		switch value := row[1].Plain(); row[0].Text {
@@ -136,12 +151,7 @@ func (b *books) load() error {
 	if err := errors.Join(b.nameStandIn(), b.loadRuns()); err != nil {
 		return err
 	}
-	b.scales = map[string]int{}
-	err = b.each(scalesSQL, func(row []juno.Value) error {
-		b.scales[row[0].Text] = int(row[1].Integer)
-		return nil
-	})
-	if err != nil {
+	if err := b.loadScales(); err != nil {
 		return err
 	}
 	err = b.each(derivedSQL, func([]juno.Value) error {

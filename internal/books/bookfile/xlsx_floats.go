@@ -1,0 +1,106 @@
+package bookfile
+
+import (
+	"math/big"
+	"slices"
+	"strings"
+
+	"juno/internal/command/iso4217"
+)
+
+// A spreadsheet computes in binary floating point, and a difference inherits the error of its
+// operands: 1000.10 - 1000 is 0.100000000000023 even in 15 digits.
+
+// guardDigits makes a number count as an amount within a thousandth of a minor unit.
+const guardDigits = 3
+
+// nearestAmount returns an unsigned decimal with the given places if that is near enough, and
+// otherwise as it is.
+func nearestAmount(digits string, places int) string {
+	_, fraction, _ := strings.Cut(digits, ".")
+	if len(fraction) <= places+guardDigits {
+		return digits
+	}
+	guard := fraction[places : places+guardDigits]
+	exact, ok := new(big.Rat).SetString(digits)
+	if !ok || strings.Trim(guard, "0") != "" && strings.Trim(guard, "9") != "" {
+		return digits
+	}
+	return exact.FloatString(places)
+}
+
+// lexAmount is lexNumber without the floating-point error of a workbook's number.
+func (f *File) lexAmount(cell string) (numberText, bool) {
+	n, ok := lexNumber(cell)
+	if ok && n.typed && f.places != nil {
+		n.digits = nearestAmount(n.digits, *f.places)
+	}
+	return n, ok
+}
+
+// findPlaces sets the places to which a workbook's numbers may be rounded. They are those of its
+// finest currency, because a total or a posting need not name its own. So no valid amount changes.
+func (f *File) findPlaces() error {
+	f.places = nil
+	if !f.workbook {
+		return nil
+	}
+	units, longFractions, err := f.surveyUnits()
+	if err != nil || !longFractions {
+		return err
+	}
+	var scales map[string]int
+	if f.options.Scales != nil {
+		if scales, err = f.options.Scales(); err != nil {
+			return err
+		}
+	}
+	finest := -1
+	for unit := range units {
+		// A copy resolves the unit, because only a posted row may claim --currency for its symbol.
+		code := new(*f).resolveUnit(unit).code
+		if code == "" {
+			continue
+		}
+		places, known := scales[code]
+		if !known {
+			places, known = iso4217.Places(code)
+		}
+		if !known || places < 0 {
+			return nil
+		}
+		finest = max(finest, places)
+	}
+	if finest >= 0 {
+		f.places = &finest
+	}
+	return nil
+}
+
+// surveyUnits returns every text that may give an amount its currency, and whether some amount has
+// enough decimal places to be rounded.
+func (f *File) surveyUnits() (units map[string]bool, longFractions bool, _ error) {
+	units = map[string]bool{f.options.currency: true, f.titleCurrency: true}
+	var r row
+	for index := f.first; index < f.rows.count(); index++ {
+		if err := f.rows.read(index, &r); err != nil {
+			return nil, false, err
+		}
+		if slices.Equal(r.cells, f.header) {
+			continue
+		}
+		for _, of := range []role{roleCurrency, roleTargetCurrency} {
+			if unit := r.text(f.at[of]); !units[unit] && labelKind([]string{unit}) == dataRow {
+				units[strings.Clone(unit)] = true
+			}
+		}
+		for _, i := range f.money {
+			if n, ok := lexNumber(r.raw(i)); ok {
+				units[strings.Clone(n.unit)], units[f.columns[i].unit] = true, true
+				_, fraction, _ := strings.Cut(n.digits, ".")
+				longFractions = longFractions || n.typed && len(fraction) > guardDigits
+			}
+		}
+	}
+	return units, longFractions, nil
+}
