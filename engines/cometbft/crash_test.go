@@ -55,7 +55,7 @@ func (m spyMachine) Apply(entries []juno.Entry) ([]juno.Result, error) {
 }
 
 // stepsOfBlock is how often a spy is called during a block with entries.
-const stepsOfBlock = 4
+const stepsOfBlock = 7
 
 // TestCrashes: whatever a crash leaves, between any two steps, the blocks that CometBFT has
 // executed after the start lead to the same answers and the same state, and nothing is executed

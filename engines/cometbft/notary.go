@@ -2,7 +2,6 @@ package cometbft
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -45,8 +44,7 @@ type notary struct {
 	config    *juno.EpochConfig   // in force after the newest entry
 	own       []juno.SignedVote   // for positions that are to be proven, oldest first
 	votes     map[juno.NodeID][]juno.SignedVote
-	proof     *juno.QuorumCertificate // the newest; nil if there is none
-	written   juno.Index              // what the newest certificate in the log proves
+	proof     *juno.QuorumCertificate // the newest, which is in the log; nil if there is none
 	states    checkpoints
 	news      chan struct{} // closed when there is another proof
 }
@@ -60,12 +58,9 @@ type heard struct {
 const (
 	// heardMax is how many frames may wait. What is dropped comes again.
 	heardMax = 1024
-	// proofEvery is how many entries may pass before a certificate is written, although a newer one
-	// is soon to come. A receipt carries the headers of those between its entry and the next
-	// certificate, and there are receipts for no more than 65,536 of them.
-	proofEvery = 1024
-	// helpEvery is how many entries a node that was away gets one certificate for.
-	helpEvery = 8 * proofEvery
+	// helpEvery is how many entries a node that was away gets one certificate for. A receipt has
+	// the headers between its entry and the next certificate, and at most 65,536 of them.
+	helpEvery = 8 << 10
 	// votesKept is how many of a member's newest votes are kept: it may be some blocks ahead.
 	votesKept = 16
 	// provenWithin is how long somebody waits for a certificate where too few voters are up.
@@ -119,7 +114,6 @@ func newNotary(
 			}
 		}
 	}
-	n.written = n.proven()
 	return n, n.members.ExtendAll(n.ends)
 }
 
@@ -133,7 +127,7 @@ func (n *notary) sealed(tip juno.Pos, changed bool, config *juno.EpochConfig) er
 	}
 	n.config = config
 	if !changed && tip.Index == n.proven() && !n.missesEnd() && n.states.mine == nil {
-		return n.write()
+		return nil
 	}
 	n.ask()
 	n.sendCheckpoint()
@@ -222,15 +216,14 @@ func (n *notary) others() *juno.EpochConfig {
 	return n.config
 }
 
-// close writes what is not written yet, and closes the way to the others.
+// close closes the way to the others.
 func (n *notary) close() error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	err := n.write()
-	if n.transport != nil {
-		err = errors.Join(err, n.transport.Close())
+	if n.transport == nil {
+		return nil
 	}
-	return err
+	return n.transport.Close()
 }
 
 // send sends a frame to all other members.
@@ -417,10 +410,9 @@ func (n *notary) believe(c *juno.QuorumCertificate) error {
 	if err != nil {
 		return nil
 	}
-	if c.Pos.Index > n.proven()+proofEvery { // a restore to the entry before a large batch needs it
-		if err := n.write(); err != nil {
-			return err
-		}
+	// Backups, archives and recoveries end at the last certificate in the log.
+	if err := n.record(detached.Record()); err != nil {
+		return err
 	}
 	n.proof = detached
 	n.own = slices.DeleteFunc(n.own, func(v juno.SignedVote) bool {
@@ -428,11 +420,6 @@ func (n *notary) believe(c *juno.QuorumCertificate) error {
 	})
 	close(n.news)
 	n.news = make(chan struct{})
-	if n.proven() >= n.written+proofEvery {
-		if err := n.write(); err != nil {
-			return err
-		}
-	}
 	e, err := n.options.Log.Entry(c.Pos.Index)
 	if err != nil || e.Type != juno.EntryConfig {
 		return err
@@ -468,15 +455,6 @@ func (n *notary) end(e *juno.EpochChange) error {
 	return n.count()
 }
 
-// write brings the newest certificate into the log, unless it is there.
-func (n *notary) write() error {
-	if n.proven() == n.written {
-		return nil
-	}
-	n.written = n.proven()
-	return n.record(n.proof.Record())
-}
-
 func (n *notary) record(r juno.Record) error {
 	n.writing.Lock()
 	defer n.writing.Unlock()
@@ -493,12 +471,11 @@ func (n *notary) flush(ctx context.Context, upto juno.Index) error {
 	defer cancel()
 	for {
 		n.mu.Lock()
-		news := n.news
-		if n.proven() >= upto || within.Err() != nil {
-			defer n.mu.Unlock()
-			return n.write()
-		}
+		news, proven := n.news, n.proven()
 		n.mu.Unlock()
+		if proven >= upto || within.Err() != nil {
+			return nil
+		}
 		select {
 		case <-news:
 		case <-within.Done():

@@ -253,23 +253,23 @@ func TestLiars(t *testing.T) {
 	a.wantProof(1, 2, true)
 }
 
-// TestReceiptsOfABusyLedger: where blocks are never empty and nobody asks for a proof, every entry
-// still gets a certificate that is near enough for a receipt.
-func TestReceiptsOfABusyLedger(t *testing.T) {
+// TestCertificatesOfABusyLedger: where blocks are never empty and nobody asks for a proof, each
+// certificate still reaches the log, where backups, archives and recoveries read it.
+func TestCertificatesOfABusyLedger(t *testing.T) {
 	a := newAssembly(t)
-	for i := range 8 {
-		tx := a.batch(proofEvery / 2)
+	for i := range 3 {
+		tx := a.batch(2)
 		for _, d := range a.nodes[:3] {
 			d.decide(juno.Millis(1000*(i+1)), tx)
 		}
-		for _, d := range a.nodes[:3] { // the notaries take what they have heard
-			a.awaitProven(d, d.node.tip.Index)
+		for _, d := range a.nodes[:3] {
+			tip := d.node.tip
+			a.awaitProven(d, tip.Index)
+			c, err := d.node.options.ProofFrom(tip.Index)
+			if err != nil || c == nil || c.Pos != tip {
+				t.Fatalf("the log has the certificate %v, %v, want one for %s", c, err, tip)
+			}
 		}
-	}
-	c, err := a.nodes[0].Proof(t.Context(), 2)
-	if err != nil || c == nil || c.Pos.Index > 2*proofEvery {
-		t.Errorf("the first certificate is %v, %v, want one at most at entry %d", c, err,
-			2*proofEvery)
 	}
 }
 
