@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/text/redact"
 )
 
 // HistoryFacts says where the entries are that a node's log does not hold.
@@ -16,6 +17,10 @@ func HistoryFacts(h *juno.HistoryReport) (all []juno.Fact) {
 	if h.Archive != "" {
 		all = append(all, juno.TextFact("archive", h.Archive))
 	}
+	if redact.Incomplete(h.Archive) {
+		all = append(all, juno.TextFact("archive prefix",
+			"not reported; if juno.conf has the ellipsis too, replace it with the real prefix"))
+	}
 	if h.Verified > 0 {
 		all = append(all,
 			juno.TextFact("archive read back", fmt.Sprint("up to entry ", h.Verified)))
@@ -24,13 +29,16 @@ func HistoryFacts(h *juno.HistoryReport) (all []juno.Fact) {
 }
 
 // SharedArchive returns an archive that more voters have in their settings than may be faulty;
-// empty if there is none.
+// empty if there is none. Nodes before 0.7.0 report S3 without the prefix, and do not count.
 func SharedArchive(config *juno.EpochConfig, voters []*juno.NodeReport) string {
 	named := map[string]int{}
 	for _, r := range voters {
 		archive := r.History.Archive
+		if archive == "" || redact.Incomplete(archive) {
+			continue
+		}
 		named[archive]++
-		if archive != "" && named[archive] > len(config.Voters)-config.Quorum() {
+		if named[archive] > len(config.Voters)-config.Quorum() {
 			return archive
 		}
 	}

@@ -1,6 +1,8 @@
 package diagnosis
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"juno"
@@ -33,6 +35,18 @@ func TestHistory(t *testing.T) {
 		}
 		if got := health.SharedArchive(config, reports); got != tiered.Archive {
 			t.Errorf("%+v: the shared archive is %q", fourth, got)
+		}
+	}
+}
+
+func TestArchiveWithoutPrefix(t *testing.T) {
+	for archive, want := range map[string]bool{"s3://books/…": true, "s3://books/town": false} {
+		node := client.NodeStatus{Voter: true}
+		node.Report.History.Archive = archive
+		config := &juno.EpochConfig{Voters: make([]juno.Member, 1)}
+		s := New(juno.ClusterID{}, config, []client.NodeStatus{node}, 0)
+		if got := strings.Contains(fmt.Sprint(s.Notes), "the real prefix"); got != want {
+			t.Errorf("%s: %v", archive, s.Notes)
 		}
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"io"
 	"os"
 	"slices"
-	"strings"
 
 	"juno"
 	"juno/datadir"
@@ -81,12 +80,7 @@ func OpenAfter(
 }
 
 // NameOf returns a place without the secrets that a URL may hold.
-func NameOf(path string) string {
-	if strings.Contains(path, "://") {
-		return redact.URL(path)
-	}
-	return path
-}
+func NameOf(path string) string { return redact.Location(path) }
 
 // IsArchive reports whether the source is an archive.
 func (s *Source) IsArchive() bool { return s.claims > 0 }

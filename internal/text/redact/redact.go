@@ -32,6 +32,23 @@ func URL(address string) string {
 	return u.Scheme + "://" + u.Host + "/" + hidden
 }
 
+// Location returns a directory or s3://BUCKET/PREFIX as it is, because neither holds a secret and
+// operators need them whole. It treats any other URL, and one with a user or a query, as URL does.
+func Location(address string) string {
+	scheme, rest, isURL := strings.Cut(address, "://")
+	bucket, _, _ := strings.Cut(rest, "/")
+	hasUserOrQuery := strings.ContainsAny(bucket, "@:") || strings.Contains(rest, "?")
+	if !isURL || scheme == "s3" && !hasUserOrQuery {
+		return address
+	}
+	return URL(address)
+}
+
+// Incomplete reports whether an address is an output of URL that omits its path.
+func Incomplete(address string) bool {
+	return strings.HasSuffix(address, "/"+hidden) || strings.HasSuffix(address, invalid)
+}
+
 // Text removes the user, password, path and query of an address from a text that may quote them,
 // such as the response of its server.
 func Text(text, address string) string {
