@@ -566,12 +566,12 @@ func (l *Ledger) Close() error {
 // release closes what is open, in the reverse order.
 func (l *Ledger) release() error {
 	var errs []error
-	if l.archive != nil {
-		l.archive.Close() // first, so that no reader waits for it
-	}
 	l.retired.finish()
 	if v := l.view.Load(); v != nil {
 		errs = append(errs, v.engine.Close(), v.state.Close())
+	}
+	if l.archive != nil {
+		l.archive.Close() // after the state, which may read it to finish an index block
 	}
 	// A directory that has taken this one's place must not be told of entries that it lacks.
 	if l.ready && l.reader == nil && l.log.checkPath() == nil {
