@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -88,6 +89,7 @@ func TestLimitedClientOfFourNodes(t *testing.T) {
 	own := applied(ctx, t, bob, "transfer(bob->ann, 2%1)").Index
 	checkLimitedRequests(ctx, t, bob, own, theirs)
 	checkLimitedReceipts(ctx, t, bank, bob, theirs)
+	checkLimitedLookup(ctx, t, bank, bob)
 
 	keys, err := client.OpenKeys(home, client.Options{Name: "bob"})
 	if err != nil {
@@ -181,5 +183,30 @@ func checkLimitedReceipts(
 	o, err := bob.Carry(ctx, r.Entry.Payload)
 	if !errors.Is(errors.Join(err, o.Err), juno.ErrRefused) {
 		t.Errorf("the command of another client: %+v, %v", o, err)
+	}
+}
+
+// checkLimitedLookup requires a payee to find the same with a limited key as with a limited token.
+func checkLimitedLookup(ctx context.Context, t *testing.T, bank, bob *client.Client) {
+	last := applied(ctx, t, bank, `Group { Open "cem"; `+
+		`Post ref "paid" debit "ann" 1 XXX, credit "bob" 1 XXX; `+
+		`Post ref "held" pending debit "ann" 1 XXX, credit "bob" 1 XXX; `+
+		`Post ref "hidden" debit "ann" 1 XXX, credit "cem" 1 XXX }`).Index
+	if err := bob.AwaitExecuted(ctx, last); err != nil {
+		t.Fatal(err)
+	}
+	accounts, _ := scope.New([]string{"bob"})
+	for reference, want := range map[string]struct {
+		entries int
+		err     error
+	}{"paid": {1, nil}, "held": {0, juno.ErrPending}, "hidden": {}, "unused": {}} {
+		byKey, err := bob.Lookup(ctx, reference, "")
+		if len(byKey) != want.entries || !errors.Is(err, want.err) {
+			t.Errorf("%s with a key: %+v, %v, want %+v", reference, byKey, err, want)
+		}
+		byToken, err := bank.Lookup(scope.With(ctx, accounts), reference, "")
+		if !reflect.DeepEqual(byToken, byKey) || !errors.Is(err, want.err) {
+			t.Errorf("%s with a token: %+v, %v, want %+v", reference, byToken, err, byKey)
+		}
 	}
 }

@@ -22,15 +22,22 @@ type Query func(ctx context.Context, q juno.Query) (juno.Rows, error)
 func (query Query) All(ctx context.Context, at juno.Index, text string, args ...juno.Value) (
 	all [][]juno.Value, read juno.Index, err error,
 ) {
+	all, head, err := query.withHead(ctx, at, text, args...)
+	return all, head.Index, err
+}
+
+func (query Query) withHead(ctx context.Context, at juno.Index, text string, args ...juno.Value) (
+	all [][]juno.Value, head juno.Head, err error,
+) {
 	rows, err := query(ctx, juno.Query{Text: text, Args: juno.Args(args...), At: at, Whole: true})
 	if err != nil {
-		return nil, 0, err
+		return nil, head, err
 	}
 	defer rows.Close()
 	for row, more := rows.Next(); more; row, more = rows.Next() {
 		all = append(all, slices.Clone(row))
 	}
-	return all, rows.Head().Index, rows.Err()
+	return all, rows.Head(), rows.Err()
 }
 
 func invalid(field string, err error) error {
@@ -113,7 +120,7 @@ func Lookup(ctx context.Context, query Query, reference, client string, at juno.
 	if err := juno.CheckName(reference); err != nil {
 		return nil, 0, invalid("reference", err)
 	}
-	uses, read, err := usesOf(ctx, query, at, juno.TextValue(reference), juno.TextValue(client))
+	uses, read, limited, err := usesOf(ctx, query, at, reference, client)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -134,7 +141,7 @@ func Lookup(ctx context.Context, query Query, reference, client string, at juno.
 		}
 		found, pending = append(found, entries...), pending || holds
 	}
-	if len(found) == 0 && !pending {
+	if len(found) == 0 && !pending && limited {
 		pending, err = seesPending(ctx, query, reference, client, read)
 	}
 	if len(found) == 0 && pending {
@@ -148,8 +155,8 @@ const byReference = " WHERE reference = ?1 AND ?2 IN ('', actor)"
 
 // usesOf returns the log indexes at which a reference was used. A limited reader has the references
 // of its own client, if it has one, and those of the entries that post to its accounts.
-func usesOf(ctx context.Context, query Query, at juno.Index, args ...juno.Value) (
-	[][]juno.Value, juno.Index, error,
+func usesOf(ctx context.Context, query Query, at juno.Index, reference, client string) (
+	uses [][]juno.Value, read juno.Index, limited bool, err error,
 ) {
 	const (
 		// This table is complete even where the log is not, so a used reference is never missed.
@@ -157,14 +164,33 @@ func usesOf(ctx context.Context, query Query, at juno.Index, args ...juno.Value)
 		posted = "SELECT DISTINCT log_index FROM journal" + byReference
 		order  = " ORDER BY log_index"
 	)
-	if !scope.From(ctx).Limited() {
-		return query.All(ctx, at, used+order, args...)
-	}
-	uses, read, err := query.All(ctx, at, used+" UNION "+posted+order, args...)
+	args := []juno.Value{juno.TextValue(reference), juno.TextValue(client)}
+	uses, head, err := query.withHead(ctx, at, used+order, args...)
+	text := used + " UNION " + posted
+	// The nodes apply the scope of a key, so ctx may have none. A limited result has no chain hash.
 	if errors.Is(err, scope.ErrForbidden) {
-		return query.All(ctx, at, posted+order, args...)
+		text = posted
+	} else if err != nil || head.Hash != (juno.Hash{}) {
+		return uses, head.Index, false, err
 	}
-	return uses, read, err
+	uses, read, err = query.All(ctx, at, text+order, args...)
+	if gap, ok := sqlquery.AsMissingHistory(err); ok {
+		// The retained entries can show that another client has paid, but not that none has.
+		missing := err
+		uses, read, err = query.All(ctx, at, text+" AND log_index > ?3"+order,
+			append(args, juno.IndexValue(gap.Last))...)
+		if err == nil && len(uses) == 0 && !isReader(ctx, query, client) {
+			err = missing
+		}
+	}
+	return uses, read, true, err
+}
+
+// isReader reports whether a limited reader is that client, since it sees no other's scope.
+func isReader(ctx context.Context, query Query, client string) bool {
+	rows, _, err := query.All(ctx, 0, "SELECT 1 FROM settings WHERE name = ?",
+		juno.TextValue("scope/"+client))
+	return err == nil && len(rows) > 0
 }
 
 // entriesAt returns the journal entries of one command.

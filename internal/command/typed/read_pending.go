@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/access/scope"
 	"juno/internal/command/journal"
 )
 
@@ -124,9 +123,6 @@ func namedBy(
 func seesPending(
 	ctx context.Context, query Query, reference, client string, at juno.Index,
 ) (bool, error) {
-	if !scope.From(ctx).Limited() {
-		return false, nil
-	}
 	var rules Rules
 	if has, err := rules.reach(ctx, query, juno.RulesAtomic); err != nil || !has {
 		return false, err
