@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,13 +40,18 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 	fmt.Fprintf(c.Out, ", from %s\n", h.Source)
 	fmt.Fprintln(c.Out, "may be lost: every entry after the head, including changes of keys and "+
 		"administrators.")
-	damaged, backups := juno.Index(0), ""
+	var damaged, held juno.Index
+	var backups, engine string
 	for _, s := range all {
-		damaged = max(damaged, s.Damaged)
+		damaged, held = max(damaged, s.Damaged), max(held, s.Held)
+		if engine == "" || engine == datadir.OwnEngine { // a copy may predate the move to CometBFT
+			engine = cmp.Or(s.Engine, engine)
+		}
 		if s.TailLost {
 			backups += fmt.Sprintf(" %s counts as a backup.", s.Source)
 		}
 	}
+	otherEngine := engine != "" && engine != datadir.OwnEngine
 	known, err := dir.Epochs()
 	switch {
 	case err == nil && len(known) > len(h.Epochs):
@@ -54,10 +60,17 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 	case damaged > h.Pos.Index:
 		fmt.Fprintf(c.Out, "DAMAGED: %s may have been acknowledged, and will be lost: look for "+
 			"another source.\n", salvage.Entries(h.Pos.Index+1, damaged))
-	default:
+	case held > h.Pos.Index && (otherEngine || len(h.Members.Voters) == 1):
+		fmt.Fprintf(c.Out, "UNCERTIFIED: %s may have been acknowledged, and will be lost: list "+
+			"them with juno log.\n", salvage.Entries(h.Pos.Index+1, held))
+	case !otherEngine:
 		fmt.Fprintf(c.Out, "No acknowledged entry is lost if the directories, not backups, of at "+
 			"least %d correct voters of the %d are among the parties' sources.%s\n", h.Survivors,
 			len(h.Members.Voters), backups)
+	}
+	if engine != datadir.OwnEngine {
+		fmt.Fprintln(c.Err, "note: on CometBFT, the last blocks may be lost with any sources, "+
+			"because they are acknowledged before they are certified")
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/recovery"
-	"juno/internal/storage/walport"
 	"juno/snapshot"
 )
 
@@ -19,55 +18,6 @@ func (s *Source) Shortened() bool { return s.log != nil && s.log.Start().Index >
 // Empty reports whether the source is an intact directory that has never had an entry.
 func (s *Source) Empty() bool {
 	return s.log != nil && max(s.log.LastIndex(), s.held, s.had) == 0 && len(s.log.Damage()) == 0
-}
-
-// IncludeTail makes a directory show the entries after its newest certificate, which a backup of a
-// running ledger has, although they were acknowledged. That takes the key of the only voter; of
-// other directories it warns. It does nothing to other sources.
-func (s *Source) IncludeTail() error {
-	if s.log == nil {
-		return nil
-	}
-	tip, proven := s.log.Tip(), s.proven
-	if s.held > tip.Index { // its log is older than the rest of it
-		s.had = max(s.had, s.held)
-	}
-	if proven >= tip.Index {
-		return nil
-	}
-	g := s.dir.Genesis
-	_, err := s.dir.NodePublic()
-	keyless := errors.Is(err, datadir.ErrNoKey) || errors.Is(err, datadir.ErrDamagedKey)
-	if keyless || !recovery.Alone(g) {
-		return s.awaitProof()
-	}
-	key, err := s.dir.NodeKey()
-	if err != nil {
-		return fmt.Errorf("certify %s of %s: %w", Entries(proven+1, tip.Index), s.Name, err)
-	}
-	proof, err := recovery.Certify(key, s.ledger, g.FirstConfig().Voters[0].ID, tip, History{s.log})
-	if err != nil {
-		return nil // the entry is damaged, which the splice reports
-	}
-	read := s.read
-	s.read = func(ctx context.Context, want Wanted, to snapshot.Receiver) error {
-		if err := read(ctx, want, to); err != nil {
-			return err
-		}
-		return to.Record(proof.Record())
-	}
-	return nil
-}
-
-// awaitProof waits for the certificate that a running node has deferred, or warns of its lack.
-func (s *Source) awaitProof() (err error) {
-	last := s.log.LastIndex()
-	committed, _ := s.log.Pos(s.proven) // the zero position only costs more hashing
-	if s.proven, err = walport.AwaitProof(s.log, committed); err == nil && s.proven < last {
-		s.warnf("it has no commit certificate for %s, which only another source can supply",
-			Entries(s.proven+1, last))
-	}
-	return err
 }
 
 // IncludeBase makes a Shortened source begin with its oldest provable snapshot, as an export does.

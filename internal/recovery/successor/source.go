@@ -32,8 +32,10 @@ type Source struct {
 	// there is none after the head. TailLost says that it may have had still later ones.
 	Damaged  juno.Index
 	TailLost bool
-	notes    copymark.Notes // of a directory
-	halt     halt.State
+	// Engine is that of a directory's settings. Exports and archives do not record one.
+	Engine string
+	notes  copymark.Notes // of a directory
+	halt   halt.State
 	// read shows the history up to the head to a receiver.
 	read func(ctx context.Context, to snapshot.Receiver) error
 }

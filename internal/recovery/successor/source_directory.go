@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 
 	"juno"
@@ -113,7 +114,10 @@ func (o *opening) stretch(
 	s := &Source{Start: log.after, Held: log.last, TailLost: log.TailLost()}
 	s.notes = copymark.Read(vfs.OS{}, dir.Path)
 	s.halt = halt.InDirectory(vfs.OS{}, dir.Path, log.Log)
-	if s.Head, err = recovery.Prove(o.g, claim); err != nil {
+	if settings, err := dir.Settings(os.LookupEnv); err == nil {
+		s.Engine = settings.Engine
+	}
+	if s.Head, err = o.proveWithTail(dir, log, claim); err != nil {
 		return nil, err
 	}
 	if hash, held := log.HashAt(s.Pos.Index); !held || hash != s.Pos.Hash {
@@ -133,6 +137,25 @@ func (o *opening) stretch(
 		return o.readDirectory(ctx, dir, again, s.Head, to)
 	}
 	return s, err
+}
+
+// proveWithTail returns the head of a directory, with the last entries of an only voter.
+func (o *opening) proveWithTail(
+	dir *datadir.Directory, log history, claim *recovery.Source,
+) (*recovery.Head, error) {
+	head, err := recovery.Prove(o.g, claim)
+	if err != nil {
+		return nil, err
+	}
+	tail, err := salvage.CertifyTail(dir, log.Log, head.Members, head.Pos.Index, log.last)
+	if err != nil {
+		o.warn(err.Error())
+	}
+	if tail == nil {
+		return head, nil
+	}
+	claim.Certificates = append(claim.Certificates, tail)
+	return recovery.Prove(o.g, claim)
 }
 
 // epochsOf returns the ends of the epochs that a log has come to. The file of epochs may be
