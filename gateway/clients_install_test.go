@@ -88,6 +88,7 @@ func TestClientsInstallPython(t *testing.T) {
 	for _, from := range []string{"git+file://" + clone + "#subdirectory=clients/python", wheel[0]} {
 		app = t.TempDir()
 		pip(app, "install", "--target", "site", from)
+		runAt(t, app, "sh", "-c", `cmp "$0" "$(find site -name LICENSE)"`, licencePath(t))
 		runReadme(t, app, 0, debianPython, "-c")
 		runAt(t, app, debianPython, "-m", "juno", "verify", receipt)
 		runAt(t, app, debianPython, "-m", "juno_export", "--help")
@@ -123,11 +124,42 @@ func TestClientsInstallTypeScript(t *testing.T) {
 		app = t.TempDir()
 		must(t, os.WriteFile(app+"/package.json", []byte(`{"type":"module"}`), 0o600))
 		runAt(t, app, "npm", "install", "--offline", "--no-audit", "--no-fund", from)
+		runAt(t, app, "cmp", licencePath(t), "node_modules/juno-ledger/LICENSE")
+		checkBundledNotices(t, tools, app+"/node_modules/juno-ledger/THIRD_PARTY_NOTICES")
 		runReadme(t, app, 1, clients[1].run...)
 	}
+	checkBundledNotices(t, tools, "explorer/static/LICENSES")
 	program := readme(t, "typescript", clients[1].inREADME) +
 		"// @ts-expect-error: a number is no amount\ndebit(\"alice\", 0.1, \"USD\");\n"
 	must(t, os.WriteFile(filepath.Join(app, "app.ts"), []byte(program), 0o600))
 	runAt(t, app, tools+"/.bin/tsc", "--strict", "--module", "nodenext", "--noEmit",
 		"--skipDefaultLibCheck", "--typeRoots", tools+"/@types", "--types", "node", "app.ts")
+}
+
+func licencePath(t *testing.T) string {
+	path, err := filepath.Abs("../LICENSE")
+	must(t, err)
+	return path
+}
+
+// checkBundledNotices requires a file to have the licence of each npm package that juno.js bundles.
+func checkBundledNotices(t *testing.T, modules, file string) {
+	t.Helper()
+	notices, err := os.ReadFile(file)
+	must(t, err)
+	// A bundle that is not minified names its inputs in comments.
+	bundle := runAt(t, filepath.Dir(modules), modules+"/.bin/esbuild", "src/juno.ts", "--bundle",
+		"--format=esm", "--external:node:crypto")
+	input := regexp.MustCompile(`(?m)^// node_modules/((@[^/]+/)?[^/]+)/`)
+	inputs := input.FindAllStringSubmatch(bundle, -1)
+	if len(inputs) == 0 {
+		t.Error("the bundle names no package")
+	}
+	for _, m := range inputs {
+		licence, err := os.ReadFile(filepath.Join(modules, m[1], "LICENSE"))
+		must(t, err)
+		if !strings.Contains(string(notices), strings.TrimSpace(string(licence))) {
+			t.Errorf("%s lacks the licence of %s", file, m[1])
+		}
+	}
 }

@@ -82,6 +82,7 @@ func checkManual(t *testing.T, prefix string) {
 			}
 		}
 	}
+	checkNotices(t, filepath.Join(prefix, "bin", "juno"), filepath.Dir(docs))
 	checkVerifiers(t, filepath.Join(docs, "..", "clients"))
 }
 

@@ -69,6 +69,7 @@ func TestPackage(t *testing.T) {
 	}
 	juno := filepath.Join(root, "usr/bin/juno")
 	checkManual(t, filepath.Join(root, "usr"))
+	checkNotices(t, juno, *packageFlag)
 	useInstalled(t, juno)
 	typist.Session(t, filepath.Join(root, "usr/share/doc/juno", "README.md"), filepath.Dir(juno))
 	needs := strings.TrimSpace(run(t, nil, "dpkg-deb", "--field", deb, "Depends"))
@@ -136,7 +137,7 @@ func TestPackageRPM(t *testing.T) {
 		t.Fatalf("no pages in docs/releases: %v", err)
 	}
 	names := []string{"/usr/share/doc/juno/docs/", "/usr/share/doc/juno/docs/releases/"}
-	for _, page := range slices.Concat(pages, notes) {
+	for _, page := range slices.Concat(pages, notes, []string{"THIRD_PARTY_NOTICES"}) {
 		names = append(names, filepath.Base(page))
 	}
 	for _, want := range names {
@@ -178,6 +179,9 @@ func TestBillOfMaterials(t *testing.T) {
 
 // TestStatic runs the program for this system that needs no library.
 func TestStatic(t *testing.T) {
+	for _, system := range []string{"linux-amd64", "linux-arm64", "darwin-*", "windows-*"} {
+		checkNotices(t, built(t, "juno-"+system), *packageFlag)
+	}
 	juno := built(t, "juno-"+runtime.GOOS+"-"+runtime.GOARCH+"*")
 	ledger := filepath.Join(t.TempDir(), "books")
 	if _, err := datadir.Create(ledger, datadir.Options{Clients: []string{"alice"}}); err != nil {
