@@ -316,6 +316,13 @@ lint: setup-cc
 	.ci/lint-engine
 	go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
 
+# Not a part of `make check`: its result changes with the database, which it reads over the network.
+GOVULNCHECK = golang.org/x/vuln/cmd/govulncheck@v1.11.0
+.PHONY: vulncheck
+vulncheck: setup ## look for known vulnerabilities in Go and in the linked modules
+	go run $(GOVULNCHECK) ./...
+	GOFLAGS="$$GOFLAGS -mod=mod" go -C engines/cometbft run $(GOVULNCHECK) ./...
+
 lint-scripts: setup-clients clients/typescript/node_modules
 	@.ci/setup ruff
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/lint-scripts
