@@ -6,11 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"unicode/utf8"
 )
 
 // This file has the types that encoding/json cannot round-trip by their fields. Types such as
-// Outcome and Amendment must not get these methods: an application's struct that embeds one would
+// Outcome and Result must not get these methods: an application's struct that embeds one would
 // inherit them, and silently lose its own fields.
 
 // MarshalText returns the text of String, so an amount is a string in JSON: "12.5", "1%3".
@@ -42,38 +41,6 @@ func (a *Amount) UnmarshalJSON(data []byte) error {
 		data = []byte(text)
 	}
 	return a.UnmarshalText(data)
-}
-
-// resultFields is a Result without its methods.
-type resultFields Result
-
-// resultJSON is the JSON form of a Result.
-type resultJSON struct {
-	resultFields
-	ProgramBytes []byte `json:",omitempty"`
-}
-
-// MarshalJSON encodes the fields. A JSON string cannot hold a Program that is not UTF-8, so that is
-// repeated in base64 as ProgramBytes.
-func (r Result) MarshalJSON() ([]byte, error) {
-	encoded := resultJSON{resultFields: resultFields(r)}
-	if !utf8.ValidString(r.Program) {
-		encoded.ProgramBytes = []byte(r.Program)
-	}
-	return json.Marshal(encoded)
-}
-
-// UnmarshalJSON reads the output of MarshalJSON.
-func (r *Result) UnmarshalJSON(data []byte) error {
-	decoded := resultJSON{resultFields: resultFields(*r)}
-	if err := json.Unmarshal(data, &decoded); err != nil {
-		return err
-	}
-	if decoded.ProgramBytes != nil {
-		decoded.Program = string(decoded.ProgramBytes)
-	}
-	*r = Result(decoded.resultFields)
-	return nil
 }
 
 // keyOpFields is a KeyOp without its methods.

@@ -48,8 +48,6 @@ func populate(t *testing.T, v reflect.Value) {
 		*at = juno.NewKeyOp(&request, juno.KeyID{7})
 		at.Approve(juno.NewPrivateKey([juno.SeedBytes]byte{7}), juno.ClusterID{7})
 		return
-	case *juno.Result:
-		defer func() { at.Program = "\x01\xff\x80" }()
 	}
 	switch v.Kind() {
 	case reflect.Interface:
@@ -130,8 +128,12 @@ func TestJSONNeverHidesAFailure(t *testing.T) {
 
 func TestJSONOfEarlierReleases(t *testing.T) {
 	const result = `{"Status":1,"Code":"","Value":"3","Message":"","Gas":9,"At":"","Effects":` +
-		`[0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0],"Program":"\u0001"}`
-	var r juno.Result
+		`[0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0,0],"Program":"\u0001",` +
+		`"Order":17}`
+	var r struct {
+		juno.Result
+		Order int
+	}
 	err := json.Unmarshal([]byte(result), &r)
 	if again, _ := json.Marshal(r); err != nil || string(again) != result {
 		t.Errorf("got %s, %v, want %s", again, err, result)
