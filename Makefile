@@ -318,8 +318,7 @@ lint: setup-cc
 
 # Not a part of `make check`: its result changes with the database, which it reads over the network.
 GOVULNCHECK = golang.org/x/vuln/cmd/govulncheck@v1.11.0
-.PHONY: vulncheck
-vulncheck: setup ## look for known vulnerabilities in Go and in the linked modules
+vulncheck: setup
 	go run $(GOVULNCHECK) ./...
 	GOFLAGS="$$GOFLAGS -mod=mod" go -C engines/cometbft run $(GOVULNCHECK) ./...
 
