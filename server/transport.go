@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net"
@@ -15,6 +16,7 @@ import (
 	"juno/cluster/tls"
 	"juno/cluster/wire"
 	"juno/cluster/zmq"
+	"juno/internal/sys/network"
 	"juno/internal/sys/optional"
 )
 
@@ -172,7 +174,7 @@ func (w *transport) moved() bool {
 	if to == w.address || to == "" {
 		return false
 	}
-	try, err := net.Listen("tcp", to)
+	try, err := network.Listen(context.Background(), net.ListenConfig{}, "tcp", to)
 	if err != nil {
 		w.complain(fmt.Errorf("the membership has %s at %s, and this process listens on %s: start "+
 			"the node there (%w)", w.link.ID, to, w.address, err))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
+	"juno/internal/sys/network"
 	"juno/internal/sys/optional"
 )
 
@@ -22,12 +23,13 @@ var zstdMagic = []byte{0x28, 0xb5, 0x2f, 0xfd}
 
 // The options are constant, so the constructors do not fail.
 var (
-	encoder = sync.OnceValue(func() *zstd.Encoder {
+	encoder = network.Shared(func() *zstd.Encoder {
 		e, _ := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedFastest),
 			zstd.WithWindowSize(256<<10), zstd.WithSingleSegment(true), zstd.WithEncoderCRC(false))
+		e.EncodeAll([]byte{0}, nil) // the first call completes the encoder
 		return e
 	})
-	decoder = sync.OnceValue(func() *zstd.Decoder {
+	decoder = network.Shared(func() *zstd.Decoder {
 		d, _ := zstd.NewReader(nil, zstd.WithDecodeAllCapLimit(true))
 		return d
 	})

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"juno/cluster/wire"
+	"juno/internal/sys/network"
 	"juno/internal/sys/optional"
 )
 
@@ -35,12 +36,12 @@ var errNotAdmitted = errors.New("the key is not admitted here")
 // listen begins to accept, and returns the "host:port" that is listened on.
 func (t *transport) listen(door *wire.Listener) (address string, err error) {
 	l := &listener{Listener: door, t: t}
-	network, address, err := localAddress(door.Config().Listen)
+	kind, address, err := localAddress(door.Config().Listen)
 	if err != nil {
 		return "", err
 	}
 	options := net.ListenConfig{KeepAlive: -1} // there are heartbeats
-	if l.socket, err = options.Listen(t.ctx, network, address); err != nil {
+	if l.socket, err = network.Listen(t.ctx, options, kind, address); err != nil {
 		return "", fmt.Errorf("%w; does the node run already, and is this an address of this "+
 			"machine?", err)
 	}
@@ -56,7 +57,7 @@ func (t *transport) listen(door *wire.Listener) (address string, err error) {
 }
 
 // localAddress returns what to listen on for "host:port". The host may be an interface's name.
-func localAddress(listen string) (network, address string, err error) {
+func localAddress(listen string) (kind, address string, err error) {
 	host, port, err := net.SplitHostPort(listen)
 	if err != nil {
 		return "", "", fmt.Errorf("expected host:port: %w", err)

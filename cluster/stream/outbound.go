@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/cluster/wire"
+	"juno/internal/sys/network"
 )
 
 // outbound is a connection that this side makes, and makes again when it breaks. One goroutine does
@@ -98,8 +99,9 @@ func (c *outbound) attempt(hurried *bool) error {
 	var conn net.Conn
 	var err error
 	*hurried = c.patiently(false, func(ctx context.Context) {
-		dialer := net.Dialer{Timeout: wire.ConnectTimeout, KeepAlive: -1}
-		conn, err = dialer.DialContext(ctx, "tcp", c.Address)
+		ctx, cancel := context.WithTimeout(ctx, wire.ConnectTimeout)
+		defer cancel()
+		conn, err = network.Dial(ctx, uint32(c.Hello.From), c.Address)
 	})
 	if err != nil {
 		return fmt.Errorf("%w: %w; is the address right, and does the node run?",

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"time"
 
 	"juno"
+	"juno/internal/sys/network"
 )
 
 // ErrTransport: the remote node speaks another transport, as ZeroMQ where ours is TLS.
@@ -31,7 +31,7 @@ const signatureTimeout = time.Second
 func CheckTransport(ctx context.Context, address string, ours juno.Transport) error {
 	ctx, cancel := context.WithTimeout(ctx, ConnectTimeout)
 	defer cancel()
-	conn, err := new(net.Dialer).DialContext(ctx, "tcp", address)
+	conn, err := network.Dial(ctx, 0, address)
 	if err != nil {
 		return nil // whoever asks finds that out
 	}

@@ -15,6 +15,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/command/transaction"
 	"juno/internal/serve/backend"
+	"juno/internal/sys/network"
 	"juno/postgres"
 )
 
@@ -125,7 +126,7 @@ func (s *Server) warnOfLimitedKey() {
 
 // listen opens a port; flag is how an error names it.
 func (s *Server) listen(flag, address string) (net.Listener, error) {
-	listener, err := net.Listen("tcp", address)
+	listener, err := network.Listen(context.Background(), net.ListenConfig{}, "tcp", address)
 	if err != nil && s.options.AnyPort {
 		listener, err = net.Listen("tcp", "127.0.0.1:0")
 	}
