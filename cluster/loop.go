@@ -379,7 +379,8 @@ func (n *Node) handle(rd *consensus.Ready) {
 	}
 	n.pool.appended(rd.Append)
 	n.noteSteps(rd)
-	if len(rd.Append) > 0 {
+	// The writer defers a certificate until the node becomes idle, so it must not be idle already.
+	if len(rd.Append) > 0 || slices.ContainsFunc(rd.Records, isProof) {
 		n.lastWork, n.idle = n.ticks, false
 	}
 	if rd.Reset != nil || slices.ContainsFunc(rd.Append, changesKeys) {

@@ -137,15 +137,16 @@ func (w *writer) sync() error {
 	return w.log.Sync()
 }
 
+func isProof(r juno.Record) bool { return r.Kind == juno.RecordProof }
+
 // deferProofs holds commit certificates back until they cover enough entries.
 func (w *writer) deferProofs(records []juno.Record) []juno.Record {
-	proofs := func(r juno.Record) bool { return r.Kind == juno.RecordProof }
-	if !slices.ContainsFunc(records, proofs) {
+	if !slices.ContainsFunc(records, isProof) {
 		return records
 	}
 	kept := make([]juno.Record, 0, len(records))
 	for _, r := range records {
-		if !proofs(r) {
+		if !isProof(r) {
 			kept = append(kept, r)
 			continue
 		}

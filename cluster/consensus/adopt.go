@@ -17,6 +17,9 @@ func (c *Core) stepSyncReply(m *SyncReply) error {
 	if m.Nonce == 0 {
 		return c.stepHint(m)
 	}
+	if m.Nonce == proofNonce {
+		return c.stepLateProof(m.Proof)
+	}
 	a, err := c.answeredBy(m)
 	if err != nil {
 		return err

@@ -203,6 +203,9 @@ func (c *Core) Tick(now juno.Millis) {
 		c.reportHalt(c.epoch.peers...)
 	}
 	c.tickSync()
+	if c.ticks%c.limits.ElectionTicks == 0 {
+		c.askProof()
+	}
 	c.propose()
 }
 

@@ -24,6 +24,7 @@ type syncing struct {
 	needless int
 	tip      juno.Index
 	commit   juno.Index // both at the heartbeat before
+	restsAt  juno.Index // the commit index at the last call of askProof
 	offered  *SnapshotOffer
 	// offeredAt is the tick since which the host has been fetching a state.
 	offeredAt uint64

@@ -667,6 +667,9 @@ func (s *script) expect(d *datadriven.TestData) error {
 		if st.Committed.Index < want {
 			s.world.fault("node %d has committed %d, want %d", n.id, st.Committed.Index, want)
 		}
+		if _, stored := n.disk.Certificate(want); d.HasArg("certified") && !stored {
+			s.world.fault("node %d has no certificate of %d", n.id, want)
+		}
 		if role := arg(d, "role", st.Role.String()); role != st.Role.String() {
 			s.world.fault("node %d is %s, want %s", n.id, st.Role, role)
 		}
