@@ -15,7 +15,10 @@ import (
 // schemas keeps the schema of a ledger for a moment: a client that draws a tree of tables asks for
 // it many times.
 type schemas struct {
-	mu      sync.Mutex
+	// turn has an element while a caller uses byScope or asks the ledger. That can take as long as
+	// an outage, and a mutex would keep the other callers beyond their deadlines.
+	turn    chan struct{}
+	init    sync.Once
 	byScope map[scope.Scope]askedSchema // a limited reader has the tables of its own modules
 	// complete says that the nodes have been seen to have the columns of this release.
 	complete atomic.Bool
@@ -33,8 +36,15 @@ const schemaLasts = time.Second
 func (s *schemas) get(
 	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error),
 ) (juno.Schema, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+	s.init.Do(func() {
+		s.turn, s.byScope = make(chan struct{}, 1), make(map[scope.Scope]askedSchema)
+	})
+	select {
+	case s.turn <- struct{}{}:
+		defer func() { <-s.turn }()
+	case <-ctx.Done():
+		return Languages{}.Schema(), context.Cause(ctx)
+	}
 	if kept := s.byScope[scope.From(ctx)]; time.Since(kept.asked) < schemaLasts {
 		return kept.known, nil
 	}
@@ -63,9 +73,6 @@ func (s *schemas) get(
 		})
 	}
 	schema.Tables = tables
-	if s.byScope == nil {
-		s.byScope = make(map[scope.Scope]askedSchema)
-	}
 	maps.DeleteFunc(s.byScope, func(_ scope.Scope, kept askedSchema) bool {
 		return time.Since(kept.asked) >= schemaLasts
 	})
