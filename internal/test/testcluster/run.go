@@ -1,0 +1,111 @@
+// Package testcluster runs the clusters of tests.
+//
+// Inside [Run], time is virtual and the network is in memory, with delays and partitions. A timeout
+// then costs no real time, and a busy machine causes none. Disks, signatures and the transport's
+// encryption are real. The order of goroutines is not reproducible.
+//
+// Outside Run, the same calls use real time and loopback sockets. That is for tests with other
+// processes, signals, Unix sockets or foreign clients, and for benchmarks.
+//
+// Package servers has the usual kinds of nodes. It is separate so that the tests inside packages
+// embedded and server can import this one.
+package testcluster
+
+import (
+	"errors"
+	"fmt"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"juno/internal/sys/launch"
+	"juno/internal/sys/ports"
+)
+
+// Patience bounds every wait.
+const Patience = launch.Patience
+
+// The pause between two polls grows, since some conditions start a process.
+const pauseMin, pauseMax = 2 * time.Millisecond, 50 * time.Millisecond
+
+var networks sync.Map // *Network, by the name of a test in Run
+
+// Run runs a test in virtual time, in parallel with others. The test can have no subtests; see
+// Subtest. It fails if it leaves a goroutine behind.
+//
+// Time passes only while all goroutines wait for channels, timers or the network. So a loop that
+// waits for a node must use Await or Poll, and a test hangs if a contended mutex is held during
+// such a wait.
+func Run(t *testing.T, test func(*testing.T)) {
+	t.Parallel()
+	// Files have real dates. A clock that ran ahead of them would take the new temporary
+	// directories of other processes for abandoned ones.
+	begin, n := time.Now().AddDate(0, 0, -7), newNetwork()
+	networks.Store(t.Name(), n)
+	defer networks.Delete(t.Name())
+	synctest.Test(t, func(t *testing.T) {
+		<-time.After(time.Until(begin))
+		// Time stops with the test, and some goroutines end only at a timeout.
+		t.Cleanup(func() { <-time.After(time.Minute) })
+		test(t)
+	})
+}
+
+// Subtest is Run in a subtest.
+func Subtest(t *testing.T, name string, test func(*testing.T)) {
+	t.Run(name, func(t *testing.T) { Run(t, test) })
+}
+
+// NetworkOf returns the network of a test in Run, and otherwise nil.
+func NetworkOf(t testing.TB) *Network {
+	found, _ := networks.Load(t.Name())
+	n, _ := found.(*Network)
+	return n
+}
+
+// Address returns the first of count consecutive free addresses, such as "127.0.0.1:10201".
+func Address(t testing.TB, count int) string {
+	t.Helper()
+	if n := NetworkOf(t); n != nil {
+		return n.reserve(count).String()
+	}
+	address, err := ports.Free(count)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return address
+}
+
+// Poll calls check until it returns nil. After Patience it returns the last error.
+func Poll(check func() error) error {
+	end := time.Now().Add(Patience)
+	for pause := pauseMin; ; pause = min(2*pause, pauseMax) {
+		err := check()
+		if err == nil {
+			return nil
+		}
+		if time.Now().After(end) {
+			return fmt.Errorf("after %v: %w", Patience, err)
+		}
+		<-time.After(pause)
+	}
+}
+
+// Until is Poll for a condition.
+func Until(event string, done func() bool) error {
+	return Poll(func() error {
+		if !done() {
+			return errors.New("still waiting for " + event)
+		}
+		return nil
+	})
+}
+
+// Await is Until that ends the test if the event does not come.
+func Await(t testing.TB, event string, done func() bool) {
+	t.Helper()
+	if err := Until(event, done); err != nil {
+		t.Fatal(err)
+	}
+}
