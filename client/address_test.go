@@ -3,12 +3,11 @@ package client_test
 import (
 	"context"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"juno"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -16,24 +15,23 @@ import (
 // the setting brings nodes and clients together again.
 func TestAllAddressesChange(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testAllAddressesChange)
+}
+
+func testAllAddressesChange(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)
 	before := w.client(ctx, "bank")
 	w.pay(ctx, before, 10, juno.Single)
+	w.StopAll()
 	var now []string
-	for i := range w.paths {
-		w.stop(i)
-		now = append(now, fmt.Sprintf("node%d=%s", i+1, freeAddress(t)))
+	for i := range w.Paths {
+		now = append(now, fmt.Sprintf("node%d=%s", i+1, testcluster.Address(t, 1)))
 	}
-	for i, path := range w.paths {
-		line := "addresses = " + strings.Join(now, ", ") + "\n"
-		if err := os.WriteFile(filepath.Join(path, "juno.conf"), []byte(line), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		w.start(i)
-	}
-	for i, s := range w.servers {
+	w.Configure("addresses = " + strings.Join(now, ", "))
+	w.StartAll()
+	for i, s := range w.Nodes {
 		if !strings.HasSuffix(now[i], "="+s.Address()) {
 			t.Errorf("node %d listens at %s, want %s", i+1, s.Address(), now[i])
 		}

@@ -11,6 +11,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/cluster/rpc"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -18,6 +19,10 @@ import (
 // consistency, and once more when nobody writes: no answer may have changed.
 func TestMomentsStay(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testMomentsStay)
+}
+
+func testMomentsStay(t *testing.T) {
 	// Each takes seconds under the race detector on a busy machine. A ledger in one process answers
 	// thousands of them: see the test of this name in embedded.
 	const questions = 30
@@ -93,12 +98,16 @@ func TestMomentsStay(t *testing.T) {
 // say, in every form of the question, and the one that is down is not waited for.
 func TestMomentWithoutANode(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testMomentWithoutANode)
+}
+
+func testMomentWithoutANode(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)
 	bank := w.client(ctx, "bank")
 	w.pay(ctx, bank, 1, juno.Single)
-	w.stop(3)
+	w.Stop(4)
 	for _, text := range []string{
 		"SELECT count(*) FROM accounts AS OF TIMESTAMP '%s'",
 		"SELECT index_at('%s')",

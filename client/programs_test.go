@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -16,6 +17,10 @@ import (
 // or asked for later.
 func TestPrograms(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testPrograms)
+}
+
+func testPrograms(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)
@@ -78,6 +83,10 @@ var programsFlag = flag.Int("programs", 100, "TestWorstPrograms: how many, up to
 // computes, the leader stays.
 func TestWorstPrograms(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testWorstPrograms)
+}
+
+func testWorstPrograms(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 3*patience)
 	defer cancel()
 	w := newTown(t, 4)

@@ -11,6 +11,7 @@ import (
 	"juno/client"
 	"juno/datadir"
 	"juno/internal/query"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/verify"
 )
@@ -19,6 +20,10 @@ import (
 // node.
 func TestQueryReceipts(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testQueryReceipts)
+}
+
+func testQueryReceipts(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)
@@ -28,13 +33,13 @@ func TestQueryReceipts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dir, err := datadir.Open(w.paths[2])
+	dir, err := datadir.Open(w.Paths[2])
 	if err != nil {
 		t.Fatal(err)
 	}
 	w.rotate(ctx, c, 2, dir)
 	w.pay(ctx, c, 2, juno.Batch)
-	w.stop(3)
+	w.Stop(4)
 
 	const count = "SELECT count(*) FROM transfers WHERE amount > ?"
 	for at, want := range map[juno.Index]int64{0: 5, before.Index: 3} {
@@ -87,7 +92,7 @@ func TestQueryReceipts(t *testing.T) {
 	if !strings.Contains(fmt.Sprint(err), "unknown dialect") {
 		t.Errorf("Query ignores the dialect: %v", err)
 	}
-	_, err = w.servers[0].Ledger.QueryReceipt(ctx, juno.Query{Text: "SELECT 1"})
+	_, err = w.Nodes[0].Ledger.QueryReceipt(ctx, juno.Query{Text: "SELECT 1"})
 	if !strings.Contains(fmt.Sprint(err), "one node of a cluster cannot prove") {
 		t.Errorf("one node: %v", err)
 	}

@@ -9,6 +9,7 @@ import (
 	"juno/client"
 	"juno/cluster/rpc"
 	"juno/internal/query"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -16,6 +17,10 @@ import (
 // the statement, its arguments and the command are each as long as they may be.
 func TestQuorumReadsPendingWrites(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testQuorumReadsPendingWrites)
+}
+
+func testQuorumReadsPendingWrites(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)

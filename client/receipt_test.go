@@ -6,6 +6,8 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
 	"juno/server"
 	"juno/verify"
@@ -30,40 +32,43 @@ func firstOf(ctx context.Context, t *testing.T, s *server.Server) juno.Index {
 // changed its members and been restarted since: all that is still held is proven, with its result.
 func TestReceiptsOfOldEntries(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testReceiptsOfOldEntries)
+}
+
+func testReceiptsOfOldEntries(t *testing.T) {
 	const checkpointEvery = 100
-	t.Setenv("JUNO_LOG_KEPT", "certified")
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	w := newTownWith(t, 4, checkpointEvery, server.Options{SegmentBytes: 16 << 10})
+	ledger := townLedger()
+	ledger.CheckpointEvery = checkpointEvery
+	w := &town{servers.New(t, testcluster.Create(t, 4, ledger), servers.Segments(16<<10)), t}
+	w.Configure("log_kept = certified")
+	w.StartAll()
 	c := w.client(ctx, "bank")
 	for range 4 {
 		w.pay(ctx, c, 10, juno.Single)
 		w.pay(ctx, c, 300, juno.Batch)
 	}
-	dir, err := datadir.Open(w.paths[2])
+	dir, err := datadir.Open(w.Paths[2])
 	if err != nil {
 		t.Fatal(err)
 	}
 	w.rotate(ctx, c, 2, dir)
 	w.pay(ctx, c, 5, juno.Single)
-	for i := range w.servers {
-		w.stop(i)
-	}
-	for i := range w.servers {
-		w.start(i)
-	}
+	w.StopAll()
+	w.StartAll()
 	w.pay(ctx, c, 5, juno.Single)
 
 	// A node drops entries some time after the others have. Each is paid until it has.
 	first := juno.Index(0)
-	for _, s := range w.servers {
+	for _, s := range w.Nodes {
 		for firstOf(ctx, t, s) == 1 {
 			w.pay(ctx, c, checkpointEvery/4, juno.Single)
 		}
 		first = max(first, firstOf(ctx, t, s))
 	}
 	first += checkpointEvery // another snapshot may drop so many
-	last := w.servers[0].Ledger.Head().Index
+	last := w.Nodes[0].Ledger.Head().Index
 	if _, err := c.Receipt(ctx, 1); err == nil {
 		t.Error("a receipt of entry 1, which all nodes have dropped")
 	}

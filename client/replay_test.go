@@ -6,11 +6,16 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
 func TestRepeatedReferenceReturnsFirstOutcome(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testRepeatedReferenceReturnsFirstOutcome)
+}
+
+func testRepeatedReferenceReturnsFirstOutcome(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)
@@ -31,7 +36,7 @@ func TestRepeatedReferenceReturnsFirstOutcome(t *testing.T) {
 		t.Errorf("got %+v, and when asked again %+v; want %+v", outcomes[1], asked[0], want)
 	}
 
-	dir, err := datadir.Open(w.paths[0])
+	dir, err := datadir.Open(w.Paths[0])
 	if err != nil {
 		t.Fatal(err)
 	}

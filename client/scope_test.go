@@ -13,8 +13,9 @@ import (
 	"juno/client"
 	"juno/datadir"
 	"juno/internal/access/scope"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
-	"juno/server"
 	"juno/verify"
 )
 
@@ -56,11 +57,14 @@ func wantForbidden[T any](t *testing.T, what string) func(T, error) {
 
 func TestLimitedClientOfFourNodes(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testLimitedClientOfFourNodes)
+}
+
+func testLimitedClientOfFourNodes(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	home := filepath.Join(t.TempDir(), "home")
-	w := foundTown(t, 4, server.Options{},
-		datadir.Options{Clients: []string{"bank", "bob"}, Home: home})
+	w := servers.Start(t, 4, datadir.Options{Clients: []string{"bank", "bob"}, Home: home})
 	connect := func(name string) *client.Client {
 		c, err := client.Connect(ctx, home, client.Options{Name: name})
 		if err != nil {
@@ -76,7 +80,7 @@ func TestLimitedClientOfFourNodes(t *testing.T) {
 		t.Errorf("before the limit: %s", got)
 	}
 	limited := applied(ctx, t, bank, `SetScope "bob" "bob"`).Index
-	for _, s := range w.servers {
+	for _, s := range w.Nodes {
 		if err := s.Ledger.AwaitExecuted(ctx, limited); err != nil {
 			t.Fatal(err)
 		}

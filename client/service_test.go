@@ -12,8 +12,9 @@ import (
 	"juno/client"
 	"juno/client/api"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
-	"juno/server"
 )
 
 // serviceClient is the client of a cluster, or an embedded one.
@@ -32,9 +33,9 @@ type serviceClient interface {
 // eachServiceClient runs a test as bank, which owns the account card. alice owns the account shop.
 func eachServiceClient(t *testing.T, test func(*testing.T, serviceClient, juno.PrivateKey)) {
 	for _, kind := range []string{"cluster", "embedded"} {
-		t.Run(kind, func(t *testing.T) {
+		testcluster.Subtest(t, kind, func(t *testing.T) {
 			names := datadir.Options{Clients: []string{"bank", "alice"}}
-			w := foundTown(t, 1, server.Options{}, names)
+			w := &town{servers.Start(t, 1, names), t}
 			var c serviceClient = w.client(t.Context(), "bank")
 			wantRefusal(t, "")(c.ApplyAll(t.Context(), []api.Command{
 				api.Text("CreateCurrency USD 2"),
@@ -42,9 +43,9 @@ func eachServiceClient(t *testing.T, test func(*testing.T, serviceClient, juno.P
 				api.SetAccount("card", juno.AccountSettings{Floor: juno.AccountLimit{None: true}}),
 				api.Call("Open ? owner 'alice'", juno.TextValue("shop")),
 			}))
-			alice, err := w.servers[0].Ledger.Directory().ClientKey("alice")
+			alice, err := w.Nodes[0].Ledger.Directory().ClientKey("alice")
 			if err == nil && kind == "embedded" {
-				c, err = w.servers[0].Ledger.Client("bank")
+				c, err = w.Nodes[0].Ledger.Client("bank")
 			}
 			if err != nil {
 				t.Fatal(err)
@@ -153,7 +154,9 @@ func TestServiceLists(t *testing.T) {
 	})
 }
 
-func TestNamedRows(t *testing.T) {
+func TestNamedRows(t *testing.T) { testcluster.Run(t, testNamedRows) }
+
+func testNamedRows(t *testing.T) {
 	c := newTown(t, 1).client(t.Context(), "bank")
 	for text, valid := range map[string]bool{
 		"SELECT 1 AS a, 2 AS b": true, "SELECT 1 AS b, 2 AS b": false, "SELECT b": false,

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -29,7 +30,7 @@ func (w *town) stranger(ctx context.Context) *client.Client {
 		w.t.Fatal(err)
 	}
 	for _, name := range []string{"genesis", "keys/bank.key"} {
-		b, err := os.ReadFile(filepath.Join(w.paths[0], name))
+		b, err := os.ReadFile(filepath.Join(w.Paths[0], name))
 		if err == nil {
 			err = os.WriteFile(filepath.Join(path, name), b, 0o600)
 		}
@@ -50,10 +51,14 @@ func (w *town) stranger(ctx context.Context) *client.Client {
 // inside a node. Every call pays once, and can be repeated by its number from a new program.
 func TestSharedKey(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testSharedKey)
+}
+
+func testSharedKey(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience/4)
 	defer cancel()
 	w := newTown(t, 4)
-	inside, err := w.servers[0].Ledger.Client("bank")
+	inside, err := w.Nodes[0].Ledger.Client("bank")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -110,7 +115,9 @@ func TestSharedKey(t *testing.T) {
 }
 
 // Another program uses a number far ahead, between two calls of this one.
-func TestNumberTooOld(t *testing.T) {
+func TestNumberTooOld(t *testing.T) { testcluster.Run(t, testNumberTooOld) }
+
+func testNumberTooOld(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 1)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -13,91 +12,32 @@ import (
 	"juno/client"
 	"juno/cluster"
 	"juno/datadir"
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
-	"juno/server"
 )
 
 // patience bounds these tests; nothing here takes so long unless it is broken.
 const patience = 4 * time.Minute
 
-// freeAddress returns an address that nobody listens on.
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	address, err := ports.Free(1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return address
-}
-
-// town is a cluster of real nodes in this process, over real sockets.
+// town is a cluster with the operations that the tests of clients share.
 type town struct {
-	t       *testing.T
-	paths   []string
-	servers []*server.Server
-	options server.Options
+	*servers.Cluster
+	t *testing.T
 }
 
-func newTown(t *testing.T, n int) *town {
-	t.Helper()
-	return newTownWith(t, n, 0, server.Options{})
-}
-
-// newTownWith returns one with snapshots after so many entries; 0 stands for the usual number.
-func newTownWith(t *testing.T, n int, checkpointEvery uint64, o server.Options) *town {
-	t.Helper()
-	return foundTown(t, n, o, datadir.Options{
+// townLedger returns the options of a town's ledger.
+func townLedger() datadir.Options {
+	return datadir.Options{
 		Clients: []string{"bank", "alice"}, Open: true, Admins: []string{"admin"},
-		CheckpointEvery: checkpointEvery,
-	})
+	}
 }
 
-func foundTown(t *testing.T, n int, o server.Options, ledger datadir.Options) *town {
-	t.Helper()
-	w := &town{t: t, servers: make([]*server.Server, n), options: o}
-	root := t.TempDir()
-	var places []datadir.Place
-	for i := range n {
-		path := filepath.Join(root, fmt.Sprintf("node%d", i+1))
-		w.paths = append(w.paths, path)
-		places = append(places, datadir.Place{Path: path, Address: freeAddress(t)})
-	}
-	if _, err := datadir.CreateCluster(places, ledger); err != nil {
-		t.Fatal(err)
-	}
-	for i := range n {
-		w.start(i)
-	}
-	t.Cleanup(func() {
-		for i := range w.servers {
-			w.stop(i)
-		}
-	})
-	return w
-}
-
-func (w *town) start(i int) {
-	w.t.Helper()
-	s, err := server.Open(w.paths[i], w.options)
-	if err != nil {
-		w.t.Fatalf("start node %d: %v", i+1, err)
-	}
-	w.servers[i] = s
-}
-
-func (w *town) stop(i int) {
-	if s := w.servers[i]; s != nil {
-		w.servers[i] = nil
-		if err := s.Close(); err != nil {
-			w.t.Errorf("stop node %d: %v", i+1, err)
-		}
-	}
-}
+func newTown(t *testing.T, n int) *town { return &town{servers.Start(t, n, townLedger()), t} }
 
 func (w *town) client(ctx context.Context, name string) *client.Client {
 	w.t.Helper()
-	c, err := client.Connect(ctx, w.paths[0], client.Options{Name: name})
+	c, err := client.Connect(ctx, w.Paths[0], client.Options{Name: name})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -143,7 +83,7 @@ func (w *town) balance(ctx context.Context, c *client.Client, account string) st
 
 func TestTown(t *testing.T) {
 	for _, n := range []int{1, 4} {
-		t.Run(fmt.Sprint(n), func(t *testing.T) {
+		testcluster.Subtest(t, fmt.Sprint(n), func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), patience)
 			defer cancel()
 			w := newTown(t, n)
@@ -156,9 +96,9 @@ func TestTown(t *testing.T) {
 			if n == 1 {
 				return
 			}
-			w.stop(0) // the first leader
+			w.Stop(1) // the first leader
 			w.pay(ctx, c, 10, juno.Single)
-			w.start(0)
+			w.Start(1)
 			w.pay(ctx, c, 10, juno.Batch)
 			if got, want := w.balance(ctx, c, "001"), "3030"; got != want {
 				t.Errorf("balance of 001: %s, want %s", got, want)
@@ -200,13 +140,17 @@ func (w *town) own(ctx context.Context, c *client.Client) {
 // from the membership on that names it.
 func TestNodeKeyIsRotated(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testNodeKeyIsRotated)
+}
+
+func testNodeKeyIsRotated(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)
 	c := w.client(ctx, "bank")
 	w.pay(ctx, c, 10, juno.Single)
 	const i = 2
-	dir, err := datadir.Open(w.paths[i])
+	dir, err := datadir.Open(w.Paths[i])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -215,13 +159,13 @@ func TestNodeKeyIsRotated(t *testing.T) {
 		t.Fatal(err)
 	}
 	next := w.rotate(ctx, c, i, dir)
-	w.stop(0) // now it has to vote
+	w.Stop(1) // now it has to vote
 	w.pay(ctx, c, 10, juno.Single)
-	w.stop(i)
+	w.Stop(i + 1)
 	if now, err := dir.NodePublic(); err != nil || now != next || now == before {
 		t.Errorf("the directory's key: %s, %v, want %s", now, err, next)
 	}
-	w.start(i)
+	w.Start(i + 1)
 	w.pay(ctx, c, 10, juno.Single)
 }
 
@@ -239,7 +183,7 @@ func (w *town) rotate(
 		w.t.Errorf("drawn again: %s, %v, want %s", again, err, m.Public)
 	}
 	w.change(ctx, c, juno.ReplaceMember(m), dir.PossessNext)
-	if err := w.servers[i].Ledger.Watch(ctx, func(s *cluster.Status) bool {
+	if err := w.Nodes[i].Ledger.Watch(ctx, func(s *cluster.Status) bool {
 		return s.Term.Epoch() == 1 && !s.Observing
 	}); err != nil {
 		w.t.Fatalf("the node does not vote with its new key: %v", err)
@@ -253,7 +197,7 @@ func (w *town) change(
 	possess func(*juno.ConfigChange) error,
 ) {
 	w.t.Helper()
-	change, err := w.servers[1].Ledger.Draft(do)
+	change, err := w.Nodes[1].Ledger.Draft(do)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -264,7 +208,7 @@ func (w *town) change(
 	if err := c.Admin(ctx, juno.KindConfig, change.Payload()); err != nil {
 		w.t.Fatal(err)
 	}
-	if err := w.servers[1].Ledger.Watch(ctx, func(s *cluster.Status) bool {
+	if err := w.Nodes[1].Ledger.Watch(ctx, func(s *cluster.Status) bool {
 		return s.Config.Epoch == change.Next.Epoch
 	}); err != nil {
 		w.t.Fatal(err)
@@ -274,6 +218,10 @@ func (w *town) change(
 // TestHaltedLedgerRefuses wants a command that comes while the ledger is halted to end at once.
 func TestHaltedLedgerRefuses(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testHaltedLedgerRefuses)
+}
+
+func testHaltedLedgerRefuses(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)
@@ -298,8 +246,8 @@ func TestHaltedLedgerRefuses(t *testing.T) {
 		t.Errorf("balance of 001: %s, want %s", got, want)
 	}
 	// Half of the nodes are down. Those that are left obey, and the administrator is told how many.
-	w.stop(2)
-	w.stop(3)
+	w.Stop(3)
+	w.Stop(4)
 	halt := &juno.ModeChange{Halted: true, Nonce: 3}
 	halt.Approve(w.adminKey(), c.Cluster())
 	voters, err := 0, error(nil)
@@ -321,7 +269,7 @@ func (w *town) mode(ctx context.Context, c *client.Client, change *juno.ModeChan
 	if err := c.Admin(ctx, juno.KindMode, change.Payload()); err != nil {
 		w.t.Fatal(err)
 	}
-	for _, s := range w.servers {
+	for _, s := range w.Nodes {
 		if err := s.Ledger.Watch(ctx, func(s *cluster.Status) bool {
 			return s.Halted == change.Halted
 		}); err != nil {
@@ -332,7 +280,7 @@ func (w *town) mode(ctx context.Context, c *client.Client, change *juno.ModeChan
 
 func (w *town) adminKey() juno.PrivateKey {
 	w.t.Helper()
-	dir, err := datadir.Open(w.paths[0])
+	dir, err := datadir.Open(w.Paths[0])
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -347,12 +295,16 @@ func (w *town) adminKey() juno.PrivateKey {
 // is sent again, and a refusal by a quorum is believed.
 func TestCarry(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testCarry)
+}
+
+func testCarry(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	w := newTown(t, 4)
 	c := w.client(ctx, "bank")
 	w.pay(ctx, c, 1, juno.Single)
-	dir, err := datadir.Open(w.paths[0])
+	dir, err := datadir.Open(w.Paths[0])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -370,7 +322,7 @@ func TestCarry(t *testing.T) {
 	if err != nil || first.Result.Status != juno.StatusOK || first.Request != 1 {
 		t.Fatalf("carried: %+v, %v", first, err)
 	}
-	w.stop(0) // the leader
+	w.Stop(1) // the leader
 	again, err := c.Carry(ctx, payment)
 	if err != nil || again.Index != first.Index {
 		t.Errorf("carried again: %+v, %v, want entry %d", again, err, first.Index)
@@ -394,7 +346,7 @@ func TestCarry(t *testing.T) {
 	if all := c.Evidence(); len(all) > 0 {
 		t.Errorf("honest nodes are accused: %v", all[0])
 	}
-	w.stop(1) // no quorum is left
+	w.Stop(2) // no quorum is left
 	short, done := context.WithTimeout(ctx, 3*time.Second)
 	defer done()
 	_, err = c.Carry(short, signed(3, "transfer(000->001, 1%1)"))

@@ -12,6 +12,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/vfs"
@@ -122,7 +123,9 @@ func TestNoArchiveYet(t *testing.T) {
 func TestLogIsArchivedBeforeItIsReplaced(t *testing.T) {
 	testenv.Slow(t)
 	for _, archived := range []bool{false, true} {
-		t.Run(fmt.Sprint(archived), func(t *testing.T) { testReplacedLog(t, archived) })
+		testcluster.Subtest(t, fmt.Sprint(archived), func(t *testing.T) {
+			testReplacedLog(t, archived)
+		})
 	}
 }
 
@@ -145,7 +148,7 @@ func archivedIn(vault string) func(string) (string, bool) {
 }
 
 func testReplacedLog(t *testing.T, archived bool) {
-	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits(), drops: true}
+	w := &town{t: t, limits: consensus.DefaultLimits(), drops: true}
 	w.limits.CacheEntriesMax = 16
 	w.build(4, datadir.Options{CheckpointEvery: 100})
 	w.submit(1, 100, juno.Single)
@@ -154,13 +157,13 @@ func testReplacedLog(t *testing.T, archived bool) {
 		certified, err := l.Certified(w.context())
 		return err == nil && certified >= 100
 	})
-	last := w.nodes[sleeper-1].log.wal().LastIndex()
-	w.close(sleeper)
+	last := w.Nodes[sleeper-1].log.wal().LastIndex()
+	w.Stop(sleeper)
 	for range 10 {
 		w.submit(2, 200, juno.Single)
 	}
 	w.dropped(last + 1)
-	path, vault := w.places[sleeper-1].Path, t.TempDir()
+	path, vault := w.Paths[sleeper-1], t.TempDir()
 	if archived {
 		archiveInDirectory(t, openReader(t, path), vault)
 	}
@@ -171,7 +174,7 @@ func testReplacedLog(t *testing.T, archived bool) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.nodes[sleeper-1] = l
+	w.Nodes[sleeper-1] = l
 	w.await(sleeper, "a fetched state", func(s *cluster.Status) bool {
 		return s.Applied.Index >= 2000
 	})

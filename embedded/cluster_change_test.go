@@ -10,6 +10,7 @@ import (
 	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/internal/recovery/salvage"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/verify/files"
@@ -18,7 +19,7 @@ import (
 // admins returns the keys of all administrators, which are kept with the first node.
 func (w *town) admins() []juno.PrivateKey {
 	w.t.Helper()
-	dir, err := datadir.Open(w.places[0].Path)
+	dir, err := datadir.Open(w.Paths[0])
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -52,7 +53,7 @@ func (w *town) changeAs(
 	possess func(*juno.ConfigChange) error,
 ) {
 	w.t.Helper()
-	l := w.nodes[through-1]
+	l := w.Nodes[through-1]
 	c, err := l.Draft(draft)
 	if err != nil {
 		w.t.Fatal(err)
@@ -69,7 +70,7 @@ func (w *town) changeAs(
 	if err != nil || o.Result.Status != juno.StatusOK {
 		w.t.Fatalf("change the membership: %+v, %v", o, err)
 	}
-	for i, l := range w.nodes {
+	for i, l := range w.Nodes {
 		if _, _, member := c.Next.Member(juno.NodeID(i + 1)); l != nil && member {
 			w.await(juno.NodeID(i+1), "the epoch", func(s *cluster.Status) bool {
 				return s.Config.Epoch >= c.Next.Epoch
@@ -81,14 +82,13 @@ func (w *town) changeAs(
 // add makes the directory of another node, and opens it.
 func (w *town) add() (juno.NodeID, *datadir.Directory) {
 	w.t.Helper()
-	id := juno.NodeID(len(w.places) + 1)
+	id := juno.NodeID(len(w.Paths) + 1)
 	path := filepath.Join(w.t.TempDir(), fmt.Sprint(id))
-	dir, err := datadir.PrepareNode(path, w.nodes[0].dir.Genesis, id)
+	dir, err := datadir.PrepareNode(path, w.Nodes[0].dir.Genesis, id)
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	w.places = append(w.places, datadir.Place{Path: path})
-	w.nodes, w.client = append(w.nodes, nil), append(w.client, nil)
+	w.Add(path)
 	return id, dir
 }
 
@@ -99,48 +99,48 @@ func votes(s *cluster.Status) bool {
 
 func TestMembersComeAndGo(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testMembersComeAndGo)
+}
+
+func testMembersComeAndGo(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{Admins: []string{"ann", "bob", "cid"}})
 	w.submit(1, 50, juno.Single)
 	id, dir := w.add()
-	w.openWithout(id)
+	w.Start(id)
 	public, err := dir.NodePublic()
 	if err != nil {
 		t.Fatal(err)
 	}
 	w.change(2, juno.AddObserver(juno.Member{ID: id, Public: public}), dir.Possess)
 	w.await(id, "its role", func(s *cluster.Status) bool { return s.Role == consensus.Observer })
-	w.settle()
+	w.Settle()
 	w.change(3, juno.Promote(id), nil)
 	w.await(id, "its vote", votes)
 	w.submit(2, 50, juno.Single)
-	w.settle()
+	w.Settle()
 	// Five voters decide without one of the old ones, which goes for good.
-	w.close(1)
+	w.Stop(1)
 	w.change(2, juno.RemoveMember(1), nil)
 	w.submit(4, 50, juno.Batch)
-	w.settle()
-	for i, l := range w.nodes {
-		if l != nil {
-			w.close(juno.NodeID(i + 1))
-		}
-	}
-	for i := 1; i < len(w.nodes); i++ {
-		if w.client[i] != nil {
-			w.open(juno.NodeID(i + 1))
-		} else {
-			w.openWithout(juno.NodeID(i + 1))
-		}
+	w.Settle()
+	w.StopAll()
+	for other := juno.NodeID(2); other <= id; other++ {
+		w.Start(other)
 	}
 	w.submit(2, 50, juno.Single)
-	w.settle()
+	w.Settle()
 }
 
 func TestNodeKeyIsRotated(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testNodeKeyIsRotated)
+}
+
+func testNodeKeyIsRotated(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{Admins: []string{"ann"}, CheckpointEvery: 40})
 	w.submit(1, 20, juno.Single)
 	const id = 2
-	l := w.nodes[id-1]
+	l := w.Nodes[id-1]
 	public, err := l.DrawNodeKey()
 	if err != nil {
 		t.Fatal(err)
@@ -153,18 +153,18 @@ func TestNodeKeyIsRotated(t *testing.T) {
 	w.lines.Isolate(4)
 	w.submit(id, 20, juno.Single)
 	w.lines.Heal()
-	w.settle()
-	w.close(id)
-	w.open(id)
+	w.Settle()
+	w.Stop(id)
+	w.Start(id)
 	w.submit(id, 20, juno.Single)
-	w.settle()
-	if _, err := w.nodes[id-1].Receipt(w.context(), 10); err != nil {
+	w.Settle()
+	if _, err := w.Nodes[id-1].Receipt(w.context(), 10); err != nil {
 		t.Errorf("receipt: %v", err)
 	}
-	wantKeysWithoutHistory(t, w.nodes[0])
-	for i := range w.nodes {
-		w.close(juno.NodeID(i + 1))
-		v, err := files.Directory(w.context(), w.places[i].Path, files.Options{})
+	wantKeysWithoutHistory(t, w.Nodes[0])
+	for i := range w.Nodes {
+		w.Stop(juno.NodeID(i + 1))
+		v, err := files.Directory(w.context(), w.Paths[i], files.Options{})
 		if err != nil || !v.Verified() {
 			t.Errorf("verify node%d: %v, %+v", i+1, err, v)
 		}
@@ -194,27 +194,35 @@ func wantKeysWithoutHistory(t *testing.T, l *Ledger) {
 
 func TestLostDiskIsReplaced(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testLostDiskIsReplaced)
+}
+
+func testLostDiskIsReplaced(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{Admins: []string{"ann"}})
 	w.submit(1, 50, juno.Single)
 	const id = 3
-	w.close(id)
+	w.Stop(id)
 	w.replaceDisk(id)
 	w.lines.Isolate(4) // now it has to vote
 	w.submit(2, 20, juno.Single)
 	w.lines.Heal()
-	w.settle()
+	w.Settle()
 }
 
 // Where the others have dropped the log a new disk begins with the state that they have signed.
 func TestLostDiskIsReplacedByState(t *testing.T) {
 	testenv.Slow(t)
-	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits(), drops: true}
+	testcluster.Run(t, testLostDiskIsReplacedByState)
+}
+
+func testLostDiskIsReplacedByState(t *testing.T) {
+	w := &town{t: t, limits: consensus.DefaultLimits(), drops: true}
 	w.limits.CacheEntriesMax = 16
 	w.build(4, datadir.Options{Admins: []string{"ann"}, CheckpointEvery: 100})
 	w.change(1, juno.Demote(4), nil)
 	w.change(1, juno.Promote(4), nil)
 	const id = 3
-	w.close(id)
+	w.Stop(id)
 	for range 10 {
 		w.submit(2, 200, juno.Single)
 	}
@@ -223,16 +231,16 @@ func TestLostDiskIsReplacedByState(t *testing.T) {
 	w.lines.Isolate(4)
 	w.submit(2, 20, juno.Single)
 	w.lines.Heal()
-	w.settle()
-	if first := w.nodes[id-1].log.First(); first < 100 {
+	w.Settle()
+	if first := w.Nodes[id-1].log.First(); first < 100 {
 		t.Errorf("the log of node%d begins at %d: nothing was fetched", id, first)
 	}
-	w.close(id)
-	w.openWithout(id)
-	w.settle()
-	w.close(id)
+	w.Stop(id)
+	w.Start(id)
+	w.Settle()
+	w.Stop(id)
 	// The snapshot is older than the membership that names its signer.
-	for _, path := range []string{w.places[id-1].Path, w.restoreDirectory(id)} {
+	for _, path := range []string{w.Paths[id-1], w.restoreDirectory(id)} {
 		v, err := files.Directory(w.context(), path, files.Options{})
 		if err != nil || !v.Verified() {
 			t.Errorf("verify %s: %v, %+v", path, err, v)
@@ -244,7 +252,7 @@ func TestLostDiskIsReplacedByState(t *testing.T) {
 func (w *town) restoreDirectory(id juno.NodeID) string {
 	w.t.Helper()
 	ctx, path := w.context(), filepath.Join(w.t.TempDir(), "copy")
-	source, err := salvage.Open(ctx, w.places[id-1].Path, w.nodes[0].cluster, func(string) {})
+	source, err := salvage.Open(ctx, w.Paths[id-1], w.Nodes[0].cluster, func(string) {})
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -264,21 +272,21 @@ func (w *town) restoreDirectory(id juno.NodeID) string {
 func (w *town) replaceDisk(id juno.NodeID) {
 	w.t.Helper()
 	path := filepath.Join(w.t.TempDir(), "new")
-	dir, err := datadir.PrepareNode(path, w.nodes[0].dir.Genesis, id)
+	dir, err := datadir.PrepareNode(path, w.Nodes[0].dir.Genesis, id)
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	w.places[id-1].Path, w.client[id-1] = path, nil
-	w.openWithout(id)
+	w.Paths[id-1] = path
+	w.Start(id)
 	w.await(id, "its silence", func(s *cluster.Status) bool {
 		return s.Observing && s.Role == consensus.Observer
 	})
-	m, _, _ := w.nodes[0].Membership().Member(id)
+	m, _, _ := w.Nodes[0].Membership().Member(id)
 	if m.Public, err = dir.NodePublic(); err != nil {
 		w.t.Fatal(err)
 	}
 	// A state that it fetches already now is its own snapshot.
-	if ring, err := w.nodes[id-1].nodeKeys(); err != nil {
+	if ring, err := w.Nodes[id-1].nodeKeys(); err != nil {
 		w.t.Error(err)
 	} else if _, known := ring.Lookup(m.Public.ID()); !known {
 		w.t.Errorf("node%d would not believe a snapshot that it has signed itself", id)
@@ -287,69 +295,73 @@ func (w *town) replaceDisk(id juno.NodeID) {
 	w.await(id, "its vote", votes)
 }
 
-func TestHaltAndResume(t *testing.T) {
+func TestHaltAndResume(t *testing.T) { testcluster.Run(t, testHaltAndResume) }
+
+func testHaltAndResume(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{Admins: []string{"ann", "bob"}})
 	w.submit(1, 20, juno.Single)
 	halt := &juno.ModeChange{Halted: true, Nonce: 1, Reason: "test"}
 	for _, key := range w.admins() {
-		halt.Approve(key, w.nodes[0].cluster)
+		halt.Approve(key, w.Nodes[0].cluster)
 	}
-	if err := w.nodes[1].Admin(juno.KindMode, halt.Payload()); err != nil {
+	if err := w.Nodes[1].Admin(juno.KindMode, halt.Payload()); err != nil {
 		t.Fatal(err)
 	}
-	for i := range w.nodes {
+	for i := range w.Nodes {
 		w.await(juno.NodeID(i+1), "the halt", func(s *cluster.Status) bool { return s.Halted })
 	}
 	// It is handed to every node, and they pass it on: whichever comes second is no failure.
-	if err := w.nodes[2].Admin(juno.KindMode, halt.Payload()); err != nil {
+	if err := w.Nodes[2].Admin(juno.KindMode, halt.Payload()); err != nil {
 		t.Errorf("the same halt at a node that has heard of it: %v", err)
 	}
-	outcomes, err := w.client[0].Submit(w.context(), []string{"transfer(a->b, 1%1)"}, juno.Single,
+	outcomes, err := w.client(1).Submit(w.context(), []string{"transfer(a->b, 1%1)"}, juno.Single,
 		nil)
 	if err != nil || outcomes[0].Err == nil {
 		t.Fatalf("a command while halted: %+v, %v", outcomes, err)
 	}
 	resume := &juno.ModeChange{Nonce: 2}
 	for _, key := range w.admins() {
-		resume.Approve(key, w.nodes[0].cluster)
+		resume.Approve(key, w.Nodes[0].cluster)
 	}
-	if _, err := w.nodes[2].Propose(w.context(), juno.EntryMode, resume.Payload()); err != nil {
+	if _, err := w.Nodes[2].Propose(w.context(), juno.EntryMode, resume.Payload()); err != nil {
 		t.Fatal(err)
 	}
-	for i := range w.nodes {
+	for i := range w.Nodes {
 		w.await(juno.NodeID(i+1), "the resume", func(s *cluster.Status) bool { return !s.Halted })
 	}
 	w.submit(1, 20, juno.Single)
-	w.settle()
-	pos, high, err := w.nodes[1].Standing(w.context())
+	w.Settle()
+	pos, high, err := w.Nodes[1].Standing(w.context())
 	if err != nil || high == nil || pos.Index < 20 {
 		t.Errorf("standing: %s, %v, %v, want a certificate", pos, high, err)
 	}
-	if proof, err := w.nodes[1].Proof(w.context(), 10); err != nil || proof == nil ||
+	if proof, err := w.Nodes[1].Proof(w.context(), 10); err != nil || proof == nil ||
 		proof.Pos.Index < 10 {
 		t.Errorf("proof of entry 10: %v, %v", proof, err)
 	}
 }
 
-func TestRevolution(t *testing.T) {
-	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
+func TestRevolution(t *testing.T) { testcluster.Run(t, testRevolution) }
+
+func testRevolution(t *testing.T) {
+	w := &town{t: t, limits: consensus.DefaultLimits()}
 	w.limits.Revolution = true
 	w.build(4, datadir.Options{Admins: []string{"ann"}})
 	w.submit(1, 20, juno.Single)
-	for i := range w.nodes { // one that asks what it has signed takes no revolution yet
+	for i := range w.Nodes { // one that asks what it has signed takes no revolution yet
 		w.await(juno.NodeID(i+1), "what it has signed", func(s *cluster.Status) bool {
 			return !s.Recalling && s.TermKnown
 		})
 	}
-	s := w.nodes[0].Status()
+	s := w.Nodes[0].Status()
 	r := &consensus.Revolution{Term: s.Term, Leader: s.Leader}
 	key := w.admins()[0]
-	e := juno.Seal(key, w.nodes[0].cluster, juno.KindRevolution, r.Body())
+	e := juno.Seal(key, w.Nodes[0].cluster, juno.KindRevolution, r.Body())
 	r.Approvals = []juno.Approval{{Key: e.Key, Signature: e.Signature}}
 	// It is handed to every node, as clients do. They pass it on, and refuse it once they have
 	// obeyed.
 	taken := 0
-	for _, n := range w.nodes {
+	for _, n := range w.Nodes {
 		if err := n.Admin(juno.KindRevolution, consensus.Encode(r)); err == nil {
 			taken++
 		} else {
@@ -363,5 +375,5 @@ func TestRevolution(t *testing.T) {
 		return s.TermKnown && s.Leader != r.Leader
 	})
 	w.submit(1, 20, juno.Single)
-	w.settle()
+	w.Settle()
 }

@@ -7,18 +7,23 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
 func TestAMemberPaysWithoutALinkToTheLeader(t *testing.T) {
+	testcluster.Run(t, testAMemberPaysWithoutALinkToTheLeader)
+}
+
+func testAMemberPaysWithoutALinkToTheLeader(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
 	w.submit(1, 1, juno.Single)
-	w.settle()
+	w.Settle()
 	leader := w.leader()
 	w.lines.Cut(leader, leader%4+1)
 	w.submit(leader%4+1, 1, juno.Single)
 	w.submit(leader%4+1, 100, juno.Batch)
-	w.settle()
+	w.Settle()
 }
 
 // censored is a transport on which no forwarded command reaches node 1.
@@ -31,9 +36,13 @@ func (c censored) Send(to juno.NodeID, lane cluster.Lane, frame []byte) bool {
 // One complaint deposes nobody, so the member's node must make other voters wait for its command.
 func TestALeaderCannotCensorAMembersNode(t *testing.T) {
 	testenv.Slow(t)
-	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
+	testcluster.Run(t, testALeaderCannotCensorAMembersNode)
+}
+
+func testALeaderCannotCensorAMembersNode(t *testing.T) {
+	w := &town{t: t, limits: consensus.DefaultLimits()}
 	w.limits.ComplainTicks = 100
-	w.tune = func(o *Options) {
+	w.tune = func(_ juno.NodeID, o *Options) {
 		o.Transport = func(config cluster.TransportConfig) (cluster.Transport, error) {
 			port, err := w.lines.Connect(config)
 			return censored{port}, err
@@ -41,5 +50,5 @@ func TestALeaderCannotCensorAMembersNode(t *testing.T) {
 	}
 	w.build(4, datadir.Options{})
 	w.submit(3, 1, juno.Single)
-	w.settle()
+	w.Settle()
 }

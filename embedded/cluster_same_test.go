@@ -12,6 +12,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -19,18 +20,22 @@ import (
 // that has lost patience: every node gives the same answer, and nothing is executed twice.
 func TestSameRequestThroughEveryNode(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testSameRequestThroughEveryNode)
+}
+
+func testSameRequestThroughEveryNode(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
-	key, err := w.nodes[0].dir.ClientKey("client1")
+	key, err := w.Nodes[0].dir.ClientKey("client1")
 	if err != nil {
 		t.Fatal(err)
 	}
 	const requests = 20
 	for request := juno.RequestID(1); request <= requests; request++ {
 		c := juno.Command{Request: request, Text: "transfer(a->b, 1%1)"}
-		c.Sign(key, w.nodes[0].cluster)
-		at := make([]juno.Index, len(w.nodes))
+		c.Sign(key, w.Nodes[0].cluster)
+		at := make([]juno.Index, len(w.Nodes))
 		var wg sync.WaitGroup
-		for i, l := range w.nodes {
+		for i, l := range w.Nodes {
 			wg.Go(func() {
 				p, err := cluster.NewProposal(juno.EntryCommand, c.Payload())
 				if err != nil {
@@ -57,8 +62,8 @@ func TestSameRequestThroughEveryNode(t *testing.T) {
 			}
 		}
 	}
-	w.settle()
-	commands := query(t, w.nodes[0], "SELECT count(*) FROM log WHERE kind = 'command'")
+	w.Settle()
+	commands := query(t, w.Nodes[0], "SELECT count(*) FROM log WHERE kind = 'command'")
 	if want := fmt.Sprintln(requests); commands != want {
 		t.Errorf("%s entries for %s requests", commands, want)
 	}
@@ -67,8 +72,12 @@ func TestSameRequestThroughEveryNode(t *testing.T) {
 // TestRequestReusedThroughAnotherNode gives one number to two commands, at two nodes at once: one
 // of them is refused, and nobody complains about the leader for ever.
 func TestRequestReusedThroughAnotherNode(t *testing.T) {
+	testcluster.Run(t, testRequestReusedThroughAnotherNode)
+}
+
+func testRequestReusedThroughAnotherNode(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
-	key, err := w.nodes[0].dir.ClientKey("client1")
+	key, err := w.Nodes[0].dir.ClientKey("client1")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,13 +87,13 @@ func TestRequestReusedThroughAnotherNode(t *testing.T) {
 	for i, text := range []string{"transfer(a->b, 1%1)", "transfer(a->c, 1%1)"} {
 		wg.Go(func() {
 			c := juno.Command{Request: 7, Text: text}
-			c.Sign(key, w.nodes[0].cluster)
+			c.Sign(key, w.Nodes[0].cluster)
 			p, err := cluster.NewProposal(juno.EntryCommand, c.Payload())
 			if err != nil {
 				t.Error(err)
 				return
 			}
-			ticket, err := w.nodes[i+1].node.Submit(p)
+			ticket, err := w.Nodes[i+1].node.Submit(p)
 			if err == nil {
 				_, err = ticket.Wait(w.context())
 			}
@@ -101,28 +110,32 @@ func TestRequestReusedThroughAnotherNode(t *testing.T) {
 	if lost != 1 {
 		t.Errorf("%d of two were refused, want one", lost)
 	}
-	w.settle()
+	w.Settle()
 }
 
 // TestAllRestart stops every node, and opens them again.
-func TestAllRestart(t *testing.T) {
+func TestAllRestart(t *testing.T) { testcluster.Run(t, testAllRestart) }
+
+func testAllRestart(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{CheckpointEvery: 50})
 	w.submit(1, 200, juno.Single)
-	w.settle()
+	w.Settle()
 	for round := range 2 {
 		for id := juno.NodeID(1); id <= 4; id++ {
-			w.close(id)
+			w.Stop(id)
 		}
 		for id := juno.NodeID(1); id <= 4; id++ {
-			w.open(id)
+			w.Start(id)
 		}
 		w.submit(juno.NodeID(round+1), 50, juno.Batch)
-		w.settle()
+		w.Settle()
 	}
 }
 
 // TestNodesShowTheirStates asks one node in SQL for the states of the others.
-func TestNodesShowTheirStates(t *testing.T) {
+func TestNodesShowTheirStates(t *testing.T) { testcluster.Run(t, testNodesShowTheirStates) }
+
+func testNodesShowTheirStates(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{CheckpointEvery: 50})
 	w.submit(1, 120, juno.Single)
 	w.await(2, "three others with a state", func(s *cluster.Status) bool {
@@ -130,7 +143,7 @@ func TestNodesShowTheirStates(t *testing.T) {
 			return p.StateAt != 100
 		})
 	})
-	rows, err := w.nodes[1].Query(t.Context(), juno.Query{
+	rows, err := w.Nodes[1].Query(t.Context(), juno.Query{
 		Text: "SELECT count(state_hash), count(DISTINCT state_hash) FROM nodes " +
 			"WHERE state_index = 100 AND node <> 'node2'",
 	})
@@ -147,19 +160,28 @@ func TestNodesShowTheirStates(t *testing.T) {
 // TestStateThatDiffersIsQuarantined corrupts what one node computes: it must leave, write down
 // why, and the others must go on.
 func TestStateThatDiffersIsQuarantined(t *testing.T) {
+	testcluster.Run(t, testStateThatDiffersIsQuarantined)
+}
+
+func testStateThatDiffersIsQuarantined(t *testing.T) {
 	const id = 4
-	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits(), spoiled: id}
+	w := &town{t: t, limits: consensus.DefaultLimits()}
+	w.tune = func(node juno.NodeID, o *Options) {
+		if node == id {
+			o.spoil = func(h *juno.Hash) { h[0] ^= 1 }
+		}
+	}
 	w.build(4, datadir.Options{CheckpointEvery: 50})
 	w.submit(1, 200, juno.Single)
 	w.await(id, "quarantine", func(s *cluster.Status) bool {
 		return s.Role == consensus.Quarantined && s.Quarantine != ""
 	})
 	w.submit(2, 50, juno.Single)
-	w.close(id)
-	reports, err := filepath.Glob(filepath.Join(w.places[id-1].Path, quarantineName, "*",
+	w.Stop(id)
+	reports, err := filepath.Glob(filepath.Join(w.Paths[id-1], quarantineName, "*",
 		"report.txt"))
 	if err != nil || len(reports) != 1 {
 		t.Errorf("reports %v, %v, want one", reports, err)
 	}
-	w.settle()
+	w.Settle()
 }

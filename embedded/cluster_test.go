@@ -15,106 +15,66 @@ import (
 	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/db/state"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
-// within bounds every wait of these tests: a machine that is busy is no failure.
-const within = 3 * time.Minute
-
-// town is a cluster in one process, every node with a directory of its own.
+// town is a cluster of ledgers that a switch connects. Every founding node has a client.
 type town struct {
-	t       testing.TB
-	lines   *cluster.Switch
-	places  []datadir.Place
-	nodes   []*Ledger // by id-1; nil while it is down
-	limits  consensus.Limits
-	drops   bool        // logs drop what is certified
-	spoiled juno.NodeID // who claims wrong states
-	client  []*Client
-	tune    func(*Options) // may be nil
+	*testcluster.Cluster[Ledger]
+	t      testing.TB
+	lines  *cluster.Switch
+	limits consensus.Limits
+	drops  bool                        // logs drop what is certified
+	tune   func(juno.NodeID, *Options) // may be nil
 }
 
-// newTown makes and opens a cluster of n voters. Every node has a client of its own.
+// newTown makes and opens a cluster of n voters.
 func newTown(t testing.TB, n int, o datadir.Options) *town {
 	t.Helper()
-	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
+	w := &town{t: t, limits: consensus.DefaultLimits()}
 	w.build(n, o)
 	return w
 }
 
 func (w *town) build(n int, o datadir.Options) {
-	t := w.t
-	t.Helper()
-	base := t.TempDir()
-	for i := range n {
-		w.places = append(w.places, datadir.Place{
-			Path:    filepath.Join(base, fmt.Sprint(i+1)),
-			Clients: []string{fmt.Sprintf("client%d", i+1)},
-		})
-	}
-	o.Open = true
-	if _, err := datadir.CreateCluster(w.places, o); err != nil {
-		t.Fatal(err)
-	}
-	w.nodes = make([]*Ledger, n)
-	w.client = make([]*Client, n)
-	for i := range n {
-		w.open(juno.NodeID(i + 1))
-	}
-	t.Cleanup(func() {
-		for i := range w.nodes {
-			w.close(juno.NodeID(i + 1))
-		}
+	w.t.Helper()
+	o.Open, w.lines = true, cluster.NewSwitch()
+	noAddress := func(_ juno.NodeID, p *datadir.Place) { p.Address = "" }
+	paths := testcluster.Create(w.t, n, o, testcluster.OwnClient, noAddress)
+	w.Cluster = testcluster.New(w.t, paths, testcluster.Driver[Ledger]{
+		Start: w.open, Stop: (*Ledger).Close, Progress: testcluster.ProgressOf[*Ledger],
 	})
+	w.StartAll()
 }
 
-// open opens the directory of a node that has a client of its own.
-func (w *town) open(id juno.NodeID) {
-	w.t.Helper()
-	w.openWithout(id)
-	var err error
-	if w.client[id-1], err = w.nodes[id-1].Client(fmt.Sprintf("client%d", id)); err != nil {
-		w.t.Fatal(err)
-	}
-}
-
-// openWithout opens the directory of a node.
-func (w *town) openWithout(id juno.NodeID) {
-	w.t.Helper()
+func (w *town) open(id juno.NodeID, path string) (*Ledger, error) {
 	o := Options{
 		Transport: w.lines.Connect, Limits: &w.limits,
 		Warn: func(text string) { w.t.Logf("node%d warns: %s", id, text) },
-	}
-	if id == w.spoiled {
-		o.spoil = func(h *juno.Hash) { h[0] ^= 1 }
 	}
 	if w.drops {
 		o.SegmentBytes = 16 << 10
 		o.Lookup = func(name string) (string, bool) { return "certified", name == "JUNO_LOG_KEPT" }
 	}
 	if w.tune != nil {
-		w.tune(&o)
+		w.tune(id, &o)
 	}
-	l, err := Open(w.places[id-1].Path, o)
+	return Open(path, o)
+}
+
+// client returns the client whose key a node has.
+func (w *town) client(id juno.NodeID) *Client {
+	w.t.Helper()
+	c, err := w.Nodes[id-1].Client(fmt.Sprintf("client%d", id))
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	w.nodes[id-1] = l
-}
-
-// close ends a node in an orderly way.
-func (w *town) close(id juno.NodeID) {
-	w.t.Helper()
-	if l := w.nodes[id-1]; l != nil {
-		w.nodes[id-1] = nil
-		if err := l.Close(); err != nil {
-			w.t.Errorf("close node%d: %v", id, err)
-		}
-	}
+	return c
 }
 
 func (w *town) context() context.Context {
-	ctx, cancel := context.WithTimeout(w.t.Context(), within)
+	ctx, cancel := context.WithTimeout(w.t.Context(), testcluster.Patience)
 	w.t.Cleanup(cancel)
 	return ctx
 }
@@ -122,8 +82,8 @@ func (w *town) context() context.Context {
 // await waits until a node's status is what is wanted.
 func (w *town) await(id juno.NodeID, what string, until func(*cluster.Status) bool) {
 	w.t.Helper()
-	if err := w.nodes[id-1].Watch(w.context(), until); err != nil {
-		s := w.nodes[id-1].Status()
+	if err := w.Nodes[id-1].Watch(w.context(), until); err != nil {
+		s := w.Nodes[id-1].Status()
 		w.t.Fatalf("node%d: wait for %s: %v; status %+v", id, what, err, s)
 	}
 }
@@ -131,63 +91,19 @@ func (w *town) await(id juno.NodeID, what string, until func(*cluster.Status) bo
 // leader waits until some node leads, and returns which.
 func (w *town) leader() juno.NodeID {
 	w.t.Helper()
-	for id := range w.nodes {
-		if w.nodes[id] == nil {
+	for id := range w.Nodes {
+		if w.Nodes[id] == nil {
 			continue
 		}
 		lead := juno.NodeID(0)
 		w.await(juno.NodeID(id+1), "a leader", func(s *cluster.Status) bool {
 			lead = s.Leader
-			return s.TermKnown && lead != 0 && w.nodes[lead-1] != nil
+			return s.TermKnown && lead != 0 && w.Nodes[lead-1] != nil
 		})
 		return lead
 	}
 	w.t.Fatal("no node is up")
 	return 0
-}
-
-// settle waits until all nodes have executed the same, and compares their states.
-func (w *town) settle() {
-	w.t.Helper()
-	most := juno.Index(0)
-	for _, l := range w.nodes {
-		if l != nil {
-			most = max(most, l.Status().Committed.Index)
-		}
-	}
-	type standing struct {
-		pos  juno.Pos
-		hash juno.Hash
-	}
-	end := time.Now().Add(within)
-	for {
-		var all []standing
-		for i, l := range w.nodes {
-			if l == nil {
-				continue
-			}
-			w.await(juno.NodeID(i+1), fmt.Sprintf("entry %d", most), func(s *cluster.Status) bool {
-				return s.Applied.Index >= most
-			})
-			pos, hash, err := l.StateHash(w.context())
-			if err != nil {
-				w.t.Fatal(err)
-			}
-			all = append(all, standing{pos, hash})
-			most = max(most, pos.Index)
-		}
-		same, level := true, true
-		for _, s := range all {
-			level = level && s.pos.Index == all[0].pos.Index
-			same = same && s == all[0]
-		}
-		if level && same {
-			return
-		}
-		if level || time.Now().After(end) {
-			w.t.Fatalf("states differ: %v", all)
-		}
-	}
 }
 
 // submit sends commands through a node and wants all of them executed.
@@ -197,7 +113,7 @@ func (w *town) submit(id juno.NodeID, n int, mode juno.Mode) {
 	for i := range texts {
 		texts[i] = fmt.Sprintf("transfer(a%d->b%d, 1%%1)", id, id)
 	}
-	outcomes, err := w.client[id-1].Submit(w.context(), texts, mode, nil)
+	outcomes, err := w.client(id).Submit(w.context(), texts, mode, nil)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -211,14 +127,14 @@ func (w *town) submit(id juno.NodeID, n int, mode juno.Mode) {
 // submitUntil submits commands until every node that is up has done what it does in its own time.
 func (w *town) submitUntil(what string, done func(*Ledger) bool) {
 	w.t.Helper()
-	end := time.Now().Add(within)
-	for i, l := range w.nodes {
-		for l != nil && !done(l) {
-			if time.Now().After(end) {
-				w.t.Fatalf("node%d, at entry %d: not %s", i+1, l.Head().Index, what)
+	for id, l := range w.Running() {
+		testcluster.Await(w.t, fmt.Sprintf("%s to be %s", id, what), func() bool {
+			if done(l) {
+				return true
 			}
 			w.submit(2, 50, juno.Single)
-		}
+			return false
+		})
 	}
 }
 
@@ -230,56 +146,58 @@ func (w *town) dropped(index juno.Index) {
 	})
 }
 
-func TestClusterOfFour(t *testing.T) {
+func TestClusterOfFour(t *testing.T) { testcluster.Run(t, testClusterOfFour) }
+
+func testClusterOfFour(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
 	var wg sync.WaitGroup
-	for i := range w.nodes {
+	for i := range w.Nodes {
 		wg.Go(func() {
 			w.submit(juno.NodeID(i+1), 100, juno.Single)
 			w.submit(juno.NodeID(i+1), 100, juno.Batch)
 		})
 	}
 	wg.Wait()
-	w.settle()
+	w.Settle()
 }
 
-func TestLeaderStopsAndComesBack(t *testing.T) {
+func TestLeaderStopsAndComesBack(t *testing.T) { testcluster.Run(t, testLeaderStopsAndComesBack) }
+
+func testLeaderStopsAndComesBack(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
 	w.submit(1, 10, juno.Single)
 	lead := w.leader()
-	w.close(lead)
+	w.Stop(lead)
 	other := lead%4 + 1
 	began := time.Now()
 	w.submit(other, 10, juno.Single)
 	t.Logf("first commits %v after node%d had ended", time.Since(began), lead)
-	w.open(lead)
+	w.Start(lead)
 	w.submit(lead, 10, juno.Single)
-	w.settle()
+	w.Settle()
 }
 
 // What no leader takes must not cost a leader its office: followers used to wait for it for ever.
-// On a busy machine a leader may lose it for other reasons, but not every time.
-func TestHopelessProposals(t *testing.T) {
+func TestHopelessProposals(t *testing.T) { testcluster.Run(t, testHopelessProposals) }
+
+func testHopelessProposals(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
 	w.submit(1, 10, juno.Single)
-	const tries = 5
-	for try := range juno.RequestID(tries) {
-		id := w.leader()%4 + 1
-		term := w.nodes[id-1].Status().Term
-		w.proposeHopeless(id, 1<<20+try)
-		w.submit(id, 10, juno.Single)
-		if w.nodes[id-1].Status().Term == term {
-			w.settle()
-			return
-		}
+	id := w.leader()%4 + 1
+	term := w.Nodes[id-1].Status().Term
+	w.proposeHopeless(id, 1<<20)
+	<-time.After(time.Minute)
+	w.submit(id, 10, juno.Single)
+	w.Settle()
+	if w.Nodes[id-1].Status().Term != term {
+		t.Error("a leader was deposed for what nobody can do")
 	}
-	t.Errorf("%d times a leader was deposed for what nobody can do", tries)
 }
 
 // proposeHopeless hands a follower what no leader proposes, and wants it refused.
 func (w *town) proposeHopeless(id juno.NodeID, request juno.RequestID) {
 	w.t.Helper()
-	l, client := w.nodes[id-1], w.client[id-1]
+	l, client := w.Nodes[id-1], w.client(id)
 	if o, err := client.Register(w.context(), "eve", juno.RoleClient); err == nil {
 		w.t.Errorf("a client that is no operator registered another: %+v", o)
 	}
@@ -298,7 +216,9 @@ func (w *town) proposeHopeless(id juno.NodeID, request juno.RequestID) {
 	}
 }
 
-func TestPartitionHeals(t *testing.T) {
+func TestPartitionHeals(t *testing.T) { testcluster.Run(t, testPartitionHeals) }
+
+func testPartitionHeals(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
 	w.submit(2, 10, juno.Single)
 	lead := w.leader()
@@ -311,35 +231,39 @@ func TestPartitionHeals(t *testing.T) {
 	wg.Go(func() { w.submit(lead, 10, juno.Single) }) // they wait for the line
 	w.lines.Heal()
 	wg.Wait()
-	w.settle()
+	w.Settle()
 }
 
 // TestStateIsFetched lets a node sleep while the others drop the log that it would need.
 func TestStateIsFetched(t *testing.T) {
 	testenv.Slow(t)
-	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits(), drops: true}
+	testcluster.Run(t, testStateIsFetched)
+}
+
+func testStateIsFetched(t *testing.T) {
+	w := &town{t: t, limits: consensus.DefaultLimits(), drops: true}
 	w.limits.CacheEntriesMax = 16
 	w.build(4, datadir.Options{CheckpointEvery: 100})
 	w.submit(1, 10, juno.Single)
 	const sleeper = 4
-	w.close(sleeper)
+	w.Stop(sleeper)
 	for range 10 {
 		w.submit(2, 200, juno.Single)
 	}
 	w.dropped(100)
-	w.open(sleeper)
+	w.Start(sleeper)
 	w.await(sleeper, "a fetched state", func(s *cluster.Status) bool {
 		return s.Applied.Index >= 2000
 	})
-	if first := w.nodes[sleeper-1].log.First(); first < 100 {
+	if first := w.Nodes[sleeper-1].log.First(); first < 100 {
 		t.Errorf("the log of node%d begins at %d: nothing was fetched", sleeper, first)
 	}
 	w.submit(sleeper, 100, juno.Single)
-	w.settle()
-	w.close(sleeper)
+	w.Settle()
+	w.Stop(sleeper)
 	w.submit(1, 10, juno.Single)
-	w.open(sleeper)
-	w.settle()
+	w.Start(sleeper)
+	w.Settle()
 }
 
 // crash is a kill: what a node's directory holds at some moment is all that is left of it. The
@@ -347,7 +271,7 @@ func TestStateIsFetched(t *testing.T) {
 func (w *town) crash(id juno.NodeID) {
 	w.t.Helper()
 	w.lines.Isolate(id) // what it says after the copy, nobody hears
-	l, ended := w.nodes[id-1], make(chan error, 1)
+	l, ended := w.Nodes[id-1], make(chan error, 1)
 	path := filepath.Join(w.t.TempDir(), "crashed")
 	files := []string{genesisName, nodeFileName, settingsName, logName + "/DURABLE"}
 	for _, pattern := range []string{keysName + "/*", logName + "/*.wal"} {
@@ -374,8 +298,8 @@ func (w *town) crash(id juno.NodeID) {
 			w.t.Fatal(err)
 		}
 	}
-	w.nodes[id-1] = nil
-	w.places[id-1].Path = path
+	w.Nodes[id-1] = nil
+	w.Paths[id-1] = path
 	go func() { ended <- l.Close() }()
 	w.t.Cleanup(func() {
 		if err := <-ended; err != nil {
@@ -388,6 +312,10 @@ func (w *town) crash(id juno.NodeID) {
 // acknowledged.
 func TestLeadersAreKilled(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testLeadersAreKilled)
+}
+
+func testLeadersAreKilled(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
 	const rounds, each = 3, 30
 	for round := range rounds {
@@ -403,14 +331,14 @@ func TestLeadersAreKilled(t *testing.T) {
 		w.submit((through+1)%4+1, 1, juno.Single)
 		t.Logf("round %d: first commit %v after node%d was killed", round, time.Since(began), lead)
 		<-done
-		w.open(lead) // takes the place of the one that was killed
+		w.Start(lead) // takes the place of the one that was killed
 		w.lines.Heal()
-		w.settle()
+		w.Settle()
 	}
 	balance := 0
 	for id := juno.NodeID(1); id <= 4; id++ {
-		a, err := w.nodes[0].Balance(w.context(), fmt.Sprintf("b%d", id), "XXX",
-			w.nodes[0].Head().Index)
+		a, err := w.Nodes[0].Balance(w.context(), fmt.Sprintf("b%d", id), "XXX",
+			w.Nodes[0].Head().Index)
 		if err != nil {
 			t.Fatal(err)
 		}

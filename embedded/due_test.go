@@ -2,7 +2,6 @@ package embedded
 
 import (
 	"fmt"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/internal/access/scope"
+	"juno/internal/test/testcluster"
 	"juno/verify"
 )
 
@@ -143,34 +143,20 @@ func TestReceiptOfAScheduledPayment(t *testing.T) {
 type forgetful struct{ cluster.Machine }
 
 // trio opens three voters, so that one term change deposes a leader. Node 1 leads.
-func trio(t *testing.T, change func(id int, o *Options)) *town {
-	limits := consensus.DefaultLimits()
-	limits.ComplainTicks, limits.ElectionTicks = 100, 1000
-	w := &town{t: t, lines: cluster.NewSwitch()}
-	for i := range 3 {
-		w.places = append(w.places, datadir.Place{
-			Path: filepath.Join(t.TempDir(), "node"), Clients: []string{fmt.Sprint("client", i+1)},
-		})
-	}
-	if _, err := datadir.CreateCluster(w.places, datadir.Options{Open: true}); err != nil {
-		t.Fatal(err)
-	}
-	for i, p := range w.places {
-		o := Options{Transport: w.lines.Connect, Limits: &limits}
-		change(i+1, &o)
-		l, err := Open(p.Path, o)
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { _ = l.Close() })
-		w.nodes = append(w.nodes, l)
-	}
-	must(t, w.nodes[0], "client1", `Open "a"`, `Open "b"`)
+func trio(t *testing.T, change func(id juno.NodeID, o *Options)) *town {
+	w := &town{t: t, limits: consensus.DefaultLimits(), tune: change}
+	w.limits.ComplainTicks, w.limits.ElectionTicks = 100, 1000
+	w.build(3, datadir.Options{})
+	must(t, w.Nodes[0], "client1", `Open "a"`, `Open "b"`)
 	return w
 }
 
 func TestALeaderThatWithholdsStepsIsReplaced(t *testing.T) {
-	w := trio(t, func(id int, o *Options) {
+	testcluster.Run(t, testALeaderThatWithholdsStepsIsReplaced)
+}
+
+func testALeaderThatWithholdsStepsIsReplaced(t *testing.T) {
+	w := trio(t, func(id juno.NodeID, o *Options) {
 		o.Engine = Engine{Name: datadir.OwnEngine, Start: func(e EngineOptions) (Node, error) {
 			if id == 1 {
 				e.Machine = forgetful{e.Machine}
@@ -178,33 +164,37 @@ func TestALeaderThatWithholdsStepsIsReplaced(t *testing.T) {
 			return cluster.Start(e.Config)
 		}}
 	})
-	must(t, w.nodes[0], "client1", holds("s", 1, "for 1 seconds then capture")...)
+	must(t, w.Nodes[0], "client1", holds("s", 1, "for 1 seconds then capture")...)
 	w.await(1, "the capture", func(s *cluster.Status) bool {
-		_, pending := w.nodes[0].db().Due()
+		_, pending := w.Nodes[0].db().Due()
 		return !pending
 	})
-	w.settle()
-	if s := w.nodes[0].Status(); s.Leader == 1 {
+	w.Settle()
+	if s := w.Nodes[0].Status(); s.Leader == 1 {
 		t.Errorf("node1 leads term %s", s.Term)
 	}
-	for _, l := range w.nodes {
+	for _, l := range w.Nodes {
 		wantRows(t, l, received, "1")
 	}
 }
 
 func TestAClockThatIsAheadMissesNoSteps(t *testing.T) {
-	w := trio(t, func(id int, o *Options) {
+	testcluster.Run(t, testAClockThatIsAheadMissesNoSteps)
+}
+
+func testAClockThatIsAheadMissesNoSteps(t *testing.T) {
+	w := trio(t, func(id juno.NodeID, o *Options) {
 		if id == 3 {
 			o.Clock = func() juno.Millis { return juno.Millis(time.Now().UnixMilli()) + day }
 		}
 	})
 	// The second deadline is further away than a follower waits for a step.
-	must(t, w.nodes[0], "client1", holds("h", 1, "for 3600 seconds")[0],
+	must(t, w.Nodes[0], "client1", holds("h", 1, "for 3600 seconds")[0],
 		holds("s", 1, "for 2 seconds then capture")[0])
-	last := w.nodes[0].Head().Index
+	last := w.Nodes[0].Head().Index
 	w.await(3, "the capture", func(s *cluster.Status) bool { return s.Applied.Index > last })
-	wantRows(t, w.nodes[2], received, "1")
-	if s := w.nodes[2].Status(); s.Term != 0 || s.RequestedTerm != 0 {
+	wantRows(t, w.Nodes[2], received, "1")
+	if s := w.Nodes[2].Status(); s.Term != 0 || s.RequestedTerm != 0 {
 		t.Errorf("node3 is in term %s, and asks for %s", s.Term, s.RequestedTerm)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 )
 
 // keySigner signs as a node does.
@@ -26,16 +27,18 @@ func frameOf(m consensus.Message) []byte { return append([]byte{1}, consensus.En
 
 // TestEvidenceTable has node 4 vote for two chains, in many terms: SQL shows one row, on every node
 // that heard of it, and after a restart.
-func TestEvidenceTable(t *testing.T) {
+func TestEvidenceTable(t *testing.T) { testcluster.Run(t, testEvidenceTable) }
+
+func testEvidenceTable(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
 	ctx := t.Context()
-	for _, l := range w.nodes { // a node that asks what it has signed takes no evidence yet
+	for _, l := range w.Nodes { // a node that asks what it has signed takes no evidence yet
 		knows := func(s *cluster.Status) bool { return !s.Recalling }
 		if err := l.Watch(ctx, knows); err != nil {
 			t.Fatal(err)
 		}
 	}
-	liar := w.nodes[3]
+	liar := w.Nodes[3]
 	signer := keySigner{liar.cluster, liar.key}
 	for term := range juno.Term(50) {
 		e := &consensus.Evidence{What: consensus.EvidenceTwoVotes}
@@ -45,11 +48,11 @@ func TestEvidenceTable(t *testing.T) {
 			consensus.Sign(v, signer)
 			e.Votes = append(e.Votes, v.SignedVote)
 		}
-		w.nodes[0].node.(*cluster.Node).Receive(4, frameOf(e))
+		w.Nodes[0].node.(*cluster.Node).Receive(4, frameOf(e))
 	}
 	const ask = "SELECT kind, node, statement_a <> statement_b, found_at IS NOT NULL FROM evidence"
 	const want = "votes for two chains in one term node4 1 1"
-	for _, l := range w.nodes[:3] {
+	for _, l := range w.Nodes[:3] {
 		if err := l.Watch(ctx, func(s *cluster.Status) bool { return s.Evidence > 0 }); err != nil {
 			t.Fatal(err)
 		}
@@ -60,12 +63,12 @@ func TestEvidenceTable(t *testing.T) {
 			t.Errorf("%s shows %q, want %q", l.id, got, want)
 		}
 	}
-	w.close(1)
-	w.open(1)
-	if got := strings.TrimSpace(query(t, w.nodes[0], ask)); got != want {
+	w.Stop(1)
+	w.Start(1)
+	if got := strings.TrimSpace(query(t, w.Nodes[0], ask)); got != want {
 		t.Errorf("after a restart: %q, want %q", got, want)
 	}
-	if n := w.nodes[0].Status().Evidence; n != 1 {
+	if n := w.Nodes[0].Status().Evidence; n != 1 {
 		t.Errorf("after a restart the status counts %d, want 1", n)
 	}
 }

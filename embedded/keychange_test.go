@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 )
 
 // A caller who stops waiting for a key change must not lose the key that it brought: a second try
@@ -68,11 +69,13 @@ func TestKeyChangeThatWasRefused(t *testing.T) {
 
 // A node that goes down with drawn keys that are in nobody's log yet must still have them when it
 // comes back: others may have got them into the log meanwhile. It used to remove them.
-func TestDrawnKeysOutliveTheNode(t *testing.T) {
+func TestDrawnKeysOutliveTheNode(t *testing.T) { testcluster.Run(t, testDrawnKeysOutliveTheNode) }
+
+func testDrawnKeysOutliveTheNode(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{Admins: []string{"ann"}})
 	w.submit(1, 20, juno.Single)
 	const id = 2
-	dir := w.nodes[id-1].dir
+	dir := w.Nodes[id-1].dir
 	public, err := dir.DrawNodeKey()
 	if err != nil {
 		t.Fatal(err)
@@ -81,35 +84,37 @@ func TestDrawnKeysOutliveTheNode(t *testing.T) {
 	if err != nil || !fresh {
 		t.Fatalf("draw a key: fresh %v, %v", fresh, err)
 	}
-	w.close(id)
-	w.open(id)
-	w.close(id)
-	m, _, _ := w.nodes[0].Membership().Member(id)
+	w.Stop(id)
+	w.Start(id)
+	w.Stop(id)
+	m, _, _ := w.Nodes[0].Membership().Member(id)
 	m.Public = public
 	w.change(3, juno.ReplaceMember(m), dir.PossessNext)
-	w.open(id)
+	w.Start(id)
 	w.await(id, "its vote under the new key", func(s *cluster.Status) bool {
 		return s.Config.Epoch == 1 && votes(s)
 	})
 	w.submit(id, 20, juno.Single)
-	o, err := w.client[id-1].Rotate(w.context())
+	o, err := w.client(id).Rotate(w.context())
 	if err != nil || o.Result.Status != juno.StatusOK {
 		t.Fatalf("rotate: %+v, %v", o, err)
 	}
-	if got, want := w.client[id-1].KeyID(), key.Public().ID(); got != want {
+	if got, want := w.client(id).KeyID(), key.Public().ID(); got != want {
 		t.Errorf("the client's key is %s, want %s, the one that was drawn", got, want)
 	}
 	w.submit(id, 20, juno.Single)
-	w.settle()
+	w.Settle()
 }
 
 // A key that was stolen is why a ledger is halted, so keys are changed meanwhile: also by a change
 // that was on its way when the node that has it was cut off and heard of the halt.
-func TestKeyChangesWhileHalted(t *testing.T) {
+func TestKeyChangesWhileHalted(t *testing.T) { testcluster.Run(t, testKeyChangesWhileHalted) }
+
+func testKeyChangesWhileHalted(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{Admins: []string{"ann"}})
 	w.submit(1, 20, juno.Single)
 	id := w.leader()%4 + 1
-	l, client := w.nodes[id-1], w.client[id-1]
+	l, client := w.Nodes[id-1], w.client(id)
 	before := client.KeyID()
 	w.lines.Isolate(id)
 	end := make(chan error)
@@ -122,7 +127,7 @@ func TestKeyChangesWhileHalted(t *testing.T) {
 	for _, key := range w.admins() {
 		halt.Approve(key, l.cluster)
 	}
-	for _, n := range w.nodes {
+	for _, n := range w.Nodes {
 		if err := n.Admin(juno.KindMode, halt.Payload()); err != nil {
 			t.Fatal(err)
 		}

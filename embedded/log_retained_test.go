@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"juno"
-	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/verify"
 	"juno/verify/files"
@@ -22,12 +22,12 @@ const keeper = 4
 
 // newMixedTown starts a node for each text of a settings file.
 func newMixedTown(t *testing.T, settings ...string) *town {
-	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
+	w := &town{t: t, limits: consensus.DefaultLimits()}
 	w.limits.CacheEntriesMax = 16
-	w.tune = func(o *Options) {
+	w.tune = func(_ juno.NodeID, o *Options) {
 		o.SegmentBytes = 4 << 10
 		for i, text := range settings {
-			path := filepath.Join(w.places[i].Path, settingsName)
+			path := filepath.Join(w.Paths[i], settingsName)
 			if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 				t.Fatal(err)
 			}
@@ -35,14 +35,14 @@ func newMixedTown(t *testing.T, settings ...string) *town {
 	}
 	w.build(len(settings), datadir.Options{CheckpointEvery: 50, Admins: []string{"ann"}})
 	w.submit(1, 40, juno.Single)
-	w.settle()
+	w.Settle()
 	return w
 }
 
 // stopKeeper returns the last entry that the keeper has.
 func (w *town) stopKeeper() juno.Index {
-	l := w.nodes[keeper-1]
-	w.close(keeper)
+	l := w.Nodes[keeper-1]
+	w.Stop(keeper)
 	return l.Status().Committed.Index
 }
 
@@ -51,9 +51,9 @@ func (w *town) returnKeeper(dropped juno.Index) *Ledger {
 	w.submitUntil("without the entry", func(l *Ledger) bool {
 		return l.settings.LogKept == datadir.KeepAll || l.Dropped() >= dropped
 	})
-	w.open(keeper)
-	w.settle()
-	return w.nodes[keeper-1]
+	w.Start(keeper)
+	w.Settle()
+	return w.Nodes[keeper-1]
 }
 
 func reportsAlarm(t *testing.T, l *Ledger, text string) bool {
@@ -83,14 +83,21 @@ const (
 
 func TestKeeperAsksEveryPeer(t *testing.T) {
 	testenv.Slow(t)
-	w := newMixedTown(t, keepsCertified, keepsCertified, keepsAll, keepsAll)
-	for range testenv.Size(t, 1, 5) { // the first peer is random
-		checkWholeLog(t, w.returnKeeper(w.stopKeeper()+10))
-	}
+	rounds := testenv.Size(t, 1, 5) // the first peer is random
+	testcluster.Run(t, func(t *testing.T) {
+		w := newMixedTown(t, keepsCertified, keepsCertified, keepsAll, keepsAll)
+		for range rounds {
+			checkWholeLog(t, w.returnKeeper(w.stopKeeper()+10))
+		}
+	})
 }
 
 func TestKeeperAsksArchive(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testKeeperAsksArchive)
+}
+
+func testKeeperAsksArchive(t *testing.T) {
 	vault := t.TempDir()
 	w := newMixedTown(t, keepsArchived, keepsArchived, keepsArchived, keepsAll+"archive = "+vault)
 	w.stopKeeper()
@@ -102,8 +109,8 @@ func TestKeeperAsksArchive(t *testing.T) {
 	for range 8 {
 		w.submit(2, 50, juno.Single)
 	}
-	w.settle()
-	for _, l := range w.nodes[:3] {
+	w.Settle()
+	for _, l := range w.Nodes[:3] {
 		archiveTo(t, l, vault)
 	}
 	checkWholeLog(t, w.returnKeeper(200))
@@ -112,12 +119,16 @@ func TestKeeperAsksArchive(t *testing.T) {
 // After the second absence the retained log begins with a snapshot.
 func TestKeeperRetainsHistoryBeforeGap(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testKeeperRetainsHistoryBeforeGap)
+}
+
+func testKeeperRetainsHistoryBeforeGap(t *testing.T) {
 	w := newMixedTown(t, keepsCertified, keepsCertified, keepsCertified,
 		keepsAll+"archive = "+t.TempDir())
 	var gaps []string
 	for range 2 {
-		first := w.nodes[keeper-1].Dropped() + 1
-		at, hash, err := w.nodes[keeper-1].StateHash(t.Context())
+		first := w.Nodes[keeper-1].Dropped() + 1
+		at, hash, err := w.Nodes[keeper-1].StateHash(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -134,15 +145,15 @@ func TestKeeperRetainsHistoryBeforeGap(t *testing.T) {
 		}
 		checkRetained(t, old, first == 1)
 		for id := range juno.NodeID(3) { // a restart ends their hold on entries for the keeper
-			w.close(id + 1)
-			w.open(id + 1)
+			w.Stop(id + 1)
+			w.Start(id + 1)
 		}
 		w.submit(keeper, 40, juno.Single)
-		w.settle()
+		w.Settle()
 	}
-	w.close(keeper)
-	w.open(keeper)
-	if !reportsAlarm(t, w.nodes[keeper-1], gaps[0]) {
+	w.Stop(keeper)
+	w.Start(keeper)
+	if !reportsAlarm(t, w.Nodes[keeper-1], gaps[0]) {
 		t.Error("a restart ends the alarm")
 	}
 }
@@ -169,17 +180,21 @@ func checkRetained(t *testing.T, old *Ledger, whole bool) {
 // A node that crashes between retaining its log and replacing it goes on writing to that log.
 func TestRetainedLogIsIndependent(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testRetainedLogIsIndependent)
+}
+
+func testRetainedLogIsIndependent(t *testing.T) {
 	w := newMixedTown(t, keepsAll, keepsAll, keepsAll, keepsAll)
-	dir := w.nodes[keeper-1].dir
+	dir := w.Nodes[keeper-1].dir
 	last := w.stopKeeper()
 	for range 2 {
 		if err := retainLog(dir, datadir.OwnEngine, 1, last); err != nil {
 			t.Fatal(err)
 		}
 	}
-	w.open(keeper)
+	w.Start(keeper)
 	w.submit(keeper, 100, juno.Single)
-	l := w.nodes[keeper-1]
+	l := w.Nodes[keeper-1]
 	if all := l.retainedLogs(); len(all) != 2 || l.historyGap() != "" {
 		t.Errorf("retained: %v, gap: %q; want two copies and no gap", all, l.historyGap())
 	}

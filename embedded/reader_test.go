@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/verify"
 	"juno/verify/files"
@@ -176,6 +177,10 @@ func TestReadingBesideTheWriter(t *testing.T) {
 // A node of a cluster is read while it runs: what a certificate in its log proves to be final.
 func TestReadingANodeOfACluster(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testReadingANodeOfACluster)
+}
+
+func testReadingANodeOfACluster(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{CheckpointEvery: 100})
 	w.submit(1, 250, juno.Single)
 	w.submitUntil("certified", func(l *Ledger) bool {
@@ -183,7 +188,7 @@ func TestReadingANodeOfACluster(t *testing.T) {
 		return err == nil && certified >= 200
 	})
 	for id := range juno.NodeID(4) {
-		r := openReader(t, w.places[id].Path)
+		r := openReader(t, w.Paths[id])
 		if got := r.Head().Index; got < 200 {
 			t.Errorf("node%d is read at %d, want at least 200", id+1, got)
 		}
@@ -203,21 +208,23 @@ func TestReadingANodeOfACluster(t *testing.T) {
 
 // Whoever only looks at a voter whose log is older, damaged or gone hears of the same remedy as the
 // voter itself. What helps a ledger on one machine would have the voter forget its promises.
-func TestAVoterHasOneRemedy(t *testing.T) {
+func TestAVoterHasOneRemedy(t *testing.T) { testcluster.Run(t, testAVoterHasOneRemedy) }
+
+func testAVoterHasOneRemedy(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
 	w.submit(1, 20, juno.Single)
-	w.settle()
-	w.close(4)
-	path := w.places[3].Path
+	w.Settle()
+	w.Stop(4)
+	path := w.Paths[3]
 	log := filepath.Join(path, logName)
 	older := filepath.Join(t.TempDir(), "older")
 	if err := copySparse(log, older); err != nil {
 		t.Fatal(err)
 	}
-	w.open(4)
+	w.Start(4)
 	w.submit(1, 20, juno.Single)
-	w.settle()
-	w.close(4)
+	w.Settle()
+	w.Stop(4)
 	marker := filepath.Join(log, "DURABLE")
 	for _, c := range []struct {
 		what  string

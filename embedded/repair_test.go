@@ -17,6 +17,7 @@ import (
 	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/db"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/vfs"
 	"juno/wal"
@@ -29,7 +30,7 @@ func markName(n int) string { return fmt.Sprintf("mark%dx", n) }
 func (w *town) mark() {
 	w.t.Helper()
 	for n := 1; n <= 4; n++ {
-		must(w.t, w.nodes[0], "client1", "CreateAccount "+markName(n))
+		must(w.t, w.Nodes[0], "client1", "CreateAccount "+markName(n))
 		w.submit(1, 40, juno.Batch)
 	}
 }
@@ -65,17 +66,11 @@ func segmentsOf(t testing.TB, dir string) []string {
 	return names
 }
 
-func (w *town) closeAll() {
-	for i := range w.nodes {
-		w.close(juno.NodeID(i + 1))
-	}
-}
-
 // openAll opens all nodes side by side, since each may wait for the others.
 func (w *town) openAll() {
 	var wg sync.WaitGroup
-	for i := range w.nodes {
-		wg.Go(func() { w.open(juno.NodeID(i + 1)) })
+	for i := range w.Nodes {
+		wg.Go(func() { w.Start(juno.NodeID(i + 1)) })
 	}
 	wg.Wait()
 }
@@ -85,7 +80,7 @@ func (w *town) scrubLog(id juno.NodeID) {
 	w.t.Helper()
 	for next, more := uint64(0), true; more; more = next != 0 {
 		var err error
-		if next, err = w.nodes[id-1].log.wal().Scrub(next, nil); err != nil {
+		if next, err = w.Nodes[id-1].log.wal().Scrub(next, nil); err != nil {
 			w.t.Fatal(err)
 		}
 	}
@@ -94,10 +89,10 @@ func (w *town) scrubLog(id juno.NodeID) {
 // healed waits until every log is repaired, and verifies it.
 func (w *town) healed() {
 	w.t.Helper()
-	for i := range w.nodes {
+	for i := range w.Nodes {
 		w.scrubLog(juno.NodeID(i + 1))
 	}
-	for i, l := range w.nodes {
+	for i, l := range w.Nodes {
 		w.await(juno.NodeID(i+1), "the repair", func(*cluster.Status) bool {
 			return len(l.log.Gaps()) == 0
 		})
@@ -120,27 +115,26 @@ func hasAlarm(text string) func(*cluster.Status) bool {
 func TestAllNodesStartDamaged(t *testing.T) {
 	testenv.Slow(t)
 	for _, what := range []string{"old", "recent", "rebuilt"} {
-		t.Run(what, func(t *testing.T) {
-			t.Parallel()
+		testcluster.Subtest(t, what, func(t *testing.T) {
 			w := newTown(t, 4, datadir.Options{})
 			w.mark()
 			if what != "recent" {
 				w.submit(1, db.LogBehind, juno.Batch)
 			}
-			w.settle()
-			w.closeAll()
-			for i, p := range w.places {
-				flipMark(t, p.Path, i+1)
+			w.Settle()
+			w.StopAll()
+			for i, path := range w.Paths {
+				flipMark(t, path, i+1)
 				if what != "rebuilt" {
 					continue
 				}
-				if err := os.RemoveAll(filepath.Join(p.Path, "state")); err != nil {
+				if err := os.RemoveAll(filepath.Join(path, "state")); err != nil {
 					t.Fatal(err)
 				}
 			}
 			w.openAll()
 			w.submit(2, 10, juno.Single)
-			w.settle()
+			w.Settle()
 			w.healed()
 		})
 	}
@@ -148,37 +142,45 @@ func TestAllNodesStartDamaged(t *testing.T) {
 
 // Three running voters are damaged, and the fourth needs all the entries.
 func TestDamagedVotersServeALaggard(t *testing.T) {
-	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
+	testcluster.Run(t, testDamagedVotersServeALaggard)
+}
+
+func testDamagedVotersServeALaggard(t *testing.T) {
+	w := &town{t: t, limits: consensus.DefaultLimits()}
 	w.limits.CacheEntriesMax = 16
 	w.build(4, datadir.Options{})
-	w.close(4)
+	w.Stop(4)
 	w.mark()
-	w.settle()
+	w.Settle()
 	for n := 1; n <= 3; n++ {
-		flipMark(t, w.places[n-1].Path, n)
+		flipMark(t, w.Paths[n-1], n)
 	}
-	w.open(4)
+	w.Start(4)
 	w.submit(4, 10, juno.Single)
-	w.settle()
+	w.Settle()
 	w.healed()
 }
 
 // No node has an intact copy. They say so, and go on.
 func TestNoIntactCopy(t *testing.T) {
 	testenv.Slow(t)
-	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
+	testcluster.Run(t, testNoIntactCopy)
+}
+
+func testNoIntactCopy(t *testing.T) {
+	w := &town{t: t, limits: consensus.DefaultLimits()}
 	w.limits.CacheEntriesMax = 16
 	w.build(4, datadir.Options{})
 	w.mark()
-	w.settle()
-	for _, p := range w.places {
-		flipMark(t, p.Path, 2)
+	w.Settle()
+	for _, path := range w.Paths {
+		flipMark(t, path, 2)
 	}
 	w.scrubLog(1)
 	w.await(1, "the alarm", hasAlarm("no node that answers has an intact copy"))
 	w.submit(1, 10, juno.Single)
-	w.settle()
-	if rows, err := tryQuery(w.nodes[0], "SELECT max(body) FROM commands"); err == nil {
+	w.Settle()
+	if rows, err := tryQuery(w.Nodes[0], "SELECT max(body) FROM commands"); err == nil {
 		t.Errorf("a query over the damaged entry gives %s", rows)
 	}
 }
@@ -200,15 +202,17 @@ func TestFreshDamageFailsNoRead(t *testing.T) {
 }
 
 // A start that waits for peers which never come can be ended, and says what it lacked.
-func TestWaitForRepairEnds(t *testing.T) {
+func TestWaitForRepairEnds(t *testing.T) { testcluster.Run(t, testWaitForRepairEnds) }
+
+func testWaitForRepairEnds(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
 	w.mark()
-	w.settle()
-	w.closeAll()
-	file := flipMark(t, w.places[0].Path, 2)
+	w.Settle()
+	w.StopAll()
+	file := flipMark(t, w.Paths[0], 2)
 	ctx, cancel := context.WithCancel(w.context())
 	defer cancel()
-	_, err := Open(w.places[0].Path, Options{
+	_, err := Open(w.Paths[0], Options{
 		Transport: w.lines.Connect, Context: ctx, Warn: func(text string) {
 			if strings.Contains(text, "waits for a repair") {
 				cancel()
@@ -224,11 +228,15 @@ func TestWaitForRepairEnds(t *testing.T) {
 // A voter whose promises are lost catches up, and does not vote.
 func TestLostTailObserves(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testLostTailObserves)
+}
+
+func testLostTailObserves(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
 	w.mark()
-	w.settle()
-	w.close(4)
-	path := w.places[3].Path
+	w.Settle()
+	w.Stop(4)
+	path := w.Paths[3]
 	last := segmentsOf(t, path)[0]
 	b, err := os.ReadFile(last)
 	if err != nil {
@@ -239,38 +247,40 @@ func TestLostTailObserves(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.open(4)
+	w.Start(4)
 	w.await(4, "the alarm", hasAlarm("juno node recover"))
 	for range 2 {
 		w.submit(1, 10, juno.Single)
-		w.settle()
-		if s := w.nodes[3].Status(); s.Role != consensus.Observer || !s.Observing {
+		w.Settle()
+		if s := w.Nodes[3].Status(); s.Role != consensus.Observer || !s.Observing {
 			t.Errorf("node4 is %s, want it to observe", s.Role)
 		}
-		w.close(4)
-		w.open(4)
+		w.Stop(4)
+		w.Start(4)
 	}
 	w.healed()
 }
 
 // No source makes up for what a voter among several has promised.
-func TestOlderLogOfAVoterStays(t *testing.T) {
+func TestOlderLogOfAVoterStays(t *testing.T) { testcluster.Run(t, testOlderLogOfAVoterStays) }
+
+func testOlderLogOfAVoterStays(t *testing.T) {
 	w := newTown(t, 4, datadir.Options{})
 	w.submit(1, 10, juno.Single)
-	w.settle()
-	w.close(4)
-	log, older := filepath.Join(w.places[3].Path, "log"), filepath.Join(t.TempDir(), "log")
+	w.Settle()
+	w.Stop(4)
+	log, older := filepath.Join(w.Paths[3], "log"), filepath.Join(t.TempDir(), "log")
 	if err := copySparse(log, older); err != nil {
 		t.Fatal(err)
 	}
-	w.open(4)
+	w.Start(4)
 	w.submit(1, 10, juno.Single)
-	w.settle()
-	w.closeAll()
+	w.Settle()
+	w.StopAll()
 	if err := errors.Join(os.RemoveAll(log), copySparse(older, log)); err != nil {
 		t.Fatal(err)
 	}
-	_, err := Open(w.places[3].Path, Options{RepairFrom: []string{w.places[0].Path}})
+	_, err := Open(w.Paths[3], Options{RepairFrom: []string{w.Paths[0]}})
 	if !errors.Is(err, ErrPromises) || strings.Contains(err.Error(), "juno scrub") {
 		t.Errorf("got %v, want only the advice to replace the node", err)
 	}

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"juno"
-	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/verify/files"
 )
@@ -139,15 +139,19 @@ func TestExecutionResumesBehindTheState(t *testing.T) {
 // With a shortened log the state begins again at the oldest snapshot, so that one is kept whole.
 func TestVoterRebuildsFromARepairedSnapshot(t *testing.T) {
 	testenv.Slow(t)
-	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits(), drops: true}
+	testcluster.Run(t, testVoterRebuildsFromARepairedSnapshot)
+}
+
+func testVoterRebuildsFromARepairedSnapshot(t *testing.T) {
+	w := &town{t: t, limits: consensus.DefaultLimits(), drops: true}
 	w.build(4, datadir.Options{CheckpointEvery: 100})
-	must(t, w.nodes[1], "client2", "CreateAccount a2", "CreateAccount b2",
+	must(t, w.Nodes[1], "client2", "CreateAccount a2", "CreateAccount b2",
 		"AdjustAccount a2 99999%1")
 	w.dropped(10)
-	w.settle()
-	w.close(3)
-	w.open(3)
-	l := w.nodes[2]
+	w.Settle()
+	w.Stop(3)
+	w.Start(3)
+	l := w.Nodes[2]
 	l.snapshots.mu.Lock()
 	spoilFiles(t, filepath.Join(l.dir.SnapshotsPath(), "*.state"), "flip")
 	l.snapshots.mu.Unlock()
@@ -157,7 +161,7 @@ func TestVoterRebuildsFromARepairedSnapshot(t *testing.T) {
 		t.Errorf("%+v, and then %+v", before, r)
 	}
 	w.submit(2, 150, juno.Batch)
-	w.settle()
+	w.Settle()
 	if err := l.Err(); err != nil {
 		t.Error(err)
 	}

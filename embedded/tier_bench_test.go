@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 )
 
 // BenchmarkTierScan scans the same 200,000 entries in a node's log and in the archive of another
@@ -41,7 +42,7 @@ func BenchmarkTierScan(b *testing.B) {
 	}
 	local, archived := build(""), build(vault)
 	archiveTo(b, archived, vault)
-	eventually(b, "the log to shrink", func() bool {
+	testcluster.Await(b, "the log to shrink", func() bool {
 		submitTexts(b, archived, "operator", juno.Batch, pay(1000)...)
 		return archived.Dropped() > entries
 	})

@@ -11,6 +11,7 @@ import (
 	"juno/datadir"
 	"juno/internal/bench/audit"
 	sqlquery "juno/internal/query"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/snapshot"
@@ -40,7 +41,7 @@ func TestFastPathsOverArchivedAndRestoredHistory(t *testing.T) {
 		qs.all, qs.answers = append(qs.all, fast), append(qs.answers, want)
 	}
 	archiveTo(t, l, vault)
-	eventually(t, "the log to shrink", func() bool {
+	testcluster.Await(t, "the log to shrink", func() bool {
 		submitTexts(t, l, "operator", juno.Batch, slices.Repeat([]string{
 			`Post debit "assets:bank:0" 1 USD, credit "assets:bank:1" 1 USD`,
 		}, 100)...)

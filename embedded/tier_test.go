@@ -10,13 +10,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"juno"
 	"juno/archive"
 	"juno/datadir"
 	sqlquery "juno/internal/query"
 	"juno/internal/test/awstest"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/verify"
@@ -67,17 +67,6 @@ func archiveTo(t testing.TB, l *Ledger, address string) {
 	}
 	if err != nil {
 		t.Fatal(err)
-	}
-}
-
-// eventually waits for what a node does in its own time.
-func eventually(t testing.TB, what string, done func() bool) {
-	t.Helper()
-	poll, end := time.Tick(5*time.Millisecond), time.Now().Add(within)
-	for ; !done(); <-poll {
-		if time.Now().After(end) {
-			t.Fatalf("waited in vain for %s", what)
-		}
 	}
 }
 
@@ -173,7 +162,7 @@ func shortened(t *testing.T, vault string) (l *Ledger, qs *questions, batched ju
 		qs.add(t, l, juno.Query{Text: text})
 	}
 	archiveTo(t, l, vault)
-	eventually(t, "the log to shrink", func() bool {
+	testcluster.Await(t, "the log to shrink", func() bool {
 		must(t, l, "operator", pay(10)...)
 		return l.Dropped() > batched
 	})
@@ -313,7 +302,7 @@ func TestTierWithoutItsArchive(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer rows.Close()
-	eventually(t, "the history", func() bool {
+	testcluster.Await(t, "the history", func() bool {
 		must(t, l, "operator", pay(3)...)
 		return l.FirstEntry() == 1
 	})

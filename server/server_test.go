@@ -1,74 +1,28 @@
-package server
+package server_test
 
 import (
 	"context"
 	"fmt"
-	"path/filepath"
 	"testing"
 
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
 )
 
-// town is nodes of one cluster in this process, with real sockets between them.
+// town is a cluster in which every node has a client.
 type town struct {
-	t       *testing.T
-	places  []datadir.Place
-	servers []*Server // by id less 1; nil while it is down
-}
-
-func newTown(t *testing.T, n int) *town {
-	t.Helper()
-	w := &town{t: t, servers: make([]*Server, n)}
-	base := t.TempDir()
-	for i := range n {
-		w.places = append(w.places, datadir.Place{
-			Path: filepath.Join(base, fmt.Sprint(i+1)), Address: freeAddress(t),
-			Clients: []string{fmt.Sprintf("client%d", i+1)},
-		})
-	}
-	o := datadir.Options{Open: true, Admins: []string{"ann"}}
-	if _, err := datadir.CreateCluster(w.places, o); err != nil {
-		t.Fatal(err)
-	}
-	for i := range n {
-		w.open(juno.NodeID(i + 1))
-	}
-	t.Cleanup(func() {
-		for i := range w.servers {
-			w.close(juno.NodeID(i + 1))
-		}
-	})
-	return w
-}
-
-func (w *town) open(id juno.NodeID) {
-	w.t.Helper()
-	s, err := Open(w.places[id-1].Path, Options{
-		Software: "test", Warn: func(text string) { w.t.Logf("%s warns: %s", id, text) },
-	})
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	w.servers[id-1] = s
-}
-
-func (w *town) close(id juno.NodeID) {
-	w.t.Helper()
-	if s := w.servers[id-1]; s != nil {
-		w.servers[id-1] = nil
-		if err := s.Close(); err != nil {
-			w.t.Errorf("close %s: %v", id, err)
-		}
-	}
+	*servers.Cluster
+	t *testing.T
 }
 
 // pay submits payments at a node, and wants all of them executed.
 func (w *town) pay(ctx context.Context, id juno.NodeID, n int, mode juno.Mode) {
 	w.t.Helper()
-	client, err := w.servers[id-1].Ledger.Client(fmt.Sprintf("client%d", id))
+	client, err := w.Nodes[id-1].Ledger.Client(fmt.Sprintf("client%d", id))
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -90,7 +44,7 @@ func (w *town) pay(ctx context.Context, id juno.NodeID, n int, mode juno.Mode) {
 // rotate brings another key of a node into force.
 func (w *town) rotate(ctx context.Context, id juno.NodeID) {
 	w.t.Helper()
-	l := w.servers[id-1].Ledger
+	l := w.Nodes[id-1].Ledger
 	m, _, _ := l.Membership().Member(id)
 	var err error
 	if m.Public, err = l.DrawNodeKey(); err != nil {
@@ -103,7 +57,7 @@ func (w *town) rotate(ctx context.Context, id juno.NodeID) {
 	if err := l.Directory().PossessNext(change); err != nil {
 		w.t.Fatal(err)
 	}
-	admin, err := datadir.Open(w.places[0].Path)
+	admin, err := datadir.Open(w.Paths[0])
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -115,7 +69,7 @@ func (w *town) rotate(ctx context.Context, id juno.NodeID) {
 	if _, err := l.Propose(ctx, juno.EntryConfig, change.Payload()); err != nil {
 		w.t.Fatal(err)
 	}
-	for i, s := range w.servers {
+	for i, s := range w.Nodes {
 		if err := s.Ledger.Watch(ctx, func(s *cluster.Status) bool {
 			return s.Config.Epoch == change.Next.Epoch
 		}); err != nil {
@@ -124,28 +78,26 @@ func (w *town) rotate(ctx context.Context, id juno.NodeID) {
 	}
 }
 
-// TestServers has real sockets between the nodes, and rotates a key on the way.
+// TestServers rotates a key between payments.
 func TestServers(t *testing.T) {
 	testenv.Slow(t)
-	ctx, cancel := context.WithTimeout(t.Context(), 2*patience)
+	t.Run("sockets", testServers)
+	testcluster.Subtest(t, "memory", testServers)
+}
+
+func testServers(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), testcluster.Patience)
 	defer cancel()
-	w := newTown(t, 4)
-	for i := range w.servers {
+	o := datadir.Options{Open: true, Admins: []string{"ann"}}
+	w := &town{servers.New(t, testcluster.Create(t, 4, o, testcluster.OwnClient)), t}
+	w.StartAll()
+	for i := range w.Nodes {
 		w.pay(ctx, juno.NodeID(i+1), 50, juno.Single)
 	}
 	const id = 3
 	w.rotate(ctx, id)
-	w.close(4) // now the new key has to be heard
+	w.Stop(4) // now the new key has to be heard
 	w.pay(ctx, id, 50, juno.Batch)
-	w.open(4)
-	head := w.servers[id-1].Ledger.Head()
-	for i, s := range w.servers {
-		if err := s.Ledger.AwaitExecuted(ctx, head.Index); err != nil {
-			t.Fatal(err)
-		}
-		at, err := s.Ledger.Position(head.Index)
-		if err != nil || at != head.Pos {
-			t.Errorf("%s is at %s, %v, want %s", juno.NodeID(i+1), at, err, head.Pos)
-		}
-	}
+	w.Start(4)
+	w.Settle()
 }

@@ -5,16 +5,12 @@ import (
 	"slices"
 	"sync"
 	"testing"
-	"time"
 
 	"juno"
 	"juno/cluster"
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
-
-// patience is how long a test waits for what must happen.
-const patience = 2 * time.Minute
 
 // hill is wires in one process: what they are told, and what arrived.
 type hill struct {
@@ -23,9 +19,8 @@ type hill struct {
 	lines []cluster.Transport
 	keys  [][]juno.PrivateKey // of each node, newest first
 
-	mu   sync.Mutex
-	cond *sync.Cond
-	got  map[string]bool // "from>to text"
+	mu  sync.Mutex
+	got map[string]bool // "from>to text"
 }
 
 func testKey(n byte) juno.PrivateKey { return juno.NewPrivateKey([juno.SeedBytes]byte{n}) }
@@ -34,22 +29,19 @@ func testKey(n byte) juno.PrivateKey { return juno.NewPrivateKey([juno.SeedBytes
 func overEach(t *testing.T, test func(t *testing.T, over juno.Transport)) {
 	t.Parallel()
 	for over := range listeners {
-		t.Run(string(over), func(t *testing.T) {
-			t.Parallel()
-			test(t, over)
-		})
+		testcluster.Subtest(t, string(over), func(t *testing.T) { test(t, over) })
 	}
 }
 
 // newHill connects nodes of an epoch 0, and gives each of them another key, which is not in force.
 func newHill(t *testing.T, over juno.Transport, n int) (*hill, *juno.EpochConfig) {
 	h := &hill{t: t, got: make(map[string]bool)}
-	h.cond = sync.NewCond(&h.mu)
 	config := &juno.EpochConfig{FirstLeader: 1, CheckpointEvery: 100}
 	for i := range n {
 		h.keys = append(h.keys, []juno.PrivateKey{testKey(byte(100 + i)), testKey(byte(i + 1))})
 		config.Voters = append(config.Voters, juno.Member{
-			ID: juno.NodeID(i + 1), Public: h.keys[i][1].Public(), Address: freeAddress(t),
+			ID: juno.NodeID(i + 1), Public: h.keys[i][1].Public(),
+			Address: testcluster.Address(t, 1),
 		})
 	}
 	for i := range n {
@@ -74,7 +66,6 @@ func newHill(t *testing.T, over juno.Transport, n int) (*hill, *juno.EpochConfig
 				h.mu.Lock()
 				defer h.mu.Unlock()
 				h.got[fmt.Sprintf("%s>%s %s", from, id, frame)] = true
-				h.cond.Broadcast()
 			},
 		})
 		if err != nil {
@@ -90,94 +81,30 @@ func newHill(t *testing.T, over juno.Transport, n int) (*hill, *juno.EpochConfig
 	return h, config
 }
 
-func freeAddress(t *testing.T) string {
-	address, err := ports.Free(1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return address
-}
-
 // say sends a text again and again until it has arrived.
 func (h *hill) say(from, to juno.NodeID, text string) {
 	h.t.Helper()
-	what, stop := fmt.Sprintf("%s>%s %s", from, to, text), make(chan struct{})
-	var sender sync.WaitGroup
-	defer sender.Wait()
-	defer close(stop)
-	sender.Go(func() {
-		tick := time.NewTicker(20 * time.Millisecond)
-		defer tick.Stop()
-		for {
-			h.lines[from-1].Send(to, cluster.LaneVotes, []byte(text))
-			select {
-			case <-tick.C:
-			case <-stop:
-				return
-			}
-		}
-	})
-	late := false
-	timer := time.AfterFunc(patience, func() {
+	what := fmt.Sprintf("%s>%s %s", from, to, text)
+	err := testcluster.Until(what, func() bool {
+		h.lines[from-1].Send(to, cluster.LaneVotes, []byte(text))
 		h.mu.Lock()
 		defer h.mu.Unlock()
-		late = true
-		h.cond.Broadcast()
+		return h.got[what]
 	})
-	defer timer.Stop()
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for !h.got[what] {
-		if late {
-			h.t.Fatalf("%q from %s has not come to %s: %+v", text, from, to,
-				h.wires[from-1].Endpoint().Status())
-		}
-		h.cond.Wait()
+	if err != nil {
+		h.t.Fatalf("%v: %+v", err, h.wires[from-1].Endpoint().Status())
 	}
 }
 
 // awaitKey waits until a node speaks under a key.
 func (h *hill) awaitKey(id juno.NodeID, want juno.PublicKey) {
 	h.t.Helper()
-	if !h.becomes(id, speaksUnder(want)) {
-		h.t.Fatalf("%s does not speak under key %s", id, want.ID())
-	}
-}
-
-func speaksUnder(want juno.PublicKey) func(*transport) bool {
-	return func(w *transport) bool { return w.key.Public() == want }
-}
-
-// awaitAddress waits until a node listens at an address.
-func (h *hill) awaitAddress(id juno.NodeID, want string) {
-	h.t.Helper()
-	if !h.becomes(id, func(w *transport) bool {
-		return w.endpoint != nil && w.endpoint.Address() == want
-	}) {
-		h.t.Fatalf("%s does not listen at %s", id, want)
-	}
-}
-
-// becomes waits until a node does what it should, and reports whether it does.
-func (h *hill) becomes(id juno.NodeID, done func(*transport) bool) bool {
 	w := h.wires[id-1]
-	deadline := time.NewTimer(patience)
-	defer deadline.Stop()
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for {
+	testcluster.Await(h.t, fmt.Sprintf("%s to use key %s", id, want.ID()), func() bool {
 		w.mu.Lock()
-		ok := done(w)
-		w.mu.Unlock()
-		if ok {
-			return true
-		}
-		select {
-		case <-tick.C:
-		case <-deadline.C:
-			return false
-		}
-	}
+		defer w.mu.Unlock()
+		return w.key.Public() == want
+	})
 }
 
 // rotated returns the membership after config, in which a node has its newest key.
@@ -199,15 +126,10 @@ func TestOnlyOneKnowsItsNewKey(t *testing.T) {
 		h.say(2, 1, "first")
 		h.say(1, 2, "first")
 		next := h.rotated(config, 2)
-		// On a busy machine the grace may be over, and the time after it, before all is said.
-		tried := make(chan bool, 1)
-		go func() { tried <- h.becomes(2, speaksUnder(h.keys[1][0].Public())) }()
 		h.lines[1].SetMembers(next)
 		h.say(2, 1, "in the grace")
 		h.say(3, 2, "in the grace")
-		if !<-tried { // the grace ends, and nobody admits it
-			t.Fatal("node2 does not speak under its new key")
-		}
+		h.awaitKey(2, h.keys[1][0].Public()) // the grace ends, and nobody admits it
 		h.awaitKey(2, h.keys[1][1].Public()) // so it tries the one before
 		h.say(2, 1, "under the old key")
 		h.say(3, 2, "under the old key")
@@ -245,12 +167,15 @@ func TestAddressChanges(t *testing.T) {
 		next := *config
 		next.Epoch++
 		next.Voters = slices.Clone(config.Voters)
-		next.Voters[1].Address = freeAddress(t)
+		next.Voters[1].Address = testcluster.Address(t, 1)
 		for _, line := range h.lines {
 			line.SetMembers(&next)
 		}
 		h.say(1, 2, "where it was, or where it is")
-		h.awaitAddress(2, next.Voters[1].Address)
+		testcluster.Await(t, "node2 to listen at its new address", func() bool {
+			e := h.wires[1].Endpoint()
+			return e != nil && e.Address() == next.Voters[1].Address
+		})
 		h.say(3, 2, "at the new address")
 	})
 }

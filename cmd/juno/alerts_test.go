@@ -12,10 +12,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"juno"
 	"juno/internal/serve"
+	"juno/internal/test/testcluster"
 )
 
 var promtoolFlag = flag.Bool("promtool", false, "hold the alerts in deploy against a cluster")
@@ -63,7 +63,7 @@ func TestAlerts(t *testing.T) {
 	w.close(3)
 	w.all(`"ready":true`)
 	w.scrape("one node is down", down("node4"))
-	w.start(3)
+	w.Start(4)
 	w.open(3)
 	w.all(`"ready":true`)
 	w.scrape("it is back")
@@ -80,8 +80,8 @@ func TestAlerts(t *testing.T) {
 	w.all("no quorum")
 	w.scrape("two nodes are down", down("node1"), down("node2"),
 		noQuorum, notWritable)
-	w.start(0)
-	w.start(1)
+	w.Start(1)
+	w.Start(2)
 	w.open(0)
 	w.open(1)
 	w.all(`"ready":true`)
@@ -147,7 +147,7 @@ func TestDashboard(t *testing.T) {
 // open serves a node's metrics.
 func (w *watched) open(i int) {
 	w.t.Helper()
-	s := w.servers[i]
+	s := w.Nodes[i]
 	g, err := serveNode(w.t, s.Ledger, s.Report, "")
 	if err != nil {
 		w.t.Fatal(err)
@@ -161,7 +161,7 @@ func (w *watched) close(i int) {
 	w.t.Helper()
 	_ = w.gateways[i].Close()
 	w.gateways[i] = nil
-	w.kill(i)
+	w.Stop(juno.NodeID(i + 1))
 }
 
 // all waits until every node that runs says that of itself.
@@ -190,15 +190,12 @@ func (w *watched) scrape(name string, firing ...string) {
 	w.t.Helper()
 	w.awaitClusterGateway(strings.Join(firing, " "))
 	w.stages = append(w.stages, stage{name: name, firing: firing})
-	for end := time.Now().Add(awaitMost); ; {
+	err := testcluster.Poll(func() error {
 		w.stages[len(w.stages)-1].values = w.sampleAll()
-		err := w.evaluateRules()
-		if err == nil {
-			return
-		}
-		if time.Now().After(end) {
-			w.t.Fatalf("%s: %v", name, err)
-		}
+		return w.evaluateRules()
+	})
+	if err != nil {
+		w.t.Fatalf("%s: %v", name, err)
 	}
 }
 

@@ -6,13 +6,13 @@ import (
 	"os/exec"
 	"regexp"
 	"strconv"
-	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"juno/datadir"
 	"juno/internal/sys/launch"
 	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 // scriptPorts sets LISTEN to a loopback address with so many free ports from there on, and NEXT
@@ -52,22 +52,18 @@ func scriptAddresses(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
-// awaitMost is how long a test waits for an event.
-const awaitMost = launch.Patience
-
 // scriptAwait runs a program again and again until what it prints matches: await PATTERN PROGRAM
 // ARGS.
 func scriptAwait(ts *testscript.TestScript, _ bool, args []string) {
 	want, err := regexp.Compile("(?m)" + args[0])
 	ts.Check(err)
-	for end := time.Now().Add(awaitMost); time.Now().Before(end); {
+	err = testcluster.Until(args[0], func() bool {
 		_ = ts.Exec(args[1], args[2:]...) // its exit code may say that it is not so yet
-		if want.MatchString(ts.ReadFile("stdout")) {
-			return
-		}
+		return want.MatchString(ts.ReadFile("stdout"))
+	})
+	if err != nil {
+		ts.Fatalf("%v; the last answer:\n%s%s", err, ts.ReadFile("stdout"), ts.ReadFile("stderr"))
 	}
-	ts.Fatalf("waited for %q; the last answer:\n%s%s", args[0], ts.ReadFile("stdout"),
-		ts.ReadFile("stderr"))
 }
 
 // scriptCapture sets a variable to the first group of a pattern in standard output: capture NAME

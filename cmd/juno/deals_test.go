@@ -44,10 +44,10 @@ func (b bank) step(pattern string, args ...string) []string {
 func newBanks(t *testing.T) (*village, []bank) {
 	v, root := newVillageOf(t, 4, "bank", "north", "south", "west"), t.TempDir()
 	operate := func(text string) {
-		wantOld(t, cli.ExitOK, "ok", "shell", "--connect", v.paths[0], "--as", "bank", "-c", text)
+		wantOld(t, cli.ExitOK, "ok", "shell", "--connect", v.Paths[0], "--as", "bank", "-c", text)
 	}
 	operate("CreateCurrency USD 2")
-	dir, err := datadir.Open(v.paths[0])
+	dir, err := datadir.Open(v.Paths[0])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,19 +89,15 @@ func TestClientsDeal(t *testing.T) {
 		checkBadDeals(t, sender, a)
 	}
 	banks[0].step("^ok", "pay", filepath.Join(root, "none"), "transfer(north->north, 1 USD)")
-	for i := range v.servers {
-		v.kill(i)
-	}
-	for i := range v.servers {
-		v.start(i)
-	}
+	v.StopAll()
+	v.StartAll()
 	for i, sender := range banks {
 		file, receipt := filepath.Join(root, sender.name), filepath.Join(root, fmt.Sprint(i))
 		banks[(i+2)%3].step("cosigned", "cosign", file, settle)
 		applied := sender.step(`applied (\d+)\n`, "submit", file)
 		sender.step(applied[0], "submit", file)
 		sender.step("E-REFERENCE", "withdraw", file)
-		wantOld(t, cli.ExitOK, "", "receipt", "--connect", v.paths[0], "--as", sender.name,
+		wantOld(t, cli.ExitOK, "", "receipt", "--connect", v.Paths[0], "--as", sender.name,
 			applied[1], "-o", receipt)
 		const everySigner = `(?s)signed request.*(\nproven: key \w+ signed it too.*){2}`
 		inGo := bank{t, "juno", []string{testenv.Juno(t)}}
@@ -109,7 +105,7 @@ func TestClientsDeal(t *testing.T) {
 			verifier.step(everySigner, "verify", receipt)
 		}
 	}
-	wantOld(t, cli.ExitOK, "north,79\nsouth,91\nwest,130\n", "shell", "--connect", v.paths[0],
+	wantOld(t, cli.ExitOK, "north,79\nsouth,91\nwest,130\n", "shell", "--connect", v.Paths[0],
 		"--format", "csv", "-c", "SELECT name, balance FROM accounts WHERE balance > 0 ORDER BY 1")
 }
 

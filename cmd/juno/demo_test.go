@@ -17,6 +17,7 @@ import (
 	"github.com/creack/pty"
 
 	"juno/internal/cli"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -101,7 +102,7 @@ func (r *running) end(code cli.ExitCode) {
 	poll := time.NewTicker(10 * time.Millisecond)
 	defer poll.Stop()
 	var left []string
-	for end := time.Now().Add(awaitMost); time.Now().Before(end); <-poll.C {
+	for end := time.Now().Add(testcluster.Patience); time.Now().Before(end); <-poll.C {
 		if left = r.leftover(); len(left) == 0 {
 			return
 		}

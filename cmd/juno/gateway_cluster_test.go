@@ -13,7 +13,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"juno"
 	"juno/client"
@@ -22,20 +21,19 @@ import (
 	"juno/internal/cli"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
 	"juno/server"
-	"juno/vfs"
 )
 
-// village is a cluster in this process.
+// village is a cluster that subcommands and foreign clients reach, and so runs in real time.
 type village struct {
-	t       *testing.T
-	paths   []string
-	servers []*server.Server
-	url     string // of what is asked
-	// disks are the file systems of nodes that are started from now on; default: the real one.
-	disks map[int]vfs.FS
+	*servers.Cluster
+	t   *testing.T
+	url string // of what is asked
+	// options have the FS and the Transport of nodes that are started from now on, node 1 first.
+	options [4]server.Options
 }
 
 func newVillage(t *testing.T, nodes int) *village {
@@ -46,57 +44,18 @@ func newVillage(t *testing.T, nodes int) *village {
 func newVillageOf(t *testing.T, nodes int, clients ...string) *village {
 	t.Helper()
 	v := &village{t: t}
-	root := t.TempDir()
-	var places []datadir.Place
-	for i := range nodes {
-		path := filepath.Join(root, fmt.Sprintf("node%d", i+1))
-		address, err := ports.Free(1)
-		if err != nil {
-			t.Fatal(err)
-		}
-		v.paths = append(v.paths, path)
-		places = append(places, datadir.Place{Path: path, Address: address})
-	}
-	if _, err := datadir.CreateCluster(places, datadir.Options{
-		Clients: clients, Admins: []string{"admin"},
-	}); err != nil {
-		t.Fatal(err)
-	}
-	v.servers = make([]*server.Server, len(places))
-	for i := range places {
-		v.start(i)
-	}
-	t.Cleanup(func() {
-		for i := range v.servers {
-			v.kill(i)
-		}
+	ledger := datadir.Options{Clients: clients, Admins: []string{"admin"}}
+	v.Cluster = servers.Start(t, nodes, ledger, func(id juno.NodeID, o *server.Options) {
+		o.FS, o.Transport = v.options[id-1].FS, v.options[id-1].Transport
 	})
 	return v
-}
-
-func (v *village) start(i int) {
-	v.t.Helper()
-	s, err := server.Open(v.paths[i], server.Options{FS: v.disks[i]})
-	if err != nil {
-		v.t.Fatal(err)
-	}
-	v.servers[i] = s
-}
-
-func (v *village) kill(i int) {
-	if s := v.servers[i]; s != nil {
-		v.servers[i] = nil
-		if err := s.Close(); err != nil {
-			v.t.Errorf("stop node %d: %v", i+1, err)
-		}
-	}
 }
 
 // serve runs a gateway to the cluster until the test ends.
 func (v *village) serve(flags ...string) {
 	v.t.Helper()
 	words := append([]string{
-		"gateway", "--connect", v.paths[0], "--listen", "127.0.0.1:0",
+		"gateway", "--connect", v.Paths[0], "--listen", "127.0.0.1:0",
 	}, flags...)
 	ctx, stop := context.WithCancel(context.Background())
 	reading, out := io.Pipe()
@@ -134,7 +93,7 @@ func serveNode(
 // ask sends a request; a body makes it a POST.
 func (v *village) ask(path, body string) (int, string, http.Header) {
 	v.t.Helper()
-	ctx, cancel := context.WithTimeout(v.t.Context(), awaitMost)
+	ctx, cancel := context.WithTimeout(v.t.Context(), testcluster.Patience)
 	defer cancel()
 	method := http.MethodGet
 	if body != "" {
@@ -173,18 +132,16 @@ func (v *village) want(status int, text, path, body string) http.Header {
 // until asks until there is that text in the answer.
 func (v *village) until(text, path string) {
 	v.t.Helper()
-	for end := time.Now().Add(awaitMost); time.Now().Before(end); {
-		if _, answer, _ := v.ask(path, ""); strings.Contains(answer, text) {
-			return
-		}
-	}
-	v.t.Fatalf("%s never says %s", path, text)
+	testcluster.Await(v.t, path+" to say "+text, func() bool {
+		_, answer, _ := v.ask(path, "")
+		return strings.Contains(answer, text)
+	})
 }
 
 // signed is the body of a command that a client signs.
 func (v *village) signed(name string, request juno.RequestID, text string) string {
 	v.t.Helper()
-	dir, err := datadir.Open(v.paths[0])
+	dir, err := datadir.Open(v.Paths[0])
 	if err != nil {
 		v.t.Fatal(err)
 	}
@@ -238,11 +195,11 @@ func TestGatewayOfCluster(t *testing.T) {
 
 	v.pages()
 	v.parquet()
-	v.feed("--connect", v.paths[0])
+	v.feed("--connect", v.Paths[0])
 	v.feed(v.url)
 
 	follow := v.follow()
-	v.kill(0) // the leader
+	v.Stop(1) // the leader
 	pay = v.signed("alice", 3, "transfer(alice->bob, 1%1)")
 	v.want(200, `"status":"applied"`, "/v1/commands", pay)
 	for line := ""; !strings.Contains(line, `"text":"transfer(alice->bob, 1%1)"`); {
@@ -257,11 +214,11 @@ func TestGatewayOfCluster(t *testing.T) {
 	v.want(200, `"13"`, "/v1/accounts/bob", "")
 	v.halt(false, 2)
 
-	v.kill(1) // now three are missing a third
+	v.Stop(2) // now three are missing a third
 	v.until("no quorum of voters", "/readyz")
 	v.until(`"13"`, "/v1/accounts/bob?read=local") // the node may be behind
 	v.want(200, "alice", "/accounts?at=3", "")     // two nodes are enough for what is written
-	v.kill(2)
+	v.Stop(3)
 	v.want(504, `href="/accounts?at=3&amp;read=local"`, "/accounts?at=3", "")
 	v.want(200, `href="/accounts?read=local"`, "/?read=local", "")
 	v.want(200, `{"live":true}`, "/livez", "")
@@ -276,7 +233,7 @@ func TestGatewayOfOneNode(t *testing.T) {
 	v.want(200, `"text":"CreateAccount alice"`, "/v1/entries", "")
 	v.want(200, `["alice"`, "/v1/accounts", "")
 	v.want(200, `[[1]]`, "/v1/query?sql=SELECT+1&at=2", "")
-	v.feed("--connect", v.paths[0])
+	v.feed("--connect", v.Paths[0])
 }
 
 // pages wants what people see of a cluster: what f+1 nodes say, and what each has of its own.
@@ -298,7 +255,7 @@ func (v *village) pages() {
 // key wants the gateway to know whose key that is. The number to begin with is drawn at random.
 func (v *village) key(name string) {
 	v.t.Helper()
-	dir, err := datadir.Open(v.paths[0])
+	dir, err := datadir.Open(v.Paths[0])
 	if err != nil {
 		v.t.Fatal(err)
 	}
@@ -356,9 +313,9 @@ func (v *village) halt(on bool, nonce uint64) {
 
 func (v *village) changeMode(change *juno.ModeChange) {
 	v.t.Helper()
-	ctx, cancel := context.WithTimeout(v.t.Context(), awaitMost)
+	ctx, cancel := context.WithTimeout(v.t.Context(), testcluster.Patience)
 	defer cancel()
-	dir, err := datadir.Open(v.paths[0])
+	dir, err := datadir.Open(v.Paths[0])
 	if err != nil {
 		v.t.Fatal(err)
 	}
@@ -366,7 +323,7 @@ func (v *village) changeMode(change *juno.ModeChange) {
 	if err != nil {
 		v.t.Fatal(err)
 	}
-	c, err := client.Connect(ctx, v.paths[0], client.Options{Name: "alice"})
+	c, err := client.Connect(ctx, v.Paths[0], client.Options{Name: "alice"})
 	if err != nil {
 		v.t.Fatal(err)
 	}

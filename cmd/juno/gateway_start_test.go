@@ -15,12 +15,13 @@ import (
 	"testing"
 
 	"juno/internal/cli"
+	"juno/internal/test/testcluster"
 )
 
 // TestFailedPortEndsTheProgram: juno server ends as juno gateway does, and announces nothing.
 func TestFailedPortEndsTheProgram(t *testing.T) {
 	v := newVillage(t, 1)
-	v.kill(0)
+	v.Stop(1)
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -36,9 +37,9 @@ func TestFailedPortEndsTheProgram(t *testing.T) {
 			{"in use", []string{taken.Addr().String()}},
 			{"in use", []string{"127.0.0.1:0", "--pg", taken.Addr().String()}},
 		} {
-			ctx, cancel := context.WithTimeout(t.Context(), awaitMost)
+			ctx, cancel := context.WithTimeout(t.Context(), testcluster.Patience)
 			var out, says bytes.Buffer
-			words := append([]string{verb, v.paths[0], flag}, c.flags...)
+			words := append([]string{verb, v.Paths[0], flag}, c.flags...)
 			code := program().Run(ctx, cli.Console{Out: &out, Err: &says}, words)
 			cancel()
 			if code != 1 || !strings.Contains(says.String(), c.want) ||
@@ -52,15 +53,15 @@ func TestFailedPortEndsTheProgram(t *testing.T) {
 // TestHangupReloads sends SIGHUP to real processes.
 func TestHangupReloads(t *testing.T) {
 	v := newVillage(t, 1)
-	v.kill(0)
+	v.Stop(1)
 	tokens := filepath.Join(t.TempDir(), "tokens")
 	if err := os.WriteFile(tokens, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	for verb, flag := range map[string]string{"server": "--gateway", "gateway": "--listen"} {
-		ctx, cancel := context.WithTimeout(t.Context(), awaitMost)
+		ctx, cancel := context.WithTimeout(t.Context(), testcluster.Patience)
 		defer cancel()
-		process := exec.CommandContext(ctx, "juno", verb, v.paths[0], flag, "127.0.0.1:0",
+		process := exec.CommandContext(ctx, "juno", verb, v.Paths[0], flag, "127.0.0.1:0",
 			"--tokens", tokens)
 		out, err := process.StdoutPipe()
 		if process.Stderr = process.Stdout; err == nil {

@@ -20,6 +20,7 @@ import (
 	"juno/internal/books/bookfile"
 	"juno/internal/books/importer"
 	"juno/internal/cli"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -84,7 +85,7 @@ func TestImportAfterKill(t *testing.T) {
 	// Wait until the log holds the first fares, wherever its files are.
 	tick := time.NewTicker(time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(awaitMost); !logHolds(dir, `-100" date`); <-tick.C {
+	for deadline := time.Now().Add(testcluster.Patience); !logHolds(dir, `-100" date`); <-tick.C {
 		if time.Now().After(deadline) {
 			t.Fatal("the import does not begin")
 		}
@@ -121,7 +122,7 @@ func TestImportOutlivesTheLeader(t *testing.T) {
 	testenv.Long(t)
 	const rows = 9000 // one batch, which is sent in parts
 	v, fares := newVillage(t, 4), equalFares(t, rows)
-	k, err := connect(t.Context(), cli.Console{Err: io.Discard}, v.paths[0], "bank")
+	k, err := connect(t.Context(), cli.Console{Err: io.Discard}, v.Paths[0], "bank")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,25 +142,25 @@ func TestImportOutlivesTheLeader(t *testing.T) {
 		t.Fatal(err)
 	}
 	result, err := plan.Apply(t.Context(), func(done, _ int) {
-		for i, s := range v.servers {
-			if done < rows && s != nil && s.Ledger.Role() == "leader" {
-				v.kill(i)
+		for id, s := range v.Running() {
+			if done < rows && s.Ledger.Role() == "leader" {
+				v.Stop(id)
 				break
 			}
 		}
 	})
-	if err != nil || result.Added != rows || !slices.Contains(v.servers, nil) {
-		t.Fatalf("%+v, %v; nodes %v", result, err, v.servers)
+	if err != nil || result.Added != rows || !slices.Contains(v.Nodes, nil) {
+		t.Fatalf("%+v, %v; nodes %v", result, err, v.Nodes)
 	}
-	out := printed(t, "import", "--connect", v.paths[0], fares, "--account", "a", "--as", "bank")
+	out := printed(t, "import", "--connect", v.Paths[0], fares, "--account", "a", "--as", "bank")
 	if !strings.Contains(out, "0 added, 9000 known") {
 		t.Error(out)
 	}
-	out = printed(t, "shell", "--connect", v.paths[0], "-c", fareQuery)
+	out = printed(t, "shell", "--connect", v.Paths[0], "-c", fareQuery)
 	if !strings.Contains(out, " 9000 entries") {
 		t.Error(out)
 	}
-	out = printed(t, "import", "--connect", v.paths[0], "--as", "bank", "--undo", result.IDs[0])
+	out = printed(t, "import", "--connect", v.Paths[0], "--as", "bank", "--undo", result.IDs[0])
 	if !strings.Contains(out, "9000 reversed") {
 		t.Error(out)
 	}

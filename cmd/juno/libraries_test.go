@@ -45,5 +45,5 @@ func TestClientsCardIssuer(t *testing.T) {
 	}
 	testenv.Juno(t) // built before the nodes start, which must not compete with a compiler
 	v := newVillage(t, 4)
-	runWithLibraries(t, "the books agree\n", "python3", "testdata/clients/issuer.py", v.paths[0])
+	runWithLibraries(t, "the books agree\n", "python3", "testdata/clients/issuer.py", v.Paths[0])
 }

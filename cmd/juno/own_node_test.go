@@ -18,8 +18,8 @@ import (
 	"juno/internal/cli"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
-	"juno/server"
 )
 
 // ownNode is a cluster whose first node, which has the clients' keys, serves all front ends.
@@ -34,11 +34,11 @@ func newOwnNode(t *testing.T) *ownNode { return newOwnNodeWith(t, serve.Flags{})
 
 func newOwnNodeWith(t *testing.T, flags serve.Flags) *ownNode {
 	o := &ownNode{village: newVillage(t, 4)}
-	o.kill(0)
-	s, err := server.Open(o.paths[0], server.Options{Transport: o.filter})
-	o.check(err)
-	o.servers[0] = s
-	for _, s := range o.servers {
+	o.Stop(1)
+	o.options[0].Transport = o.filter
+	o.Start(1)
+	s := o.Nodes[0]
+	for _, s := range o.Nodes {
 		stop, err := backend.Share(s.Ledger, func(error) {})
 		o.check(err)
 		t.Cleanup(stop)
@@ -114,7 +114,7 @@ func TestOwnNodeReads(t *testing.T) {
 	o := newOwnNode(t)
 	const names, quorum = "SELECT name FROM accounts", "SET juno.read = quorum"
 	const stale = "answer may be stale: node1 hears no quorum"
-	dir := o.paths[0]
+	dir := o.Paths[0]
 	o.deaf.Store(true)
 	o.run("exit 0", "shell", "--connect", dir, "--as", "bank", "-c", "CreateAccount missed",
 		"-c", "CreateCurrency USD 2")
@@ -166,7 +166,7 @@ func TestOwnNodeReads(t *testing.T) {
 	}
 	o.sql("missed", quorum, names)
 	o.sql("missed", quorum, "BEGIN", names)
-	for _, path := range o.paths { // the others have no client's key
+	for _, path := range o.Paths { // the others have no client's key
 		o.run("missed.*exit 0", "shell", path, "--read", "quorum", "-c", names)
 	}
 	o.released.Store(true)
@@ -194,7 +194,7 @@ func TestOwnNodeWrites(t *testing.T) {
 	o := newOwnNode(t)
 	shell := func(pattern string, words ...string) {
 		t.Helper()
-		o.run(pattern, append([]string{"shell", o.paths[0], "--as", "bank"}, words...)...)
+		o.run(pattern, append([]string{"shell", o.Paths[0], "--as", "bank"}, words...)...)
 	}
 	shell("TILL.*exit 0", "-c", "CreateAccount till", "-c", "SELECT upper(name) FROM accounts")
 	for range 2 { // a second execution would be refused
@@ -206,7 +206,7 @@ func TestOwnNodeWrites(t *testing.T) {
 	o.check(os.WriteFile(rows, []byte("date,description,amount\n2025-01-13,Sale,123.00\n"), 0o600))
 	o.check(os.WriteFile(rules, []byte("account assets:bank\ncurrency EUR\ncreate\n"), 0o600))
 	for range 2 {
-		o.run("exit 0", "import", o.paths[0], rows, "--rules", rules, "--as", "bank")
+		o.run("exit 0", "import", o.Paths[0], rows, "--rules", rules, "--as", "bank")
 	}
 	o.want(200, `"book_balance":"123`, "/v1/balances?account=assets:bank", "")
 }
@@ -214,8 +214,8 @@ func TestOwnNodeWrites(t *testing.T) {
 func TestOwnNodeWriteTimeout(t *testing.T) {
 	testenv.Long(t)
 	o := newOwnNodeWith(t, serve.Flags{WriteTimeout: 300 * time.Millisecond})
-	o.kill(2)
-	o.kill(3)
+	o.Stop(3)
+	o.Stop(4)
 	o.until("no quorum of voters", "/readyz")
 	o.want(503, "nothing was sent", "/v1/commands", `{"text":"CreateAccount http"}`)
 	o.sql("nothing was sent: too few nodes answer within 300ms (SQLSTATE 57P03)",
@@ -223,7 +223,7 @@ func TestOwnNodeWriteTimeout(t *testing.T) {
 	o.sql("57P03", "BEGIN", "CALL CreateAccount transaction", "COMMIT")
 	o.sql("57P03", "INSERT INTO transfers (source, target, amount, currency) "+
 		"SELECT 'a', 'b', 1, 'USD'")
-	if waiting := o.servers[0].Ledger.Status().Waiting; waiting != 0 {
+	if waiting := o.Nodes[0].Ledger.Status().Waiting; waiting != 0 {
 		t.Errorf("the node holds %d commands", waiting)
 	}
 }
@@ -232,17 +232,17 @@ func TestOwnNodeResignsAndMeasures(t *testing.T) {
 	testenv.Long(t)
 	o := newOwnNode(t)
 	o.want(200, `"applied"`, "/v1/commands", `{"text":"CreateAccount a"}`)
-	before := o.servers[0].Ledger.Status()
+	before := o.Nodes[0].Ledger.Status()
 	o.run(fmt.Sprintf("%s follows node[^%d].*exit 0", before.Leader, before.Leader), "node",
-		"resign", o.paths[before.Leader-1])
+		"resign", o.Paths[before.Leader-1])
 	o.want(200, `"applied"`, "/v1/commands", `{"text":"CreateAccount b"}`)
-	if got := o.servers[0].Ledger.Status().Term; got <= before.Term {
+	if got := o.Nodes[0].Ledger.Status().Term; got <= before.Term {
 		t.Fatalf("the term is still %s", got)
 	}
 	o.until(`juno_peer_round_trip_seconds{node="node2"} 0.`, "/metrics")
-	for i := 0; i < 1000 && o.servers[0].Ledger.Status().CommitLatency == 0; i++ {
-		<-time.After(10 * time.Millisecond) // the figure is refreshed at intervals
-	}
+	testcluster.Await(t, "the commit latency", func() bool {
+		return o.Nodes[0].Ledger.Status().CommitLatency > 0
+	})
 	o.run(`commit_ms,round_trips_ms\nnode1[^\n]*,[\d.]+,2:[\d.]+`, "status", "--connect",
-		o.paths[0], "--as", "bank", "--format", "csv", "--wait", "1m")
+		o.Paths[0], "--as", "bank", "--format", "csv", "--wait", "1m")
 }

@@ -23,7 +23,7 @@ func TestReceiptsOfCluster(t *testing.T) {
 	testenv.Slow(t)
 	const refused, none = "proven: its result is refused E-NOACCT", "the receipt holds no result"
 	v := newVillage(t, 4)
-	k, err := connect(t.Context(), cli.Console{Err: t.Output()}, v.paths[0], "alice")
+	k, err := connect(t.Context(), cli.Console{Err: t.Output()}, v.Paths[0], "alice")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,12 +34,12 @@ func TestReceiptsOfCluster(t *testing.T) {
 	}
 	index := strconv.FormatUint(uint64(outcomes[0].Index), 10)
 	file := filepath.Join(t.TempDir(), "receipt.json")
-	wantOld(t, cli.ExitOK, "", "receipt", "--connect", v.paths[0], index, "-o", file)
+	wantOld(t, cli.ExitOK, "", "receipt", "--connect", v.Paths[0], index, "-o", file)
 	wantOld(t, cli.ExitOK, refused, "verify", file)
 
 	// Only the first node has keys of clients.
 	for node, want := range []string{refused, none} {
-		s := v.servers[node]
+		s := v.Nodes[node]
 		if err := s.Ledger.AwaitExecuted(t.Context(), outcomes[0].Index); err != nil {
 			t.Fatal(err)
 		}
@@ -62,7 +62,7 @@ func TestReceiptsOfCluster(t *testing.T) {
 		wantOld(t, cli.ExitOK, want, "verify", file)
 	}
 
-	v.kill(1)
-	wantOld(t, cli.ExitOK, "--connect", "receipt", v.paths[1], index, "-o", file)
+	v.Stop(2)
+	wantOld(t, cli.ExitOK, "--connect", "receipt", v.Paths[1], index, "-o", file)
 	wantOld(t, cli.ExitOK, none, "verify", file)
 }

@@ -16,6 +16,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 // TestStandardErrorStopsNoNode runs a node that logs to a full pipe, and to one without a reader.
@@ -48,7 +49,7 @@ func TestStandardErrorStopsNoNode(t *testing.T) {
 			defer r.Close()
 			defer w.Close()
 			must(spoil(r, w))
-			ctx, cancel := context.WithTimeout(t.Context(), awaitMost)
+			ctx, cancel := context.WithTimeout(t.Context(), testcluster.Patience)
 			defer cancel()
 			cmd := exec.CommandContext(ctx, "juno", "server", path, "--listen", address,
 				"--gateway", "127.0.0.1:0", "--sign-as", "bank")

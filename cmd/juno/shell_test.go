@@ -15,6 +15,7 @@ import (
 	"github.com/creack/pty"
 
 	"juno/internal/cli"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -167,7 +168,7 @@ func TestIdleShellReleasesLock(t *testing.T) {
 	s.enter(`Open "discarded"`)
 	poll := time.NewTicker(100 * time.Millisecond)
 	defer poll.Stop()
-	for end := time.Now().Add(awaitMost); ; <-poll.C {
+	for end := time.Now().Add(testcluster.Patience); ; <-poll.C {
 		other := exec.Command("juno", "shell", "books", "-c", "AdjustAccount first 7 EUR")
 		out, err := other.CombinedOutput()
 		if err == nil {

@@ -19,13 +19,14 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/health/diagnosis"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/vfs"
 )
 
 // write commits a command, and waits until every running node has executed it.
 func (w *watched) write(ctx context.Context) error {
-	c, err := w.servers[0].Ledger.Client("bank")
+	c, err := w.Nodes[0].Ledger.Client("bank")
 	if err != nil {
 		return err
 	}
@@ -34,7 +35,7 @@ func (w *watched) write(ctx context.Context) error {
 		return err
 	}
 	err = outcomes[0].Err
-	for _, s := range w.servers {
+	for _, s := range w.Nodes {
 		if s != nil && err == nil {
 			err = s.Ledger.AwaitExecuted(ctx, outcomes[0].Index)
 		}
@@ -51,13 +52,13 @@ func (w *watched) restoreOld(nodes ...int) {
 			w.t.Fatal(err)
 		}
 	}
-	ctx, cancel := context.WithTimeout(w.t.Context(), awaitMost)
+	ctx, cancel := context.WithTimeout(w.t.Context(), testcluster.Patience)
 	defer cancel()
 	backup := w.t.TempDir()
 	for _, i := range nodes {
 		w.close(i)
-		must(os.CopyFS(backup+w.paths[i], os.DirFS(w.paths[i])))
-		w.start(i)
+		must(os.CopyFS(backup+w.Paths[i], os.DirFS(w.Paths[i])))
+		w.Start(juno.NodeID(i + 1))
 		w.open(i)
 	}
 	// With the second node down, every commit has the votes of the others.
@@ -66,14 +67,14 @@ func (w *watched) restoreOld(nodes ...int) {
 	must(w.write(ctx))
 	for _, i := range nodes {
 		w.close(i)
-		w.paths[i] = backup + w.paths[i]
+		w.Paths[i] = backup + w.Paths[i]
 	}
 	for _, i := range nodes { // one by one: together with the second they would be a quorum
-		w.start(i)
+		w.Start(juno.NodeID(i + 1))
 		w.open(i)
-		must(w.servers[i].Ledger.Watch(ctx, func(s *cluster.Status) bool { return s.Forgotten }))
+		must(w.Nodes[i].Ledger.Watch(ctx, func(s *cluster.Status) bool { return s.Forgotten }))
 	}
-	w.start(1)
+	w.Start(2)
 	w.open(1)
 }
 
@@ -81,7 +82,7 @@ func (w *watched) restoreOld(nodes ...int) {
 func (w *watched) blockDisks(nodes ...int) (release func()) {
 	var blocked atomic.Bool
 	released := make(chan struct{})
-	w.disks = make(map[int]vfs.FS)
+	clear(w.options[:])
 	for _, i := range nodes {
 		disk := vfs.NewFault(vfs.OS{})
 		disk.Before(func(op vfs.Op) error {
@@ -90,9 +91,9 @@ func (w *watched) blockDisks(nodes ...int) (release func()) {
 			}
 			return nil
 		})
-		w.disks[i] = disk
+		w.options[i].FS = disk
 		w.close(i)
-		w.start(i)
+		w.Start(juno.NodeID(i + 1))
 		w.open(i)
 	}
 	w.all(`"ready":true`)
@@ -125,7 +126,7 @@ func TestRestoredVotersAreAnOutage(t *testing.T) {
 	}
 	var out bytes.Buffer
 	code := program().Run(t.Context(), cli.Console{Out: &out, Err: &out},
-		[]string{"status", "--connect", w.paths[0], "--as", "bank"})
+		[]string{"status", "--connect", w.Paths[0], "--as", "bank"})
 	if code != diagnosis.ExitNoQuorum ||
 		!strings.Contains(out.String(), "voters vote, 3 are needed") {
 		t.Errorf("status ends with %d:\n%s", code, &out)

@@ -16,9 +16,9 @@ func TestClientsWallet(t *testing.T) {
 	}
 	v := newVillage(t, 4)
 	wantOld(t, cli.ExitOK, "ok, entry",
-		"shell", "--connect", v.paths[0], "--as", "bank", "-c", "CreateCurrency USD 2")
+		"shell", "--connect", v.Paths[0], "--as", "bank", "-c", "CreateCurrency USD 2")
 	v.serve()
-	dir, err := datadir.Open(v.paths[0])
+	dir, err := datadir.Open(v.Paths[0])
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,8 +20,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/ports"
-	"juno/server"
+	"juno/internal/test/testcluster/servers"
 )
 
 // marker is in every name and memo outside the scope.
@@ -55,27 +54,14 @@ func limitLines(limits map[string]string) (text string) {
 func newPrivate(t *testing.T, voters int, h hidden) *world {
 	w := &world{T: t, dir: t.TempDir()}
 	o := datadir.Options{Clients: []string{"bank", "shop"}, Admins: []string{"admin"}}
-	places := []datadir.Place{{Path: w.path("node0")}}
-	for i := range voters {
-		address, err := ports.Free(1)
+	if voters > 0 {
+		w.ledger = servers.Start(t, voters, o).Nodes[0].Ledger
+	} else {
+		dir, err := datadir.Create(w.path("books"), o)
 		w.must(err)
-		path := w.path(fmt.Sprint("node", i))
-		places = append(places[:i], datadir.Place{Path: path, Address: address})
-	}
-	_, err := datadir.CreateCluster(places, o)
-	w.must(err)
-	if voters == 0 {
-		w.ledger, err = embedded.Open(places[0].Path, embedded.Options{})
+		w.ledger, err = embedded.Open(dir.Path, embedded.Options{})
 		w.must(err)
 		t.Cleanup(func() { w.must(w.ledger.Close()) })
-	}
-	for i := range voters {
-		node, err := server.Open(places[i].Path, server.Options{})
-		w.must(err)
-		t.Cleanup(func() { w.must(node.Close()) })
-		if i == 0 {
-			w.ledger = node.Ledger
-		}
 	}
 	w.fill(h)
 	return w
@@ -137,7 +123,7 @@ func (w *world) served(as string, connect bool) *world {
 	b := backend.Backend(backend.NewLocal(w.ledger))
 	if connect {
 		o := backend.Options{Err: io.Discard}
-		remote, err := backend.Connect(w.Context(), o, w.path("node0"), as)
+		remote, err := backend.Connect(w.Context(), o, w.ledger.Directory().Path, as)
 		w.must(err)
 		w.Cleanup(remote.Close)
 		remote.Track()

@@ -13,6 +13,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/recovery/salvage"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/vfs"
@@ -52,38 +53,42 @@ func (w *world) archive(node, to string) {
 
 func TestDamagedSourcesAreCombined(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testDamagedSourcesAreCombined)
+}
+
+func testDamagedSourcesAreCombined(t *testing.T) {
 	w := newWorld(t, 0, "")
-	w.start(w.nodes...)
+	w.StartAll()
 	w.submit(w.home, "CreateAccount cash")
 	var paid []juno.Index
 	for round := range 3 {
 		if round > 0 { // a start after the last round could commit an entry that is not archived
-			w.start(w.nodes...)
+			w.StartAll()
 		}
 		for range 4 {
 			paid = append(paid, w.pay(1))
 		}
-		w.await(paid[len(paid)-1], w.nodes...)
-		w.stop()
-		w.archive(w.nodes[0], w.path("vault"))
+		w.Settle()
+		w.StopAll()
+		w.archive(w.Paths[0], w.path("vault"))
 	}
-	whole, archived := w.source(w.genesis(), w.nodes[0]), w.source(w.genesis(), w.path("vault"))
-	log := must(openLog(must(datadir.Open(w.nodes[0]))))
+	whole, archived := w.source(w.genesis(), w.Paths[0]), w.source(w.genesis(), w.path("vault"))
+	log := must(openLog(must(datadir.Open(w.Paths[0]))))
 	var hit []juno.Entry
-	for n := range w.nodes {
+	for n := range w.Paths {
 		hit = append(hit, must(log.Entry(paid[2+n])))
 	}
 	w.check(log.Close())
-	for n, node := range w.nodes {
+	for n, node := range w.Paths {
 		w.flipEntry(node, hit[n])
 	}
 
-	s, warnings := w.combined(w.nodes[0])
+	s, warnings := w.combined(w.Paths[0])
 	if want := fmt.Sprintf("no source has entry %d\n", hit[0].Index); s.Pos.Index >= hit[0].Index ||
 		!strings.Contains(warnings, want) {
 		t.Errorf("alone it reaches %v, with the warnings %q", s.Pos, warnings)
 	}
-	s, warnings = w.combined(w.nodes[0], w.nodes...)
+	s, warnings = w.combined(w.Paths[0], w.Paths...)
 	if want := fmt.Sprintf("(entry %d)", hit[0].Index); s.Pos != whole.Pos ||
 		!strings.Contains(warnings, want) || strings.Contains(warnings, "no source has") {
 		t.Errorf("combined it reaches %v, want %v, with %q", s.Pos, whole.Pos, warnings)
@@ -97,22 +102,22 @@ func TestDamagedSourcesAreCombined(t *testing.T) {
 		t.Errorf("the archive alone reaches %v, with the warnings %q", cut.Pos, warnings)
 	}
 	// The other nodes may have outlived the first, and have a certificate only for a later entry.
-	spliced, _ := w.combined(w.path("vault"), w.nodes[2:]...)
+	spliced, _ := w.combined(w.path("vault"), w.Paths[2:]...)
 	if spliced.Pos != archived.Pos && spliced.Pos.Index <= archived.Pos.Index {
 		t.Errorf("the archive with directories reaches %v, want %v", spliced.Pos, archived.Pos)
 	}
 
 	// A backup has no TIP, and this one lacks its last 300 bytes.
-	w.check(os.RemoveAll(filepath.Join(w.nodes[1], "log", "TIP")))
-	segments := must(filepath.Glob(filepath.Join(w.nodes[1], "log", "*.wal")))
+	w.check(os.RemoveAll(filepath.Join(w.Paths[1], "log", "TIP")))
+	segments := must(filepath.Glob(filepath.Join(w.Paths[1], "log", "*.wal")))
 	last := segments[len(segments)-1]
 	w.check(os.Truncate(last, must(os.Stat(last)).Size()-300))
-	if got, warnings := w.combined(w.nodes[1], w.nodes...); got.Pos.Index < paid[8] ||
+	if got, warnings := w.combined(w.Paths[1], w.Paths...); got.Pos.Index < paid[8] ||
 		!strings.Contains(warnings, "has lost the end of its log") {
 		t.Errorf("it reaches %v, with the warnings %q", got.Pos, warnings)
 	}
 
-	w.fillFrom(w.nodes[2], w.path("vault"), w.nodes[3])
+	w.fillFrom(w.Paths[2], w.path("vault"), w.Paths[3])
 }
 
 // fillFrom removes a segment of a node, and repairs its log from sources, with its proofs.

@@ -3,11 +3,8 @@ package successor
 import (
 	"context"
 	"fmt"
-	"log/slog"
-	"net"
 	"os"
 	"path/filepath"
-	"strconv"
 	"testing"
 	"time"
 
@@ -16,22 +13,22 @@ import (
 	"juno/datadir"
 	"juno/internal/keys/enrol"
 	"juno/internal/keys/keyfile"
-	"juno/internal/sys/ports"
-	"juno/server"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 	"juno/vfs"
 )
 
 // world is a cluster of four real nodes, and its successors.
 type world struct {
-	t       *testing.T
-	ctx     context.Context
-	root    string
-	home    string   // the clients' directory
-	nodes   []string // of the newest ledger
-	running map[string]*server.Server
-	port    int
-	keys    byte
+	*servers.Cluster // of the newest ledger
+	t                *testing.T
+	ctx              context.Context
+	root             string
+	home             string // the clients' directory
+	keys             byte
 }
+
+var smallSegments = servers.Segments(4096)
 
 func must[T any](v T, err error) T {
 	if err != nil {
@@ -43,22 +40,13 @@ func must[T any](v T, err error) T {
 func newWorld(t *testing.T, checkpointEvery uint64, settings string) *world {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	t.Cleanup(cancel)
-	w := &world{t: t, ctx: ctx, root: t.TempDir(), running: map[string]*server.Server{}}
-	_, port, _ := net.SplitHostPort(must(ports.Free(16)))
-	w.port, w.home = must(strconv.Atoi(port)), w.path("home")
-	var places []datadir.Place
-	for n := range 4 {
-		w.nodes = append(w.nodes, w.path(fmt.Sprint("old", n+1)))
-		places = append(places, datadir.Place{Path: w.nodes[n], Address: w.address()})
-	}
-	must(datadir.CreateCluster(places, datadir.Options{
+	w := &world{t: t, ctx: ctx, root: t.TempDir()}
+	w.home = w.path("home")
+	w.Cluster = servers.New(t, testcluster.Create(t, 4, datadir.Options{
 		Home: w.home, Clients: []string{"bank"}, Admins: []string{"ann", "ben", "cem"},
 		AdminThreshold: 2, CheckpointEvery: checkpointEvery,
-	}))
-	for _, path := range w.nodes {
-		w.check(os.WriteFile(filepath.Join(path, "juno.conf"), []byte(settings), 0o600))
-	}
-	t.Cleanup(w.stop)
+	}), smallSegments)
+	w.Configure(settings)
 	return w
 }
 
@@ -71,31 +59,7 @@ func (w *world) check(err error) {
 
 func (w *world) path(name string) string { return filepath.Join(w.root, name) }
 
-func (w *world) address() string {
-	w.port++
-	return "127.0.0.1:" + strconv.Itoa(w.port-1)
-}
-
 func (w *world) genesis() *juno.Genesis { return must(datadir.Open(w.home)).Genesis }
-
-func (w *world) start(paths ...string) {
-	w.t.Helper()
-	for _, path := range paths {
-		log := slog.New(slog.NewTextHandler(w.t.Output(), nil)).With("in", filepath.Base(path))
-		s, err := server.Open(path, server.Options{SegmentBytes: 4096, Log: log})
-		w.check(err)
-		w.running[path] = s
-	}
-}
-
-func (w *world) stop() {
-	for path, s := range w.running {
-		if err := s.Close(); err != nil {
-			w.t.Error(err)
-		}
-		delete(w.running, path)
-	}
-}
 
 // submit sends commands from a clients' directory, and returns the last index.
 func (w *world) submit(home string, texts ...string) (last juno.Index) {
@@ -124,34 +88,10 @@ func (w *world) pay(n int) (last juno.Index) {
 	return w.submit(w.home, texts...)
 }
 
-// await waits until running nodes have executed an entry.
-func (w *world) await(index juno.Index, paths ...string) {
-	w.t.Helper()
-	w.until(func() bool {
-		for _, path := range paths {
-			if w.running[path].Ledger.Head().Index < index {
-				return false
-			}
-		}
-		return true
-	})
-}
-
-func (w *world) until(done func() bool) {
-	w.t.Helper()
-	for tick := time.Tick(10 * time.Millisecond); !done(); {
-		select {
-		case <-tick:
-		case <-w.ctx.Done():
-			w.t.Fatal(w.ctx.Err())
-		}
-	}
-}
-
 // balance returns that of the account cash on a running node.
-func (w *world) balance(path string) string {
+func (w *world) balance(id juno.NodeID) string {
 	w.t.Helper()
-	rows, err := w.running[path].Ledger.Query(w.ctx,
+	rows, err := w.Nodes[id-1].Ledger.Query(w.ctx,
 		juno.Query{Text: "SELECT CAST(balance AS text) FROM accounts WHERE name = 'cash'"})
 	w.check(err)
 	defer rows.Close()
@@ -176,7 +116,7 @@ func (w *world) requests(n int) (all []*juno.KeyRequest) {
 		key := juno.NewPrivateKey([juno.SeedBytes]byte{w.keys})
 		r := &juno.KeyRequest{
 			Name: fmt.Sprintf("key%02d", w.keys), Role: juno.RoleNode, Public: key.Public(),
-			Address: w.address(),
+			Address: testcluster.Address(w.t, 1),
 		}
 		r.Sign(key)
 		w.check(keyfile.Write(vfs.OS{}, w.path(r.Name), key))
@@ -205,13 +145,13 @@ func (w *world) recover(from string) *Plan {
 	w.approve(p, "ann", "cem")
 	_, err = Adopt(must(datadir.Open(w.home)), p.Genesis, func(text string) { w.t.Error(text) })
 	w.check(err)
-	w.nodes = nil
+	w.Cluster = servers.New(w.t, nil, smallSegments)
 	for _, r := range p.Nodes {
 		path := w.path("node-" + r.Name)
 		_, err := (&enrol.Ledger{Genesis: p.Genesis}).Join(path, []string{w.path(r.Name)}, false)
 		w.check(err)
-		w.nodes = append(w.nodes, path)
+		w.Add(path)
 	}
-	w.check(Seed(w.ctx, must(datadir.Open(w.nodes[0])), s))
+	w.check(Seed(w.ctx, must(datadir.Open(w.Paths[0])), s))
 	return p
 }

@@ -15,6 +15,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/recovery"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/server"
@@ -34,15 +35,16 @@ func wantError(t *testing.T, err error, text string) {
 // goesOn starts the successor, pays once, and requires the balance on every node.
 func (w *world) goesOn(balance int) {
 	w.t.Helper()
-	w.start(w.nodes...)
-	w.await(w.pay(1), w.nodes...)
-	for _, path := range w.nodes {
-		if got := w.balance(path); got != strconv.Itoa(balance) {
-			w.t.Errorf("%s has a balance of %s, want %d", path, got, balance)
+	w.StartAll()
+	w.pay(1)
+	w.Settle()
+	for id := range w.Running() {
+		if got := w.balance(id); got != strconv.Itoa(balance) {
+			w.t.Errorf("%s has a balance of %s, want %d", id, got, balance)
 		}
 	}
-	w.stop()
-	for _, path := range w.nodes[:2] {
+	w.StopAll()
+	for _, path := range w.Paths[:2] {
 		v, err := files.Directory(w.ctx, path, files.Options{Pinned: w.genesis().ID()})
 		if w.check(err); !v.Verified() {
 			w.t.Errorf("%s: %s", path, v.Summary())
@@ -53,29 +55,34 @@ func (w *world) goesOn(balance int) {
 // Each recovery takes another kind of source, and continues the successor before.
 func TestEveryKindOfSource(t *testing.T) {
 	testenv.Long(t)
+	testcluster.Run(t, testEveryKindOfSource)
+}
+
+func testEveryKindOfSource(t *testing.T) {
 	w := newWorld(t, 0, "")
-	w.start(w.nodes...)
+	w.StartAll()
 	w.submit(w.home, "CreateAccount cash")
-	w.await(w.pay(3), w.nodes...)
-	w.stop()
+	w.pay(3)
+	w.Settle()
+	w.StopAll()
 	first := w.genesis().ID()
-	w.recover(w.nodes[1])
+	w.recover(w.Paths[1])
 	w.goesOn(4)
 
-	l := must(embedded.OpenReader(w.nodes[2], embedded.Options{}))
+	l := must(embedded.OpenReader(w.Paths[2], embedded.Options{}))
 	must(l.Export(w.ctx, w.path("export.juno"), true))
 	w.check(l.Close())
 	w.recover(w.path("export.juno"))
 	w.goesOn(5)
 
-	l = must(embedded.OpenReader(w.nodes[0], embedded.Options{}))
+	l = must(embedded.OpenReader(w.Paths[0], embedded.Options{}))
 	store := must(objects.Open(w.path("vault"), vfs.OS{}))
 	must(archive.Update(w.ctx, &archive.Options{Ledger: l, ID: w.genesis().ID(), To: store}))
 	w.check(l.Close())
 	w.recover(w.path("vault"))
 	w.goesOn(6)
 
-	_, err := files.Directory(w.ctx, w.nodes[0], files.Options{Pinned: first})
+	_, err := files.Directory(w.ctx, w.Paths[0], files.Options{Pinned: first})
 	if !errors.Is(err, verify.ErrPin) {
 		t.Errorf("under the first pin: %v", err)
 	}
@@ -83,33 +90,40 @@ func TestEveryKindOfSource(t *testing.T) {
 
 func TestShortenedLog(t *testing.T) {
 	testenv.Long(t)
+	testcluster.Run(t, testShortenedLog)
+}
+
+func testShortenedLog(t *testing.T) {
 	w := newWorld(t, 500, "log_kept = certified\n")
-	w.start(w.nodes...)
+	w.StartAll()
 	w.submit(w.home, "CreateAccount cash")
 	paid := 0
-	w.until(func() bool {
+	testcluster.Await(t, "the log to shrink", func() bool {
 		paid += 500
-		w.await(w.pay(500), w.nodes...)
-		r := must(wal.OpenReader(vfs.OS{}, filepath.Join(w.nodes[0], "log"), w.genesis().ID()))
+		w.pay(500)
+		w.Settle()
+		r := must(wal.OpenReader(vfs.OS{}, filepath.Join(w.Paths[0], "log"), w.genesis().ID()))
 		defer r.Close()
 		return r.Start().Index > 0
 	})
-	w.stop()
-	w.recover(w.nodes[0])
+	w.StopAll()
+	w.recover(w.Paths[0])
 	w.goesOn(paid + 1)
 }
 
 // stopped returns a cluster that has paid three times, with a backup after the first.
 func stopped(t *testing.T) *world {
 	w := newWorld(t, 0, "")
-	w.start(w.nodes...)
+	w.StartAll()
 	w.submit(w.home, "CreateAccount cash")
-	w.await(w.pay(1), w.nodes...)
-	w.stop()
-	w.check(os.CopyFS(w.path("backup"), os.DirFS(w.nodes[0])))
-	w.start(w.nodes...)
-	w.await(w.pay(2), w.nodes...)
-	w.stop()
+	w.pay(1)
+	w.Settle()
+	w.StopAll()
+	w.check(os.CopyFS(w.path("backup"), os.DirFS(w.Paths[0])))
+	w.StartAll()
+	w.pay(2)
+	w.Settle()
+	w.StopAll()
 	return w
 }
 
@@ -138,10 +152,14 @@ func (w *world) copyLog(old history, to string, r juno.Record) {
 
 func TestPreparedEntriesAreKept(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testPreparedEntriesAreKept)
+}
+
+func testPreparedEntriesAreKept(t *testing.T) {
 	w := stopped(t)
 	g := w.genesis()
 	all := []*Source{w.source(g, w.path("backup"))}
-	for _, survivor := range w.nodes[:all[0].Survivors] {
+	for _, survivor := range w.Paths[:all[0].Survivors] {
 		w.withoutProofs(survivor, survivor+"-crashed")
 		all = append(all, w.source(g, survivor+"-crashed"))
 	}
@@ -154,31 +172,34 @@ func TestPreparedEntriesAreKept(t *testing.T) {
 }
 
 // stoppedAfterBatch returns a stopped cluster whose first node ends with an atomic batch.
-// The leader may change at any time, also while the nodes stop; then it takes another cluster.
 func stoppedAfterBatch(t *testing.T) (*world, *Source) {
-	for range 10 {
-		w := newWorld(t, 0, "")
-		w.start(w.nodes...)
-		c := must(client.Connect(w.ctx, w.home, client.Options{}))
-		texts := []string{"CreateAccount a", "CreateAccount b", "CreateAccount c"}
-		last := must(c.Submit(w.ctx, texts, juno.Atomic, nil))[2].Index
-		w.await(last, w.nodes...)
-		c.Close()
-		w.stop()
-		if s := w.source(w.genesis(), w.nodes[0]); s.Certificate.Pos.Index == last {
-			return w, s
-		}
+	w := newWorld(t, 0, "")
+	w.StartAll()
+	c := must(client.Connect(w.ctx, w.home, client.Options{}))
+	texts := []string{"CreateAccount a", "CreateAccount b", "CreateAccount c"}
+	last := must(c.Submit(w.ctx, texts, juno.Atomic, nil))[2].Index
+	w.Settle()
+	c.Close()
+	for id := juno.NodeID(4); id > 0; id-- { // the leader last, or another one would add an entry
+		w.Stop(id)
 	}
-	t.Fatal("the leader changed after every batch")
-	return nil, nil
+	s := w.source(w.genesis(), w.Paths[0])
+	if got := s.Certificate.Pos.Index; got != last {
+		t.Fatalf("the log ends with entry %d, and the batch with %d", got, last)
+	}
+	return w, s
 }
 
 func TestAHeadInsideABatchIsRefused(t *testing.T) {
+	testcluster.Run(t, testAHeadInsideABatchIsRefused)
+}
+
+func testAHeadInsideABatchIsRefused(t *testing.T) {
 	w, s := stoppedAfterBatch(t)
 	must(Best(w.ctx, []*Source{s}))
 
 	// The votes for the last entry, with its header, certify the one before.
-	log := must(openLog(must(datadir.Open(w.nodes[0]))))
+	log := must(openLog(must(datadir.Open(w.Paths[0]))))
 	defer log.Close()
 	inside := *s.Certificate
 	inside.Pos = must(log.Pos(inside.Pos.Index - 1))
@@ -190,9 +211,13 @@ func TestAHeadInsideABatchIsRefused(t *testing.T) {
 
 func TestCosignerRefuses(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testCosignerRefuses)
+}
+
+func testCosignerRefuses(t *testing.T) {
 	w := stopped(t)
 	g, nodes := w.genesis(), w.requests(4)
-	stale, current := w.source(g, w.path("backup")), w.source(g, w.nodes[1])
+	stale, current := w.source(g, w.path("backup")), w.source(g, w.Paths[1])
 	read := func(p *Plan, own *Source, nodes []*juno.KeyRequest) error {
 		w.check(p.Write(w.path("plan")))
 		_, err := ReadPlan(g, w.path("plan"), own, nodes, now())
@@ -228,9 +253,9 @@ func TestCosignerRefuses(t *testing.T) {
 
 	_, err = NewPlan(g, current.Head, append(nodes[:3:3], nodes[0]), now())
 	wantError(t, err, "duplicate key")
-	old := must(must(datadir.Open(w.nodes[0])).NodeKey())
+	old := must(must(datadir.Open(w.Paths[0])).NodeKey())
 	reused := &juno.KeyRequest{
-		Name: "old", Role: juno.RoleNode, Public: old.Public(), Address: w.address(),
+		Name: "old", Role: juno.RoleNode, Public: old.Public(), Address: testcluster.Address(t, 1),
 	}
 	reused.Sign(old)
 	_, err = NewPlan(g, current.Head, append(nodes[:3:3], reused), now())
@@ -239,6 +264,10 @@ func TestCosignerRefuses(t *testing.T) {
 
 func TestBadSources(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testBadSources)
+}
+
+func testBadSources(t *testing.T) {
 	w := stopped(t)
 	g := w.genesis()
 	must(datadir.Create(w.path("other"), datadir.Options{}))
@@ -251,63 +280,69 @@ func TestBadSources(t *testing.T) {
 		wantError(t, err, want)
 	}
 
-	stale, current := w.source(g, w.path("backup")), w.source(g, w.nodes[1])
+	stale, current := w.source(g, w.path("backup")), w.source(g, w.Paths[1])
 	stale.Committed.Hash[0] ^= 1
 	if _, err := Best(w.ctx, []*Source{stale, current}); !errors.Is(err, recovery.ErrFork) {
 		t.Errorf("sources with different entries: %v", err)
 	}
 
-	w.recover(w.nodes[1])
-	wantError(t, Seed(w.ctx, must(datadir.Open(w.nodes[0])), current),
+	w.recover(w.Paths[1])
+	wantError(t, Seed(w.ctx, must(datadir.Open(w.Paths[0])), current),
 		"only a node with an empty log")
-	wantError(t, Seed(w.ctx, must(datadir.Open(w.nodes[1])), stale),
+	wantError(t, Seed(w.ctx, must(datadir.Open(w.Paths[1])), stale),
 		"start the node without a source")
 }
 
 // All nodes are lost, the ledger continues from a backup, and then the nodes return.
 func TestOldNodesReturn(t *testing.T) {
 	testenv.Long(t)
+	testcluster.Run(t, testOldNodesReturn)
+}
+
+func testOldNodesReturn(t *testing.T) {
 	w := stopped(t)
-	old, oldHome, g := w.nodes, w.path("old-home"), w.genesis()
+	old, oldHome, g := w.Cluster, w.path("old-home"), w.genesis()
 	w.check(os.CopyFS(oldHome, os.DirFS(w.home)))
 	p := w.recover(w.path("backup"))
 	// A source with more than the head seeds a node too.
-	w.check(Seed(w.ctx, must(datadir.Open(w.nodes[1])), w.source(g, old[0])))
+	w.check(Seed(w.ctx, must(datadir.Open(w.Paths[1])), w.source(g, old.Paths[0])))
 
-	w.start(old...)
+	old.StartAll()
 	second := w.submit(oldHome, "AdjustAccount cash 1%1")
-	w.await(second, old...)
-	w.start(w.nodes...)
-	w.await(w.pay(1), w.nodes...)
-	if got := w.balance(w.nodes[3]); got != "2" {
+	old.Settle()
+	w.StartAll()
+	w.pay(1)
+	w.Settle()
+	if got := w.balance(4); got != "2" {
 		t.Errorf("the successor has a balance of %s, want 2", got)
 	}
-	for _, path := range w.nodes {
-		w.until(func() bool {
-			alarms := must(w.running[path].Report(w.ctx)).Alarms
+	for _, node := range w.Nodes {
+		testcluster.Await(t, "an alarm for each old node", func() bool {
+			alarms := must(node.Report(w.ctx)).Alarms
 			return len(slices.DeleteFunc(alarms, func(a juno.AlarmReport) bool {
 				return !strings.Contains(a.Text, "of the superseded ledger")
-			})) == len(old)
+			})) == len(old.Paths)
 		})
 	}
 
 	nodes, err := Fence(w.ctx, must(datadir.Open(w.home)), []string{"ben"}, client.Options{})
-	if w.check(err); len(nodes) != len(old) || !Fenced(&nodes[0]) {
+	if w.check(err); len(nodes) != len(old.Paths) || !Fenced(&nodes[0]) {
 		t.Fatalf("after the fence: %+v", nodes)
 	}
-	w.stop()
-	w.start(old...)
+	w.StopAll()
+	old.StopAll()
+	old.StartAll()
 	c := must(client.Connect(w.ctx, oldHome, client.Options{}))
 	o, err := c.Submit(w.ctx, []string{"AdjustAccount cash 1%1"}, juno.Single, nil)
 	if w.check(err); !errors.Is(o[0].Err, juno.ErrHalted) {
 		t.Errorf("a command to the fenced ledger: %+v", o[0])
 	}
 	c.Close()
-	_, err = Adopt(must(datadir.Open(old[0])), p.Genesis, nil)
+	_, err = Adopt(must(datadir.Open(old.Paths[0])), p.Genesis, nil)
 	wantError(t, err, "stop it first")
-	w.stop()
+	old.StopAll()
 
-	loss, err := w.source(g, old[0]).Lost(w.ctx, p.Recovery())
+	loss, err := w.source(g, old.Paths[0]).Lost(w.ctx, p.Recovery())
 	if w.check(err); loss.From <= p.Head.Pos.Index || loss.To != second ||
 		loss.Time < p.Recovery().Time {
 		t.Errorf("lost %+v, want entries after %d up to %d", loss, p.Head.Pos.Index, second)
@@ -316,11 +351,12 @@ func TestOldNodesReturn(t *testing.T) {
 		t.Errorf("the source of the recovery has lost %+v", loss)
 	}
 	for range 2 {
-		if !must(Adopt(must(datadir.Open(old[0])), p.Genesis, nil)) {
+		if !must(Adopt(must(datadir.Open(old.Paths[0])), p.Genesis, nil)) {
 			t.Error("a node's directory was not retired")
 		}
 	}
-	if _, err := server.Open(old[0], server.Options{}); !errors.Is(err, embedded.ErrReadOnly) {
+	_, err = server.Open(old.Paths[0], server.Options{})
+	if !errors.Is(err, embedded.ErrReadOnly) {
 		t.Errorf("starting a retired node: %v", err)
 	}
 }

@@ -1,34 +1,23 @@
 package backend
 
 import (
-	"path/filepath"
 	"testing"
 
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/internal/sys/ports"
-	"juno/server"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 )
 
 // A transaction reads at the entry of an earlier answer. That entry exists, even if the tracker has
 // not heard of it and the voters cannot agree on the end of the log, as during an election.
 func TestReadAtTheEntryOfAnAnswer(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "node")
-	address, err := ports.Free(1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, err = datadir.CreateCluster([]datadir.Place{{Path: path, Address: address}},
-		datadir.Options{Clients: []string{"bank"}})
-	if err != nil {
-		t.Fatal(err)
-	}
-	node, err := server.Open(path, server.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer node.Close()
+	testcluster.Run(t, testReadAtTheEntryOfAnAnswer)
+}
+
+func testReadAtTheEntryOfAnAnswer(t *testing.T) {
+	path := servers.Start(t, 1, datadir.Options{Clients: []string{"bank"}}).Paths[0]
 	c, err := client.Connect(t.Context(), path, client.Options{})
 	if err != nil {
 		t.Fatal(err)

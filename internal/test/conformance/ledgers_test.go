@@ -2,7 +2,6 @@ package conformance
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"os/exec"
 	"path/filepath"
@@ -12,7 +11,8 @@ import (
 
 	"juno"
 	"juno/internal/sys/launch"
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
 )
 
@@ -38,7 +38,7 @@ func run(t *testing.T, args ...string) {
 	}
 }
 
-// start runs a node or a gateway until the test ends or stop is called.
+// start runs a gateway until the test ends or stop is called.
 func start(t *testing.T, args ...string) (stop func()) {
 	t.Helper()
 	p, err := launch.Start(exec.Command(testenv.Juno(t), args...), "")
@@ -51,13 +51,6 @@ func start(t *testing.T, args ...string) (stop func()) {
 	t.Cleanup(stop)
 	check(t, p.Ready())
 	return stop
-}
-
-func freeAddress(t *testing.T, n int) string {
-	t.Helper()
-	address, err := ports.Free(n)
-	check(t, err)
-	return address
 }
 
 // newLedger returns the directory of an embedded ledger.
@@ -92,59 +85,54 @@ func newPartialLedger(t *testing.T) string {
 }
 
 // newCluster starts four nodes, and returns the directory of their clients.
-func newCluster(t *testing.T, flags ...string) (dir string, stops []func()) {
+func newCluster(t *testing.T, flags ...string) (dir string, c *servers.Processes) {
 	dir = filepath.Join(t.TempDir(), "town")
 	run(t, append([]string{
-		"init", dir, "--nodes", "4", "--clients", signer, "--listen", freeAddress(t, 4),
+		"init", dir, "--nodes", "4", "--clients", signer, "--listen", testcluster.Address(t, 4),
 	}, flags...)...)
-	for _, node := range nodesOf(dir) {
-		stops = append(stops, start(t, "server", node))
-	}
+	nodes, err := filepath.Glob(filepath.Join(dir, "node?"))
+	check(t, err)
+	c = servers.NewProcesses(t, dir, nodes, func(_ juno.NodeID, path string) *exec.Cmd {
+		return exec.Command(testenv.Juno(t), "server", path)
+	})
+	c.StartAll()
 	run(t, append([]string{"shell", "--connect", dir}, seed...)...)
-	return dir, stops
-}
-
-func nodesOf(dir string) (all []string) {
-	for i := range 4 {
-		all = append(all, filepath.Join(dir, fmt.Sprint("node", i+1)))
-	}
-	return all
+	return dir, c
 }
 
 // newPartialCluster is newCluster with nodes that all begin with a snapshot.
 func newPartialCluster(t *testing.T) string {
 	const every = 32
-	dir, stops := newCluster(t, "--checkpoint-every", fmt.Sprint(every))
+	dir, c := newCluster(t, "--checkpoint-every", fmt.Sprint(every))
 	args := append([]string{"shell", "--connect", dir}, before...)
 	for i := range every {
 		args = append(args, "-c", fmt.Sprintf(`Open "filler%d"`, i))
 	}
 	run(t, args...)
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
-	defer cancel()
-	for _, node := range nodesOf(dir) { // an export has the whole log until a quorum signs a state
-		for try := 1; ; try++ {
-			out, _ := exec.CommandContext(ctx, testenv.Juno(t), "snapshot", "export", node,
+	for _, node := range c.Paths { // an export has the whole log until a quorum signs a state
+		tries := 0
+		check(t, testcluster.Poll(func() error {
+			out, _ := exec.CommandContext(t.Context(), testenv.Juno(t), "snapshot", "export", node,
 				filepath.Join(t.TempDir(), "trial.juno")).CombinedOutput()
 			if bytes.Contains(out, []byte("holds the state at")) {
-				break
+				return nil
 			}
-			check(t, ctx.Err())
-			if try%20 == 0 { // a node that has missed one checkpoint gets the next
-				t.Logf("%s after %d exports: %s", node, try, out)
+			tries++
+			if tries%20 == 0 { // a node that has missed one checkpoint gets the next
 				reads := slices.Repeat([]string{"-c", "ObserveAccount bank"}, every)
 				run(t, append([]string{"shell", "--connect", dir}, reads...)...)
 			}
-		}
+			return fmt.Errorf("%s exports no state: %s", node, out)
+		}))
 	}
-	for _, stop := range stops {
-		stop()
-	}
-	for _, node := range nodesOf(dir) {
+	c.Settle()
+	c.StopAll()
+	for i, node := range c.Paths {
+		c.Paths[i] = node + "-part"
 		run(t, "snapshot", "export", node, node+".juno")
-		run(t, "snapshot", "import", node+".juno", node+"-part", "--keys", node)
-		start(t, "server", node+"-part")
+		run(t, "snapshot", "import", node+".juno", c.Paths[i], "--keys", node)
 	}
+	c.StartAll()
 	run(t, append([]string{"shell", "--connect", dir}, after...)...)
 	return dir
 }
@@ -176,7 +164,7 @@ func clusterFronts(t *testing.T, dir string) map[string]front {
 
 // gatewayFronts starts a gateway, and returns its two front ends.
 func gatewayFronts(t *testing.T, ledger ...string) map[string]front {
-	web, pg := freeAddress(t, 1), freeAddress(t, 1)
+	web, pg := testcluster.Address(t, 1), testcluster.Address(t, 1)
 	start(t,
 		append([]string{"gateway", "--listen", web, "--pg", pg, "--sign-as", signer}, ledger...)...)
 	return map[string]front{"http": httpFront("http://" + web), "postgres": postgresFront(pg)}

@@ -17,6 +17,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -94,7 +95,7 @@ func payInEverySpelling(t *testing.T, dir string) {
 		"2026-01-31,x,y,1.50,USD,\"a \"\"b\"\"\"\n2026-02-01,y,x,1,USD,\n"), 0o600))
 	run(t, "import", dir, file, "--create")
 
-	web, pg := freeAddress(t, 1), freeAddress(t, 1)
+	web, pg := testcluster.Address(t, 1), testcluster.Address(t, 1)
 	stop := start(t, "gateway", "--listen", web, "--pg", pg, "--sign-as", signer, dir)
 	for _, key := range []string{"", "@"} {
 		post := func(path, body string) {

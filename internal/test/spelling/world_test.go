@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"path/filepath"
 	"testing"
 
 	"juno"
@@ -16,8 +15,7 @@ import (
 	"juno/embedded"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
-	"juno/internal/sys/ports"
-	"juno/server"
+	"juno/internal/test/testcluster/servers"
 )
 
 // signer sends all payments. It is no operator.
@@ -34,15 +32,10 @@ type world struct {
 }
 
 func newWorld(t *testing.T, open bool) *world {
-	w, path := &world{t: t, ctx: t.Context()}, filepath.Join(t.TempDir(), "books")
-	address, err := ports.Free(1)
-	w.must(err)
-	_, err = datadir.CreateCluster([]datadir.Place{{Path: path, Address: address}},
-		datadir.Options{Clients: []string{"bank", signer, "bob"}, Open: open})
-	w.must(err)
-	node, err := server.Open(path, server.Options{})
-	w.must(err)
-	t.Cleanup(func() { w.must(node.Close()) })
+	w := &world{t: t, ctx: t.Context()}
+	c := servers.Start(t, 1, datadir.Options{Clients: []string{"bank", signer, "bob"}, Open: open})
+	node, path := c.Nodes[0], c.Paths[0]
+	var err error
 	w.local = backend.NewLocal(node.Ledger)
 	w.operator, err = node.Ledger.Client("bank")
 	w.must(err)
