@@ -1,5 +1,8 @@
 // Package network opens the TCP sockets of nodes, clients and front ends, so that a test can put
 // a host into memory and run it in virtual time. The product never does.
+//
+// The address alone decides which network a socket is on. So no option passes through the public
+// packages, and tests with different networks can run in parallel.
 package network
 
 import (
@@ -10,6 +13,7 @@ import (
 
 // Host replaces the system's network for one IP address. It must be safe for concurrent use.
 type Host interface {
+	// Listen opens "host:port".
 	Listen(address string) (net.Listener, error)
 	// Dial connects on behalf of a node, or of a client if from is 0.
 	Dial(ctx context.Context, from uint32, address string) (net.Conn, error)

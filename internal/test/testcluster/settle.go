@@ -20,8 +20,11 @@ type Progress struct {
 
 // Ledger is *embedded.Ledger, whose own tests import this package.
 type Ledger interface {
+	// Status has the committed and the executed entry.
 	Status() cluster.Status
+	// StateHash returns the hash of the state, and its position.
 	StateHash(context.Context) (juno.Pos, juno.Hash, error)
+	// Certified writes a deferred certificate, and returns the newest entry that has one.
 	Certified(context.Context) (juno.Index, error)
 }
 

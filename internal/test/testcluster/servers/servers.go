@@ -1,5 +1,8 @@
 // Package servers runs the nodes of a testcluster.Cluster as juno server does: in the test's
-// process, or as processes of their own. Its tests put whole nodes through generated faults.
+// process, or as processes of their own.
+//
+// Its tests put whole nodes through generated partitions, takeovers and outages in virtual time.
+// The variable RAPID_SEED is their first seed, and the flag -seeds says how many run.
 package servers
 
 import (
