@@ -10,6 +10,7 @@ import (
 	"juno/datadir"
 	"juno/internal/command/typed"
 	sqlquery "juno/internal/query"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -44,7 +45,7 @@ func TestCloseWhileIndexingReadsTheArchive(t *testing.T) {
 	testenv.Slow(t)
 	path, vault := importedBooks(t)
 	l := openWith(t, path, tiered(t, vault))
-	eventually(t, "the history", func() bool { return l.FirstEntry() == 1 })
+	testcluster.Await(t, "the history", func() bool { return l.FirstEntry() == 1 })
 	l = reopen(t, l, tiered(t, vault))
 	submitTexts(t, l, "bank", juno.Batch, pay(300)...)
 	if err := l.Close(); err != nil {

@@ -190,7 +190,7 @@ func (w *watched) scrape(name string, firing ...string) {
 	w.t.Helper()
 	w.awaitClusterGateway(strings.Join(firing, " "))
 	w.stages = append(w.stages, stage{name: name, firing: firing})
-	err := testcluster.Poll(func() error {
+	err := testcluster.Poll(w.t.Context(), func() error {
 		w.stages[len(w.stages)-1].values = w.sampleAll()
 		return w.evaluateRules()
 	})

@@ -21,6 +21,7 @@ import (
 	"juno/gateway/explorer"
 	"juno/internal/command/submit"
 	"juno/internal/serve/backend"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -188,12 +189,6 @@ func (w *world) transcript(token string) (all [][2]string) {
 func wantSame(t *testing.T, token string, a, b *world) {
 	t.Helper()
 	first, second := a.transcript(token), b.transcript(token)
-	// Positions and terms are not private, and a busy machine may cause an election.
-	const terms = "SELECT log_index, term FROM log WHERE kind = 'term-start'"
-	if x, y := a.exec(a.session(token), terms), b.exec(b.session(token), terms); x != y {
-		t.Logf("only secrets are looked for, because the elections differ: %s, %s", x, y)
-		first = nil
-	}
 	for i := range first {
 		if x, y := first[i][1], second[i][1]; x != y {
 			at := 0
@@ -259,6 +254,10 @@ func TestLimitedTokensCannotTellTwoLedgersApart(t *testing.T) {
 
 func TestLimitsHoldThroughACluster(t *testing.T) {
 	testenv.Long(t)
+	testcluster.Run(t, testLimitsHoldThroughACluster)
+}
+
+func testLimitsHoldThroughACluster(t *testing.T) {
 	a, b := newPrivate(t, 4, hiddenA), newPrivate(t, 4, hiddenB)
 	unlimited := a.served("bank", true)
 	other := b.served("bank", true)
@@ -273,6 +272,10 @@ func TestLimitsHoldThroughACluster(t *testing.T) {
 }
 
 func TestUnlimitedTokenNeverGetsPartialRows(t *testing.T) {
+	testcluster.Run(t, testUnlimitedTokenNeverGetsPartialRows)
+}
+
+func testUnlimitedTokenNeverGetsPartialRows(t *testing.T) {
 	w := newPrivate(t, 1, hiddenA)
 	s := w.served("shop", true)
 	s.want(s.warnings.String(), "unlimited tokens cannot read here")
@@ -300,8 +303,12 @@ func TestUnlimitedTokenNeverGetsPartialRows(t *testing.T) {
 }
 
 func TestGatewayWithoutTokensShowsTheScopeOfItsKey(t *testing.T) {
+	testcluster.Run(t, testGatewayWithoutTokensShowsTheScopeOfItsKey)
+}
+
+func testGatewayWithoutTokensShowsTheScopeOfItsKey(t *testing.T) {
 	s := newPrivate(t, 1, hiddenA).served("shop", true)
-	open, err := Start(s.backend, Options{HTTP: "127.0.0.1:0"})
+	open, err := Start(s.backend, Options{HTTP: testcluster.Address(t, 1)})
 	s.must(err)
 	defer func() { s.must(open.Close()) }()
 	w := &world{T: t, Server: open}
@@ -358,6 +365,10 @@ func (w *world) signedBatch(client string, texts ...string) string {
 
 func TestSignedBatches(t *testing.T) {
 	testenv.Slow(t)
+	testcluster.Run(t, testSignedBatches)
+}
+
+func testSignedBatches(t *testing.T) {
 	const cent = `Post debit "shop" 0.01 USD, credit "Café Nord" 0.01 USD`
 	const outside = `Post debit "zebraone" 1 USD, credit "shop" 1 USD`
 	const balance = "GET /v1/accounts/shop"

@@ -20,6 +20,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/serve/backend"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testcluster/servers"
 )
 
@@ -135,8 +136,9 @@ func (w *world) served(as string, connect bool) *world {
 	var err error
 	s.Server, err = Start(b, Options{
 		Err:  &s.warnings,
-		HTTP: "127.0.0.1:0", Reload: s.reloads, Log: slog.New(slog.NewJSONHandler(s.events, nil)),
-		Flags: Flags{Postgres: "127.0.0.1:0", SignAs: as, Tokens: w.path("tokens")},
+		HTTP: testcluster.Address(w, 1), Reload: s.reloads,
+		Log:   slog.New(slog.NewJSONHandler(s.events, nil)),
+		Flags: Flags{Postgres: testcluster.Address(w, 1), SignAs: as, Tokens: w.path("tokens")},
 	})
 	w.must(err)
 	w.Cleanup(func() { w.must(s.Close()) })
@@ -152,7 +154,9 @@ func (w *world) fetch(token, request string) string {
 	w.must(err)
 	r.Header.Set("Authorization", "Bearer "+secret(token))
 	r.Header.Set("Content-Type", "application/json")
-	answer, err := http.DefaultClient.Do(r)
+	client := http.Client{Transport: &http.Transport{DialContext: testcluster.Dial}}
+	defer client.CloseIdleConnections()
+	answer, err := client.Do(r)
 	w.must(err)
 	defer answer.Body.Close()
 	var text strings.Builder
@@ -193,7 +197,7 @@ var (
 	// incidental matches hashes, identities and times, and which certificate proves an entry: a
 	// node that was briefly behind has only a later one.
 	incidental = regexp.MustCompile(encoded.String() + `|\b[0-9a-f]{8,}\b(\.\d+)?|` +
-		`\d{4}-\d\d-\d\d[T ][0-9:.]+|node\d(, node\d)*|127\.0\.0\.1:\d+|` +
+		`\d{4}-\d\d-\d\d[T ][0-9:.]+|node\d(, node\d)*|127\.[\d.]+:\d+|` +
 		`_request":\d+|"expires": \d+|"links": \[[^\]]*\]|"certificate": \{\s+"index": \d+`)
 )
 

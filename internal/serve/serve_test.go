@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 func TestFailedListenerEndsWait(t *testing.T) {
@@ -25,8 +25,7 @@ func TestFailedListenerEndsWait(t *testing.T) {
 
 func TestFailedStartLeavesNoPortOpen(t *testing.T) {
 	w := newWorld(t, false)
-	free, err := ports.Free(1)
-	w.must(err)
+	free := testcluster.Address(t, 1)
 	o := Options{HTTP: free, Flags: Flags{Postgres: w.postgres.listener.Addr().String()}}
 	if _, err := Start(w.backend, o); !errors.Is(err, syscall.EADDRINUSE) {
 		t.Fatalf("start on a port that is in use: %v", err)

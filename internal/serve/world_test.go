@@ -30,6 +30,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/serve/backend"
+	"juno/internal/test/testcluster"
 	"juno/postgres"
 )
 
@@ -187,8 +188,11 @@ func (w *world) wantHTTP(name, command string, want int) {
 
 // login connects to the PostgreSQL port.
 func (w *world) login(name, parameters string) (*pgconn.PgConn, error) {
-	conn, err := pgconn.Connect(w.Context(), fmt.Sprintf("%s?user=%s&password=%s&%s",
+	config, err := pgconn.ParseConfig(fmt.Sprintf("%s?user=%s&password=%s&%s",
 		w.PostgresURL(), name, secret(name), cmp.Or(parameters, "sslmode=disable")))
+	w.must(err)
+	config.DialFunc = testcluster.Dial
+	conn, err := pgconn.ConnectConfig(w.Context(), config)
 	if err == nil {
 		w.Cleanup(func() { _ = conn.Close(context.Background()) })
 	}

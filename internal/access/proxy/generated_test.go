@@ -14,8 +14,11 @@ func TestGeneratedChainsNameTheClient(t *testing.T) {
 	proxies := []string{"10.0.0.7", "10.0.0.8:443", "::1", "[::1]:80", "::ffff:10.0.0.9"}
 	anyHop := rapid.SampledFrom(append([]string{"198.51.100.1", "unknown", ""}, proxies...))
 	clients := rapid.SampledFrom([][2]string{
-		{"192.0.2.1", "%s"}, {"192.0.2.1", "%s:80"}, {"10.0.1.1", "::ffff:%s"},
-		{"2001:db8::1", "%s"}, {"2001:db8::1", "[%s]:80"},
+		{"192.0.2.1", "%s"},
+		{"192.0.2.1", "%s:80"},
+		{"10.0.1.1", "::ffff:%s"},
+		{"2001:db8::1", "%s"},
+		{"2001:db8::1", "[%s]:80"},
 	})
 	rapid.Check(t, func(r *rapid.T) {
 		client := clients.Draw(r, "client")

@@ -111,7 +111,7 @@ func newPartialCluster(t *testing.T) string {
 	run(t, args...)
 	for _, node := range c.Paths { // an export has the whole log until a quorum signs a state
 		tries := 0
-		check(t, testcluster.Poll(func() error {
+		check(t, testcluster.Poll(t.Context(), func() error {
 			out, _ := exec.CommandContext(t.Context(), testenv.Juno(t), "snapshot", "export", node,
 				filepath.Join(t.TempDir(), "trial.juno")).CombinedOutput()
 			if bytes.Contains(out, []byte("holds the state at")) {

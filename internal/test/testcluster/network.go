@@ -115,11 +115,6 @@ func (n *Network) Listen(address string) (net.Listener, error) {
 	return l, nil
 }
 
-// DialContext connects a client, such as http.Transport.
-func (n *Network) DialContext(ctx context.Context, _, address string) (net.Conn, error) {
-	return n.Dial(ctx, uint32(Clients), address)
-}
-
 // Dial implements network.Host.
 func (n *Network) Dial(ctx context.Context, from uint32, address string) (net.Conn, error) {
 	local := net.TCPAddrFromAddrPort(n.reserve(1))

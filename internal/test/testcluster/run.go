@@ -12,14 +12,17 @@
 package testcluster
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"net"
 	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"juno/internal/sys/launch"
+	"juno/internal/sys/network"
 	"juno/internal/sys/ports"
 )
 
@@ -77,16 +80,22 @@ func Address(t testing.TB, count int) string {
 	return address
 }
 
-// Poll calls check until it returns nil. After Patience it returns the last error.
-func Poll(check func() error) error {
-	end := time.Now().Add(Patience)
+// Dial connects a client such as http.Transport, in memory or not as the address says.
+func Dial(ctx context.Context, _, address string) (net.Conn, error) {
+	return network.Dial(ctx, uint32(Clients), address)
+}
+
+// Poll calls check until it returns nil. After Patience, or when ctx ends, it returns the last
+// error.
+func Poll(ctx context.Context, check func() error) error {
+	began := time.Now()
 	for pause := pauseMin; ; pause = min(2*pause, pauseMax) {
 		err := check()
 		if err == nil {
 			return nil
 		}
-		if time.Now().After(end) {
-			return fmt.Errorf("after %v: %w", Patience, err)
+		if waited := time.Since(began); waited > Patience || ctx.Err() != nil {
+			return fmt.Errorf("after %v: %w", waited.Round(time.Second), err)
 		}
 		<-time.After(pause)
 	}
@@ -94,7 +103,7 @@ func Poll(check func() error) error {
 
 // Until is Poll for a condition.
 func Until(event string, done func() bool) error {
-	return Poll(func() error {
+	return Poll(context.Background(), func() error {
 		if !done() {
 			return errors.New("still waiting for " + event)
 		}

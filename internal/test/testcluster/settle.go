@@ -51,7 +51,7 @@ func Settle[N any](
 	ctx, cancel := context.WithTimeout(ctx, 2*Patience) // Poll has the better message
 	defer cancel()
 	all := make([]Progress, len(nodes))
-	late := Poll(func() error {
+	late := Poll(ctx, func() error {
 		for i, n := range nodes {
 			if all[i], failed = progress(ctx, n); failed != nil {
 				return nil // an error is not waited out

@@ -240,7 +240,7 @@ func (h *history) serve(name string, node juno.NodeID, b backend.Backend) {
 }
 
 func (h *history) overHTTP(address string) func(context.Context) (int64, error) {
-	transport := &http.Transport{DialContext: h.net.DialContext, DisableKeepAlives: true}
+	transport := &http.Transport{DialContext: testcluster.Dial, DisableKeepAlives: true}
 	r, err := http.NewRequest(http.MethodGet,
 		address+"/v1/query?read=quorum&sql="+url.QueryEscape(countPayments), nil)
 	h.check(err)
@@ -262,7 +262,7 @@ func (h *history) overHTTP(address string) func(context.Context) (int64, error) 
 func (h *history) overSQL(address string, texts ...string) func(context.Context) (int64, error) {
 	config, err := pgconn.ParseConfig(address + "?user=bank&sslmode=disable")
 	h.check(err)
-	config.DialFunc = h.net.DialContext
+	config.DialFunc = testcluster.Dial
 	return func(ctx context.Context) (int64, error) {
 		conn, err := pgconn.ConnectConfig(ctx, config)
 		if err != nil {
