@@ -56,8 +56,9 @@ func (c *Client) Balances(ctx context.Context, q juno.BalanceQuery) (juno.Balanc
 // Lookup returns the entry that a client posted under a reference, or all entries of its group with
 // that reference; none if it is unused. The empty client stands for all clients. If only a pending
 // entry has the reference the error wraps juno.ErrPending, until it is captured as scheduled.
+// A limited client sees no other signer, so it finds incoming payments only without a client.
 func (c *Client) Lookup(ctx context.Context, reference, client string) ([]juno.PostedEntry, error) {
-	entries, _, err := typed.Lookup(ctx, c.queryTyped, reference, client, 0)
+	entries, _, err := typed.Lookup(ctx, c.queryTyped, reference, client, 0, nil)
 	return entries, err
 }
 

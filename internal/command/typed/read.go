@@ -114,9 +114,10 @@ func AmountOf(v juno.Value, err *error) juno.Amount {
 // Lookup returns the entries with a reference in the order of the log, and the index at which they
 // were read. Without a client it returns those of all clients. The reference of a group stands for
 // all its entries. The error is juno.ErrPending if only a pending entry has the reference.
-func Lookup(ctx context.Context, query Query, reference, client string, at juno.Index) (
-	found []juno.PostedEntry, read juno.Index, err error,
-) {
+// warn, unless nil, is told why an empty result proves nothing.
+func Lookup(
+	ctx context.Context, query Query, reference, client string, at juno.Index, warn func(string),
+) (found []juno.PostedEntry, read juno.Index, err error) {
 	if err := juno.CheckName(reference); err != nil {
 		return nil, 0, invalid("reference", err)
 	}
@@ -143,6 +144,9 @@ func Lookup(ctx context.Context, query Query, reference, client string, at juno.
 	}
 	if len(found) == 0 && !pending && limited {
 		pending, err = seesPending(ctx, query, reference, client, read)
+		if client != "" && warn != nil && !isReader(ctx, query, client) {
+			warn("a limited reader cannot see which other client has signed an entry: omit client")
+		}
 	}
 	if len(found) == 0 && pending {
 		err = fmt.Errorf("%q: %w", reference, juno.ErrPending)
