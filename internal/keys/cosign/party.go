@@ -191,7 +191,8 @@ func (p *Party) approvers() (keys []*heldKey, err error) {
 		return nil, fmt.Errorf("%w in %s: none of its keys is an administrator's in epoch %d, the "+
 			"newest that is known here", ErrNoAdminKey, p.Dir.Path, p.Members().Epoch)
 	}
-	return nil, fmt.Errorf("%w in %s", ErrNoAdminKey, p.Dir.Path)
+	return nil, fmt.Errorf("%w in %s (juno join DIR --key NAME.admin installs one)", ErrNoAdminKey,
+		p.Dir.Path)
 }
 
 // CanConnect reports whether the party has a key that the nodes admit, as far as is known.

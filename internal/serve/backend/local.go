@@ -127,7 +127,8 @@ func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
 	if r.Stalled != "" {
 		facts = append(facts, text("stalled", r.Stalled))
 	}
-	if r.Halted {
+	halted, _, _ := l.Ledger.Halted(ctx) // the report knows it only in the node's own process
+	if r.Halted || halted {
 		facts = append(facts, text("halted", "yes"))
 	}
 	if r.DeadlinesHeld {

@@ -3,6 +3,7 @@ package metamorphic
 import (
 	"errors"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"juno"
@@ -49,6 +50,9 @@ func (w *world) copyWhileHalted() {
 
 	for _, want := range []bool{true, false} {
 		w.archiveAll()
+		if out := w.juno("status", w.home); strings.Contains(string(out), "halted") != want {
+			haltLasts.failf("juno status, want halted: %t\n%s", want, out)
+		}
 		export := made("export", "snapshot", "export", "--whole", w.home)
 		w.juno("restore", w.home, standby, "--update")
 		updated := made("updated", "backup", halted)
