@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -38,9 +37,8 @@ func TestMove(t *testing.T) {
 	if _, err := server.Open(w.path(0), server.Options{}); err == nil {
 		t.Error("Juno's own consensus goes on, too")
 	}
-	for i := range validators {
-		w.start(i)
-	}
+	w.runAs = asValidator
+	w.StartAll()
 	w.mode(false, 2)
 	for n := juno.RequestID(30); n < 40; n++ {
 		w.call(t.Context(), w.client, n, "transfer(source0->sink, 1%1)")
@@ -83,10 +81,8 @@ func TestMove(t *testing.T) {
 func newOwnTown(t *testing.T) *town {
 	t.Helper()
 	w, _ := createTown(t, validators, "bank")
-	for i := range validators {
-		w.nodes[i] = w.process(i, asServer)
-		t.Cleanup(func() { w.kill(i) })
-	}
+	w.runAs = asServer
+	w.StartAll()
 	return w
 }
 
@@ -121,28 +117,16 @@ func (w *town) mode(halted bool, nonce uint64) {
 // endAll ends all nodes, the leader last: or else the others get another one, and that an entry.
 func (w *town) endAll() {
 	w.t.Helper()
-	lead := 0
+	var lead juno.NodeID
 	for _, n := range w.client.Status(w.t.Context()) {
 		if n.Err == nil {
-			lead = int(n.Report.Leader) - 1
+			lead = n.Report.Leader
 		}
 	}
-	for i := range validators {
-		if i != lead {
-			w.end(i)
+	for id := range w.Running() {
+		if id != lead {
+			w.Stop(id)
 		}
 	}
-	w.end(lead)
-}
-
-// end ends a node in an orderly way.
-func (w *town) end(i int) {
-	w.t.Helper()
-	c := w.nodes[i]
-	if err := c.Process.Signal(syscall.SIGTERM); err != nil {
-		w.t.Fatal(err)
-	}
-	if err := c.Wait(); err != nil {
-		w.fail("a node ends with " + err.Error())
-	}
+	w.StopAll()
 }

@@ -19,6 +19,7 @@ import (
 	"juno/engines/cometbft"
 	"juno/internal/bench/stats"
 	"juno/internal/cli"
+	"juno/internal/test/testcluster/servers"
 	"juno/server"
 )
 
@@ -43,6 +44,7 @@ func serveOwn(path string) error {
 	if err != nil {
 		return err
 	}
+	fmt.Println("the node listens on", s.Address())
 	return errors.Join(s.Wait(ctx), s.Close())
 }
 
@@ -69,17 +71,15 @@ func TestSpeed(t *testing.T) {
 func measure(ctx context.Context, t *testing.T, engine string, n int) (results stats.Results) {
 	t.Helper()
 	w, _ := createTown(t, n, "bank")
-	mode := asServer
+	w.runAs = asServer
 	if engine == cometbft.Name {
-		mode = "1"
+		w.runAs = asValidator
 		if err := initNodes(cli.Console{Out: &strings.Builder{}}, w.dir, n); err != nil {
 			t.Fatal(err)
 		}
 	}
-	for i := range n {
-		c := w.process(i, mode)
-		defer func() { _ = c.Process.Kill(); _ = c.Wait() }()
-	}
+	w.StartAll()
+	defer servers.KillAll(w.Processes)
 	c := w.connect("bank")
 	defer c.Close()
 	w.call(ctx, c, 1, "CreateAccount sink")

@@ -22,6 +22,8 @@ import (
 	"juno/engines/cometbft"
 	"juno/internal/cli"
 	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 	"juno/verify/files"
 )
 
@@ -32,6 +34,9 @@ var (
 
 // asProgram makes the test's own binary the program.
 const asProgram = "JUNO_COMET_TEST_PROGRAM"
+
+// asValidator makes it juno-comet.
+const asValidator = "1"
 
 func TestMain(m *testing.M) {
 	switch os.Getenv(asProgram) {
@@ -53,24 +58,21 @@ const (
 	validators = 4
 	workers    = 4
 	// within bounds every wait: a machine that is busy is no failure.
-	within = 3 * time.Minute
+	within = testcluster.Patience
 	// askedWithin is how long a worker waits for one command before it asks again.
 	askedWithin = 15 * time.Second
-	// lookEvery is how often the validators are asked how far they are.
-	lookEvery = 200 * time.Millisecond
 )
 
 // town is four validators in processes of their own, with workers who pay without end.
 type town struct {
+	*servers.Processes
 	t      *testing.T
 	dir    string
-	size   int // how many nodes share the processors
+	runAs  string // the value of asProgram for nodes that start from now on
 	wires  []*wire
-	nodes  [validators]*exec.Cmd
 	client *client.Client
 
 	mu    sync.Mutex
-	more  sync.Cond // of mu
 	acked [workers]int
 	tries int
 }
@@ -130,18 +132,21 @@ func (w *town) reset(i int, words ...string) {
 // initNodes is called. first is the first of the ports that are free for them, two for each.
 func createTown(t *testing.T, size int, clients ...string) (w *town, first string) {
 	t.Helper()
-	w = &town{t: t, dir: filepath.Join(t.TempDir(), "books"), size: size}
-	w.more.L = &w.mu
-	first, err := ports.Free(2 * size)
-	if err != nil {
-		t.Fatal(err)
-	}
+	w = &town{t: t, dir: filepath.Join(t.TempDir(), "books"), runAs: asValidator}
+	w.Processes = servers.NewProcesses(t, w.dir, nil, func(_ juno.NodeID, path string) *exec.Cmd {
+		c := exec.Command(os.Args[0], "start", path)
+		c.Env = append(ports.Share(size), asProgram+"="+w.runAs)
+		return c
+	})
+	t.Cleanup(func() { servers.KillAll(w.Processes) })
+	first = testcluster.Address(t, 2*size)
 	var places []datadir.Place
 	for i := range size {
 		address, err := cometbft.NextPort(first, i)
 		if err != nil {
 			t.Fatal(err)
 		}
+		w.Add(w.path(i))
 		places = append(places, datadir.Place{Path: w.path(i), Address: address})
 	}
 	o := datadir.Options{Home: w.dir, Open: true, Clients: clients, Admins: []string{"a"}}
@@ -165,11 +170,6 @@ func newTown(t *testing.T) *town {
 		w.wire(i, free)
 		w.start(i)
 	}
-	t.Cleanup(func() {
-		for i := range validators {
-			w.kill(i)
-		}
-	})
 	w.client = w.connect("bank")
 	return w
 }
@@ -206,35 +206,10 @@ func (w *town) wire(i int, first string) {
 	}
 }
 
-func (w *town) start(i int) {
-	w.t.Helper()
-	w.nodes[i] = w.process(i, "1")
-}
-
-// process starts a node in the test's own binary; mode is the value of asProgram.
-func (w *town) process(i int, mode string) *exec.Cmd {
-	w.t.Helper()
-	c := exec.Command(os.Args[0], "start", w.path(i))
-	c.Env = append(ports.Share(w.size), asProgram+"="+mode)
-	log, err := os.OpenFile(w.path(i)+".log", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	defer log.Close()
-	c.Stdout, c.Stderr = log, log
-	if err := c.Start(); err != nil {
-		w.t.Fatal(err)
-	}
-	return c
-}
-
-func (w *town) kill(i int) {
-	_ = w.nodes[i].Process.Kill()
-	_ = w.nodes[i].Wait()
-}
-
-func (w *town) cut(i int)  { w.set(i, true) }
-func (w *town) mend(i int) { w.set(i, false) }
+func (w *town) start(i int) { w.Start(juno.NodeID(i + 1)) }
+func (w *town) kill(i int)  { servers.Kill(w.Processes, juno.NodeID(i+1)) }
+func (w *town) cut(i int)   { w.set(i, true) }
+func (w *town) mend(i int)  { w.set(i, false) }
 
 func (w *town) set(i int, cut bool) {
 	for _, l := range w.wires {
@@ -265,7 +240,6 @@ func (w *town) work(ctx context.Context, i int, c *client.Client) {
 		w.mu.Lock()
 		w.acked[i]++
 		w.mu.Unlock()
-		w.more.Broadcast()
 	}
 }
 
@@ -295,6 +269,8 @@ func (w *town) call(ctx context.Context, c *client.Client, n juno.RequestID, tex
 }
 
 func (w *town) paid() (sum int) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
 	for _, n := range w.acked {
 		sum += n
 	}
@@ -304,20 +280,9 @@ func (w *town) paid() (sum int) {
 // awaitPayments waits until so many more payments are acknowledged.
 func (w *town) awaitPayments(more int) {
 	w.t.Helper()
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	late := false
-	timer := time.AfterFunc(within, func() {
-		w.mu.Lock()
-		defer w.mu.Unlock()
-		late = true
-		w.more.Broadcast()
-	})
-	defer timer.Stop()
-	for want := w.paid() + more; w.paid() < want; w.more.Wait() {
-		if late {
-			w.fail(fmt.Sprintf("%d payments after %s, want %d", w.paid(), within, want))
-		}
+	want := w.paid() + more
+	if err := testcluster.Until("payments", func() bool { return w.paid() >= want }); err != nil {
+		w.fail(fmt.Sprintf("%v: %d of %d", err, w.paid(), want))
 	}
 }
 
@@ -330,32 +295,22 @@ func (w *town) awaitAll() {
 	if err != nil {
 		w.fail(fmt.Sprintf("newest entry: %v", err))
 	}
-	look := time.NewTicker(lookEvery)
-	defer look.Stop()
-	for {
-		behind := ""
+	err = testcluster.Poll(ctx, func() error {
 		for _, n := range w.client.Status(ctx) {
 			if n.Err != nil || n.Report.Executed < head.Index {
-				behind += fmt.Sprintf("; %s at %d, %v", n.Node.ID, n.Report.Executed, n.Err)
+				return fmt.Errorf("%s at %d, %v", n.Node.ID, n.Report.Executed, n.Err)
 			}
 		}
-		if behind == "" {
-			return
-		}
-		if ctx.Err() != nil {
-			w.fail(fmt.Sprintf("the newest entry is %d%s", head.Index, behind))
-		}
-		<-look.C
+		return nil
+	})
+	if err != nil {
+		w.fail(fmt.Sprintf("the newest entry is %d; %v", head.Index, err))
 	}
 }
 
-// fail ends the test with the last words of all validators.
+// fail ends the test and names its seed.
 func (w *town) fail(text string) {
 	w.t.Helper()
-	for i := range validators {
-		b, _ := os.ReadFile(w.path(i) + ".log")
-		w.t.Logf("node%d:\n%s", i+1, b[max(0, len(b)-3000):])
-	}
 	w.t.Fatalf("seed %d: %s", *seed, text)
 }
 
@@ -367,8 +322,8 @@ func (w *town) compare() {
 	w.client.Close()
 	states := make(map[string]int)
 	for i := range validators {
-		c := w.nodes[i]
-		if err := c.Process.Signal(os.Interrupt); err != nil {
+		c := w.Nodes[i]
+		if err := c.Signal(os.Interrupt); err != nil {
 			w.t.Fatal(err)
 		}
 		if err := c.Wait(); err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/test/testcluster"
 )
 
 const paidQuery = "SELECT CAST(coalesce(sum(balance), 0) AS bigint) FROM accounts %s " +
@@ -118,7 +119,7 @@ func (p *payroll) numbers(
 // ask is numbers from a quorum, whose nodes may be busy for a while.
 func (p *payroll) ask(ctx context.Context, format string, args ...any) (row []int) {
 	p.t.Helper()
-	if err := await(ctx, busy, func() (err error) {
+	if err := testcluster.Poll(ctx, func() (err error) {
 		row, err = p.numbers(ctx, fmt.Sprintf(format, args...), client.Quorum)
 		return err
 	}); err != nil {
@@ -146,7 +147,7 @@ func (p *payroll) noteApplied(ctx context.Context, after juno.Index) {
 		"AND kind = 'batch'", max(row[1]-10, 1), row[1])[0]
 	b := span{juno.Index(head), juno.Index(row[2])}
 	p.applied = append(p.applied, b)
-	err := await(ctx, missedPatience, func() error {
+	err := testcluster.Poll(ctx, func() error {
 		for _, s := range p.status(ctx) {
 			r := &s.Report
 			if b.head <= r.Executed && r.Executed < b.last {

@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 // What operators do with directories that they should not: a voter that starts from an old one has
@@ -54,7 +55,9 @@ func (x *nemesis) restore(ctx context.Context, n *node) {
 // votes waits until a node that was just started has voted for entries that it did not have.
 func (x *nemesis) votes(ctx context.Context, n *node) bool {
 	first := juno.Index(0)
-	return await(ctx, time.Minute, func() error {
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	return testcluster.Poll(ctx, func() error {
 		within, cancel := context.WithTimeout(ctx, time.Second)
 		defer cancel()
 		for _, s := range x.ask.Status(within) {
@@ -121,7 +124,7 @@ func (x *nemesis) recognized(ctx context.Context) error {
 	if c == nil || x.ask.Members().Epoch != c.epoch {
 		return nil // promises end with their epoch: there may have been nothing to forget
 	}
-	return await(ctx, busy, func() error {
+	return testcluster.Poll(ctx, func() error {
 		for i, n := range c.processes {
 			if n.pid() == 0 || strings.Contains(n.said(c.from[i]), "event=not_voting") {
 				return nil

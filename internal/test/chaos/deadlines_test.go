@@ -18,6 +18,7 @@ import (
 	"juno/internal/command/cost"
 	"juno/internal/command/effects"
 	"juno/internal/command/journal"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -79,7 +80,7 @@ func TestDeadlines(t *testing.T) {
 	}
 	racing.Wait()
 	pause(ctx, time.Until(holds[len(holds)-1].deadline.Time()))
-	noError(t, await(ctx, busy, func() error { return drain(ctx, t, c, holds) }))
+	noError(t, testcluster.Poll(ctx, func() error { return drain(ctx, t, c, holds) }))
 	_, _, err = w.agree(ctx, c)
 	noError(t, err)
 	noError(t, w.stop())
@@ -141,7 +142,7 @@ func placeHolds(ctx context.Context, t *testing.T, c *client.Client) []reservati
 // depose sets the leader's clock wrong, or kills it for 0, until another node leads.
 func depose(ctx context.Context, t *testing.T, w *town, c *client.Client, clock time.Duration) {
 	leader := func(after *juno.Term) (found juno.NodeReport) {
-		noError(t, await(ctx, busy, func() error {
+		noError(t, testcluster.Poll(ctx, func() error {
 			if after != nil && clock != 0 { // a slow clock shows only in the time of an entry
 				submitTimely(ctx, t, c, payment{read: true}.text())
 			}

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/test/testcluster"
 )
 
 const (
@@ -21,7 +22,7 @@ const (
 	missedText     = 60 << 10  // of one command
 	missedBatch    = 24
 	missedWriters  = 3
-	missedPatience = 3 * time.Minute // for the writers, and again for the node
+	missedPatience = 3 * time.Minute // for the writers
 )
 
 // miss keeps a node away while a client writes hundreds of megabytes, and wants it to catch up
@@ -86,7 +87,7 @@ func (x *nemesis) fatten(ctx context.Context, bytes int64) error {
 
 // caughtUp waits until a node is where the others are.
 func (x *nemesis) caughtUp(ctx context.Context, n *node) error {
-	return await(ctx, missedPatience, func() error {
+	return testcluster.Poll(ctx, func() error {
 		within, cancel := context.WithTimeout(ctx, 2*time.Second)
 		defer cancel()
 		head, at := juno.Index(0), juno.Index(0)

@@ -20,6 +20,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 // The exit codes of juno status that say that no write can commit.
@@ -91,7 +92,7 @@ func (x *nemesis) checkMonitoring(ctx context.Context, seed uint64) error {
 	healed := time.Now()
 	err = x.town.awaitMonitors(ctx, true, nil)
 	if err == nil {
-		err = await(ctx, busy, func() error {
+		err = testcluster.Poll(ctx, func() error {
 			within, cancel := context.WithTimeout(ctx, callPatience)
 			defer cancel()
 			return write(within)
@@ -119,7 +120,7 @@ func (x *nemesis) beginOutage(ctx context.Context, seed uint64, rng *rand.Rand) 
 		return err
 	}
 	admin := func(words ...string) error {
-		return await(ctx, busy, func() error {
+		return testcluster.Poll(ctx, func() error {
 			if said, err := exec.CommandContext(ctx, x.town.juno, words...).
 				CombinedOutput(); err != nil {
 				return fmt.Errorf("%s: %w: %s", words[0], err, said)
@@ -155,12 +156,14 @@ func (w *town) awaitMonitors(ctx context.Context, writable bool, silent []*node)
 	var group sync.WaitGroup
 	errs := make([]error, 1+len(w.nodes))
 	group.Go(func() {
-		errs[0] = await(ctx, busy, func() error { return w.statusSays(ctx, writable) })
+		errs[0] = testcluster.Poll(ctx, func() error { return w.statusSays(ctx, writable) })
 	})
 	for _, n := range w.honest() {
 		if n.gateway != "" && !slices.Contains(silent, n) {
 			group.Go(func() {
-				errs[n.id] = await(ctx, busy, func() error { return n.probesSay(ctx, writable) })
+				errs[n.id] = testcluster.Poll(ctx, func() error {
+					return n.probesSay(ctx, writable)
+				})
 			})
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -205,7 +206,7 @@ func (a *application) run(ctx context.Context, w *town, seed uint64, lasts time.
 	group.Go(func() { a.breakGateways(running, rand.New(rand.NewPCG(seed, 100))) })
 	group.Go(func() { a.breakNodes(running, w, rand.New(rand.NewPCG(seed, 101))) })
 	pause(ctx, lasts)
-	vacuous := await(ctx, busy, a.missing)
+	vacuous := testcluster.Poll(ctx, a.missing)
 	stop()
 	group.Wait()
 	return errors.Join(append(a.errs[:min(len(a.errs), errorsShown)], vacuous)...)

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -82,7 +83,7 @@ func (x *nemesis) halt(ctx context.Context, n *node, long time.Duration, seed ui
 	group.Wait()
 	// What was not confirmed may be in force all the same. The rest of the round needs a ledger.
 	ctx = context.WithoutCancel(ctx)
-	err := await(ctx, busy, func() error {
+	err := testcluster.Poll(ctx, func() error {
 		within, cancel := context.WithTimeout(ctx, operatorPatience)
 		defer cancel()
 		said, err := exec.CommandContext(within, x.town.juno, "resume",

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -63,7 +64,7 @@ const nearHead = 200
 // operator does with juno status before the next node is restarted.
 func (w *town) well(ctx context.Context, l *load) error {
 	before := l.count()
-	return await(ctx, busy, func() error {
+	return testcluster.Poll(ctx, func() error {
 		within, cancel := context.WithTimeout(ctx, 5*time.Second)
 		defer cancel()
 		head, all := juno.Index(0), l.handles[0].Status(within)

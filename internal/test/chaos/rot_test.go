@@ -19,6 +19,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -149,7 +150,7 @@ func (x *nemesis) reports(ctx context.Context) ([]juno.NodeReport, error) {
 // executed more. It returns an entry that all of them have committed.
 func (x *nemesis) whole(ctx context.Context) (committed juno.Index, err error) {
 	var before []juno.NodeReport
-	err = await(ctx, busy, func() error {
+	err = testcluster.Poll(ctx, func() error {
 		now, err := x.reports(ctx)
 		if err != nil {
 			return err

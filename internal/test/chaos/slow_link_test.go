@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"juno/internal/sys/launch"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -127,7 +128,7 @@ func (w *farTown) awaitFar(far *launch.Process) {
 		w.must(nil, err)
 		want = max(want, index)
 	}
-	if err := await(w.t.Context(), busy, func() error {
+	if err := testcluster.Poll(w.t.Context(), func() error {
 		index, err := w.committed(w.far, 4)
 		if err == nil && index < want {
 			err = fmt.Errorf("node4 has committed %d of %d", index, want)
@@ -150,7 +151,7 @@ func (w *farTown) dropLog() {
 		first = append(first, segments[0])
 	}
 	w.post(1200, 30_000)
-	w.must(nil, await(w.t.Context(), busy, func() error {
+	w.must(nil, testcluster.Poll(w.t.Context(), func() error {
 		w.post(1000, 1)
 		for _, segment := range first {
 			if _, err := os.Stat(segment); err == nil {
@@ -193,7 +194,7 @@ func TestTransferOverRealLinks(t *testing.T) {
 		received := w.received() - before
 		t.Logf("%+v: %d bytes in %v", link, received, time.Since(began))
 		var said string
-		w.must(nil, await(t.Context(), busy, func() error {
+		w.must(nil, testcluster.Poll(t.Context(), func() error {
 			if said = string(w.must(os.ReadFile(log))); !strings.Contains(said, "transfer_done") {
 				return fmt.Errorf("no transfer is done:\n%s", said)
 			}

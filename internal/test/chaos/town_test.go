@@ -17,6 +17,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 // binaries are the programs that nodes run.
@@ -123,7 +124,7 @@ func (w *town) honest() []*node {
 // agree waits until all honest nodes have the same state at the same index, and returns how much
 // evidence they have, and the index.
 func (w *town) agree(ctx context.Context, c *client.Client) (evidence int64, at int64, err error) {
-	err = await(ctx, busy, func() error {
+	err = testcluster.Poll(ctx, func() error {
 		within, cancel := context.WithTimeout(ctx, 5*time.Second)
 		defer cancel()
 		reports := make(map[juno.NodeID]juno.NodeReport)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -14,7 +15,8 @@ import (
 // kubelet, so pods are admitted and never run.
 func (w *workstation) startControlPlane() {
 	testenv.Need(w, "helm", "kubectl", "etcd", "kube-apiserver", "kube-controller-manager")
-	clients, peers, api := "http://"+w.freeAddress(), "http://"+w.freeAddress(), w.freeAddress()
+	clients, peers := "http://"+testcluster.Address(w, 1), "http://"+testcluster.Address(w, 1)
+	api := testcluster.Address(w, 1)
 	host, port, err := net.SplitHostPort(api)
 	w.must(err)
 	token := rand.Text()

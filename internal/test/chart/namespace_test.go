@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -60,7 +61,7 @@ func (n *namespace) program(image string) string {
 func (n *namespace) address(pod, port string) string {
 	key := pod + ":" + port
 	if n.addresses[key] == "" {
-		n.addresses[key] = n.freeAddress()
+		n.addresses[key] = testcluster.Address(n.T, 1)
 	}
 	return n.addresses[key]
 }

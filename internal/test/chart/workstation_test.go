@@ -7,6 +7,7 @@ import (
 	"crypto/x509"
 	"encoding/pem"
 	"flag"
+	"fmt"
 	"net"
 	"os"
 	"os/exec"
@@ -17,7 +18,7 @@ import (
 	"time"
 
 	"juno/internal/sys/launch"
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 var (
@@ -133,12 +134,12 @@ func (w *workstation) contains(text string, parts ...string) {
 // until waits until what get returns contains want.
 func (w *workstation) until(want string, get func() string) {
 	w.Helper()
-	deadline := time.Now().Add(patience)
-	for got := get(); !strings.Contains(got, want); got = get() {
-		if now := <-time.After(100 * time.Millisecond); now.After(deadline) {
-			w.Fatalf("no %q in\n%s", want, got)
+	w.must(testcluster.Poll(w.Context(), func() error {
+		if got := get(); !strings.Contains(got, want) {
+			return fmt.Errorf("no %q in\n%s", want, got)
 		}
-	}
+		return nil
+	}))
 }
 
 // start runs a process at most until the test ends.
@@ -153,12 +154,6 @@ func (w *workstation) start(command *exec.Cmd, log string) *launch.Process {
 		p.Kill()
 	})
 	return p
-}
-
-func (w *workstation) freeAddress() string {
-	address, err := ports.Free(1)
-	w.must(err)
-	return address
 }
 
 // writeCertificate writes tls.crt, self-signed for the loopback address, and tls.key.

@@ -116,7 +116,7 @@ func TestRecoveredCluster(t *testing.T) {
 	eachOf(t, withBooks, func(t *testing.T, r release) {
 		root, want := r.unpack(t, "recovered"), r.facts(t).Recovered
 		verifies(t, filepath.Join(root, "ann"), want.Ledger, want.State)
-		c := &cluster{filepath.Join(root, "clients"), map[int]string{}, map[int]*process{}}
+		c := clusterIn(t, filepath.Join(root, "clients"))
 		for i, member := range []string{"ann", "ben", "cem", "dan"} {
 			check(t, os.Rename(filepath.Join(root, member), c.node(i+1)))
 		}

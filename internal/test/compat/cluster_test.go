@@ -4,9 +4,15 @@ import (
 	"fmt"
 	"net/netip"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"juno"
+	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 )
 
 // cluster is a ledger whose nodes are processes on loopback. Each node may run another program:
@@ -19,7 +25,23 @@ import (
 type cluster struct {
 	dir       string // the clients' directory, which contains those of the nodes
 	addresses map[int]string
-	running   map[int]*process
+	*servers.Processes
+	program program // of the next node that starts
+}
+
+// clusterIn returns up to five stopped nodes in a directory. They have no addresses yet.
+func clusterIn(t *testing.T, dir string) *cluster {
+	c := &cluster{dir: dir, addresses: map[int]string{}}
+	c.Processes = servers.NewProcesses(t, dir, nil, func(id juno.NodeID, path string) *exec.Cmd {
+		cmd := exec.Command(string(c.program), "server", path, "--listen", c.addresses[int(id)])
+		cmd.Env = ports.Share(4)
+		return cmd
+	})
+	for i := range 5 {
+		c.Add(c.node(i + 1))
+	}
+	t.Cleanup(func() { servers.KillAll(c.Processes) })
+	return c
 }
 
 // newCluster creates a ledger of nodes 1 to 4 and the clients bank (an operator), alice and bob,
@@ -27,8 +49,8 @@ type cluster struct {
 // later version has created, so let the oldest program of the test create it.
 func newCluster(t *testing.T, creator program, flags ...string) *cluster {
 	t.Helper()
-	c := &cluster{filepath.Join(t.TempDir(), "cluster"), map[int]string{}, map[int]*process{}}
-	first := netip.MustParseAddrPort(freeAddress(t, 4))
+	c := clusterIn(t, filepath.Join(t.TempDir(), "cluster"))
+	first := netip.MustParseAddrPort(testcluster.Address(t, 4))
 	creator.run(t, append([]string{
 		"init", c.dir, "--nodes", "4", "--clients", "bank,alice,bob", "--listen", first.String(),
 	}, flags...)...)
@@ -44,7 +66,7 @@ var fixtureNodes = []int{1, 2, 3, 5}
 // cluster returns a copy of the release's cluster, moved to free ports. It starts no node.
 func (r release) cluster(t *testing.T) *cluster {
 	t.Helper()
-	c := &cluster{r.unpack(t, "cluster"), map[int]string{}, map[int]*process{}}
+	c := clusterIn(t, r.unpack(t, "cluster"))
 	c.move(t, 5, fixtureNodes...) // node 4 was removed, but the genesis has an address for it
 	return c
 }
@@ -54,7 +76,7 @@ func (c *cluster) move(t *testing.T, last int, voters ...int) {
 	t.Helper()
 	var moved []string
 	for n := 1; n <= last; n++ {
-		c.addresses[n] = freeAddress(t, 1)
+		c.addresses[n] = testcluster.Address(t, 1)
 		moved = append(moved, fmt.Sprintf("node%d=%s", n, c.addresses[n]))
 	}
 	dirs := []string{c.dir}
@@ -82,7 +104,8 @@ func (c *cluster) start(t *testing.T, p program, nodes ...int) {
 	t.Helper()
 	for _, n := range nodes {
 		c.stop(t, n)
-		c.running[n] = p.serve(t, c.addresses[n], "server", c.node(n))
+		c.program = p
+		c.Start(juno.NodeID(n))
 	}
 }
 
@@ -90,10 +113,7 @@ func (c *cluster) start(t *testing.T, p program, nodes ...int) {
 func (c *cluster) stop(t *testing.T, nodes ...int) {
 	t.Helper()
 	for _, n := range nodes {
-		if s := c.running[n]; s != nil {
-			check(t, s.Stop())
-			delete(c.running, n)
-		}
+		c.Stop(juno.NodeID(n))
 	}
 }
 
@@ -105,12 +125,12 @@ const statusWarning = 15
 func (c *cluster) status(t *testing.T, p program) string {
 	t.Helper()
 	var r result
-	eventually(t, func() error {
+	check(t, testcluster.Poll(t.Context(), func() error {
 		r = p.try(t, "status", "--connect", c.dir, "--format", "json")
 		if r.code == statusWarning {
 			return nil
 		}
 		return r.err
-	})
+	}))
 	return r.stdout
 }

@@ -3,9 +3,11 @@ package compat
 import (
 	"flag"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
+
+	"juno"
+	"juno/internal/test/testcluster/servers"
 )
 
 var libzmqProgram = flag.String("libzmq", "", "a juno program that was built with ZMQ=libzmq")
@@ -48,9 +50,7 @@ func TestLibzmqMixedCluster(t *testing.T) {
 		gateways = append(gateways, client.gateway(t, "--connect", c.dir, "--sign-as", "alice"))
 	}
 	for _, n := range []int{3, 1, 4} {
-		check(t, c.running[n].Signal(os.Kill))
-		_ = c.running[n].Wait() // it reports the signal
-		delete(c.running, n)
+		servers.Kill(c.Processes, juno.NodeID(n))
 		for _, gateway := range gateways {
 			callContract(t, gateway)
 			balance++

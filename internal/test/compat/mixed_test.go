@@ -46,9 +46,9 @@ func useCluster(t *testing.T, client program, c *cluster, balance int, verifiers
 	}
 	checkReceipt(t, client, c, fmt.Sprint(paid["log_index"]), verifiers...)
 	status := c.status(t, client)
-	for n := range c.running {
-		if !strings.Contains(status, fmt.Sprint("node", n)) {
-			t.Errorf("the status lacks node%d:\n%s", n, status)
+	for id := range c.Running() {
+		if !strings.Contains(status, id.String()) {
+			t.Errorf("the status lacks %s:\n%s", id, status)
 		}
 	}
 }

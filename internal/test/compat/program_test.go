@@ -9,10 +9,10 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
-	"time"
 
 	"juno/internal/sys/launch"
 	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 // patience ends a wait that would otherwise last for ever.
@@ -107,7 +107,7 @@ func (p program) serve(t *testing.T, address string, args ...string) *process {
 // gateway starts juno gateway with these arguments, and returns its URL.
 func (p program) gateway(t *testing.T, args ...string) string {
 	t.Helper()
-	address := freeAddress(t, 1)
+	address := testcluster.Address(t, 1)
 	p.serve(t, address, append([]string{"gateway"}, args...)...)
 	return "http://" + address
 }
@@ -126,25 +126,4 @@ func request(t *testing.T, method, url, body string) (status int, response strin
 	text, err := io.ReadAll(resp.Body)
 	check(t, err)
 	return resp.StatusCode, string(text)
-}
-
-// freeAddress returns a loopback address with the first of n consecutive free ports.
-func freeAddress(t *testing.T, n int) string {
-	t.Helper()
-	address, err := ports.Free(n)
-	check(t, err)
-	return address
-}
-
-// eventually polls another process until f succeeds.
-func eventually(t *testing.T, f func() error) {
-	t.Helper()
-	tick, deadline := time.Tick(50*time.Millisecond), time.After(patience)
-	for err := f(); err != nil; err = f() {
-		select {
-		case <-tick:
-		case <-deadline:
-			t.Fatal(err)
-		}
-	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	sqlschema "juno/internal/sql/schema"
+	"juno/internal/test/testcluster"
 )
 
 // answer is the names of a result's columns and then its rows, or nil for a refusal.
@@ -41,7 +42,7 @@ var corpora = map[string]corpus{
 // answersOf returns what a program answers to the queries of a corpus, on the ledger in dir.
 func (c corpus) answersOf(t *testing.T, p program, dir string) (all []answers) {
 	t.Helper()
-	port := freeAddress(t, 1)
+	port := testcluster.Address(t, 1)
 	url := p.gateway(t, dir, "--pg", port)
 	conn := connectPostgres(t, port)
 	for _, line := range readLines(t, c.queries) {
@@ -55,10 +56,10 @@ func (c corpus) answersOf(t *testing.T, p program, dir string) (all []answers) {
 
 func connectPostgres(t *testing.T, address string) (conn *pgconn.PgConn) {
 	t.Helper()
-	eventually(t, func() (err error) {
+	check(t, testcluster.Poll(t.Context(), func() (err error) {
 		conn, err = pgconn.Connect(t.Context(), "postgres://alice@"+address+"/juno?sslmode=disable")
 		return err
-	})
+	}))
 	t.Cleanup(func() { _ = conn.Conn().Close() }) // the gateway ends too
 	return conn
 }
@@ -210,7 +211,7 @@ func answersFollowTheRules(t *testing.T, file string) {
 // The rules version is that at the index of the query, whatever plan an earlier query has left.
 func TestNamesFollowTheIndex(t *testing.T) {
 	t.Parallel()
-	dir, port := release("ddd072e").unpack(t, "single"), freeAddress(t, 1)
+	dir, port := release("ddd072e").unpack(t, "single"), testcluster.Address(t, 1)
 	current(t).run(t, "upgrade", dir)
 	current(t).gateway(t, dir, "--pg", port)
 	conn := connectPostgres(t, port)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -23,7 +24,7 @@ func TestSettingsOnReleasedNodes(t *testing.T) {
 		c := newCluster(t, old)
 		c.start(t, old, 1, 2, 3, 4)
 		openAccounts(t, old, c)
-		address := freeAddress(t, 1)
+		address := testcluster.Address(t, 1)
 		now.gateway(t, "--connect", c.dir, "--sign-as", "alice", "--pg", address)
 		for upgraded := 0; upgraded <= 4 && !t.Failed(); upgraded++ {
 			if upgraded > 0 {
@@ -31,10 +32,10 @@ func TestSettingsOnReleasedNodes(t *testing.T) {
 			}
 			t.Logf("%d nodes upgraded", upgraded)
 			var conn *pgx.Conn
-			eventually(t, func() (err error) {
+			check(t, testcluster.Poll(t.Context(), func() (err error) {
 				conn, err = pgx.Connect(t.Context(), "postgresql://juno@"+address+"/juno")
 				return err
-			})
+			}))
 			checkDialect(t, conn, upgraded == 0)
 			checkZone(t, conn)
 			checkClock(t, conn)

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -39,7 +40,7 @@ func runGo(t *testing.T, module, dir, fixtures string) {
 	check(t, err)
 	var args []string
 	for range 4 {
-		args = append(args, freeAddress(t, 1))
+		args = append(args, testcluster.Address(t, 1))
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()

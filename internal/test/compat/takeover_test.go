@@ -13,6 +13,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -43,12 +44,12 @@ func (o *takeover) replaceKeys(t *testing.T) {
 		key := o.generate(t, fmt.Sprint("owner", n), "node", "--address", o.addresses[n])
 		now.run(t, "join", o.node(n), "--key", key, "--replace")
 		now.run(t, "node", "rotate", o.node(n), "--connect", o.dir, "--member", key+".pub")
-		eventually(t, func() error {
+		check(t, testcluster.Poll(t.Context(), func() error {
 			if _, err := os.Stat(filepath.Join(o.node(n), "keys", "node-next.key")); err == nil {
 				return fmt.Errorf("node%d has not adopted its key", n)
 			}
 			return nil
-		})
+		}))
 		o.status(t, now)
 	}
 	for name, role := range map[string]string{
@@ -106,7 +107,7 @@ func TestTakeOverFromFounder(t *testing.T) {
 	testenv.Long(t)
 	now := current(t)
 	o := &takeover{cluster: release("ddd072e").cluster(t), now: now, keys: t.TempDir()}
-	o.founder = &cluster{t.TempDir(), map[int]string{}, map[int]*process{}}
+	o.founder = clusterIn(t, t.TempDir())
 	check(t, os.CopyFS(o.founder.dir, os.DirFS(o.dir)))
 	halt := filepath.Join(o.keys, "halt")
 	now.run(t, "freeze", o.founder.dir, "--sign-only", halt)
@@ -133,7 +134,7 @@ func TestTakeOverFromFounder(t *testing.T) {
 	const changes = "SELECT count(*) AS n FROM log WHERE kind <> 'noop'"
 	before := fmt.Sprint(now.shell(t, o.as("bank"), changes))
 	for _, n := range fixtureNodes { // the copies dial the real nodes
-		o.founder.addresses[n] = freeAddress(t, 1)
+		o.founder.addresses[n] = testcluster.Address(t, 1)
 		o.founder.start(t, now, n)
 	}
 	t.Run("founder", func(t *testing.T) { o.tryEverything(t, halt) })
@@ -169,7 +170,8 @@ func submitAsFounder(t *testing.T, o *takeover, haltFile string) {
 			t.Errorf("statement of kind %d: got %v, want it not approved", kind, err)
 		}
 	}
-	eventually(t, func() error { // once the grace of a replaced key has passed
+	// The grace of a replaced key must pass first.
+	check(t, testcluster.Poll(t.Context(), func() error {
 		old, err := client.Connect(t.Context(), o.founder.dir, client.Options{Key: &key})
 		check(t, err)
 		defer old.Close()
@@ -177,5 +179,5 @@ func submitAsFounder(t *testing.T, o *takeover, haltFile string) {
 			return errors.Join(errors.New("the founder's key is not refused"), err)
 		}
 		return nil
-	})
+	}))
 }

@@ -2,9 +2,8 @@ package metamorphic
 
 import (
 	"fmt"
-	"time"
 
-	"juno/internal/sys/launch"
+	"juno/internal/test/testcluster"
 )
 
 // property is a claim about the whole product. docs/TESTING.md describes each.
@@ -75,13 +74,4 @@ func catch(f func()) (failed *failure) {
 }
 
 // await polls a condition that must come true.
-func await(event string, done func() bool) {
-	poll, deadline := time.Tick(20*time.Millisecond), time.After(launch.Patience)
-	for !done() {
-		select {
-		case <-poll:
-		case <-deadline:
-			works.failf("waited in vain for %s", event)
-		}
-	}
-}
+func await(event string, done func() bool) { check(testcluster.Until(event, done)) }

@@ -45,10 +45,14 @@ func NewProcesses(t testing.TB, home string, paths []string, command Command) *P
 				p.Kill()
 				return nil, err
 			}
+			t.Cleanup(func() {
+				if t.Failed() {
+					t.Logf("%s wrote:\n%s", id, p.Tail())
+				}
+			})
 			return &Process{Process: p, id: id, path: path}, nil
 		},
 		Stop: func(p *Process) error {
-			defer func() { t.Logf("%s wrote:\n%s", p.id, p.Tail()) }()
 			if p.killed {
 				return nil
 			}
@@ -66,6 +70,13 @@ func Kill(c *Processes, id juno.NodeID) {
 	p.Kill()
 	p.killed = true
 	c.Stop(id)
+}
+
+// KillAll kills the running nodes.
+func KillAll(c *Processes) {
+	for id := range c.Running() {
+		Kill(c, id)
+	}
 }
 
 func (p *Process) progress(ctx context.Context, home string) (at testcluster.Progress, err error) {
