@@ -153,6 +153,10 @@ test-campaigns: sim forge soundness
 soundness: setup
 	JUNO_SEED=$(SEED) .ci/test one ./db/hopper/soundness -test.run 'Test(Random|Mutated)Programs$$'
 
+# Run a tenth of SEEDS seeds of quorum reads under partitions, and of takeovers, in virtual time.
+histories: setup
+	.ci/test one ./internal/test/testcluster/servers -test.timeout 0 -seeds $$((($(SEEDS) + 9) / 10))
+
 build-tests: setup
 	.ci/test build
 
