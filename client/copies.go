@@ -89,8 +89,14 @@ func (m *members) final(code rpc.Code, voters int) bool {
 
 // reachable leaves out the nodes without a connection. A transport would keep their copies, and
 // deliver them at any later time. The caller holds the client's mu.
-func reachable(now time.Time, links ...*link) []*link {
-	return slices.DeleteFunc(slices.Clone(links), func(l *link) bool { return l.unreachable(now) })
+func reachable(now time.Time, links ...*link) (up []*link) {
+	// Package slices would put link into a dictionary, which links all of Client into any program.
+	for _, l := range links {
+		if !l.unreachable(now) {
+			up = append(up, l)
+		}
+	}
+	return up
 }
 
 // address returns the nodes that get a copy of some units, and notes the copies. The caller holds
