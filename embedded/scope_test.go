@@ -68,9 +68,9 @@ func TestEveryReadHonoursAScope(t *testing.T) {
 	if row, ok := rows.Next(); !ok || row[0].Kind != juno.Null || row[1].Kind != juno.Null {
 		t.Errorf("nodes: %v, %v", row, rows.Err())
 	}
-	// The others are filtered, write, wait, or tell positions of the log.
+	// The others are filtered, write, wait, or tell positions of the log or its mode.
 	others := strings.Fields(`Accounts Query QueryReceipt Report AsReader Propose SubmitSigned
-		Alive Watch AwaitExecuted Certified Proof Standing AskWitnesses KeepWitnessed`)
+		Alive Watch AwaitExecuted Certified Proof Standing AskWitnesses KeepWitnessed Halted`)
 	for m := range reflect.TypeOf(l).Methods() {
 		_, known := refused[m.Name]
 		if m.Type.NumIn() > 1 && m.Type.In(1) == reflect.TypeFor[context.Context]() && !known &&
