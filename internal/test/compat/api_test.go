@@ -25,6 +25,9 @@ func TestAPI(t *testing.T) {
 	testenv.Long(t)
 	eachRelease(t, func(t *testing.T, r release) {
 		breaks := incompatibilities(loadAPI(t, r.source(t)), loadAPI(t, moduleRoot))
+		maps.DeleteFunc(breaks, func(name, _ string) bool {
+			return strings.Contains(name, ".Internal") // see package inside
+		})
 		for _, pattern := range documentedBreaks(t, r) {
 			before := len(breaks)
 			maps.DeleteFunc(breaks, func(name, _ string) bool {

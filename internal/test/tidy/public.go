@@ -7,7 +7,8 @@ import (
 )
 
 // Public reports types of internal packages in what a package offers to programs outside this
-// module: they could not name them. Tests, commands and internal packages offer nothing.
+// module: they could not name them. Tests, commands and internal packages offer nothing. A
+// function named Internal… is no offer either, and must take such a type.
 func Public(s *Source) []Fault {
 	if s.Test || s.AST.Name.Name == "main" || strings.Contains("/"+s.Room, "/internal/") {
 		return nil
@@ -22,8 +23,7 @@ func Public(s *Source) []Fault {
 			hidden[as] = name
 		}
 	}
-	var faults []Fault
-	check := func(what string, n ast.Node) {
+	hiddenIn := func(what string, n ast.Node) (faults []Fault) {
 		ast.Inspect(n, func(n ast.Node) bool {
 			if sel, ok := n.(*ast.SelectorExpr); ok {
 				if x, ok := sel.X.(*ast.Ident); ok && hidden[x.Name] != "" {
@@ -34,12 +34,20 @@ func Public(s *Source) []Fault {
 			}
 			return true
 		})
+		return faults
 	}
+	var faults []Fault
+	check := func(what string, n ast.Node) { faults = append(faults, hiddenIn(what, n)...) }
 	for _, decl := range s.AST.Decls {
 		switch decl := decl.(type) {
 		case *ast.FuncDecl:
-			if decl.Name.IsExported() && onExported(decl.Recv) {
-				check(decl.Name.Name, decl.Type)
+			switch name := decl.Name.Name; {
+			case !decl.Name.IsExported() || !onExported(decl.Recv):
+			case !strings.HasPrefix(name, "Internal"):
+				check(name, decl.Type)
+			case len(hiddenIn(name, decl.Type.Params)) == 0:
+				faults = append(faults, s.fault(decl.Pos(), "take an inside.Key",
+					"other modules can call %s", name))
 			}
 		case *ast.GenDecl:
 			for _, spec := range decl.Specs {

@@ -265,8 +265,10 @@ func Open(fs vfs.FS) {}
 func open(fs vfs.FS) {}
 func (f *file) Get() vfs.File { return f.F }
 func Fine(o Options) { var x vfs.FS; _ = x }
+func InternalOpen(vfs.FS) vfs.File
+func InternalGet(string) vfs.File
 `
-	want := []int{5, 9, 10}
+	want := []int{5, 9, 10, 15}
 	var got []int
 	for _, fault := range Public(parse(t, "wal/a.go", text)) {
 		got = append(got, fault.Line)

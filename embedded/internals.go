@@ -1,0 +1,95 @@
+package embedded
+
+import (
+	"fmt"
+	"math/rand/v2"
+
+	"juno"
+	"juno/cluster"
+	"juno/db/state"
+	"juno/internal/storage/takeover"
+	"juno/internal/sys/inside"
+)
+
+// internals is a Ledger with the methods that only Juno's own programs use.
+type internals struct{ l *Ledger }
+
+// Internal is for Juno's own programs, and may change in any release.
+func (l *Ledger) Internal(inside.Key) internals { return internals{l} }
+
+// Node returns the ledger's node; nil if it runs none.
+func (i internals) Node() Node { return i.l.node }
+
+// Guard returns the guard that decides whether the ledger may write.
+func (i internals) Guard() *takeover.Guard { return i.l.guard }
+
+// Follow brings a reader up to a position that the directory's node has executed. The log may have
+// no certificate of it yet (N9c).
+func (i internals) Follow(executed juno.Pos) error { return i.l.followNode(executed) }
+
+// Prefix returns the keys and request numbers of a reader that has just been opened.
+func (i internals) Prefix() (*state.Prefix, error) { return state.LoadPrefix(i.l.db().State()) }
+
+// CheckWritable returns why the ledger runs no node, or nil.
+func (i internals) CheckWritable() error {
+	if i.l.readOnly {
+		return i.l.notWritable()
+	}
+	return nil
+}
+
+// Client returns a client of a reader, which submits to the directory's node in another process.
+func (i internals) Client(name string, key juno.PrivateKey, to submitter) *Client {
+	return &Client{
+		ledger: i.l, name: name, key: key, reserved: i.l.dir.Reservations(name),
+		session: rand.Uint64(), elsewhere: to,
+	}
+}
+
+// submitter is the part of a Node that a client needs. It is safe for concurrent use.
+type submitter interface {
+	Submit(p *cluster.Proposal) (*cluster.Ticket, error)
+	Highest(client string) (juno.RequestID, error)
+}
+
+// node returns what takes the client's commands.
+func (c *Client) node() submitter {
+	if c.elsewhere != nil {
+		return c.elsewhere
+	}
+	return guardedNode{c.ledger}
+}
+
+// guardedNode is the ledger's node, behind the checks of SubmitProposal.
+type guardedNode struct{ ledger *Ledger }
+
+// Submit implements submitter.
+func (n guardedNode) Submit(p *cluster.Proposal) (*cluster.Ticket, error) {
+	return n.ledger.SubmitProposal(p)
+}
+
+// Highest implements submitter.
+func (n guardedNode) Highest(client string) (juno.RequestID, error) {
+	return n.ledger.node.Highest(client)
+}
+
+// followNode is internals.Follow.
+func (l *Ledger) followNode(executed juno.Pos) error {
+	head, log := l.Head().Pos, l.log.wal()
+	if executed.Index <= head.Index {
+		return nil
+	}
+	if _, err := log.Refresh(head); err != nil {
+		return err
+	}
+	held, err := log.Pos(executed.Index)
+	if err != nil || held != executed || l.log.Start().Index > head.Index {
+		return fmt.Errorf("the log of %s does not lead from %s to %s, where its node is: open "+
+			"the ledger again", l.dir.Path, head, executed)
+	}
+	to := max(executed.Index, l.final())
+	if err := l.executeUpTo(to, &Options{}); err != nil {
+		return err
+	}
+	return l.readMembers()
+}
