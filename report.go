@@ -108,6 +108,8 @@ type HistoryReport struct {
 	LogKept, Archive string
 	// Verified is the newest entry that was read back from an archive; 0: none was.
 	Verified Index
+	// ArchiveProblem says why the archive cannot be read, or which ledger is missing there.
+	ArchiveProblem string
 }
 
 // StorageReport is what a node knows of damage to its files.
@@ -277,6 +279,7 @@ func (h *HistoryReport) fields() []reportField {
 		{"log kept", &h.LogKept},
 		{"archive", &h.Archive},
 		{"archive verified index", &h.Verified},
+		{"archive problem", &h.ArchiveProblem},
 	}
 }
 

@@ -102,6 +102,9 @@ func (l *Ledger) historyReport() juno.HistoryReport {
 	if h.Archive != "" && !strings.Contains(h.Archive, "://") {
 		h.Archive, _ = filepath.Abs(h.Archive) // the reader has another working directory
 	}
+	if err := l.guard.Last().Err; err != nil {
+		h.ArchiveProblem = err.Error()
+	}
 	if l.isInterim(l.db()) {
 		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)
 	}

@@ -21,6 +21,9 @@ func HistoryFacts(h *juno.HistoryReport) (all []juno.Fact) {
 		all = append(all, juno.TextFact("archive prefix",
 			"not reported; if juno.conf has the ellipsis too, replace it with the real prefix"))
 	}
+	if h.ArchiveProblem != "" {
+		all = append(all, juno.TextFact("archive problem", h.ArchiveProblem))
+	}
 	if h.Verified > 0 {
 		all = append(all,
 			juno.TextFact("archive read back", fmt.Sprint("up to entry ", h.Verified)))
