@@ -129,6 +129,12 @@ func (m *Memberships) single(s *StateClaim) (*ProvenState, error) {
 				of.config.Epoch),
 		}
 	}
+	if err != nil && m.signedByMember(s) { // a node that joins takes snapshots of earlier entries
+		return nil, &ClaimError{
+			What: "the state at " + s.Pos.String(), By: s.Node,
+			Want: fmt.Sprintf("a checkpoint certificate of epoch %d", of.config.Epoch),
+		}
+	}
 	if err != nil { // rule: single-signature
 		return nil, fmt.Errorf("the state at %s: want the signature of %s, the only voter: %w",
 			s.Pos,
@@ -137,6 +143,12 @@ func (m *Memberships) single(s *StateClaim) (*ProvenState, error) {
 	return &ProvenState{
 		pos: s.Pos, hash: s.Hash, how: fmt.Sprintf("signature of %s, the only voter", voters[0].ID),
 	}, nil
+}
+
+// signedByMember reports whether the node of a claim has signed it, with its key of any epoch.
+func (m *Memberships) signedByMember(s *StateClaim) bool {
+	ring, err := m.NodeKeys()
+	return err == nil && ring.OpenAll([]juno.Envelope{s.Envelope}, 0)[0].By(s.Node) == nil
 }
 
 // Replayed is the state that executing the entries from s to a proven position gave. The caller has
