@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/storage/relay"
 	"juno/objects"
 	"juno/snapshot"
 )
@@ -39,7 +39,7 @@ func ReadPartial(
 
 func (r *reader) show(to snapshot.Receiver, partial bool, progress func(n uint64)) error {
 	ledger := r.ledger
-	r.after = optional.After(to)
+	r.after = relay.Of(to).After()
 	parts, all, err := r.sound(false, func(all []Part, i int, alone bool) error {
 		if r.skips(all[i]) {
 			return nil
@@ -222,21 +222,9 @@ func (r *reader) part(p *Part, to snapshot.Receiver, progress func(uint64)) erro
 
 // nobody takes everything and keeps the position that the newest certificate is of.
 type nobody struct {
-	snapshot.Receiver // Genesis, Epoch and End are joined's
-	proven            juno.Pos
+	relay.Discard
+	proven juno.Pos
 }
-
-// Manifest implements snapshot.Receiver.
-func (*nobody) Manifest(*snapshot.Manifest) error { return nil }
-
-// Element implements snapshot.Receiver.
-func (*nobody) Element(snapshot.Element) error { return nil }
-
-// ManifestEnd implements snapshot.Receiver.
-func (*nobody) ManifestEnd() error { return nil }
-
-// Entries implements snapshot.Receiver.
-func (*nobody) Entries([]juno.Entry) error { return nil }
 
 // Record implements snapshot.Receiver.
 func (n *nobody) Record(r juno.Record) error {
@@ -340,5 +328,5 @@ func (j *joined) End() error {
 	return nil
 }
 
-// Checkpoint implements optional.CheckpointReceiver.
-func (j *joined) Checkpoint(k *juno.CheckpointCertificate) { optional.ShowCheckpoint(j.to, k) }
+// Checkpoint implements relay.Receiver.
+func (j *joined) Checkpoint(k *juno.CheckpointCertificate) { relay.Of(j.to).Checkpoint(k) }

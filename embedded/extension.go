@@ -11,7 +11,7 @@ import (
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/executor"
 	"juno/internal/storage/halt"
-	"juno/internal/sys/optional"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
@@ -34,7 +34,7 @@ type extension struct {
 	source juno.Pos
 }
 
-var _ optional.ContinuingReceiver = (*extension)(nil)
+var _ relay.Receiver = (*extension)(nil)
 
 // newExtension returns the receiver of the entries after a position of a log. The caller continues
 // its audit, and calls discard.
@@ -59,7 +59,7 @@ func (l *Ledger) newExtension(own *wal.Log, after juno.Pos, o files.Options) (*e
 
 func (x *extension) discard() error { return errors.Join(x.close(), os.RemoveAll(x.logPath)) }
 
-// After implements optional.ContinuingReceiver.
+// After implements relay.Receiver.
 func (x *extension) After() juno.Pos { return x.start }
 
 // hashAt returns the chain hash of one of the directory's own entries.

@@ -12,7 +12,7 @@ import (
 	"juno/wal"
 )
 
-// Checkpoint implements optional.CheckpointReceiver.
+// Checkpoint implements relay.Receiver.
 func (i *importer) Checkpoint(k *juno.CheckpointCertificate) {
 	i.audit.Checkpoint(k)
 	if i.checkpoints == nil {

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"io"
 
-	"juno/internal/sys/optional"
-
 	bolt "go.etcd.io/bbolt"
 
 	"juno"
@@ -38,6 +36,11 @@ type Receiver interface {
 	End() error
 }
 
+// checkpointReceiver is a Receiver that gets the checkpoint certificates first, unverified.
+type checkpointReceiver interface {
+	Checkpoint(k *juno.CheckpointCertificate)
+}
+
 // Import reads a carrier. progress, which may be nil, is told how many elements and entries came.
 // Everything that is not exactly as Export writes it is ErrCorrupt, with the offset in the
 // contents. Memory is bounded by one frame.
@@ -55,8 +58,10 @@ func Continue(
 		return fmt.Errorf("import: %w", err)
 	}
 	defer frames.close()
-	for _, k := range frames.checkpoints {
-		optional.ShowCheckpoint(to, k)
+	if r, wants := to.(checkpointReceiver); wants {
+		for _, k := range frames.checkpoints {
+			r.Checkpoint(k)
+		}
 	}
 	i := &importer{frames: frames, to: to, progress: progress, next: after + 1}
 	for !i.done {

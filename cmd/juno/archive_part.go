@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/recovery/restore"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 	"juno/verify/files"
 )
@@ -36,49 +37,12 @@ func refuseLaterPart(ctx context.Context, path string) error {
 		return err
 	}
 	defer f.Close()
-	var part partReader
-	read := snapshot.Continue(ctx, bufio.NewReader(f), from-1, &part, nil) == nil
-	if !read || part.first != from || part.state {
+	_, start, err := relay.Peek(func(to relay.Receiver) error {
+		return snapshot.Continue(ctx, bufio.NewReader(f), from-1, to, nil)
+	})
+	if err != nil || start != from-1 {
 		return ctx.Err() // the verifier says what it is
 	}
 	return fmt.Errorf("%s is a file of an archive that begins with entry %d, and cannot be "+
 		"verified without the files before it: run juno verify on the whole archive", path, from)
 }
-
-// partReader is a snapshot.Receiver that notes how a file begins.
-type partReader struct {
-	first juno.Index
-	state bool
-}
-
-// Genesis implements snapshot.Receiver.
-func (*partReader) Genesis(*juno.Genesis) error { return nil }
-
-// Epoch implements snapshot.Receiver.
-func (*partReader) Epoch(*juno.EpochChange) error { return nil }
-
-// Manifest implements snapshot.Receiver.
-func (p *partReader) Manifest(*snapshot.Manifest) error {
-	p.state = true
-	return nil
-}
-
-// Element implements snapshot.Receiver.
-func (*partReader) Element(snapshot.Element) error { return nil }
-
-// ManifestEnd implements snapshot.Receiver.
-func (*partReader) ManifestEnd() error { return nil }
-
-// Entries implements snapshot.Receiver.
-func (p *partReader) Entries(all []juno.Entry) error {
-	if p.first == 0 {
-		p.first = all[0].Index
-	}
-	return nil
-}
-
-// Record implements snapshot.Receiver.
-func (*partReader) Record(juno.Record) error { return nil }
-
-// End implements snapshot.Receiver.
-func (*partReader) End() error { return nil }

@@ -2,7 +2,7 @@ package restore
 
 import (
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 )
 
@@ -32,10 +32,10 @@ func (c *counter) Entries(all []juno.Entry) error {
 	return c.Receiver.Entries(all)
 }
 
-// Checkpoint implements optional.CheckpointReceiver.
+// Checkpoint implements relay.Receiver.
 func (c *counter) Checkpoint(k *juno.CheckpointCertificate) {
-	optional.ShowCheckpoint(c.Receiver, k)
+	relay.Of(c.Receiver).Checkpoint(k)
 }
 
-// After implements optional.ContinuingReceiver.
-func (c *counter) After() juno.Pos { return optional.After(c.Receiver) }
+// After implements relay.Receiver.
+func (c *counter) After() juno.Pos { return relay.Of(c.Receiver).After() }

@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 )
 
@@ -44,7 +44,7 @@ type download struct {
 }
 
 func (d *download) read(ctx context.Context, to snapshot.Receiver) error {
-	after := min(optional.After(to).Index, d.upto)
+	after := min(relay.Of(to).After().Index, d.upto)
 	d.Receiver, d.last = to, after
 	d.failed, d.records = map[juno.NodeID]error{}, map[juno.RecordKind]juno.Index{}
 	for turn, idle := 0, 0; idle < len(d.nodes); turn++ {
@@ -181,9 +181,9 @@ func (d *download) Record(r juno.Record) error {
 	return d.pass(func() error { return d.Receiver.Record(r) })
 }
 
-// Checkpoint implements optional.CheckpointReceiver.
+// Checkpoint implements relay.Receiver.
 func (d *download) Checkpoint(k *juno.CheckpointCertificate) {
-	optional.ShowCheckpoint(d.Receiver, k)
+	relay.Of(d.Receiver).Checkpoint(k)
 }
 
 // End implements snapshot.Receiver.

@@ -7,7 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/recovery"
-	"juno/internal/sys/optional"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -257,7 +257,7 @@ func (p *prefix) finish(err error) error {
 	return p.Receiver.End()
 }
 
-// Checkpoint implements optional.CheckpointReceiver.
+// Checkpoint implements relay.Receiver.
 func (p *prefix) Checkpoint(k *juno.CheckpointCertificate) {
-	optional.ShowCheckpoint(p.Receiver, k)
+	relay.Of(p.Receiver).Checkpoint(k)
 }

@@ -12,7 +12,7 @@ import (
 	"juno/archive"
 	"juno/datadir"
 	"juno/internal/recovery/salvage"
-	"juno/internal/sys/optional"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
@@ -123,7 +123,7 @@ func (r *run) findConflict() error {
 func (r *run) splice(ctx context.Context, early *dropped, to snapshot.Receiver) error {
 	var whole, shortened []*salvage.Source
 	for i, place := range r.Sources {
-		s, err := salvage.OpenAfter(ctx, place, r.ledger, optional.After(to), r.Warn)
+		s, err := salvage.OpenAfter(ctx, place, r.ledger, relay.Of(to).After(), r.Warn)
 		if errors.Is(err, verify.ErrPin) {
 			return errors.New(err.Error()) // a wrong name is no verdict on the first source
 		} else if err != nil {
@@ -146,7 +146,8 @@ func (r *run) splice(ctx context.Context, early *dropped, to snapshot.Receiver) 
 			whole = append(whole, s)
 		}
 	}
-	if early.place != "" && len(shortened) > 0 && optional.After(to).Index < shortened[0].Start() {
+	if early.place != "" && len(shortened) > 0 &&
+		relay.Of(to).After().Index < shortened[0].Start() {
 		s, err := r.openDropped(ctx, early, shortened[0].Start())
 		if err != nil {
 			return err

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 )
 
@@ -51,9 +51,9 @@ func (e *ending) Record(r juno.Record) error {
 	return e.Receiver.Record(r)
 }
 
-// Checkpoint implements optional.CheckpointReceiver.
+// Checkpoint implements relay.Receiver.
 func (e *ending) Checkpoint(k *juno.CheckpointCertificate) {
 	if k.Index <= e.last {
-		optional.ShowCheckpoint(e.Receiver, k)
+		relay.Of(e.Receiver).Checkpoint(k)
 	}
 }

@@ -8,8 +8,8 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/storage/held"
+	"juno/internal/storage/relay"
 	"juno/internal/storage/walport"
-	"juno/internal/sys/optional"
 	"juno/snapshot"
 	"juno/verify"
 	"juno/vfs"
@@ -73,7 +73,7 @@ func (s *Source) openDirectory(dir *datadir.Directory, after juno.Pos) error {
 			return err
 		}
 		for _, k := range walport.Checkpoints(log, after.Index+1, 0) {
-			optional.ShowCheckpoint(to, k)
+			relay.Of(to).Checkpoint(k)
 		}
 		return showLog(ctx, log, want, to)
 	}

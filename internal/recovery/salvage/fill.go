@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/storage/relay"
 	"juno/internal/storage/walport"
 	"juno/verify"
 	"juno/wal"
@@ -36,7 +37,7 @@ func Fill(ctx context.Context, dir *datadir.Directory, log *wal.Log, sources []*
 
 // filler is the receiver of Fill.
 type filler struct {
-	ignorer
+	relay.Discard
 	log     *wal.Log
 	sources []*Source
 	source  *Source // that is read

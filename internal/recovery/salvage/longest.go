@@ -5,16 +5,16 @@ import (
 	"fmt"
 
 	"juno"
-	"juno/internal/sys/optional"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 )
 
 // Longest is Splice up to the newest entry that any of the sources tells of. A source with another
 // history is an error that names it, and is a snapshot.ErrCorrupt. An
-// optional.ContinuingReceiver is shown what follows its history.
+// relay.Receiver is shown what follows its history.
 func Longest(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap, error) {
 	s := newSplicer(to)
-	if after := optional.After(to); after != (juno.Pos{}) {
+	if after := relay.Of(to).After(); after != (juno.Pos{}) {
 		s.begun, s.proven, s.shown = true, true, after
 	}
 	return s.longest(ctx, sources)
@@ -22,7 +22,7 @@ func Longest(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap
 
 // end is the newest position that a source claims to be committed.
 type end struct {
-	ignorer
+	relay.Discard
 	source *Source
 	pos    juno.Pos
 	proof  juno.Record // the last one
@@ -92,27 +92,3 @@ func (s *splicer) compareRest() error {
 	}
 	return nil
 }
-
-// ignorer is a receiver that wants nothing.
-type ignorer struct{}
-
-// Genesis implements snapshot.Receiver.
-func (ignorer) Genesis(*juno.Genesis) error { return nil }
-
-// Epoch implements snapshot.Receiver.
-func (ignorer) Epoch(*juno.EpochChange) error { return nil }
-
-// Manifest implements snapshot.Receiver.
-func (ignorer) Manifest(*snapshot.Manifest) error { return nil }
-
-// Element implements snapshot.Receiver.
-func (ignorer) Element(snapshot.Element) error { return nil }
-
-// ManifestEnd implements snapshot.Receiver.
-func (ignorer) ManifestEnd() error { return nil }
-
-// Entries implements snapshot.Receiver.
-func (ignorer) Entries([]juno.Entry) error { return nil }
-
-// End implements snapshot.Receiver.
-func (ignorer) End() error { return nil }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"juno/internal/storage/relay"
+
 	"juno"
 )
 
@@ -25,7 +27,7 @@ const appendBytes = 1 << 20
 
 // runCutter cuts the output of a splicer into runs of about appendBytes.
 type runCutter struct {
-	ignorer
+	relay.Discard
 	adopt   func([]juno.Entry, *juno.QuorumCertificate) error
 	entries []juno.Entry
 	size    int

@@ -18,7 +18,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/storage/partname"
-	"juno/internal/sys/optional"
+	"juno/internal/storage/relay"
 	"juno/internal/text/redact"
 	"juno/objects"
 	"juno/snapshot"
@@ -243,7 +243,7 @@ func (c *carrier) Record(r juno.Record) error {
 // End implements snapshot.Receiver.
 func (*carrier) End() error { return nil }
 
-// Checkpoint implements optional.CheckpointReceiver.
+// Checkpoint implements relay.Receiver.
 func (c *carrier) Checkpoint(k *juno.CheckpointCertificate) {
-	optional.ShowCheckpoint(c.Receiver, k)
+	relay.Of(c.Receiver).Checkpoint(k)
 }

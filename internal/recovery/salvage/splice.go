@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/storage/headers"
-	"juno/internal/sys/optional"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 )
 
@@ -277,5 +277,5 @@ func (s *splicer) show(proven []juno.Chained, proof juno.Record) error {
 	return nil
 }
 
-// Checkpoint implements optional.CheckpointReceiver.
-func (s *splicer) Checkpoint(k *juno.CheckpointCertificate) { optional.ShowCheckpoint(s.to, k) }
+// Checkpoint implements relay.Receiver.
+func (s *splicer) Checkpoint(k *juno.CheckpointCertificate) { relay.Of(s.to).Checkpoint(k) }

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"juno"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 )
 
@@ -13,6 +14,7 @@ func (s *Source) walk(ctx context.Context, visit func(*juno.Entry, juno.Hash)) e
 }
 
 type walker struct {
+	relay.Discard
 	tip   juno.Hash
 	visit func(*juno.Entry, juno.Hash)
 }
@@ -37,18 +39,3 @@ func (w *walker) Entries(all []juno.Entry) error {
 	}
 	return nil
 }
-
-// Epoch implements snapshot.Receiver.
-func (*walker) Epoch(*juno.EpochChange) error { return nil }
-
-// Element implements snapshot.Receiver.
-func (*walker) Element(snapshot.Element) error { return nil }
-
-// ManifestEnd implements snapshot.Receiver.
-func (*walker) ManifestEnd() error { return nil }
-
-// Record implements snapshot.Receiver.
-func (*walker) Record(juno.Record) error { return nil }
-
-// End implements snapshot.Receiver.
-func (*walker) End() error { return nil }

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/storage/partname"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 )
 
@@ -73,6 +74,7 @@ func (s *search) read(ctx context.Context, p partname.Part) (*evidence, error) {
 
 // chainer hashes the entries of a file, from the first that follows an entry of the log.
 type chainer struct {
+	relay.Discard
 	search *search
 	chain  evidence
 	epochs []juno.EpochChange
@@ -138,18 +140,3 @@ func (r *chainer) Epoch(e *juno.EpochChange) error {
 	r.epochs = append(r.epochs, *e)
 	return nil
 }
-
-// Genesis implements snapshot.Receiver. The certificate of another ledger does not verify.
-func (*chainer) Genesis(*juno.Genesis) error { return nil }
-
-// Manifest implements snapshot.Receiver.
-func (*chainer) Manifest(*snapshot.Manifest) error { return nil }
-
-// Element implements snapshot.Receiver.
-func (*chainer) Element(snapshot.Element) error { return nil }
-
-// ManifestEnd implements snapshot.Receiver.
-func (*chainer) ManifestEnd() error { return nil }
-
-// End implements snapshot.Receiver.
-func (*chainer) End() error { return nil }

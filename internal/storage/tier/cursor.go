@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/storage/partname"
+	"juno/internal/storage/relay"
 	"juno/objects"
 	"juno/snapshot"
 )
@@ -106,25 +107,11 @@ var errStopped = errors.New("the cursor is closed")
 
 // framer collects frames. One is complete when the next begins.
 type framer struct {
+	relay.Discard
 	frame
 	bytes int // of proofs
 	yield func(frame, error) bool
 }
-
-// Genesis implements snapshot.Receiver. The chain decides whether the entries are this ledger's.
-func (*framer) Genesis(*juno.Genesis) error { return nil }
-
-// Epoch implements snapshot.Receiver.
-func (*framer) Epoch(*juno.EpochChange) error { return nil }
-
-// Manifest implements snapshot.Receiver.
-func (*framer) Manifest(*snapshot.Manifest) error { return nil }
-
-// Element implements snapshot.Receiver.
-func (*framer) Element(snapshot.Element) error { return nil }
-
-// ManifestEnd implements snapshot.Receiver.
-func (*framer) ManifestEnd() error { return nil }
 
 // Entries implements snapshot.Receiver.
 func (f *framer) Entries(all []juno.Entry) error {

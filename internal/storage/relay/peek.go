@@ -1,0 +1,42 @@
+package relay
+
+import (
+	"errors"
+
+	"juno"
+	"juno/snapshot"
+)
+
+// Peek reads only the beginning of a history. It returns the genesis, which is not verified, and
+// the entry before the first one: that of a snapshot, or 0.
+func Peek(read Reader) (_ *juno.Genesis, start juno.Index, _ error) {
+	var p peeker
+	err := read(&p)
+	if errors.Is(err, errPeeked) {
+		err = nil
+	}
+	return p.genesis, p.start, err
+}
+
+var errPeeked = errors.New("the beginning is enough")
+
+type peeker struct {
+	Discard
+	genesis *juno.Genesis
+	start   juno.Index
+}
+
+func (p *peeker) Genesis(g *juno.Genesis) error {
+	p.genesis = g
+	return nil
+}
+
+func (p *peeker) Manifest(m *snapshot.Manifest) error {
+	p.start = m.Pos.Index
+	return errPeeked
+}
+
+func (p *peeker) Entries(all []juno.Entry) error {
+	p.start = all[0].Index - 1
+	return errPeeked
+}
