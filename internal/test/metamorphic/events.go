@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/sys/launch"
+	"juno/internal/test/testcluster"
 )
 
 // event happens to a node between commands, and changes no result.
@@ -131,12 +132,11 @@ func (w *world) archiveAll() {
 	}
 }
 
-// certify waits until the log of every node proves all acknowledged entries.
+// certify waits until the log of every node proves all acknowledged entries, and compares their
+// states.
 func (w *world) certify() {
-	head := w.catchUp()
-	for _, n := range w.running() {
-		await("a certificate", func() bool { return must(n.Certified(w.ctx)) >= head })
-	}
+	w.catchUp() // which reports a node that has failed
+	must(testcluster.Settle(w.ctx, w.running(), testcluster.ProgressOf))
 }
 
 // stayAway stops a node while the others go on, and may drop the entries that it lacks.
