@@ -11,6 +11,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"juno/internal/test/testcluster"
 )
 
 // patientSeconds is the timeout of the calls that must wait for half of it. The other half is the
@@ -203,9 +205,7 @@ func leavesAfterCancellation(p *gatewayPair) {
 	for !asked.Load() {
 		p.cancelQuery()
 	}
-	for poll := time.Tick(100 * time.Millisecond); !p.hasLeft(); {
-		<-poll
-	}
+	testcluster.Await(p.t, "the client to leave the gateway", p.hasLeft)
 	p.returns("[[1]]", "query", "SELECT 1")
 }
 

@@ -2,7 +2,6 @@ package postgres
 
 import (
 	"fmt"
-	"runtime"
 	"sync"
 	"testing"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno/internal/command/transaction"
+	"juno/internal/test/testcluster"
 )
 
 // lockers are sessions of one server.
@@ -40,9 +40,9 @@ func (l *lockers) blocked(conn *pgx.Conn, text, want string) (wait func()) {
 	var running sync.WaitGroup
 	before := l.coordinator.Waiting()
 	running.Go(func() { wantAnswer(l.t, conn, text, want) })
-	for l.coordinator.Waiting() == before && !l.t.Failed() {
-		runtime.Gosched()
-	}
+	testcluster.Await(l.t, "a blocked statement", func() bool {
+		return l.coordinator.Waiting() != before || l.t.Failed()
+	})
 	return running.Wait
 }
 

@@ -7,7 +7,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -19,6 +18,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -231,9 +231,7 @@ func TestTrialTime(t *testing.T) {
 	ledger, alice := shop(t)
 	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
 	newest := ledger.Head().Time
-	for time.Now().UnixMilli() <= int64(newest) {
-		runtime.Gosched()
-	}
+	testcluster.Await(t, "the clock", func() bool { return time.Now().UnixMilli() > int64(newest) })
 	got := simple(t, conn, `BEGIN; CALL Post run (do (require (> (now) @`+newest.String()+
 		`) "too early") (transfer! "alice" "bob" "USD" 1))`)
 	if got != "BEGIN\nCALL\n" {

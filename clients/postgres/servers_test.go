@@ -19,7 +19,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -96,7 +96,7 @@ func startPostgres(t *testing.T, settings ...string) *server {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	s := &server{name: "PostgreSQL", past: "SET search_path = past"}
-	s.host, s.port = freePort(t)
+	s.host, s.port, _ = net.SplitHostPort(testcluster.Address(t, 1))
 	serve := exec.Command(program, "-D", data, "-k", dir, "-p", s.port, "-h", s.host,
 		"-c", "timezone=UTC", "-c", "fsync=off")
 	for _, setting := range settings {
@@ -116,28 +116,14 @@ func startPostgres(t *testing.T, settings ...string) *server {
 func startJuno(t *testing.T, program, dir string, flags ...string) *server {
 	t.Helper()
 	s := &server{name: "Juno"}
-	s.host, s.port = freePort(t)
-	http, httpPort := freePort(t)
+	s.host, s.port, _ = net.SplitHostPort(testcluster.Address(t, 1))
 	serve := exec.Command(program, append([]string{
-		"gateway", dir, "--listen", net.JoinHostPort(http, httpPort),
+		"gateway", dir, "--listen", testcluster.Address(t, 1),
 		"--pg", net.JoinHostPort(s.host, s.port),
 	}, flags...)...)
 	serve.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	s.process = start(t, serve, "psql postgresql:")
 	return s
-}
-
-func freePort(t *testing.T) (host, port string) {
-	t.Helper()
-	address, err := ports.Free(1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	host, port, err = net.SplitHostPort(address)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return host, port
 }
 
 // start starts a server that says when it is ready, and ends it with the test.

@@ -12,13 +12,13 @@ import (
 	"io"
 	"math/big"
 	"net"
-	"runtime"
 	"testing"
 	"time"
 
 	"juno"
 	"juno/cluster/stream"
 	"juno/cluster/wire"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -69,11 +69,9 @@ func TestStrangers(t *testing.T) {
 			t.Errorf("%s: got %v, want the alert that says why", name, err)
 		}
 		// The other end may have our reason before it is counted here.
-		for end := time.Now().Add(time.Minute); n.Inbound().Handshakes != before+1; {
-			if runtime.Gosched(); time.Now().After(end) {
-				t.Fatalf("%s: %d handshakes refused, want 1", name, n.Inbound().Handshakes-before)
-			}
-		}
+		testcluster.Await(t, name+": one refused handshake", func() bool {
+			return n.Inbound().Handshakes == before+1
+		})
 	}
 }
 

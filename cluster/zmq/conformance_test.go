@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"os"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +16,7 @@ import (
 	"juno/cluster/stream"
 	"juno/cluster/wire"
 	"juno/cluster/wire/wiretest"
+	"juno/internal/test/testcluster"
 )
 
 // greeting is that of a CURVE client.
@@ -199,9 +199,7 @@ func testMessagesOfSeveralParts(t *testing.T, p *stream.Protocol) {
 	if _, err := m.SendMessage("x", "forged"); err != nil {
 		t.Fatal(err)
 	}
-	for end := time.Now().Add(time.Minute); n.Inbound().Frames == before; {
-		if runtime.Gosched(); time.Now().After(end) {
-			t.Fatal("a message of two parts was not refused")
-		}
-	}
+	testcluster.Await(t, "the refusal of a message of two parts", func() bool {
+		return n.Inbound().Frames != before
+	})
 }

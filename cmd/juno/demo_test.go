@@ -99,15 +99,10 @@ func (r *running) end(code cli.ExitCode) {
 	if got := r.cmd.ProcessState.ExitCode(); got != int(code) {
 		r.t.Errorf("exit code %d, want %d; it printed:\n%s", got, code, r.got.String())
 	}
-	poll := time.NewTicker(10 * time.Millisecond)
-	defer poll.Stop()
-	var left []string
-	for end := time.Now().Add(testcluster.Patience); time.Now().Before(end); <-poll.C {
-		if left = r.leftover(); len(left) == 0 {
-			return
-		}
+	err = testcluster.Until("its processes to end", func() bool { return len(r.leftover()) == 0 })
+	if err != nil {
+		r.t.Errorf("%v: %q", err, r.leftover())
 	}
-	r.t.Errorf("left running: %q", left)
 }
 
 // leftover returns the command lines of processes that work in the demo's directory.

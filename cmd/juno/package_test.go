@@ -14,8 +14,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/cli/release"
-	"juno/internal/sys/launch"
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/internal/test/typist"
 )
@@ -195,17 +194,10 @@ func TestStatic(t *testing.T) {
 		}
 	}
 	town := filepath.Join(t.TempDir(), "town")
-	listen, err := ports.Free(4)
-	if err != nil {
-		t.Fatal(err)
-	}
+	listen := testcluster.Address(t, 4)
 	run(t, nil, juno, "init", town, "--nodes", "4", "--listen", listen)
 	for _, node := range []string{"node1", "node2", "node3", "node4"} {
-		p, err := launch.Start(exec.Command(juno, "server", filepath.Join(town, node)), "")
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(p.Kill)
+		testcluster.Serve(t, exec.Command(juno, "server", filepath.Join(town, node)), "")
 	}
 	run(t, nil, juno, "shell", "--connect", town, "-c", "CreateAccount alice")
 }

@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"juno/datadir"
-	"juno/internal/sys/ports"
 	"juno/internal/test/testcluster"
 )
 
@@ -42,8 +41,7 @@ func TestStandardErrorStopsNoNode(t *testing.T) {
 			path := t.TempDir()
 			_, err := datadir.Create(path, datadir.Options{Clients: []string{"bank"}})
 			must(err)
-			address, err := ports.Free(1)
-			must(err)
+			address := testcluster.Address(t, 1)
 			r, w, err := os.Pipe()
 			must(err)
 			defer r.Close()

@@ -166,17 +166,14 @@ func TestIdleShellReleasesLock(t *testing.T) {
 	s.enter("BEGIN;", "BEGIN")
 	s.enter("SELECT balance FROM accounts WHERE name = 'first' FOR UPDATE;", "locks nothing")
 	s.enter(`Open "discarded"`)
-	poll := time.NewTicker(100 * time.Millisecond)
-	defer poll.Stop()
-	for end := time.Now().Add(testcluster.Patience); ; <-poll.C {
+	if err := testcluster.Poll(t.Context(), func() error {
 		other := exec.Command("juno", "shell", "books", "-c", "AdjustAccount first 7 EUR")
-		out, err := other.CombinedOutput()
-		if err == nil {
-			break
+		if out, err := other.CombinedOutput(); err != nil {
+			return fmt.Errorf("the second writer: %w\n%s", err, out)
 		}
-		if time.Now().After(end) {
-			t.Fatalf("the second writer: %v\n%s", err, out)
-		}
+		return nil
+	}); err != nil {
+		t.Fatal(err)
 	}
 	s.enter("COMMIT;", "could not serialize")
 	s.enter(`\accounts first`, "7.00")

@@ -19,7 +19,7 @@ import (
 	"testing"
 
 	"juno/gateway"
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -60,8 +60,7 @@ func behindNginx(t *testing.T, config string, flags ...string) *proxied {
 	p.gateway.Env = append(p.gateway.Env, "TMPDIR="+p.dir+"/missing") // so that it cannot spool
 	upstream := p.start(p.gateway, " is served at ")
 
-	address, err := ports.Free(1)
-	p.must(err)
+	address := testcluster.Address(t, 1)
 	p.url = "https://" + address + "/ledger"
 	config = strings.NewReplacer("listen 443", "listen "+address, "/etc/nginx", p.dir,
 		"http://127.0.0.1:7180", upstream).Replace(config)

@@ -1,6 +1,7 @@
 package wiretest
 
 import (
+	"context"
 	"fmt"
 	"net"
 	"os"
@@ -12,6 +13,7 @@ import (
 
 	"juno"
 	"juno/cluster/wire"
+	"juno/internal/test/testcluster"
 )
 
 // OpenFiles returns the number of open descriptors of this process, if the system lists them.
@@ -27,15 +29,15 @@ func OpenFiles(t testing.TB) int {
 // for a moment.
 func settles(t testing.TB, what string, most int, count func() int) {
 	t.Helper()
-	end := time.After(patience)
-	tick := time.NewTicker(time.Millisecond)
-	defer tick.Stop()
-	for n := count(); n > most; n = count() {
-		select {
-		case <-tick.C:
-		case <-end:
-			t.Fatalf("%d %s, want at most %d", n, what, most)
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	if err := testcluster.Poll(ctx, func() error {
+		if n := count(); n > most {
+			return fmt.Errorf("%d %s, want at most %d", n, what, most)
 		}
+		return nil
+	}); err != nil {
+		t.Fatal(err)
 	}
 }
 
@@ -83,7 +85,7 @@ func testCloseLeavesNothing(t *testing.T, tr Transport) {
 
 // A program that restarts its node listens on the same address at once.
 func testCloseFreesThePort(t *testing.T, tr Transport) {
-	address := freeAddress(t)
+	address := testcluster.Address(t, 1)
 	for restarts := range 100 {
 		e, err := tr.Listen(wire.Config{
 			Cluster: testCluster, ID: 1, Key: testKey(1), Listen: address,

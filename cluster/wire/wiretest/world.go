@@ -11,7 +11,7 @@ import (
 
 	"juno"
 	"juno/cluster/wire"
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 // patience bounds the wait for an event that must happen. A test that passes waits much less.
@@ -56,7 +56,7 @@ func newWorld(t testing.TB, tr Transport, n int, adapt func(*wire.Config)) *worl
 	t.Cleanup(w.close)
 	for i := range n {
 		id := juno.NodeID(i + 1)
-		e := w.open(id, freeAddress(t))
+		e := w.open(id, testcluster.Address(t, 1))
 		w.peers = append(w.peers, wire.Peer{
 			ID: id, Address: e.Address(), Key: testKey(i + 1).Public(),
 		})
@@ -67,16 +67,6 @@ func newWorld(t testing.TB, tr Transport, n int, adapt func(*wire.Config)) *worl
 		}
 	}
 	return w
-}
-
-// freeAddress is for a node that may close and listen again: a port that the system has chosen can
-// be given to a connection meanwhile.
-func freeAddress(t testing.TB) string {
-	address, err := ports.Free(1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return address
 }
 
 // open opens a node with the peers of the world.
@@ -122,7 +112,8 @@ func (w *world) await(what string, holds func() bool) {
 	awaitCond(w.t, w.cond, what, holds)
 }
 
-// awaitCond waits until a condition that cond guards holds.
+// awaitCond waits until a condition that cond guards holds. A poll would miss the states that a
+// connection only passes through.
 func awaitCond(t testing.TB, cond *sync.Cond, what string, holds func() bool) {
 	t.Helper()
 	late := false

@@ -18,7 +18,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"juno/internal/sys/launch"
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -100,10 +100,8 @@ func serve(b *testing.B, program, dir string) *gateway {
 		return words[len(words)-1]
 	}
 	g, some := &gateway{token: secret("all", "submit")}, secret("some", "read", "--accounts", Scope)
-	g.address, err = ports.Free(1)
-	must(b, err)
-	port, err := ports.Free(1)
-	must(b, err)
+	g.address = testcluster.Address(b, 1)
+	port := testcluster.Address(b, 1)
 	p, err := launch.Start(exec.Command(program, "gateway", "--listen", g.address, "--pg", port,
 		"--tokens", tokens.Name(), "--sign-as", "operator", dir), "")
 	must(b, err)

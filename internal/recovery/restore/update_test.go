@@ -9,7 +9,6 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"juno"
 	"juno/archive"
@@ -18,6 +17,7 @@ import (
 	"juno/internal/known"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/walport"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/snapshot"
@@ -51,15 +51,14 @@ func openBooks(t *testing.T, path string) *books {
 func (b *books) send(texts ...string) {
 	before := b.Head().Index
 	must(must(b.Client("operator")).Submit(b.t.Context(), texts, juno.Batch, nil))
-	for head := b.Head().Index; ; <-time.After(time.Millisecond) {
+	head := b.Head().Index
+	testcluster.Await(b.t, "a certified checkpoint", func() bool {
 		must(b.Certified(b.t.Context()))
 		log := must(salvage.OpenLog(b.Directory()))
 		certified := len(walport.Checkpoints(log, before+1, 0)) > 0
 		must(0, log.Close())
-		if certified || before/20 == head/20 {
-			return
-		}
-	}
+		return certified || before/20 == head/20
+	})
 }
 
 func (b *books) pay(n int) { b.send(slices.Repeat([]string{"transfer(a->b, 1%1)"}, n)...) }

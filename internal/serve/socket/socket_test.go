@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/test/testcluster"
 )
 
 func must(t *testing.T, err error) {
@@ -60,9 +61,7 @@ func TestConnectionOutlivesItsServer(t *testing.T) {
 	must(t, err)
 	defer stop()
 	must(t, <-changes)
-	for !c.Send([]byte("again")) {
-		runtime.Gosched()
-	}
+	testcluster.Await(t, "a connection", func() bool { return c.Send([]byte("again")) })
 	if got, want := string(<-frames), "\x07again"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -2,25 +2,24 @@ package awstest
 
 import (
 	"errors"
-	"fmt"
-	"net"
 	"net/http"
 	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"time"
+
+	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 // StartMinIO runs the MinIO in PATH on loopback, with these empty buckets. It contacts no other
 // host.
 func StartMinIO(buckets ...string) (address *url.URL, stop func(), err error) {
-	free, err := net.Listen("tcp", "127.0.0.1:0")
+	free, err := ports.Free(1)
 	if err != nil {
 		return nil, nil, err
 	}
-	address = &url.URL{Scheme: "http", Host: free.Addr().String()}
-	_ = free.Close()
+	address = &url.URL{Scheme: "http", Host: free}
 	dir, err := os.MkdirTemp("", "juno-minio-*")
 	if err != nil {
 		return nil, nil, err
@@ -40,14 +39,17 @@ func StartMinIO(buckets ...string) (address *url.URL, stop func(), err error) {
 		return nil, nil, err
 	}
 	stop = func() { _, _, _ = server.Process.Kill(), server.Wait(), os.RemoveAll(dir) }
-	poll := time.Tick(20 * time.Millisecond)
-	for end := time.Now().Add(time.Minute); time.Now().Before(end); <-poll {
-		if answer, err := http.Get(address.String() + "/minio/health/cluster"); err == nil {
-			if answer.Body.Close(); answer.StatusCode == http.StatusOK {
-				return address, stop, nil
-			}
+	err = testcluster.Until("MinIO at "+free, func() bool {
+		answer, err := http.Get(address.String() + "/minio/health/cluster")
+		if err != nil {
+			return false
 		}
+		defer answer.Body.Close()
+		return answer.StatusCode == http.StatusOK
+	})
+	if err != nil {
+		stop()
+		return nil, nil, err
 	}
-	stop()
-	return nil, nil, fmt.Errorf("%s does not become ready", address)
+	return address, stop, nil
 }

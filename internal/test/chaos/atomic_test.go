@@ -79,7 +79,7 @@ func TestLargeTransactions(t *testing.T) {
 	p.payRefused(ctx)
 	stop()
 	p.checkPast(ctx)
-	if _, _, err := p.agree(ctx, p.other); err != nil {
+	if _, _, err := p.settle(ctx, p.other); err != nil {
 		t.Errorf("the nodes do not agree: %v", err)
 	}
 	if err := errors.Join(p.gateway.kill(), p.stop()); err != nil {
@@ -95,27 +95,15 @@ func TestLargeTransactions(t *testing.T) {
 func newPayroll(ctx context.Context, t *testing.T) *payroll {
 	plan := plan{nodes: 4}
 	root := roundDirectory(t, *seed, plan)
-	w, err := found(filepath.Join(root, "books"), plan, binaries{honest: testenv.Juno(t)})
-	t.Cleanup(func() { _ = w.close() }) // what went wrong was reported
-	if err == nil {
-		err = w.start()
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	w := found(t, filepath.Join(root, "books"), plan, binaries{honest: testenv.Juno(t)})
+	w.start()
 	p := &payroll{town: w, t: t, rng: rand.New(rand.NewPCG(*seed, 1))}
 	p.same, p.other = p.connect(ctx, clientName(0)), p.connect(ctx, writer)
 	opened := []string{`Open "payer"`, `Open "payee"`, `Open "left"`, `Open "right"`}
 	if err := allApplied(p.other.Submit(ctx, opened, juno.Atomic, nil)); err != nil {
 		t.Fatal(err)
 	}
-	if p.gateway, err = newGateway(w, filepath.Join(root, "gateway")); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { p.gateway.process.Load().Kill() })
-	if err := p.gateway.start(); err != nil {
-		t.Fatal(err)
-	}
+	p.gateway = startGateway(w, filepath.Join(root, "gateway"))
 	return p
 }
 

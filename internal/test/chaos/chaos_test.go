@@ -4,7 +4,6 @@ package chaos
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -63,17 +62,9 @@ const roundPatience = 6 * time.Minute
 // round is one cluster from its beginning to its end.
 func round(t *testing.T, seed uint64, p plan, b binaries, sum tally) {
 	home := roundDirectory(t, seed, p)
-	w, err := found(filepath.Join(home, "books"), p, b)
-	defer func() { err = errors.Join(err, w.close()) }()
-	if err == nil {
-		err = w.addGateways()
-	}
-	if err == nil {
-		err = w.start()
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	w := found(t, filepath.Join(home, "books"), p, b)
+	w.addGateways()
+	w.start()
 	ctx, cancel := context.WithTimeout(t.Context(), roundPatience+p.lasts)
 	defer cancel()
 	l, err := connect(ctx, w.home)
@@ -138,7 +129,7 @@ func storm(ctx context.Context, t *testing.T, x *nemesis, l *load, seed uint64, 
 // judge checks what has to hold in the end, and prints the line of the round.
 func judge(ctx context.Context, t *testing.T, x *nemesis, l *load, seed uint64, p plan) {
 	w := x.town
-	evidence, at, err := w.agree(ctx, l.handles[0])
+	evidence, at, err := w.settle(ctx, l.handles[0])
 	if err != nil {
 		t.Errorf("honest nodes do not agree: %v", err)
 	}

@@ -126,7 +126,7 @@ func (c *cities) spent(sites map[string]int) map[string]int {
 	all := make(map[string]int)
 	for role, site := range sites {
 		all[role+"-bytes"], _ = c.traffic(site)
-		all[role+"-µs"] = centisecondsOf(c.nodes[site].Pid()) * 10_000
+		all[role+"-µs"] = centisecondsOf(c.nodes.Nodes[site].Pid()) * 10_000
 	}
 	return all
 }

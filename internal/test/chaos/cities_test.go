@@ -18,7 +18,9 @@ import (
 	"testing"
 	"time"
 
-	"juno/internal/sys/launch"
+	"juno"
+	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
 )
 
@@ -36,7 +38,7 @@ const (
 type cities struct {
 	*wan
 	juno, home string
-	nodes      []*launch.Process
+	nodes      *servers.Processes
 }
 
 func memberOf(site int) string { return fmt.Sprint("member", site) }
@@ -61,29 +63,19 @@ func newCities(t testing.TB, sites int, comet string) *cities {
 		c.must(output(exec.Command(comet, "init", c.home)))
 	}
 	c.shape(20, roundTrip/2, 0)
+	c.nodes = servers.NewProcesses(t, c.home, nil, func(id juno.NodeID, dir string) *exec.Cmd {
+		return c.sites[id-1].command(program, verb, dir, "--gateway", nodePort,
+			"--sign-as", members[id-1])
+	})
 	for i, member := range members {
-		dir := filepath.Join(c.home, fmt.Sprint("node", i+1))
-		c.must(output(exec.Command("cp", c.home+"/keys/"+member+".key", dir+"/keys")))
-		c.nodes = append(c.nodes,
-			c.start(i, program, verb, dir, "--gateway", nodePort, "--sign-as", member))
+		c.nodes.Add(filepath.Join(c.home, fmt.Sprint("node", i+1)))
+		c.must(output(exec.Command("cp", c.home+"/keys/"+member+".key", c.nodes.Paths[i]+"/keys")))
 	}
-	c.run(0, "status", "--wait", busy.String())
+	t.Cleanup(func() { servers.KillAll(c.nodes) })
+	c.nodes.StartAll()
+	c.run(0, "status", "--wait", testcluster.Patience.String())
 	c.run(0, append(opening, "-c", `Open "payee"`)...)
 	return c
-}
-
-func (c *cities) start(site int, program string, args ...string) *launch.Process {
-	log := filepath.Join(c.t.TempDir(), "log")
-	p, err := launch.Start(c.sites[site].command(program, args...), log)
-	c.must(nil, err)
-	c.t.Cleanup(func() {
-		p.Kill()
-		if c.t.Failed() {
-			c.t.Logf("%s at site %d:\n%s", args[0], site, p.Tail())
-		}
-	})
-	c.must(nil, p.Ready())
-	return p
 }
 
 // run runs a subcommand at a site, as the operator.
@@ -108,8 +100,8 @@ func (c *cities) caller(site int, address string) *caller {
 
 // gateway starts the gateway of a site.
 func (c *cities) gateway(site int) *caller {
-	c.start(site, c.juno, "gateway", "--connect", c.home, "--sign-as", memberOf(site),
-		"--listen", gatewayPort, "--pg", postgresPort)
+	testcluster.Serve(c.t, c.sites[site].command(c.juno, "gateway", "--connect", c.home,
+		"--sign-as", memberOf(site), "--listen", gatewayPort, "--pg", postgresPort), "")
 	return c.caller(site, gatewayPort)
 }
 

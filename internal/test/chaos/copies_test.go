@@ -78,7 +78,7 @@ func (x *nemesis) votes(ctx context.Context, n *node) bool {
 // copy runs a node a second time, from a copy of its directory.
 func (x *nemesis) copy(n *node) {
 	twin := &node{
-		id: n.id, path: n.path + "-copy", journal: n.path + "-copy.log", binary: n.binary,
+		t: n.t, id: n.id, path: n.path + "-copy", journal: n.path + "-copy.log", binary: n.binary,
 	}
 	if !x.saved(n, twin.path) {
 		return
@@ -89,7 +89,7 @@ func (x *nemesis) copy(n *node) {
 		x.fail(err)
 		return
 	}
-	twin.listen, x.town.copy = listen, twin
+	twin.listen = listen
 	x.done(faultCopy, n.id)
 	x.expose(n, twin)
 }

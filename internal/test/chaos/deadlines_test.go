@@ -46,13 +46,11 @@ func wallClock() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
 func TestDeadlines(t *testing.T) {
 	testenv.Long(t)
 	b, p := build(t), plan{nodes: 4}
-	w, err := found(filepath.Join(roundDirectory(t, 0, p), "books"), p, b)
-	defer w.close()
-	noError(t, err)
+	w := found(t, filepath.Join(roundDirectory(t, 0, p), "books"), p, b)
 	for _, n := range w.nodes {
 		n.binary, n.flags = b.liar, []string{"--honest"}
 	}
-	noError(t, w.start())
+	w.start()
 	ctx, cancel := context.WithTimeout(t.Context(), roundPatience)
 	defer cancel()
 	c, err := client.Connect(ctx, w.home, client.Options{Name: writer})
@@ -81,7 +79,7 @@ func TestDeadlines(t *testing.T) {
 	racing.Wait()
 	pause(ctx, time.Until(holds[len(holds)-1].deadline.Time()))
 	noError(t, testcluster.Poll(ctx, func() error { return drain(ctx, t, c, holds) }))
-	_, _, err = w.agree(ctx, c)
+	_, _, err = w.settle(ctx, c)
 	noError(t, err)
 	noError(t, w.stop())
 	first := endsOf(t, w.nodes[0], holds)

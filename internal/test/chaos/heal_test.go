@@ -52,14 +52,8 @@ func TestHeal(t *testing.T) {
 		b = build(t)
 	}
 	home := filepath.Join(t.TempDir(), "books")
-	w, err := found(home, plan{nodes: 4}, b)
-	defer func() { err = errors.Join(err, w.close()) }()
-	if err == nil {
-		err = w.start()
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	w := found(t, home, plan{nodes: 4}, b)
+	w.start()
 	c, err := client.Connect(t.Context(), home, client.Options{Name: clientName(0)})
 	if err != nil {
 		t.Fatal(err)

@@ -19,7 +19,6 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/internal/sys/ports"
 	"juno/internal/test/testcluster"
 )
 
@@ -30,13 +29,12 @@ const (
 )
 
 // addGateways gives an HTTP port to the nodes that run the real program.
-func (w *town) addGateways() (err error) {
+func (w *town) addGateways() {
 	for _, n := range w.nodes {
-		if n.binary == w.juno && err == nil {
-			n.gateway, err = ports.Free(1)
+		if n.binary == w.juno {
+			n.gateway = testcluster.Address(w.t, 1)
 		}
 	}
-	return err
 }
 
 // outage is a fault under which no write can commit.

@@ -18,7 +18,6 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/internal/sys/ports"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
@@ -43,14 +42,8 @@ func TestExactlyOnce(t *testing.T) {
 
 func onceRound(t *testing.T, seed uint64, p plan, b binaries, sum events) {
 	home := roundDirectory(t, seed, p)
-	w, err := found(filepath.Join(home, "books"), p, b)
-	defer func() { _ = w.close() }()
-	if err == nil {
-		err = w.start()
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	w := found(t, filepath.Join(home, "books"), p, b)
+	w.start()
 	ctx, cancel := context.WithTimeout(t.Context(), roundPatience+p.lasts)
 	defer cancel()
 	a := &application{record: newRecord(), web: &http.Client{
@@ -64,7 +57,7 @@ func onceRound(t *testing.T, seed uint64, p plan, b binaries, sum events) {
 		t.Error(err)
 	}
 	a.killGateways()
-	if _, _, err := w.agree(ctx, a.client); err != nil {
+	if _, _, err := w.settle(ctx, a.client); err != nil {
 		t.Errorf("the nodes do not agree: %v", err)
 	}
 	if err := w.stop(); err != nil {
@@ -136,37 +129,24 @@ func (a *application) start(ctx context.Context, w *town) (err error) {
 		}
 	}
 	for i := range 2 {
-		g, err := newGateway(w, filepath.Join(filepath.Dir(w.home), fmt.Sprint("gateway", i)))
-		if err != nil {
-			return err
-		}
-		a.gateways = append(a.gateways, g)
-		if err := g.start(); err != nil {
-			return fmt.Errorf("%s: %w", g.path, err)
-		}
+		path := filepath.Join(filepath.Dir(w.home), fmt.Sprint("gateway", i))
+		a.gateways = append(a.gateways, startGateway(w, path))
 	}
 	return nil
 }
 
-// newGateway copies the client directory, so that the gateway shares the key with the others, but
+// startGateway copies the client directory, so that the gateway shares the key with the others, but
 // not the file from which they take request numbers.
-func newGateway(w *town, path string) (*gatewayProcess, error) {
-	if err := os.MkdirAll(filepath.Join(path, "keys"), 0o700); err != nil {
-		return nil, err
-	}
+func startGateway(w *town, path string) *gatewayProcess {
+	noError(w.t, os.MkdirAll(filepath.Join(path, "keys"), 0o700))
 	for _, name := range []string{"genesis", "juno.conf", "keys/" + clientName(0) + ".key"} {
 		content, err := os.ReadFile(filepath.Join(w.home, name))
-		if err == nil {
-			err = os.WriteFile(filepath.Join(path, name), content, 0o600)
-		}
-		if err != nil {
-			return nil, err
-		}
+		noError(w.t, err)
+		noError(w.t, os.WriteFile(filepath.Join(path, name), content, 0o600))
 	}
-	web, errWeb := ports.Free(1)
-	postgres, err := ports.Free(1)
+	web, postgres := testcluster.Address(w.t, 1), testcluster.Address(w.t, 1)
 	g := &gatewayProcess{http: web, postgres: postgres, node: &node{
-		path: path, journal: path + ".log", binary: w.juno, words: []string{
+		t: w.t, path: path, journal: path + ".log", binary: w.juno, words: []string{
 			"gateway", "--connect", path, "--listen", web, "--pg", postgres,
 			"--sign-as", clientName(0),
 		},
@@ -174,7 +154,8 @@ func newGateway(w *town, path string) (*gatewayProcess, error) {
 	for i := range g.writes {
 		g.writes[i] = make(chan time.Duration)
 	}
-	return g, errors.Join(errWeb, err)
+	noError(w.t, g.start())
+	return g
 }
 
 func (a *application) killGateways() {
@@ -186,7 +167,6 @@ func (a *application) killGateways() {
 }
 
 func (a *application) close() {
-	a.killGateways()
 	a.web.CloseIdleConnections()
 	if a.client != nil {
 		a.client.Close()

@@ -10,14 +10,19 @@ import (
 	"sync"
 	"sync/atomic"
 	"syscall"
+	"testing"
 	"unsafe"
 
 	"juno"
 	"juno/internal/sys/launch"
+	"juno/internal/test/testcluster"
 )
 
-// node is one member: its directory, and the process that runs it, if any.
+// node is one member: its directory, and the process that runs it, if any. It is not in a
+// testcluster.Cluster, because here a node may fail to start, end by itself or run twice, and
+// proxies ask for its process meanwhile.
 type node struct {
+	t       *testing.T
 	id      juno.NodeID
 	path    string
 	listen  string // behind the proxy
@@ -58,7 +63,7 @@ func (n *node) start() error {
 		limited := fmt.Sprintf(`ulimit -d %d && exec "$0" "$@"`, n.memoryKiB)
 		cmd = exec.Command("sh", append([]string{"-c", limited}, cmd.Args...)...)
 	}
-	p, err := launch.Start(cmd, n.journal)
+	p, err := testcluster.Spawn(n.t, cmd, n.journal)
 	if err != nil {
 		return err
 	}

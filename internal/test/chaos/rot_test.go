@@ -43,17 +43,9 @@ func rotRound(t *testing.T, seed uint64, b binaries) {
 	if seed%2 == 0 {
 		p.liar = juno.NodeID(1 + rng.IntN(p.nodes))
 	}
-	w, err := found(filepath.Join(roundDirectory(t, seed, p), "books"), p, b)
-	defer func() { _ = w.close() }()
-	if err == nil {
-		err = w.scrubOften()
-	}
-	if err == nil {
-		err = w.start()
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	w := found(t, filepath.Join(roundDirectory(t, seed, p), "books"), p, b)
+	noError(t, w.scrubOften())
+	w.start()
 	ctx, cancel := context.WithTimeout(t.Context(), roundPatience)
 	defer cancel()
 	l, err := connect(ctx, w.home)

@@ -4,12 +4,12 @@ package chaos
 
 import (
 	"context"
-	"errors"
 	"net"
 	"path/filepath"
 	"testing"
 	"time"
 
+	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 )
 
@@ -23,22 +23,12 @@ func besieged(
 	t *testing.T, b binaries, descriptors int, attack func(context.Context, *town, *load),
 ) {
 	t.Helper()
-	w, err := found(filepath.Join(t.TempDir(), "books"), plan{nodes: 4}, b)
-	defer func() {
-		if err := errors.Join(err, w.close()); err != nil {
-			t.Error(err)
-		}
-	}()
+	w := found(t, filepath.Join(t.TempDir(), "books"), plan{nodes: 4}, b)
 	for _, n := range w.nodes {
 		n.descriptors = descriptors
 	}
-	if err == nil {
-		err = w.start()
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, cancel := context.WithTimeout(t.Context(), 4*busy)
+	w.start()
+	ctx, cancel := context.WithTimeout(t.Context(), 4*testcluster.Patience)
 	defer cancel()
 	l, err := connect(ctx, w.home)
 	if err != nil {
@@ -76,7 +66,7 @@ func besieged(
 	if t.Failed() {
 		return
 	}
-	if _, _, err := w.agree(ctx, l.handles[0]); err != nil {
+	if _, _, err := w.settle(ctx, l.handles[0]); err != nil {
 		t.Error(err)
 	}
 	if err := w.stop(); err != nil {

@@ -15,8 +15,10 @@ import (
 	"testing"
 	"time"
 
+	"juno"
 	"juno/internal/sys/launch"
 	"juno/internal/test/testcluster"
+	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
 )
 
@@ -25,7 +27,7 @@ type farTown struct {
 	*wan
 	near, far  namespace
 	juno, home string
-	running    []*launch.Process // the near nodes
+	nodes      *servers.Processes // the near ones
 }
 
 // newFarTown starts the near nodes, and opens the accounts a and b. Node 4 has never run.
@@ -45,7 +47,10 @@ func newFarTown(t testing.TB, settings string) *farTown {
 		conf := filepath.Join(w.path(id), "juno.conf")
 		w.must(nil, os.WriteFile(conf, append(w.must(os.ReadFile(conf)), settings...), 0o600))
 	}
-	w.startNear()
+	w.nodes = servers.NewProcesses(t, w.home, []string{w.path(1), w.path(2), w.path(3)},
+		func(id juno.NodeID, path string) *exec.Cmd { return w.server(w.near, path, int(id)) })
+	t.Cleanup(func() { servers.KillAll(w.nodes) })
+	w.nodes.StartAll()
 	w.write("CreateCurrency USD 2", `Open "a" kind asset floor none`,
 		`Open "b" kind asset floor none`)
 	return w
@@ -66,28 +71,15 @@ func noise(bytes int) string {
 	return base64.StdEncoding.EncodeToString(random)[:bytes]
 }
 
-func (w *farTown) startNear() {
-	w.running = nil
-	for id := 1; id <= 3; id++ {
-		w.running = append(w.running, w.start(w.near, w.path(id), id))
-	}
-}
-
-// start runs a node until the test ends, at most. Its output goes to path.log.
-func (w *farTown) start(site namespace, path string, id int) *launch.Process {
-	cmd := site.command(w.juno, "server", path, "--gateway", fmt.Sprint("127.0.0.1:710", id))
-	p, err := launch.Start(cmd, path+".log")
-	w.must(nil, err)
-	w.t.Cleanup(p.Kill)
-	w.must(nil, p.Ready())
-	return p
+func (w *farTown) server(site namespace, path string, id int) *exec.Cmd {
+	return site.command(w.juno, "server", path, "--gateway", fmt.Sprint("127.0.0.1:710", id))
 }
 
 // startFar runs node 4 on a new copy of its empty directory.
 func (w *farTown) startFar() (p *launch.Process, log string) {
 	path := filepath.Join(w.t.TempDir(), "node4")
 	w.must(output(exec.Command("cp", "-a", w.path(4), path)))
-	return w.start(w.far, path, 4), path + ".log"
+	return testcluster.Serve(w.t, w.server(w.far, path, 4), path+".log"), path + ".log"
 }
 
 // write runs lines in the shell.
@@ -160,10 +152,8 @@ func (w *farTown) dropLog() {
 		}
 		return nil
 	}))
-	for _, p := range w.running {
-		p.Kill()
-	}
-	w.startNear()
+	servers.KillAll(w.nodes)
+	w.nodes.StartAll()
 	w.post(1, 1)
 }
 

@@ -12,11 +12,11 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+	"testing"
 	"time"
 
 	"juno"
 	"juno/client"
-	"juno/internal/sys/ports"
 	"juno/internal/test/testcluster"
 )
 
@@ -25,19 +25,20 @@ type binaries struct{ honest, liar string }
 
 // town is one cluster of processes, and the network between them.
 type town struct {
+	t     *testing.T
 	home  string
 	nodes []*node
 	net   *network
 	liar  *node // nil: nobody lies
-	copy  *node // runs with the key of another, nil: nobody does
 	juno  string
 }
 
-// found makes the directories and the proxies of a cluster.
-func found(home string, p plan, b binaries) (*town, error) {
+// found makes the directories and the proxies of a cluster, which ends with the test.
+func found(t *testing.T, home string, p plan, b binaries) *town {
 	n := p.nodes
-	w := &town{home: home, juno: b.honest}
+	w := &town{t: t, home: home, juno: b.honest}
 	w.net = newNetwork(n, w.owner)
+	t.Cleanup(func() { noError(t, w.net.close()) })
 	if p.distant {
 		for _, l := range w.net.lines {
 			l.delay, l.bytesPerSecond = roundTrip/2, 1e6/8
@@ -46,17 +47,12 @@ func found(home string, p plan, b binaries) (*town, error) {
 	var addresses, names []string
 	for i := range n {
 		id := juno.NodeID(i + 1)
-		real, err := ports.Free(1)
-		if err != nil {
-			return w, err
-		}
+		real := testcluster.Address(t, 1)
 		address, _, err := w.net.proxy(id, real)
-		if err != nil {
-			return w, err
-		}
+		noError(t, err)
 		path := filepath.Join(home, "node"+strconv.Itoa(i+1))
 		node := &node{
-			id: id, path: path, listen: real, journal: path + ".log", binary: b.honest,
+			t: t, id: id, path: path, listen: real, journal: path + ".log", binary: b.honest,
 		}
 		switch id {
 		case p.liar:
@@ -85,9 +81,9 @@ func found(home string, p plan, b binaries) (*town, error) {
 	}
 	said, err := exec.Command(b.honest, words...).CombinedOutput()
 	if err != nil {
-		return w, fmt.Errorf("juno init: %w: %s", err, said)
+		t.Fatalf("juno init: %v: %s", err, said)
 	}
-	return w, nil
+	return w
 }
 
 // owner implements network.owner.
@@ -101,13 +97,10 @@ func (w *town) owner(from, proxy *net.TCPAddr) juno.NodeID {
 	return 0
 }
 
-func (w *town) start() error {
+func (w *town) start() {
 	for _, n := range w.nodes {
-		if err := n.start(); err != nil {
-			return err
-		}
+		noError(w.t, n.start())
 	}
-	return nil
 }
 
 // honest returns the nodes that are to be well in the end.
@@ -121,33 +114,29 @@ func (w *town) honest() []*node {
 	return all
 }
 
-// agree waits until all honest nodes have the same state at the same index, and returns how much
-// evidence they have, and the index.
-func (w *town) agree(ctx context.Context, c *client.Client) (evidence int64, at int64, err error) {
-	err = testcluster.Poll(ctx, func() error {
-		within, cancel := context.WithTimeout(ctx, 5*time.Second)
-		defer cancel()
-		reports := make(map[juno.NodeID]juno.NodeReport)
-		for _, s := range c.Status(within) {
-			reports[s.Node.ID] = s.Report
-		}
-		evidence = 0
-		first := reports[w.honest()[0].id]
-		for _, n := range w.honest() {
-			r := reports[n.id]
-			evidence = max(evidence, int64(r.Evidence))
-			if r.Quarantine != "" {
-				return fmt.Errorf("%s is in quarantine: %s", n.id, r.Quarantine)
-			}
-			at = int64(r.StateAt)
-			if at == 0 || r.StateAt != first.StateAt || r.State != first.State {
-				return fmt.Errorf("%s has state %s at %d, %s has %s at %d", w.honest()[0].id,
-					first.State, first.StateAt, n.id, r.State, at)
+// settle settles the honest nodes, and returns how much evidence they have, and their last entry.
+func (w *town) settle(ctx context.Context, c *client.Client) (int64, juno.Index, error) {
+	honest, reports, evidence := w.honest(), map[juno.NodeID]juno.NodeReport{}, int64(0)
+	progress := func(ctx context.Context, n *node) (p testcluster.Progress, err error) {
+		if n == honest[0] { // one request asks all nodes
+			within, cancel := context.WithTimeout(ctx, 5*time.Second)
+			defer cancel()
+			for _, s := range c.Status(within) {
+				reports[s.Node.ID] = s.Report
 			}
 		}
-		return nil
-	})
-	return evidence, at, err
+		r := reports[n.id]
+		if r.Quarantine != "" {
+			return p, fmt.Errorf("%s is in quarantine: %s", n.id, r.Quarantine)
+		}
+		evidence = max(evidence, int64(r.Evidence))
+		p.Committed = max(r.Committed, 1) // a silent node counts as behind
+		// A node must write its last certificate when it stops, so that is not awaited.
+		p.Executed.Index, p.Certified, p.State = r.StateAt, r.StateAt, r.State
+		return p, nil
+	}
+	head, err := testcluster.Settle(ctx, honest, progress)
+	return evidence, head, err
 }
 
 // stop ends all processes; the honest ones have to end well.
@@ -167,16 +156,4 @@ func (w *town) stop() error {
 		}
 	}
 	return all
-}
-
-// close kills what is left.
-func (w *town) close() error {
-	all := w.nodes
-	if w.copy != nil {
-		all = append(all, w.copy)
-	}
-	for _, n := range all {
-		n.process.Load().Kill()
-	}
-	return w.net.close()
 }

@@ -4,7 +4,6 @@ package chaos
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -22,6 +21,7 @@ import (
 	"juno/client"
 	"juno/datadir"
 	"juno/internal/command/cost"
+	"juno/internal/test/testcluster"
 	"juno/internal/test/worstcase"
 )
 
@@ -40,21 +40,11 @@ func TestWorstCase(t *testing.T) {
 	if b.honest == "" {
 		b = build(t)
 	}
-	w, err := found(filepath.Join(t.TempDir(), "books"), plan{nodes: 4}, b)
-	defer func() {
-		if err := errors.Join(err, w.close()); err != nil {
-			t.Error(err)
-		}
-	}()
+	w := found(t, filepath.Join(t.TempDir(), "books"), plan{nodes: 4}, b)
 	for _, n := range w.nodes {
 		n.memoryKiB = worstMemoryKiB
 	}
-	if err == nil {
-		err = w.start()
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	w.start()
 	payer, eve := dial(t, w, clientName(0)), dial(t, w, flooder)
 	mustApply(t, payer, "CreateCurrency USD 2", onePayment)
 	mustApply(t, eve, worstcase.Setup()...)
@@ -77,7 +67,7 @@ func TestWorstCase(t *testing.T) {
 	}
 	restartAll(t, w)
 	mustApply(t, payer, onePayment)
-	if _, _, err := w.agree(t.Context(), payer); err != nil {
+	if _, _, err := w.settle(t.Context(), payer); err != nil {
 		t.Error(err)
 	}
 	logMemory(t, w, "after the restart")
@@ -97,7 +87,7 @@ func dial(t *testing.T, w *town, name string) *client.Client {
 
 func mustApply(t *testing.T, c *client.Client, texts ...string) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*busy)
+	ctx, cancel := context.WithTimeout(t.Context(), 2*testcluster.Patience)
 	defer cancel()
 	for _, text := range texts {
 		o, err := c.Submit(ctx, []string{text}, juno.Single, nil)
@@ -131,9 +121,7 @@ func restartAll(t *testing.T, w *town) {
 		}
 	}
 	begin := time.Now()
-	if err := w.start(); err != nil {
-		t.Fatal(err)
-	}
+	w.start()
 	t.Logf("four restarts, one after the other: %s", time.Since(begin).Round(time.Second))
 }
 

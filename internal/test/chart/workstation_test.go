@@ -30,8 +30,6 @@ const (
 	repository = "../../.."
 	// chartPath is the chart of the working tree, and releasedPath that of 0.5.0.
 	chartPath, releasedPath = "chart", "released"
-	// patience ends a wait that would never end.
-	patience = 90 * time.Second
 )
 
 // workstation is the directory of an operator. It has both charts, and the manual's values.yaml.
@@ -145,14 +143,8 @@ func (w *workstation) until(want string, get func() string) {
 // start runs a process at most until the test ends.
 func (w *workstation) start(command *exec.Cmd, log string) *launch.Process {
 	w.Helper()
-	p, err := launch.Start(command, w.path(log))
+	p, err := testcluster.Spawn(w, command, w.path(log))
 	w.must(err)
-	w.Cleanup(func() {
-		if w.Failed() && p.Running() {
-			w.Logf("%s: %s", log, p.Tail())
-		}
-		p.Kill()
-	})
 	return p
 }
 

@@ -92,16 +92,7 @@ func (p program) serve(t *testing.T, address string, args ...string) *process {
 	t.Helper()
 	cmd := exec.Command(string(p), append(args, "--listen", address)...)
 	cmd.Env = ports.Share(4)
-	s, err := launch.Start(cmd, "")
-	check(t, err)
-	t.Cleanup(func() {
-		s.Kill()
-		if t.Failed() {
-			t.Log(s.Failure())
-		}
-	})
-	check(t, s.Ready())
-	return s
+	return testcluster.Serve(t, cmd, "")
 }
 
 // gateway starts juno gateway with these arguments, and returns its URL.

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/sys/launch"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testcluster/servers"
 	"juno/internal/test/testenv"
@@ -41,15 +40,13 @@ func run(t *testing.T, args ...string) {
 // start runs a gateway until the test ends or stop is called.
 func start(t *testing.T, args ...string) (stop func()) {
 	t.Helper()
-	p, err := launch.Start(exec.Command(testenv.Juno(t), args...), "")
-	check(t, err)
+	p := testcluster.Serve(t, exec.Command(testenv.Juno(t), args...), "")
 	stop = sync.OnceFunc(func() {
 		if err := p.Stop(); err != nil {
 			t.Error(err)
 		}
 	})
 	t.Cleanup(stop)
-	check(t, p.Ready())
 	return stop
 }
 

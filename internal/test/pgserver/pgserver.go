@@ -16,6 +16,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"syscall"
+
+	"juno/internal/sys/ports"
 )
 
 // Programs is the directory of PostgreSQL's programs.
@@ -44,12 +46,11 @@ func Start(dir string, settings ...string) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	address, err := ports.Free(1)
 	if err != nil {
 		return nil, err
 	}
-	_, s.Port, _ = net.SplitHostPort(listener.Addr().String())
-	listener.Close()
+	_, s.Port, _ = net.SplitHostPort(address)
 	options := "-p " + s.Port + " -c listen_addresses=127.0.0.1 -c unix_socket_directories=" +
 		" -c fsync=off -c timezone=UTC"
 	for _, setting := range settings {

@@ -17,7 +17,7 @@ import (
 	"strings"
 	"testing"
 
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 // Blocks returns the fenced blocks of a language in a page.
@@ -92,10 +92,7 @@ func Matches(want []string, got string) bool {
 func Session(t *testing.T, page, bin string) {
 	t.Helper()
 	blocks := Blocks(t, page, "console")
-	first, err := ports.Free(pagePorts)
-	if err != nil {
-		t.Fatal(err)
-	}
+	first := testcluster.Address(t, pagePorts)
 	shell := newShell(t, bin)
 	for _, block := range blocks {
 		for _, s := range Steps(otherPorts(t, block, first)) {
@@ -115,10 +112,7 @@ type Turn struct{ Party, Command string }
 // continues on the next line after a backslash. The nodes get other ports, which are free.
 func Turns(t *testing.T, page string) (all []Turn) {
 	t.Helper()
-	first, err := ports.Free(pagePorts)
-	if err != nil {
-		t.Fatal(err)
-	}
+	first := testcluster.Address(t, pagePorts)
 	prompt := regexp.MustCompile(`^([a-z]+)\$ (.+)$`)
 	text := otherPorts(t, strings.Join(Blocks(t, page, "sh"), ""), first)
 	for line := range strings.Lines(strings.ReplaceAll(text, "\\\n", "")) {
