@@ -72,6 +72,47 @@ func TestChangedResults(t *testing.T) {
 	}
 }
 
+// There is a currency for each pair of a result and a later change: none, a profit or a loss.
+func TestChangedResultsInEachCurrency(t *testing.T) {
+	testenv.Slow(t)
+	posts := func(currency string, net int) []string {
+		const post = `Post date 2020-12-31 debit %q 5 %s, credit %q 5 %[2]s`
+		return map[int][]string{
+			5:  {fmt.Sprintf(post, "bank", currency, "sales")},
+			-5: {fmt.Sprintf(post, "sales", currency, "bank")},
+		}[net]
+	}
+	l, nets := newLedger(t), []int{0, 5, -5}
+	submit(t, l, companyYears[0][0][3])
+	var backdated, want []string
+	for i := range len(nets) * len(nets) {
+		currency, was, change := fmt.Sprintf("XA%c", 'A'+i), nets[i/len(nets)], nets[i%len(nets)]
+		submit(t, l, "CreateCurrency "+currency+" 2")
+		if was != 0 {
+			submit(t, l, posts(currency, was)...)
+		}
+		if change != 0 {
+			backdated = append(backdated, posts(currency, change)...)
+			want = append(want, fmt.Sprintf("net income of 2020-01-01 to 2020-12-31 was %d %s "+
+				"and is now %d %[2]s", was, currency, was+change))
+		}
+	}
+	paths := []string{t.TempDir(), t.TempDir()}
+	first := must(Write(t.Context(), l, paths[0], Options{Period: year}))
+	submit(t, l, backdated...)
+	second := must(Write(t.Context(), l, paths[1],
+		Options{Period: Period{From: 2021_01_01, To: 2021_12_31}, After: first}))
+	for how, r := range map[string]*Report{
+		"written":  second,
+		"alone":    must(VerifyChain(t.Context(), paths, Checks{}))[0],
+		"compared": must(VerifyChain(t.Context(), paths, Checks{Against: l}))[0],
+	} {
+		if got, want := fmt.Sprint(r.Changed), fmt.Sprint(want); got != want {
+			t.Errorf("%s: got %s, want %s", how, got, want)
+		}
+	}
+}
+
 func TestPackagesDoNotTrustAPayersClosingTag(t *testing.T) {
 	testenv.Slow(t)
 	for client, unsure := range map[string]bool{"bank": false, "ann": true} {
