@@ -12,6 +12,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/service"
 )
 
 var gatewayVerb = cli.Verb{
@@ -49,7 +50,7 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 	o.Add(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		o.HTTP = cmp.Or(o.HTTP, ":0") // as net.Listen reads an empty address
-		o.Err, o.Log, o.Reload = c.Err, eventLog(c), serve.Hangups()
+		o.Err, o.Log, o.Reload = c.Err, service.EventLog(c), serve.Hangups()
 		if given := givenFlags(set); given["scratch"] {
 			if len(words) > 0 || given["connect"] {
 				return cli.Usagef("--scratch creates its own ledger: leave out DIR and --connect")
@@ -75,7 +76,7 @@ func gatewayToDirectory(
 	ctx context.Context, c cli.Console, path string, o serve.Options,
 ) (err error) {
 	attach := func(ledger *embedded.Ledger) (detach func()) {
-		unshare, unwitness := share(o.Log, ledger), keepWitnessed(ctx, c, ledger)
+		unshare, unwitness := service.Share(o.Log, ledger), keepWitnessed(ctx, c, ledger)
 		return func() {
 			unwitness()
 			unshare()
@@ -125,6 +126,6 @@ func runGateway(ctx context.Context, c cli.Console, b backend.Backend, o serve.O
 		return err
 	}
 	ports.Announce(c.Out, "ledger "+b.Genesis().ID().Short())
-	newSupervisor().tell("READY=1")
+	service.Ready()
 	return errors.Join(ports.Wait(ctx), ports.Close())
 }

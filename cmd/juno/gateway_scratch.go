@@ -15,6 +15,7 @@ import (
 	"juno/internal/command/journal"
 	"juno/internal/serve"
 	"juno/internal/serve/backend"
+	"juno/internal/serve/service"
 )
 
 // gatewayToScratch serves a temporary ledger until standard input ends, so that it cannot outlive
@@ -27,7 +28,7 @@ func gatewayToScratch(
 		return err
 	}
 	defer func() { err = errors.Join(err, ledger.Close()) }()
-	defer share(o.Log, ledger.Ledger)()
+	defer service.Share(o.Log, ledger.Ledger)()
 	node := backend.NewNode(backendOptions(c), ledger.Ledger, ledger.Report)
 	defer node.Disconnect()
 	ports, err := serve.Start(node, o)

@@ -4,18 +4,14 @@ package main
 
 import (
 	"cmp"
-	"context"
-	"os"
-	"os/signal"
 	"slices"
-	"syscall"
 
 	"juno"
-	"juno/datadir"
 	"juno/internal/bench"
 	"juno/internal/cli"
 	"juno/internal/cli/release"
 	"juno/internal/demo"
+	"juno/internal/serve/service"
 	"juno/internal/sys/libzmq"
 )
 
@@ -53,7 +49,8 @@ func program() *cli.Program {
 		cli.Group("Import and export", importVerb, reconcileVerb, exportVerb, auditVerb,
 			datasetVerb, logVerb),
 		cli.Group("Verify", verifyVerb, receiptVerb, witnessVerb),
-		cli.Group("Other", bench.Verb(version), p.CompletionVerb(), p.ManualVerb(), versionVerb),
+		cli.Group("Other", bench.Verb(version), p.CompletionVerb(), p.ManualVerb(),
+			service.VersionVerb(p.Name, version)),
 	)
 	p.Verbs = withCommonSetup(p.Name, p.Verbs)
 	return p
@@ -61,10 +58,5 @@ func program() *cli.Program {
 
 func main() {
 	version = cmp.Or(version, release.Version()) + libzmq.VersionSuffix()
-	limitGarbage()
-	datadir.SetPassphrasePrompt(askPassphrase)
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	c := cli.Console{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}
-	os.Exit(int(cli.Profiled(c, func() cli.ExitCode { return program().Run(ctx, c, os.Args[1:]) })))
+	service.Main(program())
 }

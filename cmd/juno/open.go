@@ -4,14 +4,11 @@ import (
 	"context"
 	"errors"
 	"flag"
-	"fmt"
-	"log/slog"
 	"strings"
 
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/serve/backend"
-	"juno/server"
 )
 
 // backendOptions are how this program opens ledgers.
@@ -41,18 +38,6 @@ func openBooks(c cli.Console, path string) (*embedded.Ledger, error) {
 		return nil, errors.Join(err, ledger.Close())
 	}
 	return ledger, nil
-}
-
-// share lets other programs write to the directory of a service, until stop is called. The service
-// runs also where that cannot be.
-func share(log *slog.Logger, ledger *embedded.Ledger) (stop func()) {
-	warn := func(err error) { log.Warn(err.Error(), "event", server.EventWarning) }
-	stop, err := backend.Share(ledger, warn)
-	if err != nil {
-		warn(fmt.Errorf("other programs cannot write to the directory meanwhile: %w", err))
-		return func() {}
-	}
-	return stop
 }
 
 // connect connects to the cluster of a client directory.

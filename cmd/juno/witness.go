@@ -15,6 +15,7 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/serve"
+	"juno/internal/serve/service"
 	"juno/verify"
 	"juno/vfs"
 	"juno/witness"
@@ -138,7 +139,8 @@ func setupWitnessServe(set *flag.FlagSet) cli.Action {
 	key := set.String("tls-key", "", "TLS private key `file`")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		config, unwatch, err := serve.WatchCertificate(serve.Options{
-			Flags: serve.Flags{Cert: *cert, Key: *key}, Log: eventLog(c), Reload: serve.Hangups(),
+			Flags: serve.Flags{Cert: *cert, Key: *key},
+			Log:   service.EventLog(c), Reload: serve.Hangups(),
 		})
 		if err != nil {
 			return err
@@ -156,7 +158,7 @@ func setupWitnessServe(set *flag.FlagSet) cli.Action {
 		}
 		bounded := serve.Limit(listener)
 		server := &http.Server{
-			Handler:           w.Handler(eventLog(c)),
+			Handler:           w.Handler(service.EventLog(c)),
 			ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,
 			IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10, ConnState: bounded.Note,
 			TLSConfig: config,
@@ -171,7 +173,7 @@ func setupWitnessServe(set *flag.FlagSet) cli.Action {
 				failed <- server.Serve(bounded)
 			}
 		}()
-		newSupervisor().tell("READY=1")
+		service.Ready()
 		select {
 		case <-ctx.Done():
 			return server.Close()

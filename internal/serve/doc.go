@@ -1,5 +1,5 @@
 // Package serve runs the HTTP and PostgreSQL ports of a ledger: listeners, connection limits, TLS
-// and tokens. Every program that serves a ledger starts them here, with [Start] or [Node].
+// and tokens. Every program that serves a ledger starts them here, with [Start].
 //
 // Tokens and certificates are reloaded when their files change, and every write is logged with the
 // name of its token.

@@ -4,16 +4,11 @@ package main
 
 import (
 	"cmp"
-	"context"
-	"math"
-	"os"
-	"os/signal"
-	"syscall"
 
 	"juno"
 	"juno/internal/cli"
 	"juno/internal/cli/release"
-	"juno/internal/sys/budget"
+	"juno/internal/serve/service"
 )
 
 // version is set by the linker (see the Makefile), or else by main.
@@ -21,19 +16,19 @@ var version string
 
 // program returns the command line.
 func program() *cli.Program {
-	return &cli.Program{
+	p := &cli.Program{
 		Name:    "juno-comet",
 		About:   "Runs Juno nodes on the CometBFT consensus engine. Use juno for everything else.",
 		Unknown: []error{juno.ErrUnknown},
-		Verbs:   []cli.Verb{initVerb, moveVerb, startVerb, joinVerb, resetVerb},
 	}
+	p.Verbs = []cli.Verb{
+		initVerb, moveVerb, startVerb, joinVerb, resetVerb, p.ManualVerb(),
+		service.VersionVerb(p.Name, version),
+	}
+	return p
 }
 
 func main() {
 	version = cmp.Or(version, release.Version())
-	budget.OwnProcess(math.MaxInt64)
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	c := cli.Console{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}
-	os.Exit(int(program().Run(ctx, c, os.Args[1:])))
+	service.Main(program())
 }

@@ -54,13 +54,18 @@ func New(to io.Writer, json bool) *Log {
 }
 
 // Logger returns a structured logger that writes to the queue.
-func (l *Log) Logger() *slog.Logger { return l.logger(enqueuer{l}) }
+func (l *Log) Logger() *slog.Logger { return l.LoggerFrom(slog.LevelInfo) }
 
-func (l *Log) logger(w io.Writer) *slog.Logger {
+// LoggerFrom is Logger for the events of a level and above.
+func (l *Log) LoggerFrom(level slog.Level) *slog.Logger {
+	return l.logger(enqueuer{l}, &slog.HandlerOptions{Level: level})
+}
+
+func (l *Log) logger(w io.Writer, o *slog.HandlerOptions) *slog.Logger {
 	if l.json {
-		return slog.New(slog.NewJSONHandler(w, nil))
+		return slog.New(slog.NewJSONHandler(w, o))
 	}
-	return slog.New(slog.NewTextHandler(w, nil))
+	return slog.New(slog.NewTextHandler(w, o))
 }
 
 // Write takes whole lines of plain text, and never blocks or fails. In JSON they become the events
@@ -167,7 +172,7 @@ func (l *Log) report(dropped int) int {
 		return 0
 	}
 	var line bytes.Buffer
-	l.logger(&line).Warn("log lines were dropped: standard error was blocked or failed",
+	l.logger(&line, nil).Warn("log lines were dropped: standard error was blocked or failed",
 		"event", "log_dropped", "lines", dropped)
 	if _, err := l.to.Write(line.Bytes()); err != nil {
 		return dropped

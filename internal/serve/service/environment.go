@@ -1,4 +1,4 @@
-package main
+package service
 
 import (
 	"context"
@@ -18,9 +18,9 @@ import (
 var injectedVariable = regexp.MustCompile(
 	`_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT(_\d+_(TCP|UDP|SCTP)(_\w+)?)?)$`)
 
-// checkingEnvironment makes an action warn of JUNO_ variables that nothing reads. They are no
+// CheckingEnvironment makes an action warn of JUNO_ variables that nothing reads. They are no
 // error: other programs may use the prefix.
-func checkingEnvironment(action cli.Action) cli.Action {
+func CheckingEnvironment(action cli.Action) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		for _, name := range unknownVariables(os.Environ()) {
 			fmt.Fprintf(c.Err, "warning: the environment variable %.80q is ignored; the settings "+

@@ -1,4 +1,4 @@
-package main
+package service
 
 import (
 	"context"
@@ -27,6 +27,9 @@ func newSupervisor() *supervisor {
 	}
 	return s
 }
+
+// Ready tells the service manager, if there is one, that the service has started.
+func Ready() { newSupervisor().tell("READY=1") }
 
 // tell sends a state, such as READY=1. A supervisor that cannot be reached is no reason to stop.
 func (s *supervisor) tell(state string) {

@@ -1,0 +1,57 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"log"
+	"log/slog"
+	"os"
+	"os/signal"
+	"syscall"
+
+	"juno"
+	"juno/internal/cli"
+	"juno/internal/cli/logqueue"
+)
+
+// Logged adds --log-format to an action, and runs it so that no state of standard error can
+// block or end it.
+func Logged(path string, set *flag.FlagSet, action cli.Action) cli.Action {
+	format := set.String("log-format", "text", "log format: `text` or json")
+	return func(ctx context.Context, c cli.Console, words []string) error {
+		if *format != "text" && *format != "json" {
+			return cli.Usagef("--log-format %.40q: want text or json", *format)
+		}
+		follow := set.Lookup("follow")
+		if follow != nil && follow.Value.String() == "false" && *format == "text" {
+			return action(ctx, c, words) // one round, with a progress bar on a terminal
+		}
+		queue := logqueue.New(c.Err, *format == "json")
+		defer queue.Close()
+		if c.Err == os.Stderr {
+			signal.Ignore(syscall.SIGPIPE)
+			log.SetFlags(0)
+			log.SetOutput(queue) // net/http logs there
+		}
+		c.Err = queue
+		err := action(ctx, c, words)
+		code := cli.Code(err, juno.ErrUnknown)
+		if err == nil || code == cli.ExitUsage || errors.As(err, new(cli.ExitCode)) {
+			return err
+		}
+		queue.Fail(fmt.Sprintf("%s: %v", path, err)) // printing it directly could block the exit
+		return cli.Exit(int(code))
+	}
+}
+
+// EventLog returns the structured log of an action that is [Logged].
+func EventLog(c cli.Console) *slog.Logger { return eventLog(c, slog.LevelInfo) }
+
+func eventLog(c cli.Console, level slog.Level) *slog.Logger {
+	if queue, ok := c.Err.(*logqueue.Log); ok {
+		return queue.LoggerFrom(level)
+	}
+	return slog.New(slog.NewTextHandler(c.Err, &slog.HandlerOptions{Level: level}))
+}

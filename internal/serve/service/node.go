@@ -1,0 +1,96 @@
+package service
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"log/slog"
+
+	"juno/embedded"
+	"juno/internal/cli"
+	"juno/internal/serve"
+	"juno/internal/serve/backend"
+	"juno/server"
+)
+
+// NodeHelp ends the help of a subcommand that runs a [Node].
+const NodeHelp = `
+The node runs until SIGINT or SIGTERM, and then shuts down cleanly. SIGHUP reloads tokens and
+certificates. It logs to standard error, one line per event with the time, the level and the field
+event, whose values docs/METRICS.md lists. Under systemd with Type=notify, it reports readiness
+and pings the watchdog.
+`
+
+// Node is the subcommand that runs a node of a cluster, such as juno server.
+type Node struct {
+	Program, Version string
+	// Engine returns the engine for a directory. If it is nil, the node runs Juno's own.
+	Engine func(path string, log *slog.Logger) (embedded.Engine, error)
+}
+
+// Setup is a cli.Verb.Setup.
+func (n Node) Setup(set *flag.FlagSet) cli.Action {
+	listen := set.String("listen", "",
+		"`host:port` to listen on (default: the node's address in the membership)")
+	var level slog.Level
+	set.TextVar(&level, "log-level", slog.LevelInfo, "write events from this `level` on")
+	o := serve.Options{Version: n.Version}
+	o.AddToNode(set)
+	return func(ctx context.Context, c cli.Console, words []string) (err error) {
+		o.Err, o.Log, o.Reload = c.Err, eventLog(c, level), serve.Hangups()
+		options := server.Options{
+			Listen: *listen, Software: n.Program + " " + n.Version, Log: o.Log, Context: ctx,
+		}
+		if n.Engine != nil {
+			if options.Engine, err = n.Engine(words[0], o.Log); err != nil {
+				return err
+			}
+		}
+		s, err := server.Open(words[0], options)
+		if err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, s.Close()) }()
+		return serveNode(ctx, s, o, c.Out)
+	}
+}
+
+// serveNode runs the socket and the ports of a node, until ctx ends, or the node or a port fails.
+func serveNode(ctx context.Context, s *server.Server, o serve.Options, out io.Writer) error {
+	defer Share(o.Log, s.Ledger)()
+	node := backend.NewNode(backend.Options{Version: o.Version}, s.Ledger, s.Report)
+	defer node.Disconnect()
+	fmt.Fprintf(out, "%s of ledger %s listens on %s\n", node.NodeID(), node.Genesis().ID().Short(),
+		s.Address())
+	ports, err := serve.Start(node, o)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = ports.Close() }() // what was asked is answered, or asked again elsewhere
+	ports.Announce(out, node.NodeID().String())
+
+	Ready()
+	supervisor := newSupervisor()
+	defer supervisor.tell("STOPPING=1")
+	watched, done := context.WithCancel(ctx)
+	defer done()
+	go supervisor.keepAlive(watched, s.Alive)
+	if err := cli.RestartProfile(); err != nil {
+		return err
+	}
+	return ports.Wait(ctx)
+}
+
+// Share lets other programs write to the directory of a service, until stop is called. The service
+// runs also where that cannot be.
+func Share(log *slog.Logger, ledger *embedded.Ledger) (stop func()) {
+	warn := func(err error) { log.Warn(err.Error(), "event", server.EventWarning) }
+	stop, err := backend.Share(ledger, warn)
+	if err != nil {
+		warn(fmt.Errorf("other programs cannot write to the directory meanwhile: %w", err))
+		return func() {}
+	}
+	return stop
+}

@@ -1,0 +1,40 @@
+// Package service is what the programs juno and juno-comet share: the setup of the process, the
+// log, the notifications for systemd, and the subcommand that runs a node.
+//
+// A node therefore has the same flags, socket and events on every consensus engine. The package
+// links no engine but Juno's own: a program passes another one in [Node].
+package service
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/signal"
+	"syscall"
+
+	"juno/datadir"
+	"juno/internal/cli"
+)
+
+// Main runs a program with the arguments of the process, and exits.
+func Main(p *cli.Program) {
+	limitGarbage()
+	datadir.SetPassphrasePrompt(askPassphrase)
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	c := cli.Console{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}
+	os.Exit(int(cli.Profiled(c, func() cli.ExitCode { return p.Run(ctx, c, os.Args[1:]) })))
+}
+
+// VersionVerb returns the subcommand that prints the version of a program.
+func VersionVerb(program, version string) cli.Verb {
+	return cli.Verb{
+		Name:    "version",
+		Summary: "print the version",
+		Help:    fmt.Sprintf("  %s version\n  %[1]s --version\n", program),
+		Setup: cli.NoFlags(func(_ context.Context, c cli.Console, _ []string) error {
+			_, err := fmt.Fprintln(c.Out, program, version)
+			return err
+		}),
+	}
+}
