@@ -41,7 +41,7 @@ func (s *Server) Report(ctx context.Context) (*juno.NodeReport, error) {
 	if waits := s.awaitsHistory(r.Last); waits != "" {
 		r.Stalled = waits
 	}
-	if r.Stalled == "" && r.Reachable && s.ownEngine {
+	if r.Stalled == "" && r.Reachable {
 		r.Stalled = unheard(r, s.Ledger.Membership(), links)
 	}
 	return r, nil

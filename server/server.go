@@ -68,9 +68,7 @@ type Server struct {
 	journal
 	watching sync.WaitGroup
 	endWatch context.CancelFunc
-	// ownEngine says that the nodes use net to reach each other.
-	ownEngine bool
-	returned  returned
+	returned returned
 
 	mu  sync.RWMutex
 	rpc *rpc.Server // nil until the ledger is open
@@ -79,7 +77,7 @@ type Server struct {
 // Open opens the directory of a node and runs it. The node takes part in the cluster, and answers
 // clients, until Close.
 func Open(path string, o Options) (*Server, error) {
-	s := &Server{journal: journal{o.Log}, ownEngine: o.Engine.Start == nil}
+	s := &Server{journal: journal{o.Log}}
 	s.info(EventStart, o.Software+" starts", "version", o.Software, "directory", path, "process",
 		os.Getpid())
 	warn := func(text string) {

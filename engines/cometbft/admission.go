@@ -70,6 +70,9 @@ const (
 	addressQuery = "/p2p/filter/addr/"
 	// introductionKey is where a peer's introduction is kept.
 	introductionKey = "juno"
+	// heartbeatsMark follows the introduction of a node that sends heartbeats. Earlier releases
+	// skip it.
+	heartbeatsMark = " heartbeats"
 )
 
 var (
@@ -98,7 +101,7 @@ func newAdmission(n *Node, c *config.Config, peer p2p.ID) (*admission, error) {
 		a.shown = append(a.shown, key.Public())
 	}
 	a.text = introduce(n.options.Cluster, n.options.ID, peer, keys)
-	c.Moniker = a.text
+	c.Moniker = a.text + heartbeatsMark
 	c.FilterPeers, c.P2P.MaxNumInboundPeers = true, inboundMax
 	return a, nil
 }
@@ -151,6 +154,9 @@ func (a *admission) filter(_ p2p.IPeerSet, p p2p.Peer) error {
 		return errNoMember
 	}
 	p.Set(introductionKey, who)
+	if !strings.HasSuffix(info.Moniker, heartbeatsMark) {
+		a.node.notary.progress.markLegacy(who.node)
+	}
 	go closeOnQuit(p, a.node.comet.Quit())
 	a.mu.Lock()
 	if from, ok := netip.AddrFromSlice(p.RemoteIP()); ok && len(a.newcomers[accounted(from)]) > 0 {

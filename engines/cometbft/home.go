@@ -275,3 +275,9 @@ func NextPort(address string, by int) (string, error) {
 	}
 	return net.JoinHostPort(host, strconv.Itoa(port+by)), nil
 }
+
+// portOf returns the port of an address in config.toml, or 0.
+func portOf(address string) uint16 {
+	port, _ := strconv.ParseUint(address[strings.LastIndexByte(address, ':')+1:], 10, 16)
+	return uint16(port)
+}

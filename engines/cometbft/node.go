@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/cometbft/cometbft/mempool"
 	comet "github.com/cometbft/cometbft/node"
@@ -30,12 +31,17 @@ type Node struct {
 	// admission decides which peers CometBFT connects to. It is set before CometBFT starts.
 	admission *admission
 	forwarder *forwarder
+	voter     *voter
 	keys      *nodeKeys
 	turn      atomic.Pointer[turn]
 	done      atomic.Int64 // height of the newest block that was executed
 	// blockTime is the time of that block, in milliseconds; 0 before there was one.
 	blockTime atomic.Int64
 	status    atomic.Pointer[cluster.Status]
+	// decided is when that block came, or the start. After silentMax without one the node is
+	// stalled; 0 if the settings allow an idle ledger to make none.
+	decided   atomic.Pointer[time.Time]
+	silentMax time.Duration
 	// quit ends the notary, which running waits for.
 	quit    context.CancelFunc
 	running sync.WaitGroup
@@ -51,6 +57,7 @@ type Node struct {
 
 	watching sync.Mutex
 	news     chan struct{} // closed when the status has changed
+	alarms   []cluster.AlarmStatus
 
 	ending  sync.Once
 	failing sync.Once
@@ -140,6 +147,7 @@ func (n *Node) publish(b *block) {
 	}
 	n.blockTime.Store(b.time.UnixMilli())
 	n.done.Store(b.height)
+	n.decided.Store(new(time.Now()))
 	if len(b.entries) > 0 || !n.status.Load().TermKnown {
 		n.setStatus(b.height)
 	}
@@ -164,84 +172,6 @@ func (n *Node) publishKeys() error {
 		n.options.ClientKeys(copied)
 	}
 	return nil
-}
-
-func (n *Node) setStatus(height int64) {
-	config, mode := n.prefix.Config(), n.prefix.Mode()
-	s := &cluster.Status{Applied: n.tip, Reachable: true}
-	s.ID, s.Config, s.Term = n.options.ID, config, n.termAt(height)
-	s.Last, s.Committed = n.tip, n.tip
-	// While the validators of before still decide, a node needs its key of before.
-	s.TermKnown = height+1 >= n.turn.Load().from
-	s.Halted, s.ModeNonce = mode.Halted, mode.Nonce
-	s.Role = consensus.Observer
-	if m, votes := config.Voter(s.ID); votes && m.Public == n.keys.of(s.ID, config).Public() {
-		s.Role = consensus.Follower // nobody leads for longer than a block
-	}
-	n.status.Store(s)
-	n.watching.Lock()
-	defer n.watching.Unlock()
-	close(n.news)
-	n.news = make(chan struct{})
-}
-
-// Status implements embedded.Node.
-func (n *Node) Status() cluster.Status {
-	s := *n.status.Load()
-	if n.comet == nil {
-		return s
-	}
-	s.Waiting = int64(n.comet.Mempool().Size())
-	s.Peers, s.Reachable = n.peers(s.Config)
-	return s
-}
-
-// peers returns which members this node is connected to, and whether they are enough to decide.
-func (n *Node) peers(c *juno.EpochConfig) (all []cluster.PeerStatus, reachable bool) {
-	connected := make(map[juno.NodeID]bool)
-	n.comet.Switch().Peers().ForEach(func(p p2p.Peer) {
-		if who, ok := p.Get(introductionKey).(introduction); ok {
-			connected[who.node] = true
-		}
-	})
-	reached := 0
-	for _, m := range slices.Concat(c.Voters, c.Observers) {
-		_, votes := c.Voter(m.ID)
-		if m.ID == n.options.ID {
-			if votes {
-				reached++
-			}
-			continue
-		}
-		p := cluster.PeerStatus{Node: m.ID, Address: m.Address, Voting: votes, Heard: -1}
-		if connected[m.ID] {
-			p.Heard = 0
-			if votes {
-				reached++
-			}
-		}
-		all = append(all, p)
-	}
-	return all, 3*reached > 2*len(c.Voters)
-}
-
-// Watch implements embedded.Node.
-func (n *Node) Watch(ctx context.Context, until func(*cluster.Status) bool) error {
-	for {
-		n.watching.Lock()
-		news := n.news
-		n.watching.Unlock()
-		if s := n.Status(); until(&s) {
-			return nil
-		}
-		select {
-		case <-news:
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-n.ended:
-			return n.stopReason()
-		}
-	}
 }
 
 // Key implements embedded.Node.

@@ -27,9 +27,10 @@ type notary struct {
 	options *embedded.EngineOptions
 	keys    *nodeKeys
 	// writing is held while the log is written: entries and records come from two goroutines.
-	writing *sync.Mutex
-	failed  func(error)
-	in      chan heard
+	writing  *sync.Mutex
+	failed   func(error)
+	in       chan heard
+	progress progress
 	// introduced, if not nil, is told how a member introduces itself as a peer of CometBFT.
 	introduced func(from juno.NodeID, peer p2p.ID, text string)
 	// asked is told who wants a bootstrap, and heard what a member has; both may be nil. They are
@@ -39,6 +40,7 @@ type notary struct {
 
 	mu        sync.Mutex // guards the rest
 	transport cluster.Transport
+	self      heartbeat
 	members   *verify.Memberships // as far as they are proven
 	ends      []juno.EpochChange  // of epochs, from the first one on
 	config    *juno.EpochConfig   // in force after the newest entry
@@ -71,15 +73,16 @@ const (
 const frameVersion = 1
 
 const (
-	frameVote        = 1 // juno.AppendSignedVote
-	frameMissing     = 2 // newest epoch (4) and entry (8) that the sender has a proof of
-	frameCertificate = 3 // juno.AppendCertificate, detached
-	frameEpoch       = 4 // juno.AppendEpochChange
-	frameCheckpoint  = 5 // juno.Checkpoint.Body, key id (8), signature (64)
-	frameCertified   = 6 // juno.AppendCheckpointCertificate
-	frameWanted      = 7 // height (8) of a bootstrap, 0 for the newest
-	frameBootstrap   = 8 // the height that was asked for (8), bootstrap.bytes or nothing
-	frameIntroduce   = 9 // the ID of a peer of CometBFT, and the text of its introduction
+	frameVote        = 1  // juno.AppendSignedVote
+	frameMissing     = 2  // newest epoch (4) and entry (8) that the sender has a proof of
+	frameCertificate = 3  // juno.AppendCertificate, detached
+	frameEpoch       = 4  // juno.AppendEpochChange
+	frameCheckpoint  = 5  // juno.Checkpoint.Body, key id (8), signature (64)
+	frameCertified   = 6  // juno.AppendCheckpointCertificate
+	frameWanted      = 7  // height (8) of a bootstrap, 0 for the newest
+	frameBootstrap   = 8  // the height that was asked for (8), bootstrap.bytes or nothing
+	frameIntroduce   = 9  // the ID of a peer of CometBFT, and the text of its introduction
+	frameHeartbeat   = 10 // heartbeat.bytes
 )
 
 func newNotary(
@@ -89,7 +92,8 @@ func newNotary(
 	n := &notary{
 		options: o, keys: keys, writing: writing, failed: failed, in: make(chan heard, heardMax),
 		config: o.Prefix.Config(), votes: make(map[juno.NodeID][]juno.SignedVote),
-		news: make(chan struct{}),
+		news:     make(chan struct{}),
+		progress: progress{id: o.ID, members: make(map[juno.NodeID]member)},
 	}
 	n.states.votes = make(map[juno.NodeID]*signedCheckpoint)
 	var err error
@@ -118,29 +122,31 @@ func newNotary(
 }
 
 // sealed is told of every block that is executed, and whether it has changed the log. A voter signs
-// the new end, and repeats what is not proven yet.
+// the new end.
 func (n *notary) sealed(tip juno.Pos, changed bool, config *juno.EpochConfig) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if config.Epoch != n.config.Epoch && n.transport != nil {
 		defer func() { n.transport.SetMembers(n.others()) }()
 	}
-	n.config = config
-	if !changed && tip.Index == n.proven() && !n.missesEnd() && n.states.mine == nil {
+	n.config, n.self.executed = config, tip.Index
+	if !changed {
 		return nil
 	}
+	n.repeat()
+	if err := n.sign(tip); err != nil {
+		return err
+	}
+	return n.count()
+}
+
+// repeat asks for what is not proven yet, and sends the votes for it again.
+func (n *notary) repeat() {
 	n.ask()
 	n.sendCheckpoint()
 	for i := range n.own {
 		n.send(frameVote, juno.AppendSignedVote(nil, &n.own[i]))
 	}
-	if !changed {
-		return nil
-	}
-	if err := n.sign(tip); err != nil {
-		return err
-	}
-	return n.count()
 }
 
 // ask says to the others up to where this node has proofs.
@@ -153,6 +159,7 @@ func (n *notary) ask() {
 func (n *notary) begin(tip juno.Pos) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	n.self.executed = tip.Index
 	for epoch := n.members.Newest().Config().Epoch; epoch < n.config.Epoch; epoch++ {
 		end := endOf(n.options, epoch, tip.Index)
 		hash, ok := n.options.Log.HashAt(end)
@@ -287,6 +294,10 @@ func (n *notary) take(from juno.NodeID, frame []byte) error {
 	d := juno.NewDecoder(frame)
 	d.Version(frameVersion, "frame")
 	switch d.U8() {
+	case frameHeartbeat:
+		if h := decodeHeartbeat(d); d.Done() == nil {
+			n.progress.hear(from, h, n.config)
+		}
 	case frameMissing:
 		epoch, index := d.U32(), juno.Index(d.U64())
 		if d.Done() == nil {
@@ -418,6 +429,7 @@ func (n *notary) believe(c *juno.QuorumCertificate) error {
 	n.own = slices.DeleteFunc(n.own, func(v juno.SignedVote) bool {
 		return v.Prepared.Index <= c.Pos.Index
 	})
+	n.beat()
 	close(n.news)
 	n.news = make(chan struct{})
 	e, err := n.options.Log.Entry(c.Pos.Index)

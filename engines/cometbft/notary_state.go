@@ -82,7 +82,7 @@ func (n *notary) restart(b *bootstrap, config *juno.EpochConfig) error {
 		return err
 	}
 	n.ends, n.config = b.ends, config
-	n.own, n.proof = nil, nil
+	n.own, n.proof, n.self.executed = nil, nil, at.Index
 	n.states.mine, n.states.certified = nil, b.checkpoint
 	return nil
 }

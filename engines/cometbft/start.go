@@ -1,11 +1,13 @@
 package cometbft
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"log/slog"
 	"sort"
+	"time"
 
 	dbm "github.com/cometbft/cometbft-db"
 	"github.com/cometbft/cometbft/config"
@@ -90,6 +92,7 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 		return nil, err
 	}
 	n.notary.asked, n.notary.heard = n.tell, n.finder.hear
+	n.notary.self.chain = n.chain.document.ChainID
 	if err := n.findTurn(); err != nil {
 		return nil, err
 	}
@@ -106,6 +109,7 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 	height = max(height, n.chain.document.InitialHeight-1)
 	n.done.Store(height)
 	n.setStatus(height)
+	n.running.Go(func() { n.keepBeating(ctx) })
 	return n, n.publishKeys()
 }
 
@@ -179,6 +183,7 @@ func (n *Node) start(home string) error {
 	if err != nil {
 		return err
 	}
+	n.voter = &voter{node: n, file: file}
 	peerKey, err := p2p.LoadNodeKey(c.NodeKeyFile())
 	if err != nil {
 		return err
@@ -216,7 +221,7 @@ func (n *Node) start(home string) error {
 	}
 	fitAtomic(c)
 	c.Mempool.Broadcast = false // the forwarder does that
-	n.comet, err = comet.NewNode(c, &voter{node: n, file: file}, peerKey,
+	n.comet, err = comet.NewNode(c, n.voter, peerKey,
 		proxy.NewConnSyncLocalClientCreator(n),
 		func() (*types.GenesisDoc, error) { return n.chain.document, nil }, provide,
 		comet.DefaultMetricsProvider(c.Instrumentation), logger{n.log, n.Fail},
@@ -225,12 +230,20 @@ func (n *Node) start(home string) error {
 		return err
 	}
 	n.stores.Store(&stores{n.comet.BlockStore(), states})
+	return n.run(c)
+}
+
+// run replaces parts of CometBFT's network, and starts it.
+func (n *Node) run(c *config.Config) error {
+	n.silentMax = 2 * c.Consensus.CreateEmptyBlocksInterval
+	n.decided.Store(new(time.Now()))
 	p2p.SwitchPeerFilters(n.admission.filter)(n.comet.Switch().(*p2p.Switch))
 	n.forwarder = newForwarder(n.comet.MempoolReactor().(*mempool.Reactor), n.undecided)
 	comet.CustomReactors(map[string]p2p.Reactor{"MEMPOOL": n.forwarder})(n.comet)
 	if err := n.comet.Start(); err != nil {
 		return err
 	}
+	n.notary.announce(n.admission.id, portOf(cmp.Or(c.P2P.ExternalAddress, c.P2P.ListenAddress)))
 	n.running.Go(func() { n.admission.run(n.comet.Quit()) })
 	n.running.Go(func() { n.forwarder.run(n.comet.Quit()) })
 	n.running.Go(func() { n.wakeWhenDue(n.comet.Quit()) })

@@ -1,0 +1,63 @@
+package cometbft
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	abci "github.com/cometbft/cometbft/abci/types"
+	cmtproto "github.com/cometbft/cometbft/proto/tendermint/types"
+
+	"juno"
+	"juno/cluster"
+)
+
+// alarmsMax bounds the alarms that are kept.
+const alarmsMax = 100
+
+// raise adds an alarm, unless it repeats the newest one.
+func (n *Node) raise(at time.Time, text string) {
+	n.watching.Lock()
+	defer n.watching.Unlock()
+	if len(n.alarms) > 0 && n.alarms[len(n.alarms)-1].Text == text {
+		return
+	}
+	kept := slices.Clip(n.alarms[max(0, len(n.alarms)+1-alarmsMax):]) // readers hold the old slice
+	n.alarms = append(kept, cluster.AlarmStatus{Time: juno.Millis(at.UnixMilli()), Text: text})
+}
+
+// FinalizeBlock implements abci.Application. It also raises alarms for the votes that the block
+// carries, whose signatures CometBFT has verified.
+func (n *Node) FinalizeBlock(
+	ctx context.Context, r *abci.RequestFinalizeBlock,
+) (*abci.ResponseFinalizeBlock, error) {
+	for _, m := range r.Misbehavior {
+		n.raise(r.Time, fmt.Sprintf("%s signed conflicting votes for block %d, as block %d "+
+			"proves: its key runs twice or is stolen; replace it with juno node recover",
+			n.nameOf(m.Validator.Address), m.Height, r.Height))
+	}
+	if n.voter != nil && n.voter.lastHeight() < r.Height-1 && n.signed(&r.DecidedLastCommit) {
+		n.raise(time.Now(), "the key of this node has cast votes that its voting record lacks, "+
+			"as in an old copy: give it a new key with juno node recover")
+	}
+	return n.application.FinalizeBlock(ctx, r)
+}
+
+// signed reports whether a commit has a vote with this node's key.
+func (n *Node) signed(commit *abci.CommitInfo) bool {
+	own := publicKey(n.Secret().Public()).Address()
+	return slices.ContainsFunc(commit.Votes, func(v abci.VoteInfo) bool {
+		return v.BlockIdFlag != cmtproto.BlockIDFlagAbsent && bytes.Equal(v.Validator.Address, own)
+	})
+}
+
+func (n *Node) nameOf(validator []byte) string {
+	for _, m := range n.status.Load().Config.Voters {
+		if bytes.Equal(publicKey(m.Public).Address(), validator) {
+			return m.ID.String()
+		}
+	}
+	return fmt.Sprintf("the former validator %X", validator)
+}

@@ -1,0 +1,57 @@
+package cometbft
+
+import (
+	"github.com/cometbft/cometbft/p2p"
+	"github.com/cometbft/cometbft/types"
+
+	"juno"
+)
+
+// heartbeat is what a node tells all members over Juno's transport, periodically and after each
+// certificate. For example, node2 has executed entry 9, has stored the certificate of entry 7, and
+// is the CometBFT peer 3f09… on port 7202.
+//
+// Canonical bytes: executed (8), certified (8), port (4), peer and chain (length-prefixed).
+type heartbeat struct {
+	executed, certified juno.Index
+	port                uint32
+	peer                p2p.ID
+	chain               string
+}
+
+func (h *heartbeat) bytes() []byte {
+	b := juno.AppendU64(juno.AppendU64(nil, uint64(h.executed)), uint64(h.certified))
+	return juno.AppendText(juno.AppendText(juno.AppendU32(b, h.port), string(h.peer)), h.chain)
+}
+
+func decodeHeartbeat(d *juno.Decoder) heartbeat {
+	return heartbeat{
+		executed: juno.Index(d.U64()), certified: juno.Index(d.U64()), port: d.U32(),
+		peer: p2p.ID(d.Text(2 * p2p.IDByteLength)), chain: d.Text(types.MaxChainIDLen),
+	}
+}
+
+// beat sends a heartbeat. The caller holds mu.
+func (n *notary) beat() {
+	n.self.certified = n.proven()
+	n.progress.hear(n.options.ID, n.self, n.config)
+	n.send(frameHeartbeat, n.self.bytes())
+}
+
+// announce says in all later heartbeats how this node's CometBFT is reached.
+func (n *notary) announce(peer p2p.ID, port uint16) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.self.peer, n.self.port = peer, uint32(port)
+	n.beat()
+}
+
+// tick sends a heartbeat, and repeats what may have been lost.
+func (n *notary) tick() {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.beat()
+	if n.self.executed > n.proven() || n.missesEnd() || n.states.mine != nil {
+		n.repeat()
+	}
+}

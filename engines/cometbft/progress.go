@@ -1,0 +1,86 @@
+package cometbft
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"juno"
+)
+
+const (
+	heartbeatEvery = 500 * time.Millisecond
+	// heardWithin is how long a member may be silent and count as reachable, and how long a node
+	// may lack what the others have. Package cluster has the same limits.
+	heardWithin = 3 * time.Second
+)
+
+// progress knows how far the members are, this node among them. It is safe for concurrent use, and
+// never waits for the disk.
+type progress struct {
+	id juno.NodeID
+
+	mu      sync.Mutex
+	members map[juno.NodeID]member
+	// A correct voter had executed target at the time since. current is the newest such time whose
+	// target this node has reached: a node of a busy ledger always lacks entries, but not for long.
+	target         juno.Index
+	since, current time.Time
+}
+
+// member is the newest heartbeat of a member, and when it came.
+type member struct {
+	heartbeat
+	heard time.Time
+	// legacy says that it runs release 0.6.0 or an earlier one, which sends no heartbeats.
+	legacy bool
+}
+
+func (m member) alive() bool { return m.legacy || time.Since(m.heard) <= heardWithin }
+
+func (p *progress) of(id juno.NodeID) member {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.members[id]
+}
+
+// markLegacy lasts until the member's next heartbeat.
+func (p *progress) markLegacy(id juno.NodeID) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.members[id] = member{legacy: true}
+}
+
+func (p *progress) hear(from juno.NodeID, h heartbeat, c *juno.EpochConfig) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	now := time.Now()
+	p.members[from] = member{heartbeat: h, heard: now}
+	var claims []juno.Index
+	for _, v := range c.Voters {
+		if m := p.members[v.ID]; m.alive() {
+			claims = append(claims, m.executed)
+		}
+	}
+	executed := p.members[p.id].executed
+	if len(claims) < c.Quorum() || executed < p.target {
+		return
+	}
+	p.current, p.target, p.since = p.since, reachedBy(c.Faulty()+1, claims), now
+	if executed >= p.target {
+		p.current = now
+	}
+}
+
+// behind reports whether the node may lack what others had executed a while ago.
+func (p *progress) behind() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return time.Since(p.current) > heardWithin
+}
+
+// reachedBy returns the highest index that so many of the claims reach.
+func reachedBy(count int, claims []juno.Index) juno.Index {
+	slices.Sort(claims)
+	return claims[len(claims)-count]
+}

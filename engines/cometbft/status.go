@@ -1,0 +1,138 @@
+package cometbft
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/cometbft/cometbft/p2p"
+
+	"juno"
+	"juno/cluster"
+	"juno/cluster/consensus"
+)
+
+func (n *Node) setStatus(height int64) {
+	config, mode := n.prefix.Config(), n.prefix.Mode()
+	s := &cluster.Status{Applied: n.tip, Reachable: true}
+	s.ID, s.Config, s.Term = n.options.ID, config, n.termAt(height)
+	s.Last, s.Committed = n.tip, n.tip
+	// While the validators of before still decide, a node needs its key of before.
+	s.TermKnown = height+1 >= n.turn.Load().from
+	s.Halted, s.ModeNonce = mode.Halted, mode.Nonce
+	s.Role = consensus.Observer
+	if m, votes := config.Voter(s.ID); votes && m.Public == n.keys.of(s.ID, config).Public() {
+		s.Role = consensus.Follower // nobody leads for longer than a block
+	}
+	n.status.Store(s)
+	n.wakeWatchers()
+}
+
+func (n *Node) wakeWatchers() {
+	n.watching.Lock()
+	defer n.watching.Unlock()
+	close(n.news)
+	n.news = make(chan struct{})
+}
+
+// Status implements embedded.Node.
+func (n *Node) Status() cluster.Status {
+	s := *n.status.Load()
+	n.watching.Lock()
+	s.Alarms = n.alarms
+	n.watching.Unlock()
+	if n.comet == nil {
+		return s
+	}
+	s.Waiting = int64(n.comet.Mempool().Size())
+	s.Peers, s.Reachable = n.peers(s.Config)
+	syncing := n.comet.ConsensusReactor().WaitSync()
+	s.Recalling = syncing && s.Role == consensus.Follower
+	s.Behind = s.Reachable && (syncing || n.notary.progress.behind())
+	s.Stalled = n.stalled()
+	return s
+}
+
+// stalled returns why the node gets no blocks, or "".
+func (n *Node) stalled() string {
+	if n.silentMax == 0 || time.Since(*n.decided.Load()) <= n.silentMax {
+		return ""
+	}
+	text := fmt.Sprintf("no block was decided for more than %s", n.silentMax)
+	for _, m := range n.status.Load().Config.Voters {
+		if chain := n.notary.progress.of(m.ID).chain; chain != "" &&
+			chain != n.chain.document.ChainID {
+			return fmt.Sprintf("%s; %s has another comet/config/genesis.json: see juno-comet help "+
+				"reset", text, m.ID)
+		}
+	}
+	return text
+}
+
+// keepBeating sends heartbeats until ctx ends. The status also changes by their absence.
+func (n *Node) keepBeating(ctx context.Context) {
+	for tick := time.Tick(heartbeatEvery); ; {
+		select {
+		case <-tick:
+			n.notary.tick()
+			n.wakeWatchers()
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// peers returns the other members, and whether those that both transports reach can decide.
+func (n *Node) peers(c *juno.EpochConfig) (all []cluster.PeerStatus, reachable bool) {
+	connected := make(map[juno.NodeID]bool)
+	n.comet.Switch().Peers().ForEach(func(p p2p.Peer) {
+		if who, ok := p.Get(introductionKey).(introduction); ok {
+			connected[who.node] = true
+		}
+	})
+	reached := 0
+	for _, m := range slices.Concat(c.Voters, c.Observers) {
+		_, votes := c.Voter(m.ID)
+		if m.ID == n.options.ID {
+			if votes {
+				reached++
+			}
+			continue
+		}
+		known := n.notary.progress.of(m.ID)
+		p := cluster.PeerStatus{
+			Node: m.ID, Address: m.Address, Voting: votes, Heard: -1,
+			Accepted: known.executed, Committed: known.executed,
+		}
+		if !known.heard.IsZero() {
+			p.Heard = time.Since(known.heard).Milliseconds()
+		} else if connected[m.ID] {
+			p.Heard = 0
+		}
+		if votes && connected[m.ID] && known.alive() {
+			reached++
+		}
+		all = append(all, p)
+	}
+	return all, 3*reached > 2*len(c.Voters)
+}
+
+// Watch implements embedded.Node.
+func (n *Node) Watch(ctx context.Context, until func(*cluster.Status) bool) error {
+	for {
+		n.watching.Lock()
+		news := n.news
+		n.watching.Unlock()
+		if s := n.Status(); until(&s) {
+			return nil
+		}
+		select {
+		case <-news:
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-n.ended:
+			return n.stopReason()
+		}
+	}
+}
