@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -41,17 +40,14 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 	fmt.Fprintln(c.Out, "may be lost: every entry after the head, including changes of keys and "+
 		"administrators.")
 	var damaged, held juno.Index
-	var backups, engine string
+	backups, otherEngine := "", false
 	for _, s := range all {
 		damaged, held = max(damaged, s.Damaged), max(held, s.Held)
-		if engine == "" || engine == datadir.OwnEngine { // a copy may predate the move to CometBFT
-			engine = cmp.Or(s.Engine, engine)
-		}
+		otherEngine = otherEngine || s.Engine != "" && s.Engine != datadir.OwnEngine
 		if s.TailLost {
 			backups += fmt.Sprintf(" %s counts as a backup.", s.Source)
 		}
 	}
-	otherEngine := engine != "" && engine != datadir.OwnEngine
 	known, err := dir.Epochs()
 	switch {
 	case err == nil && len(known) > len(h.Epochs):
@@ -60,17 +56,17 @@ func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head, all []*s
 	case damaged > h.Pos.Index:
 		fmt.Fprintf(c.Out, "DAMAGED: %s may have been acknowledged, and will be lost: look for "+
 			"another source.\n", salvage.Entries(h.Pos.Index+1, damaged))
-	case held > h.Pos.Index && (otherEngine || len(h.Members.Voters) == 1):
+	case held > h.Pos.Index && len(h.Members.Voters) == 1:
 		fmt.Fprintf(c.Out, "UNCERTIFIED: %s may have been acknowledged, and will be lost: list "+
 			"them with juno log.\n", salvage.Entries(h.Pos.Index+1, held))
-	case !otherEngine:
+	default:
 		fmt.Fprintf(c.Out, "No acknowledged entry is lost if the directories, not backups, of at "+
 			"least %d correct voters of the %d are among the parties' sources.%s\n", h.Survivors,
 			len(h.Members.Voters), backups)
 	}
-	if engine != datadir.OwnEngine {
-		fmt.Fprintln(c.Err, "note: on CometBFT, the last blocks may be lost with any sources, "+
-			"because they are acknowledged before they are certified")
+	if held > h.Pos.Index && otherEngine {
+		fmt.Fprintf(c.Err, "note: if a node ran juno-comet 0.6.0 or earlier, %s may have been "+
+			"acknowledged without a certificate\n", salvage.Entries(h.Pos.Index+1, held))
 	}
 }
 

@@ -29,6 +29,7 @@ type application struct {
 	log    *slog.Logger
 	// changed is called after every block.
 	changed func(*block)
+	notary  *notary
 
 	// keyring is a copy of the clients' keys, which never changes.
 	keyring atomic.Pointer[juno.Keyring]

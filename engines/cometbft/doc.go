@@ -37,10 +37,10 @@
 // # Guarantees
 //
 // Two nodes that have executed the same blocks have the same log and the same state, as Juno's own
-// consensus would have given for the same commands. Clients are answered when a block is decided
-// and its entries are durable here. After a crash at any point the blocks that CometBFT holds and
-// the log lacks are executed, and none twice. A state that others send is taken over only if it is
-// the one that a quorum has signed.
+// consensus would have given for the same commands. Clients are answered when this node and a
+// quorum of voters have stored the certificate. After a crash at any point the blocks that CometBFT
+// holds and the log lacks are executed, and none twice. A state that others send is taken over only
+// if it is the one that a quorum has signed.
 //
 // # What it does not do
 //

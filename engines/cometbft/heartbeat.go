@@ -36,6 +36,7 @@ func (n *notary) beat() {
 	n.self.certified = n.proven()
 	n.progress.hear(n.options.ID, n.self, n.config)
 	n.send(frameHeartbeat, n.self.bytes())
+	n.release()
 }
 
 // announce says in all later heartbeats how this node's CometBFT is reached.

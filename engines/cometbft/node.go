@@ -27,7 +27,6 @@ type Node struct {
 	application
 	comet  *comet.Node
 	stores atomic.Pointer[stores]
-	notary *notary
 	// admission decides which peers CometBFT connects to. It is set before CometBFT starts.
 	admission *admission
 	forwarder *forwarder
@@ -152,7 +151,12 @@ func (n *Node) publish(b *block) {
 		n.setStatus(b.height)
 	}
 	if len(b.entries) > 0 && n.options.Answer != nil {
-		n.options.Answer(n.status.Load().Term, n.tip, b.entries, b.results)
+		tip := n.tip
+		n.notary.whenStored(tip.Index, func(err error) {
+			if err == nil {
+				n.options.Answer(n.status.Load().Term, tip, b.entries, b.results)
+			}
+		})
 	}
 	if b.isCheckpoint(n.chain) {
 		n.failIf(n.checkpoint())
@@ -266,7 +270,7 @@ func (n *Node) Stop() error {
 		}
 		n.mu.Lock()
 		for k := range n.waiting {
-			n.waiting.end(k, nil, juno.ErrUnknown)
+			n.waiting.end(k, juno.ErrUnknown)
 		}
 		n.warn(n.committed.write())
 		n.mu.Unlock()

@@ -18,8 +18,7 @@ import (
 
 // notary makes the certificates of Juno for a log whose order CometBFT decides. Every voter signs
 // the end of the log after each block, and sends that to the others; a quorum of such votes proves
-// to everybody what it proves in a cluster of package cluster, by the same rules. Nothing waits for
-// it but who wants a proof.
+// to everybody what it proves in a cluster of package cluster, by the same rules.
 //
 // Votes are for the newest position only: its certificate proves everything before. The end of an
 // epoch has to have one of its own, and is voted for until it has it.
@@ -48,6 +47,8 @@ type notary struct {
 	votes     map[juno.NodeID][]juno.SignedVote
 	proof     *juno.QuorumCertificate // the newest, which is in the log; nil if there is none
 	states    checkpoints
+	replies   []reply
+	closed    bool
 	news      chan struct{} // closed when there is another proof
 }
 
@@ -145,7 +146,7 @@ func (n *notary) repeat() {
 	n.ask()
 	n.sendCheckpoint()
 	for i := range n.own {
-		n.send(frameVote, juno.AppendSignedVote(nil, &n.own[i]))
+		n.sendVote(&n.own[i])
 	}
 }
 
@@ -176,7 +177,8 @@ func (n *notary) begin(tip juno.Pos) error {
 	return nil
 }
 
-// sign signs a position that is final, if this node votes there, and sends it to the others.
+// sign signs a position that is final, and sends it to the others. A node that does not vote there
+// keeps it unsigned, to count the votes of the others.
 func (n *notary) sign(at juno.Pos) error {
 	e, err := n.options.Log.Entry(at.Index)
 	if err != nil {
@@ -184,19 +186,25 @@ func (n *notary) sign(at juno.Pos) error {
 	}
 	config := n.options.MembershipAt(at.Index - 1)
 	key := n.keys.of(n.options.ID, config)
-	if m, votes := config.Voter(n.options.ID); !votes || m.Public != key.Public() {
-		return nil
-	}
-	v := juno.SignVote(key, n.options.Cluster, juno.Vote{
+	v := juno.SignedVote{Vote: juno.Vote{
 		Term: e.Term, Node: n.options.ID, Accepted: &at, Prepared: &at, Committed: at,
-	})
+	}}
+	if m, votes := config.Voter(n.options.ID); votes && m.Public == key.Public() {
+		v = juno.SignVote(key, n.options.Cluster, v.Vote)
+	}
 	// A newer vote takes the place of an older one, but for that at the end of an epoch.
 	n.own = slices.DeleteFunc(n.own, func(o juno.SignedVote) bool {
 		return o.Term.Epoch() == e.Term.Epoch()
 	})
 	n.own = append(n.own, v)
-	n.send(frameVote, juno.AppendSignedVote(nil, &v))
+	n.sendVote(&v)
 	return nil
+}
+
+func (n *notary) sendVote(v *juno.SignedVote) {
+	if v.Key != (juno.KeyID{}) {
+		n.send(frameVote, juno.AppendSignedVote(nil, v))
+	}
 }
 
 // proven returns the newest entry that is proven. What a log begins after is.
@@ -223,10 +231,12 @@ func (n *notary) others() *juno.EpochConfig {
 	return n.config
 }
 
-// close closes the way to the others.
+// close gives up the waiting replies, and closes the way to the others.
 func (n *notary) close() error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	n.closed = true
+	n.release()
 	if n.transport == nil {
 		return nil
 	}
@@ -297,6 +307,7 @@ func (n *notary) take(from juno.NodeID, frame []byte) error {
 	case frameHeartbeat:
 		if h := decodeHeartbeat(d); d.Done() == nil {
 			n.progress.hear(from, h, n.config)
+			n.release()
 		}
 	case frameMissing:
 		epoch, index := d.U32(), juno.Index(d.U64())

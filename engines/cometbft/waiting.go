@@ -28,10 +28,10 @@ func (w waiting) remove(k transactionKey, p *cluster.Proposal) bool {
 	return true
 }
 
-// end gives the proposals of a transaction their outcomes, and forgets them.
-func (w waiting) end(k transactionKey, outcomes []juno.Outcome, err error) {
+// end gives the proposals of a transaction an error, and forgets them.
+func (w waiting) end(k transactionKey, err error) {
 	for _, p := range w[k] {
-		p.Finish(outcomes, err)
+		p.Finish(nil, err)
 	}
 	delete(w, k)
 }
@@ -56,16 +56,20 @@ func (a *application) refuse(t *transaction, err error) {
 	if errors.Is(err, juno.ErrHalted) { // a peer's mempool may keep its copy until after the resume
 		err = outcome.InDoubt(err)
 	}
-	a.waiting.end(t.key, nil, err)
+	a.waiting.end(t.key, err)
 }
 
 // answer tells those who wait for the transactions of a block what became of them, and then those
 // whose requests were in another transaction.
 func (a *application) answer(b *block) {
 	for _, t := range b.taken {
-		if t.count > 0 && len(a.waiting[t.transaction.key]) > 0 {
-			a.waiting.end(t.transaction.key, b.outcomes(t), nil)
+		if t.count == 0 {
+			continue
 		}
+		for _, p := range a.waiting[t.transaction.key] {
+			a.acknowledge(p, b.outcomes(t))
+		}
+		delete(a.waiting, t.transaction.key)
 	}
 	for k, all := range a.waiting {
 		if !a.isInLog(all[0]) {
@@ -108,7 +112,25 @@ func (a *application) isInLog(p *cluster.Proposal) bool {
 // holds the same commands under these numbers. It reads the computed state, and may wait for it.
 func (a *application) recollect(p *cluster.Proposal) {
 	outcomes, err := a.firstOutcomes(p)
-	p.Finish(outcomes, err)
+	if err != nil {
+		p.Finish(nil, err)
+		return
+	}
+	a.acknowledge(p, outcomes)
+}
+
+// acknowledge gives a proposal its outcomes once no recovery can lose them.
+func (a *application) acknowledge(p *cluster.Proposal, outcomes []juno.Outcome) {
+	var last juno.Index
+	for i := range outcomes {
+		last = max(last, outcomes[i].Index)
+	}
+	a.notary.whenStored(last, func(err error) {
+		if err != nil {
+			outcomes = nil
+		}
+		p.Finish(outcomes, err)
+	})
 }
 
 func (a *application) firstOutcomes(p *cluster.Proposal) ([]juno.Outcome, error) {

@@ -1,0 +1,61 @@
+package cometbft
+
+import (
+	"slices"
+
+	"juno"
+)
+
+// A recovery ends at the last certificate in its sources. So a client gets an outcome only when
+// this node and a quorum of voters have stored a certificate for it: then any directories that
+// overlap every quorum have it too.
+
+// reply is an outcome that waits for that.
+type reply struct {
+	index juno.Index
+	// send gets nil, or juno.ErrUnknown if the wait is given up. It must return at once.
+	send func(error)
+}
+
+// repliesEntriesMax is how many entries may follow that of a waiting reply. It bounds the memory of
+// a node that gets blocks and no certificates.
+const repliesEntriesMax = 1 << 18
+
+// whenStored sends a reply as soon as an entry may be acknowledged.
+func (n *notary) whenStored(index juno.Index, send func(error)) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.replies = append(n.replies, reply{index, send})
+	if index <= n.self.executed || n.closed { // otherwise its block is not sealed yet
+		n.release()
+	}
+}
+
+// release sends the replies that need wait no longer, in their order. The caller holds mu.
+func (n *notary) release() {
+	stored := n.stored()
+	n.replies = slices.DeleteFunc(n.replies, func(r reply) bool {
+		switch {
+		case r.index <= stored:
+			r.send(nil)
+		case n.closed || r.index+repliesEntriesMax < n.self.executed:
+			r.send(juno.ErrUnknown)
+		default:
+			return false
+		}
+		return true
+	})
+}
+
+// stored returns the newest entry that may be acknowledged. A legacy voter never says what it has
+// stored, and counts all the same, so that a rolling upgrade stops no payments.
+func (n *notary) stored() juno.Index {
+	own, claims := n.proven(), make([]juno.Index, len(n.config.Voters))
+	for i, v := range n.config.Voters {
+		claims[i] = own
+		if m := n.progress.of(v.ID); v.ID != n.options.ID && !m.legacy {
+			claims[i] = m.certified
+		}
+	}
+	return min(own, reachedBy(n.config.Quorum(), claims))
+}
