@@ -3,6 +3,7 @@ package embedded
 import (
 	"context"
 	"fmt"
+	"io"
 
 	"juno"
 	"juno/cluster"
@@ -101,4 +102,15 @@ func (l *Ledger) checkEngine(e *Engine) error {
 	}
 	return fmt.Errorf("%s: its engine is %s, says juno.conf, and this program would run %s",
 		l.dir.Path, l.settings.Engine, name)
+}
+
+// ExportAfter implements optional.ExportedLedger, with which an engine sends a new member the
+// history. That may be asked for before the engine's start has returned.
+func (m machine) ExportAfter(ctx context.Context, w io.Writer, after, upto juno.Index) error {
+	select {
+	case <-m.started:
+		return m.Ledger.ExportAfter(ctx, w, after, upto)
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }

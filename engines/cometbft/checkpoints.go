@@ -147,6 +147,11 @@ func (n *notary) believeState(k *juno.CheckpointCertificate) error {
 	if _, err := n.members.Checkpoint(k); err != nil {
 		return nil
 	}
+	return n.keepState(k)
+}
+
+// keepState stores the verified certificate of a state that this node has computed.
+func (n *notary) keepState(k *juno.CheckpointCertificate) error {
 	n.states.mine, n.states.certified = nil, k
 	if err := n.record(k.Record()); err != nil {
 		return err

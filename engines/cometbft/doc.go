@@ -28,7 +28,8 @@
 // (docs/adr/0020-validators-of-cometbft-sign-for-juno.md).
 //
 // A *checkpoint* is a state that a quorum of voters has signed, as in package cluster. A node
-// without blocks takes one over by CometBFT's state sync, with a *bootstrap*, which proves it.
+// without blocks takes one over by CometBFT's state sync, with a *bootstrap*, which proves it. A
+// new node also fetches the entries before it, as an export.
 //
 // Peers of CometBFT are members of the ledger: each shows in the handshake that a key which the
 // membership names has signed for it. A command travels from the client to every voter, and only

@@ -110,23 +110,27 @@ func (a *application) extend(b *block, r *abci.RequestFinalizeBlock) error {
 	for i := range b.entries {
 		tip = juno.Pos{Index: b.entries[i].Index, Hash: b.entries[i].ChainHash(tip.Hash)}
 	}
-	if err := a.write(cluster.Group{Entries: b.entries, Tip: tip}); err != nil {
+	if err := a.commit(cluster.Group{Entries: b.entries, Tip: tip}); err != nil {
 		return err
 	}
-	a.tip, a.time = tip, now
-	a.prefix.Committed(tip.Index)
-	a.options.Log.Committed(tip.Index)
+	a.time = now
 	return a.apply(b)
 }
 
-// write makes a group durable.
-func (a *application) write(g cluster.Group) error {
+// commit makes entries durable that the prefix has accepted.
+func (a *application) commit(g cluster.Group) error {
 	a.writing.Lock()
 	defer a.writing.Unlock()
 	if err := a.options.Log.Write(g); err != nil {
 		return err
 	}
-	return a.options.Log.Sync()
+	if err := a.options.Log.Sync(); err != nil {
+		return err
+	}
+	a.tip = g.Tip
+	a.prefix.Committed(g.Tip.Index)
+	a.options.Log.Committed(g.Tip.Index)
+	return nil
 }
 
 var errNotTheBlock = errors.New("the log holds another block of that height")

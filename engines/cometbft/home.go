@@ -53,7 +53,7 @@ const (
 // CreatePeer makes the directory of CometBFT's files for a new node, and returns how the other
 // validators reach it at an address: ID@host:port. The ID stays when the node gets another key.
 func CreatePeer(home, address string) (string, error) {
-	for _, dir := range []string{config.DefaultConfigDir, config.DefaultDataDir} {
+	for _, dir := range []string{config.DefaultConfigDir, config.DefaultDataDir, historyPath("")} {
 		if err := os.MkdirAll(filepath.Join(home, dir), 0o700); err != nil {
 			return "", err
 		}

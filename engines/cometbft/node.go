@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -41,7 +42,8 @@ type Node struct {
 	// stalled; 0 if the settings allow an idle ledger to make none.
 	decided   atomic.Pointer[time.Time]
 	silentMax time.Duration
-	// quit ends the notary, which running waits for.
+	// quit ends life, and so the goroutines that running waits for.
+	life    context.Context
 	quit    context.CancelFunc
 	running sync.WaitGroup
 
@@ -51,6 +53,12 @@ type Node struct {
 	incoming *incoming
 	library  library
 	telling  atomic.Bool
+	exports  exports
+	fetching atomic.Uint64 // the last entry of the history that is being fetched, or 0
+	// installing is held while a state or a history is taken over. CometBFT does not wait for that.
+	installing sync.Mutex
+	// begun removes the folder of historyPath.
+	begun sync.Once
 	// ban cuts off a peer that has sent a wrong part of a state.
 	ban func(p2p.ID)
 
@@ -136,6 +144,7 @@ func (n *Node) enter(k transactionKey, tx []byte, p *cluster.Proposal) bool {
 
 // publish makes what a block has changed visible to other goroutines.
 func (n *Node) publish(b *block) {
+	n.begun.Do(func() { n.failIf(os.RemoveAll(historyPath(n.home))) })
 	changesKeys := func(e juno.Entry) bool { return e.Type == juno.EntryKeyOp }
 	if slices.ContainsFunc(b.entries, changesKeys) {
 		n.failIf(n.publishKeys())
@@ -230,6 +239,13 @@ func (n *Node) Fail(err error) {
 	})
 }
 
+// failUnlessStopped is Fail for work that a stop interrupts.
+func (n *Node) failUnlessStopped(err error) {
+	if !n.stopped.Load() {
+		n.Fail(err)
+	}
+}
+
 func (n *Node) failIf(err error) {
 	if err != nil {
 		n.Fail(err)
@@ -261,6 +277,9 @@ func (n *Node) Stop() error {
 	var err error
 	n.ending.Do(func() {
 		n.stopped.Store(true)
+		n.quit()
+		n.installing.Lock()
+		defer n.installing.Unlock()
 		n.library.mu.Lock() // nobody reads CometBFT's files when they are closed
 		n.stores.Store(nil)
 		n.library.mu.Unlock()
@@ -274,7 +293,6 @@ func (n *Node) Stop() error {
 		}
 		n.warn(n.committed.write())
 		n.mu.Unlock()
-		n.quit()
 		n.running.Wait()
 		err = errors.Join(err, n.notary.close())
 	})

@@ -30,6 +30,7 @@ type notary struct {
 	failed   func(error)
 	in       chan heard
 	progress progress
+	exports  *exports
 	// introduced, if not nil, is told how a member introduces itself as a peer of CometBFT.
 	introduced func(from juno.NodeID, peer p2p.ID, text string)
 	// asked is told who wants a bootstrap, and heard what a member has; both may be nil. They are
@@ -84,6 +85,8 @@ const (
 	frameBootstrap   = 8  // the height that was asked for (8), bootstrap.bytes or nothing
 	frameIntroduce   = 9  // the ID of a peer of CometBFT, and the text of its introduction
 	frameHeartbeat   = 10 // heartbeat.bytes
+	frameExport      = 11 // stream (8), the entry before the first (8), the last entry (8)
+	frameChunk       = 12 // stream (8), status (1), data (length-prefixed)
 )
 
 func newNotary(
@@ -349,6 +352,10 @@ func (n *notary) take(from juno.NodeID, frame []byte) error {
 		if k := d.CheckpointCertificate(); d.Done() == nil {
 			return n.believeState(k)
 		}
+	case frameExport:
+		n.exports.serve(from, d)
+	case frameChunk:
+		n.exports.receive(d)
 	case frameWanted:
 		if height := int64(d.U64()); d.Done() == nil && n.asked != nil {
 			n.asked(from, height)
@@ -422,7 +429,7 @@ func (n *notary) count() error {
 // whose votes are too far apart to be detached is good for nothing, and the sender's fault.
 func (n *notary) believe(c *juno.QuorumCertificate) error {
 	log := history{n.options.Log}
-	if c.Pos.Index <= n.proven() {
+	if c.Pos.Index <= n.proven() || c.Pos.Index > n.self.executed {
 		return nil
 	}
 	if _, err := n.members.Position(c, log); err != nil {

@@ -1,6 +1,7 @@
 package cometbft
 
 import (
+	"errors"
 	"slices"
 
 	"juno"
@@ -22,12 +23,11 @@ func (n *notary) askBootstrap(height int64) {
 	n.send(frameWanted, juno.AppendU64(nil, uint64(height)))
 }
 
-// tellBootstrap answers that; text is empty if there is none.
-func (n *notary) tellBootstrap(to juno.NodeID, height int64, text []byte) {
+// sendBulk sends a frame to one member, behind the votes.
+func (n *notary) sendBulk(to juno.NodeID, kind byte, body []byte) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.sendTo(to, cluster.LaneEntries, frameBootstrap,
-		append(juno.AppendU64(nil, uint64(height)), text...))
+	n.sendTo(to, cluster.LaneEntries, kind, body)
 }
 
 // endsUntil returns the ends of the epochs that ended at an entry or before it.
@@ -85,4 +85,28 @@ func (n *notary) restart(b *bootstrap, config *juno.EpochConfig) error {
 	n.own, n.proof, n.self.executed = nil, nil, at.Index
 	n.states.mine, n.states.certified = nil, b.checkpoint
 	return nil
+}
+
+// adopted goes on after the log has got all entries up to a state that is proven.
+func (n *notary) adopted(b *bootstrap, config *juno.EpochConfig) (err error) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	k := b.checkpoint
+	n.config, n.self.executed, n.own = config, k.Index, nil
+	for i := len(n.ends); i < len(b.ends); i++ {
+		if err := n.end(&b.ends[i]); err != nil {
+			return err
+		}
+	}
+	n.transport.SetMembers(n.others())
+	stored, err := n.options.Log.Stored()
+	if err != nil {
+		return err
+	}
+	for _, r := range stored.Records {
+		if r.Kind == juno.RecordProof {
+			n.proof, err = juno.ParseProof(r.Bytes)
+		}
+	}
+	return errors.Join(err, n.keepState(k))
 }

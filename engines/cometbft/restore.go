@@ -127,14 +127,20 @@ func (n *Node) ApplySnapshotChunk(
 		}, nil
 	}
 	defer n.dropIncoming()
-	prefix, err := n.receive(ctx, in)
-	if err != nil {
-		n.log.Warn("a snapshot is refused", "of", in.manifest.Node, "err", err)
-		return refuseSnapshot(in.senders...), nil
+	n.installing.Lock()
+	defer n.installing.Unlock()
+	done, err := n.installHistory(in.bootstrap)
+	if !done && err == nil {
+		prefix, refusal := n.receive(ctx, in)
+		if refusal != nil {
+			n.log.Warn("a snapshot is refused", "of", in.manifest.Node, "err", refusal)
+			return refuseSnapshot(in.senders...), nil
+		}
+		err = n.install(in.bootstrap, func() error { return n.replaceState(in.bootstrap, prefix) })
 	}
-	if err := n.install(in.bootstrap, prefix); err != nil {
+	if err != nil {
 		err = fmt.Errorf("take over the state at %s: %w", in.manifest.Pos, err)
-		n.Fail(err)
+		n.failUnlessStopped(err)
 		return nil, err
 	}
 	return &abci.ResponseApplySnapshotChunk{Result: abci.ResponseApplySnapshotChunk_ACCEPT}, nil
@@ -177,9 +183,9 @@ func (n *Node) receive(ctx context.Context, in *incoming) (*state.Prefix, error)
 	return prefix.(*state.Prefix), nil
 }
 
-// install goes on with the state after a block. The file of heights comes first: until there are
-// newer entries, it alone says which block that is.
-func (n *Node) install(b *bootstrap, prefix *state.Prefix) error {
+// install goes on with the state after a block, to which reach brings the ledger. The file of
+// heights comes first: until there are newer entries, it alone says which block that is.
+func (n *Node) install(b *bootstrap, reach func() error) error {
 	at, height := b.checkpoint.Pos(), b.state.LastBlockHeight
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -187,17 +193,11 @@ func (n *Node) install(b *bootstrap, prefix *state.Prefix) error {
 	if err := errors.Join(n.keep(b), n.committed.write()); err != nil {
 		return err
 	}
-	// The log begins at the state from here on, and a crash leads to the same.
-	if err := n.notary.restart(b, prefix.Config()); err != nil {
+	if err := reach(); err != nil {
 		return err
 	}
-	if err := n.options.States.Install(at); err != nil {
-		return err
-	}
-	prefix.HaltedBy(n.chain.halt)
-	prefix.Committed(at.Index)
-	n.options.Prefix, n.options.Validator = prefix, prefix
-	n.judge = newJudge(prefix, at, juno.Millis(b.state.LastBlockTime.UnixMilli()),
+	n.options.Prefix.HaltedBy(n.chain.halt)
+	n.judge = newJudge(n.options.Prefix, at, juno.Millis(b.state.LastBlockTime.UnixMilli()),
 		n.chain.rounds)
 	n.finalized = height
 	n.done.Store(height)
@@ -206,4 +206,14 @@ func (n *Node) install(b *bootstrap, prefix *state.Prefix) error {
 	}
 	n.setStatus(height)
 	return n.publishKeys()
+}
+
+// replaceState begins the log anew at a state that was received. A crash leads to the same.
+func (n *Node) replaceState(b *bootstrap, prefix *state.Prefix) error {
+	if err := n.notary.restart(b, prefix.Config()); err != nil {
+		return err
+	}
+	prefix.Committed(b.checkpoint.Index)
+	n.options.Prefix, n.options.Validator = prefix, prefix
+	return n.options.States.Install(b.checkpoint.Pos())
 }

@@ -183,7 +183,7 @@ func (n *Node) tell(to juno.NodeID, height int64) {
 		} else if h != nil {
 			text = h.bootstrap
 		}
-		n.notary.tellBootstrap(to, height, text)
+		n.notary.sendBulk(to, frameBootstrap, append(juno.AppendU64(nil, uint64(height)), text...))
 	})
 }
 

@@ -55,6 +55,7 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 	n := &Node{news: make(chan struct{}), ended: make(chan struct{}), home: home}
 	n.ban = func(p2p.ID) {}
 	n.finder = finder{node: n, news: make(chan struct{}, 1)}
+	n.exports = exports{node: n, uploads: make(map[juno.NodeID]*upload)}
 	n.library.received = readReceived(home)
 	n.library.list, n.committed.path = o.Snapshots, noted(home)
 	n.log = slog.New(slog.DiscardHandler)
@@ -63,13 +64,16 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 	if n.chain, err = readBeginning(home, g); err != nil {
 		return nil, err
 	}
-	if err := execute(o); err != nil {
+	if err := execute(o, o.Executed); err != nil {
 		return nil, err
 	}
-	if err := n.chain.check(o); err != nil {
+	// A history that was interrupted may end before the move.
+	if err := n.chain.check(o); err != nil && n.library.received == nil {
 		return nil, err
 	}
-	o.Prefix.HaltedBy(n.chain.halt)
+	if o.Prefix.Last() >= n.chain.last.Index {
+		o.Prefix.HaltedBy(n.chain.halt)
+	}
 	tip, now := juno.Pos{Hash: o.Cluster}, g.Created
 	if last := o.Prefix.Last(); last > 0 {
 		hash, ok := o.Log.HashAt(last)
@@ -91,7 +95,7 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 	if n.notary, err = newNotary(o, g, n.keys, &n.writing, n.Fail); err != nil {
 		return nil, err
 	}
-	n.notary.asked, n.notary.heard = n.tell, n.finder.hear
+	n.notary.asked, n.notary.heard, n.notary.exports = n.tell, n.finder.hear, &n.exports
 	n.notary.self.chain = n.chain.document.ChainID
 	if err := n.findTurn(); err != nil {
 		return nil, err
@@ -99,9 +103,8 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 	if err := n.notary.begin(tip); err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	n.quit = cancel
-	n.running.Go(func() { n.notary.run(ctx) })
+	n.life, n.quit = context.WithCancel(context.Background())
+	n.running.Go(func() { n.notary.run(n.life) })
 	height, err := n.height()
 	if err != nil {
 		return nil, err
@@ -109,7 +112,7 @@ func newNode(o *embedded.EngineOptions, g *juno.Genesis, home string) (*Node, er
 	height = max(height, n.chain.document.InitialHeight-1)
 	n.done.Store(height)
 	n.setStatus(height)
-	n.running.Go(func() { n.keepBeating(ctx) })
+	n.running.Go(func() { n.keepBeating(n.life) })
 	return n, n.publishKeys()
 }
 
@@ -148,14 +151,13 @@ const (
 	executeBytes   = 4 << 20
 )
 
-// execute executes entries that were not, or whose effects were lost, before the end of the last
-// run. All of the log is final.
-func execute(o *embedded.EngineOptions) error {
+// execute executes the entries after an index. All of the log is final.
+func execute(o *embedded.EngineOptions, after juno.Index) error {
 	apply := o.Machine.Apply
 	if bounded, ok := o.Machine.(optional.BoundedMachine); ok {
 		apply = bounded.ApplySome // which stops before the results take much memory
 	}
-	for at, last := o.Executed, o.Prefix.Last(); at < last; {
+	for at, last := after, o.Prefix.Last(); at < last; {
 		entries := o.Log.Entries(at+1, min(at+1+executeEntries, last+1), executeBytes)
 		if len(entries) == 0 {
 			return fmt.Errorf("execute entry %d again: %w", at+1, optional.ErrDamaged)
@@ -166,7 +168,7 @@ func execute(o *embedded.EngineOptions) error {
 		}
 		at += juno.Index(len(results))
 		if o.Progress != nil {
-			o.Progress(at-o.Executed, last-o.Executed)
+			o.Progress(at-after, last-after)
 		}
 	}
 	return nil
@@ -224,7 +226,7 @@ func (n *Node) start(home string) error {
 	n.comet, err = comet.NewNode(c, n.voter, peerKey,
 		proxy.NewConnSyncLocalClientCreator(n),
 		func() (*types.GenesisDoc, error) { return n.chain.document, nil }, provide,
-		comet.DefaultMetricsProvider(c.Instrumentation), logger{n.log, n.Fail},
+		comet.DefaultMetricsProvider(c.Instrumentation), logger{n.log, n.failUnlessStopped},
 		comet.StateProvider(provider{&n.finder}))
 	if err != nil {
 		return err
@@ -235,7 +237,7 @@ func (n *Node) start(home string) error {
 
 // run replaces parts of CometBFT's network, and starts it.
 func (n *Node) run(c *config.Config) error {
-	n.silentMax = 2 * c.Consensus.CreateEmptyBlocksInterval
+	n.silentMax = 4 * c.Consensus.CreateEmptyBlocksInterval // proposers that are down add to it
 	n.decided.Store(new(time.Now()))
 	p2p.SwitchPeerFilters(n.admission.filter)(n.comet.Switch().(*p2p.Switch))
 	n.forwarder = newForwarder(n.comet.MempoolReactor().(*mempool.Reactor), n.undecided)
@@ -268,6 +270,7 @@ func (n *Node) chooseSync(c *config.Config, states sm.Store) error {
 	}
 	switch tip := n.tip.Index; {
 	case tip < n.chain.last.Index || tip > 0 && tip < n.options.Log.First():
+	case tip > 0 && n.library.received != nil:
 	case wanted && n.tip.Index == 0:
 		ctx, cancel := context.WithTimeout(context.Background(), newestWithin)
 		defer cancel()

@@ -50,7 +50,7 @@ func (n *Node) Status() cluster.Status {
 	syncing := n.comet.ConsensusReactor().WaitSync()
 	s.Recalling = syncing && s.Role == consensus.Follower
 	s.Behind = s.Reachable && (syncing || n.notary.progress.behind())
-	s.Stalled = n.stalled()
+	s.Stalled, s.Fetching = n.stalled(), juno.Index(n.fetching.Load())
 	return s
 }
 

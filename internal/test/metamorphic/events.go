@@ -184,7 +184,6 @@ func replace(w *world, n *node) {
 		w.juno("node", "recover", w.home, n.path, fmt.Sprint(uint32(id)))
 		if w.engine != nil {
 			check(w.engine.Join(n.path, w.running()[0].path, n.spare))
-			w.shortened = true // such a node begins with a snapshot
 		}
 		w.configure(n)
 	})

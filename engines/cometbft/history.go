@@ -1,0 +1,150 @@
+package cometbft
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"juno"
+	"juno/cluster"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/recovery/restore"
+	"juno/internal/storage/walport"
+	"juno/vfs"
+	"juno/wal"
+)
+
+// A node that joins takes the entries before a checkpoint in the place of its state. Blocks would
+// not do: an idle ledger makes millions a year, and none holds the entries before a move.
+
+// historyPath is a folder that exists from the creation of a home until its first block.
+// The history is verified there.
+func historyPath(home string) string { return filepath.Join(home, "history") }
+
+// historyAttempts is how often all members are asked before a node goes on without the history.
+const historyAttempts = 3
+
+// historySource is the members as a restore.Cluster, whose head is a proven checkpoint.
+type historySource struct {
+	*exports
+	members juno.EpochConfig // those that can send an export
+	head    juno.Pos
+}
+
+// Members implements restore.Cluster.
+func (s *historySource) Members() *juno.EpochConfig { return &s.members }
+
+// Newest implements restore.Cluster.
+func (s *historySource) Newest(context.Context) (juno.Head, error) {
+	return juno.Head{Pos: s.head}, nil
+}
+
+// installHistory goes on after a checkpoint with all entries before it. It reports false if the
+// node wants only the state, or if nobody sends the entries.
+func (n *Node) installHistory(b *bootstrap) (bool, error) {
+	at := b.checkpoint.Pos()
+	if _, err := os.Stat(historyPath(n.home)); err != nil || n.options.Log.First() > 1 ||
+		n.tip.Index > at.Index {
+		return false, n.life.Err()
+	}
+	log, err := n.fetchHistory(at)
+	for attempt := 1; err != nil && attempt < historyAttempts; attempt++ {
+		log, err = n.fetchHistory(at)
+	}
+	if log != nil {
+		defer log.Close()
+	}
+	switch {
+	case n.life.Err() != nil:
+		return false, n.life.Err()
+	case err != nil:
+		n.raise(time.Now(), fmt.Sprintf("entries 1 to %d were not fetched; the setting archive "+
+			"or juno-comet reset supplies them: %v", at.Index, err))
+		return false, nil
+	case log == nil || log.Start().Index > 0:
+		n.log.Warn("no member sends the entries before the state", "entry", at.Index)
+		return false, nil
+	}
+	return true, n.install(b, func() error { return n.adopt(log, b) })
+}
+
+// fetchHistory returns the log of a verified copy; nil if only legacy members are there.
+func (n *Node) fetchHistory(head juno.Pos) (*wal.Log, error) {
+	source := &historySource{exports: &n.exports, members: *n.options.Known, head: head}
+	all := slices.Concat(source.members.Voters, source.members.Observers)
+	source.members.Observers = nil
+	source.members.Voters = slices.DeleteFunc(all, func(m juno.Member) bool {
+		return m.ID == n.options.ID || n.notary.progress.of(m.ID).executed < head.Index
+	})
+	if len(source.members.Voters) == 0 {
+		return nil, nil
+	}
+	path := filepath.Join(historyPath(n.home), "copy")
+	if err := os.RemoveAll(path); err != nil {
+		return nil, err
+	}
+	n.fetching.Store(uint64(head.Index))
+	defer n.fetching.Store(0)
+	_, err := restore.Run(n.life, path, restore.Options{
+		Cluster: source, Import: embedded.ImportOptions{Pinned: n.options.Cluster},
+		Warn:    func(text string) { n.log.Warn(text) },
+		Inspect: func(*embedded.Ledger) error { return nil },
+	})
+	if err != nil {
+		return nil, err
+	}
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	return walport.OpenUnverified(vfs.OS{}, dir.LogPath(), dir.Genesis)
+}
+
+// adopt appends and executes the entries of a copy up to a checkpoint. The caller holds mu.
+func (n *Node) adopt(log *wal.Log, b *bootstrap) error {
+	k := b.checkpoint
+	for n.tip.Index < k.Index {
+		end := min(n.tip.Index+executeEntries, k.Index) + 1
+		if err := errors.Join(n.life.Err(), n.adoptSome(log, end)); err != nil {
+			return err
+		}
+	}
+	root, _, err := n.options.States.Checkpoint(k.Pos())
+	if err == nil && root != k.StateRoot {
+		err = fmt.Errorf("the entries lead to state %s, a quorum has signed %s", root, k.StateRoot)
+	}
+	if err != nil {
+		return err
+	}
+	return n.notary.adopted(b, n.prefix.Config())
+}
+
+// adoptSome adopts at least one entry before end, with the certificates.
+func (n *Node) adoptSome(log *wal.Log, end juno.Index) (err error) {
+	first, g := n.tip.Index+1, cluster.Group{Tip: n.tip}
+	if g.Entries, err = walport.Entries(log, first, end, executeBytes); err != nil {
+		return err
+	}
+	for i := range g.Entries {
+		e := &g.Entries[i]
+		if err := n.prefix.Append(e); err != nil {
+			return err
+		}
+		g.Tip = juno.Pos{Index: e.Index, Hash: e.ChainHash(g.Tip.Hash)}
+	}
+	for r, err := range log.Records(juno.RecordProof, first, g.Tip.Index+1) {
+		if err != nil {
+			return err
+		}
+		g.Records = append(g.Records, r)
+	}
+	if err := n.commit(g); err != nil {
+		return err
+	}
+	return execute(n.options, first-1)
+}
