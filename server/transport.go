@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -364,6 +365,18 @@ func (w *transport) noteConnection(s *wire.PeerStatus) {
 	} else {
 		w.connections.Delete(s.ID)
 	}
+}
+
+// Address returns where a member is dialled, or where this node listens. An engine with a network
+// of its own takes the hosts from here.
+func (t outgoing) Address(id juno.NodeID) string {
+	t.w.mu.Lock()
+	defer t.w.mu.Unlock()
+	if id == t.w.link.ID {
+		return t.w.ownAddress()
+	}
+	m, _, _ := t.w.config.Member(id)
+	return cmp.Or(t.w.Addresses[id], m.Address)
 }
 
 // SetMembers implements cluster.Transport. Where the node's own key is another one the endpoint

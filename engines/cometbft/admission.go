@@ -30,7 +30,7 @@ type admission struct {
 	// change that any more.
 	text   string
 	shown  []juno.PublicKey
-	pinned []p2p.ID // peers that config.toml names
+	pinned map[p2p.ID]string // the addresses of the peers that config.toml names
 
 	mu        sync.Mutex
 	told      map[juno.NodeID]toldIntroduction
@@ -91,10 +91,11 @@ func newAdmission(n *Node, c *config.Config, peer p2p.ID) (*admission, error) {
 		node: n, id: peer, told: make(map[juno.NodeID]toldIntroduction),
 		newcomers: make(map[netip.Addr][]time.Time), dialed: make(map[p2p.ID]time.Time),
 		banned: make(map[p2p.ID]time.Time), before: readAcquaintances(c.RootDir),
+		pinned: make(map[p2p.ID]string),
 	}
 	for _, address := range strings.Split(c.P2P.PersistentPeers, ",") {
-		id, _, _ := strings.Cut(strings.TrimSpace(address), "@")
-		a.pinned = append(a.pinned, p2p.ID(id))
+		id, at, _ := strings.Cut(strings.TrimSpace(address), "@")
+		a.pinned[p2p.ID(id)] = at
 	}
 	keys := n.keys.newestFirst()
 	for _, key := range keys[:min(len(keys), introductionKeys)] {
@@ -196,8 +197,8 @@ func (a *admission) admits(peer p2p.ID, who introduction) bool {
 		return false
 	}
 	n := a.node
-	present, turn := n.status.Load().Config, n.turn.Load()
-	pinned := slices.Contains(a.pinned, peer)
+	present, turn := newestOf(n.options, n.status.Load().Config), n.turn.Load()
+	_, pinned := a.pinned[peer]
 	if who.isMember(present) || n.done.Load()+1 < turn.from && who.isMember(turn.before) {
 		if m, _, member := present.Member(who.node); member && pinned {
 			a.remember(peer, m, who.keys)

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"math"
 	"path/filepath"
+	"time"
 
 	"github.com/cometbft/cometbft/config"
 	"github.com/cometbft/cometbft/crypto/ed25519"
@@ -108,7 +109,7 @@ func newDocument(
 ) *types.GenesisDoc {
 	doc := &types.GenesisDoc{
 		ChainID: chain, GenesisTime: now.Time(), InitialHeight: 1,
-		ConsensusParams: types.DefaultConsensusParams(), AppHash: state[:],
+		ConsensusParams: consensusParams(), AppHash: state[:],
 	}
 	for _, m := range members.Voters {
 		key := publicKey(m.Public)
@@ -117,6 +118,18 @@ func newDocument(
 		})
 	}
 	return doc
+}
+
+// consensusParams are the defaults of CometBFT v0.40.0, and must never change: every header hashes
+// the limits of a block, so a node with others could not follow an existing chain.
+func consensusParams() *types.ConsensusParams {
+	return &types.ConsensusParams{
+		Block: types.BlockParams{MaxBytes: 55_600_190, MaxGas: -1},
+		Evidence: types.EvidenceParams{
+			MaxAgeNumBlocks: 100_000, MaxAgeDuration: 48 * time.Hour, MaxBytes: 1 << 20,
+		},
+		Validator: types.ValidatorParams{PubKeyTypes: []string{types.ABCIPubKeyTypeEd25519}},
+	}
 }
 
 // publicKey returns a voter's key for CometBFT.

@@ -40,10 +40,10 @@ func (n *notary) beat() {
 }
 
 // announce says in all later heartbeats how this node's CometBFT is reached.
-func (n *notary) announce(peer p2p.ID, port uint16) {
+func (n *notary) announce(peer p2p.ID, port uint32) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.self.peer, n.self.port = peer, uint32(port)
+	n.self.peer, n.self.port = peer, port
 	n.beat()
 }
 

@@ -79,8 +79,9 @@ func CreateHome(home, name, address string, peers []string) error {
 		return fmt.Errorf("address of a validator: %w", err)
 	}
 	if ip := net.ParseIP(host); ip != nil && !ip.IsGlobalUnicast() || ip.IsPrivate() {
-		c.P2P.AddrBookStrict, c.P2P.AllowDuplicateIP = false, true
+		c.P2P.AddrBookStrict = false
 	}
+	c.P2P.AllowDuplicateIP = true // members may share a host
 	c.P2P.FlushThrottleTimeout = flushThrottle
 	c.P2P.SendRate, c.P2P.RecvRate = bytesPerSecond, bytesPerSecond
 	c.Mempool.Size, c.Mempool.CacheSize = mempoolSize, 2*mempoolSize
@@ -88,8 +89,7 @@ func CreateHome(home, name, address string, peers []string) error {
 	c.Consensus.TimeoutPropose = proposedWithin
 	c.Consensus.TimeoutCommit, c.Consensus.SkipTimeoutCommit = 0, true
 	c.Consensus.CreateEmptyBlocksInterval = emptyBlocksEvery
-	c.Consensus.PeerGossipSleepDuration = gossipSleep *
-		time.Duration(max(gossipPeers, len(peers))) / gossipPeers
+	c.Consensus.PeerGossipSleepDuration = gossipSleep
 	if err := c.ValidateBasic(); err != nil {
 		return err
 	}
@@ -106,6 +106,13 @@ func CreateHome(home, name, address string, peers []string) error {
 func fitAtomic(c *config.Config) {
 	c.Mempool.MaxTxBytes = max(c.Mempool.MaxTxBytes, atomicBytesMax)
 	c.Consensus.TimeoutProposeDelta = max(c.Consensus.TimeoutProposeDelta, proposedLater)
+}
+
+// fitGossip lengthens the default pause of the gossip in a large cluster.
+func fitGossip(c *config.Config, peers int) {
+	if pause := &c.Consensus.PeerGossipSleepDuration; *pause == gossipSleep {
+		*pause = gossipSleep * time.Duration(max(gossipPeers, peers)) / gossipPeers
+	}
 }
 
 func configPath(home string) string {
@@ -248,18 +255,23 @@ func CatchUp(home string, byState bool) error {
 // noted returns the file of heights.
 func noted(home string) string { return filepath.Join(home, "executed") }
 
-// Peers returns how to reach a node and the validators that it knows, from its files.
+// Peers returns how to reach a node and the validators that it knows, from its files. The node
+// itself is left out if its private key is not among them.
 func Peers(home string) ([]string, error) {
 	c, err := readConfig(home)
 	if err != nil {
 		return nil, err
 	}
+	others := strings.Split(c.P2P.PersistentPeers, ",")
 	key, err := p2p.LoadNodeKey(c.NodeKeyFile())
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission) {
+		return others, nil
+	}
 	if err != nil {
 		return nil, err
 	}
 	own := p2p.IDAddressString(key.ID(), strings.TrimPrefix(c.P2P.ListenAddress, "tcp://"))
-	return append([]string{own}, strings.Split(c.P2P.PersistentPeers, ",")...), nil
+	return append([]string{own}, others...), nil
 }
 
 // NextPort returns an address with a port so much higher.
@@ -269,7 +281,7 @@ func NextPort(address string, by int) (string, error) {
 		return "", err
 	}
 	port, err := strconv.Atoi(text)
-	if err != nil || port+by > 65535 {
+	if err != nil || port+by > 65535 || port+by < 0 {
 		return "", fmt.Errorf("address %.80q: want host:port with a port below %d", address,
 			65536-by)
 	}
@@ -277,7 +289,7 @@ func NextPort(address string, by int) (string, error) {
 }
 
 // portOf returns the port of an address in config.toml, or 0.
-func portOf(address string) uint16 {
+func portOf(address string) uint32 {
 	port, _ := strconv.ParseUint(address[strings.LastIndexByte(address, ':')+1:], 10, 16)
-	return uint16(port)
+	return uint32(port)
 }

@@ -226,12 +226,15 @@ func (n *notary) connect(t cluster.Transport) {
 	t.SetMembers(n.others())
 }
 
-// others returns those to speak to: the newest known membership, perhaps newer than the log's.
-func (n *notary) others() *juno.EpochConfig {
-	if known := n.options.Known; known != nil && known.Epoch > n.config.Epoch {
-		return known
+// others returns those to speak to.
+func (n *notary) others() *juno.EpochConfig { return newestOf(n.options, n.config) }
+
+// newestOf returns the membership of the log, or a newer one that the directory has proof of.
+func newestOf(o *embedded.EngineOptions, logged *juno.EpochConfig) *juno.EpochConfig {
+	if o.Known != nil && o.Known.Epoch > logged.Epoch {
+		return o.Known
 	}
-	return n.config
+	return logged
 }
 
 // close gives up the waiting replies, and closes the way to the others.

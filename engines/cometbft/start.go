@@ -222,6 +222,8 @@ func (n *Node) start(home string) error {
 		return config.DefaultDBProvider(o)
 	}
 	fitAtomic(c)
+	fitGossip(c, len(n.options.Known.Voters)-1)
+	n.fitListen(c)
 	c.Mempool.Broadcast = false // the forwarder does that
 	n.comet, err = comet.NewNode(c, n.voter, peerKey,
 		proxy.NewConnSyncLocalClientCreator(n),
@@ -246,6 +248,7 @@ func (n *Node) run(c *config.Config) error {
 		return err
 	}
 	n.notary.announce(n.admission.id, portOf(cmp.Or(c.P2P.ExternalAddress, c.P2P.ListenAddress)))
+	n.running.Go(n.keepConnected)
 	n.running.Go(func() { n.admission.run(n.comet.Quit()) })
 	n.running.Go(func() { n.forwarder.run(n.comet.Quit()) })
 	n.running.Go(func() { n.wakeWhenDue(n.comet.Quit()) })

@@ -16,7 +16,7 @@ const (
 	// less than a megabyte.
 	transactionBytesMax = 4 << 20
 	// atomicBytesMax is the same for an atomic batch, with type and length of each entry. A block
-	// holds 21 MiB.
+	// holds 53 MiB.
 	atomicBytesMax = cost.AtomicBytesMax + 4*(1+juno.AtomicCommandsMax)
 )
 

@@ -2,11 +2,11 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"path/filepath"
 
-	"juno/datadir"
 	"juno/engines/cometbft"
 	"juno/internal/cli"
 )
@@ -15,51 +15,63 @@ var joinVerb = cli.Verb{
 	Name:    "join",
 	Summary: "configure a node that joins an existing ledger",
 	Help: `  juno node add books books/node5 --address 10.0.0.5:7105
-  juno-comet join books/node5 --from books/node1 --listen 10.0.0.5:7205
+  juno-comet join books/node5 --listen 10.0.0.5:7205
   juno-comet start books/node5 --listen 10.0.0.5:7105
   juno node promote books 5
 
-Also run it after juno node recover. --from is another node's directory, or a copy of its
-comet/config, and supplies the validators' addresses.
+Also run it after juno node recover. The node finds its peers through the membership, and fetches
+the history from them.
+
+--from is needed if the ledger has moved to CometBFT, or if all other nodes run release 0.6.0. It
+names a folder with another node's public files config.toml and genesis.json in comet/config.
 `,
 	Args:  "DIR",
 	Setup: setupJoin,
 }
 
 func setupJoin(set *flag.FlagSet) cli.Action {
-	from := set.String("from", "", "`directory` of another node")
-	listen := set.String("listen", "", "`host:port` to listen on for the other validators")
+	from := set.String("from", "", "`directory` with the public files of another node")
+	listen := set.String("listen", "", "`host:port` to listen on for the other validators "+
+		"(default: above the node's address in the membership)")
+	apart := apartFlag(set)
 	return func(_ context.Context, c cli.Console, words []string) error {
-		if *from == "" || *listen == "" {
-			return cli.Usagef("want --from DIR and --listen HOST:PORT")
-		}
-		dir, err := datadir.Open(words[0])
+		_, err := convert(words, func(n *node) error {
+			return errors.Join(n.checkEmpty(), n.listenAt(*listen, *apart), n.joinAfter(*from))
+		})
 		if err != nil {
-			return err
-		}
-		id, err := dir.NodeID()
-		if err != nil {
-			return err
-		}
-		known := filepath.Join(*from, cometbft.HomeName)
-		peers, err := cometbft.Peers(known)
-		if err != nil {
-			return err
-		}
-		home := filepath.Join(words[0], cometbft.HomeName)
-		if _, err := cometbft.CreatePeer(home, *listen); err != nil {
-			return err
-		}
-		if err := initNode(words[0], id, *listen, peers); err != nil {
-			return err
-		}
-		if err := cometbft.Follow(home, known); err != nil {
-			return err
-		}
-		if err := cometbft.CatchUp(home, true); err != nil {
 			return err
 		}
 		fmt.Fprintf(c.Out, "next: juno-comet start %s --listen HOST:PORT, for clients\n", words[0])
 		return nil
 	}
+}
+
+func (n *node) listenAt(listen string, apart int) (err error) {
+	if listen != "" {
+		n.address, err = cometbft.NextPort(listen, 0)
+		return err
+	}
+	members, err := n.dir.Memberships(n.dir.Genesis.ID())
+	if err != nil {
+		return err
+	}
+	if err := n.listenAbove(members.Newest().Config(), apart); err != nil {
+		return cli.Usagef("%v: want --listen HOST:PORT", err)
+	}
+	return nil
+}
+
+// joinAfter makes the node begin at a checkpoint, with the files of another node unless from is "".
+func (n *node) joinAfter(from string) (err error) {
+	other := filepath.Join(from, cometbft.HomeName)
+	if from != "" {
+		n.known, err = cometbft.Peers(other)
+	}
+	n.finish = func(home string) error {
+		if err := cometbft.CatchUp(home, true); err != nil || from == "" {
+			return err
+		}
+		return cometbft.Follow(home, other)
+	}
+	return err
 }

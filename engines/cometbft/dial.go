@@ -1,0 +1,90 @@
+package cometbft
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"net"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/cometbft/cometbft/config"
+	"github.com/cometbft/cometbft/p2p"
+
+	"juno"
+)
+
+// silentConnectionMax is how long a connection is kept to a member that is silent on both
+// transports. CometBFT would keep it for minutes, and refuse the member's next one as a duplicate.
+const silentConnectionMax = 2 * emptyBlocksEvery
+
+// addressedTransport is a cluster.Transport that knows the addresses in force, after flags and
+// settings. It is safe for concurrent use.
+type addressedTransport interface {
+	// Address returns "host:port" at which a member is dialled, or at which this node listens.
+	Address(juno.NodeID) string
+}
+
+// addressOf returns an address with the host that a member has on Juno's transport.
+func (n *Node) addressOf(m juno.Member, port uint32) string {
+	if t, ok := n.notary.transport.(addressedTransport); ok {
+		m.Address = t.Address(m.ID)
+	}
+	host, _, _ := net.SplitHostPort(m.Address)
+	return net.JoinHostPort(cmp.Or(host, "0.0.0.0"), fmt.Sprint(port))
+}
+
+// fitListen moves the port for validators to the host on which the node listens for clients, if the
+// machine lacks the address in config.toml, as it does behind NAT.
+func (n *Node) fitListen(c *config.Config) {
+	l, err := net.Listen("tcp", strings.TrimPrefix(c.P2P.ListenAddress, "tcp://"))
+	if err == nil {
+		_ = l.Close() // CometBFT reports a port that stays in use
+		return
+	}
+	_, known := n.notary.transport.(addressedTransport)
+	if known && (errors.Is(err, syscall.EADDRNOTAVAIL) || errors.As(err, new(*net.DNSError))) {
+		c.P2P.ListenAddress = "tcp://" +
+			n.addressOf(juno.Member{ID: n.options.ID}, portOf(c.P2P.ListenAddress))
+	}
+}
+
+// keepConnected connects CometBFT to the members that send heartbeats, until the node stops.
+func (n *Node) keepConnected() {
+	lines := n.comet.Switch().(*p2p.Switch)
+	for {
+		select {
+		// Two members that dial each other at the same moment may refuse both connections.
+		case <-time.After(rand.N(2 * heartbeatEvery)):
+		case <-n.life.Done():
+			return
+		}
+		members := newestOf(n.options, n.status.Load().Config)
+		for _, m := range slices.Concat(members.Voters, members.Observers) {
+			known := n.notary.progress.of(m.ID)
+			switch p := lines.Peers().Get(known.peer); {
+			case m.ID == n.options.ID || known.peer == "":
+			case p == nil && known.alive():
+				go n.dial(lines, m, known.heartbeat) // it ends with the handshake's timeout
+			case p != nil && !known.alive() && p.Status().RecvMonitor.Idle > silentConnectionMax:
+				lines.StopPeerGracefully(p)
+			}
+		}
+	}
+}
+
+// dial connects to a member, at its address in persistent_peers if it has one there. The host never
+// comes from a heartbeat, so no member can point the others at a third party.
+func (n *Node) dial(lines *p2p.Switch, m juno.Member, h heartbeat) {
+	address := cmp.Or(n.admission.pinned[h.peer], n.addressOf(m, h.port))
+	to, err := p2p.NewNetAddressString(p2p.IDAddressString(h.peer, address))
+	if err == nil {
+		err = lines.DialPeerWithAddress(to)
+	}
+	if err != nil {
+		n.log.Debug("a validator is not reached", "node", m.ID, "address", address, "err", err)
+	}
+}

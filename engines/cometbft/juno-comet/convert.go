@@ -1,0 +1,132 @@
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"juno"
+	"juno/datadir"
+	"juno/engines/cometbft"
+	"juno/vfs"
+	"juno/wal"
+)
+
+func apartFlag(set *flag.FlagSet) *int {
+	return set.Int("apart", 100,
+		"validator port offset: the `number` added to the client port")
+}
+
+// node is a directory that init, join or move configures for CometBFT.
+type node struct {
+	dir *datadir.Directory
+	id  juno.NodeID
+	// address is where it listens for other validators, and peer how they know it there.
+	address, peer string
+	known         []string // further peers
+	// finish, if not nil, adds to the files of CometBFT.
+	finish func(home string) error
+}
+
+func (n *node) home() string { return filepath.Join(n.dir.Path, cometbft.HomeName) }
+
+// convert configures stopped nodes for CometBFT. prepare checks one and sets its address. Nothing
+// is written until all have passed.
+func convert(paths []string, prepare func(*node) error) (all []*node, err error) {
+	for _, path := range paths {
+		n := &node{}
+		if n.dir, err = datadir.Open(path); err != nil {
+			return nil, err
+		}
+		if n.id, err = n.dir.NodeID(); err != nil {
+			return nil, err
+		}
+		lock, err := n.dir.Lock()
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
+		}
+		defer lock.Close()
+		if err := n.checkEngine(); err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
+		}
+		if err := prepare(n); err != nil {
+			return nil, err
+		}
+		all = append(all, n)
+	}
+	if err := createHomes(all); err != nil {
+		return nil, err
+	}
+	for _, n := range all {
+		if err := n.dir.SetEngine(cometbft.Name); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+func (n *node) checkEngine() error {
+	if len(n.dir.Genesis.Recoveries) > 0 {
+		return errors.New("a recovered ledger runs only on Juno's own consensus: use juno server")
+	}
+	// A node that has started may have voted already, and must not forget for what.
+	settings, err := n.dir.Settings(os.LookupEnv)
+	if err == nil && settings.Engine != datadir.OwnEngine {
+		err = fmt.Errorf("its engine is %s already", settings.Engine)
+	}
+	return err
+}
+
+func (n *node) checkEmpty() error {
+	log, err := wal.OpenReadOnly(wal.Options{
+		FS: vfs.OS{}, Dir: n.dir.LogPath(), Cluster: n.dir.Genesis.ID(),
+	})
+	if err != nil {
+		return err
+	}
+	defer log.Close()
+	if log.LastIndex() > 0 {
+		return fmt.Errorf("%s: it has entries already, which its nodes have agreed on by "+
+			"themselves: see juno-comet move", n.dir.Path)
+	}
+	return nil
+}
+
+// listenAbove sets the address to one that is so many ports above the node's in a membership.
+func (n *node) listenAbove(members *juno.EpochConfig, apart int) (err error) {
+	m, _, _ := members.Member(n.id)
+	if m.Address == "" {
+		return fmt.Errorf("%s: the membership gives %s no address", n.dir.Path, n.id)
+	}
+	if n.address, err = cometbft.NextPort(m.Address, apart); err != nil {
+		return fmt.Errorf("%s: %w", n.dir.Path, err)
+	}
+	return nil
+}
+
+// createHomes makes the files of CometBFT. The nodes also name each other there, as release 0.6.0
+// needs them to.
+func createHomes(all []*node) (err error) {
+	for _, n := range all {
+		if n.peer, err = cometbft.CreatePeer(n.home(), n.address); err != nil {
+			return err
+		}
+	}
+	for _, n := range all {
+		for _, other := range all {
+			if other != n {
+				n.known = append(n.known, other.peer)
+			}
+		}
+		err := cometbft.CreateHome(n.home(), n.id.String(), n.address, n.known)
+		if err == nil && n.finish != nil {
+			err = n.finish(n.home())
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", n.dir.Path, err)
+		}
+	}
+	return nil
+}
