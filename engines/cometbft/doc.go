@@ -32,8 +32,9 @@
 // new node also fetches the entries before it, as an export.
 //
 // Peers of CometBFT are members of the ledger: each shows in the handshake that a key which the
-// membership names has signed for it. A command travels from the client to every voter, and only
-// what one of them alone has got is sent on. A block is held back until no more commands come.
+// membership names has signed for it. A command travels from the client to one node, which sends it
+// to the others. A block is held back until no more commands come. A *heartbeat* on Juno's
+// transport says how far a node is, and on which port its CometBFT listens.
 //
 // # Guarantees
 //

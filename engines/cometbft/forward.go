@@ -2,7 +2,6 @@ package cometbft
 
 import (
 	"iter"
-	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -10,71 +9,71 @@ import (
 	"github.com/cometbft/cometbft/mempool"
 	"github.com/cometbft/cometbft/p2p"
 	protomem "github.com/cometbft/cometbft/proto/tendermint/mempool"
-	"github.com/cometbft/cometbft/types"
+
+	"juno/internal/sys/transit"
 )
 
 // forwarder brings the transactions that clients give to this node to the other validators.
 //
-// CometBFT would send whatever a node gets to all peers, each by itself. Clients give a command to
-// every voter, so with n of them that is n² copies, which take more than everything else. Here a
-// node waits for a moment at random, and then sends together what no peer has sent it meanwhile.
+// CometBFT would send whatever a node gets to all peers, which makes n² copies. Here only the node
+// that a client has chosen sends it, by the rule of package transit.
 type forwarder struct {
 	*mempool.Reactor
+	channel compressedChannel
 	// waits returns those of the transactions that are not in a block yet.
 	waits func([]forwarded) []forwarded
 
-	mu    sync.Mutex
-	heard recent // what peers have sent
-	all   []forwarded
-	more  chan struct{} // capacity 1: all is not empty any more
+	mu   sync.Mutex
+	all  []forwarded
+	more chan struct{} // capacity 1: all is not empty any more
 }
 
 // forwarded is a transaction that a client has given to this node.
 type forwarded struct {
-	key  transactionKey
-	tx   []byte
-	due  time.Time
-	sent bool // by this node, or by a peer
+	key    transactionKey
+	tx     []byte
+	due    time.Time
+	copies int
 }
 
 const (
-	// forwardWithin is how long a transaction waits at most before it is sent for the first time.
-	forwardWithin = 20 * time.Millisecond
 	// forwardTick is how often it is looked what is due.
 	forwardTick = 5 * time.Millisecond
 	// forwardAgain is how often a transaction is sent that gets into no block: some may not have
-	// been connected. A large one has twice that more for each MiB.
+	// been connected. Its transit time is added.
 	forwardAgain = time.Second
 	// forwardBytesMax is how much is sent together, apart from a single transaction.
 	forwardBytesMax = transactionBytesMax / 4
 )
 
 func newForwarder(r *mempool.Reactor, waits func([]forwarded) []forwarded) *forwarder {
-	return &forwarder{Reactor: r, waits: waits, more: make(chan struct{}, 1)}
+	return &forwarder{
+		Reactor: r, channel: compressedChannelOf(r, mempool.MempoolChannel), waits: waits,
+		more: make(chan struct{}, 1),
+	}
 }
 
 // add notes a transaction of a client.
 func (f *forwarder) add(key transactionKey, tx []byte) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	due := time.Now().Add(rand.N(forwardWithin))
-	f.all = append(f.all, forwarded{key: key, tx: tx, due: due})
+	f.all = append(f.all, forwarded{key: key, tx: tx})
 	select {
 	case f.more <- struct{}{}:
 	default:
 	}
 }
 
+// GetChannels implements p2p.Reactor.
+func (f *forwarder) GetChannels() []*p2p.ChannelDescriptor {
+	return []*p2p.ChannelDescriptor{f.channel.plain, f.channel.descriptor()}
+}
+
 // Receive implements p2p.Reactor.
 func (f *forwarder) Receive(e p2p.Envelope) {
-	if m, ok := e.Message.(*protomem.Txs); ok {
-		f.mu.Lock()
-		for _, tx := range m.Txs {
-			f.heard.add(transactionKey(types.Tx(tx).Key()))
-		}
-		f.mu.Unlock()
+	if err := f.channel.receive(f.Reactor, e); err != nil {
+		f.Switch.StopPeerForError(e.Src, err)
 	}
-	f.Reactor.Receive(e)
 }
 
 // run sends what is due until quit is closed.
@@ -100,20 +99,29 @@ func (f *forwarder) run(quit <-chan struct{}) {
 
 // send sends what is due, and reports whether there is more to come.
 func (f *forwarder) send(now time.Time) bool {
-	due := f.waits(f.take(now))
-	for batch := range batches(f.unheard(due)) {
-		f.Switch.TryBroadcast(p2p.Envelope{
-			ChannelID: mempool.MempoolChannel, Message: &protomem.Txs{Txs: batch},
+	txs, left := f.due(now)
+	for batch := range batches(txs) {
+		e := p2p.Envelope{ChannelID: mempool.MempoolChannel, Message: &protomem.Txs{Txs: batch}}
+		f.Switch.Peers().ForEach(func(p p2p.Peer) {
+			go compressingPeer{p}.Send(e) // it gives up after ten seconds
 		})
 	}
+	return left
+}
+
+// due returns the transactions to send now, schedules their next copies, and reports whether any
+// still waits for a block.
+func (f *forwarder) due(now time.Time) (txs [][]byte, left bool) {
+	due := f.waits(f.take(now))
 	for i := range due {
-		again := forwardAgain * time.Duration(1+2*(len(due[i].tx)/forwardBytesMax))
-		due[i].sent, due[i].due = true, now.Add(again)
+		txs = append(txs, due[i].tx)
+		due[i].due = now.Add(forwardAgain + transit.Time(len(due[i].tx), due[i].copies))
+		due[i].copies++
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.all = append(f.all, due...)
-	return len(f.all) > 0
+	return txs, len(f.all) > 0
 }
 
 // batches yields transactions in groups that are sent together.
@@ -130,18 +138,6 @@ func batches(all [][]byte) iter.Seq[[][]byte] {
 			all = all[n:]
 		}
 	}
-}
-
-// unheard returns what is to be sent: no peer has sent it, or that was long ago.
-func (f *forwarder) unheard(due []forwarded) (all [][]byte) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	for i := range due {
-		if due[i].sent || !f.heard.has(due[i].key) {
-			all = append(all, due[i].tx)
-		}
-	}
-	return all
 }
 
 // take removes what is due.

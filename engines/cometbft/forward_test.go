@@ -6,30 +6,24 @@ import (
 	"time"
 )
 
-// TestForwarded: a transaction is sent once, unless a peer has sent it before; and again later, as
-// long as it is in no block.
+// TestForwarded: a transaction is sent at once, and again only after its transit time, as long as
+// it is in no block.
 func TestForwarded(t *testing.T) {
-	f := newForwarder(nil, nil)
-	one, other := transactionKey{1}, transactionKey{2}
-	f.add(one, []byte("one"))
-	f.add(other, []byte("other"))
-	f.heard.add(other)
+	f := &forwarder{waits: func(all []forwarded) []forwarded { return all }}
+	f.add(transactionKey{1}, []byte("small"))
+	f.add(transactionKey{2}, make([]byte, 320<<10))
 	begin := time.Now()
-	if due := f.take(begin.Add(-forwardWithin)); len(due) > 0 {
-		t.Errorf("%d are due before they came", len(due))
+	for _, step := range []struct{ second, want int }{
+		{0, 2}, {0, 0}, {1, 1}, {10, 1}, {11, 2}, {31, 1}, {32, 2},
+	} {
+		txs, left := f.due(begin.Add(time.Duration(step.second) * time.Second))
+		if len(txs) != step.want || !left {
+			t.Errorf("after %d s, %d are sent, want %d", step.second, len(txs), step.want)
+		}
 	}
-	due := f.take(begin.Add(forwardWithin))
-	if len(due) != 2 || len(f.all) > 0 {
-		t.Fatalf("%d are due, %d are left, want 2 and none", len(due), len(f.all))
-	}
-	if all := f.unheard(due); len(all) != 1 || string(all[0]) != "one" {
-		t.Errorf("%q is sent first, want what no peer has sent", all)
-	}
-	for i := range due {
-		due[i].sent = true
-	}
-	if all := f.unheard(due); len(all) != 2 {
-		t.Errorf("%q is sent later, want both", all)
+	f.waits = func([]forwarded) []forwarded { return nil }
+	if txs, left := f.due(begin.Add(time.Hour)); len(txs) > 0 || left {
+		t.Errorf("%d are sent after their block, and more to come: %t", len(txs), left)
 	}
 }
 

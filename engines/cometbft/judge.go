@@ -151,13 +151,13 @@ func (j *judge) try(t *transaction) (err error) {
 	return err
 }
 
-// choose returns those transactions that can follow the log in this order.
+// choose returns those transactions that can follow the log in this order, within the budgets.
 func (j *judge) choose(txs [][]byte) [][]byte {
 	all, errs := j.read(txs)
-	chosen := make([][]byte, 0, len(txs))
+	chosen, gas := make([][]byte, 0, len(txs)), budgets{}
 	j.attempt(func() {
 		for i, t := range all {
-			if errs[i] != nil {
+			if errs[i] != nil || !gas.admits(t, j.prefix.Keyring()) {
 				continue
 			}
 			if _, err := j.take(t, 0, j.time); err == nil {

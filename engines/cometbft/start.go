@@ -11,6 +11,7 @@ import (
 
 	dbm "github.com/cometbft/cometbft-db"
 	"github.com/cometbft/cometbft/config"
+	"github.com/cometbft/cometbft/consensus"
 	"github.com/cometbft/cometbft/mempool"
 	comet "github.com/cometbft/cometbft/node"
 	"github.com/cometbft/cometbft/p2p"
@@ -243,7 +244,11 @@ func (n *Node) run(c *config.Config) error {
 	n.decided.Store(new(time.Now()))
 	p2p.SwitchPeerFilters(n.admission.filter)(n.comet.Switch().(*p2p.Switch))
 	n.forwarder = newForwarder(n.comet.MempoolReactor().(*mempool.Reactor), n.undecided)
-	comet.CustomReactors(map[string]p2p.Reactor{"MEMPOOL": n.forwarder})(n.comet)
+	plain := n.comet.ConsensusReactor()
+	comet.CustomReactors(map[string]p2p.Reactor{
+		"MEMPOOL":   n.forwarder,
+		"CONSENSUS": blockReactor{plain, compressedChannelOf(plain, consensus.DataChannel)},
+	})(n.comet)
 	if err := n.comet.Start(); err != nil {
 		return err
 	}

@@ -1,0 +1,33 @@
+package cometbft
+
+import (
+	"juno"
+	"juno/internal/command/cost"
+)
+
+// budgets is the gas that each client has in a proposed block. It stays within cost.Budget, which
+// bounds the delay for the others. That is the proposer's choice: a block with more is valid.
+type budgets map[string]int64
+
+// admits charges a transaction to its client, and reports whether it fits. After one that does not,
+// none of that client does, which keeps their order. Payments are free, because the links limit
+// them long before their execution does.
+func (b budgets) admits(t *transaction, ring *juno.Keyring) bool {
+	if t.steps > 0 {
+		return true
+	}
+	var estimate cost.Estimate
+	for _, e := range commands(t.proposal) {
+		c, err := juno.ParseCommand(e.Payload)
+		if e.Type != juno.EntryCommand || err != nil {
+			return true
+		}
+		estimate.Add(&c)
+	}
+	key, _ := t.proposal.Request()
+	signer, _ := ring.Lookup(key)
+	if estimate.Variable() {
+		b[signer.Subject] += estimate.Total()
+	}
+	return b[signer.Subject] <= cost.Budget
+}
