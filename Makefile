@@ -233,6 +233,13 @@ test-engines: build-engines-tests
 	cd engines/cometbft/juno-comet && $(CURDIR)/bin/engines/juno-comet.test -test.timeout=30m -test.v \
 		-seed $(SEED) -rounds $(FAULTS)
 
+# Upgrade a chain of release 0.6.0 one node at a time, under load.
+compat-engines: build-engines-tests
+	old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive 52fd91d | tar -x -C "$$old" && \
+		go -C "$$old/engines/cometbft" build -mod=mod -o "$$old/juno-comet" ./juno-comet && \
+		cd engines/cometbft/juno-comet && $(CURDIR)/bin/engines/juno-comet.test -test.v \
+		-test.run TestRollingUpgrade -released "$$old/juno-comet"
+
 # These tests compile, and build the releases from the Git history; 5d3b088 links libzmq.
 COMPILING = ^Test(API|Execution|GoPrograms|ReleasedPrograms)$$
 COMPAT = CGO_ENABLED=1 .ci/test one ./internal/test/compat -releases

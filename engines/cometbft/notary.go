@@ -134,6 +134,7 @@ func (n *notary) sealed(tip juno.Pos, changed bool, config *juno.EpochConfig) er
 		defer func() { n.transport.SetMembers(n.others()) }()
 	}
 	n.config, n.self.executed = config, tip.Index
+	n.progress.hear(n.options.ID, n.self, config)
 	if !changed {
 		return nil
 	}

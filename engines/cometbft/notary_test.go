@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 	"juno/verify"
 )
 
@@ -238,7 +239,7 @@ func TestLiars(t *testing.T) {
 		for i := range frame {
 			frame[i] = byte(random.Uint32())
 		}
-		frame[0], frame[1] = frameVersion, byte(1+random.IntN(5))
+		frame[0], frame[1] = frameVersion, byte(1+random.IntN(frameChunk))
 		honest.node.notary.mu.Lock()
 		err := honest.node.notary.take(4, frame)
 		honest.node.notary.mu.Unlock()
@@ -301,23 +302,15 @@ func TestReceiptsOfALateNode(t *testing.T) {
 	}
 }
 
-// awaitProven waits until a node has a certificate for an entry, written or not.
+// awaitProven waits until a node has a certificate for an entry.
 func (a *assembly) awaitProven(d *driven, index juno.Index) {
 	a.t.Helper()
 	n := d.node.notary
-	for {
+	testcluster.Await(a.t, "a certificate", func() bool {
 		n.mu.Lock()
-		proven, news := n.proven(), n.news
-		n.mu.Unlock()
-		if proven >= index {
-			return
-		}
-		select {
-		case <-news:
-		case <-a.t.Context().Done():
-			a.t.Fatal(a.t.Context().Err())
-		}
-	}
+		defer n.mu.Unlock()
+		return n.proven() >= index
+	})
 }
 
 // TestVoteFarAhead: a voter who adds a vote for an entry far ahead to old votes of others does not

@@ -8,13 +8,12 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
 	"juno/embedded"
-	"juno/internal/sys/ports"
+	"juno/internal/test/testcluster"
 )
 
 // runAlone starts CometBFT for one node of a ledger. settings are lines of its config.toml, and
@@ -23,10 +22,7 @@ func runAlone(
 	t *testing.T, path string, hook func(*embedded.EngineOptions), settings ...string,
 ) (*embedded.Ledger, *Node) {
 	t.Helper()
-	address, err := ports.Free(1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	address := testcluster.Address(t, 1)
 	home := filepath.Join(path, HomeName)
 	if _, err := CreatePeer(home, address); err != nil {
 		t.Fatal(err)
@@ -128,7 +124,7 @@ func TestConsensusFailure(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	within, cancel := context.WithTimeout(t.Context(), time.Minute)
+	within, cancel := context.WithTimeout(t.Context(), testcluster.Patience)
 	defer cancel()
 	for _, text := range []string{"CreateAccount a", "CreateAccount b"} {
 		out, err := bank.Submit(within, []string{text}, juno.Single, nil)

@@ -240,7 +240,9 @@ func (n *Node) start(home string) error {
 
 // run replaces parts of CometBFT's network, and starts it.
 func (n *Node) run(c *config.Config) error {
-	n.silentMax = 4 * c.Consensus.CreateEmptyBlocksInterval // proposers that are down add to it
+	if idle := c.Consensus.CreateEmptyBlocksInterval; idle > 0 {
+		n.silentMax = idle + blockWithin
+	}
 	n.decided.Store(new(time.Now()))
 	p2p.SwitchPeerFilters(n.admission.filter)(n.comet.Switch().(*p2p.Switch))
 	n.forwarder = newForwarder(n.comet.MempoolReactor().(*mempool.Reactor), n.undecided)

@@ -2,7 +2,6 @@ package cometbft
 
 import (
 	"bytes"
-	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -11,7 +10,6 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
-	"time"
 
 	dbm "github.com/cometbft/cometbft-db"
 	abci "github.com/cometbft/cometbft/abci/types"
@@ -23,6 +21,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/test/testcluster"
 	"juno/snapshot"
 	"juno/verify/files"
 )
@@ -30,28 +29,20 @@ import (
 // offered waits until a node offers a snapshot, with everything that goes with it.
 func offered(t *testing.T, n *Node) (*abci.Snapshot, []byte) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	look := time.NewTicker(50 * time.Millisecond)
-	defer look.Stop()
-	for {
-		r, err := n.ListSnapshots(ctx, nil)
+	var all []*abci.Snapshot
+	testcluster.Await(t, "a snapshot", func() bool {
+		r, err := n.ListSnapshots(t.Context(), nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(r.Snapshots) > 0 {
-			h, err := n.holds(int64(r.Snapshots[0].Height))
-			if err != nil || h == nil {
-				t.Fatalf("an offered snapshot is not held: %v", err)
-			}
-			return r.Snapshots[0], h.bootstrap
-		}
-		select {
-		case <-look.C:
-		case <-ctx.Done():
-			t.Fatal("no snapshot is offered")
-		}
+		all = r.Snapshots
+		return len(all) > 0
+	})
+	h, err := n.holds(int64(all[0].Height))
+	if err != nil || h == nil {
+		t.Fatalf("an offered snapshot is not held: %v", err)
 	}
+	return all[0], h.bootstrap
 }
 
 // TestStateSync: a node takes over a state that is proven, and goes on from there. Whoever offers

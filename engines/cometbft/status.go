@@ -13,6 +13,9 @@ import (
 	"juno/cluster/consensus"
 )
 
+// blockWithin is how long a block may take, with the turns of proposers that are down.
+const blockWithin = 15 * time.Second
+
 func (n *Node) setStatus(height int64) {
 	config, mode := n.prefix.Config(), n.prefix.Mode()
 	s := &cluster.Status{Applied: n.tip, Reachable: true}
@@ -47,9 +50,8 @@ func (n *Node) Status() cluster.Status {
 	}
 	s.Waiting = int64(n.comet.Mempool().Size())
 	s.Peers, s.Reachable = n.peers(s.Config)
-	syncing := n.comet.ConsensusReactor().WaitSync()
-	s.Recalling = syncing && s.Role == consensus.Follower
-	s.Behind = s.Reachable && (syncing || n.notary.progress.behind())
+	s.Recalling = n.comet.ConsensusReactor().WaitSync()
+	s.Behind = s.Reachable && (s.Recalling || n.notary.progress.behind())
 	s.Stalled, s.Fetching = n.stalled(), juno.Index(n.fetching.Load())
 	return s
 }

@@ -20,6 +20,8 @@ import (
 	"juno/client"
 	"juno/cluster"
 	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/test/testcluster"
 )
 
 // reader is a peer with a key of its own that wants the first block.
@@ -211,7 +213,9 @@ func TestMembers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l, n := runAlone(t, dir.Path, nil, `persistent_peers = ""`,
+	lines := cluster.NewSwitch()
+	link := func(o *embedded.EngineOptions) { o.Connect = lines.Connect }
+	l, n := runAlone(t, dir.Path, link, `persistent_peers = ""`,
 		`persistent_peers = "`+p2p.IDAddressString(peer.ID(), "127.0.0.1:1")+`"`)
 	change := func(edit juno.ConfigEdit, possess func(*juno.ConfigChange) error) {
 		t.Helper()
@@ -249,21 +253,14 @@ func TestMembers(t *testing.T) {
 		os.Rename(keyPath, filepath.Join(configs, config.DefaultNodeKeyName))); err != nil {
 		t.Fatal(err)
 	}
-	_, other := runAlone(t, path, nil, `persistent_peers = ""`, `persistent_peers = "`+first+`"`)
-	connected := func() p2p.Peer {
+	_, other := runAlone(t, path, link, `persistent_peers = ""`, `persistent_peers = "`+first+`"`)
+	connected := func() (p p2p.Peer) {
 		t.Helper()
-		look := time.NewTicker(10 * time.Millisecond)
-		defer look.Stop()
-		for {
-			if p := n.comet.Switch().Peers().Get(other.admission.id); p != nil {
-				return p
-			}
-			select {
-			case <-look.C:
-			case <-t.Context().Done():
-				t.Fatal("the member is not let in")
-			}
-		}
+		testcluster.Await(t, "the member", func() bool {
+			p = n.comet.Switch().Peers().Get(other.admission.id)
+			return p != nil
+		})
+		return p
 	}
 	connected()
 	upToDate := func() {

@@ -1,6 +1,7 @@
 package cometbft
 
 import (
+	"reflect"
 	"testing"
 	"time"
 
@@ -46,5 +47,14 @@ func TestBlockTimeIsThatOfACorrectValidator(t *testing.T) {
 				t.Errorf("block %d, %d validators: %v behind", b.height, n, now.Sub(got))
 			}
 		}
+	}
+}
+
+// The parameters are those with which the releases up to 0.6.0 made their chains. If a new CometBFT
+// has other defaults, change this test and not the parameters.
+func TestConsensusParams(t *testing.T) {
+	got, want := consensusParams(), types.DefaultConsensusParams()
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

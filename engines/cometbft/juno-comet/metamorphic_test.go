@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/datadir"
 	"juno/embedded"
 	"juno/engines/cometbft"
 	"juno/internal/cli"
@@ -18,7 +19,21 @@ import (
 
 func TestWholeProduct(t *testing.T) { metamorphic.Check(t, testenv.Juno(t), productEngine(t), 2) }
 
-func TestHalts(t *testing.T) { metamorphic.CheckHalts(t, testenv.Juno(t), productEngine(t)) }
+func TestHalts(t *testing.T) {
+	engine, w := productEngine(t), &town{t: t}
+	initialize := engine.Init
+	engine.Init = func(path string, apart int) error {
+		dir, err := datadir.Open(path)
+		w.check(err, initialize(path, apart))
+		w.dir = path
+		for i := range validators {
+			w.wire(i, dir.Genesis.Config.Voters[0].Address)
+		}
+		return nil
+	}
+	engine.CutOff = func(id juno.NodeID, cut bool) { w.set(int(id)-1, cut) }
+	metamorphic.CheckHalts(t, testenv.Juno(t), engine)
+}
 
 func productEngine(t *testing.T) *metamorphic.Engine {
 	call := func(args ...string) error {
@@ -32,8 +47,8 @@ func productEngine(t *testing.T) *metamorphic.Engine {
 		Init: func(dir string, apart int) error {
 			return call("init", dir, "--apart", fmt.Sprint(apart))
 		},
-		Join: func(node, peer, listen string) error {
-			return call("join", node, "--from", peer, "--listen", listen)
+		Join: func(node, listen string) error {
+			return call("join", node, "--listen", listen)
 		},
 		Open: func(node string, g *juno.Genesis) embedded.Engine {
 			return cometbft.Engine(filepath.Join(node, cometbft.HomeName), g, nil)

@@ -2,6 +2,9 @@ package main
 
 import (
 	"bytes"
+	"fmt"
+	"net"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -10,6 +13,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/test/testcluster"
 	"juno/server"
 	"juno/verify"
 	"juno/vfs"
@@ -57,6 +61,7 @@ func TestMove(t *testing.T) {
 			t.Errorf("the receipt of an entry before: %v\n%s", err, said)
 		}
 	}
+	w.replaceAfterMove()
 	// The blocks do not hold the entries of before: who loses them needs a state, which in the end
 	// only those have that took it over themselves.
 	for i := validators - 1; i > 0; i-- {
@@ -75,6 +80,31 @@ func TestMove(t *testing.T) {
 		}
 	}
 	w.compare()
+}
+
+// replaceAfterMove replaces the last node with only the public files of another, and with an
+// address for validators that this machine lacks, as behind NAT. It gets the whole history.
+func (w *town) replaceAfterMove() {
+	const last = validators - 1
+	public, config := w.t.TempDir(), filepath.Join("comet", "config")
+	w.kill(last)
+	w.check(os.RemoveAll(w.path(last)),
+		os.CopyFS(filepath.Join(public, config), os.DirFS(filepath.Join(w.path(0), config))),
+		os.Remove(filepath.Join(public, config, "node_key.json")))
+	w.juno("node", "recover", w.dir, w.path(last), fmt.Sprint(validators))
+	_, port, _ := net.SplitHostPort(testcluster.Address(w.t, 1))
+	w.run("join", w.path(last), "--from", public, "--listen", "192.0.2.1:"+port)
+	w.start(last)
+	w.juno("status", "--connect", w.dir, "--wait", "2m")
+	w.client = w.connect("bank")
+	w.awaitAll()
+	w.Stop(validators)
+	w.juno("verify", w.path(last))
+	got := w.juno("shell", w.path(last), "--format", "csv", "-c", "SELECT count(*) FROM transfers")
+	if !strings.Contains(got, fmt.Sprintf("\n%d\n", w.paid())) {
+		w.t.Errorf("the new node counts %s, want %d transfers", got, w.paid())
+	}
+	w.start(last)
 }
 
 // newOwnTown starts four voters on Juno's own consensus.

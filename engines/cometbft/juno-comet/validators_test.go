@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -33,7 +34,7 @@ var (
 )
 
 // asProgram makes the test's own binary the program.
-const asProgram = "JUNO_COMET_TEST_PROGRAM"
+const asProgram = "TEST_JUNO_COMET"
 
 // asValidator makes it juno-comet.
 const asValidator = "1"
@@ -66,11 +67,12 @@ const (
 // town is four validators in processes of their own, with workers who pay without end.
 type town struct {
 	*servers.Processes
-	t      *testing.T
-	dir    string
-	runAs  string // the value of asProgram for nodes that start from now on
-	wires  []*wire
-	client *client.Client
+	t       *testing.T
+	dir     string
+	program string // of the nodes that start from now on
+	runAs   string // the value of asProgram for nodes that start from now on
+	wires   []*wire
+	client  *client.Client
 
 	mu    sync.Mutex
 	acked [workers]int
@@ -81,15 +83,8 @@ type town struct {
 // on and lose nothing that was acknowledged. In the end all have the same state.
 func TestValidators(t *testing.T) {
 	w := newTown(t)
-	ctx, stop := context.WithCancel(t.Context())
-	var working sync.WaitGroup
-	defer func() { stop(); working.Wait() }()
-	w.call(ctx, w.client, 1, "CreateAccount sink")
-	for i := range workers {
-		c := w.connect(fmt.Sprintf("worker%d", i))
-		working.Go(func() { w.work(ctx, i, c) })
-	}
-	w.awaitPayments(20)
+	stop := w.startWorkers()
+	defer stop()
 	random := rand.New(rand.NewPCG(*seed, 0))
 	first := random.IntN(len(faults))
 	for round := range *rounds {
@@ -103,8 +98,20 @@ func TestValidators(t *testing.T) {
 		w.awaitAll()
 	}
 	stop()
-	working.Wait()
 	w.compare()
+}
+
+// startWorkers has the workers pay until the result is called.
+func (w *town) startWorkers() func() {
+	ctx, stop := context.WithCancel(w.t.Context())
+	var working sync.WaitGroup
+	w.call(ctx, w.client, 1, "CreateAccount sink")
+	for i := range workers {
+		c := w.connect(fmt.Sprintf("worker%d", i))
+		working.Go(func() { w.work(ctx, i, c) })
+	}
+	w.awaitPayments(20)
+	return func() { stop(); working.Wait() }
 }
 
 // fault is what can happen to a validator.
@@ -134,7 +141,7 @@ func createTown(t *testing.T, size int, clients ...string) (w *town, first strin
 	t.Helper()
 	w = &town{t: t, dir: filepath.Join(t.TempDir(), "books"), runAs: asValidator}
 	w.Processes = servers.NewProcesses(t, w.dir, nil, func(_ juno.NodeID, path string) *exec.Cmd {
-		c := exec.Command(os.Args[0], "start", path)
+		c := exec.Command(cmp.Or(w.program, os.Args[0]), "start", path)
 		c.Env = append(ports.Share(size), asProgram+"="+w.runAs)
 		return c
 	})
@@ -156,13 +163,17 @@ func createTown(t *testing.T, size int, clients ...string) (w *town, first strin
 	return w, first
 }
 
-func newTown(t *testing.T) *town {
-	t.Helper()
+func townClients() []string {
 	clients := []string{"bank"}
 	for i := range workers {
 		clients = append(clients, fmt.Sprintf("worker%d", i))
 	}
-	w, free := createTown(t, validators, clients...)
+	return clients
+}
+
+func newTown(t *testing.T) *town {
+	t.Helper()
+	w, free := createTown(t, validators, townClients()...)
 	if err := initNodes(cli.Console{Out: &bytes.Buffer{}}, w.dir, validators); err != nil {
 		t.Fatal(err)
 	}

@@ -15,10 +15,12 @@ type Engine struct {
 	// Init prepares the nodes in a new cluster's directory. Each may use the port that is apart
 	// above its address.
 	Init func(dir string, apart int) error
-	// Join prepares the new directory of a node, with the directory of a peer and that port.
-	Join func(node, peer, listen string) error
+	// Join prepares the new directory of a node, with that port.
+	Join func(node, listen string) error
 	// Open returns the engine of a node's directory.
 	Open func(node string, g *juno.Genesis) embedded.Engine
+	// CutOff cuts or restores the engine's own connections of a node. Only CheckHalts needs it.
+	CutOff func(node juno.NodeID, cut bool)
 	// Command returns a process that runs a node.
 	Command func(node, listen string) *exec.Cmd
 }

@@ -183,7 +183,7 @@ func replace(w *world, n *node) {
 		check(os.RemoveAll(n.path))
 		w.juno("node", "recover", w.home, n.path, fmt.Sprint(uint32(id)))
 		if w.engine != nil {
-			check(w.engine.Join(n.path, w.running()[0].path, n.spare))
+			check(w.engine.Join(n.path, n.spare))
 		}
 		w.configure(n)
 	})

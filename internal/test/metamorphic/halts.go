@@ -61,27 +61,34 @@ func (w *world) haltDuringPayments() {
 	p.pay(payers, toldPaid)
 	throughNode.pay(own, toldPaid)
 
-	n.cutOff.Store(w.engine == nil) // another engine has its own connections
+	w.setCutOff(n, true)
 	throughNode.begin(own, toldPaid, toldNotPaid, toldUnknown)
 	p.begin(payers, toldPaid, toldNotPaid, toldUnknown)
 	w.juno("freeze", w.home)
 	p.wait()
 	w.resume()
-	n.cutOff.Store(false)
+	w.setCutOff(n, false)
 	throughNode.wait() // a leader answers for the entries in its log only now
 	w.awaitHalted(false)
 	w.catchUp()
 
 	// This order does not reach that node, which therefore accepts every payment.
-	n.cutOff.Store(w.engine == nil)
+	w.setCutOff(n, true)
 	other := w.nodes[(slices.Index(w.nodes, n)+1)%len(w.nodes)]
 	check(other.Halt(w.signHalt()))
 	w.awaitHalted(true)
 	p.pay(payers, toldNotPaid, toldUnknown)
 	w.resume()
-	n.cutOff.Store(false)
+	w.setCutOff(n, false)
 	p.check(w)
 	throughNode.check(w)
+}
+
+func (w *world) setCutOff(n *node, cut bool) {
+	n.cutOff.Store(cut)
+	if w.engine != nil {
+		w.engine.CutOff(n.NodeID(), cut)
+	}
 }
 
 // nodePayers returns the ways to pay through one node.
@@ -95,9 +102,7 @@ func (w *world) nodePayers(n *node) (_ map[string]payer, stop func()) {
 	}))
 	unshare := must(backend.Share(n.Ledger, func(error) {}))
 	payers := map[string]payer{"own HTTP": w.httpPayer(ports), "own SQL": w.sqlPayer(ports)}
-	if w.engine == nil {
-		payers["own shell"] = w.shellPayer(n.path)
-	}
+	payers["own shell"] = w.shellPayer(n.path)
 	return payers, func() {
 		unshare()
 		check(ports.Close())

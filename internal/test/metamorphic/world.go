@@ -143,9 +143,8 @@ func (w *world) start(n *node) {
 		o := server.Options{Listen: n.address, SegmentBytes: segmentBytes}
 		if w.engine != nil {
 			o.Engine = w.engine.Open(n.path, must(datadir.Open(n.path)).Genesis)
-		} else {
-			o.Transport = w.dropCutOff(n)
 		}
+		o.Transport = w.dropCutOff(n)
 		s := must(server.Open(n.path, o))
 		n.Ledger, n.close = s.Ledger, s.Close
 		return

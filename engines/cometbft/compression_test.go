@@ -1,0 +1,66 @@
+package cometbft
+
+import (
+	"bytes"
+	"slices"
+	"testing"
+
+	"github.com/cometbft/cometbft/mempool"
+	"github.com/cometbft/cometbft/p2p"
+	protomem "github.com/cometbft/cometbft/proto/tendermint/mempool"
+	gogotypes "github.com/cosmos/gogoproto/types"
+)
+
+// channelPeer has listed one channel in its handshake.
+type channelPeer struct {
+	p2p.Peer
+	channel byte
+}
+
+func (p channelPeer) NodeInfo() p2p.NodeInfo {
+	return p2p.DefaultNodeInfo{Channels: []byte{p.channel}}
+}
+
+type txReactor struct {
+	p2p.Reactor
+	txs [][]byte
+}
+
+func (r *txReactor) Receive(e p2p.Envelope) { r.txs = e.Message.(*protomem.Txs).Txs }
+
+func TestCompression(t *testing.T) {
+	const id = mempool.MempoolChannel
+	tx := bytes.Repeat([]byte("payment "), 1000)
+	message := &protomem.Txs{Txs: [][]byte{tx}}
+	plain := p2p.Envelope{ChannelID: id, Message: message}
+	if got := compress(channelPeer{channel: id}, plain); got != plain {
+		t.Errorf("a peer of release 0.6.0 gets a %T", got.Message)
+	}
+	sent := compress(channelPeer{channel: id | compressedBit}, plain)
+	frame := sent.Message.(*gogotypes.BytesValue).Value
+	if len(frame) > len(tx)/10 {
+		t.Errorf("%d bytes are sent for %d", len(frame), len(tx))
+	}
+	size := message.Wrap().(*protomem.Message).Size()
+	for _, row := range []struct {
+		name  string
+		frame []byte
+		limit int
+		want  bool
+	}{
+		{"at the limit", frame, size, true},
+		{"beyond it", frame, size - 1, false},
+		{"beyond it by a second frame", slices.Concat(frame, frame), size, false},
+		{"cut off", frame[:len(frame)-5], size, false},
+		{"empty", nil, size, false},
+		{"no message", compressor.EncodeAll(tx[:7], nil), size, false},
+	} {
+		r, c := &txReactor{}, compressedChannel{&p2p.ChannelDescriptor{
+			ID: id, RecvMessageCapacity: row.limit, MessageType: &protomem.Message{},
+		}}
+		err := c.receive(r, p2p.Envelope{Message: &gogotypes.BytesValue{Value: row.frame}})
+		if got := bytes.Equal(slices.Concat(r.txs...), tx); got != row.want || got != (err == nil) {
+			t.Errorf("%s: received %t, %v", row.name, got, err)
+		}
+	}
+}
