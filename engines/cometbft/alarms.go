@@ -2,13 +2,15 @@ package cometbft
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
 	abci "github.com/cometbft/cometbft/abci/types"
-	cmtproto "github.com/cometbft/cometbft/proto/tendermint/types"
+	"github.com/cometbft/cometbft/types"
 
 	"juno"
 	"juno/cluster"
@@ -38,19 +40,29 @@ func (n *Node) FinalizeBlock(
 			"proves: its key runs twice or is stolen; replace it with juno node recover",
 			n.nameOf(m.Validator.Address), m.Height, r.Height))
 	}
-	if n.voter != nil && n.voter.lastHeight() < r.Height-1 && n.signed(&r.DecidedLastCommit) {
-		n.raise(time.Now(), "the key of this node has cast votes that its voting record lacks, "+
-			"as in an old copy: give it a new key with juno node recover")
-	}
+	n.checkRecord(r.Height - 1)
 	return n.application.FinalizeBlock(ctx, r)
 }
 
-// signed reports whether a commit has a vote with this node's key.
-func (n *Node) signed(commit *abci.CommitInfo) bool {
+// checkRecord looks for the first vote of this node after its record, in the commit of a block. If
+// that vote is older than the start, the directory is an old copy. Comparing heights would not do,
+// because a node that catches up votes again for blocks that are long decided.
+func (n *Node) checkRecord(height int64) {
+	comet := n.stores.Load()
+	if comet == nil || height <= n.recorded {
+		return
+	}
 	own := publicKey(n.Secret().Public()).Address()
-	return slices.ContainsFunc(commit.Votes, func(v abci.VoteInfo) bool {
-		return v.BlockIdFlag != cmtproto.BlockIDFlagAbsent && bytes.Equal(v.Validator.Address, own)
-	})
+	for _, vote := range cmp.Or(comet.blocks.LoadBlockCommit(height), &types.Commit{}).Signatures {
+		if !bytes.Equal(vote.ValidatorAddress, own) {
+			continue
+		}
+		if vote.Timestamp.Before(n.started) {
+			n.raise(time.Now(), "the key of this node has cast votes that its voting record "+
+				"lacks, as in an old copy: give it a new key with juno node recover")
+		}
+		n.recorded = math.MaxInt64
+	}
 }
 
 func (n *Node) nameOf(validator []byte) string {

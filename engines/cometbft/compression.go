@@ -58,16 +58,16 @@ func compress(to p2p.Peer, e p2p.Envelope) p2p.Envelope {
 
 // receive hands a message to a reactor, under the limits of the plain channel.
 func (t compressedChannel) receive(r p2p.Reactor, e p2p.Envelope) error {
-	compressed, ok := e.Message.(*gogotypes.BytesValue)
+	frame, ok := e.Message.(*gogotypes.BytesValue)
 	if !ok {
 		r.Receive(e)
 		return nil
 	}
 	var h zstd.Header
-	if h.Decode(compressed.Value) != nil || h.FrameContentSize > uint64(t.plain.RecvMessageCapacity) {
-		return fmt.Errorf("channel %#x: a compressed message is damaged or too long", e.ChannelID)
+	if h.Decode(frame.Value) != nil || h.FrameContentSize > uint64(t.plain.RecvMessageCapacity) {
+		return fmt.Errorf("channel %#x: a zstd frame is damaged or too long", e.ChannelID)
 	}
-	plain, err := decompressor.DecodeAll(compressed.Value, make([]byte, 0, h.FrameContentSize))
+	plain, err := decompressor.DecodeAll(frame.Value, make([]byte, 0, h.FrameContentSize))
 	if filter, ok := r.(p2p.MsgBytesFilter); ok && err == nil {
 		err = filter.FilterMsgBytes(t.plain.ID, e.Src, plain)
 	}

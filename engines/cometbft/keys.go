@@ -96,13 +96,6 @@ func (v *voter) use(height int64) {
 	}
 }
 
-// lastHeight returns the height of the newest vote in the file.
-func (v *voter) lastHeight() int64 {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	return v.file.LastSignState.Height
-}
-
 // GetPubKey implements types.PrivValidator, for the next block.
 func (v *voter) GetPubKey() (crypto.PubKey, error) {
 	v.mu.Lock()

@@ -30,11 +30,12 @@ func (l logger) Info(message string, fields ...any) { l.Debug(message, fields...
 
 // Error implements log.Logger.
 func (l logger) Error(message string, fields ...any) {
-	l.Logger.Error(message, fields...)
 	failure, final := failures[message]
-	if !final {
+	if !final { // such as a peer that restarts, for which nobody should be paged
+		l.Warn(message, fields...)
 		return
 	}
+	l.Logger.Error(message, fields...)
 	reason := any("see the log")
 	for i := 1; i < len(fields); i += 2 {
 		if fields[i-1] == "err" {

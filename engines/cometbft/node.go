@@ -31,7 +31,6 @@ type Node struct {
 	// admission decides which peers CometBFT connects to. It is set before CometBFT starts.
 	admission *admission
 	forwarder *forwarder
-	voter     *voter
 	keys      *nodeKeys
 	turn      atomic.Pointer[turn]
 	done      atomic.Int64 // height of the newest block that was executed
@@ -42,6 +41,10 @@ type Node struct {
 	// stalled; 0 if the settings allow an idle ledger to make none.
 	decided   atomic.Pointer[time.Time]
 	silentMax time.Duration
+	// started is when CometBFT was started, and recorded the height of the voting record then.
+	// checkRecord raises that beyond all heights when it is done.
+	started  time.Time
+	recorded int64
 	// quit ends life, and so the goroutines that running waits for.
 	life    context.Context
 	quit    context.CancelFunc

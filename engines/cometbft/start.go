@@ -186,7 +186,7 @@ func (n *Node) start(home string) error {
 	if err != nil {
 		return err
 	}
-	n.voter = &voter{node: n, file: file}
+	n.started, n.recorded = time.Now(), file.LastSignState.Height
 	peerKey, err := p2p.LoadNodeKey(c.NodeKeyFile())
 	if err != nil {
 		return err
@@ -226,7 +226,7 @@ func (n *Node) start(home string) error {
 	fitGossip(c, len(n.options.Known.Voters)-1)
 	n.fitListen(c)
 	c.Mempool.Broadcast = false // the forwarder does that
-	n.comet, err = comet.NewNode(c, n.voter, peerKey,
+	n.comet, err = comet.NewNode(c, &voter{node: n, file: file}, peerKey,
 		proxy.NewConnSyncLocalClientCreator(n),
 		func() (*types.GenesisDoc, error) { return n.chain.document, nil }, provide,
 		comet.DefaultMetricsProvider(c.Instrumentation), logger{n.log, n.failUnlessStopped},

@@ -50,10 +50,18 @@ func (n *Node) Status() cluster.Status {
 	}
 	s.Waiting = int64(n.comet.Mempool().Size())
 	s.Peers, s.Reachable = n.peers(s.Config)
-	s.Recalling = n.comet.ConsensusReactor().WaitSync()
+	s.Recalling = n.syncing(s.Config)
 	s.Behind = s.Reachable && (s.Recalling || n.notary.progress.behind())
 	s.Stalled, s.Fetching = n.stalled(), juno.Index(n.fetching.Load())
 	return s
+}
+
+// syncing reports whether the node has yet to find the end of the chain. Legacy voters do not say
+// where that is, so beside them only a block from after the start shows it.
+func (n *Node) syncing(c *juno.EpochConfig) bool {
+	legacy := func(m juno.Member) bool { return n.notary.progress.of(m.ID).legacy }
+	return n.comet.ConsensusReactor().WaitSync() ||
+		n.blockTime.Load() < n.started.UnixMilli() && slices.ContainsFunc(c.Voters, legacy)
 }
 
 // stalled returns why the node gets no blocks, or "".
