@@ -19,9 +19,8 @@ type directory struct {
 	options Options
 	path    string
 	ledger  *embedded.Ledger // nil until it is needed
-	holder  *holder          // nil unless commands go to another process
 	started bool
-	// node and writer are connections to the cluster node that runs in the directory, or nil.
+	// node and writer are connections to the node that runs in the directory, or nil.
 	node     *nodeConn
 	writer   *nodeWriter
 	byQuorum bool // see ReadByQuorum
@@ -78,8 +77,10 @@ func (s *Session) reading() (Backend, error) {
 	if d == nil {
 		return s.backend, nil
 	}
-	if d.holder != nil {
-		d.holder.certify()
+	if w := d.writer; w != nil { // first, because a refresh would wait for their certificate
+		if err := d.readUpTo(context.Background(), w.current(), w.newest()); err != nil {
+			return s.backend, err
+		}
 	}
 	if d.ledger == nil {
 		ledger, err := OpenReader(d.options, d.path)
@@ -88,14 +89,6 @@ func (s *Session) reading() (Backend, error) {
 		}
 		d.ledger, s.backend = ledger, NewLocal(ledger)
 	} else if err := d.ledger.Refresh(); err != nil {
-		return s.backend, err
-	}
-	if d.holder != nil {
-		if err := d.holder.catchUp(d.ledger); err != nil {
-			return s.backend, err
-		}
-	}
-	if err := d.readUpTo(context.Background(), d.writer.newest()); err != nil {
 		return s.backend, err
 	}
 	return s.backend, d.noteOverdue()
@@ -109,6 +102,9 @@ func (s *Session) writing() (Backend, error) {
 	d := s.dir
 	if d == nil || d.started {
 		return s.backend, nil
+	}
+	if err := d.writer.releaseLock(); err != nil {
+		return nil, err
 	}
 	ledger, err := OpenLedger(d.options, d.path)
 	if err != nil {
@@ -128,10 +124,7 @@ func (s *Session) signer() (Signer, error) {
 		return nil, s.unsigned
 	}
 	d := s.dir
-	if d != nil && d.holder != nil && d.holder.conn.Up() {
-		return d.holder, nil
-	}
-	if d != nil && d.writer != nil && d.writer.conn.up() {
+	if d != nil && d.writer != nil && d.writer.current().up() {
 		return d.writer.signer, nil
 	}
 	if d != nil && !d.started && !d.passive() {
@@ -145,10 +138,8 @@ func (s *Session) signer() (Signer, error) {
 		return b.Signer(s.name)
 	case !errors.Is(err, datadir.ErrLocked):
 		return nil, err
-	case d.holder == nil:
-		return s.heldSigner(err)
 	}
-	return d.holder, nil
+	return s.heldSigner(err)
 }
 
 var _ optional.LockHolder = (*Session)(nil)
@@ -156,8 +147,10 @@ var _ optional.LockHolder = (*Session)(nil)
 // ReleaseLock implements optional.LockHolder. It stops the node that the session has started.
 func (s *Session) ReleaseLock() error {
 	d := s.dir
-	if d == nil || !d.started {
+	if d == nil {
 		return nil
+	} else if !d.started {
+		return d.writer.releaseLock()
 	}
 	ledger := d.ledger
 	d.released = ledger.Head()
@@ -167,17 +160,11 @@ func (s *Session) ReleaseLock() error {
 
 // Close closes the directory that the session has opened, if any.
 func (s *Session) Close() error {
-	if s.dir != nil && s.dir.holder != nil {
-		s.dir.holder.client.Close()
-		s.dir.holder = nil
-	}
 	if s.dir == nil || s.dir.ledger == nil {
 		return nil
 	}
-	if s.dir.writer != nil {
-		s.dir.writer.conn.close()
-	}
+	err := s.dir.writer.close()
 	s.dir.node.close()
 	s.dir.node, s.dir.writer = nil, nil
-	return s.dir.ledger.Close()
+	return errors.Join(err, s.dir.ledger.Close())
 }

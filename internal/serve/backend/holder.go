@@ -1,7 +1,6 @@
 package backend
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -9,10 +8,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/client"
 	"juno/datadir"
-	"juno/embedded"
-	"juno/internal/serve/socket"
 	"juno/vfs"
 )
 
@@ -24,47 +20,23 @@ const (
 	restartWithin = 2 * time.Second
 )
 
-// holder submits a client's commands to the process that holds their directory. Queries do not go
-// there: a reader of the directory answers them, as it does without a holder.
-type holder struct {
-	options    Options
-	path, name string
-	conn       *socket.Conn
-	client     *client.Client
-	// writes counts the submissions, and read those that the reader has taken in.
-	writes, read atomic.Uint64
-}
-
-var _ Signer = (*holder)(nil)
-
-// heldSigner returns what submits to the process whose lock has given the error locked.
+// heldSigner returns what submits to the process whose lock has given the error locked. Queries do
+// not go there: a reader of the directory answers them.
 func (s *Session) heldSigner(locked error) (Signer, error) {
-	d := s.dir
-	dir, err := datadir.Open(d.path)
+	dir, err := datadir.Open(s.dir.path)
 	if err != nil {
 		return nil, err
 	}
-	node, err := dir.NodeID()
+	key, err := dir.ClientKey(s.name)
 	if err != nil {
 		return nil, err
 	}
-	if d.holder, err = dialHolder(d.options, dir, node, s.name, locked); err != nil {
-		return nil, err
+	h := &holder{options: s.dir.options, path: dir.Path, key: key.Public()}
+	conn, err := dialNode(h.path, h.key)
+	if err != nil && s.dir.writer != nil { // the last holder is restarting
+		conn, err = h.reconnect()
 	}
-	return d.holder, nil
-}
-
-// dialHolder connects to the holder of the directory of a ledger's only voter.
-func dialHolder(
-	o Options, dir *datadir.Directory, node juno.NodeID, name string, locked error,
-) (*holder, error) {
-	path := dir.Path
-	key, err := dir.ClientKey(name)
-	if err != nil {
-		return nil, err
-	}
-	h := &holder{options: o, path: path, name: name}
-	switch h.conn, err = socket.Dial(path, key.Public()); {
+	switch {
 	case errors.Is(err, fs.ErrPermission):
 		return nil, heldError{locked, "which takes commands only from its own user: run this " +
 			"as that user"}
@@ -72,46 +44,49 @@ func dialHolder(
 		return nil, heldError{locked, fmt.Sprintf("which takes no commands (%v): wait for it or "+
 			"stop it; several programs can write while juno gateway holds the directory", err)}
 	}
-	if err := h.open(dir, node, key); err != nil {
-		h.conn.Close()
-		return nil, err
-	}
-	return h, nil
-}
-
-// open starts the client, and waits for the holder's first answer.
-func (h *holder) open(dir *datadir.Directory, node juno.NodeID, key juno.PrivateKey) (err error) {
-	var started atomic.Bool
-	cfg := client.Config{
-		Cluster: dir.Genesis.ID(), Genesis: dir.Genesis, Key: key,
-		Nodes:    []client.Node{{ID: node, Address: socket.Name}},
-		Reserved: dir.Reservations(h.name),
-		Dial: func(n client.Node, receive func([]byte), changed func(error)) (client.Conn, error) {
-			if n.ID != node || started.Swap(true) {
-				return nil, fmt.Errorf("%s is not at the socket of %s", n.ID, h.path)
-			}
-			h.conn.Start(receive, changed)
-			return h.conn, nil
-		},
-	}
-	if cfg.Epochs, err = dir.Epochs(); err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), ConnectWithin)
-	defer cancel()
-	if h.client, err = client.Open(ctx, cfg); err != nil {
-		return err
-	}
-	_, err = attended(ctx, h, h.client.Next)
-	if owner := h.client.Name(); err == nil && owner != "" {
-		err = datadir.CheckOwner(h.name, owner)
-	} else if errors.Is(err, juno.ErrNoQuorum) {
+	signer, err := s.writeThrough(&nodeWriter{conn: conn, holder: h}, key)
+	if errors.Is(err, errNodeSilent) {
 		err = fmt.Errorf("the process that holds %s does not answer: stop it, or try again", h.path)
 	}
-	if err != nil {
-		h.client.Close()
+	return signer, err
+}
+
+// holder finds the next process that holds the directory of a ledger's only voter.
+type holder struct {
+	options Options
+	path    string
+	key     juno.PublicKey
+	closed  atomic.Bool
+	release atomic.Pointer[func() error] // nil unless this process has become the holder
+}
+
+// reconnect waits for a new holder. If none comes, this process takes its place, so that the
+// commands in flight get their outcomes.
+func (h *holder) reconnect() (*nodeConn, error) {
+	for began := time.Now(); !h.closed.Load(); <-time.After(holderPause) {
+		conn, err := dialNode(h.path, h.key)
+		if err == nil || time.Since(began) > restartWithin+ConnectWithin {
+			return conn, err
+		}
+		if time.Since(began) < restartWithin {
+			continue
+		}
+		ledger, err := OpenLedger(h.options, h.path)
+		if errors.Is(err, datadir.ErrLocked) {
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		stop, err := Share(ledger, func(error) {}) // the client gets the error, too
+		if err != nil {
+			return nil, errors.Join(err, ledger.Close())
+		}
+		h.release.Store(new(func() error {
+			stop()
+			return ledger.Close()
+		}))
 	}
-	return err
+	return nil, errNodeGone
 }
 
 // heldError says what holds a directory, and what to do instead of writing through it.
@@ -128,88 +103,3 @@ func (e heldError) Error() string {
 }
 
 func (e heldError) Unwrap() error { return e.locked }
-
-// Name implements Signer.
-func (h *holder) Name() string { return h.name }
-
-// Submit implements Signer.
-func (h *holder) Submit(
-	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
-) ([]juno.Outcome, error) {
-	defer h.writes.Add(1)
-	return attended(ctx, h, func(ctx context.Context) ([]juno.Outcome, error) {
-		return h.client.Submit(ctx, texts, mode, progress)
-	})
-}
-
-// SubmitAt implements Signer.
-func (h *holder) SubmitAt(
-	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
-	progress juno.Progress,
-) ([]juno.Outcome, error) {
-	defer h.writes.Add(1)
-	return attended(ctx, h, func(ctx context.Context) ([]juno.Outcome, error) {
-		return h.client.SubmitAt(ctx, first, texts, mode, progress)
-	})
-}
-
-// SubmitSigned implements Signer.
-func (h *holder) SubmitSigned(
-	ctx context.Context, kind juno.EntryType, payload []byte,
-) (juno.Outcome, error) {
-	defer h.writes.Add(1)
-	return attended(ctx, h, func(ctx context.Context) (juno.Outcome, error) {
-		return h.client.SubmitSigned(ctx, kind, payload)
-	})
-}
-
-// Reserve implements Signer.
-func (h *holder) Reserve(ctx context.Context, count int) (juno.RequestID, error) {
-	return attended(ctx, h, func(ctx context.Context) (juno.RequestID, error) {
-		return h.client.Reserve(ctx, count)
-	})
-}
-
-// unread reports whether commands were submitted since the reader last caught up.
-func (h *holder) unread() bool { return h.read.Load() != h.writes.Load() }
-
-// certify has the holder write the certificate of the newest entry, as it does for every answer to
-// a query. A reader waits for that, and the holder would otherwise take a second.
-func (h *holder) certify() {
-	if !h.unread() || !h.conn.Up() {
-		return
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), StatusWithin)
-	defer cancel()
-	if rows, err := h.client.Query(ctx, juno.Query{Text: "SELECT 1"}, client.Local); err == nil {
-		for _, more := rows.Next(); more; {
-			_, more = rows.Next()
-		}
-		_ = rows.Close() // catchUp finds out whether it has helped
-	}
-}
-
-// catchUp waits until a reader of the directory has every command that was acknowledged.
-func (h *holder) catchUp(reader *embedded.Ledger) error {
-	writes := h.writes.Load()
-	err := awaitEntry(reader, h.client.Head().Index)
-	if err == nil {
-		h.read.Store(writes)
-	}
-	return err
-}
-
-// awaitEntry waits until a reader has an entry that another process has acknowledged.
-func awaitEntry(reader *embedded.Ledger, acknowledged juno.Index) error {
-	for end := time.Now().Add(ConnectWithin); reader.Head().Index < acknowledged; {
-		if time.Now().After(end) {
-			return fmt.Errorf("entry %d is committed, but the log of %s does not prove it yet: "+
-				"run the query again when the node runs", acknowledged, reader.Directory().Path)
-		}
-		<-time.After(holderPause)
-		if err := reader.Refresh(); err != nil {
-			return err
-		}
-	}
-	return nil
-}

@@ -18,7 +18,7 @@ var (
 	errNodeSilent = errors.New("the node does not answer")
 )
 
-// nodeConn asks the cluster node that runs in a directory. Package client believes only what f+1
+// nodeConn asks the node that runs in a directory. Package client believes only what f+1
 // nodes sign; a member believes its own node, as it believes the files beside the socket. It is
 // safe for concurrent use.
 type nodeConn struct {

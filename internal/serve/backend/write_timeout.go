@@ -35,3 +35,13 @@ func AwaitWritable(ctx context.Context, b Backend) error {
 	}
 	return nil
 }
+
+// pause reports whether ctx lasts for holderPause.
+func pause(ctx context.Context) bool {
+	select {
+	case <-time.After(holderPause):
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}

@@ -1,0 +1,158 @@
+package backend
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"juno"
+	"juno/cluster/rpc"
+	"juno/internal/command/outcome"
+	"juno/internal/command/verdict"
+)
+
+// flight is a proposal that has no outcome yet.
+type flight struct {
+	item   rpc.Submission
+	before juno.Index // see answers
+	copies atomic.Int32
+	newest atomic.Pointer[answers]
+}
+
+func (f *flight) send(conn *nodeConn) (err error) {
+	a := &answers{conn: conn, want: max(1, len(f.item.Commands)), before: f.before}
+	a.call, err = conn.begin(conn.header(), &rpc.Submit{Items: []rpc.Submission{f.item}}, a.take)
+	if err == nil {
+		f.copies.Add(1)
+		f.newest.Store(a)
+	}
+	return err
+}
+
+// launch sends a new proposal.
+func (w *nodeWriter) launch(f *flight) error {
+	w.sending.Lock()
+	conn := w.conn
+	err := f.send(conn)
+	if err == nil {
+		w.flying = append(w.flying, f)
+	}
+	w.sending.Unlock()
+	if errors.Is(err, errNodeGone) && w.replace(conn) == nil {
+		return w.launch(f)
+	}
+	return err
+}
+
+// await waits for the outcomes of a proposal for as long as other outcomes keep coming.
+func (w *nodeWriter) await(f *flight, within time.Duration) ([]juno.Outcome, error) {
+	defer func() {
+		w.sending.Lock()
+		defer w.sending.Unlock()
+		w.flying = slices.DeleteFunc(w.flying, func(other *flight) bool { return other == f })
+		a := f.newest.Load()
+		a.conn.end(a.call)
+	}()
+	for {
+		a, before := f.newest.Load(), w.newest()
+		switch err := a.conn.await(context.Background(), a.call, within); {
+		case err == nil:
+			return a.outcomes, nil
+		case errors.Is(err, errNodeGone):
+			if err := w.replace(a.conn); err != nil {
+				return nil, outcome.InDoubt(err)
+			}
+		case errors.Is(err, errNodeSilent):
+			if w.newest() == before {
+				return nil, fmt.Errorf("%w: the node has had no result for %s", juno.ErrUnknown,
+					within)
+			}
+		case f.copies.Load() > 1 && !errors.Is(err, juno.ErrReused): // the first may be executed
+			return nil, outcome.InDoubt(err)
+		default:
+			return nil, err
+		}
+	}
+}
+
+func (w *nodeWriter) current() *nodeConn {
+	w.sending.Lock()
+	defer w.sending.Unlock()
+	return w.conn
+}
+
+// replace connects to the next holder, unless that was done since a connection broke. It sends the
+// same signed bytes again, in their order, so each command is executed once.
+func (w *nodeWriter) replace(broken *nodeConn) error {
+	w.sending.Lock()
+	defer w.sending.Unlock()
+	if w.holder == nil {
+		return errNodeGone
+	} else if w.conn != broken || w.lost != nil {
+		return w.lost
+	}
+	broken.close()
+	conn, err := w.holder.reconnect()
+	w.conn = cmp.Or(conn, broken)
+	for i := 0; err == nil && i < len(w.flying); i++ {
+		err = w.flying[i].send(conn)
+	}
+	if err != nil {
+		w.conn.close()
+		w.lost = fmt.Errorf("the process that held %s has ended: %w", w.holder.path, err)
+	}
+	return w.lost
+}
+
+// releaseLock closes a writer, which may be nil, if this process has become the holder.
+func (w *nodeWriter) releaseLock() error {
+	if w == nil || w.holder == nil || w.holder.release.Load() == nil {
+		return nil
+	}
+	return w.close()
+}
+
+// close closes a writer, which may be nil or closed.
+func (w *nodeWriter) close() error {
+	if w == nil {
+		return nil
+	}
+	h := cmp.Or(w.holder, &holder{})
+	h.closed.Store(true)
+	w.current().close()
+	if release := h.release.Swap(nil); release != nil {
+		return (*release)()
+	}
+	return nil
+}
+
+// answers collects the outcomes of one copy of a proposal, which come in order.
+type answers struct {
+	conn     *nodeConn
+	call     *nodeCall
+	want     int
+	before   juno.Index // executed before it was sent: an outcome up to there is a replay
+	outcomes []juno.Outcome
+}
+
+func (a *answers) take(r rpc.Response) (last bool, err error) {
+	switch r := r.(type) {
+	case *rpc.Verdicts:
+		if len(r.Items) > 0 {
+			return true, verdict.Error(&r.Items[0])
+		}
+	case *rpc.Answers:
+		for i := range r.Sheet.Items {
+			item := &r.Sheet.Items[i]
+			a.outcomes = append(a.outcomes, juno.Outcome{
+				Request: item.Request, Index: item.Index, Time: item.Time, Result: item.Result,
+				Replayed: item.Index <= a.before,
+			})
+		}
+	}
+	return len(a.outcomes) == a.want, nil
+}
