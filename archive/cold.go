@@ -2,20 +2,17 @@ package archive
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/storage/archivefile"
 )
-
-// isCold reports whether a part is in a storage class from which it must first be restored.
-func isCold(err error) bool { return errors.As(err, new(interface{ Cold() })) }
 
 // explainCold adds to the error of a cold part that a reader of the whole archive needs the others
 // too: to restore them one at a time would take hours for each.
 func explainCold(err error) error {
-	if !isCold(err) {
+	if !archivefile.IsCold(err) {
 		return err
 	}
 	return fmt.Errorf("%w; to read the whole archive, restore all of its cold files", err)

@@ -18,6 +18,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/tier"
 	"juno/internal/test/awstest"
 	"juno/objects"
@@ -175,7 +176,7 @@ func TestReadBetweenColdFiles(t *testing.T) {
 		Verify: func(*juno.QuorumCertificate) error { return nil }, Warn: func(string) {},
 	}
 	read := func(name string) error {
-		_, p, _ := parsePart(name)
+		_, p, _ := archivefile.Parse(name)
 		archive := tier.New(o, start)
 		defer archive.Close()
 		reader := archive.Below(t.Context(), start, 0)

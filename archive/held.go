@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/storage/archivefile"
 	"juno/snapshot"
 )
 
@@ -86,10 +87,10 @@ func (h *holding) check(all []Part, i int, _ bool) error {
 	}
 	c := &comparison{at: before, last: last}
 	switch err := h.reader.part(p, &joined{to: c, ledger: h.ID, part: p}, nil); {
-	case isCold(err) && p.To-1 <= h.confirmed:
+	case archivefile.IsCold(err) && p.To-1 <= h.confirmed:
 		h.held[p.Name] = time.Now()
 		return nil
-	case isCold(err):
+	case archivefile.IsCold(err):
 		h.cold = err
 		return corruptError{err} // so that other parts are tried in its place
 	case err != nil:

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/storage/partname"
+	"juno/internal/storage/archivefile"
 	"juno/objects"
 )
 
@@ -28,16 +28,11 @@ func partsOf(ctx context.Context, at objects.Store, ledger juno.ClusterID) ([]Pa
 func partsFrom(
 	ctx context.Context, at objects.Store, ledger juno.ClusterID, from juno.Index,
 ) (all []Part, err error) {
-	names, err := partname.List(ctx, at, ledger, from)
-	if err != nil {
-		return nil, err
+	l, err := archivefile.List(ctx, at, ledger, from)
+	for _, p := range l.Parts {
+		all = append(all, Part(p))
 	}
-	for _, name := range names {
-		if l, p, ok := parsePart(name); ok && l == ledger && p.From >= from {
-			all = append(all, p)
-		}
-	}
-	return all, nil
+	return all, err
 }
 
 // listing remembers the parts of an archive between rounds.

@@ -2,12 +2,11 @@ package archive
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"io/fs"
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
 	"juno/vfs"
@@ -22,7 +21,7 @@ func (o *Options) recordWriters(ctx context.Context, after, to juno.Index) error
 	}
 	all := lineage.Read(vfs.OS{}, ledger.Directory().Path).UpTo(to)
 	for _, w := range all[len(all.UpTo(after)):] {
-		if err := o.mark(ctx, w.ObjectName(o.ID), w); err != nil && !errors.Is(err, fs.ErrExist) {
+		if err := archivefile.Mark(ctx, o.To, w.ObjectName(o.ID), w); err != nil {
 			return fmt.Errorf("record writer %s: %w", w, err)
 		}
 	}
@@ -45,24 +44,11 @@ func (o *Options) recordHalt(ctx context.Context) (err error) {
 	}
 	archived, err := halt.InArchive(ctx, o.To, o.ID)
 	if err == nil && s.Number > archived.Number && (s.Halted || archived.Halted) {
-		err = o.mark(ctx, s.ObjectName(o.ID), s.Number)
+		err = archivefile.Mark(ctx, o.To, s.ObjectName(o.ID), s.Number)
 	}
-	if err != nil && !errors.Is(err, fs.ErrExist) {
+	if err != nil {
 		return fmt.Errorf("record halt or resume %d: %w", s.Number, err)
 	}
 	o.recordedHalt = s
 	return nil
-}
-
-// mark creates an object of which only the name counts.
-func (o *Options) mark(ctx context.Context, name string, content any) error {
-	file, err := o.To.CreateNew(ctx, name)
-	if err != nil {
-		return err
-	}
-	defer file.Abort()
-	if _, err := fmt.Fprintln(file, content); err != nil {
-		return err
-	}
-	return file.Commit()
 }

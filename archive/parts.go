@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/storage/partname"
+	"juno/internal/storage/archivefile"
 	"juno/objects"
 )
 
@@ -20,28 +20,12 @@ type Part struct {
 }
 
 func newPart(ledger juno.ClusterID, from, to juno.Index, state bool) Part {
-	return Part(partname.New(ledger, from, to, state))
-}
-
-// parsePart reads the name of a part; false: it is another file.
-func parsePart(name string) (juno.ClusterID, Part, bool) {
-	ledger, p, ok := partname.Parse(name)
-	return ledger, Part(p), ok
+	return Part(archivefile.New(ledger, from, to, state))
 }
 
 // Ledgers returns the ledgers that a place has parts of.
 func Ledgers(ctx context.Context, at objects.Store) ([]juno.ClusterID, error) {
-	names, err := at.List(ctx)
-	if err != nil {
-		return nil, err
-	}
-	var all []juno.ClusterID
-	for _, name := range names {
-		if ledger, _, ok := parsePart(name); ok && !slices.Contains(all, ledger) {
-			all = append(all, ledger)
-		}
-	}
-	return all, nil
+	return archivefile.Ledgers(ctx, at)
 }
 
 // ErrNone is an archive without a first part.

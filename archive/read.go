@@ -1,14 +1,13 @@
 package archive
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 
 	"juno"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/relay"
 	"juno/objects"
 	"juno/snapshot"
@@ -25,7 +24,7 @@ func Read(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
 ) error {
-	return explainCold(newReader(ctx, from, ledger).show(to, false, progress))
+	return explainCold(newReader(ctx, from, ledger).show(relay.Of(to), false, progress))
 }
 
 // ReadPartial is Read of the entries before the first gap. A damaged part is left out if others
@@ -34,12 +33,12 @@ func ReadPartial(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
 ) error {
-	return explainCold(newReader(ctx, from, ledger).show(to, true, progress))
+	return explainCold(newReader(ctx, from, ledger).show(relay.Of(to), true, progress))
 }
 
-func (r *reader) show(to snapshot.Receiver, partial bool, progress func(n uint64)) error {
+func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) error {
 	ledger := r.ledger
-	r.after = relay.Of(to).After()
+	r.after = to.After()
 	parts, all, err := r.sound(false, func(all []Part, i int, alone bool) error {
 		if r.skips(all[i]) {
 			return nil
@@ -201,23 +200,7 @@ func (r *reader) check(p *Part) error {
 }
 
 func (r *reader) part(p *Part, to snapshot.Receiver, progress func(uint64)) error {
-	file, err := r.from.Open(r.ctx, p.Name, partBytesMax)
-	if errors.As(err, new(interface{ TooLong() })) {
-		return fmt.Errorf("%w: %w", snapshot.ErrCorrupt, err)
-	}
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	size, err := file.Size()
-	if err != nil {
-		return err
-	}
-	in := bufio.NewReaderSize(io.NewSectionReader(file, 0, size), 1<<20)
-	if err := snapshot.Continue(r.ctx, in, p.From-1, to, progress); err != nil {
-		return fmt.Errorf("%s: %w", p.Name, err)
-	}
-	return nil
+	return archivefile.Part(*p).Read(r.ctx, r.from, to, progress)
 }
 
 // nobody takes everything and keeps the position that the newest certificate is of.
@@ -277,7 +260,7 @@ func (*prologue) End() error { return nil }
 
 // joined hands on what stands after the prologue of one part. Its name is held against it.
 type joined struct {
-	to     snapshot.Receiver
+	to     relay.Receiver
 	ledger juno.ClusterID
 	part   *Part
 	next   juno.Index // entry
@@ -329,4 +312,4 @@ func (j *joined) End() error {
 }
 
 // Checkpoint implements relay.Receiver.
-func (j *joined) Checkpoint(k *juno.CheckpointCertificate) { relay.Of(j.to).Checkpoint(k) }
+func (j *joined) Checkpoint(k *juno.CheckpointCertificate) { j.to.Checkpoint(k) }

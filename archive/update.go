@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/halt"
 	"juno/objects"
 )
@@ -111,7 +112,7 @@ func (o *Options) archived(ctx context.Context) (juno.Pos, error) {
 		if i < len(all)-1 {
 			return nil // taken at its word
 		}
-		if err := r.check(&all[i]); !isCold(err) {
+		if err := r.check(&all[i]); !archivefile.IsCold(err) {
 			return err
 		}
 		return nil

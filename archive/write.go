@@ -9,7 +9,8 @@ import (
 	"io/fs"
 
 	"juno"
-	"juno/internal/storage/partname"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/relay"
 	"juno/snapshot"
 )
 
@@ -19,7 +20,7 @@ const (
 	partBytesCut = 1 << 30
 	// partBytesMax is the longest part that is written or read. Only a part that cannot be cut,
 	// such as a state alone, exceeds partBytesCut; a multipart upload carries it.
-	partBytesMax = partname.BytesMax
+	partBytesMax = archivefile.BytesMax
 )
 
 // errLong is a part with more bytes than it may have.
@@ -64,7 +65,7 @@ func (o *Options) settle(
 		if errors.Is(err, errLong) {
 			err = o.write(ctx, after, to, true)
 		}
-		unreadable := errors.Is(err, snapshot.ErrCorrupt) || isCold(err)
+		unreadable := errors.Is(err, snapshot.ErrCorrupt) || archivefile.IsCold(err)
 		if !unreadable || to == certified {
 			return to, err
 		}
@@ -93,25 +94,15 @@ func (o *Options) end(
 // stateIndex returns the index of the state that a first part begins with. Only the beginning of
 // the part is produced.
 func (o *Options) stateIndex(ctx context.Context, certified juno.Index) (juno.Index, error) {
-	found := &stateFinder{}
-	first := &joined{to: found, ledger: o.ID, part: &Part{From: 1, State: true}}
-	errExport, errRead := o.export(ctx, io.Discard, 0, certified, first)
-	if errors.Is(errRead, errPrologue) {
-		return min(found.index, certified), nil
+	var errExport error
+	_, index, err := relay.Peek(func(to relay.Receiver) (errRead error) {
+		errExport, errRead = o.export(ctx, io.Discard, 0, certified, to)
+		return errRead
+	})
+	if err == nil && index > 0 {
+		return min(index, certified), nil
 	}
-	return 0, cmp.Or(errExport, errRead, errors.New("the first part has no state"))
-}
-
-// stateFinder stops the reading of a part at its state.
-type stateFinder struct {
-	nobody
-	index juno.Index
-}
-
-// Manifest implements snapshot.Receiver.
-func (f *stateFinder) Manifest(m *snapshot.Manifest) error {
-	f.index = m.Pos.Index
-	return errPrologue
+	return 0, cmp.Or(errExport, err, errors.New("the first part has no state"))
 }
 
 // export writes a part to w, and decodes the same bytes into a receiver.
@@ -170,7 +161,7 @@ func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) er
 // existing checks a part that another process may have written.
 func (o *Options) existing(ctx context.Context, p *Part) error {
 	err := o.reader(ctx).check(p)
-	if err == nil || isCold(err) {
+	if err == nil || archivefile.IsCold(err) {
 		return err
 	}
 	return fmt.Errorf("%w; remove that file, or wait until the ledger has more entries", err)

@@ -2,11 +2,11 @@ package embedded
 
 import (
 	"context"
-	"errors"
 	"path/filepath"
 	"sync"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/tier"
 	"juno/internal/sys/optional"
@@ -28,7 +28,7 @@ func (l *Ledger) openArchive() {
 		Address: l.settings.Archive, Genesis: l.dir.Genesis, Verify: l.certificateVerifier(),
 		Warn: l.warn, FS: l.fsys, AnchorsPath: filepath.Join(l.dir.Path, anchorsName),
 		CacheDir:   filepath.Join(l.dir.Path, archiveCacheName),
-		CacheBytes: l.settings.ArchiveCacheBytes,
+		CacheBytes: l.settings.ArchiveCacheBytes, KeepsAll: l.settings.LogKept == datadir.KeepAll,
 	}
 	if l.reader != nil {
 		o.CacheDir, o.ReadOnly = filepath.Join(l.reader.Path, archiveCacheName), true
@@ -46,11 +46,7 @@ func (l *Ledger) certificateVerifier() func(*juno.QuorumCertificate) error {
 		mu.Lock()
 		defer mu.Unlock()
 		if known == nil || known.Newest().Config().Epoch < max(c.Term.Epoch(), l.epoch()) {
-			ends, err := l.log.epochs()
-			if err != nil {
-				return err
-			}
-			m, err := l.memberships(ends)
+			m, err := salvage.Members(l.dir, l.log.wal())
 			if err != nil {
 				return err
 			}
@@ -97,6 +93,5 @@ func (l *clusterLog) ReadArchive(
 	if err != nil {
 		return err
 	}
-	err = source.RunsAfter(ctx, l.dir.Genesis, after, adopt)
-	return errors.Join(err, source.Close())
+	return source.RunsAfter(ctx, after, adopt)
 }

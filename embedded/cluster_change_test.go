@@ -10,6 +10,7 @@ import (
 	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/relay"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
@@ -256,11 +257,8 @@ func (w *town) restoreDirectory(id juno.NodeID) string {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	defer source.Close()
-	source.IncludeBase()
 	_, err = ImportFrom(ctx, path, ImportOptions{}, func(to snapshot.Receiver) error {
-		_, err := salvage.Longest(ctx, []*salvage.Source{source}, to)
-		return err
+		return (&salvage.History{Source: source}).ReadOwn(ctx, relay.Of(to))
 	})
 	if err != nil {
 		w.t.Fatal(err)

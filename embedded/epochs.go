@@ -9,9 +9,8 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
-	"juno/internal/storage/walport"
+	"juno/internal/recovery/salvage"
 	"juno/internal/sys/optional"
-	"juno/wal"
 )
 
 // Epochs returns the proofs of the ends of all epochs from one on, in order.
@@ -61,7 +60,7 @@ func (l *clusterLog) epochs() ([]juno.EpochChange, error) {
 // readEpochs returns the ends of epochs in the log, and before them those that it has dropped, from
 // the file. That may be another node's, and know of changes that the log has not come to.
 func (l *clusterLog) readEpochs() ([]juno.EpochChange, error) {
-	all, err := loggedEpochs(l.wal())
+	all, err := salvage.LoggedEpochs(l.wal())
 	if err != nil {
 		return nil, err
 	}
@@ -80,20 +79,6 @@ func (l *clusterLog) readEpochs() ([]juno.EpochChange, error) {
 		}
 	}
 	return append(dropped, all...), nil
-}
-
-func loggedEpochs(log *wal.Log) (all []juno.EpochChange, _ error) {
-	for r, err := range walport.Records(log, juno.RecordEpoch, 0, 0) {
-		if err != nil {
-			return nil, err
-		}
-		e, err := juno.ParseEpochRecord(r.Bytes)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, e.Change())
-	}
-	return all, nil
 }
 
 // noteEpochs brings the file up to date.

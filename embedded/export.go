@@ -13,6 +13,7 @@ import (
 
 	"juno"
 	"juno/internal/access/scope"
+	"juno/internal/recovery/salvage"
 	"juno/internal/storage/walport"
 	"juno/snapshot"
 	"juno/vfs"
@@ -181,14 +182,22 @@ func (l *Ledger) provenUpTo(
 	stored := h.proofs(from, certified+1)
 	head, err := l.certifyHead()
 	if err != nil {
-		l.warn(fmt.Sprintf("the entries after %d have no certificate, and are left out: %v",
-			certified, err))
+		l.warn(fmt.Sprintf("the entries after %d are left out: %v", certified, err))
 	}
-	if err != nil || head == nil {
+	if head == nil {
 		return certified, stored, nil
 	}
 	last := func(yield func(juno.Record, error) bool) { yield(head.Record(), nil) }
 	return head.Pos.Index, mergeRecords(stored, last), nil
+}
+
+// certifyHead is salvage.CertifyTail for a ledger without a node. To start the node for a
+// certificate would append an entry, which forks a copy from its original.
+func (l *Ledger) certifyHead() (*juno.QuorumCertificate, error) {
+	if l.node != nil || !l.log.ownEngine {
+		return nil, nil
+	}
+	return salvage.CertifyTail(l.dir, l.log.wal(), l.proven(), l.Head().Index)
 }
 
 // proven returns the newest entry that a certificate in the log covers, or where the log begins.

@@ -62,21 +62,10 @@ func (l *Ledger) oldestSnapshot(ctx context.Context) (*snapshot.Snapshot, error)
 // oldestStored returns the oldest snapshot in the directory that can begin an archive, or nil.
 func (l *Ledger) oldestStored() (*snapshot.Listed, error) {
 	all, err := l.provenSnapshots(l.dir.SnapshotsPath())
-	if err != nil {
+	if len(all) == 0 {
 		return nil, err
 	}
-	epochs, err := l.Epochs(0)
-	if err != nil {
-		return nil, err
-	}
-	for _, s := range all {
-		// In an earlier epoch, this node's own signature may not have been a quorum.
-		current := len(epochs) == 0 || s.Index > epochs[len(epochs)-1].Entry.Index
-		if current || len(s.Manifest.Checkpoint) > 0 {
-			return &s, nil
-		}
-	}
-	return nil, nil
+	return &all[0], nil
 }
 
 // provable returns the newest entry whose state could be proven.
@@ -89,17 +78,14 @@ func (l *Ledger) provable() juno.Index {
 
 // provenSnapshots returns those in a folder that others can prove and that the log continues,
 // oldest first.
-func (l *Ledger) provenSnapshots(dir string) ([]snapshot.Listed, error) {
-	ring, err := l.nodeKeys()
-	if err != nil {
-		return nil, err
+func (l *Ledger) provenSnapshots(dir string) (all []snapshot.Listed, _ error) {
+	bases, err := l.bases(dir)
+	for _, b := range bases {
+		if b.Err == nil && b.Portable && b.Index <= l.provable() {
+			all = append(all, b.Listed)
+		}
 	}
-	all, err := snapshot.List(dir, ring)
-	alone, start, proven := len(l.Membership().Voters) == 1, l.log.Start().Index, l.provable()
-	return slices.DeleteFunc(all, func(s snapshot.Listed) bool {
-		return s.Err != nil || s.Index < start || s.Index > proven ||
-			!alone && len(s.Manifest.Checkpoint) == 0 || l.continues(s.Manifest.Pos) != nil
-	}), err
+	return all, err
 }
 
 // reportsWithout reports whether today's reports need no entry up to an index. They need one that

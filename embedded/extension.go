@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/known"
 	"juno/internal/recovery/salvage"
 	"juno/internal/storage/executor"
@@ -15,6 +16,7 @@ import (
 	"juno/snapshot"
 	"juno/verify"
 	"juno/verify/files"
+	"juno/vfs"
 	"juno/wal"
 )
 
@@ -38,21 +40,23 @@ var _ relay.Receiver = (*extension)(nil)
 
 // newExtension returns the receiver of the entries after a position of a log. The caller continues
 // its audit, and calls discard.
-func (l *Ledger) newExtension(own *wal.Log, after juno.Pos, o files.Options) (*extension, error) {
+func newExtension(
+	fsys vfs.FS, dir *datadir.Directory, own *wal.Log, after juno.Pos, o files.Options,
+) (*extension, error) {
 	x := &extension{own: own, importer: &importer{
-		fsys: l.fsys, dir: l.dir, start: after, audit: files.NewExportAudit(o),
-		logPath:      l.dir.LogPath() + stagedSuffix,
-		segmentBytes: stagedSegmentBytes, info: ImportInfo{Cluster: l.cluster},
+		fsys: fsys, dir: dir, start: after, audit: files.NewExportAudit(o),
+		logPath:      dir.LogPath() + stagedSuffix,
+		segmentBytes: stagedSegmentBytes, info: ImportInfo{Cluster: dir.Genesis.ID()},
 	}}
-	epochs, err := endsOfEpochs(l.dir, own)
+	epochs, err := salvage.Epochs(dir, own)
 	if err == nil {
-		err = errors.Join(x.audit.Genesis(l.dir.Genesis), os.RemoveAll(x.logPath))
+		err = errors.Join(x.audit.Genesis(dir.Genesis), os.RemoveAll(x.logPath))
 	}
 	for i := 0; i < len(epochs) && err == nil; i++ {
 		err = x.audit.Epoch(&epochs[i])
 	}
 	if err == nil {
-		x.room, err = newRoom(l.fsys, l.dir.Path)
+		x.room, err = newRoom(fsys, dir.Path)
 	}
 	return x, err
 }

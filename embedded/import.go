@@ -1,7 +1,6 @@
 package embedded
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +8,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/known"
+	"juno/internal/recovery/salvage"
 	"juno/internal/storage/copymark"
 	"juno/internal/storage/held"
 	"juno/snapshot"
@@ -62,7 +62,7 @@ type ImportOptions struct {
 	// files there. If it returns a change, that is logged as Options.Resume. An error ends the
 	// import, and nothing is left.
 	Prepare func(*Ledger) (resume *juno.ModeChange, err error)
-	// Update also verifies the client signatures and the signed checkpoints, and accepts a
+	// Update refuses a wrong client signature or signed checkpoint too, and accepts a
 	// directory that has a copy already: a backup, or an import in which no node has run. It then
 	// verifies and appends only the entries after those of the copy, and does not check the earlier
 	// ones of the export. An export that is forged, forked or shorter appends nothing.
@@ -72,25 +72,20 @@ type ImportOptions struct {
 func (o *ImportOptions) auditOptions() files.Options {
 	return files.Options{
 		Pinned: o.Pinned, Known: o.Known, AlsoKnown: o.AlsoKnown,
-		SkipSignatures: !o.Update, SkipReplay: !o.Update,
+		SkipReplay:    !o.Update,
 		StateBytesMax: o.StateBytesMax, StateKept: true,
 	}
 }
 
 // Import makes a ledger of an export in path, which must be empty or absent. Everything is verified
-// on the way, by the rules of verify/files, but for the client signatures, which juno verify
-// checks. What is not proven is refused, and nothing is left. The entries are executed, so the
-// ledger is ready to be queried.
+// on the way, by the rules of verify/files. What is not proven is refused, and nothing is left. A
+// wrong client signature or checkpoint is only a warning, so that it cannot prevent a recovery. The
+// entries are executed, so the ledger is ready to be queried.
 func Import(
 	ctx context.Context, export, path string, o ImportOptions,
 ) (info ImportInfo, err error) {
-	f, _, err := files.OpenExport(export)
-	if err != nil {
-		return info, fmt.Errorf("import: %w", err)
-	}
-	defer f.Close()
 	return ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
-		return snapshot.Import(ctx, bufio.NewReaderSize(f, 1<<20), to, o.Progress)
+		return salvage.ReadExport(ctx, export, to, o.Progress)
 	})
 }
 
@@ -106,12 +101,13 @@ func ImportFrom(
 		audit: files.NewExportAudit(o.auditOptions()),
 	}
 	i.info.Verdict, err = i.audit.Verdict(read(i))
+	if err == nil && !o.Update {
+		i.excuseSignatures()
+	}
 	if err == nil {
 		err = i.finish()
 	}
-	if err == nil && o.Update {
-		err = copymark.Write(i.fsys, path, copymark.Notes{Verified: i.info.Tip.Index})
-	} else if err == nil {
+	if err == nil {
 		err = copymark.Set(i.fsys, path)
 	}
 	if err = errors.Join(err, i.close()); err == nil {
@@ -147,6 +143,8 @@ type importer struct {
 	batch  wal.Batch
 	size   int
 
+	// faults are the failed checks that are only warnings.
+	faults       []juno.Finding
 	logPath      string
 	segmentBytes int64
 	checkpoints  map[juno.Index]*juno.CheckpointCertificate // not verified
@@ -180,6 +178,9 @@ func (i *importer) Epoch(e *juno.EpochChange) error { return i.audit.Epoch(e) }
 func (i *importer) Manifest(m *snapshot.Manifest) error {
 	if err := i.audit.Manifest(m); err != nil {
 		return err
+	}
+	if k, err := juno.ParseCheckpointCertificate(m.Checkpoint); err == nil {
+		i.Checkpoint(k)
 	}
 	i.start, i.info.State = m.Pos, m.Pos.Index
 	i.state = newStateFiller(i.ctx, i.dir.SnapshotsPath(), m)
@@ -320,6 +321,9 @@ func (i *importer) finish() error {
 	if err := i.flush(); err != nil {
 		return err
 	}
+	if err := i.noteEpochs(); err != nil {
+		return err
+	}
 	i.info.Tip = i.log.Tip()
 	checkpoints, err := i.signedCheckpoints()
 	if err != nil {
@@ -330,9 +334,6 @@ func (i *importer) finish() error {
 		i.batch.Records = append(i.batch.Records, promisesAt(i.proof)...)
 	}
 	if err := i.flush(); err != nil {
-		return err
-	}
-	if err := i.noteEpochs(); err != nil {
 		return err
 	}
 	if err := i.log.Close(); err != nil {

@@ -7,9 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
-	"juno/datadir"
-	"juno/verify"
-	"juno/wal"
+	"juno/internal/recovery/salvage"
 )
 
 // Checkpoint implements relay.Receiver.
@@ -21,22 +19,17 @@ func (i *importer) Checkpoint(k *juno.CheckpointCertificate) {
 	i.checkpoints[k.Index] = cmp.Or(i.checkpoints[k.Index], k)
 }
 
-// signedCheckpoints returns the records of the checkpoints that this ledger's voters have signed
-// for the imported entries, so that later verifications of the copy can compare them.
+// signedCheckpoints returns the records of the checkpoints that voters have signed for the
+// imported entries, so that later verifications of the copy can compare them.
 func (i *importer) signedCheckpoints() (all []juno.Record, err error) {
-	g := i.dir.Genesis
-	members, err := verify.FromGenesis(g, i.info.Cluster)
+	members, err := salvage.Members(i.dir, i.log)
 	if err != nil {
 		return nil, err
 	}
-	epochs, err := endsOfEpochs(i.dir, i.log)
-	if err == nil {
-		err = members.ExtendAll(slices.Concat(i.audit.Epochs(), epochs))
-	}
 	for _, index := range slices.Sorted(maps.Keys(i.checkpoints)) {
 		k := i.checkpoints[index]
-		at, _ := i.log.Pos(index)
-		if index <= i.start.Index || at != k.Pos() || g.IDOf(k.Epoch) != i.info.Cluster {
+		// That of the snapshot lets a node offer its state to nodes without one.
+		if salvage.Continues(i.log, k.Pos()) != nil || index == i.start.Index && i.state == nil {
 			continue
 		}
 		if _, err := members.Checkpoint(k); err == nil {
@@ -46,30 +39,14 @@ func (i *importer) signedCheckpoints() (all []juno.Record, err error) {
 	return all, err
 }
 
-// endsOfEpochs returns those in the file of a directory, and then those in a log, which may be nil.
-func endsOfEpochs(dir *datadir.Directory, log *wal.Log) ([]juno.EpochChange, error) {
-	all, err := dir.Epochs()
-	if err != nil || log == nil {
-		return all, err
-	}
-	logged, err := loggedEpochs(log)
-	return append(all, logged...), err
-}
-
 // noteEpochs writes the file of epochs. It includes the epochs that end among the imported entries,
 // because a new node signs a snapshot that is older than the membership with its key.
 func (i *importer) noteEpochs() error {
-	logged, err := loggedEpochs(i.log)
+	logged, err := salvage.LoggedEpochs(i.log)
 	if err != nil {
 		return err
 	}
-	all := slices.Clip(i.audit.Epochs())
-	for _, e := range logged {
-		if int(e.Certificate.Term.Epoch()) == len(all) {
-			all = append(all, e)
-		}
-	}
-	return i.dir.NoteEpochs(all)
+	return i.dir.NoteEpochs(salvage.ExtendEpochs(i.audit.Epochs(), logged))
 }
 
 // promisesAt returns the records of the only voter whose log ends with a certificate, which may be

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/storage/executor"
 )
 
 // findKeys checks the directory of the keys before the long part of an import begins.
@@ -35,11 +36,14 @@ func (i *importer) execute(o *ImportOptions) error {
 			return err
 		}
 	}
-	l, err := i.open(o.Open, nil)
+	checked := o.Open
+	checked.checkpoints = &executor.Checkpoints{}
+	l, err := i.open(checked, nil)
 	if err != nil {
 		return err
 	}
-	if i.keyDir != nil { // only now, so that an encrypted key needs no passphrase
+	err = i.reportChecks(l, checked.checkpoints, o.Update)
+	if err == nil && i.keyDir != nil { // only now, so that an encrypted key needs no passphrase
 		_, err = i.dir.CopyKeys(i.keyDir)
 	}
 	var resume *juno.ModeChange

@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,8 +18,8 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/db/sql"
-	"juno/db/state"
 	"juno/internal/recovery/logswap"
+	"juno/internal/storage/executor"
 	"juno/internal/storage/scrub"
 	"juno/internal/storage/takeover"
 	"juno/internal/storage/tier"
@@ -66,6 +67,8 @@ type Options struct {
 
 	spoil   func(*juno.Hash) // makes the node claim a wrong state, in a test
 	keyless bool             // the node's key is not read, so it needs no passphrase
+	// checkpoints, unless nil, is told the state hashes at the checkpoints that are executed.
+	checkpoints *executor.Checkpoints
 	// Limits are the constants of the protocol; nil stands for consensus.DefaultLimits.
 	Limits *consensus.Limits
 	// Answer, if not nil, is told what was executed: see cluster.Config.
@@ -139,7 +142,8 @@ type Ledger struct {
 	snapshots snapshotter
 	derived   derivedRepairs
 	damage    damageRecord
-	sources   logSources
+	repairer  *repairer
+	watching  sync.WaitGroup  // the goroutines that end with derived.ctx
 	scrubber  *scrub.Scrubber // nil for a reader
 	fresh     fresh
 	backfill  backfill
@@ -204,7 +208,7 @@ func (l *Ledger) startAll(o Options) (err error) {
 		return err
 	}
 	l.readOnly = l.readOnly || l.checkVoter() != nil
-	l.prepareSources(&o)
+	l.repairer = newRepairer(l, o.RepairFrom)
 	if err := l.startComplete(&o); err != nil {
 		return err
 	}
@@ -214,7 +218,7 @@ func (l *Ledger) startAll(o Options) (err error) {
 		l.startBackground()
 	}
 	l.beginBackfill(o.Progress)
-	l.watchSources()
+	l.watching.Go(func() { l.repairer.watch(l.derived.ctx, l.log) })
 	l.scrubber = scrub.Start(l.scrubOptions())
 	if l.derived.baseLost.Load() {
 		l.scrubber.Request() // which writes the snapshots again
@@ -230,8 +234,8 @@ func (l *Ledger) startBackground() {
 	}
 	l.snapshots.start()
 	l.stopWatch = l.watchLog()
-	l.sources.watching.Go(func() { l.log.watchArchive(l.derived.ctx) })
-	l.sources.watching.Go(func() { l.guard.Watch(l.derived.ctx, l.warn) })
+	l.watching.Go(func() { l.log.watchArchive(l.derived.ctx) })
+	l.watching.Go(func() { l.guard.Watch(l.derived.ctx, l.warn) })
 	l.entered()
 }
 
@@ -251,7 +255,7 @@ func (l *Ledger) start(o *Options) error {
 	if l.readOnly {
 		return l.readFinal(o)
 	}
-	if err := l.fenceForState(); err != nil {
+	if err := cmp.Or(l.fenceForState(), l.certifyBase()); err != nil {
 		return err
 	}
 	l.dropAtStart(l.db().Applied())
@@ -291,7 +295,7 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 	l := &Ledger{
 		dir: dir, cluster: dir.Genesis.ID(), warn: o.Warn, fsys: o.FS,
 		segmentBytes: o.SegmentBytes, spoil: o.spoil, readOnly: o.ReadOnly,
-		started: make(chan struct{}),
+		started: make(chan struct{}), repairer: &repairer{},
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
 	l.damage.prepare(o)
@@ -388,6 +392,9 @@ func (l *Ledger) startNode(o *Options) error {
 	if err := l.inheritHalt(prefix); err != nil {
 		return err
 	}
+	for _, text := range l.guard.Warnings() {
+		l.warn(text)
+	}
 	if err := l.guard.Begin(l.log.wal().LastIndex(), o.Resume != nil); err != nil {
 		return err
 	}
@@ -451,56 +458,6 @@ func clientKeys(tell func([]juno.PublicKey)) func(*juno.Keyring) {
 	}
 }
 
-// replayValidator brings the validator to the end of the log, from the state as it was last made
-// durable. If peers may supply a damaged entry, it stops there and returns its index.
-func (l *Ledger) replayValidator(peers bool) (_ *state.Prefix, unread juno.Index, _ error) {
-	prefix, err := state.LoadPrefix(l.db().State())
-	if err != nil {
-		return nil, 0, fmt.Errorf("read the state: %w", err)
-	}
-	prefix.Inherit(l.dir.Genesis)
-	if err := l.recallBatch(prefix); err != nil {
-		return nil, 0, err
-	}
-	for e, err := range l.log.wal().Entries(prefix.Last()+1, l.log.wal().LastIndex()+1) {
-		if peers && errors.Is(err, wal.ErrCorrupt) {
-			return prefix, prefix.Last() + 1, nil
-		}
-		if err != nil {
-			return nil, 0, err
-		}
-		if err := prefix.Append(&e); err != nil {
-			return nil, 0, fmt.Errorf(
-				"entry %d of the log does not follow from those before it: %w", e.Index, err)
-		}
-	}
-	return prefix, 0, nil
-}
-
-// recallBatch shows a validator the beginning of the client batch that its state ends in.
-func (l *Ledger) recallBatch(prefix *state.Prefix) error {
-	if prefix.BatchLeft() == 0 {
-		return nil
-	}
-	value, err := l.db().State().Get(state.ProgressKey())
-	if err != nil {
-		return err
-	}
-	progress, err := state.ParseProgress(value)
-	if err != nil {
-		return err
-	}
-	for e, err := range l.log.wal().Entries(progress.BatchHead, prefix.Last()+1) {
-		if err != nil {
-			return err
-		}
-		if err := prefix.Recall(&e); err != nil {
-			return err
-		}
-	}
-	return prefix.Recalled()
-}
-
 // fatal is told what makes it impossible to go on.
 func (l *Ledger) fatal(err error) {
 	if l.node != nil {
@@ -549,7 +506,7 @@ func (l *Ledger) Close() error {
 		if l.scrubber != nil {
 			l.scrubber.Stop()
 		}
-		l.sources.watching.Wait()
+		l.watching.Wait()
 		if l.stopWatch != nil {
 			l.stopWatch()
 		}

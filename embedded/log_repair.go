@@ -19,7 +19,7 @@ import (
 )
 
 // The node's core repairs whatever the log lists as damaged, whoever has found it: see X1 to X5 in
-// docs/SPECIFICATION.md. On other engines only the sources repair the log (log_sources.go).
+// docs/SPECIFICATION.md. On other engines only the sources repair the log (repairer.go).
 
 var _ optional.RepairableLog = (*clusterLog)(nil)
 
@@ -122,7 +122,7 @@ type logObserver struct{ *Ledger }
 // Damaged implements wal.Options.Observer.
 func (l logObserver) Damaged(d wal.Damage) {
 	l.damage.note("", fmt.Sprintf("the log is damaged: %s", d))
-	l.sources.wake()
+	l.repairer.wake()
 }
 
 // startRepaired starts the ledger. While that needs what the log has lost, it waits for a repair
@@ -131,7 +131,7 @@ func (l *Ledger) startRepaired(o *Options) error {
 	if err := l.checkTail(o); err != nil {
 		return err
 	}
-	l.sources.peers = l.hasPeers(o)
+	l.repairer.peers = l.hasPeers(o)
 	for {
 		err := l.start(o)
 		damage := l.log.wal().Damage()
@@ -139,7 +139,7 @@ func (l *Ledger) startRepaired(o *Options) error {
 			!errors.Is(err, wal.ErrCorrupt) && !errors.Is(err, optional.ErrDamaged) {
 			return err
 		}
-		if len(l.sources.addresses) == 0 && !l.sources.peers {
+		if len(l.repairer.addresses) == 0 && !l.repairer.peers {
 			return l.explainDamage(err, damage)
 		}
 		if failure := l.repairStart(o); failure != nil {
@@ -149,7 +149,7 @@ func (l *Ledger) startRepaired(o *Options) error {
 			continue
 		}
 		err = l.explainDamage(err, damage)
-		if !l.sources.peers {
+		if !l.repairer.peers {
 			return err
 		}
 		l.warn(fmt.Sprintf("the start waits for a repair by the other nodes: %v", err))
@@ -233,7 +233,7 @@ func (l *Ledger) repairStart(o *Options) error {
 	if err := l.log.wal().Mend(); err != nil {
 		return err
 	}
-	return l.repairFromSources(cmp.Or(o.Context, context.Background()))
+	return l.repairer.fill(cmp.Or(o.Context, context.Background()), l.log)
 }
 
 // awaitRepair asks the other members, and returns when another start is worth trying.

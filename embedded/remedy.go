@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db"
+	"juno/internal/recovery/salvage"
 	"juno/snapshot"
 	"juno/wal"
 )
@@ -110,7 +111,8 @@ func (l *Ledger) checkPromises() error {
 		if m == nil || m.Node != l.id || m.Term == 0 || s.Index < l.log.Start().Index {
 			continue
 		}
-		if err := l.continues(m.Pos); err != nil && !errors.Is(err, wal.ErrCorrupt) {
+		err := salvage.Continues(l.log.wal(), m.Pos)
+		if err != nil && !errors.Is(err, wal.ErrCorrupt) {
 			return l.advise(fmt.Errorf("%w: snapshot %d was taken here, and the log does not lead "+
 				"to it: %w", wal.ErrDiverged, s.Index, err), "")
 		}

@@ -97,13 +97,10 @@ func (l *Ledger) reportRounds(r *juno.NodeReport) {
 func (l *Ledger) historyReport() juno.HistoryReport {
 	h := juno.HistoryReport{
 		LogFrom: l.Dropped() + 1, From: l.FirstEntry(), LogKept: string(l.settings.LogKept),
-		Archive: salvage.NameOf(l.settings.Archive),
+		Archive: salvage.NameOf(l.settings.Archive), ArchiveProblem: l.guard.Last().Unreadable(),
 	}
 	if h.Archive != "" && !strings.Contains(h.Archive, "://") {
 		h.Archive, _ = filepath.Abs(h.Archive) // the reader has another working directory
-	}
-	if err := l.guard.Last().Err; err != nil {
-		h.ArchiveProblem = err.Error()
 	}
 	if l.isInterim(l.db()) {
 		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)

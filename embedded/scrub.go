@@ -57,7 +57,7 @@ func (l *Ledger) scrubLog(
 	if err != nil || next != 0 {
 		return juno.AppendU64(nil, next), err
 	}
-	return nil, l.repairFromSources(ctx)
+	return nil, l.repairer.fill(ctx, l.log)
 }
 
 // awaitHistory ends a pass only when it is known whether the archive can restore the history.

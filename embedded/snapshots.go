@@ -15,9 +15,9 @@ import (
 	"juno/db"
 	"juno/db/state"
 	"juno/internal/access/scope"
+	"juno/internal/recovery/salvage"
 	"juno/internal/storage/takeover"
 	"juno/snapshot"
-	"juno/verify/files"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -237,28 +237,12 @@ func (l *Ledger) snapshotRows(context.Context) ([]juno.SnapshotInfo, error) {
 // with a warning. Damaged ones are passed over with a warning, and so are those that are on no
 // entry of the log.
 func (l *Ledger) oldestBase() (*db.Base, error) {
-	ring, err := l.nodeKeys()
+	all, err := l.bases(l.dir.SnapshotsPath())
 	if err != nil {
 		return nil, err
 	}
-	all, err := snapshot.List(l.dir.SnapshotsPath(), ring)
-	if err != nil {
-		return nil, err
-	}
-	claims, err := l.sortByProof(all)
-	if err != nil {
-		return nil, err
-	}
-	for i, listed := range all {
-		if listed.Index < l.log.Start().Index {
-			continue // of entries that were dropped
-		}
-		s, err := snapshot.Open(context.Background(), listed, nil)
-		if err == nil {
-			if err = l.continues(s.Manifest.Pos); err != nil {
-				err = errors.Join(err, s.Close())
-			}
-		}
+	for _, listed := range all {
+		s, err := snapshot.Open(context.Background(), listed.Listed, nil)
 		if errors.Is(err, wal.ErrCorrupt) {
 			return nil, err // the log is at fault, and a later snapshot would lose history
 		}
@@ -266,7 +250,7 @@ func (l *Ledger) oldestBase() (*db.Base, error) {
 			l.warn(fmt.Sprintf("snapshot %d passed over: %v", listed.Index, err))
 			continue
 		}
-		if i >= len(all)-claims {
+		if !listed.Proven {
 			l.warn(fmt.Sprintf("the state begins with snapshot %d, which is signed only by %s",
 				listed.Index, s.Manifest.Node))
 		}
@@ -276,48 +260,38 @@ func (l *Ledger) oldestBase() (*db.Base, error) {
 	return nil, nil
 }
 
-// sortByProof puts the snapshots whose state nothing proves after the others, and returns how many
-// they are.
-func (l *Ledger) sortByProof(all []snapshot.Listed) (claims int, err error) {
-	ends, err := l.log.epochs()
+// bases returns the snapshots in a folder from which the log could be executed.
+func (l *Ledger) bases(folder string) ([]salvage.Base, error) {
+	ring, err := l.nodeKeys()
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
-	m, err := l.memberships(ends)
-	if err != nil {
-		return 0, err
-	}
-	states, err := files.NewStates(m, l.log.wal())
-	if err != nil {
-		return 0, err
-	}
-	proven := make([]snapshot.Listed, 0, len(all))
-	var rest []snapshot.Listed
-	for _, s := range all {
-		err := s.Err
-		if err == nil {
-			_, err = states.Prove(s.Manifest)
-		}
-		if err == nil {
-			proven = append(proven, s)
-		} else {
-			rest = append(rest, s)
-		}
-	}
-	copy(all, append(proven, rest...))
-	return len(rest), nil
+	return salvage.Bases(l.dir, l.log.wal(), folder, ring)
 }
 
-// continues reports whether the log goes on from a position.
-func (l *Ledger) continues(p juno.Pos) error {
-	got, err := l.log.wal().Pos(p.Index)
+// certifyBase records a checkpoint of the state that an import has begun with, if this node's
+// signature alone proves it. A node that joins can fetch only the state of a checkpoint.
+func (l *Ledger) certifyBase() error {
+	if l.Dropped() == 0 || !l.mayComplete() {
+		return nil
+	}
+	if _, found := l.log.newestHistory(juno.RecordCheckpoint); found {
+		return nil
+	}
+	log := l.log.wal()
+	base, _ := l.oldestStored() // the scrub reports a damaged one
+	members, err := salvage.Members(l.dir, log)
+	if base == nil || err != nil {
+		return nil
+	}
+	k, err := juno.ParseCheckpointCertificate(base.Manifest.Checkpoint)
 	if err != nil {
+		k, err = salvage.CertifyState(l.dir, members, base.Manifest)
+	}
+	if k == nil {
 		return err
 	}
-	if got != p {
-		return fmt.Errorf("it is at %s, the log has %s", p, got)
-	}
-	return nil
+	return log.AppendSync(&wal.Batch{Tip: log.Tip(), Records: []juno.Record{k.Record()}})
 }
 
 // stateElements yields a snapshot's elements and closes it after them.

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/relay"
 	"juno/internal/test/testenv"
 	"juno/snapshot"
 )
@@ -73,12 +74,11 @@ func TestAStartMakesUpForACheckpoint(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer source.Close()
 	path := t.TempDir()
 	_, err = ImportFrom(t.Context(), path, ImportOptions{Keys: dir.Path},
 		func(to snapshot.Receiver) error {
-			_, err := salvage.Splice(t.Context(), []*salvage.Source{source}, withoutCheckpoints{to})
-			return err
+			h := &salvage.History{Source: source}
+			return h.ReadOwn(t.Context(), relay.Of(withoutCheckpoints{to}))
 		})
 	if err != nil {
 		t.Fatal(err)

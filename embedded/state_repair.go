@@ -156,7 +156,7 @@ func (l *Ledger) replayRebuilt(s *db.Ledger, to juno.Index) error {
 		}
 		if l.alone() {
 			asked = err.Error()
-			if failure := l.repairFromSources(ctx); failure != nil {
+			if failure := l.repairer.fill(ctx, l.log); failure != nil {
 				return errors.Join(err, failure)
 			}
 			continue

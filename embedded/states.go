@@ -15,8 +15,8 @@ import (
 	"juno/db"
 	"juno/db/audit"
 	"juno/db/state"
+	"juno/internal/recovery/salvage"
 	"juno/snapshot"
-	"juno/verify"
 	"juno/verify/files"
 )
 
@@ -113,27 +113,14 @@ func (l *Ledger) receive(m snapshot.Manifest) (*receiving, error) {
 
 // proves wants the state that the core asks for to be proven, from the genesis on.
 func (l *Ledger) proves(wanted *consensus.SnapshotRequest) error {
-	all, err := l.log.epochs()
-	if err != nil {
-		return err
+	m, err := salvage.Members(l.dir, l.log.wal())
+	for i := 0; err == nil && i < len(wanted.Epochs); i++ {
+		err = m.ExtendAll([]juno.EpochChange{wanted.Epochs[i].Change()})
 	}
-	for _, e := range wanted.Epochs {
-		all = append(all, e.Change())
-	}
-	m, err := l.memberships(all)
 	if err == nil {
 		_, err = m.Checkpoint(wanted.Checkpoint)
 	}
 	return err
-}
-
-// memberships returns those that the ends of epochs prove.
-func (l *Ledger) memberships(ends []juno.EpochChange) (*verify.Memberships, error) {
-	m, err := verify.FromGenesis(l.dir.Genesis, l.cluster)
-	if err == nil {
-		err = m.ExtendAll(ends)
-	}
-	return m, err
 }
 
 // receiving is a state that comes from others. It becomes a snapshot of this node, whose hash is

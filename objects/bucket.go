@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"os"
 	"path"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -219,24 +218,6 @@ func (b *bucket) Remove(ctx context.Context, name string) error {
 	}
 	return b.explain(name, b.client.RemoveObject(ctx, b.name, path.Join(b.prefix, name),
 		minio.RemoveObjectOptions{}))
-}
-
-// List implements Store.
-func (b *bucket) List(ctx context.Context) (all []string, err error) {
-	prefix := b.prefix
-	if prefix != "" {
-		prefix += "/"
-	}
-	for o := range b.client.ListObjects(ctx, b.name, minio.ListObjectsOptions{
-		Prefix: prefix, Recursive: true,
-	}) {
-		if o.Err != nil {
-			return nil, b.explain("", o.Err)
-		}
-		all = append(all, strings.TrimPrefix(o.Key, prefix))
-	}
-	slices.Sort(all)
-	return all, nil
 }
 
 // objectWriter hands the bytes of an object to the request that carries them.

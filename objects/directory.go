@@ -7,10 +7,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"path"
 	"path/filepath"
-	"slices"
-	"strings"
 	"sync"
 
 	"juno/vfs"
@@ -142,49 +139,6 @@ func (d *directory) Remove(_ context.Context, name string) error {
 		return nil
 	}
 	return errors.Join(err, d.fsys.SyncDir(filepath.Dir(path)))
-}
-
-// List implements Store.
-func (d *directory) List(ctx context.Context) ([]string, error) { return d.list(ctx, "", "") }
-
-// ListAfter returns the sorted names of the files below a folder that sort after a name. It is not
-// part of Store: callers test for it.
-func (d *directory) ListAfter(ctx context.Context, folder, after string) ([]string, error) {
-	if err := checkName(folder); err != nil {
-		return nil, err
-	}
-	return d.list(ctx, folder, after)
-}
-
-func (d *directory) list(ctx context.Context, folder, after string) (all []string, err error) {
-	var walk func(dir string) error
-	walk = func(dir string) error {
-		names, err := d.fsys.List(filepath.Join(d.path, filepath.FromSlash(dir)))
-		if err != nil {
-			return err
-		}
-		for _, name := range names {
-			temporary := strings.HasPrefix(name, partPrefix) && strings.HasSuffix(name, partSuffix)
-			if name = path.Join(dir, name); name < after && !strings.HasPrefix(after, name) {
-				continue // everything below it sorts before after, too
-			}
-			info, err := d.fsys.Stat(filepath.Join(d.path, filepath.FromSlash(name)))
-			if err == nil && info.IsDir {
-				err = walk(name)
-			} else if err == nil && !temporary && name > after {
-				all = append(all, name)
-			}
-			if err = errors.Join(err, ctx.Err()); err != nil && !errors.Is(err, fs.ErrNotExist) {
-				return err
-			}
-		}
-		return nil
-	}
-	if err := walk(folder); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, err
-	}
-	slices.Sort(all)
-	return all, nil
 }
 
 // fileWriter writes a file under another name, until Commit.

@@ -4,26 +4,13 @@ import (
 	"bufio"
 	"context"
 	"fmt"
-	"io/fs"
-	"os"
 	"path/filepath"
 
 	"juno"
-	"juno/internal/recovery/restore"
 	"juno/internal/storage/relay"
 	"juno/snapshot"
 	"juno/verify/files"
 )
-
-// hasParts reports whether a directory is the folder of one ledger in an archive.
-func hasParts(path string) bool {
-	found, err := fs.Glob(os.DirFS(path), "[0-9]*-[0-9]*.juno")
-	if err != nil || len(found) == 0 {
-		return false
-	}
-	_, _, ok := restore.SplitLedgerFolder(path)
-	return ok
-}
 
 // refuseLaterPart returns an error for a well-formed archive file that continues earlier ones.
 // Read as an export, it would seem damaged.

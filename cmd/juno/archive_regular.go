@@ -13,7 +13,7 @@ import (
 	"juno"
 	"juno/archive"
 	"juno/datadir"
-	"juno/internal/storage/partname"
+	"juno/internal/storage/archivefile"
 	"juno/vfs"
 )
 
@@ -85,11 +85,8 @@ func (d *destination) takesOver(ctx context.Context, o *archive.Options) (bool, 
 	if _, err := os.Stat(named); err == nil || isBucket(named) {
 		return false, nil
 	}
-	names, err := o.To.List(ctx)
-	return slices.ContainsFunc(names, func(name string) bool {
-		ledger, part, ok := partname.Parse(name)
-		return ok && ledger == o.ID && part.To > permitted.To.Index
-	}), err
+	l, err := archivefile.List(ctx, o.To, o.ID, 0)
+	return len(l.Parts) > 0 && l.Last() >= permitted.To.Index, err
 }
 
 // save writes what identify has changed.

@@ -2,14 +2,13 @@ package main
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/health"
-	"juno/internal/recovery/restore"
+	"juno/internal/recovery/salvage"
 	"juno/vfs"
 )
 
@@ -32,7 +31,7 @@ func archiveRounds(c cli.Console, dir string) func(last juno.Index, err error) {
 // inheritArchiveRound gives a node of a recovered ledger the archive metrics if its source shows
 // that the predecessor was archived, so that an archiver that nobody restarts raises the alert.
 func inheritArchiveRound(c cli.Console, dir *datadir.Directory, source string) {
-	if strings.Contains(source, "://") || restore.KindOf(source) == restore.Archive ||
+	if salvage.KindOf(source) == salvage.Archive ||
 		health.Archive.Last(vfs.OS{}, source).Time != 0 {
 		archiveRounds(c, dir.Path)(0, nil)
 	}

@@ -14,6 +14,7 @@ import (
 	"juno/embedded"
 	"juno/internal/access/scope"
 	"juno/internal/cli"
+	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
 	"juno/objects"
 	"juno/shell"
@@ -26,6 +27,7 @@ var datasetVerb = cli.Verb{
 	Help: `  juno dataset books --to data
   juno dataset books --to s3://bucket/books --follow
   juno dataset --connect books --to data --as-of 2026-03-31 --as-of 4711
+  juno dataset books.juno --to data                    from an export or an archive
   juno verify data --against books
 
 A dataset has one directory per table, with one file per range of entries. Each run resumes where
@@ -87,6 +89,13 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 		if o.To, err = objects.Open(d.to, vfs.OS{}); err != nil {
 			return err
 		}
+		if d.connect == "" && salvage.KindOf(path) != salvage.Directory && !d.follow {
+			write := func(l *embedded.Ledger) error {
+				o.ID = l.Directory().Genesis.ID()
+				return d.run(ctx, c, backend.NewLocal(l), o)
+			}
+			return withHistory(ctx, c, path, embedded.ImportOptions{}, write)
+		}
 		source, closing, err := openSource(ctx, c, path, *as, d.connect != "", &o)
 		if err != nil {
 			return err
@@ -105,7 +114,7 @@ func openSource(
 	if err != nil {
 		return nil, nil, err
 	}
-	o.ID, o.Software = dir.Genesis.ID(), version
+	o.ID = dir.Genesis.ID()
 	key, err := dir.NodeKey()
 	if as != "" {
 		key, err = dir.ClientKey(as)
@@ -118,7 +127,7 @@ func openSource(
 	switch {
 	case err == nil:
 		o.Key = &key
-	case !errors.Is(err, datadir.ErrNoKey):
+	case !errors.Is(err, datadir.ErrNoKey) && !errors.Is(err, datadir.ErrNoClientKey):
 		return nil, nil, err
 	}
 	if far {
@@ -149,7 +158,10 @@ func openSource(
 func (d *datasetCall) run(
 	ctx context.Context, c cli.Console, from backend.Backend, o dataset.Options,
 ) error {
-	o.Ledger = from
+	o.Ledger, o.Software = from, version
+	if o.Key == nil {
+		fmt.Fprintln(c.Err, "note: no key signs the dataset, so juno verify needs --against")
+	}
 	for _, text := range d.moments {
 		at, err := momentOf(ctx, from, text, "")
 		if err != nil {
@@ -178,26 +190,16 @@ func (d *datasetCall) run(
 
 // verifyDataset checks a dataset, with a ledger to compare it with, or none.
 func (v *verifyCall) verifyDataset(
-	ctx context.Context, c cli.Console, path string, pinned juno.ClusterID,
-) (err error) {
+	ctx context.Context, c cli.Console, path string, want requirements,
+) error {
 	from, err := objects.Open(path, vfs.OS{})
 	if err != nil {
 		return err
 	}
-	if v.against != "" {
-		if _, err := v.verifyAgainst(ctx, c, kindDirectory, pinned); err != nil {
-			return err
-		}
-	}
 	bar := shell.NewProgressBar(c.Err, "verifying")
-	checks := dataset.Checks{Pinned: pinned, Manifest: v.manifest, Progress: bar.Report}
-	if v.against != "" {
-		var ledger *embedded.Ledger
-		if ledger, err = openReader(c, v.against); err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, ledger.Close()) }()
-		checks.Against = backend.NewLocal(ledger)
+	checks := dataset.Checks{Pinned: want.pinned, Manifest: v.manifest, Progress: bar.Report}
+	if want.against != nil {
+		checks.Against = backend.NewLocal(want.against.ledger)
 	}
 	r, err := dataset.Verify(ctx, from, checks)
 	bar.Stop()

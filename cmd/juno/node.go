@@ -3,13 +3,16 @@ package main
 import (
 	"context"
 	"flag"
+	"fmt"
 	"os"
 	"strconv"
 	"strings"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/keys/cosign"
+	"juno/internal/recovery"
 )
 
 // cosigningHelp ends the help of the subcommands that change the membership.
@@ -150,7 +153,15 @@ func (m *membershipCall) readRotated(word string) error {
 	if m.path == "" && m.signing.shared() {
 		m.path = m.NodeDir // the node's owner need not be an administrator
 	}
-	switch {
+	switch dir, err := datadir.Open(word); {
+	case err == nil && recovery.Alone(dir.Genesis):
+		err = fmt.Errorf("%s has no administrators who could approve a new node key. It gets one "+
+			"with a new identity: juno restore %[1]s COPY --to LAST_INDEX, and then juno recover "+
+			"continue COPY NEWDIR", word)
+		if m.path == "" {
+			return cli.Usagef("%v", err)
+		}
+		return err
 	case m.path == "":
 		return cli.Usagef("want --connect, the clients' directory")
 	case m.NodeDir+m.member+*m.signing.with == "":

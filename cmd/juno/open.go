@@ -8,6 +8,8 @@ import (
 
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/recovery/salvage"
+	"juno/internal/recovery/unpack"
 	"juno/internal/serve/backend"
 )
 
@@ -82,4 +84,22 @@ func place(words []string, connect, word string) (path, value string, err error)
 			strings.TrimSpace("--connect DIR "+word))
 	}
 	return all[0], strings.Join(all[1:], ""), nil
+}
+
+// withHistory calls use with a reader of a directory, an export or an archive.
+func withHistory(
+	ctx context.Context, c cli.Console, path string, o embedded.ImportOptions,
+	use func(*embedded.Ledger) error,
+) error {
+	source, err := salvage.Identify(ctx, path, o.Pinned, o.Pinned, warnTo(c))
+	if err != nil {
+		return err
+	}
+	progress := phases{console: c}
+	defer progress.stop()
+	o.Open = embedded.Options{Warn: warnTo(c), Progress: progress.of("executing")}
+	return unpack.With(ctx, &salvage.History{Source: source}, o, func(l *embedded.Ledger) error {
+		progress.stop()
+		return use(l)
+	})
 }

@@ -13,6 +13,7 @@ import (
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/keys/cosign"
+	"juno/internal/recovery"
 	"juno/internal/recovery/salvage"
 	"juno/internal/recovery/successor"
 	"juno/internal/serve/backend"
@@ -129,7 +130,7 @@ func inspectSources(ctx context.Context, c cli.Console, words []string) error {
 			default:
 				fmt.Fprintf(c.Out, "%s has the superseded ledger %s, which is no source for a "+
 					"recovery of this one\n", s.Source, g.ID().Short())
-				lost = cmp.Or(printLost(ctx, c, successor.Ends(dir.Genesis, g.ID()), s), lost)
+				lost = cmp.Or(printLost(ctx, c, recovery.Ends(dir.Genesis, g.ID()), s), lost)
 			}
 			found = true
 		}
@@ -244,7 +245,7 @@ func setupAdopt(set *flag.FlagSet) cli.Action {
 		// A damaged directory is retired all the same.
 		s, err := successor.OpenSource(ctx, dir.Genesis, dir.Path, warnTo(c))
 		if err == nil {
-			err = printLost(ctx, c, successor.Supersedes(l.Genesis, dir.Genesis), s)
+			err = printLost(ctx, c, recovery.Supersedes(l.Genesis, dir.Genesis), s)
 		}
 		if err != nil {
 			warnTo(c)(err.Error())
@@ -263,34 +264,22 @@ func openSuccessor(path string) (*datadir.Directory, error) {
 	return dir, err
 }
 
-// openSeed returns the source with the longest history up to an entry, or else the last.
+// openSeed returns the first source that reaches an entry, or else the last.
 func openSeed(
 	ctx context.Context, c cli.Console, g *juno.Genesis, head juno.Index, paths []string,
 ) (from *successor.Source, err error) {
 	for _, path := range paths[1:] {
-		s, err := salvage.Open(ctx, path, g.ID(), warnTo(c))
-		if err == nil {
-			err = s.Close()
-		}
-		if err != nil {
+		if _, err := salvage.Open(ctx, path, g.ID(), warnTo(c)); err != nil {
 			return nil, err
 		}
 	}
 	for _, path := range paths {
-		s, err := successor.OpenSource(ctx, g, path, warnTo(c), paths...)
-		switch usable := from != nil && from.Pos.Index >= head; {
-		case err != nil && !usable:
-			return nil, err
-		case err != nil:
-			warnTo(c)(err.Error())
-		case !usable || s.Pos.Index >= head && s.Start < from.Start:
-			from = s
-		}
-		if from.Pos.Index >= head && from.Start == 0 {
+		from, err = successor.OpenSource(ctx, g, path, warnTo(c), paths...)
+		if err != nil || from.Pos.Index >= head {
 			break
 		}
 	}
-	return from, nil
+	return from, err
 }
 
 func seedNode(ctx context.Context, c cli.Console, words []string) error {
@@ -298,7 +287,7 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 	if err != nil {
 		return err
 	}
-	r := successor.Ends(dir.Genesis, dir.Genesis.Predecessor().ID())
+	r := recovery.Ends(dir.Genesis, dir.Genesis.Predecessor().ID())
 	from, err := openSeed(ctx, c, dir.Genesis.Predecessor(), r.Change.Head.Index, words[1:])
 	if err != nil {
 		return err
@@ -307,10 +296,6 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 		return err
 	}
 	inheritArchiveRound(c, dir, words[1])
-	if from.Start > 0 {
-		warnTo(c)(fmt.Sprintf("%s lacks entries 1 to %d; with the setting archive the node reads "+
-			"them from an archive that has them", dir.Path, from.Start))
-	}
 	if from.Held > r.Change.Head.Index {
 		if err := printLost(ctx, c, r, from); err != nil {
 			warnTo(c)(err.Error())

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"os"
 	"syscall"
 
 	"juno"
@@ -15,6 +14,7 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/recovery/restore"
+	"juno/internal/recovery/salvage"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -84,12 +84,11 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		info, err := os.Stat(words[0])
-		if err == nil && info.Mode().IsRegular() && restore.KindOf(words[0]) != restore.Export {
-			return fmt.Errorf("%s is no backup, archive or export of a ledger; to book a bank "+
-				"statement or a journal: juno import DIR %s", words[0], shellWord(words[0]))
-		}
 		err = run(ctx, c, words)
+		if errors.Is(err, salvage.ErrKind) && salvage.KindOf(words[0]) == salvage.Unknown {
+			return fmt.Errorf("%w\nto book a bank statement or a journal: juno import DIR %s", err,
+				shellWord(words[0]))
+		}
 		if errors.Is(err, snapshot.ErrCorrupt) { // a gap, a conflict, or any damaged file
 			return refuseSource(c, words[0], err)
 		}
@@ -158,6 +157,9 @@ func restoreAction(set *flag.FlagSet, o *restore.Options) cli.Action {
 			if _, err := verify.FromGenesis(cluster.Genesis(), o.Import.Pinned); err != nil {
 				return refuse(c, words[0], err, "text")
 			}
+			if err := cluster.AwaitWithin(ctx, salvage.QuorumWithin); err != nil {
+				return err
+			}
 			o.Cluster, o.Import.Pinned = cluster.Client, cluster.Genesis().ID()
 		}
 		return runRestore(ctx, c, words[1], *o)
@@ -168,7 +170,7 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 	r, progress := restored{path: path}, phases{console: c}
 	o.Warn = warnTo(c)
 	o.Import.Progress = func(n uint64) { progress.report("reading", int(n), 0) }
-	o.Import.Open = embedded.Options{Warn: o.Warn, Progress: progress.of("executing")}
+	o.Import.Open.Progress = progress.of("executing")
 	o.Confirm = func(doubt string) error { return confirmTakeover(c, doubt) }
 	o.Inspect = func(l *embedded.Ledger) (err error) {
 		r.time, r.first = l.Head().Time, l.FirstEntry()
@@ -179,7 +181,7 @@ func runRestore(ctx context.Context, c cli.Console, path string, o restore.Optio
 	}
 	r.Result, err = restore.Run(ctx, path, o)
 	progress.stop()
-	if err != nil && o.Import.Update && restore.KindOf(path) == restore.Directory {
+	if err != nil && o.Import.Update && salvage.KindOf(path) == salvage.Directory {
 		return explainUpdate(c, o.Sources[0], path, err)
 	} else if err != nil {
 		return explainRestore(c, o.Sources[0], path, err)

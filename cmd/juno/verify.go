@@ -21,7 +21,7 @@ import (
 	"juno/internal/books/handover"
 	"juno/internal/cli"
 	"juno/internal/known"
-	"juno/internal/recovery/restore"
+	"juno/internal/recovery/salvage"
 	"juno/internal/serve/backend"
 	"juno/objects"
 	"juno/snapshot"
@@ -105,8 +105,8 @@ func setupVerify(set *flag.FlagSet) cli.Action {
 	v.ledger = ledgerFlag(set, "require the ledger with this `hash`")
 	v.known = knownFlag(set)
 	set.StringVar(&v.against, "against", "",
-		"compare history and rows with this ledger's `directory`, which is verified first; "+
-			"except for a dataset, it may be an export")
+		"compare history and rows with this `source`, which is verified first: a directory, an "+
+			"export or an archive")
 	set.StringVar(&v.genesis, "genesis", "",
 		"require a receipt's entry to be in the recovered ledger of this `genesis` or directory")
 	set.StringVar(&v.format, "format", "text", "text, or json: one record for each check")
@@ -135,14 +135,12 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, paths []string) err
 	if err := v.checkFlags(kind, path); err != nil {
 		return err
 	}
-	if kind == kindDataset {
-		return v.verifyDataset(ctx, c, path, want.pinned)
-	}
 	if v.against == "" {
 		return v.check(ctx, c, kind, paths, want)
 	}
 	pinned := want.pinned
-	if kind == kindReceipt { // it may be of a predecessor, and its chain hash covers its ledger
+	// A receipt may be of a predecessor, and its chain hash covers its ledger. An archive has both.
+	if kind == kindReceipt && salvage.KindOf(v.against) != salvage.Archive {
 		pinned = juno.ClusterID{}
 	}
 	return v.withAgainst(ctx, c, pinned, func(other *otherLedger) (err error) {
@@ -165,12 +163,14 @@ func (v *verifyCall) requirements() (want requirements, err error) {
 	return want, err
 }
 
-// check verifies paths of any kind but a dataset, and prints the report.
+// check verifies paths of any kind, and prints the report.
 func (v *verifyCall) check(
 	ctx context.Context, c cli.Console, kind pathKind, paths []string, want requirements,
 ) error {
 	path := paths[0]
 	switch kind {
+	case kindDataset:
+		return v.verifyDataset(ctx, c, path, want)
 	case kindAudit:
 		return v.verifyAudit(ctx, c, paths, want)
 	case kindReceipt:
@@ -206,11 +206,12 @@ func (v *verifyCall) verdict(
 ) (*verify.Verdict, error) {
 	bar := startPhase(c, "verifying")
 	o.Progress = func(done, total int64) { bar.report(int(done>>10), int(total>>10)) }
-	verdict, err := verifyPath(ctx, kind, path, o)
+	verdict, err := verifyPath(ctx, c, kind, path, o)
 	bar.stop()
 	if errors.Is(err, snapshot.ErrCorrupt) || errors.Is(err, juno.ErrMalformed) ||
 		errors.Is(err, wal.ErrCluster) || errors.Is(err, verify.ErrPin) ||
-		errors.Is(err, verify.ErrEvidence) || errors.Is(err, juno.ErrNewer) {
+		errors.Is(err, verify.ErrEvidence) || errors.Is(err, juno.ErrNewer) ||
+		errors.Is(err, salvage.ErrKind) {
 		return nil, refuse(c, path, err, v.format)
 	}
 	if errors.Is(err, audit.ErrMemory) {
@@ -238,6 +239,8 @@ func refuse(c cli.Console, path string, err error, format string) error {
 		})
 	case isUndecided(err):
 		fmt.Fprintf(c.Out, "%s: NOT verified: %s\n", path, problem)
+	case errors.Is(err, salvage.ErrKind):
+		fmt.Fprintf(c.Out, "NOT verified: %s\n", problem)
 	case newer:
 		fmt.Fprintf(c.Out, "NEWER %s, NOT verified: %s\n", path, problem)
 	default:
@@ -277,7 +280,7 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 	}
 	info, err := os.Stat(path)
 	if err != nil {
-		return 0, err
+		return 0, salvage.Explain(path)
 	}
 	if handover.Is(path) { // a ledger that was put there must not vouch for its files
 		return kindAudit, nil
@@ -289,14 +292,20 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 		if _, err := os.Stat(filepath.Join(path, dataset.ManifestName)); err == nil {
 			return kindDataset, nil
 		}
-		if restore.KindOf(path) == restore.Archive || hasParts(path) {
+		switch salvage.KindOf(path) {
+		case salvage.Archive:
 			return kindArchive, nil
+		case salvage.Unknown:
+			return 0, salvage.Explain(path)
 		}
 		return kindDirectory, nil
 	}
 	if !info.Mode().IsRegular() {
 		return 0, fmt.Errorf("%s: want a file or a directory; write what comes from a pipe into a "+
 			"file first", path)
+	}
+	if salvage.KindOf(path) == salvage.Export {
+		return kindCarrier, nil
 	}
 	if strings.HasSuffix(path, ".manifest") || strings.HasSuffix(path, ".state") {
 		return kindSnapshot, nil
@@ -343,7 +352,7 @@ func (v *verifyCall) kindOfPlace(ctx context.Context, path string) (pathKind, er
 }
 
 func verifyPath(
-	ctx context.Context, kind pathKind, path string, o files.Options,
+	ctx context.Context, c cli.Console, kind pathKind, path string, o files.Options,
 ) (*verify.Verdict, error) {
 	switch kind {
 	case kindDirectory:
@@ -352,9 +361,12 @@ func verifyPath(
 		}
 		return files.Directory(ctx, path, o)
 	case kindArchive:
-		return verifyArchive(ctx, path, o)
+		return verifyArchive(ctx, c, path, o)
 	case kindSnapshot:
 		return files.Snapshot(ctx, path, o)
+	}
+	if salvage.KindOf(path) != salvage.Export {
+		return nil, salvage.Explain(path)
 	}
 	if err := refuseLaterPart(ctx, path); err != nil {
 		return nil, err

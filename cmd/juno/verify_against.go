@@ -5,13 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 
 	"juno"
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/known"
-	"juno/internal/sys/tempdir"
 	"juno/verify"
 	"juno/verify/files"
 )
@@ -128,8 +126,7 @@ func (o *otherLedger) describeKnown() (text string) {
 	return text
 }
 
-// withAgainst calls use with the verified ledger that --against names. An export is imported into a
-// temporary directory.
+// withAgainst calls use with the verified ledger that --against names.
 func (v *verifyCall) withAgainst(
 	ctx context.Context, c cli.Console, pinned juno.ClusterID, use func(*otherLedger) error,
 ) error {
@@ -138,38 +135,22 @@ func (v *verifyCall) withAgainst(
 	if err != nil {
 		return fmt.Errorf("--against: %w", err)
 	}
-	if kind != kindDirectory && kind != kindCarrier {
-		return cli.Usagef("--against %s is %s; want %s or %s", path, kind, kindDirectory,
-			kindCarrier)
+	if kind != kindDirectory && kind != kindCarrier && kind != kindArchive {
+		return cli.Usagef("--against %s is %s; want %s, %s or %s", path, kind, kindDirectory,
+			kindCarrier, kindArchive)
 	}
 	verdict, err := v.verifyAgainst(ctx, c, kind, pinned)
 	if err != nil {
 		return err
 	}
-	if kind == kindCarrier {
-		scratch, err := tempdir.New()
-		if err != nil {
-			return err
-		}
-		defer scratch.Remove()
-		path = filepath.Join(scratch.Path, "ledger")
-		phase := startPhase(c, "importing "+v.against)
-		_, err = embedded.Import(ctx, v.against, path,
-			embedded.ImportOptions{Pinned: pinned, StateBytesMax: v.memory()})
-		phase.stop()
-		if err != nil {
-			return err
-		}
-	}
-	ledger, err := openReader(c, path)
-	if err != nil {
-		return err
-	}
-	err = use(&otherLedger{
-		path: v.against, ledger: ledger, start: verdict.Start.Index,
-		head: min(verdict.Held.Index, ledger.Head().Index), // a later one may never be committed
+	o := embedded.ImportOptions{Pinned: verdict.Ledger, StateBytesMax: v.memory()}
+	return withHistory(ctx, c, path, o, func(ledger *embedded.Ledger) error {
+		return use(&otherLedger{
+			path: path, ledger: ledger, start: min(verdict.Start.Index, ledger.Dropped()),
+			// A later entry may never be committed.
+			head: min(verdict.Held.Index, ledger.Head().Index),
+		})
 	})
-	return cmp.Or(err, ledger.Close())
 }
 
 // verifyAgainst verifies the ledger that --against names. The rows of a directory come from its

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"juno/internal/cli"
-	"juno/internal/recovery/restore"
 	"juno/internal/recovery/salvage"
 )
 
@@ -28,9 +27,9 @@ func explainingFiles(command, args string, action cli.Action) cli.Action {
 			if strings.Contains(word, "://") && !strings.HasPrefix(word, "s3://") {
 				continue
 			}
-			kind := restore.KindOf(word)
+			kind := salvage.KindOf(word)
 			isInput := readsBooks ||
-				i == 0 && (needsDirectory || restores && kind == restore.Snapshot)
+				i == 0 && (needsDirectory || restores && kind == salvage.Snapshot)
 			if advice := adviseOn(word, kind); isInput && advice != "" {
 				return fmt.Errorf("%s is %s, %s", salvage.NameOf(word), kind, advice)
 			}
@@ -40,14 +39,14 @@ func explainingFiles(command, args string, action cli.Action) cli.Action {
 }
 
 // adviseOn says what to do with a path that is neither a ledger's directory nor a book.
-func adviseOn(path string, kind restore.Kind) string {
+func adviseOn(path string, kind salvage.Kind) string {
 	switch kind {
-	case restore.Archive, restore.Export:
+	case salvage.Archive, salvage.Export:
 		return "which must be restored first: juno restore " + shellWord(salvage.NameOf(path)) +
 			" NEWDIR"
-	case restore.Snapshot:
+	case salvage.Snapshot:
 		dir := filepath.Join(filepath.Dir(path), "..")
-		if restore.KindOf(dir) != restore.Directory {
+		if salvage.KindOf(dir) != salvage.Directory {
 			dir = "DIR"
 		}
 		return fmt.Sprintf("which needs its ledger's directory. To copy the ledger: juno restore "+

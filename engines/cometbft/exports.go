@@ -44,7 +44,7 @@ var exportChunkWithin = 20*time.Second + transit.Time(exportChunkBytes, 0)
 
 var errExportSilent = errors.New("the export has timed out")
 
-// ExportAfter implements restore.Cluster.
+// ExportAfter implements salvage.Cluster.
 func (e *exports) ExportAfter(
 	ctx context.Context, w io.Writer, from juno.NodeID, after, upto juno.Index,
 ) error {

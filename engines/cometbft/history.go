@@ -29,17 +29,17 @@ func historyPath(home string) string { return filepath.Join(home, "history") }
 // historyAttempts is how often all members are asked before a node goes on without the history.
 const historyAttempts = 3
 
-// historySource is the members as a restore.Cluster, whose head is a proven checkpoint.
+// historySource is the members as a salvage.Cluster, whose head is a proven checkpoint.
 type historySource struct {
 	*exports
 	members juno.EpochConfig // those that can send an export
 	head    juno.Pos
 }
 
-// Members implements restore.Cluster.
+// Members implements salvage.Cluster.
 func (s *historySource) Members() *juno.EpochConfig { return &s.members }
 
-// Newest implements restore.Cluster.
+// Newest implements salvage.Cluster.
 func (s *historySource) Newest(context.Context) (juno.Head, error) {
 	return juno.Head{Pos: s.head}, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/state"
+	"juno/internal/sys/inside"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -49,6 +50,17 @@ func NewStates(m *verify.Memberships, log interface {
 		}
 	}
 	return s, nil
+}
+
+// InternalStates is NewStates for checkpoint certificates from anywhere.
+func InternalStates(
+	_ inside.Key, m *verify.Memberships, all []*juno.CheckpointCertificate,
+) *States {
+	s := &States{m, make(map[juno.Index]*juno.CheckpointCertificate)}
+	for _, k := range all {
+		s.points[k.Index] = k
+	}
+	return s
 }
 
 // Prove proves the state that a manifest names: by the checkpoint certificate in it, by one in the

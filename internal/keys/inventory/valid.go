@@ -8,9 +8,11 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db/state"
+	"juno/internal/recovery/salvage"
 	"juno/internal/storage/walport"
 	"juno/snapshot"
 	"juno/vfs"
+	"juno/wal"
 )
 
 // Valid are the keys in force at the end of a log, such as the key that alice has rotated to.
@@ -34,7 +36,7 @@ func Read(ctx context.Context, dir *datadir.Directory, after juno.Index) (*Valid
 	case start == 0:
 		v.replaceClients(dir.Genesis.Clients)
 	default:
-		if after, err = v.readSnapshot(ctx, dir, start, log.LastIndex()); err != nil {
+		if after, err = v.readSnapshot(ctx, dir, log); err != nil {
 			return nil, err
 		}
 	}
@@ -81,20 +83,17 @@ func (v *Valid) apply(e *juno.Entry) error {
 	return nil
 }
 
-// readSnapshot takes the keys of the newest intact snapshot in a range, and returns its index.
+// readSnapshot takes the keys of a recent snapshot that a log continues, and returns its index.
 func (v *Valid) readSnapshot(
-	ctx context.Context, dir *datadir.Directory, first, last juno.Index,
+	ctx context.Context, dir *datadir.Directory, log *wal.Log,
 ) (juno.Index, error) {
-	all, err := snapshot.List(dir.SnapshotsPath(), nil)
+	all, err := salvage.Bases(dir, log, dir.SnapshotsPath(), nil)
 	if err != nil {
 		return 0, err
 	}
-	for _, listed := range slices.Backward(all) {
-		if listed.Index < first || listed.Index > last {
-			continue
-		}
-		if s, err := snapshot.Open(ctx, listed, nil); err == nil {
-			return listed.Index, errors.Join(v.readElements(s), s.Close())
+	for _, base := range slices.Backward(all) {
+		if s, err := snapshot.Open(ctx, base.Listed, nil); err == nil {
+			return base.Index, errors.Join(v.readElements(s), s.Close())
 		}
 	}
 	return 0, errors.New("the log is shortened, and no intact snapshot leads into it")

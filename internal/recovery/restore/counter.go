@@ -8,7 +8,7 @@ import (
 
 // counter is a receiver that reports how many elements and entries it has handed on.
 type counter struct {
-	snapshot.Receiver
+	relay.Receiver
 	progress func(uint64) // may be nil
 	count    uint64
 }
@@ -31,11 +31,3 @@ func (c *counter) Entries(all []juno.Entry) error {
 	c.add(len(all))
 	return c.Receiver.Entries(all)
 }
-
-// Checkpoint implements relay.Receiver.
-func (c *counter) Checkpoint(k *juno.CheckpointCertificate) {
-	relay.Of(c.Receiver).Checkpoint(k)
-}
-
-// After implements relay.Receiver.
-func (c *counter) After() juno.Pos { return relay.Of(c.Receiver).After() }

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/internal/recovery"
 	"juno/internal/storage/relay"
+	"juno/internal/storage/walport"
 	"juno/snapshot"
 	"juno/verify"
 )
@@ -22,7 +23,7 @@ const headersMax = 65536
 // last entry. Votes are cumulative, so the next certificate of the source proves that entry too,
 // together with the headers in between.
 type prefix struct {
-	snapshot.Receiver
+	relay.Receiver
 	point Point
 	note  func(string)
 	// key returns the key of the ledger's only voter; nil if that is not at hand.
@@ -30,6 +31,7 @@ type prefix struct {
 
 	genesis *juno.Genesis
 	members *verify.Memberships
+	later   []*juno.EpochChange // the ends of epochs after the point
 	// last is the newest entry that was handed on, and prev the chain hash before it.
 	last     juno.Pos
 	prev     juno.Hash
@@ -65,47 +67,37 @@ func (p *prefix) Genesis(g *juno.Genesis) (err error) {
 // Epoch implements snapshot.Receiver.
 func (p *prefix) Epoch(e *juno.EpochChange) error {
 	if !p.point.includes(e.Entry.Index, e.Entry.Time) {
+		if int(e.Certificate.Term.Epoch()-p.members.Newest().Config().Epoch) == len(p.later) {
+			p.later = append(p.later, e)
+		}
 		return nil
 	}
+	return p.passEpoch(e)
+}
+
+func (p *prefix) passEpoch(e *juno.EpochChange) error {
+	_ = p.members.ExtendAll([]juno.EpochChange{*e}) // the receiver refuses a bad one
 	return p.Receiver.Epoch(e)
 }
 
 // Manifest implements snapshot.Receiver.
-func (p *prefix) Manifest(m *snapshot.Manifest) (err error) {
+func (p *prefix) Manifest(m *snapshot.Manifest) error {
 	if !p.point.includes(m.Pos.Index, m.Time) {
 		return fmt.Errorf("the source begins with the state at entry %d of %s, which is after %s: "+
 			"restore an archive, an older backup, or an export that was made with --whole",
 			m.Pos.Index, m.Time, p.point)
 	}
 	p.last, p.time, p.proven = m.Pos, m.Time, m.Pos.Index
-	if len(m.Checkpoint) == 0 && p.key != nil {
-		if m, err = p.certifyState(*m); err != nil {
+	// A node also signs snapshots from before its admission, and the copy must know the signer.
+	for _, e := range p.later {
+		if ring, err := p.members.NodeKeys(); err != nil || m.Check(ring) == nil {
+			break
+		}
+		if err := p.passEpoch(e); err != nil {
 			return err
 		}
 	}
 	return p.Receiver.Manifest(m)
-}
-
-// certifyState adds a checkpoint certificate to a manifest that the only voter has signed. The
-// successor signs the manifest anew, so only such a certificate proves the state there.
-func (p *prefix) certifyState(m snapshot.Manifest) (*snapshot.Manifest, error) {
-	ring, err := p.members.NodeKeys()
-	if err != nil || m.Check(ring) != nil {
-		return &m, err // the receiver refuses a bad signature
-	}
-	key, err := p.key()
-	if err != nil {
-		return nil, err
-	}
-	k := &juno.CheckpointCertificate{
-		Epoch: m.Term.Epoch(), Index: m.Pos.Index, Hash: m.Pos.Hash, StateRoot: m.StateHash,
-	}
-	claim := k.Checkpoint(&juno.CheckpointVote{Node: m.Node})
-	vote := juno.Seal(key, m.Cluster, juno.KindSnapshot, claim.Body())
-	k.Votes = []juno.CheckpointVote{{Node: m.Node, Key: vote.Key, Signature: vote.Signature}}
-	m.Checkpoint = juno.AppendCheckpointCertificate(nil, k)
-	m.Signature = juno.Seal(key, m.Cluster, juno.KindSnapshot, m.Body()).Signature
-	return &m, nil
 }
 
 // Entries implements snapshot.Receiver.
@@ -177,17 +169,14 @@ func (p *prefix) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
 
 // Record implements snapshot.Receiver.
 func (p *prefix) Record(r juno.Record) error {
-	switch {
-	case r.Index <= p.last.Index:
+	if r.Index <= p.last.Index {
 		if r.Kind == juno.RecordProof {
 			p.proven = max(p.proven, r.Index)
 		}
 		return p.Receiver.Record(r)
-	case r.Kind != juno.RecordProof:
-		return nil
 	}
 	// This also confirms the time of the entry at which the prefix has ended.
-	next, err := juno.ParseProof(r.Bytes)
+	next, err := walport.CertificateOf(r)
 	hash, _ := p.HashAt(r.Index)
 	if err != nil || next.Pos != (juno.Pos{Index: r.Index, Hash: hash}) {
 		return fmt.Errorf("%w: the entries up to %d are not those of their certificate",
@@ -255,9 +244,4 @@ func (p *prefix) finish(err error) error {
 			"%[1]d, or add a newer source with --from", p.last.Index, p.time, p.point)
 	}
 	return p.Receiver.End()
-}
-
-// Checkpoint implements relay.Receiver.
-func (p *prefix) Checkpoint(k *juno.CheckpointCertificate) {
-	relay.Of(p.Receiver).Checkpoint(k)
 }

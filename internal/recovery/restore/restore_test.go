@@ -11,7 +11,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
-	"juno/snapshot"
+	"juno/internal/storage/relay"
 	"juno/verify/files"
 )
 
@@ -87,10 +87,14 @@ func TestTheKeyCertifiesNoForgery(t *testing.T) {
 	must(l.Export(t.Context(), export, true))
 	r := &run{Options: from(export, 3), path: filepath.Join(t.TempDir(), "copy")}
 	r.keys, r.Import.Keys = l.Directory(), l.Directory().Path
-	err := errors.Join(r.identify(t.Context()), r.importFrom(t.Context(),
-		func(to snapshot.Receiver) error { return r.read(forger{to.(*prefix)}) }))
-	if !errors.Is(err, embedded.ErrNotProven) || !errors.Is(r.failure, juno.ErrBadSignature) {
-		t.Errorf("%v; reading: %v", err, r.failure)
+	var failure error
+	must(0, r.openSources(t.Context()))
+	err := r.importFrom(t.Context(), func(to relay.Receiver) error {
+		failure = r.history.Read(t.Context(), forger{to.(*prefix)})
+		return failure
+	})
+	if !errors.Is(err, embedded.ErrNotProven) || !errors.Is(failure, juno.ErrBadSignature) {
+		t.Errorf("%v; reading: %v", err, failure)
 	}
 }
 

@@ -50,5 +50,5 @@ func (r *run) downloadWhole(ctx context.Context, path string) error {
 		return err
 	}
 	r.Cluster, r.Sources, r.Import.Update = nil, []string{path}, false
-	return r.identify(ctx)
+	return r.openSources(ctx)
 }

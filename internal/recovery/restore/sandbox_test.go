@@ -7,6 +7,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/recovery"
 	"juno/internal/recovery/successor"
 	"juno/internal/test/testenv"
 	"juno/verify"
@@ -68,7 +69,7 @@ func TestNothingTakesASandboxForASuccessor(t *testing.T) {
 	sandbox := sandboxOf(t, original.path, 0)
 	sandbox.pay(1)
 	rehearsal, vault := sandbox.continued(), original.archive(t.TempDir())
-	if successor.Supersedes(rehearsal.Directory().Genesis, sandbox.Directory().Genesis) == nil {
+	if recovery.Supersedes(rehearsal.Directory().Genesis, sandbox.Directory().Genesis) == nil {
 		t.Error("a recovery cannot be rehearsed in a sandbox")
 	}
 	for _, s := range []*books{sandbox, rehearsal} {
@@ -78,7 +79,7 @@ func TestNothingTakesASandboxForASuccessor(t *testing.T) {
 			if _, err := verify.FromGenesis(g, old.ID()); !errors.Is(err, verify.ErrPin) {
 				t.Errorf("pinned as the original: %v", err)
 			}
-			if successor.Supersedes(g, old) != nil {
+			if recovery.Supersedes(g, old) != nil {
 				t.Error("it supersedes an original")
 			}
 			for _, r := range must(verify.FromGenesis(g, g.ID())).Recoveries() {

@@ -24,6 +24,7 @@ import (
 	"juno/verify"
 	"juno/verify/files"
 	"juno/vfs"
+	"juno/wal"
 )
 
 // books is a running ledger with a checkpoint every 20 entries.
@@ -132,7 +133,7 @@ func TestUpdateFromEveryKindOfSource(t *testing.T) {
 	must(update(t, b.archive(bucket), path))
 }
 
-// A plain restore was never audited. It becomes a standby that follows the keys, and can take over.
+// A plain restore is audited. It becomes a standby that follows the keys, and can take over.
 func TestStandby(t *testing.T) {
 	b, path := newBooks(t), filepath.Join(t.TempDir(), "standby")
 	must(Run(t.Context(), path, from(b.path, 0)))
@@ -141,8 +142,12 @@ func TestStandby(t *testing.T) {
 	must(must(b.Client("operator")).Rotate(t.Context()))
 	b.pay(3)
 	r := must(update(t, b.path, path))
-	if n := checked(r.Verdict, "state"); n != int(r.Tip.Index) || !r.CanWrite {
+	if n := checked(r.Verdict, "state"); n != int(r.Tip.Index-r.Kept) || !r.CanWrite {
 		t.Errorf("the first update has executed %d entries: %+v", n, r)
+	}
+	r = must(update(t, b.path, b.backup().Path))
+	if n := checked(r.Verdict, "state"); n != int(r.Tip.Index) {
+		t.Errorf("the first update of a backup has executed %d entries: %+v", n, r)
 	}
 	o := from(b.path, 0)
 	o.Import.Update, o.Import.Keys = true, old
@@ -197,7 +202,10 @@ func TestVerificationComparesCheckpoints(t *testing.T) {
 		}
 	}
 	wrong, path := wrongCheckpoint(b), filepath.Join(t.TempDir(), "copy")
-	must(Run(t.Context(), path, from(wrong, 0))) // the entries are right, so a restore goes on
+	// The entries are right, so a restore goes on.
+	if _, said := restoreWarning(t, path, wrong); !strings.Contains(said, "entry 26 fails") {
+		t.Errorf("the restore warns: %q", said)
+	}
 	for _, v := range []*verify.Verdict{
 		must(files.Export(t.Context(), wrong, files.Options{})),
 		must(files.Directory(t.Context(), path, files.Options{})),
@@ -208,6 +216,28 @@ func TestVerificationComparesCheckpoints(t *testing.T) {
 		}
 	}
 	if _, err := update(t, b.path, path); !errors.Is(err, embedded.ErrNotProven) {
+		t.Errorf("the first update of that copy: %v", err)
+	}
+}
+
+// The only voter alters a payment, and certifies the result.
+func TestRestoreNamesAWrongSignature(t *testing.T) {
+	l := running(t)
+	g := l.Directory().Genesis
+	dir := must(datadir.PrepareNode(t.TempDir(), g, 1))
+	must(dir.CopyKeys(l.Directory()))
+	right := must(salvage.OpenLog(l.Directory()))
+	defer right.Close()
+	entries := must(walport.Entries(right, 1, 5, 1<<20))
+	entries[2].Payload = bytes.Replace(entries[2].Payload, []byte("1%1"), []byte("9%1"), 1)
+	log := must(wal.Open(wal.Options{FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: g.ID()}))
+	must(0, errors.Join(log.AppendSync(&wal.Batch{Entries: entries}), log.Close()))
+	path := t.TempDir()
+	r, said := restoreWarning(t, path, dir.Path)
+	if r.Tip.Index != 4 || !strings.Contains(said, `entry 3 fails the check "signatures"`) {
+		t.Errorf("restored up to %s, with the warning %q", r.Tip, said)
+	}
+	if _, err := update(t, dir.Path, path); !errors.Is(err, embedded.ErrNotProven) {
 		t.Errorf("the first update of that copy: %v", err)
 	}
 }

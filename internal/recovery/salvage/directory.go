@@ -1,9 +1,14 @@
 package salvage
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
+	"slices"
 
 	"juno"
 	"juno/datadir"
@@ -11,7 +16,6 @@ import (
 	"juno/internal/storage/relay"
 	"juno/internal/storage/walport"
 	"juno/snapshot"
-	"juno/verify"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -19,12 +23,6 @@ import (
 // OpenLog opens the log of a directory for reading, whatever is damaged in it, and verifies its
 // chain.
 func OpenLog(dir *datadir.Directory) (*wal.Log, error) { return openLog(dir, juno.Pos{}) }
-
-// OpenLogEnd is OpenLog for a reader of the newest records. It does not verify again what the
-// directory's node has verified.
-func OpenLogEnd(dir *datadir.Directory) (*wal.Log, error) {
-	return openLog(dir, held.Read(vfs.OS{}, dir.Path, dir.Genesis.ID()))
-}
 
 // openLog verifies only the chain after a position, if the log has it.
 func openLog(dir *datadir.Directory, after juno.Pos) (*wal.Log, error) {
@@ -36,48 +34,163 @@ func openLog(dir *datadir.Directory, after juno.Pos) (*wal.Log, error) {
 		return OpenLog(dir)
 	}
 	if errors.Is(err, wal.ErrNoLog) {
-		err = errors.New("it has no log: name a node's directory, a backup of one, an export or " +
-			"an archive")
+		err = errNoLog
 	}
 	return log, err
 }
 
-func (s *Source) openDirectory(dir *datadir.Directory, after juno.Pos) error {
-	if id := dir.Genesis.ID(); id != s.ledger {
-		return fmt.Errorf("%w: it is of ledger %s, expected %s", verify.ErrPin, id, s.ledger)
+var errNoLog = errors.New("it has no log: name a node's directory, a backup of one, an export or " +
+	"an archive")
+
+func (s *Source) identifyDirectory(path string) (err error) {
+	if s.Dir, err = datadir.Open(path); err != nil {
+		return err
 	}
+	s.genesis, s.Ledger = s.Dir.Genesis, s.Dir.Genesis.ID()
+	if _, err := os.Stat(s.Dir.LogPath()); errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("source %s: %w", s.Name, errNoLog)
+	}
+	return nil
+}
+
+// span is the entries (after, last] of a log, as a juno.History.
+type span struct {
+	*wal.Log
+	after, last juno.Index
+}
+
+func spanOf(log *wal.Log) span { return span{log, log.Start().Index, log.LastIndex()} }
+
+func (s span) HashAt(index juno.Index) (juno.Hash, bool) {
+	p, err := s.Pos(index)
+	return p.Hash, err == nil && s.after <= index && index <= s.last
+}
+
+func (s span) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
+	e, err := s.Entry(index)
+	return e.Header(), err == nil
+}
+
+func (s span) holds(at juno.Pos) bool {
+	hash, held := s.HashAt(at.Index)
+	return held && hash == at.Hash
+}
+
+// directory is the reading of a Directory.
+type directory struct {
+	*reading
+	span
+	bases  []Base                  // from which the span can be executed
+	noBase error                   // why none of them could be opened
+	tail   *juno.QuorumCertificate // see decideEnd
+}
+
+func (r *reading) openDirectory(after juno.Pos) error {
 	// This is read before the log, which a running node has written up to there.
-	verified := held.Read(vfs.OS{}, dir.Path, s.ledger)
-	s.held = verified.Index
+	remembered := held.Read(vfs.OS{}, r.Dir.Path, r.Ledger)
+	verified := remembered
 	if after.Index == 0 || after.Index > verified.Index {
 		verified = after
 	}
-	log, err := openLog(dir, verified) // the receiver verifies the new entries in any case
+	log, err := openLog(r.Dir, verified) // the receiver verifies the new entries in any case
 	if err != nil {
 		return err
 	}
+	d := &directory{reading: r, span: spanOf(log)}
 	proof, _, err := walport.Newest(log, juno.RecordProof, 0)
-	if err != nil {
+	if err = cmp.Or(err, d.narrow(d.after, d.last)); err != nil {
 		return errors.Join(err, log.Close())
 	}
-	s.dir, s.log, s.proven = dir, log, max(proof.Index, log.Start().Index)
-	s.closer, s.had = log, lastUnproven(log)
-	s.read = func(ctx context.Context, want Wanted, to snapshot.Receiver) error {
-		for _, d := range log.Damage() {
-			s.warnf("%s", d)
+	r.dir, r.proven, r.had = d, max(proof.Index, d.after), lastUnproven(log)
+	if remembered.Index > d.last { // its log is older than the rest of it
+		r.had = max(r.had, remembered.Index)
+	}
+	r.read = func(ctx context.Context, want wanted, to relay.Receiver) error {
+		for _, k := range walport.Checkpoints(log, after.Index+1, d.last+1) {
+			to.Checkpoint(k)
 		}
-		if err := to.Genesis(dir.Genesis); err != nil {
-			return err
-		}
-		if err := showRecords(log, juno.RecordEpoch, 0, 0, to); err != nil {
-			return err
-		}
-		for _, k := range walport.Checkpoints(log, after.Index+1, 0) {
-			relay.Of(to).Checkpoint(k)
-		}
-		return showLog(ctx, log, want, to)
+		return d.show(ctx, want, to)
 	}
 	return nil
+}
+
+// narrow limits the reading to some entries, and finds the snapshots that they can begin with.
+func (d *directory) narrow(after, last juno.Index) (err error) {
+	d.after, d.last, d.start = after, last, after
+	if after == 0 {
+		return nil
+	}
+	d.bases, err = Bases(d.Dir, d.Log, d.Dir.SnapshotsPath(), nil)
+	d.bases = slices.DeleteFunc(d.bases, func(b Base) bool {
+		return b.Err != nil || !d.holds(b.Manifest.Pos)
+	})
+	if len(d.bases) > 0 {
+		d.start = d.bases[0].Index
+	}
+	return err
+}
+
+// isEmpty reports whether the directory is intact and has never had an entry.
+func (d *directory) isEmpty() bool { return max(d.last, d.had) == 0 && len(d.Damage()) == 0 }
+
+func (d *directory) show(ctx context.Context, want wanted, to relay.Receiver) error {
+	for _, damage := range d.Damage() {
+		d.warnf("%s", damage)
+	}
+	epochs, err := Epochs(d.Dir, d.Log)
+	err = cmp.Or(err, to.Genesis(d.genesis))
+	for i := 0; err == nil && i < len(epochs); i++ {
+		err = to.Epoch(&epochs[i])
+	}
+	if err == nil && d.after > 0 && want(1, 1) {
+		err = d.showBase(ctx, to)
+	}
+	if err == nil {
+		err = d.showLog(ctx, want, to)
+	}
+	if err == nil && d.tail != nil {
+		err = to.Record(d.tail.Record())
+	}
+	return err
+}
+
+// openBase opens the first intact one of the bases. If there is none, noBase says so.
+func (d *directory) openBase(ctx context.Context) (_ *snapshot.Snapshot, proven bool) {
+	for _, b := range d.bases {
+		if s, err := snapshot.Open(ctx, b.Listed, nil); err == nil {
+			return s, b.Proven
+		}
+	}
+	d.noBase = cmp.Or(ctx.Err(), errNoBase(d.after))
+	return nil, false
+}
+
+func errNoBase(after juno.Index) error {
+	return fmt.Errorf("its log begins after entry %d, and it has no intact, certified snapshot of "+
+		"that entry or a later one", after)
+}
+
+func (d *directory) showBase(ctx context.Context, to relay.Receiver) error {
+	base, _ := d.openBase(ctx) // the receiver decides whether it trusts a claim
+	if base == nil {
+		return nil
+	}
+	defer base.Close()
+	if err := to.Manifest(base.Manifest); err != nil {
+		return err
+	}
+	for e, err := range base.Elements() {
+		if err == nil {
+			err = to.Element(snapshot.Element{Key: bytes.Clone(e.Key), Value: bytes.Clone(e.Value)})
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if err := to.ManifestEnd(); err != nil {
+		return err
+	}
+	return d.showProofs(base.Manifest.Pos.Index, base.Manifest.Pos.Index+1, to)
 }
 
 // lastUnproven returns the last entry of a log whose bytes or whose certificate damage has taken.
@@ -102,8 +215,8 @@ const (
 )
 
 // showLog shows the entries of a log that can be read, each before its proof.
-func showLog(ctx context.Context, log *wal.Log, want Wanted, to snapshot.Receiver) error {
-	for next, end := log.FirstIndex(), log.LastIndex()+1; next < end; {
+func (s span) showLog(ctx context.Context, want wanted, to relay.Receiver) error {
+	for next, end := s.after+1, s.last+1; next < end; {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
@@ -114,7 +227,7 @@ func showLog(ctx context.Context, log *wal.Log, want Wanted, to snapshot.Receive
 		}
 		var all []juno.Entry
 		size := 0
-		for e, err := range log.Entries(from, stop) {
+		for e, err := range s.Entries(from, stop) {
 			if err != nil && !errors.Is(err, wal.ErrCorrupt) {
 				return err
 			}
@@ -132,15 +245,15 @@ func showLog(ctx context.Context, log *wal.Log, want Wanted, to snapshot.Receive
 				return err
 			}
 		}
-		if err := showRecords(log, juno.RecordProof, from, next, to); err != nil {
+		if err := s.showProofs(from, next, to); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func showRecords(log *wal.Log, k juno.RecordKind, lo, hi juno.Index, to snapshot.Receiver) error {
-	for r, err := range walport.Records(log, k, lo, hi) {
+func (s span) showProofs(lo, hi juno.Index, to relay.Receiver) error {
+	for r, err := range walport.Records(s.Log, juno.RecordProof, lo, hi) {
 		if err == nil {
 			err = to.Record(r)
 		}

@@ -19,8 +19,10 @@ import (
 // next is asked. Log.Damage then says what no source has, and Log.Repair makes the rest durable.
 func Fill(ctx context.Context, dir *datadir.Directory, log *wal.Log, sources []*Source) error {
 	f := &filler{log: log, sources: sources}
-	for _, s := range sources {
-		f.source, f.damage = s, log.Damage()
+	all := openAll(ctx, sources, juno.Pos{})
+	defer closeAll(all...)
+	for _, s := range all {
+		f.source, f.damage = s.Source, log.Damage()
 		if len(f.damage) == 0 {
 			return nil
 		}
@@ -140,22 +142,7 @@ func (f *filler) proves(members *verify.Memberships, r juno.Record) bool {
 	if c == nil || c.Pos.Index != r.Index {
 		return false
 	}
-	_, err := members.Position(c, History{f.log})
+	_, err := members.Position(c, spanOf(f.log))
 	at, unknown := f.log.Pos(r.Index)
 	return err == nil && unknown == nil && at == c.Pos
-}
-
-// History is a log as certificates see it. An entry that cannot be read is not held.
-type History struct{ *wal.Log }
-
-// HashAt implements juno.History.
-func (h History) HashAt(index juno.Index) (juno.Hash, bool) {
-	p, err := h.Pos(index)
-	return p.Hash, err == nil
-}
-
-// HeaderAt implements juno.History.
-func (h History) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
-	e, err := h.Entry(index)
-	return e.Header(), err == nil
 }

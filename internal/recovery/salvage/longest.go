@@ -9,21 +9,27 @@ import (
 	"juno/snapshot"
 )
 
-// Longest is Splice up to the newest entry that any of the sources tells of. A source with another
-// history is an error that names it, and is a snapshot.ErrCorrupt. An
-// relay.Receiver is shown what follows its history.
-func Longest(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap, error) {
-	s := newSplicer(to)
-	if after := relay.Of(to).After(); after != (juno.Pos{}) {
-		s.begun, s.proven, s.shown = true, true, after
+// Longest shows a receiver the entries after its own that the intact parts of some sources give. A
+// source with another history is a snapshot.ErrCorrupt that names it. At a gap the history ends
+// early: the receiver has then been shown End, and the gap is returned.
+func Longest(ctx context.Context, sources []*Source, to relay.Receiver) (*Gap, error) {
+	all, s := openAll(ctx, sources, to.After()), newSplicer(to)
+	defer closeAll(all...)
+	for _, r := range all {
+		if err := r.dir.decideEnd(); err != nil {
+			r.warn(err.Error())
+		}
 	}
-	return s.longest(ctx, sources)
+	if err := s.findEnds(ctx, all); err != nil {
+		return nil, err
+	}
+	return s.run(ctx, all)
 }
 
 // end is the newest position that a source claims to be committed.
 type end struct {
 	relay.Discard
-	source *Source
+	source *reading
 	pos    juno.Pos
 	proof  juno.Record // the last one
 }
@@ -52,22 +58,29 @@ func (e *end) reach(p juno.Pos) {
 	}
 }
 
-func (s *splicer) longest(ctx context.Context, sources []*Source) (*Gap, error) {
-	claims := juno.Index(0)
+// findEnds makes the splice one up to its goal, or else the newest entry that a source tells of.
+func (s *splicer) findEnds(ctx context.Context, sources []*reading) error {
+	if s.goal != nil {
+		s.claims, s.until = s.goal.Index, s.goal.Index
+		return nil
+	}
 	for _, source := range sources {
+		if source.cut {
+			continue
+		}
 		e := &end{source: source}
-		newest := func(_, last juno.Index) bool { return last >= max(source.claims, source.proven) }
-		if err := source.Read(ctx, newest, e); err != nil {
-			return nil, err
+		newest := func(_, last juno.Index) bool { return last >= source.proven }
+		if err := source.read(ctx, newest, e); err != nil {
+			return fmt.Errorf("source %s: %w", source.Name, err)
 		}
 		if 0 < e.proof.Index && e.proof.Index <= s.shown.Index {
 			if err := s.to.Record(e.proof); err != nil {
-				return nil, err
+				return err
 			}
 		}
-		s.ends, claims = append(s.ends, e), max(claims, source.claims, source.had, e.pos.Index)
+		s.ends, s.claims = append(s.ends, e), max(s.claims, source.proven, source.had, e.pos.Index)
 	}
-	return s.run(ctx, sources, claims)
+	return nil
 }
 
 // compare returns an error if a source ends at one of some proven entries, with another hash.

@@ -13,12 +13,17 @@ import (
 // without a gap. Each run is of one epoch, and comes with the certificate of its last entry, whose
 // signatures adopt must verify.
 func (s *Source) RunsAfter(
-	ctx context.Context, g *juno.Genesis, after juno.Pos,
+	ctx context.Context, after juno.Pos,
 	adopt func([]juno.Entry, *juno.QuorumCertificate) error,
 ) error {
+	r, err := s.open(ctx, after)
+	if err != nil {
+		return err
+	}
+	defer closeAll(r)
 	splice := newSplicer(&runCutter{adopt: adopt})
-	splice.genesis, splice.begun, splice.shown = g, true, after
-	_, err := splice.run(ctx, []*Source{s}, s.claims)
+	splice.begun, splice.shown, splice.claims = true, after, r.proven
+	_, err = splice.run(ctx, []*reading{r})
 	return err
 }
 

@@ -1,10 +1,12 @@
 package salvage
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 
 	"juno"
@@ -32,22 +34,17 @@ func Entries(first, last juno.Index) string {
 	return fmt.Sprintf("entries %d to %d", first, last)
 }
 
-// Splice shows a receiver the history of the first source as an export would, and takes what is
-// damaged in it from the others. The history ends with a proof, and the receiver must verify it. At
-// a gap it ends early: the receiver has then been shown End, and the gap is returned.
-func Splice(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap, error) {
-	s := newSplicer(to)
-	s.until = sources[0].claims
-	return s.run(ctx, sources, s.until)
+func newSplicer(to relay.Receiver) *splicer {
+	s := &splicer{to: to, epochs: map[juno.Index]juno.Record{}, barred: map[*reading]bool{}}
+	if after := to.After(); after != (juno.Pos{}) {
+		s.begun, s.proven, s.shown = true, true, after
+	}
+	return s
 }
 
-func newSplicer(to snapshot.Receiver) *splicer {
-	return &splicer{to: to, epochs: map[juno.Index]juno.Record{}, barred: map[*Source]bool{}}
-}
-
-// run splices up to the entry claims, or if that is 0 as far as it can.
-func (s *splicer) run(ctx context.Context, sources []*Source, claims juno.Index) (*Gap, error) {
-	for progress := true; progress && (claims == 0 || s.shown.Index < claims); {
+// run shows one history as an export would, taking each entry from the first source that has it.
+func (s *splicer) run(ctx context.Context, sources []*reading) (*Gap, error) {
+	for progress := true; progress && (s.claims == 0 || s.shown.Index < s.claims); {
 		progress, s.resumes = false, 0
 		for _, source := range sources {
 			if s.barred[source] || progress {
@@ -55,9 +52,9 @@ func (s *splicer) run(ctx context.Context, sources []*Source, claims juno.Index)
 			}
 			next, shown, barred := s.next(), s.shown.Index, len(s.barred)
 			s.source = source
-			err := source.Read(ctx, s.wants, s)
+			err := source.read(ctx, s.wants, s)
 			if err != nil && !errors.Is(err, errEnough) {
-				return nil, err
+				return nil, fmt.Errorf("source %s: %w", source.Name, err)
 			}
 			if s.inState {
 				return nil, fmt.Errorf("%w: the state that %s begins with is damaged",
@@ -66,10 +63,10 @@ func (s *splicer) run(ctx context.Context, sources []*Source, claims juno.Index)
 			progress = s.next() != next || s.shown.Index != shown || len(s.barred) != barred
 		}
 	}
-	if err := s.compareRest(); err != nil {
+	if err := cmp.Or(s.compareRest(), s.reachGoal()); err != nil {
 		return nil, err
 	}
-	gap := &Gap{s.shown.Index + 1, claims}
+	gap := &Gap{s.shown.Index + 1, s.claims}
 	if s.resumes > 0 {
 		gap = &Gap{s.next(), s.resumes - 1}
 	}
@@ -83,17 +80,32 @@ func (s *splicer) run(ctx context.Context, sources []*Source, claims juno.Index)
 	return gap, s.to.End()
 }
 
+// reachGoal hands on the entries up to a goal that has no commit certificate.
+func (s *splicer) reachGoal() error {
+	last := s.shown
+	if n := len(s.pending); n > 0 {
+		last = s.pending[n-1].Pos()
+	}
+	if s.goal == nil || last != *s.goal {
+		return nil
+	}
+	s.shown = last
+	return s.showEntries(s.pending)
+}
+
 // errEnough ends the reading of a source where it does not continue the history.
 var errEnough = errors.New("the source does not continue the history")
 
 // splicer hands on entries once a proof names their chain hash. Those before it may come from
 // several sources.
 type splicer struct {
-	snapshot.Receiver // End does not come
-	to                snapshot.Receiver
-	source            *Source    // that is read
-	until             juno.Index // unless 0, nothing after its proof is needed
-	ends              []*end     // of the sources, if they must all be of one history
+	relay.Discard // End is that of one source
+	to            relay.Receiver
+	claims        juno.Index // the last entry; 0: as far as the sources go
+	goal          *juno.Pos  // its position, if the caller has proven that
+	source        *reading   // that is read
+	until         juno.Index // unless 0, nothing after its proof is needed
+	ends          []*end     // of the sources, if they must all be of one history
 
 	genesis *juno.Genesis
 	begun   bool // the genesis was handed on
@@ -101,9 +113,9 @@ type splicer struct {
 	proven  bool // a proof was handed on
 	shown   juno.Pos
 	pending []juno.Chained
-	senders []*Source // of pending
+	senders []*reading // of pending
 	// barred are the sources whose entries after shown have not led to a proof.
-	barred  map[*Source]bool
+	barred  map[*reading]bool
 	epochs  map[juno.Index]juno.Record // the ends of epochs
 	resumes juno.Index                 // the lowest entry that came after a gap; 0 if none did
 }
@@ -126,16 +138,17 @@ func (s *splicer) Genesis(g *juno.Genesis) error {
 // Epoch implements snapshot.Receiver.
 func (s *splicer) Epoch(e *juno.EpochChange) error { return s.Record(RecordOf(e)) }
 
-// Manifest implements snapshot.Receiver. A state is used only if no entry was.
+// Manifest implements snapshot.Receiver. A state is used only if no entries lead to it. Later
+// epochs come along, because the node that has signed it may have joined in one of them.
 func (s *splicer) Manifest(m *snapshot.Manifest) error {
-	if s.begun {
+	if s.begun || s.next() > m.Pos.Index {
 		return nil
 	}
 	s.begun, s.inState, s.shown, s.pending, s.senders = true, true, m.Pos, nil, nil
 	if err := s.to.Genesis(s.genesis); err != nil {
 		return err
 	}
-	for _, r := range s.epochsIn(0, m.Pos.Index) {
+	for _, r := range s.epochsIn(0, math.MaxInt64) {
 		e, err := juno.ParseEpochRecord(r.Bytes)
 		if err != nil {
 			return err
@@ -224,12 +237,6 @@ func (s *splicer) Record(r juno.Record) error {
 	if err := s.compare(s.pending[:n]); err != nil {
 		return err
 	}
-	if !s.begun {
-		s.begun = true
-		if err := s.to.Genesis(s.genesis); err != nil {
-			return err
-		}
-	}
 	if err := s.show(s.pending[:n], r); err != nil {
 		return err
 	}
@@ -247,9 +254,9 @@ func (s *splicer) Record(r juno.Record) error {
 // bar gives up the pending entries, which a proof contradicts. Those of another source are the
 // first suspects: a directory may end with entries that were never committed.
 func (s *splicer) bar() {
-	others := slices.DeleteFunc(s.senders, func(other *Source) bool { return other == s.source })
+	others := slices.DeleteFunc(s.senders, func(other *reading) bool { return other == s.source })
 	if len(others) == 0 {
-		others = []*Source{s.source}
+		others = []*reading{s.source}
 	}
 	for _, source := range others {
 		s.barred[source] = true
@@ -259,13 +266,24 @@ func (s *splicer) bar() {
 	s.pending, s.senders = nil, nil
 }
 
-// show hands on entries, the ends of epochs among them, and their proof, in the order of indexes.
-func (s *splicer) show(proven []juno.Chained, proof juno.Record) error {
+// showEntries hands on entries, and before the first ones the genesis.
+func (s *splicer) showEntries(proven []juno.Chained) (err error) {
+	if !s.begun {
+		s.begun, err = true, s.to.Genesis(s.genesis)
+	}
+	if err != nil || len(proven) == 0 {
+		return err
+	}
 	entries := make([]juno.Entry, len(proven))
 	for i := range proven {
 		entries[i] = proven[i].Entry
 	}
-	if err := s.to.Entries(entries); err != nil {
+	return s.to.Entries(entries)
+}
+
+// show hands on entries, the ends of epochs among them, and their proof, in the order of indexes.
+func (s *splicer) show(proven []juno.Chained, proof juno.Record) error {
+	if err := s.showEntries(proven); err != nil {
 		return err
 	}
 	records := append(s.epochsIn(s.shown.Index, proof.Index-1), proof)
@@ -278,4 +296,4 @@ func (s *splicer) show(proven []juno.Chained, proof juno.Record) error {
 }
 
 // Checkpoint implements relay.Receiver.
-func (s *splicer) Checkpoint(k *juno.CheckpointCertificate) { relay.Of(s.to).Checkpoint(k) }
+func (s *splicer) Checkpoint(k *juno.CheckpointCertificate) { s.to.Checkpoint(k) }

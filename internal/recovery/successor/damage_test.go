@@ -73,7 +73,7 @@ func testDamagedSourcesAreCombined(t *testing.T) {
 		w.archive(w.Paths[0], w.path("vault"))
 	}
 	whole, archived := w.source(w.genesis(), w.Paths[0]), w.source(w.genesis(), w.path("vault"))
-	log := must(openLog(must(datadir.Open(w.Paths[0]))))
+	log := must(salvage.OpenLog(must(datadir.Open(w.Paths[0]))))
 	var hit []juno.Entry
 	for n := range w.Paths {
 		hit = append(hit, must(log.Entry(paid[2+n])))
@@ -131,12 +131,11 @@ func (w *world) fillFrom(node string, paths ...string) {
 	var sources []*salvage.Source
 	for _, path := range append(paths, copied) {
 		s := must(salvage.Open(w.ctx, path, dir.Genesis.ID(), func(string) {}))
-		defer s.Close()
 		sources = append(sources, s)
 	}
 	w.check(salvage.Fill(w.ctx, dir, log, sources))
 	must(log.Repair())
-	other := must(openLog(must(datadir.Open(copied))))
+	other := must(salvage.OpenLog(must(datadir.Open(copied))))
 	defer other.Close()
 	got, want := must(log.Find(juno.RecordProof, 1)), must(other.Find(juno.RecordProof, 1))
 	if len(log.Damage()) > 0 || got.Index > want.Index {

@@ -15,7 +15,6 @@ import (
 	"juno/internal/keys/keyfile"
 	"juno/internal/recovery"
 	"juno/internal/storage/copymark"
-	"juno/snapshot"
 	"juno/vfs"
 )
 
@@ -33,8 +32,7 @@ type SandboxOptions struct {
 func Sandbox(
 	ctx context.Context, original *datadir.Directory, path string, o SandboxOptions,
 ) (info embedded.ImportInfo, err error) {
-	open := &opening{g: original.Genesis, path: original.Path, warn: o.Warn, verified: true}
-	from, err := open.directory(ctx, original)
+	from, err := openSource(ctx, original.Genesis, original.Path, o.Warn, nil, true)
 	if err != nil {
 		return info, err
 	}
@@ -64,12 +62,8 @@ func Sandbox(
 	install := func(l *embedded.Ledger) (*juno.ModeChange, error) {
 		return nil, keys.install(l.Directory())
 	}
-	return embedded.ImportFrom(ctx, path,
-		embedded.ImportOptions{Open: o.Open, StateBytesMax: o.StateBytesMax, Prepare: install},
-		func(to snapshot.Receiver) error {
-			c.Receiver = to
-			return from.read(ctx, c)
-		})
+	return c.importInto(ctx, path, from,
+		embedded.ImportOptions{Open: o.Open, StateBytesMax: o.StateBytesMax, Prepare: install})
 }
 
 const sandboxNode juno.NodeID = 1

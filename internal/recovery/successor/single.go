@@ -16,7 +16,6 @@ import (
 	"juno/internal/keys/keyfile"
 	"juno/internal/recovery"
 	"juno/internal/storage/copymark"
-	"juno/snapshot"
 	"juno/vfs"
 )
 
@@ -43,6 +42,7 @@ func Continue(
 	}
 	c := &continuation{
 		genesis: g, recovery: &g.Recoveries[len(g.Recoveries)-1], node: voter.ID, key: fresh.Key,
+		old: keys,
 	}
 	if err := approveHere(c.recovery, from.Members, keys, old); err != nil {
 		return nil, err
@@ -50,11 +50,7 @@ func Continue(
 	install := func(l *embedded.Ledger) (*juno.ModeChange, error) {
 		return nil, installKeys(l.Directory(), keys, fresh)
 	}
-	_, err = embedded.ImportFrom(ctx, path, embedded.ImportOptions{Open: o, Prepare: install},
-		func(to snapshot.Receiver) error {
-			c.Receiver = to
-			return from.read(ctx, c)
-		})
+	_, err = c.importInto(ctx, path, from, embedded.ImportOptions{Open: o, Prepare: install})
 	return g, err
 }
 

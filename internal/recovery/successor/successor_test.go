@@ -15,6 +15,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/recovery"
+	"juno/internal/recovery/salvage"
 	"juno/internal/test/testcluster"
 	"juno/internal/test/testenv"
 	"juno/objects"
@@ -130,14 +131,14 @@ func stopped(t *testing.T) *world {
 // withoutProofs copies a node's log as a crash leaves it that comes before the lazy write of any
 // commit certificate.
 func (w *world) withoutProofs(from, to string) {
-	old := must(openLog(must(datadir.Open(from))))
+	old := must(salvage.OpenLog(must(datadir.Open(from))))
 	defer old.Close()
 	high, _ := old.Newest(juno.RecordHighQC)
 	w.copyLog(old, to, high)
 }
 
 // copyLog makes the directory of a node whose log has the entries of another, and one record.
-func (w *world) copyLog(old history, to string, r juno.Record) {
+func (w *world) copyLog(old *wal.Log, to string, r juno.Record) {
 	g := w.genesis()
 	dir := must(datadir.PrepareNode(to, g, 1))
 	b := wal.Batch{Tip: old.Tip(), Records: []juno.Record{r}}
@@ -199,12 +200,14 @@ func testAHeadInsideABatchIsRefused(t *testing.T) {
 	must(Best(w.ctx, []*Source{s}))
 
 	// The votes for the last entry, with its header, certify the one before.
-	log := must(openLog(must(datadir.Open(w.Paths[0]))))
+	log := must(salvage.OpenLog(must(datadir.Open(w.Paths[0]))))
 	defer log.Close()
 	inside := *s.Certificate
 	inside.Pos = must(log.Pos(inside.Pos.Index - 1))
 	inside.Detached, inside.Headers = false, nil
-	w.copyLog(log, w.path("forged"), must(inside.Detach(log)).Record())
+	chain := must(wal.OpenReader(vfs.OS{}, w.Paths[0]+"/log", w.genesis().ID()))
+	defer chain.Close()
+	w.copyLog(log, w.path("forged"), must(inside.Detach(chain)).Record())
 	_, err := Best(w.ctx, []*Source{w.source(w.genesis(), w.path("forged"))})
 	wantError(t, err, "inside the batch")
 }
@@ -273,8 +276,8 @@ func testBadSources(t *testing.T) {
 	must(datadir.Create(w.path("other"), datadir.Options{}))
 	w.check(os.WriteFile(w.path("text"), []byte("no export\n"), 0o600))
 	for path, want := range map[string]string{
-		w.home: "it has no log", w.path("other"): "another ledger", w.path("text"): "not a Juno",
-		w.path("absent"): "not a node's directory", w.root: "not a node's directory",
+		w.home: "it has no log", w.path("other"): "another ledger", w.path("text"): "is no ledger",
+		w.path("absent"): "no such file", w.root: "is no ledger directory",
 	} {
 		_, err := OpenSource(w.ctx, g, path, func(string) {})
 		wantError(t, err, want)

@@ -10,7 +10,7 @@ import (
 
 // walk visits the entries of a source, each with its chain hash.
 func (s *Source) walk(ctx context.Context, visit func(*juno.Entry, juno.Hash)) error {
-	return s.read(ctx, &walker{visit: visit})
+	return s.history.ReadOwn(ctx, &walker{visit: visit})
 }
 
 type walker struct {

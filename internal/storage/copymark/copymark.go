@@ -32,6 +32,8 @@ type Notes struct {
 	Resumed bool `json:"resumed,omitempty"`
 	// Verified is the last entry that an update has audited.
 	Verified juno.Index `json:"verified,omitempty"`
+	// Audited is the same for a plain restore, which unlike an update makes no standby.
+	Audited juno.Index `json:"audited,omitempty"`
 }
 
 // Write marks a directory, with notes.

@@ -38,10 +38,13 @@ func (c *Checkpoints) Add(k *juno.CheckpointCertificate) {
 }
 
 // Wants reports whether the state hash after an entry is to be compared.
-func (c *Checkpoints) Wants(index juno.Index) bool {
+func (c *Checkpoints) Wants(index juno.Index) bool { return c.At(index) != nil }
+
+// At returns the unverified certificate of an entry, or nil.
+func (c *Checkpoints) At(index juno.Index) *juno.CheckpointCertificate {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.signed[index] != nil
+	return c.signed[index]
 }
 
 // Reached notes the state hash that the execution gave at a position.

@@ -131,6 +131,16 @@ func (ws Writers) Of(index juno.Index) (Writer, bool) {
 	return Writer{}, false
 }
 
+// Other returns the first writer of the entries (after, last] that is not among own, or zero.
+func (ws Writers) Other(own Writers, after, last juno.Index) Writer {
+	for _, w := range ws.UpTo(last) {
+		if w.First > after && !slices.Contains(own, w) {
+			return w
+		}
+	}
+	return Writer{}
+}
+
 // Read returns the writers that a directory knows of.
 func Read(fsys vfs.FS, dir string) Writers {
 	const bytesMax = 64 * writersMax

@@ -7,23 +7,28 @@ import (
 	"path/filepath"
 	"slices"
 	"sort"
+	"strings"
 	"time"
 
 	"juno"
-	"juno/internal/recovery/salvage"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/copymark"
+	"juno/internal/storage/halt"
 	"juno/internal/storage/lineage"
-	"juno/internal/storage/partname"
+	"juno/internal/text/redact"
+	"juno/objects"
 	"juno/vfs"
 )
 
 const (
-	// answerWithin bounds how long an archive that does not answer delays a start.
+	// answerWithin is how long an archive has for a page of a listing, or for a file.
 	answerWithin = 5 * time.Second
-	// proveWithin is the bound if the archive claims later entries, which a write would fork from.
+	// proveWithin is that time for a file if the archive claims later entries than the log has.
 	proveWithin = time.Minute
 	// triesMax bounds the damaged or forged files that one search reads.
 	triesMax = 8
+	// recentEntries is a number of entries whose files fit one page.
+	recentEntries = 500
 	// agreedName is the file that names the newest file of the archive that agrees with the log,
 	// so that short-lived processes do not each read it.
 	agreedName = "archive.agreed"
@@ -32,78 +37,113 @@ const (
 // search is one comparison under way. Hashes are chained, so the newest common entry decides.
 type search struct {
 	*Comparison
-	*listing
-	guard *Guard
-	start juno.Index
+	guard  *Guard
+	store  objects.Store
+	start  juno.Index
+	agreed string // the note of an earlier search, or empty
+
+	seen, tries int  // files of the listing, and those that were read and have decided nothing
+	exact       bool // the entry before Fork is proven to agree
+	silent      bool // a file has timed out
 }
 
-func (g *Guard) compare(
-	ctx context.Context, address string, from juno.Index, agreed string,
-) *Comparison {
+func openArchive(address string) (objects.Store, error) {
+	store, err := objects.Open(address, vfs.OS{})
+	return archivefile.Impatient{Store: store, Within: answerWithin}, err
+}
+
+// compare lists the archive backwards from the end of the log, so its work does not grow with age.
+func (g *Guard) compare(ctx context.Context, address, agreed string) *Comparison {
 	if address == "" {
 		return &uncompared
 	}
 	c := &Comparison{
-		dir: g.Dir, archive: salvage.NameOf(address), alone: g.Alone(),
-		copied: copymark.IsSet(g.FS, g.Dir),
+		dir: g.Dir, archive: redact.Location(address), alone: g.Alone(),
+		copied: copymark.IsSet(g.FS, g.Dir), own: lineage.Read(g.FS, g.Dir),
 	}
-	s := &search{Comparison: c, guard: g}
-	s.listing, c.Err = list(ctx, address, g.Ledger, from)
-	s.start, c.Tip = g.Committed() // after the listing, or a busy ledger would seem to be behind
-	if c.Err != nil {
+	s := &search{Comparison: c, guard: g, agreed: agreed}
+	s.start, c.Tip = g.Committed()
+	if s.store, c.Err = openArchive(address); c.Err != nil {
 		return c
 	}
-	c.Claimed, c.writers, c.Halt = s.parts[0].To-1, s.recorded, s.halt
-	c.own = lineage.Read(g.FS, g.Dir)
-	c.Other = s.otherWriter(c.own, c.Tip)
-	within := answerWithin
-	if c.Claimed > c.Tip {
-		within = proveWithin
+	name, _, _ := strings.Cut(strings.TrimPrefix(agreed, c.archive+"/"), " ")
+	_, known, _ := archivefile.Parse(name)
+	from := c.Tip
+	if known.From > 0 {
+		from = min(from, max(known.From, from-min(from, recentEntries)))
 	}
-	ctx, cancel := context.WithTimeout(ctx, within)
-	defer cancel()
-	s.compareCommon(ctx, agreed)
-	for _, p := range s.parts[:min(len(s.parts), triesMax)] {
+	l, err := archivefile.ListBack(ctx, s.store, g.Ledger, from, known.From,
+		func(l *archivefile.Listing) bool { return s.examine(ctx, l) })
+	if err == nil && len(l.Parts) == 0 {
+		c.Err = fmt.Errorf("it has no file of ledger %s", g.Ledger.Short())
+	}
+	c.Err = cmp.Or(err, c.Err)
+	for _, p := range slices.Backward(l.Parts[max(0, len(l.Parts)-triesMax):]) {
 		if p.From > c.Tip+1 && c.Fork == 0 && !c.Behind() { // it lies beyond a gap
 			s.judge(ctx, p)
 		}
 	}
+	if err == nil && !s.silent {
+		s.findRelatives(ctx)
+	}
 	return c
 }
 
-// compareCommon finds the newest file that shows whether the histories agree.
-func (s *search) compareCommon(ctx context.Context, agreed string) {
-	parts := slices.DeleteFunc(slices.Clone(s.parts), func(p partname.Part) bool {
-		return p.From > s.Tip+1 || p.To <= s.start
-	})
-	for i, p := range parts[:min(len(parts), triesMax)] {
-		note := s.agreement(p)
-		if note != "" && note == agreed {
-			s.Proven, s.listFrom = max(s.Proven, p.To-1), p.From
-			return
-		}
-		differs, decided := s.judge(ctx, p)
-		if differs {
-			earlier := parts[i+1:]
-			sort.Search(len(earlier), func(n int) bool { // judge notes the earliest difference
-				differs, _ := s.judge(ctx, earlier[n])
-				return !differs
-			})
-			return
-		}
-		if decided {
-			s.listFrom = p.From
-			s.noteAgreed(note)
-			return
-		}
+// findRelatives looks for the predecessors that a shortened log needs, and for the successor that
+// makes a copy obsolete.
+func (s *search) findRelatives(ctx context.Context) {
+	g := s.guard.Genesis
+	if s.start > 0 && len(g.Recoveries) > 0 {
+		_, s.missing = archivefile.Origin(ctx, s.store, g)
+	}
+	if s.copied && s.alone {
+		s.successor = archivefile.Successor(ctx, s.store, g.ID(), func() *juno.Genesis { return g })
 	}
 }
 
+// examine takes the files that a listing has gained, and reports whether it needs no earlier ones.
+// The newest file that can be read shows whether the histories agree.
+func (s *search) examine(ctx context.Context, l *archivefile.Listing) bool {
+	if s.seen == 0 { // the log is asked after the listing, or a busy ledger would seem to be behind
+		s.start, s.Tip = s.guard.Committed()
+		s.writers = lineage.InArchive(s.guard.Ledger, l.Markers)
+		s.Halt = halt.InNames(s.guard.Ledger, l.Markers)
+	}
+	s.Claimed = l.Last()
+	s.Other = s.writers.Other(s.own, s.Tip, s.Claimed)
+	parts := slices.DeleteFunc(slices.Clone(l.Parts[:len(l.Parts)-s.seen]),
+		func(p archivefile.Part) bool { return p.From > s.Tip+1 || p.To <= s.start })
+	slices.SortStableFunc(parts, func(a, b archivefile.Part) int { return cmp.Compare(b.To, a.To) })
+	for s.seen = len(l.Parts); len(parts) > 0 && s.Fork == 0; parts = parts[1:] {
+		p, note := parts[0], s.agreement(parts[0])
+		if note != "" && note == s.agreed {
+			s.Proven = max(s.Proven, p.To-1)
+			return true
+		}
+		if differs, decided := s.judge(ctx, p); decided && !differs {
+			s.noteAgreed(note)
+			return true
+		}
+		s.tries++
+		if s.tries == triesMax {
+			return true
+		}
+	}
+	agreeing := sort.Search(len(parts), func(n int) bool { // judge notes the earliest difference
+		differs, _ := s.judge(ctx, parts[n])
+		return !differs
+	})
+	return s.exact || s.silent || agreeing < len(parts) || l.Has(s.start)
+}
+
 // judge reads one file, and adds what it proves to the result.
-func (s *search) judge(ctx context.Context, p partname.Part) (differs, decided bool) {
+func (s *search) judge(ctx context.Context, p archivefile.Part) (differs, decided bool) {
+	if s.silent || s.exact {
+		return false, false
+	}
 	e, err := s.read(ctx, p)
 	if err != nil {
-		s.Err = cmp.Or(s.Err, fmt.Errorf("%s: %w", p.Name, err))
+		s.Err = cmp.Or(s.Err, err)
 		return false, false
 	}
 	s.Proven = max(s.Proven, e.last())
@@ -112,13 +152,13 @@ func (s *search) judge(ctx context.Context, p partname.Part) (differs, decided b
 	}
 	first, decided := e.firstDifference(s.guard, s.start, s.Tip)
 	if first > 0 {
-		s.Fork = min(cmp.Or(s.Fork, first), first)
+		s.Fork, s.exact = min(cmp.Or(s.Fork, first), first), first > e.first
 	}
 	return first > 0, decided
 }
 
 // agreement returns the note that a file agrees with the log; nothing if it goes on after the log.
-func (s *search) agreement(p partname.Part) string {
+func (s *search) agreement(p archivefile.Part) string {
 	if p.To-1 > s.Tip {
 		return ""
 	}

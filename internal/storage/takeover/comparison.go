@@ -31,7 +31,8 @@ type Comparison struct {
 	writers       lineage.Writers // of the archive
 	own           lineage.Writers // of the directory
 	ahead         *evidence       // of entries after Tip, or nil
-	listFrom      juno.Index      // the files that begin earlier need not be listed again
+	successor     juno.ClusterID  // that has superseded the ledger, or zero
+	missing       error           // why the entries of a predecessor cannot be read
 }
 
 // Behind reports whether the archive is proven to go on after the log.

@@ -1,17 +1,16 @@
 package takeover
 
 import (
-	"bufio"
 	"context"
 	"errors"
-	"io"
+	"fmt"
 	"slices"
 	"sort"
 
 	"juno"
-	"juno/internal/storage/partname"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/relay"
-	"juno/snapshot"
+	"juno/internal/storage/walport"
 )
 
 // hashesMax bounds the memory for one file, at several times the entries that an archiver puts in.
@@ -44,27 +43,24 @@ func (e *evidence) firstDifference(g *Guard, start, tip juno.Index) (_ juno.Inde
 
 // read returns what a file proves: all its hashes if its entries lead from the log to its
 // certificate, and otherwise only the hash in that certificate.
-func (s *search) read(ctx context.Context, p partname.Part) (*evidence, error) {
-	file, err := s.store.Open(ctx, p.Name, partname.BytesMax)
-	if err != nil {
-		return nil, err
+func (s *search) read(ctx context.Context, p archivefile.Part) (*evidence, error) {
+	within := answerWithin
+	if s.Claimed > s.Tip {
+		within = proveWithin
 	}
-	defer file.Close()
-	size, err := file.Size()
-	if err != nil {
-		return nil, err
-	}
+	ctx, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
 	r := &chainer{search: s}
-	in := bufio.NewReaderSize(io.NewSectionReader(file, 0, size), int(min(size, 1<<20)))
-	if err := snapshot.Continue(ctx, in, p.From-1, r, nil); err != nil {
+	if err := p.Read(ctx, s.store, r, nil); err != nil {
+		s.silent = ctx.Err() != nil
 		return nil, err
 	}
 	at, err := r.proven()
-	if err != nil {
-		return nil, err
+	if err == nil && at.Index != p.To-1 {
+		err = errors.New("its certificate is not that of its last entry")
 	}
-	if at.Index != p.To-1 {
-		return nil, errors.New("its certificate is not that of its last entry")
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", p.Name, err)
 	}
 	if e := &r.chain; len(e.hashes) > 0 && e.hashes[len(e.hashes)-1] == at.Hash {
 		return e, nil
@@ -83,7 +79,7 @@ type chainer struct {
 
 // proven verifies the newest certificate.
 func (r *chainer) proven() (juno.Pos, error) {
-	c, err := certificateOf(r.newest)
+	c, err := walport.CertificateOf(r.newest)
 	if err != nil {
 		return juno.Pos{}, err
 	}
@@ -94,17 +90,6 @@ func (r *chainer) proven() (juno.Pos, error) {
 	_ = members.ExtendAll(r.epochs) // a certificate of an unproven epoch fails below
 	_, err = members.Position(c, nil)
 	return c.Pos, err
-}
-
-func certificateOf(r juno.Record) (*juno.QuorumCertificate, error) {
-	if r.Kind != juno.RecordEpoch {
-		return juno.ParseProof(r.Bytes)
-	}
-	end, err := juno.ParseEpochRecord(r.Bytes)
-	if err != nil {
-		return nil, err
-	}
-	return end.Certificate, nil
 }
 
 // Entries implements snapshot.Receiver.

@@ -79,6 +79,11 @@ func (g *Guard) Begin(last juno.Index, resuming bool) error {
 	return copymark.Clear(g.FS, g.Dir)
 }
 
+// Inherit records who wrote the entries up to one that were taken from other sources.
+func (g *Guard) Inherit(writers lineage.Writers, last juno.Index) error {
+	return lineage.Read(g.FS, g.Dir).With(writers).UpTo(last).Write(g.FS, g.Dir)
+}
+
 // Start decides what the only voter does before it writes: go on, first append the archive's later
 // entries, or fail.
 func (c *Comparison) Start() (catchUp bool, err error) {

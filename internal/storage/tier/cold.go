@@ -1,13 +1,8 @@
 package tier
 
 import (
-	"errors"
-
 	"juno"
 )
-
-// isCold reports whether a file is in a storage class from which it must first be restored.
-func isCold(err error) bool { return errors.As(err, new(interface{ Cold() })) }
 
 // afterCold returns the end of a span that has a cold file, from shortly before an entry on. Files
 // become cold by age, so the later ones may all be readable.

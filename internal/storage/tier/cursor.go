@@ -1,20 +1,17 @@
 package tier
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"iter"
 	"slices"
 
 	"juno"
-	"juno/internal/storage/partname"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/relay"
 	"juno/objects"
-	"juno/snapshot"
 )
 
 // frameProofBytesMax bounds the certificates that follow one frame of entries: a frame has at most
@@ -23,7 +20,7 @@ const frameProofBytesMax = 64 << 20
 
 // file is a part, with the entries [From, To) that it is believed to have of this ledger.
 type file struct {
-	partname.Part
+	archivefile.Part
 	// cut says that it is a predecessor's, and goes on with entries that the recovery has lost.
 	cut bool
 }
@@ -45,32 +42,22 @@ type cursor struct {
 }
 
 func openCursor(ctx context.Context, store objects.Store, f *file) (*cursor, error) {
-	r, err := store.Open(ctx, f.Name, partname.BytesMax)
+	r, err := store.Open(ctx, f.Name, archivefile.BytesMax)
 	if errors.Is(err, fs.ErrNotExist) || errors.As(err, new(interface{ TooLong() })) ||
-		isCold(err) {
+		archivefile.IsCold(err) {
 		return nil, &fileError{f.Name, err}
 	}
 	if err != nil {
 		return nil, unreachableError{err}
 	}
-	_, named, _ := partname.Parse(f.Name)
+	_, named, _ := archivefile.Parse(f.Name)
 	pull, stop := iter.Pull2(func(yield func(frame, error) bool) {
-		if err := decode(ctx, r, named.From-1, yield); err != nil && !errors.Is(err, errStopped) {
+		err := named.Decode(ctx, r, &framer{yield: yield}, nil)
+		if err != nil && !errors.Is(err, errStopped) {
 			yield(frame{}, err)
 		}
 	})
 	return &cursor{file: f, next: f.From, pull: pull, close: func() { stop(); _ = r.Close() }}, nil
-}
-
-func decode(
-	ctx context.Context, r objects.Reader, after juno.Index, yield func(frame, error) bool,
-) error {
-	size, err := r.Size()
-	if err != nil {
-		return err
-	}
-	in := bufio.NewReaderSize(io.NewSectionReader(r, 0, size), int(min(size, 256<<10)))
-	return snapshot.Continue(ctx, in, after, &framer{yield: yield}, nil)
 }
 
 // advance skips to an entry. It reports false if the file begins with a snapshot after that entry.

@@ -1,13 +1,12 @@
 package tier
 
 import (
-	"fmt"
 	"slices"
 	"sync"
 	"time"
 
 	"juno"
-	"juno/internal/storage/partname"
+	"juno/internal/storage/archivefile"
 	"juno/objects"
 )
 
@@ -43,6 +42,9 @@ func (t *Tier) followEnds(after juno.Index) {
 		case <-t.ctx.Done():
 			return
 		case <-time.After(pause):
+			if t.o.KeepsAll {
+				continue
+			}
 		case listed = <-t.ends.requests:
 		}
 		if store == nil {
@@ -57,14 +59,12 @@ func (t *Tier) followEnds(after juno.Index) {
 
 // listEnds adds the files that begin after an entry, and returns where the next listing begins.
 func (t *Tier) listEnds(store objects.Store, after juno.Index) juno.Index {
-	ledger, e := t.o.Genesis.ID(), &t.ends
-	names, _ := t.names(store, ledger, fmt.Sprintf("%s/%012d", ledger, after+1))
+	l, _ := archivefile.List(t.ctx, store, t.o.Genesis.ID(), after+1)
+	e := &t.ends
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	for _, name := range names {
-		if of, p, ok := partname.Parse(name); ok && of == ledger {
-			e.all, after = append(e.all, p.From-1, p.To-1), max(after, p.From)
-		}
+	for _, p := range l.Parts {
+		e.all, after = append(e.all, p.From-1, p.To-1), max(after, p.From)
 	}
 	slices.Sort(e.all)
 	e.all = slices.Compact(e.all)

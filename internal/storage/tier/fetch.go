@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/storage/partname"
+	"juno/internal/storage/archivefile"
 	"juno/objects"
 )
 
@@ -51,7 +51,7 @@ func (f *fetcher) fetch(index juno.Index) error {
 			return err
 		}
 		f.blame(wrong)
-		f.excluded[wrong.name], f.cold = wrong, f.cold || isCold(wrong.err)
+		f.excluded[wrong.name], f.cold = wrong, f.cold || archivefile.IsCold(wrong.err)
 		f.closeCursors()
 	}
 	return nil
@@ -111,7 +111,7 @@ func (f *fetcher) locate(index juno.Index) (s span, err error) {
 // ends of files. That spares a listing, which takes a request for every 1,000 files.
 func (f *fetcher) openUnlisted(s span) (opened bool, err error) {
 	step := f.o.spanEntries
-	p := &file{Part: partname.New(f.o.Genesis.ID(), s.after.Index+1, s.last.Index+1, false)}
+	p := &file{Part: archivefile.New(f.o.Genesis.ID(), s.after.Index+1, s.last.Index+1, false)}
 	regular := s.after.Index%step == 0 || s.last.Index%step == 0
 	if regular || f.isWrong(p.Name) || len(f.listing.having(p.From)) > 0 {
 		return false, nil

@@ -2,14 +2,13 @@ package tier
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"sort"
 
 	"juno"
-	"juno/internal/storage/partname"
+	"juno/internal/storage/archivefile"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -21,11 +20,6 @@ type listing struct {
 	firsts, ends []juno.Index
 }
 
-// folderLister is a store that can list one folder, as those of package objects can.
-type folderLister interface {
-	ListAfter(ctx context.Context, folder, after string) ([]string, error)
-}
-
 func (t *Tier) openStore() (objects.Store, error) {
 	if t.o.store != nil {
 		return t.o.store, nil
@@ -35,14 +29,6 @@ func (t *Tier) openStore() (objects.Store, error) {
 		return nil, unreachableError{err}
 	}
 	return store, nil
-}
-
-// names returns the names of a ledger's files that sort after a name, and perhaps others.
-func (t *Tier) names(store objects.Store, ledger juno.ClusterID, after string) ([]string, error) {
-	if s, ok := store.(folderLister); ok {
-		return s.ListAfter(t.ctx, ledger.String(), after)
-	}
-	return store.List(t.ctx)
 }
 
 // list reads the names of the ledger's files, and those of its predecessors: a recovered ledger
@@ -69,18 +55,16 @@ func (f *fetcher) list() error {
 
 // listLedger adds the files of one ledger, with their entries before end unless that is 0.
 func (f *fetcher) listLedger(l *listing, ledger juno.ClusterID, end juno.Index) error {
-	names, err := f.names(f.store, ledger, "")
+	listed, err := archivefile.List(f.ctx, f.store, ledger, 0)
 	if err != nil {
 		return unreachableError{err}
 	}
-	for _, name := range names {
-		if of, p, ok := partname.Parse(name); ok && of == ledger {
-			cut := end > 0 && p.To > end
-			if cut {
-				p.To = end
-			}
-			l.files = append(l.files, &file{p, cut})
+	for _, p := range listed.Parts {
+		cut := end > 0 && p.To > end
+		if cut {
+			p.To = end
 		}
+		l.files = append(l.files, &file{p, cut})
 	}
 	return nil
 }

@@ -34,6 +34,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/storage/archivefile"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -66,6 +67,8 @@ type Options struct {
 	// written.
 	AnchorsPath string
 	ReadOnly    bool
+	// KeepsAll says that the log drops nothing, so that no files are listed ahead of time.
+	KeepsAll bool
 
 	// Tests make spans short and stores fail.
 	spanEntries juno.Index
@@ -268,7 +271,7 @@ type fileError struct {
 
 // Error implements error.
 func (e *fileError) Error() string {
-	if isCold(e.err) {
+	if archivefile.IsCold(e.err) {
 		return "file " + e.err.Error() // it has the whole address
 	}
 	return fmt.Sprintf("file %s: %v", e.name, e.err)

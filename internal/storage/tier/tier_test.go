@@ -19,7 +19,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/query"
-	"juno/internal/storage/partname"
+	"juno/internal/storage/archivefile"
 	"juno/internal/test/testenv"
 	"juno/objects"
 	"juno/snapshot"
@@ -155,7 +155,7 @@ func (p *past) writeOther(
 			}
 		},
 	})
-	name := partname.New(p.o.Genesis.ID(), from, last+1, false).Name
+	name := archivefile.New(p.o.Genesis.ID(), from, last+1, false).Name
 	err = errors.Join(err, objects.WriteFile(p.t.Context(), p.store, name, b.Bytes()))
 	if err != nil {
 		p.t.Fatal(err)
@@ -383,7 +383,7 @@ func TestFilesOfAPredecessor(t *testing.T) {
 	}}
 	b, err := objects.ReadFile(t.Context(), p.store, p.write(151, 300), 1<<30)
 	if err == nil {
-		name := partname.New(successor.ID(), 151, 301, false).Name
+		name := archivefile.New(successor.ID(), 151, 301, false).Name
 		err = objects.WriteFile(t.Context(), p.store, name, b)
 	}
 	if err != nil {

@@ -38,3 +38,15 @@ func Newest(
 		}
 	}
 }
+
+// CertificateOf returns the commit certificate in a proof or in the end of an epoch.
+func CertificateOf(r juno.Record) (*juno.QuorumCertificate, error) {
+	if r.Kind != juno.RecordEpoch {
+		return juno.ParseProof(r.Bytes)
+	}
+	end, err := juno.ParseEpochRecord(r.Bytes)
+	if err != nil {
+		return nil, err
+	}
+	return end.Certificate, nil
+}

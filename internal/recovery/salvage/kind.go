@@ -1,28 +1,32 @@
-package restore
+package salvage
 
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 
 	"juno"
 	"juno/datadir"
 	"juno/snapshot"
+	"juno/verify/files"
 )
 
 // Kind is what a path holds. Its value names it in a message.
 type Kind string
 
-// The kinds. Only a Snapshot is no source of a restore.
+// The kinds. A Snapshot is no source by itself.
 const (
 	Unknown   Kind = ""
 	Directory Kind = "a ledger's directory"
 	Archive   Kind = "an archive"
 	Export    Kind = "an export"
+	Running   Kind = "a cluster"
 	Snapshot  Kind = "a snapshot file"
 )
 
@@ -59,6 +63,9 @@ func kindOfDirectory(path string) Kind {
 		return Directory
 	}
 	parts, _ := fs.Glob(os.DirFS(path), strings.Repeat("[0-9a-f]", 2*juno.HashBytes)+"/*-*.juno")
+	if _, _, ok := splitLedgerFolder(path); ok && len(parts) == 0 {
+		parts, _ = fs.Glob(os.DirFS(path), "[0-9]*-[0-9]*.juno")
+	}
 	if len(parts) > 0 {
 		return Archive
 	}
@@ -74,4 +81,30 @@ func beginning(path string, n int) []byte {
 	defer f.Close()
 	b, _ := io.ReadAll(io.LimitReader(f, int64(n)))
 	return b
+}
+
+// ErrKind is a path that holds no history.
+var ErrKind = errors.New("no ledger directory, backup, export or archive")
+
+// Explain returns the error of every subcommand for a path that is missing, or holds no history.
+func Explain(path string) error {
+	info, err := os.Stat(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return fmt.Errorf("%s: %w: check the path", path, syscall.ENOENT)
+	case err != nil:
+		return err
+	case info.IsDir():
+		return fmt.Errorf("%s is %w: name the directory that has the file genesis, or the one "+
+			"that juno archive has written to", path, ErrKind)
+	case KindOf(path) == Snapshot:
+		return fmt.Errorf("%s is %w, but %s: name its ledger's directory", path, ErrKind, Snapshot)
+	}
+	f, _, err := files.OpenExport(path)
+	if err != nil {
+		return err
+	}
+	_ = f.Close()
+	return fmt.Errorf("%s is %w, or its beginning is damaged: juno snapshot export writes an "+
+		"export", path, ErrKind)
 }

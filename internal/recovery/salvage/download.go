@@ -1,4 +1,4 @@
-package restore
+package salvage
 
 import (
 	"cmp"
@@ -23,7 +23,7 @@ var errOnlyState = errors.New("it has a state in the place of the first entries"
 // download shows a receiver the entries of a cluster as one carrier. Where the stream of a node
 // breaks, that of the next one continues it.
 type download struct {
-	snapshot.Receiver
+	relay.Receiver
 	cluster     Cluster
 	nodes       []juno.NodeID
 	upto        juno.Index
@@ -43,8 +43,8 @@ type download struct {
 	records map[juno.RecordKind]juno.Index
 }
 
-func (d *download) read(ctx context.Context, to snapshot.Receiver) error {
-	after := min(relay.Of(to).After().Index, d.upto)
+func (d *download) read(ctx context.Context, to relay.Receiver) error {
+	after := min(to.After().Index, d.upto)
 	d.Receiver, d.last = to, after
 	d.failed, d.records = map[juno.NodeID]error{}, map[juno.RecordKind]juno.Index{}
 	for turn, idle := 0, 0; idle < len(d.nodes); turn++ {
@@ -179,11 +179,6 @@ func (d *download) Record(r juno.Record) error {
 	}
 	d.records[r.Kind] = r.Index
 	return d.pass(func() error { return d.Receiver.Record(r) })
-}
-
-// Checkpoint implements relay.Receiver.
-func (d *download) Checkpoint(k *juno.CheckpointCertificate) {
-	relay.Of(d.Receiver).Checkpoint(k)
 }
 
 // End implements snapshot.Receiver.

@@ -1,9 +1,9 @@
-// Package partname writes and reads the names of the files of an archive (package archive).
+// Package archivefile names, lists and opens the files of an archive (package archive).
 //
 // A name is LEDGER/FIRST-LAST.juno, with the ledger's hash and the indexes of the first and the
 // last entry in at least twelve digits. That of a file that begins with a snapshot ends in
 // .state.juno. A name is only a claim about the contents.
-package partname
+package archivefile
 
 import (
 	"fmt"

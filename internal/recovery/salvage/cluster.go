@@ -1,4 +1,4 @@
-package restore
+package salvage
 
 import (
 	"cmp"
@@ -9,8 +9,9 @@ import (
 	"slices"
 	"time"
 
+	"juno/internal/storage/relay"
+
 	"juno"
-	"juno/snapshot"
 )
 
 // Cluster is the part of a client.Client that a restore needs.
@@ -23,36 +24,40 @@ type Cluster interface {
 	ExportAfter(ctx context.Context, w io.Writer, node juno.NodeID, after, upto juno.Index) error
 }
 
-// quorumWithin is how long a cluster has to confirm its head.
-const quorumWithin = 30 * time.Second
+// QuorumWithin is how long a cluster has to confirm its head.
+const QuorumWithin = 30 * time.Second
 
-// fromCluster restores from one node after another, until what one sends is verified. The head is
-// that of a quorum, so no node can withhold the newest entries either.
-func (r *run) fromCluster(ctx context.Context) error {
-	within, cancel := context.WithTimeout(ctx, quorumWithin)
+// OpenCluster returns a cluster as a source.
+func OpenCluster(
+	ctx context.Context, c Cluster, ledger juno.ClusterID, warn func(string),
+) (*Source, error) {
+	ctx, cancel := context.WithTimeout(ctx, QuorumWithin)
 	defer cancel()
-	head, err := r.Cluster.Newest(within)
-	if err != nil {
-		return err
+	head, err := c.Newest(ctx)
+	if err == nil && head.Index == 0 {
+		err = errors.New("the cluster has committed no entry yet")
 	}
-	if head.Index == 0 {
-		return errors.New("the cluster has committed no entry yet")
-	}
-	r.Import.AlsoKnown = append(slices.Clip(r.Import.AlsoKnown), head.Pos)
+	return &Source{Kind: Running, Ledger: ledger, warn: warn, cluster: c, Head: head.Pos}, err
+}
+
+// download reads from one node after another, until consume accepts the entries.
+func (s *Source) download(ctx context.Context, consume func(relay.Reader) error) (err error) {
 	var nodes []juno.NodeID
-	members := r.Cluster.Members()
+	members := s.cluster.Members()
 	for _, m := range slices.Concat(members.Voters, members.Observers) {
 		nodes = append(nodes, m.ID)
 	}
 	var refusals []string
 	var refused error
 	for acceptState := false; len(nodes) > 0; {
-		d := &download{cluster: r.Cluster, nodes: nodes, upto: head.Index, acceptState: acceptState}
-		err = r.importFrom(ctx, func(to snapshot.Receiver) error { return d.read(ctx, to) })
+		d := &download{
+			cluster: s.cluster, nodes: nodes, upto: s.Head.Index, acceptState: acceptState,
+		}
+		err = consume(func(to relay.Receiver) error { return d.read(ctx, to) })
 		switch {
 		case err == nil: // only now is it certain that the others were at fault, and not the copy
 			for _, text := range append(refusals, d.failures()...) {
-				r.Warn(text)
+				s.warn(text)
 			}
 			return nil
 		case errors.Is(err, errOnlyState) && len(d.senders) == 0:

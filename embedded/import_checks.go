@@ -1,0 +1,79 @@
+package embedded
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/db/audit"
+	"juno/internal/recovery/salvage"
+	"juno/internal/storage/copymark"
+	"juno/internal/storage/executor"
+	"juno/internal/storage/walport"
+)
+
+// excuseSignatures turns a failed check of the client signatures into a warning. A quorum has
+// committed the entries, and after a disaster there may be no other history.
+func (i *importer) excuseSignatures() {
+	v := i.info.Verdict
+	failed := func(f juno.Finding) bool { return f.Check == audit.CheckSignatures && !f.OK }
+	if n := slices.IndexFunc(v.Findings, failed); n >= 0 {
+		i.faults = append(i.faults, v.Findings[n])
+		v.Findings = slices.Delete(v.Findings, n, n+1)
+		v.Skipped = append(v.Skipped, "client signatures")
+	}
+}
+
+// replay executes the entries up to one, and stops at each checkpoint that is to be compared.
+func (l *Ledger) replay(to juno.Index, o *Options) error {
+	ctx, from := cmp.Or(o.Context, context.Background()), l.db().Applied()
+	replay := func(end juno.Index) error {
+		return l.db().Replay(ctx, max(end, l.db().Applied()), func(_, _ juno.Index) {
+			if o.Progress != nil {
+				o.Progress(int(l.db().Applied()-from), int(to-from))
+			}
+		})
+	}
+	if o.checkpoints == nil {
+		return replay(to)
+	}
+	for _, k := range walport.Checkpoints(l.log.wal(), from+1, to+1) {
+		if err := replay(k.Index); err != nil {
+			return err
+		}
+		at, hash, err := l.db().StateHash(ctx)
+		if err != nil {
+			return err
+		}
+		o.checkpoints.Add(k)
+		o.checkpoints.Reached(at, hash)
+	}
+	return replay(to)
+}
+
+// reportChecks warns of the failed checks of an executed import. Without any, it notes that an
+// update need not check these entries again.
+func (i *importer) reportChecks(l *Ledger, checkpoints *executor.Checkpoints, update bool) error {
+	members, err := salvage.Members(l.dir, l.log.wal())
+	if err != nil {
+		return err
+	}
+	last := i.info.Tip.Index
+	if f := checkpoints.Finding(members, 1, last+1); !f.OK {
+		i.faults = append(i.faults, f)
+	}
+	for _, f := range i.faults {
+		l.warn(fmt.Sprintf("entry %d fails the check %q: %s. The copy has it all the same, and "+
+			"does not pass juno verify: prefer another source, or restore with --to %d",
+			f.FirstBad, f.Check, juno.Clean(f.Detail), f.FirstBad-1))
+	}
+	var notes copymark.Notes
+	if update {
+		notes.Verified = last
+	} else if len(i.faults) == 0 {
+		notes.Audited = last
+	}
+	return copymark.Write(i.fsys, i.path, notes)
+}

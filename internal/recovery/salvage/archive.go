@@ -1,0 +1,151 @@
+package salvage
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/archive"
+	"juno/internal/recovery"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/relay"
+	"juno/objects"
+	"juno/vfs"
+)
+
+// identifyArchive also accepts the folder of one ledger in an archive.
+func (s *Source) identifyArchive(
+	ctx context.Context, path string, pinned, own juno.ClusterID,
+) (err error) {
+	if s.Store, err = objects.Open(path, vfs.OS{}); err != nil {
+		return err
+	}
+	all, err := s.candidates(ctx, pinned)
+	parent, named, isFolder := splitLedgerFolder(path)
+	switch {
+	case err != nil:
+		return err
+	case len(all) == 0 && isFolder && cmp.Or(pinned, named) == named:
+		return s.identifyArchive(ctx, parent, named, own)
+	case len(all) == 0:
+		return fmt.Errorf("%s: %w", s.Name, archive.ErrNone)
+	case len(all) == 1:
+		s.Ledger = all[0]
+		return nil
+	}
+	// A sandbox that was archived beside its original must not get in the way of a restore.
+	var originals []juno.ClusterID
+	var names []string
+	for _, id := range all {
+		g, name := archivefile.Genesis(ctx, s.Store, id), id.String()
+		if g == nil || !recovery.IsSandbox(g) {
+			originals = append(originals, id)
+		}
+		if g != nil && g.Predecessor() != nil {
+			name += fmt.Sprintf(" (continues %s)", g.Predecessor().ID().Short())
+		}
+		names = append(names, name)
+	}
+	s.Ledger = own
+	if len(originals) == 1 {
+		s.Ledger = originals[0]
+	} else if !slices.Contains(all, own) {
+		return fmt.Errorf("%s has several ledgers: name one with --ledger: %s", s.Name,
+			strings.Join(names, ", "))
+	}
+	return nil
+}
+
+// candidates returns the ledgers of an archive, or only the pinned one if it is there.
+func (s *Source) candidates(
+	ctx context.Context, pinned juno.ClusterID,
+) (all []juno.ClusterID, err error) {
+	if pinned == (juno.ClusterID{}) {
+		return archivefile.Ledgers(ctx, s.Store)
+	}
+	_, err = archivefile.ListWhile(ctx, s.Store, pinned, 0,
+		func(*archivefile.Listing, archivefile.Part) bool {
+			all = append(all, pinned)
+			return false
+		})
+	return all, err
+}
+
+// splitLedgerFolder splits a place that ends in the hash of a ledger, as an archive's folders do.
+func splitLedgerFolder(path string) (parent string, ledger juno.ClusterID, ok bool) {
+	if abs, err := filepath.Abs(path); err == nil && !strings.Contains(path, "://") {
+		path = abs
+	}
+	parent, name := filepath.Split(strings.TrimRight(path, "/"))
+	ledger, err := juno.ParseHash(name)
+	return parent, ledger, err == nil
+}
+
+// list returns the parts from the one with an entry on. A complete listing is kept.
+func (s *Source) list(ctx context.Context, from juno.Index) (*archivefile.Listing, error) {
+	l, err := archivefile.ListBack(ctx, s.listed(), s.Ledger, from, 0,
+		func(l *archivefile.Listing) bool { return l.Has(from) })
+	if err == nil && from == 0 {
+		s.parts = l.Parts
+	}
+	return l, err
+}
+
+// listed returns the store, which answers from the complete listing once there is one.
+func (s *Source) listed() objects.Store {
+	if s.parts == nil {
+		return s.Store
+	}
+	return listedStore{s.Store, s.parts}
+}
+
+type listedStore struct {
+	objects.Store
+	parts []archivefile.Part
+}
+
+func (s listedStore) List(context.Context) (names []string, _ error) {
+	for _, p := range s.parts {
+		names = append(names, p.Name)
+	}
+	return names, nil
+}
+
+func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
+	l, err := r.list(ctx, after)
+	// History goes before a state that stands for it.
+	rank := func(p archivefile.Part) juno.Index {
+		if p.State {
+			return 2*p.From + 1
+		}
+		return 2 * p.From
+	}
+	parts := slices.SortedStableFunc(slices.Values(l.Parts), func(a, b archivefile.Part) int {
+		return cmp.Compare(rank(a), rank(b))
+	})
+	r.proven = l.Last()
+	if len(parts) > 0 && parts[0].State {
+		r.start = parts[0].To - 1
+	}
+	r.read = func(ctx context.Context, want wanted, to relay.Receiver) error {
+		for _, p := range parts {
+			if !want(p.From, p.To-1) {
+				continue
+			}
+			f := &fileReceiver{Receiver: to, ledger: r.Ledger, last: p.From - 1}
+			if err := p.Read(ctx, r.Store, f, nil); f.isDamage(err) {
+				r.warnf("%s is damaged after entry %d, and should have entries up to %d: %v",
+					p.Name, f.last, p.To-1, cmp.Or(errors.Unwrap(err), err))
+			} else if err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	return err
+}

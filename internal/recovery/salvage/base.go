@@ -1,0 +1,94 @@
+package salvage
+
+import (
+	"cmp"
+	"fmt"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/storage/walport"
+	"juno/internal/sys/inside"
+	"juno/snapshot"
+	"juno/verify"
+	"juno/verify/files"
+	"juno/wal"
+)
+
+// Base is a snapshot from which a log could be executed. Its Err also says if the log does not
+// continue it.
+type Base struct {
+	snapshot.Listed
+	// Proven says that its state is more than one node's claim, and Portable that its manifest
+	// proves that without the log, as that of an export must.
+	Proven, Portable bool
+}
+
+// Bases returns the snapshots in a folder that are not older than a directory's log: first the
+// proven ones, oldest first, and then the others. ring is as in snapshot.List.
+func Bases(
+	dir *datadir.Directory, log *wal.Log, folder string, ring *juno.Keyring,
+) (proven []Base, _ error) {
+	all, errList := snapshot.List(folder, ring)
+	members, err := Members(dir, log)
+	if err = cmp.Or(errList, err); err != nil {
+		return nil, err
+	}
+	var others []Base
+	for _, l := range all {
+		if l.Index < log.Start().Index {
+			continue
+		}
+		b := Base{Listed: l}
+		if l.Err == nil {
+			b.Portable = proves(members, l.Manifest, nil)
+			b.Proven = b.Portable ||
+				proves(members, l.Manifest, walport.Checkpoints(log, l.Index, l.Index+1))
+			b.Err = Continues(log, l.Manifest.Pos)
+		}
+		if b.Proven {
+			proven = append(proven, b)
+		} else {
+			others = append(others, b)
+		}
+	}
+	return append(proven, others...), nil
+}
+
+// Continues returns an error unless a log goes on from a position.
+func Continues(log *wal.Log, p juno.Pos) error {
+	got, err := log.Pos(p.Index)
+	if err == nil && got != p {
+		err = fmt.Errorf("it is at %s, the log has %s", p, got)
+	}
+	return err
+}
+
+// proves reports whether a state is proven by its manifest, or by one of some checkpoints.
+func proves(m *verify.Memberships, of *snapshot.Manifest, all []*juno.CheckpointCertificate) bool {
+	_, err := files.InternalStates(inside.Key{}, m, all).Prove(of)
+	return err == nil
+}
+
+// CertifyState signs a checkpoint certificate for a snapshot that only the signature of the only
+// voter proves, if a directory has that voter's key; otherwise it returns nil. A node that fetches
+// or inherits the state signs the manifest anew, and so needs such a certificate.
+func CertifyState(
+	dir *datadir.Directory, members *verify.Memberships, m *snapshot.Manifest,
+) (*juno.CheckpointCertificate, error) {
+	config := members.At(m.Pos.Index).Config()
+	file := onlyVoterKey(dir, config)
+	if file == nil || !proves(members, m, nil) {
+		return nil, nil
+	}
+	key, err := file.Key()
+	if err != nil {
+		return nil, err
+	}
+	k := &juno.CheckpointCertificate{
+		Epoch: config.Epoch, Index: m.Pos.Index, Hash: m.Pos.Hash, StateRoot: m.StateHash,
+	}
+	claim := k.Checkpoint(&juno.CheckpointVote{Node: m.Node})
+	vote := juno.Seal(key, m.Cluster, juno.KindSnapshot, claim.Body())
+	k.Votes = []juno.CheckpointVote{{Node: m.Node, Key: vote.Key, Signature: vote.Signature}}
+	return k, nil
+}

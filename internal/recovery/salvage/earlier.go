@@ -1,0 +1,114 @@
+package salvage
+
+import (
+	"context"
+	"time"
+
+	"juno"
+	"juno/internal/recovery"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/relay"
+	"juno/snapshot"
+)
+
+// earlierWithin is how long a place of History.Earlier has for its first answer.
+const earlierWithin = 10 * time.Second
+
+// openEarlier opens the sources of only the entries before a snapshot: h.Earlier, and the
+// predecessors in all archives that begin with a snapshot themselves.
+func (h *History) openEarlier(ctx context.Context, all []*reading, after juno.Pos) []*reading {
+	first, named := all[0], len(all)
+	add := func(s *Source) error {
+		r, err := s.open(ctx, after)
+		if err == nil {
+			all = append(all, r)
+		}
+		return err
+	}
+	for _, path := range h.Earlier {
+		within, cancel := context.WithTimeout(ctx, earlierWithin)
+		s, err := first.OpenRelated(within, path)
+		cancel()
+		if err == nil {
+			err = add(s)
+		}
+		if err != nil {
+			first.warnf(notTaken, err)
+		}
+	}
+	for i := 0; i < len(all); i++ { // a predecessor may need its own
+		r := all[i]
+		if r.Kind != Archive || r.start <= after.Index || r.Genesis(ctx) == nil {
+			continue
+		}
+		_, err := archivefile.Origin(ctx, r.Store, r.genesis)
+		if g := r.genesis.Predecessor(); g != nil && err == nil {
+			s := *r.Source
+			s.Ledger, s.genesis, s.parts = g.ID(), g, nil
+			err = add(&s)
+		}
+		if err != nil {
+			first.warnf(notTaken, err)
+		}
+	}
+	for _, r := range all[named:] {
+		r.endAt(first.start, first.genesis)
+	}
+	return all
+}
+
+const notTaken = "the earlier history was not taken from the archive or another source: %v"
+
+// endAt makes a reading show only entries up to one, and only those that belong to a ledger, which
+// may be a successor of its own. So it has no say in where a splice ends.
+func (r *reading) endAt(last juno.Index, g *juno.Genesis) {
+	if end := recovery.Ends(g, r.Ledger); end != nil {
+		last = min(last, end.Change.Head.Index)
+	}
+	read := r.read
+	r.cut = true
+	r.read = func(ctx context.Context, want wanted, to relay.Receiver) error {
+		early := func(lo, hi juno.Index) bool { return lo <= last && want(lo, min(hi, last)) }
+		return read(ctx, early, &ending{to, last, g})
+	}
+}
+
+// ending is the receiver of endAt.
+type ending struct {
+	relay.Receiver
+	last    juno.Index
+	genesis *juno.Genesis
+}
+
+func (e *ending) Genesis(*juno.Genesis) error { return e.Receiver.Genesis(e.genesis) }
+
+func (e *ending) Epoch(end *juno.EpochChange) error { return e.Record(RecordOf(end)) }
+
+// Manifest leaves out the snapshot of a predecessor, whose signature does not count in a successor.
+// A splice ignores the elements of a state without a manifest.
+func (e *ending) Manifest(m *snapshot.Manifest) error {
+	if m.Pos.Index > e.last || m.Cluster != e.genesis.ID() {
+		return nil
+	}
+	return e.Receiver.Manifest(m)
+}
+
+func (e *ending) Entries(all []juno.Entry) error {
+	if all[0].Index > e.last {
+		return nil
+	}
+	return e.Receiver.Entries(all[:min(juno.Index(len(all)), e.last+1-all[0].Index)])
+}
+
+func (e *ending) Record(r juno.Record) error {
+	if r.Index > e.last {
+		return nil
+	}
+	return e.Receiver.Record(r)
+}
+
+func (e *ending) Checkpoint(k *juno.CheckpointCertificate) {
+	if k.Index <= e.last {
+		e.Receiver.Checkpoint(k)
+	}
+}

@@ -1,0 +1,270 @@
+package salvage
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/cluster/consensus"
+	"juno/internal/recovery"
+	"juno/internal/storage/relay"
+	"juno/internal/storage/walport"
+	"juno/verify/files"
+	"juno/wal"
+)
+
+// Extent is how far a history is certified, as a recovery needs to know.
+type Extent struct {
+	*recovery.Head
+	// Start is the entry after which it begins, and Held its last one, certified or not.
+	Start, Held juno.Index
+	// Damaged is the last entry that it had and cannot give, or prove, because of damage; 0 if
+	// there is none after the head. TailLost says that it may have had still later ones.
+	Damaged  juno.Index
+	TailLost bool
+}
+
+// Prove verifies the chain and the certificates, and makes the history end at the source's highest
+// certified position, which may be only prepared. Others supply only damaged entries. With
+// trustState a directory may begin with a snapshot that nothing proves.
+func (h *History) Prove(ctx context.Context, g *juno.Genesis, trustState bool) (Extent, error) {
+	h.genesis = g
+	var x Extent
+	var err error
+	if h.Kind == Directory {
+		x, err = h.proveDirectory(ctx, trustState)
+	} else {
+		x, err = h.proveFiles(ctx)
+	}
+	if err == nil && (x.Pos.Index < x.Start || x.Pos.Index > x.Held) {
+		err = errors.New("it has no certificate for any of its entries")
+	}
+	if err != nil {
+		return x, fmt.Errorf("source %s: %w", h.Name, err)
+	}
+	h.goal = new(x.Pos)
+	return x, nil
+}
+
+// proveFiles uses as much of an export or an archive as is intact: after a disaster there may be
+// nothing else.
+func (h *History) proveFiles(ctx context.Context) (Extent, error) {
+	x, damage := h.audit(func(to relay.Receiver) error { return h.Read(ctx, to) })
+	h.damaged = isDamage(damage)
+	if !h.damaged {
+		h.Others = nil
+		return x, damage
+	}
+	all := openAll(ctx, append([]*Source{h.Source}, h.Others...), juno.Pos{})
+	defer closeAll(all...)
+	var gap *Gap
+	x, err := h.audit(func(to relay.Receiver) (err error) {
+		s := newSplicer(to)
+		s.claims, s.until = all[0].proven, all[0].proven
+		gap, err = s.run(ctx, all)
+		return err
+	})
+	if err != nil {
+		return x, fmt.Errorf("%w; %w", damage, err)
+	}
+	h.warnf("%v; using what is intact", damage)
+	if gap != nil {
+		x.Damaged = gap.Last
+		h.warnf("%v; what follows is not used", gap)
+	}
+	return x, nil
+}
+
+func (h *History) audit(read relay.Reader) (Extent, error) {
+	audit := files.NewExportAudit(files.Options{Pinned: h.Ledger, HashOnly: true})
+	seen := &proofs{Receiver: relay.Of(audit)}
+	failed := read(seen)
+	verdict, err := audit.Verdict(failed)
+	if err = cmp.Or(failed, err); err != nil {
+		return Extent{}, err
+	}
+	if !verdict.Verified() {
+		return Extent{}, errors.New(verdict.Problem())
+	}
+	claim := &recovery.Source{Name: h.Name, Epochs: ExtendEpochs(audit.Epochs(), seen.epochs)}
+	claim.Epochs = slices.DeleteFunc(claim.Epochs, func(e juno.EpochChange) bool {
+		return e.Entry.Index > verdict.Held.Index
+	})
+	if seen.newest != nil {
+		claim.Certificates = append(claim.Certificates, seen.newest)
+	}
+	head, err := recovery.Prove(h.genesis, claim)
+	return Extent{Head: head, Start: verdict.Start.Index, Held: verdict.Held.Index}, err
+}
+
+// proofs notes the newest commit certificate of a history, and the ends of epochs in its records.
+type proofs struct {
+	relay.Receiver
+	newest *juno.QuorumCertificate
+	epochs []juno.EpochChange
+}
+
+// Record implements snapshot.Receiver. The audit reports records that cannot be parsed.
+func (p *proofs) Record(r juno.Record) error {
+	switch r.Kind {
+	case juno.RecordProof:
+		if c, err := juno.ParseProof(r.Bytes); err == nil && c.Detached {
+			p.newest = c
+		}
+	case juno.RecordEpoch:
+		if e, err := juno.ParseEpochRecord(r.Bytes); err == nil {
+			p.epochs = append(p.epochs, e.Change())
+		}
+	}
+	return p.Receiver.Record(r)
+}
+
+// openFilled opens a directory, with the entries that the others have of its damaged ones.
+func (h *History) openFilled(ctx context.Context) (*directory, error) {
+	r := &reading{Source: h.Source}
+	if err := r.openDirectory(juno.Pos{}); err != nil || len(r.dir.Damage()) == 0 {
+		return r.dir, err
+	}
+	for _, damage := range r.dir.Damage() {
+		h.warnf("it is damaged: %s", damage)
+	}
+	if err := Fill(ctx, h.Dir, r.dir.Log, h.Others); err != nil {
+		return nil, errors.Join(err, r.dir.Close())
+	}
+	return r.dir, nil
+}
+
+// proveDirectory uses, if entries are in no source, the newest span between them that has a
+// certificate, and begins with entry 1 or a snapshot.
+func (h *History) proveDirectory(ctx context.Context, trustState bool) (Extent, error) {
+	d, err := h.openFilled(ctx)
+	if err != nil {
+		return Extent{}, err
+	}
+	defer d.Close()
+	if d.TailLost() {
+		h.warn(h.Name + " has lost the end of its log: count it as a backup, not as a voter's " +
+			"directory")
+	}
+	lost := slices.DeleteFunc(d.Damage(), func(d wal.Damage) bool { return d.First == 0 })
+	slices.SortFunc(lost, func(a, b wal.Damage) int { return cmp.Compare(a.First, b.First) })
+	for _, damage := range lost {
+		h.warnf("no source has %s", Entries(damage.First, damage.Last))
+	}
+	log := d.span
+	for _, damage := range slices.Backward(lost) {
+		h.after = damage.Last
+		x, err := d.prove(ctx, span{d.Log, h.after, log.last}, trustState, func(string) {})
+		if err == nil {
+			return x, nil
+		}
+		log.last = damage.First - 1
+	}
+	h.after = log.after
+	x, err := d.prove(ctx, log, trustState, h.warn)
+	if err == nil && len(lost) > 0 {
+		x.Damaged = d.LastIndex()
+		h.warnf("its entries %d to %d are not used, and may have been acknowledged: look for "+
+			"another source", x.Pos.Index+1, x.Damaged)
+	}
+	return x, err
+}
+
+func (d *directory) prove(
+	ctx context.Context, log span, trustState bool, warn func(string),
+) (x Extent, err error) {
+	x = Extent{Held: log.last, TailLost: log.TailLost()}
+	if x.Head, err = d.headOf(log, warn); err != nil {
+		return x, err
+	}
+	if !log.holds(x.Pos) {
+		return x, fmt.Errorf("its log does not hold %s", x.Pos)
+	}
+	if err := d.narrow(log.after, x.Pos.Index); err != nil || log.after == 0 {
+		return x, err
+	}
+	base, proven := d.openBase(ctx)
+	if base != nil {
+		x.Start, err = base.Manifest.Pos.Index, base.Close()
+	}
+	if base == nil || !proven && !trustState {
+		err = errNoBase(log.after)
+	}
+	return x, err
+}
+
+// headOf returns the highest certified position of a span, with the last entries of an only voter.
+func (d *directory) headOf(log span, warn func(string)) (_ *recovery.Head, err error) {
+	claim := &recovery.Source{Name: d.Name}
+	if claim.Epochs, err = Epochs(d.Dir, d.Log); err != nil {
+		return nil, err
+	}
+	claim.Epochs = slices.DeleteFunc(claim.Epochs, func(e juno.EpochChange) bool {
+		return e.Entry.Index > log.after && !log.holds(e.Certificate.Pos)
+	})
+	if claim.Certificates, err = certificatesOf(d.Name, log, warn); err != nil {
+		return nil, err
+	}
+	head, err := recovery.Prove(d.genesis, claim)
+	if err != nil {
+		return nil, err
+	}
+	tail, err := CertifyTail(d.Dir, d.Log, head.Pos.Index, log.last)
+	if err != nil {
+		d.warn(err.Error())
+	}
+	if tail == nil {
+		return head, nil
+	}
+	claim.Certificates = append(claim.Certificates, tail)
+	return recovery.Prove(d.genesis, claim)
+}
+
+// certificatesOf returns the newest commit certificate and the highest prepare certificate of a
+// log, as far as it holds their entries.
+func certificatesOf(
+	name string, log span, warn func(string),
+) (all []*juno.QuorumCertificate, err error) {
+	add := func(c *juno.QuorumCertificate) {
+		if log.holds(c.Pos) {
+			if detached, err := c.Detach(log); err == nil {
+				all = append(all, detached)
+				return
+			}
+		}
+		if c.Pos.Index > log.Start().Index {
+			warn(fmt.Sprintf("%s has a %s certificate for entry %d, but not its entries: look for "+
+				"a source that has them", name, c.Kind, c.Pos.Index))
+		}
+	}
+	var newest []byte
+	for r, err := range walport.Records(log.Log, juno.RecordProof, 0, 0) {
+		if err != nil {
+			return nil, err
+		}
+		if r.Index > log.last && log.last < log.LastIndex() {
+			break
+		}
+		newest = append(newest[:0], r.Bytes...)
+	}
+	if newest != nil {
+		c, err := juno.ParseProof(newest)
+		if err != nil {
+			return nil, err
+		}
+		add(c)
+	}
+	if r, ok := log.Newest(juno.RecordHighQC); ok {
+		high, err := consensus.ParseHighQC(r.Bytes)
+		if err != nil {
+			return nil, err
+		}
+		if high.Certificate != nil {
+			add(high.Certificate)
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,186 @@
+package salvage
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/archive"
+	"juno/internal/recovery"
+	"juno/internal/storage/archivefile"
+	"juno/internal/storage/relay"
+	"juno/snapshot"
+)
+
+// History is a source, with the sources that make up for its defects.
+type History struct {
+	*Source
+	// Others supply missing, damaged and newer entries. They may be of predecessors.
+	Others []*Source
+	// Earlier are places that are asked only for the entries before the source's snapshot.
+	Earlier []string
+	// Tolerant uses the intact parts of a damaged export or archive, even without Others. Partial
+	// also accepts a history that ends at a gap.
+	Tolerant, Partial bool
+
+	// Prove sets these.
+	goal    *juno.Pos  // the history ends there, with or without a commit certificate
+	after   juno.Index // a directory is used from there on
+	damaged bool
+}
+
+// attempt is one way to read a History.
+type attempt struct {
+	strict   bool // the source is read as it is
+	earlier  bool // the entries before its snapshot are looked for
+	extended bool // some were found
+}
+
+// Use calls consume with a reader of the history, which consume must verify. If that fails, and
+// there is another way to read the history, consume is called again. So whatever is wrong with the
+// entries before the source's snapshot costs only those entries.
+func (h *History) Use(ctx context.Context, consume func(relay.Reader) error) error {
+	if h.Kind == Running {
+		return h.download(ctx, consume)
+	}
+	a := &attempt{strict: h.isStrict(), earlier: true}
+	if err := h.findConflict(ctx, a); err != nil {
+		return err
+	}
+	for lost := error(nil); ; {
+		var failure error
+		err := consume(func(to relay.Receiver) error {
+			failure = h.read(ctx, a, to)
+			return failure
+		})
+		switch again := err != nil && ctx.Err() == nil; {
+		case again && a.extended:
+			a, lost = &attempt{strict: a.strict}, err
+		case again && a.strict && isDamage(failure) && (h.Tolerant || h.Partial):
+			a, lost = &attempt{earlier: true}, nil
+		default:
+			if lost != nil && (err == nil || err.Error() != lost.Error()) {
+				h.warnf(notTaken, lost)
+			}
+			return err
+		}
+	}
+}
+
+// ReadOwn shows a receiver the history from the source's own beginning on.
+func (h *History) ReadOwn(ctx context.Context, to relay.Receiver) error {
+	return h.read(ctx, &attempt{strict: h.isStrict()}, to)
+}
+
+func (h *History) isStrict() bool { return h.Kind != Directory && len(h.Others) == 0 && !h.damaged }
+
+func isDamage(err error) bool {
+	return errors.Is(err, snapshot.ErrCorrupt) && !errors.Is(err, archive.ErrConflict)
+}
+
+// findConflict fails if the source is an archive with files of two histories, of which a splice
+// would follow one. That is known before the first entry is shown.
+func (h *History) findConflict(ctx context.Context, a *attempt) error {
+	if h.Kind != Archive || a.strict || h.goal != nil {
+		return nil
+	}
+	_, _, err := relay.Peek(func(to relay.Receiver) error { return h.Read(ctx, to) })
+	if errors.Is(err, archive.ErrConflict) {
+		return err
+	} else if err != nil {
+		h.warnf("%v", err)
+	}
+	return nil
+}
+
+func (h *History) read(ctx context.Context, a *attempt, to relay.Receiver) (err error) {
+	all, err := h.openSources(ctx, a, to.After())
+	defer func() { closeAll(all...) }()
+	if err != nil {
+		return err
+	}
+	first := all[0]
+	if a.earlier && first.start > to.After().Index && h.Genesis(ctx) != nil {
+		all = h.openEarlier(ctx, all, to.After())
+		slices.SortStableFunc(all, func(a, b *reading) int { return cmp.Compare(a.start, b.start) })
+		a.extended = all[0] != first
+	}
+	if a.strict && !a.extended {
+		return h.readStrictly(ctx, to)
+	}
+	s := newSplicer(to)
+	s.goal = h.goal
+	if len(all) == 1 && first.dir != nil && first.dir.isEmpty() { // it needs no certificate
+		s.goal = &juno.Pos{Hash: h.genesis.Origin()}
+	}
+	if err := s.findEnds(ctx, all); err != nil {
+		return err
+	}
+	if a.strict {
+		first.read = func(ctx context.Context, _ wanted, to relay.Receiver) error {
+			return h.readStrictly(ctx, to)
+		}
+	}
+	gap, err := s.run(ctx, all)
+	switch {
+	case !s.begun && first.dir != nil && first.dir.noBase != nil:
+		return fmt.Errorf("source %s: %w", h.Name, first.dir.noBase)
+	case err != nil || gap == nil:
+		return err
+	case a.extended && gap.First <= first.start: // the snapshot lies beyond the gap
+		return gap
+	case !h.Partial:
+		return fmt.Errorf("%w; --partial restores the entries before the gap", gap)
+	}
+	h.warn(gap.Error() + "; only the entries before the gap are restored")
+	return nil
+}
+
+// openSources opens the source, and then the others. The caller closes them, also after an error.
+func (h *History) openSources(ctx context.Context, a *attempt, after juno.Pos) ([]*reading, error) {
+	if h.goal != nil && h.Kind == Directory {
+		d, err := h.openFilled(ctx)
+		if err != nil {
+			return nil, err
+		}
+		return []*reading{d.reading}, d.narrow(h.after, h.goal.Index)
+	}
+	if a.strict {
+		after = juno.Pos{} // it lists all files in any case
+	}
+	var all []*reading
+	for _, s := range append([]*Source{h.Source}, h.Others...) {
+		r, err := s.open(ctx, after)
+		if err != nil {
+			return all, err
+		}
+		all = append(all, r)
+		if s.Ledger != h.Ledger {
+			r.endAt(archivefile.OnlyMarkers, h.genesis)
+		} else if err := r.dir.decideEnd(); err != nil && recovery.Alone(s.genesis) {
+			return all, err
+		} else if err != nil {
+			s.warn(err.Error())
+		}
+	}
+	return all, nil
+}
+
+func (h *History) readStrictly(ctx context.Context, to relay.Receiver) error {
+	err := h.Read(ctx, to)
+	offer, done := "restores from the other files", "restoring from the other files"
+	if errors.Is(err, archive.ErrGap) {
+		offer = "restores the entries before the gap"
+		done = "only the entries before it are restored"
+	} else if !errors.Is(err, archive.ErrDamaged) {
+		return err
+	}
+	if !h.Partial {
+		return fmt.Errorf("%w; --partial %s", err, offer)
+	}
+	h.warn(fmt.Sprintf("%v; %s", err, done))
+	return archive.ReadPartial(ctx, h.listed(), h.Ledger, to, nil)
+}

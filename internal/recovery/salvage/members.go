@@ -1,0 +1,59 @@
+package salvage
+
+import (
+	"cmp"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/storage/walport"
+	"juno/verify"
+	"juno/wal"
+)
+
+// LoggedEpochs returns the ends of epochs that are intact in a log.
+func LoggedEpochs(log *wal.Log) (all []juno.EpochChange, _ error) {
+	for r, err := range walport.Records(log, juno.RecordEpoch, 0, 0) {
+		if err != nil {
+			return nil, err
+		}
+		e, err := juno.ParseEpochRecord(r.Bytes)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, e.Change())
+	}
+	return all, nil
+}
+
+// Epochs returns the ends of all epochs that a directory knows of, from its file of epochs and from
+// a log, which may be nil. The file may know of later ones than the log has come to.
+func Epochs(dir *datadir.Directory, log *wal.Log) ([]juno.EpochChange, error) {
+	noted, err := dir.Epochs()
+	if log == nil || err != nil && log.Start().Index > 0 { // a whole log needs no file
+		return noted, err
+	}
+	logged, err := LoggedEpochs(log)
+	return ExtendEpochs(noted, logged), err
+}
+
+// ExtendEpochs adds to the ends of epochs from epoch 0 on those of more that follow or contradict
+// them.
+func ExtendEpochs(all, more []juno.EpochChange) []juno.EpochChange {
+	for _, e := range more {
+		n := int(e.Certificate.Term.Epoch())
+		if n == len(all) || n < len(all) && all[n].Certificate.Pos != e.Certificate.Pos {
+			all = append(all[:n:n], e)
+		}
+	}
+	return all
+}
+
+// Members returns the memberships that Epochs prove.
+func Members(dir *datadir.Directory, log *wal.Log) (*verify.Memberships, error) {
+	m, err := verify.FromGenesis(dir.Genesis, juno.ClusterID{})
+	if err != nil {
+		return nil, err
+	}
+	all, err := Epochs(dir, log)
+	return m, cmp.Or(err, m.ExtendAll(all))
+}

@@ -1,0 +1,119 @@
+package salvage
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/internal/storage/relay"
+	"juno/snapshot"
+	"juno/verify"
+)
+
+// reading is a source that is open for a tolerant read.
+type reading struct {
+	*Source
+	// start is the entry of the snapshot that it begins with, or 0. For an archive it is the last
+	// entry of that snapshot's file.
+	start juno.Index
+	// proven is the last entry with a certificate, as far as that is known without reading.
+	proven juno.Index
+	had    juno.Index // the last entry that a directory may have acknowledged without a proof here
+	cut    bool       // see endAt
+	dir    *directory // nil for other kinds
+	// read shows the intact ones of the wanted entries, and perhaps others, with the proofs and the
+	// ends of epochs. Nothing is verified. Unlike in an export, entries may be missing or come
+	// twice, Genesis and Epoch may come again, a state may stop short, and End does not come.
+	read func(context.Context, wanted, relay.Receiver) error
+}
+
+// wanted reports whether any of the entries first to last, both included, is wanted.
+type wanted func(first, last juno.Index) bool
+
+// open prepares a read for a caller that has the history up to a position, which may be zero.
+func (s *Source) open(ctx context.Context, after juno.Pos) (r *reading, err error) {
+	r = &reading{Source: s, start: s.start, read: s.salvageExport}
+	switch s.Kind {
+	case Directory:
+		err = r.openDirectory(after)
+	case Archive:
+		err = r.openArchive(ctx, after.Index)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("source %s: %w", s.Name, err)
+	}
+	return r, nil
+}
+
+// openAll opens the sources that can be opened, and warns of the others.
+func openAll(ctx context.Context, sources []*Source, after juno.Pos) (all []*reading) {
+	for _, s := range sources {
+		if r, err := s.open(ctx, after); err != nil {
+			s.warn(err.Error())
+		} else {
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
+func closeAll(all ...*reading) {
+	for _, r := range all {
+		if r.dir != nil {
+			_ = r.dir.Close() // it was only read
+		}
+	}
+}
+
+func (s *Source) salvageExport(ctx context.Context, _ wanted, to relay.Receiver) error {
+	f := &fileReceiver{Receiver: to, ledger: s.Ledger}
+	err := s.Read(ctx, f)
+	if f.isDamage(err) {
+		s.warnf("nothing after entry %d can be read: %v", f.last, err)
+		return nil
+	}
+	return err
+}
+
+// fileReceiver hands on one file, and notes how far it came.
+type fileReceiver struct {
+	relay.Receiver
+	ledger juno.ClusterID
+	last   juno.Index
+	failed error // of the receiver, which says nothing about the file
+}
+
+func (f *fileReceiver) isDamage(err error) bool {
+	return f.failed == nil && (errors.Is(err, snapshot.ErrCorrupt) ||
+		errors.Is(err, verify.ErrPin) || errors.Is(err, ErrKind))
+}
+
+func (f *fileReceiver) Genesis(g *juno.Genesis) error {
+	if g.ID() != f.ledger {
+		return otherLedger(g.ID(), f.ledger)
+	}
+	return f.Receiver.Genesis(g)
+}
+
+func (f *fileReceiver) Manifest(m *snapshot.Manifest) error {
+	f.failed = f.Receiver.Manifest(m)
+	return f.failed
+}
+
+func (f *fileReceiver) ManifestEnd() error {
+	f.failed = f.Receiver.ManifestEnd()
+	return f.failed
+}
+
+func (f *fileReceiver) Entries(all []juno.Entry) error {
+	f.last, f.failed = all[len(all)-1].Index, f.Receiver.Entries(all)
+	return f.failed
+}
+
+func (f *fileReceiver) Record(r juno.Record) error {
+	f.failed = f.Receiver.Record(r)
+	return f.failed
+}
+
+func (*fileReceiver) End() error { return nil }

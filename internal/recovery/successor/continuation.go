@@ -1,0 +1,155 @@
+package successor
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/recovery/salvage"
+	"juno/internal/storage/executor"
+	"juno/internal/storage/relay"
+	"juno/snapshot"
+	"juno/verify"
+)
+
+// continuation turns the history of a predecessor into that of its successor: it ends it at the
+// head, and appends the recovery.
+type continuation struct {
+	relay.Receiver
+	genesis     *juno.Genesis
+	node        juno.NodeID                     // that gets the history
+	key         func() (juno.PrivateKey, error) // of that node
+	recovery    *juno.Recovery
+	tip         juno.Pos
+	old         *datadir.Directory // may have the key of the predecessor's only voter; may be nil
+	checkpoints executor.Checkpoints
+	// ends are the ends of epochs that the log is still to get a record of.
+	ends []juno.EpochChange
+}
+
+// importInto makes the directory of the successor.
+func (c *continuation) importInto(
+	ctx context.Context, path string, from *Source, o embedded.ImportOptions,
+) (info embedded.ImportInfo, err error) {
+	err = from.history.Use(ctx, func(read relay.Reader) error {
+		info, err = embedded.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
+			c.Receiver = relay.Of(to)
+			return read(c)
+		})
+		return err
+	})
+	return info, err
+}
+
+// Checkpoint implements relay.Receiver.
+func (c *continuation) Checkpoint(k *juno.CheckpointCertificate) {
+	c.checkpoints.Add(k)
+	c.Receiver.Checkpoint(k)
+}
+
+// certificateOf returns the checkpoint certificate of a snapshot, or nothing.
+func (c *continuation) certificateOf(m *snapshot.Manifest) ([]byte, error) {
+	members, err := verify.FromGenesis(c.genesis, juno.ClusterID{})
+	if err != nil || len(m.Checkpoint) > 0 {
+		return m.Checkpoint, err
+	}
+	k := c.checkpoints.At(m.Pos.Index)
+	if k == nil && c.old != nil {
+		k, err = salvage.CertifyState(c.old, members, m)
+	}
+	if k == nil {
+		return nil, err
+	}
+	return juno.AppendCheckpointCertificate(nil, k), nil
+}
+
+// Genesis implements snapshot.Receiver.
+func (c *continuation) Genesis(*juno.Genesis) error {
+	g := c.genesis
+	c.tip, c.ends = juno.Pos{Hash: g.Origin()}, g.Epochs(nil)
+	return c.Receiver.Genesis(g)
+}
+
+// Epoch implements snapshot.Receiver. The successor's genesis has all that count.
+func (*continuation) Epoch(*juno.EpochChange) error { return nil }
+
+// Manifest implements snapshot.Receiver. The snapshot becomes this node's, as a fetched state does.
+func (c *continuation) Manifest(m *snapshot.Manifest) error {
+	certificate, err := c.certificateOf(m)
+	if err != nil {
+		return err
+	}
+	if certificate == nil && !c.recovery.Change.Sandbox ||
+		m.Pos.Index > c.recovery.Change.Head.Index {
+		return fmt.Errorf("it begins with the state at entry %d: want a source that begins with "+
+			"entry 1, or with a certified state not after entry %d, or the directory with the "+
+			"only voter's key", m.Pos.Index,
+			c.recovery.Change.Head.Index)
+	}
+	key, err := c.key()
+	if err != nil {
+		return err
+	}
+	own := *m
+	own.Node, own.Cluster, own.Checkpoint = c.node, c.genesis.ID(), certificate
+	e := juno.Seal(key, own.Cluster, juno.KindSnapshot, own.Body())
+	own.Key, own.Signature = e.Key, e.Signature
+	for c.tip = m.Pos; c.ends[0].Entry.Index <= m.Pos.Index; {
+		c.ends = c.ends[1:]
+	}
+	return c.Receiver.Manifest(&own)
+}
+
+// Entries implements snapshot.Receiver.
+func (c *continuation) Entries(all []juno.Entry) error {
+	all = all[:min(juno.Index(len(all)), c.recovery.Change.Head.Index-c.tip.Index)]
+	if len(all) == 0 {
+		return nil
+	}
+	for i := range all {
+		c.tip = juno.Pos{Index: all[i].Index, Hash: all[i].ChainHash(c.tip.Hash)}
+	}
+	return c.Receiver.Entries(all)
+}
+
+// Record implements snapshot.Receiver.
+func (c *continuation) Record(r juno.Record) error {
+	if r.Kind != juno.RecordProof || r.Index > c.tip.Index {
+		return nil
+	}
+	if err := c.endEpochs(r.Index); err != nil {
+		return err
+	}
+	return c.Receiver.Record(r)
+}
+
+// endEpochs writes the records of the epochs that end before an entry.
+func (c *continuation) endEpochs(before juno.Index) error {
+	for ; len(c.ends) > 0 && c.ends[0].Entry.Index < before; c.ends = c.ends[1:] {
+		if err := c.Receiver.Record(salvage.RecordOf(&c.ends[0])); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// End implements snapshot.Receiver.
+func (c *continuation) End() error {
+	if head := c.recovery.Change.Head; c.tip != head {
+		return fmt.Errorf("it has %s, and the recovery continues %s", c.tip, head)
+	}
+	end := c.recovery.End()
+	if err := c.Receiver.Entries([]juno.Entry{end.Entry}); err != nil {
+		return err
+	}
+	c.tip = end.Certificate.Pos
+	if err := c.Record(end.Certificate.Record()); err != nil {
+		return err
+	}
+	if err := c.endEpochs(c.tip.Index + 1); err != nil {
+		return err
+	}
+	return c.Receiver.End()
+}

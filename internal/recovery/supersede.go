@@ -1,0 +1,30 @@
+package recovery
+
+import "juno"
+
+// Ends returns the recovery with which a successor ended another ledger; nil if it does not
+// continue that one.
+func Ends(successor *juno.Genesis, ledger juno.ClusterID) *juno.Recovery {
+	for g := successor; g.Predecessor() != nil; g = g.Predecessor() {
+		if r := &g.Recoveries[len(g.Recoveries)-1]; r.Change.Predecessor == ledger {
+			return r
+		}
+	}
+	return nil
+}
+
+// Supersedes returns the recovery with which g has taken the place of another ledger; nil if it
+// has not. That is a successor, or a branch that later went back to a point in their common
+// history.
+func Supersedes(g, old *juno.Genesis) *juno.Recovery {
+	if r := Ends(g, old.ID()); r != nil || len(old.Recoveries) == 0 {
+		return r
+	}
+	last := &old.Recoveries[len(old.Recoveries)-1]
+	for ancestor := old.Predecessor(); ancestor != nil; ancestor = ancestor.Predecessor() {
+		if r := Ends(g, ancestor.ID()); r != nil && r.Change.Rewound && r.Time > last.Time {
+			return r
+		}
+	}
+	return nil
+}

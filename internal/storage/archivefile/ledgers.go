@@ -1,0 +1,119 @@
+package archivefile
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/internal/recovery"
+	"juno/internal/storage/relay"
+	"juno/objects"
+	"juno/verify"
+)
+
+// Ledgers returns the ledgers that an archive has parts of. It takes one request for each folder.
+func Ledgers(ctx context.Context, at objects.Store) (all []juno.ClusterID, err error) {
+	for after, more := "", true; more && err == nil; {
+		more = false
+		err = scan(ctx, at, "", after, func(name string) bool {
+			folder, _, nested := strings.Cut(name, "/")
+			ledger, _, isPart := Parse(name)
+			if isPart {
+				all = append(all, ledger)
+			}
+			more = isPart || nested && ledger == juno.ClusterID{}
+			after = folder + string('/'+1)
+			return !more
+		})
+	}
+	return all, err
+}
+
+// Genesis returns the verified genesis of a ledger, or nil. It reads the newest files, which are
+// the least likely to be cold.
+func Genesis(ctx context.Context, at objects.Store, ledger juno.ClusterID) *juno.Genesis {
+	const triesMax = 8
+	parts := newest(ctx, at, ledger)
+	for _, p := range slices.Backward(parts[max(0, len(parts)-triesMax):]) {
+		g, _, _ := relay.Peek(func(to relay.Receiver) error { return p.Read(ctx, at, to, nil) })
+		if g == nil {
+			continue
+		}
+		if _, err := verify.FromGenesis(g, ledger); err == nil {
+			return g
+		}
+	}
+	return nil
+}
+
+// newest finds the last page of a ledger's parts, by doubling and bisection.
+func newest(ctx context.Context, at objects.Store, ledger juno.ClusterID) (page []Part) {
+	const pageParts = 999
+	fits := func(l *Listing, _ Part) bool { return len(l.Parts) < pageParts }
+	for lo, hi := juno.Index(0), juno.Index(OnlyMarkers); lo < hi; {
+		from := min(2*lo, (lo+hi)/2)
+		switch l, err := ListWhile(ctx, at, ledger, from, fits); {
+		case err != nil:
+			return page
+		case len(l.Parts) == 0:
+			hi = from
+		case len(l.Parts) < pageParts:
+			return l.Parts
+		default:
+			page, lo = l.Parts, max(from, l.Parts[pageParts-1].From)+1
+		}
+	}
+	return page
+}
+
+// searchWithin bounds the search for a successor, whose work grows with the number of ledgers.
+const searchWithin = 10 * time.Second
+
+// Successor returns the newest ledger in an archive that supersedes another; zero if there is none,
+// or the archive cannot be read. genesis is called only if there are candidates, and may fail.
+func Successor(
+	ctx context.Context, at objects.Store, ledger juno.ClusterID, genesis func() *juno.Genesis,
+) (found juno.ClusterID) {
+	ctx, cancel := context.WithTimeout(ctx, searchWithin)
+	defer cancel()
+	all, _ := Ledgers(ctx, at)
+	var old *juno.Genesis
+	for _, id := range all {
+		if id != ledger && old == nil {
+			old = genesis()
+		}
+		if id == ledger || old == nil || recovery.Ends(old, id) != nil {
+			continue
+		}
+		if g := Genesis(ctx, at, id); g != nil && recovery.Supersedes(g, old) != nil {
+			old, found = g, id
+		}
+	}
+	return found
+}
+
+// ErrNoPredecessor is an archive that lacks the early entries of a recovered ledger.
+var ErrNoPredecessor = errors.New("the archive lacks the files of the predecessor")
+
+// Origin returns the newest of a ledger and its predecessors whose files begin with entry 1; zero
+// if all begin with a snapshot.
+func Origin(ctx context.Context, at objects.Store, g *juno.Genesis) (none juno.ClusterID, _ error) {
+	isFirst := func(_ *Listing, p Part) bool { return p.From == 1 }
+	for p := g; p != nil; p = p.Predecessor() {
+		l, err := ListWhile(ctx, at, p.ID(), 0, isFirst)
+		switch {
+		case err != nil:
+			return none, err
+		case slices.ContainsFunc(l.Parts, func(p Part) bool { return !p.State }):
+			return p.ID(), nil
+		case len(l.Parts) == 0 && p != g:
+			return none, fmt.Errorf("%w, which have the early entries: put the folder %s back "+
+				"into %s", ErrNoPredecessor, p.ID(), at)
+		}
+	}
+	return none, nil
+}

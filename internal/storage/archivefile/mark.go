@@ -1,0 +1,26 @@
+package archivefile
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"juno/objects"
+)
+
+// Mark creates an object of which only the name counts, unless it exists.
+func Mark(ctx context.Context, at objects.Store, name string, content any) error {
+	file, err := at.CreateNew(ctx, name)
+	if err != nil {
+		return err
+	}
+	defer file.Abort()
+	if _, err := fmt.Fprintln(file, content); err != nil {
+		return err
+	}
+	if err := file.Commit(); !errors.Is(err, fs.ErrExist) {
+		return err
+	}
+	return nil
+}
