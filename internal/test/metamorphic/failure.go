@@ -29,6 +29,7 @@ const (
 	ownBooks     property = "a client without a right to an account can only pay into it"
 	trueOutcomes property = "a refused or unsent request never takes effect, and an applied one has"
 	haltLasts    property = "only juno resume ends a halt"
+	oneReader    property = "whatever verifies also restores, to the same entry and checkpoints"
 	noDamage     property = "an undamaged node reports no damage"
 	sameReleases property = "a release moves the same money, and verifies today's ledger"
 )
