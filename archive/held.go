@@ -86,7 +86,7 @@ func (h *holding) check(all []Part, i int, _ bool) error {
 		return err
 	}
 	c := &comparison{at: before, last: last}
-	switch err := h.reader.part(p, &joined{to: c, ledger: h.ID, part: p}, nil); {
+	switch err := h.reader.contents(p, c); {
 	case archivefile.IsCold(err) && p.To-1 <= h.confirmed:
 		h.held[p.Name] = time.Now()
 		return nil

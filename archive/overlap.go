@@ -100,7 +100,7 @@ func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, e
 		if r.skips(*p) {
 			continue
 		}
-		if err := r.part(p, &joined{to: t, ledger: r.ledger, part: p}, nil); err != nil {
+		if err := r.contents(p, t); err != nil {
 			return nil, err
 		}
 	}
@@ -113,7 +113,7 @@ func (r *reader) agrees(p *Part, last juno.Index, hashes map[juno.Index]juno.Has
 	before, anchored := hashes[p.From-1]
 	t.at, t.given = juno.Pos{Index: p.From - 1, Hash: before}, r.after
 	anchored = anchored || p.From <= r.after.Index
-	if err := r.part(p, &joined{to: t, ledger: r.ledger, part: p}, nil); err != nil {
+	if err := r.contents(p, t); err != nil {
 		return false, err
 	}
 	want, known := hashes[last]

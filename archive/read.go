@@ -78,7 +78,7 @@ func (r *reader) show(to relay.Receiver, partial bool, progress func(n uint64)) 
 		if progress != nil {
 			count = func(n uint64) { here = n; progress(before + n) }
 		}
-		one := &joined{to: to, ledger: ledger, part: &parts[i]}
+		one := &joined{Receiver: to, ledger: ledger, part: &parts[i]}
 		if err := r.part(&parts[i], one, count); err != nil {
 			return err
 		}
@@ -192,7 +192,7 @@ func (r *reader) check(p *Part) error {
 		return nil
 	}
 	n := &nobody{}
-	err := r.part(p, &joined{to: n, ledger: r.ledger, part: p}, nil)
+	err := r.contents(p, n)
 	if err == nil {
 		r.read[p.Name] = n.proven
 	}
@@ -201,6 +201,11 @@ func (r *reader) check(p *Part) error {
 
 func (r *reader) part(p *Part, to snapshot.Receiver, progress func(uint64)) error {
 	return archivefile.Part(*p).Read(r.ctx, r.from, to, progress)
+}
+
+// contents shows a receiver the snapshot and the entries of a part.
+func (r *reader) contents(p *Part, to relay.Receiver) error {
+	return r.part(p, &joined{Receiver: to, ledger: r.ledger, part: p}, nil)
 }
 
 // nobody takes everything and keeps the position that the newest certificate is of.
@@ -260,7 +265,7 @@ func (*prologue) End() error { return nil }
 
 // joined hands on what stands after the prologue of one part. Its name is held against it.
 type joined struct {
-	to     relay.Receiver
+	relay.Receiver
 	ledger juno.ClusterID
 	part   *Part
 	next   juno.Index // entry
@@ -269,7 +274,7 @@ type joined struct {
 // Genesis implements snapshot.Receiver.
 func (j *joined) Genesis(g *juno.Genesis) error {
 	j.next = j.part.From
-	if t, traces := j.to.(*tracer); traces && j.part.From == 1 && !j.part.State {
+	if t, traces := j.Receiver.(*tracer); traces && j.part.From == 1 && !j.part.State {
 		t.pass(juno.Pos{Hash: g.Origin()})
 	}
 	return sameLedger(g, j.ledger)
@@ -284,23 +289,14 @@ func (j *joined) Manifest(m *snapshot.Manifest) error {
 		return fmt.Errorf("%w: a state that its name does not have", snapshot.ErrCorrupt)
 	}
 	j.next = m.Pos.Index + 1
-	return j.to.Manifest(m)
+	return j.Receiver.Manifest(m)
 }
-
-// Element implements snapshot.Receiver.
-func (j *joined) Element(e snapshot.Element) error { return j.to.Element(e) }
-
-// ManifestEnd implements snapshot.Receiver.
-func (j *joined) ManifestEnd() error { return j.to.ManifestEnd() }
 
 // Entries implements snapshot.Receiver.
 func (j *joined) Entries(all []juno.Entry) error {
 	j.next = all[len(all)-1].Index + 1
-	return j.to.Entries(all)
+	return j.Receiver.Entries(all)
 }
-
-// Record implements snapshot.Receiver.
-func (j *joined) Record(r juno.Record) error { return j.to.Record(r) }
 
 // End implements snapshot.Receiver.
 func (j *joined) End() error {
@@ -310,6 +306,3 @@ func (j *joined) End() error {
 	}
 	return nil
 }
-
-// Checkpoint implements relay.Receiver.
-func (j *joined) Checkpoint(k *juno.CheckpointCertificate) { j.to.Checkpoint(k) }

@@ -30,28 +30,11 @@ func (c *Client) limitedReceipt(ctx context.Context, q juno.Query) (*juno.QueryR
 	if !errors.Is(err, errWithheld) {
 		return r, err
 	}
-	own, err := c.ownScope(ctx)
+	own, err := reading.ScopeOf(ctx, c.queryTyped, c.Name())
 	if err != nil {
 		return nil, fmt.Errorf("read the scope of this client: %w", err)
 	}
 	return c.queryReceipt(ctx, q, limit.Intersect(own), Ordered)
-}
-
-func (c *Client) ownScope(ctx context.Context) (scope.Scope, error) {
-	rows, err := c.Query(ctx, juno.Query{
-		Text: "SELECT value FROM settings WHERE name = ? AND value <> 'none'",
-		Args: juno.Args(juno.TextValue("scope/" + c.Name())),
-	}, Quorum)
-	if err != nil {
-		return scope.Scope{}, err
-	}
-	defer rows.Close()
-	row, found := rows.Next()
-	if !found {
-		return scope.Scope{}, rows.Err()
-	}
-	own, err := scope.Decode(row[0].Text)
-	return own.For(c.Name()), err
 }
 
 // checkEntry refuses an entry that the reader of ctx may not see whole.

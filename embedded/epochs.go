@@ -61,12 +61,9 @@ func (l *clusterLog) epochs() ([]juno.EpochChange, error) {
 // the file. That may be another node's, and know of changes that the log has not come to.
 func (l *clusterLog) readEpochs() ([]juno.EpochChange, error) {
 	all, err := salvage.LoggedEpochs(l.wal())
-	if err != nil {
-		return nil, err
-	}
 	start := l.wal().Start().Index
-	if start == 0 {
-		return all, nil
+	if err != nil || start == 0 {
+		return all, err
 	}
 	dropped, err := l.dir.Epochs()
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"iter"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"juno"
 	"juno/internal/access/scope"
@@ -33,19 +34,15 @@ type ExportInfo struct {
 // before rules version 4 that is still dated ahead is in the file too, with all after it. Commands
 // go on meanwhile; the file holds what was final and proven when it began. It needs nothing but to
 // read the directory, so it works beside a node that runs, see OpenReader.
-func (l *Ledger) Export(ctx context.Context, path string, whole bool) (ExportInfo, error) {
-	return l.export(ctx, whole, func(c snapshot.Cargo) (int64, error) {
-		return writeCarrier(ctx, l.fsys, path, c)
+func (l *Ledger) Export(ctx context.Context, path string, whole bool) (info ExportInfo, err error) {
+	if err := scope.Refuse(ctx, "an export"); err != nil {
+		return info, err
+	}
+	err = writeNewFile(l.fsys, path, func(w io.Writer) (err error) {
+		info, err = l.ExportTo(ctx, w, whole)
+		return err
 	})
-}
-
-// ExportTo is Export to a writer, such as a pipe to another machine.
-func (l *Ledger) ExportTo(ctx context.Context, w io.Writer, whole bool) (ExportInfo, error) {
-	return l.export(ctx, whole, func(c snapshot.Cargo) (int64, error) {
-		out := &countingWriter{w: w}
-		err := snapshot.Export(ctx, out, c)
-		return out.bytes, err
-	})
+	return info, err
 }
 
 // ExportPart writes the entries after one that an earlier part ended with, up to another, as a
@@ -55,31 +52,22 @@ func (l *Ledger) ExportPart(ctx context.Context, w io.Writer, after, to juno.Ind
 	if err := scope.Refuse(ctx, "an export"); err != nil {
 		return err
 	}
-	epochs, err := l.epochsBefore(to + 1)
-	if err != nil {
-		return err
-	}
-	c := snapshot.Cargo{
-		Genesis: l.dir.Genesis, Epochs: epochs, After: after, Fenced: l.log.wal().Fenced(),
-	}
-	h, records := l.history(ctx), after+1
+	h := l.history(ctx)
 	if start := h.Start().Index; after > 0 && after+1 < h.first() {
 		return fmt.Errorf("export: entries %d to %d are not held here any more; take them from "+
 			"an archive", after+1, start)
-	} else if after == 0 && start > 0 {
-		if c.Snapshot, err = l.oldestSnapshot(ctx); err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, c.Snapshot.Close()) }()
-		if after = c.Snapshot.Manifest.Pos.Index; after > to {
-			return fmt.Errorf("export: the state at %d is newer than entry %d: try again", after,
-				to)
-		}
-		h, records = h.local(), after // they prove that entry
+	} else if after > 0 || start == 0 {
+		return h.export(w, snapshot.Cargo{After: after}, after+1, to)
 	}
-	c.Entries, c.Records = h.Entries(after+1, to+1), h.proofs(records, to+1)
-	c.Checkpoints = walport.Checkpoints(h.Log, after+1, to+1)
-	return snapshot.Export(ctx, w, c)
+	s, err := l.oldestSnapshot(ctx)
+	if err != nil {
+		return err
+	}
+	defer s.Close()
+	if at := s.Manifest.Pos.Index; at > to {
+		return fmt.Errorf("export: the state at %d is newer than entry %d: try again", at, to)
+	}
+	return h.export(w, snapshot.Cargo{Snapshot: s}, 0, to)
 }
 
 // ExportAfter is ExportPart for whoever keeps a copy: it waits for the entry upto, and ends with
@@ -100,21 +88,29 @@ func (l *Ledger) ExportAfter(ctx context.Context, w io.Writer, after, upto juno.
 	if _, err := h.Entry(after + 1); err != nil && after < h.Start().Index {
 		return l.ExportPart(ctx, w, after, proof.Pos.Index)
 	}
-	end := proof.Pos.Index + 1
-	return snapshot.Export(ctx, w, snapshot.Cargo{
-		Genesis: l.dir.Genesis, After: after, Fenced: h.Fenced(),
-		Entries: h.Entries(after+1, end), Records: h.proofs(after, end),
-		Checkpoints: walport.Checkpoints(h.Log, after+1, end),
-	})
+	return h.export(w, snapshot.Cargo{After: after}, after, proof.Pos.Index)
 }
 
-// epochsBefore returns the ends of all epochs that ended before an entry.
-func (l *Ledger) epochsBefore(end juno.Index) ([]juno.EpochChange, error) {
-	epochs, err := l.Epochs(0)
-	for len(epochs) > 0 && epochs[len(epochs)-1].Entry.Index >= end {
-		epochs = epochs[:len(epochs)-1]
+// export writes the entries after c.After or c.Snapshot up to last, with the records from an entry
+// on. more are records that the log lacks.
+func (h history) export(
+	w io.Writer, c snapshot.Cargo, records, last juno.Index, more ...juno.Record,
+) (err error) {
+	first := c.After + 1
+	if c.Snapshot != nil {
+		h, records = h.local(), c.Snapshot.Manifest.Pos.Index // they prove that entry
+		first = records + 1
 	}
-	return epochs, err
+	if c.Epochs, err = h.ledger.Epochs(0); err != nil {
+		return err
+	}
+	c.Epochs = slices.DeleteFunc(c.Epochs, func(e juno.EpochChange) bool {
+		return e.Entry.Index > last
+	})
+	c.Genesis, c.Fenced, c.Entries = h.ledger.dir.Genesis, h.Fenced(), h.Entries(first, last+1)
+	c.Records = h.proofs(records, last+1, append(epochRecords(c.Epochs), more...))
+	c.Checkpoints = walport.Checkpoints(h.Log, first, last+1)
+	return snapshot.Export(h.ctx, w, c)
 }
 
 type countingWriter struct {
@@ -129,8 +125,9 @@ func (c *countingWriter) Write(b []byte) (int, error) {
 	return n, err
 }
 
-func (l *Ledger) export(
-	ctx context.Context, whole bool, write func(snapshot.Cargo) (int64, error),
+// ExportTo is Export to a writer, such as a pipe to another machine.
+func (l *Ledger) ExportTo(
+	ctx context.Context, w io.Writer, whole bool,
 ) (info ExportInfo, err error) {
 	if err := scope.Refuse(ctx, "an export"); err != nil {
 		return ExportInfo{}, err
@@ -147,48 +144,25 @@ func (l *Ledger) export(
 	}
 	if s != nil {
 		defer func() { err = errors.Join(err, s.Close()) }()
-		h, info.State = h.local(), s.Manifest.Pos.Index
+		info.State = s.Manifest.Pos.Index
 	}
-	certified, proofs, err := l.provenUpTo(ctx, h, info.State)
+	last, err := l.Certified(ctx)
 	if err != nil {
 		return info, err
 	}
-	info.From, info.To = info.State+1, certified+1
-	if info.To < info.From || info.To == 1 {
+	var tail []juno.Record
+	if head, err := l.certifyHead(); err != nil {
+		l.warn(fmt.Sprintf("the entries after %d are left out: %v", last, err))
+	} else if head != nil {
+		last, tail = head.Pos.Index, []juno.Record{head.Record()}
+	}
+	if last < max(info.State, 1) {
 		return info, errors.New("export: no entry is committed yet")
 	}
-	epochs, err := l.epochsBefore(info.To)
-	if err != nil {
-		return info, err
-	}
-	cargo := snapshot.Cargo{
-		Genesis: l.dir.Genesis, Epochs: epochs, Snapshot: s, Fenced: l.log.wal().Fenced(),
-		Entries: h.Entries(info.From, info.To), Records: proofs,
-		Checkpoints: walport.Checkpoints(h.Log, info.From, info.To),
-	}
-	info.Bytes, err = write(cargo)
+	out := &countingWriter{w: w}
+	err = h.export(out, snapshot.Cargo{Snapshot: s}, 0, last, tail...)
+	info.From, info.To, info.Bytes = info.State+1, last+1, out.bytes
 	return info, err
-}
-
-// provenUpTo returns the newest entry that can be proven, and the records that prove the entries
-// from one on.
-func (l *Ledger) provenUpTo(
-	ctx context.Context, h history, from juno.Index,
-) (juno.Index, iter.Seq2[juno.Record, error], error) {
-	certified, err := l.Certified(ctx)
-	if err != nil {
-		return 0, nil, err
-	}
-	stored := h.proofs(from, certified+1)
-	head, err := l.certifyHead()
-	if err != nil {
-		l.warn(fmt.Sprintf("the entries after %d are left out: %v", certified, err))
-	}
-	if head == nil {
-		return certified, stored, nil
-	}
-	last := func(yield func(juno.Record, error) bool) { yield(head.Record(), nil) }
-	return head.Pos.Index, mergeRecords(stored, last), nil
 }
 
 // certifyHead is salvage.CertifyTail for a ledger without a node. To start the node for a
@@ -203,66 +177,41 @@ func (l *Ledger) certifyHead() (*juno.QuorumCertificate, error) {
 // proven returns the newest entry that a certificate in the log covers, or where the log begins.
 func (l *Ledger) proven() juno.Index { return l.log.lastProven() }
 
-// proofs yields the records of [from, to) that prove entries, in the order of their indexes.
-func (h history) proofs(from, to juno.Index) iter.Seq2[juno.Record, error] {
-	return mergeRecords(h.Records(juno.RecordProof, from, to),
-		h.Records(juno.RecordEpoch, from, to))
-}
-
-// mergeRecords yields certificates and ends of epochs in the order of their indexes.
-func mergeRecords(proofs, epochs iter.Seq2[juno.Record, error]) iter.Seq2[juno.Record, error] {
+// proofs yields the certificates of [from, to), and among them the other records of that range,
+// which ascend too.
+func (h history) proofs(from, to juno.Index, others []juno.Record) iter.Seq2[juno.Record, error] {
 	return func(yield func(juno.Record, error) bool) {
-		proof, stop := iter.Pull2(proofs)
-		defer stop()
-		epoch, stop := iter.Pull2(epochs)
-		defer stop()
-		p, errP, moreP := proof()
-		e, errE, moreE := epoch()
-		for moreP || moreE {
-			if moreP && (!moreE || p.Index <= e.Index) {
-				if !yield(p, errP) || errP != nil {
-					return
+		before := func(end juno.Index) bool {
+			for ; len(others) > 0 && others[0].Index < end; others = others[1:] {
+				if others[0].Index >= from && !yield(others[0], nil) {
+					return false
 				}
-				p, errP, moreP = proof()
-				continue
 			}
-			if !yield(e, errE) || errE != nil {
+			return true
+		}
+		for r, err := range h.Records(juno.RecordProof, from, to) {
+			if !before(r.Index) || !yield(r, err) || err != nil {
 				return
 			}
-			e, errE, moreE = epoch()
 		}
+		before(to)
 	}
 }
 
-// writeCarrier writes a carrier to path, durably, under another name until it is complete.
-func writeCarrier(
-	ctx context.Context, fsys vfs.FS, path string, c snapshot.Cargo,
-) (size int64, err error) {
+// writeNewFile writes a file durably, under another name until it is complete.
+func writeNewFile(fsys vfs.FS, path string, write func(io.Writer) error) error {
 	if _, err := os.Stat(path); err == nil {
-		return 0, fmt.Errorf("export to %s: %w", path, os.ErrExist)
+		return fmt.Errorf("export to %s: %w", path, os.ErrExist)
 	}
 	part := path + ".part"
-	if err := os.Remove(part); err != nil && !errors.Is(err, os.ErrNotExist) {
-		return 0, fmt.Errorf("export: %w", err)
-	}
+	_ = os.Remove(part) // if it stays, Create fails
 	f, err := fsys.Create(part)
 	if err != nil {
-		return 0, fmt.Errorf("export: %w", err)
+		return fmt.Errorf("export: %w", err)
 	}
 	out := bufio.NewWriterSize(f, 1<<20)
-	err = snapshot.Export(ctx, out, c)
-	if err == nil {
-		err = out.Flush()
+	if err := cmp.Or(write(out), out.Flush(), f.Sync(), f.Close()); err != nil {
+		return errors.Join(err, fsys.Remove(part))
 	}
-	if err == nil {
-		err = f.Sync()
-	}
-	if err = errors.Join(err, f.Close()); err != nil {
-		return 0, errors.Join(err, fsys.Remove(part))
-	}
-	if err := fsys.Rename(part, path); err != nil {
-		return 0, fmt.Errorf("export: %w", err)
-	}
-	info, err := fsys.Stat(path)
-	return info.Bytes, errors.Join(err, fsys.SyncDir(filepath.Dir(path)))
+	return cmp.Or(fsys.Rename(part, path), fsys.SyncDir(filepath.Dir(path)))
 }

@@ -48,24 +48,15 @@ func (l *Ledger) provenSnapshot(ctx context.Context) (*snapshot.Snapshot, error)
 
 // oldestSnapshot is provenSnapshot for an archive, which is to get as much of the log as it can.
 func (l *Ledger) oldestSnapshot(ctx context.Context) (*snapshot.Snapshot, error) {
-	switch s, err := l.oldestStored(); {
+	switch all, err := l.provenSnapshots(l.dir.SnapshotsPath()); {
 	case err != nil:
 		return nil, err
-	case s != nil:
-		return snapshot.Open(ctx, *s, nil)
+	case len(all) > 0:
+		return snapshot.Open(ctx, all[0], nil)
 	case l.logOnly():
 		return nil, errors.New("export: the snapshots have changed: open the ledger again")
 	}
 	return l.provenSnapshot(ctx)
-}
-
-// oldestStored returns the oldest snapshot in the directory that can begin an archive, or nil.
-func (l *Ledger) oldestStored() (*snapshot.Listed, error) {
-	all, err := l.provenSnapshots(l.dir.SnapshotsPath())
-	if len(all) == 0 {
-		return nil, err
-	}
-	return &all[0], nil
 }
 
 // provable returns the newest entry whose state could be proven.

@@ -169,13 +169,14 @@ func (x *extension) appendTo(log *wal.Log, alone bool) error {
 	if x.info.Tip == x.start {
 		return nil
 	}
+	epochs, errEpochs := salvage.LoggedEpochs(x.log)
 	checkpoints, err := x.signedCheckpoints()
-	if err == nil {
+	if err = cmp.Or(err, errEpochs); err == nil {
 		err = log.Mend()
 	}
 	for from := x.start.Index + 1; from <= x.info.Tip.Index && err == nil; {
 		var b *wal.Batch
-		if b, err = x.stagedBatch(from, alone); err != nil {
+		if b, err = x.stagedBatch(from, alone, epochs); err != nil {
 			return err
 		}
 		halt.Keep(log, b.Records)
@@ -199,7 +200,9 @@ func (x *extension) appendTo(log *wal.Log, alone bool) error {
 }
 
 // stagedBatch returns the staged entries from one on, up to a certificate, with their records.
-func (x *extension) stagedBatch(from juno.Index, alone bool) (*wal.Batch, error) {
+func (x *extension) stagedBatch(
+	from juno.Index, alone bool, epochs []juno.EpochChange,
+) (*wal.Batch, error) {
 	b, size := &wal.Batch{}, 0
 	var atomicEnd juno.Index
 	var proof juno.Record // the next one, once the batch is long enough
@@ -221,7 +224,7 @@ func (x *extension) stagedBatch(from juno.Index, alone bool) (*wal.Batch, error)
 	if from == x.start.Index+1 {
 		from-- // see lacksEndOfEpoch
 	}
-	for r, err := range (history{Log: x.log}).proofs(from, b.Tip.Index+1) {
+	for r, err := range (history{Log: x.log}).proofs(from, b.Tip.Index+1, epochRecords(epochs)) {
 		if err != nil {
 			return nil, err
 		}

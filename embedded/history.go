@@ -210,9 +210,9 @@ func (h history) scanLog(from, to juno.Index, hashes bool, visit func(*juno.Chai
 }
 
 // Records yields the records of a kind about [from, to), as the log does; to 0 is no end. Of
-// archived entries there are certificates and the ends of epochs.
+// archived entries there are only certificates.
 func (h history) Records(k juno.RecordKind, from, to juno.Index) iter.Seq2[juno.Record, error] {
-	if !h.Archived() {
+	if !h.Archived() || k != juno.RecordProof {
 		return h.Log.Records(k, from, to)
 	}
 	return func(yield func(juno.Record, error) bool) {
@@ -225,7 +225,7 @@ func (h history) Records(k juno.RecordKind, from, to juno.Index) iter.Seq2[juno.
 				if to != 0 {
 					end = min(end, to)
 				}
-				records = h.archivedRecords(k, start, from, end)
+				records = h.archive.Below(h.ctx, start, h.patience).Proofs(from, end)
 			}
 			for r, err := range records {
 				if errors.Is(err, wal.ErrOutOfRange) && h.Start() != start {
@@ -238,30 +238,6 @@ func (h history) Records(k juno.RecordKind, from, to juno.Index) iter.Seq2[juno.
 				from = r.Index + 1
 			}
 			from = max(from, end)
-		}
-	}
-}
-
-func (h history) archivedRecords(
-	k juno.RecordKind, start juno.Pos, from, to juno.Index,
-) iter.Seq2[juno.Record, error] {
-	if k == juno.RecordProof {
-		return h.archive.Below(h.ctx, start, h.patience).Proofs(from, to)
-	}
-	return func(yield func(juno.Record, error) bool) {
-		if k != juno.RecordEpoch {
-			return
-		}
-		// The node keeps the ends of all epochs itself.
-		ends, err := h.ledger.Epochs(0)
-		if err != nil {
-			yield(juno.Record{}, err)
-		}
-		for _, e := range ends {
-			r := juno.EpochRecord{Payload: e.Entry.Payload, Certificate: e.Certificate}
-			if from <= e.Entry.Index && e.Entry.Index < to && !yield(r.Record(), nil) {
-				return
-			}
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -85,7 +86,7 @@ func Import(
 	ctx context.Context, export, path string, o ImportOptions,
 ) (info ImportInfo, err error) {
 	return ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
-		return salvage.ReadExport(ctx, export, to, o.Progress)
+		return salvage.ReadExport(ctx, export, to)
 	})
 }
 
@@ -98,7 +99,7 @@ func ImportFrom(
 	}
 	i := &importer{
 		ctx: ctx, fsys: vfs.OS{}, path: path, keys: o.Keys, trust: o.TrustState,
-		audit: files.NewExportAudit(o.auditOptions()),
+		audit: files.NewExportAudit(o.auditOptions()), progress: o.Progress,
 	}
 	i.info.Verdict, err = i.audit.Verdict(read(i))
 	if err == nil && !o.Update {
@@ -137,7 +138,8 @@ type importer struct {
 	room   *room
 	log    *wal.Log
 	info   ImportInfo
-	state  *stateFiller
+	state  *incomingSnapshot
+	base   *snapshot.Manifest // of state
 	start  juno.Pos
 	proof  *juno.QuorumCertificate // the newest
 	batch  wal.Batch
@@ -145,6 +147,8 @@ type importer struct {
 
 	// faults are the failed checks that are only warnings.
 	faults       []juno.Finding
+	progress     func(uint64) // may be nil
+	taken        uint64
 	logPath      string
 	segmentBytes int64
 	checkpoints  map[juno.Index]*juno.CheckpointCertificate // not verified
@@ -183,23 +187,32 @@ func (i *importer) Manifest(m *snapshot.Manifest) error {
 		i.Checkpoint(k)
 	}
 	i.start, i.info.State = m.Pos, m.Pos.Index
-	i.state = newStateFiller(i.ctx, i.dir.SnapshotsPath(), m)
+	i.base, i.state = m, newIncomingSnapshot(func(elements elementSeq) error {
+		made, err := snapshot.Create(i.ctx, i.dir.SnapshotsPath(), *m, elements,
+			func([]byte) (juno.KeyID, juno.Signature) { return m.Key, m.Signature })
+		if err == nil && made.FileHash != m.FileHash { // the audit checks only the state hash
+			err = fmt.Errorf("%w: the elements give the file %s, the manifest names %s",
+				snapshot.ErrCorrupt, made.FileHash.Short(), m.FileHash.Short())
+		}
+		return err
+	})
 	return nil
 }
 
 // Element implements snapshot.Receiver.
 func (i *importer) Element(e snapshot.Element) error {
-	err := errors.Join(i.audit.Element(e), i.room.take(1, len(e.Key)+len(e.Value)))
+	err := errors.Join(i.audit.Element(e), i.take(1, len(e.Key)+len(e.Value)))
 	if err != nil {
 		return err
 	}
 	i.fenced = i.fenced || showsRaisedRules(i.dir.Genesis, e)
-	return i.state.put(e)
+	i.state.in <- snapshot.Element{Key: bytes.Clone(e.Key), Value: bytes.Clone(e.Value)}
+	return nil
 }
 
 // ManifestEnd implements snapshot.Receiver.
 func (i *importer) ManifestEnd() error {
-	return errors.Join(i.audit.ManifestEnd(), i.state.end())
+	return errors.Join(i.audit.ManifestEnd(), i.state.end(nil))
 }
 
 // Entries implements snapshot.Receiver.
@@ -211,7 +224,7 @@ func (i *importer) Entries(all []juno.Entry) error {
 	for n := range all {
 		size += juno.EntryBytes(&all[n])
 	}
-	if err := i.room.take(len(all), size); err != nil {
+	if err := i.take(len(all), size); err != nil {
 		return err
 	}
 	i.size += size
@@ -220,6 +233,15 @@ func (i *importer) Entries(all []juno.Entry) error {
 		return nil
 	}
 	return i.flush()
+}
+
+// take reports the progress, and requires room on the disk for some elements or entries.
+func (i *importer) take(n, bytes int) error {
+	i.taken += uint64(n)
+	if i.progress != nil {
+		i.progress(i.taken)
+	}
+	return i.room.take(n, bytes)
 }
 
 func (i *importer) openLog() (err error) {
@@ -295,18 +317,14 @@ func (i *importer) accept() error {
 		return claim
 	}
 	// The ledger opens only a snapshot whose signer it knows.
-	members, err := verify.FromGenesis(i.dir.Genesis, i.info.Cluster)
-	if err == nil {
-		err = members.ExtendAll(i.audit.Epochs())
+	if err := i.dir.NoteEpochs(i.audit.Epochs()); err != nil {
+		return err
 	}
+	ring, err := i.dir.NodeKeys()
 	if err != nil {
 		return err
 	}
-	ring, err := members.NodeKeys()
-	if err != nil {
-		return err
-	}
-	if err := i.state.manifest.Check(ring); err != nil {
+	if err := i.base.Check(ring); err != nil {
 		return fmt.Errorf("the export does not show whose key signed its state; export again, or "+
 			"use the export of a founding node with its first key: %w", err)
 	}
@@ -345,12 +363,9 @@ func (i *importer) finish() error {
 }
 
 func (i *importer) close() error {
-	var err error
-	if i.state != nil {
-		err = i.state.abort()
+	_ = i.state.end(errIncomplete)
+	if i.log == nil {
+		return nil
 	}
-	if i.log != nil {
-		err = errors.Join(err, i.log.Close())
-	}
-	return err
+	return i.log.Close()
 }

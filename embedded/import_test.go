@@ -18,6 +18,7 @@ import (
 	"juno/internal/test/testenv"
 	"juno/snapshot"
 	"juno/verify/files"
+	"juno/vfs"
 )
 
 // A carrier that names the ledger's own genesis, and was made by somebody who has none of its keys,
@@ -226,8 +227,21 @@ func TestImportWantsTheFileThatWasSigned(t *testing.T) {
 	e := snapshot.Element{Key: []byte("a"), Value: []byte("1")}
 	var set state.SetHash
 	set.Add(e.Key, e.Value)
-	f := newStateFiller(t.Context(), t.TempDir(), &snapshot.Manifest{StateHash: set.Hash()})
-	if err := errors.Join(f.put(e), f.end()); !errors.Is(err, snapshot.ErrCorrupt) {
+	dir, err := datadir.Create(t.TempDir(), datadir.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	i := &importer{
+		ctx: t.Context(), fsys: vfs.OS{}, path: t.TempDir(),
+		audit: files.NewExportAudit(files.Options{HashOnly: true}),
+	}
+	err = errors.Join(i.Genesis(dir.Genesis), i.Manifest(&snapshot.Manifest{StateHash: set.Hash()}),
+		i.Element(e))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer i.dir.Abandon()
+	if err := i.ManifestEnd(); !errors.Is(err, snapshot.ErrCorrupt) {
 		t.Errorf("got %v, want ErrCorrupt", err)
 	}
 }

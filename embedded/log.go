@@ -170,13 +170,7 @@ func (l *clusterLog) Stored() (*consensus.Stored, error) {
 	if err != nil && !errors.Is(err, optional.ErrDamaged) { // the core sees which are missing
 		return nil, err
 	}
-	for i := range epochs {
-		r := juno.EpochRecord{
-			Payload:     epochs[i].Entry.Payload,
-			Certificate: epochs[i].Certificate,
-		}
-		st.Records = append(st.Records, r.Record())
-	}
+	st.Records = append(st.Records, epochRecords(epochs)...)
 	return st, nil
 }
 

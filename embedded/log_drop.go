@@ -7,7 +7,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db"
-	"juno/snapshot"
+	"juno/internal/recovery/salvage"
 )
 
 // Certified implements cluster.Log.
@@ -95,15 +95,15 @@ func (l *clusterLog) drop() error {
 	if err := l.noteEpochs(); err != nil {
 		return err
 	}
-	// The snapshot may still be on its way to the disk. Without one after the start of the log,
+	// The snapshot may still be on its way to the disk. Without a proven one in the log,
 	// neither the state could be computed again nor the directory be verified.
-	all, err := snapshot.List(l.dir.SnapshotsPath(), nil)
+	all, err := salvage.Bases(l.dir, l.wal(), l.dir.SnapshotsPath(), nil)
 	if err != nil {
 		return err
 	}
 	held := juno.Index(0)
 	for _, s := range all {
-		if s.Err == nil {
+		if s.Err == nil && s.Proven {
 			held = s.Index
 		}
 	}

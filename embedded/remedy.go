@@ -9,7 +9,6 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/internal/recovery/salvage"
-	"juno/snapshot"
 	"juno/wal"
 )
 
@@ -97,11 +96,7 @@ func (l *Ledger) checkPromises() error {
 	if !l.promised() || l.log.wal().TailLost() { // then the node does not vote
 		return nil
 	}
-	ring, err := l.nodeKeys()
-	if err != nil {
-		return err
-	}
-	all, err := snapshot.List(l.dir.SnapshotsPath(), ring)
+	all, err := l.listSnapshots()
 	if err != nil {
 		return err
 	}

@@ -5,8 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
-	"strings"
 	"time"
 
 	"juno"
@@ -14,6 +12,7 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/health"
 	"juno/internal/recovery/salvage"
+	"juno/internal/storage/archivefile"
 	"juno/internal/storage/takeover"
 	"juno/internal/sys/inodes"
 )
@@ -97,10 +96,8 @@ func (l *Ledger) reportRounds(r *juno.NodeReport) {
 func (l *Ledger) historyReport() juno.HistoryReport {
 	h := juno.HistoryReport{
 		LogFrom: l.Dropped() + 1, From: l.FirstEntry(), LogKept: string(l.settings.LogKept),
-		Archive: salvage.NameOf(l.settings.Archive), ArchiveProblem: l.guard.Last().Unreadable(),
-	}
-	if h.Archive != "" && !strings.Contains(h.Archive, "://") {
-		h.Archive, _ = filepath.Abs(h.Archive) // the reader has another working directory
+		Archive:        salvage.NameOf(archivefile.Absolute(l.settings.Archive)),
+		ArchiveProblem: l.guard.Last().Unreadable(),
 	}
 	if l.isInterim(l.db()) {
 		h.Rebuild = fmt.Sprintf("at entry %d of %d", l.backfill.reached.Load(), l.Head().Index)

@@ -279,15 +279,12 @@ func (l *Ledger) certifyBase() error {
 		return nil
 	}
 	log := l.log.wal()
-	base, _ := l.oldestStored() // the scrub reports a damaged one
+	stored, _ := l.provenSnapshots(l.dir.SnapshotsPath()) // the scrub reports a damaged one
 	members, err := salvage.Members(l.dir, log)
-	if base == nil || err != nil {
+	if len(stored) == 0 || err != nil {
 		return nil
 	}
-	k, err := juno.ParseCheckpointCertificate(base.Manifest.Checkpoint)
-	if err != nil {
-		k, err = salvage.CertifyState(l.dir, members, base.Manifest)
-	}
+	k, err := salvage.CertifyState(l.dir, members, stored[0].Manifest)
 	if k == nil {
 		return err
 	}

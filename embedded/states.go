@@ -105,9 +105,14 @@ func (l *Ledger) receive(m snapshot.Manifest) (*receiving, error) {
 	}
 	r := &receiving{
 		ledger: l, manifest: m, room: disk, memory: audit.NewMemory(files.StateBytesDefault),
-		in: make(chan snapshot.Element, 256), done: make(chan error, 1),
 	}
-	go r.write()
+	r.file = newIncomingSnapshot(func(elements elementSeq) error {
+		l.snapshots.mu.Lock()
+		defer l.snapshots.mu.Unlock()
+		_, err := snapshot.Create(context.Background(), l.dir.SnapshotsPath(), m, elements,
+			l.signSnapshot)
+		return err
+	})
 	return r, nil
 }
 
@@ -131,42 +136,11 @@ type receiving struct {
 	set      state.SetHash
 	room     *room
 	memory   *audit.Memory // what a Prefix needs
-	in       chan snapshot.Element
-	done     chan error
-	finished bool // set before in is closed
-	closed   bool
-}
-
-var errIncomplete = errors.New("the state was not complete")
-
-// write writes the snapshot, in a goroutine of its own.
-func (r *receiving) write() {
-	l := r.ledger
-	l.snapshots.mu.Lock()
-	defer l.snapshots.mu.Unlock()
-	elements := func(yield func(snapshot.Element, error) bool) {
-		for e := range r.in {
-			if !yield(e, nil) {
-				return
-			}
-		}
-		if err := r.check(); err != nil {
-			yield(snapshot.Element{}, err)
-		}
-	}
-	_, err := snapshot.Create(context.Background(), l.dir.SnapshotsPath(), r.manifest, elements,
-		l.signSnapshot)
-	r.done <- err
-	for range r.in { // let Put go on until Finish sees the error
-		continue
-	}
+	file     *incomingSnapshot
 }
 
 // check reports why what came is not the state that was asked for.
 func (r *receiving) check() error {
-	if !r.finished {
-		return errIncomplete
-	}
 	if got := r.set.Hash(); got != r.manifest.StateHash {
 		return fmt.Errorf("the elements give state hash %s, the checkpoint at %s has %s",
 			got.Short(), r.manifest.Pos, r.manifest.StateHash.Short())
@@ -186,15 +160,13 @@ func (r *receiving) Put(e cluster.Element) error {
 			return err
 		}
 	}
-	r.in <- snapshot.Element{Key: key, Value: value}
+	r.file.in <- snapshot.Element{Key: key, Value: value}
 	return nil
 }
 
 // Finish implements cluster.Incoming.
 func (r *receiving) Finish() (cluster.Validator, error) {
-	r.finished, r.closed = true, true
-	close(r.in)
-	if err := <-r.done; err != nil {
+	if err := r.file.end(r.check()); err != nil {
 		return nil, err
 	}
 	prefix, err := state.LoadPrefix(r.memory)
@@ -206,13 +178,7 @@ func (r *receiving) Finish() (cluster.Validator, error) {
 }
 
 // Abort implements cluster.Incoming.
-func (r *receiving) Abort() {
-	if !r.closed {
-		r.closed = true
-		close(r.in)
-		<-r.done
-	}
-}
+func (r *receiving) Abort() { _ = r.file.end(errIncomplete) }
 
 // Install implements cluster.States. The log begins at the new state already: a crash in the
 // middle of this leaves a computed state that is behind it, and Open computes it again from the

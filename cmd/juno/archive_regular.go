@@ -8,7 +8,6 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"juno"
 	"juno/archive"
@@ -82,7 +81,7 @@ func (d *destination) takesOver(ctx context.Context, o *archive.Options) (bool, 
 	if named == "" && permitted.To.Index == 0 {
 		return true, nil
 	}
-	if _, err := os.Stat(named); err == nil || isBucket(named) {
+	if _, err := os.Stat(named); err == nil || archivefile.IsBucket(named) {
 		return false, nil
 	}
 	l, err := archivefile.List(ctx, o.To, o.ID, 0)
@@ -130,15 +129,5 @@ func (d *destination) is(address string) bool {
 	if errFirst == nil && errSecond == nil {
 		return os.SameFile(first, second)
 	}
-	return address != "" && path.Clean(absolute(address)) == path.Clean(d.address)
-}
-
-func isBucket(address string) bool { return strings.Contains(address, "://") }
-
-// absolute returns an address that does not depend on the working directory.
-func absolute(address string) string {
-	if full, err := filepath.Abs(address); err == nil && !isBucket(address) {
-		return full
-	}
-	return address
+	return address != "" && path.Clean(archivefile.Absolute(address)) == path.Clean(d.address)
 }

@@ -37,3 +37,23 @@ func CheckEntry(
 	}
 	return nil
 }
+
+// ScopeOf returns the scope of a client.
+func ScopeOf(
+	ctx context.Context, query func(context.Context, juno.Query) (juno.Rows, error), client string,
+) (scope.Scope, error) {
+	rows, err := query(ctx, juno.Query{
+		Text: "SELECT value FROM settings WHERE name = ? AND value <> 'none'",
+		Args: juno.Args(juno.TextValue("scope/" + client)),
+	})
+	if err != nil {
+		return scope.Scope{}, err
+	}
+	defer rows.Close()
+	row, found := rows.Next()
+	if !found {
+		return scope.Scope{}, rows.Err()
+	}
+	limit, err := scope.Decode(row[0].Text)
+	return limit.For(client), err
+}

@@ -6,7 +6,9 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/recovery"
+	"juno/internal/recovery/salvage"
 	"juno/internal/storage/relay"
 	"juno/internal/storage/walport"
 	"juno/snapshot"
@@ -26,8 +28,7 @@ type prefix struct {
 	relay.Receiver
 	point Point
 	note  func(string)
-	// key returns the key of the ledger's only voter; nil if that is not at hand.
-	key func() (juno.PrivateKey, error)
+	keys  *datadir.Directory // may have the key of the only voter; may be nil
 
 	genesis *juno.Genesis
 	members *verify.Memberships
@@ -57,9 +58,6 @@ func (p *prefix) Genesis(g *juno.Genesis) (err error) {
 		}
 	}
 	p.genesis, p.last = g, juno.Pos{Hash: g.Origin()}
-	if !recovery.Alone(g) {
-		p.key = nil
-	}
 	p.members, err = verify.FromGenesis(g, juno.ClusterID{})
 	return err
 }
@@ -194,11 +192,13 @@ func (p *prefix) Record(r juno.Record) error {
 
 // proveLast returns a certificate of the last entry, given the next one of the source.
 func (p *prefix) proveLast(next *juno.QuorumCertificate) (*juno.QuorumCertificate, error) {
-	if p.key != nil { // its certificate is small, and exists for every entry
+	// The only voter's own certificate is small, and exists for every entry.
+	file := salvage.OnlyVoterKey(p.keys, p.members.Newest().Config())
+	if file != nil && recovery.Alone(p.genesis) {
 		if _, err := p.members.Position(next, p); err != nil {
 			return nil, fmt.Errorf("%w: %w", snapshot.ErrCorrupt, err)
 		}
-		key, err := p.key()
+		key, err := file.Key()
 		if err != nil {
 			return nil, err
 		}

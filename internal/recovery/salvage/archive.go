@@ -78,10 +78,7 @@ func (s *Source) candidates(
 
 // splitLedgerFolder splits a place that ends in the hash of a ledger, as an archive's folders do.
 func splitLedgerFolder(path string) (parent string, ledger juno.ClusterID, ok bool) {
-	if abs, err := filepath.Abs(path); err == nil && !strings.Contains(path, "://") {
-		path = abs
-	}
-	parent, name := filepath.Split(strings.TrimRight(path, "/"))
+	parent, name := filepath.Split(strings.TrimRight(archivefile.Absolute(path), "/"))
 	ledger, err := juno.ParseHash(name)
 	return parent, ledger, err == nil
 }
@@ -119,15 +116,11 @@ func (s listedStore) List(context.Context) (names []string, _ error) {
 func (r *reading) openArchive(ctx context.Context, after juno.Index) error {
 	l, err := r.list(ctx, after)
 	// History goes before a state that stands for it.
-	rank := func(p archivefile.Part) juno.Index {
-		if p.State {
-			return 2*p.From + 1
-		}
-		return 2 * p.From
+	parts := l.Parts
+	whole := slices.IndexFunc(parts, func(p archivefile.Part) bool { return !p.State })
+	if whole > 0 && parts[whole].From == 1 {
+		parts = slices.Concat(parts[whole:whole+1], parts[:whole], parts[whole+1:])
 	}
-	parts := slices.SortedStableFunc(slices.Values(l.Parts), func(a, b archivefile.Part) int {
-		return cmp.Compare(rank(a), rank(b))
-	})
 	r.proven = l.Last()
 	if len(parts) > 0 && parts[0].State {
 		r.start = parts[0].To - 1

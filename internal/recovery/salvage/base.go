@@ -69,14 +69,17 @@ func proves(m *verify.Memberships, of *snapshot.Manifest, all []*juno.Checkpoint
 	return err == nil
 }
 
-// CertifyState signs a checkpoint certificate for a snapshot that only the signature of the only
-// voter proves, if a directory has that voter's key; otherwise it returns nil. A node that fetches
-// or inherits the state signs the manifest anew, and so needs such a certificate.
+// CertifyState returns the checkpoint certificate of a snapshot, which a node needs to fetch or
+// inherit the state. If the only voter's signature alone proves it, that voter's key in a directory
+// signs one. Otherwise the result is nil.
 func CertifyState(
 	dir *datadir.Directory, members *verify.Memberships, m *snapshot.Manifest,
 ) (*juno.CheckpointCertificate, error) {
+	if len(m.Checkpoint) > 0 {
+		return juno.ParseCheckpointCertificate(m.Checkpoint)
+	}
 	config := members.At(m.Pos.Index).Config()
-	file := onlyVoterKey(dir, config)
+	file := OnlyVoterKey(dir, config)
 	if file == nil || !proves(members, m, nil) {
 		return nil, nil
 	}

@@ -129,20 +129,13 @@ func (f *filler) offerRecords(dir *datadir.Directory) error {
 }
 
 func (f *filler) proves(members *verify.Memberships, r juno.Record) bool {
-	var c *juno.QuorumCertificate
-	switch r.Kind {
-	case juno.RecordProof:
-		c, _ = juno.ParseProof(r.Bytes)
-	case juno.RecordEpoch:
-		e, err := juno.ParseEpochRecord(r.Bytes)
-		if err == nil && members.ExtendAll([]juno.EpochChange{e.Change()}) == nil {
-			c = e.Certificate
-		}
+	c, err := walport.CertificateOf(r)
+	if err == nil && r.Kind == juno.RecordEpoch {
+		e, _ := juno.ParseEpochRecord(r.Bytes)
+		err = members.ExtendAll([]juno.EpochChange{e.Change()})
 	}
-	if c == nil || c.Pos.Index != r.Index {
-		return false
+	if err == nil {
+		_, err = members.Position(c, spanOf(f.log))
 	}
-	_, err := members.Position(c, spanOf(f.log))
-	at, unknown := f.log.Pos(r.Index)
-	return err == nil && unknown == nil && at == c.Pos
+	return err == nil && c.Pos.Index == r.Index && Continues(f.log, c.Pos) == nil
 }

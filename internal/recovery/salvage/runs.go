@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"juno/internal/storage/relay"
+	"juno/internal/storage/walport"
 
 	"juno"
 )
@@ -16,14 +17,7 @@ func (s *Source) RunsAfter(
 	ctx context.Context, after juno.Pos,
 	adopt func([]juno.Entry, *juno.QuorumCertificate) error,
 ) error {
-	r, err := s.open(ctx, after)
-	if err != nil {
-		return err
-	}
-	defer closeAll(r)
-	splice := newSplicer(&runCutter{adopt: adopt})
-	splice.begun, splice.shown, splice.claims = true, after, r.proven
-	_, err = splice.run(ctx, []*reading{r})
+	_, err := Longest(ctx, []*Source{s}, &runCutter{after: after, adopt: adopt})
 	return err
 }
 
@@ -33,6 +27,7 @@ const appendBytes = 1 << 20
 // runCutter cuts the output of a splicer into runs of about appendBytes.
 type runCutter struct {
 	relay.Discard
+	after   juno.Pos
 	adopt   func([]juno.Entry, *juno.QuorumCertificate) error
 	entries []juno.Entry
 	size    int
@@ -48,29 +43,23 @@ func (c *runCutter) Entries(all []juno.Entry) error {
 	return nil
 }
 
+// After implements relay.Receiver.
+func (c *runCutter) After() juno.Pos { return c.after }
+
 // Record implements snapshot.Receiver.
 func (c *runCutter) Record(r juno.Record) (err error) {
-	if r.Kind == juno.RecordEpoch {
-		end, err := juno.ParseEpochRecord(slices.Clone(r.Bytes))
-		if err != nil {
-			return err
-		}
-		return c.cut(end.Certificate)
-	}
-	c.proof, err = juno.ParseProof(slices.Clone(r.Bytes))
-	if err != nil || c.size < appendBytes {
+	r.Bytes = slices.Clone(r.Bytes)
+	c.proof, err = walport.CertificateOf(r)
+	if err != nil || r.Kind != juno.RecordEpoch && c.size < appendBytes {
 		return err
 	}
-	return c.cut(c.proof)
+	return c.End()
 }
 
-// End implements snapshot.Receiver.
-func (c *runCutter) End() error { return c.cut(c.proof) }
-
-// cut passes on the entries up to a certificate.
-func (c *runCutter) cut(proof *juno.QuorumCertificate) error {
+// End implements snapshot.Receiver. It passes on the entries up to the newest certificate.
+func (c *runCutter) End() error {
 	n := 0
-	for ; n < len(c.entries) && c.entries[n].Index <= proof.Pos.Index; n++ {
+	for ; n < len(c.entries) && c.entries[n].Index <= c.proof.Pos.Index; n++ {
 		c.size -= juno.EntryBytes(&c.entries[n])
 	}
 	if n == 0 {
@@ -78,5 +67,5 @@ func (c *runCutter) cut(proof *juno.QuorumCertificate) error {
 	}
 	run := c.entries[:n:n]
 	c.entries = c.entries[n:]
-	return c.adopt(run, proof)
+	return c.adopt(run, c.proof)
 }

@@ -173,19 +173,17 @@ func (s *Source) Read(ctx context.Context, to relay.Receiver) error {
 	case KindOf(s.Name) != Export:
 		return Explain(s.Name)
 	}
-	return ReadExport(ctx, s.Name, to, nil)
+	return ReadExport(ctx, s.Name, to)
 }
 
-// ReadExport shows a receiver an exported file. Progress may be nil.
-func ReadExport(
-	ctx context.Context, path string, to snapshot.Receiver, progress func(uint64),
-) error {
+// ReadExport shows a receiver an exported file.
+func ReadExport(ctx context.Context, path string, to snapshot.Receiver) error {
 	f, _, err := files.OpenExport(path)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
-	return snapshot.Import(ctx, bufio.NewReaderSize(f, 1<<20), to, progress)
+	return snapshot.Import(ctx, bufio.NewReaderSize(f, 1<<20), to, nil)
 }
 
 func (s *Source) warnf(format string, args ...any) {

@@ -1,6 +1,7 @@
 package successor
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -24,6 +25,7 @@ type continuation struct {
 	recovery    *juno.Recovery
 	tip         juno.Pos
 	old         *datadir.Directory // may have the key of the predecessor's only voter; may be nil
+	members     *verify.Memberships
 	checkpoints executor.Checkpoints
 	// ends are the ends of epochs that the log is still to get a record of.
 	ends []juno.EpochChange
@@ -49,26 +51,11 @@ func (c *continuation) Checkpoint(k *juno.CheckpointCertificate) {
 	c.Receiver.Checkpoint(k)
 }
 
-// certificateOf returns the checkpoint certificate of a snapshot, or nothing.
-func (c *continuation) certificateOf(m *snapshot.Manifest) ([]byte, error) {
-	members, err := verify.FromGenesis(c.genesis, juno.ClusterID{})
-	if err != nil || len(m.Checkpoint) > 0 {
-		return m.Checkpoint, err
-	}
-	k := c.checkpoints.At(m.Pos.Index)
-	if k == nil && c.old != nil {
-		k, err = salvage.CertifyState(c.old, members, m)
-	}
-	if k == nil {
-		return nil, err
-	}
-	return juno.AppendCheckpointCertificate(nil, k), nil
-}
-
 // Genesis implements snapshot.Receiver.
 func (c *continuation) Genesis(*juno.Genesis) error {
 	g := c.genesis
 	c.tip, c.ends = juno.Pos{Hash: g.Origin()}, g.Epochs(nil)
+	c.members, _ = verify.FromGenesis(g, juno.ClusterID{}) // the receiver refuses a bad one
 	return c.Receiver.Genesis(g)
 }
 
@@ -77,12 +64,15 @@ func (*continuation) Epoch(*juno.EpochChange) error { return nil }
 
 // Manifest implements snapshot.Receiver. The snapshot becomes this node's, as a fetched state does.
 func (c *continuation) Manifest(m *snapshot.Manifest) error {
-	certificate, err := c.certificateOf(m)
+	k, err := salvage.CertifyState(c.old, c.members, m)
 	if err != nil {
 		return err
 	}
-	if certificate == nil && !c.recovery.Change.Sandbox ||
-		m.Pos.Index > c.recovery.Change.Head.Index {
+	own := *m
+	if k = cmp.Or(k, c.checkpoints.At(m.Pos.Index)); k != nil {
+		own.Checkpoint = juno.AppendCheckpointCertificate(nil, k)
+	}
+	if k == nil && !c.recovery.Change.Sandbox || m.Pos.Index > c.recovery.Change.Head.Index {
 		return fmt.Errorf("it begins with the state at entry %d: want a source that begins with "+
 			"entry 1, or with a certified state not after entry %d, or the directory with the "+
 			"only voter's key", m.Pos.Index,
@@ -92,8 +82,7 @@ func (c *continuation) Manifest(m *snapshot.Manifest) error {
 	if err != nil {
 		return err
 	}
-	own := *m
-	own.Node, own.Cluster, own.Checkpoint = c.node, c.genesis.ID(), certificate
+	own.Node, own.Cluster = c.node, c.genesis.ID()
 	e := juno.Seal(key, own.Cluster, juno.KindSnapshot, own.Body())
 	own.Key, own.Signature = e.Key, e.Signature
 	for c.tip = m.Pos; c.ends[0].Entry.Index <= m.Pos.Index; {

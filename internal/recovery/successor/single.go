@@ -25,7 +25,7 @@ import (
 func Continue(
 	ctx context.Context, from *Source, keys *datadir.Directory, path string, o embedded.Options,
 ) (*juno.Genesis, error) {
-	old, err := LoadNodeKey(keys)
+	old, err := loadNodeKey(keys)
 	if err != nil {
 		return nil, err
 	}
@@ -54,8 +54,8 @@ func Continue(
 	return g, err
 }
 
-// LoadNodeKey returns the key of a directory's node, also if it was set aside.
-func LoadNodeKey(dir *datadir.Directory) (*keyfile.File, error) {
+// loadNodeKey returns the key of a directory's node, also if it was set aside.
+func loadNodeKey(dir *datadir.Directory) (*keyfile.File, error) {
 	for _, path := range []string{dir.NodeKeyPath(), dir.NodeKeyPath() + recovery.RetiredSuffix} {
 		if exists(path) {
 			return keyfile.Load(vfs.OS{}, path)

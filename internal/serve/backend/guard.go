@@ -9,6 +9,7 @@ import (
 	"juno/internal/access/scope"
 	"juno/internal/command/journal"
 	"juno/internal/command/submit"
+	"juno/internal/query/reading"
 )
 
 // guard is the backend of the HTTP and PostgreSQL ports, whose callers may have a scope. It does
@@ -206,7 +207,7 @@ func (g guard) reader(ctx context.Context) (context.Context, error) {
 	if s.Client() == "" {
 		return ctx, nil
 	}
-	limit, err := scopeOf(ctx, unordered(g.backend), s.Client())
+	limit, err := reading.ScopeOf(ctx, unordered(g.backend).Query, s.Client())
 	if !caller.Within(limit, s) {
 		ctx = scope.With(ctx, s.For(""))
 	}
@@ -219,7 +220,7 @@ func (g guard) mayWrite(ctx context.Context, client string) error {
 	if err := caller.CheckClient(ctx, client); err != nil || !s.Limited() {
 		return err
 	}
-	limit, err := scopeOf(ctx, unordered(g.backend), client)
+	limit, err := reading.ScopeOf(ctx, unordered(g.backend).Query, client)
 	if err != nil || caller.Within(limit, s) {
 		return err
 	}
@@ -227,24 +228,6 @@ func (g guard) mayWrite(ctx context.Context, client string) error {
 		fmt.Sprintf("client %q is not limited to the accounts of the token", client),
 		fmt.Sprintf("An operator limits it with the command SetScope %s %s.",
 			journal.Quote(client), s.For("").Encode()))
-}
-
-// scopeOf returns what the ledger limits a client to.
-func scopeOf(ctx context.Context, ledger Queried, client string) (scope.Scope, error) {
-	rows, err := ledger.Query(ctx, juno.Query{
-		Text: "SELECT value FROM settings WHERE name = ? AND value <> 'none'",
-		Args: juno.Args(juno.TextValue("scope/" + client)),
-	})
-	if err != nil {
-		return scope.Scope{}, err
-	}
-	defer rows.Close()
-	row, found := rows.Next()
-	if !found {
-		return scope.Scope{}, rows.Err()
-	}
-	limit, err := scope.Decode(row[0].Text)
-	return limit.For(client), err
 }
 
 // guardedSigner signs for the callers that may act as its client.

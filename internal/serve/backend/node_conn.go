@@ -24,7 +24,6 @@ var (
 type nodeConn struct {
 	conn    *socket.Conn
 	session uint64
-	ended   chan struct{} // closed when the first connection has ended
 
 	mu     sync.Mutex
 	number uint64
@@ -39,26 +38,16 @@ type nodeCall struct {
 	done chan error // capacity 1
 }
 
-func dialNode(path string, key juno.PublicKey) (*nodeConn, error) {
-	conn, err := socket.Dial(path, key)
-	if err != nil {
+func dialNode(path string, key juno.PublicKey) (_ *nodeConn, err error) {
+	c := &nodeConn{session: rand.Uint64() | 1, calls: make(map[uint64]*nodeCall)}
+	if c.conn, err = socket.Dial(path, key, c.receive); err != nil {
 		return nil, err
 	}
-	c := &nodeConn{
-		conn: conn, session: rand.Uint64() | 1, ended: make(chan struct{}),
-		calls: make(map[uint64]*nodeCall),
-	}
-	end := sync.OnceFunc(func() { close(c.ended) })
-	conn.Start(c.receive, func(problem error) {
-		if problem != nil {
-			end()
-		}
-	})
 	go c.keepAlive()
 	return c, nil
 }
 
-func (c *nodeConn) up() bool { return c != nil && c.conn.Breaks() == 0 }
+func (c *nodeConn) up() bool { return c != nil && c.conn.Up() }
 
 func (c *nodeConn) close() {
 	if c != nil {
@@ -72,7 +61,7 @@ func (c *nodeConn) keepAlive() {
 		select {
 		case <-time.After(rpc.SessionLease / 3):
 			c.conn.Send(rpc.AppendRequest(nil, c.header(), &rpc.Hello{}))
-		case <-c.ended:
+		case <-c.conn.Ended:
 			return
 		}
 	}
@@ -119,7 +108,7 @@ func (c *nodeConn) begin(
 	k := &nodeCall{header: h, take: take, done: make(chan error, 1)}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if !c.up() || !c.conn.Send(frame) {
+	if !c.conn.Send(frame) {
 		return nil, errNodeGone
 	}
 	c.calls[h.Number] = k
@@ -150,7 +139,7 @@ func (c *nodeConn) await(ctx context.Context, k *nodeCall, within time.Duration)
 	select {
 	case err := <-k.done:
 		return err
-	case <-c.ended:
+	case <-c.conn.Ended:
 		if len(k.done) > 0 {
 			return <-k.done
 		}

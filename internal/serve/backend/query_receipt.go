@@ -25,7 +25,7 @@ func (l *Local) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRece
 	if err := peers.Await(within); err != nil {
 		return nil, fmt.Errorf("%w: %w", juno.ErrNoQuorum, err)
 	}
-	if limit, err := scopeOf(scope.Lift(ctx), l, peers.Name()); err != nil {
+	if limit, err := reading.ScopeOf(scope.Lift(ctx), l.Query, peers.Name()); err != nil {
 		return nil, err
 	} else if limit.Limited() { // the nodes would sign only the rows of that client
 		return nil, fmt.Errorf("%w: this node has only the key of %s to ask the others, and that "+

@@ -28,20 +28,12 @@ func AwaitWritable(ctx context.Context, b Backend) error {
 		}
 	case *Remote:
 		for !diagnosis.Health(b.Members(), b.recentNodes(ctx)).Quorum {
-			if !pause(ctx) {
+			select {
+			case <-time.After(holderPause):
+			case <-ctx.Done():
 				return context.Cause(ctx)
 			}
 		}
 	}
 	return nil
-}
-
-// pause reports whether ctx lasts for holderPause.
-func pause(ctx context.Context) bool {
-	select {
-	case <-time.After(holderPause):
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }

@@ -14,6 +14,9 @@ import (
 	"juno"
 )
 
+// retryPause is the time between two attempts to accept.
+const retryPause = 50 * time.Millisecond
+
 // Handler takes a frame of a client, as rpc.Server.Serve does.
 type Handler func(client juno.PublicKey, frame []byte, reply func([]byte))
 

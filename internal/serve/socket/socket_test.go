@@ -11,7 +11,6 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/test/testcluster"
 )
 
 func must(t *testing.T, err error) {
@@ -32,17 +31,19 @@ func longDirectory(t *testing.T) string {
 	return dir
 }
 
-func TestConnectionOutlivesItsServer(t *testing.T) {
+func TestConnectionEndsWithItsServer(t *testing.T) {
 	t.Parallel()
 	dir := longDirectory(t)
 	stop, err := Listen(dir, echo)
 	must(t, err)
-	c, err := Dial(dir, juno.PublicKey{7})
-	must(t, err)
-	defer c.Close()
-	frames, changes := make(chan []byte, 1), make(chan error, 4)
-	c.Start(func(frame []byte) { frames <- frame }, func(problem error) { changes <- problem })
-	must(t, <-changes)
+	frames := make(chan []byte, 1)
+	dial := func() *Conn {
+		c, err := Dial(dir, juno.PublicKey{7}, func(frame []byte) { frames <- frame })
+		must(t, err)
+		t.Cleanup(c.Close)
+		return c
+	}
+	c := dial()
 	long := bytes.Repeat([]byte{1}, rpc.FrameBytesMax-1)
 	if !c.Send(long) || !bytes.Equal(<-frames, append([]byte{7}, long...)) {
 		t.Error("the longest frame did not come back")
@@ -51,8 +52,9 @@ func TestConnectionOutlivesItsServer(t *testing.T) {
 		t.Error("a frame past the limit was taken")
 	}
 	stop()
-	if err := <-changes; err == nil || c.Send([]byte("lost")) || c.Breaks() != 1 {
-		t.Errorf("without a server: problem %v, %d breaks", err, c.Breaks())
+	<-c.Ended
+	if c.Up() || c.Send([]byte("lost")) {
+		t.Error("a frame was taken without a server")
 	}
 	if left, _ := os.ReadDir(dir); len(left) != 0 {
 		t.Errorf("the server left %v", left)
@@ -60,8 +62,7 @@ func TestConnectionOutlivesItsServer(t *testing.T) {
 	stop, err = Listen(dir, echo)
 	must(t, err)
 	defer stop()
-	must(t, <-changes)
-	testcluster.Await(t, "a connection", func() bool { return c.Send([]byte("again")) })
+	dial().Send([]byte("again"))
 	if got, want := string(<-frames), "\x07again"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -80,7 +81,8 @@ func TestListenReplacesOnlyWhatWasASocket(t *testing.T) {
 	must(t, crashed.Close())
 	_, err := os.Lstat(path)
 	must(t, err)
-	if _, err := Dial(dir, juno.PublicKey{}); err == nil || !strings.Contains(err.Error(), path) {
+	if _, err := Dial(dir, juno.PublicKey{}, nil); err == nil ||
+		!strings.Contains(err.Error(), path) {
 		t.Errorf("dial a stale socket: %v", err)
 	}
 	stop, err := Listen(dir, echo)

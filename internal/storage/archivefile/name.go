@@ -7,6 +7,7 @@ package archivefile
 
 import (
 	"fmt"
+	"path/filepath"
 	"strings"
 
 	"juno"
@@ -50,3 +51,14 @@ func Parse(name string) (ledger juno.ClusterID, p Part, ok bool) {
 
 // BytesMax is the longest part that is written or read.
 const BytesMax = 128 << 30
+
+// IsBucket reports whether the address of an archive is a URL.
+func IsBucket(address string) bool { return strings.Contains(address, "://") }
+
+// Absolute returns an address that does not depend on the working directory.
+func Absolute(address string) string {
+	if full, err := filepath.Abs(address); err == nil && address != "" && !IsBucket(address) {
+		return full
+	}
+	return address
+}
