@@ -68,7 +68,8 @@ func (w *World) hasGoneOn(n *node, b *backup) bool {
 	case said == nil || said.accepted == nil:
 		return false
 	}
-	return said.muted || said.accepted.pos.Index > tip
+	// Being muted (F10) promises nothing: the copy still has the accepted chain, and may repeat it.
+	return said.accepted.pos.Index > tip
 }
 
 // retryCopy plans another attempt to use a copy, or gives up.

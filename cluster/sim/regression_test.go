@@ -109,3 +109,13 @@ func TestLogCutAtEndOfEpoch(t *testing.T) {
 		t.Errorf("%d logs were cut: %v", *r.Stats.at(tailsLost), err)
 	}
 }
+
+// In this seed a state transfer mutes the voter whose disk is copied. It has promised no more than
+// the copy knows, so nobody could tell the two apart yet (H3).
+func TestCopyOfMutedVoter(t *testing.T) {
+	testenv.Slow(t)
+	result := Run(PlanOf(9744), false)
+	if err := result.check(); err != nil {
+		t.Error(err)
+	}
+}
