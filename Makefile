@@ -432,7 +432,7 @@ chaos: setup
 exactly-once: setup
 	go test -count=1 -timeout 0 -v -run 'TestExactlyOnce$$' ./internal/test/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
 
-packages: build setup-clients ## make a deb, an rpm, a list of their modules and checksums in dist/, and look into them
+packages: build-engines setup-clients ## make debs, rpms, lists of their modules and checksums in dist/, and look into them
 	$(if $(filter libzmq,$(ZMQ)),$(error packages contain the static program: omit ZMQ=libzmq))
 	deploy/package "$(VERSION)" packages
 	go test -count=1 -v -run 'Test(Package.*|BillOfMaterials|Install|GoModule)$$' ./cmd/juno -package $(CURDIR)/dist

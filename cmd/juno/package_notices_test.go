@@ -25,7 +25,9 @@ func checkNotices(t *testing.T, program, dir string) {
 		"zstd/internal/xxhash/LICENSE.txt", // of code that a module has copied
 	}
 	for _, m := range info.Deps {
-		wanted = append(wanted, "= "+m.Path+" "+m.Version+": ")
+		if m.Path != "juno" {
+			wanted = append(wanted, "= "+m.Path+" "+m.Version+": ")
+		}
 	}
 	for _, want := range wanted {
 		if !strings.Contains(string(text), want) {

@@ -56,7 +56,7 @@ func run(t *testing.T, env []string, name string, words ...string) string {
 // TestPackage unpacks the deb: it has the manual, the program runs the README's example, and
 // systemd takes the units.
 func TestPackage(t *testing.T) {
-	deb, root := built(t, "*.deb"), t.TempDir()
+	deb, root := built(t, "juno_*.deb"), t.TempDir()
 	run(t, nil, "dpkg-deb", "--extract", deb, root)
 	for _, name := range []string{
 		"usr/share/man/man1/juno.1.gz", "usr/share/bash-completion/completions/juno",
@@ -75,15 +75,45 @@ func TestPackage(t *testing.T) {
 	if needs != "" {
 		t.Errorf("the package depends on %s, and the program needs no library", needs)
 	}
+	checkUnits(t, root, "juno@", "juno-gateway@", "juno-witness@", "juno-archive@")
+}
+
+// TestPackageComet unpacks both debs, and starts a cluster with the command of the unit.
+func TestPackageComet(t *testing.T) {
+	root := t.TempDir()
+	for _, pattern := range []string{"juno_*.deb", "juno-comet_*.deb"} {
+		run(t, nil, "dpkg-deb", "--extract", built(t, pattern), root)
+	}
+	built(t, "juno-comet-*.rpm")
+	juno, comet := filepath.Join(root, "usr/bin/juno"), filepath.Join(root, "usr/bin/juno-comet")
+	checkNotices(t, comet, filepath.Join(root, "usr/share/doc/juno-comet"))
+	town := filepath.Join(root, "town")
+	run(t, nil, juno, "init", town, "--nodes", "4", "--listen", testcluster.Address(t, 8))
+	run(t, nil, comet, "init", town, "--apart", "4")
+	start := run(t, nil, "sed", "-n", "s|^ExecStart=/||p",
+		filepath.Join(root, "usr/lib/systemd/system/juno-comet@.service"))
+	for _, node := range []string{"town/node1", "town/node2", "town/node3", "town/node4"} {
+		c := exec.Command("sh", "-c", "exec "+strings.Replace(start, "/var/lib/juno/%i", node, 1))
+		c.Dir = root
+		testcluster.Serve(t, c, "")
+	}
+	run(t, nil, juno, "status", "--connect", town, "--wait", "1m")
+	run(t, nil, juno, "shell", "--connect", town, "-c", "CreateAccount alice")
+	checkUnits(t, root, "juno-comet@")
+}
+
+// checkUnits has systemd verify the units of unpacked packages.
+func checkUnits(t *testing.T, root string, names ...string) {
+	t.Helper()
 	testenv.Need(t, "systemd-analyze")
 	units := filepath.Join(root, "usr/lib/systemd/system")
-	for _, unit := range []string{"juno@", "juno-gateway@", "juno-witness@", "juno-archive@"} {
+	for _, unit := range names {
 		text, err := os.ReadFile(filepath.Join(units, unit+".service"))
 		if err != nil {
 			t.Fatal(err)
 		}
 		// The program is not installed here.
-		text = []byte(strings.ReplaceAll(string(text), "/usr/bin/juno", juno))
+		text = []byte(strings.ReplaceAll(string(text), "/usr/bin/juno", root+"/usr/bin/juno"))
 		instance := filepath.Join(t.TempDir(), unit+"town.service")
 		if err := os.WriteFile(instance, text, 0o600); err != nil {
 			t.Fatal(err)
@@ -97,7 +127,7 @@ func TestPackage(t *testing.T) {
 // TestPackageVersion checks that both packages have the release number, and that apt takes the deb
 // for an upgrade of the releases that were named by their commits.
 func TestPackageVersion(t *testing.T) {
-	deb := built(t, "*.deb")
+	deb := built(t, "juno_*.deb")
 	if os.Getenv("VERSION") != "" {
 		t.Skip("make was given another version")
 	}
@@ -112,7 +142,7 @@ func TestPackageVersion(t *testing.T) {
 // TestPackageRemoval checks that what Python writes into the manual goes with the package.
 func TestPackageRemoval(t *testing.T) {
 	root := filepath.Join(t.TempDir(), "root")
-	run(t, nil, "dpkg-deb", "--raw-extract", built(t, "*.deb"), root)
+	run(t, nil, "dpkg-deb", "--raw-extract", built(t, "juno_*.deb"), root)
 	scripts := filepath.Join(root, "usr/share/doc/juno/clients/python")
 	run(t, []string{"PYTHONPYCACHEPREFIX="}, "python3", "-m", "compileall", scripts)
 	run(t, []string{"DPKG_ROOT=" + root}, filepath.Join(root, "DEBIAN/prerm"), "remove")
@@ -123,7 +153,7 @@ func TestPackageRemoval(t *testing.T) {
 
 // TestPackageRPM checks that the rpm lists every page of the manual. Its header is not compressed.
 func TestPackageRPM(t *testing.T) {
-	rpm, err := os.ReadFile(built(t, "*.rpm"))
+	rpm, err := os.ReadFile(built(t, "juno-[0-9]*.rpm"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -164,7 +194,7 @@ func TestBillOfMaterials(t *testing.T) {
 		listed[c.Name+"@"+c.Version] = true
 	}
 	root := t.TempDir()
-	run(t, nil, "dpkg-deb", "--extract", built(t, "*.deb"), root)
+	run(t, nil, "dpkg-deb", "--extract", built(t, "juno_*.deb"), root)
 	program, err := buildinfo.ReadFile(filepath.Join(root, "usr/bin/juno"))
 	if err != nil || len(program.Deps) == 0 {
 		t.Fatalf("the program does not say what it is made of: %v, %v", program, err)
