@@ -1,32 +1,42 @@
 package cometbft
 
 import (
+	"slices"
+	"time"
+
 	"github.com/cometbft/cometbft/p2p"
 	"github.com/cometbft/cometbft/types"
 
 	"juno"
+	"juno/cluster"
 )
 
 // heartbeat is what a node tells all members over Juno's transport, periodically and after each
 // certificate. For example, node2 has executed entry 9, has stored the certificate of entry 7, and
 // is the CometBFT peer 3f09… on port 7202.
 //
-// Canonical bytes: executed (8), certified (8), port (4), peer and chain (length-prefixed).
+// Canonical bytes: executed (8), certified (8), sent (8), echo (8), port (4), peer and chain
+// (length-prefixed).
 type heartbeat struct {
 	executed, certified juno.Index
-	port                uint32
-	peer                p2p.ID
-	chain               string
+	// sent is by the sender's clock, and echo is sent of the receiver's newest heartbeat. It shows
+	// the age of one that has waited in a queue while the receiver was away.
+	sent, echo juno.Millis
+	port       uint32
+	peer       p2p.ID
+	chain      string
 }
 
 func (h *heartbeat) bytes() []byte {
 	b := juno.AppendU64(juno.AppendU64(nil, uint64(h.executed)), uint64(h.certified))
+	b = juno.AppendU64(juno.AppendU64(b, uint64(h.sent)), uint64(h.echo))
 	return juno.AppendText(juno.AppendText(juno.AppendU32(b, h.port), string(h.peer)), h.chain)
 }
 
 func decodeHeartbeat(d *juno.Decoder) heartbeat {
 	return heartbeat{
-		executed: juno.Index(d.U64()), certified: juno.Index(d.U64()), port: d.U32(),
+		executed: juno.Index(d.U64()), certified: juno.Index(d.U64()),
+		sent: juno.Millis(d.U64()), echo: juno.Millis(d.U64()), port: d.U32(),
 		peer: p2p.ID(d.Text(2 * p2p.IDByteLength)), chain: d.Text(types.MaxChainIDLen),
 	}
 }
@@ -35,7 +45,13 @@ func decodeHeartbeat(d *juno.Decoder) heartbeat {
 func (n *notary) beat() {
 	n.self.certified = n.proven()
 	n.progress.hear(n.options.ID, n.self, n.config)
-	n.send(frameHeartbeat, n.self.bytes())
+	h, to := n.self, n.others()
+	for _, m := range slices.Concat(to.Voters, to.Observers) {
+		if m.ID != n.options.ID {
+			h.sent, h.echo = juno.Millis(time.Now().UnixMilli()), n.progress.of(m.ID).sent
+			n.sendTo(m.ID, cluster.LaneVotes, frameHeartbeat, h.bytes())
+		}
+	}
 	n.release()
 }
 

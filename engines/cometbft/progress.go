@@ -58,7 +58,8 @@ func (p *progress) hear(from juno.NodeID, h heartbeat, c *juno.EpochConfig) {
 	p.members[from] = member{heartbeat: h, heard: now}
 	var claims []juno.Index
 	for _, v := range c.Voters {
-		if m := p.members[v.ID]; m.alive() {
+		m := p.members[v.ID]
+		if v.ID == p.id || m.legacy || now.Sub(m.echo.Time()) <= heardWithin {
 			claims = append(claims, m.executed)
 		}
 	}

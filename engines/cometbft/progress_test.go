@@ -12,13 +12,17 @@ func TestBehind(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := progress{id: 1, members: make(map[juno.NodeID]member)}
 		c := &juno.EpochConfig{Voters: []juno.Member{{ID: 1}, {ID: 2}, {ID: 3}, {ID: 4}}}
+		queued := juno.Millis(time.Now().Add(-time.Minute).UnixMilli())
+		for _, v := range c.Voters {
+			p.hear(v.ID, heartbeat{executed: 5, echo: queued}, c)
+		}
 		for _, step := range []struct {
 			name     string
 			seconds  time.Duration
 			executed []juno.Index // of the nodes that are heard
 			want     bool
 		}{
-			{"no quorum", 0, []juno.Index{5, 5}, true},
+			{"a quorum only with old heartbeats", 0, []juno.Index{5, 5}, true},
 			{"a start after missed entries", 1, []juno.Index{5, 9, 9}, true},
 			{"caught up", 1, []juno.Index{9, 9, 9}, false},
 			{"one false claim", 4, []juno.Index{9, 9, 9, 999}, false},
@@ -28,8 +32,9 @@ func TestBehind(t *testing.T) {
 			{"slowly catching up", 1, []juno.Index{13, 20, 20, 20}, true},
 		} {
 			<-time.After(step.seconds * time.Second)
+			now := juno.Millis(time.Now().UnixMilli())
 			for i, executed := range step.executed {
-				p.hear(juno.NodeID(i+1), heartbeat{executed: executed}, c)
+				p.hear(juno.NodeID(i+1), heartbeat{executed: executed, echo: now}, c)
 			}
 			if got := p.behind(); got != step.want {
 				t.Errorf("%s: behind is %t", step.name, got)
