@@ -166,7 +166,7 @@ func Open(path string, o Options) (*Ledger, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := l.checkEngine(&o.Engine); err != nil {
+	if err := l.checkEngine(&o.Engine); err != nil && !o.ReadOnly {
 		return nil, err
 	}
 	if l.lock, err = l.dir.Lock(); err != nil {

@@ -164,7 +164,7 @@ func (l *Ledger) explainDamage(err error, damage []wal.Damage) error {
 	remedy := fmt.Sprintf("an archive, export or backup repairs it: juno scrub %s --from SOURCE",
 		l.dir.Path)
 	if !l.log.ownEngine {
-		remedy = "the setting archive repairs it, and so does juno-comet reset if other nodes vote"
+		remedy += "; so do the setting archive, and juno-comet reset if other nodes vote"
 	}
 	places := joinPlaces(placesOf(damage))
 	return &damageError{err, fmt.Sprintf("%v; damaged: %s; %s", err, places, remedy)}

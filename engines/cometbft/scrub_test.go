@@ -7,12 +7,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"juno"
 	"juno/archive"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/test/testcluster"
 	"juno/objects"
 	"juno/vfs"
 	"juno/wal"
@@ -64,14 +64,32 @@ func (d *driven) scrub() juno.StorageReport {
 	if err != nil {
 		d.t.Fatal(err)
 	}
-	for poll := time.Tick(10 * time.Millisecond); ; <-poll {
-		r, err := d.Report(d.t.Context())
-		if err != nil {
+	var r *juno.NodeReport
+	testcluster.Await(d.t, "the scrub", func() bool {
+		if r, err = d.Report(d.t.Context()); err != nil {
 			d.t.Fatal(err)
 		}
-		if r.Storage.Scrubs >= wanted {
-			return r.Storage
-		}
+		return r.Storage.Scrubs >= wanted
+	})
+	return r.Storage
+}
+
+// juno scrub --from opens a stopped node like this, without its engine.
+func TestScrubRepairsAStoppedNode(t *testing.T) {
+	_, d := newMarked(t)
+	backup := t.TempDir()
+	err := errors.Join(d.Close(), os.CopyFS(backup, os.DirFS(d.path)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	d.flipMarked()
+	l, err := embedded.Open(d.path, embedded.Options{ReadOnly: true, RepairFrom: []string{backup}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	d.Ledger = l
+	if s := d.scrub(); s.Damage != "" || s.Repaired != 1 {
+		t.Fatalf("after a flipped bit the node reports %+v", s)
 	}
 }
 

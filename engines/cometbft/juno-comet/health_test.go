@@ -33,6 +33,7 @@ func TestHealth(t *testing.T) {
 	w.check(w.Nodes[2].Signal(syscall.SIGCONT), w.Nodes[3].Signal(syscall.SIGCONT))
 
 	w.StopAll()
+	w.juno("scrub", w.path(0))
 	w.check(os.CopyFS(old, os.DirFS(w.dir)))
 	putBack := func(i int) {
 		from := filepath.Join(old, filepath.Base(w.path(i)))
