@@ -91,6 +91,7 @@ func gatewayToDirectory(
 			"expires or is captured before it takes over\n", path)
 		return errors.Join(runGateway(ctx, c, standby, o), standby.Close())
 	}
+	backend.AskForLock(path)
 	ledger, err := openLedger(c, path)
 	if err != nil {
 		return err

@@ -124,6 +124,12 @@ func (s *Session) signer() (Signer, error) {
 		return nil, s.unsigned
 	}
 	d := s.dir
+	yields := d != nil && isWanted(d.path)
+	if yields {
+		if err := s.ReleaseLock(); err != nil {
+			return nil, err
+		}
+	}
 	if d != nil && d.writer != nil && d.writer.current().up() {
 		return d.writer.signer, nil
 	}
@@ -132,6 +138,9 @@ func (s *Session) signer() (Signer, error) {
 			return s.nodeSigner(dir)
 		}
 	}
+	if yields {
+		return s.heldSigner(datadir.ErrLocked, true)
+	}
 	b, err := s.writing()
 	switch {
 	case err == nil:
@@ -139,7 +148,7 @@ func (s *Session) signer() (Signer, error) {
 	case !errors.Is(err, datadir.ErrLocked):
 		return nil, err
 	}
-	return s.heldSigner(err)
+	return s.heldSigner(err, d.writer != nil)
 }
 
 var _ optional.LockHolder = (*Session)(nil)

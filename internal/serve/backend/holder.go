@@ -21,8 +21,8 @@ const (
 )
 
 // heldSigner returns what submits to the process whose lock has given the error locked. Queries do
-// not go there: a reader of the directory answers them.
-func (s *Session) heldSigner(locked error) (Signer, error) {
+// not go there: a reader of the directory answers them. It waits for a holder that is starting.
+func (s *Session) heldSigner(locked error, starting bool) (Signer, error) {
 	dir, err := datadir.Open(s.dir.path)
 	if err != nil {
 		return nil, err
@@ -33,7 +33,7 @@ func (s *Session) heldSigner(locked error) (Signer, error) {
 	}
 	h := &holder{options: s.dir.options, path: dir.Path, key: key.Public()}
 	conn, err := dialNode(h.path, h.key)
-	if err != nil && s.dir.writer != nil { // the last holder is restarting
+	if err != nil && starting {
 		conn, err = h.reconnect()
 	}
 	switch {

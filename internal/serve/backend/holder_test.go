@@ -1,6 +1,8 @@
 package backend
 
 import (
+	"errors"
+	"fmt"
 	"io"
 	"path/filepath"
 	"sync"
@@ -87,5 +89,39 @@ func TestCommandOutlivesTheHolder(t *testing.T) {
 			}
 			check(<-ended)
 		})
+	}
+}
+
+func TestABusySessionYieldsToAService(t *testing.T) {
+	t.Parallel()
+	path, o := filepath.Join(t.TempDir(), "books"), Options{Err: t.Output()}
+	_, errCreate := datadir.Create(path, datadir.Options{Clients: []string{"bank"}})
+	s, err := OpenSession(o, path, "")
+	if err = errors.Join(errCreate, err); err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	started := make(chan error, 1)
+	serve := sync.OnceFunc(func() {
+		AskForLock(path)
+		ledger, err := OpenLedger(o, path)
+		if err == nil {
+			var stop func()
+			stop, err = Share(ledger, func(error) {})
+			t.Cleanup(func() { stop(); _ = ledger.Close() })
+		}
+		started <- err
+	})
+	for n, last := 0, false; !last; n++ {
+		last = len(started) > 0
+		text := fmt.Sprint("CreateAccount a", n)
+		all, err := s.Submit(t.Context(), []string{text}, juno.Single, nil)
+		if err != nil || all[0].Err != nil || all[0].Result.Code != "" {
+			t.Fatalf("command %d: %+v, %v", n, all, err)
+		}
+		go serve()
+	}
+	if err := <-started; err != nil {
+		t.Error(err)
 	}
 }

@@ -48,6 +48,7 @@ func (n Node) Setup(set *flag.FlagSet) cli.Action {
 				return err
 			}
 		}
+		backend.AskForLock(words[0])
 		s, err := server.Open(words[0], options)
 		if err != nil {
 			return err

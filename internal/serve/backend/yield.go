@@ -1,0 +1,42 @@
+package backend
+
+import (
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"time"
+
+	"juno/datadir"
+)
+
+// A shell that writes steadily would hold the lock for ever, and keep a service from restarting.
+const (
+	// wantedName is a file that a waiting service keeps fresh. It counts for restartWithin.
+	wantedName = "wanted.tmp"
+	// yieldWithin is how long the service waits for the end of a shell's current command.
+	yieldWithin = 5 * time.Second
+)
+
+// AskForLock makes the sessions that hold a directory release it, and then write through the
+// caller, who opens it next. That reports any problem.
+func AskForLock(path string) {
+	dir, err := datadir.Open(path)
+	wanted := filepath.Join(path, wantedName)
+	for began := time.Now(); err == nil && time.Since(began) < yieldWithin; {
+		var lock io.Closer
+		if lock, err = dir.Lock(); err == nil {
+			_ = lock.Close()
+			break
+		} else if errors.Is(err, datadir.ErrLocked) {
+			err = os.WriteFile(wanted, []byte("\n"), 0o600)
+			<-time.After(holderPause)
+		}
+	}
+	time.AfterFunc(restartWithin, func() { _ = os.Remove(wanted) })
+}
+
+func isWanted(path string) bool {
+	info, err := os.Stat(filepath.Join(path, wantedName))
+	return err == nil && time.Since(info.ModTime()).Abs() < restartWithin
+}
