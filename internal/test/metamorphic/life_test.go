@@ -94,6 +94,7 @@ func (w *world) growAndRotate() {
 		w.catchUp()
 	}
 	fillLog(w, nil)
+	w.juno("shell", w.home, "--as", operator, "-c", noEffect) // the clients' directory by itself
 	w.checkReaders(w.nodes[1], 0)
 }
 
