@@ -55,7 +55,9 @@ func (d *Directory) fill(source *Directory) (last juno.Index, err error) {
 	if err := d.fsys.Remove(filepath.Join(d.Path, settingsName)); err != nil {
 		return 0, err
 	}
-	for _, name := range []string{settingsName, nodeFileName, epochsName, lineage.FileName} {
+	for _, name := range []string{
+		settingsName, nodeFileName, epochsName, lineage.FileName, lineage.KnownName,
+	} {
 		err := vfs.Copy(d.fsys, filepath.Join(source.Path, name), filepath.Join(d.Path, name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return 0, err

@@ -59,6 +59,9 @@ func (h *History) Use(ctx context.Context, consume func(relay.Reader) error) err
 		switch again := err != nil && ctx.Err() == nil; {
 		case again && a.extended:
 			a, lost = &attempt{strict: a.strict}, err
+			if gap, ok := errors.AsType[*Gap](failure); ok {
+				lost = gap
+			}
 		case again && a.strict && isDamage(failure) && (h.Tolerant || h.Partial):
 			a, lost = &attempt{earlier: true}, nil
 		default:

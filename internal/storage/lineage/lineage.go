@@ -20,6 +20,8 @@ import (
 const (
 	// FileName is the file of a ledger's directory that holds its Writers.
 	FileName = "writers"
+	// KnownName is the file in which it remembers a fence, and other facts about its archive.
+	KnownName = "archive.known"
 	// Header is the HTTP header in which a gateway tells them to the readers of its feed.
 	Header = "Juno-Writers"
 	// writersMax keeps that header within the buffers of proxies.

@@ -37,10 +37,11 @@ const (
 // search is one comparison under way. Hashes are chained, so the newest common entry decides.
 type search struct {
 	*Comparison
-	guard  *Guard
-	store  objects.Store
-	start  juno.Index
-	agreed string // the note of an earlier search, or empty
+	guard    *Guard
+	store    objects.Store
+	start    juno.Index
+	agreed   string // the note of an earlier search, or empty
+	thorough bool   // it relies on no such note
 
 	seen, tries int  // files of the listing, and those that were read and have decided nothing
 	exact       bool // the entry before Fork is proven to agree
@@ -53,7 +54,7 @@ func openArchive(address string) (objects.Store, error) {
 }
 
 // compare lists the archive backwards from the end of the log, so its work does not grow with age.
-func (g *Guard) compare(ctx context.Context, address, agreed string) *Comparison {
+func (g *Guard) compare(ctx context.Context, address string, thorough bool) *Comparison {
 	if address == "" {
 		return &uncompared
 	}
@@ -61,12 +62,15 @@ func (g *Guard) compare(ctx context.Context, address, agreed string) *Comparison
 		dir: g.Dir, archive: redact.Location(address), alone: g.Alone(),
 		copied: copymark.IsSet(g.FS, g.Dir), own: lineage.Read(g.FS, g.Dir),
 	}
-	s := &search{Comparison: c, guard: g, agreed: agreed}
+	s := &search{Comparison: c, guard: g, thorough: thorough}
+	if !thorough {
+		s.agreed = g.readAgreed()
+	}
 	s.start, c.Tip = g.Committed()
 	if s.store, c.Err = openArchive(address); c.Err != nil {
 		return c
 	}
-	name, _, _ := strings.Cut(strings.TrimPrefix(agreed, c.archive+"/"), " ")
+	name, _, _ := strings.Cut(strings.TrimPrefix(s.agreed, c.archive+"/"), " ")
 	_, known, _ := archivefile.Parse(name)
 	from := c.Tip
 	if known.From > 0 {
@@ -90,13 +94,13 @@ func (g *Guard) compare(ctx context.Context, address, agreed string) *Comparison
 }
 
 // findRelatives looks for the predecessors that a shortened log needs, and for the successor that
-// makes a copy obsolete.
+// makes the directory obsolete. An ordinary start does without that search.
 func (s *search) findRelatives(ctx context.Context) {
 	g := s.guard.Genesis
 	if s.start > 0 && len(g.Recoveries) > 0 {
 		_, s.missing = archivefile.Origin(ctx, s.store, g)
 	}
-	if s.copied && s.alone {
+	if s.alone && (s.copied || s.Behind() || s.thorough) {
 		s.successor = archivefile.Successor(ctx, s.store, g.ID(), func() *juno.Genesis { return g })
 	}
 }
