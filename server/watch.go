@@ -180,7 +180,7 @@ func (w *watcher) tellTransfer(at time.Time, now, before, committed juno.Index) 
 	}
 	if now != 0 {
 		w.fetchBegan, w.progressTold = at, at
-		w.info(EventTransferBegun, "the others have dropped the log that this node lacks: it "+
+		w.info(EventTransferBegun, "this node cannot catch up from the others' logs: it "+
 			"fetches the state", "index", now)
 	}
 }

@@ -13,7 +13,8 @@ import (
 // The channels of blocks and of transactions each have a second one with zstd frames. A
 // peer lists its channels in the handshake, so one of release 0.6.0 gets the plain ones. All
 // messages of a channel take the same way, because a proposal must arrive before its parts.
-const compressedBit = 0x80
+// The ids stay below 0x80, because CometBFT's limit for a packet allows them only one varint byte.
+const compressedBit = 0x04
 
 // The options are constant, so the constructors do not fail.
 var (

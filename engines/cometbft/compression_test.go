@@ -2,11 +2,14 @@ package cometbft
 
 import (
 	"bytes"
+	"net"
 	"slices"
 	"testing"
 
+	"github.com/cometbft/cometbft/consensus"
 	"github.com/cometbft/cometbft/mempool"
 	"github.com/cometbft/cometbft/p2p"
+	"github.com/cometbft/cometbft/p2p/conn"
 	protomem "github.com/cometbft/cometbft/proto/tendermint/mempool"
 	gogotypes "github.com/cosmos/gogoproto/types"
 )
@@ -61,6 +64,31 @@ func TestCompression(t *testing.T) {
 		err := c.receive(r, p2p.Envelope{Message: &gogotypes.BytesValue{Value: row.frame}})
 		if got := bytes.Equal(slices.Concat(r.txs...), tx); got != row.want || got != (err == nil) {
 			t.Errorf("%s: received %t, %v", row.name, got, err)
+		}
+	}
+}
+
+// A message that exactly fills its last packet makes the longest packet of a channel.
+func TestCompressedChannelsCarryFullPackets(t *testing.T) {
+	for _, id := range []byte{mempool.MempoolChannel, consensus.DataChannel} {
+		channel := compressedChannel{&p2p.ChannelDescriptor{ID: id, Priority: 1}}.descriptor()
+		result := make(chan any, 3)
+		connect := func(end net.Conn) *conn.MConnection {
+			c := conn.NewMConnection(end, []*p2p.ChannelDescriptor{channel},
+				func(byte, []byte) { result <- nil }, func(err any) { result <- err })
+			c.SetLogger(c.Logger) // its channels have none until then
+			if err := c.Start(); err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { _ = c.Stop() })
+			return c
+		}
+		from, to := net.Pipe()
+		connect(to)
+		full := make([]byte, conn.DefaultMConnConfig().MaxPacketMsgPayloadSize)
+		connect(from).Send(channel.ID, full)
+		if err := <-result; err != nil {
+			t.Errorf("channel %#x: %v", channel.ID, err)
 		}
 	}
 }
