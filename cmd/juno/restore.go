@@ -266,7 +266,7 @@ func (r *restored) print(c cli.Console) {
 		fmt.Fprintf(c.Out, "entry %d was committed at %s\n", r.Tip.Index, r.time)
 	}
 	if r.Halted {
-		fmt.Fprintln(c.Err, "note: the ledger is halted, and the copy stays so until juno resume")
+		fmt.Fprintln(c.Err, "note: the ledger is halted, and so is the copy")
 	}
 	r.overdue.print(c.Out)
 	r.printNext(c)

@@ -38,22 +38,27 @@ type Comparison struct {
 // Behind reports whether the archive is proven to go on after the log.
 func (c *Comparison) Behind() bool { return c.Proven > c.Tip }
 
+// overtaken reports whether another writer has continued the log of the only voter.
+func (c *Comparison) overtaken() bool { return c.alone && c.Behind() && c.Other.First > 0 }
+
 // superseded reports whether a copy has taken over from a directory that is itself a writer.
-func (c *Comparison) superseded() bool {
-	return c.alone && !c.copied && c.Behind() && c.Other.First > 0
-}
+func (c *Comparison) superseded() bool { return c.overtaken() && !c.copied }
 
 func (c *Comparison) differs() bool { return c.Fork > 0 || c.superseded() }
 
 // fenced reports whether the archive's other history is that of a writer whom an operator has
-// resumed since the directory's own began.
+// resumed since the directory's own began. A writer that nobody has resumed counts from the fork.
 func (c *Comparison) fenced() bool {
-	if !c.alone || !c.differs() {
+	if !c.alone || c.Fork == 0 && !c.overtaken() {
 		return false
 	}
 	own, _ := c.own.Of(c.Tip + 1)
+	since := own.First
+	if c.Fork > 0 && !own.Resumed {
+		since = min(since, c.Fork)
+	}
 	return slices.ContainsFunc(c.writers, func(w lineage.Writer) bool {
-		return w.Resumed && w != own && own.First <= w.First && w.First <= c.Proven
+		return w.Resumed && !slices.Contains(c.own, w) && since <= w.First && w.First <= c.Proven
 	})
 }
 
