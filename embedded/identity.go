@@ -3,12 +3,10 @@ package embedded
 import (
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 
 	"juno"
 	"juno/datadir"
-	"juno/internal/recovery"
 	"juno/vfs"
 )
 
@@ -25,7 +23,6 @@ func (l *Ledger) readIdentity(keyless bool) (err error) {
 	switch l.key, err = l.dir.NodeKey(); {
 	case errors.Is(err, datadir.ErrNoKey):
 		l.readOnly = true
-		l.warnIfRetired()
 		return nil
 	case err != nil:
 		return err
@@ -38,15 +35,6 @@ func (l *Ledger) readIdentity(keyless bool) (err error) {
 		return err
 	}
 	return l.checkNodeKey(l.key.Public())
-}
-
-// warnIfRetired says why a node of a ledger that was recovered has no key.
-func (l *Ledger) warnIfRetired() {
-	marker := filepath.Join(l.dir.Path, recovery.SupersededName)
-	if _, err := l.fsys.Stat(marker); err == nil {
-		l.warn(fmt.Sprintf("this node is retired: its ledger was recovered, and continues as the "+
-			"one that juno genesis %s shows", marker))
-	}
 }
 
 // lookForDamagedKey notes a key file of the node that holds no key, and warns of it. Reading the

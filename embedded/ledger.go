@@ -19,6 +19,7 @@ import (
 	"juno/db"
 	"juno/db/sql"
 	"juno/internal/recovery/logswap"
+	"juno/internal/recovery/salvage"
 	"juno/internal/storage/executor"
 	"juno/internal/storage/scrub"
 	"juno/internal/storage/takeover"
@@ -297,6 +298,9 @@ func ledgerIn(dir *datadir.Directory, o *Options) (_ *Ledger, err error) {
 		segmentBytes: o.SegmentBytes, spoil: o.spoil, readOnly: o.ReadOnly,
 		started: make(chan struct{}), repairer: &repairer{},
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
+	}
+	if err := salvage.CheckRetired(l.dir.Path); err != nil {
+		l.warn(err.Error())
 	}
 	l.damage.prepare(o)
 	l.derived.ctx, l.derived.cancel = context.WithCancel(context.Background())

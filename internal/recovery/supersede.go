@@ -1,22 +1,6 @@
 package recovery
 
-import (
-	"fmt"
-	"os"
-	"path/filepath"
-
-	"juno"
-)
-
-// CheckRetired fails for the directory of a node whose ledger was recovered.
-func CheckRetired(dir string) error {
-	marker := filepath.Join(dir, SupersededName)
-	if _, err := os.Stat(marker); err != nil {
-		return nil
-	}
-	return fmt.Errorf("%s is retired, because its ledger was recovered, and lacks all later "+
-		"entries (juno genesis %s shows the successor)", dir, marker)
-}
+import "juno"
 
 // Ends returns the recovery with which a successor ended another ledger; nil if it does not
 // continue that one.
