@@ -5,6 +5,8 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"juno"
@@ -22,6 +24,7 @@ type membershipCall struct {
 	path    string // the signer's directory
 	member  string // the file of Request.Member
 	force   bool   // promote a node that lags
+	comet   bool   // the nodes run juno-comet
 }
 
 func newMembershipCall(set *flag.FlagSet, action cosign.Action) *membershipCall {
@@ -134,9 +137,15 @@ func (m *membershipCall) submit(
 			return err
 		}
 	}
-	if change.Home != nil && (m.Action == cosign.NodeAdd || m.Action == cosign.NodeRecover) {
-		if err := inheritRetention(c, change.Home, k.Members(), k.Nodes(ctx)); err != nil {
-			return err
+	if m.Action == cosign.NodeAdd || m.Action == cosign.NodeRecover {
+		peers := k.Nodes(ctx)
+		m.comet = slices.ContainsFunc(peers, func(n client.NodeStatus) bool {
+			return strings.HasPrefix(n.Report.Version, "juno-comet ")
+		})
+		if change.Home != nil {
+			if err := inheritRetention(c, change.Home, k.Members(), peers); err != nil {
+				return err
+			}
 		}
 	}
 	within, cancel := context.WithTimeout(ctx, changeWithin)
@@ -213,6 +222,9 @@ func (m *membershipCall) say(c cli.Console, change *cosign.Change) error {
 			"NODEDIR --listen %s\n", m.Address)
 	case m.Action == cosign.NodeRotate:
 		fmt.Fprintf(c.Out, "%s signs with key %s from now on\n", node.ID, node.Public.ID())
+	case m.comet:
+		fmt.Fprintf(c.Out, "next, the owner of %s: juno-comet join NODEDIR, then juno-comet start "+
+			"NODEDIR --listen %s\n", node.ID, node.Address)
 	case change.Home != nil:
 		fmt.Fprintf(c.Out, "next: juno server %s --listen %s\n", shellWord(change.Home.Path),
 			node.Address)
