@@ -279,6 +279,10 @@ func (n *Node) stopReason() error {
 func (n *Node) Stop() error {
 	var err error
 	n.ending.Do(func() {
+		if n.comet != nil && n.comet.IsRunning() {
+			// Without the last certificate the directory would not verify to its end.
+			_ = n.Flush(context.Background()) // n.Err has any failure
+		}
 		n.stopped.Store(true)
 		n.quit()
 		n.installing.Lock()

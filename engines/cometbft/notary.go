@@ -348,7 +348,11 @@ func (n *notary) take(from juno.NodeID, frame []byte) error {
 		}
 	case frameEpoch:
 		if e := d.EpochChange(); d.Done() == nil && n.missesEnd() && n.holds(&e) {
-			return n.end(&e)
+			before := len(n.ends)
+			if err := n.end(&e); err != nil || len(n.ends) == before {
+				return err
+			}
+			n.ask() // the certificates come only after the ends of all epochs
 		}
 	case frameCheckpoint:
 		return n.takeCheckpoint(from, d)

@@ -189,6 +189,28 @@ func TestNotaries(t *testing.T) {
 	a.wantProof(3, 4, true)
 }
 
+// A late node that learns of the end of an epoch asks for its certificate without waiting for
+// another block or heartbeat.
+func TestLateNodeProvesTheEndOfAnEpoch(t *testing.T) {
+	a := newAssembly(t)
+	if err := a.nodes[3].Close(); err != nil {
+		t.Fatal(err)
+	}
+	tx := a.change(func(next *juno.EpochConfig) error { next.CheckpointEvery++; return nil })
+	for _, d := range a.nodes[:3] {
+		d.decide(1000, tx)
+	}
+	for _, d := range a.nodes[:3] {
+		a.awaitProven(d, d.node.tip.Index)
+	}
+	late := a.drive(a.nodes[3].path)
+	late.node.quit() // its heartbeats end, and only its notary runs again
+	late.node.running.Wait()
+	late.node.running.Go(func() { late.node.notary.run(t.Context()) })
+	late.finalize(1000, tx)
+	a.awaitProven(late, late.node.tip.Index)
+}
+
 // TestNothingAfterAnEpoch: nothing follows a change of the membership in its block.
 func TestNothingAfterAnEpoch(t *testing.T) {
 	a := newAssembly(t)
