@@ -39,7 +39,8 @@ func (l *Ledger) replay(to juno.Index, o *Options) error {
 	if o.checkpoints == nil {
 		return replay(to)
 	}
-	for _, k := range walport.Checkpoints(l.log.wal(), from+1, to+1) {
+	all := walport.Checkpoints(l.log.wal(), from+1, to+1)
+	for _, k := range all {
 		if err := replay(k.Index); err != nil {
 			return err
 		}
@@ -49,6 +50,14 @@ func (l *Ledger) replay(to juno.Index, o *Options) error {
 		}
 		o.checkpoints.Add(k)
 		o.checkpoints.Reached(at, hash)
+	}
+	// Peers ask for the state at the newest checkpoint, and only a sync point can be sent.
+	progress, err := progressOf(l.db())
+	if err == nil && len(all) > 0 && progress.BatchLeft == 0 {
+		_, err = l.db().Checkpoint(ctx)
+	}
+	if err != nil {
+		return err
 	}
 	return replay(to)
 }
